@@ -1,26 +1,26 @@
 import { existsSync } from 'node:fs'
-import { debianChromium } from './chromium.ts'
+import { findDebianChromium } from './chromium.ts'
 import { run, runPackage } from './run-tool.ts'
 
 /**
  * Installs Chromium if needed, through Playwright or else apt. Returns an error message, or null on success.
  */
 export async function ensureBrowser(): Promise<string | null> {
-  if (process.env.GATEHOUSE_CHROMIUM !== undefined || debianChromium() !== undefined) return null
+  if (process.env.GATEHOUSE_CHROMIUM !== undefined || findDebianChromium() !== undefined) return null
   console.error('Fetching a Chromium for the browser tests …')
-  const own = await runPackage('playwright', ['install', '--with-deps', 'chromium'], { quiet: true })
-  if (own.code === 0) return null
+  const download = await runPackage('playwright', ['install', '--with-deps', 'chromium'], { quiet: true })
+  if (download.code === 0) return null
   if (!existsSync('/usr/bin/apt-get'))
-    return `Playwright could not download Chromium: ${lastLine(own.output)}`
+    return `Playwright could not download Chromium: ${lastLine(download.output)}`
   console.error('Playwright could not download one; installing Debian’s package chromium …')
   await run('apt-get', ['update', '-qq'], { quiet: true })
-  const package_ = await run('apt-get', ['install', '-y', '-qq', 'chromium', 'chromium-headless-shell'], {
+  const aptInstall = await run('apt-get', ['install', '-y', '-qq', 'chromium', 'chromium-headless-shell'], {
     quiet: true,
     env: { DEBIAN_FRONTEND: 'noninteractive' },
   })
-  return package_.code === 0 && debianChromium() !== undefined
+  return aptInstall.code === 0 && findDebianChromium() !== undefined
     ? null
-    : `apt-get install chromium failed: ${lastLine(package_.output)}`
+    : `apt-get install chromium failed: ${lastLine(aptInstall.output)}`
 }
 
 function lastLine(text: string): string {

@@ -4,33 +4,34 @@ import { join } from 'node:path'
 import { type BuildOptions, build as esbuild, type Plugin } from 'esbuild'
 import { type Rolldown, build as vite } from 'vite'
 import packageFile from '../package.json' with { type: 'json' }
-import { licencesFile, licencesOf } from './licences.ts'
+import { collectLicenses, formatLicenses } from './licences.ts'
 import { root } from './root.ts'
 
 const dist = join(root, 'dist')
-const mark = join(dist, 'built')
+const stampFile = join(dist, 'built')
 
 /** Builds main, preload and renderer into dist/. */
 export async function bundle(): Promise<void> {
   const start = Date.now()
   await rm(dist, { recursive: true, force: true })
   const files = await Promise.all([bundleMain(), bundlePolyfills(), bundlePreload(), bundleRenderer()])
-  await writeFile(join(dist, 'licences.txt'), licencesFile(await licencesOf(files.flat())))
+  await writeFile(join(dist, 'licences.txt'), formatLicenses(await collectLicenses(files.flat())))
   // The in-memory server loads its schemas relative to its worker script.
   await cp(join(root, 'main/offline/simulator/schemas'), join(dist, 'main/schemas'), {
     recursive: true,
     filter: name => !name.endsWith('.mjs'),
   })
-  await writeFile(mark, new Date(start).toISOString())
+  await writeFile(stampFile, new Date(start).toISOString())
   console.error(`Built dist/ in ${((Date.now() - start) / 1000).toFixed(1)} s.`)
 }
 
 /** Rebuilds if the bundle is missing or older than a source file. */
 export async function bundleIfStale(): Promise<void> {
-  if (!existsSync(mark) || (await newestSource()) > (await stat(mark)).mtimeMs) await bundle()
+  if (!existsSync(stampFile) || (await getLatestSourceMtime()) > (await stat(stampFile)).mtimeMs)
+    await bundle()
 }
 
-const common: BuildOptions = {
+const commonOptions: BuildOptions = {
   bundle: true,
   target: 'node20',
   legalComments: 'none',
@@ -42,7 +43,7 @@ const common: BuildOptions = {
 
 /** Runs esbuild and returns the paths of its input files. */
 async function bundleNode(options: BuildOptions): Promise<readonly string[]> {
-  const { metafile } = await esbuild({ ...common, ...options, absWorkingDir: root, metafile: true })
+  const { metafile } = await esbuild({ ...commonOptions, ...options, absWorkingDir: root, metafile: true })
   return Object.keys(metafile?.inputs ?? {}).map(name => join(root, name))
 }
 
@@ -124,14 +125,14 @@ function bundlePreload(): Promise<readonly string[]> {
 }
 
 async function bundleRenderer(): Promise<readonly string[]> {
-  const built = await vite({ configFile: join(root, 'build/vite.config.ts'), logLevel: 'warn' })
-  const { output } = built as Rolldown.RolldownOutput
+  const result = await vite({ configFile: join(root, 'build/vite.config.ts'), logLevel: 'warn' })
+  const { output } = result as Rolldown.RolldownOutput
   return output.flatMap(part =>
     part.type === 'chunk' ? part.moduleIds : part.originalFileNames.map(name => join(root, 'renderer', name)),
   )
 }
 
-async function newestSource(): Promise<number> {
+async function getLatestSourceMtime(): Promise<number> {
   let newest = 0
   for (const folder of ['main', 'renderer', 'preload', 'shared', 'build', 'package-lock.json']) {
     const path = join(root, folder)

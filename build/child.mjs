@@ -4,13 +4,13 @@ import { constants } from 'node:os'
 
 let child = null
 /** Exit code for the last signal received, or 0 if there was none. */
-let asked = 0
+let signalExitCode = 0
 
 /** Forwards termination signals to the child, since supervisors signal only the parent process. */
-export function passSignalsOn() {
+export function forwardSignals() {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
     process.on(signal, () => {
-      asked = 128 + constants.signals[signal]
+      signalExitCode = 128 + constants.signals[signal]
       // On Windows the console signals every attached process, and kill() would force-terminate the child.
       if (process.platform !== 'win32') child?.kill(signal)
     })
@@ -18,7 +18,7 @@ export function passSignalsOn() {
 
 /** Runs a program and resolves with its exit code, or 128 + the signal number if it was killed. */
 export function run(program, args, options) {
-  if (asked !== 0) return Promise.resolve(asked)
+  if (signalExitCode !== 0) return Promise.resolve(signalExitCode)
   return new Promise((resolve, reject) => {
     child = spawn(program, args, options)
     child.once('error', reject)

@@ -10,7 +10,7 @@ const folder = mkdtempSync(join(tmpdir(), 'child-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 /** Runs `script` through a launcher process. */
-function launched(script: string) {
+function launch(script: string) {
   const [inner, outer] = [join(folder, 'inner.mjs'), join(folder, 'outer.mjs')]
   writeFileSync(inner, script)
   writeFileSync(
@@ -20,12 +20,12 @@ passSignalsOn()
 process.exit(await run(process.execPath, [${JSON.stringify(inner)}], { stdio: 'inherit' }))`,
   )
   const child = spawn(process.execPath, [outer], { stdio: ['ignore', 'pipe', 'inherit'] })
-  const ended = new Promise<number | null>(resolve => child.once('close', resolve))
-  return { child, ended }
+  const exitCode = new Promise<number | null>(resolve => child.once('close', resolve))
+  return { child, ended: exitCode }
 }
 
 it("propagates the child's exit code", async () => {
-  expect(await launched('process.exit(3)').ended).toBe(3)
+  expect(await launch('process.exit(3)').ended).toBe(3)
 })
 
 it.skipIf(process.platform === 'win32').each([
@@ -34,10 +34,12 @@ it.skipIf(process.platform === 'win32').each([
   ['SIGINT', '', 130],
   ['SIGTERM', '', 143],
 ] as const)('forwards %s and propagates the exit code (%s)', async (signal, handler, code) => {
-  const { child, ended } = launched(`${handler}\nsetInterval(() => undefined, 1000)\nconsole.log('ready')`)
+  const { child, ended: exitCode } = launch(
+    `${handler}\nsetInterval(() => undefined, 1000)\nconsole.log('ready')`,
+  )
   await new Promise(resolve => child.stdout.once('data', resolve))
-  const since = performance.now()
+  const start = performance.now()
   child.kill(signal)
-  expect(await ended).toBe(code)
-  reportBudget('launcher.signal', performance.now() - since, 'ms', 1000)
+  expect(await exitCode).toBe(code)
+  reportBudget('launcher.signal', performance.now() - start, 'ms', 1000)
 })

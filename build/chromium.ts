@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs'
 
 /** Finds Debian's Chromium. Prefers the headless shell, which is about 20% faster. */
-export function debianChromium(): string | undefined {
+export function findDebianChromium(): string | undefined {
   return ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium'].find(path => existsSync(path))
 }
 
-const executablePath = process.env.GATEHOUSE_CHROMIUM ?? debianChromium()
+const executablePath = process.env.GATEHOUSE_CHROMIUM ?? findDebianChromium()
 
 /**
  * Chromium options for tests, benchmarks and screenshots. The flags allow running as root without a GPU and

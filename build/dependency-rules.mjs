@@ -55,11 +55,11 @@ const forbid = (name, from, to) => ({ name, severity: 'error', from, to })
 function layerRules(folder, ordered) {
   const names = ordered.map(layer => layer.replaceAll(' ', '|'))
   return [...names, '[^/]+'].map((layer, index) => {
-    const lower = names.slice(0, index).map(name => `^${folder}/(${name})/`)
+    const dependencies = names.slice(0, index).map(name => `^${folder}/(${name})/`)
     return forbid(
       `layers-of-${folder}`,
-      { path: `^${folder}/(${layer})/`, pathNot: [tests, ...lower] },
-      { path: `^${folder}/`, pathNot: [`^${folder}/$1/`, ...lower] },
+      { path: `^${folder}/(${layer})/`, pathNot: [tests, ...dependencies] },
+      { path: `^${folder}/`, pathNot: [`^${folder}/$1/`, ...dependencies] },
     )
   })
 }

@@ -2,15 +2,15 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-const packagesOf = file => (existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')).packages : {})
+const readPackages = file => (existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')).packages : {})
 
 /**
  * Returns the locked packages that this platform and architecture need but are not installed. npm silently
  * skips an optional native package if its `engines` or `cpu` excludes the running Node.
  */
 export function missingPackages(root, platform, arch) {
-  const locked = packagesOf(join(root, 'package-lock.json'))
-  const installed = packagesOf(join(root, 'node_modules', '.package-lock.json'))
+  const locked = readPackages(join(root, 'package-lock.json'))
+  const installed = readPackages(join(root, 'node_modules', '.package-lock.json'))
   const has = path => path in locked && installed[path]?.version === locked[path].version
   const hasNative = path => has(path) && existsSync(join(root, path))
   return Object.entries(locked)

@@ -14,17 +14,20 @@ const locked: Readonly<Record<string, object>> = {
   'win32-arm64': native('win32', 'arm64'),
 }
 
-function checkout(names: readonly string[], changed: Readonly<Record<string, object>> = {}): string {
+function createCheckout(names: readonly string[], overrides: Readonly<Record<string, object>> = {}): string {
   const root = mkdtempSync(join(tmpdir(), 'installed-'))
   onTestFinished(() => rmSync(root, { recursive: true, force: true }))
-  const lock = (listed: readonly string[], entries: typeof locked): string =>
+  const formatLockFile = (packageNames: readonly string[], entries: typeof locked): string =>
     JSON.stringify({
-      packages: Object.fromEntries(listed.map(name => [`node_modules/${name}`, entries[name]])),
+      packages: Object.fromEntries(packageNames.map(name => [`node_modules/${name}`, entries[name]])),
     })
-  writeFileSync(join(root, 'package-lock.json'), lock(Object.keys(locked), locked))
+  writeFileSync(join(root, 'package-lock.json'), formatLockFile(Object.keys(locked), locked))
   for (const name of names) mkdirSync(join(root, 'node_modules', name), { recursive: true })
   if (names.length > 0)
-    writeFileSync(join(root, 'node_modules/.package-lock.json'), lock(names, { ...locked, ...changed }))
+    writeFileSync(
+      join(root, 'node_modules/.package-lock.json'),
+      formatLockFile(names, { ...locked, ...overrides }),
+    )
   return root
 }
 
@@ -35,11 +38,11 @@ it.each([
   ['an installation by an old Node', ['tool'], 'linux', ['linux-x64-gnu', 'linux-x64-musl']],
   ['an installation for another architecture', ['tool', 'win32-arm64'], 'win32', ['win32-x64']],
 ])('lists what is missing from %s', (_name, installed, platform, missing) => {
-  expect(missingPackages(checkout(installed), platform, 'x64')).toEqual(missing)
+  expect(missingPackages(createCheckout(installed), platform, 'x64')).toEqual(missing)
 })
 
 it('lists outdated and deleted packages', () => {
-  const root = checkout(['tool', 'win32-x64'], { tool: { version: '0' } })
+  const root = createCheckout(['tool', 'win32-x64'], { tool: { version: '0' } })
   rmSync(join(root, 'node_modules/win32-x64'), { recursive: true })
   expect(missingPackages(root, 'win32', 'x64')).toEqual(['tool', 'win32-x64'])
 })

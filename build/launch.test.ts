@@ -7,14 +7,14 @@ import { launch } from './launch.ts'
 import { runPackage } from './run-tool.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'launch-'))
-const served = 42
+const serveExitCode = 42
 mkdirSync(join(root, 'dist/main'), { recursive: true })
 writeFileSync(
   join(root, 'dist/main/cli.js'),
-  `process.exit(process.argv.includes('--no-sandbox') ? 2 : ${served})`,
+  `process.exit(process.argv.includes('--no-sandbox') ? 2 : ${serveExitCode})`,
 )
-const printed = vi.spyOn(console, 'error').mockReturnValue()
-beforeEach(() => void printed.mockClear())
+const consoleError = vi.spyOn(console, 'error').mockReturnValue()
+beforeEach(() => void consoleError.mockClear())
 afterAll(() => rmSync(root, { recursive: true }))
 
 it.skipIf(process.platform === 'win32').each([
@@ -22,10 +22,16 @@ it.skipIf(process.platform === 'win32').each([
     'falls back after a crash',
     [],
     "process.kill(process.pid, 'SIGKILL')",
-    served,
+    serveExitCode,
     /SIGKILL.*chmod 4755.*browser/s,
   ],
-  ['does not pass Electron switches to serve', ['--no-sandbox'], 'process.exit(1)', served, /exit code 1/],
+  [
+    'does not pass Electron switches to serve',
+    ['--no-sandbox'],
+    'process.exit(1)',
+    serveExitCode,
+    /exit code 1/,
+  ],
   [
     'passes --no-sandbox to Electron',
     ['--no-sandbox'],
@@ -34,13 +40,13 @@ it.skipIf(process.platform === 'win32').each([
     /^$/,
   ],
   ['reports an interruption', [], "process.kill(process.pid, 'SIGTERM')", 143, /^$/],
-  ['runs serve when given serve options', ['--no-open'], '', served, /^$/],
+  ['runs serve when given serve options', ['--no-open'], '', serveExitCode, /^$/],
 ])('npm start %s', async (_name, args, electron, code, output) => {
   // Like Electron, Node runs the folder that it is given.
   writeFileSync(join(root, 'index.js'), electron)
   const findElectron = async (): Promise<string> => process.execPath
   expect(await launch({ args, root, platform: 'linux', hasDisplay: true, findElectron })).toBe(code)
-  expect(printed.mock.calls.join('\n')).toMatch(output)
+  expect(consoleError.mock.calls.join('\n')).toMatch(output)
 })
 
 it('downloads Electron through the proxy and prints the reason for a failure', async () => {
@@ -49,7 +55,7 @@ it('downloads Electron through the proxy and prints the reason for a failure', a
     "console.error('proxy', process.env.ELECTRON_GET_USE_PROXY); process.exit(1)",
   )
   expect(await ensureElectron(root)).toBeNull()
-  expect(printed.mock.calls.join('\n')).toContain('Cannot download Electron: proxy true')
+  expect(consoleError.mock.calls.join('\n')).toContain('Cannot download Electron: proxy true')
 })
 
 it.each(['tsc', 'biome'])('runs %s without a shim or PATH lookup', async tool => {

@@ -28,9 +28,9 @@ export async function launch({
     if (!hasDisplay) console.error('No display is available for a desktop window.')
     const electron = hasDisplay ? await findElectron() : null
     if (electron !== null) {
-      const started = Date.now()
+      const startTime = Date.now()
       const { code, failure } = await runInForeground(electron, [root, ...args])
-      if (failure === null || Date.now() - started > startupMs) return code
+      if (failure === null || Date.now() - startTime > startupMs) return code
       console.error(`Electron failed to start (${failure}).`)
       if (platform === 'linux') console.error(sandboxAdvice(join(dirname(electron), 'chrome-sandbox')))
     }
@@ -61,7 +61,8 @@ function runInForeground(command: string, args: readonly string[]): Promise<Exit
     child.once('error', error => resolve({ code: 1, failure: error.message }))
     child.once('exit', (status, signal) => {
       const code = signal === null ? (status ?? 1) : 128 + constants.signals[signal]
-      const isExpected = code === 0 || child.killed || interruptions.some(each => each === signal)
+      const isExpected =
+        code === 0 || child.killed || interruptions.some(interruption => interruption === signal)
       resolve({ code, failure: isExpected ? null : (signal ?? `exit code ${code}`) })
     })
   }).finally(() => {

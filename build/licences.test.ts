@@ -2,15 +2,15 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { isAllowed, licencesFile, licencesOf, packageFolders } from './licences.ts'
+import { collectLicenses, formatLicenses, isAllowed, packageFolders } from './licences.ts'
 
 let folder: string
 const install = async (name: string, fields: object, text: string | null): Promise<string> => {
-  const own = join(folder, 'node_modules', name)
-  await mkdir(own, { recursive: true })
-  await writeFile(join(own, 'package.json'), JSON.stringify({ name, version: '1.0.0', ...fields }))
-  if (text !== null) await writeFile(join(own, 'LICENSE.md'), text)
-  return join(own, 'index.js')
+  const packageDir = join(folder, 'node_modules', name)
+  await mkdir(packageDir, { recursive: true })
+  await writeFile(join(packageDir, 'package.json'), JSON.stringify({ name, version: '1.0.0', ...fields }))
+  if (text !== null) await writeFile(join(packageDir, 'LICENSE.md'), text)
+  return join(packageDir, 'index.js')
 }
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'licences-'))
@@ -42,8 +42,8 @@ it.each([
   ['GPL-3.0-only', false],
   ['SEE LICENSE IN x', false],
   ['', false],
-])('isAllowed(%j) is %s', (licence, expected) => {
-  expect(isAllowed(licence)).toBe(expected)
+])('isAllowed(%j) is %s', (license, expected) => {
+  expect(isAllowed(license)).toBe(expected)
 })
 
 it('prints a shared license text once, with all its packages', async () => {
@@ -52,7 +52,7 @@ it('prints a shared license text once, with all its packages', async () => {
     await install('two', { license: 'MIT' }, 'the text'),
     await install('three', { license: 'ISC' }, 'another'),
   ]
-  const text = licencesFile(await licencesOf(files))
+  const text = formatLicenses(await collectLicenses(files))
   expect(text.match(/the text/g)).toHaveLength(1)
   expect(text).toContain('one 1.0.0\ntwo 1.0.0\n\nthe text')
   expect(text).toContain('three 1.0.0: ISC')
@@ -64,7 +64,7 @@ it('reports every package with an undeclared or disallowed license, or no licens
     await install('foreign', { license: 'GPL-3.0' }, 'text'),
     await install('bare', { license: 'MIT' }, null),
   ]
-  await expect(licencesOf(files)).rejects.toThrow(
+  await expect(collectLicenses(files)).rejects.toThrow(
     /bare .*without the text[\s\S]*foreign .*GPL-3.0[\s\S]*none .*names no licence/,
   )
 })

@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 
 /** Licenses that only require their text to be distributed with the bundle. */
-const allowed: ReadonlySet<string> = new Set([
+const allowedLicenses: ReadonlySet<string> = new Set([
   '0BSD',
   'Apache-2.0',
   'BSD-2-Clause',
@@ -23,11 +23,11 @@ const notices: Readonly<Record<string, string>> = {
     'Copyright (c) Meta Platforms, Inc. and affiliates. Under the MIT License, whose terms appear elsewhere in this file.',
 }
 
-export interface Licensed {
+export interface PackageLicense {
   readonly name: string
   readonly version: string
   /** SPDX expression from package.json. */
-  readonly licence: string
+  readonly license: string
   /** Contents of the license and notice files. */
   readonly text: string
 }
@@ -36,34 +36,34 @@ export interface Licensed {
 export function packageFolders(files: Iterable<string>): readonly string[] {
   const folders = new Set<string>()
   for (const file of files) {
-    const place = /^(.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+)[\\/]/.exec(file)?.[1]
-    if (place !== undefined) folders.add(place.replaceAll('\\', '/'))
+    const folder = /^(.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+)[\\/]/.exec(file)?.[1]
+    if (folder !== undefined) folders.add(folder.replaceAll('\\', '/'))
   }
   return [...folders].sort()
 }
 
 /** @throws if the package's license is undeclared, not allowed, or has no text */
-export async function licenceOf(folder: string): Promise<Licensed> {
-  const own = JSON.parse(await readFile(join(folder, 'package.json'), 'utf8')) as Record<string, unknown>
-  const name = `${String(own.name)} ${String(own.version)}`
-  const licence = own.license
-  if (typeof licence !== 'string') throw new Error(`${name} names no licence`)
-  if (!isAllowed(licence))
-    throw new Error(`${name} is under ${licence}, which is not on the list of build/licences.ts`)
-  const text = (await licenceText(folder)) || (notices[name] ?? '')
-  if (text === '') throw new Error(`${name} comes without the text of its licence (${licence})`)
-  return { name: String(own.name), version: String(own.version), licence, text }
+export async function readLicense(folder: string): Promise<PackageLicense> {
+  const manifest = JSON.parse(await readFile(join(folder, 'package.json'), 'utf8')) as Record<string, unknown>
+  const name = `${String(manifest.name)} ${String(manifest.version)}`
+  const license = manifest.license
+  if (typeof license !== 'string') throw new Error(`${name} names no licence`)
+  if (!isAllowed(license))
+    throw new Error(`${name} is under ${license}, which is not on the list of build/licences.ts`)
+  const text = (await readLicenseText(folder)) || (notices[name] ?? '')
+  if (text === '') throw new Error(`${name} comes without the text of its licence (${license})`)
+  return { name: String(manifest.name), version: String(manifest.version), license, text }
 }
 
 /** Whether an SPDX expression can be satisfied with allowed licenses. */
 export function isAllowed(expression: string): boolean {
-  const bare = expression.replace(/^\((.*)\)$/, '$1')
-  if (bare.includes(' OR ')) return bare.split(' OR ').some(isAllowed)
-  if (bare.includes(' AND ')) return bare.split(' AND ').every(isAllowed)
-  return allowed.has(bare.trim())
+  const unwrapped = expression.replace(/^\((.*)\)$/, '$1')
+  if (unwrapped.includes(' OR ')) return unwrapped.split(' OR ').some(isAllowed)
+  if (unwrapped.includes(' AND ')) return unwrapped.split(' AND ').every(isAllowed)
+  return allowedLicenses.has(unwrapped.trim())
 }
 
-async function licenceText(folder: string): Promise<string> {
+async function readLicenseText(folder: string): Promise<string> {
   const names = (await readdir(folder))
     .filter(name => /^(licen[cs]e|copying|notice)([.-].*)?$/i.test(name))
     .sort()
@@ -72,29 +72,29 @@ async function licenceText(folder: string): Promise<string> {
 }
 
 /** Lists the packages, followed by each distinct license text and the packages that use it. */
-export function licencesFile(packages: readonly Licensed[]): string {
-  const byText = new Map<string, Licensed[]>()
-  for (const one of packages) byText.set(one.text, [...(byText.get(one.text) ?? []), one])
-  const list = packages.map(({ name, version, licence }) => `${name} ${version}: ${licence}`)
+export function formatLicenses(packages: readonly PackageLicense[]): string {
+  const byText = new Map<string, PackageLicense[]>()
+  for (const entry of packages) byText.set(entry.text, [...(byText.get(entry.text) ?? []), entry])
+  const list = packages.map(({ name, version, license }) => `${name} ${version}: ${license}`)
   const texts = [...byText].map(
-    ([text, of]) =>
-      `${'='.repeat(78)}\n${of.map(({ name, version }) => `${name} ${version}`).join('\n')}\n\n${text}\n`,
+    ([text, group]) =>
+      `${'='.repeat(78)}\n${group.map(({ name, version }) => `${name} ${version}`).join('\n')}\n\n${text}\n`,
   )
   return `Gatehouse contains the packages below. Electron and Chromium bring their own licences beside\nthe program: LICENSE.electron.txt and LICENSES.chromium.html. The descriptions of the API’s types\nin main/schemas are those of Kubernetes (Apache-2.0, https://github.com/kubernetes/kubernetes).\n\n${list.join('\n')}\n\n${texts.join('\n')}`
 }
 
 /** Returns the licenses of the packages that contain `files`, sorted by package name. */
-export async function licencesOf(files: Iterable<string>): Promise<readonly Licensed[]> {
-  const found = new Map<string, Licensed>()
-  const refused: string[] = []
+export async function collectLicenses(files: Iterable<string>): Promise<readonly PackageLicense[]> {
+  const licenses = new Map<string, PackageLicense>()
+  const errors: string[] = []
   for (const folder of packageFolders(files)) {
     try {
-      const one = await licenceOf(folder)
-      found.set(`${one.name} ${one.version}`, one)
+      const entry = await readLicense(folder)
+      licenses.set(`${entry.name} ${entry.version}`, entry)
     } catch (error) {
-      refused.push(error instanceof Error ? error.message : String(error))
+      errors.push(error instanceof Error ? error.message : String(error))
     }
   }
-  if (refused.length > 0) throw new Error(`Packages that may not be bundled:\n  ${refused.join('\n  ')}`)
-  return [...found.values()].sort((a, b) => a.name.localeCompare(b.name, 'en'))
+  if (errors.length > 0) throw new Error(`Packages that may not be bundled:\n  ${errors.join('\n  ')}`)
+  return [...licenses.values()].sort((a, b) => a.name.localeCompare(b.name, 'en'))
 }

@@ -20,12 +20,12 @@ import { missingPackages } from './installed.mjs'
 export const root = join(dirname(fileURLToPath(import.meta.url)), '..')
 
 /** The build needs type stripping (23.6); system CA certificates need 24.5. */
-const oldestNode = [24, 5]
+const minNodeVersion = [24, 5]
 
 /** npm packages that contain only a Node binary and need no install script. */
 const nodePackages = JSON.parse(readFileSync(join(root, 'build', 'nodePackages.json'), 'utf8'))
 
-const ownNode = { node: process.execPath, env: process.env, arch: process.arch }
+const currentRuntime = { node: process.execPath, env: process.env, arch: process.arch }
 const lockFile = join(root, '.node', 'installing')
 /** An older lock file is left over from an installation that was killed. */
 const maxInstallMs = 15 * 60_000
@@ -40,26 +40,29 @@ export function prepare() {
 
 function ensureNode() {
   const [major, minor] = process.versions.node.split('.').map(Number)
-  if (major > oldestNode[0] || (major === oldestNode[0] && minor >= oldestNode[1])) return ownNode
+  if (major > minNodeVersion[0] || (major === minNodeVersion[0] && minor >= minNodeVersion[1]))
+    return currentRuntime
   const platform = `${process.platform}-${process.arch}`
-  const wanted = nodePackages[platform]
-  if (wanted === undefined)
-    fail(`Cannot download Node for ${platform}. Install Node ${oldestNode.join('.')} or newer and try again.`)
-  const name = wanted.slice(0, wanted.lastIndexOf('@'))
+  const packageSpec = nodePackages[platform]
+  if (packageSpec === undefined)
+    fail(
+      `Cannot download Node for ${platform}. Install Node ${minNodeVersion.join('.')} or newer and try again.`,
+    )
+  const name = packageSpec.slice(0, packageSpec.lastIndexOf('@'))
   const arch = name.slice(name.lastIndexOf('-') + 1)
   const folder = join(root, '.node')
-  const mark = join(folder, 'installed')
+  const stampFile = join(folder, 'installed')
   installUnless(
-    () => existsSync(mark) && readFileSync(mark, 'utf8') === wanted,
+    () => existsSync(stampFile) && readFileSync(stampFile, 'utf8') === packageSpec,
     () => {
       console.error(
-        `Node ${process.versions.node} is too old to build Gatehouse. Downloading ${wanted} into .node …`,
+        `Node ${process.versions.node} is too old to build Gatehouse. Downloading ${packageSpec} into .node …`,
       )
       writeFileSync(join(folder, 'package.json'), '{"private":true}')
       // Windows on Arm emulates the x64 build, which npm installs only with --force.
       const force = arch === process.arch ? [] : ['--force']
-      npm(ownNode, ['install', '--prefix', '.node', '--no-save', ...force, wanted])
-      writeFileSync(mark, wanted)
+      npm(currentRuntime, ['install', '--prefix', '.node', '--no-save', ...force, packageSpec])
+      writeFileSync(stampFile, packageSpec)
     },
   )
   const bin = join(folder, 'node_modules', name, 'bin')
@@ -68,9 +71,9 @@ function ensureNode() {
 }
 
 function ensureDependencies(runtime) {
-  const missing = () => missingPackages(root, process.platform, runtime.arch)
+  const findMissing = () => missingPackages(root, process.platform, runtime.arch)
   installUnless(
-    () => missing().length === 0,
+    () => findMissing().length === 0,
     () => {
       if (lstatSync(join(root, 'node_modules'), { throwIfNoEntry: false })?.isSymbolicLink())
         fail(
@@ -78,7 +81,7 @@ function ensureDependencies(runtime) {
         )
       console.error('Installing the packages of package-lock.json …')
       npm(runtime, ['ci', '--prefix', '.', '--include=optional'])
-      const skipped = missing()
+      const skipped = findMissing()
       if (skipped.length > 0)
         fail(
           `npm did not install ${skipped.join(', ')}. Check your network and npm registry, then try again.`,
@@ -89,20 +92,20 @@ function ensureDependencies(runtime) {
 
 function npm({ node, env }, args) {
   // An outer `npm install -g` or `npm pack --dry-run` passes its flags down through the environment.
-  const local = ['--global=false', '--location=project', '--no-dry-run', '--include=dev']
-  const all = [...args, ...local, '--no-audit', '--no-fund', '--loglevel=error']
+  const localFlags = ['--global=false', '--location=project', '--no-dry-run', '--include=dev']
+  const npmArgs = [...args, ...localFlags, '--no-audit', '--no-fund', '--loglevel=error']
   const options = { cwd: root, env: { ...env, GATEHOUSE_SKIP_PREPARE: '1' }, stdio: ['ignore', 2, 2] }
-  const script = npmScript()
+  const script = findNpmScript()
   // npm is a batch file on Windows and needs a shell. All arguments are constants without spaces.
   const { status, error } =
     script === undefined
-      ? spawnSync(['npm', ...all].join(' '), { ...options, shell: true })
-      : spawnSync(node, [script, ...all], options)
+      ? spawnSync(['npm', ...npmArgs].join(' '), { ...options, shell: true })
+      : spawnSync(node, [script, ...npmArgs], options)
   if (status !== 0) fail(`npm ${args.join(' ')} failed. ${error?.message ?? 'See the output above.'}`)
 }
 
 /** npm's entry point. The `npm` command can ignore PATH and start the Node that it was installed with. */
-function npmScript() {
+function findNpmScript() {
   const folders = [dirname(process.execPath), ...(process.env.PATH ?? '').split(delimiter)]
   return [
     process.env.npm_execpath ?? '',
@@ -123,21 +126,21 @@ function installUnless(isInstalled, install) {
       break
     } catch (error) {
       if (error.code !== 'EEXIST') throw error
-      const since = statSync(lockFile, { throwIfNoEntry: false })?.mtimeMs ?? 0
-      if (Date.now() - since > maxInstallMs) release()
+      const lockedAt = statSync(lockFile, { throwIfNoEntry: false })?.mtimeMs ?? 0
+      if (Date.now() - lockedAt > maxInstallMs) releaseLock()
       else if (!hasWaited)
         console.error(`Waiting for another installation. If none is running, delete ${lockFile}.`)
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 500)
     }
   }
   // `fail` ends the process.
-  process.once('exit', release)
+  process.once('exit', releaseLock)
   if (!isInstalled()) install()
-  process.off('exit', release)
-  release()
+  process.off('exit', releaseLock)
+  releaseLock()
 }
 
-function release() {
+function releaseLock() {
   rmSync(lockFile, { force: true })
 }
 

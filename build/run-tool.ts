@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { root } from './root.ts'
 
-export interface Finished {
+export interface RunResult {
   readonly code: number
   /** Interleaved stdout and stderr. */
   readonly output: string
@@ -18,7 +18,7 @@ interface ToolOptions {
 }
 
 /** Runs a program to completion. A spawn error is reported as exit code 1, with the reason in `output`. */
-export function run(command: string, args: readonly string[], options: ToolOptions = {}): Promise<Finished> {
+export function run(command: string, args: readonly string[], options: ToolOptions = {}): Promise<RunResult> {
   const start = Date.now()
   return new Promise(resolve => {
     const child = spawn(command, args, {
@@ -27,12 +27,12 @@ export function run(command: string, args: readonly string[], options: ToolOptio
       stdio: ['ignore', 'pipe', 'pipe'],
     })
     let output = ''
-    const take = (target: NodeJS.WriteStream) => (chunk: Buffer) => {
+    const tee = (target: NodeJS.WriteStream) => (chunk: Buffer) => {
       output += chunk.toString()
       if (options.quiet !== true) target.write(chunk)
     }
-    child.stdout.on('data', take(process.stdout))
-    child.stderr.on('data', take(process.stderr))
+    child.stdout.on('data', tee(process.stdout))
+    child.stderr.on('data', tee(process.stderr))
     const finish = (code: number, text: string): void =>
       resolve({ code, output: output + text, seconds: (Date.now() - start) / 1000 })
     child.once('error', error => finish(1, `${command} could not be started: ${error.message}\n`))
@@ -45,7 +45,7 @@ export function runPackage(
   bin: string,
   args: readonly string[],
   options: ToolOptions = {},
-): Promise<Finished> {
+): Promise<RunResult> {
   const { packages } = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')) as {
     readonly packages: Readonly<Record<string, { readonly bin?: Readonly<Record<string, string>> }>>
   }

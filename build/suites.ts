@@ -4,38 +4,41 @@ import { ensureBrowser } from './browser.ts'
 import { root } from './root.ts'
 import { run, runPackage } from './run-tool.ts'
 import {
-  add,
-  goTotals,
-  none,
-  playwrightTotals,
+  addTotals,
+  emptyTotals,
+  parseGoTotals,
+  readPlaywrightTotals,
   readVitestReport,
   type Totals,
   type VitestFile,
   vitestTotals,
 } from './tally.ts'
 
-const results = join(root, 'test-results')
+const resultsDir = join(root, 'test-results')
 const testEnv = {
   // Tests start the app hundreds of times. The compile cache halves the startup time.
   NODE_COMPILE_CACHE: join(root, 'node_modules/.cache/compiled'),
   // Several control planes run at once. With one thread each, they use a sixth less CPU time.
   ...(process.env.GATEHOUSE_SOAK === '1' ? {} : { GOMAXPROCS: '1' }),
 }
-const failedOnce: Totals = { passed: 0, failed: 1, skipped: 0 }
-const crashed: Totals = { ...failedOnce, failures: ['Vitest reported an error outside the tests'] }
+const singleFailure: Totals = { passed: 0, failed: 1, skipped: 0 }
+const crashTotals: Totals = { ...singleFailure, failures: ['Vitest reported an error outside the tests'] }
 
 /** Above this many failed files, the cause is unlikely to be transient, so nothing is retried. */
 const maxRetriedFiles = 4
 
 /** Runs one Vitest project. In CI, failed live files run once more (docs/decisions/0010-second-try.md). */
-export async function vitest(project: 'unit' | 'live', filters: readonly string[]): Promise<Totals> {
-  const first = await runVitest(project, filters)
-  const failed = first.files.filter(({ status }) => status === 'failed').map(({ name }) => name)
+export async function runVitestProject(
+  project: 'unit' | 'live',
+  filters: readonly string[],
+): Promise<Totals> {
+  const firstRun = await runVitest(project, filters)
+  const failed = firstRun.files.filter(({ status }) => status === 'failed').map(({ name }) => name)
   const canRetry =
     project === 'live' && process.env.CI && failed.length > 0 && failed.length <= maxRetriedFiles
   const rerun = canRetry ? await runVitest(project, failed) : null
-  const totals = vitestTotals(first.files, rerun?.files)
-  return first.hasCrashed || rerun?.hasCrashed ? add(totals, crashed) : totals
+  const totals = vitestTotals(firstRun.files, rerun?.files)
+  return firstRun.hasCrashed || rerun?.hasCrashed ? addTotals(totals, crashTotals) : totals
 }
 
 /** `hasCrashed` means an error that no test file accounts for. */
@@ -43,7 +46,7 @@ async function runVitest(
   project: string,
   filters: readonly string[],
 ): Promise<{ readonly files: readonly VitestFile[]; readonly hasCrashed: boolean }> {
-  const report = join(results, `vitest-${project}.json`)
+  const report = join(resultsDir, `vitest-${project}.json`)
   await rm(report, { force: true })
   const reporters = [
     '--reporter=default',
@@ -61,47 +64,47 @@ async function runVitest(
   )
   const files = await readVitestReport(report).catch(() => null)
   // The JSON report omits unhandled errors.
-  const isExplained =
+  const hasOnlyTestFailures =
     files?.some(({ status }) => status === 'failed') && !/Vitest caught \d+ unhandled error/.test(output)
-  return { files: files ?? [], hasCrashed: files === null || (code !== 0 && !isExplained) }
+  return { files: files ?? [], hasCrashed: files === null || (code !== 0 && !hasOnlyTestFailures) }
 }
 
 /** Runs Playwright projects. A missing browser counts as a failure. */
-export async function playwright(
+export async function runPlaywright(
   projects: readonly ('journeys' | 'sample' | 'realistic' | 'platform' | 'cluster')[],
   filters: readonly string[],
 ): Promise<Totals> {
-  const missing = await ensureBrowser()
-  if (missing !== null) {
-    console.error(`No browser for the end-to-end tests: ${missing}`)
-    return failedOnce
+  const browserError = await ensureBrowser()
+  if (browserError !== null) {
+    console.error(`No browser for the end-to-end tests: ${browserError}`)
+    return singleFailure
   }
-  const report = join(results, 'playwright.json')
+  const report = join(resultsDir, 'playwright.json')
   await rm(report, { force: true })
-  const finished = await runPackage(
+  const result = await runPackage(
     'playwright',
     ['test', ...projects.map(name => `--project=${name}`), ...filters],
     {
       env: testEnv,
     },
   )
-  const totals = await playwrightTotals(report).catch(() => failedOnce)
-  return finished.code !== 0 && totals.failed === 0 ? add(totals, failedOnce) : totals
+  const totals = await readPlaywrightTotals(report).catch(() => singleFailure)
+  return result.code !== 0 && totals.failed === 0 ? addTotals(totals, singleFailure) : totals
 }
 
 /** Runs the Go tests of the control plane, unless the same sources have passed on this machine. */
-export async function go(): Promise<Totals> {
-  const finished = await run(process.execPath, ['test/cluster/build.mjs', 'report'], { quiet: true })
-  const totals = goTotals(finished.output)
-  const time = finished.output.startsWith('(cached)') ? 'cached' : `${finished.seconds.toFixed(0)} s`
+export async function runGoTests(): Promise<Totals> {
+  const result = await run(process.execPath, ['test/cluster/build.mjs', 'report'], { quiet: true })
+  const totals = parseGoTotals(result.output)
+  const time = result.output.startsWith('(cached)') ? 'cached' : `${result.seconds.toFixed(0)} s`
   console.log(`Go tests: ${totals.passed} passed, ${totals.failed} failed (${time})`)
-  if (finished.code === 0) return totals
-  for (const line of finished.output.split('\n')) {
+  if (result.code === 0) return totals
+  for (const line of result.output.split('\n')) {
     if (!line.startsWith('{')) console.log(line)
     else if (line.includes('"Output"'))
       process.stdout.write(String((JSON.parse(line) as { Output: string }).Output))
   }
-  return totals.failed === 0 ? add(totals, failedOnce) : totals
+  return totals.failed === 0 ? addTotals(totals, singleFailure) : totals
 }
 
-export { none }
+export { emptyTotals }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { runPackage } from './run-tool.ts'
-import { closingLine, goTotals, readVitestReport, vitestTotals } from './tally.ts'
+import { formatTotals, parseGoTotals, readVitestReport, vitestTotals } from './tally.ts'
 
 const lines = (...events: object[]): string => events.map(event => JSON.stringify(event)).join('\n')
 
@@ -16,11 +16,11 @@ it('counts only leaf Go tests', () => {
     { Action: 'skip', Package: 'p', Test: 'B' },
     { Action: 'fail', Package: 'p' },
   )
-  expect(goTotals(output)).toEqual({ passed: 1, failed: 1, skipped: 1 })
+  expect(parseGoTotals(output)).toEqual({ passed: 1, failed: 1, skipped: 1 })
 })
 
 it('counts a Go package that does not build as a failure', () => {
-  expect(goTotals(lines({ Action: 'fail', Package: 'p' }))).toEqual({ passed: 0, failed: 1, skipped: 0 })
+  expect(parseGoTotals(lines({ Action: 'fail', Package: 'p' }))).toEqual({ passed: 0, failed: 1, skipped: 0 })
 })
 
 it('reports failures as flaky only if their whole file passes when it runs again', async ({
@@ -53,5 +53,5 @@ it('reports failures as flaky only if their whole file passes when it runs again
 })
 
 it('formats the totals on one line', () => {
-  expect(closingLine({ passed: 3, failed: 0, skipped: 1 })).toBe('3 passed, 0 failed, 1 skipped')
+  expect(formatTotals({ passed: 3, failed: 0, skipped: 1 })).toBe('3 passed, 0 failed, 1 skipped')
 })

@@ -14,9 +14,9 @@ export interface Totals {
   readonly failures?: readonly string[]
 }
 
-export const none: Totals = { passed: 0, failed: 0, skipped: 0 }
+export const emptyTotals: Totals = { passed: 0, failed: 0, skipped: 0 }
 
-export function add(a: Totals, b: Totals): Totals {
+export function addTotals(a: Totals, b: Totals): Totals {
   return {
     passed: a.passed + b.passed,
     failed: a.failed + b.failed,
@@ -26,30 +26,30 @@ export function add(a: Totals, b: Totals): Totals {
   }
 }
 
-export function closingLine({ passed, failed, skipped }: Totals): string {
+export function formatTotals({ passed, failed, skipped }: Totals): string {
   return `${passed} passed, ${failed} failed, ${skipped} skipped`
 }
 
-const folder = join(root, 'test-results')
+const resultsDir = join(root, 'test-results')
 
 /** Saves and prints the totals of a run, and sets the exit code. */
-export async function finish(name: string, totals: Totals): Promise<void> {
-  await mkdir(folder, { recursive: true })
-  await writeFile(join(folder, `totals-${name}.json`), JSON.stringify(totals))
+export async function reportTotals(name: string, totals: Totals): Promise<void> {
+  await mkdir(resultsDir, { recursive: true })
+  await writeFile(join(resultsDir, `totals-${name}.json`), JSON.stringify(totals))
   const { flaky = [], failures = [] } = totals
   for (const failure of failures) console.log(`FAILED ${failure}`)
   console.log([`${flaky.length} flaky`, ...flaky].join('\n  '))
-  console.log(closingLine(totals))
+  console.log(formatTotals(totals))
   process.exitCode = totals.failed === 0 ? 0 : 1
 }
 
 /** The saved totals of a run. A run that saved none counts as one failure. */
 export async function readTotals(name: string): Promise<Totals> {
   try {
-    return JSON.parse(await readFile(join(folder, `totals-${name}.json`), 'utf8')) as Totals
+    return JSON.parse(await readFile(join(resultsDir, `totals-${name}.json`), 'utf8')) as Totals
   } catch {
     console.error(`The ${name} run did not finish.`)
-    return { ...none, failed: 1 }
+    return { ...emptyTotals, failed: 1 }
   }
 }
 
@@ -79,16 +79,16 @@ export function vitestTotals(files: readonly VitestFile[], rerun: readonly Vites
       const passedRerun = rerun.find(({ name, status }) => name === file.name && status === 'passed')
       if (passedRerun === undefined) return first
       const { passed, skipped } = fileTotals(passedRerun)
-      return { passed: passed - countOf(file, 'failed'), failed: 0, skipped, flaky: first.failures }
+      return { passed: passed - countByStatus(file, 'failed'), failed: 0, skipped, flaky: first.failures }
     })
-    .reduce(add, none)
+    .reduce(addTotals, emptyTotals)
 }
 
 function fileTotals(file: VitestFile): Required<Omit<Totals, 'flaky'>> {
   const failures = file.assertionResults
     .filter(({ status }) => status === 'failed')
     .map(({ fullName, failureMessages }) => `${fullName}: ${failureMessages?.[0]}`)
-  const passed = countOf(file, 'passed')
+  const passed = countByStatus(file, 'passed')
   const skipped = file.assertionResults.length - passed - failures.length
   // A file that fails outside its tests counts as one failure.
   if (file.status === 'failed' && failures.length === 0) failures.push(file.message)
@@ -100,12 +100,12 @@ function fileTotals(file: VitestFile): Required<Omit<Totals, 'flaky'>> {
   }
 }
 
-function countOf({ assertionResults }: VitestFile, status: string): number {
+function countByStatus({ assertionResults }: VitestFile, status: string): number {
   return assertionResults.filter(test => test.status === status).length
 }
 
 /** Totals of Playwright's JSON report. */
-export async function playwrightTotals(file: string): Promise<Totals> {
+export async function readPlaywrightTotals(file: string): Promise<Totals> {
   const report = JSON.parse(await readFile(file, 'utf8')) as {
     stats: { expected: number; unexpected: number; skipped: number }
     suites: readonly JSONReportSuite[]
@@ -116,40 +116,40 @@ export async function playwrightTotals(file: string): Promise<Totals> {
     passed: expected,
     failed: unexpected + report.errors.length,
     skipped,
-    flaky: report.suites.flatMap(suite => namesWith('flaky', suite)),
-    failures: report.suites.flatMap(suite => namesWith('unexpected', suite)),
+    flaky: report.suites.flatMap(suite => findTestNames('flaky', suite)),
+    failures: report.suites.flatMap(suite => findTestNames('unexpected', suite)),
   }
 }
 
-function namesWith(
+function findTestNames(
   status: 'flaky' | 'unexpected',
   { specs, suites = [] }: JSONReportSuite,
 ): readonly string[] {
   return [
     ...specs.flatMap(({ file, title, tests }) =>
-      tests.filter(test => test.status === status).map(test => `${file}: ${title}${firstError(test)}`),
+      tests.filter(test => test.status === status).map(test => `${file}: ${title}${formatFirstError(test)}`),
     ),
-    ...suites.flatMap(suite => namesWith(status, suite)),
+    ...suites.flatMap(suite => findTestNames(status, suite)),
   ]
 }
 
 /** Where and why the first attempt failed, on one line. */
-function firstError({ results }: JSONReportTest): string {
+function formatFirstError({ results }: JSONReportTest): string {
   const { message = '', location } = results[0]?.error ?? {}
   const text = stripVTControlCharacters(message).replace(/\s+/g, ' ').slice(0, 300)
   return `${location ? ` (${basename(location.file)}:${location.line})` : ''}: ${text}`
 }
 
 /** Totals of `go test -json` output. Only leaf tests count, not their parents. */
-export function goTotals(output: string): Totals {
+export function parseGoTotals(output: string): Totals {
   const results = new Map<string, string>()
   const parents = new Set<string>()
-  let packages = 0
+  let failedPackages = 0
   for (const line of output.split('\n')) {
     if (!line.startsWith('{')) continue
     const event = JSON.parse(line) as { Action: string; Package?: string; Test?: string }
     if (event.Test === undefined) {
-      if (event.Action === 'fail' || event.Action === 'build-fail') packages += 1
+      if (event.Action === 'fail' || event.Action === 'build-fail') failedPackages += 1
       continue
     }
     const name = `${event.Package}/${event.Test}`
@@ -160,5 +160,5 @@ export function goTotals(output: string): Totals {
   const leaves = [...results].filter(([name]) => !parents.has(name)).map(([, action]) => action)
   const count = (action: string): number => leaves.filter(leaf => leaf === action).length
   const failed = count('fail')
-  return { passed: count('pass'), failed: failed === 0 ? packages : failed, skipped: count('skip') }
+  return { passed: count('pass'), failed: failed === 0 ? failedPackages : failed, skipped: count('skip') }
 }

@@ -9,7 +9,7 @@ runDesktop({
   // This file is bundled to dist/main/index.js, both in a checkout and in the packaged app.
   dist: join(import.meta.dirname, '..'),
   folder: settingsFolder(process.env, process.platform),
-  engine: async version => {
+  createEngine: async version => {
     const env = await shellEnv
     trustExtraCas(env?.NODE_EXTRA_CA_CERTS)
     return createEngine({ host: 'electron', version, shellEnv: env, opensWindow: true })

@@ -8,9 +8,9 @@ contextBridge.exposeInMainWorld(
   Object.freeze({
     send: (frame: string): void => ipcRenderer.send(channel, String(frame)),
     receive: (listener: (frame: string) => void): (() => void) => {
-      const heard = (_event: unknown, frame: string): void => listener(frame)
-      ipcRenderer.on(channel, heard)
-      return () => ipcRenderer.off(channel, heard)
+      const onMessage = (_event: unknown, frame: string): void => listener(frame)
+      ipcRenderer.on(channel, onMessage)
+      return () => ipcRenderer.off(channel, onMessage)
     },
     // Returns a dropped file's path. The renderer can see only its name.
     pathOf: (file: File): string => webUtils.getPathForFile(file),

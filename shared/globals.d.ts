@@ -13,13 +13,13 @@ interface AbortController {
   abort(reason?: unknown): void
 }
 declare var AbortController: { new (): AbortController }
-declare function setTimeout(run: () => void, milliseconds?: number): unknown
+declare function setTimeout(callback: () => void, milliseconds?: number): unknown
 declare function clearTimeout(handle: unknown): void
 interface Performance {
   now(): number
 }
 declare var performance: Performance
-declare function queueMicrotask(run: () => void): void
+declare function queueMicrotask(callback: () => void): void
 declare function btoa(text: string): string
 declare function atob(text: string): string
 interface TextEncoder {

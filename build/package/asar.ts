@@ -4,7 +4,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { z } from 'zod'
 
-export interface Packed {
+export interface AsarFile {
   /** Relative path with forward slashes. */
   readonly path: string
   readonly content: Buffer
@@ -24,11 +24,11 @@ const folderEntry = z.object({ files: z.record(z.string(), z.unknown()) })
  * second is the header size and the fourth is the JSON length.
  * @throws on links, unpacked files and entries without a hash, which our archives never contain
  */
-export async function readAsar(archive: string): Promise<readonly Packed[]> {
+export async function readAsar(archive: string): Promise<readonly AsarFile[]> {
   const bytes = await readFile(archive)
   const start = 8 + bytes.readUInt32LE(4)
   const header: unknown = JSON.parse(bytes.subarray(16, 16 + bytes.readUInt32LE(12)).toString('utf8'))
-  const packed: Packed[] = []
+  const files: AsarFile[] = []
   const walk = (entry: unknown, path: string): void => {
     const folder = folderEntry.safeParse(entry)
     if (folder.success) {
@@ -39,14 +39,14 @@ export async function readAsar(archive: string): Promise<readonly Packed[]> {
     const { size, offset, integrity } = fileEntry.parse(entry)
     const content = bytes.subarray(start + Number(offset), start + Number(offset) + size)
     const isIntact = createHash('sha256').update(content).digest('hex') === integrity.hash
-    packed.push({ path, content, isIntact })
+    files.push({ path, content, isIntact })
   }
   walk(header, '')
-  return packed.sort((a, b) => (a.path < b.path ? -1 : 1))
+  return files.sort((a, b) => (a.path < b.path ? -1 : 1))
 }
 
-export async function extract(packed: readonly Packed[], folder: string): Promise<void> {
-  for (const { path, content } of packed) {
+export async function extract(files: readonly AsarFile[], folder: string): Promise<void> {
+  for (const { path, content } of files) {
     await mkdir(dirname(join(folder, path)), { recursive: true })
     await writeFile(join(folder, path), content)
   }

@@ -10,7 +10,7 @@ const scripts = await writeLinuxScripts(folder)
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 it('links the gatehouse command to the CLI launcher', () => {
-  for (const script of Object.values(scripts).flatMap(each => [each.afterInstall, each.afterRemove]))
+  for (const script of Object.values(scripts).flatMap(hooks => [hooks.afterInstall, hooks.afterRemove]))
     expect(readFileSync(script, 'utf8')).toMatch(/update-alternatives --.*resources\/cli\/bin\/gatehouse'/)
 })
 

@@ -31,8 +31,8 @@ export async function addCli(resources: string, platform: string, arch: string):
   const [node, command] = platform === 'win32' ? ['node.exe', 'gatehouse.cmd'] : ['node', 'gatehouse']
   await cp(join(fetchNode(spec), 'bin', node), join(folder, node))
   // The Windows package has no license file.
-  const licensed = fetchNode(platform === 'win32' ? nodePackages['linux-x64'] : spec)
-  await cp(join(licensed, 'LICENSE'), join(folder, 'LICENSE.node.txt'))
+  const licenseDir = fetchNode(platform === 'win32' ? nodePackages['linux-x64'] : spec)
+  await cp(join(licenseDir, 'LICENSE'), join(folder, 'LICENSE.node.txt'))
   await mkdir(join(folder, 'bin'))
   await writeFile(join(folder, 'bin', command), launcher, { mode: 0o755 })
 }

@@ -5,19 +5,19 @@ import { root } from '../root.ts'
 
 export type Section = Readonly<Record<string, unknown>>
 
-export async function configuration(): Promise<Section> {
+export async function readConfiguration(): Promise<Section> {
   return parse(await readFile(join(root, 'electron-builder.yml'), 'utf8')) as Section
 }
 
 /** Writes a copy of electron-builder.yml with overrides applied. A null value removes a section. */
-export async function writeConfiguration(file: string, changes: Section): Promise<void> {
-  const changed: Record<string, unknown> = { ...(await configuration()) }
-  for (const [name, value] of Object.entries(changes)) {
-    if (value === null) delete changed[name]
-    else if (isSection(value) && isSection(changed[name])) changed[name] = { ...changed[name], ...value }
-    else changed[name] = value
+export async function writeConfiguration(file: string, overrides: Section): Promise<void> {
+  const merged: Record<string, unknown> = { ...(await readConfiguration()) }
+  for (const [name, value] of Object.entries(overrides)) {
+    if (value === null) delete merged[name]
+    else if (isSection(value) && isSection(merged[name])) merged[name] = { ...merged[name], ...value }
+    else merged[name] = value
   }
-  await writeFile(file, JSON.stringify(changed, null, 2))
+  await writeFile(file, JSON.stringify(merged, null, 2))
 }
 
 function isSection(value: unknown): value is Section {

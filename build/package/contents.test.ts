@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import type { Packed } from './asar.ts'
-import { archiveBudget, contentFaults } from './contents.ts'
+import type { AsarFile } from './asar.ts'
+import { maxArchiveBytes, validateContents } from './contents.ts'
 
-const file = (path: string, text = 'x'): Packed => ({ path, content: Buffer.from(text), isIntact: true })
-const whole: readonly Packed[] = [
+const file = (path: string, text = 'x'): AsarFile => ({ path, content: Buffer.from(text), isIntact: true })
+const validFiles: readonly AsarFile[] = [
   file('LICENSE'),
   file('package.json', '{"name":"gatehouse","main":"dist/main/index.js"}'),
   file('dist/licences.txt'),
@@ -14,20 +14,20 @@ const whole: readonly Packed[] = [
   file('dist/preload/index.cjs'),
   file('dist/renderer/index.html'),
 ]
-const place = { folders: ['/build/gatehouse', '/home/builder'] }
-const faultsWith = (...more: readonly Packed[]): readonly string[] =>
-  contentFaults([...whole, ...more], place)
+const machine = { folders: ['/build/gatehouse', '/home/builder'] }
+const validateWith = (...files: readonly AsarFile[]): readonly string[] =>
+  validateContents([...validFiles, ...files], machine)
 
 it('accepts a minimal valid archive', () => {
-  expect(faultsWith()).toEqual([])
+  expect(validateWith()).toEqual([])
 })
 
 it('reports each missing required file', () => {
-  for (const { path } of whole)
+  for (const { path } of validFiles)
     expect(
-      contentFaults(
-        whole.filter(one => one.path !== path),
-        place,
+      validateContents(
+        validFiles.filter(entry => entry.path !== path),
+        machine,
       ),
     ).toContain(`${path} is missing`)
 })
@@ -52,13 +52,13 @@ it.each([
   ['dist/renderer/a.js', 'eval("1")', 'makes code of text'],
   ['dist/renderer/a.js', 'new Function("return this")', 'makes code of text'],
   ['dist/renderer/a.js', 'node.insertAdjacentHTML("beforeend", x)', 'makes markup of text'],
-])('%s with %j %s', (path, text, fault) => {
-  expect(faultsWith(file(path, text)).join('\n')).toContain(`${path} ${fault}`)
+])('%s with %j %s', (path, text, message) => {
+  expect(validateWith(file(path, text)).join('\n')).toContain(`${path} ${message}`)
 })
 
 it('ignores text that only resembles a secret or eval', () => {
   expect(
-    faultsWith(
+    validateWith(
       file('dist/renderer/a.js', '/-----BEGIN [A-Z ]*PRIVATE KEY-----/; retrieval(1); medieval (2)'),
       file('dist/renderer/b.js', 'class A{f(){return this.eval(1,2)}eval(t,n){return t}}'),
     ),
@@ -66,13 +66,15 @@ it('ignores text that only resembles a secret or eval', () => {
 })
 
 it('reports extra package.json fields and hash mismatches', () => {
-  const more = whole.map(one => (one.path === 'package.json' ? file('package.json', '{"scripts":{}}') : one))
-  expect(contentFaults(more, place)).toEqual(['package.json has the field scripts'])
-  expect(faultsWith({ ...file('dist/main/a.js'), isIntact: false })).toHaveLength(1)
+  const files = validFiles.map(entry =>
+    entry.path === 'package.json' ? file('package.json', '{"scripts":{}}') : entry,
+  )
+  expect(validateContents(files, machine)).toEqual(['package.json has the field scripts'])
+  expect(validateWith({ ...file('dist/main/a.js'), isIntact: false })).toHaveLength(1)
 })
 
 it('enforces the archive size limit', () => {
-  expect(faultsWith(file('dist/main/a.js', 'x'.repeat(archiveBudget))).join()).toContain(
+  expect(validateWith(file('dist/main/a.js', 'x'.repeat(maxArchiveBytes))).join()).toContain(
     'bytes are more than',
   )
 })

@@ -1,9 +1,9 @@
-import type { Packed } from './asar.ts'
+import type { AsarFile } from './asar.ts'
 
 /** Size limit for the archive, with some room for growth. */
-export const archiveBudget = 12 * 1024 * 1024
+export const maxArchiveBytes = 12 * 1024 * 1024
 
-const required = [
+const requiredFiles = [
   'LICENSE',
   'package.json',
   'dist/licences.txt',
@@ -15,8 +15,9 @@ const required = [
   'dist/renderer/index.html',
 ]
 
-const shipped = /(^LICENSE|^package\.json|^dist\/.*\.(js|cjs|css|html|svg|png|woff2|wasm|txt|json|json\.gz))$/
-const forbidden: readonly (readonly [RegExp, string])[] = [
+const allowedFilePattern =
+  /(^LICENSE|^package\.json|^dist\/.*\.(js|cjs|css|html|svg|png|woff2|wasm|txt|json|json\.gz))$/
+const forbiddenFiles: readonly (readonly [RegExp, string])[] = [
   [/(^|\/)node_modules\//, 'an installed package'],
   [/\.map$/, 'a source map'],
   [/\.[cm]?tsx?$/, 'a source'],
@@ -24,7 +25,7 @@ const forbidden: readonly (readonly [RegExp, string])[] = [
   [/(^|\/)\.[^/]/, 'a hidden file'],
 ]
 
-const secrets: readonly (readonly [RegExp, string])[] = [
+const secretPatterns: readonly (readonly [RegExp, string])[] = [
   [/-----BEGIN [A-Z ]*PRIVATE KEY-----\s*[A-Za-z0-9+/]{24}/, 'a private key'],
   [/\beyJ[\w-]{16,}\.eyJ[\w-]{16,}\.[\w-]{16,}/, 'a signed token'],
   [/\bgh[pousr]_[A-Za-z0-9]{36}\b|\bgithub_pat_\w{40,}/, 'a GitHub token'],
@@ -33,8 +34,8 @@ const secrets: readonly (readonly [RegExp, string])[] = [
   [/\bxox[abprs]-[\w-]{20,}/, 'a Slack token'],
 ]
 
-const code = /\.(js|cjs|html|css)$/
-const metadata = [
+const codeFilePattern = /\.(js|cjs|html|css)$/
+const allowedPackageFields = [
   'name',
   'productName',
   'version',
@@ -47,47 +48,51 @@ const metadata = [
   'main',
 ]
 
-export interface BuildPlace {
+export interface BuildMachine {
   /** Paths on the build machine that must not leak into the bundles. */
   readonly folders: readonly string[]
 }
 
 /** Returns one message for each problem in the archive. */
-export function contentFaults(packed: readonly Packed[], place: BuildPlace): readonly string[] {
-  const faults: string[] = []
-  const paths = new Set(packed.map(({ path }) => path))
-  for (const path of required) if (!paths.has(path)) faults.push(`${path} is missing`)
-  for (const one of packed) {
-    const kind = forbidden.find(([pattern]) => pattern.test(one.path))?.[1]
-    if (kind !== undefined) faults.push(`${one.path} is ${kind}`)
-    else if (!shipped.test(one.path)) faults.push(`${one.path} is of no kind that ships`)
-    if (!one.isIntact) faults.push(`${one.path} is not what the header’s hash says`)
-    if (one.content.length === 0) faults.push(`${one.path} is empty`)
-    if (code.test(one.path)) faults.push(...codeFaults(one, place))
+export function validateContents(files: readonly AsarFile[], machine: BuildMachine): readonly string[] {
+  const errors: string[] = []
+  const paths = new Set(files.map(({ path }) => path))
+  for (const path of requiredFiles) if (!paths.has(path)) errors.push(`${path} is missing`)
+  for (const file of files) {
+    const kind = forbiddenFiles.find(([pattern]) => pattern.test(file.path))?.[1]
+    if (kind !== undefined) errors.push(`${file.path} is ${kind}`)
+    else if (!allowedFilePattern.test(file.path)) errors.push(`${file.path} is of no kind that ships`)
+    if (!file.isIntact) errors.push(`${file.path} is not what the header’s hash says`)
+    if (file.content.length === 0) errors.push(`${file.path} is empty`)
+    if (codeFilePattern.test(file.path)) errors.push(...validateCode(file, machine))
   }
-  const bytes = packed.reduce((sum, { content }) => sum + content.length, 0)
-  if (bytes > archiveBudget) faults.push(`${bytes} bytes are more than ${archiveBudget}`)
-  return [...faults, ...packageFaults(packed)]
+  const bytes = files.reduce((sum, { content }) => sum + content.length, 0)
+  if (bytes > maxArchiveBytes) errors.push(`${bytes} bytes are more than ${maxArchiveBytes}`)
+  return [...errors, ...validatePackageJson(files)]
 }
 
-function codeFaults({ path, content }: Packed, place: BuildPlace): readonly string[] {
+function validateCode({ path, content }: AsarFile, machine: BuildMachine): readonly string[] {
   const text = content.toString('utf8')
-  const faults = secrets.filter(([pattern]) => pattern.test(text)).map(([, what]) => `${path} holds ${what}`)
-  if (/[#@] ?sourceMappingURL=/.test(text)) faults.push(`${path} names a source map`)
-  for (const folder of place.folders) if (text.includes(folder)) faults.push(`${path} names ${folder}`)
+  const errors = secretPatterns
+    .filter(([pattern]) => pattern.test(text))
+    .map(([, description]) => `${path} holds ${description}`)
+  if (/[#@] ?sourceMappingURL=/.test(text)) errors.push(`${path} names a source map`)
+  for (const folder of machine.folders) if (text.includes(folder)) errors.push(`${path} names ${folder}`)
   if (path.startsWith('dist/renderer/') || path.startsWith('dist/preload/')) {
     // The Content Security Policy would block these at runtime. Methods named `eval` are allowed.
     if (/(?<!\.)\beval\s*\((?![^()]*\)\s*\{)|\bnew Function\b|\bFunction\s*\(\s*["'`]/.test(text))
-      faults.push(`${path} makes code of text`)
+      errors.push(`${path} makes code of text`)
     if (/\bdocument\.write\b|\.insertAdjacentHTML\b|\.outerHTML\s*=[^=]/.test(text))
-      faults.push(`${path} makes markup of text`)
+      errors.push(`${path} makes markup of text`)
   }
-  return faults
+  return errors
 }
 
-function packageFaults(packed: readonly Packed[]): readonly string[] {
-  const file = packed.find(({ path }) => path === 'package.json')
+function validatePackageJson(files: readonly AsarFile[]): readonly string[] {
+  const file = files.find(({ path }) => path === 'package.json')
   if (file === undefined) return []
   const fields = Object.keys(JSON.parse(file.content.toString('utf8')) as object)
-  return fields.filter(name => !metadata.includes(name)).map(name => `package.json has the field ${name}`)
+  return fields
+    .filter(name => !allowedPackageFields.includes(name))
+    .map(name => `package.json has the field ${name}`)
 }

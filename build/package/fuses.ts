@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs'
 import { open, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { FuseState, FuseV1Options, getCurrentFuseWire } from '@electron/fuses'
-import { configuration, type Section } from './configuration.ts'
-import { dummyMark } from './runtime.ts'
+import { readConfiguration, type Section } from './configuration.ts'
+import { dummyHeader } from './runtime.ts'
 
-const fuseOfOption: Readonly<Record<string, FuseV1Options>> = {
+const fusesByOption: Readonly<Record<string, FuseV1Options>> = {
   runAsNode: FuseV1Options.RunAsNode,
   enableCookieEncryption: FuseV1Options.EnableCookieEncryption,
   enableNodeOptionsEnvironmentVariable: FuseV1Options.EnableNodeOptionsEnvironmentVariable,
@@ -16,53 +16,53 @@ const fuseOfOption: Readonly<Record<string, FuseV1Options>> = {
 }
 
 /** Returns the fuses configured in electron-builder.yml, with overrides applied. */
-export async function wantedFuses(changes: Section): Promise<ReadonlyMap<FuseV1Options, boolean>> {
-  const { electronFuses } = await configuration()
-  const fuses = { ...(electronFuses as Section), ...(changes.electronFuses as Section) }
+export async function readExpectedFuses(overrides: Section): Promise<ReadonlyMap<FuseV1Options, boolean>> {
+  const { electronFuses } = await readConfiguration()
+  const fuses = { ...(electronFuses as Section), ...(overrides.electronFuses as Section) }
   return new Map(
     Object.entries(fuses as Readonly<Record<string, boolean>>).flatMap(([option, value]) => {
-      const fuse = fuseOfOption[option]
+      const fuse = fusesByOption[option]
       return fuse === undefined ? [] : [[fuse, value] as const]
     }),
   )
 }
 
-export async function isDummy(program: string): Promise<boolean> {
+export async function isDummy(executable: string): Promise<boolean> {
   // A macOS app is a folder.
-  if (program.endsWith('.app')) return false
-  const file = await open(program)
+  if (executable.endsWith('.app')) return false
+  const file = await open(executable)
   try {
     const { buffer, bytesRead } = await file.read(
-      Buffer.alloc(dummyMark.length * 2),
+      Buffer.alloc(dummyHeader.length * 2),
       0,
-      dummyMark.length * 2,
+      dummyHeader.length * 2,
       0,
     )
-    return buffer.subarray(0, bytesRead).toString('utf8').startsWith(dummyMark)
+    return buffer.subarray(0, bytesRead).toString('utf8').startsWith(dummyHeader)
   } finally {
     await file.close()
   }
 }
 
 /** Finds the executables of the unpacked apps in electron-builder's output folder. */
-export async function packedPrograms(release: string): Promise<readonly string[]> {
-  const folders = (await readdir(release)).filter(name => /(-unpacked|^mac.*)$/.test(name))
+export async function findExecutables(releaseDir: string): Promise<readonly string[]> {
+  const folders = (await readdir(releaseDir)).filter(name => /(-unpacked|^mac.*)$/.test(name))
   return folders
     .flatMap(name =>
-      ['gatehouse', 'Gatehouse.exe', 'Gatehouse.app'].map(program => join(release, name, program)),
+      ['gatehouse', 'Gatehouse.exe', 'Gatehouse.app'].map(executable => join(releaseDir, name, executable)),
     )
     .filter(existsSync)
 }
 
 /** Returns one message for each fuse that differs from the configuration. */
-export async function wrongFuses(program: string, changes: Section = {}): Promise<readonly string[]> {
-  const wire = await getCurrentFuseWire(program)
-  return [...(await wantedFuses(changes))].flatMap(([fuse, on]) => {
+export async function validateFuses(executable: string, overrides: Section = {}): Promise<readonly string[]> {
+  const wire = await getCurrentFuseWire(executable)
+  return [...(await readExpectedFuses(overrides))].flatMap(([fuse, isEnabled]) => {
     const state = wire[fuse]
-    const wanted = on ? FuseState.ENABLE : FuseState.DISABLE
+    const expected = isEnabled ? FuseState.ENABLE : FuseState.DISABLE
     const name = FuseV1Options[fuse]
-    return state === wanted
+    return state === expected
       ? []
-      : [`${program}: fuse ${name} is ${String(state)}, wanted ${on ? 'on' : 'off'}`]
+      : [`${executable}: fuse ${name} is ${String(state)}, wanted ${isEnabled ? 'on' : 'off'}`]
   })
 }

@@ -1,5 +1,5 @@
 import type { Section } from './configuration.ts'
-import { macSigning } from './signing.ts'
+import { getMacSigningOptions } from './signing.ts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 
@@ -9,7 +9,7 @@ export function releaseConfiguration(
   env: Environment,
   warn: (line: string) => void,
 ): Section {
-  const mac = macSigning(platform, env, warn)
+  const mac = getMacSigningOptions(platform, env, warn)
   const isAdHoc = mac.identity === '-'
   const url = env.GATEHOUSE_UPDATE_URL
   if (url && URL.parse(url)?.protocol !== 'https:')

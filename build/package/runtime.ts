@@ -5,19 +5,19 @@ import { join } from 'node:path'
  * Electron's default fuse wire: sentinel, version, length, and one digit per fuse. Lets the fuse step run on
  * the dummy executable.
  */
-const unsetFuses = 'dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX\u0001\u0009101100010'
+const defaultFuseWire = 'dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX\u0001\u0009101100010'
 
 /** Identifies the dummy executable. */
-export const dummyMark = '#!/bin/sh\n# Not Electron: a stand-in that holds its place in an unpacked app.\n'
+export const dummyHeader = '#!/bin/sh\n# Not Electron: a stand-in that holds its place in an unpacked app.\n'
 
 /** Creates a placeholder with the layout of Electron's Linux distribution. */
-export async function dummyRuntime(folder: string): Promise<string> {
+export async function createDummyRuntime(folder: string): Promise<string> {
   await rm(folder, { recursive: true, force: true })
   await mkdir(join(folder, 'locales'), { recursive: true })
   await mkdir(join(folder, 'resources'))
   await writeFile(
     join(folder, 'electron'),
-    `${dummyMark}echo "This app was packed without Electron." >&2\nexit 1\n${unsetFuses}\n`,
+    `${dummyHeader}echo "This app was packed without Electron." >&2\nexit 1\n${defaultFuseWire}\n`,
   )
   await chmod(join(folder, 'electron'), 0o755)
   await writeFile(join(folder, 'version'), '0.0.0-dummy')

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { macSigning } from './signing.ts'
+import { getMacSigningOptions } from './signing.ts'
 
 const apple = { APPLE_API_KEY: 'k', APPLE_API_KEY_ID: 'i', APPLE_API_ISSUER: 's' }
 it.each([
@@ -10,9 +10,9 @@ it.each([
   ['darwin', { CSC_LINK: '' }, { identity: '-', hardenedRuntime: false, notarize: false }, 'NOT signed'],
   ['darwin', { CSC_LINK: 'file' }, { notarize: false }, 'NOT notarised'],
   ['darwin', { CSC_NAME: 'name', ...apple }, { notarize: true }, ''],
-] as const)('on %s with %j, returns %j and warns "%s"', (platform, env, expected, heard) => {
-  const said: string[] = []
-  expect(macSigning(platform, env, line => said.push(line))).toEqual(expected)
-  expect(said).toHaveLength(heard === '' ? 0 : 1)
-  expect(said.join()).toContain(heard)
+] as const)('on %s with %j, returns %j and warns "%s"', (platform, env, expected, warning) => {
+  const warnings: string[] = []
+  expect(getMacSigningOptions(platform, env, line => warnings.push(line))).toEqual(expected)
+  expect(warnings).toHaveLength(warning === '' ? 0 : 1)
+  expect(warnings.join()).toContain(warning)
 })

@@ -4,11 +4,11 @@ import { bundleIfStale } from '../bundle.ts'
 import { run } from '../run-tool.ts'
 
 await bundleIfStale()
-const missing = await ensureBrowser()
-if (missing !== null) console.error(`No browser for the benchmarks that need one: ${missing}`)
-const finished = await run(process.execPath, [
+const browserError = await ensureBrowser()
+if (browserError !== null) console.error(`No browser for the benchmarks that need one: ${browserError}`)
+const result = await run(process.execPath, [
   '--disable-warning=ExperimentalWarning',
   'test/bench/run.ts',
   ...process.argv.slice(2),
 ])
-process.exit(finished.code)
+process.exit(result.code)

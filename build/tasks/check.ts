@@ -3,19 +3,19 @@ import { readFile } from 'node:fs/promises'
 import { constants, setPriority } from 'node:os'
 import { join } from 'node:path'
 import { root } from '../root.ts'
-import { type Finished, run, runPackage } from '../run-tool.ts'
+import { type RunResult, run, runPackage } from '../run-tool.ts'
 
-const longestFile = 500
+const maxFileLines = 500
 
 if (process.argv.includes('--low-priority')) setPriority(constants.priority.PRIORITY_LOW)
 
 /** TypeScript checks a file again only if its content or that of a dependency has changed. */
-function incremental(project: string): readonly string[] {
+function incrementalFlags(project: string): readonly string[] {
   return ['--incremental', '--tsBuildInfoFile', `node_modules/.cache/types/${project}.json`]
 }
 
 const quiet = { quiet: true }
-const checks: Readonly<Record<string, () => Promise<Finished>>> = {
+const checks: Readonly<Record<string, () => Promise<RunResult>>> = {
   ...Object.fromEntries(
     ['shared', 'main', 'preload', 'renderer', 'test', 'build'].map(project => [
       `types of ${project}`,
@@ -23,7 +23,7 @@ const checks: Readonly<Record<string, () => Promise<Finished>>> = {
       () =>
         runPackage(
           'tsc',
-          ['-p', project, '--pretty', 'false', '--singleThreaded', ...incremental(project)],
+          ['-p', project, '--pretty', 'false', '--singleThreaded', ...incrementalFlags(project)],
           quiet,
         ),
     ]),
@@ -36,41 +36,42 @@ const checks: Readonly<Record<string, () => Promise<Finished>>> = {
       quiet,
     ),
   'dead code': () => runPackage('knip', ['--no-progress'], quiet),
-  sizes,
-  wording,
+  sizes: checkSizes,
+  wording: checkWording,
 }
 
 /** Runs `findErrors` on each matching file. Avoids `git grep -P`, which some Git builds do not support. */
 async function scan(
   isIncluded: (name: string) => boolean,
-  faultsOf: (name: string, lines: readonly string[]) => readonly string[],
-): Promise<Finished> {
+  findErrors: (name: string, lines: readonly string[]) => readonly string[],
+): Promise<RunResult> {
   const start = Date.now()
-  const listed = await run('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], quiet)
-  if (listed.code !== 0) return listed
-  const faults: string[] = []
-  for (const name of listed.output.split('\0').filter(isIncluded)) {
+  const fileList = await run('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], quiet)
+  if (fileList.code !== 0) return fileList
+  const errors: string[] = []
+  for (const name of fileList.output.split('\0').filter(isIncluded)) {
     const text = await readFile(join(root, name), 'utf8').catch(() => '')
-    faults.push(...faultsOf(name, text.split('\n')))
+    errors.push(...findErrors(name, text.split('\n')))
   }
   return {
-    code: faults.length === 0 ? 0 : 1,
-    output: faults.join('\n'),
+    code: errors.length === 0 ? 0 : 1,
+    output: errors.join('\n'),
     seconds: (Date.now() - start) / 1000,
   }
 }
 
-function sizes(): Promise<Finished> {
+function checkSizes(): Promise<RunResult> {
   return scan(
     name => /\.(ts|tsx|mjs|css|go)$/.test(name),
     (name, { length }) =>
-      length > longestFile ? [`${name} has ${length} lines. The limit is ${longestFile}.`] : [],
+      length > maxFileLines ? [`${name} has ${length} lines. The limit is ${maxFileLines}.`] : [],
   )
 }
 
 /** Rejects phrases and stray editing marks in messages and docs. Comments are not checked. */
-function wording(): Promise<Finished> {
-  const rejected = /\b(anew|mistake of (ours|Gatehouse)|cannot be told|is said|[Ww]hoever|[Nn]obody)\b|[⏎␤]/
+function checkWording(): Promise<RunResult> {
+  const bannedPattern =
+    /\b(anew|mistake of (ours|Gatehouse)|cannot be told|is said|[Ww]hoever|[Nn]obody)\b|[⏎␤]/
   const withoutComment = (line: string): string => line.replace(/^\s*(\/?\*|\{\/\*).*|\/\/.*/, '')
   return scan(
     name =>
@@ -78,16 +79,16 @@ function wording(): Promise<Finished> {
       !/\.(test\.tsx?|fixture\.ts|css|png)$/.test(name),
     (name, lines) =>
       lines.flatMap((line, index) =>
-        rejected.test(withoutComment(line)) ? [`${name}:${index + 1}:${line}`] : [],
+        bannedPattern.test(withoutComment(line)) ? [`${name}:${index + 1}:${line}`] : [],
       ),
   )
 }
 
 const results = await Promise.all(
-  Object.entries(checks).map(async ([name, check]) => ({ name, finished: await check() })),
+  Object.entries(checks).map(async ([name, check]) => ({ name, result: await check() })),
 )
-for (const { name, finished } of results) {
-  console.log(`${finished.code === 0 ? 'ok    ' : 'FAILED'} ${name} (${finished.seconds.toFixed(1)} s)`)
-  if (finished.code !== 0) console.log(finished.output.trim().slice(0, 12_000))
+for (const { name, result } of results) {
+  console.log(`${result.code === 0 ? 'ok    ' : 'FAILED'} ${name} (${result.seconds.toFixed(1)} s)`)
+  if (result.code !== 0) console.log(result.output.trim().slice(0, 12_000))
 }
-process.exit(results.every(({ finished }) => finished.code === 0) ? 0 : 1)
+process.exit(results.every(({ result }) => result.code === 0) ? 0 : 1)

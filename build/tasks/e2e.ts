@@ -1,12 +1,12 @@
 // All browser tests that need no real cluster. --skip-journeys omits those that `npm test` runs.
 import { bundleIfStale } from '../bundle.ts'
-import { playwright } from '../suites.ts'
-import { finish } from '../tally.ts'
+import { runPlaywright } from '../suites.ts'
+import { reportTotals } from '../tally.ts'
 
 const args = process.argv.slice(2)
 const filters = args.filter(arg => arg !== '--skip-journeys')
 await bundleIfStale()
-await finish(
+await reportTotals(
   'e2e',
-  await playwright(args.includes('--skip-journeys') ? ['sample'] : ['journeys', 'sample'], filters),
+  await runPlaywright(args.includes('--skip-journeys') ? ['sample'] : ['journeys', 'sample'], filters),
 )

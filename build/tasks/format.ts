@@ -1,4 +1,4 @@
 import { runPackage } from '../run-tool.ts'
 
-const finished = await runPackage('biome', ['check', '--write', '--colors=off'])
-process.exit(finished.code)
+const result = await runPackage('biome', ['check', '--write', '--colors=off'])
+process.exit(result.code)

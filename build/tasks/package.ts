@@ -7,18 +7,18 @@ import { bundle } from '../bundle.ts'
 import { electronPackage, ensureElectron } from '../electron.ts'
 import { writeLinuxScripts } from '../package/cli.ts'
 import { writeConfiguration } from '../package/configuration.ts'
-import { isDummy, packedPrograms, wrongFuses } from '../package/fuses.ts'
+import { findExecutables, isDummy, validateFuses } from '../package/fuses.ts'
 import { emptySigningVariables, releaseConfiguration } from '../package/release.ts'
 import { stage } from '../package/stage.ts'
-import { packOnDummy } from '../package/unpacked.ts'
+import { packWithDummyRuntime } from '../package/unpacked.ts'
 import { root } from '../root.ts'
 import { runPackage } from '../run-tool.ts'
 
-const release = join(root, 'release')
-const own = new Set(['--installers', '--dummy'])
+const releaseDir = join(root, 'release')
+const taskFlags = new Set(['--installers', '--dummy'])
 const wantsInstallers = process.argv.includes('--installers')
 /** Remaining arguments are passed to electron-builder, e.g. `--arm64`. */
-const others = process.argv.slice(2).filter(arg => !own.has(arg))
+const builderArgs = process.argv.slice(2).filter(arg => !taskFlags.has(arg))
 
 if (wantsInstallers && process.platform === 'linux' && !process.env.GATEHOUSE_HOMEPAGE) {
   console.error(
@@ -27,53 +27,53 @@ if (wantsInstallers && process.platform === 'linux' && !process.env.GATEHOUSE_HO
   process.exit(2)
 }
 for (const name of emptySigningVariables(process.env)) delete process.env[name]
-const changes = releaseConfiguration(process.platform, process.env, console.error)
+const overrides = releaseConfiguration(process.platform, process.env, console.error)
 
 /** Uses the local Electron, except for installers: electron-builder downloads one for each architecture. */
-async function packOn(runtime: string): Promise<number> {
-  await stage(join(release, 'app'))
-  const config = join(release, 'builder.json')
+async function packWithElectron(runtime: string): Promise<number> {
+  await stage(join(releaseDir, 'app'))
+  const config = join(releaseDir, 'builder.json')
   await writeConfiguration(config, {
-    ...changes,
-    ...(await writeLinuxScripts(release)),
+    ...overrides,
+    ...(await writeLinuxScripts(releaseDir)),
     ...(wantsInstallers ? {} : { electronDist: runtime }),
   })
-  const kind = wantsInstallers ? [] : ['--dir']
-  const args = ['--publish', 'never', '--config', config, ...kind, ...others]
+  const targetArgs = wantsInstallers ? [] : ['--dir']
+  const args = ['--publish', 'never', '--config', config, ...targetArgs, ...builderArgs]
   return (await runPackage('electron-builder', args)).code
 }
 
 async function pack(): Promise<number> {
   const runtime = process.argv.includes('--dummy') ? null : await ensureElectron()
-  if (runtime !== null) return packOn(join(electronPackage, 'dist'))
+  if (runtime !== null) return packWithElectron(join(electronPackage, 'dist'))
   console.error('Electron is not available.')
   if (wantsInstallers) {
     console.error('Cannot build installers without Electron.')
     return 1
   }
   console.error('Packaging with a dummy runtime. The app will not run.')
-  return (await packOnDummy(release, { changes })).code
+  return (await packWithDummyRuntime(releaseDir, { changes: overrides })).code
 }
 
 /** Returns the number of executables with incorrect fuses. */
 async function checkFuses(): Promise<number> {
-  let wrong = 0
-  for (const program of await packedPrograms(release)) {
-    if (await isDummy(program)) {
-      console.error(`Skipping the fuse check: ${program} is a dummy executable.`)
+  let failures = 0
+  for (const executable of await findExecutables(releaseDir)) {
+    if (await isDummy(executable)) {
+      console.error(`Skipping the fuse check: ${executable} is a dummy executable.`)
       continue
     }
-    const faults = await wrongFuses(program, changes)
-    for (const fault of faults) console.error(fault)
-    if (faults.length === 0) console.error(`Fuses of ${program} match electron-builder.yml.`)
-    else wrong += 1
+    const errors = await validateFuses(executable, overrides)
+    for (const error of errors) console.error(error)
+    if (errors.length === 0) console.error(`Fuses of ${executable} match electron-builder.yml.`)
+    else failures += 1
   }
-  return wrong
+  return failures
 }
 
 await bundle()
-await rm(release, { recursive: true, force: true })
-await mkdir(release)
+await rm(releaseDir, { recursive: true, force: true })
+await mkdir(releaseDir)
 const code = await pack()
 if (code !== 0) console.error('Packaging failed. See the output above.')
 process.exit(code === 0 && (await checkFuses()) === 0 ? 0 : 1)

@@ -58,8 +58,8 @@ async function editReplicas(page: Page): Promise<void> {
   await view.getByRole('button', { name: /^Dry run/ }).click()
 }
 
-const missing = await ensureBrowser()
-if (missing !== null) throw new Error(missing)
+const browserError = await ensureBrowser()
+if (browserError !== null) throw new Error(browserError)
 await bundleIfStale()
 const browser = await chromium.launch(launchOptions)
 const app = await startApp()

@@ -10,10 +10,10 @@ import { ensureBrowser } from '../browser.ts'
 import { bundleIfStale } from '../bundle.ts'
 import { run, runPackage } from '../run-tool.ts'
 
-const built = await run(process.execPath, ['test/cluster/build.mjs'])
-if (built.code !== 0) {
+const build = await run(process.execPath, ['test/cluster/build.mjs'])
+if (build.code !== 0) {
   console.error('The soak needs the test cluster, which could not be built (see above).')
-  process.exit(built.code)
+  process.exit(build.code)
 }
 if (process.argv.includes('--tests')) {
   const options = { env: { GATEHOUSE_SOAK: '1' } }
@@ -26,18 +26,18 @@ if (process.argv.includes('--install'))
   process.exit((await run(process.execPath, ['test/soak/install.ts'])).code)
 // Compares the admission library directly with the API server, so no bundle or browser is needed.
 if (process.argv.includes('--fuzz')) {
-  const fuzzed = await run(process.execPath, [
+  const result = await run(process.execPath, [
     '--disable-warning=ExperimentalWarning',
     'test/soak/admission.ts',
     ...process.argv.slice(2),
   ])
-  process.exit(fuzzed.code)
+  process.exit(result.code)
 }
 if (process.argv.includes('--engines'))
   process.exit((await run(process.execPath, ['test/oracles/run.ts', ...process.argv.slice(2)])).code)
 if (process.argv.includes('--validation')) {
   const seed = process.env.VALIDATION_SEED ?? String(Date.now() % 1_000_000_000)
-  const validated = await runPackage(
+  const result = await runPackage(
     'vitest',
     ['run', '--project', 'live', 'live/validation', '-t', 'mistakes'],
     {
@@ -48,44 +48,44 @@ if (process.argv.includes('--validation')) {
       },
     },
   )
-  process.exit(validated.code)
+  process.exit(result.code)
 }
 if (process.argv.includes('--access')) {
   const seed = process.env.ACCESS_SEED ?? String(Date.now() % 1_000_000_000)
-  const compared = await runPackage(
+  const result = await runPackage(
     'vitest',
     ['run', '--project', 'live', 'live/permissions', '-t', '^accessModel '],
     {
       env: { ACCESS_SEED: seed, ACCESS_COUNT: process.env.ACCESS_COUNT ?? '5000' },
     },
   )
-  process.exit(compared.code)
+  process.exit(result.code)
 }
 if (process.argv.includes('--apply')) {
   const seed = process.env.APPLY_SEED ?? String(Date.now() % 1_000_000_000)
-  const applied = await runPackage(
+  const result = await runPackage(
     'vitest',
     ['run', '--project', 'live', 'live/writing', '-t', '^(applyRandom|writesEdits) '],
     {
       env: { APPLY_SEED: seed, APPLY_COUNT: process.env.APPLY_COUNT ?? '5000' },
     },
   )
-  process.exit(applied.code)
+  process.exit(result.code)
 }
 await bundleIfStale()
 if (process.argv.includes('--streams')) {
-  const streamed = await run(process.execPath, [
+  const result = await run(process.execPath, [
     '--disable-warning=ExperimentalWarning',
     'test/soak/streams.ts',
     ...process.argv.slice(2),
   ])
-  process.exit(streamed.code)
+  process.exit(result.code)
 }
-const missing = await ensureBrowser()
-if (missing !== null) console.error(`No browser is available: ${missing}`)
-const finished = await run(process.execPath, [
+const browserError = await ensureBrowser()
+if (browserError !== null) console.error(`No browser is available: ${browserError}`)
+const soak = await run(process.execPath, [
   '--disable-warning=ExperimentalWarning',
   'test/soak/run.ts',
   ...process.argv.slice(2),
 ])
-process.exit(finished.code)
+process.exit(soak.code)

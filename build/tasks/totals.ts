@@ -1,5 +1,5 @@
 // Adds up the saved totals of the named test runs.
-import { add, finish, none, readTotals } from '../tally.ts'
+import { addTotals, emptyTotals, readTotals, reportTotals } from '../tally.ts'
 
 const parts = await Promise.all(process.argv.slice(2).map(readTotals))
-await finish('all', parts.reduce(add, none))
+await reportTotals('all', parts.reduce(addTotals, emptyTotals))

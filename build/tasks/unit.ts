@@ -1,6 +1,6 @@
 import { bundleIfStale } from '../bundle.ts'
-import { vitest } from '../suites.ts'
-import { finish } from '../tally.ts'
+import { runVitestProject } from '../suites.ts'
+import { reportTotals } from '../tally.ts'
 
 await bundleIfStale()
-await finish('unit', await vitest('unit', process.argv.slice(2)))
+await reportTotals('unit', await runVitestProject('unit', process.argv.slice(2)))

@@ -1,23 +1,27 @@
 import { createInterface } from 'node:readline/promises'
 import { type Command, Option } from 'commander'
-import { nameOf } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/place.ts'
 import type { Consequence, Plan, PlanStep, Run } from '#shared/ipc/index.ts'
-import { counted } from '#shared/text/index.ts'
-import { diffOf } from './diff.ts'
-import { EndWith, WrongCommand } from './ending.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { formatDiff } from './diff.ts'
+import { ExitError, UsageError } from './ending.ts'
 import { printImpact } from './impact.ts'
 import { type ManifestOptions, withManifestOptions, withPlan } from './manifests.ts'
 import { printUnmatchedReadOnlyEntries } from './readOnlyNotes.ts'
 import type { OpenedSource } from './session.ts'
-import { hanging, oneLine, printError } from './terminal.ts'
+import { hangingIndent, oneLine, printError } from './terminal.ts'
 
 interface ApplyOptions extends ManifestOptions {
   readonly dryRun: 'server' | 'none'
   readonly yes: boolean
 }
 
-export function addApply(program: Command, version: string, source: (command: Command) => Command): void {
-  withManifestOptions(source(program.command('apply')))
+export function addApply(
+  program: Command,
+  version: string,
+  addSourceOptions: (command: Command) => Command,
+): void {
+  withManifestOptions(addSourceOptions(program.command('apply')))
     .description('preview manifests, ask for confirmation, and apply them')
     .addOption(
       new Option('--dry-run <mode>', 'use "server" to preview the changes without applying them')
@@ -34,81 +38,83 @@ export function addApply(program: Command, version: string, source: (command: Co
 
 /** @throws ExitError with code 1 if a write or its dry run failed */
 async function apply(options: ApplyOptions, version: string): Promise<void> {
-  const isDry = options.dryRun === 'server'
-  const asksOnInput = !isDry && !options.yes
-  if (asksOnInput && (options.filename?.includes('-') || !process.stdin.isTTY))
-    throw new WrongCommand(
-      'Cannot prompt for confirmation. Use --yes to apply or --dry-run=server to preview.',
-    )
-  const isDone = await withPlan(options, version, async (steps, plan, opened) => {
-    if (asksOnInput) for (const line of steps.flatMap(diffOf)) console.log(line)
+  const isDryRun = options.dryRun === 'server'
+  const needsPrompt = !isDryRun && !options.yes
+  if (needsPrompt && (options.filename?.includes('-') || !process.stdin.isTTY))
+    throw new UsageError('Cannot prompt for confirmation. Use --yes to apply or --dry-run=server to preview.')
+  const succeeded = await withPlan(options, version, async (steps, plan, source) => {
+    if (needsPrompt) for (const line of steps.flatMap(formatDiff)) console.log(line)
     plan.consequences.forEach(printConsequence)
-    const { settings, kubeconfig } = opened.engine
-    if (!plan.isProtected) printUnmatchedReadOnlyEntries(settings.get(), kubeconfig.list.get().contexts)
-    for (const step of steps) if (step.problem === undefined) console.log(oneLine(forecastOf(step)))
-    if (isDry) await printImpact(opened, plan)
-    const isRefused = steps.some(({ problem }) => problem !== undefined)
-    if (isRefused && !isDry) console.error('No changes were applied.')
-    if (isRefused) return false
-    if (isDry) return !steps.some(step => step.isDryRunRejected)
-    if (plan.isProtected)
-      throw new WrongCommand(
-        opened.entry.writeBlock === undefined
-          ? `Cannot apply: context ${opened.entry.name} is read-only.`
+    const { settings, kubeconfig } = source.engine
+    if (!plan.isReadOnly) printUnmatchedReadOnlyEntries(settings.get(), kubeconfig.list.get().contexts)
+    for (const step of steps) if (step.problem === undefined) console.log(oneLine(formatPreview(step)))
+    if (isDryRun) await printImpact(source, plan)
+    const isRejected = steps.some(({ problem }) => problem !== undefined)
+    if (isRejected && !isDryRun) console.error('No changes were applied.')
+    if (isRejected) return false
+    if (isDryRun) return !steps.some(step => step.isDryRunRejected)
+    if (plan.isReadOnly)
+      throw new UsageError(
+        source.entry.writeBlock === undefined
+          ? `Cannot apply: context ${source.entry.name} is read-only.`
           : 'Cannot apply: the read-only settings cannot be read. Repair the settings file and try again.',
       )
     if (!plan.canSend) return true
-    if (asksOnInput) await printImpact(opened, plan)
-    const typed = await confirmation(plan, options.yes)
-    if (typed === null) console.error('Canceled. No changes were applied.')
-    return typed !== null && carryOut(opened, plan, typed)
+    if (needsPrompt) await printImpact(source, plan)
+    const confirmation = await confirm(plan, options.yes)
+    if (confirmation === null) console.error('Canceled. No changes were applied.')
+    return confirmation !== null && executePlan(source, plan, confirmation)
   })
-  if (!isDone) throw new EndWith(1)
+  if (!succeeded) throw new ExitError(1)
 }
 
 function printConsequence({ severity, text, refs, total }: Consequence): void {
-  console.error(`${severity === 'info' ? 'note' : severity}: ${hanging(text)}`)
-  for (const { kind, ref } of refs) console.error(`  ${oneLine(nameOf(kind, ref))}`)
+  console.error(`${severity === 'info' ? 'note' : severity}: ${hangingIndent(text)}`)
+  for (const { kind, ref } of refs) console.error(`  ${oneLine(formatObjectName(kind, ref))}`)
   if (total > refs.length) console.error(`  and ${total - refs.length} more`)
 }
 
-function forecastOf({ title, isUnchanged, isPreviewed, live, changes }: PlanStep): string {
+function formatPreview({ title, isUnchanged, isPreviewed, live, changes }: PlanStep): string {
   if (!isPreviewed) return `${title}: no dry run`
-  const what = isUnchanged
+  const summary = isUnchanged
     ? 'unchanged'
     : live === null
       ? 'created'
-      : `${counted(changes.length, 'field')} changed`
-  return `${title}: ${what} (server dry run)`
+      : `${pluralize(changes.length, 'field')} changed`
+  return `${title}: ${summary} (server dry run)`
 }
 
 /** Prompts for confirmation. Returns the confirmation text, or null if the user declined. */
-async function confirmation({ typed, title }: Plan, isAgreed: boolean): Promise<string | null> {
-  if (isAgreed) return typed?.text ?? ''
-  const wanted = typed?.text ?? 'yes'
-  if (typed !== null) console.error(typed.why)
+async function confirm({ confirmation, title }: Plan, skipPrompt: boolean): Promise<string | null> {
+  if (skipPrompt) return confirmation?.text ?? ''
+  const expected = confirmation?.text ?? 'yes'
+  if (confirmation !== null) console.error(confirmation.reason)
   // Leave line editing to the terminal, because `escapeWrites` would escape readline's cursor codes.
-  process.stderr.write(`${title}? Type ${wanted} to continue: `)
+  process.stderr.write(`${title}? Type ${expected} to continue: `)
   const lines = createInterface({ input: process.stdin })
   const { value: answer = '' } = await lines[Symbol.asyncIterator]().next()
   lines.close()
-  const isConfirmed = typed === null ? /^y(es)?$/i.test(answer.trim()) : answer.trim() === wanted
-  return isConfirmed ? (typed?.text ?? '') : null
+  const isConfirmed = confirmation === null ? /^y(es)?$/i.test(answer.trim()) : answer.trim() === expected
+  return isConfirmed ? (confirmation?.text ?? '') : null
 }
 
 /**
  * Returns true if every write succeeded. Prints each as it completes, so that progress is visible after an
  * interrupt.
  */
-async function carryOut({ engine, ended }: OpenedSource, plan: Plan, typed: string): Promise<boolean> {
-  const { run: id } = await engine.handlers['writes.send']({ plan: plan.id, typed }, ended)
+async function executePlan(
+  { engine, signal }: OpenedSource,
+  plan: Plan,
+  confirmation: string,
+): Promise<boolean> {
+  const { run: id } = await engine.handlers['writes.send']({ plan: plan.id, typed: confirmation }, signal)
   const { promise, resolve } = Promise.withResolvers<Run>()
-  const told = new Set<number>()
+  const printed = new Set<number>()
   const state = engine.handlers['writes.run']({ id }, () => {
     const run = state.take()
     for (const { index, title, phase, note } of run?.steps ?? []) {
-      if (phase !== 'done' || told.has(index)) continue
-      told.add(index)
+      if (phase !== 'done' || printed.has(index)) continue
+      printed.add(index)
       console.log(oneLine(`${title}: done${note === undefined ? '' : `. ${note}`}`))
     }
     if (run !== undefined && run.phase !== 'running') resolve(run)

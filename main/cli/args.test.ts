@@ -9,7 +9,7 @@ function parse(line: string) {
   const warnings = vi.spyOn(console, 'error').mockImplementation(() => undefined)
   const program = createProgram()
   const [name, ...args] = normalizeArgs(program, line.split(' '))
-  const command = program.commands.find(each => each.name() === name)!
+  const command = program.commands.find(candidate => candidate.name() === name)!
   command.parseOptions(args)
   return { options: command.opts(), warnings: warnings.mock.calls.flat() }
 }

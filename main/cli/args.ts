@@ -1,11 +1,11 @@
 import type { Command, Option } from 'commander'
-import { WrongCommand } from './ending.ts'
+import { UsageError } from './ending.ts'
 import { collect, findOption, repeated } from './flags.ts'
 
 /** A flag with its value, or any other argument. */
 interface Argument {
   /** The tokens to pass to Commander. Empty for a disabled boolean flag, such as `--watch=false`. */
-  readonly words: readonly string[]
+  readonly tokens: readonly string[]
   readonly option?: Option
   readonly value?: string | undefined
 }
@@ -18,46 +18,48 @@ interface Argument {
 export function normalizeArgs(program: Command, args: readonly string[]): readonly string[] {
   const allOptions = program.commands.flatMap(({ options }) => options)
   const rest = [...args]
-  while (rest[0]?.startsWith('-')) takeArgument(allOptions, rest)
-  const command = program.commands.find(one => one.name() === rest[0])
+  while (rest[0]?.startsWith('-')) shiftArgument(allOptions, rest)
+  const command = program.commands.find(candidate => candidate.name() === rest[0])
   const leading = args.slice(0, args.length - rest.length)
   if (command === undefined) return rest[0] === 'help' ? rest : args
   rest.shift()
   const before: Argument[] = []
   while (leading.length > 0) {
-    const flag = takeArgument(command.options, leading)
+    const flag = shiftArgument(command.options, leading)
     // Joined, so that a flag that takes several values does not swallow the command's arguments.
-    before.push(flag.words.length > 1 ? { ...flag, words: [flag.words.join('=')] } : flag)
+    before.push(flag.tokens.length > 1 ? { ...flag, tokens: [flag.tokens.join('=')] } : flag)
   }
   const after: Argument[] = []
-  while (rest.length > 0 && rest[0] !== '--') after.push(takeArgument(command.options, rest))
+  while (rest.length > 0 && rest[0] !== '--') after.push(shiftArgument(command.options, rest))
   for (const option of command.options.filter(takesOneValue))
     checkValues(command.name(), option, valuesOf(option, before), valuesOf(option, after))
   const all = [...before, ...after]
-  const lastOff = new Map(all.flatMap(({ option, words }, at) => (words.length === 0 ? [[option, at]] : [])))
-  const kept = all.filter(({ option }, at) => at > (lastOff.get(option) ?? -1))
-  return [command.name(), ...kept.flatMap(({ words }) => words), ...rest]
+  const lastDisabledIndex = new Map(
+    all.flatMap(({ option, tokens }, index) => (tokens.length === 0 ? [[option, index]] : [])),
+  )
+  const effective = all.filter(({ option }, index) => index > (lastDisabledIndex.get(option) ?? -1))
+  return [command.name(), ...effective.flatMap(({ tokens }) => tokens), ...rest]
 }
 
 /** Removes one argument from `args`, with its value if it is a flag that takes one. */
-function takeArgument(options: readonly Option[], args: string[]): Argument {
+function shiftArgument(options: readonly Option[], args: string[]): Argument {
   const arg = args.shift() ?? ''
   const [, name, suffix = ''] = /^(--[^=]+|-[^-])(.*)$/s.exec(arg) ?? []
   const option = findOption(options, name)
-  if (option?.long === undefined) return { words: [arg] }
+  if (option?.long === undefined) return { tokens: [arg] }
   if (suffix === '') {
     const hasValue = option.required || (option.optional && args[0]?.startsWith('-') === false)
     const values = hasValue ? args.splice(0, 1) : []
-    return { option, words: [option.long, ...values], value: values[0] }
+    return { option, tokens: [option.long, ...values], value: values[0] }
   }
   const value = suffix.replace(/^=/, '')
-  if (option.required || option.optional) return { option, words: [`${option.long}=${value}`], value }
-  if (/^=(false|f|0)$/i.test(suffix)) return { option, words: [] }
-  if (/^=(true|t|1)$/i.test(suffix)) return { option, words: [option.long] }
-  if (suffix.startsWith('=')) return { words: [arg] }
+  if (option.required || option.optional) return { option, tokens: [`${option.long}=${value}`], value }
+  if (/^=(false|f|0)$/i.test(suffix)) return { option, tokens: [] }
+  if (/^=(true|t|1)$/i.test(suffix)) return { option, tokens: [option.long] }
+  if (suffix.startsWith('=')) return { tokens: [arg] }
   // Combined short flags, as in -Ao=wide.
   args.unshift(`-${suffix}`)
-  return { option, words: [option.long] }
+  return { option, tokens: [option.long] }
 }
 
 /** Hidden flags and --output are exempt, since repeating them cannot drop any results. */
@@ -67,9 +69,7 @@ function takesOneValue({ required, optional, variadic, parseArg, hidden, long }:
 }
 
 function valuesOf(option: Option, args: readonly Argument[]): readonly string[] {
-  return args
-    .filter(each => each.option === option)
-    .map(({ value }) => value ?? String(option.presetArg ?? ''))
+  return args.filter(arg => arg.option === option).map(({ value }) => value ?? String(option.presetArg ?? ''))
 }
 
 /**
@@ -90,7 +90,7 @@ function checkValues(
   const isList = long === '--namespace' && last.includes(',')
   const allowsRepeats = lastValueWins.includes(command) && long !== '--kustomize'
   if (isList || (new Set(values).size > 1 && !allowsRepeats))
-    throw new WrongCommand(
+    throw new UsageError(
       `"${command}" accepts only one ${long}, but got: ${values.join(', ')}. Run the command once for each value.`,
     )
   if (new Set([...before, ...after]).size > 1)

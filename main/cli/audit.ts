@@ -1,22 +1,22 @@
 import { type Command, Option } from 'commander'
 import {
-  Auditing,
-  notThere,
+  AuditSession,
+  findResourceForObject,
+  notFoundReason,
   OwnerIndex,
-  resourceOfObject,
   snapshotChecks,
 } from '#main/features/admission/index.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { AuditGroup, AuditTotals, AuditView } from '#shared/ipc/index.ts'
 import { isMapping } from '#shared/kube/index.ts'
-import { engineGaps, levelOf } from '#shared/policy/audit/files.ts'
-import { omittedWords } from '#shared/policy/audit/omitted.ts'
-import { foldByOwner } from '#shared/policy/audit/owners.ts'
+import { engineGaps, toSarifLevel } from '#shared/policy/audit/files.ts'
+import { describeOmittedFindings } from '#shared/policy/audit/omitted.ts'
+import { groupByOwner } from '#shared/policy/audit/owners.ts'
 import { sumTotals } from '#shared/policy/audit/tally.ts'
-import { counted } from '#shared/text/index.ts'
-import { type EngineResults, engineResults } from './auditEngines.ts'
-import { EndWith, WrongCommand } from './ending.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { type EngineResults, loadEngineResults } from './auditEngines.ts'
+import { ExitError, UsageError } from './ending.ts'
 import {
   hasInput,
   type InputObject,
@@ -27,7 +27,7 @@ import {
 } from './input.ts'
 import { declaredNamespace, defaultNamespace } from './namespace.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
-import { indented, oneLine } from './terminal.ts'
+import { indentLines, oneLine } from './terminal.ts'
 
 interface AuditOptions extends SourceOptions, InputOptions {
   readonly policy: readonly string[]
@@ -40,15 +40,15 @@ interface AuditOptions extends SourceOptions, InputOptions {
 type Severity = 'error' | 'warning' | 'note'
 
 const severities: readonly Severity[] = ['error', 'warning', 'note']
-const tellEvery = 2000
+const progressIntervalMs = 2000
 
 export function addAudit(
   program: Command,
   version: string,
-  source: (command: Command) => Command,
+  addSourceOptions: (command: Command) => Command,
   collect: (value: string, previous: readonly string[]) => readonly string[],
 ): void {
-  withInputOptions(source(program.command('audit')))
+  withInputOptions(addSourceOptions(program.command('audit')))
     .description('evaluate admission policies against existing objects; use -f or -k to test draft policies')
     .option(
       '--policy <name>',
@@ -84,29 +84,33 @@ export function addAudit(
  */
 async function audit(options: AuditOptions, version: string): Promise<void> {
   const draft = hasInput(options) ? await readInputObjects(options) : undefined
-  const { view, engines, text } = await withSource(options, version, opened => run(opened, options, draft))
+  const { view, engines, text } = await withSource(options, version, source => run(source, options, draft))
   console.log(text.trimEnd())
   for (const { message } of view.gaps) console.error(`incomplete: ${oneLine(message)}`)
   const gaps = engineGaps(engines?.report)
   for (const gap of gaps) console.error(`incomplete (engines): ${oneLine(gap)}`)
-  const omitted = options.output === 'text' ? [] : omittedWords(view.totals)
-  for (const words of omitted) console.error(words)
+  const omitted = options.output === 'text' ? [] : describeOmittedFindings(view.totals)
+  for (const message of omitted) console.error(message)
   // The other formats already include the assumptions.
   if (options.output === 'csv')
-    for (const each of view.assumptions) console.error(`assumption: ${oneLine(each)}`)
+    for (const assumption of view.assumptions) console.error(`assumption: ${oneLine(assumption)}`)
   const countsEngines = options.failOnEngines === true && engines !== null
   const totals = countsEngines ? sumTotals(view.totals, engines.report.totals) : view.totals
-  if (reachesSeverity(totals, options.failOn)) throw new EndWith(1)
-  if (view.gaps.length > 0 || omitted.length > 0 || (countsEngines && gaps.length > 0)) throw new EndWith(3)
+  if (reachesSeverity(totals, options.failOn)) throw new ExitError(1)
+  if (view.gaps.length > 0 || omitted.length > 0 || (countsEngines && gaps.length > 0)) throw new ExitError(3)
 }
 
 /** One line of JSON per object, so the line of an error identifies its object. */
-function draftText(opened: OpenedSource, draft: readonly InputObject[], audited: readonly string[]): string {
-  const { resources } = opened.api.discovery.get()
-  const fallback = defaultNamespace(opened, audited.length === 1 ? (audited[0] ?? '') : '')
+function draftText(
+  source: OpenedSource,
+  draft: readonly InputObject[],
+  namespaces: readonly string[],
+): string {
+  const { resources } = source.api.discovery.get()
+  const fallback = defaultNamespace(source, namespaces.length === 1 ? (namespaces[0] ?? '') : '')
   const lines = draft.map(({ object }) => {
     const { metadata } = object
-    if (!isMapping(metadata) || !resourceOfObject(resources, object, '')?.namespaced)
+    if (!isMapping(metadata) || !findResourceForObject(resources, object, '')?.namespaced)
       return JSON.stringify(object)
     return JSON.stringify({
       ...object,
@@ -117,85 +121,85 @@ function draftText(opened: OpenedSource, draft: readonly InputObject[], audited:
 }
 
 async function run(
-  opened: OpenedSource,
+  source: OpenedSource,
   options: AuditOptions,
   draft: readonly InputObject[] | undefined,
 ): Promise<{ readonly view: AuditView; readonly engines: EngineResults | null; readonly text: string }> {
-  const { engine, entry, api, ended } = opened
-  const auditing = new Auditing(
+  const { engine, entry, api, signal } = source
+  const session = new AuditSession(
     {
       api,
       watches: engine.watches,
       clock: systemClock,
       opa: engine.opa,
-      isDump: entry.origin === 'snapshot',
-      sourcesFor: snapshotChecks(engine.dumps).sourcesFor,
+      isSnapshot: entry.origin === 'snapshot',
+      sourcesFor: snapshotChecks(engine.snapshots).sourcesFor,
       onChange: () => undefined,
     },
     {
       context: entry.id,
       namespaces: [...options.namespace],
       ...(options.policy.length === 0 ? {} : { policies: [...options.policy] }),
-      ...(draft === undefined ? {} : { draft: draftText(opened, draft, options.namespace) }),
+      ...(draft === undefined ? {} : { draft: draftText(source, draft, options.namespace) }),
     },
   )
   // Stop the worker if the command is interrupted.
-  ended.addEventListener('abort', () => auditing.close(), { once: true })
-  const telling = setInterval(() => tell(auditing.view()), tellEvery)
+  signal.addEventListener('abort', () => session.close(), { once: true })
+  const progressTimer = setInterval(() => printProgress(session.view()), progressIntervalMs)
   const owners = new OwnerIndex({ api, watches: engine.watches, clock: systemClock })
   try {
-    await auditing.ended
-    const view = auditing.view()
-    refuse(view, draft)
-    const engines = await engineResults(opened, auditing, {
+    await session.ended
+    const view = session.view()
+    throwIfFailed(view, draft)
+    const engines = await loadEngineResults(source, session, {
       policies: [...options.policy],
       namespaces: [...options.namespace],
     })
     const countsEngines = options.failOnEngines === true
     if (options.output === 'text') {
-      const all = [...new Set([...(await auditing.findings()), ...(engines?.report.findings ?? [])])]
-      await owners.load(all.map(({ object }) => object))
-      const rows = foldByOwner(all, owners.ownerOf).length
-      return { view, engines, text: auditText(view, engines, countsEngines, rows) }
+      const allFindings = [...new Set([...(await session.findings()), ...(engines?.report.findings ?? [])])]
+      await owners.load(allFindings.map(({ object }) => object))
+      const rows = groupByOwner(allFindings, owners.ownerOf).length
+      return { view, engines, text: formatAudit(view, engines, countsEngines, rows) }
     }
     const added = engines === null ? {} : { engines: engines.report, countsEngines }
-    return { view, engines, text: (await auditing.file(options.output, ended, added)).text }
+    return { view, engines, text: (await session.exportFile(options.output, signal, added)).text }
   } finally {
-    clearInterval(telling)
-    auditing.close()
+    clearInterval(progressTimer)
+    session.close()
     owners.close()
   }
 }
 
-function tell({ state, done, wanted }: AuditView): void {
+function printProgress({ state, done, total }: AuditView): void {
   if (state === 'running')
-    console.error(`${done.toLocaleString('en')} of ${wanted.toLocaleString('en')} objects …`)
+    console.error(`${done.toLocaleString('en')} of ${total.toLocaleString('en')} objects …`)
 }
 
 /**
  * @throws UsageError for an invalid draft or an unknown policy or namespace
  * @throws AppError if the audit failed
  */
-function refuse({ state, error, line }: AuditView, draft: readonly InputObject[] | undefined): void {
+function throwIfFailed({ state, error, line }: AuditView, draft: readonly InputObject[] | undefined): void {
   if (state === 'invalid') {
     const message = error?.message ?? 'Cannot parse the draft.'
-    const input = error?.reason === notThere ? undefined : draft?.[(line ?? 1) - 1]
-    throw input === undefined ? new WrongCommand(message) : inputError(input, message)
+    const input = error?.reason === notFoundReason ? undefined : draft?.[(line ?? 1) - 1]
+    throw input === undefined ? new UsageError(message) : inputError(input, message)
   }
   if (state !== 'done') throw new AppError(error ?? { kind: 'cancelled', message: 'The audit was canceled.' })
 }
 
 function reachesSeverity(totals: AuditTotals, failOn: Severity | undefined): boolean {
   if (failOn === undefined) return false
-  const most = severities.indexOf(failOn)
+  const threshold = severities.indexOf(failOn)
   // With a draft, only new findings count.
-  const isTrial = Object.keys(totals.byChange).length > 0
-  return Object.keys(isTrial ? totals.newByEffect : totals.byEffect).some(
-    effect => severities.indexOf(levelOf(effect as AuditGroup['effect'])) <= most,
+  const hasDraft = Object.keys(totals.byChange).length > 0
+  return Object.keys(hasDraft ? totals.newByEffect : totals.byEffect).some(
+    effect => severities.indexOf(toSarifLevel(effect as AuditGroup['effect'])) <= threshold,
   )
 }
 
-const effects: Readonly<Record<AuditGroup['effect'], string>> = {
+const effectLabels: Readonly<Record<AuditGroup['effect'], string>> = {
   denied: 'denied',
   warned: 'with warnings',
   audited: 'audited',
@@ -206,26 +210,26 @@ const effects: Readonly<Record<AuditGroup['effect'], string>> = {
   reported: 'failed',
 }
 
-const changes = { new: 'new: ', gone: 'resolved: ', same: '' } as const
+const changePrefixes = { new: 'new: ', gone: 'resolved: ', same: '' } as const
 
-function auditText(
+function formatAudit(
   view: AuditView,
   engines: EngineResults | null,
   countsEngines: boolean,
   rows: number,
 ): string {
-  const { groups, took, gaps, assumptions } = view
+  const { groups, durationMs, gaps, assumptions } = view
   const objects = engines === null ? view.totals.objects : view.done
   const policies = view.policies + (engines?.report.policies ?? 0)
   const { findings, omitted } = engines ? sumTotals(view.totals, engines.report.totals) : view.totals
   const isIncomplete = gaps.length + engineGaps(engines?.report).length > 0
   const byOwner =
     rows < findings && omitted === 0 ? ` (${rows.toLocaleString('en-US')} by top-level owner)` : ''
-  const seconds = (took / 1000).toFixed(1)
+  const seconds = (durationMs / 1000).toFixed(1)
   return [
-    `${counted(objects, 'object')}, ${counted(policies, 'policy', 'policies')}, ${counted(findings, 'finding')}${byOwner} in ${seconds} s${isIncomplete ? ' (incomplete)' : ''}`,
+    `${pluralize(objects, 'object')}, ${pluralize(policies, 'policy', 'policies')}, ${pluralize(findings, 'finding')}${byOwner} in ${seconds} s${isIncomplete ? ' (incomplete)' : ''}`,
     ...groups.flatMap(groupLines),
-    ...leftOut(view),
+    ...omissionLines(view),
     ...(engines === null ? [] : engineLines(engines, countsEngines)),
     '',
     ...assumptions,
@@ -240,48 +244,54 @@ function engineLines(
 ): readonly string[] {
   const { policies, totals, notEvaluated } = report
   const counts = [
-    counted(policies, 'policy', 'policies'),
-    counted(totals.findings, 'finding'),
-    ...(notEvaluated.length > 0 ? [`${counted(notEvaluated.length, 'rule')} not evaluated`] : []),
+    pluralize(policies, 'policy', 'policies'),
+    pluralize(totals.findings, 'finding'),
+    ...(notEvaluated.length > 0 ? [`${pluralize(notEvaluated.length, 'rule')} not evaluated`] : []),
   ]
   return [
     '',
     `Policy engines and reports: ${counts.join(', ')}`,
     ...(countsEngines ? [] : ['These do not affect the exit code. Use --fail-on-engines to count them.']),
     ...groups.flatMap(groupLines),
-    ...leftOut({ totals, otherGroups }),
+    ...omissionLines({ totals, otherGroups }),
   ]
 }
 
-function leftOut({ totals, otherGroups }: Pick<AuditView, 'totals' | 'otherGroups'>): readonly string[] {
+function omissionLines({
+  totals,
+  otherGroups,
+}: Pick<AuditView, 'totals' | 'otherGroups'>): readonly string[] {
   const { ungrouped } = totals
   const lines = [
     ...(otherGroups > 0
-      ? [`… and ${counted(otherGroups, 'more group')}. Use -o csv or -o json to see them.`]
+      ? [`… and ${pluralize(otherGroups, 'more group')}. Use -o csv or -o json to see them.`]
       : []),
     ...(ungrouped > 0
-      ? [`${counted(ungrouped, 'more finding')} could not be grouped because there are too many groups.`]
+      ? [`${pluralize(ungrouped, 'more finding')} could not be grouped because there are too many groups.`]
       : []),
-    ...omittedWords(totals),
+    ...describeOmittedFindings(totals),
   ]
   return lines.length === 0 ? [] : ['', ...lines]
 }
 
 function groupLines(group: AuditGroup): readonly string[] {
   const { policy, binding, webhook, effect, message, change, namespaces, otherNamespaces, examples } = group
-  const by = webhook ?? binding ?? group.rule
+  const ruleName = webhook ?? binding ?? group.rule
   const source =
     group.source === undefined ? '' : ` (from ${group.source === 'report' ? 'reports' : 'constraint status'})`
-  const where = namespaces
+  const namespaceCounts = namespaces
     .slice(0, 5)
-    .map(({ namespace, count: of }) => `${namespace === '' ? '(no namespace)' : namespace} ${of}`)
-  const more = otherNamespaces + Math.max(0, namespaces.length - 5)
+    .map(
+      ({ namespace, count: objectCount }) =>
+        `${namespace === '' ? '(no namespace)' : namespace} ${objectCount}`,
+    )
+  const moreNamespaces = otherNamespaces + Math.max(0, namespaces.length - 5)
   const [first] = examples
   return [
     '',
-    `${change === undefined ? '' : changes[change]}${policy}${by === undefined ? '' : `, ${by}`}: ${counted(group.count, 'object')} ${effects[effect]}${source}`,
-    ...indented(message),
-    `  ${where.join(', ')}${more > 0 ? ` and ${more} more namespaces` : ''}`,
+    `${change === undefined ? '' : changePrefixes[change]}${policy}${ruleName === undefined ? '' : `, ${ruleName}`}: ${pluralize(group.count, 'object')} ${effectLabels[effect]}${source}`,
+    ...indentLines(message),
+    `  ${namespaceCounts.join(', ')}${moreNamespaces > 0 ? ` and ${moreNamespaces} more namespaces` : ''}`,
     ...(first === undefined
       ? []
       : [`  e.g. ${first.kind} ${first.namespace === '' ? '' : `${first.namespace}/`}${first.name}`]),

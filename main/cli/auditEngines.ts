@@ -1,18 +1,18 @@
 /** Policy engine and report results for `gatehouse audit`. */
 
 import {
-  type Auditing,
-  inScope,
+  type AuditSession,
+  filterByScope,
   mergeResults,
   Reports,
   type ReportsState,
 } from '#main/features/admission/index.ts'
 import type { ViolationScope } from '#shared/ipc/index.ts'
-import { capText } from '#shared/policy/audit/labels.ts'
+import { formatViolationCap } from '#shared/policy/audit/labels.ts'
 import { AuditTally, sumTotals } from '#shared/policy/audit/tally.ts'
 import type { AuditGroup, EngineReport } from '#shared/policy/audit/types.ts'
 import type { OpenedSource } from './session.ts'
-import { settledValue } from './settled.ts'
+import { waitForSettled } from './settled.ts'
 
 export interface EngineResults {
   readonly report: EngineReport
@@ -23,26 +23,26 @@ export interface EngineResults {
 const maxGroups = 100
 const noReports: ReportsState = { isLoading: false, hasReports: false, gaps: [], reported: [] }
 
-function loadReports({ api, engine, ended }: OpenedSource): Promise<ReportsState> {
-  const open = (changed: () => void) => {
-    const reports = new Reports({ api, watches: engine.watches, changed })
+function loadReports({ api, engine, signal }: OpenedSource): Promise<ReportsState> {
+  const open = (onChange: () => void) => {
+    const reports = new Reports({ api, watches: engine.watches, onChange })
     return { take: () => reports.state(), close: () => reports.close() }
   }
-  return settledValue(open, ({ isLoading }) => !isLoading, ended)
+  return waitForSettled(open, ({ isLoading }) => !isLoading, signal)
 }
 
 /** The evaluated and reported results of a finished audit. Null if the cluster has no engine and no reports. */
-export async function engineResults(
-  opened: OpenedSource,
-  auditing: Auditing,
+export async function loadEngineResults(
+  source: OpenedSource,
+  session: AuditSession,
   scope: Omit<ViolationScope, 'context'>,
 ): Promise<EngineResults | null> {
-  const { engines } = auditing.view()
-  const { isLoading, hasReports, gaps, reported } = auditing.hasDraft ? noReports : await loadReports(opened)
+  const { engines } = session.view()
+  const { isLoading, hasReports, gaps, reported } = session.hasDraft ? noReports : await loadReports(source)
   if (engines === undefined && !hasReports && gaps.length === 0) return null
-  const audited = await auditing.findings()
-  const { rows, caps } = inScope(mergeResults(audited, [], reported), scope)
-  const evaluated = audited.filter(({ engine }) => engine !== undefined)
+  const auditFindings = await session.findings()
+  const { rows, caps } = filterByScope(mergeResults(auditFindings, [], reported), scope)
+  const evaluated = auditFindings.filter(({ engine }) => engine !== undefined)
   const tally = new AuditTally()
   const fromReports = rows.filter(({ source }) => source !== undefined)
   tally.add(fromReports, 0, 0)
@@ -59,7 +59,7 @@ export async function engineResults(
       ...gaps,
       ...(isLoading ? ['Timed out loading reports.'] : []),
       // A constraint's total covers all namespaces.
-      ...(scope.namespaces?.length ? [] : caps.map(capText)),
+      ...(scope.namespaces?.length ? [] : caps.map(formatViolationCap)),
     ],
     findings,
   }

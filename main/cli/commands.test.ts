@@ -37,16 +37,16 @@ it.each([
 })
 
 it('falls back to the sample cluster with a notice if there is no kubeconfig', async () => {
-  const { code, stdout, stderr } = await start(['get', 'po', '-n', 'shop,payments']).ended
+  const { code, stdout, stderr } = await start(['get', 'po', '-n', 'shop,payments']).exited
   expect(code).toBe(0)
   expect(stdout.split('\n')[0]).toMatch(/^NAMESPACE +NAME/)
   expect(stderr).toContain('sample cluster')
 })
 
 it('stops a watch silently and cleans up when its pipe is closed', async () => {
-  const { child, ended } = start(['get', 'po', '-A', '--watch'])
+  const { child, exited } = start(['get', 'po', '-A', '--watch'])
   child.stdout.destroy()
-  const { code, stderr } = await ended
+  const { code, stderr } = await exited
   expect(code).toBe(0)
   expect(stderr).not.toMatch(/error|EPIPE|at .*\.(ts|js):/)
   expect(readdirSync(folder).filter(name => name.startsWith('gatehouse-'))).toEqual([])
@@ -56,31 +56,31 @@ posixIt.each([
   ['SIGTERM', 143],
   ['SIGHUP', 129],
 ] as const)('stops a watch and cleans up on %s', async (signal, code) => {
-  const { child, ended } = start(['get', 'po', '-A', '--watch'])
+  const { child, exited } = start(['get', 'po', '-A', '--watch'])
   await new Promise(resolve => child.stdout.once('data', resolve))
   child.kill(signal)
-  expect((await ended).code).toBe(code)
+  expect((await exited).code).toBe(code)
   expect(readdirSync(folder).filter(name => name.startsWith('gatehouse-'))).toEqual([])
 })
 
 posixIt.each(['SIGINT', 'SIGTERM', 'SIGHUP'] as const)('shuts down serve gracefully on %s', async signal => {
-  const { child, ended } = start(['serve', '--no-open'])
+  const { child, exited } = start(['serve', '--no-open'])
   await new Promise<void>(resolve => {
     child.stdout.on('data', chunk => {
       if (String(chunk).includes('#token=')) resolve()
     })
   })
   child.kill(signal)
-  expect((await ended).code).toBe(0)
+  expect((await exited).code).toBe(0)
 })
 
 posixIt.each([
   ['SIGINT', 130],
   ['SIGHUP', 129],
 ] as const)('kills a hung credential plugin on %s', async (signal, code) => {
-  const mark = join(folder, `plugin-${signal}.pid`)
+  const pidFile = join(folder, `plugin-${signal}.pid`)
   const plugin = join(folder, 'plugin.sh')
-  writeFileSync(plugin, `#!/bin/sh\necho $$ > ${mark}\nexec sleep 1000\n`, { mode: 0o755 })
+  writeFileSync(plugin, `#!/bin/sh\necho $$ > ${pidFile}\nexec sleep 1000\n`, { mode: 0o755 })
   const config = join(folder, 'kubeconfig')
   writeFileSync(
     config,
@@ -104,11 +104,11 @@ posixIt.each([
       contexts: [{ name: 'a', context: { cluster: 'c', user: 'u' } }],
     }),
   )
-  const { child, ended } = start(['get', 'po'], { KUBECONFIG: config })
-  await expect.poll(() => existsSync(mark)).toBe(true)
+  const { child, exited } = start(['get', 'po'], { KUBECONFIG: config })
+  await expect.poll(() => existsSync(pidFile)).toBe(true)
   child.kill(signal)
-  expect((await ended).code).toBe(code)
-  const pid = Number(readFileSync(mark, 'utf8'))
+  expect((await exited).code).toBe(code)
+  const pid = Number(readFileSync(pidFile, 'utf8'))
   await expect.poll(() => isAlive(pid)).toBe(false)
 })
 

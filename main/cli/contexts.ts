@@ -15,7 +15,7 @@ export async function listContexts(options: ContextsOptions, version: string): P
   const entries = contexts.filter(({ origin }) => origin !== 'sample')
   if (options.output === 'json') console.log(JSON.stringify({ contexts: entries, files }, null, 2))
   else if (entries.length > 0) {
-    for (const line of alignColumns(header, entries.map(cellsOf))) console.log(line)
+    for (const line of alignColumns(header, entries.map(toRow))) console.log(line)
   }
   for (const { path, from, problem } of files) {
     // A missing default kubeconfig is not an error. The "No contexts found" message covers it.
@@ -31,7 +31,7 @@ export async function listContexts(options: ContextsOptions, version: string): P
 
 const header = ['CURRENT', 'NAME', 'CLUSTER', 'SERVER', 'USER', 'SIGN-IN', 'NAMESPACE', 'FILE', 'PROBLEM']
 
-function cellsOf(entry: ContextEntry): readonly string[] {
+function toRow(entry: ContextEntry): readonly string[] {
   return [
     entry.isCurrent ? '*' : '',
     entry.name,

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
-import { folderForEachTest } from '#test/support/snapshotReader.ts'
+import { setUpTempFolder } from '#test/support/snapshotReader.ts'
 import { warmCli } from '#test/support/warmCli.ts'
 
 const runCli = warmCli()
-const folder = folderForEachTest()
+const folder = setUpTempFolder()
 
-const stored = (apiVersion: string, kind: string, name: string, fields: object = {}) => ({
+const storedObject = (apiVersion: string, kind: string, name: string, fields: object = {}) => ({
   apiVersion,
   kind,
   metadata: { name, namespace: 'shop', labels: { app: name }, creationTimestamp: '2026-01-01T00:00:00Z' },
@@ -14,11 +14,13 @@ const stored = (apiVersion: string, kind: string, name: string, fields: object =
 })
 const status = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] }
 const denyIngress = (app: string) =>
-  stored('networking.k8s.io/v1', 'NetworkPolicy', app, { spec: { podSelector: { matchLabels: { app } } } })
+  storedObject('networking.k8s.io/v1', 'NetworkPolicy', app, {
+    spec: { podSelector: { matchLabels: { app } } },
+  })
 const items = [
-  ...['kube-system', 'shop'].map(name => stored('v1', 'Namespace', name)),
-  ...['web', 'db'].map(name => stored('v1', 'Pod', name, { spec: { containers: [{ name }] }, status })),
-  stored('v1', 'Service', 'db'),
+  ...['kube-system', 'shop'].map(name => storedObject('v1', 'Namespace', name)),
+  ...['web', 'db'].map(name => storedObject('v1', 'Pod', name, { spec: { containers: [{ name }] }, status })),
+  storedObject('v1', 'Service', 'db'),
   denyIngress('web'),
   denyIngress('db'),
 ]
@@ -33,12 +35,12 @@ async function run(command: string, files: Record<string, string>, ...args: stri
 }
 
 describe('network', () => {
-  const question = 'network -n shop --from web --to db --port 80 -o json'
+  const command = 'network -n shop --from web --to db --port 80 -o json'
 
   it('gives a verdict despite duplicates and unrelated files', async () => {
-    const duplicate = JSON.stringify(stored('v1', 'Service', 'db', { spec: {} }))
+    const duplicate = JSON.stringify(storedObject('v1', 'Service', 'db', { spec: {} }))
     const files = { 'all.json': json, 'db.json': duplicate, 'values.yaml': 'replicas: 2' }
-    const { code, stdout } = await run(question, files)
+    const { code, stdout } = await run(command, files)
     expect([code, JSON.parse(stdout).verdict]).toEqual([1, 'denied'])
   })
 
@@ -48,7 +50,7 @@ describe('network', () => {
     ['truncated YAML', { 'all.yaml': withoutPolicy }],
     ['a file with a syntax error', { 'all.yaml': `${withoutPolicy}kind: List`, 'db.yaml': 'kind: [' }],
   ])('is incomplete if the denying policy was lost in %s', async (_name, files) => {
-    const { code, stdout, stderr } = await run(question, files)
+    const { code, stdout, stderr } = await run(command, files)
     expect([code, JSON.parse(stdout).verdict]).toEqual([3, 'incomplete'])
     expect(stderr).toContain('Part of the snapshot could not be read')
   })
@@ -93,44 +95,54 @@ it('who-can is incomplete if a binding may have been lost', async () => {
   const rbac = 'rbac.authorization.k8s.io/v1'
   const rules = [{ apiGroups: [''], resources: ['pods'], verbs: ['get'] }]
   const binding = (kind: string, name: string) =>
-    stored(rbac, `${kind}Binding`, name, {
+    storedObject(rbac, `${kind}Binding`, name, {
       roleRef: { kind, name: 'read' },
       subjects: [{ kind: 'User', name }],
     })
-  const whole = listWith(
+  const complete = listWith(
     ...['Role', 'ClusterRole'].flatMap(kind => [
-      stored(rbac, kind, 'read', { rules }),
+      storedObject(rbac, kind, 'read', { rules }),
       binding(kind, 'first'),
     ]),
     binding('Role', 'second'),
   )
-  const ask = (text: string) => run('who-can get pods -n shop', { 'all.json': text })
-  expect(await ask(whole)).toMatchObject({ code: 0, stdout: expect.stringContaining('second') })
-  expect(await ask(whole.slice(0, -40))).toMatchObject({ code: 3, stdout: expect.stringContaining('first') })
+  const runWithSnapshot = (text: string) => run('who-can get pods -n shop', { 'all.json': text })
+  expect(await runWithSnapshot(complete)).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('second'),
+  })
+  expect(await runWithSnapshot(complete.slice(0, -40))).toMatchObject({
+    code: 3,
+    stdout: expect.stringContaining('first'),
+  })
 })
 
 it('trace does not allow a request if the binding of the denying policy was lost', async () => {
   const admission = 'admissionregistration.k8s.io/v1'
   const rule = { apiGroups: [''], apiVersions: ['v1'], resources: ['configmaps'], operations: ['CREATE'] }
   const binding = (name: string, action: string) =>
-    stored(admission, 'ValidatingAdmissionPolicyBinding', name, {
+    storedObject(admission, 'ValidatingAdmissionPolicyBinding', name, {
       spec: { policyName: 'never', validationActions: [action] },
     })
-  const whole = listWith(
-    stored(admission, 'ValidatingAdmissionPolicy', 'never', {
+  const complete = listWith(
+    storedObject(admission, 'ValidatingAdmissionPolicy', 'never', {
       spec: { matchConstraints: { resourceRules: [rule] }, validations: [{ expression: 'false' }] },
     }),
     binding('audit', 'Audit'),
     binding('deny', 'Deny'),
   )
-  const manifest = await folder.write('new.json', JSON.stringify(stored('v1', 'ConfigMap', 'new')))
-  const ask = (text: string, ...flags: string[]) => run('trace -f', { 'all.json': text }, manifest, ...flags)
-  expect(await ask(whole, '--assume-complete')).toMatchObject({
+  const manifest = await folder.write('new.json', JSON.stringify(storedObject('v1', 'ConfigMap', 'new')))
+  const runWithSnapshot = (text: string, ...flags: string[]) =>
+    run('trace -f', { 'all.json': text }, manifest, ...flags)
+  expect(await runWithSnapshot(complete, '--assume-complete')).toMatchObject({
     code: 1,
     stdout: expect.stringContaining('never'),
   })
-  expect(await ask(whole.slice(0, -40), '--assume-complete')).toMatchObject({ code: 2, stdout: '' })
-  expect(await ask(whole.slice(0, -40))).toMatchObject({
+  expect(await runWithSnapshot(complete.slice(0, -40), '--assume-complete')).toMatchObject({
+    code: 2,
+    stdout: '',
+  })
+  expect(await runWithSnapshot(complete.slice(0, -40))).toMatchObject({
     code: 3,
     stdout: expect.stringContaining('Part of the snapshot could not be read'),
   })

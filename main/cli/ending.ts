@@ -1,7 +1,7 @@
 import { constants } from 'node:os'
 
 /** Invalid command-line usage or input. Printed to stderr, with exit code 2. */
-export class WrongCommand extends Error {
+export class UsageError extends Error {
   /** Details, one line each. */
   readonly causes: readonly string[]
 
@@ -12,7 +12,7 @@ export class WrongCommand extends Error {
 }
 
 /** Exits with the given code without printing anything further. */
-export class EndWith extends Error {
+export class ExitError extends Error {
   readonly code: number
 
   constructor(code: number) {
@@ -21,31 +21,32 @@ export class EndWith extends Error {
   }
 }
 
-export const endingSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
+export const terminationSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
-export type EndingSignal = (typeof endingSignals)[number]
+export type TerminationSignal = (typeof terminationSignals)[number]
 
-export type Ending = EndingSignal | 'reader gone'
+export type ExitReason = TerminationSignal | 'reader gone'
 
 /** The shell convention: 130 for SIGINT, 143 for SIGTERM. */
-export function codeOfSignal(signal: EndingSignal): number {
+export function signalExitCode(signal: TerminationSignal): number {
   return 128 + constants.signals[signal]
 }
 
 /** Signals within this window count as one, because both the terminal and the launcher send them. */
-const sameSignalFor = 500
+const duplicateSignalWindowMs = 500
 /** Time allowed for a graceful shutdown after a signal. */
-const graceMillis = 800
+const shutdownGraceMs = 800
 
 /** Calls the listener on the first termination signal. A second signal exits immediately. */
-export function onEnding(listener: (signal: EndingSignal) => void): void {
-  let since: number | null = null
-  for (const signal of endingSignals)
+export function onTermination(listener: (signal: TerminationSignal) => void): void {
+  let firstSignalAt: number | null = null
+  for (const signal of terminationSignals)
     process.on(signal, () => {
-      if (since === null) {
-        since = performance.now()
+      if (firstSignalAt === null) {
+        firstSignalAt = performance.now()
         listener(signal)
-      } else if (performance.now() - since > sameSignalFor) process.exit(codeOfSignal(signal))
+      } else if (performance.now() - firstSignalAt > duplicateSignalWindowMs)
+        process.exit(signalExitCode(signal))
     })
 }
 
@@ -54,21 +55,22 @@ export function onEnding(listener: (signal: EndingSignal) => void): void {
  * example when piped to `head`. After a termination signal the process exits within a second, unless
  * refreshed OIDC tokens still have to be saved.
  */
-export function endedFromOutside({ ignoreClosedOutput = false } = {}): AbortSignal {
-  const ended = new AbortController()
-  onEnding(signal => {
-    ended.abort(signal satisfies Ending)
+export function createExitSignal({ ignoreClosedOutput = false } = {}): AbortSignal {
+  const controller = new AbortController()
+  onTermination(signal => {
+    controller.abort(signal satisfies ExitReason)
     setTimeout(async () => {
       const { tokenUpdatesSettled } = await import('#main/cluster/kubeconfig/index.ts')
       await tokenUpdatesSettled()
-      process.exit(codeOfSignal(signal))
-    }, graceMillis).unref()
+      process.exit(signalExitCode(signal))
+    }, shutdownGraceMs).unref()
   })
-  if (!ignoreClosedOutput) process.stdout.on('error', () => ended.abort('reader gone' satisfies Ending))
-  return ended.signal
+  if (!ignoreClosedOutput)
+    process.stdout.on('error', () => controller.abort('reader gone' satisfies ExitReason))
+  return controller.signal
 }
 
-export function rejectWhenEnded(signal: AbortSignal): Promise<never> {
+export function rejectOnAbort(signal: AbortSignal): Promise<never> {
   return new Promise((_resolve, reject) => {
     if (signal.aborted) reject(signal.reason)
     else signal.addEventListener('abort', () => reject(signal.reason), { once: true })

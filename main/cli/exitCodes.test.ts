@@ -31,10 +31,10 @@ const huge = file(
     data: { a: 'x'.repeat(3_300_000) },
   }),
 )
-const inner = join(folder, 'inner')
-mkdirSync(inner)
+const emptyFolder = join(folder, 'inner')
+mkdirSync(emptyFolder)
 /** A kubeconfig whose server is unreachable. */
-const dead = file(
+const unreachableConfig = file(
   'dead-config',
   JSON.stringify({
     apiVersion: 'v1',
@@ -59,11 +59,11 @@ describe('usage and input errors', () => {
     ['an unknown context in findings', ['findings', '--context', 'nope'], 'Context “nope” not found'],
     [
       'a missing kubeconfig',
-      ['audit', '--kubeconfig', join(inner, 'config')],
-      `${join(inner, 'config')}: File not found`,
+      ['audit', '--kubeconfig', join(emptyFolder, 'config')],
+      `${join(emptyFolder, 'config')}: File not found`,
     ],
     ['a missing file', ['trace', '-f', 'nowhere.yaml'], 'nowhere.yaml: No such file'],
-    ['an empty folder', ['trace', '-f', inner], `${inner}: The folder has no`],
+    ['an empty folder', ['trace', '-f', emptyFolder], `${emptyFolder}: The folder has no`],
     ['a duplicate key', ['trace', '-f', broken], `${broken}:4:3: Duplicate key`],
     ['a binary file', ['trace', '-f', binary], `${binary}:2:12: YAML does not allow this control character`],
     [
@@ -91,7 +91,7 @@ describe('usage and input errors', () => {
     ['an unknown namespace', ['audit', '-n', 'shop,nope'], 'Namespace not found: “nope”.'],
   ])(
     'exits with 2 for %s',
-    async (_what, args, message) => {
+    async (_name, args, message) => {
       const { code, stdout, stderr } = await run(...args)
       expect([code, stdout]).toEqual([2, ''])
       expect(stderr).toContain('error: ')
@@ -105,7 +105,7 @@ describe('usage and input errors', () => {
 it.each([['trace', '-f', deployment], ['audit'], ['findings']])(
   '%s exits with 3 if the cluster is unreachable',
   async (...args) => {
-    const { code, stdout, stderr } = await run(...args, '--kubeconfig', dead)
+    const { code, stdout, stderr } = await run(...args, '--kubeconfig', unreachableConfig)
     expect([code, stdout]).toEqual([3, ''])
     expect(stderr).toContain('error: ')
   },
@@ -123,19 +123,19 @@ it.skipIf(process.platform === 'win32').each([
 ] as const)(
   'exits promptly on %s',
   async (signal, code) => {
-    const { child, ended } = spawnProgram(['audit'], folder)
+    const { child, exited } = spawnProgram(['audit'], folder)
     await new Promise<void>(resolve => {
       child.stderr.on('data', chunk => {
         if (String(chunk).includes('sample cluster')) resolve()
       })
     })
     await new Promise(resolve => setTimeout(resolve, 300))
-    const since = performance.now()
+    const start = performance.now()
     child.kill(signal)
     // The launcher and the terminal each send the signal.
     child.kill(signal)
-    expect((await ended).code).toBe(code)
-    reportBudget('cli.signal', performance.now() - since, 'ms', 1500)
+    expect((await exited).code).toBe(code)
+    reportBudget('cli.signal', performance.now() - start, 'ms', 1500)
   },
   60_000,
 )

@@ -32,10 +32,10 @@ it.each([
   [['nothings'], /no resource type "nothings"/],
 ])(
   'exits with 3 and prints the reason for %j',
-  async (args, why) => {
+  async (args, message) => {
     const { code, stdout, stderr } = await explain(...args)
     expect([code, stdout]).toEqual([3, ''])
-    expect(stderr).toMatch(why)
+    expect(stderr).toMatch(message)
   },
   60_000,
 )
@@ -45,10 +45,10 @@ it.each([
   [['deployments..spec'], /segment is empty/],
 ])(
   'exits with 2 for the invalid arguments %j',
-  async (args, why) => {
+  async (args, message) => {
     const { code, stderr } = await explain(...args)
     expect(code).toBe(2)
-    expect(stderr).toMatch(why)
+    expect(stderr).toMatch(message)
   },
   60_000,
 )

@@ -1,7 +1,7 @@
-import type { SchemaField, SchemaPlace } from '#shared/ipc/index.ts'
+import type { SchemaField, SchemaFieldDetails } from '#shared/ipc/index.ts'
 import { apiVersionOf, type GroupVersionKind } from '#shared/kube/index.ts'
 
-const width = 96
+const maxLineWidth = 96
 
 /**
  * Formats a kind or field with its type, constraints, documentation and child fields.
@@ -9,28 +9,30 @@ const width = 96
  */
 export function explainText(
   kind: GroupVersionKind,
-  { field, fields }: SchemaPlace,
-  inside: readonly { readonly depth: number; readonly field: SchemaField }[] | null,
+  { field, fields }: SchemaFieldDetails,
+  nestedFields: readonly { readonly depth: number; readonly field: SchemaField }[] | null,
 ): string {
-  const path = pathText(field)
-  const head = [
+  const path = formatPath(field)
+  const header = [
     `${kind.kind} in ${apiVersionOf(kind)}${path === '' ? '' : `, field ${path}`}`,
-    ...[...factsOf(field)].map(line => `  ${line}`),
+    ...[...describeAttributes(field)].map(line => `  ${line}`),
   ]
-  const documentation = wrapped(field.documentation, '')
+  const documentation = wrapText(field.documentation, '')
   return [
-    head.join('\n'),
+    header.join('\n'),
     ...(documentation === '' ? [] : [documentation]),
-    ...(field.rules.length === 0 ? [] : [rulesText(field)]),
-    ...(inside === null ? fieldsText(fields) : [`Fields\n${inside.map(lineOf).join('\n')}`]),
+    ...(field.rules.length === 0 ? [] : [formatRules(field)]),
+    ...(nestedFields === null
+      ? formatFields(fields)
+      : [`Fields\n${nestedFields.map(formatNestedField).join('\n')}`]),
   ].join('\n\n')
 }
 
-function pathText({ path }: SchemaField): string {
+function formatPath({ path }: SchemaField): string {
   return path.join('.').replaceAll('.[]', '[]').replaceAll('.{}', '{}')
 }
 
-function* factsOf(field: SchemaField): Generator<string> {
+function* describeAttributes(field: SchemaField): Generator<string> {
   yield `type ${field.type}`
   if (field.isRequired) yield 'required'
   if (field.defaultValue !== '') yield `default ${field.defaultValue}`
@@ -42,43 +44,49 @@ function* factsOf(field: SchemaField): Generator<string> {
   if (field.isRecursive) yield 'recursive'
 }
 
-function rulesText({ rules }: SchemaField): string {
+function formatRules({ rules }: SchemaField): string {
   return [
     'Rules',
     ...rules.map(({ rule, message }) => `  ${rule}${message === '' ? '' : `\n    ${message}`}`),
   ].join('\n')
 }
 
-function fieldsText(fields: readonly SchemaField[]): readonly string[] {
+function formatFields(fields: readonly SchemaField[]): readonly string[] {
   if (fields.length === 0) return []
-  const each = fields.map(field => {
-    const mark = field.isRequired ? ', required' : ''
-    const documentation = wrapped(field.documentation, '      ')
-    return `  ${field.name} (${field.type}${mark})${documentation === '' ? '' : `\n${documentation}`}`
+  const entries = fields.map(field => {
+    const flag = field.isRequired ? ', required' : ''
+    const documentation = wrapText(field.documentation, '      ')
+    return `  ${field.name} (${field.type}${flag})${documentation === '' ? '' : `\n${documentation}`}`
   })
-  return [`Fields\n${each.join('\n\n')}`]
+  return [`Fields\n${entries.join('\n\n')}`]
 }
 
-function lineOf({ depth, field }: { readonly depth: number; readonly field: SchemaField }): string {
-  const marks = [field.isRequired ? 'required' : '', field.isRecursive ? 'recursive' : '']
-  const more = marks.filter(mark => mark !== '').map(mark => `, ${mark}`)
-  return `${'  '.repeat(depth + 1)}${field.name} (${field.type}${more.join('')})`
+function formatNestedField({
+  depth,
+  field,
+}: {
+  readonly depth: number
+  readonly field: SchemaField
+}): string {
+  const flags = [field.isRequired ? 'required' : '', field.isRecursive ? 'recursive' : '']
+  const suffixes = flags.filter(flag => flag !== '').map(flag => `, ${flag}`)
+  return `${'  '.repeat(depth + 1)}${field.name} (${field.type}${suffixes.join('')})`
 }
 
 /** Word-wraps text, preserving existing line breaks. */
-function wrapped(text: string, indent: string): string {
+function wrapText(text: string, indent: string): string {
   return text
     .split('\n')
     .map(line => {
       const lines: string[] = []
       let current = ''
-      for (const word of line.split(/\s+/).filter(each => each !== '')) {
-        if (current !== '' && indent.length + current.length + word.length + 1 > width) {
+      for (const word of line.split(/\s+/).filter(part => part !== '')) {
+        if (current !== '' && indent.length + current.length + word.length + 1 > maxLineWidth) {
           lines.push(current)
           current = word
         } else current = current === '' ? word : `${current} ${word}`
       }
-      return [...lines, current].map(each => (each === '' ? '' : `${indent}${each}`)).join('\n')
+      return [...lines, current].map(part => (part === '' ? '' : `${indent}${part}`)).join('\n')
     })
     .join('\n')
     .trimEnd()

@@ -6,8 +6,8 @@ import { warmCli } from '#test/support/warmCli.ts'
 
 const runCli = warmCli()
 const folder = mkdtempSync(join(tmpdir(), 'findings-'))
-const dump = join(folder, 'dump.yaml')
-const healthy = join(folder, 'healthy.yaml')
+const invalidSnapshot = join(folder, 'dump.yaml')
+const healthySnapshot = join(folder, 'healthy.yaml')
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 const policy = (expression: string) => `
@@ -27,8 +27,8 @@ spec: {policyName: replicas, validationActions: [Deny]}
 `
 
 beforeAll(() => {
-  writeFileSync(dump, policy('object.data.flag'))
-  writeFileSync(healthy, policy('object.data.flag == "on"'))
+  writeFileSync(invalidSnapshot, policy('object.data.flag'))
+  writeFileSync(healthySnapshot, policy('object.data.flag == "on"'))
 })
 
 const run = (...args: readonly string[]) => runCli(['findings', ...args], { home: folder })
@@ -48,19 +48,21 @@ describe('gatehouse findings', () => {
 
   it.each([
     // The snapshot has no namespaces or other kinds, so every result is incomplete.
-    ['exits with 3 for an incomplete result without --fail-on', dump, [], 3],
-    ['exits with 1 for a finding at the threshold', dump, ['--fail-on', 'high'], 1],
-    ['exits with 1 for a finding above the threshold', dump, ['--fail-on', 'low'], 1],
-    ['exits with 3 for an incomplete result below the threshold', healthy, ['--fail-on', 'high'], 3],
-  ])('%s', async (_rule, file, args, code) => {
-    const ended = await run('--snapshot', file, ...args)
-    expect([ended.code, ended.stderr.includes('incomplete: ')]).toEqual([code, true])
-    expect(ended.stdout.includes('[expression-invalid]')).toBe(file === dump)
-    expect(ended.stdout).toMatch(file === dump ? /^\d+ findings? \(incomplete\)/ : /^Check incomplete/)
+    ['exits with 3 for an incomplete result without --fail-on', invalidSnapshot, [], 3],
+    ['exits with 1 for a finding at the threshold', invalidSnapshot, ['--fail-on', 'high'], 1],
+    ['exits with 1 for a finding above the threshold', invalidSnapshot, ['--fail-on', 'low'], 1],
+    ['exits with 3 for an incomplete result below the threshold', healthySnapshot, ['--fail-on', 'high'], 3],
+  ])('%s', async (_name, file, args, code) => {
+    const result = await run('--snapshot', file, ...args)
+    expect([result.code, result.stderr.includes('incomplete: ')]).toEqual([code, true])
+    expect(result.stdout.includes('[expression-invalid]')).toBe(file === invalidSnapshot)
+    expect(result.stdout).toMatch(
+      file === invalidSnapshot ? /^\d+ findings? \(incomplete\)/ : /^Check incomplete/,
+    )
   })
 
   it('prints versioned JSON with gaps separate from findings', async () => {
-    const { stdout } = await run('--snapshot', dump, '-o', 'json')
+    const { stdout } = await run('--snapshot', invalidSnapshot, '-o', 'json')
     const { version, findings, gaps, omitted } = JSON.parse(stdout)
     expect([version, omitted]).toEqual([1, 0])
     expect(findings[0]).toMatchObject({
@@ -79,7 +81,7 @@ describe('gatehouse findings', () => {
   })
 
   it('prints SARIF whose results point at their rules', async () => {
-    const { stdout } = await run('--snapshot', dump, '-o', 'sarif')
+    const { stdout } = await run('--snapshot', invalidSnapshot, '-o', 'sarif')
     const log = JSON.parse(stdout)
     const [{ tool, results, invocations }] = log.runs
     expect(invocations[0].executionSuccessful).toBe(false)

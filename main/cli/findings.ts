@@ -11,11 +11,11 @@ import {
 import { assertNever } from '#shared/errors/index.ts'
 import type { FindingsView } from '#shared/ipc/index.ts'
 import { findingsJson, findingsSarif, gapsOfFindings } from '#shared/policy/findings/files.ts'
-import { EndWith } from './ending.ts'
+import { ExitError } from './ending.ts'
 import { includedChecks } from './includedFindings.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
-import { settledValue } from './settled.ts'
-import { indented, oneLine } from './terminal.ts'
+import { waitForSettled } from './settled.ts'
+import { indentLines, oneLine } from './terminal.ts'
 
 interface FindingsOptions extends SourceOptions {
   readonly failOn?: FindingSeverity
@@ -26,8 +26,14 @@ interface FindingsOptions extends SourceOptions {
   readonly output: 'text' | 'json' | 'sarif'
 }
 
-export function addFindings(program: Command, version: string, source: (command: Command) => Command): void {
-  source(program.command('findings').description('report problems and risks in the admission configuration'))
+export function addFindings(
+  program: Command,
+  version: string,
+  addSourceOptions: (command: Command) => Command,
+): void {
+  addSourceOptions(
+    program.command('findings').description('report problems and risks in the admission configuration'),
+  )
     .addOption(
       new Option('--fail-on <severity>', 'exit with code 1 on findings of this severity or higher').choices(
         severities,
@@ -42,31 +48,31 @@ export function addFindings(program: Command, version: string, source: (command:
     .addOption(
       new Option('-o, --output <format>', 'output format').choices(['text', 'json', 'sarif']).default('text'),
     )
-    .action((options: FindingsOptions) => tellFindings(options, version))
+    .action((options: FindingsOptions) => printFindings(options, version))
 }
 
 /**
  * @throws ExitError with code 1 if findings reach the --fail-on severity, or 3 if the results are incomplete
  */
-async function tellFindings(options: FindingsOptions, version: string): Promise<void> {
-  const view = await withSource(options, version, source => allFindings(source, options))
-  console.log(printed(view, options.output, version).trimEnd())
+async function printFindings(options: FindingsOptions, version: string): Promise<void> {
+  const view = await withSource(options, version, source => loadFindings(source, options))
+  console.log(formatFindings(view, options.output, version).trimEnd())
   const engineGaps = options.failOnEngines ? (view.engineGaps ?? []) : []
   const gaps = [...gapsOfFindings(view).map(({ message }) => message), ...engineGaps]
   for (const message of gaps) console.error(`incomplete: ${oneLine(message)}`)
-  const counted = view.findings.filter(each => options.failOnEngines || !isEngineFinding(each))
-  if (isAsGrave(counted, options.failOn)) throw new EndWith(1)
-  if (gaps.length > 0) throw new EndWith(3)
+  const relevant = view.findings.filter(item => options.failOnEngines || !isEngineFinding(item))
+  if (reachesSeverity(relevant, options.failOn)) throw new ExitError(1)
+  if (gaps.length > 0) throw new ExitError(3)
 }
 
-function isAsGrave(findings: readonly Finding[], failOn: FindingSeverity | undefined): boolean {
+function reachesSeverity(findings: readonly Finding[], failOn: FindingSeverity | undefined): boolean {
   if (failOn === undefined) return false
-  const most = severities.indexOf(failOn)
-  return findings.some(({ severity }) => severities.indexOf(severity) <= most)
+  const threshold = severities.indexOf(failOn)
+  return findings.some(({ severity }) => severities.indexOf(severity) <= threshold)
 }
 
-async function allFindings(source: OpenedSource, options: FindingsOptions): Promise<FindingsView> {
-  const view = await settledView(source, options)
+async function loadFindings(source: OpenedSource, options: FindingsOptions): Promise<FindingsView> {
+  const view = await waitForFindings(source, options)
   const included = await Promise.all([...new Set(options.include)].map(name => includedChecks[name](source)))
   const rank = ({ severity }: Finding): number => severities.indexOf(severity)
   return {
@@ -77,23 +83,23 @@ async function allFindings(source: OpenedSource, options: FindingsOptions): Prom
 }
 
 /** Waits until loading and sample evaluation have finished. */
-function settledView(
-  { engine, entry, ended }: OpenedSource,
+function waitForFindings(
+  { engine, entry, signal }: OpenedSource,
   { readSecrets, handshake }: FindingsOptions,
 ): Promise<FindingsView> {
   const params = {
     context: entry.id,
     readsSecrets: readSecrets,
-    asksServers: handshake,
+    probesServers: handshake,
   } as const
-  return settledValue(notify => engine.handlers['admission.findings'](params, notify), isSettled, ended)
+  return waitForSettled(notify => engine.handlers['admission.findings'](params, notify), isSettled, signal)
 }
 
 function isSettled({ loading, trials }: FindingsView): boolean {
   return loading === 0 && trials.done === trials.wanted
 }
 
-function printed(view: FindingsView, output: FindingsOptions['output'], version: string): string {
+function formatFindings(view: FindingsView, output: FindingsOptions['output'], version: string): string {
   switch (output) {
     case 'text':
       return findingsText(view)
@@ -108,18 +114,18 @@ function printed(view: FindingsView, output: FindingsOptions['output'], version:
 
 function findingsText(view: FindingsView): string {
   const { findings, omitted, notes, engines } = view
-  const where = gapsOfFindings(view).length > 0 ? ' (incomplete)' : ''
-  const empty =
-    where === '' ? 'No findings.' : 'Check incomplete. The parts that were checked have no findings.'
+  const suffix = gapsOfFindings(view).length > 0 ? ' (incomplete)' : ''
+  const emptyMessage =
+    suffix === '' ? 'No findings.' : 'Check incomplete. The parts that were checked have no findings.'
   const counts = severities.flatMap(severity => {
-    const count = findings.filter(each => each.severity === severity).length
+    const count = findings.filter(item => item.severity === severity).length
     return count === 0 ? [] : [`${count} ${severity}`]
   })
   const total = findings.length === 1 ? '1 finding' : `${findings.length} findings`
   return [
-    findings.length === 0 ? empty : `${total}${where}: ${counts.join(', ')}`,
+    findings.length === 0 ? emptyMessage : `${total}${suffix}: ${counts.join(', ')}`,
     ...(engines.length === 0 ? [] : [`Engines: ${engines.map(({ name }) => name).join(', ')}`]),
-    ...foldFindings(findings).flatMap(linesOf),
+    ...foldFindings(findings).flatMap(formatRow),
     ...(omitted > 0 ? ['', `… and ${omitted} more ${omitted === 1 ? 'finding' : 'findings'}.`] : []),
     ...(notes.length === 0 ? [] : ['', ...notes.map(note => `note: ${note}`)]),
   ]
@@ -127,21 +133,21 @@ function findingsText(view: FindingsView): string {
     .join('\n')
 }
 
-function linesOf({ id, severity, title, members }: FindingRow): readonly string[] {
+function formatRow({ id, severity, title, members }: FindingRow): readonly string[] {
   return [
     '',
     `${severity.toUpperCase()}  ${title}  [${id}]${members.length > 1 ? `  (${members.length} findings)` : ''}`,
     ...members.flatMap(({ objects, evidence, why, fix }, index) => [
-      ...objects.slice(0, 5).map(object => `  ${named(object)}`),
+      ...objects.slice(0, 5).map(object => `  ${formatObject(object)}`),
       // Skips evidence that the explanation repeats.
-      ...evidence.filter(each => !why.includes(each.replace(/\.$/, ''))).flatMap(each => indented(each)),
-      ...(why === members[index + 1]?.why ? [] : indented(`Why: ${why}`)),
-      ...(fix.words === members[index + 1]?.fix.words ? [] : indented(`Fix: ${fix.words}`)),
+      ...evidence.filter(item => !why.includes(item.replace(/\.$/, ''))).flatMap(item => indentLines(item)),
+      ...(why === members[index + 1]?.why ? [] : indentLines(`Why: ${why}`)),
+      ...(fix.words === members[index + 1]?.fix.words ? [] : indentLines(`Fix: ${fix.words}`)),
     ]),
   ]
 }
 
-function named({ kind, ref, field }: FindingObject): string {
+function formatObject({ kind, ref, field }: FindingObject): string {
   const name = ref.namespace === '' ? ref.name : `${ref.namespace}/${ref.name}`
   return `${kind} ${name}${field === undefined ? '' : ` ${field}`}`
 }

@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander'
 import type { ImpersonationOverride } from '#main/cluster/kubeconfig/index.ts'
-import { WrongCommand } from './ending.ts'
+import { UsageError } from './ending.ts'
 
 /** What the global flags add to the options of every command. */
 export interface GlobalOptions {
@@ -49,16 +49,18 @@ export function addGlobalFlags(program: Command): void {
       command.addOption(flag.helpGroup('Global flags:').hideHelp(ignored.includes(flag)))
     command.hook('preAction', () => {
       if (command.getOptionValue('assumeComplete') === true && !command.getOptionValue('snapshot')?.length)
-        throw new WrongCommand('--assume-complete requires --snapshot.')
-      for (const flag of ignored.filter(one => command.getOptionValue(one.attributeName()) !== undefined))
+        throw new UsageError('--assume-complete requires --snapshot.')
+      for (const flag of ignored.filter(
+        option => command.getOptionValue(option.attributeName()) !== undefined,
+      ))
         console.error(`warning: ${flag.long} has no effect on "${command.name()}".`)
       if (findOption(added, '--as') !== undefined)
-        command.setOptionValue('impersonate', impersonationOf(command))
+        command.setOptionValue('impersonate', parseImpersonation(command))
     })
   }
 }
 
-function impersonationOf(command: Command): ImpersonationOverride | undefined {
+function parseImpersonation(command: Command): ImpersonationOverride | undefined {
   const { as, asGroup, asUid, snapshot } = command.opts<{
     as?: string
     asGroup?: string[]
@@ -67,7 +69,7 @@ function impersonationOf(command: Command): ImpersonationOverride | undefined {
   }>()
   if (!as && !asGroup && !asUid) return undefined
   if (snapshot?.length)
-    throw new WrongCommand('Impersonation requires a cluster and cannot be used with --snapshot.')
+    throw new UsageError('Impersonation requires a cluster and cannot be used with --snapshot.')
   return { user: as, groups: asGroup, uid: asUid }
 }
 

@@ -1,14 +1,14 @@
 import { setFlagsFromString } from 'node:v8'
 import { type Command, Option } from 'commander'
 import type { Engine } from '#main/engine/engine.ts'
-import { mapAtOnce } from '#shared/async/index.ts'
+import { mapConcurrent } from '#shared/async/index.ts'
 import { AppError, isAppError } from '#shared/errors/index.ts'
 import { JsonPathError } from '#shared/printing/jsonPath.ts'
-import { EndWith, endedFromOutside, rejectWhenEnded, WrongCommand } from './ending.ts'
+import { createExitSignal, ExitError, rejectOnAbort, UsageError } from './ending.ts'
 import { startEngine } from './engine.ts'
 import { collect, repeated } from './flags.ts'
 import { findKinds } from './kinds.ts'
-import { formOf, outputFormats, parseOutput, parsePath } from './output.ts'
+import { getResponseFormat, outputFormats, parseOutput, parsePath } from './output.ts'
 import { RowPrinter } from './printed.ts'
 import { chooseContexts } from './ready.ts'
 import { readRows, sortRows } from './rows.ts'
@@ -59,11 +59,11 @@ export function addGet(program: Command, version: string): void {
 
 async function get(selections: readonly Selection[], options: GetOptions, version: string): Promise<void> {
   validate(selections, options)
-  const ended = endedFromOutside()
+  const signal = createExitSignal()
   const { kubeconfig, impersonate } = options
   const engine = await startEngine({ usesTerminal: true, version, kubeconfig, impersonate })
   try {
-    await Promise.race([run(engine, selections, options, ended), rejectWhenEnded(ended)])
+    await Promise.race([run(engine, selections, options, signal), rejectOnAbort(signal)])
   } catch (error) {
     if (!(error instanceof JsonPathError)) throw error
     throw new AppError({ kind: 'invalid', message: `Cannot evaluate the JSONPath: ${error.message}.` })
@@ -74,44 +74,48 @@ async function get(selections: readonly Selection[], options: GetOptions, versio
 }
 
 function validate(selections: readonly Selection[], options: GetOptions): void {
-  if (options.snapshot && options.context) throw new WrongCommand('--snapshot cannot be used with --context.')
+  if (options.snapshot && options.context) throw new UsageError('--snapshot cannot be used with --context.')
   if (options.showLabels && !isTableOutput(options))
-    throw new WrongCommand(`--show-labels cannot be used with -o ${options.output.format}.`)
+    throw new UsageError(`--show-labels cannot be used with -o ${options.output.format}.`)
   if (selections.some(({ names }) => names.length > 0) && (options.selector || options.fieldSelector))
-    throw new WrongCommand('Specify either names or a selector, not both.')
+    throw new UsageError('Specify either names or a selector, not both.')
 }
 
 async function run(
   engine: Engine,
   selections: readonly Selection[],
   options: GetOptions,
-  ended: AbortSignal,
+  signal: AbortSignal,
 ): Promise<void> {
   const { context = [], snapshot = [] } = options
   // Reject an unknown context before connecting to any of them.
   if (context.length > 0) chooseContexts(engine.kubeconfig.list.get(), context)
   const choices = context.length === 0 ? [{}] : context.map(name => ({ context: name }))
-  const sources = await Promise.all(choices.map(choice => openSource(engine, { snapshot, ...choice }, ended)))
-  if (options.impersonate && sources.some(({ entry }) => entry.origin !== 'kubeconfig'))
-    throw new WrongCommand('Impersonation requires a kubeconfig context.')
-  const targets = sources.flatMap(source =>
-    selections.flatMap(selection => targetsOf(source, selection, options)),
+  const sources = await Promise.all(
+    choices.map(choice => openSource(engine, { snapshot, ...choice }, signal)),
   )
-  if (options.watch || options.watchOnly) await watchRows(engine.watches, targets, options, ended)
-  else await printOnce(targets, options, ended)
+  if (options.impersonate && sources.some(({ entry }) => entry.origin !== 'kubeconfig'))
+    throw new UsageError('Impersonation requires a kubeconfig context.')
+  const targets = sources.flatMap(source =>
+    selections.flatMap(selection => resolveTargets(source, selection, options)),
+  )
+  if (options.watch || options.watchOnly) await watchRows(engine.watches, targets, options, signal)
+  else await printOnce(targets, options, signal)
 }
 
-function targetsOf(
+function resolveTargets(
   { entry, api }: OpenedSource,
   { type, names }: Selection,
   options: GetOptions,
 ): readonly GetTarget[] {
   const { allNamespaces, selector: labelSelector = '', fieldSelector = '' } = options
-  const chosen = options.namespace?.length ? [...new Set(options.namespace)] : [entry.namespace || 'default']
+  const namespaces = options.namespace?.length
+    ? [...new Set(options.namespace)]
+    : [entry.namespace || 'default']
   return findKinds(api, type, entry.origin === 'snapshot').flatMap(resource => {
     if (resource.namespaced && allNamespaces && names.length > 0)
-      throw new WrongCommand('Cannot get an object by name across all namespaces. Use -n instead of -A.')
-    return (resource.namespaced && !allNamespaces ? chosen : ['']).flatMap(namespace =>
+      throw new UsageError('Cannot get an object by name across all namespaces. Use -n instead of -A.')
+    return (resource.namespaced && !allNamespaces ? namespaces : ['']).flatMap(namespace =>
       (names.length === 0 ? [undefined] : names).map(name => ({
         entry,
         api,
@@ -129,14 +133,14 @@ function targetsOf(
 async function printOnce(
   targets: readonly GetTarget[],
   options: GetOptions,
-  ended: AbortSignal,
+  signal: AbortSignal,
 ): Promise<void> {
   // Pages are discarded immediately, but V8 would still grow its young generation by more than 100 MiB.
-  if (formOf(options.output) === 'table') setFlagsFromString('--semi-space-growth-factor=1')
-  const damage = targets[0]?.api.session.state.get().damage
-  const results = await mapAtOnce(targets, maxParallelReads, target =>
-    readRows(target, options, ended).catch((error: unknown) => {
-      if (!isAppError(error) || ended.aborted) throw error
+  if (getResponseFormat(options.output) === 'table') setFlagsFromString('--semi-space-growth-factor=1')
+  const damage = targets[0]?.api.session.state.get().snapshotError
+  const results = await mapConcurrent(targets, maxParallelReads, target =>
+    readRows(target, options, signal).catch((error: unknown) => {
+      if (!isAppError(error) || signal.aborted) throw error
       return (options.ignoreNotFound || damage) && error.body.status === 404 ? [] : error
     }),
   )
@@ -148,10 +152,10 @@ async function printOnce(
     if (rows.length === 0 && isTableOutput(options)) console.error(emptyMessage(targets))
   }
   for (const { body } of errors) printError(body.message, body.causes)
-  if (errors.length > 0) throw new EndWith(1)
+  if (errors.length > 0) throw new ExitError(1)
   if (damage && (rows.length < targets.length || targets.some(({ name }) => name === undefined))) {
     console.error(`incomplete: ${damage.message}`)
-    throw new EndWith(3)
+    throw new ExitError(3)
   }
 }
 

@@ -1,10 +1,10 @@
 import { type Command, Option } from 'commander'
 import { builtInResources } from '#main/offline/simulator/catalog/builtIn.ts'
-import { mapAtOnce } from '#shared/async/index.ts'
-import { AppError, isAppError, isNotInDump } from '#shared/errors/index.ts'
+import { mapConcurrent } from '#shared/async/index.ts'
+import { AppError, isAppError, isNotInSnapshot } from '#shared/errors/index.ts'
 import { canHaveHealth, healthOf } from '#shared/kinds/index.ts'
 import { apiVersionOf, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
-import { EndWith, WrongCommand } from './ending.ts'
+import { ExitError, UsageError } from './ending.ts'
 import { collect } from './flags.ts'
 import {
   type HealthItem,
@@ -17,7 +17,7 @@ import {
 import { hasInput, type InputOptions, inputError, readInputObjects, withInputOptions } from './input.ts'
 import { findKinds } from './kinds.ts'
 import { defaultNamespace } from './namespace.ts'
-import { typeFault } from './objectType.ts'
+import { validateObjectType } from './objectType.ts'
 import { readPages } from './rows.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { type GetTarget, parseSelections, type Selection } from './target.ts'
@@ -31,8 +31,12 @@ interface HealthOptions extends SourceOptions, InputOptions {
 
 const maxParallelReads = 8
 
-export function addHealth(program: Command, version: string, source: (command: Command) => Command): void {
-  withInputOptions(source(program.command('health')))
+export function addHealth(
+  program: Command,
+  version: string,
+  addSourceOptions: (command: Command) => Command,
+): void {
+  withInputOptions(addSourceOptions(program.command('health')))
     .description('show the health of objects, unhealthy ones first')
     .argument(
       '[kind]',
@@ -58,7 +62,7 @@ async function printHealth(
   version: string,
 ): Promise<void> {
   if (options.selector && selections.some(({ names }) => names.length > 0))
-    throw new WrongCommand('Specify either names or a selector, not both.')
+    throw new UsageError('Specify either names or a selector, not both.')
   const isInput = hasInput(options)
   const report = isInput
     ? await checkInput(selections, options)
@@ -68,11 +72,11 @@ async function printHealth(
   for (const line of [...skippedLines(report), ...(options.output === 'json' ? [] : scopeNotes(report))])
     console.error(line)
   const states = new Set(report.items.map(({ health }) => health.state))
-  if (states.has('degraded') || report.skipped.some(({ isMissing }) => isMissing)) throw new EndWith(1)
-  if (states.has('unknown') || report.skipped.length > 0) throw new EndWith(3)
+  if (states.has('degraded') || report.skipped.some(({ isMissing }) => isMissing)) throw new ExitError(1)
+  if (states.has('unknown') || report.skipped.length > 0) throw new ExitError(3)
 }
 
-function itemOf(object: KubeObject): HealthItem {
+function toHealthItem(object: KubeObject): HealthItem {
   const { apiVersion, kind } = object
   const namespace = textAt(object, 'metadata', 'namespace')
   const name = textAt(object, 'metadata', 'name') || textAt(object, 'metadata', 'generateName')
@@ -81,12 +85,16 @@ function itemOf(object: KubeObject): HealthItem {
 
 async function checkInput(selections: readonly Selection[], options: HealthOptions): Promise<HealthReport> {
   if (selections.length > 0 || options.snapshot.length > 0 || options.selector)
-    throw new WrongCommand('-f and -k cannot be combined with a resource type, -l or --snapshot.')
+    throw new UsageError('-f and -k cannot be combined with a resource type, -l or --snapshot.')
   const builtIn = builtInResources()
   const items = (await readInputObjects(options)).map(input => {
-    const fault = typeFault(textAt(input.object, 'apiVersion'), textAt(input.object, 'kind'), builtIn)
-    if (fault !== null) throw inputError(input, fault.message, fault.field)
-    return itemOf(input.object as KubeObject)
+    const error = validateObjectType(
+      textAt(input.object, 'apiVersion'),
+      textAt(input.object, 'kind'),
+      builtIn,
+    )
+    if (error !== null) throw inputError(input, error.message, error.field)
+    return toHealthItem(input.object as KubeObject)
   })
   return { items, skipped: [] }
 }
@@ -98,21 +106,22 @@ async function checkCluster(
 ): Promise<HealthReport> {
   const targets =
     selections.length === 0
-      ? kindsWithHealth(source, options).flatMap(resource => targetsOf(source, resource, [], options))
+      ? kindsWithHealth(source, options).flatMap(resource => resolveTargets(source, resource, [], options))
       : selections.flatMap(({ type, names }) =>
-          namedKinds(source, type).flatMap(resource => targetsOf(source, resource, names, options)),
+          resolveKinds(source, type).flatMap(resource => resolveTargets(source, resource, names, options)),
         )
-  const reports = await mapAtOnce(targets, maxParallelReads, target => checkTarget(target, source.ended))
-  const isOpenEnded = selections.length === 0 || selections.some(({ type }) => type === 'all')
-  const undiscovered = (isOpenEnded ? source.api.discovery.get().failures : []).map(
+  const reports = await mapConcurrent(targets, maxParallelReads, target => checkTarget(target, source.signal))
+  const includesAllKinds = selections.length === 0 || selections.some(({ type }) => type === 'all')
+  const undiscovered = (includesAllKinds ? source.api.discovery.get().failures : []).map(
     ({ groupVersion, error }) => ({ resource: groupVersion, namespace: '', error, isMissing: false }),
   )
-  const unread = reports.flatMap(({ skipped }) => skipped)
-  const { damage } = source.api.session.state.get()
-  if (damage) unread.push({ resource: 'some objects', namespace: '', error: damage, isMissing: false })
+  const skippedTargets = reports.flatMap(({ skipped }) => skipped)
+  const { snapshotError } = source.api.session.state.get()
+  if (snapshotError)
+    skippedTargets.push({ resource: 'some objects', namespace: '', error: snapshotError, isMissing: false })
   return {
     items: reports.flatMap(({ items }) => items),
-    skipped: [...unread, ...undiscovered],
+    skipped: [...skippedTargets, ...undiscovered],
     namespaces: [...new Set(targets.map(({ namespace }) => namespace))],
   }
 }
@@ -130,25 +139,25 @@ function kindsWithHealth({ api }: OpenedSource, { allNamespaces }: HealthOptions
   )
 }
 
-function namedKinds({ api, entry }: OpenedSource, type: string): readonly ResourceInfo[] {
+function resolveKinds({ api, entry }: OpenedSource, type: string): readonly ResourceInfo[] {
   try {
     return findKinds(api, type, entry.origin === 'snapshot')
   } catch (error) {
     // If discovery failed for a group, the type may exist after all.
     const isUnknownType = error instanceof AppError && !error.body.causes?.length
-    throw isUnknownType ? new WrongCommand(error.body.message) : error
+    throw isUnknownType ? new UsageError(error.body.message) : error
   }
 }
 
-function targetsOf(
+function resolveTargets(
   source: OpenedSource,
   resource: ResourceInfo,
   names: readonly string[],
-  { namespace: chosen = [], allNamespaces, selector = '' }: HealthOptions,
+  { namespace: requested = [], allNamespaces, selector = '' }: HealthOptions,
 ): readonly GetTarget[] {
   if (resource.namespaced && allNamespaces && names.length > 0)
-    throw new WrongCommand('Cannot check an object by name across all namespaces. Use -n instead of -A.')
-  const namespaces = chosen.length > 0 ? [...new Set(chosen)] : [defaultNamespace(source, '')]
+    throw new UsageError('Cannot check an object by name across all namespaces. Use -n instead of -A.')
+  const namespaces = requested.length > 0 ? [...new Set(requested)] : [defaultNamespace(source, '')]
   const common = {
     entry: source.entry,
     api: source.api,
@@ -162,28 +171,30 @@ function targetsOf(
 }
 
 /** Keeps only each object's health. Kinds without a health status, such as Secrets, are read as metadata. */
-async function checkTarget(target: GetTarget, ended: AbortSignal): Promise<HealthReport> {
+async function checkTarget(target: GetTarget, signal: AbortSignal): Promise<HealthReport> {
   const { api, resource, namespace, name } = target
   const type = { apiVersion: apiVersionOf(resource), kind: resource.kind }
   const items: HealthItem[] = []
   try {
     const form = canHaveHealth(resource) ? 'objects' : 'table'
-    for await (const page of readPages(target, { form, showsWarnings: false }, ended))
+    for await (const page of readPages(target, { form, showsWarnings: false }, signal))
       for (const row of page)
-        items.push(itemOf({ metadata: { namespace: row.namespace, name: row.name }, ...row.object, ...type }))
+        items.push(
+          toHealthItem({ metadata: { namespace: row.namespace, name: row.name }, ...row.object, ...type }),
+        )
     return { items, skipped: [] }
   } catch (error) {
-    if (!isAppError(error) || ended.aborted) throw error
+    if (!isAppError(error) || signal.aborted) throw error
     const { body } = error
-    if (body.status === 404 && api.session.state.get().damage) return { items, skipped: [] }
+    if (body.status === 404 && api.session.state.get().snapshotError) return { items, skipped: [] }
     const label = resource.group === '' ? resource.resource : `${resource.resource}.${resource.group}`
-    const isMissing = name !== undefined && (body.status === 404 || isNotInDump(body))
+    const isMissing = name !== undefined && (body.status === 404 || isNotInSnapshot(body))
     const skipped = [{ resource: label, namespace, error: body, isMissing }]
     if (body.status !== 403 || namespace !== '' || !resource.namespaced) return { items, skipped }
     // As in lists, a forbidden cluster-wide list falls back to the namespaces that are known to be readable.
     const fallback: HealthReport[] = []
-    for (const namespace of await api.allowedNamespaces('list', resource, api.session.namedNamespaces()))
-      fallback.push(await checkTarget({ ...target, namespace }, ended))
+    for (const namespace of await api.allowedNamespaces('list', resource, api.session.knownNamespaces()))
+      fallback.push(await checkTarget({ ...target, namespace }, signal))
     return { items: fallback.flatMap(report => report.items), skipped }
   }
 }

@@ -1,7 +1,7 @@
 /** The output of `gatehouse health`. */
-import { type AppErrorBody, isNotInDump } from '#shared/errors/index.ts'
+import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import { type Health, healthLabel } from '#shared/kinds/index.ts'
-import { counted, truncate } from '#shared/text/index.ts'
+import { pluralize, truncate } from '#shared/text/index.ts'
 import { alignColumns } from './columns.ts'
 import { oneLine } from './terminal.ts'
 
@@ -64,12 +64,12 @@ export function healthText({ items, skipped }: HealthReport, listsAll: boolean):
     const count = groups.get(state)?.length.toLocaleString('en')
     return count === undefined ? [] : [`${count} ${state === 'none' ? 'without health' : state}`]
   })
-  const summary = `${counted(items.length, 'object')}${skipped.length > 0 ? ' (incomplete)' : ''}: ${counts.join(', ')}`
-  const listed = worstFirst
+  const summary = `${pluralize(items.length, 'object')}${skipped.length > 0 ? ' (incomplete)' : ''}: ${counts.join(', ')}`
+  const visibleItems = worstFirst
     .filter(state => listsAll || (state !== 'healthy' && state !== 'none'))
     .flatMap(state => groups.get(state) ?? [])
-  if (listed.length === 0) return summary
-  const rows = listed.map(item => [
+  if (visibleItems.length === 0) return summary
+  const rows = visibleItems.map(item => [
     stateOf(item),
     item.object.namespace,
     `${item.object.kind}/${item.object.name}`,
@@ -78,15 +78,16 @@ export function healthText({ items, skipped }: HealthReport, listsAll: boolean):
   ])
   const header = ['HEALTH', 'NAMESPACE', 'OBJECT', 'REASON', 'MESSAGE']
   const isUsed = header.map((_, column) => rows.some(row => row[column] !== ''))
-  const used = (row: readonly string[]): readonly string[] => row.filter((_, column) => isUsed[column])
-  return [summary, '', ...alignColumns(used(header), rows.map(used))].join('\n')
+  const selectColumns = (row: readonly string[]): readonly string[] =>
+    row.filter((_, column) => isUsed[column])
+  return [summary, '', ...alignColumns(selectColumns(header), rows.map(selectColumns))].join('\n')
 }
 
 /** One line for all forbidden kinds, one for all kinds that a snapshot lacks, and one for each other failure. */
 export function skippedLines({ skipped }: HealthReport): readonly string[] {
   const groups = Map.groupBy(skipped, ({ error, isMissing }) => {
     if (isMissing) return 'missing'
-    return isNotInDump(error) ? 'absent' : error.status === 403 ? 'forbidden' : 'failed'
+    return isNotInSnapshot(error) ? 'absent' : error.status === 403 ? 'forbidden' : 'failed'
   })
   return [...groups]
     .flatMap(([group, entries]) => {
@@ -108,10 +109,10 @@ export function skippedLines({ skipped }: HealthReport): readonly string[] {
 /** Notes the limits of the check when nothing is degraded. */
 export function scopeNotes({ items, namespaces }: HealthReport): readonly string[] {
   if (namespaces === undefined || items.some(item => stateOf(item) === 'degraded')) return []
-  const place = namespaces.includes('') ? '' : ` in namespace ${namespaces.join(', ')}`
+  const scope = namespaces.includes('') ? '' : ` in namespace ${namespaces.join(', ')}`
   return [
     oneLine(
-      `note: Checked only the status of objects${place}. To check references and selectors, run "gatehouse tree KIND/NAME".`,
+      `note: Checked only the status of objects${scope}. To check references and selectors, run "gatehouse tree KIND/NAME".`,
     ),
   ]
 }

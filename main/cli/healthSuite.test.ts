@@ -22,8 +22,8 @@ interface Result {
 
 /** One case has a duplicate key, which Gatehouse rejects. It gets no state and counts as a disagreement. */
 function firstDocument(file: string): KubeObject {
-  const read = readValues(readFileSync(file, 'utf8'))
-  return (read.ok ? read.values.find(value => value !== null) : {}) as KubeObject
+  const parsed = readValues(readFileSync(file, 'utf8'))
+  return (parsed.ok ? parsed.values.find(value => value !== null) : {}) as KubeObject
 }
 
 function runSuite(): readonly Result[] {
@@ -48,11 +48,11 @@ function runSuite(): readonly Result[] {
     )
 }
 
-function percent(results: readonly Result[], holds: (result: Result) => boolean): number {
-  return (100 * results.filter(holds).length) / results.length
+function percent(results: readonly Result[], predicate: (result: Result) => boolean): number {
+  return (100 * results.filter(predicate).length) / results.length
 }
 
-function figuresOf(results: readonly Result[]) {
+function computeScores(results: readonly Result[]) {
   const expecting = (state: string) => results.filter(({ expected }) => expected === state)
   return {
     general: percent(results, ({ general, expected }) => general === expected),
@@ -69,7 +69,7 @@ test.skipIf(!existsSync(archive))(
   'agrees with the health checks of Argo CD',
   () => {
     const results = runSuite()
-    const { general, overrides, missed, falseAlarms } = figuresOf(results)
+    const { general, overrides, missed, falseAlarms } = computeScores(results)
     console.log(`figure health.general-agreement ${general.toFixed(1)} % must 60`)
     console.log(`figure health.agreement ${overrides.toFixed(1)} % must 75`)
     console.log(`figure health.degraded-shown-healthy ${missed.toFixed(1)} % must 4`)
@@ -79,8 +79,10 @@ test.skipIf(!existsSync(archive))(
       ({ group }) => createHash('sha256').update(group).digest().readUInt8() % 2,
     )
     for (const [half, part] of halves) {
-      const figures = Object.entries(figuresOf(part)).map(([name, value]) => `${name} ${value.toFixed(1)}%`)
-      console.log(`Half ${half + 1} (${part.length} cases): ${figures.join(', ')}`)
+      const scores = Object.entries(computeScores(part)).map(
+        ([name, value]) => `${name} ${value.toFixed(1)}%`,
+      )
+      console.log(`Half ${half + 1} (${part.length} cases): ${scores.join(', ')}`)
     }
     expect(results).toHaveLength(808)
     expect(general).toBeGreaterThanOrEqual(60)

@@ -3,7 +3,7 @@ import type { Impact, Plan } from '#shared/ipc/index.ts'
 import { printImpact } from './impact.ts'
 import type { OpenedSource } from './session.ts'
 
-const none: Impact = { state: 'none', checked: 0, total: 0, effects: [], gaps: [], assumptions: [] }
+const noImpact: Impact = { state: 'none', checked: 0, total: 0, effects: [], gaps: [], assumptions: [] }
 const plan = { id: 'p', steps: [{ index: 0, isUnchanged: false }] } as unknown as Plan
 
 afterEach(() => {
@@ -11,19 +11,19 @@ afterEach(() => {
   vi.restoreAllMocks()
 })
 
-async function printed(take: () => Impact, ended = new AbortController().signal): Promise<unknown[]> {
+async function captureOutput(take: () => Impact, signal = new AbortController().signal): Promise<unknown[]> {
   vi.useFakeTimers()
   const error = vi.spyOn(console, 'error').mockImplementation(() => undefined)
   const handlers = { 'impact.ofPlan': () => ({ take, close: () => undefined }) }
   await Promise.all([
-    printImpact({ engine: { handlers }, ended } as unknown as OpenedSource, plan),
+    printImpact({ engine: { handlers }, ended: signal } as unknown as OpenedSource, plan),
     vi.runAllTimersAsync(),
   ])
   return error.mock.calls.flat().filter(line => line !== 'Checking impact…')
 }
 
 test('prints nothing for an unrelated change', async () => {
-  expect(await printed(() => none)).toEqual([])
+  expect(await captureOutput(() => noImpact)).toEqual([])
 })
 
 test('prints the first causes and the first gap, each as one escaped line', async () => {
@@ -36,7 +36,7 @@ test('prints the first causes and the first gap, each as one escaped line', asyn
   const effects = [
     { id: 'denied', severity: 'danger', headline: 'Would deny 6 Pods', count: 6, causes, omittedCauses: 2 },
   ] as const
-  const lines = await printed(() => ({ ...none, state: 'done', effects, gaps: ['One.', 'Two.'] }))
+  const lines = await captureOutput(() => ({ ...noImpact, state: 'done', effects, gaps: ['One.', 'Two.'] }))
   expect(lines).toEqual([
     'danger: Would deny 6 Pods',
     expect.stringMatching(/^ {2}Policy p: a b.+\[2J$/),
@@ -49,16 +49,16 @@ test('prints the first causes and the first gap, each as one escaped line', asyn
 })
 
 test.each(['pending', 'running'] as const)('stops waiting for a check that stays %s', async state => {
-  expect(await printed(() => ({ ...none, state }))).toEqual([expect.stringContaining('timed out')])
+  expect(await captureOutput(() => ({ ...noImpact, state }))).toEqual([expect.stringContaining('timed out')])
 })
 
 test('reports a failed check without failing the command', async () => {
   const fail = (): never => {
     throw new Error('The worker stopped.')
   }
-  expect(await printed(fail)).toEqual(['note: The impact is unknown. The worker stopped.'])
+  expect(await captureOutput(fail)).toEqual(['note: The impact is unknown. The worker stopped.'])
 })
 
 test('does not continue to the prompt after an interrupt', async () => {
-  await expect(printed(() => none, AbortSignal.abort('SIGINT'))).rejects.toBe('SIGINT')
+  await expect(captureOutput(() => noImpact, AbortSignal.abort('SIGINT'))).rejects.toBe('SIGINT')
 })

@@ -1,18 +1,18 @@
 import type { Impact, ImpactEffect, Plan } from '#shared/ipc/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import type { OpenedSource } from './session.ts'
-import { settledValue } from './settled.ts'
+import { waitForSettled } from './settled.ts'
 import { oneLine } from './terminal.ts'
 
 const timeoutMs = 20_000
 const noticeAfterMs = 2000
-const shownCauses = 3
+const maxCauses = 3
 const levels = { danger: 'danger', warning: 'warning', unknown: 'note', info: 'note' } as const
 
 const isSettled = ({ state }: Impact): boolean => state === 'done' || state === 'none'
 
 /** Prints the impact of a plan on standard error. Rejects only if the command is interrupted. */
-export async function printImpact({ engine, ended }: OpenedSource, plan: Plan): Promise<void> {
+export async function printImpact({ engine, signal }: OpenedSource, plan: Plan): Promise<void> {
   const steps = plan.steps
     .filter(({ problem, isUnchanged }) => problem === undefined && !isUnchanged)
     .map(({ index }) => index)
@@ -20,9 +20,10 @@ export async function printImpact({ engine, ended }: OpenedSource, plan: Plan): 
   const notice = setTimeout(() => process.stderr.isTTY && console.error('Checking impact…'), noticeAfterMs)
   try {
     const open = (notify: () => void) => engine.handlers['impact.ofPlan']({ plan: plan.id, steps }, notify)
-    for (const line of impactLines(await settledValue(open, isSettled, ended, timeoutMs))) console.error(line)
+    for (const line of impactLines(await waitForSettled(open, isSettled, signal, timeoutMs)))
+      console.error(line)
   } catch (error) {
-    if (ended.aborted) throw error
+    if (signal.aborted) throw error
     console.error(oneLine(`note: The impact is unknown. ${error instanceof Error ? error.message : error}`))
   } finally {
     clearTimeout(notice)
@@ -33,7 +34,7 @@ function impactLines(impact: Impact): readonly string[] {
   const lines = impact.effects.flatMap(effectLines)
   const [gap, ...otherGaps] = impact.gaps
   if (gap !== undefined) {
-    const more = otherGaps.length > 0 ? ` (and ${counted(otherGaps.length, 'more reason')})` : ''
+    const more = otherGaps.length > 0 ? ` (and ${pluralize(otherGaps.length, 'more reason')})` : ''
     lines.push(`note: The impact check is incomplete. ${gap}${more}`)
   }
   if (!isSettled(impact))
@@ -42,7 +43,7 @@ function impactLines(impact: Impact): readonly string[] {
 }
 
 function effectLines({ severity, headline, causes, omittedCauses }: ImpactEffect): readonly string[] {
-  const shown = causes.slice(0, shownCauses).map(({ source, message }) => `  ${source}: ${message}`)
-  const more = causes.length + omittedCauses - shown.length
-  return [`${levels[severity]}: ${headline}`, ...shown, ...(more > 0 ? [`  and ${more} more`] : [])]
+  const causeLines = causes.slice(0, maxCauses).map(({ source, message }) => `  ${source}: ${message}`)
+  const more = causes.length + omittedCauses - causeLines.length
+  return [`${levels[severity]}: ${headline}`, ...causeLines, ...(more > 0 ? [`  and ${more} more`] : [])]
 }

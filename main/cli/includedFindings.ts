@@ -7,7 +7,7 @@ import { parseApiVersion, type SourceNote } from '#shared/kube/index.ts'
 import type { NetworkRef } from '#shared/network/refs.ts'
 import type { RbacSubject } from '#shared/rbac/subjects.ts'
 import type { OpenedSource } from './session.ts'
-import { settledValue } from './settled.ts'
+import { waitForSettled } from './settled.ts'
 
 export interface IncludedFindings {
   readonly findings: readonly Finding[]
@@ -16,7 +16,7 @@ export interface IncludedFindings {
 
 export const includedChecks = { access: accessFindings, network: networkFindings }
 
-function findingOf(
+function createFinding(
   { api }: OpenedSource,
   id: OptionalFindingId,
   { apiVersion, kind, namespace, name }: NetworkRef,
@@ -40,16 +40,16 @@ function findingOf(
 }
 
 /** Creates a note that marks the result as incomplete. */
-function gap(kind: string, message: string): SourceNote {
+function incompleteNote(kind: string, message: string): SourceNote {
   return { kind, state: 'unreadable', error: { kind: 'invalid', message } }
 }
 
 async function networkFindings(source: OpenedSource): Promise<IncludedFindings> {
-  const { engine, entry, ended } = source
-  const { sources, result } = await settledValue(
+  const { engine, entry, signal } = source
+  const { sources, result } = await waitForSettled(
     notify => engine.handlers['network.view']({ context: entry.id, query: {} }, notify),
     state => state.result !== null,
-    ended,
+    signal,
   )
   const ids = {
     selectsNothing: 'network-selects-nothing',
@@ -60,12 +60,12 @@ async function networkFindings(source: OpenedSource): Promise<IncludedFindings> 
   } as const
   return {
     findings: (result?.problems ?? []).flatMap(({ check, policy, message }) =>
-      check === 'malformed' ? [] : findingOf(source, ids[check], policy, [message], check !== 'podsOnly'),
+      check === 'malformed' ? [] : createFinding(source, ids[check], policy, [message], check !== 'podsOnly'),
     ),
     sources: [
       ...sources,
       ...(result?.incomplete ?? ['Timed out checking network policies.']).map(message =>
-        gap('NetworkPolicy', message),
+        incompleteNote('NetworkPolicy', message),
       ),
     ],
   }
@@ -75,40 +75,45 @@ const subjectText = ({ kind, namespace, name }: RbacSubject): string =>
   `${kind} ${namespace}${namespace && '/'}${name}`
 
 async function accessFindings(source: OpenedSource): Promise<IncludedFindings> {
-  const { engine, entry, ended } = source
+  const { engine, entry, signal } = source
   const query = { type: 'risks', verb: '', resource: '', name: '', namespace: '', subject: '' } as const
-  const { sources, malformed, answer } = await settledValue(
+  const { sources, malformed, result } = await waitForSettled(
     notify => engine.handlers['access.view']({ context: entry.id, query }, notify),
-    state => state.answer !== null,
-    ended,
+    state => state.result !== null,
+    signal,
   )
-  if (typeof answer === 'string' || answer?.type !== 'risks')
+  if (typeof result === 'string' || result?.type !== 'risks')
     return {
       findings: [],
       sources: [
         ...sources,
-        gap('Role', typeof answer === 'string' ? answer : 'Timed out checking roles and bindings.'),
+        incompleteNote(
+          'Role',
+          typeof result === 'string' ? result : 'Timed out checking roles and bindings.',
+        ),
       ],
     }
-  const escalations = answer.paths.flatMap(({ steps, isDefault }) => {
+  const escalations = result.paths.flatMap(({ steps, isDefault }) => {
     // A user may have been added to a default binding.
-    const used = steps[0]?.permissions ?? []
-    const binding = (used.find(({ grant }) => !grant.isDefault) ?? used[0])?.grant.binding
+    const permissions = steps[0]?.permissions ?? []
+    const binding = (permissions.find(({ grant }) => !grant.isDefault) ?? permissions[0])?.grant.binding
     const evidence = steps.map(
       ({ from, summary, to }) =>
         `${subjectText(from)} can ${summary}${to === null ? '' : ` ${subjectText(to)}`}.`,
     )
-    return isDefault || binding === undefined ? [] : findingOf(source, 'rbac-escalation', binding, evidence)
+    return isDefault || binding === undefined
+      ? []
+      : createFinding(source, 'rbac-escalation', binding, evidence)
   })
-  const problems = answer.problems.flatMap(({ check, ref, message, isDefault }) =>
+  const problems = result.problems.flatMap(({ check, ref, message, isDefault }) =>
     isDefault || check === 'malformed'
       ? []
-      : findingOf(source, check === 'anonymous' ? 'rbac-anonymous' : 'rbac-missing-reference', ref, [
+      : createFinding(source, check === 'anonymous' ? 'rbac-anonymous' : 'rbac-missing-reference', ref, [
           message,
         ]),
   )
   return {
     findings: [...escalations, ...problems],
-    sources: [...sources, ...malformed.map(message => gap('Role', message))],
+    sources: [...sources, ...malformed.map(message => incompleteNote('Role', message))],
   }
 }

@@ -2,14 +2,14 @@ import { existsSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import type { Command } from 'commander'
 import { globSync } from 'glob'
-import { faultText } from '#main/features/writes/text/filePlan.ts'
+import { formatFileError } from '#main/features/writes/text/filePlan.ts'
 import { type ManifestFile, readManifests } from '#main/features/writes/text/folders.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import { LimitError, manifestLimits } from '#shared/manifest/limits.ts'
 import { type LocatedObject, readObjects } from '#shared/manifest/objects.ts'
-import { positionOf } from '#shared/manifest/place.ts'
+import { findPathPosition } from '#shared/manifest/place.ts'
 import { findOversized } from '#shared/manifest/syntax/stream.ts'
-import { WrongCommand } from './ending.ts'
+import { UsageError } from './ending.ts'
 import { repeated } from './flags.ts'
 import { buildKustomization } from './kustomize.ts'
 
@@ -24,7 +24,7 @@ export interface InputObject extends LocatedObject {
   readonly source: ManifestFile
 }
 
-export const noObjects = 'The input contains no objects.'
+export const noObjectsMessage = 'The input contains no objects.'
 
 /** Adds -f, -R and -k, for every command that reads manifests. */
 export function withInputOptions(command: Command): Command {
@@ -49,31 +49,31 @@ export function hasInput({ filename, kustomize }: InputOptions): boolean {
 export async function readInputFiles(options: InputOptions): Promise<readonly ManifestFile[]> {
   const files = await loadFiles(options)
   const oversized = findOversized(files)
-  if (oversized !== undefined) throw new WrongCommand(`${oversized.source.file}: ${oversized.message}`)
+  if (oversized !== undefined) throw new UsageError(`${oversized.source.file}: ${oversized.message}`)
   return files
 }
 
 async function loadFiles(options: InputOptions): Promise<readonly ManifestFile[]> {
   const { filename, recursive: isRecursive = false, kustomize } = options
   if (kustomize !== undefined) {
-    if (filename !== undefined || isRecursive) throw new WrongCommand('-k cannot be combined with -f or -R.')
+    if (filename !== undefined || isRecursive) throw new UsageError('-k cannot be combined with -f or -R.')
     return [await buildKustomization(kustomize)]
   }
-  if (filename === undefined) throw new WrongCommand('Specify the manifests with -f or -k.')
+  if (filename === undefined) throw new UsageError('Specify the manifests with -f or -k.')
   const paths = filename.flatMap(expandPath)
   if (paths.filter(path => path === '-').length > 1)
-    throw new WrongCommand('Standard input can be read only once.')
+    throw new UsageError('Standard input can be read only once.')
   const files = await readManifests(paths, {
     isRecursive,
     allowsPipes: true,
     onHiddenFolder: folder =>
       console.error(`warning: Skipped the hidden folder ${folder}. Pass it with -f to read it.`),
   }).catch((error: unknown) => {
-    throw isAppError(error) ? new WrongCommand(error.body.message) : error
+    throw isAppError(error) ? new UsageError(error.body.message) : error
   })
   for (const file of files) {
-    const problem = file.unread ?? renderHint(file)
-    if (problem !== undefined) throw new WrongCommand(`${file.file}: ${problem}`)
+    const problem = file.readError ?? renderHint(file)
+    if (problem !== undefined) throw new UsageError(`${file.file}: ${problem}`)
   }
   return files
 }
@@ -81,7 +81,7 @@ async function loadFiles(options: InputOptions): Promise<readonly ManifestFile[]
 /** As in kubectl, a value may be a comma-separated list or a glob pattern. */
 function expandPath(path: string): readonly string[] {
   if (/^https?:\/\//.test(path))
-    throw new WrongCommand('-f does not download URLs. Download the file, or pipe it into -f -.')
+    throw new UsageError('-f does not download URLs. Download the file, or pipe it into -f -.')
   if (existsSync(path)) return [path]
   if (path.includes(',')) return path.split(',').flatMap(expandPath)
   const matches = /[*?[]/.test(path) ? globSync(path, { windowsPathsNoEscape: true }).sort() : []
@@ -92,8 +92,8 @@ function expandPath(path: string): readonly string[] {
 function renderHint({ file, text }: ManifestFile): string | undefined {
   const isChart = basename(file) === 'Chart.yaml'
   if (!isChart && !/^kustomization(?:\.ya?ml)?$/i.test(basename(file))) return undefined
-  const read = readObjects(text)
-  const object = read.ok ? read.objects[0]?.object : undefined
+  const parsed = readObjects(text)
+  const object = parsed.ok ? parsed.objects[0]?.object : undefined
   if (object === undefined) return undefined
   const { apiVersion, kind } = object
   if (apiVersion && kind && !String(apiVersion).startsWith('kustomize.config.k8s.io/')) return undefined
@@ -112,14 +112,14 @@ export async function readInputObjects(options: InputOptions): Promise<readonly 
   // Counted again here, because aliases add nodes when they are expanded.
   let nodes = 0
   const objects = files.flatMap(source => {
-    const read = readObjects(source.text)
-    if (!read.ok) throw new WrongCommand(faultText({ ...read, file: source.file }))
-    nodes += read.nodeCount
-    if (nodes > manifestLimits.nodes) throw new WrongCommand(new LimitError('nodes').message)
-    return read.objects.map(object => ({ ...object, source }))
+    const parsed = readObjects(source.text)
+    if (!parsed.ok) throw new UsageError(formatFileError({ ...parsed, file: source.file }))
+    nodes += parsed.nodeCount
+    if (nodes > manifestLimits.nodes) throw new UsageError(new LimitError('nodes').message)
+    return parsed.objects.map(object => ({ ...object, source }))
   })
   if (objects.length === 0)
-    throw new WrongCommand(files.length === 1 ? `${files[0]?.file}: ${noObjects}` : noObjects)
+    throw new UsageError(files.length === 1 ? `${files[0]?.file}: ${noObjectsMessage}` : noObjectsMessage)
   return objects
 }
 
@@ -128,7 +128,7 @@ export function inputError(
   { source, document, path }: InputObject,
   message: string,
   field?: string,
-): WrongCommand {
-  const position = positionOf(source.text, document, [...path, ...(field?.split('.') ?? [])])
-  return new WrongCommand(faultText({ file: source.file, ...position, message }))
+): UsageError {
+  const position = findPathPosition(source.text, document, [...path, ...(field?.split('.') ?? [])])
+  return new UsageError(formatFileError({ file: source.file, ...position, message }))
 }

@@ -3,7 +3,7 @@ import { promisify } from 'node:util'
 import type { ManifestFile } from '#main/features/writes/text/folders.ts'
 import { decodeText } from '#shared/manifest/encoding.ts'
 import { manifestLimits } from '#shared/manifest/limits.ts'
-import { WrongCommand } from './ending.ts'
+import { UsageError } from './ending.ts'
 
 const builders = [
   ['kustomize', 'build'],
@@ -29,11 +29,11 @@ export async function buildKustomization(folder: string): Promise<ManifestFile> 
       const { code, stderr, message } = error as NodeJS.ErrnoException & { readonly stderr?: Buffer }
       if (code === 'ENOENT') continue
       if (code === 'ERR_CHILD_PROCESS_STDIO_MAXBUFFER')
-        throw new WrongCommand(
+        throw new UsageError(
           `The output of ${command} is larger than ${manifestLimits.bytes / 1e6} MB. Split the kustomization.`,
         )
-      throw new WrongCommand(`${command} failed:`, (stderr?.toString().trim() || message).split('\n'))
+      throw new UsageError(`${command} failed:`, (stderr?.toString().trim() || message).split('\n'))
     }
   }
-  throw new WrongCommand('-k needs kustomize or kubectl, and neither is in PATH. Install one of them.')
+  throw new UsageError('-k needs kustomize or kubectl, and neither is in PATH. Install one of them.')
 }

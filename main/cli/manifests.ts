@@ -1,12 +1,12 @@
 import type { Command } from 'commander'
-import { type FilesPlan, faultText } from '#main/features/writes/text/filePlan.ts'
+import { type FilesPlan, formatFileError } from '#main/features/writes/text/filePlan.ts'
 import { podResults } from '#shared/admission/trace/headline.ts'
 import type { Plan } from '#shared/ipc/index.ts'
-import { WrongCommand } from './ending.ts'
-import { type InputOptions, noObjects, readInputFiles, withInputOptions } from './input.ts'
+import { UsageError } from './ending.ts'
+import { type InputOptions, noObjectsMessage, readInputFiles, withInputOptions } from './input.ts'
 import { defaultNamespace, namespaceMismatch, namespaceOption } from './namespace.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
-import { hanging, oneLine } from './terminal.ts'
+import { hangingIndent, oneLine } from './terminal.ts'
 
 export interface ManifestOptions extends SourceOptions, InputOptions {
   readonly namespace: string
@@ -34,16 +34,20 @@ const maxErrors = 20
 export async function withPlan<T>(
   options: ManifestOptions,
   version: string,
-  run: (steps: FilesPlan['steps'], plan: Plan, opened: OpenedSource) => Promise<T>,
+  run: (steps: FilesPlan['steps'], plan: Plan, source: OpenedSource) => Promise<T>,
 ): Promise<T> {
   const { namespace, fieldManager: manager, forceConflicts: force } = options
   const files = await readInputFiles(options)
-  return withSource(options, version, async opened => {
-    const { plan, steps, faults } = await opened.engine.writes.planFiles(
+  return withSource(options, version, async source => {
+    const {
+      plan,
+      steps,
+      errors: fileErrors,
+    } = await source.engine.writes.planFiles(
       files,
       {
-        context: opened.entry.id,
-        namespace: defaultNamespace(opened, namespace),
+        context: source.entry.id,
+        namespace: defaultNamespace(source, namespace),
         method: {
           type: 'apply',
           manager: manager ?? 'gatehouse',
@@ -52,35 +56,36 @@ export async function withPlan<T>(
         },
         fieldValidation: 'Strict',
       },
-      opened.ended,
+      source.signal,
     )
-    const errors = [...faults]
+    const errors = [...fileErrors]
     for (const step of steps) {
       const message = namespaceMismatch(step.ref?.namespace ?? '', namespace)
       if (message !== undefined) errors.push({ ...step, message })
     }
     const more = errors.length > maxErrors ? [`and ${errors.length - maxErrors} more`] : []
     if (errors.length > 0)
-      throw new WrongCommand([...errors.slice(0, maxErrors).map(faultText), ...more].join('\n'))
-    if (plan === null) throw new WrongCommand(noObjects)
+      throw new UsageError([...errors.slice(0, maxErrors).map(formatFileError), ...more].join('\n'))
+    if (plan === null) throw new UsageError(noObjectsMessage)
     for (const step of steps) printProblems(step)
-    return run(steps, plan, opened)
+    return run(steps, plan, source)
   })
 }
 
 function printProblems(step: FilesPlan['steps'][number]): void {
   const { title, warnings, problem, conflicts, pods } = step
-  const placed = (message: string): string => hanging(faultText({ ...step, message: `${title}: ${message}` }))
-  for (const warning of warnings) console.error(`warning: ${placed(warning)}`)
+  const withLocation = (message: string): string =>
+    hangingIndent(formatFileError({ ...step, message: `${title}: ${message}` }))
+  for (const warning of warnings) console.error(`warning: ${withLocation(warning)}`)
   if (pods !== undefined && pods.outlook !== 'allowed') {
     const level = pods.outlook === 'unknown' ? 'note' : 'warning'
-    console.error(`${level}: ${placed(`${podResults[pods.outlook].sentence} ${pods.cause}`)}`)
+    console.error(`${level}: ${withLocation(`${podResults[pods.outlook].sentence} ${pods.cause}`)}`)
   }
   if (problem === undefined) return
-  const isContested = problem.kind === 'conflict' && conflicts.length > 0
+  const hasConflicts = problem.kind === 'conflict' && conflicts.length > 0
   console.error(
-    `error: ${placed(isContested ? 'Other field managers own these fields. Remove them from the manifest, or add --force-conflicts.' : problem.message)}`,
+    `error: ${withLocation(hasConflicts ? 'Other field managers own these fields. Remove them from the manifest, or add --force-conflicts.' : problem.message)}`,
   )
-  if (isContested)
+  if (hasConflicts)
     for (const { field, managers } of conflicts) console.error(oneLine(`  ${field}: ${managers.join(', ')}`))
 }

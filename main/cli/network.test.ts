@@ -32,7 +32,7 @@ function network(flags: string, extra: readonly string[] = [], command = 'networ
   return runCli([command, '--snapshot', file, ...flags.split(' ')], { home })
 }
 
-const question = '--from shop/deploy/web --to shop/Deployment/db --port'
+const connectionFlags = '--from shop/deploy/web --to shop/Deployment/db --port'
 
 it('lists the allowed connections as JSON', async () => {
   const { code, stdout } = await network('--assume-complete --to db -o json')
@@ -47,7 +47,7 @@ it('lists the allowed connections as JSON', async () => {
 it('explains one connection, and exits with 0, 1 or 2', async () => {
   const results = []
   for (const port of ['5432', '5432/UDP', '70000'])
-    results.push(await network(`--assume-complete ${question} ${port}`))
+    results.push(await network(`--assume-complete ${connectionFlags} ${port}`))
   expect(results.map(({ code }) => code)).toEqual([0, 1, 2])
   expect(results[0]?.stdout).toContain('TCP 5432: allowed by shop/NetworkPolicy/db spec.ingress[0]')
   expect(results[1]?.stdout).toContain('no rule allows it in shop/NetworkPolicy/db')
@@ -56,8 +56,8 @@ it('explains one connection, and exits with 0, 1 or 2', async () => {
 it('is incomplete if the snapshot may lack policies, or has policies that are not evaluated', async () => {
   const cilium =
     '\napiVersion: cilium.io/v2\nkind: CiliumNetworkPolicy\nmetadata: {name: l7, namespace: shop}\nspec: {}'
-  const partial = await network(`${question} 5432`)
-  const plugin = await network(`--assume-complete ${question} 5432`, [cilium])
+  const partial = await network(`${connectionFlags} 5432`)
+  const plugin = await network(`--assume-complete ${connectionFlags} 5432`, [cilium])
   expect(partial).toMatchObject({ code: 3, stderr: expect.stringContaining('every NetworkPolicy') })
   expect(plugin).toMatchObject({
     code: 3,

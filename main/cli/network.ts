@@ -3,11 +3,11 @@ import type { NetworkQuery, NetworkResult } from '#shared/ipc/index.ts'
 import { kindNames, sourceGaps } from '#shared/kube/index.ts'
 import type { Connection, PeerRef } from '#shared/network/connections.ts'
 import { formatPorts } from '#shared/network/ports.ts'
-import { describeDecision, type NetworkAnswer } from '#shared/network/question.ts'
+import { describeDecision, type ReachabilityResult } from '#shared/network/question.ts'
 import { refId } from '#shared/network/refs.ts'
-import { EndWith } from './ending.ts'
+import { ExitError } from './ending.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
-import { settledValue } from './settled.ts'
+import { waitForSettled } from './settled.ts'
 import { oneLine } from './terminal.ts'
 
 interface NetworkOptions extends SourceOptions {
@@ -40,13 +40,13 @@ export function addNetwork(
     .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
     .action(async (options: NetworkOptions) => {
       const code = await withSource(options, version, source => printNetwork(source, options))
-      if (code !== 0) throw new EndWith(code)
+      if (code !== 0) throw new ExitError(code)
     })
 }
 
 /** Returns the exit code. */
 async function printNetwork(
-  { engine, entry, api, ended }: OpenedSource,
+  { engine, entry, api, signal }: OpenedSource,
   options: NetworkOptions,
 ): Promise<0 | 1 | 2 | 3> {
   const { port = '' } = options
@@ -55,20 +55,20 @@ async function printNetwork(
   await visitNamespaces(
     api,
     [namespace, ...[from, to].map(peer => /^([a-z\d-]+)\//.exec(peer)?.[1] ?? '')],
-    ended,
+    signal,
   )
   const query: NetworkQuery = {
     list: { from, to, port, namespace },
-    ...(from && to ? { question: { from, to, port } } : {}),
+    ...(from && to ? { check: { from, to, port } } : {}),
   }
-  const { sources, result } = await settledValue(
+  const { sources, result } = await waitForSettled(
     notify => engine.handlers['network.view']({ context: entry.id, query }, notify),
     state => state.result !== null,
-    ended,
+    signal,
   )
   const gaps = sourceGaps(sources)
   const incomplete = [...gaps, ...(result?.incomplete ?? ['Timed out before the connections were computed.'])]
-  const { list = [], answer, problems = [], workloads = [] }: Partial<NetworkResult> = result ?? {}
+  const { list = [], check: answer, problems = [], workloads = [] }: Partial<NetworkResult> = result ?? {}
   for (const reason of incomplete) console.error(`incomplete: ${oneLine(reason)}`)
   if (typeof list === 'string' || typeof answer === 'string') {
     console.error(oneLine(`error: ${typeof list === 'string' ? list : answer}`))
@@ -93,7 +93,7 @@ async function printNetwork(
           ? `No workloads found${namespace && ` in namespace ${namespace}`}.`
           : 'No connections are allowed.'
     console.log(
-      (answer === undefined ? listLines(list, emptyText) : answerLines(answer, incomplete.length > 0))
+      (answer === undefined ? listLines(list, emptyText) : verdictLines(answer, incomplete.length > 0))
         .map(oneLine)
         .join('\n'),
     )
@@ -116,7 +116,7 @@ async function visitNamespaces(
   signal: AbortSignal,
 ): Promise<void> {
   const pods = { group: '', version: 'v1', resource: 'pods' }
-  const known = api.session.namedNamespaces()
+  const known = api.session.knownNamespaces()
   const unknown = [...new Set(names)].filter(name => name !== '' && !known.includes(name))
   await Promise.allSettled(unknown.map(namespace => api.list(pods, { namespace, limit: 1, signal })))
 }
@@ -125,7 +125,9 @@ async function visitNamespaces(
 function withFullKind(peer: string, api: OpenedSource['api']): string {
   const [namespace, type = '', name] = peer.split('/')
   if (name === undefined) return peer
-  const info = api.discovery.get().resources.find(each => kindNames(each).includes(type.toLowerCase()))
+  const info = api.discovery
+    .get()
+    .resources.find(resource => kindNames(resource).includes(type.toLowerCase()))
   return info === undefined ? peer : `${namespace}/${info.kind}/${name}`
 }
 
@@ -139,24 +141,24 @@ function listLines(list: readonly Connection[], emptyText: string): readonly str
   )
 }
 
-const verdicts = {
+const verdictLabels = {
   allowed: 'Allowed',
   denied: 'Denied',
   partial: 'Partly allowed',
   unknown: 'Unknown',
 } as const
 
-function answerLines({ verdict, paths }: NetworkAnswer, isIncomplete: boolean): readonly string[] {
+function verdictLines({ verdict, paths }: ReachabilityResult, isIncomplete: boolean): readonly string[] {
   return [
     isIncomplete
       ? 'Incomplete. Policies that were not evaluated may change the results below.'
-      : `${verdicts[verdict]}.`,
+      : `${verdictLabels[verdict]}.`,
     ...paths.flatMap(path => [
-      `${peerText(path.from)} -> ${peerText(path.to)}  ${path.verdict === 'partial' && path.ports.length > 0 ? formatPorts(path.ports) : verdicts[path.verdict]}`,
+      `${peerText(path.from)} -> ${peerText(path.to)}  ${path.verdict === 'partial' && path.ports.length > 0 ? formatPorts(path.ports) : verdictLabels[path.verdict]}`,
       ...(['egress', 'ingress'] as const).flatMap(direction =>
         path[direction].map(decision => {
-          const by = [...decision.policies.map(peerText), decision.field].filter(Boolean).join(' ')
-          return `  ${direction.padEnd(7)}  ${formatPorts(decision.ports)}: ${[describeDecision(decision, isIncomplete), by, decision.doubt && `(${decision.doubt})`].filter(Boolean).join(' ')}`
+          const policies = [...decision.policies.map(peerText), decision.field].filter(Boolean).join(' ')
+          return `  ${direction.padEnd(7)}  ${formatPorts(decision.ports)}: ${[describeDecision(decision, isIncomplete), policies, decision.doubt && `(${decision.doubt})`].filter(Boolean).join(' ')}`
         }),
       ),
       ...(path.exemption ? [`  ${path.exemption}`] : []),

@@ -10,7 +10,7 @@ afterEach(() => vi.restoreAllMocks())
 const list = vi.fn()
 
 /** A fake source with one stream that always returns `value`. */
-const sourceWith = (method: string, value: object) =>
+const fakeSource = (method: string, value: object) =>
   ({
     engine: { handlers: { [method]: () => ({ take: () => value, close: () => undefined }) } },
     api: { findKind: () => null, list, session: { namedNamespaces: () => [] } },
@@ -25,7 +25,7 @@ it.each([
 ])('explains an empty list of connections in %s with gaps %j', async (namespace, incomplete, message) => {
   const result = { list: [], workloads: [{ namespace: 'shop' }], incomplete }
   vi.mocked(withSource).mockImplementation(async (_options, _version, use) => {
-    await use(sourceWith('network.view', { sources: [], result }))
+    await use(fakeSource('network.view', { sources: [], result }))
     return 0
   })
   const log = vi.spyOn(console, 'log').mockReturnValue()
@@ -48,7 +48,7 @@ it('reports an escalation by a user who was added to a default binding', async (
   }
   const answer = { type: 'risks', paths: [{ isDefault: false, steps: [step] }], problems: [] }
   const { findings } = await includedChecks.access(
-    sourceWith('access.view', { sources: [], malformed: [], answer }),
+    fakeSource('access.view', { sources: [], malformed: [], answer }),
   )
   expect(findings).toMatchObject([{ id: 'rbac-escalation', objects: [{ ref: { name: 'built-in' } }] }])
 })

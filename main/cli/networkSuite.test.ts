@@ -16,15 +16,15 @@ import { sharedFolder } from '#test/support/sharedFolder.ts'
 const archive = join(sharedFolder, 'suites/netpol-analyzer.tar.gz')
 
 /** The name of a workload, or a range of addresses. */
-type End = string | readonly bigint[]
+type Endpoint = string | readonly bigint[]
 
 function load(folder: string) {
   const objects = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter(file => /\.(ya?ml|json)$/.test(file))
     .flatMap(file => {
-      const read = readObjects(readFileSync(join(folder, file), 'utf8'))
-      if (!read.ok) throw new Error(`${folder}/${file}: ${read.message}`)
-      return read.objects.map(({ object }) => object as unknown as KubeObject)
+      const parsed = readObjects(readFileSync(join(folder, file), 'utf8'))
+      if (!parsed.ok) throw new Error(`${folder}/${file}: ${parsed.message}`)
+      return parsed.objects.map(({ object }) => object as unknown as KubeObject)
     })
     .map(object =>
       /^Namespace$|AdminNetworkPolicy$/.test(object.kind)
@@ -38,7 +38,7 @@ function load(folder: string) {
 }
 
 /** One line for each pair of workloads, and for each workload and port set with its merged IPv4 ranges. */
-function normalize(entries: { from: End; to: End; ports: string }[]) {
+function normalize(entries: { from: Endpoint; to: Endpoint; ports: string }[]) {
   const merged = new Map<string, (readonly bigint[])[]>()
   for (const { from, to, ports } of entries) {
     const range = [from, to].find(Array.isArray)
@@ -48,13 +48,13 @@ function normalize(entries: { from: End; to: End; ports: string }[]) {
   return [...merged]
     .map(([key, ranges]) => {
       const bounds = ranges.flat().sort((a, b) => (a < b ? -1 : 1))
-      return `${key} ${bounds.filter((bound, at) => bound !== bounds[at - 1] && bound !== bounds[at + 1])}`
+      return `${key} ${bounds.filter((bound, index) => bound !== bounds[index - 1] && bound !== bounds[index + 1])}`
     })
     .sort()
 }
 
-function expected(text: string) {
-  const peer = (name: string): End => {
+function parseExpected(text: string) {
+  const peer = (name: string): Endpoint => {
     const [, first, last = ''] = /^([\d.]+)-([\d.]+)\[External]$/.exec(name) ?? []
     return first === undefined ? name : [parseBlock(first)?.[0] ?? 0n, parseBlock(last)?.[1] ?? 0n]
   }
@@ -65,8 +65,8 @@ function expected(text: string) {
       : list
           .split(',')
           .map(part => {
-            const [range = '', named] = part.split(' ').reverse()
-            protocol = named ?? protocol
+            const [range = '', namedProtocol] = part.split(' ').reverse()
+            protocol = namedProtocol ?? protocol
             return `${protocol} ${range.includes('-') ? range : `${range}-${range}`}`
           })
           .sort()
@@ -81,8 +81,8 @@ function expected(text: string) {
   )
 }
 
-function actual(model: NetworkModel) {
-  const peer = (ref: PeerRef): End =>
+function computeActual(model: NetworkModel) {
+  const peer = (ref: PeerRef): Endpoint =>
     'cidr' in ref ? (parseBlock(ref.cidr) ?? []) : `${ref.namespace}/${ref.name}[${ref.kind}]`
   return normalize(
     [...connections(model)]
@@ -111,30 +111,30 @@ test.skipIf(!existsSync(archive))(
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
     execFileSync('tar', ['-xzf', archive, '-C', folder])
     const root = join(folder, 'netpol-analyzer')
-    let agreeing = 0
+    let passed = 0
     for (const scenario of readdirSync(join(root, 'tests'))) {
       const model = load(join(root, 'tests', scenario))
       if (/^(nad|c?udn)_/.test(scenario)) {
         expect.soft(model.unevaluated, scenario).not.toEqual([])
         continue
       }
-      const wanted = expected(
+      const expected = parseExpected(
         readFileSync(join(root, `test_outputs/connlist/${scenario}_connlist_output.txt`), 'utf8'),
       )
-      const found = actual(model)
+      const actual = computeActual(model)
       expect
         .soft(
           {
-            missing: wanted.filter(line => !found.includes(line)).slice(0, 4),
-            extra: found.filter(line => !wanted.includes(line)).slice(0, 4),
+            missing: expected.filter(line => !actual.includes(line)).slice(0, 4),
+            extra: actual.filter(line => !expected.includes(line)).slice(0, 4),
           },
           scenario,
         )
         .toEqual({ missing: [], extra: [] })
-      if (found.join() === wanted.join()) agreeing++
+      if (actual.join() === expected.join()) passed++
     }
-    console.log(`figure network.suite ${agreeing}/74 scenarios must all`)
-    expect(agreeing).toBe(74)
+    console.log(`figure network.suite ${passed}/74 scenarios must all`)
+    expect(passed).toBe(74)
   },
   120_000,
 )

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { builtInResources } from '#main/offline/simulator/catalog/builtIn.ts'
-import { typeFault } from './objectType.ts'
+import { validateObjectType } from './objectType.ts'
 
 const builtIn = builtInResources()
 
@@ -15,7 +15,7 @@ it.each([
   ['Apps/v1', 'Deployment', 'The apiVersion is invalid.'],
   ['', 'Pod', 'The object has no apiVersion.'],
 ])('rejects %s %s', (apiVersion, kind, message) => {
-  expect(typeFault(apiVersion, kind, builtIn)?.message).toContain(message)
+  expect(validateObjectType(apiVersion, kind, builtIn)?.message).toContain(message)
 })
 
 it.each([
@@ -25,5 +25,5 @@ it.each([
   ['policy/v1beta1', 'PodSecurityPolicy'],
   ['serving.knative.dev/v1', 'Service'],
 ])('accepts %s %s', (apiVersion, kind) => {
-  expect(typeFault(apiVersion, kind, builtIn)).toBeNull()
+  expect(validateObjectType(apiVersion, kind, builtIn)).toBeNull()
 })

@@ -49,6 +49,6 @@ function parseColumn(text: string): CustomColumn {
 }
 
 /** The response format to request from the server for an output format. */
-export function formOf({ format }: Output): 'table' | 'objects' {
+export function getResponseFormat({ format }: Output): 'table' | 'objects' {
   return format === 'table' || format === 'wide' || format === 'name' ? 'table' : 'objects'
 }

@@ -6,7 +6,7 @@ const leadingToken = /^[^[]*"continue":"([\w=+/-]+)"/
 /** Reads the pages of one list. Requests the next page early, so that the server and the parser work in parallel. */
 export class PageReader {
   readonly #request: (token: string) => Promise<ApiResponse>
-  #ahead: { readonly token: string; readonly response: Promise<ApiResponse> } | null = null
+  #prefetched: { readonly token: string; readonly response: Promise<ApiResponse> } | null = null
 
   constructor(request: (token: string) => Promise<ApiResponse>) {
     this.#request = request
@@ -16,28 +16,28 @@ export class PageReader {
     token: string,
     isList: boolean,
   ): Promise<{ readonly text: string; readonly warnings: readonly string[] }> {
-    if (this.#ahead?.token !== token) this.close()
-    const { body, warnings } = await (this.#ahead?.response ?? this.#request(token))
-    this.#ahead = null
+    if (this.#prefetched?.token !== token) this.close()
+    const { body, warnings } = await (this.#prefetched?.response ?? this.#request(token))
+    this.#prefetched = null
     const chunks: Uint8Array[] = []
     for await (const chunk of body) {
-      if (isList && chunks.length === 0) this.#requestAhead(chunk)
+      if (isList && chunks.length === 0) this.#prefetch(chunk)
       chunks.push(chunk)
     }
     return { text: Buffer.concat(chunks).toString('utf8'), warnings }
   }
 
-  #requestAhead(start: Uint8Array): void {
+  #prefetch(start: Uint8Array): void {
     const token = leadingToken.exec(Buffer.from(start.subarray(0, 4096)).toString('latin1'))?.[1]
     if (token === undefined) return
     const response = this.#request(token)
     // `read` reports the failure if the page is needed.
     response.catch(() => undefined)
-    this.#ahead = { token, response }
+    this.#prefetched = { token, response }
   }
 
   close(): void {
-    this.#ahead?.response.then(response => response.dispose()).catch(() => undefined)
-    this.#ahead = null
+    this.#prefetched?.response.then(response => response.dispose()).catch(() => undefined)
+    this.#prefetched = null
   }
 }

@@ -6,7 +6,7 @@ import { join, relative, sep } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { Opa } from '#main/platform/opa/opa.ts'
 import { sharedFolder } from '#test/support/sharedFolder.ts'
-import { totalsOf } from './testReport.ts'
+import { countOutcomes } from './testReport.ts'
 import { findSuites, runSuites, type TestResult } from './testSuites.ts'
 
 const archiveOf = (name: string): string => join(sharedFolder, `suites/${name}.tar.gz`)
@@ -38,7 +38,7 @@ test.runIf(existsSync(archiveOf('kyverno-policies')))(
       'ensure-production-matches-staging: results must have at least one entry.',
     ])
     const isCel = ({ file }: TestResult): boolean => /-(cel|vpol|mpol)\//.test(file)
-    expect(totalsOf(results.filter(isCel))).toEqual({ passed: 2308, failed: 4, undetermined: 0 })
+    expect(countOutcomes(results.filter(isCel))).toEqual({ passed: 2308, failed: 4, undetermined: 0 })
     // `kyverno test` accepts these expectations without checking them.
     expect(
       results.filter(({ outcome }) => outcome === 'failed').map(({ file, message }) => `${file}: ${message}`),
@@ -57,7 +57,7 @@ test.runIf(existsSync(archiveOf('kyverno-policies')))(
       'psa-mpol/add-psa-labels: Expected fail, but got pass: The mutations apply.',
     ])
     // The one pass is an expected skip of a rule that does not match.
-    expect(totalsOf(results.filter(result => !isCel(result)))).toEqual({
+    expect(countOutcomes(results.filter(result => !isCel(result)))).toEqual({
       passed: 1,
       failed: 5,
       undetermined: 1358,
@@ -69,12 +69,12 @@ test.runIf(existsSync(archiveOf('gatekeeper-library')))(
   'agrees with the Gatekeeper library',
   { timeout: 120_000 },
   async () => {
-    expect(totalsOf(await runArchive('gatekeeper-library', {}))).toEqual({
+    expect(countOutcomes(await runArchive('gatekeeper-library', {}))).toEqual({
       passed: 120,
       failed: 0,
       undetermined: 86,
     })
-    expect(totalsOf(await runArchive('gatekeeper-library'))).toEqual({
+    expect(countOutcomes(await runArchive('gatekeeper-library'))).toEqual({
       passed: 206,
       failed: 0,
       undetermined: 0,

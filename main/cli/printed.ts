@@ -1,4 +1,4 @@
-import { goJson, plain } from '#shared/apiserver/go/index.ts'
+import { formatGoValue, goJson } from '#shared/apiserver/go/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import { formatAge, ownValue } from '#shared/kube/index.ts'
 import { findAll } from '#shared/printing/jsonPath.ts'
@@ -35,9 +35,9 @@ export class RowPrinter {
         return rows.map(row => `${typeName(row.target)}/${oneLine(row.name)}\n`).join('')
       case 'table':
       case 'wide':
-        return this.#serverTables(rows)
+        return this.#formatServerTables(rows)
       case 'custom-columns':
-        return this.#table(
+        return this.#formatTable(
           'custom',
           output.columns.map(({ header }) => header),
           rows.map(row => output.columns.map(column => customCell(column, row))),
@@ -45,7 +45,7 @@ export class RowPrinter {
       default: {
         const items = rows.map(row => this.#objectOf(row))
         const list = { apiVersion: 'v1', items, kind: 'List', metadata: { resourceVersion: '' } }
-        return (asList ? [list] : items).map(document => this.#document(document)).join('')
+        return (asList ? [list] : items).map(document => this.#formatDocument(document)).join('')
       }
     }
   }
@@ -57,7 +57,7 @@ export class RowPrinter {
     return { ...object, metadata }
   }
 
-  #document(document: unknown): string {
+  #formatDocument(document: unknown): string {
     const { output } = this.#options
     if ('template' in output) {
       const format = output.format === 'jsonpath' ? templateText : jsonText
@@ -70,12 +70,12 @@ export class RowPrinter {
   }
 
   /** One table for each resource type. Contexts share a table when their columns are the same. */
-  #serverTables(rows: readonly Row[]): string {
+  #formatServerTables(rows: readonly Row[]): string {
     const tables = new Map<string, { readonly header: readonly string[]; readonly lines: string[][] }>()
     let previous: Row | undefined
     let lines: string[][] = []
     for (const row of rows) {
-      const cells = this.#cellsOf(row)
+      const cells = this.#getCells(row)
       if (row.columns !== previous?.columns || row.target !== previous.target) {
         const header = cells.map(([name]) => name.toUpperCase())
         const key = `${typeName(row.target)} ${header}`
@@ -86,10 +86,10 @@ export class RowPrinter {
       const texts = cells.map(([, text]) => text)
       lines.push(row.isDeleted ? [...texts, '(deleted)'] : texts)
     }
-    return [...tables].map(([key, table]) => this.#table(key, table.header, table.lines)).join('')
+    return [...tables].map(([key, table]) => this.#formatTable(key, table.header, table.lines)).join('')
   }
 
-  #table(key: string, header: readonly string[], rows: readonly (readonly string[])[]): string {
+  #formatTable(key: string, header: readonly string[], rows: readonly (readonly string[])[]): string {
     const isNew = key !== this.#tableKey
     const hasHeader = isNew && this.#options.headers
     const separator = hasHeader && this.#tableKey !== '' ? '\n' : ''
@@ -99,7 +99,7 @@ export class RowPrinter {
     return first === undefined ? '' : `${separator}${alignColumns(first, others, this.#widths).join('\n')}\n`
   }
 
-  #cellsOf(row: Row): readonly Cell[] {
+  #getCells(row: Row): readonly Cell[] {
     const { output, allNamespaces, namespace, labelColumns = [], showLabels } = this.#options
     const labels = row.object?.metadata.labels ?? {}
     const cells: Cell[] = []
@@ -140,16 +140,16 @@ function serverCell({ cells, columns, created }: Row, index: number): string {
     Date.parse(value) === created
   )
     return formatAge(Date.now() - created)
-  return plain(value).replace(/[\f\n\r].*/s, '...')
+  return formatGoValue(value).replace(/[\f\n\r].*/s, '...')
 }
 
 function customCell({ path }: CustomColumn, { object }: Row): string {
   const values = findAll(path, object)
-  return values.length === 0 ? '<none>' : values.map(value => plain(value)).join(',')
+  return values.length === 0 ? '<none>' : values.map(value => formatGoValue(value)).join(',')
 }
 
 function templateText(values: readonly unknown[]): string {
-  return values.map(value => (typeof value === 'object' ? goJson(value) : plain(value))).join(' ')
+  return values.map(value => (typeof value === 'object' ? goJson(value) : formatGoValue(value))).join(' ')
 }
 
 function jsonText(value: unknown): string {

@@ -1,15 +1,15 @@
 import { type Command, Option } from 'commander'
 import { ObservedCalls } from '#main/features/admission/index.ts'
-import { namesInWords } from '#shared/admission/model/words.ts'
+import { formatNameList } from '#shared/admission/model/words.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { affectsNamespace, type ClusterProblem, type ClusterProblems } from '#shared/ipc/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
-import { counted } from '#shared/text/index.ts'
-import { EndWith, WrongCommand } from './ending.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { ExitError, UsageError } from './ending.ts'
 import { objectReference } from './objectReference.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
-import { settledValue } from './settled.ts'
-import { indented, oneLine } from './terminal.ts'
+import { waitForSettled } from './settled.ts'
+import { indentLines, oneLine } from './terminal.ts'
 
 interface ProblemsOptions extends SourceOptions {
   readonly namespace?: string
@@ -28,33 +28,33 @@ export function addProblems(
     .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
     .action(async (options: ProblemsOptions) => {
       const code = await withSource(options, version, source => printProblems(source, options))
-      if (code !== 0) throw new EndWith(code)
+      if (code !== 0) throw new ExitError(code)
     })
 }
 
-export function readProblems({ engine, entry, ended }: OpenedSource): Promise<ClusterProblems> {
-  return settledValue(
+export function readProblems({ engine, entry, signal }: OpenedSource): Promise<ClusterProblems> {
+  return waitForSettled(
     notify =>
       engine.handlers['graph.problems']({ context: entry.id, isBackground: false, listsAll: true }, notify),
     ({ complete }) => complete,
-    ended,
+    signal,
   )
 }
 
 async function testAndRead(source: OpenedSource): Promise<ClusterProblems> {
-  const { engine, entry, ended } = source
+  const { engine, entry, signal } = source
   const context = entry.id
-  if (entry.origin === 'snapshot') throw new WrongCommand('--test-webhooks needs a cluster, not a snapshot.')
-  const { webhooks } = await settledValue(
+  if (entry.origin === 'snapshot') throw new UsageError('--test-webhooks needs a cluster, not a snapshot.')
+  const { webhooks } = await waitForSettled(
     notify => engine.handlers['admission.webhooks']({ context }, notify),
     ({ sources }) => sources.every(({ state }) => state !== 'loading'),
-    ended,
+    signal,
   )
   const { release } = ObservedCalls.acquire(source.api, systemClock, () => undefined)
   try {
     for (const { ref, webhook } of webhooks) {
       const params = { context, ref, name: webhook.name, consented: true }
-      const { outcome, message } = await engine.handlers['admission.testWebhook'](params, ended)
+      const { outcome, message } = await engine.handlers['admission.testWebhook'](params, signal)
       if (outcome === 'unknown') console.error(oneLine(`warning: Could not test ${webhook.name}. ${message}`))
     }
     return await readProblems(source)
@@ -76,7 +76,7 @@ async function printProblems(
     ...(result.staleSince === null ? [] : ['A watch was interrupted, so some objects may be out of date.']),
   ]
   const items = problems.map(problem => problemJson(source.api, problem))
-  const summary = `${problems.length === 0 ? 'No problems found' : counted(problems.length, 'problem')}${incomplete.length > 0 ? ' (incomplete)' : ''}`
+  const summary = `${problems.length === 0 ? 'No problems found' : pluralize(problems.length, 'problem')}${incomplete.length > 0 ? ' (incomplete)' : ''}`
   console.log(
     output === 'json'
       ? JSON.stringify({ version: 1, problems: items, incomplete }, null, 2)
@@ -123,8 +123,8 @@ export function problemLines({
     detail,
     ...evidence.map(({ text }) => text),
     `Cause: ${path.join(' → ')}`,
-    others.length === 0 ? '' : `Affects: ${namesInWords(others, 8)}`,
+    others.length === 0 ? '' : `Affects: ${formatNameList(others, 8)}`,
     remedy && `Fix: ${remedy}`,
   ]
-  return ['', `${title}  [${code}]`, ...lines.filter(Boolean).flatMap(line => indented(line))]
+  return ['', `${title}  [${code}]`, ...lines.filter(Boolean).flatMap(line => indentLines(line))]
 }

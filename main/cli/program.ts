@@ -5,7 +5,7 @@ import { normalizeArgs } from './args.ts'
 import { addAudit } from './audit.ts'
 import { listContexts } from './contexts.ts'
 import { addDiff } from './diff.ts'
-import { codeOfSignal, type Ending, EndWith, endingSignals, WrongCommand } from './ending.ts'
+import { ExitError, type ExitReason, signalExitCode, terminationSignals, UsageError } from './ending.ts'
 import { addExplain } from './explain.ts'
 import { addFindings } from './findings.ts'
 import { addGlobalFlags, collect } from './flags.ts'
@@ -66,15 +66,15 @@ export async function runCommandLine(args: readonly string[]): Promise<number> {
     return 0
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2
-    if (error instanceof EndWith) return error.code
-    if (error instanceof WrongCommand) {
+    if (error instanceof ExitError) return error.code
+    if (error instanceof UsageError) {
       printError(error.message, error.causes)
       return 2
     }
     // A closed pipe is not a failure. For other write errors, `reportOutputErrors` sets the exit code.
-    if (error === ('reader gone' satisfies Ending)) return 0
-    const signal = endingSignals.find(each => each === error)
-    if (signal !== undefined) return codeOfSignal(signal)
+    if (error === ('reader gone' satisfies ExitReason)) return 0
+    const signal = terminationSignals.find(candidate => candidate === error)
+    if (signal !== undefined) return signalExitCode(signal)
     if (!isAppError(error)) throw error
     printError(error.body.message, error.body.causes)
     return 1

@@ -1,10 +1,10 @@
 import type { InvalidRequestError } from '#main/features/admission/index.ts'
-import type { TraceQuestion } from '#shared/ipc/index.ts'
+import type { TraceQuery } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
-import { WrongCommand } from './ending.ts'
+import { UsageError } from './ending.ts'
 import { type InputObject, inputError } from './input.ts'
 
-export interface QuestionOptions {
+export interface TraceQueryOptions {
   readonly operation: 'create' | 'update' | 'patch' | 'delete' | 'connect'
   readonly resource?: string
   readonly subresource: string
@@ -12,31 +12,31 @@ export interface QuestionOptions {
   readonly namespace: string
   readonly as?: string
   readonly asGroup: readonly string[]
-  readonly assumeWebhooks: TraceQuestion['assumeWebhooks']
+  readonly assumeWebhooks: TraceQuery['assumeWebhooks']
 }
 
 /** Converts an invalid request into a usage error that points at the input file. */
-export function wrongObject({ problem }: InvalidRequestError, placed: InputObject | null): WrongCommand {
+export function toUsageError({ problem }: InvalidRequestError, inputObject: InputObject | null): UsageError {
   const { error, field, line } = problem
   // A problem without a line number is not caused by the file's contents.
-  if (placed === null || line === undefined) return new WrongCommand(error.message)
-  return inputError(placed, error.message, field)
+  if (inputObject === null || line === undefined) return new UsageError(error.message)
+  return inputError(inputObject, error.message, field)
 }
 
 /**
  * Builds the trace query for one object from the CLI options.
  * @throws UsageError if the kind is not served
  */
-export function questionOf(input: {
-  readonly placed: InputObject | null
+export function buildTraceQuery(input: {
+  readonly inputObject: InputObject | null
   readonly info: ResourceInfo | null
   readonly old: string | undefined
-  readonly options: QuestionOptions
-  readonly isDump: boolean
-}): TraceQuestion {
-  const { placed, info, old, options, isDump } = input
-  const object = placed?.object ?? null
-  if (info === null) throw notServed(placed, options, isDump)
+  readonly options: TraceQueryOptions
+  readonly isSnapshot: boolean
+}): TraceQuery {
+  const { inputObject, info, old, options, isSnapshot } = input
+  const object = inputObject?.object ?? null
+  if (info === null) throw notServedError(inputObject, options, isSnapshot)
   const { group, version, resource } = info
   return {
     operation: operations[options.operation],
@@ -65,19 +65,19 @@ const operations = {
   connect: 'CONNECT',
 } as const
 
-function notServed(
-  placed: InputObject | null,
-  { subresource }: QuestionOptions,
-  isDump: boolean,
-): WrongCommand {
-  if (placed === null) return new WrongCommand('Specify a resource with --resource.')
-  const source = isDump ? 'snapshot' : 'server'
-  const { apiVersion, kind } = placed.object
+function notServedError(
+  inputObject: InputObject | null,
+  { subresource }: TraceQueryOptions,
+  isSnapshot: boolean,
+): UsageError {
+  if (inputObject === null) return new UsageError('Specify a resource with --resource.')
+  const source = isSnapshot ? 'snapshot' : 'server'
+  const { apiVersion, kind } = inputObject.object
   if (typeof apiVersion !== 'string' || typeof kind !== 'string')
-    return inputError(placed, 'The object needs apiVersion and kind.')
+    return inputError(inputObject, 'The object needs apiVersion and kind.')
   const message =
     subresource === ''
       ? `The ${source} has no kind ${kind} in ${apiVersion}.`
       : `Cannot determine which resource accepts ${kind} (${apiVersion}) on its "${subresource}" subresource. Specify the resource with --resource.`
-  return inputError(placed, message, 'kind')
+  return inputError(inputObject, message, 'kind')
 }

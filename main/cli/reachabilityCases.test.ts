@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { folderForEachTest } from '#test/support/snapshotReader.ts'
+import { setUpTempFolder } from '#test/support/snapshotReader.ts'
 import { warmCli } from '#test/support/warmCli.ts'
 
 const runCli = warmCli()
-const folder = folderForEachTest()
+const folder = setUpTempFolder()
 const read = (file: string) => readFileSync(join(import.meta.dirname, '../../test/cases', file), 'utf8')
 
 async function run(command: string, ...documents: string[]) {

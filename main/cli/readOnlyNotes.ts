@@ -1,4 +1,4 @@
-import { type ContextEntry, idsOfContext, type Settings } from '#shared/ipc/index.ts'
+import { type ContextEntry, getContextIds, type Settings } from '#shared/ipc/index.ts'
 import { matchesContextName } from '#shared/kube/index.ts'
 
 /**
@@ -6,7 +6,7 @@ import { matchesContextName } from '#shared/kube/index.ts'
  * loaded.
  */
 export function printUnmatchedReadOnlyEntries(settings: Settings, contexts: readonly ContextEntry[]): void {
-  const ids = new Set(contexts.flatMap(idsOfContext))
+  const ids = new Set(contexts.flatMap(getContextIds))
   const unmatched = [
     ...settings.protectedIds.filter(id => !ids.has(id)),
     ...settings.protectedContexts.filter(

@@ -1,12 +1,12 @@
 import { expect, it, onTestFinished } from 'vitest'
 import type { ContextEntry } from '#shared/ipc/index.ts'
-import { PlainApi, PlainSession, pods, ScriptedServer } from '#test/support/watch/index.ts'
+import { pods, ScriptedServer, TestApi, TestSession } from '#test/support/watch/index.ts'
 import { parseOutput } from './output.ts'
 import { RowPrinter } from './printed.ts'
 import { readRows } from './rows.ts'
 
 async function print(server: ScriptedServer, format: string, name?: string): Promise<string> {
-  const api = new PlainApi(new PlainSession(await server.start()))
+  const api = new TestApi(new TestSession(await server.start()))
   onTestFinished(() => server.stop())
   const entry = { id: 'test' } as ContextEntry
   const target = { entry, api, resource: pods, namespace: 'shop', name, labelSelector: '', fieldSelector: '' }

@@ -4,20 +4,20 @@ import {
   Decoder,
   isTable,
   listRequest,
-  type Received,
   type ReceivedColumn,
+  type ReceivedItem,
 } from '#main/cluster/watch/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { isMapping, quantityNumber } from '#shared/kube/index.ts'
 import { findAll, type JsonPath, JsonPathError } from '#shared/printing/jsonPath.ts'
-import { counted } from '#shared/text/index.ts'
-import { formOf } from './output.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { getResponseFormat } from './output.ts'
 import { PageReader } from './pages.ts'
 import type { GetOptions, GetTarget } from './target.ts'
-import { hanging } from './terminal.ts'
+import { hangingIndent } from './terminal.ts'
 
 /** One object that `get` prints. */
-export interface Row extends Received {
+export interface Row extends ReceivedItem {
   readonly target: GetTarget
   readonly columns: readonly ReceivedColumn[]
   readonly isDeleted?: boolean
@@ -31,21 +31,21 @@ export async function readRows(
   options: GetOptions,
   signal: AbortSignal,
 ): Promise<readonly Row[]> {
-  const reading = {
-    form: formOf(options.output),
+  const readOptions = {
+    form: getResponseFormat(options.output),
     needsObjects: options.sortBy !== undefined,
     showsWarnings: true,
   }
-  const keepsObjects = reading.form === 'objects' || reading.needsObjects
+  const keepsObjects = readOptions.form === 'objects' || readOptions.needsObjects
   const keepsLabels = options.showLabels === true || options.labelColumns !== undefined
   const rows: Row[] = []
-  for await (const page of readPages(target, reading, signal))
-    for (const row of page) rows.push(keepsObjects ? row : printedPart(row, keepsLabels))
+  for await (const page of readPages(target, readOptions, signal))
+    for (const row of page) rows.push(keepsObjects ? row : trimRow(row, keepsLabels))
   return rows
 }
 
 /** Annotations and managed fields are most of a row's size, and a table prints neither. */
-function printedPart(row: Row, keepsLabels: boolean): Row {
+function trimRow(row: Row, keepsLabels: boolean): Row {
   const { target, columns, namespace, name, created, deleting, cells } = row
   const labels = keepsLabels ? row.object?.metadata.labels : undefined
   const object = row.object && labels ? { ...row.object, metadata: { name, labels } } : null
@@ -75,7 +75,11 @@ export async function* readPages(
   let columns: readonly ReceivedColumn[] = []
   let token = ''
   const reader = new PageReader(next => {
-    const list = listRequest({ target, form, isNamespaced: resource.namespaced, signal }, pageSize, next)
+    const list = listRequest(
+      { target, format: form, isNamespaced: resource.namespaced, signal },
+      pageSize,
+      next,
+    )
     return api.session.request({
       ...list,
       whenThrottled: 'wait',
@@ -92,7 +96,7 @@ export async function* readPages(
     do {
       const response = await reader.read(token, name === undefined)
       if (token === '' && showsWarnings)
-        for (const warning of response.warnings) console.error(`Warning: ${hanging(warning)}`)
+        for (const warning of response.warnings) console.error(`Warning: ${hangingIndent(warning)}`)
       const body = parseJson(response.text, decoder.parseJson)
       const isList = name === undefined || (isMapping(body) && isTable(body))
       const page = decoder.page(isList ? body : { items: [body] })
@@ -100,7 +104,7 @@ export async function* readPages(
         throw new AppError({
           kind: 'serverFault',
           message: `The API server sent an invalid response for ${resource.resource}.`,
-          causes: page === null ? [] : [`No name was found for ${counted(page.unnamed, 'item')}.`],
+          causes: page === null ? [] : [`No name was found for ${pluralize(page.unnamed, 'item')}.`],
         })
       columns = page.columns ?? columns
       yield page.items.map(item => ({ ...item, target, columns }))

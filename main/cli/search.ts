@@ -3,10 +3,10 @@ import type { Engine } from '#main/engine/engine.ts'
 import { parseQuery } from '#main/features/search/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { SearchResults } from '#shared/ipc/index.ts'
-import { apiVersionOf, type ContextId, labelFaults } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { apiVersionOf, type ContextId, dnsLabelErrors } from '#shared/kube/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { alignColumns } from './columns.ts'
-import { EndWith, endedFromOutside, rejectWhenEnded, WrongCommand } from './ending.ts'
+import { createExitSignal, ExitError, rejectOnAbort, UsageError } from './ending.ts'
 import { startEngine } from './engine.ts'
 import { collect, type GlobalOptions, repeated } from './flags.ts'
 import { chooseContexts } from './ready.ts'
@@ -43,22 +43,22 @@ export function addSearch(program: Command, version: string): void {
  * searched
  */
 async function search(text: string, options: SearchOptions, version: string): Promise<void> {
-  const { words, selector, error } = parseQuery(text)
-  if (words.length + selector.length === 0)
-    throw new WrongCommand(error || 'Specify a name or a label selector.')
-  if (options.snapshot && options.context) throw new WrongCommand('--snapshot cannot be used with --context.')
-  const invalid = options.namespace?.find(name => labelFaults(name).length > 0)
-  if (invalid !== undefined) throw new WrongCommand(`"${invalid}" is not a valid namespace name.`)
-  const ended = endedFromOutside()
+  const { keywords, selector, error } = parseQuery(text)
+  if (keywords.length + selector.length === 0)
+    throw new UsageError(error || 'Specify a name or a label selector.')
+  if (options.snapshot && options.context) throw new UsageError('--snapshot cannot be used with --context.')
+  const invalid = options.namespace?.find(name => dnsLabelErrors(name).length > 0)
+  if (invalid !== undefined) throw new UsageError(`"${invalid}" is not a valid namespace name.`)
+  const signal = createExitSignal()
   const { kubeconfig, impersonate } = options
   const engine = await startEngine({ usesTerminal: true, version, kubeconfig, impersonate })
   try {
-    const results = await Promise.race([run(engine, text, options, ended), rejectWhenEnded(ended)])
+    const results = await Promise.race([run(engine, text, options, signal), rejectOnAbort(signal)])
     const nameOf = (context: ContextId): string => engine.kubeconfig.find(context)?.name ?? context
-    if (options.output === 'json') console.log(JSON.stringify(jsonOf(results, nameOf), null, 2))
+    if (options.output === 'json') console.log(JSON.stringify(toJson(results, nameOf), null, 2))
     else printText(results, nameOf, (options.context?.length ?? 0) > 1)
     const { total, skipped } = results
-    if (skipped.some(({ resource }) => total === 0 || resource === '*')) throw new EndWith(3)
+    if (skipped.some(({ resource }) => total === 0 || resource === '*')) throw new ExitError(3)
   } finally {
     await engine.close()
   }
@@ -68,7 +68,7 @@ async function run(
   engine: Engine,
   text: string,
   options: SearchOptions,
-  ended: AbortSignal,
+  signal: AbortSignal,
 ): Promise<SearchResults> {
   const { context = [], snapshot = [] } = options
   // Reject an unknown context before connecting to any of them.
@@ -76,9 +76,9 @@ async function run(
   const choices = context.length === 0 ? [{}] : context.map(name => ({ context: name }))
   await Promise.all(
     choices.map(choice =>
-      openSource(engine, { snapshot, ...choice }, ended).catch((error: unknown) => {
+      openSource(engine, { snapshot, ...choice }, signal).catch((error: unknown) => {
         if (!isAppError(error)) throw error
-        if (error.body.kind === 'badConfig') throw new WrongCommand(error.message, error.body.causes)
+        if (error.body.kind === 'badConfig') throw new UsageError(error.message, error.body.causes)
         // A context that opened but failed to connect is reported in the results instead.
         if (engine.contexts.sessions.get().length === 0) throw error
       }),
@@ -96,7 +96,7 @@ async function run(
   })
 }
 
-function jsonOf({ hits, skipped }: SearchResults, nameOf: (context: ContextId) => string): object {
+function toJson({ hits, skipped }: SearchResults, nameOf: (context: ContextId) => string): object {
   return {
     version: 1,
     items: hits.flatMap(({ context, resource, kind, namespace, name, match }) =>
@@ -133,8 +133,8 @@ function printText(
   )
   for (const [first, ...others] of groups.values()) {
     if (first === undefined) continue
-    const what = first.resource === '*' ? 'all kinds' : first.resource
-    const more = others.length === 0 ? '' : ` and ${counted(others.length, 'other kind')}`
-    console.error(oneLine(`incomplete: ${nameOf(first.context)}: ${what}${more}: ${first.reason}`))
+    const kind = first.resource === '*' ? 'all kinds' : first.resource
+    const suffix = others.length === 0 ? '' : ` and ${pluralize(others.length, 'other kind')}`
+    console.error(oneLine(`incomplete: ${nameOf(first.context)}: ${kind}${suffix}: ${first.reason}`))
   }
 }

@@ -1,11 +1,11 @@
 import { join } from 'node:path'
-import { paced, wakePace } from '#main/hosts/pace.ts'
+import { throttle, wakeThrottleMs } from '#main/hosts/pace.ts'
 import { browserHostHandlers } from '#main/hosts/serve/host-handlers.ts'
 import { type ServeHost, serve } from '#main/hosts/serve/serve.ts'
 import { reportUncaught } from '#main/hosts/serve/uncaught.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
-import { onEnding } from './ending.ts'
+import { onTermination } from './ending.ts'
 import { startEngine } from './engine.ts'
 import type { GlobalOptions } from './flags.ts'
 import { openBrowser } from './open-browser.ts'
@@ -29,15 +29,15 @@ export async function serveCommand(options: ServeCommandOptions, version: string
     impersonate: options.impersonate,
   })
   reportUncaught(engine.log)
-  const wake = paced(() => engine.wake(), wakePace, systemClock)
+  const wake = throttle(() => engine.wake(), wakeThrottleMs, systemClock)
   let host: ServeHost
   // Open on the snapshot's overview if one was given.
-  let place = ''
+  let initialRoute = ''
   try {
     if (options.snapshot !== undefined) {
       const { id } = await addSnapshot(engine, options.snapshot, options.assumeComplete)
       await engine.contexts.open(id)
-      place = `/c/${encodeURIComponent(id)}/overview`
+      initialRoute = `/c/${encodeURIComponent(id)}/overview`
     }
   } catch (error) {
     await engine.close()
@@ -45,9 +45,9 @@ export async function serveCommand(options: ServeCommandOptions, version: string
   }
   try {
     // Relative to dist/main/cli.js.
-    const page = join(import.meta.dirname, '..', 'renderer')
+    const rendererDir = join(import.meta.dirname, '..', 'renderer')
     const handlers = { ...engine.handlers, ...browserHostHandlers(wake) }
-    host = await serve({ handlers, page, port: options.port, log: engine.log })
+    host = await serve({ handlers, rendererDir, port: options.port, log: engine.log })
   } catch (error) {
     await engine.close()
     throw new AppError({
@@ -55,20 +55,20 @@ export async function serveCommand(options: ServeCommandOptions, version: string
       message: `Cannot listen on port ${options.port}: ${error instanceof Error ? error.message : 'unknown'}. Use a different --port, or omit the flag.`,
     })
   }
-  const interruption = interrupted()
+  const shutdown = waitForShutdown()
   console.log('Gatehouse is running. Press Ctrl+C to stop. This URL can be used only once:')
-  const address = `${host.address}${place}`
-  console.log(address)
-  if (options.open) openBrowser(address)
-  await interruption
-  wake.stop()
+  const url = `${host.address}${initialRoute}`
+  console.log(url)
+  if (options.open) openBrowser(url)
+  await shutdown
+  wake.cancel()
   await host.close()
   await engine.close()
 }
 
-function interrupted(): Promise<void> {
+function waitForShutdown(): Promise<void> {
   return new Promise(resolve => {
-    onEnding(() => resolve())
+    onTermination(() => resolve())
     // Stop if the URL cannot be printed, because the server is unusable without it.
     process.stdout.on('error', error => isClosedOutput(process.stdout, error) || resolve())
   })

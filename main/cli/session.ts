@@ -2,12 +2,12 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { Engine } from '#main/engine/engine.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
-import { EndWith, endedFromOutside, rejectWhenEnded, WrongCommand } from './ending.ts'
+import { createExitSignal, ExitError, rejectOnAbort, UsageError } from './ending.ts'
 import { startEngine } from './engine.ts'
 import type { GlobalOptions } from './flags.ts'
-import { chooseContexts, untilReady } from './ready.ts'
+import { chooseContexts, waitUntilReady } from './ready.ts'
 import { addSnapshot, snapshotProblems } from './snapshot.ts'
-import { hanging, printError } from './terminal.ts'
+import { hangingIndent, printError } from './terminal.ts'
 
 /** Options that select the cluster or snapshot for a command. */
 export interface SourceOptions extends GlobalOptions {
@@ -22,11 +22,11 @@ export interface OpenedSource {
   readonly entry: ContextEntry
   readonly api: ApiClient
   /** Aborts when the command is interrupted. */
-  readonly ended: AbortSignal
+  readonly signal: AbortSignal
 }
 
 /** Print a progress message if opening takes longer than this. */
-const patienceMillis = 3000
+const progressDelayMs = 3000
 
 /**
  * Opens a context or snapshot, runs the command, and always closes the engine afterward.
@@ -39,9 +39,9 @@ export async function withSource<T>(
   run: (source: OpenedSource) => Promise<T>,
 ): Promise<T> {
   if (options.snapshot.length > 0 && options.context !== undefined)
-    throw new WrongCommand('--snapshot cannot be used with --context.')
+    throw new UsageError('--snapshot cannot be used with --context.')
   // Piping into `head` must not interrupt writes or replace the verdict in the exit code.
-  const ended = endedFromOutside({ ignoreClosedOutput: true })
+  const signal = createExitSignal({ ignoreClosedOutput: true })
   const engine = await startEngine({
     usesTerminal: true,
     version,
@@ -50,56 +50,57 @@ export async function withSource<T>(
   })
   try {
     // Closing the engine cancels any pending requests, plugins, watches and workers.
-    return await Promise.race([openSource(engine, options, ended).then(run), rejectWhenEnded(ended)])
+    return await Promise.race([openSource(engine, options, signal).then(run), rejectOnAbort(signal)])
   } catch (error) {
     // Report the interruption instead of the errors that it caused.
-    if (ended.aborted) throw ended.reason
-    throw isAppError(error) ? endingOf(error.body) : error
+    if (signal.aborted) throw signal.reason
+    throw isAppError(error) ? toExitError(error.body) : error
   } finally {
     await engine.close()
   }
 }
 
 /** Bad configuration is a usage error. Any other failure leaves the result unknown (exit code 3). */
-function endingOf({ kind, message, causes = [] }: AppErrorBody): WrongCommand | EndWith {
-  if (kind === 'badConfig') return new WrongCommand(message, causes)
+function toExitError({ kind, message, causes = [] }: AppErrorBody): UsageError | ExitError {
+  if (kind === 'badConfig') return new UsageError(message, causes)
   printError(message, causes)
-  return new EndWith(3)
+  return new ExitError(3)
 }
 
 export async function openSource(
   engine: Engine,
   options: SourceOptions,
-  ended: AbortSignal,
+  signal: AbortSignal,
 ): Promise<OpenedSource> {
-  const entry = await entryOf(engine, options)
-  const waited =
+  const entry = await resolveEntry(engine, options)
+  const progressMessage =
     entry.origin === 'snapshot' ? `Loading ${entry.name} …` : `Waiting for ${entry.name} (${entry.server}) …`
-  const patience = setTimeout(() => {
+  const progressTimer = setTimeout(() => {
     // Do not print into a plugin's prompt.
-    if (!engine.signIns.running.get().some(({ isInteractive }) => isInteractive)) console.error(waited)
-  }, patienceMillis)
+    if (!engine.signIns.running.get().some(({ isInteractive }) => isInteractive))
+      console.error(progressMessage)
+  }, progressDelayMs)
   try {
     const api = await engine.contexts.open(entry.id)
-    await untilReady(api)
-    for (const problem of snapshotProblems(engine, entry)) console.error(hanging(problem))
-    return { engine, entry, api, ended }
+    await waitUntilReady(api)
+    for (const problem of snapshotProblems(engine, entry)) console.error(hangingIndent(problem))
+    return { engine, entry, api, signal }
   } catch (error) {
     if (!isAppError(error)) throw error
     // A snapshot's error lists only its first problems.
     const causes = new Set([...(error.body.causes ?? []), ...snapshotProblems(engine, entry)])
     throw new AppError({ ...error.body, causes: [...causes] })
   } finally {
-    clearTimeout(patience)
+    clearTimeout(progressTimer)
   }
 }
 
-async function entryOf(engine: Engine, options: SourceOptions): Promise<ContextEntry> {
+async function resolveEntry(engine: Engine, options: SourceOptions): Promise<ContextEntry> {
   if (options.snapshot.length > 0)
     return addSnapshot(engine, options.snapshot, options.assumeComplete === true)
   const names = options.context === undefined ? [] : [options.context]
   const [entry] = chooseContexts(engine.kubeconfig.list.get(), names)
-  if (entry === undefined) throw new WrongCommand('No context is available.')
+  if (entry === undefined) throw new UsageError('No context is available.')
   if (entry.origin === 'sample' && options.context === undefined)
     console.error('No kubeconfig found. Using the sample cluster.')
   return entry

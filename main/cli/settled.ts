@@ -4,10 +4,10 @@ import type { OpenState } from '#shared/ipc/index.ts'
 const defaultTimeoutMs = 60_000
 
 /** The first settled value of a stream, or its latest value after the timeout. */
-export async function settledValue<Value>(
+export async function waitForSettled<Value>(
   open: (notify: () => void) => Pick<OpenState<never, Value>, 'take' | 'close'>,
   isSettled: (value: Value) => boolean,
-  ended: AbortSignal,
+  signal: AbortSignal,
   timeoutMs: number = defaultTimeoutMs,
 ): Promise<Value> {
   let wake: () => void = () => undefined
@@ -15,7 +15,7 @@ export async function settledValue<Value>(
   try {
     const deadline = Date.now() + timeoutMs
     let value: Value | undefined
-    while (!ended.aborted) {
+    while (!signal.aborted) {
       value = state.take() ?? value
       if (value !== undefined && (isSettled(value) || Date.now() > deadline)) return value
       await new Promise<void>(resolve => {
@@ -26,7 +26,7 @@ export async function settledValue<Value>(
         }
       })
     }
-    throw ended.reason
+    throw signal.reason
   } finally {
     state.close()
   }

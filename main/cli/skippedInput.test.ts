@@ -34,7 +34,8 @@ it('reports misspelled suite kinds in a folder, but not the inputs of Kyverno te
   })
   const { code, stdout, stderr } = await runCli(['test', folder], { home })
   const output = stdout + stderr
-  for (const place of ['native.yaml:2', 'kyverno.yaml:2', 'gator.yaml:1']) expect(output).toContain(place)
+  for (const location of ['native.yaml:2', 'kyverno.yaml:2', 'gator.yaml:1'])
+    expect(output).toContain(location)
   expect(output).not.toContain('values.yaml')
   expect(code).toBe(2)
 })

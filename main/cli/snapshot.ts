@@ -1,7 +1,7 @@
 import type { Engine } from '#main/engine/engine.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
-import { WrongCommand } from './ending.ts'
+import { UsageError } from './ending.ts'
 
 /**
  * Registers the paths as a temporary snapshot context.
@@ -13,14 +13,14 @@ export async function addSnapshot(
   assumeComplete?: boolean,
 ): Promise<ContextEntry> {
   try {
-    const context = await engine.dumps.add(paths, { isRemembered: false })
+    const context = await engine.snapshots.add(paths, { persist: false })
     if (assumeComplete !== undefined)
-      engine.dumps.setComplete(context, assumeComplete, { isRemembered: false })
+      engine.snapshots.setComplete(context, assumeComplete, { persist: false })
     const entry = engine.kubeconfig.find(context)
     if (entry === null) throw new Error('the added snapshot is not in the context list')
     return entry
   } catch (error) {
-    if (isAppError(error) && error.body.kind === 'invalid') throw new WrongCommand(error.body.message)
+    if (isAppError(error) && error.body.kind === 'invalid') throw new UsageError(error.body.message)
     throw error
   }
 }
@@ -29,7 +29,7 @@ const maxListedProblems = 10
 
 /** One message for each skipped or unreadable part of a snapshot. Empty for other contexts. */
 export function snapshotProblems(engine: Engine, { id }: ContextEntry): readonly string[] {
-  const snapshot = engine.dumps.list.get().find(({ context }) => context === id)
+  const snapshot = engine.snapshots.list.get().find(({ context }) => context === id)
   if (snapshot === undefined) return []
   const more = snapshot.problemCount - maxListedProblems
   return [

@@ -3,7 +3,7 @@ import type { WatchTarget } from '#main/cluster/watch/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import type { JsonPath } from '#shared/printing/jsonPath.ts'
-import { WrongCommand } from './ending.ts'
+import { UsageError } from './ending.ts'
 import type { GlobalOptions } from './flags.ts'
 import type { Output } from './output.ts'
 
@@ -49,14 +49,14 @@ export function parseSelections(args: readonly string[], command = 'get'): reado
   const [list = '', ...names] = args
   const types = [...new Set(list.split(','))].filter(type => type !== '')
   if (types.length === 0 || names.includes(''))
-    throw new WrongCommand('Resource types and names cannot be empty.')
+    throw new UsageError('Resource types and names cannot be empty.')
   return types.map(type => ({ type, names }))
 }
 
 function parseTypeAndName(arg: string, command: string): Selection {
   const [, type, name] = /^([^/,]+)\/([^/]+)$/.exec(arg) ?? []
   if (type !== undefined && name !== undefined) return { type, names: [name] }
-  throw new WrongCommand(
+  throw new UsageError(
     `Invalid argument "${arg}". Use either "${command} TYPE NAME..." or "${command} TYPE/NAME...".`,
   )
 }

@@ -1,6 +1,6 @@
 import { PassThrough } from 'node:stream'
 import { expect, it } from 'vitest'
-import { escapeWrites, hanging, terminalText } from './terminal.ts'
+import { escapeForTerminal, escapeWrites, hangingIndent } from './terminal.ts'
 
 it.each([
   ['\u001B]0;taken\u0007', '⟨U+001B⟩]0;taken⟨U+0007⟩'],
@@ -10,7 +10,7 @@ it.each([
   ['pay\u200Bments', 'pay⟨U+200B⟩ments'],
   ['one\r\ntwo\tthree\n', 'one\r\ntwo\tthree\n'],
 ])('%j is shown as %j', (text, expected) => {
-  expect(terminalText(text)).toBe(expected)
+  expect(escapeForTerminal(text)).toBe(expected)
 })
 
 it('escapes text written to a stream', () => {
@@ -21,5 +21,5 @@ it('escapes text written to a stream', () => {
 })
 
 it('indents continuation lines', () => {
-  expect(hanging('denied\r\n0 findings\rok')).toBe('denied\n  0 findings ok')
+  expect(hangingIndent('denied\r\n0 findings\rok')).toBe('denied\n  0 findings ok')
 })

@@ -1,21 +1,21 @@
 import { hiddenMark, visibleText } from '#shared/kube/index.ts'
 
 /** A bare carriage return would let later text overwrite the line. */
-const loneReturn = /\r(?!\n)/g
+const bareCarriageReturn = /\r(?!\n)/g
 
 /**
  * Replaces control and bidirectional characters with visible escapes. Otherwise they could move the cursor,
  * set the window title, write the clipboard, trigger terminal replies or reorder text.
  */
-export function terminalText(text: string): string {
-  return visibleText(text).replace(loneReturn, hiddenMark(0x0d))
+export function escapeForTerminal(text: string): string {
+  return visibleText(text).replace(bareCarriageReturn, hiddenMark(0x0d))
 }
 
 /** Passes every string written to the stream through `escapeForTerminal`. Buffers are unchanged. */
 export function escapeWrites(stream: NodeJS.WriteStream): void {
   const write = stream.write.bind(stream) as (...args: readonly unknown[]) => boolean
   stream.write = ((chunk: unknown, ...rest: readonly unknown[]) =>
-    write(typeof chunk === 'string' ? terminalText(chunk) : chunk, ...rest)) as typeof stream.write
+    write(typeof chunk === 'string' ? escapeForTerminal(chunk) : chunk, ...rest)) as typeof stream.write
 }
 
 /** Escapes untrusted text and collapses it to one line. */
@@ -24,14 +24,14 @@ export function oneLine(text: string): string {
 }
 
 /** Escapes a message and indents every line after the first. */
-export function hanging(text: string): string {
+export function hangingIndent(text: string): string {
   return text.split(/\r?\n/).map(oneLine).join('\n  ')
 }
 
-export function indented(text: string, indent = '  '): readonly string[] {
+export function indentLines(text: string, indent = '  '): readonly string[] {
   return text.split(/\r?\n/).map(line => `${indent}${line}`)
 }
 
 export function printError(message: string, causes: readonly string[] = []): void {
-  console.error(hanging([`error: ${message}`, ...causes].join('\n')))
+  console.error(hangingIndent([`error: ${message}`, ...causes].join('\n')))
 }

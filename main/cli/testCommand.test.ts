@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { Opa } from '#main/platform/opa/opa.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import { writePolicyTest } from '#shared/policy/tests/save.ts'
-import { creating, objectNamed, pod } from '#test/support/admission/engines.ts'
+import { createObject, createRequest, pod } from '#test/support/admission/engines.ts'
 import { binding, policy, rule, webhooks } from '#test/support/admission/traceCluster.ts'
 import { warmCli } from '#test/support/warmCli.ts'
 import { findSuites, runSuites, type TestReport } from './testSuites.ts'
@@ -35,17 +35,17 @@ const native = [
   policy('team', { matchConstraints, validations: [hasTeam, { expression: 'true' }] }),
   binding('team'),
 ]
-const kyverno = objectNamed('policies.kyverno.io/v1', 'ValidatingPolicy', 'team', {
+const kyverno = createObject('policies.kyverno.io/v1', 'ValidatingPolicy', 'team', {
   spec: { matchConstraints, validations: [hasTeam] },
 })
 const good = pod({ labels: { team: 'a' } })
-const configMap = objectNamed('v1', 'ConfigMap', 'web')
+const configMap = createObject('v1', 'ConfigMap', 'web')
 
 const nativeSuite = (objects: readonly unknown[], ...tests: readonly object[]) => ({
   apiVersion: 'gatehouse/v1',
   kind: 'PolicyTest',
   objects,
-  tests: tests.map(each => ({ name: 'case', object: pod(), ...each })),
+  tests: tests.map(overrides => ({ name: 'case', object: pod(), ...overrides })),
 })
 
 test.each([
@@ -73,7 +73,7 @@ test.each([
       'failed',
     ],
   ] as const
-  const report = await run({ 'any.yaml': nativeSuite(objects, ...cases.map(([each]) => each)) })
+  const report = await run({ 'any.yaml': nativeSuite(objects, ...cases.map(([overrides]) => overrides)) })
   expect(outcomes(report)).toEqual(cases.map(([, outcome]) => outcome))
   expect(report.untested.map(({ expression }) => expression)).toEqual(objects === native ? ['true'] : [])
 })
@@ -81,7 +81,7 @@ test.each([
 test('runs a Kyverno mutation before a native validation', async () => {
   const expression = "[JSONPatch{op: 'add', path: '/metadata/labels', value: {'team': 'a'}}]"
   const spec = { matchConstraints, mutations: [{ patchType: 'JSONPatch', jsonPatch: { expression } }] }
-  const mutating = objectNamed('policies.kyverno.io/v1', 'MutatingPolicy', 'add', { spec })
+  const mutating = createObject('policies.kyverno.io/v1', 'MutatingPolicy', 'add', { spec })
   const suite = nativeSuite([...native, mutating], {
     expect: { verdict: 'allowed', object: { metadata: { labels: { team: 'a' } } } },
   })
@@ -99,19 +99,23 @@ test('leaves a test undetermined if it depends on a webhook', async () => {
 })
 
 test('saves a test that passes, without Secret values', async () => {
-  const secret = objectNamed('v1', 'Secret', 's', { data: { key: 'c2VjcmV0' } }, { namespace: 'shop' })
+  const secret = createObject('v1', 'Secret', 's', { data: { key: 'c2VjcmV0' } }, { namespace: 'shop' })
   const denied = writePolicyTest({
-    request: creating(pod()),
+    request: createRequest(pod()),
     objects: [...native, secret],
     verdict: 'denied',
     policy: 'team',
     message: hasTeam.message,
   })
-  const allowed = writePolicyTest({ request: creating(good), objects: native, verdict: 'allowed' })
+  const allowed = writePolicyTest({ request: createRequest(good), objects: native, verdict: 'allowed' })
   expect(denied).not.toContain('c2VjcmV0')
   expect(outcomes(await run({ 'a.yaml': denied, 'b.yaml': allowed }))).toEqual(['passed', 'passed'])
   expect(
-    writePolicyTest({ request: creating(pod(), { subresource: 'status' }), objects: [], verdict: 'allowed' }),
+    writePolicyTest({
+      request: createRequest(pod(), { subresource: 'status' }),
+      objects: [],
+      verdict: 'allowed',
+    }),
   ).toBeNull()
 })
 
@@ -122,12 +126,12 @@ const kyvernoFiles = (...results: readonly object[]) => ({
     kind: 'Test',
     policies: ['../policy.yaml'],
     resources: ['../objects.yaml'],
-    results: results.map(each => ({
+    results: results.map(overrides => ({
       policy: 'team',
       kind: 'Pod',
       resources: ['shop/web'],
       result: 'fail',
-      ...each,
+      ...overrides,
     })),
   },
 })
@@ -170,10 +174,10 @@ test.each([
     { object: 'other.yaml', assertions: [{ violations: 'no' }] },
   ]
   const report = await run({
-    'template.yaml': objectNamed('templates.gatekeeper.sh/v1', 'ConstraintTemplate', 'team', {
+    'template.yaml': createObject('templates.gatekeeper.sh/v1', 'ConstraintTemplate', 'team', {
       spec: { crd: { spec: { names: { kind: 'Team' } } }, targets: [{ code: [code] }] },
     }),
-    'constraint.yaml': objectNamed('constraints.gatekeeper.sh/v1beta1', 'Team', 'team', {
+    'constraint.yaml': createObject('constraints.gatekeeper.sh/v1beta1', 'Team', 'team', {
       spec: { match: { kinds: [{ kinds: [kind] }] } },
     }),
     'pod.yaml': pod(),

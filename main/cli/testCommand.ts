@@ -4,10 +4,10 @@ import { Opa } from '#main/platform/opa/opa.ts'
 import { settingsFolder } from '#main/platform/settings/folder.ts'
 import { createSettings } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
-import { EndWith, endedFromOutside, WrongCommand } from './ending.ts'
+import { createExitSignal, ExitError, UsageError } from './ending.ts'
 import { warnAboutSettings } from './engine.ts'
 import { oneLine } from './terminal.ts'
-import { testJson, testJunit, testText, totalsOf } from './testReport.ts'
+import { countOutcomes, testJson, testJunit, testText } from './testReport.ts'
 import { findSuites, runSuites } from './testSuites.ts'
 
 interface TestOptions {
@@ -36,14 +36,14 @@ async function runTests(paths: readonly string[], { output, all }: TestOptions):
   const settings = createSettings(settingsFile, { clock: systemClock })
   warnAboutSettings(settings.problem)
   const opa = new Opa({ configuredPath: () => settings.value.get().opaPath, env: process.env })
-  const report = await runSuites(findSuites(paths), opa, endedFromOutside({ ignoreClosedOutput: true }))
+  const report = await runSuites(findSuites(paths), opa, createExitSignal({ ignoreClosedOutput: true }))
   if (report.results.length === 0 && report.errors.length === 0)
-    throw new WrongCommand('The suites contain no tests.')
+    throw new UsageError('The suites contain no tests.')
   for (const { file, line, message } of report.errors)
     console.error(oneLine(`error: ${file}:${line}: ${message}`))
   console.log({ text: testText, json: testJson, junit: testJunit }[output](report, all))
-  const { failed, undetermined } = totalsOf(report.results)
-  if (report.errors.length > 0) throw new EndWith(2)
-  if (failed > 0) throw new EndWith(1)
-  if (undetermined > 0) throw new EndWith(3)
+  const { failed, undetermined } = countOutcomes(report.results)
+  if (report.errors.length > 0) throw new ExitError(2)
+  if (failed > 0) throw new ExitError(1)
+  if (undetermined > 0) throw new ExitError(3)
 }

@@ -1,17 +1,17 @@
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { oneLine } from './terminal.ts'
 import type { TestReport, TestResult } from './testSuites.ts'
 
 type Totals = Record<TestResult['outcome'], number>
 
-export function totalsOf(results: readonly TestResult[]): Totals {
+export function countOutcomes(results: readonly TestResult[]): Totals {
   const totals = { passed: 0, failed: 0, undetermined: 0 }
   for (const { outcome } of results) totals[outcome] += 1
   return totals
 }
 
 export function testJson({ results, errors, untested }: TestReport): string {
-  return JSON.stringify({ version: 1, summary: totalsOf(results), results, errors, untested }, null, 2)
+  return JSON.stringify({ version: 1, summary: countOutcomes(results), results, errors, untested }, null, 2)
 }
 
 const labels = { passed: 'PASS', failed: 'FAIL', undetermined: 'UNDETERMINED' } as const
@@ -25,14 +25,14 @@ export function testText({ results, errors, untested }: TestReport, showsAll: bo
       ...(message ? [`  ${message}`] : []),
     ])
   const validations = untested.map(({ kind, policy, field }) => `  ${kind} ${policy} ${field}`)
-  const { passed, failed, undetermined } = totalsOf(results)
-  const unread = errors.length > 0 ? `, ${counted(errors.length, 'suite')} not read` : ''
+  const { passed, failed, undetermined } = countOutcomes(results)
+  const errorSuffix = errors.length > 0 ? `, ${pluralize(errors.length, 'suite')} not read` : ''
   return [
     cases,
     validations.length > 0
-      ? [`${counted(validations.length, 'validation')} that no test made fail:`, ...validations]
+      ? [`${pluralize(validations.length, 'validation')} that no test made fail:`, ...validations]
       : [],
-    [`${passed} passed, ${failed} failed, ${undetermined} undetermined${unread}`],
+    [`${passed} passed, ${failed} failed, ${undetermined} undetermined${errorSuffix}`],
   ]
     .filter(lines => lines.length > 0)
     .map(lines => lines.map(oneLine).join('\n'))
@@ -51,7 +51,7 @@ export function testJunit({ results, errors }: TestReport): string {
     ...errors.map(error => ({ ...error, name: 'Read the suite', outcome: 'undetermined' as const })),
   ]
   const counts = (cases: readonly TestResult[]): string => {
-    const { failed, undetermined } = totalsOf(cases)
+    const { failed, undetermined } = countOutcomes(cases)
     return `tests="${cases.length}" failures="${failed}" errors="${undetermined}"`
   }
   const caseXml = ({ file, line, name, outcome, message }: TestResult): string => {

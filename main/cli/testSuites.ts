@@ -3,13 +3,13 @@ import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { builtInResources, builtInSchema } from '#main/offline/simulator/catalog/builtIn.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
-import type { RegoAnswer } from '#shared/admission/engines/model.ts'
+import type { RegoResult } from '#shared/admission/engines/model.ts'
 import { errorMessage } from '#shared/errors/index.ts'
 import type { Fields } from '#shared/kube/index.ts'
 import { decodeText } from '#shared/manifest/encoding.ts'
 import { manifestLimits } from '#shared/manifest/limits.ts'
 import { readObjects } from '#shared/manifest/objects.ts'
-import { positionOf } from '#shared/manifest/place.ts'
+import { findPathPosition } from '#shared/manifest/place.ts'
 import { readSuite } from '#shared/policy/tests/read.ts'
 import {
   type BuiltIns,
@@ -18,15 +18,15 @@ import {
   SuiteError,
   type Validation,
 } from '#shared/policy/tests/suite.ts'
-import { WrongCommand } from './ending.ts'
+import { UsageError } from './ending.ts'
 
-export interface Located {
+export interface Diagnostic {
   readonly file: string
   readonly line: number
   readonly message: string
 }
 
-export interface TestResult extends Located {
+export interface TestResult extends Diagnostic {
   readonly name: string
   readonly outcome: CaseResult['outcome']
 }
@@ -34,7 +34,7 @@ export interface TestResult extends Located {
 export interface TestReport {
   readonly results: readonly TestResult[]
   /** Suites that could not be read. */
-  readonly errors: readonly Located[]
+  readonly errors: readonly Diagnostic[]
   /** Validations that never failed in any test. */
   readonly untested: readonly (Validation & { readonly file: string })[]
 }
@@ -66,7 +66,7 @@ function readText(file: string): string {
   return decodeText(readFileSync(file)).text
 }
 
-const causeOf = (error: unknown): string =>
+const describeError = (error: unknown): string =>
   (error as NodeJS.ErrnoException).code === 'ENOENT'
     ? 'it does not exist'
     : errorMessage(error).replace(/\.$/, '')
@@ -86,10 +86,11 @@ function isSuite(file: string): boolean {
 }
 
 /** Includes hidden folders, because Kyverno's tests are usually in `.kyverno-test`. */
-function suitesIn(folder: string): readonly string[] {
+function findSuitesInFolder(folder: string): readonly string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap(entry => {
     const path = join(folder, entry.name)
-    if (entry.isDirectory()) return ['.git', 'node_modules'].includes(entry.name) ? [] : suitesIn(path)
+    if (entry.isDirectory())
+      return ['.git', 'node_modules'].includes(entry.name) ? [] : findSuitesInFolder(path)
     return isSuite(path) ? [path] : []
   })
 }
@@ -97,20 +98,20 @@ function suitesIn(folder: string): readonly string[] {
 /** @throws UsageError for a path that cannot be read or has no suites */
 export function findSuites(paths: readonly string[]): readonly string[] {
   const files = paths.flatMap(path => {
-    let found: readonly string[]
+    let suites: readonly string[]
     try {
-      found = statSync(path).isDirectory() ? suitesIn(path).toSorted() : [path]
+      suites = statSync(path).isDirectory() ? findSuitesInFolder(path).toSorted() : [path]
     } catch (error) {
-      throw new WrongCommand(`Cannot read ${path}: ${causeOf(error)}.`)
+      throw new UsageError(`Cannot read ${path}: ${describeError(error)}.`)
     }
-    if (found.length === 0)
-      throw new WrongCommand(`${path} contains no Kyverno test, gator suite or PolicyTest.`)
-    return found
+    if (suites.length === 0)
+      throw new UsageError(`${path} contains no Kyverno test, gator suite or PolicyTest.`)
+    return suites
   })
   return [...new Map(files.map(file => [resolve(file), file])).values()]
 }
 
-function loader(suiteFile: string): (file: string, path: SuiteError['path']) => readonly Fields[] {
+function createLoader(suiteFile: string): (file: string, path: SuiteError['path']) => readonly Fields[] {
   const cache = new Map<string, readonly Fields[]>()
   const read = (file: string): readonly Fields[] => {
     const parsed = readObjects(readText(file))
@@ -120,18 +121,18 @@ function loader(suiteFile: string): (file: string, path: SuiteError['path']) => 
   return (file, path) => {
     if (/^https?:\/\//.test(file))
       throw new SuiteError(path, `Cannot read ${file}: Gatehouse does not download URLs.`)
-    const full = resolve(dirname(suiteFile), file)
+    const fullPath = resolve(dirname(suiteFile), file)
     try {
-      const names = statSync(full).isDirectory()
-        ? readdirSync(full)
+      const names = statSync(fullPath).isDirectory()
+        ? readdirSync(fullPath)
             .sort()
             .filter(name => manifestName.test(name))
         : ['']
-      const objects = cache.get(full) ?? names.flatMap(name => read(join(full, name)))
-      cache.set(full, objects)
+      const objects = cache.get(fullPath) ?? names.flatMap(name => read(join(fullPath, name)))
+      cache.set(fullPath, objects)
       return objects
     } catch (error) {
-      throw new SuiteError(path, `Cannot read ${file}: ${causeOf(error)}.`)
+      throw new SuiteError(path, `Cannot read ${file}: ${describeError(error)}.`)
     }
   }
 }
@@ -141,8 +142,8 @@ interface LoadedSuite extends Suite {
   lineOf(path: SuiteError['path']): number
 }
 
-function loadSuites(file: string, builtIns: BuiltIns, errors: Located[]): readonly LoadedSuite[] {
-  const refuse = (line: number, message: string): readonly LoadedSuite[] => {
+function loadSuites(file: string, builtIns: BuiltIns, errors: Diagnostic[]): readonly LoadedSuite[] {
+  const fail = (line: number, message: string): readonly LoadedSuite[] => {
     errors.push({ file, line, message })
     return []
   }
@@ -150,19 +151,20 @@ function loadSuites(file: string, builtIns: BuiltIns, errors: Located[]): readon
   try {
     text = readText(file)
   } catch (error) {
-    return refuse(1, `Cannot read the file: ${causeOf(error)}.`)
+    return fail(1, `Cannot read the file: ${describeError(error)}.`)
   }
   const parsed = readObjects(text)
-  if (!parsed.ok) return refuse(parsed.line, parsed.message)
-  if (parsed.objects.length === 0) return refuse(1, 'The file is empty.')
-  const source = { builtIns, now: Date.now(), load: loader(file) }
+  if (!parsed.ok) return fail(parsed.line, parsed.message)
+  if (parsed.objects.length === 0) return fail(1, 'The file is empty.')
+  const source = { builtIns, now: Date.now(), load: createLoader(file) }
   return parsed.objects.flatMap(({ object, document, path: root }) => {
-    const lineOf = (path: SuiteError['path']): number => positionOf(text, document, [...root, ...path]).line
+    const lineOf = (path: SuiteError['path']): number =>
+      findPathPosition(text, document, [...root, ...path]).line
     try {
       return [{ ...readSuite(object, source), file, lineOf }]
     } catch (error) {
       if (!(error instanceof SuiteError)) throw error
-      return refuse(lineOf(error.path), error.message)
+      return fail(lineOf(error.path), error.message)
     }
   })
 }
@@ -176,24 +178,26 @@ export async function runSuites(
   signal?: AbortSignal,
 ): Promise<TestReport> {
   const builtIns = { resources: builtInResources(), schema: builtInSchema }
-  const errors: Located[] = []
+  const errors: Diagnostic[] = []
   const suites = files.flatMap(file => loadSuites(file, builtIns, errors))
-  const answers = new Map<string, RegoAnswer>()
-  const rego = ({ key }: { readonly key: string }): RegoAnswer | undefined => answers.get(key)
+  const regoResults = new Map<string, RegoResult>()
+  const rego = ({ key }: { readonly key: string }): RegoResult | undefined => regoResults.get(key)
   const runs = suites.flatMap(suite => suite.cases.map(test => ({ suite, test, result: test.run(rego) })))
   for (let round = 0; round < maxRounds; round += 1) {
-    const waiting = runs.filter(({ result }) => result.queries?.length)
-    for (const [key, answer] of await opa.evaluate(
-      waiting.flatMap(({ result }) => result.queries ?? []),
+    const pending = runs.filter(({ result }) => result.queries?.length)
+    for (const [key, regoResult] of await opa.evaluate(
+      pending.flatMap(({ result }) => result.queries ?? []),
       signal,
     ))
-      answers.set(key, answer)
-    for (const run of waiting) run.result = run.test.run(rego)
+      regoResults.set(key, regoResult)
+    for (const run of pending) run.result = run.test.run(rego)
   }
   const keyOf = ({ kind, policy, field, expression }: Validation): string =>
     JSON.stringify([kind, policy, field, expression])
   const untested = new Map(
-    suites.flatMap(({ file, validations }) => validations.map(each => [keyOf(each), { file, ...each }])),
+    suites.flatMap(({ file, validations }) =>
+      validations.map(validation => [keyOf(validation), { file, ...validation }]),
+    ),
   )
   for (const { result } of runs)
     for (const validation of result.failed ?? []) untested.delete(keyOf(validation))

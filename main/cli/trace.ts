@@ -1,9 +1,13 @@
 import { type Command, Option } from 'commander'
-import { InvalidRequestError, resourceOfObject, type TraceBatch } from '#main/features/admission/index.ts'
+import {
+  findResourceForObject,
+  InvalidRequestError,
+  type TraceBatch,
+} from '#main/features/admission/index.ts'
 import { isAppError, isCancelled } from '#shared/errors/index.ts'
-import type { TraceQuestion } from '#shared/ipc/index.ts'
+import type { TraceQuery } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
-import { EndWith, WrongCommand } from './ending.ts'
+import { ExitError, UsageError } from './ending.ts'
 import { repeated } from './flags.ts'
 import {
   hasInput,
@@ -16,11 +20,11 @@ import {
 import { findKind } from './kinds.ts'
 import { declaredNamespace, defaultNamespace, namespaceMismatch, namespaceOption } from './namespace.ts'
 import { startProgress } from './progress.ts'
-import { type QuestionOptions, questionOf, wrongObject } from './questions.ts'
+import { buildTraceQuery, type TraceQueryOptions, toUsageError } from './questions.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { type TracedRequest, traceJson, traceText } from './traced.ts'
 
-export interface TraceOptions extends SourceOptions, QuestionOptions, InputOptions {
+export interface TraceOptions extends SourceOptions, TraceQueryOptions, InputOptions {
   readonly old?: string
   readonly dryRun: 'server' | 'client' | 'none'
   readonly all: boolean
@@ -28,10 +32,14 @@ export interface TraceOptions extends SourceOptions, QuestionOptions, InputOptio
   readonly output: 'text' | 'json'
 }
 
-const codes = { allowed: 0, denied: 1, unknown: 3, incomplete: 3 } as const
+const exitCodes = { allowed: 0, denied: 1, unknown: 3, incomplete: 3 } as const
 
-export function addTrace(program: Command, version: string, source: (command: Command) => Command): void {
-  withInputOptions(source(program.command('trace')))
+export function addTrace(
+  program: Command,
+  version: string,
+  addSourceOptions: (command: Command) => Command,
+): void {
+  withInputOptions(addSourceOptions(program.command('trace')))
     .description('show how admission handles a request, step by step')
     .addOption(
       new Option(
@@ -74,49 +82,54 @@ export function addTrace(program: Command, version: string, source: (command: Co
  * @throws UsageError for an invalid request
  */
 async function trace(options: TraceOptions, version: string): Promise<void> {
-  if (options.asGroup.length > 0 && options.as === undefined) throw new WrongCommand('--as-group needs --as.')
+  if (options.asGroup.length > 0 && options.as === undefined) throw new UsageError('--as-group needs --as.')
   if (options.filename?.includes('-') && options.old === '-')
-    throw new WrongCommand('Standard input can be read only once. Use either -f - or --old -.')
+    throw new UsageError('Standard input can be read only once. Use either -f - or --old -.')
   if (!hasInput(options) && options.resource === undefined)
-    throw new WrongCommand('Specify objects with -f or -k, or use --resource and --name.')
+    throw new UsageError('Specify objects with -f or -k, or use --resource and --name.')
   const objects = hasInput(options) ? await readInputObjects(options) : [null]
   if (options.old !== undefined && objects.length > 1)
-    throw new WrongCommand('--old requires a single input object, but the input contains several.')
+    throw new UsageError('--old requires a single input object, but the input contains several.')
   const old = options.old === undefined ? undefined : await readOldObject(options.old)
-  const traced = await withSource(options, version, async opened => {
-    const { engine, api, ended } = opened
+  const results = await withSource(options, version, async source => {
+    const { engine, api, signal } = source
     const traceAll = async (batch: TraceBatch): Promise<readonly TracedRequest[]> => {
-      const done: TracedRequest[] = []
+      const completed: TracedRequest[] = []
       const progress = startProgress('Tracing', objects.length)
       try {
-        for (const placed of objects) {
-          const each = await tracedOf({ ...opened, batch, isFirst: done.length === 0 }, placed, old, options)
-          if (each.trace.verdict !== 'denied' && each.trace.status === null) batch.accept()
-          progress.update(done.push(each))
+        for (const input of objects) {
+          const result = await traceObject(
+            { ...source, batch, isFirst: completed.length === 0 },
+            input,
+            old,
+            options,
+          )
+          if (result.trace.verdict !== 'denied' && result.trace.status === null) batch.accept()
+          progress.update(completed.push(result))
         }
       } finally {
         progress.end()
       }
-      return done
+      return completed
     }
-    if (objects.length > 1 && options.dryRun !== 'server') return engine.traces.series(api, ended, traceAll)
-    const batch = engine.traces.batch(api, { signal: ended })
+    if (objects.length > 1 && options.dryRun !== 'server') return engine.traces.series(api, signal, traceAll)
+    const batch = engine.traces.batch(api, { signal })
     return traceAll(batch).finally(() => batch.close())
   })
-  if (options.output === 'json') console.log(JSON.stringify(traceJson(traced), null, 2))
-  else console.log(traced.map(each => traceText(each, options.all)).join('\n\n'))
-  if (traced.some(({ check }) => check?.reason === 'AlreadyExists'))
+  if (options.output === 'json') console.log(JSON.stringify(traceJson(results), null, 2))
+  else console.log(results.map(result => traceText(result, options.all)).join('\n\n'))
+  if (results.some(({ check }) => check?.reason === 'AlreadyExists'))
     console.error('note: To trace a change to an existing object, add --operation update.')
   if (
     !options.failOnPods &&
     options.output === 'text' &&
-    traced.some(({ trace }) => trace.pods?.verdict === 'denied')
+    results.some(({ trace }) => trace.pods?.verdict === 'denied')
   )
     console.error('note: Denied Pods do not affect the exit code unless you add --fail-on-pods.')
-  const traces = traced.flatMap(({ trace }) =>
+  const traces = results.flatMap(({ trace }) =>
     options.failOnPods && trace.pods ? [trace, trace.pods] : [trace],
   )
-  throw new EndWith(worstCode(traces))
+  throw new ExitError(worstCode(traces))
 }
 
 async function readOldObject(path: string): Promise<string> {
@@ -126,15 +139,15 @@ async function readOldObject(path: string): Promise<string> {
 }
 
 /** @throws UsageError if the object's namespace contradicts -n */
-function requestNamespace(opened: OpenedSource, input: InputObject | null, flag: string): string {
-  if (input === null) return defaultNamespace(opened, flag)
+function requestNamespace(source: OpenedSource, input: InputObject | null, flag: string): string {
+  if (input === null) return defaultNamespace(source, flag)
   const declared = declaredNamespace(input.object)
   const mismatch = namespaceMismatch(declared, flag)
   if (mismatch !== undefined) throw inputError(input, mismatch, 'metadata.namespace')
-  return declared || defaultNamespace(opened, flag)
+  return declared || defaultNamespace(source, flag)
 }
 
-function isDump({ entry }: OpenedSource): boolean {
+function isSnapshot({ entry }: OpenedSource): boolean {
   return entry.origin === 'snapshot'
 }
 
@@ -143,47 +156,47 @@ interface BatchSource extends OpenedSource {
   readonly isFirst: boolean
 }
 
-async function tracedOf(
-  opened: BatchSource,
-  placed: InputObject | null,
+async function traceObject(
+  source: BatchSource,
+  input: InputObject | null,
   old: string | undefined,
   options: TraceOptions,
 ): Promise<TracedRequest> {
-  const info = infoOf(opened, placed, options)
-  const namespace = info?.namespaced ? requestNamespace(opened, placed, options.namespace) : ''
-  const question = questionOf({
-    placed,
+  const info = resolveResource(source, input, options)
+  const namespace = info?.namespaced ? requestNamespace(source, input, options.namespace) : ''
+  const query = buildTraceQuery({
+    inputObject: input,
     info,
     old,
     options: { ...options, namespace },
-    isDump: isDump(opened),
+    isSnapshot: isSnapshot(source),
   })
   try {
-    const { request, trace } = await opened.batch.trace(question, placed?.object)
+    const { request, trace } = await source.batch.trace(query, input?.object)
     const predicted = { request, trace, check: null, predicted: trace.verdict }
-    return options.dryRun === 'server' ? await withDryRun(opened, question, predicted) : predicted
+    return options.dryRun === 'server' ? await withDryRun(source, query, predicted) : predicted
   } catch (error) {
     // Only invalid requests are usage errors. Other failures leave the verdict unknown.
     if (!isAppError(error) || isCancelled(error)) throw error
     const { kind, message } = error.body
     if (kind !== 'invalid' && kind !== 'gone') throw error
-    throw error instanceof InvalidRequestError ? wrongObject(error, placed) : new WrongCommand(message)
+    throw error instanceof InvalidRequestError ? toUsageError(error, input) : new UsageError(message)
   }
 }
 
 /** A dry run cannot see earlier documents, so none is sent for a request whose result depends on them. */
 async function withDryRun(
-  { engine, api, entry, ended, isFirst }: BatchSource,
-  question: TraceQuestion,
+  { engine, api, entry, signal, isFirst }: BatchSource,
+  query: TraceQuery,
   predicted: TracedRequest,
 ): Promise<TracedRequest> {
   const { trace } = predicted
   if (!isFirst && entry.origin !== 'snapshot') {
-    const alone = api.find(question.resource) && (await engine.traces.trace(api, question, ended)).trace
-    if (alone?.verdict !== trace.verdict || alone.status?.message !== trace.status?.message)
+    const standalone = api.find(query.resource) && (await engine.traces.trace(api, query, signal)).trace
+    if (standalone?.verdict !== trace.verdict || standalone.status?.message !== trace.status?.message)
       return { ...predicted, isDryRunSkipped: true }
   }
-  const check = await engine.traces.check(api, question, ended)
+  const check = await engine.traces.check(api, query, signal)
   return { ...predicted, trace: check.trace, check }
 }
 
@@ -191,28 +204,34 @@ async function withDryRun(
  * @throws UsageError if the kind is not served
  * @throws AppError if discovery is incomplete
  */
-function infoOf(opened: BatchSource, placed: InputObject | null, options: TraceOptions): ResourceInfo | null {
-  const { api } = opened
+function resolveResource(
+  source: BatchSource,
+  input: InputObject | null,
+  options: TraceOptions,
+): ResourceInfo | null {
+  const { api } = source
   if (options.resource === undefined)
-    return placed === null
+    return input === null
       ? null
-      : resourceOfObject(
-          [...api.discovery.get().resources, ...opened.batch.resources],
-          placed.object,
+      : findResourceForObject(
+          [...api.discovery.get().resources, ...source.batch.resources],
+          input.object,
           options.subresource,
         )
   try {
-    return findKind(api, options.resource, isDump(opened))
+    return findKind(api, options.resource, isSnapshot(source))
   } catch (error) {
     // The kind may belong to an API group whose discovery failed.
     if (!isAppError(error) || (error.body.causes ?? []).length > 0) throw error
-    throw new WrongCommand(error.body.message)
+    throw new UsageError(error.body.message)
   }
 }
 
-function worstCode(traces: readonly { readonly verdict: keyof typeof codes }[]): number {
-  const found = traces.map(({ verdict }) => codes[verdict])
+function worstCode(traces: readonly { readonly verdict: keyof typeof exitCodes }[]): number {
+  const codes = traces.map(({ verdict }) => exitCodes[verdict])
   return (
-    found.find(code => code === codes.denied) ?? found.find(code => code !== codes.allowed) ?? codes.allowed
+    codes.find(code => code === exitCodes.denied) ??
+    codes.find(code => code !== exitCodes.allowed) ??
+    exitCodes.allowed
   )
 }

@@ -17,7 +17,7 @@ const request: TraceRequest = {
   dryRun: false,
   isObjectKnown: true,
 }
-const step = (over: Partial<TraceStep>): TraceStep => ({
+const step = (overrides: Partial<TraceStep>): TraceStep => ({
   phase: 'validatingPolicy',
   kind: 'ValidatingAdmissionPolicy',
   name: 'few',
@@ -26,10 +26,10 @@ const step = (over: Partial<TraceStep>): TraceStep => ({
   outcome: 'denied',
   certainty: 'predicted',
   reason: 'too many\nreplicas',
-  ...over,
+  ...overrides,
 })
 const status = { code: 422, reason: 'Invalid', message: 'no' }
-const traced = (steps: readonly TraceStep[]): TracedRequest => ({
+const tracedRequest = (steps: readonly TraceStep[]): TracedRequest => ({
   request,
   check: null,
   predicted: 'denied',
@@ -42,13 +42,13 @@ const traced = (steps: readonly TraceStep[]): TracedRequest => ({
     objects: [null, { kind: 'Deployment' }],
     assumptions: ['granted'],
     gaps: [{ kind: 'denied', message: 'may not read' }],
-    wishes: [],
+    dependencies: [],
   },
 })
 
 it('prints the documented JSON fields, and a list for several requests', () => {
-  const one = traced([step({ field: 'spec.validations[0]', status })])
-  expect(traceJson([one])).toEqual({
+  const result = tracedRequest([step({ field: 'spec.validations[0]', status })])
+  expect(traceJson([result])).toEqual({
     version: 1,
     request: {
       operation: 'CREATE',
@@ -81,12 +81,12 @@ it('prints the documented JSON fields, and a list for several requests', () => {
     assumptions: ['granted'],
     gaps: ['may not read'],
   })
-  expect(traceJson([one, one])).toMatchObject({ version: 1, traces: [{ version: 1 }, { version: 1 }] })
+  expect(traceJson([result, result])).toMatchObject({ version: 1, traces: [{ version: 1 }, { version: 1 }] })
 })
 
 it('prints the verdict first, and counts unmatched and unreached steps', () => {
   const text = traceText(
-    traced([
+    tracedRequest([
       step({}),
       step({ name: 'other', outcome: 'notMatched' }),
       step({ name: 'later', outcome: 'skipped', isNotReached: true }),
@@ -106,13 +106,13 @@ it('prints the verdict first, and counts unmatched and unreached steps', () => {
 })
 
 it('lists unmatched steps with --all', () => {
-  expect(traceText(traced([step({ name: 'other', outcome: 'notMatched' })]), true)).toContain(
+  expect(traceText(tracedRequest([step({ name: 'other', outcome: 'notMatched' })]), true)).toContain(
     '·  does not match      other',
   )
 })
 
 it('names the mutation that could prevent a denial', () => {
-  const open = traced([
+  const undecided = tracedRequest([
     step({ phase: 'mutatingWebhook', name: 'c', webhook: 'w.x', outcome: 'called', certainty: 'unknown' }),
     step({
       certainty: 'unknown',
@@ -128,7 +128,10 @@ it('names the mutation that could prevent a denial', () => {
       ],
     }),
   ])
-  const text = traceText({ ...open, trace: { ...open.trace, verdict: 'unknown', status: null } }, false)
+  const text = traceText(
+    { ...undecided, trace: { ...undecided.trace, verdict: 'unknown', status: null } },
+    false,
+  )
   expect(text).toContain('Unknown: few will deny the request (7 > 5) unless w.x mutates the object first.')
   expect(text).toContain('?  may deny')
 })
@@ -136,8 +139,8 @@ it('names the mutation that could prevent a denial', () => {
 it('prints the authorization reason unchanged in text and JSON', () => {
   const reason = 'me can create deployments.apps in namespace shop. Allowed by an access review.'
   const allowed = step({ phase: 'authorization', outcome: 'passed', access: { user: 'me' }, reason })
-  expect(traceText(traced([allowed]), false)).toContain(reason)
-  expect(traceJson([traced([allowed])])).toMatchObject({ steps: [{ reason }] })
+  expect(traceText(tracedRequest([allowed]), false)).toContain(reason)
+  expect(traceJson([tracedRequest([allowed])])).toMatchObject({ steps: [{ reason }] })
 })
 
 it.each([
@@ -149,11 +152,14 @@ it.each([
     ['other words'],
     'Differences from the prediction\n    other words',
   ],
-] as const)('reports a dry run that %s', (_how, predicted, differences, said) => {
-  const one = traced([step({})])
-  const check = { allowed: false, code: 422, reason: 'Invalid', message: 'no', warnings: [], took: 1 }
-  const text = traceText({ ...one, predicted, check: { ...check, differences, trace: one.trace } }, false)
-  expect(text).toContain(said)
+] as const)('reports a dry run that %s', (_name, predicted, differences, expected) => {
+  const result = tracedRequest([step({})])
+  const check = { allowed: false, code: 422, reason: 'Invalid', message: 'no', warnings: [], durationMs: 1 }
+  const text = traceText(
+    { ...result, predicted, check: { ...check, differences, trace: result.trace } },
+    false,
+  )
+  expect(text).toContain(expected)
   expect(text.includes('The dry run matches the prediction')).toBe(
     predicted === 'denied' && differences.length === 0,
   )

@@ -1,12 +1,12 @@
 import { causeOfStep, originTitle, originType } from '#shared/admission/trace/children.ts'
 import { podCause, podHeadline, unmodeledKind } from '#shared/admission/trace/headline.ts'
-import { openRefusal } from '#shared/admission/trace/refusal.ts'
-import { podRequestOf } from '#shared/admission/trace/workloadPod.ts'
+import { findPossibleDenial } from '#shared/admission/trace/refusal.ts'
+import { createPodRequest } from '#shared/admission/trace/workloadPod.ts'
 import type { PolicyOrigin, Trace, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
-import type { CheckAnswer } from '#shared/ipc/index.ts'
+import type { DryRunCheckResult } from '#shared/ipc/index.ts'
 import { apiVersionOf, formatPath } from '#shared/kube/index.ts'
 import { alignColumns } from './columns.ts'
-import { indented, oneLine } from './terminal.ts'
+import { indentLines, oneLine } from './terminal.ts'
 
 /** Version of the JSON output format. See docs/trace.md. */
 export const traceJsonVersion = 1
@@ -15,7 +15,7 @@ export interface TracedRequest {
   readonly request: TraceRequest
   readonly trace: Trace
   /** The dry run result, or null if no dry run was sent. */
-  readonly check: CheckAnswer | null
+  readonly check: DryRunCheckResult | null
   /** A dry run was requested, but the result depends on earlier documents. */
   readonly isDryRunSkipped?: true
   /** The verdict predicted before the dry run. */
@@ -23,22 +23,22 @@ export interface TracedRequest {
 }
 
 /** Returns one trace for a single request, or a list for several. See docs/trace.md. */
-export function traceJson(traced: readonly TracedRequest[]): unknown {
-  const [first, ...others] = traced
-  if (first !== undefined && others.length === 0) return oneJson(first)
-  return { version: traceJsonVersion, traces: traced.map(oneJson) }
+export function traceJson(results: readonly TracedRequest[]): unknown {
+  const [first, ...others] = results
+  if (first !== undefined && others.length === 0) return requestJson(first)
+  return { version: traceJsonVersion, traces: results.map(requestJson) }
 }
 
 /** The Pod of a traced workload, or null. */
-function podOf({ request, trace }: TracedRequest): TracedRequest | null {
+function getPodTrace({ request, trace }: TracedRequest): TracedRequest | null {
   if (trace.pods === undefined) return null
-  const pod = podRequestOf(trace.objects.at(-1) ?? null, request.namespace)
+  const pod = createPodRequest(trace.objects.at(-1) ?? null, request.namespace)
   return pod === null ? null : { request: pod, trace: trace.pods, check: null }
 }
 
-function oneJson(traced: TracedRequest): object {
-  const { request, trace, check } = traced
-  const pod = podOf(traced)
+function requestJson(result: TracedRequest): object {
+  const { request, trace, check } = result
+  const pod = getPodTrace(result)
   const { operation, resource, kind, subresource, namespace, name, user } = request
   return {
     version: traceJsonVersion,
@@ -59,8 +59,8 @@ function oneJson(traced: TracedRequest): object {
     object: trace.objects.at(-1) ?? null,
     assumptions: trace.assumptions,
     gaps: trace.gaps.map(({ message }) => message),
-    ...(traced.isDryRunSkipped ? { isDryRunSkipped: true } : {}),
-    ...(pod === null ? {} : { pods: oneJson(pod) }),
+    ...(result.isDryRunSkipped ? { isDryRunSkipped: true } : {}),
+    ...(pod === null ? {} : { pods: requestJson(pod) }),
     ...(check === null
       ? {}
       : {
@@ -102,7 +102,7 @@ function stepJson(step: TraceStep): object {
   }
 }
 
-const phases: Readonly<Record<TraceStep['phase'], string>> = {
+const phaseLabels: Readonly<Record<TraceStep['phase'], string>> = {
   authorization: 'Authorization',
   mutatingPolicy: 'Mutating policies',
   mutatingWebhook: 'Mutating webhooks',
@@ -112,7 +112,7 @@ const phases: Readonly<Record<TraceStep['phase'], string>> = {
   builtIn: 'Built-in plugins',
 }
 
-const outcomes: Readonly<Record<TraceStep['outcome'], string>> = {
+const outcomeLabels: Readonly<Record<TraceStep['outcome'], string>> = {
   notMatched: '·  does not match',
   skipped: '·  skipped',
   called: '?  called',
@@ -126,30 +126,32 @@ const outcomes: Readonly<Record<TraceStep['outcome'], string>> = {
 }
 
 /** Formats the verdict, followed by the matching steps. */
-export function traceText(traced: TracedRequest, showsAll: boolean): string {
-  const own = requestText(traced, showsAll)
-  const pod = podOf(traced)
-  if (pod === null || (pod.trace.verdict === 'allowed' && !showsAll)) return own
-  const assumptions = pod.trace.assumptions.filter(each => !traced.trace.assumptions.includes(each))
+export function traceText(result: TracedRequest, showsAll: boolean): string {
+  const mainText = requestText(result, showsAll)
+  const pod = getPodTrace(result)
+  if (pod === null || (pod.trace.verdict === 'allowed' && !showsAll)) return mainText
+  const assumptions = pod.trace.assumptions.filter(
+    assumption => !result.trace.assumptions.includes(assumption),
+  )
   const text = requestText({ ...pod, trace: { ...pod.trace, assumptions } }, showsAll)
-  return `${own}\n\n${text.replaceAll(/^(?=.)/gm, '  ')}`
+  return `${mainText}\n\n${text.replaceAll(/^(?=.)/gm, '  ')}`
 }
 
 function podLines({ request, trace: { verdict, pods } }: TracedRequest): readonly string[] {
   if (pods === undefined) return []
   const lines = [`${podHeadline(request.kind.kind, verdict, pods)}.`, podCause(pods)]
-  return lines.filter(line => line !== '').flatMap(line => indented(line))
+  return lines.filter(line => line !== '').flatMap(line => indentLines(line))
 }
 
-function requestText(traced: TracedRequest, showsAll: boolean): string {
-  const { request, trace, check } = traced
+function requestText(result: TracedRequest, showsAll: boolean): string {
+  const { request, trace, check } = result
   return [
     headline(request),
     `  ${verdictLine(trace, check)}`,
-    ...(trace.status === null ? [] : indented(trace.status.message)),
+    ...(trace.status === null ? [] : indentLines(trace.status.message)),
     ...deniedByLine(trace),
-    ...agreementLine(traced),
-    ...podLines(traced),
+    ...agreementLine(result),
+    ...podLines(result),
     ...section('Differences from the prediction', check?.differences ?? []),
     '',
     ...stepLines(trace.steps, showsAll),
@@ -169,38 +171,38 @@ function requestText(traced: TracedRequest, showsAll: boolean): string {
 }
 
 function headline({ operation, resource, kind, subresource, namespace, name, user }: TraceRequest): string {
-  const what = `${kind.kind} (${apiVersionOf(resource)} ${resource.resource}${subresource === '' ? '' : `/${subresource}`})`
-  const where = namespace === '' || kind.kind === 'Namespace' ? '' : ` in namespace ${namespace}`
-  return `${operation} ${what}${name === '' ? '' : ` ${name}`}${where} as ${user.username}`
+  const target = `${kind.kind} (${apiVersionOf(resource)} ${resource.resource}${subresource === '' ? '' : `/${subresource}`})`
+  const scope = namespace === '' || kind.kind === 'Namespace' ? '' : ` in namespace ${namespace}`
+  return `${operation} ${target}${name === '' ? '' : ` ${name}`}${scope} as ${user.username}`
 }
 
-function verdictLine(trace: Trace, check: CheckAnswer | null): string {
+function verdictLine(trace: Trace, check: DryRunCheckResult | null): string {
   const { verdict, status } = trace
-  const by = check === null ? '' : ' (server dry run)'
+  const suffix = check === null ? '' : ' (server dry run)'
   switch (verdict) {
     case 'allowed': {
       const kind = check === null ? unmodeledKind(trace) : null
       return kind === null
-        ? `Allowed${by}.`
+        ? `Allowed${suffix}.`
         : `Allowed. Validation rules for ${kind} were not checked; a dry run checks them.`
     }
     case 'denied':
-      return `Denied${status === null ? '' : status.code === 0 ? ' without a response' : ` with ${status.code} ${status.reason}`.trimEnd()}${by}.`
+      return `Denied${status === null ? '' : status.code === 0 ? ' without a response' : ` with ${status.code} ${status.reason}`.trimEnd()}${suffix}.`
     case 'unknown':
-      return openLine(trace)
+      return unknownVerdictLine(trace)
     case 'incomplete':
       return 'Incomplete: some required data could not be loaded.'
   }
 }
 
-function openLine(trace: Trace): string {
-  const refusal = openRefusal(trace)
-  if (refusal === null) return 'Unknown: the result depends on admission steps that cannot be predicted.'
-  const { step, values, unless } = refusal
+function unknownVerdictLine(trace: Trace): string {
+  const denial = findPossibleDenial(trace)
+  if (denial === null) return 'Unknown: the result depends on admission steps that cannot be predicted.'
+  const { step, values, mutators } = denial
   const { origin } = causeOfStep(step)
-  const own = step.webhook ?? (step.name === '' || step.phase === 'builtIn' ? step.kind : step.name)
-  const who = origin === undefined ? own : originText(origin)
-  return `Unknown: ${who} will deny the request${values === null ? '' : ` (${values})`} unless ${unless.join(' or ')} mutates the object first.`
+  const stepName = step.webhook ?? (step.name === '' || step.phase === 'builtIn' ? step.kind : step.name)
+  const source = origin === undefined ? stepName : originText(origin)
+  return `Unknown: ${source} will deny the request${values === null ? '' : ` (${values})`} unless ${mutators.join(' or ')} mutates the object first.`
 }
 
 /** States whether the dry run was skipped or matched the prediction. */
@@ -229,11 +231,11 @@ function stepLines(steps: readonly TraceStep[], showsAll: boolean): readonly str
     if (step.phase !== phase) {
       flush()
       phase = step.phase
-      lines.push(`  ${phases[phase]}`)
+      lines.push(`  ${phaseLabels[phase]}`)
     }
     if (!showsAll && step.outcome === 'notMatched') unmatched++
     else if (!showsAll && step.isNotReached === true) unreached++
-    else lines.push(...linesOf(step), ...ruleLines(step.children ?? [], showsAll))
+    else lines.push(...formatStep(step), ...ruleLines(step.children ?? [], showsAll))
   }
   flush()
   return lines
@@ -241,10 +243,10 @@ function stepLines(steps: readonly TraceStep[], showsAll: boolean): readonly str
 
 /** The rules behind an engine's webhook. */
 function ruleLines(rules: readonly TraceStep[], showsAll: boolean): readonly string[] {
-  const shown = rules.filter(({ outcome }) => showsAll || outcome !== 'notMatched')
-  const hidden = rules.length - shown.length
+  const visible = rules.filter(({ outcome }) => showsAll || outcome !== 'notMatched')
+  const hidden = rules.length - visible.length
   const rest = hidden === 0 ? [] : [`    ·  ${hidden} ${hidden === 1 ? 'does' : 'do'} not match`]
-  return [...shown.flatMap(linesOf), ...rest].map(line => `   ${line}`)
+  return [...visible.flatMap(formatStep), ...rest].map(line => `   ${line}`)
 }
 
 /** For example `Kyverno ClusterPolicy labels/team`. */
@@ -258,7 +260,7 @@ function deniedByLine({ verdict, steps }: Trace): readonly string[] {
   return origin === undefined ? [] : [`  Denied by ${originText(origin)}.`]
 }
 
-function linesOf(step: TraceStep): readonly string[] {
+function formatStep(step: TraceStep): readonly string[] {
   const { outcome, kind, name, webhook, binding, param, round, certainty, expressions = [] } = step
   const { origin } = step
   const native = [
@@ -269,19 +271,20 @@ function linesOf(step: TraceStep): readonly string[] {
     round === 0 ? '' : 'reinvoked',
     origin === undefined ? '' : `generated from ${originText(origin)}`,
   ].filter(part => part !== '')
-  const who = origin?.kind === kind ? [originText(origin)] : native
-  const seen = certainty === 'observed' ? ' (observed)' : ''
+  const labels = origin?.kind === kind ? [originText(origin)] : native
+  const observedSuffix = certainty === 'observed' ? ' (observed)' : ''
   // An earlier mutation may still change the outcome.
-  const said = outcome === 'denied' && certainty === 'unknown' ? '?  may deny' : outcomes[outcome]
-  const [head = ''] = alignColumns([said.padEnd(20), who.join(', ')], [])
-  const deciding = expressions.filter(({ explanation }) => explanation !== undefined)
-  const isTelling =
+  const outcomeLabel =
+    outcome === 'denied' && certainty === 'unknown' ? '?  may deny' : outcomeLabels[outcome]
+  const [head = ''] = alignColumns([outcomeLabel.padEnd(20), labels.join(', ')], [])
+  const explained = expressions.filter(({ explanation }) => explanation !== undefined)
+  const showsDetails =
     outcome === 'denied' || outcome === 'warned' || outcome === 'audited' || outcome === 'error'
   return [
-    `    ${head}${seen}`,
-    ...indented(step.reason, '       '),
-    ...(isTelling ? deciding.map(({ explanation = '' }) => `       ${explanation}`) : []),
-    ...(isTelling && origin !== undefined ? fieldLines(step) : []),
+    `    ${head}${observedSuffix}`,
+    ...indentLines(step.reason, '       '),
+    ...(showsDetails ? explained.map(({ explanation = '' }) => `       ${explanation}`) : []),
+    ...(showsDetails && origin !== undefined ? fieldLines(step) : []),
     ...(step.branches ?? []).map(({ when, then }) => `       if ${when}: ${then}`),
   ]
 }
@@ -292,5 +295,5 @@ function fieldLines({ evidence = [] }: TraceStep): readonly string[] {
 }
 
 function section(title: string, lines: readonly string[]): readonly string[] {
-  return lines.length === 0 ? [] : ['', `  ${title}`, ...lines.flatMap(line => indented(line, '    '))]
+  return lines.length === 0 ? [] : ['', `  ${title}`, ...lines.flatMap(line => indentLines(line, '    '))]
 }

@@ -4,13 +4,13 @@ import { isAppError } from '#shared/errors/index.ts'
 import type { MapGroup, MapNode, ResourceMap } from '#shared/ipc/index.ts'
 import { healthLabel } from '#shared/kinds/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
-import { EndWith, WrongCommand } from './ending.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { ExitError, UsageError } from './ending.ts'
 import { findKind } from './kinds.ts'
 import { defaultNamespace } from './namespace.ts'
 import { objectReference } from './objectReference.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
-import { settledValue } from './settled.ts'
+import { waitForSettled } from './settled.ts'
 import { parseSelections } from './target.ts'
 import { oneLine } from './terminal.ts'
 
@@ -34,11 +34,11 @@ export function addTree(
       const [selection, ...others] = parseSelections(args, 'tree')
       const [name, ...otherNames] = selection?.names ?? []
       if (selection === undefined || name === undefined || others.length + otherNames.length > 0)
-        throw new WrongCommand('Specify one object, as KIND/NAME or KIND NAME.')
+        throw new UsageError('Specify one object, as KIND/NAME or KIND NAME.')
       const code = await withSource(options, version, source =>
         printTree(source, selection.type, name, options),
       )
-      if (code !== 0) throw new EndWith(code)
+      if (code !== 0) throw new ExitError(code)
     })
 }
 
@@ -49,8 +49,8 @@ async function printTree(
   name: string,
   options: TreeOptions,
 ): Promise<0 | 1 | 3> {
-  const { engine, entry, api, ended } = source
-  const { group, version, resource, kind, namespaced } = kindOrError(source, type)
+  const { engine, entry, api, signal } = source
+  const { group, version, resource, kind, namespaced } = resolveKind(source, type)
   const namespace = namespaced ? defaultNamespace(source, options.namespace ?? '') : ''
   const scope = {
     type: 'object',
@@ -65,14 +65,14 @@ async function printTree(
     problemsOnly: false,
     group: '',
   }
-  const map = await settledValue(
+  const map = await waitForSettled(
     notify => engine.handlers['graph.map']({ context: entry.id, scope, options: filters }, notify),
     ({ complete }) => complete,
-    ended,
+    signal,
   )
   const [tree] = map.groups
   const subject = tree?.nodes.find(node => node.isSubject)
-  const gaps = gapsOf(map)
+  const gaps = collectGaps(map)
   if (tree !== undefined && subject?.type === 'object')
     console.log(options.output === 'json' ? treeJson(tree, api, map.notices, gaps) : treeText(tree, subject))
   else if (subject?.type === 'missing')
@@ -83,20 +83,20 @@ async function printTree(
   return subject?.type === 'missing' ? 1 : subject?.type === 'object' && map.complete ? 0 : 3
 }
 
-function kindOrError({ api, entry }: OpenedSource, type: string): ResourceInfo {
+function resolveKind({ api, entry }: OpenedSource, type: string): ResourceInfo {
   try {
     return findKind(api, type, entry.origin === 'snapshot')
   } catch (error) {
-    throw isAppError(error) && !error.body.causes?.length ? new WrongCommand(error.body.message) : error
+    throw isAppError(error) && !error.body.causes?.length ? new UsageError(error.body.message) : error
   }
 }
 
-function gapsOf({ unreadable, complete, groups }: ResourceMap): readonly string[] {
+function collectGaps({ unreadable, complete, groups }: ResourceMap): readonly string[] {
   const omitted = groups[0]?.omitted ?? 0
   return [
     ...new Set(unreadable.map(({ error }) => error.message)),
     ...(complete ? [] : ['Timed out before all related objects were loaded.']),
-    ...(omitted === 0 ? [] : [`The tree is too large. It omits ${counted(omitted, 'object')}.`]),
+    ...(omitted === 0 ? [] : [`The tree is too large. It omits ${pluralize(omitted, 'object')}.`]),
   ]
 }
 
@@ -111,7 +111,7 @@ function treeJson(
     object: objectReference(api, node.object ?? { kind: node.kind, namespace: '', name: '', ref: null }),
     health: node.health.state ?? 'none',
     reason: healthLabel(node.health),
-    worstBelow: node.below ?? 'none',
+    worstBelow: node.descendantHealth ?? 'none',
     exists: node.type === 'unknown' ? null : node.type === 'object',
     cause: node.cause && { code: node.cause.code, title: node.cause.title, detail: node.cause.detail },
   }))
@@ -132,9 +132,9 @@ function treeText({ nodes, edges }: MapGroup, subject: MapNode): string {
     const isRepeated = printed.has(node.id)
     printed.add(node.id)
     lines.push(`${head}${nodeText(node, subject)}${isRepeated ? '  (see above)' : statusText(node)}`)
-    const below = isRepeated ? [] : (outgoing.get(node.id) ?? [])
-    for (const [index, { to, label }] of below.entries()) {
-      const [child, isLast] = [byId.get(to), index === below.length - 1]
+    const childEdges = isRepeated ? [] : (outgoing.get(node.id) ?? [])
+    for (const [index, { to, label }] of childEdges.entries()) {
+      const [child, isLast] = [byId.get(to), index === childEdges.length - 1]
       if (child !== undefined)
         print(
           child,

@@ -1,18 +1,18 @@
 import {
   nameSelector,
-  type Received,
   type ReceivedColumn,
+  type ReceivedItem,
   type Watches,
   type WatchStore,
 } from '#main/cluster/watch/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { SourcePhase } from '#shared/ipc/index.ts'
-import { rejectWhenEnded } from './ending.ts'
-import { formOf } from './output.ts'
+import { rejectOnAbort } from './ending.ts'
+import { getResponseFormat } from './output.ts'
 import { RowPrinter } from './printed.ts'
 import { type Row, sortRows } from './rows.ts'
 import type { GetOptions, GetTarget } from './target.ts'
-import { hanging } from './terminal.ts'
+import { hangingIndent } from './terminal.ts'
 
 /**
  * Prints the current objects and then every change, until `signal` aborts.
@@ -22,7 +22,7 @@ export async function watchRows(
   watches: Watches,
   targets: readonly GetTarget[],
   options: GetOptions,
-  ended: AbortSignal,
+  signal: AbortSignal,
 ): Promise<void> {
   const printer = new RowPrinter(targets, options)
   const failure = Promise.withResolvers<never>()
@@ -45,7 +45,12 @@ export async function watchRows(
     const share = watches.share(
       target.api,
       target.name === undefined ? target : { ...target, fieldSelector: nameSelector(target.name) },
-      { form: formOf(options.output), isExact: true, keepsRowObjects: true, create: () => store },
+      {
+        format: getResponseFormat(options.output),
+        isExact: true,
+        keepsRowObjects: true,
+        create: () => store,
+      },
     )
     const report = statusReporter(targets.length > 1 ? `${target.entry.name}: ` : '')
     share.phase.subscribe(phase => {
@@ -59,24 +64,24 @@ export async function watchRows(
     })
     return share
   })
-  await Promise.race([failure.promise, rejectWhenEnded(ended)]).finally(() => {
+  await Promise.race([failure.promise, rejectOnAbort(signal)]).finally(() => {
     for (const share of shares) share.release()
   })
 }
 
-const resumed = 'Watch resumed.'
+const resumedMessage = 'Watch resumed.'
 
 /** Writes the status to standard error when it changes. A normal start prints nothing. */
 function statusReporter(prefix: string): (phase: SourcePhase) => void {
-  let last = resumed
+  let last = resumedMessage
   return phase => {
-    const status = statusOf(phase) ?? last
-    if (status !== last) console.error(hanging(prefix + status))
+    const status = formatStatus(phase) ?? last
+    if (status !== last) console.error(hangingIndent(prefix + status))
     last = status
   }
 }
 
-function statusOf(phase: SourcePhase): string | null {
+function formatStatus(phase: SourcePhase): string | null {
   if (phase.phase === 'stale') return `stale: ${phase.reason.message}`
   if ('error' in phase) return `error: ${phase.error.message}`
   if (phase.phase !== 'live' || phase.fallback === 'unconfirmed') return null
@@ -84,7 +89,7 @@ function statusOf(phase: SourcePhase): string | null {
     return 'Falling back to polling because watch requests are forbidden, unsupported, or buffered by a proxy.'
   return phase.fallback === 'listWatch'
     ? 'Falling back to list and watch because streaming lists (WatchList) are unavailable.'
-    : resumed
+    : resumedMessage
 }
 
 /** Reports new, changed and deleted objects. Listing an unchanged object again reports nothing. */
@@ -108,7 +113,7 @@ class ChangeStore implements WatchStore {
     this.#listed = new Map()
   }
 
-  put(item: Received): void {
+  put(item: ReceivedItem): void {
     const row = { ...item, target: this.#target, columns: this.#columns }
     const rows = this.#listed ?? this.#rows
     rows.set(`${item.namespace}/${item.name}`, row)

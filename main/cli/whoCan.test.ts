@@ -22,7 +22,7 @@ const objects = Object.entries({
 
 function whoCan(args: string, extra: readonly object[] = []) {
   const file = join(mkdtempSync(join(home, 'case-')), 'cluster.yaml')
-  writeFileSync(file, [...objects, ...extra].map(each => JSON.stringify(each)).join('\n---\n'))
+  writeFileSync(file, [...objects, ...extra].map(object => JSON.stringify(object)).join('\n---\n'))
   return runCli(['who-can', ...args.split(' '), '--snapshot', file], { home })
 }
 

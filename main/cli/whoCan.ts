@@ -4,11 +4,11 @@ import type { AccessQuery, AllowedSubject } from '#shared/ipc/index.ts'
 import { type ResourceInfo, sourceGaps } from '#shared/kube/index.ts'
 import { virtualResources } from '#shared/rbac/scope.ts'
 import { accessRequest, rbacLabel, requestText, resourceText } from '#shared/rbac/subjects.ts'
-import { counted } from '#shared/text/index.ts'
-import { EndWith } from './ending.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { ExitError } from './ending.ts'
 import { findKind } from './kinds.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
-import { settledValue } from './settled.ts'
+import { waitForSettled } from './settled.ts'
 import { oneLine } from './terminal.ts'
 
 interface WhoCanOptions extends SourceOptions {
@@ -56,7 +56,7 @@ export function addWhoCan(
           const namespace = options.allNamespaces ? '' : options.namespace || fallback
           return printWhoCan(source, { type: 'whoCan', verb, ...target, namespace, subject: '' }, options)
         })
-        if (code !== 0) throw new EndWith(code)
+        if (code !== 0) throw new ExitError(code)
       },
     )
 }
@@ -87,7 +87,7 @@ function resolveTarget(
     flag === undefined &&
     (name !== '' ||
       commonSubresources.includes(suffix) ||
-      info.subresources.some(each => each.name === suffix))
+      info.subresources.some(entry => entry.name === suffix))
   if (isSubresource && suffix !== '' && name === '')
     console.error(oneLine(`note: ${suffix} is read as a subresource, not as a name.`))
   const subresource = isSubresource ? suffix : (flag ?? '')
@@ -107,24 +107,24 @@ const nodeNote =
 
 /** Returns the exit code. */
 async function printWhoCan(
-  { engine, entry, ended }: OpenedSource,
+  { engine, entry, signal }: OpenedSource,
   query: AccessQuery,
   options: WhoCanOptions,
 ): Promise<0 | 2 | 3> {
-  const { sources, malformed, answer } = await settledValue(
+  const { sources, malformed, result } = await waitForSettled(
     notify => engine.handlers['access.view']({ context: entry.id, query }, notify),
-    ({ answer }) =>
-      answer !== null && (typeof answer === 'string' || answer.type !== 'whoCan' || !answer.isReviewing),
-    ended,
+    ({ result }) =>
+      result !== null && (typeof result === 'string' || result.type !== 'whoCan' || !result.isReviewing),
+    signal,
   )
-  if (typeof answer === 'string' || answer?.type !== 'whoCan') {
+  if (typeof result === 'string' || result?.type !== 'whoCan') {
     console.error(
-      `error: ${typeof answer === 'string' ? answer : 'Timed out before the roles and bindings were loaded.'}`,
+      `error: ${typeof result === 'string' ? result : 'Timed out before the roles and bindings were loaded.'}`,
     )
-    return answer === null ? 3 : 2
+    return result === null ? 3 : 2
   }
-  const { request, subjects, warnings, disagreements } = answer
-  const notes = [...answer.notes, ...(nodeResources.test(request.resource) ? [nodeNote] : [])]
+  const { request, subjects, warnings, disagreements } = result
+  const notes = [...result.notes, ...(nodeResources.test(request.resource) ? [nodeNote] : [])]
   const incomplete = [...sourceGaps(sources), ...malformed, ...disagreements]
   for (const reason of incomplete) console.error(oneLine(`incomplete: ${reason}`))
   for (const warning of warnings) console.error(oneLine(`warning: ${warning}`))
@@ -137,17 +137,17 @@ async function printWhoCan(
       ),
     )
   else {
-    const shown = subjects.filter(({ isDefault }) => options.showDefaults || !isDefault)
+    const visible = subjects.filter(({ isDefault }) => options.showDefaults || !isDefault)
     const allowed = subjects.filter(({ review }) => review.state !== 'denied').length
-    const hidden = subjects.length - shown.length
+    const hidden = subjects.length - visible.length
     const scope =
       query.namespace === '' && request.path === '' && request.namespace === '' ? ' in any namespace' : ''
     const lines = [
-      `${counted(allowed, 'subject')} can ${requestText({ ...request, verb: query.verb })}${scope}.`,
-      ...shown.flatMap(subjectLines),
+      `${pluralize(allowed, 'subject')} can ${requestText({ ...request, verb: query.verb })}${scope}.`,
+      ...visible.flatMap(subjectLines),
       ...notes,
       ...(hidden > 0
-        ? [`Not shown: ${counted(hidden, 'Kubernetes component')}. Use --show-defaults to list them.`]
+        ? [`Not shown: ${pluralize(hidden, 'Kubernetes component')}. Use --show-defaults to list them.`]
         : []),
     ]
     console.log(lines.map(oneLine).join('\n'))
@@ -157,8 +157,8 @@ async function printWhoCan(
 
 function subjectLines(subject: AllowedSubject): readonly string[] {
   const scopes = subject.scopes.map(({ verbs, namespaces }) => {
-    const where = namespaces.length === 0 ? ' cluster-wide' : ` in ${namespaces.join(', ')}`
-    return verbs.join(', ') + (subject.scopes.length > 1 ? where : '')
+    const scope = namespaces.length === 0 ? ' cluster-wide' : ` in ${namespaces.join(', ')}`
+    return verbs.join(', ') + (subject.scopes.length > 1 ? scope : '')
   })
   return [
     `${rbacLabel(subject)}: ${scopes.join('; ')}${subject.review.state === 'denied' ? ' (denied by the API server)' : ''}`,

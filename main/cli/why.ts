@@ -1,13 +1,13 @@
 import { type Command, Option } from 'commander'
 import { maxErrorLength } from '#shared/admission/model/errorText.ts'
 import { findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
-import { type CauseTarget, problemsOf } from '#shared/ipc/index.ts'
-import { EndWith, WrongCommand } from './ending.ts'
+import { type CauseTarget, findProblemsForObject } from '#shared/ipc/index.ts'
+import { ExitError, UsageError } from './ending.ts'
 import { objectReference } from './objectReference.ts'
 import { problemJson, problemLines, readProblems } from './problems.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
-import { settledValue } from './settled.ts'
-import { indented, oneLine } from './terminal.ts'
+import { waitForSettled } from './settled.ts'
+import { indentLines, oneLine } from './terminal.ts'
 
 interface WhyOptions extends SourceOptions {
   readonly namespace?: string
@@ -26,7 +26,7 @@ export function addWhy(
     .action(async (argument: string | undefined, options: WhyOptions) => {
       const text = await readError(argument)
       if (!(await withSource(options, version, source => printCauses(source, text, options))))
-        throw new EndWith(3)
+        throw new ExitError(3)
     })
 }
 
@@ -38,9 +38,9 @@ async function readError(argument = '-'): Promise<string> {
       if (text.length > maxErrorLength) break
     }
   if (text.length > maxErrorLength)
-    throw new WrongCommand(`The text is longer than ${maxErrorLength} characters. Pass only the error.`)
+    throw new UsageError(`The text is longer than ${maxErrorLength} characters. Pass only the error.`)
   if (text.trim() === '')
-    throw new WrongCommand('No error was given. Pass it as an argument, or pipe it in with 2>&1.')
+    throw new UsageError('No error was given. Pass it as an argument, or pipe it in with 2>&1.')
   return text
 }
 
@@ -51,12 +51,12 @@ function ruleOf(target: CauseTarget): string {
 
 /** Returns whether the result is complete. */
 async function printCauses(source: OpenedSource, text: string, options: WhyOptions): Promise<boolean> {
-  const { engine, entry, api, ended } = source
+  const { engine, entry, api, signal } = source
   const params = { contexts: [entry.id], text, namespace: options.namespace ?? '' }
-  const [{ causes: results = [] } = {}] = await settledValue(
+  const [{ causes: results = [] } = {}] = await waitForSettled(
     notify => engine.handlers['admission.causes'](params, notify),
-    ([own]) => own?.causes.every(({ state }) => state !== 'loading') === true,
-    ended,
+    ([contextResult]) => contextResult?.causes.every(({ state }) => state !== 'loading') === true,
+    signal,
   )
   const denials = findDenials(text)
   const malfunctions = denials.map(isMalfunction)
@@ -70,10 +70,10 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
     else if (targets.length === 0) causes.set(note, { object: null, rule: '', reason: note })
     else if (note !== '') notes.add(oneLine(note))
     for (const target of targets) {
-      const roots = malfunctions[index] ? problemsOf(problems, target.object) : []
+      const roots = malfunctions[index] ? findProblemsForObject(problems, target.object) : []
       if (malfunctions[index] && (!problems?.complete || problems.unreadable.length > 0))
         notes.add('The search for a root cause was incomplete. Run gatehouse problems for details.')
-      const lines = [target.title, ...indented(target.detail), ...roots.flatMap(problemLines)]
+      const lines = [target.title, ...indentLines(target.detail), ...roots.flatMap(problemLines)]
       causes.set(lines.map(oneLine).join('\n'), {
         object: objectReference(api, target.object),
         rule: ruleOf(target),

@@ -4,14 +4,14 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { sampleEntry } from '#main/offline/snapshot/sampleEntry.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import type { AuditView, OpenState, TraceQuestion, TraceView } from '#shared/ipc/index.ts'
+import type { AuditView, OpenState, TraceQuery, TraceView } from '#shared/ipc/index.ts'
 import { engineGaps } from '#shared/policy/audit/files.ts'
 import { createEngine, type Engine } from './engine.ts'
 
 let folder: string
 let engine: Engine
 const context = sampleEntry.id
-const none = new AbortController().signal
+const signal = new AbortController().signal
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'engine-'))
@@ -23,10 +23,10 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-const pod = (over = '') =>
-  `apiVersion: v1\nkind: Pod\nmetadata:\n  name: x\n  namespace: shop\nspec:\n  containers:\n  - name: a\n    image: nginx\n${over}`
+const pod = (extraYaml = '') =>
+  `apiVersion: v1\nkind: Pod\nmetadata:\n  name: x\n  namespace: shop\nspec:\n  containers:\n  - name: a\n    image: nginx\n${extraYaml}`
 
-const question = (over: Partial<TraceQuestion> = {}): TraceQuestion => ({
+const traceQuery = (overrides: Partial<TraceQuery> = {}): TraceQuery => ({
   operation: 'CREATE',
   resource: { group: '', version: 'v1', resource: 'pods' },
   subresource: '',
@@ -35,49 +35,49 @@ const question = (over: Partial<TraceQuestion> = {}): TraceQuestion => ({
   object: { type: 'text', text: pod() },
   user: null,
   assumeWebhooks: 'unknown',
-  ...over,
+  ...overrides,
 })
 
 /** Opens a stream, waits for a value that matches `predicate`, then closes the stream. */
 async function firstValue<Value>(
   open: (notify: () => void) => OpenState<never, Value>,
-  claim: (value: Value) => boolean,
+  predicate: (value: Value) => boolean,
 ): Promise<Value> {
-  let look: () => void = () => undefined
-  const state = open(() => look())
+  let check: () => void = () => undefined
+  const state = open(() => check())
   try {
     return await new Promise<Value>((resolve, reject) => {
-      look = () => {
+      check = () => {
         try {
           const value = state.take()
-          if (value !== undefined && claim(value)) resolve(value)
+          if (value !== undefined && predicate(value)) resolve(value)
         } catch (error) {
           reject(error)
         }
       }
-      look()
+      check()
     })
   } finally {
     state.close()
   }
 }
 
-const isEnded = ({ state }: TraceView): boolean => state !== 'reading'
-const traced = (over: Partial<TraceQuestion> = {}, on = context): Promise<TraceView> =>
+const isTraceDone = ({ state }: TraceView): boolean => state !== 'reading'
+const runTrace = (overrides: Partial<TraceQuery> = {}, contextId = context): Promise<TraceView> =>
   firstValue(
     notify =>
-      engine.handlers['admission.trace']({ context: on, question: question(over) }, notify) as OpenState<
-        never,
-        TraceView
-      >,
-    isEnded,
+      engine.handlers['admission.trace'](
+        { context: contextId, query: traceQuery(overrides) },
+        notify,
+      ) as OpenState<never, TraceView>,
+    isTraceDone,
   )
 
 test('emits a trace once its dependencies have loaded, then releases its watches', async () => {
   const before = engine.watches.openCount
-  const view = await traced()
+  const view = await runTrace()
   if (view.state !== 'traced') throw new Error(JSON.stringify(view))
-  expect(view.trace.wishes).toEqual([])
+  expect(view.trace.dependencies).toEqual([])
   expect(view.matched.webhooks).toBeGreaterThan(0)
   expect(view.trace.steps.map(({ phase }) => phase)).toContain('validatingPolicy')
   expect(engine.watches.openCount).toBe(before)
@@ -87,23 +87,23 @@ test.each(['CREATE', 'UPDATE', 'DELETE'] as const)(
   'traces a large object like a small one, but serializes its objects: %s',
   async operation => {
     const resource = { group: '', version: 'v1', resource: 'configmaps' }
-    const text = (long: string) =>
-      `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: fresh\n  namespace: shop\n  labels: {app: x}\ndata:\n  a: ${long}\n`
-    const about = (long: string): Partial<TraceQuestion> => ({
+    const text = (value: string) =>
+      `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: fresh\n  namespace: shop\n  labels: {app: x}\ndata:\n  a: ${value}\n`
+    const request = (value: string): Partial<TraceQuery> => ({
       resource,
       operation,
-      object: { type: 'text', text: text(long) },
+      object: { type: 'text', text: text(value) },
       // The object does not exist in the cluster, so supply the old version.
-      ...(operation === 'CREATE' ? {} : { old: text(operation === 'UPDATE' ? `${long}-before` : long) }),
+      ...(operation === 'CREATE' ? {} : { old: text(operation === 'UPDATE' ? `${value}-before` : value) }),
     })
-    const [small, large] = [await traced(about('b')), await traced(about('b'.repeat(200_000)))]
+    const [small, large] = [await runTrace(request('b')), await runTrace(request('b'.repeat(200_000)))]
     if (small.state !== 'traced' || large.state !== 'traced')
       throw new Error(JSON.stringify([small.state, large]).slice(0, 500))
-    const way = ({ trace: { verdict, steps } }: typeof small) => [
+    const summarize = ({ trace: { verdict, steps } }: typeof small) => [
       verdict,
       steps.map(({ phase, name, outcome }) => [phase, name, outcome]),
     ]
-    expect(way(large)).toEqual(way(small))
+    expect(summarize(large)).toEqual(summarize(small))
     if (operation === 'DELETE') return
     expect(large.trace.objects).toEqual([])
     const objects = JSON.parse(large.objectsText ?? '') as unknown[]
@@ -146,26 +146,26 @@ test.each([
     { operation: 'DELETE', object: { type: 'stored' } },
     { error: { message: expect.stringContaining('Specify the name') } },
   ],
-] as const)('rejects an invalid request: %s', async (_name, over, expected) => {
-  expect(await traced(over as Partial<TraceQuestion>)).toMatchObject({ state: 'invalid', ...expected })
+] as const)('rejects an invalid request: %s', async (_name, overrides, expected) => {
+  expect(await runTrace(overrides as Partial<TraceQuery>)).toMatchObject({ state: 'invalid', ...expected })
 })
 
 test('traces an update, deletion and scale of a stored object', async () => {
   const deployments = { group: 'apps', version: 'v1', resource: 'deployments' }
-  const about = {
+  const request = {
     resource: deployments,
     namespace: 'shop',
     name: 'cart',
     object: { type: 'stored' },
   } as const
-  const updated = await traced({ ...about, operation: 'UPDATE' })
+  const updated = await runTrace({ ...request, operation: 'UPDATE' })
   expect(updated).toMatchObject({
     state: 'traced',
     trace: { objects: expect.arrayContaining([expect.objectContaining({ kind: 'Deployment' })]) },
   })
-  const deleted = await traced({ ...about, operation: 'DELETE' })
+  const deleted = await runTrace({ ...request, operation: 'DELETE' })
   expect(deleted).toMatchObject({ state: 'traced', trace: { objects: [null] } })
-  const scaled = await traced({ ...about, operation: 'UPDATE', subresource: 'scale' })
+  const scaled = await runTrace({ ...request, operation: 'UPDATE', subresource: 'scale' })
   expect(scaled).toMatchObject({
     state: 'traced',
     trace: { objects: expect.arrayContaining([expect.objectContaining({ kind: 'Scale' })]) },
@@ -173,7 +173,7 @@ test('traces an update, deletion and scale of a stored object', async () => {
 })
 
 test('traces a kind without an object, and does not report it as admitted', async () => {
-  const view = await traced({ object: { type: 'unknown' }, namespace: 'shop' })
+  const view = await runTrace({ object: { type: 'unknown' }, namespace: 'shop' })
   expect(view).toMatchObject({
     state: 'traced',
     trace: { verdict: expect.stringMatching(/unknown|denied|incomplete/) },
@@ -181,42 +181,42 @@ test('traces a kind without an object, and does not report it as admitted', asyn
 })
 
 test('traces a request as another user', async () => {
-  const view = await traced({ user: { username: 'somebody', groups: ['readers'] } })
+  const view = await runTrace({ user: { username: 'somebody', groups: ['readers'] } })
   expect(JSON.stringify(view)).toContain('somebody')
 })
 
 test('masks Secret values', async () => {
   const value = Buffer.from('open-sesame-4711').toString('base64')
   const text = `apiVersion: v1\nkind: Secret\nmetadata: {name: s, namespace: shop}\ndata: {key: ${value}}\nstringData: {plain: open-barley}\n`
-  const view = await traced({
+  const view = await runTrace({
     resource: { group: '', version: 'v1', resource: 'secrets' },
     object: { type: 'text', text },
   })
   expect(view.state).toBe('traced')
-  const sent = JSON.stringify(view)
-  expect(sent).not.toMatch(/open-sesame-4711|open-barley/)
-  expect(sent).not.toContain(value)
-  expect(sent).toContain('fingerprint')
+  const serialized = JSON.stringify(view)
+  expect(serialized).not.toMatch(/open-sesame-4711|open-barley/)
+  expect(serialized).not.toContain(value)
+  expect(serialized).toContain('fingerprint')
 })
 
 test('traces against a snapshot but rejects a dry run', async () => {
   const file = join(folder, 'dump.yaml')
   writeFileSync(file, pod())
-  const dump = await engine.dumps.add([file], { isRemembered: false })
-  await engine.contexts.open(dump)
-  const view = await traced({}, dump)
+  const snapshot = await engine.snapshots.add([file], { persist: false })
+  await engine.contexts.open(snapshot)
+  const view = await runTrace({}, snapshot)
   if (view.state !== 'traced') throw new Error(JSON.stringify(view))
   expect(view.trace.verdict).toMatch(/unknown|incomplete/)
   expect(view.trace.gaps.length).toBeGreaterThan(0)
   expect(view.trace.assumptions.join(' ')).toContain('A snapshot has no current user')
-  const check = engine.handlers['admission.check']({ context: dump, question: question() }, none)
+  const check = engine.handlers['admission.check']({ context: snapshot, query: traceQuery() }, signal)
   await expect(check).rejects.toSatisfy(error => isAppError(error) && error.body.reason === 'NoDryRun')
 })
 
-const hasEnded = ({ state }: AuditView): boolean => state !== 'reading' && state !== 'running'
+const isAuditDone = ({ state }: AuditView): boolean => state !== 'reading' && state !== 'running'
 
-function openAudit(over: object, notify: () => void): OpenState<never, AuditView> {
-  return engine.handlers['admission.audit']({ context, ...over }, notify) as OpenState<never, AuditView>
+function openAudit(overrides: object, notify: () => void): OpenState<never, AuditView> {
+  return engine.handlers['admission.audit']({ context, ...overrides }, notify) as OpenState<never, AuditView>
 }
 
 test('audits the cluster, exports the findings and releases its resources', async () => {
@@ -226,20 +226,20 @@ test('audits the cluster, exports the findings and releases its resources', asyn
     const state = openAudit({}, notify)
     close = () => state.close()
     return { ...state, close: () => undefined }
-  }, hasEnded)
+  }, isAuditDone)
   expect(view.error).toBeUndefined()
   expect(view).toMatchObject({ state: 'done' })
   expect(view.totals.objects).toBeGreaterThan(0)
-  expect(view.done).toBe(view.wanted)
+  expect(view.done).toBe(view.total)
   expect(view.groups.length).toBeGreaterThan(0)
-  const { text } = await engine.handlers['admission.exportAudit']({ run: view.run, format: 'csv' }, none)
+  const { text } = await engine.handlers['admission.exportAudit']({ run: view.run, format: 'csv' }, signal)
   expect(text.split('\r\n').length - 2).toBe(
     view.totals.findings + (view.engines?.totals.findings ?? 0) + engineGaps(view.engines).length,
   )
   close()
   expect(engine.watches.openCount).toBe(before)
   await expect(
-    engine.handlers['admission.exportAudit']({ run: view.run, format: 'csv' }, none),
+    engine.handlers['admission.exportAudit']({ run: view.run, format: 'csv' }, signal),
   ).rejects.toThrow(/no longer available/)
 })
 
@@ -254,19 +254,19 @@ spec:
   validations:
   - {expression: object.spec.replicas < 1, message: too many}
 `
-  const view = await firstValue(notify => openAudit({ draft, namespaces: ['shop'] }, notify), hasEnded)
+  const view = await firstValue(notify => openAudit({ draft, namespaces: ['shop'] }, notify), isAuditDone)
   expect(view).toMatchObject({
     state: 'done',
     groups: [{ policy: 'few', change: 'new', message: 'too many' }],
   })
   expect(view.assumptions.join(' ')).toContain('Policy few has no binding')
-  const wrong = await firstValue(notify => openAudit({ draft: 'a: 1\na: 2\n' }, notify), hasEnded)
-  expect(wrong).toMatchObject({ state: 'invalid', line: 2, error: { kind: 'invalid' } })
+  const invalid = await firstValue(notify => openAudit({ draft: 'a: 1\na: 2\n' }, notify), isAuditDone)
+  expect(invalid).toMatchObject({ state: 'invalid', line: 2, error: { kind: 'invalid' } })
 })
 
 test('evaluates playground input against a request', async () => {
-  const evaluate = (scratch: { type: 'expression' | 'policy'; text: string }) =>
-    engine.handlers['admission.evaluate']({ context, scratch, question: question() }, none)
+  const evaluate = (input: { type: 'expression' | 'policy'; text: string }) =>
+    engine.handlers['admission.evaluate']({ context, input, query: traceQuery() }, signal)
   expect(await evaluate({ type: 'expression', text: 'object.spec.containers.size() > 1' })).toMatchObject({
     state: 'evaluated',
     expressions: [{ result: { text: 'false' }, explanation: expect.stringContaining('(1)') }],

@@ -9,7 +9,7 @@ import {
   objectMap,
   open,
   podSpec,
-  reads,
+  podSpecWithEnvFrom,
   running,
   setUpEngine,
 } from '#test/support/snapshotMaps.ts'
@@ -26,7 +26,7 @@ const names = ({ groups }: Awaited<ReturnType<typeof namespaceMap>>) =>
 describe('workload cards', () => {
   it('collapse Pods, Services, configuration and policies until expanded or matched by a search', async () => {
     const context = await open([
-      ...deployment('web', [running, running], { spec: reads('settings') }),
+      ...deployment('web', [running, running], { spec: podSpecWithEnvFrom('settings') }),
       ...[service('front', 'web'), policy('web'), object('ConfigMap/settings')],
       object('ReplicaSet/web-0', { owner: 'Deployment/web', spec: { replicas: 0 }, status: { replicas: 0 } }),
       object('Ingress/site', { spec: { defaultBackend: { service: { name: 'front' } } } }),
@@ -44,8 +44,8 @@ describe('workload cards', () => {
 
   it('show the cause of a problem, and do not link workloads through shared objects', async () => {
     const context = await open([
-      ...deployment('a', [running], { spec: reads('shared', 'lost') }),
-      ...deployment('b', [crashing], { spec: reads('shared') }),
+      ...deployment('a', [running], { spec: podSpecWithEnvFrom('shared', 'lost') }),
+      ...deployment('b', [crashing], { spec: podSpecWithEnvFrom('shared') }),
       object('ConfigMap/shared'),
     ])
     expect(edges(await namespaceMap(context))).toEqual([
@@ -75,7 +75,7 @@ describe('workload cards', () => {
   })
 
   it.each([
-    ['unknown', deployment('web', [running], { spec: reads('not-in-snapshot') })],
+    ['unknown', deployment('web', [running], { spec: podSpecWithEnvFrom('not-in-snapshot') })],
     [
       'progressing',
       [
@@ -84,7 +84,7 @@ describe('workload cards', () => {
       ],
     ],
   ])('are marked if a collapsed object is %s', async (state, items) => {
-    expect(node(await namespaceMap(await open(items)), 'Deployment', 'web')?.below).toBe(state)
+    expect(node(await namespaceMap(await open(items)), 'Deployment', 'web')?.descendantHealth).toBe(state)
   })
 
   it.each([
@@ -102,7 +102,10 @@ describe('workload cards', () => {
 it('marks the Service of a failing workload as affected, but not its NetworkPolicy', async () => {
   const context = await open([...deployment('web', [crashing]), service('web'), policy('web')])
   const map = await objectMap(context, 'Deployment/web')
-  expect(['Service', 'NetworkPolicy'].map(kind => node(map, kind, 'web')?.below)).toEqual(['degraded', null])
+  expect(['Service', 'NetworkPolicy'].map(kind => node(map, kind, 'web')?.descendantHealth)).toEqual([
+    'degraded',
+    null,
+  ])
 })
 
 it('merges the instances of an application, names groups uniquely, and keeps links to the merged groups', async () => {

@@ -46,10 +46,11 @@ const add = async (...paths: string[]): Promise<string> =>
 
 const stateOf = (context: string): SessionState | undefined =>
   engine.contexts.sessions.get().find(session => session.context === context)
-const statusOf = (context: string) => engine.dumps.list.get().find(dump => dump.context === context)?.status
+const statusOf = (context: string) =>
+  engine.snapshots.list.get().find(snapshot => snapshot.context === context)?.status
 
-async function until(claim: () => boolean): Promise<void> {
-  await expect.poll(claim).toBe(true)
+async function waitUntil(predicate: () => boolean): Promise<void> {
+  await expect.poll(predicate).toBe(true)
 }
 
 const configMap = (name: string): string =>
@@ -65,10 +66,10 @@ it('opens a snapshot without blocking, then lists its objects', async () => {
   expect(engine.kubeconfig.find(context)).toMatchObject({ name: 'a.json', origin: 'snapshot' })
   await call('contexts.open', context)
   expect(stateOf(context)?.phase).toBe('connecting')
-  await until(() => stateOf(context)?.phase === 'ready')
+  await waitUntil(() => stateOf(context)?.phase === 'ready')
   expect(stateOf(context)).toMatchObject({ serverVersion: 'dump' })
   const api = engine.contexts.get(context)
-  await until(() => api.discovery.get().readAt > 0)
+  await waitUntil(() => api.discovery.get().readAt > 0)
   expect((await api.list({ group: '', version: 'v1', resource: 'configmaps' })).items).toMatchObject([
     { metadata: { name: 'one' } },
   ])
@@ -80,41 +81,41 @@ it('cancels loading on close and rereads the files on reopen', async () => {
   const file = await write('a.json', configMap('one').repeat(50_000))
   const context = await add(file)
   await call('contexts.open', context)
-  await until(() => statusOf(context)?.phase === 'reading')
+  await waitUntil(() => statusOf(context)?.phase === 'reading')
   await call('contexts.close', context)
   expect([stateOf(context), statusOf(context)]).toEqual([undefined, { phase: 'closed' }])
   await write('a.json', configMap('two'))
   await call('contexts.open', context)
-  await until(() => statusOf(context)?.phase === 'ready')
+  await waitUntil(() => statusOf(context)?.phase === 'ready')
   expect(statusOf(context)).toMatchObject({ objects: 1 })
 })
 
 it('marks an unreadable snapshot unreachable and reloads it on retry', async () => {
   const context = await add(await write('a.json', 'nothing'))
   await call('contexts.open', context)
-  await until(() => stateOf(context)?.phase === 'unreachable')
+  await waitUntil(() => stateOf(context)?.phase === 'unreachable')
   expect(stateOf(context)?.reason?.message).toContain('No objects found in a.json')
   await write('a.json', configMap('one'))
   await call('contexts.retry', context)
-  await until(() => stateOf(context)?.phase === 'ready')
+  await waitUntil(() => stateOf(context)?.phase === 'ready')
 })
 
 it('persists snapshots across restarts, and closes them on removal', async () => {
   const context = await add(await write('a.json', configMap('one')))
   await engine.close()
   engine = await start()
-  expect(engine.dumps.list.get()).toMatchObject([{ context, status: { phase: 'closed' } }])
+  expect(engine.snapshots.list.get()).toMatchObject([{ context, status: { phase: 'closed' } }])
   await call('contexts.open', context)
-  await until(() => stateOf(context)?.phase === 'ready')
+  await waitUntil(() => stateOf(context)?.phase === 'ready')
   await call('snapshots.remove', context)
-  expect([stateOf(context), engine.kubeconfig.find(context), engine.dumps.list.get()]).toEqual([
+  expect([stateOf(context), engine.kubeconfig.find(context), engine.snapshots.list.get()]).toEqual([
     undefined,
     null,
     [],
   ])
   await engine.close()
   engine = await start()
-  expect(engine.dumps.list.get()).toEqual([])
+  expect(engine.snapshots.list.get()).toEqual([])
 })
 
 const corpus = path.join(
@@ -125,11 +126,11 @@ const corpus = path.join(
 it.skipIf(!existsSync(corpus))('loads the policies and webhooks of the corpus', async () => {
   const context = await add(corpus)
   await call('contexts.open', context)
-  await until(() => stateOf(context)?.phase === 'ready')
+  await waitUntil(() => stateOf(context)?.phase === 'ready')
   const policies = engine.handlers['admission.policies']({ context }, () => undefined)
   const webhooks = engine.handlers['admission.webhooks']({ context }, () => undefined)
   let text = ''
-  await until(() => {
+  await waitUntil(() => {
     const [first, second] = [policies.take(), webhooks.take()]
     text += first === undefined ? '' : JSON.stringify(first)
     text += second === undefined ? '' : JSON.stringify(second)

@@ -4,13 +4,13 @@ import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import type { FindingsView } from '#shared/ipc/index.ts'
-import { Authority } from '#test/support/session/certificates.ts'
+import { TestCa } from '#test/support/session/certificates.ts'
 import { createEngine, type Engine } from './engine.ts'
 
 let home: string
 let engine: Engine
-const authority = new Authority('acme-ca')
-const other = new Authority('other-ca')
+const ca = new TestCa('acme-ca')
+const otherCa = new TestCa('other-ca')
 
 beforeAll(async () => {
   home = await mkdtemp(path.join(tmpdir(), 'gatehouse-findings-'))
@@ -28,15 +28,15 @@ afterAll(async () => {
 })
 
 /** Returns a context's findings once loading has finished. */
-async function settled(context: string): Promise<FindingsView> {
+async function waitForFindings(context: string): Promise<FindingsView> {
   await engine.contexts.open(context)
-  let wake: () => void = () => undefined
-  const state = engine.handlers['admission.findings']({ context, readsSecrets: true }, () => wake())
+  let onChange: () => void = () => undefined
+  const state = engine.handlers['admission.findings']({ context, readsSecrets: true }, () => onChange())
   try {
     for (let view = state.take(); ; view = state.take()) {
       if (view !== undefined && view.loading === 0 && view.trials.done === view.trials.wanted) return view
       await new Promise<void>(resolve => {
-        wake = resolve
+        onChange = resolve
       })
     }
   } finally {
@@ -45,23 +45,23 @@ async function settled(context: string): Promise<FindingsView> {
 }
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64')
-const stamp = '2026-01-01T00:00:00Z'
+const timestamp = '2026-01-01T00:00:00Z'
 
 function object(apiVersion: string, kind: string, name: string, rest: object, namespace = '') {
-  const place = namespace === '' ? {} : { namespace }
+  const scope = namespace === '' ? {} : { namespace }
   return {
     apiVersion,
     kind,
-    metadata: { name, ...place, uid: `${kind}-${name}`, creationTimestamp: stamp },
+    metadata: { name, ...scope, uid: `${kind}-${name}`, creationTimestamp: timestamp },
     ...rest,
   }
 }
 
 /** A webhook in namespace acme whose Pod mounts a certificate. */
-function cluster(serving: string, secretKind = 'Secret'): string {
+function clusterYaml(servingCert: string, secretKind = 'Secret'): string {
   const client = {
     service: { namespace: 'acme', name: 'hook', port: 443, path: '/x' },
-    caBundle: base64(authority.pair.cert),
+    caBundle: base64(ca.pair.cert),
   }
   const rules = [{ operations: ['CREATE'], apiGroups: [''], apiVersions: ['v1'], resources: ['configmaps'] }]
   const webhook = {
@@ -106,7 +106,7 @@ function cluster(serving: string, secretKind = 'Secret'): string {
       'v1',
       secretKind,
       'tls',
-      { type: 'kubernetes.io/tls', data: { 'tls.crt': base64(serving), 'tls.key': base64('key') } },
+      { type: 'kubernetes.io/tls', data: { 'tls.crt': base64(servingCert), 'tls.key': base64('key') } },
       'acme',
     ),
     object('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy', 'p', {
@@ -121,49 +121,47 @@ function cluster(serving: string, secretKind = 'Secret'): string {
     }),
     object('v1', 'ConfigMap', 'bare', {}, 'acme'),
   ]
-    .map(each => {
-      const slice = each as { metadata: { labels?: object }; kind: string }
+    .map(item => {
+      const slice = item as { metadata: { labels?: object }; kind: string }
       if (slice.kind === 'EndpointSlice') slice.metadata.labels = { 'kubernetes.io/service-name': 'hook' }
-      return stringify(each)
+      return stringify(item)
     })
     .join('---\n')
 }
 
-async function dump(name: string, content: string): Promise<string> {
+async function addSnapshot(name: string, content: string): Promise<string> {
   const file = path.join(home, name, 'cluster.yaml')
   await mkdir(path.dirname(file), { recursive: true })
   await writeFile(file, content)
-  return engine.dumps.add([file], { isRemembered: false })
+  return engine.snapshots.add([file], { persist: false })
 }
 
 describe('findings in a snapshot', () => {
   it.each([
-    ['is valid', (): string => authority.issue('DNS:hook.acme.svc').cert, []],
-    [
-      'has the wrong name',
-      (): string => authority.issue('DNS:hook.other.svc').cert,
-      ['serving-certificate-name'],
-    ],
+    ['is valid', (): string => ca.issue('DNS:hook.acme.svc').cert, []],
+    ['has the wrong name', (): string => ca.issue('DNS:hook.other.svc').cert, ['serving-certificate-name']],
     [
       'is signed by another CA',
-      (): string => other.issue('DNS:hook.acme.svc').cert,
+      (): string => otherCa.issue('DNS:hook.acme.svc').cert,
       ['serving-certificate-untrusted'],
     ],
     [
       'has expired',
-      (): string => authority.issue('DNS:hook.acme.svc', { isExpired: true }).cert,
+      (): string => ca.issue('DNS:hook.acme.svc', { isExpired: true }).cert,
       ['serving-certificate-expires'],
     ],
-    ['is unrelated to the webhook', (): string => other.issue('DNS:metrics.acme.svc').cert, []],
+    ['is unrelated to the webhook', (): string => otherCa.issue('DNS:metrics.acme.svc').cert, []],
     ['is malformed', (): string => 'no certificate', []],
   ] as const)('checks a serving certificate that %s', async (name, serving, expected) => {
-    const view = await settled(await dump(name.replaceAll(/\W/g, ''), cluster(serving())))
+    const view = await waitForFindings(await addSnapshot(name.replaceAll(/\W/g, ''), clusterYaml(serving())))
     expect(view.findings.map(({ id }) => id).filter(id => id.startsWith('serving-'))).toEqual(expected)
     expect(JSON.stringify(view)).not.toContain(base64('key'))
   })
 
   it('reports expressions that fail on existing objects', async () => {
-    const view = await settled(await dump('trials', cluster(authority.issue('DNS:hook.acme.svc').cert)))
+    const view = await waitForFindings(
+      await addSnapshot('trials', clusterYaml(ca.issue('DNS:hook.acme.svc').cert)),
+    )
     const [finding] = view.findings.filter(({ id }) => id === 'expression-fails')
     expect(finding?.evidence.join()).toContain('no such key: data')
     expect(finding?.objects.map(({ ref }) => ref.name)).toEqual(['p', 'bare'])
@@ -171,14 +169,14 @@ describe('findings in a snapshot', () => {
   })
 
   it('finds a failing expression in a namespace beyond the first page of objects', async () => {
-    const others = Array.from({ length: 60 }, (_, at) => object('v1', 'ConfigMap', `c${at}`, {}, 'a'))
-    const narrowed = cluster('')
+    const others = Array.from({ length: 60 }, (_, index) => object('v1', 'ConfigMap', `c${index}`, {}, 'a'))
+    const narrowed = clusterYaml('')
       .replace('  policyName: p', '$&\n  matchResources: {namespaceSelector: {matchLabels: {team: acme}}}')
       .replace('  uid: Namespace-acme', '$&\n  labels: {team: acme}')
-    const view = await settled(
-      await dump(
+    const view = await waitForFindings(
+      await addSnapshot(
         'narrow',
-        [narrowed, ...[object('v1', 'Namespace', 'a', {}), ...others].map(each => stringify(each))].join(
+        [narrowed, ...[object('v1', 'Namespace', 'a', {}), ...others].map(item => stringify(item))].join(
           '---\n',
         ),
       ),
@@ -187,20 +185,20 @@ describe('findings in a snapshot', () => {
   })
 
   it('notes kinds absent from the snapshot instead of reporting missing objects', async () => {
-    const lone = stringify(
+    const orphanBinding = stringify(
       object('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicyBinding', 'b', {
         metadata: { name: 'b' },
         spec: { policyName: 'gone', validationActions: ['Deny'] },
       }),
     )
-    const view = await settled(await dump('partial', lone))
+    const view = await waitForFindings(await addSnapshot('partial', orphanBinding))
     expect(view.findings).toEqual([])
     expect(view.notes.join()).toContain('Cannot check that the policy exists')
   })
 })
 
 /** Waits for the number of open watches to stabilize and returns it. */
-async function quiet(): Promise<number> {
+async function settledWatchCount(): Promise<number> {
   for (let last = -1; ; ) {
     if (engine.watches.openCount === last) return last
     last = engine.watches.openCount
@@ -210,22 +208,22 @@ async function quiet(): Promise<number> {
 
 describe('findings in the sample cluster', () => {
   it('reports the known problems, engines and webhook health without leaking watches', async () => {
-    await settled('sample')
+    await waitForFindings('sample')
     // Baseline: the watches that any open context has.
-    const before = await quiet()
-    const view = await settled('sample')
+    const before = await settledWatchCount()
+    const view = await waitForFindings('sample')
     const ids = new Set<string>(view.findings.map(({ id }) => id))
     for (const id of ['webhook-deadlock', 'ca-bundle-expired', 'parameter-missing', 'binding-without-policy'])
       expect(ids).toContain(id)
     expect(view.engines.map(({ id }) => id)).toContain('cert-manager')
     expect(view.webhooks.find(({ id }) => id.includes('image-signatures'))?.status).toBe('failing')
     expect(view.measures.state).toBe('unreadable')
-    expect(await quiet()).toBe(before)
+    expect(await settledWatchCount()).toBe(before)
   })
 })
 
 /** Returns the paths requested from a context, once it has been idle for a second. */
-async function asked(context: string): Promise<readonly string[]> {
+async function requestedPaths(context: string): Promise<readonly string[]> {
   let tick: () => void = () => undefined
   const state = engine.handlers['diagnostics.timings']({ context }, () => tick())
   try {
@@ -245,28 +243,28 @@ async function asked(context: string): Promise<readonly string[]> {
 
 describe('requests made for findings', () => {
   it('reads metrics, but reads Secrets only after the user opts in', async () => {
-    const context = await dump('reads', cluster(authority.issue('DNS:hook.acme.svc').cert))
+    const context = await addSnapshot('reads', clusterYaml(ca.issue('DNS:hook.acme.svc').cert))
     await engine.contexts.open(context)
     const openState = () => engine.handlers['admission.findings']({ context }, () => undefined)
     const state = openState()
     await expect
-      .poll(() => asked(context))
+      .poll(() => requestedPaths(context))
       .toEqual(expect.arrayContaining(['/metrics', '/api/v1/configmaps?limit=50']))
-    expect((await asked(context)).filter(path => /secrets|\/pods/.test(path))).toEqual([])
-    const serving = () => state.take()?.webhooks.map(each => each.serving.state)
+    expect((await requestedPaths(context)).filter(path => /secrets|\/pods/.test(path))).toEqual([])
+    const serving = () => state.take()?.webhooks.map(item => item.serving.state)
     expect(serving()).toEqual(['notAsked'])
     state.update({ readsSecrets: true })
     await expect.poll(serving).toEqual(['known'])
-    expect((await asked(context)).filter(path => path.includes('/secrets'))).toHaveLength(1)
+    expect((await requestedPaths(context)).filter(path => path.includes('/secrets'))).toHaveLength(1)
     state.close()
     // The opt-in lasts until the context is closed.
-    const again = openState()
-    await expect.poll(() => again.take()?.readsSecrets).toBe(true)
-    again.close()
+    const secondView = openState()
+    await expect.poll(() => secondView.take()?.readsSecrets).toBe(true)
+    secondView.close()
     await engine.contexts.close(context)
     await engine.contexts.open(context)
-    const anew = openState()
-    await expect.poll(() => anew.take()?.readsSecrets).toBe(false)
-    anew.close()
+    const reopenedView = openState()
+    await expect.poll(() => reopenedView.take()?.readsSecrets).toBe(false)
+    reopenedView.close()
   }, 60_000)
 })

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { parseAllDocuments } from 'yaml'
-import { untilReady } from '#main/cli/ready.ts'
-import { settledValue } from '#main/cli/settled.ts'
+import { waitUntilReady } from '#main/cli/ready.ts'
+import { waitForSettled } from '#main/cli/settled.ts'
 import { healthLabel, healthOf, referencesOf } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { createEngine } from './engine.ts'
@@ -12,7 +12,7 @@ import { createEngine } from './engine.ts'
 const caseFile = (name: string): string =>
   join(import.meta.dirname, `../../test/cases/engines/health/${name}.yaml`)
 const read = (name: string) =>
-  parseAllDocuments(readFileSync(caseFile(name), 'utf8')).map(each => each.toJS())
+  parseAllDocuments(readFileSync(caseFile(name), 'utf8')).map(document => document.toJS())
 const describeHealth = (object: KubeObject): string =>
   `${healthOf(object).state}: ${healthLabel(healthOf(object))}`
 
@@ -31,8 +31,8 @@ it('reports the same Pod health in a list', async () => {
   const home = mkdtempSync(join(tmpdir(), 'health-'))
   const engine = await createEngine({ host: 'serve', version: '0', env: { HOME: home } })
   onTestFinished(() => engine.close().then(() => rmSync(home, { recursive: true })))
-  const context = await engine.dumps.add([caseFile('pods')], { isRemembered: false })
-  await untilReady(await engine.contexts.open(context))
+  const context = await engine.snapshots.add([caseFile('pods')], { persist: false })
+  await waitUntilReady(await engine.contexts.open(context))
   const view = {
     sources: [{ context, resource: { group: '', version: 'v1', resource: 'pods' }, namespaces: [] }],
     labelSelector: '',
@@ -41,7 +41,7 @@ it('reports the same Pod health in a list', async () => {
     sort: { column: 'Name', descending: false },
     window: { start: 0, count: 10 },
   }
-  const { rows } = await settledValue(
+  const { rows } = await waitForSettled(
     notify => engine.handlers['tables.view'](view, notify),
     ({ total }) => total === 3,
     new AbortController().signal,

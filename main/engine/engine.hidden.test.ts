@@ -4,16 +4,16 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { traceJson, traceText } from '#main/cli/traced.ts'
 import { sampleEntry } from '#main/offline/snapshot/sampleEntry.ts'
-import type { AuditView, OpenState, TraceQuestion, TraceView } from '#shared/ipc/index.ts'
+import type { AuditView, OpenState, TraceQuery, TraceView } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { createEngine, type Engine } from './engine.ts'
 
 /** Admission responses must never expose Secret values, even partially, decoded or transformed. */
 let folder: string
 let engine: Engine
-const planted: string[] = []
+const secretValues: string[] = []
 const context: ContextId = sampleEntry.id
-const none = new AbortController().signal
+const signal = new AbortController().signal
 const secrets = { group: '', version: 'v1', resource: 'secrets' }
 const webTls: ObjectRef = { resource: secrets, namespace: 'shop', name: 'web-tls' } as ObjectRef
 
@@ -25,13 +25,13 @@ beforeAll(async () => {
   const { data } = (await api.get(webTls)) as unknown as { readonly data: Readonly<Record<string, string>> }
   // Strip the PEM header and footer, which would cause false positives.
   for (const value of Object.values(data))
-    planted.push(
+    secretValues.push(
       value,
       Buffer.from(value, 'base64')
         .toString()
         .replaceAll(/-----.*?-----/g, ''),
     )
-  expect(planted.length).toBe(4)
+  expect(secretValues.length).toBe(4)
 })
 afterAll(async () => {
   await engine.close()
@@ -39,40 +39,40 @@ afterAll(async () => {
 })
 
 /** Returns the 8-character fragments of the secrets found in `value`, in original, upper or lower case. */
-function leaksIn(value: unknown): readonly string[] {
+function findLeaks(value: unknown): readonly string[] {
   const text = typeof value === 'string' ? value : JSON.stringify(value)
-  const parts = new Set<string>()
-  for (const each of planted)
-    for (const spelled of [each, each.toUpperCase(), each.toLowerCase()])
-      for (let at = 0; at + 8 <= spelled.length; at++) parts.add(spelled.slice(at, at + 8))
-  const found: string[] = []
-  for (let at = 0; at + 8 <= text.length; at++)
-    if (parts.has(text.slice(at, at + 8))) found.push(text.slice(at, at + 8))
-  return found
+  const fragments = new Set<string>()
+  for (const secret of secretValues)
+    for (const variant of [secret, secret.toUpperCase(), secret.toLowerCase()])
+      for (let index = 0; index + 8 <= variant.length; index++) fragments.add(variant.slice(index, index + 8))
+  const leaks: string[] = []
+  for (let index = 0; index + 8 <= text.length; index++)
+    if (fragments.has(text.slice(index, index + 8))) leaks.push(text.slice(index, index + 8))
+  return leaks
 }
 
-const question = (over: Partial<TraceQuestion> = {}): TraceQuestion => ({
+const traceQuery = (overrides: Partial<TraceQuery> = {}): TraceQuery => ({
   ...{ operation: 'UPDATE', resource: secrets, subresource: '', namespace: 'shop', name: 'web-tls' },
   ...{ object: { type: 'stored' }, user: null, assumeWebhooks: 'unknown' },
-  ...over,
+  ...overrides,
 })
 
-async function lastOf<Value>(
+async function waitForValue<Value>(
   open: (notify: () => void) => OpenState<never, Value>,
-  isLast: (value: Value) => boolean,
-  then: (value: Value) => Promise<void> = async () => undefined,
+  predicate: (value: Value) => boolean,
+  beforeClose: (value: Value) => Promise<void> = async () => undefined,
 ): Promise<Value> {
-  let look: () => void = () => undefined
-  const state = open(() => look())
+  let check: () => void = () => undefined
+  const state = open(() => check())
   try {
     const value = await new Promise<Value>(resolve => {
-      look = () => {
-        const taken = state.take()
-        if (taken !== undefined && isLast(taken)) resolve(taken)
+      check = () => {
+        const latest = state.take()
+        if (latest !== undefined && predicate(latest)) resolve(latest)
       }
-      look()
+      check()
     })
-    await then(value)
+    await beforeClose(value)
     return value
   } finally {
     state.close()
@@ -82,13 +82,13 @@ async function lastOf<Value>(
 test.each(['UPDATE', 'DELETE', 'CREATE'] as const)(
   'does not leak Secret values in a trace of %s',
   async operation => {
-    const view = await lastOf<TraceView>(
+    const view = await waitForValue<TraceView>(
       notify =>
-        engine.handlers['admission.trace']({ context, question: question({ operation }) }, notify) as never,
+        engine.handlers['admission.trace']({ context, query: traceQuery({ operation }) }, notify) as never,
       ({ state }) => state !== 'reading',
     )
     expect(view.state).toBe('traced')
-    expect(leaksIn(view)).toEqual([])
+    expect(findLeaks(view)).toEqual([])
   },
 )
 
@@ -103,24 +103,24 @@ test.each([
   "quantity(object.data['tls.key']).isInteger()",
   "oldObject.data['tls.key'].split('=')",
 ])('does not leak Secret values when evaluating %s', async text => {
-  const scratch = { type: 'expression', text } as const
-  const answer = await engine.handlers['admission.evaluate']({ context, scratch, question: question() }, none)
-  expect(answer).toMatchObject({ state: 'evaluated', expressions: [{ issues: [] }] })
-  expect(leaksIn(answer)).toEqual([])
+  const input = { type: 'expression', text } as const
+  const result = await engine.handlers['admission.evaluate']({ context, input, query: traceQuery() }, signal)
+  expect(result).toMatchObject({ state: 'evaluated', expressions: [{ issues: [] }] })
+  expect(findLeaks(result)).toEqual([])
 })
 
 test('does not leak Secret values in a dry run', async () => {
-  const answer = await engine.handlers['admission.check']({ context, question: question() }, none)
-  expect(leaksIn(answer)).toEqual([])
+  const result = await engine.handlers['admission.check']({ context, query: traceQuery() }, signal)
+  expect(findLeaks(result)).toEqual([])
 })
 
 test('does not leak Secret values in CLI text or JSON output', async () => {
   const api = engine.contexts.get(context)
-  const check = await engine.traces.check(api, question(), none)
-  const { trace, request } = await engine.traces.trace(api, question(), none)
-  const done = [{ trace, request, check, predicted: trace.verdict }]
-  expect(leaksIn(traceJson(done))).toEqual([])
-  expect(leaksIn(done.map(each => traceText(each, true)).join('\n'))).toEqual([])
+  const check = await engine.traces.check(api, traceQuery(), signal)
+  const { trace, request } = await engine.traces.trace(api, traceQuery(), signal)
+  const results = [{ trace, request, check, predicted: trace.verdict }]
+  expect(findLeaks(traceJson(results))).toEqual([])
+  expect(findLeaks(results.map(result => traceText(result, true)).join('\n'))).toEqual([])
 })
 
 const draft = `apiVersion: admissionregistration.k8s.io/v1
@@ -137,18 +137,18 @@ spec:
 `
 
 test('does not leak Secret values in an audit or its exports', async () => {
-  const view = await lastOf<AuditView>(
+  const view = await waitForValue<AuditView>(
     notify => engine.handlers['admission.audit']({ context, draft, namespaces: ['shop'] }, notify) as never,
     ({ state }) => !['reading', 'running'].includes(state),
     async ({ run }) => {
       for (const format of ['csv', 'json', 'sarif'] as const) {
-        const { text } = await engine.handlers['admission.exportAudit']({ run, format }, none)
+        const { text } = await engine.handlers['admission.exportAudit']({ run, format }, signal)
         expect(text).toContain('web-tls')
-        expect(leaksIn(text)).toEqual([])
+        expect(findLeaks(text)).toEqual([])
       }
     },
   )
   expect(view.state).toBe('done')
   expect(view.totals.findings).toBeGreaterThan(1)
-  expect(leaksIn(view)).toEqual([])
+  expect(findLeaks(view)).toEqual([])
 })

@@ -12,11 +12,17 @@ import { createEngine, type Engine } from './engine.ts'
 let folder: string
 let engine: Engine
 const context = sampleEntry.id
-const patience = { timeout: 20_000, interval: 20 }
-const none = new AbortController().signal
-const planted = { first: plant(), second: plant(), draft: plant(), secret: plant(), refused: plant() }
+const waitOptions = { timeout: 20_000, interval: 20 }
+const signal = new AbortController().signal
+const markers = {
+  first: randomMarker(),
+  second: randomMarker(),
+  draft: randomMarker(),
+  secret: randomMarker(),
+  rejected: randomMarker(),
+}
 
-function plant(): string {
+function randomMarker(): string {
   return `Typed${randomBytes(9).toString('hex')}`
 }
 
@@ -27,23 +33,23 @@ beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'kept-'))
   engine = await createEngine({ host: 'serve', version: '0', env: { HOME: folder } })
   const api = await engine.contexts.open(context)
-  await vi.waitFor(() => expect(api.discovery.get().readAt).toBeGreaterThan(0), patience)
-  await write(configMap(planted.first))
-  await write(configMap(planted.second))
-  for (const text of [configMap(planted.draft), configMap(planted.secret, 'Secret')])
-    await engine.handlers['writes.openDraft']({ context, ref: null, text }, none)
-  await plan(`apiVersion: v1\nkind: Service\nmetadata: { name: kept }\nspec: { type: ${planted.refused} }\n`)
+  await vi.waitFor(() => expect(api.discovery.get().readAt).toBeGreaterThan(0), waitOptions)
+  await write(configMap(markers.first))
+  await write(configMap(markers.second))
+  for (const text of [configMap(markers.draft), configMap(markers.secret, 'Secret')])
+    await engine.handlers['writes.openDraft']({ context, ref: null, text }, signal)
+  await plan(`apiVersion: v1\nkind: Service\nmetadata: { name: kept }\nspec: { type: ${markers.rejected} }\n`)
 }, 60_000)
 afterAll(async () => {
   await engine?.close()
   rmSync(folder, { recursive: true, force: true })
 })
 
-const kept = () => settingsFolder({ HOME: folder }, process.platform)
+const dataDir = () => settingsFolder({ HOME: folder }, process.platform)
 
 /** Returns the concatenated contents of all files in the settings folder. */
-const onDisk = () =>
-  readdirSync(kept(), { recursive: true, withFileTypes: true })
+const readStoredText = () =>
+  readdirSync(dataDir(), { recursive: true, withFileTypes: true })
     .filter(entry => entry.isFile())
     .map(entry => readFileSync(join(entry.parentPath, entry.name), 'utf8'))
     .join('\n')
@@ -54,63 +60,64 @@ const plan = (text: string) =>
       ...{ context, text, draft: null, namespace: 'shop', fieldValidation: 'Strict', leave: [] },
       method: { type: 'apply', manager: 'gatehouse', force: false },
     },
-    none,
+    signal,
   )
 
 async function write(text: string): Promise<void> {
   const { handlers } = engine
   const { id } = await plan(text)
-  const { run } = await handlers['writes.send']({ plan: id, typed: '' }, none)
+  const { run } = await handlers['writes.send']({ plan: id, typed: '' }, signal)
   const phase = () => {
     const stream = handlers['writes.run']({ id: run }, () => undefined)
     const state = stream.take()
     stream.close()
     return state?.phase
   }
-  await vi.waitFor(() => expect(phase()).toBe('done'), patience)
+  await vi.waitFor(() => expect(phase()).toBe('done'), waitOptions)
 }
 
-const journal = () => engine.handlers['writes.journal']({ search: '', context: '', from: 0, count: 10 }, none)
+const getHistory = () =>
+  engine.handlers['writes.journal']({ search: '', context: '', from: 0, count: 10 }, signal)
 
-async function bundleTexts(hidesNames: boolean): Promise<string> {
+async function readBundleText(hidesNames: boolean): Promise<string> {
   const { handlers } = engine
-  const preview = await handlers['diagnostics.prepareBundle']({ hidesNames }, none)
-  const shown = await Promise.all(
-    preview.files.map(({ name }) => handlers['diagnostics.bundleFile']({ id: preview.id, name }, none)),
+  const preview = await handlers['diagnostics.prepareBundle']({ hidesNames }, signal)
+  const previews = await Promise.all(
+    preview.files.map(({ name }) => handlers['diagnostics.bundleFile']({ id: preview.id, name }, signal)),
   )
   const out = join(folder, 'out')
-  const { path } = await handlers['diagnostics.writeBundle']({ id: preview.id, folder: out }, none)
-  return [...shown, gunzipSync(readFileSync(path)).toString('utf8')].join('\n')
+  const { path } = await handlers['diagnostics.writeBundle']({ id: preview.id, folder: out }, signal)
+  return [...previews, gunzipSync(readFileSync(path)).toString('utf8')].join('\n')
 }
 
 test('excludes drafts and history values from support bundles', async () => {
   // Sanity check: the markers were written to disk.
-  const { first, second, draft, secret } = planted
-  for (const value of [first, second, draft]) expect(onDisk()).toContain(value)
-  expect(onDisk()).not.toContain(secret)
-  expect((await journal()).total).toBe(2)
+  const { first, second, draft, secret } = markers
+  for (const value of [first, second, draft]) expect(readStoredText()).toContain(value)
+  expect(readStoredText()).not.toContain(secret)
+  expect((await getHistory()).total).toBe(2)
   for (const hidesNames of [false, true]) {
-    const text = await bundleTexts(hidesNames)
+    const text = await readBundleText(hidesNames)
     expect(text).toContain('log.jsonl')
-    for (const value of Object.values(planted)) expect(text).not.toContain(value)
+    for (const value of Object.values(markers)) expect(text).not.toContain(value)
   }
 })
 
 test('lists drafts and history as stored data, and clears them completely', async () => {
   const { handlers } = engine
-  const stored = async (what: string) =>
-    (await handlers['settings.stored']({}, none)).find(item => item.what === what)
-  expect(await stored('drafts')).toMatchObject({ path: join(kept(), 'drafts'), files: 2 })
-  expect(await stored('journal')).toMatchObject({ path: join(kept(), 'journal.jsonl'), files: 1 })
-  const [entry] = (await journal()).entries
-  for (const what of ['drafts', 'journal'] as const) {
-    await handlers['settings.clear']({ what }, none)
-    expect(await stored(what)).toMatchObject({ files: 0, bytes: 0 })
+  const getStoredItem = async (category: string) =>
+    (await handlers['settings.stored']({}, signal)).find(item => item.category === category)
+  expect(await getStoredItem('drafts')).toMatchObject({ path: join(dataDir(), 'drafts'), files: 2 })
+  expect(await getStoredItem('journal')).toMatchObject({ path: join(dataDir(), 'journal.jsonl'), files: 1 })
+  const [entry] = (await getHistory()).entries
+  for (const category of ['drafts', 'journal'] as const) {
+    await handlers['settings.clear']({ category }, signal)
+    expect(await getStoredItem(category)).toMatchObject({ files: 0, bytes: 0 })
   }
   const drafts = handlers['writes.drafts']({}, () => undefined)
   expect(drafts.take()).toEqual([])
   drafts.close()
-  expect((await journal()).total).toBe(0)
-  await expect(handlers['writes.undo']({ entries: [entry!.id] }, none)).rejects.toThrow('no longer')
-  for (const value of Object.values(planted)) expect(onDisk()).not.toContain(value)
+  expect((await getHistory()).total).toBe(0)
+  await expect(handlers['writes.undo']({ entries: [entry!.id] }, signal)).rejects.toThrow('no longer')
+  for (const value of Object.values(markers)) expect(readStoredText()).not.toContain(value)
 })

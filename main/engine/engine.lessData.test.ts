@@ -8,16 +8,16 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { createProgram } from '#main/cli/program.ts'
-import { untilReady } from '#main/cli/ready.ts'
+import { waitUntilReady } from '#main/cli/ready.ts'
 import { seededRandom } from '#main/offline/sample/life.ts'
-import { type Sample, startSample } from '#main/offline/snapshot/start.ts'
+import { type SampleServer, startSample } from '#main/offline/snapshot/start.ts'
 import { once } from '#shared/async/index.ts'
 import { contract } from '#shared/ipc/contract.ts'
 import { apiVersionOf, type KubeObject, textAt } from '#shared/kube/index.ts'
-import { type Answer, contradictions } from '#test/support/lessData/answers.ts'
+import { findContradictions, type ProbeResult } from '#test/support/lessData/answers.ts'
 import { commandProbes, exemptCommands } from '#test/support/lessData/commands.ts'
 import { type Fault, startProxy, writeSnapshot } from '#test/support/lessData/faults.ts'
-import { change, exemptStreams, streamProbes } from '#test/support/lessData/streams.ts'
+import { changeManifest, exemptStreams, streamProbes } from '#test/support/lessData/streams.ts'
 import { isSoak } from '#test/support/soak.ts'
 import { warmCli } from '#test/support/warmCli.ts'
 import { createEngine, type Engine } from './engine.ts'
@@ -43,7 +43,7 @@ const faults = (['forbid', 'outage', 'corrupt'] as const).flatMap(type => {
 const runCli = warmCli()
 const folder = mkdtempSync(join(tmpdir(), 'less-data-'))
 const objects = new Map<string, readonly KubeObject[]>()
-let sample: Sample
+let sample: SampleServer
 
 /** Runs a new engine whose kubeconfig has the contexts `reference` and `faulty`. */
 async function withEngine<Result>(
@@ -70,20 +70,20 @@ async function withEngine<Result>(
 
 async function open(engine: Engine, name: string) {
   const api = await engine.contexts.open(
-    engine.kubeconfig.list.get().contexts.find(each => each.name === name)?.id ?? name,
+    engine.kubeconfig.list.get().contexts.find(entry => entry.name === name)?.id ?? name,
   )
-  await untilReady(api)
+  await waitUntilReady(api)
   return api
 }
 
-function askAll(isSnapshot: boolean, fault?: Fault): Promise<readonly Answer[]> {
+function runProbes(isSnapshot: boolean, fault?: Fault): Promise<readonly ProbeResult[]> {
   return withEngine(fault, async (engine, home) => {
     const [snapshot, manifest] = [join(home, 'snapshot'), join(home, 'change.yaml')]
-    writeFileSync(manifest, change)
+    writeFileSync(manifest, changeManifest)
     if (isSnapshot) writeSnapshot(snapshot, objects, fault)
     const { context } = await open(
       engine,
-      isSnapshot ? await engine.dumps.add([snapshot], { isRemembered: false }) : 'faulty',
+      isSnapshot ? await engine.snapshots.add([snapshot], { persist: false }) : 'faulty',
     )
     const reference = (await open(engine, 'reference')).context
     const subject = objects.get('events')?.at(-1)?.involvedObject
@@ -92,16 +92,18 @@ function askAll(isSnapshot: boolean, fault?: Fault): Promise<readonly Answer[]> 
       ? ['--snapshot', snapshot]
       : ['--kubeconfig', join(home, 'kubeconfig'), '--context', 'faulty']
     const runCommands = async () => {
-      const answers: Answer[] = []
+      const results: ProbeResult[] = []
       for (const { command, input = '', read } of commandProbes)
-        answers.push(read(await runCli([...command.split(' '), ...source], { home: folder, input })))
-      return answers
+        results.push(read(await runCli([...command.split(' '), ...source], { home: folder, input })))
+      return results
     }
     const target = { engine, context, reference, manifest, eventSubject }
     // An open audit would add its findings to the violations.
-    const others = streamProbes.map(({ name, ask }) => (name === 'admission.audit' ? null : ask(target)))
+    const nonAuditResults = streamProbes.map(({ name, run }) =>
+      name === 'admission.audit' ? null : run(target),
+    )
     const streams = streamProbes.map(
-      ({ ask }, index) => others[index] ?? Promise.all(others).then(() => ask(target)),
+      ({ run }, index) => nonAuditResults[index] ?? Promise.all(nonAuditResults).then(() => run(target)),
     )
     return (await Promise.all([...streams, runCommands()])).flat()
   })
@@ -111,10 +113,10 @@ const names = [
   ...streamProbes.map(({ name }) => name),
   ...commandProbes.map(({ command }) => command.split(' ')[0]),
 ]
-const [fullCluster, fullSnapshot] = [once(() => askAll(false)), once(() => askAll(true))]
+const [fullCluster, fullSnapshot] = [once(() => runProbes(false)), once(() => runProbes(true))]
 
 beforeAll(async () => {
-  sample = await startSample({ still: true })
+  sample = await startSample({ isStatic: true })
   const proxy = await startProxy(sample.socketPath)
   const crd = `${proxy.url}/apis/apiextensions.k8s.io/v1/customresourcedefinitions/kustomizations.kustomize.toolkit.fluxcd.io`
   const webhook = {
@@ -150,15 +152,15 @@ afterAll(async () => {
 it('covers or exempts every stream and command', () => {
   const streams = Object.entries(contract).flatMap(([name, { type }]) => (type === 'stream' ? name : []))
   const commands = createProgram().commands.map(command => command.name())
-  const listed = [...new Set(names), ...Object.values(exemptStreams).flat(), ...Object.keys(exemptCommands)]
-  expect(listed.sort()).toEqual([...streams, ...commands].sort())
+  const covered = [...new Set(names), ...Object.values(exemptStreams).flat(), ...Object.keys(exemptCommands)]
+  expect(covered.sort()).toEqual([...streams, ...commands].sort())
 })
 
 it('returns a definite result for every probe when no fault is injected', async () => {
-  const answers = await fullCluster()
+  const results = await fullCluster()
   const isDefinite = ([key, verdict]: [string, unknown]) =>
     key !== '0' && verdict != null && verdict !== 'unknown'
-  expect(names.filter((_, index) => !Object.entries(answers[index]?.facts ?? {}).some(isDefinite))).toEqual(
+  expect(names.filter((_, index) => !Object.entries(results[index]?.facts ?? {}).some(isDefinite))).toEqual(
     [],
   )
   expect(resources.filter(resource => !objects.has(resource))).toEqual([])
@@ -169,13 +171,13 @@ it.each(faults)(
   async fault => {
     const isSnapshot = fault.type === 'corrupt'
     const full = await (isSnapshot ? fullSnapshot() : fullCluster())
-    const reduced = await askAll(isSnapshot, fault)
-    const found = reduced.flatMap((answer, index) =>
-      contradictions(full[index] as Answer, answer)
+    const reduced = await runProbes(isSnapshot, fault)
+    const mismatches = reduced.flatMap((result, index) =>
+      findContradictions(full[index] as ProbeResult, result)
         .slice(0, 2)
         .map(text => `${names[index]}: ${text}`),
     )
-    expect(found).toEqual([])
+    expect(mismatches).toEqual([])
     expect(reduced).not.toEqual(full)
   },
   180_000,

@@ -10,7 +10,7 @@ import { createEngine, type Engine } from './engine.ts'
 
 let home: string
 let engine: Engine
-const open = new Set<OpenState<{ view: LogView }, PodLogFrame>>()
+const openStreams = new Set<OpenState<{ view: LogView }, PodLogFrame>>()
 
 beforeAll(async () => {
   home = await mkdtemp(path.join(tmpdir(), 'gatehouse-engine-'))
@@ -23,8 +23,8 @@ beforeAll(async () => {
   engine = await createEngine({ host: 'serve', version: 'test', env })
 })
 afterEach(() => {
-  for (const stream of open) stream.close()
-  open.clear()
+  for (const stream of openStreams) stream.close()
+  openStreams.clear()
   // Each open context keeps two watches for discovery.
   expect(engine.watches.openCount).toBe(2 * engine.contexts.sessions.get().length)
 })
@@ -48,7 +48,7 @@ const view: LogView = {
   search: null,
   isPaused: false,
 }
-const followed: LogOptions = {
+const defaultOptions: LogOptions = {
   containers: null,
   isAll: false,
   follow: true,
@@ -60,16 +60,16 @@ const followed: LogOptions = {
 function follow(context: string, target: LogTarget, options: Partial<LogOptions> = {}) {
   const session = randomUUID()
   const stream = engine.handlers['logs.follow'](
-    { context, session, target, options: { ...followed, ...options }, view },
+    { context, session, target, options: { ...defaultOptions, ...options }, view },
     () => undefined,
   )
-  open.add(stream)
+  openStreams.add(stream)
   let last: PodLogFrame | null = null
-  const until = async (claim: (frame: PodLogFrame) => boolean): Promise<PodLogFrame> => {
+  const until = async (predicate: (frame: PodLogFrame) => boolean): Promise<PodLogFrame> => {
     await vi.waitFor(
       () => {
         last = stream.take() ?? last
-        expect(last !== null && claim(last), JSON.stringify(last?.sources)).toBe(true)
+        expect(last !== null && predicate(last), JSON.stringify(last?.sources)).toBe(true)
       },
       { timeout: 15_000, interval: 20 },
     )
@@ -79,7 +79,7 @@ function follow(context: string, target: LogTarget, options: Partial<LogOptions>
 }
 
 const textsOf = ({ entries }: PodLogFrame): readonly string[] => entries.map(({ text }) => text)
-const selected = (namespace: string, labelSelector: string): LogTarget => ({
+const selectorTarget = (namespace: string, labelSelector: string): LogTarget => ({
   type: 'selector',
   namespace,
   labelSelector,
@@ -94,17 +94,17 @@ describe('the sample cluster', () => {
 
   it("merges a Deployment's Pod logs in time order, follows them and saves them", async () => {
     const { until, session } = follow(sampleEntry.id, deployment('shop', 'web'))
-    const begun = await until(
-      ({ held, sources }) => held >= 60 && sources.every(({ phase }) => phase === 'live'),
+    const initial = await until(
+      ({ buffered, sources }) => buffered >= 60 && sources.every(({ phase }) => phase === 'live'),
     )
-    expect(begun.sources).toHaveLength(3)
+    expect(initial.sources).toHaveLength(3)
     expect(
-      begun.entries.filter(({ text }) => /"GET \S+ HTTP\/1\.1" \d{3} /.test(text)).length,
+      initial.entries.filter(({ text }) => /"GET \S+ HTTP\/1\.1" \d{3} /.test(text)).length,
     ).toBeGreaterThan(50)
-    const times = begun.entries.slice(0, 60).map(entry => (entry.type === 'line' ? entry.time : ''))
+    const times = initial.entries.slice(0, 60).map(entry => (entry.type === 'line' ? entry.time : ''))
     expect(times).toEqual([...times].sort())
-    const more = await until(({ held }) => held > begun.held)
-    expect(new Set(more.entries.map(({ number }) => number)).size).toBe(more.entries.length)
+    const later = await until(({ buffered }) => buffered > initial.buffered)
+    expect(new Set(later.entries.map(({ number }) => number)).size).toBe(later.entries.length)
     const saved = await engine.handlers['logs.save'](
       { session, isFiltered: false, hasTimes: true, hasSources: true, path: path.join(home, 'web.log') },
       new AbortController().signal,
@@ -115,58 +115,62 @@ describe('the sample cluster', () => {
 
   it('returns the same lines on every read', async () => {
     const read = async () => {
-      const { until, stream } = follow(sampleEntry.id, selected('shop', 'app.kubernetes.io/name=cart'), {
-        follow: false,
-        sinceSeconds: 300,
-        tail: null,
-      })
+      const { until, stream } = follow(
+        sampleEntry.id,
+        selectorTarget('shop', 'app.kubernetes.io/name=cart'),
+        {
+          follow: false,
+          sinceSeconds: 300,
+          tail: null,
+        },
+      )
       const frame = await until(
         ({ sources, keys }) => keys.length > 0 && sources.every(({ phase }) => phase === 'ended'),
       )
       stream.close()
-      open.delete(stream)
+      openStreams.delete(stream)
       return frame
     }
     const [first, second] = [await read(), await read()]
-    const known = new Set(textsOf(second))
+    const secondTexts = new Set(textsOf(second))
     expect(first.keys).toContain('req.url')
     expect(first.levels.info).toBeGreaterThan(10)
     // The oldest lines may have left the `sinceSeconds` window between the two reads.
     expect(
       textsOf(first)
         .slice(20)
-        .filter(text => !known.has(text)),
+        .filter(text => !secondTexts.has(text)),
     ).toEqual([])
   })
 
   it.each([
     ['catalog', 'Go-style JSON', /^\{"level":"(?:info|warn|error)"/],
     ['search', 'Java', /^\S+ \S+\s+(?:INFO|WARN|ERROR) 1 --- \[search\]|^java|^\t|^Caused by/],
-  ])('%s writes %s', async (name, _what, form) => {
-    const { until } = follow(sampleEntry.id, selected('shop', `app.kubernetes.io/name=${name}`))
-    const frame = await until(({ held }) => held >= 40)
-    expect(textsOf(frame).every(text => form.test(text))).toBe(true)
+  ])('%s writes %s', async (name, _format, pattern) => {
+    const { until } = follow(sampleEntry.id, selectorTarget('shop', `app.kubernetes.io/name=${name}`))
+    const frame = await until(({ buffered }) => buffered >= 40)
+    expect(textsOf(frame).every(text => pattern.test(text))).toBe(true)
   })
 
   it('parses colors and klog lines', async () => {
-    const agent = follow(sampleEntry.id, selected('platform', 'app.kubernetes.io/name=log-agent'))
-    const colored = await agent.until(({ held }) => held >= 30)
+    const agent = follow(sampleEntry.id, selectorTarget('platform', 'app.kubernetes.io/name=log-agent'))
+    const colored = await agent.until(({ buffered }) => buffered >= 30)
     expect(
       colored.entries.some(entry => entry.type === 'line' && entry.spans.some(({ color }) => color === 2)),
     ).toBe(true)
     expect(textsOf(colored).join()).not.toContain('\u001b')
     const guard = follow(sampleEntry.id, deployment('platform', 'policy-guard'))
-    expect((await guard.until(({ held }) => held >= 20)).levels.none).toBeUndefined()
+    expect((await guard.until(({ buffered }) => buffered >= 20)).levels.none).toBeUndefined()
   })
 
   it('shows the stack trace and previous log of a crash-looping container', async () => {
     const target = deployment('payments', 'fraud-check')
     const { until } = follow(sampleEntry.id, target)
-    const frame = await until(({ sources, held }) => sources[0]?.phase === 'waiting' && held > 0)
+    const frame = await until(({ sources, buffered }) => sources[0]?.phase === 'waiting' && buffered > 0)
     expect(textsOf(frame).join('\n')).toContain('java.io.FileNotFoundException: /models/v7/weights.bin')
     expect(frame.sources[0]?.reason?.message).toContain('CrashLoopBackOff')
     const previous = follow(sampleEntry.id, target, { previous: true })
-    await previous.until(({ sources, held }) => sources[0]?.phase === 'ended' && held > 0)
+    await previous.until(({ sources, buffered }) => sources[0]?.phase === 'ended' && buffered > 0)
   })
 
   it('reports a container that is waiting on ImagePullBackOff', async () => {
@@ -189,8 +193,10 @@ describe('the sample cluster', () => {
     })
     const frame = await service.until(({ problems }) => problems.length > 0)
     expect(frame.problems[0]?.message).toMatch(/has no label selector|was not found/)
-    const none = follow(sampleEntry.id, deployment('shop', 'none'))
-    expect((await none.until(({ problems }) => problems.length > 0)).problems[0]?.message).toContain('none')
+    const missing = follow(sampleEntry.id, deployment('shop', 'none'))
+    expect((await missing.until(({ problems }) => problems.length > 0)).problems[0]?.message).toContain(
+      'none',
+    )
   })
 
   it('rejects an invalid regular expression filter', () => {
@@ -201,7 +207,7 @@ describe('the sample cluster', () => {
           context: sampleEntry.id,
           session: randomUUID(),
           target: deployment('shop', 'web'),
-          options: followed,
+          options: defaultOptions,
           view: { ...view, filter },
         },
         () => undefined,
@@ -211,16 +217,16 @@ describe('the sample cluster', () => {
 })
 
 describe('snapshots', () => {
-  const podOf = (name: string, containers: readonly string[]): string =>
+  const podJson = (name: string, containers: readonly string[]): string =>
     JSON.stringify({
       apiVersion: 'v1',
       kind: 'Pod',
       metadata: { name, namespace: 'shop', labels: { app: name } },
-      spec: { containers: containers.map(each => ({ name: each })) },
+      spec: { containers: containers.map(container => ({ name: container })) },
       status: {
         phase: 'Running',
-        containerStatuses: containers.map(each => ({
-          name: each,
+        containerStatuses: containers.map(container => ({
+          name: container,
           restartCount: 1,
           state: { running: { startedAt: '2026-01-01T00:00:00Z' } },
           lastState: { terminated: { exitCode: 1, finishedAt: '2026-01-01T00:00:00Z' } },
@@ -228,14 +234,14 @@ describe('snapshots', () => {
       },
     })
 
-  async function opened(dump: string, files: Readonly<Record<string, string>>): Promise<string> {
+  async function openSnapshot(folder: string, files: Readonly<Record<string, string>>): Promise<string> {
     for (const [name, text] of Object.entries(files)) {
-      const file = path.join(home, dump, name)
+      const file = path.join(home, folder, name)
       await mkdir(path.dirname(file), { recursive: true })
       await writeFile(file, text)
     }
     const { context } = await engine.handlers['snapshots.add'](
-      { paths: [path.join(home, dump)] },
+      { paths: [path.join(home, folder)] },
       new AbortController().signal,
     )
     const api = await engine.contexts.open(context)
@@ -245,12 +251,12 @@ describe('snapshots', () => {
 
   it('reads timestamped must-gather logs and reports missing ones', async () => {
     const root = 'namespaces/shop/pods/web/app/app/logs'
-    const context = await opened('must-gather', {
-      'namespaces/shop/pods/web/web.json': podOf('web', ['app', 'sidecar']),
+    const context = await openSnapshot('must-gather', {
+      'namespaces/shop/pods/web/web.json': podJson('web', ['app', 'sidecar']),
       [`${root}/current.log`]: '2026-01-02T03:04:05.1Z one\n2026-01-02T03:04:06.2Z two\n',
       [`${root}/previous.log`]: '2026-01-01T03:04:05.1Z before\n',
     })
-    const { until } = follow(context, selected('shop', 'app=web'))
+    const { until } = follow(context, selectorTarget('shop', 'app=web'))
     const frame = await until(
       ({ sources }) => sources.length === 2 && sources.every(({ phase }) => /ended|failed/.test(phase)),
     )
@@ -266,18 +272,21 @@ describe('snapshots', () => {
         message: 'The snapshot has no log for container sidecar in Pod web.',
       },
     })
-    const previous = follow(context, selected('shop', 'app=web'), { previous: true, containers: ['app'] })
-    expect(textsOf(await previous.until(({ held }) => held === 1))).toEqual(['before'])
+    const previous = follow(context, selectorTarget('shop', 'app=web'), {
+      previous: true,
+      containers: ['app'],
+    })
+    expect(textsOf(await previous.until(({ buffered }) => buffered === 1))).toEqual(['before'])
   })
 
   it('splits kubectl cluster-info logs by container', async () => {
     const part = (container: string, text: string): string =>
       `==== START logs for container ${container} of pod shop/web ====\n${text}==== END logs for container ${container} of pod shop/web ====\n`
-    const context = await opened('cluster-info', {
-      'shop/pods.json': podOf('web', ['app', 'proxy']),
+    const context = await openSnapshot('cluster-info', {
+      'shop/pods.json': podJson('web', ['app', 'proxy']),
       'shop/web/logs.txt': part('app', 'a1\na2\na3\n') + part('proxy', 'p1\n'),
     })
-    const { until } = follow(context, selected('shop', ''), { tail: 2 })
+    const { until } = follow(context, selectorTarget('shop', ''), { tail: 2 })
     const frame = await until(
       ({ sources, entries }) =>
         entries.length >= 3 && sources.length === 2 && sources.every(({ phase }) => phase === 'ended'),

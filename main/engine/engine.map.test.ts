@@ -13,8 +13,8 @@ import {
   objectMap,
   open,
   podSpec,
+  podSpecWithEnvFrom,
   problems,
-  reads,
   running,
   setUpEngine,
 } from '#test/support/snapshotMaps.ts'
@@ -23,7 +23,7 @@ setUpEngine()
 
 describe('object map', () => {
   const web = [
-    ...deployment('web', [running, running, crashing], { spec: reads('env', 'lost') }),
+    ...deployment('web', [running, running, crashing], { spec: podSpecWithEnvFrom('env', 'lost') }),
     object('ConfigMap/env'),
     object('Service/web', { spec: { selector: { app: 'web' } } }),
     object('Service/external', { spec: {} }),
@@ -49,7 +49,7 @@ describe('object map', () => {
     ])
     expect(node(map, 'Deployment', 'web')).toMatchObject({
       health: { state: 'progressing' },
-      below: 'degraded',
+      descendantHealth: 'degraded',
       cause: { title: 'Container app of Deployment web keeps crashing' },
     })
     expect(engine.watches.openCount).toBe(watches)
@@ -62,11 +62,11 @@ describe('object map', () => {
 
   it('does not report an object as missing if its kind could not be read', async () => {
     const map = await objectMap(
-      await open(deployment('web', [running], { spec: reads('env') })),
+      await open(deployment('web', [running], { spec: podSpecWithEnvFrom('env') })),
       'Deployment/web',
     )
     expect(node(map, 'ConfigMap', 'env')).toMatchObject({ type: 'unknown', health: { state: 'unknown' } })
-    expect(node(map, 'Deployment', 'web')).toMatchObject({ cause: null, below: 'unknown' })
+    expect(node(map, 'Deployment', 'web')).toMatchObject({ cause: null, descendantHealth: 'unknown' })
   })
 
   it('treats an owner with another UID as missing', async () => {
@@ -137,9 +137,12 @@ describe('namespace map', () => {
   const items = [
     ...deployment('api', [crashing, crashing, running], {
       annotations: helm,
-      spec: reads('a', 'b', 'shared'),
+      spec: podSpecWithEnvFrom('a', 'b', 'shared'),
     }),
-    ...deployment('search', [running], { annotations: tracked('search'), spec: reads('shared') }),
+    ...deployment('search', [running], {
+      annotations: tracked('search'),
+      spec: podSpecWithEnvFrom('shared'),
+    }),
     ...deployment('copy', [running], { annotations: tracked('search') }),
     ...deployment('blog', [running], { labels: flux }),
     ...['a', 'b'].map(name => object(`ConfigMap/${name}`, { annotations: helm })),
@@ -151,7 +154,7 @@ describe('namespace map', () => {
   it('groups by release, GitOps object or label, and expands only failing groups', async () => {
     const map = await namespaceMap(await open(items), { expanded: ['apps/Deployment|shop/api'] })
     expect(
-      map.groups.map(each => [each.title, each.application?.source, each.state, each.count, each.isExpanded]),
+      map.groups.map(item => [item.title, item.application?.source, item.state, item.count, item.isExpanded]),
     ).toEqual([
       ['checkout', 'Helm release', 'degraded', 9, true],
       ['blog', 'Flux Kustomization', 'healthy', 3, false],
@@ -186,7 +189,7 @@ describe('namespace map', () => {
     expect(node(await namespaceMap(context, { expanded: [stack] }), 'Pod', 'api-1-0')?.stack).toBe(stack)
     const found = await namespaceMap(context, { find: 'BLOG-1-0' })
     expect(found.groups.map(({ title }) => title)).toEqual(['blog'])
-    expect(found.groups[0]?.nodes.filter(each => each.isMatch).map(each => each.title)).toEqual(['blog-1-0'])
+    expect(found.groups[0]?.nodes.filter(item => item.isMatch).map(item => item.title)).toEqual(['blog-1-0'])
     const failing = await namespaceMap(context, { problemsOnly: true })
     expect(edges(failing)).toEqual(['Deployment/api owns 2 Pods'])
     expect((await namespaceMap(context, { groupBy: 'namespace' })).groups).toMatchObject([
@@ -216,11 +219,11 @@ describe('namespace map', () => {
       spec: { template: { spec: { containers: [null, 3], volumes: [[]] } } },
       status: { conditions: [null], containerStatuses: [7] },
     },
-  ])('draws malformed objects: %j', async odd => {
+  ])('draws malformed objects: %j', async malformed => {
     const kinds = [...Object.keys(apiVersions), 'Pod', 'Service'].filter(
       kind => !clusterScoped.test(kind) && kind !== 'EndpointSlice',
     )
-    const context = await open(kinds.map(kind => object(`${kind}/odd`, odd)))
+    const context = await open(kinds.map(kind => object(`${kind}/odd`, malformed)))
     expect((await namespaceMap(context, { find: 'odd' })).groups.flatMap(({ nodes }) => nodes)).toHaveLength(
       kinds.length,
     )
@@ -246,7 +249,7 @@ describe('problems', () => {
     })
     const history = [
       ...deployment('web', [running], { spec: optional }),
-      ...deployment('off', [], { spec: reads('lost') }),
+      ...deployment('off', [], { spec: podSpecWithEnvFrom('lost') }),
       object('Pod/evicted', {
         owner: 'ReplicaSet/web-1',
         spec: podSpec(),
@@ -271,11 +274,11 @@ describe('problems', () => {
   it('attributes workload and Argo CD Application failures to a single failed node', async () => {
     const conditions = [{ type: 'Ready', status: 'False', lastTransitionTime: hoursAgo(1) }]
     const onNode = { spec: podSpec({ nodeName: 'n1' }) }
-    const lost = { ...running, conditions }
+    const notReady = { ...running, conditions }
     const resources = [{ group: 'apps', kind: 'Deployment', namespace: 'shop', name: 'a' }]
     const context = await open([
-      ...deployment('a', [lost, lost], onNode),
-      ...deployment('b', [lost], onNode),
+      ...deployment('a', [notReady, notReady], onNode),
+      ...deployment('b', [notReady], onNode),
       object('Node/n1', { status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } }),
       object('Application/a', {
         spec: { destination: { name: 'in-cluster' } },

@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import type { TraceQuestion } from '#shared/ipc/index.ts'
+import type { TraceQuery } from '#shared/ipc/index.ts'
 import { at, textAt } from '#shared/kube/index.ts'
 import { type CaseRequest, readCases } from '#test/admission/case.ts'
-import { sentObject } from '#test/admission/sending.ts'
+import { getRequestObject } from '#test/admission/sending.ts'
 import { createEngine, type Engine } from './engine.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'offline-'))
@@ -16,7 +16,7 @@ const start = (): Promise<Engine> => createEngine({ host: 'serve', version: '0',
 /** The core cases that depend only on API objects. Their expectations were recorded on a real API server. */
 const variants = readCases('core')
   // W27 calls an unreachable webhook.
-  .filter(each => each.class === 'R' && each.id !== 'W27')
+  .filter(item => item.class === 'R' && item.id !== 'W27')
   .flatMap(({ id, variants: all }) => all.map(variant => ({ ...variant, title: `${id} ${variant.id}` })))
 let engine: Engine
 let api: ApiClient
@@ -25,8 +25,8 @@ beforeAll(async () => {
   const items = variants.flatMap(({ setup }) => setup)
   writeFileSync(snapshot, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
   engine = await start()
-  const context = await engine.dumps.add([snapshot], { isRemembered: true })
-  engine.dumps.setComplete(context, true)
+  const context = await engine.snapshots.add([snapshot], { persist: true })
+  engine.snapshots.setComplete(context, true)
   api = await engine.contexts.open(context)
   await vi.waitUntil(() => api.discovery.get().readAt > 0, { timeout: 60_000 })
 }, 90_000)
@@ -35,7 +35,7 @@ afterAll(async () => {
   rmSync(home, { recursive: true, force: true })
 })
 
-const operations: Partial<Record<CaseRequest['operation'], TraceQuestion['operation']>> = {
+const operations: Partial<Record<CaseRequest['operation'], TraceQuery['operation']>> = {
   create: 'CREATE',
   update: 'UPDATE',
   patch: 'UPDATE',
@@ -43,13 +43,9 @@ const operations: Partial<Record<CaseRequest['operation'], TraceQuestion['operat
   delete: 'DELETE',
 }
 
-function questionOf(
-  request: CaseRequest,
-  operation: TraceQuestion['operation'],
-  stored: unknown,
-): TraceQuestion {
+function toTraceQuery(request: CaseRequest, operation: TraceQuery['operation'], stored: unknown): TraceQuery {
   const { group, version, resource, subresource = '', namespace = '', name = '', as } = request
-  const object = sentObject(request, stored)
+  const object = getRequestObject(request, stored)
   return {
     ...{ operation, resource: { group, version, resource }, subresource, namespace, name },
     ...(request.operation === 'patch' || request.operation === 'apply' ? { isPatch: true } : {}),
@@ -72,12 +68,12 @@ it.each(variants)(
         if (operation === undefined) continue
         const kind = api.find(request)?.kind
         const stored = written.findLast(
-          each =>
-            at(each, 'kind') === kind &&
-            textAt(each, 'metadata', 'name') === request.name &&
-            textAt(each, 'metadata', 'namespace') === (request.namespace ?? ''),
+          item =>
+            at(item, 'kind') === kind &&
+            textAt(item, 'metadata', 'name') === request.name &&
+            textAt(item, 'metadata', 'namespace') === (request.namespace ?? ''),
         )
-        const { trace } = await batch.trace(questionOf(request, operation, stored ?? null))
+        const { trace } = await batch.trace(toTraceQuery(request, operation, stored ?? null))
         const isDenied = request.expect.outcome === 'rejected' || request.expect.outcome === 'dropped'
         const detail = `${request.id}: ${trace.status?.message ?? trace.steps.find(step => step.outcome === 'unknown')?.reason}`
         expect.soft(trace.verdict, detail).toBe(isDenied ? 'denied' : 'allowed')
@@ -94,9 +90,9 @@ it.each(variants)(
 it('persists assumeComplete, and lets a command override it without changing the settings', async () => {
   const other = await start()
   try {
-    expect(other.dumps.isComplete(api.context)).toBe(true)
-    other.dumps.setComplete(api.context, false, { isRemembered: false })
-    expect(other.dumps.isComplete(api.context)).toBe(false)
+    expect(other.snapshots.isComplete(api.context)).toBe(true)
+    other.snapshots.setComplete(api.context, false, { persist: false })
+    expect(other.snapshots.isComplete(api.context)).toBe(false)
     expect(other.settings.get().snapshots).toMatchObject([{ assumeComplete: true }])
   } finally {
     await other.close()

@@ -6,18 +6,18 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest'
 import {
-  Authority,
+  getRequest,
   idToken,
   json,
-  reading,
   singleContext,
-  stateWhen,
+  TestCa,
   TestIssuer,
   TestServer,
+  waitForState,
 } from '#test/support/session/index.ts'
 import { createEngine } from './engine.ts'
 
-const ca = new Authority()
+const ca = new TestCa()
 const pair = ca.issue('IP:127.0.0.1,DNS:issuer.test')
 let home: string
 let file: string
@@ -54,12 +54,12 @@ async function connect(shellEnv: Record<string, string> = {}) {
   })
   onTestFinished(() => engine.close())
   const { session } = await engine.contexts.open(engine.kubeconfig.list.get().contexts[0]!.id)
-  return { engine, session, state: await stateWhen(session) }
+  return { engine, session, state: await waitForState(session) }
 }
 
-const lastToken = () => server.seen.at(-1)?.headers.authorization?.replace('Bearer ', '')
+const lastToken = () => server.requests.at(-1)?.headers.authorization?.replace('Bearer ', '')
 function reject(token: string): void {
-  server.answer = ({ headers }, response) =>
+  server.handler = ({ headers }, response) =>
     headers.authorization === `Bearer ${token}` && json(response, 401, {})
 }
 
@@ -79,9 +79,9 @@ test('concurrent clients use the refresh token only once', async () => {
 test('a refresh does not reconnect, but a sign-in as someone else does', async () => {
   const { engine, session } = await connect()
   reject(issuer.idToken)
-  await session.request(reading('/version'))
+  await session.request(getRequest('/version'))
   await engine.kubeconfig.reload()
-  await session.request(reading('/version'))
+  await session.request(getRequest('/version'))
   expect(issuer.refreshes).toBe(2)
   expect(engine.contexts.sessions.get()[0]?.entryChange).toBeUndefined()
   const other = idToken(3600, 'joe')
@@ -95,7 +95,7 @@ test('uses tokens that kubectl refreshed in the meantime', async () => {
   const fresh = idToken(3600)
   reject(issuer.idToken)
   write({ 'id-token': fresh, 'refresh-token': 'from-kubectl' })
-  await session.request(reading('/version'))
+  await session.request(getRequest('/version'))
   expect([issuer.refreshes, lastToken()]).toEqual([1, fresh])
 })
 
@@ -107,7 +107,7 @@ test.each([
   const { session, state } = await connect()
   expect(state.reason).toMatchObject({ kind: 'loginNeeded', message: expect.stringContaining(message) })
   write()
-  await stateWhen(session, ({ phase }) => phase === 'ready')
+  await waitForState(session, ({ phase }) => phase === 'ready')
 })
 
 test('saves on retry when the file became read-only during the refresh', async () => {
@@ -116,7 +116,7 @@ test('saves on retry when the file became read-only during the refresh', async (
   expect(state.reason?.message).toContain('Cannot save the refreshed OIDC tokens')
   fs.chmodSync(file, 0o600)
   engine.contexts.retry(session.context)
-  expect((await stateWhen(session)).phase).toBe('ready')
+  expect((await waitForState(session)).phase).toBe('ready')
   expect(fs.readFileSync(file, 'utf8')).toContain('refresh-token: refresh-1')
 })
 
@@ -126,29 +126,29 @@ test('saves pending tokens after the context is reopened', async () => {
   engine.contexts.close(session.context)
   fs.chmodSync(file, 0o600)
   const reopened = await engine.contexts.open(session.context)
-  expect([(await stateWhen(reopened.session)).phase, issuer.refreshes]).toEqual(['ready', 1])
+  expect([(await waitForState(reopened.session)).phase, issuer.refreshes]).toEqual(['ready', 1])
 })
 
 test('recovers from an issuer outage without a new sign-in', async () => {
-  const { answer } = issuer
-  issuer.answer = (_seen, response) => json(response, 503, {})
+  const { handler } = issuer
+  issuer.handler = (_request, response) => json(response, 503, {})
   const { session, state } = await connect()
   expect(state.phase).toBe('unreachable')
-  issuer.answer = answer
-  await stateWhen(session, ({ phase }) => phase === 'ready')
+  issuer.handler = handler
+  await waitForState(session, ({ phase }) => phase === 'ready')
 })
 
 test('sends nothing to an issuer with an untrusted certificate', async () => {
   write({ 'idp-certificate-authority-data': '' })
   expect((await connect()).state.reason?.message).toMatch(/Cannot refresh the ID token.*certificate/)
-  expect(issuer.seen).toEqual([])
+  expect(issuer.requests).toEqual([])
 })
 
 test('the refresh token does not follow a redirect to another origin', async () => {
-  const { answer } = issuer
-  issuer.answer = (seen, response) =>
-    seen.method === 'GET'
-      ? answer(seen, response)
+  const { handler } = issuer
+  issuer.handler = (request, response) =>
+    request.method === 'GET'
+      ? handler(request, response)
       : json(response, 307, {}, { location: `https://127.0.0.1:${server.port}/token` })
   expect((await connect()).state.reason?.message).toContain('status 307')
   expect(server.connections).toBe(0)

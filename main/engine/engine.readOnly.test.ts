@@ -49,7 +49,7 @@ test('rejects a planned write while the settings are invalid, and accepts it onc
   writeFileSync(file, broken)
   await expect(send()).rejects.toThrow('Repair the file')
   for (const entry of engine.kubeconfig.list.get().contexts)
-    expect(entry).toMatchObject({ isProtected: true, writeBlock: expect.stringContaining(file) })
+    expect(entry).toMatchObject({ isReadOnly: true, writeBlock: expect.stringContaining(file) })
   await engine.handlers['settings.change']({ theme: 'dark' }, signal)
   expect(readFileSync(file, 'utf8')).toBe(broken)
   const read = { method: 'GET', path: '/api/v1/namespaces/shop/configmaps/guarded', purpose: 'read' } as const
@@ -67,7 +67,7 @@ test.each([
   ],
 ])('rejects a confirmed write on an open session after %s', async (_name, settings) => {
   const { session } = await engine.contexts.open(`${join(home, 'kk/config')}#live-eu`)
-  expect(session.isProtected).toBe(false)
+  expect(session.isReadOnly).toBe(false)
   writeFileSync(file, settings)
   const write = { method: 'DELETE', path: '/api/v1/namespaces/shop', purpose: 'delete shop' } as const
   await expect(session.request({ ...write, consent: consentTo(write, write.purpose) })).rejects.toMatchObject(

@@ -28,7 +28,7 @@ afterAll(async () => {
 /** Returns the NetworkPolicy problems after `changes` replace the fixture objects of the same name. */
 async function problemsWith(changes: typeof routeObjects) {
   const byId = new Map(
-    [...routeObjects, ...changes].map(each => [`${each.kind}/${each.metadata.name}`, each]),
+    [...routeObjects, ...changes].map(item => [`${item.kind}/${item.metadata.name}`, item]),
   )
   const file = join(home, `${crypto.randomUUID()}.json`)
   await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [...byId.values()] }))
@@ -36,7 +36,7 @@ async function problemsWith(changes: typeof routeObjects) {
   const { context } = await engine.handlers['snapshots.add']({ paths: [file] }, signal)
   await engine.contexts.open(context)
   const state = engine.handlers['graph.problems']({ context, isBackground: false }, () => undefined)
-  const { problems } = await vi.waitUntil(() => [state.take()].find(each => each?.complete), {
+  const { problems } = await vi.waitUntil(() => [state.take()].find(item => item?.complete), {
     timeout: 30_000,
     interval: 10,
   })

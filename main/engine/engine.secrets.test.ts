@@ -8,7 +8,7 @@ import { delimiter, join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { settingsFolder } from '#main/platform/settings/folder.ts'
-import { Authority } from '#test/support/session/index.ts'
+import { TestCa } from '#test/support/session/index.ts'
 import { createEngine, type Engine } from './engine.ts'
 
 /**
@@ -17,14 +17,14 @@ import { createEngine, type Engine } from './engine.ts'
  */
 const markers = new Map<string, string>()
 
-function plant(place: string, more = ''): string {
-  const marker = `Pl4nt${randomBytes(9).toString('hex')}${more}`
-  markers.set(place, marker)
+function createMarker(location: string, suffix = ''): string {
+  const marker = `Pl4nt${randomBytes(9).toString('hex')}${suffix}`
+  markers.set(location, marker)
   return marker
 }
 
 /** Returns the encodings of a marker. For base64, only the part unaffected by adjacent bytes is used. */
-function spellings(marker: string): readonly string[] {
+function getEncodings(marker: string): readonly string[] {
   const bytes = Buffer.from(marker)
   const base64 = [0, 1, 2].map(offset => {
     const padded = Buffer.concat([Buffer.alloc(offset), bytes])
@@ -52,18 +52,18 @@ const jwt = (payload: object, signature: string) =>
   [{ alg: 'RS256' }, payload].map(part => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.') +
   `.${signature}`
 
-const ca = new Authority()
+const ca = new TestCa()
 let folder: string
 let engine: Engine
 let server: Server
 let address: string
 
-const sessionCookie = plant('cookie')
-const secretData = plant('Secret data')
-const secretText = plant('Secret stringData')
-const lastApplied = plant('last-applied annotation')
-const refreshed = plant('refreshed refresh token')
-const refreshedId = jwt({ exp: 1e10, note: 'x' }, plant('refreshed id token'))
+const sessionCookie = createMarker('cookie')
+const secretData = createMarker('Secret data')
+const secretText = createMarker('Secret stringData')
+const lastApplied = createMarker('last-applied annotation')
+const newRefreshToken = createMarker('refreshed refresh token')
+const newIdToken = jwt({ exp: 1e10, note: 'x' }, createMarker('refreshed id token'))
 
 const secretObject = {
   apiVersion: 'v1',
@@ -81,7 +81,7 @@ const secretObject = {
 }
 
 /** Rejects requests with errors that echo the credentials in several encodings. */
-async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+async function handleRequest(request: IncomingMessage, response: ServerResponse): Promise<void> {
   let body = ''
   for await (const chunk of request) body += String(chunk)
   const url = request.url ?? ''
@@ -92,17 +92,17 @@ async function answer(request: IncomingMessage, response: ServerResponse): Promi
     )
   if (url.startsWith('/token')) {
     if (body.includes('works'))
-      return void response.end(JSON.stringify({ id_token: refreshedId, refresh_token: refreshed }))
+      return void response.end(JSON.stringify({ id_token: newIdToken, refresh_token: newRefreshToken }))
     response.writeHead(400)
     return void response.end(
       JSON.stringify({ error_description: `no: ${body} of ${request.headers.authorization}` }),
     )
   }
-  if (url.startsWith('/open/')) return void open(url, response)
+  if (url.startsWith('/open/')) return void handleAuthorized(url, response)
   const { authorization = '' } = request.headers
-  const sent = authorization.replace(/^\S+ /, '')
-  const decoded = Buffer.from(sent, 'base64').toString('utf8')
-  const quoted = [sent, decoded, decoded.replace(/^[^:]*:/, '')].flatMap(text => [
+  const credential = authorization.replace(/^\S+ /, '')
+  const decoded = Buffer.from(credential, 'base64').toString('utf8')
+  const quoted = [credential, decoded, decoded.replace(/^[^:]*:/, '')].flatMap(text => [
     text,
     encodeURIComponent(text),
     Buffer.from(text).toString('hex'),
@@ -115,17 +115,17 @@ async function answer(request: IncomingMessage, response: ServerResponse): Promi
     message,
     reason: 'InternalError',
     code: 500,
-    details: { causes: [{ message: `quoted ${sent}` }] },
+    details: { causes: [{ message: `quoted ${credential}` }] },
   })
   // Split the response in the middle of the credential.
-  const middle = text.indexOf(sent) + 4
+  const middle = text.indexOf(credential) + 4
   response.writeHead(500, { 'content-type': 'application/json' })
   response.write(text.slice(0, middle))
   setTimeout(() => response.end(text.slice(middle)), 20)
 }
 
 /** Accepts any credentials, and serves Secrets and errors that echo them. */
-function open(url: string, response: ServerResponse): unknown {
+function handleAuthorized(url: string, response: ServerResponse): unknown {
   const json = (status: number, value: unknown): unknown => {
     response.writeHead(status, { 'content-type': 'application/json' })
     return response.end(JSON.stringify(value))
@@ -191,34 +191,34 @@ function execUser(
   }
 }
 
-function users(): readonly User[] {
-  const stderr = plant('exec stderr')
-  const garbage = plant('invalid exec stdout')
-  const execToken = plant('exec token')
+function createUsers(): readonly User[] {
+  const stderr = createMarker('exec stderr')
+  const garbage = createMarker('invalid exec stdout')
+  const execToken = createMarker('exec token')
   const half = Math.floor(stderr.length / 2)
   const tokenFile = join(folder, 'token')
-  writeFileSync(tokenFile, plant('token file'))
+  writeFileSync(tokenFile, createMarker('token file'))
   const credential = JSON.stringify({
     apiVersion: 'client.authentication.k8s.io/v1',
     kind: 'ExecCredential',
     status: { token: execToken },
   })
-  const oidc = (more: object) => ({
+  const oidc = (config: object) => ({
     'auth-provider': {
       name: 'oidc',
-      config: { 'idp-certificate-authority-data': btoa(ca.pair.cert), 'client-id': 'me', ...more },
+      config: { 'idp-certificate-authority-data': btoa(ca.pair.cert), 'client-id': 'me', ...config },
     },
   })
   return [
-    { name: 'token', user: { token: plant('token') } },
-    { name: 'jwt', user: { token: jwt({ sub: 'me' }, plant('JWT signature')) } },
+    { name: 'token', user: { token: createMarker('token') } },
+    { name: 'jwt', user: { token: jwt({ sub: 'me' }, createMarker('JWT signature')) } },
     { name: 'byTokenFile', user: { tokenFile } },
-    { name: 'basic', user: { username: 'me', password: plant('password', '+/"\\ü%&=') } },
+    { name: 'basic', user: { username: 'me', password: createMarker('password', '+/"\\ü%&=') } },
     {
       name: 'key',
       user: {
         'client-certificate-data': Buffer.from('no certificate').toString('base64'),
-        'client-key-data': Buffer.from(plant('client key')).toString('base64'),
+        'client-key-data': Buffer.from(createMarker('client key')).toString('base64'),
       },
     },
     {
@@ -231,13 +231,13 @@ function users(): readonly User[] {
         [
           'login',
           '--client-secret',
-          plant('exec argument'),
-          `--token=${plant('exec flag')}`,
-          plant('exec bare argument'),
+          createMarker('exec argument'),
+          `--token=${createMarker('exec flag')}`,
+          createMarker('exec bare argument'),
         ],
         [
-          { name: 'SOME_TOKEN', value: plant('exec environment') },
-          { name: 'PLAIN', value: plant('exec environment of a plain name') },
+          { name: 'SOME_TOKEN', value: createMarker('exec environment') },
+          { name: 'PLAIN', value: createMarker('exec environment of a plain name') },
         ],
       ),
     },
@@ -250,17 +250,17 @@ function users(): readonly User[] {
       name: 'oidcFails',
       user: oidc({
         'idp-issuer-url': `${address}/issuer`,
-        'client-secret': plant('OIDC client secret'),
-        'id-token': jwt({ exp: 1 }, plant('OIDC id token')),
-        'refresh-token': plant('OIDC refresh token'),
+        'client-secret': createMarker('OIDC client secret'),
+        'id-token': jwt({ exp: 1 }, createMarker('OIDC id token')),
+        'refresh-token': createMarker('OIDC refresh token'),
       }),
     },
     {
       name: 'oidcWorks',
       user: oidc({
         'idp-issuer-url': `${address}/issuer2`,
-        'id-token': jwt({ exp: 1 }, plant('OIDC id token that is renewed')),
-        'refresh-token': `works-${plant('OIDC refresh token that works')}`,
+        'id-token': jwt({ exp: 1 }, createMarker('OIDC id token that is renewed')),
+        'refresh-token': `works-${createMarker('OIDC refresh token that works')}`,
       }),
     },
     {
@@ -268,46 +268,49 @@ function users(): readonly User[] {
       user: {},
       cluster: {
         server: 'https://127.0.0.1:6',
-        'proxy-url': `http://me:${plant('proxy password')}@127.0.0.1:1`,
+        'proxy-url': `http://me:${createMarker('proxy password')}@127.0.0.1:1`,
       },
     },
     {
       name: 'address',
       user: {},
-      cluster: { server: `http://me:${plant('password in the address of the server')}@127.0.0.1:1` },
+      cluster: { server: `http://me:${createMarker('password in the address of the server')}@127.0.0.1:1` },
     },
     {
       name: 'open',
-      user: { token: plant('token of an open context') },
+      user: { token: createMarker('token of an open context') },
       cluster: { server: `${address}/open` },
     },
   ]
 }
 
-function kubeconfigOf(all: readonly User[]): string {
+function buildKubeconfig(users: readonly User[]): string {
   return JSON.stringify({
     apiVersion: 'v1',
     kind: 'Config',
-    clusters: all.map(({ name, cluster }) => ({
+    clusters: users.map(({ name, cluster }) => ({
       name,
       cluster: { server: address, 'certificate-authority-data': btoa(ca.pair.cert), ...cluster },
     })),
-    users: all.map(({ name, user }) => ({ name, user })),
-    contexts: all.map(({ name }) => ({ name, context: { cluster: name, user: name } })),
+    users: users.map(({ name, user }) => ({ name, user })),
+    contexts: users.map(({ name }) => ({ name, context: { cluster: name, user: name } })),
   })
 }
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'planted-'))
-  server = createServer(ca.issue('IP:127.0.0.1'), (request, response) => void answer(request, response))
+  server = createServer(
+    ca.issue('IP:127.0.0.1'),
+    (request, response) => void handleRequest(request, response),
+  )
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
   address = `https://127.0.0.1:${(server.address() as AddressInfo).port}`
   const file = join(folder, 'config')
   const broken = join(folder, 'broken')
-  writeFileSync(file, kubeconfigOf(users()))
+  writeFileSync(file, buildKubeconfig(createUsers()))
   writeFileSync(
     broken,
-    `apiVersion: v1\nkind: Config\nusers:\n- name: x\n  user: {token: "${plant('broken file')}\n  a: [}\n`,
+    `apiVersion: v1\nkind: Config\nusers:\n- name: x\n  user: {token: "${createMarker('broken file')}\n  a: [}\n`,
   )
   engine = await createEngine({
     host: 'serve',
@@ -316,7 +319,7 @@ beforeAll(async () => {
       HOME: folder,
       PATH: process.env.PATH,
       KUBECONFIG: [file, broken].join(delimiter),
-      SOME_API_TOKEN: plant('environment variable'),
+      SOME_API_TOKEN: createMarker('environment variable'),
     },
   })
 })
@@ -327,47 +330,50 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-const quiet = new AbortController().signal
+const signal = new AbortController().signal
 
 async function exercise(): Promise<void> {
   const { handlers, contexts, kubeconfig } = engine
   await handlers['contexts.paste'](
-    { text: kubeconfigOf([{ name: 'pasted', user: { token: plant('pasted token') } }]) },
-    quiet,
+    { text: buildKubeconfig([{ name: 'pasted', user: { token: createMarker('pasted token') } }]) },
+    signal,
   )
   const entries = kubeconfig.list.get().contexts.filter(({ origin }) => origin === 'kubeconfig')
   for (const { id, needsConsent } of entries) {
-    if (needsConsent) await handlers['contexts.consent']({ context: id }, quiet)
+    if (needsConsent) await handlers['contexts.consent']({ context: id }, signal)
     await contexts.open(id).catch(() => null)
   }
   await expect
     .poll(() => contexts.sessions.get().filter(({ phase }) => phase === 'connecting').length)
     .toBe(0)
-  const open = entries.find(({ name }) => name === 'open')!.id
-  await readSecrets(open)
-  const pem = `-----BEGIN EC PRIVATE KEY-----\n${plant('private key in a report')}\n-----END EC PRIVATE KEY-----`
+  const openContext = entries.find(({ name }) => name === 'open')!.id
+  await readSecrets(openContext)
+  const pem = `-----BEGIN EC PRIVATE KEY-----\n${createMarker('private key in a report')}\n-----END EC PRIVATE KEY-----`
   const texts = [
-    `Authorization: Bearer ${plant('bearer header in a report')}`,
-    `authorization: Basic ${Buffer.from(`a:${plant('basic header in a report')}`).toString('base64')}`,
-    `GET https://x/y?access_token=${plant('token in an address')}&a=b`,
-    `https://me:${plant('password in an address')}@host/`,
-    `https://${plant('token in place of a user')}@host/`,
-    `Cookie: a=b; sid=${plant('second cookie of a header')}; c=d`,
-    `set-cookie: x=${plant('set-cookie')}; HttpOnly`,
-    jwt({ a: 1 }, plant('JWT in a report')),
-    `run tool --password ${plant('flag in a report')} --api-key=${plant('key flag in a report')}`,
-    `AWS_SECRET_ACCESS_KEY=${plant('variable in a report')}`,
+    `Authorization: Bearer ${createMarker('bearer header in a report')}`,
+    `authorization: Basic ${Buffer.from(`a:${createMarker('basic header in a report')}`).toString('base64')}`,
+    `GET https://x/y?access_token=${createMarker('token in an address')}&a=b`,
+    `https://me:${createMarker('password in an address')}@host/`,
+    `https://${createMarker('token in place of a user')}@host/`,
+    `Cookie: a=b; sid=${createMarker('second cookie of a header')}; c=d`,
+    `set-cookie: x=${createMarker('set-cookie')}; HttpOnly`,
+    jwt({ a: 1 }, createMarker('JWT in a report')),
+    `run tool --password ${createMarker('flag in a report')} --api-key=${createMarker('key flag in a report')}`,
+    `AWS_SECRET_ACCESS_KEY=${createMarker('variable in a report')}`,
     JSON.stringify({
-      headers: { authorization: `Digest ${plant('digest header')}`, 'x-auth-token': plant('x-auth-token') },
+      headers: {
+        authorization: `Digest ${createMarker('digest header')}`,
+        'x-auth-token': createMarker('x-auth-token'),
+      },
     }),
-    `X-Amz-Signature signed: https://s3/x?X-Amz-Signature=${plant('signed link')}`,
-    `sha256~${plant('OpenShift token')}`,
+    `X-Amz-Signature signed: https://s3/x?X-Amz-Signature=${createMarker('signed link')}`,
+    `sha256~${createMarker('OpenShift token')}`,
     pem,
   ]
   for (const text of texts)
-    await handlers['diagnostics.report']({ message: text, stack: `Error: ${text}\n  at x` }, quiet)
+    await handlers['diagnostics.report']({ message: text, stack: `Error: ${text}\n  at x` }, signal)
   engine.log.error('objects', {
-    error: new Error(`token: ${plant('token in an error')}`),
+    error: new Error(`token: ${createMarker('token in an error')}`),
     object: secretObject,
   })
 }
@@ -388,7 +394,7 @@ async function readSecrets(context: string): Promise<void> {
   )
   const overview = handlers['overview.view']({ context }, () => undefined)
   // The mock server echoes the Secret in its errors.
-  await expect(handlers['overview.tlsSecrets']({ context }, quiet)).rejects.toMatchObject({
+  await expect(handlers['overview.tlsSecrets']({ context }, signal)).rejects.toMatchObject({
     body: { status: 500 },
   })
   await engine.contexts.get(context).get({ resource, namespace: 'shop', name: 'db' })
@@ -398,75 +404,75 @@ async function readSecrets(context: string): Promise<void> {
 }
 
 /** Collects the log files, the log view, the timings and both kinds of support bundle. */
-async function everythingThatLeaves(): Promise<ReadonlyMap<string, string>> {
+async function collectOutputs(): Promise<ReadonlyMap<string, string>> {
   const { handlers } = engine
-  const found = new Map<string, string>()
+  const outputs = new Map<string, string>()
   for (const hidesNames of [false, true]) {
-    const preview = await handlers['diagnostics.prepareBundle']({ hidesNames }, quiet)
+    const preview = await handlers['diagnostics.prepareBundle']({ hidesNames }, signal)
     const { path } = await handlers['diagnostics.writeBundle'](
       { id: preview.id, folder: join(folder, 'out') },
-      quiet,
+      signal,
     )
-    found.set(`bundle ${hidesNames}`, gunzipSync(readFileSync(path)).toString('latin1'))
+    outputs.set(`bundle ${hidesNames}`, gunzipSync(readFileSync(path)).toString('latin1'))
     for (const { name } of preview.files)
-      found.set(
+      outputs.set(
         `${name} ${hidesNames}`,
-        await handlers['diagnostics.bundleFile']({ id: preview.id, name }, quiet),
+        await handlers['diagnostics.bundleFile']({ id: preview.id, name }, signal),
       )
   }
   const logs = settingsFolder({ HOME: folder }, process.platform)
-  for (const name of readdirSync(logs).filter(each => each.includes('.log')))
-    found.set(name, readFileSync(join(logs, name), 'utf8'))
+  for (const name of readdirSync(logs).filter(entry => entry.includes('.log')))
+    outputs.set(name, readFileSync(join(logs, name), 'utf8'))
   const log = handlers['diagnostics.log']({}, () => undefined)
-  found.set('log view', JSON.stringify(log.take()))
+  outputs.set('log view', JSON.stringify(log.take()))
   log.close()
   const [first] = engine.contexts.sessions.get()
   const timings = handlers['diagnostics.timings']({ context: first!.context }, () => undefined)
   await expect
     .poll(() => {
       const value = timings.take()
-      if (value !== undefined) found.set('timings', JSON.stringify(value))
-      return found.has('timings')
+      if (value !== undefined) outputs.set('timings', JSON.stringify(value))
+      return outputs.has('timings')
     })
     .toBe(true)
   timings.close()
-  return found
+  return outputs
 }
 
 test('does not leak credentials into the log, timings or support bundles in any encoding', async () => {
   await exercise()
-  const texts = await everythingThatLeaves()
+  const texts = await collectOutputs()
   // Sanity check: an empty log would pass trivially.
   const log = texts.get('gatehouse.log') ?? ''
   expect(log.match(/context unreachable/g)?.length).toBeGreaterThan(8)
   expect(log).toContain('renderer')
   expect(log).toContain('refused')
-  const found: string[] = []
-  let looks = 0
-  for (const [place, marker] of markers)
-    for (const spelling of spellings(marker))
+  const leaks: string[] = []
+  let searches = 0
+  for (const [location, marker] of markers)
+    for (const encoded of getEncodings(marker))
       for (const [name, text] of texts) {
-        looks++
-        if (text.includes(spelling)) found.push(`${place} in ${name} as ${spelling.slice(0, 40)}`)
+        searches++
+        if (text.includes(encoded)) leaks.push(`${location} in ${name} as ${encoded.slice(0, 40)}`)
       }
   console.log(
-    `figure bundle.secrets-found ${new Set(found.map(each => each.split(' in ')[0])).size}/${markers.size} credentials must 0/${markers.size}`,
+    `figure bundle.secrets-found ${new Set(leaks.map(entry => entry.split(' in ')[0])).size}/${markers.size} credentials must 0/${markers.size}`,
   )
-  console.log(`figure bundle.searches ${looks} count must >=1000`)
-  expect(found).toEqual([])
+  console.log(`figure bundle.searches ${searches} count must >=1000`)
+  expect(leaks).toEqual([])
 }, 30_000)
 
 test('omits context, cluster, user, server and folder names from an anonymized bundle', async () => {
   const { handlers } = engine
-  await handlers['settings.change']({ contextAliases: { sample: 'Acme billing' } }, quiet)
-  const preview = await handlers['diagnostics.prepareBundle']({ hidesNames: true }, quiet)
+  await handlers['settings.change']({ contextAliases: { sample: 'Acme billing' } }, signal)
+  const preview = await handlers['diagnostics.prepareBundle']({ hidesNames: true }, signal)
   for (const { name } of preview.files) {
-    const text = await handlers['diagnostics.bundleFile']({ id: preview.id, name }, quiet)
+    const text = await handlers['diagnostics.bundleFile']({ id: preview.id, name }, signal)
     for (const hidden of [folder, 'Acme', 'execBabbles', 'oidcWorks', 'byTokenFile', '/db"', '/shop/'])
       expect(text, `${hidden} in ${name}`).not.toContain(hidden)
   }
-  const shown = await handlers['diagnostics.prepareBundle']({ hidesNames: false }, quiet)
-  expect(await handlers['diagnostics.bundleFile']({ id: shown.id, name: 'contexts.json' }, quiet)).toContain(
-    'execBabbles',
-  )
+  const fullBundle = await handlers['diagnostics.prepareBundle']({ hidesNames: false }, signal)
+  expect(
+    await handlers['diagnostics.bundleFile']({ id: fullBundle.id, name: 'contexts.json' }, signal),
+  ).toContain('execBabbles')
 })

@@ -19,14 +19,14 @@ afterEach(() => {
 })
 
 /** Makes the sample cluster fail to start, since its socket is in the temp directory (except on Windows). */
-function withoutTemporaryFolder(): void {
+function stubMissingTempDir(): void {
   vi.stubEnv('TMPDIR', join(folder, 'not-there'))
 }
 
 test.skipIf(process.platform === 'win32')(
   'retries a failed sample cluster start on the next open',
   async () => {
-    withoutTemporaryFolder()
+    stubMissingTempDir()
     await expect(engine.contexts.open(sampleEntry.id)).rejects.toThrow(/not-there/)
     vi.unstubAllEnvs()
     const api = await engine.contexts.open(sampleEntry.id)
@@ -38,7 +38,7 @@ test.skipIf(process.platform === 'win32')(
 test.skipIf(process.platform === 'win32')(
   'closes cleanly after the sample cluster fails to start',
   async () => {
-    withoutTemporaryFolder()
+    stubMissingTempDir()
     const opening = expect(engine.contexts.open(sampleEntry.id)).rejects.toThrow(/not-there/)
     await expect(engine.close()).resolves.toBeUndefined()
     await opening

@@ -4,7 +4,7 @@ import {
   type Contexts,
   contextHandlers,
   createContexts,
-  noteNamespaces,
+  createNamespaceRecorder,
   resourceHandlers,
 } from '#main/cluster/api/index.ts'
 import {
@@ -21,20 +21,25 @@ import {
   type SessionTarget,
   SignIns,
 } from '#main/cluster/session/index.ts'
-import { createWatches, followKinds, namespaceHandlers, type Watches } from '#main/cluster/watch/index.ts'
+import {
+  createWatches,
+  namespaceHandlers,
+  type Watches,
+  watchApiExtensions,
+} from '#main/cluster/watch/index.ts'
 import { accessImpact, createAccess } from '#main/features/access/index.ts'
 import {
   admissionImpact,
   assertDryRunSupported,
-  bundleDecoder,
-  changedByAdmission,
   createAdmission,
+  createBundleDecoder,
   createTraces,
+  findAdmissionChanges,
   previewPods,
   snapshotChecks,
   type Traces,
 } from '#main/features/admission/index.ts'
-import { atHome, createCompare } from '#main/features/compare/index.ts'
+import { createCompare, expandHome } from '#main/features/compare/index.ts'
 import { createEvents } from '#main/features/events/index.ts'
 import { createExplorer } from '#main/features/explorer/handlers.ts'
 import { createForwards, type Forwards } from '#main/features/forwards/index.ts'
@@ -56,16 +61,16 @@ import { impactHandlers } from '#main/features/writes/impact.ts'
 import { withPlanNamespaces } from '#main/features/writes/planSources.ts'
 import { readManifests } from '#main/features/writes/text/folders.ts'
 import type { Writes } from '#main/features/writes/types.ts'
-import { createDumps, type Dumps } from '#main/offline/snapshot/files/dumps.ts'
+import { createSnapshotRegistry, type SnapshotRegistry } from '#main/offline/snapshot/files/dumps.ts'
 import { snapshotHandlers } from '#main/offline/snapshot/files/handlers.ts'
 import { SampleCluster } from '#main/offline/snapshot/sampleCluster.ts'
 import { sampleEntry } from '#main/offline/snapshot/sampleEntry.ts'
 import type { BundleContext } from '#main/platform/diagnostics/bundleContent.ts'
 import { createDiagnostics, type Diagnostics } from '#main/platform/diagnostics/create.ts'
 import type { Log } from '#main/platform/diagnostics/log.ts'
-import { secretsOfTarget } from '#main/platform/diagnostics/secretsOf.ts'
+import { collectSecrets } from '#main/platform/diagnostics/secretsOf.ts'
 import { Opa } from '#main/platform/opa/opa.ts'
-import { rememberedChoices } from '#main/platform/settings/choices.ts'
+import { createContextUsage } from '#main/platform/settings/choices.ts'
 import { settingsFolder } from '#main/platform/settings/folder.ts'
 import { settingsHandlers } from '#main/platform/settings/handlers.ts'
 import { createSettings, type SettingsStore } from '#main/platform/settings/store.ts'
@@ -104,7 +109,7 @@ export interface Engine {
   readonly contexts: Contexts
   readonly signIns: SignIns
   readonly watches: Watches
-  readonly dumps: Dumps
+  readonly snapshots: SnapshotRegistry
   readonly traces: Traces
   readonly opa: Opa
   /** All cluster writes go through this service. */
@@ -120,7 +125,7 @@ const clock = systemClock
 
 /** The composition root: creates all services and merges their IPC handlers. Makes no network requests. */
 export async function createEngine(options: EngineOptions): Promise<Engine> {
-  const env = environmentOf(options)
+  const env = resolveEnv(options)
   const folder = settingsFolder(options.env ?? process.env, process.platform)
   const logFile = join(folder, 'gatehouse.log')
   const diagnostics = createDiagnostics({ logFile, clock, env })
@@ -129,34 +134,45 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
   const settingsFile = join(folder, 'settings.json')
   const settings = createSettings(settingsFile, { clock })
   const home = homeFolder(env)
-  const dumps = dumpsOf(settings, home, log, context => contexts.close(context))
-  const extra = new Observable<readonly ContextEntry[]>([sampleEntry, ...dumps.entries.get()])
-  dumps.entries.subscribe(entries => extra.set([sampleEntry, ...entries]))
+  const snapshots = createSnapshotStore(settings, home, log, context => contexts.close(context))
+  const extraContexts = new Observable<readonly ContextEntry[]>([sampleEntry, ...snapshots.entries.get()])
+  snapshots.entries.subscribe(entries => extraContexts.set([sampleEntry, ...entries]))
   const kubeconfig = await createKubeconfig({
     settings,
     clock,
     env,
     home,
     dataFolder: folder,
-    extra,
+    extra: extraContexts,
     impersonate: options.impersonate,
     hasShellFailed: options.shellEnv === null,
   })
-  const watches = watchesOf(log)
+  const watches = createLoggedWatches(log)
   const sample = new SampleCluster(text => log.warn('sample cluster', { text }))
   if (options.opensWindow && kubeconfig.list.get().contexts.length === 1) sample.preload()
   const signIns = new SignIns(options.usesTerminal)
   const opa = new Opa({ configuredPath: () => settings.value.get().opaPath, env })
-  const parts = { settings, env, folder, kubeconfig, diagnostics, dumps, watches, sample, signIns, opa }
-  const sources = contextSources(parts)
+  const services = {
+    settings,
+    env,
+    folder,
+    kubeconfig,
+    diagnostics,
+    snapshots,
+    watches,
+    sample,
+    signIns,
+    opa,
+  }
+  const sources = createContextSources(services)
   const contexts = createContexts(sources)
-  const traces = createTraces({ contexts, watches, clock, maskSecret, opa, ...snapshotChecks(dumps) })
+  const traces = createTraces({ contexts, watches, clock, maskSecret, opa, ...snapshotChecks(snapshots) })
   const onBug = (error: unknown): void => log.error('objects', { error: String(error) })
-  const objects = createObjects({ contexts, watches, clock, onBug })
-  const streams = streamsOf(parts, contexts)
-  const changes = changesOf(parts, contexts, { objects, traces, folder, home })
+  const objects = createObjects({ contexts, watches, clock, onUnexpectedError: onBug })
+  const streams = createStreams(services, contexts)
+  const writeServices = createWriteServices(services, contexts, { objects, traces, folder, home })
   const unwatchSettings = settings.watch()
-  const info = infoOf(options, settingsFile, logFile)
+  const info = getAppInfo(options, settingsFile, logFile)
   return {
     log,
     settings: settings.value,
@@ -165,54 +181,55 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
     contexts,
     signIns,
     watches,
-    dumps,
+    snapshots,
     traces,
     opa,
-    writes: changes.writes,
+    writes: writeServices.writes,
     handlers: {
       ...contextHandlers(contexts, sources),
       ...signIns.handlers,
       ...objects.handlers,
-      ...changes.handlers,
-      ...viewHandlers(parts, contexts, traces, streams.openPort),
-      ...predictImpact(parts, contexts, changes.writes),
+      ...writeServices.handlers,
+      ...createViewHandlers(services, contexts, traces, streams.openPort),
+      ...createImpactHandlers(services, contexts, writeServices.writes),
       ...streams.handlers,
-      ...snapshotHandlers(dumps, home),
+      ...snapshotHandlers(snapshots, home),
       ...settingsHandlers(settings, {
         ...{ settingsFile, logFile, pastedFolder: join(folder, 'kubeconfigs') },
-        ...changes.kept,
+        ...writeServices.storage,
       }),
       ...diagnostics.handlers({
         info,
-        figures: () => contexts.figures().map(one => ({ ...one, fallback: watches.fallbackOf(one.context) })),
+        connectionStats: () =>
+          contexts.stats().map(stats => ({ ...stats, fallback: watches.fallbackOf(stats.context) })),
         openWatches: () => watches.openCount,
         settings: () => settings.value.get(),
-        contexts: () => bundleContexts(kubeconfig, contexts),
+        contexts: () => getBundleContexts(kubeconfig, contexts),
         files: () => kubeconfig.list.get().files,
       }),
     },
     isForwarded: streams.isForwarded,
     wake: () => contexts.wake(),
     close: async () => {
-      const closing = Promise.all([streams.close(), changes.close(), tokenUpdatesSettled()])
+      const closing = Promise.all([streams.close(), writeServices.close(), tokenUpdatesSettled()])
       unwatchSettings()
       contexts.closeAll()
       traces.close()
       objects.close()
       kubeconfig.close()
       await closing
-      await dumps.closeAll()
+      await snapshots.closeAll()
       await sample.stop()
       log.close()
     },
   }
 }
 
-function environmentOf({ env = process.env, shellEnv, kubeconfig }: EngineOptions): Parts['env'] {
+function resolveEnv({ env = process.env, shellEnv, kubeconfig }: EngineOptions): Services['env'] {
   return { ...env, ...shellEnv, ...(kubeconfig ? { KUBECONFIG: kubeconfig } : {}) }
 }
 
-function watchesOf(log: Log): Watches {
+function createLoggedWatches(log: Log): Watches {
   return createWatches({
     clock,
     random: Math.random,
@@ -220,7 +237,7 @@ function watchesOf(log: Log): Watches {
   })
 }
 
-function infoOf({ version, host }: EngineOptions, settingsFile: string, logFile: string): AppInfo {
+function getAppInfo({ version, host }: EngineOptions, settingsFile: string, logFile: string): AppInfo {
   return {
     version,
     host,
@@ -231,12 +248,12 @@ function infoOf({ version, host }: EngineOptions, settingsFile: string, logFile:
   }
 }
 
-interface Parts {
+interface Services {
   readonly settings: SettingsStore
   readonly env: Readonly<Record<string, string | undefined>>
   readonly kubeconfig: Kubeconfig
   readonly diagnostics: Diagnostics
-  readonly dumps: Dumps
+  readonly snapshots: SnapshotRegistry
   readonly watches: Watches
   readonly sample: SampleCluster
   readonly signIns: SignIns
@@ -246,51 +263,61 @@ interface Parts {
 }
 
 /** Dependencies for resolving a context's target and opening its session. */
-function contextSources({ settings, env, kubeconfig, diagnostics, dumps, watches, sample, signIns }: Parts) {
+function createContextSources({
+  settings,
+  env,
+  kubeconfig,
+  diagnostics,
+  snapshots,
+  watches,
+  sample,
+  signIns,
+}: Services) {
   const { log, recorder, secrets } = diagnostics
   const pluginPath = createPluginPath(env, clock)
-  const connecting = { settings, clock, env, log, random: Math.random, pluginPath, recorder, signIns }
-  const targetOf = async (context: ContextId): Promise<SessionTarget> => {
-    if (dumps.has(context)) return { type: 'socket', ...(await dumps.target(context)) }
+  const sessionOptions = { settings, clock, env, log, random: Math.random, pluginPath, recorder, signIns }
+  const resolveTarget = async (context: ContextId): Promise<SessionTarget> => {
+    if (snapshots.has(context)) return { type: 'socket', ...(await snapshots.target(context)) }
     if (context === sampleEntry.id) return { type: 'socket', socketPath: await sample.socketPath() }
     const resolved = kubeconfig.resolve(context)
-    secrets.add(...secretsOfTarget(resolved))
+    secrets.add(...collectSecrets(resolved))
     return { type: 'kubeconfig', resolved }
   }
   const open = (entry: ContextEntry, target: SessionTarget): OpenedSession =>
     openSession({
-      ...connecting,
+      ...sessionOptions,
       entry,
       target,
       aliases: () => kubeconfig.aliasesOf(entry.id),
-      answered: noteNamespaces(settings, entry.id),
+      onSuccess: createNamespaceRecorder(settings, entry.id),
     })
   return {
     kubeconfig,
     clock,
-    targetOf,
-    openSession: (entry: ContextEntry, target: SessionTarget) => endingDump(open(entry, target), dumps),
-    follow: (api: ApiClient) => followKinds(api, watches, clock),
+    resolveTarget,
+    openSession: (entry: ContextEntry, target: SessionTarget) =>
+      bindSnapshotToSession(open(entry, target), snapshots),
+    watchDiscovery: (api: ApiClient) => watchApiExtensions(api, watches, clock),
     onBug: (error: unknown) => log.error('contexts', { error: String(error) }),
-    ...rememberedChoices(settings, clock),
+    ...createContextUsage(settings, clock),
   }
 }
 
-function viewHandlers(
-  { kubeconfig, diagnostics, dumps, watches, settings, opa }: Parts,
+function createViewHandlers(
+  { kubeconfig, diagnostics, snapshots, watches, settings, opa }: Services,
   contexts: Contexts,
   traces: Traces,
   openPort: Forwards['openPort'],
 ) {
   const { log, recorder } = diagnostics
-  const takenAt = (context: ContextId): number | null => dumps.takenAt(context)
-  const setup = { contexts, watches, clock, takenAt, ...snapshotChecks(dumps) }
-  const helm = createHelm({ ...setup, isSnapshot: id => dumps.has(id) })
-  const admission = createAdmission({ ...setup, releaseReader: helm.releaseReader, traces, openPort, opa })
+  const takenAt = (context: ContextId): number | null => snapshots.takenAt(context)
+  const deps = { contexts, watches, clock, takenAt, ...snapshotChecks(snapshots) }
+  const helm = createHelm({ ...deps, isSnapshot: id => snapshots.has(id) })
+  const admission = createAdmission({ ...deps, releaseReader: helm.releaseReader, traces, openPort, opa })
   const overview = createOverview({
-    ...setup,
-    decode: bundleDecoder(),
-    certificatesOf: context => recorder.certificatesOf(context),
+    ...deps,
+    decode: createBundleDecoder(),
+    getCertificates: context => recorder.certificatesOf(context),
   })
   const reports = [overview.failures, admission.failures, helm.failures]
   const usage = createUsage({ contexts, watches, clock, settings })
@@ -303,14 +330,14 @@ function viewHandlers(
       clock,
       contextName: context => kubeconfig.find(context)?.name ?? context,
       contextLabel: context => kubeconfig.find(context)?.label ?? context,
-      shareable: (ref, object) => (isSecret(ref) ? maskSecret(object) : object),
+      redact: (ref, object) => (isSecret(ref) ? maskSecret(object) : object),
       onBug: error => log.error('tables', { error: String(error) }),
-      numbers: usage.follow,
+      watchMetric: usage.watchMetric,
     }),
-    ...createGraph({ ...setup, evidence: { reports, trace: admission.traceStalled } }),
+    ...createGraph({ ...deps, evidence: { reports, trace: admission.traceStalled } }),
     ...helm.handlers,
-    ...createAccess(setup, context => ownNamespace(kubeconfig, context)),
-    ...createNetwork(setup),
+    ...createAccess(deps, context => getDefaultNamespace(kubeconfig, context)),
+    ...createNetwork(deps),
     ...createSearch({ contexts, clock }),
     ...usage.handlers,
     ...createEvents({ contexts, watches, clock }),
@@ -320,41 +347,45 @@ function viewHandlers(
 }
 
 /** Predicts what planned writes would do to the rest of the cluster. */
-function predictImpact({ dumps, watches, opa }: Parts, contexts: Contexts, writes: Writes) {
-  const setup = { contexts, watches, clock, ...snapshotChecks(dumps) }
-  const setupFor = (planned: PlannedChanges): typeof setup => ({
-    ...setup,
-    sourcesFor: (context, sources) => setup.sourcesFor(context, withPlanNamespaces(sources, planned)),
+function createImpactHandlers({ snapshots, watches, opa }: Services, contexts: Contexts, writes: Writes) {
+  const deps = { contexts, watches, clock, ...snapshotChecks(snapshots) }
+  const getPlanDeps = (planned: PlannedChanges): typeof deps => ({
+    ...deps,
+    sourcesFor: (context, sources) => deps.sourcesFor(context, withPlanNamespaces(sources, planned)),
   })
   return impactHandlers(writes, [
-    admissionImpact({ ...setup, opa }),
-    (planned, notify) => accessImpact(setupFor(planned), planned, notify),
-    (planned, notify) => networkImpact(setupFor(planned), planned, notify),
+    admissionImpact({ ...deps, opa }),
+    (planned, notify) => accessImpact(getPlanDeps(planned), planned, notify),
+    (planned, notify) => networkImpact(getPlanDeps(planned), planned, notify),
   ])
 }
 
 /** Logs, terminals, port forwards and file transfers. */
-function streamsOf(
-  { diagnostics: { log }, watches, settings, kubeconfig, env, dumps, folder }: Parts,
+function createStreams(
+  { diagnostics: { log }, watches, settings, kubeconfig, env, snapshots, folder }: Services,
   contexts: Contexts,
 ) {
   const home = homeFolder(env)
   const onBug = (error: unknown): void => log.error('streams', { error: String(error) })
   const sources = { contexts, clock, onBug }
-  const logs = createLogs({ ...sources, watches, home, isDump: context => dumps.has(context) })
+  const logs = createLogs({ ...sources, watches, home, isSnapshot: context => snapshots.has(context) })
   const terminals = createTerminals(sources)
   const forwards = createForwards({
     ...sources,
     watches,
     settings,
-    entryOf: context => kubeconfig.find(context),
+    getContextEntry: context => kubeconfig.find(context),
   })
   const transfers = createTransfers({
     ...sources,
-    entryOf: context => kubeconfig.find(context),
-    places: {
+    getContextEntry: context => kubeconfig.find(context),
+    localPaths: {
       home,
-      guarded: () => [folder, join(home, '.kube'), ...kubeconfig.list.get().files.map(file => file.path)],
+      getGuardedPaths: () => [
+        folder,
+        join(home, '.kube'),
+        ...kubeconfig.list.get().files.map(file => file.path),
+      ],
     },
   })
   return {
@@ -368,7 +399,7 @@ function streamsOf(
   }
 }
 
-interface ChangeParts {
+interface WriteDependencies {
   readonly objects: ReturnType<typeof createObjects>
   readonly traces: Traces
   /** The settings folder. */
@@ -377,10 +408,10 @@ interface ChangeParts {
 }
 
 /** Creates the write service and the features that depend on it. */
-function changesOf(
-  { diagnostics: { log }, watches, settings, kubeconfig }: Parts,
+function createWriteServices(
+  { diagnostics: { log }, watches, settings, kubeconfig }: Services,
   contexts: Contexts,
-  { objects, traces, folder, home }: ChangeParts,
+  { objects, traces, folder, home }: WriteDependencies,
 ) {
   const onBug =
     (part: string) =>
@@ -390,17 +421,17 @@ function changesOf(
   const writes: Writes = createWrites({
     ...{ contexts, clock, settings, folder, isSecret, maskSecret, assertDryRunSupported, contextName },
     contextLabel: context => kubeconfig.find(context)?.label ?? contextName(context),
-    namespaceOf: context => ownNamespace(kubeconfig, context),
-    follow: objects.follow,
-    watched: objects.watched,
+    namespaceOf: context => getDefaultNamespace(kubeconfig, context),
+    watchObject: objects.watch,
+    getCachedObject: objects.getCached,
     readManifests: (paths, signal) =>
       readManifests(
-        paths.map(path => atHome(path, home)),
+        paths.map(path => expandHome(path, home)),
         { signal },
       ),
-    admissionOf: (api, asked, signal) => changedByAdmission(traces, api, asked, signal),
+    getAdmissionChanges: (api, request, signal) => findAdmissionChanges(traces, api, request, signal),
     previewPods: (api, objects, signal) => previewPods(traces, api, objects, signal),
-    deletionOf: (context, refs, signal) => {
+    predictDeletion: (context, refs, signal) => {
       const operation = {
         type: 'delete',
         propagation: 'Background',
@@ -411,15 +442,21 @@ function changesOf(
     },
     onBug: onBug('writes'),
   })
-  const operations = createOperations({ contexts, watches, clock, writes, onBug: onBug('operations') })
+  const operations = createOperations({
+    contexts,
+    watches,
+    clock,
+    writes,
+    onUnexpectedError: onBug('operations'),
+  })
   const explorer = createExplorer({
     ...{ contexts, clock, writes, maskSecret, contextName },
     onBug: onBug('explorer'),
   })
-  const { places, clear } = writes
+  const { paths, clear } = writes
   return {
     writes,
-    kept: { draftsFolder: places.drafts, journalFile: places.journal, clearWrites: clear },
+    storage: { draftsFolder: paths.drafts, historyFile: paths.history, clearWrites: clear },
     handlers: {
       ...writes.handlers,
       ...operations.handlers,
@@ -433,47 +470,49 @@ function changesOf(
   }
 }
 
-function dumpsOf(
+function createSnapshotStore(
   settings: SettingsStore,
   home: string,
   log: Log,
   closeContext: (context: ContextId) => void,
-): Dumps {
-  const remembered = new Observable(settings.value.get().snapshots)
-  settings.value.subscribe(({ snapshots }) => remembered.set(snapshots))
-  return createDumps({
+): SnapshotRegistry {
+  const savedSnapshots = new Observable(settings.value.get().snapshots)
+  settings.value.subscribe(({ snapshots }) => savedSnapshots.set(snapshots))
+  return createSnapshotRegistry({
     home,
-    remembered,
-    remember: snapshots =>
-      settings.change({ snapshots: snapshots.map(dump => ({ ...dump, paths: [...dump.paths] })) }),
+    saved: savedSnapshots,
+    save: snapshots =>
+      settings.change({
+        snapshots: snapshots.map(snapshot => ({ ...snapshot, paths: [...snapshot.paths] })),
+      }),
     closeContext,
     log: text => log.warn('dump', { text }),
   })
 }
 
 /** Closes the snapshot when its session closes, and reloads it when the user retries. */
-function endingDump(session: OpenedSession, dumps: Dumps): OpenedSession {
+function bindSnapshotToSession(session: OpenedSession, snapshots: SnapshotRegistry): OpenedSession {
   session.state.subscribe(({ phase, reason }) => {
-    if (phase === 'closed') dumps.close(session.context)
+    if (phase === 'closed') snapshots.close(session.context)
     // Automatic reconnects keep the previous `reason`, so a missing reason means a manual retry.
-    else if (phase === 'connecting' && reason === undefined) dumps.retry(session.context)
+    else if (phase === 'connecting' && reason === undefined) snapshots.retry(session.context)
   })
   return session
 }
 
 /** Returns the context's default namespace, or '' for the sample cluster and snapshots. */
-function ownNamespace(kubeconfig: Kubeconfig, context: ContextId): string {
+function getDefaultNamespace(kubeconfig: Kubeconfig, context: ContextId): string {
   return kubeconfig.find(context)?.origin === 'kubeconfig' ? kubeconfig.resolve(context).namespace : ''
 }
 
 /** Collects the current state of every context for a support bundle. */
-function bundleContexts(kubeconfig: Kubeconfig, contexts: Contexts): readonly BundleContext[] {
+function getBundleContexts(kubeconfig: Kubeconfig, contexts: Contexts): readonly BundleContext[] {
   const sessions = new Map(contexts.sessions.get().map(session => [session.context, session]))
-  const figures = new Map(contexts.figures().map(each => [each.context, each]))
+  const statsByContext = new Map(contexts.stats().map(stats => [stats.context, stats]))
   return kubeconfig.list.get().contexts.map(entry => ({
     entry,
     session: sessions.get(entry.id) ?? null,
     discovery: sessions.has(entry.id) ? contexts.get(entry.id).discovery.get() : null,
-    figures: figures.get(entry.id) ?? null,
+    figures: statsByContext.get(entry.id) ?? null,
   }))
 }

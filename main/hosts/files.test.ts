@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { pageFile } from './files.ts'
+import { serveStaticFile } from './files.ts'
 
 vi.mock('node:path', async original => ({ ...(await original<typeof import('node:path')>()).win32 }))
 // Each file contains its own path.
@@ -8,7 +8,7 @@ vi.mock('node:fs/promises', () => ({ readFile: async (path: string) => Buffer.fr
 it.each(['/', '/index.html', '/INDEX.html', '/assets/../index.html', '/../../index.html'])(
   'serves %s with a content security policy on Windows',
   async path => {
-    const { status, headers, body } = await pageFile('C:\\app', path, [])
+    const { status, headers, body } = await serveStaticFile('C:\\app', path, [])
     expect([status, body.toString().toLowerCase()]).toEqual([200, 'c:\\app\\index.html'])
     expect(headers['content-security-policy']).toContain('default-src')
     expect(headers['cache-control']).toBe('no-store')
@@ -16,5 +16,5 @@ it.each(['/', '/index.html', '/INDEX.html', '/assets/../index.html', '/../../ind
 )
 
 it.each(['../secret.json', '/..%5Csecret.json', '/D:/secret.json'])('rejects %s on Windows', async path => {
-  expect((await pageFile('C:\\app', path, [])).status).toBe(404)
+  expect((await serveStaticFile('C:\\app', path, [])).status).toBe(404)
 })

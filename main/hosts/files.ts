@@ -3,13 +3,13 @@ import { readFile } from 'node:fs/promises'
 import { extname, join, posix } from 'node:path'
 import { contentSecurityPolicy, withNonce } from './csp.ts'
 
-export interface PageFile {
+export interface StaticResponse {
   readonly status: number
   readonly headers: Readonly<Record<string, string>>
   readonly body: Uint8Array
 }
 
-const types: Readonly<Record<string, string>> = {
+const contentTypes: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
@@ -24,9 +24,13 @@ const types: Readonly<Record<string, string>> = {
  * paths outside `folder`.
  * @param path the percent-encoded URL path
  */
-export async function pageFile(folder: string, path: string, connect: readonly string[]): Promise<PageFile> {
-  const name = localName(path)
-  const type = name === null ? undefined : types[extname(name)]
+export async function serveStaticFile(
+  folder: string,
+  path: string,
+  connectSources: readonly string[],
+): Promise<StaticResponse> {
+  const name = toRelativePath(path)
+  const type = name === null ? undefined : contentTypes[extname(name)]
   if (name === null || type === undefined) return notFound
   let body: Uint8Array
   try {
@@ -34,34 +38,38 @@ export async function pageFile(folder: string, path: string, connect: readonly s
   } catch {
     return notFound
   }
-  const common = {
+  const commonHeaders = {
     'content-type': type,
     'x-content-type-options': 'nosniff',
     'referrer-policy': 'no-referrer',
     'cross-origin-opener-policy': 'same-origin',
     'cross-origin-resource-policy': 'same-origin',
   }
-  if (type !== types['.html']) {
-    return { status: 200, headers: { ...common, 'cache-control': 'max-age=31536000, immutable' }, body }
+  if (type !== contentTypes['.html']) {
+    return {
+      status: 200,
+      headers: { ...commonHeaders, 'cache-control': 'max-age=31536000, immutable' },
+      body,
+    }
   }
   const nonce = randomBytes(16).toString('base64')
   const html = withNonce(Buffer.from(body).toString('utf8'), nonce)
   const headers = {
-    ...common,
+    ...commonHeaders,
     'cache-control': 'no-store',
-    'content-security-policy': contentSecurityPolicy(nonce, connect),
+    'content-security-policy': contentSecurityPolicy(nonce, connectSources),
   }
   return { status: 200, headers, body: Buffer.from(html) }
 }
 
-const notFound: PageFile = {
+const notFound: StaticResponse = {
   status: 404,
   headers: { 'content-type': 'text/plain; charset=utf-8', 'x-content-type-options': 'nosniff' },
   body: Buffer.from('File not found.'),
 }
 
 /** Returns the path relative to the renderer folder, or null if it is invalid or escapes the folder. */
-function localName(path: string): string | null {
+function toRelativePath(path: string): string | null {
   let decoded: string
   try {
     decoded = decodeURIComponent(path)

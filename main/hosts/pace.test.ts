@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest'
 import type { Clock } from '#shared/async/index.ts'
-import { paced } from './pace.ts'
+import { throttle } from './pace.ts'
 
-function fakeClock(): Clock & { pass(milliseconds: number): void } {
+function fakeClock(): Clock & { advance(ms: number): void } {
   let now = 0
   let timers: { at: number; run: () => void }[] = []
   return {
     now: () => now,
     elapsed: () => now,
-    after: (milliseconds, run) => {
-      const timer = { at: now + milliseconds, run }
+    after: (ms, run) => {
+      const timer = { at: now + ms, run }
       timers.push(timer)
       return {
         cancel: () => {
@@ -17,8 +17,8 @@ function fakeClock(): Clock & { pass(milliseconds: number): void } {
         },
       }
     },
-    pass: milliseconds => {
-      now += milliseconds
+    advance: ms => {
+      now += ms
       const due = timers.filter(({ at }) => at <= now)
       timers = timers.filter(({ at }) => at > now)
       for (const { run } of due) run()
@@ -29,38 +29,38 @@ function fakeClock(): Clock & { pass(milliseconds: number): void } {
 it('runs immediately, and once more for all calls within the interval', () => {
   const clock = fakeClock()
   let runs = 0
-  const wake = paced(
+  const wake = throttle(
     () => {
       runs += 1
     },
     1000,
     clock,
   )
-  wake.ask()
+  wake.trigger()
   expect(runs).toBe(1)
-  for (let index = 0; index < 50; index++) wake.ask()
+  for (let index = 0; index < 50; index++) wake.trigger()
   expect(runs).toBe(1)
-  clock.pass(1000)
+  clock.advance(1000)
   expect(runs).toBe(2)
-  clock.pass(1000)
+  clock.advance(1000)
   expect(runs).toBe(2)
-  wake.ask()
+  wake.trigger()
   expect(runs).toBe(3)
 })
 
 it('drops the pending call when canceled', () => {
   const clock = fakeClock()
   let runs = 0
-  const wake = paced(
+  const wake = throttle(
     () => {
       runs += 1
     },
     1000,
     clock,
   )
-  wake.ask()
-  wake.ask()
-  wake.stop()
-  clock.pass(5000)
+  wake.trigger()
+  wake.trigger()
+  wake.cancel()
+  clock.advance(5000)
   expect(runs).toBe(1)
 })

@@ -1,40 +1,40 @@
 import type { Clock, Timer } from '#shared/async/index.ts'
 
-export interface Paced {
-  ask(): void
+export interface Throttled {
+  trigger(): void
   /** Cancels any pending call. */
-  stop(): void
+  cancel(): void
 }
 
 /**
  * Throttles `run` on the leading and trailing edges. The trailing call matters because a waking machine emits
  * several events (resume, unlock, online), and the network is up only after the last.
  */
-export function paced(run: () => void, milliseconds: number, clock: Clock): Paced {
+export function throttle(run: () => void, intervalMs: number, clock: Clock): Throttled {
   let timer: Timer | null = null
-  let isAskedAgain = false
-  const ended = (): void => {
+  let isPending = false
+  const onIntervalEnd = (): void => {
     timer = null
-    if (!isAskedAgain) return
-    isAskedAgain = false
+    if (!isPending) return
+    isPending = false
     start()
   }
   const start = (): void => {
-    timer = clock.after(milliseconds, ended)
+    timer = clock.after(intervalMs, onIntervalEnd)
     run()
   }
   return {
-    ask: () => {
+    trigger: () => {
       if (timer === null) start()
-      else isAskedAgain = true
+      else isPending = true
     },
-    stop: () => {
+    cancel: () => {
       timer?.cancel()
       timer = null
-      isAskedAgain = false
+      isPending = false
     },
   }
 }
 
 /** Minimum interval between reconnect attempts. */
-export const wakePace = 3000
+export const wakeThrottleMs = 3000

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { type Address, addressOf, formatAddress, parseAddress, withoutSecrets } from './address.ts'
-import { plainQuery } from './listQuery.ts'
-import { plainLogFilter, plainLogLooks, plainLogOptions } from './logPlace.ts'
-import { plainQuestion } from './question.ts'
+import { defaultListQuery } from './listQuery.ts'
+import { defaultLogDisplay, defaultLogFilter, defaultLogOptions } from './logPlace.ts'
+import { defaultAdmissionQuery } from './question.ts'
 
 const arn = 'arn:aws:eks:eu-central-1:1234:cluster/shop#/home/me/.kube/config'
 const pods = { group: '', version: 'v1', resource: 'pods' }
@@ -43,9 +43,9 @@ describe('round-trips through formatAddress and parseAddress', () => {
       context: arn,
       place: {
         target: { type: 'object', ref: { resource: pods, namespace: 'shop', name: 'web-0' } },
-        options: plainLogOptions,
-        filter: plainLogFilter,
-        looks: plainLogLooks,
+        options: defaultLogOptions,
+        filter: defaultLogFilter,
+        looks: defaultLogDisplay,
       },
     },
     {
@@ -91,25 +91,25 @@ describe('round-trips through formatAddress and parseAddress', () => {
       view: 'scratchpad',
       context: 'c',
       scratch: { type: 'expression', text: "object.metadata.name == 'ü&?'", from: '' },
-      question: { ...plainQuestion, resource: pods, object: { type: 'text', text: 'kind: Pod\n' } },
+      question: { ...defaultAdmissionQuery, resource: pods, object: { type: 'text', text: 'kind: Pod\n' } },
     },
     {
       view: 'scratchpad',
       context: 'c',
       scratch: { type: 'policy', text: '', from: 'validating/no-latest-tag' },
-      question: plainQuestion,
+      question: defaultAdmissionQuery,
     },
-    { view: 'pipeline', context: arn, question: plainQuestion },
+    { view: 'pipeline', context: arn, question: defaultAdmissionQuery },
     {
       view: 'pipeline',
       context: 'c',
-      question: { ...plainQuestion, operation: 'DELETE', resource: pods, namespace: 'shop' },
+      question: { ...defaultAdmissionQuery, operation: 'DELETE', resource: pods, namespace: 'shop' },
     },
     {
       view: 'whatif',
       context: 'c',
       question: {
-        ...plainQuestion,
+        ...defaultAdmissionQuery,
         operation: 'CONNECT',
         resource: pods,
         subresource: 'exec',
@@ -121,10 +121,17 @@ describe('round-trips through formatAddress and parseAddress', () => {
     {
       view: 'whatif',
       context: 'c',
-      question: { ...plainQuestion, object: { type: 'text', text: 'kind: Pod\n# 50 % & more: ?#+\n' } },
+      question: {
+        ...defaultAdmissionQuery,
+        object: { type: 'text', text: 'kind: Pod\n# 50 % & more: ?#+\n' },
+      },
     },
-    { view: 'whatif', context: 'c', question: { ...plainQuestion, object: { type: 'stored' }, name: 'x' } },
-    { view: 'list', context: arn, resource: pods, query: plainQuery },
+    {
+      view: 'whatif',
+      context: 'c',
+      question: { ...defaultAdmissionQuery, object: { type: 'stored' }, name: 'x' },
+    },
+    { view: 'list', context: arn, resource: pods, query: defaultListQuery },
     {
       view: 'list',
       context: 'prod',

@@ -1,13 +1,18 @@
 import type { CauseTarget, LogTarget } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef, Resource } from '#shared/kube/index.ts'
-import { type AuditPlace, plainAudit, plainScratch, type ScratchPlace } from './admissionPlaces.ts'
-import { type ComparePlace, plainCompare } from './comparePlace.ts'
-import { type ExplorerPlace, plainExplorer } from './explorerPlace.ts'
-import { type ListQuery, plainQuery } from './listQuery.ts'
-import { type LogPlace, plainLogFilter, plainLogLooks, plainLogOptions } from './logPlace.ts'
-import { type AdmissionQuestion, plainQuestion } from './question.ts'
+import {
+  type AuditParams,
+  defaultAuditParams,
+  defaultPlaygroundParams,
+  type PlaygroundParams,
+} from './admissionPlaces.ts'
+import { type CompareParams, defaultCompareParams } from './comparePlace.ts'
+import { defaultExplorerParams, type ExplorerParams } from './explorerPlace.ts'
+import { defaultListQuery, type ListQuery } from './listQuery.ts'
+import { defaultLogDisplay, defaultLogFilter, defaultLogOptions, type LogParams } from './logPlace.ts'
+import { type AdmissionQuery, defaultAdmissionQuery } from './question.ts'
 import { contextPath, type Route } from './route.ts'
-import { type AccessPlace, defaultDiagnosticsTab, defaultObjectTab, routes } from './routes.ts'
+import { type AccessParams, defaultDiagnosticsTab, defaultObjectTab, routes } from './routes.ts'
 
 /**
  * A parsed URL fragment. Routes added with `registerRoute` produce further values of `view`, so do
@@ -15,11 +20,11 @@ import { type AccessPlace, defaultDiagnosticsTab, defaultObjectTab, routes } fro
  */
 export type Address = NonNullable<ReturnType<(typeof routes)[keyof typeof routes]['parse']>>
 
-const registered = new Map<string, Route<{ readonly view: string }>>(Object.entries(routes))
+const routesByView = new Map<string, Route<{ readonly view: string }>>(Object.entries(routes))
 
 /** Called by the view registry for every view. */
 export function registerRoute(route: Route<{ readonly view: string }>): void {
-  registered.set(route.view, route)
+  routesByView.set(route.view, route)
 }
 
 const pathOnly =
@@ -47,38 +52,44 @@ export const addressOf = {
   events: pathOnly('events'),
   usage: pathOnly('usage'),
   drafts: pathOnly('drafts'),
-  journal: pathOnly('journal'),
-  fleet: pathOnly('fleet'),
-  explorer: (context: ContextId, place: Partial<ExplorerPlace> = {}): string =>
-    formatAddress({ view: 'explorer', context, place: { ...plainExplorer, ...place } }),
+  history: pathOnly('journal'),
+  clusters: pathOnly('fleet'),
+  explorer: (context: ContextId, params: Partial<ExplorerParams> = {}): string =>
+    formatAddress({ view: 'explorer', context, place: { ...defaultExplorerParams, ...params } }),
   edit: (context: ContextId, draft: string): string => formatAddress({ view: 'edit', context, draft }),
-  compare: (context: ContextId, compare: Partial<ComparePlace> = {}): string =>
-    formatAddress({ view: 'compare', context, compare: { ...plainCompare, ...compare } }),
-  logs: (context: ContextId, target: LogTarget, place: Partial<Omit<LogPlace, 'target'>> = {}): string =>
+  compare: (context: ContextId, compare: Partial<CompareParams> = {}): string =>
+    formatAddress({ view: 'compare', context, compare: { ...defaultCompareParams, ...compare } }),
+  logs: (context: ContextId, target: LogTarget, params: Partial<Omit<LogParams, 'target'>> = {}): string =>
     formatAddress({
       view: 'logs',
       context,
-      place: { options: plainLogOptions, filter: plainLogFilter, looks: plainLogLooks, ...place, target },
+      place: {
+        options: defaultLogOptions,
+        filter: defaultLogFilter,
+        looks: defaultLogDisplay,
+        ...params,
+        target,
+      },
     }),
   findings: (context: ContextId, finding = ''): string =>
     formatAddress({ view: 'findings', context, finding }),
-  audit: (context: ContextId, audit: Partial<AuditPlace> = {}): string =>
-    formatAddress({ view: 'audit', context, audit: { ...plainAudit, ...audit } }),
-  scratchpad: (
+  audit: (context: ContextId, audit: Partial<AuditParams> = {}): string =>
+    formatAddress({ view: 'audit', context, audit: { ...defaultAuditParams, ...audit } }),
+  playground: (
     context: ContextId,
-    scratch: Partial<ScratchPlace> = {},
-    question: Partial<AdmissionQuestion> = {},
+    playground: Partial<PlaygroundParams> = {},
+    query: Partial<AdmissionQuery> = {},
   ): string =>
     formatAddress({
       view: 'scratchpad',
       context,
-      scratch: { ...plainScratch, ...scratch },
-      question: { ...plainQuestion, ...question },
+      scratch: { ...defaultPlaygroundParams, ...playground },
+      question: { ...defaultAdmissionQuery, ...query },
     }),
-  trace: (context: ContextId, question: Partial<AdmissionQuestion> = {}): string =>
-    formatAddress({ view: 'whatif', context, question: { ...plainQuestion, ...question } }),
+  trace: (context: ContextId, query: Partial<AdmissionQuery> = {}): string =>
+    formatAddress({ view: 'whatif', context, question: { ...defaultAdmissionQuery, ...query } }),
   list: (context: ContextId, resource: Resource, query: Partial<ListQuery> = {}): string =>
-    formatAddress({ view: 'list', context, resource, query: { ...plainQuery, ...query } }),
+    formatAddress({ view: 'list', context, resource, query: { ...defaultListQuery, ...query } }),
   object: (context: ContextId, ref: ObjectRef, tab = defaultObjectTab): string =>
     formatAddress({ view: 'object', context, ref, tab }),
   cause: causeAddress,
@@ -90,8 +101,8 @@ export const addressOf = {
     accessAddress(context, { ...accessTarget(ref), verb, tab: 'check' }),
 }
 
-function accessAddress(context: ContextId, place: Partial<AccessPlace>): string {
-  const blank = {
+function accessAddress(context: ContextId, params: Partial<AccessParams>): string {
+  const defaults = {
     tab: '',
     verb: '',
     resource: '',
@@ -102,10 +113,10 @@ function accessAddress(context: ContextId, place: Partial<AccessPlace>): string 
     cluster: '',
     schema: '',
   }
-  return formatAddress({ view: 'access', context, place: { ...blank, ...place } })
+  return formatAddress({ view: 'access', context, place: { ...defaults, ...params } })
 }
 
-function accessTarget({ resource, namespace, name }: ObjectRef): Partial<AccessPlace> {
+function accessTarget({ resource, namespace, name }: ObjectRef): Partial<AccessParams> {
   return {
     resource: [resource.resource, resource.group].filter(Boolean).join('.'),
     namespace: namespace || '*',
@@ -132,21 +143,21 @@ function causeAddress(context: ContextId, target: CauseTarget): string {
 }
 
 export function formatAddress(address: Address): string {
-  return registered.get(address.view)?.format(address) ?? '#/'
+  return routesByView.get(address.view)?.format(address) ?? '#/'
 }
 
 /** Addresses with the same identity share a tab: a list keeps its tab when its filter changes. */
-export function identityOf(address: Address): string {
-  return registered.get(address.view)?.identity(address) ?? address.view
+export function getTabIdentity(address: Address): string {
+  return routesByView.get(address.view)?.identity(address) ?? address.view
 }
 
 /** Parses a fragment such as `#/c/prod/l/apps/v1/deployments?ns=shop`. Null if no route matches. */
 export function parseAddress(text: string): Address | null {
-  const mark = text.indexOf('?')
-  const segments = decodeSegments((mark < 0 ? text : text.slice(0, mark)).replace(/^#?\/?/, ''))
+  const queryStart = text.indexOf('?')
+  const segments = decodeSegments((queryStart < 0 ? text : text.slice(0, queryStart)).replace(/^#?\/?/, ''))
   if (segments === null) return null
-  const query = new URLSearchParams(mark < 0 ? '' : text.slice(mark + 1))
-  for (const route of registered.values()) {
+  const query = new URLSearchParams(queryStart < 0 ? '' : text.slice(queryStart + 1))
+  for (const route of routesByView.values()) {
     const address = route.parse(segments, query)
     if (address !== null) return address as Address
   }

@@ -1,7 +1,13 @@
-import { type AdmissionQuestion, carriedText, carryText, parseQuestion, questionParams } from './question.ts'
+import {
+  type AdmissionQuery,
+  getTextParam,
+  parseAdmissionQuery,
+  setTextParam,
+  toAdmissionSearchParams,
+} from './question.ts'
 
 /** Route parameters of the audit view. */
-export interface AuditPlace {
+export interface AuditParams {
   /** Policy names. Empty means all bound policies. */
   readonly policies: readonly string[]
   /** Empty means all namespaces. */
@@ -10,53 +16,60 @@ export interface AuditPlace {
   readonly draft: string | null
 }
 
-export const plainAudit: AuditPlace = { policies: [], namespaces: [], draft: null }
+export const defaultAuditParams: AuditParams = { policies: [], namespaces: [], draft: null }
 
 /** Route parameters of the playground. */
-export interface ScratchPlace {
+export interface PlaygroundParams {
   readonly type: 'expression' | 'policy'
   readonly text: string
   /** The existing policy to load if `text` is empty, such as `validating/no-latest-tag`. May be empty. */
   readonly from: string
 }
 
-export const plainScratch: ScratchPlace = { type: 'expression', text: '', from: '' }
+export const defaultPlaygroundParams: PlaygroundParams = { type: 'expression', text: '', from: '' }
 
 /** Returns the query string, which is empty for the default parameters. */
-export function auditText({ policies, namespaces, draft }: AuditPlace): string {
+export function formatAuditParams({ policies, namespaces, draft }: AuditParams): string {
   const params = new URLSearchParams()
   for (const policy of policies) params.append('policy', policy)
   for (const namespace of namespaces) params.append('ns', namespace)
-  if (draft !== null) carryText(params, 'draft', draft)
-  return queryOf(params)
+  if (draft !== null) setTextParam(params, 'draft', draft)
+  return toQueryString(params)
 }
 
-export function parseAudit(params: URLSearchParams): AuditPlace {
+export function parseAuditParams(params: URLSearchParams): AuditParams {
   return {
     policies: params.getAll('policy').filter(name => name !== ''),
     namespaces: params.getAll('ns').filter(name => name !== ''),
-    draft: carriedText(params, 'draft'),
+    draft: getTextParam(params, 'draft'),
   }
 }
 
-export function scratchText({ type, text, from }: ScratchPlace, question: AdmissionQuestion): string {
-  const params = questionParams(question)
+export function formatPlaygroundParams(
+  { type, text, from }: PlaygroundParams,
+  query: AdmissionQuery,
+): string {
+  const params = toAdmissionSearchParams(query)
   if (type === 'policy') params.set('scratch', 'policy')
   if (from !== '') params.set('from', from)
-  if (text !== '') carryText(params, 'text', text)
-  return queryOf(params)
+  if (text !== '') setTextParam(params, 'text', text)
+  return toQueryString(params)
 }
 
-export function parseScratch(params: URLSearchParams): {
-  readonly scratch: ScratchPlace
-  readonly question: AdmissionQuestion
+export function parsePlaygroundParams(params: URLSearchParams): {
+  readonly scratch: PlaygroundParams
+  readonly question: AdmissionQuery
 } {
   const type = params.get('scratch') === 'policy' ? 'policy' : 'expression'
-  const scratch = { type, text: carriedText(params, 'text') ?? '', from: params.get('from') ?? '' } as const
-  return { scratch, question: parseQuestion(params) }
+  const playground = {
+    type,
+    text: getTextParam(params, 'text') ?? '',
+    from: params.get('from') ?? '',
+  } as const
+  return { scratch: playground, question: parseAdmissionQuery(params) }
 }
 
-function queryOf(params: URLSearchParams): string {
+function toQueryString(params: URLSearchParams): string {
   const text = params.toString()
   return text === '' ? '' : `?${text}`
 }

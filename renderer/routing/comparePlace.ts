@@ -9,7 +9,7 @@ export interface ComparedObject {
 }
 
 /** Route parameters of the compare view. */
-export interface ComparePlace {
+export interface CompareParams {
   readonly tab: 'objects' | 'kind' | 'manifests'
   readonly before: ComparedObject
   readonly after: ComparedObject
@@ -20,25 +20,25 @@ export interface ComparePlace {
   readonly path: string
 }
 
-const nothing: ComparedObject = { context: '', ref: null }
-export const plainCompare: ComparePlace = {
+const emptySide: ComparedObject = { context: '', ref: null }
+export const defaultCompareParams: CompareParams = {
   tab: 'objects',
-  before: nothing,
-  after: nothing,
+  before: emptySide,
+  after: emptySide,
   other: '',
   kind: '',
   path: '',
 }
 
-export function compareText({ tab, before, after, other, kind, path }: ComparePlace): string {
+export function formatCompareParams({ tab, before, after, other, kind, path }: CompareParams): string {
   const params = new URLSearchParams()
-  if (tab !== plainCompare.tab) params.set('tab', tab)
+  if (tab !== defaultCompareParams.tab) params.set('tab', tab)
   for (const [name, side] of [
     ['before', before],
     ['after', after],
   ] as const) {
     if (side.context !== '') params.set(`${name}In`, side.context)
-    if (side.ref !== null) params.set(name, refText(side.ref))
+    if (side.ref !== null) params.set(name, formatRef(side.ref))
   }
   if (other !== '') params.set('other', other)
   if (kind !== '') params.set('kind', kind)
@@ -47,16 +47,16 @@ export function compareText({ tab, before, after, other, kind, path }: ComparePl
   return text === '' ? '' : `?${text}`
 }
 
-export function parseCompare(params: URLSearchParams): ComparePlace {
+export function parseCompareParams(params: URLSearchParams): CompareParams {
   const tab = params.get('tab')
-  const side = (name: string): ComparedObject => ({
+  const parseSide = (name: string): ComparedObject => ({
     context: params.get(`${name}In`) ?? '',
     ref: parseRef(params.get(name) ?? ''),
   })
   return {
     tab: tab === 'kind' || tab === 'manifests' ? tab : 'objects',
-    before: side('before'),
-    after: side('after'),
+    before: parseSide('before'),
+    after: parseSide('after'),
     other: params.get('other') ?? '',
     kind: params.get('kind') ?? '',
     path: params.get('path') ?? '',
@@ -64,7 +64,7 @@ export function parseCompare(params: URLSearchParams): ComparePlace {
 }
 
 /** Uses `|` as the separator because object names do not contain it. */
-function refText({ resource: { group, version, resource }, namespace, name }: ObjectRef): string {
+function formatRef({ resource: { group, version, resource }, namespace, name }: ObjectRef): string {
   return [group, version, resource, namespace, name].join('|')
 }
 

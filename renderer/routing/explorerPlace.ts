@@ -1,5 +1,5 @@
 /** Route parameters of the API explorer. */
-export interface ExplorerPlace {
+export interface ExplorerParams {
   readonly tab: 'operations' | 'schema'
   /** The selected operation's ID, or empty. */
   readonly operation: string
@@ -9,11 +9,11 @@ export interface ExplorerPlace {
   readonly path: string
 }
 
-export const plainExplorer: ExplorerPlace = { tab: 'operations', operation: '', kind: '', path: '' }
+export const defaultExplorerParams: ExplorerParams = { tab: 'operations', operation: '', kind: '', path: '' }
 
-export function explorerText({ tab, operation, kind, path }: ExplorerPlace): string {
+export function formatExplorerParams({ tab, operation, kind, path }: ExplorerParams): string {
   const params = new URLSearchParams()
-  if (tab !== plainExplorer.tab) params.set('tab', tab)
+  if (tab !== defaultExplorerParams.tab) params.set('tab', tab)
   if (operation !== '') params.set('op', operation)
   if (kind !== '') params.set('kind', kind)
   if (path !== '') params.set('path', path)
@@ -21,7 +21,7 @@ export function explorerText({ tab, operation, kind, path }: ExplorerPlace): str
   return text === '' ? '' : `?${text}`
 }
 
-export function parseExplorer(params: URLSearchParams): ExplorerPlace {
+export function parseExplorerParams(params: URLSearchParams): ExplorerParams {
   return {
     tab: params.get('tab') === 'schema' ? 'schema' : 'operations',
     operation: params.get('op') ?? '',

@@ -3,16 +3,16 @@ import { type ContextId, ownValue, type Resource } from '#shared/kube/index.ts'
 import { addressOf } from './address.ts'
 
 /** The namespaces that lists open in: the user's choice, else the kubeconfig's namespace. Empty means all. */
-export function defaultNamespacesOf(context: ContextId): readonly string[] {
+export function getDefaultNamespaces(context: ContextId): readonly string[] {
   const entry = currentContexts().find(({ id }) => id === context)
   const fromKubeconfig = entry?.origin === 'kubeconfig' && entry.namespace !== '' ? [entry.namespace] : []
   return ownValue(currentSettings()?.defaultNamespaces, context) ?? fromKubeconfig
 }
 
 /** The address of a kind's list in the context's default namespaces. */
-export function firstListOf(
+export function getDefaultListUrl(
   context: ContextId,
   { namespaced = true, ...kind }: Resource & { readonly namespaced?: boolean },
 ): string {
-  return addressOf.list(context, kind, { namespaces: namespaced ? defaultNamespacesOf(context) : [] })
+  return addressOf.list(context, kind, { namespaces: namespaced ? getDefaultNamespaces(context) : [] })
 }

@@ -3,29 +3,36 @@ export {
   type Address,
   addressOf,
   formatAddress,
-  identityOf,
+  getTabIdentity,
   parseAddress,
   registerRoute,
   withoutSecrets,
 } from './address.ts'
-export type { AuditPlace, ScratchPlace } from './admissionPlaces.ts'
-export type { ComparedObject, ComparePlace } from './comparePlace.ts'
-export type { ExplorerPlace } from './explorerPlace.ts'
-export { defaultNamespacesOf, firstListOf } from './firstList.ts'
+export type { AuditParams, PlaygroundParams } from './admissionPlaces.ts'
+export type { ComparedObject, CompareParams } from './comparePlace.ts'
+export type { ExplorerParams } from './explorerPlace.ts'
+export { getDefaultListUrl, getDefaultNamespaces } from './firstList.ts'
 export type { ListQuery } from './listQuery.ts'
 export {
-  type LogLooks,
-  type LogPlace,
-  type LogPlaceFilter,
-  type LogTime,
+  defaultLogDisplay,
+  defaultLogFilter,
+  defaultLogOptions,
+  type LogDisplayOptions,
+  type LogFilterParams,
+  type LogParams,
+  type LogTimeFormat,
   logTargetKey,
-  logTimes,
-  plainLogFilter,
-  plainLogLooks,
-  plainLogOptions,
+  logTimeFormats,
 } from './logPlace.ts'
-export { currentAddress, goBack, historyReach, navigate, startNavigation, useAddress } from './navigation.ts'
+export {
+  currentAddress,
+  getHistoryAvailability,
+  goBack,
+  navigate,
+  startNavigation,
+  useAddress,
+} from './navigation.ts'
 export { ContextOpener, useContextOpener } from './opener.ts'
-export { type AdmissionQuestion, plainQuestion } from './question.ts'
+export { type AdmissionQuery, defaultAdmissionQuery } from './question.ts'
 export { contextRoute, type Route } from './route.ts'
-export { type AccessPlace, type NetworkPlace, routes } from './routes.ts'
+export { type AccessParams, type NetworkParams, routes } from './routes.ts'

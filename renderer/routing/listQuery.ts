@@ -18,7 +18,7 @@ export interface ListQuery {
   readonly row: number
 }
 
-export const plainQuery: ListQuery = {
+export const defaultListQuery: ListQuery = {
   namespaces: [],
   filter: '',
   labelSelector: '',
@@ -30,7 +30,7 @@ export const plainQuery: ListQuery = {
   row: 0,
 }
 
-export function queryText(query: ListQuery): string {
+export function formatListQuery(query: ListQuery): string {
   const params = new URLSearchParams()
   for (const namespace of query.namespaces) params.append('ns', namespace)
   if (query.filter !== '') params.set('q', query.filter)
@@ -45,7 +45,7 @@ export function queryText(query: ListQuery): string {
   return text === '' ? '' : `?${text}`
 }
 
-export function parseQuery(params: URLSearchParams): ListQuery {
+export function parseListQuery(params: URLSearchParams): ListQuery {
   const descending = params.get('desc')
   const column = descending ?? params.get('asc')
   return {
@@ -57,10 +57,10 @@ export function parseQuery(params: URLSearchParams): ListQuery {
     isWide: params.get('wide') === '1',
     hidden: params.getAll('hide'),
     merged: params.getAll('with').filter(context => context !== ''),
-    row: rowNumber(params.get('row')),
+    row: parseRowIndex(params.get('row')),
   }
 }
 
-function rowNumber(text: string | null): number {
+function parseRowIndex(text: string | null): number {
   return text !== null && /^\d{1,7}$/.test(text) ? Number(text) : 0
 }

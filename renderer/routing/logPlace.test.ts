@@ -1,22 +1,28 @@
 import { expect, it } from 'vitest'
-import { logTargetKey, parseLogPlace, plainLogFilter, plainLogLooks, plainLogOptions } from './logPlace.ts'
+import {
+  defaultLogDisplay,
+  defaultLogFilter,
+  defaultLogOptions,
+  logTargetKey,
+  parseLogParams,
+} from './logPlace.ts'
 
 const pod = 'kind=/v1/pods&ns=shop&name=web-0'
 
 it('ignores invalid parameters', () => {
   const bad =
     'tail=-1&since=0&around=1000&level=loud&time=soon&column=&findPattern=1&field=is:only&field=like:a:b&field=is:%25E0:x&container=&follow=yes'
-  expect(parseLogPlace(new URLSearchParams(`${pod}&${bad}`))).toEqual({
+  expect(parseLogParams(new URLSearchParams(`${pod}&${bad}`))).toEqual({
     target: {
       type: 'object',
       ref: { resource: { group: '', version: 'v1', resource: 'pods' }, namespace: 'shop', name: 'web-0' },
     },
-    options: plainLogOptions,
+    options: defaultLogOptions,
     filter: {
-      ...plainLogFilter,
+      ...defaultLogFilter,
       fields: [{ key: 'only', how: 'is', value: '' }],
     },
-    looks: { ...plainLogLooks, search: { ...plainLogLooks.search, isPattern: true } },
+    looks: { ...defaultLogDisplay, search: { ...defaultLogDisplay.search, isPattern: true } },
   })
 })
 

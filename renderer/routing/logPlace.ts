@@ -3,14 +3,14 @@ import { parseResource } from '#shared/kube/index.ts'
 import { decodeUrlPart } from '#shared/text/index.ts'
 
 /** The filter as stored in the URL. Hidden sources are omitted because they apply to only one session. */
-export type LogPlaceFilter = Omit<LogFilter, 'hidden'>
+export type LogFilterParams = Omit<LogFilter, 'hidden'>
 
 /** Timestamp formats: none, local time of day, age, or full UTC. */
-export const logTimes = ['off', 'time', 'relative', 'full'] as const
-export type LogTime = (typeof logTimes)[number]
+export const logTimeFormats = ['off', 'time', 'relative', 'full'] as const
+export type LogTimeFormat = (typeof logTimeFormats)[number]
 
-export interface LogLooks {
-  readonly time: LogTime
+export interface LogDisplayOptions {
+  readonly time: LogTimeFormat
   readonly isWrapped: boolean
   /** JSON keys to show as columns. If empty, lines are shown as text. */
   readonly columns: readonly string[]
@@ -19,25 +19,25 @@ export interface LogLooks {
 }
 
 /** Route parameters of the logs view. */
-export interface LogPlace {
+export interface LogParams {
   readonly target: LogTarget
   readonly options: LogOptions
-  readonly filter: LogPlaceFilter
-  readonly looks: LogLooks
+  readonly filter: LogFilterParams
+  readonly looks: LogDisplayOptions
 }
 
-const firstTail = 1000
+const defaultTailLines = 1000
 
-export const plainLogOptions: LogOptions = {
+export const defaultLogOptions: LogOptions = {
   containers: null,
   isAll: false,
   follow: true,
-  tail: firstTail,
+  tail: defaultTailLines,
   sinceSeconds: null,
   previous: false,
 }
 
-export const plainLogFilter: LogPlaceFilter = {
+export const defaultLogFilter: LogFilterParams = {
   text: '',
   isPattern: false,
   isCaseSensitive: false,
@@ -47,7 +47,7 @@ export const plainLogFilter: LogPlaceFilter = {
   around: 0,
 }
 
-export const plainLogLooks: LogLooks = {
+export const defaultLogDisplay: LogDisplayOptions = {
   time: 'time',
   isWrapped: false,
   columns: [],
@@ -59,12 +59,13 @@ export function logTargetKey(target: LogTarget): string {
   return new URLSearchParams(targetParams(target)).toString()
 }
 
-export function logText({ target, options, filter, looks }: LogPlace): string {
+export function formatLogParams({ target, options, filter, looks }: LogParams): string {
   const params = new URLSearchParams(targetParams(target))
   for (const container of options.containers ?? []) params.append('container', container)
   if (options.isAll) params.set('all', '1')
   if (!options.follow) params.set('follow', '0')
-  if (options.tail !== firstTail) params.set('tail', options.tail === null ? 'all' : String(options.tail))
+  if (options.tail !== defaultTailLines)
+    params.set('tail', options.tail === null ? 'all' : String(options.tail))
   if (options.sinceSeconds !== null) params.set('since', String(options.sinceSeconds))
   if (options.previous) params.set('previous', '1')
   if (filter.text !== '') params.set('q', filter.text)
@@ -75,25 +76,30 @@ export function logText({ target, options, filter, looks }: LogPlace): string {
   for (const { key, how, value } of filter.fields)
     params.append('field', [how, encodePart(key), encodePart(value)].join(':'))
   if (filter.around > 0) params.set('around', String(filter.around))
-  for (const [name, value] of looksParams(looks)) params.append(name, value)
+  for (const [name, value] of displayParams(looks)) params.append(name, value)
   return `?${params}`
 }
 
-function looksParams({ time, isWrapped, columns, search }: LogLooks): readonly (readonly [string, string])[] {
-  const said: (readonly [string, string])[] = []
-  if (time !== plainLogLooks.time) said.push(['time', time])
-  if (isWrapped) said.push(['wrap', '1'])
-  for (const column of columns) said.push(['column', column.toWellFormed()])
-  if (search.text === '') return said
-  said.push(['find', search.text.toWellFormed()])
-  if (search.isPattern) said.push(['findPattern', '1'])
-  if (search.isCaseSensitive) said.push(['findCase', '1'])
-  return said
+function displayParams({
+  time,
+  isWrapped,
+  columns,
+  search,
+}: LogDisplayOptions): readonly (readonly [string, string])[] {
+  const entries: (readonly [string, string])[] = []
+  if (time !== defaultLogDisplay.time) entries.push(['time', time])
+  if (isWrapped) entries.push(['wrap', '1'])
+  for (const column of columns) entries.push(['column', column.toWellFormed()])
+  if (search.text === '') return entries
+  entries.push(['find', search.text.toWellFormed()])
+  if (search.isPattern) entries.push(['findPattern', '1'])
+  if (search.isCaseSensitive) entries.push(['findCase', '1'])
+  return entries
 }
 
-function looksOf(params: URLSearchParams): LogLooks {
+function parseDisplay(params: URLSearchParams): LogDisplayOptions {
   return {
-    time: logTimes.find(one => one === params.get('time')) ?? plainLogLooks.time,
+    time: logTimeFormats.find(candidate => candidate === params.get('time')) ?? defaultLogDisplay.time,
     isWrapped: params.get('wrap') === '1',
     columns: params.getAll('column').filter(column => column !== ''),
     search: {
@@ -105,8 +111,8 @@ function looksOf(params: URLSearchParams): LogLooks {
 }
 
 /** Returns null if the query has no target. */
-export function parseLogPlace(params: URLSearchParams): LogPlace | null {
-  const target = targetOf(params)
+export function parseLogParams(params: URLSearchParams): LogParams | null {
+  const target = parseTarget(params)
   if (target === null) return null
   const containers = params.getAll('container').filter(name => name !== '')
   return {
@@ -115,8 +121,11 @@ export function parseLogPlace(params: URLSearchParams): LogPlace | null {
       containers: containers.length === 0 ? null : containers,
       isAll: params.get('all') === '1',
       follow: params.get('follow') !== '0',
-      tail: params.get('tail') === 'all' ? null : (count(params.get('tail'), 10_000_000) ?? firstTail),
-      sinceSeconds: count(params.get('since'), 1_000_000_000) || null,
+      tail:
+        params.get('tail') === 'all'
+          ? null
+          : (parseCount(params.get('tail'), 10_000_000) ?? defaultTailLines),
+      sinceSeconds: parseCount(params.get('since'), 1_000_000_000) || null,
       previous: params.get('previous') === '1',
     },
     filter: {
@@ -125,10 +134,10 @@ export function parseLogPlace(params: URLSearchParams): LogPlace | null {
       isCaseSensitive: params.get('case') === '1',
       isInverted: params.get('invert') === '1',
       levels: params.getAll('level').filter(isLevel),
-      fields: params.getAll('field').flatMap(text => fieldOf(text) ?? []),
-      around: count(params.get('around'), 100) ?? 0,
+      fields: params.getAll('field').flatMap(text => parseFieldFilter(text) ?? []),
+      around: parseCount(params.get('around'), 100) ?? 0,
     },
-    looks: looksOf(params),
+    looks: parseDisplay(params),
   }
 }
 
@@ -138,7 +147,7 @@ function targetParams(target: LogTarget): Record<string, string> {
   return { kind: `${resource.group}/${resource.version}/${resource.resource}`, ns: namespace, name }
 }
 
-function targetOf(params: URLSearchParams): LogTarget | null {
+function parseTarget(params: URLSearchParams): LogTarget | null {
   const namespace = params.get('ns') ?? ''
   const labelSelector = params.get('selector')
   if (labelSelector !== null) return { type: 'selector', namespace, labelSelector }
@@ -147,14 +156,14 @@ function targetOf(params: URLSearchParams): LogTarget | null {
   return resource === null || name === '' ? null : { type: 'object', ref: { resource, namespace, name } }
 }
 
-const fieldWays = ['is', 'differs', 'contains', 'exists'] as const
+const fieldOperators = ['is', 'differs', 'contains', 'exists'] as const
 
-function fieldOf(text: string): LogPlaceFilter['fields'][number] | null {
-  const [way, key = '', value = '', ...more] = text.split(':')
-  const how = fieldWays.find(one => one === way)
+function parseFieldFilter(text: string): LogFilterParams['fields'][number] | null {
+  const [operatorName, key = '', value = '', ...extra] = text.split(':')
+  const operator = fieldOperators.find(candidate => candidate === operatorName)
   const parts = [decodeUrlPart(key), decodeUrlPart(value)]
-  if (how === undefined || more.length > 0 || parts[0] == null || parts[1] == null) return null
-  return { key: parts[0], how, value: parts[1] }
+  if (operator === undefined || extra.length > 0 || parts[0] == null || parts[1] == null) return null
+  return { key: parts[0], how: operator, value: parts[1] }
 }
 
 function encodePart(text: string): string {
@@ -175,6 +184,6 @@ function isLevel(text: string): text is LogLevelName | 'none' {
   return Object.hasOwn(levels, text)
 }
 
-function count(text: string | null, most: number): number | null {
-  return text !== null && /^\d{1,10}$/.test(text) && Number(text) <= most ? Number(text) : null
+function parseCount(text: string | null, max: number): number | null {
+  return text !== null && /^\d{1,10}$/.test(text) && Number(text) <= max ? Number(text) : null
 }

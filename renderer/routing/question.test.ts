@@ -1,8 +1,11 @@
 import { expect, it } from 'vitest'
-import { parseQuestion, plainQuestion, questionText } from './question.ts'
+import { defaultAdmissionQuery, formatAdmissionQuery, parseAdmissionQuery } from './question.ts'
 
-const ofText = (text: string) => ({ ...plainQuestion, object: { type: 'text' as const, text } })
-const back = (query: string) => parseQuestion(new URLSearchParams(query))
+const queryWithText = (text: string) => ({
+  ...defaultAdmissionQuery,
+  object: { type: 'text' as const, text },
+})
+const parse = (query: string) => parseAdmissionQuery(new URLSearchParams(query))
 
 it.each([
   ['kind: Secret\nstringData: {a: hunter2}', 'a Secret'],
@@ -22,37 +25,37 @@ it.each([
   ['{"kind":"TokenRequest","status":{"token":"hunter2"}}', 'a token'],
   [`kind: ConfigMap\ndata: {a: ${'hunter2 '.repeat(4000)}}`, 'an oversized manifest'],
 ])('%# keeps %2$s out of the URL and restores it from memory', text => {
-  const query = questionText(ofText(text))
+  const query = formatAdmissionQuery(queryWithText(text))
   expect(query).not.toMatch(/hunter2|aHVudGVyMg/)
-  expect(back(query)).toEqual(ofText(text))
+  expect(parse(query)).toEqual(queryWithText(text))
 })
 
 it('keeps text out of the URL if the selected kind is Secret', () => {
   const resource = { group: '', version: 'v1', resource: 'secrets' }
-  expect(questionText({ ...ofText('data: {a: hunter2}'), resource })).not.toContain('hunter2')
+  expect(formatAdmissionQuery({ ...queryWithText('data: {a: hunter2}'), resource })).not.toContain('hunter2')
 })
 
 it.each([
   'kind: Pod\nspec: {imagePullSecrets: [], automountServiceAccountToken: false}',
   'object.spec.x.matches("\\\\d+") && object.metadata.name != "a"',
 ])('inlines other text in the URL: %s', text => {
-  expect(new URLSearchParams(questionText(ofText(text))).get('yaml')).toBe(text)
+  expect(new URLSearchParams(formatAdmissionQuery(queryWithText(text))).get('yaml')).toBe(text)
 })
 
 it('marks text from another page as missing', () => {
-  expect(back('?object=yaml&kept=5-abc')).toEqual({ ...ofText(''), isTextAway: true })
+  expect(parse('?object=yaml&kept=5-abc')).toEqual({ ...queryWithText(''), isTextAway: true })
 })
 
 it('produces the same URL for the same text', () => {
   const text = `kind: Secret\n${'x'.repeat(99)}`
-  expect(questionText(ofText(text))).toBe(questionText(ofText(text)))
+  expect(formatAdmissionQuery(queryWithText(text))).toBe(formatAdmissionQuery(queryWithText(text)))
 })
 
 it.each(['?op=update', '?op=patch'])('round-trips %s', query => {
-  expect(questionText(back(query))).toBe(query)
+  expect(formatAdmissionQuery(parse(query))).toBe(query)
 })
 
 it.each(['?kind=pods', '?kind=a/b', '?kind=a/b/c/d', '?op=fly&webhooks=maybe', '?kind=//'])(
   'ignores the invalid parameters in %s',
-  query => expect(back(query)).toEqual(plainQuestion),
+  query => expect(parse(query)).toEqual(defaultAdmissionQuery),
 )

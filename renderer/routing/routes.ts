@@ -1,12 +1,17 @@
 import { type Resource, refKey, resourceKey } from '#shared/kube/index.ts'
-import { auditText, parseAudit, parseScratch, scratchText } from './admissionPlaces.ts'
-import { compareText, parseCompare } from './comparePlace.ts'
-import { explorerText, parseExplorer } from './explorerPlace.ts'
-import { parseQuery, queryText } from './listQuery.ts'
-import { logTargetKey, logText, parseLogPlace } from './logPlace.ts'
-import { type AdmissionQuestion, parseQuestion, questionText } from './question.ts'
+import {
+  formatAuditParams,
+  formatPlaygroundParams,
+  parseAuditParams,
+  parsePlaygroundParams,
+} from './admissionPlaces.ts'
+import { formatCompareParams, parseCompareParams } from './comparePlace.ts'
+import { formatExplorerParams, parseExplorerParams } from './explorerPlace.ts'
+import { formatListQuery, parseListQuery } from './listQuery.ts'
+import { formatLogParams, logTargetKey, parseLogParams } from './logPlace.ts'
+import { type AdmissionQuery, formatAdmissionQuery, parseAdmissionQuery } from './question.ts'
 import { contextRoute, encode, type Route } from './route.ts'
-import { coverageParams, parseViolation, policyParams, violationText, webhookParams } from './selections.ts'
+import { coverageParams, formatViolation, parseViolation, policyParams, webhookParams } from './selections.ts'
 
 export const defaultObjectTab = 'summary'
 export const defaultDiagnosticsTab = 'log'
@@ -39,18 +44,18 @@ const diagnostics: Route<{ readonly view: 'diagnostics'; readonly tab: string }>
   identity: () => 'diagnostics',
 }
 
-const questionParams = {
-  parse: (query: URLSearchParams) => ({ question: parseQuestion(query) }),
-  format: ({ question }: { readonly question: AdmissionQuestion }) => questionText(question),
+const admissionParams = {
+  parse: (query: URLSearchParams) => ({ question: parseAdmissionQuery(query) }),
+  format: ({ question }: { readonly question: AdmissionQuery }) => formatAdmissionQuery(question),
 }
 
 /** A legacy route to the Trace view, kept for existing links. It shares the Trace tab. */
 const pipeline: Route<{
   readonly view: 'pipeline'
   readonly context: string
-  readonly question: AdmissionQuestion
+  readonly question: AdmissionQuery
 }> = {
-  ...contextRoute('pipeline', questionParams),
+  ...contextRoute('pipeline', admissionParams),
   identity: ({ context }) => `${context} whatif`,
 }
 
@@ -60,8 +65,8 @@ function textParams<Field extends string>(fields: readonly Field[]) {
   return {
     parse: (query: URLSearchParams) =>
       ({ place: Object.fromEntries(fields.map(field => [field, query.get(field) ?? ''])) }) as Params,
-    format: ({ place }: Params) =>
-      searchText(Object.fromEntries(fields.map(field => [field, place[field] || null]))),
+    format: ({ place: params }: Params) =>
+      toQueryString(Object.fromEntries(fields.map(field => [field, params[field] || null]))),
   }
 }
 
@@ -76,10 +81,10 @@ const accessFields = [
   'cluster',
   'schema',
 ] as const
-export type AccessPlace = Readonly<Record<(typeof accessFields)[number], string>>
+export type AccessParams = Readonly<Record<(typeof accessFields)[number], string>>
 
 const networkFields = ['from', 'to', 'port', 'tab', 'cell', 'focus'] as const
-export type NetworkPlace = Readonly<Record<(typeof networkFields)[number], string>>
+export type NetworkParams = Readonly<Record<(typeof networkFields)[number], string>>
 
 /** The routes of all views. The view registry maps each one to its component. */
 export const routes = {
@@ -92,7 +97,7 @@ export const routes = {
   /** `namespace` is null for the context's default, and empty for all namespaces. `group` is a map group's ID. */
   map: contextRoute('map', {
     parse: query => ({ namespace: query.get('namespace'), group: query.get('group') ?? '' }),
-    format: ({ namespace, group }) => searchText({ namespace, group: group || null }),
+    format: ({ namespace, group }) => toQueryString({ namespace, group: group || null }),
   }),
   /** The list of releases if `name` is empty. */
   helm: contextRoute('helm', {
@@ -102,7 +107,7 @@ export const routes = {
       tab: query.get('tab') ?? '',
     }),
     format: ({ namespace, name, tab }) =>
-      searchText({ namespace: namespace || null, name: name || null, tab: tab || null }),
+      toQueryString({ namespace: namespace || null, name: name || null, tab: tab || null }),
     key: ({ namespace, name }) => (name === '' ? '' : `${namespace}/${name}`),
   }),
   events: contextRoute('events'),
@@ -118,28 +123,28 @@ export const routes = {
   drafts: contextRoute('drafts'),
   journal: contextRoute('journal'),
   /** The Trace view. */
-  whatif: contextRoute('whatif', questionParams),
+  whatif: contextRoute('whatif', admissionParams),
   pipeline,
   findings: contextRoute('findings', {
     parse: query => ({ finding: query.get('finding') ?? '' }),
     format: ({ finding }) => (finding === '' ? '' : `?${new URLSearchParams({ finding })}`),
   }),
   audit: contextRoute('audit', {
-    parse: query => ({ audit: parseAudit(query) }),
-    format: ({ audit }) => auditText(audit),
+    parse: query => ({ audit: parseAuditParams(query) }),
+    format: ({ audit }) => formatAuditParams(audit),
   }),
   scratchpad: contextRoute('scratchpad', {
-    parse: parseScratch,
-    format: ({ scratch, question }) => scratchText(scratch, question),
+    parse: parsePlaygroundParams,
+    format: ({ scratch, question }) => formatPlaygroundParams(scratch, question),
   }),
   explorer: contextRoute('explorer', {
     path: 'api',
-    parse: query => ({ place: parseExplorer(query) }),
-    format: ({ place }) => explorerText(place),
+    parse: query => ({ place: parseExplorerParams(query) }),
+    format: ({ place: params }) => formatExplorerParams(params),
   }),
   compare: contextRoute('compare', {
-    parse: query => ({ compare: parseCompare(query) }),
-    format: ({ compare }) => compareText(compare),
+    parse: query => ({ compare: parseCompareParams(query) }),
+    format: ({ compare }) => formatCompareParams(compare),
   }),
   edit: contextRoute('edit', {
     parse: query => ({ draft: query.get('draft') ?? '' }),
@@ -148,20 +153,20 @@ export const routes = {
   }),
   logs: contextRoute('logs', {
     parse: query => {
-      const place = parseLogPlace(query)
-      return place && { place }
+      const params = parseLogParams(query)
+      return params && { place: params }
     },
-    format: ({ place }) => logText(place),
-    key: ({ place }) => logTargetKey(place.target),
+    format: ({ place: params }) => formatLogParams(params),
+    key: ({ place: params }) => logTargetKey(params.target),
   }),
   list: contextRoute('list', {
     path: 'l',
     maxSegments: 3,
     parse: (query, segments) => {
       const resource = parseResource(segments)
-      return resource && { resource, query: parseQuery(query) }
+      return resource && { resource, query: parseListQuery(query) }
     },
-    format: ({ resource, query }) => resourcePath(resource) + queryText(query),
+    format: ({ resource, query }) => resourcePath(resource) + formatListQuery(query),
     key: ({ resource }) => resourceKey(resource),
   }),
   object: contextRoute('object', {
@@ -178,7 +183,7 @@ export const routes = {
       }
     },
     format: ({ ref, tab, violation }) =>
-      `${resourcePath(ref.resource)}/${[ref.namespace || '_', ref.name, tab].map(encode).join('/')}${violationText(violation)}`,
+      `${resourcePath(ref.resource)}/${[ref.namespace || '_', ref.name, tab].map(encode).join('/')}${formatViolation(violation)}`,
     key: ({ ref }) => refKey(ref),
   }),
 }
@@ -192,7 +197,7 @@ function resourcePath({ group, version, resource }: Resource): string {
 }
 
 /** A query string without the null values. */
-function searchText(values: Readonly<Record<string, string | null>>): string {
+function toQueryString(values: Readonly<Record<string, string | null>>): string {
   const query = new URLSearchParams(
     Object.entries(values).flatMap(([key, value]) => (value === null ? [] : [[key, value]])),
   )

@@ -2,7 +2,7 @@
 import type { PodSecurityViolation, PolicySelection, WebhookSelection } from '#shared/ipc/index.ts'
 
 /** A query string without the empty values. */
-function queryText(entries: readonly (readonly [string, string])[]): string {
+function toQueryString(entries: readonly (readonly [string, string])[]): string {
   const query = new URLSearchParams(entries.filter(([, value]) => value !== '').map(entry => [...entry]))
   return query.size === 0 ? '' : `?${query}`
 }
@@ -15,7 +15,7 @@ export const policyParams = {
   format: ({ selection }: { readonly selection?: PolicySelection | undefined }): string =>
     selection === undefined
       ? ''
-      : queryText([
+      : toQueryString([
           ['policy', selection.policy],
           ['binding', selection.binding],
           ...selection.rules.map(rule => ['rule', rule] as const),
@@ -30,7 +30,7 @@ export const webhookParams = {
   format: ({ selection }: { readonly selection?: WebhookSelection | undefined }): string =>
     selection === undefined
       ? ''
-      : queryText([
+      : toQueryString([
           ['webhook', selection.webhook],
           ['configuration', selection.configuration],
         ]),
@@ -43,14 +43,18 @@ export function parseViolation(query: URLSearchParams): {
   return level ? { violation: { level, checks: query.getAll('check') } } : {}
 }
 
-export function violationText(violation: PodSecurityViolation | undefined): string {
+export function formatViolation(violation: PodSecurityViolation | undefined): string {
   if (violation === undefined) return ''
-  return queryText([['level', violation.level], ...violation.checks.map(check => ['check', check] as const)])
+  return toQueryString([
+    ['level', violation.level],
+    ...violation.checks.map(check => ['check', check] as const),
+  ])
 }
 
 export const coverageParams = {
   parse: (query: URLSearchParams): { readonly namespace: string } => ({
     namespace: query.get('namespace') ?? '',
   }),
-  format: ({ namespace }: { readonly namespace: string }): string => queryText([['namespace', namespace]]),
+  format: ({ namespace }: { readonly namespace: string }): string =>
+    toQueryString([['namespace', namespace]]),
 }

@@ -1,5 +1,5 @@
 import { Button, Dialog, KeyHint, Section } from '#renderer/components/ui/index.ts'
-import { keysOf } from '#renderer/platform/keys/keymap.ts'
+import { getBoundKeys } from '#renderer/platform/keys/keymap.ts'
 import { type Shortcut, shortcutGroups } from '#renderer/platform/keys/shortcuts.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
@@ -7,7 +7,7 @@ import styles from './CheatSheet.module.css'
 
 /** Lists all shortcuts with their current key bindings. */
 export function CheatSheet({ onClose }: { readonly onClose: () => void }) {
-  const change = () => {
+  const openSettings = () => {
     onClose()
     navigate(addressOf.settings('shortcuts'))
   }
@@ -16,7 +16,7 @@ export function CheatSheet({ onClose }: { readonly onClose: () => void }) {
       title="Keyboard shortcuts"
       isWide
       onClose={onClose}
-      actions={<Button onPress={change}>Customize</Button>}
+      actions={<Button onPress={openSettings}>Customize</Button>}
       primary={{ text: 'Close', autoFocus: true, onPress: onClose }}
     >
       <div className={styles.columns}>
@@ -24,7 +24,7 @@ export function CheatSheet({ onClose }: { readonly onClose: () => void }) {
           <Section key={title} title={title}>
             <dl className={styles.list}>
               {shortcuts.map(shortcut => (
-                <Line key={shortcut.what} shortcut={shortcut} />
+                <ShortcutRow key={shortcut.description} shortcut={shortcut} />
               ))}
             </dl>
           </Section>
@@ -34,8 +34,8 @@ export function CheatSheet({ onClose }: { readonly onClose: () => void }) {
   )
 }
 
-function Line({ shortcut }: { readonly shortcut: Shortcut }) {
-  const keys = keysOf(shortcut, useSettings()?.shortcuts ?? {})
+function ShortcutRow({ shortcut }: { readonly shortcut: Shortcut }) {
+  const keys = getBoundKeys(shortcut, useSettings()?.shortcuts ?? {})
   return (
     <div className={styles.line}>
       <dt className={styles.keys}>
@@ -44,7 +44,7 @@ function Line({ shortcut }: { readonly shortcut: Shortcut }) {
           <KeyHint key={key} keys={key} isLiteral />
         ))}
       </dt>
-      <dd>{shortcut.what}</dd>
+      <dd>{shortcut.description}</dd>
     </div>
   )
 }

@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'react'
-import { endClosing, useClosing } from '#renderer/components/panels/closing.ts'
+import { clearCloseRequest, useCloseRequest } from '#renderer/components/panels/closing.ts'
 import { ConfirmDialog } from '#renderer/components/ui/index.ts'
 import {
   useContextEntry,
@@ -10,42 +10,42 @@ import {
 } from '#renderer/platform/live/index.ts'
 import { activeWork } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { closeContext } from './actions.ts'
 
 /** Handles a request to close a context. Asks for confirmation if that would stop active work. */
 export function CloseContext() {
-  const context = useClosing()
-  return context === null ? null : <Question key={context} context={context} />
+  const context = useCloseRequest()
+  return context === null ? null : <CloseConfirmation key={context} context={context} />
 }
 
-function Question({ context }: { readonly context: ContextId }) {
+function CloseConfirmation({ context }: { readonly context: ContextId }) {
   const name = useContextEntry(context)?.label ?? context
-  const running = useRunning(context)
-  const isQuiet = running?.length === 0
+  const workLabels = useActiveWorkLabels(context)
+  const isIdle = workLabels?.length === 0
   const close = () => {
-    endClosing()
+    clearCloseRequest()
     closeContext(context)
   }
   // biome-ignore lint/correctness/useExhaustiveDependencies: close once, when the context becomes idle
   useLayoutEffect(() => {
-    if (isQuiet) close()
-  }, [isQuiet])
-  if (running === null || isQuiet) return null
+    if (isIdle) close()
+  }, [isIdle])
+  if (workLabels === null || isIdle) return null
   return (
     <ConfirmDialog
       title={`Close ${name}?`}
-      onClose={endClosing}
+      onClose={clearCloseRequest}
       focusCancel
       primary={{ text: 'Close context', onPress: close }}
     >
-      <p>{`Closing the context stops ${running.join(', ')}.`}</p>
+      <p>{`Closing the context stops ${workLabels.join(', ')}.`}</p>
     </ConfirmDialog>
   )
 }
 
 /** Returns labels such as "2 terminals" for a context's active work. Null while loading. */
-function useRunning(context: ContextId): readonly string[] | null {
+function useActiveWorkLabels(context: ContextId): readonly string[] | null {
   const terminals = useTerminals()
   const forwards = useForwards()
   const transfers = useTransfers()
@@ -58,8 +58,8 @@ function useRunning(context: ContextId): readonly string[] | null {
     ['file transfer', active.transfers],
     ['running change', active.runs],
   ] as const
-  return kinds.flatMap(([word, all]) => {
-    const here = all.filter(each => each.context === context).length
-    return here === 0 ? [] : [counted(here, word)]
+  return kinds.flatMap(([noun, items]) => {
+    const count = items.filter(item => item.context === context).length
+    return count === 0 ? [] : [pluralize(count, noun)]
   })
 }

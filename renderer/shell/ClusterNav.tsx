@@ -11,7 +11,7 @@ import {
   Shapes,
 } from 'lucide-react'
 import { memo, type ReactNode, useState } from 'react'
-import { Button, FilterField, Icon, MeaningMark } from '#renderer/components/ui/index.ts'
+import { Button, FilterField, Icon, StatusIcon } from '#renderer/components/ui/index.ts'
 import {
   groupKinds,
   type KindGroup,
@@ -19,7 +19,7 @@ import {
   kindMatches,
   listKey,
   preferredKinds,
-  useListFacts,
+  useListStats,
 } from '#renderer/features/resources/index.ts'
 import {
   useDiscovery,
@@ -28,15 +28,15 @@ import {
   useSettings,
   useSnapshot,
 } from '#renderer/platform/live/index.ts'
-import { type Address, firstListOf } from '#renderer/routing/index.ts'
+import { type Address, getDefaultListUrl } from '#renderer/routing/index.ts'
 import type { Discovery } from '#shared/ipc/index.ts'
 import { kindInfo, type NavGroup, navGroups } from '#shared/kinds/index.ts'
 import type { ContextId, ResourceInfo } from '#shared/kube/index.ts'
 import { pluralOf } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { togglePin } from './actions.ts'
 import styles from './ClusterNav.module.css'
-import { runningForwards } from './dock/dockTitles.ts'
+import { countActiveForwards } from './dock/dockTitles.ts'
 import { showInDock } from './dock/useDockKeeping.ts'
 import { Count, NavItem } from './NavItem.tsx'
 import { ambiguousGroup, joinParts } from './tabTitles.ts'
@@ -50,7 +50,7 @@ export interface ClusterNavProps {
 /** The sidebar: registered views, pinned kinds, and every kind from discovery. */
 export const ClusterNav = memo(function ClusterNav({ context, address }: ClusterNavProps) {
   const discovery = useDiscovery(context)
-  const forwards = runningForwards(useForwards())
+  const forwardCount = countActiveForwards(useForwards())
   return (
     <nav className={styles.nav} aria-label="Cluster">
       <ul>
@@ -73,7 +73,7 @@ export const ClusterNav = memo(function ClusterNav({ context, address }: Cluster
             <button type="button" className={styles.link} onClick={() => showInDock('forwards')}>
               <Cable aria-hidden="true" />
               <span className={styles.text}>Port forwards</span>
-              {forwards > 0 && <Count value={forwards} />}
+              {forwardCount > 0 && <Count value={forwardCount} />}
             </button>
           </li>
         </Group>
@@ -117,7 +117,7 @@ function Resources(props: ResourcesProps) {
   const kinds = preferredKinds(discovery.resources)
   const pinned = (useSettings()?.pinned ?? []).flatMap(key => kinds.find(kind => kindKey(kind) === key) ?? [])
   const groups = groupKinds(kinds.filter(kind => kindMatches(kind, filter)))
-  const custom = groups.filter(({ title }) => !navGroups.some(builtIn => builtIn === title))
+  const customGroups = groups.filter(({ title }) => !navGroups.some(builtIn => builtIn === title))
   // Connection errors are shown above the view instead.
   const failures = useSession(context)?.phase === 'ready' ? discovery.failures : []
   const hasCurrent = (group: KindGroup) =>
@@ -132,16 +132,20 @@ function Resources(props: ResourcesProps) {
   return (
     <>
       <div className={styles.filter}>
-        <FilterField label="Filter kinds" value={filter} onChange={setFilter} takesSlash={false} />
+        <FilterField label="Filter kinds" value={filter} onChange={setFilter} hasShortcut={false} />
       </div>
       <ul>
         {!isFiltered &&
           pinned.map(kind => <KindItem key={kindKey(kind)} {...props} kind={kind} icon={iconOf(kind)} />)}
         {matchesHelm && <Entries group="Resources" context={context} address={address} />}
-        {groups.filter(group => !custom.includes(group) && group.title !== 'More').map(renderGroup)}
-        {custom.length > 0 && (
-          <Group title="Custom resources" hasCurrent={custom.some(hasCurrent)} isForcedOpen={isFiltered}>
-            {custom.map(renderGroup)}
+        {groups.filter(group => !customGroups.includes(group) && group.title !== 'More').map(renderGroup)}
+        {customGroups.length > 0 && (
+          <Group
+            title="Custom resources"
+            hasCurrent={customGroups.some(hasCurrent)}
+            isForcedOpen={isFiltered}
+          >
+            {customGroups.map(renderGroup)}
           </Group>
         )}
         {groups.filter(group => group.title === 'More').map(renderGroup)}
@@ -150,7 +154,7 @@ function Resources(props: ResourcesProps) {
       {failures.length > 0 && (
         <details className={styles.note}>
           <summary>
-            <MeaningMark meaning="warning" /> {`${counted(failures.length, 'API')} unavailable`}
+            <StatusIcon meaning="warning" /> {`${pluralize(failures.length, 'API')} unavailable`}
           </summary>
           {failures.map(({ groupVersion, error }) => (
             <p key={groupVersion}>{`Discovery failed for ${groupVersion}: ${error.message}`}</p>
@@ -196,25 +200,25 @@ interface KindItemProps extends ResourcesProps {
 
 function KindItem({ kind, icon, context, address, discovery }: KindItemProps) {
   const key = kindKey(kind)
-  const facts = useListFacts(listKey(context, key))
+  const stats = useListStats(listKey(context, key))
   const isPinned = useSettings()?.pinned.includes(key) ?? false
   const isCurrent = isCurrentKind(kind, address)
   const status = useSnapshot(context)?.status
   const title = joinParts(pluralOf(kind), ambiguousGroup(discovery.resources, kind))
-  const hasCount = facts !== null && facts.contexts <= 1 && facts.liveness.state !== 'absent'
+  const hasCount = stats !== null && stats.contexts <= 1 && stats.liveness.state !== 'absent'
   return (
     <NavItem
       context={context}
-      href={firstListOf(context, kind)}
+      href={getDefaultListUrl(context, kind)}
       title={title}
       icon={icon}
-      isMissing={status?.phase === 'ready' && !status.held.includes(key)}
+      isMissing={status?.phase === 'ready' && !status.resources.includes(key)}
       isCurrent={isCurrent}
-      badge={hasCount && <Count value={facts.total} />}
+      badge={hasCount && <Count value={stats.total} />}
     >
       {isCurrent && (
         <Button
-          look="quiet"
+          variant="quiet"
           label={isPinned ? `Unpin ${title}` : `Pin ${title}`}
           isPressed={isPinned}
           onPress={() => togglePin(key)}

@@ -6,29 +6,29 @@ import {
   Icon,
   keyLabel,
   type Meaning,
-  MeaningMark,
   type MenuEntry,
-  PointMenu,
+  PopupMenu,
+  StatusIcon,
   Tooltip,
 } from '#renderer/components/ui/index.ts'
 import { type Address, addressOf, navigate } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { ask } from './actions.ts'
+import { callContextMethod } from './actions.ts'
 import styles from './ContextRail.module.css'
-import { moveOnRail, type RailPlace, useRail } from './rail.ts'
-import { tileWords } from './railWords.ts'
-import { addressOfContext } from './tabStore.ts'
+import { moveOnRail, type RailItem, useRail } from './rail.ts'
+import { getTileStatus } from './railWords.ts'
+import { getContextUrl } from './tabStore.ts'
 import { joinParts } from './tabTitles.ts'
 
 /** Open contexts as tiles, with home above and settings below. */
 export const ContextRail = memo(function ContextRail({ current }: { readonly current: Address }) {
-  const places = useRail()
-  const tiles = useRef<HTMLUListElement>(null)
+  const items = useRail()
+  const tilesRef = useRef<HTMLUListElement>(null)
   const context = 'context' in current ? current.context : null
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll the active context into view when it changes
   useEffect(() => {
-    tiles.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' })
-  }, [context, places.length])
+    tilesRef.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' })
+  }, [context, items.length])
   return (
     <nav className={styles.rail} aria-label="Contexts">
       <RailButton
@@ -37,11 +37,11 @@ export const ContextRail = memo(function ContextRail({ current }: { readonly cur
         onPress={() => navigate(addressOf.contexts())}
         icon="home"
       />
-      <div className={styles.line} />
-      <ul className={styles.tiles} ref={tiles}>
-        {places.map((place, index) => (
-          <li key={place.context}>
-            <Tile place={place} index={index} places={places} isCurrent={context === place.context} />
+      <div className={styles.divider} />
+      <ul className={styles.tiles} ref={tilesRef}>
+        {items.map((item, index) => (
+          <li key={item.context}>
+            <Tile item={item} index={index} items={items} isCurrent={context === item.context} />
           </li>
         ))}
       </ul>
@@ -79,27 +79,27 @@ function RailButton({ label, isCurrent, icon, onPress }: RailButtonProps) {
 }
 
 interface TileProps {
-  readonly place: RailPlace
+  readonly item: RailItem
   readonly index: number
-  readonly places: readonly RailPlace[]
+  readonly items: readonly RailItem[]
   readonly isCurrent: boolean
 }
 
 /** A custom MIME type, so that only context tiles can be dropped. */
 const dragType = 'application/x-gatehouse-context'
 
-function Tile({ place, index, places, isCurrent }: TileProps) {
-  const { context, session, entry } = place
+function Tile({ item, index, items, isCurrent }: TileProps) {
+  const { context, session, entry } = item
   const name = entry?.label ?? context
   const fullName = entry === null || entry.name === entry.shortName ? '' : entry.name
-  const [menuAt, setMenuAt] = useState<{ readonly x: number; readonly y: number } | null>(null)
-  const [isTarget, setIsTarget] = useState(false)
-  const { state, badge } = tileWords(session, entry)
+  const [menuPosition, setMenuPosition] = useState<{ readonly x: number; readonly y: number } | null>(null)
+  const [isDropTarget, setIsDropTarget] = useState(false)
+  const { state, badge } = getTileStatus(session, entry)
   const problems = useProblemBadge(context)
   const move = (to: number) => {
-    const count = places.length
+    const count = items.length
     if (to < 0 || to >= count) return
-    moveOnRail(contextsOf(places), context, to)
+    moveOnRail(getContextIds(items), context, to)
     announce(`Moved ${name} to position ${to + 1} of ${count}`)
   }
   const close = () => requestClose(context)
@@ -113,9 +113,9 @@ function Tile({ place, index, places, isCurrent }: TileProps) {
   }
   const onDrop = (event: DragEvent) => {
     event.preventDefault()
-    setIsTarget(false)
+    setIsDropTarget(false)
     const dragged = event.dataTransfer.getData(dragType)
-    if (dragged !== '') moveOnRail(contextsOf(places), dragged, index)
+    if (dragged !== '') moveOnRail(getContextIds(items), dragged, index)
   }
   const hint = index < 9 ? keyLabel(`Mod ${index + 1}`) : ''
   return (
@@ -126,49 +126,49 @@ function Tile({ place, index, places, isCurrent }: TileProps) {
           fullName,
           state,
           problems?.text ?? '',
-          entry?.isProtected ? 'read-only' : '',
+          entry?.isReadOnly ? 'read-only' : '',
           hint,
         )}
       >
         <button
           type="button"
-          className={tileClass(session !== null, isCurrent, isTarget)}
-          data-context-colour={entry?.colour ?? 0}
+          className={tileClass(session !== null, isCurrent, isDropTarget)}
+          data-context-colour={entry?.color ?? 0}
           aria-label={session?.phase === 'ready' && badge === null ? name : `${name}, ${state}`}
           aria-description={problems?.text}
           aria-current={isCurrent ? 'true' : undefined}
           draggable
-          onClick={() => navigate(addressOfContext(context))}
+          onClick={() => navigate(getContextUrl(context))}
           onAuxClick={event => event.button === 1 && close()}
           onContextMenu={event => {
             event.preventDefault()
-            setMenuAt(menuPlace(event.currentTarget))
+            setMenuPosition(getMenuPosition(event.currentTarget))
           }}
           onKeyDown={onKeyDown}
           onDragStart={event => event.dataTransfer.setData(dragType, context)}
           onDragOver={event => {
             if (!event.dataTransfer.types.includes(dragType)) return
             event.preventDefault()
-            setIsTarget(true)
+            setIsDropTarget(true)
           }}
-          onDragLeave={() => setIsTarget(false)}
+          onDragLeave={() => setIsDropTarget(false)}
           onDrop={onDrop}
         >
           {entry?.initials ?? '?'}
           <TileBadge connection={badge} problems={problems} />
-          {entry?.isProtected && (
+          {entry?.isReadOnly && (
             <span className={styles.lock}>
               <Icon name="lock" />
             </span>
           )}
         </button>
       </Tooltip>
-      {menuAt !== null && (
-        <PointMenu
+      {menuPosition !== null && (
+        <PopupMenu
           label={`Actions for context ${name}`}
-          at={menuAt}
-          entries={menuEntries(place, index, places.length, move, close)}
-          onClose={() => setMenuAt(null)}
+          position={menuPosition}
+          entries={menuEntries(item, index, items.length, move, close)}
+          onClose={() => setMenuPosition(null)}
         />
       )}
     </>
@@ -185,7 +185,7 @@ function TileBadge({ connection, problems }: TileBadgeProps) {
   if (connection !== null)
     return (
       <span className={styles.badge}>
-        <MeaningMark meaning={connection} />
+        <StatusIcon meaning={connection} />
       </span>
     )
   if (problems === null) return null
@@ -196,25 +196,25 @@ function TileBadge({ connection, problems }: TileBadgeProps) {
   )
 }
 
-const contextsOf = (places: readonly RailPlace[]): readonly ContextId[] =>
-  places.map(({ context }) => context)
+const getContextIds = (items: readonly RailItem[]): readonly ContextId[] =>
+  items.map(({ context }) => context)
 
-function tileClass(isOpen: boolean, isCurrent: boolean, isTarget: boolean): string {
+function tileClass(isOpen: boolean, isCurrent: boolean, isDropTarget: boolean): string {
   const parts = [styles.tile, styles.context]
   if (!isOpen) parts.push(styles.closed)
   if (isCurrent) parts.push(styles.current)
-  if (isTarget) parts.push(styles.target)
+  if (isDropTarget) parts.push(styles.dropTarget)
   return parts.join(' ')
 }
 
 /** Anchors the menu to the tile, because the Menu key provides no pointer position. */
-function menuPlace(tile: HTMLElement): { readonly x: number; readonly y: number } {
+function getMenuPosition(tile: HTMLElement): { readonly x: number; readonly y: number } {
   const { right, top } = tile.getBoundingClientRect()
   return { x: right + 4, y: top }
 }
 
 function menuEntries(
-  { context, session }: RailPlace,
+  { context, session }: RailItem,
   index: number,
   count: number,
   move: (to: number) => void,
@@ -223,10 +223,10 @@ function menuEntries(
   const retry: MenuEntry = {
     id: 'retry',
     label: 'Reconnect',
-    run: () => ask('contexts.retry', context),
+    run: () => callContextMethod('contexts.retry', context),
   }
   return [
-    { id: 'go', label: 'Switch to context', run: () => navigate(addressOfContext(context)) },
+    { id: 'go', label: 'Switch to context', run: () => navigate(getContextUrl(context)) },
     ...(session === null ? [] : [retry]),
     { id: 'up', label: 'Move up', keys: 'Alt ↑', isDisabled: index === 0, run: () => move(index - 1) },
     {

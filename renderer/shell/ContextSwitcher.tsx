@@ -5,9 +5,9 @@ import { navigate } from '#renderer/routing/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import { useRail } from './rail.ts'
-import { tileWords } from './railWords.ts'
+import { getTileStatus } from './railWords.ts'
 import styles from './TopBar.module.css'
-import { addressOfContext } from './tabStore.ts'
+import { getContextUrl } from './tabStore.ts'
 
 export interface ContextSwitcherProps {
   readonly context: ContextId
@@ -17,30 +17,30 @@ export interface ContextSwitcherProps {
 /** The name of the current context. Its menu lists the open contexts, then the most recently used. */
 export function ContextSwitcher({ context, onOpen }: ContextSwitcherProps): ReactNode {
   const current = useContextEntry(context)
-  const open = useRail().filter(({ session }) => session !== null)
-  const states = new Map(open.map(place => [place.context, tileWords(place.session, place.entry).state]))
-  const closed = (useContextList()?.contexts ?? [])
+  const openItems = useRail().filter(({ session }) => session !== null)
+  const states = new Map(openItems.map(item => [item.context, getTileStatus(item.session, item.entry).state]))
+  const closedEntries = (useContextList()?.contexts ?? [])
     .filter(({ id }) => !states.has(id))
     .sort((a, b) => (b.lastOpened ?? 0) - (a.lastOpened ?? 0))
   return (
     <SearchSelect
       label="Switch context"
-      noneText=""
+      placeholder=""
       value={context}
-      options={[...open.flatMap(({ entry }) => entry ?? []), ...closed].map(entry => ({
+      options={[...openItems.flatMap(({ entry }) => entry ?? []), ...closedEntries].map(entry => ({
         id: entry.id,
         label: entry.label,
         content: <ContextName entry={entry} />,
         detail: states.get(entry.id) ?? (entry.label === entry.shortName ? (entry.subtitle ?? '') : ''),
-        words: [entry.name.toLowerCase()],
+        aliases: [entry.name.toLowerCase()],
       }))}
       onChange={id => {
-        const entry = closed.find(each => each.id === id)
-        if (entry === undefined) navigate(addressOfContext(id))
+        const entry = closedEntries.find(candidate => candidate.id === id)
+        if (entry === undefined) navigate(getContextUrl(id))
         else onOpen(entry)
       }}
       trigger={
-        <Button look="quiet">
+        <Button variant="quiet">
           <span className={styles.title} title={visibleText(current?.name ?? context)}>
             <strong className={styles.name}>{current?.shortName ?? context}</strong>
             <span className={styles.subtitle}>{current?.subtitle}</span>

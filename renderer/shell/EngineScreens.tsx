@@ -3,7 +3,7 @@ import { useSettingsProblem } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 
 /** Replaces the whole UI if the engine rejects this page's connection. */
-export function EngineRefused() {
+export function InvalidLinkScreen() {
   return (
     <EmptyState
       meaning="warning"
@@ -20,7 +20,7 @@ export function EngineRefused() {
 }
 
 /** Shown while the engine is disconnected. */
-export function EngineLost({ since }: { readonly since: number }) {
+export function DisconnectedBanner({ since }: { readonly since: number }) {
   return (
     <Banner meaning="bad">
       <strong>Lost the connection to the Gatehouse backend</strong> <Age since={since} /> ago. Data may be out

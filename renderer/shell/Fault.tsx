@@ -4,33 +4,33 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { errorMessage } from '#shared/errors/index.ts'
 
-interface FaultProps {
+interface ErrorBoundaryProps {
   readonly children: ReactNode
   /** True for the boundary around the whole app. */
-  readonly isWhole?: boolean
+  readonly isRoot?: boolean
 }
 
-interface FaultState {
+interface ErrorBoundaryState {
   readonly message: string | null
 }
 
 /** Catches render errors in a view, displays them and logs them. */
-export class Fault extends Component<FaultProps, FaultState> {
-  override state: FaultState = { message: null }
+export class ErrorBoundary extends Component<ErrorBoundaryProps, ErrorBoundaryState> {
+  override state: ErrorBoundaryState = { message: null }
 
-  static getDerivedStateFromError(error: unknown): FaultState {
+  static getDerivedStateFromError(error: unknown): ErrorBoundaryState {
     return { message: errorMessage(error) }
   }
 
   override componentDidCatch(error: unknown): void {
-    reportFault(error)
+    reportRendererError(error)
   }
 
   override render(): ReactNode {
     const { message } = this.state
     if (message === null) return this.props.children
-    if (this.props.isWhole)
-      return <WholeFault message={message} show={() => this.setState({ message: null })} />
+    if (this.props.isRoot)
+      return <RootErrorScreen message={message} onRetry={() => this.setState({ message: null })} />
     return (
       <EmptyState
         meaning="bad"
@@ -43,10 +43,10 @@ export class Fault extends Component<FaultProps, FaultState> {
   }
 }
 
-function WholeFault({ message, show }: { readonly message: string; readonly show: () => void }) {
-  const leave = () => {
+function RootErrorScreen({ message, onRetry }: { readonly message: string; readonly onRetry: () => void }) {
+  const goToContexts = () => {
     navigate(addressOf.contexts())
-    show()
+    onRetry()
   }
   return (
     <EmptyState
@@ -56,8 +56,8 @@ function WholeFault({ message, show }: { readonly message: string; readonly show
       causes={[message]}
       actions={
         <>
-          <Button onPress={show}>Retry</Button>
-          <Button onPress={leave}>All contexts</Button>
+          <Button onPress={onRetry}>Retry</Button>
+          <Button onPress={goToContexts}>All contexts</Button>
         </>
       }
     />
@@ -65,7 +65,7 @@ function WholeFault({ message, show }: { readonly message: string; readonly show
 }
 
 /** Writes a renderer error to the main process's log. */
-export function reportFault(error: unknown): void {
+export function reportRendererError(error: unknown): void {
   const message = errorMessage(error).slice(0, 2000)
   const stack = (error instanceof Error ? (error.stack ?? '') : '').slice(0, 20_000)
   engine.call('diagnostics.report', { message, stack }).catch(() => {

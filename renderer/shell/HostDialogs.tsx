@@ -18,21 +18,21 @@ import { viewOf } from './viewRegistry.ts'
 
 interface LinkDialogProps {
   readonly outcome: Extract<LinkOutcome, { readonly type: 'ask' }>
-  readonly open: (entry: ContextEntry) => void
+  readonly onOpen: (entry: ContextEntry) => void
   readonly onClose: () => void
 }
 
 /** Asks for confirmation before an external link opens a context. */
-export function LinkDialog({ outcome, open, onClose }: LinkDialogProps) {
+export function LinkDialog({ outcome, onOpen, onClose }: LinkDialogProps) {
   const { candidates, address } = outcome
-  const [chosen, choose] = useState(candidates[0]?.id ?? '')
-  const entry = candidates.find(({ id }) => id === chosen)
+  const [selectedId, setSelectedId] = useState(candidates[0]?.id ?? '')
+  const entry = candidates.find(({ id }) => id === selectedId)
   if (entry === undefined) return null
   const accept = () => {
     onClose()
     navigate(formatAddress('context' in address ? { ...address, context: entry.id } : address))
-    if (entry.problem !== undefined || entry.needsConsent) open(entry)
-    else openQuietly(entry)
+    if (entry.problem !== undefined || entry.needsConsent) onOpen(entry)
+    else openWithoutPrompt(entry)
   }
   return (
     <ConfirmDialog
@@ -55,28 +55,28 @@ export function LinkDialog({ outcome, open, onClose }: LinkDialogProps) {
               id,
               label: `${visibleText(name)} · ${visibleText(server)}`,
             }))}
-            value={chosen}
-            onChange={choose}
+            value={selectedId}
+            onChange={setSelectedId}
           />
         )}
-        <DefinitionList items={factsOf(entry, placeWords(address))} />
+        <DefinitionList items={getLinkDetails(entry, describeDestination(address))} />
         <p className="hint-text">If you did not open this link yourself, select Cancel.</p>
       </div>
     </ConfirmDialog>
   )
 }
 
-function factsOf(entry: ContextEntry, place: string) {
+function getLinkDetails(entry: ContextEntry, destination: string) {
   return [
     { term: 'Context', description: <strong>{visibleText(entry.name)}</strong> },
     { term: 'API server', description: <code>{visibleText(entry.server || 'none')}</code> },
     { term: 'Source', description: <code>{visibleText(entry.source)}</code> },
-    { term: 'Destination', description: visibleText(place) },
-    ...(entry.isProtected ? [{ term: 'Mode', description: 'read-only' }] : []),
+    { term: 'Destination', description: visibleText(destination) },
+    ...(entry.isReadOnly ? [{ term: 'Mode', description: 'read-only' }] : []),
   ]
 }
 
-function placeWords(address: LinkDialogProps['outcome']['address']): string {
+function describeDestination(address: LinkDialogProps['outcome']['address']): string {
   switch (address.view) {
     case 'list':
       return address.query.namespaces.length === 0
@@ -95,12 +95,12 @@ function placeWords(address: LinkDialogProps['outcome']['address']): string {
   }
 }
 
-function openQuietly(entry: ContextEntry): void {
+function openWithoutPrompt(entry: ContextEntry): void {
   engine.call('contexts.open', { context: entry.id }).catch(announceError)
 }
 
 /** Shown if a link refers to an unknown view or context. */
-export function NowhereDialog({
+export function BrokenLinkDialog({
   name,
   onClose,
 }: {
@@ -140,8 +140,8 @@ export function AddFilesDialog({
     try {
       await addKubeconfigs(paths)
       onClose()
-    } catch (problem) {
-      setError(errorBody(problem).message)
+    } catch (cause) {
+      setError(errorBody(cause).message)
     }
   }
   return (

@@ -1,20 +1,20 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { announceError } from '#renderer/components/ui/index.ts'
-import { openDump } from '#renderer/features/contexts/index.ts'
+import { openSnapshot } from '#renderer/features/contexts/index.ts'
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
 import { useContextList, useSessions, useStream } from '#renderer/platform/live/index.ts'
 import { navigate } from '#renderer/routing/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
 import type { ContextEntry, HostRequest } from '#shared/ipc/index.ts'
-import { followLink, type LinkOutcome } from './deepLinks.ts'
-import { AddFilesDialog, LinkDialog, NowhereDialog, OpenFailedDialog } from './HostDialogs.tsx'
+import { type LinkOutcome, resolveLink } from './deepLinks.ts'
+import { AddFilesDialog, BrokenLinkDialog, LinkDialog, OpenFailedDialog } from './HostDialogs.tsx'
 import { type CommandTargets, useCommands } from './useCommands.ts'
 
 export interface HostRequestsProps extends CommandTargets {
-  readonly open: (entry: ContextEntry) => void
+  readonly onOpen: (entry: ContextEntry) => void
 }
 
-type Unasked = Exclude<HostRequest, { readonly type: 'command' }>
+type OpenRequest = Exclude<HostRequest, { readonly type: 'command' }>
 
 /**
  * Handles requests from the desktop host. Menu commands run immediately. Links and files are handled one at a
@@ -23,31 +23,31 @@ type Unasked = Exclude<HostRequest, { readonly type: 'command' }>
 export function HostRequests(props: HostRequestsProps) {
   const { value } = useStream('host.requests', isDesktop() ? {} : null)
   const run = useCommands(props)
-  const done = useRef(new Set<number>())
-  useNetworkReturn()
+  const handledIds = useRef(new Set<number>())
+  useReconnectWhenOnline()
   useEffect(() => {
     for (const request of value ?? []) {
-      if (request.type !== 'command' || done.current.has(request.id)) continue
-      done.current.add(request.id)
-      answered(request.id)
+      if (request.type !== 'command' || handledIds.current.has(request.id)) continue
+      handledIds.current.add(request.id)
+      acknowledge(request.id)
       run(request.command)
     }
   }, [value, run])
-  const waiting = value?.find((request): request is Unasked => request.type !== 'command')
-  if (waiting === undefined) return null
-  return waiting.type === 'link' ? (
-    <LinkRequest key={waiting.id} request={waiting} open={props.open} />
+  const pending = value?.find((request): request is OpenRequest => request.type !== 'command')
+  if (pending === undefined) return null
+  return pending.type === 'link' ? (
+    <LinkRequest key={pending.id} request={pending} onOpen={props.onOpen} />
   ) : (
-    <FilesRequest key={waiting.id} request={waiting} />
+    <FilesRequest key={pending.id} request={pending} />
   )
 }
 
-function answered(id: number): void {
+function acknowledge(id: number): void {
   engine.call('host.answered', { id }).catch(announceError)
 }
 
 /** Notifies the main process when the network is back, so that it reconnects immediately. */
-function useNetworkReturn(): void {
+function useReconnectWhenOnline(): void {
   useEffect(() => {
     const onOnline = () => {
       // Safe to ignore: the page already shows a banner if the engine is unreachable.
@@ -60,41 +60,41 @@ function useNetworkReturn(): void {
 
 interface LinkRequestProps {
   readonly request: Extract<HostRequest, { readonly type: 'link' }>
-  readonly open: (entry: ContextEntry) => void
+  readonly onOpen: (entry: ContextEntry) => void
 }
 
-function LinkRequest({ request, open }: LinkRequestProps) {
+function LinkRequest({ request, onOpen }: LinkRequestProps) {
   const list = useContextList()
   const sessions = useSessions()
   const [outcome, setOutcome] = useState<LinkOutcome | null>(null)
   const isDone = useRef(false)
-  const close = useCallback(() => answered(request.id), [request.id])
+  const close = useCallback(() => acknowledge(request.id), [request.id])
   useEffect(() => {
     // Resolve only once, so that the dialog stays open if the context opens in the meantime.
     if (list === null || sessions === null || isDone.current) return
     isDone.current = true
     const isOpen = (id: string) => sessions.some(({ context, phase }) => context === id && phase !== 'closed')
-    const decided = followLink(request.address, list.contexts, isOpen)
-    setOutcome(decided)
-    if (decided.type !== 'go') return
-    navigate(decided.address)
+    const resolved = resolveLink(request.route, list.contexts, isOpen)
+    setOutcome(resolved)
+    if (resolved.type !== 'go') return
+    navigate(resolved.address)
     close()
-  }, [list, sessions, request.address, close])
+  }, [list, sessions, request.route, close])
   if (outcome === null || outcome.type === 'go') return null
-  if (outcome.type === 'nowhere') return <NowhereDialog name={outcome.name} onClose={close} />
-  return <LinkDialog outcome={outcome} open={open} onClose={close} />
+  if (outcome.type === 'nowhere') return <BrokenLinkDialog name={outcome.name} onClose={close} />
+  return <LinkDialog outcome={outcome} onOpen={onOpen} onClose={close} />
 }
 
 function FilesRequest({ request }: { readonly request: Extract<HostRequest, { readonly type: 'files' }> }) {
-  const { id, paths, as } = request
+  const { id, paths, contentType } = request
   const [failure, setFailure] = useState<string | null>(null)
   const isStarted = useRef(false)
-  const close = useCallback(() => answered(id), [id])
+  const close = useCallback(() => acknowledge(id), [id])
   useEffect(() => {
-    if (as !== 'objects' || isStarted.current) return
+    if (contentType !== 'objects' || isStarted.current) return
     isStarted.current = true
-    openDump(paths).then(close, (error: unknown) => setFailure(errorBody(error).message))
-  }, [as, paths, close])
-  if (as === 'kubeconfig') return <AddFilesDialog paths={paths} onClose={close} />
+    openSnapshot(paths).then(close, (error: unknown) => setFailure(errorBody(error).message))
+  }, [contentType, paths, close])
+  if (contentType === 'kubeconfig') return <AddFilesDialog paths={paths} onClose={close} />
   return failure === null ? null : <OpenFailedDialog message={failure} onClose={close} />
 }

@@ -1,13 +1,13 @@
 import type { LucideIcon } from 'lucide-react'
 import { type ComponentProps, memo, type ReactNode } from 'react'
 import { useProblemBadge } from '#renderer/components/problems/badge.ts'
-import { MeaningMark } from '#renderer/components/ui/index.ts'
+import { StatusIcon } from '#renderer/components/ui/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { navigate } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import styles from './ClusterNav.module.css'
 import type { FindingBadge } from './findingBadge.ts'
-import { keepTabOpen, lastAddress } from './tabStore.ts'
+import { getLastUrl, keepTabOpen } from './tabStore.ts'
 import { useFindingBadge } from './useFindingBadge.ts'
 import type { BadgeProps } from './viewRegistry.ts'
 
@@ -27,7 +27,7 @@ export function ViewLink({ context, href, isCurrent, ...props }: ViewLinkProps) 
       onClick={event => {
         if (event.ctrlKey || event.metaKey || event.shiftKey) return
         event.preventDefault()
-        navigate(lastAddress(context, href))
+        navigate(getLastUrl(context, href))
       }}
       onDoubleClick={() => keepTabOpen(context)}
     />
@@ -90,7 +90,7 @@ function StatusBadge({ badge }: { readonly badge: FindingBadge | null }) {
   if (badge === null) return null
   return (
     <span className={styles.badge} title={badge.text}>
-      {badge.meaning !== undefined && <MeaningMark meaning={badge.meaning} />}
+      {badge.meaning !== undefined && <StatusIcon meaning={badge.meaning} />}
       <span aria-hidden="true">{badge.count}</span>
       <span className="visually-hidden">{badge.text}</span>
     </span>

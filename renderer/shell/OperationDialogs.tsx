@@ -1,5 +1,5 @@
 import { lazy, Suspense } from 'react'
-import { closeOperation, useOperationQuestion } from '#renderer/components/panels/operationQuestion.ts'
+import { closeOperation, useOperationDialog } from '#renderer/components/panels/operationQuestion.ts'
 
 const OperationDialog = lazy(async () => ({
   default: (await import('#renderer/features/operations/index.ts')).OperationDialog,
@@ -7,11 +7,11 @@ const OperationDialog = lazy(async () => ({
 
 /** Shows the dialog for the requested operation. */
 export function OperationDialogs() {
-  const asked = useOperationQuestion()
-  if (asked === null) return null
+  const request = useOperationDialog()
+  if (request === null) return null
   return (
     <Suspense fallback={null}>
-      <OperationDialog asked={asked} onClose={closeOperation} />
+      <OperationDialog request={request} onClose={closeOperation} />
     </Suspense>
   )
 }

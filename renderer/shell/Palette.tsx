@@ -1,12 +1,12 @@
 import { type KeyboardEvent, type SyntheticEvent, useEffect, useId } from 'react'
 import { Dialog, Modal, ModalOverlay } from 'react-aria-components'
-import { Icon, KeyHint, overlayPlace } from '#renderer/components/ui/index.ts'
+import { getPortalProps, Icon, KeyHint } from '#renderer/components/ui/index.ts'
 import { currentAddress } from '#renderer/routing/index.ts'
 import { findDenials } from '#shared/admission/trace/denials.ts'
 import styles from './Palette.module.css'
 import type { PaletteItem } from './palette.ts'
 import { SearchStatus } from './SearchStatus.tsx'
-import { callForView } from './useFocusAsLeft.ts'
+import { requestViewFocus } from './useFocusAsLeft.ts'
 import { usePalette } from './usePalette.ts'
 import type { PaletteSource } from './usePaletteItems.ts'
 
@@ -18,7 +18,7 @@ export interface PaletteProps extends PaletteSource {
 export function Palette({ onClose, ...source }: PaletteProps) {
   return (
     <ModalOverlay
-      {...overlayPlace()}
+      {...getPortalProps()}
       className={styles.backdrop ?? ''}
       isOpen
       isDismissable
@@ -36,19 +36,19 @@ export function Palette({ onClose, ...source }: PaletteProps) {
 function Search({ onClose, ...source }: PaletteProps) {
   const id = useId()
   const run = (item: PaletteItem) => {
-    const before = currentAddress()
+    const previousAddress = currentAddress()
     onClose()
     item.run()
-    if (currentAddress() !== before || /^(Views|Kinds|Objects)$/.test(item.group)) callForView()
+    if (currentAddress() !== previousAddress || /^(Views|Kinds|Objects)$/.test(item.group)) requestViewFocus()
   }
   const palette = usePalette(source, run)
-  const { text, items: shown, selected: current } = palette
+  const { text, items, selected: selectedIndex } = palette
   useEffect(() => {
-    document.getElementById(`${id}${current}`)?.scrollIntoView({ block: 'nearest' })
-  }, [id, current])
+    document.getElementById(`${id}${selectedIndex}`)?.scrollIntoView({ block: 'nearest' })
+  }, [id, selectedIndex])
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.key === 'ArrowDown') palette.select(Math.min(current + 1, shown.length - 1))
-    else if (event.key === 'ArrowUp') palette.select(Math.max(current - 1, 0))
+    if (event.key === 'ArrowDown') palette.select(Math.min(selectedIndex + 1, items.length - 1))
+    else if (event.key === 'ArrowUp') palette.select(Math.max(selectedIndex - 1, 0))
     else if (event.key === 'Enter') palette.submit()
     else return
     event.preventDefault()
@@ -68,9 +68,9 @@ function Search({ onClose, ...source }: PaletteProps) {
           className={styles.input}
           role="combobox"
           aria-label="Search objects, run a command, or paste an error"
-          aria-expanded={shown.length > 0}
+          aria-expanded={items.length > 0}
           aria-controls={`${id}list`}
-          aria-activedescendant={current >= 0 ? `${id}${current}` : undefined}
+          aria-activedescendant={selectedIndex >= 0 ? `${id}${selectedIndex}` : undefined}
           aria-autocomplete="list"
           placeholder="Search objects, run a command, or paste an error"
           autoComplete="off"
@@ -86,16 +86,16 @@ function Search({ onClose, ...source }: PaletteProps) {
         <KeyHint keys="Esc" />
       </div>
       <div className={styles.list} id={`${id}list`} role="listbox" aria-label="Results" tabIndex={-1}>
-        {shown.map((item, index) => (
+        {items.map((item, index) => (
           <div
             key={item.id}
             id={`${id}${index}`}
             role="option"
             title={item.tooltip}
             data-group={item.group}
-            aria-selected={index === current}
+            aria-selected={index === selectedIndex}
             tabIndex={-1}
-            className={`${styles.item} ${index === current ? styles.current : ''} ${item.group === 'Causes' ? styles.cause : ''}`}
+            className={`${styles.item} ${index === selectedIndex ? styles.current : ''} ${item.group === 'Causes' ? styles.cause : ''}`}
             onMouseMove={() => palette.select(index)}
             onMouseDown={event => event.preventDefault()}
             onClick={() => run(item)}
@@ -103,13 +103,13 @@ function Search({ onClose, ...source }: PaletteProps) {
           >
             <span className={styles.title}>{item.title}</span>
             <span className={styles.detail}>{item.detail}</span>
-            <span className={styles.group}>{item.object?.contextName ?? singular[item.group]}</span>
+            <span className={styles.group}>{item.object?.contextName ?? groupLabels[item.group]}</span>
           </div>
         ))}
       </div>
       {palette.errorNotes !== null && <ErrorNotes notes={palette.errorNotes} />}
       {palette.errorNotes === null && text.trim() !== '' && (
-        <SearchStatus search={palette.search} hasItems={shown.length > 0} isWaiting={palette.isWaiting} />
+        <SearchStatus search={palette.search} hasItems={items.length > 0} isWaiting={palette.isWaiting} />
       )}
     </>
   )
@@ -127,7 +127,7 @@ function ErrorNotes({ notes }: { readonly notes: readonly string[] }) {
   )
 }
 
-const singular: Readonly<Record<PaletteItem['group'], string>> = {
+const groupLabels: Readonly<Record<PaletteItem['group'], string>> = {
   Causes: 'cause',
   Kinds: 'kind',
   Objects: 'object',

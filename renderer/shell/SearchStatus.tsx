@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import { MeaningMark } from '#renderer/components/ui/index.ts'
-import { namesInWords } from '#shared/admission/model/words.ts'
+import { StatusIcon } from '#renderer/components/ui/index.ts'
+import { formatNameList } from '#shared/admission/model/words.ts'
 import type { SkippedResource } from '#shared/ipc/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from './Palette.module.css'
 import type { ObjectSearch } from './useObjectSearch.ts'
 
@@ -35,10 +35,10 @@ export function SearchStatus({ search, hasItems, isWaiting }: SearchStatusProps)
       {skipped.length > 0 && (
         <details>
           <summary>
-            <MeaningMark meaning="unknown" />{' '}
+            <StatusIcon meaning="unknown" />{' '}
             {isLimitedAccess
               ? 'Not fully searched: your permissions do not cover all namespaces and kinds'
-              : `Not fully searched: ${namesInWords([...new Set(names)], 3)}`}
+              : `Not fully searched: ${formatNameList([...new Set(names)], 3)}`}
           </summary>
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the list scrolls */}
           <ul className={styles.skipped} tabIndex={0} aria-label="Kinds that were not fully searched">
@@ -60,10 +60,10 @@ function statusText({ results, error }: ObjectSearch, hasItems: boolean, isWaiti
   if (isWaiting) return 'Searching… The best match will open when it is found.'
   if (results === null) return 'Searching…'
   const { text, hits, total, pending, skipped } = results
-  if (pending > 0) return `Searching… ${counted(pending, 'kind')} left`
+  if (pending > 0) return `Searching… ${pluralize(pending, 'kind')} left`
   if (total > hits.length)
-    return `Showing the first ${hits.length} of ${counted(total, 'object')}. Add a kind or namespace to narrow the search.`
-  if (total > 0) return counted(total, 'object')
+    return `Showing the first ${hits.length} of ${pluralize(total, 'object')}. Add a kind or namespace to narrow the search.`
+  if (total > 0) return pluralize(total, 'object')
   if (skipped.length > 0) return `No objects match “${text}” in the kinds that were searched.`
   return hasItems ? 'No matching objects' : `No results for “${text}” in the open contexts.`
 }

@@ -1,9 +1,14 @@
 import { useCallback, useEffect, useMemo, useState } from 'react'
 import { useDock } from '#renderer/components/panels/dock.ts'
 import { ProblemWatchers } from '#renderer/components/problems/ProblemWatchers.tsx'
-import { ShownKeysContext } from '#renderer/components/ui/index.ts'
-import { Doors, OpenDialog, SignInPrompts, useOpenContext } from '#renderer/features/contexts/index.ts'
-import { shownKeysOf } from '#renderer/platform/keys/keymap.ts'
+import { KeyOverridesContext } from '#renderer/components/ui/index.ts'
+import {
+  AddContextDialogs,
+  OpenDialog,
+  SignInPrompts,
+  useOpenContext,
+} from '#renderer/features/contexts/index.ts'
+import { getKeyHintOverrides } from '#renderer/platform/keys/keymap.ts'
 import {
   useContextEntry,
   useContextList,
@@ -16,20 +21,20 @@ import { CheatSheet } from './CheatSheet.tsx'
 import { CloseContext } from './CloseContext.tsx'
 import { ClusterNav } from './ClusterNav.tsx'
 import { ContextRail } from './ContextRail.tsx'
-import { DockPlace } from './dock/DockPlace.tsx'
+import { DockContainer } from './dock/DockPlace.tsx'
 import { StreamDialogs } from './dock/StreamDialogs.tsx'
-import { EngineLost, EngineRefused, SettingsProblem } from './EngineScreens.tsx'
+import { DisconnectedBanner, InvalidLinkScreen, SettingsProblem } from './EngineScreens.tsx'
 import { HostRequests } from './HostRequests.tsx'
 import { OperationDialogs } from './OperationDialogs.tsx'
 import { Palette } from './Palette.tsx'
 import { ReviewDialog } from './ReviewDialog.tsx'
-import { useRailKeeping } from './rail.ts'
+import { usePersistRail } from './rail.ts'
 import { SectionTabs } from './SectionTabs.tsx'
 import styles from './Shell.module.css'
 import { StatusLine } from './StatusLine.tsx'
 import { TabBar } from './TabBar.tsx'
 import { TopBar } from './TopBar.tsx'
-import { useTabKeeping } from './tabStore.ts'
+import { usePersistTabs } from './tabStore.ts'
 import { useShortcuts } from './useShortcuts.ts'
 import { ViewHost } from './ViewHost.tsx'
 import { viewOf } from './viewRegistry.ts'
@@ -41,41 +46,41 @@ export function Shell() {
   const address = useAddress()
   const connection = useEngineConnection()
   const [overlay, setOverlay] = useState<'palette' | 'keys' | null>(null)
-  const opening = useOpenContext()
-  const openingHere = useOpenContext({ stays: true })
+  const opener = useOpenContext()
+  const backgroundOpener = useOpenContext({ skipNavigation: true })
   useWindowIndex()
-  const isRestored = useTabKeeping(address, viewOf(address)?.keepsTab ?? false)
-  useRailKeeping()
+  const isRestored = usePersistTabs(address, viewOf(address)?.keepsTab ?? false)
+  usePersistRail()
   useAppearance()
-  useSampleWithoutKubeconfig(opening.open)
+  useSampleWithoutKubeconfig(opener.open)
   const context = 'context' in address ? address.context : null
   useDocumentTitle(context)
   const showPalette = useCallback(() => setOverlay('palette'), [])
-  const showKeys = useCallback(() => setOverlay('keys'), [])
+  const showShortcuts = useCallback(() => setOverlay('keys'), [])
   const closeOverlay = useCallback(() => setOverlay(null), [])
-  useShortcuts({ context, showPalette, showKeys })
+  useShortcuts({ context, showPalette, showShortcuts })
   const overrides = useSettings()?.shortcuts
-  const shownKeys = useMemo(() => shownKeysOf(overrides ?? {}), [overrides])
-  const isDockLarge = useDock(({ isOpen, isMaximised }) => isOpen && isMaximised)
-  if (connection.status === 'refused') return <EngineRefused />
+  const displayKeys = useMemo(() => getKeyHintOverrides(overrides ?? {}), [overrides])
+  const isDockMaximized = useDock(({ isOpen, isMaximized }) => isOpen && isMaximized)
+  if (connection.status === 'refused') return <InvalidLinkScreen />
   return (
-    <ShownKeysContext value={shownKeys}>
+    <KeyOverridesContext value={displayKeys}>
       <div className={styles.frame}>
         <ContextRail current={address} />
         <div className={styles.main}>
-          <TopBar context={context} onOpen={opening.open} onSearch={showPalette} />
-          {connection.status === 'lost' && <EngineLost since={connection.since} />}
+          <TopBar context={context} onOpen={opener.open} onSearch={showPalette} />
+          {connection.status === 'lost' && <DisconnectedBanner since={connection.since} />}
           <SettingsProblem />
           <div className={styles.middle}>
             {context !== null && <ClusterNav context={context} address={address} />}
-            <ContextOpener value={openingHere.open}>
+            <ContextOpener value={backgroundOpener.open}>
               <div className={styles.column}>
-                <main className={styles.views} aria-label="View" hidden={isDockLarge}>
+                <main className={styles.views} aria-label="View" hidden={isDockMaximized}>
                   {context !== null && <TabBar context={context} />}
                   {context !== null && <SectionTabs context={context} address={address} />}
                   {isRestored && <ViewHost address={address} />}
                 </main>
-                <DockPlace />
+                <DockContainer />
               </div>
             </ContextOpener>
           </div>
@@ -84,8 +89,8 @@ export function Shell() {
         {overlay === 'palette' && (
           <Palette
             context={context}
-            open={opening.open}
-            showKeys={showKeys}
+            open={opener.open}
+            showShortcuts={showShortcuts}
             onClose={() => setOverlay(null)}
           />
         )}
@@ -94,13 +99,13 @@ export function Shell() {
           context={context}
           hasOverlay={overlay !== null}
           showPalette={showPalette}
-          showKeys={showKeys}
+          showShortcuts={showShortcuts}
           closeOverlay={closeOverlay}
-          open={opening.open}
+          onOpen={opener.open}
         />
-        <OpenDialog opening={opening} />
-        <OpenDialog opening={openingHere} />
-        <Doors />
+        <OpenDialog opener={opener} />
+        <OpenDialog opener={backgroundOpener} />
+        <AddContextDialogs />
         <SignInPrompts />
         <StreamDialogs />
         <ReviewDialog />
@@ -108,7 +113,7 @@ export function Shell() {
         <CloseContext />
         <ProblemWatchers />
       </div>
-    </ShownKeysContext>
+    </KeyOverridesContext>
   )
 }
 
@@ -131,15 +136,15 @@ function useAppearance(): void {
   }, [theme, density])
 }
 
-let hasLooked = false
+let hasChecked = false
 
 /** Opens the sample cluster at startup if the machine has no kubeconfig. */
 function useSampleWithoutKubeconfig(open: ReturnType<typeof useOpenContext>['open']): void {
   const list = useContextList()
   const address = useAddress()
   useEffect(() => {
-    if (list === null || hasLooked) return
-    hasLooked = true
+    if (list === null || hasChecked) return
+    hasChecked = true
     const sample = list.contexts.find(({ origin }) => origin === 'sample')
     const hasOthers = list.contexts.some(({ origin }) => origin !== 'sample')
     const hasFiles = list.files.some(

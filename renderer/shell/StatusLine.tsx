@@ -1,9 +1,9 @@
 import { useDock } from '#renderer/components/panels/dock.ts'
-import { type Liveness, progressText } from '#renderer/components/table/index.ts'
-import { Age, MeaningMark, useAnnouncement } from '#renderer/components/ui/index.ts'
-import { kindKey, type ListFacts, listKey, useListFacts } from '#renderer/features/resources/index.ts'
+import { formatProgress, type Liveness } from '#renderer/components/table/index.ts'
+import { Age, StatusIcon, useAnnouncement } from '#renderer/components/ui/index.ts'
+import { kindKey, type ListStats, listKey, useListStats } from '#renderer/features/resources/index.ts'
 import {
-  useConnectionFigures,
+  useConnectionStats,
   useContextEntry,
   useEngineConnection,
   useForwards,
@@ -16,9 +16,9 @@ import {
 import type { Address } from '#renderer/routing/index.ts'
 import type { WatchFallback } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { toggleDock } from './dock/dockFocus.ts'
-import { runningForwards, runningTerminals } from './dock/dockTitles.ts'
+import { countActiveForwards, countActiveTerminals } from './dock/dockTitles.ts'
 import { showInDock } from './dock/useDockKeeping.ts'
 import styles from './StatusLine.module.css'
 
@@ -28,95 +28,99 @@ export function StatusLine({ address }: { readonly address: Address }) {
   const announcement = useAnnouncement()
   return (
     <footer className={styles.line}>
-      {context === null ? <AllContexts /> : <OneContext context={context} address={address} />}
-      <output className={styles.said}>{announcement}</output>
-      {context !== null && <Figures context={context} />}
+      {context === null ? <OpenContextCount /> : <ContextStatus context={context} address={address} />}
+      <output className={styles.announcement}>{announcement}</output>
+      {context !== null && <ConnectionSummary context={context} />}
       <DockCounts />
-      {context !== null && <Guard context={context} />}
+      {context !== null && <ContextMode context={context} />}
     </footer>
   )
 }
 
 /** Indicates that the context is read-only or simulated. */
-function Guard({ context }: { readonly context: ContextId }) {
+function ContextMode({ context }: { readonly context: ContextId }) {
   const entry = useContextEntry(context)
   if (entry === null) return null
   if (entry.origin === 'snapshot') return <span>read-only</span>
   if (entry.origin === 'sample') return <span>simulated cluster: changes are lost on exit</span>
-  return entry.isProtected ? <span>read-only</span> : null
+  return entry.isReadOnly ? <span>read-only</span> : null
 }
 
 /** Counts running terminals and port forwards in all contexts. Each count opens the dock. */
 function DockCounts() {
-  const terminals = runningTerminals(useTerminals())
-  const forwards = runningForwards(useForwards())
-  const news = useDock(({ news: keys }) => keys.size)
+  const terminals = countActiveTerminals(useTerminals())
+  const forwards = countActiveForwards(useForwards())
+  const unreadCount = useDock(({ unread: keys }) => keys.size)
   const isOpen = useDock(state => state.isOpen)
   return (
     <>
       {terminals > 0 && (
-        <button type="button" className={styles.opener} onClick={() => showInDock('terminal')}>
-          {counted(terminals, 'terminal')}
+        <button type="button" className={styles.dockButton} onClick={() => showInDock('terminal')}>
+          {pluralize(terminals, 'terminal')}
         </button>
       )}
       {forwards > 0 && (
-        <button type="button" className={styles.opener} onClick={() => showInDock('forwards')}>
-          {counted(forwards, 'port forward')}
+        <button type="button" className={styles.dockButton} onClick={() => showInDock('forwards')}>
+          {pluralize(forwards, 'port forward')}
         </button>
       )}
-      {news > 0 && !isOpen && (
-        <button type="button" className={styles.opener} onClick={toggleDock}>
-          <span className={styles.news} /> new dock activity
+      {unreadCount > 0 && !isOpen && (
+        <button type="button" className={styles.dockButton} onClick={toggleDock}>
+          <span className={styles.activityDot} /> new dock activity
         </button>
       )}
     </>
   )
 }
 
-function AllContexts() {
-  const dumps = useSnapshots() ?? []
-  const unread = new Set(
-    dumps.filter(({ status }) => status.phase === 'failed').map(({ context }) => context),
+function OpenContextCount() {
+  const snapshots = useSnapshots() ?? []
+  const failedSnapshots = new Set(
+    snapshots.filter(({ status }) => status.phase === 'failed').map(({ context }) => context),
   )
-  const open = (useSessions() ?? []).filter(
-    ({ phase, context }) => phase !== 'closed' && !unread.has(context),
+  const openCount = (useSessions() ?? []).filter(
+    ({ phase, context }) => phase !== 'closed' && !failedSnapshots.has(context),
   ).length
-  return <span>{open === 0 ? 'no open contexts' : counted(open, 'open context')}</span>
+  return <span>{openCount === 0 ? 'no open contexts' : pluralize(openCount, 'open context')}</span>
 }
 
-function OneContext({ context, address }: { readonly context: ContextId; readonly address: Address }) {
+function ContextStatus({ context, address }: { readonly context: ContextId; readonly address: Address }) {
   const entry = useContextEntry(context)
   const session = useSession(context)
   const key = address.view === 'list' ? listKey(context, kindKey(address.resource)) : ''
-  const facts = useListFacts(key)
-  const fallback = useConnectionFigures(context)?.fallback
-  const merged = address.view === 'list' ? address.query.merged.length : 0
+  const stats = useListStats(key)
+  const fallback = useConnectionStats(context)?.fallback
+  const mergedCount = address.view === 'list' ? address.query.merged.length : 0
   return (
     <>
-      <span className={styles.context} data-context-colour={entry?.colour ?? 0}>
+      <span className={styles.context} data-context-colour={entry?.color ?? 0}>
         <span title={entry?.name}>{entry?.label ?? context}</span>
       </span>
-      {merged > 0 && <span>{`and ${merged} more ${merged === 1 ? 'context' : 'contexts'}`}</span>}
+      {mergedCount > 0 && (
+        <span>{`and ${mergedCount} more ${mergedCount === 1 ? 'context' : 'contexts'}`}</span>
+      )}
       {session?.userName !== undefined && <span className={styles.user}>{session.userName}</span>}
-      {facts !== null && <List facts={facts} isDump={entry?.origin === 'snapshot' && merged === 0} />}
-      {(facts === null || fallback === 'listWatch') && <Fallback fallback={fallback} />}
+      {stats !== null && (
+        <ListStatus stats={stats} isSnapshot={entry?.origin === 'snapshot' && mergedCount === 0} />
+      )}
+      {(stats === null || fallback === 'listWatch') && <Fallback fallback={fallback} />}
     </>
   )
 }
 
-function List({ facts, isDump }: { readonly facts: ListFacts; readonly isDump: boolean }) {
-  const { matching, total, changesPerSecond, liveness } = facts
+function ListStatus({ stats, isSnapshot }: { readonly stats: ListStats; readonly isSnapshot: boolean }) {
+  const { matching, total, changesPerSecond, liveness } = stats
   // The last reported status is stale once the engine disconnects.
-  const isCutOff = useEngineConnection().status !== 'ready'
+  const isDisconnected = useEngineConnection().status !== 'ready'
   return (
     <>
-      {isCutOff ? <CutOff /> : <LivenessWords liveness={liveness} isDump={isDump} />}
+      {isDisconnected ? <NotLiveLabel /> : <LivenessLabel liveness={liveness} isSnapshot={isSnapshot} />}
       <span>
         {matching === total
-          ? `${progressText(total, null)} ${total === 1 ? 'row' : 'rows'}`
-          : `${progressText(total, null)} ${total === 1 ? 'row' : 'rows'} · ${progressText(matching, null)} match`}
+          ? `${formatProgress(total, null)} ${total === 1 ? 'row' : 'rows'}`
+          : `${formatProgress(total, null)} ${total === 1 ? 'row' : 'rows'} · ${formatProgress(matching, null)} match`}
       </span>
-      {!isCutOff && changesPerSecond > 0 && <span>{paceText(changesPerSecond)}</span>}
+      {!isDisconnected && changesPerSecond > 0 && <span>{formatChangeRate(changesPerSecond)}</span>}
     </>
   )
 }
@@ -139,42 +143,42 @@ function Fallback({ fallback }: { readonly fallback: WatchFallback | undefined }
           className={styles.warning}
           title="Gatehouse polls every 5 to 30 seconds because watches are forbidden, unsupported, or buffered by a proxy."
         >
-          <MeaningMark meaning="warning" />
+          <StatusIcon meaning="warning" />
           polling
         </span>
       )
   }
 }
 
-function CutOff() {
+function NotLiveLabel() {
   return (
     <span className={styles.warning}>
-      <MeaningMark meaning="warning" />
+      <StatusIcon meaning="warning" />
       not live
     </span>
   )
 }
 
-function paceText(changesPerSecond: number): string {
+function formatChangeRate(changesPerSecond: number): string {
   const rounded = Math.max(1, Math.round(changesPerSecond))
   return `${new Intl.NumberFormat().format(rounded)} ${rounded === 1 ? 'change' : 'changes'}/s`
 }
 
-interface LivenessWordsProps {
+interface LivenessLabelProps {
   readonly liveness: Liveness
   /** A snapshot is never live, and a missing kind is not an access error. */
-  readonly isDump: boolean
+  readonly isSnapshot: boolean
 }
 
-function LivenessWords({ liveness, isDump }: LivenessWordsProps) {
-  if (isDump && (liveness.state === 'live' || liveness.state === 'absent'))
+function LivenessLabel({ liveness, isSnapshot }: LivenessLabelProps) {
+  if (isSnapshot && (liveness.state === 'live' || liveness.state === 'absent'))
     return <span>{liveness.state === 'live' ? 'from snapshot' : 'not in snapshot'}</span>
   if ('fallback' in liveness) return <Fallback fallback={liveness.fallback} />
   switch (liveness.state) {
     case 'live':
       return (
         <span className={styles.good}>
-          <MeaningMark meaning="good" />
+          <StatusIcon meaning="good" />
           live
         </span>
       )
@@ -182,18 +186,18 @@ function LivenessWords({ liveness, isDump }: LivenessWordsProps) {
     case 'relisting':
       return (
         <span className={styles.warning}>
-          <MeaningMark meaning="warning" />
+          <StatusIcon meaning="warning" />
           {liveness.state === 'stale' ? 'stale' : 'reloading'} · <Age since={liveness.since} />
         </span>
       )
     case 'loading':
-      return <span>{`loading ${progressText(liveness.received, liveness.total)}`}</span>
+      return <span>{`loading ${formatProgress(liveness.received, liveness.total)}`}</span>
     case 'waiting':
       return <span>waiting for connection</span>
     case 'absent':
       return (
         <span className={styles.warning}>
-          <MeaningMark meaning="warning" /> unavailable{' '}
+          <StatusIcon meaning="warning" /> unavailable{' '}
           {liveness.since !== undefined && (
             <>
               {' '}
@@ -205,23 +209,23 @@ function LivenessWords({ liveness, isDump }: LivenessWordsProps) {
     case 'partial':
       return (
         <span className={styles.warning}>
-          <MeaningMark meaning="warning" /> some data not live
+          <StatusIcon meaning="warning" /> some data not live
         </span>
       )
   }
 }
 
-function Figures({ context }: { readonly context: ContextId }) {
-  const figures = useConnectionFigures(context)
+function ConnectionSummary({ context }: { readonly context: ContextId }) {
+  const stats = useConnectionStats(context)
   const isDisconnected = useIsDisconnected(context)
-  if (figures === null) return null
-  const { watches, requestsUnderWay, medianMillis } = figures
+  if (stats === null) return null
+  const { watches, requestsInFlight, medianMs } = stats
   return (
     <>
-      <span>{counted(watches, 'watch', 'watches')}</span>
-      {requestsUnderWay > 0 && <span>{counted(requestsUnderWay, 'active request')}</span>}
-      {medianMillis !== null && !isDisconnected && (
-        <span title="Median API response time">{`${Math.round(medianMillis)} ms`}</span>
+      <span>{pluralize(watches, 'watch', 'watches')}</span>
+      {requestsInFlight > 0 && <span>{pluralize(requestsInFlight, 'active request')}</span>}
+      {medianMs !== null && !isDisconnected && (
+        <span title="Median API response time">{`${Math.round(medianMs)} ms`}</span>
       )}
     </>
   )

@@ -1,5 +1,5 @@
 import { type DragEvent, type KeyboardEvent, type MouseEvent, memo, useEffect, useRef, useState } from 'react'
-import { announce, Button, Icon, Menu, type MenuEntry, PointMenu } from '#renderer/components/ui/index.ts'
+import { announce, Button, Icon, Menu, type MenuEntry, PopupMenu } from '#renderer/components/ui/index.ts'
 import { navigate } from '#renderer/routing/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import styles from './TabBar.module.css'
@@ -11,20 +11,20 @@ import type { TabTitle } from './viewRegistry.ts'
 /** The open views of a context. A middle click closes one; dragging or Alt+Shift with the arrows moves it. */
 export const TabBar = memo(function TabBar({ context }: { readonly context: ContextId }) {
   const { addresses, active, preview } = useTabs(context)
-  const titleOf = useTabTitles(context)
-  const list = useRef<HTMLElement>(null)
+  const getTitle = useTabTitles(context)
+  const listRef = useRef<HTMLElement>(null)
   const hasTabs = addresses.length > 0
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll the active tab into view when it changes
   useEffect(() => {
-    const bar = list.current
+    const bar = listRef.current
     if (bar === null) return
     // Scroll the parent element so that the close button is visible too.
-    const show = () =>
+    const revealActiveTab = () =>
       bar
         .querySelector('[aria-current]')
         ?.parentElement?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
-    show()
-    const observer = new ResizeObserver(show)
+    revealActiveTab()
+    const observer = new ResizeObserver(revealActiveTab)
     // Tabs grow when their titles load.
     for (const element of [bar, ...bar.children]) observer.observe(element)
     return () => observer.disconnect()
@@ -32,7 +32,7 @@ export const TabBar = memo(function TabBar({ context }: { readonly context: Cont
   if (!hasTabs) return null
   return (
     <div className={styles.bar}>
-      <nav className={styles.tabs} aria-label="Tabs" ref={list}>
+      <nav className={styles.tabs} aria-label="Tabs" ref={listRef}>
         {addresses.map((address, index) => (
           <Tab
             key={tabIdentity(address)}
@@ -42,11 +42,11 @@ export const TabBar = memo(function TabBar({ context }: { readonly context: Cont
             count={addresses.length}
             isActive={index === active}
             isPreview={index === preview}
-            title={titleOf(address)}
+            title={getTitle(address)}
           />
         ))}
       </nav>
-      <AllTabs context={context} addresses={addresses} active={active} titleOf={titleOf} />
+      <AllTabs context={context} addresses={addresses} active={active} getTitle={getTitle} />
     </div>
   )
 })
@@ -65,15 +65,15 @@ interface TabProps {
 const dragType = 'application/x-gatehouse-tab'
 
 function Tab({ context, address, index, count, isActive, isPreview, title: { title, detail } }: TabProps) {
-  const [menuAt, setMenuAt] = useState<{ readonly x: number; readonly y: number } | null>(null)
-  const [isTarget, setIsTarget] = useState(false)
-  const link = useRef<HTMLAnchorElement>(null)
+  const [menuPosition, setMenuPosition] = useState<{ readonly x: number; readonly y: number } | null>(null)
+  const [isDropTarget, setIsDropTarget] = useState(false)
+  const linkRef = useRef<HTMLAnchorElement>(null)
   const move = (to: number) => {
     if (to < 0 || to >= count) return
     moveTabTo(context, index, to)
     announce(`Moved ${title} to position ${to + 1} of ${count}`)
     // Some browsers blur an element when it moves.
-    requestAnimationFrame(() => link.current?.focus())
+    requestAnimationFrame(() => linkRef.current?.focus())
   }
   const close = () => closeTabAt(context, index)
   const onKeyDown = (event: KeyboardEvent) => {
@@ -86,29 +86,29 @@ function Tab({ context, address, index, count, isActive, isPreview, title: { tit
   }
   const onDrop = (event: DragEvent) => {
     event.preventDefault()
-    setIsTarget(false)
+    setIsDropTarget(false)
     const from = event.dataTransfer.getData(dragType)
     if (/^\d+$/.test(from)) moveTabTo(context, Number(from), index)
   }
   const onContextMenu = (event: MouseEvent) => {
     event.preventDefault()
     const { left, bottom } = event.currentTarget.getBoundingClientRect()
-    setMenuAt({ x: left, y: bottom })
+    setMenuPosition({ x: left, y: bottom })
   }
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: drop target only; the link inside handles the keyboard
     <div
-      className={`${styles.tab} ${isActive ? styles.active : ''} ${isTarget ? styles.target : ''}`}
+      className={`${styles.tab} ${isActive ? styles.active : ''} ${isDropTarget ? styles.dropTarget : ''}`}
       onDragOver={event => {
         if (!event.dataTransfer.types.includes(dragType)) return
         event.preventDefault()
-        setIsTarget(true)
+        setIsDropTarget(true)
       }}
-      onDragLeave={() => setIsTarget(false)}
+      onDragLeave={() => setIsDropTarget(false)}
       onDrop={onDrop}
     >
       <a
-        ref={link}
+        ref={linkRef}
         className={styles.link}
         href={address}
         title={[title, detail, isPreview && 'Preview: double-click to keep open'].filter(Boolean).join(' · ')}
@@ -131,12 +131,12 @@ function Tab({ context, address, index, count, isActive, isPreview, title: { tit
       <button type="button" className={styles.close} aria-label={`Close ${title}`} onClick={close}>
         <Icon name="close" />
       </button>
-      {menuAt !== null && (
-        <PointMenu
+      {menuPosition !== null && (
+        <PopupMenu
           label={`Actions for tab ${title}`}
-          at={menuAt}
+          position={menuPosition}
           entries={tabEntries({ context, index, count, isPreview }, move)}
-          onClose={() => setMenuAt(null)}
+          onClose={() => setMenuPosition(null)}
         />
       )}
     </div>
@@ -190,13 +190,13 @@ interface AllTabsProps {
   readonly context: ContextId
   readonly addresses: readonly string[]
   readonly active: number
-  readonly titleOf: (address: string) => TabTitle
+  readonly getTitle: (address: string) => TabTitle
 }
 
 /** Lists all tabs in a menu, including those that overflow the bar. */
-function AllTabs({ context, addresses, active, titleOf }: AllTabsProps) {
+function AllTabs({ context, addresses, active, getTitle }: AllTabsProps) {
   const entries: readonly MenuEntry[] = addresses.map((address, index) => {
-    const { title, detail } = titleOf(address)
+    const { title, detail } = getTitle(address)
     return {
       id: tabIdentity(address),
       label: visibleText(detail === '' ? title : `${title} · ${detail}`),
@@ -209,7 +209,7 @@ function AllTabs({ context, addresses, active, titleOf }: AllTabsProps) {
       <Menu
         label="All tabs"
         trigger={
-          <Button look="quiet" label={`All tabs: ${addresses.length}`}>
+          <Button variant="quiet" label={`All tabs: ${addresses.length}`}>
             <span className={styles.count}>{addresses.length}</span>
             <Icon name="chevronDown" />
           </Button>

@@ -6,7 +6,7 @@ import { useContextEntry, useEngineConnection, useSession } from '#renderer/plat
 import { addressOf, goBack, navigate } from '#renderer/routing/index.ts'
 import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { ask, copyAddress } from './actions.ts'
+import { callContextMethod, copyCurrentLink } from './actions.ts'
 import { ContextSwitcher, type ContextSwitcherProps } from './ContextSwitcher.tsx'
 import styles from './TopBar.module.css'
 
@@ -21,10 +21,10 @@ export const TopBar = memo(function TopBar({ context, onOpen, onSearch }: TopBar
   return (
     <header className={styles.bar}>
       <div className={styles.start}>
-        <Button look="quiet" label="Back" onPress={goBack}>
+        <Button variant="quiet" label="Back" onPress={goBack}>
           <Icon name="back" />
         </Button>
-        <Button look="quiet" label="Forward" onPress={() => history.forward()}>
+        <Button variant="quiet" label="Forward" onPress={() => history.forward()}>
           <Icon name="forward" />
         </Button>
         {context === null ? (
@@ -56,19 +56,23 @@ function ContextTitle({ context, onOpen }: ContextSwitcherProps) {
   return (
     <>
       <h1 className="visually-hidden">{name}</h1>
-      <span className={styles.dot} data-context-colour={entry?.colour ?? 0} />
+      <span className={styles.dot} data-context-colour={entry?.color ?? 0} />
       <ContextSwitcher context={context} onOpen={onOpen} />
       <Menu
         label={`Actions for context ${name}`}
         trigger={
-          <Button look="quiet" label="Context menu">
+          <Button variant="quiet" label="Context menu">
             <Icon name="more" />
           </Button>
         }
         entries={[
-          { id: 'retry', label: 'Reconnect', run: () => ask('contexts.retry', context) },
-          { id: 'kinds', label: 'Refresh API resources', run: () => ask('resources.refresh', context) },
-          { id: 'address', label: 'Copy link', run: copyAddress },
+          { id: 'retry', label: 'Reconnect', run: () => callContextMethod('contexts.retry', context) },
+          {
+            id: 'kinds',
+            label: 'Refresh API resources',
+            run: () => callContextMethod('resources.refresh', context),
+          },
+          { id: 'address', label: 'Copy link', run: copyCurrentLink },
           { id: 'settings', label: 'Context settings…', run: () => setIsConfiguring(true) },
           { id: 'all', label: 'All contexts', run: () => navigate(addressOf.contexts()) },
           { id: 'close', label: 'Close context', run: () => requestClose(context) },
@@ -77,7 +81,7 @@ function ContextTitle({ context, onOpen }: ContextSwitcherProps) {
       {isConfiguring && entry && (
         <ContextOptionsDialog entry={entry} onClose={() => setIsConfiguring(false)} />
       )}
-      {entry?.isProtected && (
+      {entry?.isReadOnly && (
         <span className={styles.lock}>
           <Icon name="lock" /> read-only
         </span>
@@ -88,9 +92,13 @@ function ContextTitle({ context, onOpen }: ContextSwitcherProps) {
 
 function Connection({ context }: { readonly context: ContextId }) {
   const session = useSession(context)
-  const isCutOff = useEngineConnection().status === 'lost'
-  const isDump = useContextEntry(context)?.origin === 'snapshot'
-  const { text, meaning } = isCutOff ? engineAway : isDump ? dumpWords(session) : connectionWords(session)
+  const isDisconnected = useEngineConnection().status === 'lost'
+  const isSnapshot = useContextEntry(context)?.origin === 'snapshot'
+  const { text, meaning } = isDisconnected
+    ? disconnectedLabel
+    : isSnapshot
+      ? getSnapshotLabel(session)
+      : getConnectionLabel(session)
   return (
     <>
       {session?.userName !== undefined && (
@@ -103,15 +111,15 @@ function Connection({ context }: { readonly context: ContextId }) {
   )
 }
 
-interface ConnectionWords {
+interface StatusLabel {
   readonly text: string
   readonly meaning: Meaning | undefined
 }
 
-const engineAway: ConnectionWords = { text: 'disconnected from Gatehouse', meaning: 'bad' }
+const disconnectedLabel: StatusLabel = { text: 'disconnected from Gatehouse', meaning: 'bad' }
 
 /** Snapshots have a load status rather than a connection status. */
-function dumpWords(session: SessionState | null): ConnectionWords {
+function getSnapshotLabel(session: SessionState | null): StatusLabel {
   switch (session?.phase) {
     case 'ready':
       return { text: 'snapshot, read-only', meaning: undefined }
@@ -124,7 +132,7 @@ function dumpWords(session: SessionState | null): ConnectionWords {
   }
 }
 
-function connectionWords(session: SessionState | null): ConnectionWords {
+function getConnectionLabel(session: SessionState | null): StatusLabel {
   switch (session?.phase) {
     case 'ready':
       return { text: `connected · ${session.serverVersion ?? 'version unknown'}`, meaning: 'good' }

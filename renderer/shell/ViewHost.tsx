@@ -8,39 +8,39 @@ import {
   useSession,
   ViewActiveContext,
 } from '#renderer/platform/live/index.ts'
-import { type Address, addressOf, identityOf, navigate } from '#renderer/routing/index.ts'
+import { type Address, addressOf, getTabIdentity, navigate } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { closeContext } from './actions.ts'
-import { Fault } from './Fault.tsx'
-import { useKeptViews } from './keptViews.ts'
+import { ErrorBoundary } from './Fault.tsx'
+import { useCachedViews } from './keptViews.ts'
 import { Loading, lazyView } from './lazyView.tsx'
 import { closeAllTabs, keepTabOpen, useOpenIdentities } from './tabStore.ts'
-import { useFocusAsLeft } from './useFocusAsLeft.ts'
+import { useRestoreFocus } from './useFocusAsLeft.ts'
 import styles from './ViewHost.module.css'
 import { viewOf } from './viewRegistry.ts'
 
 /** Renders the active view, and keeps recently used views mounted but hidden. */
 export function ViewHost({ address }: { readonly address: Address }) {
-  const open = useOpenIdentities()
-  const kept = useKeptViews(
+  const openIdentities = useOpenIdentities()
+  const cachedViews = useCachedViews(
     address,
-    useMemo(() => new Set(open.split('\n')), [open]),
+    useMemo(() => new Set(openIdentities.split('\n')), [openIdentities]),
   )
-  const current = identityOf(address)
-  return kept.map(({ identity, address: place }) => (
-    <KeptPlace key={identity} address={place} isActive={identity === current} />
+  const current = getTabIdentity(address)
+  return cachedViews.map(({ identity, address: viewAddress }) => (
+    <ViewContainer key={identity} address={viewAddress} isActive={identity === current} />
   ))
 }
 
-interface KeptPlaceProps {
+interface ViewContainerProps {
   readonly address: Address
   readonly isActive: boolean
 }
 
 /** Re-renders only when its own address or active state changes. */
-const KeptPlace = memo(function KeptPlace({ address, isActive }: KeptPlaceProps) {
-  const place = useRef<HTMLDivElement>(null)
-  useFocusAsLeft(place, isActive)
+const ViewContainer = memo(function ViewContainer({ address, isActive }: ViewContainerProps) {
+  const containerRef = useRef<HTMLDivElement>(null)
+  useRestoreFocus(containerRef, isActive)
   // Typing in a code editor keeps the tab. Typing in a filter does not.
   const onEdit = ({ target }: SyntheticEvent) => {
     if ('context' in address && target instanceof HTMLElement && target.isContentEditable)
@@ -48,7 +48,7 @@ const KeptPlace = memo(function KeptPlace({ address, isActive }: KeptPlaceProps)
   }
   return (
     <div
-      ref={place}
+      ref={containerRef}
       className={styles.view}
       tabIndex={-1}
       hidden={!isActive}
@@ -57,15 +57,15 @@ const KeptPlace = memo(function KeptPlace({ address, isActive }: KeptPlaceProps)
       data-view-active={isActive ? '' : undefined}
     >
       <ViewActiveContext value={isActive}>
-        <Fault>
+        <ErrorBoundary>
           <Suspense fallback={<Loading />}>
             {'context' in address && address.view !== 'start' ? (
-              <InContext address={address} />
+              <ContextView address={address} />
             ) : (
               <View address={address} />
             )}
           </Suspense>
-        </Fault>
+        </ErrorBoundary>
       </ViewActiveContext>
     </div>
   )
@@ -83,7 +83,7 @@ function View({ address }: { readonly address: Address }) {
 
 type ContextAddress = Extract<Address, { readonly context: ContextId }>
 
-function InContext({ address }: { readonly address: ContextAddress }) {
+function ContextView({ address }: { readonly address: ContextAddress }) {
   const list = useContextList()
   const entry = useContextEntry(address.context)
   const session = useSession(address.context)
@@ -93,7 +93,7 @@ function InContext({ address }: { readonly address: ContextAddress }) {
   if (list === null) return null
   const isMerged = isMergedList(address)
   if (!isMerged) {
-    if (entry === null) return <NoSuchContext context={address.context} />
+    if (entry === null) return <ContextNotFound context={address.context} />
     const isClosed = session === null || session.phase === 'closed'
     if (isClosed) wasReady.current = false
     if (!wasReady.current) return <ConnectionView entry={entry} session={session} />
@@ -113,8 +113,8 @@ function isMergedList(address: ContextAddress): boolean {
 }
 
 /** Shown if the context was removed from its kubeconfig. */
-function NoSuchContext({ context }: { readonly context: ContextId }) {
-  const forget = () => {
+function ContextNotFound({ context }: { readonly context: ContextId }) {
+  const closeTabs = () => {
     closeContext(context)
     closeAllTabs(context)
   }
@@ -125,10 +125,10 @@ function NoSuchContext({ context }: { readonly context: ContextId }) {
       detail={`Context ${context} is no longer in any kubeconfig. This tab reloads automatically if the context is added again.`}
       actions={
         <>
-          <Button look="primary" onPress={() => navigate(addressOf.contexts())}>
+          <Button variant="primary" onPress={() => navigate(addressOf.contexts())}>
             All contexts
           </Button>
-          <Button onPress={forget}>Close tabs</Button>
+          <Button onPress={closeTabs}>Close tabs</Button>
         </>
       }
     />

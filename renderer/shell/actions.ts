@@ -3,7 +3,7 @@ import { copyLink } from '#renderer/components/panels/copyLink.ts'
 import { createPolicy } from '#renderer/components/panels/create.ts'
 import { openEditor } from '#renderer/components/panels/review.ts'
 import { announce, announceError } from '#renderer/components/ui/index.ts'
-import { showDoor } from '#renderer/features/contexts/index.ts'
+import { showAddDialog } from '#renderer/features/contexts/index.ts'
 import { kindKey, listActions } from '#renderer/features/resources/index.ts'
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
 import { changeSettings, currentSettings } from '#renderer/platform/live/index.ts'
@@ -11,53 +11,55 @@ import { addressOf, currentAddress, formatAddress, navigate } from '#renderer/ro
 import type { Settings } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { policyTemplates } from '#shared/policy/authoring/templates.ts'
-import { maximiseDock, toggleDock } from './dock/dockFocus.ts'
+import { toggleDock, toggleDockMaximized } from './dock/dockFocus.ts'
 import { showInDock } from './dock/useDockKeeping.ts'
 import type { PaletteItem } from './palette.ts'
-import { leaveRail } from './rail.ts'
+import { removeFromRail } from './rail.ts'
 import {
   closeActiveTab,
   closeOtherTabs,
+  getLastUrl,
   keepTabOpen,
-  lastAddress,
   moveActiveTab,
   reopenClosedTab,
 } from './tabStore.ts'
 import { defaultAddress, navViews, type View } from './viewRegistry.ts'
 
 /** Returns the global palette actions and those for the active context. */
-export function actionItems(context: ContextId | null, showKeys: () => void): readonly PaletteItem[] {
-  const general = [
+export function actionItems(context: ContextId | null, showShortcuts: () => void): readonly PaletteItem[] {
+  const globalActions = [
     action('All contexts', ['home', 'ctx'], () => navigate(addressOf.contexts())),
     action('Open snapshot or YAML…', ['dump', 'snapshot', 'must-gather', 'file', 'zip'], () =>
-      showDoor('dump'),
+      showAddDialog('dump'),
     ),
-    action('Add kubeconfig…', ['kubeconfig'], () => showDoor('path')),
-    action('Paste kubeconfig…', ['kubeconfig'], () => showDoor('paste')),
+    action('Add kubeconfig…', ['kubeconfig'], () => showAddDialog('path')),
+    action('Paste kubeconfig…', ['kubeconfig'], () => showAddDialog('paste')),
     action('New window', ['side by side'], openWindow),
     action('Settings', ['preferences'], () => navigate(addressOf.settings())),
     action('Diagnostics', ['log', 'requests', 'timings'], () => navigate(addressOf.diagnostics())),
     action('Create support bundle…', ['support', 'report', 'problem'], () =>
       navigate(addressOf.diagnostics('support')),
     ),
-    action('Keyboard shortcuts', ['help', 'keys'], showKeys),
+    action('Keyboard shortcuts', ['help', 'keys'], showShortcuts),
     action('Use light theme', [], () => save({ theme: 'light' })),
     action('Use dark theme', [], () => save({ theme: 'dark' })),
     action('Use system theme', [], () => save({ theme: 'system' })),
     action('Compact rows', ['density'], () => save({ density: 'compact' })),
     action('Comfortable rows', ['density'], () => save({ density: 'comfortable' })),
     action('Show or hide the dock', ['panel', 'terminals', 'logs'], toggleDock),
-    action('Maximize or restore the dock', ['maximise', 'maximize'], maximiseDock),
+    action('Maximize or restore the dock', ['maximise', 'maximize'], toggleDockMaximized),
     action('Port forwards', ['pf', 'port-forwards', 'forward', 'ports'], () => showInDock('forwards')),
     action('Show progress of changes', ['runs', 'apply', 'progress'], () => showInDock('runs')),
     action('File transfers', ['transfers', 'cp', 'copy files'], () => showInDock('transfers')),
-    action('Copy link', ['link', 'url'], copyAddress),
+    action('Copy link', ['link', 'url'], copyCurrentLink),
   ]
-  if (context === null) return general
+  if (context === null) return globalActions
   return [
     ...navViews().map(view => viewItem(view, context)),
-    action('Apply YAML…', ['apply', 'kubectl apply', 'manifest'], () => write(context, 'Apply YAML')),
-    action('New object…', ['create', 'new'], () => write(context, 'New object')),
+    action('Apply YAML…', ['apply', 'kubectl apply', 'manifest'], () =>
+      openBlankEditor(context, 'Apply YAML'),
+    ),
+    action('New object…', ['create', 'new'], () => openBlankEditor(context, 'New object')),
     ...policyTemplates.map(template =>
       action(`Create policy: ${template.title}`, [], () => createPolicy(context, template)),
     ),
@@ -65,7 +67,7 @@ export function actionItems(context: ContextId | null, showKeys: () => void): re
     action('Explain a kind', ['schema', 'fields', 'explain'], () =>
       navigate(addressOf.explorer(context, { tab: 'schema' })),
     ),
-    action('Pin or unpin this kind', ['pin'], togglePinOfView),
+    action('Pin or unpin this kind', ['pin'], toggleCurrentKindPin),
     ...rowActions(),
     action('Keep tab open', ['pin tab', 'preview'], () => keepTabOpen(context)),
     action('Close tab', [], () => closeActiveTab(context)),
@@ -73,31 +75,33 @@ export function actionItems(context: ContextId | null, showKeys: () => void): re
     action('Reopen closed tab', ['undo'], () => reopenClosedTab(context)),
     action('Move tab left', [], () => moveActiveTab(context, -1)),
     action('Move tab right', [], () => moveActiveTab(context, 1)),
-    action('Reconnect', ['retry', 'reconnect'], () => ask('contexts.retry', context)),
-    action('Refresh API resources', ['discovery', 'refresh'], () => ask('resources.refresh', context)),
+    action('Reconnect', ['retry', 'reconnect'], () => callContextMethod('contexts.retry', context)),
+    action('Refresh API resources', ['discovery', 'refresh'], () =>
+      callContextMethod('resources.refresh', context),
+    ),
     action('Close context', ['disconnect'], () => requestClose(context)),
-    ...general,
+    ...globalActions,
   ]
 }
 
 export function viewItem(view: View, context: ContextId): PaletteItem {
   const { title, nav, route, keywords = [] } = view
-  const address = () =>
-    (route.view === 'compare' ? compareCurrent(context) : null) ??
-    lastAddress(context, defaultAddress(view, context))
+  const getUrl = () =>
+    (route.view === 'compare' ? getCompareUrl(context) : null) ??
+    getLastUrl(context, defaultAddress(view, context))
   return {
-    ...action(title, keywords, () => navigate(address())),
+    ...action(title, keywords, () => navigate(getUrl())),
     group: 'Views',
     detail: nav === undefined || nav.title === title ? '' : nav.title,
   }
 }
 
-function write(context: ContextId, title: string): void {
+function openBlankEditor(context: ContextId, title: string): void {
   openEditor({ context, ref: null, text: '', title }).catch(announceError)
 }
 
 /** Returns a Compare URL with the current object or kind as one side. */
-function compareCurrent(context: ContextId): string | null {
+function getCompareUrl(context: ContextId): string | null {
   const address = currentAddress()
   if (address.view === 'object' && address.context === context)
     return addressOf.compare(context, { before: { context: '', ref: address.ref } })
@@ -108,8 +112,8 @@ function compareCurrent(context: ContextId): string | null {
 
 /** Closes a context and removes it from the rail. Its tabs are restored when it is reopened. */
 export function closeContext(context: ContextId): void {
-  leaveRail(context)
-  ask('contexts.close', context)
+  removeFromRail(context)
+  callContextMethod('contexts.close', context)
   const address = currentAddress()
   if ('context' in address && address.context === context) navigate(addressOf.contexts())
 }
@@ -120,7 +124,7 @@ function rowActions(): readonly PaletteItem[] {
 }
 
 /** Errors are shown in the status bar. */
-export function ask(
+export function callContextMethod(
   method: 'contexts.retry' | 'contexts.close' | 'resources.refresh',
   context: ContextId,
 ): void {
@@ -132,7 +136,7 @@ export function togglePin(key: string): void {
   save({ pinned: pinned.includes(key) ? pinned.filter(other => other !== key) : [...pinned, key] })
 }
 
-function togglePinOfView(): void {
+function toggleCurrentKindPin(): void {
   const address = currentAddress()
   if (address.view === 'list') togglePin(kindKey(address.resource))
 }
@@ -144,7 +148,7 @@ function openWindow(): void {
     announce('The browser blocked the new tab. Allow pop-ups for this page.')
 }
 
-export function copyAddress(): void {
+export function copyCurrentLink(): void {
   copyLink(formatAddress(currentAddress()))
 }
 

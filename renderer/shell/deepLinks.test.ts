@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { linkOf } from '#renderer/components/panels/copyLink.ts'
+import { toDeepLink } from '#renderer/components/panels/copyLink.ts'
 import { parseAddress } from '#renderer/routing/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
-import { followLink } from './deepLinks.ts'
+import { resolveLink } from './deepLinks.ts'
 
 const entry = (id: string, name: string): ContextEntry => ({
   id,
@@ -16,9 +16,9 @@ const entry = (id: string, name: string): ContextEntry => ({
   signIn: { type: 'token' },
   namespace: '',
   isCurrent: false,
-  isProtected: false,
-  colour: 0,
-  borrowed: [],
+  isReadOnly: false,
+  color: 0,
+  mergeNotes: [],
   needsConsent: false,
 })
 const contexts = [
@@ -27,59 +27,61 @@ const contexts = [
   entry('/c#dev', 'dev'),
   entry('/d#x', '/a#prod'),
 ]
-const open =
+const openContexts =
   (...ids: readonly string[]) =>
   (id: string) =>
     ids.includes(id)
-const pods = (context: string, query = '') => `#/c/${encodeURIComponent(context)}/l/core/v1/pods${query}`
+const podsUrl = (context: string, query = '') => `#/c/${encodeURIComponent(context)}/l/core/v1/pods${query}`
 
 describe('resolveLink', () => {
   it('navigates if the link has no context', () => {
-    expect(followLink('#/settings', contexts, open())).toEqual({ type: 'go', address: '#/settings' })
+    expect(resolveLink('#/settings', contexts, openContexts())).toEqual({ type: 'go', address: '#/settings' })
   })
 
   it('navigates to an open context by name or ID', () => {
-    const expected = { type: 'go', address: pods('/a#prod') }
-    expect(followLink(pods('prod'), contexts, open('/a#prod'))).toEqual(expected)
-    expect(followLink(pods('/a#prod'), contexts, open('/a#prod'))).toEqual(expected)
+    const expected = { type: 'go', address: podsUrl('/a#prod') }
+    expect(resolveLink(podsUrl('prod'), contexts, openContexts('/a#prod'))).toEqual(expected)
+    expect(resolveLink(podsUrl('/a#prod'), contexts, openContexts('/a#prod'))).toEqual(expected)
   })
 
   it('requires confirmation for a closed context', () => {
-    expect(followLink(pods('prod'), contexts, open('/b#dev'))).toMatchObject({
+    expect(resolveLink(podsUrl('prod'), contexts, openContexts('/b#dev'))).toMatchObject({
       type: 'ask',
       candidates: [{ id: '/a#prod' }],
     })
   })
 
   it('requires confirmation for an ambiguous name, even if one match is open', () => {
-    expect(followLink(pods('dev'), contexts, open('/b#dev'))).toMatchObject({
+    expect(resolveLink(podsUrl('dev'), contexts, openContexts('/b#dev'))).toMatchObject({
       type: 'ask',
       candidates: [{ id: '/b#dev' }, { id: '/c#dev' }],
     })
   })
 
   it("does not let a context's name impersonate another context's ID", () => {
-    expect(followLink(pods('/a#prod'), contexts, open())).toMatchObject({ candidates: [{ name: 'prod' }] })
+    expect(resolveLink(podsUrl('/a#prod'), contexts, openContexts())).toMatchObject({
+      candidates: [{ name: 'prod' }],
+    })
   })
 
   it('rejects unknown contexts and invalid addresses', () => {
-    expect(followLink(pods('gone'), contexts, open())).toEqual({ type: 'nowhere', name: 'gone' })
-    expect(followLink('#/c/prod/x/y', contexts, open())).toEqual({ type: 'nowhere', name: null })
+    expect(resolveLink(podsUrl('gone'), contexts, openContexts())).toEqual({ type: 'nowhere', name: 'gone' })
+    expect(resolveLink('#/c/prod/x/y', contexts, openContexts())).toEqual({ type: 'nowhere', name: null })
   })
 
   it('does not open the additional contexts of a merged list', () => {
     const merged = '?with=%2Fb%23dev&with=%2Fc%23dev'
-    expect(followLink(pods('prod', merged), contexts, open('/a#prod', '/b#dev'))).toEqual({
+    expect(resolveLink(podsUrl('prod', merged), contexts, openContexts('/a#prod', '/b#dev'))).toEqual({
       type: 'go',
-      address: pods('/a#prod', '?with=%2Fb%23dev'),
+      address: podsUrl('/a#prod', '?with=%2Fb%23dev'),
     })
   })
 })
 
 describe('toDeepLink', () => {
-  const linkFor = (text: string) => {
+  const toLink = (text: string) => {
     const address = parseAddress(text)
-    return address === null ? null : linkOf(address, contexts)
+    return address === null ? null : toDeepLink(address, contexts)
   }
 
   it.each([
@@ -92,11 +94,11 @@ describe('toDeepLink', () => {
     ],
     // Another context's name equals this context's ID.
     ['#/c/%2Fa%23prod', 'gatehouse://c/prod'],
-  ])('converts %s to %s', (text, link) => expect(linkFor(text)).toBe(link))
+  ])('converts %s to %s', (text, link) => expect(toLink(text)).toBe(link))
 
   it('round-trips through resolveLink', () => {
-    const link = linkFor(pods('/a#prod', '?ns=shop')) ?? ''
-    const outcome = followLink(link.replace('gatehouse://', '#/'), contexts, open('/a#prod'))
-    expect(outcome).toEqual({ type: 'go', address: pods('/a#prod', '?ns=shop') })
+    const link = toLink(podsUrl('/a#prod', '?ns=shop')) ?? ''
+    const outcome = resolveLink(link.replace('gatehouse://', '#/'), contexts, openContexts('/a#prod'))
+    expect(outcome).toEqual({ type: 'go', address: podsUrl('/a#prod', '?ns=shop') })
   })
 })

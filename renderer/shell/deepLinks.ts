@@ -11,7 +11,7 @@ export type LinkOutcome =
   | { readonly type: 'nowhere'; readonly name: string | null }
 
 /** Resolves a deep link. Its context may be a local ID or a portable context name. */
-export function followLink(
+export function resolveLink(
   text: string,
   contexts: readonly ContextEntry[],
   isOpen: (context: ContextId) => boolean,
@@ -19,18 +19,19 @@ export function followLink(
   const address = parseAddress(text)
   if (address === null) return { type: 'nowhere', name: null }
   if (!('context' in address)) return { type: 'go', address: formatAddress(address) }
-  const exact = contexts.filter(({ id }) => id === address.context)
-  const candidates = exact.length > 0 ? exact : contexts.filter(({ name }) => name === address.context)
+  const exactMatches = contexts.filter(({ id }) => id === address.context)
+  const candidates =
+    exactMatches.length > 0 ? exactMatches : contexts.filter(({ name }) => name === address.context)
   const [first, ...others] = candidates
   if (first === undefined) return { type: 'nowhere', name: address.context }
-  const kept = withoutClosed(address, isOpen)
+  const filtered = omitClosedContexts(address, isOpen)
   if (others.length === 0 && isOpen(first.id))
-    return { type: 'go', address: formatAddress({ ...kept, context: first.id }) }
-  return { type: 'ask', candidates, address: kept }
+    return { type: 'go', address: formatAddress({ ...filtered, context: first.id }) }
+  return { type: 'ask', candidates, address: filtered }
 }
 
 /** Drops closed contexts from a merged list, because the user confirms only the primary context. */
-function withoutClosed<A extends Address>(address: A, isOpen: (context: ContextId) => boolean): A {
+function omitClosedContexts<A extends Address>(address: A, isOpen: (context: ContextId) => boolean): A {
   if (address.view !== 'list') return address
   return { ...address, query: { ...address.query, merged: address.query.merged.filter(isOpen) } }
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { worstOf } from './findingBadge.ts'
+import { getFindingBadge } from './findingBadge.ts'
 
 it.each([
   [[], null],
@@ -8,5 +8,5 @@ it.each([
   [['medium', 'low'], '1 medium-severity finding'],
   [['low', 'high', 'medium', 'high'], '2 high-severity findings'],
 ] as const)('summarizes %j as %s', (severities, text) => {
-  expect(worstOf(severities.map(severity => ({ severity })))?.text ?? null).toBe(text)
+  expect(getFindingBadge(severities.map(severity => ({ severity })))?.text ?? null).toBe(text)
 })

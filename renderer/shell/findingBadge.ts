@@ -1,5 +1,5 @@
 import type { Meaning } from '#renderer/components/ui/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 
 /** The highest severity among the findings, and its count. */
 export interface FindingBadge {
@@ -9,15 +9,15 @@ export interface FindingBadge {
   readonly text: string
 }
 
-const order = ['high', 'medium', 'low', 'info'] as const
+const severityOrder = ['high', 'medium', 'low', 'info'] as const
 
 /** Informational findings do not produce a badge. */
-export function worstOf(
-  findings: readonly { readonly severity: (typeof order)[number] }[],
+export function getFindingBadge(
+  findings: readonly { readonly severity: (typeof severityOrder)[number] }[],
 ): FindingBadge | null {
-  const worst = order.find(severity => findings.some(finding => finding.severity === severity))
+  const worst = severityOrder.find(severity => findings.some(finding => finding.severity === severity))
   if (worst === undefined || worst === 'info') return null
   const count = findings.filter(({ severity }) => severity === worst).length
   const meaning = worst === 'high' ? 'bad' : worst === 'medium' ? 'warning' : undefined
-  return { meaning, count, text: counted(count, `${worst}-severity finding`) }
+  return { meaning, count, text: pluralize(count, `${worst}-severity finding`) }
 }

@@ -1,56 +1,56 @@
 import { useRef } from 'react'
-import { type Address, identityOf } from '#renderer/routing/index.ts'
+import { type Address, getTabIdentity } from '#renderer/routing/index.ts'
 
 /** A view that stays mounted while hidden. */
-export interface KeptView {
+export interface CachedView {
   readonly identity: string
   readonly address: Address
 }
 
 /** The number of recent views to keep mounted, so that switching back is instant. */
-const mostKept = 8
+const maxRecentViews = 8
 /** The last view of this many contexts also stays mounted. */
-const mostContexts = 20
+const maxContexts = 20
 
 /** `lastVisit` is a sequence number. Higher values are more recent. */
-export interface UsedView extends KeptView {
-  readonly used: number
+export interface ViewCacheEntry extends CachedView {
+  readonly lastVisit: number
 }
 
 /** Keeps the most recent views and each context's last view. Preserves order so that no DOM node moves. */
-export function keptViews(views: readonly UsedView[]): readonly UsedView[] {
-  const latest = [...views].sort((a, b) => b.used - a.used)
-  const kept = new Set(latest.slice(0, mostKept))
+export function pruneViewCache(views: readonly ViewCacheEntry[]): readonly ViewCacheEntry[] {
+  const byRecency = [...views].sort((a, b) => b.lastVisit - a.lastVisit)
+  const retained = new Set(byRecency.slice(0, maxRecentViews))
   const contexts = new Set<string>()
-  for (const view of latest) {
+  for (const view of byRecency) {
     const context = 'context' in view.address ? view.address.context : ''
-    if (contexts.has(context) || contexts.size >= mostContexts) continue
+    if (contexts.has(context) || contexts.size >= maxContexts) continue
     contexts.add(context)
-    kept.add(view)
+    retained.add(view)
   }
-  return views.filter(view => kept.has(view))
+  return views.filter(view => retained.has(view))
 }
 
 /**
  * Returns the active view and the cached views.
  * @param openTabs Identities of the open tabs. Views of closed tabs are evicted.
  */
-export function useKeptViews(address: Address, open: ReadonlySet<string>): readonly KeptView[] {
-  const kept = useRef<readonly UsedView[]>([])
-  const visits = useRef(0)
-  const identity = identityOf(address)
-  const before = kept.current.find(view => view.identity === identity)
-  const isPresent = before !== undefined && before.used === visits.current
-  if (!isPresent) visits.current++
-  const present: UsedView =
-    before !== undefined && isPresent && before.address === address
-      ? before
-      : { identity, address, used: visits.current }
-  const others = kept.current.filter(view => view.identity === identity || open.has(view.identity))
+export function useCachedViews(address: Address, openTabs: ReadonlySet<string>): readonly CachedView[] {
+  const cache = useRef<readonly ViewCacheEntry[]>([])
+  const visitCount = useRef(0)
+  const identity = getTabIdentity(address)
+  const existing = cache.current.find(view => view.identity === identity)
+  const wasActive = existing !== undefined && existing.lastVisit === visitCount.current
+  if (!wasActive) visitCount.current++
+  const activeView: ViewCacheEntry =
+    existing !== undefined && wasActive && existing.address === address
+      ? existing
+      : { identity, address, lastVisit: visitCount.current }
+  const openViews = cache.current.filter(view => view.identity === identity || openTabs.has(view.identity))
   const views =
-    before === undefined
-      ? [...others, present]
-      : others.map(view => (view.identity === identity ? present : view))
-  kept.current = keptViews(views)
-  return kept.current
+    existing === undefined
+      ? [...openViews, activeView]
+      : openViews.map(view => (view.identity === identity ? activeView : view))
+  cache.current = pruneViewCache(views)
+  return cache.current
 }

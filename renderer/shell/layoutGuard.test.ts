@@ -5,7 +5,7 @@ function guardAfter(...reasons: (string | undefined)[]) {
   const cancel = vi.fn()
   const read = vi.fn((_onRead: () => void) => cancel)
   const guard = new LayoutGuard(read)
-  for (const reason of reasons) guard.problemChanged(reason)
+  for (const reason of reasons) guard.onProblemChange(reason)
   return { guard, read, cancel }
 }
 

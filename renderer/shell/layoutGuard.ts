@@ -14,7 +14,7 @@ export class LayoutGuard {
   }
 
   /** @param reason The settings problem's reason, or undefined if there is no problem. */
-  problemChanged(reason: string | undefined): void {
+  onProblemChange(reason: string | undefined): void {
     this.#cancelRead?.()
     this.#cancelRead = undefined
     if (reason === 'WritesBlocked' || this.#hadInvalidValues) this.canSave = false

@@ -1,5 +1,5 @@
 import { type FunctionComponent, type ReactNode, useEffect, useState } from 'react'
-import { EmptyState, useLater } from '#renderer/components/ui/index.ts'
+import { EmptyState, useDelay } from '#renderer/components/ui/index.ts'
 
 /**
  * Loads a component's code when it is first rendered. `React.lazy` is not used, because React holds back the
@@ -32,5 +32,5 @@ export function lazyView<Props extends object>(
 }
 
 export function Loading(): ReactNode {
-  return useLater(200) ? <EmptyState title="Loading…" /> : null
+  return useDelay(200) ? <EmptyState title="Loading…" /> : null
 }

@@ -13,13 +13,13 @@ export async function addKubeconfigs(paths: readonly string[]): Promise<void> {
 }
 
 /** Shows the native file dialog and passes the selection to `onPick`. Errors appear in the status bar. */
-export function pickAnd(
+export function pickPaths(
   title: string,
-  what: 'files' | 'folder' | 'filesOrFolders',
-  run: (paths: readonly string[]) => Promise<void>,
+  mode: 'files' | 'folder' | 'filesOrFolders',
+  onPick: (paths: readonly string[]) => Promise<void>,
 ): void {
   engine
-    .call('host.pickPaths', { title, what })
-    .then(paths => (paths === null ? undefined : run(paths)))
+    .call('host.pickPaths', { title, mode })
+    .then(paths => (paths === null ? undefined : onPick(paths)))
     .catch(announceError)
 }

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { afterChange, keptOrder, moved } from './order.ts'
+import { mergeOrder, moveItem, reconcileOrder } from './order.ts'
 
 it('keeps the saved order and appends new elements', () => {
-  expect(keptOrder(['b', 'a'], ['a', 'c', 'b', 'd'])).toEqual(['b', 'a', 'c', 'd'])
+  expect(mergeOrder(['b', 'a'], ['a', 'c', 'b', 'd'])).toEqual(['b', 'a', 'c', 'd'])
 })
 
 it.each([
@@ -11,14 +11,14 @@ it.each([
   [1, 0, ['b', 'a', 'c']],
   [1, -5, ['b', 'a', 'c']],
   [1, 9, ['a', 'c', 'b']],
-])('moves index %d to %d', (from, to, after) => {
-  expect(moved(['a', 'b', 'c'], from, to)).toEqual(after)
+])('moves index %d to %d', (from, to, expected) => {
+  expect(moveItem(['a', 'b', 'c'], from, to)).toEqual(expected)
 })
 
 it('returns the same array if nothing moves', () => {
   const list = ['a', 'b']
-  expect(moved(list, 0, -1)).toBe(list)
-  expect(moved(list, 5, 0)).toBe(list)
+  expect(moveItem(list, 0, -1)).toBe(list)
+  expect(moveItem(list, 5, 0)).toBe(list)
 })
 
 it.each([
@@ -27,6 +27,6 @@ it.each([
   ['does not re-add an element whose removal is pending', ['a'], ['a', 'b'], ['a', 'b'], ['a']],
   ['keeps an element from the previous session', ['old', 'a'], [], ['a'], ['old', 'a']],
   ['keeps the order if nothing changed', ['a', 'old'], ['a'], ['a'], ['a', 'old']],
-])('%s', (_, kept, before, present, after) => {
-  expect(afterChange(kept, new Set(before), present)).toEqual(after)
+])('%s', (_, saved, previous, current, expected) => {
+  expect(reconcileOrder(saved, new Set(previous), current)).toEqual(expected)
 })

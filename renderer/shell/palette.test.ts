@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { reportBudget } from '#test/support/budget.ts'
-import { bestItems, keepOrder, type PaletteItem, rank } from './palette.ts'
+import { findBestMatches, keepOrder, type PaletteItem, rank } from './palette.ts'
 
 const item = (title: string, aliases: string[] = [], group: PaletteItem['group'] = 'Kinds'): PaletteItem => ({
   id: title,
@@ -18,7 +18,7 @@ const items = [
   item('post-office', [], 'Objects'),
   item('CustomResourceDefinitions', ['crd', 'crds']),
 ]
-const found = (text: string) => bestItems(items, text, 10).map(({ title }) => title)
+const search = (text: string) => findBestMatches(items, text, 10).map(({ title }) => title)
 
 describe('palette ranking', () => {
   it.each([
@@ -31,12 +31,12 @@ describe('palette ranking', () => {
     ['admission', 'ValidatingAdmissionPolicies'],
     ['disrbud', 'PodDisruptionBudgets'],
   ])('given %s, ranks %s first', (text, title) => {
-    expect(found(text)[0]).toBe(title)
+    expect(search(text)[0]).toBe(title)
   })
 
   it('returns all items for empty text and none if nothing matches', () => {
-    expect(found('')).toHaveLength(items.length)
-    expect(found('xyz')).toEqual([])
+    expect(search('')).toHaveLength(items.length)
+    expect(search('xyz')).toEqual([])
   })
 
   it.each([
@@ -63,14 +63,14 @@ describe('palette ranking', () => {
     const context = (name: string, detail: string): PaletteItem => ({
       ...item(name, [], 'Contexts'),
       detail,
-      isFoundByDetail: true,
+      isDetailSearchable: true,
     })
-    const all = [
+    const candidates = [
       context('prod', 'team-a · https://10.0.0.7:6443 · /home/me/kube/shop'),
       context('team-b', 'admin · https://10.0.0.8:6443'),
       item('Use dark theme', [], 'Actions'),
     ]
-    const titles = (text: string) => bestItems(all, text, 10).map(({ title }) => title)
+    const titles = (text: string) => findBestMatches(candidates, text, 10).map(({ title }) => title)
     expect(titles('team')).toEqual(['team-b', 'prod'])
     expect(titles('10.0.0.7')).toEqual(['prod'])
     expect(titles('kube/shop')).toEqual(['prod'])
@@ -88,13 +88,13 @@ describe('palette ranking', () => {
       object: { match: 'exact', contextName: 'prod' },
     })
     expect(
-      bestItems([object('po'), ...items], 'po', 3)
+      findBestMatches([object('po'), ...items], 'po', 3)
         .map(({ title }) => title)
         .slice(0, 2),
     ).toEqual(['Pods', 'po'])
-    expect(bestItems([...items, object('pods-a'), object('a')], 'podd', 2).map(({ title }) => title)).toEqual(
-      ['pods-a', 'a'],
-    )
+    expect(
+      findBestMatches([...items, object('pods-a'), object('a')], 'podd', 2).map(({ title }) => title),
+    ).toEqual(['pods-a', 'a'])
   })
 
   it('adds late rows after those that the user has seen', () => {

@@ -11,7 +11,7 @@ export interface PaletteItem {
   /** Additional search terms, such as short names and the singular. */
   readonly aliases: readonly string[]
   /** Also searches `detail`. These matches rank below name matches. */
-  readonly isFoundByDetail?: boolean
+  readonly isDetailSearchable?: boolean
   /** Set for objects, which the search has already matched and ranked. */
   readonly object?: { readonly match: SearchHit['match']; readonly contextName: string }
   /** The full name of the context, shown on hover. */
@@ -30,14 +30,14 @@ const objectScores: Readonly<Record<SearchHit['match'], number>> = {
 /** Only kinds match abbreviations, so that Enter never runs an action the user did not type. */
 export function rank(item: Omit<PaletteItem, 'id' | 'run'>, text: string): number {
   if (item.object !== undefined) return objectScores[item.object.match]
-  const detail = item.isFoundByDetail ? item.detail : ''
+  const detail = item.isDetailSearchable ? item.detail : ''
   return matchScore({ ...item, detail, isAbbreviable: item.group === 'Kinds' }, text)
 }
 
 const groupOrder: readonly PaletteItem['group'][] = ['Kinds', 'Objects', 'Contexts', 'Views', 'Actions']
 
 /** Returns the top matches, sorted by score, then group, then title length. */
-export function bestItems(
+export function findBestMatches(
   items: readonly PaletteItem[],
   text: string,
   limit: number,

@@ -9,10 +9,10 @@ import {
 } from '#renderer/platform/live/index.ts'
 import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { afterChange, keptOrder, moved } from './order.ts'
+import { mergeOrder, moveItem, reconcileOrder } from './order.ts'
 
 /** A context shown in the rail. */
-export interface RailPlace {
+export interface RailItem {
   readonly context: ContextId
   /** Null if the context is not open, such as one restored from the previous session. */
   readonly session: SessionState | null
@@ -20,56 +20,56 @@ export interface RailPlace {
   readonly entry: ContextEntry | null
 }
 
-const none: readonly ContextId[] = []
+const emptyRail: readonly ContextId[] = []
 
 /** Returns the rail's contexts in the user's order, including restored ones that are not open yet. */
-export function useRail(): readonly RailPlace[] {
-  const kept = useSettings()?.rail ?? none
+export function useRail(): readonly RailItem[] {
+  const savedOrder = useSettings()?.rail ?? emptyRail
   const sessions = useSessions()
   const list = useContextList()
   return useMemo(() => {
     const open = (sessions ?? []).filter(({ phase }) => phase !== 'closed')
-    return keptOrder(
-      kept,
+    return mergeOrder(
+      savedOrder,
       open.map(({ context }) => context),
     ).flatMap(context => {
-      const session = open.find(one => one.context === context) ?? null
-      const listed = list?.contexts.find(({ id }) => id === context) ?? null
+      const session = open.find(candidate => candidate.context === context) ?? null
+      const listedEntry = list?.contexts.find(({ id }) => id === context) ?? null
       // An open context keeps its last entry after it is removed from the kubeconfig.
       const change = session?.entryChange
-      const entry = listed ?? (change?.type === 'gone' ? change.entry : null)
+      const entry = listedEntry ?? (change?.type === 'gone' ? change.entry : null)
       return session === null && entry === null ? [] : [{ context, session, entry }]
     })
-  }, [kept, sessions, list])
+  }, [savedOrder, sessions, list])
 }
 
 /** Saves open contexts to the rail setting until they are closed, so that they survive a restart. */
-export function useRailKeeping(): void {
+export function usePersistRail(): void {
   const sessions = useSessions()
   const settings = useSettings()
-  const before = useRef<ReadonlySet<ContextId>>(new Set())
+  const previousOpen = useRef<ReadonlySet<ContextId>>(new Set())
   useEffect(() => {
     if (sessions === null || settings === null) return
     const open = sessions.filter(({ phase }) => phase !== 'closed').map(({ context }) => context)
-    const next = afterChange(settings.rail, before.current, open)
-    before.current = new Set(open)
-    if (next !== settings.rail) keep(next)
+    const next = reconcileOrder(settings.rail, previousOpen.current, open)
+    previousOpen.current = new Set(open)
+    if (next !== settings.rail) saveRail(next)
   }, [sessions, settings])
 }
 
 /** Moves a context to index `to` among the visible contexts. */
-export function moveOnRail(shown: readonly ContextId[], context: ContextId, to: number): void {
-  const from = shown.indexOf(context)
-  const next = moved(shown, from, to)
-  if (next === shown) return
-  keep(keptOrder(next, currentSettings()?.rail ?? none))
+export function moveOnRail(visible: readonly ContextId[], context: ContextId, to: number): void {
+  const from = visible.indexOf(context)
+  const next = moveItem(visible, from, to)
+  if (next === visible) return
+  saveRail(mergeOrder(next, currentSettings()?.rail ?? emptyRail))
 }
 
-export function leaveRail(context: ContextId): void {
-  const rail = currentSettings()?.rail ?? none
-  if (rail.includes(context)) keep(rail.filter(other => other !== context))
+export function removeFromRail(context: ContextId): void {
+  const rail = currentSettings()?.rail ?? emptyRail
+  if (rail.includes(context)) saveRail(rail.filter(other => other !== context))
 }
 
-function keep(rail: readonly ContextId[]): void {
+function saveRail(rail: readonly ContextId[]): void {
   changeSettings({ rail: [...rail] }).catch(announceError)
 }

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
-import { tileWords } from './railWords.ts'
+import { getTileStatus } from './railWords.ts'
 
 const entry = { id: 'eu', name: 'eu' } as ContextEntry
-const dump = { ...entry, origin: 'snapshot' } as ContextEntry
+const snapshot = { ...entry, origin: 'snapshot' } as ContextEntry
 const session = (phase: SessionState['phase']): SessionState => ({ context: 'eu', phase, since: 0 })
 
 it.each([
@@ -14,8 +14,8 @@ it.each([
   [session('loginNeeded'), entry, 'sign-in required', 'warning'],
   [session('unreachable'), entry, 'unreachable', 'bad'],
   [session('ready'), null, 'connected', 'warning'],
-  [{ ...session('ready'), serverVersion: 'nodes v1.36.3' }, dump, 'snapshot', null],
-  [session('unreachable'), dump, 'failed to load', 'bad'],
-] as const)('returns the tile status for a session: %#', (from, of, state, badge) => {
-  expect(tileWords(from, of)).toEqual({ state, badge })
+  [{ ...session('ready'), serverVersion: 'nodes v1.36.3' }, snapshot, 'snapshot', null],
+  [session('unreachable'), snapshot, 'failed to load', 'bad'],
+] as const)('returns the tile status for a session: %#', (sessionState, contextEntry, state, badge) => {
+  expect(getTileStatus(sessionState, contextEntry)).toEqual({ state, badge })
 })

@@ -2,28 +2,28 @@ import type { Meaning } from '#renderer/components/ui/index.ts'
 import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
 
 /** The status shown on a context's tile. */
-export interface TileWords {
+export interface TileStatus {
   readonly state: string
   /** Null if there is no problem to flag. */
   readonly badge: Meaning | null
 }
 
 /** @param session null when the context is not open */
-export function tileWords(session: SessionState | null, entry: ContextEntry | null): TileWords {
-  const isDump = entry?.origin === 'snapshot'
+export function getTileStatus(session: SessionState | null, entry: ContextEntry | null): TileStatus {
+  const isSnapshot = entry?.origin === 'snapshot'
   switch (session?.phase) {
     case 'ready':
-      if (isDump) return { state: 'snapshot', badge: null }
+      if (isSnapshot) return { state: 'snapshot', badge: null }
       return {
         state: session.serverVersion === undefined ? 'connected' : `connected, ${session.serverVersion}`,
         badge: entry === null ? 'warning' : null,
       }
     case 'connecting':
-      return { state: isDump ? 'loading' : 'connecting', badge: null }
+      return { state: isSnapshot ? 'loading' : 'connecting', badge: null }
     case 'loginNeeded':
       return { state: 'sign-in required', badge: 'warning' }
     case 'unreachable':
-      return { state: isDump ? 'failed to load' : 'unreachable', badge: 'bad' }
+      return { state: isSnapshot ? 'failed to load' : 'unreachable', badge: 'bad' }
     default:
       return { state: 'not open', badge: null }
   }

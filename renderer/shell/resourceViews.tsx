@@ -30,22 +30,24 @@ function LogsTab({ context, objectRef }: { readonly context: ContextId; readonly
   return <LogsPanel context={context} target={{ type: 'object', ref: objectRef }} isActive={isActive} />
 }
 
-export function ListOfKind({ context, resource, query }: Extract<Address, { readonly view: 'list' }>) {
-  const kind = useKindInAny([context, ...query.merged], resource)
+export function ListPage({ context, resource, query }: Extract<Address, { readonly view: 'list' }>) {
+  const kind = useResourceInfo([context, ...query.merged], resource)
   return <ResourceListView context={context} resource={resource} kind={kind ?? null} query={query} />
 }
 
 /** Looks up the resource in the first connected context, since the primary one may be disconnected. */
-function useKindInAny(contexts: readonly ContextId[], resource: Resource): ResourceInfo | null {
+function useResourceInfo(contexts: readonly ContextId[], resource: Resource): ResourceInfo | null {
   const sessions = useSessions()
-  const ready = contexts.find(context =>
+  const readyContext = contexts.find(context =>
     sessions?.some(session => session.context === context && session.phase === 'ready'),
   )
-  const discovery = useDiscovery(ready ?? contexts[0] ?? null)
-  const same = discovery?.resources.filter(
-    one => one.group === resource.group && one.resource === resource.resource,
+  const discovery = useDiscovery(readyContext ?? contexts[0] ?? null)
+  const versions = discovery?.resources.filter(
+    info => info.group === resource.group && info.resource === resource.resource,
   )
   return (
-    same?.find(one => one.version === resource.version) ?? (contexts.length > 1 ? same?.[0] : null) ?? null
+    versions?.find(info => info.version === resource.version) ??
+    (contexts.length > 1 ? versions?.[0] : null) ??
+    null
   )
 }

@@ -17,7 +17,7 @@ import {
   tabIdentity,
   visit,
 } from './tabs.ts'
-import { callForView } from './useFocusAsLeft.ts'
+import { requestViewFocus } from './useFocusAsLeft.ts'
 import { onLayoutRepaired, saveLayout, useSavedLayout } from './windowLayout.ts'
 
 interface TabState {
@@ -30,7 +30,7 @@ interface TabState {
 const store = create<TabState>()(() => ({ contexts: {}, replaced: [], isRestored: false }))
 const maxReplaced = 50
 
-const saveDelay = 800
+const saveDebounceMs = 800
 
 export function useTabs(context: ContextId | null): ContextTabs {
   return store(state => (context === null ? noTabs : tabsOf(state, context)))
@@ -53,10 +53,10 @@ function setTabs(context: ContextId, tabs: ContextTabs): void {
   )
 }
 
-function visitTab(context: ContextId, address: string, keep: boolean): void {
+function visitTab(context: ContextId, address: string, isPermanent: boolean): void {
   const state = store.getState()
   const before = tabsOf(state, context)
-  const tabs = visit(before, address, keep)
+  const tabs = visit(before, address, isPermanent)
   if (tabs === before) return
   const replaced = [...state.replaced, ...before.addresses.filter(other => !tabs.addresses.includes(other))]
   const identity = tabIdentity(address)
@@ -73,30 +73,30 @@ export function keepTabOpen(context: ContextId, index?: number): void {
 }
 
 /** The context's active tab, or Overview if it has none. */
-export function addressOfContext(context: ContextId): string {
+export function getContextUrl(context: ContextId): string {
   const { addresses, active } = tabsOf(store.getState(), context)
   return addresses[active] ?? addressOf.overview(context)
 }
 
 /** The address that the same view had when the user left it, with typed filters. Otherwise `address`. */
-export function lastAddress(context: ContextId, address: string): string {
+export function getLastUrl(context: ContextId, address: string): string {
   const state = store.getState()
   const identity = tabIdentity(address)
-  const known = [...tabsOf(state, context).addresses, ...state.replaced]
-  return withoutLinkedFilters(known.find(other => tabIdentity(other) === identity) ?? address)
+  const candidates = [...tabsOf(state, context).addresses, ...state.replaced]
+  return withoutLinkedFilters(candidates.find(other => tabIdentity(other) === identity) ?? address)
 }
 
 /** Each context's closed tabs, most recent last. Not persisted. */
-const closed = new Map<ContextId, string[]>()
-const mostClosed = 30
+const closedTabs = new Map<ContextId, string[]>()
+const maxClosedTabs = 30
 
-function noteClosed(context: ContextId, before: ContextTabs, after: ContextTabs): void {
-  const gone = before.addresses.filter(address => !after.addresses.includes(address))
-  closed.set(context, [...(closed.get(context) ?? []), ...gone].slice(-mostClosed))
+function recordClosedTabs(context: ContextId, before: ContextTabs, after: ContextTabs): void {
+  const removed = before.addresses.filter(address => !after.addresses.includes(address))
+  closedTabs.set(context, [...(closedTabs.get(context) ?? []), ...removed].slice(-maxClosedTabs))
 }
 
 export function reopenClosedTab(context: ContextId): void {
-  const address = closed.get(context)?.pop()
+  const address = closedTabs.get(context)?.pop()
   if (address === undefined) announce('No closed tab to reopen')
   else {
     visitTab(context, address, true)
@@ -114,13 +114,14 @@ export function moveActiveTab(context: ContextId, step: 1 | -1): void {
 }
 
 /** Closes all other tabs, or those to the right. */
-export function closeTabsBeside(context: ContextId, index: number, which: 'others' | 'right'): void {
+export function closeTabsBeside(context: ContextId, index: number, scope: 'others' | 'right'): void {
   const before = tabsOf(store.getState(), context)
-  const tabs = closeOthers(before, index, which)
-  noteClosed(context, before, tabs)
+  const tabs = closeOthers(before, index, scope)
+  recordClosedTabs(context, before, tabs)
   setTabs(context, tabs)
-  const front = tabs.addresses[tabs.active]
-  if (front !== undefined && front !== before.addresses[before.active]) navigate(front, { replace: true })
+  const activeAddress = tabs.addresses[tabs.active]
+  if (activeAddress !== undefined && activeAddress !== before.addresses[before.active])
+    navigate(activeAddress, { replace: true })
 }
 
 export function closeOtherTabs(context: ContextId): void {
@@ -135,19 +136,19 @@ export function closeAllTabs(context: ContextId): void {
 export function closeTabAt(context: ContextId, index: number): void {
   const before = tabsOf(store.getState(), context)
   const tabs = closeTab(before, index)
-  noteClosed(context, before, tabs)
+  recordClosedTabs(context, before, tabs)
   setTabs(context, tabs)
   if (index !== before.active) return
   navigate(tabs.addresses[tabs.active] ?? addressOf.contexts(), { replace: true })
 }
 
 /** Closes the active tab and returns to the previous tab, from which it was opened. */
-export function leaveTab(context: ContextId, address: Address): void {
+export function closeTabAndReturn(context: ContextId, address: Address): void {
   const tabs = tabsOf(store.getState(), context)
   if (tabs.addresses[tabs.active] !== formatAddress(address)) return
   setTabs(context, closeTab({ ...tabs, active: Math.max(0, tabs.active - 1) }, tabs.active))
-  navigate(addressOfContext(context), { replace: true })
-  callForView()
+  navigate(getContextUrl(context), { replace: true })
+  requestViewFocus()
 }
 
 export function closeActiveTab(context: ContextId): void {
@@ -155,41 +156,41 @@ export function closeActiveTab(context: ContextId): void {
 }
 
 /** Activates the next or previous tab. */
-export function stepTab(context: ContextId, step: 1 | -1): void {
+export function cycleTab(context: ContextId, step: 1 | -1): void {
   const { addresses, active } = tabsOf(store.getState(), context)
   const next = addresses[(active + step + addresses.length) % addresses.length]
   if (next !== undefined) navigate(next)
 }
 
 /** Restores saved tabs, syncs them with navigation and saves changes. Returns true once restored. */
-export function useTabKeeping(address: Address, keep: boolean): boolean {
+export function usePersistTabs(address: Address, isPermanent: boolean): boolean {
   const saved = useSavedLayout()
   const isRestored = store(state => state.isRestored)
   useEffect(() => {
     if (isRestored || saved === null) return
-    const contexts = scrubbed(saved.tabs)
+    const contexts = sanitizeTabs(saved.tabs)
     store.setState({ contexts, isRestored: true })
-    if (JSON.stringify(contexts) !== JSON.stringify(saved.tabs)) write(contexts)
+    if (JSON.stringify(contexts) !== JSON.stringify(saved.tabs)) saveTabs(contexts)
   }, [isRestored, saved])
   useEffect(() => onLayoutRepaired(({ tabs }) => addSavedTabs(tabs)), [])
   useEffect(() => {
     if (!isRestored || !('context' in address)) return
-    if (address.view === 'start') navigate(addressOfContext(address.context), { replace: true })
-    else visitTab(address.context, formatAddress(address), keep)
-  }, [isRestored, address, keep])
+    if (address.view === 'start') navigate(getContextUrl(address.context), { replace: true })
+    else visitTab(address.context, formatAddress(address), isPermanent)
+  }, [isRestored, address, isPermanent])
   useEffect(() => {
     if (!isRestored) return
     let timer: ReturnType<typeof setTimeout> | undefined
     const save = () => {
       clearTimeout(timer)
       timer = undefined
-      write(store.getState().contexts)
+      saveTabs(store.getState().contexts)
     }
     // Flush a pending save before the window closes.
     const saveNow = () => timer !== undefined && save()
     const unsubscribe = store.subscribe(() => {
       clearTimeout(timer)
-      timer = setTimeout(save, saveDelay)
+      timer = setTimeout(save, saveDebounceMs)
     })
     window.addEventListener('pagehide', saveNow)
     return () => {
@@ -203,19 +204,19 @@ export function useTabKeeping(address: Address, keep: boolean): boolean {
 
 function addSavedTabs(saved: Settings['tabs']): void {
   store.setState(state => {
-    const merged = Object.entries(scrubbed(saved)).map(
+    const merged = Object.entries(sanitizeTabs(saved)).map(
       ([context, tabs]) => [context, mergeSaved(tabsOf(state, context), tabs)] as const,
     )
     return { contexts: { ...state.contexts, ...Object.fromEntries(merged) } }
   })
 }
 
-function write(contexts: TabState['contexts']): void {
-  saveLayout({ tabs: writable(contexts) })
+function saveTabs(contexts: TabState['contexts']): void {
+  saveLayout({ tabs: toMutable(contexts) })
 }
 
 /** Removes sensitive text that earlier versions stored in URLs, such as Secret manifests. */
-function scrubbed(contexts: TabState['contexts']): TabState['contexts'] {
+function sanitizeTabs(contexts: TabState['contexts']): TabState['contexts'] {
   return Object.fromEntries(
     Object.entries(contexts).map(([context, tabs]) => [
       context,
@@ -224,7 +225,7 @@ function scrubbed(contexts: TabState['contexts']): TabState['contexts'] {
   )
 }
 
-function writable(contexts: TabState['contexts']): Settings['tabs'] {
+function toMutable(contexts: TabState['contexts']): Settings['tabs'] {
   return Object.fromEntries(
     Object.entries(contexts).map(([context, tabs]) => [context, { ...tabs, addresses: [...tabs.addresses] }]),
   )

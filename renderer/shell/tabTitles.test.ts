@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { plainQuestion } from '#renderer/routing/index.ts'
+import { defaultAdmissionQuery } from '#renderer/routing/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import { ambiguousGroup, listDetail, tracedName } from './tabTitles.ts'
 
@@ -20,8 +20,8 @@ it.each([
   [{ resource: pods }, 'pods'],
   [{ resource: pods, subresource: 'exec' }, 'pods/exec'],
   [{ resource: pods, name: 'web-0' }, 'web-0'],
-])('describes the admission query %j as “%s”', (part, detail) => {
-  expect(tracedName({ ...plainQuestion, ...part })).toBe(detail)
+])('describes the admission query %j as “%s”', (overrides, detail) => {
+  expect(tracedName({ ...defaultAdmissionQuery, ...overrides })).toBe(detail)
 })
 
 it('shows the API group only for kinds that share a name', () => {

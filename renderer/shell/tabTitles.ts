@@ -1,4 +1,4 @@
-import type { AdmissionQuestion, ComparePlace, ExplorerPlace } from '#renderer/routing/index.ts'
+import type { AdmissionQuery, CompareParams, ExplorerParams } from '#renderer/routing/index.ts'
 import type { LogTarget } from '#shared/ipc/index.ts'
 import type { ContextId, Resource, ResourceInfo } from '#shared/kube/index.ts'
 
@@ -19,18 +19,18 @@ export function joinParts(...parts: readonly string[]): string {
 }
 
 /** The name of the traced object, or else its resource. */
-export function tracedName({ resource, subresource, name }: AdmissionQuestion): string {
+export function tracedName({ resource, subresource, name }: AdmissionQuery): string {
   if (name !== '') return name
   return resource === null ? '' : [resource.resource, subresource].filter(part => part !== '').join('/')
 }
 
-export function comparedName({ tab, before, kind, path }: ComparePlace): string {
+export function comparedName({ tab, before, kind, path }: CompareParams): string {
   if (tab === 'objects') return before.ref?.name ?? ''
   return (tab === 'kind' ? kind : path).split('/').at(-1) ?? ''
 }
 
 /** Returns the selected kind or operation. */
-export function explorerDetail({ tab, kind, operation }: ExplorerPlace): string {
+export function explorerDetail({ tab, kind, operation }: ExplorerParams): string {
   return tab === 'schema'
     ? (kind.split('/').at(-1) ?? '')
     : operation.replace(/ .*\/(?=[^{])/, ' ').slice(0, 40)
@@ -42,7 +42,7 @@ export function logTitle(target: LogTarget): string {
 }
 
 /** Used until discovery has loaded: `pods` becomes `Pods`. */
-export function knownTitle(resource: string): string {
+export function fallbackTitle(resource: string): string {
   return resource.slice(0, 1).toUpperCase() + resource.slice(1)
 }
 
@@ -55,7 +55,7 @@ export function listDetail({
   readonly merged: readonly ContextId[]
 }): string {
   const [first = ''] = namespaces
-  const places = namespaces.length > 1 ? `${namespaces.length} namespaces` : first
-  const contexts = merged.length > 0 ? `${merged.length + 1} contexts` : ''
-  return [places, contexts].filter(part => part !== '').join(', ')
+  const namespaceLabel = namespaces.length > 1 ? `${namespaces.length} namespaces` : first
+  const contextLabel = merged.length > 0 ? `${merged.length + 1} contexts` : ''
+  return [namespaceLabel, contextLabel].filter(part => part !== '').join(', ')
 }

@@ -18,7 +18,7 @@ const policies = '#/c/dev/policies'
 
 describe('tabs of a context', () => {
   it('opens a permanent tab next to the active one', () => {
-    const tabs = [pods, policies].reduce((all, address) => visit(all, address, true), noTabs)
+    const tabs = [pods, policies].reduce((result, address) => visit(result, address, true), noTabs)
     expect(visit(visit(tabs, pods), web, true)).toEqual({ addresses: [pods, web, policies], active: 1 })
   })
 
@@ -59,10 +59,10 @@ describe('tabs of a context', () => {
   })
 
   it('reuses the Trace tab when its query changes', () => {
-    const asked = visit(noTabs, '#/c/dev/whatif', true)
+    const tabs = visit(noTabs, '#/c/dev/whatif', true)
     const next = '#/c/dev/whatif?op=delete&ns=shop'
-    expect(visit(asked, next)).toEqual({ addresses: [next], active: 0 })
-    expect(visit(asked, '#/c/dev/pipeline').addresses).toEqual(['#/c/dev/pipeline'])
+    expect(visit(tabs, next)).toEqual({ addresses: [next], active: 0 })
+    expect(visit(tabs, '#/c/dev/pipeline').addresses).toEqual(['#/c/dev/pipeline'])
   })
 
   it('merges saved tabs for both Trace routes into one', () => {
@@ -86,8 +86,8 @@ describe('tabs of a context', () => {
     [2, 2, 1],
     [0, 2, 1],
     [2, 0, 0],
-  ])('closing tab %d while %d is active activates %d', (index, active, after) => {
-    expect(closeTab({ addresses: ['a', 'b', 'c'], active }, index).active).toBe(after)
+  ])('closing tab %d while %d is active activates %d', (index, active, expected) => {
+    expect(closeTab({ addresses: ['a', 'b', 'c'], active }, index).active).toBe(expected)
   })
 
   it('allows closing the last tab', () => {
@@ -112,8 +112,8 @@ describe('moving and bulk-closing tabs', () => {
     ['others', 1, { addresses: ['b'], active: 0 }],
     ['right', 2, { addresses: ['a', 'b', 'c'], active: 1 }],
     ['right', 0, { addresses: ['a'], active: 0 }],
-  ] as const)('closes scope "%s" relative to tab %d', (which, index, after) => {
-    expect(closeOthers(tabs, index, which)).toEqual(after)
+  ] as const)('closes scope "%s" relative to tab %d', (scope, index, expected) => {
+    expect(closeOthers(tabs, index, scope)).toEqual(expected)
   })
 })
 

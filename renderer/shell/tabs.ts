@@ -1,5 +1,5 @@
-import { identityOf, parseAddress } from '#renderer/routing/index.ts'
-import { moved } from './order.ts'
+import { getTabIdentity, parseAddress } from '#renderer/routing/index.ts'
+import { moveItem } from './order.ts'
 
 /** The tabs of one context. */
 export interface ContextTabs {
@@ -13,7 +13,7 @@ export const noTabs: ContextTabs = { addresses: [], active: -1 }
 
 export function tabIdentity(text: string): string {
   const address = parseAddress(text)
-  return address === null ? text : identityOf(address)
+  return address === null ? text : getTabIdentity(address)
 }
 
 /**
@@ -38,9 +38,9 @@ export function visit(tabs: ContextTabs, address: string, keep = false): Context
 /** Merges stored tabs whose addresses now open the same view. The active tab wins, or else the first. */
 export function mergeDuplicates(tabs: ContextTabs): ContextTabs {
   const identities = tabs.addresses.map(tabIdentity)
-  const keptIndex = (identity = '') =>
+  const getPreferredIndex = (identity = '') =>
     identity === identities[tabs.active] ? tabs.active : identities.indexOf(identity)
-  const addresses = tabs.addresses.filter((_, index) => keptIndex(identities[index]) === index)
+  const addresses = tabs.addresses.filter((_, index) => getPreferredIndex(identities[index]) === index)
   if (addresses.length === identities.length) return tabs
   return rearrange(tabs, addresses, newIndex(tabs, addresses, tabs.active) ?? -1)
 }
@@ -72,14 +72,14 @@ export function closeTab(tabs: ContextTabs, index: number): ContextTabs {
 
 /** Moves a tab, which makes it permanent. The active tab stays active. */
 export function moveTab(tabs: ContextTabs, from: number, to: number): ContextTabs {
-  const addresses = moved(tabs.addresses, from, to)
+  const addresses = moveItem(tabs.addresses, from, to)
   if (addresses === tabs.addresses) return tabs
   return rearrange(keepTab(tabs, from), addresses, newIndex(tabs, addresses, tabs.active) ?? tabs.active)
 }
 
 /** Closes all other tabs, or those on the right. */
-export function closeOthers(tabs: ContextTabs, index: number, which: 'others' | 'right'): ContextTabs {
-  const addresses = tabs.addresses.filter((_, at) => at === index || (which === 'right' && at < index))
+export function closeOthers(tabs: ContextTabs, index: number, scope: 'others' | 'right'): ContextTabs {
+  const addresses = tabs.addresses.filter((_, i) => i === index || (scope === 'right' && i < index))
   return rearrange(tabs, addresses, newIndex(tabs, addresses, tabs.active) ?? addresses.length - 1)
 }
 
@@ -88,6 +88,6 @@ function rearrange(tabs: ContextTabs, addresses: readonly string[], active: numb
 }
 
 function newIndex(tabs: ContextTabs, addresses: readonly string[], index: number): number | undefined {
-  const found = addresses.indexOf(tabs.addresses[index] ?? '')
-  return found < 0 ? undefined : found
+  const position = addresses.indexOf(tabs.addresses[index] ?? '')
+  return position < 0 ? undefined : position
 }

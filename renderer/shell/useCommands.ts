@@ -1,19 +1,19 @@
 import { useCallback, useEffect, useRef } from 'react'
 import { announce, announceError } from '#renderer/components/ui/index.ts'
-import { showDoor } from '#renderer/features/contexts/index.ts'
+import { showAddDialog } from '#renderer/features/contexts/index.ts'
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
 import { changeSettings, useContextEntry } from '#renderer/platform/live/index.ts'
-import { addressOf, goBack, historyReach, navigate, useAddress } from '#renderer/routing/index.ts'
+import { addressOf, getHistoryAvailability, goBack, navigate, useAddress } from '#renderer/routing/index.ts'
 import type { HostCommand, Settings } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { copyAddress } from './actions.ts'
-import { addKubeconfigs, pickAnd } from './openFiles.ts'
-import { closeActiveTab, stepTab, useTabs } from './tabStore.ts'
+import { copyCurrentLink } from './actions.ts'
+import { addKubeconfigs, pickPaths } from './openFiles.ts'
+import { closeActiveTab, cycleTab, useTabs } from './tabStore.ts'
 
 export interface CommandTargets {
   readonly context: ContextId | null
   readonly showPalette: () => void
-  readonly showKeys: () => void
+  readonly showShortcuts: () => void
   /** The palette or the cheat sheet is open. */
   readonly hasOverlay: boolean
   readonly closeOverlay: () => void
@@ -21,18 +21,18 @@ export interface CommandTargets {
 
 /** Runs native menu commands and keeps the menu's enabled state up to date. */
 export function useCommands(targets: CommandTargets): (command: HostCommand) => void {
-  useOffer(targets.context)
+  useMenuState(targets.context)
   const latest = useRef(targets)
   latest.current = targets
   return useCallback(command => {
     const { hasOverlay } = latest.current
-    if (!hasOverlay && document.querySelector(dialogs) !== null) announce('Close the dialog first.')
+    if (!hasOverlay && document.querySelector(dialogSelector) !== null) announce('Close the dialog first.')
     else runCommand(command, latest.current)
   }, [])
 }
 
 /** Commands dismiss the palette and the cheat sheet, but are blocked by other dialogs. */
-const dialogs = '[role=dialog], [role=alertdialog]'
+const dialogSelector = '[role=dialog], [role=alertdialog]'
 
 function runCommand(command: HostCommand, targets: CommandTargets): void {
   targets.closeOverlay()
@@ -47,23 +47,23 @@ const inContext =
 
 const actions: Readonly<Record<HostCommand, (targets: CommandTargets) => void>> = {
   palette: ({ showPalette }) => showPalette(),
-  shortcuts: ({ showKeys }) => showKeys(),
+  shortcuts: ({ showShortcuts }) => showShortcuts(),
   settings: () => navigate(addressOf.settings()),
   contexts: () => navigate(addressOf.contexts()),
-  openKubeconfig: () => pickAnd('Open kubeconfig files', 'filesOrFolders', addKubeconfigs),
-  openDump: () => showDoor('dump'),
+  openKubeconfig: () => pickPaths('Open kubeconfig files', 'filesOrFolders', addKubeconfigs),
+  openDump: () => showAddDialog('dump'),
   closeTab: inContext(closeActiveTab),
-  nextTab: inContext(context => stepTab(context, 1)),
-  previousTab: inContext(context => stepTab(context, -1)),
+  nextTab: inContext(context => cycleTab(context, 1)),
+  previousTab: inContext(context => cycleTab(context, -1)),
   back: goBack,
   forward: () => history.forward(),
-  themeSystem: () => chooseTheme('system'),
-  themeLight: () => chooseTheme('light'),
-  themeDark: () => chooseTheme('dark'),
-  copyLink: copyAddress,
+  themeSystem: () => setTheme('system'),
+  themeLight: () => setTheme('light'),
+  themeDark: () => setTheme('dark'),
+  copyLink: copyCurrentLink,
 }
 
-const always: readonly HostCommand[] = [
+const alwaysEnabled: readonly HostCommand[] = [
   'palette',
   'settings',
   'contexts',
@@ -77,37 +77,37 @@ const always: readonly HostCommand[] = [
 ]
 
 /** Sends the enabled commands to the main process when the address, tabs or history change. */
-function useOffer(context: ContextId | null): void {
+function useMenuState(context: ContextId | null): void {
   const address = useAddress()
-  const tabs = useTabs(context).addresses.length
+  const tabCount = useTabs(context).addresses.length
   const name = useContextEntry(context ?? '')?.name ?? ''
   // biome-ignore lint/correctness/useExhaustiveDependencies: back and forward availability depends on the address
   useEffect(() => {
     if (!isDesktop()) return
-    const tell = () => {
+    const updateMenu = () => {
       engine
         .call('host.offer', {
-          commands: offered(tabs),
+          commands: getEnabledCommands(tabCount),
           context: context === null ? null : { id: context, name },
         })
         .catch(announceError)
     }
-    tell()
-    window.addEventListener('popstate', tell)
-    return () => window.removeEventListener('popstate', tell)
-  }, [address, tabs, context, name])
+    updateMenu()
+    window.addEventListener('popstate', updateMenu)
+    return () => window.removeEventListener('popstate', updateMenu)
+  }, [address, tabCount, context, name])
 }
 
-function offered(tabs: number): HostCommand[] {
-  const { back, forward } = historyReach()
-  const commands = [...always]
-  if (tabs > 0) commands.push('closeTab')
-  if (tabs > 1) commands.push('nextTab', 'previousTab')
-  if (back) commands.push('back')
-  if (forward) commands.push('forward')
+function getEnabledCommands(tabCount: number): HostCommand[] {
+  const { canGoBack, canGoForward } = getHistoryAvailability()
+  const commands = [...alwaysEnabled]
+  if (tabCount > 0) commands.push('closeTab')
+  if (tabCount > 1) commands.push('nextTab', 'previousTab')
+  if (canGoBack) commands.push('back')
+  if (canGoForward) commands.push('forward')
   return commands
 }
 
-function chooseTheme(theme: Settings['theme']): void {
+function setTheme(theme: Settings['theme']): void {
   changeSettings({ theme }).catch(announceError)
 }

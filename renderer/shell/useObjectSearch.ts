@@ -19,8 +19,8 @@ const limit = 50
 const maxTextLength = 2048
 
 /** Searches the open contexts. Nothing is requested until the user has paused typing for `delayMs`. */
-export function useObjectSearch(context: ContextId | null, typed: string, delayMs: number): ObjectSearch {
-  const text = typed.trim().slice(0, maxTextLength)
+export function useObjectSearch(context: ContextId | null, input: string, delayMs: number): ObjectSearch {
+  const text = input.trim().slice(0, maxTextLength)
   const [isStarted, setIsStarted] = useState(false)
   useEffect(() => {
     if (text === '') return
@@ -38,10 +38,10 @@ export function useObjectSearch(context: ContextId | null, typed: string, delayM
   }, [value, error, text, contextName])
 }
 
-function objectItem(hit: SearchHit, all: readonly SearchHit[], contextName: string): PaletteItem {
+function objectItem(hit: SearchHit, hits: readonly SearchHit[], contextName: string): PaletteItem {
   const { context, resource, kind, namespace, name, match } = hit
   const group = resource?.group ?? ''
-  const isAmbiguous = all.some(other => other.kind === kind && (other.resource?.group ?? '') !== group)
+  const isAmbiguous = hits.some(other => other.kind === kind && (other.resource?.group ?? '') !== group)
   return {
     id: JSON.stringify([context, group, kind, namespace, name]),
     group: 'Objects',

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react'
-import { bestItems, enterDelayMs, isExactMatch, keepOrder, type PaletteItem } from './palette.ts'
+import { enterDelayMs, findBestMatches, isExactMatch, keepOrder, type PaletteItem } from './palette.ts'
 import { type ObjectSearch, useObjectSearch } from './useObjectSearch.ts'
 import { type PaletteSource, usePaletteItems } from './usePaletteItems.ts'
 import { usePastedError } from './usePastedError.ts'
@@ -39,25 +39,30 @@ export function usePalette(source: PaletteSource, run: (item: PaletteItem) => vo
   const pasted = usePastedError(source.context, text.replaceAll('↵', '\n'))
   const commands = usePaletteItems(source, text)
   const isCommand = text.length <= maxCommandLength
-  const best = useMemo(
-    () => (isCommand ? bestItems(commands, text, maxItems) : []),
+  const commandMatches = useMemo(
+    () => (isCommand ? findBestMatches(commands, text, maxItems) : []),
     [commands, text, isCommand],
   )
-  const isExact = isExactMatch(best[0], text)
+  const isExact = isExactMatch(commandMatches[0], text)
   const delayMs = isWaiting ? 0 : isExact ? searchDelayAfterExactMatchMs : searchDelayMs
   const search = useObjectSearch(source.context, pasted === null ? text : '', delayMs)
   const ranked = useMemo(
-    () => bestItems([...best, ...search.items], text, maxItems),
-    [best, search.items, text],
+    () => findBestMatches([...commandMatches, ...search.items], text, maxItems),
+    [commandMatches, search.items, text],
   )
   const isTruncated = ranked.length === maxItems || (search.results?.total ?? 0) > search.items.length
   const items = keepOrder([...(pasted?.items ?? []), ...ranked], selection?.seen ?? [], isTruncated)
-  const chosen = items.findIndex(({ id }) => id === selection?.id)
-  const selected = chosen >= 0 || items.length === 0 ? chosen : 0
+  const selectionIndex = items.findIndex(({ id }) => id === selection?.id)
+  const selected = selectionIndex >= 0 || items.length === 0 ? selectionIndex : 0
   // Objects that matched the previous text stay visible for a moment, but Enter must not open them.
-  const target = chosen >= 0 ? items[chosen] : pasted === null && search.results === null ? best[0] : items[0]
+  const target =
+    selectionIndex >= 0
+      ? items[selectionIndex]
+      : pasted === null && search.results === null
+        ? commandMatches[0]
+        : items[0]
   const isFinal =
-    chosen >= 0 || isExact || text.trim() === '' || search.error !== '' || search.results?.isBestFinal
+    selectionIndex >= 0 || isExact || text.trim() === '' || search.error !== '' || search.results?.isBestFinal
   const remainingMs = (): number => {
     if (pasted !== null) return pasted.hasOwnCause ? 0 : Number.POSITIVE_INFINITY
     return isFinal ? 0 : typedAt + enterDelayMs(target, text) - performance.now()

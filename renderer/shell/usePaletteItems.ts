@@ -2,55 +2,56 @@ import { useMemo } from 'react'
 import { createObject } from '#renderer/components/panels/create.ts'
 import { kindKey, preferredKinds } from '#renderer/features/resources/index.ts'
 import { useContextList, useDiscovery, useNamespaces, useSessions } from '#renderer/platform/live/index.ts'
-import { addressOf, firstListOf, navigate } from '#renderer/routing/index.ts'
+import { addressOf, getDefaultListUrl, navigate } from '#renderer/routing/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import { type ContextId, kindNames, pluralOf, type ResourceInfo } from '#shared/kube/index.ts'
 import { actionItems, viewItem } from './actions.ts'
 import type { PaletteItem } from './palette.ts'
-import { addressOfContext, lastAddress } from './tabStore.ts'
+import { getContextUrl, getLastUrl } from './tabStore.ts'
 import { ambiguousGroup, joinParts } from './tabTitles.ts'
 import { viewOf } from './viewRegistry.ts'
 
 export interface PaletteSource {
   readonly context: ContextId | null
   readonly open: (entry: ContextEntry) => void
-  readonly showKeys: () => void
+  readonly showShortcuts: () => void
 }
 
 /** The kinds, contexts, views and commands that the palette offers, not yet ranked. */
 export function usePaletteItems(
-  { context, open, showKeys }: PaletteSource,
+  { context, open, showShortcuts }: PaletteSource,
   text: string,
 ): readonly PaletteItem[] {
   const list = useContextList()
   const sessions = useSessions()
   const discovery = useDiscovery(context)
-  const fixed = useMemo(() => {
+  const staticItems = useMemo(() => {
     const isOpen = (id: ContextId) =>
       sessions?.some(session => session.context === id && session.phase !== 'closed')
     const contexts = (list?.contexts ?? []).map(entry =>
-      contextItem(entry, () => (isOpen(entry.id) ? navigate(addressOfContext(entry.id)) : open(entry))),
+      contextItem(entry, () => (isOpen(entry.id) ? navigate(getContextUrl(entry.id)) : open(entry))),
     )
     const kinds =
       context === null ? [] : preferredKinds(discovery?.resources ?? []).map(kind => kindItem(context, kind))
-    const ready = sessions?.find(({ phase }) => phase === 'ready')
+    const readySession = sessions?.find(({ phase }) => phase === 'ready')
     // Clusters covers several contexts, so it is offered outside a context too.
-    const fleetView = viewOf({ view: 'fleet' })
-    const fleet = context === null && ready && fleetView ? [viewItem(fleetView, ready.context)] : []
-    return [...kinds, ...contexts, ...fleet, ...actionItems(context, showKeys)]
-  }, [list, sessions, discovery, context, open, showKeys])
+    const clustersView = viewOf({ view: 'fleet' })
+    const clustersItems =
+      context === null && readySession && clustersView ? [viewItem(clustersView, readySession.context)] : []
+    return [...kinds, ...contexts, ...clustersItems, ...actionItems(context, showShortcuts)]
+  }, [list, sessions, discovery, context, open, showShortcuts])
   const { names, incomplete } = useNamespaces(context === null ? [] : [context])
   const namespaces = incomplete.length === 0 && names.length > 0 ? names : null
   const isSnapshot = list?.contexts.find(({ id }) => id === context)?.origin === 'snapshot'
   return useMemo(() => {
-    if (context === null) return fixed
+    if (context === null) return staticItems
     const resources = discovery?.resources ?? []
     return [
-      ...kindInNamespace(context, resources, namespaces, text),
+      ...namespacedKindItems(context, resources, namespaces, text),
       ...(isSnapshot ? [] : createItems(context, resources, text)),
-      ...fixed,
+      ...staticItems,
     ]
-  }, [fixed, context, discovery, namespaces, isSnapshot, text])
+  }, [staticItems, context, discovery, namespaces, isSnapshot, text])
 }
 
 function contextItem(entry: ContextEntry, run: () => void): PaletteItem {
@@ -61,7 +62,7 @@ function contextItem(entry: ContextEntry, run: () => void): PaletteItem {
     tooltip: entry.name,
     detail: joinParts(entry.user, entry.server, entry.source),
     aliases: [entry.name.toLowerCase()],
-    isFoundByDetail: true,
+    isDetailSearchable: true,
     run,
   }
 }
@@ -74,7 +75,7 @@ function kindItem(context: ContextId, kind: ResourceInfo): PaletteItem {
     detail: kind.group === '' ? kind.version : `${kind.group}/${kind.version}`,
     // `map` is the Map view.
     aliases: kindNames(kind).filter(name => name !== 'map'),
-    run: () => navigate(lastAddress(context, firstListOf(context, kind))),
+    run: () => navigate(getLastUrl(context, getDefaultListUrl(context, kind))),
   }
 }
 
@@ -82,15 +83,15 @@ function kindItem(context: ContextId, kind: ResourceInfo): PaletteItem {
  * `po shop`: a kind by its exact name, then a namespace, as in k9s.
  * @param namespaces null if they are loading or cannot be listed, in which case any name is accepted
  */
-function kindInNamespace(
+function namespacedKindItems(
   context: ContextId,
   resources: readonly ResourceInfo[],
   namespaces: readonly string[] | null,
   text: string,
 ): readonly PaletteItem[] {
-  const [word, namespace, ...more] = text.trim().toLowerCase().split(/\s+/)
-  if (word === undefined || namespace === undefined || more.length > 0) return []
-  const kind = preferredKinds(resources).find(one => one.namespaced && kindNames(one).includes(word))
+  const [word, namespace, ...extra] = text.trim().toLowerCase().split(/\s+/)
+  if (word === undefined || namespace === undefined || extra.length > 0) return []
+  const kind = preferredKinds(resources).find(info => info.namespaced && kindNames(info).includes(word))
   if (kind === undefined || namespaces?.includes(namespace) === false) return []
   return [
     {
@@ -115,7 +116,7 @@ function createItems(
   // `create policy` lists the policy templates.
   if ((verb !== 'create' && verb !== 'new') || name === '' || name === 'policy') return []
   return preferredKinds(resources)
-    .filter(kind => kind.verbs.includes('create') && kindNames(kind).some(each => each.startsWith(name)))
+    .filter(kind => kind.verbs.includes('create') && kindNames(kind).some(alias => alias.startsWith(name)))
     .map(kind => ({
       id: `create ${kindKey(kind)}`,
       group: 'Actions',

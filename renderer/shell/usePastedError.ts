@@ -4,7 +4,7 @@ import { useContextLabels, useSessions, useStream } from '#renderer/platform/liv
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { looksLikeError, maxErrorLength } from '#shared/admission/model/errorText.ts'
 import { findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
-import { type ContextCauses, problemsOf } from '#shared/ipc/index.ts'
+import { type ContextCauses, findProblemsForObject } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import type { PaletteItem } from './palette.ts'
 
@@ -24,23 +24,29 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
   const denials = useMemo(() => findDenials(text), [text])
   const problems = useProblems(context ?? '')
   const labelOf = useContextLabels()
-  const ready = (useSessions() ?? []).filter(({ phase }) => phase === 'ready').map(each => each.context)
-  const paramsFor = (contexts: ContextId[]) =>
+  const readyContexts = (useSessions() ?? [])
+    .filter(({ phase }) => phase === 'ready')
+    .map(entry => entry.context)
+  const toParams = (contexts: ContextId[]) =>
     denials.length > 0 && contexts.length > 0 ? { contexts, text, namespace: '' } : null
-  const here = useStream('admission.causes', paramsFor(context === null ? [] : [context]))
-  const own = here.value?.[0]?.causes ?? []
+  const currentStream = useStream('admission.causes', toParams(context === null ? [] : [context]))
+  const currentCauses = currentStream.value?.[0]?.causes ?? []
   const isAbsent = (index: number): boolean =>
-    context === null || here.error !== null || ['missing', 'unknown'].includes(own[index]?.state ?? '')
+    context === null ||
+    currentStream.error !== null ||
+    ['missing', 'unknown'].includes(currentCauses[index]?.state ?? '')
   // Errors come before warnings, which kubectl prints first.
   const order = [...denials.keys()].sort(
     (a, b) => Number(denials[a]?.isWarning) - Number(denials[b]?.isWarning),
   )
-  const otherParams = paramsFor(order.some(isAbsent) ? ready.filter(id => id !== context) : [])
-  const others = useStream('admission.causes', otherParams)
+  const otherParams = toParams(order.some(isAbsent) ? readyContexts.filter(id => id !== context) : [])
+  const otherStream = useStream('admission.causes', otherParams)
   if (denials.length === 0)
-    return looksLikeError(text) ? { items: [], notes: [unrecognized(text)], hasOwnCause: false } : null
+    return looksLikeError(text)
+      ? { items: [], notes: [getUnrecognizedMessage(text)], hasOwnCause: false }
+      : null
 
-  const itemsOf = ({ context: id, causes }: ContextCauses, indexes: readonly number[]): PaletteItem[] =>
+  const toItems = ({ context: id, causes }: ContextCauses, indexes: readonly number[]): PaletteItem[] =>
     indexes
       .flatMap(index => causes[index]?.targets ?? [])
       .map(target => ({
@@ -51,36 +57,40 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
         aliases: [],
         run: () => navigate(addressOf.cause(id, target)),
       }))
-  const isLoadingHere = context !== null && here.error === null && isPending(here.value)
-  const isLoadingOthers = otherParams !== null && others.error === null && isPending(others.value)
-  if (isLoadingHere) return { items: [], notes: ['Looking up the cause…'], hasOwnCause: false }
-  const elsewhere = (others.value ?? []).flatMap(each => itemsOf(each, order.filter(isAbsent)))
-  const roots = denials
-    .flatMap((denial, index) => (isMalfunction(denial) && own[index]?.targets) || [])
-    .flatMap(({ object }) => problemsOf(problems, object))
+  const isLoadingCurrent = context !== null && currentStream.error === null && isPending(currentStream.value)
+  const isLoadingOthers = otherParams !== null && otherStream.error === null && isPending(otherStream.value)
+  if (isLoadingCurrent) return { items: [], notes: ['Looking up the cause…'], hasOwnCause: false }
+  const otherItems = (otherStream.value ?? []).flatMap(entry => toItems(entry, order.filter(isAbsent)))
+  const rootCauses = denials
+    .flatMap((denial, index) => (isMalfunction(denial) && currentCauses[index]?.targets) || [])
+    .flatMap(({ object }) => findProblemsForObject(problems, object))
     .map(({ id, title, detail }): PaletteItem => {
       const run = (): void => navigate(addressOf.overview(context ?? ''))
       return { id, group: 'Causes', title: `Problem: ${title}`, detail, aliases: [], run }
     })
-  const items = [...(here.value ?? []).flatMap(each => itemsOf(each, order)), ...roots, ...elsewhere]
+  const items = [
+    ...(currentStream.value ?? []).flatMap(entry => toItems(entry, order)),
+    ...rootCauses,
+    ...otherItems,
+  ]
   const notes = [
-    here.error?.message,
-    ...order.map(index => own[index]?.note),
-    others.error?.message,
+    currentStream.error?.message,
+    ...order.map(index => currentCauses[index]?.note),
+    otherStream.error?.message,
     isLoadingOthers && 'Searching the other open contexts…',
     order.some(isAbsent) &&
       !isLoadingOthers &&
-      elsewhere.length === 0 &&
+      otherItems.length === 0 &&
       'If the error came from another cluster, open its context and paste the error again.',
   ]
   return {
-    items: [...Map.groupBy(items, ({ id }) => id).values()].flatMap(same => same.slice(0, 1)),
+    items: [...Map.groupBy(items, ({ id }) => id).values()].flatMap(duplicates => duplicates.slice(0, 1)),
     notes: [...new Set(notes.flatMap(note => (note ? [note] : [])))],
-    hasOwnCause: items.length > elsewhere.length,
+    hasOwnCause: items.length > otherItems.length,
   }
 }
 
-function unrecognized(text: string): string {
+function getUnrecognizedMessage(text: string): string {
   return text.length > maxErrorLength
     ? `The text is longer than ${maxErrorLength.toLocaleString('en-US')} characters. Paste only the error.`
     : 'Error not recognized. Paste a complete admission, RBAC, conversion, discovery, timeout or Helm error.'

@@ -1,20 +1,27 @@
 import { useEffect, useRef } from 'react'
 import { focusDock } from '#renderer/components/panels/dock.ts'
-import { activeRows } from '#renderer/components/table/index.ts'
+import { findActiveRowContainer } from '#renderer/components/table/index.ts'
 import { hasMod, isMac, shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import type { ActionId } from '#renderer/platform/keys/shortcuts.ts'
 import { isInTerminal } from '#renderer/platform/keys/terminalKeys.ts'
 import { currentAddress, goBack, navigate } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { focusView, isInDock, maximiseDock, stepDockTab, switchPart, toggleDock } from './dock/dockFocus.ts'
+import {
+  cycleDockTab,
+  focusView,
+  isInDock,
+  toggleDock,
+  toggleDockFocus,
+  toggleDockMaximized,
+} from './dock/dockFocus.ts'
 import { useRail } from './rail.ts'
-import { addressOfContext, closeActiveTab, reopenClosedTab, stepTab } from './tabStore.ts'
+import { closeActiveTab, cycleTab, getContextUrl, reopenClosedTab } from './tabStore.ts'
 
 export interface ShortcutTargets {
   readonly context: ContextId | null
   readonly showPalette: () => void
-  readonly showKeys: () => void
+  readonly showShortcuts: () => void
 }
 
 const rowMoves: ReadonlySet<string> = new Set([
@@ -42,13 +49,13 @@ const rowActions: ReadonlySet<string> = new Set([
 
 /** Global shortcuts. They do not apply in dialogs, or to characters typed in a text field. */
 export function useShortcuts(targets: ShortcutTargets): void {
-  const sessions = useRail().map(({ context }) => context)
-  const latest = useRef({ ...targets, sessions })
-  latest.current = { ...targets, sessions }
+  const railContexts = useRail().map(({ context }) => context)
+  const latest = useRef({ ...targets, railContexts })
+  latest.current = { ...targets, railContexts }
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       if (event.defaultPrevented || event.isComposing || isInDialog(event.target) || isTyping(event)) return
-      const run = handlerOf(event, latest.current) ?? fixedChord(event, latest.current)
+      const run = findHandler(event, latest.current) ?? findFixedHandler(event, latest.current)
       if (run === null) return
       event.preventDefault()
       run()
@@ -58,13 +65,13 @@ export function useShortcuts(targets: ShortcutTargets): void {
   }, [])
 }
 
-interface Latest extends ShortcutTargets {
-  readonly sessions: readonly ContextId[]
+interface ShortcutState extends ShortcutTargets {
+  readonly railContexts: readonly ContextId[]
 }
 
 type Handler = (() => void) | null
 
-function handlerOf(event: KeyboardEvent, { context, showPalette, showKeys }: Latest): Handler {
+function findHandler(event: KeyboardEvent, { context, showPalette, showShortcuts }: ShortcutState): Handler {
   const isDock = isInDock(event.target)
   const inContext = (run: (context: ContextId) => void) => (context === null ? null : () => run(context))
   const command = commandOf(event)
@@ -72,7 +79,7 @@ function handlerOf(event: KeyboardEvent, { context, showPalette, showKeys }: Lat
     case 'palette':
       return showPalette
     case 'keys':
-      return showKeys
+      return showShortcuts
     case 'filter':
       return () => focusFilter(isDock ? '[data-dock-front]' : '[data-view-active]')
     case 'back':
@@ -80,9 +87,9 @@ function handlerOf(event: KeyboardEvent, { context, showPalette, showKeys }: Lat
     case 'forward':
       return () => history.forward()
     case 'previousTab':
-      return inContext(id => stepTab(id, -1))
+      return inContext(id => cycleTab(id, -1))
     case 'nextTab':
-      return inContext(id => stepTab(id, 1))
+      return inContext(id => cycleTab(id, 1))
     case 'closeTab':
       return inContext(closeActiveTab)
     case 'reopenTab':
@@ -90,9 +97,9 @@ function handlerOf(event: KeyboardEvent, { context, showPalette, showKeys }: Lat
     case 'dock':
       return toggleDock
     case 'maximiseDock':
-      return maximiseDock
+      return toggleDockMaximized
     case 'F6':
-      return isInTerminal(event.target) ? null : () => switchPart(event.target)
+      return isInTerminal(event.target) ? null : () => toggleDockFocus(event.target)
     case 'Escape':
       if (isDock) return focusView
       return currentAddress().view === 'object' ? goBack : null
@@ -102,10 +109,13 @@ function handlerOf(event: KeyboardEvent, { context, showPalette, showKeys }: Lat
 }
 
 /** Shortcuts that cannot be rebound. */
-function fixedChord(event: KeyboardEvent, { context, sessions, showPalette }: Latest): Handler {
+function findFixedHandler(
+  event: KeyboardEvent,
+  { context, railContexts, showPalette }: ShortcutState,
+): Handler {
   const key = shortcutKey(event)
-  const isSideways = key === 'ArrowLeft' || key === 'ArrowRight'
-  if (event.altKey && !event.ctrlKey && !event.metaKey && isSideways)
+  const isHorizontalArrow = key === 'ArrowLeft' || key === 'ArrowRight'
+  if (event.altKey && !event.ctrlKey && !event.metaKey && isHorizontalArrow)
     return key === 'ArrowLeft' ? goBack : () => history.forward()
   if (!hasMod(event)) return null
   if (event.shiftKey) {
@@ -113,31 +123,33 @@ function fixedChord(event: KeyboardEvent, { context, sessions, showPalette }: La
     if (key === 'ArrowDown') return focusDock
     if (key === 'ArrowUp') return focusView
     // In a text field, these select words.
-    if (isSideways && (!takesText(event.target) || isInTerminal(event.target)))
-      return () => stepDockTab(key === 'ArrowLeft' ? -1 : 1)
+    if (isHorizontalArrow && (!isTextInput(event.target) || isInTerminal(event.target)))
+      return () => cycleDockTab(key === 'ArrowLeft' ? -1 : 1)
   }
   // Mod Shift W belongs to the menu's Close Window.
   if (key === 'w' && !event.shiftKey && context !== null) return () => closeActiveTab(context)
-  const wanted = /^[1-9]$/.test(key) ? sessions[Number(key) - 1] : undefined
-  return wanted === undefined ? null : () => navigate(addressOfContext(wanted))
+  const targetContext = /^[1-9]$/.test(key) ? railContexts[Number(key) - 1] : undefined
+  return targetContext === undefined ? null : () => navigate(getContextUrl(targetContext))
 }
 
 /** On macOS, Option types characters and moves by words. */
 function isTyping({ target, key, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
-  return takesText(target) && key !== 'F6' && !ctrlKey && !metaKey && (!altKey || isMac())
+  return isTextInput(target) && key !== 'F6' && !ctrlKey && !metaKey && (!altKey || isMac())
 }
 
-function focusFilter(within: string): void {
-  document.querySelector<HTMLElement>(`${within} [data-filter]`)?.focus()
+function focusFilter(scopeSelector: string): void {
+  document.querySelector<HTMLElement>(`${scopeSelector} [data-filter]`)?.focus()
 }
 
 /** Passes a key press and the focus to the rows of the active view. */
 function sendToRows(event: KeyboardEvent, command: string): Handler {
-  const rows = activeRows()
+  const rows = findActiveRowContainer()
   const { target, key, code, ctrlKey, metaKey, altKey, shiftKey } = event
   const isOwned =
     target instanceof Element &&
-    (takesText(target) || rows?.contains(target) || target.closest('[role=listbox],[role=menu],[role=tree]'))
+    (isTextInput(target) ||
+      rows?.contains(target) ||
+      target.closest('[role=listbox],[role=menu],[role=tree]'))
   if (rows === null || isOwned) return null
   return () => {
     // Focusing activates the first row, so a move must come first or it would skip that row.
@@ -149,7 +161,7 @@ function sendToRows(event: KeyboardEvent, command: string): Handler {
   }
 }
 
-function takesText(target: EventTarget | null): boolean {
+function isTextInput(target: EventTarget | null): boolean {
   return (
     target instanceof HTMLElement &&
     (target.isContentEditable || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName))

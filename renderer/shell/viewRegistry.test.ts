@@ -4,7 +4,7 @@ import {
   addressOf,
   contextRoute,
   formatAddress,
-  identityOf,
+  getTabIdentity,
   parseAddress,
   routes,
 } from '#renderer/routing/index.ts'
@@ -40,7 +40,7 @@ it('derives the route, tab, sidebar entry and palette entry from one registratio
   const address = parseAddress(link) ?? { view: 'contexts' }
   expect(address).toEqual({ view: 'example', context: 'dev', focus: 'shop' })
   expect(formatAddress(address)).toBe('#/c/dev/example?focus=shop')
-  expect(identityOf(address)).toBe('dev example')
+  expect(getTabIdentity(address)).toBe('dev example')
   expect(viewOf(address)?.tabTitle?.(address, { kinds: [], drafts: [] })).toEqual({ detail: 'shop' })
   expect(navViews()).toContain(viewOf(address))
   expect(actionItems('dev', () => undefined)).toContainEqual(

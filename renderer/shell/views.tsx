@@ -14,20 +14,20 @@ import {
   Waypoints,
   Webhook,
 } from 'lucide-react'
-import { ContextsView, showDoor } from '#renderer/features/contexts/index.ts'
-import { type AdmissionQuestion, routes } from '#renderer/routing/index.ts'
+import { ContextsView, showAddDialog } from '#renderer/features/contexts/index.ts'
+import { type AdmissionQuery, routes } from '#renderer/routing/index.ts'
 import { pluralOf } from '#shared/kube/index.ts'
 import { lazyView } from './lazyView.tsx'
 import { DraftsBadge, FindingsBadge, ProblemsBadge } from './NavItem.tsx'
-import { ListOfKind, ObjectPage } from './resourceViews.tsx'
-import { leaveTab } from './tabStore.ts'
+import { ListPage, ObjectPage } from './resourceViews.tsx'
+import { closeTabAndReturn } from './tabStore.ts'
 import {
   ambiguousGroup,
   comparedName,
   explorerDetail,
+  fallbackTitle,
   findKind,
   joinParts,
-  knownTitle,
   listDetail,
   logTitle,
   tracedName,
@@ -88,20 +88,20 @@ registerView(routes.audit, {
   nav: policies,
   keywords: ['audit', 'audit policies'],
   tabTitle: ({ audit }) => ({ detail: audit.draft === null ? '' : 'draft' }),
-  component: ({ context, audit }) => <AuditView context={context} place={audit} />,
+  component: ({ context, audit }) => <AuditView context={context} params={audit} />,
 })
 registerView(routes.scratchpad, {
   title: 'Playground',
   nav: policies,
   keywords: ['cel', 'expression', 'evaluate', 'scratchpad'],
   tabTitle: ({ scratch }) => ({ detail: scratch.from.replace(/^\w+\//, '') }),
-  component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).ScratchpadView),
+  component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).PlaygroundView),
 })
 registerView(routes.fleet, {
   title: 'Clusters',
   nav: policies,
   keywords: ['fleet', 'compare policies', 'drift'],
-  component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).FleetView),
+  component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).ClustersView),
 })
 
 registerView(routes.webhooks, {
@@ -115,7 +115,7 @@ const trace = {
   title: 'Trace',
   nav: { group: 'Policy', title: 'Trace', icon: Route } satisfies NavEntry,
   keywords: ['admission', 'dry run', 'pipeline', 'whatif', 'what happens if'],
-  tabTitle: ({ question }: { readonly question: AdmissionQuestion }) => ({ detail: tracedName(question) }),
+  tabTitle: ({ question }: { readonly question: AdmissionQuery }) => ({ detail: tracedName(question) }),
   component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).TraceView),
 }
 registerView(routes.whatif, trace)
@@ -155,7 +155,7 @@ registerView(routes.compare, {
   nav: { group: 'Tools', title: 'Compare', icon: GitCompare },
   keywords: ['diff', 'drift'],
   tabTitle: ({ compare }) => ({ detail: comparedName(compare) }),
-  component: ({ context, compare }) => <CompareView context={context} place={compare} />,
+  component: ({ context, compare }) => <CompareView context={context} params={compare} />,
 })
 
 const changes: NavEntry = { group: 'Tools', title: 'Changes', icon: FileClock, badge: DraftsBadge }
@@ -169,7 +169,7 @@ registerView(routes.journal, {
   title: 'History',
   nav: changes,
   keywords: ['changes', 'change history', 'undo', 'journal'],
-  component: lazyView(async () => (await import('#renderer/features/writes/index.ts')).JournalView),
+  component: lazyView(async () => (await import('#renderer/features/writes/index.ts')).HistoryView),
 })
 
 registerView(routes.list, {
@@ -177,11 +177,11 @@ registerView(routes.list, {
   tabTitle: ({ resource, query }, { kinds }) => {
     const kind = findKind(kinds, resource)
     return {
-      title: kind === undefined ? knownTitle(resource.resource) : pluralOf(kind),
+      title: kind === undefined ? fallbackTitle(resource.resource) : pluralOf(kind),
       detail: joinParts(ambiguousGroup(kinds, kind), listDetail(query)),
     }
   },
-  component: ListOfKind,
+  component: ListPage,
 })
 registerView(routes.object, {
   title: 'Object',
@@ -207,14 +207,14 @@ registerView(routes.edit, {
     title: drafts.find(({ id }) => id === draft)?.title ?? 'Draft',
     detail: 'edit',
   }),
-  component: address => <EditView {...address} onOver={() => leaveTab(address.context, address)} />,
+  component: address => <EditView {...address} onDone={() => closeTabAndReturn(address.context, address)} />,
 })
 
 registerView(routes.contexts, { title: 'Contexts', component: ContextsView })
 const SettingsView = lazyView(async () => (await import('#renderer/features/settings/index.ts')).SettingsView)
 registerView(routes.settings, {
   title: 'Settings',
-  component: ({ section }) => <SettingsView section={section} onDoor={showDoor} />,
+  component: ({ section }) => <SettingsView section={section} onOpenDialog={showAddDialog} />,
 })
 registerView(routes.diagnostics, {
   title: 'Diagnostics',

@@ -51,7 +51,7 @@ export function useWindowIndex(): void {
   const { value } = useStream('host.window', { page })
   useEffect(() => windowIndex.setState(value, true), [value])
   const problem = useSettingsProblem()
-  useEffect(() => guard.problemChanged(problem?.reason), [problem])
+  useEffect(() => guard.onProblemChange(problem?.reason), [problem])
 }
 
 /** The saved tabs and dock of this window; null while they load. */

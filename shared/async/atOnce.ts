@@ -1,15 +1,15 @@
 /** Maps items with at most `concurrency` calls in flight. Results keep the input order. */
-export async function mapAtOnce<Item, Result>(
+export async function mapConcurrent<Item, Result>(
   items: readonly Item[],
-  atOnce: number,
-  work: (item: Item) => Promise<Result>,
+  concurrency: number,
+  mapper: (item: Item) => Promise<Result>,
 ): Promise<readonly Result[]> {
   const results: Result[] = []
-  const waiting = [...items.entries()].reverse()
+  const queue = [...items.entries()].reverse()
   const worker = async (): Promise<void> => {
-    for (let next = waiting.pop(); next !== undefined; next = waiting.pop())
-      results[next[0]] = await work(next[1])
+    for (let next = queue.pop(); next !== undefined; next = queue.pop())
+      results[next[0]] = await mapper(next[1])
   }
-  await Promise.all(Array.from({ length: Math.min(atOnce, items.length) }, worker))
+  await Promise.all(Array.from({ length: Math.min(concurrency, items.length) }, worker))
   return results
 }

@@ -8,14 +8,14 @@ export interface Clock {
   now(): number
   /** Monotonic time for measuring durations. May pause while the machine sleeps. */
   elapsed(): number
-  after(milliseconds: number, run: () => void): Timer
+  after(delayMs: number, callback: () => void): Timer
 }
 
 export const systemClock: Clock = {
   now: () => Date.now(),
   elapsed: () => performance.now(),
-  after: (milliseconds, run) => {
-    const handle = setTimeout(run, Math.max(0, milliseconds))
+  after: (delayMs, callback) => {
+    const handle = setTimeout(callback, Math.max(0, delayMs))
     return { cancel: () => clearTimeout(handle) }
   },
 }

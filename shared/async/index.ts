@@ -1,5 +1,5 @@
 /** Async utilities such as observables and backoff. Clocks and randomness are injected for testing. */
-export { mapAtOnce } from './atOnce.ts'
+export { mapConcurrent } from './atOnce.ts'
 export { type Backoff, backoffDelays } from './backoff.ts'
 export { bisect } from './bisect.ts'
 export { type Clock, systemClock, type Timer } from './clock.ts'

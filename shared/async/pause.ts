@@ -3,9 +3,9 @@ import type { Clock } from './clock.ts'
 /** Resolves after `delayMs`, or earlier if the signal aborts or the wake listener is called. */
 export function pause(
   clock: Clock,
-  milliseconds: number,
+  delayMs: number,
   signal: AbortSignal,
-  wake?: (now: () => void) => () => void,
+  subscribeToWake?: (listener: () => void) => () => void,
 ): Promise<void> {
   return new Promise(resolve => {
     if (signal.aborted) {
@@ -18,8 +18,8 @@ export function pause(
       signal.removeEventListener('abort', finish)
       resolve()
     }
-    const timer = clock.after(milliseconds, finish)
-    const unsubscribe = wake?.(finish)
+    const timer = clock.after(delayMs, finish)
+    const unsubscribe = subscribeToWake?.(finish)
     signal.addEventListener('abort', finish, { once: true })
   })
 }

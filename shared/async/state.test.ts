@@ -3,30 +3,30 @@ import { Observable, observeState } from './index.ts'
 
 test('returns the current value first, then coalesces changes', async () => {
   const source = new Observable(1)
-  let notified = 0
+  let notifyCount = 0
   const state = observeState(source, () => {
-    notified++
+    notifyCount++
   })
-  expect(notified).toBe(0)
+  expect(notifyCount).toBe(0)
   await Promise.resolve()
-  expect(notified).toBe(1)
+  expect(notifyCount).toBe(1)
   expect(state.take()).toBe(1)
   expect(state.take()).toBeUndefined()
   source.set(2)
   source.set(3)
-  expect(notified).toBe(3)
+  expect(notifyCount).toBe(3)
   expect(state.take()).toBe(3)
   expect(state.take()).toBeUndefined()
 })
 
 test('unsubscribes and stops notifying on close', async () => {
   const source = new Observable(1)
-  let notified = 0
+  let notifyCount = 0
   const state = observeState(source, () => {
-    notified++
+    notifyCount++
   })
   state.close()
   await Promise.resolve()
   source.set(2)
-  expect([notified, source.listenerCount]).toEqual([0, 0])
+  expect([notifyCount, source.listenerCount]).toEqual([0, 0])
 })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { evaluateOn, outcome, plainEnvironment } from '#test/support/cel.ts'
+import { evaluateOn, evaluateToString, plainEnvironment } from '#test/support/cel.ts'
 import { types } from './check/types.ts'
 
 const object = { replicas: 7, name: 'web', list: [3, 1, 2], nothing: null }
@@ -36,7 +36,7 @@ describe('values and errors', () => {
     ["timestamp('2026-01-02T03:04:05+02:00').getHours()", '1'],
     ["string(timestamp('2026-01-02T03:04:05+02:00'))", '2026-01-02T03:04:05+02:00'],
   ])('%s', (source, expected) => {
-    expect(outcome(source, object)).toBe(expected)
+    expect(evaluateToString(source, object)).toBe(expected)
   })
 
   it('reports the expected result type', () => {
@@ -69,7 +69,7 @@ describe('runtime cost', () => {
 
   it('stops a canceled evaluation', () => {
     const compiled = plainEnvironment().compile('object.all(x, x >= 0)')
-    const list = Array.from({ length: 10_000 }, (_, at) => at)
+    const list = Array.from({ length: 10_000 }, (_, index) => index)
     const { result } = evaluateOn(compiled, list, { isCancelled: () => true })
     expect(result).toMatchObject({ message: 'operation interrupted' })
   })

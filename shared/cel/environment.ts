@@ -91,7 +91,7 @@ export const standardFunctions: readonly FunctionDefinition[] = [
 /** The part of an environment that depends only on the libraries and the version. */
 interface Language {
   readonly functions: FunctionTable
-  readonly named: ReadonlyMap<string, Type>
+  readonly namedTypes: ReadonlyMap<string, Type>
   readonly validators: readonly Validator[]
   readonly macros: ReadonlySet<MacroFamily>
 }
@@ -99,26 +99,26 @@ interface Language {
 /** Cached by library list, because thousands of policies can share the same one. */
 const languages = new WeakMap<readonly Library[], Map<number, Language>>()
 
-function languageOf(given: readonly Library[], minor: number): Language {
-  const byMinor = languages.get(given) ?? new Map<number, Language>()
-  languages.set(given, byMinor)
-  const known = byMinor.get(minor) ?? readLanguage(given, minor)
-  byMinor.set(minor, known)
-  return known
+function getLanguage(extraLibraries: readonly Library[], minor: number): Language {
+  const byMinor = languages.get(extraLibraries) ?? new Map<number, Language>()
+  languages.set(extraLibraries, byMinor)
+  const language = byMinor.get(minor) ?? buildLanguage(extraLibraries, minor)
+  byMinor.set(minor, language)
+  return language
 }
 
-function readLanguage(given: readonly Library[], minor: number): Language {
-  const libraries = [optionalLibrary, comprehensionLibrary, ...given].filter(
+function buildLanguage(extraLibraries: readonly Library[], minor: number): Language {
+  const libraries = [optionalLibrary, comprehensionLibrary, ...extraLibraries].filter(
     ({ since, until = Number.POSITIVE_INFINITY }) => since <= minor && minor < until,
   )
-  const named = new Map(simpleTypes)
-  for (const library of libraries) for (const [name, type] of library.types ?? []) named.set(name, type)
+  const namedTypes = new Map(simpleTypes)
+  for (const library of libraries) for (const [name, type] of library.types ?? []) namedTypes.set(name, type)
   const functions = [...standardFunctions, ...libraries.flatMap(library => library.functions ?? [])]
   return {
     functions: new FunctionTable(
       minor < 28 ? functions.filter(({ id }) => !crossTypeOverloads.has(id)) : functions,
     ),
-    named,
+    namedTypes,
     validators: libraries.flatMap(({ validate }) => validate ?? []),
     macros: new Set<MacroFamily>([
       'standard',
@@ -141,15 +141,16 @@ export class Environment {
 
   constructor(options: EnvironmentOptions) {
     this.#options = options
-    const { functions, named, validators, macros } = languageOf(options.libraries, options.minor)
+    const { functions, namedTypes, validators, macros } = getLanguage(options.libraries, options.minor)
     this.#functions = functions
     this.#validators = validators
     this.#macros = macros
-    this.#checksLiterals = options.minor >= 29 && !options.libraries.some(each => each.allowsMixedLiterals)
+    this.#checksLiterals =
+      options.minor >= 29 && !options.libraries.some(library => library.allowsMixedLiterals)
     this.#declarations = {
       variable: name => options.variables.get(name),
       signatures: name => this.#functions.named(name),
-      typeNamed: name => named.get(name),
+      typeNamed: name => namedTypes.get(name),
       provider: options.provider,
     }
   }
@@ -159,23 +160,24 @@ export class Environment {
     try {
       const expr = parse(source, { macros: this.#macros, optionalSyntax: this.#options.minor >= 28 })
       const checked = check(expr, this.#declarations, { homogeneousLiterals: false })
-      if (checked.issues.length > 0) return refused(source, checked.issues, expr)
-      const invalid = [
+      if (checked.issues.length > 0) return compileFailure(source, checked.issues, expr)
+      const validationIssues = [
         ...validate(expr, checked.types, { literals: this.#checksLiterals }),
         ...this.#validators.flatMap(validator => validator(expr, checked.types)),
       ]
-      if (invalid.length > 0) return refused(source, invalid, expr)
-      const mistyped = wrongResult(checked.type, options.returns ?? [])
-      if (mistyped !== null) return withoutPlace(source, mistyped, mistyped, expr)
-      return this.#planned(source, expr, checked)
+      if (validationIssues.length > 0) return compileFailure(source, validationIssues, expr)
+      const typeError = checkResultType(checked.type, options.returns ?? [])
+      if (typeError !== null) return failureWithoutPosition(source, typeError, typeError, expr)
+      return this.#plan(source, expr, checked)
     } catch (error) {
-      if (error instanceof CelSyntaxError) return refused(source, error.issues)
-      if (error instanceof ServerPanic) return withoutPlace(source, error.message, `panic: ${error.fault}`)
+      if (error instanceof CelSyntaxError) return compileFailure(source, error.issues)
+      if (error instanceof ServerPanic)
+        return failureWithoutPosition(source, error.message, `panic: ${error.reason}`)
       throw error
     }
   }
 
-  #planned(source: string, expr: Expr, checked: Checked): Compiled {
+  #plan(source: string, expr: Expr, checked: Checked): Compiled {
     const construct =
       this.#options.construct ??
       (() => new CelError('object construction is not supported in this expression'))
@@ -199,18 +201,27 @@ export class Environment {
       }
     } catch (error) {
       if (!(error instanceof PlanError)) throw error
-      return withoutPlace(source, error.message, `program instantiation failed: ${error.message}`, expr)
+      return failureWithoutPosition(
+        source,
+        error.message,
+        `program instantiation failed: ${error.message}`,
+        expr,
+      )
     }
   }
 }
 
 /** Returns the API server's error if the result type is not allowed, or null. */
-function wrongResult(type: Type, wanted: readonly Type[]): string | null {
-  if (wanted.length === 0 || wanted.some(one => one.kind === 'dyn' || isSameType(one, type))) return null
-  const [only] = wanted
-  return wanted.length === 1 && only !== undefined
+function checkResultType(type: Type, allowed: readonly Type[]): string | null {
+  if (
+    allowed.length === 0 ||
+    allowed.some(candidate => candidate.kind === 'dyn' || isSameType(candidate, type))
+  )
+    return null
+  const [only] = allowed
+  return allowed.length === 1 && only !== undefined
     ? `must evaluate to ${typeText(only)} but got ${typeText(type)}`
-    : `must evaluate to one of [${wanted.map(typeText).join(' ')}] but got ${typeText(type)}`
+    : `must evaluate to one of [${allowed.map(typeText).join(' ')}] but got ${typeText(type)}`
 }
 
 function run(step: Step, options: EvaluateOptions): Evaluation {
@@ -224,12 +235,12 @@ function run(step: Step, options: EvaluateOptions): Evaluation {
     isCancelled: options.isCancelled ?? (() => false),
     elements: 0,
   }
-  const finished = (result: Result): Evaluation => ({ result, cost: cost.spent, trace: trace ?? noTrace })
+  const toEvaluation = (result: Result): Evaluation => ({ result, cost: cost.spent, trace: trace ?? noTrace })
   try {
-    return finished(step(frame))
+    return toEvaluation(step(frame))
   } catch (error) {
-    if (error instanceof Cancelled) return finished(new CelError(error.message))
-    if (error instanceof InvalidElement) return finished(error.error)
+    if (error instanceof Cancelled) return toEvaluation(new CelError(error.message))
+    if (error instanceof InvalidElement) return toEvaluation(error.error)
     if (error instanceof ServerPanic)
       return { result: new CelError(error.message), cost: 0, trace: trace ?? noTrace }
     throw error
@@ -238,14 +249,18 @@ function run(step: Step, options: EvaluateOptions): Evaluation {
 
 const noTrace: ReadonlyMap<number, Observed> = new Map()
 
-function refused(source: string, issues: readonly Issue[], expr?: Expr): Compiled {
-  return failed(source, issues, `compilation failed: ${formatIssues(source, issues)}`, expr)
+function compileFailure(source: string, issues: readonly Issue[], expr?: Expr): Compiled {
+  return createFailure(source, issues, `compilation failed: ${formatIssues(source, issues)}`, expr)
 }
 
-const withoutPlace = (source: string, fault: string, message: string, expr?: Expr): Compiled =>
-  failed(source, [{ message: fault, at: -1 }], message, expr)
+const failureWithoutPosition = (
+  source: string,
+  issueMessage: string,
+  message: string,
+  expr?: Expr,
+): Compiled => createFailure(source, [{ message: issueMessage, at: -1 }], message, expr)
 
-function failed(source: string, issues: readonly Issue[], message: string, expr?: Expr): Compiled {
+function createFailure(source: string, issues: readonly Issue[], message: string, expr?: Expr): Compiled {
   return {
     source,
     issues,

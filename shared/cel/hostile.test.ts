@@ -2,9 +2,9 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { reportBudget } from '#test/support/budget.ts'
 import { evaluateOn, plainEnvironment } from '#test/support/cel.ts'
 
-const nested = (times: number, around: (inside: string) => string, leaf: string): string => {
+const nested = (times: number, wrap: (inner: string) => string, leaf: string): string => {
   let text = leaf
-  for (let count = 0; count < times; count++) text = around(text)
+  for (let count = 0; count < times; count++) text = wrap(text)
   return text
 }
 
@@ -13,7 +13,7 @@ beforeEach(() => {
   return () => reportBudget('cel.hostile-expression', performance.now() - start, 'ms', 5000)
 })
 
-const object = { list: Array.from({ length: 100_000 }, (_, at) => at), text: 'a'.repeat(500_000) }
+const object = { list: Array.from({ length: 100_000 }, (_, index) => index), text: 'a'.repeat(500_000) }
 
 describe('hostile expressions', () => {
   it.each([
@@ -27,7 +27,7 @@ describe('hostile expressions', () => {
     ['nothing but operators', '& '.repeat(45_000), 'token recognition error'],
     [
       'thousands of undeclared names',
-      Array.from({ length: 9000 }, (_, at) => `a${at}`).join('||'),
+      Array.from({ length: 9000 }, (_, index) => `a${index}`).join('||'),
       'more errors were truncated',
     ],
     ['a pattern of many states', "'a'.matches('((a{1,100}){1,100}){1,100}')", 'invalid matches argument'],
@@ -37,15 +37,15 @@ describe('hostile expressions', () => {
   })
 
   it.each([
-    ['nested macros', nested(12, inside => `object.list.all(x, ${inside})`, 'true'), 'cost limit exceeded'],
+    ['nested macros', nested(12, inner => `object.list.all(x, ${inner})`, 'true'), 'cost limit exceeded'],
     [
       'lists that double',
-      nested(40, inside => `[${inside}].map(l, l + l)[0]`, '[1,2,3]'),
+      nested(40, inner => `[${inner}].map(l, l + l)[0]`, '[1,2,3]'),
       'exceeds the Gatehouse limit',
     ],
     [
       'strings that double',
-      nested(40, inside => `[${inside}].map(l, l + l)[0]`, "'abcdefghij'"),
+      nested(40, inner => `[${inner}].map(l, l + l)[0]`, "'abcdefghij'"),
       'cost limit exceeded',
     ],
     [
@@ -70,10 +70,10 @@ describe('hostile expressions', () => {
   })
 
   it('treats Object.prototype names as ordinary keys', () => {
-    const odd = JSON.parse('{"__proto__": {"a": 1}, "constructor": 2}')
-    const ask = (source: string) => evaluateOn(plainEnvironment().compile(source), odd).result
-    expect(ask('object.constructor == 2')).toBe(true)
-    expect(ask('has(object.toString)')).toBe(false)
-    expect(ask('object.__proto__.a == 1')).toBe(true)
+    const specialKeys = JSON.parse('{"__proto__": {"a": 1}, "constructor": 2}')
+    const evaluate = (source: string) => evaluateOn(plainEnvironment().compile(source), specialKeys).result
+    expect(evaluate('object.constructor == 2')).toBe(true)
+    expect(evaluate('has(object.toString)')).toBe(false)
+    expect(evaluate('object.__proto__.a == 1')).toBe(true)
   })
 })

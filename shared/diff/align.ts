@@ -18,7 +18,10 @@ export function alignSequences(before: readonly string[], after: readonly string
   return [
     ...Array.from({ length: start }, (_, index): IndexPair => [index, index]),
     ...commonPairs(before.slice(start, before.length - end), after.slice(start, after.length - end), start),
-    ...Array.from({ length: end }, (_, at): IndexPair => [before.length - end + at, after.length - end + at]),
+    ...Array.from(
+      { length: end },
+      (_, index): IndexPair => [before.length - end + index, after.length - end + index],
+    ),
   ]
 }
 
@@ -28,8 +31,8 @@ function commonPairs(before: readonly string[], after: readonly string[], offset
   const pairs: IndexPair[] = []
   let [from, to] = [0, 0]
   for (const { added, removed, count } of diffArrays(left.texts, right.texts, { maxEditLength }) ?? []) {
-    for (let at = 0; at < count && !added && !removed; at++)
-      pairs.push([offset + (left.indices[from + at] ?? 0), offset + (right.indices[to + at] ?? 0)])
+    for (let index = 0; index < count && !added && !removed; index++)
+      pairs.push([offset + (left.indices[from + index] ?? 0), offset + (right.indices[to + index] ?? 0)])
     if (!added) from += count
     if (!removed) to += count
   }
@@ -37,12 +40,12 @@ function commonPairs(before: readonly string[], after: readonly string[], offset
 }
 
 function sharedEntries(
-  own: readonly string[],
+  entries: readonly string[],
   other: readonly string[],
 ): { readonly texts: string[]; readonly indices: readonly number[] } {
-  const known = new Set(other)
+  const otherSet = new Set(other)
   return {
-    texts: own.filter(text => known.has(text)),
-    indices: own.flatMap((text, index) => (known.has(text) ? index : [])),
+    texts: entries.filter(text => otherSet.has(text)),
+    indices: entries.flatMap((text, index) => (otherSet.has(text) ? index : [])),
   }
 }

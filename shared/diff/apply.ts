@@ -2,9 +2,9 @@ import {
   elementKey,
   type FieldPath,
   formatPath,
+  getItemKey,
   isMapping,
   isScalar,
-  keyOfItem,
   type PathElement,
 } from '#shared/kube/index.ts'
 import type { Change } from './changes.ts'
@@ -24,31 +24,33 @@ export function applyChanges(
   return applyAt(value, pending, [], shape)
 }
 
-interface Pending {
+interface PendingChange {
   readonly change: Change
   /** The remaining path, relative to the current value. */
   readonly rest: FieldPath
 }
 
-function applyAt(value: unknown, pending: readonly Pending[], at: FieldPath, shape: Shape): unknown {
-  const whole = pending.find(({ rest, change }) => rest.length === 0 && change.kind !== 'moved')?.change
-  if (whole !== undefined) return 'after' in whole ? whole.after : undefined
+function applyAt(value: unknown, pending: readonly PendingChange[], path: FieldPath, shape: Shape): unknown {
+  const directChange = pending.find(
+    ({ rest, change }) => rest.length === 0 && change.kind !== 'moved',
+  )?.change
+  if (directChange !== undefined) return 'after' in directChange ? directChange.after : undefined
   if (pending.length === 0) return value
-  if (Array.isArray(value)) return applyToList(value, pending, at, shape)
-  if (isMapping(value)) return applyToFields(value, pending, at, shape)
-  throw new Error(`no value at ${formatPath(at)}`)
+  if (Array.isArray(value)) return applyToList(value, pending, path, shape)
+  if (isMapping(value)) return applyToFields(value, pending, path, shape)
+  throw new Error(`no value at ${formatPath(path)}`)
 }
 
 function applyToFields(
   value: Readonly<Record<string, unknown>>,
-  pending: readonly Pending[],
-  at: FieldPath,
+  pending: readonly PendingChange[],
+  path: FieldPath,
   shape: Shape,
 ): Record<string, unknown> {
   const fields = new Map(Object.entries(value))
-  for (const { element, below } of byFirstStep(pending)) {
-    if (typeof element !== 'string') throw new Error(`a field was expected at ${formatPath(at)}`)
-    const result = applyAt(fields.get(element), below, [...at, element], shape.field(element))
+  for (const { element, children } of groupByFirstElement(pending)) {
+    if (typeof element !== 'string') throw new Error(`a field was expected at ${formatPath(path)}`)
+    const result = applyAt(fields.get(element), children, [...path, element], shape.field(element))
     if (result === undefined) fields.delete(element)
     else fields.set(element, result)
   }
@@ -57,40 +59,42 @@ function applyToFields(
 
 function applyToList(
   list: readonly unknown[],
-  pending: readonly Pending[],
-  at: FieldPath,
+  pending: readonly PendingChange[],
+  path: FieldPath,
   shape: Shape,
 ): unknown[] {
-  const groups = byFirstStep(pending.filter(({ rest }) => rest.length > 0))
+  const groups = groupByFirstElement(pending.filter(({ rest }) => rest.length > 0))
   const moved = pending.find(({ rest }) => rest.length === 0)?.change
   const elements = [...groups.map(group => group.element), ...(moved?.kind === 'moved' ? moved.before : [])]
   const items = indexItems(list, elements, shape)
   const added: { readonly index: number; readonly item: unknown }[] = []
-  for (const { element, below } of groups) {
-    const change = below[0]?.change
-    if (change?.kind === 'added' && below[0]?.rest.length === 0) {
+  for (const { element, children } of groups) {
+    const change = children[0]?.change
+    if (change?.kind === 'added' && children[0]?.rest.length === 0) {
       added.push({ index: change.index ?? list.length, item: change.after })
       continue
     }
     const key = elementKey(element)
-    if (!items.has(key)) throw new Error(`no item ${formatPath([...at, element])}`)
-    items.set(key, applyAt(items.get(key), below, [...at, element], shape.item()))
+    if (!items.has(key)) throw new Error(`no item ${formatPath([...path, element])}`)
+    items.set(key, applyAt(items.get(key), children, [...path, element], shape.item()))
   }
-  const kept: readonly unknown[] =
+  const ordered: readonly unknown[] =
     moved?.kind === 'moved' ? moved.after.map(element => items.get(elementKey(element))) : [...items.values()]
-  const result = kept.filter(item => item !== undefined) as unknown[]
+  const result = ordered.filter(item => item !== undefined) as unknown[]
   for (const { index, item } of added.sort((a, b) => a.index - b.index)) result.splice(index, 0, item)
   return result
 }
 
-function byFirstStep(pending: readonly Pending[]): readonly { element: PathElement; below: Pending[] }[] {
-  const groups = new Map<string, { element: PathElement; below: Pending[] }>()
+function groupByFirstElement(
+  pending: readonly PendingChange[],
+): readonly { element: PathElement; children: PendingChange[] }[] {
+  const groups = new Map<string, { element: PathElement; children: PendingChange[] }>()
   for (const { change, rest } of pending) {
-    const [element, ...below] = rest
+    const [element, ...tail] = rest
     if (element === undefined) continue
     const key = elementKey(element)
-    const group = groups.get(key) ?? { element, below: [] }
-    group.below.push({ change, rest: below })
+    const group = groups.get(key) ?? { element, children: [] }
+    group.children.push({ change, rest: tail })
     groups.set(key, group)
   }
   return [...groups.values()]
@@ -103,16 +107,21 @@ function indexItems(
   shape: Shape,
 ): Map<string, unknown> {
   const sample = elements.find(element => typeof element === 'object')
-  return new Map(list.map((item, index) => [elementKey(elementOf(item, index, sample, shape)), item]))
+  return new Map(list.map((item, index) => [elementKey(toPathElement(item, index, sample, shape)), item]))
 }
 
-function elementOf(item: unknown, index: number, sample: PathElement | undefined, shape: Shape): PathElement {
+function toPathElement(
+  item: unknown,
+  index: number,
+  sample: PathElement | undefined,
+  shape: Shape,
+): PathElement {
   if (typeof sample !== 'object') return index
   if ('value' in sample) return isScalar(item) ? { value: item } : index
   const pairing = shape.pairing()
   const defaults = pairing?.type === 'map' ? pairing.defaults : guessedDefaults
   return (
-    keyOfItem(
+    getItemKey(
       item,
       sample.key.map(([field]) => field),
       defaults,

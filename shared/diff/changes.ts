@@ -28,7 +28,7 @@ export type Change =
     }
 
 /** Flattens a diff tree into changes, in YAML order. */
-export function changesOf(node: DiffNode): readonly Change[] {
+export function listChanges(node: DiffNode): readonly Change[] {
   const changes: Change[] = []
   collect(node, [], null, changes)
   return changes

@@ -1,9 +1,9 @@
 import { isMapping, type PathElement } from '#shared/kube/index.ts'
 import { type DefaultRule, isDefaulted } from './defaults.ts'
-import { canonical, isRespelt } from './normal.ts'
+import { canonical, isEquivalentScalar } from './normal.ts'
 import { pairItems } from './pairing.ts'
 import { type Shape, unknownShape } from './shape.ts'
-import { orderNames, presentNames } from './yaml.ts'
+import { definedKeys, sortFieldNames } from './yaml.ts'
 
 /** A node in the structural diff of two values. */
 export type DiffNode =
@@ -57,44 +57,47 @@ export interface CompareOptions {
   readonly isByValue?: boolean
 }
 
-interface Walk {
+interface CompareContext {
   readonly defaults: readonly DefaultRule[] | null
   readonly isByValue: boolean
 }
 
 /** A path stored as a linked list from leaf to root, so extending it does not copy. */
-interface Place {
-  readonly outer: Place | null
+interface PathNode {
+  readonly parent: PathNode | null
   readonly name: string
   readonly depth: number
 }
 
 /** Recursion limit. The API server accepts 10,000 levels, which would overflow the stack. */
-const deepest = 500
+const maxDepth = 500
 
 /** Diffs two values, ignoring key order. `1` differs from `"1"`, and null from an absent field. */
 export function compare(before: unknown, after: unknown, options: CompareOptions = {}): DiffNode {
-  const walk: Walk = { defaults: options.defaults ?? null, isByValue: options.isByValue ?? false }
-  return compareValues(before, after, options.shape ?? unknownShape, null, true, walk)
+  const context: CompareContext = {
+    defaults: options.defaults ?? null,
+    isByValue: options.isByValue ?? false,
+  }
+  return compareValues(before, after, options.shape ?? unknownShape, null, true, context)
 }
 
 function compareValues(
   before: unknown,
   after: unknown,
   shape: Shape,
-  place: Place | null,
+  path: PathNode | null,
   isRoot: boolean,
-  walk: Walk,
+  context: CompareContext,
 ): DiffNode {
   if (before === after) return { type: 'same', before, after, isIdentical: true }
-  if (walk.isByValue && isRespelt(before, after, shape))
+  if (context.isByValue && isEquivalentScalar(before, after, shape))
     return { type: 'same', before, after, isIdentical: false }
-  if (place !== null && place.depth >= deepest)
+  if (path !== null && path.depth >= maxDepth)
     return canonical(before) === canonical(after)
       ? { type: 'same', before, after, isIdentical: true }
       : { type: 'replaced', before, after }
-  if (isMapping(before) && isMapping(after)) return compareFields(before, after, shape, place, isRoot, walk)
-  if (Array.isArray(before) && Array.isArray(after)) return compareItems(before, after, shape, place, walk)
+  if (isMapping(before) && isMapping(after)) return compareFields(before, after, shape, path, isRoot, context)
+  if (Array.isArray(before) && Array.isArray(after)) return compareItems(before, after, shape, path, context)
   return { type: 'replaced', before, after }
 }
 
@@ -102,18 +105,18 @@ function compareFields(
   before: Readonly<Record<string, unknown>>,
   after: Readonly<Record<string, unknown>>,
   shape: Shape,
-  place: Place | null,
+  path: PathNode | null,
   isRoot: boolean,
-  walk: Walk,
+  context: CompareContext,
 ): DiffNode {
-  const names = presentNames(before)
-  for (const name of presentNames(after))
+  const names = definedKeys(before)
+  for (const name of definedKeys(after))
     if (!Object.hasOwn(before, name) || before[name] === undefined) names.push(name)
   let isSame = true
   let isIdentical = true
   const fields: DiffField[] = []
-  for (const name of orderNames(names, isRoot)) {
-    const node = compareField(before, after, name, shape.field(name), under(place, name), walk)
+  for (const name of sortFieldNames(names, isRoot)) {
+    const node = compareField(before, after, name, shape.field(name), childPath(path, name), context)
     if (node.type !== 'same') isSame = false
     else if (!node.isIdentical) isIdentical = false
     fields.push({ name, node })
@@ -126,14 +129,14 @@ function compareField(
   after: Readonly<Record<string, unknown>>,
   name: string,
   shape: Shape,
-  place: Place | null,
-  walk: Walk,
+  path: PathNode | null,
+  context: CompareContext,
 ): DiffNode {
   const hasBefore = Object.hasOwn(before, name) && before[name] !== undefined
   const hasAfter = Object.hasOwn(after, name) && after[name] !== undefined
-  if (hasBefore && hasAfter) return compareValues(before[name], after[name], shape, place, false, walk)
+  if (hasBefore && hasAfter) return compareValues(before[name], after[name], shape, path, false, context)
   const value = hasBefore ? before[name] : after[name]
-  if (walk.defaults !== null && isDefaulted(value, stepsOf(place), shape, walk.defaults))
+  if (context.defaults !== null && isDefaulted(value, toSegments(path), shape, context.defaults))
     return { type: 'same', before: before[name], after: after[name], isIdentical: false }
   return hasBefore ? { type: 'removed', before: value } : { type: 'added', after: value }
 }
@@ -142,12 +145,12 @@ function compareItems(
   before: readonly unknown[],
   after: readonly unknown[],
   shape: Shape,
-  place: Place | null,
-  walk: Walk,
+  path: PathNode | null,
+  context: CompareContext,
 ): DiffNode {
   const { pairs, isKeyed } = pairItems(before, after, shape.pairing())
   const itemShape = shape.item()
-  const inner = under(place, '*')
+  const itemPath = childPath(path, '*')
   let isSame = true
   let isIdentical = true
   let last = -1
@@ -156,7 +159,7 @@ function compareItems(
     if (from === null || to === null) isSame = false
     else if (from < last) isReordered = true
     if (from !== null && to !== null) last = Math.max(last, from)
-    const node = compareItem(before, after, from, to, itemShape, inner, walk)
+    const node = compareItem(before, after, from, to, itemShape, itemPath, context)
     if (node.type !== 'same') isSame = false
     else if (!node.isIdentical) isIdentical = false
     return { element, from, to, node }
@@ -171,22 +174,22 @@ function compareItem(
   from: number | null,
   to: number | null,
   shape: Shape,
-  place: Place | null,
-  walk: Walk,
+  path: PathNode | null,
+  context: CompareContext,
 ): DiffNode {
   if (from === null) return { type: 'added', after: to === null ? null : after[to] }
   if (to === null) return { type: 'removed', before: before[from] }
-  return compareValues(before[from], after[to], shape, place, false, walk)
+  return compareValues(before[from], after[to], shape, path, false, context)
 }
 
-const under = (outer: Place | null, name: string): Place => ({
-  outer,
+const childPath = (parent: PathNode | null, name: string): PathNode => ({
+  parent,
   name,
-  depth: outer === null ? 1 : outer.depth + 1,
+  depth: parent === null ? 1 : parent.depth + 1,
 })
 
-function stepsOf(place: Place | null): readonly string[] {
-  const steps: string[] = []
-  for (let step = place; step !== null; step = step.outer) steps.unshift(step.name)
-  return steps
+function toSegments(path: PathNode | null): readonly string[] {
+  const segments: string[] = []
+  for (let node = path; node !== null; node = node.parent) segments.unshift(node.name)
+  return segments
 }

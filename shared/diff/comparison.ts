@@ -1,11 +1,11 @@
 import { type KubeObject, ownValue, type Resource } from '#shared/kube/index.ts'
 import { compare, type DiffNode } from './compare.ts'
-import { defaultsOfKind } from './defaults.ts'
+import { getDefaultRules } from './defaults.ts'
 import { withoutIgnored } from './ignore.ts'
 import { withoutServerFields } from './normal.ts'
 import { type Shape, unknownShape } from './shape.ts'
 
-export interface Overlooked {
+export interface IgnoreOptions {
   /** Ignore fields set by the API server or controllers, including status. */
   readonly serverFields: boolean
   /** Ignore default values present on only one side. */
@@ -20,32 +20,32 @@ export function kindKey({ group, resource }: Pick<Resource, 'group' | 'resource'
 }
 
 /** Returns the rules for one kind. `paths` is keyed by `kindKey`; `''` applies to all kinds. */
-export function overlookedIn(
+export function getIgnoreOptions(
   {
     paths,
-    ...switches
-  }: Omit<Overlooked, 'paths'> & { readonly paths: Readonly<Record<string, readonly string[]>> },
+    ...flags
+  }: Omit<IgnoreOptions, 'paths'> & { readonly paths: Readonly<Record<string, readonly string[]>> },
   kind: string,
-): Overlooked {
-  return { ...switches, paths: [...new Set(['', kind].flatMap(each => ownValue(paths, each) ?? []))] }
+): IgnoreOptions {
+  return { ...flags, paths: [...new Set(['', kind].flatMap(key => ownValue(paths, key) ?? []))] }
 }
 
 /** Diffs two objects by value, skipping ignored fields. */
 export function compareObjects(
   before: KubeObject,
   after: KubeObject,
-  overlooked: Overlooked,
+  ignore: IgnoreOptions,
   shape: Shape = unknownShape,
 ): DiffNode {
-  return compare(comparedPart(before, overlooked), comparedPart(after, overlooked), {
+  return compare(stripIgnoredFields(before, ignore), stripIgnoredFields(after, ignore), {
     shape,
     isByValue: true,
-    ...(overlooked.defaults ? { defaults: defaultsOfKind(after.kind) } : {}),
+    ...(ignore.defaults ? { defaults: getDefaultRules(after.kind) } : {}),
   })
 }
 
 /** Removes ignored fields. `managedFields` is always removed. */
-export function comparedPart(object: KubeObject, { serverFields, paths }: Overlooked): unknown {
+export function stripIgnoredFields(object: KubeObject, { serverFields, paths }: IgnoreOptions): unknown {
   return withoutIgnored(serverFields ? withoutServerFields(object) : object, [
     'metadata.managedFields',
     ...paths,

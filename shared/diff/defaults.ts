@@ -69,7 +69,7 @@ const serviceRules: readonly DefaultRule[] = [
   rule('spec.ports.*.protocol', 'TCP'),
 ]
 
-const byKind: ReadonlyMap<string, readonly DefaultRule[]> = new Map([
+const rulesByKind: ReadonlyMap<string, readonly DefaultRule[]> = new Map([
   ['ValidatingWebhookConfiguration', webhookRules],
   ['MutatingWebhookConfiguration', webhookRules],
   ['ValidatingAdmissionPolicy', policyRules],
@@ -84,8 +84,8 @@ const byKind: ReadonlyMap<string, readonly DefaultRule[]> = new Map([
   ['Service', serviceRules],
 ])
 
-export function defaultsOfKind(kind: string): readonly DefaultRule[] {
-  return byKind.get(kind) ?? []
+export function getDefaultRules(kind: string): readonly DefaultRule[] {
+  return rulesByKind.get(kind) ?? []
 }
 
 /** Whether the value equals the default from the schema or a matching rule. */
@@ -95,8 +95,8 @@ export function isDefaulted(
   shape: Shape,
   rules: readonly DefaultRule[],
 ): boolean {
-  const declared = shape.defaultValue()
-  if (declared !== undefined && canonical(declared) === canonical(value)) return true
+  const schemaDefault = shape.defaultValue()
+  if (schemaDefault !== undefined && canonical(schemaDefault) === canonical(value)) return true
   return rules.some(
     candidate => matches(candidate.path, path) && canonical(candidate.value) === canonical(value),
   )
@@ -104,8 +104,8 @@ export function isDefaulted(
 
 function matches(pattern: readonly string[], path: readonly string[]): boolean {
   const isSuffix = pattern[0] === '**'
-  const steps = isSuffix ? pattern.slice(1) : pattern
-  if (isSuffix ? path.length < steps.length : path.length !== steps.length) return false
-  const offset = path.length - steps.length
-  return steps.every((step, index) => step === '*' || step === path[offset + index])
+  const segments = isSuffix ? pattern.slice(1) : pattern
+  if (isSuffix ? path.length < segments.length : path.length !== segments.length) return false
+  const offset = path.length - segments.length
+  return segments.every((segment, index) => segment === '*' || segment === path[offset + index])
 }

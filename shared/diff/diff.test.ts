@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import { formatPath, type KubeObject } from '#shared/kube/index.ts'
 import { applyChanges } from './apply.ts'
-import { type Change, changesOf } from './changes.ts'
+import { type Change, listChanges } from './changes.ts'
 import { compare } from './compare.ts'
-import { defaultsOfKind } from './defaults.ts'
+import { getDefaultRules } from './defaults.ts'
 import { diffLines, foldUnchanged } from './lines.ts'
 import { withoutServerFields } from './normal.ts'
-import { shapeOfSchema } from './shape.ts'
+import { shapeFromSchema } from './shape.ts'
 import { printYaml } from './yaml.ts'
 
 /** Mulberry32, a small seeded PRNG. */
-function randomSource(seed: number): () => number {
+function createRandom(seed: number): () => number {
   let state = seed
   return () => {
     state = (state + 0x6d2b79f5) | 0
@@ -20,7 +20,7 @@ function randomSource(seed: number): () => number {
   }
 }
 
-const words = [
+const sampleStrings = [
   'a',
   'no',
   '1',
@@ -40,98 +40,98 @@ const words = [
 function randomValue(random: () => number, depth: number): unknown {
   const pick = Math.floor(random() * (depth > 0 ? 9 : 5))
   const count = Math.floor(random() * 4)
-  if (pick === 0) return words[Math.floor(random() * words.length)]
+  if (pick === 0) return sampleStrings[Math.floor(random() * sampleStrings.length)]
   if (pick === 1) return Math.floor(random() * 10)
   if (pick === 2) return random() < 0.5
   if (pick === 3) return null
   if (pick === 4) return random() * 100
   if (pick === 5) return Array.from({ length: count }, () => randomValue(random, 0))
   if (pick === 6)
-    return shuffled(['w', 'x', 'y', 'z'], random)
+    return shuffle(['w', 'x', 'y', 'z'], random)
       .slice(0, count)
       .map(name => ({ name, value: randomValue(random, depth - 1) }))
   return Object.fromEntries(
     Array.from({ length: count }, () => [
-      words[Math.floor(random() * words.length)] as string,
+      sampleStrings[Math.floor(random() * sampleStrings.length)] as string,
       randomValue(random, depth - 1),
     ]),
   )
 }
 
-function mutated(value: unknown, random: () => number): unknown {
+function mutate(value: unknown, random: () => number): unknown {
   if (random() < 0.12) return randomValue(random, 2)
   if (Array.isArray(value)) {
-    const items = value.filter(() => random() > 0.15).map(item => mutated(item, random))
-    return random() < 0.3 ? shuffled(items, random) : items
+    const items = value.filter(() => random() > 0.15).map(item => mutate(item, random))
+    return random() < 0.3 ? shuffle(items, random) : items
   }
   if (typeof value === 'object' && value !== null)
     return Object.fromEntries(
       Object.entries(value)
         .filter(() => random() > 0.1)
-        .map(([name, field]) => [name, mutated(field, random)]),
+        .map(([name, field]) => [name, mutate(field, random)]),
     )
   return value
 }
 
-function shuffled<T>(list: readonly T[], random: () => number): T[] {
+function shuffle<T>(list: readonly T[], random: () => number): T[] {
   return list
-    .map(item => ({ item, at: random() }))
-    .sort((a, b) => a.at - b.at)
+    .map(item => ({ item, rank: random() }))
+    .sort((a, b) => a.rank - b.rank)
     .map(({ item }) => item)
 }
 
 const seeds = Array.from({ length: 400 }, (_, index) => index * 7919 + 1)
 
-function pairOf(seed: number): readonly [unknown, unknown] {
-  const random = randomSource(seed)
+function randomPair(seed: number): readonly [unknown, unknown] {
+  const random = createRandom(seed)
   const before = { root: randomValue(random, 5), more: randomValue(random, 4) }
-  return [before, mutated(before, random)]
+  return [before, mutate(before, random)]
 }
 
 describe('randomized diffs', () => {
   it('applying the changes to the old value yields the new one', () => {
     for (const seed of seeds) {
-      const [before, after] = pairOf(seed)
-      expect(applyChanges(before, changesOf(compare(before, after))), `seed ${seed}`).toEqual(after)
+      const [before, after] = randomPair(seed)
+      expect(applyChanges(before, listChanges(compare(before, after))), `seed ${seed}`).toEqual(after)
     }
   })
 
   it('finds no changes between equal values', () => {
     for (const seed of seeds) {
-      const [before] = pairOf(seed)
-      expect(changesOf(compare(before, structuredClone(before))), `seed ${seed}`).toEqual([])
+      const [before] = randomPair(seed)
+      expect(listChanges(compare(before, structuredClone(before))), `seed ${seed}`).toEqual([])
     }
   })
 
   it('swapping the inputs inverts the changes', () => {
     for (const seed of seeds) {
-      const [before, after] = pairOf(seed)
-      const there = changesOf(compare(before, after)).map(turned).map(describeChange).sort()
-      const back = changesOf(compare(after, before)).map(describeChange).sort()
-      expect(back, `seed ${seed}`).toEqual(there)
+      const [before, after] = randomPair(seed)
+      const inverted = listChanges(compare(before, after)).map(invert).map(describeChange).sort()
+      const backward = listChanges(compare(after, before)).map(describeChange).sort()
+      expect(backward, `seed ${seed}`).toEqual(inverted)
     }
   })
 
   it('renders each side like printYaml, with keyed lists in the new order', () => {
     for (const seed of seeds) {
-      const [before, after] = pairOf(seed)
-      const changes = changesOf(compare(before, after))
+      const [before, after] = randomPair(seed)
+      const changes = listChanges(compare(before, after))
       const rows = diffLines(compare(before, after))
-      expect(text(rows.map(row => row.after)), `seed ${seed}`).toBe(printYaml(after))
+      expect(joinLines(rows.map(row => row.after)), `seed ${seed}`).toBe(printYaml(after))
       if (!changes.some(change => change.kind === 'moved'))
-        expect(text(rows.map(row => row.before)), `seed ${seed}`).toBe(printYaml(before))
+        expect(joinLines(rows.map(row => row.before)), `seed ${seed}`).toBe(printYaml(before))
     }
   })
 })
 
-function text(sides: readonly ({ readonly text: string } | null)[]): string {
+function joinLines(sides: readonly ({ readonly text: string } | null)[]): string {
   return `${sides
     .filter(side => side !== null)
     .map(side => side.text)
     .join('\n')}\n`
 }
 
-function turned(change: Change): Change {
+function invert(change: Change): Change {
   switch (change.kind) {
     case 'added':
       return { kind: 'removed', path: change.path, before: change.after, index: change.index }
@@ -146,8 +146,8 @@ function describeChange(change: Change): string {
   return JSON.stringify({ ...change, path: formatPath(change.path) })
 }
 
-const brief = (before: unknown, after: unknown, options = {}): readonly string[] =>
-  changesOf(compare(before, after, options)).map(change => `${change.kind} ${formatPath(change.path)}`)
+const summarizeChanges = (before: unknown, after: unknown, options = {}): readonly string[] =>
+  listChanges(compare(before, after, options)).map(change => `${change.kind} ${formatPath(change.path)}`)
 
 describe('types and missing fields', () => {
   const cases: readonly [string, unknown, unknown, readonly string[]][] = [
@@ -160,7 +160,7 @@ describe('types and missing fields', () => {
     ['__proto__ is an ordinary key', JSON.parse('{"__proto__":1}'), {}, ['removed __proto__']],
   ]
   it.each(cases)('%s', (_name, before, after, expected) => {
-    expect(brief(before, after)).toEqual(expected)
+    expect(summarizeChanges(before, after)).toEqual(expected)
   })
 })
 
@@ -173,7 +173,7 @@ describe('lists', () => {
       ],
     }
     const after = { containers: [{ name: 'b', image: '2' }, { name: 'a', image: '1' }, { name: 'c' }] }
-    expect(brief(before, after)).toEqual([
+    expect(summarizeChanges(before, after)).toEqual([
       'changed containers[name=b].image',
       'added containers[name=c]',
       'moved containers',
@@ -194,7 +194,7 @@ describe('lists', () => {
       hosts: { type: 'array', 'x-kubernetes-patch-merge-key': 'ip', items: {} },
     },
   }
-  const shape = shapeOfSchema({
+  const shape = shapeFromSchema({
     root: 'Root',
     schemas: { Root: ports, Port: { properties: { protocol: { default: 'TCP' } } } },
   })
@@ -212,7 +212,7 @@ describe('lists', () => {
         { port: 53, protocol: 'TCP', name: 'new' },
       ],
     }
-    const changes = changesOf(compare(before, after, { shape }))
+    const changes = listChanges(compare(before, after, { shape }))
     expect(changes.map(change => formatPath(change.path))).toEqual([
       'ports[port=53,protocol=TCP].name',
       'ports[port=53,protocol=TCP].protocol',
@@ -222,14 +222,14 @@ describe('lists', () => {
   })
 
   it('honors set, atomic and merge-key list types', () => {
-    expect(brief({ finalizers: ['a', 'b'] }, { finalizers: ['b', 'c'] }, { shape })).toEqual([
+    expect(summarizeChanges({ finalizers: ['a', 'b'] }, { finalizers: ['b', 'c'] }, { shape })).toEqual([
       'removed finalizers[="a"]',
       'added finalizers[="c"]',
     ])
-    expect(brief({ args: ['a', 'b'] }, { args: ['b'] }, { shape })).toEqual(['changed args'])
-    expect(brief({ hosts: [{ ip: 'x', n: 1 }] }, { hosts: [{ ip: 'x', n: 2 }] }, { shape })).toEqual([
-      'changed hosts[ip=x].n',
-    ])
+    expect(summarizeChanges({ args: ['a', 'b'] }, { args: ['b'] }, { shape })).toEqual(['changed args'])
+    expect(
+      summarizeChanges({ hosts: [{ ip: 'x', n: 1 }] }, { hosts: [{ ip: 'x', n: 2 }] }, { shape }),
+    ).toEqual(['changed hosts[ip=x].n'])
   })
 
   it('treats a list with duplicate keys as atomic but still aligns its rows', () => {
@@ -245,7 +245,7 @@ describe('lists', () => {
         { name: 'a', v: 3 },
       ],
     }
-    expect(brief(before, after)).toEqual(['changed env'])
+    expect(summarizeChanges(before, after)).toEqual(['changed env'])
     expect(diffLines(compare(before, after)).filter(row => row.kind !== 'same')).toMatchObject([
       { kind: 'changed', before: { text: '  v: 2' }, after: { text: '  v: 3' } },
     ])
@@ -274,8 +274,8 @@ describe('ignored fields', () => {
     ],
   }
   it('ignores server fields and defaults, and identifies webhooks by name', () => {
-    const options = { defaults: defaultsOfKind(desired.kind) }
-    expect(brief(withoutServerFields(desired), withoutServerFields(live), options)).toEqual([
+    const options = { defaults: getDefaultRules(desired.kind) }
+    expect(summarizeChanges(withoutServerFields(desired), withoutServerFields(live), options)).toEqual([
       'added webhooks[name=b.example.com]',
       'added webhooks[name=a.example.com].clientConfig.caBundle',
     ])

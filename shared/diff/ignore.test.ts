@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { formatPath } from '#shared/kube/index.ts'
-import { changesOf } from './changes.ts'
+import { listChanges } from './changes.ts'
 import { compare } from './compare.ts'
-import { parseIgnored, withoutIgnored } from './ignore.ts'
+import { parseIgnorePath, withoutIgnored } from './ignore.ts'
 
 const pod = {
   metadata: { name: 'web', annotations: { 'a/b': '1', c: '2' } },
@@ -32,14 +32,14 @@ it.each([
   ['spec.*', { metadata: pod.metadata }],
   ['spec.ports[0]', { ...pod, spec: { ...pod.spec, ports: [2] } }],
   ['spec.ports[=2]', { ...pod, spec: { ...pod.spec, ports: [1] } }],
-])('removes %s', (path, left) => {
-  expect(withoutIgnored(pod, [path])).toEqual(left)
+])('removes %s', (path, expected) => {
+  expect(withoutIgnored(pod, [path])).toEqual(expected)
 })
 
 it.each(['', '   ', 'a..b', 'a[', 'a[b', '["x]', 'a b', `a${'.b'.repeat(600)}`])(
   'rejects invalid path %j',
   text => {
-    expect(parseIgnored(text)).toBeNull()
+    expect(parseIgnorePath(text)).toBeNull()
     expect(withoutIgnored(pod, [text])).toBe(pod)
   },
 )
@@ -56,7 +56,7 @@ it('leaves the value unchanged if the path does not match', () => {
 })
 
 it('accepts every path that a diff reports', () => {
-  const of = (to: number) => ({
+  const createObject = (to: number) => ({
     ports: [
       { port: 80, to },
       { port: 80, protocol: 'UDP', to },
@@ -64,7 +64,7 @@ it('accepts every path that a diff reports', () => {
     env: [{ name: 'a, "b"]', to }],
     'a/b': to,
   })
-  const paths = changesOf(compare(of(1), of(2))).map(({ path }) => formatPath(path))
+  const paths = listChanges(compare(createObject(1), createObject(2))).map(({ path }) => formatPath(path))
   expect(paths).toContain('ports[port=80,protocol=TCP].to')
-  expect(withoutIgnored(of(1), paths)).toEqual(withoutIgnored(of(2), paths))
+  expect(withoutIgnored(createObject(1), paths)).toEqual(withoutIgnored(createObject(2), paths))
 })

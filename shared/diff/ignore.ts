@@ -2,40 +2,40 @@ import { isMapping, isScalar, ownValue } from '#shared/kube/index.ts'
 import { guessedDefaults } from './pairing.ts'
 
 /** Matches one path segment: a field by name or a list item by index. */
-type Step = (place: string | number, value: unknown) => boolean
+type SegmentMatcher = (segment: string | number, value: unknown) => boolean
 
-const longest = 1000
-const inQuotes = String.raw`"(?:[^"\\]|\\.)*"`
+const maxPathLength = 1000
+const quotedPattern = String.raw`"(?:[^"\\]|\\.)*"`
 /** Matches `name=web`. An empty name refers to the item itself. */
-const keyForm = String.raw`([\w-]*)=(${inQuotes}|[^\]",]*)`
-const stepForm = new RegExp(
-  String.raw`^(?:\.?(?<name>[A-Za-z_][\w-]*)|\.\*|\[(?:\*|(?<quoted>${inQuotes})|(?<index>\d+)|(?<keys>${keyForm}(?:,${keyForm})*))\])`,
+const keyPattern = String.raw`([\w-]*)=(${quotedPattern}|[^\]",]*)`
+const segmentPattern = new RegExp(
+  String.raw`^(?:\.?(?<name>[A-Za-z_][\w-]*)|\.\*|\[(?:\*|(?<quoted>${quotedPattern})|(?<index>\d+)|(?<keys>${keyPattern}(?:,${keyPattern})*))\])`,
 )
 
 /**
  * Parses a path such as `metadata.annotations["a/b"]` or `spec.containers[name=web].image`. `[*]` matches
  * every item or field. Returns null if invalid.
  */
-export function parseIgnored(text: string): readonly Step[] | null {
-  if (text.length > longest) return null
-  const steps: Step[] = []
+export function parseIgnorePath(text: string): readonly SegmentMatcher[] | null {
+  if (text.length > maxPathLength) return null
+  const matchers: SegmentMatcher[] = []
   for (let rest = text.trim(); rest !== ''; ) {
-    const found = stepForm.exec(rest)
-    if (found?.groups === undefined) return null
-    steps.push(stepOf(found.groups))
-    rest = rest.slice(found[0].length)
+    const match = segmentPattern.exec(rest)
+    if (match?.groups === undefined) return null
+    matchers.push(createMatcher(match.groups))
+    rest = rest.slice(match[0].length)
   }
-  return steps.length === 0 ? null : steps
+  return matchers.length === 0 ? null : matchers
 }
 
-function stepOf({ name, quoted, index, keys }: Readonly<Record<string, string>>): Step {
+function createMatcher({ name, quoted, index, keys }: Readonly<Record<string, string>>): SegmentMatcher {
   if (keys === undefined) {
-    const meant = index !== undefined ? Number(index) : quoted !== undefined ? unquoted(quoted) : name
-    return place => meant === undefined || place === meant
+    const expected = index !== undefined ? Number(index) : quoted !== undefined ? unquote(quoted) : name
+    return segment => expected === undefined || segment === expected
   }
-  const pairs = [...keys.matchAll(new RegExp(keyForm, 'g'))]
-  return (place, item) =>
-    typeof place === 'number' &&
+  const pairs = [...keys.matchAll(new RegExp(keyPattern, 'g'))]
+  return (segment, item) =>
+    typeof segment === 'number' &&
     pairs.every(([, key = '', text = '']) => {
       const value =
         key === ''
@@ -43,11 +43,11 @@ function stepOf({ name, quoted, index, keys }: Readonly<Record<string, string>>)
           : isMapping(item)
             ? (ownValue(item, key) ?? guessedDefaults.get(key) ?? null)
             : undefined
-      return isScalar(value) && String(value) === unquoted(text)
+      return isScalar(value) && String(value) === unquote(text)
     })
 }
 
-function unquoted(text: string): string {
+function unquote(text: string): string {
   if (!text.startsWith('"')) return text
   try {
     return String(JSON.parse(text))
@@ -59,21 +59,21 @@ function unquoted(text: string): string {
 /** Returns a copy of the value without the given paths. Invalid paths are skipped. */
 export function withoutIgnored<T>(value: T, paths: readonly string[]): T {
   return paths.reduce<unknown>((rest, path) => {
-    const steps = parseIgnored(path)
-    return steps === null ? rest : (without(rest, steps) ?? {})
+    const matchers = parseIgnorePath(path)
+    return matchers === null ? rest : (omitPath(rest, matchers) ?? {})
   }, value) as T
 }
 
 /** Returns undefined if nothing remains, so a map of only ignored fields equals an absent one. */
-function without(value: unknown, [isMeant, ...rest]: readonly Step[]): unknown {
-  if (isMeant === undefined) return undefined
+function omitPath(value: unknown, [matches, ...rest]: readonly SegmentMatcher[]): unknown {
+  if (matches === undefined) return undefined
   if (typeof value !== 'object' || value === null) return value
-  const parts: [string | number, unknown][] = Array.isArray(value)
+  const entries: [string | number, unknown][] = Array.isArray(value)
     ? [...value.entries()]
     : Object.entries(value)
-  const left = parts
-    .map(([place, part]) => [place, isMeant(place, part) ? without(part, rest) : part] as const)
-    .filter(([, part]) => part !== undefined)
-  if (left.length === 0) return undefined
-  return Array.isArray(value) ? left.map(([, part]) => part) : Object.fromEntries(left)
+  const remaining = entries
+    .map(([segment, child]) => [segment, matches(segment, child) ? omitPath(child, rest) : child] as const)
+    .filter(([, child]) => child !== undefined)
+  if (remaining.length === 0) return undefined
+  return Array.isArray(value) ? remaining.map(([, child]) => child) : Object.fromEntries(remaining)
 }

@@ -8,11 +8,17 @@ export {
   /** @public the way back of `changesOf`; merges of edits build on it */
   applyChanges,
 } from './apply.ts'
-export { type Change, changesOf } from './changes.ts'
+export { type Change, listChanges } from './changes.ts'
 export { compare, type DiffItem, type DiffNode } from './compare.ts'
-export { comparedPart, compareObjects, kindKey, type Overlooked, overlookedIn } from './comparison.ts'
-export { type DefaultRule, defaultsOfKind } from './defaults.ts'
-export { parseIgnored } from './ignore.ts'
+export {
+  compareObjects,
+  getIgnoreOptions,
+  type IgnoreOptions,
+  kindKey,
+  stripIgnoredFields,
+} from './comparison.ts'
+export { type DefaultRule, getDefaultRules } from './defaults.ts'
+export { parseIgnorePath } from './ignore.ts'
 export {
   type DiffRow,
   type DiffSegment,
@@ -21,10 +27,10 @@ export {
   diffTexts,
   foldUnchanged,
 } from './lines.ts'
-export { type Merged, mergeThreeWay } from './merge.ts'
-export { withoutBookkeeping, withoutServerFields } from './normal.ts'
+export { type MergeResult, mergeThreeWay } from './merge.ts'
+export { withoutServerFields, withoutServerMetadata } from './normal.ts'
 export { pairItems } from './pairing.ts'
-export { dereference, type SchemaSet, type Shape, shapeOfSchema, unknownShape } from './shape.ts'
+export { dereference, type SchemaSet, type Shape, shapeFromSchema, unknownShape } from './shape.ts'
 export { unifiedDiff } from './unified.ts'
 export { type LinePath, maxImplicitKeyLength, printYaml, type YamlLine, yamlLines } from './yaml.ts'
-export { doubleQuoted, quotedString, yamlKey, yamlScalar } from './yamlScalar.ts'
+export { doubleQuoted, needsQuotes, yamlKey, yamlScalar } from './yamlScalar.ts'

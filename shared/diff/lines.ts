@@ -26,28 +26,28 @@ export interface DiffSegment {
 /** Renders a diff tree as side-by-side YAML. */
 export function diffLines(node: DiffNode): readonly DiffRow[] {
   const writer = new RowWriter()
-  writer.root(node)
+  writer.writeRoot(node)
   return writer.rows
 }
 
 /** Renders a side-by-side line diff of two strings. */
 export function diffTexts(before: string, after: string): readonly DiffRow[] {
-  const linesOf = (whole: string): readonly YamlLine[] =>
-    whole === ''
+  const splitLines = (source: string): readonly YamlLine[] =>
+    source === ''
       ? []
-      : whole
+      : source
           .replace(/\r?\n$/, '')
           .split(/\r?\n/)
           .map(text => ({ text, path: null }))
   const writer = new RowWriter()
-  writer.replaced(linesOf(before), linesOf(after))
+  writer.writeReplaced(splitLines(before), splitLines(after))
   return writer.rows
 }
 
 /** Folds unchanged runs, keeping `context` rows around each change. A fold hides at least 4 rows. */
 export function foldUnchanged(rows: readonly DiffRow[], context = 3): readonly DiffSegment[] {
   const segments: DiffSegment[] = []
-  let shownFrom = 0
+  let visibleFrom = 0
   let from = 0
   while (from < rows.length) {
     if (rows[from]?.kind !== 'same') {
@@ -59,28 +59,28 @@ export function foldUnchanged(rows: readonly DiffRow[], context = 3): readonly D
     const foldFrom = from === 0 ? 0 : from + context
     const foldTo = to === rows.length ? to : to - context
     if (foldTo - foldFrom >= 4) {
-      if (foldFrom > shownFrom) segments.push({ type: 'rows', from: shownFrom, to: foldFrom })
+      if (foldFrom > visibleFrom) segments.push({ type: 'rows', from: visibleFrom, to: foldFrom })
       segments.push({ type: 'fold', from: foldFrom, to: foldTo })
-      shownFrom = foldTo
+      visibleFrom = foldTo
     }
     from = to
   }
-  if (shownFrom < rows.length) segments.push({ type: 'rows', from: shownFrom, to: rows.length })
+  if (visibleFrom < rows.length) segments.push({ type: 'rows', from: visibleFrom, to: rows.length })
   return segments
 }
 
 /** The prefix for each side's next line: `- ` at the start of an item, otherwise indentation. */
-interface Leads {
+interface Prefixes {
   before: string
   after: string
 }
 
-type Write = (lead: string, lines: YamlLine[]) => void
+type LineWriter = (prefix: string, lines: YamlLine[]) => void
 
-type OpenNode = Extract<DiffNode, { type: 'fields' | 'items' }>
+type BlockNode = Extract<DiffNode, { type: 'fields' | 'items' }>
 
 /** Whether both sides span multiple lines. `{}` and `[]` are printed inline. */
-function isOpen(node: DiffNode): node is OpenNode {
+function isBlockNode(node: DiffNode): node is BlockNode {
   if (node.type !== 'fields' && node.type !== 'items') return false
   return [node.before, node.after].every(
     side => typeof side === 'object' && side !== null && Object.keys(side).length > 0,
@@ -89,97 +89,105 @@ function isOpen(node: DiffNode): node is OpenNode {
 
 class RowWriter {
   readonly rows: DiffRow[] = []
-  #before = 0
-  #after = 0
+  #beforeLine = 0
+  #afterLine = 0
 
-  root(node: DiffNode): void {
-    const leads = { before: '', after: '' }
-    if (isOpen(node)) {
-      if (node.type === 'fields') this.#fields(node, '', leads)
-      else this.#items(node.items, '', leads)
-    } else if (node.type === 'same') this.#same(yamlLines(node.before), yamlLines(node.after))
+  writeRoot(node: DiffNode): void {
+    const prefixes = { before: '', after: '' }
+    if (isBlockNode(node)) {
+      if (node.type === 'fields') this.#writeFields(node, '', prefixes)
+      else this.#writeItems(node.items, '', prefixes)
+    } else if (node.type === 'same') this.#writeSame(yamlLines(node.before), yamlLines(node.after))
     else {
       const before = node.type === 'added' ? [] : yamlLines(node.before)
-      this.replaced(before, node.type === 'removed' ? [] : yamlLines(node.after))
+      this.writeReplaced(before, node.type === 'removed' ? [] : yamlLines(node.after))
     }
   }
 
-  #fields(node: DiffNode & { type: 'fields' }, indent: string, leads: Leads): void {
+  #writeFields(node: DiffNode & { type: 'fields' }, indent: string, prefixes: Prefixes): void {
     for (const { name, node: child } of node.fields) {
       const path: LinePath = { parent: null, element: name }
-      if (isOpen(child)) {
-        this.#header(`${yamlKey(name)}:`, indent, leads)
-        const inner = child.type === 'fields' ? `${indent}  ` : indent
-        const below = { before: inner, after: inner }
-        if (child.type === 'fields') this.#fields(child, inner, below)
-        else this.#items(child.items, inner, below)
+      if (isBlockNode(child)) {
+        this.#writeHeader(`${yamlKey(name)}:`, indent, prefixes)
+        const childIndent = child.type === 'fields' ? `${indent}  ` : indent
+        const childPrefixes = { before: childIndent, after: childIndent }
+        if (child.type === 'fields') this.#writeFields(child, childIndent, childPrefixes)
+        else this.#writeItems(child.items, childIndent, childPrefixes)
       } else {
         const write =
-          (value: unknown): Write =>
-          (lead, lines) =>
-            writeField(name, value, lead, indent, path, lines)
-        this.#leaf(child, write, indent, leads)
+          (value: unknown): LineWriter =>
+          (prefix, lines) =>
+            writeField(name, value, prefix, indent, path, lines)
+        this.#writeLeaf(child, write, indent, prefixes)
       }
     }
   }
 
-  #items(items: readonly DiffItem[], indent: string, leads: Leads): void {
+  #writeItems(items: readonly DiffItem[], indent: string, prefixes: Prefixes): void {
     for (const { node } of items) {
-      const inner = `${indent}  `
-      if (isOpen(node)) {
-        const below = { before: `${leads.before}- `, after: `${leads.after}- ` }
-        if (node.type === 'fields') this.#fields(node, inner, below)
-        else this.#items(node.items, inner, below)
-        leads.before = indent
-        leads.after = indent
+      const childIndent = `${indent}  `
+      if (isBlockNode(node)) {
+        const childPrefixes = { before: `${prefixes.before}- `, after: `${prefixes.after}- ` }
+        if (node.type === 'fields') this.#writeFields(node, childIndent, childPrefixes)
+        else this.#writeItems(node.items, childIndent, childPrefixes)
+        prefixes.before = indent
+        prefixes.after = indent
       } else {
         const path: LinePath = { parent: null, element: 0 }
         const write =
-          (value: unknown): Write =>
-          (lead, lines) =>
-            writeItem(value, lead, indent, path, lines)
-        this.#leaf(node, write, indent, leads)
+          (value: unknown): LineWriter =>
+          (prefix, lines) =>
+            writeItem(value, prefix, indent, path, lines)
+        this.#writeLeaf(node, write, indent, prefixes)
       }
     }
   }
 
-  #leaf(node: DiffNode, write: (value: unknown) => Write, indent: string, leads: Leads): void {
-    if (node.type === 'same' && node.isIdentical && leads.before === leads.after) {
+  #writeLeaf(
+    node: DiffNode,
+    write: (value: unknown) => LineWriter,
+    indent: string,
+    prefixes: Prefixes,
+  ): void {
+    if (node.type === 'same' && node.isIdentical && prefixes.before === prefixes.after) {
       const lines: YamlLine[] = []
-      write(node.after)(leads.after, lines)
-      leads.before = indent
-      leads.after = indent
-      this.#same(lines, lines)
+      write(node.after)(prefixes.after, lines)
+      prefixes.before = indent
+      prefixes.after = indent
+      this.#writeSame(lines, lines)
       return
     }
     const before: YamlLine[] = []
     const after: YamlLine[] = []
     if ('before' in node && node.before !== undefined) {
-      write(node.before)(leads.before, before)
-      leads.before = indent
+      write(node.before)(prefixes.before, before)
+      prefixes.before = indent
     }
     if ('after' in node && node.after !== undefined) {
-      write(node.after)(leads.after, after)
-      leads.after = indent
+      write(node.after)(prefixes.after, after)
+      prefixes.after = indent
     }
-    if (node.type === 'same') this.#same(before, after)
-    else this.replaced(before, after)
+    if (node.type === 'same') this.#writeSame(before, after)
+    else this.writeReplaced(before, after)
   }
 
   /** Writes the `key:` line of a common field. Prefixes can differ if items were added before it. */
-  #header(label: string, indent: string, leads: Leads): void {
-    this.#same([{ text: leads.before + label, path: null }], [{ text: leads.after + label, path: null }])
-    leads.before = indent
-    leads.after = indent
+  #writeHeader(label: string, indent: string, prefixes: Prefixes): void {
+    this.#writeSame(
+      [{ text: prefixes.before + label, path: null }],
+      [{ text: prefixes.after + label, path: null }],
+    )
+    prefixes.before = indent
+    prefixes.after = indent
   }
 
   /** Writes lines that are equal, or present on one side only as an ignored default. */
-  #same(before: readonly YamlLine[], after: readonly YamlLine[]): void {
+  #writeSame(before: readonly YamlLine[], after: readonly YamlLine[]): void {
     for (let index = 0; index < Math.max(before.length, after.length); index++)
       this.#push('same', before[index], after[index])
   }
 
-  replaced(before: readonly YamlLine[], after: readonly YamlLine[]): void {
+  writeReplaced(before: readonly YamlLine[], after: readonly YamlLine[]): void {
     const anchors = alignSequences(
       before.map(line => line.text),
       after.map(line => line.text),
@@ -197,8 +205,8 @@ class RowWriter {
   #push(kind: DiffRow['kind'], before: YamlLine | undefined, after: YamlLine | undefined): void {
     this.rows.push({
       kind,
-      before: before === undefined ? null : { number: ++this.#before, text: before.text },
-      after: after === undefined ? null : { number: ++this.#after, text: after.text },
+      before: before === undefined ? null : { number: ++this.#beforeLine, text: before.text },
+      after: after === undefined ? null : { number: ++this.#afterLine, text: after.text },
     })
   }
 }

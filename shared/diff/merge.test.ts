@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
 import { formatPath } from '#shared/kube/index.ts'
 import { applyChanges } from './apply.ts'
-import { changesOf } from './changes.ts'
+import { listChanges } from './changes.ts'
 import { compare } from './compare.ts'
 import { mergeThreeWay } from './merge.ts'
-import { type Shape, shapeOfSchema } from './shape.ts'
+import { type Shape, shapeFromSchema } from './shape.ts'
 
-const shape: Shape = shapeOfSchema({
+const shape: Shape = shapeFromSchema({
   root: 'root',
   schemas: {
     root: {
@@ -131,7 +131,7 @@ it.each([
 })
 
 /** Mulberry32, a small seeded PRNG. */
-function drawn(seed: number): () => number {
+function createRandom(seed: number): () => number {
   let state = seed
   return () => {
     state = (state + 0x6d2b79f5) | 0
@@ -142,18 +142,21 @@ function drawn(seed: number): () => number {
 }
 
 function randomObject(random: () => number): Record<string, unknown> {
-  const some = <T>(make: () => T): T[] => Array.from({ length: Math.floor(random() * 4) }, make)
+  const randomArray = <T>(make: () => T): T[] => Array.from({ length: Math.floor(random() * 4) }, make)
   const letter = () => 'abcdef'[Math.floor(random() * 6)] as string
   const object: Record<string, unknown> = {
-    labels: Object.fromEntries(some(() => [letter(), letter()])),
-    args: some(letter),
-    finalizers: [...new Set(some(letter))],
+    labels: Object.fromEntries(randomArray(() => [letter(), letter()])),
+    args: randomArray(letter),
+    finalizers: [...new Set(randomArray(letter))],
     ports: [
       ...new Map(
-        some(() => Math.floor(random() * 5)).map(port => [port, { port, protocol: 'TCP', name: letter() }]),
+        randomArray(() => Math.floor(random() * 5)).map(port => [
+          port,
+          { port, protocol: 'TCP', name: letter() },
+        ]),
       ).values(),
     ],
-    deep: { one: letter(), list: some(() => ({ value: letter() })) },
+    deep: { one: letter(), list: randomArray(() => ({ value: letter() })) },
   }
   for (const name of Object.keys(object)) if (random() < 0.2) delete object[name]
   return object
@@ -165,63 +168,68 @@ it.each([
   ['remote reorder', ['a', 'b'], ['a', 'b'], ['b', 'a'], ['b', 'a']],
   ['remote reorder, local addition', ['a', 'b'], ['a', 'b', 'z'], ['b', 'a'], ['b', 'z', 'a']],
 ])('uses the item order of the side that reordered: %s', (_name, base, mine, theirs, order) => {
-  const of = (names: readonly string[], side: string) => ({
+  const build = (names: readonly string[], side: string) => ({
     list: names.map(name => ({ name, side: name === 'a' ? side : '' })),
   })
-  const { merged } = mergeThreeWay({ base: of(base, '1'), mine: of(mine, '1'), theirs: of(theirs, '2') })
+  const { merged } = mergeThreeWay({
+    base: build(base, '1'),
+    mine: build(mine, '1'),
+    theirs: build(theirs, '2'),
+  })
   expect((merged as { list: readonly { name: string }[] }).list.map(({ name }) => name)).toEqual(order)
 })
 
 it('satisfies merge invariants for random objects', () => {
   for (let seed = 1; seed <= 600; seed++) {
-    const random = drawn(seed)
+    const random = createRandom(seed)
     const [base, mine, theirs] = [randomObject(random), randomObject(random), randomObject(random)]
-    const of = (b: object, m: object, t: object) => mergeThreeWay({ base: b, mine: m, theirs: t, shape })
-    expect(of(base, base, theirs).merged, `seed ${seed}: no local changes`).toEqual(theirs)
-    expect(of(base, mine, base), `seed ${seed}: no remote changes`).toMatchObject({
+    const build = (b: object, m: object, t: object) => mergeThreeWay({ base: b, mine: m, theirs: t, shape })
+    expect(build(base, base, theirs).merged, `seed ${seed}: no local changes`).toEqual(theirs)
+    expect(build(base, mine, base), `seed ${seed}: no remote changes`).toMatchObject({
       merged: mine,
       conflicts: [],
-      taken: [],
+      incomingPaths: [],
     })
-    expect(of(base, mine, mine), `seed ${seed}: identical changes`).toMatchObject({
+    expect(build(base, mine, mine), `seed ${seed}: identical changes`).toMatchObject({
       merged: mine,
       conflicts: [],
     })
-    const paths = (found: ReturnType<typeof of>) => found.conflicts.map(({ path }) => formatPath(path)).sort()
-    expect(paths(of(base, mine, theirs)), `seed ${seed}: symmetric conflicts`).toEqual(
-      paths(of(base, theirs, mine)),
+    const paths = (result: ReturnType<typeof build>) =>
+      result.conflicts.map(({ path }) => formatPath(path)).sort()
+    expect(paths(build(base, mine, theirs)), `seed ${seed}: symmetric conflicts`).toEqual(
+      paths(build(base, theirs, mine)),
     )
-    const again = of(base, of(base, mine, theirs).merged as object, theirs)
-    expect(again.merged, `seed ${seed}: merged twice`).toEqual(of(base, mine, theirs).merged)
+    const remerged = build(base, build(base, mine, theirs).merged as object, theirs)
+    expect(remerged.merged, `seed ${seed}: merged twice`).toEqual(build(base, mine, theirs).merged)
   }
 })
 
 it('round-trips random objects through applyChanges', () => {
   for (let seed = 1; seed <= 600; seed++) {
-    const random = drawn(seed)
+    const random = createRandom(seed)
     const [before, after] = [randomObject(random), randomObject(random)]
-    for (const known of [shape, undefined]) {
-      const changes = changesOf(compare(before, after, known === undefined ? {} : { shape: known }))
-      expect(applyChanges(before, changes, known), `seed ${seed}`).toEqual(after)
+    for (const testShape of [shape, undefined]) {
+      const changes = listChanges(compare(before, after, testShape === undefined ? {} : { shape: testShape }))
+      expect(applyChanges(before, changes, testShape), `seed ${seed}`).toEqual(after)
     }
   }
 })
 
 it('ignores notation differences at any depth', () => {
-  const written = { cpu: 0.7, port: 80, limits: { memory: '1024Mi' } }
+  const manifest = { cpu: 0.7, port: 80, limits: { memory: '1024Mi' } }
   const stored = { cpu: '700m', port: '80', limits: { memory: '1Gi' } }
-  expect(merge(written, {}, stored)).toEqual([{}, []])
-  expect(compare(written, stored, { shape, isByValue: true }).type).toBe('same')
+  expect(merge(manifest, {}, stored)).toEqual([{}, []])
+  expect(compare(manifest, stored, { shape, isByValue: true }).type).toBe('same')
   expect(
-    changesOf(compare(written, { ...stored, cpu: '701m', port: [80] }, { shape, isByValue: true })),
+    listChanges(compare(manifest, { ...stored, cpu: '701m', port: [80] }, { shape, isByValue: true })),
   ).toHaveLength(2)
 })
 
 it.each([
   ['mappings', (inner: unknown) => ({ inner })],
   ['lists', (inner: unknown) => [inner]],
-])('merges %s nested 20,000 levels deep', (_what, around) => {
-  const deep = (leaf: number) => Array.from({ length: 20_000 }).reduce(around, leaf)
+])('merges %s nested 20,000 levels deep', (_name, wrap) => {
+  const deep = (leaf: number) => Array.from({ length: 20_000 }).reduce(wrap, leaf)
   const [base, theirs] = [deep(1), deep(3)]
   expect(mergeThreeWay({ base, mine: deep(1), theirs }).merged === theirs).toBe(true)
   expect(mergeThreeWay({ base, mine: deep(2), theirs }).conflicts.length).toBe(1)

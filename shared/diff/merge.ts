@@ -6,7 +6,7 @@ import {
   ownValue,
   type PathElement,
 } from '#shared/kube/index.ts'
-import { isRespelt } from './normal.ts'
+import { isEquivalentScalar } from './normal.ts'
 import { pairItems } from './pairing.ts'
 import { type Shape, unknownShape } from './shape.ts'
 
@@ -18,12 +18,12 @@ export interface MergeConflict {
   readonly theirs?: unknown
 }
 
-export interface Merged {
+export interface MergeResult {
   /** Conflicts resolve to `mine`. */
   readonly merged: unknown
   readonly conflicts: readonly MergeConflict[]
   /** Paths whose value comes from `theirs`. */
-  readonly taken: readonly FieldPath[]
+  readonly incomingPaths: readonly FieldPath[]
 }
 
 interface Sides {
@@ -32,13 +32,13 @@ interface Sides {
   readonly theirs: unknown
 }
 
-interface Walk {
+interface MergeState {
   readonly conflicts: MergeConflict[]
-  readonly taken: FieldPath[]
+  readonly incomingPaths: FieldPath[]
 }
 
 /** Deeper values are merged atomically, because each level compares its entire subtree. */
-const deepest = 32
+const maxDepth = 32
 
 /**
  * Merges two versions of `base`. Maps merge by field, keyed lists by item key, and other values atomically.
@@ -47,33 +47,33 @@ const deepest = 32
 export function mergeThreeWay({
   shape = unknownShape,
   ...sides
-}: Sides & { readonly shape?: Shape }): Merged {
-  const walk: Walk = { conflicts: [], taken: [] }
-  const merged = mergeAt(sides, shape, [], walk)
-  return { merged, ...walk }
+}: Sides & { readonly shape?: Shape }): MergeResult {
+  const state: MergeState = { conflicts: [], incomingPaths: [] }
+  const merged = mergeAt(sides, shape, [], state)
+  return { merged, ...state }
 }
 
-function mergeAt(sides: Sides, shape: Shape, path: FieldPath, walk: Walk): unknown {
+function mergeAt(sides: Sides, shape: Shape, path: FieldPath, state: MergeState): unknown {
   const { base, mine, theirs } = sides
-  const take = (side: 'mine' | 'theirs'): unknown => {
-    if (side === 'theirs') walk.taken.push(path)
+  const accept = (side: 'mine' | 'theirs'): unknown => {
+    if (side === 'theirs') state.incomingPaths.push(path)
     return sides[side]
   }
   // Compare literally first: `"80"` can be a port name and `80` a port number, so a change of notation is
   // kept unless the other side changed the value.
   const changed = changedSide(sides, unknownShape)
-  if (changed !== null) return take(changed)
-  if (path.length < deepest) {
+  if (changed !== null) return accept(changed)
+  if (path.length < maxDepth) {
     if (isMapping(mine) && isMapping(theirs) && !shape.isAtomicMap)
-      return mergeFields(isMapping(base) ? base : {}, mine, theirs, shape, path, walk)
+      return mergeFields(isMapping(base) ? base : {}, mine, theirs, shape, path, state)
     if (Array.isArray(mine) && Array.isArray(theirs)) {
-      const list = mergeItems(Array.isArray(base) ? base : [], mine, theirs, shape, path, walk)
+      const list = mergeItems(Array.isArray(base) ? base : [], mine, theirs, shape, path, state)
       if (list !== null) return list
     }
   }
   const changedByValue = changedSide(sides, shape)
-  if (changedByValue !== null) return take(changedByValue)
-  walk.conflicts.push({ path, ...present(sides) })
+  if (changedByValue !== null) return accept(changedByValue)
+  state.conflicts.push({ path, ...definedSides(sides) })
   return mine
 }
 
@@ -90,12 +90,12 @@ function mergeFields(
   theirs: Fields,
   shape: Shape,
   path: FieldPath,
-  walk: Walk,
+  state: MergeState,
 ): Fields {
   const merged = new Map<string, unknown>()
   for (const name of new Set([...Object.keys(mine), ...Object.keys(theirs), ...Object.keys(base)])) {
     const sides = { base: ownValue(base, name), mine: ownValue(mine, name), theirs: ownValue(theirs, name) }
-    const value = mergeAt(sides, shape.field(name), [...path, name], walk)
+    const value = mergeAt(sides, shape.field(name), [...path, name], state)
     if (value !== undefined) merged.set(name, value)
   }
   return Object.fromEntries(merged)
@@ -108,85 +108,93 @@ function mergeItems(
   theirs: readonly unknown[],
   shape: Shape,
   path: FieldPath,
-  walk: Walk,
+  state: MergeState,
 ): readonly unknown[] | null {
   const pairing = shape.pairing()
-  const [toMine, toTheirs, across] = [
+  const [toMine, toTheirs, mineToTheirs] = [
     pairItems(base, mine, pairing),
     pairItems(base, theirs, pairing),
     pairItems(mine, theirs, pairing),
   ]
-  if (!toMine.isKeyed || !toTheirs.isKeyed || !across.isKeyed) return null
-  const itemOf = (list: readonly unknown[], pairs: typeof across.pairs, side: 'from' | 'to') =>
+  if (!toMine.isKeyed || !toTheirs.isKeyed || !mineToTheirs.isKeyed) return null
+  const indexByKey = (list: readonly unknown[], pairs: typeof mineToTheirs.pairs, side: 'from' | 'to') =>
     new Map(
       pairs
         .flatMap(pair => {
           const index = pair[side]
           return index === null ? [] : [{ index, element: pair.element, value: list[index] }]
         })
-        .sort((one, other) => one.index - other.index)
+        .sort((a, b) => a.index - b.index)
         .map(item => [elementKey(item.element), item] as const),
     )
-  const before = itemOf(base, toMine.pairs, 'from')
-  const left = itemOf(mine, across.pairs, 'from')
-  const right = itemOf(theirs, across.pairs, 'to')
+  const baseItems = indexByKey(base, toMine.pairs, 'from')
+  const myItems = indexByKey(mine, mineToTheirs.pairs, 'from')
+  const theirItems = indexByKey(theirs, mineToTheirs.pairs, 'to')
   const itemShape = shape.item()
-  return inOrder([...left.keys()], [...right.keys()], orderOf(base, mine, toMine.pairs)).flatMap(key => {
-    const element = (left.get(key) ?? right.get(key))?.element as PathElement
-    const sides = { base: before.get(key)?.value, mine: left.get(key)?.value, theirs: right.get(key)?.value }
-    const value = mergeAt(sides, itemShape, [...path, element], walk)
+  return mergeKeyOrder(
+    [...myItems.keys()],
+    [...theirItems.keys()],
+    isReordered(base, mine, toMine.pairs),
+  ).flatMap(key => {
+    const element = (myItems.get(key) ?? theirItems.get(key))?.element as PathElement
+    const sides = {
+      base: baseItems.get(key)?.value,
+      mine: myItems.get(key)?.value,
+      theirs: theirItems.get(key)?.value,
+    }
+    const value = mergeAt(sides, itemShape, [...path, element], state)
     return value === undefined ? [] : [value]
   })
 }
 
 /** Whether `mine` reordered the items it shares with `base`. */
-function orderOf(
+function isReordered(
   base: readonly unknown[],
   mine: readonly unknown[],
   pairs: ReturnType<typeof pairItems>['pairs'],
 ): boolean {
   if (base.length === 0 || mine.length === 0) return false
-  const kept = pairs.flatMap(({ from, to }) => (from === null || to === null ? [] : [from]))
-  return kept.some((from, index) => index > 0 && from < (kept[index - 1] ?? 0))
+  const baseIndices = pairs.flatMap(({ from, to }) => (from === null || to === null ? [] : [from]))
+  return baseIndices.some((from, index) => index > 0 && from < (baseIndices[index - 1] ?? 0))
 }
 
 /**
  * Uses the order of `mine` if it was reordered, otherwise that of `theirs`. Keys found only on the other side
  * are inserted after their predecessor.
  */
-function inOrder(
+function mergeKeyOrder(
   mine: readonly string[],
   theirs: readonly string[],
-  isMineMoved: boolean,
+  isMineReordered: boolean,
 ): readonly string[] {
-  const [first, second] = isMineMoved ? [mine, theirs] : [theirs, mine]
+  const [first, second] = isMineReordered ? [mine, theirs] : [theirs, mine]
   const known = new Set(first)
-  const followers = new Map<string, string[]>()
+  const insertions = new Map<string, string[]>()
   let last = ''
   for (const key of second) {
     if (known.has(key)) last = key
-    else if (followers.get(last)?.push(key) === undefined) followers.set(last, [key])
+    else if (insertions.get(last)?.push(key) === undefined) insertions.set(last, [key])
   }
-  return ['', ...first].flatMap(key => [...(key === '' ? [] : [key]), ...(followers.get(key) ?? [])])
+  return ['', ...first].flatMap(key => [...(key === '' ? [] : [key]), ...(insertions.get(key) ?? [])])
 }
 
 /** Deep equality. Iterative because the API server accepts nesting that would overflow the stack. */
-function isSame(...first: [one: unknown, other: unknown, shape: Shape]): boolean {
-  const open = [first]
-  for (let next = open.pop(); next !== undefined; next = open.pop()) {
-    const [one, other, shape] = next
-    if (one === other) continue
-    if (Array.isArray(one) && Array.isArray(other) && one.length === other.length)
-      for (const [index, item] of one.entries()) open.push([item, other[index], shape.item()])
-    else if (isMapping(one) && isMapping(other))
-      for (const name of new Set([...Object.keys(one), ...Object.keys(other)]))
-        open.push([ownValue(one, name), ownValue(other, name), shape.field(name)])
-    else if (!isRespelt(one, other, shape)) return false
+function isSame(...args: [a: unknown, b: unknown, shape: Shape]): boolean {
+  const stack = [args]
+  for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
+    const [a, b, shape] = next
+    if (a === b) continue
+    if (Array.isArray(a) && Array.isArray(b) && a.length === b.length)
+      for (const [index, item] of a.entries()) stack.push([item, b[index], shape.item()])
+    else if (isMapping(a) && isMapping(b))
+      for (const name of new Set([...Object.keys(a), ...Object.keys(b)]))
+        stack.push([ownValue(a, name), ownValue(b, name), shape.field(name)])
+    else if (!isEquivalentScalar(a, b, shape)) return false
   }
   return true
 }
 
-function present({ base, mine, theirs }: Sides): Omit<MergeConflict, 'path'> {
+function definedSides({ base, mine, theirs }: Sides): Omit<MergeConflict, 'path'> {
   return {
     ...(base === undefined ? {} : { base }),
     ...(mine === undefined ? {} : { mine }),

@@ -1,31 +1,31 @@
 import { isMapping, isScalar, type KubeObject, quantityNumber } from '#shared/kube/index.ts'
 import type { Shape } from './shape.ts'
-import { presentNames } from './yaml.ts'
+import { definedKeys } from './yaml.ts'
 
 /** Serializes a value for equality checks, ignoring key order. Iterative, so any depth is safe. */
-export function canonical(whole: unknown): string {
+export function canonical(root: unknown): string {
   let text = ''
-  for (const open = [whole]; open.length > 0; ) {
-    const value = open.pop()
+  for (const stack = [root]; stack.length > 0; ) {
+    const value = stack.pop()
     if (Array.isArray(value)) {
       text += `[${value.length},`
-      for (const item of value) open.push(item)
+      for (const item of value) stack.push(item)
     } else if (isMapping(value)) {
-      const names = presentNames(value).sort()
+      const names = definedKeys(value).sort()
       text += `{${names.length},`
-      for (const name of names) open.push(value[name], name)
+      for (const name of names) stack.push(value[name], name)
     } else text += `${JSON.stringify(value ?? null)},`
   }
   return text
 }
 
 /** Whether two scalars differ only in notation, such as `500m` and `0.5`, or `80` and `"80"`. */
-export function isRespelt(one: unknown, other: unknown, { sameness }: Shape): boolean {
-  if (sameness === 'text' || !isScalar(one) || !isScalar(other)) return false
-  if (String(one) === String(other)) return true
-  if (sameness !== 'quantity') return false
+export function isEquivalentScalar(a: unknown, b: unknown, { equality }: Shape): boolean {
+  if (equality === 'text' || !isScalar(a) || !isScalar(b)) return false
+  if (String(a) === String(b)) return true
+  if (equality !== 'quantity') return false
   // Round to 15 digits, because `700m` and `0.7` parse to different doubles.
-  const [left, right] = [one, other].map(each => quantityNumber(String(each))?.toPrecision(15))
+  const [left, right] = [a, b].map(value => quantityNumber(String(value))?.toPrecision(15))
   return left !== undefined && left === right
 }
 
@@ -58,7 +58,7 @@ export function withoutServerFields(object: KubeObject): KubeObject {
 }
 
 /** Like `withoutServerFields`, but keeps status. */
-export function withoutBookkeeping(object: KubeObject): KubeObject {
+export function withoutServerMetadata(object: KubeObject): KubeObject {
   const { status } = object
   return { ...withoutServerFields(object), ...(status === undefined ? {} : { status }) }
 }

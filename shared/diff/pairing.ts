@@ -1,4 +1,4 @@
-import { elementKey, isMapping, isScalar, keyOfItem, type PathElement } from '#shared/kube/index.ts'
+import { elementKey, getItemKey, isMapping, isScalar, type PathElement } from '#shared/kube/index.ts'
 import { alignSequences } from './align.ts'
 import { canonical } from './normal.ts'
 import type { ListPairing } from './shape.ts'
@@ -19,7 +19,7 @@ export interface PairedItems {
  * Merge keys of the built-in kinds, tried in order when there is no schema. A key applies only if every item
  * has it and it is unique within each list.
  */
-const guesses: readonly (readonly string[])[] = [
+const candidateKeys: readonly (readonly string[])[] = [
   ['name'],
   ['key'],
   ['containerPort', 'protocol'],
@@ -52,22 +52,22 @@ function keyedPairs(
   if (pairing?.type === 'atomic') return null
   if (pairing?.type === 'set') return pairByElement(before, after, valueElement)
   if (pairing?.type === 'map')
-    return pairByElement(before, after, item => keyOfItem(item, pairing.keys, pairing.defaults))
+    return pairByElement(before, after, item => getItemKey(item, pairing.keys, pairing.defaults))
   if (!before.every(isMapping) || !after.every(isMapping)) return null
-  for (const keys of guesses) {
-    const pairs = pairByElement(before, after, item => guessedKey(item, keys))
+  for (const keys of candidateKeys) {
+    const pairs = pairByElement(before, after, item => guessKey(item, keys))
     if (pairs !== null) return pairs
   }
   return null
 }
 
-function guessedKey(item: unknown, keys: readonly string[]): PathElement | null {
+function guessKey(item: unknown, keys: readonly string[]): PathElement | null {
   const [first] = keys
-  if (!isMapping(item) || first === undefined || !isNaming(item[first])) return null
-  return keyOfItem(item, keys, guessedDefaults)
+  if (!isMapping(item) || first === undefined || !isKeyValue(item[first])) return null
+  return getItemKey(item, keys, guessedDefaults)
 }
 
-function isNaming(value: unknown): boolean {
+function isKeyValue(value: unknown): boolean {
   return typeof value === 'string' || typeof value === 'number'
 }
 
@@ -81,21 +81,21 @@ function pairByElement(
   after: readonly unknown[],
   elementOf: (item: unknown) => PathElement | null,
 ): readonly ItemPair[] | null {
-  const earlier = elementsOf(before, elementOf)
-  const later = earlier === null ? null : elementsOf(after, elementOf)
-  if (earlier === null || later === null) return null
+  const beforeByKey = indexByElement(before, elementOf)
+  const afterByKey = beforeByKey === null ? null : indexByElement(after, elementOf)
+  if (beforeByKey === null || afterByKey === null) return null
   const pairs: ItemPair[] = []
-  const keysBefore = [...earlier.keys()]
+  const keysBefore = [...beforeByKey.keys()]
   let next = 0
   const flushRemoved = (until: number): void => {
     for (; next < until; next++) {
-      const found = earlier.get(keysBefore[next] ?? '')
-      if (found !== undefined && !later.has(keysBefore[next] ?? ''))
-        pairs.push({ element: found.element, from: found.index, to: null })
+      const entry = beforeByKey.get(keysBefore[next] ?? '')
+      if (entry !== undefined && !afterByKey.has(keysBefore[next] ?? ''))
+        pairs.push({ element: entry.element, from: entry.index, to: null })
     }
   }
-  for (const [key, { element, index }] of later) {
-    const from = earlier.get(key)?.index ?? null
+  for (const [key, { element, index }] of afterByKey) {
+    const from = beforeByKey.get(key)?.index ?? null
     if (from !== null) flushRemoved(from)
     pairs.push({ element, from, to: index })
   }
@@ -103,19 +103,19 @@ function pairByElement(
   return pairs
 }
 
-function elementsOf(
+function indexByElement(
   list: readonly unknown[],
   elementOf: (item: unknown) => PathElement | null,
 ): ReadonlyMap<string, { readonly element: PathElement; readonly index: number }> | null {
-  const found = new Map<string, { readonly element: PathElement; readonly index: number }>()
+  const byKey = new Map<string, { readonly element: PathElement; readonly index: number }>()
   for (const [index, item] of list.entries()) {
     const element = elementOf(item)
     if (element === null) return null
     const key = elementKey(element)
-    if (found.has(key)) return null
-    found.set(key, { element, index })
+    if (byKey.has(key)) return null
+    byKey.set(key, { element, index })
   }
-  return found
+  return byKey
 }
 
 /** Pairs equal items by longest common subsequence, then the rest by position if their types match. */

@@ -28,7 +28,7 @@ export interface Shape {
   /** Whether the field is declared in `properties`. False for `additionalProperties` entries. */
   hasField(name: string): boolean
   /** How scalar values are compared. */
-  readonly sameness: 'text' | 'quantity' | 'intOrString'
+  readonly equality: 'text' | 'quantity' | 'intOrString'
   /** The default the schema declares, or undefined. */
   defaultValue(): unknown
   readonly description: string
@@ -46,7 +46,7 @@ export const unknownShape: Shape = {
   appliedPairing: () => atomic,
   isAtomicMap: false,
   hasField: () => false,
-  sameness: 'text',
+  equality: 'text',
   defaultValue: () => undefined,
   description: '',
   type: '',
@@ -62,23 +62,23 @@ export interface SchemaSet {
  * Builds a `Shape` from an OpenAPI v3 schema. Lists pair by `x-kubernetes-list-type` and
  * `x-kubernetes-list-map-keys`, falling back to `x-kubernetes-patch-merge-key`.
  */
-export function shapeOfSchema(schema: SchemaSet): Shape {
-  const known = new Map<unknown, Shape>()
+export function shapeFromSchema(schema: SchemaSet): Shape {
+  const cache = new Map<unknown, Shape>()
   const resolve = (node: unknown): Shape => {
     if (!isMapping(node)) return unknownShape
-    const found = known.get(node)
-    if (found !== undefined) return found
+    const cached = cache.get(node)
+    if (cached !== undefined) return cached
     const target = dereference(node, schema)
-    const shape = target === null ? unknownShape : shapeOf(target, node, resolve)
-    known.set(node, shape)
+    const shape = target === null ? unknownShape : createShape(target, node, resolve)
+    cache.set(node, shape)
     return shape
   }
   return resolve(Object.hasOwn(schema.schemas, schema.root) ? schema.schemas[schema.root] : null)
 }
 
 /** @param outer the node that references `target`; its extensions and description take precedence */
-function shapeOf(target: Fields, outer: Fields, resolve: (node: unknown) => Shape): Shape {
-  const extension = (name: string): unknown => outer[name] ?? target[name]
+function createShape(target: Fields, outer: Fields, resolve: (node: unknown) => Shape): Shape {
+  const getExtension = (name: string): unknown => outer[name] ?? target[name]
   const properties = isMapping(target.properties) ? target.properties : null
   const item = (): Shape => resolve(target.items)
   return {
@@ -87,44 +87,44 @@ function shapeOf(target: Fields, outer: Fields, resolve: (node: unknown) => Shap
         ? resolve(properties[name])
         : resolve(target.additionalProperties),
     item,
-    pairing: () => pairingOf(extension, item),
-    appliedPairing: () => listTypeOf(extension, item) ?? atomic,
-    isAtomicMap: extension('x-kubernetes-map-type') === 'atomic',
+    pairing: () => getPairing(getExtension, item),
+    appliedPairing: () => getListTypePairing(getExtension, item) ?? atomic,
+    isAtomicMap: getExtension('x-kubernetes-map-type') === 'atomic',
     hasField: name => properties !== null && Object.hasOwn(properties, name),
-    sameness: samenessOf(target, outer),
-    defaultValue: () => extension('default'),
-    description: String(extension('description') ?? ''),
-    type: typeText(target, item),
+    equality: getEquality(target, outer),
+    defaultValue: () => getExtension('default'),
+    description: String(getExtension('description') ?? ''),
+    type: formatType(target, item),
   }
 }
 
-function typeText(target: Fields, item: () => Shape): string {
+function formatType(target: Fields, item: () => Shape): string {
   if (target['x-kubernetes-int-or-string'] === true) return 'integer or string'
   if (target.type === 'array') return `list of ${item().type || 'any'}`
   const type = typeof target.type === 'string' ? target.type : isMapping(target.properties) ? 'object' : ''
   return typeof target.format === 'string' ? `${type} (${target.format})` : type
 }
 
-function pairingOf(extension: (name: string) => unknown, item: () => Shape): ListPairing | null {
-  const listType = listTypeOf(extension, item)
+function getPairing(getExtension: (name: string) => unknown, item: () => Shape): ListPairing | null {
+  const listType = getListTypePairing(getExtension, item)
   if (listType !== null) return listType
-  const mergeKey = extension('x-kubernetes-patch-merge-key')
+  const mergeKey = getExtension('x-kubernetes-patch-merge-key')
   if (typeof mergeKey === 'string') return mapPairing([mergeKey], item())
-  return extension('x-kubernetes-patch-strategy') === 'merge' ? { type: 'set' } : null
+  return getExtension('x-kubernetes-patch-strategy') === 'merge' ? { type: 'set' } : null
 }
 
-function listTypeOf(extension: (name: string) => unknown, item: () => Shape): ListPairing | null {
-  const type = extension('x-kubernetes-list-type')
-  const keys = extension('x-kubernetes-list-map-keys')
+function getListTypePairing(getExtension: (name: string) => unknown, item: () => Shape): ListPairing | null {
+  const type = getExtension('x-kubernetes-list-type')
+  const keys = getExtension('x-kubernetes-list-map-keys')
   if (type === 'map' && Array.isArray(keys)) return mapPairing(keys.map(String), item())
   return type === 'set' || type === 'atomic' ? { type } : null
 }
 
-function samenessOf(target: Fields, outer: Fields): Shape['sameness'] {
+function getEquality(target: Fields, outer: Fields): Shape['equality'] {
   // In CRDs, a quantity is recognized by the pattern that controller-gen generates.
   if (typeof target.pattern === 'string' && target.pattern.includes('[KMGTPE]i')) return 'quantity'
   if (target['x-kubernetes-int-or-string'] === true || target.format === 'int-or-string') return 'intOrString'
-  return referenceOf(outer)?.endsWith('.api.resource.Quantity') === true ? 'quantity' : 'text'
+  return getRefName(outer)?.endsWith('.api.resource.Quantity') === true ? 'quantity' : 'text'
 }
 
 function mapPairing(keys: readonly string[], item: Shape): ListPairing {
@@ -141,16 +141,16 @@ export function dereference(node: unknown, schema: SchemaSet): Fields | null {
   let current = node
   for (let step = 0; step < 16; step++) {
     if (!isMapping(current)) return null
-    const reference = referenceOf(current)
+    const reference = getRefName(current)
     if (reference === null) return current
     current = Object.hasOwn(schema.schemas, reference) ? schema.schemas[reference] : null
   }
   return null
 }
 
-function referenceOf(node: Fields): string | null {
+function getRefName(node: Fields): string | null {
   const direct = node.$ref
   if (typeof direct === 'string') return direct.slice(direct.lastIndexOf('/') + 1)
-  const all = node.allOf
-  return Array.isArray(all) && all.length === 1 && isMapping(all[0]) ? referenceOf(all[0]) : null
+  const allOf = node.allOf
+  return Array.isArray(allOf) && allOf.length === 1 && isMapping(allOf[0]) ? getRefName(allOf[0]) : null
 }

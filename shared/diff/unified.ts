@@ -1,6 +1,6 @@
 import { alignSequences } from './align.ts'
 
-const around = 3
+const contextLines = 3
 
 /** Returns the lines of a `diff -u` style diff, or an empty array if the inputs are equal. */
 export function unifiedDiff(
@@ -8,14 +8,14 @@ export function unifiedDiff(
   after: string,
   names: readonly [string, string],
 ): readonly string[] {
-  const [old, next] = [linesOf(before), linesOf(after)]
-  const rows = rowsOf(old, next)
+  const [oldLines, newLines] = [splitLines(before), splitLines(after)]
+  const rows = buildRows(oldLines, newLines)
   const changed = rows.flatMap(({ mark }, index) => (mark === ' ' ? [] : [index]))
   if (changed.length === 0) return []
   return [
     `--- ${names[0]}`,
     `+++ ${names[1]}`,
-    ...hunksOf(rows, changed).flatMap(([from, to]) => hunk(rows, from, to)),
+    ...findHunks(rows, changed).flatMap(([from, to]) => formatHunk(rows, from, to)),
   ]
 }
 
@@ -23,32 +23,36 @@ interface Row {
   readonly mark: ' ' | '-' | '+'
   readonly text: string
   /** 0-based line indices in the old and new text. */
-  readonly old: number
-  readonly next: number
+  readonly oldIndex: number
+  readonly newIndex: number
 }
 
-function linesOf(text: string): readonly string[] {
+function splitLines(text: string): readonly string[] {
   return text === '' ? [] : text.replace(/\n$/, '').split('\n')
 }
 
-function rowsOf(old: readonly string[], next: readonly string[]): readonly Row[] {
+function buildRows(oldLines: readonly string[], newLines: readonly string[]): readonly Row[] {
   const rows: Row[] = []
   let from = 0
   let to = 0
-  for (const [atOld, atNext] of [...alignSequences(old, next), [old.length, next.length] as const]) {
-    while (from < atOld) rows.push({ mark: '-', text: old[from] ?? '', old: from++, next: to })
-    while (to < atNext) rows.push({ mark: '+', text: next[to] ?? '', old: from, next: to++ })
-    if (from < old.length && to < next.length)
-      rows.push({ mark: ' ', text: old[from] ?? '', old: from++, next: to++ })
+  for (const [oldAnchor, newAnchor] of [
+    ...alignSequences(oldLines, newLines),
+    [oldLines.length, newLines.length] as const,
+  ]) {
+    while (from < oldAnchor)
+      rows.push({ mark: '-', text: oldLines[from] ?? '', oldIndex: from++, newIndex: to })
+    while (to < newAnchor) rows.push({ mark: '+', text: newLines[to] ?? '', oldIndex: from, newIndex: to++ })
+    if (from < oldLines.length && to < newLines.length)
+      rows.push({ mark: ' ', text: oldLines[from] ?? '', oldIndex: from++, newIndex: to++ })
   }
   return rows
 }
 
-function hunksOf(rows: readonly Row[], changed: readonly number[]): readonly (readonly [number, number])[] {
+function findHunks(rows: readonly Row[], changed: readonly number[]): readonly (readonly [number, number])[] {
   const hunks: [number, number][] = []
   for (const index of changed) {
-    const from = Math.max(0, index - around)
-    const to = Math.min(rows.length, index + around + 1)
+    const from = Math.max(0, index - contextLines)
+    const to = Math.min(rows.length, index + contextLines + 1)
     const last = hunks.at(-1)
     if (last !== undefined && from <= last[1]) last[1] = to
     else hunks.push([from, to])
@@ -56,11 +60,11 @@ function hunksOf(rows: readonly Row[], changed: readonly number[]): readonly (re
   return hunks
 }
 
-function hunk(rows: readonly Row[], from: number, to: number): readonly string[] {
-  const part = rows.slice(from, to)
-  const counts = (mark: Row['mark']): number => part.filter(row => row.mark !== mark).length
-  const [first] = part
+function formatHunk(rows: readonly Row[], from: number, to: number): readonly string[] {
+  const hunkRows = rows.slice(from, to)
+  const countExcept = (mark: Row['mark']): number => hunkRows.filter(row => row.mark !== mark).length
+  const [first] = hunkRows
   const range = (start: number, count: number): string => `${count === 0 ? start : start + 1},${count}`
-  const head = `@@ -${range(first?.old ?? 0, counts('+'))} +${range(first?.next ?? 0, counts('-'))} @@`
-  return [head, ...part.map(({ mark, text }) => `${mark}${text}`)]
+  const header = `@@ -${range(first?.oldIndex ?? 0, countExcept('+'))} +${range(first?.newIndex ?? 0, countExcept('-'))} @@`
+  return [header, ...hunkRows.map(({ mark, text }) => `${mark}${text}`)]
 }

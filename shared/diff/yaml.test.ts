@@ -135,9 +135,9 @@ describe('printing', () => {
   it('records the field path of each line', () => {
     const lines = yamlLines({ spec: { list: [{ name: 'x', text: 'a\nb\n' }] } })
     const paths = lines.map(line => {
-      const steps: (string | number)[] = []
-      for (let path = line.path; path !== null; path = path.parent) steps.unshift(path.element)
-      return steps.join('.')
+      const segments: (string | number)[] = []
+      for (let path = line.path; path !== null; path = path.parent) segments.unshift(path.element)
+      return segments.join('.')
     })
     expect(paths).toEqual([
       'spec',

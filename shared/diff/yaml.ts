@@ -1,5 +1,5 @@
 import { isMapping } from '#shared/kube/index.ts'
-import { quotedString, yamlKey, yamlScalar } from './yamlScalar.ts'
+import { needsQuotes, yamlKey, yamlScalar } from './yamlScalar.ts'
 
 /** A path as a linked list from leaf to root, cheap enough to store for every line. */
 export interface LinePath {
@@ -13,16 +13,16 @@ export interface YamlLine {
   readonly path: LinePath | null
 }
 
-const leading = ['apiVersion', 'kind', 'metadata']
+const leadingFields = ['apiVersion', 'kind', 'metadata']
 /** YAML requires the `? key` form for longer keys. */
 export const maxImplicitKeyLength = 1024
-const trailing = ['status']
+const trailingFields = ['status']
 
 function orderedFields(value: Readonly<Record<string, unknown>>, isRoot: boolean): readonly string[] {
-  return orderNames(presentNames(value), isRoot)
+  return sortFieldNames(definedKeys(value), isRoot)
 }
 
-export function presentNames(value: Readonly<Record<string, unknown>>): string[] {
+export function definedKeys(value: Readonly<Record<string, unknown>>): string[] {
   return Object.keys(value).filter(name => value[name] !== undefined)
 }
 
@@ -30,14 +30,14 @@ export function presentNames(value: Readonly<Record<string, unknown>>): string[]
  * Sorts field names like kubectl, for stable output. At the root, `apiVersion`, `kind` and `metadata` come
  * first and `status` last. Mutates `names`.
  */
-export function orderNames(names: string[], isRoot: boolean): readonly string[] {
+export function sortFieldNames(names: string[], isRoot: boolean): readonly string[] {
   names.sort()
   if (!isRoot) return names
-  const middle = names.filter(name => !leading.includes(name) && !trailing.includes(name))
+  const middle = names.filter(name => !leadingFields.includes(name) && !trailingFields.includes(name))
   return [
-    ...leading.filter(name => names.includes(name)),
+    ...leadingFields.filter(name => names.includes(name)),
     ...middle,
-    ...trailing.filter(name => names.includes(name)),
+    ...trailingFields.filter(name => names.includes(name)),
   ]
 }
 
@@ -60,15 +60,15 @@ export function yamlLines(value: unknown): readonly YamlLine[] {
 export function writeField(
   name: string,
   value: unknown,
-  lead: string,
+  prefix: string,
   indent: string,
   path: LinePath,
   lines: YamlLine[],
 ): void {
   const key = yamlKey(name)
   const isExplicit = key.length > maxImplicitKeyLength
-  if (isExplicit) lines.push({ text: `${lead}? ${key}`, path })
-  const label = isExplicit ? `${indent}:` : `${lead}${key}:`
+  if (isExplicit) lines.push({ text: `${prefix}? ${key}`, path })
+  const label = isExplicit ? `${indent}:` : `${prefix}${key}:`
   if (isMapping(value) && hasFields(value)) {
     lines.push({ text: label, path })
     writeFields(value, `${indent}  `, `${indent}  `, path, lines, false)
@@ -81,15 +81,15 @@ export function writeField(
 /** Appends the lines of one list item, `- ` included. */
 export function writeItem(
   value: unknown,
-  lead: string,
+  prefix: string,
   indent: string,
   path: LinePath,
   lines: YamlLine[],
 ): void {
   const inner = `${indent}  `
-  if (isMapping(value) && hasFields(value)) writeFields(value, `${lead}- `, inner, path, lines, false)
-  else if (Array.isArray(value) && value.length > 0) writeItems(value, `${lead}- `, inner, path, lines)
-  else writeScalar(value, `${lead}- `, indent, path, lines)
+  if (isMapping(value) && hasFields(value)) writeFields(value, `${prefix}- `, inner, path, lines, false)
+  else if (Array.isArray(value) && value.length > 0) writeItems(value, `${prefix}- `, inner, path, lines)
+  else writeScalar(value, `${prefix}- `, indent, path, lines)
 }
 
 function hasFields(value: Readonly<Record<string, unknown>>): boolean {
@@ -98,46 +98,46 @@ function hasFields(value: Readonly<Record<string, unknown>>): boolean {
 
 function writeFields(
   value: Readonly<Record<string, unknown>>,
-  lead: string,
+  prefix: string,
   indent: string,
   parent: LinePath | null,
   lines: YamlLine[],
   isRoot: boolean,
 ): void {
-  let first = lead
+  let nextPrefix = prefix
   for (const name of orderedFields(value, isRoot)) {
-    writeField(name, value[name], first, indent, { parent, element: name }, lines)
-    first = indent
+    writeField(name, value[name], nextPrefix, indent, { parent, element: name }, lines)
+    nextPrefix = indent
   }
 }
 
 function writeItems(
   list: readonly unknown[],
-  lead: string,
+  prefix: string,
   indent: string,
   parent: LinePath | null,
   lines: YamlLine[],
 ): void {
-  let first = lead
+  let nextPrefix = prefix
   for (const [index, item] of list.entries()) {
-    writeItem(item, first, indent, { parent, element: index }, lines)
-    first = indent
+    writeItem(item, nextPrefix, indent, { parent, element: index }, lines)
+    nextPrefix = indent
   }
 }
 
 function writeScalar(
   value: unknown,
-  lead: string,
+  prefix: string,
   indent: string,
   path: LinePath | null,
   lines: YamlLine[],
 ): void {
-  const block = typeof value === 'string' ? blockLines(value) : null
+  const block = typeof value === 'string' ? toLiteralBlock(value) : null
   if (block === null) {
-    lines.push({ text: `${lead}${yamlScalar(value)}`, path })
+    lines.push({ text: `${prefix}${yamlScalar(value)}`, path })
     return
   }
-  lines.push({ text: `${lead}${block.header}`, path })
+  lines.push({ text: `${prefix}${block.header}`, path })
   for (const text of block.lines) lines.push({ text: text === '' ? '' : `${indent}  ${text}`, path })
 }
 
@@ -145,13 +145,13 @@ function writeScalar(
  * Formats a multiline string as a literal block. Returns null if only quoting preserves it, e.g. with
  * carriage returns, leading whitespace or control characters.
  */
-function blockLines(text: string): { readonly header: string; readonly lines: readonly string[] } | null {
-  if (!text.includes('\n') || /^[\s]/.test(text) || quotedString(text, true)) return null
+function toLiteralBlock(text: string): { readonly header: string; readonly lines: readonly string[] } | null {
+  if (!text.includes('\n') || /^[\s]/.test(text) || needsQuotes(text, true)) return null
   const body = text.replace(/(?<!\n)\n+$/, '')
-  const ends = text.length - body.length
+  const trailingNewlines = text.length - body.length
   const lines = body.split('\n')
   if (lines.some(line => /^\s+$/.test(line))) return null
-  if (ends === 0) return { header: '|-', lines }
-  if (ends === 1) return { header: '|', lines }
-  return { header: '|+', lines: [...lines, ...Array.from({ length: ends - 1 }, () => '')] }
+  if (trailingNewlines === 0) return { header: '|-', lines }
+  if (trailingNewlines === 1) return { header: '|', lines }
+  return { header: '|+', lines: [...lines, ...Array.from({ length: trailingNewlines - 1 }, () => '')] }
 }

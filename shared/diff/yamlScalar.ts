@@ -2,10 +2,10 @@
  * Plain scalars that YAML 1.1 or 1.2 does not parse as strings. kubectl and Helm use 1.1 and most other tools
  * 1.2, so strings are quoted for both.
  */
-const words = /^(?:~|null|true|false|yes|no|on|off|y|n|<<|=)$/i
-const number =
+const keywordPattern = /^(?:~|null|true|false|yes|no|on|off|y|n|<<|=)$/i
+const numberPattern =
   /^[-+]?(?:0b[-+]?[01_]+|0o?[0-7_]+|0x[\da-f_]+|\d[\d_]*(?::[0-5]?\d)*(?:\.[\d_]*)?(?:e[-+]?\d+)?|\.[\d_]+(?:e[-+]?\d+)?|e[-+]?\d+|\.inf|\.nan|\.)$/i
-const date = /^\d{4}-\d{1,2}-\d{1,2}/
+const datePattern = /^\d{4}-\d{1,2}-\d{1,2}/
 /** Indicator characters, which cannot start a plain scalar. */
 const indicator = /^[-?:,[\]{}#&*!|>'"%@`\s]/
 const unsafeInside = /: |:$| #|\s$|\t/
@@ -13,32 +13,32 @@ const unsafeInside = /: |:$| #|\s$|\t/
  * Characters that must be escaped: control characters, line separators, byte order marks, lone surrogates and
  * noncharacters.
  */
-const special = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]|[\ud800-\udfff]/
+const nonPrintable = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]|[\ud800-\udfff]/
 const surrogatePair = /[\ud800-\udbff][\udc00-\udfff]/g
 
 /** Set `isBlock` if the string would otherwise be printed as a literal block. */
-export function quotedString(text: string, isBlock = false): boolean {
-  if (hasSpecial(text)) return true
+export function needsQuotes(text: string, isBlock = false): boolean {
+  if (hasNonPrintable(text)) return true
   if (isBlock) return false
   return (
     text === '' ||
     text.includes('\n') ||
     text.includes('\t') ||
-    words.test(text) ||
+    keywordPattern.test(text) ||
     indicatorNeedsQuotes(text) ||
     unsafeInside.test(text) ||
-    number.test(text) ||
+    numberPattern.test(text) ||
     // The API server's YAML parser ignores underscores anywhere in a number.
-    (/^[-+.\d]/.test(text) && number.test(text.replaceAll('_', ''))) ||
-    date.test(text) ||
+    (/^[-+.\d]/.test(text) && numberPattern.test(text.replaceAll('_', ''))) ||
+    datePattern.test(text) ||
     text.startsWith('---') ||
     text.startsWith('...')
   )
 }
 
-function hasSpecial(text: string): boolean {
-  if (!special.test(text)) return false
-  return special.test(text.replace(surrogatePair, ''))
+function hasNonPrintable(text: string): boolean {
+  if (!nonPrintable.test(text)) return false
+  return nonPrintable.test(text.replace(surrogatePair, ''))
 }
 
 /** `-`, `?` and `:` can start a plain scalar unless they are alone or followed by a space. */
@@ -50,21 +50,21 @@ function indicatorNeedsQuotes(text: string): boolean {
 /** Formats a scalar or an empty collection on one line. */
 export function yamlScalar(value: unknown): string {
   if (value === null || value === undefined) return 'null'
-  if (typeof value === 'string') return quotedString(value) ? doubleQuoted(value) : value
-  if (typeof value === 'number') return numberText(value)
+  if (typeof value === 'string') return needsQuotes(value) ? doubleQuoted(value) : value
+  if (typeof value === 'number') return formatNumber(value)
   if (Array.isArray(value)) return '[]'
   if (typeof value === 'object') return '{}'
   return String(value)
 }
 
-function numberText(value: number): string {
+function formatNumber(value: number): string {
   if (Number.isNaN(value)) return '.nan'
   if (!Number.isFinite(value)) return value > 0 ? '.inf' : '-.inf'
   return Object.is(value, -0) ? '-0.0' : String(value)
 }
 
 export function yamlKey(name: string): string {
-  return quotedString(name) ? doubleQuoted(name) : name
+  return needsQuotes(name) ? doubleQuoted(name) : name
 }
 
 export function doubleQuoted(text: string): string {

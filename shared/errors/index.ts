@@ -61,10 +61,10 @@ export function isCancelled(error: unknown): boolean {
 }
 
 /** The error `reason` for a kind missing from a snapshot. The kind may still exist in the cluster. */
-export const notInDump = 'NotInDump'
+export const notInSnapshot = 'NotInDump'
 
-export function isNotInDump(error: AppErrorBody | null | undefined): boolean {
-  return error?.reason === notInDump
+export function isNotInSnapshot(error: AppErrorBody | null | undefined): boolean {
+  return error?.reason === notInSnapshot
 }
 
 /** Makes the compiler check that a switch is exhaustive. */

@@ -7,7 +7,7 @@ import type { NearGrant, ScopedRule } from '#shared/rbac/permissions.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 import type { AccessRequest, RbacSubject } from '#shared/rbac/subjects.ts'
 import { stateStream } from './define.ts'
-import { contextId, nothing, z } from './schemas.ts'
+import { contextId, noParams, z } from './schemas.ts'
 
 const text = z.string().max(2000)
 
@@ -50,7 +50,7 @@ export interface AllowedSubject extends SubjectGrants {
   readonly review: AccessReview
 }
 
-export interface WhoCanAnswer {
+export interface WhoCanResult {
   readonly type: 'whoCan'
   /** Uses the first verb. Includes a namespace if any verb is authorized per namespace. */
   readonly request: AccessRequest
@@ -66,7 +66,7 @@ export interface WhoCanAnswer {
   readonly isReviewing: boolean
 }
 
-export interface PermissionsAnswer {
+export interface PermissionsResult {
   readonly type: 'permissions'
   readonly identity: Subject
   readonly rules: readonly ScopedRule[]
@@ -77,7 +77,7 @@ export interface PermissionsAnswer {
   readonly note: string
 }
 
-export interface RequestAnswer {
+export interface AccessCheckResult {
   readonly type: 'check'
   readonly identity: Subject
   readonly request: AccessRequest
@@ -92,20 +92,20 @@ export interface RequestAnswer {
   readonly note: string
 }
 
-export interface RisksAnswer {
+export interface RisksResult {
   readonly type: 'risks'
   readonly paths: readonly EscalationPath[]
   readonly problems: readonly BindingProblem[]
 }
 
-export interface FlowAnswer {
+export interface FlowResult {
   readonly type: 'flow'
   readonly schemas: readonly (Omit<FlowSchemaRow, 'rules'> & { readonly limit: string })[]
   /** Null if no FlowSchema matches, or an error message if the query is incomplete. */
   readonly match: { readonly name: string; readonly rule: number } | string | null
 }
 
-export type AccessAnswer = WhoCanAnswer | PermissionsAnswer | RequestAnswer | RisksAnswer | FlowAnswer
+export type AccessResult = WhoCanResult | PermissionsResult | AccessCheckResult | RisksResult | FlowResult
 
 export interface AccessState {
   /** The query that produced `result`. */
@@ -116,7 +116,7 @@ export interface AccessState {
   /** Every subject that a binding names. */
   readonly subjects: readonly RbacSubject[]
   /** Null while loading, or an error message on failure. */
-  readonly answer: AccessAnswer | string | null
+  readonly result: AccessResult | string | null
 }
 
 export const access = {
@@ -125,5 +125,5 @@ export const access = {
     accessQuery,
   ),
   /** The name of a FlowSchema. Empty while it is unknown. */
-  'access.flowSchemaName': stateStream<string>()(z.strictObject({ context: contextId, uid: text }), nothing),
+  'access.flowSchemaName': stateStream<string>()(z.strictObject({ context: contextId, uid: text }), noParams),
 }

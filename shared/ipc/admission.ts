@@ -10,7 +10,7 @@ import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import type { FindingsView } from '#shared/policy/findings/view.ts'
 import type { EvaluatedExpression } from '#shared/policy/playground/index.ts'
 import { method, stateStream } from './define.ts'
-import { contextId, nothing, objectRef, resource, z } from './schemas.ts'
+import { contextId, noParams, objectRef, resource, z } from './schemas.ts'
 
 export type {
   AuditGroup,
@@ -23,9 +23,9 @@ export type {
 }
 
 /** Maximum manifest length in characters, matching the API server's request size limit. */
-const longestObject = 3_145_728
+const maxManifestLength = 3_145_728
 
-const traceQuestion = z.strictObject({
+const traceQuery = z.strictObject({
   operation: z.enum(['CREATE', 'UPDATE', 'DELETE', 'CONNECT']),
   /**
    * For UPDATE: `object` is the result of a patch or apply. The request is authorized as `patch`. Like an
@@ -45,7 +45,7 @@ const traceQuestion = z.strictObject({
     /** The live object, resubmitted unchanged or deleted. */
     z.strictObject({ type: z.literal('stored') }),
     /** YAML or JSON of one object. */
-    z.strictObject({ type: z.literal('text'), text: z.string().max(longestObject) }),
+    z.strictObject({ type: z.literal('text'), text: z.string().max(maxManifestLength) }),
   ]),
   /** Null for the context's own user. */
   user: z
@@ -53,15 +53,15 @@ const traceQuestion = z.strictObject({
     .nullable(),
   assumeWebhooks: z.enum(['allow', 'deny', 'unknown']),
   /** YAML or JSON of the old object. Defaults to the live object. */
-  old: z.string().max(longestObject).optional(),
+  old: z.string().max(maxManifestLength).optional(),
 })
 
 /** A user's description of the request to trace. */
-export type TraceQuestion = z.infer<typeof traceQuestion>
+export type TraceQuery = z.infer<typeof traceQuery>
 
 export type TraceView =
   /** Dependencies are loading. */
-  | { readonly state: 'reading'; readonly done: number; readonly wanted: number }
+  | { readonly state: 'reading'; readonly done: number; readonly total: number }
   /** For example, an invalid manifest or an unserved kind. `line` and `column` are 1-based. */
   | {
       readonly state: 'invalid'
@@ -76,13 +76,13 @@ export type TraceView =
       readonly trace: Trace
       /** Large objects are sent here as JSON, leaving `trace.objects` empty. */
       readonly objectsText?: string
-      readonly took: number
+      readonly durationMs: number
       /** Webhooks and policies that were matched. */
       readonly matched: { readonly webhooks: number; readonly policies: number }
     }
 
 /** The result of a server-side dry run. */
-export interface CheckAnswer {
+export interface DryRunCheckResult {
   readonly allowed: boolean
   readonly code: number
   readonly reason: string
@@ -92,7 +92,7 @@ export interface CheckAnswer {
   readonly trace: Trace
   /** Differences between the predicted and observed outcome. */
   readonly differences: readonly string[]
-  readonly took: number
+  readonly durationMs: number
 }
 
 export type { FindingsView }
@@ -106,7 +106,7 @@ const auditRequest = z.strictObject({
    * YAML of draft policies, bindings and webhook configurations. Each is added, or replaces the live object
    * of the same name. Findings then show what the draft introduces or resolves.
    */
-  draft: z.string().max(longestObject).optional(),
+  draft: z.string().max(maxManifestLength).optional(),
   /** If absent or empty, audits all namespaces and cluster-scoped objects. */
   namespaces: z.array(z.string().max(253)).max(2000).optional(),
 })
@@ -124,8 +124,8 @@ export interface AuditView {
   readonly column?: number
   /** The number of objects audited, out of the total known so far. */
   readonly done: number
-  readonly wanted: number
-  readonly took: number
+  readonly total: number
+  readonly durationMs: number
   /** `policies`, `totals`, `groups` and `gaps` cover native policies only. */
   readonly policies: number
   readonly totals: AuditTotals
@@ -145,20 +145,20 @@ export interface AuditFile {
   readonly text: string
 }
 
-const scratch = z.discriminatedUnion('type', [
+const playgroundInput = z.discriminatedUnion('type', [
   /** A single expression of any result type. */
-  z.strictObject({ type: z.literal('expression'), text: z.string().max(longestObject) }),
+  z.strictObject({ type: z.literal('expression'), text: z.string().max(maxManifestLength) }),
   /** YAML of a validating or mutating policy. All of its expressions are evaluated. */
-  z.strictObject({ type: z.literal('policy'), text: z.string().max(longestObject) }),
+  z.strictObject({ type: z.literal('policy'), text: z.string().max(maxManifestLength) }),
 ])
 
-export type Scratch = z.infer<typeof scratch>
+export type PlaygroundInput = z.infer<typeof playgroundInput>
 
-export type ScratchAnswer =
+export type PlaygroundResult =
   | {
       readonly state: 'evaluated'
       readonly expressions: readonly EvaluatedExpression[]
-      readonly took: number
+      readonly durationMs: number
       readonly assumptions: readonly string[]
     }
   | {
@@ -170,17 +170,17 @@ export type ScratchAnswer =
       readonly column?: number
     }
 
-const agreements = { readsSecrets: z.literal(true).optional(), asksServers: z.literal(true).optional() }
+const consentFields = { readsSecrets: z.literal(true).optional(), probesServers: z.literal(true).optional() }
 
 export const admission = {
   /** Streams a context's policies with their bindings, parameters and scope. */
-  'admission.policies': stateStream<PolicyInventory>()(z.strictObject({ context: contextId }), nothing),
+  'admission.policies': stateStream<PolicyInventory>()(z.strictObject({ context: contextId }), noParams),
   /** Streams the policies of all engines in a common model. */
-  'admission.catalog': stateStream<PolicyCatalog>()(z.strictObject({ context: contextId }), nothing),
+  'admission.catalog': stateStream<PolicyCatalog>()(z.strictObject({ context: contextId }), noParams),
   /** Streams webhooks and their backends, in call order. */
-  'admission.webhooks': stateStream<WebhookInventory>()(z.strictObject({ context: contextId }), nothing),
+  'admission.webhooks': stateStream<WebhookInventory>()(z.strictObject({ context: contextId }), noParams),
   /** Streams the health of conversion webhooks and aggregated APIs. */
-  'admission.backends': stateStream<BackendInventory>()(z.strictObject({ context: contextId }), nothing),
+  'admission.backends': stateStream<BackendInventory>()(z.strictObject({ context: contextId }), noParams),
   /** The certificate and endpoints of a conversion webhook or an aggregated API. */
   'admission.backend': stateStream<BackendHealth>()(
     z.strictObject({
@@ -192,26 +192,26 @@ export const admission = {
         isManifest: z.boolean(),
       }),
     }),
-    nothing,
+    noParams,
   ),
   /**
    * Streams configuration findings and policy engine health. Reading Secrets requires `readsSecrets` and
    * connecting to pods requires `probesServers`. Consent lasts until the context closes.
    */
   'admission.findings': stateStream<FindingsView>()(
-    z.strictObject({ context: contextId, ...agreements }),
-    z.strictObject(agreements),
+    z.strictObject({ context: contextId, ...consentFields }),
+    z.strictObject(consentFields),
   ),
   /** Streams the admission trace of a request, recomputed as the cluster changes. */
   'admission.trace': stateStream<TraceView>()(
-    z.strictObject({ context: contextId, question: traceQuestion, isPodOnly: z.boolean().optional() }),
-    z.strictObject({ question: traceQuestion }),
+    z.strictObject({ context: contextId, query: traceQuery, isPodOnly: z.boolean().optional() }),
+    z.strictObject({ query: traceQuery }),
   ),
   /** Sends the request as a server-side dry run. */
-  'admission.check': method<CheckAnswer>()(
+  'admission.check': method<DryRunCheckResult>()(
     z.strictObject({
       context: contextId,
-      question: traceQuestion,
+      query: traceQuery,
       /** Whether the user agreed to call webhooks. Required in a read-only context. */
       consented: z.boolean().optional(),
     }),
@@ -222,7 +222,7 @@ export const admission = {
   ),
   /** Writes a request, its policies and its predicted verdict to a new PolicyTest file. */
   'admission.saveTest': method<{ readonly path: string }>()(
-    z.strictObject({ context: contextId, question: traceQuestion, folder: z.string().min(1).max(4096) }),
+    z.strictObject({ context: contextId, query: traceQuery, folder: z.string().min(1).max(4096) }),
   ),
   /** Audits existing objects against policies. Canceling keeps the findings so far. */
   'admission.audit': stateStream<AuditView>()(auditRequest, z.strictObject({ cancelled: z.literal(true) })),
@@ -243,7 +243,7 @@ export const admission = {
     z.strictObject({ minor: z.number().int().min(0).max(1000) }),
   ),
   /** Evaluates playground input against a request. */
-  'admission.evaluate': method<ScratchAnswer>()(
-    z.strictObject({ context: contextId, scratch, question: traceQuestion }),
+  'admission.evaluate': method<PlaygroundResult>()(
+    z.strictObject({ context: contextId, input: playgroundInput, query: traceQuery }),
   ),
 }

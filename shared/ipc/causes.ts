@@ -1,8 +1,8 @@
 import type { LinkedObject } from '#shared/kinds/index.ts'
-import { type ContextId, longest, type ObjectRef } from '#shared/kube/index.ts'
+import { type ContextId, maxNameLengths, type ObjectRef } from '#shared/kube/index.ts'
 import type { AccessQuery } from './access.ts'
 import { stateStream } from './define.ts'
-import { contextId, nothing, z } from './schemas.ts'
+import { contextId, noParams, z } from './schemas.ts'
 
 /** A policy or binding is identified as `validating/<name>` or `mutating/<name>`. */
 export interface PolicySelection {
@@ -63,8 +63,8 @@ export const causes = {
       contexts: z.array(contextId).max(200),
       text: z.string().max(1_000_000),
       /** The namespace of the request, if it is known and the text does not name it. */
-      namespace: z.string().max(longest.namespace),
+      namespace: z.string().max(maxNameLengths.namespace),
     }),
-    nothing,
+    noParams,
   ),
 }

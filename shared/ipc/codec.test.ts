@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest'
-import { encode, FrameDecoder, maximumFrame } from './codec.ts'
+import { encode, FrameDecoder, maxFrameLength } from './codec.ts'
 import type { Reply } from './message.ts'
 
-const carry = (value: unknown): unknown => {
+const roundTrip = (value: unknown): unknown => {
   const decoder = new FrameDecoder()
-  let out: unknown
+  let decoded: unknown
   for (const frame of encode({ type: 'result', id: 1, value })) {
     const message = decoder.push(frame)
-    if (message !== null) out = (message as Extract<Reply, { type: 'result' }>).value
+    if (message !== null) decoded = (message as Extract<Reply, { type: 'result' }>).value
   }
-  return out
+  return decoded
 }
 
 describe('codec', () => {
@@ -27,7 +27,7 @@ describe('codec', () => {
     ['a literal inside a literal', { $literal: [['$literal', { $int64: '1' }]] }],
     ['a key named __proto__', JSON.parse('{"a":{"__proto__":{"polluted":true}}}')],
   ])('round-trips %s', (_name, value) => {
-    expect(carry(value)).toEqual(value)
+    expect(roundTrip(value)).toEqual(value)
     expect(({} as Record<string, unknown>).polluted).toBeUndefined()
   })
 
@@ -37,8 +37,8 @@ describe('codec', () => {
     expect(frames.length).toBeGreaterThan(5)
     // Escaping can double a frame's size; the protocol limit is 256 KB.
     for (const frame of frames) expect(Buffer.byteLength(frame)).toBeLessThan(256 * 1024)
-    expect(carry(value)).toEqual(value)
-    expect(maximumFrame).toBeLessThan(64 * 1024)
+    expect(roundTrip(value)).toEqual(value)
+    expect(maxFrameLength).toBeLessThan(64 * 1024)
   })
 
   it.each([
@@ -54,7 +54,7 @@ describe('codec', () => {
   it('rejects an oversized message before it is complete', () => {
     const decoder = new FrameDecoder(100_000)
     const push = (part: number) =>
-      decoder.push(JSON.stringify({ part, of: 1000, message: 1, text: 'x'.repeat(maximumFrame) }))
+      decoder.push(JSON.stringify({ part, of: 1000, message: 1, text: 'x'.repeat(maxFrameLength) }))
     expect(() => {
       for (let part = 0; part < 10; part++) push(part)
     }).toThrow('limit')

@@ -1,55 +1,61 @@
 import type { Reply, Request } from './message.ts'
 
 /** In UTF-16 code units. Longer messages are split so that they do not block the channel. */
-export const maximumFrame = 60_000
+export const maxFrameLength = 60_000
 
 interface Part {
   readonly part: number
-  readonly of: number
-  readonly message: number
+  readonly total: number
+  readonly messageId: number
   readonly text: string
 }
 
-let nextMessage = 1
+let nextMessageId = 1
 
 /** Encodes a message as text frames. Bigints and byte arrays become tagged values. */
 export function encode(message: Request | Reply): readonly string[] {
-  return [...framesOf(message)]
+  return [...encodeFrames(message)]
 }
 
 /** Lazy version of `encode`. Large strings are serialized in chunks so the sender can yield. */
-export function* framesOf(message: Request | Reply): Generator<string, void> {
-  if (message.type === 'result' && typeof message.value === 'string' && message.value.length > slice) {
-    yield* framesOfText(message.id, message.value)
+export function* encodeFrames(message: Request | Reply): Generator<string, void> {
+  if (
+    message.type === 'result' &&
+    typeof message.value === 'string' &&
+    message.value.length > stringChunkLength
+  ) {
+    yield* encodeStringResult(message.id, message.value)
     return
   }
   const text = isPlain(message) ? JSON.stringify(message) : JSON.stringify(message, tag)
-  if (text.length <= maximumFrame) {
+  if (text.length <= maxFrameLength) {
     yield text
     return
   }
-  const number = nextMessage++
-  const of = Math.ceil(text.length / maximumFrame)
-  for (let part = 0; part < of; part++)
-    yield frameOf(part, of, number, text.slice(part * maximumFrame, (part + 1) * maximumFrame))
+  const messageId = nextMessageId++
+  const total = Math.ceil(text.length / maxFrameLength)
+  for (let part = 0; part < total; part++)
+    yield encodePart(part, total, messageId, text.slice(part * maxFrameLength, (part + 1) * maxFrameLength))
 }
 
 /** UTF-16 code units per frame of a large string, before it is JSON-escaped twice. */
-const slice = 20_000
+const stringChunkLength = 20_000
 
 // Splitting a surrogate pair is safe: the halves are escaped separately and rejoin on decoding.
-function* framesOfText(id: number, text: string): Generator<string, void> {
-  const number = nextMessage++
-  const of = Math.ceil(text.length / slice)
-  for (let part = 0; part < of; part++) {
-    const escaped = JSON.stringify(text.slice(part * slice, (part + 1) * slice)).slice(1, -1)
+function* encodeStringResult(id: number, text: string): Generator<string, void> {
+  const messageId = nextMessageId++
+  const total = Math.ceil(text.length / stringChunkLength)
+  for (let part = 0; part < total; part++) {
+    const escaped = JSON.stringify(
+      text.slice(part * stringChunkLength, (part + 1) * stringChunkLength),
+    ).slice(1, -1)
     const head = part === 0 ? `{"type":"result","id":${id},"value":"` : ''
-    yield frameOf(part, of, number, `${head}${escaped}${part === of - 1 ? '"}' : ''}`)
+    yield encodePart(part, total, messageId, `${head}${escaped}${part === total - 1 ? '"}' : ''}`)
   }
 }
 
-function frameOf(part: number, of: number, message: number, text: string): string {
-  return JSON.stringify({ part, of, message, text } satisfies Part)
+function encodePart(part: number, total: number, messageId: number, text: string): string {
+  return JSON.stringify({ part, total, messageId, text } satisfies Part)
 }
 
 /** Reassembles a connection's frames into messages. Throws on an invalid frame. */
@@ -70,17 +76,17 @@ export class FrameDecoder {
     return this.#join(value as Part)
   }
 
-  #join({ part, of, message, text }: Part): Request | Reply | null {
-    const parts = this.#parts.get(message) ?? []
-    if (parts.length !== part || typeof text !== 'string' || part >= of)
+  #join({ part, total, messageId, text }: Part): Request | Reply | null {
+    const parts = this.#parts.get(messageId) ?? []
+    if (parts.length !== part || typeof text !== 'string' || part >= total)
       throw new Error('parts of a message out of order')
-    if ((part + 1) * maximumFrame > this.#limit + maximumFrame) throw new Error('message over the limit')
+    if ((part + 1) * maxFrameLength > this.#limit + maxFrameLength) throw new Error('message over the limit')
     parts.push(text)
-    if (parts.length < of) {
-      this.#parts.set(message, parts)
+    if (parts.length < total) {
+      this.#parts.set(messageId, parts)
       return null
     }
-    this.#parts.delete(message)
+    this.#parts.delete(messageId)
     return parse(parts.join('')) as Request | Reply
   }
 }
@@ -100,27 +106,27 @@ function isPlainObject(value: object): boolean {
   if (value instanceof Uint8Array) return false
   const members = value as Readonly<Record<string, unknown>>
   for (const key in members) {
-    if (key.charCodeAt(0) === dollar && tags.test(key)) return false
+    if (key.charCodeAt(0) === dollarCharCode && tagPattern.test(key)) return false
     if (typeof members[key] !== 'string' && !isPlain(members[key])) return false
   }
   return true
 }
 
-const dollar = 36
+const dollarCharCode = 36
 
 /** A reviver runs for every value, so use one only if the text might contain a tag. */
 function parse(text: string): unknown {
-  return tags.test(text) ? JSON.parse(text, untag) : JSON.parse(text)
+  return tagPattern.test(text) ? JSON.parse(text, untag) : JSON.parse(text)
 }
 
-const tags = /\$(?:int64|bytes|literal)/
+const tagPattern = /\$(?:int64|bytes|literal)/
 
 // Encodes bigints as `{ $int64 }` and byte arrays as `{ $bytes }`. Data that already has such a shape is
 // wrapped in `$literal`, so it cannot be mistaken for a tag.
 function tag(this: Readonly<Record<string, unknown>>, key: string, value: unknown): unknown {
   // Use `this[key]` because `value` has already been through `toJSON`.
   if (typeof this[key] === 'bigint') return { $int64: String(this[key]) }
-  if (value instanceof Uint8Array) return { $bytes: base64Of(value) }
+  if (value instanceof Uint8Array) return { $bytes: toBase64(value) }
   if (isTagged(value)) return { $literal: Object.entries(value) }
   return value
 }
@@ -128,7 +134,7 @@ function tag(this: Readonly<Record<string, unknown>>, key: string, value: unknow
 function untag(_key: string, value: unknown): unknown {
   if (!isTagged(value)) return value
   if ('$int64' in value) return BigInt(String(value.$int64))
-  if ('$bytes' in value) return bytesOf(String(value.$bytes))
+  if ('$bytes' in value) return fromBase64(String(value.$bytes))
   return Object.fromEntries(value.$literal as [string, unknown][])
 }
 
@@ -138,12 +144,12 @@ function isTagged(value: unknown): value is Record<string, unknown> {
   return keys.length === 1 && (keys[0] === '$int64' || keys[0] === '$bytes' || keys[0] === '$literal')
 }
 
-function base64Of(bytes: Uint8Array): string {
+function toBase64(bytes: Uint8Array): string {
   let text = ''
   for (const byte of bytes) text += String.fromCharCode(byte)
   return btoa(text)
 }
 
-function bytesOf(text: string): Uint8Array {
+function fromBase64(text: string): Uint8Array {
   return Uint8Array.from(atob(text), character => character.charCodeAt(0))
 }

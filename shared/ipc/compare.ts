@@ -1,9 +1,9 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
-import { contextId, nothing, resource, z } from './schemas.ts'
+import { contextId, noParams, resource, z } from './schemas.ts'
 
-const overlooked = z.strictObject({
+const ignoreOptions = z.strictObject({
   serverFields: z.boolean(),
   defaults: z.boolean(),
   paths: z.array(z.string().max(1000)).max(200),
@@ -73,9 +73,9 @@ export const compare = {
       resource,
       /** Empty for all namespaces. */
       namespaces: z.array(z.string().max(253)).max(100),
-      overlooked,
+      ignore: ignoreOptions,
     }),
-    nothing,
+    noParams,
   ),
   /** Masks a Secret from a manifest the same way as live Secrets, so equal values compare equal. */
   'compare.maskSecret': method<KubeObject>()(z.strictObject({ secret: z.record(z.string(), z.unknown()) })),
@@ -87,9 +87,9 @@ export const compare = {
       /** The default for namespaced objects that specify none. */
       namespace: z.string().max(253),
       /** Ignore rules in the settings format, with paths keyed by kind. */
-      rules: overlooked.extend({ paths: z.record(z.string(), overlooked.shape.paths) }),
+      rules: ignoreOptions.extend({ paths: z.record(z.string(), ignoreOptions.shape.paths) }),
     }),
-    nothing,
+    noParams,
   ),
   /** Returns both sides of a row, with Secret values masked. A missing side is null. */
   'compare.driftRow': method<{ readonly live: KubeObject | null; readonly result: KubeObject | null }>()(

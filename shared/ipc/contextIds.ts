@@ -1,9 +1,9 @@
 import type { ContextId } from '#shared/kube/index.ts'
 import type { ContextEntry } from './contexts.ts'
 
-type Identified = Pick<ContextEntry, 'id' | 'aliases'>
+type ContextIdentity = Pick<ContextEntry, 'id' | 'aliases'>
 
-export function idsOfContext({ id, aliases = [] }: Identified): readonly ContextId[] {
+export function getContextIds({ id, aliases = [] }: ContextIdentity): readonly ContextId[] {
   return [id, ...aliases]
 }
 
@@ -11,11 +11,11 @@ export function idsOfContext({ id, aliases = [] }: Identified): readonly Context
  * Adds or removes all of a context's IDs in `readOnlyIds`. The real path is included so that the context
  * stays read-only after a symlink is removed.
  */
-export function withProtection(
-  protectedIds: readonly ContextId[],
-  entry: Identified,
-  isProtected: boolean,
+export function withReadOnly(
+  readOnlyIds: readonly ContextId[],
+  entry: ContextIdentity,
+  isReadOnly: boolean,
 ): ContextId[] {
-  const ids = idsOfContext(entry)
-  return [...protectedIds.filter(id => !ids.includes(id)), ...(isProtected ? ids : [])]
+  const ids = getContextIds(entry)
+  return [...readOnlyIds.filter(id => !ids.includes(id)), ...(isReadOnly ? ids : [])]
 }

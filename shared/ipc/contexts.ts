@@ -1,7 +1,7 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
-import { contextId, nothing, z } from './schemas.ts'
+import { contextId, noParams, z } from './schemas.ts'
 
 /** The authentication method, determined from the kubeconfig without running any plugin. */
 export type SignIn =
@@ -35,24 +35,24 @@ export interface ContextEntry {
   /** The context's default namespace; empty if unset. */
   readonly namespace: string
   readonly isCurrent: boolean
-  readonly isProtected: boolean
+  readonly isReadOnly: boolean
   /** Set if the context is read-only because the settings cannot be read: the reason and the remedy. */
   readonly writeBlock?: string
   /** IDs of this context under other paths to its kubeconfig: the real path, and those marked read-only. */
   readonly aliases?: readonly ContextId[]
   /** A palette index (0–11), set by the user or derived from the name. Differs for duplicate names. */
-  readonly colour: number
+  readonly color: number
   /** Milliseconds since the epoch; absent when never opened. */
   readonly lastOpened?: number
   /** Entries that came from another file of KUBECONFIG, e.g. `user "dev" comes from /home/me/b.yaml`. */
-  readonly borrowed: readonly string[]
+  readonly mergeNotes: readonly string[]
   /**
    * True until the user approves a risky context: one that sends credentials from one file to a server from
    * another, or an added or pasted kubeconfig that runs a command.
    */
   readonly needsConsent: boolean
   /** The consent prompt. Remains set after approval. */
-  readonly consentQuestion?: string
+  readonly consentPrompt?: string
   /** Why the entry cannot be opened; absent when it can. */
   readonly problem?: AppErrorBody
 }
@@ -101,7 +101,7 @@ export type EntryChange = { /** Milliseconds since the epoch. */ readonly since:
 )
 
 /** The API server is reachable, but is returning errors or throttling requests. */
-export interface SessionTrouble {
+export interface SessionDegradation {
   /** When it began, in milliseconds since the epoch. */
   readonly since: number
   /** The most recent error. */
@@ -122,11 +122,11 @@ export interface SessionState {
   /** gitVersion of the server, e.g. `v1.36.3`. */
   readonly serverVersion?: string
   /** Set if part of a snapshot was unreadable, so any list may be incomplete. */
-  readonly damage?: AppErrorBody | undefined
+  readonly snapshotError?: AppErrorBody | undefined
   /** The username from SelfSubjectReview, if available. */
   readonly userName?: string
   /** Set only in the `ready` phase. */
-  readonly trouble?: SessionTrouble
+  readonly degradation?: SessionDegradation
   /** Absent if the entry has not changed since the context was opened. */
   readonly entryChange?: EntryChange
   /** Milliseconds by which the API server's clock is ahead (negative: behind). Absent below a minute. */
@@ -134,8 +134,8 @@ export interface SessionState {
 }
 
 export const contexts = {
-  'contexts.list': stateStream<ContextList>()(nothing, nothing),
-  'contexts.sessions': stateStream<readonly SessionState[]>()(nothing, nothing),
+  'contexts.list': stateStream<ContextList>()(noParams, noParams),
+  'contexts.sessions': stateStream<readonly SessionState[]>()(noParams, noParams),
   /** Starts connecting and returns immediately. `contexts.sessions` reports progress. */
   'contexts.open': method<null>()(z.strictObject({ context: contextId })),
   'contexts.close': method<null>()(z.strictObject({ context: contextId })),

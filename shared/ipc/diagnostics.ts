@@ -1,17 +1,17 @@
 import type { AppErrorKind } from '#shared/errors/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
-import { contextId, nothing, z } from './schemas.ts'
+import { contextId, noParams, z } from './schemas.ts'
 import type { WatchFallback } from './tables.ts'
 
 /** Status bar statistics for an open context. */
-export interface ConnectionFigures {
+export interface ConnectionStats {
   readonly context: ContextId
   readonly watches: number
   readonly fallback?: WatchFallback | undefined
-  readonly requestsUnderWay: number
+  readonly requestsInFlight: number
   /** Median latency of recent requests; null before the first request. */
-  readonly medianMillis: number | null
+  readonly medianMs: number | null
 }
 
 export interface AppInfo {
@@ -41,7 +41,7 @@ export interface LogLine {
 
 /** The lines logged since the previous frame. The first frame contains the whole buffer. */
 export interface LogFrame {
-  readonly lines: readonly LogLine[]
+  readonly series: readonly LogLine[]
   /** The number of lines evicted before they could be sent. */
   readonly missed: number
   /** The buffer size in lines. The receiver applies the same limit. */
@@ -64,9 +64,9 @@ export interface RequestTiming {
   /** Set if the request failed without a response. */
   readonly failure: AppErrorKind | null
   /** Time to response headers; null until they arrive. */
-  readonly headMillis: number | null
+  readonly headersMs: number | null
   /** Null while the request is in flight. */
-  readonly totalMillis: number | null
+  readonly totalMs: number | null
   /** Bytes of the body so far, decompressed. */
   readonly bytes: number
   /** Retries after a lost connection or a credential refresh. */
@@ -108,7 +108,7 @@ export interface ContextTimings {
 }
 
 /** Statistics for the main process. */
-export interface ProcessFigures {
+export interface ProcessStats {
   /** In seconds. */
   readonly uptime: number
   readonly residentBytes: number
@@ -118,7 +118,7 @@ export interface ProcessFigures {
   /** Event loop delay in milliseconds since the previous sample. */
   readonly loopDelayP50: number
   readonly loopDelayP99: number
-  readonly loopDelayMaximum: number
+  readonly loopDelayMax: number
   readonly openWatches: number
 }
 
@@ -132,7 +132,7 @@ export interface ContextTotals {
 }
 
 export interface Timings {
-  readonly process: ProcessFigures
+  readonly process: ProcessStats
   /** Most recently used last. */
   readonly contexts: readonly ContextTotals[]
   /** Timings for the requested context; null if none was requested or recorded. */
@@ -142,7 +142,7 @@ export interface Timings {
 /** One file of a support bundle, exactly as it will be written. */
 export interface BundleFile {
   readonly name: string
-  readonly what: string
+  readonly description: string
   readonly bytes: number
 }
 
@@ -157,16 +157,16 @@ export interface BundlePreview {
 }
 
 export const diagnostics = {
-  'diagnostics.figures': stateStream<readonly ConnectionFigures[]>()(nothing, nothing),
-  'diagnostics.info': method<AppInfo>()(nothing),
+  'diagnostics.figures': stateStream<readonly ConnectionStats[]>()(noParams, noParams),
+  'diagnostics.info': method<AppInfo>()(noParams),
   /** Logs an unexpected renderer error. */
   'diagnostics.report': method<null>()(
     z.strictObject({ message: z.string().max(2000), stack: z.string().max(20_000) }),
   ),
   /** Streams the application log, starting with the buffered lines. */
-  'diagnostics.log': stateStream<LogFrame>()(nothing, nothing),
+  'diagnostics.log': stateStream<LogFrame>()(noParams, noParams),
   /** Streams request and process statistics once per second. */
-  'diagnostics.timings': stateStream<Timings>()(z.strictObject({ context: contextId.nullable() }), nothing),
+  'diagnostics.timings': stateStream<Timings>()(z.strictObject({ context: contextId.nullable() }), noParams),
   /** Builds a support bundle in memory, replacing the previous one. */
   'diagnostics.prepareBundle': method<BundlePreview>()(z.strictObject({ hidesNames: z.boolean() })),
   /**

@@ -1,7 +1,7 @@
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { stateStream } from './define.ts'
 import type { OverviewSource } from './overview.ts'
-import { contextId, nothing, z } from './schemas.ts'
+import { contextId, noParams, z } from './schemas.ts'
 
 /** An Event, normalized from `v1` or `events.k8s.io/v1`. */
 export interface EventRecord {
@@ -64,7 +64,7 @@ export interface EventGroups {
 }
 
 /** Groups beyond this limit are reachable only by filtering. */
-export const mostEventGroups = 300
+export const maxEventGroups = 300
 
 export interface ObjectEvents {
   readonly source: OverviewSource
@@ -95,6 +95,6 @@ export const events = {
       namespace: z.string().max(253),
       uid: z.string().min(1).max(100),
     }),
-    nothing,
+    noParams,
   ),
 }

@@ -1,6 +1,6 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { method, stateStream } from './define.ts'
-import { contextId, nothing, z } from './schemas.ts'
+import { contextId, noParams, z } from './schemas.ts'
 import type { Plan } from './writes.ts'
 
 export type ApiMethod = 'GET' | 'HEAD' | 'OPTIONS' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
@@ -105,22 +105,22 @@ export interface RequestPreview {
   readonly problems: readonly { readonly parameter: string; readonly message: string }[]
 }
 
-export interface ApiAnswer {
+export interface ApiCallResponse {
   readonly status: number
   readonly headers: readonly (readonly [name: string, value: string])[]
   readonly warnings: readonly string[]
   /** The request's ID in the API server's audit log, or empty. */
   readonly auditId: string
   /** Time to response headers. */
-  readonly headMillis: number
-  readonly millis: number
+  readonly headersMs: number
+  readonly totalMs: number
   /** The number of body bytes read. */
   readonly bytes: number
   readonly contentType: string
   readonly body: string
   /** For `binary`, `body` is a hex dump of the first bytes. */
-  readonly form: 'json' | 'text' | 'binary'
-  readonly isCut: boolean
+  readonly format: 'json' | 'text' | 'binary'
+  readonly isTruncated: boolean
   /** Whether Secret values, or the whole body, were hidden because `reveal` was false. */
   readonly isMasked: boolean
   /** Set if the API server rejected the request. */
@@ -128,7 +128,7 @@ export interface ApiAnswer {
 }
 
 /** A watch event or log line. */
-export interface FollowEntry {
+export interface ApiStreamEntry {
   /** 0-based. */
   readonly seq: number
   /** Arrival time in milliseconds since the epoch. */
@@ -143,14 +143,14 @@ export interface FollowEntry {
 }
 
 /** Streaming response data received since the previous frame. */
-export interface FollowFrame {
+export interface ApiStreamFrame {
   readonly phase: 'connecting' | 'open' | 'ended' | 'failed'
   /** 0 until the response headers arrive. */
   readonly status: number
   readonly headers: readonly (readonly [name: string, value: string])[]
   readonly warnings: readonly string[]
   readonly auditId: string
-  readonly entries: readonly FollowEntry[]
+  readonly entries: readonly ApiStreamEntry[]
   readonly total: number
   /** The number of entries dropped because the consumer fell behind. */
   readonly skipped: number
@@ -204,7 +204,7 @@ export interface SchemaField {
   readonly isRecursive: boolean
 }
 
-export interface SchemaPlace {
+export interface SchemaFieldDetails {
   readonly field: SchemaField
   /** Child fields, including those of list items or map values. Sorting is left to the view. */
   readonly fields: readonly SchemaField[]
@@ -233,18 +233,18 @@ const fieldPath = z.array(z.string().max(500)).max(200)
 
 export const explorer = {
   /** Emits operations from discovery immediately, then adds OpenAPI documents as they load. */
-  'explorer.catalog': stateStream<ApiCatalog>()(z.strictObject({ context: contextId }), nothing),
+  'explorer.catalog': stateStream<ApiCatalog>()(z.strictObject({ context: contextId }), noParams),
   /** @throws AppError `gone` when the server has no such operation */
   'explorer.operation': method<ApiOperation>()(
     z.strictObject({ context: contextId, operation: operationId }),
   ),
   'explorer.preview': method<RequestPreview>()(apiCall),
   /** Sends a read, review or dry run. An API server error is returned as a response, not thrown. */
-  'explorer.call': method<ApiAnswer>()(z.strictObject({ ...callFields, reveal: z.boolean() })),
+  'explorer.call': method<ApiCallResponse>()(z.strictObject({ ...callFields, reveal: z.boolean() })),
   /** Streams a watch or log until the stream is closed. */
-  'explorer.follow': stateStream<FollowFrame>()(
+  'explorer.follow': stateStream<ApiStreamFrame>()(
     z.strictObject({ ...callFields, reveal: z.boolean() }),
-    nothing,
+    noParams,
   ),
   /** A WebSocket to a pod: exec, attach, portforward. */
   'explorer.channel': stateStream<ChannelFrame>()(
@@ -256,7 +256,7 @@ export const explorer = {
   /** Returns a YAML template for the request body, or an empty string if none is available. */
   'explorer.template': method<string>()(z.strictObject({ context: contextId, operation: operationId })),
   /** Returns a field and its children. An empty path selects the root. */
-  'explorer.fields': method<SchemaPlace>()(
+  'explorer.fields': method<SchemaFieldDetails>()(
     z.strictObject({ ...kindFields, version: z.string().max(63), path: fieldPath }),
   ),
   /** Searches field names and documentation. Returns up to 300 fields, shallowest first. */

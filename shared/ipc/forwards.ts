@@ -1,7 +1,7 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
-import { contextId, nothing, objectRef, z } from './schemas.ts'
+import { contextId, noParams, objectRef, z } from './schemas.ts'
 
 export interface ForwardedPort {
   /** The resolved pod port; 0 until a pod is available to resolve it. */
@@ -27,7 +27,7 @@ export interface Forward {
   /** The target pod for new connections, or empty. */
   readonly pod: string
   /** How many times the target pod has changed. */
-  readonly moves: number
+  readonly podChanges: number
   readonly connections: { readonly open: number; readonly total: number; readonly failed: number }
   readonly bytes: { readonly sent: number; readonly received: number }
   readonly lastFailure?: { readonly at: number; readonly error: AppErrorBody }
@@ -59,7 +59,7 @@ const id = z.uuid()
 const port = z.number().int().min(1).max(65_535)
 
 export const forwards = {
-  'forwards.list': stateStream<ForwardList>()(nothing, nothing),
+  'forwards.list': stateStream<ForwardList>()(noParams, noParams),
   'forwards.choices': method<ForwardChoices>()(z.strictObject({ context: contextId, ref: objectRef })),
   /**
    * Starts a local listener. Rejected in read-only contexts.

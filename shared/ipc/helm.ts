@@ -1,9 +1,9 @@
 import type { DiffRow } from '#shared/diff/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Failure, Health } from '#shared/kinds/index.ts'
-import { longest, type ObjectRef } from '#shared/kube/index.ts'
+import { maxNameLengths, type ObjectRef } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
-import { contextId, nothing, objectRef, z } from './schemas.ts'
+import { contextId, noParams, objectRef, z } from './schemas.ts'
 
 /** Revision fields that require decoding the release. */
 export interface HelmDetails {
@@ -90,19 +90,19 @@ export interface HelmResources {
   readonly invalidDocuments: number
 }
 
-const namespace = z.string().min(1).max(longest.namespace)
-const name = z.string().min(1).max(longest.name)
+const namespace = z.string().min(1).max(maxNameLengths.namespace)
+const name = z.string().min(1).max(maxNameLengths.name)
 const storage = objectRef
 /** Unless `reveal` is true, results contain no values, notes or Secret data. */
 const reveal = z.boolean()
 
 export const helm = {
   /** The latest revision of each release. */
-  'helm.releases': stateStream<HelmRevisions>()(z.strictObject({ context: contextId }), nothing),
+  'helm.releases': stateStream<HelmRevisions>()(z.strictObject({ context: contextId }), noParams),
   /** All revisions of a release, newest first. */
   'helm.history': stateStream<HelmRevisions>()(
     z.strictObject({ context: contextId, namespace, name }),
-    nothing,
+    noParams,
   ),
   'helm.content': method<HelmContent>()(z.strictObject({ context: contextId, storage, reveal })),
   /** If `before` is null, everything in `after` counts as added. */
@@ -112,6 +112,6 @@ export const helm = {
   /** The objects in a revision's manifest, with their live health and drift. */
   'helm.resources': stateStream<HelmResources>()(
     z.strictObject({ context: contextId, storage, reveal }),
-    nothing,
+    noParams,
   ),
 }

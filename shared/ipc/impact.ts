@@ -1,6 +1,6 @@
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { stateStream } from './define.ts'
-import { nothing, z } from './schemas.ts'
+import { noParams, z } from './schemas.ts'
 
 export interface ImpactObject {
   readonly kind: string
@@ -46,6 +46,6 @@ export const impact = {
   /** The impact of the given steps of a plan. Runs until it is done or the stream is closed. */
   'impact.ofPlan': stateStream<Impact>()(
     z.strictObject({ plan: z.uuid(), steps: z.array(z.int()).max(100_000) }),
-    nothing,
+    noParams,
   ),
 }

@@ -8,18 +8,18 @@ export { activeWork, type Work } from './activeWork.ts'
 export type * from './admission.ts'
 export type * from './causes.ts'
 export { type HistoryRange, historyRanges, type LogLevelName, logLevels } from './choices.ts'
-export { encode, FrameDecoder, framesOf } from './codec.ts'
+export { encode, encodeFrames, FrameDecoder } from './codec.ts'
 export type { Drift, DriftRow, KindComparison, KindDifference } from './compare.ts'
-export { idsOfContext, withProtection } from './contextIds.ts'
+export { getContextIds, withReadOnly } from './contextIds.ts'
 export type {
   ContextEntry,
   ContextList,
   EntryChange,
   EntryPart,
   KubeconfigFile,
+  SessionDegradation,
   SessionPhase,
   SessionState,
-  SessionTrouble,
   SignIn,
 } from './contexts.ts'
 export { type Contract, contract } from './contract.ts'
@@ -28,13 +28,13 @@ export type { ParamsOf, ResultOf, UpdateOf, ValueOf } from './define.ts'
 export type {
   AppInfo,
   BundlePreview,
-  ConnectionFigures,
+  ConnectionStats,
   ContextTimings,
   LogFrame,
   LogLevel,
   LogLine,
   OperationSummary,
-  ProcessFigures,
+  ProcessStats,
   RequestTiming,
   Timings,
 } from './diagnostics.ts'
@@ -44,26 +44,26 @@ export {
   type EventGroup,
   type EventGroups,
   type EventRecord,
-  mostEventGroups,
+  maxEventGroups,
   type ObjectEvents,
 } from './events.ts'
 export type {
   ApiAction,
-  ApiAnswer,
   ApiCall,
+  ApiCallResponse,
   ApiCatalog,
   ApiMethod,
   ApiOperation,
   ApiOperationSummary,
   ApiParameter,
+  ApiStreamEntry,
+  ApiStreamFrame,
   CallRoute,
   ChannelFrame,
   FieldVersion,
-  FollowEntry,
-  FollowFrame,
   RequestPreview,
   SchemaField,
-  SchemaPlace,
+  SchemaFieldDetails,
   VersionDifference,
 } from './explorer.ts'
 export type { Forward, ForwardChoices, ForwardedPort, ForwardList } from './forwards.ts'
@@ -97,28 +97,28 @@ export type {
   StuckDeletion,
 } from './operations.ts'
 export type {
-  CertificatePlace,
+  ClusterCertificate,
   ControlPlane,
   HealthCheck,
   HealthReport,
   KindTallies,
-  NodeFacts,
+  NodeOverview,
   NodePressure,
   Overview,
   OverviewSource,
-  ServerFacts,
+  ServerSummary,
   Tally,
   TlsSecretCertificates,
 } from './overview.ts'
 export type { Discovery, DiscoveryFailure, KindSchema, NamespaceList } from './resources.ts'
 export type * from './search.ts'
-export { affectsNamespace, problemsOf } from './selectProblems.ts'
+export { affectsNamespace, findProblemsForObject } from './selectProblems.ts'
 export {
   type EditorSettings,
-  mostUsedNamespaces,
+  maxUsedNamespaces,
   type Settings,
+  type StorageCategory,
   type StoredItem,
-  type StoredWhat,
   settingsSchema,
 } from './settings.ts'
 export type { OutputPart, RunningSignIn } from './signIns.ts'
@@ -127,18 +127,18 @@ export {
   type Cell,
   type Column,
   type LabelTerms,
-  mostYamlObjects,
+  maxYamlObjects,
   type Row,
   type SourcePhase,
   type SourceStatus,
   type TableFrame,
   type WatchFallback,
-  type YamlCopy,
+  type YamlCopyProgress,
 } from './tables.ts'
 export type {
   DebugPlan,
   DebugTarget,
-  LeftPod,
+  LeftoverPod,
   Terminal,
   TerminalList,
   TerminalOutput,
@@ -148,21 +148,21 @@ export type { ContainerFile, ContainerFolder, Transfer } from './transfers.ts'
 export type {
   Allocatable,
   ClusterUsage,
-  Figure,
-  Figures,
+  ComputeUsage,
+  ContainerResourceUsage,
   History,
-  Line,
   MetricsState,
   NamespaceUsage,
   NodeUsage,
   ObjectUsage,
-  PartUsage,
   PodUsage,
   PrometheusService,
   PrometheusState,
-  QuotaLine,
+  QuotaEntry,
+  ResourceUsage,
   RowsUsage,
   RowUsage,
+  UsageSeries,
 } from './usage.ts'
 export type * from './violations.ts'
 export { layoutOf, layoutPatch, type WindowLayout } from './windowLayout.ts'
@@ -174,7 +174,6 @@ export type {
   DraftChoices,
   DraftSummary,
   FieldConflict,
-  JournalEntry,
   Plan,
   PlanStep,
   PodPreview,
@@ -183,5 +182,6 @@ export type {
   RunStep,
   RunSummary,
   StepPhase,
+  WriteHistoryEntry,
   WriteMethod,
 } from './writes.ts'

@@ -48,7 +48,7 @@ export interface PodLogLine {
   /** The stringified fields of a JSON log line; null for other lines. */
   readonly fields: Readonly<Record<string, string>> | null
   /** The number of UTF-16 code units truncated from a long line. */
-  readonly cut: number
+  readonly truncatedLength: number
   /** Whether the line matches the search. */
   readonly isHit: boolean
   /** Whether the line is shown only as context around a filter match. */
@@ -83,7 +83,7 @@ export interface PodLogFrame {
   /** The number of entries that a new filter has yet to scan. Absent once the scan is complete. */
   readonly pending?: number
   /** The number of lines in memory. */
-  readonly held: number
+  readonly buffered: number
   readonly dropped: number
   /** Approximate memory use of the buffered lines. */
   readonly bytes: number

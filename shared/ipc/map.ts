@@ -9,9 +9,9 @@ import type {
   HealthState,
   LinkedObject,
 } from '#shared/kinds/index.ts'
-import { longest, type ObjectRef } from '#shared/kube/index.ts'
+import { maxNameLengths, type ObjectRef } from '#shared/kube/index.ts'
 import { stateStream } from './define.ts'
-import { contextId, nothing, objectRef, z } from './schemas.ts'
+import { contextId, noParams, objectRef, z } from './schemas.ts'
 
 /** A workload summary on a namespace or cluster map. */
 export interface WorkloadCard {
@@ -44,7 +44,7 @@ export interface MapNode {
   /** The object's own health, the same as in lists. */
   readonly health: Health
   /** The worst health among the objects that this one owns or depends on. */
-  readonly below: HealthState | null
+  readonly descendantHealth: HealthState | null
   readonly cause: Cause | null
   /** The ID of the expanded stack that this node came from. Collapse that ID to fold it again. */
   readonly stack: string | null
@@ -155,7 +155,7 @@ export interface ClusterProblems extends Coverage {
 
 const mapScope = z.discriminatedUnion('type', [
   /** An empty namespace means the whole cluster. */
-  z.strictObject({ type: z.literal('namespace'), namespace: z.string().max(longest.namespace) }),
+  z.strictObject({ type: z.literal('namespace'), namespace: z.string().max(maxNameLengths.namespace) }),
   /**
    * `isFlat` gives every object its own node and raises the node limit. `isBrief` checks only the kinds that
    * a built-in object usually owns, which saves a request for each other kind.
@@ -191,6 +191,6 @@ export const map = {
   ),
   'graph.problems': stateStream<ClusterProblems>()(
     z.strictObject({ context: contextId, isBackground: z.boolean(), listsAll: z.boolean().optional() }),
-    nothing,
+    noParams,
   ),
 }

@@ -1,7 +1,7 @@
 import type { SourceNote } from '#shared/kube/index.ts'
 import type { NetworkProblem } from '#shared/network/checks.ts'
 import type { Connection, NamespaceMatrix, Reach } from '#shared/network/connections.ts'
-import type { NetworkAnswer } from '#shared/network/question.ts'
+import type { ReachabilityResult } from '#shared/network/question.ts'
 import type { NetworkRef } from '#shared/network/refs.ts'
 import { stateStream } from './define.ts'
 import { contextId, z } from './schemas.ts'
@@ -11,7 +11,7 @@ const peer = z.string().max(1500)
 /** Each part is computed only if it is set. A peer is `NAMESPACE/KIND/NAME`, an address or a CIDR block. */
 const networkQuery = z.strictObject({
   /** `port` is empty, `N` or `N/PROTOCOL`. */
-  question: z.strictObject({ from: peer, to: peer, port: z.string().max(20) }).optional(),
+  check: z.strictObject({ from: peer, to: peer, port: z.string().max(20) }).optional(),
   matrix: z.boolean().optional(),
   /** A pair of namespaces. An empty string means external addresses. */
   cell: z.strictObject({ from: peer, to: peer }).optional(),
@@ -60,7 +60,7 @@ export interface NetworkResult {
   readonly incomplete: readonly string[]
   /** False if `incomplete` has a reason or a source is unreadable. Every verdict is then unknown. */
   readonly isComplete: boolean
-  readonly answer?: NetworkAnswer | string
+  readonly check?: ReachabilityResult | string
   readonly matrix?: NamespaceMatrix
   readonly cell?: WorkloadMatrix
   readonly peers?: NetworkPeers | string

@@ -1,7 +1,7 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
-import { contextId, nothing, objectRef, z } from './schemas.ts'
+import { contextId, noParams, objectRef, z } from './schemas.ts'
 
 /** An observed or stored version of an object. */
 export interface Revision {
@@ -20,7 +20,7 @@ export interface Revision {
   /** Only status and server-set fields changed, judging by the generation. */
   readonly isStatusOnly: boolean
   /** The generation increased but the content reverted again, so writers are undoing each other. */
-  readonly isPingPong?: boolean
+  readonly isFlapping?: boolean
 }
 
 export type ObjectPhase =
@@ -37,13 +37,13 @@ export interface ObjectState {
   /** Observed revisions, then stored ones, each newest first. */
   readonly revisions: readonly Revision[]
   /** Set if the stored revisions could not be read. */
-  readonly keptError?: AppErrorBody
+  readonly storedRevisionsError?: AppErrorBody
 }
 
 export const objects = {
   'objects.watch': stateStream<ObjectState>()(
     z.strictObject({ context: contextId, ref: objectRef }),
-    nothing,
+    noParams,
   ),
   'objects.revision': method<KubeObject>()(
     z.strictObject({ context: contextId, ref: objectRef, id: z.string() }),

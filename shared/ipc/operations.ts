@@ -98,7 +98,7 @@ export const operation = z.discriminatedUnion('type', [
     type: z.literal('keys'),
     set: z.record(z.string().max(253), bytes.nullable()),
     /** The values the user saw. The write is rejected if a key being set has changed since. */
-    shown: z.record(z.string().max(253), bytes).optional(),
+    expected: z.record(z.string().max(253), bytes).optional(),
   }),
   z.strictObject({
     type: z.literal('delete'),
@@ -147,7 +147,7 @@ export interface KeyValue {
   readonly key: string
   readonly bytes: number
   /** `text` if the value is valid UTF-8. */
-  readonly form: 'text' | 'binary'
+  readonly format: 'text' | 'binary'
   readonly isSecret: boolean
 }
 

@@ -2,7 +2,7 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ObjectRef, Resource } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
 import type { Meaning } from './meaning.ts'
-import { contextId, nothing, z } from './schemas.ts'
+import { contextId, noParams, z } from './schemas.ts'
 
 /** The load state of a kind that an overview card depends on. */
 export interface OverviewSource {
@@ -55,7 +55,7 @@ export interface HealthReport {
   readonly checkedAt: number
 }
 
-export interface ServerFacts {
+export interface ServerSummary {
   /** gitVersion; empty before it is known. */
   readonly version: string
   /** For example `linux/amd64`; empty if not reported. */
@@ -72,7 +72,7 @@ export interface NodePressure {
   readonly filter: string | null
 }
 
-export interface NodeFacts {
+export interface NodeOverview {
   readonly source: OverviewSource
   readonly total: number
   readonly statuses: readonly Tally[]
@@ -81,8 +81,8 @@ export interface NodeFacts {
   readonly pressures: readonly NodePressure[]
 }
 
-export interface CertificatePlace {
-  readonly place: 'server' | 'client' | 'authority' | 'apiService' | 'conversion' | 'tlsSecret'
+export interface ClusterCertificate {
+  readonly location: 'server' | 'client' | 'authority' | 'apiService' | 'conversion' | 'tlsSecret'
   /** The object that contains the certificate; null for connection certificates. */
   readonly ref: ObjectRef | null
   /** The object's name, or a description of the certificate. */
@@ -96,7 +96,7 @@ export interface CertificatePlace {
 
 /** Nodes, workloads and PVCs, counted by state. */
 export interface Overview {
-  readonly nodes: NodeFacts
+  readonly nodes: NodeOverview
   readonly workloads: readonly KindTallies[]
   readonly claims: KindTallies
 }
@@ -105,12 +105,12 @@ export interface Overview {
 export interface ControlPlane {
   /** The newest timestamp in a snapshot, in milliseconds since the epoch. Null for a cluster. */
   readonly takenAt: number | null
-  readonly server: ServerFacts
+  readonly server: ServerSummary
   readonly health: readonly HealthReport[]
   readonly certificates: {
     readonly sources: readonly OverviewSource[]
     /** Earliest expiry first. */
-    readonly items: readonly CertificatePlace[]
+    readonly items: readonly ClusterCertificate[]
     /** Names of objects whose bundle has no readable certificate. */
     readonly undecodable: readonly string[]
     /** Why the connection's certificates are unavailable; empty if they are known. */
@@ -119,7 +119,7 @@ export interface ControlPlane {
 }
 
 export interface TlsSecretCertificates {
-  readonly items: readonly CertificatePlace[]
+  readonly items: readonly ClusterCertificate[]
   /** The number of `kubernetes.io/tls` Secrets read. */
   readonly read: number
   /** Names of Secrets without a readable certificate. */
@@ -128,8 +128,8 @@ export interface TlsSecretCertificates {
 }
 
 export const overview = {
-  'overview.view': stateStream<Overview>()(z.strictObject({ context: contextId }), nothing),
-  'overview.controlPlane': stateStream<ControlPlane>()(z.strictObject({ context: contextId }), nothing),
+  'overview.view': stateStream<Overview>()(z.strictObject({ context: contextId }), noParams),
+  'overview.controlPlane': stateStream<ControlPlane>()(z.strictObject({ context: contextId }), noParams),
   /** Reads `kubernetes.io/tls` Secrets, retaining only `tls.crt`. Called only on user request. */
   'overview.tlsSecrets': method<TlsSecretCertificates>()(z.strictObject({ context: contextId })),
 }

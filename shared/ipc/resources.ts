@@ -1,7 +1,7 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
-import { contextId, nothing, z } from './schemas.ts'
+import { contextId, noParams, z } from './schemas.ts'
 
 /** The resources that the API server serves. A failed group does not affect the others. */
 export interface Discovery {
@@ -24,13 +24,13 @@ export interface KindSchema {
 }
 
 export const resources = {
-  'resources.discovery': stateStream<Discovery>()(z.strictObject({ context: contextId }), nothing),
+  'resources.discovery': stateStream<Discovery>()(z.strictObject({ context: contextId }), noParams),
   'resources.refresh': method<null>()(z.strictObject({ context: contextId })),
   'resources.schema': method<KindSchema>()(
     z.strictObject({ context: contextId, group: z.string(), version: z.string(), kind: z.string() }),
   ),
   /** Streams the namespace list, falling back to known namespaces if listing is forbidden. */
-  'resources.namespaces': stateStream<NamespaceList>()(z.strictObject({ context: contextId }), nothing),
+  'resources.namespaces': stateStream<NamespaceList>()(z.strictObject({ context: contextId }), noParams),
 }
 
 export interface NamespaceList {

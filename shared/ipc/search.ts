@@ -1,4 +1,4 @@
-import { type ContextId, longest, type Resource } from '#shared/kube/index.ts'
+import { type ContextId, maxNameLengths, type Resource } from '#shared/kube/index.ts'
 import { stateStream } from './define.ts'
 import { contextId, z } from './schemas.ts'
 
@@ -53,9 +53,11 @@ export const search = {
       /** Matches in this context come before equally good ones in other contexts. */
       context: contextId.nullable(),
       /** Empty for all namespaces and cluster-scoped kinds. */
-      namespaces: z.array(z.string().min(1).max(longest.namespace)).max(100),
+      namespaces: z.array(z.string().min(1).max(maxNameLengths.namespace)).max(100),
       /** Searches only this kind, and only in `context`. */
-      kind: z.strictObject({ group: z.string().max(longest.group), kind: z.string().max(253) }).nullable(),
+      kind: z
+        .strictObject({ group: z.string().max(maxNameLengths.group), kind: z.string().max(253) })
+        .nullable(),
     }),
     text,
   ),

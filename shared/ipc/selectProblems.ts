@@ -7,13 +7,13 @@ export function affectsNamespace({ namespaces }: ClusterProblem, namespace: stri
 }
 
 /** The problems that an object is part of. */
-export function problemsOf(
+export function findProblemsForObject(
   report: ClusterProblems | null,
   { kind, namespace, name }: Omit<LinkedObject, 'ref'>,
 ): readonly ClusterProblem[] {
   return (report?.problems ?? []).filter(({ chain, affected }) =>
     [...chain, ...affected].some(
-      each => each.kind === kind && each.namespace === namespace && each.name === name,
+      object => object.kind === kind && object.namespace === namespace && object.name === name,
     ),
   )
 }

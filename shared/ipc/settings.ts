@@ -1,6 +1,6 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { method, stateStream } from './define.ts'
-import { nothing, objectRef, z } from './schemas.ts'
+import { noParams, objectRef, z } from './schemas.ts'
 
 /** YAML editor settings. `fontSize` is in pixels. */
 const editorSchema = z.strictObject({
@@ -28,7 +28,7 @@ const dockSchema = z.strictObject({
 const layoutSchema = z.strictObject({ tabs: tabsSchema, dock: dockSchema })
 
 /** Accepts the paths of every platform, because settings are copied between machines. */
-const protectedId = z
+const readOnlyId = z
   .string()
   .regex(
     /^(?:sample|snapshot-[0-9a-f]+|(?:\/|\\\\|[A-Za-z]:[\\/])[^#]*#.*)$/s,
@@ -53,7 +53,7 @@ export const settingsSchema = z.strictObject({
   /** Glob patterns (`*` and `?`) for the names of read-only contexts. */
   protectedContexts: z.array(z.string()),
   /** IDs of contexts that are read-only regardless of name. */
-  protectedIds: z.array(protectedId),
+  protectedIds: z.array(readOnlyId),
   /** Glob patterns for contexts that require typing their name to confirm a write. */
   confirmTyping: z.array(z.string()),
   /** Names to show instead of those in the kubeconfig, by context ID. */
@@ -131,15 +131,15 @@ export const settingsSchema = z.strictObject({
 })
 export type Settings = import('zod').infer<typeof settingsSchema>
 
-export const mostUsedNamespaces = 20
+export const maxUsedNamespaces = 20
 
 /** `drafts` are unapplied edits. `journal` is the write history used for undo. */
-const storedWhat = z.enum(['settings', 'log', 'pasted', 'drafts', 'journal'])
-export type StoredWhat = import('zod').infer<typeof storedWhat>
+const storageCategory = z.enum(['settings', 'log', 'pasted', 'drafts', 'journal'])
+export type StorageCategory = import('zod').infer<typeof storageCategory>
 
 /** Data that Gatehouse stores locally. */
 export interface StoredItem {
-  readonly what: StoredWhat
+  readonly category: StorageCategory
   /** A file or folder. */
   readonly path: string
   readonly files: number
@@ -147,20 +147,20 @@ export interface StoredItem {
 }
 
 export const settings = {
-  'settings.get': stateStream<Settings>()(nothing, nothing),
+  'settings.get': stateStream<Settings>()(noParams, noParams),
   /** The error from loading or saving the settings file, or null. */
-  'settings.problem': stateStream<AppErrorBody | null>()(nothing, nothing),
+  'settings.problem': stateStream<AppErrorBody | null>()(noParams, noParams),
   'settings.change': method<null>()(settingsSchema.partial()),
   /** Saves the tabs or dock of one window without touching those of the others. */
   'settings.saveLayout': method<null>()(layoutSchema.partial().extend({ window: z.int().min(0) })),
   /** Lists locally stored data with its current size on disk. */
-  'settings.stored': method<readonly StoredItem[]>()(nothing),
+  'settings.stored': method<readonly StoredItem[]>()(noParams),
   /** Returns third-party licenses, or null when running from source. */
-  'settings.licences': method<string | null>()(nothing),
+  'settings.licences': method<string | null>()(noParams),
   /**
    * Clears a category of stored data. Clearing pasted kubeconfigs removes their contexts, drafts in use are
    * kept, and cleared history cannot be undone. `settings` restores the defaults.
    * @throws AppError `badConfig` on a file system error
    */
-  'settings.clear': method<null>()(z.strictObject({ what: storedWhat })),
+  'settings.clear': method<null>()(z.strictObject({ category: storageCategory })),
 }

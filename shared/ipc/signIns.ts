@@ -1,6 +1,6 @@
 import type { ContextId } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
-import { nothing, z } from './schemas.ts'
+import { noParams, z } from './schemas.ts'
 
 export interface OutputPart {
   readonly text: string
@@ -20,7 +20,7 @@ export interface RunningSignIn {
 }
 
 export const signIns = {
-  'signIns.running': stateStream<readonly RunningSignIn[]>()(nothing, nothing),
+  'signIns.running': stateStream<readonly RunningSignIn[]>()(noParams, noParams),
   /** Writes a line to the plugin's standard input. */
   'signIns.input': method<null>()(z.strictObject({ id: z.number().int(), line: z.string().max(65_536) })),
   'signIns.cancel': method<null>()(z.strictObject({ id: z.number().int() })),

@@ -1,7 +1,7 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
-import { contextId, nothing, z } from './schemas.ts'
+import { contextId, noParams, z } from './schemas.ts'
 
 /** An error from reading a snapshot file. */
 export interface SnapshotProblem {
@@ -31,7 +31,7 @@ export type SnapshotPhase =
       readonly objects: number
       readonly kinds: number
       /** The included kinds as `GROUP/RESOURCE`. Other kinds are unknown rather than empty. */
-      readonly held: readonly string[]
+      readonly resources: readonly string[]
       /** The latest timestamp in any object, in milliseconds since the epoch, or 0. */
       readonly newest: number
     }
@@ -55,7 +55,7 @@ export interface Snapshot {
 }
 
 export const snapshots = {
-  'snapshots.list': stateStream<readonly Snapshot[]>()(nothing, nothing),
+  'snapshots.list': stateStream<readonly Snapshot[]>()(noParams, noParams),
   /**
    * Registers paths (absolute or starting with `~/`) as a persistent context. Idempotent. `contexts.open`
    * starts loading and `contexts.close` cancels it.

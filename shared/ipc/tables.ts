@@ -2,7 +2,7 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Health } from '#shared/kinds/index.ts'
 import type { ContextId, ObjectRef, Resource } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
-import { contextId, nothing, objectRef, resource, z } from './schemas.ts'
+import { contextId, noParams, objectRef, resource, z } from './schemas.ts'
 
 export interface Column {
   readonly name: string
@@ -100,9 +100,9 @@ export interface TableFrame {
 }
 
 /** The limit for Copy as YAML, which sends one request per object. */
-export const mostYamlObjects = 200
+export const maxYamlObjects = 200
 
-export interface YamlCopy {
+export interface YamlCopyProgress {
   /** The number of completed requests, including failures. */
   readonly done: number
   readonly total: number
@@ -129,7 +129,7 @@ const sort = z.strictObject({
   column: z.string().max(256),
   descending: z.boolean(),
 })
-const windowOf = z.strictObject({ start: z.int().min(0), count: z.int().min(0).max(1000) })
+const rowWindow = z.strictObject({ start: z.int().min(0), count: z.int().min(0).max(1000) })
 const source = z.strictObject({
   context: contextId,
   resource,
@@ -156,12 +156,12 @@ export const tables = {
       /** Search terms that must all match. Supports `a|b`, `column=value` and `column!=value`. */
       filter: z.string().max(1000),
       sort,
-      window: windowOf,
+      window: rowWindow,
     }),
     z.strictObject({
       filter: z.string().max(1000).optional(),
       sort: sort.optional(),
-      window: windowOf.optional(),
+      window: rowWindow.optional(),
     }),
   ),
   /** Returns the matching rows as clipboard text. */
@@ -181,14 +181,14 @@ export const tables = {
    * Fetches objects as multi-document YAML, in order, with Secret values masked. A failed object is reported
    * without blocking the others.
    */
-  'tables.yaml': stateStream<YamlCopy>()(
+  'tables.yaml': stateStream<YamlCopyProgress>()(
     z.strictObject({
       objects: z
         .array(z.strictObject({ context: contextId, ref: objectRef }))
         .min(1)
-        .max(mostYamlObjects),
+        .max(maxYamlObjects),
     }),
-    nothing,
+    noParams,
   ),
   /** Returns a kind's labels for autocompletion. Large collections are sampled. */
   'tables.labels': method<LabelTerms>()(z.strictObject({ context: contextId, resource })),

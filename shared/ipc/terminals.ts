@@ -1,7 +1,7 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
-import { contextId, nothing, z } from './schemas.ts'
+import { contextId, noParams, z } from './schemas.ts'
 
 export type TerminalPhase = 'connecting' | 'open' | 'ended' | 'lost' | 'failed'
 
@@ -30,11 +30,11 @@ export interface Terminal {
   readonly endedAt?: number
   readonly canReopen: boolean
   /** An object created for this terminal that still exists, e.g. `Pod debug/node-debugger-x`. */
-  readonly leftBehind?: string
+  readonly leftover?: string
 }
 
 /** A node debug pod that has outlived its terminal. */
-export interface LeftPod {
+export interface LeftoverPod {
   /** The ID to pass when removing the pod. */
   readonly id: string
   readonly context: ContextId
@@ -47,7 +47,7 @@ export interface LeftPod {
 
 export interface TerminalList {
   readonly terminals: readonly Terminal[]
-  readonly left: readonly LeftPod[]
+  readonly leftoverPods: readonly LeftoverPod[]
 }
 
 /** A chunk of output. The main process buffers the last 1 MB per terminal. */
@@ -57,7 +57,7 @@ export interface TerminalOutput {
   readonly bytes: Uint8Array
   /** The number of bytes before `from` that were evicted before they could be sent. */
   readonly skipped: number
-  readonly isOver: boolean
+  readonly isEnded: boolean
 }
 
 const size = { columns: z.number().int().min(1).max(2000), rows: z.number().int().min(1).max(2000) }
@@ -118,7 +118,7 @@ export interface DebugPlan {
 }
 
 export const terminals = {
-  'terminals.list': stateStream<TerminalList>()(nothing, nothing),
+  'terminals.list': stateStream<TerminalList>()(noParams, noParams),
   /** Returns immediately; `terminals.list` reports progress. Rejected in read-only contexts. */
   'terminals.open': method<{ readonly id: string }>()(
     z.strictObject({ context: contextId, target: terminalTarget, isTty: z.boolean(), ...size }),
@@ -130,7 +130,7 @@ export const terminals = {
   'terminals.removeLeft': method<null>()(z.strictObject({ id })),
   'terminals.output': stateStream<TerminalOutput>()(
     z.strictObject({ id, from: z.number().int().min(0) }),
-    nothing,
+    noParams,
   ),
   /** Resolves once the bytes are written to the connection, giving large pastes backpressure. */
   'terminals.input': method<null>()(z.strictObject({ id, bytes: z.instanceof(Uint8Array) })),

@@ -1,7 +1,7 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
-import { contextId, nothing, z } from './schemas.ts'
+import { contextId, noParams, z } from './schemas.ts'
 
 export interface ContainerFile {
   readonly name: string
@@ -14,13 +14,13 @@ export interface ContainerFile {
   readonly modified: number | null
   /** The symlink target; empty for other types. */
   readonly target: string
-  readonly leadsToFolder?: boolean
+  readonly isFolderLink?: boolean
 }
 
 export interface ContainerFolder {
   readonly path: string
   readonly files: readonly ContainerFile[]
-  readonly isCut: boolean
+  readonly isTruncated: boolean
 }
 
 /** A file transfer between the local machine and a container. */
@@ -44,13 +44,13 @@ export interface Transfer {
   /** Files, folders and links copied. */
   readonly files: number
   /** The first 200 skipped entries: devices, and paths or links that escape the destination. */
-  readonly refused: readonly { readonly path: string; readonly why: string }[]
-  readonly refusedCount: number
+  readonly skipped: readonly { readonly path: string; readonly reason: string }[]
+  readonly skippedCount: number
   readonly startedAt: number
   readonly endedAt?: number
 }
 
-const place = {
+const containerParams = {
   context: contextId,
   namespace: z.string().max(253),
   pod: z.string().max(253),
@@ -59,17 +59,17 @@ const place = {
 const path = z.string().min(1).max(4096)
 
 export const transfers = {
-  'transfers.list': stateStream<{ readonly transfers: readonly Transfer[] }>()(nothing, nothing),
+  'transfers.list': stateStream<{ readonly transfers: readonly Transfer[] }>()(noParams, noParams),
   /** Lists a folder in a container. Rejected in read-only contexts because it runs a command. */
-  'transfers.folder': method<ContainerFolder>()(z.strictObject({ ...place, path })),
+  'transfers.folder': method<ContainerFolder>()(z.strictObject({ ...containerParams, path })),
   /** Starts a transfer and returns immediately; `transfers.list` reports progress. */
   'transfers.start': method<{ readonly id: string }>()(
     z.strictObject({
-      ...place,
+      ...containerParams,
       direction: z.enum(['fromContainer', 'toContainer']),
       source: path,
       destination: path,
-      mayOverwrite: z.boolean(),
+      overwrite: z.boolean(),
     }),
   ),
   'transfers.cancel': method<null>()(z.strictObject({ id: z.uuid() })),

@@ -2,7 +2,7 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import { historyRanges } from './choices.ts'
 import { method, stateStream } from './define.ts'
 import type { OverviewSource } from './overview.ts'
-import { contextId, nothing, objectRef, z } from './schemas.ts'
+import { contextId, noParams, objectRef, z } from './schemas.ts'
 
 /** The availability of `metrics.k8s.io`. */
 export interface MetricsState {
@@ -17,33 +17,33 @@ export interface MetricsState {
 }
 
 /** CPU is in millicores and memory in bytes. Null means unmeasured or unset. */
-export interface Figure {
+export interface ResourceUsage {
   readonly used: number | null
   readonly requests: number | null
   readonly limits: number | null
 }
 
-export interface Figures {
-  readonly cpu: Figure
-  readonly memory: Figure
+export interface ComputeUsage {
+  readonly cpu: ResourceUsage
+  readonly memory: ResourceUsage
 }
 
 /** Usage for a table row. `history` is oldest first, with null for missing samples. */
 export interface RowUsage {
-  readonly cpu: Figure & { readonly history: readonly (number | null)[] }
-  readonly memory: Figure & { readonly history: readonly (number | null)[] }
+  readonly cpu: ResourceUsage & { readonly history: readonly (number | null)[] }
+  readonly memory: ResourceUsage & { readonly history: readonly (number | null)[] }
 }
 
 export interface RowsUsage {
   readonly metrics: MetricsState
   /** If true, the receiver must discard all previously sent rows. */
-  readonly isFresh: boolean
+  readonly isReset: boolean
   /** Requested rows not yet sent since the last reset, keyed by `namespace/name`. */
   readonly rows: Readonly<Record<string, RowUsage>>
 }
 
 /** Requests are computed the same way as in the scheduler. */
-export interface PodUsage extends Figures {
+export interface PodUsage extends ComputeUsage {
   readonly namespace: string
   readonly name: string
   readonly node: string
@@ -55,7 +55,7 @@ export interface PodUsage extends Figures {
 }
 
 /** `limits` is the sum over the node's pods and can exceed its capacity. */
-export interface NodeUsage extends Figures {
+export interface NodeUsage extends ComputeUsage {
   readonly name: string
   /** As the server prints it: `Ready`, `NotReady,SchedulingDisabled`. */
   readonly status: string
@@ -73,7 +73,7 @@ export interface Allocatable {
 }
 
 /** A CPU or memory entry of a ResourceQuota. */
-export interface QuotaLine {
+export interface QuotaEntry {
   readonly quota: string
   /** e.g. `requests.cpu`, `limits.memory`. */
   readonly resource: string
@@ -81,12 +81,12 @@ export interface QuotaLine {
   readonly hard: number
 }
 
-export interface NamespaceUsage extends Figures {
+export interface NamespaceUsage extends ComputeUsage {
   readonly name: string
   readonly pods: number
   /** The number of pods with a container missing a CPU request, memory request or memory limit. */
   readonly incomplete: number
-  readonly quotas: readonly QuotaLine[]
+  readonly quotas: readonly QuotaEntry[]
 }
 
 /** Requests, limits and usage by node and namespace. */
@@ -102,14 +102,14 @@ export interface ClusterUsage {
 }
 
 /** A time series aligned with `times`. Null marks a missing sample. */
-export interface Line {
+export interface UsageSeries {
   readonly name: string
   readonly cpu: readonly (number | null)[]
   readonly memory: readonly (number | null)[]
 }
 
 /** For a workload, this sums same-named containers across its pods. */
-export interface PartUsage extends Figures {
+export interface ContainerResourceUsage extends ComputeUsage {
   readonly name: string
   readonly type: 'container' | 'sidecar' | 'init'
 }
@@ -118,16 +118,16 @@ export interface PartUsage extends Figures {
 export interface ObjectUsage {
   readonly metrics: MetricsState
   readonly pods: OverviewSource
-  readonly total: Figures
+  readonly total: ComputeUsage
   /** Set only for a node. */
   readonly node: NodeUsage | null
-  readonly parts: readonly PartUsage[]
+  readonly containers: readonly ContainerResourceUsage[]
   readonly podList: readonly PodUsage[]
-  readonly podsInAll: number
+  readonly totalPods: number
   /** Milliseconds since the epoch, ascending. */
   readonly times: readonly number[]
   /** One series per container for a pod or workload; a single total for a node or namespace. */
-  readonly lines: readonly Line[]
+  readonly series: readonly UsageSeries[]
 }
 
 /** A Service with a Prometheus-compatible API. */
@@ -147,8 +147,8 @@ export type PrometheusState =
       readonly state: 'found'
       readonly services: readonly PrometheusService[]
       /** The ID of the service that the user approved for queries, or null. */
-      readonly agreed: string | null
-      readonly isProtected: boolean
+      readonly approvedId: string | null
+      readonly isReadOnly: boolean
     }
   | { readonly state: 'none' }
   | { readonly state: 'unreadable'; readonly error: AppErrorBody }
@@ -156,7 +156,7 @@ export type PrometheusState =
 /** An object's usage history from Prometheus. */
 export interface History {
   readonly times: readonly number[]
-  readonly lines: readonly Line[]
+  readonly series: readonly UsageSeries[]
   /** The number of series dropped because of the limit. */
   readonly omitted: number
 }
@@ -176,7 +176,7 @@ export const usage = {
     }),
     z.strictObject({ rows }),
   ),
-  'usage.cluster': stateStream<ClusterUsage>()(z.strictObject({ context: contextId }), nothing),
+  'usage.cluster': stateStream<ClusterUsage>()(z.strictObject({ context: contextId }), noParams),
   'usage.object': stateStream<ObjectUsage>()(
     z.strictObject({
       context: contextId,
@@ -184,9 +184,9 @@ export const usage = {
       /** Selects a workload's pods. */
       labelSelector: z.string().max(10_000),
     }),
-    nothing,
+    noParams,
   ),
-  'usage.prometheus': stateStream<PrometheusState>()(z.strictObject({ context: contextId }), nothing),
+  'usage.prometheus': stateStream<PrometheusState>()(z.strictObject({ context: contextId }), noParams),
   /** Saves consent to query this service through the API server. Null revokes it. */
   'usage.agree': method<null>()(
     z.strictObject({ context: contextId, service: z.string().min(1).max(700).nullable() }),

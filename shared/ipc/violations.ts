@@ -1,7 +1,7 @@
 import type { OwnerRow } from '#shared/policy/audit/owners.ts'
 import type { AuditChange, AuditEffect } from '#shared/policy/audit/types.ts'
 import { method, stateStream } from './define.ts'
-import { contextId, nothing, z } from './schemas.ts'
+import { contextId, noParams, z } from './schemas.ts'
 
 export interface Violation extends OwnerRow {
   /** The number of results grouped into this row. `members` may be truncated. */
@@ -112,7 +112,7 @@ export type ViolationQuery = z.infer<typeof query>
 export const violations = {
   /** A window of the results from the audit, PolicyReports and constraint status. */
   'violations.view': stateStream<ViolationsView>()(scope.extend({ query }), query),
-  'violations.summary': stateStream<ViolationSummary>()(z.strictObject({ context: contextId }), nothing),
+  'violations.summary': stateStream<ViolationSummary>()(z.strictObject({ context: contextId }), noParams),
   /** The filtered results of an open view as CSV. */
   'violations.export': method<string>()(z.strictObject({ id: name })),
   'violations.save': method<{ readonly path: string }>()(

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { defaultSettings } from './defaultSettings.ts'
 import { layoutOf, layoutPatch } from './windowLayout.ts'
 
-const tabsWith = (address: string) => ({ prod: { addresses: [address], active: 0 } })
+const tabsWith = (route: string) => ({ prod: { addresses: [route], active: 0 } })
 const dock = { isOpen: true, height: 300, logs: [] }
 
 it('gives the layout of a single-window release to window 0 only', () => {

@@ -2,7 +2,7 @@ import type { PodOutlook } from '#shared/admission/trace/headline.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ContextId, FieldPath, KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
-import { contextId, nothing, objectRef, z } from './schemas.ts'
+import { contextId, noParams, objectRef, z } from './schemas.ts'
 
 const writeMethod = z.discriminatedUnion('type', [
   /** Server-side apply. `force` takes ownership of conflicting fields. */
@@ -17,7 +17,7 @@ const writeMethod = z.discriminatedUnion('type', [
   /** A PUT with the resourceVersion from the manifest, or else the one the edit was merged onto. */
   z.strictObject({ type: z.literal('replace') }),
   /** The text is a patch for the draft's object. */
-  z.strictObject({ type: z.literal('patch'), form: z.enum(['json', 'merge', 'strategic']) }),
+  z.strictObject({ type: z.literal('patch'), patchType: z.enum(['json', 'merge', 'strategic']) }),
 ])
 export type WriteMethod = z.infer<typeof writeMethod>
 
@@ -88,12 +88,16 @@ export interface PlanStep {
   readonly changes: readonly AttributedChange[]
   readonly conflicts: readonly FieldConflict[]
   /** Changes to immutable fields, detected before sending. */
-  readonly immutable: readonly { readonly field: string; readonly before: string; readonly after: string }[]
+  readonly immutable: readonly {
+    readonly field: string
+    readonly before: string
+    readonly dependsOn: string
+  }[]
   readonly warnings: readonly string[]
   /** Set if the API server or local validation rejects the step. */
   readonly problem?: AppErrorBody
   /** The problem's 1-based position in the draft. Absent for API errors without a field. */
-  readonly at?: { readonly line: number; readonly column: number }
+  readonly position?: { readonly line: number; readonly column: number }
   /** False if the request does not support dry runs. */
   readonly isPreviewed: boolean
   /** A webhook rejected the dry run. The step can still be sent after a typed confirmation. */
@@ -106,7 +110,7 @@ export interface PlanStep {
   readonly pods?: PodPreview
   readonly isUnchanged: boolean
   /** Indices of prerequisite steps, such as creating a namespace or CRD. */
-  readonly after: readonly number[]
+  readonly dependsOn: readonly number[]
 }
 
 /** A side effect of a plan. */
@@ -126,9 +130,9 @@ export interface Plan {
   readonly steps: readonly PlanStep[]
   readonly consequences: readonly Consequence[]
   /** The text that the user must type to confirm; null if a click is enough. */
-  readonly typed: { readonly text: string; readonly why: string } | null
+  readonly confirmation: { readonly text: string; readonly reason: string } | null
   /** Whether the context is read-only, which blocks every step. */
-  readonly isProtected: boolean
+  readonly isReadOnly: boolean
   /** At least one step can be sent. */
   readonly canSend: boolean
 }
@@ -155,7 +159,7 @@ export interface RunStep {
   readonly error?: AppErrorBody
   readonly warnings: readonly string[]
   /** Whether a response, such as a token or object, is available in memory. */
-  readonly hasAnswer: boolean
+  readonly hasResponse: boolean
   /** The history entry ID, if the step can be undone. */
   readonly entry?: string
 }
@@ -196,7 +200,7 @@ export interface Draft extends DraftSummary {
   /** Incremented on each save and returned by `writes.saveDraft`. */
   readonly version: number
   /** The text when first opened, for diffing. Null if equal to `text`, which can be megabytes. */
-  readonly opened: string | null
+  readonly originalText: string | null
   /** Null until the user chooses write options. */
   readonly choices: DraftChoices | null
   /** The draft's file name. */
@@ -215,11 +219,11 @@ export interface Rebase {
   /** Fields that both sides changed. The draft keeps its value until the conflict is resolved. */
   readonly conflicts: readonly FieldConflict[]
   /** Changes that were merged in. `text` is for display: `kubectl changed spec.replicas`. */
-  readonly taken: readonly { readonly field: string; readonly text: string }[]
+  readonly incoming: readonly { readonly field: string; readonly text: string }[]
   readonly resourceVersion: string
 }
 
-export interface JournalEntry {
+export interface WriteHistoryEntry {
   readonly id: string
   readonly at: number
   readonly context: ContextId
@@ -248,10 +252,10 @@ const path = z
   .max(500)
   .readonly()
 const paths = z.array(path).max(10_000)
-const fieldsOfObjects = z.array(z.strictObject({ ref: objectRef, path })).max(10_000)
+const objectFields = z.array(z.strictObject({ ref: objectRef, path })).max(10_000)
 
 export const writes = {
-  'writes.drafts': stateStream<readonly DraftSummary[]>()(nothing, nothing),
+  'writes.drafts': stateStream<readonly DraftSummary[]>()(noParams, noParams),
   /** Opens an object or text for editing, reusing the object's existing draft. */
   'writes.openDraft': method<{ readonly id: string }>()(
     z.strictObject({
@@ -270,7 +274,7 @@ export const writes = {
     z.strictObject({ context: contextId, paths: z.array(z.string().min(1).max(4096)).min(1).max(1000) }),
   ),
   /** Ends with a `gone` error once the draft is applied or discarded. */
-  'writes.draft': stateStream<Draft>()(z.strictObject({ id }), nothing),
+  'writes.draft': stateStream<Draft>()(z.strictObject({ id }), noParams),
   /** Resolves when the text is on disk (or in memory, for Secrets). */
   'writes.saveDraft': method<{ readonly version: number }>()(z.strictObject({ id, text })),
   'writes.saveChoices': method<null>()(z.strictObject({ id, choices: draftChoices })),
@@ -298,9 +302,9 @@ export const writes = {
       namespace: draftChoices.shape.namespace,
       fieldValidation: draftChoices.shape.fieldValidation,
       /** Conflicting fields to omit from the apply, leaving them to their current managers. */
-      leave: fieldsOfObjects,
+      leave: objectFields,
       /** Fields to give up ownership of. They keep their values and are omitted from the apply. */
-      release: fieldsOfObjects.optional(),
+      release: objectFields.optional(),
       /** Write only the text's `status`, to the status subresource. The draft stays open. */
       subresource: z.literal('status').optional(),
     }),
@@ -316,8 +320,8 @@ export const writes = {
   'writes.send': method<{ readonly run: string }>()(
     z.strictObject({ plan: id, typed: z.string().max(5000), only: z.array(z.int()).max(100_000).optional() }),
   ),
-  'writes.runs': stateStream<readonly RunSummary[]>()(nothing, nothing),
-  'writes.run': stateStream<Run>()(z.strictObject({ id }), nothing),
+  'writes.runs': stateStream<readonly RunSummary[]>()(noParams, noParams),
+  'writes.run': stateStream<Run>()(z.strictObject({ id }), noParams),
   /** Stops sending steps and waits for in-flight requests. */
   'writes.cancelRun': method<null>()(z.strictObject({ id })),
   /** Sends the remaining steps. */
@@ -330,7 +334,7 @@ export const writes = {
    * @throws AppError `gone`
    */
   'writes.answer': method<unknown>()(z.strictObject({ run: id, step: z.int() })),
-  'writes.journal': method<{ readonly entries: readonly JournalEntry[]; readonly total: number }>()(
+  'writes.journal': method<{ readonly entries: readonly WriteHistoryEntry[]; readonly total: number }>()(
     z.strictObject({
       search: z.string().max(300),
       context: z.string().max(4096),
@@ -339,7 +343,7 @@ export const writes = {
     }),
   ),
   /** Increments whenever the history is appended to or cleared. */
-  'writes.journalVersion': stateStream<number>()(nothing, nothing),
+  'writes.journalVersion': stateStream<number>()(noParams, noParams),
   /** Plans the inverse of writes to one context, in reverse order. */
   'writes.undo': method<Plan>()(z.strictObject({ entries: z.array(id).min(1).max(100_000) })),
 }

@@ -1,5 +1,5 @@
 import { type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
-import { kinds, kindsIn, named, namespaceOf, type Reference } from './lookup.ts'
+import { kinds, kindsIn, namespaceOf, type Reference, referenceByName } from './lookup.ts'
 
 const group = 'rbac.authorization.k8s.io'
 export const roleBindingKinds = kindsIn(group, 'RoleBinding', 'ClusterRoleBinding')
@@ -8,12 +8,18 @@ export const roleBindingKinds = kindsIn(group, 'RoleBinding', 'ClusterRoleBindin
 export function bindingReferences(binding: KubeObject): readonly Reference[] {
   const kind = textAt(binding, 'roleRef', 'kind')
   return [
-    ...named('grants', { group, kind }, namespaceOf(binding), textAt(binding, 'roleRef', 'name'), true),
+    ...referenceByName(
+      'grants',
+      { group, kind },
+      namespaceOf(binding),
+      textAt(binding, 'roleRef', 'name'),
+      true,
+    ),
     ...listAt(binding, 'subjects')
       .filter(subject => textAt(subject, 'kind') === 'ServiceAccount')
       .flatMap(subject => {
         const namespace = textAt(subject, 'namespace') || namespaceOf(binding)
-        return named('grants to', kinds.serviceAccount, namespace, textAt(subject, 'name'), true)
+        return referenceByName('grants to', kinds.serviceAccount, namespace, textAt(subject, 'name'), true)
       }),
   ]
 }

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
 import {
-  callsOfConfiguration,
-  endpointsOfSlice,
-  isNamed,
-  policyOfBinding,
-  portsOfService,
-  slicesOfService,
+  findServiceSlices,
+  getBoundPolicy,
+  getServicePorts,
+  getSliceEndpoints,
+  getWebhookCalls,
+  matchesName,
 } from './admission.ts'
 
 const object = (fields: object): KubeObject => ({
@@ -19,13 +19,13 @@ const service = { group: '', kind: 'Service', namespace: 'shop', name: 'hook' }
 
 it('resolves a binding to a policy of the matching kind', () => {
   const spec = { policyName: 'p' }
-  expect(policyOfBinding(object({ kind: 'MutatingAdmissionPolicyBinding', spec }))?.kind).toBe(
+  expect(getBoundPolicy(object({ kind: 'MutatingAdmissionPolicyBinding', spec }))?.kind).toBe(
     'MutatingAdmissionPolicy',
   )
-  expect(policyOfBinding(object({ kind: 'ValidatingAdmissionPolicyBinding', spec }))?.kind).toBe(
+  expect(getBoundPolicy(object({ kind: 'ValidatingAdmissionPolicyBinding', spec }))?.kind).toBe(
     'ValidatingAdmissionPolicy',
   )
-  expect(policyOfBinding(object({ spec: { policyName: 7 } }))).toBeNull()
+  expect(getBoundPolicy(object({ spec: { policyName: 7 } }))).toBeNull()
 })
 
 it('resolves webhook Services and defaults to port 443', () => {
@@ -35,7 +35,7 @@ it('resolves webhook Services and defaults to port 443', () => {
     { name: 'c', clientConfig: { service: { namespace: 'shop', name: 'hook', port: 8443 } } },
     null,
   ]
-  expect(callsOfConfiguration(object({ webhooks }))).toEqual([
+  expect(getWebhookCalls(object({ webhooks }))).toEqual([
     { webhook: 'a', service, port: 443 },
     { webhook: 'c', service, port: 8443 },
   ])
@@ -47,21 +47,21 @@ describe('Services', () => {
     ['does not match another namespace', 'web', 'hook', false],
     ['does not match another name', 'shop', 'hook2', false],
   ])('%s', (_name, namespace, name, expected) => {
-    expect(isNamed(object({ metadata: { namespace, name } }), service)).toBe(expected)
+    expect(matchesName(object({ metadata: { namespace, name } }), service)).toBe(expected)
   })
 
   it('finds EndpointSlices by namespace and service-name label', () => {
     const slice = (namespace: string, label: string) =>
       object({ metadata: { name: 's', namespace, labels: { 'kubernetes.io/service-name': label } } })
-    const own = slice('shop', 'hook')
-    expect(slicesOfService(service, [own, slice('web', 'hook'), slice('shop', 'hook2'), object({})])).toEqual(
-      [own],
-    )
+    const matching = slice('shop', 'hook')
+    expect(
+      findServiceSlices(service, [matching, slice('web', 'hook'), slice('shop', 'hook2'), object({})]),
+    ).toEqual([matching])
   })
 
   it('defaults targetPort to the port', () => {
     const ports = [{ name: 'https', port: 443, targetPort: 'tls' }, { port: 80 }, null]
-    expect(portsOfService(object({ spec: { ports } }))).toEqual([
+    expect(getServicePorts(object({ spec: { ports } }))).toEqual([
       { name: 'https', port: 443, targetPort: 'tls' },
       { name: '', port: 80, targetPort: '80' },
       { name: '', port: 0, targetPort: '0' },
@@ -79,8 +79,15 @@ it('treats an endpoint without conditions as ready and reads its Pod from target
     },
     7,
   ]
-  const read = endpointsOfSlice(object({ metadata: { name: 's', namespace: 'shop' }, endpoints }))
-  expect(read.map(each => [each.isReady, each.isTerminating, each.pod?.namespace, each.pod?.name])).toEqual([
+  const parsed = getSliceEndpoints(object({ metadata: { name: 's', namespace: 'shop' }, endpoints }))
+  expect(
+    parsed.map(endpoint => [
+      endpoint.isReady,
+      endpoint.isTerminating,
+      endpoint.pod?.namespace,
+      endpoint.pod?.name,
+    ]),
+  ).toEqual([
     [true, false, 'shop', 'a'],
     [false, true, undefined, undefined],
     [true, false, undefined, undefined],

@@ -35,7 +35,7 @@ export interface Endpoint {
 const admissionGroup = 'admissionregistration.k8s.io'
 
 /** Returns null if the binding has no `policyName`. */
-export function policyOfBinding(binding: KubeObject): NamedObject | null {
+export function getBoundPolicy(binding: KubeObject): NamedObject | null {
   const name = textAt(binding, 'spec', 'policyName')
   if (name === '') return null
   const kind = binding.kind.startsWith('Mutating') ? 'MutatingAdmissionPolicy' : 'ValidatingAdmissionPolicy'
@@ -43,7 +43,7 @@ export function policyOfBinding(binding: KubeObject): NamedObject | null {
 }
 
 /** Returns the Service that each webhook calls, in configuration order. */
-export function callsOfConfiguration(configuration: KubeObject): readonly WebhookCall[] {
+export function getWebhookCalls(configuration: KubeObject): readonly WebhookCall[] {
   const calls: WebhookCall[] = []
   for (const webhook of listAt(configuration, 'webhooks')) {
     const service = at(webhook, 'clientConfig', 'service')
@@ -63,15 +63,18 @@ export function callsOfConfiguration(configuration: KubeObject): readonly Webhoo
 }
 
 /** Compares only the namespace and name. */
-export function isNamed(object: KubeObject, named: NamedObject): boolean {
+export function matchesName(object: KubeObject, target: NamedObject): boolean {
   return (
-    textAt(object, 'metadata', 'name') === named.name &&
-    textAt(object, 'metadata', 'namespace') === named.namespace
+    textAt(object, 'metadata', 'name') === target.name &&
+    textAt(object, 'metadata', 'namespace') === target.namespace
   )
 }
 
 /** Returns the EndpointSlices in the Service's namespace that are labeled with its name. */
-export function slicesOfService(service: NamedObject, slices: readonly KubeObject[]): readonly KubeObject[] {
+export function findServiceSlices(
+  service: NamedObject,
+  slices: readonly KubeObject[],
+): readonly KubeObject[] {
   return slices.filter(
     slice =>
       textAt(slice, 'metadata', 'namespace') === service.namespace &&
@@ -79,27 +82,27 @@ export function slicesOfService(service: NamedObject, slices: readonly KubeObjec
   )
 }
 
-export function endpointsOfSlice(slice: KubeObject): readonly Endpoint[] {
+export function getSliceEndpoints(slice: KubeObject): readonly Endpoint[] {
   const namespace = textAt(slice, 'metadata', 'namespace')
   return listAt(slice, 'endpoints').map(endpoint => ({
     addresses: listAt(endpoint, 'addresses').filter(address => typeof address === 'string'),
     isReady: at(endpoint, 'conditions', 'ready') !== false,
     isTerminating: at(endpoint, 'conditions', 'terminating') === true,
-    pod: podOf(endpoint, namespace),
+    pod: getTargetPod(endpoint, namespace),
   }))
 }
 
-function podOf(endpoint: unknown, namespace: string): NamedObject | null {
+function getTargetPod(endpoint: unknown, namespace: string): NamedObject | null {
   const name = textAt(endpoint, 'targetRef', 'name')
   if (textAt(endpoint, 'targetRef', 'kind') !== 'Pod' || name === '') return null
   return { group: '', kind: 'Pod', namespace: textAt(endpoint, 'targetRef', 'namespace') || namespace, name }
 }
 
-export function portsOfService(service: KubeObject): readonly ServicePort[] {
+export function getServicePorts(service: KubeObject): readonly ServicePort[] {
   return listAt(service, 'spec', 'ports').map(entry => {
     const port = numberAt(entry, 'port') ?? 0
     const target = at(entry, 'targetPort')
-    const isTarget = typeof target === 'string' || typeof target === 'number'
-    return { name: textAt(entry, 'name'), port, targetPort: String(isTarget ? target : port) }
+    const hasTargetPort = typeof target === 'string' || typeof target === 'number'
+    return { name: textAt(entry, 'name'), port, targetPort: String(hasTargetPort ? target : port) }
   })
 }

@@ -1,7 +1,7 @@
 /** Which application an object belongs to, and which objects Argo CD and Flux manage. */
 import { at, isSet, type KubeObject, listAt, parseApiVersion, textAt } from '#shared/kube/index.ts'
 import type { Application } from './graphTypes.ts'
-import { named, namespaceOf, type Reference } from './lookup.ts'
+import { namespaceOf, type Reference, referenceByName } from './lookup.ts'
 
 const fluxSources = {
   'helm.toolkit.fluxcd.io': 'Flux HelmRelease',
@@ -26,7 +26,7 @@ export function applicationGroupId({ source, namespace, name }: Application): st
 }
 
 /** Uses only the object's own metadata. On the map, an owned object inherits from its owner. */
-export function applicationOf(object: KubeObject): Application | null {
+export function detectApplication(object: KubeObject): Application | null {
   const { name, labels, annotations } = object.metadata
   const namespace = namespaceOf(object)
   const { group } = parseApiVersion(String(object.apiVersion))
@@ -71,7 +71,7 @@ export function argoReferences(application: KubeObject): readonly Reference[] {
     textAt(destination, 'server').startsWith('https://kubernetes.default.svc')
   return (isLocal ? listAt(application, 'status', 'resources') : []).flatMap(resource => {
     const kind = { group: textAt(resource, 'group'), kind: textAt(resource, 'kind') }
-    return named('manages', kind, textAt(resource, 'namespace'), textAt(resource, 'name'), true)
+    return referenceByName('manages', kind, textAt(resource, 'namespace'), textAt(resource, 'name'), true)
   })
 }
 
@@ -84,7 +84,7 @@ export function fluxReferences(object: KubeObject): readonly Reference[] {
   const sourceKind = { group: 'source.toolkit.fluxcd.io', kind: textAt(source, 'kind') }
   const entries = isSet(object, 'spec', 'kubeConfig') ? [] : listAt(object, 'status', 'inventory', 'entries')
   return [
-    ...named(
+    ...referenceByName(
       'uses source',
       sourceKind,
       textAt(source, 'namespace') || namespaceOf(object),
@@ -93,7 +93,7 @@ export function fluxReferences(object: KubeObject): readonly Reference[] {
     ...entries.flatMap(entry => {
       const [, namespace = '', name = '', group = '', kind = ''] =
         /^([^_]*)_(.+)_([^_]*)_([^_]+)$/.exec(textAt(entry, 'id')) ?? []
-      return named('manages', { group, kind }, namespace, name.replaceAll('__', ':'), true)
+      return referenceByName('manages', { group, kind }, namespace, name.replaceAll('__', ':'), true)
     }),
   ]
 }

@@ -1,29 +1,29 @@
 import { at, type KubeObject, parseApiVersion, textAt } from '#shared/kube/index.ts'
-import { callsOfConfiguration, policyOfBinding } from './admission.ts'
-import { kinds, kindsIn, named, type Reference, selectorAt } from './lookup.ts'
+import { getBoundPolicy, getWebhookCalls } from './admission.ts'
+import { kinds, kindsIn, type Reference, referenceByName, selectorAt } from './lookup.ts'
 
 const group = 'admissionregistration.k8s.io'
 export const webhookKinds = kindsIn(group, 'ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration')
 
 export function webhookReferences(configuration: KubeObject): readonly Reference[] {
-  return callsOfConfiguration(configuration).flatMap(({ service }) =>
-    named('calls', kinds.service, service.namespace, service.name),
+  return getWebhookCalls(configuration).flatMap(({ service }) =>
+    referenceByName('calls', kinds.service, service.namespace, service.name),
   )
 }
 
-export function definitionReferences(object: KubeObject): readonly Reference[] {
+export function crdReferences(object: KubeObject): readonly Reference[] {
   const service = at(object, 'spec', 'conversion', 'webhook', 'clientConfig', 'service')
-  return named('converted by', kinds.service, textAt(service, 'namespace'), textAt(service, 'name'))
+  return referenceByName('converted by', kinds.service, textAt(service, 'namespace'), textAt(service, 'name'))
 }
 
 export function apiServiceReferences(object: KubeObject): readonly Reference[] {
   const service = at(object, 'spec', 'service')
-  return named('served by', kinds.service, textAt(service, 'namespace'), textAt(service, 'name'))
+  return referenceByName('served by', kinds.service, textAt(service, 'namespace'), textAt(service, 'name'))
 }
 
 export function policyBindingReferences(binding: KubeObject): readonly Reference[] {
-  const policy = policyOfBinding(binding)
-  return policy === null ? [] : named('binds', { group, kind: policy.kind }, '', policy.name)
+  const policy = getBoundPolicy(binding)
+  return policy === null ? [] : referenceByName('binds', { group, kind: policy.kind }, '', policy.name)
 }
 
 /** The parameters of a binding. The policy sets their kind. Without a namespace, each request's namespace applies. */
@@ -34,6 +34,7 @@ export function bindingParameters(binding: KubeObject, policy: KubeObject): read
   const namespace = textAt(binding, 'spec', 'paramRef', 'namespace')
   const selector = selectorAt(binding, 'spec', 'paramRef', 'selector')
   const name = textAt(binding, 'spec', 'paramRef', 'name')
-  if (name !== '' || selector === null || kind.kind === '') return named(relation, kind, namespace, name)
+  if (name !== '' || selector === null || kind.kind === '')
+    return referenceByName(relation, kind, namespace, name)
   return [{ relation, kind, namespace, name, selector, isOptional: true }]
 }

@@ -6,7 +6,7 @@ import {
   healthMeaning,
   healthOf,
   rowHealthOf,
-  statusWordMeaning,
+  statusTextMeaning,
 } from './health.ts'
 import { kindInfo } from './info.ts'
 
@@ -206,11 +206,14 @@ it.each([
   ['ExitCode:137', '0/1', '<none>', 'degraded'],
   ['ErrImagePull', '0/1', '<none>', 'degraded'],
   ['Unknown', '0/1', '<none>', 'unknown'],
-])('a Pod row with status %s, ready %s and readiness gates %s is %s', (word, ready, gates, state) => {
-  const cells: Record<string, string> = { status: word, ready, 'readiness gates': gates }
-  const pod = kindInfo({ group: '', kind: 'Pod' })
-  expect(rowHealthOf(pod, { deleting: false }, column => cells[column] ?? '')?.state).toBe(state)
-})
+])(
+  'a Pod row with status %s, ready %s and readiness gates %s is %s',
+  (statusText, ready, readinessGates, state) => {
+    const cells: Record<string, string> = { status: statusText, ready, 'readiness gates': readinessGates }
+    const pod = kindInfo({ group: '', kind: 'Pod' })
+    expect(rowHealthOf(pod, { deleting: false }, column => cells[column] ?? '')?.state).toBe(state)
+  },
+)
 
 it('reports no health for a Deployment row without its object', () => {
   expect(
@@ -227,6 +230,6 @@ it.each([
   ['Unknown', 'unknown'],
   ['ClusterIP', null],
   ['constructor', null],
-])('classifies status %s of a kind without health rules as %s', (word, meaning) => {
-  expect(statusWordMeaning(word)).toBe(meaning)
+])('classifies status %s of a kind without health rules as %s', (statusText, meaning) => {
+  expect(statusTextMeaning(statusText)).toBe(meaning)
 })

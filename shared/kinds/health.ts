@@ -1,8 +1,8 @@
 /** Health for every view: `healthOf` for objects and `rowHealthOf` for Table rows. The two must agree. */
 import { at, type KubeObject, parseApiVersion, textAt } from '#shared/kube/index.ts'
 import { generalHealth } from './healthGeneral.ts'
-import { overrideFor } from './healthOverrides.ts'
-import { explained, health } from './healthRules.ts'
+import { findHealthOverride } from './healthOverrides.ts'
+import { health, withDetails } from './healthRules.ts'
 import { polarityOf } from './healthWords.ts'
 import { isBuiltInGroup, kindInfo } from './info.ts'
 import type { KindName } from './lookup.ts'
@@ -15,19 +15,21 @@ const terminating = health('progressing', 'Terminating')
 /** Never throws, whatever the shape of the object. */
 export function healthOf(object: KubeObject): Health {
   const deleted = at(object, 'metadata', 'deletionTimestamp')
-  if (typeof deleted === 'string') return explained(terminating, { lastTransitionTime: deleted })
+  if (typeof deleted === 'string') return withDetails(terminating, { lastTransitionTime: deleted })
   const kind = { group: parseApiVersion(textAt(object, 'apiVersion')).group, kind: textAt(object, 'kind') }
-  return ruleOf(kind)?.(object) ?? health(null)
+  return getHealthRule(kind)?.(object) ?? health(null)
 }
 
-function ruleOf(kind: KindName): KindInfo['health'] {
-  const own = kindInfo(kind).health
-  return own !== undefined || isBuiltInGroup(kind.group) ? own : (overrideFor(kind) ?? generalHealth)
+function getHealthRule(kind: KindName): KindInfo['health'] {
+  const builtInRule = kindInfo(kind).health
+  return builtInRule !== undefined || isBuiltInGroup(kind.group)
+    ? builtInRule
+    : (findHealthOverride(kind) ?? generalHealth)
 }
 
 /** False for built-in kinds that report no state, such as ConfigMap. */
 export function canHaveHealth(kind: KindName): boolean {
-  return ruleOf(kind) !== undefined
+  return getHealthRule(kind) !== undefined
 }
 
 /** Whether lists of this kind must request full objects, because its Table cells do not determine its health. */
@@ -81,13 +83,13 @@ export function conditionMeaning(kind: KindName, type: string, status: string): 
   return (status === 'True') === (polarity === 'negative' || polarity === 'unready') ? 'bad' : 'good'
 }
 
-const warningWords =
+const warningPattern =
   /^(Pending|Terminating|Released|Progressing|Suspended|Warning|OutOfSync|Waiting|Ready,Sched.*)$/
-const failureWords =
+const failurePattern =
   /^(Lost|NotReady.*|Evicted|OOMKilled|Denied|False|Degraded|Unhealthy|Failed.*|Err[A-Z].*)$|(BackOff|Error)$/
 
 /** Flags problems in the status cells of kinds without health rules. Never `good`: the object was not checked. */
-export function statusWordMeaning(word: string): Meaning | null {
-  if (failureWords.test(word)) return 'bad'
-  return warningWords.test(word) ? 'warning' : word === 'Unknown' ? 'unknown' : null
+export function statusTextMeaning(status: string): Meaning | null {
+  if (failurePattern.test(status)) return 'bad'
+  return warningPattern.test(status) ? 'warning' : status === 'Unknown' ? 'unknown' : null
 }

@@ -1,21 +1,29 @@
 /** The health rules of built-in kinds other than workloads. */
 import { at, listAt, numberAt, textAt } from '#shared/kube/index.ts'
-import { conditionOf, explained, hasStatus, health, noStatus } from './healthRules.ts'
+import { conditionOf, hasStatus, health, noStatus, withDetails } from './healthRules.ts'
 import type { Health, HealthState } from './types.ts'
 
 /** Returns `state` if the condition has the given status; otherwise undefined. */
-function when(object: unknown, type: string, status: string, state: HealthState): Health | undefined {
+function fromCondition(
+  object: unknown,
+  type: string,
+  status: string,
+  state: HealthState,
+): Health | undefined {
   const condition = conditionOf(object, type)
   if (condition.status !== status) return undefined
   const fallback = status === 'True' ? type : `Not ${type}`
-  return explained(health(state, state === 'healthy' ? type : condition.reason || fallback), condition.source)
+  return withDetails(
+    health(state, state === 'healthy' ? type : condition.reason || fallback),
+    condition.source,
+  )
 }
 
 /** The STATUS column of `kubectl get nodes`. */
 export function nodeStatus(node: unknown): string {
   const { status } = conditionOf(node, 'Ready')
-  const word = status === '' ? 'Unknown' : status === 'True' ? 'Ready' : 'NotReady'
-  return at(node, 'spec', 'unschedulable') === true ? `${word},SchedulingDisabled` : word
+  const readiness = status === '' ? 'Unknown' : status === 'True' ? 'Ready' : 'NotReady'
+  return at(node, 'spec', 'unschedulable') === true ? `${readiness},SchedulingDisabled` : readiness
 }
 
 function nodeStatusHealth(status: string): Health {
@@ -46,11 +54,11 @@ export const nodeProblems: readonly string[] = [
 
 export function nodeHealth(node: unknown): Health {
   const base = nodeStatusHealth(nodeStatus(node))
-  if (base.state === 'degraded') return explained(base, conditionOf(node, 'Ready').source)
+  if (base.state === 'degraded') return withDetails(base, conditionOf(node, 'Ready').source)
   const problem = listAt(node, 'status', 'conditions').find(
     condition => at(condition, 'status') === 'True' && nodeProblems.includes(textAt(condition, 'type')),
   )
-  return problem === undefined ? base : explained(health('degraded', textAt(problem, 'type')), problem)
+  return problem === undefined ? base : withDetails(health('degraded', textAt(problem, 'type')), problem)
 }
 
 export function phaseHealth(phase: string): Health {
@@ -74,7 +82,7 @@ export function serviceHealth(service: unknown): Health {
   const failed = ingress.flatMap(entry => listAt(entry, 'ports')).find(port => textAt(port, 'error') !== '')
   if (failed !== undefined) return health('degraded', textAt(failed, 'error'))
   return (
-    when(service, 'LoadBalancerPortsError', 'True', 'degraded') ??
+    fromCondition(service, 'LoadBalancerPortsError', 'True', 'degraded') ??
     (ingress.length > 0 ? health('healthy', 'Address assigned') : health('progressing', 'Address pending'))
   )
 }
@@ -82,51 +90,53 @@ export function serviceHealth(service: unknown): Health {
 export function autoscalerHealth(autoscaler: unknown): Health {
   const isDisabled = conditionOf(autoscaler, 'ScalingActive').reason === 'ScalingDisabled'
   return (
-    when(autoscaler, 'AbleToScale', 'False', 'degraded') ??
-    when(autoscaler, 'ScalingActive', 'False', isDisabled ? 'suspended' : 'degraded') ??
-    when(autoscaler, 'ScalingActive', 'True', 'healthy') ??
-    when(autoscaler, 'AbleToScale', 'True', 'healthy') ??
+    fromCondition(autoscaler, 'AbleToScale', 'False', 'degraded') ??
+    fromCondition(autoscaler, 'ScalingActive', 'False', isDisabled ? 'suspended' : 'degraded') ??
+    fromCondition(autoscaler, 'ScalingActive', 'True', 'healthy') ??
+    fromCondition(autoscaler, 'AbleToScale', 'True', 'healthy') ??
     noStatus
   )
 }
 
 /** A satisfied PodDisruptionBudget is healthy, even if it allows no disruptions. */
-export function budgetHealth(budget: unknown): Health {
-  if (!hasStatus(budget)) return noStatus
-  const { reason, source } = conditionOf(budget, 'DisruptionAllowed')
-  if (reason === 'SyncFailed') return explained(health('degraded', reason), source)
-  const count = (field: string): number => numberAt(budget, 'status', field) ?? 0
+export function pdbHealth(pdb: unknown): Health {
+  if (!hasStatus(pdb)) return noStatus
+  const { reason, source } = conditionOf(pdb, 'DisruptionAllowed')
+  if (reason === 'SyncFailed') return withDetails(health('degraded', reason), source)
+  const count = (field: string): number => numberAt(pdb, 'status', field) ?? 0
   if (count('expectedPods') === 0 && count('currentHealthy') === 0) return health(null, 'No matching Pods')
   const ready = `${count('currentHealthy')}/${count('desiredHealthy')}`
   if (count('currentHealthy') < count('desiredHealthy'))
-    return explained(health('degraded', 'InsufficientPods', ready), source)
+    return withDetails(health('degraded', 'InsufficientPods', ready), source)
   return health('healthy', count('disruptionsAllowed') === 0 ? 'No disruptions allowed' : 'Budget met')
 }
 
 export function apiServiceHealth(service: unknown): Health {
   return (
-    when(service, 'Available', 'False', 'degraded') ??
-    when(service, 'Available', 'True', 'healthy') ??
-    when(service, 'Available', 'Unknown', 'unknown') ??
+    fromCondition(service, 'Available', 'False', 'degraded') ??
+    fromCondition(service, 'Available', 'True', 'healthy') ??
+    fromCondition(service, 'Available', 'Unknown', 'unknown') ??
     noStatus
   )
 }
 
-export function definitionHealth(definition: unknown): Health {
+export function crdHealth(crd: unknown): Health {
   // A CRD stays Established while its conversion webhook fails, so that is not a sign of health.
-  const hasWebhook = textAt(definition, 'spec', 'conversion', 'strategy') === 'Webhook'
-  const established = when(definition, 'Established', 'True', 'healthy')
+  const hasWebhook = textAt(crd, 'spec', 'conversion', 'strategy') === 'Webhook'
+  const established = fromCondition(crd, 'Established', 'True', 'healthy')
   return (
-    when(definition, 'NamesAccepted', 'False', 'degraded') ??
-    when(definition, 'NonStructuralSchema', 'True', 'degraded') ??
-    when(definition, 'Established', 'False', 'progressing') ??
+    fromCondition(crd, 'NamesAccepted', 'False', 'degraded') ??
+    fromCondition(crd, 'NonStructuralSchema', 'True', 'degraded') ??
+    fromCondition(crd, 'Established', 'False', 'progressing') ??
     (established && hasWebhook ? health(null, 'Established') : established) ??
     noStatus
   )
 }
 
 export function signingRequestHealth(request: unknown): Health {
-  const failure = when(request, 'Denied', 'True', 'degraded') ?? when(request, 'Failed', 'True', 'degraded')
+  const failure =
+    fromCondition(request, 'Denied', 'True', 'degraded') ??
+    fromCondition(request, 'Failed', 'True', 'degraded')
   if (failure !== undefined) return failure
   if (textAt(request, 'status', 'certificate') !== '') return health('healthy', 'Issued')
   return health('progressing', conditionOf(request, 'Approved').status === 'True' ? 'Approved' : 'Pending')
@@ -135,7 +145,7 @@ export function signingRequestHealth(request: unknown): Health {
 export function resourceClaimHealth(claim: unknown): Health {
   if (at(claim, 'status', 'allocation') === undefined) return health('progressing', 'Pending')
   for (const status of listAt(claim, 'status', 'devices')) {
-    const failure = when({ status }, 'Ready', 'False', 'degraded')
+    const failure = fromCondition({ status }, 'Ready', 'False', 'degraded')
     if (failure !== undefined) return failure
   }
   return health('healthy', listAt(claim, 'status', 'reservedFor').length > 0 ? 'Reserved' : 'Allocated')
@@ -143,14 +153,14 @@ export function resourceClaimHealth(claim: unknown): Health {
 
 export function attachmentHealth(attachment: unknown): Health {
   const detachError = at(attachment, 'status', 'detachError')
-  if (detachError !== undefined) return explained(health('degraded', 'DetachError'), detachError)
+  if (detachError !== undefined) return withDetails(health('degraded', 'DetachError'), detachError)
   if (at(attachment, 'status', 'attached') === true) return health('healthy', 'Attached')
   const attachError = at(attachment, 'status', 'attachError')
   return attachError === undefined
     ? health('progressing', 'Attaching')
-    : explained(health('degraded', 'AttachError'), attachError)
+    : withDetails(health('degraded', 'AttachError'), attachError)
 }
 
 export function flowSchemaHealth(schema: unknown): Health {
-  return when(schema, 'Dangling', 'True', 'degraded') ?? health(null)
+  return fromCondition(schema, 'Dangling', 'True', 'degraded') ?? health(null)
 }

@@ -13,19 +13,19 @@ import {
   stringOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { explained, hasStatus, health, statusOf } from './healthRules.ts'
-import { classifyWords, polarityOf, type WordClass } from './healthWords.ts'
+import { hasStatus, health, statusOf, withDetails } from './healthRules.ts'
+import { classifyText, type KeywordClass, polarityOf } from './healthWords.ts'
 import type { Health, HealthState } from './types.ts'
 
 interface Signal {
-  readonly type: WordClass
+  readonly type: KeywordClass
   readonly reason: string
   /** The condition or the part of the status that gave the signal. */
   readonly source: unknown
 }
 
 /** An object that is not ready is degraded, unless it reports being paused or in progress. */
-const strength: Readonly<Record<WordClass, number>> = {
+const strength: Readonly<Record<KeywordClass, number>> = {
   failure: 6,
   paused: 5,
   activity: 4,
@@ -33,7 +33,7 @@ const strength: Readonly<Record<WordClass, number>> = {
   good: 2,
   unknown: 1,
 }
-const states: Readonly<Record<WordClass, HealthState>> = {
+const states: Readonly<Record<KeywordClass, HealthState>> = {
   failure: 'degraded',
   paused: 'suspended',
   activity: 'progressing',
@@ -45,7 +45,7 @@ const states: Readonly<Record<WordClass, HealthState>> = {
 /** Limits the work for objects with very long lists or maps in their status. */
 const maxEntries = 100
 
-export const waiting: Health = health('progressing', 'Waiting for status')
+export const waitingForStatus: Health = health('progressing', 'Waiting for status')
 
 export function generalHealth(object: unknown): Health {
   if (isPaused(object)) return health('suspended', 'Paused')
@@ -60,10 +60,11 @@ export function generalHealth(object: unknown): Health {
     /^(complete|succe)/i.test(mainState(status)),
   )
   // A condition such as Initialized covers only one part, so it does not outweigh an unrecognized phase.
-  const isUnrecognized = fields.some(each => each?.type === 'unknown')
+  const isUnrecognized = fields.some(candidate => candidate?.type === 'unknown')
   const signal = strongest([
     ...conditions.filter(
-      each => !isUnrecognized || each?.type !== 'good' || polarityOf(each.reason) === 'summary',
+      candidate =>
+        !isUnrecognized || candidate?.type !== 'good' || polarityOf(candidate.reason) === 'summary',
     ),
     ...fields,
     ...nestedSignals(status, generation),
@@ -72,9 +73,10 @@ export function generalHealth(object: unknown): Health {
   // Many controllers do not advance observedGeneration while they fail, so a failure still counts.
   if (isOutdated(status, generation) && signal?.type !== 'failure')
     return health('progressing', 'Updating', ready)
-  if (signal === null) return ready === '' && isUnreported(object) ? waiting : health(null, '', ready)
+  if (signal === null)
+    return ready === '' && isUnreported(object) ? waitingForStatus : health(null, '', ready)
   const result = health(states[signal.type], signal.reason, ready)
-  return signal.type === 'good' ? result : explained(result, signal.source, status)
+  return signal.type === 'good' ? result : withDetails(result, signal.source, status)
 }
 
 function strongest(signals: readonly (Signal | null)[]): Signal | null {
@@ -143,14 +145,17 @@ function conditionSignal(condition: unknown): Signal | null {
   const name = textAt(condition, 'type')
   const reason = textAt(condition, 'reason')
   const status = statusOf(condition)
-  const type = status === 'True' ? whenTrue(name, reason) : whenNotTrue(condition, name, reason, status)
+  const type =
+    status === 'True'
+      ? classifyTrueCondition(name, reason)
+      : classifyUnmetCondition(condition, name, reason, status)
   if (type === null) return null
   const fallback = status === 'True' ? name : status === 'False' ? `Not ${name}` : `${name}: Unknown`
   return { type, reason: type === 'good' ? name : reason || fallback, source: condition }
 }
 
-function whenTrue(name: string, reason: string): WordClass | null {
-  const said = classifyWords(reason)
+function classifyTrueCondition(name: string, reason: string): KeywordClass | null {
+  const reasonClass = classifyText(reason)
   switch (polarityOf(name)) {
     case 'summary':
     case 'positive':
@@ -158,27 +163,33 @@ function whenTrue(name: string, reason: string): WordClass | null {
     case 'negative':
       return 'failure'
     case 'unready':
-      return said === 'activity' || said === 'failure' ? said : 'absent'
+      return reasonClass === 'activity' || reasonClass === 'failure' ? reasonClass : 'absent'
     case 'paused':
       return 'paused'
     case 'activity':
       // By the Deployment convention, Progressing stays True after a rollout and its reason changes.
-      return said === 'good' && name === 'Progressing' ? null : 'activity'
+      return reasonClass === 'good' && name === 'Progressing' ? null : 'activity'
     default:
       return null
   }
 }
 
-function whenNotTrue(condition: unknown, name: string, reason: string, status: string): WordClass | null {
-  const said = classifyWords(reason)
+function classifyUnmetCondition(
+  condition: unknown,
+  name: string,
+  reason: string,
+  status: string,
+): KeywordClass | null {
+  const reasonClass = classifyText(reason)
   const polarity = polarityOf(name)
-  if (polarity === 'activity') return said === 'failure' || said === 'paused' ? said : null
-  if (polarity === null) return said === 'failure' && status === 'False' ? said : null
+  if (polarity === 'activity')
+    return reasonClass === 'failure' || reasonClass === 'paused' ? reasonClass : null
+  if (polarity === null) return reasonClass === 'failure' && status === 'False' ? reasonClass : null
   if (polarity !== 'summary' && polarity !== 'positive') return null
   const severity = textAt(condition, 'severity')
   if (severity === 'Info') return 'activity'
-  if (said === 'failure' || (severity === 'Error' && status === 'False')) return 'failure'
-  if (said === 'paused' || said === 'activity') return said
+  if (reasonClass === 'failure' || (severity === 'Error' && status === 'False')) return 'failure'
+  if (reasonClass === 'paused' || reasonClass === 'activity') return reasonClass
   return status === 'False' ? 'absent' : 'activity'
 }
 
@@ -208,7 +219,7 @@ function fieldSignals(source: Fields): readonly (Signal | null)[] {
       if (failureList.test(name) && typeof value === 'object' && Object.keys(value ?? {}).length > 0)
         return { type: 'failure', reason: name, source }
       if (typeof value !== 'string' || value === '' || !stateField.test(name)) return null
-      const type = classifyWords(value)
+      const type = classifyText(value)
       if (mainStateField.test(name)) return { type: type ?? 'unknown', reason: value, source }
       // A field such as `backupStatus: Disabled` describes one feature, not the object.
       return type === null || /^disabled$/i.test(value) ? null : { type, reason: value, source }

@@ -178,7 +178,7 @@ it.each<Case>([
 
 describe('the explanation', () => {
   const lastTransitionTime = '2026-01-01T00:00:00Z'
-  const thing = (status: string) =>
+  const healthWithReady = (status: string) =>
     healthOf(
       object('example.com/Thing', {
         status: { conditions: [{ type: 'Ready', status, message: 'x'.repeat(9000), lastTransitionTime }] },
@@ -186,12 +186,12 @@ describe('the explanation', () => {
     )
 
   it('comes from the deciding condition and is truncated', () => {
-    expect(thing('False').since).toBe(Date.parse(lastTransitionTime))
-    expect(thing('False').message).toHaveLength(500)
+    expect(healthWithReady('False').since).toBe(Date.parse(lastTransitionTime))
+    expect(healthWithReady('False').message).toHaveLength(500)
   })
 
   it('is absent for a healthy object', () => {
-    expect(thing('True')).toEqual({ state: 'healthy', reason: 'Ready', ready: '' })
+    expect(healthWithReady('True')).toEqual({ state: 'healthy', reason: 'Ready', ready: '' })
   })
 })
 
@@ -203,11 +203,11 @@ it('reports which kinds have health rules', () => {
 
 it('never throws on malformed objects', () => {
   let seed = 18
-  const below = (limit: number): number => {
+  const randomInt = (limit: number): number => {
     seed = (seed * 48_271) % 2_147_483_647
     return seed % limit
   }
-  const pick = <Item>(items: readonly Item[]): Item => items[below(items.length)] as Item
+  const pick = <Item>(items: readonly Item[]): Item => items[randomInt(items.length)] as Item
   const keys =
     'conditions type status reason message phase state health replicas readyReplicas observedGeneration generation annotations containerStatuses initContainerStatuses waiting terminated devices allocation loadBalancer ingress ports parents statuses errors error deletionTimestamp lastTransitionTime toString constructor __proto__'.split(
       ' ',
@@ -229,10 +229,10 @@ it('never throws on malformed objects', () => {
     'LoadBalancer',
     'constructor',
   ]
-  const value = (depth: number): unknown => {
-    if (depth === 0 || below(5) === 0) return pick(scalars)
-    const children = Array.from({ length: below(6) }, () => value(depth - 1))
-    return below(3) === 0 ? children : Object.fromEntries(children.map(child => [pick(keys), child]))
+  const randomValue = (depth: number): unknown => {
+    if (depth === 0 || randomInt(5) === 0) return pick(scalars)
+    const children = Array.from({ length: randomInt(6) }, () => randomValue(depth - 1))
+    return randomInt(3) === 0 ? children : Object.fromEntries(children.map(child => [pick(keys), child]))
   }
   const types = [
     ...Object.keys(registry),
@@ -243,9 +243,9 @@ it('never throws on malformed objects', () => {
   ]
   for (let run = 0; run < 20_000; run++) {
     const fields = {
-      spec: value(2),
-      status: value(4),
-      [pick(['metadata', 'kind', 'apiVersion', 'a', 'b', 'c'])]: value(2),
+      spec: randomValue(2),
+      status: randomValue(4),
+      [pick(['metadata', 'kind', 'apiVersion', 'a', 'b', 'c'])]: randomValue(2),
     }
     const { reason, ready } = healthOf(object(pick(types), fields))
     if (typeof reason !== 'string' || typeof ready !== 'string')

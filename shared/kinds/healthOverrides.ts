@@ -1,7 +1,7 @@
 /** Corrections to the general rules for widely used projects. */
 import { at, listAt, numberAt, textAt } from '#shared/kube/index.ts'
-import { generalHealth, waiting } from './healthGeneral.ts'
-import { conditionOf, explained, health } from './healthRules.ts'
+import { generalHealth, waitingForStatus } from './healthGeneral.ts'
+import { conditionOf, health, withDetails } from './healthRules.ts'
 import type { KindName } from './lookup.ts'
 import type { Health, HealthState } from './types.ts'
 
@@ -10,17 +10,19 @@ type Rule = (object: unknown) => Health
 /** For kinds whose controller always writes a status. Other kinds without a status have no health. */
 const reportsStatus: Rule = object => {
   const general = generalHealth(object)
-  return general.state === null && general.ready === '' ? waiting : general
+  return general.state === null && general.ready === '' ? waitingForStatus : general
 }
 
 /** For kinds that are not healthy until they have a Ready condition. */
 const reportsReady: Rule = object => {
   const general = reportsStatus(object)
-  return general.state === 'healthy' && conditionOf(object, 'Ready').status === '' ? waiting : general
+  return general.state === 'healthy' && conditionOf(object, 'Ready').status === ''
+    ? waitingForStatus
+    : general
 }
 
 /** For kinds that run to completion. */
-const run: Rule = object =>
+const runsToCompletion: Rule = object =>
   textAt(object, 'status', 'phase') === 'Running' ? health('progressing', 'Running') : reportsStatus(object)
 
 const argoStates: ReadonlyMap<string, HealthState> = new Map([
@@ -35,15 +37,15 @@ function argoApplication(application: unknown): Health {
   const error = listAt(application, 'status', 'conditions').find(condition =>
     textAt(condition, 'type').endsWith('Error'),
   )
-  if (error !== undefined) return explained(health('degraded', textAt(error, 'type')), error)
+  if (error !== undefined) return withDetails(health('degraded', textAt(error, 'type')), error)
   const operation = at(application, 'status', 'operationState')
   const isSynced = textAt(application, 'status', 'sync', 'status') === 'Synced'
   if (!isSynced && /^(Failed|Error)$/.test(textAt(operation, 'phase')))
-    return explained(health('degraded', 'SyncFailed'), operation)
+    return withDetails(health('degraded', 'SyncFailed'), operation)
   const reported = at(application, 'status', 'health')
-  const word = textAt(reported, 'status')
-  if (word === '') return waiting
-  return explained(health(argoStates.get(word) ?? 'unknown', word), reported)
+  const status = textAt(reported, 'status')
+  if (status === '') return waitingForStatus
+  return withDetails(health(argoStates.get(status) ?? 'unknown', status), reported)
 }
 
 function argoRollout(rollout: unknown): Health {
@@ -59,7 +61,7 @@ function flux(object: unknown): Health {
   const general = reportsStatus(object)
   const { status, reason, source } = conditionOf(object, 'Ready')
   return general.state !== 'suspended' && status === 'False' && reason !== 'Progressing'
-    ? explained(health('degraded', reason || 'Not Ready'), source)
+    ? withDetails(health('degraded', reason || 'Not Ready'), source)
     : general
 }
 
@@ -100,10 +102,10 @@ function policyReport(report: unknown): Health {
   const failed = count('fail') + count('error')
   if (failed === 0) return count('pass') > 0 ? health('healthy', `${count('pass')} passed`) : health(null)
   const first = listAt(report, 'results').find(result => /^(fail|error)$/.test(textAt(result, 'result')))
-  return explained(health('degraded', `${failed} failed`), first)
+  return withDetails(health('degraded', `${failed} failed`), first)
 }
 
-const each = (rule: Rule, group: string, kinds: string): (readonly [string, Rule])[] =>
+const rulesForKinds = (rule: Rule, group: string, kinds: string): (readonly [string, Rule])[] =>
   kinds.split(' ').map(kind => [`${group}/${kind}`, rule])
 
 /** Keyed by `group/Kind`, by `group`, or by `*.suffix` for all groups with that suffix. */
@@ -111,18 +113,18 @@ const overrides: ReadonlyMap<string, Rule> = new Map([
   ['argoproj.io/Application', argoApplication],
   ['argoproj.io/ApplicationSet', reportsStatus],
   ['argoproj.io/Rollout', argoRollout],
-  ...each(run, 'argoproj.io', 'Workflow AnalysisRun Experiment'),
+  ...rulesForKinds(runsToCompletion, 'argoproj.io', 'Workflow AnalysisRun Experiment'),
   ['promoter.argoproj.io', reportsReady],
   ...['source', 'kustomize', 'helm', 'image'].map(name => [`${name}.toolkit.fluxcd.io`, flux] as const),
   ['cert-manager.io', reportsReady],
   ['certmanager.k8s.io', reportsStatus],
-  ...each(
+  ...rulesForKinds(
     reportsStatus,
     'gateway.networking.k8s.io',
     'GatewayClass Gateway HTTPRoute GRPCRoute TLSRoute TCPRoute UDPRoute BackendTLSPolicy',
   ),
   ['cluster.x-k8s.io', clusterApi],
-  ...each(reportsStatus, 'pkg.crossplane.io', 'Provider Configuration Function'),
+  ...rulesForKinds(reportsStatus, 'pkg.crossplane.io', 'Provider Configuration Function'),
   ['*.crossplane.io', crossplane],
   ['*.upbound.io', crossplane],
   ['external-secrets.io', reportsStatus],
@@ -134,17 +136,21 @@ const overrides: ReadonlyMap<string, Rule> = new Map([
   ['rabbitmq.com', reportsStatus],
   ['karpenter.sh', reportsReady],
   ['serving.knative.dev', reportsReady],
-  ...each(reportsStatus, 'keda.sh', 'ScaledObject ScaledJob'),
-  ...each(reportsStatus, 'kafka.strimzi.io', 'Kafka KafkaConnect KafkaConnector KafkaTopic KafkaUser'),
-  ...each(reportsStatus, 'kubevirt.io', 'VirtualMachine VirtualMachineInstance'),
-  ...each(reportsStatus, 'kyverno.io', 'Policy ClusterPolicy'),
-  ...each(reportsStatus, 'monitoring.coreos.com', 'Prometheus Alertmanager'),
-  ...each(volumeSnapshot, 'snapshot.storage.k8s.io', 'VolumeSnapshot VolumeSnapshotContent'),
+  ...rulesForKinds(reportsStatus, 'keda.sh', 'ScaledObject ScaledJob'),
+  ...rulesForKinds(
+    reportsStatus,
+    'kafka.strimzi.io',
+    'Kafka KafkaConnect KafkaConnector KafkaTopic KafkaUser',
+  ),
+  ...rulesForKinds(reportsStatus, 'kubevirt.io', 'VirtualMachine VirtualMachineInstance'),
+  ...rulesForKinds(reportsStatus, 'kyverno.io', 'Policy ClusterPolicy'),
+  ...rulesForKinds(reportsStatus, 'monitoring.coreos.com', 'Prometheus Alertmanager'),
+  ...rulesForKinds(volumeSnapshot, 'snapshot.storage.k8s.io', 'VolumeSnapshot VolumeSnapshotContent'),
   ['wgpolicyk8s.io', policyReport],
   ['openreports.io', policyReport],
 ])
 
-export function overrideFor({ group, kind }: KindName): Rule | undefined {
+export function findHealthOverride({ group, kind }: KindName): Rule | undefined {
   let rule = overrides.get(`${group}/${kind}`) ?? overrides.get(group)
   for (let dot = group.indexOf('.'); rule === undefined && dot >= 0; dot = group.indexOf('.', dot + 1))
     rule = overrides.get(`*${group.slice(dot)}`)

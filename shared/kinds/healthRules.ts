@@ -12,7 +12,7 @@ export function health(state: HealthState | null, reason = '', ready = ''): Heal
 }
 
 /** Adds the message and the time of a condition or a similar object. `fallback` can supply the message. */
-export function explained(base: Health, source: unknown, fallback?: unknown): Health {
+export function withDetails(base: Health, source: unknown, fallback?: unknown): Health {
   if (base.state === 'healthy' || base.state === null) return base
   const message = textAt(source, 'message') || textAt(fallback, 'message')
   const since = timeAt(source, 'lastTransitionTime') || timeAt(source, 'lastUpdateTime')
@@ -35,7 +35,7 @@ export function conditionOf(
   object: unknown,
   type: string,
 ): { readonly status: string; readonly reason: string; readonly source: unknown } {
-  const source = listAt(object, 'status', 'conditions').find(each => textAt(each, 'type') === type)
+  const source = listAt(object, 'status', 'conditions').find(condition => textAt(condition, 'type') === type)
   return { status: source === undefined ? '' : statusOf(source), reason: textAt(source, 'reason'), source }
 }
 
@@ -78,7 +78,7 @@ function withRollout(object: KubeObject, base: Health, updated: number, desired:
 function replicaFailure(object: KubeObject, { ready }: Health): Health | undefined {
   const { status, reason, source } = conditionOf(object, 'ReplicaFailure')
   if (status !== 'True') return undefined
-  return explained(health('degraded', reason || 'ReplicaFailure', ready), source)
+  return withDetails(health('degraded', reason || 'ReplicaFailure', ready), source)
 }
 
 export function deploymentHealth(object: KubeObject): Health {
@@ -88,8 +88,8 @@ export function deploymentHealth(object: KubeObject): Health {
   if (failure !== undefined) return failure
   const progress = conditionOf(object, 'Progressing')
   if (progress.status === 'False')
-    return explained(health('degraded', progress.reason || 'Stalled', base.ready), progress.source)
-  if (base.state === 'degraded') return explained(base, conditionOf(object, 'Available').source)
+    return withDetails(health('degraded', progress.reason || 'Stalled', base.ready), progress.source)
+  if (base.state === 'degraded') return withDetails(base, conditionOf(object, 'Available').source)
   if (at(object, 'spec', 'paused') === true) return health('suspended', 'Paused', base.ready)
   return withRollout(object, base, count(object, 'updatedReplicas'), desired)
 }
@@ -118,7 +118,7 @@ export function podHealth(pod: KubeObject): Health {
   const { status, ready, readinessGates } = summarizePod(pod)
   const scheduled = conditionOf(pod, 'PodScheduled')
   if (status === 'Pending' && scheduled.status === 'False')
-    return explained(health('progressing', scheduled.reason || status), scheduled.source)
+    return withDetails(health('progressing', scheduled.reason || status), scheduled.source)
   const base = podStatusHealth(status, ready, readinessGates, textAt(pod, 'status', 'phase'))
   if (base.state === 'healthy') return base
   const waiting = [
@@ -129,7 +129,7 @@ export function podHealth(pod: KubeObject): Health {
     .find(message => message !== '')
   const condition = conditionOf(pod, 'Ready').source
   const message = waiting ?? (textAt(pod, 'status', 'message') || textAt(condition, 'message'))
-  return explained(base, { message, lastTransitionTime: at(condition, 'lastTransitionTime') })
+  return withDetails(base, { message, lastTransitionTime: at(condition, 'lastTransitionTime') })
 }
 
 export function podRowHealth(cell: CellText, finalPhase = ''): Health {
@@ -142,10 +142,10 @@ function podStatusHealth(status: string, ready: string, readinessGates: string, 
   if (phase === 'Succeeded' || status === 'Succeeded') return health('healthy', 'Completed')
   if (phase === 'Failed') return health('degraded', status === 'Completed' ? phase : status)
   if (status === 'Running') {
-    const [have, want] = ready.split('/')
-    const [open, gates = open] = readinessGates.split('/')
-    if (have !== want) return health('progressing', '', ready)
-    return open === gates
+    const [readyCount, totalCount] = ready.split('/')
+    const [passedReadinessGates, totalReadinessGates = passedReadinessGates] = readinessGates.split('/')
+    if (readyCount !== totalCount) return health('progressing', '', ready)
+    return passedReadinessGates === totalReadinessGates
       ? health('healthy', '', ready)
       : health('progressing', 'ReadinessGatesNotReady', ready)
   }
@@ -176,7 +176,7 @@ function jobStatusHealth(status: string, failureReason = ''): Health {
 export function jobHealth(job: KubeObject): Health {
   if (at(job, 'status') === undefined) return health('progressing', noStatus.reason)
   const { reason, source } = conditionOf(job, 'Failed')
-  return explained(jobStatusHealth(jobStatus(job), reason), source)
+  return withDetails(jobStatusHealth(jobStatus(job), reason), source)
 }
 
 export function jobRowHealth(cell: CellText): Health {

@@ -1,7 +1,7 @@
 /** Classifies phases, reasons and condition types by keyword, independent of kind or group. */
 
 /** `absent` is the negation of a good word, as in `NotReady`. It is weaker than `failure`. */
-export type WordClass = 'failure' | 'paused' | 'activity' | 'absent' | 'good' | 'unknown'
+export type KeywordClass = 'failure' | 'paused' | 'activity' | 'absent' | 'good' | 'unknown'
 
 /**
  * What a condition type means when its status is True. A `summary` condition describes the whole
@@ -9,45 +9,45 @@ export type WordClass = 'failure' | 'paused' | 'activity' | 'absent' | 'good' | 
  */
 export type Polarity = 'summary' | 'positive' | 'negative' | 'unready' | 'activity' | 'paused'
 
-const wordSet = (words: string): ReadonlySet<string> => new Set(words.trim().split(/\s+/))
+const keywordSet = (words: string): ReadonlySet<string> => new Set(words.trim().split(/\s+/))
 
-const failureWords = wordSet(`
+const failureKeywords = keywordSet(`
   fail failed failing failure failures error errors errored err fatal degraded unhealthy invalid stalled stuck
   broken crash crashed backoff denied rejected refused forbidden unauthorized aborted exceeded timeout timedout
   expired lost unreachable unschedulable unsupported unable cannot misconfigured conflict conflicted corrupt
   corrupted dangling orphan orphaned pressure noncompliant violation violated critical terminal faulted red
   canceled cancelled`)
-const pausedWords = wordSet('paused suspended stopped hibernated hibernating halted disabled')
-const activityWords = wordSet(`
+const pausedKeywords = keywordSet('paused suspended stopped hibernated hibernating halted disabled')
+const activityKeywords = keywordSet(`
   pending progressing progress inprogress reconciling creating updating upgrading installing initializing
   initialising provisioning starting restarting stopping pausing resuming deploying deleting terminating
   scaling rolling waiting awaiting scheduled queued processing preparing building configuring applying syncing issuing
   migrating restoring recovering resizing scheduling submitted importing cloning uploading downloading
   promoting finalizing finalising draining modifying retrying bootstrapping launching connecting executing
   being yellow`)
-const goodWords = wordSet(`
+const goodKeywords = keywordSet(`
   ready healthy available running active succeeded success successful successfully complete completed done
   finished ok green valid bound established deployed installed provisioned created synced synchronized
   reconciled applied accepted admitted programmed resolved initialized initialised configured connected
   online exists compliant passed issued approved registered serving stable uptodate`)
-const absentWords = wordSet('unavailable unready missing offline down disconnected warning partially')
-const unknownWords = wordSet('unknown inconclusive')
-const negations = wordSet('no not non without')
+const absentKeywords = keywordSet('unavailable unready missing offline down disconnected warning partially')
+const unknownKeywords = keywordSet('unknown inconclusive')
+const negations = keywordSet('no not non without')
 
 /** Condition types that end in one of these words are often False on a healthy object. */
-const optionalWords = wordSet('active running stable')
-const summaryTypes = wordSet('Ready Available Healthy Succeeded Successful')
+const optionalKeywords = keywordSet('active running stable')
+const summaryTypes = keywordSet('Ready Available Healthy Succeeded Successful')
 
 const maxTextLength = 200
 const maxCacheSize = 5000
 
 /** Large watches repeat the same few strings, so results are cached. */
-function cached<Result>(compute: (text: string) => Result | null): (text: string) => Result | null {
+function memoize<Result>(compute: (text: string) => Result | null): (text: string) => Result | null {
   const results = new Map<string, Result | null>()
   return text => {
     if (text === '' || text.length > maxTextLength) return null
-    const known = results.get(text)
-    if (known !== undefined) return known
+    const hit = results.get(text)
+    if (hit !== undefined) return hit
     if (results.size >= maxCacheSize) results.clear()
     const result = compute(text)
     results.set(text, result)
@@ -56,7 +56,7 @@ function cached<Result>(compute: (text: string) => Result | null): (text: string
 }
 
 /** Splits `CamelCase`, `SNAKE_CASE` and sentences into lowercase words. */
-function wordsOf(text: string): readonly string[] {
+function tokenize(text: string): readonly string[] {
   return text
     .replace(/([a-z0-9])([A-Z])|([A-Z])([A-Z][a-z])/g, '$1$3 $2$4')
     .toLowerCase()
@@ -66,35 +66,35 @@ function wordsOf(text: string): readonly string[] {
 }
 
 /** Classifies a phase or a reason. Null if none of its words is known. */
-export const classifyWords: (text: string) => WordClass | null = cached(text => {
-  const words = wordsOf(text)
+export const classifyText: (text: string) => KeywordClass | null = memoize(text => {
+  const words = tokenize(text)
   const negation = words.findIndex(word => negations.has(word))
   const affirmed = negation < 0 ? words : words.slice(0, negation)
   const negated = words.slice(affirmed.length)
-  if (affirmed.some(word => failureWords.has(word))) return 'failure'
-  if (affirmed.some(word => pausedWords.has(word))) return 'paused'
-  if (words.join() === 'new' || affirmed.some(word => activityWords.has(word))) return 'activity'
+  if (affirmed.some(word => failureKeywords.has(word))) return 'failure'
+  if (affirmed.some(word => pausedKeywords.has(word))) return 'paused'
+  if (words.join() === 'new' || affirmed.some(word => activityKeywords.has(word))) return 'activity'
   if (negated.some(word => /^(yet|started|complete|completed|finished|reconciled)$/.test(word)))
     return 'activity'
-  if (negated.some(word => goodWords.has(word) || word === 'found')) return 'absent'
-  if (affirmed.some(word => absentWords.has(word))) return 'absent'
-  if (affirmed.some(word => unknownWords.has(word))) return 'unknown'
-  return negation < 0 && words.some(word => goodWords.has(word)) ? 'good' : null
+  if (negated.some(word => goodKeywords.has(word) || word === 'found')) return 'absent'
+  if (affirmed.some(word => absentKeywords.has(word))) return 'absent'
+  if (affirmed.some(word => unknownKeywords.has(word))) return 'unknown'
+  return negation < 0 && words.some(word => goodKeywords.has(word)) ? 'good' : null
 })
 
 /** Null if the name does not show whether the condition should be True or False. */
-export const polarityOf: (type: string) => Polarity | null = cached(type => {
+export const polarityOf: (type: string) => Polarity | null = memoize(type => {
   if (summaryTypes.has(type)) return 'summary'
   // Drops a prefix such as `example.com/`.
   const name = type.slice(type.lastIndexOf('/') + 1)
-  const words = wordsOf(name)
+  const words = tokenize(name)
   const last = words.at(-1) ?? ''
   const isNegated = words.some(word => negations.has(word))
-  if (isNegated && failureWords.has(last)) return 'positive'
+  if (isNegated && failureKeywords.has(last)) return 'positive'
   if (last === 'warning') return null
-  if (!isNegated && words[0] !== 'partially' && (goodWords.has(last) || last === 'scheduled'))
-    return optionalWords.has(last) ? null : 'positive'
-  switch (classifyWords(name)) {
+  if (!isNegated && words[0] !== 'partially' && (goodKeywords.has(last) || last === 'scheduled'))
+    return optionalKeywords.has(last) ? null : 'positive'
+  switch (classifyText(name)) {
     case 'failure':
       return 'negative'
     case 'absent':
@@ -104,7 +104,7 @@ export const polarityOf: (type: string) => Polarity | null = cached(type => {
     case 'paused':
       return last === 'disabled' ? null : 'paused'
     case 'good':
-      return optionalWords.has(last) || optionalWords.has(words[0] ?? '') ? null : 'positive'
+      return optionalKeywords.has(last) || optionalKeywords.has(words[0] ?? '') ? null : 'positive'
     default:
       return null
   }

@@ -3,7 +3,7 @@
  * objects, actions, navigation groups and starter manifests.
  */
 export * from './admission.ts'
-export { applicationGroupId, applicationOf } from './applications.ts'
+export { applicationGroupId, detectApplication } from './applications.ts'
 export { bindingParameters, webhookKinds } from './configuration.ts'
 export type * from './graphTypes.ts'
 export * from './health.ts'
@@ -23,7 +23,7 @@ export {
 export { type ManagedBy, managedBy } from './managedBy.ts'
 export { routeBackends, routeKinds } from './network.ts'
 export { finalizersOf, mainOwner, ownersOf } from './owners.ts'
-export { isPortNumber, podPorts, portBehind, portOfPod, portOfService } from './podPorts.ts'
+export { findServicePort, isPortNumber, podPorts, resolvePodPort, resolveTargetPort } from './podPorts.ts'
 export { inapplicableToPod, summarizePod } from './podStatus.ts'
 export * from './types.ts'
 export { podSelectorKinds, workloadKinds } from './workloads.ts'

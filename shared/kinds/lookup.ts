@@ -3,8 +3,8 @@ import {
   isMapping,
   type KubeObject,
   type LabelSelector,
-  labelSelectorOf,
   textsAt,
+  toLabelSelector,
 } from '#shared/kube/index.ts'
 import type { EdgeType } from './graphTypes.ts'
 
@@ -79,7 +79,7 @@ export function kindsIn(group: string, ...names: readonly string[]): readonly Ki
 }
 
 /** Returns an empty array if the name or kind is empty. */
-export function named(
+export function referenceByName(
   relation: Relation,
   kind: KindName,
   namespace: string,
@@ -112,10 +112,10 @@ export function mapSelector(object: unknown, ...path: readonly string[]): LabelS
 
 /** Returns null if the selector is absent or invalid. An empty selector matches everything. */
 export function selectorAt(object: unknown, ...path: readonly string[]): LabelSelector | null {
-  const found = at(object, ...path)
-  if (!isMapping(found)) return null
-  const { matchLabels, matchExpressions } = found
-  const parsed = labelSelectorOf({
+  const value = at(object, ...path)
+  if (!isMapping(value)) return null
+  const { matchLabels, matchExpressions } = value
+  const parsed = toLabelSelector({
     ...(isMapping(matchLabels) ? { matchLabels: textsAt(matchLabels) ?? {} } : {}),
     ...(Array.isArray(matchExpressions)
       ? { matchExpressions: matchExpressions.filter(isMapping) as never }

@@ -1,5 +1,13 @@
 import { at, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
-import { kinds, kindsIn, mapSelector, named, namespaceOf, type Reference, selectedPods } from './lookup.ts'
+import {
+  kinds,
+  kindsIn,
+  mapSelector,
+  namespaceOf,
+  type Reference,
+  referenceByName,
+  selectedPods,
+} from './lookup.ts'
 
 const gatewayGroup = 'gateway.networking.k8s.io'
 const ingressClass = { group: 'networking.k8s.io', kind: 'IngressClass' }
@@ -29,12 +37,12 @@ export function ingressReferences(ingress: KubeObject): readonly Reference[] {
     ...routeBackends(ingress)
       // The AWS Load Balancer Controller uses this port name for actions that have no Service.
       .filter(backend => textAt(backend, 'port', 'name') !== 'use-annotation')
-      .flatMap(backend => named('routes to', kinds.service, namespace, textAt(backend, 'name'))),
+      .flatMap(backend => referenceByName('routes to', kinds.service, namespace, textAt(backend, 'name'))),
     ...listAt(ingress, 'spec', 'tls').flatMap(tls =>
-      named('uses TLS Secret', kinds.secret, namespace, textAt(tls, 'secretName')),
+      referenceByName('uses TLS Secret', kinds.secret, namespace, textAt(tls, 'secretName')),
     ),
     // Some controllers accept a class name without an IngressClass.
-    ...named('uses class', ingressClass, '', textAt(ingress, 'spec', 'ingressClassName'), true),
+    ...referenceByName('uses class', ingressClass, '', textAt(ingress, 'spec', 'ingressClassName'), true),
   ]
 }
 
@@ -48,7 +56,12 @@ function gatewayReference(
   const kind = textAt(target, 'kind') || defaults.kind
   const group = textAt(target, 'group') || (kind === 'Service' ? '' : defaults.group)
   const namespace = textAt(target, 'namespace') || namespaceOf(from)
-  return named(relation, { group: group === 'core' ? '' : group, kind }, namespace, textAt(target, 'name'))
+  return referenceByName(
+    relation,
+    { group: group === 'core' ? '' : group, kind },
+    namespace,
+    textAt(target, 'name'),
+  )
 }
 
 export function routeReferences(route: KubeObject): readonly Reference[] {
@@ -63,7 +76,7 @@ export function routeReferences(route: KubeObject): readonly Reference[] {
 export function gatewayReferences(gateway: KubeObject): readonly Reference[] {
   const gatewayClass = { group: gatewayGroup, kind: 'GatewayClass' }
   return [
-    ...named('uses class', gatewayClass, '', textAt(gateway, 'spec', 'gatewayClassName')),
+    ...referenceByName('uses class', gatewayClass, '', textAt(gateway, 'spec', 'gatewayClassName')),
     ...listAt(gateway, 'spec', 'listeners')
       .flatMap(listener => listAt(listener, 'tls', 'certificateRefs'))
       .flatMap(certificate => gatewayReference('uses TLS Secret', gateway, certificate, kinds.secret)),

@@ -38,6 +38,8 @@ export function mainOwner(object: KubeObject): Owner | null {
 
 /** An object's finalizers, including `spec.finalizers` of a Namespace. */
 export function finalizersOf(object: unknown): readonly string[] {
-  const own = textAt(object, 'kind') === 'Namespace' ? listAt(object, 'spec', 'finalizers') : []
-  return [...listAt(object, 'metadata', 'finalizers'), ...own].filter(name => typeof name === 'string')
+  const specFinalizers = textAt(object, 'kind') === 'Namespace' ? listAt(object, 'spec', 'finalizers') : []
+  return [...listAt(object, 'metadata', 'finalizers'), ...specFinalizers].filter(
+    name => typeof name === 'string',
+  )
 }

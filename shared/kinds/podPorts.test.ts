@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { isPortNumber, podPorts, portOfPod } from './podPorts.ts'
+import { isPortNumber, podPorts, resolvePodPort } from './podPorts.ts'
 
 const spec = {
   containers: [
@@ -25,7 +25,7 @@ it.each([
   ['9229', 9229],
   ['dns', null],
   ['other', null],
-])('resolves pod port %s to %s', (asked, expected) => expect(portOfPod(spec, asked)).toBe(expected))
+])('resolves pod port %s to %s', (port, expected) => expect(resolvePodPort(spec, port)).toBe(expected))
 
 it.each([
   ['1', true],

@@ -26,28 +26,30 @@ export function podPorts(spec: unknown): readonly PodPort[] {
 }
 
 /** Resolves a port name or number. Returns null if no TCP port has that name. */
-export function portOfPod(spec: unknown, asked: string): number | null {
-  if (isPortNumber(asked)) return Number(asked)
-  return podPorts(spec).find(({ name, protocol }) => name === asked && protocol === 'TCP')?.number ?? null
+export function resolvePodPort(spec: unknown, nameOrNumber: string): number | null {
+  if (isPortNumber(nameOrNumber)) return Number(nameOrNumber)
+  return (
+    podPorts(spec).find(({ name, protocol }) => name === nameOrNumber && protocol === 'TCP')?.number ?? null
+  )
 }
 
-export function portOfService(service: KubeObject, asked: string): unknown {
+export function findServicePort(service: KubeObject, nameOrNumber: string): unknown {
   const ports = listAt(service, 'spec', 'ports')
-  const byNumber = (port: unknown): boolean => String(numberAt(port, 'port')) === asked
-  const byName = (port: unknown): boolean => textAt(port, 'name') === asked
-  return ports.find(isPortNumber(asked) ? byNumber : byName) ?? null
+  const byNumber = (port: unknown): boolean => String(numberAt(port, 'port')) === nameOrNumber
+  const byName = (port: unknown): boolean => textAt(port, 'name') === nameOrNumber
+  return ports.find(isPortNumber(nameOrNumber) ? byNumber : byName) ?? null
 }
 
 /**
  * Resolves a Service port's `targetPort` in a pod, or null if the pod has no such named port. A headless
  * Service ignores `targetPort`. See kubectl's pkg/util/service_port.go.
  */
-export function portBehind(service: KubeObject, port: unknown, podSpec: unknown): number | null {
-  const own = numberAt(port, 'port')
+export function resolveTargetPort(service: KubeObject, port: unknown, podSpec: unknown): number | null {
+  const servicePort = numberAt(port, 'port')
   const target = at(port, 'targetPort')
-  if (textAt(service, 'spec', 'clusterIP') === 'None') return own
-  if (typeof target === 'string' && target !== '') return portOfPod(podSpec, target)
-  return typeof target === 'number' && target !== 0 ? target : own
+  if (textAt(service, 'spec', 'clusterIP') === 'None') return servicePort
+  if (typeof target === 'string' && target !== '') return resolvePodPort(podSpec, target)
+  return typeof target === 'number' && target !== 0 ? target : servicePort
 }
 
 /** Port names always contain a letter, so they never match. */

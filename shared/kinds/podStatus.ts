@@ -70,7 +70,7 @@ function addInitContainers(pod: KubeObject, sidecars: ReadonlySet<string>, summa
       continue
     }
     const waiting = textAt(status, 'state', 'waiting', 'reason')
-    if (terminated !== undefined) summary.reason = `Init:${endReason(terminated)}`
+    if (terminated !== undefined) summary.reason = `Init:${terminationReason(terminated)}`
     else if (waiting !== '' && waiting !== 'PodInitializing') summary.reason = `Init:${waiting}`
     else summary.reason = `Init:${index}/${total}`
     return true
@@ -89,9 +89,9 @@ function addContainers(pod: KubeObject, sidecars: ReadonlySet<string>, summary: 
     addRestarts(summary, status)
     const waiting = textAt(status, 'state', 'waiting', 'reason')
     const terminated = at(status, 'state', 'terminated')
-    if (numberAt(terminated, 'exitCode')) errorReason = endReason(terminated)
+    if (numberAt(terminated, 'exitCode')) errorReason = terminationReason(terminated)
     if (waiting !== '') summary.reason = waiting
-    else if (terminated !== undefined) summary.reason = endReason(terminated)
+    else if (terminated !== undefined) summary.reason = terminationReason(terminated)
     else if (at(status, 'ready') === true && at(status, 'state', 'running') !== undefined) {
       isAnyRunning = true
       summary.ready++
@@ -102,10 +102,10 @@ function addContainers(pod: KubeObject, sidecars: ReadonlySet<string>, summary: 
   else summary.reason = errorReason || 'Completed'
 }
 
-function endReason(terminated: unknown): string {
+function terminationReason(terminated: unknown): string {
   const signal = numberAt(terminated, 'signal') ?? 0
-  const unnamed = signal === 0 ? `ExitCode:${numberAt(terminated, 'exitCode') ?? 0}` : `Signal:${signal}`
-  return textAt(terminated, 'reason') || unnamed
+  const fallback = signal === 0 ? `ExitCode:${numberAt(terminated, 'exitCode') ?? 0}` : `Signal:${signal}`
+  return textAt(terminated, 'reason') || fallback
 }
 
 function statusOf(pod: KubeObject, reason: string): string {
@@ -118,8 +118,8 @@ function statusOf(pod: KubeObject, reason: string): string {
 function readinessGates(pod: KubeObject): string {
   const gates = listAt(pod, 'spec', 'readinessGates')
   if (gates.length === 0) return '<none>'
-  const open = gates.filter(gate => hasCondition(pod, textAt(gate, 'conditionType')))
-  return `${open.length}/${gates.length}`
+  const passed = gates.filter(gate => hasCondition(pod, textAt(gate, 'conditionType')))
+  return `${passed.length}/${gates.length}`
 }
 
 /** The actions that a Pod does not support, given its STATUS column. */

@@ -1,7 +1,7 @@
 /** Registry entries for Kyverno and Gatekeeper. Generated native policies are found by their owner references. */
 import { at, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
-import { explained, health } from './healthRules.ts'
-import { kindsIn, named, namespaceOf, type Reference } from './lookup.ts'
+import { health, withDetails } from './healthRules.ts'
+import { kindsIn, namespaceOf, type Reference, referenceByName } from './lookup.ts'
 import type { Health, KindEntry } from './types.ts'
 
 export const constraintGroup = 'constraints.gatekeeper.sh'
@@ -17,10 +17,10 @@ function kyvernoHealth(policy: KubeObject): Health {
   const status = at(policy, 'status', 'conditionStatus')
   const ready = at(status, 'ready')
   if (ready === undefined) return health(null)
-  const failed = listAt(status, 'conditions').find(each => textAt(each, 'status') === 'False')
+  const failed = listAt(status, 'conditions').find(condition => textAt(condition, 'status') === 'False')
   return ready === true
     ? health('healthy', 'Ready')
-    : explained(health('degraded', 'NotReady'), failed, status)
+    : withDetails(health('degraded', 'NotReady'), failed, status)
 }
 
 function gatekeeperHealth(object: KubeObject): Health {
@@ -28,13 +28,13 @@ function gatekeeperHealth(object: KubeObject): Health {
   const [error] = pods.flatMap(pod => listAt(pod, 'errors'))
   const created = at(object, 'status', 'created')
   if (error !== undefined || created === false || pods.some(pod => at(pod, 'enforced') === false))
-    return explained(health('degraded', 'NotReady'), error)
+    return withDetails(health('degraded', 'NotReady'), error)
   return created === true || pods.length > 0 ? health('healthy', 'Ready') : health(null)
 }
 
 function exceptionReferences(exception: KubeObject): readonly Reference[] {
   return listAt(exception, 'spec', 'policyRefs').flatMap(entry =>
-    named(
+    referenceByName(
       'exempts from',
       { group: celGroup, kind: textAt(entry, 'kind') },
       namespaceOf(exception),
@@ -47,7 +47,7 @@ function exceptionReferences(exception: KubeObject): readonly Reference[] {
 function legacyExceptionReferences(exception: KubeObject): readonly Reference[] {
   return listAt(exception, 'spec', 'exceptions').flatMap(entry => {
     const [name = '', namespace = ''] = textAt(entry, 'policyName').split('/').reverse()
-    return named(
+    return referenceByName(
       'exempts from',
       { group: 'kyverno.io', kind: namespace === '' ? 'ClusterPolicy' : 'Policy' },
       namespace,
@@ -61,7 +61,7 @@ function legacyExceptionReferences(exception: KubeObject): readonly Reference[] 
 export const constraintEntry: KindEntry = {
   health: gatekeeperHealth,
   references: ({ kind }) =>
-    named(
+    referenceByName(
       'binds',
       { group: 'templates.gatekeeper.sh', kind: 'ConstraintTemplate' },
       '',

@@ -3,7 +3,7 @@ import { bindingReferences, roleBindingKinds } from './access.ts'
 import { argoReferences, fluxReferences } from './applications.ts'
 import {
   apiServiceReferences,
-  definitionReferences,
+  crdReferences,
   policyBindingReferences,
   webhookKinds,
   webhookReferences,
@@ -12,11 +12,11 @@ import {
   apiServiceHealth,
   attachmentHealth,
   autoscalerHealth,
-  budgetHealth,
-  definitionHealth,
+  crdHealth,
   flowSchemaHealth,
   nodeHealth,
   nodeProblems,
+  pdbHealth,
   phaseHealth,
   resourceClaimHealth,
   serviceHealth,
@@ -26,7 +26,6 @@ import {
 import {
   daemonSetHealth,
   deploymentHealth,
-  explained,
   jobHealth,
   jobRowHealth,
   podHealth,
@@ -34,6 +33,7 @@ import {
   replicaSetHealth,
   statefulSetHealth,
   suspendHealth,
+  withDetails,
 } from './healthRules.ts'
 import { kinds, kindsIn, selectedPods, selectorAt } from './lookup.ts'
 import {
@@ -82,8 +82,8 @@ const replicaSet: KindEntry = {
   fieldSelectors: { 'status.replicas': ['0'] },
   conditions: { negative: ['ReplicaFailure'] },
 }
-const phased: KindEntry = {
-  health: object => explained(phaseHealth(textAt(object, 'status', 'phase')), at(object, 'status')),
+const phaseBasedEntry: KindEntry = {
+  health: object => withDetails(phaseHealth(textAt(object, 'status', 'phase')), at(object, 'status')),
   rowHealth: cell => phaseHealth(cell('status')),
 }
 const revision = { group: 'apps', kind: 'ControllerRevision' }
@@ -187,8 +187,8 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   },
   'policy/PodDisruptionBudget': {
     navGroup: 'Workloads',
-    health: budgetHealth,
-    references: budget => selectedPods(budget, selectorAt(budget, 'spec', 'selector')),
+    health: pdbHealth,
+    references: pdb => selectedPods(pdb, selectorAt(pdb, 'spec', 'selector')),
     starter: 'spec:\n  maxUnavailable: 1\n  selector:\n    matchLabels:\n      app: my-deployment',
   },
 
@@ -260,14 +260,14 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     navGroup: 'Storage',
     references: claimReferences,
     usedBy: workloadKinds,
-    ...phased,
+    ...phaseBasedEntry,
     starter: claimStarter,
   },
   '/PersistentVolume': {
     navGroup: 'Storage',
     references: volumeReferences,
     usedBy: [kinds.volumeClaim],
-    ...phased,
+    ...phaseBasedEntry,
   },
   'storage.k8s.io/StorageClass': {
     navGroup: 'Storage',
@@ -312,7 +312,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   },
   '/Namespace': {
     navGroup: 'Cluster',
-    ...phased,
+    ...phaseBasedEntry,
     conditions: {
       negative: [
         'NamespaceDeletionDiscoveryFailure',
@@ -340,8 +340,8 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   },
   'apiextensions.k8s.io/CustomResourceDefinition': {
     navGroup: 'Cluster',
-    health: definitionHealth,
-    references: definitionReferences,
+    health: crdHealth,
+    references: crdReferences,
     conditions: {
       positive: ['NamesAccepted', 'KubernetesAPIApprovalPolicyConformant'],
       negative: ['NonStructuralSchema', 'Terminating'],

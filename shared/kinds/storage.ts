@@ -1,15 +1,21 @@
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
-import { kinds, named, type Reference } from './lookup.ts'
+import { kinds, type Reference, referenceByName } from './lookup.ts'
 
 /** The volume of a bound PVC, or the StorageClass that an unbound one waits for. */
 export function claimReferences(claim: KubeObject): readonly Reference[] {
   const volume = textAt(claim, 'spec', 'volumeName')
   return volume === ''
-    ? named('uses class', kinds.storageClass, '', textAt(claim, 'spec', 'storageClassName'))
-    : named('bound to', kinds.volume, '', volume)
+    ? referenceByName('uses class', kinds.storageClass, '', textAt(claim, 'spec', 'storageClassName'))
+    : referenceByName('bound to', kinds.volume, '', volume)
 }
 
 /** A statically provisioned volume can name a class that does not exist. */
 export function volumeReferences(volume: KubeObject): readonly Reference[] {
-  return named('uses class', kinds.storageClass, '', textAt(volume, 'spec', 'storageClassName'), true)
+  return referenceByName(
+    'uses class',
+    kinds.storageClass,
+    '',
+    textAt(volume, 'spec', 'storageClassName'),
+    true,
+  )
 }

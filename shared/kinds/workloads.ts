@@ -1,5 +1,13 @@
 import { at, type KubeObject, listAt, parseApiVersion, textAt } from '#shared/kube/index.ts'
-import { type KindName, kinds, kindsIn, named, namespaceOf, type Reference, type Relation } from './lookup.ts'
+import {
+  type KindName,
+  kinds,
+  kindsIn,
+  namespaceOf,
+  type Reference,
+  type Relation,
+  referenceByName,
+} from './lookup.ts'
 
 /** The built-in kinds that have a Pod spec. */
 export const workloadKinds: readonly KindName[] = [
@@ -18,7 +26,7 @@ export const podSelectorKinds: readonly KindName[] = [
 /** The objects that a Pod spec references. */
 export function podReferences(object: KubeObject, spec: unknown): readonly Reference[] {
   const namespace = namespaceOf(object)
-  const found: Reference[] = []
+  const references: Reference[] = []
   const add = (
     relation: Relation,
     kind: KindName,
@@ -27,8 +35,8 @@ export function podReferences(object: KubeObject, spec: unknown): readonly Refer
     isOptional = false,
   ): void => {
     if (source !== undefined)
-      found.push(
-        ...named(
+      references.push(
+        ...referenceByName(
           relation,
           kind,
           namespace,
@@ -51,8 +59,8 @@ export function podReferences(object: KubeObject, spec: unknown): readonly Refer
   for (const claim of listAt(spec, 'resourceClaims'))
     add('claims', kinds.resourceClaim, claim, 'resourceClaimName')
   // A StatefulSet's claim template replaces the volume of the same name.
-  const replaced = listAt(object, 'spec', 'volumeClaimTemplates').map(each =>
-    textAt(each, 'metadata', 'name'),
+  const replaced = listAt(object, 'spec', 'volumeClaimTemplates').map(template =>
+    textAt(template, 'metadata', 'name'),
   )
   const containers = ['initContainers', 'containers', 'ephemeralContainers'].flatMap(key => listAt(spec, key))
   const mounts = containers.flatMap(container => listAt(container, 'volumeMounts'))
@@ -83,12 +91,17 @@ export function podReferences(object: KubeObject, spec: unknown): readonly Refer
       add('reads', kinds.secret, at(variable, 'valueFrom', 'secretKeyRef'))
     }
   }
-  return found
+  return references
 }
 
 /** The target of a HorizontalPodAutoscaler. */
 export function scaleTarget(object: KubeObject): readonly Reference[] {
   const target = at(object, 'spec', 'scaleTargetRef')
   const { group } = parseApiVersion(textAt(target, 'apiVersion'))
-  return named('scales', { group, kind: textAt(target, 'kind') }, namespaceOf(object), textAt(target, 'name'))
+  return referenceByName(
+    'scales',
+    { group, kind: textAt(target, 'kind') },
+    namespaceOf(object),
+    textAt(target, 'name'),
+  )
 }

@@ -68,10 +68,10 @@ export function timeAt(value: unknown, ...path: readonly string[]): number {
 
 /** A string map such as `metadata.labels`, or null. */
 export function textsAt(value: unknown, ...path: readonly string[]): Readonly<Record<string, string>> | null {
-  const found = at(value, ...path)
-  if (!isMapping(found)) return null
+  const map = at(value, ...path)
+  if (!isMapping(map)) return null
   return Object.fromEntries(
-    Object.entries(found).map(([name, text]) => [name, text === null ? '' : String(text)]),
+    Object.entries(map).map(([name, text]) => [name, text === null ? '' : String(text)]),
   )
 }
 
@@ -101,14 +101,14 @@ export function isSet(value: unknown, ...path: readonly string[]): boolean {
 }
 
 /** Deep equality of JSON values. The order of fields is ignored. */
-export function isEqual(one: unknown, other: unknown): boolean {
-  if (one === other) return true
-  if (Array.isArray(one) && Array.isArray(other))
-    return one.length === other.length && one.every((item, index) => isEqual(item, other[index]))
-  if (!isMapping(one) || !isMapping(other)) return false
-  const names = Object.keys(one)
+export function isEqual(a: unknown, b: unknown): boolean {
+  if (a === b) return true
+  if (Array.isArray(a) && Array.isArray(b))
+    return a.length === b.length && a.every((item, index) => isEqual(item, b[index]))
+  if (!isMapping(a) || !isMapping(b)) return false
+  const names = Object.keys(a)
   return (
-    names.length === Object.keys(other).length &&
-    names.every(name => Object.hasOwn(other, name) && isEqual(one[name], other[name]))
+    names.length === Object.keys(b).length &&
+    names.every(name => Object.hasOwn(b, name) && isEqual(a[name], b[name]))
   )
 }

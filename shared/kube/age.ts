@@ -13,17 +13,23 @@ export function formatAge(milliseconds: number): string {
   if (!Number.isFinite(milliseconds) || milliseconds <= -2 * second) return '<invalid>'
   const age = Math.max(0, milliseconds)
   if (age < 2 * minute) return `${Math.floor(age / second)}s`
-  if (age < 10 * minute) return twoUnits(age, minute, 'm', second, 's')
+  if (age < 10 * minute) return formatTwoUnits(age, minute, 'm', second, 's')
   if (age < 3 * hour) return `${Math.floor(age / minute)}m`
-  if (age < 8 * hour) return twoUnits(age, hour, 'h', minute, 'm')
+  if (age < 8 * hour) return formatTwoUnits(age, hour, 'h', minute, 'm')
   if (age < 2 * day) return `${Math.floor(age / hour)}h`
-  if (age < 8 * day) return twoUnits(age, day, 'd', hour, 'h')
+  if (age < 8 * day) return formatTwoUnits(age, day, 'd', hour, 'h')
   if (age < 2 * year) return `${Math.floor(age / day)}d`
-  if (age < 8 * year) return twoUnits(age, year, 'y', day, 'd')
+  if (age < 8 * year) return formatTwoUnits(age, year, 'y', day, 'd')
   return `${Math.floor(age / year)}y`
 }
 
-function twoUnits(age: number, large: number, largeName: string, small: number, smallName: string): string {
+function formatTwoUnits(
+  age: number,
+  large: number,
+  largeName: string,
+  small: number,
+  smallName: string,
+): string {
   const rest = Math.floor((age % large) / small)
   const whole = `${Math.floor(age / large)}${largeName}`
   return rest === 0 ? whole : `${whole}${rest}${smallName}`

@@ -1,4 +1,4 @@
-import { attempt, type ParsedSelector, Refusal } from './selectorSyntax.ts'
+import { type ParsedSelector, SelectorSyntaxError, tryParse } from './selectorSyntax.ts'
 
 export interface FieldRequirement {
   readonly field: string
@@ -13,24 +13,24 @@ export type FieldSelector = readonly FieldRequirement[]
  * `\=`. See k8s.io/apimachinery/pkg/fields/selector.go.
  */
 export function parseFieldSelector(text: string): ParsedSelector<FieldSelector> {
-  return attempt(() =>
+  return tryParse(() =>
     splitUnescaped(text)
       .filter(({ term }) => term !== '')
-      .map(({ term, at }) => readFieldTerm(term, at)),
+      .map(({ term, offset }) => readFieldTerm(term, offset)),
   )
 }
 
 /** @param getField returns a field's value, or `''` if absent, as the API server does */
-export function matchesFields(selector: FieldSelector, textOf: (field: string) => string): boolean {
-  return selector.every(({ field, negated, value }) => (textOf(field) === value) !== negated)
+export function matchesFields(selector: FieldSelector, getField: (field: string) => string): boolean {
+  return selector.every(({ field, negated, value }) => (getField(field) === value) !== negated)
 }
 
 /** Returns the value at a dotted path such as `status.phase` as a string, or `''` if absent. */
 export function fieldText(object: unknown, path: string): string {
   let value = object
-  for (const step of path.split('.')) {
-    if (typeof value !== 'object' || value === null || !Object.hasOwn(value, step)) return ''
-    value = (value as Readonly<Record<string, unknown>>)[step]
+  for (const segment of path.split('.')) {
+    if (typeof value !== 'object' || value === null || !Object.hasOwn(value, segment)) return ''
+    value = (value as Readonly<Record<string, unknown>>)[segment]
   }
   return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean'
     ? String(value)
@@ -39,7 +39,7 @@ export function fieldText(object: unknown, path: string): string {
 
 interface FieldTerm {
   readonly term: string
-  readonly at: number
+  readonly offset: number
 }
 
 function splitUnescaped(text: string): readonly FieldTerm[] {
@@ -48,34 +48,39 @@ function splitUnescaped(text: string): readonly FieldTerm[] {
   for (let index = 0; index < text.length; index++) {
     if (text[index] === '\\') index++
     else if (text[index] === ',') {
-      terms.push({ term: text.slice(start, index), at: start })
+      terms.push({ term: text.slice(start, index), offset: start })
       start = index + 1
     }
   }
-  terms.push({ term: text.slice(start), at: start })
+  terms.push({ term: text.slice(start), offset: start })
   return terms
 }
 
-function readFieldTerm(term: string, at: number): FieldRequirement {
+function readFieldTerm(term: string, offset: number): FieldRequirement {
   const match = /^([^=!]*)(!=|==|=)([\s\S]*)$/.exec(term)
-  if (match === null) throw new Refusal(`"${term}" is invalid: expected field=value or field!=value`, at)
+  if (match === null)
+    throw new SelectorSyntaxError(`"${term}" is invalid: expected field=value or field!=value`, offset)
   const [, field = '', operator = '', raw = ''] = match
-  if (field === '') throw new Refusal('a field name is missing', at)
-  return { field, negated: operator === '!=', value: unescapeField(raw, at + field.length + operator.length) }
+  if (field === '') throw new SelectorSyntaxError('a field name is missing', offset)
+  return {
+    field,
+    negated: operator === '!=',
+    value: unescapeField(raw, offset + field.length + operator.length),
+  }
 }
 
-function unescapeField(text: string, at: number): string {
+function unescapeField(text: string, offset: number): string {
   let value = ''
   for (let index = 0; index < text.length; index++) {
     const character = text[index]
-    if (character === '=') throw new Refusal('escape "=" in a value as "\\="', at + index)
+    if (character === '=') throw new SelectorSyntaxError('escape "=" in a value as "\\="', offset + index)
     if (character !== '\\') {
       value += character
       continue
     }
     const next = text[++index]
     if (next === undefined || !'\\,='.includes(next))
-      throw new Refusal('"\\" must be followed by "\\", "," or "="', at + index - 1)
+      throw new SelectorSyntaxError('"\\" must be followed by "\\", "," or "="', offset + index - 1)
     value += next
   }
   return value

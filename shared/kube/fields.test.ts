@@ -89,8 +89,8 @@ describe('ownership', () => {
     'x',
     [null, 3, { fieldsV1: 7 }, { fieldsV1: { 'k:{bad': {}, 'v:': {}, 'i:x': {}, x: {} } }],
   ])('tolerates malformed managedFields: %j', managedFields => {
-    const odd = { ...object, metadata: { name: 'x', managedFields } } as unknown as KubeObject
-    expect(ownersAt(readOwnership(odd), ['spec', 'ports', 0])).toEqual([])
-    expect(readOwnedFields(odd).flatMap(fields => fields.paths)).toEqual([])
+    const malformed = { ...object, metadata: { name: 'x', managedFields } } as unknown as KubeObject
+    expect(ownersAt(readOwnership(malformed), ['spec', 'ports', 0])).toEqual([])
+    expect(readOwnedFields(malformed).flatMap(fields => fields.paths)).toEqual([])
   })
 })

@@ -30,7 +30,7 @@ interface SetNode {
   readonly element: PathElement | null
   readonly owners: FieldOwner[]
   /** The subset of `owners` that also own all descendants. */
-  readonly wholeOwners: FieldOwner[]
+  readonly subtreeOwners: FieldOwner[]
   readonly children: Map<string, SetNode>
 }
 
@@ -39,14 +39,14 @@ export function readOwnedFields(object: KubeObject): readonly OwnedFields[] {
   return entriesOf(object).map(entry => {
     const paths: FieldPath[] = []
     collectPaths(entry.fieldsV1, [], paths)
-    return { owner: ownerOf(entry), paths }
+    return { owner: toFieldOwner(entry), paths }
   })
 }
 
 /** Builds an ownership tree that mirrors the object's fields and list indices. */
 export function readOwnership(object: KubeObject): Ownership {
   const root = newNode(null)
-  for (const entry of entriesOf(object)) addEntry(root, entry.fieldsV1, ownerOf(entry))
+  for (const entry of entriesOf(object)) addEntry(root, entry.fieldsV1, toFieldOwner(entry))
   return project(root, object, [])
 }
 
@@ -66,7 +66,7 @@ function entriesOf(object: KubeObject): readonly ManagedFieldsEntry[] {
   return Array.isArray(entries) ? entries.filter(isMapping) : []
 }
 
-function ownerOf(entry: ManagedFieldsEntry): FieldOwner {
+function toFieldOwner(entry: ManagedFieldsEntry): FieldOwner {
   const time = Date.parse(String(entry.time))
   return {
     manager: typeof entry.manager === 'string' ? entry.manager : '',
@@ -104,14 +104,14 @@ function collectPaths(set: unknown, path: FieldPath, paths: FieldPath[]): void {
 }
 
 function newNode(element: PathElement | null): SetNode {
-  return { element, owners: [], wholeOwners: [], children: new Map() }
+  return { element, owners: [], subtreeOwners: [], children: new Map() }
 }
 
 function addEntry(node: SetNode, set: unknown, owner: FieldOwner): void {
   if (!isMapping(set)) return
   const names = Object.keys(set)
   if (node.element !== null && (names.length === 0 || names.includes('.'))) node.owners.push(owner)
-  if (node.element !== null && names.length === 0) node.wholeOwners.push(owner)
+  if (node.element !== null && names.length === 0) node.subtreeOwners.push(owner)
   for (const name of names) {
     const element = parseElement(name)
     if (element === null) continue
@@ -125,16 +125,16 @@ const noOwners: readonly FieldOwner[] = []
 
 function project(node: SetNode | null, value: unknown, inherited: readonly FieldOwner[]): Ownership {
   const owners = node === null ? inherited : union(node.owners, inherited)
-  const below = node === null ? inherited : union(node.wholeOwners, inherited)
+  const childOwners = node === null ? inherited : union(node.subtreeOwners, inherited)
   const children = new Map<string | number, Ownership>()
-  if (node === null && below.length === 0) return { owners, children }
+  if (node === null && childOwners.length === 0) return { owners, children }
   if (Array.isArray(value)) {
-    const matches = node === null ? null : itemMatcher(node, value)
+    const matches = node === null ? null : createItemMatcher(node, value)
     for (const [index, item] of value.entries())
-      children.set(index, project(matches?.(item, index) ?? null, item, below))
+      children.set(index, project(matches?.(item, index) ?? null, item, childOwners))
   } else if (isMapping(value)) {
     for (const [name, field] of Object.entries(value))
-      children.set(name, project(node?.children.get(`f:${name}`) ?? null, field, below))
+      children.set(name, project(node?.children.get(`f:${name}`) ?? null, field, childOwners))
   }
   return { owners, children }
 }
@@ -146,32 +146,32 @@ function union(own: readonly FieldOwner[], inherited: readonly FieldOwner[]): re
 }
 
 /** Indexes the node's children once and returns a lookup from list item to child node. */
-function itemMatcher(
+function createItemMatcher(
   node: SetNode,
   list: readonly unknown[],
 ): (item: unknown, index: number) => SetNode | null {
-  const byText = new Map<string, SetNode>()
+  const byKey = new Map<string, SetNode>()
   const keyFields = new Map<string, readonly string[]>()
   for (const child of node.children.values()) {
     const element = child.element
     if (element === null || typeof element === 'string') continue
-    if (typeof element === 'number') byText.set(`i:${element}`, child)
-    else if ('value' in element) byText.set(`v:${JSON.stringify(element.value)}`, child)
+    if (typeof element === 'number') byKey.set(`i:${element}`, child)
+    else if ('value' in element) byKey.set(`v:${JSON.stringify(element.value)}`, child)
     else {
       const fields = element.key.map(([field]) => field)
       keyFields.set(fields.join('\n'), fields)
-      byText.set(`k:${JSON.stringify(element.key)}`, child)
+      byKey.set(`k:${JSON.stringify(element.key)}`, child)
     }
   }
-  if (list.length === 0 || byText.size === 0) return () => null
+  if (list.length === 0 || byKey.size === 0) return () => null
   return (item, index) => {
-    if (isScalar(item)) return byText.get(`v:${JSON.stringify(item)}`) ?? byText.get(`i:${index}`) ?? null
-    if (!isMapping(item)) return byText.get(`i:${index}`) ?? null
+    if (isScalar(item)) return byKey.get(`v:${JSON.stringify(item)}`) ?? byKey.get(`i:${index}`) ?? null
+    if (!isMapping(item)) return byKey.get(`i:${index}`) ?? null
     for (const fields of keyFields.values()) {
       const key = fields.map(field => [field, Object.hasOwn(item, field) ? item[field] : null])
-      const found = byText.get(`k:${JSON.stringify(key)}`)
+      const found = byKey.get(`k:${JSON.stringify(key)}`)
       if (found !== undefined) return found
     }
-    return byText.get(`i:${index}`) ?? null
+    return byKey.get(`i:${index}`) ?? null
   }
 }

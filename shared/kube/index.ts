@@ -9,7 +9,7 @@ export * from './known.ts'
 export * from './lookups.ts'
 export * from './meta.ts'
 export { matchesContextName, matchesName } from './namePattern.ts'
-export { kindNames, longest } from './names.ts'
+export { kindNames, maxNameLengths } from './names.ts'
 export * from './nameValidation.ts'
 export type { KubeObject, ManagedFieldsEntry, ObjectMeta, OwnerReference } from './object.ts'
 
@@ -17,9 +17,9 @@ export {
   elementKey,
   type FieldPath,
   formatPath,
+  getItemKey,
   isScalar,
   type KeyElement,
-  keyOfItem,
   type PathElement,
   type Scalar,
 } from './path.ts'
@@ -44,12 +44,12 @@ export {
   type LabelSelector,
   type LabelSelectorObject,
   type Labels,
-  labelSelectorOf,
   matchesLabels,
   parseLabelSelector,
   printLabelSelector,
-  requirementFaults,
+  requirementErrors,
+  toLabelSelector,
 } from './selector.ts'
 export * from './users.ts'
 export { knownMinor, minorOf, newestMinor } from './version.ts'
-export { hasHidden, hiddenCharacters, hiddenMark, visibleText } from './visible.ts'
+export { hasHiddenCharacters, hiddenCharacters, hiddenMark, visibleText } from './visible.ts'

@@ -10,8 +10,8 @@ test.each([
   ['": 9007199254740993"', ': 9007199254740993'],
 ])('round-trips %s without losing precision', (text, value) => {
   expect(parseExact(text)).toBe(value)
-  const whole = `{"__proto__":${text},"list":[${text},9223372036854775807]}`
-  expect(JSON.stringify(parseExact(whole))).toBe(whole)
+  const json = `{"__proto__":${text},"list":[${text},9223372036854775807]}`
+  expect(JSON.stringify(parseExact(json))).toBe(json)
 })
 
 test('parses deeply nested JSON that also contains a large integer', () => {

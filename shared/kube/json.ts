@@ -18,7 +18,7 @@ const longNumber = /(?<![\w".])\d{16}/
  */
 export function parseExact(text: string): unknown {
   try {
-    return longNumber.test(text) ? JSON.parse(text, exact) : JSON.parse(text)
+    return longNumber.test(text) ? JSON.parse(text, reviveBigInt) : JSON.parse(text)
   } catch (error) {
     // A reviver overflows the stack on deep nesting, and one such object must not fail a whole list.
     if (error instanceof RangeError) return JSON.parse(text)
@@ -27,10 +27,10 @@ export function parseExact(text: string): unknown {
 }
 
 /** Uses the same bigint range as the YAML parser, so printed objects round-trip. */
-function exact(_key: string, value: unknown, { source = '' } = {}): unknown {
+function reviveBigInt(_key: string, value: unknown, { source = '' } = {}): unknown {
   if (Number.isSafeInteger(value) || !/^-?\d+$/.test(source)) return value
-  const whole = BigInt(source)
-  return whole >= -(2n ** 63n) && whole < 2n ** 64n ? whole : value
+  const integer = BigInt(source)
+  return integer >= -(2n ** 63n) && integer < 2n ** 64n ? integer : value
 }
 
 /** Returns undefined for invalid JSON. */

@@ -1,8 +1,8 @@
-import { type AppErrorBody, isNotInDump } from '#shared/errors/index.ts'
+import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { KubeObject } from './object.ts'
 
 /** The load state of a list. Forbidden or still-loading objects are never treated as missing. */
-export type Known =
+export type ObjectListState =
   | {
       readonly state: 'known'
       readonly items: readonly KubeObject[]
@@ -14,14 +14,14 @@ export type Known =
   | { readonly state: 'unreadable'; readonly error: AppErrorBody }
   | { readonly state: 'notServed' }
 
-export function itemsOf(known: Known): readonly KubeObject[] {
-  return known.state === 'known' ? known.items : []
+export function itemsOf(list: ObjectListState): readonly KubeObject[] {
+  return list.state === 'known' ? list.items : []
 }
 
 /** Returns the error that makes the list incomplete, or null if it is complete or still loading. */
-export function gapOf(known: Known): AppErrorBody | null {
-  if (known.state === 'unreadable') return known.error
-  return known.state === 'known' ? (known.partial ?? null) : null
+export function getListError(list: ObjectListState): AppErrorBody | null {
+  if (list.state === 'unreadable') return list.error
+  return list.state === 'known' ? (list.partial ?? null) : null
 }
 
 /** The load state of a kind that a view depends on, for banners and empty states. */
@@ -34,24 +34,24 @@ export interface SourceNote {
   readonly error?: AppErrorBody
 }
 
-export function noteOf(kind: string, known: Known): SourceNote {
-  if (known.state === 'known') {
+export function toSourceNote(kind: string, list: ObjectListState): SourceNote {
+  if (list.state === 'known') {
     // Manifests in a snapshot are checked as they are, although the cluster may have more.
-    if (known.partial !== undefined && (known.items.length === 0 || !isNotInDump(known.partial)))
-      return { kind, state: 'unreadable', error: known.partial }
-    return known.staleSince === null
+    if (list.partial !== undefined && (list.items.length === 0 || !isNotInSnapshot(list.partial)))
+      return { kind, state: 'unreadable', error: list.partial }
+    return list.staleSince === null
       ? { kind, state: 'live' }
-      : { kind, state: 'stale', since: known.staleSince }
+      : { kind, state: 'stale', since: list.staleSince }
   }
-  return known.state === 'unreadable'
-    ? { kind, state: known.state, error: known.error }
-    : { kind, state: known.state }
+  return list.state === 'unreadable'
+    ? { kind, state: list.state, error: list.error }
+    : { kind, state: list.state }
 }
 
 /** Like `toSourceNote`, but every partial list counts as unreadable. */
-export function strictNote(kind: string, known: Known): SourceNote {
-  const error = gapOf(known)
-  return error === null ? noteOf(kind, known) : { kind, state: 'unreadable', error }
+export function toStrictSourceNote(kind: string, list: ObjectListState): SourceNote {
+  const error = getListError(list)
+  return error === null ? toSourceNote(kind, list) : { kind, state: 'unreadable', error }
 }
 
 /** Returns a message for each source that is stale, unreadable or still loading. */

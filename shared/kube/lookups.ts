@@ -1,10 +1,10 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import { gapOf, type Known } from './known.ts'
+import { getListError, type ObjectListState } from './known.ts'
 import { identityOf } from './meta.ts'
 import type { KubeObject } from './object.ts'
 
 /** A query for objects. An empty version means the preferred version. */
-export interface WantedObjects {
+export interface ObjectQuery {
   readonly group: string
   readonly version: string
   readonly kind: string
@@ -16,103 +16,103 @@ export interface WantedObjects {
 
 /** Synchronous access to cluster objects. Objects that are not cached yet are reported as loading. */
 export interface ObjectSource {
-  objects(wanted: WantedObjects): Known
+  objects(query: ObjectQuery): ObjectListState
 }
 
-export interface LookedFor {
+export interface LookupKind {
   readonly group: string
   readonly version: string
   readonly kind: string
 }
 
 /** The result of a lookup whose objects are still loading or unreadable. */
-export interface NotKnown {
+export interface UnknownLookup {
   readonly state: 'unknown'
-  readonly why: string
+  readonly reason: string
   /** Absent while loading. */
   readonly gap?: AppErrorBody
 }
 
-export type FoundObjects =
+export type ListLookup =
   | {
       readonly state: 'known'
       readonly items: readonly KubeObject[]
       /** Set if `items` may be incomplete. */
       readonly gap?: AppErrorBody
     }
-  | NotKnown
+  | UnknownLookup
 
-export type FoundObject =
+export type ObjectLookup =
   | { readonly state: 'found'; readonly object: KubeObject }
   | { readonly state: 'absent' }
-  | NotKnown
+  | UnknownLookup
 
 /** Lists a kind's objects in a namespace, sorted by name. Pass `''` for cluster-scoped kinds. */
-export function listObjects(source: ObjectSource, wanted: LookedFor, namespace: string): FoundObjects {
-  const known = source.objects({ ...wanted, namespace, name: '' })
-  switch (known.state) {
+export function listObjects(source: ObjectSource, query: LookupKind, namespace: string): ListLookup {
+  const list = source.objects({ ...query, namespace, name: '' })
+  switch (list.state) {
     case 'known': {
-      const items = inOrder(known.items, namespace)
-      const gap = gapOf(known)
+      const items = filterAndSort(list.items, namespace)
+      const gap = getListError(list)
       return gap === null ? { state: 'known', items } : { state: 'known', items, gap }
     }
     case 'notServed':
       return { state: 'known', items: [] }
     case 'loading':
-      return { state: 'unknown', why: `Loading ${wanted.kind} objects${placed(namespace)}.` }
+      return { state: 'unknown', reason: `Loading ${query.kind} objects${namespaceSuffix(namespace)}.` }
     case 'unreadable':
-      return { state: 'unknown', why: known.error.message, gap: known.error }
+      return { state: 'unknown', reason: list.error.message, gap: list.error }
   }
 }
 
 /** Caches sorted lists by namespace, since every admission request repeats the same lookups. */
 const sortedLists = new WeakMap<readonly KubeObject[], Map<string, readonly KubeObject[]>>()
 
-function inOrder(items: readonly KubeObject[], namespace: string): readonly KubeObject[] {
-  const own = sortedLists.get(items) ?? new Map<string, readonly KubeObject[]>()
-  sortedLists.set(items, own)
-  const before = own.get(namespace)
-  if (before !== undefined) return before
-  const named = items
+function filterAndSort(items: readonly KubeObject[], namespace: string): readonly KubeObject[] {
+  const byNamespace = sortedLists.get(items) ?? new Map<string, readonly KubeObject[]>()
+  sortedLists.set(items, byNamespace)
+  const cached = byNamespace.get(namespace)
+  if (cached !== undefined) return cached
+  const sorted = items
     .filter(isObject)
     .map(item => ({ item, identity: identityOf(item) }))
     .filter(({ identity }) => identity.namespace === namespace)
-    .toSorted((one, other) => compareNames(one.identity.name, other.identity.name))
+    .toSorted((a, b) => compareNames(a.identity.name, b.identity.name))
     .map(({ item }) => item)
-  own.set(namespace, named)
-  return named
+  byNamespace.set(namespace, sorted)
+  return sorted
 }
 
 /** Returns why the list may be incomplete, or null if it is complete. */
-export function missingOf(found: FoundObjects): NotKnown | null {
-  if (found.state === 'unknown') return found
-  return found.gap === undefined ? null : { state: 'unknown', why: found.gap.message, gap: found.gap }
+export function checkIncomplete(lookup: ListLookup): UnknownLookup | null {
+  if (lookup.state === 'unknown') return lookup
+  return lookup.gap === undefined ? null : { state: 'unknown', reason: lookup.gap.message, gap: lookup.gap }
 }
 
 export function findObject(
   source: ObjectSource,
-  wanted: LookedFor,
+  query: LookupKind,
   namespace: string,
   name: string,
-): FoundObject {
-  const known = source.objects({ ...wanted, namespace, name })
-  switch (known.state) {
+): ObjectLookup {
+  const list = source.objects({ ...query, namespace, name })
+  switch (list.state) {
     case 'known': {
-      const object = known.items.find(item => {
+      const object = list.items.find(item => {
         if (!isObject(item)) return false
         const identity = identityOf(item)
         return identity.name === name && identity.namespace === namespace
       })
       if (object !== undefined) return { state: 'found', object }
-      const gap = gapOf(known)
-      return gap === null ? { state: 'absent' } : { state: 'unknown', why: gap.message, gap }
+      const gap = getListError(list)
+      return gap === null ? { state: 'absent' } : { state: 'unknown', reason: gap.message, gap }
     }
     case 'notServed':
       return { state: 'absent' }
     case 'loading':
-      return { state: 'unknown', why: `Loading ${wanted.kind} ${name}${placed(namespace)}.` }
+      return { state: 'unknown', reason: `Loading ${query.kind} ${name}${namespaceSuffix(namespace)}.` }
     case 'unreadable':
-      return { state: 'unknown', why: known.error.message, gap: known.error }
+      return { state: 'unknown', reason: list.error.message, gap: list.error }
   }
 }
 
@@ -120,9 +120,9 @@ function isObject(item: unknown): item is KubeObject {
   return typeof item === 'object' && item !== null
 }
 
-const placed = (namespace: string): string => (namespace === '' ? '' : ` in namespace ${namespace}`)
+const namespaceSuffix = (namespace: string): string => (namespace === '' ? '' : ` in namespace ${namespace}`)
 
 /** Compares by code unit, which matches Go's byte order for ASCII names. */
-export function compareNames(one: string, other: string): number {
-  return one < other ? -1 : one > other ? 1 : 0
+export function compareNames(a: string, b: string): number {
+  return a < b ? -1 : a > b ? 1 : 0
 }

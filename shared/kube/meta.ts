@@ -34,15 +34,15 @@ export interface Writer {
 }
 
 /** Returns distinct managers, most recent first. Ignores writes to subresources such as status. */
-export function writersOf(object: KubeObject): readonly Writer[] {
+export function getWriters(object: KubeObject): readonly Writer[] {
   const latest = new Map<string, Writer>()
   for (const entry of listOf(fieldsOf(object.metadata).managedFields)) {
     const fields = fieldsOf(entry)
     const manager = stringOf(fields.manager)
     if (manager === '' || stringOf(fields.subresource) !== '') continue
     const time = Date.parse(stringOf(fields.time)) || 0
-    const earlier = latest.get(manager)
-    if (earlier === undefined || earlier.at < time) {
+    const existing = latest.get(manager)
+    if (existing === undefined || existing.at < time) {
       latest.set(manager, { manager, operation: stringOf(fields.operation), at: time })
     }
   }

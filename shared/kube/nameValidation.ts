@@ -3,7 +3,7 @@
 const dnsLabel = '[a-z0-9]([-a-z0-9]*[a-z0-9])?'
 const dnsSubdomain = `${dnsLabel}(\\.${dnsLabel})*`
 const labelKey = '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]'
-const labelValueForm = `(${labelKey})?`
+const labelValuePattern = `(${labelKey})?`
 
 /** Returns the UTF-8 length, which is what name limits count. */
 export function byteLength(text: string): number {
@@ -15,106 +15,106 @@ export function byteLength(text: string): number {
   return bytes
 }
 
-const tooLong = (most: number): string => `must be no more than ${most} bytes`
+const tooLong = (max: number): string => `must be no more than ${max} bytes`
 
 const isLabel = (text: string): boolean => /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/.test(text)
 const isSubdomain = (text: string): boolean => text.split('.').every(isLabel)
 
-function example(message: string, form: string, examples: readonly string[]): string {
-  return `${message} (e.g. ${examples.map(one => `'${one}', `).join(' or ')}regex used for validation is '${form}')`
+function regexError(message: string, pattern: string, examples: readonly string[]): string {
+  return `${message} (e.g. ${examples.map(example => `'${example}', `).join(' or ')}regex used for validation is '${pattern}')`
 }
 
-export function subdomainFaults(text: string): readonly string[] {
-  const faults = byteLength(text) > 253 ? [tooLong(253)] : []
+export function dnsSubdomainErrors(text: string): readonly string[] {
+  const errors = byteLength(text) > 253 ? [tooLong(253)] : []
   if (!isSubdomain(text))
-    faults.push(
-      example(
+    errors.push(
+      regexError(
         "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character",
         dnsSubdomain,
         ['example.com'],
       ),
     )
-  return faults
+  return errors
 }
 
-export function labelFaults(text: string): readonly string[] {
-  const faults = byteLength(text) > 63 ? [tooLong(63)] : []
-  if (isLabel(text)) return faults
-  faults.push(
+export function dnsLabelErrors(text: string): readonly string[] {
+  const errors = byteLength(text) > 63 ? [tooLong(63)] : []
+  if (isLabel(text)) return errors
+  errors.push(
     isSubdomain(text)
       ? 'must not contain dots'
-      : example(
+      : regexError(
           "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character",
           dnsLabel,
           ['my-name', '123-abc'],
         ),
   )
-  return faults
+  return errors
 }
 
 /** The API server's message for a name that is not an RFC 1035 label. */
 export const dns1035Message =
   "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
 
-const keyWords =
+const labelKeyMessage =
   "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character"
 const keyExamples = ['MyName', 'my.name', '123-abc']
 
 /** A qualified name has an optional DNS subdomain prefix. */
-export function qualifiedNameFaults(text: string): readonly string[] {
+export function qualifiedNameErrors(text: string): readonly string[] {
   const parts = text.split('/')
   if (parts.length > 2)
     return [
-      `a valid label key ${example(keyWords, labelKey, keyExamples)} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`,
+      `a valid label key ${regexError(labelKeyMessage, labelKey, keyExamples)} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`,
     ]
-  const faults: string[] = []
+  const errors: string[] = []
   const name = parts.at(-1) ?? ''
   if (parts.length === 2) {
     const [prefix = ''] = parts
-    const wrong = prefix === '' ? ['must be non-empty'] : subdomainFaults(prefix)
-    faults.push(...wrong.map(fault => `prefix part ${fault}`))
+    const prefixErrors = prefix === '' ? ['must be non-empty'] : dnsSubdomainErrors(prefix)
+    errors.push(...prefixErrors.map(error => `prefix part ${error}`))
   }
-  if (name === '') faults.push('name part must be non-empty')
-  else if (byteLength(name) > 63) faults.push(`name part ${tooLong(63)}`)
+  if (name === '') errors.push('name part must be non-empty')
+  else if (byteLength(name) > 63) errors.push(`name part ${tooLong(63)}`)
   if (!/^([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]$/.test(name))
-    faults.push(`name part ${example(keyWords, labelKey, keyExamples)}`)
-  return faults
+    errors.push(`name part ${regexError(labelKeyMessage, labelKey, keyExamples)}`)
+  return errors
 }
 
-export function labelValueFaults(text: string): readonly string[] {
-  const faults = byteLength(text) > 63 ? [tooLong(63)] : []
+export function labelValueErrors(text: string): readonly string[] {
+  const errors = byteLength(text) > 63 ? [tooLong(63)] : []
   if (!/^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$/.test(text))
-    faults.push(
-      example(
+    errors.push(
+      regexError(
         "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character",
-        labelValueForm,
+        labelValuePattern,
         ['MyValue', 'my_value', '12345'],
       ),
     )
-  return faults
+  return errors
 }
 
 /** Validates a ConfigMap or Secret key. */
-export function fileNameFaults(text: string): readonly string[] {
-  const faults = byteLength(text) > 253 ? ['must be no more than 253 characters'] : []
+export function configKeyErrors(text: string): readonly string[] {
+  const errors = byteLength(text) > 253 ? ['must be no more than 253 characters'] : []
   if (!/^[-._a-zA-Z0-9]+$/.test(text))
-    faults.push(
-      example(
+    errors.push(
+      regexError(
         "a valid config key must consist of alphanumeric characters, '-', '_' or '.'",
         '[-._a-zA-Z0-9]+',
         ['key.name', 'KEY_NAME', 'key-name'],
       ),
     )
-  if (text === '.' || text === '..') faults.push(`must not be '${text}'`)
-  else if (text.startsWith('..')) faults.push("must not start with '..'")
-  return faults
+  if (text === '.' || text === '..') errors.push(`must not be '${text}'`)
+  else if (text.startsWith('..')) errors.push("must not start with '..'")
+  return errors
 }
 
-export function pathSegmentFaults(text: string): readonly string[] {
+export function pathSegmentErrors(text: string): readonly string[] {
   if (text === '.' || text === '..') return [`may not be '${text}'`]
   return ['/', '%'].filter(part => text.includes(part)).map(part => `may not contain '${part}'`)
 }
 
 /** Masks the trailing dash allowed in a name prefix. Like upstream, drops one extra character. */
-export const asPrefix = (text: string): string =>
+export const maskTrailingDash = (text: string): string =>
   text.length > 1 && text.endsWith('-') ? `${text.slice(0, -2)}a` : text

@@ -13,7 +13,7 @@ const commonAliases: ReadonlyMap<string, string> = new Map([
 ])
 
 /** Nearly all kinds limit names to 253 characters; the rest are limited only by URL length. */
-export const longest = { group: 253, version: 63, resource: 253, namespace: 253, name: 1024 } as const
+export const maxNameLengths = { group: 253, version: 63, resource: 253, namespace: 253, name: 1024 } as const
 
 /** Returns all lowercase names for a kind: plural, singular, kind and short names. */
 export function kindNames(info: ResourceInfo): readonly string[] {

@@ -55,7 +55,7 @@ export function isScalar(value: unknown): value is Scalar {
  * Returns null if the item is not a map or a key field is not a scalar. `defaults` fills in omitted key
  * fields, such as `protocol: TCP`.
  */
-export function keyOfItem(
+export function getItemKey(
   item: unknown,
   fields: readonly string[],
   defaults?: ReadonlyMap<string, Scalar>,

@@ -55,8 +55,8 @@ export function resourceKey({ group, version, resource }: Resource): string {
 
 /** Parses `group/version/resource`. The group can be empty. */
 export function parseResource(text: string): Resource | null {
-  const [group = '', version = '', resource = '', ...more] = text.split('/')
-  return version === '' || resource === '' || more.length > 0 ? null : { group, version, resource }
+  const [group = '', version = '', resource = '', ...extra] = text.split('/')
+  return version === '' || resource === '' || extra.length > 0 ? null : { group, version, resource }
 }
 
 export interface GroupVersionKind extends GroupVersion {

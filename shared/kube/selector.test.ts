@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import {
-  labelSelectorOf,
   matchesFields,
   matchesLabels,
   parseFieldSelector,
   parseLabelSelector,
   printLabelSelector,
+  toLabelSelector,
 } from './index.ts'
 
 const labels = { app: 'web', tier: '', 'example.com/size': '12', in: 'x' }
@@ -52,9 +52,9 @@ describe('label selectors', () => {
     ['Example.com/size', 0],
     ['a/b/c', 0],
     ['app=web,!', 9],
-  ])('rejects %j at offset %i', (text, at) => {
+  ])('rejects %j at offset %i', (text, offset) => {
     const parsed = parseLabelSelector(text)
-    expect(parsed.ok ? 'accepted' : parsed.problem.at).toBe(at)
+    expect(parsed.ok ? 'accepted' : parsed.problem.offset).toBe(offset)
   })
 
   test('does not treat Object.prototype members as labels', () => {
@@ -63,7 +63,7 @@ describe('label selectors', () => {
   })
 
   test('converts matchLabels and matchExpressions', () => {
-    const parsed = labelSelectorOf({
+    const parsed = toLabelSelector({
       matchLabels: { app: 'web' },
       matchExpressions: [
         { key: 'tier', operator: 'Exists' },
@@ -71,8 +71,8 @@ describe('label selectors', () => {
       ],
     })
     expect(parsed.ok && printLabelSelector(parsed.selector)).toBe('app=web,tier,x notin (a,b)')
-    expect(labelSelectorOf({ matchExpressions: [{ key: 'a', operator: 'in' }] }).ok).toBe(false)
-    expect(labelSelectorOf({ matchExpressions: [{ key: 'a', operator: 'In' }] }).ok).toBe(false)
+    expect(toLabelSelector({ matchExpressions: [{ key: 'a', operator: 'in' }] }).ok).toBe(false)
+    expect(toLabelSelector({ matchExpressions: [{ key: 'a', operator: 'In' }] }).ok).toBe(false)
   })
 })
 
@@ -101,8 +101,8 @@ describe('field selectors', () => {
     ['a=b=c', 3],
     ['a=b\\', 3],
     ['a=b\\c', 3],
-  ])('rejects %j at offset %i', (text, at) => {
+  ])('rejects %j at offset %i', (text, offset) => {
     const parsed = parseFieldSelector(text)
-    expect(parsed.ok ? 'accepted' : parsed.problem.at).toBe(at)
+    expect(parsed.ok ? 'accepted' : parsed.problem.offset).toBe(offset)
   })
 })

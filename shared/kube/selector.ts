@@ -1,5 +1,5 @@
-import { labelValueFaults, qualifiedNameFaults } from './nameValidation.ts'
-import { attempt, type ParsedSelector, Refusal } from './selectorSyntax.ts'
+import { labelValueErrors, qualifiedNameErrors } from './nameValidation.ts'
+import { type ParsedSelector, SelectorSyntaxError, tryParse } from './selectorSyntax.ts'
 
 /** `=` and `==` are normalized to `in` with one value, and `!=` to `notIn`. */
 export type LabelOperator = 'in' | 'notIn' | 'exists' | 'notExists' | 'greater' | 'less'
@@ -27,7 +27,7 @@ export type Labels = Readonly<Record<string, string>>
 
 /** Parses `kubectl -l` syntax. Follows k8s.io/apimachinery/pkg/labels/selector.go. */
 export function parseLabelSelector(text: string): ParsedSelector<LabelSelector> {
-  return attempt(() => {
+  return tryParse(() => {
     const reader = new Reader(text)
     const requirements: LabelRequirement[] = []
     if (reader.peek() === '') return requirements
@@ -46,53 +46,54 @@ export function printLabelSelector(selector: LabelSelector): string {
 
 /** Absent keys satisfy `notIn`, `!=` and `!key`, as they do on the server. */
 export function matchesLabels(selector: LabelSelector, labels: Labels | undefined): boolean {
-  return selector.every(requirement => requirementHolds(requirement, labels))
+  return selector.every(requirement => matchesRequirement(requirement, labels))
 }
 
 /** Converts the selector of an object. As in LabelSelectorAsSelector, one invalid requirement invalidates it. */
-export function labelSelectorOf(object: LabelSelectorObject): ParsedSelector<LabelSelector> {
-  return attempt(() => [
-    ...Object.entries(object.matchLabels ?? {}).map(([key, value]) => requirementOf(key, 'In', [value])),
+export function toLabelSelector(object: LabelSelectorObject): ParsedSelector<LabelSelector> {
+  return tryParse(() => [
+    ...Object.entries(object.matchLabels ?? {}).map(([key, value]) => createRequirement(key, 'In', [value])),
     ...(object.matchExpressions ?? []).map(({ key, operator, values }) =>
-      requirementOf(key, operator, values ?? []),
+      createRequirement(key, operator, values ?? []),
     ),
   ])
 }
 
-function requirementOf(key: string, name: string, given: readonly string[]): LabelRequirement {
+function createRequirement(key: string, name: string, rawValues: readonly string[]): LabelRequirement {
   const operator = expressionOperators.get(name)
-  if (operator === undefined) throw new Refusal(`unknown operator "${name}" for "${key}"`, 0)
-  const values = given.map(value => String(value ?? ''))
-  const [fault] = requirementFaults(String(key ?? ''), name, values)
-  if (fault !== undefined) throw new Refusal(`invalid requirement for "${key}": ${fault.message}`, 0)
+  if (operator === undefined) throw new SelectorSyntaxError(`unknown operator "${name}" for "${key}"`, 0)
+  const values = rawValues.map(value => String(value ?? ''))
+  const [error] = requirementErrors(String(key ?? ''), name, values)
+  if (error !== undefined)
+    throw new SelectorSyntaxError(`invalid requirement for "${key}": ${error.message}`, 0)
   return { key, operator, values }
 }
 
-interface RequirementFault {
+interface RequirementError {
   readonly field: string
   readonly value: unknown
   readonly message: string
 }
 
 /** The API server's errors for a requirement with a known operator. Source: apimachinery, labels.NewRequirement. */
-export function requirementFaults(
+export function requirementErrors(
   key: string,
   operator: string,
   values: readonly string[],
-): readonly RequirementFault[] {
-  const faults: RequirementFault[] = []
+): readonly RequirementError[] {
+  const errors: RequirementError[] = []
   const add = (field: string, value: unknown, messages: readonly string[]): void => {
-    if (messages.length > 0) faults.push({ field, value, message: messages.join('; ') })
+    if (messages.length > 0) errors.push({ field, value, message: messages.join('; ') })
   }
-  add('key', key, qualifiedNameFaults(key))
+  add('key', key, qualifiedNameErrors(key))
   const takesValues = operator !== 'Exists' && operator !== 'DoesNotExist'
   if (takesValues && values.length === 0)
     add('values', null, ["for 'in', 'notin' operators, values set can't be empty"])
   if (!takesValues && values.length > 0)
     add('values', values, ['values set must be empty for exists and does not exist'])
   for (const [index, value] of values.entries())
-    add(`values[${index}][${key}]`, value, labelValueFaults(value))
-  return faults
+    add(`values[${index}][${key}]`, value, labelValueErrors(value))
+  return errors
 }
 
 const expressionOperators: ReadonlyMap<string, LabelOperator> = new Map([
@@ -104,14 +105,14 @@ const expressionOperators: ReadonlyMap<string, LabelOperator> = new Map([
 
 /** A tokenizer that tracks offsets for error messages. */
 class Reader {
-  readonly #tokens: readonly { readonly text: string; readonly at: number }[]
+  readonly #tokens: readonly { readonly text: string; readonly offset: number }[]
   readonly #end: number
   #next = 0
 
   constructor(text: string) {
     this.#tokens = [...text.matchAll(/==|!=|[=!(),<>]|[^\s=!(),<>]+/g)].map(match => ({
       text: match[0],
-      at: match.index,
+      offset: match.index,
     }))
     this.#end = text.length
   }
@@ -121,75 +122,80 @@ class Reader {
     return this.#tokens[this.#next]?.text ?? ''
   }
 
-  get at(): number {
-    return this.#tokens[this.#next]?.at ?? this.#end
+  get offset(): number {
+    return this.#tokens[this.#next]?.offset ?? this.#end
   }
 
-  take(): string {
+  consume(): string {
     const token = this.peek()
     this.#next++
     return token
   }
 
   expect(symbol: string): void {
-    if (this.peek() !== symbol) throw new Refusal(`expected "${symbol}" ${this.#found()}`, this.at)
+    if (this.peek() !== symbol)
+      throw new SelectorSyntaxError(`expected "${symbol}" ${this.#describePosition()}`, this.offset)
     this.#next++
   }
 
-  word(what: string): string {
-    if (!isWord(this.peek())) throw new Refusal(`expected ${what} ${this.#found()}`, this.at)
-    return this.take()
+  expectIdentifier(description: string): string {
+    if (!isIdentifier(this.peek()))
+      throw new SelectorSyntaxError(`expected ${description} ${this.#describePosition()}`, this.offset)
+    return this.consume()
   }
 
-  #found(): string {
+  #describePosition(): string {
     return this.peek() === '' ? 'at the end' : `before "${this.peek()}"`
   }
 }
 
-const isWord = (token: string): boolean => token !== '' && !/^[=!(),<>]/.test(token)
+const isIdentifier = (token: string): boolean => token !== '' && !/^[=!(),<>]/.test(token)
 
 function readRequirement(reader: Reader): LabelRequirement {
   if (reader.peek() === '!') {
-    reader.take()
+    reader.consume()
     return { key: readKey(reader), operator: 'notExists', values: [] }
   }
   const key = readKey(reader)
-  const operatorAt = reader.at
+  const operatorOffset = reader.offset
   switch (reader.peek()) {
     case '':
     case ',':
       return { key, operator: 'exists', values: [] }
     case '=':
     case '==':
-      reader.take()
+      reader.consume()
       return { key, operator: 'in', values: [readValue(reader)] }
     case '!=':
-      reader.take()
+      reader.consume()
       return { key, operator: 'notIn', values: [readValue(reader)] }
     case '<':
     case '>':
-      return { key, operator: reader.take() === '<' ? 'less' : 'greater', values: [readInteger(reader)] }
+      return { key, operator: reader.consume() === '<' ? 'less' : 'greater', values: [readInteger(reader)] }
     case 'in':
     case 'notin':
-      return { key, operator: reader.take() === 'in' ? 'in' : 'notIn', values: readValues(reader) }
+      return { key, operator: reader.consume() === 'in' ? 'in' : 'notIn', values: readValues(reader) }
     default:
-      throw new Refusal(`expected =, !=, in, notin, < or > before "${reader.peek()}"`, operatorAt)
+      throw new SelectorSyntaxError(
+        `expected =, !=, in, notin, < or > before "${reader.peek()}"`,
+        operatorOffset,
+      )
   }
 }
 
 function readKey(reader: Reader): string {
-  const at = reader.at
-  const key = reader.word('a label key')
+  const offset = reader.offset
+  const key = reader.expectIdentifier('a label key')
   const slash = key.indexOf('/')
   const name = key.slice(slash + 1)
   const prefix = slash < 0 ? null : key.slice(0, slash)
   if (name.length > 63 || !/^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$/.test(name))
-    throw new Refusal(
+    throw new SelectorSyntaxError(
       `"${name}" is not a valid label name: use up to 63 letters, digits, "-", "_" or ".", starting and ending with a letter or digit`,
-      at,
+      offset,
     )
   if (prefix !== null && (prefix.length > 253 || !isSubdomain(prefix)))
-    throw new Refusal(`"${prefix}" is not a valid label prefix: use a lowercase DNS name`, at)
+    throw new SelectorSyntaxError(`"${prefix}" is not a valid label prefix: use a lowercase DNS name`, offset)
   return key
 }
 
@@ -198,21 +204,21 @@ const isSubdomain = (text: string): boolean =>
 
 /** A value may be empty: `key=` and `key in (,a)` name the empty label value. */
 function readValue(reader: Reader): string {
-  const at = reader.at
-  if (!isWord(reader.peek())) return ''
-  const value = reader.take()
+  const offset = reader.offset
+  if (!isIdentifier(reader.peek())) return ''
+  const value = reader.consume()
   if (value.length > 63 || !/^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$/.test(value))
-    throw new Refusal(
+    throw new SelectorSyntaxError(
       `"${value}" is not a valid label value: use up to 63 letters, digits, "-", "_" or ".", starting and ending with a letter or digit`,
-      at,
+      offset,
     )
   return value
 }
 
 function readInteger(reader: Reader): string {
-  const at = reader.at
-  const value = reader.word('an integer')
-  if (!isInteger(value)) throw new Refusal(`"${value}" is not an integer`, at)
+  const offset = reader.offset
+  const value = reader.expectIdentifier('an integer')
+  if (!isInteger(value)) throw new SelectorSyntaxError(`"${value}" is not an integer`, offset)
   return value
 }
 
@@ -222,7 +228,7 @@ function readValues(reader: Reader): readonly string[] {
   reader.expect('(')
   const values = [readValue(reader)]
   while (reader.peek() === ',') {
-    reader.take()
+    reader.consume()
     values.push(readValue(reader))
   }
   reader.expect(')')
@@ -246,7 +252,10 @@ function printRequirement({ key, operator, values }: LabelRequirement): string {
   }
 }
 
-function requirementHolds({ key, operator, values }: LabelRequirement, labels: Labels | undefined): boolean {
+function matchesRequirement(
+  { key, operator, values }: LabelRequirement,
+  labels: Labels | undefined,
+): boolean {
   // The API server treats a null label value as the empty string (kubernetes#129176).
   const value = labels && Object.hasOwn(labels, key) ? String(labels[key] ?? '') : undefined
   switch (operator) {

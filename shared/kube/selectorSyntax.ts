@@ -1,7 +1,7 @@
 /** A selector syntax error. `offset` is 0-based, in UTF-16 code units. */
 export interface SelectorProblem {
   readonly message: string
-  readonly at: number
+  readonly offset: number
 }
 
 /** A parsed selector, or the first problem found in its text. */
@@ -10,20 +10,20 @@ export type ParsedSelector<T> =
   | { readonly ok: false; readonly problem: SelectorProblem }
 
 /** Thrown inside the parsers and converted to a result by `tryParse`. */
-export class Refusal extends Error {
+export class SelectorSyntaxError extends Error {
   readonly problem: SelectorProblem
 
-  constructor(message: string, at: number) {
+  constructor(message: string, offset: number) {
     super(message)
-    this.problem = { message, at }
+    this.problem = { message, offset }
   }
 }
 
-export function attempt<T>(read: () => T): ParsedSelector<T> {
+export function tryParse<T>(parse: () => T): ParsedSelector<T> {
   try {
-    return { ok: true, selector: read() }
+    return { ok: true, selector: parse() }
   } catch (error) {
-    if (error instanceof Refusal) return { ok: false, problem: error.problem }
+    if (error instanceof SelectorSyntaxError) return { ok: false, problem: error.problem }
     throw error
   }
 }

@@ -4,7 +4,7 @@ interface User {
 }
 
 /** Returns null if the username is not a ServiceAccount's. */
-export function serviceAccountOf(
+export function parseServiceAccountUsername(
   username: string,
 ): { readonly namespace: string; readonly name: string } | null {
   const [, namespace, name] = /^system:serviceaccount:([^:]+):([^:]+)$/.exec(username) ?? []
@@ -24,11 +24,12 @@ export const serviceAccountGroups = (namespace: string): readonly string[] => [
  * only if none are given. Source: apiserver, pkg/endpoints/filters/impersonation.
  */
 export function withImplicitGroups(username: string, groups: readonly string[] = []): User {
-  const account = serviceAccountOf(username)
-  const own = account !== null && groups.length === 0 ? serviceAccountGroups(account.namespace) : groups
+  const account = parseServiceAccountUsername(username)
+  const baseGroups =
+    account !== null && groups.length === 0 ? serviceAccountGroups(account.namespace) : groups
   const isAnonymous = username === 'system:anonymous' || groups.includes('system:unauthenticated')
   return {
     username,
-    groups: [...new Set([...own, isAnonymous ? 'system:unauthenticated' : 'system:authenticated'])],
+    groups: [...new Set([...baseGroups, isAnonymous ? 'system:unauthenticated' : 'system:authenticated'])],
   }
 }

@@ -11,6 +11,6 @@ it.each([
   ['marks C0 and C1 controls', '\u0000\u001B[31m\u007F\u0085', '⟨U+0000⟩⟨U+001B⟩[31m⟨U+007F⟩⟨U+0085⟩'],
   ['marks zero-width characters', 'pay\u200Bpal\uFEFF', 'pay⟨U+200B⟩pal⟨U+FEFF⟩'],
   ['marks tag characters', '\u{E0041}', '⟨U+E0041⟩'],
-])('%s', (_name, text, shown) => {
-  expect(visibleText(text)).toBe(shown)
+])('%s', (_name, text, expected) => {
+  expect(visibleText(text)).toBe(expected)
 })

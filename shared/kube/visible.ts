@@ -7,10 +7,10 @@ export const hiddenCharacters =
   // biome-ignore lint/suspicious/noMisleadingCharacterClass: each character is matched individually
   /[\u{0}-\u{8}\u{b}\u{c}\u{e}-\u{1f}\u{7f}-\u{9f}\u{ad}\u{61c}\u{115f}\u{1160}\u{180e}\u{200b}\u{200e}\u{200f}\u{2028}-\u{202e}\u{2060}-\u{206f}\u{3164}\u{feff}\u{ffa0}\u{fff9}-\u{fffb}\u{e0000}-\u{e007f}\u{e0100}-\u{e01ef}]/gu
 
-const hidden = new RegExp(hiddenCharacters.source, 'u')
+const hiddenPattern = new RegExp(hiddenCharacters.source, 'u')
 
-export function hasHidden(text: string): boolean {
-  return hidden.test(text)
+export function hasHiddenCharacters(text: string): boolean {
+  return hiddenPattern.test(text)
 }
 
 /** Returns the placeholder for a hidden character, e.g. `⟨U+202E⟩`. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { plainLine } from './ansi.ts'
+import { parseAnsiLine } from './ansi.ts'
 import { nearestColor } from './palette.ts'
 
 const esc = '\u001b'
@@ -25,16 +25,16 @@ describe('strips escape sequences', () => {
     ['keeps the content of an unterminated string', `a${esc}]0;hidden`, 'a0;hidden'],
     ['NUL bytes', 'a\u0000b', 'a\ufffdb'],
     ['plain text', 'plain\ttext', 'plain\ttext'],
-  ])('%s', (_what, raw, text) => expect(plainLine(raw).text).toBe(text))
+  ])('%s', (_name, raw, text) => expect(parseAnsiLine(raw).text).toBe(text))
 
   it('drops an unterminated string in a truncated line', () =>
-    expect(plainLine(`a${esc}]0;hidden`, true).text).toBe('a'))
+    expect(parseAnsiLine(`a${esc}]0;hidden`, true).text).toBe('a'))
 
   it.each([
     ['bidi overrides', 'a\u202egnp.exe'],
     ['zero-width characters', 'a\u200bb\ufeffc\u2060d'],
     ['other control characters', 'a\u000bb\u000cc\u007fd\u0085e'],
-  ])('preserves %s for the renderer to mark', (_what, raw) => expect(plainLine(raw).text).toBe(raw))
+  ])('preserves %s for the renderer to mark', (_name, raw) => expect(parseAnsiLine(raw).text).toBe(raw))
 })
 
 describe('overwrites like a terminal', () => {
@@ -47,18 +47,18 @@ describe('overwrites like a terminal', () => {
     ['multiple trailing carriage returns', 'text\r\r', 'text'],
     ['backspaces', 'abc\b\bX', 'aXc'],
     ['surrogate pairs', '😀😀\rx', 'x😀'],
-  ])('%s', (_what, raw, text) => expect(plainLine(raw).text).toBe(text))
+  ])('%s', (_name, raw, text) => expect(parseAnsiLine(raw).text).toBe(text))
 
   it('handles many carriage returns and very long lines', () => {
-    expect(plainLine(`${'ab\r'.repeat(100_000)}c`).text).toBe('cb')
-    expect(plainLine(`${'x'.repeat(1_000_000)}\rlast`).text).toBe('last')
+    expect(parseAnsiLine(`${'ab\r'.repeat(100_000)}c`).text).toBe('cb')
+    expect(parseAnsiLine(`${'x'.repeat(1_000_000)}\rlast`).text).toBe('last')
   })
 })
 
 describe('long lines', () => {
   it('handles interleaved erases and writes', () => {
-    expect(plainLine(`abcdef\b\b${esc}[1K\rxy${esc}[1Kz`).text).toBe('  z ef')
-    expect(plainLine(`abcdef${esc}[1K\rx${esc}[1K${esc}[1Ky\b\b${esc}[1Kq`).text).toBe('qy')
+    expect(parseAnsiLine(`abcdef\b\b${esc}[1K\rxy${esc}[1Kz`).text).toBe('  z ef')
+    expect(parseAnsiLine(`abcdef${esc}[1K\rx${esc}[1K${esc}[1Ky\b\b${esc}[1Kq`).text).toBe('qy')
   })
 })
 
@@ -97,14 +97,14 @@ describe('converts styles to spans', () => {
       'xbc',
       [{ length: 1 }, { length: 2, color: 1 }],
     ],
-  ])('%s', (_what, raw, text, spans) => {
-    const line = plainLine(raw)
+  ])('%s', (_name, raw, text, spans) => {
+    const line = parseAnsiLine(raw)
     expect(line.text).toBe(text)
     expect(line.spans).toEqual(spans)
   })
 
   it('caps the number of spans', () => {
-    const line = plainLine(`${esc}[31ma${esc}[32mb`.repeat(50_000))
+    const line = parseAnsiLine(`${esc}[31ma${esc}[32mb`.repeat(50_000))
     expect(line.text).toHaveLength(100_000)
     expect(line.spans.length).toBeLessThanOrEqual(2001)
   })

@@ -1,6 +1,6 @@
 import type { LogSpan } from '#shared/ipc/index.ts'
-import { Sequences } from './sequences.ts'
-import { plainStyle, type Style, spanOf, styleAfter } from './style.ts'
+import { SequenceParser } from './sequences.ts'
+import { applySgr, createSpan, plainStyle, type Style } from './style.ts'
 
 /** A line with its escape sequences converted to style spans. */
 export interface PlainLine {
@@ -10,53 +10,53 @@ export interface PlainLine {
 }
 
 /** NUL and the control characters that a terminal interprets. Others, such as tab, are preserved. */
-const acting = /[\u0000\u0005\u0007\b\r\u000e\u000f\u001b\u0090\u0098\u009b-\u009f]/
+const controlPattern = /[\u0000\u0005\u0007\b\r\u000e\u000f\u001b\u0090\u0098\u009b-\u009f]/
 /** Above this length, overwriting replaces the whole line instead of individual cells. */
-const mostCells = 50_000
+const maxCells = 50_000
 /** Text beyond this many spans is unstyled. */
-const mostSpans = 2000
+const maxSpans = 2000
 
 /**
  * Converts SGR sequences to spans and strips all others, including titles, hyperlinks, OSC 52 and cursor
  * movement. Carriage returns and backspaces overwrite as in a terminal, and NUL becomes U+FFFD. Runs in
  * linear time.
  */
-export function plainLine(raw: string, isCut = false): PlainLine {
-  const line = raw.endsWith('\r') && !isCut ? raw.slice(0, -1) : raw
-  if (!acting.test(line)) return { text: line, spans: [] }
+export function parseAnsiLine(raw: string, isTruncated = false): PlainLine {
+  const line = raw.endsWith('\r') && !isTruncated ? raw.slice(0, -1) : raw
+  if (!controlPattern.test(line)) return { text: line, spans: [] }
   const screen = new Screen()
-  const sequences = new Sequences(line, isCut)
-  const finder = new RegExp(acting.source, 'g')
-  let at = 0
-  while (at < line.length) {
-    finder.lastIndex = at
+  const sequences = new SequenceParser(line, isTruncated)
+  const finder = new RegExp(controlPattern.source, 'g')
+  let index = 0
+  while (index < line.length) {
+    finder.lastIndex = index
     const next = finder.exec(line)?.index ?? line.length
-    if (next > at) screen.write(line.slice(at, next))
-    at = next < line.length ? act(line, next, sequences, screen) : next
+    if (next > index) screen.write(line.slice(index, next))
+    index = next < line.length ? applyControl(line, next, sequences, screen) : next
   }
-  return screen.line()
+  return screen.toLine()
 }
 
 /** Applies the control character or sequence at `index` and returns the index after it. */
-function act(line: string, at: number, sequences: Sequences, screen: Screen): number {
-  switch (line.charCodeAt(at)) {
+function applyControl(line: string, index: number, sequences: SequenceParser, screen: Screen): number {
+  switch (line.charCodeAt(index)) {
     case 0x00:
       screen.write('\ufffd')
-      return at + 1
+      return index + 1
     case 0x08:
-      screen.back()
-      return at + 1
+      screen.backspace()
+      return index + 1
     case 0x0d:
-      screen.home()
-      return at + 1
+      screen.carriageReturn()
+      return index + 1
     case 0x05:
     case 0x07:
     case 0x0e:
     case 0x0f:
-      return at + 1
+      return index + 1
   }
-  const { end, final, parameters } = sequences.at(at)
-  if (final === 'm' && !/[<=>?]/.test(parameters)) screen.style = styleAfter(screen.style, parameters)
+  const { end, final, parameters } = sequences.parseAt(index)
+  if (final === 'm' && !/[<=>?]/.test(parameters)) screen.style = applySgr(screen.style, parameters)
   else if (final === 'K') screen.erase(parameters)
   return end
 }
@@ -80,7 +80,7 @@ class Screen {
   #length = 0
 
   write(text: string): void {
-    if (this.#cells !== null && text.length > mostCells) this.#clear()
+    if (this.#cells !== null && text.length > maxCells) this.#clear()
     if (this.#cells === null) {
       this.#runs.push({ text, style: this.style })
       this.#length += text.length
@@ -90,21 +90,21 @@ class Screen {
     for (const character of text) this.#cells[this.#column++] = { text: character, style: this.style }
   }
 
-  home(): void {
-    if (this.#length > mostCells) this.#clear()
+  carriageReturn(): void {
+    if (this.#length > maxCells) this.#clear()
     else this.#toCells()
     this.#column = 0
   }
 
-  back(): void {
-    if (this.#length > mostCells) return
+  backspace(): void {
+    if (this.#length > maxCells) return
     this.#toCells()
     this.#column = Math.max(0, this.#column - 1)
   }
 
   /** `CSI K`: erases to the end of the row (default), to the start (1) or the whole row (2). */
   erase(parameters: string): void {
-    if (this.#length > mostCells) {
+    if (this.#length > maxCells) {
       if (parameters === '1' || parameters === '2') this.#clear()
       return
     }
@@ -116,32 +116,32 @@ class Screen {
     if (parameters !== '1') cells.length = Math.min(cells.length, this.#column)
   }
 
-  line(): PlainLine {
-    const runs = this.#cells === null ? this.#runs : this.#rows(this.#cells)
+  toLine(): PlainLine {
+    const runs = this.#cells === null ? this.#runs : this.#fillGaps(this.#cells)
     let text = ''
     const spans: LogSpan[] = []
     let style = plainStyle
     let length = 0
-    const close = (): void => {
-      if (length > 0) spans.push(spanOf(length, style))
+    const flushSpan = (): void => {
+      if (length > 0) spans.push(createSpan(length, style))
       length = 0
     }
     for (const run of runs) {
       text += run.text
-      if (run.style !== style && spans.length < mostSpans) {
-        close()
+      if (run.style !== style && spans.length < maxSpans) {
+        flushSpan()
         style = run.style
       }
-      length += spans.length < mostSpans ? run.text.length : 0
+      length += spans.length < maxSpans ? run.text.length : 0
     }
-    if (style !== plainStyle) close()
+    if (style !== plainStyle) flushSpan()
     return { text, spans }
   }
 
-  #rows(cells: readonly (Cell | undefined)[]): readonly Cell[] {
+  #fillGaps(cells: readonly (Cell | undefined)[]): readonly Cell[] {
     let last = cells.length
     while (last > 0 && cells[last - 1] === undefined) last--
-    return Array.from({ length: last }, (_, at) => cells[at] ?? { text: ' ', style: plainStyle })
+    return Array.from({ length: last }, (_, index) => cells[index] ?? { text: ' ', style: plainStyle })
   }
 
   #clear(): void {

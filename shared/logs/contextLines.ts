@@ -1,36 +1,36 @@
 /** Tracks the context lines around matches, like `grep -C`. Lines must be added in order. */
 export class ContextLines {
-  readonly #around: number
-  #held: number[] = []
-  #after = 0
+  readonly #size: number
+  #buffer: number[] = []
+  #remainingAfter = 0
 
   /** @param size the number of lines to show before and after each match */
-  constructor(around: number) {
-    this.#around = around
+  constructor(size: number) {
+    this.#size = size
   }
 
   /** Records a match and returns the preceding context lines to show. */
-  met(): readonly number[] {
-    const before = this.#around === 0 ? [] : this.#held.slice(-this.#around)
-    this.#held = []
-    this.#after = this.#around
+  addMatch(): readonly number[] {
+    const before = this.#size === 0 ? [] : this.#buffer.slice(-this.#size)
+    this.#buffer = []
+    this.#remainingAfter = this.#size
     return before
   }
 
   /** Records a non-matching line and returns whether it is trailing context. */
-  missed(line: number): boolean {
-    if (this.#after > 0) {
-      this.#after--
+  addNonMatch(line: number): boolean {
+    if (this.#remainingAfter > 0) {
+      this.#remainingAfter--
       return true
     }
-    if (this.#around === 0) return false
-    this.#held.push(line)
+    if (this.#size === 0) return false
+    this.#buffer.push(line)
     // Trim in batches to avoid shifting the array for every line.
-    if (this.#held.length >= 2 * this.#around) this.#held = this.#held.slice(-this.#around)
+    if (this.#buffer.length >= 2 * this.#size) this.#buffer = this.#buffer.slice(-this.#size)
     return false
   }
 
-  forget(line: number): void {
-    this.#held = this.#held.filter(held => held >= line)
+  dropBefore(line: number): void {
+    this.#buffer = this.#buffer.filter(buffered => buffered >= line)
   }
 }

@@ -9,9 +9,9 @@ export interface FieldBounds {
   readonly total: number
 }
 
-const shown: FieldBounds = { members: 100, length: 2000, total: 8000 }
+const defaultBounds: FieldBounds = { members: 100, length: 2000, total: 8000 }
 /** Objects nested deeper than this are shown as JSON instead of flattened. */
-const deepest = 5
+const maxDepth = 5
 
 /**
  * Flattens a JSON log line into dotted keys (`request.path`) and string values. Arrays stay as JSON. Extra
@@ -19,41 +19,43 @@ const deepest = 5
  */
 export function jsonFields(
   text: string,
-  bounds: FieldBounds = shown,
+  bounds: FieldBounds = defaultBounds,
 ): Readonly<Record<string, string>> | null {
-  const object = parsedObject(text)
+  const object = parseObject(text)
   if (object === null) return null
-  const found = new Map<string, string>()
+  const fields = new Map<string, string>()
   let total = 0
-  const take = (key: string, value: unknown): boolean => {
-    if (found.size >= bounds.members || total >= bounds.total) return false
-    const whole = textOf(value)
-    const room = Math.min(bounds.length, bounds.total - total)
-    const kept = whole.length > room ? `${whole.slice(0, room)}…` : whole
-    total += kept.length
-    found.set(key, kept)
+  const addField = (key: string, value: unknown): boolean => {
+    if (fields.size >= bounds.members || total >= bounds.total) return false
+    const fullText = stringify(value)
+    const maxLength = Math.min(bounds.length, bounds.total - total)
+    const truncated = fullText.length > maxLength ? `${fullText.slice(0, maxLength)}…` : fullText
+    total += truncated.length
+    fields.set(key, truncated)
     return true
   }
-  flatten(object, '', 1, take)
-  return Object.fromEntries(found)
+  flatten(object, '', 1, addField)
+  return Object.fromEntries(fields)
 }
 
 /** Returns the value at a dotted key, or undefined. */
-export function fieldOf(text: string, key: string): string | undefined {
-  const object = parsedObject(text)
-  return object === null ? undefined : lookedUp(object, key, 1)
+export function getJsonField(text: string, key: string): string | undefined {
+  const object = parseObject(text)
+  return object === null ? undefined : lookup(object, key, 1)
 }
 
-function lookedUp(object: Readonly<Record<string, unknown>>, key: string, depth: number): string | undefined {
+function lookup(object: Readonly<Record<string, unknown>>, key: string, depth: number): string | undefined {
   if (Object.hasOwn(object, key)) {
     const value = object[key]
-    return isMapping(value) && Object.keys(value).length > 0 && depth < deepest ? undefined : textOf(value)
+    return isMapping(value) && Object.keys(value).length > 0 && depth < maxDepth
+      ? undefined
+      : stringify(value)
   }
-  if (depth >= deepest) return undefined
+  if (depth >= maxDepth) return undefined
   for (let dot = key.indexOf('.'); dot > 0; dot = key.indexOf('.', dot + 1)) {
     const head = key.slice(0, dot)
-    const below = Object.hasOwn(object, head) ? object[head] : undefined
-    const value = isMapping(below) ? lookedUp(below, key.slice(dot + 1), depth + 1) : undefined
+    const child = Object.hasOwn(object, head) ? object[head] : undefined
+    const value = isMapping(child) ? lookup(child, key.slice(dot + 1), depth + 1) : undefined
     if (value !== undefined) return value
   }
   return undefined
@@ -64,15 +66,15 @@ function flatten(
   object: Readonly<Record<string, unknown>>,
   prefix: string,
   depth: number,
-  take: (key: string, value: unknown) => boolean,
+  addField: (key: string, value: unknown) => boolean,
 ): boolean {
   for (const [name, value] of Object.entries(object)) {
     const key = `${prefix}${name}`
-    const goesOn =
-      isMapping(value) && depth < deepest && Object.keys(value).length > 0
-        ? flatten(value, `${key}.`, depth + 1, take)
-        : take(key, value)
-    if (!goesOn) return false
+    const shouldContinue =
+      isMapping(value) && depth < maxDepth && Object.keys(value).length > 0
+        ? flatten(value, `${key}.`, depth + 1, addField)
+        : addField(key, value)
+    if (!shouldContinue) return false
   }
   return true
 }
@@ -80,18 +82,18 @@ function flatten(
 /** Detects numbers, such as IDs, that would lose digits as doubles. */
 const longNumber = /\d{16}/
 
-function parsedObject(text: string): Readonly<Record<string, unknown>> | null {
+function parseObject(text: string): Readonly<Record<string, unknown>> | null {
   const line = text.trim()
   if (!line.startsWith('{') || !line.endsWith('}')) return null
   try {
-    const value: unknown = longNumber.test(line) ? JSON.parse(line, asWritten) : JSON.parse(line)
+    const value: unknown = longNumber.test(line) ? JSON.parse(line, preserveDigits) : JSON.parse(line)
     return isMapping(value) ? value : null
   } catch {
     return null
   }
 }
 
-function asWritten(
+function preserveDigits(
   this: unknown,
   _key: string,
   value: unknown,
@@ -101,7 +103,7 @@ function asWritten(
   return isInexact && context?.source !== undefined ? context.source : value
 }
 
-function textOf(value: unknown): string {
+function stringify(value: unknown): string {
   if (typeof value === 'string') return value
   try {
     return typeof value === 'object' && value !== null ? JSON.stringify(value) : String(value)

@@ -15,9 +15,9 @@ const empty: LogFilter = {
   hidden: [],
   around: 0,
 }
-const meets = (filter: Partial<LogFilter>, line: string) => {
-  const { meetsText, meetsFields } = compileFilter({ ...empty, ...filter })
-  return (meetsText?.(line) ?? true) && (meetsFields?.(line) ?? true)
+const matches = (filter: Partial<LogFilter>, line: string) => {
+  const { matchesText, matchesFields } = compileFilter({ ...empty, ...filter })
+  return (matchesText?.(line) ?? true) && (matchesFields?.(line) ?? true)
 }
 
 describe('text filters', () => {
@@ -31,7 +31,7 @@ describe('text filters', () => {
     [{ text: 'x', isInverted: true }, 'abc', true],
     [{ text: 'B', isInverted: true }, 'abc', false],
     [{ text: 'ü' }, 'ÜBER', true],
-  ])('%j matches %s: %s', (filter, line, expected) => expect(meets(filter, line)).toBe(expected))
+  ])('%j matches %s: %s', (filter, line, expected) => expect(matches(filter, line)).toBe(expected))
 
   it.each([
     ['a(b', 'missing closing ), opened at character 2'],
@@ -39,9 +39,9 @@ describe('text filters', () => {
     ['x[z-a]', 'at character 3 (z-a)'],
     ['a**', 'at character'],
     ['(?=x)', 'at character'],
-  ])('rejects the pattern %s with the error position', (text, words) => {
+  ])('rejects the pattern %s with the error position', (text, message) => {
     expect(() => compileSearch({ text, isPattern: true, isCaseSensitive: false })).toThrow(AppError)
-    expect(() => compileSearch({ text, isPattern: true, isCaseSensitive: false })).toThrow(words)
+    expect(() => compileSearch({ text, isPattern: true, isCaseSensitive: false })).toThrow(message)
   })
 
   it('finishes a pattern that would backtrack exponentially', () => {
@@ -74,7 +74,9 @@ describe('JSON fields', () => {
     expect(jsonFields('{"id":12345678901234567890}')).toEqual({
       id: process.versions.node.startsWith('20.') ? '12345678901234567000' : '12345678901234567890',
     })
-    const wide = JSON.stringify(Object.fromEntries(Array.from({ length: 1000 }, (_, at) => [`k${at}`, at])))
+    const wide = JSON.stringify(
+      Object.fromEntries(Array.from({ length: 1000 }, (_, index) => [`k${index}`, index])),
+    )
     expect(Object.keys(jsonFields(wide) ?? {})).toHaveLength(100)
     expect(jsonFields(JSON.stringify({ a: 'x'.repeat(100_000) }))?.a).toHaveLength(2001)
   })
@@ -100,23 +102,23 @@ describe('JSON fields', () => {
     [{ key: 'msg', how: 'differs', value: 'x' }, false],
     [{ key: 'toString', how: 'exists', value: '' }, false],
   ])('%j: %s', (term, expected) => {
-    expect(meets({ fields: [term] }, line)).toBe(expected)
-    expect(meets({ fields: [term] }, 'no json')).toBe(term.how === 'differs')
+    expect(matches({ fields: [term] }, line)).toBe(expected)
+    expect(matches({ fields: [term] }, 'no json')).toBe(term.how === 'differs')
   })
 })
 
 it('emits context lines around each match without duplicates', () => {
-  const shown = (around: number, met: readonly number[]) => {
-    const context = new ContextLines(around)
+  const visibleLines = (size: number, matchedLines: readonly number[]) => {
+    const context = new ContextLines(size)
     const lines: number[] = []
     for (let line = 0; line < 20; line++) {
-      if (met.includes(line)) lines.push(...context.met(), line)
-      else if (context.missed(line)) lines.push(line)
+      if (matchedLines.includes(line)) lines.push(...context.addMatch(), line)
+      else if (context.addNonMatch(line)) lines.push(line)
     }
     return lines
   }
-  expect(shown(0, [5])).toEqual([5])
-  expect(shown(2, [5])).toEqual([3, 4, 5, 6, 7])
-  expect(shown(2, [5, 8])).toEqual([3, 4, 5, 6, 7, 8, 9, 10])
-  expect(shown(3, [0, 19])).toEqual([0, 1, 2, 3, 16, 17, 18, 19])
+  expect(visibleLines(0, [5])).toEqual([5])
+  expect(visibleLines(2, [5])).toEqual([3, 4, 5, 6, 7])
+  expect(visibleLines(2, [5, 8])).toEqual([3, 4, 5, 6, 7, 8, 9, 10])
+  expect(visibleLines(3, [0, 19])).toEqual([0, 1, 2, 3, 16, 17, 18, 19])
 })

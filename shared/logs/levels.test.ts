@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { levelOf } from './levels.ts'
+import { detectLevel } from './levels.ts'
 
 it.each([
   ['I0102 15:04:05.000000       1 main.go:1] text', 'info'],
@@ -34,10 +34,10 @@ it.each([
   ['terrors and errors', null],
   ['\tat com.example.Main(Main.java:1)', null],
   ['', null],
-])('%s is %s', (text, level) => expect(levelOf(text)).toBe(level))
+])('%s is %s', (text, level) => expect(detectLevel(text)).toBe(level))
 
 it('scans only a bounded prefix of the line', () => {
-  const begin = `{"a":"${'x'.repeat(20_000)}"`
-  expect(levelOf(`${begin},"level":"error"}`)).toBeNull()
-  expect(levelOf(`${' '.repeat(500)}level=error`)).toBeNull()
+  const prefix = `{"a":"${'x'.repeat(20_000)}"`
+  expect(detectLevel(`${prefix},"level":"error"}`)).toBeNull()
+  expect(detectLevel(`${' '.repeat(500)}level=error`)).toBeNull()
 })

@@ -1,5 +1,5 @@
 /** The 16 xterm colors, used only for matching. The renderer displays its own theme colors. */
-const base: readonly (readonly [number, number, number])[] = [
+const xtermColors: readonly (readonly [number, number, number])[] = [
   [0, 0, 0],
   [205, 0, 0],
   [0, 205, 0],
@@ -21,11 +21,11 @@ const base: readonly (readonly [number, number, number])[] = [
 /** Returns the index of the nearest ANSI color. Channels range from 0 to 255. */
 export function nearestColor(red: number, green: number, blue: number): number {
   let best = 0
-  let least = Number.POSITIVE_INFINITY
-  for (const [index, [r, g, b]] of base.entries()) {
+  let minDistance = Number.POSITIVE_INFINITY
+  for (const [index, [r, g, b]] of xtermColors.entries()) {
     const distance = (red - r) ** 2 + (green - g) ** 2 + (blue - b) ** 2
-    if (distance >= least) continue
-    least = distance
+    if (distance >= minDistance) continue
+    minDistance = distance
     best = index
   }
   return best
@@ -35,8 +35,8 @@ export function nearestColor(red: number, green: number, blue: number): number {
 export function nearestOf256(index: number): number {
   if (index < 16) return index
   if (index >= 232) {
-    const grey = 8 + (index - 232) * 10
-    return nearestColor(grey, grey, grey)
+    const gray = 8 + (index - 232) * 10
+    return nearestColor(gray, gray, gray)
   }
   const cube = index - 16
   return nearestColor(level(Math.floor(cube / 36)), level(Math.floor(cube / 6) % 6), level(cube % 6))

@@ -23,26 +23,27 @@ export const plainStyle: Style = {
 }
 
 /** Well above what real programs send in one sequence. */
-const mostParameters = 100
+const maxParameters = 100
 
 /** Applies a `CSI … m` sequence. `parameters` is the text between the bracket and the `m`. */
-export function styleAfter(style: Style, parameters: string): Style {
-  const codes = parameters.split(';', mostParameters)
+export function applySgr(style: Style, parameters: string): Style {
+  const codes = parameters.split(';', maxParameters)
   let next = style
-  for (let at = 0; at < codes.length; at++) {
-    const [code = '', ...parts] = (codes[at] ?? '').split(':')
+  for (let index = 0; index < codes.length; index++) {
+    const [code = '', ...parts] = (codes[index] ?? '').split(':')
     const number = Number(code)
     if (number === 38 || number === 48 || number === 58) {
-      const taken = parts.length > 0 ? fromParts(parts) : fromCodes(codes.slice(at + 1, at + 5))
-      if (parts.length === 0) at += taken.length
-      if (taken.color !== null && number !== 58)
-        next = number === 38 ? { ...next, color: taken.color } : { ...next, background: taken.color }
-    } else next = plainCode(next, number, parts[0])
+      const parsed =
+        parts.length > 0 ? parseColonColor(parts) : parseSemicolonColor(codes.slice(index + 1, index + 5))
+      if (parts.length === 0) index += parsed.length
+      if (parsed.color !== null && number !== 58)
+        next = number === 38 ? { ...next, color: parsed.color } : { ...next, background: parsed.color }
+    } else next = applyCode(next, number, parts[0])
   }
   return next
 }
 
-function plainCode(style: Style, code: number, part: string | undefined): Style {
+function applyCode(style: Style, code: number, part: string | undefined): Style {
   if (code >= 30 && code <= 37) return { ...style, color: code - 30 }
   if (code >= 90 && code <= 97) return { ...style, color: code - 90 + 8 }
   if (code >= 40 && code <= 47) return { ...style, background: code - 40 }
@@ -79,47 +80,48 @@ function plainCode(style: Style, code: number, part: string | undefined): Style 
   }
 }
 
-interface Taken {
+interface ParsedColor {
   readonly color: number | null
   /** The number of parameters consumed. */
   readonly length: number
 }
 
 /** Parses the parameters after 38 in `38;5;N` or `38;2;R;G;B`. */
-function fromCodes(codes: readonly string[]): Taken {
-  if (codes[0] === '5') return { color: indexed(codes[1]), length: 2 }
-  if (codes[0] === '2') return { color: mixed(codes.slice(1, 4)), length: 4 }
+function parseSemicolonColor(codes: readonly string[]): ParsedColor {
+  if (codes[0] === '5') return { color: parseIndexedColor(codes[1]), length: 2 }
+  if (codes[0] === '2') return { color: parseRgbColor(codes.slice(1, 4)), length: 4 }
   return { color: null, length: 0 }
 }
 
 /** Parses `38:5:N` or `38:2:SPACE:R:G:B`. Older programs omit the color space. */
-function fromParts(parts: readonly string[]): Taken {
-  if (parts[0] === '5') return { color: indexed(parts[1]), length: 0 }
-  if (parts[0] === '2') return { color: mixed(parts.slice(parts.length > 4 ? 2 : 1).slice(0, 3)), length: 0 }
+function parseColonColor(parts: readonly string[]): ParsedColor {
+  if (parts[0] === '5') return { color: parseIndexedColor(parts[1]), length: 0 }
+  if (parts[0] === '2')
+    return { color: parseRgbColor(parts.slice(parts.length > 4 ? 2 : 1).slice(0, 3)), length: 0 }
   return { color: null, length: 0 }
 }
 
-function indexed(text: string | undefined): number | null {
+function parseIndexedColor(text: string | undefined): number | null {
   const index = Number(text ?? '')
   return Number.isInteger(index) && index >= 0 && index <= 255 ? nearestOf256(index) : null
 }
 
-function mixed(texts: readonly string[]): number | null {
-  const [red, green, blue] = texts.map(text => Number(text))
+function parseRgbColor(channels: readonly string[]): number | null {
+  const [red, green, blue] = channels.map(text => Number(text))
   if (red === undefined || green === undefined || blue === undefined) return null
   const isColor = [red, green, blue].every(part => part >= 0 && part <= 255)
   return isColor ? nearestColor(red, green, blue) : null
 }
 
 /** Inverse video with default colors renders as black on white. */
-export function spanOf(length: number, style: Style): LogSpan {
+export function createSpan(length: number, style: Style): LogSpan {
   const { color, background, isBold, isDim, isItalic, isUnderlined, isInverse } = style
-  const front = isInverse ? (background ?? 0) : color
-  const back = isInverse ? (color ?? 7) : background
+  const fg = isInverse ? (background ?? 0) : color
+  const bg = isInverse ? (color ?? 7) : background
   return {
     length,
-    ...(front === null ? {} : { color: front }),
-    ...(back === null ? {} : { background: back }),
+    ...(fg === null ? {} : { color: fg }),
+    ...(bg === null ? {} : { background: bg }),
     ...(isBold ? { isBold } : {}),
     ...(isDim ? { isDim } : {}),
     ...(isItalic ? { isItalic } : {}),

@@ -6,10 +6,10 @@ export function applyEdits(text: string, edits: readonly TextEdit[]): string {
   const ordered = isDescending ? [...edits].reverse() : [...edits]
   ordered.sort((a, b) => a.from - b.from)
   let result = ''
-  let at = 0
+  let offset = 0
   for (const { from, to, insert } of ordered) {
-    result += text.slice(at, from) + insert
-    at = to
+    result += text.slice(offset, from) + insert
+    offset = to
   }
-  return result + text.slice(at)
+  return result + text.slice(offset)
 }

@@ -3,58 +3,58 @@ import { type Fields, isMapping } from '#shared/kube/index.ts'
 import { BlockEntries } from './blockEntries.ts'
 import { FlowEntries } from './flowEntries.ts'
 import type { LineIndex } from './lines.ts'
-import { additionsOfList, listPairs } from './listParts.ts'
-import { additionsOfMap, fieldStates } from './mapParts.ts'
-import type { ReadText } from './parse.ts'
-import type { ChangingPart, EditOwner, Slot } from './parts.ts'
+import { getListAdditions, pairListItems } from './listParts.ts'
+import { getFieldStates, getMapAdditions } from './mapParts.ts'
+import type { ParsedText } from './parse.ts'
+import type { EditableEntry, EditCollector, Slot } from './parts.ts'
 import type { TextEdit } from './problems.ts'
-import { Replacing } from './replacing.ts'
-import { scalarText } from './scalarText.ts'
+import { ValueReplacer } from './replacing.ts'
+import { formatScalarReplacement } from './scalarText.ts'
 import type { ListNode, MapNode, ScalarNode, TreeDocument, TreeNode } from './tree.ts'
 
 /** Computes text edits by walking the syntax tree and the diff together. */
-export class TextChange implements EditOwner {
+export class EditBuilder implements EditCollector {
   readonly text: string
   readonly lines: LineIndex
   readonly lineEnd: string
   readonly #tree: TreeDocument
-  readonly #replacing: Replacing
+  readonly #replacer: ValueReplacer
   /** The new values of anchored nodes, which their aliases will resolve to. */
   readonly #anchored = new Map<TreeNode, unknown>()
   readonly #hasAliases: boolean
   #edits: TextEdit[] = []
 
-  constructor({ text, lines }: ReadText, tree: TreeDocument) {
+  constructor({ text, lines }: ParsedText, tree: TreeDocument) {
     this.text = text
     this.lines = lines
     this.lineEnd = /\r?\n/.exec(text)?.[0] ?? '\n'
     this.#tree = tree
-    this.#replacing = new Replacing(this, tree)
+    this.#replacer = new ValueReplacer(this, tree)
     this.#hasAliases = hasAlias(tree.root)
   }
 
   /** Returns the edits in document order. */
-  edits(before: unknown, after: unknown, shape: Shape): readonly TextEdit[] {
+  build(before: unknown, after: unknown, shape: Shape): readonly TextEdit[] {
     const { root, from } = this.#tree
-    const slot: Slot = { node: root, behind: root?.from ?? from, column: -1, isFlow: false, isItem: false }
+    const slot: Slot = { node: root, offset: root?.from ?? from, column: -1, isFlow: false, isItem: false }
     this.#change(slot, compare(before, after, { shape }), before, after, shape)
-    return joined(inOrder(this.#edits))
+    return mergeAdjacent(sortEdits(this.#edits))
   }
 
   push(from: number, to: number, insert: string): void {
     // A block scalar at the end of the file needs a line break to keep its trailing newline.
     const isAtEnd = to === this.text.length && !this.text.endsWith('\n') && /[|>][-+]?\r?\n/.test(insert)
-    const edit = trimmed(this.text, { from, to, insert: isAtEnd ? insert + this.lineEnd : insert })
+    const edit = trimEdit(this.text, { from, to, insert: isAtEnd ? insert + this.lineEnd : insert })
     if (edit.from !== edit.to || edit.insert !== '') this.#edits.push(edit)
   }
 
-  collected(work: () => void): readonly TextEdit[] {
+  capture(action: () => void): readonly TextEdit[] {
     const outer = this.#edits
     this.#edits = []
-    work()
-    const made = inOrder(this.#edits)
+    action()
+    const captured = sortEdits(this.#edits)
     this.#edits = outer
-    return made
+    return captured
   }
 
   #change(slot: Slot, diff: DiffNode, before: unknown, after: unknown, shape: Shape): void {
@@ -68,58 +68,61 @@ export class TextChange implements EditOwner {
       this.#changeMap(node, slot, diff, before, after, shape)
     else if (node?.type === 'list' && Array.isArray(before) && Array.isArray(after))
       this.#changeList(node, slot, diff, before, after, shape)
-    else this.#replacing.replace(slot, after)
+    else this.#replacer.replace(slot, after)
   }
 
   /** Keeps an alias if its anchor has the desired value. */
   #changeAlias(slot: Slot, target: TreeNode | null, after: unknown): void {
     const isKept = target !== null && this.#anchored.has(target)
     if (!isKept || compare(this.#anchored.get(target), after).type !== 'same')
-      this.#replacing.replace(slot, after)
+      this.#replacer.replace(slot, after)
   }
 
   #changeScalar(node: ScalarNode, slot: Slot, after: unknown): void {
     const keepsTag = node.tag === null || (node.tag === 'tag:yaml.org,2002:str' && typeof after === 'string')
     const isAnchorOnly = node.start === node.to
-    const place = { isFlow: slot.isFlow, column: slot.column, lineEnd: this.lineEnd }
-    const canStay = (after === null || typeof after !== 'object') && keepsTag && !isAnchorOnly
-    const written = canStay ? scalarText(node, this.text.slice(node.start, node.to), after, place) : null
+    const context = { isFlow: slot.isFlow, column: slot.column, lineEnd: this.lineEnd }
+    const canEditInPlace = (after === null || typeof after !== 'object') && keepsTag && !isAnchorOnly
+    const formatted = canEditInPlace
+      ? formatScalarReplacement(node, this.text.slice(node.start, node.to), after, context)
+      : null
     const isNewBlock =
-      written !== null && /^[|>]/.test(written) && node.style !== 'literal' && node.style !== 'folded'
-    if (written === null || isNewBlock) this.#replacing.replace(slot, after)
-    else this.push(node.start, node.to, written)
+      formatted !== null && /^[|>]/.test(formatted) && node.style !== 'literal' && node.style !== 'folded'
+    if (formatted === null || isNewBlock) this.#replacer.replace(slot, after)
+    else this.push(node.start, node.to, formatted)
   }
 
   #changeMap(node: MapNode, slot: Slot, diff: DiffNode, before: Fields, after: Fields, shape: Shape): void {
-    const states = fieldStates(node, after, this.#anchored)
+    const states = getFieldStates(node, after, this.#anchored)
     if (!node.entries.some(states.isKept)) {
-      this.#replacing.replace(slot, after)
+      this.#replacer.replace(slot, after)
       return
     }
     const column = this.#columnOf(node.entries[0]?.from ?? node.start)
-    const { first, behind } = additionsOfMap(node, after, states)
+    const { prepended, following } = getMapAdditions(node, after, states)
     const fields = diff.type === 'fields' ? new Map(diff.fields.map(field => [field.name, field.node])) : null
-    const parts = node.entries.map((entry): ChangingPart => {
+    const entries = node.entries.map((entry): EditableEntry => {
       const { value, name } = entry
-      const stop = entry.colon < 0 ? entry.key.to : entry.colon
-      const inner: Slot = { node: value, behind: stop, column, isFlow: node.isFlow, isItem: false }
+      const offset = entry.colon < 0 ? entry.key.to : entry.colon
+      const childSlot: Slot = { node: value, offset, column, isFlow: node.isFlow, isItem: false }
       const change = (): void => {
         if (entry.isMerge || name === null) return
-        const inside = fields?.get(name) ?? compare(before[name], after[name], { shape: shape.field(name) })
-        this.#change(inner, inside, before[name], after[name], shape.field(name))
+        const childDiff =
+          fields?.get(name) ?? compare(before[name], after[name], { shape: shape.field(name) })
+        this.#change(childSlot, childDiff, before[name], after[name], shape.field(name))
       }
       return {
         from: entry.from,
         to: entry.to,
         isKept: states.isKept(entry),
-        added: behind.get(entry) ?? [],
+        added: following.get(entry) ?? [],
         change,
       }
     })
     const [head] = node.entries
     const hasQuotedKeys = head?.key.type === 'scalar' && head.key.style === 'double'
     const writer = node.isFlow ? new FlowEntries(this, node, hasQuotedKeys) : new BlockEntries(this, column)
-    writer.write(parts, first)
+    writer.write(entries, prepended)
   }
 
   #changeList(
@@ -130,70 +133,71 @@ export class TextChange implements EditOwner {
     after: readonly unknown[],
     shape: Shape,
   ): void {
-    const pairs = listPairs(diff, before, after)
+    const pairs = pairListItems(diff, before, after)
     const order = pairs.flatMap(({ from, to }) => (from === null || to === null ? [] : [from]))
     if (order.length === 0) {
-      if (diff.type !== 'same') this.#replacing.replace(slot, after)
+      if (diff.type !== 'same') this.#replacer.replace(slot, after)
       return
     }
     const column = this.#columnOf(node.items[0]?.from ?? node.start)
-    const changeOf = (from: number | null, to: number | null, inside: DiffNode | undefined) => (): void => {
-      const item = from === null || to === null ? undefined : node.items[from]
-      if (item === undefined || from === null || to === null) return
-      const behind = node.isFlow ? item.from : item.from + 1
-      const inner: Slot = { node: item.value, behind, column, isFlow: node.isFlow, isItem: true }
-      const made = inside ?? compare(before[from], after[to], { shape: shape.item() })
-      this.#change(inner, made, before[from], after[to], shape.item())
-    }
+    const createChange =
+      (from: number | null, to: number | null, childDiff: DiffNode | undefined) => (): void => {
+        const item = from === null || to === null ? undefined : node.items[from]
+        if (item === undefined || from === null || to === null) return
+        const offset = node.isFlow ? item.from : item.from + 1
+        const childSlot: Slot = { node: item.value, offset, column, isFlow: node.isFlow, isItem: true }
+        const itemDiff = childDiff ?? compare(before[from], after[to], { shape: shape.item() })
+        this.#change(childSlot, itemDiff, before[from], after[to], shape.item())
+      }
     const writer = node.isFlow ? new FlowEntries(this, node, false) : new BlockEntries(this, column)
     if (order.some((from, index) => index > 0 && from < (order[index - 1] ?? 0))) {
-      const wanted = pairs.filter(({ to }) => to !== null).sort((a, b) => (a.to ?? 0) - (b.to ?? 0))
+      const target = pairs.filter(({ to }) => to !== null).sort((a, b) => (a.to ?? 0) - (b.to ?? 0))
       writer.rearrange(
         node.items,
-        wanted.map(({ from, to, node: inside }) => ({
+        target.map(({ from, to, node: childDiff }) => ({
           from,
           value: after[to ?? 0],
-          change: changeOf(from, to, inside),
+          change: createChange(from, to, childDiff),
         })),
       )
       return
     }
-    const { first, behind } = additionsOfList(pairs, after)
+    const { prepended, following } = getListAdditions(pairs, after)
     const byIndex = new Map(pairs.map(pair => [pair.from, pair] as const))
-    const parts = node.items.map(({ from, to }, index): ChangingPart => {
+    const entries = node.items.map(({ from, to }, index): EditableEntry => {
       const pair = byIndex.get(index)
-      const wanted = pair?.to ?? null
+      const target = pair?.to ?? null
       return {
         from,
         to,
-        isKept: wanted !== null,
-        added: behind.get(index) ?? [],
-        change: changeOf(index, wanted, pair?.node),
+        isKept: target !== null,
+        added: following.get(index) ?? [],
+        change: createChange(index, target, pair?.node),
       }
     })
-    writer.write(parts, first)
+    writer.write(entries, prepended)
   }
 
   #columnOf(offset: number): number {
-    return offset - this.lines.startOf(offset)
+    return offset - this.lines.lineStart(offset)
   }
 }
 
 function hasAlias(node: TreeNode | null): boolean {
   if (node === null || node.type === 'scalar') return false
   if (node.type === 'alias') return true
-  const parts: readonly { readonly value: TreeNode | null }[] =
+  const entries: readonly { readonly value: TreeNode | null }[] =
     node.type === 'list' ? node.items : node.entries
-  return parts.some(({ value }) => hasAlias(value))
+  return entries.some(({ value }) => hasAlias(value))
 }
 
 /** The sort is stable, so edits at the same offset keep their creation order. */
-function inOrder(edits: TextEdit[]): readonly TextEdit[] {
+function sortEdits(edits: TextEdit[]): readonly TextEdit[] {
   return edits.sort((a, b) => a.from - b.from)
 }
 
 /** Trims the prefix and suffix that an edit shares with the text it replaces. */
-function trimmed(text: string, { from, to, insert }: TextEdit): TextEdit {
+function trimEdit(text: string, { from, to, insert }: TextEdit): TextEdit {
   const shorter = Math.min(to - from, insert.length)
   let start = 0
   while (start < shorter && text[from + start] === insert[start]) start++
@@ -203,7 +207,7 @@ function trimmed(text: string, { from, to, insert }: TextEdit): TextEdit {
 }
 
 /** Merges adjacent edits so that their order is unambiguous. */
-function joined(edits: readonly TextEdit[]): readonly TextEdit[] {
+function mergeAdjacent(edits: readonly TextEdit[]): readonly TextEdit[] {
   const result: TextEdit[] = []
   for (const edit of edits) {
     const last = result.at(-1)

@@ -1,6 +1,6 @@
 import type { LineIndex } from './lines.ts'
 import type { ProblemList } from './problems.ts'
-import { brokenOctal, norwayWord, oldOctal } from './scalars.ts'
+import { invalidOctal, yaml11Boolean, yaml11Octal } from './scalars.ts'
 import { syntaxMessages } from './syntax/errors.ts'
 import {
   findEntry,
@@ -11,7 +11,7 @@ import {
   type TreeNode,
 } from './tree.ts'
 
-interface Walk {
+interface CheckContext {
   readonly problems: ProblemList
   readonly lines: LineIndex
   readonly text: string
@@ -23,8 +23,8 @@ interface Walk {
  * Returns false for an unrendered template, where further checks would only mislead.
  */
 export function checkTree(root: TreeNode, text: string, lines: LineIndex, problems: ProblemList): boolean {
-  const walk = { problems, lines, text, isTemplate: false }
-  checkNode(root, walk)
+  const context = { problems, lines, text, isTemplate: false }
+  checkNode(root, context)
   const separator = text.slice(root.from, root.to).search(/[\u0085\u2028\u2029]/)
   if (separator >= 0)
     problems.add(
@@ -32,31 +32,31 @@ export function checkTree(root: TreeNode, text: string, lines: LineIndex, proble
       'Kubernetes reads this Unicode line separator as a line break in YAML. Escape it inside double quotes.',
       { from: root.from + separator, to: root.from + separator + 1 },
     )
-  return !walk.isTemplate
+  return !context.isTemplate
 }
 
-function checkNode(node: TreeNode | null, walk: Walk): void {
+function checkNode(node: TreeNode | null, context: CheckContext): void {
   if (node === null || node.type === 'alias') return
-  if (node.type === 'scalar') checkScalar(node, walk)
-  else if (node.type === 'map') checkMap(node, walk)
-  else for (const { value } of node.items) checkNode(value, walk)
+  if (node.type === 'scalar') checkScalar(node, context)
+  else if (node.type === 'map') checkMap(node, context)
+  else for (const { value } of node.items) checkNode(value, context)
 }
 
-function checkMap(node: MapNode, walk: Walk): void {
-  if (node.isFlow && walk.text.startsWith('{{', node.start)) {
-    walk.isTemplate = true
-    walk.problems.add('error', syntaxMessages.template, node)
+function checkMap(node: MapNode, context: CheckContext): void {
+  if (node.isFlow && context.text.startsWith('{{', node.start)) {
+    context.isTemplate = true
+    context.problems.add('error', syntaxMessages.template, node)
     return
   }
   const seen = new Map<string, MapEntry>()
   for (const entry of node.entries) {
-    if (entry.isMerge) checkMerge(entry, walk)
-    else checkKey(entry, seen, walk)
-    checkNode(entry.value, walk)
+    if (entry.isMerge) checkMerge(entry, context)
+    else checkKey(entry, seen, context)
+    checkNode(entry.value, context)
   }
 }
 
-function checkKey(entry: MapEntry, seen: Map<string, MapEntry>, { problems, lines }: Walk): void {
+function checkKey(entry: MapEntry, seen: Map<string, MapEntry>, { problems, lines }: CheckContext): void {
   const { key, name } = entry
   if (name === null) {
     problems.add('error', 'A key must be a string, not a mapping, a list or null.', key)
@@ -73,16 +73,16 @@ function checkKey(entry: MapEntry, seen: Map<string, MapEntry>, { problems, line
   if (key.type !== 'scalar' || key.style !== 'plain' || key.tag !== null) return
   if (name.startsWith('\u00a0')) problems.add('error', syntaxMessages.noBreakSpace, key)
   if (name.startsWith('\ufeff')) problems.add('error', syntaxMessages.byteOrderMark, key)
-  if (typeof key.value === 'boolean' && norwayWord.test(key.text))
+  if (typeof key.value === 'boolean' && yaml11Boolean.test(key.text))
     problems.add(
       'warning',
       `Kubernetes reads the key ${key.text} as "${name}" (YAML 1.1). Quote the key.`,
       key,
-      quotes(key),
+      addQuotesFix(key),
     )
 }
 
-function checkMerge(entry: MapEntry, { problems }: Walk): void {
+function checkMerge(entry: MapEntry, { problems }: CheckContext): void {
   for (const source of mergeSources(entry)) {
     const target = source?.type === 'alias' ? source.target : source
     if (target?.type !== 'map')
@@ -94,27 +94,27 @@ function checkMerge(entry: MapEntry, { problems }: Walk): void {
   }
 }
 
-function checkScalar(node: ScalarNode, { problems }: Walk): void {
+function checkScalar(node: ScalarNode, { problems }: CheckContext): void {
   const { text, value } = node
   if (typeof value === 'string') return
   if (typeof value === 'number' && !Number.isFinite(value))
     problems.add('error', `${text} is not a valid JSON number. Quote it to make it a string.`, node)
   if (node.tag !== null) return
-  if (norwayWord.test(text))
+  if (yaml11Boolean.test(text))
     problems.add(
       'note',
       `Kubernetes reads ${text} as ${value} (YAML 1.1). Write ${value} for a boolean, or "${text}" for a string.`,
       node,
-      quotes(node),
+      addQuotesFix(node),
     )
-  else if (brokenOctal.test(text))
+  else if (invalidOctal.test(text))
     problems.add(
       'warning',
       `${text} is not a valid octal number, so Kubernetes reads it as ${value}. Write ${value}, or quote it.`,
       node,
-      quotes(node),
+      addQuotesFix(node),
     )
-  else if (oldOctal.test(text))
+  else if (yaml11Octal.test(text))
     problems.add(
       'note',
       `Kubernetes reads ${text} as ${value} (octal in YAML 1.1). YAML 1.2 tools read it as ${Number(text.replaceAll('_', ''))}.`,
@@ -122,7 +122,7 @@ function checkScalar(node: ScalarNode, { problems }: Walk): void {
     )
 }
 
-function quotes(node: ScalarNode) {
+function addQuotesFix(node: ScalarNode) {
   return {
     title: 'Add quotes',
     edits: [{ from: node.start, to: node.to, insert: `"${node.text}"` }],
@@ -150,7 +150,7 @@ export function checkObject(root: MapNode, problems: ProblemList): void {
         'error',
         `metadata.${name} must be a string. Quote the value: "${value.text}".`,
         value,
-        quotes(value),
+        addQuotesFix(value),
       )
   }
   const version = findEntry(root, 'apiVersion')?.value
@@ -170,7 +170,7 @@ function checkMetadata(
     if (value === null) continue
     if (name === 'metadata' && value.type === 'map')
       for (const field of ['labels', 'annotations'] as const)
-        checkTexts(findEntry(value, field)?.value ?? null, field, isRoot ? 'error' : severity, problems)
+        checkStringMap(findEntry(value, field)?.value ?? null, field, isRoot ? 'error' : severity, problems)
     else if (value.type === 'map') checkMetadata(value, severity, problems, false)
     else if (value.type === 'list')
       for (const item of value.items)
@@ -178,36 +178,36 @@ function checkMetadata(
   }
 }
 
-function checkTexts(
+function checkStringMap(
   node: TreeNode | null,
   field: 'labels' | 'annotations',
   severity: 'error' | 'warning',
   problems: ProblemList,
 ): void {
   if (node?.type !== 'map') return
-  const word = field === 'labels' ? 'label' : 'annotation'
+  const noun = field === 'labels' ? 'label' : 'annotation'
   for (const { key, name, value, isMerge } of node.entries) {
     if (isMerge || name === null) continue
-    if (name === '') problems.add('error', `The ${word} key must not be empty.`, key)
-    const read = value?.type === 'alias' ? value.target : value
-    if (read === null || (read.type === 'scalar' && read.value === null))
+    if (name === '') problems.add('error', `The ${noun} key must not be empty.`, key)
+    const resolved = value?.type === 'alias' ? value.target : value
+    if (resolved === null || (resolved.type === 'scalar' && resolved.value === null))
       problems.add(
         'note',
-        `The ${word} ${name} has no value: the API server stores an empty string.`,
+        `The ${noun} ${name} has no value: the API server stores an empty string.`,
         value ?? key,
       )
-    else if (read.type !== 'scalar')
+    else if (resolved.type !== 'scalar')
       problems.add(
         severity,
-        `The ${word} ${name} must be a string, not a ${read.type === 'map' ? 'mapping' : 'list'}.`,
+        `The ${noun} ${name} must be a string, not a ${resolved.type === 'map' ? 'mapping' : 'list'}.`,
         value ?? key,
       )
-    else if (typeof read.value !== 'string')
+    else if (typeof resolved.value !== 'string')
       problems.add(
         severity,
-        `The ${word} ${name} must be a string, but ${read.text} is read as a ${typeof read.value === 'boolean' ? 'boolean' : 'number'}. Quote the value: "${read.text}".`,
+        `The ${noun} ${name} must be a string, but ${resolved.text} is read as a ${typeof resolved.value === 'boolean' ? 'boolean' : 'number'}. Quote the value: "${resolved.text}".`,
         value ?? key,
-        value?.type === 'scalar' ? quotes(value) : undefined,
+        value?.type === 'scalar' ? addQuotesFix(value) : undefined,
       )
   }
 }

@@ -4,20 +4,20 @@ import { describe, expect, it } from 'vitest'
 import { compare } from '#shared/diff/index.ts'
 import { isMapping } from '#shared/kube/index.ts'
 import { applyEdits } from './applyEdits.ts'
-import { editsFor } from './edits.ts'
+import { computeEdits } from './edits.ts'
 import { decodeText, encodeText } from './encoding.ts'
 import { parseManifest } from './parse.ts'
-import { rangeOf } from './place.ts'
+import { findPathRange } from './place.ts'
 
-const shared = process.env.GATEHOUSE_SHARED ?? path.join(import.meta.dirname, '../../../shared')
-const folder = path.join(shared, 'corpus')
-const isThere = existsSync(folder)
-if (!isThere) console.warn(`skipped: no corpus at ${folder}; set GATEHOUSE_SHARED to its parent`)
+const sharedDir = process.env.GATEHOUSE_SHARED ?? path.join(import.meta.dirname, '../../../shared')
+const folder = path.join(sharedDir, 'corpus')
+const hasCorpus = existsSync(folder)
+if (!hasCorpus) console.warn(`skipped: no corpus at ${folder}; set GATEHOUSE_SHARED to its parent`)
 
 /** Larger files are tested separately. */
-const mostCharacters = 100_000
+const maxCharacters = 100_000
 
-const files = !isThere
+const files = !hasCorpus
   ? []
   : readdirSync(folder, { withFileTypes: true, recursive: true })
       .filter(entry => entry.isFile() && entry.name.endsWith('.yaml'))
@@ -27,10 +27,10 @@ const files = !isThere
         name: path.relative(folder, file).replaceAll(path.sep, '/'),
         text: readFileSync(file, 'utf8'),
       }))
-const usual = files.filter(({ text }) => text.length < mostCharacters)
+const smallFiles = files.filter(({ text }) => text.length < maxCharacters)
 
 /** Mulberry32, a small seeded PRNG. */
-function seeded(seed: number): () => number {
+function createRandom(seed: number): () => number {
   let state = seed
   return () => {
     state = (state + 0x6d2b79f5) | 0
@@ -40,24 +40,27 @@ function seeded(seed: number): () => number {
   }
 }
 
-type Owner = Record<string | number, unknown>
+type Container = Record<string | number, unknown>
 
-interface Leaf {
-  readonly owner: Owner
+interface FieldRef {
+  readonly parent: Container
   readonly key: string | number
   readonly path: readonly (string | number)[]
 }
 
-function placesIn(value: unknown, at: readonly (string | number)[] = []): Leaf[] {
+function listFields(value: unknown, prefix: readonly (string | number)[] = []): FieldRef[] {
   if (typeof value !== 'object' || value === null) return []
   return Object.keys(value).flatMap(name => {
     const key = Array.isArray(value) ? Number(name) : name
-    const here = [...at, key]
-    return [{ owner: value as Owner, key, path: here }, ...placesIn((value as Owner)[key], here)]
+    const fieldPath = [...prefix, key]
+    return [
+      { parent: value as Container, key, path: fieldPath },
+      ...listFields((value as Container)[key], fieldPath),
+    ]
   })
 }
 
-const texts = [
+const sampleStrings = [
   ...[
     'plain',
     'no',
@@ -105,7 +108,7 @@ const texts = [
   ],
   ...['\u2028', '<<', '=', 'x'.repeat(100)],
 ]
-const others = [
+const sampleValues = [
   1,
   0,
   -5,
@@ -121,29 +124,29 @@ const others = [
   ['no', { b: { c: 'd' } }],
 ]
 
-describe.skipIf(!isThere)('open-source manifest corpus', () => {
+describe.skipIf(!hasCorpus)('open-source manifest corpus', () => {
   it('editing a single-line value changes only that line, with LF or CRLF', () => {
-    const random = seeded(1)
+    const random = createRandom(1)
     const pick = <T>(list: readonly T[]): T | undefined => list[Math.floor(random() * list.length)]
     let count = 0
-    for (const { name, text: written } of usual)
-      for (const text of [written, written.replaceAll('\n', '\r\n')])
+    for (const { name, text: original } of smallFiles)
+      for (const text of [original, original.replaceAll('\n', '\r\n')])
         for (const { index, value } of parseManifest(text).documents) {
           const after = structuredClone(value)
           const leaf = pick(
-            placesIn(after).filter(({ owner, key, path: at }) => {
-              const range = rangeOf(text, index, at)
-              const isOne = owner[key] !== null && typeof owner[key] !== 'object'
-              return isOne && range !== null && !text.slice(range.from, range.to).includes('\n')
+            listFields(after).filter(({ parent, key, path: position }) => {
+              const range = findPathRange(text, index, position)
+              const isScalar = parent[key] !== null && typeof parent[key] !== 'object'
+              return isScalar && range !== null && !text.slice(range.from, range.to).includes('\n')
             }),
           )
           if (leaf === undefined) continue
-          leaf.owner[leaf.key] = pick(texts.filter(one => !one.includes('\n')))
-          const changed = applyEdits(text, editsFor(text, index, after))
+          leaf.parent[leaf.key] = pick(sampleStrings.filter(sample => !sample.includes('\n')))
+          const changed = applyEdits(text, computeEdits(text, index, after))
           const lines = changed.split('\n')
-          const differ = text.split('\n').filter((line, at) => line !== lines[at]).length
+          const changedLines = text.split('\n').filter((line, position) => line !== lines[position]).length
           expect(lines.length, name).toBe(text.split('\n').length)
-          expect(differ, `${name} ${leaf.path.join('.')}`).toBeLessThanOrEqual(1)
+          expect(changedLines, `${name} ${leaf.path.join('.')}`).toBeLessThanOrEqual(1)
           expect(parseManifest(changed).documents[index]?.value, name).toEqual(after)
           count++
         }
@@ -151,26 +154,28 @@ describe.skipIf(!isThere)('open-source manifest corpus', () => {
   })
 
   it('round-trips random sets, removals, additions, renames and reorders', () => {
-    const random = seeded(Number(process.env.GATEHOUSE_SEED ?? 2))
+    const random = createRandom(Number(process.env.GATEHOUSE_SEED ?? 2))
     const pick = <T>(list: readonly T[]): T => list[Math.floor(random() * list.length)] as T
     let count = 0
-    for (const { name, text: written } of usual)
-      for (const text of [written, written.replaceAll('\n', '\r\n')])
+    for (const { name, text: original } of smallFiles)
+      for (const text of [original, original.replaceAll('\n', '\r\n')])
         for (const { index, value } of parseManifest(text).documents) {
           const after = structuredClone(value)
-          const places = placesIn(after)
-          if (places.length === 0) continue
-          const { owner, key, path: at } = pick(places)
-          change(
-            owner,
+          const fields = listFields(after)
+          if (fields.length === 0) continue
+          const { parent, key, path: position } = pick(fields)
+          mutate(
+            parent,
             key,
             pick(['set', 'set', 'remove', 'add', 'reverse', 'rename']),
-            random() < 0.6 ? pick(texts) : pick(others),
+            random() < 0.6 ? pick(sampleStrings) : pick(sampleValues),
           )
-          const changed = applyEdits(text, editsFor(text, index, after))
-          const read = parseManifest(changed).documents[index]?.value
-          const wanted = at.length === 0 ? after : withoutEmptyTexts(after)
-          expect(compare(withoutEmptyTexts(read), wanted).type, `${name} ${at.join('.')}`).toBe('same')
+          const changed = applyEdits(text, computeEdits(text, index, after))
+          const parsed = parseManifest(changed).documents[index]?.value
+          const expected = position.length === 0 ? after : normalizeEmptyStrings(after)
+          expect(compare(normalizeEmptyStrings(parsed), expected).type, `${name} ${position.join('.')}`).toBe(
+            'same',
+          )
           if (text.includes('\r\n')) expect(changed, name).not.toMatch(/[^\r]\n/)
           count++
         }
@@ -178,9 +183,9 @@ describe.skipIf(!isThere)('open-source manifest corpus', () => {
   })
 
   it('emits no edits for unchanged values and round-trips every encoding', () => {
-    for (const { name, text } of usual) {
+    for (const { name, text } of smallFiles) {
       for (const { index, value } of parseManifest(text).documents)
-        if (value !== undefined && value !== null) expect(editsFor(text, index, value), name).toEqual([])
+        if (value !== undefined && value !== null) expect(computeEdits(text, index, value), name).toEqual([])
       for (const charset of ['utf-8', 'utf-16le', 'utf-16be'] as const)
         for (const hasMark of [true, false]) {
           const bytes = encodeText(text, { charset, hasMark })
@@ -192,38 +197,40 @@ describe.skipIf(!isThere)('open-source manifest corpus', () => {
   it('parses and edits a 1.4 MB CRD', () => {
     const file = files.find(({ name }) => name.endsWith('crd-applicationsets-huge.yaml'))
     const text = file?.text ?? ''
-    const began = performance.now()
+    const parseStart = performance.now()
     const { documents, problems } = parseManifest(text)
-    const read = performance.now()
+    const parsed = performance.now()
     const after = structuredClone(documents[0]?.value) as { spec: { scope: string } }
     after.spec.scope = 'Cluster'
-    const start = performance.now()
-    const edits = editsFor(text, 0, after)
-    const done = performance.now()
-    console.log(`figure manifest.huge.parse ${Math.round(read - began)} ms must <2000`)
-    console.log(`figure manifest.huge.edit ${Math.round(done - start)} ms must <2000`)
+    const editStart = performance.now()
+    const edits = computeEdits(text, 0, after)
+    const editEnd = performance.now()
+    console.log(`figure manifest.huge.parse ${Math.round(parsed - parseStart)} ms must <2000`)
+    console.log(`figure manifest.huge.edit ${Math.round(editEnd - editStart)} ms must <2000`)
     expect(problems).toEqual([])
     expect(edits).toHaveLength(1)
   })
 })
 
-function change(owner: Owner, key: string | number, kind: string, value: unknown): void {
-  if (kind === 'set') owner[key] = value
-  else if (Array.isArray(owner)) {
-    if (kind === 'add') owner.splice(Number(key), 0, value)
-    else if (kind === 'reverse') owner.reverse()
-    else owner.splice(Number(key), 1)
+function mutate(parent: Container, key: string | number, kind: string, value: unknown): void {
+  if (kind === 'set') parent[key] = value
+  else if (Array.isArray(parent)) {
+    if (kind === 'add') parent.splice(Number(key), 0, value)
+    else if (kind === 'reverse') parent.reverse()
+    else parent.splice(Number(key), 1)
   } else {
-    const old = owner[key]
-    if (kind === 'add') owner['a/new key'] = value
-    else delete owner[key]
-    if (kind === 'rename') owner[`${key}x`] = old
+    const old = parent[key]
+    if (kind === 'add') parent['a/new key'] = value
+    else delete parent[key]
+    if (kind === 'rename') parent[`${key}x`] = old
   }
 }
 
 /** Treats `''` and null as equal, since a null label parses as an empty string. */
-function withoutEmptyTexts(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withoutEmptyTexts)
+function normalizeEmptyStrings(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(normalizeEmptyStrings)
   if (!isMapping(value)) return value === '' ? null : value
-  return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, withoutEmptyTexts(field)]))
+  return Object.fromEntries(
+    Object.entries(value).map(([name, field]) => [name, normalizeEmptyStrings(field)]),
+  )
 }

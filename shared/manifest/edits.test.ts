@@ -1,28 +1,28 @@
 import { expect, it } from 'vitest'
 import { applyEdits } from './applyEdits.ts'
-import { editsFor } from './edits.ts'
+import { computeEdits } from './edits.ts'
 import { parseManifest } from './parse.ts'
-import { rangeOf } from './place.ts'
+import { findPathRange } from './place.ts'
 
-type Changed = Record<string, unknown> & { [name: string]: never }
+type MutableDocument = Record<string, unknown> & { [name: string]: never }
 
 /** Applies `change` to the first document and returns the edited text. */
-function changed(text: string, change: (value: never) => unknown): string {
+function edit(text: string, change: (value: never) => unknown): string {
   const value = structuredClone(parseManifest(text).documents[0]?.value)
   const replaced = change(value as never)
-  return applyEdits(text, editsFor(text, 0, replaced === undefined ? value : replaced))
+  return applyEdits(text, computeEdits(text, 0, replaced === undefined ? value : replaced))
 }
 
 const set =
-  (path: string, to: unknown) =>
+  (path: string, newValue: unknown) =>
   (value: never): void => {
-    const steps = path.split('.')
-    let owner: Record<string, unknown> = value
-    for (const step of steps.slice(0, -1)) owner = owner[step] as Record<string, unknown>
-    const last = steps.at(-1) ?? ''
-    if (to === undefined && Array.isArray(owner)) owner.splice(Number(last), 1)
-    else if (to === undefined) delete owner[last]
-    else owner[last] = to
+    const segments = path.split('.')
+    let parent: Record<string, unknown> = value
+    for (const segment of segments.slice(0, -1)) parent = parent[segment] as Record<string, unknown>
+    const last = segments.at(-1) ?? ''
+    if (newValue === undefined && Array.isArray(parent)) parent.splice(Number(last), 1)
+    else if (newValue === undefined) delete parent[last]
+    else parent[last] = newValue
   }
 
 it.each([
@@ -90,34 +90,34 @@ it.each([
   // Line endings.
   ['a: 1\r\nb: |\r\n  x\r\n', 'b', 'x\ny\n', 'a: 1\r\nb: |\r\n  x\r\n  y\r\n'],
   ['a: 1\r\n', 'c', 2, 'a: 1\r\nc: 2\r\n'],
-] as const)('%j with %s = %j', (text, path, to, expected) => {
-  expect(changed(text, set(path, to))).toBe(expected)
+] as const)('%j with %s = %j', (text, path, newValue, expected) => {
+  expect(edit(text, set(path, newValue))).toBe(expected)
 })
 
 it('preserves all digits of a 64-bit integer', () => {
-  expect(changed('a: 1\n', set('a', 12345678901234567890n))).toBe('a: 12345678901234567890\n')
+  expect(edit('a: 1\n', set('a', 12345678901234567890n))).toBe('a: 12345678901234567890\n')
 })
 
 it('moves comments with reordered items', () => {
   const text = 'x:\n- name: a # first\n# of b\n- name: b\n  v: 1\n'
-  expect(changed(text, (value: Changed) => void (value.x as unknown[]).reverse())).toBe(
+  expect(edit(text, (value: MutableDocument) => void (value.x as unknown[]).reverse())).toBe(
     'x:\n# of b\n- name: b\n  v: 1\n- name: a # first\n',
   )
 })
 
 it('fills an empty document and leaves other documents unchanged', () => {
-  expect(changed('', () => ({ a: 1 }))).toBe('a: 1\n')
+  expect(edit('', () => ({ a: 1 }))).toBe('a: 1\n')
   const text = '# first\na: 1\n---\n# second\nb: no\n'
-  expect(applyEdits(text, editsFor(text, 1, { b: true }))).toBe('# first\na: 1\n---\n# second\nb: true\n')
+  expect(applyEdits(text, computeEdits(text, 1, { b: true }))).toBe('# first\na: 1\n---\n# second\nb: true\n')
 })
 
 it('throws on invalid YAML', () => {
-  expect(() => editsFor('a: [\n', 0, { a: 1 })).toThrow(/not valid YAML/)
+  expect(() => computeEdits('a: [\n', 0, { a: 1 })).toThrow(/not valid YAML/)
 })
 
 it('returns minimal edits in descending order', () => {
   const text = 'a: 1\nb: 2\nc: 3\n'
-  const edits = editsFor(text, 0, { a: 2, b: 2, c: 4 })
+  const edits = computeEdits(text, 0, { a: 2, b: 2, c: 4 })
   expect(edits).toEqual([
     { from: 13, to: 14, insert: '4' },
     { from: 3, to: 4, insert: '2' },
@@ -126,7 +126,7 @@ it('returns minimal edits in descending order', () => {
 
 it('finds the position of a path', () => {
   const text = 'a: &x\n  b:\n  - c: 1 # one\n  - c: 2\nd:\n  <<: *x\n  "e f": {g: h}\n'
-  expect(rangeOf(text, 0, ['a', 'b', 1, 'c'])).toMatchObject({ line: 4, column: 5 })
-  expect(rangeOf(text, 0, ['d', 'b', 0])).toMatchObject({ line: 3 })
-  expect(rangeOf(text, 0, ['d', 'nothing'])).toBeNull()
+  expect(findPathRange(text, 0, ['a', 'b', 1, 'c'])).toMatchObject({ line: 4, column: 5 })
+  expect(findPathRange(text, 0, ['d', 'b', 0])).toMatchObject({ line: 3 })
+  expect(findPathRange(text, 0, ['d', 'nothing'])).toBeNull()
 })

@@ -5,32 +5,32 @@ export interface FileEncoding {
 
 export const plainUtf8: FileEncoding = { charset: 'utf-8', hasMark: false }
 
-const mark = 0xfeff
+const bom = 0xfeff
 
 /**
  * Decodes a file, stripping any BOM. UTF-16 is detected by its BOM or leading zero bytes. Invalid bytes
  * become a lone surrogate so that `parseManifest` can report their position.
  */
 export function decodeText(bytes: Uint8Array): { readonly text: string; readonly encoding: FileEncoding } {
-  const encoding = encodingOf(bytes)
+  const encoding = detectEncoding(bytes)
   const text =
-    encoding.charset === 'utf-8' ? textOfUtf8(bytes) : textOfUnits(bytes, encoding.charset === 'utf-16le')
-  return { text: text.charCodeAt(0) === mark ? text.slice(1) : text, encoding }
+    encoding.charset === 'utf-8' ? decodeUtf8(bytes) : decodeUtf16(bytes, encoding.charset === 'utf-16le')
+  return { text: text.charCodeAt(0) === bom ? text.slice(1) : text, encoding }
 }
 
 /** The inverse of `decodeText`. */
 export function encodeText(text: string, encoding: FileEncoding): Uint8Array {
-  const whole = encoding.hasMark ? `\ufeff${text}` : text
-  if (encoding.charset === 'utf-8') return new TextEncoder().encode(whole)
-  const bytes = new Uint8Array(whole.length * 2)
+  const content = encoding.hasMark ? `\ufeff${text}` : text
+  if (encoding.charset === 'utf-8') return new TextEncoder().encode(content)
+  const bytes = new Uint8Array(content.length * 2)
   const view = new DataView(bytes.buffer)
-  const isLittle = encoding.charset === 'utf-16le'
-  for (let index = 0; index < whole.length; index++)
-    view.setUint16(index * 2, whole.charCodeAt(index), isLittle)
+  const isLittleEndian = encoding.charset === 'utf-16le'
+  for (let index = 0; index < content.length; index++)
+    view.setUint16(index * 2, content.charCodeAt(index), isLittleEndian)
   return bytes
 }
 
-function encodingOf(bytes: Uint8Array): FileEncoding {
+function detectEncoding(bytes: Uint8Array): FileEncoding {
   const [a, b, c, d] = bytes
   if (a === 0xef && b === 0xbb && c === 0xbf) return { charset: 'utf-8', hasMark: true }
   if (a === 0xff && b === 0xfe) return { charset: 'utf-16le', hasMark: true }
@@ -40,7 +40,7 @@ function encodingOf(bytes: Uint8Array): FileEncoding {
   return a === 0 && b !== 0 && c === 0 ? { charset: 'utf-16be', hasMark: false } : plainUtf8
 }
 
-function textOfUtf8(bytes: Uint8Array): string {
+function decodeUtf8(bytes: Uint8Array): string {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes)
   } catch {
@@ -51,16 +51,18 @@ function textOfUtf8(bytes: Uint8Array): string {
 }
 
 /** The number of code units per `String.fromCharCode` call. */
-const slice = 8192
+const chunkSize = 8192
 
 // Avoids TextDecoder, which replaces lone surrogates and would break round-tripping.
-function textOfUnits(bytes: Uint8Array, isLittle: boolean): string {
+function decodeUtf16(bytes: Uint8Array, isLittleEndian: boolean): string {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   const length = bytes.length >> 1
   let text = ''
-  for (let at = 0; at < length; at += slice) {
-    const units = new Uint16Array(Math.min(slice, length - at))
-    text += String.fromCharCode(...units.map((_, index) => view.getUint16((at + index) * 2, isLittle)))
+  for (let offset = 0; offset < length; offset += chunkSize) {
+    const units = new Uint16Array(Math.min(chunkSize, length - offset))
+    text += String.fromCharCode(
+      ...units.map((_, index) => view.getUint16((offset + index) * 2, isLittleEndian)),
+    )
   }
   // A leftover byte means that the file is truncated.
   return bytes.length % 2 === 0 ? text : `${text}\udcff`

@@ -1,99 +1,105 @@
 import { applyEdits } from './applyEdits.ts'
-import { flowEntry, flowText } from './flowText.ts'
-import type { Addition, ChangingPart, EditOwner, PlacedItem } from './parts.ts'
+import { formatFlowEntry, formatFlowValue } from './flowText.ts'
+import type { Addition, EditableEntry, EditCollector, ReorderedItem } from './parts.ts'
 import type { ListNode, MapNode } from './tree.ts'
 
 /** Edits the entries of a flow-style mapping or list. */
 export class FlowEntries {
-  readonly #owner: EditOwner
+  readonly #editor: EditCollector
   readonly #node: MapNode | ListNode
   readonly #hasQuotedKeys: boolean
 
-  constructor(owner: EditOwner, node: MapNode | ListNode, hasQuotedKeys: boolean) {
-    this.#owner = owner
+  constructor(editor: EditCollector, node: MapNode | ListNode, hasQuotedKeys: boolean) {
+    this.#editor = editor
     this.#node = node
     this.#hasQuotedKeys = hasQuotedKeys
   }
 
   /** Requires at least one entry to be kept. */
-  write(parts: readonly ChangingPart[], first: readonly Addition[]): void {
-    const begin = parts.find(part => part.isKept)
-    if (first.length > 0 && begin !== undefined) {
-      const { separator } = this.#layoutOf(begin.from)
-      this.#owner.push(
-        begin.from,
-        begin.from,
-        first.map(added => `${this.#text(added)},${separator}`).join(''),
+  write(entries: readonly EditableEntry[], prepended: readonly Addition[]): void {
+    const firstKept = entries.find(entry => entry.isKept)
+    if (prepended.length > 0 && firstKept !== undefined) {
+      const { separator } = this.#getLayout(firstKept.from)
+      this.#editor.push(
+        firstKept.from,
+        firstKept.from,
+        prepended.map(added => `${this.#format(added)},${separator}`).join(''),
       )
     }
-    const lastKept = parts.findLastIndex(part => part.isKept)
-    for (const [index, part] of parts.slice(0, lastKept + 1).entries()) {
-      if (part.isKept) part.change()
-      else this.#remove(parts, index)
-      if (part.added.length > 0 && (index < lastKept || lastKept === parts.length - 1)) this.#add(part)
+    const lastKept = entries.findLastIndex(entry => entry.isKept)
+    for (const [index, entry] of entries.slice(0, lastKept + 1).entries()) {
+      if (entry.isKept) entry.change()
+      else this.#remove(entries, index)
+      if (entry.added.length > 0 && (index < lastKept || lastKept === entries.length - 1)) this.#add(entry)
     }
-    if (lastKept < parts.length - 1) this.#replaceTail(parts, lastKept)
+    if (lastKept < entries.length - 1) this.#replaceTail(entries, lastKept)
   }
 
   /** Replaces everything after the last kept entry with its additions. */
-  #replaceTail(parts: readonly ChangingPart[], lastKept: number): void {
-    const { text, lines } = this.#owner
-    const kept = parts[lastKept]
-    const end = parts.at(-1)
-    if (kept === undefined || end === undefined) return
-    const { separator } = this.#layoutOf(kept.from)
-    const rest = text.slice(kept.to, Math.min(lines.endOf(kept.to), end.to))
+  #replaceTail(entries: readonly EditableEntry[], lastKept: number): void {
+    const { text, lines } = this.#editor
+    const keptEntry = entries[lastKept]
+    const lastEntry = entries.at(-1)
+    if (keptEntry === undefined || lastEntry === undefined) return
+    const { separator } = this.#getLayout(keptEntry.from)
+    const rest = text.slice(keptEntry.to, Math.min(lines.lineEnd(keptEntry.to), lastEntry.to))
     const comment = /^\s*,(\s*#.*)$/.exec(rest)?.[1] ?? ''
-    const added = kept.added.map(one => separator + this.#text(one)).join(',')
+    const added = keptEntry.added.map(addition => separator + this.#format(addition)).join(',')
     // A comment runs to the end of the line, so start a new one.
-    const gap = comment !== '' && !separator.includes('\n') ? this.#owner.lineEnd : ''
-    this.#owner.push(kept.to, end.to, added === '' ? comment : `,${comment}${gap}${added}`)
+    const gap = comment !== '' && !separator.includes('\n') ? this.#editor.lineEnd : ''
+    this.#editor.push(keptEntry.to, lastEntry.to, added === '' ? comment : `,${comment}${gap}${added}`)
   }
 
-  #add({ from, to, added }: ChangingPart): void {
-    const { text, lines } = this.#owner
-    const { separator, isOwnLine } = this.#layoutOf(from)
-    const stop = lines.endOf(to)
-    if (isOwnLine && /^\s*,\s*(?:#.*)?$/.test(text.slice(to, stop)))
-      this.#owner.push(stop, stop, added.map(one => `${separator}${this.#text(one)},`).join(''))
-    else this.#owner.push(to, to, added.map(one => `,${separator}${this.#text(one)}`).join(''))
+  #add({ from, to, added }: EditableEntry): void {
+    const { text, lines } = this.#editor
+    const { separator, isOwnLine } = this.#getLayout(from)
+    const endOfLine = lines.lineEnd(to)
+    if (isOwnLine && /^\s*,\s*(?:#.*)?$/.test(text.slice(to, endOfLine)))
+      this.#editor.push(
+        endOfLine,
+        endOfLine,
+        added.map(addition => `${separator}${this.#format(addition)},`).join(''),
+      )
+    else this.#editor.push(to, to, added.map(addition => `,${separator}${this.#format(addition)}`).join(''))
   }
 
-  #remove(parts: readonly ChangingPart[], index: number): void {
-    const { text, lines } = this.#owner
-    const part = parts[index]
-    if (part === undefined) return
-    const start = lines.startOf(part.from)
-    const stop = lines.endOf(part.to)
+  #remove(entries: readonly EditableEntry[], index: number): void {
+    const { text, lines } = this.#editor
+    const entry = entries[index]
+    if (entry === undefined) return
+    const start = lines.lineStart(entry.from)
+    const endOfLine = lines.lineEnd(entry.to)
     const isAlone =
-      /^\s*$/.test(text.slice(start, part.from)) && /^\s*,\s*(?:#.*)?$/.test(text.slice(part.to, stop))
-    if (isAlone) this.#owner.push(start, lines.nextOf(part.to), '')
-    else this.#owner.push(part.from, parts[index + 1]?.from ?? part.to, '')
+      /^\s*$/.test(text.slice(start, entry.from)) && /^\s*,\s*(?:#.*)?$/.test(text.slice(entry.to, endOfLine))
+    if (isAlone) this.#editor.push(start, lines.nextLineStart(entry.to), '')
+    else this.#editor.push(entry.from, entries[index + 1]?.from ?? entry.to, '')
   }
 
   rearrange(
     items: readonly { readonly from: number; readonly to: number }[],
-    wanted: readonly PlacedItem[],
+    newOrder: readonly ReorderedItem[],
   ): void {
-    const pieces = wanted.map(({ from, value, change }) => {
+    const pieces = newOrder.map(({ from, value, change }) => {
       const item = from === null ? undefined : items[from]
-      if (item === undefined) return flowText(value, this.#hasQuotedKeys)
-      const edits = this.#owner.collected(change)
+      if (item === undefined) return formatFlowValue(value, this.#hasQuotedKeys)
+      const edits = this.#editor.capture(change)
       const moved = edits.map(edit => ({ ...edit, from: edit.from - item.from, to: edit.to - item.from }))
-      return applyEdits(this.#owner.text.slice(item.from, item.to), moved)
+      return applyEdits(this.#editor.text.slice(item.from, item.to), moved)
     })
-    this.#owner.push(this.#node.start, this.#node.to, `[${pieces.join(', ')}]`)
+    this.#editor.push(this.#node.start, this.#node.to, `[${pieces.join(', ')}]`)
   }
 
   /** The separator is a space, or a line break plus the entry's indentation. */
-  #layoutOf(from: number): { readonly separator: string; readonly isOwnLine: boolean } {
-    const { text, lines, lineEnd } = this.#owner
-    const lead = text.slice(lines.startOf(from), from)
-    const isOwnLine = /^\s*$/.test(lead) && lines.startOf(from) > this.#node.start
-    return { separator: isOwnLine ? lineEnd + lead : ' ', isOwnLine }
+  #getLayout(from: number): { readonly separator: string; readonly isOwnLine: boolean } {
+    const { text, lines, lineEnd } = this.#editor
+    const prefix = text.slice(lines.lineStart(from), from)
+    const isOwnLine = /^\s*$/.test(prefix) && lines.lineStart(from) > this.#node.start
+    return { separator: isOwnLine ? lineEnd + prefix : ' ', isOwnLine }
   }
 
-  #text({ name, value }: Addition): string {
-    return name === null ? flowText(value, this.#hasQuotedKeys) : flowEntry(name, value, this.#hasQuotedKeys)
+  #format({ name, value }: Addition): string {
+    return name === null
+      ? formatFlowValue(value, this.#hasQuotedKeys)
+      : formatFlowEntry(name, value, this.#hasQuotedKeys)
   }
 }

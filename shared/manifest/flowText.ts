@@ -2,16 +2,16 @@ import { doubleQuoted, maxImplicitKeyLength, yamlKey, yamlScalar } from '#shared
 import { isMapping } from '#shared/kube/index.ts'
 
 /** Formats a value in single-line flow style. Strings are double-quoted so JSON stays valid. */
-export function flowText(value: unknown, hasQuotedKeys: boolean): string {
-  if (Array.isArray(value)) return `[${value.map(item => flowText(item, hasQuotedKeys)).join(', ')}]`
+export function formatFlowValue(value: unknown, hasQuotedKeys: boolean): string {
+  if (Array.isArray(value)) return `[${value.map(item => formatFlowValue(item, hasQuotedKeys)).join(', ')}]`
   if (!isMapping(value)) return typeof value === 'string' ? doubleQuoted(value) : yamlScalar(value)
   const fields = Object.entries(value).filter(([, field]) => field !== undefined)
-  return `{${fields.map(([name, field]) => flowEntry(name, field, hasQuotedKeys)).join(', ')}}`
+  return `{${fields.map(([name, field]) => formatFlowEntry(name, field, hasQuotedKeys)).join(', ')}}`
 }
 
-export function flowEntry(name: string, value: unknown, hasQuotedKeys: boolean): string {
+export function formatFlowEntry(name: string, value: unknown, hasQuotedKeys: boolean): string {
   const isPlain = !hasQuotedKeys && !/^:|[,?[\]{}]/.test(name)
   const key = isPlain ? yamlKey(name) : doubleQuoted(name)
   const marker = !hasQuotedKeys && key.length > maxImplicitKeyLength ? '? ' : ''
-  return `${marker}${key}: ${flowText(value, hasQuotedKeys)}`
+  return `${marker}${key}: ${formatFlowValue(value, hasQuotedKeys)}`
 }

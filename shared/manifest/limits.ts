@@ -13,7 +13,7 @@ export const manifestLimits = {
   depth: 400,
 } as const
 
-export const tooDeep = `The document is nested more than ${manifestLimits.depth} levels deep.`
+export const tooDeepMessage = `The document is nested more than ${manifestLimits.depth} levels deep.`
 
 /** Stops reading the whole input, not only the current document. */
 export class LimitError extends Error {

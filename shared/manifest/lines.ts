@@ -1,6 +1,6 @@
 export function countLineFeeds(text: string): number {
   let count = 0
-  for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) count++
+  for (let offset = text.indexOf('\n'); offset >= 0; offset = text.indexOf('\n', offset + 1)) count++
   return count
 }
 
@@ -43,37 +43,37 @@ export class LineIndex {
     }
   }
 
-  startOf(offset: number): number {
+  lineStart(offset: number): number {
     return this.#starts[this.#indexOf(offset)] ?? 0
   }
 
   /** Excludes the line terminator. */
-  endOf(offset: number): number {
+  lineEnd(offset: number): number {
     const next = this.#starts[this.#indexOf(offset) + 1]
     if (next === undefined) return this.#text.length
     return this.#text[next - 2] === '\r' ? next - 2 : next - 1
   }
 
   /** Returns the text length on the last line. */
-  nextOf(offset: number): number {
+  nextLineStart(offset: number): number {
     return this.#starts[this.#indexOf(offset) + 1] ?? this.#text.length
   }
 
   /** Like `lineEnd`, but includes any following comment lines indented past `column`. */
-  endOfOwn(offset: number, column: number): number {
-    let end = this.endOf(offset)
-    for (let next = this.nextOf(offset); next < this.#text.length; next = this.nextOf(next)) {
-      const line = this.textOf(next)
-      const lead = line.length - line.trimStart().length
+  entryEnd(offset: number, column: number): number {
+    let end = this.lineEnd(offset)
+    for (let next = this.nextLineStart(offset); next < this.#text.length; next = this.nextLineStart(next)) {
+      const line = this.lineText(next)
+      const indent = line.length - line.trimStart().length
       if (line.trim() === '') continue
-      if (line[lead] !== '#' || lead <= column) break
-      end = this.endOf(next)
+      if (line[indent] !== '#' || indent <= column) break
+      end = this.lineEnd(next)
     }
     return end
   }
 
-  textOf(offset: number): string {
-    return this.#text.slice(this.startOf(offset), this.endOf(offset))
+  lineText(offset: number): string {
+    return this.#text.slice(this.lineStart(offset), this.lineEnd(offset))
   }
 
   #indexOf(offset: number): number {

@@ -3,7 +3,7 @@ import { isMapping } from '#shared/kube/index.ts'
 import type { Additions } from './mapParts.ts'
 import type { Addition } from './parts.ts'
 
-export interface TextPair {
+export interface ListItemPair {
   /** The old index; null for an added item. */
   readonly from: number | null
   /** The new index; null for a removed item. */
@@ -16,34 +16,34 @@ export interface TextPair {
  * Pairs a removed item with a similar added one at the same position, so that renaming an item preserves its
  * other lines.
  */
-function textPairs(
+function pairSimilarItems(
   items: readonly DiffItem[],
   before: readonly unknown[],
   after: readonly unknown[],
-): readonly TextPair[] {
-  const pairs: TextPair[] = []
-  let gone: number[] = []
-  let come: number[] = []
+): readonly ListItemPair[] {
+  const pairs: ListItemPair[] = []
+  let removed: number[] = []
+  let added: number[] = []
   const flush = (): void => {
-    for (const from of gone) {
-      const to = come.find(index => isLike(before[from], after[index]))
+    for (const from of removed) {
+      const to = added.find(index => isSimilar(before[from], after[index]))
       if (to === undefined) pairs.push({ from, to: null })
       else {
-        for (const earlier of come.filter(index => index < to)) pairs.push({ from: null, to: earlier })
-        come = come.filter(index => index > to)
+        for (const earlier of added.filter(index => index < to)) pairs.push({ from: null, to: earlier })
+        added = added.filter(index => index > to)
         pairs.push({ from, to })
       }
     }
-    for (const to of come) pairs.push({ from: null, to })
-    gone = []
-    come = []
+    for (const to of added) pairs.push({ from: null, to })
+    removed = []
+    added = []
   }
   for (const { from, to, node } of items) {
     if (from !== null && to !== null) {
       flush()
       pairs.push({ from, to, node })
-    } else if (from !== null) gone.push(from)
-    else if (to !== null) come.push(to)
+    } else if (from !== null) removed.push(from)
+    else if (to !== null) added.push(to)
   }
   flush()
   return pairs
@@ -53,38 +53,43 @@ function textPairs(
  * Mappings are similar if they have the same keys or half their fields are equal. Other values are similar if
  * both are lists or both are scalars.
  */
-function isLike(before: unknown, after: unknown): boolean {
+function isSimilar(before: unknown, after: unknown): boolean {
   if (!isMapping(before) || !isMapping(after))
     return Array.isArray(before) === Array.isArray(after) && isMapping(before) === isMapping(after)
   const names = Object.keys(before)
-  const others = Object.keys(after)
+  const afterNames = Object.keys(after)
   const common = names.filter(name => Object.hasOwn(after, name))
-  if (common.length === names.length && common.length === others.length) return true
-  const same = common.filter(name => JSON.stringify(before[name]) === JSON.stringify(after[name])).length
-  return same * 2 >= Math.max(names.length, others.length)
+  if (common.length === names.length && common.length === afterNames.length) return true
+  const equalCount = common.filter(
+    name => JSON.stringify(before[name]) === JSON.stringify(after[name]),
+  ).length
+  return equalCount * 2 >= Math.max(names.length, afterNames.length)
 }
 
-export function listPairs(
+export function pairListItems(
   diff: DiffNode,
   before: readonly unknown[],
   after: readonly unknown[],
-): readonly TextPair[] {
-  if (diff.type === 'items') return textPairs(diff.items, before, after)
+): readonly ListItemPair[] {
+  if (diff.type === 'items') return pairSimilarItems(diff.items, before, after)
   return before.length === after.length ? before.map((_, index) => ({ from: index, to: index })) : []
 }
 
 /** Groups added items by the existing item they follow. */
-export function additionsOfList(pairs: readonly TextPair[], after: readonly unknown[]): Additions<number> {
-  const first: Addition[] = []
-  const behind = new Map<number, Addition[]>()
+export function getListAdditions(
+  pairs: readonly ListItemPair[],
+  after: readonly unknown[],
+): Additions<number> {
+  const prepended: Addition[] = []
+  const following = new Map<number, Addition[]>()
   let last = -1
   for (const { from, to } of pairs) {
     if (to === null) continue
     const added = { name: null, value: after[to] }
     if (from !== null) last = from
-    else if (last < 0) first.push(added)
-    else if (behind.has(last)) behind.get(last)?.push(added)
-    else behind.set(last, [added])
+    else if (last < 0) prepended.push(added)
+    else if (following.has(last)) following.get(last)?.push(added)
+    else following.set(last, [added])
   }
-  return { first, behind }
+  return { prepended, following }
 }

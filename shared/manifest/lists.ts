@@ -12,9 +12,9 @@ export interface ManifestObject {
 export function expandLists(
   documents: readonly { readonly index: number; readonly object: KubeObject | null }[],
 ): readonly ManifestObject[] {
-  return documents.flatMap(({ index: document, object: whole }) =>
-    [...listItems(whole)].flatMap(({ path, value }) => {
-      const object = objectOf(value)
+  return documents.flatMap(({ index: document, object: root }) =>
+    [...listItems(root)].flatMap(({ path, value }) => {
+      const object = asKubeObject(value)
       return object === null
         ? []
         : [{ document, path, object: { ...object, metadata: object.metadata ?? {} } }]
@@ -26,7 +26,7 @@ export function expandLists(
 export function isList({ kind, items }: Readonly<Record<string, unknown>>): boolean {
   if (typeof kind !== 'string') return false
   if (kind.endsWith('List')) return items === null || Array.isArray(items)
-  return Array.isArray(items) && items.length > 0 && items.every(item => objectOf(item) !== null)
+  return Array.isArray(items) && items.length > 0 && items.every(item => asKubeObject(item) !== null)
 }
 
 /** The items of a List, including nested Lists, or else the value itself. */
@@ -47,8 +47,8 @@ export function* listItems(
   }
 }
 
-export function objectOf(value: unknown): KubeObject | null {
-  const isNamed =
+export function asKubeObject(value: unknown): KubeObject | null {
+  const hasTypeMeta =
     isMapping(value) && [value.apiVersion, value.kind].every(name => typeof name === 'string' && name !== '')
-  return isNamed ? (value as KubeObject) : null
+  return hasTypeMeta ? (value as KubeObject) : null
 }

@@ -6,7 +6,7 @@ import type { MapEntry, MapNode, TreeNode } from './tree.ts'
 export interface FieldStates {
   readonly isKept: (entry: MapEntry) => boolean
   /** Whether the text already defines the field, directly or through a merge key. */
-  readonly isThere: (name: string) => boolean
+  readonly isPresent: (name: string) => boolean
 }
 
 /**
@@ -14,27 +14,29 @@ export interface FieldStates {
  * unchanged or overridable by a later entry. Otherwise their fields are inlined.
  * @param anchored the values of anchors after the change
  */
-export function fieldStates(
+export function getFieldStates(
   node: MapNode,
   after: Fields,
   anchored: ReadonlyMap<TreeNode, unknown>,
 ): FieldStates {
-  const own = new Map<string, MapEntry>()
-  for (const entry of node.entries) if (!entry.isMerge && entry.name !== null) own.set(entry.name, entry)
+  const ownEntries = new Map<string, MapEntry>()
+  for (const entry of node.entries)
+    if (!entry.isMerge && entry.name !== null) ownEntries.set(entry.name, entry)
   const merged = mergedValues(node, anchored)
   const lastMerge = node.entries.findLastIndex(entry => entry.isMerge)
-  const late = new Set(node.entries.slice(lastMerge + 1).map(entry => entry.name))
-  const isWanted = (name: string): boolean => Object.hasOwn(after, name) && after[name] !== undefined
+  const namesAfterMerge = new Set(node.entries.slice(lastMerge + 1).map(entry => entry.name))
+  const isInAfter = (name: string): boolean => Object.hasOwn(after, name) && after[name] !== undefined
   const isMergeKept = [...merged].every(
-    ([name, value]) => isWanted(name) && (!own.has(name) || late.has(name) || isSame(value, after[name])),
+    ([name, value]) =>
+      isInAfter(name) && (!ownEntries.has(name) || namesAfterMerge.has(name) || isSame(value, after[name])),
   )
   return {
     isKept: entry => {
       if (entry.isMerge) return isMergeKept
-      return entry.name === null || (isWanted(entry.name) && own.get(entry.name) === entry)
+      return entry.name === null || (isInAfter(entry.name) && ownEntries.get(entry.name) === entry)
     },
-    isThere: name =>
-      own.has(name) || (isMergeKept && merged.has(name) && isSame(merged.get(name), after[name])),
+    isPresent: name =>
+      ownEntries.has(name) || (isMergeKept && merged.has(name) && isSame(merged.get(name), after[name])),
   }
 }
 
@@ -56,35 +58,35 @@ function isSame(a: unknown, b: unknown): boolean {
   return compare(a, b).type === 'same'
 }
 
-export interface Additions<Place> {
+export interface Additions<Key> {
   /** Entries to insert before the first kept entry. */
-  readonly first: readonly Addition[]
-  readonly behind: ReadonlyMap<Place, readonly Addition[]>
+  readonly prepended: readonly Addition[]
+  readonly following: ReadonlyMap<Key, readonly Addition[]>
 }
 
 /** Positions each new field after its predecessor in `after`, or last if a merge key is kept. */
-export function additionsOfMap(
+export function getMapAdditions(
   node: MapNode,
   after: Fields,
-  { isKept, isThere }: FieldStates,
+  { isKept, isPresent }: FieldStates,
 ): Additions<MapEntry> {
-  const kept = new Map(node.entries.filter(isKept).map(entry => [entry.name, entry]))
+  const keptEntries = new Map(node.entries.filter(isKept).map(entry => [entry.name, entry]))
   const end = node.entries.some(entry => entry.isMerge && isKept(entry))
     ? node.entries.findLast(isKept)
     : undefined
-  const first: Addition[] = []
-  const behind = new Map<MapEntry, Addition[]>()
+  const prepended: Addition[] = []
+  const following = new Map<MapEntry, Addition[]>()
   let last: MapEntry | undefined
   for (const [name, value] of Object.entries(after)) {
     if (value === undefined) continue
-    if (isThere(name)) {
-      last = kept.get(name) ?? last
+    if (isPresent(name)) {
+      last = keptEntries.get(name) ?? last
       continue
     }
-    const place = end ?? last
-    if (place === undefined) first.push({ name, value })
-    else if (behind.has(place)) behind.get(place)?.push({ name, value })
-    else behind.set(place, [{ name, value }])
+    const predecessor = end ?? last
+    if (predecessor === undefined) prepended.push({ name, value })
+    else if (following.has(predecessor)) following.get(predecessor)?.push({ name, value })
+    else following.set(predecessor, [{ name, value }])
   }
-  return { first, behind }
+  return { prepended, following }
 }

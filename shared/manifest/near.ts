@@ -1,14 +1,14 @@
 /** Whether two names differ only in case or by one insertion, deletion, substitution or swap. */
-export function isNear(one: string, other: string): boolean {
-  if (one === other || Math.abs(one.length - other.length) > 1 || other.length < 3) return false
-  if (one.toLowerCase() === other.toLowerCase()) return true
+export function isLikelyTypo(a: string, b: string): boolean {
+  if (a === b || Math.abs(a.length - b.length) > 1 || b.length < 3) return false
+  if (a.toLowerCase() === b.toLowerCase()) return true
   let start = 0
-  while (start < one.length && one[start] === other[start]) start++
+  while (start < a.length && a[start] === b[start]) start++
   let end = 0
-  const shorter = Math.min(one.length, other.length) - start
-  while (end < shorter && one[one.length - 1 - end] === other[other.length - 1 - end]) end++
-  const restOne = one.slice(start, one.length - end)
-  const restOther = other.slice(start, other.length - end)
-  if (restOne.length <= 1 && restOther.length <= 1) return true
-  return restOne.length === 2 && restOther === `${restOne[1]}${restOne[0]}`
+  const shorter = Math.min(a.length, b.length) - start
+  while (end < shorter && a[a.length - 1 - end] === b[b.length - 1 - end]) end++
+  const restA = a.slice(start, a.length - end)
+  const restB = b.slice(start, b.length - end)
+  if (restA.length <= 1 && restB.length <= 1) return true
+  return restA.length === 2 && restB === `${restA[1]}${restA[0]}`
 }

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { applyEdits } from './applyEdits.ts'
-import { editsFor } from './edits.ts'
+import { computeEdits } from './edits.ts'
 import { manifestLimits } from './limits.ts'
 import { readObjects } from './objects.ts'
 import { parseManifest } from './parse.ts'
-import { positionOf } from './place.ts'
+import { findPathPosition } from './place.ts'
 
 const stream = `# a comment
 metadata:
@@ -18,8 +18,8 @@ it('locates objects and fields, falling back to the closest parent', () => {
   expect(readObjects(stream)).toMatchObject({
     objects: [{ line: 2 }, { line: 6, document: 1, path: ['items', 0] }],
   })
-  expect(positionOf(stream, 0, ['metadata', 'namespace'])).toEqual({ line: 3, column: 14 })
-  expect(positionOf(stream, 1, ['items', 0, 'metadata', 'namespace'])).toEqual({ line: 6, column: 16 })
+  expect(findPathPosition(stream, 0, ['metadata', 'namespace'])).toEqual({ line: 3, column: 14 })
+  expect(findPathPosition(stream, 1, ['items', 0, 'metadata', 'namespace'])).toEqual({ line: 6, column: 16 })
 })
 
 it.each([
@@ -58,5 +58,5 @@ it.each([
   ['{"c": 0}\n{"a":"\\/",   "c": 1}\n{"c": 0}\n', 1],
 ])('edits one value in %j and keeps the rest', (text, document) => {
   const before = parseManifest(text).documents[document]?.value as object
-  expect(applyEdits(text, editsFor(text, document, { ...before, c: 2 }))).toBe(text.replace('1', '2'))
+  expect(applyEdits(text, computeEdits(text, document, { ...before, c: 2 }))).toBe(text.replace('1', '2'))
 })

@@ -37,9 +37,9 @@ export function readObjects(text: string): ReadResult<{
   for (const { index, root } of trees) {
     if (root === null || values[index] === null) continue
     for (const { path, value } of listItems(values[index])) {
-      const place = lines.at(nearestNode(root, path).from)
-      if (!isMapping(value)) return { ok: false, message: notAnObject, ...place }
-      objects.push({ object: value, document: index, path, line: place.line })
+      const position = lines.at(nearestNode(root, path).from)
+      if (!isMapping(value)) return { ok: false, message: notAnObject, ...position }
+      objects.push({ object: value, document: index, path, line: position.line })
     }
   }
   return { ok: true, objects, values, nodeCount: manifest.nodeCount }

@@ -9,7 +9,9 @@ import type { ManifestProblem } from './problems.ts'
 const head = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n'
 
 const firstValue = (text: string): unknown => parseManifest(text).documents[0]?.value
-const told = (text: string): readonly Pick<ManifestProblem, 'severity' | 'line' | 'column' | 'message'>[] =>
+const getProblems = (
+  text: string,
+): readonly Pick<ManifestProblem, 'severity' | 'line' | 'column' | 'message'>[] =>
   parseManifest(text).problems.filter(
     ({ message }) => !/^The field (apiVersion|kind) is missing/.test(message),
   )
@@ -44,9 +46,9 @@ it.each([
   ['.hidden: ""\n"": x', '{".hidden":"","":"x"}'],
   ['__proto__: {a: 1}\nconstructor: 1', '{"__proto__":{"a":1},"constructor":1}'],
 ])('parses %j as %s, like the API server', (text, json) => {
-  expect(told(`${text}\n`).filter(({ severity }) => severity === 'error')).toEqual([])
-  expect(JSON.stringify(sorted(firstValue(`${text}\n`)))).toBe(
-    JSON.stringify(sorted(JSON.parse(json, keepDigits))),
+  expect(getProblems(`${text}\n`).filter(({ severity }) => severity === 'error')).toEqual([])
+  expect(JSON.stringify(sortKeys(firstValue(`${text}\n`)))).toBe(
+    JSON.stringify(sortKeys(JSON.parse(json, keepDigits))),
   )
 })
 
@@ -59,12 +61,12 @@ function keepDigits(_key: string, value: unknown, context?: { readonly source?: 
     : value
 }
 
-function sorted(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(sorted)
+function sortKeys(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(sortKeys)
   if (typeof value !== 'object' || value === null) return value
   return Object.fromEntries(
     Object.entries(value)
-      .map(([name, field]) => [name, sorted(field)] as const)
+      .map(([name, field]) => [name, sortKeys(field)] as const)
       .sort(([a], [b]) => (a < b ? -1 : 1)),
   )
 }
@@ -104,7 +106,7 @@ it.each([
   ['- a', 'error', 1, 1, /found a list/],
   ['a: 1\n...\nb: 2', 'error', 3, 1, /kubectl would ignore/],
 ] as const)('%j: %s in line %i, column %i', (text, severity, line, column, message) => {
-  expect(told(`${text}\n`)).toContainEqual(
+  expect(getProblems(`${text}\n`)).toContainEqual(
     expect.objectContaining({ severity, line, column, message: expect.stringMatching(message) }),
   )
 })
@@ -117,7 +119,7 @@ it.each([
   ['annotations: {foo: x, bar: }', 'note', /annotation bar has no value/],
   ['labels: {"": x}', 'error', /label key must not be empty/],
 ] as const)('metadata with %j: %s', (fields, severity, message) => {
-  expect(told(`${head}  ${fields}\n`)).toContainEqual(
+  expect(getProblems(`${head}  ${fields}\n`)).toContainEqual(
     expect.objectContaining({ severity, message: expect.stringMatching(message) }),
   )
 })
@@ -138,7 +140,7 @@ it.each([
       'a0: &a0 [x, x, x, x, x, x, x, x, x]',
       ...Array.from(
         { length: 10 },
-        (_, at) => `a${at + 1}: &a${at + 1} [${Array(9).fill(`*a${at}`).join(', ')}]`,
+        (_, index) => `a${index + 1}: &a${index + 1} [${Array(9).fill(`*a${index}`).join(', ')}]`,
       ),
     ].join('\n'),
   ],
@@ -146,12 +148,15 @@ it.each([
     'a chain of 2,000 merges',
     [
       'a0: &a0 {k: 1}',
-      ...Array.from({ length: 2000 }, (_, at) => `a${at + 1}: &a${at + 1} {<<: *a${at}, k${at}: 1}`),
+      ...Array.from(
+        { length: 2000 },
+        (_, index) => `a${index + 1}: &a${index + 1} {<<: *a${index}, k${index}: 1}`,
+      ),
     ].join('\n'),
   ],
   ['deep flow nesting', `a: ${'['.repeat(100_000)}`],
-  ['deep block nesting', Array.from({ length: 5000 }, (_, at) => `${' '.repeat(at)}a:`).join('\n')],
-])('rejects %s', (_what, text) => {
+  ['deep block nesting', Array.from({ length: 5000 }, (_, index) => `${' '.repeat(index)}a:`).join('\n')],
+])('rejects %s', (_name, text) => {
   const { documents, problems } = parseManifest(text)
   expect(problems.some(({ severity }) => severity === 'error')).toBe(true)
   expect(documents[0]?.object ?? null).toBeNull()
@@ -184,7 +189,7 @@ it.each([
 })
 
 it('caps the number of reported problems', () => {
-  const text = Array.from({ length: 5000 }, (_, at) => `k${at}: yes`).join('\n')
+  const text = Array.from({ length: 5000 }, (_, index) => `k${index}: yes`).join('\n')
   expect(parseManifest(text).problems.length).toBeLessThan(500)
 })
 
@@ -197,8 +202,8 @@ it('fills in the kind and metadata of typed list items', () => {
 
 it('round-trips strings that look like numbers', () => {
   const letters = ['', ...'01_-+.ex']
-  const pairs = letters.flatMap(one => letters.map(other => one + other))
-  const texts = ['7'.repeat(64), ...new Set(pairs.flatMap(one => pairs.map(other => one + other)))]
+  const pairs = letters.flatMap(a => letters.map(b => a + b))
+  const texts = ['7'.repeat(64), ...new Set(pairs.flatMap(a => pairs.map(b => a + b)))]
   expect(parseManifest(printYaml({ texts })).documents[0]?.value).toEqual({ texts })
 })
 

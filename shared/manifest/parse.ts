@@ -3,7 +3,7 @@ import { checkObject, checkTree } from './checks.ts'
 import { fillEmptyLabels } from './emptyLabels.ts'
 import { Budget, LimitError } from './limits.ts'
 import { type LineGap, LineIndex } from './lines.ts'
-import { listItems, objectOf } from './lists.ts'
+import { asKubeObject, listItems } from './lists.ts'
 import { type ManifestProblem, ProblemList } from './problems.ts'
 import type { Anchors } from './syntax/nodes.ts'
 import { parseStream } from './syntax/stream.ts'
@@ -31,7 +31,7 @@ export interface ParsedManifest {
 }
 
 /** A text with its syntax trees. */
-export interface ReadText {
+export interface ParsedText {
   readonly text: string
   readonly lines: LineIndex
   readonly trees: readonly TreeDocument[]
@@ -39,22 +39,22 @@ export interface ReadText {
 }
 
 /** The last two texts: an edit alternates between the text before and after it. */
-let cache: readonly ReadText[] = []
+let cache: readonly ParsedText[] = []
 /** A larger text is evicted before the next one is parsed, so two large trees never coexist. */
 const maxRetainedNodes = 200_000
 
-export function readText(text: string): ReadText {
-  const cached = cache.find(read => read.text === text)
+export function parseTextCached(text: string): ParsedText {
+  const cached = cache.find(parsed => parsed.text === text)
   if (cached !== undefined) return cached
   cache = cache.slice(0, 1).filter(({ manifest }) => manifest.nodeCount <= maxRetainedNodes)
-  const read = parseText(text, 'objects')
-  cache = [read, ...cache]
-  return read
+  const parsed = parseText(text, 'objects')
+  cache = [parsed, ...cache]
+  return parsed
 }
 
 /** The documents of a text as kubectl reads them, with errors, warnings and notes. Never throws for bad input. */
 export function parseManifest(text: string): ParsedManifest {
-  return readText(text).manifest
+  return parseTextCached(text).manifest
 }
 
 /**
@@ -79,7 +79,7 @@ export function parseText(
   expected: 'objects' | 'values',
   fragment?: Fragment,
   budget: Budget = new Budget(),
-): ReadText {
+): ParsedText {
   const lines = new LineIndex(text, fragment?.firstLine, fragment?.gap)
   const problems = new ProblemList(lines)
   const readValue = (root: TreeNode | null): unknown => {
@@ -97,7 +97,7 @@ export function parseText(
       const { index, from, to, root, isBroken } = tree
       const value = isBroken ? undefined : readValue(root)
       trees.push(tree)
-      documents.push({ index, from, to, object: objectOf(value), value, isEmpty: value === null })
+      documents.push({ index, from, to, object: asKubeObject(value), value, isEmpty: value === null })
     }
   } catch (error) {
     if (!(error instanceof LimitError)) throw error
@@ -117,7 +117,7 @@ function checkObjects(root: TreeNode, value: unknown, problems: ProblemList): vo
   if (root.type === 'map') checkObject(root, problems)
   else problems.add('error', notAnObject, { from: root.from, to: root.from + 1 })
   for (const { path, value: item } of listItems(value)) {
-    if (path.length === 0 || objectOf(item) !== null) continue
+    if (path.length === 0 || asKubeObject(item) !== null) continue
     const { from } = nearestNode(root, path)
     const message = `${formatPath(path)} is not a Kubernetes object. Add apiVersion and kind.`
     problems.add('error', message, { from, to: from + 1 })

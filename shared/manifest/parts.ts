@@ -6,7 +6,7 @@ import type { TreeNode } from './tree.ts'
 export interface Slot {
   readonly node: TreeNode | null
   /** The offset just after the colon or dash. */
-  readonly behind: number
+  readonly offset: number
   /** The column of the key or dash; -1 for the root. */
   readonly column: number
   readonly isFlow: boolean
@@ -14,7 +14,7 @@ export interface Slot {
 }
 
 /** The source range of a mapping entry or list item, and its planned changes. */
-export interface Part {
+export interface SourceEntry {
   readonly from: number
   readonly to: number
   readonly isKept: boolean
@@ -29,9 +29,9 @@ export interface Addition {
 }
 
 /** `change` emits the edits for the entry's value. */
-export type ChangingPart = Part & { readonly change: () => void }
+export type EditableEntry = SourceEntry & { readonly change: () => void }
 
-export interface PlacedItem {
+export interface ReorderedItem {
   /** The old index; null for an added item. */
   readonly from: number | null
   readonly value: unknown
@@ -39,12 +39,12 @@ export interface PlacedItem {
 }
 
 /** Collects edits to a text. */
-export interface EditOwner {
+export interface EditCollector {
   readonly text: string
   readonly lines: LineIndex
   /** The text's line terminator. */
   readonly lineEnd: string
   push(from: number, to: number, insert: string): void
   /** Runs `action` and returns its edits instead of recording them. */
-  collected(work: () => void): readonly TextEdit[]
+  capture(action: () => void): readonly TextEdit[]
 }

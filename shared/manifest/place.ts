@@ -1,4 +1,4 @@
-import { readText } from './parse.ts'
+import { parseTextCached } from './parse.ts'
 import { findChild, nearestNode, type TreeNode } from './tree.ts'
 
 export type ManifestPath = readonly (string | number)[]
@@ -15,32 +15,32 @@ export interface PathRange {
 }
 
 /** Returns null if the path does not exist in the document. */
-export function rangeOf(text: string, document: number, path: ManifestPath): PathRange | null {
-  const { trees, lines } = readText(text)
+export function findPathRange(text: string, document: number, path: ManifestPath): PathRange | null {
+  const { trees, lines } = parseTextCached(text)
   let node: TreeNode | null = trees[document]?.root ?? null
   if (node === null) return null
-  let place: { readonly from: number; readonly to: number } = node
-  for (const step of path) {
-    const found = findChild(node, step)
-    if (found === null) return null
-    place = found
-    node = found.value
+  let range: { readonly from: number; readonly to: number } = node
+  for (const segment of path) {
+    const child = findChild(node, segment)
+    if (child === null) return null
+    range = child
+    node = child.value
   }
   return {
-    from: place.from,
-    to: place.to,
-    valueFrom: node?.from ?? place.to,
-    ...lines.at(place.from),
+    from: range.from,
+    to: range.to,
+    valueFrom: node?.from ?? range.to,
+    ...lines.at(range.from),
   }
 }
 
 /** Line and column of the value at a path, or of its closest ancestor that exists. */
-export function positionOf(
+export function findPathPosition(
   text: string,
   document: number,
   path: ManifestPath,
 ): Pick<PathRange, 'line' | 'column'> {
-  const { trees, lines } = readText(text)
+  const { trees, lines } = parseTextCached(text)
   const root = trees[document]?.root
   return lines.at(root ? nearestNode(root, path).start : 0)
 }

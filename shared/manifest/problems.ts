@@ -23,14 +23,14 @@ export interface ManifestProblem {
   readonly fix?: { readonly title: string; readonly edits: readonly TextEdit[] }
 }
 
-export const mostProblems = 200
+export const maxProblems = 200
 
 /** Messages are truncated because they can quote arbitrarily long input. */
-const longestMessage = 500
+const maxMessageLength = 500
 
 /** Collects a bounded number of problems. */
 export class ProblemList {
-  readonly #found: ManifestProblem[] = []
+  readonly #problems: ManifestProblem[] = []
   readonly #lines: LineIndex
   document = 0
 
@@ -39,7 +39,7 @@ export class ProblemList {
   }
 
   get isFull(): boolean {
-    return this.#found.length >= mostProblems
+    return this.#problems.length >= maxProblems
   }
 
   add(
@@ -49,15 +49,17 @@ export class ProblemList {
     fix?: ManifestProblem['fix'],
   ): void {
     if (this.isFull && severity !== 'error') return
-    if (this.#found.length >= mostProblems * 2) return
-    const place = { from, to, ...this.#lines.at(from), document: this.document }
-    const words = message.length > longestMessage ? `${message.slice(0, longestMessage)}…` : message
-    this.#found.push({ severity, message: words, ...place, ...(fix === undefined ? {} : { fix }) })
+    if (this.#problems.length >= maxProblems * 2) return
+    const location = { from, to, ...this.#lines.at(from), document: this.document }
+    const truncated = message.length > maxMessageLength ? `${message.slice(0, maxMessageLength)}…` : message
+    this.#problems.push({ severity, message: truncated, ...location, ...(fix === undefined ? {} : { fix }) })
   }
 
   /** Returns the problems sorted by position, then severity. */
   all(): readonly ManifestProblem[] {
-    const grade = { error: 0, warning: 1, note: 2 }
-    return this.#found.sort((a, b) => a.from - b.from || grade[a.severity] - grade[b.severity])
+    const severityRank = { error: 0, warning: 1, note: 2 }
+    return this.#problems.sort(
+      (a, b) => a.from - b.from || severityRank[a.severity] - severityRank[b.severity],
+    )
   }
 }

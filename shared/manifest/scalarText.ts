@@ -1,10 +1,10 @@
-import { doubleQuoted, quotedString, yamlScalar } from '#shared/diff/index.ts'
+import { doubleQuoted, needsQuotes, yamlScalar } from '#shared/diff/index.ts'
 import { readValues } from './objects.ts'
-import { plainScalar } from './scalars.ts'
-import { segmentsRewritten } from './segments.ts'
+import { resolvePlainScalar } from './scalars.ts'
+import { rewriteMultilineScalar } from './segments.ts'
 import type { ScalarNode } from './tree.ts'
 
-export interface ScalarPlace {
+export interface ScalarContext {
   readonly isFlow: boolean
   /** The column of the parent key or dash; -1 at the root. */
   readonly column: number
@@ -16,10 +16,15 @@ export interface ScalarPlace {
  * Formats a replacement scalar, preserving the original style and numeric base if possible.
  * @param source the original scalar's text, without its anchor and tag
  */
-export function scalarText(node: ScalarNode, source: string, after: unknown, place: ScalarPlace): string {
-  if (typeof after !== 'string') return numberText(source, node.value, after) ?? yamlScalar(after)
-  for (const candidate of candidates(node, source, after, place))
-    if (candidate !== null && readsAs(candidate, after, place)) return candidate
+export function formatScalarReplacement(
+  node: ScalarNode,
+  source: string,
+  after: unknown,
+  context: ScalarContext,
+): string {
+  if (typeof after !== 'string') return formatInSameBase(source, node.value, after) ?? yamlScalar(after)
+  for (const candidate of candidates(node, source, after, context))
+    if (candidate !== null && roundTrips(candidate, after, context)) return candidate
   return doubleQuoted(after)
 }
 
@@ -27,62 +32,70 @@ function* candidates(
   node: ScalarNode,
   source: string,
   after: string,
-  place: ScalarPlace,
+  context: ScalarContext,
 ): Generator<string | null> {
   const isBlock = node.style === 'literal' || node.style === 'folded'
   // A block ending in blank lines would absorb those after it, so allow it only if it already did.
   const canBlock = !after.endsWith('\n\n') || node.text.endsWith('\n\n')
-  if (node.style === 'literal' && canBlock) yield literalLike(source, after, place)
+  if (node.style === 'literal' && canBlock) yield reformatLiteral(source, after, context)
   else if (
     node.style !== 'literal' &&
     source.includes('\n') &&
-    (node.style !== 'plain' || typeof plainScalar(after) === 'string')
+    (node.style !== 'plain' || typeof resolvePlainScalar(after) === 'string')
   )
-    yield segmentsRewritten(node, source, after)
+    yield rewriteMultilineScalar(node, source, after)
   if (node.style === 'single' && !after.includes('\n')) yield `'${after.replaceAll("'", "''")}'`
   if (node.style === 'double' || node.style === 'single') yield doubleQuoted(after)
-  if (isBlock && canBlock && after.includes('\n')) yield literalLike(source, after, place)
-  if (after.includes('\n') && !place.isFlow) yield literal(after, place)
-  const isText = typeof node.value === 'string'
-  if (!quotedString(after) && (!place.isFlow || (isText && !/[,[\]{}]/.test(after)))) yield after
+  if (isBlock && canBlock && after.includes('\n')) yield reformatLiteral(source, after, context)
+  if (after.includes('\n') && !context.isFlow) yield formatLiteral(after, context)
+  const isString = typeof node.value === 'string'
+  if (!needsQuotes(after) && (!context.isFlow || (isString && !/[,[\]{}]/.test(after)))) yield after
 }
 
 /** Formats a literal block with the existing block's indentation and header. */
-function literalLike(source: string, after: string, place: ScalarPlace): string | null {
+function reformatLiteral(source: string, after: string, context: ScalarContext): string | null {
   const match = /^[|>]([-+]?)([1-9]?)([-+]?)([^\r\n]*)/.exec(source)
   if (match === null) return null
-  const [header = '', , digit = '', , rest = ''] = match
+  const [header = '', , indentIndicator = '', , rest = ''] = match
   const first = /\n( *)[^\s]/.exec(source.slice(header.length))
-  const indent = first?.[1] ?? ' '.repeat(Math.max(0, place.column) + 2)
-  return block(after, digit, rest, indent, place.lineEnd)
+  const indent = first?.[1] ?? ' '.repeat(Math.max(0, context.column) + 2)
+  return formatBlock(after, indentIndicator, rest, indent, context.lineEnd)
 }
 
-function literal(after: string, place: ScalarPlace): string | null {
+function formatLiteral(after: string, context: ScalarContext): string | null {
   if (/^\s/.test(after)) return null
-  return block(after, '', '', ' '.repeat(Math.max(0, place.column) + 2), place.lineEnd)
+  return formatBlock(after, '', '', ' '.repeat(Math.max(0, context.column) + 2), context.lineEnd)
 }
 
-function block(text: string, digit: string, rest: string, indent: string, lineEnd: string): string | null {
-  if (text === '' || quotedString(text, true)) return null
+function formatBlock(
+  text: string,
+  indentIndicator: string,
+  rest: string,
+  indent: string,
+  lineEnd: string,
+): string | null {
+  if (text === '' || needsQuotes(text, true)) return null
   const body = text.replace(/\n+$/, '')
-  const ends = text.length - body.length
-  const chomping = ends === 0 ? '-' : ends === 1 ? '' : '+'
+  const trailingNewlines = text.length - body.length
+  const chomping = trailingNewlines === 0 ? '-' : trailingNewlines === 1 ? '' : '+'
   const lines = body.split('\n').map(line => (line === '' ? '' : indent + line))
-  for (let index = 1; index < ends; index++) lines.push('')
-  return [`|${digit}${chomping}${rest}`, ...lines].join(lineEnd)
+  for (let index = 1; index < trailingNewlines; index++) lines.push('')
+  return [`|${indentIndicator}${chomping}${rest}`, ...lines].join(lineEnd)
 }
 
 /** Whether `candidate` parses back to `value` in this context. */
-function readsAs(candidate: string, wanted: string, { column, isFlow }: ScalarPlace): boolean {
-  const lead = ' '.repeat(Math.max(0, column))
-  const text = isFlow ? `${lead}k: {a: ${candidate}\n${lead}}` : `${lead}k: ${candidate}\n${lead}l: m\n`
-  const read = readValues(text)
-  const expected = isFlow ? { k: { a: wanted } } : { k: wanted, l: 'm' }
-  return read.ok && JSON.stringify(read.values) === JSON.stringify([expected])
+function roundTrips(candidate: string, value: string, { column, isFlow }: ScalarContext): boolean {
+  const indent = ' '.repeat(Math.max(0, column))
+  const text = isFlow
+    ? `${indent}k: {a: ${candidate}\n${indent}}`
+    : `${indent}k: ${candidate}\n${indent}l: m\n`
+  const parsed = readValues(text)
+  const expected = isFlow ? { k: { a: value } } : { k: value, l: 'm' }
+  return parsed.ok && JSON.stringify(parsed.values) === JSON.stringify([expected])
 }
 
 /** Formats an integer in the original's base. */
-function numberText(source: string, before: unknown, after: unknown): string | null {
+function formatInSameBase(source: string, before: unknown, after: unknown): string | null {
   if (typeof after !== 'number' || typeof before !== 'number' || !Number.isInteger(after) || after < 0)
     return null
   if (/^0[0-7]+$/.test(source)) return `0${after.toString(8)}`

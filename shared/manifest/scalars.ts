@@ -4,56 +4,56 @@ import type { ScalarNode } from './tree.ts'
  * Resolves plain scalars like kubectl and the API server (`resolve.go` in go.yaml.in/yaml/v2): YAML 1.1
  * without sexagesimal numbers, and with timestamps left as strings.
  */
-const words: ReadonlyMap<string, boolean | null> = new Map([
-  ...entriesOf(true, 'y Y yes Yes YES true True TRUE on On ON'),
-  ...entriesOf(false, 'n N no No NO false False FALSE off Off OFF'),
-  ...entriesOf(null, '~ null Null NULL'),
+const keywords: ReadonlyMap<string, boolean | null> = new Map([
+  ...toEntries(true, 'y Y yes Yes YES true True TRUE on On ON'),
+  ...toEntries(false, 'n N no No NO false False FALSE off Off OFF'),
+  ...toEntries(null, '~ null Null NULL'),
 ])
 
-const infinities: ReadonlyMap<string, number> = new Map([
-  ...entriesOf(Number.NaN, '.nan .NaN .NAN'),
-  ...entriesOf(Number.POSITIVE_INFINITY, '.inf .Inf .INF +.inf +.Inf +.INF'),
-  ...entriesOf(Number.NEGATIVE_INFINITY, '-.inf -.Inf -.INF'),
+const specialFloats: ReadonlyMap<string, number> = new Map([
+  ...toEntries(Number.NaN, '.nan .NaN .NAN'),
+  ...toEntries(Number.POSITIVE_INFINITY, '.inf .Inf .INF +.inf +.Inf +.INF'),
+  ...toEntries(Number.NEGATIVE_INFINITY, '-.inf -.Inf -.INF'),
 ])
 
-function entriesOf<Value>(value: Value, texts: string): (readonly [string, Value])[] {
-  return texts.split(' ').map(text => [text, value] as const)
+function toEntries<Value>(value: Value, spellings: string): (readonly [string, Value])[] {
+  return spellings.split(' ').map(text => [text, value] as const)
 }
 
 const float = /^[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?$/
 const integer = /^([-+]?)(?:0[xX]([0-9a-fA-F]+)|0[bB]([01]+)|0[oO]?([0-7]+)|(0|[1-9][0-9]*))$/
-const smallest = -(2n ** 63n)
-const largest = 2n ** 64n - 1n
+const minInt64 = -(2n ** 63n)
+const maxUint64 = 2n ** 64n - 1n
 
 /** Returns the scalar's JSON value. Integers beyond 2^53 become bigints. */
-export function plainScalar(text: string): string | number | bigint | boolean | null {
+export function resolvePlainScalar(text: string): string | number | bigint | boolean | null {
   if (text === '') return null
   const first = text.charCodeAt(0)
   const isDigit = first >= 0x30 && first <= 0x39
-  if (isDigit || first === 0x2b || first === 0x2d || first === 0x2e) return numberOr(text)
+  if (isDigit || first === 0x2b || first === 0x2d || first === 0x2e) return resolveNumber(text)
   if (text.length > 5) return text
-  const word = words.get(text)
-  return word === undefined ? text : word
+  const keyword = keywords.get(text)
+  return keyword === undefined ? text : keyword
 }
 
-function numberOr(text: string): string | number | bigint {
-  const special = infinities.get(text)
+function resolveNumber(text: string): string | number | bigint {
+  const special = specialFloats.get(text)
   if (special !== undefined) return special
   const digits = text.includes('_') ? text.replaceAll('_', '') : text
   // After a leading dot, an underscore is allowed only between digits.
   if (text.startsWith('.') && /(?<!\d)_|_(?!\d)/.test(text)) return text
-  const whole = wholeNumber(digits)
-  if (whole !== null) return whole
-  return float.test(digits) ? finiteOr(digits, text) : text
+  const intValue = parseInteger(digits)
+  if (intValue !== null) return intValue
+  return float.test(digits) ? resolveFloat(digits, text) : text
 }
 
-function finiteOr(digits: string, text: string): string | number {
+function resolveFloat(digits: string, text: string): string | number {
   const value = Number(digits)
   return Number.isFinite(value) ? value : text
 }
 
 /** Parses an int64 or uint64. Returns null for anything else. */
-function wholeNumber(digits: string): number | bigint | null {
+function parseInteger(digits: string): number | bigint | null {
   const match = integer.exec(digits.replace(/^0b([-+])/, '$10b'))
   if (match === null) return null
   const [, sign = '', hexadecimal, binary, octal, decimal = ''] = match
@@ -69,12 +69,12 @@ function wholeNumber(digits: string): number | bigint | null {
           : decimal,
   )
   // Values in the uint64-only range cannot have a sign.
-  if (sign === '-' ? -magnitude < smallest : magnitude > (sign === '+' ? -smallest - 1n : largest))
+  if (sign === '-' ? -magnitude < minInt64 : magnitude > (sign === '+' ? -minInt64 - 1n : maxUint64))
     return null
-  return narrowed(sign === '-' ? -magnitude : magnitude)
+  return toNumberIfSafe(sign === '-' ? -magnitude : magnitude)
 }
 
-function narrowed(value: bigint): number | bigint {
+function toNumberIfSafe(value: bigint): number | bigint {
   const number = Number(value)
   return Number.isSafeInteger(number) ? number : value
 }
@@ -83,7 +83,7 @@ function narrowed(value: bigint): number | bigint {
 export function keyName({ value, text, tag }: ScalarNode): string | null {
   if (typeof value === 'string' || value === null) return value
   const isFloat =
-    typeof value === 'number' && (tag?.endsWith(':float') || wholeNumber(text.replaceAll('_', '')) === null)
+    typeof value === 'number' && (tag?.endsWith(':float') || parseInteger(text.replaceAll('_', '')) === null)
   return isFloat ? floatKeyName(Math.fround(value)) : String(value)
 }
 
@@ -100,8 +100,8 @@ function floatKeyName(value: number): string {
 }
 
 /** Booleans in YAML 1.1 that are strings in YAML 1.2. */
-export const norwayWord = /^(?:y|Y|yes|Yes|YES|on|On|ON|n|N|no|No|NO|off|Off|OFF)$/
+export const yaml11Boolean = /^(?:y|Y|yes|Yes|YES|on|On|ON|n|N|no|No|NO|off|Off|OFF)$/
 /** Has a leading zero but contains an 8 or 9. */
-export const brokenOctal = /^[-+]?0[0-7_]*[89][0-9_]*$/
+export const invalidOctal = /^[-+]?0[0-7_]*[89][0-9_]*$/
 /** Octal in YAML 1.1, but decimal in YAML 1.2. */
-export const oldOctal = /^[-+]?0[0_]*[1-7][0-7_]*$/
+export const yaml11Octal = /^[-+]?0[0_]*[1-7][0-7_]*$/

@@ -33,14 +33,14 @@ const schema = {
   },
 }
 
-const problemsOf = (spec: string) =>
+const validateSpec = (spec: string) =>
   schemaProblems(`apiVersion: a/v1\nkind: Thing\nspec:\n  name: a\n${spec}`, 0, schema)
 
 it.each([
   '  replicas: 3\n  policy: Never\n  port: 80\n  cpu: 1\n  isOn: yes\n  list: [{name: b}]\n  labels: {a: b}\n',
   '  port: http\n  cpu: 100m\n  free: {x: {y: 1}}\n  data: aGk=\n',
   '  replicas: ~\n  list:\n',
-])('accepts %j', spec => expect(problemsOf(spec)).toEqual([]))
+])('accepts %j', spec => expect(validateSpec(spec)).toEqual([]))
 
 it.each([
   ['  replicas: three\n', 5, 13, 'error', 'replicas must be an integer, not the string three.'],
@@ -62,13 +62,13 @@ it.each([
   ['  port: 1.5\n', 5, 9, 'error', 'port must be an integer or a string, not the number 1.5.'],
   ['  data: "?"\n', 5, 9, 'error', 'data must be base64-encoded.'],
 ])('reports %j at line %i, column %i', (spec, line, column, severity, message) => {
-  expect(problemsOf(spec)).toEqual([expect.objectContaining({ line, column, severity, message })])
+  expect(validateSpec(spec)).toEqual([expect.objectContaining({ line, column, severity, message })])
 })
 
 it('offers fixes for misspelled fields and enum values', () => {
-  const [unknown] = problemsOf('  replica: 1\n')
+  const [unknown] = validateSpec('  replica: 1\n')
   expect(unknown?.fix?.edits.map(({ insert }) => insert)).toEqual(['replicas'])
-  const [choice] = problemsOf('  policy: always\n')
+  const [choice] = validateSpec('  policy: always\n')
   expect(choice?.fix?.edits.map(({ insert }) => insert)).toEqual(['Always'])
 })
 

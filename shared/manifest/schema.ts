@@ -2,7 +2,7 @@ import { dereference, type SchemaSet } from '#shared/diff/index.ts'
 import { type Fields, isMapping, stringOf } from '#shared/kube/index.ts'
 
 /** A resolved OpenAPI schema for one field. */
-export interface SchemaPlace {
+export interface FieldSchema {
   readonly type: string
   readonly format: string
   readonly description: string
@@ -15,42 +15,47 @@ export interface SchemaPlace {
   readonly keywords: Fields
   /** The declared property names. */
   readonly names: readonly string[]
-  field(name: string): SchemaPlace | null
-  item(): SchemaPlace | null
+  field(name: string): FieldSchema | null
+  item(): FieldSchema | null
 }
 
 /** Returns the lazily resolved root schema, or null if it is missing. */
-export function schemaRoot(set: SchemaSet): SchemaPlace | null {
-  const known = new Map<unknown, SchemaPlace>()
-  const resolve = (node: unknown): SchemaPlace | null => {
+export function schemaRoot(set: SchemaSet): FieldSchema | null {
+  const cache = new Map<unknown, FieldSchema>()
+  const resolve = (node: unknown): FieldSchema | null => {
     if (!isMapping(node)) return null
-    const found = known.get(node)
-    if (found !== undefined) return found
+    const cached = cache.get(node)
+    if (cached !== undefined) return cached
     const target = dereference(node, set)
     if (target === null) return null
-    const place = placeOf(node, target, resolve)
-    known.set(node, place)
-    return place
+    const schema = createFieldSchema(node, target, resolve)
+    cache.set(node, schema)
+    return schema
   }
   return resolve(Object.hasOwn(set.schemas, set.root) ? set.schemas[set.root] : null)
 }
 
 /** Returns null if the schema does not describe the path. */
-export function schemaAt(set: SchemaSet, path: readonly (string | number)[]): SchemaPlace | null {
-  let place = schemaRoot(set)
-  for (const step of path) place = (typeof step === 'number' ? place?.item() : place?.field(step)) ?? null
-  return place
+export function schemaAt(set: SchemaSet, path: readonly (string | number)[]): FieldSchema | null {
+  let schema = schemaRoot(set)
+  for (const segment of path)
+    schema = (typeof segment === 'number' ? schema?.item() : schema?.field(segment)) ?? null
+  return schema
 }
 
-function placeOf(outer: Fields, target: Fields, resolve: (node: unknown) => SchemaPlace | null): SchemaPlace {
+function createFieldSchema(
+  outer: Fields,
+  target: Fields,
+  resolve: (node: unknown) => FieldSchema | null,
+): FieldSchema {
   const properties = isMapping(target.properties) ? target.properties : null
   const extra = target.additionalProperties
-  const said = (name: string): unknown => outer[name] ?? target[name]
+  const getKeyword = (name: string): unknown => outer[name] ?? target[name]
   const isEmbedded = target['x-kubernetes-embedded-resource'] === true
   return {
     type: typeof target.type === 'string' ? target.type : properties === null ? '' : 'object',
     format: typeof target.format === 'string' ? target.format : '',
-    description: stringOf(said('description')),
+    description: stringOf(getKeyword('description')),
     isIntOrString: target['x-kubernetes-int-or-string'] === true || target.format === 'int-or-string',
     isOpen:
       isEmbedded ||
@@ -60,7 +65,7 @@ function placeOf(outer: Fields, target: Fields, resolve: (node: unknown) => Sche
       properties === null,
     required: Array.isArray(target.required) ? target.required.filter(name => typeof name === 'string') : [],
     choices: Array.isArray(target.enum) ? target.enum : null,
-    defaultValue: said('default'),
+    defaultValue: getKeyword('default'),
     keywords: target,
     names: properties === null ? [] : Object.keys(properties),
     field: name => {

@@ -1,5 +1,5 @@
 import type { SchemaSet } from '#shared/diff/index.ts'
-import { readText } from './parse.ts'
+import { parseTextCached } from './parse.ts'
 import { type ManifestProblem, ProblemList } from './problems.ts'
 import { schemaRoot } from './schema.ts'
 import { SchemaCheck } from './schemaCheck.ts'
@@ -15,16 +15,16 @@ export function schemaProblems(
   schema: SchemaSet,
   { isPartial = false }: { readonly isPartial?: boolean } = {},
 ): readonly ManifestProblem[] {
-  const tree = readText(text).trees[document]
-  const place = schemaRoot(schema)
-  if (tree === undefined || tree.root === null || tree.isBroken || place === null) return []
-  const problems = problemsIn(text, document)
-  new SchemaCheck(problems, isPartial).check(tree.root, place, '')
+  const tree = parseTextCached(text).trees[document]
+  const rootSchema = schemaRoot(schema)
+  if (tree === undefined || tree.root === null || tree.isBroken || rootSchema === null) return []
+  const problems = createProblemList(text, document)
+  new SchemaCheck(problems, isPartial).check(tree.root, rootSchema, '')
   return problems.all()
 }
 
-export function problemsIn(text: string, document: number): ProblemList {
-  const problems = new ProblemList(readText(text).lines)
+export function createProblemList(text: string, document: number): ProblemList {
+  const problems = new ProblemList(parseTextCached(text).lines)
   problems.document = document
   return problems
 }

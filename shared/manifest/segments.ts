@@ -4,8 +4,8 @@ import type { ScalarNode } from './tree.ts'
  * Rewrites a multiline scalar, keeping unchanged leading and trailing lines and collapsing the changed range
  * into one line. Returns null if that is not possible.
  */
-export function segmentsRewritten(node: ScalarNode, source: string, after: string): string | null {
-  const lines = segmentsOf(node, source)
+export function rewriteMultilineScalar(node: ScalarNode, source: string, after: string): string | null {
+  const lines = splitSegments(node, source)
   if (lines === null) return null
   const before = node.text
   const shorter = Math.min(before.length, after.length)
@@ -13,13 +13,16 @@ export function segmentsRewritten(node: ScalarNode, source: string, after: strin
   while (start < shorter && before[start] === after[start]) start++
   let end = 0
   while (end < shorter - start && before[before.length - 1 - end] === after[after.length - 1 - end]) end++
-  const first = lines.findLast(line => line.at <= start)
-  const last = lines.find(line => line.at + line.text.length >= before.length - end)
-  if (first === undefined || last === undefined || last.at < first.at) return null
-  const words = after.slice(first.at, after.length - (before.length - last.at - last.text.length))
-  if (words.includes('\n') || words.trim() !== words || words === '') return null
-  const written = node.style === 'single' ? words.replaceAll("'", "''") : words
-  return source.slice(0, first.from) + written + source.slice(last.to)
+  const first = lines.findLast(line => line.offset <= start)
+  const last = lines.find(line => line.offset + line.text.length >= before.length - end)
+  if (first === undefined || last === undefined || last.offset < first.offset) return null
+  const replacement = after.slice(
+    first.offset,
+    after.length - (before.length - last.offset - last.text.length),
+  )
+  if (replacement.includes('\n') || replacement.trim() !== replacement || replacement === '') return null
+  const escaped = node.style === 'single' ? replacement.replaceAll("'", "''") : replacement
+  return source.slice(0, first.from) + escaped + source.slice(last.to)
 }
 
 interface Segment {
@@ -27,26 +30,31 @@ interface Segment {
   readonly from: number
   readonly to: number
   /** The offset in the decoded value. */
-  readonly at: number
+  readonly offset: number
   readonly text: string
 }
 
 /** Maps each non-blank source line to its position in the decoded value. */
-function segmentsOf(node: ScalarNode, source: string): readonly Segment[] | null {
+function splitSegments(node: ScalarNode, source: string): readonly Segment[] | null {
   const isQuoted = node.style === 'single' || node.style === 'double'
   if (node.style === 'double' && source.includes('\\')) return null
   const isFolded = node.style === 'folded'
   const from = isFolded ? source.indexOf('\n') + 1 : isQuoted ? 1 : 0
-  const whole = source.slice(0, isQuoted ? -1 : undefined)
-  const found: Segment[] = []
-  let at = 0
-  for (const match of whole.slice(from).matchAll(/[^\s](?:[^\r\n]*[^\s])?/g)) {
-    const [written] = match
-    const text = node.style === 'single' ? written.replaceAll("''", "'") : written
-    while (!node.text.startsWith(text, at) && at < node.text.length && /\s/.test(node.text[at] ?? '')) at++
-    if (!node.text.startsWith(text, at)) return null
-    found.push({ from: from + match.index, to: from + match.index + written.length, at, text })
-    at += text.length
+  const body = source.slice(0, isQuoted ? -1 : undefined)
+  const segments: Segment[] = []
+  let offset = 0
+  for (const match of body.slice(from).matchAll(/[^\s](?:[^\r\n]*[^\s])?/g)) {
+    const [escaped] = match
+    const text = node.style === 'single' ? escaped.replaceAll("''", "'") : escaped
+    while (
+      !node.text.startsWith(text, offset) &&
+      offset < node.text.length &&
+      /\s/.test(node.text[offset] ?? '')
+    )
+      offset++
+    if (!node.text.startsWith(text, offset)) return null
+    segments.push({ from: from + match.index, to: from + match.index + escaped.length, offset, text })
+    offset += text.length
   }
-  return found.length === 0 ? null : found
+  return segments.length === 0 ? null : segments
 }

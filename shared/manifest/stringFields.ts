@@ -1,4 +1,4 @@
-import { readText } from './parse.ts'
+import { parseTextCached } from './parse.ts'
 import type { TreeNode } from './tree.ts'
 
 export interface StringField {
@@ -17,20 +17,20 @@ export function stringFields(
   keys: ReadonlySet<string>,
   document?: number,
 ): readonly StringField[] {
-  const find = (node: TreeNode | null, field: string, isWanted: boolean): readonly StringField[] => {
+  const find = (node: TreeNode | null, field: string, isMatchingKey: boolean): readonly StringField[] => {
     if (node?.type === 'list')
       return node.items.flatMap(({ value }, index) => find(value, `${field}[${index}]`, false))
     if (node?.type === 'map')
       return node.entries.flatMap(({ name, value }) =>
         name === null ? [] : find(value, field === '' ? name : `${field}.${name}`, keys.has(name)),
       )
-    if (!isWanted || node?.type !== 'scalar' || typeof node.value !== 'string') return []
+    if (!isMatchingKey || node?.type !== 'scalar' || typeof node.value !== 'string') return []
     const { value, start, to: end, style } = node
     return [{ field, value, start, end, isBlock: style === 'literal' || style === 'folded' }]
   }
   return find(
-    readText(text).trees.find(({ root, index }) => root !== null && index === (document ?? index))?.root ??
-      null,
+    parseTextCached(text).trees.find(({ root, index }) => root !== null && index === (document ?? index))
+      ?.root ?? null,
     '',
     false,
   )

@@ -1,4 +1,4 @@
-import { plainScalar } from './scalars.ts'
+import { resolvePlainScalar } from './scalars.ts'
 
 export const standardTagPrefix = 'tag:yaml.org,2002:'
 
@@ -6,20 +6,20 @@ export const standardTagPrefix = 'tag:yaml.org,2002:'
  * Resolves a tagged scalar like kubectl: `!!binary` is decoded and unknown tags yield strings.
  * @param onError called if the text is not valid for the tag
  */
-export function taggedScalar(text: string, tag: string, refuse: (message: string) => void): unknown {
+export function resolveTaggedScalar(text: string, tag: string, onError: (message: string) => void): unknown {
   if (!tag.startsWith(standardTagPrefix)) return text
   const name = tag.slice(standardTagPrefix.length)
-  if (name === 'binary') return decodedBase64(text, refuse)
-  if (!resolved.has(name)) return text
-  const value = plainScalar(text)
+  if (name === 'binary') return decodeBase64(text, onError)
+  if (!resolvableTags.has(name)) return text
+  const value = resolvePlainScalar(text)
   if (typeOf(value) === name || (name === 'float' && typeof value === 'number')) return value
   if (name === 'float' && typeof value === 'bigint') return Number(value)
   if (name === 'timestamp') return text
-  refuse(`The value is not a valid !!${name}.`)
+  onError(`The value is not a valid !!${name}.`)
   return text
 }
 
-const resolved: ReadonlySet<string> = new Set(['bool', 'int', 'float', 'null', 'timestamp'])
+const resolvableTags: ReadonlySet<string> = new Set(['bool', 'int', 'float', 'null', 'timestamp'])
 
 function typeOf(value: unknown): string {
   if (value === null) return 'null'
@@ -30,17 +30,17 @@ function typeOf(value: unknown): string {
 
 const base64 = /^[A-Za-z0-9+/]*={0,2}$/
 
-function decodedBase64(text: string, refuse: (message: string) => void): string {
+function decodeBase64(text: string, onError: (message: string) => void): string {
   const digits = text.replace(/[\r\n]/g, '')
   if (digits.length % 4 !== 0 || !base64.test(digits)) {
-    refuse('The !!binary value is not valid base64.')
+    onError('The !!binary value is not valid base64.')
     return text
   }
   const bytes = Uint8Array.from(atob(digits), character => character.charCodeAt(0))
   const decoded = new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes)
   // Go replaces invalid UTF-8 with U+FFFD, which would silently corrupt the value.
   if (decoded.includes('\ufffd'))
-    refuse(
+    onError(
       'The !!binary value is not UTF-8 text and would be corrupted. Remove the tag if the field takes base64.',
     )
   return decoded

@@ -1,5 +1,5 @@
 /** Offsets are in UTF-16 code units. */
-interface NodePlace {
+interface BaseNode {
   /** The start offset, including the anchor and tag. */
   readonly from: number
   /** The start offset, excluding the anchor and tag. */
@@ -13,7 +13,7 @@ interface NodePlace {
 
 export type ScalarStyle = 'plain' | 'single' | 'double' | 'literal' | 'folded'
 
-export interface ScalarNode extends NodePlace {
+export interface ScalarNode extends BaseNode {
   readonly type: 'scalar'
   readonly style: ScalarStyle
   /** The content after unquoting and folding. */
@@ -22,7 +22,7 @@ export interface ScalarNode extends NodePlace {
   readonly value: unknown
 }
 
-export interface MapNode extends NodePlace {
+export interface MapNode extends BaseNode {
   readonly type: 'map'
   readonly isFlow: boolean
   readonly entries: readonly MapEntry[]
@@ -42,7 +42,7 @@ export interface MapEntry {
   readonly to: number
 }
 
-export interface ListNode extends NodePlace {
+export interface ListNode extends BaseNode {
   readonly type: 'list'
   readonly isFlow: boolean
   readonly items: readonly ListItem[]
@@ -55,7 +55,7 @@ export interface ListItem {
   readonly to: number
 }
 
-export interface AliasNode extends NodePlace {
+export interface AliasNode extends BaseNode {
   readonly type: 'alias'
   readonly name: string
   readonly target: TreeNode
@@ -94,17 +94,17 @@ export function findEntry(node: TreeNode | null, name: string, seen = new Set<Tr
   return null
 }
 
-export function findChild(node: TreeNode | null, step: string | number): MapEntry | ListItem | null {
+export function findChild(node: TreeNode | null, segment: string | number): MapEntry | ListItem | null {
   const target = node?.type === 'alias' ? node.target : node
-  if (target?.type !== 'list') return findEntry(target, String(step))
-  return typeof step === 'number' ? (target.items[step] ?? null) : null
+  if (target?.type !== 'list') return findEntry(target, String(segment))
+  return typeof segment === 'number' ? (target.items[segment] ?? null) : null
 }
 
 /** The node at a path, or its closest ancestor that exists. */
 export function nearestNode(root: TreeNode, path: readonly (string | number)[]): TreeNode {
   let node = root
-  for (const step of path) {
-    const child = findChild(node, step)?.value
+  for (const segment of path) {
+    const child = findChild(node, segment)?.value
     if (!child) break
     node = child
   }

@@ -1,4 +1,4 @@
-import { type Budget, manifestLimits, tooDeep } from './limits.ts'
+import { type Budget, manifestLimits, tooDeepMessage } from './limits.ts'
 import { countLineFeeds } from './lines.ts'
 import type { ProblemList } from './problems.ts'
 import { type MapNode, mergeSources, type TreeNode } from './tree.ts'
@@ -58,7 +58,7 @@ export class ValueReader {
     this.#budget.addLines(lines)
     this.#count++
     if (!isAliased) return
-    if (depth > manifestLimits.depth) throw new ExpansionError(tooDeep)
+    if (depth > manifestLimits.depth) throw new ExpansionError(tooDeepMessage)
     if (++this.#fromAliases > 1000 && this.#fromAliases / this.#count > allowedAliasShare(this.#count))
       throw new ExpansionError(
         'The aliases in this document expand to too much data. Use fewer nested aliases.',

@@ -42,23 +42,23 @@ it.each([
     'a baseline',
     [clusterPolicy(0, { tier: 'Baseline', ingress: [{ action: 'Deny', from: [{ namespaces: {} }] }] })],
   ],
-])('evaluates at most one target per workload if %s isolates them', (_how, objects) => {
+])('evaluates at most one target per workload if %s isolates them', (_name, objects) => {
   const model = new NetworkModel({ objects, workloads: range(100).map(n => workloadFacts(pod(n))) })
   expect(model.workloads.flatMap(candidateTargets(model, model.workloads)).length).toBeLessThan(100)
 })
 
 function randomModel(seed: number): NetworkModel {
   let state = seed
-  const below = (limit: number): number => {
+  const randomInt = (limit: number): number => {
     state = (state * 48_271) % 2_147_483_647
     return state % limit
   }
-  const pick = <Item>(...items: Item[]): Item | undefined => items[below(items.length)]
-  const inNamespace = () => ({ matchLabels: { 'kubernetes.io/metadata.name': `ns${below(4)}` } })
+  const pick = <Item>(...items: Item[]): Item | undefined => items[randomInt(items.length)]
+  const inNamespace = () => ({ matchLabels: { 'kubernetes.io/metadata.name': `ns${randomInt(4)}` } })
   const expression = (operator: string) => ({
-    matchExpressions: [{ key: 'app', operator, values: [`app${below(12)}`, `app${below(12)}`] }],
+    matchExpressions: [{ key: 'app', operator, values: [`app${randomInt(12)}`, `app${randomInt(12)}`] }],
   })
-  const pods = () => pick<object>({}, app(below(12)), expression('In'), expression('NotIn'))
+  const pods = () => pick<object>({}, app(randomInt(12)), expression('In'), expression('NotIn'))
   const rule = (end: string) => ({
     [end]: pick<unknown>(
       undefined,
@@ -76,15 +76,17 @@ function randomModel(seed: number): NetworkModel {
     protocols: pick<unknown>(undefined, undefined, [{ destinationNamedPort: 'http' }]),
   })
   const rules = (make: (end: string) => object) => ({
-    ingress: range(below(3)).map(() => make('from')),
-    egress: range(below(3)).map(() => make('to')),
+    ingress: range(randomInt(3)).map(() => make('from')),
+    egress: range(randomInt(3)).map(() => make('to')),
   })
   const objects = [
-    ...range(below(8)).map(n => policy(n, { podSelector: pods(), ...rules(rule) })),
-    ...range(below(4)).map(n => clusterPolicy(n, { tier: pick('Admin', 'Baseline'), ...rules(clusterRule) })),
+    ...range(randomInt(8)).map(n => policy(n, { podSelector: pods(), ...rules(rule) })),
+    ...range(randomInt(4)).map(n =>
+      clusterPolicy(n, { tier: pick('Admin', 'Baseline'), ...rules(clusterRule) }),
+    ),
   ]
   const workloads = range(12).map(n =>
-    pod(n, { hostNetwork: below(12) === 0 }, pick(undefined, undefined, '')),
+    pod(n, { hostNetwork: randomInt(12) === 0 }, pick(undefined, undefined, '')),
   )
   return new NetworkModel({ objects, workloads: workloads.map(workloadFacts) })
 }

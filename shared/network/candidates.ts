@@ -11,7 +11,7 @@ export function candidateTargets(
   to: readonly Peer[],
 ): (source: Peer) => readonly number[] {
   const all = to.map((_, position) => position)
-  const positions = new Map(to.flatMap((peer, position) => peer.endpoints.map(each => [each, position])))
+  const positions = new Map(to.flatMap((peer, position) => peer.endpoints.map(item => [item, position])))
   const external = all.filter(position => to[position]?.ref === null)
   const unrestricted: number[] = []
   const bySource = new Map<Endpoint, number[]>()
@@ -19,8 +19,8 @@ export function candidateTargets(
     const sources = endpoints.map(endpoint => model.possiblePeers('ingress', endpoint))
     if (sources.includes(null)) unrestricted.push(position)
     else
-      for (const each of sources)
-        for (const source of each ?? []) cached(bySource, source, () => []).push(position)
+      for (const item of sources)
+        for (const source of item ?? []) cached(bySource, source, () => []).push(position)
   }
   const targetsOf = (source: Endpoint): readonly number[] => {
     const byEgress = model.possiblePeers('egress', source)
@@ -31,11 +31,11 @@ export function candidateTargets(
   }
   return ({ ref, endpoints }) => {
     if (ref === null) return all
-    const found = endpoints.map(targetsOf)
-    return found.some(({ length }) => length > all.length / 2) ? all : ascending(found.flat())
+    const candidates = endpoints.map(targetsOf)
+    return candidates.some(({ length }) => length > all.length / 2) ? all : sortedUnique(candidates.flat())
   }
 }
 
-export function ascending(positions: readonly number[]): readonly number[] {
+export function sortedUnique(positions: readonly number[]): readonly number[] {
   return [...new Set(positions)].sort((a, b) => a - b)
 }

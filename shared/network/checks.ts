@@ -1,6 +1,6 @@
 /** Finds network policies that probably do not do what their author meant. */
 import { at, listAt, textAt } from '#shared/kube/index.ts'
-import { portsOf } from './decide.ts'
+import { resolveRulePorts } from './decide.ts'
 import type { NetworkModel } from './model.ts'
 import type { NetworkPolicy, PeerSelector } from './policies.ts'
 import { formatPorts, portRange, toPorts } from './ports.ts'
@@ -39,8 +39,8 @@ export function networkProblems(
     problems.set(key, problem)
     if (workload && !problem.workloads.includes(workload)) problem.workloads.push(workload)
   }
-  for (const { ref, subject, tier, problems: faults } of model.policies) {
-    for (const fault of faults) add('malformed', ref, fault)
+  for (const { ref, subject, tier, problems: errors } of model.policies) {
+    for (const error of errors) add('malformed', ref, error)
     if (model.select(subject, tier).length === 0) add('selectsNothing', ref, 'The policy selects no Pods.')
   }
   const dns = dnsTargets(model)
@@ -54,7 +54,7 @@ export function networkProblems(
         return overlaps(allowed, target.ports) || overlaps(uncertain, target.ports)
       })
       if (isReachable) continue
-      if (dns.length === 0 && mayAllowDns(model, endpoint)) continue
+      if (dns.length === 0 && couldAllowDns(model, endpoint)) continue
       const steps = resolvers.slice(0, 1).flatMap(target => model.steps('egress', endpoint, target.endpoint))
       for (const { ref } of steps.find(({ action, ports }) => action === 'deny' && overlaps(ports, dnsPort))
         ?.policies ?? [])
@@ -66,7 +66,7 @@ export function networkProblems(
         )
     }
   for (const { webhook, namespace, name, port } of webhooks)
-    for (const { peer, endpoint, ports } of targetsOf(
+    for (const { peer, endpoint, ports } of findServiceTargets(
       model,
       namespace,
       name,
@@ -74,7 +74,7 @@ export function networkProblems(
     )) {
       const policies = model.selecting('ingress', endpoint)
       const peers = allowedPeers(policies, endpoint, ports)
-      if (endpoint.pod?.isHostNetwork || peers.some(each => mayBeApiServer(model, each))) continue
+      if (endpoint.pod?.isHostNetwork || peers.some(selector => couldBeApiServer(model, selector))) continue
       const message =
         peers.length === 0
           ? `The policy isolates the Pods of webhook ${webhook}, and no rule allows their port.`
@@ -104,7 +104,7 @@ function* servicePortRules(model: NetworkModel): Generator<{
         const policies = model.selecting('ingress', endpoint)
         if (allowedPeers(policies, endpoint, ports).length > 0) continue
         for (const { ref, rules } of policies.filter(({ tier }) => tier === 'namespace'))
-          for (const rule of rules.ingress?.filter(each => overlaps(each.ports, exposed)) ?? [])
+          for (const rule of rules.ingress?.filter(candidate => overlaps(candidate.ports, exposed)) ?? [])
             yield {
               policy: ref,
               message: `${rule.field} allows ${formatPorts(toPorts(exposed))}, the port of Service ${service.metadata.name}. Policies apply to the Pods’ port, ${formatPorts(toPorts(ports))}.`,
@@ -122,11 +122,13 @@ export function allowedPeers(
 ): readonly PeerSelector[] {
   return policies
     .flatMap(({ rules }) => rules.ingress ?? [])
-    .flatMap(rule => (rule.action === 'allow' && overlaps(portsOf(rule, pod), ports) ? rule.peers : []))
+    .flatMap(rule =>
+      rule.action === 'allow' && overlaps(resolveRulePorts(rule, pod), ports) ? rule.peers : [],
+    )
 }
 
 /** The API server's address is unknown. It may use a tunnel Pod, and OpenShift has a label for the host network. */
-function mayBeApiServer(model: NetworkModel, selector: PeerSelector): boolean {
+function couldBeApiServer(model: NetworkModel, selector: PeerSelector): boolean {
   if (selector.type !== 'pods' || selector.namespaces.some(({ key }) => key.endsWith('/host-network')))
     return true
   const names = model.select(selector, 'namespace').map(({ peer }) => peer.ref.name)
@@ -135,7 +137,12 @@ function mayBeApiServer(model: NetworkModel, selector: PeerSelector): boolean {
 
 const dnsPort: Ranges = portRange('UDP', 53, 53) ?? []
 
-function targetsOf(model: NetworkModel, namespace: string, name: string, ports: Ranges): readonly Target[] {
+function findServiceTargets(
+  model: NetworkModel,
+  namespace: string,
+  name: string,
+  ports: Ranges,
+): readonly Target[] {
   const service = model.services.find(
     ({ metadata }) => metadata.namespace === namespace && metadata.name === name,
   )
@@ -152,7 +159,7 @@ function dnsTargets(model: NetworkModel): readonly Target[] {
 }
 
 /** If the DNS Pods are unknown, assume that any rule for the port allows DNS. */
-function mayAllowDns(model: NetworkModel, endpoint: Target['endpoint']): boolean {
+function couldAllowDns(model: NetworkModel, endpoint: Target['endpoint']): boolean {
   return model
     .selecting('egress', endpoint)
     .some(({ rules }) =>

@@ -1,6 +1,6 @@
 /** Lists and summarizes connections, in forms that can be sent as JSON. */
 import { toCidrs } from './addresses.ts'
-import { ascending, candidateTargets } from './candidates.ts'
+import { candidateTargets, sortedUnique } from './candidates.ts'
 import type { Outcome } from './decide.ts'
 import { onSameNode } from './matching.ts'
 import { cached, type NetworkModel, type Peer, type Workload } from './model.ts'
@@ -36,10 +36,10 @@ export function peerId({ ref, endpoints }: Peer): string {
 
 /** Every connection with an allowed or uncertain port. A workload's traffic to itself is left out. */
 export function* connections(model: NetworkModel, filter: ConnectionFilter = {}): Generator<Connection> {
-  const everyone = [...model.workloads, ...externalPeers(model)]
-  const { from = everyone, to = everyone, ports = allPorts } = filter
+  const allPeers = [...model.workloads, ...externalPeers(model)]
+  const { from = allPeers, to = allPeers, ports = allPorts } = filter
   const converted = new Map<Outcome, Pick<Connection, 'ports' | 'uncertain'> | false>()
-  const portsOf = (outcome: Outcome) =>
+  const getPorts = (outcome: Outcome) =>
     cached(converted, outcome, () => {
       const [allowed, uncertain] = [intersect(outcome.allowed, ports), intersect(outcome.uncertain, ports)]
       return (
@@ -47,7 +47,7 @@ export function* connections(model: NetworkModel, filter: ConnectionFilter = {})
       )
     })
   for (const { source, target, result } of pairs(from, to, candidateTargets(model, to), (a, b) =>
-    portsOf(model.connection(a, b)),
+    getPorts(model.connection(a, b)),
   ))
     yield { from: source, to: target, ...result }
 }
@@ -57,12 +57,15 @@ function* pairs<Result>(
   from: readonly Peer[],
   to: readonly Peer[],
   candidates: (source: Peer) => readonly number[],
-  resultOf: (source: Peer, target: Peer) => Result | false,
+  evaluate: (source: Peer, target: Peer) => Result | false,
 ): Generator<{ readonly source: PeerRef; readonly target: PeerRef; readonly result: Result }> {
-  function* blocks(peers: readonly Peer[], of: (peer: Peer) => Result | false): Generator<[PeerRef, Result]> {
+  function* blocks(
+    peers: readonly Peer[],
+    evaluatePeer: (peer: Peer) => Result | false,
+  ): Generator<[PeerRef, Result]> {
     const merged = new Map<Result, Ranges>()
     for (const peer of peers) {
-      const result = of(peer)
+      const result = evaluatePeer(peer)
       if (result !== false)
         merged.set(result, union(merged.get(result) ?? [], peer.endpoints[0]?.addresses ?? []))
     }
@@ -77,15 +80,15 @@ function* pairs<Result>(
     for (const position of candidates(source)) {
       const target = to[position]
       if (target === undefined || target.ref === null || target === source) continue
-      const result = resultOf(source, target)
+      const result = evaluate(source, target)
       if (result !== false) yield { source: source.ref, target: target.ref, result }
     }
-    for (const [target, result] of blocks(externalTo, peer => resultOf(source, peer)))
+    for (const [target, result] of blocks(externalTo, peer => evaluate(source, peer)))
       yield { source: source.ref, target, result }
   }
   for (const target of to)
     if (target.ref !== null)
-      for (const [source, result] of blocks(externalFrom, peer => resultOf(peer, target)))
+      for (const [source, result] of blocks(externalFrom, peer => evaluate(peer, target)))
         yield { source, target: target.ref, result }
 }
 
@@ -153,43 +156,43 @@ export interface ConnectionChange {
 
 /** The connections that differ between two models of the same workloads. */
 export function* changedConnections(before: NetworkModel, after: NetworkModel): Generator<ConnectionChange> {
-  const earlier = new Map(before.workloads.map(workload => [refId(workload.ref), workload]))
+  const beforeById = new Map(before.workloads.map(workload => [refId(workload.ref), workload]))
   const counterpart = new Map<Peer, Peer>(
-    after.workloads.map((workload: Workload) => [workload, earlier.get(refId(workload.ref)) ?? workload]),
+    after.workloads.map((workload: Workload) => [workload, beforeById.get(refId(workload.ref)) ?? workload]),
   )
   const external = before
     .external(union(before.addressSpace, after.addressSpace))
     .flatMap(({ addresses }) => externalPeers(after, addresses))
   const changes = new Map<Outcome, Map<Outcome, Omit<ConnectionChange, 'from' | 'to'> | false>>()
-  const changeOf = (source: Peer, target: Peer) => {
+  const getChange = (source: Peer, target: Peer) => {
     const old = before.connection(counterpart.get(source) ?? source, counterpart.get(target) ?? target)
-    const now = after.connection(source, target)
+    const current = after.connection(source, target)
     return cached(
       cached(changes, old, () => new Map()),
-      now,
+      current,
       () =>
-        `${old.allowed} ${old.uncertain}` !== `${now.allowed} ${now.uncertain}` && {
-          gained: toPorts(subtract(now.allowed, old.allowed)),
-          lost: toPorts(subtract(old.allowed, now.allowed)),
-          isUncertain: old.uncertain.length + now.uncertain.length > 0,
+        `${old.allowed} ${old.uncertain}` !== `${current.allowed} ${current.uncertain}` && {
+          gained: toPorts(subtract(current.allowed, old.allowed)),
+          lost: toPorts(subtract(old.allowed, current.allowed)),
+          isUncertain: old.uncertain.length + current.uncertain.length > 0,
         },
     )
   }
-  const everyone = [...after.workloads, ...external]
+  const allPeers = [...after.workloads, ...external]
   const oldCandidates = candidateTargets(
     before,
-    everyone.map(peer => counterpart.get(peer) ?? peer),
+    allPeers.map(peer => counterpart.get(peer) ?? peer),
   )
-  const newCandidates = candidateTargets(after, everyone)
+  const newCandidates = candidateTargets(after, allPeers)
   const candidates = (source: Peer): readonly number[] => {
     const both = [oldCandidates(counterpart.get(source) ?? source), newCandidates(source)]
-    return both.find(({ length }) => length === everyone.length) ?? ascending(both.flat())
+    return both.find(({ length }) => length === allPeers.length) ?? sortedUnique(both.flat())
   }
   for (const { source, target, result } of pairs<Omit<ConnectionChange, 'from' | 'to'>>(
-    everyone,
-    everyone,
+    allPeers,
+    allPeers,
     candidates,
-    changeOf,
+    getChange,
   ))
     yield { from: source, to: target, ...result }
 }

@@ -8,7 +8,7 @@ import { explain, serviceTargets, type Target } from './question.ts'
 import { overlaps, unionAll } from './ranges.ts'
 import type { NetworkRef } from './refs.ts'
 
-export interface CutOff {
+export interface BlockingPolicy {
   readonly direction: Direction
   /** The denying policy with the most rules, since a default-deny policy is rarely the culprit. */
   readonly policy: NetworkRef
@@ -24,12 +24,12 @@ const meshPorts = [15_008, 4143].map(port => portRange('TCP', port, port) ?? [])
  * @param port the number or name of a Service port
  * @param proxies empty if they are unknown. The port must then be closed to every source.
  */
-export function findCutOff(
+export function findBlockingPolicy(
   model: NetworkModel,
   service: KubeObject,
   port: unknown,
   proxies: readonly Target['peer'][],
-): CutOff | null {
+): BlockingPolicy | null {
   const named = listAt(service, 'spec', 'ports').find(entry => at(entry, 'name') === port)
   const number = at(named, 'port') ?? port ?? 0
   const backends = serviceTargets(model, service, portRange('TCP', number, number) ?? [])

@@ -18,7 +18,7 @@ export interface Step {
   /** Multiple policies for NetworkPolicy isolation; empty for the default allow. */
   readonly policies: readonly NetworkPolicy[]
   readonly rule: NetworkRule | null
-  readonly doubt: string
+  readonly uncertainty: string
 }
 
 export interface Outcome {
@@ -28,7 +28,7 @@ export interface Outcome {
   readonly uncertain: Ranges
 }
 
-const tie = 'Another policy has the same priority, so the network plugin chooses between them.'
+const tieMessage = 'Another policy has the same priority, so the network plugin chooses between them.'
 
 /** Every step that may decide a port. `policies` is sorted by priority. */
 export function possibleSteps(
@@ -41,7 +41,7 @@ export function possibleSteps(
   let open = orderedTier(ofTier('admin'), allPorts, destination, steps)
   open = namespaceTier(ofTier('namespace'), open, destination, steps)
   open = orderedTier(ofTier('baseline'), open, destination, steps)
-  steps.push({ action: 'allow', ports: open, policies: [], rule: null, doubt: '' })
+  steps.push({ action: 'allow', ports: open, policies: [], rule: null, uncertainty: '' })
   return steps.filter(({ ports }) => ports.length > 0)
 }
 
@@ -52,14 +52,14 @@ export function decide(policies: readonly AppliedPolicy[], destination: PodFacts
   const uncertain = intersect(portsWith('allow', steps), portsWith('deny', steps))
   if (uncertain.length === 0) return { allowed: portsWith('allow', steps), uncertain }
   // Resolve each uncertain match to its likely value, and break ties by order.
-  const usual = policies
+  const likely = policies
     .filter(({ selects }) => selects.matches)
     .map(({ policy, rules }, priority) => ({
       policy: { ...policy, priority },
       selects: yes,
       rules: rules.map(({ rule, match }) => ({ rule, match: match.matches ? yes : no })),
     }))
-  return { allowed: portsWith('allow', possibleSteps(usual, destination)), uncertain }
+  return { allowed: portsWith('allow', possibleSteps(likely, destination)), uncertain }
 }
 
 /** Adds the steps of one policy's rules, and returns the ports that they certainly match. */
@@ -72,14 +72,20 @@ function applyRules(
   let matched: Ranges = []
   for (const { rule, match } of rules) {
     if (match === no) continue
-    const ports = subtract(intersect(open, portsOf(rule, destination)), matched)
-    steps.push({ action: rule.action, ports, policies: [policy], rule, doubt: selects.doubt || match.doubt })
+    const ports = subtract(intersect(open, resolveRulePorts(rule, destination)), matched)
+    steps.push({
+      action: rule.action,
+      ports,
+      policies: [policy],
+      rule,
+      uncertainty: selects.uncertainty || match.uncertainty,
+    })
     if (match === yes) matched = union(matched, ports)
   }
   return selects === yes ? matched : []
 }
 
-export function portsOf({ ports, namedPorts }: NetworkRule, destination: PodFacts | null): Ranges {
+export function resolveRulePorts({ ports, namedPorts }: NetworkRule, destination: PodFacts | null): Ranges {
   const named = (destination?.ports ?? []).filter(port =>
     namedPorts.some(
       ({ name, protocol }) => name === port.name && (protocol === '' || protocol === port.protocol),
@@ -98,17 +104,20 @@ function orderedTier(
   let open = reached
   let passed: Ranges = []
   for (const priority of new Set(policies.map(({ policy }) => policy.priority))) {
-    const own: Step[] = []
+    const prioritySteps: Step[] = []
     const peers = policies.filter(({ policy }) => policy.priority === priority)
-    open = subtract(open, unionAll(peers.map(each => applyRules(each, open, destination, own))))
-    for (const step of own) {
-      const isTied = own.some(
+    open = subtract(
+      open,
+      unionAll(peers.map(applied => applyRules(applied, open, destination, prioritySteps))),
+    )
+    for (const step of prioritySteps) {
+      const isTied = prioritySteps.some(
         other =>
           other.policies[0] !== step.policies[0] &&
           other.action !== step.action &&
           intersect(other.ports, step.ports).length > 0,
       )
-      steps.push(isTied ? { ...step, doubt: tie } : step)
+      steps.push(isTied ? { ...step, uncertainty: tieMessage } : step)
       if (step.action === 'pass') passed = union(passed, step.ports)
     }
   }
@@ -125,16 +134,18 @@ function namespaceTier(
   if (policies.length === 0) return open
   // If an uncertain policy does isolate the Pod, its own rules still allow their ports.
   const isIsolated = policies.some(({ selects }) => selects === yes)
-  const sure = (each: AppliedPolicy): AppliedPolicy =>
-    isIsolated || !each.selects.matches ? each : { ...each, selects: yes }
-  const allowed = unionAll(policies.map(each => applyRules(sure(each), open, destination, steps)))
-  const doubt = isIsolated ? '' : (policies[0]?.selects.doubt ?? '')
+  const assumeSelected = (applied: AppliedPolicy): AppliedPolicy =>
+    isIsolated || !applied.selects.matches ? applied : { ...applied, selects: yes }
+  const allowed = unionAll(
+    policies.map(applied => applyRules(assumeSelected(applied), open, destination, steps)),
+  )
+  const uncertainty = isIsolated ? '' : (policies[0]?.selects.uncertainty ?? '')
   steps.push({
     action: 'deny',
     ports: subtract(open, allowed),
     policies: policies.map(({ policy }) => policy),
     rule: null,
-    doubt,
+    uncertainty,
   })
   return isIsolated ? [] : open
 }

@@ -23,7 +23,8 @@ export class EndpointIndex {
   matching(selector: PeerSelector, tier: Tier): readonly Endpoint[] {
     const key = JSON.stringify([selector, tier])
     const found =
-      this.#matching.get(key) ?? this.#narrow(selector).filter(each => matchPeer(selector, tier, each) !== no)
+      this.#matching.get(key) ??
+      this.#narrow(selector).filter(endpoint => matchPeer(selector, tier, endpoint) !== no)
     this.#matching.set(key, found)
     return found
   }

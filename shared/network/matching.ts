@@ -18,33 +18,36 @@ export interface Endpoint {
 /** If `uncertainty` is set, `matches` is only the most likely result. */
 export interface Match {
   readonly matches: boolean
-  readonly doubt: string
+  readonly uncertainty: string
 }
 
-export const yes: Match = { matches: true, doubt: '' }
-export const no: Match = { matches: false, doubt: '' }
+export const yes: Match = { matches: true, uncertainty: '' }
+export const no: Match = { matches: false, uncertainty: '' }
 
 // Matches are constants, so that results can be cached by their identity.
-const malformed: Match = { matches: false, doubt: 'The policy is malformed here, so its effect is unknown.' }
+const malformed: Match = {
+  matches: false,
+  uncertainty: 'The policy is malformed here, so its effect is unknown.',
+}
 const hostNetwork: Match = {
   matches: true,
-  doubt: 'The Pod uses the host network. Many network plugins treat it as its node instead.',
+  uncertainty: 'The Pod uses the host network. Many network plugins treat it as its node instead.',
 }
 const podInBlock: Match = {
   matches: false,
-  doubt: 'The ipBlock contains the Pod’s address. Only some network plugins apply ipBlock to Pods.',
+  uncertainty: 'The ipBlock contains the Pod’s address. Only some network plugins apply ipBlock to Pods.',
 }
 const unknownAddress: Match = {
   matches: false,
-  doubt: 'The Pod’s address is unknown, and the rule’s address range may contain it.',
+  uncertainty: 'The Pod’s address is unknown, and the rule’s address range may contain it.',
 }
 const someAddresses: Match = {
   matches: true,
-  doubt: 'The rule’s address range contains only some addresses of these Pods.',
+  uncertainty: 'The rule’s address range contains only some addresses of these Pods.',
 }
 const unresolved: Match = {
   matches: false,
-  doubt: 'The rule selects nodes or domain names, and Gatehouse does not resolve their addresses.',
+  uncertainty: 'The rule selects nodes or domain names, and Gatehouse does not resolve their addresses.',
 }
 
 export function matchPeer(selector: PeerSelector, tier: Tier, endpoint: Endpoint): Match {
@@ -75,7 +78,7 @@ export function onSameNode(source: Endpoint, { pod }: Endpoint): 'all' | 'some' 
   if (source.pod !== null && (from.length === 0 || pod.nodes.length === 0)) return 'some'
   if (!covers(pod.nodes, from)) return source.pod !== null && overlaps(pod.nodes, from) ? 'some' : 'none'
   const families = [allIpv4, allIpv6].map(family => intersect(pod.nodes, family))
-  return families.every(each => (each.at(-1) ?? 0n) - (each[0] ?? 0n) <= 1n) ? 'all' : 'some'
+  return families.every(ranges => (ranges.at(-1) ?? 0n) - (ranges[0] ?? 0n) <= 1n) ? 'all' : 'some'
 }
 
 /** A rule matches if any of its peers does. */
@@ -83,5 +86,5 @@ export function matchRule({ peers }: NetworkRule, tier: Tier, endpoint: Endpoint
   const matches = peers.map(peer => matchPeer(peer, tier, endpoint))
   return matches.includes(yes)
     ? yes
-    : (matches.find(each => each.matches) ?? matches.find(each => each !== no) ?? no)
+    : (matches.find(match => match.matches) ?? matches.find(match => match !== no) ?? no)
 }

@@ -30,7 +30,10 @@ const networkKindName =
 
 /** Whether a kind looks like a plugin's network policy or an additional network. These are not evaluated. */
 export function isUnevaluatedKind({ group, kind }: KindName): boolean {
-  return networkKindName.test(kind) && !policyKinds.some(each => each.group === group && each.kind === kind)
+  return (
+    networkKindName.test(kind) &&
+    !policyKinds.some(policyKind => policyKind.group === group && policyKind.kind === kind)
+  )
 }
 
 export interface NetworkInput {
@@ -68,12 +71,12 @@ interface Subject {
   possiblePeers?: readonly Endpoint[] | null
 }
 
-const open: Outcome = { allowed: allPorts, uncertain: [] }
+const allowAll: Outcome = { allowed: allPorts, uncertain: [] }
 
-const isOf = (kinds: readonly KindName[], object: KubeObject): boolean =>
+const hasKind = (kinds: readonly KindName[], object: KubeObject): boolean =>
   kinds.some(({ group, kind }) => kind === object.kind && group === parseApiVersion(object.apiVersion).group)
 
-export const isNetworkPolicy = (object: KubeObject): boolean => isOf(policyKinds, object)
+export const isNetworkPolicy = (object: KubeObject): boolean => hasKind(policyKinds, object)
 
 /** Network reachability for one cluster state. Results are computed on demand and cached. */
 export class NetworkModel {
@@ -88,15 +91,15 @@ export class NetworkModel {
   readonly addressSpace: Ranges
   readonly #bounds: readonly bigint[]
   readonly #index: EndpointIndex
-  readonly #workloadOf: ReadonlyMap<Endpoint, Workload>
+  readonly #workloadByEndpoint: ReadonlyMap<Endpoint, Workload>
   readonly #onHostNetwork: readonly Endpoint[]
   /** The policies whose subject may match, for either direction, by priority. */
-  readonly #policiesOf = new Map<Endpoint, NetworkPolicy[]>()
+  readonly #policiesByEndpoint = new Map<Endpoint, NetworkPolicy[]>()
   readonly #subjects = { ingress: new Map<Endpoint, Subject>(), egress: new Map<Endpoint, Subject>() }
   readonly #sharedSubjects = new Map<string, Subject>()
   readonly #indexes = new Map<Endpoint, number>()
   readonly #matches = new Map<NetworkRule, Match[]>()
-  readonly #outcomes = new Map<string, Outcome>([[`${allPorts} `, open]])
+  readonly #outcomes = new Map<string, Outcome>([[`${allPorts} `, allowAll]])
   readonly #combined = new Map<Outcome, Map<Outcome, Outcome>>()
 
   constructor({ objects, workloads }: NetworkInput) {
@@ -105,14 +108,14 @@ export class NetworkModel {
       .filter(isNetworkPolicy)
       .map(readNetworkPolicy)
       .sort((a, b) => a.priority - b.priority || (a.ref.name < b.ref.name ? -1 : 1))
-    this.services = objects.filter(object => isOf([{ group: '', kind: 'Service' }], object))
+    this.services = objects.filter(object => hasKind([{ group: '', kind: 'Service' }], object))
     this.unevaluated = objects.filter(object => isUnevaluatedKind(kindOf(object))).map(refOf)
     const selectors = this.policies.flatMap(({ subject, rules }) => [
       subject,
       ...[...(rules.ingress ?? []), ...(rules.egress ?? [])].flatMap(({ peers }) => peers),
     ])
     const labelKeys = new Set([
-      ...selectors.flatMap(each => (each.type === 'pods' ? each.pods.map(({ key }) => key) : [])),
+      ...selectors.flatMap(item => (item.type === 'pods' ? item.pods.map(({ key }) => key) : [])),
       ...this.services.flatMap(service => Object.keys(textsAt(service, 'spec', 'selector') ?? {})),
     ])
     const labels = new Map(
@@ -134,23 +137,23 @@ export class NetworkModel {
         })),
       }
     })
-    const blocks = selectors.flatMap(each => (each.type === 'addresses' ? [each.addresses] : []))
+    const blocks = selectors.flatMap(item => (item.type === 'addresses' ? [item.addresses] : []))
     const used = [
       ...blocks,
       ...this.workloads.flatMap(({ endpoints }) => endpoints.map(({ addresses }) => addresses)),
     ]
-    this.addressSpace = used.some(each => overlaps(each, allIpv6)) ? union(allIpv4, allIpv6) : allIpv4
+    this.addressSpace = used.some(item => overlaps(item, allIpv6)) ? union(allIpv4, allIpv6) : allIpv4
     this.#bounds = [...new Set(blocks.flat())].sort((a, b) => (a < b ? -1 : 1))
-    this.#workloadOf = new Map(
-      this.workloads.flatMap(each => each.endpoints.map(endpoint => [endpoint, each])),
+    this.#workloadByEndpoint = new Map(
+      this.workloads.flatMap(item => item.endpoints.map(endpoint => [endpoint, item])),
     )
-    const endpoints = [...this.#workloadOf.keys()]
+    const endpoints = [...this.#workloadByEndpoint.keys()]
     this.#index = new EndpointIndex(endpoints)
     this.#onHostNetwork = endpoints.filter(({ pod }) => pod?.isHostNetwork)
     for (const policy of this.policies)
       for (const endpoint of this.#index.matching(policy.subject, policy.tier))
         if (policy.ref.namespace === '' || policy.ref.namespace === endpoint.namespace)
-          cached(this.#policiesOf, endpoint, () => []).push(policy)
+          cached(this.#policiesByEndpoint, endpoint, () => []).push(policy)
   }
 
   /** The endpoints of workloads that a selector matches or may match. */
@@ -159,7 +162,7 @@ export class NetworkModel {
     tier: Tier,
   ): readonly { readonly peer: Workload; readonly endpoint: Endpoint }[] {
     return this.#index.matching(selector, tier).flatMap(endpoint => {
-      const peer = this.#workloadOf.get(endpoint)
+      const peer = this.#workloadByEndpoint.get(endpoint)
       return peer === undefined ? [] : { peer, endpoint }
     })
   }
@@ -175,9 +178,9 @@ export class NetworkModel {
   #possiblePeers(direction: Direction, { policies, rules }: Subject): readonly Endpoint[] | null {
     const catchAll = rules.map(({ rule }) => rule).filter(({ peers }) => peers.some(matchesEveryPod))
     if (catchAll.some(({ namedPorts }) => namedPorts.length > 0)) return null
-    const applied = policies.map(each => ({
-      ...each,
-      rules: (each.policy.rules[direction] ?? []).map(rule => ({
+    const applied = policies.map(entry => ({
+      ...entry,
+      rules: (entry.policy.rules[direction] ?? []).map(rule => ({
         rule,
         match: catchAll.includes(rule) ? yes : no,
       })),
@@ -187,7 +190,7 @@ export class NetworkModel {
     const found = rules
       .filter(({ rule }) => !catchAll.includes(rule))
       .flatMap(({ rule, tier }) => rule.peers.map(peer => this.#index.matching(peer, tier)))
-    if (found.some(({ length }) => length > this.#workloadOf.size / 2)) return null
+    if (found.some(({ length }) => length > this.#workloadByEndpoint.size / 2)) return null
     // Always include host-network Pods: their matches are uncertain, and they reach their node's Pods.
     return [...new Set([...found.flat(), ...this.#onHostNetwork])]
   }
@@ -228,10 +231,11 @@ export class NetworkModel {
   between(source: Endpoint, target: Endpoint): Outcome {
     const egress = this.outcome('egress', source, target)
     const ingress = this.outcome('ingress', target, source)
-    if (egress === open || ingress === open) return egress === open ? ingress : egress
-    const byIngress =
-      this.#combined.get(egress) ?? remember(this.#combined, egress, new Map<Outcome, Outcome>())
-    return byIngress.get(ingress) ?? remember(byIngress, ingress, this.#intern(both(egress, ingress)))
+    if (egress === allowAll || ingress === allowAll) return egress === allowAll ? ingress : egress
+    const byIngress = this.#combined.get(egress) ?? store(this.#combined, egress, new Map<Outcome, Outcome>())
+    return (
+      byIngress.get(ingress) ?? store(byIngress, ingress, this.#intern(intersectOutcomes(egress, ingress)))
+    )
   }
 
   /** The steps that decide one direction of `subject`'s traffic with `other`. */
@@ -250,16 +254,16 @@ export class NetworkModel {
   /** The outcome of one direction of `endpoint`'s traffic with `other`. */
   outcome(direction: Direction, endpoint: Endpoint, other: Endpoint): Outcome {
     const { policies, rules, hasNamedPorts, tree } = this.#subject(direction, endpoint)
-    if (policies.length === 0) return open
-    const index = this.#indexes.get(other) ?? remember(this.#indexes, other, this.#indexes.size)
+    if (policies.length === 0) return allowAll
+    const index = this.#indexes.get(other) ?? store(this.#indexes, other, this.#indexes.size)
     let node = tree
     for (const { rule, tier, matches } of rules) {
       matches[index] ??= matchRule(rule, tier, other)
       const match = matches[index]
-      node = node.next.get(match) ?? remember(node.next, match, newTree())
+      node = node.next.get(match) ?? store(node.next, match, newTree())
     }
     const { pod, portsKey } = direction === 'egress' ? other : endpoint
-    if (hasNamedPorts) node = node.next.get(portsKey) ?? remember(node.next, portsKey, newTree())
+    if (hasNamedPorts) node = node.next.get(portsKey) ?? store(node.next, portsKey, newTree())
     node.outcome ??= this.#intern(decide(this.#applied(direction, endpoint, other), pod))
     return node.outcome
   }
@@ -276,9 +280,9 @@ export class NetworkModel {
   }
 
   #subject(direction: Direction, endpoint: Endpoint): Subject {
-    const known = this.#subjects[direction].get(endpoint)
-    if (known !== undefined) return known
-    const policies = (this.#policiesOf.get(endpoint) ?? [])
+    const existing = this.#subjects[direction].get(endpoint)
+    if (existing !== undefined) return existing
+    const policies = (this.#policiesByEndpoint.get(endpoint) ?? [])
       .filter(({ rules }) => rules[direction] !== null)
       .map(policy => ({ policy, selects: matchPeer(policy.subject, policy.tier, endpoint) }))
     const rules = policies.flatMap(({ policy }) =>
@@ -289,16 +293,17 @@ export class NetworkModel {
       })),
     )
     // Endpoints that the same policies select share their outcomes.
-    const key = [direction, ...policies.map(({ policy, selects }) => refId(policy.ref) + selects.doubt)].join(
-      '\n',
-    )
+    const key = [
+      direction,
+      ...policies.map(({ policy, selects }) => refId(policy.ref) + selects.uncertainty),
+    ].join('\n')
     const subject = cached(this.#sharedSubjects, key, () => ({
       policies,
       rules,
       hasNamedPorts: rules.some(({ rule }) => rule.namedPorts.length > 0),
       tree: newTree(),
     }))
-    return remember(this.#subjects[direction], endpoint, subject)
+    return store(this.#subjects[direction], endpoint, subject)
   }
 
   #intern(outcome: Outcome): Outcome {
@@ -312,7 +317,7 @@ function matchesEveryPod(peer: PeerSelector): boolean {
 
 const newTree = (): OutcomeTree => ({ next: new Map() })
 
-function both(a: Outcome, b: Outcome): Outcome {
+function intersectOutcomes(a: Outcome, b: Outcome): Outcome {
   const possible = intersect(union(a.allowed, a.uncertain), union(b.allowed, b.uncertain))
   return {
     allowed: intersect(a.allowed, b.allowed),
@@ -321,11 +326,11 @@ function both(a: Outcome, b: Outcome): Outcome {
 }
 
 export function cached<Key, Value>(map: Map<Key, Value>, key: Key, create: () => Value): Value {
-  return map.get(key) ?? remember(map, key, create())
+  return map.get(key) ?? store(map, key, create())
 }
 
 /** The hot loops use this instead of `cached`, which would allocate a closure for each pair. */
-function remember<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): Value {
+function store<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): Value {
   map.set(key, value)
   return value
 }

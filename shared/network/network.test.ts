@@ -37,12 +37,15 @@ const fromAll = (action: string, protocols?: object[]) => ({
 const pods = [pod('a/web', { ip: '10.0.0.1' }), pod('b/db', { ip: '10.0.0.2' })]
 const isolateDb = policy('b/deny', { podSelector: {} })
 
-function modelOf(objects: ReturnType<typeof object>[], workloads = pods) {
+function createModel(objects: ReturnType<typeof object>[], workloads = pods) {
   return new NetworkModel({ objects, workloads: workloads.map(workloadFacts) })
 }
 
-function ask(objects: ReturnType<typeof object>[], { to = 'b/Pod/db', port = 80, workloads = pods } = {}) {
-  const model = modelOf(objects, workloads)
+function checkReachability(
+  objects: ReturnType<typeof object>[],
+  { to = 'b/Pod/db', port = 80, workloads = pods } = {},
+) {
+  const model = createModel(objects, workloads)
   const [sources, targets] = [
     findTargets(model, 'a/pod/web'),
     findTargets(model, to, portRange('TCP', port, port) ?? []),
@@ -127,19 +130,19 @@ describe('ClusterNetworkPolicy', () => {
       'denied',
     ],
   ])('%s', (_, objects, verdict) => {
-    expect(ask(objects).verdict).toBe(verdict)
+    expect(checkReachability(objects).verdict).toBe(verdict)
   })
 })
 
 it('names the deciding egress and ingress rules', () => {
   const allow = policy('b/allow', { ingress: [{ ports: [{ port: 443 }] }, { ports: [{ port: 80 }] }] })
-  expect(ask([isolateDb, allow]).paths).toMatchObject([
+  expect(checkReachability([isolateDb, allow]).paths).toMatchObject([
     {
       egress: [{ action: 'allow', policies: [] }],
       ingress: [{ action: 'allow', policies: [{ name: 'allow' }], field: 'spec.ingress[1]' }],
     },
   ])
-  expect(ask([isolateDb, allow], { port: 81 }).paths[0]?.ingress).toMatchObject([
+  expect(checkReachability([isolateDb, allow], { port: 81 }).paths[0]?.ingress).toMatchObject([
     { action: 'deny', policies: [{ name: 'allow' }, { name: 'deny' }], field: '' },
   ])
 })
@@ -149,12 +152,10 @@ it('translates the port of a Service, given by name or by address', () => {
     service('b/db', 'db', { port: 80, targetPort: 'http' }),
     policy('b/allow', { ingress: [{ ports: [{ port: 8080 }] }] }),
   ]
-  expect(['b/Service/db', '10.96.0.9', '10.0.0.2'].map(to => ask(objects, { to }).verdict)).toEqual([
-    'allowed',
-    'allowed',
-    'denied',
-  ])
-  expect(() => ask(objects, { to: 'b/Service/db', port: 81 })).toThrow('does not expose')
+  expect(
+    ['b/Service/db', '10.96.0.9', '10.0.0.2'].map(to => checkReachability(objects, { to }).verdict),
+  ).toEqual(['allowed', 'allowed', 'denied'])
+  expect(() => checkReachability(objects, { to: 'b/Service/db', port: 81 })).toThrow('does not expose')
 })
 
 it('reports a workload or block that is only partly reachable', () => {
@@ -164,11 +165,11 @@ it('reports a workload or block that is only partly reachable', () => {
     pod('b/db-1', { owner: 'db' }),
   ]
   const primary = policy('b/primary', { podSelector: { matchLabels: { role: 'primary' } } })
-  expect(ask([primary], { to: 'b/StatefulSet/db', workloads }).verdict).toBe('partial')
+  expect(checkReachability([primary], { to: 'b/StatefulSet/db', workloads }).verdict).toBe('partial')
   const egress = policy('a/out', {
     egress: [{ to: [{ ipBlock: { cidr: '8.0.0.0/8', except: ['8.8.0.0/16'] } }] }],
   })
-  expect(['8.1.1.1', '8.8.8.8', '8.0.0.0/8'].map(to => ask([egress], { to }).verdict)).toEqual([
+  expect(['8.1.1.1', '8.8.8.8', '8.0.0.0/8'].map(to => checkReachability([egress], { to }).verdict)).toEqual([
     'allowed',
     'denied',
     'partial',
@@ -188,7 +189,7 @@ it.each([
     [pod('a/web'), pod('b/db')],
   ],
 ])('gives no verdict for %s', (_, objects, workloads) => {
-  expect(ask(objects, { workloads }).verdict).toBe('unknown')
+  expect(checkReachability(objects, { workloads }).verdict).toBe('unknown')
 })
 
 it.each([
@@ -201,20 +202,20 @@ it.each([
   cluster('p', 'Admin', 1, fromAll('Drop')),
   cluster('p', 'Admin', 1, { ingress: [{ action: 'Deny', from: [{ future: {} }] }] }),
 ])('names a malformed policy and gives no verdict: %j', malformed => {
-  expect(ask([malformed]).verdict).toBe('unknown')
-  expect(networkProblems(modelOf([malformed]), [])).toMatchObject([
+  expect(checkReachability([malformed]).verdict).toBe('unknown')
+  expect(networkProblems(createModel([malformed]), [])).toMatchObject([
     { check: 'malformed', message: expect.stringMatching(/^spec\./) },
   ])
 })
 
 it('counts connections by namespace, and lists those that a change gains and loses', () => {
-  const after = modelOf([
+  const after = createModel([
     policy('b/p', { ingress: [{ from: [{ namespaceSelector: {} }], ports: [{ port: 80 }] }] }),
   ])
   const { namespaces, cells } = namespaceMatrix(after)
   expect(namespaces).toEqual(['a', 'b', ''])
   expect([cells[0]?.[1], cells[1]?.[0], cells[2]?.[1]]).toMatchObject([{ some: 1 }, { all: 1 }, { none: 1 }])
-  const changes = [...changedConnections(modelOf([isolateDb]), after)]
+  const changes = [...changedConnections(createModel([isolateDb]), after)]
   expect(
     changes.map(({ from, to, gained, lost }) => [from, to, formatPorts(gained), formatPorts(lost)]),
   ).toMatchObject([[{ name: 'web' }, { name: 'db' }, 'TCP 80', 'None']])
@@ -224,7 +225,7 @@ describe('checks', () => {
   const checks = (
     objects: ReturnType<typeof object>[],
     webhooks: Parameters<typeof networkProblems>[1] = [],
-  ) => networkProblems(modelOf(objects), webhooks).map(({ check }) => check)
+  ) => networkProblems(createModel(objects), webhooks).map(({ check }) => check)
 
   it('finds a policy that selects nothing', () => {
     expect(checks([policy('a/p', { podSelector: { matchLabels: { app: 'db' } } })])).toEqual([
@@ -257,13 +258,15 @@ describe('checks', () => {
     const backend = service('b/db', 'db', { port: 80, targetPort })
     const allow = (...ports: number[]) =>
       policy('b/p', { ingress: [{ ports: ports.map(port => ({ port })) }] })
-    expect(networkProblems(modelOf([backend, allow(80)]), [])).toMatchObject([
+    expect(networkProblems(createModel([backend, allow(80)]), [])).toMatchObject([
       {
         message:
           'spec.ingress[0] allows TCP 80, the port of Service db. Policies apply to the Pods’ port, TCP 8080.',
       },
     ])
-    expect([allow(80, 8080), allow(9000), isolateDb].flatMap(each => checks([backend, each]))).toEqual([])
+    expect(
+      [allow(80, 8080), allow(9000), isolateDb].flatMap(networkPolicy => checks([backend, networkPolicy])),
+    ).toEqual([])
   })
 })
 
@@ -286,8 +289,8 @@ it.each([
   [{ egress: [{ ports: [{ targetPort: 80 }] }] }, 'a port has no field "targetPort"'],
 ])('gives no verdict for the malformed policy %j', (spec, field) => {
   const objects = [policy('a/odd', spec)]
-  expect(ask(objects).verdict).toBe('unknown')
-  expect(modelOf(objects).policies[0]?.problems).toEqual([expect.stringContaining(field)])
+  expect(checkReachability(objects).verdict).toBe('unknown')
+  expect(createModel(objects).policies[0]?.problems).toEqual([expect.stringContaining(field)])
 })
 
 it('resolves the second address of a dual-stack Service', () => {
@@ -297,13 +300,13 @@ it('resolves the second address of a dual-stack Service', () => {
     clusterIP: '10.96.0.9',
     clusterIPs: ['10.96.0.9', 'fd00::9'],
   }
-  expect(ask([isolateDb, object('v1', 'Service', 'b/db', { spec })], { to: 'fd00::9' }).verdict).toBe(
-    'denied',
-  )
+  expect(
+    checkReachability([isolateDb, object('v1', 'Service', 'b/db', { spec })], { to: 'fd00::9' }).verdict,
+  ).toBe('denied')
 })
 
 it('names the owner under which a Pod is listed', () => {
-  expect(findTargets(modelOf([], [pod('b/db-0', { owner: 'db' })]), 'b/pod/db-0')).toBe(
+  expect(findTargets(createModel([], [pod('b/db-0', { owner: 'db' })]), 'b/pod/db-0')).toBe(
     'b/pod/db-0 is listed under its owner. Use b/StatefulSet/db.',
   )
 })

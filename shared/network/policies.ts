@@ -6,10 +6,10 @@ import {
   isSet,
   type KubeObject,
   type LabelSelector,
-  labelSelectorOf,
   numberAt,
   stringOf,
   textAt,
+  toLabelSelector,
 } from '#shared/kube/index.ts'
 import { parseBlock } from './addresses.ts'
 import { allPorts, portRange, protocols } from './ports.ts'
@@ -55,10 +55,10 @@ export interface NetworkPolicy {
   readonly problems: readonly string[]
 }
 
-class Malformed extends Error {}
+class MalformedPolicyError extends Error {}
 
 function fail(message: string): never {
-  throw new Malformed(message)
+  throw new MalformedPolicyError(message)
 }
 
 export function readNetworkPolicy(object: KubeObject): NetworkPolicy {
@@ -70,7 +70,7 @@ export function readNetworkPolicy(object: KubeObject): NetworkPolicy {
     try {
       return read()
     } catch (error) {
-      if (!(error instanceof Malformed)) throw error
+      if (!(error instanceof MalformedPolicyError)) throw error
       problems.push(`${field}: ${error.message}`)
       return fallback
     }
@@ -91,11 +91,11 @@ export function readNetworkPolicy(object: KubeObject): NetworkPolicy {
         null,
       )
     : directions
-  const rulesOf = (direction: Direction): readonly NetworkRule[] | null => {
+  const readRules = (direction: Direction): readonly NetworkRule[] | null => {
     if (isolated !== null && !isolated.includes(direction)) return null
     // A value that is not a list becomes one malformed rule.
-    const given = at(spec, direction) ?? []
-    return (Array.isArray(given) ? given : ['']).flatMap((rule: unknown, index) => {
+    const rawRules = at(spec, direction) ?? []
+    return (Array.isArray(rawRules) ? rawRules : ['']).flatMap((rule: unknown, index) => {
       const field = `spec.${direction}[${index}]`
       // A malformed rule may match any traffic and may have any effect.
       const actions: readonly Action[] = isNamespaced ? ['allow'] : ['allow', 'deny']
@@ -121,7 +121,7 @@ export function readNetworkPolicy(object: KubeObject): NetworkPolicy {
     tier: isNamespaced ? 'namespace' : isBaseline ? 'baseline' : 'admin',
     priority: numberAt(spec, 'priority') ?? Number.MAX_SAFE_INTEGER,
     subject: isolated === null ? { type: 'malformed' } : subject,
-    rules: { ingress: rulesOf('ingress'), egress: rulesOf('egress') },
+    rules: { ingress: readRules('ingress'), egress: readRules('egress') },
     problems,
   }
 }
@@ -182,9 +182,9 @@ function unknownField(value: unknown, known: readonly string[]): string | undefi
 }
 
 /** Ignoring a misspelled field would usually make a rule match more than its author meant. */
-function checkFields(value: unknown, what: string, known: readonly string[]): void {
+function checkFields(value: unknown, description: string, known: readonly string[]): void {
   const unknown = unknownField(value, known)
-  if (unknown !== undefined) fail(`${what} has no field "${unknown}"`)
+  if (unknown !== undefined) fail(`${description} has no field "${unknown}"`)
 }
 
 function selector(value: unknown): LabelSelector {
@@ -193,7 +193,7 @@ function selector(value: unknown): LabelSelector {
   const isRequirement = (entry: unknown): boolean => isMapping(entry) && Array.isArray(entry.values ?? [])
   if (!isMapping(value.matchLabels ?? {}) || !list(value, 'matchExpressions').every(isRequirement))
     fail('the selector is malformed')
-  const parsed = labelSelectorOf(value)
+  const parsed = toLabelSelector(value)
   return parsed.ok ? parsed.selector : fail(parsed.problem.message)
 }
 
@@ -257,7 +257,7 @@ function clusterPort(entry: unknown): Ranges | NamedPort {
     return ports(protocol, port ?? start ?? 0, port ?? end ?? 0)
   }
   const protocol =
-    protocols.find(each => isSet(entry, each.toLowerCase())) ?? fail('no known port field is set')
+    protocols.find(candidate => isSet(entry, candidate.toLowerCase())) ?? fail('no known port field is set')
   const { number, range } = fieldsOf(at(entry, protocol.toLowerCase(), 'destinationPort'))
   return ports(protocol, number ?? at(range, 'start'), number ?? at(range, 'end'))
 }

@@ -12,17 +12,21 @@ export interface PortRange {
 
 export type Ports = 'all' | readonly PortRange[]
 
-const section = 65_536
+const portsPerProtocol = 65_536
 
 /** Null if the protocol or the range is invalid. */
-export function portRange(protocol: unknown, start: unknown = 1, end: unknown = section - 1): Ranges | null {
-  const offset = (protocols as readonly unknown[]).indexOf(protocol) * section
+export function portRange(
+  protocol: unknown,
+  start: unknown = 1,
+  end: unknown = portsPerProtocol - 1,
+): Ranges | null {
+  const offset = (protocols as readonly unknown[]).indexOf(protocol) * portsPerProtocol
   if (offset < 0 || !isPort(start) || !isPort(end) || end < start) return null
   return [BigInt(offset + start), BigInt(offset + end + 1)]
 }
 
 function isPort(value: unknown): value is number {
-  return typeof value === 'number' && Number.isInteger(value) && value >= 1 && value < section
+  return typeof value === 'number' && Number.isInteger(value) && value >= 1 && value < portsPerProtocol
 }
 
 export const allPorts: Ranges = protocols.flatMap(protocol => portRange(protocol) ?? [])
@@ -37,9 +41,9 @@ export function parsePorts(text: string): Ranges | null {
 export function toPorts(ranges: Ranges): Ports {
   if (covers(ranges, allPorts)) return 'all'
   return pairsOf(ranges).map(([start, end]) => ({
-    protocol: protocols[Math.floor(Number(start) / section)] ?? 'TCP',
-    start: Number(start) % section,
-    end: Number(end - 1n) % section,
+    protocol: protocols[Math.floor(Number(start) / portsPerProtocol)] ?? 'TCP',
+    start: Number(start) % portsPerProtocol,
+    end: Number(end - 1n) % portsPerProtocol,
   }))
 }
 
@@ -47,10 +51,10 @@ export function toPorts(ranges: Ranges): Ports {
 export function formatPorts(ports: Ports): string {
   if (ports === 'all') return 'All ports'
   const range = ({ start, end }: PortRange): string =>
-    start === end ? `${start}` : end - start === section - 2 ? '(all)' : `${start}-${end}`
+    start === end ? `${start}` : end - start === portsPerProtocol - 2 ? '(all)' : `${start}-${end}`
   const parts = protocols.flatMap(protocol => {
-    const own = ports.filter(port => port.protocol === protocol)
-    return own.length === 0 ? [] : `${protocol} ${own.map(range).join(', ')}`
+    const matching = ports.filter(port => port.protocol === protocol)
+    return matching.length === 0 ? [] : `${protocol} ${matching.map(range).join(', ')}`
   })
   return parts.join('; ') || 'None'
 }

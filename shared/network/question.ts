@@ -17,7 +17,7 @@ import type { Action, Direction } from './policies.ts'
 import { allPorts, type Ports, portRange, toPorts } from './ports.ts'
 import { covers, intersect, overlaps, type Ranges, subtract, unionAll } from './ranges.ts'
 import { type NetworkRef, refId, refOf } from './refs.ts'
-import { ownerOf } from './workloads.ts'
+import { findTopOwner } from './workloads.ts'
 
 /** An endpoint and the ports being queried. */
 export interface Target {
@@ -52,7 +52,7 @@ export interface NetworkPath extends Readonly<Record<Direction, readonly Decisio
   readonly exemption?: string
 }
 
-export interface NetworkAnswer {
+export interface ReachabilityResult {
   readonly verdict: NetworkVerdict
   readonly paths: readonly NetworkPath[]
 }
@@ -66,26 +66,26 @@ export function findTargets(
   text: string,
   ports: Ranges = allPorts,
 ): readonly Target[] | string {
-  const all = (peers: readonly Peer[]): readonly Target[] =>
+  const toTargets = (peers: readonly Peer[]): readonly Target[] =>
     peers.flatMap(peer => peer.endpoints.map(endpoint => ({ peer, endpoint, ports })))
   const addresses = parseBlock(text)
   const name = addresses === null ? fullName(model, text) : ''
   const isNamed = (ref: NetworkRef): boolean => refId(ref).toLowerCase() === name
   const isSingle = addresses !== null && (addresses[1] ?? 0n) - (addresses[0] ?? 0n) === 1n
   const service = model.services.find(
-    each => isNamed(refOf(each)) || (isSingle && overlaps(addresses, clusterAddresses(each))),
+    candidate => isNamed(refOf(candidate)) || (isSingle && overlaps(addresses, clusterAddresses(candidate))),
   )
   if (service !== undefined)
     return serviceTargets(model, service, ports, isHeadless(service) && !covers(ports, allPorts))
-  const workloads = all(model.workloads).filter(({ peer, endpoint }) =>
+  const workloads = toTargets(model.workloads).filter(({ peer, endpoint }) =>
     addresses === null
       ? peer.ref !== null && isNamed(peer.ref)
       : isSingle && endpoint.pod?.isHostNetwork === false && covers(endpoint.addresses, addresses),
   )
   if (workloads.length > 0) return workloads
   if (addresses !== null)
-    return all(model.external(addresses).map(endpoint => ({ ref: null, endpoints: [endpoint] })))
-  const owner = ownerOf(model.facts, isNamed)
+    return toTargets(model.external(addresses).map(endpoint => ({ ref: null, endpoints: [endpoint] })))
+  const owner = findTopOwner(model.facts, isNamed)
   if (owner !== null) return `${text} is listed under its owner. Use ${refId(owner)}.`
   return `No single workload or Service matches ${text}. Use NAMESPACE/KIND/NAME, an address or a CIDR block.`
 }
@@ -97,10 +97,10 @@ function clusterAddresses({ spec }: KubeObject): Ranges {
 
 /** `NAME` and `NAMESPACE/NAME` are accepted if only one workload, or else one Service, has that name. */
 function fullName(model: NetworkModel, text: string): string {
-  const named = (refs: readonly NetworkRef[]): readonly NetworkRef[] =>
+  const filterByName = (refs: readonly NetworkRef[]): readonly NetworkRef[] =>
     refs.filter(({ namespace, name }) => text === name || text === `${namespace}/${name}`)
-  const workloads = named(model.workloads.map(({ ref }) => ref))
-  const [only, ...others] = workloads.length > 0 ? workloads : named(model.services.map(refOf))
+  const workloads = filterByName(model.workloads.map(({ ref }) => ref))
+  const [only, ...others] = workloads.length > 0 ? workloads : filterByName(model.services.map(refOf))
   return (only === undefined || others.length > 0 ? text : refId(only)).toLowerCase()
 }
 
@@ -110,7 +110,7 @@ export const isHeadless = (service: KubeObject): boolean => at(service, 'spec', 
 export function serviceTargets(
   model: NetworkModel,
   service: KubeObject,
-  asked: Ranges,
+  queriedPorts: Ranges,
   isPodPort = false,
 ): readonly Target[] | string {
   const { namespace, name } = refOf(service)
@@ -119,10 +119,10 @@ export function serviceTargets(
   const selector = Object.entries(textsAt(service, 'spec', 'selector') ?? {})
   if (selector.length === 0)
     return `Service ${namespace}/${name} has no selector. Ask about the address of its backend.`
-  const numbered = (entry: unknown, port: unknown): Ranges =>
+  const toPortRange = (entry: unknown, port: unknown): Ranges =>
     portRange(textAt(entry, 'protocol') || 'TCP', port ?? 0, port ?? 0) ?? []
   const entries = listAt(service, 'spec', 'ports').filter(entry =>
-    overlaps(asked, numbered(entry, at(entry, 'port'))),
+    overlaps(queriedPorts, toPortRange(entry, at(entry, 'port'))),
   )
   if (!isPodPort && entries.length === 0) return `Service ${namespace}/${name} does not expose that port.`
   const equalTo = (labels: readonly (readonly [string, string])[]): LabelSelector =>
@@ -131,11 +131,11 @@ export function serviceTargets(
   const selected = model.select({ type: 'pods', namespaces, pods: equalTo(selector) }, 'namespace')
   const targets = selected.flatMap(({ peer, endpoint }): Target | [] => {
     if (endpoint.pod?.isFinished) return []
-    if (isPodPort) return { peer, endpoint, ports: asked }
+    if (isPodPort) return { peer, endpoint, ports: queriedPorts }
     const ports = unionAll(
       entries.map(entry => {
         const target = at(entry, 'targetPort') || at(entry, 'port')
-        if (typeof target !== 'string') return numbered(entry, target)
+        if (typeof target !== 'string') return toPortRange(entry, target)
         return (
           endpoint.pod?.ports.find(
             port => port.name === target && port.protocol === (textAt(entry, 'protocol') || 'TCP'),
@@ -154,7 +154,7 @@ export function explain(
   model: NetworkModel,
   sources: readonly Target[],
   targets: readonly Target[],
-): NetworkAnswer {
+): ReachabilityResult {
   const paths = sources.flatMap(source =>
     targets.map((target): NetworkPath => {
       const ends = [source.endpoint, target.endpoint] as const
@@ -210,15 +210,15 @@ function peerRef({ peer, endpoint }: Target): PeerRef {
   return peer.ref ?? { cidr: toCidrs(endpoint.addresses).join(', ') }
 }
 
-function decisions(steps: readonly Step[], asked: Ranges): readonly Decision[] {
+function decisions(steps: readonly Step[], queriedPorts: Ranges): readonly Decision[] {
   return steps
-    .filter(({ ports }) => overlaps(ports, asked))
-    .map(({ action, ports, policies, rule, doubt }) => ({
+    .filter(({ ports }) => overlaps(ports, queriedPorts))
+    .map(({ action, ports, policies, rule, uncertainty }) => ({
       action,
-      ports: toPorts(intersect(ports, asked)),
+      ports: toPorts(intersect(ports, queriedPorts)),
       policies: policies.map(({ ref }) => ref),
       field: rule?.field ?? '',
       ruleName: rule?.name ?? '',
-      doubt,
+      doubt: uncertainty,
     }))
 }

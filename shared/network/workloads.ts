@@ -37,20 +37,20 @@ export function workloadFacts(object: KubeObject): WorkloadFacts {
   const owners = listAt(object, 'metadata', 'ownerReferences').filter(
     owner => textAt(owner, 'kind') !== 'Node',
   )
-  const owner = owners.find(each => at(each, 'controller') === true)
+  const owner = owners.find(entry => at(entry, 'controller') === true)
   const template = at(object, ...(kindInfo(kindOf(object)).podTemplate ?? []))
   const isFinished =
     ['Succeeded', 'Failed'].includes(textAt(template, 'status', 'phase')) ||
     listAt(object, 'status', 'conditions').some(
-      each => /^(Complete|Failed)$/.test(textAt(each, 'type')) && at(each, 'status') === 'True',
+      entry => /^(Complete|Failed)$/.test(textAt(entry, 'type')) && at(entry, 'status') === 'True',
     )
   const containers = [
     ...listAt(template, 'spec', 'containers'),
     ...listAt(template, 'spec', 'initContainers'),
   ]
   const addressesAt = (field: string): Ranges => {
-    const listed = listAt(template, 'status', `${field}s`).map(each => textAt(each, 'ip'))
-    return unionAll([textAt(template, 'status', field), ...listed].map(each => parseBlock(each) ?? []))
+    const listed = listAt(template, 'status', `${field}s`).map(entry => textAt(entry, 'ip'))
+    return unionAll([textAt(template, 'status', field), ...listed].map(entry => parseBlock(entry) ?? []))
   }
   return {
     ref,
@@ -137,8 +137,8 @@ export function groupWorkloads(
     const isTop = facts.owner === null || !byId.has(refId(facts.owner))
     const top = topOwner(facts, byId)
     if (isTop && !withPods.has(refId(top)))
-      for (const own of facts.replicaLabels ?? [{}])
-        add(top, { ...facts.pod, labels: { ...facts.pod.labels, ...own } })
+      for (const replicaLabelSet of facts.replicaLabels ?? [{}])
+        add(top, { ...facts.pod, labels: { ...facts.pod.labels, ...replicaLabelSet } })
   }
   return [...groups]
     .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -150,7 +150,7 @@ export function portsKey({ ports }: PodFacts): string {
 }
 
 /** The topmost known owner of a Pod or workload, which is the name under which it is listed. */
-export function ownerOf(
+export function findTopOwner(
   all: readonly WorkloadFacts[],
   isNamed: (ref: NetworkRef) => boolean,
 ): NetworkRef | null {

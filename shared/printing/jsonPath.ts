@@ -52,12 +52,12 @@ export function parseJsonPath(text: string): JsonPath | null {
   while (pattern.lastIndex < source.length) {
     const match = pattern.exec(source)
     if (match === null) return null
-    steps.push(...stepsOf(match))
+    steps.push(...parseSteps(match))
   }
   return steps.every(step => step !== null) ? steps : null
 }
 
-function stepsOf(match: RegExpExecArray): readonly (Step | null)[] {
+function parseSteps(match: RegExpExecArray): readonly (Step | null)[] {
   const { name, filter, subscript } = match.groups ?? {}
   if (match[0] === '..') return [{ type: 'descendants' }]
   if (name === '*') return [{ type: 'all' }]
@@ -153,12 +153,12 @@ class Evaluation {
       values =
         step.type === 'union'
           ? step.paths.flatMap(part => this.run(part, inputs))
-          : inputs.flatMap(value => this.#counted(this.#apply(step, value)))
+          : inputs.flatMap(value => this.#countResults(this.#apply(step, value)))
     }
     return values
   }
 
-  #counted(values: readonly unknown[]): readonly unknown[] {
+  #countResults(values: readonly unknown[]): readonly unknown[] {
     this.#remaining -= values.length + 1
     if (this.#remaining < 0) throw new JsonPathError('the expression matches too many values')
     return values
@@ -172,9 +172,9 @@ class Evaluation {
       case 'quoted':
         return Object.hasOwn(value, step.name) ? fieldOf(value, step.name) : this.run(step.path, [value])
       case 'index':
-        return [listOf(value, step.index).at(step.index)]
+        return [requireList(value, step.index).at(step.index)]
       case 'slice':
-        return listOf(value)
+        return requireList(value)
           .slice(step.start, step.end)
           .filter((_, index) => index % step.step === 0)
       case 'all':
@@ -182,7 +182,7 @@ class Evaluation {
       case 'descendants':
         return [value, ...Object.values(value).flatMap(child => this.#apply(step, child))]
       case 'filter':
-        return listOf(value).filter(item => this.#passes(step, item))
+        return requireList(value).filter(item => this.#passes(step, item))
     }
   }
 
@@ -204,7 +204,7 @@ function fieldOf(value: object, name: string): readonly unknown[] {
 }
 
 /** @param index must exist in the list, if given */
-function listOf(value: object, index?: number): readonly unknown[] {
+function requireList(value: object, index?: number): readonly unknown[] {
   if (!Array.isArray(value)) throw new JsonPathError('only a list can be indexed or filtered')
   if (index !== undefined && (index >= value.length || index < -value.length))
     throw new JsonPathError(`array index out of bounds: index ${index}, length ${value.length}`)

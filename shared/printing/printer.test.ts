@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { findFirst, parseJsonPath } from './jsonPath.ts'
-import { defaultPrinter, printerOf } from './printer.ts'
+import { createPrinter, defaultPrinter } from './printer.ts'
 
 const object = {
   apiVersion: 'example.com/v1',
@@ -26,7 +26,7 @@ test('defaults to Name and Age columns', () => {
 })
 
 test('printer columns convert as the API server does', () => {
-  const printer = printerOf([
+  const printer = createPrinter([
     { name: 'Size', type: 'integer', jsonPath: '.spec.size' },
     { name: 'Paused', type: 'boolean', jsonPath: '.spec.paused' },
     { name: 'Tags', type: 'string', jsonPath: '.spec.tags' },
@@ -40,8 +40,8 @@ test('printer columns convert as the API server does', () => {
 })
 
 test('prints empty cells for a malformed object', () => {
-  const odd = { apiVersion: 'v1', kind: 'X', metadata: null } as never
-  expect(defaultPrinter().cells(odd)).toEqual([null, null])
+  const malformed = { apiVersion: 'v1', kind: 'X', metadata: null } as never
+  expect(defaultPrinter().cells(malformed)).toEqual([null, null])
 })
 
 describe('paths', () => {

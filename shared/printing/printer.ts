@@ -38,14 +38,14 @@ const ageColumn: PrinterColumn = {
 
 /** Prints Name and Age, as the API server does for kinds without printer columns. */
 export function defaultPrinter(): Printer {
-  return printerOf([])
+  return createPrinter([])
 }
 
 /**
  * Prints Name plus the given columns, or Age if there are none. Converts values like
  * apiextensions-apiserver's registry/customresource/tableconvertor.
  */
-export function printerOf(columns: readonly PrinterColumn[]): Printer {
+export function createPrinter(columns: readonly PrinterColumn[]): Printer {
   const all = [nameColumn, ...(columns.length === 0 ? [ageColumn] : columns)]
   const paths = all.map(column => parseJsonPath(column.jsonPath))
   return {
@@ -55,11 +55,11 @@ export function printerOf(columns: readonly PrinterColumn[]): Printer {
       description,
       priority,
     })),
-    cells: object => all.map((column, index) => cellOf(column.type, paths[index] ?? null, object)),
+    cells: object => all.map((column, index) => computeCell(column.type, paths[index] ?? null, object)),
   }
 }
 
-function cellOf(type: string, path: JsonPath | null, object: KubeObject): unknown {
+function computeCell(type: string, path: JsonPath | null, object: KubeObject): unknown {
   const value = path === null ? undefined : findFirst(path, object)
   if (value === undefined || value === null) return null
   switch (type) {

@@ -1,17 +1,17 @@
 import { type Amount, parseAmount, roundedUp } from './quantity.ts'
 
 /** Real quantities are far shorter, and arithmetic on huge ones is slow. */
-const longest = 1000
+const maxLength = 1000
 
 /** Returns null if the string is not a valid quantity. */
-export function parseQuantity(given: string): Amount | null {
-  const text = given.trim()
-  if (text.length > longest) return null
-  const amount = parseAmount(text)
-  return typeof amount === 'string' ? null : amount
+export function parseQuantity(input: string): Amount | null {
+  const text = input.trim()
+  if (text.length > maxLength) return null
+  const quantity = parseAmount(text)
+  return typeof quantity === 'string' ? null : quantity
 }
 
 /** Rounds away from zero to milli precision. */
-export function roundedToMilli(amount: Amount): Amount {
-  return amount.exponent >= -3 ? amount : roundedUp(amount, -3)
+export function roundToMilli(quantity: Amount): Amount {
+  return quantity.exponent >= -3 ? quantity : roundedUp(quantity, -3)
 }

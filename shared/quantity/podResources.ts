@@ -1,6 +1,6 @@
 import { isSet, type JsonObject, objectOf, objectsAt, ownValue, textAt } from '#shared/kube/index.ts'
 import { compareScaled as compareAmounts } from './quantity.ts'
-import { type Amounts, addLists, amountsAt, count, maxLists } from './resourceList.ts'
+import { addLists, countQuantity, maxLists, type ResourceList, resourceListAt } from './resourceList.ts'
 
 export type RequestsOrLimits = 'requests' | 'limits'
 
@@ -16,69 +16,83 @@ interface SumOptions {
  * Returns a Pod's total requests or limits: the sum of its containers and sidecars, or the peak during
  * initialization if higher. Source: k8s.io/component-helpers/resource.
  */
-export function podSum(pod: JsonObject, which: RequestsOrLimits, options: SumOptions = {}): Amounts {
+export function sumPodResources(
+  pod: JsonObject,
+  field: RequestsOrLimits,
+  options: SumOptions = {},
+): ResourceList {
   const spec = objectOf(ownValue(pod, 'spec'))
-  const own = (container: JsonObject, status: string): Amounts =>
-    options.withStatus === true ? effective(pod, container, which, status) : resourcesOf(container, which)
-  let sum: Amounts = new Map()
+  const getResources = (container: JsonObject, status: string): ResourceList =>
+    options.withStatus === true
+      ? effectiveResources(pod, container, field, status)
+      : resourcesOf(container, field)
+  let sum: ResourceList = new Map()
   for (const container of objectsAt(spec, 'containers'))
-    sum = addLists(sum, own(container, 'containerStatuses'))
-  let kept: Amounts = new Map()
-  let initial: Amounts = new Map()
+    sum = addLists(sum, getResources(container, 'containerStatuses'))
+  let sidecarSum: ResourceList = new Map()
+  let initMax: ResourceList = new Map()
   for (const container of objectsAt(spec, 'initContainers')) {
-    const isKept = textAt(container, 'restartPolicy') === 'Always'
-    const amounts = isKept ? own(container, 'initContainerStatuses') : resourcesOf(container, which)
-    if (isKept) sum = addLists(sum, amounts)
+    const isSidecar = textAt(container, 'restartPolicy') === 'Always'
+    const resources = isSidecar
+      ? getResources(container, 'initContainerStatuses')
+      : resourcesOf(container, field)
+    if (isSidecar) sum = addLists(sum, resources)
     // Operand order matters: a sum takes the format of its first operand.
-    const reached = isKept ? addLists(kept, amounts) : addLists(amounts, kept)
-    if (isKept) kept = reached
-    initial = maxLists(initial, reached)
+    const inUse = isSidecar ? addLists(sidecarSum, resources) : addLists(resources, sidecarSum)
+    if (isSidecar) sidecarSum = inUse
+    initMax = maxLists(initMax, inUse)
   }
-  const ofContainers = maxLists(sum, initial)
-  const whole = withPodLevel(ofContainers, spec, which, options)
-  return options.withOverhead === true ? withOverhead(whole, spec, which) : whole
+  const containerTotal = maxLists(sum, initMax)
+  const total = withPodLevel(containerTotal, spec, field, options)
+  return options.withOverhead === true ? withOverhead(total, spec, field) : total
 }
 
-export const resourcesOf = (container: JsonObject, which: RequestsOrLimits): Amounts =>
-  amountsAt(objectOf(ownValue(container, 'resources')), which)
+export const resourcesOf = (container: JsonObject, field: RequestsOrLimits): ResourceList =>
+  resourceListAt(objectOf(ownValue(container, 'resources')), field)
 
 function withPodLevel(
-  sum: Amounts,
+  sum: ResourceList,
   spec: JsonObject,
-  which: RequestsOrLimits,
+  field: RequestsOrLimits,
   { podLevel }: SumOptions,
-): Amounts {
+): ResourceList {
   if (podLevel === undefined || !isSet(spec, 'resources')) return sum
-  const whole = new Map(sum)
-  for (const [name, amount] of amountsAt(objectOf(ownValue(spec, 'resources')), which))
-    if (podLevel(name)) whole.set(name, amount)
-  return whole
+  const total = new Map(sum)
+  for (const [name, quantity] of resourceListAt(objectOf(ownValue(spec, 'resources')), field))
+    if (podLevel(name)) total.set(name, quantity)
+  return total
 }
 
 /** Overhead is added to all requests, but only to nonzero limits. */
-function withOverhead(sum: Amounts, spec: JsonObject, which: RequestsOrLimits): Amounts {
-  const overhead = amountsAt(spec, 'overhead')
-  if (which === 'requests') return addLists(sum, overhead)
-  const raised = [...overhead].filter(([name]) => {
+function withOverhead(sum: ResourceList, spec: JsonObject, field: RequestsOrLimits): ResourceList {
+  const overhead = resourceListAt(spec, 'overhead')
+  if (field === 'requests') return addLists(sum, overhead)
+  const applicable = [...overhead].filter(([name]) => {
     const limit = sum.get(name)
-    return limit !== undefined && compareAmounts(limit, count(0)) !== 0
+    return limit !== undefined && compareAmounts(limit, countQuantity(0)) !== 0
   })
-  return addLists(sum, new Map(raised))
+  return addLists(sum, new Map(applicable))
 }
 
-function effective(pod: JsonObject, container: JsonObject, which: RequestsOrLimits, list: string): Amounts {
-  const wanted = resourcesOf(container, which)
+function effectiveResources(
+  pod: JsonObject,
+  container: JsonObject,
+  field: RequestsOrLimits,
+  statusField: string,
+): ResourceList {
+  const desired = resourcesOf(container, field)
   const status = objectOf(ownValue(pod, 'status'))
   const name = textAt(container, 'name')
-  const own = objectsAt(status, list).find(each => textAt(each, 'name') === name)
-  if (own === undefined || !isSet(own, 'resources')) return wanted
-  const given = resourcesOf(own, which)
-  const granted = which === 'requests' ? maxLists(given, amountsAt(own, 'allocatedResources')) : given
-  return isInfeasible(status) ? granted : maxLists(wanted, granted)
+  const containerStatus = objectsAt(status, statusField).find(entry => textAt(entry, 'name') === name)
+  if (containerStatus === undefined || !isSet(containerStatus, 'resources')) return desired
+  const actual = resourcesOf(containerStatus, field)
+  const allocated =
+    field === 'requests' ? maxLists(actual, resourceListAt(containerStatus, 'allocatedResources')) : actual
+  return isInfeasible(status) ? allocated : maxLists(desired, allocated)
 }
 
 function isInfeasible(status: JsonObject): boolean {
-  const pending = objectsAt(status, 'conditions').find(each => textAt(each, 'type') === 'PodResizePending')
+  const pending = objectsAt(status, 'conditions').find(entry => textAt(entry, 'type') === 'PodResizePending')
   return pending !== undefined && textAt(pending, 'reason') === 'Infeasible'
 }
 

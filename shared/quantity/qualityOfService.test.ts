@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest'
 import { qualityOfService } from './qualityOfService.ts'
 
-const both = { cpu: '1', memory: '1Gi' }
+const cpuAndMemory = { cpu: '1', memory: '1Gi' }
 
 it.each([
   ['BestEffort', { containers: [{}] }],
   ['BestEffort', { containers: [{ resources: { requests: { cpu: '0' } } }] }],
   ['Burstable', { containers: [{ resources: { requests: { cpu: '1' } } }] }],
-  ['Guaranteed', { containers: [{ resources: { requests: both, limits: both } }] }],
-  ['Burstable', { containers: [{ resources: { requests: both, limits: both } }, {}] }],
-  ['Guaranteed', { resources: { requests: both, limits: both }, containers: [{}] }],
+  ['Guaranteed', { containers: [{ resources: { requests: cpuAndMemory, limits: cpuAndMemory } }] }],
+  ['Burstable', { containers: [{ resources: { requests: cpuAndMemory, limits: cpuAndMemory } }, {}] }],
+  ['Guaranteed', { resources: { requests: cpuAndMemory, limits: cpuAndMemory }, containers: [{}] }],
   ['BestEffort', { containers: 'odd' }],
-])('a Pod is %s for %j', (quality, spec) => {
-  expect(qualityOfService({ spec })).toBe(quality)
+])('a Pod is %s for %j', (qosClass, spec) => {
+  expect(qualityOfService({ spec })).toBe(qosClass)
 })

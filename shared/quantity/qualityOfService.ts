@@ -6,18 +6,18 @@ export function qualityOfService(pod: {
 }): 'BestEffort' | 'Burstable' | 'Guaranteed' {
   const spec = fieldsOf(pod.spec)
   const containers = [...listOf(spec.containers), ...listOf(spec.initContainers)]
-  const those = spec.resources === undefined ? containers : [spec]
-  const amounts = those.map(each => {
-    const { requests, limits } = fieldsOf(fieldsOf(each).resources)
-    return ['cpu', 'memory'].map(name => [amountOf(requests, name), amountOf(limits, name)] as const)
+  const sources = spec.resources === undefined ? containers : [spec]
+  const quantities = sources.map(source => {
+    const { requests, limits } = fieldsOf(fieldsOf(source).resources)
+    return ['cpu', 'memory'].map(name => [getQuantity(requests, name), getQuantity(limits, name)] as const)
   })
-  if (amounts.flat(2).every(amount => amount === '')) return 'BestEffort'
-  const isGuaranteed = amounts.flat().every(([request, limit]) => limit !== '' && request === limit)
+  if (quantities.flat(2).every(quantity => quantity === '')) return 'BestEffort'
+  const isGuaranteed = quantities.flat().every(([request, limit]) => limit !== '' && request === limit)
   return isGuaranteed ? 'Guaranteed' : 'Burstable'
 }
 
 /** Returns an empty string if the quantity is unset or zero. */
-function amountOf(list: unknown, name: string): string {
-  const amount = stringOf(fieldsOf(list)[name])
-  return amount === '0' ? '' : amount
+function getQuantity(list: unknown, name: string): string {
+  const quantity = stringOf(fieldsOf(list)[name])
+  return quantity === '0' ? '' : quantity
 }

@@ -8,75 +8,78 @@ import {
   parseAmount,
 } from './quantity.ts'
 
-export type Amounts = ReadonlyMap<string, Amount>
+export type ResourceList = ReadonlyMap<string, Amount>
 
 /** Reads a ResourceList field, skipping invalid quantities. */
-export function amountsAt(object: JsonObject, name: string): Amounts {
-  const amounts = new Map<string, Amount>()
+export function resourceListAt(object: JsonObject, name: string): ResourceList {
+  const resources = new Map<string, Amount>()
   for (const [resource, value] of Object.entries(objectOf(ownValue(object, name)))) {
-    const amount = amountOf(value)
-    if (amount !== null) amounts.set(resource, amount)
+    const quantity = toQuantity(value)
+    if (quantity !== null) resources.set(resource, quantity)
   }
-  return amounts
+  return resources
 }
 
 /** Accepts strings and numbers. Returns null if invalid. */
-export function amountOf(value: unknown): Amount | null {
+export function toQuantity(value: unknown): Amount | null {
   if (typeof value !== 'string' && typeof value !== 'number' && typeof value !== 'bigint') return null
-  const amount = parseAmount(String(value))
-  return typeof amount === 'string' ? null : amount
+  const quantity = parseAmount(String(value))
+  return typeof quantity === 'string' ? null : quantity
 }
 
-export const count = (value: number): Amount => ({ ...integerAmount(BigInt(value)), format: 'decimalSI' })
-const nothing = count(0)
+export const countQuantity = (value: number): Amount => ({
+  ...integerAmount(BigInt(value)),
+  format: 'decimalSI',
+})
+const zero = countQuantity(0)
 
 /** Falls back to the larger operand if the magnitudes are too far apart to add. */
-function added(one: Amount, other: Amount): Amount {
-  const sum = addAmounts(one, other)
+function addOrMax(a: Amount, b: Amount): Amount {
+  const sum = addAmounts(a, b)
   if (typeof sum !== 'string') return sum
-  return compareAmounts(one, other) > 0 ? one : other
+  return compareAmounts(a, b) > 0 ? a : b
 }
 
-export function addLists(one: Amounts, other: Amounts): Amounts {
-  const sums = new Map(one)
-  for (const [name, amount] of other) {
-    const before = sums.get(name)
-    sums.set(name, before === undefined ? amount : added(before, amount))
+export function addLists(a: ResourceList, b: ResourceList): ResourceList {
+  const sums = new Map(a)
+  for (const [name, quantity] of b) {
+    const existing = sums.get(name)
+    sums.set(name, existing === undefined ? quantity : addOrMax(existing, quantity))
   }
   return sums
 }
 
-export function maxLists(one: Amounts, other: Amounts): Amounts {
-  const greatest = new Map(one)
-  for (const [name, amount] of other) {
-    const before = greatest.get(name)
-    if (before === undefined || compareAmounts(amount, before) > 0) greatest.set(name, amount)
+export function maxLists(a: ResourceList, b: ResourceList): ResourceList {
+  const result = new Map(a)
+  for (const [name, quantity] of b) {
+    const existing = result.get(name)
+    if (existing === undefined || compareAmounts(quantity, existing) > 0) result.set(name, quantity)
   }
-  return greatest
+  return result
 }
 
 /** Subtracts `b` from `a` per resource, clamping at zero. */
-export function moreThan(one: Amounts, other: Amounts): Amounts {
-  const rest = new Map<string, Amount>()
-  for (const [name, amount] of one) {
-    const before = other.get(name)
-    const difference = before === undefined ? amount : added(amount, negated(before))
-    rest.set(name, difference.unscaled > 0n ? difference : nothing)
+export function subtractLists(a: ResourceList, b: ResourceList): ResourceList {
+  const remainder = new Map<string, Amount>()
+  for (const [name, quantity] of a) {
+    const existing = b.get(name)
+    const difference = existing === undefined ? quantity : addOrMax(quantity, negated(existing))
+    remainder.set(name, difference.unscaled > 0n ? difference : zero)
   }
-  return rest
+  return remainder
 }
 
-export function masked(amounts: Amounts, names: Iterable<string>): Amounts {
-  const wanted = new Set(names)
-  return new Map([...amounts].filter(([name]) => wanted.has(name)))
+export function maskResources(resources: ResourceList, names: Iterable<string>): ResourceList {
+  const nameSet = new Set(names)
+  return new Map([...resources].filter(([name]) => nameSet.has(name)))
 }
 
-export function sameAmounts(one: Amounts, other: Amounts): boolean {
+export function resourceListsEqual(a: ResourceList, b: ResourceList): boolean {
   return (
-    one.size === other.size &&
-    [...one].every(([name, amount]) => {
-      const match = other.get(name)
-      return match !== undefined && compareAmounts(amount, match) === 0
+    a.size === b.size &&
+    [...a].every(([name, quantity]) => {
+      const match = b.get(name)
+      return match !== undefined && compareAmounts(quantity, match) === 0
     })
   )
 }
@@ -86,16 +89,16 @@ export function milliValue({ unscaled, exponent }: Amount): number {
   const shift = exponent + 3
   if (shift >= 0) return Number(unscaled) * 10 ** shift
   const divisor = 10n ** BigInt(Math.min(-shift, 400))
-  const rest = unscaled % divisor
-  return Number(unscaled / divisor + (rest > 0n ? 1n : rest < 0n ? -1n : 0n))
+  const remainder = unscaled % divisor
+  return Number(unscaled / divisor + (remainder > 0n ? 1n : remainder < 0n ? -1n : 0n))
 }
 
 /** Rounds away from zero to a whole number, as is done for storage. */
-export function roundedUp(amount: Amount): Amount {
-  if (amount.exponent >= 0) return amount
-  const divisor = 10n ** BigInt(Math.min(-amount.exponent, 400))
-  const rest = amount.unscaled % divisor
-  if (rest === 0n) return amount
-  const { isBig, format } = amount
-  return { unscaled: amount.unscaled / divisor + (rest > 0n ? 1n : -1n), exponent: 0, isBig, format }
+export function roundUpToInteger(quantity: Amount): Amount {
+  if (quantity.exponent >= 0) return quantity
+  const divisor = 10n ** BigInt(Math.min(-quantity.exponent, 400))
+  const remainder = quantity.unscaled % divisor
+  if (remainder === 0n) return quantity
+  const { isBig, format } = quantity
+  return { unscaled: quantity.unscaled / divisor + (remainder > 0n ? 1n : -1n), exponent: 0, isBig, format }
 }

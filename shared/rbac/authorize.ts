@@ -1,12 +1,12 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import {
   type Fields,
-  type FoundObjects,
   fieldsOf,
   identityOf,
   isMapping,
   type KubeObject,
-  type LookedFor,
+  type ListLookup,
+  type LookupKind,
   listObjects,
   listOf,
   type ObjectSource,
@@ -16,7 +16,7 @@ import {
 import type { AuthorizationAnswer, AuthorizationLookup, AuthorizationQuestion, Subject } from './request.ts'
 import type { RoleRule } from './roleRule.ts'
 
-const rbacKind = (kind: string): LookedFor => ({ group: 'rbac.authorization.k8s.io', version: 'v1', kind })
+const rbacKind = (kind: string): LookupKind => ({ group: 'rbac.authorization.k8s.io', version: 'v1', kind })
 export const clusterRoleBindings = rbacKind('ClusterRoleBinding')
 export const roleBindings = rbacKind('RoleBinding')
 export const clusterRoles = rbacKind('ClusterRole')
@@ -24,18 +24,18 @@ export const roles = rbacKind('Role')
 
 export interface RbacDecision {
   /** Undefined if a role or binding that might allow the request is unavailable. */
-  readonly answer: AuthorizationAnswer | undefined
+  readonly result: AuthorizationAnswer | undefined
   /** The binding that allows the request. */
   readonly decidedBy?: { readonly kind: string; readonly name: string; readonly field: string }
   /** Errors from reading roles or bindings. */
   readonly gaps: readonly AppErrorBody[]
   /** Explains an undefined `result`; otherwise empty. */
-  readonly why: string
+  readonly unknownReason: string
 }
 
 /** Creates an authorizer that evaluates the cluster's roles and bindings locally. */
 export function authorizerFromRbac(source: ObjectSource): AuthorizationLookup {
-  return question => decideByRbac(source, question).answer
+  return request => decideByRbac(source, request).result
 }
 
 /**
@@ -43,41 +43,41 @@ export function authorizerFromRbac(source: ObjectSource): AuthorizationLookup {
  * never denies, so no match means no opinion. Bindings are checked in name order because the API server's
  * order is unknown. Source: kubernetes, plugin/pkg/auth/authorizer/rbac.
  */
-export function decideByRbac(source: ObjectSource, question: AuthorizationQuestion): RbacDecision {
-  if (question.subject.groups.includes('system:masters')) {
+export function decideByRbac(source: ObjectSource, request: AuthorizationQuestion): RbacDecision {
+  if (request.subject.groups.includes('system:masters')) {
     return {
-      answer: { decision: 'allow', reason: '' },
+      result: { decision: 'allow', reason: '' },
       decidedBy: { kind: 'Group', name: 'system:masters', field: '' },
       gaps: [],
-      why: '',
+      unknownReason: '',
     }
   }
-  const search = new Search(source, question)
+  const search = new RuleSearch(source, request)
   search.tryBindings(listObjects(source, clusterRoleBindings, ''), '')
-  const namespace = question.kind === 'resource' ? question.resource.namespace : ''
+  const namespace = request.kind === 'resource' ? request.resource.namespace : ''
   if (namespace !== '') search.tryBindings(() => listObjects(source, roleBindings, namespace), namespace)
   return search.decision()
 }
 
 /** Searches for a rule that allows a request, collecting any errors. */
-class Search {
+class RuleSearch {
   readonly #source: ObjectSource
-  readonly #question: AuthorizationQuestion
+  readonly #request: AuthorizationQuestion
   readonly #gaps: AppErrorBody[] = []
   readonly #errors = new Set<string>()
-  #why = ''
+  #unknownReason = ''
   #allowed: RbacDecision | null = null
 
-  constructor(source: ObjectSource, question: AuthorizationQuestion) {
+  constructor(source: ObjectSource, request: AuthorizationQuestion) {
     this.#source = source
-    this.#question = question
+    this.#request = request
   }
 
-  tryBindings(found: FoundObjects | (() => FoundObjects), namespace: string): void {
+  tryBindings(lookup: ListLookup | (() => ListLookup), namespace: string): void {
     if (this.#allowed !== null) return
-    const bindings = this.#known(typeof found === 'function' ? found() : found)
+    const bindings = this.#getItems(typeof lookup === 'function' ? lookup() : lookup)
     for (const binding of bindings) {
-      const subject = subjectOf(binding, this.#question.subject, namespace)
+      const subject = findMatchingSubject(binding, this.#request.subject, namespace)
       if (subject !== null && this.#allows(binding, namespace)) {
         this.#allowed = allowedBy(binding, subject, namespace, this.#gaps)
         return
@@ -91,23 +91,23 @@ class Search {
     const reason =
       errors.length === 0 ? '' : `RBAC: ${errors.length === 1 ? errors[0] : `[${errors.join(', ')}]`}`
     return {
-      answer: this.#why === '' ? { decision: 'noOpinion', reason } : undefined,
+      result: this.#unknownReason === '' ? { decision: 'noOpinion', reason } : undefined,
       gaps: this.#gaps,
-      why: this.#why,
+      unknownReason: this.#unknownReason,
     }
   }
 
-  #known(found: FoundObjects): readonly KubeObject[] {
-    if (found.state === 'unknown') {
-      this.#miss(found.why, found.gap)
+  #getItems(lookup: ListLookup): readonly KubeObject[] {
+    if (lookup.state === 'unknown') {
+      this.#recordUnknown(lookup.reason, lookup.gap)
       return []
     }
-    if (found.gap !== undefined) this.#miss(found.gap.message, found.gap)
-    return found.items
+    if (lookup.gap !== undefined) this.#recordUnknown(lookup.gap.message, lookup.gap)
+    return lookup.items
   }
 
-  #miss(why: string, gap: AppErrorBody | undefined): void {
-    if (this.#why === '') this.#why = why
+  #recordUnknown(reason: string, gap: AppErrorBody | undefined): void {
+    if (this.#unknownReason === '') this.#unknownReason = reason
     if (gap !== undefined && !this.#gaps.includes(gap)) this.#gaps.push(gap)
   }
 
@@ -124,11 +124,11 @@ class Search {
       return false
     }
     const isCluster = kind === 'ClusterRole'
-    const found = listObjects(this.#source, isCluster ? clusterRoles : roles, isCluster ? '' : namespace)
-    const role = this.#known(found).find(each => identityOf(each).name === name)
-    if (role === undefined && found.state === 'known' && found.gap === undefined)
+    const lookup = listObjects(this.#source, isCluster ? clusterRoles : roles, isCluster ? '' : namespace)
+    const role = this.#getItems(lookup).find(candidate => identityOf(candidate).name === name)
+    if (role === undefined && lookup.state === 'known' && lookup.gap === undefined)
       this.#errors.add(`${kind.toLowerCase()}.rbac.authorization.k8s.io ${JSON.stringify(name)} not found`)
-    return role !== undefined && rulesAllow(role, this.#question)
+    return role !== undefined && rulesAllow(role, this.#request)
   }
 }
 
@@ -141,12 +141,12 @@ function allowedBy(
   const { name } = identityOf(binding)
   const reference = fieldsOf(binding.roleRef)
   const kind = namespace === '' ? 'ClusterRoleBinding' : 'RoleBinding'
-  const shown = namespace === '' ? name : `${name}/${namespace}`
+  const displayName = namespace === '' ? name : `${name}/${namespace}`
   const role = `${stringOf(reference.kind)} ${JSON.stringify(stringOf(reference.name))}`
   return {
-    answer: {
+    result: {
       decision: 'allow',
-      reason: `RBAC: allowed by ${kind} ${JSON.stringify(shown)} of ${role} to ${subject.text}`,
+      reason: `RBAC: allowed by ${kind} ${JSON.stringify(displayName)} of ${role} to ${subject.text}`,
     },
     decidedBy: {
       kind,
@@ -154,31 +154,31 @@ function allowedBy(
       field: `subjects[${subject.index}]`,
     },
     gaps,
-    why: '',
+    unknownReason: '',
   }
 }
 
 /** Returns the binding's first subject that matches the user, or null. */
-export function subjectOf(
+export function findMatchingSubject(
   binding: KubeObject,
   user: Subject,
   namespace: string,
 ): { readonly index: number; readonly text: string } | null {
   const subjects = listOf(binding.subjects).map(fieldsOf)
-  const index = subjects.findIndex(subject => isUser(subject, user, namespace))
-  const found = subjects[index]
-  return found === undefined ? null : { index, text: describeSubject(found, namespace) }
+  const index = subjects.findIndex(subject => matchesUser(subject, user, namespace))
+  const match = subjects[index]
+  return match === undefined ? null : { index, text: describeSubject(match, namespace) }
 }
 
 // The API server formats a ServiceAccount as `name/namespace`.
 function describeSubject(subject: Fields, namespace: string): string {
   const kind = stringOf(subject.kind)
   const name = stringOf(subject.name)
-  const shown = kind === 'ServiceAccount' ? `${name}/${stringOf(subject.namespace) || namespace}` : name
-  return `${kind} ${JSON.stringify(shown)}`
+  const displayName = kind === 'ServiceAccount' ? `${name}/${stringOf(subject.namespace) || namespace}` : name
+  return `${kind} ${JSON.stringify(displayName)}`
 }
 
-function isUser(subject: Fields, user: Subject, namespace: string): boolean {
+function matchesUser(subject: Fields, user: Subject, namespace: string): boolean {
   const name = stringOf(subject.name)
   switch (stringOf(subject.kind)) {
     case 'User':
@@ -186,8 +186,8 @@ function isUser(subject: Fields, user: Subject, namespace: string): boolean {
     case 'Group':
       return user.groups.includes(name)
     case 'ServiceAccount': {
-      const own = stringOf(subject.namespace) || namespace
-      return own !== '' && user.username === `system:serviceaccount:${own}:${name}`
+      const accountNamespace = stringOf(subject.namespace) || namespace
+      return accountNamespace !== '' && user.username === `system:serviceaccount:${accountNamespace}:${name}`
     }
     default:
       return false
@@ -195,24 +195,25 @@ function isUser(subject: Fields, user: Subject, namespace: string): boolean {
 }
 
 /** The authorizer ignores `aggregationRule`; a controller expands it into `rules`. */
-function rulesAllow(role: KubeObject, question: AuthorizationQuestion): boolean {
-  return listOf(role.rules).some(rule => isMapping(rule) && ruleAllows(rule, question))
+function rulesAllow(role: KubeObject, request: AuthorizationQuestion): boolean {
+  return listOf(role.rules).some(rule => isMapping(rule) && ruleAllows(rule, request))
 }
 
 /** Source: pkg/apis/rbac/v1/evaluation_helpers.go. */
-export function ruleAllows(rule: Fields | RoleRule, question: AuthorizationQuestion): boolean {
+export function ruleAllows(rule: Fields | RoleRule, request: AuthorizationQuestion): boolean {
   const verbs = stringsOf(rule.verbs)
-  if (!verbs.includes('*') && !verbs.includes(question.verb)) return false
-  if (question.kind === 'path')
-    return stringsOf(rule.nonResourceURLs).some(url => pathMatches(url, question.path))
-  const { group, resource, subresource, name } = question.resource
+  if (!verbs.includes('*') && !verbs.includes(request.verb)) return false
+  if (request.kind === 'path')
+    return stringsOf(rule.nonResourceURLs).some(url => pathMatches(url, request.path))
+  const { group, resource, subresource, name } = request.resource
   const groups = stringsOf(rule.apiGroups)
   if (!groups.includes('*') && !groups.includes(group)) return false
   const combined = subresource === '' ? resource : `${resource}/${subresource}`
-  const isNamed = stringsOf(rule.resources).some(
-    each => each === '*' || each === combined || (subresource !== '' && each === `*/${subresource}`),
+  const matchesResource = stringsOf(rule.resources).some(
+    candidate =>
+      candidate === '*' || candidate === combined || (subresource !== '' && candidate === `*/${subresource}`),
   )
-  if (!isNamed) return false
+  if (!matchesResource) return false
   const names = stringsOf(rule.resourceNames)
   return names.length === 0 || names.includes(name)
 }

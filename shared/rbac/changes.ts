@@ -1,6 +1,6 @@
 /** Compares the permissions of subjects in two states of a cluster. */
 
-import { brokenDown, ruleCovers } from './heldRules.ts'
+import { breakDownRule, ruleCovers } from './heldRules.ts'
 import { type AccessModel, type Binding, type BoundRule, masters } from './model.ts'
 import { maxPermissions, permissionCount } from './permissions.ts'
 import type { Subject } from './request.ts'
@@ -19,7 +19,7 @@ export interface PermissionChange {
 
 export class TooManyPermissions extends Error {}
 
-function memoized<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
+function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
   const results = new Map<Key, Value>()
   return key => {
     if (!results.has(key)) results.set(key, compute(key))
@@ -28,23 +28,23 @@ function memoized<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value
 }
 
 /** Removes the rules that an owned role covers. Unchanged lists keep their identity for memoization. */
-function subtraction(
-  covers: (held: Rules) => (rule: BoundRule) => boolean,
-): (rules: Rules, held: Rules) => Rules {
-  const byHeld = memoized((held: Rules) => {
-    const isCovered = covers(held)
-    return memoized((rules: Rules) => {
+function createSubtractor(
+  covers: (owned: Rules) => (rule: BoundRule) => boolean,
+): (rules: Rules, owned: Rules) => Rules {
+  const byOwned = memoize((owned: Rules) => {
+    const isCovered = covers(owned)
+    return memoize((rules: Rules) => {
       const rest = rules.filter(rule => !isCovered(rule))
       return rest.length === rules.length ? rules : rest
     })
   })
-  return (rules, held) => (rules.length === 0 ? rules : byHeld(held)(rules))
+  return (rules, owned) => (rules.length === 0 ? rules : byOwned(owned)(rules))
 }
 
 function singlePermissions(rules: Rules): Rules {
   if (rules.reduce((sum, { rule }) => sum + permissionCount(rule), 0) > maxPermissions)
     throw new TooManyPermissions()
-  return rules.flatMap(bound => brokenDown(bound.rule).map(rule => ({ ...bound, rule })))
+  return rules.flatMap(bound => breakDownRule(bound.rule).map(rule => ({ ...bound, rule })))
 }
 
 /**
@@ -54,27 +54,27 @@ function singlePermissions(rules: Rules): Rules {
 export function missingFrom(
   model: AccessModel,
 ): (identity: Subject, bindings: readonly Binding[]) => readonly Binding[] {
-  const textOf = memoized(({ rule }: BoundRule) => JSON.stringify(rule))
-  const withoutIdentical = subtraction(held => {
-    const texts = new Set(held.map(textOf))
-    return rule => texts.has(textOf(rule))
+  const serialize = memoize(({ rule }: BoundRule) => JSON.stringify(rule))
+  const withoutIdentical = createSubtractor(owned => {
+    const texts = new Set(owned.map(serialize))
+    return rule => texts.has(serialize(rule))
   })
-  const withoutCovered = subtraction(held => part => held.some(({ rule }) => ruleCovers(rule, part.rule)))
-  const partsOf = memoized(singlePermissions)
-  const withoutUrls = memoized((parts: Rules) =>
-    parts.filter(({ rule }) => rule.nonResourceURLs.length === 0),
+  const withoutCovered = createSubtractor(
+    owned => part => owned.some(({ rule }) => ruleCovers(rule, part.rule)),
   )
+  const splitRules = memoize(singlePermissions)
+  const withoutUrls = memoize((parts: Rules) => parts.filter(({ rule }) => rule.nonResourceURLs.length === 0))
   return (identity, bindings) => {
     if (identity.groups.includes(masters.name)) return []
-    const heldIn = memoized((namespace: string) => [
+    const getOwnedRules = memoize((namespace: string) => [
       ...new Set(model.bindingsOf(identity, namespace).map(({ rules }) => rules ?? noRules)),
     ])
     return bindings.flatMap(binding => {
       const { namespace } = binding.ref
-      const held = heldIn(namespace)
-      const parts = partsOf(held.reduce(withoutIdentical, binding.rules ?? noRules))
+      const owned = getOwnedRules(namespace)
+      const parts = splitRules(owned.reduce(withoutIdentical, binding.rules ?? noRules))
       // Only a ClusterRoleBinding grants URLs.
-      const rules = held.reduce(withoutCovered, namespace === '' ? parts : withoutUrls(parts))
+      const rules = owned.reduce(withoutCovered, namespace === '' ? parts : withoutUrls(parts))
       return rules.length === 0 ? [] : { ...binding, rules }
     })
   }
@@ -83,26 +83,34 @@ export function missingFrom(
 /** Lists subjects whose permissions changed. Access retained through an implicit group is not lost. */
 export function changedPermissions(before: AccessModel, after: AccessModel): readonly PermissionChange[] {
   let nextId = 0
-  const idOfText = memoized((_text: string) => nextId++)
-  const idOfRules = memoized((rules: Binding['rules']) => idOfText(JSON.stringify(rules)))
+  const idOfText = memoize((_text: string) => nextId++)
+  const idOfRules = memoize((rules: Binding['rules']) => idOfText(JSON.stringify(rules)))
   const byContent = ({ bindings }: AccessModel): ReadonlyMap<string, Binding> =>
-    new Map(bindings.map(each => [JSON.stringify([each.ref, each.subjects, idOfRules(each.rules)]), each]))
+    new Map(
+      bindings.map(binding => [
+        JSON.stringify([binding.ref, binding.subjects, idOfRules(binding.rules)]),
+        binding,
+      ]),
+    )
   const [old, current] = [byContent(before), byContent(after)]
   const changes = new Map<string, { subject: RbacSubject; gained: Binding[]; lost: Binding[] }>()
-  for (const [side, own, other] of [
+  for (const [side, source, other] of [
     ['lost', old, current],
     ['gained', current, old],
   ] as const)
-    for (const [content, binding] of own)
+    for (const [content, binding] of source)
       for (const subject of other.has(content) ? [] : binding.subjects) {
         const change = changes.get(subjectKey(subject)) ?? { subject, gained: [], lost: [] }
         changes.set(subjectKey(subject), change)
         change[side].push(binding)
       }
-  const [notHeldBefore, notHeldAfter] = [missingFrom(before), missingFrom(after)]
+  const [findMissingBefore, findMissingAfter] = [missingFrom(before), missingFrom(after)]
   return [...changes.values()].flatMap(({ subject, ...bindings }) => {
     const identity = identityOfSubject(subject)
-    const [gained, lost] = [notHeldBefore(identity, bindings.gained), notHeldAfter(identity, bindings.lost)]
+    const [gained, lost] = [
+      findMissingBefore(identity, bindings.gained),
+      findMissingAfter(identity, bindings.lost),
+    ]
     return gained.length + lost.length === 0 ? [] : { subject, gained, lost }
   })
 }

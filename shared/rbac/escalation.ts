@@ -39,10 +39,10 @@ export interface AccountUses {
 }
 
 /** A ClusterRoleBinding with this permission makes an administrator. */
-const everything = accessRequest('*', '*.*')
+const wildcardRequest = accessRequest('*', '*.*')
 
 /** Default bindings come last, so a step prefers the others. */
-const ordered = (bindings: readonly Binding[]): readonly Binding[] =>
+const defaultsLast = (bindings: readonly Binding[]): readonly Binding[] =>
   bindings.toSorted((a, b) => Number(a.isDefault) - Number(b.isDefault))
 
 /** @param minor the Kubernetes version, or null if it is unknown */
@@ -54,24 +54,24 @@ export function escalationPaths(
   // Before AuthorizePodWebsocketUpgradeCreatePermission (1.35), `get` opens a WebSocket shell.
   const execVerbs = (minor ?? 0) < 35 ? ['create', 'get'] : ['create']
   const paths: EscalationPath[] = [{ subject: masters, steps: [], isDefault: true }]
-  const open = new Set<RbacSubject>()
+  const unvisited = new Set<RbacSubject>()
   for (const subject of candidates(model)) {
-    const admin = findGrant(ordered(model.bindingsOf(identityOfSubject(subject), '')), everything)
-    if (admin === null) open.add(subject)
+    const admin = findGrant(defaultsLast(model.bindingsOf(identityOfSubject(subject), '')), wildcardRequest)
+    if (admin === null) unvisited.add(subject)
     else paths.push({ subject, steps: [], isDefault: admin.isDefault })
   }
-  const escalators = new Escalators(model, [...open])
-  const adminRoles = [...new Set(['cluster-admin', ...model.clusterRolesAllowing(everything)])]
+  const escalators = new Escalators(model, [...unvisited])
+  const adminRoles = [...new Set(['cluster-admin', ...model.clusterRolesAllowing(wildcardRequest)])]
   const [podsOf, tokensOf] = [usesByAccount(uses.pods), usesByAccount(uses.tokens)]
   // A breadth-first search backward from the administrators. The loop also visits the paths that it adds.
   for (const { subject: target, steps } of paths) {
     const facts = { pods: podsOf(target), tokens: tokensOf(target), isAdmin: steps.length === 0 }
     const context = { ...facts, adminRoles, execVerbs }
-    for (const escalator of escalators.toTry(target, facts)) {
+    for (const escalator of escalators.getCandidates(target, facts)) {
       const { subject } = escalator
-      const step = open.has(subject) ? findStep(model, escalator, target, context) : null
+      const step = unvisited.has(subject) ? findStep(model, escalator, target, context) : null
       if (step === null) continue
-      open.delete(subject)
+      unvisited.delete(subject)
       paths.push({
         subject,
         steps: [step, ...steps],
@@ -109,7 +109,7 @@ function findStep(
   target: RbacSubject,
   facts: Omit<EscalationContext, 'bindings' | 'impersonatesIn'>,
 ): EscalationStep | null {
-  const bindings = ordered(model.bindingsOf(identity, target.namespace))
+  const bindings = defaultsLast(model.bindingsOf(identity, target.namespace))
   const grantFor = (request: AccessRequest): Grant | null =>
     findGrant(
       ['', target.namespace].includes(request.namespace)
@@ -121,16 +121,16 @@ function findStep(
   const isKnown = ({ name }: AccountUse): boolean => name !== ''
   const known = { ...context, pods: context.pods.filter(isKnown), tokens: context.tokens.filter(isKnown) }
   const hasUnknown = ![...context.pods, ...context.tokens].every(isKnown)
-  for (const each of hasUnknown ? [known, context] : [known])
+  for (const variant of hasUnknown ? [known, context] : [known])
     for (const { id, summary, needs } of rules)
-      for (const requests of needs(target, each)) {
+      for (const requests of needs(target, variant)) {
         if (!requests.every(request => grantFor(request) !== null)) continue
         const permissions = requests.flatMap(request => {
           const grant = grantFor(request)
           return grant === null ? [] : { request, grant }
         })
         const to = target === masters && id !== 'impersonate' ? null : target
-        return { rule: id, summary, from, to, permissions, isAssumed: each === context }
+        return { rule: id, summary, from, to, permissions, isAssumed: variant === context }
       }
   return null
 }

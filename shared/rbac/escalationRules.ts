@@ -70,7 +70,11 @@ const byScope =
     isMasters(target) || target.kind === 'ServiceAccount' ? needs(target.namespace, context) : []
 
 /** The names that a subject's rules restrict a verb to, and the empty name for no restriction. */
-function namesFor(verb: string, resource: string, { bindings }: EscalationContext): readonly string[] {
+function getResourceNames(
+  verb: string,
+  resource: string,
+  { bindings }: EscalationContext,
+): readonly string[] {
   const has = (list: readonly string[], value: string): boolean => list.includes(value) || list.includes('*')
   const names = new Set([''])
   for (const { rules } of bindings)
@@ -81,16 +85,23 @@ function namesFor(verb: string, resource: string, { bindings }: EscalationContex
 }
 
 /** Returns the requests that can write a resource. Access to one existing object is enough. */
-function writing(resource: string, namespace: string, context: EscalationContext): readonly AccessRequest[] {
+function writeRequests(
+  resource: string,
+  namespace: string,
+  context: EscalationContext,
+): readonly AccessRequest[] {
   return writes.flatMap(verb =>
-    (verb === 'create' ? [''] : namesFor(verb, resource, context)).map(name =>
+    (verb === 'create' ? [''] : getResourceNames(verb, resource, context)).map(name =>
       request(verb, resource, namespace, name),
     ),
   )
 }
 
 /** Returns the first name plus any in the subject's `resourceNames`. The rest are equivalent. */
-function namesAmong(uses: readonly AccountUse[], { bindings }: EscalationContext): readonly string[] {
+function representativeNames(
+  uses: readonly AccountUse[],
+  { bindings }: EscalationContext,
+): readonly string[] {
   if (uses.length < 2) return uses.map(({ name }) => name)
   const named = new Set(
     bindings.flatMap(({ rules }) => (rules ?? []).flatMap(({ rule }) => rule.resourceNames)),
@@ -122,7 +133,7 @@ export const escalationRules: readonly EscalationRule[] = [
         .flatMap(({ role }) => {
           const resource = rbac(role.kind === 'Role' ? 'roles' : 'clusterroles')
           return ['update', 'patch'].map(verb =>
-            ['escalate', verb].map(each => request(each, resource, role.namespace, role.name)),
+            ['escalate', verb].map(item => request(item, resource, role.namespace, role.name)),
           )
         }),
     ),
@@ -136,7 +147,9 @@ export const escalationRules: readonly EscalationRule[] = [
         return [[request('impersonate', kind === 'User' ? 'users' : 'serviceaccounts', namespace, name)]]
       // A group can be impersonated only together with a user.
       const users = [
-        ...namesFor('impersonate', 'users', context).map(user => request('impersonate', 'users', '', user)),
+        ...getResourceNames('impersonate', 'users', context).map(user =>
+          request('impersonate', 'users', '', user),
+        ),
         ...context.impersonatesIn.map(scope => request('impersonate', 'serviceaccounts', scope)),
       ]
       return users.map(user => [request('impersonate', 'groups', '', name), user])
@@ -160,7 +173,7 @@ export const escalationRules: readonly EscalationRule[] = [
         request(`impersonate:${mode}`, `${resource}.authentication.k8s.io`, namespace, subject)
       const action = request(`impersonate-on:${mode}:create`, rbac('clusterrolebindings'))
       if (kind !== 'Group') return [[action, identity(kind === 'User' ? 'users' : 'serviceaccounts', name)]]
-      return namesFor(`impersonate:${mode}`, 'users', context).map(user => [
+      return getResourceNames(`impersonate:${mode}`, 'users', context).map(user => [
         action,
         identity('groups', name),
         identity('users', user),
@@ -182,7 +195,9 @@ export const escalationRules: readonly EscalationRule[] = [
     needs: forAccounts(({ namespace }, context) =>
       reads.flatMap(verb => [
         [request(verb, 'secrets', namespace), request('create', 'secrets', namespace)],
-        ...namesAmong(context.tokens, context).map(name => [request(verb, 'secrets', namespace, name)]),
+        ...representativeNames(context.tokens, context).map(name => [
+          request(verb, 'secrets', namespace, name),
+        ]),
       ]),
     ),
   },
@@ -192,7 +207,7 @@ export const escalationRules: readonly EscalationRule[] = [
     uses: { verbs: writes, resources: ['pods', ...workloads.map(pluralOf)] },
     needs: forAccounts(({ namespace }, context) => [
       [request('create', 'pods', namespace)],
-      ...workloads.flatMap(resource => writing(resource, namespace, context).map(each => [each])),
+      ...workloads.flatMap(resource => writeRequests(resource, namespace, context).map(item => [item])),
     ]),
   },
   {
@@ -200,8 +215,8 @@ export const escalationRules: readonly EscalationRule[] = [
     summary: 'run commands in a Pod of',
     uses: { verbs: ['get', ...writes], resources: ['pods', 'pods/ephemeralcontainers', ...shells] },
     needs: forAccounts(({ namespace }, context) =>
-      namesAmong(context.pods, context).flatMap(name => [
-        ...context.execVerbs.flatMap(verb => shells.map(each => [request(verb, each, namespace, name)])),
+      representativeNames(context.pods, context).flatMap(name => [
+        ...context.execVerbs.flatMap(verb => shells.map(item => [request(verb, item, namespace, name)])),
         ...['update', 'patch'].flatMap(verb =>
           ['pods/ephemeralcontainers', 'pods'].map(resource => [request(verb, resource, namespace, name)]),
         ),
@@ -247,9 +262,12 @@ export const escalationRules: readonly EscalationRule[] = [
       ],
     },
     needs: forAccounts((_, context) => [
-      ...writing(admission('mutatingwebhookconfigurations'), '', context).map(each => [each]),
-      ...writing(admission('mutatingadmissionpolicies'), '', context).flatMap(policy =>
-        writing(admission('mutatingadmissionpolicybindings'), '', context).map(binding => [policy, binding]),
+      ...writeRequests(admission('mutatingwebhookconfigurations'), '', context).map(item => [item]),
+      ...writeRequests(admission('mutatingadmissionpolicies'), '', context).flatMap(policy =>
+        writeRequests(admission('mutatingadmissionpolicybindings'), '', context).map(binding => [
+          policy,
+          binding,
+        ]),
       ),
     ]),
   },

@@ -24,11 +24,11 @@ interface Foothold {
 }
 
 function isUsedBy({ uses }: EscalationRule, { verbs, resources }: RoleRule): boolean {
-  const matches = (own: string, used: string): boolean =>
-    own === '*' || own === used || (own.startsWith('*/') && used.endsWith(own.slice(1)))
+  const matches = (granted: string, used: string): boolean =>
+    granted === '*' || granted === used || (granted.startsWith('*/') && used.endsWith(granted.slice(1)))
   return (
     verbs.some(verb => verb === '*' || uses.verbs.includes(verb)) &&
-    resources.some(own => uses.resources.some(used => matches(own, used)))
+    resources.some(granted => uses.resources.some(used => matches(granted, used)))
   )
 }
 
@@ -40,20 +40,20 @@ function append<Value>(lists: Map<string, Value[]>, key: string, value: Value): 
 
 function footholdsBySubject(model: AccessModel): ReadonlyMap<string, readonly Foothold[]> {
   const byRole = new Map<Binding['rules'], readonly Omit<Foothold, 'namespace'>[]>()
-  const found = new Map<string, Foothold[]>()
+  const bySubject = new Map<string, Foothold[]>()
   for (const { ref, rules, subjects } of model.bindings) {
-    const ofRole =
+    const roleFootholds =
       byRole.get(rules) ??
       escalationRules.flatMap(rule => {
-        const used = (rules ?? []).filter(each => isUsedBy(rule, each.rule))
-        return used.length === 0 ? [] : { rule, names: used.flatMap(each => each.rule.resourceNames) }
+        const used = (rules ?? []).filter(entry => isUsedBy(rule, entry.rule))
+        return used.length === 0 ? [] : { rule, names: used.flatMap(entry => entry.rule.resourceNames) }
       })
-    byRole.set(rules, ofRole)
-    for (const each of ofRole)
+    byRole.set(rules, roleFootholds)
+    for (const entry of roleFootholds)
       for (const subject of subjects)
-        append(found, subjectKey(subject), { ...each, namespace: ref.namespace })
+        append(bySubject, subjectKey(subject), { ...entry, namespace: ref.namespace })
   }
-  return found
+  return bySubject
 }
 
 export class Escalators {
@@ -70,7 +70,7 @@ export class Escalators {
       if (footholds.length === 0) continue
       const scopesOf = (id: string): readonly string[] =>
         footholds.filter(({ rule }) => rule.id === id).map(({ namespace }) => namespace)
-      const rules = escalationRules.filter(rule => footholds.some(each => each.rule === rule))
+      const rules = escalationRules.filter(rule => footholds.some(entry => entry.rule === rule))
       const escalator = { subject, identity, rules, impersonatesIn: scopesOf('impersonate') }
       for (const { namespace, names } of footholds) {
         append(this.#byNamespace, namespace, escalator)
@@ -86,7 +86,7 @@ export class Escalators {
    * Returns the subjects that might escalate to `target`, skipping those already returned for an equivalent
    * target. Targets of the same shape differ only by namespace and resource names.
    */
-  toTry(target: RbacSubject, { pods, tokens, isAdmin }: TargetFacts): ReadonlySet<Escalator> {
+  getCandidates(target: RbacSubject, { pods, tokens, isAdmin }: TargetFacts): ReadonlySet<Escalator> {
     const shape = [target.kind, target.name === 'system:masters', isAdmin, pods.length > 0, tokens.length > 0]
     const names = [target, ...pods, ...tokens].map(({ name }) => name)
     const lists = [...new Set(['', target.namespace])].flatMap(namespace => {

@@ -44,9 +44,9 @@ export function classifyRequest(
     const rule = schema.isDangling
       ? -1
       : schema.rules.findIndex(
-          each =>
-            listAt(each, 'subjects').some(subject => matchesUser(subject, user)) &&
-            matchesRequest(each, request),
+          candidate =>
+            listAt(candidate, 'subjects').some(subject => matchesUser(subject, user)) &&
+            matchesRequest(candidate, request),
         )
     if (rule >= 0) return { schema, rule }
   }
@@ -75,7 +75,7 @@ function matchesRequest(
   { verb, group, resource, subresource, namespace, path }: AccessRequest,
 ): boolean {
   const has = (entry: unknown, field: string, value: string): boolean =>
-    listAt(entry, field).some(each => each === '*' || each === value)
+    listAt(entry, field).some(item => item === '*' || item === value)
   if (path !== '')
     return listAt(rule, 'nonResourceRules').some(
       entry =>

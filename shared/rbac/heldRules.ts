@@ -1,53 +1,53 @@
 import {
+  checkIncomplete,
   compareNames,
   type Fields,
-  type FoundObjects,
   fieldsOf,
   identityOf,
+  type ListLookup,
   listObjects,
-  missingOf,
-  type NotKnown,
   type ObjectSource,
   stringOf,
+  type UnknownLookup,
 } from '#shared/kube/index.ts'
 import {
   clusterRoleBindings,
   clusterRoles,
   decideByRbac,
+  findMatchingSubject,
   roleBindings,
   roles,
-  subjectOf,
 } from './authorize.ts'
 import type { AuthorizationAnswer, AuthorizationLookup, AuthorizationQuestion, Subject } from './request.ts'
 import { type RoleRule, readRoleRules } from './roleRule.ts'
 
 /** A user's rules in a namespace, or cluster-wide if the namespace is empty. */
-export interface HeldRules {
+export interface UserRules {
   readonly rules: readonly RoleRule[]
   /** API server error messages for bound roles that do not exist. */
   readonly errors: readonly string[]
   /** Set if `rules` may be incomplete. */
-  readonly missing: NotKnown | null
+  readonly missing: UnknownLookup | null
 }
 
 /**
  * @param resource the request's resource, e.g. `roles.rbac.authorization.k8s.io`. The API server reports it
  * in not-found errors instead of the missing role's kind.
  */
-export function heldRules(
+export function resolveUserRules(
   source: ObjectSource,
   user: Subject,
   namespace: string,
   resource: string,
-): HeldRules {
+): UserRules {
   const rules: RoleRule[] = []
   const errors = new Set<string>()
-  let missing: NotKnown | null = null
-  const collect = (found: FoundObjects, scope: string): void => {
-    missing ??= missingOf(found)
-    if (found.state === 'unknown') return
-    for (const binding of found.items) {
-      if (subjectOf(binding, user, scope) === null) continue
+  let missing: UnknownLookup | null = null
+  const collect = (lookup: ListLookup, scope: string): void => {
+    missing ??= checkIncomplete(lookup)
+    if (lookup.state === 'unknown') return
+    for (const binding of lookup.items) {
+      if (findMatchingSubject(binding, user, scope) === null) continue
       const role = referencedRules(source, fieldsOf(binding.roleRef), scope, resource)
       if (role.state === 'found') rules.push(...role.rules)
       else if (role.state === 'absent') errors.add(role.message)
@@ -62,7 +62,7 @@ export function heldRules(
 export type ReferencedRules =
   | { readonly state: 'found'; readonly rules: readonly RoleRule[] }
   | { readonly state: 'absent'; readonly message: string }
-  | NotKnown
+  | UnknownLookup
 
 /** Resolves a `roleRef` to its rules. */
 export function referencedRules(
@@ -73,44 +73,52 @@ export function referencedRules(
 ): ReferencedRules {
   const name = stringOf(reference.name)
   const isCluster = stringOf(reference.kind) === 'ClusterRole'
-  const found = listObjects(source, isCluster ? clusterRoles : roles, isCluster ? '' : namespace)
-  const role = found.state === 'known' ? found.items.find(each => identityOf(each).name === name) : undefined
+  const lookup = listObjects(source, isCluster ? clusterRoles : roles, isCluster ? '' : namespace)
+  const role =
+    lookup.state === 'known' ? lookup.items.find(item => identityOf(item).name === name) : undefined
   if (role !== undefined) return { state: 'found', rules: readRoleRules(role.rules) }
   const message = `${resource} ${JSON.stringify(name)} not found`
-  return missingOf(found) ?? { state: 'absent', message }
+  return checkIncomplete(lookup) ?? { state: 'absent', message }
 }
 
 /** Uses an access review if available, falling back to local RBAC. Returns undefined if unknown. */
-export const answerOf = (
+export const authorizeRequest = (
   source: ObjectSource & { readonly authorize: AuthorizationLookup },
-  question: AuthorizationQuestion,
-): AuthorizationAnswer | undefined => source.authorize(question) ?? decideByRbac(source, question).answer
+  request: AuthorizationQuestion,
+): AuthorizationAnswer | undefined => source.authorize(request) ?? decideByRbac(source, request).result
 
 /**
  * Lists the granted permissions that `owned` does not cover, in the API server's format. Source:
  * k8s.io/component-helpers/auth/rbac/validation.
  */
-export function notHeld(held: readonly RoleRule[], given: readonly RoleRule[]): readonly string[] {
-  const verbs = new Map<string, RoleRule>()
-  for (const part of given.flatMap(brokenDown)) {
-    if (held.some(rule => ruleCovers(rule, part))) continue
+export function findUncoveredRules(
+  owned: readonly RoleRule[],
+  granted: readonly RoleRule[],
+): readonly string[] {
+  const uncovered = new Map<string, RoleRule>()
+  for (const part of granted.flatMap(breakDownRule)) {
+    if (owned.some(rule => ruleCovers(rule, part))) continue
     const isPath = part.nonResourceURLs.length > 0
     const key = JSON.stringify([part.apiGroups, part.resources, part.resourceNames, part.nonResourceURLs])
-    const before = verbs.get(key)
-    if (isPath) verbs.set(`${key} ${part.verbs.join()}`, part)
-    else verbs.set(key, before === undefined ? part : { ...before, verbs: [...before.verbs, ...part.verbs] })
+    const existing = uncovered.get(key)
+    if (isPath) uncovered.set(`${key} ${part.verbs.join()}`, part)
+    else
+      uncovered.set(
+        key,
+        existing === undefined ? part : { ...existing, verbs: [...existing.verbs, ...part.verbs] },
+      )
   }
-  return [...new Set([...verbs.values()].map(ruleInWords))].toSorted(compareNames)
+  return [...new Set([...uncovered.values()].map(formatRule))].toSorted(compareNames)
 }
 
-export function brokenDown(rule: RoleRule): readonly RoleRule[] {
-  const nothing = { apiGroups: [], resources: [], resourceNames: [], nonResourceURLs: [] }
+export function breakDownRule(rule: RoleRule): readonly RoleRule[] {
+  const emptyRule = { apiGroups: [], resources: [], resourceNames: [], nonResourceURLs: [] }
   const names = rule.resourceNames.length === 0 ? [[]] : rule.resourceNames.map(name => [name])
-  const ofResources = rule.apiGroups.flatMap(group =>
+  const resourceRules = rule.apiGroups.flatMap(group =>
     rule.resources.flatMap(resource =>
       rule.verbs.flatMap(verb =>
         names.map(resourceNames => ({
-          ...nothing,
+          ...emptyRule,
           verbs: [verb],
           apiGroups: [group],
           resources: [resource],
@@ -119,37 +127,37 @@ export function brokenDown(rule: RoleRule): readonly RoleRule[] {
       ),
     ),
   )
-  const ofPaths = rule.nonResourceURLs.flatMap(url =>
-    rule.verbs.map(verb => ({ ...nothing, verbs: [verb], nonResourceURLs: [url] })),
+  const pathRules = rule.nonResourceURLs.flatMap(url =>
+    rule.verbs.map(verb => ({ ...emptyRule, verbs: [verb], nonResourceURLs: [url] })),
   )
-  return [...ofResources, ...ofPaths]
+  return [...resourceRules, ...pathRules]
 }
 
-const coversEach = (own: readonly string[], wanted: readonly string[]): boolean =>
-  own.includes('*') || wanted.every(each => own.includes(each))
+const coversAll = (owned: readonly string[], required: readonly string[]): boolean =>
+  owned.includes('*') || required.every(item => owned.includes(item))
 
-export function ruleCovers(own: RoleRule, part: RoleRule): boolean {
-  const names = own.resourceNames
+export function ruleCovers(owned: RoleRule, part: RoleRule): boolean {
+  const names = owned.resourceNames
   return (
-    coversEach(own.verbs, part.verbs) &&
-    coversEach(own.apiGroups, part.apiGroups) &&
-    (own.resources.includes('*') || part.resources.every(each => coversResource(own.resources, each))) &&
+    coversAll(owned.verbs, part.verbs) &&
+    coversAll(owned.apiGroups, part.apiGroups) &&
+    (owned.resources.includes('*') || part.resources.every(item => coversResource(owned.resources, item))) &&
     (names.length === 0 ||
-      (part.resourceNames.length > 0 && part.resourceNames.every(each => names.includes(each)))) &&
-    part.nonResourceURLs.every(path => own.nonResourceURLs.some(url => coversPath(url, path)))
+      (part.resourceNames.length > 0 && part.resourceNames.every(item => names.includes(item)))) &&
+    part.nonResourceURLs.every(path => owned.nonResourceURLs.some(url => coversPath(url, path)))
   )
 }
 
-function coversResource(own: readonly string[], resource: string): boolean {
-  if (own.includes(resource)) return true
+function coversResource(owned: readonly string[], resource: string): boolean {
+  if (owned.includes(resource)) return true
   const slash = resource.indexOf('/')
-  return slash >= 0 && own.includes(`*${resource.slice(slash)}`)
+  return slash >= 0 && owned.includes(`*${resource.slice(slash)}`)
 }
 
-const coversPath = (own: string, path: string): boolean =>
-  own === path || (own.endsWith('*') && path.startsWith(own.replace(/\*+$/, '')))
+const coversPath = (owned: string, path: string): boolean =>
+  owned === path || (owned.endsWith('*') && path.startsWith(owned.replace(/\*+$/, '')))
 
-function ruleInWords(rule: RoleRule): string {
+function formatRule(rule: RoleRule): string {
   const parts = (
     [
       ['APIGroups', rule.apiGroups],
@@ -163,4 +171,4 @@ function ruleInWords(rule: RoleRule): string {
 }
 
 export const quotedList = (list: readonly string[]): string =>
-  `[${list.map(each => JSON.stringify(each)).join(' ')}]`
+  `[${list.map(item => JSON.stringify(item)).join(' ')}]`

@@ -4,7 +4,7 @@ import { bindingProblems } from './bindingChecks.ts'
 import { changedPermissions } from './changes.ts'
 import { escalationPaths } from './escalation.ts'
 import { AccessModel } from './model.ts'
-import { minimalGrant, nearestGrants, permissionsOf, rulesOf } from './permissions.ts'
+import { expandPermissions, getSubjectRules, minimalGrant, nearestGrants } from './permissions.ts'
 import { accessRequest, identityOfSubject, userSubject } from './subjects.ts'
 
 const apiVersion = 'rbac.authorization.k8s.io/v1'
@@ -48,7 +48,9 @@ it('includes the permissions of implicit groups', () => {
     binding('r', 'shop', { kind: 'Group', name: 'system:serviceaccounts:ci' }),
   ])
   const verbs = (username: string) =>
-    permissionsOf(rulesOf(model, identityOfSubject(userSubject(username)))).map(({ verb }) => verb)
+    expandPermissions(getSubjectRules(model, identityOfSubject(userSubject(username)))).map(
+      ({ verb }) => verb,
+    )
   expect(verbs('system:serviceaccount:ci:runner')).toEqual(['get', 'list'])
   expect(verbs('system:serviceaccount:other:runner')).toEqual([])
 })
@@ -82,8 +84,8 @@ it('finds the nearest grants of a forbidden request, and a minimal grant that al
   const request = accessRequest('get', 'secrets', 'shop', 'key')
   const model = new AccessModel(minimalGrant(ada, request))
   expect(
-    [request, { ...request, name: 'other' }, { ...request, namespace: 'ci' }].map(each =>
-      model.can(identity, each),
+    [request, { ...request, name: 'other' }, { ...request, namespace: 'ci' }].map(item =>
+      model.can(identity, item),
     ),
   ).toEqual([true, false, false])
 })
@@ -140,8 +142,8 @@ it('does not treat a RoleBinding without a namespace as cluster-wide', () => {
 })
 
 describe('escalation to one of several administrators', () => {
-  const accounts = ['a:admin', 'ops:first', 'ops:admin'].map(each =>
-    userSubject(`system:serviceaccount:${each}`),
+  const accounts = ['a:admin', 'ops:first', 'ops:admin'].map(item =>
+    userSubject(`system:serviceaccount:${item}`),
   )
   const admins = [
     role('all', { rules: [{ apiGroups: ['*'], resources: ['*'], verbs: ['*'] }] }),
@@ -169,7 +171,7 @@ describe('escalation to one of several administrators', () => {
     ['bind', undefined, ['bind', `clusterroles${rbac}`, '', 'all'], ['create', `clusterrolebindings${rbac}`]],
     ['impersonate', '/system:masters', ['impersonate', 'groups'], ['impersonate', 'serviceaccounts', 'shop']],
   ])('finds the step %s', (rule, target, ...requests) => {
-    const grants = requests.flatMap(each => minimalGrant(ada, accessRequest(...each)))
+    const grants = requests.flatMap(item => minimalGrant(ada, accessRequest(...item)))
     const paths = escalationPaths(new AccessModel([...admins, ...grants]), { pods, tokens: [] })
     const steps = paths.find(({ subject }) => subject.name === 'ada')?.steps
     expect(

@@ -4,10 +4,10 @@ import {
   isMapping,
   type KubeObject,
   type LabelSelector,
-  labelSelectorOf,
   listAt,
   matchesLabels,
   textAt,
+  toLabelSelector,
 } from '#shared/kube/index.ts'
 import { ruleAllows } from './authorize.ts'
 import type { Subject } from './request.ts'
@@ -15,10 +15,10 @@ import { type RoleRule, readRoleRules } from './roleRule.ts'
 import {
   type AccessRequest,
   groupSubject,
-  questionOf,
   type RbacSubject,
   subjectKey,
   subjectKeysOf,
+  toAuthorizationRequest,
   userSubject,
 } from './subjects.ts'
 
@@ -72,7 +72,7 @@ const refKey = ({ kind, namespace, name }: RbacRef): string => `${kind}/${namesp
 export function allows({ rule }: BoundRule, request: AccessRequest): boolean {
   // Checking the verb first is much faster.
   const hasVerb = rule.verbs.includes(request.verb) || rule.verbs.includes('*')
-  return hasVerb && ruleAllows(rule, questionOf(anyUser, request))
+  return hasVerb && ruleAllows(rule, toAuthorizationRequest(anyUser, request))
 }
 
 /** Whether a binding has any effect on requests in a namespace. */
@@ -101,11 +101,11 @@ export class AccessModel {
     const roles = objects.filter(({ kind }) => kind.endsWith('Role'))
     this.#roles = new Map(roles.map(role => [refKey(refOf(role)), role]))
     for (const role of roles) this.#checkRules(role)
-    this.bindings = objects.filter(({ kind }) => kind.endsWith('RoleBinding')).map(each => this.#read(each))
+    this.bindings = objects.filter(({ kind }) => kind.endsWith('RoleBinding')).map(item => this.#read(item))
     for (const binding of this.bindings)
       for (const key of binding.subjects
         .map(subjectKey)
-        .flatMap(each => [each, `${each}\n${binding.ref.namespace}`])) {
+        .flatMap(item => [item, `${item}\n${binding.ref.namespace}`])) {
         const list = this.#bySubject.get(key)
         if (list === undefined) this.#bySubject.set(key, [binding])
         else list.push(binding)
@@ -131,7 +131,7 @@ export class AccessModel {
         const key = subjectKey(subject)
         const entry = found.get(key) ?? { ...subject, grants: [] }
         found.set(key, entry)
-        entry.grants.push(grantOf(binding, rule))
+        entry.grants.push(toGrant(binding, rule))
       }
     }
     return [...found.keys()].sort().flatMap(key => found.get(key) ?? [])
@@ -160,7 +160,9 @@ export class AccessModel {
   /** The names of the ClusterRoles that allow a request, whether or not they are bound. */
   clusterRolesAllowing(request: AccessRequest): readonly string[] {
     return [...this.#roles.values()]
-      .filter(role => role.kind === 'ClusterRole' && this.#rulesOf(role).some(rule => allows(rule, request)))
+      .filter(
+        role => role.kind === 'ClusterRole' && this.#resolveRules(role).some(rule => allows(rule, request)),
+      )
       .map(({ metadata }) => metadata.name)
   }
 
@@ -168,7 +170,7 @@ export class AccessModel {
   subjects(): readonly RbacSubject[] {
     return [
       ...new Map(
-        this.bindings.flatMap(({ subjects }) => subjects.map(each => [subjectKey(each), each] as const)),
+        this.bindings.flatMap(({ subjects }) => subjects.map(item => [subjectKey(item), item] as const)),
       ).values(),
     ]
   }
@@ -195,13 +197,13 @@ export class AccessModel {
     if (object === undefined && isDefaultRole && !this.#roles.has('ClusterRole//cluster-admin'))
       this.absentDefaultRoles.add(role.name)
     // Without a namespace, a RoleBinding would count as cluster-wide.
-    const lacksNamespace = ref.kind === 'RoleBinding' && ref.namespace === ''
-    if (lacksNamespace) this.malformed.push({ ref, field: 'metadata.namespace' })
+    const isNamespaceMissing = ref.kind === 'RoleBinding' && ref.namespace === ''
+    if (isNamespaceMissing) this.malformed.push({ ref, field: 'metadata.namespace' })
     return {
       ref,
       role,
-      rules: object === undefined ? null : this.#rulesOf(object),
-      subjects: lacksNamespace ? [] : [...new Map(subjects).values()],
+      rules: object === undefined ? null : this.#resolveRules(object),
+      subjects: isNamespaceMissing ? [] : [...new Map(subjects).values()],
       isDefault: binding.metadata.labels?.['kubernetes.io/bootstrapping'] === 'rbac-defaults',
     }
   }
@@ -217,9 +219,9 @@ export class AccessModel {
   }
 
   /** A manifest of an aggregated role has no rules yet, so they are collected as the controller would. */
-  #rulesOf(role: KubeObject): readonly BoundRule[] {
-    const known = this.#rules.get(role)
-    if (known !== undefined) return known
+  #resolveRules(role: KubeObject): readonly BoundRule[] {
+    const cached = this.#rules.get(role)
+    if (cached !== undefined) return cached
     const stored = validRules(role)
     const collected = this.#sources(role, new Set([role])).flatMap(source =>
       validRules(source).map(rule => ({ rule, aggregatedFrom: source.metadata.name })),
@@ -227,7 +229,7 @@ export class AccessModel {
     const useCollected = collected.length > 0 && (this.#reaggregate || stored.length === 0)
     const rules = useCollected
       ? collected
-      : stored.map(rule => collected.find(each => isEqual(each.rule, rule)) ?? { rule, aggregatedFrom: '' })
+      : stored.map(rule => collected.find(item => isEqual(item.rule, rule)) ?? { rule, aggregatedFrom: '' })
     this.#rules.set(role, rules)
     return rules
   }
@@ -248,7 +250,7 @@ export class AccessModel {
 }
 
 const isStrings = (value: unknown): boolean =>
-  Array.isArray(value) && value.every(each => typeof each === 'string')
+  Array.isArray(value) && value.every(item => typeof item === 'string')
 
 function isValidRule(rule: unknown): boolean {
   const fields = ['verbs', 'apiGroups', 'resources', 'resourceNames', 'nonResourceURLs']
@@ -272,8 +274,8 @@ function readSelector(value: unknown): LabelSelector | null {
     isMapping(labels) &&
     isStrings(Object.values(labels)) &&
     Array.isArray(expressions) &&
-    expressions.every(each => isMapping(each) && isStrings(each.values ?? []))
-  const parsed = isWellFormed ? labelSelectorOf(value) : null
+    expressions.every(item => isMapping(item) && isStrings(item.values ?? []))
+  const parsed = isWellFormed ? toLabelSelector(value) : null
   return parsed?.ok ? parsed.selector : null
 }
 
@@ -285,14 +287,14 @@ function readSubject(entry: unknown, bindingNamespace: string): RbacSubject | nu
   return kind === 'User' ? userSubject(name) : kind === 'Group' ? groupSubject(name) : null
 }
 
-export function grantOf({ ref, role, isDefault }: Binding, rule: BoundRule): Grant {
+export function toGrant({ ref, role, isDefault }: Binding, rule: BoundRule): Grant {
   return { binding: ref, role, isDefault, ...rule }
 }
 
 export function findGrant(bindings: readonly Binding[], request: AccessRequest): Grant | null {
   for (const binding of bindings) {
-    const rule = appliesIn(binding, request) ? binding.rules?.find(each => allows(each, request)) : undefined
-    if (rule !== undefined) return grantOf(binding, rule)
+    const rule = appliesIn(binding, request) ? binding.rules?.find(item => allows(item, request)) : undefined
+    if (rule !== undefined) return toGrant(binding, rule)
   }
   return null
 }

@@ -1,8 +1,8 @@
 /** What a subject can do, as single permissions that can be listed and compared. */
 
 import type { KubeObject } from '#shared/kube/index.ts'
-import { brokenDown } from './heldRules.ts'
-import { type AccessModel, allows, type Binding, type Grant, grantOf, masters } from './model.ts'
+import { breakDownRule } from './heldRules.ts'
+import { type AccessModel, allows, type Binding, type Grant, masters, toGrant } from './model.ts'
 import type { Subject } from './request.ts'
 import type { RoleRule } from './roleRule.ts'
 import type { AccessRequest, RbacSubject } from './subjects.ts'
@@ -19,7 +19,7 @@ export interface Permission extends Omit<AccessRequest, 'subresource'> {
   readonly grants: readonly Grant[]
 }
 
-const everything: RoleRule = {
+const wildcardRule: RoleRule = {
   verbs: ['*'],
   apiGroups: ['*'],
   resources: ['*'],
@@ -29,25 +29,25 @@ const everything: RoleRule = {
 
 export function scopedRules(bindings: readonly Binding[]): readonly ScopedRule[] {
   return bindings.flatMap(binding =>
-    (binding.rules ?? []).map(each => ({
+    (binding.rules ?? []).map(bound => ({
       namespace: binding.ref.namespace,
-      rule: each.rule,
-      grant: grantOf(binding, each),
+      rule: bound.rule,
+      grant: toGrant(binding, bound),
     })),
   )
 }
 
-export function rulesOf(model: AccessModel, identity: Subject): readonly ScopedRule[] {
+export function getSubjectRules(model: AccessModel, identity: Subject): readonly ScopedRule[] {
   const bypass = identity.groups.includes(masters.name)
-    ? [{ namespace: '', rule: everything, grant: null }]
+    ? [{ namespace: '', rule: wildcardRule, grant: null }]
     : []
   return [...bypass, ...scopedRules(model.bindingsOf(identity))]
 }
 
-export function permissionsOf(rules: readonly ScopedRule[]): readonly Permission[] {
+export function expandPermissions(rules: readonly ScopedRule[]): readonly Permission[] {
   const found = new Map<string, Permission & { readonly grants: Grant[] }>()
   for (const { namespace, rule, grant } of rules) {
-    for (const part of brokenDown(rule)) {
+    for (const part of breakDownRule(rule)) {
       const [path = ''] = part.nonResourceURLs
       // Only a ClusterRoleBinding grants URLs.
       if (path !== '' && namespace !== '') continue
@@ -110,7 +110,7 @@ export function nearestGrants(
       const near = variants.find(([, change]) => allows(bound, { ...request, ...change }))
       return near === undefined || (inScope && allows(bound, request))
         ? []
-        : { ...grantOf(binding, bound), differs: near[0] }
+        : { ...toGrant(binding, bound), differs: near[0] }
     })
   })
 }
@@ -119,9 +119,9 @@ export function nearestGrants(
 export function minimalGrant(subject: RbacSubject, request: AccessRequest): readonly KubeObject[] {
   const { verb, group, resource, subresource, namespace, name, path } = request
   const kind = namespace === '' || path !== '' ? 'ClusterRole' : 'Role'
-  const words = [subject.name, verb, path || resource, subresource].join('-').toLowerCase()
+  const rawName = [subject.name, verb, path || resource, subresource].join('-').toLowerCase()
   const metadata = {
-    name: words
+    name: rawName
       .split(/[^a-z0-9]+/)
       .filter(Boolean)
       .join('-')

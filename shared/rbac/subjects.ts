@@ -1,4 +1,8 @@
-import { serviceAccountOf, serviceAccountUsername, withImplicitGroups } from '#shared/kube/index.ts'
+import {
+  parseServiceAccountUsername,
+  serviceAccountUsername,
+  withImplicitGroups,
+} from '#shared/kube/index.ts'
 import type { AuthorizationQuestion, Subject } from './request.ts'
 
 /** A subject of a binding. Only a ServiceAccount has a namespace. */
@@ -26,7 +30,7 @@ export function accessRequest(verb: string, resource: string, namespace = '', na
   return { verb, group: group.join('.'), resource: plural, subresource, namespace, name, path: '' }
 }
 
-export function questionOf(
+export function toAuthorizationRequest(
   subject: Subject,
   { verb, path, ...resource }: AccessRequest,
 ): AuthorizationQuestion {
@@ -39,7 +43,7 @@ export const groupSubject = (name: string): RbacSubject => ({ kind: 'Group', nam
 
 /** A user name of the form `system:serviceaccount:NAMESPACE:NAME` is that ServiceAccount. */
 export function userSubject(username: string): RbacSubject {
-  const account = serviceAccountOf(username)
+  const account = parseServiceAccountUsername(username)
   return account === null
     ? { kind: 'User', name: username, namespace: '' }
     : { kind: 'ServiceAccount', name: account.name, namespace: account.namespace }

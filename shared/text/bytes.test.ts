@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { bytesText } from './bytes.ts'
+import { formatBytes } from './bytes.ts'
 
 test.each([
   [0, '0 B'],
@@ -13,5 +13,5 @@ test.each([
   [1e9, '1 GB'],
   [5e15, '5,000 TB'],
 ])('formats %d bytes as %s', (bytes, text) => {
-  expect(bytesText(bytes)).toBe(text)
+  expect(formatBytes(bytes)).toBe(text)
 })

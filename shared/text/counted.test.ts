@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { counted } from './counted.ts'
+import { pluralize } from './counted.ts'
 
 test.each([
   [0, 'policy', 'policies', '0 policies'],
@@ -8,5 +8,5 @@ test.each([
   [1, 'row', undefined, '1 row'],
   [1204, 'row', undefined, '1,204 rows'],
 ])('pluralizes %i %s', (count, singular, plural, text) => {
-  expect(counted(count, singular, plural)).toBe(text)
+  expect(pluralize(count, singular, plural)).toBe(text)
 })

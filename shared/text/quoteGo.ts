@@ -1,7 +1,7 @@
 /** Quotes a string like Go's `%q`. */
 export function quoteGo(text: string): string {
   let quoted = '"'
-  for (const character of text) quoted += shortEscapes.get(character) ?? printable(character)
+  for (const character of text) quoted += shortEscapes.get(character) ?? escapeCharacter(character)
   return `${quoted}"`
 }
 
@@ -19,10 +19,10 @@ export const shortEscapes: ReadonlyMap<string, string> = new Map([
 ])
 
 /** Printable characters, which need no escaping. */
-const prints = /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u
+const printablePattern = /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u
 
-function printable(character: string): string {
-  if (prints.test(character)) return character
+function escapeCharacter(character: string): string {
+  if (printablePattern.test(character)) return character
   const code = character.codePointAt(0) ?? 0
   const hex = code.toString(16)
   if (code < 0x80) return `\\x${hex.padStart(2, '0')}`

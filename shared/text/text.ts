@@ -18,13 +18,13 @@ export function decodeUtf8(bytes: Uint8Array): string | null {
 }
 
 /** One line per 16 bytes: offset, hex values and printable characters. */
-export function hexDump(bytes: Uint8Array): string {
+export function formatHex(bytes: Uint8Array): string {
   const lines: string[] = []
-  for (let at = 0; at < bytes.byteLength; at += 16) {
-    const part = [...bytes.subarray(at, at + 16)]
+  for (let offset = 0; offset < bytes.byteLength; offset += 16) {
+    const part = [...bytes.subarray(offset, offset + 16)]
     const hex = part.map(byte => byte.toString(16).padStart(2, '0')).join(' ')
     const text = part.map(byte => (byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : '.')).join('')
-    lines.push(`${at.toString(16).padStart(6, '0')}  ${hex.padEnd(47)}  ${text}`)
+    lines.push(`${offset.toString(16).padStart(6, '0')}  ${hex.padEnd(47)}  ${text}`)
   }
   return lines.join('\n')
 }
@@ -39,6 +39,6 @@ export function decodeUrlPart(text: string): string | null {
 }
 
 /** Splits a text filter into lowercase terms. */
-export function filterWords(text: string): readonly string[] {
+export function splitFilterTerms(text: string): readonly string[] {
   return text.toLowerCase().split(/\s+/).filter(Boolean)
 }

@@ -1,7 +1,7 @@
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
 
 /** Identifies a collection, object or subresource in the API. */
-export interface Place {
+export interface ApiLocation {
   readonly group: string
   readonly version: string
   readonly resource: string
@@ -11,7 +11,7 @@ export interface Place {
 }
 
 /** Builds the URL path. A Namespace object is never nested under a namespace. */
-export function pathOf({ group, version, resource, subresource, namespace, name }: Place): string {
+export function toApiPath({ group, version, resource, subresource, namespace, name }: ApiLocation): string {
   const isInNamespace =
     namespace !== undefined && namespace !== '' && !(group === '' && resource === 'namespaces')
   return [
@@ -24,16 +24,16 @@ export function pathOf({ group, version, resource, subresource, namespace, name 
   ].join('/')
 }
 
-export function groupVersionOf(apiVersion: string): { readonly group: string; readonly version: string } {
+export function splitApiVersion(apiVersion: string): { readonly group: string; readonly version: string } {
   const [first = '', second] = apiVersion.split('/')
   return second === undefined ? { group: '', version: first } : { group: first, version: second }
 }
 
 /** Returns null if the server does not serve the object's kind. */
-export function placeOf(object: KubeObject, offered: readonly ResourceInfo[]): Place | null {
-  const { group, version } = groupVersionOf(object.apiVersion)
-  const info = offered.find(
-    each => each.group === group && each.version === version && each.kind === object.kind,
+export function locateObject(object: KubeObject, resources: readonly ResourceInfo[]): ApiLocation | null {
+  const { group, version } = splitApiVersion(object.apiVersion)
+  const info = resources.find(
+    resource => resource.group === group && resource.version === version && resource.kind === object.kind,
   )
   if (info === undefined) return null
   const { namespace, name } = object.metadata
@@ -45,7 +45,7 @@ export function customResources(objects: readonly KubeObject[]): readonly Resour
   return objects
     .filter(({ kind }) => kind === 'CustomResourceDefinition')
     .flatMap(({ spec }) => {
-      const { group, scope, names, versions } = spec as DefinitionSpec
+      const { group, scope, names, versions } = spec as CrdSpec
       return versions
         .filter(({ served }) => served)
         .map(({ name: version, storage, subresources }) => ({
@@ -71,7 +71,7 @@ export function customResources(objects: readonly KubeObject[]): readonly Resour
     })
 }
 
-interface DefinitionSpec {
+interface CrdSpec {
   readonly group: string
   readonly scope: string
   readonly names: { readonly plural: string; readonly kind: string; readonly singular?: string }

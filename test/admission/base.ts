@@ -1,12 +1,12 @@
 import { apiVersionOf } from '#shared/kube/index.ts'
-import { pathOf } from './address.ts'
+import { toApiPath } from './address.ts'
 import { fieldsOf } from './json.ts'
-import type { Base } from './recording.ts'
+import type { BaseState } from './recording.ts'
 import type { ApiServer } from './server.ts'
 import { inParallel } from './writing.ts'
 
 /** Resources that affect admission and may already exist on a fresh API server. */
-const wanted = new Set([
+const admissionResources = new Set([
   'namespaces',
   'nodes',
   'clusterroles',
@@ -29,12 +29,12 @@ const wanted = new Set([
 ])
 
 /** Reads a server's initial objects, discovery data and schemas. */
-export async function readBase(server: ApiServer, minor: number): Promise<Base> {
+export async function readBase(server: ApiServer, minor: number): Promise<BaseState> {
   const resources = await server.resources()
-  const kinds = resources.filter(({ resource, preferred }) => preferred && wanted.has(resource))
+  const kinds = resources.filter(({ resource, preferred }) => preferred && admissionResources.has(resource))
   const [user, lists, documents] = await Promise.all([
     server.whoAmI(),
-    inParallel(kinds, 4, kind => server.list(pathOf(kind))),
+    inParallel(kinds, 4, kind => server.list(toApiPath(kind))),
     readDocuments(server, [...new Set(resources.map(apiVersionOf))]),
   ])
   return { minor, user, resources, objects: lists.flat(), documents }
@@ -45,7 +45,7 @@ export async function readDocuments(
   server: ApiServer,
   versions: readonly string[],
 ): Promise<Readonly<Record<string, unknown>>> {
-  const read = await inParallel(versions, 4, async version => {
+  const entries = await inParallel(versions, 4, async version => {
     const { code, body } = await server.call(
       'GET',
       `/openapi/v3/${version.includes('/') ? 'apis' : 'api'}/${version}`,
@@ -53,5 +53,5 @@ export async function readDocuments(
     // Drop `paths`, which is most of the document and is not needed for object schemas.
     return code === 200 ? [[version, { components: fieldsOf(body).components }] as const] : []
   })
-  return Object.fromEntries(read.flat())
+  return Object.fromEntries(entries.flat())
 }

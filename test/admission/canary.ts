@@ -1,19 +1,19 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { pathOf } from './address.ts'
+import { toApiPath } from './address.ts'
 import { fieldsOf } from './json.ts'
-import type { ApiServer, ServerAnswer } from './server.ts'
+import type { ApiServer, ApiServerResponse } from './server.ts'
 import { until, type Writer } from './writing.ts'
 
 /** Each admission kind targets a different resource, so the canaries do not interfere. */
-const watched = {
+const targets = {
   ValidatingAdmissionPolicy: { resource: 'configmaps', kind: 'ConfigMap' },
   MutatingAdmissionPolicy: { resource: 'limitranges', kind: 'LimitRange' },
   ValidatingWebhookConfiguration: { resource: 'secrets', kind: 'Secret' },
   MutatingWebhookConfiguration: { resource: 'serviceaccounts', kind: 'ServiceAccount' },
 } as const
 
-type Kind = keyof typeof watched
+type Kind = keyof typeof targets
 
 const apiVersion = 'admissionregistration.k8s.io/v1'
 
@@ -22,29 +22,29 @@ const apiVersion = 'admissionregistration.k8s.io/v1'
  * until it is active. The API server loads objects in write order.
  * @param tag makes the canary names unique
  */
-export async function awaitEffect(server: ApiServer, writer: Writer, tag: string): Promise<void> {
+export async function waitForAdmissionSync(server: ApiServer, writer: Writer, tag: string): Promise<void> {
   const namespace = `canary-${tag}`
   await writer.put({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } })
-  const kinds = Object.keys(watched) as Kind[]
+  const kinds = Object.keys(targets) as Kind[]
   await Promise.all(
     kinds.map(async kind => {
-      for (const object of canariesOf(kind, namespace)) await writer.put(object)
+      for (const object of createCanaries(kind, namespace)) await writer.put(object)
       await until(
         `${kind} takes effect`,
-        () => ask(server, kind, namespace),
-        answer => acts(kind, answer),
+        () => probe(server, kind, namespace),
+        response => isActive(kind, response),
       )
     }),
   )
-  const names = kinds.flatMap(kind => canariesOf(kind, namespace)).reverse()
-  for (const object of names) await writer.remove(object)
+  const canaries = kinds.flatMap(kind => createCanaries(kind, namespace)).reverse()
+  for (const object of canaries) await writer.remove(object)
   // Namespaces and parameters use separate informers, which the canaries do not exercise.
   await sleep(300)
 }
 
-function canariesOf(kind: Kind, name: string): readonly KubeObject[] {
+function createCanaries(kind: Kind, name: string): readonly KubeObject[] {
   const rules = [
-    { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: [watched[kind].resource] },
+    { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: [targets[kind].resource] },
   ]
   const namespaceSelector = { matchLabels: { 'kubernetes.io/metadata.name': name } }
   const binding = (spec: object): KubeObject => ({
@@ -78,15 +78,15 @@ function canariesOf(kind: Kind, name: string): readonly KubeObject[] {
   return [{ apiVersion, kind, metadata: { name }, webhooks: [webhook] }]
 }
 
-function ask(server: ApiServer, kind: Kind, namespace: string): Promise<ServerAnswer> {
-  const { resource, kind: asked } = watched[kind]
-  return server.call('POST', pathOf({ group: '', version: 'v1', resource, namespace }), {
-    body: { apiVersion: 'v1', kind: asked, metadata: { name: 'asked', namespace } },
+function probe(server: ApiServer, kind: Kind, namespace: string): Promise<ApiServerResponse> {
+  const { resource, kind: targetKind } = targets[kind]
+  return server.call('POST', toApiPath({ group: '', version: 'v1', resource, namespace }), {
+    body: { apiVersion: 'v1', kind: targetKind, metadata: { name: 'asked', namespace } },
     query: { dryRun: 'All' },
   })
 }
 
-function acts(kind: Kind, { code, body }: ServerAnswer): boolean {
+function isActive(kind: Kind, { code, body }: ApiServerResponse): boolean {
   if (kind !== 'MutatingAdmissionPolicy') return code >= 400 && code !== 404
   return code === 201 && fieldsOf(fieldsOf(fieldsOf(body).metadata).annotations).canary === '1'
 }
@@ -95,7 +95,7 @@ function acts(kind: Kind, { code, body }: ServerAnswer): boolean {
  * Permanent no-op policies. The API server stops watching a built-in param kind for good if no binding uses
  * it for even a moment (kubernetes#130887).
  */
-export function keepers(): readonly KubeObject[] {
+export function keepAlivePolicies(): readonly KubeObject[] {
   const rules = [
     {
       apiGroups: ['keeper.example.com'],

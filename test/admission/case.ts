@@ -80,25 +80,25 @@ export interface Expectation {
 const folder = join(import.meta.dirname, '../cases/admission')
 
 /** Reads a suite's case files, sorted by name. */
-export function readCases(of: 'core' | 'own'): readonly AdmissionCase[] {
-  return readdirSync(join(folder, of))
+export function readCases(suite: 'core' | 'own'): readonly AdmissionCase[] {
+  return readdirSync(join(folder, suite))
     .filter(name => name.endsWith('.yaml'))
     .sort()
-    .map(name => parse(readFileSync(join(folder, of, name), 'utf8')) as AdmissionCase)
+    .map(name => parse(readFileSync(join(folder, suite, name), 'utf8')) as AdmissionCase)
 }
 
 /** Placeholders for the webhook server in case files. */
 export const hookUrl = `$${'{HOOK}'}`
-export const hookAuthority = `$${'{HOOK_CA}'}`
+export const hookCaBundle = `$${'{HOOK_CA}'}`
 
-export interface HookPlace {
+export interface HookEndpoint {
   readonly url: string
   /** Base64-encoded. */
-  readonly authority: string
+  readonly caBundle: string
 }
 
 /** Substitutes the webhook server's URL and CA bundle for their placeholders. */
-export function withHook<Said>(said: Said, { url, authority }: HookPlace): Said {
-  const text = JSON.stringify(said).replaceAll(hookAuthority, authority).replaceAll(hookUrl, url)
-  return JSON.parse(text) as Said
+export function withHook<T>(template: T, { url, caBundle }: HookEndpoint): T {
+  const text = JSON.stringify(template).replaceAll(hookCaBundle, caBundle).replaceAll(hookUrl, url)
+  return JSON.parse(text) as T
 }

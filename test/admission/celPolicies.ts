@@ -11,24 +11,24 @@ export interface PolicyExpression {
 }
 
 /** Samples every Nth expression. Running all of them takes about a minute. */
-const every = Number(process.env.CEL_EVERY ?? (isSoak ? 2 : 8))
+const sampleInterval = Number(process.env.CEL_EVERY ?? (isSoak ? 2 : 8))
 /** The API server truncates warnings that exceed 4,096 characters in total. */
-const inPolicy = 12
+const expressionsPerPolicy = 12
 
 /** Samples the case file expressions that need only `object` and `request`. */
-export function expressionsInPolicies(): readonly PolicyExpression[] {
-  const texts = readdirSync(caseFolder)
+export function samplePolicyExpressions(): readonly PolicyExpression[] {
+  const expressions = readdirSync(caseFolder)
     .filter(name => name.startsWith('k8s-') && name.endsWith('.txt'))
     .sort()
     .flatMap(name => readKubernetesCases(name.slice(0, -'.txt'.length)))
-    .filter(each => Object.keys(each).length === 1)
+    .filter(testCase => Object.keys(testCase).length === 1)
     .map(({ expr }) => expr)
     .filter(isComparable)
-  const taken = [...new Set(texts)].filter((_, at) => at % every === 0)
-  const groups = [taken.filter(isAccepted), taken.filter(expression => !isAccepted(expression))]
-  return groups.flatMap((group, kind) =>
-    group.map((expression, at) => {
-      const policy = `cel-${kind === 0 ? 'accepted' : 'refused'}-${Math.floor(at / inPolicy)}`
+  const sampled = [...new Set(expressions)].filter((_, index) => index % sampleInterval === 0)
+  const groups = [sampled.filter(isAccepted), sampled.filter(expression => !isAccepted(expression))]
+  return groups.flatMap((group, groupIndex) =>
+    group.map((expression, index) => {
+      const policy = `cel-${groupIndex === 0 ? 'accepted' : 'refused'}-${Math.floor(index / expressionsPerPolicy)}`
       return { expression, policy }
     }),
   )
@@ -43,33 +43,34 @@ const minor = 36
 function isAccepted(expression: string): boolean {
   const compiler = new PolicyCompiler({ minor: minor - 1, hasParams: false, hasVariables: false })
   return (
-    compiler.compile('validation', tested(expression)).message === '' &&
-    compiler.compile('messageExpression', told(expression)).message === ''
+    compiler.compile('validation', toValidation(expression)).message === '' &&
+    compiler.compile('messageExpression', toMessageExpression(expression)).message === ''
   )
 }
 
 export const compiles = ({ policy }: PolicyExpression): boolean => policy.startsWith('cel-accepted')
 
 /** Always false, unless the expression fails and the API server reports its error. */
-const tested = (expression: string): string => `[${expression}].size() == 0`
+const toValidation = (expression: string): string => `[${expression}].size() == 0`
 
 /** Formats the value with an index, because the API server deduplicates equal warnings. */
-const told = (expression: string, at = 0): string => `'#${at} %s'.format([${expression}])`
+const toMessageExpression = (expression: string, index = 0): string =>
+  `'#${index} %s'.format([${expression}])`
 
 /** Builds policies and bindings that emit one warning per expression. */
-export function policiesOf(expressions: readonly PolicyExpression[]): readonly KubeObject[] {
+export function buildCelPolicies(expressions: readonly PolicyExpression[]): readonly KubeObject[] {
   const apiVersion = 'admissionregistration.k8s.io/v1'
   const rule = { operations: ['CREATE'], apiGroups: [''], apiVersions: ['v1'], resources: ['configmaps'] }
-  return [...Map.groupBy(expressions, ({ policy }) => policy)].flatMap(([name, all]) => [
+  return [...Map.groupBy(expressions, ({ policy }) => policy)].flatMap(([name, members]) => [
     {
       ...{ apiVersion, kind: 'ValidatingAdmissionPolicy', metadata: { name } },
       spec: {
         matchConstraints: { resourceRules: [rule], objectSelector: { matchLabels: { cel: name } } },
-        validations: all.map(({ expression }, at) => ({
+        validations: members.map(({ expression }, index) => ({
           ...{
-            expression: tested(expression),
-            message: `#${at} has no text`,
-            messageExpression: told(expression, at),
+            expression: toValidation(expression),
+            message: `#${index} has no text`,
+            messageExpression: toMessageExpression(expression, index),
           },
         })),
       },
@@ -82,7 +83,7 @@ export function policiesOf(expressions: readonly PolicyExpression[]): readonly K
 }
 
 /** Creates the object that a policy's expressions are evaluated against. */
-export const thingFor = (policy: string): KubeObject => ({
+export const createTargetObject = (policy: string): KubeObject => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
   metadata: { name: 'web', namespace: 'default', labels: { cel: policy, app: 'web' } },

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readManifest } from '#main/features/admission/trace/manifest.ts'
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
-import { groupVersionOf, placeOf } from './address.ts'
+import { locateObject, splitApiVersion } from './address.ts'
 import type { CaseRequest } from './case.ts'
 import { fieldsOf, textOf } from './json.ts'
 
@@ -19,51 +19,51 @@ export interface CorpusObject {
 }
 
 /** Has text after `...`, which the parser rejects. */
-export const refusedFile = 'broken-failure-policy-ignore-ellipsis.yaml'
+export const rejectedFile = 'broken-failure-policy-ignore-ellipsis.yaml'
 
 /** Parses every object in the corpus. Returns an empty array if the corpus is missing. */
 export function corpusObjects(): readonly CorpusObject[] {
   if (!existsSync(corpusFolder)) return []
   const files = readdirSync(corpusFolder, { recursive: true, encoding: 'utf8' }).sort()
   return files
-    .filter(file => file.endsWith('.yaml') && !file.endsWith(refusedFile))
+    .filter(file => file.endsWith('.yaml') && !file.endsWith(rejectedFile))
     .flatMap(file => {
-      const read = readManifest(readFileSync(join(corpusFolder, file), 'utf8'))
-      if (read.type === 'invalid') throw new Error(`${file}: ${JSON.stringify(read.problem)}`)
-      return read.objects.flatMap(({ object }, at) =>
+      const parsed = readManifest(readFileSync(join(corpusFolder, file), 'utf8'))
+      if (parsed.type === 'invalid') throw new Error(`${file}: ${JSON.stringify(parsed.problem)}`)
+      return parsed.objects.flatMap(({ object }, index) =>
         typeof object.kind === 'string' && typeof object.apiVersion === 'string'
-          ? [{ id: `${file}#${at}`, object: object as unknown as KubeObject }]
+          ? [{ id: `${file}#${index}`, object: object as unknown as KubeObject }]
           : [],
       )
     })
 }
 
-const registration = 'admissionregistration.k8s.io'
+const admissionGroup = 'admissionregistration.k8s.io'
 
-export const isRegistration = ({ apiVersion }: KubeObject): boolean =>
-  groupVersionOf(textOf(apiVersion)).group === registration
+export const isAdmissionObject = ({ apiVersion }: KubeObject): boolean =>
+  splitApiVersion(textOf(apiVersion)).group === admissionGroup
 
 /** Upgrades admission objects to v1 so that older manifests can be tested too. */
-export const asServed = (object: KubeObject): KubeObject =>
-  isRegistration(object) ? { ...object, apiVersion: `${registration}/v1` } : object
+export const toServedVersion = (object: KubeObject): KubeObject =>
+  isAdmissionObject(object) ? { ...object, apiVersion: `${admissionGroup}/v1` } : object
 
 /** Builds a dry-run create request, or returns null if the kind is not served. */
-export function creation(
+export function toCreateRequest(
   { id, object }: CorpusObject,
   namespace: string,
-  offered: readonly ResourceInfo[],
+  resources: readonly ResourceInfo[],
 ): CaseRequest | null {
   const metadata = fieldsOf(object.metadata)
-  const place = placeOf({ ...object, metadata: { name: '', ...metadata } } as KubeObject, offered)
-  if (place === null) return null
-  const { group, version, resource } = place
-  const isIn = offered.some(
-    each => each.namespaced && each.group === group && each.version === version && each.resource === resource,
+  const location = locateObject({ ...object, metadata: { name: '', ...metadata } } as KubeObject, resources)
+  if (location === null) return null
+  const { group, version, resource } = location
+  const isNamespaced = resources.some(
+    info => info.namespaced && info.group === group && info.version === version && info.resource === resource,
   )
-  const sent = isIn ? ({ ...object, metadata: { ...metadata, namespace } } as KubeObject) : object
+  const body = isNamespaced ? ({ ...object, metadata: { ...metadata, namespace } } as KubeObject) : object
   return {
-    ...{ id, operation: 'create', group, version, resource, object: sent, dryRun: true },
-    ...(isIn ? { namespace } : {}),
+    ...{ id, operation: 'create', group, version, resource, object: body, dryRun: true },
+    ...(isNamespaced ? { namespace } : {}),
     expect: { outcome: 'allowed' },
   }
 }

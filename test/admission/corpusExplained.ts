@@ -2,15 +2,15 @@ import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
 import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import type { JsonObject, KubeObject, ResourceInfo } from '#shared/kube/index.ts'
-import { groupVersionOf } from './address.ts'
-import { asServed, type CorpusObject } from './corpus.ts'
+import { splitApiVersion } from './address.ts'
+import { type CorpusObject, toServedVersion } from './corpus.ts'
 import { fieldsOf, listOf, textOf } from './json.ts'
-import type { Base } from './recording.ts'
-import { worldOf } from './worlds.ts'
+import type { BaseState } from './recording.ts'
+import { createRecordedCluster } from './worlds.ts'
 
-export interface Explained {
+export interface ExplanationReport {
   /** Describes each step or expression that has no explanation. */
-  readonly mute: readonly string[]
+  readonly unexplained: readonly string[]
   readonly traces: number
   /** The number of admission steps that matched. */
   readonly matched: number
@@ -22,50 +22,55 @@ const namespaces: readonly KubeObject[] = [
 ]
 
 /** Traces requests matching each admission object's rules, and checks that every step is explained. */
-export function explained(
-  base: Base,
+export function checkExplanations(
+  base: BaseState,
   configured: readonly CorpusObject[],
   corpus: readonly CorpusObject[],
-): Explained {
-  const mute: string[] = []
+): ExplanationReport {
+  const unexplained: string[] = []
   let [traces, matched] = [0, 0]
-  for (const each of configured) {
-    const objects = surroundings(each, configured)
-    const world = worldOf({
+  for (const entry of configured) {
+    const objects = withRelatedObjects(entry, configured)
+    const cluster = createRecordedCluster({
       ...{ base, objects: [...namespaces, ...objects], documents: {}, now: 0 },
-      webhookAnswer: () => null,
+      webhookResponse: () => null,
     })
     const compiled = new CompiledPolicies()
-    for (const { info, subresource, operation } of asked(objects, base.resources))
-      for (const object of objectsFor(info, corpus)) {
+    for (const { info, subresource, operation } of getRequestTargets(objects, base.resources))
+      for (const object of sampleObjects(info, corpus)) {
         const trace = traceRequest(
-          requestOf(base, { info, subresource, operation }, object),
-          { ...world },
+          buildRequest(base, { info, subresource, operation }, object),
+          { ...cluster },
           { compiled },
         )
         traces++
-        const own = trace.steps.filter(({ kind }) => /Webhook|Admission/.test(kind))
-        matched += own.filter(({ outcome }) => outcome !== 'notMatched').length
-        mute.push(...silent(each.id, trace))
-        if (own.length === 0 && hasPolicy(objects) && !isWithoutRules(each.object) && !isExempt(info))
-          mute.push(
-            `${each.id}: nothing is said of ${operation} ${info.version} ${info.resource}: ${trace.steps.map(({ reason }) => reason).join(' ')}`,
+        const admissionSteps = trace.steps.filter(({ kind }) => /Webhook|Admission/.test(kind))
+        matched += admissionSteps.filter(({ outcome }) => outcome !== 'notMatched').length
+        unexplained.push(...findUnexplained(entry.id, trace))
+        if (
+          admissionSteps.length === 0 &&
+          hasPolicy(objects) &&
+          !hasNoWebhooks(entry.object) &&
+          !isExempt(info)
+        )
+          unexplained.push(
+            `${entry.id}: nothing is said of ${operation} ${info.version} ${info.resource}: ${trace.steps.map(({ reason }) => reason).join(' ')}`,
           )
       }
   }
-  return { mute: [...new Set(mute)], traces, matched }
+  return { unexplained: [...new Set(unexplained)], traces, matched }
 }
 
 /** A binding alone does nothing. */
 const hasPolicy = (objects: readonly KubeObject[]): boolean =>
   objects.some(({ kind }) => !kind.endsWith('Binding'))
 
-const isWithoutRules = ({ webhooks }: KubeObject): boolean =>
+const hasNoWebhooks = ({ webhooks }: KubeObject): boolean =>
   webhooks !== undefined && listOf(webhooks).length === 0
 
 const isExempt = ({ group }: ResourceInfo): boolean => group === 'admissionregistration.k8s.io'
 
-function silent(id: string, { steps }: Trace): readonly string[] {
+function findUnexplained(id: string, { steps }: Trace): readonly string[] {
   return steps.flatMap(({ kind, name, outcome, reason, expressions = [] }) => [
     ...(/\S \S/.test(reason) ? [] : [`${id}: ${kind} ${name} is ${outcome}: “${reason}”`]),
     ...expressions.flatMap(({ field, result }) =>
@@ -77,104 +82,112 @@ function silent(id: string, { steps }: Trace): readonly string[] {
 }
 
 /** Returns the object with its bindings or bound policy. Generates a binding if there is none. */
-function surroundings(
+function withRelatedObjects(
   { object: raw, id }: CorpusObject,
   configured: readonly CorpusObject[],
 ): readonly KubeObject[] {
-  const object = named(asServed(raw))
+  const object = withName(toServedVersion(raw))
   const { kind } = object
   if (kind.endsWith('WebhookConfiguration')) return [object]
   const folder = id.split('/')[0]
   const siblings = configured
     .filter(other => other.id.split('/')[0] === folder)
-    .map(other => named(asServed(other.object)))
+    .map(other => withName(toServedVersion(other.object)))
   if (kind.endsWith('Binding')) {
     const policy = textOf(fieldsOf(object.spec).policyName)
     return [
       object,
-      ...siblings.filter(each => `${each.kind}Binding` === kind && each.metadata.name === policy),
+      ...siblings.filter(entry => `${entry.kind}Binding` === kind && entry.metadata.name === policy),
     ]
   }
   const name = object.metadata.name
   const bindings = siblings.filter(
-    each => each.kind === `${kind}Binding` && fieldsOf(each.spec).policyName === name,
+    entry => entry.kind === `${kind}Binding` && fieldsOf(entry.spec).policyName === name,
   )
-  const made: KubeObject = {
+  const generatedBinding: KubeObject = {
     apiVersion: object.apiVersion,
     kind: `${kind}Binding`,
     metadata: { name: 'made' },
     spec: { policyName: name, validationActions: ['Deny'] },
   }
-  return [object, ...(bindings.length > 0 ? bindings : [made])]
+  return [object, ...(bindings.length > 0 ? bindings : [generatedBinding])]
 }
 
-const named = (object: KubeObject): KubeObject => ({
+const withName = (object: KubeObject): KubeObject => ({
   ...object,
   metadata: { ...fieldsOf(object.metadata), name: textOf(fieldsOf(object.metadata).name) || 'nameless' },
 })
 
-interface Asked {
+interface RequestTarget {
   readonly info: ResourceInfo
   readonly subresource: string
   readonly operation: 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT'
 }
 
-const any: Readonly<Record<string, string>> = { '': 'pods', '*': 'pods', apps: 'deployments' }
+const wildcardResources: Readonly<Record<string, string>> = { '': 'pods', '*': 'pods', apps: 'deployments' }
 /** A per-object limit, since rules tend to be repetitive. */
-const mostAsked = 24
+const maxTargets = 24
 
 /** Derives request targets from the objects' rules. Unserved resources get a fake discovery entry. */
-function asked(objects: readonly KubeObject[], offered: readonly ResourceInfo[]): readonly Asked[] {
+function getRequestTargets(
+  objects: readonly KubeObject[],
+  servedResources: readonly ResourceInfo[],
+): readonly RequestTarget[] {
   const rules = objects.flatMap(({ spec, webhooks }) => [
     ...listOf(webhooks).flatMap(webhook => listOf(fieldsOf(webhook).rules)),
     ...listOf(fieldsOf(fieldsOf(spec).matchConstraints).resourceRules),
     ...listOf(fieldsOf(fieldsOf(spec).matchResources).resourceRules),
   ])
-  const found = new Map<string, Asked>()
-  const pod = offered.find(({ group, resource }) => group === '' && resource === 'pods')
+  const targets = new Map<string, RequestTarget>()
+  const pod = servedResources.find(({ group, resource }) => group === '' && resource === 'pods')
   for (const rule of [...rules, {}]) {
     const { apiGroups, apiVersions, resources, operations } = fieldsOf(rule)
     const [group = ''] = listOf(apiGroups).map(textOf)
     const [version = ''] = listOf(apiVersions).map(textOf)
     const all = listOf(resources).map(textOf)
-    for (const [resource = '', subresource = ''] of (all.length > 0 ? all : ['pods']).map(each =>
-      each.split('/'),
+    for (const [resource = '', subresource = ''] of (all.length > 0 ? all : ['pods']).map(entry =>
+      entry.split('/'),
     ))
-      for (const operation of operationsOf(operations)) {
-        const wanted = resource.includes('*') ? (any[group] ?? 'pods') : resource
-        const served = offered.find(
-          each =>
-            each.resource === wanted &&
-            (group === '*' || each.group === group) &&
-            (version === '*' || each.version === version),
+      for (const operation of expandOperations(operations)) {
+        const plural = resource.includes('*') ? (wildcardResources[group] ?? 'pods') : resource
+        const served = servedResources.find(
+          entry =>
+            entry.resource === plural &&
+            (group === '*' || entry.group === group) &&
+            (version === '*' || entry.version === version),
         )
-        const info = served ?? (pod === undefined ? undefined : unserved(pod, group, version, wanted))
+        const info = served ?? (pod === undefined ? undefined : fakeResource(pod, group, version, plural))
         if (info === undefined) continue
         const key = [info.group, info.version, info.resource, subresource, operation].join(' ')
-        found.set(key, { info, subresource: subresource.replace('*', ''), operation })
+        targets.set(key, { info, subresource: subresource.replace('*', ''), operation })
       }
   }
-  return [...found.values()].slice(0, mostAsked)
+  return [...targets.values()].slice(0, maxTargets)
 }
 
-const unserved = (like: ResourceInfo, group: string, version: string, resource: string): ResourceInfo => ({
-  ...like,
+const fakeResource = (
+  template: ResourceInfo,
+  group: string,
+  version: string,
+  resource: string,
+): ResourceInfo => ({
+  ...template,
   ...{ group, version: version.replace('*', 'v1'), resource, kind: 'Unserved' },
 })
 
-function operationsOf(operations: unknown): readonly Asked['operation'][] {
-  const given = listOf(operations).map(textOf)
+function expandOperations(operations: unknown): readonly RequestTarget['operation'][] {
+  const declared = listOf(operations).map(textOf)
   const all = ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'] as const
-  const found = all.filter(each => given.includes(each) || given.includes('*'))
+  const found = all.filter(entry => declared.includes(entry) || declared.includes('*'))
   return found.length === 0 ? ['CREATE'] : found
 }
 
 /** Returns null (unknown content), a minimal object, and up to two corpus objects of the kind. */
-function objectsFor(info: ResourceInfo, corpus: readonly CorpusObject[]): readonly (JsonObject | null)[] {
+function sampleObjects(info: ResourceInfo, corpus: readonly CorpusObject[]): readonly (JsonObject | null)[] {
   const apiVersion = info.group === '' ? info.version : `${info.group}/${info.version}`
   const found = corpus.filter(
     ({ object }) =>
-      object.kind === info.kind && groupVersionOf(textOf(object.apiVersion)).group === info.group,
+      object.kind === info.kind && splitApiVersion(textOf(object.apiVersion)).group === info.group,
   )
   const bare = { apiVersion, kind: info.kind, metadata: { name: 'bare' } }
   return [
@@ -184,14 +197,18 @@ function objectsFor(info: ResourceInfo, corpus: readonly CorpusObject[]): readon
   ] as (JsonObject | null)[]
 }
 
-function requestOf(base: Base, { info, subresource, operation }: Asked, content: JsonObject | null) {
+function buildRequest(
+  base: BaseState,
+  { info, subresource, operation }: RequestTarget,
+  content: JsonObject | null,
+) {
   const { group, version, resource, kind, namespaced } = info
-  const frame: JsonObject = {
+  const skeleton: JsonObject = {
     apiVersion: group === '' ? version : `${group}/${version}`,
     kind,
     metadata: { name: 'bare' },
   }
-  const object = content ?? frame
+  const object = content ?? skeleton
   const name = textOf(fieldsOf(object.metadata).name)
   return {
     operation,

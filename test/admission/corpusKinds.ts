@@ -3,21 +3,21 @@ import type { CorpusObject } from './corpus.ts'
 import { fieldsOf, listOf, textOf } from './json.ts'
 
 /** Larger CRDs are skipped because they take seconds to become served. */
-const largest = 300_000
+const maxCrdSize = 300_000
 
 /** Returns the corpus CRDs that can be installed. */
-export function definitionsOf(corpus: readonly CorpusObject[]): readonly KubeObject[] {
-  const found = corpus
+export function findInstallableCrds(corpus: readonly CorpusObject[]): readonly KubeObject[] {
+  const crds = corpus
     .map(({ object }) => object)
-    .filter(({ kind, apiVersion }) => `${apiVersion} ${kind}` === wanted)
+    .filter(({ kind, apiVersion }) => `${apiVersion} ${kind}` === crdType)
     // Skips an upstream test fixture that sets every CRD field, with contradictory values.
     .filter(({ spec }) => listOf(fieldsOf(spec).versions).every(isVersion))
-    .filter(object => JSON.stringify(object).length < largest)
+    .filter(object => JSON.stringify(object).length < maxCrdSize)
     .map(withoutWebhook)
-  return [...new Map(found.map(object => [object.metadata.name, object])).values()]
+  return [...new Map(crds.map(object => [object.metadata.name, object])).values()]
 }
 
-const wanted = 'apiextensions.k8s.io/v1 CustomResourceDefinition'
+const crdType = 'apiextensions.k8s.io/v1 CustomResourceDefinition'
 
 const isVersion = (version: unknown): boolean => /^v\d/.test(textOf(fieldsOf(version).name))
 
@@ -29,16 +29,16 @@ function withoutWebhook(object: KubeObject): KubeObject {
 }
 
 /** Generates custom resources for each CRD, ranging from empty to thoroughly invalid. */
-export function customObjects(definitions: readonly KubeObject[]): readonly CorpusObject[] {
-  return definitions.flatMap(definition => {
-    const { group, names, versions } = fieldsOf(definition.spec)
+export function customObjects(crds: readonly KubeObject[]): readonly CorpusObject[] {
+  return crds.flatMap(crd => {
+    const { group, names, versions } = fieldsOf(crd.spec)
     const kind = textOf(fieldsOf(names).kind)
     return listOf(versions).flatMap(version => {
       const { name, served, storage, schema } = fieldsOf(version)
       if (served !== true) return []
       const apiVersion = `${textOf(group)}/${textOf(name)}`
-      return contents(fieldsOf(schema).openAPIV3Schema, storage === true).map((content, at) => ({
-        id: `${apiVersion} ${kind}#${at}`,
+      return generateBodies(fieldsOf(schema).openAPIV3Schema, storage === true).map((content, index) => ({
+        id: `${apiVersion} ${kind}#${index}`,
         object: { apiVersion, kind, metadata: { name: 'made' }, ...content } as KubeObject,
       }))
     })
@@ -46,35 +46,49 @@ export function customObjects(definitions: readonly KubeObject[]): readonly Corp
 }
 
 /** @param isStored false for non-storage versions, whose extra fields are dropped on write */
-const contents = (schema: unknown, isStored: boolean): readonly object[] => {
-  const { apiVersion: _, kind: __, metadata: ___, status: ____, ...filled } = fieldsOf(sampleOf(schema, 0))
+const generateBodies = (schema: unknown, isStored: boolean): readonly object[] => {
+  const {
+    apiVersion: _,
+    kind: __,
+    metadata: ___,
+    status: ____,
+    ...sample
+  } = fieldsOf(generateSample(schema, 0))
   return [
     {},
     { spec: {}, unknown: { a: 1 } },
     { spec: 'text' },
-    ...(isStored ? [filled] : []),
-    fieldsOf(bent(filled)),
+    ...(isStored ? [sample] : []),
+    fieldsOf(corruptTypes(sample)),
   ]
 }
 
 /** Generates a value that satisfies the schema's types and enums. */
-function sampleOf(schema: unknown, depth: number): unknown {
-  const { type, properties, items, enum: listed, default: filled, additionalProperties } = fieldsOf(schema)
-  if (filled !== undefined) return filled
-  if (Array.isArray(listed)) return listed[0]
+function generateSample(schema: unknown, depth: number): unknown {
+  const {
+    type,
+    properties,
+    items,
+    enum: choices,
+    default: defaultValue,
+    additionalProperties,
+  } = fieldsOf(schema)
+  if (defaultValue !== undefined) return defaultValue
+  if (Array.isArray(choices)) return choices[0]
   if (fieldsOf(schema)['x-kubernetes-int-or-string'] === true) return 1
   switch (type) {
     case 'object': {
       if (depth > 4) return {}
       const inner = Object.entries(fieldsOf(properties)).map(([name, property]) => [
         name,
-        sampleOf(property, depth + 1),
+        generateSample(property, depth + 1),
       ])
-      if (additionalProperties !== undefined) inner.push(['key', sampleOf(additionalProperties, depth + 1)])
+      if (additionalProperties !== undefined)
+        inner.push(['key', generateSample(additionalProperties, depth + 1)])
       return Object.fromEntries(inner.filter(([, value]) => value !== undefined))
     }
     case 'array':
-      return depth > 4 ? [] : [sampleOf(items, depth + 1)]
+      return depth > 4 ? [] : [generateSample(items, depth + 1)]
     case 'string':
       return 'text'
     case 'integer':
@@ -88,11 +102,13 @@ function sampleOf(schema: unknown, depth: number): unknown {
 }
 
 /** Replaces roughly every third value with one of the wrong type. */
-function bent(value: unknown, at = { place: 0 }): unknown {
-  at.place++
-  if (Array.isArray(value)) return value.map(item => bent(item, at))
+function corruptTypes(value: unknown, counter = { count: 0 }): unknown {
+  counter.count++
+  if (Array.isArray(value)) return value.map(item => corruptTypes(item, counter))
   if (typeof value === 'object' && value !== null)
-    return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, bent(inner, at)]))
-  if (at.place % 3 !== 0) return value
+    return Object.fromEntries(
+      Object.entries(value).map(([name, inner]) => [name, corruptTypes(inner, counter)]),
+    )
+  if (counter.count % 3 !== 0) return value
   return typeof value === 'string' ? 7 : 'bent'
 }

@@ -13,12 +13,12 @@ const isFields = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** Applies a JSON merge patch (RFC 7386). */
-export function merged(base: unknown, patch: unknown): unknown {
+export function applyMergePatch(base: unknown, patch: unknown): unknown {
   if (!isFields(patch)) return patch
   const result = new Map(Object.entries(fieldsOf(base)))
   for (const [key, value] of Object.entries(patch)) {
     if (value === null) result.delete(key)
-    else result.set(key, merged(result.get(key), value))
+    else result.set(key, applyMergePatch(result.get(key), value))
   }
   return Object.fromEntries(result)
 }
@@ -27,18 +27,20 @@ export function merged(base: unknown, patch: unknown): unknown {
  * Lists the paths where `actual` does not match `expected`. Objects match as subsets, lists need equal
  * lengths, and `<absent>` and `<present>` check only for existence.
  */
-export function missing(wanted: unknown, actual: unknown, path = ''): readonly string[] {
-  if (wanted === '<absent>')
+export function findMismatches(expected: unknown, actual: unknown, path = ''): readonly string[] {
+  if (expected === '<absent>')
     return actual === undefined ? [] : [`${path}: ${JSON.stringify(actual)} should be absent`]
-  if (wanted === '<present>') return actual === undefined ? [`${path}: should be present`] : []
-  if (Array.isArray(wanted)) {
-    if (!Array.isArray(actual) || actual.length !== wanted.length)
-      return [`${path}: ${JSON.stringify(actual)} is no list of ${wanted.length}`]
-    return wanted.flatMap((item, at) => missing(item, actual[at], `${path}[${at}]`))
+  if (expected === '<present>') return actual === undefined ? [`${path}: should be present`] : []
+  if (Array.isArray(expected)) {
+    if (!Array.isArray(actual) || actual.length !== expected.length)
+      return [`${path}: ${JSON.stringify(actual)} is no list of ${expected.length}`]
+    return expected.flatMap((item, index) => findMismatches(item, actual[index], `${path}[${index}]`))
   }
-  if (isFields(wanted)) {
+  if (isFields(expected)) {
     if (!isFields(actual)) return [`${path}: ${JSON.stringify(actual)} is not an object`]
-    return Object.entries(wanted).flatMap(([key, value]) => missing(value, actual[key], `${path}.${key}`))
+    return Object.entries(expected).flatMap(([key, value]) =>
+      findMismatches(value, actual[key], `${path}.${key}`),
+    )
   }
-  return wanted === actual ? [] : [`${path}: ${JSON.stringify(actual)}, not ${JSON.stringify(wanted)}`]
+  return expected === actual ? [] : [`${path}: ${JSON.stringify(actual)}, not ${JSON.stringify(expected)}`]
 }

@@ -1,38 +1,39 @@
 import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
 import { authorizationStep } from '#shared/apiserver/plugins/authorization.ts'
 import type {
+  ClusterState,
   Trace,
   TraceRequest,
-  WebhookAnswer,
   WebhookCall,
-  World,
+  WebhookResponse,
 } from '#shared/apiserver/request/types.ts'
 import type { GroupVersionKind, JsonObject } from '#shared/kube/index.ts'
 import type { CaseRequest } from './case.ts'
 import type { Observed, ObservedCall } from './expectation.ts'
 import { fieldsOf, listOf, textOf } from './json.ts'
-import type { Base, Recorded } from './recording.ts'
-import { fieldManager, sentObject } from './sending.ts'
-import { typeChecked } from './typeChecking.ts'
-import { jsonObject, worldOf } from './worlds.ts'
+import type { BaseState, RecordedRequest } from './recording.ts'
+import { fieldManager, getRequestObject } from './sending.ts'
+import { withTypeCheckStatus } from './typeChecking.ts'
+import { createRecordedCluster, jsonObject } from './worlds.ts'
 
-const refused = 'dial tcp 127.0.0.1:1: connect: connection refused'
+const connectionError = 'dial tcp 127.0.0.1:1: connect: connection refused'
 
 /** Simulates a recorded request against the cluster state recorded with it. */
-export function observeInLibrary(base: Base, recorded: Recorded): Observed {
+export function simulateRequest(base: BaseState, recorded: RecordedRequest): Observed {
   const { operation } = recorded.request
   const calls: ObservedCall[] = []
-  if (operation === 'get' || operation === 'list') return read(base, recorded, worldFor(base, recorded))
-  const traces = tracesOf(base, recorded, calls)
-  const counted = traces.filter(trace => !isPassedOver(recorded, trace))
-  const decisive = counted.find(({ verdict }) => verdict !== 'allowed') ?? counted[0]
-  const warnings = warningsOf(traces)
-  if (decisive === undefined) return { ...nothing, code: 200, warnings, calls }
-  return { ...observedOf(decisive), warnings, calls }
+  if (operation === 'get' || operation === 'list')
+    return simulateRead(base, recorded, createCluster(base, recorded))
+  const traces = traceRecorded(base, recorded, calls)
+  const relevant = traces.filter(trace => !isIgnoredNotFound(recorded, trace))
+  const decisive = relevant.find(({ verdict }) => verdict !== 'allowed') ?? relevant[0]
+  const warnings = mergeWarnings(traces)
+  if (decisive === undefined) return { ...emptyResult, code: 200, warnings, calls }
+  return { ...toObserved(decisive), warnings, calls }
 }
 
 /** Merges the warnings of all traces, removing duplicates. */
-export const warningsOf = (traces: readonly Trace[]): readonly string[] => [
+export const mergeWarnings = (traces: readonly Trace[]): readonly string[] => [
   ...new Set(traces.flatMap(({ warnings }) => warnings)),
 ]
 
@@ -40,7 +41,7 @@ export const warningsOf = (traces: readonly Trace[]): readonly string[] => [
  * deletecollection ignores NotFound errors for individual objects, whatever their source. See apiserver's
  * registry/generic/registry/store.go.
  */
-export function isPassedOver({ request }: Recorded, { status }: Trace): boolean {
+export function isIgnoredNotFound({ request }: RecordedRequest, { status }: Trace): boolean {
   if (request.operation !== 'deletecollection' || status === null) return false
   return status.reason === 'NotFound' || (status.code === 404 && !otherReasons.has(status.reason))
 }
@@ -56,43 +57,47 @@ const otherReasons: ReadonlySet<string> = new Set([
  * Returns one trace, or one per object for deletecollection.
  * @param calls receives the simulated webhook calls
  */
-export function tracesOf(base: Base, recorded: Recorded, calls: ObservedCall[] = []): readonly Trace[] {
-  let traced: TraceRequest | undefined
-  const world = worldFor(base, recorded, (call, hook) => {
-    if (traced !== undefined) calls.push({ hook, request: reviewed(call, traced) })
+export function traceRecorded(
+  base: BaseState,
+  recorded: RecordedRequest,
+  calls: ObservedCall[] = [],
+): readonly Trace[] {
+  let current: TraceRequest | undefined
+  const cluster = createCluster(base, recorded, (call, hook) => {
+    if (current !== undefined) calls.push({ hook, request: toAdmissionRequest(call, current) })
   })
   const traces: Trace[] = []
-  for (const each of requestsOf(base, recorded, world)) {
-    traced = each
-    const trace = traceRequest(each, world)
+  for (const request of buildTraceRequests(base, recorded, cluster)) {
+    current = request
+    const trace = traceRequest(request, cluster)
     traces.push(trace)
     // deletecollection stops at the first denied object.
-    if (trace.verdict === 'denied' && !isPassedOver(recorded, trace)) break
+    if (trace.verdict === 'denied' && !isIgnoredNotFound(recorded, trace)) break
   }
   return traces
 }
 
-function worldFor(
-  base: Base,
-  recorded: Recorded,
+function createCluster(
+  base: BaseState,
+  recorded: RecordedRequest,
   onCall: (call: WebhookCall, hook: string) => void = () => undefined,
-): World {
+): ClusterState {
   const { objects, documents, at: now } = recorded
-  const world: World = worldOf({
+  const cluster: ClusterState = createRecordedCluster({
     ...{ base, objects, documents, now },
-    webhookAnswer: call => {
-      const url = webhookUrl(world, call)
+    webhookResponse: call => {
+      const url = webhookUrl(cluster, call)
       const hook = url.split('/').at(-1) ?? ''
       if (url.startsWith('https://127.0.0.1:1/'))
-        return { type: 'failed', message: `Post "${url}?timeout=10s": ${refused}` }
+        return { type: 'failed', message: `Post "${url}?timeout=10s": ${connectionError}` }
       onCall(call, hook)
-      return answerOf(recorded, hook)
+      return getWebhookResponse(recorded, hook)
     },
   })
-  return world
+  return cluster
 }
 
-const nothing: Observed = {
+const emptyResult: Observed = {
   code: 0,
   reason: '',
   message: '',
@@ -104,14 +109,15 @@ const nothing: Observed = {
 }
 
 /** An inconclusive verdict gets code 0, which matches no expectation. */
-export function observedOf(trace: Trace): Observed {
+export function toObserved(trace: Trace): Observed {
   const { status, verdict, warnings, auditAnnotations } = trace
-  const open = { code: 0, reason: verdict, message: whyOpen(trace) }
+  const inconclusive = { code: 0, reason: verdict, message: describeInconclusive(trace) }
   const allowed = { code: 200, reason: '', message: '' }
-  const outcome = verdict === 'allowed' ? allowed : verdict === 'denied' ? (status ?? open) : open
+  const outcome =
+    verdict === 'allowed' ? allowed : verdict === 'denied' ? (status ?? inconclusive) : inconclusive
   const causes = verdict === 'denied' ? (status?.causes ?? []) : []
   return {
-    ...nothing,
+    ...emptyResult,
     ...outcome,
     causes,
     warnings,
@@ -120,40 +126,40 @@ export function observedOf(trace: Trace): Observed {
   }
 }
 
-function whyOpen({ verdict, steps, wishes, gaps }: Trace): string {
+function describeInconclusive({ verdict, steps, dependencies, gaps }: Trace): string {
   const unknown = steps
     .filter(({ outcome }) => outcome === 'unknown' || outcome === 'called')
     .map(({ kind, name, reason }) => `${kind} ${name}: ${reason}`)
-  return `${verdict}: ${[...unknown, ...gaps.map(({ message }) => message)].join('; ')} ${JSON.stringify(wishes)}`
+  return `${verdict}: ${[...unknown, ...gaps.map(({ message }) => message)].join('; ')} ${JSON.stringify(dependencies)}`
 }
 
-function webhookUrl(world: World, { phase, configuration, index }: WebhookCall): string {
+function webhookUrl(cluster: ClusterState, { phase, configuration, index }: WebhookCall): string {
   const kind = phase === 'mutating' ? 'MutatingWebhookConfiguration' : 'ValidatingWebhookConfiguration'
-  const wanted = {
+  const query = {
     group: 'admissionregistration.k8s.io',
     version: '',
     kind,
     namespace: '',
     name: configuration,
   }
-  const found = world.objects(wanted)
+  const found = cluster.objects(query)
   const webhook = found.state === 'known' ? listOf(found.items[0]?.webhooks)[index] : undefined
   return textOf(fieldsOf(fieldsOf(webhook).clientConfig).url)
 }
 
-function reviewed(call: WebhookCall, request: TraceRequest): ObservedCall['request'] {
+function toAdmissionRequest(call: WebhookCall, request: TraceRequest): ObservedCall['request'] {
   const { kind, resource, object, oldObject } = call
   const { kind: requestKind, resource: requestResource, operation, name, namespace } = request
   return { kind, resource, object, oldObject, requestKind, requestResource, operation, name, namespace }
 }
 
-function answerOf({ answers }: Recorded, hook: string): WebhookAnswer {
-  const answer = answers[hook] ?? {}
-  const { allowed = true, status, patch, patchRaw, warnings, auditAnnotations } = answer
-  if (answer.httpStatus !== undefined)
+function getWebhookResponse({ answers }: RecordedRequest, hook: string): WebhookResponse {
+  const response = answers[hook] ?? {}
+  const { allowed = true, status, patch, patchRaw, warnings, auditAnnotations } = response
+  if (response.httpStatus !== undefined)
     return {
       type: 'failed',
-      message: `an error on the server (${JSON.stringify(answer.body)}) has prevented the request from succeeding`,
+      message: `an error on the server (${JSON.stringify(response.body)}) has prevented the request from succeeding`,
     }
   return {
     type: 'answered',
@@ -177,24 +183,29 @@ const operations = {
 } as const
 
 /** Returns one admission request, or one per object for deletecollection. */
-function requestsOf(base: Base, recorded: Recorded, world: World): readonly TraceRequest[] {
+function buildTraceRequests(
+  base: BaseState,
+  recorded: RecordedRequest,
+  cluster: ClusterState,
+): readonly TraceRequest[] {
   const { request, stored } = recorded
   if (request.operation === 'deletecollection')
-    return listOf(stored).map(item => requestOf(base, recorded, world, jsonObject(item)))
-  return [requestOf(base, recorded, world, jsonObject(stored))]
+    return listOf(stored).map(item => buildTraceRequest(base, recorded, cluster, jsonObject(item)))
+  return [buildTraceRequest(base, recorded, cluster, jsonObject(stored))]
 }
 
-export function requestOf(
-  base: Base,
-  { request }: Pick<Recorded, 'request'>,
-  world: World,
+export function buildTraceRequest(
+  base: BaseState,
+  { request }: Pick<RecordedRequest, 'request'>,
+  cluster: ClusterState,
   stored: JsonObject | null,
 ): TraceRequest {
   const { operation, group, version, resource, subresource = '', as, dryRun = false } = request
   const { verb, ...admission } = operations[operation as keyof typeof operations]
   const isCreated = operation === 'create' || (operation === 'apply' && stored === null)
   const isDeleted = admission.operation === 'DELETE'
-  const object = operation === 'connect' ? connectOptions(request) : jsonObject(sentObject(request, stored))
+  const object =
+    operation === 'connect' ? connectOptions(request) : jsonObject(getRequestObject(request, stored))
   const name =
     operation === 'deletecollection' ? '' : (request.name ?? textOf(fieldsOf(object?.metadata).name))
   const isNamespace = group === '' && resource === 'namespaces'
@@ -202,13 +213,13 @@ export function requestOf(
     operation: isCreated ? 'CREATE' : admission.operation,
     verb,
     resource: { group, version, resource },
-    kind: kindOf(request, object ?? stored, world),
+    kind: resolveKind(request, object ?? stored, cluster),
     subresource,
     namespace: isNamespace ? name : (request.namespace ?? ''),
     name,
     object: isDeleted ? null : object,
     oldObject: stored !== null && !isCreated ? stored : null,
-    options: optionsOf(isCreated ? 'CreateOptions' : admission.options, request),
+    options: buildOptions(isCreated ? 'CreateOptions' : admission.options, request),
     user:
       as === undefined
         ? base.user
@@ -218,7 +229,10 @@ export function requestOf(
   }
 }
 
-function optionsOf(kind: string, { operation, query = {}, dryRun = false }: CaseRequest): JsonObject | null {
+function buildOptions(
+  kind: string,
+  { operation, query = {}, dryRun = false }: CaseRequest,
+): JsonObject | null {
   if (kind === '') return null
   const { propagationPolicy } = query
   return {
@@ -242,10 +256,10 @@ function connectOptions({ query = {} }: CaseRequest): JsonObject {
   }
 }
 
-function kindOf(
+function resolveKind(
   { group, version, resource }: CaseRequest,
   object: JsonObject | null,
-  world: World,
+  cluster: ClusterState,
 ): GroupVersionKind {
   const [first = '', second] = textOf(object?.apiVersion).split('/')
   if (object !== null && first !== '')
@@ -254,17 +268,18 @@ function kindOf(
       version: second ?? first,
       kind: textOf(object.kind),
     }
-  const info = world.served.resources.find(
-    each => each.group === group && each.version === version && each.resource === resource,
+  const info = cluster.served.resources.find(
+    candidate =>
+      candidate.group === group && candidate.version === version && candidate.resource === resource,
   )
   return { group, version, kind: info?.kind ?? '' }
 }
 
 /** Reads skip admission, so only authorization and policy type checking apply. */
-function read(base: Base, recorded: Recorded, world: World): Observed {
+function simulateRead(base: BaseState, recorded: RecordedRequest, cluster: ClusterState): Observed {
   const { request, stored } = recorded
   const { group, version, resource, subresource = '', namespace = '', as, query = {} } = request
-  const named = /^metadata\.name=(.*)$/.exec(query.fieldSelector ?? '')?.[1] ?? ''
+  const selectedName = /^metadata\.name=(.*)$/.exec(query.fieldSelector ?? '')?.[1] ?? ''
   const step = authorizationStep(
     {
       operation: 'CONNECT',
@@ -273,7 +288,7 @@ function read(base: Base, recorded: Recorded, world: World): Observed {
       kind: { group, version, kind: '' },
       subresource,
       namespace,
-      name: request.name ?? named,
+      name: request.name ?? selectedName,
       object: null,
       oldObject: null,
       options: null,
@@ -281,8 +296,8 @@ function read(base: Base, recorded: Recorded, world: World): Observed {
       dryRun: false,
       isObjectKnown: true,
     },
-    world,
+    cluster,
   )
-  if (step.status !== undefined) return { ...nothing, ...step.status }
-  return { ...nothing, code: 200, object: typeChecked(stored, world) }
+  if (step.status !== undefined) return { ...emptyResult, ...step.status }
+  return { ...emptyResult, code: 200, object: withTypeCheckStatus(stored, cluster) }
 }

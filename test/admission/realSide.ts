@@ -1,24 +1,24 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
-import { pathOf, placeOf } from './address.ts'
+import { locateObject, toApiPath } from './address.ts'
 import { readDocuments } from './base.ts'
-import { awaitEffect, keepers } from './canary.ts'
+import { keepAlivePolicies, waitForAdmissionSync } from './canary.ts'
 import { type AdmissionCase, type CaseRequest, type Variant, withHook } from './case.ts'
 import { differences, type Observed, type ObservedCall } from './expectation.ts'
 import { fieldsOf } from './json.ts'
-import type { Recorded } from './recording.ts'
+import type { RecordedRequest } from './recording.ts'
 import { send, statusOf } from './sending.ts'
-import type { ApiServer, ServerAnswer } from './server.ts'
+import type { ApiServer, ApiServerResponse } from './server.ts'
 import { inParallel, until, type Writer } from './writing.ts'
 
-const betweenTries = 300
-const untilOrderedAnew = 1200
+const retryDelayMs = 300
+const policyReloadMs = 1200
 /** The default number of attempts for a request that depends on freshly written objects. */
 const triesAfterChange = 10
 
 /** Runs all case variants concurrently against one real control plane. */
-export class RealSide {
+export class LiveCaseRunner {
   readonly #cluster: Cluster
   readonly #server: ApiServer
   readonly #writer: Writer
@@ -29,87 +29,95 @@ export class RealSide {
     this.#writer = writer
   }
 
-  async run(cases: readonly AdmissionCase[]): Promise<readonly Recorded[]> {
+  async run(cases: readonly AdmissionCase[]): Promise<readonly RecordedRequest[]> {
     const { url, caPem } = this.#cluster.webhook
-    const place = { url, authority: Buffer.from(caPem).toString('base64') }
+    const endpoint = { url, caBundle: Buffer.from(caPem).toString('base64') }
     const variants = cases.flatMap(({ id, variants }) =>
-      variants.map(variant => ({ caseId: id, variant: withHook(variant, place) })),
+      variants.map(variant => ({ caseId: id, variant: withHook(variant, endpoint) })),
     )
-    for (const keeper of keepers()) await this.#writer.put(keeper)
+    for (const policy of keepAlivePolicies()) await this.#writer.put(policy)
     await this.#setUp(variants.map(({ variant }) => variant))
-    const recorded = await inParallel(variants, 6, ({ caseId, variant }) => this.#requests(caseId, variant))
+    const recorded = await inParallel(variants, 6, ({ caseId, variant }) => this.#runVariant(caseId, variant))
     return recorded.flat()
   }
 
   /** Writes policies and webhooks last, after the objects they might affect. */
   async #setUp(variants: readonly Variant[]): Promise<void> {
     await inParallel(variants, 8, async ({ id, setup, webhookAnswers = {}, wait = [] }) => {
-      for (const [hook, answer] of Object.entries(webhookAnswers))
-        await this.#cluster.webhook.answer(`/${id}/${hook}`, answer)
+      for (const [hook, response] of Object.entries(webhookAnswers))
+        await this.#cluster.webhook.answer(`/${id}/${hook}`, response)
       for (const object of setup) if (!isPolicy(object)) await this.#writer.put(object)
       for (const { path, code } of wait)
         await until(
           path,
           () => this.#server.call('GET', path),
-          answer => answer.code === code,
+          response => response.code === code,
         )
     })
     await inParallel(variants, 8, async ({ setup }) => {
       for (const object of setup) if (isPolicy(object)) await this.#writer.put(object)
     })
-    await awaitEffect(this.#server, this.#writer, 'cases')
+    await waitForAdmissionSync(this.#server, this.#writer, 'cases')
   }
 
-  async #requests(caseId: string, variant: Variant): Promise<readonly Recorded[]> {
-    const recorded: Recorded[] = []
+  async #runVariant(caseId: string, variant: Variant): Promise<readonly RecordedRequest[]> {
+    const recorded: RecordedRequest[] = []
     let written = variant.setup
-    let world = await this.#readBack(written)
+    let state = await this.#readBack(written)
     for (const request of variant.requests) {
       if (request.before !== undefined) {
         for (const object of request.before) await this.#writer.put(object)
         written = [...written, ...request.before]
-        world = await this.#readBack(written)
+        state = await this.#readBack(written)
       }
-      const stored = await this.#stored(request)
+      const stored = await this.#readStored(request)
       const at = Date.now()
-      const seen = await this.#observe(variant, request)
+      const observed = await this.#observe(variant, request)
       const id = `${caseId}/${variant.id}/${request.id}`
-      recorded.push({ id, request, stored, seen, at, answers: variant.webhookAnswers ?? {}, ...world })
+      recorded.push({
+        id,
+        request,
+        stored,
+        seen: observed,
+        at,
+        answers: variant.webhookAnswers ?? {},
+        ...state,
+      })
     }
     return recorded
   }
 
   /** Reads the target object before the request, or the whole list for deletecollection. */
-  async #stored(request: CaseRequest): Promise<unknown> {
+  async #readStored(request: CaseRequest): Promise<unknown> {
     if (request.operation === 'create' || request.operation === 'connect') return null
     if (request.operation === 'deletecollection')
-      return await this.#server.list(pathOf({ ...request, name: '' }))
-    const { subresource, ...whole } = request
-    return (await this.#server.read(pathOf(request))) ?? (await this.#server.read(pathOf(whole)))
+      return await this.#server.list(toApiPath({ ...request, name: '' }))
+    const { subresource, ...parent } = request
+    return (await this.#server.read(toApiPath(request))) ?? (await this.#server.read(toApiPath(parent)))
   }
 
   async #observe(variant: Variant, request: CaseRequest): Promise<Observed> {
     const tries = request.tries ?? (request.before === undefined ? 1 : triesAfterChange)
-    for (let left = tries; ; left--) {
+    for (let remaining = tries; ; remaining--) {
       if (request.recompute !== undefined) await this.#touchPolicies(variant)
-      const seen = await this.#once(variant, request)
-      if (left === 1 || differences(request.expect, seen).length === 0) return seen
-      await sleep(betweenTries)
+      const observed = await this.#sendOnce(variant, request)
+      if (remaining === 1 || differences(request.expect, observed).length === 0) return observed
+      await sleep(retryDelayMs)
     }
   }
 
-  async #once({ id }: Variant, request: CaseRequest): Promise<Observed> {
+  async #sendOnce({ id }: Variant, request: CaseRequest): Promise<Observed> {
     const { webhook } = this.#cluster
     const isRecorded = request.expect.calls !== undefined
-    const earlier = isRecorded ? (await webhook.requests(`/${id}/`)).length : 0
-    const answer = await send(this.#server, request).catch(unanswered)
-    const calls = isRecorded ? (await webhook.requests(`/${id}/`)).slice(earlier) : []
+    const previousCalls = isRecorded ? (await webhook.requests(`/${id}/`)).length : 0
+    const response = await send(this.#server, request).catch(toDroppedResponse)
+    const calls = isRecorded ? (await webhook.requests(`/${id}/`)).slice(previousCalls) : []
     return {
-      ...statusOf(answer),
-      code: answer.code,
-      warnings: answer.warnings,
-      audit: await this.#server.auditOf(answer),
-      object: answer.code < 400 ? answer.body : null,
+      ...statusOf(response),
+      code: response.code,
+      warnings: response.warnings,
+      audit: await this.#server.getAuditAnnotations(response),
+      object: response.code < 400 ? response.body : null,
       calls: calls.map(
         ({ path, review }): ObservedCall => ({
           hook: path.split('/').at(-1) ?? '',
@@ -121,24 +129,26 @@ export class RealSide {
 
   async #touchPolicies({ setup }: Variant): Promise<void> {
     for (const policy of setup.filter(({ kind }) => kind === 'MutatingAdmissionPolicy')) {
-      const path = pathOf(placeOf(policy, this.#writer.offered) ?? { group: '', version: '', resource: '' })
+      const path = toApiPath(
+        locateObject(policy, this.#writer.resources) ?? { group: '', version: '', resource: '' },
+      )
       const body = { metadata: { annotations: { touched: String(Date.now()) } } }
       await this.#server.call('PATCH', path, { body, type: 'application/merge-patch+json' })
     }
-    await sleep(untilOrderedAnew)
+    await sleep(policyReloadMs)
   }
 
   /** Reads back the stored objects, their namespaces' accounts, limits and quotas, and CRD schemas. */
-  async #readBack(written: readonly KubeObject[]): Promise<Pick<Recorded, 'objects' | 'documents'>> {
+  async #readBack(written: readonly KubeObject[]): Promise<Pick<RecordedRequest, 'objects' | 'documents'>> {
     const paths = new Set<string>()
     for (const object of written) {
-      const place = placeOf(object, this.#writer.offered)
-      if (place !== null) paths.add(pathOf(place))
+      const location = locateObject(object, this.#writer.resources)
+      if (location !== null) paths.add(toApiPath(location))
     }
     const namespaces = written.filter(({ kind }) => kind === 'Namespace')
     const lists = namespaces.flatMap(({ metadata: { name: namespace } }) =>
       ['serviceaccounts', 'limitranges', 'resourcequotas'].map(resource =>
-        pathOf({ group: '', version: 'v1', resource, namespace }),
+        toApiPath({ group: '', version: 'v1', resource, namespace }),
       ),
     )
     const objects: KubeObject[] = []
@@ -147,22 +157,22 @@ export class RealSide {
     const custom = written.flatMap(({ kind, spec }) =>
       kind === 'CustomResourceDefinition' ? definedVersions(spec) : [],
     )
-    return { objects, documents: await this.#documentsOf([...new Set(custom)]) }
+    return { objects, documents: await this.#waitForDocuments([...new Set(custom)]) }
   }
 
   /** A CRD's schema is published shortly after the CRD is served. */
-  async #documentsOf(versions: readonly string[]): Promise<Readonly<Record<string, unknown>>> {
+  async #waitForDocuments(versions: readonly string[]): Promise<Readonly<Record<string, unknown>>> {
     if (versions.length === 0) return {}
-    for (let left = 20; ; left--) {
+    for (let remaining = 20; ; remaining--) {
       const found = await readDocuments(this.#server, versions)
-      if (left === 0 || Object.keys(found).length === versions.length) return found
-      await sleep(betweenTries)
+      if (remaining === 0 || Object.keys(found).length === versions.length) return found
+      await sleep(retryDelayMs)
     }
   }
 }
 
 /** An API server panic closes the connection; report it as code 0. */
-function unanswered(error: unknown): ServerAnswer {
+function toDroppedResponse(error: unknown): ApiServerResponse {
   if (error instanceof Error && 'code' in error && error.code === 'ECONNRESET')
     return { code: 0, body: '', warnings: [], auditId: '' }
   throw error

@@ -7,7 +7,7 @@ import type { CaseRequest } from './case.ts'
 import type { Observed } from './expectation.ts'
 
 /** The API server's state before any test objects are written. */
-export interface Base {
+export interface BaseState {
   readonly minor: number
   readonly user: Subject
   readonly resources: readonly ResourceInfo[]
@@ -17,7 +17,7 @@ export interface Base {
 }
 
 /** A request, the state needed to simulate it, and the API server's actual response. */
-export interface Recorded {
+export interface RecordedRequest {
   /** `case/variant/request`. */
   readonly id: string
   readonly request: CaseRequest
@@ -33,14 +33,14 @@ export interface Recorded {
 }
 
 export interface Recording {
-  readonly base: Base
-  readonly requests: readonly Recorded[]
+  readonly base: BaseState
+  readonly requests: readonly RecordedRequest[]
 }
 
 const folder = join(import.meta.dirname, '../../test-results/admission')
 
 /** Saves a recording so that it can be replayed without an API server. */
-export function keepRecording(name: string, recording: Recording): void {
+export function saveRecording(name: string, recording: Recording): void {
   mkdirSync(folder, { recursive: true })
   writeFileSync(join(folder, `${name}.json`), JSON.stringify(recording))
 }

@@ -3,27 +3,27 @@
  * node test/admission/replay.ts cases [CASE] (after admissionCases.test.ts)
  * node test/admission/replay.ts fuzz [fuzz/fzN/rM] (after admissionFuzz.test.ts)
  */
-import { differences, ofAdmission } from './expectation.ts'
-import { disagreement } from './fuzz/compare.ts'
-import { observeInLibrary, tracesOf } from './librarySide.ts'
+import { differences, getAdmissionExpectation } from './expectation.ts'
+import { findDisagreements } from './fuzz/compare.ts'
+import { simulateRequest, traceRecorded } from './librarySide.ts'
 import { readRecording } from './recording.ts'
 
 const [name = 'cases', only = ''] = process.argv.slice(2)
 const { base, requests } = readRecording(name)
-const asked = requests.filter(({ id }) => id.startsWith(only))
+const selected = requests.filter(({ id }) => id.startsWith(only))
 let differing = 0
-for (const recorded of asked) {
-  const texts = name.startsWith('fuzz')
-    ? disagreement(base, recorded)
-    : differences(ofAdmission(recorded.request), observeInLibrary(base, recorded))
-  if (texts.length > 0) {
+for (const recorded of selected) {
+  const mismatches = name.startsWith('fuzz')
+    ? findDisagreements(base, recorded)
+    : differences(getAdmissionExpectation(recorded.request), simulateRequest(base, recorded))
+  if (mismatches.length > 0) {
     differing++
-    console.log(`${recorded.id}\n  ${texts.join('\n  ')}`)
+    console.log(`${recorded.id}\n  ${mismatches.join('\n  ')}`)
   }
   if (only === recorded.id && recorded.request.operation !== 'get' && recorded.request.operation !== 'list')
-    for (const { steps } of tracesOf(base, recorded))
+    for (const { steps } of traceRecorded(base, recorded))
       for (const { phase, kind, name: step, outcome, reason } of steps)
         console.log(`  ${phase} ${kind} ${step}: ${outcome}. ${reason}`)
 }
-console.log(`${asked.length - differing}/${asked.length} requests agree`)
+console.log(`${selected.length - differing}/${selected.length} requests agree`)
 process.exit(differing === 0 ? 0 : 1)

@@ -1,10 +1,10 @@
-import { pathOf } from './address.ts'
+import { toApiPath } from './address.ts'
 import type { CaseRequest } from './case.ts'
-import { fieldsOf, merged, textOf } from './json.ts'
-import type { ApiServer, CallOptions, ServerAnswer } from './server.ts'
+import { applyMergePatch, fieldsOf, textOf } from './json.ts'
+import type { ApiServer, ApiServerResponse, CallOptions } from './server.ts'
 import { until } from './writing.ts'
 
-type Asked = Omit<CaseRequest, 'expect'>
+type RequestSpec = Omit<CaseRequest, 'expect'>
 
 export const fieldManager = 'cases'
 
@@ -12,73 +12,74 @@ export const fieldManager = 'cases'
  * Returns the object that results from an update or patch.
  * @param stored null if the object does not exist
  */
-export function sentObject(request: Asked, stored: unknown): unknown {
-  if (request.replaceFrom !== undefined) return merged(stored, request.replaceFrom)
-  if (request.operation === 'patch') return merged(stored, request.patch)
+export function getRequestObject(request: RequestSpec, stored: unknown): unknown {
+  if (request.replaceFrom !== undefined) return applyMergePatch(stored, request.replaceFrom)
+  if (request.operation === 'patch') return applyMergePatch(stored, request.patch)
   return request.object ?? null
 }
 
 /** Retries on 503, which mutating policies return for up to 5 seconds after a CRD is added. */
-export function send(server: ApiServer, request: Asked): Promise<ServerAnswer> {
+export function send(server: ApiServer, request: RequestSpec): Promise<ApiServerResponse> {
   return until(
     'the schema for mutating policies',
     () => sendOnce(server, request),
-    answer => !(answer.code === 503 && statusOf(answer).message.includes('There can be a delay')),
+    response => !(response.code === 503 && statusOf(response).message.includes('There can be a delay')),
   )
 }
 
-async function sendOnce(server: ApiServer, request: Asked): Promise<ServerAnswer> {
+async function sendOnce(server: ApiServer, request: RequestSpec): Promise<ApiServerResponse> {
   const { operation, query = {}, as, dryRun = false } = request
-  const place = pathOf(request)
-  const options = (more: CallOptions = {}): CallOptions => ({
-    ...more,
+  const objectPath = toApiPath(request)
+  const options = (overrides: CallOptions = {}): CallOptions => ({
+    ...overrides,
     ...(as === undefined ? {} : { as }),
-    query: { ...query, ...more.query, ...(dryRun ? { dryRun: 'All' } : {}) },
+    query: { ...query, ...overrides.query, ...(dryRun ? { dryRun: 'All' } : {}) },
   })
   switch (operation) {
     case 'create': {
-      const isPart = (request.subresource ?? '') !== ''
-      const path = isPart ? place : pathOf({ ...request, name: '' })
+      const isSubresource = (request.subresource ?? '') !== ''
+      const path = isSubresource ? objectPath : toApiPath({ ...request, name: '' })
       return await server.call('POST', path, options({ body: request.object, query: { fieldManager } }))
     }
     case 'update': {
-      const put = async (): Promise<ServerAnswer> => {
-        const stored = request.replaceFrom === undefined ? null : await server.read(place)
-        const body = sentObject(request, stored)
-        return await server.call('PUT', place, options({ body, query: { fieldManager } }))
+      const put = async (): Promise<ApiServerResponse> => {
+        const stored = request.replaceFrom === undefined ? null : await server.read(objectPath)
+        const body = getRequestObject(request, stored)
+        return await server.call('PUT', objectPath, options({ body, query: { fieldManager } }))
       }
       // A controller can change the object between the read and the write.
-      const isStale = (answer: ServerAnswer): boolean =>
-        request.replaceFrom !== undefined && statusOf(answer).message.includes('the object has been modified')
-      return await until('an update without a conflict', put, answer => !isStale(answer))
+      const isStale = (response: ApiServerResponse): boolean =>
+        request.replaceFrom !== undefined &&
+        statusOf(response).message.includes('the object has been modified')
+      return await until('an update without a conflict', put, response => !isStale(response))
     }
     case 'patch': {
       const type = 'application/merge-patch+json'
       return await server.call(
         'PATCH',
-        place,
+        objectPath,
         options({ body: request.patch, type, query: { fieldManager } }),
       )
     }
     case 'apply': {
       const type = 'application/apply-patch+yaml'
       const forced = { fieldManager, force: 'true' }
-      return await server.call('PATCH', place, options({ body: request.object, type, query: forced }))
+      return await server.call('PATCH', objectPath, options({ body: request.object, type, query: forced }))
     }
     case 'delete':
-      return await server.call('DELETE', place, options())
+      return await server.call('DELETE', objectPath, options())
     case 'deletecollection':
-      return await server.call('DELETE', pathOf({ ...request, name: '' }), options())
+      return await server.call('DELETE', toApiPath({ ...request, name: '' }), options())
     case 'connect':
-      return await server.call('POST', place, options())
+      return await server.call('POST', objectPath, options())
     case 'get':
     case 'list':
-      return await server.call('GET', place, options())
+      return await server.call('GET', objectPath, options())
   }
 }
 
 /** Extracts the Status details of an error response. All fields are empty on success. */
-export function statusOf({ code, body }: ServerAnswer): {
+export function statusOf({ code, body }: ApiServerResponse): {
   readonly reason: string
   readonly message: string
   readonly causes: readonly unknown[]

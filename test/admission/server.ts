@@ -8,7 +8,7 @@ import type { Subject } from '#shared/rbac/request.ts'
 import type { Cluster, WebhookRecord } from '../cluster/harness/index.ts'
 import { fieldsOf, listOf, textOf } from './json.ts'
 
-export interface ServerAnswer {
+export interface ApiServerResponse {
   readonly code: number
   /** Parsed JSON, or else the raw text. */
   readonly body: unknown
@@ -44,7 +44,7 @@ export class ApiServer {
     this.#audit = cluster.auditLog === undefined ? null : new AuditTrail(cluster.auditLog)
   }
 
-  call(method: string, path: string, options: CallOptions = {}): Promise<ServerAnswer> {
+  call(method: string, path: string, options: CallOptions = {}): Promise<ApiServerResponse> {
     const { body, type = 'application/json', query = {}, accept = 'application/json', as } = options
     const search = new URLSearchParams(query).toString()
     const headers: Record<string, string | string[]> = { authorization: `Bearer ${adminToken}`, accept }
@@ -60,16 +60,16 @@ export class ApiServer {
     url: string,
     headers: Readonly<Record<string, string | string[]>>,
     body?: unknown,
-  ): Promise<ServerAnswer> {
+  ): Promise<ApiServerResponse> {
     return new Promise((resolve, reject) => {
-      const sent = request(url, { method, headers, agent: this.#agent }, response => {
-        const parts: Buffer[] = []
-        response.on('data', (part: Buffer) => parts.push(part))
+      const outgoing = request(url, { method, headers, agent: this.#agent }, response => {
+        const chunks: Buffer[] = []
+        response.on('data', (chunk: Buffer) => chunks.push(chunk))
         response.once('error', reject).once('end', () =>
           resolve({
             code: response.statusCode ?? 0,
-            body: decoded(Buffer.concat(parts).toString('utf8')),
-            warnings: warningsOf(response.rawHeaders),
+            body: parseBody(Buffer.concat(chunks).toString('utf8')),
+            warnings: parseWarnings(response.rawHeaders),
             auditId: textOf(response.headers['audit-id']),
             flow: ['flowschema', 'prioritylevel'].map(name =>
               textOf(response.headers[`x-kubernetes-pf-${name}-uid`]),
@@ -77,7 +77,7 @@ export class ApiServer {
           }),
         )
       })
-      sent.once('error', reject).end(body === undefined ? undefined : JSON.stringify(body))
+      outgoing.once('error', reject).end(body === undefined ? undefined : JSON.stringify(body))
     })
   }
 
@@ -124,8 +124,8 @@ export class ApiServer {
   }
 
   /** Waits for the request's audit event and returns its annotations. */
-  async auditOf({ auditId }: ServerAnswer): Promise<Readonly<Record<string, string>>> {
-    for (let left = 20; this.#audit !== null && left > 0; left--) {
+  async getAuditAnnotations({ auditId }: ApiServerResponse): Promise<Readonly<Record<string, string>>> {
+    for (let attempts = 20; this.#audit !== null && attempts > 0; attempts--) {
       const found = this.#audit.annotations(auditId)
       if (found !== undefined) return found
       await sleep(25)
@@ -138,7 +138,7 @@ export class ApiServer {
   }
 }
 
-function decoded(text: string): unknown {
+function parseBody(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {
@@ -147,10 +147,10 @@ function decoded(text: string): unknown {
 }
 
 /** Parses RFC 7234 `Warning` headers. */
-function warningsOf(headers: readonly string[]): readonly string[] {
-  return headers.flatMap((name, at) => {
-    if (at % 2 === 1 || name.toLowerCase() !== 'warning') return []
-    const quoted = /^\d{3} \S+ "((?:[^"\\]|\\.)*)"/.exec(headers[at + 1] ?? '')?.[1]
+function parseWarnings(headers: readonly string[]): readonly string[] {
+  return headers.flatMap((name, index) => {
+    if (index % 2 === 1 || name.toLowerCase() !== 'warning') return []
+    const quoted = /^\d{3} \S+ "((?:[^"\\]|\\.)*)"/.exec(headers[index + 1] ?? '')?.[1]
     return quoted === undefined
       ? []
       : [Buffer.from(quoted.replaceAll(/\\(.)/g, '$1'), 'latin1').toString('utf8')]
@@ -161,29 +161,29 @@ function warningsOf(headers: readonly string[]): readonly string[] {
 class AuditTrail {
   readonly #file: string
   readonly #annotations = new Map<string, Readonly<Record<string, string>>>()
-  #read = 0
+  #offset = 0
 
   constructor(file: string) {
     this.#file = file
   }
 
   annotations(auditId: string): Readonly<Record<string, string>> | undefined {
-    if (!this.#annotations.has(auditId)) this.#readOn()
+    if (!this.#annotations.has(auditId)) this.#readNewEvents()
     return this.#annotations.get(auditId)
   }
 
-  #readOn(): void {
+  #readNewEvents(): void {
     const file = openSync(this.#file, 'r')
-    const more = Buffer.alloc(Math.max(0, fstatSync(file).size - this.#read))
-    const got = readSync(file, more, 0, more.length, this.#read)
+    const buffer = Buffer.alloc(Math.max(0, fstatSync(file).size - this.#offset))
+    const bytesRead = readSync(file, buffer, 0, buffer.length, this.#offset)
     closeSync(file)
-    const end = more.subarray(0, got).lastIndexOf('\n') + 1
-    for (const line of more.subarray(0, end).toString('utf8').split('\n')) {
+    const end = buffer.subarray(0, bytesRead).lastIndexOf('\n') + 1
+    for (const line of buffer.subarray(0, end).toString('utf8').split('\n')) {
       if (line === '') continue
       const { auditID, stage, annotations } = fieldsOf(JSON.parse(line))
       if (stage === 'ResponseComplete')
         this.#annotations.set(textOf(auditID), fieldsOf(annotations) as Readonly<Record<string, string>>)
     }
-    this.#read += end
+    this.#offset += end
   }
 }

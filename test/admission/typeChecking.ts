@@ -1,25 +1,25 @@
-import type { World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { declareSchema, PolicyCompiler, providerOf, readSchema } from '#shared/cel/kubernetes/index.ts'
 import { fieldsOf, listOf, textOf } from './json.ts'
 
 /** Adds `status.typeChecking` to a ValidatingAdmissionPolicy. Returns other objects unchanged. */
-export function typeChecked(object: unknown, world: World): unknown {
+export function withTypeCheckStatus(object: unknown, cluster: ClusterState): unknown {
   const { kind, metadata, spec } = fieldsOf(object)
   if (kind !== 'ValidatingAdmissionPolicy') return object
-  const warnings = listOf(fieldsOf(spec).validations).flatMap((validation, at) => {
+  const warnings = listOf(fieldsOf(spec).validations).flatMap((validation, index) => {
     const expression = textOf(fieldsOf(validation).expression)
-    const found = kindsOf(spec, world).flatMap(asked => {
-      const schema = world.schema(asked)
+    const messages = findMatchedKinds(spec, cluster).flatMap(matchedKind => {
+      const schema = cluster.schema(matchedKind)
       if (schema.state !== 'known') return []
       const resolve = (reference: string): unknown => schema.schemas[reference.split('/').at(-1) ?? '']
       const declared = declareSchema(readSchema(schema.schemas[schema.root], resolve), schema.root, true)
       if (declared === null) return []
       const typed = { provider: providerOf(declared.structs, true), object: declared.type }
-      const compiler = new PolicyCompiler({ minor: world.minor, hasParams: false, typed })
+      const compiler = new PolicyCompiler({ minor: cluster.minor, hasParams: false, typed })
       return compiler.compile('validation', expression).issues.map(({ message }) => message)
     })
-    if (found.length === 0) return []
-    return [{ fieldRef: `spec.validations[${at}].expression`, warning: found.join('\n') }]
+    if (messages.length === 0) return []
+    return [{ fieldRef: `spec.validations[${index}].expression`, warning: messages.join('\n') }]
   })
   const { generation } = fieldsOf(metadata)
   return {
@@ -28,7 +28,7 @@ export function typeChecked(object: unknown, world: World): unknown {
   }
 }
 
-function kindsOf(spec: unknown, { served }: World) {
+function findMatchedKinds(spec: unknown, { served }: ClusterState) {
   const rules = listOf(fieldsOf(fieldsOf(spec).matchConstraints).resourceRules).map(fieldsOf)
   return served.resources.filter(({ group, version, resource }) =>
     rules.some(

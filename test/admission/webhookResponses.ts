@@ -1,7 +1,7 @@
 /** Unusual and invalid webhook responses. Each is sent to the API server and compared with the prediction. */
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { WebhookAnswer } from '../cluster/harness/index.ts'
-import { type AdmissionCase, hookAuthority, hookUrl, type Variant } from './case.ts'
+import { type AdmissionCase, hookCaBundle, hookUrl, type Variant } from './case.ts'
 
 const set = (path: string, value: unknown): WebhookAnswer => ({ patch: [{ op: 'add', path, value }] })
 const label = { op: 'add', path: '/metadata/labels', value: { added: 'yes' } }
@@ -46,7 +46,7 @@ const responses: Record<string, WebhookAnswer> = {
   'http-error': { httpStatus: 500, body: 'broken' },
 }
 
-const definition: KubeObject = {
+const crd: KubeObject = {
   apiVersion: 'apiextensions.k8s.io/v1',
   kind: 'CustomResourceDefinition',
   metadata: { name: 'samples.responses.example.com' },
@@ -90,7 +90,7 @@ function variant(phase: 'Mutating' | 'Validating', failurePolicy: 'Fail' | 'Igno
     admissionReviewVersions: ['v1'],
     sideEffects: 'None',
     failurePolicy,
-    clientConfig: { url: `${hookUrl}/${id}/${prefix}-${name}`, caBundle: hookAuthority },
+    clientConfig: { url: `${hookUrl}/${id}/${prefix}-${name}`, caBundle: hookCaBundle },
     rules: [
       { apiGroups: ['*'], apiVersions: ['v1'], operations: ['CREATE'], resources: ['configmaps', 'samples'] },
     ],
@@ -101,7 +101,7 @@ function variant(phase: 'Mutating' | 'Validating', failurePolicy: 'Fail' | 'Igno
     id,
     setup: [
       { apiVersion: 'v1', kind: 'Namespace', metadata: { name: id } },
-      definition,
+      crd,
       {
         apiVersion: 'admissionregistration.k8s.io/v1',
         kind: `${phase}WebhookConfiguration`,

@@ -1,31 +1,43 @@
-import type { SchemaKnown, WebhookAnswer, WebhookCall, World } from '#shared/apiserver/request/types.ts'
+import type {
+  ClusterState,
+  SchemaLookup,
+  WebhookCall,
+  WebhookResponse,
+} from '#shared/apiserver/request/types.ts'
 import type { GroupVersionKind, JsonObject, KubeObject, ResourceInfo } from '#shared/kube/index.ts'
 import { authorizerFromRbac } from '#shared/rbac/authorize.ts'
-import { customResources, groupVersionOf } from './address.ts'
+import { customResources, splitApiVersion } from './address.ts'
 import { fieldsOf, listOf } from './json.ts'
-import type { Base } from './recording.ts'
+import type { BaseState } from './recording.ts'
 
-export interface WorldParts {
-  readonly base: Base
+export interface ClusterStateOptions {
+  readonly base: BaseState
   readonly objects: readonly KubeObject[]
   readonly documents: Readonly<Record<string, unknown>>
   readonly now: number
-  readonly webhookAnswer: (call: WebhookCall) => WebhookAnswer | null
+  readonly webhookResponse: (call: WebhookCall) => WebhookResponse | null
 }
 
 /** Builds a fully loaded `ClusterState` from recorded objects and OpenAPI documents. */
-export function worldOf({ base, objects, documents, now, webhookAnswer }: WorldParts): World {
-  const all = latest([...base.objects, ...objects])
-  const byKind = Map.groupBy(all, object => `${groupVersionOf(object.apiVersion).group}/${object.kind}`)
+export function createRecordedCluster({
+  base,
+  objects,
+  documents,
+  now,
+  webhookResponse,
+}: ClusterStateOptions): ClusterState {
+  const all = dedupe([...base.objects, ...objects])
+  const byKind = Map.groupBy(all, object => `${splitApiVersion(object.apiVersion).group}/${object.kind}`)
   const resources: readonly ResourceInfo[] = [...base.resources, ...customResources(all)]
-  const schemas = new Map<string, SchemaKnown>()
-  const world: World = {
+  const schemas = new Map<string, SchemaLookup>()
+  const cluster: ClusterState = {
     minor: base.minor,
     now,
     served: { resources, failedGroups: new Set() },
     objects: ({ group, version, kind, namespace, name }) => {
       const isServed = resources.some(
-        each => each.group === group && each.kind === kind && (version === '' || each.version === version),
+        entry =>
+          entry.group === group && entry.kind === kind && (version === '' || entry.version === version),
       )
       if (!isServed) return { state: 'notServed' }
       const items = (byKind.get(`${group}/${kind}`) ?? []).filter(
@@ -33,41 +45,41 @@ export function worldOf({ base, objects, documents, now, webhookAnswer }: WorldP
           (namespace === '' || (metadata.namespace ?? '') === namespace) &&
           (name === '' || metadata.name === name),
       )
-      const asWanted = version === '' ? items : items.map(item => inVersion(item, group, version))
-      return { state: 'known', items: asWanted, staleSince: null }
+      const converted = version === '' ? items : items.map(item => toVersion(item, group, version))
+      return { state: 'known', items: converted, staleSince: null }
     },
     schema: kind => {
       const key = JSON.stringify([kind.group, kind.version, kind.kind])
-      const known = schemas.get(key) ?? schemaOf(kind, { ...base.documents, ...documents })
-      schemas.set(key, known)
-      return known
+      const schema = schemas.get(key) ?? findSchema(kind, { ...base.documents, ...documents })
+      schemas.set(key, schema)
+      return schema
     },
-    authorize: question => authorizerFromRbac(world)(question),
-    webhookAnswer,
+    authorize: request => authorizerFromRbac(cluster)(request),
+    webhookResponse,
   }
-  return world
+  return cluster
 }
 
 /** Keeps only the last version of each object. */
-function latest(objects: readonly KubeObject[]): readonly KubeObject[] {
-  const found = new Map<string, KubeObject>()
+function dedupe(objects: readonly KubeObject[]): readonly KubeObject[] {
+  const byKey = new Map<string, KubeObject>()
   for (const object of objects) {
     const { namespace = '', name } = object.metadata
-    found.set(`${groupVersionOf(object.apiVersion).group} ${object.kind} ${namespace} ${name}`, object)
+    byKey.set(`${splitApiVersion(object.apiVersion).group} ${object.kind} ${namespace} ${name}`, object)
   }
-  return [...found.values()]
+  return [...byKey.values()]
 }
 
 // Without a conversion webhook, custom resource versions differ only in `apiVersion`.
-function inVersion(object: KubeObject, group: string, version: string): KubeObject {
+function toVersion(object: KubeObject, group: string, version: string): KubeObject {
   const apiVersion = group === '' ? version : `${group}/${version}`
   return object.apiVersion === apiVersion ? object : { ...object, apiVersion }
 }
 
 /** Subresource kinds such as Scale and Eviction appear in their parent resource's document. */
-function schemaOf(kind: GroupVersionKind, documents: Readonly<Record<string, unknown>>): SchemaKnown {
-  const own = documents[kind.group === '' ? kind.version : `${kind.group}/${kind.version}`]
-  for (const document of [own, ...Object.values(documents)]) {
+function findSchema(kind: GroupVersionKind, documents: Readonly<Record<string, unknown>>): SchemaLookup {
+  const groupDocument = documents[kind.group === '' ? kind.version : `${kind.group}/${kind.version}`]
+  for (const document of [groupDocument, ...Object.values(documents)]) {
     const schemas = fieldsOf(fieldsOf(fieldsOf(document).components).schemas)
     const root = Object.keys(schemas).find(name => isOfKind(schemas[name], kind))
     if (root !== undefined) return { state: 'known', root, schemas }
@@ -76,9 +88,9 @@ function schemaOf(kind: GroupVersionKind, documents: Readonly<Record<string, unk
 }
 
 function isOfKind(schema: unknown, { group, version, kind }: GroupVersionKind): boolean {
-  return listOf(fieldsOf(schema)['x-kubernetes-group-version-kind']).some(each => {
-    const named = fieldsOf(each)
-    return named.group === group && named.version === version && named.kind === kind
+  return listOf(fieldsOf(schema)['x-kubernetes-group-version-kind']).some(entry => {
+    const gvk = fieldsOf(entry)
+    return gvk.group === group && gvk.version === version && gvk.kind === kind
   })
 }
 

@@ -19,10 +19,10 @@ export async function benchAccess(): Promise<void> {
     const model = new AccessModel(objects)
     report(`access.model.${count}`, performance.now() - start, 'ms')
     const times = Array.from({ length: 20 }, () => {
-      const began = performance.now()
+      const startedAt = performance.now()
       const found = model.whoCan(accessRequest('get', 'secrets'), true).length
       if (found !== count / 4 + 1) throw new Error(`Found ${found} subjects.`)
-      return performance.now() - began
+      return performance.now() - startedAt
     })
     report(`access.whoCan.${count}`, percentile(times, 0.5), 'ms', '50')
     benchImpact(count)
@@ -33,9 +33,9 @@ export async function benchAccess(): Promise<void> {
 /** The median of five runs, in milliseconds. */
 function median(run: () => void): number {
   const times = Array.from({ length: 5 }, () => {
-    const began = performance.now()
+    const startedAt = performance.now()
     run()
-    return performance.now() - began
+    return performance.now() - startedAt
   })
   return percentile(times, 0.5)
 }

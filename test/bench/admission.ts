@@ -1,53 +1,53 @@
-import { policyInventory } from '#shared/admission/inventory/policyInventory.ts'
-import { webhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
+import { buildPolicyInventory } from '#shared/admission/inventory/policyInventory.ts'
+import { buildWebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { reportSpread } from './figures.ts'
 
 const group = 'admissionregistration.k8s.io/v1'
-const many = <T>(count: number, make: (at: number) => T): T[] =>
-  Array.from({ length: count }, (_, at) => make(at))
-const known = (items: readonly KubeObject[]) => ({ state: 'known', items, staleSince: null }) as const
-const namespaces = known(
-  many(200, at => ({
+const generate = <T>(count: number, make: (index: number) => T): T[] =>
+  Array.from({ length: count }, (_, index) => make(index))
+const loaded = (items: readonly KubeObject[]) => ({ state: 'known', items, staleSince: null }) as const
+const namespaces = loaded(
+  generate(200, index => ({
     apiVersion: 'v1',
     kind: 'Namespace',
-    metadata: { name: `n${at}`, labels: { team: `t${at % 20}`, tier: `${at % 3}` } },
+    metadata: { name: `n${index}`, labels: { team: `t${index % 20}`, tier: `${index % 3}` } },
   })),
 )
-const kinds = many(150, at => ({
-  group: at < 50 ? '' : `g${at % 10}.example.com`,
+const kinds = generate(150, index => ({
+  group: index < 50 ? '' : `g${index % 10}.example.com`,
   version: 'v1',
-  resource: `things${at}`,
-  kind: `Thing${at}`,
+  resource: `things${index}`,
+  kind: `Thing${index}`,
   singular: '',
   shortNames: [],
   categories: [],
-  namespaced: at % 4 !== 0,
+  namespaced: index % 4 !== 0,
   verbs: [],
   preferred: true,
   subresources: [{ name: 'status', kind: '', verbs: [] }],
 }))
 const served = { resources: kinds, failedGroups: new Set<string>() }
-const selector = (at: number) => ({
-  matchExpressions: [{ key: 'team', operator: 'NotIn', values: [`t${at % 20}`] }],
+const selector = (index: number) => ({
+  matchExpressions: [{ key: 'team', operator: 'NotIn', values: [`t${index % 20}`] }],
 })
-const rule = (at: number) => ({
+const rule = (index: number) => ({
   operations: ['CREATE', 'UPDATE'],
-  apiGroups: [at % 5 === 0 ? '*' : ''],
+  apiGroups: [index % 5 === 0 ? '*' : ''],
   apiVersions: ['*'],
-  resources: at % 5 === 0 ? ['*'] : [`things${at % 50}`, `things${(at + 1) % 50}`],
+  resources: index % 5 === 0 ? ['*'] : [`things${index % 50}`, `things${(index + 1) % 50}`],
 })
 const configuration = (kind: string, name: string, count: number): KubeObject => ({
   apiVersion: group,
   kind,
   metadata: { name },
-  webhooks: many(count, at => ({
-    name: `w${at}.example.com`,
-    rules: [rule(at)],
-    namespaceSelector: selector(at),
+  webhooks: generate(count, index => ({
+    name: `w${index}.example.com`,
+    rules: [rule(index)],
+    namespaceSelector: selector(index),
     sideEffects: 'None',
     admissionReviewVersions: ['v1'],
-    clientConfig: { caBundle: 'x', service: { namespace: `n${at % 20}`, name: 'hook' } },
+    clientConfig: { caBundle: 'x', service: { namespace: `n${index % 20}`, name: 'hook' } },
   })),
 })
 
@@ -55,58 +55,60 @@ const configuration = (kind: string, name: string, count: number): KubeObject =>
 export function benchAdmission(): Promise<void> {
   const snapshot = {
     configurations: {
-      mutating: known(many(10, at => configuration('MutatingWebhookConfiguration', `m${at}`, 10))),
-      validating: known(many(10, at => configuration('ValidatingWebhookConfiguration', `v${at}`, 10))),
+      mutating: loaded(generate(10, index => configuration('MutatingWebhookConfiguration', `m${index}`, 10))),
+      validating: loaded(
+        generate(10, index => configuration('ValidatingWebhookConfiguration', `v${index}`, 10)),
+      ),
     },
     namespaces,
     served,
-    services: () => known([]),
-    slices: () => known([]),
+    services: () => loaded([]),
+    slices: () => loaded([]),
     decode: () => ({ certificates: [], rejected: 0, failure: 'notPem' }) as const,
     now: 0,
   }
   const policies = {
     policies: {
-      validating: known(
-        many(50, at => ({
+      validating: loaded(
+        generate(50, index => ({
           apiVersion: group,
           kind: 'ValidatingAdmissionPolicy',
-          metadata: { name: `p${at}` },
-          spec: { matchConstraints: { namespaceSelector: selector(at), resourceRules: [rule(at)] } },
+          metadata: { name: `p${index}` },
+          spec: { matchConstraints: { namespaceSelector: selector(index), resourceRules: [rule(index)] } },
         })),
       ),
-      mutating: known([]),
+      mutating: loaded([]),
     },
     bindings: {
-      validating: known(
-        many(100, at => ({
+      validating: loaded(
+        generate(100, index => ({
           apiVersion: group,
           kind: 'ValidatingAdmissionPolicyBinding',
-          metadata: { name: `b${at}` },
-          spec: { policyName: `p${at % 50}`, matchResources: { namespaceSelector: selector(at + 1) } },
+          metadata: { name: `b${index}` },
+          spec: { policyName: `p${index % 50}`, matchResources: { namespaceSelector: selector(index + 1) } },
         })),
       ),
-      mutating: known([]),
+      mutating: loaded([]),
     },
     namespaces,
     served,
-    parameters: () => known([]),
+    parameters: () => loaded([]),
   }
   reportSpread(
     'admission.webhooks',
-    timesOf(() => webhookInventory(snapshot)),
+    measure(() => buildWebhookInventory(snapshot)),
     '20',
   )
   reportSpread(
     'admission.policies',
-    timesOf(() => policyInventory(policies)),
+    measure(() => buildPolicyInventory(policies)),
     '20',
   )
   return Promise.resolve()
 }
 
-function timesOf(run: () => unknown): readonly number[] {
-  return many(25, () => {
+function measure(run: () => unknown): readonly number[] {
+  return generate(25, () => {
     const start = performance.now()
     run()
     return performance.now() - start

@@ -1,5 +1,5 @@
 import type { KubeObject } from '#shared/kube/index.ts'
-import { Authority } from '../support/session/certificates.ts'
+import { TestCa } from '../support/session/certificates.ts'
 import type { Placed } from './objects.ts'
 
 const group = 'admissionregistration.k8s.io'
@@ -11,7 +11,7 @@ const targets = [
   ['batch', 'jobs'],
 ]
 
-function placed(kind: string, resource: string, name: string, fields: object): Placed {
+function seedObject(kind: string, resource: string, name: string, fields: object): Placed {
   const metadata = { name, uid: `${kind}-${name}`, creationTimestamp: '2026-01-01T00:00:00Z' }
   return {
     resource: { group, resource },
@@ -28,34 +28,34 @@ function rulesFor(index: number): readonly object[] {
 
 /** 200 webhooks, of which 10 call a missing Service, and 300 different policies with bindings. */
 export function admissionObjects(): readonly Placed[] {
-  const caBundle = Buffer.from(new Authority('bench').pair.cert).toString('base64')
-  const configurations = Array.from({ length: 40 }, (_, at) => {
-    const kind = `${at % 2 === 0 ? 'Validating' : 'Mutating'}WebhookConfiguration`
+  const caBundle = Buffer.from(new TestCa('bench').pair.cert).toString('base64')
+  const configurations = Array.from({ length: 40 }, (_, n) => {
+    const kind = `${n % 2 === 0 ? 'Validating' : 'Mutating'}WebhookConfiguration`
     const target =
-      at < 2
-        ? { service: { namespace: 'hooks', name: `hook-${at}` } }
-        : { url: `https://hook-${at}.example.test` }
+      n < 2
+        ? { service: { namespace: 'hooks', name: `hook-${n}` } }
+        : { url: `https://hook-${n}.example.test` }
     const webhooks = targets.map((_target, index) => ({
-      name: `w${index}.hook-${at}.example.test`,
+      name: `w${index}.hook-${n}.example.test`,
       clientConfig: { ...target, caBundle },
       rules: rulesFor(index),
       sideEffects: 'None',
       admissionReviewVersions: ['v1'],
     }))
-    return placed(kind, `${kind.toLowerCase()}s`, `hook-${at}`, { webhooks })
+    return seedObject(kind, `${kind.toLowerCase()}s`, `hook-${n}`, { webhooks })
   })
-  const policies = Array.from({ length: 300 }, (_, at) => {
-    const name = `policy-${at}`
+  const policies = Array.from({ length: 300 }, (_, n) => {
+    const name = `policy-${n}`
     const validations = [
       {
-        expression: `!has(object.metadata.labels) || object.metadata.labels.all(key, key != 'banned-${at}')`,
+        expression: `!has(object.metadata.labels) || object.metadata.labels.all(key, key != 'banned-${n}')`,
       },
     ]
     return [
-      placed('ValidatingAdmissionPolicy', 'validatingadmissionpolicies', name, {
-        spec: { matchConstraints: { resourceRules: rulesFor(at) }, validations },
+      seedObject('ValidatingAdmissionPolicy', 'validatingadmissionpolicies', name, {
+        spec: { matchConstraints: { resourceRules: rulesFor(n) }, validations },
       }),
-      placed('ValidatingAdmissionPolicyBinding', 'validatingadmissionpolicybindings', name, {
+      seedObject('ValidatingAdmissionPolicyBinding', 'validatingadmissionpolicybindings', name, {
         spec: { policyName: name, validationActions: ['Deny'] },
       }),
     ]

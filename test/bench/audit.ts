@@ -6,19 +6,19 @@ import { pause } from './browser.ts'
 import { report, reportSpread } from './figures.ts'
 import { type MeasuredApp, startMeasured, withFolder } from './product.ts'
 
-const objects = 10_000
-const policies = 50
-const webhooks = 200
-const patience = 120_000
+const objectCount = 10_000
+const policyCount = 50
+const webhookCount = 200
+const timeoutMs = 120_000
 
-const many = <T>(count: number, make: (at: number) => T): T[] =>
-  Array.from({ length: count }, (_, at) => make(at))
-const created = (name: string, over: object = {}) => ({
+const generate = <T>(count: number, make: (index: number) => T): T[] =>
+  Array.from({ length: count }, (_, index) => make(index))
+const objectMeta = (name: string, overrides: object = {}) => ({
   name,
   uid: `uid-${name}`,
   resourceVersion: '1',
   creationTimestamp: '2026-01-01T00:00:00Z',
-  ...over,
+  ...overrides,
 })
 const group = 'admissionregistration.k8s.io/v1'
 
@@ -37,7 +37,10 @@ export function benchAudit(): Promise<void> {
       await client.call('contexts.open', { context })
       await client
         .open('snapshots.list', {})
-        .until(list => list.some(one => one.context === context && one.status.phase === 'ready'), patience)
+        .until(
+          list => list.some(snapshot => snapshot.context === context && snapshot.status.phase === 'ready'),
+          timeoutMs,
+        )
       await measureTrace(client, context, app)
       await measureAudit(client, context, app)
       await measureCancel(client, context)
@@ -49,7 +52,7 @@ export function benchAudit(): Promise<void> {
 }
 
 async function measureTrace(client: Client, context: string, app: MeasuredApp): Promise<void> {
-  const question = (replicas: number) => ({
+  const createQuery = (replicas: number) => ({
     operation: 'CREATE' as const,
     resource: { group: 'apps', version: 'v1', resource: 'deployments' },
     subresource: '',
@@ -60,39 +63,41 @@ async function measureTrace(client: Client, context: string, app: MeasuredApp): 
     assumeWebhooks: 'unknown' as const,
   })
   const isTraced = (view: TraceView) => view.state === 'traced'
-  const stream = client.open('admission.trace', { context, question: question(1) })
-  const first = await stream.until(isTraced, patience)
+  const stream = client.open('admission.trace', { context, query: createQuery(1) })
+  const first = await stream.until(isTraced, timeoutMs)
   if (first.state !== 'traced') throw new Error('expected a trace')
   report('trace.matched.webhooks', first.matched.webhooks, 'webhooks')
   report('trace.matched.policies', first.matched.policies, 'policies')
   await app.watchLoop()
-  const computed: number[] = []
-  const shown: number[] = []
-  for (let turn = 2; turn < 40; turn++) {
-    const began = performance.now()
-    stream.update({ question: question(turn) })
+  const computeTimes: number[] = []
+  const roundTripTimes: number[] = []
+  for (let iteration = 2; iteration < 40; iteration++) {
+    const start = performance.now()
+    stream.update({ query: createQuery(iteration) })
     const view = await stream.until(
-      each => each.state === 'traced' && JSON.stringify(each.trace.objects[0]).includes(`"replicas":${turn}`),
-      patience,
+      update =>
+        update.state === 'traced' &&
+        JSON.stringify(update.trace.objects[0]).includes(`"replicas":${iteration}`),
+      timeoutMs,
     )
-    shown.push(performance.now() - began)
-    if (view.state === 'traced') computed.push(view.took)
+    roundTripTimes.push(performance.now() - start)
+    if (view.state === 'traced') computeTimes.push(view.durationMs)
   }
   const { longestTask } = await app.loop()
   stream.close()
-  reportSpread('trace.200x50.computed', computed, '50')
-  reportSpread('trace.200x50.asked-to-shown', shown)
+  reportSpread('trace.200x50.computed', computeTimes, '50')
+  reportSpread('trace.200x50.asked-to-shown', roundTripTimes)
   report('trace.main-thread.longest-task', longestTask, 'ms', '20')
 }
 
 async function measureAudit(client: Client, context: string, app: MeasuredApp): Promise<void> {
   await app.watchLoop()
   const stream = client.open('admission.audit', { context })
-  const view = await stream.until(hasEnded, patience)
+  const view = await stream.until(hasEnded, timeoutMs)
   const { longestTask } = await app.loop()
   stream.close()
   if (view.state !== 'done') throw new Error(`the audit is ${view.state}: ${view.error?.message ?? ''}`)
-  report('audit.10000x50', view.took / 1000, 's', '30')
+  report('audit.10000x50', view.durationMs / 1000, 's', '30')
   report('audit.objects', view.totals.objects, 'objects')
   report('audit.evaluations', view.totals.evaluations, 'evaluations')
   report('audit.findings', view.totals.findings, 'findings')
@@ -101,12 +106,12 @@ async function measureAudit(client: Client, context: string, app: MeasuredApp): 
 
 async function measureCancel(client: Client, context: string): Promise<void> {
   const stream = client.open('admission.audit', { context })
-  await stream.until(view => view.done > 500 || hasEnded(view), patience)
+  await stream.until(view => view.done > 500 || hasEnded(view), timeoutMs)
   await pause(50)
-  const began = performance.now()
+  const start = performance.now()
   stream.update({ cancelled: true })
-  const view = await stream.until(hasEnded, patience)
-  report('audit.cancelled', performance.now() - began, 'ms', '2000')
+  const view = await stream.until(hasEnded, timeoutMs)
+  report('audit.cancelled', performance.now() - start, 'ms', '2000')
   report('audit.cancelled.objects', view.done, 'objects')
   stream.close()
 }
@@ -115,40 +120,43 @@ const hasEnded = ({ state }: AuditView): boolean => state !== 'reading' && state
 
 function clusterItems(): readonly object[] {
   return [
-    ...['kube-system', ...many(20, at => `n${at}`)].map(name => ({
+    ...['kube-system', ...generate(20, index => `n${index}`)].map(name => ({
       apiVersion: 'v1',
       kind: 'Namespace',
-      metadata: created(name, { labels: { 'kubernetes.io/metadata.name': name, tier: name.at(-1) } }),
+      metadata: objectMeta(name, { labels: { 'kubernetes.io/metadata.name': name, tier: name.at(-1) } }),
       status: { phase: 'Active' },
     })),
-    ...many(objects, at => deployment(at, at % 7)),
-    ...many(policies, policy),
-    ...many(policies, at => ({
+    ...generate(objectCount, index => deployment(index, index % 7)),
+    ...generate(policyCount, policy),
+    ...generate(policyCount, index => ({
       apiVersion: group,
       kind: 'ValidatingAdmissionPolicyBinding',
-      metadata: created(`b${at}`),
-      spec: { policyName: `p${at}`, validationActions: ['Deny'] },
+      metadata: objectMeta(`b${index}`),
+      spec: { policyName: `p${index}`, validationActions: ['Deny'] },
     })),
-    ...many(10, at => configuration('MutatingWebhookConfiguration', `m${at}`)),
-    ...many(10, at => configuration('ValidatingWebhookConfiguration', `v${at}`)),
+    ...generate(10, index => configuration('MutatingWebhookConfiguration', `m${index}`)),
+    ...generate(10, index => configuration('ValidatingWebhookConfiguration', `v${index}`)),
   ]
 }
 
-function deployment(at: number, replicas: number): object {
-  const labels = { app: `a${at}` }
+function deployment(index: number, replicas: number): object {
+  const labels = { app: `a${index}` }
   return {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
-    metadata: created(`d${at}`, { namespace: `n${at % 20}`, labels: { ...labels, team: `t${at % 9}` } }),
+    metadata: objectMeta(`d${index}`, {
+      namespace: `n${index % 20}`,
+      labels: { ...labels, team: `t${index % 9}` },
+    }),
     spec: {
       replicas,
       selector: { matchLabels: labels },
       template: {
         metadata: { labels },
         spec: {
-          containers: many(2, container => ({
+          containers: generate(2, container => ({
             name: `c${container}`,
-            image: `registry.example/app${at % 50}:v${container}`,
+            image: `registry.example/app${index % 50}:v${container}`,
             resources: { requests: { cpu: '100m', memory: '64Mi' }, limits: { memory: '128Mi' } },
           })),
         },
@@ -167,15 +175,17 @@ const expressions = [
   'variables.names.all(n, n.matches("^[a-z][a-z0-9]*$"))',
 ] as const
 
-function policy(at: number): object {
+function policy(index: number): object {
   return {
     apiVersion: group,
     kind: 'ValidatingAdmissionPolicy',
-    metadata: created(`p${at}`),
+    metadata: objectMeta(`p${index}`),
     spec: {
       failurePolicy: 'Fail',
       matchConstraints: {
-        namespaceSelector: { matchExpressions: [{ key: 'tier', operator: 'NotIn', values: [`${at % 20}`] }] },
+        namespaceSelector: {
+          matchExpressions: [{ key: 'tier', operator: 'NotIn', values: [`${index % 20}`] }],
+        },
         resourceRules: [
           {
             apiGroups: ['apps'],
@@ -187,8 +197,8 @@ function policy(at: number): object {
       },
       variables: [{ name: 'names', expression: 'object.spec.template.spec.containers.map(c, c.name)' }],
       validations: [0, 1, 2].map(next => ({
-        expression: expressions[(at + next) % expressions.length],
-        message: `rule ${(at + next) % expressions.length}`,
+        expression: expressions[(index + next) % expressions.length],
+        message: `rule ${(index + next) % expressions.length}`,
       })),
     },
   }
@@ -198,19 +208,19 @@ function configuration(kind: string, name: string): object {
   return {
     apiVersion: group,
     kind,
-    metadata: created(name),
-    webhooks: many(webhooks / 20, at => ({
-      name: `w${at}.${name}.example.com`,
+    metadata: objectMeta(name),
+    webhooks: generate(webhookCount / 20, index => ({
+      name: `w${index}.${name}.example.com`,
       rules: [
         {
-          apiGroups: at % 2 === 0 ? ['apps'] : [''],
+          apiGroups: index % 2 === 0 ? ['apps'] : [''],
           apiVersions: ['*'],
           operations: ['CREATE', 'UPDATE'],
-          resources: at % 2 === 0 ? ['deployments', 'statefulsets'] : ['pods'],
+          resources: index % 2 === 0 ? ['deployments', 'statefulsets'] : ['pods'],
         },
       ],
-      namespaceSelector: { matchExpressions: [{ key: 'tier', operator: 'NotIn', values: [`${at}`] }] },
-      matchConditions: at % 4 === 0 ? [{ name: 'named', expression: 'object.metadata.name != "x"' }] : [],
+      namespaceSelector: { matchExpressions: [{ key: 'tier', operator: 'NotIn', values: [`${index}`] }] },
+      matchConditions: index % 4 === 0 ? [{ name: 'named', expression: 'object.metadata.name != "x"' }] : [],
       sideEffects: 'None',
       admissionReviewVersions: ['v1'],
       failurePolicy: 'Fail',

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-export interface Shape {
+export interface GridShape {
   readonly rows: number
   /** Widths of the columns in pixels. */
   readonly columns: readonly number[]
@@ -9,7 +9,7 @@ export interface Shape {
 }
 
 /** Measures the grid in the active view. */
-export function shapeOf(page: Page): Promise<Shape> {
+export function measureGrid(page: Page): Promise<GridShape> {
   return page.evaluate(() => {
     const grid = document.querySelector('[data-view-active] [role="grid"]')
     const rows = [...(grid?.querySelectorAll('[role="row"]') ?? [])].slice(1)
@@ -24,7 +24,7 @@ export function shapeOf(page: Page): Promise<Shape> {
 }
 
 /** Renders a plain DOM grid of the same shape that handles PageDown, as a baseline for paint cost. */
-export function makeBare(page: Page, shape: Shape): Promise<void> {
+export function renderBaselineGrid(page: Page, shape: GridShape): Promise<void> {
   return page.evaluate(({ rows, columns, rowHeight, height }) => {
     const style = document.createElement('style')
     style.textContent = `body{margin:0;font:12px monospace}.list{height:${height}px;overflow:auto;position:relative}
@@ -53,12 +53,12 @@ export function makeBare(page: Page, shape: Shape): Promise<void> {
       return row
     })
     const draw = (first: number): void => {
-      for (const [at, row] of slots.entries()) {
-        const index = first + at
+      for (const [slot, row] of slots.entries()) {
+        const index = first + slot
         row.style.top = `${index * rowHeight}px`
-        for (const [place, cell] of [...row.children].entries())
+        for (const [column, cell] of [...row.children].entries())
           cell.textContent =
-            place === 1 ? `web-${index}-s2z4qpfdc-${(index * 7919) % 9973}` : `value ${index % 97}`
+            column === 1 ? `web-${index}-s2z4qpfdc-${(index * 7919) % 9973}` : `value ${index % 97}`
       }
     }
     let first = 0

@@ -7,7 +7,7 @@ export function launchBrowser(): Promise<Browser> {
 }
 
 /** Measurements collected in the page, in milliseconds on the page's clock. */
-interface Recorded {
+interface PageMetrics {
   /** Durations of tasks over 50 ms. */
   longTasks: number[]
   /** Latency from each key press to the next paint. */
@@ -18,12 +18,12 @@ interface Recorded {
   frames: number[]
   framesOn: boolean
   /** Resolves with the time of the first paint at which `predicate` is true. */
-  painted(claim: () => boolean): Promise<number>
+  painted(predicate: () => boolean): Promise<number>
 }
 
 declare global {
   interface Window {
-    bench: Recorded
+    bench: PageMetrics
   }
 }
 
@@ -31,48 +31,48 @@ declare global {
 export async function openPage(browser: Browser): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 1600, height: 1000 } })
   const page = await context.newPage()
-  await page.addInitScript(record)
+  await page.addInitScript(instrumentPage)
   return page
 }
 
 /** Runs in the page, so it cannot reference outer variables. */
-function record(): void {
+function instrumentPage(): void {
   // A message posted from an animation frame is delivered after that frame was drawn.
   const afterPaint = (run: () => void): void => {
     const channel = new MessageChannel()
     channel.port1.onmessage = run
     channel.port2.postMessage(null)
   }
-  const bench: Recorded = {
+  const bench: PageMetrics = {
     longTasks: [],
     keys: [],
     lastInput: 0,
     frames: [],
     framesOn: false,
-    painted: claim =>
+    painted: predicate =>
       new Promise((resolve, reject) => {
-        const end = performance.now() + 120_000
-        const look = (now: number): void => {
-          if (claim()) afterPaint(() => resolve(performance.now()))
-          else if (now > end) reject(new Error('timed out after two minutes waiting for paint'))
-          else requestAnimationFrame(look)
+        const deadline = performance.now() + 120_000
+        const check = (now: number): void => {
+          if (predicate()) afterPaint(() => resolve(performance.now()))
+          else if (now > deadline) reject(new Error('timed out after two minutes waiting for paint'))
+          else requestAnimationFrame(check)
         }
-        requestAnimationFrame(look)
+        requestAnimationFrame(check)
       }),
   }
   window.bench = bench
   new PerformanceObserver(list => {
     for (const { duration } of list.getEntries()) bench.longTasks.push(duration)
   }).observe({ type: 'longtask', buffered: true })
-  const heard = (event: Event): void => {
+  const onInput = (event: Event): void => {
     bench.lastInput = event.timeStamp
   }
-  addEventListener('click', heard, true)
-  addEventListener('dblclick', heard, true)
+  addEventListener('click', onInput, true)
+  addEventListener('dblclick', onInput, true)
   addEventListener(
     'keydown',
     event => {
-      heard(event)
+      onInput(event)
       requestAnimationFrame(() => afterPaint(() => bench.keys.push(performance.now() - event.timeStamp)))
     },
     true,
@@ -92,16 +92,16 @@ function record(): void {
  * Resolves with the paint time once the active grid has rows, or exactly `count` rows if given.
  * @param label the grid's accessible name; empty for any grid
  */
-export function paintedRows(page: Page, label: string, count: number | null): Promise<number> {
+export function waitForRows(page: Page, label: string, count: number | null): Promise<number> {
   return page.evaluate(
-    ([name, wanted]) =>
+    ([name, expected]) =>
       window.bench.painted(() => {
-        const named = name === '' ? '' : `[aria-label="${name}"]`
-        const views = document.querySelectorAll(`[data-view-active] [role="grid"]${named}`)
+        const labelSelector = name === '' ? '' : `[aria-label="${name}"]`
+        const views = document.querySelectorAll(`[data-view-active] [role="grid"]${labelSelector}`)
         return [...views].some(grid => {
           const rows = Number(grid.getAttribute('aria-rowcount')) - 1
           const first = grid.querySelector('[role="row"][aria-rowindex="2"] [role="gridcell"]')
-          return (first?.textContent ?? '') !== '' && (wanted === null || rows === wanted)
+          return (first?.textContent ?? '') !== '' && (expected === null || rows === expected)
         })
       }),
     [label, count] as const,
@@ -114,14 +114,14 @@ export function lastInput(page: Page): Promise<number> {
 
 /** Opens a context on the Namespaces list, so no pods are loaded yet, and waits for discovery. */
 export async function openContext(page: Page, file: string, name: string): Promise<void> {
-  const place = `#/c/${encodeURIComponent(`${file}#${name}`)}/l/core/v1/namespaces`
+  const route = `#/c/${encodeURIComponent(`${file}#${name}`)}/l/core/v1/namespaces`
   await page.getByRole('grid', { name: 'Contexts' }).waitFor()
   await page.evaluate(hash => {
     location.hash = hash
-  }, place)
-  const shown = paintedRows(page, 'Namespaces', null)
+  }, route)
+  const painted = waitForRows(page, 'Namespaces', null)
   await page.getByRole('button', { name: 'Open', exact: true }).click()
-  await shown
+  await painted
   await kindLink(page, 'Pods').waitFor()
 }
 
@@ -145,28 +145,23 @@ export function pause(milliseconds: number): Promise<void> {
 }
 
 /** Opens the `crowd` context and waits until its list of `count` pods is painted. */
-export async function showPods(
-  page: Page,
-  address: string,
-  kubeconfig: string,
-  count: number,
-): Promise<void> {
-  await page.goto(address)
+export async function showPods(page: Page, url: string, kubeconfig: string, count: number): Promise<void> {
+  await page.goto(url)
   await openContext(page, kubeconfig, 'crowd')
   // Under churn, replaced pods briefly disappear, so the count matches only intermittently.
-  const shown = paintedRows(page, 'Pods', count)
+  const painted = waitForRows(page, 'Pods', count)
   await kindLink(page, 'Pods').click()
-  await shown
+  await painted
 }
 
 /** Roughly the repeat rate of a held key. */
-const keyEvery = 100
+const keyIntervalMs = 100
 
 /** Moves down the list, with an occasional move up or PageDown. */
 export async function pressKeys(page: Page, seconds: number): Promise<void> {
-  const end = Date.now() + seconds * 1000
-  for (let index = 1; Date.now() < end; index++) {
+  const deadline = Date.now() + seconds * 1000
+  for (let index = 1; Date.now() < deadline; index++) {
     await page.keyboard.press(index % 20 === 0 ? 'PageDown' : index % 7 === 0 ? 'k' : 'j')
-    await pause(keyEvery)
+    await pause(keyIntervalMs)
   }
 }

@@ -8,15 +8,18 @@ const renderer = join(import.meta.dirname, '../../dist/renderer')
 /** Reports the gzipped size of the first-paint assets and of the whole bundle. */
 export async function benchBundle(): Promise<void> {
   const page = await readFile(join(renderer, 'index.html'), 'utf8')
-  const named = [...page.matchAll(/(?:src|href)="\.?\/?([^"]+\.(?:js|css))"/g)].map(match => match[1] ?? '')
-  if (named.length === 0) throw new Error('index.html references no scripts')
-  let first = 0
-  for (const file of named) first += gzipSync(await readFile(join(renderer, file)), { level: 9 }).length
-  let all = 0
+  const entryFiles = [...page.matchAll(/(?:src|href)="\.?\/?([^"]+\.(?:js|css))"/g)].map(
+    match => match[1] ?? '',
+  )
+  if (entryFiles.length === 0) throw new Error('index.html references no scripts')
+  let entryBytes = 0
+  for (const file of entryFiles)
+    entryBytes += gzipSync(await readFile(join(renderer, file)), { level: 9 }).length
+  let totalBytes = 0
   for (const file of await readdir(join(renderer, 'assets'))) {
     if (!/\.(js|css)$/.test(file)) continue
-    all += gzipSync(await readFile(join(renderer, 'assets', file)), { level: 9 }).length
+    totalBytes += gzipSync(await readFile(join(renderer, 'assets', file)), { level: 9 }).length
   }
-  report('bundle.first-paint', first / 1024, 'KB', '400')
-  report('bundle.all', all / 1024, 'KB')
+  report('bundle.first-paint', entryBytes / 1024, 'KB', '400')
+  report('bundle.all', totalBytes / 1024, 'KB')
 }

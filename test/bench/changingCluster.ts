@@ -6,10 +6,10 @@
 import { tmpdir } from 'node:os'
 import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
-import { Churn, crowdedStore } from '#main/offline/sample/index.ts'
+import { Churn, createLargeStore } from '#main/offline/sample/index.ts'
 import { createSnapshotServer } from '#main/offline/simulator/server/index.ts'
 import type { SnapshotStore } from '#main/offline/simulator/store/index.ts'
-import { privateAddress } from '#main/offline/snapshot/address.ts'
+import { createPrivateAddress } from '#main/offline/snapshot/address.ts'
 import { systemClock } from '#shared/async/index.ts'
 
 export interface BenchOptions {
@@ -35,10 +35,10 @@ export interface RunningBench {
 /** Serves `pods` pods in this process and changes them at the given rate. */
 export async function startBench(options: BenchOptions): Promise<RunningBench> {
   const { pods, changesPerSecond, historyLimit = 50_000, seed = 1, folder = tmpdir() } = options
-  const store = crowdedStore(pods, systemClock.now(), historyLimit)
+  const store = createLargeStore(pods, systemClock.now(), historyLimit)
   options.prepare?.(store)
   const server = createSnapshotServer(store, { versionSuffix: 'bench', log: text => console.error(text) })
-  const address = await privateAddress(folder)
+  const address = await createPrivateAddress(folder)
   await server.listen(address.socketPath)
   const churn = new Churn(store, seed)
   churn.start(changesPerSecond)
@@ -63,19 +63,19 @@ async function main(): Promise<void> {
       seed: { type: 'string', default: '1' },
     },
   })
-  const began = performance.now()
+  const startedAt = performance.now()
   const bench = await startBench({
     pods: Number(values.pods),
     changesPerSecond: Number(values.churn),
     historyLimit: Number(values.history),
     seed: Number(values.seed),
   })
-  const readyMilliseconds = Math.round(performance.now() - began)
+  const readyMilliseconds = Math.round(performance.now() - startedAt)
   console.log(JSON.stringify({ socketPath: bench.socketPath, pods: Number(values.pods), readyMilliseconds }))
-  const end = (): void => void bench.stop().then(() => process.exit(0))
-  process.once('SIGTERM', end)
-  process.once('SIGINT', end)
-  process.stdin.on('end', end)
+  const shutDown = (): void => void bench.stop().then(() => process.exit(0))
+  process.once('SIGTERM', shutDown)
+  process.once('SIGINT', shutDown)
+  process.stdin.on('end', shutDown)
   process.stdin.resume()
 }
 

@@ -21,8 +21,8 @@ async function measureSizes(folder: Folder, seconds: number): Promise<void> {
 }
 
 async function measure(browser: Browser, folder: Folder, count: number, seconds: number): Promise<void> {
-  const crowd = await startCrowd(count, changesPerSecond)
-  const kubeconfig = await folder.kubeconfig(`churn-${count}`, [{ name: 'crowd', server: crowd.server }])
+  const cluster = await startCrowd(count, changesPerSecond)
+  const kubeconfig = await folder.kubeconfig(`churn-${count}`, [{ name: 'crowd', server: cluster.server }])
   const app = await startMeasured({ kubeconfig })
   const page = await openPage(browser)
   try {
@@ -38,7 +38,7 @@ async function measure(browser: Browser, folder: Folder, count: number, seconds:
     const loop = await app.loop()
     const { keys, longTasks } = await page.evaluate(() => window.bench)
     const id = `churn.${count}`
-    report(`${id}.changes-shown`, await changesShown(page), 'a second')
+    report(`${id}.changes-shown`, await readChangeRate(page), 'a second')
     reportSpread(`${id}.input-to-paint`, keys, '50', 'p95')
     report(`${id}.renderer.long-tasks`, longTasks.length, 'tasks', '0')
     report(`${id}.renderer.longest-task`, Math.max(0, ...longTasks), 'ms')
@@ -50,13 +50,13 @@ async function measure(browser: Browser, folder: Folder, count: number, seconds:
   } finally {
     await page.context().close()
     await app.stop()
-    await crowd.stop()
+    await cluster.stop()
   }
 }
 
 /** Reads the change rate from the status bar, to confirm that the changes arrived. */
-async function changesShown(page: Page): Promise<number> {
-  const pace = page.getByText(/changes?\/s/).first()
-  const text = (await pace.count()) === 0 ? '' : await pace.textContent()
+async function readChangeRate(page: Page): Promise<number> {
+  const indicator = page.getByText(/changes?\/s/).first()
+  const text = (await indicator.count()) === 0 ? '' : await indicator.textContent()
   return Number((/([\d,]+) changes?\/s/.exec(text ?? '')?.[1] ?? '0').replaceAll(',', ''))
 }

@@ -2,10 +2,10 @@ import { once } from 'node:events'
 import { createWriteStream } from 'node:fs'
 import { readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { crowdedStore } from '#main/offline/sample/index.ts'
+import { createLargeStore } from '#main/offline/sample/index.ts'
 import type { SnapshotPhase } from '#shared/ipc/index.ts'
 import { type Client, connectClient } from '../client/index.ts'
-import { isLive, viewOf } from '../live/running.ts'
+import { isLive, tableViewParams } from '../live/running.ts'
 import { report } from './figures.ts'
 import { startMeasured, withFolder } from './product.ts'
 
@@ -55,7 +55,7 @@ async function listPods(client: Client, context: string): Promise<void> {
   const began = performance.now()
   const view = client.open(
     'tables.view',
-    viewOf(context, { group: '', version: 'v1', resource: 'pods' }, { count: 120 }),
+    tableViewParams(context, { group: '', version: 'v1', resource: 'pods' }, { count: 120 }),
   )
   await view.until(({ rows }) => rows.length > 0, patience)
   report('dump.first-rows', performance.now() - began, 'ms')
@@ -72,7 +72,7 @@ async function peakBytes(pid: number): Promise<number> {
 
 /** Piece by piece, as no string holds all of it. */
 async function writePods(file: string): Promise<void> {
-  const store = crowdedStore(pods, Date.now(), 10)
+  const store = createLargeStore(pods, Date.now(), 10)
   const stream = createWriteStream(file)
   const write = async (text: string): Promise<void> => {
     if (!stream.write(text)) await once(stream, 'drain')

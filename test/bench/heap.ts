@@ -1,4 +1,4 @@
-import { slopeOf } from '../soak/slope.ts'
+import { computeSlope } from '../soak/slope.ts'
 import { launchBrowser, openPage, pageHeap, pause, showPods } from './browser.ts'
 import { report } from './figures.ts'
 import { type Folder, startCrowd, startMeasured, withFolder } from './product.ts'
@@ -31,8 +31,8 @@ async function measure(folder: Folder): Promise<void> {
       await pause(every * 1000)
     }
     // A slope over minutes says less than one over an hour: the bound on it is the soak’s.
-    report('heap.slope.main', slopeOf(main), 'MiB/hour')
-    report('heap.slope.page', slopeOf(shown), 'MiB/hour')
+    report('heap.slope.main', computeSlope(main), 'MiB/hour')
+    report('heap.slope.page', computeSlope(shown), 'MiB/hour')
     report('heap.main.growth', growthOf(main), 'MiB', '4')
     report('heap.page.growth', growthOf(shown), 'MiB', '4')
   } finally {

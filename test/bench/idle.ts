@@ -1,5 +1,5 @@
 import { connectClient } from '../client/index.ts'
-import { isLive, viewOf } from '../live/running.ts'
+import { isLive, tableViewParams } from '../live/running.ts'
 import { pause } from './browser.ts'
 import { report } from './figures.ts'
 import { processorSeconds, residentBytes } from './process.ts'
@@ -39,7 +39,7 @@ async function measureIn(folder: Folder, count: number): Promise<void> {
     for (const { id } of opened) await client.call('contexts.open', { context: id })
     for (const { id } of opened)
       for (const kind of kinds)
-        await client.open('tables.view', viewOf(id, kind, { count: 120 })).until(isLive)
+        await client.open('tables.view', tableViewParams(id, kind, { count: 120 })).until(isLive)
     await pause(settled)
     const before = (await processorSeconds(app.pid)) ?? Number.NaN
     const began = performance.now()

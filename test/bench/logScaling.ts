@@ -1,6 +1,6 @@
-import { plainLine } from '#shared/logs/ansi.ts'
+import { parseAnsiLine } from '#shared/logs/ansi.ts'
 import { compileSearch } from '#shared/logs/filter.ts'
-import { levelOf } from '#shared/logs/levels.ts'
+import { detectLevel } from '#shared/logs/levels.ts'
 import { report } from './figures.ts'
 
 type Work = (size: number) => unknown
@@ -19,12 +19,12 @@ export async function benchLogScaling(): Promise<void> {
   const row = `${'x'.repeat(1000)}\u0007`
   const search = compileSearch({ text: '(a+)+$', isPattern: true, isCaseSensitive: true })
   const cases: Readonly<Record<string, readonly Work[]>> = {
-    ansi: sequences.map(sequence => size => plainLine(sequence.repeat(size))),
+    ansi: sequences.map(sequence => size => parseAnsiLine(sequence.repeat(size))),
     erase: ['1', '2', '0', ''].map(
-      mode => size => plainLine(`x\b${row.repeat(size / 1000)}${`${esc}[${mode}K`.repeat(size)}`),
+      mode => size => parseAnsiLine(`x\b${row.repeat(size / 1000)}${`${esc}[${mode}K`.repeat(size)}`),
     ),
     level: ['{"', '[', '\\', ' ', '\\"', '{"level":'].flatMap(part =>
-      ['', '{"a":"'].map(prefix => (size: number) => levelOf(prefix + part.repeat(size))),
+      ['', '{"a":"'].map(prefix => (size: number) => detectLevel(prefix + part.repeat(size))),
     ),
     search: [size => search?.(`${'a'.repeat(size)}!`)],
   }

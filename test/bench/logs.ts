@@ -1,7 +1,14 @@
 import type { LogFilter, PodLogFrame } from '#shared/ipc/index.ts'
 import { connectClient } from '../client/index.ts'
 import { startCluster } from '../cluster/harness/index.ts'
-import { counter, endView, type Following, makePod, objectTarget, openLog } from '../live/logsStream.ts'
+import {
+  counterCommand,
+  createPod,
+  type LogSubscription,
+  objectTarget,
+  openLog,
+  tailView,
+} from '../live/logsStream.ts'
 import { pause } from './browser.ts'
 import { report, reportSpread } from './figures.ts'
 import { type MeasuredApp, startMeasured } from './product.ts'
@@ -28,10 +35,10 @@ export async function benchLogs(): Promise<void> {
       const context = list.contexts.find(({ origin }) => origin === 'kubeconfig')?.id ?? ''
       await client.call('contexts.open', { context })
       const idle = await app.memory()
-      await makePod(cluster, 'flood', {
-        containers: [{ name: 'app', command: counter(rate * seconds, rate, 60) }],
+      await createPod(cluster, 'flood', {
+        containers: [{ name: 'app', command: counterCommand(rate * seconds, rate, 60) }],
       })
-      const following = openLog(client, context, objectTarget('pods', 'flood'), {}, endView(100))
+      const following = openLog(client, context, objectTarget('pods', 'flood'), {}, tailView(100))
       await measureFlood(app, following, idle.live)
       await measureFilters(app, following)
       following.stream.close()
@@ -44,8 +51,8 @@ export async function benchLogs(): Promise<void> {
   }
 }
 
-async function measureFlood(app: MeasuredApp, { stream }: Following, idle: number): Promise<void> {
-  await stream.until(frame => frame.held > 0)
+async function measureFlood(app: MeasuredApp, { stream }: LogSubscription, idle: number): Promise<void> {
+  await stream.until(frame => frame.buffered > 0)
   await app.watchLoop()
   const began = performance.now()
   const first = stream.value?.sources[0]?.lines ?? 0
@@ -54,7 +61,7 @@ async function measureFlood(app: MeasuredApp, { stream }: Following, idle: numbe
   for (let step = 0; !isOver(stream.value); step++) {
     const count = 60 + (step % 30)
     const asked = performance.now()
-    stream.update({ view: endView(count) })
+    stream.update({ view: tailView(count) })
     await stream.until(frame => frame.entries.length === count || isOver(frame))
     scrolled.push(performance.now() - asked)
     await pause(100)
@@ -63,7 +70,7 @@ async function measureFlood(app: MeasuredApp, { stream }: Following, idle: numbe
   const loop = await app.loop()
   const memory = await app.memory()
   const frame = stream.value
-  const lost = rate * seconds - (frame?.held ?? 0) - (frame?.dropped ?? 0)
+  const lost = rate * seconds - (frame?.buffered ?? 0) - (frame?.dropped ?? 0)
   report('logs.flood.rate', (rate * seconds - first) / took, 'lines/s')
   report('logs.flood.unaccounted', lost, 'lines', '0')
   report('logs.flood.store', (frame?.bytes ?? 0) / megabyte, 'MiB', '64')
@@ -74,8 +81,8 @@ async function measureFlood(app: MeasuredApp, { stream }: Following, idle: numbe
   report('logs.flood.processor', loop.processor * 100, '% of a core')
 }
 
-async function measureFilters(app: MeasuredApp, { stream }: Following): Promise<void> {
-  const lines = (await stream.until(frame => frame.held > 0 && frame.pending === undefined)).held
+async function measureFilters(app: MeasuredApp, { stream }: LogSubscription): Promise<void> {
+  const lines = (await stream.until(frame => frame.buffered > 0 && frame.pending === undefined)).buffered
   report('logs.filter.lines', lines, 'lines')
   const filters: Readonly<Record<string, Partial<LogFilter>>> = {
     text: { text: '77777' },
@@ -86,11 +93,11 @@ async function measureFilters(app: MeasuredApp, { stream }: Following): Promise<
     inverted: { text: 'x', isInverted: true },
   }
   for (const [name, filter] of Object.entries(filters)) {
-    stream.update({ view: endView(100) })
+    stream.update({ view: tailView(100) })
     await stream.until(({ total, entries }) => total >= lines && entries.length === 100)
     await app.watchLoop()
     const began = performance.now()
-    stream.update({ view: endView(100, filter) })
+    stream.update({ view: tailView(100, filter) })
     // None of them lets a hundred lines through, so that a frame of before is known.
     await stream.until(({ entries, pending }) => entries.length < 100 && pending === undefined, 120_000)
     report(`logs.filter.${name}`, (performance.now() - began) * (held / lines), 'ms for 500,000 lines')

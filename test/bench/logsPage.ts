@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { startCluster } from '../cluster/harness/index.ts'
-import { counter, makePod } from '../live/logsStream.ts'
+import { counterCommand, createPod } from '../live/logsStream.ts'
 import { launchBrowser, openContext, openPage, pageHeap, pause } from './browser.ts'
 import { percentile, report } from './figures.ts'
 import { startMeasured } from './product.ts'
@@ -21,8 +21,8 @@ export async function benchLogsPage(): Promise<void> {
   const app = await startMeasured({ kubeconfig: cluster.kubeconfig })
   const browser = await launchBrowser()
   try {
-    await makePod(cluster, 'flood', {
-      containers: [{ name: 'app', command: counter(rate * seconds, rate, 60) }],
+    await createPod(cluster, 'flood', {
+      containers: [{ name: 'app', command: counterCommand(rate * seconds, rate, 60) }],
     })
     const page = await openPage(browser)
     await page.goto(app.address)

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { type Client, connectClient } from '../client/index.ts'
-import { isLive, mapOptions, viewOf } from '../live/running.ts'
+import { isLive, mapOptions, tableViewParams } from '../live/running.ts'
 import { pause } from './browser.ts'
 import { largeDefinition } from './corpus.ts'
 import { report, reportSpread } from './figures.ts'
@@ -44,7 +44,7 @@ async function measureList(folder: Folder): Promise<void> {
   await onCrowd(folder, 50_000, {}, async ({ app, client, context }) => {
     await timed('list-50000', app, () =>
       client
-        .open('tables.view', viewOf(context, pods, { count: 120 }))
+        .open('tables.view', tableViewParams(context, pods, { count: 120 }))
         .until(frame => isLive(frame) && frame.total === 50_000, 120_000),
     )
   })
@@ -53,7 +53,7 @@ async function measureList(folder: Folder): Promise<void> {
 async function measureLarge(folder: Folder): Promise<void> {
   const count = 100_000
   await onCrowd(folder, count, {}, async ({ app, client, context }) => {
-    const asked = viewOf(context, pods, { count: 120 })
+    const asked = tableViewParams(context, pods, { count: 120 })
     const view = client.open('tables.view', asked)
     const first = await view.until(frame => isLive(frame) && frame.total === count, 120_000)
     await timed('sort-100000', app, async () => {

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import type { ResourceMap } from '#shared/ipc/index.ts'
-import { mapOptions, startProduct } from '../live/running.ts'
+import { mapOptions, startGatehouse } from '../live/running.ts'
 import { kindLink, lastInput, launchBrowser, openContext, openPage, pageHeap, pause } from './browser.ts'
 import { report, reportSpread } from './figures.ts'
 import { type Crowd, startCrowd, startMeasured, withFolder } from './product.ts'
@@ -76,9 +76,9 @@ async function measureWindow(
 }
 
 async function measureEngine(kubeconfig: string, crowd: Crowd, count: number): Promise<void> {
-  const product = await startProduct({ kubeconfig })
+  const product = await startGatehouse({ kubeconfig })
   try {
-    const { id: context } = await product.ready()
+    const { id: context } = await product.openContext()
     const scope = { type: 'namespace', namespace: '' } as const
     const map = product.client.open('graph.map', { context, scope, options: mapOptions })
     await map.until(({ complete, objects }) => complete && objects >= count * 0.95, 60_000)

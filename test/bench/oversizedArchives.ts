@@ -3,7 +3,7 @@ import { truncate, writeFile } from 'node:fs/promises'
 import { buffer } from 'node:stream/consumers'
 import { gzipSync } from 'node:zlib'
 import { pack } from 'tar-stream'
-import { tarOf, zipOf } from '../support/snapshotReader.ts'
+import { createTar, createZip } from '../support/snapshotReader.ts'
 import { configMap } from './oversizedInputs.ts'
 
 const gigabyte = 2 ** 30
@@ -14,7 +14,7 @@ const numbered = <T>(count: number, entry: (index: number) => [string, T]): Reco
 /** 1,000 ConfigMaps, without the end marker of a tar. */
 async function tarBlock(): Promise<Buffer> {
   const files = numbered(1000, index => [`${index}.yaml`, configMap.replace('name: a', `name: a${index}`)])
-  return (await tarOf(files)).subarray(0, -1024)
+  return (await createTar(files)).subarray(0, -1024)
 }
 
 /** The same with a pax header before each file, which doubles the size of the tar. */
@@ -28,7 +28,7 @@ async function paxBlock(): Promise<Buffer> {
 
 /** A zip64 file whose entries all point to one ConfigMap, and declare `size` bytes if that is given. */
 function repeatedZip(count: number, size = configMap.length): Buffer {
-  const single = zipOf({ 'a.yaml': configMap })
+  const single = createZip({ 'a.yaml': configMap })
   const start = single.indexOf('PK\x01\x02')
   const entry = Buffer.concat([single.subarray(start, -22), Buffer.from([1, 0, 8, 0]), Buffer.alloc(8)])
   entry.writeUInt32LE(0xffffffff, 24)
@@ -72,9 +72,9 @@ export const archives: Readonly<
   'tgz-files': [written(() => tgz(501)), files],
   'pax-tgz-files': [written(async () => repeat(gzipSync(await paxBlock()), 501)), files],
   'zip-files': [written(() => repeatedZip(500_001)), files],
-  'tgz-in-zip-files': [written(async () => zipOf(copies(101, 'tgz', await tgz(5)))), files],
-  'unnamed-tgz-in-tar-files': [written(async () => tarOf({ inner: await tgz(501) })), files],
-  'zip-in-tar-files': [written(() => tarOf(copies(11, 'zip', repeatedZip(50_000)))), files],
+  'tgz-in-zip-files': [written(async () => createZip(copies(101, 'tgz', await tgz(5)))), files],
+  'unnamed-tgz-in-tar-files': [written(async () => createTar({ inner: await tgz(501) })), files],
+  'zip-in-tar-files': [written(() => createTar(copies(11, 'zip', repeatedZip(50_000)))), files],
   'tgz-declared-bytes': [written(async () => gzipSync(await tarHeader(17 * gigabyte))), bytes],
   'tar-declared-bytes': [sparse(() => tarHeader(17 * gigabyte, 'a.yaml')), bytes],
   'tgz-stored-bytes': [sparse(() => tgz(1)), bytes],

@@ -1,6 +1,6 @@
 /** Input beyond each documented limit, with the message that must refuse it. */
 import { gzipSync } from 'node:zlib'
-import { tarOf, tgzOf, zipOf } from '../support/snapshotReader.ts'
+import { createTar, createTgz, createZip } from '../support/snapshotReader.ts'
 
 type Input = readonly [make: () => string | Buffer | Promise<Buffer>, message: RegExp]
 
@@ -54,10 +54,10 @@ export const snapshots: Readonly<Record<string, Input>> = {
   'json-empty-values': [() => inflating('', '{}', 300), noObject],
   'json-string': [() => inflating(`${jsonStart}"`, 'x', 300, '"}'), noObject],
   'log-lines': [() => inflating(`${configMap}==== START logs\n`, '\n', 300), ratio],
-  'tar-zeros': [() => tgzOf({ 'a.bin': Buffer.alloc(300e6) }), ratio],
-  'zip-blank-files': [() => zipOf(blankFiles()), ratio],
+  'tar-zeros': [() => createTgz({ 'a.bin': Buffer.alloc(300e6) }), ratio],
+  'zip-blank-files': [() => createZip(blankFiles()), ratio],
   'inner-zip': [
-    () => tarOf({ 'a.zip': Buffer.alloc(300e6, 'PK\x03\x04') }),
+    () => createTar({ 'a.zip': Buffer.alloc(300e6, 'PK\x03\x04') }),
     /zip file inside another archive/,
   ],
   'nested-archives': [

@@ -2,8 +2,8 @@ import { dirname } from 'node:path'
 import type { Browser } from '@playwright/test'
 import { connectClient } from '../client/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
-import { isLive, startProduct, viewOf } from '../live/running.ts'
-import { kindLink, lastInput, launchBrowser, openContext, openPage, paintedRows } from './browser.ts'
+import { isLive, startGatehouse, tableViewParams } from '../live/running.ts'
+import { kindLink, lastInput, launchBrowser, openContext, openPage, waitForRows } from './browser.ts'
 import { costOfCommand } from './cost.ts'
 import { percentile, report } from './figures.ts'
 import { startMeasured } from './product.ts'
@@ -99,14 +99,14 @@ async function overProtocol(
   kubeconfig: string,
   count: number,
 ): Promise<Complete & { readonly bytes: number; readonly largest: number }> {
-  const product = await startProduct({ kubeconfig })
+  const product = await startGatehouse({ kubeconfig })
   try {
-    const { id } = await product.ready()
+    const { id } = await product.openContext()
     const { traffic } = product.client
     const before = traffic.bytes
     const began = performance.now()
     // The window that the screens ask for first.
-    const view = product.client.open('tables.view', viewOf(id, pods, { count: 120 }))
+    const view = product.client.open('tables.view', tableViewParams(id, pods, { count: 120 }))
     await view.until(({ keys }) => keys.length > 0, 60_000)
     const first = performance.now() - began
     await view.until(frame => isLive(frame) && frame.total === count, 120_000)
@@ -124,8 +124,8 @@ async function inBrowser(browser: Browser, kubeconfig: string, count: number): P
   try {
     await page.goto(app.address)
     await openContext(page, kubeconfig, await currentContext(kubeconfig))
-    const firstRows = paintedRows(page, 'Pods', null)
-    const allRows = paintedRows(page, 'Pods', count)
+    const firstRows = waitForRows(page, 'Pods', null)
+    const allRows = waitForRows(page, 'Pods', count)
     await kindLink(page, 'Pods').click()
     const [first, all] = await Promise.all([firstRows, allRows])
     const clicked = await lastInput(page)

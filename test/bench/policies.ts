@@ -2,7 +2,7 @@ import { startCluster } from '../cluster/harness/index.ts'
 import { startApp } from '../e2e/app.ts'
 import { openSection } from '../e2e/navigation.ts'
 import { namespaces, policies } from '../support/realistic/platform.ts'
-import { kindLink, lastInput, launchBrowser, openContext, openPage, paintedRows, pause } from './browser.ts'
+import { kindLink, lastInput, launchBrowser, openContext, openPage, pause, waitForRows } from './browser.ts'
 import { report } from './figures.ts'
 
 /** Policies and Coverage on a real API server with 300 bound policies and 200 namespaces. */
@@ -20,7 +20,7 @@ export async function benchPolicies(): Promise<void> {
     await openContext(page, cluster.kubeconfig, name)
     // The controller manager type-checks the new policies for a while.
     await pause(15_000)
-    const table = paintedRows(page, 'Policies', 300)
+    const table = waitForRows(page, 'Policies', 300)
     await kindLink(page, 'Policies').click()
     report('policies.first-paint', (await table) - (await lastInput(page)), 'ms', '500')
     await pause(2000)

@@ -1,5 +1,5 @@
 import { type Cluster, type FaultProxy, startCluster, startProxy } from '../cluster/harness/index.ts'
-import { isLive, startProduct, viewOf } from '../live/running.ts'
+import { isLive, startGatehouse, tableViewParams } from '../live/running.ts'
 import { pause } from './browser.ts'
 import { report } from './figures.ts'
 
@@ -26,10 +26,10 @@ export async function benchRecovery(): Promise<void> {
 
 async function measure(cluster: Cluster, proxy: FaultProxy): Promise<void> {
   await cluster.load({ kind: 'configmaps', count: 1000, namespace: 'recovery' })
-  const product = await startProduct({ kubeconfig: proxy.kubeconfig })
+  const product = await startGatehouse({ kubeconfig: proxy.kubeconfig })
   try {
-    const { id } = await product.ready()
-    const view = product.client.open('tables.view', viewOf(id, configMaps))
+    const { id } = await product.openContext()
+    const view = product.client.open('tables.view', tableViewParams(id, configMaps))
     await view.until(isLive)
     let made = 0
     const change = async (): Promise<void> => {

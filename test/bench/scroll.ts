@@ -1,5 +1,5 @@
 import type { Browser, Page } from '@playwright/test'
-import { makeBare, shapeOf } from './bare.ts'
+import { measureGrid, renderBaselineGrid } from './bare.ts'
 import { launchBrowser, openPage, pause, showPods } from './browser.ts'
 import { percentile, report } from './figures.ts'
 import { type Folder, startCrowd, startMeasured, withFolder } from './product.ts'
@@ -80,11 +80,11 @@ async function measure(
 }
 
 async function measureBare(browser: Browser, like: Page): Promise<Paged> {
-  const shape = await shapeOf(like)
+  const shape = await measureGrid(like)
   const page = await openPage(browser)
   try {
     await page.goto('about:blank')
-    await makeBare(page, shape)
+    await renderBaselineGrid(page, shape)
     await pause(500)
     return await pageThrough(page)
   } finally {

@@ -1,6 +1,6 @@
 /** Search over 50,000 objects in 150 kinds on the real control plane, compared with kubectl. */
 import { Agent, request } from 'undici'
-import { mapAtOnce } from '#shared/async/index.ts'
+import { mapConcurrent } from '#shared/async/index.ts'
 import { type Client, connectClient } from '../client/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { report, reportSpread } from './figures.ts'
@@ -99,7 +99,7 @@ async function populate(cluster: Cluster): Promise<void> {
   for (const kind of loadedKinds) await cluster.load({ kind, count: objectsPerLoadedKind, namespace: 'load' })
   const dispatcher = new Agent({ connect: { ca: cluster.caPem } })
   const indexes = Array.from({ length: customObjectCount }, (_, index) => index)
-  await mapAtOnce(indexes, 16, async index => {
+  await mapConcurrent(indexes, 16, async index => {
     const kind = index % crdCount
     const path = `/apis/bench.example.com/v1/namespaces/${namespaces[index % namespaces.length]}/widget${kind}s`
     const response = await request(`${cluster.server}${path}`, {

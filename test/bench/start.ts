@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { startApp } from '../e2e/app.ts'
-import { launchBrowser, openPage, paintedRows } from './browser.ts'
+import { launchBrowser, openPage, waitForRows } from './browser.ts'
 import { reportSpread } from './figures.ts'
 import { type Folder, withFolder } from './product.ts'
 
@@ -52,7 +52,7 @@ async function startOnce(kubeconfig: string | undefined): Promise<Started> {
     const app = await startApp(kubeconfig === undefined ? {} : { kubeconfig })
     const engine = Date.now() - began
     await page.goto(app.address, { waitUntil: 'commit' })
-    const painted = await (kubeconfig === undefined ? paintedOverview(page) : paintedRows(page, '', null))
+    const painted = await (kubeconfig === undefined ? paintedOverview(page) : waitForRows(page, '', null))
     const origin = await page.evaluate(() => performance.timeOrigin)
     await app.stop()
     return { engine, usable: origin + painted - began }

@@ -1,4 +1,4 @@
-import { kindLink, lastInput, launchBrowser, openContext, openPage, paintedRows, pause } from './browser.ts'
+import { kindLink, lastInput, launchBrowser, openContext, openPage, pause, waitForRows } from './browser.ts'
 import { reportSpread } from './figures.ts'
 import { type Folder, startCrowd, startMeasured, withFolder } from './product.ts'
 
@@ -22,7 +22,7 @@ async function switchContexts(folder: Folder): Promise<void> {
     for (const [index, count] of counts.entries()) {
       if (index > 0) await page.getByRole('button', { name: 'All contexts' }).first().click()
       await openContext(page, kubeconfig, `context-${index}`)
-      const shown = paintedRows(page, 'Pods', count)
+      const shown = waitForRows(page, 'Pods', count)
       await kindLink(page, 'Pods').click()
       await shown
     }
@@ -30,7 +30,7 @@ async function switchContexts(folder: Folder): Promise<void> {
     const times: number[] = []
     for (let index = 0; index < switches; index++) {
       const next = index % 2
-      const shown = paintedRows(page, 'Pods', counts[next] ?? 0)
+      const shown = waitForRows(page, 'Pods', counts[next] ?? 0)
       await page.keyboard.press(`ControlOrMeta+${next + 1}`)
       const painted = await shown
       times.push(painted - (await lastInput(page)))

@@ -1,6 +1,6 @@
 import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
 import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { type KubeObject, parseApiVersion, type ResourceInfo } from '#shared/kube/index.ts'
 import { percentile, report } from './figures.ts'
 
@@ -147,7 +147,7 @@ const mixed: readonly KubeObject[] = [
   }).flat(),
 ]
 
-function world(items: readonly KubeObject[]): World {
+function world(items: readonly KubeObject[]): ClusterState {
   const byKind = Map.groupBy(items, each => each.kind)
   const engineKinds = [...byKind].flatMap(([kind, [first]]) =>
     first && /kyverno|gatekeeper/.test(first.apiVersion)
@@ -167,7 +167,7 @@ function world(items: readonly KubeObject[]): World {
     }),
     schema: () => ({ state: 'none' }),
     authorize: () => ({ decision: 'allow', reason: '' }),
-    webhookAnswer: () => ({ type: 'answered', allowed: true }),
+    webhookResponse: () => ({ type: 'answered', allowed: true }),
   }
 }
 
@@ -194,7 +194,7 @@ export async function benchTrace(): Promise<void> {
   measure('admission.trace.300mixed', world(mixed), 250)
 }
 
-function measure(id: string, known: World, engineRules: number): void {
+function measure(id: string, known: ClusterState, engineRules: number): void {
   const compiled = new CompiledPolicies()
   const start = performance.now()
   const { steps } = traceRequest(request, known, { compiled })

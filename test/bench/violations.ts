@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { launchBrowser, openPage, pageHeap, paintedRows, pause } from './browser.ts'
+import { launchBrowser, openPage, pageHeap, pause, waitForRows } from './browser.ts'
 import { percentile, report } from './figures.ts'
 import { startMeasured, withFolder } from './product.ts'
 import { pageThrough } from './scroll.ts'
@@ -28,7 +28,7 @@ export function benchViolations(results = 50_000): Promise<void> {
       await show('webhooks')
       await pause(3000)
       const before = mainBefore + (await pageHeap(page))
-      const painted = paintedRows(page, 'Violations', results)
+      const painted = waitForRows(page, 'Violations', results)
       await show('audit')
       await painted
       await page.getByRole('grid', { name: 'Violations' }).focus()

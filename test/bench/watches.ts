@@ -1,7 +1,7 @@
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { startApp } from '../e2e/app.ts'
 import { serveMetrics } from '../live/metricsOnCluster.ts'
-import { isLive, type Running, startProduct, viewOf } from '../live/running.ts'
+import { isLive, type RunningApp, startGatehouse, tableViewParams } from '../live/running.ts'
 import { bufferBody, dropBookmarks, passThrough, type Relay, startGateway } from '../support/gateways.ts'
 import { findTool } from '../support/tools.ts'
 import { kindLink, launchBrowser, openContext, openPage, pause } from './browser.ts'
@@ -24,12 +24,12 @@ async function measureFirstList(cluster: Cluster, name: string, relay: Relay | '
   await using cleanup = new AsyncDisposableStack()
   const gateway = await startGateway(cluster, relay)
   cleanup.defer(gateway.stop)
-  const product: Running = await startProduct({ kubeconfig: gateway.kubeconfig })
+  const product: RunningApp = await startGatehouse({ kubeconfig: gateway.kubeconfig })
   cleanup.defer(product.stop)
   const start = performance.now()
-  const { id } = await product.ready()
+  const { id } = await product.openContext()
   await product.client
-    .open('tables.view', viewOf(id, namespaces))
+    .open('tables.view', tableViewParams(id, namespaces))
     .until(frame => isLive(frame) && frame.total > 0)
   report(`watches.${name}.rows`, performance.now() - start, 'ms', '3000')
 }

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { parse } from 'yaml'
-import { changesOf, compare, diffLines, foldUnchanged, yamlLines } from '#shared/diff/index.ts'
+import { compare, diffLines, foldUnchanged, listChanges, yamlLines } from '#shared/diff/index.ts'
 import { largeDefinition } from './corpus.ts'
 import { reportSpread } from './figures.ts'
 
@@ -28,7 +28,7 @@ export function benchYaml(): Promise<void> {
     compared.push(
       timed(() => {
         const node = compare(before, after)
-        changesOf(node)
+        listChanges(node)
         foldUnchanged(diffLines(node))
       }),
     )

@@ -182,8 +182,8 @@ await client.call('forwards.start', {
   address: '127.0.0.1',
 })
 
-async function send({ id, typed }: Plan): Promise<void> {
-  const { run } = await client.call('writes.send', { plan: id, typed: typed?.text ?? '' })
+async function send({ id, confirmation }: Plan): Promise<void> {
+  const { run } = await client.call('writes.send', { plan: id, typed: confirmation?.text ?? '' })
   await client.open('writes.run', { id: run }).until(({ phase }) => phase === 'done')
 }
 const method = { type: 'create' } as const

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { settingsFolder } from '#main/platform/settings/folder.ts'
 import { builtCli, type CliOptions, isolatedEnv } from '../support/cli.ts'
-import { acquireHost, runIn } from '../support/reusedProcess.ts'
+import { acquireHost, runInHost } from '../support/reusedProcess.ts'
 import { isSoak } from '../support/soak.ts'
 
 /** Benchmarks and scripts always get a new process. Test runners end their workers, and idle processes with them. */
@@ -96,7 +96,7 @@ function inReusedProcess(
   onOutput: (text: string) => void,
 ): Engine {
   const child = acquireHost(options.home)
-  const ended = runIn(child, args, options, onOutput).then(({ code, stderr }) => {
+  const ended = runInHost(child, args, options, onOutput).then(({ code, stderr }) => {
     process.stderr.write(stderr)
     return code
   })

@@ -34,7 +34,7 @@ export class SharedApp {
     // A closing page saves its tabs, and then releases its window.
     await expect.poll(() => nextWindowIndex(client), { intervals: [20] }).toBe(0)
     await client.call('contexts.close', { context: 'sample' })
-    await client.call('settings.clear', { what: 'settings' })
+    await client.call('settings.clear', { category: 'settings' })
   }
 
   async stop(): Promise<void> {
@@ -52,7 +52,7 @@ async function isUnchanged(client: Client): Promise<boolean> {
   list.close()
   return (
     contexts.length === 1 &&
-    stored.every(({ what, bytes }) => what === 'settings' || what === 'log' || bytes === 0)
+    stored.every(({ category, bytes }) => category === 'settings' || category === 'log' || bytes === 0)
   )
 }
 

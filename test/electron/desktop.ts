@@ -16,16 +16,16 @@ export interface Desktop {
   /** Runs `open` and returns the page of the window that it opens. */
   nextWindow(open: () => Promise<unknown>): Promise<Page>
   /** Starts a second instance and resolves when it exits. */
-  startAgain(args: readonly string[]): Promise<void>
+  startSecondInstance(args: readonly string[]): Promise<void>
   /** Quits like the Quit menu item. */
-  quit(): Promise<Ending>
+  quit(): Promise<ExitReport>
 }
 
-export interface Ending {
+export interface ExitReport {
   /** Resources that were still open at exit. */
-  readonly left: readonly string[]
+  readonly leaks: readonly string[]
   /** Uncaught errors, CSP violations and console errors from the page. */
-  readonly faults: readonly string[]
+  readonly errors: readonly string[]
 }
 
 export interface DesktopOptions {

@@ -20,36 +20,36 @@ export async function startOnElectron(options: DesktopOptions = {}): Promise<Des
   const executablePath = electronBinary() ?? ''
   const home = options.home ?? (await mkdtemp(join(tmpdir(), 'gatehouse-desktop-')))
   const env = { ...isolatedEnv(home), ...displayEnv(), ...options.env }
-  const fixed = [root, '--no-sandbox']
+  const baseArgs = [root, '--no-sandbox']
   const app = await electron.launch({
     executablePath,
-    args: [...fixed, ...(options.args ?? [])],
+    args: [...baseArgs, ...(options.args ?? [])],
     env,
     cwd: home,
   })
-  const faults: string[] = []
-  const watch = (page: Page): Page => {
-    page.on('pageerror', error => faults.push(`uncaught: ${error.message}`))
+  const errors: string[] = []
+  const watchErrors = (page: Page): Page => {
+    page.on('pageerror', error => errors.push(`uncaught: ${error.message}`))
     page.on('console', message => {
-      if (message.type() === 'error') faults.push(`console: ${message.text()}`)
+      if (message.type() === 'error') errors.push(`console: ${message.text()}`)
     })
     return page
   }
-  const page = watch(await app.firstWindow())
+  const page = watchErrors(await app.firstWindow())
   return {
     page,
     home,
     evaluate: (run, argument) => app.evaluate(run as never, argument) as never,
-    nextWindow: async open => watch((await Promise.all([app.waitForEvent('window'), open()]))[0]),
-    startAgain: args =>
+    nextWindow: async open => watchErrors((await Promise.all([app.waitForEvent('window'), open()]))[0]),
+    startSecondInstance: args =>
       new Promise((resolve, reject) => {
-        const second = spawn(executablePath, [...fixed, ...args], { env, cwd: home, stdio: 'ignore' })
+        const second = spawn(executablePath, [...baseArgs, ...args], { env, cwd: home, stdio: 'ignore' })
         second.once('exit', code => (code === 0 ? resolve() : reject(new Error(`it ended with ${code}`))))
       }),
     quit: async () => {
       const child = app.process()
       await app.close()
-      return { left: child.exitCode === null ? ['Electron'] : [], faults }
+      return { leaks: child.exitCode === null ? ['Electron'] : [], errors }
     },
   }
 }

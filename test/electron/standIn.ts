@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { type Browser, chromium, type Page } from '@playwright/test'
 import { launchOptions } from '../../build/chromium.ts'
 import { isolatedEnv } from '../support/cli.ts'
-import type { Desktop, DesktopOptions, Ending } from './desktop.ts'
+import type { Desktop, DesktopOptions, ExitReport } from './desktop.ts'
 import type { NativeRecord } from './runtime/record.ts'
 
 const root = join(import.meta.dirname, '../..')
@@ -14,7 +14,7 @@ const program = join(root, 'dist/main/index.js')
 const register = new URL('./runtime/register.ts', import.meta.url).href
 
 /** Node.js arguments for running the main bundle on the mock. */
-export const standInArgs: readonly string[] = [
+export const mockArgs: readonly string[] = [
   '--disable-warning=ExperimentalWarning',
   '--import',
   register,
@@ -22,53 +22,57 @@ export const standInArgs: readonly string[] = [
 ]
 
 /** Without this, Playwright would look for its browser in the isolated home. */
-export const standInEnv = { GATEHOUSE_CHROMIUM: launchOptions.executablePath ?? chromium.executablePath() }
+export const mockEnv = { GATEHOUSE_CHROMIUM: launchOptions.executablePath ?? chromium.executablePath() }
 
-type FromChild =
+type ChildMessage =
   | { readonly type: 'ready'; readonly endpoint: string; readonly browserPid: number }
   | { readonly type: 'answer'; readonly id: number; readonly value?: unknown; readonly error?: string }
-  | ({ readonly type: 'quit' } & Ending)
+  | ({ readonly type: 'quit' } & ExitReport)
 
 /** Starts the built main bundle on the Electron mock. */
-export async function startOnStandIn(options: DesktopOptions = {}): Promise<Desktop> {
+export async function startOnMock(options: DesktopOptions = {}): Promise<Desktop> {
   const home = options.home ?? (await mkdtemp(join(tmpdir(), 'gatehouse-desktop-')))
-  const child = start(home, options.args ?? [], options.env ?? {})
-  const running = new Running(child)
-  const { endpoint, browserPid } = await running.ready
+  const child = spawnApp(home, options.args ?? [], options.env ?? {})
+  const appProcess = new AppProcess(child)
+  const { endpoint, browserPid } = await appProcess.ready
   const connection = await connect(endpoint)
   return {
     page: connection.page,
     home,
-    evaluate: (run, argument) => running.evaluate(run.toString(), argument) as never,
+    evaluate: (run, argument) => appProcess.evaluate(run.toString(), argument) as never,
     nextWindow: async open => {
       const known = appPages(connection.browser)
       await open()
-      return newAppPage(connection.browser, known)
+      return waitForNewPage(connection.browser, known)
     },
-    startAgain: args =>
+    startSecondInstance: args =>
       new Promise((resolve, reject) => {
-        const second = start(home, args, options.env ?? {})
+        const second = spawnApp(home, args, options.env ?? {})
         second.once('exit', code => (code === 0 ? resolve() : reject(new Error(`it ended with ${code}`))))
       }),
     quit: async () => {
-      running.evaluate('({ app }) => app.quit()', null).catch(() => undefined)
-      const { left, faults } = await running.ended
+      appProcess.evaluate('({ app }) => app.quit()', null).catch(() => undefined)
+      const { leaks, errors } = await appProcess.exited
       await connection.browser.close()
-      return { left: [...left, ...(existsSync(`/proc/${browserPid}`) ? ['Chromium'] : [])], faults }
+      return { leaks: [...leaks, ...(existsSync(`/proc/${browserPid}`) ? ['Chromium'] : [])], errors }
     },
   }
 }
 
-export function recorded(desktop: Desktop): Promise<NativeRecord> {
+export function getNativeRecord(desktop: Desktop): Promise<NativeRecord> {
   return desktop.evaluate(electron => Reflect.get(electron, 'record') as NativeRecord, null)
 }
 
-function start(home: string, args: readonly string[], env: Readonly<Record<string, string>>): ChildProcess {
-  return spawn(process.execPath, [...standInArgs, ...args], {
+function spawnApp(
+  home: string,
+  args: readonly string[],
+  env: Readonly<Record<string, string>>,
+): ChildProcess {
+  return spawn(process.execPath, [...mockArgs, ...args], {
     cwd: home,
     env: {
       ...isolatedEnv(home),
-      ...standInEnv,
+      ...mockEnv,
       ...env,
     },
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
@@ -76,56 +80,56 @@ function start(home: string, args: readonly string[], env: Readonly<Record<strin
 }
 
 /** An app process and its IPC channel. */
-class Running {
-  readonly ready: Promise<Extract<FromChild, { readonly type: 'ready' }>>
+class AppProcess {
+  readonly ready: Promise<Extract<ChildMessage, { readonly type: 'ready' }>>
   /** Rejects if the process exits with a nonzero code. */
-  readonly ended: Promise<Ending>
+  readonly exited: Promise<ExitReport>
   readonly #child: ChildProcess
-  readonly #waiting = new Map<number, { resolve(value: unknown): void; reject(error: Error): void }>()
+  readonly #pending = new Map<number, { resolve(value: unknown): void; reject(error: Error): void }>()
   #nextId = 1
 
   constructor(child: ChildProcess) {
     this.#child = child
-    const ready = Promise.withResolvers<Extract<FromChild, { readonly type: 'ready' }>>()
-    const ended = Promise.withResolvers<Ending>()
+    const ready = Promise.withResolvers<Extract<ChildMessage, { readonly type: 'ready' }>>()
+    const exited = Promise.withResolvers<ExitReport>()
     this.ready = ready.promise
-    this.ended = ended.promise
-    let ending: Ending = { left: ['no exit report received'], faults: [] }
-    child.on('message', (message: FromChild) => {
+    this.exited = exited.promise
+    let report: ExitReport = { leaks: ['no exit report received'], errors: [] }
+    child.on('message', (message: ChildMessage) => {
       if (message.type === 'ready') ready.resolve(message)
-      else if (message.type === 'quit') ending = message
-      else this.#answered(message)
+      else if (message.type === 'quit') report = message
+      else this.#handleResponse(message)
     })
     child.once('exit', code => {
       const error = new Error(`the program ended with ${code}`)
       ready.reject(error)
-      for (const { reject } of this.#waiting.values()) reject(error)
-      if (code === 0) ended.resolve(ending)
-      else ended.reject(error)
+      for (const { reject } of this.#pending.values()) reject(error)
+      if (code === 0) exited.resolve(report)
+      else exited.reject(error)
     })
     // Avoid an unhandled rejection if the test never awaits the exit.
-    this.ended.catch(() => undefined)
+    this.exited.catch(() => undefined)
   }
 
   evaluate(code: string, argument: unknown): Promise<unknown> {
     const id = this.#nextId++
     return new Promise((resolve, reject) => {
-      this.#waiting.set(id, { resolve, reject })
+      this.#pending.set(id, { resolve, reject })
       this.#child.send({ type: 'evaluate', id, code, argument })
     })
   }
 
-  #answered({ id, value, error }: Extract<FromChild, { readonly type: 'answer' }>): void {
-    const waiting = this.#waiting.get(id)
-    this.#waiting.delete(id)
-    if (error === undefined) waiting?.resolve(value)
-    else waiting?.reject(new Error(error))
+  #handleResponse({ id, value, error }: Extract<ChildMessage, { readonly type: 'answer' }>): void {
+    const request = this.#pending.get(id)
+    this.#pending.delete(id)
+    if (error === undefined) request?.resolve(value)
+    else request?.reject(new Error(error))
   }
 }
 
 async function connect(endpoint: string): Promise<{ readonly browser: Browser; readonly page: Page }> {
   const browser = await chromium.connectOverCDP(endpoint)
-  return { browser, page: await newAppPage(browser, []) }
+  return { browser, page: await waitForNewPage(browser, []) }
 }
 
 function appPages(browser: Browser): readonly Page[] {
@@ -135,9 +139,9 @@ function appPages(browser: Browser): readonly Page[] {
     .filter(page => page.url().startsWith('https://gatehouse.app'))
 }
 
-async function newAppPage(browser: Browser, known: readonly Page[]): Promise<Page> {
+async function waitForNewPage(browser: Browser, known: readonly Page[]): Promise<Page> {
   while (browser.isConnected()) {
-    const page = appPages(browser).find(one => !known.includes(one))
+    const page = appPages(browser).find(candidate => !known.includes(candidate))
     if (page !== undefined) return page
     await new Promise(resolve => setTimeout(resolve, 30))
   }

@@ -3,11 +3,11 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { AccessQuery, OpenState } from '#shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { sharedCluster } from './sharedCluster.ts'
-import { apply, startWriting, type WritingEngine } from './writesEngine.ts'
+import { apply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
 let cluster: Cluster
-let admin: WritingEngine
-let team: WritingEngine
+let admin: WriteHarness
+let team: WriteHarness
 const kubectl = (args: string) => cluster.kubectl(args.split(' '))
 const role = (resources: readonly string[]) =>
   JSON.stringify({
@@ -23,26 +23,26 @@ beforeAll(async () => {
   cluster = sharedCluster()
   await cluster.apply(role(['secrets', 'roles', 'rolebindings']))
   await kubectl('create rolebinding team --role=team --user=team')
-  admin = await startWriting(cluster.kubeconfig)
-  team = await startWriting(cluster.userKubeconfig('team'))
+  admin = await startWriteHarness(cluster.kubeconfig)
+  team = await startWriteHarness(cluster.userKubeconfig('team'))
 })
 afterAll(async () => {
   await Promise.all([admin?.stop(), team?.stop()])
 })
 
-function follow<Value>(stream: Pick<OpenState<never, Value>, 'take' | 'close'>) {
+function observe<Value>(stream: Pick<OpenState<never, Value>, 'take' | 'close'>) {
   let latest: Value | undefined
-  const take = () => {
+  const getLatest = () => {
     latest = stream.take() ?? latest
     return latest
   }
   return {
-    reaches: (value: object) => expect.poll(take).toMatchObject(value),
+    waitFor: (value: object) => expect.poll(getLatest).toMatchObject(value),
     close: () => stream.close(),
   }
 }
 
-function ask({ engine, context }: WritingEngine, part: Partial<AccessQuery>) {
+function queryAccess({ engine, context }: WriteHarness, overrides: Partial<AccessQuery>) {
   const query = {
     type: 'whoCan',
     verb: 'get',
@@ -50,30 +50,30 @@ function ask({ engine, context }: WritingEngine, part: Partial<AccessQuery>) {
     name: '',
     namespace: 'default',
     subject: '',
-    ...part,
+    ...overrides,
   } as const
-  return follow(engine.handlers['access.view']({ context, query }, () => undefined))
+  return observe(engine.handlers['access.view']({ context, query }, () => undefined))
 }
 
 const including = (value: object) => expect.arrayContaining([expect.objectContaining(value)])
 
 it('confirms subjects with access reviews and picks up new bindings', async () => {
-  const view = ask(admin, {})
+  const view = queryAccess(admin, {})
   const confirmed = (name: string) =>
     including({ name, review: expect.objectContaining({ state: 'allowed' }) })
-  await view.reaches({
+  await view.waitFor({
     answer: { subjects: confirmed('team'), disagreements: [], warnings: [], isReviewing: false },
   })
   await kubectl('create rolebinding late --role=team --group=late')
-  await view.reaches({ answer: { subjects: confirmed('late') } })
+  await view.waitFor({ answer: { subjects: confirmed('late') } })
   view.close()
 })
 
 it('lists a subject that can read only its own Namespace', async () => {
   await kubectl('create role own --verb=get,list --resource=namespaces')
   await kubectl('create rolebinding own --role=own --user=tenant')
-  const view = ask(admin, { verb: 'list,get', resource: 'namespaces', namespace: '' })
-  await view.reaches({
+  const view = queryAccess(admin, { verb: 'list,get', resource: 'namespaces', namespace: '' })
+  await view.waitFor({
     answer: {
       subjects: including({
         name: 'tenant',
@@ -83,41 +83,43 @@ it('lists a subject that can read only its own Namespace', async () => {
     },
   })
   view.close()
-  const codeOf = async (args: string) => (await kubectl(`get ${args} --as=tenant`)).code
-  expect(await codeOf('--raw /api/v1/namespaces/default')).toBe(0)
-  expect(await codeOf('namespaces --field-selector=metadata.name=default')).toBe(1)
+  const getExitCode = async (args: string) => (await kubectl(`get ${args} --as=tenant`)).code
+  expect(await getExitCode('--raw /api/v1/namespaces/default')).toBe(0)
+  expect(await getExitCode('namespaces --field-selector=metadata.name=default')).toBe(1)
 })
 
 it('works for a user who cannot read ClusterRoles or create reviews', async () => {
   const views = [
-    ask(team, { type: 'permissions' }),
-    ask(team, {}),
-    ask(team, { type: 'check', resource: 'pods' }),
+    queryAccess(team, { type: 'permissions' }),
+    queryAccess(team, {}),
+    queryAccess(team, { type: 'check', resource: 'pods' }),
   ] as const
   const rule = expect.objectContaining({ resources: expect.arrayContaining(['secrets']) })
-  await views[0].reaches({
+  await views[0].waitFor({
     answer: { isFromReview: true, isComplete: true, rules: including({ namespace: 'default', rule }) },
   })
-  await views[1].reaches({
+  await views[1].waitFor({
     sources: including({ kind: 'ClusterRoleBinding', state: 'unreadable' }),
     answer: {
       subjects: including({ name: 'team' }),
       warnings: [expect.stringContaining('Could not confirm')],
     },
   })
-  await views[2].reaches({
+  await views[2].waitFor({
     answer: { review: { state: 'denied' }, draft: expect.stringContaining('name: team-get-pods') },
   })
   for (const view of views) view.close()
 })
 
 it('predicts a lockout that the API server then enforces', async () => {
-  const smaller = role(['roles', 'rolebindings'])
-  const plan = await team.plan(smaller, { method: apply(true) })
-  const impact = follow(team.engine.handlers['impact.ofPlan']({ plan: plan.id, steps: [0] }, () => undefined))
-  await impact.reaches({ effects: including({ id: 'lockout', severity: 'danger' }) })
+  const reducedRole = role(['roles', 'rolebindings'])
+  const plan = await team.plan(reducedRole, { method: apply(true) })
+  const impact = observe(
+    team.engine.handlers['impact.ofPlan']({ plan: plan.id, steps: [0] }, () => undefined),
+  )
+  await impact.waitFor({ effects: including({ id: 'lockout', severity: 'danger' }) })
   impact.close()
-  await cluster.apply(smaller)
+  await cluster.apply(reducedRole)
   const undo = async () =>
     JSON.stringify(
       (await team.plan(role(['secrets', 'roles', 'rolebindings']), { method: apply(true) })).steps,
@@ -136,8 +138,10 @@ it('warns a namespace administrator who removes their own binding to an unreadab
   })
   await expect.poll(async () => (await kubectl('auth can-i create rolebindings --as=team')).code).toBe(0)
   const plan = await team.plan(binding, { method: apply(true) })
-  const impact = follow(team.engine.handlers['impact.ofPlan']({ plan: plan.id, steps: [0] }, () => undefined))
-  await impact.reaches({
+  const impact = observe(
+    team.engine.handlers['impact.ofPlan']({ plan: plan.id, steps: [0] }, () => undefined),
+  )
+  await impact.waitFor({
     effects: [{ id: 'possibleLockout' }, { id: 'rolesLost' }, { id: 'rolesGained' }],
     gaps: ['You cannot read all roles and bindings, so some effects may be missing.'],
   })

@@ -18,13 +18,13 @@ import { ApiServer } from '../admission/server.ts'
 import { inParallel, until } from '../admission/writing.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { isSoak } from '../support/soak.ts'
-import { figure } from './figures.ts'
-import { PodMaker } from './podRandom.ts'
+import { reportFigure } from './figures.ts'
+import { PodGenerator } from './podRandom.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const seed = Number(process.env.ACCESS_SEED ?? 21)
 const count = Number(process.env.ACCESS_COUNT ?? (isSoak ? 500 : 100))
-const make = new PodMaker(seed)
+const random = new PodGenerator(seed)
 const rbac = '/apis/rbac.authorization.k8s.io/v1'
 const apiVersion = 'rbac.authorization.k8s.io/v1'
 const namespaces = ['one', 'two']
@@ -45,18 +45,20 @@ const pathOf = ({ kind, metadata }: KubeObject) =>
   `${rbac}${metadata.namespace ? `/namespaces/${metadata.namespace}` : ''}/${kind.toLowerCase()}s`
 
 /** Replaces the objects, and waits until the authorizer has seen a later change to each of the four kinds. */
-async function put(objects: readonly KubeObject[]) {
-  const mark = `mark-${Math.random().toString(36).slice(2)}`
-  const marks = ['', 'vault'].map(namespace => accessRequest('get', `${mark}${namespace}`, namespace))
+async function replaceObjects(objects: readonly KubeObject[]) {
+  const marker = `mark-${Math.random().toString(36).slice(2)}`
+  const markerRequests = ['', 'vault'].map(namespace =>
+    accessRequest('get', `${marker}${namespace}`, namespace),
+  )
   for (const object of [
     ...objects,
-    ...marks.flatMap(request => minimalGrant(userSubject('marker'), request)),
+    ...markerRequests.flatMap(request => minimalGrant(userSubject('marker'), request)),
   ]) {
     await server.call('DELETE', `${pathOf(object)}/${object.metadata.name}`)
     const { code, body } = await server.call('POST', pathOf(object), { body: object })
     expect(code, JSON.stringify(body)).toBe(201)
   }
-  for (const request of marks)
+  for (const request of markerRequests)
     await until('the marker', () => review(userSubject('marker'), request), Boolean)
 }
 
@@ -80,11 +82,11 @@ async function readModel() {
   return new AccessModel(lists.flat())
 }
 
-const someOf = <T>(list: readonly T[], most: number) => [
-  ...new Set([make.one(list), ...make.some(list, most - 1)]),
+const pickSome = <T>(list: readonly T[], max: number) => [
+  ...new Set([random.pick(list), ...random.pickMany(list, max - 1)]),
 ]
 const group = (name: string): RbacSubject => ({ kind: 'Group', name, namespace: '' })
-const people = [
+const users = [
   'ada',
   'bob',
   'system:anonymous',
@@ -94,85 +96,93 @@ const people = [
 
 describe('who-can', () => {
   const subjects = [
-    ...people,
+    ...users,
     ...['devs', 'system:serviceaccounts:one', 'system:serviceaccounts', 'system:unauthenticated'].map(group),
   ]
-  const rule = (mayHaveUrls: boolean) => ({
-    verbs: someOf(['get', 'list', 'create', 'update', '*'], 2),
-    ...(mayHaveUrls && make.chance(0.2)
-      ? { nonResourceURLs: someOf(['*', '/logs', '/logs/*', '/debug*'], 2) }
+  const rule = (canHaveUrls: boolean) => ({
+    verbs: pickSome(['get', 'list', 'create', 'update', '*'], 2),
+    ...(canHaveUrls && random.chance(0.2)
+      ? { nonResourceURLs: pickSome(['*', '/logs', '/logs/*', '/debug*'], 2) }
       : {
-          apiGroups: someOf(['', '', 'apps', '*'], 2),
-          resources: someOf(
+          apiGroups: pickSome(['', '', 'apps', '*'], 2),
+          resources: pickSome(
             ['pods', 'deployments', '*', 'pods/*', 'pods/log', '*/log', '*/scale', 'deployments/scale'],
             3,
           ),
-          ...make.maybe(0.25, 'resourceNames', () => someOf(['a', 'b'], 2)),
+          ...random.maybe(0.25, 'resourceNames', () => pickSome(['a', 'b'], 2)),
         }),
   })
-  function configuration() {
+  function randomRbacObjects() {
     return ['', ...namespaces].flatMap(namespace =>
       ['r1', 'r2', 'r3'].flatMap(name => {
         const kind = namespace === '' ? 'ClusterRole' : 'Role'
         const metadata = { name, ...(namespace === '' ? {} : { namespace }) }
-        const bound = someOf(subjects, 2).map(subject => {
+        const bound = pickSome(subjects, 2).map(subject => {
           if (subject.kind !== 'ServiceAccount') return { kind: subject.kind, name: subject.name }
-          return make.one([
+          return random.pick([
             subject,
             { kind: 'User', name: identityOfSubject(subject).username },
             namespace === '' ? subject : { ...subject, namespace: '' },
           ])
         })
         const roleRef = {
-          kind: make.one([kind, 'ClusterRole']),
-          name: make.one(['r1', 'r2', 'r3', 'view', 'missing']),
+          kind: random.pick([kind, 'ClusterRole']),
+          name: random.pick(['r1', 'r2', 'r3', 'view', 'missing']),
         }
         return [
-          { apiVersion, kind, metadata, rules: someOf([1, 2, 3], 3).map(() => rule(namespace === '')) },
+          { apiVersion, kind, metadata, rules: pickSome([1, 2, 3], 3).map(() => rule(namespace === '')) },
           { apiVersion, kind: `${kind}Binding`, metadata, roleRef, subjects: bound },
         ]
       }),
     )
   }
-  const question = (): AccessRequest =>
-    make.chance(0.15)
-      ? { ...accessRequest('get', ''), path: make.one(['/logs', '/logs/a', '/debug/x', '/version', '/api']) }
+  const randomRequest = (): AccessRequest =>
+    random.chance(0.15)
+      ? {
+          ...accessRequest('get', ''),
+          path: random.pick(['/logs', '/logs/a', '/debug/x', '/version', '/api']),
+        }
       : accessRequest(
-          make.one(['get', 'list', 'create', 'delete']),
-          make.one(['pods', 'pods/log', 'deployments.apps', 'deployments.apps/scale', 'pods.apps']),
-          make.one(['', ...namespaces]),
-          make.one(['', 'a', 'c']),
+          random.pick(['get', 'list', 'create', 'delete']),
+          random.pick(['pods', 'pods/log', 'deployments.apps', 'deployments.apps/scale', 'pods.apps']),
+          random.pick(['', ...namespaces]),
+          random.pick(['', 'a', 'c']),
         )
 
   it('names exactly the subjects that the API server allows', {
     timeout: 300_000 + count * 200,
   }, async () => {
-    const wrong: string[] = []
+    const mismatches: string[] = []
     let allowed = 0
     let created: KubeObject[] = []
-    for (let asked = 0; asked < count; asked += 50) {
-      created = configuration()
-      await put(created)
+    for (let requestCount = 0; requestCount < count; requestCount += 50) {
+      created = randomRbacObjects()
+      await replaceObjects(created)
       const model = await readModel()
-      await inParallel(Array.from({ length: 50 }, question), 6, async request => {
+      await inParallel(Array.from({ length: 50 }, randomRequest), 6, async request => {
         const listed = model.whoCan(request)
         const keys = new Set(listed.map(subjectKey))
         // Every listed subject must be allowed, and every allowed one must be listed itself or through a group.
         for (const subject of new Map(
-          [...subjects, ...listed.slice(0, 6)].map(each => [subjectKey(each), each]),
+          [...subjects, ...listed.slice(0, 6)].map(item => [subjectKey(item), item]),
         ).values()) {
-          const isListed = [subject, ...identityOfSubject(subject).groups.map(group)].some(each =>
-            keys.has(subjectKey(each)),
+          const isListed = [subject, ...identityOfSubject(subject).groups.map(group)].some(item =>
+            keys.has(subjectKey(item)),
           )
           if (isListed) allowed++
           if (isListed !== (await review(subject, request)))
-            wrong.push(JSON.stringify({ subject, request, isListed }))
+            mismatches.push(JSON.stringify({ subject, request, isListed }))
         }
       })
     }
     for (const object of created) await server.call('DELETE', `${pathOf(object)}/${object.metadata.name}`)
-    figure('access.whoCan.wrong', wrong.length, `answers to ${count} questions of seed ${seed}`, '0')
-    expect(wrong).toEqual([])
+    reportFigure(
+      'access.whoCan.wrong',
+      mismatches.length,
+      `answers to ${count} questions of seed ${seed}`,
+      '0',
+    )
+    expect(mismatches).toEqual([])
     expect(allowed).toBeGreaterThan(count)
   })
 })
@@ -231,12 +241,12 @@ describe('escalation', () => {
         last.name === '' ? { ...last, namespace: 'one' } : { ...last, name: 'other' },
       ]
       return [
-        ...requests.flatMap(each => minimalGrant(userSubject(id), each)),
-        ...weakened.flatMap(each => minimalGrant(userSubject(`no-${id}`), each)),
+        ...requests.flatMap(item => minimalGrant(userSubject(id), item)),
+        ...weakened.flatMap(item => minimalGrant(userSubject(`no-${id}`), item)),
       ]
     })
     const hop = userSubject('system:serviceaccount:two:hop')
-    await put([
+    await replaceObjects([
       ...grants,
       adminBinding('vault-admin', admin),
       ...minimalGrant(hop, accessRequest('create', 'pods', 'vault')),
@@ -255,11 +265,11 @@ describe('escalation', () => {
     async id => {
       const [step, ...rest] = stepsOf(id) ?? []
       expect([step?.rule, step?.isAssumed, rest]).toEqual([id, false, []])
-      const answers = (name: string) =>
+      const reviewAll = (name: string) =>
         Promise.all((step?.permissions ?? []).map(({ request }) => review(userSubject(name), request)))
-      expect(await answers(id)).not.toContain(false)
+      expect(await reviewAll(id)).not.toContain(false)
       expect(stepsOf(`no-${id}`)).toBeUndefined()
-      expect(await answers(`no-${id}`)).toContain(false)
+      expect(await reviewAll(`no-${id}`)).toContain(false)
     },
   )
 
@@ -301,8 +311,8 @@ it('predicts the FlowSchema and priority level of a request', async () => {
     ...['devs', 'system:serviceaccounts:two'].map(name => ({ kind: 'Group', group: { name } })),
     ...['web', '*'].map(name => ({ kind: 'ServiceAccount', serviceAccount: { namespace: 'one', name } })),
   ]
-  const orAll = (list: string[]) => (make.chance(0.35) ? ['*'] : someOf(list, 2))
-  const schema = (name: string, matchingPrecedence: number, level: string, rules: object[]) =>
+  const pickOrWildcard = (list: string[]) => (random.chance(0.35) ? ['*'] : pickSome(list, 2))
+  const createFlowSchema = (name: string, matchingPrecedence: number, level: string, rules: object[]) =>
     server.call('POST', `${api}/flowschemas`, {
       body: {
         metadata: { name },
@@ -310,31 +320,31 @@ it('predicts the FlowSchema and priority level of a request', async () => {
       },
     })
   for (let index = 0; index < 30; index++) {
-    const { code } = await schema(
+    const { code } = await createFlowSchema(
       `random-${index}`,
-      make.one([300, 400, 400, 950]),
-      make.one(['workload-high', 'workload-low', 'system', 'missing']),
+      random.pick([300, 400, 400, 950]),
+      random.pick(['workload-high', 'workload-low', 'system', 'missing']),
       [
         {
-          subjects: someOf(subjects, 2),
+          subjects: pickSome(subjects, 2),
           resourceRules: [
             {
-              verbs: orAll(['get', 'list', 'delete']),
-              apiGroups: orAll(['', 'apps']),
-              resources: orAll(['pods', 'pods/status', 'deployments']),
-              namespaces: orAll(namespaces),
-              clusterScope: make.chance(0.5),
+              verbs: pickOrWildcard(['get', 'list', 'delete']),
+              apiGroups: pickOrWildcard(['', 'apps']),
+              resources: pickOrWildcard(['pods', 'pods/status', 'deployments']),
+              namespaces: pickOrWildcard(namespaces),
+              clusterScope: random.chance(0.5),
             },
           ],
           nonResourceRules: [
-            { verbs: ['get'], nonResourceURLs: someOf(['/version', '/logs', '/debug/*'], 1) },
+            { verbs: ['get'], nonResourceURLs: pickSome(['/version', '/logs', '/debug/*'], 1) },
           ],
         },
       ],
     )
     expect(code).toBe(201)
   }
-  const last = await schema('last', 2, 'system', [
+  const last = await createFlowSchema('last', 2, 'system', [
     {
       subjects: [{ kind: 'User', user: { name: 'marker' } }],
       nonResourceRules: [{ verbs: ['*'], nonResourceURLs: ['*'] }],
@@ -349,20 +359,22 @@ it('predicts the FlowSchema and priority level of a request', async () => {
   const ordered = orderFlowSchemas(await server.list(`${api}/flowschemas`), levels)
   const seen = new Set<string>()
   for (let index = 0; index < 200; index++) {
-    const identity = identityOfSubject(make.one([...people, userSubject('system:serviceaccount:one:other')]))
-    const user = { ...identity, groups: [...identity.groups, ...make.some(['devs'], 1)] }
-    const verb = make.one(['get', 'list', 'delete'])
-    const namespace = make.one(verb === 'list' ? ['', ...namespaces] : namespaces)
+    const identity = identityOfSubject(
+      random.pick([...users, userSubject('system:serviceaccount:one:other')]),
+    )
+    const user = { ...identity, groups: [...identity.groups, ...random.pickMany(['devs'], 1)] }
+    const verb = random.pick(['get', 'list', 'delete'])
+    const namespace = random.pick(verb === 'list' ? ['', ...namespaces] : namespaces)
     const resource = accessRequest(
       verb,
-      make.one(['pods', 'deployments.apps', ...(verb === 'get' ? ['pods/status'] : [])]),
+      random.pick(['pods', 'deployments.apps', ...(verb === 'get' ? ['pods/status'] : [])]),
       namespace,
       verb === 'list' ? '' : 'absent',
     )
-    const request = make.chance(0.2)
+    const request = random.chance(0.2)
       ? {
           ...accessRequest('get', ''),
-          path: make.one(['/version', '/logs/absent', '/logsx', '/debug/absent']),
+          path: random.pick(['/version', '/logs/absent', '/logsx', '/debug/absent']),
         }
       : resource
     const segments = [
@@ -382,6 +394,6 @@ it('predicts the FlowSchema and priority level of a request', async () => {
     expect([predicted?.uid, level?.metadata.uid], JSON.stringify({ user, request })).toEqual(flow)
     seen.add(predicted?.name ?? '')
   }
-  figure('access.flowControl', '200/200', 'requests', 'all')
+  reportFigure('access.flowControl', '200/200', 'requests', 'all')
   expect(seen.size).toBeGreaterThan(10)
 })

@@ -7,46 +7,50 @@ import type { PolicyInventory } from '#shared/admission/inventory/policyInventor
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { reportBudget } from '../support/budget.ts'
-import { type Running, startProduct } from './running.ts'
+import { type RunningApp, startGatehouse } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 let cluster: Cluster
-let product: Running
+let app: RunningApp
 let context: string
 
 beforeAll(async () => {
   cluster = sharedCluster()
-  product = await startProduct({ kubeconfig: cluster.kubeconfig })
-  context = (await product.ready()).id
+  app = await startGatehouse({ kubeconfig: cluster.kubeconfig })
+  context = (await app.openContext()).id
 })
 afterAll(async () => {
-  await product?.stop()
+  await app?.stop()
 })
 
 /** Whether the value's JSON contains every substring. */
-const tells = (value: unknown, ...words: readonly string[]): boolean => {
+const containsAll = (value: unknown, ...substrings: readonly string[]): boolean => {
   const text = JSON.stringify(value ?? null)
-  return words.every(word => text.includes(word))
+  return substrings.every(substring => text.includes(substring))
 }
 
 /** Applies a change and reports how long it takes to appear, against a one-second budget. */
-async function within(id: string, change: () => Promise<void>, seen: Promise<unknown>): Promise<void> {
+async function measureLatency(
+  id: string,
+  change: () => Promise<void>,
+  observed: Promise<unknown>,
+): Promise<void> {
   await change()
   // kubectl returns after the object is stored, so the watch event is already in flight.
-  const applied = performance.now()
-  await seen
-  const milliseconds = Math.round(performance.now() - applied)
-  reportBudget(`admission.${id}`, milliseconds, 'ms', 1000)
+  const appliedAt = performance.now()
+  await observed
+  const elapsedMs = Math.round(performance.now() - appliedAt)
+  reportBudget(`admission.${id}`, elapsedMs, 'ms', 1000)
 }
 
 it('shows a policy with its two bindings and parameter within a second', async () => {
-  const stream = product.client.open('admission.policies', { context })
+  const stream = app.client.open('admission.policies', { context })
   await stream.until(value => value !== null)
-  await within(
+  await measureLatency(
     'policy',
     () => cluster.apply(policy),
     stream.until(value =>
-      tells(value, 'replica-limit', 'replica-limit-strict', 'replica-limit-warn', 'limits'),
+      containsAll(value, 'replica-limit', 'replica-limit-strict', 'replica-limit-warn', 'limits'),
     ),
   )
   const value = await stream.until(inventory => {
@@ -59,22 +63,22 @@ it('shows a policy with its two bindings and parameter within a second', async (
 
 it('shows type-check warnings at their expression, only for the current generation', async () => {
   // Check every update: a stale warning must never be attached to the new expression.
-  const wrong: unknown[] = []
-  const typoOf = (inventory: PolicyInventory) =>
+  const stale: unknown[] = []
+  const findTypoPolicy = (inventory: PolicyInventory) =>
     inventory.policies.find(({ policy }) => policy.name === 'typo')?.policy
-  const stream = product.client.open('admission.policies', { context }, inventory => {
-    const policy = typoOf(inventory)
+  const stream = app.client.open('admission.policies', { context }, inventory => {
+    const policy = findTypoPolicy(inventory)
     if (policy?.typeChecking.state !== 'warnings') return
     const { expression } = policy.validations[0]!
     const isCurrent = policy.typeChecking.warnings.every(({ text }) => text.includes(expression))
-    if (!isCurrent) wrong.push(policy)
+    if (!isCurrent) stale.push(policy)
   })
-  const states = (state: string, expression: string) => (inventory: PolicyInventory) => {
-    const policy = typoOf(inventory)
+  const hasState = (state: string, expression: string) => (inventory: PolicyInventory) => {
+    const policy = findTypoPolicy(inventory)
     return policy?.typeChecking.state === state && policy.validations[0]?.expression === expression
   }
-  await cluster.apply(typo('object.replicas > 1'))
-  const first = typoOf(await stream.until(states('warnings', 'object.replicas > 1'), 30_000))
+  await cluster.apply(typoPolicy('object.replicas > 1'))
+  const first = findTypoPolicy(await stream.until(hasState('warnings', 'object.replicas > 1'), 30_000))
   expect(first?.typeChecking).toMatchObject({
     warnings: [
       {
@@ -83,34 +87,34 @@ it('shows type-check warnings at their expression, only for the current generati
       },
     ],
   })
-  await cluster.apply(typo('object.copies > 1'))
-  const second = typoOf(await stream.until(states('warnings', 'object.copies > 1'), 30_000))
-  expect(tells(second?.typeChecking, "undefined field 'copies'")).toBe(true)
-  await cluster.apply(typo('object.spec.replicas > 1'))
-  await stream.until(states('checked', 'object.spec.replicas > 1'), 30_000)
-  expect(wrong).toEqual([])
+  await cluster.apply(typoPolicy('object.copies > 1'))
+  const second = findTypoPolicy(await stream.until(hasState('warnings', 'object.copies > 1'), 30_000))
+  expect(containsAll(second?.typeChecking, "undefined field 'copies'")).toBe(true)
+  await cluster.apply(typoPolicy('object.spec.replicas > 1'))
+  await stream.until(hasState('checked', 'object.spec.replicas > 1'), 30_000)
+  expect(stale).toEqual([])
   stream.close()
 })
 
 it('a mutating policy appears with its binding', async () => {
-  const stream = product.client.open('admission.policies', { context })
+  const stream = app.client.open('admission.policies', { context })
   await stream.until(value => value !== null)
-  await within(
+  await measureLatency(
     'mutating',
-    () => cluster.apply(mutating),
-    stream.until(value => tells(value, 'team-label', 'team-label-all')),
+    () => cluster.apply(mutatingPolicy),
+    stream.until(value => containsAll(value, 'team-label', 'team-label-all')),
   )
   stream.close()
 })
 
 it("reports a webhook's expired CA and ignores a same-named Service in another namespace", async () => {
-  const bundle = expiredAuthority('old-ca')
-  const stream = product.client.open('admission.webhooks', { context })
+  const bundle = createExpiredCa('old-ca')
+  const stream = app.client.open('admission.webhooks', { context })
   await stream.until(value => value !== null)
-  await within(
+  await measureLatency(
     'webhook',
     () => cluster.apply(webhook(bundle)),
-    stream.until(value => tells(value, 'check.example.com')),
+    stream.until(value => containsAll(value, 'check.example.com')),
   )
   const isCheck = ({ webhook: { name } }: WebhookEntry): boolean => name === 'check.example.com'
   // The Service is reported missing only after its namespace has been listed.
@@ -124,13 +128,13 @@ it("reports a webhook's expired CA and ignores a same-named Service in another n
   expect(entry?.path.service?.ref).toMatchObject({ namespace: 'hooks', name: 'check' })
   // The decoy Service in namespace `other` has the same name and its own endpoints.
   expect(entry?.path.service).toMatchObject({ slices: [], pods: [], total: 0 })
-  expect(tells(entry, '"other"')).toBe(false)
+  expect(containsAll(entry, '"other"')).toBe(false)
   expect(entry?.problems.length).toBeGreaterThan(0)
   stream.close()
 })
 
 /** Returns a base64-encoded CA certificate that expired yesterday. */
-function expiredAuthority(name: string): string {
+function createExpiredCa(name: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'expired-'))
   const openssl = (...args: readonly string[]) =>
     execFileSync('openssl', args, { cwd: folder, stdio: 'pipe' })
@@ -184,7 +188,7 @@ spec:
   paramRef: {name: limits, namespace: default, parameterNotFoundAction: Allow}
   matchResources: {namespaceSelector: {matchLabels: {team: shop}}}
 `
-const typo = (expression: string): string => `
+const typoPolicy = (expression: string): string => `
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata: {name: typo}
@@ -193,7 +197,7 @@ spec:
     resourceRules: [{apiGroups: [apps], apiVersions: [v1], operations: [CREATE], resources: [deployments]}]
   validations: [{expression: "${expression}"}]
 `
-const mutating = `
+const mutatingPolicy = `
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata: {name: team-label}
@@ -248,7 +252,7 @@ webhooks:
 
 it('lists an aggregated APIService with its problems, and no local one', async () => {
   const name = 'v1.missing.example.com'
-  const stream = product.client.open('admission.backends', { context })
+  const stream = app.client.open('admission.backends', { context })
   await cluster.apply(
     JSON.stringify({
       apiVersion: 'apiregistration.k8s.io/v1',

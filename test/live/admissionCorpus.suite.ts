@@ -5,27 +5,27 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { readManifest } from '#main/features/admission/trace/manifest.ts'
 import { readBase } from '../admission/base.ts'
 import {
-  asServed,
   type CorpusObject,
   corpusFolder,
   corpusObjects,
-  creation,
-  isRegistration,
+  isAdmissionObject,
+  toCreateRequest,
+  toServedVersion,
 } from '../admission/corpus.ts'
-import { explained } from '../admission/corpusExplained.ts'
-import { customObjects, definitionsOf } from '../admission/corpusKinds.ts'
-import { disagreement, partialDisagreement } from '../admission/fuzz/compare.ts'
-import { keepRecording, type Recorded, type Recording } from '../admission/recording.ts'
+import { checkExplanations } from '../admission/corpusExplained.ts'
+import { customObjects, findInstallableCrds } from '../admission/corpusKinds.ts'
+import { findDisagreements, findPartialDisagreements } from '../admission/fuzz/compare.ts'
+import { type RecordedRequest, type Recording, saveRecording } from '../admission/recording.ts'
 import { send, statusOf } from '../admission/sending.ts'
 import { ApiServer } from '../admission/server.ts'
 import { inParallel, Writer } from '../admission/writing.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { isSoak, sampled } from '../support/soak.ts'
-import { figure } from './figures.ts'
+import { reportFigure } from './figures.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
-const isThere = existsSync(corpusFolder)
-if (!isThere) console.warn(`skipped: no corpus of manifests at ${corpusFolder} (set GATEHOUSE_SHARED)`)
+const hasCorpus = existsSync(corpusFolder)
+if (!hasCorpus) console.warn(`skipped: no corpus of manifests at ${corpusFolder} (set GATEHOUSE_SHARED)`)
 
 const namespace = 'corpus'
 const corpus = corpusObjects()
@@ -34,77 +34,77 @@ let cluster: Cluster
 let recording: Recording
 
 beforeAll(async () => {
-  if (!isThere) return
+  if (!hasCorpus) return
   cluster = sharedCluster()
   const server = new ApiServer(cluster)
   const base = await readBase(server, Number(/^v1\.(\d+)/.exec(cluster.version)?.[1]))
   const writer = new Writer(server, base.resources)
   await writer.put({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } })
-  const served = sampled(corpus, 3).map(each => ({ ...each, object: asServed(each.object) }))
-  const isOffered = (each: CorpusObject) => creation(each, namespace, base.resources) !== null
-  const first = await recorded(server, served.filter(isOffered), writer)
+  const served = sampled(corpus, 3).map(entry => ({ ...entry, object: toServedVersion(entry.object) }))
+  const isServed = (entry: CorpusObject) => toCreateRequest(entry, namespace, base.resources) !== null
+  const builtIn = await recordDryRuns(server, served.filter(isServed), writer)
   // Custom resources need their CRDs to be installed first.
-  const definitions = sampled(definitionsOf(corpus), 3)
-  await inParallel(definitions, 6, definition => writer.put(definition))
-  const custom = [...served.filter(each => !isOffered(each)), ...customObjects(definitions)]
-  const requests = [...first, ...(await recorded(server, custom, writer))]
+  const crds = sampled(findInstallableCrds(corpus), 3)
+  await inParallel(crds, 6, crd => writer.put(crd))
+  const custom = [...served.filter(entry => !isServed(entry)), ...customObjects(crds)]
+  const requests = [...builtIn, ...(await recordDryRuns(server, custom, writer))]
   recording = { base, requests }
-  keepRecording('corpus', recording)
+  saveRecording('corpus', recording)
   server.close()
 })
 
 /** Records a dry-run create for each object whose kind the server serves. */
-async function recorded(
+async function recordDryRuns(
   server: ApiServer,
-  sent: readonly CorpusObject[],
-  { offered }: Writer,
-): Promise<readonly Recorded[]> {
+  entries: readonly CorpusObject[],
+  { resources }: Writer,
+): Promise<readonly RecordedRequest[]> {
   const objects = [
     ...(await server.list('/api/v1/namespaces')),
     ...(await server.list('/apis/apiextensions.k8s.io/v1/customresourcedefinitions')),
   ]
-  const requests = sent.flatMap(each => creation(each, namespace, offered) ?? [])
+  const requests = entries.flatMap(entry => toCreateRequest(entry, namespace, resources) ?? [])
   return await inParallel(requests, 6, async request => {
-    const answer = await send(server, request)
-    const { code, warnings } = answer
-    const seen = { ...statusOf(answer), code, warnings, audit: {}, calls: [] }
+    const response = await send(server, request)
+    const { code, warnings } = response
+    const observed = { ...statusOf(response), code, warnings, audit: {}, calls: [] }
     return {
       ...{ id: request.id, request, stored: null, objects, documents: {}, answers: {}, at: Date.now() },
-      seen: { ...seen, object: code < 400 ? answer.body : null },
+      seen: { ...observed, object: code < 400 ? response.body : null },
     }
   })
 }
 
 /** Objects with many errors, of kinds whose validation is only partially implemented. */
-const partly: ReadonlySet<string> = new Set([
+const partiallyValidated: ReadonlySet<string> = new Set([
   'kubernetes-api-testdata/v1-clusterrole.yaml#0',
   'kubernetes-api-testdata/v1-customresourcedefinition.yaml#0',
   'kubernetes-api-testdata/v1-flowschema.yaml#0',
   'kubernetes-api-testdata/v1-prioritylevelconfiguration.yaml#0',
 ])
 
-describe.skipIf(!isThere)('manifests from public projects', () => {
+describe.skipIf(!hasCorpus)('manifests from public projects', () => {
   it('are accepted or rejected for the same reason as on the API server', () => {
-    const found = recording.requests.flatMap(request => {
-      const compare = partly.has(request.id) ? partialDisagreement : disagreement
-      const texts = compare(recording.base, request)
-      return texts.length === 0 ? [] : [`${request.id}: ${texts.join('\n  ')}`]
+    const mismatches = recording.requests.flatMap(request => {
+      const compare = partiallyValidated.has(request.id) ? findPartialDisagreements : findDisagreements
+      const differences = compare(recording.base, request)
+      return differences.length === 0 ? [] : [`${request.id}: ${differences.join('\n  ')}`]
     })
     const count = recording.requests.length
-    const refused = recording.requests.filter(({ seen }) => seen.code >= 400).length
+    const rejected = recording.requests.filter(({ seen }) => seen.code >= 400).length
     console.log(
-      `${refused} of ${count} are refused by the server; of ${partly.size} are only partially validated`,
+      `${rejected} of ${count} are refused by the server; of ${partiallyValidated.size} are only partially validated`,
     )
-    figure('admission.corpus.agree', `${count - found.length}/${count}`, 'objects', 'all')
-    expect(found).toEqual([])
+    reportFigure('admission.corpus.agree', `${count - mismatches.length}/${count}`, 'objects', 'all')
+    expect(mismatches).toEqual([])
     expect(count).toBeGreaterThan(isSoak ? 150 : 40)
   })
 
   it('each policy and webhook reports its effect on matching requests, or why it has none', () => {
-    const configured = corpus.filter(({ object }) => isRegistration(object))
-    const { mute, traces, matched } = explained(recording.base, configured, corpus)
-    figure('admission.corpus.explained', configured.length, `objects in ${traces} traces`, 'all')
-    expect(mute).toEqual([])
+    const configured = corpus.filter(({ object }) => isAdmissionObject(object))
+    const { unexplained, traces, matched } = checkExplanations(recording.base, configured, corpus)
+    reportFigure('admission.corpus.explained', configured.length, `objects in ${traces} traces`, 'all')
+    expect(unexplained).toEqual([])
     expect(matched).toBeGreaterThan(configured.length)
   })
 

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { asCase } from '../admission/fuzz/asCase.ts'
-import { disagreement } from '../admission/fuzz/compare.ts'
-import { Fuzz } from '../admission/fuzz/fuzz.ts'
-import { keepRecording, type Recording } from '../admission/recording.ts'
+import { toCaseYaml } from '../admission/fuzz/asCase.ts'
+import { findDisagreements } from '../admission/fuzz/compare.ts'
+import { Fuzzer } from '../admission/fuzz/fuzz.ts'
+import { type Recording, saveRecording } from '../admission/recording.ts'
 import { ApiServer } from '../admission/server.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { isSoak } from '../support/soak.ts'
-import { figure } from './figures.ts'
+import { reportFigure } from './figures.ts'
 
 const seed = Number(process.env.ADMISSION_SEED ?? 20_260)
 const cells = Number(process.env.ADMISSION_CELLS ?? (isSoak ? 50 : 12))
@@ -18,23 +18,23 @@ let recording: Recording
 beforeAll(async () => {
   cluster = await startCluster({ audit: true })
   const server = new ApiServer(cluster)
-  const fuzz = await Fuzz.on(cluster, server)
+  const fuzz = await Fuzzer.create(cluster, server)
   recording = await fuzz.run({ seed, cells, requestsPerCell })
-  keepRecording('fuzz', recording)
+  saveRecording('fuzz', recording)
   server.close()
 })
 afterAll(() => cluster?.stop())
 
 it("predicts the server's response to random requests", () => {
-  const found = recording.requests.flatMap(request => {
-    const texts = disagreement(recording.base, request)
-    return texts.length === 0 ? [] : [{ request, texts }]
+  const mismatches = recording.requests.flatMap(request => {
+    const differences = findDisagreements(recording.base, request)
+    return differences.length === 0 ? [] : [{ request, differences }]
   })
   const count = recording.requests.length
-  figure('admission-fuzz', `${count - found.length}/${count}`, `requests of seed ${seed}`, 'all')
-  for (const { request, texts } of found.slice(0, 3))
-    console.log(`${request.id}\n${texts.join('\n')}\n${asCase(request, requestsPerCell)}`)
-  expect(found.map(({ request, texts }) => `${request.id}: ${texts.join('\n')}`)).toEqual([])
+  reportFigure('admission-fuzz', `${count - mismatches.length}/${count}`, `requests of seed ${seed}`, 'all')
+  for (const { request, differences } of mismatches.slice(0, 3))
+    console.log(`${request.id}\n${differences.join('\n')}\n${toCaseYaml(request, requestsPerCell)}`)
+  expect(mismatches.map(({ request, differences }) => `${request.id}: ${differences.join('\n')}`)).toEqual([])
   // Some requests are skipped because their prerequisites could not be created.
   expect(count).toBeGreaterThan((cells * requestsPerCell) / 2)
 })

@@ -6,41 +6,41 @@ import type { AddressInfo } from 'node:net'
 import { parse } from 'yaml'
 import type { Cluster } from '../cluster/harness/index.ts'
 
-export interface AnswerThief {
+export interface LossyProxy {
   readonly kubeconfig: string
   /** Writes that reached the server, excluding dry runs, as `METHOD path`. */
   readonly writes: string[]
   /** Forwards the next write whose URL contains `path`, then disconnects without responding. */
-  stealNext(path: string): void
+  dropNextResponse(path: string): void
   /** Disconnects the next write whose URL contains `path` without forwarding it. */
-  dropNext(path: string): void
+  dropNextRequest(path: string): void
   /** Leaves the next matching write pending without forwarding it. */
-  holdNext(path: string, held: () => void): void
+  stallNextRequest(path: string, onStalled: () => void): void
   stop(): void
 }
 
-export async function startThief(cluster: Cluster): Promise<AnswerThief> {
+export async function startLossyProxy(cluster: Cluster): Promise<LossyProxy> {
   const { users } = parse(readFileSync(cluster.tokenKubeconfig, 'utf8')) as {
     users: [{ user: { token: string } }]
   }
   const target = new URL(cluster.server)
   const writes: string[] = []
-  let next: {
+  let nextFault: {
     readonly path: string
-    readonly act: 'steal' | 'drop' | 'hold'
-    readonly held?: () => void
+    readonly action: 'steal' | 'drop' | 'hold'
+    readonly onStalled?: () => void
   } | null = null
-  const handle = (incoming: IncomingMessage, answer: ServerResponse): void => {
+  const handle = (incoming: IncomingMessage, outgoing: ServerResponse): void => {
     const { method = 'GET', url = '/', headers } = incoming
     const isWrite = method !== 'GET' && !url.includes('dryRun=All') && !url.includes('reviews')
-    const fault = isWrite && next !== null && url.includes(next.path) ? next : null
-    if (fault !== null) next = null
-    if (fault?.act === 'drop') {
+    const fault = isWrite && nextFault !== null && url.includes(nextFault.path) ? nextFault : null
+    if (fault !== null) nextFault = null
+    if (fault?.action === 'drop') {
       incoming.socket.destroy()
       return
     }
-    if (fault?.act === 'hold') {
-      fault.held?.()
+    if (fault?.action === 'hold') {
+      fault.onStalled?.()
       return
     }
     if (isWrite) writes.push(`${method} ${url.split('?')[0]}`)
@@ -50,37 +50,37 @@ export async function startThief(cluster: Cluster): Promise<AnswerThief> {
         headers: { ...headers, host: target.host, authorization: `Bearer ${users[0].user.token}` },
       },
       response => {
-        if (fault?.act === 'steal') {
+        if (fault?.action === 'steal') {
           response.resume()
           response.on('end', () => incoming.socket.destroy())
           return
         }
-        answer.writeHead(response.statusCode ?? 500, response.headers)
-        response.pipe(answer)
+        outgoing.writeHead(response.statusCode ?? 500, response.headers)
+        response.pipe(outgoing)
       },
     )
     upstream.on('error', () => incoming.socket.destroy())
     incoming.on('close', () => {
       if (!incoming.complete) upstream.destroy()
     })
-    answer.on('close', () => upstream.destroy())
+    outgoing.on('close', () => upstream.destroy())
     incoming.pipe(upstream)
   }
   const server = createServer(handle)
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
   const { port } = server.address() as AddressInfo
   const kubeconfig = `${cluster.dir}/thief-${port}.kubeconfig`
-  writeFileSync(kubeconfig, kubeconfigOf(port), { mode: 0o600 })
+  writeFileSync(kubeconfig, buildKubeconfig(port), { mode: 0o600 })
   return {
     ...{ kubeconfig, writes },
-    stealNext: path => {
-      next = { path, act: 'steal' }
+    dropNextResponse: path => {
+      nextFault = { path, action: 'steal' }
     },
-    dropNext: path => {
-      next = { path, act: 'drop' }
+    dropNextRequest: path => {
+      nextFault = { path, action: 'drop' }
     },
-    holdNext: (path, held) => {
-      next = { path, act: 'hold', held }
+    stallNextRequest: (path, onStalled) => {
+      nextFault = { path, action: 'hold', onStalled }
     },
     stop: () => {
       server.closeAllConnections()
@@ -89,7 +89,7 @@ export async function startThief(cluster: Cluster): Promise<AnswerThief> {
   }
 }
 
-function kubeconfigOf(port: number): string {
+function buildKubeconfig(port: number): string {
   return JSON.stringify({
     ...{ apiVersion: 'v1', kind: 'Config', 'current-context': 'thief' },
     clusters: [{ name: 'thief', cluster: { server: `http://127.0.0.1:${port}` } }],

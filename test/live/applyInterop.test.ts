@@ -12,21 +12,21 @@ import type { Operation, Plan, Run } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { builtCli, isolatedEnv } from '../support/cli.ts'
-import { Authority } from '../support/session/index.ts'
+import { TestCa } from '../support/session/index.ts'
 import { findTool } from '../support/tools.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { apply, startWriting, type WritingEngine } from './writesEngine.ts'
+import { apply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
 const runCli = warmCli()
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 const { signal } = new AbortController()
 let cluster: Cluster
-let app: WritingEngine
+let app: WriteHarness
 let serial = 0
 
 beforeAll(async () => {
   cluster = await startCluster()
-  app = await startWriting(cluster.kubeconfig)
+  app = await startWriteHarness(cluster.kubeconfig)
 })
 afterAll(async () => {
   await app?.stop()
@@ -59,8 +59,8 @@ const deployment = (ref: ObjectRef, container: object) =>
       },
     },
   })
-const dataOf = async (ref: ObjectRef) => (await app.get(ref)).data
-const warningsOf = ({ consequences }: Plan) => consequences.map(each => each.text).join('\n')
+const getData = async (ref: ObjectRef) => (await app.get(ref)).data
+const warningsOf = ({ consequences }: Plan) => consequences.map(item => item.text).join('\n')
 
 async function kubectl(command: string, input?: string) {
   const args = command.split(' ')
@@ -73,8 +73,8 @@ async function kubectl(command: string, input?: string) {
 const gatehouse = (command: string, input: string, kubeconfig = cluster.kubeconfig) =>
   runCli([...command.split(' '), '-f', '-', '--kubeconfig', kubeconfig], { home: app.home, input })
 
-async function send(planning: Plan | Promise<Plan>) {
-  const run = await app.over(await app.send(await planning))
+async function send(plan: Plan | Promise<Plan>) {
+  const run = await app.waitForRun(await app.send(await plan))
   expect(run.phase, JSON.stringify(run.steps)).toBe('done')
   return run
 }
@@ -82,12 +82,12 @@ async function edit(
   ref: ObjectRef,
   from: string | RegExp,
   to: string,
-  method: Parameters<WritingEngine['plan']>[1] = {},
+  method: Parameters<WriteHarness['plan']>[1] = {},
 ) {
   const { id } = await app.engine.handlers['writes.openDraft']({ context: app.context, ref }, signal)
-  return app.plan(app.draftOf(id).text.replace(from, to), { draft: id, method: apply(true), ...method })
+  return app.plan(app.getDraft(id).text.replace(from, to), { draft: id, method: apply(true), ...method })
 }
-const operate = (ref: ObjectRef, operation: Operation) =>
+const planOperation = (ref: ObjectRef, operation: Operation) =>
   app.engine.handlers['operations.plan']({ context: app.context, targets: [ref], operation }, signal)
 const undo = ({ steps }: Run) =>
   app.engine.handlers['writes.undo']({ entries: steps.flatMap(({ entry }) => entry ?? []) }, signal)
@@ -104,13 +104,13 @@ describe.each(['apply', 'apply --server-side'])('with kubectl %s', command => {
       stdout: expect.stringMatching(/^- +obsolete/m),
     })
     await send(app.plan(changed))
-    expect(await dataOf(ref)).toEqual({ a: '2', debug: 'true' })
+    expect(await getData(ref)).toEqual({ a: '2', debug: 'true' })
     expect((await app.plan(changed)).canSend).toBe(false)
     expect((await gatehouse('diff', original)).stdout).not.toContain(lastApplied)
     expect((await kubectl(command, original)).stderr).toBe('')
-    expect(await dataOf(ref)).toEqual({ a: '1', obsolete: '2' })
+    expect(await getData(ref)).toEqual({ a: '1', obsolete: '2' })
     await send(app.plan(configMap(ref, { a: '3' })))
-    expect(await dataOf(ref)).toEqual({ a: '3' })
+    expect(await getData(ref)).toEqual({ a: '3' })
   })
 
   it('stores the same Deployment and annotation as kubectl apply --server-side', async () => {
@@ -135,14 +135,14 @@ describe.each(['apply', 'apply --server-side'])('with kubectl %s', command => {
   it.each([
     ['an apply', (ref: ObjectRef) => app.plan(configMap(ref, { a: 'two' }))],
     ['an edit', (ref: ObjectRef) => edit(ref, 'a: one', 'a: two')],
-    ['a deletion', (ref: ObjectRef) => operate(ref, deletion)],
+    ['a deletion', (ref: ObjectRef) => planOperation(ref, deletion)],
   ])('lets kubectl change and remove fields after the undo of %s', async (_name, write) => {
     const ref = newRef()
     await kubectl(command, configMap(ref, { a: 'one', b: 'old' }))
     await send(undo(await send(write(ref))))
-    expect(await dataOf(ref)).toEqual({ a: 'one', b: 'old' })
+    expect(await getData(ref)).toEqual({ a: 'one', b: 'old' })
     expect((await kubectl(command, configMap(ref, { a: 'three' }))).stderr).toBe('')
-    expect(await dataOf(ref)).toEqual({ a: 'three' })
+    expect(await getData(ref)).toEqual({ a: 'three' })
   })
 
   it('reports a conflict with another manager and writes nothing', async () => {
@@ -163,9 +163,9 @@ it.each([
   'apply --server-side --field-manager=gatehouse',
 ])('removes a dropped field of an object first written by kubectl %s', async command => {
   const ref = newRef()
-  for (const each of [command, 'apply']) await kubectl(each, configMap(ref, { a: '1', b: '2' }))
+  for (const item of [command, 'apply']) await kubectl(item, configMap(ref, { a: '1', b: '2' }))
   await send(app.plan(configMap(ref, { a: '2' })))
-  expect(await dataOf(ref)).toEqual({ a: '2' })
+  expect(await getData(ref)).toEqual({ a: '2' })
 })
 
 it('writes nothing for the manifest that kubectl last applied', async () => {
@@ -189,7 +189,7 @@ it('clears a replaced Secret value when a custom manager migrates the object', a
   const ref = newRef('secrets')
   const secret = (a: string) => manifest('Secret', ref, { data: { a: base64(a), b: base64('b') } })
   await kubectl('apply', secret('first-password'))
-  await send(operate(ref, { type: 'keys', set: { a: Buffer.from('second-password') } }))
+  await send(planOperation(ref, { type: 'keys', set: { a: Buffer.from('second-password') } }))
   await send(app.plan(secret('third-password'), { method: { ...apply(true), manager: 'ci' } }))
   expect(JSON.stringify(await app.get(ref))).not.toContain(base64('second-password'))
 })
@@ -199,7 +199,7 @@ it('applies an exported manifest, and rejects it once it is stale', async () => 
   await kubectl('apply', configMap(ref, { a: 'one' }))
   const { stdout: exported } = await kubectl(`get configmap ${ref.name} -o yaml`)
   await send(app.plan(exported.replace('a: one', 'a: two')))
-  expect(await dataOf(ref)).toEqual({ a: 'two' })
+  expect(await getData(ref)).toEqual({ a: 'two' })
   expect((await app.get(ref)).metadata.annotations?.[lastApplied]).not.toContain('resourceVersion')
   expect((await app.plan(exported)).steps[0]?.problem?.status).toBe(409)
 })
@@ -209,8 +209,8 @@ it('migrates ownership only for the objects selected in the review', async () =>
   const both = (data: object) => [selected, other].map(ref => configMap(ref, data)).join('\n')
   await kubectl('apply', both({ a: '1', b: '2' }))
   const before = await app.get(other)
-  await app.over(await app.send(await app.plan(both({ a: '1' })), { only: [1, 2] }))
-  expect(await dataOf(selected)).toEqual({ a: '1' })
+  await app.waitForRun(await app.send(await app.plan(both({ a: '1' })), { only: [1, 2] }))
+  expect(await getData(selected)).toEqual({ a: '1' })
   expect(await app.get(other)).toEqual(before)
 })
 
@@ -229,7 +229,7 @@ it('warns that a dropped stringData key stays', async () => {
   const plan = await app.plan(manifest('Secret', ref, { stringData: { a: '1' } }))
   expect(plan.steps[0]?.warnings).toEqual([expect.stringMatching(/^stringData\.b .* will stay/)])
   await send(plan)
-  expect(await dataOf(ref)).toHaveProperty('b')
+  expect(await getData(ref)).toHaveProperty('b')
 })
 
 it('finishes an apply when its output is closed', async () => {
@@ -240,14 +240,14 @@ it('finishes an apply when its output is closed', async () => {
   child.stdout.destroy()
   child.stdin.end(refs.map(ref => configMap(ref, { a: '1' })).join('\n'))
   expect(await once(child, 'exit')).toEqual([0, null])
-  for (const ref of refs) expect(await dataOf(ref)).toEqual({ a: '1' })
+  for (const ref of refs) expect(await getData(ref)).toEqual({ a: '1' })
 })
 
 it('honors an explicit field manager', async () => {
   const [serverSide, clientSide] = [newRef(), newRef()]
   await kubectl('apply --server-side', configMap(serverSide, { a: '1' }))
   await gatehouse('apply --yes --field-manager gatehouse', configMap(serverSide, { b: '2' }))
-  expect(await dataOf(serverSide)).toEqual({ a: '1', b: '2' })
+  expect(await getData(serverSide)).toEqual({ a: '1', b: '2' })
   await kubectl('apply', configMap(clientSide, { a: '1' }))
   const { stderr } = await gatehouse('apply --yes --field-manager ci', configMap(clientSide, { a: '1' }))
   expect(stderr).toContain('removes the last-applied-configuration annotation')
@@ -263,7 +263,7 @@ it('applies with the patch permission alone', async () => {
     .toMatchObject({ code: 0 })
   const result = await gatehouse('apply --yes', configMap(ref, { a: '2' }), cluster.userKubeconfig('team'))
   expect(result).toMatchObject({ code: 0, stderr: '' })
-  expect(await dataOf(ref)).toEqual({ a: '2' })
+  expect(await getData(ref)).toEqual({ a: '2' })
 })
 
 describe.each(['data', 'stringData'])('a Secret that kubectl applied with %s', field => {
@@ -279,11 +279,11 @@ describe.each(['data', 'stringData'])('a Secret that kubectl applied with %s', f
     ['an edit that removes the key', (ref: ObjectRef) => edit(ref, / +password: .*\n/, '')],
     [
       'a JSON patch',
-      (ref: ObjectRef) => edit(ref, /.*/s, patch, { method: { type: 'patch', form: 'json' } }),
+      (ref: ObjectRef) => edit(ref, /.*/s, patch, { method: { type: 'patch', patchType: 'json' } }),
     ],
     [
       'a key change',
-      (ref: ObjectRef) => operate(ref, { type: 'keys', set: { password: Buffer.from(next) } }),
+      (ref: ObjectRef) => planOperation(ref, { type: 'keys', set: { password: Buffer.from(next) } }),
     ],
   ])('keeps no replaced value after %s or its undo', async (_name, write) => {
     const ref = newRef('secrets')
@@ -297,7 +297,7 @@ describe.each(['data', 'stringData'])('a Secret that kubectl applied with %s', f
     expect(stored.metadata.annotations).toHaveProperty([lastApplied])
     await send(undo(run))
     expect(JSON.stringify(await app.get(ref))).not.toMatch(anyForm(next))
-    expect(await dataOf(ref)).toEqual({ password: base64(old), user: base64('admin') })
+    expect(await getData(ref)).toEqual({ password: base64(old), user: base64('admin') })
   })
 })
 
@@ -315,7 +315,7 @@ it.each([
 ])('names the tool that manages an object with %j', async (metadata, owner) => {
   const ref = newRef()
   await kubectl('create', configMap(ref, { a: 'one' }, metadata).replace('NAME', ref.name))
-  for (const plan of [await edit(ref, 'a: one', 'a: two'), await operate(ref, deletion)])
+  for (const plan of [await edit(ref, 'a: one', 'a: two'), await planOperation(ref, deletion)])
     expect(/Managed by (.*?)\./.exec(warningsOf(plan))?.[1]).toBe(owner)
 })
 
@@ -341,16 +341,16 @@ describe.skipIf(findTool('helm') === undefined)('with Helm 4', () => {
     expect(warningsOf(inverse)).not.toContain('will fail')
     await send(inverse)
     await upgrade(ref, configMap(ref, { a: 'three' }))
-    expect(await dataOf(ref)).toEqual({ a: 'three' })
+    expect(await getData(ref)).toEqual({ a: 'three' })
   })
 
   it('warns about a conflict only for fields that Helm sets', async () => {
     const ref = newRef('deployments', 'apps')
     await upgrade(ref, deployment(ref, {}))
-    expect(warningsOf(await operate(ref, { type: 'scale', replicas: 1 }))).toMatch(
+    expect(warningsOf(await planOperation(ref, { type: 'scale', replicas: 1 }))).toMatch(
       /will fail .* spec\.replicas/,
     )
-    const restart = await operate(ref, { type: 'restart' })
+    const restart = await planOperation(ref, { type: 'restart' })
     expect(warningsOf(restart)).not.toContain('will fail')
     expect(warningsOf(await undo(await send(restart)))).toContain('triggers a rollout')
     await upgrade(ref, deployment(ref, { image: 'app:2' }))
@@ -358,7 +358,7 @@ describe.skipIf(findTool('helm') === undefined)('with Helm 4', () => {
 })
 
 it('writes past a webhook that rejects dry runs only after confirmation', async ({ onTestFinished }) => {
-  const ca = new Authority()
+  const ca = new TestCa()
   const webhook = createServer(ca.issue('IP:127.0.0.1'), async (incoming, outgoing) => {
     const { apiVersion, kind, request } = JSON.parse(await text(incoming))
     const isBad = request.object.data.a === 'bad'
@@ -387,21 +387,23 @@ webhooks:
     caBundle: ${base64(ca.pair.cert)}
 `)
   const changed = configMap(ref, { a: 'two' }, { labels })
-  await expect.poll(async () => (await app.plan(changed)).typed?.text, { timeout: 20_000 }).toBe('no preview')
+  await expect
+    .poll(async () => (await app.plan(changed)).confirmation?.text, { timeout: 20_000 })
+    .toBe('no preview')
   await expect(app.send(await app.plan(changed), { typed: '' })).rejects.toMatchObject({
     body: { reason: 'NotTyped' },
   })
   expect(await gatehouse('diff', changed)).toMatchObject({ code: 2, stdout: '' })
   expect(await gatehouse('apply --dry-run=server', changed)).toMatchObject({ code: 1 })
-  expect(await dataOf(ref)).toEqual({ a: 'one', b: 'old' })
+  expect(await getData(ref)).toEqual({ a: 'one', b: 'old' })
   expect(await gatehouse('apply --yes', changed)).toMatchObject({
     code: 0,
     stderr: expect.stringContaining('Cannot preview'),
   })
-  expect(await dataOf(ref)).toEqual({ a: 'two' })
+  expect(await getData(ref)).toEqual({ a: 'two' })
   await send(edit(ref, 'a: two', 'a: three'))
-  expect(await dataOf(ref)).toEqual({ a: 'three' })
-  await send(operate(secret, { type: 'keys', set: { a: Buffer.from('new-password') } }))
+  expect(await getData(ref)).toEqual({ a: 'three' })
+  await send(planOperation(secret, { type: 'keys', set: { a: Buffer.from('new-password') } }))
   expect(JSON.stringify(await app.get(secret))).not.toContain('old-password')
   const denied = await app.plan(configMap(ref, { a: 'bad' }, { labels }))
   expect(denied.steps.at(-1)?.problem?.message).toContain('dry-run-demo is not allowed')

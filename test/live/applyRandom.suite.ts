@@ -1,44 +1,44 @@
 /** Compares predicted server-side apply results with dry runs on a real API server. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { consentTo } from '#main/cluster/session/index.ts'
-import { serverPath } from '#shared/apiserver/apply/pathText.ts'
+import { formatServerPath } from '#shared/apiserver/apply/pathText.ts'
 import { predictApply } from '#shared/apiserver/apply/predict.ts'
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
-import { changesOf, compare, type Shape, shapeOfSchema } from '#shared/diff/index.ts'
+import { compare, listChanges, type Shape, shapeFromSchema } from '#shared/diff/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { type KubeObject, type ObjectRef, parseApiVersion } from '#shared/kube/index.ts'
 import { isSoak } from '../support/soak.ts'
-import { kinds, managers, namespace, thingDefinition } from './applyRandom.ts'
-import { figure } from './figures.ts'
-import { type EngineUnderTest, engineOn } from './operationsEngine.ts'
-import { Draw } from './patchRandom.ts'
+import { kinds, managers, namespace, thingCrd } from './applyRandom.ts'
+import { reportFigure } from './figures.ts'
+import { connectEngine, type EngineUnderTest } from './operationsEngine.ts'
+import { SeededRandom } from './patchRandom.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const seed = Number(process.env.APPLY_SEED ?? 20_260)
 const count = Number(process.env.APPLY_COUNT ?? (isSoak ? 200 : 60))
 /** The number of dry runs for each object. */
-const editsOfObject = 10
+const editsPerObject = 10
 
-let test: EngineUnderTest
+let harness: EngineUnderTest
 
 beforeAll(async () => {
-  test = await engineOn(sharedCluster(), sharedCluster().kubeconfig)
-  await test.cluster.apply(
+  harness = await connectEngine(sharedCluster(), sharedCluster().kubeconfig)
+  await harness.cluster.apply(
     JSON.stringify({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } }),
   )
-  await test.cluster.apply(JSON.stringify(thingDefinition))
-  await test.cluster.kubectl([
+  await harness.cluster.apply(JSON.stringify(thingCrd))
+  await harness.cluster.kubectl([
     'wait',
     '--for=condition=Established',
     'crd/things.apply.example',
     '--timeout=60s',
   ])
 })
-afterAll(() => test?.stop())
+afterAll(() => harness?.stop())
 
-type Answer = { readonly object: KubeObject } | { readonly error: AppError }
+type SendResult = { readonly object: KubeObject } | { readonly error: AppError }
 
-interface Sending {
+interface SendOptions {
   readonly manager: string
   readonly force: boolean
   readonly isDryRun: boolean
@@ -48,8 +48,8 @@ interface Sending {
 async function send(
   ref: ObjectRef,
   object: KubeObject,
-  { manager, force, isDryRun, method = 'PATCH' }: Sending,
-): Promise<Answer> {
+  { manager, force, isDryRun, method = 'PATCH' }: SendOptions,
+): Promise<SendResult> {
   const { group, version, resource } = ref.resource
   const request = {
     method,
@@ -63,12 +63,12 @@ async function send(
     body: JSON.stringify(object),
     purpose: 'apply at random',
   }
-  const { session } = test.engine.contexts.get(test.context)
+  const { session } = harness.engine.contexts.get(harness.context)
   try {
-    const answer = await session.request(
+    const response = await session.request(
       isDryRun ? request : { ...request, consent: consentTo(request, request.purpose) },
     )
-    return { object: (await answer.json()) as KubeObject }
+    return { object: (await response.json()) as KubeObject }
   } catch (error) {
     if (error instanceof AppError) return { error }
     throw error
@@ -77,37 +77,42 @@ async function send(
 
 const shapes = new Map<string, Shape>()
 
-async function shapeOf({ apiVersion, kind }: KubeObject): Promise<Shape> {
-  const known = shapes.get(kind)
-  if (known !== undefined) return known
-  const api = test.engine.contexts.get(test.context)
-  const of = async (version: string, name: string) => {
-    const { group, version: short } = parseApiVersion(version)
-    return shapeOfSchema(await api.schema(group, short, name))
+async function loadShape({ apiVersion, kind }: KubeObject): Promise<Shape> {
+  const cached = shapes.get(kind)
+  if (cached !== undefined) return cached
+  const api = harness.engine.contexts.get(harness.context)
+  const fetchShape = async (version: string, name: string) => {
+    const { group, version: groupVersion } = parseApiVersion(version)
+    return shapeFromSchema(await api.schema(group, groupVersion, name))
   }
-  const [shape, pod] = await Promise.all([of(apiVersion, kind), of('v1', 'Pod')])
-  const made: Shape = {
+  const [shape, pod] = await Promise.all([fetchShape(apiVersion, kind), fetchShape('v1', 'Pod')])
+  const merged: Shape = {
     ...shape,
     field: name => (name === 'metadata' ? pod.field('metadata') : shape.field(name)),
   }
-  shapes.set(kind, made)
-  return made
+  shapes.set(kind, merged)
+  return merged
 }
 
 /** Applies defaults and removes server-managed fields, for comparison. */
-function shown(object: KubeObject): unknown {
+function normalize(object: KubeObject): unknown {
   const { group, version } = parseApiVersion(object.apiVersion)
   const plain = JSON.parse(JSON.stringify(object)) as Record<string, unknown>
-  const whole = group.includes('.example')
+  const defaulted = group.includes('.example')
     ? withThingDefaults(plain)
     : withDefaults({ group, version, kind: object.kind }, plain as never).object
   const {
     metadata,
     status: _status,
     ...rest
-  } = JSON.parse(JSON.stringify(whole)) as KubeObject & { status?: unknown }
-  const { managedFields: _owners, resourceVersion: _version, generation: _generation, ...kept } = metadata
-  return withoutNothing({ ...rest, metadata: kept })
+  } = JSON.parse(JSON.stringify(defaulted)) as KubeObject & { status?: unknown }
+  const {
+    managedFields: _owners,
+    resourceVersion: _version,
+    generation: _generation,
+    ...stableMetadata
+  } = metadata
+  return omitEmpty({ ...rest, metadata: stableMetadata })
 }
 
 /** Applies the only default that the Thing CRD declares. */
@@ -120,7 +125,7 @@ function withThingDefaults(thing: Record<string, unknown>): Record<string, unkno
 const versionOf = ({ metadata }: KubeObject): string | undefined => metadata.resourceVersion
 
 /** Returns the sorted managedFields without timestamps. */
-function ownersOf({ metadata }: KubeObject): unknown {
+function normalizeManagedFields({ metadata }: KubeObject): unknown {
   const entries = (metadata.managedFields ?? []).map(({ time: _time, ...entry }) => entry)
   const name = ({ manager, operation, subresource }: (typeof entries)[number]): string =>
     `${operation} ${manager} ${subresource}`
@@ -128,12 +133,12 @@ function ownersOf({ metadata }: KubeObject): unknown {
 }
 
 /** Removes nulls, empty maps and empty lists, which some storage backends drop. */
-function withoutNothing(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withoutNothing)
+function omitEmpty(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(omitEmpty)
   if (typeof value !== 'object' || value === null) return value
   return Object.fromEntries(
     Object.entries(value)
-      .map(([name, field]) => [name, withoutNothing(field)] as const)
+      .map(([name, field]) => [name, omitEmpty(field)] as const)
       .filter(
         ([, field]) =>
           field !== null && !(typeof field === 'object' && Object.keys(field as object).length === 0),
@@ -144,15 +149,15 @@ function withoutNothing(value: unknown): unknown {
 /**
  * Parses paths and managers from a conflict error. See managedfields/internal/conflict.go in apimachinery.
  */
-function conflictsIn({ message }: AppError): readonly string[] {
-  const found: string[] = []
+function parseConflicts({ message }: AppError): readonly string[] {
+  const conflicts: string[] = []
   let manager = ''
   for (const line of message.split('\n')) {
     manager = /conflicts? with "(.*?)"/.exec(line)?.[1] ?? manager
     const path = /(?:^- |: )(\.\S.*)$/.exec(line)?.[1]
-    if (path !== undefined) found.push(`${path} ${manager}`)
+    if (path !== undefined) conflicts.push(`${path} ${manager}`)
   }
-  return found.sort()
+  return conflicts.sort()
 }
 
 it('predicts the same object and conflicts as the API server', {
@@ -160,19 +165,23 @@ it('predicts the same object and conflicts as the API server', {
 }, async () => {
   let agreed = 0
   let conflicted = 0
-  let refused = 0
+  let rejected = 0
   const differences: unknown[] = []
-  for (let index = 0; index < count; index += editsOfObject) {
-    const draw = new Draw(seed + index)
-    const kind = kinds[(index / editsOfObject) % kinds.length] ?? kinds[0]
+  for (let index = 0; index < count; index += editsPerObject) {
+    const random = new SeededRandom(seed + index)
+    const kind = kinds[(index / editsPerObject) % kinds.length] ?? kinds[0]
     const name = `o${index}`
     const ref: ObjectRef = { resource: kind.resource, namespace, name }
     for (let write = 0; write < 3; write++)
-      await send(ref, kind.make(draw, name), { manager: draw.of(managers), force: true, isDryRun: false })
-    if (draw.isOneIn(2)) {
-      const live = await test.get(ref)
+      await send(ref, kind.generate(random, name), {
+        manager: random.pick(managers),
+        force: true,
+        isDryRun: false,
+      })
+    if (random.isOneIn(2)) {
+      const live = await harness.get(ref)
       const { managedFields: _owners, ...metadata } = live.metadata
-      const changed = { ...kind.make(draw, name), metadata: { ...metadata, labels: { put: 'it' } } }
+      const changed = { ...kind.generate(random, name), metadata: { ...metadata, labels: { put: 'it' } } }
       await send(
         ref,
         kind.resource.resource === 'services'
@@ -181,26 +190,34 @@ it('predicts the same object and conflicts as the API server', {
         { manager: 'putter', force: false, isDryRun: false, method: 'PUT' },
       )
     }
-    let live = await test.get(ref)
-    for (let edit = 0; edit < Math.min(editsOfObject, count - index); edit++) {
-      const [manager, force, applied] = [draw.of(managers), draw.isOneIn(3), kind.make(draw, name)]
-      let answer = await send(ref, applied, { manager, force, isDryRun: true })
+    let live = await harness.get(ref)
+    for (let edit = 0; edit < Math.min(editsPerObject, count - index); edit++) {
+      const [manager, force, applied] = [
+        random.pick(managers),
+        random.isOneIn(3),
+        kind.generate(random, name),
+      ]
+      let response = await send(ref, applied, { manager, force, isDryRun: true })
       // A controller may have written since the object was read.
-      for (let now = await test.get(ref); versionOf(now) !== versionOf(live); now = await test.get(ref)) {
-        live = now
-        answer = await send(ref, applied, { manager, force, isDryRun: true })
+      for (
+        let latest = await harness.get(ref);
+        versionOf(latest) !== versionOf(live);
+        latest = await harness.get(ref)
+      ) {
+        live = latest
+        response = await send(ref, applied, { manager, force, isDryRun: true })
       }
-      const shape = await shapeOf(applied)
+      const shape = await loadShape(applied)
       const predicted = predictApply({ live, applied, manager, force, shape, now: '2026-01-01T00:00:00Z' })
       const conflicts = predicted.conflicts
-        .flatMap(({ path, managers: others }) => others.map(other => `${serverPath(path)} ${other}`))
+        .flatMap(({ path, managers: others }) => others.map(other => `${formatServerPath(path)} ${other}`))
         .sort()
-      if ('error' in answer) {
-        const { status } = answer.error.body
-        if (status !== 409) refused++
+      if ('error' in response) {
+        const { status } = response.error.body
+        if (status !== 409) rejected++
         else conflicted++
-        const told = status === 409 ? conflictsIn(answer.error) : []
-        if (JSON.stringify(told) === JSON.stringify(conflicts)) agreed++
+        const expected = status === 409 ? parseConflicts(response.error) : []
+        if (JSON.stringify(expected) === JSON.stringify(conflicts)) agreed++
         else
           differences.push({
             index,
@@ -208,40 +225,43 @@ it('predicts the same object and conflicts as the API server', {
             manager,
             force,
             status,
-            message: answer.error.message,
-            told,
+            message: response.error.message,
+            told: expected,
             conflicts,
           })
       } else {
-        const [ours, theirs] = [shown(predicted.object), shown(answer.object)]
-        const [owned, told] = [ownersOf(predicted.object), ownersOf(answer.object)]
-        if (conflicts.length === 0 && same(ours, theirs) && same(owned, told)) agreed++
+        const [ours, theirs] = [normalize(predicted.object), normalize(response.object)]
+        const [predictedOwners, expected] = [
+          normalizeManagedFields(predicted.object),
+          normalizeManagedFields(response.object),
+        ]
+        if (conflicts.length === 0 && isEqual(ours, theirs) && isEqual(predictedOwners, expected)) agreed++
         else
           differences.push({
             ...{ index, edit, manager, force, conflicts },
-            ...(same(ours, theirs) ? {} : { apart: changesOf(compare(ours, theirs)) }),
-            ...(same(owned, told) ? {} : { owned, told }),
+            ...(isEqual(ours, theirs) ? {} : { changes: listChanges(compare(ours, theirs)) }),
+            ...(isEqual(predictedOwners, expected) ? {} : { owned: predictedOwners, told: expected }),
           })
       }
     }
   }
-  figure('apply.predicted', `${agreed}/${count}`, `edits from seed ${seed}`, 'all')
-  console.log(`${conflicted} conflicts, ${refused} refused otherwise`)
+  reportFigure('apply.predicted', `${agreed}/${count}`, `edits from seed ${seed}`, 'all')
+  console.log(`${conflicted} conflicts, ${rejected} refused otherwise`)
   expect(differences.slice(0, 3)).toEqual([])
   expect(agreed).toBe(count)
   expect(conflicted).toBeGreaterThan(count / 20)
 })
 
-function same(one: unknown, other: unknown): boolean {
-  return JSON.stringify(sorted(one)) === JSON.stringify(sorted(other))
+function isEqual(a: unknown, b: unknown): boolean {
+  return JSON.stringify(sortKeys(a)) === JSON.stringify(sortKeys(b))
 }
 
-function sorted(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(sorted)
+function sortKeys(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(sortKeys)
   if (typeof value !== 'object' || value === null) return value
   return Object.fromEntries(
     Object.entries(value)
       .sort(([a], [b]) => (a < b ? -1 : 1))
-      .map(([name, field]) => [name, sorted(field)]),
+      .map(([name, field]) => [name, sortKeys(field)]),
   )
 }

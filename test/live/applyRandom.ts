@@ -1,12 +1,12 @@
 /** Generates random apply configurations for several kinds. */
 import type { KubeObject } from '#shared/kube/index.ts'
-import type { Draw } from './patchRandom.ts'
+import type { SeededRandom } from './patchRandom.ts'
 
 export const namespace = 'apply'
 export const managers = ['alpha', 'beta', 'gatehouse'] as const
 
 /** A CRD that uses every list and map merge strategy. */
-export const thingDefinition = {
+export const thingCrd = {
   apiVersion: 'apiextensions.k8s.io/v1',
   kind: 'CustomResourceDefinition',
   metadata: { name: 'things.apply.example' },
@@ -78,96 +78,104 @@ type Fields = Record<string, unknown>
 
 const letters = ['a', 'b', 'c'] as const
 
-function maybe(draw: Draw, fields: Record<string, () => unknown>, chance = 2): Fields {
+function randomFields(random: SeededRandom, fields: Record<string, () => unknown>, chance = 2): Fields {
   return Object.fromEntries(
-    Object.entries(fields).flatMap(([name, make]) => (draw.isOneIn(chance) ? [[name, make()]] : [])),
+    Object.entries(fields).flatMap(([name, make]) => (random.isOneIn(chance) ? [[name, make()]] : [])),
   )
 }
 
-const some = (draw: Draw): readonly string[] => letters.filter(() => draw.isOneIn(2))
-const textMap = (draw: Draw): Fields => Object.fromEntries(some(draw).map(name => [name, draw.of(letters)]))
+const randomLetters = (random: SeededRandom): readonly string[] => letters.filter(() => random.isOneIn(2))
+const randomStringMap = (random: SeededRandom): Fields =>
+  Object.fromEntries(randomLetters(random).map(name => [name, random.pick(letters)]))
 
-function metadataOf(draw: Draw, name: string): KubeObject['metadata'] {
+function randomMetadata(random: SeededRandom, name: string): KubeObject['metadata'] {
   return {
     name,
     namespace,
-    ...maybe(draw, { labels: () => textMap(draw), annotations: () => textMap(draw) }, 3),
+    ...randomFields(
+      random,
+      { labels: () => randomStringMap(random), annotations: () => randomStringMap(random) },
+      3,
+    ),
   } as KubeObject['metadata']
 }
 
-function configMap(draw: Draw, name: string): KubeObject {
-  const data = maybe(draw, { data: () => textMap(draw) }, 1)
-  return { apiVersion: 'v1', kind: 'ConfigMap', metadata: metadataOf(draw, name), ...data }
+function configMap(random: SeededRandom, name: string): KubeObject {
+  const data = randomFields(random, { data: () => randomStringMap(random) }, 1)
+  return { apiVersion: 'v1', kind: 'ConfigMap', metadata: randomMetadata(random, name), ...data }
 }
 
-function service(draw: Draw, name: string): KubeObject {
+function service(random: SeededRandom, name: string): KubeObject {
   const ports = [80, 81, 82]
-    .filter(() => !draw.isOneIn(3))
+    .filter(() => !random.isOneIn(3))
     .map(port => ({
       port,
       name: `p${port}`,
-      ...(draw.isOneIn(2) ? { protocol: 'TCP' } : {}),
-      ...maybe(draw, { targetPort: () => draw.of([8080, 'web']) }),
+      ...(random.isOneIn(2) ? { protocol: 'TCP' } : {}),
+      ...randomFields(random, { targetPort: () => random.pick([8080, 'web']) }),
     }))
   return {
     apiVersion: 'v1',
     kind: 'Service',
-    metadata: metadataOf(draw, name),
+    metadata: randomMetadata(random, name),
     spec: {
       ports: ports.length === 0 ? [{ port: 80, name: 'p80' }] : ports,
-      ...maybe(draw, { selector: () => textMap(draw), sessionAffinity: () => draw.of(['None', 'ClientIP']) }),
+      ...randomFields(random, {
+        selector: () => randomStringMap(random),
+        sessionAffinity: () => random.pick(['None', 'ClientIP']),
+      }),
     },
   }
 }
 
-function container(draw: Draw, name: string): Fields {
+function container(random: SeededRandom, name: string): Fields {
   return {
     name,
-    image: draw.of(['one', 'two']),
-    ...maybe(draw, {
-      args: () => some(draw),
+    image: random.pick(['one', 'two']),
+    ...randomFields(random, {
+      args: () => randomLetters(random),
       env: () =>
-        (draw.isOneIn(2) ? some(draw) : some(draw).toReversed()).map(each =>
-          each === 'b'
-            ? { name: each, valueFrom: { secretKeyRef: { name: 's', key: draw.of(letters) } } }
-            : { name: each, value: draw.of(letters) },
+        (random.isOneIn(2) ? randomLetters(random) : randomLetters(random).toReversed()).map(item =>
+          item === 'b'
+            ? { name: item, valueFrom: { secretKeyRef: { name: 's', key: random.pick(letters) } } }
+            : { name: item, value: random.pick(letters) },
         ),
       ports: () =>
         [80, 81]
-          .filter(() => draw.isOneIn(2))
-          .map(containerPort => ({ containerPort, ...(draw.isOneIn(2) ? { protocol: 'TCP' } : {}) })),
+          .filter(() => random.isOneIn(2))
+          .map(containerPort => ({ containerPort, ...(random.isOneIn(2) ? { protocol: 'TCP' } : {}) })),
       resources: () =>
-        maybe(draw, {
-          limits: () => ({ cpu: draw.of(['1', '1000m', '2']) }),
+        randomFields(random, {
+          limits: () => ({ cpu: random.pick(['1', '1000m', '2']) }),
           requests: () => ({ cpu: '1' }),
         }),
-      volumeMounts: () => (draw.isOneIn(2) ? [{ name: 'v', mountPath: '/v' }] : []),
+      volumeMounts: () => (random.isOneIn(2) ? [{ name: 'v', mountPath: '/v' }] : []),
     }),
   }
 }
 
-function deployment(draw: Draw, name: string): KubeObject {
+function deployment(random: SeededRandom, name: string): KubeObject {
   return {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
-    metadata: metadataOf(draw, name),
+    metadata: randomMetadata(random, name),
     spec: {
-      ...maybe(draw, {
-        replicas: () => draw.below(3),
+      ...randomFields(random, {
+        replicas: () => random.below(3),
         paused: () => true,
-        minReadySeconds: () => draw.below(3),
+        minReadySeconds: () => random.below(3),
       }),
       selector: { matchLabels: { app: 'x' } },
       template: {
-        metadata: { labels: { app: 'x', ...textMap(draw) } },
+        metadata: { labels: { app: 'x', ...randomStringMap(random) } },
         spec: {
           containers: ['main', 'side', 'third']
-            .filter(each => each === 'main' || draw.isOneIn(2))
-            .map(each => container(draw, each)),
+            .filter(item => item === 'main' || random.isOneIn(2))
+            .map(item => container(random, item)),
           volumes: [{ name: 'v', emptyDir: {} }],
-          ...maybe(draw, {
-            tolerations: () => some(draw).map(key => ({ key, operator: 'Exists' })),
-            nodeSelector: () => textMap(draw),
+          ...randomFields(random, {
+            tolerations: () => randomLetters(random).map(key => ({ key, operator: 'Exists' })),
+            nodeSelector: () => randomStringMap(random),
           }),
         },
       },
@@ -175,45 +183,52 @@ function deployment(draw: Draw, name: string): KubeObject {
   }
 }
 
-function thing(draw: Draw, name: string): KubeObject {
-  const spec = maybe(draw, {
-    size: () => draw.below(3),
-    text: () => draw.of([...letters, null]),
-    labels: () => textMap(draw),
-    whole: () => textMap(draw),
-    names: () => some(draw),
-    args: () => some(draw),
+function thing(random: SeededRandom, name: string): KubeObject {
+  const spec = randomFields(random, {
+    size: () => random.below(3),
+    text: () => random.pick([...letters, null]),
+    labels: () => randomStringMap(random),
+    whole: () => randomStringMap(random),
+    names: () => randomLetters(random),
+    args: () => randomLetters(random),
     ports: () =>
       [80, 81]
-        .filter(() => draw.isOneIn(2))
+        .filter(() => random.isOneIn(2))
         .map(port => ({
           port,
-          ...(draw.isOneIn(2) ? { protocol: draw.of(['TCP', 'UDP']) } : {}),
-          ...maybe(draw, {
-            title: () => draw.of(letters),
-            inner: () => maybe(draw, { x: () => draw.of(letters), y: () => draw.of(letters) }),
+          ...(random.isOneIn(2) ? { protocol: random.pick(['TCP', 'UDP']) } : {}),
+          ...randomFields(random, {
+            title: () => random.pick(letters),
+            inner: () =>
+              randomFields(random, { x: () => random.pick(letters), y: () => random.pick(letters) }),
           }),
         })),
     groups: () =>
       Object.fromEntries(
-        some(draw).map(each => [each, maybe(draw, { a: () => 'x', b: () => draw.of(letters) })]),
+        randomLetters(random).map(item => [
+          item,
+          randomFields(random, { a: () => 'x', b: () => random.pick(letters) }),
+        ]),
       ),
     free: () => ({
-      ...textMap(draw),
-      ...maybe(draw, { list: () => some(draw), deep: () => ({ deeper: textMap(draw) }) }),
+      ...randomStringMap(random),
+      ...randomFields(random, {
+        list: () => randomLetters(random),
+        deep: () => ({ deeper: randomStringMap(random) }),
+      }),
     }),
   })
   return {
     apiVersion: 'apply.example/v1',
     kind: 'Thing',
-    metadata: metadataOf(draw, name),
-    ...maybe(draw, { spec: () => spec }, 1),
+    metadata: randomMetadata(random, name),
+    ...randomFields(random, { spec: () => spec }, 1),
   }
 }
 
 export const kinds = [
-  { resource: { group: '', version: 'v1', resource: 'configmaps' }, make: configMap },
-  { resource: { group: '', version: 'v1', resource: 'services' }, make: service },
-  { resource: { group: 'apps', version: 'v1', resource: 'deployments' }, make: deployment },
-  { resource: { group: 'apply.example', version: 'v1', resource: 'things' }, make: thing },
+  { resource: { group: '', version: 'v1', resource: 'configmaps' }, generate: configMap },
+  { resource: { group: '', version: 'v1', resource: 'services' }, generate: service },
+  { resource: { group: 'apps', version: 'v1', resource: 'deployments' }, generate: deployment },
+  { resource: { group: 'apply.example', version: 'v1', resource: 'things' }, generate: thing },
 ] as const

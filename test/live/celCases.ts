@@ -15,7 +15,7 @@ export interface Case {
 export const caseFolder = join(import.meta.dirname, '../cases/cel')
 
 /** Lists the core CEL case files, excluding those for Kubernetes libraries (`k8s-*`). */
-export function coreFiles(): readonly string[] {
+export function listCoreFiles(): readonly string[] {
   return readdirSync(caseFolder)
     .filter(name => name.endsWith('.txt') && !name.startsWith('k8s-') && !name.startsWith('known'))
     .map(name => name.slice(0, -'.txt'.length))
@@ -34,15 +34,17 @@ export function readCases(file: string): readonly Case[] {
   let [version, isNew] = ['1.36', false]
   for (const line of readFileSync(join(caseFolder, `${file}.txt`), 'utf8').split('\n')) {
     if (line === '' || line.startsWith('#')) continue
-    const [, name = '', listed = ''] = /^@values (\w+) (.*)$/.exec(line) ?? []
-    if (name !== '') values.set(name, listed.split(' | '))
+    const [, name = '', valueList = ''] = /^@values (\w+) (.*)$/.exec(line) ?? []
+    if (name !== '') values.set(name, valueList.split(' | '))
     else if (line.startsWith('@server ')) {
-      const [, wanted = '', mode] = line.split(' ')
-      version = wanted
+      const [, serverVersion = '', mode] = line.split(' ')
+      version = serverVersion
       isNew = mode === 'new'
     } else {
-      const written = line.startsWith('@json ') ? [JSON.parse(line.slice(6)) as string] : expand(line, values)
-      cases.push(...written.map(expr => ({ expr, version, isNew, file })))
+      const expressions = line.startsWith('@json ')
+        ? [JSON.parse(line.slice(6)) as string]
+        : expand(line, values)
+      cases.push(...expressions.map(expr => ({ expr, version, isNew, file })))
     }
   }
   return cases
@@ -51,9 +53,9 @@ export function readCases(file: string): readonly Case[] {
 /** Expands placeholders into every combination. Repeated placeholders vary independently. */
 function expand(line: string, values: ReadonlyMap<string, readonly string[]>): readonly string[] {
   for (const [name, choices] of values) {
-    const at = line.indexOf(`{${name}}`)
-    if (at < 0) continue
-    const [before, after] = [line.slice(0, at), line.slice(at + name.length + 2)]
+    const index = line.indexOf(`{${name}}`)
+    if (index < 0) continue
+    const [before, after] = [line.slice(0, index), line.slice(index + name.length + 2)]
     return expand(after, values).flatMap(rest =>
       choices.flatMap(choice => expand(before, values).map(first => first + choice + rest)),
     )
@@ -62,17 +64,17 @@ function expand(line: string, values: ReadonlyMap<string, readonly string[]>): r
 }
 
 /** Maps expressions with known differences to the reason in the preceding `#` comment. */
-export function knownDifferences(): ReadonlyMap<string, string> {
-  const known = new Map<string, string>()
+export function readKnownDifferences(): ReadonlyMap<string, string> {
+  const reasons = new Map<string, string>()
   let reason = ''
   for (const line of readFileSync(join(caseFolder, 'known.txt'), 'utf8').split('\n'))
     if (line.startsWith('# ')) reason = line.slice(2)
-    else if (line !== '') known.set(line, reason)
-  return known
+    else if (line !== '') reasons.set(line, reason)
+  return reasons
 }
 
 /** Reads the input object. Integers outside the safe range are parsed as bigints. */
-export function caseObject(): { readonly text: string; readonly value: unknown } {
+export function readCaseObject(): { readonly text: string; readonly value: unknown } {
   const text = readFileSync(join(caseFolder, 'object.json'), 'utf8')
   const revive = (_key: string, value: unknown, context?: { readonly source?: string }): unknown =>
     typeof value === 'number' && !Number.isSafeInteger(value) && /^-?\d+$/.test(context?.source ?? '')

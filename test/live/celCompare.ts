@@ -17,7 +17,7 @@ import {
 import { runOracle } from './oracleCache.ts'
 
 /** The result of an expression, in the Go oracle's output format. */
-export interface Answer {
+export interface CelResult {
   readonly issues?: string
   readonly type?: string
   readonly value?: unknown
@@ -26,48 +26,54 @@ export interface Answer {
 }
 
 /** An expression and a server version. `isNew` is true for an expression that is not yet stored. */
-export interface Question {
+export interface CelQuery {
   readonly expr: string
   readonly version: string
   readonly isNew: boolean
 }
 
 /** Evaluates expressions with the Go oracle. `object` is JSON text, to preserve large integers. */
-export function askOracle(binary: string, object: string, questions: readonly Question[]): readonly Answer[] {
-  const flat = object.replaceAll(/\n\s*/g, '')
-  const input = questions
+export function evaluateInOracle(
+  binary: string,
+  object: string,
+  queries: readonly CelQuery[],
+): readonly CelResult[] {
+  const singleLine = object.replaceAll(/\n\s*/g, '')
+  const input = queries
     .map(({ expr, version, isNew }) => {
       const head = JSON.stringify({ expr, version, new: isNew })
-      return `${head.slice(0, -1)},"object":${flat}}`
+      return `${head.slice(0, -1)},"object":${singleLine}}`
     })
     .join('\n')
   return runOracle(binary, input)
     .trim()
     .split('\n')
-    .map(line => JSON.parse(line) as Answer)
+    .map(line => JSON.parse(line) as CelResult)
 }
 
 /** Evaluates an expression locally and returns the result in the oracle's format. */
-export function ownAnswer(compiled: Compiled, evaluate: (compiled: Compiled) => Evaluation): Answer {
+export function evaluateLocally(compiled: Compiled, evaluate: (compiled: Compiled) => Evaluation): CelResult {
   if (compiled.issues.length > 0) return { issues: compiled.message, cost: 0 }
   const { result, cost } = evaluate(compiled)
   const type = typeText(compiled.type)
   return result instanceof CelError
     ? { type, error: result.message, cost }
-    : { type, value: shown(result), cost }
+    : { type, value: toOracleValue(result), cost }
 }
 
 /** Describes each field that differs between two results. */
-export function differences(wanted: Answer, own: Answer): readonly string[] {
-  if (wanted.issues !== undefined || own.issues !== undefined)
-    return wanted.issues === own.issues ? [] : [`issues: ${wanted.issues}\n  but ours: ${own.issues}`]
-  return (['value', 'error', 'cost', 'type'] as const).flatMap(part => {
-    const [theirs, ours] = [JSON.stringify(wanted[part]), JSON.stringify(own[part])]
-    return theirs === ours ? [] : [`${part}: ${theirs} but ours: ${ours}`]
+export function diffResults(expected: CelResult, actual: CelResult): readonly string[] {
+  if (expected.issues !== undefined || actual.issues !== undefined)
+    return expected.issues === actual.issues
+      ? []
+      : [`issues: ${expected.issues}\n  but ours: ${actual.issues}`]
+  return (['value', 'error', 'cost', 'type'] as const).flatMap(field => {
+    const [theirs, ours] = [JSON.stringify(expected[field]), JSON.stringify(actual[field])]
+    return theirs === ours ? [] : [`${field}: ${theirs} but ours: ${ours}`]
   })
 }
 
-function shown(value: Value): unknown {
+function toOracleValue(value: Value): unknown {
   if (value === null) return { null: true }
   if (typeof value === 'bigint') return { int: String(value) }
   if (typeof value === 'number') return { double: printDouble(value) }
@@ -78,17 +84,16 @@ function shown(value: Value): unknown {
   if (value instanceof DurationValue) return { duration: String(value.nanoseconds) }
   if (value instanceof TypeValue) return { type: value.name }
   if (value instanceof OptionalValue)
-    return { optional: value.value === undefined ? null : [shown(value.value)] }
-  if (value instanceof ListValue) return { list: [...value].map(shown) }
-  if (value instanceof MapValue) return { map: entries(value) }
+    return { optional: value.value === undefined ? null : [toOracleValue(value.value)] }
+  if (value instanceof ListValue) return { list: [...value].map(toOracleValue) }
+  if (value instanceof MapValue) return { map: sortedEntries(value) }
   return { opaque: typeNameOf(value), text: String(value) }
 }
 
 /** Sorts entries by key, because CEL maps are unordered. */
-function entries(map: MapValue): readonly unknown[] {
-  const order = (one: unknown, other: unknown): number =>
-    JSON.stringify(one) < JSON.stringify(other) ? -1 : 1
+function sortedEntries(map: MapValue): readonly unknown[] {
+  const compare = (a: unknown, b: unknown): number => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1)
   return [...map.keys()]
-    .map(key => [shown(key), shown(map.get(key) ?? null)] as const)
-    .sort((one, other) => order(one[0], other[0]))
+    .map(key => [toOracleValue(key), toOracleValue(map.get(key) ?? null)] as const)
+    .sort((a, b) => compare(a[0], b[0]))
 }

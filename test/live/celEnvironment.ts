@@ -15,28 +15,28 @@ const variables = new Map([
 ])
 
 /** A minor version high enough to enable every library. */
-const newest = 99
+const latestMinor = 99
 
 const environments = new Map<number, Environment>()
 
 /** Returns the policy environment for a server version. */
-export function environmentOf(version: string, isNew: boolean): Environment {
-  const minor = isNew ? Number(version.split('.')[1]) : newest
-  const known = environments.get(minor)
-  if (known !== undefined) return known
-  const made = new Environment({
+export function getEnvironment(version: string, isNew: boolean): Environment {
+  const minor = isNew ? Number(version.split('.')[1]) : latestMinor
+  const cached = environments.get(minor)
+  if (cached !== undefined) return cached
+  const environment = new Environment({
     minor,
     variables,
     libraries: kubernetesLibraries,
     provider: providerOf(admissionStructs),
   })
-  environments.set(minor, made)
-  return made
+  environments.set(minor, environment)
+  return environment
 }
 
 /** Evaluates against `object`. The other variables are null, as in the oracle. */
 export function evaluateOn(object: unknown, compiled: Compiled): Evaluation {
-  const known = fromJson(object)
-  const resolve = (name: string) => (name === 'object' ? known : variables.has(name) ? null : undefined)
+  const value = fromJson(object)
+  const resolve = (name: string) => (name === 'object' ? value : variables.has(name) ? null : undefined)
   return compiled.evaluate({ activation: { resolve } })
 }

@@ -3,13 +3,13 @@ import { readdirSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { caseFolder } from './celCases.ts'
 import {
-  answerKubernetes,
-  askKubernetes,
-  kubernetesDifferences,
+  diffKubernetesResults,
+  evaluateCase,
+  evaluateCasesInOracle,
   readKubernetesCases,
 } from './celKubernetes.ts'
-import { figure } from './figures.ts'
-import { needsOracle, oraclePath } from './needs.ts'
+import { reportFigure } from './figures.ts'
+import { oraclePath, requireOracle } from './needs.ts'
 
 /** Built by `node test/cluster/build.mjs cel`. */
 const binary = oraclePath('cel')
@@ -19,23 +19,23 @@ const files = readdirSync(caseFolder)
   .map(name => name.slice(0, -'.txt'.length))
 
 describe('Kubernetes CEL libraries compared with upstream', () => {
-  needsOracle('cel')
-  let [total, agreeing] = [0, 0]
+  requireOracle('cel')
+  let [total, matched] = [0, 0]
 
   it.each(files)('agrees on types, values, errors and costs: %s', file => {
     const cases = readKubernetesCases(file)
-    const wanted = askKubernetes(binary, cases)
-    const differing = cases.flatMap((one, index) => {
-      const found = kubernetesDifferences(wanted[index] ?? { cost: 0 }, answerKubernetes(one))
-      return found.length === 0 ? [] : [`${one.expr}\n  ${found.join('\n  ')}`]
+    const expected = evaluateCasesInOracle(binary, cases)
+    const mismatches = cases.flatMap((testCase, index) => {
+      const diffs = diffKubernetesResults(expected[index] ?? { cost: 0 }, evaluateCase(testCase))
+      return diffs.length === 0 ? [] : [`${testCase.expr}\n  ${diffs.join('\n  ')}`]
     })
     total += cases.length
-    agreeing += cases.length - differing.length
-    expect(differing).toEqual([])
+    matched += cases.length - mismatches.length
+    expect(mismatches).toEqual([])
   })
 
   it('covers at least 600 expressions', () => {
-    figure('cel.kubernetes', `${agreeing}/${total}`, 'expressions', 'all')
+    reportFigure('cel.kubernetes', `${matched}/${total}`, 'expressions', 'all')
     expect(total).toBeGreaterThanOrEqual(600)
   })
 })

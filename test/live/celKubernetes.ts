@@ -12,11 +12,11 @@ import {
 import { CelError } from '#shared/cel/values/value.ts'
 import type { AuthorizationAnswer, AuthorizationQuestion } from '#shared/rbac/request.ts'
 import { caseFolder } from './celCases.ts'
-import { type Answer, differences, ownAnswer } from './celCompare.ts'
+import { type CelResult, diffResults, evaluateLocally } from './celCompare.ts'
 import { runOracle } from './oracleCache.ts'
 
 /** An allow rule for the oracle's authorizer. An omitted field matches only the empty string. */
-interface Allowed {
+interface AllowRule {
   readonly verb: string
   readonly path?: string
   readonly group?: string
@@ -35,7 +35,7 @@ export interface KubernetesCase {
   /** Use a cluster-scoped request with all optional fields omitted. */
   readonly bare?: boolean
   readonly variables?: readonly { readonly name: string; readonly expression: string }[]
-  readonly allow?: readonly Allowed[]
+  readonly allow?: readonly AllowRule[]
   /** If set, this is a CRD validation rule, and `object` and `oldObject` are `self` and `oldSelf`. */
   readonly schema?: unknown
   readonly root?: boolean
@@ -75,7 +75,7 @@ const request: RequestAttributes = {
   dryRun: false,
   options: { kind: 'UpdateOptions', apiVersion: 'meta.k8s.io/v1', fieldManager: 'x' },
 }
-const bareRequest: RequestAttributes = {
+const minimalRequest: RequestAttributes = {
   ...request,
   subResource: '',
   name: '',
@@ -103,32 +103,35 @@ const namespace = {
 }
 
 /** Evaluates the cases with the Go oracle and returns the results in order. */
-export function askKubernetes(binary: string, cases: readonly KubernetesCase[]): readonly Answer[] {
+export function evaluateCasesInOracle(
+  binary: string,
+  cases: readonly KubernetesCase[],
+): readonly CelResult[] {
   const input = cases
-    .map(one => JSON.stringify(one.schema === undefined ? policyQuestion(one) : one))
+    .map(testCase => JSON.stringify(testCase.schema === undefined ? toPolicyQuery(testCase) : testCase))
     .join('\n')
   return runOracle(binary, input)
     .trim()
     .split('\n')
-    .map(line => JSON.parse(line) as Answer)
+    .map(line => JSON.parse(line) as CelResult)
 }
 
-const policyQuestion = (one: KubernetesCase): unknown => ({
+const toPolicyQuery = (testCase: KubernetesCase): unknown => ({
   object,
   params,
-  request: requestJson(one.bare === true ? bareRequest : request),
-  ...(one.bare === true ? {} : { namespaceObject: namespaceJson(namespace) }),
-  ...one,
+  request: requestJson(testCase.bare === true ? minimalRequest : request),
+  ...(testCase.bare === true ? {} : { namespaceObject: namespaceJson(namespace) }),
+  ...testCase,
 })
 
-export const answerKubernetes = (one: KubernetesCase): Answer =>
-  one.schema === undefined ? policyAnswer(one) : ruleAnswer(one)
+export const evaluateCase = (testCase: KubernetesCase): CelResult =>
+  testCase.schema === undefined ? evaluatePolicyCase(testCase) : evaluateRuleCase(testCase)
 
-function policyAnswer(one: KubernetesCase): Answer {
-  const minor = one.new === true ? Number(one.version?.split('.')[1]) : 99
+function evaluatePolicyCase(testCase: KubernetesCase): CelResult {
+  const minor = testCase.new === true ? Number(testCase.version?.split('.')[1]) : 99
   const policy = new PolicyCompiler({ minor, hasParams: true })
-  for (const { name, expression } of one.variables ?? []) policy.addVariable(name, expression)
-  return ownAnswer(compiledIn(policy, one), compiled => {
+  for (const { name, expression } of testCase.variables ?? []) policy.addVariable(name, expression)
+  return evaluateLocally(compileCase(policy, testCase), compiled => {
     const group = new EvaluationGroup({
       variables: policy.variables,
       budget: Number.POSITIVE_INFINITY,
@@ -136,48 +139,48 @@ function policyAnswer(one: KubernetesCase): Answer {
         object,
         oldObject: null,
         params,
-        request: one.bare === true ? bareRequest : request,
-        namespaceObject: one.bare === true ? null : namespace,
-        authorize: question => answerTo(question, one.allow ?? []),
+        request: testCase.bare === true ? minimalRequest : request,
+        namespaceObject: testCase.bare === true ? null : namespace,
+        authorize: query => authorize(query, testCase.allow ?? []),
       },
     })
     const outcome = group.evaluate(compiled)
     if (outcome.kind === 'value') return { result: outcome.value, cost: outcome.cost, trace: outcome.trace }
-    if (outcome.kind !== 'error') throw new Error(`${one.expr}: ${outcome.kind}`)
-    const message = outcome.message.replace(`expression '${one.expr}' resulted in error: `, '')
+    if (outcome.kind !== 'error') throw new Error(`${testCase.expr}: ${outcome.kind}`)
+    const message = outcome.message.replace(`expression '${testCase.expr}' resulted in error: `, '')
     return { result: new CelError(message), cost: outcome.cost, trace: outcome.trace }
   })
 }
 
 /** Compiles a patch as a JSON patch first, and falls back to an apply configuration. */
-function compiledIn(policy: PolicyCompiler, one: KubernetesCase): Compiled {
-  const compiled = policy.compile(one.patch === true ? 'jsonPatch' : 'variable', one.expr)
+function compileCase(policy: PolicyCompiler, testCase: KubernetesCase): Compiled {
+  const compiled = policy.compile(testCase.patch === true ? 'jsonPatch' : 'variable', testCase.expr)
   return compiled.message.startsWith('must evaluate to list')
-    ? policy.compile('applyConfiguration', one.expr)
+    ? policy.compile('applyConfiguration', testCase.expr)
     : compiled
 }
 
-function ruleAnswer(one: KubernetesCase): Answer {
+function evaluateRuleCase(testCase: KubernetesCase): CelResult {
   const rules = new RuleCompiler({
     minor: 99,
-    schema: one.schema,
-    isRoot: one.root === true,
+    schema: testCase.schema,
+    isRoot: testCase.root === true,
     hasOptionalOldSelf: false,
   })
-  const rule = rules.rule(one.expr)
+  const rule = rules.rule(testCase.expr)
   if (rule === null) return { issues: 'not exposed', cost: 0 }
   const evaluate = (): Evaluation =>
-    rules.evaluate(rule, { self: one.object, oldSelf: one.oldObject ?? null })
-  return ownAnswer(rule.compiled, evaluate)
+    rules.evaluate(rule, { self: testCase.object, oldSelf: testCase.oldObject ?? null })
+  return evaluateLocally(rule.compiled, evaluate)
 }
 
-const named = ['group', 'resource', 'subresource', 'namespace', 'name'] as const
+const resourceFields = ['group', 'resource', 'subresource', 'namespace', 'name'] as const
 
-function answerTo(question: AuthorizationQuestion, allow: readonly Allowed[]): AuthorizationAnswer {
+function authorize(query: AuthorizationQuestion, allow: readonly AllowRule[]): AuthorizationAnswer {
   const isAllowed = allow.some(rule => {
-    if (rule.verb !== question.verb) return false
-    if (question.kind === 'path') return (rule.path ?? '') === question.path
-    return named.every(part => (rule[part] ?? '') === question.resource[part])
+    if (rule.verb !== query.verb) return false
+    if (query.kind === 'path') return (rule.path ?? '') === query.path
+    return resourceFields.every(part => (rule[part] ?? '') === query.resource[part])
   })
   return isAllowed
     ? { decision: 'allow', reason: 'it is on the list' }
@@ -185,16 +188,19 @@ function answerTo(question: AuthorizationQuestion, allow: readonly Allowed[]): A
 }
 
 /** Types whose text cannot be compared, because the oracle prints Go pointer addresses. */
-const withoutText = /authorization|NamedFormat|^Object|JSONPatch|kubernetes\.variables/
+const unprintableTypes = /authorization|NamedFormat|^Object|JSONPatch|kubernetes\.variables/
 
-function withoutTexts(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withoutTexts)
+function stripOpaqueText(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(stripOpaqueText)
   if (typeof value !== 'object' || value === null) return value
   const fields = Object.entries(value)
   const opaque = fields.find(([name]) => name === 'opaque')?.[1]
-  const shown = typeof opaque === 'string' && withoutText.test(opaque) ? { opaque } : null
-  return shown ?? Object.fromEntries(fields.map(([name, part]) => [name, withoutTexts(part)]))
+  const stripped = typeof opaque === 'string' && unprintableTypes.test(opaque) ? { opaque } : null
+  return stripped ?? Object.fromEntries(fields.map(([name, part]) => [name, stripOpaqueText(part)]))
 }
 
-export const kubernetesDifferences = (wanted: Answer, own: Answer): readonly string[] =>
-  differences({ ...wanted, value: withoutTexts(wanted.value) }, { ...own, value: withoutTexts(own.value) })
+export const diffKubernetesResults = (expected: CelResult, actual: CelResult): readonly string[] =>
+  diffResults(
+    { ...expected, value: stripOpaqueText(expected.value) },
+    { ...actual, value: stripOpaqueText(actual.value) },
+  )

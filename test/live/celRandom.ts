@@ -1,5 +1,5 @@
 /** Creates a seeded pseudorandom number generator (mulberry32). */
-export function randomOf(seed: number): () => number {
+export function createRandom(seed: number): () => number {
   let state = seed >>> 0
   return () => {
     state = (state + 0x6d2b79f5) >>> 0
@@ -58,22 +58,22 @@ const quantifiers = ['all', 'exists', 'exists_one', 'filter', 'map'] as const
 const zones = ["'UTC'", "'Europe/Berlin'", "'-03:30'"]
 
 /** Generates random CEL expressions, most of which are well typed. */
-export class ExpressionWriter {
+export class ExpressionGenerator {
   readonly #random: () => number
   /** Variables bound by the enclosing macros. */
   readonly #variables: string[] = []
 
   constructor(seed: number) {
-    this.#random = randomOf(seed)
+    this.#random = createRandom(seed)
   }
 
   /** @param depth the maximum nesting depth of operators */
   expression(depth = 4): string {
-    return this.#of(this.#pick(kinds), depth)
+    return this.#generate(this.#pick(kinds), depth)
   }
 
-  #pick<T>(from: readonly T[]): T {
-    const picked = from[Math.floor(this.#random() * from.length)]
+  #pick<T>(items: readonly T[]): T {
+    const picked = items[Math.floor(this.#random() * items.length)]
     if (picked === undefined) throw new Error('there is nothing to pick from')
     return picked
   }
@@ -82,132 +82,133 @@ export class ExpressionWriter {
     return this.#random() < probability
   }
 
-  #of(wanted: Kind, depth: number): string {
-    const kind = this.#chance(0.03) ? this.#pick(kinds) : wanted
+  #generate(requestedKind: Kind, depth: number): string {
+    const kind = this.#chance(0.03) ? this.#pick(kinds) : requestedKind
     if (this.#variables.length > 0 && this.#chance(0.25)) return this.#pick(this.#variables)
     if (depth <= 0 || this.#chance(0.15)) return this.#pick(leaves[kind])
-    return this.#chance(0.12) ? this.#anyway(kind, depth - 1) : this.#operation(kind, depth - 1)
+    return this.#chance(0.12) ? this.#generic(kind, depth - 1) : this.#operation(kind, depth - 1)
   }
 
   /** Generates an expression form that works for any type. */
-  #anyway(kind: Kind, depth: number): string {
+  #generic(kind: Kind, depth: number): string {
     switch (Math.floor(this.#random() * 6)) {
       case 0:
-        return `(${this.#of('bool', depth)} ? ${this.#of(kind, depth)} : ${this.#of(kind, depth)})`
+        return `(${this.#generate('bool', depth)} ? ${this.#generate(kind, depth)} : ${this.#generate(kind, depth)})`
       case 1:
-        return `[${this.#of(kind, depth)}][${this.#pick(['0', '0', '1', this.#of('int', depth)])}]`
+        return `[${this.#generate(kind, depth)}][${this.#pick(['0', '0', '1', this.#generate('int', depth)])}]`
       case 2:
-        return `{'k': ${this.#of(kind, depth)}}.${this.#pick(['k', 'k', 'j'])}`
+        return `{'k': ${this.#generate(kind, depth)}}.${this.#pick(['k', 'k', 'j'])}`
       case 3:
-        return `optional.of(${this.#of(kind, depth)}).orValue(${this.#of(kind, depth)})`
+        return `optional.of(${this.#generate(kind, depth)}).orValue(${this.#generate(kind, depth)})`
       case 4:
-        return `dyn(${this.#of(kind, depth)})`
+        return `dyn(${this.#generate(kind, depth)})`
       default:
-        return `(${this.#of(kind, depth)})`
+        return `(${this.#generate(kind, depth)})`
     }
   }
 
   #operation(kind: Kind, depth: number): string {
-    const sub = (of: Kind): string => this.#of(of, depth)
+    const operand = (operandKind: Kind): string => this.#generate(operandKind, depth)
     switch (kind) {
       case 'int':
         return this.#pick([
-          () => `(${sub('int')} ${this.#pick(infix.slice(0, 5))} ${sub('int')})`,
-          () => `-(${sub('int')})`,
-          () => `size(${sub(this.#pick(['text', 'list', 'map', 'dyn']))})`,
-          () => `${sub('list')}.size()`,
-          () => `int(${sub(this.#pick(['text', 'double', 'uint', 'dyn', 'duration']))})`,
+          () => `(${operand('int')} ${this.#pick(infix.slice(0, 5))} ${operand('int')})`,
+          () => `-(${operand('int')})`,
+          () => `size(${operand(this.#pick(['text', 'list', 'map', 'dyn']))})`,
+          () => `${operand('list')}.size()`,
+          () => `int(${operand(this.#pick(['text', 'double', 'uint', 'dyn', 'duration']))})`,
           () =>
-            `${sub('time')}.${this.#pick(['getHours', 'getMonth', 'getDayOfYear'])}(${this.#pick(['', ...zones])})`,
-          () => `${sub('duration')}.getSeconds()`,
+            `${operand('time')}.${this.#pick(['getHours', 'getMonth', 'getDayOfYear'])}(${this.#pick(['', ...zones])})`,
+          () => `${operand('duration')}.getSeconds()`,
         ])()
       case 'uint':
         return this.#pick([
-          () => `(${sub('uint')} ${this.#pick(infix.slice(0, 5))} ${sub('uint')})`,
-          () => `uint(${sub('int')})`,
+          () => `(${operand('uint')} ${this.#pick(infix.slice(0, 5))} ${operand('uint')})`,
+          () => `uint(${operand('int')})`,
         ])()
       case 'double':
         return this.#pick([
-          () => `(${sub('double')} ${this.#pick(infix.slice(0, 4))} ${sub('double')})`,
-          () => `double(${sub('int')})`,
+          () => `(${operand('double')} ${this.#pick(infix.slice(0, 4))} ${operand('double')})`,
+          () => `double(${operand('int')})`,
         ])()
       case 'text':
         return this.#pick([
-          () => `(${sub('text')} + ${sub('text')})`,
-          () => `string(${sub(this.#pick(['int', 'double', 'bool', 'duration', 'time', 'dyn']))})`,
+          () => `(${operand('text')} + ${operand('text')})`,
+          () => `string(${operand(this.#pick(['int', 'double', 'bool', 'duration', 'time', 'dyn']))})`,
         ])()
       case 'bool':
-        return this.#truth(depth)
+        return this.#boolean(depth)
       case 'list':
         return this.#list(depth)
       case 'map':
         return this.#pick([
-          () => `{${sub('text')}: ${sub('int')}}`,
-          () => `{${sub('text')}: ${sub('dyn')}, 'z': ${sub('dyn')}}`,
-          () => `{?'o': ${sub('optional')}}`,
-          () => this.#macro('transformMap', sub('list'), 'int', depth),
+          () => `{${operand('text')}: ${operand('int')}}`,
+          () => `{${operand('text')}: ${operand('dyn')}, 'z': ${operand('dyn')}}`,
+          () => `{?'o': ${operand('optional')}}`,
+          () => this.#macro('transformMap', operand('list'), 'int', depth),
         ])()
       case 'dyn':
         return this.#pick([
-          () => `dyn(${sub(this.#pick(kinds))})`,
-          () => `${sub('dyn')}.${this.#pick(['spec', 'list', 'name', 'missing', 'replicas'])}`,
-          () => `${sub('dyn')}[${sub(this.#pick(['int', 'text', 'dyn']))}]`,
-          () => `(${sub('dyn')} ${this.#pick(infix)} ${sub(this.#pick(kinds))})`,
+          () => `dyn(${operand(this.#pick(kinds))})`,
+          () => `${operand('dyn')}.${this.#pick(['spec', 'list', 'name', 'missing', 'replicas'])}`,
+          () => `${operand('dyn')}[${operand(this.#pick(['int', 'text', 'dyn']))}]`,
+          () => `(${operand('dyn')} ${this.#pick(infix)} ${operand(this.#pick(kinds))})`,
         ])()
       case 'optional':
         return this.#pick([
-          () => `${sub('dyn')}.?${this.#pick(['spec', 'list', 'missing'])}`,
-          () => `${sub('list')}[?${sub('int')}]`,
-          () => `${sub('optional')}.or(${sub('optional')})`,
-          () => `optional.ofNonZeroValue(${sub(this.#pick(kinds))})`,
-          () => this.#macro('optMap', sub('optional'), 'int', depth),
-          () => `${sub('list')}.${this.#pick(['first', 'last'])}()`,
+          () => `${operand('dyn')}.?${this.#pick(['spec', 'list', 'missing'])}`,
+          () => `${operand('list')}[?${operand('int')}]`,
+          () => `${operand('optional')}.or(${operand('optional')})`,
+          () => `optional.ofNonZeroValue(${operand(this.#pick(kinds))})`,
+          () => this.#macro('optMap', operand('optional'), 'int', depth),
+          () => `${operand('list')}.${this.#pick(['first', 'last'])}()`,
         ])()
       case 'duration':
         return this.#pick([
-          () => `(${sub('duration')} ${this.#pick(['+', '-'])} ${sub('duration')})`,
-          () => `(${sub('time')} - ${sub('time')})`,
+          () => `(${operand('duration')} ${this.#pick(['+', '-'])} ${operand('duration')})`,
+          () => `(${operand('time')} - ${operand('time')})`,
         ])()
       case 'time':
-        return `(${sub('time')} ${this.#pick(['+', '-'])} ${sub('duration')})`
+        return `(${operand('time')} ${this.#pick(['+', '-'])} ${operand('duration')})`
     }
   }
 
-  #truth(depth: number): string {
-    const sub = (of: Kind): string => this.#of(of, depth)
-    const same = this.#pick(kinds)
+  #boolean(depth: number): string {
+    const operand = (operandKind: Kind): string => this.#generate(operandKind, depth)
+    const sharedKind = this.#pick(kinds)
     return this.#pick([
-      () => `(${sub('bool')} ${this.#pick(['&&', '||'])} ${sub('bool')})`,
-      () => `!(${sub('bool')})`,
-      () => `(${sub(same)} ${this.#pick(['==', '!=', '<', '>='])} ${sub(same)})`,
-      () => `(${sub(same)} in ${sub('list')})`,
-      () => `(${sub('text')} in ${sub('map')})`,
-      () => `has(${sub('dyn')}.${this.#pick(['spec', 'missing', 'list'])})`,
-      () => `${sub('text')}.${this.#pick(['contains', 'startsWith', 'endsWith', 'matches'])}(${sub('text')})`,
-      () => this.#macro(this.#pick(quantifiers.slice(0, 3)), sub('list'), 'bool', depth),
-      () => `${sub('optional')}.hasValue()`,
+      () => `(${operand('bool')} ${this.#pick(['&&', '||'])} ${operand('bool')})`,
+      () => `!(${operand('bool')})`,
+      () => `(${operand(sharedKind)} ${this.#pick(['==', '!=', '<', '>='])} ${operand(sharedKind)})`,
+      () => `(${operand(sharedKind)} in ${operand('list')})`,
+      () => `(${operand('text')} in ${operand('map')})`,
+      () => `has(${operand('dyn')}.${this.#pick(['spec', 'missing', 'list'])})`,
+      () =>
+        `${operand('text')}.${this.#pick(['contains', 'startsWith', 'endsWith', 'matches'])}(${operand('text')})`,
+      () => this.#macro(this.#pick(quantifiers.slice(0, 3)), operand('list'), 'bool', depth),
+      () => `${operand('optional')}.hasValue()`,
     ])()
   }
 
   #list(depth: number): string {
-    const sub = (of: Kind): string => this.#of(of, depth)
+    const operand = (operandKind: Kind): string => this.#generate(operandKind, depth)
     const kind = this.#pick(kinds)
     return this.#pick([
-      () => `[${sub(kind)}, ${sub(kind)}]`,
-      () => `(${sub('list')} + ${sub('list')})`,
-      () => `[?${sub('optional')}]`,
-      () => this.#macro('map', sub('list'), kind, depth),
-      () => this.#macro('filter', sub('list'), 'bool', depth),
-      () => this.#macro('transformList', sub('list'), kind, depth),
+      () => `[${operand(kind)}, ${operand(kind)}]`,
+      () => `(${operand('list')} + ${operand('list')})`,
+      () => `[?${operand('optional')}]`,
+      () => this.#macro('map', operand('list'), kind, depth),
+      () => this.#macro('filter', operand('list'), 'bool', depth),
+      () => this.#macro('transformList', operand('list'), kind, depth),
     ])()
   }
 
   #macro(name: string, range: string, body: Kind, depth: number): string {
-    const isTwo = name.startsWith('transform')
-    const variables = isTwo ? ['i', 'v'] : [this.#pick(['x', 'y'])]
+    const hasTwoVariables = name.startsWith('transform')
+    const variables = hasTwoVariables ? ['i', 'v'] : [this.#pick(['x', 'y'])]
     this.#variables.push(...variables)
-    const written = `${range}.${name}(${variables.join(', ')}, ${this.#of(body, depth)})`
+    const source = `${range}.${name}(${variables.join(', ')}, ${this.#generate(body, depth)})`
     this.#variables.length -= variables.length
-    return written
+    return source
   }
 }

@@ -5,9 +5,9 @@ import { beforeAll, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { fill } from './content.ts'
-import { figure } from './figures.ts'
-import { parsePrinted, sameRows } from './printed.ts'
+import { seedCluster } from './content.ts'
+import { reportFigure } from './figures.ts'
+import { diffTables, parseTable } from './printed.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const runCli = warmCli()
@@ -25,80 +25,88 @@ const printedKinds = [
 
 let cluster: Cluster
 /** Has two contexts, `first` and `second`, for the same cluster. */
-let both: string
+let kubeconfig: string
 
 beforeAll(async () => {
   cluster = sharedCluster()
-  await fill(cluster)
+  await seedCluster(cluster)
   await cluster.load({ kind: 'configmaps', count: 510, namespace: 'pages' })
   await cluster.kubectl(['wait', '--for=condition=Available', 'deployment', '--all', '-A', '--timeout=20s'])
-  both = join(cluster.dir, 'both.kubeconfig')
+  kubeconfig = join(cluster.dir, 'both.kubeconfig')
   const { contexts, ...rest } = parse(await readFile(cluster.kubeconfig, 'utf8')) as {
     readonly contexts: readonly [object]
   }
-  const named = ['first', 'second'].map(name => ({ ...contexts[0], name }))
-  await writeFile(both, JSON.stringify({ ...rest, contexts: named, 'current-context': 'first' }))
+  const namedContexts = ['first', 'second'].map(name => ({ ...contexts[0], name }))
+  await writeFile(
+    kubeconfig,
+    JSON.stringify({ ...rest, contexts: namedContexts, 'current-context': 'first' }),
+  )
 })
 
 const gatehouse = (...args: readonly string[]) =>
-  runCli(args, { home: cluster.dir, env: { KUBECONFIG: both } })
+  runCli(args, { home: cluster.dir, env: { KUBECONFIG: kubeconfig } })
 
 /** Runs `get` in both tools concurrently, so that the printed ages are close. */
-async function askBoth(...args: readonly string[]) {
-  const from = Date.now()
+async function runBoth(...args: readonly string[]) {
+  const startedAt = Date.now()
   const [ours, theirs] = await Promise.all([gatehouse('get', ...args), cluster.kubectl(['get', ...args])])
   expect([ours.code, ours.stderr], args.join(' ')).toEqual([0, ''])
-  return { ours: ours.stdout, theirs: theirs.stdout, span: Date.now() - from }
+  return { ours: ours.stdout, theirs: theirs.stdout, elapsedMs: Date.now() - startedAt }
 }
 
 it('prints the same header, rows and cells as kubectl get', async () => {
-  const found: string[] = []
+  const mismatches: string[] = []
   for (const kind of printedKinds) {
     const difference = async () => {
-      const { ours, theirs, span } = await askBoth(kind, '-A', '-o', 'wide')
-      return sameRows(parsePrinted(ours), parsePrinted(theirs), span)[0]
+      const { ours, theirs, elapsedMs } = await runBoth(kind, '-A', '-o', 'wide')
+      return diffTables(parseTable(ours), parseTable(theirs), elapsedMs)[0]
     }
     // Controllers can change a list, such as Events, between the two requests.
     const first = (await difference()) && (await difference()) && (await difference())
-    if (first !== undefined) found.push(`${kind}: ${first}`)
+    if (first !== undefined) mismatches.push(`${kind}: ${first}`)
   }
-  figure('commands.equal', `${printedKinds.length - found.length}/${printedKinds.length}`, 'lists', 'all')
-  expect(found).toEqual([])
-  const { ours, theirs, span } = await askBoth('pods', '-n', 'lists')
-  expect(sameRows(parsePrinted(ours), parsePrinted(theirs), span)).toEqual([])
+  reportFigure(
+    'commands.equal',
+    `${printedKinds.length - mismatches.length}/${printedKinds.length}`,
+    'lists',
+    'all',
+  )
+  expect(mismatches).toEqual([])
+  const { ours, theirs, elapsedMs } = await runBoth('pods', '-n', 'lists')
+  expect(diffTables(parseTable(ours), parseTable(theirs), elapsedMs)).toEqual([])
 })
 
 it('prints byte-identical output when there is no age column', async () => {
-  const { ours, theirs } = await askBoth('clusterroles.rbac.authorization.k8s.io')
+  const { ours, theirs } = await runBoth('clusterroles.rbac.authorization.k8s.io')
   expect(ours).toBe(theirs)
 })
 
 it.each(['configmaps', 'deployments.apps', 'lanterns.example.com'])(
   "matches kubectl's name, JSON and YAML output for %s",
   async kind => {
-    const names = await askBoth(kind, '-A', '-o', 'name')
+    const names = await runBoth(kind, '-A', '-o', 'name')
     expect(names.ours).toBe(names.theirs)
-    const json = await askBoth(kind, '-A', '-o', 'json')
+    const json = await runBoth(kind, '-A', '-o', 'json')
     expect(JSON.parse(json.ours)).toEqual(JSON.parse(json.theirs))
-    const yaml = await askBoth(kind, '-A', '-o', 'yaml')
+    const yaml = await runBoth(kind, '-A', '-o', 'yaml')
     expect(parse(yaml.ours, { version: '1.1' })).toEqual(parse(yaml.theirs, { version: '1.1' }))
   },
 )
 
 it('selects objects by name, label, field and namespace like kubectl', async () => {
-  const one = await askBoth('configmap', 'stays', '-n', 'lists', '-o', 'yaml')
-  expect(parse(one.ours)).toEqual(parse(one.theirs))
+  const single = await runBoth('configmap', 'stays', '-n', 'lists', '-o', 'yaml')
+  expect(parse(single.ours)).toEqual(parse(single.theirs))
   for (const args of [
     ['svc', '-A', '-l', 'fixed=yes', '-o', 'name'],
     ['cm', '-A', '-l', 'fixed in (yes), set!=olive', '-o', 'name'],
     ['pods', '-A', '--field-selector', 'metadata.namespace=lists', '-o', 'name'],
   ]) {
-    const { ours, theirs } = await askBoth(...args)
+    const { ours, theirs } = await runBoth(...args)
     expect(ours.trim().split('\n').length).toBeGreaterThan(1)
     expect(ours).toBe(theirs)
   }
   const several = await gatehouse('get', 'cm', '-n', 'lists,kube-system')
-  expect(new Set(parsePrinted(several.stdout).rows.map(([namespace]) => namespace))).toEqual(
+  expect(new Set(parseTable(several.stdout).rows.map(([namespace]) => namespace))).toEqual(
     new Set(['lists', 'kube-system']),
   )
 })
@@ -135,7 +143,7 @@ it.each([
   'get svc -A -o custom-columns=N:.metadata.name,X:spec.ports[*].port,L:{.metadata.labels},none:.a,P:.spec.ports',
   'get po -n pages -o custom-columns=A:.metadata.name,B:.kind',
 ])('matches kubectl: %s', async command => {
-  const args = ['--kubeconfig', both, ...command.split(' ')]
+  const args = ['--kubeconfig', kubeconfig, ...command.split(' ')]
   const [ours, theirs] = await Promise.all([gatehouse(...args), cluster.kubectl(args)])
   expect(withoutAges(ours.stdout), ours.stderr + theirs.stderr).toBe(withoutAges(theirs.stdout))
   expect(ours.code).toBe(theirs.code)
@@ -151,7 +159,7 @@ it('prints several contexts in one table, and a repeated context once', async ()
     '--context',
     'second,first',
   )
-  const { header, rows } = parsePrinted(stdout)
+  const { header, rows } = parseTable(stdout)
   expect(header.slice(0, 3)).toEqual(['CONTEXT', 'NAMESPACE', 'NAME'])
   expect(rows.map(([context, , name]) => `${context} ${name}`)).toEqual([
     'first leaves',
@@ -162,16 +170,16 @@ it('prints several contexts in one table, and a repeated context once', async ()
 })
 
 it.each([
-  { args: ['get', 'nothings'], code: 1, says: /no resource type "nothings"/ },
-  { args: ['get', 'pods', '--context', 'nowhere'], code: 2, says: /Context “nowhere” not found/ },
-  { args: ['get', 'pods', 'absent', '-n', 'lists'], code: 1, says: /pods "absent" not found/ },
-  { args: ['get', 'sa', '--as', 'viewer'], code: 1, says: /"viewer" cannot list/ },
-  { args: ['--as=viewer', 'get', 'sa', '-w'], code: 1, says: /"viewer" cannot list/ },
-  { args: ['get', 'pods', '-o', 'nonsense'], code: 2, says: /nonsense/ },
-  { args: ['get'], code: 2, says: /kind/ },
-  { args: ['get', 'pods', '--kubeconfig', '/nowhere/config'], code: 2, says: /config/ },
-])('$args exits with code $code and prints an error', async ({ args, code, says }) => {
+  { args: ['get', 'nothings'], code: 1, error: /no resource type "nothings"/ },
+  { args: ['get', 'pods', '--context', 'nowhere'], code: 2, error: /Context “nowhere” not found/ },
+  { args: ['get', 'pods', 'absent', '-n', 'lists'], code: 1, error: /pods "absent" not found/ },
+  { args: ['get', 'sa', '--as', 'viewer'], code: 1, error: /"viewer" cannot list/ },
+  { args: ['--as=viewer', 'get', 'sa', '-w'], code: 1, error: /"viewer" cannot list/ },
+  { args: ['get', 'pods', '-o', 'nonsense'], code: 2, error: /nonsense/ },
+  { args: ['get'], code: 2, error: /kind/ },
+  { args: ['get', 'pods', '--kubeconfig', '/nowhere/config'], code: 2, error: /config/ },
+])('$args exits with code $code and prints an error', async ({ args, code, error }) => {
   const result = await gatehouse(...args)
   expect([result.stdout, result.code]).toEqual(['', code])
-  expect(result.stderr).toMatch(says)
+  expect(result.stderr).toMatch(error)
 })

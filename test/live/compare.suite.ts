@@ -4,17 +4,17 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { encodeText } from '#shared/manifest/encoding.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
-import { figure } from './figures.ts'
-import { type Running, startProduct } from './running.ts'
+import { reportFigure } from './figures.ts'
+import { type RunningApp, startGatehouse } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 let cluster: Cluster
-let product: Running
+let app: RunningApp
 let context: string
 let folder: string
 
-const overlooked = { serverFields: true, defaults: true, paths: [] }
-const rules = { ...overlooked, paths: { configmaps: ['metadata.labels.noise'] } }
+const ignored = { serverFields: true, defaults: true, paths: [] }
+const rules = { ...ignored, paths: { configmaps: ['metadata.labels.noise'] } }
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
 const secrets = { group: '', version: 'v1', resource: 'secrets' }
 
@@ -25,49 +25,49 @@ const secret = (name: string, value: string): string =>
 
 beforeAll(async () => {
   cluster = sharedCluster()
-  product = await startProduct({ kubeconfig: cluster.kubeconfig })
+  app = await startGatehouse({ kubeconfig: cluster.kubeconfig })
   await cluster.apply('apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n')
   for (const name of ['same', 'changed']) await cluster.apply(manifest(name, '1'))
   await cluster.apply(secret('one', 'aaaa'))
   await cluster.kubectl(['apply', '-f', '-'], { input: manifest('by-kubectl', '1') })
-  context = (await product.ready()).id
+  context = (await app.openContext()).id
   folder = await mkdtemp(join(tmpdir(), 'compare-'))
 })
 
 afterAll(async () => {
-  await product?.stop()
+  await app?.stop()
   if (folder !== undefined) await rm(folder, { recursive: true, force: true })
 })
 
 it('finds no differences within one context, and reports objects that exist in only one', async () => {
-  const asked = { after: context, resource: configMaps, namespaces: [], overlooked }
-  const itself = product.client.open('compare.kind', { ...asked, before: context })
-  const same = await itself.until(({ phase }) => phase !== 'reading')
-  itself.close()
+  const params = { after: context, resource: configMaps, namespaces: [], ignore: ignored }
+  const selfComparison = app.client.open('compare.kind', { ...params, before: context })
+  const same = await selfComparison.until(({ phase }) => phase !== 'reading')
+  selfComparison.close()
   const { stdout } = await cluster.kubectl(['get', 'configmaps', '-A', '-o', 'name'])
   expect(same).toMatchObject({
     phase: 'done',
     counts: { same: stdout.trim().split('\n').length, different: 0, onlyBefore: 0, onlyAfter: 0 },
   })
-  await product.client.call('contexts.open', { context: 'sample' })
-  const sessions = product.client.open('contexts.sessions', {})
-  await sessions.until(all => all.some(each => each.context === 'sample' && each.phase === 'ready'))
+  await app.client.call('contexts.open', { context: 'sample' })
+  const sessions = app.client.open('contexts.sessions', {})
+  await sessions.until(all => all.some(session => session.context === 'sample' && session.phase === 'ready'))
   sessions.close()
-  const other = product.client.open('compare.kind', { ...asked, before: 'sample' })
-  const found = await other.until(({ phase }) => phase !== 'reading')
+  const other = app.client.open('compare.kind', { ...params, before: 'sample' })
+  const result = await other.until(({ phase }) => phase !== 'reading')
   other.close()
-  expect(found.rows).toContainEqual({
+  expect(result.rows).toContainEqual({
     namespace: 'shop',
     name: 'same',
     state: 'onlyAfter',
     changes: 0,
     fields: [],
   })
-  expect(found.counts.onlyBefore).toBeGreaterThan(0)
+  expect(result.counts.onlyBefore).toBeGreaterThan(0)
 })
 
 it('masks Secrets from YAML and from the cluster alike, so equal values compare equal', async () => {
-  const view = product.client.open('objects.watch', {
+  const view = app.client.open('objects.watch', {
     context,
     ref: { resource: secrets, namespace: 'shop', name: 'one' },
   })
@@ -75,7 +75,7 @@ it('masks Secrets from YAML and from the cluster alike, so equal values compare 
   view.close()
   const masked = async (other: string) =>
     (
-      await product.client.call('compare.maskSecret', {
+      await app.client.call('compare.maskSecret', {
         secret: { data: { same: 'MQ==' }, stringData: { other } },
       })
     ).data
@@ -98,10 +98,10 @@ it('compares a folder of manifests with the cluster by dry run, without writing'
     `%YAML 1.1\n---\n${manifest('by-kubectl, labels: {noise: x}', '1')}`,
   )
   await writeFile(join(folder, 'README.md'), 'no manifest')
-  const drift = product.client.open('compare.drift', { context, path: folder, namespace: '', rules })
-  const told = await drift.until(({ phase }) => phase === 'done' || phase === 'failed')
-  expect(told.error).toBeUndefined()
-  const rows = told.rows.map(({ file, line, state, fields }) => ({ file, line, state, fields }))
+  const drift = app.client.open('compare.drift', { context, path: folder, namespace: '', rules })
+  const result = await drift.until(({ phase }) => phase === 'done' || phase === 'failed')
+  expect(result.error).toBeUndefined()
+  const rows = result.rows.map(({ file, line, state, fields }) => ({ file, line, state, fields }))
   expect(rows).toHaveLength(7)
   for (const row of [
     { file: 'a.yaml', line: 1, state: 'same', fields: [] },
@@ -113,19 +113,19 @@ it('compares a folder of manifests with the cluster by dry run, without writing'
     { file: 'deep/d.yaml', line: 1, state: 'different', fields: ['data.other'] },
   ])
     expect(rows).toContainEqual(row)
-  figure('compare.drift', `${rows.length}/7`, 'documents', 'all')
+  reportFigure('compare.drift', `${rows.length}/7`, 'documents', 'all')
 
-  const { id } = told
-  const { text: csv } = await product.client.call('compare.exportDrift', { id, format: 'csv' })
+  const { id } = result
+  const { text: csv } = await app.client.call('compare.exportDrift', { id, format: 'csv' })
   expect(csv).toContain('a.yaml,6,ConfigMap,shop,changed,different,1,data.key,')
-  const { text: patch } = await product.client.call('compare.exportDrift', { id, format: 'patch' })
+  const { text: patch } = await app.client.call('compare.exportDrift', { id, format: 'patch' })
   expect(patch).toMatch(/^-.*key: "?1"?$/m)
   expect(patch).toMatch(/^\+.*key: "?2"?$/m)
   expect(patch).toMatch(/^@@ -0,0 /m)
   expect(patch).toMatch(/^# broken.yaml:2:\d+: /m)
   expect(patch + csv).not.toContain(Buffer.from('cccc').toString('base64'))
   drift.close()
-  await expect(product.client.call('compare.exportDrift', { id, format: 'csv' })).rejects.toMatchObject({
+  await expect(app.client.call('compare.exportDrift', { id, format: 'csv' })).rejects.toMatchObject({
     body: { kind: 'gone' },
   })
   const { stdout } = await cluster.kubectl(['get', 'configmaps', '-n', 'shop', '-o', 'name'])
@@ -133,19 +133,19 @@ it('compares a folder of manifests with the cluster by dry run, without writing'
 })
 
 it('reports a missing path', async () => {
-  const drift = product.client.open('compare.drift', {
+  const drift = app.client.open('compare.drift', {
     ...{ context, path: join(folder, 'nowhere'), namespace: '', rules },
   })
-  const told = await drift.until(({ phase }) => phase === 'failed')
-  expect(told.error).toMatchObject({ kind: 'badConfig', reason: 'ENOENT' })
+  const result = await drift.until(({ phase }) => phase === 'failed')
+  expect(result.error).toMatchObject({ kind: 'badConfig', reason: 'ENOENT' })
   drift.close()
 })
 
 it('detects a difference that follows many large objects', async () => {
   const path = join(folder, 'large.yaml')
-  const large = Array.from({ length: 60 }, (_, at) => manifest(`large-${at}`, 'x'.repeat(70_000)))
+  const large = Array.from({ length: 60 }, (_, index) => manifest(`large-${index}`, 'x'.repeat(70_000)))
   await writeFile(path, [...large, manifest('changed', '2')].join('---\n'))
-  const drift = product.client.open('compare.drift', { context, path, namespace: '', rules })
+  const drift = app.client.open('compare.drift', { context, path, namespace: '', rules })
   const { counts } = await drift.until(({ phase }) => phase === 'done' || phase === 'failed')
   expect(counts).toMatchObject({ missing: 60, different: 1 })
   drift.close()
@@ -160,12 +160,12 @@ it.each([
     '{apiVersion: v1, kind: Secret, stringData: {b: [hunter2]}}',
     /stringData.b: expected string/,
   ],
-])('explains a rejected %s of a Secret without leaking values', async (form, body, why) => {
-  const { error } = await product.client.call('explorer.call', {
-    ...{ context, body, accept: '', contentType: `application/${form}`, reveal: false },
+])('explains a rejected %s of a Secret without leaking values', async (patchType, body, expectedMessage) => {
+  const { error } = await app.client.call('explorer.call', {
+    ...{ context, body, accept: '', contentType: `application/${patchType}`, reveal: false },
     operation: 'PATCH /api/v1/namespaces/{namespace}/secrets/{name}',
     values: Object.entries({ namespace: 'shop', name: 'one', dryRun: 'All', fieldManager: 'test' }),
   })
-  expect(error?.message).toMatch(why)
+  expect(error?.message).toMatch(expectedMessage)
   expect(JSON.stringify(error)).not.toMatch(/hunter2|YWFhYQ/)
 })

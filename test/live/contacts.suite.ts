@@ -8,41 +8,41 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { reportBudget } from '../support/budget.ts'
-import { figure } from './figures.ts'
-import { isLive, type Running, startProduct, viewOf } from './running.ts'
+import { reportFigure } from './figures.ts'
+import { isLive, type RunningApp, startGatehouse, tableViewParams } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
-const files = 20
-const perFile = 25
+const fileCount = 20
+const contextsPerFile = 25
 
 let cluster: Cluster
-let product: Running
+let app: RunningApp
 let folder: string
-let runs: string
+let pluginLog: string
 /** Accepts and counts connections, but never responds. */
 let silent: Server
-let contacts = 0
-const heldOpen = new Set<Socket>()
+let connectionCount = 0
+const openSockets = new Set<Socket>()
 
 beforeAll(async () => {
   cluster = sharedCluster()
   folder = await mkdtemp(join(tmpdir(), 'gatehouse-contacts-'))
-  runs = join(folder, 'runs')
-  await writeFile(runs, '')
+  pluginLog = join(folder, 'runs')
+  await writeFile(pluginLog, '')
   silent = createServer(socket => {
-    contacts++
-    heldOpen.add(socket.resume())
-    socket.on('close', () => heldOpen.delete(socket))
+    connectionCount++
+    openSockets.add(socket.resume())
+    socket.on('close', () => openSockets.delete(socket))
     socket.on('error', () => undefined)
   })
   await new Promise<void>(resolve => silent.listen(0, '127.0.0.1', resolve))
   await writePlugin('plugin', `printf '%s' '${credential}'`)
   await writePlugin('hanging', 'sleep 600')
-  const paths = await Promise.all(Array.from({ length: files }, (_, index) => writeFileOf(index)))
-  product = await startProduct({ kubeconfig: paths.join(':') })
+  const paths = await Promise.all(Array.from({ length: fileCount }, (_, index) => writeKubeconfig(index)))
+  app = await startGatehouse({ kubeconfig: paths.join(':') })
 })
 afterAll(async () => {
-  await product?.stop()
+  await app?.stop()
   silent?.close()
   await rm(folder, { recursive: true, force: true })
 })
@@ -55,7 +55,7 @@ const credential = JSON.stringify({
 
 /** Writes an exec plugin that logs its first argument on each run. */
 async function writePlugin(name: string, body: string): Promise<void> {
-  await writeFile(join(folder, name), `#!/bin/sh\necho "$1" >> '${runs}'\n${body}\n`, { mode: 0o755 })
+  await writeFile(join(folder, name), `#!/bin/sh\necho "$1" >> '${pluginLog}'\n${body}\n`, { mode: 0o755 })
 }
 
 const exec = (plugin: string, name: string): object => ({
@@ -84,14 +84,14 @@ const silentServer = (): object => ({
 const realServer = (): object => ({ server: cluster.server, 'certificate-authority': cluster.caFile })
 
 /** Writes contexts that point to the silent server. The first file also has the special cases. */
-async function writeFileOf(index: number): Promise<string> {
+async function writeKubeconfig(index: number): Promise<string> {
   const special = [
     { name: 'real', server: realServer(), user: exec('plugin', 'real') },
     { name: 'second', server: realServer(), user: exec('plugin', 'second') },
     { name: 'refusing', server: { server: 'https://127.0.0.1:1' }, user: exec('plugin', 'refusing') },
     { name: 'hanging', server: realServer(), user: exec('hanging', 'hanging') },
   ]
-  const plain = Array.from({ length: perFile - (index === 0 ? special.length : 0) }, (_, number) => {
+  const plain = Array.from({ length: contextsPerFile - (index === 0 ? special.length : 0) }, (_, number) => {
     const name = `silent-${index}-${number}`
     return { name, server: silentServer(), user: exec('plugin', name) }
   })
@@ -100,56 +100,63 @@ async function writeFileOf(index: number): Promise<string> {
   return path
 }
 
-const runsSoFar = async (): Promise<readonly string[]> =>
-  (await readFile(runs, 'utf8')).split('\n').filter(line => line !== '')
+const readPluginRuns = async (): Promise<readonly string[]> =>
+  (await readFile(pluginLog, 'utf8')).split('\n').filter(line => line !== '')
 
-const wait = (milliseconds: number): Promise<void> =>
-  new Promise(resolve => setTimeout(resolve, milliseconds))
+const wait = (ms: number): Promise<void> => new Promise(resolve => setTimeout(resolve, ms))
 
-const idOf = (name: string): string => product.contexts.find(context => context.name === name)!.id
+const idOf = (name: string): string => app.contexts.find(context => context.name === name)!.id
 
 it('lists 500 contexts from 20 files without contacting a server or running a plugin', async () => {
-  const list = await product.client
+  const list = await app.client
     .open('contexts.list', {})
-    .until(({ contexts }) => contexts.length >= files * perFile)
-  const own = list.contexts.filter(({ origin }) => origin === 'kubeconfig')
-  figure('contexts.listed', own.length, 'contexts', String(files * perFile))
-  expect(own.length).toBe(files * perFile)
-  expect(own.filter(({ problem, needsConsent }) => problem !== undefined || needsConsent)).toEqual([])
+    .until(({ contexts }) => contexts.length >= fileCount * contextsPerFile)
+  const fromKubeconfig = list.contexts.filter(({ origin }) => origin === 'kubeconfig')
+  reportFigure('contexts.listed', fromKubeconfig.length, 'contexts', String(fileCount * contextsPerFile))
+  expect(fromKubeconfig.length).toBe(fileCount * contextsPerFile)
+  expect(fromKubeconfig.filter(({ problem, needsConsent }) => problem !== undefined || needsConsent)).toEqual(
+    [],
+  )
   await wait(2000)
-  figure('contacts.before', contacts, 'connections', '0')
-  figure('plugins.before', (await runsSoFar()).length, 'runs', '0')
-  expect([contacts, await runsSoFar()]).toEqual([0, []])
+  reportFigure('contacts.before', connectionCount, 'connections', '0')
+  reportFigure('plugins.before', (await readPluginRuns()).length, 'runs', '0')
+  expect([connectionCount, await readPluginRuns()]).toEqual([0, []])
 })
 
 it('opening a context contacts only its server and runs only its plugin, once', async () => {
   const started = performance.now()
-  const { id } = await product.ready('real')
-  const alone = Math.round(performance.now() - started)
-  figure('contexts.open', alone, 'ms', '<= 5000')
-  const view = product.client.open('tables.view', viewOf(id, { group: '', version: 'v1', resource: 'nodes' }))
+  const { id } = await app.openContext('real')
+  const elapsedMs = Math.round(performance.now() - started)
+  reportFigure('contexts.open', elapsedMs, 'ms', '<= 5000')
+  const view = app.client.open(
+    'tables.view',
+    tableViewParams(id, { group: '', version: 'v1', resource: 'nodes' }),
+  )
   await view.until(isLive)
   view.close()
   await wait(1000)
-  figure('plugins.opened', (await runsSoFar()).length, 'runs', '1')
-  figure('contacts.others', contacts, 'connections', '0')
-  expect(await runsSoFar()).toEqual(['real'])
-  expect(contacts).toBe(0)
+  reportFigure('plugins.opened', (await readPluginRuns()).length, 'runs', '1')
+  reportFigure('contacts.others', connectionCount, 'connections', '0')
+  expect(await readPluginRuns()).toEqual(['real'])
+  expect(connectionCount).toBe(0)
 })
 
 it('slow and unreachable contexts do not delay others', async () => {
   for (const name of ['silent-3-1', 'silent-7-2', 'silent-9-9', 'refusing', 'hanging'])
-    await product.client.call('contexts.open', { context: idOf(name) })
-  await expect.poll(() => contacts, { timeout: 5000 }).toBeGreaterThan(0)
+    await app.client.call('contexts.open', { context: idOf(name) })
+  await expect.poll(() => connectionCount, { timeout: 5000 }).toBeGreaterThan(0)
   const started = performance.now()
-  const { id } = await product.ready('second')
-  const view = product.client.open('tables.view', viewOf(id, { group: '', version: 'v1', resource: 'nodes' }))
+  const { id } = await app.openContext('second')
+  const view = app.client.open(
+    'tables.view',
+    tableViewParams(id, { group: '', version: 'v1', resource: 'nodes' }),
+  )
   await view.until(isLive)
-  const took = Math.round(performance.now() - started)
-  reportBudget('contexts.open.beside-dead', took, 'ms', 5000)
+  const elapsedMs = Math.round(performance.now() - started)
+  reportBudget('contexts.open.beside-dead', elapsedMs, 'ms', 5000)
   view.close()
 
-  const sessions = product.client.open('contexts.sessions', {})
+  const sessions = app.client.open('contexts.sessions', {})
   const states = await sessions.until(all =>
     all.some(({ context, phase }) => context === idOf('refusing') && phase === 'unreachable'),
   )
@@ -160,34 +167,34 @@ it('slow and unreachable contexts do not delay others', async () => {
 
 it('closing contexts immediately closes their connections and stops their plugins', async () => {
   for (const name of ['silent-3-1', 'silent-7-2', 'silent-9-9', 'refusing', 'hanging'])
-    await product.client.call('contexts.close', { context: idOf(name) })
+    await app.client.call('contexts.close', { context: idOf(name) })
   const children = async (): Promise<string> => {
-    const tasks = await readFile(`/proc/${product.app.pid}/task/${product.app.pid}/children`, 'utf8')
+    const tasks = await readFile(`/proc/${app.app.pid}/task/${app.app.pid}/children`, 'utf8')
     return tasks.trim()
   }
-  await expect.poll(() => heldOpen.size, { timeout: 2000 }).toBe(0)
+  await expect.poll(() => openSockets.size, { timeout: 2000 }).toBe(0)
   await expect.poll(children, { timeout: 2000 }).toBe('')
 })
 
 it('picks up added and removed contexts automatically', async () => {
   const path = join(folder, 'config-5')
   const text = await readFile(path, 'utf8')
-  const list = product.client.open('contexts.list', {})
-  const named =
+  const list = app.client.open('contexts.list', {})
+  const hasContext =
     (name: string) =>
     ({ contexts }: { readonly contexts: readonly { readonly name: string }[] }) =>
       contexts.some(context => context.name === name)
-  await list.until(named('silent-5-0'))
+  await list.until(hasContext('silent-5-0'))
   const { contexts: entries, clusters, users, ...rest } = parse(text) as Record<string, readonly object[]>
   const added = { name: 'added', context: { cluster: 'silent-5-1', user: 'silent-5-1' } }
   const started = performance.now()
   await writeFile(path, JSON.stringify({ ...rest, clusters, users, contexts: [...entries!.slice(1), added] }))
-  await list.until(value => named('added')(value) && !named('silent-5-0')(value))
-  figure('contexts.reload', Math.round(performance.now() - started), 'ms', '<= 5000')
+  await list.until(value => hasContext('added')(value) && !hasContext('silent-5-0')(value))
+  reportFigure('contexts.reload', Math.round(performance.now() - started), 'ms', '<= 5000')
   await rm(join(folder, 'config-6'))
-  await list.until(value => !named('silent-6-0')(value))
+  await list.until(value => !hasContext('silent-6-0')(value))
   await writeFile(join(folder, 'config-6'), text.replaceAll('silent-5', 'silent-6'))
-  await list.until(named('silent-6-0'))
+  await list.until(hasContext('silent-6-0'))
   list.close()
 })
 
@@ -197,16 +204,16 @@ it('removing an open context from its file does not affect the others', async ()
     string,
     readonly { readonly name: string }[]
   >
-  const list = product.client.open('contexts.list', {})
+  const list = app.client.open('contexts.list', {})
   await list.until(({ contexts }) => contexts.some(({ name }) => name === 'second'))
   await writeFile(
     path,
     JSON.stringify({ ...rest, contexts: entries!.filter(({ name }) => name !== 'second') }),
   )
   await list.until(({ contexts }) => !contexts.some(({ name }) => name === 'second'))
-  const view = product.client.open(
+  const view = app.client.open(
     'tables.view',
-    viewOf(idOf('real'), { group: '', version: 'v1', resource: 'nodes' }),
+    tableViewParams(idOf('real'), { group: '', version: 'v1', resource: 'nodes' }),
   )
   await view.until(isLive)
   view.close()

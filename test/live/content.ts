@@ -16,16 +16,18 @@ const versions: Readonly<Record<'before' | 'after', Version>> = {
 }
 
 /** Objects that exist only in the `before` version and must be deleted to reach `after`. */
-export const goneAfter = ['configmap/leaves', 'service/leaves', 'ingress/leaves', 'lantern/leaves']
+export const removedObjects = ['configmap/leaves', 'service/leaves', 'ingress/leaves', 'lantern/leaves']
 
-export function contentOf(name: 'before' | 'after'): string {
+export function buildManifests(name: 'before' | 'after'): string {
   const version = versions[name]
-  const leaving = name === 'before' ? ['stays', 'leaves'] : ['stays', 'came']
-  return [...leaving.flatMap(object => namespaced(object, version)), ...clusterWide(version)].join('\n---')
+  const objectNames = name === 'before' ? ['stays', 'leaves'] : ['stays', 'came']
+  return [...objectNames.flatMap(object => namespaced(object, version)), ...clusterWide(version)].join(
+    '\n---',
+  )
 }
 
 /** The namespace and the Lantern CRD, which must be applied first. */
-export const definitions = [
+export const prerequisites = [
   `
 apiVersion: v1
 kind: Namespace
@@ -171,11 +173,11 @@ spec: {controller: example.com/web}`,
 }
 
 /** Applies the `before` version of the fixtures. */
-export async function fill(cluster: Cluster): Promise<void> {
-  await cluster.apply(definitions)
+export async function seedCluster(cluster: Cluster): Promise<void> {
+  await cluster.apply(prerequisites)
   // Discovery lists a CRD some time after the CRD is Established.
   await eventually(async () => (await cluster.kubectl(['get', 'lanterns'])).code === 0)
-  await cluster.apply(contentOf('before'))
+  await cluster.apply(buildManifests('before'))
 }
 
 /** Kinds from many API groups that have objects in the seeded cluster. */

@@ -1,64 +1,68 @@
-import { anyValue, type Draw, type Value } from './patchRandom.ts'
+import { randomValue, type SeededRandom, type Value } from './patchRandom.ts'
 
 type Schema = { [name: string]: Value }
 
 const fieldNames = ['a', 'b', 'c', 'd']
 
 /** Generates a structural CRD schema with constraints, defaults and validation rules. */
-export function anyDefinition(draw: Draw): Schema {
+export function randomCrdSchema(random: SeededRandom): Schema {
   return {
     type: 'object',
     properties: {
       apiVersion: { type: 'string' },
       kind: { type: 'string' },
       metadata: { type: 'object' },
-      spec: node(draw, 3),
-      status: node(draw, 2),
+      spec: nodeSchema(random, 3),
+      status: nodeSchema(random, 2),
     },
-    ...(draw.isOneIn(6) ? { required: ['spec'] } : {}),
+    ...(random.isOneIn(6) ? { required: ['spec'] } : {}),
   }
 }
 
-function node(draw: Draw, depth: number): Schema {
-  const schema = bare(draw, depth)
-  if (draw.isOneIn(5)) schema.nullable = true
+function nodeSchema(random: SeededRandom, depth: number): Schema {
+  const schema = baseSchema(random, depth)
+  if (random.isOneIn(5)) schema.nullable = true
   return schema
 }
 
-function bare(draw: Draw, depth: number): Schema {
-  const kind = depth === 0 ? draw.below(6) : draw.below(12)
+function baseSchema(random: SeededRandom, depth: number): Schema {
+  const kind = depth === 0 ? random.below(6) : random.below(12)
   switch (kind) {
     case 0:
-      return withRules(draw, number(draw), ['self < 5', 'self >= oldSelf', 'self != 3'])
+      return withRules(random, numberSchema(random), ['self < 5', 'self >= oldSelf', 'self != 3'])
     case 1:
     case 2:
-      return withRules(draw, text(draw), ["self != 'b'", 'self == oldSelf', "self.startsWith('a')"])
+      return withRules(random, stringSchema(random), [
+        "self != 'b'",
+        'self == oldSelf',
+        "self.startsWith('a')",
+      ])
     case 3:
       return { type: 'boolean' }
     case 4:
       return {
         'x-kubernetes-int-or-string': true,
-        ...(draw.isOneIn(2) ? { anyOf: [{ type: 'integer' }, { type: 'string' }] } : {}),
+        ...(random.isOneIn(2) ? { anyOf: [{ type: 'integer' }, { type: 'string' }] } : {}),
       }
     case 5:
       return withDefault(
-        draw,
-        { type: 'integer', ...(draw.isOneIn(3) ? { enum: [1, 2, 4] } : {}) },
+        random,
+        { type: 'integer', ...(random.isOneIn(3) ? { enum: [1, 2, 4] } : {}) },
         [1, 2, 9],
       )
     case 6:
     case 7:
-      return list(draw, depth)
+      return listSchema(random, depth)
     case 8:
       return {
         type: 'object',
-        additionalProperties: node(draw, depth - 1),
-        ...(draw.isOneIn(3) ? { minProperties: 1, maxProperties: 2 } : {}),
+        additionalProperties: nodeSchema(random, depth - 1),
+        ...(random.isOneIn(3) ? { minProperties: 1, maxProperties: 2 } : {}),
       }
     case 9:
-      return { ...object(draw, depth), 'x-kubernetes-preserve-unknown-fields': true }
+      return { ...objectSchema(random, depth), 'x-kubernetes-preserve-unknown-fields': true }
     default:
-      return withRules(draw, combined(draw, object(draw, depth)), [
+      return withRules(random, withCombinators(random, objectSchema(random, depth)), [
         '!has(self.a)',
         'has(self.b)',
         'has(self.a) == has(oldSelf.a)',
@@ -67,15 +71,15 @@ function bare(draw: Draw, depth: number): Schema {
   }
 }
 
-function number(draw: Draw): Schema {
-  const schema: Schema = { type: draw.of(['integer', 'integer', 'number']) }
-  if (draw.isOneIn(3)) schema.minimum = draw.of([0, 2, 1.5])
-  if (draw.isOneIn(3)) schema.maximum = draw.of([3, 7])
-  if (draw.isOneIn(5)) schema.exclusiveMinimum = true
-  if (draw.isOneIn(5)) schema.exclusiveMaximum = true
-  if (draw.isOneIn(5)) schema.multipleOf = draw.of([2, 0.5, 1.5])
-  if (draw.isOneIn(4)) schema.format = draw.of(['int32', 'int64', 'float', 'double', 'odd'])
-  return withDefault(draw, schema, [1, 4])
+function numberSchema(random: SeededRandom): Schema {
+  const schema: Schema = { type: random.pick(['integer', 'integer', 'number']) }
+  if (random.isOneIn(3)) schema.minimum = random.pick([0, 2, 1.5])
+  if (random.isOneIn(3)) schema.maximum = random.pick([3, 7])
+  if (random.isOneIn(5)) schema.exclusiveMinimum = true
+  if (random.isOneIn(5)) schema.exclusiveMaximum = true
+  if (random.isOneIn(5)) schema.multipleOf = random.pick([2, 0.5, 1.5])
+  if (random.isOneIn(4)) schema.format = random.pick(['int32', 'int64', 'float', 'double', 'odd'])
+  return withDefault(random, schema, [1, 4])
 }
 
 const formats = [
@@ -107,7 +111,7 @@ const formats = [
   ],
 ]
 
-export const formatTexts: readonly string[] = [
+export const formatSamples: readonly string[] = [
   ...[
     '',
     'a',
@@ -165,19 +169,19 @@ export const formatTexts: readonly string[] = [
   ],
 ]
 
-function text(draw: Draw): Schema {
+function stringSchema(random: SeededRandom): Schema {
   const schema: Schema = { type: 'string' }
-  if (draw.isOneIn(3)) schema.format = draw.of(formats)
-  if (draw.isOneIn(6)) schema.minLength = 2
-  if (draw.isOneIn(6)) schema.maxLength = draw.of([1, 5])
-  if (draw.isOneIn(6)) schema.pattern = draw.of(['^a+$', 'b', '\\d{4}', '(?i)^A'])
-  if (draw.isOneIn(6)) schema.enum = ['a', 'b', 'abc']
-  return withDefault(draw, schema, ['a', 'abc'])
+  if (random.isOneIn(3)) schema.format = random.pick(formats)
+  if (random.isOneIn(6)) schema.minLength = 2
+  if (random.isOneIn(6)) schema.maxLength = random.pick([1, 5])
+  if (random.isOneIn(6)) schema.pattern = random.pick(['^a+$', 'b', '\\d{4}', '(?i)^A'])
+  if (random.isOneIn(6)) schema.enum = ['a', 'b', 'abc']
+  return withDefault(random, schema, ['a', 'abc'])
 }
 
-function list(draw: Draw, depth: number): Schema {
-  const schema: Schema = { type: 'array', items: node(draw, depth - 1) }
-  const kind = draw.below(6)
+function listSchema(random: SeededRandom, depth: number): Schema {
+  const schema: Schema = { type: 'array', items: nodeSchema(random, depth - 1) }
+  const kind = random.below(6)
   if (kind === 0) return { ...schema, items: { type: 'string' }, 'x-kubernetes-list-type': 'set' }
   if (kind <= 2)
     return {
@@ -187,49 +191,53 @@ function list(draw: Draw, depth: number): Schema {
       items: {
         type: 'object',
         required: ['a'],
-        properties: { a: { type: 'string' }, b: { type: 'integer', default: 1 }, c: node(draw, depth - 1) },
+        properties: {
+          a: { type: 'string' },
+          b: { type: 'integer', default: 1 },
+          c: nodeSchema(random, depth - 1),
+        },
       },
     }
-  if (draw.isOneIn(4)) schema.minItems = 1
-  if (draw.isOneIn(4)) schema.maxItems = 2
-  if (draw.isOneIn(8)) schema['x-kubernetes-list-type'] = 'atomic'
+  if (random.isOneIn(4)) schema.minItems = 1
+  if (random.isOneIn(4)) schema.maxItems = 2
+  if (random.isOneIn(8)) schema['x-kubernetes-list-type'] = 'atomic'
   return schema
 }
 
-function object(draw: Draw, depth: number): Schema {
+function objectSchema(random: SeededRandom, depth: number): Schema {
   const properties: Schema = {}
-  for (let left = 1 + draw.below(3); left > 0; left -= 1)
-    properties[draw.of(fieldNames)] = node(draw, depth - 1)
+  for (let remaining = 1 + random.below(3); remaining > 0; remaining -= 1)
+    properties[random.pick(fieldNames)] = nodeSchema(random, depth - 1)
   const schema: Schema = { type: 'object', properties }
-  if (draw.isOneIn(4)) schema.required = [draw.of(fieldNames)]
-  return draw.isOneIn(6) ? { ...schema, default: {} } : schema
+  if (random.isOneIn(4)) schema.required = [random.pick(fieldNames)]
+  return random.isOneIn(6) ? { ...schema, default: {} } : schema
 }
 
-function combined(draw: Draw, schema: Schema): Schema {
+function withCombinators(random: SeededRandom, schema: Schema): Schema {
   const branch = (): Value =>
-    draw.of<Value>([
+    random.pick<Value>([
       { required: ['a'] },
       { required: ['b'] },
       { properties: { a: { not: { enum: ['a', 1] } } } },
     ])
-  if (draw.isOneIn(6)) schema.anyOf = [branch(), branch()]
-  if (draw.isOneIn(6)) schema.oneOf = [branch(), branch()]
-  if (draw.isOneIn(6)) schema.allOf = [branch(), branch()]
-  if (draw.isOneIn(8)) schema.not = branch()
+  if (random.isOneIn(6)) schema.anyOf = [branch(), branch()]
+  if (random.isOneIn(6)) schema.oneOf = [branch(), branch()]
+  if (random.isOneIn(6)) schema.allOf = [branch(), branch()]
+  if (random.isOneIn(8)) schema.not = branch()
   return schema
 }
 
-function withDefault(draw: Draw, schema: Schema, values: readonly Value[]): Schema {
-  return draw.isOneIn(5) ? { ...schema, default: draw.of(values) } : schema
+function withDefault(random: SeededRandom, schema: Schema, values: readonly Value[]): Schema {
+  return random.isOneIn(5) ? { ...schema, default: random.pick(values) } : schema
 }
 
-function withRules(draw: Draw, schema: Schema, rules: readonly string[]): Schema {
-  if (!draw.isOneIn(3)) return schema
-  const rule: Schema = { rule: draw.of(rules) }
-  if (draw.isOneIn(4)) rule.message = 'it is wrong'
-  if (draw.isOneIn(4)) rule.messageExpression = "'made ' + 'up'"
-  if (draw.isOneIn(4))
-    rule.reason = draw.of([
+function withRules(random: SeededRandom, schema: Schema, rules: readonly string[]): Schema {
+  if (!random.isOneIn(3)) return schema
+  const rule: Schema = { rule: random.pick(rules) }
+  if (random.isOneIn(4)) rule.message = 'it is wrong'
+  if (random.isOneIn(4)) rule.messageExpression = "'made ' + 'up'"
+  if (random.isOneIn(4))
+    rule.reason = random.pick([
       'FieldValueForbidden',
       'FieldValueRequired',
       'FieldValueInvalid',
@@ -242,47 +250,50 @@ function withRules(draw: Draw, schema: Schema, rules: readonly string[]): Schema
  * Generates a value that mostly conforms to the schema.
  * @param invalidOneIn about one in this many nodes ignores the schema; 0 for none
  */
-export function valueUnder(draw: Draw, schema: Value, oddity: number): Value {
+export function generateValue(random: SeededRandom, schema: Value, invalidOneIn: number): Value {
   const fields = schema as Schema
-  if (oddity > 0 && draw.isOneIn(oddity)) return anyValue(draw, 2)
-  if (draw.isOneIn(25)) return null
-  if (fields['x-kubernetes-int-or-string'] === true) return draw.of([1, 'a'])
+  if (invalidOneIn > 0 && random.isOneIn(invalidOneIn)) return randomValue(random, 2)
+  if (random.isOneIn(25)) return null
+  if (fields['x-kubernetes-int-or-string'] === true) return random.pick([1, 'a'])
   switch (fields.type) {
     case 'integer':
-      return draw.of([0, 1, 2, 3, 4, 6, 8, 2 ** 33])
+      return random.pick([0, 1, 2, 3, 4, 6, 8, 2 ** 33])
     case 'number':
-      return draw.of([0, 1.5, 2, 3.25, 7, 1e300])
+      return random.pick([0, 1.5, 2, 3.25, 7, 1e300])
     case 'string':
-      return draw.of(formatTexts)
+      return random.pick(formatSamples)
     case 'boolean':
-      return draw.isOneIn(2)
+      return random.isOneIn(2)
     case 'array':
-      return Array.from({ length: draw.below(4) }, () => valueUnder(draw, fields.items ?? {}, oddity))
+      return Array.from({ length: random.below(4) }, () =>
+        generateValue(random, fields.items ?? {}, invalidOneIn),
+      )
     default:
-      return objectUnder(draw, fields, oddity)
+      return generateObject(random, fields, invalidOneIn)
   }
 }
 
-function objectUnder(draw: Draw, schema: Schema, oddity: number): Value {
+function generateObject(random: SeededRandom, schema: Schema, invalidOneIn: number): Value {
   const object: Schema = {}
   for (const [name, property] of Object.entries((schema.properties ?? {}) as Schema))
-    if (!draw.isOneIn(3)) object[name] = valueUnder(draw, property, oddity)
+    if (!random.isOneIn(3)) object[name] = generateValue(random, property, invalidOneIn)
   const additional = schema.additionalProperties
-  for (let left = draw.below(3); left > 0; left -= 1) {
-    if (additional !== undefined) object[draw.of(fieldNames)] = valueUnder(draw, additional, oddity)
-    else if (draw.isOneIn(4)) object.undeclared = anyValue(draw, 1)
+  for (let remaining = random.below(3); remaining > 0; remaining -= 1) {
+    if (additional !== undefined)
+      object[random.pick(fieldNames)] = generateValue(random, additional, invalidOneIn)
+    else if (random.isOneIn(4)) object.undeclared = randomValue(random, 1)
   }
   return object
 }
 
 /** Returns a copy of the value with random branches regenerated. */
-export function changed(draw: Draw, schema: Value, value: Value, oddity: number): Value {
+export function mutateValue(random: SeededRandom, schema: Value, value: Value, invalidOneIn: number): Value {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
-    return draw.isOneIn(3) ? valueUnder(draw, schema, oddity) : value
+    return random.isOneIn(3) ? generateValue(random, schema, invalidOneIn) : value
   const properties = ((schema as Schema).properties ?? {}) as Schema
   const copy = { ...value }
   for (const [name, property] of Object.entries(properties))
-    if (copy[name] !== undefined && draw.isOneIn(2))
-      copy[name] = changed(draw, property, copy[name] ?? null, oddity)
+    if (copy[name] !== undefined && random.isOneIn(2))
+      copy[name] = mutateValue(random, property, copy[name] ?? null, invalidOneIn)
   return copy
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { fromEdge, policy, routeObjects } from '../support/routeObjects.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { mapOptions, startProduct } from './running.ts'
+import { mapOptions, startGatehouse } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const runCli = warmCli()
@@ -12,36 +12,36 @@ it('reports an Ingress in every view while a policy cuts off its backend', async
   const kubectl = async (command: string, objects: readonly object[] = []) =>
     (
       await cluster.kubectl(command.split(' '), {
-        input: objects.map(each => JSON.stringify(each)).join('\n'),
+        input: objects.map(item => JSON.stringify(item)).join('\n'),
       })
     ).stderr
   const allow = (port: number | string) => policy({ ingress: [{ from: fromEdge, ports: [{ port }] }] })
   // Pods are rejected until their namespace has its ServiceAccount.
   await expect.poll(() => kubectl('apply -f -', routeObjects)).toBe('')
-  const product = await startProduct({ kubeconfig: cluster.kubeconfig })
-  onTestFinished(() => product.stop())
-  const { id: context } = await product.ready()
+  const app = await startGatehouse({ kubeconfig: cluster.kubeconfig })
+  onTestFinished(() => app.stop())
+  const { id: context } = await app.openContext()
   const title = 'NetworkPolicy web cuts off Ingress site'
-  const stream = product.client.open('graph.problems', { context, isBackground: true })
-  const untilListed = (isListed: boolean) =>
+  const stream = app.client.open('graph.problems', { context, isBackground: true })
+  const waitForProblem = (isListed: boolean) =>
     stream.until(
-      ({ complete, problems }) => complete && problems.some(each => each.title === title) === isListed,
+      ({ complete, problems }) => complete && problems.some(item => item.title === title) === isListed,
       timeout,
     )
-  await untilListed(false)
+  await waitForProblem(false)
 
   await kubectl('apply -f -', [allow(80)])
-  expect((await untilListed(true)).problems.find(each => each.title === title)).toMatchObject({
+  expect((await waitForProblem(true)).problems.find(item => item.title === title)).toMatchObject({
     code: 'networkPolicy',
     responsible: { kind: 'NetworkPolicy', namespace: 'store', name: 'web' },
     affected: [{ kind: 'Ingress', name: 'site' }],
   })
   await kubectl('apply -f -', [allow('http')])
-  await untilListed(false)
+  await waitForProblem(false)
   await kubectl('label namespace edge role-')
-  await untilListed(true)
+  await waitForProblem(true)
 
-  const { groups } = await product.client
+  const { groups } = await app.client
     .open('graph.map', { context, scope: { type: 'namespace', namespace: 'store' }, options: mapOptions })
     .until(({ complete }) => complete, timeout)
   expect(groups.flatMap(({ nodes }) => nodes).map(({ cause }) => cause?.title)).toContain(title)

@@ -1,5 +1,5 @@
-import { builtInKinds, type GoType, structNameOf, structOf } from '#shared/apiserver/defaults/table.ts'
-import { randomOf } from './celRandom.ts'
+import { builtInKinds, findStructName, type GoType, getStruct } from '#shared/apiserver/defaults/table.ts'
+import { createRandom } from './celRandom.ts'
 
 type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json }
 
@@ -50,7 +50,7 @@ const quantities: readonly Json[] = [
   ...[2, 0.5, 0, 1000, 1.25, 4096],
 ]
 /** Quantities with sub-milli precision, which resource lists round up. */
-const tiny: readonly Json[] = ['1n', '100u', '1500u', '0.0001', '999999n', '1.0001', '-100u']
+const tinyQuantities: readonly Json[] = ['1n', '100u', '1500u', '0.0001', '999999n', '1.0001', '-100u']
 const times = [
   '2026-01-02T03:04:05Z',
   '2026-01-02T03:04:05+02:00',
@@ -94,7 +94,7 @@ const images: readonly Json[] = [
 ]
 
 /** Values that affect defaulting, by field name. */
-const telling: ReadonlyMap<string, readonly Json[]> = new Map(
+const valuesByField: ReadonlyMap<string, readonly Json[]> = new Map(
   Object.entries({
     type: [
       ...[
@@ -144,7 +144,7 @@ const keys = {
   other: ['a', 'app', '__proto__', 'constructor'],
 }
 
-const usual = new Set([
+const commonKinds = new Set([
   ...[
     'Pod',
     'Deployment',
@@ -174,9 +174,9 @@ const usual = new Set([
 ])
 
 /** Union-like structs, which normally have at most one field set. */
-const sparse = new Set(['Volume', 'PersistentVolumeSpec'])
+const sparseStructs = new Set(['Volume', 'PersistentVolumeSpec'])
 
-const odd: readonly Json[] = [
+const invalidValues: readonly Json[] = [
   1.5,
   'x',
   '',
@@ -198,71 +198,71 @@ const odd: readonly Json[] = [
  * Generates seeded random objects of built-in kinds. `invalidRate` is the fraction of values that may fail to
  * decode.
  */
-export class ObjectWriter {
+export class ObjectGenerator {
   readonly #random: () => number
   readonly #kinds = builtInKinds()
   /** The most common kinds and those with special defaulting rules. */
-  readonly #usual = this.#kinds.filter(({ kind }) => usual.has(kind))
+  readonly #commonKinds = this.#kinds.filter(({ kind }) => commonKinds.has(kind))
 
-  readonly #oddShare: number
+  readonly #invalidRate: number
 
-  constructor(seed: number, oddShare = 0) {
-    this.#random = randomOf(seed)
-    this.#oddShare = oddShare
+  constructor(seed: number, invalidRate = 0) {
+    this.#random = createRandom(seed)
+    this.#invalidRate = invalidRate
   }
 
-  object(kindAt: number): { readonly apiVersion: string; readonly kind: string; readonly object: Json } {
-    const half = Math.floor(kindAt / 2)
-    const from = kindAt % 2 === 0 ? this.#kinds : this.#usual
-    const { apiVersion, kind } = from[half % from.length] ?? { apiVersion: 'v1', kind: 'Pod' }
-    const made = this.#struct(structNameOf(apiVersion, kind) ?? 'Pod', 0, this.#pick([0.2, 0.4, 0.7]))
-    return { apiVersion, kind, object: { ...(made as object), apiVersion, kind } }
+  object(kindIndex: number): { readonly apiVersion: string; readonly kind: string; readonly object: Json } {
+    const half = Math.floor(kindIndex / 2)
+    const candidates = kindIndex % 2 === 0 ? this.#kinds : this.#commonKinds
+    const { apiVersion, kind } = candidates[half % candidates.length] ?? { apiVersion: 'v1', kind: 'Pod' }
+    const fields = this.#struct(findStructName(apiVersion, kind) ?? 'Pod', 0, this.#pick([0.2, 0.4, 0.7]))
+    return { apiVersion, kind, object: { ...(fields as object), apiVersion, kind } }
   }
 
-  #pick<T>(from: readonly T[]): T {
-    return from[Math.floor(this.#random() * from.length)] as T
+  #pick<T>(candidates: readonly T[]): T {
+    return candidates[Math.floor(this.#random() * candidates.length)] as T
   }
 
-  #struct(name: string, depth: number, share: number): Json {
-    const made: Record<string, Json> = {}
+  #struct(name: string, depth: number, density: number): Json {
+    const fields: Record<string, Json> = {}
     // JSONSchemaProps is recursive.
-    if (depth > 14) return made
-    const within = sparse.has(name) ? share / 10 : depth > 6 ? share / 3 : share
-    for (const { name: field, type } of structOf(name).fields) {
-      if (this.#random() > (depth === 0 ? 0.8 : within)) continue
-      const hint = telling.has(`${name}.${field}`) ? `${name}.${field}` : field
-      made[field] = this.#random() < 0.05 ? null : this.#perhapsOdd(type, depth, share, hint)
+    if (depth > 14) return fields
+    const fieldChance = sparseStructs.has(name) ? density / 10 : depth > 6 ? density / 3 : density
+    for (const { name: field, type } of getStruct(name).fields) {
+      if (this.#random() > (depth === 0 ? 0.8 : fieldChance)) continue
+      const hint = valuesByField.has(`${name}.${field}`) ? `${name}.${field}` : field
+      fields[field] = this.#random() < 0.05 ? null : this.#maybeInvalid(type, depth, density, hint)
     }
-    if (this.#random() < 0.1) made.unknownField = 1
-    return made
+    if (this.#random() < 0.1) fields.unknownField = 1
+    return fields
   }
 
-  #perhapsOdd(type: GoType, depth: number, share: number, field: string): Json {
-    const isOdd = this.#oddShare > 0 && this.#random() < this.#oddShare
-    return isOdd ? this.#pick(odd) : this.#value(type, depth, share, field)
+  #maybeInvalid(type: GoType, depth: number, density: number, field: string): Json {
+    const isInvalid = this.#invalidRate > 0 && this.#random() < this.#invalidRate
+    return isInvalid ? this.#pick(invalidValues) : this.#value(type, depth, density, field)
   }
 
-  #map(type: GoType, depth: number, share: number, from: readonly string[]): Json {
-    const made = from.filter(() => this.#random() < 0.4)
-    return Object.fromEntries(made.map(key => [key, this.#value(type, depth, share, key)]))
+  #map(type: GoType, depth: number, density: number, candidates: readonly string[]): Json {
+    const selectedKeys = candidates.filter(() => this.#random() < 0.4)
+    return Object.fromEntries(selectedKeys.map(key => [key, this.#value(type, depth, density, key)]))
   }
 
   #text(field: string): Json {
     if (/^deprecated\./.test(field))
       return this.#pick(['1', '007', '+3', ''].filter(text => text !== '' || !field.includes('daemonset')))
     if (field.startsWith('autoscaling.')) return '{}'
-    return this.#random() < 0.1 ? '' : this.#pick(telling.get(field) ?? ['x', 'y', 'ä"<&>'])
+    return this.#random() < 0.1 ? '' : this.#pick(valuesByField.get(field) ?? ['x', 'y', 'ä"<&>'])
   }
 
-  #value(type: GoType, depth: number, share: number, field: string): Json {
-    switch (type.of) {
+  #value(type: GoType, depth: number, density: number, field: string): Json {
+    switch (type.kind) {
       case 'string':
         return this.#text(field)
       case 'bool':
         return this.#random() < 0.5
       case 'int32':
       case 'int64':
-        return this.#pick(telling.get(field) ?? [0, 1, 2, 80, 443, -1])
+        return this.#pick(valuesByField.get(field) ?? [0, 1, 2, 80, 443, -1])
       case 'uint8':
         return this.#pick([0, 1, 200])
       case 'float':
@@ -279,46 +279,46 @@ export class ObjectWriter {
         return Object.fromEntries(
           keys.resources
             .filter(() => this.#random() < 0.4)
-            .map(key => [key, this.#pick(this.#random() < 0.1 ? tiny : quantities)]),
+            .map(key => [key, this.#pick(this.#random() < 0.1 ? tinyQuantities : quantities)]),
         )
       case 'intOrString':
         return this.#pick([0, 1, 8080, '', '25%', 'http'])
       case 'raw':
         return this.#pick<Json>([{ a: 1, b: [null, { c: 'x' }] }, 'x', 1, [], {}, true])
       default:
-        return this.#nested(type, depth, share, field)
+        return this.#nested(type, depth, density, field)
     }
   }
 
-  #nested(type: GoType, depth: number, share: number, field: string): Json {
-    switch (type.of) {
+  #nested(type: GoType, depth: number, density: number, field: string): Json {
+    switch (type.kind) {
       case 'pointer':
-        return this.#value(type.element, depth, share, field)
+        return this.#value(type.element, depth, density, field)
       case 'list': {
         const length = this.#pick([0, 1, 1, 2])
         return Array.from({ length }, () =>
-          this.#random() < 0.02 ? null : this.#value(type.element, depth + 1, share, field),
+          this.#random() < 0.02 ? null : this.#value(type.element, depth + 1, density, field),
         )
       }
       case 'map':
         return this.#map(
           type.element,
           depth + 1,
-          share,
+          density,
           field === 'annotations' ? keys.annotations : keys.other,
         )
       case 'struct':
-        return this.#struct(type.name, depth + 1, share)
+        return this.#struct(type.name, depth + 1, density)
       default:
-        return this.#schemaOr(type, depth, share)
+        return this.#schemaUnion(type, depth, density)
     }
   }
 
-  #schemaOr({ of }: GoType, depth: number, share: number): Json {
-    if (depth > 12) return of === 'schemaOrBool'
-    if (of === 'schemaOrBool' && this.#random() < 0.5) return this.#random() < 0.5
-    if (of === 'schemaOrTexts' && this.#random() < 0.5) return this.#pick<Json>([['a', 'b'], [], 'x'])
-    const one = () => this.#struct('JSONSchemaProps', depth + 2, share / 2)
-    return of === 'schemaOrList' && this.#random() < 0.5 ? [one(), one()] : one()
+  #schemaUnion({ kind }: GoType, depth: number, density: number): Json {
+    if (depth > 12) return kind === 'schemaOrBool'
+    if (kind === 'schemaOrBool' && this.#random() < 0.5) return this.#random() < 0.5
+    if (kind === 'schemaOrTexts' && this.#random() < 0.5) return this.#pick<Json>([['a', 'b'], [], 'x'])
+    const schema = () => this.#struct('JSONSchemaProps', depth + 2, density / 2)
+    return kind === 'schemaOrList' && this.#random() < 0.5 ? [schema(), schema()] : schema()
   }
 }

@@ -3,30 +3,30 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Operation, Plan, Run } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { at, listAt, textAt } from '#shared/kube/index.ts'
-import { figure } from './figures.ts'
+import { reportFigure } from './figures.ts'
 import { type EngineUnderTest, eventually, startEngine } from './operationsEngine.ts'
 
-let test: EngineUnderTest
+let harness: EngineUnderTest
 const ns = 'drain'
-const drain = (more: Partial<Extract<Operation, { type: 'drain' }>> = {}): Operation => ({
+const drain = (overrides: Partial<Extract<Operation, { type: 'drain' }>> = {}): Operation => ({
   type: 'drain',
   grace: -1,
   timeout: 0,
   deletesEmptyDir: false,
   deletesUnmanaged: false,
   podSelector: '',
-  ...more,
+  ...overrides,
 })
-const node = (name: string): ObjectRef => test.ref('nodes', name)
+const node = (name: string): ObjectRef => harness.ref('nodes', name)
 
 interface Workload {
   readonly name: string
   readonly replicas: number
-  readonly budget?: string
+  readonly pdb?: string
   readonly spec?: string
 }
 
-const workload = ({ name, replicas, budget, spec = '' }: Workload): string => `
+const workload = ({ name, replicas, pdb, spec = '' }: Workload): string => `
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: ${name}, namespace: ${ns}}
@@ -39,7 +39,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers: [{name: main, image: x}]
       ${spec}
-${budget === undefined ? '' : `---\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: ${name}, namespace: ${ns}}\nspec: {${budget}, selector: {matchLabels: {app: ${name}}}}`}
+${pdb === undefined ? '' : `---\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: ${name}, namespace: ${ns}}\nspec: {${pdb}, selector: {matchLabels: {app: ${name}}}}`}
 ---`
 
 const objects = `
@@ -48,17 +48,17 @@ kind: Namespace
 metadata: {name: ${ns}}
 ---
 ${[
-  { name: 'web', replicas: 3, budget: 'minAvailable: 2' },
+  { name: 'web', replicas: 3, pdb: 'minAvailable: 2' },
   // Its replacements cannot be scheduled elsewhere, so the PDB blocks the second eviction.
   {
     name: 'tight',
     replicas: 2,
-    budget: 'minAvailable: 1',
+    pdb: 'minAvailable: 1',
     spec: 'nodeSelector: {kubernetes.io/hostname: node-1}',
   },
-  { name: 'never', replicas: 1, budget: 'maxUnavailable: 0' },
-  { name: 'all', replicas: 2, budget: 'minAvailable: 2' },
-  { name: 'twice', replicas: 1, budget: 'minAvailable: 0' },
+  { name: 'never', replicas: 1, pdb: 'maxUnavailable: 0' },
+  { name: 'all', replicas: 2, pdb: 'minAvailable: 2' },
+  { name: 'twice', replicas: 1, pdb: 'minAvailable: 0' },
   { name: 'scratch', replicas: 1, spec: 'volumes: [{name: tmp, emptyDir: {}}]' },
 ]
   .map(workload)
@@ -83,7 +83,7 @@ metadata: {name: lone, namespace: ${ns}}
 spec: {nodeName: node-1, terminationGracePeriodSeconds: 1, containers: [{name: main, image: x}]}
 `
 
-const again = `
+const statefulSet = `
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: again, namespace: ${ns}}
@@ -101,49 +101,49 @@ spec:
 `
 
 beforeAll(async () => {
-  test = await startEngine()
-  await test.carryOut({ type: 'cordon' }, node('node-2'))
-  await test.cluster.apply(objects)
+  harness = await startEngine()
+  await harness.execute({ type: 'cordon' }, node('node-2'))
+  await harness.cluster.apply(objects)
   await eventually('all pods run on the node that is drained', async () => {
-    const pods = await podsOf('')
+    const pods = await listPods('')
     return pods.filter(isReady).length === 13
   })
   // If two PodDisruptionBudgets match a Pod, the controller may update only one, so `twice` is left out.
   await eventually('the PodDisruptionBudgets count all Pods as healthy', async () => {
-    const all = await budgets()
+    const pdbs = await listPdbs()
     return Object.entries({ web: 3, tight: 2, never: 1, all: 2 }).every(([name, count]) =>
-      all.some(pdb => pdb.metadata.name === name && at(pdb, 'status', 'currentHealthy') === count),
+      pdbs.some(pdb => pdb.metadata.name === name && at(pdb, 'status', 'currentHealthy') === count),
     )
   })
-  await test.carryOut({ type: 'uncordon' }, node('node-2'))
+  await harness.execute({ type: 'uncordon' }, node('node-2'))
 })
 afterAll(async () => {
-  await test?.stop()
+  await harness?.stop()
 })
 
-const api = () => test.engine.contexts.get(test.context)
-const podsOf = async (app: string) => {
+const api = () => harness.engine.contexts.get(harness.context)
+const listPods = async (app: string) => {
   const labelSelector = app === '' ? '' : `app=${app}`
-  return (await api().list(test.ref('pods', 'x').resource, { namespace: ns, labelSelector })).items
+  return (await api().list(harness.ref('pods', 'x').resource, { namespace: ns, labelSelector })).items
 }
-const budgets = async () =>
-  (await api().list(test.ref('poddisruptionbudgets.policy', 'x').resource, { namespace: ns })).items
+const listPdbs = async () =>
+  (await api().list(harness.ref('poddisruptionbudgets.policy', 'x').resource, { namespace: ns })).items
 const isReady = (pod: unknown): boolean =>
   listAt(pod, 'status', 'conditions').some(
-    one => textAt(one, 'type') === 'Ready' && textAt(one, 'status') === 'True',
+    condition => textAt(condition, 'type') === 'Ready' && textAt(condition, 'status') === 'True',
   ) && at(pod, 'metadata', 'deletionTimestamp') === undefined
-const names = (plan: Plan): readonly string[] =>
+const stepNames = (plan: Plan): readonly string[] =>
   plan.steps
     .filter(({ problem }) => problem === undefined)
     .map(({ ref }) => (ref?.name ?? '').split('-')[0] ?? '')
 const stepsOf = (run: Run, app: string) => run.steps.filter(({ ref }) => ref?.name.startsWith(`${app}-`))
-const texts = (plan: Plan): string =>
+const consequenceText = (plan: Plan): string =>
   plan.consequences.map(({ severity, text }) => `${severity}: ${text}`).join('\n')
 
 it('explains in the plan which Pods will not be evicted, and skips them', async () => {
-  const plan = await test.plan(drain(), node('node-1'))
-  expect(names(plan).toSorted()).toEqual(['node', 'tight', 'tight', 'web', 'web', 'web'])
-  const said = texts(plan)
+  const plan = await harness.plan(drain(), node('node-1'))
+  expect(stepNames(plan).toSorted()).toEqual(['node', 'tight', 'tight', 'web', 'web', 'web'])
+  const summary = consequenceText(plan)
   const expected = [
     /danger: 1 Pod cannot be evicted\. PodDisruptionBudget never \(maxUnavailable: 0\) .* its only Pod to be healthy/,
     /danger: 2 Pods cannot be evicted\. PodDisruptionBudget all \(minAvailable: 2\) .* all 2 Pods to be healthy/,
@@ -154,48 +154,48 @@ it('explains in the plan which Pods will not be evicted, and skips them', async 
     /info: PodDisruptionBudget web \(minAvailable: 2\) allows evicting 1 of 3 Pods at a time/,
     /node-1 will be cordoned first/,
   ]
-  const missing = expected.filter(text => !text.test(said))
-  figure(
+  const missing = expected.filter(text => !text.test(summary))
+  reportFigure(
     'operations.drainExplained',
     `${expected.length - missing.length}/${expected.length}`,
     'reasons',
     'all',
   )
-  expect([missing, said]).toEqual([[], said])
-  const allowed = await test.plan(drain({ deletesEmptyDir: true, deletesUnmanaged: true }), node('node-1'))
-  expect(names(allowed)).toEqual(expect.arrayContaining(['scratch', 'lone']))
+  expect([missing, summary]).toEqual([[], summary])
+  const allowed = await harness.plan(drain({ deletesEmptyDir: true, deletesUnmanaged: true }), node('node-1'))
+  expect(stepNames(allowed)).toEqual(expect.arrayContaining(['scratch', 'lone']))
 })
 
 it('does not evict a Pod again after it is recreated with the same name', async () => {
-  await test.cluster.apply(again)
-  await eventually('the Pod is ready', async () => (await podsOf('again')).some(isReady))
-  const [before] = await podsOf('again')
-  const run = await test.carryOut(drain({ podSelector: 'app=again' }), node('node-1'))
+  await harness.cluster.apply(statefulSet)
+  await eventually('the Pod is ready', async () => (await listPods('again')).some(isReady))
+  const [before] = await listPods('again')
+  const run = await harness.execute(drain({ podSelector: 'app=again' }), node('node-1'))
   expect(run.steps.map(({ phase }) => phase)).toEqual(['done', 'done'])
-  await eventually('the Pod is recreated', async () => (await podsOf('again')).some(isReady))
-  const [after] = await podsOf('again')
+  await eventually('the Pod is recreated', async () => (await listPods('again')).some(isReady))
+  const [after] = await listPods('again')
   expect(after?.metadata.name).toBe(before?.metadata.name)
   expect(after?.metadata.uid).not.toBe(before?.metadata.uid)
-  await test.cluster.kubectl(['delete', 'statefulset', 'again', '-n', ns])
-  await eventually('the Pod is deleted', async () => (await podsOf('again')).length === 0)
-  await test.carryOut({ type: 'uncordon' }, node('node-1'))
+  await harness.cluster.kubectl(['delete', 'statefulset', 'again', '-n', ns])
+  await eventually('the Pod is deleted', async () => (await listPods('again')).length === 0)
+  await harness.execute({ type: 'uncordon' }, node('node-1'))
 })
 
 it('rejects a grace period of 0', async () => {
-  await expect(test.plan(drain({ grace: 0 }), node('node-1'))).rejects.toMatchObject({
+  await expect(harness.plan(drain({ grace: 0 }), node('node-1'))).rejects.toMatchObject({
     body: { message: expect.stringMatching(/must be at least 1 second/) },
   })
 })
 
 it('respects PDBs, reports blocked evictions and keeps completed steps on cancel', async () => {
-  const before = new Set((await podsOf('web')).map(({ metadata }) => metadata.uid))
-  const run = await test.send(await test.plan(drain(), node('node-1')))
-  let least = Number.POSITIVE_INFINITY
-  let isOver = false
-  const looking = (async () => {
-    while (!isOver) least = Math.min(least, (await podsOf('web')).filter(isReady).length)
+  const before = new Set((await listPods('web')).map(({ metadata }) => metadata.uid))
+  const run = await harness.send(await harness.plan(drain(), node('node-1')))
+  let minReady = Number.POSITIVE_INFINITY
+  let isDone = false
+  const monitor = (async () => {
+    while (!isDone) minReady = Math.min(minReady, (await listPods('web')).filter(isReady).length)
   })()
-  const held = await run
+  const blockedState = await run
     .until(
       state =>
         stepsOf(state, 'web').every(({ phase }) => phase === 'done') &&
@@ -207,44 +207,47 @@ it('respects PDBs, reports blocked evictions and keeps completed steps on cancel
         stepsOf(state, 'tight').some(({ note }) => note?.includes('Currently healthy: 1 of 2.')),
     )
     .finally(() => {
-      isOver = true
+      isDone = true
     })
-  await looking
-  const note = stepsOf(held, 'tight').find(({ phase }) => phase === 'held')?.note
+  await monitor
+  const note = stepsOf(blockedState, 'tight').find(({ phase }) => phase === 'held')?.note
   expect(note).toContain(
     'PodDisruptionBudget tight (minAvailable: 1) requires 1 healthy Pod. Currently healthy: 1 of 2.',
   )
-  figure('operations.drainLeastReady', least, 'pods', '>= 2')
-  expect(least).toBeGreaterThanOrEqual(2)
-  expect((await podsOf('web')).some(({ metadata }) => before.has(metadata.uid))).toBe(false)
-  await eventually('the last evicted Pod is replaced', async () => (await podsOf('web')).length === 3)
-  const after = await podsOf('web')
+  reportFigure('operations.drainLeastReady', minReady, 'pods', '>= 2')
+  expect(minReady).toBeGreaterThanOrEqual(2)
+  expect((await listPods('web')).some(({ metadata }) => before.has(metadata.uid))).toBe(false)
+  await eventually('the last evicted Pod is replaced', async () => (await listPods('web')).length === 3)
+  const after = await listPods('web')
   await run.cancel()
-  const ended = await run.over()
-  expect(ended).toMatchObject({ phase: 'cancelled', canResume: true })
-  expect(at(await test.get(node('node-1')), 'spec', 'unschedulable')).toBe(true)
+  const finalState = await run.finished()
+  expect(finalState).toMatchObject({ phase: 'cancelled', canResume: true })
+  expect(at(await harness.get(node('node-1')), 'spec', 'unschedulable')).toBe(true)
   // The eviction is blocked only temporarily, so it stays in the retry plan.
-  const rest = await test.engine.handlers['writes.planRetry']({ run: run.id }, new AbortController().signal)
-  expect(names(rest)).toEqual(['tight'])
+  const retryPlan = await harness.engine.handlers['writes.planRetry'](
+    { run: run.id },
+    new AbortController().signal,
+  )
+  expect(stepNames(retryPlan)).toEqual(['tight'])
   // Replacement Pods on other nodes were not evicted.
-  expect((await podsOf('web')).map(({ metadata }) => metadata.uid).sort()).toEqual(
+  expect((await listPods('web')).map(({ metadata }) => metadata.uid).sort()).toEqual(
     after.map(({ metadata }) => metadata.uid).sort(),
   )
 })
 
 it('reports the blocker on timeout, and succeeds on retry once it is removed', async () => {
-  const run = await test.send(await test.plan(drain({ timeout: 3 }), node('node-1')))
-  const ended = await run.over()
-  const [step] = ended.steps.filter(({ phase }) => phase !== 'done')
+  const run = await harness.send(await harness.plan(drain({ timeout: 3 }), node('node-1')))
+  const finalState = await run.finished()
+  const [step] = finalState.steps.filter(({ phase }) => phase !== 'done')
   expect(step?.error?.message).toMatch(
     /^Timed out after 3 seconds\. PodDisruptionBudget tight .* healthy: 1 of 2\. Pod tight-\S+ is not scheduled/,
   )
-  await test.cluster.kubectl(['delete', 'pdb', 'tight', '-n', ns])
+  await harness.cluster.kubectl(['delete', 'pdb', 'tight', '-n', ns])
   const resumed = await run.retry()
   expect(stepsOf(resumed, 'tight').map(({ phase }) => phase)).toEqual(['done'])
   // A retry still skips the blocked Pods, and the run fails because they remain.
   const blocked = resumed.steps.flatMap(({ error }) => error?.reason ?? []).sort()
-  figure('operations.drainBlocked', blocked.length, 'pods', '6')
+  reportFigure('operations.drainBlocked', blocked.length, 'pods', '6')
   expect([resumed.phase, blocked.join()]).toEqual([
     'failed',
     'NeverMet,NeverMet,NeverMet,NeverMet,Stays,Stays',
@@ -252,14 +255,17 @@ it('reports the blocker on timeout, and succeeds on retry once it is removed', a
 })
 
 it("does not treat a PDB's 429 response as a server problem", async () => {
-  const [pod] = await podsOf('never')
-  const plan = await test.plan({ type: 'evict', grace: -1 }, test.ref('pods', pod?.metadata.name ?? '', ns))
+  const [pod] = await listPods('never')
+  const plan = await harness.plan(
+    { type: 'evict', grace: -1 },
+    harness.ref('pods', pod?.metadata.name ?? '', ns),
+  )
   expect(plan.steps[0]?.problem?.status).toBe(429)
-  expect(api().session.state.get().trouble ?? null).toBeNull()
+  expect(api().session.state.get().degradation ?? null).toBeNull()
 })
 
 it('rejects the plan if no remaining Pod can be evicted', async () => {
-  await expect(test.plan(drain(), node('node-1'))).rejects.toMatchObject({
+  await expect(harness.plan(drain(), node('node-1'))).rejects.toMatchObject({
     body: {
       reason: 'NeverMet',
       message: expect.stringMatching(/No Pods can be evicted\. Pod drain\/\S+: .*PodDisruptionBudget/),
@@ -267,26 +273,28 @@ it('rejects the plan if no remaining Pod can be evicted', async () => {
   })
 })
 
-const held = (name: string): string => `
+const podWithFinalizer = (name: string): string => `
 apiVersion: v1
 kind: Pod
 metadata: {name: ${name}, namespace: ${ns}, labels: {app: held}, finalizers: [test.dev/hold]}
 spec: {nodeName: node-2, terminationGracePeriodSeconds: 1, containers: [{name: main, image: x}]}
 `
-const ofHeld = drain({ podSelector: 'app=held', deletesUnmanaged: true, timeout: 1 })
+const drainFinalizerPods = drain({ podSelector: 'app=held', deletesUnmanaged: true, timeout: 1 })
 
 it('nothing is evicted from a node that is not cordoned', async () => {
-  await test.cluster.apply(held('first'))
-  await test.carryOut({ type: 'cordon' }, node('node-2'))
-  const plan = await test.plan(ofHeld, node('node-2'))
-  await test.carryOut({ type: 'uncordon' }, node('node-2'))
-  expect((await (await test.send(plan)).over()).steps).toMatchObject([{ error: { reason: 'NotCordoned' } }])
+  await harness.cluster.apply(podWithFinalizer('first'))
+  await harness.execute({ type: 'cordon' }, node('node-2'))
+  const plan = await harness.plan(drainFinalizerPods, node('node-2'))
+  await harness.execute({ type: 'uncordon' }, node('node-2'))
+  expect((await (await harness.send(plan)).finished()).steps).toMatchObject([
+    { error: { reason: 'NotCordoned' } },
+  ])
 })
 
 it('reports a Pod scheduled after the review, and the finalizer of a terminating Pod', async () => {
-  const plan = await test.plan(ofHeld, node('node-2'))
-  await test.cluster.apply(held('second'))
-  const { steps } = await (await test.send(plan)).over()
+  const plan = await harness.plan(drainFinalizerPods, node('node-2'))
+  await harness.cluster.apply(podWithFinalizer('second'))
+  const { steps } = await (await harness.send(plan)).finished()
   expect(steps.map(({ error }) => error?.message)).toEqual([
     expect.stringContaining('1 Pod scheduled after your review will not be evicted: drain/second'),
     expect.stringContaining('is still terminating. Waiting for finalizer test.dev/hold'),
@@ -294,9 +302,9 @@ it('reports a Pod scheduled after the review, and the finalizer of a terminating
 })
 
 it('a late Pod fails the drain of an already cordoned node and is included in the retry', async () => {
-  const plan = await test.plan(ofHeld, node('node-2'))
-  await test.cluster.apply(held('third'))
-  const run = await test.send(plan)
-  expect((await run.over()).steps.at(-1)?.error?.reason).toBe('CameLater')
+  const plan = await harness.plan(drainFinalizerPods, node('node-2'))
+  await harness.cluster.apply(podWithFinalizer('third'))
+  const run = await harness.send(plan)
+  expect((await run.finished()).steps.at(-1)?.error?.reason).toBe('CameLater')
   expect((await run.retry()).steps.map(({ ref }) => ref?.name)).toContain('third')
 })

@@ -2,13 +2,13 @@ import type { IncomingHttpHeaders } from 'node:http'
 
 /** Dry-run requests whose responses must match between a real API server and the in-memory one. */
 
-export interface Answer {
+export interface RawResponse {
   readonly status: number
   readonly headers: IncomingHttpHeaders
   readonly text: string
 }
 
-export interface Write {
+export interface WriteRequest {
   readonly method: 'POST' | 'PUT' | 'PATCH' | 'DELETE'
   readonly path: string
   /** A string is sent without JSON encoding. */
@@ -18,15 +18,16 @@ export interface Write {
 }
 
 const shop = '/api/v1/namespaces/shop'
-const dry = '?dryRun=All'
-const core = (kind: string, name: string, more: object = {}) => ({
+const dryRun = '?dryRun=All'
+const coreObject = (kind: string, name: string, overrides: object = {}) => ({
   apiVersion: 'v1',
   kind,
   metadata: { name },
-  ...more,
+  ...overrides,
 })
-const map = (name: string, more: object = {}) => core('ConfigMap', name, { data: { a: 'b' }, ...more })
-const deployment = (replicas: number, more: object = {}) => ({
+const configMap = (name: string, overrides: object = {}) =>
+  coreObject('ConfigMap', name, { data: { a: 'b' }, ...overrides })
+const deployment = (replicas: number, overrides: object = {}) => ({
   apiVersion: 'apps/v1',
   kind: 'Deployment',
   metadata: { name: 'tried', labels: { team: 'shop' } },
@@ -38,7 +39,7 @@ const deployment = (replicas: number, more: object = {}) => ({
       spec: { containers: [{ name: 'main', image: 'i:1', resources: { limits: { memory: '1Gi' } } }] },
     },
   },
-  ...more,
+  ...overrides,
 })
 const pod = (spec: object = {}, labels: object = {}) => ({
   apiVersion: 'v1',
@@ -46,7 +47,7 @@ const pod = (spec: object = {}, labels: object = {}) => ({
   metadata: { name: 'tried', labels },
   spec: { containers: [{ name: 'main', image: 'i:1' }], ...spec },
 })
-const limit = (spec: object) => ({
+const replicaLimit = (spec: object) => ({
   apiVersion: 'policy.lanternfish.example/v1',
   kind: 'ReplicaLimit',
   metadata: { name: 'tried' },
@@ -54,236 +55,270 @@ const limit = (spec: object) => ({
 })
 const deployments = '/apis/apps/v1/namespaces/shop/deployments'
 const limits = '/apis/policy.lanternfish.example/v1/namespaces/shop/replicalimits'
-const merge = 'application/merge-patch+json'
-const strategic = 'application/strategic-merge-patch+json'
-const operations = 'application/json-patch+json'
-const container = (fields: object) => ({
+const mergePatch = 'application/merge-patch+json'
+const strategicPatch = 'application/strategic-merge-patch+json'
+const jsonPatch = 'application/json-patch+json'
+const containerPatch = (fields: object) => ({
   spec: { template: { spec: { containers: [{ name: 'web', ...fields }] } } },
 })
 
-type Case = readonly [what: string, write: Write, except?: 'message']
+type Case = readonly [what: string, write: WriteRequest, except?: 'message']
 /** Valid and invalid requests for every verb. `message` marks cases whose error text may differ. */
 export const dryRunCases: readonly Case[] = [
-  ['a new object', { method: 'POST', path: `${shop}/configmaps${dry}`, body: map('tried') }],
-  ['an existing object', { method: 'POST', path: `${shop}/configmaps${dry}`, body: map('feature-flags') }],
+  ['a new object', { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: configMap('tried') }],
+  [
+    'an existing object',
+    { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: configMap('feature-flags') },
+  ],
   [
     'a missing namespace',
-    { method: 'POST', path: `/api/v1/namespaces/none/configmaps${dry}`, body: map('tried') },
+    { method: 'POST', path: `/api/v1/namespaces/none/configmaps${dryRun}`, body: configMap('tried') },
   ],
-  ['an invalid name', { method: 'POST', path: `${shop}/configmaps${dry}`, body: map('No_Name') }],
-  ['no name', { method: 'POST', path: `${shop}/configmaps${dry}`, body: map('') }],
-  ['too many replicas', { method: 'POST', path: deployments + dry, body: deployment(40) }],
-  ['a warning', { method: 'POST', path: deployments + dry, body: deployment(3) }],
-  ['an unknown field', { method: 'POST', path: deployments + dry, body: deployment(3, { more: 1 }) }],
+  ['an invalid name', { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: configMap('No_Name') }],
+  ['no name', { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: configMap('') }],
+  ['too many replicas', { method: 'POST', path: deployments + dryRun, body: deployment(40) }],
+  ['a warning', { method: 'POST', path: deployments + dryRun, body: deployment(3) }],
+  ['an unknown field', { method: 'POST', path: deployments + dryRun, body: deployment(3, { more: 1 }) }],
   [
     'an unknown field with strict validation',
     {
       method: 'POST',
-      path: `${deployments + dry}&fieldValidation=Strict`,
+      path: `${deployments + dryRun}&fieldValidation=Strict`,
       body: deployment(3, { more: 1 }),
     },
   ],
   [
     'a wrong type',
-    { method: 'POST', path: deployments + dry, body: deployment('x' as unknown as number) },
+    { method: 'POST', path: deployments + dryRun, body: deployment('x' as unknown as number) },
     'message',
   ],
   [
     'no selector',
-    { method: 'POST', path: deployments + dry, body: deployment(3, { spec: { template: {} } }) },
+    { method: 'POST', path: deployments + dryRun, body: deployment(3, { spec: { template: {} } }) },
     'message',
   ],
-  ['an invalid dryRun', { method: 'POST', path: `${shop}/configmaps?dryRun=Some`, body: map('tried') }],
+  ['an invalid dryRun', { method: 'POST', path: `${shop}/configmaps?dryRun=Some`, body: configMap('tried') }],
   [
     'an invalid fieldValidation',
-    { method: 'POST', path: `${shop}/configmaps${dry}&fieldValidation=x`, body: map('tried') },
+    { method: 'POST', path: `${shop}/configmaps${dryRun}&fieldValidation=x`, body: configMap('tried') },
   ],
-  ['invalid JSON', { method: 'POST', path: `${shop}/configmaps${dry}`, body: 'no json' }, 'message'],
-  ['an array', { method: 'POST', path: `${shop}/configmaps${dry}`, body: [] }, 'message'],
+  ['invalid JSON', { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: 'no json' }, 'message'],
+  ['an array', { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: [] }, 'message'],
   [
     'another kind',
-    { method: 'POST', path: `${shop}/configmaps${dry}`, body: core('Secret', 'tried') },
+    { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: coreObject('Secret', 'tried') },
     'message',
   ],
   [
     'another version',
-    { method: 'POST', path: `${shop}/configmaps${dry}`, body: { ...map('tried'), apiVersion: 'apps/v1' } },
+    {
+      method: 'POST',
+      path: `${shop}/configmaps${dryRun}`,
+      body: { ...configMap('tried'), apiVersion: 'apps/v1' },
+    },
     'message',
   ],
   [
     'another namespace',
     {
       method: 'POST',
-      path: `${shop}/configmaps${dry}`,
-      body: map('tried', { metadata: { name: 'tried', namespace: 'payments' } }),
+      path: `${shop}/configmaps${dryRun}`,
+      body: configMap('tried', { metadata: { name: 'tried', namespace: 'payments' } }),
     },
   ],
-  ['no namespace in the path', { method: 'POST', path: `/api/v1/configmaps${dry}`, body: map('tried') }],
+  [
+    'no namespace in the path',
+    { method: 'POST', path: `/api/v1/configmaps${dryRun}`, body: configMap('tried') },
+  ],
   [
     'an unsupported media type',
-    { method: 'POST', path: `${shop}/configmaps${dry}`, body: 'x', type: 'text/csv' },
+    { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: 'x', type: 'text/csv' },
     'message',
   ],
   [
     'a replacement',
-    { method: 'PUT', path: `${shop}/configmaps/feature-flags${dry}`, body: map('feature-flags') },
+    { method: 'PUT', path: `${shop}/configmaps/feature-flags${dryRun}`, body: configMap('feature-flags') },
   ],
   [
     'a stale resourceVersion',
     {
       method: 'PUT',
-      path: `${shop}/configmaps/feature-flags${dry}`,
-      body: map('feature-flags', { metadata: { name: 'feature-flags', resourceVersion: '1' } }),
+      path: `${shop}/configmaps/feature-flags${dryRun}`,
+      body: configMap('feature-flags', { metadata: { name: 'feature-flags', resourceVersion: '1' } }),
     },
   ],
   [
     'another uid',
     {
       method: 'PUT',
-      path: `${shop}/configmaps/feature-flags${dry}`,
-      body: map('feature-flags', { metadata: { name: 'feature-flags', uid: 'x' } }),
+      path: `${shop}/configmaps/feature-flags${dryRun}`,
+      body: configMap('feature-flags', { metadata: { name: 'feature-flags', uid: 'x' } }),
     },
     'message',
   ],
-  ['another name', { method: 'PUT', path: `${shop}/configmaps/feature-flags${dry}`, body: map('other') }],
-  ['replacing a missing object', { method: 'PUT', path: `${shop}/configmaps/none${dry}`, body: map('none') }],
+  [
+    'another name',
+    { method: 'PUT', path: `${shop}/configmaps/feature-flags${dryRun}`, body: configMap('other') },
+  ],
+  [
+    'replacing a missing object',
+    { method: 'PUT', path: `${shop}/configmaps/none${dryRun}`, body: configMap('none') },
+  ],
   [
     'creating a Lease with PUT',
     {
       method: 'PUT',
-      path: `/apis/coordination.k8s.io/v1/namespaces/shop/leases/none${dry}`,
+      path: `/apis/coordination.k8s.io/v1/namespaces/shop/leases/none${dryRun}`,
       body: { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { name: 'none' }, spec: {} },
     },
   ],
   [
     'a merge patch',
-    { method: 'PATCH', path: `${deployments}/web${dry}`, body: { spec: { replicas: 4 } }, type: merge },
+    {
+      method: 'PATCH',
+      path: `${deployments}/web${dryRun}`,
+      body: { spec: { replicas: 4 } },
+      type: mergePatch,
+    },
   ],
   [
     'a denied merge patch',
-    { method: 'PATCH', path: `${deployments}/web${dry}`, body: { spec: { replicas: 40 } }, type: merge },
+    {
+      method: 'PATCH',
+      path: `${deployments}/web${dryRun}`,
+      body: { spec: { replicas: 40 } },
+      type: mergePatch,
+    },
   ],
   [
     'a strategic merge patch',
     {
       method: 'PATCH',
-      path: `${deployments}/web${dry}`,
-      body: container({
+      path: `${deployments}/web${dryRun}`,
+      body: containerPatch({
         image: 'i:2',
         env: [
           { name: 'LOG_LEVEL', value: 'debug' },
           { name: 'MORE', value: '1' },
         ],
       }),
-      type: strategic,
+      type: strategicPatch,
     },
   ],
   [
     'a deleted element',
     {
       method: 'PATCH',
-      path: `${deployments}/web${dry}`,
-      body: container({ env: [{ name: 'LOG_LEVEL', $patch: 'delete' }] }),
-      type: strategic,
+      path: `${deployments}/web${dryRun}`,
+      body: containerPatch({ env: [{ name: 'LOG_LEVEL', $patch: 'delete' }] }),
+      type: strategicPatch,
     },
   ],
   [
     'reordering list elements',
     {
       method: 'PATCH',
-      path: `${deployments}/web${dry}`,
-      body: container({ '$setElementOrder/env': [{ name: 'LOG_LEVEL' }, { name: 'CATALOG_URL' }] }),
-      type: strategic,
+      path: `${deployments}/web${dryRun}`,
+      body: containerPatch({ '$setElementOrder/env': [{ name: 'LOG_LEVEL' }, { name: 'CATALOG_URL' }] }),
+      type: strategicPatch,
     },
   ],
   [
     'a replaced strategy',
     {
       method: 'PATCH',
-      path: `${deployments}/web${dry}`,
+      path: `${deployments}/web${dryRun}`,
       body: { spec: { strategy: { $retainKeys: ['type'], type: 'Recreate' } } },
-      type: strategic,
+      type: strategicPatch,
     },
   ],
   [
     'a JSON patch',
     {
       method: 'PATCH',
-      path: `${deployments}/web${dry}`,
+      path: `${deployments}/web${dryRun}`,
       body: [{ op: 'replace', path: '/spec/replicas', value: 5 }],
-      type: operations,
+      type: jsonPatch,
     },
   ],
   [
     'a JSON patch that does not apply',
     {
       method: 'PATCH',
-      path: `${deployments}/web${dry}`,
+      path: `${deployments}/web${dryRun}`,
       body: [{ op: 'test', path: '/spec/replicas', value: 77 }],
-      type: operations,
+      type: jsonPatch,
     },
   ],
   [
     'a malformed JSON patch',
-    { method: 'PATCH', path: `${deployments}/web${dry}`, body: { a: 1 }, type: operations },
+    { method: 'PATCH', path: `${deployments}/web${dryRun}`, body: { a: 1 }, type: jsonPatch },
     'message',
   ],
   [
     'a patch that changes the name',
     {
       method: 'PATCH',
-      path: `${deployments}/web${dry}`,
+      path: `${deployments}/web${dryRun}`,
       body: { metadata: { name: 'other' } },
-      type: merge,
+      type: mergePatch,
     },
   ],
   [
     'patching a missing object',
-    { method: 'PATCH', path: `${deployments}/none${dry}`, body: {}, type: merge },
+    { method: 'PATCH', path: `${deployments}/none${dryRun}`, body: {}, type: mergePatch },
   ],
   [
     'a patch without a patch type',
-    { method: 'PATCH', path: `${deployments}/web${dry}`, body: {} },
+    { method: 'PATCH', path: `${deployments}/web${dryRun}`, body: {} },
     'message',
   ],
   [
     'a strategic patch of a custom resource',
-    { method: 'PATCH', path: `${limits}/default${dry}`, body: {}, type: strategic },
+    { method: 'PATCH', path: `${limits}/default${dryRun}`, body: {}, type: strategicPatch },
     'message',
   ],
-  ['a custom resource', { method: 'POST', path: limits + dry, body: limit({ maxReplicas: 5 }) }],
-  ['an invalid custom resource', { method: 'POST', path: limits + dry, body: limit({ maxReplicas: 0 }) }],
+  ['a custom resource', { method: 'POST', path: limits + dryRun, body: replicaLimit({ maxReplicas: 5 }) }],
+  [
+    'an invalid custom resource',
+    { method: 'POST', path: limits + dryRun, body: replicaLimit({ maxReplicas: 0 }) },
+  ],
   [
     'a custom resource that violates a CEL rule',
-    { method: 'POST', path: limits + dry, body: limit({ maxReplicas: 1, minReplicas: 2 }) },
+    { method: 'POST', path: limits + dryRun, body: replicaLimit({ maxReplicas: 1, minReplicas: 2 }) },
   ],
   [
     'patching a custom resource',
-    { method: 'PATCH', path: `${limits}/default${dry}`, body: { spec: { maxReplicas: 20 } }, type: merge },
+    {
+      method: 'PATCH',
+      path: `${limits}/default${dryRun}`,
+      body: { spec: { maxReplicas: 20 } },
+      type: mergePatch,
+    },
   ],
   [
     'replacing a custom resource',
     {
       method: 'PUT',
-      path: `${limits}/default${dry}`,
-      body: { ...limit({ maxReplicas: 5 }), metadata: { name: 'default' } },
+      path: `${limits}/default${dryRun}`,
+      body: { ...replicaLimit({ maxReplicas: 5 }), metadata: { name: 'default' } },
     },
   ],
-  ['a pod', { method: 'POST', path: `/api/v1/namespaces/default/pods${dry}`, body: pod() }],
+  ['a pod', { method: 'POST', path: `/api/v1/namespaces/default/pods${dryRun}`, body: pod() }],
   [
     'a Pod that violates Pod Security',
-    { method: 'POST', path: `${shop}/pods${dry}`, body: pod({ hostNetwork: true }) },
+    { method: 'POST', path: `${shop}/pods${dryRun}`, body: pod({ hostNetwork: true }) },
   ],
   [
     'a pod above the quota',
-    { method: 'POST', path: `/api/v1/namespaces/payments/pods${dry}`, body: pod() },
+    { method: 'POST', path: `/api/v1/namespaces/payments/pods${dryRun}`, body: pod() },
     'message',
   ],
   [
     'a denied image tag',
     {
       method: 'POST',
-      path: `/api/v1/namespaces/default/pods${dry}`,
+      path: `/api/v1/namespaces/default/pods${dryRun}`,
       body: pod({ containers: [{ name: 'main', image: 'i' }] }),
     },
   ],
@@ -291,12 +326,15 @@ export const dryRunCases: readonly Case[] = [
     'a generated name',
     {
       method: 'POST',
-      path: `${shop}/configmaps${dry}`,
-      body: core('ConfigMap', '', { metadata: { generateName: 'made-' } }),
+      path: `${shop}/configmaps${dryRun}`,
+      body: coreObject('ConfigMap', '', { metadata: { generateName: 'made-' } }),
     },
   ],
-  ['a namespace', { method: 'POST', path: `/api/v1/namespaces${dry}`, body: core('Namespace', 'tried') }],
-  ['a deletion', { method: 'DELETE', path: `${shop}/configmaps/feature-flags${dry}` }],
+  [
+    'a namespace',
+    { method: 'POST', path: `/api/v1/namespaces${dryRun}`, body: coreObject('Namespace', 'tried') },
+  ],
+  ['a deletion', { method: 'DELETE', path: `${shop}/configmaps/feature-flags${dryRun}` }],
   [
     'deleting with dryRun in the body',
     {
@@ -305,7 +343,7 @@ export const dryRunCases: readonly Case[] = [
       body: { kind: 'DeleteOptions', apiVersion: 'v1', dryRun: ['All'] },
     },
   ],
-  ['deleting a missing object', { method: 'DELETE', path: `${shop}/configmaps/none${dry}` }],
+  ['deleting a missing object', { method: 'DELETE', path: `${shop}/configmaps/none${dryRun}` }],
   [
     'deleting with a failed UID precondition',
     {
@@ -315,19 +353,22 @@ export const dryRunCases: readonly Case[] = [
     },
     'message',
   ],
-  ['deleting a Deployment', { method: 'DELETE', path: `${deployments}/web${dry}` }],
-  ['deleting a Service', { method: 'DELETE', path: `${shop}/services/web${dry}` }],
-  ['deleting a Pod', { method: 'DELETE', path: `/api/v1/namespaces/default/pods/evicted${dry}` }],
-  ['deleting a custom resource', { method: 'DELETE', path: `${limits}/default${dry}` }],
-  ['deleting a namespace', { method: 'DELETE', path: `/api/v1/namespaces/shop${dry}` }],
-  ['deleting the default namespace', { method: 'DELETE', path: `/api/v1/namespaces/default${dry}` }],
-  ['deleting a collection', { method: 'DELETE', path: `${shop}/configmaps${dry}&labelSelector=team` }],
-  ['deleting an empty collection', { method: 'DELETE', path: `${shop}/configmaps${dry}&labelSelector=none` }],
+  ['deleting a Deployment', { method: 'DELETE', path: `${deployments}/web${dryRun}` }],
+  ['deleting a Service', { method: 'DELETE', path: `${shop}/services/web${dryRun}` }],
+  ['deleting a Pod', { method: 'DELETE', path: `/api/v1/namespaces/default/pods/evicted${dryRun}` }],
+  ['deleting a custom resource', { method: 'DELETE', path: `${limits}/default${dryRun}` }],
+  ['deleting a namespace', { method: 'DELETE', path: `/api/v1/namespaces/shop${dryRun}` }],
+  ['deleting the default namespace', { method: 'DELETE', path: `/api/v1/namespaces/default${dryRun}` }],
+  ['deleting a collection', { method: 'DELETE', path: `${shop}/configmaps${dryRun}&labelSelector=team` }],
+  [
+    'deleting an empty collection',
+    { method: 'DELETE', path: `${shop}/configmaps${dryRun}&labelSelector=none` },
+  ],
   [
     'updating the scale subresource',
     {
       method: 'PUT',
-      path: `${deployments}/web/scale${dry}`,
+      path: `${deployments}/web/scale${dryRun}`,
       body: {
         apiVersion: 'autoscaling/v1',
         kind: 'Scale',
@@ -340,70 +381,70 @@ export const dryRunCases: readonly Case[] = [
     'patching the scale subresource',
     {
       method: 'PATCH',
-      path: `${deployments}/web/scale${dry}`,
+      path: `${deployments}/web/scale${dryRun}`,
       body: { spec: { replicas: 6 } },
-      type: merge,
+      type: mergePatch,
     },
   ],
   [
     'patching the status subresource',
     {
       method: 'PATCH',
-      path: `${deployments}/web/status${dry}`,
+      path: `${deployments}/web/status${dryRun}`,
       body: { spec: { replicas: 9 }, status: { observedGeneration: 7 } },
-      type: merge,
+      type: mergePatch,
     },
   ],
   [
     'an eviction',
     {
       method: 'POST',
-      path: `/api/v1/namespaces/default/pods/failed/eviction${dry}`,
+      path: `/api/v1/namespaces/default/pods/failed/eviction${dryRun}`,
       body: { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: 'failed' } },
     },
   ],
   [
     'an exec request',
-    { method: 'POST', path: `/api/v1/namespaces/default/pods/failed/exec${dry}&command=x` },
+    { method: 'POST', path: `/api/v1/namespaces/default/pods/failed/exec${dryRun}&command=x` },
     'message',
   ],
   [
     'a user without permissions',
     {
       method: 'POST',
-      path: `${shop}/configmaps${dry}`,
-      body: map('tried'),
+      path: `${shop}/configmaps${dryRun}`,
+      body: configMap('tried'),
       headers: { 'impersonate-user': 'nobody' },
     },
   ],
-  ['an unsupported method', { method: 'PUT', path: `${shop}/configmaps${dry}`, body: map('tried') }],
+  ['an unsupported method', { method: 'PUT', path: `${shop}/configmaps${dryRun}`, body: configMap('tried') }],
 ]
 
-const token = /^kube-api-access-[a-z0-9]{5}$/
+const tokenVolumeName = /^kube-api-access-[a-z0-9]{5}$/
 /** Replaces server-generated values with placeholders, so that only their presence is compared. */
-const comparable = (value: unknown, name = ''): unknown => {
+const maskGenerated = (value: unknown, name = ''): unknown => {
   if (['uid', 'creationTimestamp', 'deletionTimestamp', 'resourceVersion'].includes(name))
     return value === undefined || value === null ? value : 'set'
-  if (Array.isArray(value)) return value.map(item => comparable(item))
-  if (typeof value === 'string' && token.test(value)) return 'a token'
+  if (Array.isArray(value)) return value.map(item => maskGenerated(item))
+  if (typeof value === 'string' && tokenVolumeName.test(value)) return 'a token'
   if (typeof value !== 'object' || value === null) return value
-  const made = (value as { readonly generateName?: unknown }).generateName
+  const generateName = (value as { readonly generateName?: unknown }).generateName
   return Object.fromEntries(
     Object.entries(value)
       .filter(([key]) => key !== 'managedFields')
       .map(([key, field]) => [
         key,
-        key === 'name' && made !== undefined ? 'made up' : comparable(field, key),
+        key === 'name' && generateName !== undefined ? 'made up' : maskGenerated(field, key),
       ]),
   )
 }
-export const seen = (answer: Answer, except: string): object => {
-  const body = JSON.parse(answer.text) as Record<string, unknown>
+export const normalizeResponse = (response: RawResponse, except: string): object => {
+  const body = JSON.parse(response.text) as Record<string, unknown>
   const { code, reason } = body
   const isError = body.kind === 'Status' && body.status === 'Failure'
   return {
-    status: answer.status,
-    warnings: answer.headers.warning,
-    body: isError && except === 'message' ? { code, reason } : comparable(body),
+    status: response.status,
+    warnings: response.headers.warning,
+    body: isError && except === 'message' ? { code, reason } : maskGenerated(body),
   }
 }

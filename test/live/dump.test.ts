@@ -6,14 +6,17 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { CommandResult } from '../cluster/harness/command.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { comparedKinds, fill, kindName } from './content.ts'
-import { figure } from './figures.ts'
-import { type Printed, parsePrinted, sameRows } from './printed.ts'
+import { comparedKinds, kindName, seedCluster } from './content.ts'
+import { reportFigure } from './figures.ts'
+import { diffTables, type PrintedTable, parseTable } from './printed.ts'
 
 const runCli = warmCli()
 /** The server sorts FlowSchemas by precedence. An autoscaler without metrics keeps changing. */
-const apart = new Set(['flowschemas.flowcontrol.apiserver.k8s.io', 'horizontalpodautoscalers.autoscaling'])
-const kinds = comparedKinds.map(kindName).filter(kind => !apart.has(kind))
+const excludedKinds = new Set([
+  'flowschemas.flowcontrol.apiserver.k8s.io',
+  'horizontalpodautoscalers.autoscaling',
+])
+const kinds = comparedKinds.map(kindName).filter(kind => !excludedKinds.has(kind))
 /** The kinds that `kubectl cluster-info dump` includes. */
 const clusterInfoKinds = ['pods', 'services', 'nodes', 'events', 'deployments.apps']
 
@@ -21,31 +24,31 @@ let cluster: Cluster
 let folder: string
 
 /** The tables that kubectl printed when a snapshot was taken. */
-interface Moment {
-  readonly at: number
+interface Capture {
+  readonly capturedAt: number
   readonly kinds: readonly string[]
-  readonly tables: readonly Printed[]
+  readonly tables: readonly PrintedTable[]
 }
-const moments = new Map<string, Moment>()
+const captures = new Map<string, Capture>()
 
 beforeAll(async () => {
   cluster = await startCluster()
-  await fill(cluster)
+  await seedCluster(cluster)
   await cluster.kubectl(['wait', '--for=condition=Available', 'deployment', '--all', '-A', '--timeout=20s'])
   await kubectl(['delete', 'horizontalpodautoscalers', '--all', '-A'])
   folder = join(cluster.dir, 'dumps')
   await mkdir(folder)
   const all = [...kinds, 'namespaces'].join(',')
-  await atOneMoment('get', kinds, async () => {
+  await captureWhenStable('get', kinds, async () => {
     await write(
       'list.yaml',
       (await kubectl(['get', all, '-A', '-o', 'yaml', '--show-managed-fields'])).stdout,
     )
     const { stdout } = await kubectl(['get', all, '-A', '-o', 'json'])
     await write('list.json.gz', gzipSync(stdout))
-    await mustGather(stdout)
+    await writeInspectTree(stdout)
   })
-  await atOneMoment('cluster-info', clusterInfoKinds, async () => {
+  await captureWhenStable('cluster-info', clusterInfoKinds, async () => {
     await kubectl(['cluster-info', 'dump', '-A', '--output-directory', join(folder, 'tree')])
     await write('stream.txt', (await kubectl(['cluster-info', 'dump', '-A', '-o', 'yaml'])).stdout)
   })
@@ -58,39 +61,47 @@ async function kubectl(args: readonly string[]): Promise<CommandResult> {
   return result
 }
 
-const getArgs = (of: readonly string[]): string[] => ['get', of.join(','), '-A', '-o', 'wide']
-const parseTables = (output: string): Printed[] =>
-  output.split('\n\n').map(parsePrinted).map(withoutEmptyNamespace)
+const getArgs = (kindNames: readonly string[]): string[] => ['get', kindNames.join(','), '-A', '-o', 'wide']
+const parseTables = (output: string): PrintedTable[] =>
+  output.split('\n\n').map(parseTable).map(withoutEmptyNamespace)
 
 /** Among namespaced kinds, kubectl gives a cluster-scoped kind an empty NAMESPACE column. */
-function withoutEmptyNamespace({ header, rows }: Printed): Printed {
+function withoutEmptyNamespace({ header, rows }: PrintedTable): PrintedTable {
   const start = header[0] === 'NAMESPACE' && rows.every(([namespace]) => namespace === '') ? 1 : 0
   return { header: header.slice(start), rows: rows.map(row => row.slice(start)) }
 }
 
 /** Returns the first difference in each table. */
-function differences(ours: readonly Printed[], theirs: readonly Printed[], span: number): string[] {
+function differences(
+  ours: readonly PrintedTable[],
+  theirs: readonly PrintedTable[],
+  spanMs: number,
+): string[] {
   return Array.from({ length: Math.max(ours.length, theirs.length) }, (_, index) =>
-    sameRows(ours[index] ?? nothing, theirs[index] ?? nothing, span).slice(0, 1),
+    diffTables(ours[index] ?? emptyTable, theirs[index] ?? emptyTable, spanMs).slice(0, 1),
   ).flat()
 }
 
 /** Repeats the export until the cluster does not change while it runs. */
-async function atOneMoment(name: string, of: readonly string[], dump: () => Promise<void>): Promise<void> {
-  const print = async () => parseTables((await kubectl(getArgs(of))).stdout)
+async function captureWhenStable(
+  name: string,
+  kindNames: readonly string[],
+  exportSnapshot: () => Promise<void>,
+): Promise<void> {
+  const print = async () => parseTables((await kubectl(getArgs(kindNames))).stdout)
   let before = await print()
   for (let tries = 0; tries < 10; tries++) {
-    const at = Date.now()
-    await dump()
+    const capturedAt = Date.now()
+    await exportSnapshot()
     const tables = await print()
-    moments.set(name, { at, kinds: of, tables })
-    if (differences(tables, before, Date.now() - at + 60_000).length === 0) return
+    captures.set(name, { capturedAt, kinds: kindNames, tables })
+    if (differences(tables, before, Date.now() - capturedAt + 60_000).length === 0) return
     before = tables
   }
   throw new Error(`the cluster kept changing during the dump (${name})`)
 }
 
-const nothing: Printed = { header: [], rows: [] }
+const emptyTable: PrintedTable = { header: [], rows: [] }
 
 async function write(name: string, content: string | Uint8Array): Promise<void> {
   const file = join(folder, name)
@@ -99,7 +110,7 @@ async function write(name: string, content: string | Uint8Array): Promise<void> 
 }
 
 /** Writes the objects in the directory layout of `oc adm inspect`. */
-async function mustGather(list: string): Promise<void> {
+async function writeInspectTree(list: string): Promise<void> {
   const { items } = JSON.parse(list) as {
     readonly items: readonly {
       readonly apiVersion: string
@@ -126,13 +137,13 @@ it.each([
   ['kubectl cluster-info dump in a folder', 'tree', 'tree', 'cluster-info'],
   ['kubectl cluster-info dump in one stream', 'stream', 'stream.txt', 'cluster-info'],
 ])('prints the same tables as kubectl from %s', async (_title, id, path, source) => {
-  const { at, kinds: compared, tables } = moments.get(source) as Moment
+  const { capturedAt, kinds: compared, tables } = captures.get(source) as Capture
   const args = [...getArgs(compared), '--snapshot', join(folder, path)]
   const { code, stdout, stderr } = await runCli(args, { home: cluster.dir })
   expect([code, stderr]).toEqual([0, ''])
-  const found = differences(parseTables(stdout), tables, Date.now() - at)
-  figure(`dump.equal.${id}`, `${tables.length - found.length}/${tables.length}`, 'lists', 'all')
-  figure(`dump.equal.${id}.rows`, tables.flatMap(({ rows }) => rows).length, 'rows', 'report')
-  expect(found).toEqual([])
+  const mismatches = differences(parseTables(stdout), tables, Date.now() - capturedAt)
+  reportFigure(`dump.equal.${id}`, `${tables.length - mismatches.length}/${tables.length}`, 'lists', 'all')
+  reportFigure(`dump.equal.${id}.rows`, tables.flatMap(({ rows }) => rows).length, 'rows', 'report')
+  expect(mismatches).toEqual([])
   expect(tables).toHaveLength(compared.length)
 })

@@ -2,64 +2,71 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type Cluster, type FaultProxy, startCluster, startProxy } from '../cluster/harness/index.ts'
 import { isSoak } from '../support/soak.ts'
-import { comparedKinds, contentOf, definitions, fill, goneAfter, kindName } from './content.ts'
-import { figure } from './figures.ts'
-import { type Followed, follow, untilEqual } from './printed.ts'
-import { isLive, phasesOf, type Running, startProduct, viewOf } from './running.ts'
+import {
+  buildManifests,
+  comparedKinds,
+  kindName,
+  prerequisites,
+  removedObjects,
+  seedCluster,
+} from './content.ts'
+import { reportFigure } from './figures.ts'
+import { type WatchedView, waitUntilEqual, watchView } from './printed.ts'
+import { isLive, phasesOf, type RunningApp, startGatehouse, tableViewParams } from './running.ts'
 
 let cluster: Cluster
 let proxy: FaultProxy
-let product: Running
+let app: RunningApp
 /** Events have their age as text, which lags by the time that a busy machine takes to deliver the list. */
 const maxDelayMs = 30_000
-const views = new Map<string, Followed>()
-const groups = new Set(comparedKinds.map(({ group }) => group)).size
+const views = new Map<string, WatchedView>()
+const groupCount = new Set(comparedKinds.map(({ group }) => group)).size
 
 beforeAll(async () => {
   cluster = await startCluster()
   proxy = await startProxy(cluster)
-  await fill(cluster)
-  product = await startProduct({ kubeconfig: proxy.kubeconfig })
-  const { id } = await product.ready()
+  await seedCluster(cluster)
+  app = await startGatehouse({ kubeconfig: proxy.kubeconfig })
+  const { id } = await app.openContext()
   for (const resource of comparedKinds) {
-    const open = follow(heard => product.client.open('tables.view', viewOf(id, resource), heard))
-    views.set(kindName(resource), open)
+    const view = watchView(onFrame => app.client.open('tables.view', tableViewParams(id, resource), onFrame))
+    views.set(kindName(resource), view)
   }
   await Promise.all([...views.values()].map(({ stream }) => stream.until(isLive)))
 })
 afterAll(async () => {
-  await product?.stop()
+  await app?.stop()
   await proxy?.stop()
   await cluster?.stop()
 })
 
 /** Compares every kind, with two kubectl processes at a time. */
 async function compareAll(id: string): Promise<void> {
-  const found: string[] = []
+  const mismatches: string[] = []
   let equal = 0
-  const waiting = [...views]
+  const queue = [...views]
   const compare = async (): Promise<void> => {
-    for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
+    for (let next = queue.pop(); next !== undefined; next = queue.pop()) {
       const [kind, view] = next
-      const differences = await untilEqual(cluster, kind, view, undefined, maxDelayMs)
+      const differences = await waitUntilEqual(cluster, kind, view, undefined, maxDelayMs)
       if (differences.length === 0) equal++
-      else found.push(`${kind}: ${differences.slice(0, 3).join('; ')}`)
+      else mismatches.push(`${kind}: ${differences.slice(0, 3).join('; ')}`)
     }
   }
   await Promise.all([compare(), compare()])
-  figure(id, `${equal}/${views.size}`, `kinds of ${groups} groups`, 'all')
-  expect(found).toEqual([])
+  reportFigure(id, `${equal}/${views.size}`, `kinds of ${groupCount} groups`, 'all')
+  expect(mismatches).toEqual([])
 }
 
-const rowsShown = (): number =>
+const countRows = (): number =>
   [...views.values()].reduce((sum, { receiver }) => sum + receiver.window().length, 0)
 
 it("lists match kubectl's columns, names, counts and cells", async () => {
-  expect(groups).toBeGreaterThanOrEqual(12)
+  expect(groupCount).toBeGreaterThanOrEqual(12)
   await compareAll('lists.equal')
   for (const [kind, { receiver }] of views) expect(receiver.window().length, kind).toBeGreaterThan(0)
-  figure('lists.rows', rowsShown(), 'rows', '>= 100')
-  expect(rowsShown()).toBeGreaterThanOrEqual(100)
+  reportFigure('lists.rows', countRows(), 'rows', '>= 100')
+  expect(countRows()).toBeGreaterThanOrEqual(100)
 })
 
 it('lists still match after many random changes', async () => {
@@ -78,24 +85,24 @@ it('lists still match after many random changes', async () => {
       expect(counts.failed).toBe(0)
     }
   }
-  await cluster.apply(contentOf('after'))
-  await cluster.kubectl(['delete', '-n', 'lists', '--wait=false', ...goneAfter])
-  figure('lists.changes', changes, 'changes', `>= ${minChanges}`)
+  await cluster.apply(buildManifests('after'))
+  await cluster.kubectl(['delete', '-n', 'lists', '--wait=false', ...removedObjects])
+  reportFigure('lists.changes', changes, 'changes', `>= ${minChanges}`)
   expect(changes).toBeGreaterThanOrEqual(minChanges)
   await compareAll('lists.equal.churn')
 })
 
 it('lists still match after changes during a disconnect', async () => {
-  const down = await proxy.addFault({ action: 'reset' })
+  const faultId = await proxy.addFault({ action: 'reset' })
   expect(await proxy.cut()).toBeGreaterThan(0)
   await cluster.churn({ kind: 'configmaps', rate: 50, seconds: 1, seed: 7, namespace: 'churn-cut' })
-  await proxy.clearFaults(down)
+  await proxy.clearFaults(faultId)
   await compareAll('lists.equal.cut')
 })
 
 it('lists still match after their resourceVersions expire', async () => {
   await proxy.addFault({ action: 'gone-event', open: true, count: views.size, match: { watch: true } })
-  await cluster.apply(contentOf('before'))
+  await cluster.apply(buildManifests('before'))
   // Each watch receives 410 Gone with its next event.
   await expect.poll(async () => (await proxy.stats()).faults[0]?.hits ?? 0).toBeGreaterThan(10)
   await proxy.clearFaults()
@@ -107,25 +114,27 @@ it('lists still match after an API server restart', async () => {
   await Promise.all(
     [...views.values()].map(({ stream }) => stream.until(frame => phasesOf(frame).includes('stale'))),
   )
-  expect(rowsShown()).toBeGreaterThanOrEqual(100)
+  expect(countRows()).toBeGreaterThanOrEqual(100)
   await cluster.bringUp()
   // The server responds before `bringUp` returns, so views may already be live.
-  const back = performance.now()
+  const restartedAt = performance.now()
   await Promise.all([...views.values()].map(({ stream }) => stream.until(isLive)))
-  figure('recovery.restart', Math.round(performance.now() - back), 'ms', '<= 20000')
+  reportFigure('recovery.restart', Math.round(performance.now() - restartedAt), 'ms', '<= 20000')
   await cluster.churn({ kind: 'configmaps', rate: 50, seconds: 1, seed: 11, namespace: 'churn-restart' })
   await compareAll('lists.equal.restart')
 })
 
 it('updates the columns of an open list when its CRD changes', async () => {
-  await cluster.apply(definitions.replace('{name: Oil, type: string', '{name: Fuel, type: string'))
-  expect(await untilEqual(cluster, 'lanterns.example.com', views.get('lanterns.example.com')!)).toEqual([])
+  await cluster.apply(prerequisites.replace('{name: Oil, type: string', '{name: Fuel, type: string'))
+  expect(await waitUntilEqual(cluster, 'lanterns.example.com', views.get('lanterns.example.com')!)).toEqual(
+    [],
+  )
 })
 
 it('an initially empty list matches kubectl after an object is added', async () => {
-  const { id } = await product.ready()
+  const { id } = await app.openContext()
   const kind = { group: '', version: 'v1', resource: 'replicationcontrollers' }
-  const empty = follow(heard => product.client.open('tables.view', viewOf(id, kind), heard))
+  const empty = watchView(onFrame => app.client.open('tables.view', tableViewParams(id, kind), onFrame))
   await empty.stream.until(isLive)
   expect(empty.receiver.frame?.total).toBe(0)
   await cluster.apply(`
@@ -135,6 +144,6 @@ metadata: {name: first, namespace: lists}
 spec: {replicas: 0, selector: {app: first}, template: {metadata: {labels: {app: first}}, spec: {containers: [{name: a, image: a}]}}}
 `)
   await empty.stream.until(({ total }) => total === 1)
-  expect(await untilEqual(cluster, 'replicationcontrollers', empty)).toEqual([])
+  expect(await waitUntilEqual(cluster, 'replicationcontrollers', empty)).toEqual([])
   empty.close()
 })

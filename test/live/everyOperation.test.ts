@@ -15,28 +15,28 @@ import type { ApiCall, ApiCatalog, ApiOperationSummary } from '#shared/ipc/index
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { isSoak, sampled } from '../support/soak.ts'
 import { referenceOperations } from './apiReference.ts'
-import { figure } from './figures.ts'
+import { reportFigure } from './figures.ts'
 import { portOf } from './forwarding.ts'
-import { nameFor } from './operationObjects.ts'
-import { fill, filledPath, objectOf, type World } from './operationPlaces.ts'
+import { generateName } from './operationObjects.ts'
+import { buildObject, expandPath, type OperationFixture, prepareOperation } from './operationPlaces.ts'
 import { type Outcome, runCall } from './operationRun.ts'
 
 const namespace = 'every-operation'
 const home = mkdtempSync(join(tmpdir(), 'every-operation-'))
 let cluster: Cluster
 let engine: Engine
-let behind: Server
+let backend: Server
 let context: string
 let session: ClusterSession
-let world: World
+let fixture: OperationFixture
 let catalog: ApiCatalog
-let counted = 0
+let lastId = 0
 /** Recorded for replay in the read-only test. */
-const changing: ApiCall[] = []
+const mutatingCalls: ApiCall[] = []
 
 beforeAll(async () => {
-  behind = createServer((request, response) => response.end(`${request.method} ${request.url}`))
-  await new Promise<void>(resolve => behind.listen(0, resolve))
+  backend = createServer((request, response) => response.end(`${request.method} ${request.url}`))
+  await new Promise<void>(resolve => backend.listen(0, resolve))
   cluster = await startCluster({ profile: 'all' })
   engine = await createEngine({
     ...{ host: 'serve', version: 'test', kubeconfig: cluster.kubeconfig },
@@ -46,14 +46,14 @@ beforeAll(async () => {
   context = entry?.id ?? ''
   const api = await engine.contexts.open(context)
   session = api.session
-  await until(() => api.discovery.get().readAt > 0)
-  world = await prepare()
+  await waitFor(() => api.discovery.get().readAt > 0)
+  fixture = await prepare()
   catalog = await readCatalog()
 })
 afterAll(async () => {
   await engine?.close()
   await cluster?.stop()
-  behind?.close()
+  backend?.close()
   rmSync(home, { recursive: true, force: true })
 })
 
@@ -64,48 +64,52 @@ async function send(request: Omit<ApiRequest, 'purpose'>): Promise<Record<string
   return (await response.json()) as Record<string, unknown>
 }
 
-const make = (path: string, object: object): Promise<Record<string, unknown>> =>
+const createObject = (path: string, object: object): Promise<Record<string, unknown>> =>
   send({ method: 'POST', path, contentType: 'application/json', body: JSON.stringify(object) })
 
 const pods = `/api/v1/namespaces/${namespace}/pods`
 
-async function prepare(): Promise<World> {
-  await make('/api/v1/namespaces', { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } })
-  const account = await until(() =>
+async function prepare(): Promise<OperationFixture> {
+  await createObject('/api/v1/namespaces', {
+    apiVersion: 'v1',
+    kind: 'Namespace',
+    metadata: { name: namespace },
+  })
+  const account = await waitFor(() =>
     send({ method: 'GET', path: `/api/v1/namespaces/${namespace}/serviceaccounts/default` }).catch(
       () => null,
     ),
   )
-  await make(pods, podOf('runs', false))
-  await make(pods, podOf('proxied', true))
-  const running = await untilRunning('runs')
-  const proxied = await untilRunning('proxied')
+  await createObject(pods, buildPod('runs', false))
+  await createObject(pods, buildPod('proxied', true))
+  const running = await waitForRunning('runs')
+  const proxied = await waitForRunning('proxied')
   const nodeName = (running.spec as { nodeName: string }).nodeName
   const node = await send({ method: 'GET', path: `/api/v1/nodes/${nodeName}` })
   await makeService()
   await makeNode((proxied.status as { podIP: string }).podIP)
   const uidOf = (object: Record<string, unknown>): string => (object.metadata as { uid: string }).uid
   return {
-    made: {
+    context: {
       namespace,
-      authority: readFileSync(cluster.caFile).toString('base64'),
+      caCert: readFileSync(cluster.caFile).toString('base64'),
       pod: {
         ...{ name: 'runs', uid: uidOf(running), node: { name: nodeName, uid: uidOf(node) } },
         account: { name: 'default', uid: uidOf(account) },
       },
     },
-    proxied: {
-      pod: `proxied:${portOf(behind)}`,
+    proxyTargets: {
+      pod: `proxied:${portOf(backend)}`,
       service: 'behind:web',
-      node: `http:behind:${portOf(behind)}`,
+      node: `http:behind:${portOf(backend)}`,
     },
-    make: async (path, object) => void (await make(path, object)),
+    create: async (path, object) => void (await createObject(path, object)),
     read: path => send({ method: 'GET', path }),
-    count: () => ++counted,
+    nextId: () => ++lastId,
   }
 }
 
-const podOf = (name: string, hostNetwork: boolean): object => ({
+const buildPod = (name: string, hostNetwork: boolean): object => ({
   ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name, namespace, labels: { app: name } } },
   spec: {
     ...{ hostNetwork, terminationGracePeriodSeconds: 0 },
@@ -120,29 +124,29 @@ const podOf = (name: string, hostNetwork: boolean): object => ({
   },
 })
 
-function untilRunning(name: string): Promise<Record<string, unknown>> {
-  return until(async () => {
+function waitForRunning(name: string): Promise<Record<string, unknown>> {
+  return waitFor(async () => {
     const pod = await send({ method: 'GET', path: `${pods}/${name}` })
     return (pod.status as { phase?: string } | undefined)?.phase === 'Running' ? pod : null
   })
 }
 
 /** Polls until `probe` returns a truthy value. Throws after 90 s. */
-async function until<T>(ask: () => T | Promise<T>): Promise<NonNullable<T>> {
+async function waitFor<T>(probe: () => T | Promise<T>): Promise<NonNullable<T>> {
   for (const deadline = Date.now() + 90_000; Date.now() < deadline; await pause(50)) {
-    const answer = await ask()
-    if (answer) return answer
+    const result = await probe()
+    if (result) return result
   }
-  throw new Error(`this did not come: ${ask}`)
+  throw new Error(`this did not come: ${probe}`)
 }
 
 /** Creates a Service for the host-network Pod, which leads to the test backend. */
 async function makeService(): Promise<void> {
-  await make(`/api/v1/namespaces/${namespace}/services`, {
+  await createObject(`/api/v1/namespaces/${namespace}/services`, {
     ...{ apiVersion: 'v1', kind: 'Service', metadata: { name: 'behind' } },
-    spec: { ports: [{ name: 'web', port: 80, targetPort: portOf(behind) }], selector: { app: 'proxied' } },
+    spec: { ports: [{ name: 'web', port: 80, targetPort: portOf(backend) }], selector: { app: 'proxied' } },
   })
-  await until(async () => {
+  await waitFor(async () => {
     const path = `/apis/discovery.k8s.io/v1/namespaces/${namespace}/endpointslices`
     const { items } = await send({ method: 'GET', path })
     return (items as readonly { endpoints: readonly unknown[] | null }[]).some(
@@ -154,7 +158,7 @@ async function makeService(): Promise<void> {
 /** Creates a Node with that Pod's IP. The API server does not proxy to the real nodes' loopback IPs. */
 async function makeNode(address: string): Promise<void> {
   const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'behind' } }
-  await make('/api/v1/nodes', node)
+  await createObject('/api/v1/nodes', node)
   await send({
     ...{ method: 'PATCH', path: '/api/v1/nodes/behind/status', contentType: 'application/merge-patch+json' },
     body: JSON.stringify({ status: { addresses: [{ type: 'InternalIP', address }] } }),
@@ -162,19 +166,19 @@ async function makeNode(address: string): Promise<void> {
 }
 
 async function readCatalog(): Promise<ApiCatalog> {
-  const opened = engine.handlers['explorer.catalog']({ context }, () => undefined)
+  const stream = engine.handlers['explorer.catalog']({ context }, () => undefined)
   try {
-    return await until(() => {
-      const value = opened.take()
+    return await waitFor(() => {
+      const value = stream.take()
       return value?.pending === 0 ? value : null
     })
   } finally {
-    opened.close()
+    stream.close()
   }
 }
 
 /** An object must be created before it is used, and deleted last. */
-const order = [
+const actionOrder = [
   'create',
   'get',
   'list',
@@ -192,10 +196,11 @@ function byResource(): readonly (readonly ApiOperationSummary[])[] {
     catalog.operations,
     ({ group, version, resource }) => `${group}/${version}/${resource}`,
   )
-  return [...groups.values()].map(each =>
-    [...each].sort(
+  return [...groups.values()].map(operations =>
+    [...operations].sort(
       (a, b) =>
-        order.indexOf(a.action) - order.indexOf(b.action) || a.subresource.length - b.subresource.length,
+        actionOrder.indexOf(a.action) - actionOrder.indexOf(b.action) ||
+        a.subresource.length - b.subresource.length,
     ),
   )
 }
@@ -208,8 +213,8 @@ interface Failure {
 async function runGroup(operations: readonly ApiOperationSummary[]): Promise<readonly Failure[]> {
   const failures: Failure[] = []
   const [first] = operations
-  const name = first === undefined || first.resource === '' ? '' : nameFor(first, world.count())
-  await makeFirst(operations, name)
+  const name = first === undefined || first.resource === '' ? '' : generateName(first, fixture.nextId())
+  await ensureTarget(operations, name)
   for (const operation of operations) {
     const outcome = await runOne(operation, name).catch(
       (error: unknown): Outcome => ({
@@ -223,29 +228,29 @@ async function runGroup(operations: readonly ApiOperationSummary[]): Promise<rea
 }
 
 /** Creates the target object if the group has no create operation. */
-async function makeFirst(operations: readonly ApiOperationSummary[], name: string): Promise<void> {
+async function ensureTarget(operations: readonly ApiOperationSummary[], name: string): Promise<void> {
   const create = operations.find(({ action, subresource }) => action === 'create' && subresource === '')
   // A create operation creates the object itself.
   if (create !== undefined || !operations.some(({ path }) => path.includes('{name}'))) return
   const list = operations.find(({ action }) => action === 'list')
   if (list === undefined || list.resource === 'componentstatuses') return
-  await make(filledPath(list.path, [['namespace', namespace]]), objectOf(list, world, name))
+  await createObject(expandPath(list.path, [['namespace', namespace]]), buildObject(list, fixture, name))
 }
 
 async function runOne(operation: ApiOperationSummary, name: string): Promise<Outcome> {
   for (let attempt = 1; ; attempt++) {
-    const filled = await fill(operation, world, name)
+    const input = await prepareOperation(operation, fixture, name)
     const call: ApiCall = {
       context,
       operation: operation.id,
       accept: '',
-      ...filled,
-      values: [...filled.values],
+      ...input,
+      values: [...input.values],
     }
     const outcome = await runCall(engine.handlers, call)
     // Retry on conflict, because controllers write to the same objects.
     if (/: 409 /.test(outcome.reason) && attempt < 4) continue
-    if (outcome.route === 'plan' || outcome.route === 'channel') changing.push(call)
+    if (outcome.route === 'plan' || outcome.route === 'channel') mutatingCalls.push(call)
     // The POST variant uses SPDY. The equivalent WebSocket request is sent instead.
     if (outcome.route === 'channel' && operation.method === 'POST')
       console.log(`made as a WebSocket, whose request is a GET: ${operation.id}`)
@@ -254,7 +259,7 @@ async function runOne(operation: ApiOperationSummary, name: string): Promise<Out
 }
 
 /** Operations that cannot succeed on the test cluster, with the expected error. */
-const cannot: readonly { readonly id: RegExp; readonly reason: RegExp }[] = [
+const expectedFailures: readonly { readonly id: RegExp; readonly reason: RegExp }[] = [
   // The server runs without --enable-logs-handler.
   { id: /^GET \/logs\//, reason: /^404/ },
 ]
@@ -264,30 +269,37 @@ it('every operation succeeds, except for the expected failures', async () => {
   const isCore = ([first]: readonly ApiOperationSummary[]): boolean => first?.group === ''
   const all = byResource()
   const others = all.filter(group => !isCore(group))
-  const chosen = new Set([...all.filter(isCore), ...sampled(others, 6)])
-  const groups = all.filter(group => chosen.has(group))
+  const selected = new Set([...all.filter(isCore), ...sampled(others, 6)])
+  const groups = all.filter(group => selected.has(group))
   const total = groups.flat().length
   const failures: Failure[] = []
-  const work = async (): Promise<void> => {
+  const runWorker = async (): Promise<void> => {
     for (let group = groups.shift(); group !== undefined; group = groups.shift())
       failures.push(...(await runGroup(group)))
   }
-  await Promise.all(Array.from({ length: 4 }, work))
-  const isNamed = ({ id, reason }: Failure): boolean =>
-    cannot.some(one => one.id.test(id) && one.reason.test(reason))
+  await Promise.all(Array.from({ length: 4 }, runWorker))
+  const isExpected = ({ id, reason }: Failure): boolean =>
+    expectedFailures.some(expected => expected.id.test(id) && expected.reason.test(reason))
   for (const { id, reason } of failures) console.log(`cannot succeed here: ${id}: ${reason}`)
-  const unexpected = failures.filter(failure => !isNamed(failure))
-  figure('operations', `${total - unexpected.length}/${total}`, 'operations', 'all')
+  const unexpected = failures.filter(failure => !isExpected(failure))
+  reportFigure('operations', `${total - unexpected.length}/${total}`, 'operations', 'all')
   expect(unexpected).toEqual([])
 }, 300_000)
 
 it.skipIf(referenceOperations.length === 0)('offers every operation of the API reference', () => {
-  const shapeOf = (method: string, path: string): string =>
+  const normalize = (method: string, path: string): string =>
     `${method} ${path.replace(/\{[^}]+\}/g, '{}').replace(/\/$/, '')}`
-  const offered = new Set(catalog.operations.map(({ method, path }) => shapeOf(method, path)))
-  const wanted = referenceOperations
-  const missing = wanted.filter(([, , , , method = '', , path = '']) => !offered.has(shapeOf(method, path)))
-  figure('operations.reference', `${wanted.length - missing.length}/${wanted.length}`, 'operations', 'all')
+  const offered = new Set(catalog.operations.map(({ method, path }) => normalize(method, path)))
+  const expectedOperations = referenceOperations
+  const missing = expectedOperations.filter(
+    ([, , , , method = '', , path = '']) => !offered.has(normalize(method, path)),
+  )
+  reportFigure(
+    'operations.reference',
+    `${expectedOperations.length - missing.length}/${expectedOperations.length}`,
+    'operations',
+    'all',
+  )
   expect(missing).toEqual([])
 })
 
@@ -297,29 +309,29 @@ it('a read-only context blocks every mutating operation, even with consent', asy
     new AbortController().signal,
   ).then(() => engine.settings.get())
   expect(protectedIds).toContain(context)
-  const passed: string[] = []
-  for (const call of changing) {
-    if (!(await isRefused(call))) passed.push(call.operation)
+  const unblocked: string[] = []
+  for (const call of mutatingCalls) {
+    if (!(await isRejected(call))) unblocked.push(call.operation)
   }
-  figure(
+  reportFigure(
     'operations.protected',
-    `${changing.length - passed.length}/${changing.length}`,
+    `${mutatingCalls.length - unblocked.length}/${mutatingCalls.length}`,
     'operations rejected',
     'all',
   )
-  expect(passed).toEqual([])
-  expect(changing.length).toBeGreaterThan(isSoak ? 500 : 150)
+  expect(unblocked).toEqual([])
+  expect(mutatingCalls.length).toBeGreaterThan(isSoak ? 500 : 150)
 })
 
 /** Whether both the explorer and the session reject the call. */
-async function isRefused(call: ApiCall): Promise<boolean> {
+async function isRejected(call: ApiCall): Promise<boolean> {
   const outcome = await runCall(engine.handlers, call)
   if (outcome.isDone || !/ProtectedContext/.test(outcome.reason)) return false
   if (outcome.route === 'channel') return true
   const [method = '', template = ''] = call.operation.split(' ')
   const request = {
     method: method as ApiRequest['method'],
-    path: filledPath(template, call.values),
+    path: expandPath(template, call.values),
     ...(call.body === '' ? {} : { body: call.body, contentType: call.contentType }),
   }
   return session.request({ ...request, consent: consentTo(request, 'change it'), purpose: 'change it' }).then(

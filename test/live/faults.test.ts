@@ -11,147 +11,152 @@ import {
   startProxy,
 } from '../cluster/harness/index.ts'
 import { reportBudget } from '../support/budget.ts'
-import { figure } from './figures.ts'
-import { aliveIn, countable, eventually, openFiles } from './leftovers.ts'
-import { type Followed, follow, untilEqual } from './printed.ts'
-import { isLive, type Running, startProduct, viewOf } from './running.ts'
+import { reportFigure } from './figures.ts'
+import { countLiveObjects, countOpenFiles, eventually, heapProbeEnv } from './leftovers.ts'
+import { type WatchedView, waitUntilEqual, watchView } from './printed.ts'
+import { isLive, type RunningApp, startGatehouse, tableViewParams } from './running.ts'
 
 let cluster: Cluster
 let proxy: FaultProxy
-let product: Running
+let gatehouse: RunningApp
 let context: string
-let heap: string
+let heapFile: string
 /** Object counts while a view is open. A zero would mean that the leak check misses that class. */
 let inUse: ReadonlyMap<string, number>
 let before: { readonly files: number; readonly alive: ReadonlyMap<string, number> }
 const path = '/api/v1/configmaps'
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
-const ours = { path: '^/api/v1/configmaps' }
+const configMapRequests = { path: '^/api/v1/configmaps' }
 
 /** A view and its status history. */
-interface Watched extends Followed {
-  readonly seen: { readonly status: SourcePhase; readonly at: number; readonly rows: number }[]
+interface RecordedView extends WatchedView {
+  readonly history: { readonly status: SourcePhase; readonly at: number; readonly rows: number }[]
 }
-let view: Watched
+let view: RecordedView
 
 beforeAll(async () => {
   cluster = await startCluster()
   proxy = await startProxy(cluster)
   await cluster.load({ kind: 'configmaps', count: 20, namespace: 'faults' })
-  heap = join(cluster.dir, 'engine.heapsnapshot')
-  product = await startProduct({ kubeconfig: proxy.kubeconfig, env: countable(heap) })
+  heapFile = join(cluster.dir, 'engine.heapsnapshot')
+  gatehouse = await startGatehouse({ kubeconfig: proxy.kubeconfig, env: heapProbeEnv(heapFile) })
   // Warm up first, so that one-time allocations are not counted as leaks.
-  context = (await product.ready()).id
-  view = await watched()
-  inUse = await aliveIn(product.app.pid, heap)
+  context = (await gatehouse.openContext()).id
+  view = await openView()
+  inUse = await countLiveObjects(gatehouse.app.pid, heapFile)
   await release()
-  before = { files: openFiles(product.app.pid), alive: await aliveIn(product.app.pid, heap) }
-  await product.ready()
-  view = await watched()
+  before = {
+    files: countOpenFiles(gatehouse.app.pid),
+    alive: await countLiveObjects(gatehouse.app.pid, heapFile),
+  }
+  await gatehouse.openContext()
+  view = await openView()
 })
 afterAll(async () => {
-  await product?.stop()
+  await gatehouse?.stop()
   await proxy?.stop()
   await cluster?.stop()
 })
 beforeEach(async () => {
   await clear()
   await view.stream.until(isLive)
-  view.seen.length = 0
+  view.history.length = 0
 })
 
-async function watched(): Promise<Watched> {
-  const seen: Watched['seen'] = []
-  const followed = follow(heard =>
-    product.client.open('tables.view', viewOf(context, configMaps), frame => {
-      heard(frame)
-      seen.push({ status: frame.sources[0]!.status, at: performance.now(), rows: frame.total })
+async function openView(): Promise<RecordedView> {
+  const history: RecordedView['history'] = []
+  const watchedView = watchView(onFrame =>
+    gatehouse.client.open('tables.view', tableViewParams(context, configMaps), frame => {
+      onFrame(frame)
+      history.push({ status: frame.sources[0]!.status, at: performance.now(), rows: frame.total })
     }),
   )
-  await followed.stream.until(isLive)
-  return { ...followed, seen }
+  await watchedView.stream.until(isLive)
+  return { ...watchedView, history }
 }
 
 /** Closes the view and the context, and waits until their connections are gone. */
 async function release(): Promise<void> {
   view.close()
-  await product.client.call('contexts.close', { context })
+  await gatehouse.client.call('contexts.close', { context })
   await eventually(async () => (await proxy.stats()).connections.open === 0)
 }
 
 /** Faults injected by the current test. Excludes the stall that spans several tests. */
-const inForce = new Set<number>()
+const activeFaults = new Set<number>()
 
 async function inject(fault: Fault): Promise<number> {
   const id = await proxy.addFault(fault)
-  inForce.add(id)
+  activeFaults.add(id)
   return id
 }
 
 async function clear(): Promise<void> {
-  for (const id of inForce) await proxy.clearFaults(id)
-  inForce.clear()
+  for (const id of activeFaults) await proxy.clearFaults(id)
+  activeFaults.clear()
 }
 
-let names = 0
+let createdCount = 0
 /** Creates a ConfigMap, bypassing the proxy. */
-async function change(): Promise<string> {
-  const name = `made-${++names}`
+async function createConfigMap(): Promise<string> {
+  const name = `made-${++createdCount}`
   const { code, stderr } = await cluster.kubectl([
     'create',
     'configmap',
     name,
     '-n',
     'faults',
-    `--from-literal=a=${names}`,
+    `--from-literal=a=${createdCount}`,
   ])
   if (code !== 0) throw new Error(stderr)
   return name
 }
 
-const phases = (): readonly string[] => view.seen.map(({ status }) => status.phase)
+const phases = (): readonly string[] => view.history.map(({ status }) => status.phase)
 
-async function phase<P extends SourcePhase['phase']>(wanted: P): Promise<Extract<SourcePhase, { phase: P }>> {
-  const frame = await view.stream.until(({ sources }) => sources[0]?.status.phase === wanted)
+async function waitForPhase<P extends SourcePhase['phase']>(
+  expected: P,
+): Promise<Extract<SourcePhase, { phase: P }>> {
+  const frame = await view.stream.until(({ sources }) => sources[0]?.status.phase === expected)
   return frame.sources[0]?.status as Extract<SourcePhase, { phase: P }>
 }
 
-const shows = (name: string): boolean => view.receiver.window().some(row => row.name === name)
+const hasRow = (name: string): boolean => view.receiver.window().some(row => row.name === name)
 
 /**
  * Waits until the view is live and contains `name`, then compares it with kubectl. Returns the milliseconds
  * from `start` to recovery.
  */
-async function recovered(name: string, start = performance.now(), milliseconds = 5000): Promise<number> {
-  await view.stream.until(frame => isLive(frame) && shows(name))
-  const took = Math.round(performance.now() - start)
-  reportBudget(`recovery.within-${milliseconds}`, took, 'ms', milliseconds)
-  expect(await untilEqual(cluster, 'configmaps', view)).toEqual([])
-  return took
+async function waitForRecovery(name: string, start = performance.now(), budgetMs = 5000): Promise<number> {
+  await view.stream.until(frame => isLive(frame) && hasRow(name))
+  const elapsedMs = Math.round(performance.now() - start)
+  reportBudget(`recovery.within-${budgetMs}`, elapsedMs, 'ms', budgetMs)
+  expect(await waitUntilEqual(cluster, 'configmaps', view)).toEqual([])
+  return elapsedMs
 }
 
 /** Injects the faults and cuts the open watch, so that the reconnect runs into them. */
-async function cutWatchInto(...faults: readonly Fault[]): Promise<void> {
+async function reconnectWithFaults(...faults: readonly Fault[]): Promise<void> {
   for (const fault of faults) await inject(fault)
-  await inject({ action: 'cut', open: true, count: 1, match: { ...ours, watch: true } })
+  await inject({ action: 'cut', open: true, count: 1, match: { ...configMapRequests, watch: true } })
 }
 
 /** Asserts that the rows stayed visible in every phase. */
 function expectRowsKept(): void {
-  expect(Math.min(...view.seen.map(({ rows }) => rows))).toBeGreaterThanOrEqual(20)
+  expect(Math.min(...view.history.map(({ rows }) => rows))).toBeGreaterThanOrEqual(20)
 }
 
 describe('transient faults', () => {
-  const inPlace = (fault: Fault): Fault => ({
+  const onOpenWatch = (fault: Fault): Fault => ({
     ...fault,
     open: true,
     count: 1,
-    match: { ...ours, watch: true },
+    match: { ...configMapRequests, watch: true },
   })
   it.each<{
     readonly name: string
     readonly fault: Fault
-    readonly shown?: string
+    readonly expectedPhase?: string
     readonly figureId: string
   }>([
     { name: 'a graceful close', fault: { action: 'cut' }, figureId: 'recovery.cut.watch' },
@@ -164,108 +169,115 @@ describe('transient faults', () => {
     {
       name: 'malformed JSON',
       fault: { action: 'malformed' },
-      shown: 'relisting',
+      expectedPhase: 'relisting',
       figureId: 'recovery.malformed',
     },
     {
       name: '410 in the stream',
       fault: { action: 'gone-event' },
-      shown: 'relisting',
+      expectedPhase: 'relisting',
       figureId: 'recovery.gone',
     },
     {
       name: '500 in the stream',
       fault: { action: 'error-event', status: 500 },
-      shown: 'stale',
+      expectedPhase: 'stale',
       figureId: 'recovery.error',
     },
-  ])('$name: keeps the rows and recovers within 5 s', async ({ fault, shown, figureId }) => {
+  ])('$name: keeps the rows and recovers within 5 s', async ({ fault, expectedPhase, figureId }) => {
     const start = performance.now()
-    const id = await inject(inPlace(fault))
-    const took = await recovered(await change(), start)
-    figure(figureId, took, 'ms', '<= 5000')
+    const id = await inject(onOpenWatch(fault))
+    const elapsedMs = await waitForRecovery(await createConfigMap(), start)
+    reportFigure(figureId, elapsedMs, 'ms', '<= 5000')
     expect((await proxy.stats()).faults.find(active => active.id === id)?.hits, 'the fault happened').toBe(1)
-    if (shown !== undefined) expect(phases()).toContain(shown)
+    if (expectedPhase !== undefined) expect(phases()).toContain(expectedPhase)
     expectRowsKept()
   })
 
   it('410 response: relists and keeps the old rows', async () => {
     const start = performance.now()
-    await cutWatchInto({
+    await reconnectWithFaults({
       action: 'status',
       status: 410,
       count: 1,
       match: { path: 'configmaps.*resourceVersion=[1-9]', watch: true },
     })
-    const took = await recovered(await change(), start)
-    figure('recovery.gone.answer', took, 'ms', '<= 5000')
+    const elapsedMs = await waitForRecovery(await createConfigMap(), start)
+    reportFigure('recovery.gone.answer', elapsedMs, 'ms', '<= 5000')
     expect(phases()).toContain('relisting')
     expectRowsKept()
   })
 
   it('delayed response: shows as stale and recovers', async () => {
-    await cutWatchInto({ action: 'delay', delayMillis: 2500, count: 1, match: { ...ours, watch: true } })
-    await phase('stale')
-    await recovered(await change())
+    await reconnectWithFaults({
+      action: 'delay',
+      delayMillis: 2500,
+      count: 1,
+      match: { ...configMapRequests, watch: true },
+    })
+    await waitForPhase('stale')
+    await waitForRecovery(await createConfigMap())
     expectRowsKept()
   })
 })
 
 /** After a watch has been open for a second, its next error does not count as a repeated failure. */
-const untilSound = (): Promise<void> => new Promise(resolve => setTimeout(resolve, 1100))
+const waitUntilStable = (): Promise<void> => new Promise(resolve => setTimeout(resolve, 1100))
 
 describe('persistent errors', () => {
-  beforeEach(untilSound)
+  beforeEach(waitUntilStable)
 
   it('401: requires login for the whole context, and recovers on retry', async () => {
-    await cutWatchInto({ action: 'status', status: 401, match: ours })
-    const { error } = await phase('loginNeeded')
+    await reconnectWithFaults({ action: 'status', status: 401, match: configMapRequests })
+    const { error } = await waitForPhase('loginNeeded')
     expect(error.message).toMatch(/Sign in again/)
-    const sessions = product.client.open('contexts.sessions', {})
+    const sessions = gatehouse.client.open('contexts.sessions', {})
     await sessions.until(states =>
       states.some(state => state.context === context && state.phase === 'loginNeeded'),
     )
     sessions.close()
     expectRowsKept()
     await clear()
-    const name = await change()
-    await product.client.call('contexts.retry', { context })
-    figure('recovery.login', await recovered(name), 'ms', '<= 5000')
+    const name = await createConfigMap()
+    await gatehouse.client.call('contexts.retry', { context })
+    reportFigure('recovery.login', await waitForRecovery(name), 'ms', '<= 5000')
   })
 
   it('403: denied, with verb, resource and scope', async () => {
-    await cutWatchInto({ action: 'status', status: 403, match: ours })
-    const { error } = await phase('denied')
+    await reconnectWithFaults({ action: 'status', status: 403, match: configMapRequests })
+    const { error } = await waitForPhase('denied')
     expect(error.resource).toBe('list configmaps in all namespaces')
     expect(error.status).toBe(403)
     await clear()
-    const name = await change()
-    await product.client.call('contexts.retry', { context })
-    await recovered(name)
+    const name = await createConfigMap()
+    await gatehouse.client.call('contexts.retry', { context })
+    await waitForRecovery(name)
   })
 
   it('404: reports the kind as gone and clears the rows', async () => {
-    await cutWatchInto({ action: 'status', status: 404, match: ours })
-    const { error } = await phase('kindGone')
+    await reconnectWithFaults({ action: 'status', status: 404, match: configMapRequests })
+    const { error } = await waitForPhase('kindGone')
     expect(error.resource).toMatch(/configmaps in all namespaces/)
     await view.stream.until(({ total }) => total === 0)
     await clear()
-    const name = await change()
-    await product.client.call('contexts.retry', { context })
-    await recovered(name)
+    const name = await createConfigMap()
+    await gatehouse.client.call('contexts.retry', { context })
+    await waitForRecovery(name)
   })
 })
 
 describe('while one watch is stalled', () => {
-  let other: Followed
-  let missed: Promise<number>
-  const allowed = 120_000
+  let secretsView: WatchedView
+  let recoveryTime: Promise<number>
+  const limit = 120_000
 
   beforeAll(async () => {
     await clear()
     const secrets = { group: '', version: 'v1', resource: 'secrets' }
-    other = follow(heard => product.client.open('tables.view', viewOf(context, secrets), heard))
-    await other.stream.until(isLive)
+    secretsView = watchView(onFrame =>
+      gatehouse.client.open('tables.view', tableViewParams(context, secrets), onFrame),
+    )
+    await secretsView.stream.until(isLive)
     await proxy.addFault({
       action: 'stall',
       open: true,
@@ -274,98 +286,103 @@ describe('while one watch is stalled', () => {
     })
     await cluster.kubectl(['create', 'secret', 'generic', 'missed', '-n', 'faults'])
     const start = performance.now()
-    missed = other.stream
-      .until(() => other.receiver.window().some(({ name }) => name === 'missed'), allowed)
+    recoveryTime = secretsView.stream
+      .until(() => secretsView.receiver.window().some(({ name }) => name === 'missed'), limit)
       .then(() => Math.round(performance.now() - start))
     // Avoid an unhandled rejection before a later test awaits it.
-    missed.catch(() => undefined)
+    recoveryTime.catch(() => undefined)
   })
-  beforeEach(untilSound)
+  beforeEach(waitUntilStable)
 
   it('429: shows as stale and honors Retry-After', async () => {
     const start = Date.now()
-    await cutWatchInto({ action: 'status', status: 429, retryAfterSeconds: 2, match: ours })
+    await reconnectWithFaults({
+      action: 'status',
+      status: 429,
+      retryAfterSeconds: 2,
+      match: configMapRequests,
+    })
     // If reconnecting is slow, the list is first stale because of the cut.
-    await expect.poll(() => phase('stale')).toMatchObject({ reason: { kind: 'throttled' } })
-    const { retryAt } = await phase('stale')
+    await expect.poll(() => waitForPhase('stale')).toMatchObject({ reason: { kind: 'throttled' } })
+    const { retryAt } = await waitForPhase('stale')
     expect(retryAt).toBeGreaterThan(start + 1500)
-    const [asked, since] = [(await proxy.stats()).requests[path] ?? 0, performance.now()]
+    const [requestsBefore, since] = [(await proxy.stats()).requests[path] ?? 0, performance.now()]
     await new Promise(resolve => setTimeout(resolve, 4000))
-    const requests = ((await proxy.stats()).requests[path] ?? 0) - asked
+    const requests = ((await proxy.stats()).requests[path] ?? 0) - requestsBefore
     // One request every two seconds, plus one for the renewal of idle watches.
-    const allowed = Math.floor((performance.now() - since) / 2000) + 1
-    figure('throttled.requests', requests, 'in 4 s', `<= ${allowed}`)
-    expect(requests).toBeLessThanOrEqual(allowed)
+    const limit = Math.floor((performance.now() - since) / 2000) + 1
+    reportFigure('throttled.requests', requests, 'in 4 s', `<= ${limit}`)
+    expect(requests).toBeLessThanOrEqual(limit)
     expectRowsKept()
     await clear()
-    figure('recovery.throttled', await recovered(await change()), 'ms', '<= 5000')
+    reportFigure('recovery.throttled', await waitForRecovery(await createConfigMap()), 'ms', '<= 5000')
   })
 
   it.each([500, 503])('%i: shows as stale with the reason and retries with backoff', async status => {
-    await cutWatchInto({ action: 'status', status, match: ours })
+    await reconnectWithFaults({ action: 'status', status, match: configMapRequests })
     await view.stream.until(
       ({ sources: [source] }) =>
         source?.status.phase === 'stale' &&
         source.status.reason.kind === 'serverFault' &&
         source.status.reason.status === status,
     )
-    const asked = (await proxy.stats()).requests[path] ?? 0
+    const requestsBefore = (await proxy.stats()).requests[path] ?? 0
     await new Promise(resolve => setTimeout(resolve, 1500))
-    const requests = ((await proxy.stats()).requests[path] ?? 0) - asked
+    const requests = ((await proxy.stats()).requests[path] ?? 0) - requestsBefore
     expect(requests).toBeLessThanOrEqual(6)
     expectRowsKept()
     await clear()
-    figure(`recovery.${status}`, await recovered(await change()), 'ms', '<= 5000')
+    reportFigure(`recovery.${status}`, await waitForRecovery(await createConfigMap()), 'ms', '<= 5000')
   })
 
   it(
     'detects the stalled watch and delivers the missed events',
     async () => {
-      figure('recovery.silent', await missed, 'ms', `<= ${allowed}`)
-      expect(await untilEqual(cluster, 'secrets', other)).toEqual([])
-      other.close()
+      reportFigure('recovery.silent', await recoveryTime, 'ms', `<= ${limit}`)
+      expect(await waitUntilEqual(cluster, 'secrets', secretsView)).toEqual([])
+      secretsView.close()
       await proxy.clearFaults()
     },
-    allowed,
+    limit,
   )
 })
 
 describe('lost connections', () => {
-  beforeEach(untilSound)
+  beforeEach(waitUntilStable)
 
   it('a full disconnect shows as stale and recovers', async () => {
     await inject({ action: 'reset' })
     const cut = performance.now()
     await proxy.cut()
-    const { reason } = await phase('stale')
+    const { reason } = await waitForPhase('stale')
     const stale = Math.round(performance.now() - cut)
     reportBudget('stale.cut', stale, 'ms', 2000)
     expect(reason.kind).toBe('unreachable')
-    const name = await change()
+    const name = await createConfigMap()
     await clear()
-    figure('recovery.cut', await recovered(name), 'ms', '<= 5000')
+    reportFigure('recovery.cut', await waitForRecovery(name), 'ms', '<= 5000')
     expectRowsKept()
   })
 
   it('a silent stall shows as stale and recovers', async () => {
     const stalled = performance.now()
     await proxy.stall()
-    await phase('stale')
+    await waitForPhase('stale')
     const stale = Math.round(performance.now() - stalled)
     reportBudget('stale.stall', stale, 'ms', 12_000)
-    const name = await change()
+    const name = await createConfigMap()
     await proxy.resume()
-    figure('recovery.stall', await recovered(name), 'ms', '<= 5000')
+    reportFigure('recovery.stall', await waitForRecovery(name), 'ms', '<= 5000')
     expectRowsKept()
   })
 
   it('recovers within 5 s of resuming from sleep', async () => {
-    process.kill(product.app.pid, 'SIGSTOP')
+    process.kill(gatehouse.app.pid, 'SIGSTOP')
     await new Promise(resolve => setTimeout(resolve, 12_000))
     await proxy.cut()
-    const name = await change()
-    process.kill(product.app.pid, 'SIGCONT')
-    figure('recovery.resume', await recovered(name), 'ms', '<= 5000')
+    const name = await createConfigMap()
+    process.kill(gatehouse.app.pid, 'SIGCONT')
+    reportFigure('recovery.resume', await waitForRecovery(name), 'ms', '<= 5000')
     expectRowsKept()
   })
 })
@@ -373,21 +390,21 @@ describe('lost connections', () => {
 it('leaks no sockets, files, timers or listeners', async () => {
   await release()
   const stats = await proxy.stats()
-  figure('left.watches', stats.openWatches, 'watches', '0')
-  figure('left.connections', stats.connections.open, 'connections', '0')
+  reportFigure('left.watches', stats.openWatches, 'watches', '0')
+  reportFigure('left.connections', stats.connections.open, 'connections', '0')
   expect([stats.openWatches, stats.connections.open]).toEqual([0, 0])
-  await eventually(() => openFiles(product.app.pid) <= before.files)
-  figure('left.files', openFiles(product.app.pid) - before.files, 'files', '<= 0')
-  const leaked = async () =>
-    [...(await aliveIn(product.app.pid, heap))].flatMap(([name, count]) => {
-      const more = count - (before.alive.get(name) ?? 0)
-      return more > 0 ? [`${more} ${name}`] : []
+  await eventually(() => countOpenFiles(gatehouse.app.pid) <= before.files)
+  reportFigure('left.files', countOpenFiles(gatehouse.app.pid) - before.files, 'files', '<= 0')
+  const findLeaks = async () =>
+    [...(await countLiveObjects(gatehouse.app.pid, heapFile))].flatMap(([name, count]) => {
+      const excess = count - (before.alive.get(name) ?? 0)
+      return excess > 0 ? [`${excess} ${name}`] : []
     })
   // A closed context can take a moment to be collected, so retry.
   const deadline = Date.now() + 120_000
-  let left = await leaked()
-  while (left.length > 0 && Date.now() < deadline) left = await leaked()
-  figure('left.objects', left.length, 'classes with more objects than before', '0')
-  expect(left).toEqual([])
+  let leaks = await findLeaks()
+  while (leaks.length > 0 && Date.now() < deadline) leaks = await findLeaks()
+  reportFigure('left.objects', leaks.length, 'classes with more objects than before', '0')
+  expect(leaks).toEqual([])
   expect([...inUse].filter(([, count]) => count === 0)).toEqual([])
 })

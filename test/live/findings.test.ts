@@ -13,23 +13,23 @@ beforeAll(async () => {
 })
 afterAll(() => cluster?.stop())
 
-const findings = (...args: readonly string[]) =>
+const runFindings = (...args: readonly string[]) =>
   runCli(['findings', '--kubeconfig', cluster.kubeconfig, ...args], { home: cluster.dir })
 
-interface Told {
+interface ReportedFinding {
   readonly id: string
   readonly severity: string
   readonly objects: readonly { readonly kind: string; readonly ref: { readonly name: string } }[]
   readonly evidence: readonly string[]
 }
 
-async function told(...args: readonly string[]): Promise<readonly Told[]> {
-  const { stdout } = await findings('-o', 'json', ...args)
-  return (JSON.parse(stdout) as { findings: readonly Told[] }).findings
+async function getFindings(...args: readonly string[]): Promise<readonly ReportedFinding[]> {
+  const { stdout } = await runFindings('-o', 'json', ...args)
+  return (JSON.parse(stdout) as { findings: readonly ReportedFinding[] }).findings
 }
 
 it('reports no findings for a new cluster', async () => {
-  const { code, stdout, stderr } = await findings('--fail-on', 'info')
+  const { code, stdout, stderr } = await runFindings('--fail-on', 'info')
   expect(stdout).toContain('No findings.')
   expect([code, stderr]).toEqual([0, ''])
 })
@@ -63,7 +63,7 @@ const declarations: readonly (readonly [string, string, boolean])[] = [
   ['Warn with Audit', binding('[Warn, Audit]'), true],
 ]
 
-interface Written {
+interface WebhookOptions {
   readonly name?: string
   readonly path?: string
   readonly url?: string
@@ -72,7 +72,7 @@ interface Written {
   readonly conditions?: string
 }
 
-function hook(written: Written): string {
+function hook(options: WebhookOptions): string {
   const {
     name = 'a.b.c',
     path = '/x',
@@ -80,7 +80,7 @@ function hook(written: Written): string {
     operations = '[CREATE]',
     timeout = 5,
     conditions = '[]',
-  } = written
+  } = options
   const client = url === undefined ? `{service: {namespace: a, name: b, path: "${path}"}}` : `{url: "${url}"}`
   return `{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: tried}, webhooks: [{name: ${name}, clientConfig: ${client}, sideEffects: None, admissionReviewVersions: [v1], timeoutSeconds: ${timeout}, matchConditions: ${conditions}, rules: [{operations: ${operations}, apiGroups: [""], apiVersions: [v1], resources: [configmaps]}]}]}`
 }
@@ -94,19 +94,21 @@ function binding(actions: string): string {
 }
 
 it('flags exactly the declarations that the server rejects', async () => {
-  const named = declarations.map(([what, yaml, isTaken], index) => {
+  const cases = declarations.map(([title, yaml, isValid], index) => {
     const name = `tried-${index}`
-    return { what, yaml: yaml.replace('name: tried', `name: ${name}`), isTaken, name }
+    return { title, yaml: yaml.replace('name: tried', `name: ${name}`), isValid, name }
   })
   const file = join(cluster.dir, 'tried.yaml')
-  await writeFile(file, named.map(({ yaml }) => yaml).join('\n---\n'))
-  const found = await told('--snapshot', file)
-  const refusals = ['declaration-refused', 'address-refused', 'service-path-odd']
-  for (const { what, yaml, isTaken, name } of named) {
+  await writeFile(file, cases.map(({ yaml }) => yaml).join('\n---\n'))
+  const reported = await getFindings('--snapshot', file)
+  const rejectionIds = ['declaration-refused', 'address-refused', 'service-path-odd']
+  for (const { title, yaml, isValid, name } of cases) {
     const { code } = await cluster.kubectl(['create', '--dry-run=server', '-f', '-'], { input: yaml })
-    expect([what, code === 0]).toEqual([what, isTaken])
-    const own = found.filter(({ id, objects }) => refusals.includes(id) && objects[0]?.ref.name === name)
-    expect([what, own.length > 0]).toEqual([what, !isTaken])
+    expect([title, code === 0]).toEqual([title, isValid])
+    const matching = reported.filter(
+      ({ id, objects }) => rejectionIds.includes(id) && objects[0]?.ref.name === name,
+    )
+    expect([title, matching.length > 0]).toEqual([title, !isValid])
   }
 })
 
@@ -122,7 +124,7 @@ it.each([
     'containers: [Object.spec.containers{name: "p", env: [Object.spec.containers.env{name: "E", value: "x"}]}]',
     false,
   ],
-])('agrees with the server on whether %s is atomic', async (_what, fields, isAtomic) => {
+])('agrees with the server on whether %s is atomic', async (_title, fields, isAtomic) => {
   const expression = `Object{spec: Object.spec{${fields}}}`
   const name = `atomic-${Math.random().toString(36).slice(2, 8)}`
   await cluster.apply(mutation(name, expression))
@@ -133,10 +135,10 @@ it.each([
           .stderr,
     )
     .toEqual(isAtomic ? expect.stringContaining('may not mutate atomic') : '')
-  const found = (await told()).filter(
+  const reported = (await getFindings()).filter(
     ({ id, objects }) => id === 'mutation-atomic' && objects[0]?.ref.name === name,
   )
-  expect(found.length).toBe(isAtomic ? 1 : 0)
+  expect(reported.length).toBe(isAtomic ? 1 : 0)
   await cluster.kubectl(['delete', 'mutatingadmissionpolicybinding,mutatingadmissionpolicy', name])
 })
 
@@ -179,16 +181,16 @@ it('reports failing webhook calls, failing expressions and mutations of atomic l
       { timeout: 20_000 },
     )
     .toContain('may not mutate atomic')
-  const found = await told()
-  const about = (id: string): string =>
-    found
-      .filter(each => each.id === id)
+  const reported = await getFindings()
+  const evidenceFor = (id: string): string =>
+    reported
+      .filter(finding => finding.id === id)
       .flatMap(({ objects, evidence }) => [objects[0]?.ref.name, ...evidence])
       .join('\n')
-  expect(about('webhook-failing-open')).toContain('dead.example.com')
-  expect(about('expression-fails')).toContain('no such key: data')
-  expect(about('mutation-atomic')).toContain('spec.tolerations of pods')
-  expect(about('object-selector-dodgeable')).toBe('')
+  expect(evidenceFor('webhook-failing-open')).toContain('dead.example.com')
+  expect(evidenceFor('expression-fails')).toContain('no such key: data')
+  expect(evidenceFor('mutation-atomic')).toContain('spec.tolerations of pods')
+  expect(evidenceFor('object-selector-dodgeable')).toBe('')
 })
 
 function rule(resource: string): string {

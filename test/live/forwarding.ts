@@ -4,10 +4,10 @@ import { existsSync, readFileSync } from 'node:fs'
 import { request } from 'node:http'
 import { connect, createServer, type Server } from 'node:net'
 
-const patience = 40_000
+const idleTimeoutMs = 40_000
 
 /** Starts a TCP echo server on a free local port. */
-export async function echoServer(): Promise<Server> {
+export async function startEchoServer(): Promise<Server> {
   const server = createServer(socket => {
     socket.on('error', () => undefined)
     socket.pipe(socket)
@@ -23,69 +23,69 @@ export function portOf(server: Server): number {
 }
 
 /** Counts the open sockets on a local port. Returns 0 on systems other than Linux. */
-export function socketsAt(port: number): number {
+export function countSockets(port: number): number {
   const table = '/proc/net/tcp'
   if (!existsSync(table)) return 0
-  const ours = port.toString(16).toUpperCase().padStart(4, '0')
+  const hexPort = port.toString(16).toUpperCase().padStart(4, '0')
   // Sockets in FIN_WAIT2 or TIME_WAIT no longer belong to a process.
-  const waits = new Set(['05', '06'])
+  const closingStates = new Set(['05', '06'])
   return readFileSync(table, 'utf8')
     .split('\n')
     .filter(line => {
       const [, local = '', , state = ''] = line.trim().split(/\s+/)
-      return local.endsWith(`:${ours}`) && !waits.has(state)
+      return local.endsWith(`:${hexPort}`) && !closingStates.has(state)
     }).length
 }
 
 /** Generates seeded pseudorandom bytes (xorshift32). */
 export function randomBytes(length: number, seed: number): Buffer {
-  const words = new Uint32Array(Math.ceil(length / 4))
+  const values = new Uint32Array(Math.ceil(length / 4))
   let state = (seed + 1) * 2_654_435_761
-  for (let at = 0; at < words.length; at++) {
+  for (let index = 0; index < values.length; index++) {
     state ^= state << 13
     state ^= state >>> 17
     state ^= state << 5
-    words[at] = state
+    values[index] = state
   }
-  return Buffer.from(words.buffer, 0, length)
+  return Buffer.from(values.buffer, 0, length)
 }
 
-export interface Echo {
+export interface EchoExchange {
   /** Resolves with the echoed bytes. Rejects if the connection closes early. */
-  readonly whole: Promise<Buffer>
-  readonly over: Promise<void>
+  readonly response: Promise<Buffer>
+  readonly closed: Promise<void>
 }
 
 /** Sends bytes to a local port and reads the same number back. */
-export function echoed(port: number, bytes: Buffer, { stayOpen = false } = {}): Echo {
-  const whole = Promise.withResolvers<Buffer>()
-  const over = Promise.withResolvers<void>()
+export function sendEcho(port: number, bytes: Buffer, { stayOpen = false } = {}): EchoExchange {
+  const response = Promise.withResolvers<Buffer>()
+  const closed = Promise.withResolvers<void>()
   const chunks: Buffer[] = []
   let received = 0
   const socket = connect(port, '127.0.0.1', () => socket.write(bytes))
-  socket.setTimeout(patience, () => socket.destroy(new Error(`nothing came for ${patience} ms`)))
+  socket.setTimeout(idleTimeoutMs, () => socket.destroy(new Error(`nothing came for ${idleTimeoutMs} ms`)))
   socket.on('data', chunk => {
     chunks.push(chunk)
     received += chunk.byteLength
     if (received < bytes.byteLength) return
-    whole.resolve(Buffer.concat(chunks))
+    response.resolve(Buffer.concat(chunks))
     if (!stayOpen) socket.destroy()
   })
-  socket.on('error', whole.reject)
+  socket.on('error', response.reject)
   socket.on('close', () => {
-    whole.reject(new Error(`the connection ended after ${received} of ${bytes.byteLength} bytes`))
-    over.resolve()
+    response.reject(new Error(`the connection ended after ${received} of ${bytes.byteLength} bytes`))
+    closed.resolve()
   })
-  return { whole: whole.promise, over: over.promise }
+  return { response: response.promise, closed: closed.promise }
 }
 
 /** Sends a GET request to a local port and parses the JSON response. */
-export async function requested(port: number): Promise<unknown> {
-  const sent = request({ host: '127.0.0.1', port, path: '/', agent: false, timeout: patience })
-  sent.on('timeout', () => sent.destroy(new Error(`no answer in ${patience} ms`)))
-  sent.end()
-  const [answer] = (await once(sent, 'response')) as [AsyncIterable<Buffer>]
+export async function getJson(port: number): Promise<unknown> {
+  const outgoing = request({ host: '127.0.0.1', port, path: '/', agent: false, timeout: idleTimeoutMs })
+  outgoing.on('timeout', () => outgoing.destroy(new Error(`no answer in ${idleTimeoutMs} ms`)))
+  outgoing.end()
+  const [response] = (await once(outgoing, 'response')) as [AsyncIterable<Buffer>]
   const chunks: Buffer[] = []
-  for await (const chunk of answer) chunks.push(chunk)
+  for await (const chunk of response) chunks.push(chunk)
   return JSON.parse(Buffer.concat(chunks).toString())
 }

@@ -12,16 +12,16 @@ import type { ObjectRef } from '#shared/kube/index.ts'
 import type { OpenStream } from '../client/index.ts'
 import { type Cluster, type FaultProxy, startProxy } from '../cluster/harness/index.ts'
 import { runCli } from '../support/cli.ts'
-import { Authority } from '../support/session/index.ts'
+import { TestCa } from '../support/session/index.ts'
 import { isSoak } from '../support/soak.ts'
-import { figure } from './figures.ts'
-import { echoed, echoServer, portOf, randomBytes, requested, socketsAt } from './forwarding.ts'
-import { type Running, startProduct } from './running.ts'
+import { reportFigure } from './figures.ts'
+import { countSockets, getJson, portOf, randomBytes, sendEcho, startEchoServer } from './forwarding.ts'
+import { type RunningApp, startGatehouse } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 let cluster: Cluster
 let proxy: FaultProxy
-let product: Running
+let app: RunningApp
 let home: string
 let list: OpenStream<'forwards.list'>
 let direct: string
@@ -35,10 +35,10 @@ beforeAll(async () => {
   await cluster.kubectl(['rollout', 'status', 'deployment/web', '--timeout=90s'])
   home = mkdtempSync(join(tmpdir(), 'gatehouse-forwards-'))
   await start()
-  echo = await echoServer()
+  echo = await startEchoServer()
 })
 afterAll(async () => {
-  await product?.stop()
+  await app?.stop()
   await proxy?.stop()
   echo?.close()
   if (home !== undefined) rmSync(home, { recursive: true, force: true })
@@ -84,17 +84,17 @@ spec:
 
 async function start(): Promise<void> {
   const kubeconfig = `${cluster.kubeconfig}:${proxy.kubeconfig}`
-  product = await startProduct({ kubeconfig, dataFolder: home })
-  list = product.client.open('forwards.list', {})
-  const idOf = (file: string): string => product.contexts.find(({ source }) => source === file)?.id ?? ''
+  app = await startGatehouse({ kubeconfig, dataFolder: home })
+  list = app.client.open('forwards.list', {})
+  const idOf = (file: string): string => app.contexts.find(({ source }) => source === file)?.id ?? ''
   direct = idOf(cluster.kubeconfig)
   proxied = idOf(proxy.kubeconfig)
 }
 
-async function ready(context: string): Promise<void> {
-  await product.client.call('contexts.open', { context })
-  const sessions = product.client.open('contexts.sessions', {})
-  await sessions.until(all => all.some(one => one.context === context && one.phase === 'ready'))
+async function openContext(context: string): Promise<void> {
+  await app.client.call('contexts.open', { context })
+  const sessions = app.client.open('contexts.sessions', {})
+  await sessions.until(all => all.some(session => session.context === context && session.phase === 'ready'))
   sessions.close()
 }
 
@@ -106,33 +106,33 @@ const ref = (group: string, resource: string, name: string): ObjectRef => ({
 const web = ref('apps', 'deployments', 'web')
 const service = ref('', 'services', 'web')
 
-async function forward(context: string, to: ObjectRef, asked: string, local = 0): Promise<Forward> {
-  const ports = [{ asked, local }]
-  return product.client.call('forwards.start', { context, ref: to, ports, address: '127.0.0.1' })
+async function startForward(context: string, target: ObjectRef, port: string, local = 0): Promise<Forward> {
+  const ports = [{ asked: port, local }]
+  return app.client.call('forwards.start', { context, ref: target, ports, address: '127.0.0.1' })
 }
 
-const forget = (id: string) => product.client.call('forwards.forget', { id })
-const one = (id: string, claim: (forward: Forward) => boolean): Promise<ForwardList> =>
-  list.until(({ forwards }) => forwards.some(each => each.id === id && claim(each)), 60_000)
-const stateOf = (id: string): Forward | undefined => list.value?.forwards.find(each => each.id === id)
-const localOf = (started: Forward): number => started.ports[0]?.local ?? 0
+const removeForward = (id: string) => app.client.call('forwards.forget', { id })
+const waitForForward = (id: string, predicate: (forward: Forward) => boolean): Promise<ForwardList> =>
+  list.until(({ forwards }) => forwards.some(item => item.id === id && predicate(item)), 60_000)
+const findForward = (id: string): Forward | undefined => list.value?.forwards.find(item => item.id === id)
+const localPortOf = (started: Forward): number => started.ports[0]?.local ?? 0
 
 describe('forward targets', () => {
-  beforeAll(() => ready(direct))
+  beforeAll(() => openContext(direct))
 
   it('resolves a Service to a ready Pod and its named port', async () => {
-    const choices = await product.client.call('forwards.choices', { context: direct, ref: service })
+    const choices = await app.client.call('forwards.choices', { context: direct, ref: service })
     expect(choices).toMatchObject({
       ports: [{ asked: '80', remote: 8080, name: 'page', scheme: 'http' }],
       pods: [{ isReady: true }, { isReady: true }],
     })
-    const started = await forward(direct, service, '80')
-    expect(await requested(localOf(started))).toMatchObject({
+    const started = await startForward(direct, service, '80')
+    expect(await getJson(localPortOf(started))).toMatchObject({
       port: 8080,
       pod: expect.stringMatching(/^default\/web-/),
     })
-    await one(started.id, ({ phase, pod }) => phase === 'open' && pod !== '')
-    await forget(started.id)
+    await waitForForward(started.id, ({ phase, pod }) => phase === 'open' && pod !== '')
+    await removeForward(started.id)
   })
 
   it('resolves a Service without a selector through its EndpointSlices', async () => {
@@ -152,9 +152,9 @@ addressType: IPv4
 ports: [{name: page, port: 8080, protocol: TCP}]
 endpoints: [{addresses: [10.9.9.9], targetRef: {kind: Pod, name: ${stdout}, namespace: default}}]
 `)
-    const started = await forward(direct, ref('', 'services', 'by-hand'), '80')
-    expect(await requested(localOf(started))).toMatchObject({ port: 8080, pod: `default/${stdout}` })
-    await forget(started.id)
+    const started = await startForward(direct, ref('', 'services', 'by-hand'), '80')
+    expect(await getJson(localPortOf(started))).toMatchObject({ port: 8080, pod: `default/${stdout}` })
+    await removeForward(started.id)
   })
 
   it.each([
@@ -162,42 +162,42 @@ endpoints: [{addresses: [10.9.9.9], targetRef: {kind: Pod, name: ${stdout}, name
     ['a CronJob', ref('batch', 'cronjobs', 'nightly'), /does not run Pods directly/],
     ['an object without a selector', ref('', 'serviceaccounts', 'default'), /has no Pod selector/],
     ['a port that a Service does not have', service, /has no port 81\. Available ports: 80 \(page\)/],
-  ])('rejects %s with an explanation', async (_rule, to, message) => {
-    await expect(forward(direct, to, '81')).rejects.toMatchObject({
+  ])('rejects %s with an explanation', async (_title, target, message) => {
+    await expect(startForward(direct, target, '81')).rejects.toMatchObject({
       body: { kind: 'invalid', message: expect.stringMatching(message) },
     })
   })
 
   it('closes the connection and reports an error if nothing listens on the remote port', async () => {
-    const free = await echoServer()
+    const free = await startEchoServer()
     const unused = portOf(free)
     await new Promise(resolve => free.close(resolve))
-    const started = await forward(direct, web, String(unused))
-    await expect(requested(localOf(started))).rejects.toThrow()
-    const { forwards } = await one(started.id, ({ lastFailure }) => lastFailure !== undefined)
+    const started = await startForward(direct, web, String(unused))
+    await expect(getJson(localPortOf(started))).rejects.toThrow()
+    const { forwards } = await waitForForward(started.id, ({ lastFailure }) => lastFailure !== undefined)
     expect(forwards.find(({ id }) => id === started.id)).toMatchObject({
       connections: { open: 0, total: 1, failed: 1 },
       lastFailure: {
         error: { message: expect.stringContaining(`no process is listening on port ${unused}`) },
       },
     })
-    await forget(started.id)
+    await removeForward(started.id)
   })
 
   it('reports what is using a busy local port', async () => {
-    const started = await forward(direct, web, 'http')
-    await expect(forward(direct, service, '80', localOf(started))).rejects.toMatchObject({
+    const started = await startForward(direct, web, 'http')
+    await expect(startForward(direct, service, '80', localPortOf(started))).rejects.toMatchObject({
       body: {
         kind: 'conflict',
         message: expect.stringContaining('by the port forward to Deployment default/web in'),
       },
     })
     const holder = process.platform === 'linux' ? `(process ${process.pid})` : 'by another program'
-    await expect(forward(direct, service, '80', portOf(echo))).rejects.toMatchObject({
+    await expect(startForward(direct, service, '80', portOf(echo))).rejects.toMatchObject({
       body: { kind: 'conflict', message: expect.stringContaining(holder) },
     })
     expect(list.value?.forwards).toHaveLength(1)
-    await forget(started.id)
+    await removeForward(started.id)
   })
 })
 
@@ -207,63 +207,69 @@ describe('when a Pod terminates', () => {
     const megabytes = Number(process.env.GATEHOUSE_FORWARD_MEGABYTES ?? (isSoak ? 100 : 6))
     // Each client echoes half of its data before the Pod is deleted, and all of it afterward.
     const size = 2 * Math.ceil((megabytes * 1e6) / (6 * connections))
-    const started = await forward(direct, web, String(portOf(echo)))
-    const { forwards } = await one(started.id, ({ pod }) => pod !== '')
+    const started = await startForward(direct, web, String(portOf(echo)))
+    const { forwards } = await waitForForward(started.id, ({ pod }) => pod !== '')
     const first = forwards.find(({ id }) => id === started.id)?.pod ?? ''
     const killed = Promise.withResolvers<void>()
     const halfway = Array.from({ length: connections }, () => Promise.withResolvers<void>())
     const clients = halfway.map(async (half, index) => {
       const bytes = randomBytes(size, index)
-      const cut = echoed(localOf(started), bytes.subarray(0, size / 2), { stayOpen: true })
-      await cut.whole
+      const interrupted = sendEcho(localPortOf(started), bytes.subarray(0, size / 2), { stayOpen: true })
+      await interrupted.response
       half.resolve()
       await killed.promise
-      await cut.over
-      const whole = echoed(localOf(started), bytes)
+      await interrupted.closed
+      const complete = sendEcho(localPortOf(started), bytes)
       const digest = (chunks: Buffer): string => createHash('sha256').update(chunks).digest('hex')
-      return digest(await whole.whole) === digest(bytes)
+      return digest(await complete.response) === digest(bytes)
     })
     await Promise.all(halfway.map(({ promise }) => promise))
     await cluster.kubectl(['delete', 'pod', first, '--grace-period=0', '--force', '--wait=false'])
-    await one(started.id, ({ moves, pod }) => moves === 1 && pod !== '' && pod !== first)
+    await waitForForward(started.id, ({ podChanges, pod }) => podChanges === 1 && pod !== '' && pod !== first)
     killed.resolve()
-    const equal = (await Promise.all(clients)).filter(isEqual => isEqual).length
-    await one(started.id, each => each.connections.open === 0 && each.connections.total >= 2 * connections)
-    const { bytes, connections: counted } = stateOf(started.id) ?? started
-    figure('forwards.connections', `${equal}/${connections}`, 'connections', 'all')
-    figure('forwards.bytes', Math.round((bytes.sent + bytes.received) / 1e6), 'MB', `>=${megabytes}`)
-    expect(equal).toBe(connections)
+    const intactCount = (await Promise.all(clients)).filter(isEqual => isEqual).length
+    await waitForForward(
+      started.id,
+      item => item.connections.open === 0 && item.connections.total >= 2 * connections,
+    )
+    const { bytes, connections: connectionStats } = findForward(started.id) ?? started
+    reportFigure('forwards.connections', `${intactCount}/${connections}`, 'connections', 'all')
+    reportFigure('forwards.bytes', Math.round((bytes.sent + bytes.received) / 1e6), 'MB', `>=${megabytes}`)
+    expect(intactCount).toBe(connections)
     expect(bytes.sent + bytes.received).toBeGreaterThanOrEqual(megabytes * 1e6)
-    expect(counted).toEqual({ open: 0, total: 2 * connections, failed: connections })
-    await forget(started.id)
+    expect(connectionStats).toEqual({ open: 0, total: 2 * connections, failed: connections })
+    await removeForward(started.id)
   })
 
   it('queues a connection and reports the waiting phase while no Pod is ready', async () => {
-    const started = await forward(direct, web, 'http')
-    await one(started.id, ({ phase }) => phase === 'open')
+    const started = await startForward(direct, web, 'http')
+    await waitForForward(started.id, ({ phase }) => phase === 'open')
     await cluster.kubectl(['scale', 'deployment/web', '--replicas=0'])
-    const { forwards } = await one(started.id, ({ phase }) => phase === 'waiting')
+    const { forwards } = await waitForForward(started.id, ({ phase }) => phase === 'waiting')
     const waiting = forwards.find(({ id }) => id === started.id) as Forward
     expect(waiting).toMatchObject({
       pod: '',
       reason: { message: expect.stringMatching(/is (not )?ready|has no Pods/) },
     })
-    const answer = requested(localOf(started))
-    await one(started.id, ({ connections }) => connections.open === 1)
+    const response = getJson(localPortOf(started))
+    await waitForForward(started.id, ({ connections }) => connections.open === 1)
     await cluster.kubectl(['scale', 'deployment/web', '--replicas=2'])
-    expect(await answer).toMatchObject({ port: 8080 })
+    expect(await response).toMatchObject({ port: 8080 })
     // The Pods are deleted one by one, so the forward may have moved once before it began to wait.
-    await one(started.id, ({ phase, moves }) => phase === 'open' && moves === waiting.moves + 1)
-    await forget(started.id)
+    await waitForForward(
+      started.id,
+      ({ phase, podChanges }) => phase === 'open' && podChanges === waiting.podChanges + 1,
+    )
+    await removeForward(started.id)
   })
 })
 
 it('randomly dropped connections neither hang nor leak', async () => {
-  await ready(proxied)
-  const started = await forward(proxied, web, String(portOf(echo)))
-  await one(started.id, ({ pod }) => pod !== '')
+  await openContext(proxied)
+  const started = await startForward(proxied, web, String(portOf(echo)))
+  await waitForForward(started.id, ({ pod }) => pod !== '')
   const outcomes = { whole: 0, cut: 0, wrong: 0 }
-  const cutting = new AbortController()
+  const controller = new AbortController()
   const rounds = Number(process.env.GATEHOUSE_FORWARD_CUTS ?? (isSoak ? 8 : 4))
   const pauses = randomBytes(rounds, Number(process.env.GATEHOUSE_STREAM_SEED ?? 1))
   const cuts = (async () => {
@@ -271,12 +277,12 @@ it('randomly dropped connections neither hang nor leak', async () => {
       await new Promise(resolve => setTimeout(resolve, 100 + (pauses[round] ?? 0)))
       await proxy.cut()
     }
-    cutting.abort()
+    controller.abort()
   })()
   const client = async (seed: number): Promise<void> => {
-    while (!cutting.signal.aborted) {
+    while (!controller.signal.aborted) {
       const bytes = randomBytes(300_000, seed)
-      const received = await echoed(localOf(started), bytes).whole.catch(() => null)
+      const received = await sendEcho(localPortOf(started), bytes).response.catch(() => null)
       outcomes[received === null ? 'cut' : received.equals(bytes) ? 'whole' : 'wrong'] += 1
       if (received === null) await new Promise(resolve => setTimeout(resolve, 20))
     }
@@ -285,30 +291,30 @@ it('randomly dropped connections neither hang nor leak', async () => {
   expect(outcomes.wrong).toBe(0)
   expect(outcomes.cut).toBeGreaterThan(0)
   const bytes = randomBytes(300_000, 9)
-  const isWhole = async (): Promise<boolean> =>
-    (await echoed(localOf(started), bytes).whole.catch(() => null))?.equals(bytes) === true
-  await expect.poll(isWhole, { timeout: 40_000 }).toBe(true)
-  await one(started.id, ({ connections }) => connections.open === 0)
-  await forget(started.id)
+  const echoSucceeds = async (): Promise<boolean> =>
+    (await sendEcho(localPortOf(started), bytes).response.catch(() => null))?.equals(bytes) === true
+  await expect.poll(echoSucceeds, { timeout: 40_000 }).toBe(true)
+  await waitForForward(started.id, ({ connections }) => connections.open === 0)
+  await removeForward(started.id)
   // Closing the context also closes its idle API server connections.
-  await product.client.call('contexts.close', { context: proxied })
-  const left = async (): Promise<number> =>
-    (await proxy.stats()).connections.open + socketsAt(localOf(started))
-  await expect.poll(left, { timeout: 30_000 }).toBe(0)
-  figure('forwards.cut.left', await left(), 'connections', '0')
+  await app.client.call('contexts.close', { context: proxied })
+  const countLeaks = async (): Promise<number> =>
+    (await proxy.stats()).connections.open + countSockets(localPortOf(started))
+  await expect.poll(countLeaks, { timeout: 30_000 }).toBe(0)
+  reportFigure('forwards.cut.left', await countLeaks(), 'connections', '0')
 })
 
 it('a forward stops with its context, persists across a restart and resumes only on request', async () => {
-  await ready(proxied)
-  const started = await forward(proxied, service, '80')
-  await one(started.id, ({ phase }) => phase === 'open')
-  await product.client.call('contexts.close', { context: proxied })
-  await one(started.id, ({ phase, reason }) => phase === 'stopped' && reason?.kind === 'notOpen')
-  await expect(requested(localOf(started))).rejects.toThrow()
-  await product.stop()
+  await openContext(proxied)
+  const started = await startForward(proxied, service, '80')
+  await waitForForward(started.id, ({ phase }) => phase === 'open')
+  await app.client.call('contexts.close', { context: proxied })
+  await waitForForward(started.id, ({ phase, reason }) => phase === 'stopped' && reason?.kind === 'notOpen')
+  await expect(getJson(localPortOf(started))).rejects.toThrow()
+  await app.stop()
   const before = (await proxy.stats()).connections.total
   await start()
-  const { forwards } = await one(started.id, ({ phase }) => phase === 'stopped')
+  const { forwards } = await waitForForward(started.id, ({ phase }) => phase === 'stopped')
   expect(forwards.filter(({ id }) => id === started.id)).toMatchObject([
     {
       id: started.id,
@@ -319,15 +325,15 @@ it('a forward stops with its context, persists across a restart and resumes only
     },
   ])
   expect((await proxy.stats()).connections.total).toBe(before)
-  await product.client.call('forwards.restart', { id: started.id })
-  await one(started.id, ({ phase }) => phase === 'open')
-  expect(await requested(localOf(started))).toMatchObject({ port: 8080 })
+  await app.client.call('forwards.restart', { id: started.id })
+  await waitForForward(started.id, ({ phase }) => phase === 'open')
+  expect(await getJson(localPortOf(started))).toMatchObject({ port: 8080 })
 })
 
 describe('a webhook’s serving certificate', () => {
   it('is fetched by TLS handshake after consent, and verified against the name and CA bundle', async () => {
-    const authority = new Authority('hooks')
-    const { cert, key } = authority.issue('DNS:hook.default.svc')
+    const ca = new TestCa('hooks')
+    const { cert, key } = ca.issue('DNS:hook.default.svc')
     let bytes = 0
     const server = createTlsServer({ cert, key }, socket =>
       socket.on('data', chunk => (bytes += chunk.length)),
@@ -336,9 +342,7 @@ describe('a webhook’s serving certificate', () => {
     server.listen(0, '127.0.0.1')
     await once(server, 'listening')
     const bundle = (pem: string): string => Buffer.from(pem).toString('base64')
-    await cluster.apply(
-      hookObjects(portOf(server), bundle(authority.pair.cert), bundle(new Authority('x').pair.cert)),
-    )
+    await cluster.apply(hookObjects(portOf(server), bundle(ca.pair.cert), bundle(new TestCa('x').pair.cert)))
     await cluster.kubectl(['rollout', 'status', 'deployment/hook', '--timeout=60s'])
     // The EndpointSlice can lag behind the Deployment, and a failed handshake is not repeated for minutes.
     const slices = [
@@ -350,28 +354,28 @@ describe('a webhook’s serving certificate', () => {
       'jsonpath={..ready}',
     ]
     await expect.poll(async () => (await cluster.kubectl(slices)).stdout).toBe('true')
-    await ready(direct)
-    const findings = product.client.open('admission.findings', { context: direct })
+    await openContext(direct)
+    const findings = app.client.open('admission.findings', { context: direct })
     const serving = ({
       webhooks,
     }: {
       readonly webhooks: readonly { readonly serving: { readonly state: string } }[]
-    }) => webhooks.map(each => each.serving.state)
+    }) => webhooks.map(item => item.serving.state)
     await findings.until(
       view => serving(view).length === 2 && serving(view).every(state => state === 'notAsked'),
     )
-    findings.update({ asksServers: true })
+    findings.update({ probesServers: true })
     const view = await findings.until(next => serving(next).every(state => state === 'known'), 60_000)
-    expect(view.webhooks.map(each => each.serving)).toMatchObject([
+    expect(view.webhooks.map(item => item.serving)).toMatchObject([
       {
         certificate: { names: ['hook.default.svc'] },
-        faults: [],
+        errors: [],
         source: { kind: 'Pod' },
         foundBy: expect.stringMatching(
           /^Presented by Pod hook-\S+ in a TLS handshake for hook\.default\.svc\.$/,
         ),
       },
-      { faults: [{ type: 'untrusted' }] },
+      { errors: [{ type: 'untrusted' }] },
     ])
     findings.close()
     expect(bytes).toBe(0)
@@ -383,14 +387,17 @@ describe('a webhook’s serving certificate', () => {
 })
 
 it('a read-only context stops its forwards and rejects new ones', async () => {
-  const started = await forward(direct, web, 'http')
-  await one(started.id, ({ phase }) => phase === 'open')
-  await product.client.call('settings.change', { protectedIds: [direct] })
-  await one(started.id, ({ phase, reason }) => phase === 'stopped' && reason?.reason === 'ProtectedContext')
-  await expect(requested(localOf(started))).rejects.toThrow()
-  const refusal = { body: { kind: 'invalid', reason: 'ProtectedContext' } }
-  await expect(forward(direct, web, 'http')).rejects.toMatchObject(refusal)
-  await expect(product.client.call('forwards.restart', { id: started.id })).rejects.toMatchObject(refusal)
+  const started = await startForward(direct, web, 'http')
+  await waitForForward(started.id, ({ phase }) => phase === 'open')
+  await app.client.call('settings.change', { protectedIds: [direct] })
+  await waitForForward(
+    started.id,
+    ({ phase, reason }) => phase === 'stopped' && reason?.reason === 'ProtectedContext',
+  )
+  await expect(getJson(localPortOf(started))).rejects.toThrow()
+  const expectedError = { body: { kind: 'invalid', reason: 'ProtectedContext' } }
+  await expect(startForward(direct, web, 'http')).rejects.toMatchObject(expectedError)
+  await expect(app.client.call('forwards.restart', { id: started.id })).rejects.toMatchObject(expectedError)
 })
 
 function hookObjects(port: number, bundle: string, otherBundle: string): string {

@@ -3,17 +3,17 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
 import { authorize } from '#shared/apiserver/plugins/authorization.ts'
 import { lastGates, mutatingGates, validatingGates } from '#shared/apiserver/plugins/chain.ts'
-import type { Gate } from '#shared/apiserver/plugins/gate.ts'
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { AdmissionPlugin } from '#shared/apiserver/plugins/gate.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
-import { requestOf, worldOf } from '../support/admission/pluginCluster.ts'
-import { figure } from './figures.ts'
+import { createClusterState, createRequest } from '../support/admission/pluginCluster.ts'
+import { reportFigure } from './figures.ts'
 
 /** Compares the admission plugins' mutations and error messages with dry runs on a real server. */
 
 let cluster: Cluster
-let world: World
+let clusterState: ClusterState
 
 const kinds = [
   ...['namespaces', 'limitranges', 'resourcequotas', 'serviceaccounts', 'priorityclasses', 'runtimeclasses'],
@@ -27,29 +27,29 @@ interface List {
 beforeAll(async () => {
   cluster = await startCluster({ profile: 'default' })
   await cluster.apply(setup)
-  const counted = async (): Promise<List> => {
+  const listObjects = async (): Promise<List> => {
     const { stdout, stderr } = await cluster.kubectl(['get', kinds.join(','), '-A', '-o', 'json'])
     if (stdout === '') throw new Error(stderr)
     return JSON.parse(stdout) as List
   }
-  let list = await counted()
+  let list = await listObjects()
   // Wait for the controllers to compute quota usage and create the default ServiceAccounts.
-  for (const deadline = Date.now() + 60_000; !isFilled(list); ) {
+  for (const deadline = Date.now() + 60_000; !isSettled(list); ) {
     if (Date.now() > deadline) throw new Error('timed out waiting for the controllers')
     await setTimeout(500)
-    list = await counted()
+    list = await listObjects()
   }
-  world = worldOf(...[...Map.groupBy(list.items, each => each.kind)])
+  clusterState = createClusterState(...[...Map.groupBy(list.items, item => item.kind)])
 })
 afterAll(() => cluster?.stop())
 
-function isFilled({ items }: List): boolean {
+function isSettled({ items }: List): boolean {
   const texts = items.map(item => JSON.stringify(item))
-  const isAccounted = ['shop', 'limited', 'strict'].every(name =>
+  const hasServiceAccounts = ['shop', 'limited', 'strict'].every(name =>
     texts.some(text => text.includes(`"name":"default","namespace":"${name}"`)),
   )
   // The quota counts kube-root-ca.crt, which another controller creates.
-  return isAccounted && texts.some(text => text.includes('"used":{"count/configmaps":"1"'))
+  return hasServiceAccounts && texts.some(text => text.includes('"used":{"count/configmaps":"1"'))
 }
 
 const setup = `
@@ -138,27 +138,27 @@ subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: bob}]
 `
 
 const container: JsonObject = { name: 'c', image: 'example.com/x:1' }
-const asking = (requests: JsonObject): JsonObject => ({ ...container, resources: { requests } })
+const withRequests = (requests: JsonObject): JsonObject => ({ ...container, resources: { requests } })
 const pod = (namespace: string, spec: JsonObject = {}, name = 'p'): JsonObject => ({
   apiVersion: 'v1',
   kind: 'Pod',
   metadata: { name, namespace },
   spec: { containers: [container], ...spec },
 })
-const other = (apiVersion: string, kind: string, namespace: string, more: JsonObject): JsonObject => ({
+const manifest = (apiVersion: string, kind: string, namespace: string, fields: JsonObject): JsonObject => ({
   apiVersion,
   kind,
   metadata: { name: 'x', ...(namespace === '' ? {} : { namespace }) },
-  ...more,
+  ...fields,
 })
-const claim = (storage: string, more: JsonObject = {}): JsonObject => ({
-  spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage } }, ...more },
+const claim = (storage: string, fields: JsonObject = {}): JsonObject => ({
+  spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage } }, ...fields },
 })
-const bindingOf = (kind: string, name: string): JsonObject => ({
+const bindingTo = (kind: string, name: string): JsonObject => ({
   roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind, name },
   subjects: [{ apiGroup: 'rbac.authorization.k8s.io', kind: 'User', name: 'eve' }],
 })
-const safe: JsonObject = {
+const restrictedContext: JsonObject = {
   allowPrivilegeEscalation: false,
   runAsNonRoot: true,
   seccompProfile: { type: 'RuntimeDefault' },
@@ -197,12 +197,12 @@ const requests: readonly (readonly [string, JsonObject])[] = [
   ['a missing namespace', pod('nowhere')],
   ['LimitRange defaults', pod('limited')],
   ['above a limit', pod('limited', { containers: [{ ...container, resources: { limits: { cpu: '3' } } }] })],
-  ['above a quota', pod('limited', { containers: [asking({ cpu: '1500m' })] })],
-  ['within a quota', pod('limited', { containers: [asking({ cpu: '1' })] })],
-  ['too many objects', other('v1', 'ConfigMap', 'limited', { data: { a: 'b' } })],
+  ['above a quota', pod('limited', { containers: [withRequests({ cpu: '1500m' })] })],
+  ['within a quota', pod('limited', { containers: [withRequests({ cpu: '1' })] })],
+  ['too many objects', manifest('v1', 'ConfigMap', 'limited', { data: { a: 'b' } })],
   [
     'too many node ports',
-    other('v1', 'Service', 'limited', {
+    manifest('v1', 'Service', 'limited', {
       spec: {
         type: 'NodePort',
         ports: [
@@ -212,35 +212,35 @@ const requests: readonly (readonly [string, JsonObject])[] = [
       },
     }),
   ],
-  ['a claim', other('v1', 'PersistentVolumeClaim', 'shop', claim('1Gi'))],
+  ['a claim', manifest('v1', 'PersistentVolumeClaim', 'shop', claim('1Gi'))],
   [
     'a claim without a class',
-    other('v1', 'PersistentVolumeClaim', 'shop', claim('1Gi', { storageClassName: '' })),
+    manifest('v1', 'PersistentVolumeClaim', 'shop', claim('1Gi', { storageClassName: '' })),
   ],
-  ['a claim above a limit', other('v1', 'PersistentVolumeClaim', 'limited', claim('5Gi'))],
+  ['a claim above a limit', manifest('v1', 'PersistentVolumeClaim', 'limited', claim('5Gi'))],
   [
     'an ingress',
-    other('networking.k8s.io/v1', 'Ingress', 'shop', {
+    manifest('networking.k8s.io/v1', 'Ingress', 'shop', {
       spec: { defaultBackend: { service: { name: 'web', port: { number: 80 } } } },
     }),
   ],
   [
     'a volume',
-    other('v1', 'PersistentVolume', '', {
+    manifest('v1', 'PersistentVolume', '', {
       spec: { capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'], hostPath: { path: '/x' } },
     }),
   ],
-  ['a node', other('v1', 'Node', '', {})],
+  ['a node', manifest('v1', 'Node', '', {})],
   [
     'a second default priority',
-    other('scheduling.k8s.io/v1', 'PriorityClass', '', { value: 1, globalDefault: true }),
+    manifest('scheduling.k8s.io/v1', 'PriorityClass', '', { value: 1, globalDefault: true }),
   ],
   ['an unsafe pod', pod('strict')],
-  ['a safe pod', pod('strict', { containers: [{ ...container, securityContext: safe }] })],
-  ['an unsafe template', other('apps/v1', 'Deployment', 'strict', template({ hostPID: true }))],
+  ['a safe pod', pod('strict', { containers: [{ ...container, securityContext: restrictedContext }] })],
+  ['an unsafe template', manifest('apps/v1', 'Deployment', 'strict', template({ hostPID: true }))],
   [
     'a namespace with an invalid level',
-    other('v1', 'Namespace', '', {
+    manifest('v1', 'Namespace', '', {
       metadata: { name: 'x', labels: { 'pod-security.kubernetes.io/enforce': 'hard' } },
     }),
   ],
@@ -266,11 +266,11 @@ interface Metadata {
   readonly namespace?: string
 }
 
-function creationOf(object: JsonObject, changes: Partial<TraceRequest> = {}): TraceRequest {
+function toCreateRequest(object: JsonObject, changes: Partial<TraceRequest> = {}): TraceRequest {
   const [version = '', group = ''] = String(object.apiVersion).split('/').reverse()
   const kind = { group, version, kind: String(object.kind) }
   const metadata = object.metadata as unknown as Metadata
-  return requestOf(withDefaults(kind, object).object, {
+  return createRequest(withDefaults(kind, object).object, {
     kind,
     resource: { group, version, resource: resources[kind.kind] ?? '' },
     name: metadata.name,
@@ -287,12 +287,12 @@ interface Outcome {
   readonly object: unknown
 }
 
-function predicted(request: TraceRequest): Outcome {
+function predict(request: TraceRequest): Outcome {
   const warnings: string[] = []
   let object = request.object
-  const run = (gates: readonly Gate[]): string => {
-    for (const gate of gates) {
-      const result = gate.run(request, object, world)
+  const run = (plugins: readonly AdmissionPlugin[]): string => {
+    for (const plugin of plugins) {
+      const result = plugin.run(request, object, clusterState)
       object = result.object
       warnings.push(...(result.warnings ?? []))
       if (result.denied !== undefined) return result.denied.message
@@ -301,19 +301,19 @@ function predicted(request: TraceRequest): Outcome {
   }
   const message = run(mutatingGates) || run(validatingGates) || run(lastGates)
   if (message !== '' || object === null) return { message, warnings, object: null }
-  return { message, warnings, object: comparable(withDefaults(request.kind, object).object) }
+  return { message, warnings, object: normalize(withDefaults(request.kind, object).object) }
 }
 
-async function observed(object: JsonObject): Promise<Outcome> {
+async function dryRun(object: JsonObject): Promise<Outcome> {
   const args = ['create', '--dry-run=server', '-o', 'json', '-f', '-', '--validate=false']
   const { stdout, stderr, code } = await cluster.kubectl(args, { input: JSON.stringify(object) })
-  const warnings = [...stderr.matchAll(/^Warning: (.*)$/gm)].map(found => found[1] ?? '')
-  if (code === 0) return { message: '', warnings, object: comparable(JSON.parse(stdout) as JsonObject) }
-  return { message: said(stderr), warnings, object: null }
+  const warnings = [...stderr.matchAll(/^Warning: (.*)$/gm)].map(match => match[1] ?? '')
+  if (code === 0) return { message: '', warnings, object: normalize(JSON.parse(stdout) as JsonObject) }
+  return { message: extractMessage(stderr), warnings, object: null }
 }
 
 /** Extracts the API server's message from kubectl's output. */
-const said = (stderr: string): string =>
+const extractMessage = (stderr: string): string =>
   stderr
     .replaceAll(/^Warning: .*\n/gm, '')
     .trim()
@@ -322,7 +322,7 @@ const said = (stderr: string): string =>
     .replace(/^The Namespace "x" is invalid: /, 'Namespace "x" is invalid: ')
 
 /** Keeps only the fields that plugins mutate, and masks random name suffixes. */
-function comparable(object: JsonObject): unknown {
+function normalize(object: JsonObject): unknown {
   const text = JSON.stringify(object).replaceAll(/kube-api-access-[a-z0-9]{5}/g, 'kube-api-access-xxxxx')
   const { metadata, spec } = JSON.parse(text) as Record<string, Record<string, unknown>>
   const { annotations, finalizers } = metadata ?? {}
@@ -332,25 +332,25 @@ function comparable(object: JsonObject): unknown {
 describe('admission plugins compared with a real server', () => {
   it('produce the same mutations, warnings and errors', async () => {
     const differing = new Set<string>()
-    const wrong: string[] = []
+    const mismatches: string[] = []
     for (const [title, object] of requests) {
-      const theirs = await observed(object)
-      const ours = predicted(creationOf(object))
+      const theirs = await dryRun(object)
+      const ours = predict(toCreateRequest(object))
       const parts = ['message', 'warnings', 'object'] as const
       for (const part of parts) {
-        const [one, another] = [theirs[part], ours[part]].map(value => JSON.stringify(sorted(value)))
-        if (one === another) continue
+        const [a, b] = [theirs[part], ours[part]].map(value => JSON.stringify(sortKeys(value)))
+        if (a === b) continue
         differing.add(title)
-        wrong.push(`${title}, ${part}:\n  ${one}\n  ${another}`)
+        mismatches.push(`${title}, ${part}:\n  ${a}\n  ${b}`)
       }
     }
-    figure(
+    reportFigure(
       'admission.gates.real',
       `${requests.length - differing.size}/${requests.length}`,
       'requests',
       'all',
     )
-    expect(wrong).toEqual([])
+    expect(mismatches).toEqual([])
   })
 
   it.each([
@@ -360,14 +360,14 @@ describe('admission plugins compared with a real server', () => {
   ])('denies access to %s (%s) with the same message', async (resource, verb, args) => {
     const { stderr } = await cluster.kubectl(args)
     const isNamespaced = resource === 'pods'
-    const request = creationOf(pod('shop'), {
+    const request = toCreateRequest(pod('shop'), {
       operation: verb === 'delete' ? 'DELETE' : 'CONNECT',
       verb,
       resource: { group: '', version: 'v1', resource },
       namespace: isNamespaced ? 'shop' : '',
       user: { username: args.at(-1)?.replace('--as=', '') ?? '', groups: ['system:authenticated'] },
     })
-    expect(authorize(request, world).denied?.message).toBe(said(stderr))
+    expect(authorize(request, clusterState).denied?.message).toBe(extractMessage(stderr))
   })
 
   it.each([
@@ -381,17 +381,17 @@ describe('admission plugins compared with a real server', () => {
       'Role',
       { rules: [{ apiGroups: [''], resources: ['pods'], verbs: ['patch'] }] },
     ],
-    ['a binding', 'RoleBinding', bindingOf('ClusterRole', 'system:basic-user')],
-    ['a binding to a missing role', 'RoleBinding', bindingOf('Role', 'gone')],
-    ['a binding to the user’s own role', 'RoleBinding', bindingOf('Role', 'pods')],
-  ])('matches the privilege escalation check for %s', async (_, kind, more) => {
-    const object = other('rbac.authorization.k8s.io/v1', kind, 'shop', more)
+    ['a binding', 'RoleBinding', bindingTo('ClusterRole', 'system:basic-user')],
+    ['a binding to a missing role', 'RoleBinding', bindingTo('Role', 'gone')],
+    ['a binding to the user’s own role', 'RoleBinding', bindingTo('Role', 'pods')],
+  ])('matches the privilege escalation check for %s', async (_, kind, fields) => {
+    const object = manifest('rbac.authorization.k8s.io/v1', kind, 'shop', fields)
     for (const user of ['ada', 'bob']) {
       const args = ['create', '--dry-run=server', '-f', '-', `--as=${user}`, '--validate=false']
       const { stderr } = await cluster.kubectl(args, { input: JSON.stringify(object) })
       const groups = ['system:authenticated']
-      const { message } = predicted(creationOf(object, { user: { username: user, groups } }))
-      expect(message).toBe(said(stderr))
+      const { message } = predict(toCreateRequest(object, { user: { username: user, groups } }))
+      expect(message).toBe(extractMessage(stderr))
     }
   })
 
@@ -399,21 +399,19 @@ describe('admission plugins compared with a real server', () => {
     const args = ['apply', '--server-side', '--dry-run=server', '-f', '-', '--as=ada', '--validate=false']
     const { stderr } = await cluster.kubectl(args, { input: JSON.stringify(pod('shop')) })
     const user = { username: 'ada', groups: ['system:authenticated'] }
-    const { denied, steps } = authorize(creationOf(pod('shop'), { verb: 'patch', user }), world)
-    expect(denied?.message).toBe(said(stderr))
+    const { denied, steps } = authorize(toCreateRequest(pod('shop'), { verb: 'patch', user }), clusterState)
+    expect(denied?.message).toBe(extractMessage(stderr))
     expect(steps[0]?.reason).toContain(
       'RBAC: allowed by RoleBinding "pods/shop" of Role "pods" to User "ada"',
     )
   })
 })
 
-function sorted(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(sorted)
+function sortKeys(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(sortKeys)
   if (typeof value !== 'object' || value === null) return value
-  const entries = Object.entries(value).filter(([, each]) => each !== undefined)
+  const entries = Object.entries(value).filter(([, item]) => item !== undefined)
   return Object.fromEntries(
-    entries
-      .toSorted(([one], [another]) => (one < another ? -1 : 1))
-      .map(([key, each]) => [key, sorted(each)]),
+    entries.toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([key, item]) => [key, sortKeys(item)]),
   )
 }

@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { Cluster, ClusterUser } from '../cluster/harness/index.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { isLive, startProduct, viewOf } from './running.ts'
+import { isLive, startGatehouse, tableViewParams } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const runCli = warmCli()
@@ -51,12 +51,12 @@ describe('health on the realistic cluster', () => {
   })
 
   it('gives list rows the same state as the objects, and updates them', async () => {
-    const product = await startProduct({ kubeconfig: cluster.kubeconfig })
+    const app = await startGatehouse({ kubeconfig: cluster.kubeconfig })
     try {
-      const context = (await product.ready()).id
+      const context = (await app.openContext()).id
       const open = (path: string) => {
         const [group = '', version = '', resource = ''] = path.split('/')
-        return product.client.open('tables.view', viewOf(context, { group, version, resource }))
+        return app.client.open('tables.view', tableViewParams(context, { group, version, resource }))
       }
       for (const path of [
         ...[
@@ -111,7 +111,7 @@ describe('health on the realistic cluster', () => {
       await cluster.kubectl([...restore, '-p', JSON.stringify({ status })])
       await databases.until(frame => frame.rows[0]?.health?.state === 'healthy')
     } finally {
-      await product.stop()
+      await app.stop()
     }
   })
 })

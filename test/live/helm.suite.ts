@@ -7,14 +7,14 @@ import { readValues } from '#shared/manifest/objects.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { realistic, runHelm, upgradeRelease } from '../support/realistic/index.ts'
 import { isSoak, sampled } from '../support/soak.ts'
-import { type Running, startProduct } from './running.ts'
+import { type RunningApp, startGatehouse } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 type Release = { readonly namespace: string; readonly name: string }
 
 const { checkout, dashboards } = realistic.releases
 let cluster: Cluster
-let admin: Running
+let admin: RunningApp
 let context: string
 
 const isComplete = ({ isLoading, revisions }: HelmRevisions): boolean =>
@@ -24,15 +24,15 @@ const driftStates = ({ resources }: HelmResources): Record<string, string> =>
 const isChecked = ({ isLoading, resources }: HelmResources): boolean =>
   !isLoading && resources.every(({ drift }) => drift.state !== 'loading')
 
-async function historyOf(release: Release, product = admin, id = context): Promise<readonly HelmRevision[]> {
-  const stream = product.client.open('helm.history', { context: id, ...release })
+async function fetchHistory(release: Release, app = admin, id = context): Promise<readonly HelmRevision[]> {
+  const stream = app.client.open('helm.history', { context: id, ...release })
   const { revisions } = await stream.until(isComplete)
   stream.close()
   return revisions
 }
 
-async function latestOf(release: Release, product = admin, id = context): Promise<HelmRevision> {
-  const [latest] = await historyOf(release, product, id)
+async function fetchLatest(release: Release, app = admin, id = context): Promise<HelmRevision> {
+  const [latest] = await fetchHistory(release, app, id)
   if (latest === undefined) throw new Error(`release ${release.name} has no revisions`)
   return latest
 }
@@ -60,7 +60,7 @@ async function expectEqualToHelm(release: Release): Promise<void> {
   // A watch that an earlier test opened can lag behind the last write by helm.
   await expect
     .poll(async () => {
-      revisions = await historyOf(release)
+      revisions = await fetchHistory(release)
       return revisions.toReversed().map(({ revision, updated, status, chart, appVersion, description }) => ({
         ...{ revision, updated, status, chart, description },
         app_version: appVersion,
@@ -81,8 +81,8 @@ async function expectEqualToHelm(release: Release): Promise<void> {
 
 beforeAll(async () => {
   cluster = sharedCluster()
-  admin = await startProduct({ kubeconfig: cluster.kubeconfig })
-  context = (await admin.ready()).id
+  admin = await startGatehouse({ kubeconfig: cluster.kubeconfig })
+  context = (await admin.openContext()).id
 }, 300_000)
 afterAll(async () => {
   await admin?.stop()
@@ -95,7 +95,7 @@ describe('releases installed by helm', () => {
   )
 
   it.each(Object.values(realistic.releases))('$name is healthy and has no drift', async release => {
-    const { storage } = await latestOf(release)
+    const { storage } = await fetchLatest(release)
     const stream = admin.client.open('helm.resources', { context, storage, reveal: true })
     const { resources } = await stream.until(isChecked)
     stream.close()
@@ -114,7 +114,7 @@ describe('releases installed by helm', () => {
       logLevel: ['a'],
       autoscaling: { enabled: {} },
     }).catch(() => 'the ConfigMap is invalid, so the release is stored as failed')
-    expect((await latestOf(release)).status).toBe('failed')
+    expect((await fetchLatest(release)).status).toBe('failed')
     await expectEqualToHelm(release)
   })
 
@@ -145,7 +145,7 @@ describe('releases installed by helm', () => {
   })
 
   it('sends no values, notes or Secret data before they are revealed', async () => {
-    const [after, before] = (await historyOf(checkout)).map(({ storage }) => storage)
+    const [after, before] = (await fetchHistory(checkout)).map(({ storage }) => storage)
     if (after === undefined || before === undefined) throw new Error('checkout has too few revisions')
     const read = async (reveal: boolean): Promise<string> =>
       JSON.stringify([
@@ -164,7 +164,7 @@ describe('releases installed by helm', () => {
 
 describe('changed and unreadable releases', () => {
   it('detects drift and deleted objects as they happen', async () => {
-    const { storage } = await latestOf(checkout)
+    const { storage } = await fetchLatest(checkout)
     const stream = admin.client.open('helm.resources', { context, storage, reveal: false })
     await stream.until(isChecked)
     await kubectl('scale deployment checkout -n shop --replicas=1')
@@ -183,15 +183,15 @@ describe('changed and unreadable releases', () => {
   it('reports unreadable objects as unknown for a user with rights in one namespace', async () => {
     const rules = [{ apiGroups: [''], resources: ['secrets', 'services'], verbs: ['get', 'list', 'watch'] }]
     await kubectl(`patch role team -n shop -p ${JSON.stringify({ rules })}`)
-    const team = await startProduct({ kubeconfig: cluster.userKubeconfig('team') })
+    const team = await startGatehouse({ kubeconfig: cluster.userKubeconfig('team') })
     try {
-      const { id } = await team.ready()
+      const { id } = await team.openContext()
       const list = await team.client
         .open('helm.releases', { context: id })
         .until(value => isComplete(value) && value.revisions.length > 0)
       expect(list.revisions.map(({ name }) => name).sort()).toEqual(['checkout', 'redis', 'storefront'])
       expect(list.gap?.kind).toBe('denied')
-      const { storage } = await latestOf(realistic.releases.redis, team, id)
+      const { storage } = await fetchLatest(realistic.releases.redis, team, id)
       const value = await team.client
         .open('helm.resources', { context: id, storage, reveal: false })
         .until(isChecked)
@@ -229,7 +229,7 @@ describe('changed and unreadable releases', () => {
       redis: 'cache-0.9.2',
       storefront: 'NoReleaseData',
     })
-    const { storage } = await latestOf(realistic.releases.redis, admin, id)
+    const { storage } = await fetchLatest(realistic.releases.redis, admin, id)
     const value = await admin.client
       .open('helm.resources', { context: id, storage, reveal: false })
       .until(isChecked)

@@ -5,12 +5,12 @@ import type { ObjectRef } from '#shared/kube/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { warmCli } from '../support/warmCli.ts'
 import { eventually } from './operationsEngine.ts'
-import { apply, startWriting, type WritingEngine } from './writesEngine.ts'
+import { apply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
 const runCli = warmCli()
 let cluster: Cluster
-let app: WritingEngine
-const never = new AbortController().signal
+let app: WriteHarness
+const signal = new AbortController().signal
 const group = 'admissionregistration.k8s.io'
 const admission = (kind: string, name: string, rest: object) => ({
   apiVersion: `${group}/v1`,
@@ -67,7 +67,8 @@ const deployment = (namespace: string, name: string, replicas: number) => ({
 const paramKind = { apiVersion: 'v1', kind: 'ConfigMap' }
 const paramRef = { name: 'limits', namespace: 'one', parameterNotFoundAction: 'Deny' }
 const limit = 'object.spec.replicas <= int(params.data.max)'
-const documents = (objects: readonly object[]) => objects.map(each => JSON.stringify(each)).join('\n---\n')
+const documents = (objects: readonly object[]) =>
+  objects.map(object => JSON.stringify(object)).join('\n---\n')
 
 beforeAll(async () => {
   cluster = await startCluster()
@@ -90,14 +91,14 @@ beforeAll(async () => {
       ],
     ]),
   )
-  app = await startWriting(cluster.kubeconfig)
+  app = await startWriteHarness(cluster.kubeconfig)
 })
 afterAll(async () => {
   await app?.stop()
   await cluster?.stop()
 })
 
-async function impactOf(plan: Plan, { engine } = app): Promise<Impact> {
+async function getImpact(plan: Plan, { engine } = app): Promise<Impact> {
   expect(plan.steps.flatMap(({ problem }) => problem ?? [])).toEqual([])
   const stream = engine.handlers['impact.ofPlan'](
     { plan: plan.id, steps: plan.steps.map(({ index }) => index) },
@@ -118,13 +119,13 @@ async function impactOf(plan: Plan, { engine } = app): Promise<Impact> {
   }
   return latest as Impact
 }
-const applying = async (...objects: readonly object[]) =>
-  impactOf(await app.plan(documents(objects), { method: apply(true) }))
-const operating = async (operation: Operation, target: ObjectRef) =>
-  impactOf(
+const getApplyImpact = async (...objects: readonly object[]) =>
+  getImpact(await app.plan(documents(objects), { method: apply(true) }))
+const getOperationImpact = async (operation: Operation, target: ObjectRef) =>
+  getImpact(
     await app.engine.handlers['operations.plan'](
       { context: app.context, targets: [target], operation },
-      never,
+      signal,
     ),
   )
 const ref = (apiGroup: string, resource: string, name: string, namespace = ''): ObjectRef => ({
@@ -133,18 +134,18 @@ const ref = (apiGroup: string, resource: string, name: string, namespace = ''): 
   name,
 })
 const deletion = { type: 'delete', propagation: null, grace: -1, preconditions: 'none' } as const
-const labeling = (name: string, key: string, value: string | null) =>
-  operating({ type: 'labels', changes: { [key]: value } }, ref('', 'namespaces', name))
+const getLabelImpact = (name: string, key: string, value: string | null) =>
+  getOperationImpact({ type: 'labels', changes: { [key]: value } }, ref('', 'namespaces', name))
 const headlines = ({ effects }: Impact) => effects.map(({ headline }) => headline)
 
 it('notes that a rule for Pods may affect workloads that have none', async () => {
   const matchConstraints = { resourceRules: [{ ...rule, apiGroups: [''], resources: ['pods'] }] }
-  const { gaps } = await applying(policy('pods', 'true', { matchConstraints }), binding('pods', 'Deny'))
+  const { gaps } = await getApplyImpact(policy('pods', 'true', { matchConstraints }), binding('pods', 'Deny'))
   expect(gaps).toEqual([expect.stringContaining('Workloads that have no Pods now')])
 })
 
 it('shows that a typo denies every matched object', async () => {
-  const impact = await applying(policy('typo', 'object.spec.replicaz >= 3'), binding('typo', 'Deny'))
+  const impact = await getApplyImpact(policy('typo', 'object.spec.replicaz >= 3'), binding('typo', 'Deny'))
   expect(impact.gaps).toEqual([])
   expect(impact.effects[0]).toMatchObject({
     headline: 'Would deny 2 existing Deployments',
@@ -159,7 +160,10 @@ it('shows that a typo denies every matched object', async () => {
 })
 
 it('evaluates a policy that only fails on UPDATE', async () => {
-  const impact = await applying(policy('frozen', "request.operation == 'CREATE'"), binding('frozen', 'Warn'))
+  const impact = await getApplyImpact(
+    policy('frozen', "request.operation == 'CREATE'"),
+    binding('frozen', 'Warn'),
+  )
   expect(headlines(impact)[0]).toBe('Would warn about 2 existing Deployments')
 })
 
@@ -168,22 +172,24 @@ it('reports no effect for a reworded message', async () => {
     paramKind,
     validations: [{ expression: limit, message: 'Too many.' }],
   })
-  expect(await applying(reworded)).toMatchObject({ effects: [], gaps: [], checked: 4 })
+  expect(await getApplyImpact(reworded)).toMatchObject({ effects: [], gaps: [], checked: 4 })
 })
 
 it('names the policies of a parameter in the first step of its deletion', async () => {
   const targets = [ref('', 'configmaps', 'limits', 'one')]
   const preview = await app.engine.handlers['operations.deletionPreview'](
     { context: app.context, targets, propagation: null },
-    never,
+    signal,
   )
   expect(preview.consequences).toMatchObject([{ text: expect.stringContaining('lose a parameter') }])
   expect(JSON.stringify(preview.consequences)).toContain('"name":"limit"')
 })
 
 it('evaluates a changed and a deleted parameter', async () => {
-  expect(headlines(await applying(configMap('limits', '3')))).toEqual(['Would deny 1 existing Deployment'])
-  const deleted = headlines(await operating(deletion, ref('', 'configmaps', 'limits', 'one')))
+  expect(headlines(await getApplyImpact(configMap('limits', '3')))).toEqual([
+    'Would deny 1 existing Deployment',
+  ])
+  const deleted = headlines(await getOperationImpact(deletion, ref('', 'configmaps', 'limits', 'one')))
   expect(deleted).toEqual(
     expect.arrayContaining(['Would deny 2 existing Deployments', 'Would add 1 finding']),
   )
@@ -191,23 +197,23 @@ it('evaluates a changed and a deleted parameter', async () => {
 
 it('reports a weakened and a deleted binding', async () => {
   const target = ref(group, 'validatingadmissionpolicybindings', 'limit')
-  const { id } = await app.engine.handlers['writes.openDraft']({ context: app.context, ref: target }, never)
-  const text = app.draftOf(id).text.replace('- Deny', '- Warn')
-  expect(headlines(await impactOf(await app.plan(text, { draft: id, method: apply(true) })))).toContain(
+  const { id } = await app.engine.handlers['writes.openDraft']({ context: app.context, ref: target }, signal)
+  const text = app.getDraft(id).text.replace('- Deny', '- Warn')
+  expect(headlines(await getImpact(await app.plan(text, { draft: id, method: apply(true) })))).toContain(
     'Would no longer be enforced for 2 existing Deployments',
   )
-  const deleted = await operating(deletion, target)
+  const deleted = await getOperationImpact(deletion, target)
   expect(headlines(deleted)).toEqual(
     expect.arrayContaining(['Would no longer cover 2 existing Deployments', 'Would add 1 finding']),
   )
 })
 
 it('evaluates namespace labels against policies and webhooks', async () => {
-  expect(headlines(await labeling('two', 'guarded', 'yes'))).toEqual([
+  expect(headlines(await getLabelImpact('two', 'guarded', 'yes'))).toEqual([
     'Would deny 1 existing Deployment',
     'Would send 1 existing Deployment to a webhook, whose response is unknown',
   ])
-  expect(headlines(await labeling('one', 'guarded', null))).toEqual(
+  expect(headlines(await getLabelImpact('one', 'guarded', null))).toEqual(
     expect.arrayContaining([
       'Would no longer cover 2 existing Deployments',
       'Would no longer send 2 existing Deployments to a webhook',
@@ -216,7 +222,9 @@ it('evaluates namespace labels against policies and webhooks', async () => {
 })
 
 it('evaluates a new Pod Security level', async () => {
-  expect(headlines(await labeling('default', 'pod-security.kubernetes.io/enforce', 'restricted'))).toEqual([
+  expect(
+    headlines(await getLabelImpact('default', 'pod-security.kubernetes.io/enforce', 'restricted')),
+  ).toEqual([
     'Would deny 1 existing Pod',
     'Would deny new Pods of 1 existing Deployment',
     'Would change the Pod Security level of 1 namespace',
@@ -225,11 +233,11 @@ it('evaluates a new Pod Security level', async () => {
 
 it('applies webhook match conditions, and lists what it did not check', async () => {
   const matchConditions = [{ name: 'large', expression: 'object.spec.replicas > 2' }]
-  expect(headlines(await applying(webhook({ matchConditions })))).toContain(
+  expect(headlines(await getApplyImpact(webhook({ matchConditions })))).toContain(
     'Would no longer send 1 existing Deployment to a webhook',
   )
   const secrets = { ...rule, apiGroups: [''], operations: ['CREATE', 'DELETE'], resources: ['secrets'] }
-  const impact = await applying(webhook({ rules: [rule, secrets] }))
+  const impact = await getApplyImpact(webhook({ rules: [rule, secrets] }))
   expect(impact.effects.find(({ id }) => id === 'rulesAdded')?.causes[0]?.message).toBe(
     'CREATE secrets, DELETE secrets',
   )
@@ -237,19 +245,19 @@ it('applies webhook match conditions, and lists what it did not check', async ()
 })
 
 it('reports a changed failurePolicy', async () => {
-  expect(headlines(await applying(webhook({ failurePolicy: 'Fail' })))).toEqual([
+  expect(headlines(await getApplyImpact(webhook({ failurePolicy: 'Fail' })))).toEqual([
     expect.stringMatching(/^Would add \d+ finding/),
     'Would change the call settings of 1 webhook',
   ])
 })
 
 it('reports a gap when it cannot read the policies', async () => {
-  const user = await startWriting(cluster.userKubeconfig('team'))
+  const user = await startWriteHarness(cluster.userKubeconfig('team'))
   try {
     await cluster.kubectl(['create', 'rolebinding', 'team', '-n', 'one', '--clusterrole=edit', '--user=team'])
     const text = documents([configMap('other', '1')])
     await eventually('the role is granted', async () => (await user.plan(text)).canSend)
-    expect((await impactOf(await user.plan(text), user)).gaps).toEqual([
+    expect((await getImpact(await user.plan(text), user)).gaps).toEqual([
       expect.stringContaining('Cannot check whether a policy uses'),
     ])
   } finally {
@@ -319,9 +327,9 @@ it('does not apply a reviewed patch to an object that has changed since', async 
   const patch = JSON.stringify([{ op: 'replace', path: '/data/max', value: '2' }])
   const plan = await app.engine.handlers['writes.planPatch'](
     { context: app.context, ref: target, kind: 'ConfigMap', patch },
-    never,
+    signal,
   )
   await cluster.apply(documents([configMap('patched', '3')]))
-  expect((await app.over(await app.send(plan))).phase).toBe('failed')
+  expect((await app.waitForRun(await app.send(plan))).phase).toBe('failed')
   expect((await app.get(target)).data).toEqual({ max: '3' })
 })

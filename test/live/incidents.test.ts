@@ -6,24 +6,24 @@ import type { ClusterProblem, ClusterProblems } from '#shared/ipc/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { canInstallRealistic, runHelm } from '../support/realistic/index.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { mapOptions, type Running, startProduct } from './running.ts'
+import { mapOptions, type RunningApp, startGatehouse } from './running.ts'
 
 const runCli = warmCli()
-const wait = { timeout: 90_000, interval: 300 }
+const pollOptions = { timeout: 90_000, interval: 300 }
 const cases = join(import.meta.dirname, '../cases')
 let cluster: Cluster
-let product: Running
+let app: RunningApp
 let context: string
 let stream: { readonly value: ClusterProblems | null | undefined }
 
 beforeAll(async () => {
   cluster = await startCluster()
-  product = await startProduct({ kubeconfig: cluster.kubeconfig })
-  context = (await product.ready()).id
-  stream = product.client.open('graph.problems', { context, isBackground: true })
+  app = await startGatehouse({ kubeconfig: cluster.kubeconfig })
+  context = (await app.openContext()).id
+  stream = app.client.open('graph.problems', { context, isBackground: true })
 })
 afterAll(async () => {
-  await product?.stop()
+  await app?.stop()
   await cluster?.stop()
 })
 
@@ -34,7 +34,7 @@ function kubectl(command: string, { input = '', until = '' } = {}): Promise<stri
     if (until === '') expect(code, stderr).toBe(0)
     else expect(stdout + stderr).toContain(until)
     return stdout
-  }, wait)
+  }, pollOptions)
 }
 
 async function apply(file: string, edit = (text: string) => text): Promise<void> {
@@ -52,18 +52,20 @@ const names = (...list: string[]) => list.map(name => ({ name }))
 /** Waits for the only problem that affects an object, and compares it with the maps of the affected objects. */
 function expectProblem(affected: RegExp, expected: object): Promise<ClusterProblem> {
   return vi.waitFor(async () => {
-    const found = (stream.value?.problems ?? []).filter(problem =>
+    const matching = (stream.value?.problems ?? []).filter(problem =>
       problem.affected.some(({ kind, namespace, name }) => affected.test(`${kind} ${namespace}/${name}`)),
     )
-    expect(found).toMatchObject([expected])
-    const { id, title, code, responsible } = found[0]!
-    for (const ref of found[0]!.affected.flatMap(each => each.ref ?? [])) {
-      const map = product.client.open('graph.map', {
+    expect(matching).toMatchObject([expected])
+    const { id, title, code, responsible } = matching[0]!
+    for (const ref of matching[0]!.affected.flatMap(object => object.ref ?? [])) {
+      const map = app.client.open('graph.map', {
         context,
         scope: { type: 'object', ref, isBrief: true },
         options: mapOptions,
       })
-      const { groups } = await map.until(({ complete }) => complete, wait.timeout).finally(() => map.close())
+      const { groups } = await map
+        .until(({ complete }) => complete, pollOptions.timeout)
+        .finally(() => map.close())
       expect(groups[0]?.nodes.find(node => node.isSubject)?.cause).toMatchObject({
         id,
         title,
@@ -71,8 +73,8 @@ function expectProblem(affected: RegExp, expected: object): Promise<ClusterProbl
         responsible,
       })
     }
-    return found[0]!
-  }, wait)
+    return matching[0]!
+  }, pollOptions)
 }
 
 describe.concurrent('incidents', { timeout: 180_000 }, () => {
@@ -164,12 +166,12 @@ describe.concurrent('incidents', { timeout: 180_000 }, () => {
         blocksRequests: false,
       })
       const scope = { type: 'namespace', namespace: 'default' } as const
-      const map = product.client.open('graph.map', {
+      const map = app.client.open('graph.map', {
         context,
         scope,
         options: { ...mapOptions, find: 'web' },
       })
-      const { groups } = await map.until(({ complete }) => complete, wait.timeout)
+      const { groups } = await map.until(({ complete }) => complete, pollOptions.timeout)
       expect(groups).toMatchObject([{ title: 'web', state: 'degraded' }])
       expect(groups[0]?.nodes.find(({ kind }) => kind === 'HelmRelease')?.cause?.id).toBe(id)
       map.close()

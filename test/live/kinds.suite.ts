@@ -1,18 +1,18 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { kindInfo, resourceInfo, starterManifest } from '#shared/kinds/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
-import { type Running, startProduct, viewOf } from './running.ts'
+import { type RunningApp, startGatehouse, tableViewParams } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 let cluster: Cluster
-let admin: Running
-let team: Running
+let admin: RunningApp
+let team: RunningApp
 
 beforeAll(async () => {
   cluster = sharedCluster()
   await cluster.apply(objects)
-  admin = await startProduct({ kubeconfig: cluster.kubeconfig })
-  team = await startProduct({ kubeconfig: cluster.userKubeconfig('team') })
+  admin = await startGatehouse({ kubeconfig: cluster.kubeconfig })
+  team = await startGatehouse({ kubeconfig: cluster.userKubeconfig('team') })
 })
 afterAll(async () => {
   await admin?.stop()
@@ -20,12 +20,12 @@ afterAll(async () => {
 })
 
 it('the API server accepts every starter manifest, and the registry knows the plural of every kind', async () => {
-  const { id } = await admin.ready()
+  const { id } = await admin.openContext()
   const { resources } = await admin.client
     .open('resources.discovery', { context: id })
     .until(({ readAt }) => readAt > 0)
   const preferred = resources.filter(kind => kind.preferred)
-  for (const kind of preferred.filter(each => kindInfo(each).navGroup !== 'More'))
+  for (const kind of preferred.filter(resource => kindInfo(resource).navGroup !== 'More'))
     expect(resourceInfo(kind)?.kind).toBe(kind.kind)
   const kinds = preferred.filter(
     kind => kindInfo(kind).starter !== undefined || ['Namespace', 'ServiceAccount'].includes(kind.kind),
@@ -44,16 +44,16 @@ it('the API server accepts every starter manifest, and the registry knows the pl
 })
 
 it('a list row shows a rollout whose Pods the API server rejects', async () => {
-  const { id } = await admin.ready()
+  const { id } = await admin.openContext()
   const deployments = { group: 'apps', version: 'v1', resource: 'deployments' }
-  const stream = admin.client.open('tables.view', viewOf(id, deployments, { namespaces: ['123'] }))
+  const stream = admin.client.open('tables.view', tableViewParams(id, deployments, { namespaces: ['123'] }))
   const { rows } = await stream.until(frame => frame.rows[0]?.health?.reason === 'FailedCreate', 60_000)
   expect(rows[0]?.health).toEqual({ state: 'degraded', reason: 'FailedCreate', ready: '0/1' })
   stream.close()
 })
 
 it('access reviews report what the user can do', async () => {
-  const { id } = await team.ready()
+  const { id } = await team.openContext()
   const pod = { group: '', resource: 'pods', subresource: '', namespace: '123', name: 'web' }
   const checks = [
     { ...pod, verb: 'get', subresource: 'log' },

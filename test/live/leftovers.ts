@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 
 /** Classes whose instances must be released: sockets, timers, listeners and streams. */
-const counted = [
+const trackedClasses = [
   'TLSSocket',
   'Timeout',
   'Listener',
@@ -23,21 +23,21 @@ const counted = [
 ]
 
 /** Waits up to 30 s for a condition. Does not throw on timeout, so callers must assert afterward. */
-export async function eventually(claim: () => boolean | Promise<boolean>): Promise<void> {
+export async function eventually(condition: () => boolean | Promise<boolean>): Promise<void> {
   const deadline = Date.now() + 30_000
-  while (!(await claim()) && Date.now() < deadline) await new Promise(resolve => setTimeout(resolve, 50))
+  while (!(await condition()) && Date.now() < deadline) await new Promise(resolve => setTimeout(resolve, 50))
 }
 
-export const openFiles = (pid: number): number => readdirSync(`/proc/${pid}/fd`).length
+export const countOpenFiles = (pid: number): number => readdirSync(`/proc/${pid}/fd`).length
 
 /** Environment that makes the backend write a heap snapshot to `file` on SIGUSR2. */
-export const countable = (file: string): Readonly<Record<string, string>> => ({
+export const heapProbeEnv = (file: string): Readonly<Record<string, string>> => ({
   NODE_OPTIONS: `--import=${new URL('./probe.mjs', import.meta.url)}`,
   GATEHOUSE_TEST_HEAP: file,
 })
 
 /** Takes a heap snapshot and counts the live instances of each tracked class. */
-export async function aliveIn(pid: number, file: string): Promise<ReadonlyMap<string, number>> {
+export async function countLiveObjects(pid: number, file: string): Promise<ReadonlyMap<string, number>> {
   rmSync(file, { force: true })
   process.kill(pid, 'SIGUSR2')
   const deadline = Date.now() + 60_000
@@ -57,14 +57,14 @@ export async function aliveIn(pid: number, file: string): Promise<ReadonlyMap<st
   }
   rmSync(file)
   const { node_fields: fields, node_types: types } = snapshot.meta
-  const object = types[0].indexOf('object')
-  const alive = new Map(counted.map(name => [name, 0]))
-  for (let at = 0; at < nodes.length; at += fields.length) {
-    if (nodes[at] !== object) continue
+  const objectType = types[0].indexOf('object')
+  const counts = new Map(trackedClasses.map(name => [name, 0]))
+  for (let offset = 0; offset < nodes.length; offset += fields.length) {
+    if (nodes[offset] !== objectType) continue
     // Strip the prefix or suffix that the bundler adds to self-referencing or duplicate class names.
-    const name = (strings[nodes[at + 1] ?? 0] ?? '').replace(/^_|\d+$/g, '')
-    const count = alive.get(name)
-    if (count !== undefined) alive.set(name, count + 1)
+    const name = (strings[nodes[offset + 1] ?? 0] ?? '').replace(/^_|\d+$/g, '')
+    const count = counts.get(name)
+    if (count !== undefined) counts.set(name, count + 1)
   }
-  return alive
+  return counts
 }

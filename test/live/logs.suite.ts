@@ -7,25 +7,25 @@ import { type MeasuredApp, startMeasured } from '../bench/product.ts'
 import { type Client, connectClient } from '../client/index.ts'
 import { type Cluster, type FaultProxy, startProxy } from '../cluster/harness/index.ts'
 import { isSoak } from '../support/soak.ts'
-import { figure } from './figures.ts'
+import { reportFigure } from './figures.ts'
 import {
-  counter,
-  endView,
-  type Following,
+  counterCommand,
+  createPod,
+  type LogSubscription,
   linesOf,
-  makePod,
   marksOf,
   objectTarget,
   openLog,
-  savedLines,
+  readSavedLog,
   shell,
+  tailView,
   textsOf,
 } from './logsStream.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const seed = Number(process.env.GATEHOUSE_STREAM_SEED ?? 20_261_201)
 /** The line count for the reconnect test and the duration of the flood test. Soak runs use more. */
-const counted = Number(process.env.GATEHOUSE_LOG_NUMBERS ?? (isSoak ? 3000 : 1000))
+const lineCount = Number(process.env.GATEHOUSE_LOG_NUMBERS ?? (isSoak ? 3000 : 1000))
 const floodSeconds = Number(process.env.GATEHOUSE_LOG_SECONDS ?? (isSoak ? 6 : 0.2))
 
 let cluster: Cluster
@@ -55,12 +55,12 @@ const open = (...args: Parameters<typeof openLog> extends [unknown, unknown, ...
   openLog(client, context, ...args)
 
 /** Extracts the sequence numbers from lines such as `n 17 …`. */
-const numbersOf = (text: string): readonly number[] =>
+const parseSequenceNumbers = (text: string): readonly number[] =>
   [...text.matchAll(/^n (\d+) /gm)].map(([, number]) => Number(number))
 
 describe('a single Pod', () => {
   beforeAll(() =>
-    makePod(cluster, 'plain', {
+    createPod(cluster, 'plain', {
       containers: [
         {
           name: 'app',
@@ -74,7 +74,7 @@ describe('a single Pod', () => {
 
   it("follows the log with the node's timestamps", async () => {
     const { stream } = open(objectTarget('pods', 'plain'))
-    const frame = await stream.until(one => textsOf(one).includes('late'))
+    const frame = await stream.until(update => textsOf(update).includes('late'))
     expect(textsOf(frame)).toEqual(['line 1', 'line 2', 'line 3', 'line 4', 'line 5', 'late'])
     expect(linesOf(frame)[0]?.time).toMatch(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d+Z$/)
     expect(frame.sources).toMatchObject([{ pod: 'plain', container: 'app', phase: 'live', lines: 6 }])
@@ -83,17 +83,17 @@ describe('a single Pod', () => {
 
   it('supports tail and sinceSeconds', async () => {
     const tail = open(objectTarget('pods', 'plain'), { tail: 2, follow: false })
-    const ended = await tail.stream.until(one => one.sources[0]?.phase === 'ended')
+    const ended = await tail.stream.until(update => update.sources[0]?.phase === 'ended')
     expect(textsOf(ended)).toEqual(['line 5', 'late'])
     const since = open(objectTarget('pods', 'plain'), { sinceSeconds: 3600, follow: false })
-    expect(textsOf(await since.stream.until(one => one.sources[0]?.phase === 'ended'))).toHaveLength(6)
+    expect(textsOf(await since.stream.until(update => update.sources[0]?.phase === 'ended'))).toHaveLength(6)
     tail.stream.close()
     since.stream.close()
   })
 
   it('reports that there are no previous logs', async () => {
     const { stream } = open(objectTarget('pods', 'plain'), { previous: true })
-    const frame = await stream.until(one => one.sources[0]?.phase === 'failed')
+    const frame = await stream.until(update => update.sources[0]?.phase === 'failed')
     expect(frame.sources[0]?.reason?.message).toBe(
       'No previous logs for container app in Pod plain. The container has not restarted, or the node removed the log.',
     )
@@ -102,38 +102,38 @@ describe('a single Pod', () => {
 
   it('waits for a missing Pod and starts streaming automatically', async () => {
     const { stream } = open(objectTarget('pods', 'later'))
-    await stream.until(one => one.sources.length === 0 && one.problems.length === 0)
+    await stream.until(update => update.sources.length === 0 && update.problems.length === 0)
     const release = join(app.dataFolder, 'release-init')
     const prepare = `echo preparing; until [ -e '${release}' ]; do sleep 0.1; done`
-    await makePod(cluster, 'later', {
+    await createPod(cluster, 'later', {
       initContainers: [{ name: 'prepare', command: shell(prepare) }],
       containers: [{ name: 'app', command: shell('echo begun; sleep 1000') }],
     })
-    await stream.until(one => one.sources[0]?.phase === 'waiting')
+    await stream.until(update => update.sources[0]?.phase === 'waiting')
     await writeFile(release, '')
-    const frame = await stream.until(one => textsOf(one).includes('begun'))
+    const frame = await stream.until(update => textsOf(update).includes('begun'))
     expect(frame.sources.map(({ container }) => container)).toEqual(['app'])
     stream.close()
     const all = open(objectTarget('pods', 'later'), { isAll: true })
-    const both = await all.stream.until(one => textsOf(one).length === 2)
+    const both = await all.stream.until(update => textsOf(update).length === 2)
     expect(textsOf(both)).toEqual(['preparing', 'begun'])
     expect(both.sources.map(({ kind }) => kind)).toEqual(['init', 'container'])
     all.stream.close()
   })
 
   it('follows restarts without duplicate lines, and reads the previous logs', async () => {
-    await makePod(cluster, 'crashing', {
+    await createPod(cluster, 'crashing', {
       containers: [{ name: 'app', command: shell('echo "run $$ begins"; echo "run $$ ends"; exit 3') }],
     })
     const { stream } = open(objectTarget('pods', 'crashing'))
-    const frame = await stream.until(one => linesOf(one).length >= 6)
+    const frame = await stream.until(update => linesOf(update).length >= 6)
     const texts = textsOf(frame)
     expect(new Set(texts).size).toBe(texts.length)
     expect(marksOf(frame)[0]).toBe('Container app exited with code 3 and restarted.')
     expect(marksOf(frame).join()).not.toContain('missing')
     stream.close()
     const previous = open(objectTarget('pods', 'crashing'), { previous: true })
-    const before = await previous.stream.until(one => one.sources[0]?.phase === 'ended')
+    const before = await previous.stream.until(update => update.sources[0]?.phase === 'ended')
     expect(textsOf(before)).toHaveLength(2)
     previous.stream.close()
   })
@@ -168,33 +168,35 @@ describe('pods of a Deployment', () => {
       })
     await cluster.apply(template(2))
     const first = open(objectTarget('deployments', 'web'))
-    await first.stream.until(one => linesOf(one).length === 12)
+    await first.stream.until(update => linesOf(update).length === 12)
     first.stream.close()
     const { stream } = open(objectTarget('deployments', 'web'))
-    const merged = await stream.until(one => linesOf(one).length === 12)
+    const merged = await stream.until(update => linesOf(update).length === 12)
     const times = linesOf(merged).map(({ time }) => Date.parse(time))
     expect(times).toEqual([...times].sort((a, b) => a - b))
     expect(new Set(linesOf(merged).map(({ source }) => source)).size).toBe(2)
     await cluster.apply(template(3))
-    const joined = await stream.until(one => linesOf(one).length === 18)
-    expect(marksOf(joined).join()).toMatch(/Now following Pod web-\S+\./)
+    const scaledUp = await stream.until(update => linesOf(update).length === 18)
+    expect(marksOf(scaledUp).join()).toMatch(/Now following Pod web-\S+\./)
     await cluster.apply(template(2))
-    const left = await stream.until(one => one.sources.some(({ phase }) => phase === 'ended'))
-    expect(left.sources.map(({ lines }) => lines)).toEqual([6, 6, 6])
-    expect(marksOf(left).filter(text => text.includes('missing'))).toEqual([])
+    const scaledDown = await stream.until(update => update.sources.some(({ phase }) => phase === 'ended'))
+    expect(scaledDown.sources.map(({ lines }) => lines)).toEqual([6, 6, 6])
+    expect(marksOf(scaledDown).filter(text => text.includes('missing'))).toEqual([])
     stream.close()
   })
 })
 
 it('neither loses nor repeats lines across repeated disconnects', {
-  timeout: 300_000 + counted * 10,
+  timeout: 300_000 + lineCount * 10,
 }, async () => {
   const random = seededRandom(seed)
-  await makePod(cluster, 'counting', { containers: [{ name: 'app', command: counter(counted, 500) }] })
+  await createPod(cluster, 'counting', {
+    containers: [{ name: 'app', command: counterCommand(lineCount, 500) }],
+  })
   const { session, stream } = open(objectTarget('pods', 'counting'))
-  await stream.until(one => linesOf(one).length > 0)
+  await stream.until(update => linesOf(update).length > 0)
   let faults = 0
-  while ((stream.value?.sources[0]?.lines ?? 0) < counted && faults < counted / 100) {
+  while ((stream.value?.sources[0]?.lines ?? 0) < lineCount && faults < lineCount / 100) {
     await new Promise(resolve => setTimeout(resolve, 100 + random() * 900))
     const kind = random()
     if (kind < 0.7) await proxy.cut()
@@ -203,14 +205,18 @@ it('neither loses nor repeats lines across repeated disconnects', {
     faults++
   }
   await proxy.clearFaults()
-  await stream.until(one => textsOf(one).some(text => text.startsWith(`n ${counted} `)), 60_000)
-  const text = await savedLines(client, session, join(app.dataFolder, 'counted.log'))
-  const numbers = numbersOf(text)
-  const inPlace = numbers.filter((number, at) => number === at + 1).length
+  await stream.until(update => textsOf(update).some(text => text.startsWith(`n ${lineCount} `)), 60_000)
+  const text = await readSavedLog(client, session, join(app.dataFolder, 'counted.log'))
+  const numbers = parseSequenceNumbers(text)
+  const inOrder = numbers.filter((number, index) => number === index + 1).length
   const marks = text.split('\n').filter(line => line.startsWith('#'))
-  figure('logs.reconnect', `${inPlace}/${counted}`, 'lines', 'all')
+  reportFigure('logs.reconnect', `${inOrder}/${lineCount}`, 'lines', 'all')
   console.log(`seed ${seed}: ${faults} faults; marks: ${marks.join(' | ') || 'none'}`)
-  expect({ inPlace, count: numbers.length, marks }).toEqual({ inPlace: counted, count: counted, marks: [] })
+  expect({ inPlace: inOrder, count: numbers.length, marks }).toEqual({
+    inPlace: lineCount,
+    count: lineCount,
+    marks: [],
+  })
   stream.close()
 })
 
@@ -221,30 +227,33 @@ it('accounts for every line at 50,000 lines per second, in bounded memory', {
   const count = floodSeconds * rate
   // The test node keeps all logs in memory.
   const width = floodSeconds > 10 ? 60 : 250
-  await makePod(cluster, 'flood', { containers: [{ name: 'app', command: counter(count, rate, width) }] })
+  await createPod(cluster, 'flood', {
+    containers: [{ name: 'app', command: counterCommand(count, rate, width) }],
+  })
   await app.watchLoop()
-  const following = open(objectTarget('pods', 'flood'))
-  const frame = await accounted(following, count)
+  const log = open(objectTarget('pods', 'flood'))
+  const frame = await waitForAllLines(log, count)
   const loop = await app.loop()
-  figure('logs.accounted', `${frame.held + frame.dropped}/${count}`, 'lines', 'all')
-  figure('logs.memory', Math.round(frame.bytes / 2 ** 20), 'MiB', '<= 64')
+  reportFigure('logs.accounted', `${frame.buffered + frame.dropped}/${count}`, 'lines', 'all')
+  reportFigure('logs.memory', Math.round(frame.bytes / 2 ** 20), 'MiB', '<= 64')
   console.log(
-    `held ${frame.held}, dropped ${frame.dropped}; main’s longest turn ${loop.longestTask.toFixed(0)} ms of processor, ${loop.longestDelay.toFixed(0)} ms by the clock; ${(loop.processor * 100).toFixed(0)} % of a core`,
+    `held ${frame.buffered}, dropped ${frame.dropped}; main’s longest turn ${loop.longestTask.toFixed(0)} ms of processor, ${loop.longestDelay.toFixed(0)} ms by the clock; ${(loop.processor * 100).toFixed(0)} % of a core`,
   )
-  expect(frame.held + frame.dropped).toBe(count)
+  expect(frame.buffered + frame.dropped).toBe(count)
   expect(frame.bytes).toBeLessThanOrEqual(64 * 2 ** 20)
-  const text = await savedLines(client, following.session, join(app.dataFolder, 'flood.log'))
-  const numbers = numbersOf(text)
-  expect(numbers).toHaveLength(frame.held)
-  expect(numbers.every((number, at) => number === frame.dropped + at + 1)).toBe(true)
+  const text = await readSavedLog(client, log.session, join(app.dataFolder, 'flood.log'))
+  const numbers = parseSequenceNumbers(text)
+  expect(numbers).toHaveLength(frame.buffered)
+  expect(numbers.every((number, index) => number === frame.dropped + index + 1)).toBe(true)
   expect(text.startsWith('# ')).toBe(frame.dropped > 0)
-  following.stream.close()
+  log.stream.close()
 })
 
-async function accounted({ stream }: Following, count: number) {
-  stream.update({ view: endView(200) })
+async function waitForAllLines({ stream }: LogSubscription, count: number) {
+  stream.update({ view: tailView(200) })
   return stream.until(
-    one => one.held + one.dropped >= count && textsOf(one).at(-1)?.startsWith(`n ${count} `) === true,
+    update =>
+      update.buffered + update.dropped >= count && textsOf(update).at(-1)?.startsWith(`n ${count} `) === true,
     60_000 + floodSeconds * 5000,
   )
 }

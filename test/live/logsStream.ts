@@ -3,7 +3,7 @@ import type { LogFilter, LogOptions, LogTarget, LogView, PodLogFrame, PodLogLine
 import type { Client, OpenStream } from '../client/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 
-export const everything: LogFilter = {
+export const emptyFilter: LogFilter = {
   text: '',
   isPattern: false,
   isCaseSensitive: false,
@@ -14,14 +14,14 @@ export const everything: LogFilter = {
   around: 0,
 }
 
-export const endView = (count = 500, filter: Partial<LogFilter> = {}): LogView => ({
+export const tailView = (count = 500, filter: Partial<LogFilter> = {}): LogView => ({
   window: { start: 'end', count },
-  filter: { ...everything, ...filter },
+  filter: { ...emptyFilter, ...filter },
   search: null,
   isPaused: false,
 })
 
-export const followed: LogOptions = {
+export const defaultLogOptions: LogOptions = {
   containers: null,
   isAll: false,
   follow: true,
@@ -30,7 +30,7 @@ export const followed: LogOptions = {
   previous: false,
 }
 
-export interface Following {
+export interface LogSubscription {
   readonly session: string
   readonly stream: OpenStream<'logs.follow'>
 }
@@ -40,8 +40,8 @@ export function openLog(
   context: string,
   target: LogTarget,
   options: Partial<LogOptions> = {},
-  view: LogView = endView(),
-): Following {
+  view: LogView = tailView(),
+): LogSubscription {
   const session = randomUUID()
   return {
     session,
@@ -49,20 +49,20 @@ export function openLog(
       context,
       session,
       target,
-      options: { ...followed, ...options },
+      options: { ...defaultLogOptions, ...options },
       view,
     }),
   }
 }
 
-const resourceOf = {
+const resources = {
   pods: { group: '', version: 'v1', resource: 'pods' },
   deployments: { group: 'apps', version: 'v1', resource: 'deployments' },
 } as const
 
-export const objectTarget = (kind: keyof typeof resourceOf, name: string): LogTarget => ({
+export const objectTarget = (kind: keyof typeof resources, name: string): LogTarget => ({
   type: 'object',
-  ref: { resource: resourceOf[kind], namespace: 'default', name },
+  ref: { resource: resources[kind], namespace: 'default', name },
 })
 
 export const linesOf = (frame: PodLogFrame): readonly PodLogLine[] =>
@@ -72,7 +72,7 @@ export const marksOf = (frame: PodLogFrame): readonly string[] =>
   frame.entries.flatMap(entry => (entry.type === 'mark' ? [entry.text] : []))
 
 /** Returns a session's whole buffer, using `logs.save`. */
-export async function savedLines(client: Client, session: string, path: string): Promise<string> {
+export async function readSavedLog(client: Client, session: string, path: string): Promise<string> {
   const { readFile, rm } = await import('node:fs/promises')
   const saved = await client.call('logs.save', {
     session,
@@ -86,7 +86,7 @@ export async function savedLines(client: Client, session: string, path: string):
   return text
 }
 
-export interface PodChoice {
+export interface PodOptions {
   readonly labels?: Readonly<Record<string, string>>
   readonly restartPolicy?: 'Always' | 'Never' | 'OnFailure'
   readonly containers: readonly {
@@ -94,13 +94,13 @@ export interface PodChoice {
     readonly command?: readonly string[]
     readonly image?: string
   }[]
-  readonly initContainers?: PodChoice['containers']
+  readonly initContainers?: PodOptions['containers']
 }
 
 /** Creates a Pod whose commands run on the local machine. */
-export async function makePod(cluster: Cluster, name: string, choice: PodChoice): Promise<void> {
-  const { labels = {}, restartPolicy = 'Always' } = choice
-  const containersOf = (containers: PodChoice['containers'] = []) =>
+export async function createPod(cluster: Cluster, name: string, options: PodOptions): Promise<void> {
+  const { labels = {}, restartPolicy = 'Always' } = options
+  const withImage = (containers: PodOptions['containers'] = []) =>
     containers.map(container => ({ image: 'none', ...container }))
   await cluster.apply(
     JSON.stringify({
@@ -110,10 +110,10 @@ export async function makePod(cluster: Cluster, name: string, choice: PodChoice)
       spec: {
         restartPolicy,
         terminationGracePeriodSeconds: 1,
-        containers: containersOf(choice.containers),
-        ...(choice.initContainers === undefined
+        containers: withImage(options.containers),
+        ...(options.initContainers === undefined
           ? {}
-          : { initContainers: containersOf(choice.initContainers) }),
+          : { initContainers: withImage(options.initContainers) }),
       },
     }),
   )
@@ -122,7 +122,7 @@ export async function makePod(cluster: Cluster, name: string, choice: PodChoice)
 export const shell = (script: string): readonly string[] => ['/bin/sh', '-c', script]
 
 /** Returns a command that prints numbered lines at a steady rate and then idles. */
-export function counter(count: number, perSecond: number, width = 0): readonly string[] {
+export function counterCommand(count: number, perSecond: number, width = 0): readonly string[] {
   const script = `
     const [count, rate, width] = [${count}, ${perSecond}, ${width}]
     const pad = 'x'.repeat(width)

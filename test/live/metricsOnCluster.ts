@@ -12,19 +12,21 @@ export interface Usage {
   readonly memory: string
 }
 
-export interface MeasuredPod {
+export interface PodUsage {
   readonly namespace: string
   readonly name: string
   readonly containers: Readonly<Record<string, Usage>>
 }
 
-const approved = { 'api-approved.kubernetes.io': 'unapproved, it stands in for a metrics server in tests' }
+const approvalAnnotation = {
+  'api-approved.kubernetes.io': 'unapproved, it stands in for a metrics server in tests',
+}
 
-function definition(plural: string, kind: string, scope: 'Cluster' | 'Namespaced'): object {
+function buildCrd(plural: string, kind: string, scope: 'Cluster' | 'Namespaced'): object {
   return {
     apiVersion: 'apiextensions.k8s.io/v1',
     kind: 'CustomResourceDefinition',
-    metadata: { name: `${plural}.metrics.k8s.io`, annotations: approved },
+    metadata: { name: `${plural}.metrics.k8s.io`, annotations: approvalAnnotation },
     spec: {
       group: 'metrics.k8s.io',
       names: { plural, kind, singular: kind.toLowerCase(), listKind: `${kind}List` },
@@ -44,18 +46,18 @@ function definition(plural: string, kind: string, scope: 'Cluster' | 'Namespaced
 /** Installs the `metrics.k8s.io/v1beta1` CRDs, without any data. */
 export async function serveMetrics(cluster: Cluster): Promise<void> {
   await applyAll(cluster, [
-    definition('pods', 'PodMetrics', 'Namespaced'),
-    definition('nodes', 'NodeMetrics', 'Cluster'),
+    buildCrd('pods', 'PodMetrics', 'Namespaced'),
+    buildCrd('nodes', 'NodeMetrics', 'Cluster'),
   ])
   const names = ['pods', 'nodes'].map(plural => `crd/${plural}.metrics.k8s.io`)
-  const waited = await cluster.kubectl(['wait', '--for=condition=Established', '--timeout=60s', ...names])
-  if (waited.code !== 0) throw new Error(waited.stderr)
+  const result = await cluster.kubectl(['wait', '--for=condition=Established', '--timeout=60s', ...names])
+  if (result.code !== 0) throw new Error(result.stderr)
 }
 
 /** Sets the reported usage of Pods and nodes. */
 export async function setMetrics(
   cluster: Cluster,
-  pods: readonly MeasuredPod[],
+  pods: readonly PodUsage[],
   nodes: Readonly<Record<string, Usage>>,
 ): Promise<void> {
   const common = { apiVersion: 'metrics.k8s.io/v1beta1', timestamp: new Date().toISOString(), window: '15s' }
@@ -81,7 +83,7 @@ async function applyAll(cluster: Cluster, objects: readonly object[]): Promise<v
 
 export interface FakePrometheus {
   /** The requests received, as `METHOD url`. */
-  readonly asked: readonly string[]
+  readonly requests: readonly string[]
   stop(): Promise<void>
 }
 
@@ -96,9 +98,9 @@ export async function startPrometheus(
 ): Promise<FakePrometheus> {
   const address = cluster.webhook.serviceAddress
   if (address === '') throw new Error('this machine has no address besides loopback')
-  const asked: string[] = []
+  const requests: string[] = []
   const server = createServer((request, response) => {
-    asked.push(`${request.method} ${request.url}`)
+    requests.push(`${request.method} ${request.url}`)
     const url = new URL(request.url ?? '', 'http://x')
     const [start, end, step] = ['start', 'end', 'step'].map(name => Number(url.searchParams.get(name)))
     const times: number[] = []
@@ -113,9 +115,9 @@ export async function startPrometheus(
   })
   await new Promise<void>(resolve => server.listen(0, address, resolve))
   const { port } = server.address() as AddressInfo
-  await serviceOf(cluster, address, port)
+  await createService(cluster, address, port)
   return {
-    asked,
+    requests,
     stop: () =>
       new Promise(resolve => {
         server.close(() => resolve())
@@ -128,7 +130,7 @@ export async function startPrometheus(
  * The API server proxies only to Pod IPs listed in Endpoints, so the Service is backed by an unscheduled Pod
  * that has the host's address.
  */
-async function serviceOf(cluster: Cluster, address: string, port: number): Promise<void> {
+async function createService(cluster: Cluster, address: string, port: number): Promise<void> {
   const namespace = 'monitoring'
   const service = { name: 'prometheus-operated', namespace }
   const pod = { name: 'prometheus-0', namespace }

@@ -8,14 +8,14 @@ export function oraclePath(name: string): string {
 }
 
 /** Skips the tests in the current file or suite, with a warning, if `path` does not exist. */
-export function needs(path: string, howToGetIt: string): void {
-  const isThere = existsSync(path)
-  const why = `left out, there is nothing to compare with: ${howToGetIt}`
-  if (!isThere) console.warn(why)
-  beforeEach(({ skip }) => skip(!isThere, why))
+export function requireFile(path: string, hint: string): void {
+  const exists = existsSync(path)
+  const reason = `left out, there is nothing to compare with: ${hint}`
+  if (!exists) console.warn(reason)
+  beforeEach(({ skip }) => skip(!exists, reason))
 }
 
 /** Skips the tests if the oracle has not been built. */
-export function needsOracle(name: string): void {
-  needs(oraclePath(name), `build it with: node test/cluster/build.mjs ${name}`)
+export function requireOracle(name: string): void {
+  requireFile(oraclePath(name), `build it with: node test/cluster/build.mjs ${name}`)
 }

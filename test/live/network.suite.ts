@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { NetworkResult } from '#shared/ipc/index.ts'
 import { sharedCluster } from './sharedCluster.ts'
-import { startWriting } from './writesEngine.ts'
+import { startWriteHarness } from './writesEngine.ts'
 
 it('adds a readable namespace to an open view when a restricted user names it', async ({
   onTestFinished,
@@ -14,7 +14,7 @@ it('adds a readable namespace to an open view when a restricted user names it', 
     ...['default', 'shop'].map(name => `create rolebinding team --clusterrole=reader --user=team -n ${name}`),
   ]
   for (const command of commands) expect((await cluster.kubectl(command.split(' '))).stderr).toBe('')
-  const { engine, context, stop } = await startWriting(cluster.userKubeconfig('team'))
+  const { engine, context, stop } = await startWriteHarness(cluster.userKubeconfig('team'))
   onTestFinished(stop)
   const view = engine.handlers['network.view']({ context, query: { matrix: true } }, () => undefined)
   onTestFinished(() => view.close())

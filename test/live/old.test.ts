@@ -1,12 +1,12 @@
 /** Tests the oldest supported version, Kubernetes 1.31, which has no streaming lists by default. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type OldServer, startOldServer } from '../cluster/harness/index.ts'
-import { figure } from './figures.ts'
-import { differences, type Followed, follow, parsePrinted } from './printed.ts'
-import { isLive, type Running, startProduct, viewOf } from './running.ts'
+import { reportFigure } from './figures.ts'
+import { diffView, parseTable, type WatchedView, watchView } from './printed.ts'
+import { isLive, type RunningApp, startGatehouse, tableViewParams } from './running.ts'
 
 let server: OldServer
-let product: Running
+let app: RunningApp
 let context: string
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
 
@@ -16,11 +16,11 @@ beforeAll(async () => {
   await kubectl(['create', 'namespace', 'old'])
   const names = Array.from({ length: 900 }, (_, index) => `made-${String(index).padStart(4, '0')}`)
   await apply(names.map(name => configMap(name, Number(name.slice(5)) % 2 === 0 ? 'even' : 'odd')))
-  product = await startProduct({ kubeconfig: server.kubeconfig })
-  context = (await product.ready()).id
+  app = await startGatehouse({ kubeconfig: server.kubeconfig })
+  context = (await app.openContext()).id
 }, 900_000)
 afterAll(async () => {
-  await product?.stop()
+  await app?.stop()
   await server?.stop()
 })
 
@@ -42,22 +42,24 @@ async function apply(items: readonly object[]): Promise<void> {
 }
 
 /** Polls kubectl for up to 10 s until it matches the view. Returns the remaining differences. */
-async function unequal(followed: Followed, ...args: readonly string[]): Promise<readonly string[]> {
+async function diffWithKubectl(view: WatchedView, ...args: readonly string[]): Promise<readonly string[]> {
   const deadline = Date.now() + 10_000
   for (;;) {
     const from = Date.now()
     const text = await kubectl(['get', ...args, '-A', '-o', 'wide'])
-    const found = differences(followed.receiver, { ...parsePrinted(text), from, to: Date.now() })
-    if (found.length === 0 || Date.now() > deadline) return found
+    const mismatches = diffView(view.receiver, { ...parseTable(text), from, to: Date.now() })
+    if (mismatches.length === 0 || Date.now() > deadline) return mismatches
     await new Promise(resolve => setTimeout(resolve, 200))
   }
 }
 
-const open = (resource: Parameters<typeof viewOf>[1], labelSelector = ''): Followed =>
-  follow(heard => product.client.open('tables.view', { ...viewOf(context, resource), labelSelector }, heard))
+const open = (resource: Parameters<typeof tableViewParams>[1], labelSelector = ''): WatchedView =>
+  watchView(onFrame =>
+    app.client.open('tables.view', { ...tableViewParams(context, resource), labelSelector }, onFrame),
+  )
 
 it('reports server version 1.31', async () => {
-  const sessions = product.client.open('contexts.sessions', {})
+  const sessions = app.client.open('contexts.sessions', {})
   const [state] = await sessions.until(states => states.some(({ phase }) => phase === 'ready'))
   sessions.close()
   expect(state?.serverVersion).toBe(server.version)
@@ -65,32 +67,32 @@ it('reports server version 1.31', async () => {
 })
 
 it('lists 900 objects in pages like kubectl, then watches them', async () => {
-  const began = performance.now()
+  const startedAt = performance.now()
   const view = open(configMaps)
   await view.stream.until(frame => isLive(frame) && frame.total >= 900)
-  figure('old.complete', Math.round(performance.now() - began), 'ms', '<= 5000')
-  expect(await unequal(view, 'configmaps')).toEqual([])
-  const changed = performance.now()
+  reportFigure('old.complete', Math.round(performance.now() - startedAt), 'ms', '<= 5000')
+  expect(await diffWithKubectl(view, 'configmaps')).toEqual([])
+  const changedAt = performance.now()
   await kubectl(['create', 'configmap', 'made-later', '-n', 'old'])
   await kubectl(['delete', 'configmap', 'made-0000', '-n', 'old'])
   await view.stream.until(() => {
     const names = new Set(view.receiver.window().map(({ name }) => name))
     return names.has('made-later') && !names.has('made-0000')
   })
-  figure('old.change', Math.round(performance.now() - changed), 'ms', 'report')
-  expect(await unequal(view, 'configmaps')).toEqual([])
+  reportFigure('old.change', Math.round(performance.now() - changedAt), 'ms', 'report')
+  expect(await diffWithKubectl(view, 'configmaps')).toEqual([])
   view.close()
 })
 
 it('applies label selectors on the server', async () => {
   const view = open(configMaps, 'parity=odd')
   await view.stream.until(frame => isLive(frame) && frame.total === 450)
-  expect(await unequal(view, 'configmaps', '-l', 'parity=odd')).toEqual([])
+  expect(await diffWithKubectl(view, 'configmaps', '-l', 'parity=odd')).toEqual([])
   view.close()
 })
 
 it('discovers the resources of 1.31 without failures', async () => {
-  const stream = product.client.open('resources.discovery', { context })
+  const stream = app.client.open('resources.discovery', { context })
   const { resources, failures } = await stream.until(({ readAt }) => readAt > 0)
   stream.close()
   expect(failures).toEqual([])
@@ -106,7 +108,7 @@ it('discovers the resources of 1.31 without failures', async () => {
 })
 
 it('loads schemas from OpenAPI v3', async () => {
-  const schema = await product.client.call('resources.schema', {
+  const schema = await app.client.call('resources.schema', {
     context,
     group: 'apps',
     version: 'v1',
@@ -117,7 +119,7 @@ it('loads schemas from OpenAPI v3', async () => {
 
 it('lists admission policies without errors for kinds that 1.31 does not serve', async () => {
   await kubectl(['create', '-f', '-'], policy)
-  const policies = product.client.open('admission.policies', { context })
+  const policies = app.client.open('admission.policies', { context })
   // Policies and bindings arrive through separate watches.
   const found = await policies.until(
     value => value.policies.length > 0 && JSON.stringify(value).includes('old-binding'),
@@ -126,7 +128,7 @@ it('lists admission policies without errors for kinds that 1.31 does not serve',
   expect(found.policies.map(({ policy }) => policy.name)).toContain('old-policy')
   expect(JSON.stringify(found)).not.toMatch(/"kind":"(gone|serverFault|invalid)"/)
   policies.close()
-  const webhooks = product.client.open('admission.webhooks', { context })
+  const webhooks = app.client.open('admission.webhooks', { context })
   const hooks = await webhooks.until(value => value !== null)
   expect(JSON.stringify(hooks)).not.toMatch(/"kind":"(gone|serverFault|invalid)"/)
   webhooks.close()

@@ -2,11 +2,11 @@
 
 export type Manifest = Readonly<Record<string, unknown>>
 
-export interface Made {
+export interface ManifestContext {
   readonly namespace: string
   readonly name: string
   /** A base64-encoded PEM CA certificate. */
-  readonly authority: string
+  readonly caCert: string
   /** A running Pod, with its node and ServiceAccount. */
   readonly pod: {
     readonly name: string
@@ -31,7 +31,7 @@ const podSpec = {
 }
 const template = { metadata: { labels: { app: 'op' } }, spec: podSpec }
 const selector = { matchLabels: { app: 'op' } }
-const everything = {
+const unmatchedRule = {
   apiGroups: ['example.com'],
   apiVersions: ['v1'],
   operations: ['CREATE'],
@@ -43,14 +43,14 @@ const claim = {
   storageClassName: 'none',
 }
 
-type Make = (version: string, made: Made) => Manifest
+type ManifestBuilder = (version: string, context: ManifestContext) => Manifest
 
 const webhooks = {
   webhooks: [
     {
       name: 'op.example.com',
       clientConfig: { url: 'https://example.invalid/allow' },
-      rules: [everything],
+      rules: [unmatchedRule],
       sideEffects: 'None',
       failurePolicy: 'Ignore',
       admissionReviewVersions: ['v1'],
@@ -63,11 +63,11 @@ const deviceRequest = (version: string): Manifest =>
     ? { name: 'one', deviceClassName: 'op' }
     : { name: 'one', exactly: { deviceClassName: 'op' } }
 
-const taint: Make = () => ({
+const taint: ManifestBuilder = () => ({
   spec: { deviceSelector: { driver: 'op.example.com' }, taint: { key: 'op', effect: 'NoSchedule' } },
 })
 
-const objects: Readonly<Record<string, Make>> = {
+const builders: Readonly<Record<string, ManifestBuilder>> = {
   '/bindings': (_version, { pod }) => ({ target: { apiVersion: 'v1', kind: 'Node', name: pod.node.name } }),
   '/configmaps': () => ({ data: { a: 'b' } }),
   '/endpoints': () => ({ subsets: [] }),
@@ -163,8 +163,8 @@ const objects: Readonly<Record<string, Make>> = {
   'certificates.k8s.io/certificatesigningrequests': () => ({
     spec: { request: requestPem, signerName: 'example.com/op', usages: ['client auth'] },
   }),
-  'certificates.k8s.io/clustertrustbundles': (_version, { authority }) => ({
-    spec: { trustBundle: Buffer.from(authority, 'base64').toString() },
+  'certificates.k8s.io/clustertrustbundles': (_version, { caCert }) => ({
+    spec: { trustBundle: Buffer.from(caCert, 'base64').toString() },
   }),
   'certificates.k8s.io/podcertificaterequests': (_version, { pod }) => ({
     spec: {
@@ -206,7 +206,7 @@ const objects: Readonly<Record<string, Make>> = {
   'admissionregistration.k8s.io/mutatingwebhookconfigurations': () => webhooks,
   'admissionregistration.k8s.io/validatingwebhookconfigurations': () => webhooks,
   'admissionregistration.k8s.io/validatingadmissionpolicies': () => ({
-    spec: { matchConstraints: { resourceRules: [everything] }, validations: [{ expression: 'true' }] },
+    spec: { matchConstraints: { resourceRules: [unmatchedRule] }, validations: [{ expression: 'true' }] },
   }),
   'admissionregistration.k8s.io/validatingadmissionpolicybindings': () => ({
     spec: { policyName: 'none', validationActions: ['Warn'] },
@@ -214,7 +214,7 @@ const objects: Readonly<Record<string, Make>> = {
   'admissionregistration.k8s.io/mutatingadmissionpolicies': () => ({
     spec: {
       ...{
-        matchConstraints: { resourceRules: [everything] },
+        matchConstraints: { resourceRules: [unmatchedRule] },
         reinvocationPolicy: 'Never',
         failurePolicy: 'Ignore',
       },
@@ -269,7 +269,7 @@ const objects: Readonly<Record<string, Make>> = {
 }
 
 /** Name generators for kinds that require a specific name format. */
-const names: Readonly<Record<string, (count: number) => string>> = {
+const nameGenerators: Readonly<Record<string, (count: number) => string>> = {
   'apiregistration.k8s.io/apiservices': count => `v${count}.op.example.com`,
   'apiextensions.k8s.io/customresourcedefinitions': count => `ops${count}.op.example.org`,
   'networking.k8s.io/ipaddresses': count => `10.96.200.${count % 250}`,
@@ -277,33 +277,36 @@ const names: Readonly<Record<string, (count: number) => string>> = {
   'certificates.k8s.io/clustertrustbundles': count => `op-${count}`,
 }
 
-interface Place {
+interface ResourceId {
   readonly group: string
   readonly version: string
   readonly resource: string
 }
 
-export function nameFor({ group, resource }: Place, count: number): string {
-  return names[`${group}/${resource}`]?.(count) ?? `op-${count}`
+export function generateName({ group, resource }: ResourceId, count: number): string {
+  return nameGenerators[`${group}/${resource}`]?.(count) ?? `op-${count}`
 }
 
 /** Builds a manifest without a namespace. Returns null if the kind has no builder. */
-export function objectFor(
-  place: Place,
+export function buildManifest(
+  resourceId: ResourceId,
   kind: string,
   labels: Readonly<Record<string, string>>,
-  made: Made,
+  context: ManifestContext,
 ): Manifest | null {
-  const { group, version, resource } = place
-  const make = objects[`${group}/${resource}`]
-  if (make === undefined) return null
-  const own = make(version, made)
+  const { group, version, resource } = resourceId
+  const build = builders[`${group}/${resource}`]
+  if (build === undefined) return null
+  const fields = build(version, context)
   // Reviews are not stored, so they have no name or labels.
   const isReview = resource.endsWith('reviews')
   return {
     apiVersion: group === '' ? version : `${group}/${version}`,
     kind,
-    ...own,
-    metadata: { ...(isReview ? {} : { name: made.name, labels }), ...(own.metadata as object | undefined) },
+    ...fields,
+    metadata: {
+      ...(isReview ? {} : { name: context.name, labels }),
+      ...(fields.metadata as object | undefined),
+    },
   }
 }

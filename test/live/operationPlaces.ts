@@ -1,49 +1,53 @@
 /** Builds valid input for each API operation and creates the objects that it needs. */
 import type { ApiCall, ApiOperationSummary } from '#shared/ipc/index.ts'
-import { type Made, type Manifest, nameFor, objectFor } from './operationObjects.ts'
+import { buildManifest, generateName, type Manifest, type ManifestContext } from './operationObjects.ts'
 
 export type Values = ApiCall['values']
 
-export interface Filled {
+export interface OperationInput {
   readonly values: Values
   readonly body: string
   readonly contentType: string
 }
 
-export interface World {
-  readonly made: Omit<Made, 'name'>
+export interface OperationFixture {
+  readonly context: Omit<ManifestContext, 'name'>
   /** Proxy targets that are backed by a test server, including their ports. */
-  readonly proxied: { readonly pod: string; readonly service: string; readonly node: string }
+  readonly proxyTargets: { readonly pod: string; readonly service: string; readonly node: string }
   /** Creates an object directly, bypassing the code under test. */
-  make(path: string, object: Manifest): Promise<void>
+  create(path: string, object: Manifest): Promise<void>
   read(path: string): Promise<Manifest>
-  count(): number
+  nextId(): number
 }
 
 /** A label selector that matches only the objects created for this resource and version. */
-export const labelOf = (place: Pick<ApiOperationSummary, 'resource' | 'version'>): string =>
-  `op=${place.resource}-${place.version}`
+export const labelOf = (operation: Pick<ApiOperationSummary, 'resource' | 'version'>): string =>
+  `op=${operation.resource}-${operation.version}`
 
 const merge = 'application/merge-patch+json'
 const json = 'application/json'
 
 /** Builds an operation's input, first creating any object that it deletes. */
-export async function fill(operation: ApiOperationSummary, world: World, name: string): Promise<Filled> {
-  const special = await specialOf(operation, world, name)
+export async function prepareOperation(
+  operation: ApiOperationSummary,
+  fixture: OperationFixture,
+  name: string,
+): Promise<OperationInput> {
+  const special = await prepareSpecialCase(operation, fixture, name)
   if (special !== null) return special
-  const values = placeValues(operation, world, name)
-  const path = filledPath(operation.path, values)
+  const values = getPathParams(operation, fixture, name)
+  const path = expandPath(operation.path, values)
   const collection = path.slice(0, path.lastIndexOf('/'))
   switch (operation.action) {
     case 'create': {
-      const body = objectOf(operation, world, name)
+      const body = buildObject(operation, fixture, name)
       return { values, body: JSON.stringify(body), contentType: json }
     }
     case 'replace': {
-      const live = await world.read(path)
+      const live = await fixture.read(path)
       const metadata = live.metadata as { labels?: object }
-      const isWhole = operation.subresource === ''
-      const labels = isWhole ? { ...metadata.labels, replaced: 'yes' } : metadata.labels
+      const isMainResource = operation.subresource === ''
+      const labels = isMainResource ? { ...metadata.labels, replaced: 'yes' } : metadata.labels
       return {
         values,
         body: JSON.stringify({ ...live, metadata: { ...metadata, labels } }),
@@ -51,13 +55,13 @@ export async function fill(operation: ApiOperationSummary, world: World, name: s
       }
     }
     case 'patch':
-      return { values, body: JSON.stringify(patchOf(operation)), contentType: merge }
+      return { values, body: JSON.stringify(buildPatch(operation)), contentType: merge }
     case 'delete': {
-      const own = await victim(operation, world, collection)
-      return { values: withName(values, own), body: '', contentType: '' }
+      const targetName = await createDeletionTarget(operation, fixture, collection)
+      return { values: withName(values, targetName), body: '', contentType: '' }
     }
     case 'deletecollection':
-      await victim(operation, world, path)
+      await createDeletionTarget(operation, fixture, path)
       return { values: [...values, ['labelSelector', labelOf(operation)]], body: '', contentType: '' }
     default:
       return { values, body: '', contentType: '' }
@@ -65,30 +69,38 @@ export async function fill(operation: ApiOperationSummary, world: World, name: s
 }
 
 /** Creates an object for a delete operation and returns its name. */
-async function victim(operation: ApiOperationSummary, world: World, collection: string): Promise<string> {
-  const name = nameFor(operation, world.count())
-  await world.make(collection, objectOf(operation, world, name))
+async function createDeletionTarget(
+  operation: ApiOperationSummary,
+  fixture: OperationFixture,
+  collection: string,
+): Promise<string> {
+  const name = generateName(operation, fixture.nextId())
+  await fixture.create(collection, buildObject(operation, fixture, name))
   return name
 }
 
-function patchOf({ subresource }: ApiOperationSummary): Manifest {
+function buildPatch({ subresource }: ApiOperationSummary): Manifest {
   if (subresource === 'scale') return { spec: { replicas: 0 } }
   return subresource === '' ? { metadata: { labels: { patched: 'yes' } } } : {}
 }
 
-export function objectOf(operation: ApiOperationSummary, world: World, name: string): Manifest {
+export function buildObject(
+  operation: ApiOperationSummary,
+  fixture: OperationFixture,
+  name: string,
+): Manifest {
   const [key = '', value = ''] = labelOf(operation).split('=')
   const kind = operation.kind
-  const object = objectFor(operation, kind, { [key]: value }, { ...world.made, name })
+  const object = buildManifest(operation, kind, { [key]: value }, { ...fixture.context, name })
   if (object === null)
     throw new Error(`nobody says how an object of ${operation.group}/${operation.resource} is defined`)
   return object
 }
 
-function placeValues(operation: ApiOperationSummary, world: World, name: string): Values {
+function getPathParams(operation: ApiOperationSummary, fixture: OperationFixture, name: string): Values {
   const { path } = operation
   return [
-    ...(path.includes('{namespace}') ? [['namespace', world.made.namespace] as [string, string]] : []),
+    ...(path.includes('{namespace}') ? [['namespace', fixture.context.namespace] as [string, string]] : []),
     ...(path.includes('{name}') ? [['name', name] as [string, string]] : []),
   ]
 }
@@ -98,74 +110,82 @@ const withName = (values: Values, name: string): Values => [
   ['name', name],
 ]
 
-export function filledPath(path: string, values: Values): string {
+export function expandPath(path: string, values: Values): string {
   return values.reduce((text, [name, value]) => text.replace(`{${name}}`, encodeURIComponent(value)), path)
 }
 
 /** Builds the input for operations that need special handling. Returns null for all others. */
-async function specialOf(operation: ApiOperationSummary, world: World, name: string): Promise<Filled | null> {
+async function prepareSpecialCase(
+  operation: ApiOperationSummary,
+  fixture: OperationFixture,
+  name: string,
+): Promise<OperationInput | null> {
   const { group, resource, subresource, action, path, method } = operation
-  const { made } = world
-  const plain = (values: Values, body: Manifest | null = null, contentType = json): Filled => ({
+  const { context } = fixture
+  const toInput = (values: Values, body: Manifest | null = null, contentType = json): OperationInput => ({
     values,
     body: body === null ? '' : JSON.stringify(body),
     contentType: body === null ? '' : contentType,
   })
-  const namespace: [string, string] = ['namespace', made.namespace]
-  if (path === '/logs/{logpath}') return plain([['logpath', 'kube-apiserver.log']])
-  if (resource === 'componentstatuses' && path.includes('{name}')) return plain([['name', 'etcd-0']])
-  if (subresource === 'proxy') return proxyOf(operation, world)
+  const namespace: [string, string] = ['namespace', context.namespace]
+  if (path === '/logs/{logpath}') return toInput([['logpath', 'kube-apiserver.log']])
+  if (resource === 'componentstatuses' && path.includes('{name}')) return toInput([['name', 'etcd-0']])
+  if (subresource === 'proxy') return buildProxyInput(operation, fixture)
   if (group !== '') return null
-  if (resource === 'bindings') return plain([namespace], await bindingOf(world))
+  if (resource === 'bindings') return toInput([namespace], await prepareBinding(fixture))
   if (resource === 'namespaces' && subresource !== '' && method === 'PUT')
-    return plain([['name', name]], await world.read(`/api/v1/namespaces/${name}`))
+    return toInput([['name', name]], await fixture.read(`/api/v1/namespaces/${name}`))
   if (subresource === 'token')
-    return plain([namespace, ['name', name]], {
+    return toInput([namespace, ['name', name]], {
       ...{ apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest' },
       spec: { audiences: ['example.com'], expirationSeconds: 600 },
     })
   if (resource !== 'pods' || subresource === '') return null
-  const running: Values = [namespace, ['name', made.pod.name]]
+  const running: Values = [namespace, ['name', context.pod.name]]
   switch (subresource) {
     case 'exec':
-      return plain([...running, ['command', 'echo'], ['command', 'hello'], ['stdout', 'true']])
+      return toInput([...running, ['command', 'echo'], ['command', 'hello'], ['stdout', 'true']])
     case 'attach':
-      return plain([...running, ['stdout', 'true']])
+      return toInput([...running, ['stdout', 'true']])
     case 'portforward':
-      return plain([...running, ['ports', '8080']])
+      return toInput([...running, ['ports', '8080']])
     case 'log':
-      return plain([...running, ['tailLines', '5']])
+      return toInput([...running, ['tailLines', '5']])
     case 'binding': {
-      const body = await bindingOf(world)
-      return plain([namespace, ['name', (body.metadata as { name: string }).name]], body)
+      const body = await prepareBinding(fixture)
+      return toInput([namespace, ['name', (body.metadata as { name: string }).name]], body)
     }
     case 'eviction': {
-      const own = await victimPod(world)
-      return plain([namespace, ['name', own]], {
-        ...{ apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: own, namespace: made.namespace } },
+      const targetName = await createUnscheduledPod(fixture)
+      return toInput([namespace, ['name', targetName]], {
+        ...{
+          apiVersion: 'policy/v1',
+          kind: 'Eviction',
+          metadata: { name: targetName, namespace: context.namespace },
+        },
       })
     }
     default: {
       // The test nodes do not support resizing, but an unscheduled Pod can still be resized.
-      const own = subresource === 'resize' ? await victimPod(world) : made.pod.name
-      const values: Values = [namespace, ['name', own]]
-      const live = filledPath(path, values)
-      if (action === 'replace') return plain(values, await world.read(live))
-      return action === 'patch' ? plain(values, {}, merge) : plain(values)
+      const targetName = subresource === 'resize' ? await createUnscheduledPod(fixture) : context.pod.name
+      const values: Values = [namespace, ['name', targetName]]
+      const livePath = expandPath(path, values)
+      if (action === 'replace') return toInput(values, await fixture.read(livePath))
+      return action === 'patch' ? toInput(values, {}, merge) : toInput(values)
     }
   }
 }
 
 /** Creates an unscheduled Pod and returns a Binding for it. */
-async function bindingOf(world: World): Promise<Manifest> {
-  const name = await victimPod(world)
-  const target = { apiVersion: 'v1', kind: 'Node', name: world.made.pod.node.name }
+async function prepareBinding(fixture: OperationFixture): Promise<Manifest> {
+  const name = await createUnscheduledPod(fixture)
+  const target = { apiVersion: 'v1', kind: 'Node', name: fixture.context.pod.node.name }
   return { apiVersion: 'v1', kind: 'Binding', metadata: { name }, target }
 }
 
-async function victimPod(world: World): Promise<string> {
-  const name = `op-${world.count()}`
-  await world.make(`/api/v1/namespaces/${world.made.namespace}/pods`, {
+async function createUnscheduledPod(fixture: OperationFixture): Promise<string> {
+  const name = `op-${fixture.nextId()}`
+  await fixture.create(`/api/v1/namespaces/${fixture.context.namespace}/pods`, {
     ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name, labels: { op: 'victim' } } },
     spec: {
       ...{ schedulerName: 'nobody', terminationGracePeriodSeconds: 0 },
@@ -175,16 +195,24 @@ async function victimPod(world: World): Promise<string> {
   return name
 }
 
-function proxyOf({ resource, path, method }: ApiOperationSummary, { made, proxied }: World): Filled {
-  const name = resource === 'pods' ? proxied.pod : resource === 'services' ? proxied.service : proxied.node
-  const isWithBody = ['POST', 'PUT', 'PATCH'].includes(method)
+function buildProxyInput(
+  { resource, path, method }: ApiOperationSummary,
+  { context, proxyTargets }: OperationFixture,
+): OperationInput {
+  const name =
+    resource === 'pods'
+      ? proxyTargets.pod
+      : resource === 'services'
+        ? proxyTargets.service
+        : proxyTargets.node
+  const hasBody = ['POST', 'PUT', 'PATCH'].includes(method)
   return {
     values: [
-      ...(path.includes('{namespace}') ? [['namespace', made.namespace] as [string, string]] : []),
+      ...(path.includes('{namespace}') ? [['namespace', context.namespace] as [string, string]] : []),
       ['name', name],
       ...(path.includes('{path}') ? [['path', 'healthz'] as [string, string]] : []),
     ],
-    body: isWithBody ? 'hello' : '',
-    contentType: isWithBody ? 'text/plain' : '',
+    body: hasBody ? 'hello' : '',
+    contentType: hasBody ? 'text/plain' : '',
   }
 }

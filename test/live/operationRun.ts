@@ -9,7 +9,7 @@ export interface Outcome {
   readonly reason: string
 }
 
-type Calls = Pick<
+type ExplorerHandlers = Pick<
   Handlers,
   | 'explorer.preview'
   | 'explorer.call'
@@ -21,10 +21,10 @@ type Calls = Pick<
 >
 
 /** Generous, to allow for slow machines. */
-const patience = 60_000
+const timeoutMs = 60_000
 
-export async function runCall(handlers: Calls, call: ApiCall): Promise<Outcome> {
-  const signal = AbortSignal.timeout(patience)
+export async function runCall(handlers: ExplorerHandlers, call: ApiCall): Promise<Outcome> {
+  const signal = AbortSignal.timeout(timeoutMs)
   const { route, problems } = await handlers['explorer.preview'](call, signal)
   const done: Outcome = { route, isDone: true, reason: '' }
   const failed = (reason: string): Outcome => ({ route, isDone: false, reason })
@@ -36,68 +36,68 @@ export async function runCall(handlers: Calls, call: ApiCall): Promise<Outcome> 
         return error === undefined ? done : failed(`${error.status} ${error.message}`)
       }
       case 'stream':
-        return await ended(
+        return await waitForOutcome(
           notify => handlers['explorer.follow']({ ...call, reveal: false }, notify),
           ({ phase, error }) =>
-            phase === 'connecting' ? null : phase === 'failed' ? failed(textOf(error)) : done,
+            phase === 'connecting' ? null : phase === 'failed' ? failed(formatError(error)) : done,
         )
       case 'channel':
-        return await ended(
+        return await waitForOutcome(
           notify => handlers['explorer.channel'](call, notify),
           ({ phase, error }) =>
-            phase === 'connecting' ? null : phase === 'failed' ? failed(textOf(error)) : done,
+            phase === 'connecting' ? null : phase === 'failed' ? failed(formatError(error)) : done,
         )
       case 'plan': {
         const plan = await handlers['explorer.plan'](call, signal)
         const [step] = plan.steps
         const { run } = await handlers['writes.send'](
-          { plan: plan.id, typed: plan.typed?.text ?? '' },
+          { plan: plan.id, typed: plan.confirmation?.text ?? '' },
           signal,
         ).catch((error: unknown) => {
-          const isProtected = isAppError(error) && error.body.reason === 'ProtectedContext'
-          throw step?.problem === undefined || isProtected ? error : new AppError(step.problem)
+          const isReadOnly = isAppError(error) && error.body.reason === 'ProtectedContext'
+          throw step?.problem === undefined || isReadOnly ? error : new AppError(step.problem)
         })
-        return await ended(
+        return await waitForOutcome(
           notify => handlers['writes.run']({ id: run }, notify),
-          ({ phase, steps: [sent] }) =>
+          ({ phase, steps: [sentStep] }) =>
             phase === 'running'
               ? null
-              : sent?.phase === 'done' && /^Status 2\d\d in \d+ ms, audit ID/.test(sent.note ?? '')
+              : sentStep?.phase === 'done' && /^Status 2\d\d in \d+ ms, audit ID/.test(sentStep.note ?? '')
                 ? done
-                : failed(`${sent?.phase ?? phase}: ${textOf(sent?.error)}`),
+                : failed(`${sentStep?.phase ?? phase}: ${formatError(sentStep?.error)}`),
         )
       }
     }
   } catch (error) {
     if (!isAppError(error)) throw error
-    return failed(textOf(error.body))
+    return failed(formatError(error.body))
   }
 }
 
-function textOf(error: AppError['body'] | undefined): string {
+function formatError(error: AppError['body'] | undefined): string {
   return error === undefined
     ? 'no error details'
     : `${error.status ?? error.reason ?? error.kind} ${error.message}`
 }
 
 /** Watches a stream until `evaluate` returns an outcome. */
-async function ended<Update, Value>(
+async function waitForOutcome<Update, Value>(
   open: (notify: () => void) => OpenState<Update, Value>,
-  judge: (value: Value) => Outcome | null,
+  evaluate: (value: Value) => Outcome | null,
 ): Promise<Outcome> {
   const { promise, resolve, reject } = Promise.withResolvers<Outcome>()
-  const timer = setTimeout(() => reject(new Error(`nothing came of it in ${patience} ms`)), patience)
-  const look = (): void => {
+  const timer = setTimeout(() => reject(new Error(`nothing came of it in ${timeoutMs} ms`)), timeoutMs)
+  const check = (): void => {
     try {
       const value = state.take()
-      const outcome = value === undefined ? null : judge(value)
+      const outcome = value === undefined ? null : evaluate(value)
       if (outcome !== null) resolve(outcome)
     } catch (error) {
       reject(error instanceof Error ? error : new Error(String(error)))
     }
   }
-  const state = open(() => queueMicrotask(look))
-  queueMicrotask(look)
+  const state = open(() => queueMicrotask(check))
+  queueMicrotask(check)
   try {
     return await promise
   } finally {

@@ -2,35 +2,35 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { DeletionPreview, Operation, Plan } from '#shared/ipc/index.ts'
 import { type ObjectRef, refKey } from '#shared/kube/index.ts'
-import { figure } from './figures.ts'
-import { type EngineUnderTest, engineOn, eventually } from './operationsEngine.ts'
+import { reportFigure } from './figures.ts'
+import { connectEngine, type EngineUnderTest, eventually } from './operationsEngine.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
-let test: EngineUnderTest
+let harness: EngineUnderTest
 const signal = new AbortController().signal
 
 beforeAll(async () => {
-  test = await engineOn(sharedCluster(), sharedCluster().kubeconfig)
-  await test.cluster.apply(definition)
+  harness = await connectEngine(sharedCluster(), sharedCluster().kubeconfig)
+  await harness.cluster.apply(gadgetCrd)
   await eventually('the custom kind is served', () => api().findKind('test.dev', 'Gadget') !== null)
 })
 afterAll(async () => {
-  await test?.stop()
+  await harness?.stop()
 })
 
-const api = () => test.engine.contexts.get(test.context)
-const remove = (more: Partial<Extract<Operation, { type: 'delete' }>> = {}): Operation => ({
+const api = () => harness.engine.contexts.get(harness.context)
+const deleteOperation = (overrides: Partial<Extract<Operation, { type: 'delete' }>> = {}): Operation => ({
   type: 'delete',
   propagation: 'Background',
   grace: -1,
   preconditions: 'uid',
-  ...more,
+  ...overrides,
 })
-const texts = ({ consequences }: Pick<Plan, 'consequences'>): string =>
+const consequenceText = ({ consequences }: Pick<Plan, 'consequences'>): string =>
   consequences.map(({ text }) => text).join('\n')
 
 /** Lists the objects in a namespace, except kinds that controllers change on their own. */
-async function contentOf(namespace: string): Promise<ReadonlySet<string>> {
+async function listObjectKeys(namespace: string): Promise<ReadonlySet<string>> {
   const kinds = [
     'deployments.apps',
     'replicasets.apps',
@@ -43,7 +43,7 @@ async function contentOf(namespace: string): Promise<ReadonlySet<string>> {
   ]
   const lists = await Promise.all(
     kinds.map(async kind => {
-      const { resource } = test.ref(kind, 'x')
+      const { resource } = harness.ref(kind, 'x')
       const { items } = await api().list(resource, { namespace })
       return items.map(({ metadata }) => refKey({ resource, namespace, name: metadata.name }))
     }),
@@ -52,23 +52,23 @@ async function contentOf(namespace: string): Promise<ReadonlySet<string>> {
 }
 
 /** A controller adds this ConfigMap to each new namespace. */
-const untilRootCa = (namespace: string): Promise<void> =>
+const waitForRootCa = (namespace: string): Promise<void> =>
   eventually(
     'kube-root-ca.crt exists',
-    async () => (await test.find(test.ref('configmaps', 'kube-root-ca.crt', namespace))) !== null,
+    async () => (await harness.find(harness.ref('configmaps', 'kube-root-ca.crt', namespace))) !== null,
   )
 
 /** Creates an ownership tree rooted at the Deployment `top`. */
-async function makeOwned(namespace: string): Promise<void> {
-  await test.cluster.apply(family(namespace))
-  await untilRootCa(namespace)
+async function createOwnershipTree(namespace: string): Promise<void> {
+  await harness.cluster.apply(ownershipObjects(namespace))
+  await waitForRootCa(namespace)
   const uids = new Map<string, string>()
   for (const [kind, name] of [
     ['deployments.apps', 'top'],
     ['configmaps', 'child'],
     ['configmaps', 'elsewhere'],
   ] as const) {
-    const object = await test.get(test.ref(kind, name, namespace))
+    const object = await harness.get(harness.ref(kind, name, namespace))
     uids.set(name, object.metadata.uid ?? '')
   }
   const top = {
@@ -79,32 +79,32 @@ async function makeOwned(namespace: string): Promise<void> {
     blockOwnerDeletion: true,
   }
   const configMap = (name: string) => ({ apiVersion: 'v1', kind: 'ConfigMap', name, uid: uids.get(name) })
-  const gone = {
+  const missingOwner = {
     apiVersion: 'v1',
     kind: 'ConfigMap',
     name: 'never-was',
     uid: '00000000-0000-4000-8000-000000000000',
   }
-  await own(namespace, 'configmap', 'child', [top])
-  await own(namespace, 'gadget', 'grandchild', [configMap('child')])
+  await setOwners(namespace, 'configmap', 'child', [top])
+  await setOwners(namespace, 'gadget', 'grandchild', [configMap('child')])
   // Survives, because it has another owner.
-  await own(namespace, 'secret', 'shared', [top, configMap('elsewhere')])
+  await setOwners(namespace, 'secret', 'shared', [top, configMap('elsewhere')])
   // Is deleted, because its other owner does not exist.
-  await own(namespace, 'secret', 'left', [top, gone])
+  await setOwners(namespace, 'secret', 'left', [top, missingOwner])
   await eventually(
     'the Pods exist',
-    async () => [...(await contentOf(namespace))].filter(key => key.includes('/pods|')).length === 2,
+    async () => [...(await listObjectKeys(namespace))].filter(key => key.includes('/pods|')).length === 2,
   )
 }
 
-async function own(
+async function setOwners(
   namespace: string,
   kind: string,
   name: string,
   ownerReferences: readonly unknown[],
 ): Promise<void> {
   const patch = JSON.stringify({ metadata: { ownerReferences } })
-  const { code, stderr } = await test.cluster.kubectl([
+  const { code, stderr } = await harness.cluster.kubectl([
     'patch',
     kind,
     name,
@@ -119,74 +119,77 @@ async function own(
 }
 
 it('warns that deleting a Job orphans its Pods by default', async () => {
-  await test.cluster.apply(job)
+  await harness.cluster.apply(job)
   const pods = async () =>
     (
-      await api().list(test.ref('pods', 'x').resource, {
+      await api().list(harness.ref('pods', 'x').resource, {
         namespace: 'default',
         labelSelector: 'job-name=leaver',
       })
     ).items
   await eventually('the Pod exists', async () => (await pods()).length === 1)
-  const target = test.ref('jobs.batch', 'leaver', 'default')
-  const plan = await test.plan(remove({ propagation: null }), target)
-  expect(texts(plan)).toMatch(/1 Pod will be orphaned\. The default propagation policy for a Job is Orphan/)
-  await (await test.send(plan)).over()
-  await eventually('the Job is gone', async () => (await test.find(target)) === null)
+  const target = harness.ref('jobs.batch', 'leaver', 'default')
+  const plan = await harness.plan(deleteOperation({ propagation: null }), target)
+  expect(consequenceText(plan)).toMatch(
+    /1 Pod will be orphaned\. The default propagation policy for a Job is Orphan/,
+  )
+  await (await harness.send(plan)).finished()
+  await eventually('the Job is gone', async () => (await harness.find(target)) === null)
   expect(await pods()).toHaveLength(1)
 })
 
 it("counts a namespace's objects, requires typed confirmation and explains a stuck deletion", async () => {
-  await test.cluster.apply(full)
-  await untilRootCa('full')
-  const target = test.ref('namespaces', 'full')
-  const plan = await test.plan(remove(), target)
-  expect(texts(plan)).toMatch(/All objects in namespace full will be deleted: .*3 ConfigMaps/)
-  expect(texts(plan)).toMatch(/The data in 1 PVC will be lost because the reclaim policy is Delete/)
-  expect(texts(plan)).toMatch(
+  await harness.cluster.apply(stuckNamespaceObjects)
+  await waitForRootCa('full')
+  const target = harness.ref('namespaces', 'full')
+  const plan = await harness.plan(deleteOperation(), target)
+  expect(consequenceText(plan)).toMatch(/All objects in namespace full will be deleted: .*3 ConfigMaps/)
+  expect(consequenceText(plan)).toMatch(/The data in 1 PVC will be lost because the reclaim policy is Delete/)
+  expect(consequenceText(plan)).toMatch(
     /Finalizer test\.dev\/hold blocks deletion of 1 ConfigMap until it is removed by an unknown controller/,
   )
-  expect(plan.typed?.text).toBe('full')
+  expect(plan.confirmation?.text).toBe('full')
   await expect(
-    test.engine.handlers['writes.send']({ plan: plan.id, typed: 'ful' }, signal),
+    harness.engine.handlers['writes.send']({ plan: plan.id, typed: 'ful' }, signal),
   ).rejects.toMatchObject({ body: { kind: 'invalid' } })
-  expect((await test.carryOut(remove(), target)).phase).toBe('done')
-  const stuck = () => test.engine.handlers['operations.stuck']({ context: test.context, ref: target }, signal)
+  expect((await harness.execute(deleteOperation(), target)).phase).toBe('done')
+  const explainStuck = () =>
+    harness.engine.handlers['operations.stuck']({ context: harness.context, ref: target }, signal)
   await eventually('the conditions report remaining finalizers', async () =>
-    /NamespaceFinalizersRemaining|still have finalizers/.test(JSON.stringify(await stuck())),
+    /NamespaceFinalizersRemaining|still have finalizers/.test(JSON.stringify(await explainStuck())),
   )
-  const explained = await stuck()
-  expect(explained?.finalizers).toMatchObject([
+  const explanation = await explainStuck()
+  expect(explanation?.finalizers).toMatchObject([
     { name: 'kubernetes', owner: expect.stringContaining('namespace controller') },
   ])
-  const remaining = explained?.causes.find(({ text }) =>
+  const remaining = explanation?.causes.find(({ text }) =>
     text.startsWith('Objects in the namespace still have finalizers'),
   )
   expect(remaining?.refs.map(({ ref }) => ref.name)).toContain('held')
-  const broken = explained?.causes.find(({ text }) => text.includes('API discovery failed'))
+  const broken = explanation?.causes.find(({ text }) => text.includes('API discovery failed'))
   expect(broken?.refs.map(({ ref }) => ref.name)).toEqual(['v1.broken.test.dev'])
-  const held = await test.engine.handlers['operations.stuck'](
-    { context: test.context, ref: test.ref('configmaps', 'held', 'full') },
+  const blocked = await harness.engine.handlers['operations.stuck'](
+    { context: harness.context, ref: harness.ref('configmaps', 'held', 'full') },
     signal,
   )
-  expect(held?.finalizers).toMatchObject([
+  expect(blocked?.finalizers).toMatchObject([
     { name: 'test.dev/hold', owner: expect.stringMatching(/unknown controller; field manager: test/) },
   ])
   // Unblock the deletion by removing the finalizer and the unavailable APIService.
-  const free = await test.plan(
+  const finalizerPlan = await harness.plan(
     { type: 'removeFinalizers', finalizers: ['test.dev/hold'] },
-    test.ref('configmaps', 'held', 'full'),
+    harness.ref('configmaps', 'held', 'full'),
   )
-  expect(free.typed?.text).toBe('held')
-  expect(texts(free)).toMatch(
+  expect(finalizerPlan.confirmation?.text).toBe('held')
+  expect(consequenceText(finalizerPlan)).toMatch(
     /If you remove the finalizer manually: Resources that the controller would clean up may be left behind/,
   )
-  expect((await (await test.send(free)).over()).phase).toBe('done')
-  const service = test.ref('apiservices.apiregistration.k8s.io', 'v1.broken.test.dev')
-  const unserved = await test.plan(remove(), service)
-  expect(texts(unserved)).toMatch(/broken\.test\.dev\/v1 will no longer be served/)
-  expect((await (await test.send(unserved)).over()).phase).toBe('done')
-  await eventually('the namespace is gone', async () => (await test.find(target)) === null)
+  expect((await (await harness.send(finalizerPlan)).finished()).phase).toBe('done')
+  const service = harness.ref('apiservices.apiregistration.k8s.io', 'v1.broken.test.dev')
+  const servicePlan = await harness.plan(deleteOperation(), service)
+  expect(consequenceText(servicePlan)).toMatch(/broken\.test\.dev\/v1 will no longer be served/)
+  expect((await (await harness.send(servicePlan)).finished()).phase).toBe('done')
+  await eventually('the namespace is gone', async () => (await harness.find(target)) === null)
 })
 
 // The garbage collector discovers new kinds every 30 s, so these run after the faster tests.
@@ -194,33 +197,33 @@ it.each(['Background', 'Foreground', 'Orphan'] as const)(
   '%s deletion removes exactly the previewed objects',
   async propagation => {
     const namespace = `goes-${propagation.toLowerCase()}`
-    await makeOwned(namespace)
-    const target = test.ref('deployments.apps', 'top', namespace)
-    const preview: DeletionPreview = await test.engine.handlers['operations.deletionPreview'](
-      { context: test.context, targets: [target], propagation },
+    await createOwnershipTree(namespace)
+    const target = harness.ref('deployments.apps', 'top', namespace)
+    const preview: DeletionPreview = await harness.engine.handlers['operations.deletionPreview'](
+      { context: harness.context, targets: [target], propagation },
       signal,
     )
     expect(preview.isComplete).toBe(true)
-    const before = await contentOf(namespace)
+    const before = await listObjectKeys(namespace)
     const expected = new Set(
       [...before].filter(key => !preview.dependents.some(({ ref }) => refKey(ref) === key)),
     )
     expected.delete(refKey(target))
     expect(preview.dependents.length).toBe(propagation === 'Orphan' ? 0 : 6)
-    expect((await test.carryOut(remove({ propagation }), target)).phase).toBe('done')
+    expect((await harness.execute(deleteOperation({ propagation }), target)).phase).toBe('done')
     const isSettled = async (): Promise<boolean> =>
-      [...(await contentOf(namespace))].every(key => expected.has(key))
+      [...(await listObjectKeys(namespace))].every(key => expected.has(key))
     await eventually('the previewed objects are deleted', isSettled)
     // Wait for the garbage collector to finish, so that any extra deletions are visible.
     await eventually(
       'the shared Secret has one owner left',
       async () =>
         propagation === 'Orphan' ||
-        ((await test.get(test.ref('secrets', 'shared', namespace))).metadata.ownerReferences ?? []).length ===
-          1,
+        ((await harness.get(harness.ref('secrets', 'shared', namespace))).metadata.ownerReferences ?? [])
+          .length === 1,
     )
-    const after = await contentOf(namespace)
-    figure(
+    const after = await listObjectKeys(namespace)
+    reportFigure(
       `operations.deletionPreview${propagation}`,
       `${after.size}/${expected.size}`,
       'objects left',
@@ -235,8 +238,8 @@ it.each(['Background', 'Foreground', 'Orphan'] as const)(
 )
 
 it('names forbidden kinds and marks the preview incomplete', async () => {
-  await test.cluster.apply(seldom)
-  const viewer = await engineOn(test.cluster, test.cluster.userKubeconfig('viewer'))
+  await harness.cluster.apply(viewerObjects)
+  const viewer = await connectEngine(harness.cluster, harness.cluster.userKubeconfig('viewer'))
   try {
     await expect.poll(() => viewer.find(viewer.ref('configmaps', 'seen', 'default'))).not.toBeNull()
     const preview = await viewer.engine.handlers['operations.deletionPreview'](
@@ -248,38 +251,38 @@ it('names forbidden kinds and marks the preview incomplete', async () => {
       signal,
     )
     expect(preview.isComplete).toBe(false)
-    expect(texts(preview)).toMatch(/these resources could not be listed: .*pods/)
-    expect(texts(preview)).not.toMatch(/configmaps/)
+    expect(consequenceText(preview)).toMatch(/these resources could not be listed: .*pods/)
+    expect(consequenceText(preview)).not.toMatch(/configmaps/)
   } finally {
     await viewer.stop()
   }
 })
 
 it('counts the custom resources that are deleted with a CRD', async () => {
-  await test.cluster.apply(gadgets)
-  const target: ObjectRef = test.ref('customresourcedefinitions.apiextensions.k8s.io', 'gadgets.test.dev')
-  const plan = await test.plan(remove(), target)
-  const total = (await api().list(test.ref('gadgets.test.dev', 'x').resource)).items.length
-  expect(texts(plan)).toContain(`${total} Gadgets will be deleted across all namespaces.`)
-  expect(plan.typed?.text).toBe('gadgets.test.dev')
+  await harness.cluster.apply(gadgets)
+  const target: ObjectRef = harness.ref('customresourcedefinitions.apiextensions.k8s.io', 'gadgets.test.dev')
+  const plan = await harness.plan(deleteOperation(), target)
+  const total = (await api().list(harness.ref('gadgets.test.dev', 'x').resource)).items.length
+  expect(consequenceText(plan)).toContain(`${total} Gadgets will be deleted across all namespaces.`)
+  expect(plan.confirmation?.text).toBe('gadgets.test.dev')
   expect(
-    await test.engine.handlers['operations.stuck']({ context: test.context, ref: target }, signal),
+    await harness.engine.handlers['operations.stuck']({ context: harness.context, ref: target }, signal),
   ).toBeNull()
 })
 
-const make = (kind: string, metadata: object, rest: object = {}) =>
-  test.cluster.apply(JSON.stringify({ apiVersion: 'v1', kind, metadata, ...rest }))
-const gadgetDefinition = () => test.ref('customresourcedefinitions.apiextensions.k8s.io', 'gadgets.test.dev')
+const create = (kind: string, metadata: object, rest: object = {}) =>
+  harness.cluster.apply(JSON.stringify({ apiVersion: 'v1', kind, metadata, ...rest }))
+const gadgetCrdRef = () => harness.ref('customresourcedefinitions.apiextensions.k8s.io', 'gadgets.test.dev')
 
 async function ownedBy(ref: ObjectRef) {
-  const { apiVersion, kind, metadata } = await test.get(ref)
+  const { apiVersion, kind, metadata } = await harness.get(ref)
   return { ownerReferences: [{ apiVersion, kind, name: metadata.name, uid: metadata.uid }] }
 }
 
 it('warns of PVC data loss and requires typed confirmation when deleting its owner or the CRD', async () => {
-  const gadget = test.ref('gadgets.test.dev', 'g1', 'default')
+  const gadget = harness.ref('gadgets.test.dev', 'g1', 'default')
   const [accessModes, size] = [['ReadWriteOnce'], { storage: '1Gi' }]
-  await make(
+  await create(
     'PersistentVolume',
     { name: 'owned' },
     {
@@ -291,14 +294,14 @@ it('warns of PVC data loss and requires typed confirmation when deleting its own
       },
     },
   )
-  await make(
+  await create(
     'PersistentVolumeClaim',
     { name: 'owned', namespace: 'default', ...(await ownedBy(gadget)) },
     { spec: { accessModes, volumeName: 'owned', resources: { requests: size } } },
   )
-  for (const target of [gadget, gadgetDefinition()]) {
-    const plan = await test.plan(remove(), target)
-    expect([texts(plan), plan.typed?.text]).toEqual([
+  for (const target of [gadget, gadgetCrdRef()]) {
+    const plan = await harness.plan(deleteOperation(), target)
+    expect([consequenceText(plan), plan.confirmation?.text]).toEqual([
       expect.stringContaining('The data in 1 PVC will be lost'),
       target.name,
     ])
@@ -306,34 +309,36 @@ it('warns of PVC data loss and requires typed confirmation when deleting its own
 })
 
 it('includes an owned namespace and its contents', async () => {
-  await make('Namespace', { name: 'parent' })
-  await make('Namespace', { name: 'child', ...(await ownedBy(test.ref('namespaces', 'parent'))) })
-  await make('Secret', { name: 'inside', namespace: 'child' })
-  expect(texts(await test.plan(remove(), test.ref('namespaces', 'parent')))).toMatch(
+  await create('Namespace', { name: 'parent' })
+  await create('Namespace', { name: 'child', ...(await ownedBy(harness.ref('namespaces', 'parent'))) })
+  await create('Secret', { name: 'inside', namespace: 'child' })
+  expect(consequenceText(await harness.plan(deleteOperation(), harness.ref('namespaces', 'parent')))).toMatch(
     /All objects in namespace child will be deleted: .*1 Secret/,
   )
 })
 
 it('retries only the failed deletions, with an updated preview', async () => {
-  const refs = ['calm', 'changed'].map(name => test.ref('configmaps', name, 'default'))
-  const changed = test.ref('configmaps', 'changed', 'default')
-  for (const { name, namespace } of refs) await make('ConfigMap', { name, namespace })
-  const first = await test.plan(remove({ preconditions: 'version' }), ...refs)
-  await test.carryOut({ type: 'labels', changes: { a: 'b' } }, changed)
-  await make('Secret', { name: 'later', namespace: 'default', ...(await ownedBy(changed)) })
-  const { id } = await (await test.send(first)).over()
-  const plan = await test.engine.handlers['writes.planRetry']({ run: id }, signal)
+  const refs = ['calm', 'changed'].map(name => harness.ref('configmaps', name, 'default'))
+  const changed = harness.ref('configmaps', 'changed', 'default')
+  for (const { name, namespace } of refs) await create('ConfigMap', { name, namespace })
+  const first = await harness.plan(deleteOperation({ preconditions: 'version' }), ...refs)
+  await harness.execute({ type: 'labels', changes: { a: 'b' } }, changed)
+  await create('Secret', { name: 'later', namespace: 'default', ...(await ownedBy(changed)) })
+  const { id } = await (await harness.send(first)).finished()
+  const plan = await harness.engine.handlers['writes.planRetry']({ run: id }, signal)
   expect(plan).toMatchObject({ canSend: true, steps: [{ ref: changed }] })
-  expect(texts(plan)).toContain('1 Secret will also be deleted')
+  expect(consequenceText(plan)).toContain('1 Secret will also be deleted')
 })
 
 it('reports an unknown object count for a CRD with no served version', async () => {
-  await test.cluster.apply(definition.replace('served: true', 'served: false'))
+  await harness.cluster.apply(gadgetCrd.replace('served: true', 'served: false'))
   await eventually('the kind is no longer served', () => api().findKind('test.dev', 'Gadget') === null)
-  expect(texts(await test.plan(remove(), gadgetDefinition()))).toContain('Could not count them')
+  expect(consequenceText(await harness.plan(deleteOperation(), gadgetCrdRef()))).toContain(
+    'Could not count them',
+  )
 })
 
-const definition = `
+const gadgetCrd = `
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: gadgets.test.dev}
@@ -345,7 +350,7 @@ spec:
     - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
 `
 
-const family = (namespace: string): string => `
+const ownershipObjects = (namespace: string): string => `
 apiVersion: v1
 kind: Namespace
 metadata: {name: ${namespace}}
@@ -390,7 +395,7 @@ spec:
     spec: {restartPolicy: Never, terminationGracePeriodSeconds: 1, containers: [{name: main, image: x}]}
 `
 
-const full = `
+const stuckNamespaceObjects = `
 apiVersion: v1
 kind: Namespace
 metadata: {name: full}
@@ -435,7 +440,7 @@ spec:
   insecureSkipTLSVerify: true
 `
 
-const seldom = `
+const viewerObjects = `
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: seen, namespace: default}

@@ -20,15 +20,15 @@ export interface EngineUnderTest {
   /** Sends a plan and resolves as soon as the run starts. */
   send(plan: Plan): Promise<RunUnderTest>
   /** Plans and sends an operation, and waits for it to finish. */
-  carryOut(operation: Operation, ...targets: readonly ObjectRef[]): Promise<Run>
+  execute(operation: Operation, ...targets: readonly ObjectRef[]): Promise<Run>
   stop(): Promise<void>
 }
 
 export interface RunUnderTest {
   readonly id: string
   readonly run: Run
-  until(claim: (run: Run) => boolean, milliseconds?: number): Promise<Run>
-  over(): Promise<Run>
+  until(predicate: (run: Run) => boolean, timeoutMs?: number): Promise<Run>
+  finished(): Promise<Run>
   /** Retries the remaining steps and waits for them to finish. */
   retry(): Promise<Run>
   cancel(): Promise<void>
@@ -39,18 +39,18 @@ const signal = new AbortController().signal
 /** Starts a new control plane and an engine connected to it. */
 export async function startEngine(options: ClusterOptions = {}): Promise<EngineUnderTest> {
   const cluster = await startCluster(options)
-  const test = await engineOn(cluster, cluster.kubeconfig)
+  const harness = await connectEngine(cluster, cluster.kubeconfig)
   return {
-    ...test,
+    ...harness,
     stop: async () => {
-      await test.stop()
+      await harness.stop()
       await cluster.stop()
     },
   }
 }
 
 /** Starts an engine connected to an existing control plane. */
-export async function engineOn(cluster: Cluster, kubeconfig: string): Promise<EngineUnderTest> {
+export async function connectEngine(cluster: Cluster, kubeconfig: string): Promise<EngineUnderTest> {
   const home = await mkdtemp(join(tmpdir(), 'gatehouse-operations-'))
   const env = { PATH: process.env.PATH, HOME: home, XDG_CONFIG_HOME: join(home, 'config') }
   const engine = await createEngine({
@@ -68,24 +68,24 @@ export async function engineOn(cluster: Cluster, kubeconfig: string): Promise<En
   const find = (ref: ObjectRef): Promise<KubeObject | null> => api.get(ref).catch(() => null)
   const plan = (operation: Operation, ...targets: readonly ObjectRef[]): Promise<Plan> =>
     handlers['operations.plan']({ context, targets: [...targets], operation }, signal)
-  const send = async ({ id, typed }: Plan): Promise<RunUnderTest> => {
-    const { run } = await handlers['writes.send']({ plan: id, typed: typed?.text ?? '' }, signal)
-    return follow(engine, run)
+  const send = async ({ id, confirmation }: Plan): Promise<RunUnderTest> => {
+    const { run } = await handlers['writes.send']({ plan: id, typed: confirmation?.text ?? '' }, signal)
+    return watchRun(engine, run)
   }
   return {
     ...{ cluster, engine, context, find, plan, send },
     ref: (resource, name, namespace = '') => {
-      const found = api.discovery
+      const match = api.discovery
         .get()
         .resources.find(
           info => info.preferred && [info.resource, `${info.resource}.${info.group}`].includes(resource),
         )
-      if (found === undefined) throw new Error(`the server has no ${resource}`)
-      const { group, version } = found
-      return { resource: { group, version, resource: found.resource }, namespace, name }
+      if (match === undefined) throw new Error(`the server has no ${resource}`)
+      const { group, version } = match
+      return { resource: { group, version, resource: match.resource }, namespace, name }
     },
     get: ref => api.get(ref),
-    carryOut: async (operation, ...targets) => (await send(await plan(operation, ...targets))).over(),
+    execute: async (operation, ...targets) => (await send(await plan(operation, ...targets))).finished(),
     stop: async () => {
       await engine.close()
       await rm(home, { recursive: true, force: true })
@@ -93,24 +93,24 @@ export async function engineOn(cluster: Cluster, kubeconfig: string): Promise<En
   }
 }
 
-function follow(engine: Engine, id: string): RunUnderTest {
+function watchRun(engine: Engine, id: string): RunUnderTest {
   let latest: Run | undefined
-  let heard = Promise.withResolvers<void>()
+  let updated = Promise.withResolvers<void>()
   const state = engine.handlers['writes.run']({ id }, () => {
     latest = state.take() ?? latest
-    heard.resolve()
-    heard = Promise.withResolvers<void>()
+    updated.resolve()
+    updated = Promise.withResolvers<void>()
   })
   latest = state.take() ?? latest
   const run = (): Run => {
     if (latest === undefined) throw new Error('the run has no state yet')
     return latest
   }
-  const until = async (claim: (run: Run) => boolean, milliseconds = 60_000): Promise<Run> => {
+  const until = async (predicate: (run: Run) => boolean, timeoutMs = 60_000): Promise<Run> => {
     await eventually(
       'the run reaches the expected state',
-      () => latest !== undefined && claim(latest),
-      milliseconds,
+      () => latest !== undefined && predicate(latest),
+      timeoutMs,
     ).catch((error: unknown) => {
       throw new Error(`${String(error)}: ${JSON.stringify(latest)}`)
     })
@@ -122,14 +122,14 @@ function follow(engine: Engine, id: string): RunUnderTest {
     get run() {
       return run()
     },
-    over: () => until(({ phase }) => phase !== 'running'),
+    finished: () => until(({ phase }) => phase !== 'running'),
     retry: async () => {
       const plan = await engine.handlers['writes.planRetry']({ run: id }, signal)
       const sent = await engine.handlers['writes.send'](
-        { plan: plan.id, typed: plan.typed?.text ?? '' },
+        { plan: plan.id, typed: plan.confirmation?.text ?? '' },
         signal,
       )
-      return follow(engine, sent.run).over()
+      return watchRun(engine, sent.run).finished()
     },
     cancel: async () => void (await engine.handlers['writes.cancelRun']({ id }, signal)),
   }
@@ -137,13 +137,13 @@ function follow(engine: Engine, id: string): RunUnderTest {
 
 /** Polls until `predicate` is true. Throws on timeout. */
 export async function eventually(
-  what: string,
-  claim: () => boolean | Promise<boolean>,
-  milliseconds = 60_000,
+  description: string,
+  predicate: () => boolean | Promise<boolean>,
+  timeoutMs = 60_000,
 ): Promise<void> {
-  const deadline = Date.now() + milliseconds
-  while (!(await claim())) {
-    if (Date.now() > deadline) throw new Error(`not within ${milliseconds} ms: ${what}`)
+  const deadline = Date.now() + timeoutMs
+  while (!(await predicate())) {
+    if (Date.now() > deadline) throw new Error(`not within ${timeoutMs} ms: ${description}`)
     await new Promise(resolve => setTimeout(resolve, 50))
   }
 }

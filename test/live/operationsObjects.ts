@@ -158,7 +158,7 @@ export const texts = {
 }
 
 /** Builds CertificateSigningRequest manifests using `openssl`. */
-export function signingRequests(): string {
+export function buildCsrManifests(): string {
   const folder = mkdtempSync(join(tmpdir(), 'signing-'))
   try {
     execFileSync(

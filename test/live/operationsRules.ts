@@ -2,23 +2,23 @@ import { expect, it } from 'vitest'
 import type { OperationType } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { at, listAt, textAt } from '#shared/kube/index.ts'
-import { type EngineUnderTest, engineOn } from './operationsEngine.ts'
+import { connectEngine, type EngineUnderTest } from './operationsEngine.ts'
 
 const signal = new AbortController().signal
 const bytes = (text: string) => new TextEncoder().encode(text)
 
 /** Defines edge-case tests for operations. The cluster must contain `operationObjects`. */
-export function operationRules(engine: () => EngineUnderTest): void {
-  it.each(Object.entries(rules))('%s', (_name, rule) => rule(engine()))
+export function defineEdgeCaseTests(getHarness: () => EngineUnderTest): void {
+  it.each(Object.entries(cases))('%s', (_name, run) => run(getHarness()))
 }
 
-const rules: Readonly<Record<string, (test: EngineUnderTest) => Promise<void>>> = {
-  'keeps the order of environment variables and appends new ones': async test => {
-    const ref = test.ref('cronjobs.batch', 'nightly', 'ops')
-    const after = async (env: Record<string, string | null>) => {
-      await test.carryOut({ type: 'containers', containers: { main: { env } } }, ref)
+const cases: Readonly<Record<string, (harness: EngineUnderTest) => Promise<void>>> = {
+  'keeps the order of environment variables and appends new ones': async harness => {
+    const ref = harness.ref('cronjobs.batch', 'nightly', 'ops')
+    const setEnv = async (env: Record<string, string | null>) => {
+      await harness.execute({ type: 'containers', containers: { main: { env } } }, ref)
       const [main] = listAt(
-        await test.get(ref),
+        await harness.get(ref),
         'spec',
         'jobTemplate',
         'spec',
@@ -27,63 +27,65 @@ const rules: Readonly<Record<string, (test: EngineUnderTest) => Promise<void>>> 
         'containers',
       )
       return listAt(main, 'env')
-        .map(one => `${textAt(one, 'name')}=${textAt(one, 'value')}`)
+        .map(variable => `${textAt(variable, 'name')}=${textAt(variable, 'value')}`)
         .join(' ')
     }
-    expect(await after({ A: '1', B: '2', C: '3' })).toBe('A=1 B=2 C=3')
-    expect(await after({ D: '$(A)', C: '4', B: null, A: '5' })).toBe('A=5 C=4 D=$(A)')
-    expect(await after({ A: null, C: null, D: null })).toBe('')
+    expect(await setEnv({ A: '1', B: '2', C: '3' })).toBe('A=1 B=2 C=3')
+    expect(await setEnv({ D: '$(A)', C: '4', B: null, A: '5' })).toBe('A=5 C=4 D=$(A)')
+    expect(await setEnv({ A: null, C: null, D: null })).toBe('')
   },
-  'a bulk operation skips unchanged objects, and a retry does not bypass a rejection': async test => {
-    const refs = ['raced', 'frozen'].map(name => test.ref('configmaps', name, 'ops'))
+  'a bulk operation skips unchanged objects, and a retry does not bypass a rejection': async harness => {
+    const refs = ['raced', 'frozen'].map(name => harness.ref('configmaps', name, 'ops'))
     const label = { type: 'labels', changes: { bulk: 'yes' } } as const
-    await test.carryOut(label, ...refs.slice(1))
-    expect((await test.carryOut(label, ...refs)).steps.map(({ phase }) => phase)).toEqual([
+    await harness.execute(label, ...refs.slice(1))
+    expect((await harness.execute(label, ...refs)).steps.map(({ phase }) => phase)).toEqual([
       'done',
       'unchanged',
     ])
-    const run = await test.send(await test.plan({ type: 'keys', set: { b: bytes('1') } }, ...refs))
-    await run.over()
+    const run = await harness.send(await harness.plan({ type: 'keys', set: { b: bytes('1') } }, ...refs))
+    await run.finished()
     await expect(run.retry()).rejects.toThrow(/frozen.* immutable/)
   },
-  'preserves concurrent changes to other keys and rejects a stale edit of the same key': async test => {
-    const ref = test.ref('configmaps', 'raced', 'ops')
-    const plan = await test.plan({ type: 'keys', set: { mine: bytes('1') } }, ref)
-    await test.carryOut({ type: 'keys', set: { theirs: bytes('2') } }, ref)
-    await (await test.send(plan)).over()
-    expect(at(await test.get(ref), 'data')).toMatchObject({ mine: '1', theirs: '2' })
-    const from = (shown: string) =>
-      test.plan({ type: 'keys', set: { theirs: bytes('3') }, shown: { theirs: bytes(shown) } }, ref)
-    await expect(from('1')).rejects.toThrow(/Another client changed the key theirs/)
-    expect((await from('2')).canSend).toBe(true)
+  'preserves concurrent changes to other keys and rejects a stale edit of the same key': async harness => {
+    const ref = harness.ref('configmaps', 'raced', 'ops')
+    const plan = await harness.plan({ type: 'keys', set: { mine: bytes('1') } }, ref)
+    await harness.execute({ type: 'keys', set: { theirs: bytes('2') } }, ref)
+    await (await harness.send(plan)).finished()
+    expect(at(await harness.get(ref), 'data')).toMatchObject({ mine: '1', theirs: '2' })
+    const planWithOriginal = (original: string) =>
+      harness.plan({ type: 'keys', set: { theirs: bytes('3') }, expected: { theirs: bytes(original) } }, ref)
+    await expect(planWithOriginal('1')).rejects.toThrow(/Another client changed the key theirs/)
+    expect((await planWithOriginal('2')).canSend).toBe(true)
   },
-  'preserves a taint that was added after the review': async test => {
-    const ref = test.ref('nodes', 'node-1')
+  'preserves a taint that was added after the review': async harness => {
+    const ref = harness.ref('nodes', 'node-1')
     const plan = (key: string) =>
-      test.plan({ type: 'taints', set: [{ key, value: '', effect: 'PreferNoSchedule' }], remove: [] }, ref)
-    const mine = await plan('mine')
-    await (await test.send(await plan('theirs'))).over()
-    expect((await (await test.send(mine)).over()).steps).toMatchObject([{ error: { kind: 'conflict' } }])
-    expect(listAt(await test.get(ref), 'spec', 'taints')).toMatchObject([{ key: 'theirs' }])
+      harness.plan({ type: 'taints', set: [{ key, value: '', effect: 'PreferNoSchedule' }], remove: [] }, ref)
+    const stalePlan = await plan('mine')
+    await (await harness.send(await plan('theirs'))).finished()
+    expect((await (await harness.send(stalePlan)).finished()).steps).toMatchObject([
+      { error: { kind: 'conflict' } },
+    ])
+    expect(listAt(await harness.get(ref), 'spec', 'taints')).toMatchObject([{ key: 'theirs' }])
   },
-  'removes the metadata and spec finalizers of a namespace together': async test => {
-    await test.cluster.apply(
+  'removes the metadata and spec finalizers of a namespace together': async harness => {
+    await harness.cluster.apply(
       'apiVersion: v1\nkind: Namespace\nmetadata: {name: both, finalizers: [a.dev/a, b.dev/b]}',
     )
-    const ref = test.ref('namespaces', 'both')
-    await test.carryOut({ type: 'removeFinalizers', finalizers: ['kubernetes', 'a.dev/a'] }, ref)
-    const { metadata, spec } = await test.get(ref)
+    const ref = harness.ref('namespaces', 'both')
+    await harness.execute({ type: 'removeFinalizers', finalizers: ['kubernetes', 'a.dev/a'] }, ref)
+    const { metadata, spec } = await harness.get(ref)
     expect([metadata.finalizers, spec]).toEqual([['b.dev/b'], {}])
   },
-  'shows the CSR subject, needs only the approver role and reports missing permissions': async test => {
-    await test.cluster.apply(approver)
-    const viewer = await engineOn(test.cluster, test.cluster.userKubeconfig('viewer'))
-    const denial = (type: OperationType, ...targets: ObjectRef[]) =>
+  'shows the CSR subject, needs only the approver role and reports missing permissions': async harness => {
+    await harness.cluster.apply(approver)
+    const viewer = await connectEngine(harness.cluster, harness.cluster.userKubeconfig('viewer'))
+    const getDenial = (type: OperationType, ...targets: ObjectRef[]) =>
       viewer.engine.handlers['operations.denial']({ context: viewer.context, type, targets }, signal)
     try {
-      const ref = test.ref('certificatesigningrequests', 'open')
-      await expect.poll(() => denial('approve', ref)).toBeNull()
-      expect(await denial('evict', test.ref('pods', 'db-0', 'ops'))).toContain(
+      const ref = harness.ref('certificatesigningrequests', 'open')
+      await expect.poll(() => getDenial('approve', ref)).toBeNull()
+      expect(await getDenial('evict', harness.ref('pods', 'db-0', 'ops'))).toContain(
         'No permission to create pods/eviction in namespace ops',
       )
       const plan = await viewer.plan({ type: 'approve', reason: '', message: '' }, ref)
@@ -95,7 +97,7 @@ const rules: Readonly<Record<string, (test: EngineUnderTest) => Promise<void>>> 
           ),
         },
       ])
-      expect((await (await viewer.send(plan)).over()).steps).toMatchObject([{ phase: 'done' }])
+      expect((await (await viewer.send(plan)).finished()).steps).toMatchObject([{ phase: 'done' }])
     } finally {
       await viewer.stop()
     }

@@ -1,17 +1,17 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Overview, Tally } from '#shared/ipc/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
-import { type Running, startProduct } from './running.ts'
+import { type RunningApp, startGatehouse } from './running.ts'
 
 let cluster: Cluster
-let admin: Running
-let team: Running
+let admin: RunningApp
+let team: RunningApp
 
 beforeAll(async () => {
   cluster = await startCluster()
   await cluster.apply(objects)
-  admin = await startProduct({ kubeconfig: cluster.kubeconfig })
-  team = await startProduct({ kubeconfig: cluster.userKubeconfig('team') })
+  admin = await startGatehouse({ kubeconfig: cluster.kubeconfig })
+  team = await startGatehouse({ kubeconfig: cluster.userKubeconfig('team') })
 })
 afterAll(async () => {
   await admin?.stop()
@@ -19,13 +19,13 @@ afterAll(async () => {
   await cluster?.stop()
 })
 
-const statesOf = (tallies: readonly Tally[] | undefined) =>
+const countsByState = (tallies: readonly Tally[] | undefined) =>
   new Map(tallies?.map(({ state, count }) => [state, count]))
-const kindOf = (overview: Overview, kind: string) =>
+const findWorkload = (overview: Overview, kind: string) =>
   overview.workloads.find(({ source }) => source.kind === kind)
 
 it('a real server reports its version, health checks and certificates', async () => {
-  const { id } = await admin.ready()
+  const { id } = await admin.openContext()
   const stream = admin.client.open('overview.controlPlane', { context: id })
   const { server, health, certificates } = await stream.until(
     value => value.health.every(({ state }) => state === 'good') && value.certificates.items.length >= 2,
@@ -36,26 +36,28 @@ it('a real server reports its version, health checks and certificates', async ()
   })
   expect(health.map(({ checks }) => checks.length > 10)).toEqual([true, true])
   expect(health[1]?.checks.map(({ name }) => name)).toContain('etcd')
-  expect(certificates.items.map(({ place }) => place)).toEqual(expect.arrayContaining(['server', 'client']))
+  expect(certificates.items.map(({ location }) => location)).toEqual(
+    expect.arrayContaining(['server', 'client']),
+  )
   stream.close()
 })
 
 it('counts workloads and PVCs by state', async () => {
-  const { id } = await admin.ready()
+  const { id } = await admin.openContext()
   const stream = admin.client.open('overview.view', { context: id })
   const overview = await stream.until(
     value =>
       [...value.workloads, value.claims].every(({ source }) => source.state === 'live') &&
-      kindOf(value, 'Pod')?.total === 1,
+      findWorkload(value, 'Pod')?.total === 1,
   )
-  expect(statesOf(kindOf(overview, 'Pod')?.tallies).get('Pending')).toBe(1)
-  expect(statesOf(kindOf(overview, 'Deployment')?.tallies).get('scaled to zero')).toBe(1)
-  expect(statesOf(overview.claims.tallies).get('Pending')).toBe(1)
+  expect(countsByState(findWorkload(overview, 'Pod')?.tallies).get('Pending')).toBe(1)
+  expect(countsByState(findWorkload(overview, 'Deployment')?.tallies).get('scaled to zero')).toBe(1)
+  expect(countsByState(overview.claims.tallies).get('Pending')).toBe(1)
   stream.close()
 })
 
 it('lists a stuck namespace and an unavailable APIService as problems', async () => {
-  const { id } = await admin.ready()
+  const { id } = await admin.openContext()
   await cluster.kubectl(['delete', 'namespace', 'stuck', '--wait=false'])
   const stream = admin.client.open('graph.problems', { context: id, isBackground: false })
   await stream.until(({ problems }) => {
@@ -68,12 +70,13 @@ it('lists a stuck namespace and an unavailable APIService as problems', async ()
 })
 
 it('reports each denied verb and resource for a user without permissions', async () => {
-  const { id } = await team.ready()
+  const { id } = await team.openContext()
   const stream = team.client.open('overview.view', { context: id })
   const overview = await stream.until(
-    value => kindOf(value, 'Pod')?.source.state === 'unreadable' && value.nodes.source.state === 'unreadable',
+    value =>
+      findWorkload(value, 'Pod')?.source.state === 'unreadable' && value.nodes.source.state === 'unreadable',
   )
-  expect(kindOf(overview, 'Pod')?.source.error?.message).toMatch(/cannot list resource "pods"/)
+  expect(findWorkload(overview, 'Pod')?.source.error?.message).toMatch(/cannot list resource "pods"/)
   expect(overview.nodes.source.error?.message).toMatch(/nodes/)
   await expect(team.client.call('overview.tlsSecrets', { context: id })).rejects.toMatchObject({
     body: { kind: 'denied', message: expect.stringMatching(/cannot list resource "secrets"/) },
@@ -82,14 +85,14 @@ it('reports each denied verb and resource for a user without permissions', async
 })
 
 it("records a session's requests with status and audit ID, and its open streams", async () => {
-  const { id } = await admin.ready()
+  const { id } = await admin.openContext()
   const stream = admin.client.open('diagnostics.timings', { context: id })
   const { detail } = await stream.until(value => (value.detail?.requests.length ?? 0) > 5)
   expect(detail?.requests.every(({ path }) => !/token|bearer/i.test(path))).toBe(true)
   expect(detail?.requests.some(({ auditId, status }) => status === 200 && /^[\w-]{30,}$/.test(auditId))).toBe(
     true,
   )
-  expect(detail?.streams.every(({ isStream, totalMillis }) => isStream && totalMillis === null)).toBe(true)
+  expect(detail?.streams.every(({ isStream, totalMs }) => isStream && totalMs === null)).toBe(true)
   stream.close()
 })
 

@@ -13,7 +13,7 @@ const inNamespace = (name: string) => ({
 })
 const configMaps = rule('', 'configmaps', 'CREATE', 'UPDATE')
 const hasKey = (key: string): string => `has(object.data) && '${key}' in object.data`
-const lacksKey = (key: string): string => `!(${hasKey(key)})`
+const missingKey = (key: string): string => `!(${hasKey(key)})`
 const onlyWithKey = (key: string) => [{ name: key, expression: hasKey(key) }]
 
 function policy(
@@ -51,7 +51,7 @@ function policy(
 }
 
 const patch = (expression: string) => ({ patchType: 'JSONPatch', jsonPatch: { expression } })
-const always = [{ expression: 'false', message: 'not allowed here' }]
+const alwaysDeny = [{ expression: 'false', message: 'not allowed here' }]
 
 const policies: readonly object[] = [
   ...policy(
@@ -60,23 +60,23 @@ const policies: readonly object[] = [
     configMaps,
     {
       validations: [
-        { expression: lacksKey('short'), message: 'this key is reserved' },
-        { expression: lacksKey('long'), message: 'this key is reserved for "platform" & <admins>' },
-        { expression: lacksKey('bare') },
+        { expression: missingKey('short'), message: 'this key is reserved' },
+        { expression: missingKey('long'), message: 'this key is reserved for "platform" & <admins>' },
+        { expression: missingKey('bare') },
         {
-          expression: lacksKey('joined'),
+          expression: missingKey('joined'),
           messageExpression: `'ConfigMap ' + object.metadata.name + ' has a joined key'`,
         },
         {
-          expression: lacksKey('format'),
+          expression: missingKey('format'),
           messageExpression: `'%s has %d keys'.format([object.metadata.name, size(object.data)])`,
           reason: 'Forbidden',
         },
-        { expression: `${lacksKey('crash')} ||\n  object.data.absent == 'x'`, message: 'never shown' },
-        { expression: lacksKey('twin-a'), message: 'ask the platform team' },
-        { expression: lacksKey('twin-b'), message: 'ask the platform team' },
+        { expression: `${missingKey('crash')} ||\n  object.data.absent == 'x'`, message: 'never shown' },
+        { expression: missingKey('twin-a'), message: 'ask the platform team' },
+        { expression: missingKey('twin-b'), message: 'ask the platform team' },
         {
-          expression: lacksKey('fallback'),
+          expression: missingKey('fallback'),
           message: 'the fallback message',
           messageExpression: `'value ' + object.data.absent`,
         },
@@ -89,13 +89,13 @@ const policies: readonly object[] = [
       ...onlyWithKey('condition'),
       { name: 'broken', expression: `object.data.absent == 'x'` },
     ],
-    validations: always,
+    validations: alwaysDeny,
   }),
   ...policy(
     'Validating',
     'advice',
     configMaps,
-    { matchConditions: onlyWithKey('advice'), validations: always },
+    { matchConditions: onlyWithKey('advice'), validations: alwaysDeny },
     undefined,
     { validationActions: ['Warn'] },
   ),
@@ -103,12 +103,12 @@ const policies: readonly object[] = [
     'Validating',
     'params',
     rule('', 'secrets', 'CREATE'),
-    { paramKind: { apiVersion: 'v1', kind: 'ConfigMap' }, validations: always },
+    { paramKind: { apiVersion: 'v1', kind: 'ConfigMap' }, validations: alwaysDeny },
     { 'params-missing': inNamespace('other') },
     { paramRef: { name: 'absent', namespace: 'other', parameterNotFoundAction: 'Deny' } },
   ),
-  ...policy('Validating', 'keep', rule('', 'configmaps', 'DELETE'), { validations: always }),
-  ...policy('Validating', 'no-exec', rule('', 'pods/exec', 'CONNECT'), { validations: always }),
+  ...policy('Validating', 'keep', rule('', 'configmaps', 'DELETE'), { validations: alwaysDeny }),
+  ...policy('Validating', 'no-exec', rule('', 'pods/exec', 'CONNECT'), { validations: alwaysDeny }),
   ...policy('Validating', 'replicas', rule('apps', 'deployments', 'CREATE', 'UPDATE'), {
     validations: [
       { expression: 'object.spec.replicas != 7', message: 'seven replicas are not allowed' },

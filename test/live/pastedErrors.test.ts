@@ -4,14 +4,14 @@ import type { CauseTarget, DenialCause } from '#shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { canInstallRealistic, upgradeRelease } from '../support/realistic/index.ts'
 import { namespaces, pastedErrorObjects } from './pastedErrorObjects.ts'
-import { type Running, startBoth, startProduct } from './running.ts'
+import { type RunningApp, startGatehouse, startWithCluster } from './running.ts'
 
-const patience = { timeout: 40_000, interval: 200 }
+const pollOptions = { timeout: 40_000, interval: 200 }
 let cluster: Cluster
-let product: Running
+let app: RunningApp
 let context: string
 
-const json = (objects: readonly object[]): string => objects.map(each => JSON.stringify(each)).join('\n')
+const json = (objects: readonly object[]): string => objects.map(item => JSON.stringify(item)).join('\n')
 const kubectl = async (command: string, ...objects: readonly object[]): Promise<string> =>
   (await cluster.kubectl(command.split(' '), { input: json(objects) })).stderr
 
@@ -59,7 +59,7 @@ const controllerError =
         : `events --field-selector=reason=FailedCreate,involvedObject.kind=${kind} -o jsonpath={.items[*].message}`
     return vi.waitUntil(
       async () => (await cluster.kubectl(`get -n ${namespace} ${query}`.split(' '))).stdout,
-      patience,
+      pollOptions,
     )
   }
 
@@ -69,7 +69,7 @@ const helm = (name: string, replicas: number): Promise<string> =>
     (error: { readonly stderr: string }) => error.stderr,
   )
 
-function summaryOf(target: CauseTarget): string {
+function summarize(target: CauseTarget): string {
   if (target.type === 'policy') {
     const { policy, binding, rules } = target.selection
     return [policy, binding, ...rules].join(' ').trim()
@@ -81,7 +81,7 @@ function summaryOf(target: CauseTarget): string {
   return [`${resource.resource} ${namespace}/${name}`, ...checks].join(', ')
 }
 
-async function causesOf(text: string, { client } = product, id = context): Promise<readonly DenialCause[]> {
+async function findCauses(text: string, { client } = app, id = context): Promise<readonly DenialCause[]> {
   const stream = client.open('admission.causes', { contexts: [id], text, namespace: '' })
   const [result] = await stream.until(
     ([first]) => first?.causes.every(({ state }) => state !== 'loading') === true,
@@ -93,13 +93,13 @@ async function causesOf(text: string, { client } = product, id = context): Promi
 async function expectCauses(text: string, expected: readonly string[]): Promise<void> {
   const wrapped = text.replace(/.{60}/g, '$&\n')
   const prefixed = wrapped.replace(/^/gm, '2026-01-01T10:00:00.1234567Z ')
-  for (const form of [text, JSON.stringify({ message: text }), wrapped, prefixed]) {
-    const targets = (await causesOf(form)).flatMap(cause => cause.targets)
-    const summaries = [...new Set(targets.map(summaryOf))]
+  for (const variant of [text, JSON.stringify({ message: text }), wrapped, prefixed]) {
+    const targets = (await findCauses(variant)).flatMap(cause => cause.targets)
+    const summaries = [...new Set(targets.map(summarize))]
     // A line break inside the name of a Pod Security check becomes a space.
     const comparable = (all: readonly string[]) =>
-      form === wrapped || form === prefixed ? all.map(each => each.replaceAll(' ', '')) : all
-    expect(comparable(summaries), form).toEqual(comparable(expected))
+      variant === wrapped || variant === prefixed ? all.map(item => item.replaceAll(' ', '')) : all
+    expect(comparable(summaries), variant).toEqual(comparable(expected))
   }
 }
 
@@ -209,21 +209,24 @@ const cases: readonly (readonly [string, () => Promise<string>, ...string[]])[] 
 ]
 
 beforeAll(async () => {
-  ;({ cluster, product } = await startBoth())
-  context = (await product.ready()).id
+  ;({ cluster, product: app } = await startWithCluster())
+  context = (await app.openContext()).id
   expect(await kubectl('create -f -', ...pastedErrorObjects(cluster.webhook))).toBe('')
   // The API server loads policies and webhooks in the background.
   // Mutating policies fail with a 503 until the API server has also loaded the OpenAPI schemas.
   const isRuleError = (text: string): boolean => text !== '' && !text.includes('There can be a delay')
   for (const key of ['advice', 'mutate-patch', 'deny', 'invalid'])
-    await vi.waitUntil(async () => isRuleError(await createKey(key)()), patience)
+    await vi.waitUntil(async () => isRuleError(await createKey(key)()), pollOptions)
   await vi.waitUntil(
     () =>
       kubectl('run probe -n rules --image=app --dry-run=server').then(text => text.includes('need a tag')),
-    patience,
+    pollOptions,
   )
   for (const name of namespaces)
-    await vi.waitUntil(async () => (await kubectl(`get serviceaccount default -n ${name}`)) === '', patience)
+    await vi.waitUntil(
+      async () => (await kubectl(`get serviceaccount default -n ${name}`)) === '',
+      pollOptions,
+    )
   await kubectl('wait resourcequota --all -A --for=jsonpath={.status.used}')
   await kubectl('apply -n rules -f -', configMap('stored', 'fine'))
   await kubectl('run running -n rules --image=app:1')
@@ -231,7 +234,7 @@ beforeAll(async () => {
 }, 240_000)
 
 afterAll(async () => {
-  await product?.stop()
+  await app?.stop()
   await cluster?.stop()
 })
 
@@ -248,9 +251,9 @@ describe.skipIf(!canInstallRealistic)('Helm', () => {
 })
 
 it('reports ambiguous rules and namespaces', async () => {
-  expect((await causesOf(await createKey('twin-a')()))[0]?.targets[0]?.detail).toContain('Ambiguous')
+  expect((await findCauses(await createKey('twin-a')()))[0]?.targets[0]?.detail).toContain('Ambiguous')
   const error = await createPod('base-b', {}, { hostPID: true })()
-  expect((await causesOf(error))[0]?.note).toContain('Ambiguous')
+  expect((await findCauses(error))[0]?.note).toContain('Ambiguous')
   await expectCauses(`$ kubectl create -n base-b -f pod.yaml\n${error}`, [
     'namespaces /base-b, host namespaces',
   ])
@@ -258,10 +261,12 @@ it('reports ambiguous rules and namespaces', async () => {
 
 it('distinguishes a missing policy from one that the user cannot list', async () => {
   const error = await createKey('short')()
-  expect(await causesOf(error.replace("'keys'", "'gone'"))).toMatchObject([{ state: 'missing', targets: [] }])
-  const viewer = await startProduct({ kubeconfig: cluster.userKubeconfig('viewer') })
+  expect(await findCauses(error.replace("'keys'", "'gone'"))).toMatchObject([
+    { state: 'missing', targets: [] },
+  ])
+  const viewer = await startGatehouse({ kubeconfig: cluster.userKubeconfig('viewer') })
   try {
-    expect(await causesOf(error, viewer, (await viewer.ready()).id)).toMatchObject([
+    expect(await findCauses(error, viewer, (await viewer.openContext()).id)).toMatchObject([
       { state: 'unknown', targets: [] },
     ])
   } finally {

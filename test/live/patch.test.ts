@@ -4,16 +4,24 @@ import { describe, expect, it } from 'vitest'
 import { sameJson } from '#shared/apiserver/go/index.ts'
 import { mergeApplyConfiguration } from '#shared/apiserver/patch/apply.ts'
 import { applyJsonPatch } from '#shared/apiserver/patch/jsonPatch.ts'
-import { readDefinition } from '#shared/apiserver/schema/definition.ts'
-import { anyDefinition, changed, valueUnder } from './customRandom.ts'
-import { figure } from './figures.ts'
-import { needsOracle, oraclePath } from './needs.ts'
-import { anyObject, anyPatch, anyThing, Draw, mergeRoot, mergeSchemas, type Value } from './patchRandom.ts'
+import { readCustomKind } from '#shared/apiserver/schema/definition.ts'
+import { generateValue, mutateValue, randomCrdSchema } from './customRandom.ts'
+import { reportFigure } from './figures.ts'
+import { oraclePath, requireOracle } from './needs.ts'
+import {
+  mergeRoot,
+  mergeSchemas,
+  randomObject,
+  randomPatch,
+  randomThing,
+  SeededRandom,
+  type Value,
+} from './patchRandom.ts'
 
 /** Built by `node test/cluster/build.mjs patch`. */
 const binary = oraclePath('patch')
 
-interface Answer {
+interface Result {
   readonly document?: Value
   readonly error?: string
   readonly unknown?: readonly string[]
@@ -22,7 +30,7 @@ interface Answer {
   readonly warnings?: readonly string[]
 }
 
-interface Question {
+interface Query {
   readonly kind: 'json' | 'apply' | 'custom'
   readonly document: Value
   readonly patch?: Value
@@ -31,9 +39,9 @@ interface Question {
   readonly old?: Value
 }
 
-function ask(questions: readonly Question[]): readonly Answer[] {
+function queryOracle(queries: readonly Query[]): readonly Result[] {
   const { status, stdout, stderr } = spawnSync(binary, [], {
-    input: questions.map(question => JSON.stringify(question)).join('\n'),
+    input: queries.map(query => JSON.stringify(query)).join('\n'),
     encoding: 'utf8',
     maxBuffer: 256 * 1024 * 1024,
   })
@@ -41,50 +49,54 @@ function ask(questions: readonly Question[]): readonly Answer[] {
   return stdout
     .trimEnd()
     .split('\n')
-    .map(line => JSON.parse(line) as Answer)
+    .map(line => JSON.parse(line) as Result)
 }
 
-type Draft = (draw: Draw) => Question
+type QueryGenerator = (random: SeededRandom) => Query
 
-const drafts: Readonly<Record<Question['kind'], Draft>> = {
-  json: draw => ({ kind: 'json', document: anyObject(draw, 3), patch: anyPatch(draw) }),
-  apply: draw => ({
+const generators: Readonly<Record<Query['kind'], QueryGenerator>> = {
+  json: random => ({ kind: 'json', document: randomObject(random, 3), patch: randomPatch(random) }),
+  apply: random => ({
     kind: 'apply',
-    document: anyThing(draw, { faults: 40, duplicates: true }),
-    patch: anyThing(draw, { faults: 8, duplicates: draw.isOneIn(10) }),
+    document: randomThing(random, { invalidOneIn: 40, duplicates: true }),
+    patch: randomThing(random, { invalidOneIn: 8, duplicates: random.isOneIn(10) }),
     schemas: mergeSchemas,
   }),
-  custom: draw => {
-    const schema = anyDefinition(draw)
-    const oddity = draw.of([0, 12, 25])
+  custom: random => {
+    const schema = randomCrdSchema(random)
+    const invalidOneIn = random.pick([0, 12, 25])
     const head = { apiVersion: 'test/v1', kind: 'Thing' }
-    const made = valueUnder(draw, schema, 0) as { [name: string]: Value } | null
-    const old = { ...made, ...head, metadata: { name: 'a' } }
-    const document = { ...(changed(draw, schema, old, oddity) as object), ...head, metadata: { name: 'a' } }
-    return { kind: 'custom', schema, document, ...(draw.isOneIn(2) ? { old } : {}) }
+    const generated = generateValue(random, schema, 0) as { [name: string]: Value } | null
+    const old = { ...generated, ...head, metadata: { name: 'a' } }
+    const document = {
+      ...(mutateValue(random, schema, old, invalidOneIn) as object),
+      ...head,
+      metadata: { name: 'a' },
+    }
+    return { kind: 'custom', schema, document, ...(random.isOneIn(2) ? { old } : {}) }
   },
 }
 
 /** Evaluates a query with Gatehouse's implementation. */
-function answer(question: Question): Answer {
-  switch (question.kind) {
+function evaluateLocally(query: Query): Result {
+  switch (query.kind) {
     case 'json': {
-      const result = applyJsonPatch(question.document, question.patch as readonly unknown[])
+      const result = applyJsonPatch(query.document, query.patch as readonly unknown[])
       if (result.type === 'patched') return { document: result.document as Value }
       return { error: result.type === 'undecodable' ? `undecodable: ${result.message}` : result.message }
     }
     case 'apply': {
       const schema = { root: mergeRoot, schemas: mergeSchemas }
-      const result = mergeApplyConfiguration(question.document as never, question.patch as never, schema)
+      const result = mergeApplyConfiguration(query.document as never, query.patch as never, schema)
       return result.type === 'merged' ? { document: result.document as never } : { error: result.message }
     }
     case 'custom':
-      return customAnswer(question)
+      return evaluateCustomResource(query)
   }
 }
 
-function customAnswer({ schema, document, old }: Question): Answer {
-  const definition = {
+function evaluateCustomResource({ schema, document, old }: Query): Result {
+  const crd = {
     spec: {
       group: 'test',
       scope: 'Cluster',
@@ -92,16 +104,16 @@ function customAnswer({ schema, document, old }: Question): Answer {
       versions: [{ name: 'v1', schema: { openAPIV3Schema: schema } }],
     },
   }
-  const custom = readDefinition(definition, 'v1')
+  const custom = readCustomKind(crd, 'v1')
   if (custom === null) throw new Error('could not read the CRD')
-  const read = custom.pruneAndDefault(document as never)
+  const pruned = custom.pruneAndDefault(document as never)
   const before = (old ?? null) as never
-  const checked = custom.validate(read.object, before)
-  const rules = custom.validateRules(read.object, before)
+  const checked = custom.validate(pruned.object, before)
+  const rules = custom.validateRules(pruned.object, before)
   const isMetadata = ({ field }: { readonly field: string }): boolean => field.startsWith('metadata')
   return {
-    document: read.object as Value,
-    unknown: read.problems.filter(({ stage }) => stage === 'strict').map(({ field }) => field),
+    document: pruned.object as Value,
+    unknown: pruned.problems.filter(({ stage }) => stage === 'strict').map(({ field }) => field),
     errors: checked.errors.filter(problem => !isMetadata(problem)).map(({ message }) => message),
     rules: rules.errors.map(({ message }) => message),
     warnings: rules.warnings,
@@ -112,7 +124,7 @@ function customAnswer({ schema, document, old }: Question): Answer {
  * Removes the nondeterministic parts of a message: type name suffixes, path order and which field fails
  * first. Also drops Go's time parsing details, which come from rules that the server would skip.
  */
-const steady = (text: string): string =>
+const normalizeMessage = (text: string): string =>
   text
     .replace(/selfType\d+/g, 'selfType')
     .replace(/\.[^.:]*(?=: field not declared)/, '')
@@ -120,53 +132,54 @@ const steady = (text: string): string =>
     .replace(/(?<=structs: ).*/, paths => paths.split(', ').sort().join(', '))
     .replace(/(?<=errors:\n)[\s\S]*/, lines => lines.split('\n').sort().join('\n'))
 
-const sorted = (texts: readonly string[] | undefined): readonly string[] => (texts ?? []).map(steady).sort()
+const sorted = (texts: readonly string[] | undefined): readonly string[] =>
+  (texts ?? []).map(normalizeMessage).sort()
 
 /** Ignores the order of errors, because Go map iteration is random. */
-function differences(wanted: Answer, found: Answer): readonly string[] {
-  const different: string[] = []
-  if (steady(wanted.error ?? '') !== steady(found.error ?? ''))
-    different.push(`error: wanted ${wanted.error}, found ${found.error}`)
-  if (!sameJson(wanted.document ?? null, found.document ?? null))
-    different.push(
-      `document: wanted ${JSON.stringify(wanted.document)}, found ${JSON.stringify(found.document)}`,
+function differences(expected: Result, actual: Result): readonly string[] {
+  const mismatches: string[] = []
+  if (normalizeMessage(expected.error ?? '') !== normalizeMessage(actual.error ?? ''))
+    mismatches.push(`error: wanted ${expected.error}, found ${actual.error}`)
+  if (!sameJson(expected.document ?? null, actual.document ?? null))
+    mismatches.push(
+      `document: wanted ${JSON.stringify(expected.document)}, found ${JSON.stringify(actual.document)}`,
     )
   for (const part of ['unknown', 'errors', 'rules', 'warnings'] as const)
-    if (JSON.stringify(sorted(wanted[part])) !== JSON.stringify(sorted(found[part])))
-      different.push(
-        `${part}: wanted ${JSON.stringify(sorted(wanted[part]))}\n  found ${JSON.stringify(sorted(found[part]))}`,
+    if (JSON.stringify(sorted(expected[part])) !== JSON.stringify(sorted(actual[part])))
+      mismatches.push(
+        `${part}: wanted ${JSON.stringify(sorted(expected[part]))}\n  found ${JSON.stringify(sorted(actual[part]))}`,
       )
-  return different
+  return mismatches
 }
 
 /** False if the upstream libraries panicked or rejected the schema. */
-const isAnswered = ({ error = '' }: Answer): boolean =>
+const isComparable = ({ error = '' }: Result): boolean =>
   !error.startsWith('panic: ') && !error.startsWith('structural: ')
 
 describe('patches and schemas compared with upstream', () => {
-  needsOracle('patch')
-  let [total, agreeing] = [0, 0]
+  requireOracle('patch')
+  let [total, matched] = [0, 0]
 
   it.each(['json', 'apply', 'custom'] as const)('agrees on documents, errors and warnings: %s', kind => {
-    const draw = new Draw(20260101)
-    const questions = Array.from({ length: 1500 }, () => drafts[kind](draw))
-    const wanted = ask(questions)
-    const differing = questions.flatMap((question, index) => {
-      const oracle = wanted[index] ?? {}
-      if (!isAnswered(oracle)) return []
+    const random = new SeededRandom(20260101)
+    const queries = Array.from({ length: 1500 }, () => generators[kind](random))
+    const expected = queryOracle(queries)
+    const failures = queries.flatMap((query, index) => {
+      const oracle = expected[index] ?? {}
+      if (!isComparable(oracle)) return []
       total += 1
-      const found = differences(oracle, answer(question))
-      if (found.length === 0) agreeing += 1
-      return found.length === 0
+      const diffs = differences(oracle, evaluateLocally(query))
+      if (diffs.length === 0) matched += 1
+      return diffs.length === 0
         ? []
-        : [`${JSON.stringify({ ...question, schemas: undefined })}\n  ${found.join('\n  ')}`]
+        : [`${JSON.stringify({ ...query, schemas: undefined })}\n  ${diffs.join('\n  ')}`]
     })
-    expect(differing.slice(0, 12)).toEqual([])
-    expect(differing.length).toBe(0)
+    expect(failures.slice(0, 12)).toEqual([])
+    expect(failures.length).toBe(0)
   })
 
   it('makes at least 4,000 comparisons', () => {
-    figure('admission.patch.oracle', `${agreeing}/${total}`, 'comparisons', 'all')
+    reportFigure('admission.patch.oracle', `${matched}/${total}`, 'comparisons', 'all')
     expect(total).toBeGreaterThanOrEqual(4000)
   })
 })

@@ -1,15 +1,15 @@
-import { randomOf } from './celRandom.ts'
+import { createRandom } from './celRandom.ts'
 
 /** Any JSON value. */
 export type Value = null | boolean | number | string | Value[] | { [name: string]: Value }
 type Members = { [name: string]: Value }
 
 /** A seeded source of random choices. */
-export class Draw {
+export class SeededRandom {
   readonly #random: () => number
 
   constructor(seed: number) {
-    this.#random = randomOf(seed)
+    this.#random = createRandom(seed)
   }
 
   below(limit: number): number {
@@ -20,33 +20,34 @@ export class Draw {
     return this.below(chance) === 0
   }
 
-  of<T>(from: readonly T[]): T {
-    const drawn = from[this.below(from.length)]
-    if (drawn === undefined) throw new Error('cannot pick from an empty list')
-    return drawn
+  pick<T>(items: readonly T[]): T {
+    const item = items[this.below(items.length)]
+    if (item === undefined) throw new Error('cannot pick from an empty list')
+    return item
   }
 }
 
 const scalars: readonly Value[] = [null, true, false, 0, 1, -3, 2.5, 'a', 'b', '', 'ä"<']
 
 /** Generates a JSON value whose keys are likely to match the generated patch paths. */
-export function anyValue(draw: Draw, depth = 3): Value {
-  const kind = depth === 0 ? 2 : draw.below(4)
-  if (kind === 0) return Array.from({ length: draw.below(4) }, () => elementOf(draw, depth))
-  if (kind === 1) return anyObject(draw, depth)
-  return draw.of(scalars)
+export function randomValue(random: SeededRandom, depth = 3): Value {
+  const kind = depth === 0 ? 2 : random.below(4)
+  if (kind === 0) return Array.from({ length: random.below(4) }, () => randomElement(random, depth))
+  if (kind === 1) return randomObject(random, depth)
+  return random.pick(scalars)
 }
 
 /** The API server's JSON Patch library crashes on null list elements. */
-function elementOf(draw: Draw, depth: number): Value {
-  return anyValue(draw, depth - 1) ?? 'x'
+function randomElement(random: SeededRandom, depth: number): Value {
+  return randomValue(random, depth - 1) ?? 'x'
 }
 
 const names = ['a', 'b', 'c', 'a/b', 'x~y', '0', '-1', '-']
 
-export function anyObject(draw: Draw, depth = 3): Members {
+export function randomObject(random: SeededRandom, depth = 3): Members {
   const object: Members = {}
-  for (let left = draw.below(4); left > 0; left -= 1) object[draw.of(names)] = anyValue(draw, depth - 1)
+  for (let remaining = random.below(4); remaining > 0; remaining -= 1)
+    object[random.pick(names)] = randomValue(random, depth - 1)
   return object
 }
 
@@ -70,20 +71,22 @@ const tokens = [
   '',
 ]
 
-function anyPath(draw: Draw): string {
-  if (draw.isOneIn(20)) return draw.of(['', 'a', 'a/b', '/'])
-  return Array.from({ length: 1 + draw.below(3) }, () => `/${draw.of(tokens)}`).join('')
+function randomPath(random: SeededRandom): string {
+  if (random.isOneIn(20)) return random.pick(['', 'a', 'a/b', '/'])
+  return Array.from({ length: 1 + random.below(3) }, () => `/${random.pick(tokens)}`).join('')
 }
 
 const kinds = ['add', 'add', 'remove', 'replace', 'replace', 'move', 'copy', 'test', 'test']
 
 /** Generates a JSON patch. Some operations are malformed. */
-export function anyPatch(draw: Draw): Value[] {
-  return Array.from({ length: 1 + draw.below(3) }, () => {
-    const operation: Members = { op: draw.isOneIn(40) ? draw.of(['merge', 5, null]) : draw.of(kinds) }
-    if (!draw.isOneIn(30)) operation.path = draw.isOneIn(40) ? 7 : anyPath(draw)
-    if (!draw.isOneIn(6)) operation.from = anyPath(draw)
-    if (!draw.isOneIn(15)) operation.value = anyValue(draw, 2)
+export function randomPatch(random: SeededRandom): Value[] {
+  return Array.from({ length: 1 + random.below(3) }, () => {
+    const operation: Members = {
+      op: random.isOneIn(40) ? random.pick(['merge', 5, null]) : random.pick(kinds),
+    }
+    if (!random.isOneIn(30)) operation.path = random.isOneIn(40) ? 7 : randomPath(random)
+    if (!random.isOneIn(6)) operation.from = randomPath(random)
+    if (!random.isOneIn(15)) operation.value = randomValue(random, 2)
     return operation
   })
 }
@@ -188,36 +191,43 @@ export const mergeSchemas: Schema = {
 export const mergeRoot = `${prefix}.Thing`
 
 /** Generates a Thing. About one in `invalidOneIn` has a mistyped or undeclared field. */
-export function anyThing(
-  draw: Draw,
-  { faults, duplicates }: { faults: number; duplicates: boolean },
+export function randomThing(
+  random: SeededRandom,
+  { invalidOneIn, duplicates }: { invalidOneIn: number; duplicates: boolean },
 ): Members {
   const spec: Members = {}
-  const makers = Object.entries(thingFields)
-  for (let left = 1 + draw.below(4); left > 0; left -= 1) {
-    const [name, make] = draw.of(makers)
-    spec[name] = make(draw, duplicates)
+  const generators = Object.entries(thingFields)
+  for (let remaining = 1 + random.below(4); remaining > 0; remaining -= 1) {
+    const [name, make] = random.pick(generators)
+    spec[name] = make(random, duplicates)
   }
-  if (faults > 0 && draw.isOneIn(faults)) {
-    const [name] = draw.of(makers)
+  if (invalidOneIn > 0 && random.isOneIn(invalidOneIn)) {
+    const [name] = random.pick(generators)
     return {
       apiVersion: 'test/v1',
       kind: 'Thing',
-      spec: { [draw.isOneIn(4) ? 'undeclared' : name]: anyValue(draw, 2) },
+      spec: { [random.isOneIn(4) ? 'undeclared' : name]: randomValue(random, 2) },
     }
   }
-  return { apiVersion: 'test/v1', kind: 'Thing', spec: draw.isOneIn(30) ? null : spec }
+  return { apiVersion: 'test/v1', kind: 'Thing', spec: random.isOneIn(30) ? null : spec }
 }
 
-const word = (draw: Draw): string => draw.of(['a', 'b', 'c', 'd', ''])
-const labels = (draw: Draw): Value =>
-  draw.isOneIn(12)
+const randomString = (random: SeededRandom): string => random.pick(['a', 'b', 'c', 'd', ''])
+const labels = (random: SeededRandom): Value =>
+  random.isOneIn(12)
     ? null
-    : Object.fromEntries(Array.from({ length: draw.below(3) }, () => [word(draw), word(draw)]))
+    : Object.fromEntries(
+        Array.from({ length: random.below(3) }, () => [randomString(random), randomString(random)]),
+      )
 
-function list(draw: Draw, make: () => Value, keyOf: (value: Value) => string, duplicates: boolean): Value {
-  if (draw.isOneIn(20)) return null
-  const values = Array.from({ length: draw.below(5) }, make)
+function randomList(
+  random: SeededRandom,
+  make: () => Value,
+  keyOf: (value: Value) => string,
+  duplicates: boolean,
+): Value {
+  if (random.isOneIn(20)) return null
+  const values = Array.from({ length: random.below(5) }, make)
   const seen = new Set<string>()
   return values.filter(value => {
     const key = keyOf(value)
@@ -227,22 +237,23 @@ function list(draw: Draw, make: () => Value, keyOf: (value: Value) => string, du
   })
 }
 
-function inner(draw: Draw, depth: number): Value {
-  const value: Members = { name: draw.of(['a', 'b', 'c']) }
-  if (draw.isOneIn(2)) value.image = word(draw)
-  if (draw.isOneIn(3)) value.n = draw.isOneIn(6) ? null : draw.below(3)
-  if (draw.isOneIn(4)) value.labels = labels(draw)
-  if (depth > 0 && draw.isOneIn(3)) value.env = list(draw, () => inner(draw, depth - 1), nameOf, false)
+function randomInner(random: SeededRandom, depth: number): Value {
+  const value: Members = { name: random.pick(['a', 'b', 'c']) }
+  if (random.isOneIn(2)) value.image = randomString(random)
+  if (random.isOneIn(3)) value.n = random.isOneIn(6) ? null : random.below(3)
+  if (random.isOneIn(4)) value.labels = labels(random)
+  if (depth > 0 && random.isOneIn(3))
+    value.env = randomList(random, () => randomInner(random, depth - 1), nameOf, false)
   return value
 }
 
 const nameOf = (value: Value): string => JSON.stringify((value as Members).name ?? null)
 
-function port(draw: Draw): Value {
+function randomPort(random: SeededRandom): Value {
   const value: Members = {}
-  if (!draw.isOneIn(8)) value.port = draw.of([80, 81, 80.5])
-  if (draw.isOneIn(2)) value.protocol = draw.of(['TCP', 'UDP'])
-  if (draw.isOneIn(2)) value.name = word(draw)
+  if (!random.isOneIn(8)) value.port = random.pick([80, 81, 80.5])
+  if (random.isOneIn(2)) value.protocol = random.pick(['TCP', 'UDP'])
+  if (random.isOneIn(2)) value.name = randomString(random)
   return value
 }
 
@@ -251,28 +262,28 @@ const portKey = (value: Value): string => {
   return JSON.stringify([number, protocol])
 }
 
-const thingFields: Readonly<Record<string, (draw: Draw, duplicates: boolean) => Value>> = {
-  number: draw => draw.of([1, 2, null]),
-  text: draw => draw.of(['x', 'y', null]),
-  yes: draw => draw.of([true, false]),
+const thingFields: Readonly<Record<string, (random: SeededRandom, duplicates: boolean) => Value>> = {
+  number: random => random.pick([1, 2, null]),
+  text: random => random.pick(['x', 'y', null]),
+  yes: random => random.pick([true, false]),
   when: () => '2026-01-02T03:04:05Z',
   labels,
-  inner: draw => (draw.isOneIn(10) ? {} : inner(draw, 1)),
-  whole: draw => (draw.isOneIn(3) ? inner(draw, 0) : null),
-  selector: draw => (draw.isOneIn(3) ? { matchLabels: labels(draw) } : null),
-  ports: (draw, duplicates) => list(draw, () => port(draw), portKey, duplicates),
-  items: (draw, duplicates) => list(draw, () => inner(draw, 1), nameOf, duplicates),
-  patched: (draw, duplicates) => list(draw, () => inner(draw, 0), nameOf, duplicates),
-  set: (draw, duplicates) => list(draw, () => word(draw), JSON.stringify, duplicates),
-  numbers: (draw, duplicates) => list(draw, () => draw.below(4), JSON.stringify, duplicates),
-  args: draw => (draw.isOneIn(3) ? [word(draw)] : null),
-  free: draw => anyObject(draw, 2),
-  open: draw => ({
+  inner: random => (random.isOneIn(10) ? {} : randomInner(random, 1)),
+  whole: random => (random.isOneIn(3) ? randomInner(random, 0) : null),
+  selector: random => (random.isOneIn(3) ? { matchLabels: labels(random) } : null),
+  ports: (random, duplicates) => randomList(random, () => randomPort(random), portKey, duplicates),
+  items: (random, duplicates) => randomList(random, () => randomInner(random, 1), nameOf, duplicates),
+  patched: (random, duplicates) => randomList(random, () => randomInner(random, 0), nameOf, duplicates),
+  set: (random, duplicates) => randomList(random, () => randomString(random), JSON.stringify, duplicates),
+  numbers: (random, duplicates) => randomList(random, () => random.below(4), JSON.stringify, duplicates),
+  args: random => (random.isOneIn(3) ? [randomString(random)] : null),
+  free: random => randomObject(random, 2),
+  open: random => ({
     text: 'x',
-    inner: { n: 1, ...(draw.isOneIn(2) ? { more: anyValue(draw, 1) } : {}) },
-    other: anyValue(draw, 2),
+    inner: { n: 1, ...(random.isOneIn(2) ? { more: randomValue(random, 1) } : {}) },
+    other: randomValue(random, 2),
   }),
-  any: draw => anyValue(draw, 2),
-  quantity: draw => draw.of(['1', 5]),
-  raw: draw => (draw.isOneIn(4) ? anyObject(draw, 1) : null),
+  any: random => randomValue(random, 2),
+  quantity: random => random.pick(['1', 5]),
+  raw: random => (random.isOneIn(4) ? randomObject(random, 1) : null),
 }

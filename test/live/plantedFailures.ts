@@ -1,7 +1,7 @@
 /** Failures to inject into namespace `broken`, each with the cause that must be reported. */
 export const namespace = 'broken'
 
-export interface Planted {
+export interface FailureCase {
   readonly name: string
   readonly objects: readonly object[]
   /** `kubectl` arguments to run after the objects exist. */
@@ -73,10 +73,10 @@ const containerStatus = (phase: string, fields: object) => ({
   conditions: [{ type: 'Ready', status: 'False', lastTransitionTime: longAgo }],
   containerStatuses: [{ name: 'app', image, imageID: '', ready: false, restartCount: 0, ...fields }],
 })
-const mounting = (claimName: string) => ({
+const pvcVolume = (claimName: string) => ({
   volumes: [{ name: 'data', persistentVolumeClaim: { claimName } }],
 })
-const ownNamespace = (name: string, labels = {}) => ({
+const namespaceObject = (name: string, labels = {}) => ({
   apiVersion: 'v1',
   kind: 'Namespace',
   metadata: { name, labels },
@@ -100,10 +100,10 @@ const webhook = (name: string, clientConfig: object) => ({
 })
 
 /** Must be in effect before the workloads are created. */
-export function plantedRules(denyingWebhook: object): readonly object[] {
+export function admissionSetup(denyingWebhook: object): readonly object[] {
   return [
-    ...[ownNamespace(namespace), ownNamespace('limited'), ownNamespace('ranged')],
-    ownNamespace('locked', { 'pod-security.kubernetes.io/enforce': 'baseline' }),
+    ...[namespaceObject(namespace), namespaceObject('limited'), namespaceObject('ranged')],
+    namespaceObject('locked', { 'pod-security.kubernetes.io/enforce': 'baseline' }),
     object('v1', 'ResourceQuota', 'no-pods', { spec: { hard: { pods: '0' } } }, { namespace: 'limited' }),
     object(
       'v1',
@@ -130,26 +130,30 @@ export function plantedRules(denyingWebhook: object): readonly object[] {
   ]
 }
 
-const plant = (
+const failureCase = (
   name: string,
   code: string,
   title: string | RegExp,
   responsible: string,
   objects: readonly object[],
   ...commands: (readonly string[])[]
-): Planted => ({ name, code, title, responsible, objects, commands })
+): FailureCase => ({ name, code, title, responsible, objects, commands })
 
-const podFailures: readonly Planted[] = [
-  plant('image', 'image', 'Cannot pull image registry.invalid/app:1', 'Deployment/image', [
+const podFailures: readonly FailureCase[] = [
+  failureCase('image', 'image', 'Cannot pull image registry.invalid/app:1', 'Deployment/image', [
     workload('image', { image: 'registry.invalid/app:1' }),
   ]),
-  plant('crash', 'crash', 'Container app of Deployment crash keeps crashing', 'Deployment/crash', [
+  failureCase('crash', 'crash', 'Container app of Deployment crash keeps crashing', 'Deployment/crash', [
     workload('crash', { command: ['sh', '-c', 'exit 3'] }),
   ]),
-  plant('init container', 'crash', 'Container migrate of Deployment init keeps crashing', 'Deployment/init', [
-    workload('init', {}, { initContainers: [{ name: 'migrate', image, command: ['false'] }] }),
-  ]),
-  plant('failed Job', 'crash', 'Container app of Job import failed', 'Job/import', [
+  failureCase(
+    'init container',
+    'crash',
+    'Container migrate of Deployment init keeps crashing',
+    'Deployment/init',
+    [workload('init', {}, { initContainers: [{ name: 'migrate', image, command: ['false'] }] })],
+  ),
+  failureCase('failed Job', 'crash', 'Container app of Job import failed', 'Job/import', [
     object('batch/v1', 'Job', 'import', {
       spec: {
         backoffLimit: 0,
@@ -159,7 +163,7 @@ const podFailures: readonly Planted[] = [
       },
     }),
   ]),
-  plant(
+  failureCase(
     'out of memory',
     'memory',
     'Container app of Pod hungry runs out of memory',
@@ -173,7 +177,7 @@ const podFailures: readonly Planted[] = [
       }),
     ),
   ),
-  plant(
+  failureCase(
     'readiness probe',
     'probe',
     'Container app of Pod unready is not ready',
@@ -181,16 +185,20 @@ const podFailures: readonly Planted[] = [
     [pod('unready')],
     patchStatus('pod/unready', containerStatus('Running', { state: { running: {} } })),
   ),
-  plant('resources', 'scheduling', 'No node has enough cpu', 'Deployment/huge', [
+  failureCase('resources', 'scheduling', 'No node has enough cpu', 'Deployment/huge', [
     workload('huge', { resources: { requests: { cpu: '9000' } } }),
   ]),
-  plant('node selector', 'scheduling', /^No node matches the node selector/, 'Deployment/picky', [
+  failureCase('node selector', 'scheduling', /^No node matches the node selector/, 'Deployment/picky', [
     workload('picky', {}, { nodeSelector: { disk: 'tape' } }),
   ]),
-  plant('missing PVC', 'missing', 'PersistentVolumeClaim absent not found', 'PersistentVolumeClaim/absent', [
-    workload('homeless', {}, mounting('absent')),
-  ]),
-  plant('missing StorageClass', 'missing', 'StorageClass gold not found', 'StorageClass/gold', [
+  failureCase(
+    'missing PVC',
+    'missing',
+    'PersistentVolumeClaim absent not found',
+    'PersistentVolumeClaim/absent',
+    [workload('homeless', {}, pvcVolume('absent'))],
+  ),
+  failureCase('missing StorageClass', 'missing', 'StorageClass gold not found', 'StorageClass/gold', [
     object('v1', 'PersistentVolumeClaim', 'data', {
       spec: {
         storageClassName: 'gold',
@@ -198,9 +206,9 @@ const podFailures: readonly Planted[] = [
         resources: { requests: { storage: '1Gi' } },
       },
     }),
-    workload('stateful', {}, mounting('data'), { kind: 'StatefulSet' }),
+    workload('stateful', {}, pvcVolume('data'), { kind: 'StatefulSet' }),
   ]),
-  plant(
+  failureCase(
     'missing Secret',
     'missing',
     'Secret db-password not found',
@@ -214,7 +222,7 @@ const podFailures: readonly Planted[] = [
       ),
     ),
   ),
-  plant('missing ConfigMap', 'missing', 'ConfigMap settings not found', 'ConfigMap/settings', [
+  failureCase('missing ConfigMap', 'missing', 'ConfigMap settings not found', 'ConfigMap/settings', [
     workload(
       'unset',
       { volumeMounts: [{ name: 'a', mountPath: '/etc/app' }] },
@@ -222,7 +230,7 @@ const podFailures: readonly Planted[] = [
       { labels: unmanaged },
     ),
   ]),
-  plant(
+  failureCase(
     'missing key',
     'key',
     'ConfigMap flags has no key mode',
@@ -247,49 +255,49 @@ const podFailures: readonly Planted[] = [
   ),
 ]
 
-const admissionFailures: readonly Planted[] = [
-  plant('missing ServiceAccount', 'missing', 'ServiceAccount robot not found', 'ServiceAccount/robot', [
+const admissionFailures: readonly FailureCase[] = [
+  failureCase('missing ServiceAccount', 'missing', 'ServiceAccount robot not found', 'ServiceAccount/robot', [
     workload('worker', {}, { serviceAccountName: 'robot' }),
   ]),
-  plant('quota', 'quota', 'ResourceQuota no-pods blocks new Pods', 'ResourceQuota/no-pods', [
+  failureCase('quota', 'quota', 'ResourceQuota no-pods blocks new Pods', 'ResourceQuota/no-pods', [
     workload('over', {}, {}, { kind: 'StatefulSet', ...inNamespace('limited') }),
   ]),
-  plant('LimitRange', 'limitRange', 'LimitRange small denies new Pods', 'LimitRange/small', [
+  failureCase('LimitRange', 'limitRange', 'LimitRange small denies new Pods', 'LimitRange/small', [
     workload('large', { resources: { limits: { memory: '1Gi' } } }, {}, inNamespace('ranged')),
   ]),
-  plant('Pod Security', 'podSecurity', /level of namespace locked denies/, 'Namespace/locked', [
+  failureCase('Pod Security', 'podSecurity', /level of namespace locked denies/, 'Namespace/locked', [
     workload('host', {}, { hostPID: true }, inNamespace('locked')),
   ]),
-  plant('policy', 'policy', 'Policy no-latest denies new Pods', 'ValidatingAdmissionPolicy/no-latest', [
+  failureCase('policy', 'policy', 'Policy no-latest denies new Pods', 'ValidatingAdmissionPolicy/no-latest', [
     workload('latest', { image: 'app:latest' }),
   ]),
-  plant(
+  failureCase(
     'webhook denial',
     'webhook',
     'Webhook denied.example.com denies new Pods',
     'ValidatingWebhookConfiguration/denied',
     [workload('denied')],
   ),
-  plant('webhook outage', 'webhook', /^Some Pod changes are blocked/, 'Service/absent', [
+  failureCase('webhook outage', 'webhook', /^Some Pod changes are blocked/, 'Service/absent', [
     workload('unreachable'),
   ]),
 ]
 
-const otherFailures: readonly Planted[] = [
-  plant('selector', 'selector', 'Service typo selects no Pods', 'Service/typo', [
+const otherFailures: readonly FailureCase[] = [
+  failureCase('selector', 'selector', 'Service typo selects no Pods', 'Service/typo', [
     object('v1', 'Service', 'typo', { spec: { selector: { app: 'wbe' }, ports: [{ port: 80 }] } }),
   ]),
-  plant('Ingress', 'missing', 'Service frontend not found', 'Service/frontend', [
+  failureCase('Ingress', 'missing', 'Service frontend not found', 'Service/frontend', [
     object('networking.k8s.io/v1', 'Ingress', 'site', {
       spec: { defaultBackend: { service: { name: 'frontend', port: { number: 80 } } } },
     }),
   ]),
-  plant('route', 'missing', 'Service backend not found', 'Service/backend', [
+  failureCase('route', 'missing', 'Service backend not found', 'Service/backend', [
     object('gateway.networking.k8s.io/v1', 'HTTPRoute', 'api', {
       spec: { rules: [{ backendRefs: [{ name: 'backend', port: 80 }] }] },
     }),
   ]),
-  plant('autoscaler', 'missing', 'Deployment renamed not found', 'Deployment/renamed', [
+  failureCase('autoscaler', 'missing', 'Deployment renamed not found', 'Deployment/renamed', [
     object('autoscaling/v2', 'HorizontalPodAutoscaler', 'scaler', {
       spec: {
         maxReplicas: 2,
@@ -297,7 +305,7 @@ const otherFailures: readonly Planted[] = [
       },
     }),
   ]),
-  plant(
+  failureCase(
     'finalizer',
     'finalizer',
     'Deletion of ConfigMap held waits for finalizer example.com/backup',
@@ -305,7 +313,7 @@ const otherFailures: readonly Planted[] = [
     [object('v1', 'ConfigMap', 'held', {}, { finalizers: ['example.com/backup'] })],
     ['delete', 'configmap/held', '-n', namespace, '--wait=false'],
   ),
-  plant(
+  failureCase(
     'custom resource',
     'status',
     'Certificate expired is degraded: Expired',
@@ -323,4 +331,4 @@ const otherFailures: readonly Planted[] = [
   ),
 ]
 
-export const plantedFailures: readonly Planted[] = [...podFailures, ...admissionFailures, ...otherFailures]
+export const failureCases: readonly FailureCase[] = [...podFailures, ...admissionFailures, ...otherFailures]

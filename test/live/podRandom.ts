@@ -1,4 +1,4 @@
-import { randomOf } from './celRandom.ts'
+import { createRandom } from './celRandom.ts'
 
 type Fields = Record<string, unknown>
 
@@ -25,27 +25,27 @@ const sysctls = [
 const quantities = ['0', '1', '100m', '500m', '250m', '2', '64Mi', '1Gi', '128974848', '1500M', '300']
 
 /** Generates random Pods that exercise every field that the admission checks read. */
-export class PodMaker {
+export class PodGenerator {
   readonly #random: () => number
 
   constructor(seed: number) {
-    this.#random = randomOf(seed)
+    this.#random = createRandom(seed)
   }
 
-  chance(part: number): boolean {
-    return this.#random() < part
+  chance(probability: number): boolean {
+    return this.#random() < probability
   }
 
-  one<T>(list: readonly T[]): T {
+  pick<T>(list: readonly T[]): T {
     return list[Math.floor(this.#random() * list.length)] as T
   }
 
-  some<T>(list: readonly T[], most: number): readonly T[] {
-    return Array.from({ length: Math.floor(this.#random() * (most + 1)) }, () => this.one(list))
+  pickMany<T>(list: readonly T[], max: number): readonly T[] {
+    return Array.from({ length: Math.floor(this.#random() * (max + 1)) }, () => this.pick(list))
   }
 
-  maybe(part: number, name: string, make: () => unknown): Fields {
-    return this.chance(part) ? { [name]: make() } : {}
+  maybe(probability: number, name: string, make: () => unknown): Fields {
+    return this.chance(probability) ? { [name]: make() } : {}
   }
 
   pod(): Fields {
@@ -54,13 +54,13 @@ export class PodMaker {
       ...this.maybe(0.1, 'hostPID', () => this.chance(0.7)),
       ...this.maybe(0.1, 'hostIPC', () => this.chance(0.7)),
       ...this.maybe(0.2, 'hostUsers', () => this.chance(0.4)),
-      ...this.maybe(0.15, 'os', () => ({ name: this.one(['windows', 'linux']) })),
+      ...this.maybe(0.15, 'os', () => ({ name: this.pick(['windows', 'linux']) })),
       ...this.maybe(0.6, 'securityContext', () => ({
-        ...this.#common(),
-        ...this.maybe(0.2, 'sysctls', () => this.some(sysctls, 3).map(name => ({ name, value: '1' }))),
+        ...this.#commonSecurityContext(),
+        ...this.maybe(0.2, 'sysctls', () => this.pickMany(sysctls, 3).map(name => ({ name, value: '1' }))),
       })),
       ...this.maybe(0.4, 'volumes', () =>
-        this.some(volumeKinds, 4).map((kind, at) => ({ name: `v${at}`, [kind]: {} })),
+        this.pickMany(volumeKinds, 4).map((kind, index) => ({ name: `v${index}`, [kind]: {} })),
       ),
       ...this.maybe(0.3, 'initContainers', () => [this.container('i')]),
       ...this.maybe(0.1, 'ephemeralContainers', () => [this.container('e')]),
@@ -75,9 +75,9 @@ export class PodMaker {
     return {
       name,
       image: 'x',
-      ...this.maybe(0.85, 'securityContext', () => this.#ofContainer()),
+      ...this.maybe(0.85, 'securityContext', () => this.#containerSecurityContext()),
       ...this.maybe(0.2, 'ports', () =>
-        this.some([0, 80, 8080, 443], 3).map(hostPort => ({ containerPort: 80, hostPort })),
+        this.pickMany([0, 80, 8080, 443], 3).map(hostPort => ({ containerPort: 80, hostPort })),
       ),
       ...this.maybe(0.1, 'livenessProbe', () => this.#handler()),
       ...this.maybe(0.1, 'readinessProbe', () => this.#handler()),
@@ -90,10 +90,10 @@ export class PodMaker {
   }
 
   /** Generates a Pod with random requests and limits. */
-  withResources(): Fields {
+  podWithResources(): Fields {
     const resources = () => ({
-      ...this.maybe(0.7, 'requests', () => this.#amounts()),
-      ...this.maybe(0.6, 'limits', () => this.#amounts()),
+      ...this.maybe(0.7, 'requests', () => this.#resourceList()),
+      ...this.maybe(0.6, 'limits', () => this.#resourceList()),
     })
     const container = (name: string) => ({ name, image: 'x', ...this.maybe(0.9, 'resources', resources) })
     return {
@@ -107,23 +107,23 @@ export class PodMaker {
           })),
         ),
         ...this.maybe(0.1, 'resources', resources),
-        ...this.maybe(0.2, 'overhead', () => this.#amounts()),
-        ...this.maybe(0.2, 'activeDeadlineSeconds', () => this.one([0, 60])),
-        ...this.maybe(0.3, 'priorityClassName', () => this.one(['low', 'high'])),
+        ...this.maybe(0.2, 'overhead', () => this.#resourceList()),
+        ...this.maybe(0.2, 'activeDeadlineSeconds', () => this.pick([0, 60])),
+        ...this.maybe(0.3, 'priorityClassName', () => this.pick(['low', 'high'])),
       },
     }
   }
 
-  #amounts(): Fields {
+  #resourceList(): Fields {
     return Object.fromEntries(
       ['cpu', 'memory', 'ephemeral-storage', 'example.com/gpu', 'hugepages-2Mi']
-        .filter((_, at) => this.chance(at < 2 ? 0.7 : 0.2))
-        .map(name => [name, this.one(quantities)]),
+        .filter((_, index) => this.chance(index < 2 ? 0.7 : 0.2))
+        .map(name => [name, this.pick(quantities)]),
     )
   }
 
   quantity(): string {
-    return this.one(quantities)
+    return this.pick(quantities)
   }
 
   #annotations(): Fields {
@@ -135,40 +135,40 @@ export class PodMaker {
         'container.apparmor.security.beta.kubernetes.io/b',
       ],
     ]
-    return Object.fromEntries(this.some(keys, 4).map(key => [key, this.one(values)]))
+    return Object.fromEntries(this.pickMany(keys, 4).map(key => [key, this.pick(values)]))
   }
 
   #handler(): Fields {
-    const host = () => this.maybe(0.6, 'host', () => this.one(['', 'a.example', '10.0.0.1']))
+    const host = () => this.maybe(0.6, 'host', () => this.pick(['', 'a.example', '10.0.0.1']))
     return this.chance(0.5) ? { httpGet: { port: 80, ...host() } } : { tcpSocket: { port: 80, ...host() } }
   }
 
-  #common(): Fields {
+  #commonSecurityContext(): Fields {
     return {
       ...this.maybe(0.4, 'runAsNonRoot', () => this.chance(0.7)),
-      ...this.maybe(0.3, 'runAsUser', () => this.one([0, 1000])),
-      ...this.maybe(0.5, 'seccompProfile', () => ({ type: this.one(profiles) })),
-      ...this.maybe(0.2, 'appArmorProfile', () => ({ type: this.one(profiles) })),
+      ...this.maybe(0.3, 'runAsUser', () => this.pick([0, 1000])),
+      ...this.maybe(0.5, 'seccompProfile', () => ({ type: this.pick(profiles) })),
+      ...this.maybe(0.2, 'appArmorProfile', () => ({ type: this.pick(profiles) })),
       ...this.maybe(0.2, 'seLinuxOptions', () => ({
         ...this.maybe(0.7, 'type', () =>
-          this.one(['', 'container_t', 'container_engine_t', 'spc_t', 'container_kvm_t']),
+          this.pick(['', 'container_t', 'container_engine_t', 'spc_t', 'container_kvm_t']),
         ),
-        ...this.maybe(0.3, 'user', () => this.one(['', 'u'])),
-        ...this.maybe(0.3, 'role', () => this.one(['', 'r'])),
+        ...this.maybe(0.3, 'user', () => this.pick(['', 'u'])),
+        ...this.maybe(0.3, 'role', () => this.pick(['', 'r'])),
       })),
       ...this.maybe(0.1, 'windowsOptions', () => this.maybe(0.8, 'hostProcess', () => this.chance(0.6))),
     }
   }
 
-  #ofContainer(): Fields {
+  #containerSecurityContext(): Fields {
     return {
-      ...this.#common(),
+      ...this.#commonSecurityContext(),
       ...this.maybe(0.6, 'allowPrivilegeEscalation', () => this.chance(0.3)),
       ...this.maybe(0.2, 'privileged', () => this.chance(0.6)),
-      ...this.maybe(0.2, 'procMount', () => this.one(['Default', 'Unmasked'])),
+      ...this.maybe(0.2, 'procMount', () => this.pick(['Default', 'Unmasked'])),
       ...this.maybe(0.6, 'capabilities', () => ({
-        ...this.maybe(0.7, 'drop', () => this.some(capabilities, 3)),
-        ...this.maybe(0.4, 'add', () => this.some(capabilities, 3)),
+        ...this.maybe(0.7, 'drop', () => this.pickMany(capabilities, 3)),
+        ...this.maybe(0.4, 'add', () => this.pickMany(capabilities, 3)),
       })),
     }
   }

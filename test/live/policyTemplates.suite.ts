@@ -4,14 +4,14 @@ import { policyTemplates, templateManifest } from '#shared/policy/authoring/temp
 import { checkExpressions, expressionGroups } from '#shared/policy/playground/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { sharedCluster } from './sharedCluster.ts'
-import { startWriting, type WritingEngine } from './writesEngine.ts'
+import { startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
 let cluster: Cluster
-let app: WritingEngine
+let app: WriteHarness
 
 beforeAll(async () => {
   cluster = sharedCluster()
-  app = await startWriting(cluster.kubeconfig)
+  app = await startWriteHarness(cluster.kubeconfig)
   const text = policyTemplates.map(templateManifest).join('---\n')
   expect(await app.write(text, { method: { type: 'create' } })).toMatchObject({
     phase: 'done',
@@ -94,7 +94,7 @@ const cases: Readonly<Record<string, readonly [object, ...object[]]>> = {
   ],
 }
 
-async function warningsFor(object: object): Promise<string> {
+async function dryRunWarnings(object: object): Promise<string> {
   const { code, stderr } = await cluster.kubectl(
     ['create', '--dry-run=server', '--validate=false', '-f', '-'],
     {
@@ -113,9 +113,9 @@ it.each(policyTemplates)(
       version: 'v1',
       resource: 'validatingadmissionpolicies',
     }
-    const stored = () => app.get({ resource, namespace: '', name })
+    const getPolicy = () => app.get({ resource, namespace: '', name })
     await expect
-      .poll(async () => (await stored()).status, { timeout: 30_000 })
+      .poll(async () => (await getPolicy()).status, { timeout: 30_000 })
       .toEqual({ observedGeneration: 1, typeChecking: {} })
 
     const api = app.engine.contexts.get(app.context)
@@ -126,16 +126,18 @@ it.each(policyTemplates)(
       matched.map(async ({ kind }) => ({ kind, schema: await api.schema(group, 'v1', kind) })),
     )
     const setup = { minor: 36, kinds, params: await api.schema('', 'v1', 'ConfigMap') }
-    expect(expressionGroups(await stored()).map(each => checkExpressions(each, setup))).toEqual([[]])
+    expect(
+      expressionGroups(await getPolicy()).map(expressions => checkExpressions(expressions, setup)),
+    ).toEqual([[]])
 
     const [good = {}, ...bad] = cases[name] ?? []
     expect(bad).not.toEqual([])
     for (const object of bad) {
       await expect
-        .poll(() => warningsFor(object), { timeout: 30_000 })
+        .poll(() => dryRunWarnings(object), { timeout: 30_000 })
         .toContain(`ValidatingAdmissionPolicy '${name}'`)
-      expect(await warningsFor(object)).not.toContain('resulted in error')
+      expect(await dryRunWarnings(object)).not.toContain('resulted in error')
     }
-    expect(await warningsFor(good)).not.toContain('ValidatingAdmissionPolicy')
+    expect(await dryRunWarnings(good)).not.toContain('ValidatingAdmissionPolicy')
   },
 )

@@ -8,13 +8,13 @@ import type { OpenStream } from '../client/index.ts'
 import { TableReceiver } from '../client/table.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 
-export interface Printed {
+export interface PrintedTable {
   readonly header: readonly string[]
   readonly rows: readonly (readonly string[])[]
 }
 
 /** Splits rows at the header's column offsets. Header names may contain single spaces. */
-export function parsePrinted(text: string): Printed {
+export function parseTable(text: string): PrintedTable {
   const [header = '', ...lines] = text.trimEnd().split('\n')
   const names = [...header.matchAll(/\S+(?: \S+)*/g)]
   const starts = names.map(({ index }) => index)
@@ -22,7 +22,7 @@ export function parsePrinted(text: string): Printed {
   return { header: names.map(([name]) => name), rows }
 }
 
-export interface Asked extends Printed {
+export interface KubectlOutput extends PrintedTable {
   /** When kubectl started and finished, in milliseconds since the epoch. */
   readonly from: number
   readonly to: number
@@ -30,71 +30,81 @@ export interface Asked extends Printed {
   readonly maxDelayMs?: number
 }
 
-export async function askKubectl(cluster: Cluster, kind: string, ...more: readonly string[]): Promise<Asked> {
+export async function kubectlGet(
+  cluster: Cluster,
+  kind: string,
+  ...args: readonly string[]
+): Promise<KubectlOutput> {
   const from = Date.now()
-  const { stdout, stderr, code } = await cluster.kubectl(['get', kind, '-A', '-o', 'wide', ...more])
+  const { stdout, stderr, code } = await cluster.kubectl(['get', kind, '-A', '-o', 'wide', ...args])
   if (code !== 0) throw new Error(`kubectl get ${kind}: ${stderr}`)
-  return { ...parsePrinted(stdout), from, to: Date.now() }
+  return { ...parseTable(stdout), from, to: Date.now() }
 }
 
 /** Server timestamps and formatted ages are each truncated by up to one second. */
-const ageTolerance = 2000
+const ageToleranceMs = 2000
 
 /** Returns every text that a cell could have had while kubectl was running. */
-export function textsOf(
+export function possibleTexts(
   cell: Cell,
   type: Column['type'],
-  { from, to, maxDelayMs = 0 }: Pick<Asked, 'from' | 'to' | 'maxDelayMs'>,
+  { from, to, maxDelayMs = 0 }: Pick<KubectlOutput, 'from' | 'to' | 'maxDelayMs'>,
 ): readonly string[] {
-  const isMoment = type === 'date' && typeof cell === 'number'
-  if (!isMoment && (typeof cell !== 'object' || cell === null)) return [cell === null ? '' : String(cell)]
-  const { prefix, since, suffix } = isMoment
+  const isTimestamp = type === 'date' && typeof cell === 'number'
+  if (!isTimestamp && (typeof cell !== 'object' || cell === null)) return [cell === null ? '' : String(cell)]
+  const { prefix, since, suffix } = isTimestamp
     ? { prefix: '', since: cell, suffix: '' }
     : (cell as Exclude<Cell, string | number | boolean | null>)
   const texts = new Set<string>()
-  for (let now = from - ageTolerance; now <= to + ageTolerance + (isMoment ? 0 : maxDelayMs); now += 250)
+  for (
+    let now = from - ageToleranceMs;
+    now <= to + ageToleranceMs + (isTimestamp ? 0 : maxDelayMs);
+    now += 250
+  )
     texts.add(`${prefix}${formatAge(now - since)}${suffix}`)
   return [...texts]
 }
 
 /** Describes the differences between a view and kubectl's output. */
-export function differences(receiver: TableReceiver, asked: Asked): readonly string[] {
+export function diffView(receiver: TableReceiver, output: KubectlOutput): readonly string[] {
   const { frame } = receiver
   if (frame === null) return ['the view has no frame yet']
   // Gatehouse appends a Health column that kubectl does not have. health.suite.ts checks it.
   const columns = frame.columns.at(-1)?.name === 'Health' ? frame.columns.slice(0, -1) : frame.columns
   const header = columns.map(({ name }) => name.toUpperCase())
-  if (asked.header.length > 0 && header.join('|') !== asked.header.join('|'))
-    return [`columns ${header.join('|')} instead of ${asked.header.join('|')}`]
-  if (frame.total !== asked.rows.length) return [`${frame.total} rows instead of ${asked.rows.length}`]
+  if (output.header.length > 0 && header.join('|') !== output.header.join('|'))
+    return [`columns ${header.join('|')} instead of ${output.header.join('|')}`]
+  if (frame.total !== output.rows.length) return [`${frame.total} rows instead of ${output.rows.length}`]
   const identity = ['NAMESPACE', 'NAME'].map(name => header.indexOf(name)).filter(index => index >= 0)
   const keyOf = (cells: readonly string[]): string => identity.map(index => cells[index]).join('/')
-  const wanted = new Map(asked.rows.map(row => [keyOf(row), row]))
-  const found: string[] = []
+  const expectedRows = new Map(output.rows.map(row => [keyOf(row), row]))
+  const mismatches: string[] = []
   for (const { cells } of receiver.window()) {
-    const texts = columns.map(({ type }, index) => textsOf(cells[index] ?? null, type, asked))
-    const row = wanted.get(keyOf(texts.map(([first = '']) => first)))
-    if (row?.every((text, index) => reads(texts[index] ?? [], text)) === true) continue
-    found.push(`${JSON.stringify(texts.map(([first]) => first))} instead of ${JSON.stringify(row)}`)
+    const texts = columns.map(({ type }, index) => possibleTexts(cells[index] ?? null, type, output))
+    const row = expectedRows.get(keyOf(texts.map(([first = '']) => first)))
+    if (row?.every((text, index) => matchesPrinted(texts[index] ?? [], text)) === true) continue
+    mismatches.push(`${JSON.stringify(texts.map(([first]) => first))} instead of ${JSON.stringify(row)}`)
   }
-  return found
+  return mismatches
 }
 
 /** kubectl truncates a cell at its first line break and trims it. */
-function reads(texts: readonly string[], printed: string): boolean {
+function matchesPrinted(texts: readonly string[], printed: string): boolean {
   return texts.some(text => {
     const [line = '', ...rest] = text.split('\n')
     return (rest.length > 0 ? `${line}...` : line).trim() === printed
   })
 }
 
-export interface Followed {
+export interface WatchedView {
   readonly stream: OpenStream<'tables.view'>
   readonly receiver: TableReceiver
   close(): void
 }
 
-export function follow(open: (heard: (frame: TableFrame) => void) => OpenStream<'tables.view'>): Followed {
+export function watchView(
+  open: (onFrame: (frame: TableFrame) => void) => OpenStream<'tables.view'>,
+): WatchedView {
   const receiver = new TableReceiver()
   const stream = open(frame => receiver.apply(frame))
   return { stream, receiver, close: () => stream.close() }
@@ -104,26 +114,26 @@ export function follow(open: (heard: (frame: TableFrame) => void) => OpenStream<
  * Polls kubectl until its output matches the view or the timeout expires.
  * @returns the remaining differences
  */
-export async function untilEqual(
+export async function waitUntilEqual(
   cluster: Cluster,
   kind: string,
-  { receiver }: Followed,
-  milliseconds = 60_000,
+  { receiver }: WatchedView,
+  timeoutMs = 60_000,
   maxDelayMs = 0,
 ): Promise<readonly string[]> {
-  const deadline = Date.now() + milliseconds
+  const deadline = Date.now() + timeoutMs
   for (;;) {
-    const found = await askKubectl(cluster, kind).then(
-      asked => differences(receiver, { ...asked, maxDelayMs }),
+    const mismatches = await kubectlGet(cluster, kind).then(
+      output => diffView(receiver, { ...output, maxDelayMs }),
       (error: Error) => [error.message],
     )
-    if (found.length === 0 || Date.now() > deadline) return found
+    if (mismatches.length === 0 || Date.now() > deadline) return mismatches
     await new Promise(resolve => setTimeout(resolve, 200))
   }
 }
 
 /** Describes the differences between two tables. Ages may differ by up to `spanMs`. */
-export function sameRows(ours: Printed, theirs: Printed, span: number): readonly string[] {
+export function diffTables(ours: PrintedTable, theirs: PrintedTable, spanMs: number): readonly string[] {
   const show = (value: unknown): string => JSON.stringify(value)
   if (show(ours.header) !== show(theirs.header))
     return [`${show(ours.header)} instead of ${show(theirs.header)}`]
@@ -131,23 +141,23 @@ export function sameRows(ours: Printed, theirs: Printed, span: number): readonly
     return [`${ours.rows.length} rows instead of ${theirs.rows.length}`]
   return ours.rows.flatMap((row, index) => {
     const other = theirs.rows[index] ?? []
-    const isSame = row.every((text, column) => isSameCell(text, other[column] ?? '', span))
+    const isSame = row.every((text, column) => isSameCell(text, other[column] ?? '', spanMs))
     return isSame ? [] : [`${show(row)} instead of ${show(other)}`]
   })
 }
 
-function isSameCell(ours: string, theirs: string, span: number): boolean {
+function isSameCell(ours: string, theirs: string, spanMs: number): boolean {
   if (ours === theirs) return true
-  const [mine, other] = [ageIn(ours), ageIn(theirs)]
+  const [ourAge, theirAge] = [parseAgeCell(ours), parseAgeCell(theirs)]
   return (
-    mine !== null &&
-    other !== null &&
-    mine.rest === other.rest &&
-    Math.abs(mine.age - other.age) <= span + ageTolerance
+    ourAge !== null &&
+    theirAge !== null &&
+    ourAge.rest === theirAge.rest &&
+    Math.abs(ourAge.age - theirAge.age) <= spanMs + ageToleranceMs
   )
 }
 
-function ageIn(text: string): { readonly rest: string; readonly age: number } | null {
+function parseAgeCell(text: string): { readonly rest: string; readonly age: number } | null {
   const ago = parseAgo(text)
   if (ago !== null) return { rest: `${ago.prefix}…${ago.suffix}`, age: ago.age }
   const age = parseAge(text)

@@ -2,26 +2,26 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import type { ClusterProblem } from '#shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { namespace, plantedFailures, plantedRules } from './plantedFailures.ts'
-import { mapOptions, type Running, startProduct } from './running.ts'
+import { admissionSetup, failureCases, namespace } from './plantedFailures.ts'
+import { mapOptions, type RunningApp, startGatehouse } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const runCli = warmCli()
 
 const timeout = 120_000
 let cluster: Cluster
-let product: Running
+let gatehouse: RunningApp
 let context: string
 
 async function kubectl(args: readonly string[], objects: readonly object[] = []): Promise<void> {
   const { code, stderr } = await cluster.kubectl(args, {
-    input: objects.map(each => JSON.stringify(each)).join('\n'),
+    input: objects.map(item => JSON.stringify(item)).join('\n'),
   })
   expect(code, stderr).toBe(0)
 }
 
 /** Waits until a dry run of a Pod with the label `app` is denied with the message. */
-async function untilDenied(
+async function waitForDenial(
   message: string,
   { namespace = '', app = 'probe', image = 'app:1' },
 ): Promise<void> {
@@ -43,15 +43,15 @@ const responsibleOf = ({ responsible }: ClusterProblem) => `${responsible.kind}/
 describe('problems and maps on a realistic cluster', () => {
   beforeAll(async () => {
     cluster = sharedCluster()
-    product = await startProduct({ kubeconfig: cluster.kubeconfig })
-    context = (await product.ready()).id
+    gatehouse = await startGatehouse({ kubeconfig: cluster.kubeconfig })
+    context = (await gatehouse.openContext()).id
   }, 300_000)
   afterAll(async () => {
-    await product?.stop()
+    await gatehouse?.stop()
   })
 
   it('reports nothing while the cluster is healthy', async () => {
-    const stream = product.client.open('graph.problems', { context, isBackground: true })
+    const stream = gatehouse.client.open('graph.problems', { context, isBackground: true })
     expect(await stream.until(({ complete }) => complete, timeout)).toMatchObject({
       problems: [],
       unreadable: [],
@@ -60,8 +60,8 @@ describe('problems and maps on a realistic cluster', () => {
   })
 
   it('groups the applications, also for a user with one namespace', async () => {
-    const team = await startProduct({ kubeconfig: cluster.userKubeconfig('team') })
-    const groupsOf = async ({ client }: Running, id: string) => {
+    const team = await startGatehouse({ kubeconfig: cluster.userKubeconfig('team') })
+    const fetchGroups = async ({ client }: RunningApp, id: string) => {
       const scope = { type: 'namespace', namespace: '' } as const
       const map = await client
         .open('graph.map', { context: id, scope, options: mapOptions })
@@ -70,11 +70,11 @@ describe('problems and maps on a realistic cluster', () => {
     }
     try {
       const releases = ['checkout', 'redis', 'storefront'].map(name => `Helm release ${name} healthy`)
-      expect(await groupsOf(product, context)).toEqual(
+      expect(await fetchGroups(gatehouse, context)).toEqual(
         expect.arrayContaining([...releases, 'Argo CD search healthy', 'Flux Kustomization blog healthy']),
       )
-      const { id } = await team.ready()
-      expect((await groupsOf(team, id)).filter(group => !group.startsWith('undefined'))).toEqual(releases)
+      const { id } = await team.openContext()
+      expect((await fetchGroups(team, id)).filter(group => !group.startsWith('undefined'))).toEqual(releases)
       const { problems, unreadable } = await team.client
         .open('graph.problems', { context: id, isBackground: false })
         .until(({ complete }) => complete, timeout)
@@ -86,43 +86,47 @@ describe('problems and maps on a realistic cluster', () => {
   })
 
   describe('with injected failures', () => {
-    let found: readonly ClusterProblem[] = []
+    let reported: readonly ClusterProblem[] = []
 
     beforeAll(async () => {
-      const stream = product.client.open('graph.problems', { context, isBackground: false })
-      await kubectl(['create', '-f', '-'], plantedRules(cluster.webhook.clientConfig('/deny')))
-      await untilDenied('no-latest', { namespace, image: 'app:latest' })
-      for (const app of ['denied', 'unreachable']) await untilDenied(`${app}.example.com`, { namespace, app })
+      const stream = gatehouse.client.open('graph.problems', { context, isBackground: false })
+      await kubectl(['create', '-f', '-'], admissionSetup(cluster.webhook.clientConfig('/deny')))
+      await waitForDenial('no-latest', { namespace, image: 'app:latest' })
+      for (const app of ['denied', 'unreachable'])
+        await waitForDenial(`${app}.example.com`, { namespace, app })
       // A ResourceQuota has no effect until its controller writes the status.
-      await untilDenied('exceeded quota', { namespace: 'limited' })
+      await waitForDenial('exceeded quota', { namespace: 'limited' })
       await kubectl(
         ['create', '-f', '-'],
-        plantedFailures.flatMap(({ objects }) => objects),
+        failureCases.flatMap(({ objects }) => objects),
       )
-      for (const args of plantedFailures.flatMap(({ commands = [] }) => commands)) await kubectl(args)
+      for (const args of failureCases.flatMap(({ commands = [] }) => commands)) await kubectl(args)
       const isSettled = (problems: readonly ClusterProblem[]) =>
-        problems.length === plantedFailures.length &&
+        problems.length === failureCases.length &&
         problems[1]?.podCount === 40 &&
-        plantedFailures.every(({ code, responsible }) =>
-          problems.some(each => each.code === code && responsibleOf(each) === responsible),
+        failureCases.every(({ code, responsible }) =>
+          problems.some(item => item.code === code && responsibleOf(item) === responsible),
         )
       // After a timeout, the tests below show what differs.
       await stream.until(({ problems }) => isSettled(problems), 90_000).catch(() => undefined)
-      found = stream.value?.problems ?? []
+      reported = stream.value?.problems ?? []
     }, 300_000)
 
-    it.each(plantedFailures)('names the cause: $name', ({ code, title, responsible }) => {
-      expect(found.filter(each => responsibleOf(each) === responsible)).toMatchObject([
+    it.each(failureCases)('names the cause: $name', ({ code, title, responsible }) => {
+      expect(reported.filter(item => responsibleOf(item) === responsible)).toMatchObject([
         { code, title: typeof title === 'string' ? title : expect.stringMatching(title) },
       ])
     })
 
     it('lists nothing else, and ranks blocked requests above forty Pods with one cause', () => {
-      expect(found.map(responsibleOf).sort()).toEqual(
-        plantedFailures.map(({ responsible }) => responsible).sort(),
+      expect(reported.map(responsibleOf).sort()).toEqual(
+        failureCases.map(({ responsible }) => responsible).sort(),
       )
-      expect(found[0]).toMatchObject({ code: 'webhook', blocksRequests: true })
-      expect(found[1]).toMatchObject({ podCount: 40, affected: [{ name: 'invoices' }, { name: 'orders' }] })
+      expect(reported[0]).toMatchObject({ code: 'webhook', blocksRequests: true })
+      expect(reported[1]).toMatchObject({
+        podCount: 40,
+        affected: [{ name: 'invoices' }, { name: 'orders' }],
+      })
     })
 
     it('links a blocked rollout to the policy in `gatehouse tree`', async () => {
@@ -155,13 +159,13 @@ describe('problems and maps on a realistic cluster', () => {
     })
 
     it('drops a problem when it is fixed, and lists it again when it returns', async () => {
-      const stream = product.client.open('graph.problems', { context, isBackground: false })
+      const stream = gatehouse.client.open('graph.problems', { context, isBackground: false })
       await kubectl(['create', 'service', 'clusterip', 'frontend', '--clusterip=None', '-n', namespace])
       // The total alone is not enough: it also drops while a crashing container restarts.
       const { problems } = await stream.until(
         value =>
           value.complete &&
-          value.total < found.length &&
+          value.total < reported.length &&
           !value.problems.map(responsibleOf).includes('Service/frontend'),
         timeout,
       )

@@ -2,37 +2,37 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Cluster } from '../cluster/harness/index.ts'
-import { type Running, startProduct, viewOf } from './running.ts'
+import { type RunningApp, startGatehouse, tableViewParams } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 let cluster: Cluster
-let product: Running
+let app: RunningApp
 const pods = { group: '', version: 'v1', resource: 'pods' }
 
 beforeAll(async () => {
   cluster = sharedCluster()
-  await cluster.apply(rights)
+  await cluster.apply(rbacObjects)
   // The context names one of the two namespaces; the settings name the other.
   const file = cluster.userKubeconfig('team')
   const text = await readFile(file, 'utf8')
-  const named = join(cluster.dir, 'team-shop.kubeconfig')
+  const kubeconfig = join(cluster.dir, 'team-shop.kubeconfig')
   await writeFile(
-    named,
+    kubeconfig,
     text.replace(/^(\s+)cluster: (\S+)\n\s+user:/m, '$1cluster: $2\n$1namespace: shop\n$1user:'),
   )
-  product = await startProduct({ kubeconfig: named })
+  app = await startGatehouse({ kubeconfig })
 })
 afterAll(async () => {
-  await product?.stop()
+  await app?.stop()
 })
 
 it('a user limited to two namespaces sees both, and a denial names the verb, resource and scope', async () => {
-  const entry = await product.ready()
+  const entry = await app.openContext()
   expect(entry.namespace).toBe('shop')
-  const { client } = product
+  const { client } = app
   await client.call('settings.change', { namespaces: { [entry.id]: ['payments'] } })
 
-  const all = client.open('tables.view', viewOf(entry.id, pods))
+  const all = client.open('tables.view', tableViewParams(entry.id, pods))
   // Readable namespaces are probed only after the denial.
   const denied = await all.until(
     ({ sources: [source] }) =>
@@ -48,7 +48,10 @@ it('a user limited to two namespaces sees both, and a denial names the verb, res
   expect([...status.readableNamespaces].sort()).toEqual(['payments', 'shop'])
   all.close()
 
-  const both = client.open('tables.view', viewOf(entry.id, pods, { namespaces: ['shop', 'payments'] }))
+  const both = client.open(
+    'tables.view',
+    tableViewParams(entry.id, pods, { namespaces: ['shop', 'payments'] }),
+  )
   const frame = await both.until(({ total }) => total === 2)
   expect(frame.rows.map(({ namespace, name }) => `${namespace}/${name}`).sort()).toEqual([
     'payments/b',
@@ -64,16 +67,16 @@ it('a user limited to two namespaces sees both, and a denial names the verb, res
 })
 
 it('picks up a newly granted permission without reconnecting', async () => {
-  const entry = await product.ready()
-  const secrets = { group: '', version: 'v1', resource: 'configmaps' }
-  const view = product.client.open('tables.view', viewOf(entry.id, secrets, { namespaces: ['shop'] }))
+  const entry = await app.openContext()
+  const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
+  const view = app.client.open('tables.view', tableViewParams(entry.id, configMaps, { namespaces: ['shop'] }))
   await view.until(({ sources }) => sources[0]?.status.phase === 'denied')
-  await cluster.apply(more)
+  await cluster.apply(extendedRole)
   await view.until(({ sources }) => sources[0]?.status.phase === 'live', 60_000)
   view.close()
 })
 
-const rights = ['shop', 'payments']
+const rbacObjects = ['shop', 'payments']
   .map(
     (namespace, index) => `
 apiVersion: v1
@@ -103,7 +106,7 @@ spec: {schedulerName: nobody, containers: [{name: main, image: "nginx:1"}]}
   )
   .join('---')
 
-const more = `
+const extendedRole = `
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: reader, namespace: shop}

@@ -1,4 +1,4 @@
-import { PodMaker } from './podRandom.ts'
+import { PodGenerator } from './podRandom.ts'
 
 type Fields = Record<string, unknown>
 
@@ -28,55 +28,55 @@ const paths = ['*', '/healthz', '/api/*', '/api*', '/apis', '/metrics/**']
 
 /** Generates seeded random access requests. */
 export function randomAccess(seed: number, count: number): readonly RandomAccess[] {
-  const make = new PodMaker(seed)
+  const random = new PodGenerator(seed)
   const rule = (): Fields =>
-    make.chance(0.2)
-      ? { verbs: make.some(verbs, 2), nonResourceURLs: make.some(paths, 2) }
+    random.chance(0.2)
+      ? { verbs: random.pickMany(verbs, 2), nonResourceURLs: random.pickMany(paths, 2) }
       : {
-          verbs: make.some(verbs, 3),
-          apiGroups: make.some(apiGroups, 2),
-          resources: make.some(resources, 3),
-          ...make.maybe(0.2, 'resourceNames', () => make.some(['a', 'b'], 2)),
+          verbs: random.pickMany(verbs, 3),
+          apiGroups: random.pickMany(apiGroups, 2),
+          resources: random.pickMany(resources, 3),
+          ...random.maybe(0.2, 'resourceNames', () => random.pickMany(['a', 'b'], 2)),
         }
   const role = (name: string, namespace?: string): Fields => ({
     metadata: { name, ...(namespace === undefined ? {} : { namespace }) },
-    rules: Array.from({ length: make.one([0, 1, 2, 3]) }, rule),
+    rules: Array.from({ length: random.pick([0, 1, 2, 3]) }, rule),
   })
   const subject = (): Fields =>
-    make.one([
-      () => ({ kind: 'User', name: make.one(users) }),
-      () => ({ kind: 'Group', name: make.one(groups) }),
+    random.pick([
+      () => ({ kind: 'User', name: random.pick(users) }),
+      () => ({ kind: 'Group', name: random.pick(groups) }),
       () => ({
         kind: 'ServiceAccount',
         name: 'web',
-        ...make.maybe(0.6, 'namespace', () => make.one(['shop', 'b'])),
+        ...random.maybe(0.6, 'namespace', () => random.pick(['shop', 'b'])),
       }),
     ])()
   const binding = (name: string, namespace?: string): Fields => ({
     metadata: { name, ...(namespace === undefined ? {} : { namespace }) },
-    subjects: Array.from({ length: make.one([1, 1, 2]) }, subject),
+    subjects: Array.from({ length: random.pick([1, 1, 2]) }, subject),
     roleRef: {
-      kind: namespace === undefined ? 'ClusterRole' : make.one(['Role', 'ClusterRole']),
-      name: make.one(['r1', 'r2', 'gone']),
+      kind: namespace === undefined ? 'ClusterRole' : random.pick(['Role', 'ClusterRole']),
+      name: random.pick(['r1', 'r2', 'gone']),
     },
   })
   return Array.from({ length: count }, () => {
-    const isPath = make.chance(0.15)
-    const namespace = isPath ? '' : make.one(['', 'shop', 'shop', 'b'])
+    const isPath = random.chance(0.15)
+    const namespace = isPath ? '' : random.pick(['', 'shop', 'shop', 'b'])
     return {
-      user: make.one(users),
-      groups: make.some(['devs', 'system:authenticated'], 2),
-      verb: make.one(['get', 'list', 'create', 'update', 'delete']),
-      group: isPath ? '' : make.one(['', 'apps']),
-      resource: isPath ? '' : make.one(['pods', 'deployments']),
-      subresource: isPath ? '' : make.one(['', '', 'log', 'scale']),
+      user: random.pick(users),
+      groups: random.pickMany(['devs', 'system:authenticated'], 2),
+      verb: random.pick(['get', 'list', 'create', 'update', 'delete']),
+      group: isPath ? '' : random.pick(['', 'apps']),
+      resource: isPath ? '' : random.pick(['pods', 'deployments']),
+      subresource: isPath ? '' : random.pick(['', '', 'log', 'scale']),
       namespace,
-      name: isPath ? '' : make.one(['', 'a', 'c']),
-      path: isPath ? make.one(['/healthz', '/api/v1', '/apis', '/metrics/x', '/api']) : '',
-      roles: ['shop', 'b'].flatMap(each => [role('r1', each), role('r2', each)]),
-      roleBindings: ['b1', 'b2'].flatMap(name => ['shop', 'b'].map(each => binding(name, each))),
+      name: isPath ? '' : random.pick(['', 'a', 'c']),
+      path: isPath ? random.pick(['/healthz', '/api/v1', '/apis', '/metrics/x', '/api']) : '',
+      roles: ['shop', 'b'].flatMap(ns => [role('r1', ns), role('r2', ns)]),
+      roleBindings: ['b1', 'b2'].flatMap(name => ['shop', 'b'].map(ns => binding(name, ns))),
       clusterRoles: [role('r1'), role('r2')],
-      clusterRoleBindings: make.chance(0.6) ? [binding('c1')] : [],
+      clusterRoleBindings: random.chance(0.6) ? [binding('c1')] : [],
     }
   })
 }

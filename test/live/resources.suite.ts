@@ -3,23 +3,23 @@ import type { Discovery, SourcePhase } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { referenceOperations } from './apiReference.ts'
-import { figure } from './figures.ts'
-import { type Running, startProduct, viewOf } from './running.ts'
+import { reportFigure } from './figures.ts'
+import { type RunningApp, startGatehouse, tableViewParams } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 let cluster: Cluster
-let product: Running
+let app: RunningApp
 let context: string
 let discovery: Discovery
 
 beforeAll(async () => {
   cluster = sharedCluster()
-  product = await startProduct({ kubeconfig: cluster.kubeconfig })
-  context = (await product.ready()).id
-  discovery = await product.client.open('resources.discovery', { context }).until(({ readAt }) => readAt > 0)
+  app = await startGatehouse({ kubeconfig: cluster.kubeconfig })
+  context = (await app.openContext()).id
+  discovery = await app.client.open('resources.discovery', { context }).until(({ readAt }) => readAt > 0)
 })
 afterAll(async () => {
-  await product?.stop()
+  await app?.stop()
 })
 
 const nameOf = ({ group, version, resource }: ResourceInfo): string =>
@@ -31,11 +31,17 @@ async function openKind(info: ResourceInfo): Promise<string | null> {
   if (!can('list') && !can('get'))
     return can('create') ? null : `offers no verb that Gatehouse knows: ${info.verbs}`
   if (!can('list')) return null
-  const view = product.client.open('tables.view', viewOf(context, info))
+  const view = app.client.open('tables.view', tableViewParams(context, info))
   try {
-    const ended: readonly SourcePhase['phase'][] = ['live', 'failed', 'denied', 'kindGone', 'loginNeeded']
+    const settledPhases: readonly SourcePhase['phase'][] = [
+      'live',
+      'failed',
+      'denied',
+      'kindGone',
+      'loginNeeded',
+    ]
     const frame = await view.until(({ sources }) =>
-      sources.every(({ status }) => ended.includes(status.phase)),
+      sources.every(({ status }) => settledPhases.includes(status.phase)),
     )
     const status = frame.sources[0]?.status
     if (status?.phase !== 'live') return `its list is ${JSON.stringify(status)}`
@@ -52,15 +58,15 @@ async function openKind(info: ResourceInfo): Promise<string | null> {
 async function openObject(info: ResourceInfo, namespace: string, name: string): Promise<string | null> {
   const { group, version, resource } = info
   const ref = { resource: { group, version, resource }, namespace, name }
-  const opened = product.client.open('objects.watch', { context, ref })
+  const stream = app.client.open('objects.watch', { context, ref })
   try {
-    const state = await opened.until(({ status }) => status.phase !== 'loading')
+    const state = await stream.until(({ status }) => status.phase !== 'loading')
     if (state.status.phase !== 'live') return `its object ${name} is ${JSON.stringify(state.status)}`
     return state.object?.metadata.name === name && state.object.kind === info.kind
       ? null
       : 'received a different object'
   } finally {
-    opened.close()
+    stream.close()
   }
 }
 
@@ -71,7 +77,7 @@ it('lists, watches and opens every discovered resource that supports it', async 
     if (failure !== null) failures.push(`${nameOf(info)}: ${failure}`)
   }
   const total = discovery.resources.length
-  figure('resources', `${total - failures.length}/${total}`, 'kinds', 'all')
+  reportFigure('resources', `${total - failures.length}/${total}`, 'kinds', 'all')
   expect(failures).toEqual([])
   expect(discovery.failures).toEqual([])
 })
@@ -82,7 +88,7 @@ it('discovers every resource that kubectl lists', async () => {
   const ours = new Set(
     discovery.resources.map(({ group, resource }) => (group === '' ? resource : `${resource}.${group}`)),
   )
-  figure(
+  reportFigure(
     'resources.kubectl',
     `${names.filter(name => ours.has(name)).length}/${names.length}`,
     'kinds',
@@ -92,31 +98,36 @@ it('discovers every resource that kubectl lists', async () => {
 })
 
 it.skipIf(referenceOperations.length === 0)('discovers every resource of the API reference', () => {
-  const wanted = new Set<string>()
+  const expected = new Set<string>()
   for (const [group = '', version = '', resource = '', subresource = ''] of referenceOperations) {
     // The `{path}` suffix of a proxy is not a separate subresource.
-    wanted.add([group, version, resource, subresource.replace('/{path}', '')].join('/'))
+    expected.add([group, version, resource, subresource.replace('/{path}', '')].join('/'))
   }
-  const offered = new Set(
+  const discovered = new Set(
     discovery.resources.flatMap(({ group, version, resource, subresources }) => [
       [group, version, resource, ''].join('/'),
       ...subresources.map(({ name }) => [group, version, resource, name].join('/')),
     ]),
   )
-  const missing = [...wanted].filter(key => !offered.has(key))
-  figure('resources.reference', `${wanted.size - missing.length}/${wanted.size}`, 'resources', 'all')
+  const missing = [...expected].filter(key => !discovered.has(key))
+  reportFigure(
+    'resources.reference',
+    `${expected.size - missing.length}/${expected.size}`,
+    'resources',
+    'all',
+  )
   expect(missing).toEqual([])
 })
 
 it('discovers and lists a new CRD without reconnecting', async () => {
-  const stream = product.client.open('resources.discovery', { context })
+  const stream = app.client.open('resources.discovery', { context })
   await stream.until(({ resources }) => resources.length > 0)
   await cluster.apply(crd)
   await stream.until(({ resources }) => resources.some(({ resource }) => resource === 'lanterns'))
   await cluster.apply(lantern)
-  const view = product.client.open(
+  const view = app.client.open(
     'tables.view',
-    viewOf(context, { group: 'example.com', version: 'v1', resource: 'lanterns' }),
+    tableViewParams(context, { group: 'example.com', version: 'v1', resource: 'lanterns' }),
   )
   const frame = await view.until(({ total }) => total === 1)
   expect(frame.rows[0]?.name).toBe('north')

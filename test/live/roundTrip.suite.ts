@@ -10,33 +10,33 @@ import { readManifests } from '#main/features/writes/text/folders.ts'
 import type { PlanStep } from '#shared/ipc/index.ts'
 import { isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { applyEdits } from '#shared/manifest/applyEdits.ts'
-import { editsFor } from '#shared/manifest/edits.ts'
+import { computeEdits } from '#shared/manifest/edits.ts'
 import { decodeText, encodeText } from '#shared/manifest/encoding.ts'
 import { parseManifest } from '#shared/manifest/parse.ts'
-import { rangeOf } from '#shared/manifest/place.ts'
-import { corpusFolder, corpusObjects, refusedFile } from '../admission/corpus.ts'
+import { findPathRange } from '#shared/manifest/place.ts'
+import { corpusFolder, corpusObjects, rejectedFile } from '../admission/corpus.ts'
 import { inParallel } from '../admission/writing.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { isSoak, sampled } from '../support/soak.ts'
-import { figure } from './figures.ts'
+import { reportFigure } from './figures.ts'
 import { sharedCluster } from './sharedCluster.ts'
-import { apply, startWriting, type WritingEngine } from './writesEngine.ts'
+import { apply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
-const isThere = existsSync(corpusFolder)
-if (!isThere) console.warn(`skipped: no corpus of manifests at ${corpusFolder} (set GATEHOUSE_SHARED)`)
+const hasCorpus = existsSync(corpusFolder)
+if (!hasCorpus) console.warn(`skipped: no corpus of manifests at ${corpusFolder} (set GATEHOUSE_SHARED)`)
 
 /** Selects which line is edited. */
 const seed = Number(process.env.GATEHOUSE_SOAK_SEED ?? 7)
 
 let cluster: Cluster
-let app: WritingEngine
-const counts = { objects: 0, refusedFiles: 0 }
+let app: WriteHarness
+const counts = { objects: 0, rejectedFiles: 0 }
 let folder: string
 
 beforeAll(async () => {
-  if (!isThere) return
+  if (!hasCorpus) return
   cluster = sharedCluster()
-  app = await startWriting(cluster.kubeconfig)
+  app = await startWriteHarness(cluster.kubeconfig)
   const namespaces = new Set(
     corpusObjects().flatMap(({ object }) => (object as KubeObject).metadata?.namespace ?? []),
   )
@@ -52,47 +52,50 @@ afterAll(async () => {
   await app?.stop()
 })
 
-describe.skipIf(!isThere)('manifests from public projects', () => {
+describe.skipIf(!hasCorpus)('manifests from public projects', () => {
   it("change by exactly one line when edited, and their dry runs match kubectl's", async () => {
     const all = readdirSync(corpusFolder, { recursive: true, encoding: 'utf8' })
       .filter(file => !file.endsWith('.md') && statSync(join(corpusFolder, file)).isFile())
       .sort()
-    const files = [...new Set([...sampled(all, 7), ...all.filter(file => file.endsWith(refusedFile))])]
+    const files = [...new Set([...sampled(all, 7), ...all.filter(file => file.endsWith(rejectedFile))])]
     const outcomes = await inParallel(files, 3, file => roundTrip(file, all.indexOf(file)))
-    const wrong = outcomes.filter(outcome => outcome !== '')
-    figure('roundtrip.files', `${files.length - wrong.length}/${files.length}`, 'files', 'all')
-    console.log(`${counts.objects} objects; ${counts.refusedFiles} files are rejected by both`)
-    expect(wrong).toEqual([])
-    expect(counts.refusedFiles).toBeLessThan(files.length * (isSoak ? 0.5 : 0.75))
+    const failures = outcomes.filter(outcome => outcome !== '')
+    reportFigure('roundtrip.files', `${files.length - failures.length}/${files.length}`, 'files', 'all')
+    console.log(`${counts.objects} objects; ${counts.rejectedFiles} files are rejected by both`)
+    expect(failures).toEqual([])
+    expect(counts.rejectedFiles).toBeLessThan(files.length * (isSoak ? 0.5 : 0.75))
     if (isSoak) expect(counts.objects).toBe(corpusObjects().length)
     else expect(counts.objects).toBeGreaterThan(files.length / 2)
   })
 })
 
 /** Returns an error message, or an empty string on success. */
-async function roundTrip(file: string, number: number): Promise<string> {
+async function roundTrip(file: string, fileIndex: number): Promise<string> {
   const { text, encoding } = decodeText(readFileSync(join(corpusFolder, file)))
-  const saved = withOneLineChanged(text, number)
-  const changed = linesThatDiffer(text, saved)
+  const saved = withOneLineChanged(text, fileIndex)
+  const changed = countChangedLines(text, saved)
   if (parseManifest(text).problems.every(({ severity }) => severity !== 'error') && changed !== 1)
     return `${file}: ${changed} lines differ`
-  const path = join(folder, `${number}.yaml`)
+  const path = join(folder, `${fileIndex}.yaml`)
   writeFileSync(path, encodeText(saved, encoding))
   writeFileSync(`${path}.kubectl`, encodeText(withoutManagedFields(saved), encoding))
-  const [{ objects, faults, count }, theirs] = await Promise.all([dryRuns(path), kubectl(`${path}.kubectl`)])
+  const [{ objects, errors, count }, theirs] = await Promise.all([
+    dryRunFile(path),
+    kubectl(`${path}.kubectl`),
+  ])
   counts.objects += count
-  if (faults.length > 0) counts.refusedFiles++
-  if (file.endsWith(refusedFile))
-    return faults.length > 0 && theirs.failure !== '' ? '' : `${file}: not rejected by both`
+  if (errors.length > 0) counts.rejectedFiles++
+  if (file.endsWith(rejectedFile))
+    return errors.length > 0 && theirs.failure !== '' ? '' : `${file}: not rejected by both`
   // kubectl prints no objects if any of them is rejected.
   if (
-    faults.length === 0 &&
-    JSON.stringify(objects.map(comparable)) !== JSON.stringify(theirs.objects.map(comparable))
+    errors.length === 0 &&
+    JSON.stringify(objects.map(normalize)) !== JSON.stringify(theirs.objects.map(normalize))
   )
-    return `${file}: the dry runs differ\n ours ${JSON.stringify(objects.map(comparable))}\n kubectl ${JSON.stringify(theirs.objects.map(comparable))} ${theirs.failure}`
+    return `${file}: the dry runs differ\n ours ${JSON.stringify(objects.map(normalize))}\n kubectl ${JSON.stringify(theirs.objects.map(normalize))} ${theirs.failure}`
   const isSame =
-    faults.length === 0 ? theirs.failure === '' : faults.every(fault => theirs.failure.includes(fault))
-  return isSame ? '' : `${file}: the errors differ\n ours ${faults.join('; ')}\n kubectl ${theirs.failure}`
+    errors.length === 0 ? theirs.failure === '' : errors.every(error => theirs.failure.includes(error))
+  return isSame ? '' : `${file}: the errors differ\n ours ${errors.join('; ')}\n kubectl ${theirs.failure}`
 }
 
 /** Gatehouse never sends managedFields. kubectl would, and the server would reject the request. */
@@ -100,28 +103,30 @@ function withoutManagedFields(text: string): string {
   const object = parseManifest(text).documents[0]?.object
   if (object?.metadata?.managedFields === undefined) return text
   const { managedFields: _owners, ...metadata } = object.metadata
-  return applyEdits(text, editsFor(text, 0, { ...object, metadata }))
+  return applyEdits(text, computeEdits(text, 0, { ...object, metadata }))
 }
 
 /** Changes one single-line scalar in the first document. */
-function withOneLineChanged(text: string, number: number): string {
+function withOneLineChanged(text: string, fileIndex: number): string {
   const [first] = parseManifest(text).documents
   if (first?.object === null || first === undefined) return text
-  const places = [...leavesOf(first.object, [])].filter(({ path }) => {
-    const range = rangeOf(text, 0, path)
+  const leaves = [...walkLeaves(first.object, [])].filter(({ path }) => {
+    const range = findPathRange(text, 0, path)
     return range !== null && !text.slice(range.from, range.to).includes('\n')
   })
   // Prefer free-text fields. Editing others usually makes the object invalid, leaving only errors to compare.
-  const free = places.filter(({ path }) => /^(?:name|description|message|image)$/.test(String(path.at(-1))))
-  const among = number % 4 === 0 || free.length === 0 ? places : free
-  const place = among[(number * 7919 + seed) % Math.max(1, among.length)]
-  if (place === undefined) return text
+  const freeText = leaves.filter(({ path }) =>
+    /^(?:name|description|message|image)$/.test(String(path.at(-1))),
+  )
+  const candidates = fileIndex % 4 === 0 || freeText.length === 0 ? leaves : freeText
+  const leaf = candidates[(fileIndex * 7919 + seed) % Math.max(1, candidates.length)]
+  if (leaf === undefined) return text
   const after = structuredClone(first.object) as unknown as Record<string, unknown>
-  let owner: Record<string | number, unknown> = after
-  for (const step of place.path.slice(0, -1)) owner = owner[step] as Record<string | number, unknown>
-  const last = place.path.at(-1) ?? ''
-  owner[last] = otherThan(owner[last])
-  return applyEdits(text, editsFor(text, 0, after))
+  let parent: Record<string | number, unknown> = after
+  for (const step of leaf.path.slice(0, -1)) parent = parent[step] as Record<string | number, unknown>
+  const last = leaf.path.at(-1) ?? ''
+  parent[last] = alterValue(parent[last])
+  return applyEdits(text, computeEdits(text, 0, after))
 }
 
 interface Leaf {
@@ -129,44 +134,45 @@ interface Leaf {
 }
 
 /** Fields that identify the type or are set by the server. */
-const unedited = /^(?:kind|apiVersion|managedFields|\w+Timestamp)$/
+const skippedFields = /^(?:kind|apiVersion|managedFields|\w+Timestamp)$/
 
-function* leavesOf(value: unknown, path: readonly (string | number)[]): Generator<Leaf> {
-  if (Array.isArray(value)) for (const [at, item] of value.entries()) yield* leavesOf(item, [...path, at])
+function* walkLeaves(value: unknown, path: readonly (string | number)[]): Generator<Leaf> {
+  if (Array.isArray(value))
+    for (const [index, item] of value.entries()) yield* walkLeaves(item, [...path, index])
   else if (isMapping(value))
     for (const [name, field] of Object.entries(value)) {
-      if (!unedited.test(name)) yield* leavesOf(field, [...path, name])
+      if (!skippedFields.test(name)) yield* walkLeaves(field, [...path, name])
     }
   else yield { path }
 }
 
-function otherThan(value: unknown): unknown {
+function alterValue(value: unknown): unknown {
   if (typeof value === 'boolean') return !value
   if (value === null) return 'x'
   return typeof value === 'number' ? value + 1 : `${String(value)}x`
 }
 
-function linesThatDiffer(before: string, after: string): number {
+function countChangedLines(before: string, after: string): number {
   const lines = after.split('\n')
   const old = before.split('\n')
-  return lines.length === old.length ? lines.filter((line, at) => line !== old[at]).length : -1
+  return lines.length === old.length ? lines.filter((line, index) => line !== old[index]).length : -1
 }
 
 /** Plans the file with Gatehouse. Each of the `errors` should also appear in kubectl's output. */
-async function dryRuns(path: string) {
-  const { steps, faults } = await app.engine.writes.planFiles(
+async function dryRunFile(path: string) {
+  const { steps, errors } = await app.engine.writes.planFiles(
     await readManifests([path], {}),
     { context: app.context, namespace: '', method: apply(), fieldValidation: 'Strict' },
     new AbortController().signal,
   )
   return {
-    objects: steps.toSorted((one, other) => one.line - other.line).flatMap(({ result }) => result ?? []),
-    faults: [...faults.map(() => 'error parsing'), ...steps.flatMap(faultsOf)],
+    objects: steps.toSorted((a, b) => a.line - b.line).flatMap(({ result }) => result ?? []),
+    errors: [...errors.map(() => 'error parsing'), ...steps.flatMap(getStepErrors)],
     count: steps.length,
   }
 }
 
-function faultsOf({ problem, kind }: PlanStep): readonly string[] {
+function getStepErrors({ problem, kind }: PlanStep): readonly string[] {
   if (problem === undefined) return []
   if (problem.reason === 'NoName') return ['resource name may not be empty']
   if (problem.reason === 'KindNotServed') return [`no matches for kind "${kind}"`]
@@ -191,17 +197,17 @@ async function kubectl(file: string): Promise<KubectlRun> {
 const oneLine = (text: string): string => text.replace(/\s+/g, ' ').trim()
 
 /** Removes managedFields and the fields that differ between dry runs. */
-function comparable(object: KubeObject): unknown {
+function normalize(object: KubeObject): unknown {
   const { uid: _uid, creationTimestamp: _at, managedFields: _fields, ...metadata } = object.metadata
-  return sorted({ ...object, metadata })
+  return sortKeys({ ...object, metadata })
 }
 
-function sorted(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(sorted)
+function sortKeys(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(sortKeys)
   if (!isMapping(value)) return value
   return Object.fromEntries(
     Object.keys(value)
       .sort()
-      .map(name => [name, sorted(value[name])]),
+      .map(name => [name, sortKeys(value[name])]),
   )
 }

@@ -6,17 +6,17 @@ import { type Client, connectClient } from '../client/index.ts'
 import { type Cluster, type ClusterOptions, startCluster } from '../cluster/harness/index.ts'
 import { type App, type AppOptions, startApp } from '../e2e/app.ts'
 
-export interface Running {
+export interface RunningApp {
   readonly app: App
   readonly client: Client
   readonly contexts: readonly ContextEntry[]
   /** Opens a context by its name and waits until it is ready. */
-  ready(name?: string): Promise<ContextEntry>
+  openContext(name?: string): Promise<ContextEntry>
   stop(): Promise<void>
 }
 
 /** Starts Gatehouse and lists the kubeconfig's contexts without opening any. */
-export async function startProduct(options: AppOptions): Promise<Running> {
+export async function startGatehouse(options: AppOptions): Promise<RunningApp> {
   const app = await startApp(options)
   const client = await connectClient(app.address)
   const list = await client.open('contexts.list', {}).until(({ contexts }) => contexts.length > 0)
@@ -25,7 +25,7 @@ export async function startProduct(options: AppOptions): Promise<Running> {
     app,
     client,
     contexts,
-    ready: async name => {
+    openContext: async name => {
       const entry = contexts.find(context => name === undefined || context.name === name)
       if (entry === undefined)
         throw new Error(`no context “${name}” among ${contexts.map(context => context.name)}`)
@@ -44,12 +44,12 @@ export async function startProduct(options: AppOptions): Promise<Running> {
   }
 }
 
-export async function startBoth(
+export async function startWithCluster(
   options: ClusterOptions = {},
-): Promise<{ cluster: Cluster; product: Running }> {
+): Promise<{ cluster: Cluster; product: RunningApp }> {
   const cluster = await startCluster(options)
   try {
-    return { cluster, product: await startProduct({ kubeconfig: cluster.kubeconfig }) }
+    return { cluster, product: await startGatehouse({ kubeconfig: cluster.kubeconfig }) }
   } catch (error) {
     await cluster.stop()
     throw error
@@ -65,13 +65,13 @@ export const mapOptions: MapOptions = {
   group: '',
 }
 
-export const viewOf = (
+export const tableViewParams = (
   context: string,
   resource: Resource,
   options: { readonly namespaces?: readonly string[]; readonly count?: number } = {},
 ) => ({
   // Callers may pass a ResourceInfo, but the protocol rejects extra fields.
-  sources: [{ context, resource: plain(resource), namespaces: [...(options.namespaces ?? [])] }],
+  sources: [{ context, resource: toResource(resource), namespaces: [...(options.namespaces ?? [])] }],
   labelSelector: '',
   fieldSelector: '',
   filter: '',
@@ -79,7 +79,7 @@ export const viewOf = (
   window: { start: 0, count: options.count ?? 1000 },
 })
 
-const plain = ({ group, version, resource }: Resource): Resource => ({ group, version, resource })
+const toResource = ({ group, version, resource }: Resource): Resource => ({ group, version, resource })
 
 export const phasesOf = (frame: TableFrame): readonly SourcePhase['phase'][] =>
   frame.sources.map(({ status }) => status.phase)

@@ -4,19 +4,19 @@ import type { Cluster } from '../cluster/harness/index.ts'
 import { eventually } from './operationsEngine.ts'
 
 /** Removes the metadata that cannot be copied to another cluster. */
-function plain({ metadata, ...rest }: KubeObject): object {
+function stripServerFields({ metadata, ...rest }: KubeObject): object {
   const {
     uid: _uid,
     managedFields: _fields,
     ownerReferences: _owners,
     resourceVersion: _version,
-    ...kept
+    ...clientMetadata
   } = metadata
-  return { ...rest, metadata: kept }
+  return { ...rest, metadata: clientMetadata }
 }
 
 /** Kinds that the cluster or its controllers create. */
-const madeByCluster = new Set([
+const controllerManagedKinds = new Set([
   'ControllerRevision',
   'Job',
   'Node',
@@ -27,20 +27,20 @@ const madeByCluster = new Set([
 ])
 
 /** Creates the sample's objects, with webhooks disabled, and Pods in unusual states on a real server. */
-export async function fillCluster(target: Cluster): Promise<void> {
+export async function loadSample(target: Cluster): Promise<void> {
   const objects = sampleObjects(Date.now()).filter(({ kind, metadata }) => {
     if (kind === 'Namespace') return !metadata.name.startsWith('kube-') && metadata.name !== 'default'
     // This binding blocks one of the sample's rollouts, and all of them must finish here.
     if (kind === 'MutatingAdmissionPolicyBinding' && metadata.name === 'ship-logs') return false
     // The API server creates these two FlowSchemas and priority levels.
     if (['exempt', 'catch-all'].includes(metadata.name)) return false
-    return !madeByCluster.has(kind) && metadata.name !== 'default'
+    return !controllerManagedKinds.has(kind) && metadata.name !== 'default'
   })
-  const isEarly = ({ kind }: KubeObject): boolean =>
+  const isPrerequisite = ({ kind }: KubeObject): boolean =>
     ['Namespace', 'CustomResourceDefinition', 'PriorityClass', 'ServiceAccount'].includes(kind)
   const isHook = ({ kind }: KubeObject): boolean => kind.endsWith('WebhookConfiguration')
   // The sample's webhooks have no backend, so make them match nothing. Only their count is compared.
-  const harmless = (object: KubeObject): KubeObject =>
+  const disableWebhooks = (object: KubeObject): KubeObject =>
     isHook(object)
       ? {
           ...object,
@@ -54,22 +54,22 @@ export async function fillCluster(target: Cluster): Promise<void> {
           })),
         }
       : object
-  await createAll(target, objects.filter(isEarly).map(plain))
+  await createAll(target, objects.filter(isPrerequisite).map(stripServerFields))
   // Custom resources, and policies that use them as params, need their CRD in discovery.
   const crds = objects.filter(({ kind }) => kind === 'CustomResourceDefinition')
   await eventually('discovery lists the CRDs', async () => {
     const names = (await target.kubectl(['api-resources', '-o', 'name'])).stdout.split('\n')
     return crds.every(({ metadata }) => names.includes(metadata.name))
   })
-  const late = objects.filter(object => !isEarly(object))
-  await createAll(target, late.map(harmless).map(plain))
+  const remaining = objects.filter(object => !isPrerequisite(object))
+  await createAll(target, remaining.map(disableWebhooks).map(stripServerFields))
   // Pods are rejected until their ServiceAccount exists.
   await target.kubectl(['wait', '--for=create', 'serviceaccount/default', '-n', 'default', '--timeout=20s'])
   await createAll(
     target,
-    oddPods.map(({ pod }) => pod),
+    statusPods.map(({ pod }) => pod),
   )
-  for (const { pod, status } of oddPods)
+  for (const { pod, status } of statusPods)
     await target.kubectl([
       'patch',
       'pod',
@@ -90,8 +90,8 @@ async function createAll(target: Cluster, items: readonly object[]): Promise<voi
 }
 
 /** These Pods are never scheduled, so they keep the status that is set here. */
-const oddPods = [
-  odd('crashing', {
+const statusPods = [
+  podWithStatus('crashing', {
     containerStatuses: [
       {
         state: { waiting: { reason: 'CrashLoopBackOff' } },
@@ -101,16 +101,16 @@ const oddPods = [
       },
     ],
   }),
-  odd('signalled', {
+  podWithStatus('signalled', {
     containerStatuses: [{ state: { terminated: { exitCode: 0, signal: 9 } }, restartCount: 0, ready: false }],
   }),
-  odd(
+  podWithStatus(
     'failed',
     { containerStatuses: [{ state: { terminated: { exitCode: 3 } }, restartCount: 0, ready: false }] },
     'Failed',
   ),
-  odd('evicted', { reason: 'Evicted' }, 'Failed'),
-  odd(
+  podWithStatus('evicted', { reason: 'Evicted' }, 'Failed'),
+  podWithStatus(
     'succeeded',
     {
       containerStatuses: [
@@ -119,13 +119,13 @@ const oddPods = [
     },
     'Succeeded',
   ),
-  odd(
+  podWithStatus(
     'starting',
     { initContainerStatuses: [{ name: 'first', state: { running: {} }, restartCount: 0, ready: false }] },
     'Pending',
     true,
   ),
-  odd(
+  podWithStatus(
     'init-failing',
     {
       initContainerStatuses: [
@@ -135,7 +135,7 @@ const oddPods = [
     'Pending',
     true,
   ),
-  odd(
+  podWithStatus(
     'init-waiting',
     {
       initContainerStatuses: [
@@ -145,15 +145,15 @@ const oddPods = [
     'Pending',
     true,
   ),
-  odd(
+  podWithStatus(
     'gated',
     { conditions: [{ type: 'PodScheduled', status: 'False', reason: 'SchedulingGated' }] },
     'Pending',
   ),
 ] as const
 
-function odd(name: string, status: Record<string, unknown>, phase = 'Running', hasInit = false) {
-  const complete = (entry: object): object => ({
+function podWithStatus(name: string, status: Record<string, unknown>, phase = 'Running', hasInit = false) {
+  const withDefaults = (entry: object): object => ({
     name: 'main',
     image: 'i',
     imageID: '',
@@ -162,7 +162,7 @@ function odd(name: string, status: Record<string, unknown>, phase = 'Running', h
   })
   const lists = Object.fromEntries(
     ['containerStatuses', 'initContainerStatuses'].flatMap(key =>
-      status[key] === undefined ? [] : [[key, (status[key] as readonly object[]).map(complete)]],
+      status[key] === undefined ? [] : [[key, (status[key] as readonly object[]).map(withDefaults)]],
     ),
   )
   const container = { name: 'main', image: 'i' }

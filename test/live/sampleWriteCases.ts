@@ -1,6 +1,6 @@
 /** Write sequences for comparing the in-memory server with a real one. Each uses its own objects. */
 
-interface Object {
+interface ApiObject {
   readonly apiVersion: string
   readonly kind: string
   readonly metadata: Readonly<Record<string, unknown>>
@@ -13,12 +13,12 @@ export interface Step {
   /** A string is sent without JSON encoding. */
   readonly body?: unknown
   /** Builds the body from the last successful response. */
-  readonly of?: (last: Object) => unknown
+  readonly buildBody?: (last: ApiObject) => unknown
   readonly type?: string
   /** Retry until the response has this status code. */
-  readonly until?: number
+  readonly untilStatus?: number
   /** Retry until the response contains this text. */
-  readonly holds?: string
+  readonly untilContains?: string
 }
 
 export interface Sequence {
@@ -27,22 +27,22 @@ export interface Sequence {
 }
 
 const core = '/api/v1/namespaces/writes'
-const maps = `${core}/configmaps`
+const configMaps = `${core}/configmaps`
 const deployments = '/apis/apps/v1/namespaces/writes/deployments'
 const jobs = '/apis/batch/v1/namespaces/writes/jobs'
-const definitions = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'
-const merge = 'application/merge-patch+json'
-const operations = 'application/json-patch+json'
-const strategic = 'application/strategic-merge-patch+json'
-const apply = 'application/apply-patch+yaml'
+const crds = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'
+const mergePatch = 'application/merge-patch+json'
+const jsonPatch = 'application/json-patch+json'
+const strategicPatch = 'application/strategic-merge-patch+json'
+const applyPatch = 'application/apply-patch+yaml'
 
-const map = (name: string, metadata: object = {}, data: object = { a: 'b' }) => ({
+const configMap = (name: string, metadata: object = {}, data: object = { a: 'b' }) => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
   metadata: { name, ...metadata },
   data,
 })
-const waits = { finalizers: ['example.com/wait'] }
+const withFinalizer = { finalizers: ['example.com/wait'] }
 const template = (image: string) => ({
   metadata: { labels: { app: 'x' } },
   spec: { containers: [{ name: 'main', image }] },
@@ -53,9 +53,9 @@ const deployment = (name: string) => ({
   metadata: { name },
   spec: { replicas: 0, selector: { matchLabels: { app: 'x' } }, template: template('i:1') },
 })
-const reference = (last: Object, more: object = {}) => ({
+const ownedBy = (last: ApiObject, overrides: object = {}) => ({
   ownerReferences: [
-    { apiVersion: 'v1', kind: 'ConfigMap', name: last.metadata.name, uid: last.metadata.uid, ...more },
+    { apiVersion: 'v1', kind: 'ConfigMap', name: last.metadata.name, uid: last.metadata.uid, ...overrides },
   ],
 })
 const lamps = '/apis/light.example/v1/namespaces/writes/lamps'
@@ -65,7 +65,7 @@ const lamp = (metadata: object) => ({
   metadata,
   spec: { lit: true },
 })
-const definition = {
+const lampCrd = {
   apiVersion: 'apiextensions.k8s.io/v1',
   kind: 'CustomResourceDefinition',
   metadata: { name: 'lamps.light.example' },
@@ -90,16 +90,26 @@ export const sequences: readonly Sequence[] = [
   {
     name: 'create, merge patch and JSON patch by different managers',
     steps: [
-      { method: 'POST', path: `${maps}?fieldManager=one`, body: map('managed') },
-      { method: 'PATCH', path: `${maps}/managed?fieldManager=two`, type: merge, body: { data: { c: 'd' } } },
+      { method: 'POST', path: `${configMaps}?fieldManager=one`, body: configMap('managed') },
       {
         method: 'PATCH',
-        path: `${maps}/managed?fieldManager=three`,
-        type: operations,
+        path: `${configMaps}/managed?fieldManager=two`,
+        type: mergePatch,
+        body: { data: { c: 'd' } },
+      },
+      {
+        method: 'PATCH',
+        path: `${configMaps}/managed?fieldManager=three`,
+        type: jsonPatch,
         body: [{ op: 'replace', path: '/data/a', value: 'z' }],
       },
-      { method: 'PATCH', path: `${maps}/managed`, type: merge, body: { metadata: { labels: { l: '1' } } } },
-      { method: 'GET', path: `${maps}/managed` },
+      {
+        method: 'PATCH',
+        path: `${configMaps}/managed`,
+        type: mergePatch,
+        body: { metadata: { labels: { l: '1' } } },
+      },
+      { method: 'GET', path: `${configMaps}/managed` },
     ],
   },
   {
@@ -107,30 +117,30 @@ export const sequences: readonly Sequence[] = [
     steps: [
       {
         method: 'PATCH',
-        path: `${maps}/applied?fieldManager=one`,
-        type: apply,
-        body: map('applied', {}, { a: '1', b: '2' }),
+        path: `${configMaps}/applied?fieldManager=one`,
+        type: applyPatch,
+        body: configMap('applied', {}, { a: '1', b: '2' }),
       },
       {
         method: 'PATCH',
-        path: `${maps}/applied?fieldManager=one`,
-        type: apply,
-        body: map('applied', {}, { a: '3' }),
+        path: `${configMaps}/applied?fieldManager=one`,
+        type: applyPatch,
+        body: configMap('applied', {}, { a: '3' }),
       },
       {
         method: 'PATCH',
-        path: `${maps}/applied?fieldManager=two`,
-        type: apply,
-        body: map('applied', {}, { a: '4' }),
+        path: `${configMaps}/applied?fieldManager=two`,
+        type: applyPatch,
+        body: configMap('applied', {}, { a: '4' }),
       },
       {
         method: 'PATCH',
-        path: `${maps}/applied?fieldManager=two&force=true`,
-        type: apply,
-        body: map('applied', {}, { a: '4' }),
+        path: `${configMaps}/applied?fieldManager=two&force=true`,
+        type: applyPatch,
+        body: configMap('applied', {}, { a: '4' }),
       },
-      { method: 'GET', path: `${maps}/applied` },
-      { method: 'PATCH', path: `${maps}/applied`, type: apply, body: map('applied') },
+      { method: 'GET', path: `${configMaps}/applied` },
+      { method: 'PATCH', path: `${configMaps}/applied`, type: applyPatch, body: configMap('applied') },
     ],
   },
   {
@@ -140,7 +150,7 @@ export const sequences: readonly Sequence[] = [
       {
         method: 'PATCH',
         path: `${deployments}/rolled/scale?fieldManager=two`,
-        type: merge,
+        type: mergePatch,
         body: { spec: { replicas: 0 } },
       },
     ],
@@ -148,69 +158,80 @@ export const sequences: readonly Sequence[] = [
   {
     name: 'a stale resourceVersion, and a resourceVersion on create',
     steps: [
-      { method: 'POST', path: maps, body: map('raced') },
-      { method: 'PUT', path: `${maps}/raced`, body: map('raced', { resourceVersion: '1' }) },
-      { method: 'PUT', path: `${maps}/raced`, of: last => ({ ...last, data: { now: 'well' } }) },
-      { method: 'POST', path: maps, body: map('versioned', { resourceVersion: '1' }) },
-      { method: 'POST', path: maps, body: map('raced') },
+      { method: 'POST', path: configMaps, body: configMap('raced') },
+      { method: 'PUT', path: `${configMaps}/raced`, body: configMap('raced', { resourceVersion: '1' }) },
+      { method: 'PUT', path: `${configMaps}/raced`, buildBody: last => ({ ...last, data: { now: 'well' } }) },
+      { method: 'POST', path: configMaps, body: configMap('versioned', { resourceVersion: '1' }) },
+      { method: 'POST', path: configMaps, body: configMap('raced') },
     ],
   },
   {
     name: 'finalizers block deletion',
     steps: [
-      { method: 'POST', path: maps, body: map('held', waits) },
-      { method: 'DELETE', path: `${maps}/held` },
+      { method: 'POST', path: configMaps, body: configMap('held', withFinalizer) },
+      { method: 'DELETE', path: `${configMaps}/held` },
       {
         method: 'PATCH',
-        path: `${maps}/held`,
-        type: merge,
+        path: `${configMaps}/held`,
+        type: mergePatch,
         body: { metadata: { labels: { still: 'there' } } },
       },
-      { method: 'PATCH', path: `${maps}/held`, type: merge, body: { metadata: { finalizers: null } } },
-      { method: 'GET', path: `${maps}/held` },
+      {
+        method: 'PATCH',
+        path: `${configMaps}/held`,
+        type: mergePatch,
+        body: { metadata: { finalizers: null } },
+      },
+      { method: 'GET', path: `${configMaps}/held` },
     ],
   },
   {
     name: 'delete preconditions',
     steps: [
-      { method: 'POST', path: maps, body: map('guarded') },
-      { method: 'DELETE', path: `${maps}/guarded`, body: { preconditions: { uid: 'other' } } },
-      { method: 'DELETE', path: `${maps}/guarded`, body: { preconditions: { resourceVersion: '1' } } },
-      { method: 'DELETE', path: `${maps}/guarded` },
+      { method: 'POST', path: configMaps, body: configMap('guarded') },
+      { method: 'DELETE', path: `${configMaps}/guarded`, body: { preconditions: { uid: 'other' } } },
+      { method: 'DELETE', path: `${configMaps}/guarded`, body: { preconditions: { resourceVersion: '1' } } },
+      { method: 'DELETE', path: `${configMaps}/guarded` },
     ],
   },
   {
     name: 'background deletion',
     steps: [
-      { method: 'POST', path: maps, body: map('back') },
-      { method: 'POST', path: maps, of: last => map('back-child', reference(last)) },
-      { method: 'DELETE', path: `${maps}/back` },
-      { method: 'GET', path: `${maps}/back-child`, until: 404 },
+      { method: 'POST', path: configMaps, body: configMap('back') },
+      { method: 'POST', path: configMaps, buildBody: last => configMap('back-child', ownedBy(last)) },
+      { method: 'DELETE', path: `${configMaps}/back` },
+      { method: 'GET', path: `${configMaps}/back-child`, untilStatus: 404 },
     ],
   },
   {
     name: 'dependents are orphaned',
     steps: [
-      { method: 'POST', path: maps, body: map('left') },
-      { method: 'POST', path: maps, of: last => map('left-child', reference(last)) },
-      { method: 'DELETE', path: `${maps}/left`, body: { propagationPolicy: 'Orphan' } },
-      { method: 'GET', path: `${maps}/left`, until: 404 },
-      { method: 'GET', path: `${maps}/left-child` },
+      { method: 'POST', path: configMaps, body: configMap('left') },
+      { method: 'POST', path: configMaps, buildBody: last => configMap('left-child', ownedBy(last)) },
+      { method: 'DELETE', path: `${configMaps}/left`, body: { propagationPolicy: 'Orphan' } },
+      { method: 'GET', path: `${configMaps}/left`, untilStatus: 404 },
+      { method: 'GET', path: `${configMaps}/left-child` },
     ],
   },
   {
     name: 'foreground deletion',
     steps: [
-      { method: 'POST', path: maps, body: map('front') },
+      { method: 'POST', path: configMaps, body: configMap('front') },
       {
         method: 'POST',
-        path: maps,
-        of: last => map('front-child', { ...reference(last, { blockOwnerDeletion: true }), ...waits }),
+        path: configMaps,
+        buildBody: last =>
+          configMap('front-child', { ...ownedBy(last, { blockOwnerDeletion: true }), ...withFinalizer }),
       },
-      { method: 'DELETE', path: `${maps}/front`, body: { propagationPolicy: 'Foreground' } },
-      { method: 'GET', path: `${maps}/front-child`, holds: '"deletionTimestamp"' },
-      { method: 'PATCH', path: `${maps}/front-child`, type: merge, body: { metadata: { finalizers: null } } },
-      { method: 'GET', path: `${maps}/front`, until: 404 },
+      { method: 'DELETE', path: `${configMaps}/front`, body: { propagationPolicy: 'Foreground' } },
+      { method: 'GET', path: `${configMaps}/front-child`, untilContains: '"deletionTimestamp"' },
+      {
+        method: 'PATCH',
+        path: `${configMaps}/front-child`,
+        type: mergePatch,
+        body: { metadata: { finalizers: null } },
+      },
+      { method: 'GET', path: `${configMaps}/front`, untilStatus: 404 },
     ],
   },
   {
@@ -250,55 +271,59 @@ export const sequences: readonly Sequence[] = [
   {
     name: 'creating and deleting a CRD',
     steps: [
-      { method: 'POST', path: definitions, body: definition },
-      { method: 'GET', path: lamps, until: 200 },
+      { method: 'POST', path: crds, body: lampCrd },
+      { method: 'GET', path: lamps, untilStatus: 200 },
       { method: 'POST', path: `${lamps}?fieldManager=one`, body: lamp({ name: 'a' }) },
       { method: 'PUT', path: `${lamps}/a`, body: lamp({ name: 'a' }) },
       {
         method: 'PATCH',
         path: `${lamps}/a?fieldManager=two`,
-        type: apply,
+        type: applyPatch,
         body: lamp({ name: 'a', labels: { by: 'two' } }),
       },
-      { method: 'PATCH', path: `${lamps}/a`, type: strategic, body: { spec: { lit: false } } },
-      { method: 'GET', path: `${definitions}/lamps.light.example`, holds: '"Established"' },
-      { method: 'DELETE', path: `${definitions}/lamps.light.example` },
-      { method: 'GET', path: `${definitions}/lamps.light.example`, until: 404 },
+      { method: 'PATCH', path: `${lamps}/a`, type: strategicPatch, body: { spec: { lit: false } } },
+      { method: 'GET', path: `${crds}/lamps.light.example`, untilContains: '"Established"' },
+      { method: 'DELETE', path: `${crds}/lamps.light.example` },
+      { method: 'GET', path: `${crds}/lamps.light.example`, untilStatus: 404 },
     ],
   },
   {
     name: 'namespace deletion blocked by a finalizer',
     steps: [
       { method: 'POST', path: '/api/v1/namespaces?fieldManager=one', body: { metadata: { name: 'brief' } } },
-      { method: 'GET', path: '/api/v1/namespaces/brief/serviceaccounts/default', until: 200 },
-      { method: 'GET', path: '/api/v1/namespaces/brief/configmaps/kube-root-ca.crt', until: 200 },
+      { method: 'GET', path: '/api/v1/namespaces/brief/serviceaccounts/default', untilStatus: 200 },
+      { method: 'GET', path: '/api/v1/namespaces/brief/configmaps/kube-root-ca.crt', untilStatus: 200 },
       {
         method: 'POST',
         path: '/api/v1/namespaces/brief/configmaps?fieldManager=one',
-        body: map('stuck', waits),
+        body: configMap('stuck', withFinalizer),
       },
       { method: 'DELETE', path: '/api/v1/namespaces/brief' },
       {
         method: 'GET',
         path: '/api/v1/namespaces/brief',
-        holds: 'configmaps. has 1 resource instances',
+        untilContains: 'configmaps. has 1 resource instances',
       },
-      { method: 'POST', path: '/api/v1/namespaces/brief/configmaps', body: map('late') },
+      { method: 'POST', path: '/api/v1/namespaces/brief/configmaps', body: configMap('late') },
       {
         method: 'PATCH',
         path: '/api/v1/namespaces/brief/configmaps/stuck',
-        type: merge,
+        type: mergePatch,
         body: { metadata: { finalizers: null } },
       },
-      { method: 'GET', path: '/api/v1/namespaces/brief', until: 404 },
+      { method: 'GET', path: '/api/v1/namespaces/brief', untilStatus: 404 },
     ],
   },
   {
     name: 'invalid option combinations',
     steps: [
-      { method: 'DELETE', path: `${maps}/x`, body: { propagationPolicy: 'Orphan', orphanDependents: true } },
-      { method: 'PATCH', path: `${maps}/raced?force=true`, type: merge, body: {} },
-      { method: 'POST', path: `${maps}?dryRun=Some`, body: map('x') },
+      {
+        method: 'DELETE',
+        path: `${configMaps}/x`,
+        body: { propagationPolicy: 'Orphan', orphanDependents: true },
+      },
+      { method: 'PATCH', path: `${configMaps}/raced?force=true`, type: mergePatch, body: {} },
+      { method: 'POST', path: `${configMaps}?dryRun=Some`, body: configMap('x') },
     ],
   },
 ]

@@ -12,16 +12,16 @@ import type { Cluster } from '../cluster/harness/index.ts'
 import { type Sequence, type Step, sequences } from './sampleWriteCases.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
-interface Answer {
+interface ApiResponse {
   readonly status: number
   readonly body: unknown
 }
-type Send = (step: Step, path: string) => Promise<Answer>
+type Send = (step: Step, path: string) => Promise<ApiResponse>
 
 let cluster: Cluster
 let server: SnapshotServer
-let real: Send
-let memory: Send
+let sendToReal: Send
+let sendToMemory: Send
 
 const namespace = {
   apiVersion: 'v1',
@@ -38,7 +38,9 @@ beforeAll(async () => {
   }
   const { hostname, port } = new URL(cluster.server)
   const authorization = `Bearer ${users[0]?.user.token}`
-  real = sender(options => httpsRequest({ hostname, port, ca: cluster.caPem, ...options }), { authorization })
+  sendToReal = createSender(options => httpsRequest({ hostname, port, ca: cluster.caPem, ...options }), {
+    authorization,
+  })
   const socketPath = join(tmpdir(), `gatehouse-writes-${process.pid}.sock`)
   const store = new SnapshotStore()
   store.load({ group: '', resource: 'namespaces' }, namespace)
@@ -51,10 +53,10 @@ beforeAll(async () => {
   server = createSnapshotServer(store, {
     user: { username: 'admin', groups: ['system:masters', 'system:authenticated'] },
     dryRuns: { webhooks: new Map() },
-    takesWrites: true,
+    isWritable: true,
   })
   await server.listen(socketPath)
-  memory = sender(options => httpRequest({ socketPath, ...options }), {})
+  sendToMemory = createSender(options => httpRequest({ socketPath, ...options }), {})
   await cluster.kubectl(['create', 'namespace', 'writes'])
   await cluster.kubectl(['wait', '--for=create', 'serviceaccount/default', '-n', 'writes', '--timeout=60s'])
 })
@@ -68,16 +70,16 @@ interface Options {
   readonly headers: Record<string, string>
 }
 
-function sender(
+function createSender(
   open: (options: Options) => ReturnType<typeof httpRequest>,
-  more: Record<string, string>,
+  extraHeaders: Record<string, string>,
 ): Send {
   return ({ method, body, type = 'application/json' }, path) =>
     new Promise((resolve, reject) => {
       const text = body === undefined ? '' : typeof body === 'string' ? body : JSON.stringify(body)
-      const sent =
+      const bodyHeaders =
         body === undefined ? {} : { 'content-type': type, 'content-length': String(Buffer.byteLength(text)) }
-      const headers = { 'user-agent': 'tester/1.0', ...more, ...sent }
+      const headers = { 'user-agent': 'tester/1.0', ...extraHeaders, ...bodyHeaders }
       const request = open({ path, method, headers })
       request.on('error', reject)
       request.on('response', response => {
@@ -85,9 +87,9 @@ function sender(
         response.on('data', (chunk: Buffer) => chunks.push(chunk))
         response.on('error', reject)
         response.on('end', () => {
-          const said = Buffer.concat(chunks).toString('utf8')
+          const responseBody = Buffer.concat(chunks).toString('utf8')
           // Unknown paths return plain text.
-          const parsed: unknown = said.startsWith('{') ? JSON.parse(said) : said
+          const parsed: unknown = responseBody.startsWith('{') ? JSON.parse(responseBody) : responseBody
           resolve({ status: response.statusCode ?? 0, body: parsed })
         })
       })
@@ -96,7 +98,7 @@ function sender(
 }
 
 /** Fields that differ between runs. They are replaced with null, so only their presence is compared. */
-const changing = new Set([
+const volatileFields = new Set([
   ...['uid', 'resourceVersion', 'creationTimestamp', 'deletionTimestamp', 'time', 'lastTransitionTime'],
   ...['batch.kubernetes.io/controller-uid', 'controller-uid', 'clusterIP'],
 ])
@@ -108,17 +110,17 @@ const controllers = new Set(['kube-controller-manager', 'kube-apiserver', 'clust
  * Sorts managedFields by manager, because the server orders them by timestamp, which depends on timing. Other
  * items keep their order.
  */
-function byManager(one: unknown, other: unknown): number {
-  const [left, right] = [one, other].map(each => (each as { readonly manager?: string } | null)?.manager)
+function byManager(a: unknown, b: unknown): number {
+  const [left, right] = [a, b].map(item => (item as { readonly manager?: string } | null)?.manager)
   if (left === undefined || right === undefined || left === right) return 0
   return left < right ? -1 : 1
 }
 
-function plain(value: unknown, uids: ReadonlySet<string>): unknown {
+function normalize(value: unknown, uids: ReadonlySet<string>): unknown {
   if (Array.isArray(value))
     return value
-      .filter(each => !controllers.has(each?.manager))
-      .map(each => plain(each, uids))
+      .filter(item => !controllers.has(item?.manager))
+      .map(item => normalize(item, uids))
       .sort(byManager)
   if (typeof value === 'string') {
     let text = value
@@ -129,9 +131,9 @@ function plain(value: unknown, uids: ReadonlySet<string>): unknown {
   }
   if (typeof value !== 'object' || value === null) return value
   return Object.fromEntries(
-    Object.entries(value).map(([key, each]) => [
-      plain(key, uids),
-      changing.has(key) && typeof each !== 'object' ? null : plain(each, uids),
+    Object.entries(value).map(([key, item]) => [
+      normalize(key, uids),
+      volatileFields.has(key) && typeof item !== 'object' ? null : normalize(item, uids),
     ]),
   )
 }
@@ -142,38 +144,40 @@ const uidOf = (body: unknown): string =>
 /** Runs a sequence and returns the normalized responses. */
 async function run(send: Send, { steps }: Sequence): Promise<readonly unknown[]> {
   const uids = new Set<string>()
-  const seen: unknown[] = []
+  const results: unknown[] = []
   let last: unknown = null
   for (const step of steps) {
-    const body = step.of === undefined ? step.body : step.of(last as Parameters<typeof step.of>[0])
-    const { until, holds = '' } = step
-    const isDone = ({ status, body: said }: Answer): boolean =>
-      (until === undefined || status === until) && JSON.stringify(said).includes(holds)
-    let answer = await send({ ...step, body }, step.path)
-    for (const end = Date.now() + 60_000; !isDone(answer) && Date.now() < end; ) {
+    const body =
+      step.buildBody === undefined ? step.body : step.buildBody(last as Parameters<typeof step.buildBody>[0])
+    const { untilStatus, untilContains = '' } = step
+    const isDone = ({ status, body: responseBody }: ApiResponse): boolean =>
+      (untilStatus === undefined || status === untilStatus) &&
+      JSON.stringify(responseBody).includes(untilContains)
+    let response = await send({ ...step, body }, step.path)
+    for (const end = Date.now() + 60_000; !isDone(response) && Date.now() < end; ) {
       await new Promise(resolve => setTimeout(resolve, 100))
-      answer = await send({ ...step, body }, step.path)
+      response = await send({ ...step, body }, step.path)
     }
-    if (answer.status < 300) last = answer.body
-    if (uidOf(answer.body) !== '') uids.add(uidOf(answer.body))
+    if (response.status < 300) last = response.body
+    if (uidOf(response.body) !== '') uids.add(uidOf(response.body))
     // For objects that controllers create, compare only their existence.
-    const isFound = until !== undefined && answer.status < 300
-    seen.push({
+    const isFound = untilStatus !== undefined && response.status < 300
+    results.push({
       step: `${step.method} ${step.path}`,
-      status: answer.status,
-      body: isFound ? null : plain(answer.body, uids),
+      status: response.status,
+      body: isFound ? null : normalize(response.body, uids),
     })
   }
-  return seen
+  return results
 }
 
-let equal = 0
+let passed = 0
 it.each(sequences)('$name', async sequence => {
-  const [there, here] = [await run(real, sequence), await run(memory, sequence)]
-  expect(here).toEqual(there)
-  equal++
+  const [expected, actual] = [await run(sendToReal, sequence), await run(sendToMemory, sequence)]
+  expect(actual).toEqual(expected)
+  passed++
 })
 
 afterAll(() => {
-  console.log(`figure sample-writes ${equal}/${sequences.length} sequences must all`)
+  console.log(`figure sample-writes ${passed}/${sequences.length} sequences must all`)
 })

@@ -7,16 +7,16 @@ import type { SearchResults } from '#shared/ipc/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import type { CliResult } from '../support/cli.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { type Running, startProduct } from './running.ts'
+import { type RunningApp, startGatehouse } from './running.ts'
 
 const runCli = warmCli()
 let cluster: Cluster
-let product: Running
+let app: RunningApp
 let home: string
 let kubeconfig: string
 let connections = 0
 /** The API server of the context `unopened`. */
-const trap = createServer(socket => {
+const unopenedServer = createServer(socket => {
   connections++
   socket.destroy()
 })
@@ -62,10 +62,13 @@ beforeAll(async () => {
   await cluster.apply(
     'apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: a-needle, labels: {app: needle}}',
   )
-  await new Promise<void>(resolve => trap.listen(0, '127.0.0.1', resolve))
+  await new Promise<void>(resolve => unopenedServer.listen(0, '127.0.0.1', resolve))
   home = await mkdtemp(join(tmpdir(), 'gatehouse-search-'))
   kubeconfig = join(home, 'kubeconfig')
-  const servers = { real: cluster.server, trap: `https://127.0.0.1:${(trap.address() as AddressInfo).port}` }
+  const servers = {
+    real: cluster.server,
+    trap: `https://127.0.0.1:${(unopenedServer.address() as AddressInfo).port}`,
+  }
   const config = {
     apiVersion: 'v1',
     kind: 'Config',
@@ -82,17 +85,17 @@ beforeAll(async () => {
     ],
   }
   await writeFile(kubeconfig, JSON.stringify(config))
-  product = await startProduct({ kubeconfig })
+  app = await startGatehouse({ kubeconfig })
 })
 afterAll(async () => {
-  await product?.stop()
+  await app?.stop()
   await cluster?.stop()
-  trap.close()
+  unopenedServer.close()
   await rm(home, { recursive: true, force: true })
 })
 
 async function search(text: string, context: string | null = null): Promise<SearchResults> {
-  const stream = product.client.open('search.objects', {
+  const stream = app.client.open('search.objects', {
     text,
     limit: 50,
     context,
@@ -103,22 +106,23 @@ async function search(text: string, context: string | null = null): Promise<Sear
   stream.close()
   return results
 }
-const nameOf = (id: string) => product.contexts.find(entry => entry.id === id)?.name
-const found = ({ hits }: SearchResults) => hits.map(hit => `${nameOf(hit.context)} ${hit.kind} ${hit.name}`)
+const nameOf = (id: string) => app.contexts.find(entry => entry.id === id)?.name
+const formatHits = ({ hits }: SearchResults) =>
+  hits.map(hit => `${nameOf(hit.context)} ${hit.kind} ${hit.name}`)
 const cli = (...args: string[]): Promise<CliResult> =>
   runCli(['search', ...args], { home, env: { KUBECONFIG: kubeconfig } })
 
 it('finds built-in and custom objects by name and label, and never by annotation', async () => {
-  await product.ready('admin')
+  await app.openContext('admin')
   const results = await search('needle')
   expect(results.skipped).toEqual([])
-  expect(found(results)).toEqual([
+  expect(formatHits(results)).toEqual([
     'admin Role needle',
     'admin ConfigMap needle-other',
     'admin ConfigMap needle-settings',
     'admin Widget a-needle',
   ])
-  expect(found(await search('app=needle'))).toEqual([
+  expect(formatHits(await search('app=needle'))).toEqual([
     'admin Widget a-needle',
     'admin ConfigMap needle-settings',
   ])
@@ -126,17 +130,17 @@ it('finds built-in and custom objects by name and label, and never by annotation
 })
 
 it('sees created and deleted objects in the next search', async () => {
-  expect(found(await search('fresh'))).toEqual([])
+  expect(formatHits(await search('fresh'))).toEqual([])
   await cluster.kubectl(['create', 'configmap', 'fresh'])
-  expect(found(await search('fresh'))).toEqual(['admin ConfigMap fresh'])
+  expect(formatHits(await search('fresh'))).toEqual(['admin ConfigMap fresh'])
   await cluster.kubectl(['delete', 'configmap', 'fresh'])
-  expect(found(await search('fresh'))).toEqual([])
+  expect(formatHits(await search('fresh'))).toEqual([])
 })
 
 it('searches every open context, falls back to readable namespaces, and names what it skipped', async () => {
-  const team = await product.ready('team')
+  const team = await app.openContext('team')
   const results = await search('needle-', team.id)
-  expect(found(results)).toEqual([
+  expect(formatHits(results)).toEqual([
     'team ConfigMap needle-settings',
     'admin ConfigMap needle-other',
     'admin ConfigMap needle-settings',
@@ -151,12 +155,12 @@ it('searches every open context, falls back to readable namespaces, and names wh
     code: 'forbidden',
     reason: expect.stringContaining('cannot list'),
   })
-  await product.client.call('contexts.close', { context: team.id })
+  await app.client.call('contexts.close', { context: team.id })
   expect((await search('needle-')).total).toBe(2)
 })
 
 it('never contacts a context that is not open', async () => {
-  const unopened = product.contexts.find(({ name }) => name === 'unopened')?.id ?? ''
+  const unopened = app.contexts.find(({ name }) => name === 'unopened')?.id ?? ''
   expect((await search('needle', unopened)).total).toBe(4)
   expect((await cli('needle')).code).toBe(0)
   expect(connections).toBe(0)

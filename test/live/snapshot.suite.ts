@@ -10,21 +10,21 @@ import { createSnapshotServer, type SnapshotServer } from '#main/offline/simulat
 import { SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
-import { type Answer, dryRunCases, seen, type Write } from './dryRunCases.ts'
-import { fillCluster } from './sampleOnCluster.ts'
+import { dryRunCases, normalizeResponse, type RawResponse, type WriteRequest } from './dryRunCases.ts'
+import { loadSample } from './sampleOnCluster.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
-type Ask = (path: string, accept?: string, post?: object) => Promise<Answer>
-type Send = (write: Write) => Promise<Answer>
+type Query = (path: string, accept?: string, post?: object) => Promise<RawResponse>
+type Send = (write: WriteRequest) => Promise<RawResponse>
 
-const tableForm = 'application/json;as=Table;v=v1;g=meta.k8s.io'
-const metadataForm = 'application/json;as=PartialObjectMetadata;v=v1;g=meta.k8s.io'
-const discoveryForm = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
+const tableAccept = 'application/json;as=Table;v=v1;g=meta.k8s.io'
+const metadataAccept = 'application/json;as=PartialObjectMetadata;v=v1;g=meta.k8s.io'
+const discoveryAccept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
 
 let cluster: Cluster
 let server: SnapshotServer
-let real: Ask
-let snapshot: Ask
+let real: Query
+let snapshot: Query
 let sendReal: Send
 let sendSnapshot: Send
 
@@ -34,7 +34,7 @@ interface Kind {
   readonly group: string
   readonly resource: string
 }
-let compared: readonly Kind[] = []
+let comparedKinds: readonly Kind[] = []
 
 /** The resourceVersion of each object when it was copied. */
 const copiedVersions = new Map<string, string>()
@@ -43,17 +43,17 @@ beforeAll(async () => {
   cluster = sharedCluster()
   const connection = await connect(cluster)
   real = (path, accept = 'application/json', post) =>
-    ask(connection.open, path, { ...connection.headers, accept }, post)
+    request(connection.open, path, { ...connection.headers, accept }, post)
   sendReal = write => send(connection.open, write, connection.headers)
-  await fillCluster(cluster)
+  await loadSample(cluster)
   const socketPath = join(tmpdir(), `gatehouse-compare-${process.pid}.sock`)
   const store = new SnapshotStore()
   // Matches the user that sends the requests to the real server.
   const user = { username: 'admin', groups: ['system:masters', 'system:authenticated'] }
   server = createSnapshotServer(store, { user, dryRuns: { webhooks: new Map() } })
   await server.listen(socketPath)
-  const open: Open = options => httpRequest({ socketPath, ...options })
-  snapshot = (path, accept = 'application/json', post) => ask(open, path, { accept }, post)
+  const open: OpenRequest = options => httpRequest({ socketPath, ...options })
+  snapshot = (path, accept = 'application/json', post) => request(open, path, { accept }, post)
   sendSnapshot = write => send(open, write, {})
   await copy(store)
 })
@@ -62,7 +62,7 @@ afterAll(async () => {
 })
 
 interface Connection {
-  readonly open: Open
+  readonly open: OpenRequest
   readonly headers: Record<string, string>
 }
 
@@ -83,28 +83,33 @@ interface Options {
   readonly headers: Record<string, string>
 }
 
-type Open = (options: Options) => ReturnType<typeof httpRequest>
+type OpenRequest = (options: Options) => ReturnType<typeof httpRequest>
 
-function send(open: Open, write: Write, headers: Record<string, string>): Promise<Answer> {
-  const { method, path, body, type = 'application/json', headers: more = {} } = write
+function send(open: OpenRequest, write: WriteRequest, headers: Record<string, string>): Promise<RawResponse> {
+  const { method, path, body, type = 'application/json', headers: extraHeaders = {} } = write
   const text = body === undefined || typeof body === 'string' ? body : JSON.stringify(body)
   // Set explicitly, because Node.js assumes that a DELETE request has no body.
-  const length = { 'content-type': type, 'content-length': String(Buffer.byteLength(text ?? '')) }
-  const sent = { ...headers, ...more, ...(text === undefined ? {} : length) }
-  return exchange(open, { path, method, headers: sent }, text)
+  const bodyHeaders = { 'content-type': type, 'content-length': String(Buffer.byteLength(text ?? '')) }
+  const allHeaders = { ...headers, ...extraHeaders, ...(text === undefined ? {} : bodyHeaders) }
+  return exchange(open, { path, method, headers: allHeaders }, text)
 }
 
-function ask(open: Open, path: string, headers: Record<string, string>, post?: object): Promise<Answer> {
+function request(
+  open: OpenRequest,
+  path: string,
+  headers: Record<string, string>,
+  post?: object,
+): Promise<RawResponse> {
   const method = post === undefined ? 'GET' : 'POST'
-  const sent = post === undefined ? headers : { ...headers, 'content-type': 'application/json' }
+  const allHeaders = post === undefined ? headers : { ...headers, 'content-type': 'application/json' }
   return exchange(
     open,
-    { path, method, headers: sent },
+    { path, method, headers: allHeaders },
     post === undefined ? undefined : JSON.stringify(post),
   )
 }
 
-function exchange(open: Open, options: Options, body: string | undefined): Promise<Answer> {
+function exchange(open: OpenRequest, options: Options, body: string | undefined): Promise<RawResponse> {
   return new Promise((resolve, reject) => {
     const request = open(options)
     request.on('error', reject)
@@ -120,7 +125,7 @@ function exchange(open: Open, options: Options, body: string | undefined): Promi
   })
 }
 
-const json = <T>({ text }: Answer): T => JSON.parse(text) as T
+const json = <T>({ text }: RawResponse): T => JSON.parse(text) as T
 
 interface List {
   readonly kind: string
@@ -130,17 +135,17 @@ interface List {
 
 /** Copies all objects of the kinds that the in-memory server serves, starting with CRDs. */
 async function copy(store: SnapshotStore): Promise<void> {
-  const definitions: Kind = {
+  const crds: Kind = {
     root: '/apis/apiextensions.k8s.io/v1',
     group: 'apiextensions.k8s.io',
     resource: 'customresourcedefinitions',
   }
-  await copyKind(store, definitions)
+  await copyKind(store, crds)
   const groups = [
-    ...json<Discovery>(await snapshot('/api', discoveryForm)).items,
-    ...json<Discovery>(await snapshot('/apis', discoveryForm)).items,
+    ...json<Discovery>(await snapshot('/api', discoveryAccept)).items,
+    ...json<Discovery>(await snapshot('/apis', discoveryAccept)).items,
   ]
-  compared = groups.flatMap(({ metadata: { name = '' }, versions }) =>
+  comparedKinds = groups.flatMap(({ metadata: { name = '' }, versions }) =>
     versions.flatMap(({ version, resources }) =>
       resources
         .filter(({ verbs, resource }) => verbs.includes('watch') && resource !== 'customresourcedefinitions')
@@ -151,7 +156,7 @@ async function copy(store: SnapshotStore): Promise<void> {
         })),
     ),
   )
-  for (const kind of compared) await copyKind(store, kind)
+  for (const kind of comparedKinds) await copyKind(store, kind)
 }
 
 async function copyKind(store: SnapshotStore, { root, group, resource }: Kind): Promise<void> {
@@ -194,7 +199,7 @@ const withoutAges = (cell: unknown): unknown =>
       ? 'AGE'
       : cell.replace(/\((\d+[ydhms]){1,2} ago\)/, '(AGE ago)')
 
-const named = ({ rows }: Table) =>
+const rowsByName = ({ rows }: Table) =>
   new Map(
     (rows ?? []).map(({ cells, conditions, object }) => [
       `${object?.metadata.namespace ?? ''}/${object?.metadata.name}`,
@@ -203,25 +208,25 @@ const named = ({ rows }: Table) =>
   )
 
 it('returns the same table columns and cells as the real server for every kind', async () => {
-  const different: object[] = []
+  const mismatches: object[] = []
   let rows = 0
   let kinds = 0
-  for (const { root, resource } of compared) {
-    const theirs = json<Table>(await real(`${root}/${resource}`, tableForm))
-    const ours = json<Table>(await snapshot(`${root}/${resource}`, tableForm))
+  for (const { root, resource } of comparedKinds) {
+    const theirs = json<Table>(await real(`${root}/${resource}`, tableAccept))
+    const ours = json<Table>(await snapshot(`${root}/${resource}`, tableAccept))
     expect(ours.columnDefinitions, resource).toEqual(theirs.columnDefinitions)
     if ((ours.rows ?? []).length === (theirs.rows ?? []).length)
       expect(ours.rows === null, `${resource}: null for no rows`).toBe(theirs.rows === null)
-    const wanted = named(theirs)
-    for (const [name, row] of named(ours)) {
-      const other = wanted.get(name)
+    const expectedRows = rowsByName(theirs)
+    for (const [name, row] of rowsByName(ours)) {
+      const other = expectedRows.get(name)
       // Skip objects that changed on the real cluster after they were copied.
       if (other === undefined || other.version !== copiedVersions.get(`${root}/${resource}/${name}`)) continue
       if (
         JSON.stringify(row.cells) !== JSON.stringify(other.cells) ||
         JSON.stringify(row.conditions) !== JSON.stringify(other.conditions)
       )
-        different.push({
+        mismatches.push({
           resource,
           name,
           ours: [row.cells, row.conditions],
@@ -232,14 +237,14 @@ it('returns the same table columns and cells as the real server for every kind',
     if ((ours.rows ?? []).length > 0) kinds++
   }
   console.log(`compared ${rows} rows of ${kinds} kinds`)
-  expect(different).toEqual([])
+  expect(mismatches).toEqual([])
   expect(kinds).toBeGreaterThan(25)
   expect(rows).toBeGreaterThan(100)
 })
 
 describe('discovery', () => {
   it('describes each group-version as the real server does', async () => {
-    for (const root of new Set(compared.map(({ root: path }) => path))) {
+    for (const root of new Set(comparedKinds.map(({ root: path }) => path))) {
       const theirs = json<{ readonly resources: readonly object[] }>(await real(root))
       const ours = json<{ readonly resources: readonly object[] }>(await snapshot(root))
       const withoutHash = theirs.resources.map(resource => ({ ...resource, storageVersionHash: undefined }))
@@ -253,9 +258,9 @@ describe('discovery', () => {
   })
 
   it('serves aggregated discovery with the same content type and an ETag', async () => {
-    for (const ask of [real, snapshot]) {
-      const { headers, text } = await ask('/apis', discoveryForm)
-      expect(headers['content-type']).toBe(discoveryForm)
+    for (const request of [real, snapshot]) {
+      const { headers, text } = await request('/apis', discoveryAccept)
+      expect(headers['content-type']).toBe(discoveryAccept)
       expect(headers.etag).toMatch(/^"[0-9A-F]{128}"$/)
       expect(JSON.parse(text)).toMatchObject({
         kind: 'APIGroupDiscoveryList',
@@ -280,7 +285,7 @@ const fieldsOf = (type: string, object: object): readonly string[] =>
   type === 'BOOKMARK' && !('rows' in object) ? [] : Object.keys(object).sort()
 
 /** Reduces a watch response to the comparable parts of each event. */
-const shapes = ({ text }: Answer) =>
+const summarizeEvents = ({ text }: RawResponse) =>
   text
     .trim()
     .split('\n')
@@ -294,30 +299,30 @@ const shapes = ({ text }: Answer) =>
       fields: fieldsOf(type, object),
     }))
 
-const streamed =
+const watchListQuery =
   'watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true&timeoutSeconds=1'
 
 // Concurrent, because each waits for the end of two watches.
 it.concurrent.each([
-  ['a table', tableForm, streamed],
-  ['metadata', metadataForm, streamed],
-  ['objects', 'application/json', streamed],
+  ['a table', tableAccept, watchListQuery],
+  ['metadata', metadataAccept, watchListQuery],
+  ['objects', 'application/json', watchListQuery],
   [
     'a table, without bookmarks',
-    tableForm,
+    tableAccept,
     'watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&timeoutSeconds=1',
   ],
-  ['a table, without sendInitialEvents', tableForm, 'watch=1&timeoutSeconds=1'],
-])('a watch of %s sends the same events as the real server', async (_, form, query) => {
-  const lines = async (ask: Ask, path: string) => {
-    const answer = await ask(`${path}?${query}`, form)
+  ['a table, without sendInitialEvents', tableAccept, 'watch=1&timeoutSeconds=1'],
+])('a watch of %s sends the same events as the real server', async (_, accept, query) => {
+  const lines = async (request: Query, path: string) => {
+    const response = await request(`${path}?${query}`, accept)
     // Ignore bookmarks after the initial events, because their timing is arbitrary.
-    const isLate = ({ type, annotations }: ReturnType<typeof shapes>[number]): boolean =>
+    const isLate = ({ type, annotations }: ReturnType<typeof summarizeEvents>[number]): boolean =>
       type === 'BOOKMARK' && !JSON.stringify(annotations ?? {}).includes('initial-events-end')
-    return answer.text === '' ? [] : shapes(answer).filter(line => !isLate(line))
+    return response.text === '' ? [] : summarizeEvents(response).filter(line => !isLate(line))
   }
   // Initial events are unordered, and only the first one has the column definitions.
-  const sorted = (list: ReturnType<typeof shapes>) =>
+  const sorted = (list: ReturnType<typeof summarizeEvents>) =>
     list.map(({ columns: _, ...line }) => JSON.stringify(line)).sort()
   const paths = [
     '/api/v1/namespaces/shop/services',
@@ -350,11 +355,11 @@ it.each([
   ['/api/v1/pods?resourceVersion=99999999', 'application/json', 'message'],
   ['/api/v1/pods?resourceVersionMatch=Exact', 'application/json'],
   ['/api/v1/pods?watch=1&sendInitialEvents=true', 'application/json'],
-  ['/api/v1/pods?includeObject=Everything', tableForm],
+  ['/api/v1/pods?includeObject=Everything', tableAccept],
   ['/api/v1/pods?labelSelector=%21%21', 'application/json', 'message'],
   ['/api/v1/pods?continue=abc', 'application/json', 'message'],
   ['/api/v1/pods', 'text/csv', 'message'],
-  ['/api/v1/pods', metadataForm, 'message'],
+  ['/api/v1/pods', metadataAccept, 'message'],
 ])('%s as %s fails as on the real server', async (path, accept, except = '') => {
   const pick = ({ code, reason, message, details }: Status) => ({
     code,
@@ -378,11 +383,11 @@ it.each(['/apis/nothing.example/v1/things', '/nothing', '/apis/nothing.example']
 it('paginates with the same page sizes and remaining counts', async () => {
   for (const query of ['limit=2', 'limit=2&labelSelector=team', 'limit=100']) {
     const path = `/api/v1/namespaces/shop/services?${query}`
-    const counts = async (ask: Ask) => {
+    const counts = async (request: Query) => {
       const list = json<{
         readonly items: readonly object[]
         readonly metadata: { readonly continue?: string; readonly remainingItemCount?: number }
-      }>(await ask(path))
+      }>(await request(path))
       return [list.items.length, list.metadata.continue !== undefined, list.metadata.remainingItemCount]
     }
     expect(await counts(snapshot), query).toEqual(await counts(real))
@@ -400,16 +405,16 @@ it('selectors match the same objects', async () => {
     'fieldSelector=spec.type=LoadBalancer',
   ]) {
     const path = `/api/v1/services?${encodeURI(query)}`
-    const names = async (ask: Ask) =>
-      json<List>(await ask(path)).items.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)
+    const names = async (request: Query) =>
+      json<List>(await request(path)).items.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)
     expect(await names(snapshot), query).toEqual(await names(real))
   }
 })
 
 describe('dry runs', () => {
-  for (const [what, write, except = ''] of dryRunCases)
-    it(what, async () => {
-      const theirs = seen(await sendReal(write), except)
-      expect(seen(await sendSnapshot(write), except)).toEqual(theirs)
+  for (const [title, write, except = ''] of dryRunCases)
+    it(title, async () => {
+      const theirs = normalizeResponse(await sendReal(write), except)
+      expect(normalizeResponse(await sendSnapshot(write), except)).toEqual(theirs)
     })
 })

@@ -7,12 +7,18 @@ import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { DebugTarget, Terminal } from '#shared/ipc/index.ts'
 import { type Cluster, type FaultProxy, startProxy } from '../cluster/harness/index.ts'
 import { isSoak } from '../support/soak.ts'
-import { figure } from './figures.ts'
-import { aliveIn, countable, eventually, openFiles } from './leftovers.ts'
-import { follow } from './printed.ts'
-import { isLive, type Running, startProduct, viewOf } from './running.ts'
+import { reportFigure } from './figures.ts'
+import { countLiveObjects, countOpenFiles, eventually, heapProbeEnv } from './leftovers.ts'
+import { watchView } from './printed.ts'
+import { isLive, type RunningApp, startGatehouse, tableViewParams } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
-import { drawn, randomBytes, type TerminalsUnderTest, terminalPods, terminalsOf } from './terminals.ts'
+import {
+  createRandom,
+  createTerminalDriver,
+  randomBytes,
+  type TerminalsUnderTest,
+  terminalPods,
+} from './terminals.ts'
 
 /** Sent in each direction. test/soak/streams.ts sends more. */
 const megabytes = Number(process.env.GATEHOUSE_STREAM_MEGABYTES ?? (isSoak ? 10 : 2))
@@ -21,9 +27,9 @@ const seed = Number(process.env.GATEHOUSE_STREAM_SEED ?? 20_261_201)
 
 let cluster: Cluster
 let proxy: FaultProxy
-let product: Running
-let behindProxy: Running
-let heap: string
+let direct: RunningApp
+let behindProxy: RunningApp
+let heapFile: string
 let context: string
 let terminals: TerminalsUnderTest
 
@@ -31,11 +37,11 @@ beforeAll(async () => {
   cluster = sharedCluster()
   proxy = await startProxy(cluster)
   await cluster.apply(terminalPods)
-  heap = join(cluster.dir, 'engine.heapsnapshot')
-  product = await startProduct({ kubeconfig: cluster.kubeconfig })
-  behindProxy = await startProduct({ kubeconfig: proxy.kubeconfig, env: countable(heap) })
-  context = (await product.ready()).id
-  terminals = terminalsOf(product.client, context)
+  heapFile = join(cluster.dir, 'engine.heapsnapshot')
+  direct = await startGatehouse({ kubeconfig: cluster.kubeconfig })
+  behindProxy = await startGatehouse({ kubeconfig: proxy.kubeconfig, env: heapProbeEnv(heapFile) })
+  context = (await direct.openContext()).id
+  terminals = createTerminalDriver(direct.client, context)
   await cluster.kubectl([
     'wait',
     '-n',
@@ -55,7 +61,7 @@ beforeAll(async () => {
   ])
 })
 afterAll(async () => {
-  await product?.stop()
+  await direct?.stop()
   await behindProxy?.stop()
   await proxy?.stop()
 })
@@ -70,8 +76,8 @@ const shell = {
 } as const
 const run = (...command: string[]) => ({ ...shell, command })
 
-const failure = (work: Promise<unknown>): Promise<AppErrorBody> =>
-  work.then(
+const catchError = (promise: Promise<unknown>): Promise<AppErrorBody> =>
+  promise.then(
     () => Promise.reject(new Error('expected a rejection')),
     (error: unknown) => (isAppError(error) ? error.body : Promise.reject(error)),
   )
@@ -79,18 +85,18 @@ const failure = (work: Promise<unknown>): Promise<AppErrorBody> =>
 describe('a shell', () => {
   it('uses the best available shell in the default container and reports its exit code', async () => {
     const terminal = await terminals.open(shell)
-    const opened = await terminal.when(({ phase }) => phase === 'open')
+    const opened = await terminal.waitFor(({ phase }) => phase === 'open')
     expect(opened).toMatchObject({ container: 'second', isTty: true, canReopen: false })
     expect(['bash', 'ash', 'sh']).toContain(opened.command[0])
     await terminal.type('echo "$WHO-$((6*7))-$TERM"\n')
-    await terminal.says('second-42-xterm-256color')
+    await terminal.waitForText('second-42-xterm-256color')
     await terminal.type('exit 3\n')
-    expect(await terminal.over()).toMatchObject({ phase: 'ended', exitCode: 3, canReopen: true })
+    expect(await terminal.waitForExit()).toMatchObject({ phase: 'ended', exitCode: 3, canReopen: true })
     expect(terminal.text()).not.toContain('7777')
     await terminal.reopen()
     const before = terminal.text().length
     await terminal.type('echo again-$((1+1))\n')
-    await terminal.says('again-2')
+    await terminal.waitForText('again-2')
     expect(terminal.text().length).toBeGreaterThan(before)
     expect(terminal.skipped()).toBe(0)
     await terminal.close()
@@ -103,88 +109,88 @@ describe('a shell', () => {
     const printSizeAfter = (old: string) =>
       terminal.type(`while [ "$(stty size)" = "${old}" ]; do sleep 0.05; done; stty size\n`)
     await printSizeAfter('0 0')
-    await terminal.says('33 91')
+    await terminal.waitForText('33 91')
     await terminal.resize(132, 50)
     await printSizeAfter('33 91')
-    await terminal.says('50 132')
+    await terminal.waitForText('50 132')
     await terminal.close()
   })
 
   it('replays its output to later readers from any offset', async () => {
     const terminal = await terminals.open(run('sh', '-c', 'seq 1 1000; sleep 1000'))
-    await terminal.says('1000\r\n')
-    const late = terminals.readerOf(terminal.id, 2)
-    await late.says('1000\r\n')
+    await terminal.waitForText('1000\r\n')
+    const late = terminals.openReader(terminal.id, 2)
+    await late.waitForText('1000\r\n')
     expect(late.text()).toBe(terminal.text().slice(2))
     await terminal.close()
   })
 })
 
 describe('explains a failure to open', () => {
-  it.each<{ what: string; target: object; shown: Partial<Terminal>; reason: string; words: RegExp }>([
+  it.each<{ title: string; target: object; expected: Partial<Terminal>; reason: string; message: RegExp }>([
     {
-      what: 'no such pod',
+      title: 'no such pod',
       target: { pod: 'none' },
-      shown: { phase: 'failed' },
+      expected: { phase: 'failed' },
       reason: 'NotFound',
-      words: /none/,
+      message: /none/,
     },
     {
-      what: 'no such container',
+      title: 'no such container',
       target: { container: 'third' },
-      shown: { phase: 'failed' },
+      expected: { phase: 'failed' },
       reason: 'ContainerNotFound',
-      words: /Pod shop has no container third/,
+      message: /Pod shop has no container third/,
     },
     {
-      what: 'an unscheduled Pod',
+      title: 'an unscheduled Pod',
       target: { pod: 'pending' },
-      shown: { phase: 'failed' },
+      expected: { phase: 'failed' },
       reason: 'ContainerNotRunning',
-      words: /is not running yet.*Pending/,
+      message: /is not running yet.*Pending/,
     },
     {
-      what: 'a terminated container',
+      title: 'a terminated container',
       target: { pod: 'done' },
-      shown: { phase: 'failed' },
+      expected: { phase: 'failed' },
       reason: 'ContainerNotRunning',
-      words: /exited with code 4/,
+      message: /exited with code 4/,
     },
     {
-      what: 'an image that is missing',
+      title: 'an image that is missing',
       target: { pod: 'no-image' },
-      shown: { phase: 'failed' },
+      expected: { phase: 'failed' },
       reason: 'ContainerNotRunning',
-      words: /is waiting: (ErrImagePull|ImagePullBackOff)/,
+      message: /is waiting: (ErrImagePull|ImagePullBackOff)/,
     },
-  ])('$title', async ({ target, shown, reason, words }) => {
+  ])('$title', async ({ target, expected, reason, message }) => {
     const terminal = await terminals.open({ ...shell, ...target })
-    const over = await terminal.over()
-    expect(over).toMatchObject(shown)
-    expect(over.reason?.reason).toBe(reason)
-    expect(over.reason?.message).toMatch(words)
-    expect((await failure(terminal.type('x'))).reason).toBe('NotOpen')
+    const finalState = await terminal.waitForExit()
+    expect(finalState).toMatchObject(expected)
+    expect(finalState.reason?.reason).toBe(reason)
+    expect(finalState.reason?.message).toMatch(message)
+    expect((await catchError(terminal.type('x'))).reason).toBe('NotOpen')
     await terminal.close()
   })
 
   it('a missing command', async () => {
     const terminal = await terminals.open(run('no-such-command'))
-    const { phase, exitCode, reason } = await terminal.over()
+    const { phase, exitCode, reason } = await terminal.waitForExit()
     expect(phase === 'ended' ? exitCode : reason?.reason).toEqual(phase === 'ended' ? 127 : 'CommandNotFound')
     await terminal.close()
   })
 
   it('the sample cluster, which runs no containers', async () => {
-    const { client } = product
+    const { client } = direct
     const sample = 'sample'
     await client.call('contexts.open', { context: sample })
-    const view = follow(heard => client.open('tables.view', viewOf(sample, podKind), heard))
+    const view = watchView(onFrame => client.open('tables.view', tableViewParams(sample, podKind), onFrame))
     await view.stream.until(isLive)
-    const found = view.receiver.window().find(({ cells }) => cells.includes('Running'))
+    const runningPod = view.receiver.window().find(({ cells }) => cells.includes('Running'))
     view.close()
-    const place = { namespace: found?.namespace ?? '', pod: found?.name ?? '' }
-    const terminal = await terminalsOf(client, sample).open({ ...shell, ...place })
-    const { reason } = await terminal.over()
+    const podTarget = { namespace: runningPod?.namespace ?? '', pod: runningPod?.name ?? '' }
+    const terminal = await createTerminalDriver(client, sample).open({ ...shell, ...podTarget })
+    const { reason } = await terminal.waitForExit()
     expect([reason?.reason, reason?.message]).toEqual(['NothingRuns', expect.stringContaining('simulated')])
     await terminal.close()
     await client.call('contexts.close', { context: sample })
@@ -198,13 +204,13 @@ it("attaches to the stdin and stdout of the container's main process", async () 
     pod: 'talker',
     container: '',
   })
-  expect(await terminal.when(({ phase }) => phase === 'open')).toMatchObject({
+  expect(await terminal.waitFor(({ phase }) => phase === 'open')).toMatchObject({
     kind: 'attach',
     isTty: false,
     container: 'main',
   })
   await terminal.type('hello\n')
-  await terminal.says('hello')
+  await terminal.waitForText('hello')
   await terminal.close()
 })
 
@@ -212,32 +218,32 @@ it('keeps reading output after stdin is closed', async () => {
   const terminal = await terminals.open(run('sh', '-c', 'cat | wc -c; echo over'), { isTty: false })
   await terminal.type('x'.repeat(100_000))
   await terminal.endInput()
-  expect(await terminal.over()).toMatchObject({ phase: 'ended', exitCode: 0 })
-  await terminal.complete()
+  expect(await terminal.waitForExit()).toMatchObject({ phase: 'ended', exitCode: 0 })
+  await terminal.drain()
   expect(terminal.text().replace(/\s+/g, ' ').trim()).toBe('100000 over')
   await terminal.close()
 })
 
 it('round-trips data byte for byte', { timeout: 300_000 + megabytes * 5000 }, async () => {
   const terminal = await terminals.open(run('cat'), { isTty: false })
-  const [sent, got] = [createHash('sha256'), createHash('sha256')]
+  const [sentHash, receivedHash] = [createHash('sha256'), createHash('sha256')]
   let received = 0
-  terminal.heard(bytes => {
-    got.update(bytes)
+  terminal.onOutput(bytes => {
+    receivedHash.update(bytes)
     received += bytes.byteLength
   })
   const chunk = 128 * 1024
   const total = megabytes * 1024 * 1024
-  for (let at = 0; at < total; at += chunk) {
-    const bytes = randomBytes(seed + at, Math.min(chunk, total - at))
-    sent.update(bytes)
+  for (let offset = 0; offset < total; offset += chunk) {
+    const bytes = randomBytes(seed + offset, Math.min(chunk, total - offset))
+    sentHash.update(bytes)
     await terminal.input(bytes)
   }
   await terminal.endInput()
-  expect(await terminal.over(60_000 + megabytes * 3000)).toMatchObject({ phase: 'ended', exitCode: 0 })
-  await terminal.complete()
-  const isEqual = sent.digest('hex') === got.digest('hex')
-  figure('terminals.bytes', `${isEqual ? received / 1024 / 1024 : 0}/${megabytes}`, 'MB', 'all')
+  expect(await terminal.waitForExit(60_000 + megabytes * 3000)).toMatchObject({ phase: 'ended', exitCode: 0 })
+  await terminal.drain()
+  const isEqual = sentHash.digest('hex') === receivedHash.digest('hex')
+  reportFigure('terminals.bytes', `${isEqual ? received / 1024 / 1024 : 0}/${megabytes}`, 'MB', 'all')
   expect([received, terminal.skipped(), isEqual]).toEqual([total, 0, true])
   await terminal.close()
 })
@@ -245,11 +251,11 @@ it('round-trips data byte for byte', { timeout: 300_000 + megabytes * 5000 }, as
 it('does not block a process without a reader, and reports discarded output', async () => {
   const terminal = await terminals.open(run('sh', '-c', 'head -c 5000000 /dev/zero; echo end'), {
     isTty: false,
-    isRead: false,
+    readOutput: false,
   })
-  await terminal.over()
-  const late = terminals.readerOf(terminal.id, 0)
-  await late.says('end')
+  await terminal.waitForExit()
+  const late = terminals.openReader(terminal.id, 0)
+  await late.waitForText('end')
   expect(late.skipped()).toBe(5_000_004 - 1024 * 1024)
   expect(late.text().length).toBe(1024 * 1024)
   await terminal.close()
@@ -259,20 +265,20 @@ it('randomly dropped connections end in a defined state and leak nothing', {
   timeout: 300_000 + cuts * 3000,
 }, async () => {
   console.log(`GATEHOUSE_STREAM_SEED=${seed} reproduces this run`)
-  const random = drawn(seed)
+  const random = createRandom(seed)
   const { client, app } = behindProxy
-  const cutOff = async (): Promise<string> => {
-    const through = terminalsOf(client, (await behindProxy.ready()).id)
+  const interruptTerminal = async (): Promise<string> => {
+    const proxied = createTerminalDriver(client, (await behindProxy.openContext()).id)
     const isBusy = random() < 0.5
-    const terminal = await through.open(
+    const terminal = await proxied.open(
       isBusy ? run('sh', '-c', 'while seq 1 9999; do :; done') : run('cat'),
       { isTty: random() < 0.5 },
     )
     const wait = random() * 300
-    if (random() < 0.8) await terminal.when(({ phase }) => phase === 'open')
+    if (random() < 0.8) await terminal.waitFor(({ phase }) => phase === 'open')
     await pause(wait)
     const writing = terminal.type('x'.repeat(random() * 300_000)).catch(() => undefined)
-    const ended = terminal.over()
+    const ended = terminal.waitForExit()
     // A connection that was still opening can survive the first cut.
     for (let isOver = false; !isOver; ) {
       await proxy.cut()
@@ -290,31 +296,38 @@ it('randomly dropped connections end in a defined state and leak nothing', {
     await client.call('contexts.close', { context: behindProxy.contexts[0]!.id })
     await eventually(async () => (await proxy.stats()).connections.open === 0)
   }
-  await cutOff()
+  await interruptTerminal()
   await release()
-  const before = { files: openFiles(app.pid), alive: await aliveIn(app.pid, heap) }
-  const ends: string[] = []
-  for (let round = 0; round < cuts; round++) ends.push(await cutOff())
+  const before = { files: countOpenFiles(app.pid), alive: await countLiveObjects(app.pid, heapFile) }
+  const outcomes: string[] = []
+  for (let round = 0; round < cuts; round++) outcomes.push(await interruptTerminal())
   await release()
-  await eventually(() => openFiles(app.pid) < before.files + cuts)
-  const left = async () =>
-    [...(await aliveIn(app.pid, heap))].filter(([name, count]) => count > (before.alive.get(name) ?? 0))
-  figure('terminals.cuts', `${ends.filter(end => end === 'clear').length}/${cuts}`, 'cuts', 'all')
-  expect(ends).toEqual(ends.map(() => 'clear'))
+  await eventually(() => countOpenFiles(app.pid) < before.files + cuts)
+  const leftovers = async () =>
+    [...(await countLiveObjects(app.pid, heapFile))].filter(
+      ([name, count]) => count > (before.alive.get(name) ?? 0),
+    )
+  reportFigure(
+    'terminals.cuts',
+    `${outcomes.filter(outcome => outcome === 'clear').length}/${cuts}`,
+    'cuts',
+    'all',
+  )
+  expect(outcomes).toEqual(outcomes.map(() => 'clear'))
   // A closed session stays in memory until its canceled requests have settled.
-  await expect.poll(left, { interval: 1000, timeout: 120_000 }).toEqual([])
+  await expect.poll(leftovers, { interval: 1000, timeout: 120_000 }).toEqual([])
   // The backend opens files of its own, so only check for less than one leak per terminal.
-  expect(openFiles(app.pid)).toBeLessThan(before.files + cuts)
+  expect(countOpenFiles(app.pid)).toBeLessThan(before.files + cuts)
 })
 
 it('detects a stalled connection', async () => {
-  const through = terminalsOf(behindProxy.client, (await behindProxy.ready()).id)
-  const terminal = await through.open(run('cat'))
-  await terminal.when(({ phase }) => phase === 'open')
+  const proxied = createTerminalDriver(behindProxy.client, (await behindProxy.openContext()).id)
+  const terminal = await proxied.open(run('cat'))
+  await terminal.waitFor(({ phase }) => phase === 'open')
   await proxy.stall()
-  const began = performance.now()
-  const { phase, reason } = await terminal.over(60_000)
-  figure('terminals.silence', Math.round((performance.now() - began) / 1000), 's', '<= 30')
+  const startedAt = performance.now()
+  const { phase, reason } = await terminal.waitForExit(60_000)
+  reportFigure('terminals.silence', Math.round((performance.now() - startedAt) / 1000), 's', '<= 30')
   await proxy.resume()
   expect([phase, reason?.reason]).toEqual(['lost', 'OutcomeUnknown'])
   await terminal.close()
@@ -339,7 +352,7 @@ describe('debugging', () => {
     profile: 'general',
     command: ['sh'],
   }
-  const plan = (target: DebugTarget) => product.client.call('terminals.planDebug', { context, target })
+  const plan = (target: DebugTarget) => direct.client.call('terminals.planDebug', { context, target })
   const podNames = async (): Promise<string> =>
     (await cluster.kubectl(['get', 'pods', '-n', 'terminals', '-o', 'name'])).stdout
   const ephemeral = async (): Promise<string> =>
@@ -359,26 +372,26 @@ describe('debugging', () => {
     const { id, result, object, summary, problem } = await plan(container)
     expect(problem).toBeUndefined()
     expect(summary).toMatch(/Adds ephemeral container debugger-\w{5} with image busybox to Pod shop/)
-    for (const text of [object, result].map(each => JSON.stringify(each))) {
+    for (const text of [object, result].map(value => JSON.stringify(value))) {
       expect(text).toContain('"targetContainerName":"first"')
       expect(text).toContain('SYS_PTRACE')
     }
     expect(await ephemeral(), 'planning writes nothing').toBe('')
-    const opened = await product.client.call('terminals.openDebug', { plan: id, ...size })
-    const terminal = terminals.readerOf(opened.id)
-    await terminal.when(({ phase }) => phase === 'open')
+    const opened = await direct.client.call('terminals.openDebug', { plan: id, ...size })
+    const terminal = terminals.openReader(opened.id)
+    await terminal.waitFor(({ phase }) => phase === 'open')
     await terminal.type('echo inside-$((2+3))\n')
-    await terminal.says('inside-5')
+    await terminal.waitForText('inside-5')
     expect(await ephemeral()).toContain('"targetContainerName":"first"')
     await terminal.type('exit 7\n')
-    expect(await terminal.over()).toMatchObject({
+    expect(await terminal.waitForExit()).toMatchObject({
       kind: 'debug',
       phase: 'ended',
       exitCode: 7,
       canReopen: false,
     })
     await terminal.close()
-    expect((await failure(product.client.call('terminals.openDebug', { plan: id, ...size }))).reason).toBe(
+    expect((await catchError(direct.client.call('terminals.openDebug', { plan: id, ...size }))).reason).toBe(
       'NoPlan',
     )
   })
@@ -390,37 +403,37 @@ describe('debugging', () => {
     expect(summary).toMatch(/Creates Pod node-debugger-node-1-\w{5} .* file system at \/host/)
     expect(result).toMatchObject({ spec: { hostNetwork: true } })
     expect(await podNames(), 'planning writes nothing').toBe(before)
-    const opened = await product.client.call('terminals.openDebug', { plan: id, ...size })
-    const terminal = terminals.readerOf(opened.id)
-    const { leftBehind, pod } = await terminal.when(({ phase }) => phase === 'open')
-    expect(leftBehind).toBe(`Pod terminals/${pod}`)
+    const opened = await direct.client.call('terminals.openDebug', { plan: id, ...size })
+    const terminal = terminals.openReader(opened.id)
+    const { leftover, pod } = await terminal.waitFor(({ phase }) => phase === 'open')
+    expect(leftover).toBe(`Pod terminals/${pod}`)
     await terminal.type('echo inside-$((2+3))\n')
-    await terminal.says('inside-5')
+    await terminal.waitForText('inside-5')
     await terminal.type('exit\n')
-    expect(await terminal.over()).toMatchObject({ kind: 'node', phase: 'ended', leftBehind })
-    await product.client.call('terminals.removeLeft', { id: terminal.id })
-    expect((await terminal.when(one => one.leftBehind === undefined)).id).toBe(terminal.id)
+    expect(await terminal.waitForExit()).toMatchObject({ kind: 'node', phase: 'ended', leftover })
+    await direct.client.call('terminals.removeLeft', { id: terminal.id })
+    expect((await terminal.waitFor(state => state.leftover === undefined)).id).toBe(terminal.id)
     await cluster.kubectl(['wait', '-n', 'terminals', `pod/${pod}`, '--for=delete', '--timeout=60s'])
     expect(await podNames()).toBe(before)
     await terminal.close()
   })
 
   it('a node debug Pod outlives its terminal and is listed until it is removed', async () => {
-    const list = product.client.open('terminals.list', {})
-    const opened = await product.client.call('terminals.openDebug', { plan: (await plan(node)).id, ...size })
-    const terminal = terminals.readerOf(opened.id)
-    const { pod } = await terminal.when(({ phase }) => phase === 'open')
-    expect(list.value?.left).toEqual([])
+    const list = direct.client.open('terminals.list', {})
+    const opened = await direct.client.call('terminals.openDebug', { plan: (await plan(node)).id, ...size })
+    const terminal = terminals.openReader(opened.id)
+    const { pod } = await terminal.waitFor(({ phase }) => phase === 'open')
+    expect(list.value?.leftoverPods).toEqual([])
     await terminal.type('exit\n')
-    await terminal.over()
+    await terminal.waitForExit()
     await terminal.close()
-    const { left } = await list.until(value => value.left.length > 0)
-    expect(left).toEqual([
+    const { leftoverPods: leftovers } = await list.until(value => value.leftoverPods.length > 0)
+    expect(leftovers).toEqual([
       { id: opened.id, context, node: 'node-1', namespace: 'terminals', pod, isCertain: true },
     ])
     expect(await podNames()).toContain(pod)
-    await product.client.call('terminals.removeLeft', { id: opened.id })
-    await list.until(value => value.left.length === 0)
+    await direct.client.call('terminals.removeLeft', { id: opened.id })
+    await list.until(value => value.leftoverPods.length === 0)
     await cluster.kubectl(['wait', '-n', 'terminals', `pod/${pod}`, '--for=delete', '--timeout=60s'])
     expect(await podNames()).not.toContain(pod)
     list.close()
@@ -428,9 +441,9 @@ describe('debugging', () => {
 
   it("fails with the kubelet's reason if the image cannot be pulled", async () => {
     const { id } = await plan({ ...container, image: 'registry.invalid/x' })
-    const opened = await product.client.call('terminals.openDebug', { plan: id, ...size })
-    const terminal = terminals.readerOf(opened.id)
-    const { phase, reason } = await terminal.over(60_000)
+    const opened = await direct.client.call('terminals.openDebug', { plan: id, ...size })
+    const terminal = terminals.openReader(opened.id)
+    const { phase, reason } = await terminal.waitForExit(60_000)
     expect([phase, reason?.reason]).toEqual(['failed', 'ImagePullBackOff'])
     expect(reason?.message).toMatch(/cannot start: ImagePullBackOff/)
     await terminal.close()
@@ -445,39 +458,40 @@ describe('debugging', () => {
     const planned = await plan(node)
     const before = await podNames()
     const running = await terminals.open(shell)
-    await running.when(({ phase }) => phase === 'open')
-    await product.client.call('settings.change', { protectedIds: [context] })
-    const refused = [
+    await running.waitFor(({ phase }) => phase === 'open')
+    await direct.client.call('settings.change', { protectedIds: [context] })
+    const attempts = [
       terminals.open(shell),
       plan(node),
       plan(container),
-      product.client.call('terminals.openDebug', { plan: planned.id, ...size }),
+      direct.client.call('terminals.openDebug', { plan: planned.id, ...size }),
     ]
-    for (const { reason } of await Promise.all(refused.map(failure))) expect(reason).toBe('ProtectedContext')
-    expect(await running.over()).toMatchObject({
+    for (const { reason } of await Promise.all(attempts.map(catchError)))
+      expect(reason).toBe('ProtectedContext')
+    expect(await running.waitForExit()).toMatchObject({
       phase: 'lost',
       reason: { message: expect.stringContaining('read-only') },
     })
-    expect((await failure(running.reopen())).reason).toBe('ProtectedContext')
+    expect((await catchError(running.reopen())).reason).toBe('ProtectedContext')
     expect(await podNames()).toBe(before)
-    await product.client.call('settings.change', { protectedIds: [] })
+    await direct.client.call('settings.change', { protectedIds: [] })
     await running.close()
   })
 })
 
 it('disconnects a terminal when its context is closed', async () => {
   const terminal = await terminals.open(shell)
-  await terminal.when(({ phase }) => phase === 'open')
-  await product.client.call('contexts.close', { context })
-  expect(await terminal.over()).toMatchObject({
+  await terminal.waitFor(({ phase }) => phase === 'open')
+  await direct.client.call('contexts.close', { context })
+  expect(await terminal.waitForExit()).toMatchObject({
     phase: 'lost',
     canReopen: true,
     reason: { message: expect.stringContaining('The context was closed') },
   })
-  expect((await failure(terminal.reopen())).kind).toBe('notOpen')
-  await product.ready()
+  expect((await catchError(terminal.reopen())).kind).toBe('notOpen')
+  await direct.openContext()
   await terminal.reopen()
   await terminal.type('echo back-$((1+1))\n')
-  await terminal.says('back-2')
+  await terminal.waitForText('back-2')
   await terminal.close()
 })

@@ -9,13 +9,13 @@ export interface TerminalUnderTest {
   /** Returns the number of bytes that were discarded before they could be read. */
   skipped(): number
   /** Sends further output to `listener` instead of collecting it for `text`. */
-  heard(listener: (bytes: Uint8Array) => void): void
-  says(text: string): Promise<void>
+  onOutput(listener: (bytes: Uint8Array) => void): void
+  waitForText(text: string): Promise<void>
   /** Waits for the remaining output of a process that has exited. */
-  complete(): Promise<void>
-  when(claim: (terminal: Terminal) => boolean, milliseconds?: number): Promise<Terminal>
+  drain(): Promise<void>
+  waitFor(predicate: (terminal: Terminal) => boolean, timeoutMs?: number): Promise<Terminal>
   /** Waits until the terminal has exited, disconnected or failed. */
-  over(milliseconds?: number): Promise<Terminal>
+  waitForExit(timeoutMs?: number): Promise<Terminal>
   type(text: string): Promise<unknown>
   input(bytes: Uint8Array<ArrayBuffer>): Promise<unknown>
   endInput(): Promise<unknown>
@@ -29,13 +29,13 @@ interface OpenOptions {
   readonly rows?: number
   readonly isTty?: boolean
   /** Whether to subscribe to the output. Defaults to true. */
-  readonly isRead?: boolean
+  readonly readOutput?: boolean
 }
 
 export interface TerminalsUnderTest {
   open(target: TerminalTarget, options?: OpenOptions): Promise<TerminalUnderTest>
   /** Adds a reader that starts at byte offset `from`. */
-  readerOf(id: string, from?: number): TerminalUnderTest
+  openReader(id: string, from?: number): TerminalUnderTest
   list(): Promise<readonly Terminal[]>
 }
 
@@ -81,15 +81,15 @@ metadata: {name: no-image, namespace: terminals}
 spec: {containers: [{name: main, image: registry.invalid/x, command: [sleep, "100000"]}]}
 `
 
-const patience = 30_000
+const defaultTimeoutMs = 30_000
 
-export function terminalsOf(client: Client, context: string): TerminalsUnderTest {
+export function createTerminalDriver(client: Client, context: string): TerminalsUnderTest {
   return {
-    open: async (target, { columns = 80, rows = 24, isTty = true, isRead = true } = {}) => {
+    open: async (target, { columns = 80, rows = 24, isTty = true, readOutput = true } = {}) => {
       const { id } = await client.call('terminals.open', { context, target, isTty, columns, rows })
-      return reader(client, id, isRead ? 0 : null)
+      return createReader(client, id, readOutput ? 0 : null)
     },
-    readerOf: (id, from = 0) => reader(client, id, from),
+    openReader: (id, from = 0) => createReader(client, id, from),
     list: async () => {
       const list = client.open('terminals.list', {})
       const { terminals } = await list.until(() => true)
@@ -99,7 +99,7 @@ export function terminalsOf(client: Client, context: string): TerminalsUnderTest
   }
 }
 
-function reader(client: Client, id: string, from: number | null): TerminalUnderTest {
+function createReader(client: Client, id: string, from: number | null): TerminalUnderTest {
   const chunks: Uint8Array[] = []
   let skipped = 0
   let listener: ((bytes: Uint8Array) => void) | null = null
@@ -113,27 +113,31 @@ function reader(client: Client, id: string, from: number | null): TerminalUnderT
         })
   const list = client.open('terminals.list', {})
   const text = (): string => Buffer.concat(chunks).toString('utf8')
-  const when = async (claim: (terminal: Terminal) => boolean, milliseconds = patience): Promise<Terminal> => {
-    let found: Terminal | undefined
+  const waitFor = async (
+    predicate: (terminal: Terminal) => boolean,
+    timeoutMs = defaultTimeoutMs,
+  ): Promise<Terminal> => {
+    let match: Terminal | undefined
     await list.until(({ terminals }) => {
-      found = terminals.find(one => one.id === id)
-      return found !== undefined && claim(found)
-    }, milliseconds)
-    return found as Terminal
+      match = terminals.find(terminal => terminal.id === id)
+      return match !== undefined && predicate(match)
+    }, timeoutMs)
+    return match as Terminal
   }
   const input = (bytes: Uint8Array<ArrayBuffer>) => client.call('terminals.input', { id, bytes })
   return {
     id,
     text,
     skipped: () => skipped,
-    heard: given => {
-      listener = given
+    onOutput: callback => {
+      listener = callback
     },
-    says: async wanted => void (await output?.until(() => text().includes(wanted), patience)),
-    complete: async () => void (await output?.until(({ isOver }) => isOver, patience)),
-    when,
-    over: milliseconds => when(({ phase }) => phase !== 'connecting' && phase !== 'open', milliseconds),
-    type: words => input(new TextEncoder().encode(words)),
+    waitForText: async expected =>
+      void (await output?.until(() => text().includes(expected), defaultTimeoutMs)),
+    drain: async () => void (await output?.until(({ isEnded }) => isEnded, defaultTimeoutMs)),
+    waitFor,
+    waitForExit: timeoutMs => waitFor(({ phase }) => phase !== 'connecting' && phase !== 'open', timeoutMs),
+    type: data => input(new TextEncoder().encode(data)),
     input,
     endInput: () => client.call('terminals.endInput', { id }),
     resize: (columns, rows) => client.call('terminals.resize', { id, columns, rows }),
@@ -147,7 +151,7 @@ function reader(client: Client, id: string, from: number | null): TerminalUnderT
 }
 
 /** Creates a seeded generator of numbers in [0, 1) (mulberry32). */
-export function drawn(seed: number): () => number {
+export function createRandom(seed: number): () => number {
   let state = seed
   return () => {
     state = (state + 0x6d2b79f5) | 0
@@ -158,6 +162,6 @@ export function drawn(seed: number): () => number {
 }
 
 export function randomBytes(seed: number, length: number): Uint8Array<ArrayBuffer> {
-  const random = drawn(seed)
+  const random = createRandom(seed)
   return Uint8Array.from({ length }, () => random() * 256)
 }

@@ -2,28 +2,28 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import type { TraceQuestion } from '#shared/ipc/index.ts'
+import type { TraceQuery } from '#shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { isSoak } from '../support/soak.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { figure } from './figures.ts'
-import { type Running, startBoth } from './running.ts'
+import { reportFigure } from './figures.ts'
+import { type RunningApp, startWithCluster } from './running.ts'
 import { group, policies, policy, selector } from './tracedPolicies.ts'
 
 const runCli = warmCli()
 
 let cluster: Cluster
-let product: Running
+let app: RunningApp
 let context: string
 
 beforeAll(async () => {
-  ;({ cluster, product } = await startBoth())
-  context = (await product.ready()).id
+  ;({ cluster, product: app } = await startWithCluster())
+  context = (await app.openContext()).id
   await apply([...configuration(), ...policies()])
-  await untilEffective()
+  await waitForPolicies()
 })
 afterAll(async () => {
-  await product?.stop()
+  await app?.stop()
   await cluster?.stop()
 })
 
@@ -53,27 +53,27 @@ interface TraceOutput {
 const gatehouse = (args: readonly string[]) =>
   runCli(args, { home: cluster.dir, env: { KUBECONFIG: cluster.kubeconfig } })
 
-let files = 0
+let fileCount = 0
 
 async function trace(
   object: object,
   ...args: readonly string[]
 ): Promise<{ readonly code: number | null; readonly out: TraceOutput }> {
-  const file = join(cluster.dir, `traced-${files++}.json`)
+  const file = join(cluster.dir, `traced-${fileCount++}.json`)
   await writeFile(file, JSON.stringify(object))
   const { code, stdout, stderr } = await gatehouse(['trace', '-f', file, '-o', 'json', ...args])
   if (stdout === '') throw new Error(`exit ${code}: ${stderr}`)
   return { code, out: JSON.parse(stdout) as TraceOutput }
 }
 
-const configMap = (name: string, data: Readonly<Record<string, string>> = {}, over: object = {}) => ({
+const configMap = (name: string, data: Readonly<Record<string, string>> = {}, overrides: object = {}) => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
-  metadata: { name, namespace: 'traced', ...over },
+  metadata: { name, namespace: 'traced', ...overrides },
   data,
 })
 
-const podOf = (name: string) => ({
+const podHeader = (name: string) => ({
   apiVersion: 'v1',
   kind: 'Pod',
   metadata: { name, namespace: 'traced' },
@@ -147,7 +147,7 @@ const requests: readonly (readonly [string, object, readonly string[], 'allowed'
   ['a deployment, with its defaults', deployment, [], 'allowed'],
   [
     'a Pod mutated by admission plugins',
-    { ...podOf('small'), spec: { containers: [{ name: 'a', image: 'a:1' }] } },
+    { ...podHeader('small'), spec: { containers: [{ name: 'a', image: 'a:1' }] } },
     [],
     'allowed',
   ],
@@ -177,7 +177,7 @@ const requests: readonly (readonly [string, object, readonly string[], 'allowed'
 ]
 
 it('prediction and dry run agree', async () => {
-  const found: string[] = []
+  const mismatches: string[] = []
   // One command traces all requests with the same flags, except updates, which would see each other.
   const batches = Map.groupBy(requests, ([name, , args]) => (args.includes('update') ? name : args.join(' ')))
   for (const batch of batches.values()) {
@@ -188,36 +188,36 @@ it('prediction and dry run agree', async () => {
     const predicted = isSoak || args.length === 0 ? await trace(list, ...args) : checked
     for (const [index, [name, , , verdict]] of batch.entries()) {
       const prediction = predicted.out.traces?.[index] ?? predicted.out
-      const { verdict: seen, check } = checked.out.traces?.[index] ?? checked.out
+      const { verdict: observed, check } = checked.out.traces?.[index] ?? checked.out
       if (prediction.verdict !== verdict)
-        found.push(`${name}: predicted ${prediction.verdict}: ${JSON.stringify(prediction.status)}`)
-      if (seen !== verdict) found.push(`${name}: the server says ${seen}`)
-      found.push(...(check?.differences ?? ['no dry run']).map(difference => `${name}: ${difference}`))
+        mismatches.push(`${name}: predicted ${prediction.verdict}: ${JSON.stringify(prediction.status)}`)
+      if (observed !== verdict) mismatches.push(`${name}: the server says ${observed}`)
+      mismatches.push(...(check?.differences ?? ['no dry run']).map(difference => `${name}: ${difference}`))
     }
     const code = batch.some(([, , , verdict]) => verdict === 'denied') ? 1 : 0
     expect([predicted.code, checked.code], args.join(' ')).toEqual([code, code])
   }
-  figure(
+  reportFigure(
     'trace.check',
-    `${requests.length - new Set(found.map(each => each.split(':')[0])).size}/${requests.length}`,
+    `${requests.length - new Set(mismatches.map(line => line.split(':')[0])).size}/${requests.length}`,
     'requests',
     'all',
   )
-  expect(found).toEqual([])
+  expect(mismatches).toEqual([])
 })
 
 it.each([
   ['to an existing object requires patch', configMap('stored', { frozen: 'yes' }), 'allowed'],
   ['of a new object also requires create', configMap('unstored'), 'denied'],
-] as const)('an apply %s', async (_what, object, verdict) => {
+] as const)('an apply %s', async (_title, object, verdict) => {
   const file = join(cluster.dir, 'applied.json')
   await writeFile(file, JSON.stringify(object))
   const apply = ['apply', '--server-side', '--force-conflicts', '--dry-run=server', '-f', file]
-  const said = await cluster.kubectl([...apply, '--as', 'patcher'])
-  expect([said.code === 0, said.stderr]).toEqual([verdict === 'allowed', expect.any(String)])
+  const applied = await cluster.kubectl([...apply, '--as', 'patcher'])
+  expect([applied.code === 0, applied.stderr]).toEqual([verdict === 'allowed', expect.any(String)])
   const { out } = await trace(object, '--operation', 'patch', '--as', 'patcher')
   expect(out.verdict).toBe(verdict)
-  if (out.status !== null) expect(said.stderr).toContain(out.status.message)
+  if (out.status !== null) expect(applied.stderr).toContain(out.status.message)
 })
 
 it('attributes observed changes and denials to webhooks', async () => {
@@ -241,9 +241,9 @@ it('attributes observed changes and denials to webhooks', async () => {
     }),
   )
   expect(out.object?.metadata.labels).toMatchObject({ hooked: 'yes' })
-  const refused = await trace(configMap('refused-by-hook', { hook: 'yes' }), '--dry-run')
-  expect([refused.code, refused.out.verdict]).toEqual([1, 'denied'])
-  expect(refused.out.steps).toContainEqual(
+  const denied = await trace(configMap('refused-by-hook', { hook: 'yes' }), '--dry-run')
+  expect([denied.code, denied.out.verdict]).toEqual([1, 'denied'])
+  expect(denied.out.steps).toContainEqual(
     expect.objectContaining({
       webhook: 'refuse.traced.example.com',
       outcome: 'denied',
@@ -265,13 +265,13 @@ it('stores nothing and sends webhooks only dry runs', async () => {
     'configmap/kube-root-ca.crt',
     'configmap/stored',
   ])
-  const seen = (await cluster.webhook.requests('/traced')).map(({ review }) => review.request)
-  expect(seen.length).toBeGreaterThan(1)
-  expect(seen.filter(({ dryRun }) => dryRun !== true)).toEqual([])
+  const observed = (await cluster.webhook.requests('/traced')).map(({ review }) => review.request)
+  expect(observed.length).toBeGreaterThan(1)
+  expect(observed.filter(({ dryRun }) => dryRun !== true)).toEqual([])
 })
 
 it('runs a dry run over IPC and reports a forbidden user', async () => {
-  const question = (over: Partial<TraceQuestion> = {}): TraceQuestion => ({
+  const query = (overrides: Partial<TraceQuery> = {}): TraceQuery => ({
     operation: 'CREATE',
     resource: { group: '', version: 'v1', resource: 'configmaps' },
     subresource: '',
@@ -280,19 +280,19 @@ it('runs a dry run over IPC and reports a forbidden user', async () => {
     object: { type: 'text', text: JSON.stringify(configMap('denied', { forbidden: 'yes' })) },
     user: null,
     assumeWebhooks: 'unknown',
-    ...over,
+    ...overrides,
   })
-  const answer = await product.client.call('admission.check', { context, question: question() })
-  expect(answer).toMatchObject({ allowed: false, code: 422, differences: [] })
-  const other = await product.client.call('admission.check', {
+  const result = await app.client.call('admission.check', { context, query: query() })
+  expect(result).toMatchObject({ allowed: false, code: 422, differences: [] })
+  const other = await app.client.call('admission.check', {
     context,
-    question: question({ user: { username: 'nobody', groups: [] } }),
+    query: query({ user: { username: 'nobody', groups: [] } }),
   })
   expect(other).toMatchObject({ allowed: false, code: 403, differences: [] })
 })
 
 it('never requests a real token, and a dry-run deletion deletes nothing', async () => {
-  const question = (over: Partial<TraceQuestion>): TraceQuestion => ({
+  const query = (overrides: Partial<TraceQuery>): TraceQuery => ({
     operation: 'DELETE',
     resource: { group: '', version: 'v1', resource: 'configmaps' },
     subresource: '',
@@ -301,11 +301,11 @@ it('never requests a real token, and a dry-run deletion deletes nothing', async 
     object: { type: 'stored' },
     user: null,
     assumeWebhooks: 'unknown',
-    ...over,
+    ...overrides,
   })
-  const asked = product.client.call('admission.check', {
+  const tokenCheck = app.client.call('admission.check', {
     context,
-    question: question({
+    query: query({
       operation: 'CREATE',
       resource: { group: '', version: 'v1', resource: 'serviceaccounts' },
       subresource: 'token',
@@ -313,14 +313,14 @@ it('never requests a real token, and a dry-run deletion deletes nothing', async 
       object: { type: 'text', text: 'apiVersion: authentication.k8s.io/v1\nkind: TokenRequest\nspec: {}\n' },
     }),
   })
-  await expect(asked).rejects.toMatchObject({
+  await expect(tokenCheck).rejects.toMatchObject({
     body: { reason: 'NoDryRun', message: expect.stringContaining('a real token') },
   })
-  const deleted = await product.client.call('admission.check', { context, question: question({}) })
+  const deleted = await app.client.call('admission.check', { context, query: query({}) })
   expect(deleted).toMatchObject({ allowed: true, code: 200 })
   const role = { group: 'rbac.authorization.k8s.io', version: 'v1', resource: 'clusterroles' }
-  const named = { resource: role, namespace: '', name: 'system:discovery' }
-  expect(await product.client.call('admission.check', { context, question: question(named) })).toMatchObject({
+  const roleTarget = { resource: role, namespace: '', name: 'system:discovery' }
+  expect(await app.client.call('admission.check', { context, query: query(roleTarget) })).toMatchObject({
     allowed: true,
   })
   await cluster.kubectl(['get', 'configmap', 'stored', '-n', 'traced'])
@@ -328,7 +328,7 @@ it('never requests a real token, and a dry-run deletion deletes nothing', async 
 })
 
 it('updates a trace when policies change', async () => {
-  const question: TraceQuestion = {
+  const query: TraceQuery = {
     operation: 'CREATE',
     resource: { group: '', version: 'v1', resource: 'configmaps' },
     subresource: '',
@@ -338,7 +338,7 @@ it('updates a trace when policies change', async () => {
     user: null,
     assumeWebhooks: 'unknown',
   }
-  const stream = product.client.open('admission.trace', { context, question })
+  const stream = app.client.open('admission.trace', { context, query })
   await stream.until(view => view.state === 'traced' && view.trace.verdict === 'allowed', 20_000)
   await apply(policy('late', '!has(object.data) || !has(object.data.late)', { message: 'too late' }))
   const denied = await stream.until(
@@ -366,9 +366,19 @@ it('audits existing objects against stored and draft policies', async () => {
       }),
     }),
   )
-  const tried = await gatehouse(['audit', '-f', draft, '-n', 'traced', '-o', 'json', '--fail-on', 'error'])
-  expect(tried.code).toBe(1)
-  expect(JSON.parse(tried.stdout)).toMatchObject({
+  const draftAudit = await gatehouse([
+    'audit',
+    '-f',
+    draft,
+    '-n',
+    'traced',
+    '-o',
+    'json',
+    '--fail-on',
+    'error',
+  ])
+  expect(draftAudit.code).toBe(1)
+  expect(JSON.parse(draftAudit.stdout)).toMatchObject({
     version: 1,
     findings: [
       { policy: 'draft', effect: 'denied', message: 'not kept', change: 'new', object: { name: 'kept' } },
@@ -382,22 +392,22 @@ it('audits existing objects against stored and draft policies', async () => {
 })
 
 it.each([
-  { args: ['trace'], code: 2, says: /Specify objects/ },
-  { args: ['trace', '-f', '/nowhere'], code: 2, says: /nowhere/ },
-  { args: ['trace', '-f', 'FILE', '--operation', 'nonsense'], code: 2, says: /nonsense/ },
+  { args: ['trace'], code: 2, error: /Specify objects/ },
+  { args: ['trace', '-f', '/nowhere'], code: 2, error: /nowhere/ },
+  { args: ['trace', '-f', 'FILE', '--operation', 'nonsense'], code: 2, error: /nonsense/ },
   {
     args: ['trace', '--resource', 'configmaps', '--name', 'absent', '-n', 'traced', '--operation', 'delete'],
     code: 2,
-    says: /not found/,
+    error: /not found/,
   },
-  { args: ['trace', '-f', 'FILE', '--as-group', 'x'], code: 2, says: /--as/ },
-  { args: ['audit', '-f', '/nowhere'], code: 2, says: /nowhere/ },
-])('$args exits with code $code', async ({ args, code, says }) => {
+  { args: ['trace', '-f', 'FILE', '--as-group', 'x'], code: 2, error: /--as/ },
+  { args: ['audit', '-f', '/nowhere'], code: 2, error: /nowhere/ },
+])('$args exits with code $code', async ({ args, code, error }) => {
   const file = join(cluster.dir, 'any.json')
   await writeFile(file, JSON.stringify(configMap('any')))
   const result = await gatehouse(args.map(arg => (arg === 'FILE' ? file : arg)))
   expect([result.code, result.stdout]).toEqual([code, ''])
-  expect(result.stderr).toMatch(says)
+  expect(result.stderr).toMatch(error)
 })
 
 function configuration(): readonly object[] {
@@ -406,7 +416,7 @@ function configuration(): readonly object[] {
     kind: 'Namespace',
     metadata: { name, labels },
   })
-  const hook = (name: string, path: string, condition: string, over: object = {}) => ({
+  const hook = (name: string, path: string, condition: string, overrides: object = {}) => ({
     name,
     clientConfig: cluster.webhook.clientConfig(path),
     rules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['configmaps'] }],
@@ -414,7 +424,7 @@ function configuration(): readonly object[] {
     matchConditions: [{ name: 'hooked', expression: condition }],
     sideEffects: 'None',
     admissionReviewVersions: ['v1'],
-    ...over,
+    ...overrides,
   })
   const isHooked = 'has(object.data) && "hook" in object.data'
   return [
@@ -464,7 +474,7 @@ function configuration(): readonly object[] {
 }
 
 /** Polls with dry runs until the policies take effect, about a second after they are stored. */
-async function untilEffective(): Promise<void> {
+async function waitForPolicies(): Promise<void> {
   await cluster.webhook.answer('/traced/mutate', {
     patch: [{ op: 'add', path: '/metadata/labels', value: { hooked: 'yes' } }],
   })

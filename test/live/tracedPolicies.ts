@@ -4,13 +4,13 @@ export const selector = { matchLabels: { traced: 'yes' } }
 
 /** Builds policies that deny, warn or mutate depending on a ConfigMap's name and data. */
 export function policies(): readonly object[] {
-  const data = 'has(object.data) && '
+  const hasData = 'has(object.data) && '
   return [
-    ...policy('forbidden', `!(${data}"forbidden" in object.data)`, { message: 'that is forbidden' }),
+    ...policy('forbidden', `!(${hasData}"forbidden" in object.data)`, { message: 'that is forbidden' }),
     ...policy('names', 'object.metadata.name.size() < 20', {
       messageExpression: "object.metadata.name + ' is ' + string(object.metadata.name.size()) + ' long'",
     }),
-    ...policy('odd', `!(${data}"odd" in object.data)`, { message: 'that is odd' }, undefined, ['Warn']),
+    ...policy('odd', `!(${hasData}"odd" in object.data)`, { message: 'that is odd' }, undefined, ['Warn']),
     ...policy(
       'frozen',
       'oldObject == null || !has(oldObject.data) || !("frozen" in oldObject.data) || !has(object.data) || !("frozen" in object.data) || oldObject.data.frozen == object.data.frozen',
@@ -31,7 +31,7 @@ export function policies(): readonly object[] {
             { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['configmaps'] },
           ],
         },
-        matchConditions: [{ name: 'asks', expression: `${data}"label" in object.data` }],
+        matchConditions: [{ name: 'asks', expression: `${hasData}"label" in object.data` }],
         mutations: [
           {
             patchType: 'ApplyConfiguration',
@@ -54,7 +54,7 @@ export function policies(): readonly object[] {
 export function policy(
   name: string,
   expression: string,
-  over: object,
+  validation: object,
   operations = ['CREATE', 'UPDATE'],
   actions = ['Deny'],
 ) {
@@ -68,7 +68,7 @@ export function policy(
           namespaceSelector: selector,
           resourceRules: [{ apiGroups: [''], apiVersions: ['v1'], operations, resources: ['configmaps'] }],
         },
-        validations: [{ expression, ...over }],
+        validations: [{ expression, ...validation }],
       },
     },
     {

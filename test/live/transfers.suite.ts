@@ -10,21 +10,21 @@ import type { Transfer } from '#shared/ipc/index.ts'
 import type { OpenStream } from '../client/index.ts'
 import { type Cluster, type FaultProxy, startProxy } from '../cluster/harness/index.ts'
 import { isSoak } from '../support/soak.ts'
-import { figure } from './figures.ts'
-import { eventually, openFiles } from './leftovers.ts'
-import { type Running, startProduct } from './running.ts'
+import { reportFigure } from './figures.ts'
+import { countOpenFiles, eventually } from './leftovers.ts'
+import { type RunningApp, startGatehouse } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 let cluster: Cluster
 let proxy: FaultProxy
-let product: Running
+let gatehouse: RunningApp
 let context: string
 /** Contains both the local files and the containers' files, because test Pods run on the host. */
 let folder: string
 let list: OpenStream<'transfers.list'>
 
 /** Soak runs copy more data. */
-const largest = 1_000_000 * Number(process.env.GATEHOUSE_COPY_MEGABYTES ?? (isSoak ? 8 : 2))
+const largeFileBytes = 1_000_000 * Number(process.env.GATEHOUSE_COPY_MEGABYTES ?? (isSoak ? 8 : 2))
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'transfers-'))
@@ -33,20 +33,20 @@ beforeAll(async () => {
   cluster = sharedCluster()
   proxy = await startProxy(cluster)
   await cluster.apply(JSON.stringify(pod()))
-  product = await startProduct({ kubeconfig: proxy.kubeconfig })
-  context = (await product.ready()).id
-  list = product.client.open('transfers.list', {})
+  gatehouse = await startGatehouse({ kubeconfig: proxy.kubeconfig })
+  context = (await gatehouse.openContext()).id
+  list = gatehouse.client.open('transfers.list', {})
   const running = await cluster.kubectl(['wait', 'pod/files', '--for=condition=Ready', '--timeout=60s'])
   expect(running).toMatchObject({ code: 0 })
 })
 afterAll(async () => {
-  await product?.stop()
+  await gatehouse?.stop()
   await proxy?.stop()
   await rm(folder, { recursive: true, force: true })
 })
 
-const here = (name: string): string => join(folder, 'here', name)
-const there = (name: string): string => join(folder, 'there', name)
+const localPath = (name: string): string => join(folder, 'here', name)
+const remotePath = (name: string): string => join(folder, 'there', name)
 
 /** Has three containers: a normal one, one without tar, and one whose tar pauses midway. */
 function pod(): object {
@@ -86,37 +86,37 @@ esac
   await chmod(slowTar, 0o755)
 }
 
-const place = (container = 'usual') => ({ context, namespace: 'default', pod: 'files', container })
+const containerRef = (container = 'usual') => ({ context, namespace: 'default', pod: 'files', container })
 
 async function start(
   direction: Transfer['direction'],
   paths: { readonly source: string; readonly destination: string },
-  { container, mayOverwrite = false }: { readonly container?: string; readonly mayOverwrite?: boolean } = {},
+  { container, overwrite = false }: { readonly container?: string; readonly overwrite?: boolean } = {},
 ): Promise<string> {
-  const wish = { ...place(container), direction, ...paths, mayOverwrite }
-  return (await product.client.call('transfers.start', wish)).id
+  const request = { ...containerRef(container), direction, ...paths, overwrite }
+  return (await gatehouse.client.call('transfers.start', request)).id
 }
 
-const stateOf = (id: string): Transfer | undefined => list.value?.transfers.find(each => each.id === id)
+const findTransfer = (id: string): Transfer | undefined => list.value?.transfers.find(item => item.id === id)
 
-async function until(id: string, claim: (transfer: Transfer) => boolean): Promise<Transfer> {
+async function waitFor(id: string, predicate: (transfer: Transfer) => boolean): Promise<Transfer> {
   const { transfers } = await list.until(
-    value => value.transfers.some(each => each.id === id && claim(each)),
+    value => value.transfers.some(item => item.id === id && predicate(item)),
     100_000,
   )
-  return transfers.find(each => each.id === id) as Transfer
+  return transfers.find(item => item.id === id) as Transfer
 }
 
-const ended = (id: string): Promise<Transfer> => until(id, ({ phase }) => phase !== 'running')
+const waitForEnd = (id: string): Promise<Transfer> => waitFor(id, ({ phase }) => phase !== 'running')
 
-async function copied(...wish: Parameters<typeof start>): Promise<Transfer> {
-  const transfer = await ended(await start(...wish))
-  expect(transfer).toMatchObject({ phase: 'done', refused: [] })
+async function expectCopied(...request: Parameters<typeof start>): Promise<Transfer> {
+  const transfer = await waitForEnd(await start(...request))
+  expect(transfer).toMatchObject({ phase: 'done', skipped: [] })
   return transfer
 }
 
-const failureOf = async (work: Promise<unknown>) => {
-  const error = await work.then(
+const catchError = async (promise: Promise<unknown>) => {
+  const error = await promise.then(
     () => null,
     (thrown: unknown) => thrown,
   )
@@ -126,12 +126,12 @@ const failureOf = async (work: Promise<unknown>) => {
 /** Compares the contents, links and permissions of two trees using `diff` and `find`. */
 function expectEqual(a: string, b: string): void {
   expect(execFileSync('diff', ['-r', '--no-dereference', a, b]).toString()).toBe('')
-  const rights = (top: string) =>
-    execFileSync('find', ['.', '-printf', '%p %m %y %l\n'], { cwd: top }).toString().split('\n').sort()
-  expect(rights(b)).toEqual(rights(a))
+  const listModes = (root: string) =>
+    execFileSync('find', ['.', '-printf', '%p %m %y %l\n'], { cwd: root }).toString().split('\n').sort()
+  expect(listModes(b)).toEqual(listModes(a))
 }
 
-const oddNames = [
+const unusualNames = [
   'two words',
   'new\nline',
   '-rf',
@@ -142,107 +142,118 @@ const oddNames = [
   'n'.repeat(200),
 ]
 
-async function writeTree(top: string): Promise<void> {
-  await mkdir(join(top, 'deep/er/est'), { recursive: true })
-  for (const name of oddNames) await writeFile(join(top, name), `content of ${name}`)
-  await writeFile(join(top, 'empty'), '')
-  await mkdir(join(top, 'empty folder'))
-  await writeFile(join(top, 'deep/er/est/tool'), '#!/bin/sh\n', { mode: 0o755 })
-  await writeFile(join(top, 'deep/private'), 'x', { mode: 0o600 })
-  await writeFile(join(top, 'big'), Buffer.alloc(largest, 'all work and no play '))
-  await writeFile(join(top, 'sparse'), '')
-  await truncate(join(top, 'sparse'), 5_000_000)
-  await symlink('../big', join(top, 'deep/link'))
-  await symlink('nothing', join(top, 'dangling'))
+async function writeTree(root: string): Promise<void> {
+  await mkdir(join(root, 'deep/er/est'), { recursive: true })
+  for (const name of unusualNames) await writeFile(join(root, name), `content of ${name}`)
+  await writeFile(join(root, 'empty'), '')
+  await mkdir(join(root, 'empty folder'))
+  await writeFile(join(root, 'deep/er/est/tool'), '#!/bin/sh\n', { mode: 0o755 })
+  await writeFile(join(root, 'deep/private'), 'x', { mode: 0o600 })
+  await writeFile(join(root, 'big'), Buffer.alloc(largeFileBytes, 'all work and no play '))
+  await writeFile(join(root, 'sparse'), '')
+  await truncate(join(root, 'sparse'), 5_000_000)
+  await symlink('../big', join(root, 'deep/link'))
+  await symlink('nothing', join(root, 'dangling'))
 }
 
 it('round-trips a directory tree byte for byte, with permissions and links', async () => {
-  await writeTree(here('tree'))
-  const sent = await copied('toContainer', { source: here('tree'), destination: there('tree') })
-  expectEqual(here('tree'), there('tree'))
-  const fetched = await copied('fromContainer', { source: there('tree'), destination: here('back') })
-  expectEqual(here('tree'), here('back'))
+  await writeTree(localPath('tree'))
+  const sent = await expectCopied('toContainer', {
+    source: localPath('tree'),
+    destination: remotePath('tree'),
+  })
+  expectEqual(localPath('tree'), remotePath('tree'))
+  const fetched = await expectCopied('fromContainer', {
+    source: remotePath('tree'),
+    destination: localPath('back'),
+  })
+  expectEqual(localPath('tree'), localPath('back'))
   expect(fetched.bytes).toBe(sent.bytes)
   expect([sent.totalBytes, fetched.files]).toEqual([sent.bytes, sent.files])
   const seconds = ((sent.endedAt ?? 0) - sent.startedAt + (fetched.endedAt ?? 0) - fetched.startedAt) / 1000
-  figure('transfers.bytes', sent.bytes + fetched.bytes, 'bytes', 'equal both ways')
-  figure('transfers.rate', Math.round((sent.bytes + fetched.bytes) / seconds / 1e6), 'MB/s', 'report')
+  reportFigure('transfers.bytes', sent.bytes + fetched.bytes, 'bytes', 'equal both ways')
+  reportFigure('transfers.rate', Math.round((sent.bytes + fetched.bytes) / seconds / 1e6), 'MB/s', 'report')
   expect(readdirSync(join(folder, 'there'))).toEqual(['tree'])
 })
 
 it('lists a container directory with unusual file names', async () => {
-  const found = await product.client.call('transfers.folder', { ...place(), path: there('tree/') })
-  expect(found.files.map(({ name }) => name).sort()).toEqual(readdirSync(here('tree')).sort())
-  const byName = new Map(found.files.map(file => [file.name, file]))
-  expect(byName.get('big')).toMatchObject({ type: 'file', size: largest })
+  const listing = await gatehouse.client.call('transfers.folder', {
+    ...containerRef(),
+    path: remotePath('tree/'),
+  })
+  expect(listing.files.map(({ name }) => name).sort()).toEqual(readdirSync(localPath('tree')).sort())
+  const byName = new Map(listing.files.map(file => [file.name, file]))
+  expect(byName.get('big')).toMatchObject({ type: 'file', size: largeFileBytes })
   expect(byName.get('dangling')).toMatchObject({ type: 'link', target: 'nothing' })
   expect(byName.get('deep')).toMatchObject({ type: 'folder' })
-  const wrong = await failureOf(
-    product.client.call('transfers.folder', { ...place(), path: there('nothing') }),
+  const error = await catchError(
+    gatehouse.client.call('transfers.folder', { ...containerRef(), path: remotePath('nothing') }),
   )
-  expect(wrong).toMatchObject({ kind: 'gone', message: expect.stringContaining('The folder does not exist') })
+  expect(error).toMatchObject({ kind: 'gone', message: expect.stringContaining('The folder does not exist') })
 })
 
 it('copies a file into a directory and overwrites only when allowed', async () => {
-  await writeFile(here('note'), 'new')
-  await writeFile(there('note'), 'old')
-  const wish = { source: here('note'), destination: join(folder, 'there') }
-  const refused = await ended(await start('toContainer', wish))
-  expect(refused).toMatchObject({ phase: 'failed', reason: { reason: 'AlreadyExists' } })
-  expect(await readFile(there('note'), 'utf8')).toBe('old')
-  const done = await copied('toContainer', wish, { mayOverwrite: true })
-  expect(done.destination).toBe(there('note'))
-  expect(await readFile(there('note'), 'utf8')).toBe('new')
+  await writeFile(localPath('note'), 'new')
+  await writeFile(remotePath('note'), 'old')
+  const request = { source: localPath('note'), destination: join(folder, 'there') }
+  const rejected = await waitForEnd(await start('toContainer', request))
+  expect(rejected).toMatchObject({ phase: 'failed', reason: { reason: 'AlreadyExists' } })
+  expect(await readFile(remotePath('note'), 'utf8')).toBe('old')
+  const done = await expectCopied('toContainer', request, { overwrite: true })
+  expect(done.destination).toBe(remotePath('note'))
+  expect(await readFile(remotePath('note'), 'utf8')).toBe('new')
 
-  await writeFile(here('note'), 'mine')
-  const back = { source: there('note'), destination: join(folder, 'here') }
-  expect((await ended(await start('fromContainer', back))).reason).toMatchObject({ reason: 'AlreadyExists' })
-  await copied('fromContainer', back, { mayOverwrite: true })
-  expect(await readFile(here('note'), 'utf8')).toBe('new')
+  await writeFile(localPath('note'), 'mine')
+  const back = { source: remotePath('note'), destination: join(folder, 'here') }
+  expect((await waitForEnd(await start('fromContainer', back))).reason).toMatchObject({
+    reason: 'AlreadyExists',
+  })
+  await expectCopied('fromContainer', back, { overwrite: true })
+  expect(await readFile(localPath('note'), 'utf8')).toBe('new')
 })
 
 it('merges a directory into an existing one', async () => {
-  for (const [top, at] of [
-    [here('set'), 'toContainer'],
-    [there('set'), 'fromContainer'],
+  for (const [root, direction] of [
+    [localPath('set'), 'toContainer'],
+    [remotePath('set'), 'fromContainer'],
   ] as const) {
-    const other = at === 'toContainer' ? there : here
-    await rm(other('set'), { recursive: true, force: true })
-    await mkdir(join(top, 'a'), { recursive: true })
-    await writeFile(join(top, 'a/new'), at)
-    await mkdir(other('set/a'), { recursive: true })
-    await writeFile(other('set/a/new'), 'old')
-    await writeFile(other('set/a/own'), 'stays')
-    const destination = join(folder, at === 'toContainer' ? 'there' : 'here')
-    await copied(at, { source: top, destination }, { mayOverwrite: true })
-    expect(await readFile(other('set/a/new'), 'utf8')).toBe(at)
-    expect(await readFile(other('set/a/own'), 'utf8')).toBe('stays')
+    const targetPath = direction === 'toContainer' ? remotePath : localPath
+    await rm(targetPath('set'), { recursive: true, force: true })
+    await mkdir(join(root, 'a'), { recursive: true })
+    await writeFile(join(root, 'a/new'), direction)
+    await mkdir(targetPath('set/a'), { recursive: true })
+    await writeFile(targetPath('set/a/new'), 'old')
+    await writeFile(targetPath('set/a/own'), 'stays')
+    const destination = join(folder, direction === 'toContainer' ? 'there' : 'here')
+    await expectCopied(direction, { source: root, destination }, { overwrite: true })
+    expect(await readFile(targetPath('set/a/new'), 'utf8')).toBe(direction)
+    expect(await readFile(targetPath('set/a/own'), 'utf8')).toBe('stays')
   }
 })
 
 it('skips and reports pipes and links that escape the destination, and copies the rest', async () => {
-  await mkdir(there('odd'))
-  await symlink('/etc/passwd', there('odd/passwd'))
-  await symlink('../../here', there('odd/up'))
-  execFileSync('mkfifo', [there('odd/pipe')])
-  await writeFile(there('odd/file'), 'fine')
-  const transfer = await ended(
-    await start('fromContainer', { source: there('odd'), destination: here('odd') }),
+  await mkdir(remotePath('odd'))
+  await symlink('/etc/passwd', remotePath('odd/passwd'))
+  await symlink('../../here', remotePath('odd/up'))
+  execFileSync('mkfifo', [remotePath('odd/pipe')])
+  await writeFile(remotePath('odd/file'), 'fine')
+  const transfer = await waitForEnd(
+    await start('fromContainer', { source: remotePath('odd'), destination: localPath('odd') }),
   )
-  expect(transfer).toMatchObject({ phase: 'done', refusedCount: 3 })
-  expect(transfer.refused.map(({ path }) => path.replace('./', '')).sort()).toEqual(['passwd', 'pipe', 'up'])
-  expect(readdirSync(here('odd'))).toEqual(['file'])
+  expect(transfer).toMatchObject({ phase: 'done', skippedCount: 3 })
+  expect(transfer.skipped.map(({ path }) => path.replace('./', '')).sort()).toEqual(['passwd', 'pipe', 'up'])
+  expect(readdirSync(localPath('odd'))).toEqual(['file'])
 })
 
 /** Starts a transfer and waits until it is partway through. It stalls until `slow/hold` is removed. */
-async function midway(direction: Transfer['direction']): Promise<string> {
+async function startStalledTransfer(direction: Transfer['direction']): Promise<string> {
   await writeFile(join(folder, 'slow/hold'), '')
-  const source = direction === 'toContainer' ? here('large') : there('large')
-  const destination = direction === 'toContainer' ? there('cut') : here('cut')
+  const source = direction === 'toContainer' ? localPath('large') : remotePath('large')
+  const destination = direction === 'toContainer' ? remotePath('cut') : localPath('cut')
   await writeFile(source, '')
   await truncate(source, 80_000_000)
   const id = await start(direction, { source, destination }, { container: 'slow' })
-  await until(id, ({ bytes }) => bytes > (direction === 'toContainer' ? 300_000 : 2_000_000))
+  await waitFor(id, ({ bytes }) => bytes > (direction === 'toContainer' ? 300_000 : 2_000_000))
   return id
 }
 
@@ -258,13 +269,13 @@ function isRunning(): boolean {
   }
 }
 
-const nothingIsLeft = async (): Promise<void> => {
-  const left = () =>
-    ['here', 'there'].flatMap(each =>
-      readdirSync(join(folder, each)).filter(name => /^cut|gatehouse/.test(name)),
+const expectCleanedUp = async (): Promise<void> => {
+  const leftovers = () =>
+    ['here', 'there'].flatMap(item =>
+      readdirSync(join(folder, item)).filter(name => /^cut|gatehouse/.test(name)),
     )
-  await eventually(() => left().length === 0)
-  expect(left()).toEqual([])
+  await eventually(() => leftovers().length === 0)
+  expect(leftovers()).toEqual([])
   // Unpause tar, because it notices the closed connection only when it reads or writes.
   await rm(join(folder, 'slow/hold'))
   await eventually(() => !isRunning())
@@ -273,43 +284,43 @@ const nothingIsLeft = async (): Promise<void> => {
 
 it.each(['fromContainer', 'toContainer'] as const)(
   '%s: canceling leaves no partial files on either side',
-  async way => {
-    const id = await midway(way)
-    await product.client.call('transfers.cancel', { id })
-    expect(await ended(id)).toMatchObject({ phase: 'cancelled', reason: { kind: 'cancelled' } })
-    await nothingIsLeft()
+  async direction => {
+    const id = await startStalledTransfer(direction)
+    await gatehouse.client.call('transfers.cancel', { id })
+    expect(await waitForEnd(id)).toMatchObject({ phase: 'cancelled', reason: { kind: 'cancelled' } })
+    await expectCleanedUp()
   },
 )
 
 it('applies backpressure when the container stops reading', async () => {
-  const id = await midway('toContainer')
-  const seen: number[] = []
+  const id = await startStalledTransfer('toContainer')
+  const samples: number[] = []
   await eventually(() => {
-    seen.push(stateOf(id)?.bytes ?? 0)
+    samples.push(findTransfer(id)?.bytes ?? 0)
     // Wait until progress, which updates four times per second, is unchanged for a second.
-    return seen.length > 20 && seen.at(-20) === seen.at(-1)
+    return samples.length > 20 && samples.at(-20) === samples.at(-1)
   })
-  const waiting = seen.at(-1) ?? 0
-  figure('transfers.waiting', (waiting / 1e6).toFixed(1), 'MB', '< 40')
-  await product.client.call('transfers.cancel', { id })
-  await ended(id)
-  await nothingIsLeft()
-  expect(waiting).toBeLessThan(40_000_000)
+  const bufferedBytes = samples.at(-1) ?? 0
+  reportFigure('transfers.waiting', (bufferedBytes / 1e6).toFixed(1), 'MB', '< 40')
+  await gatehouse.client.call('transfers.cancel', { id })
+  await waitForEnd(id)
+  await expectCleanedUp()
+  expect(bufferedBytes).toBeLessThan(40_000_000)
 })
 
 const cuts = 3
 
 it.each(['fromContainer', 'toContainer'] as const)(
   '%s: a lost connection fails the transfer and leaves no partial files',
-  async way => {
-    const files = () => openFiles(product.app.pid)
+  async direction => {
+    const files = () => countOpenFiles(gatehouse.app.pid)
     const before = files()
-    for (let time = 0; time < cuts; time++) {
-      const id = await midway(way)
+    for (let round = 0; round < cuts; round++) {
+      const id = await startStalledTransfer(direction)
       await proxy.cut()
-      const transfer = await ended(id)
+      const transfer = await waitForEnd(id)
       expect(transfer).toMatchObject({ phase: 'failed', reason: { kind: 'unreachable' } })
-      await nothingIsLeft()
+      await expectCleanedUp()
     }
     // The first count may lack the session's own connections, so cut them again if they have come back.
     let after = files()
@@ -319,61 +330,72 @@ it.each(['fromContainer', 'toContainer'] as const)(
       after = files()
       return false
     })
-    const left = Math.max(0, Math.floor((after - before) / cuts))
-    figure('transfers.leak', left, 'open files of each copy', '0')
-    expect(left).toBe(0)
+    const leftovers = Math.max(0, Math.floor((after - before) / cuts))
+    reportFigure('transfers.leak', leftovers, 'open files of each copy', '0')
+    expect(leftovers).toBe(0)
   },
 )
 
 it('without tar, copies single files and reports an error for directories', async () => {
-  await writeFile(here('single'), Buffer.alloc(700_000, 'x'), { mode: 0o755 })
+  await writeFile(localPath('single'), Buffer.alloc(700_000, 'x'), { mode: 0o755 })
   const bare = { container: 'bare' }
-  await copied('toContainer', { source: here('single'), destination: there('single one') }, bare)
-  await copied('fromContainer', { source: there('single one'), destination: here('single again') }, bare)
-  expect(await readFile(here('single again'))).toEqual(await readFile(here('single')))
+  await expectCopied(
+    'toContainer',
+    { source: localPath('single'), destination: remotePath('single one') },
+    bare,
+  )
+  await expectCopied(
+    'fromContainer',
+    { source: remotePath('single one'), destination: localPath('single again') },
+    bare,
+  )
+  expect(await readFile(localPath('single again'))).toEqual(await readFile(localPath('single')))
   for (const [direction, source] of [
-    ['toContainer', here('tree')],
-    ['fromContainer', there('tree')],
+    ['toContainer', localPath('tree')],
+    ['fromContainer', remotePath('tree')],
   ] as const) {
-    const wish = { source, destination: direction === 'toContainer' ? there('no') : here('no') }
-    const transfer = await ended(await start(direction, wish, bare))
+    const request = { source, destination: direction === 'toContainer' ? remotePath('no') : localPath('no') }
+    const transfer = await waitForEnd(await start(direction, request, bare))
     expect(transfer).toMatchObject({ phase: 'failed', reason: { reason: 'NoTar' } })
   }
-  const found = await product.client.call('transfers.folder', { ...place('bare'), path: there('tree') })
-  expect(found.files.map(({ name }) => name).sort()).toEqual(readdirSync(here('tree')).sort())
+  const listing = await gatehouse.client.call('transfers.folder', {
+    ...containerRef('bare'),
+    path: remotePath('tree'),
+  })
+  expect(listing.files.map(({ name }) => name).sort()).toEqual(readdirSync(localPath('tree')).sort())
 })
 
 it('never overwrites settings or kubeconfigs', async () => {
   for (const destination of ['~/config/gatehouse/settings.json', '~/.kube/config', proxy.kubeconfig]) {
-    await mkdir(join(product.app.dataFolder, '.kube'), { recursive: true })
-    const wish = { source: there('note'), destination }
-    const transfer = await ended(await start('fromContainer', wish, { mayOverwrite: true }))
+    await mkdir(join(gatehouse.app.dataFolder, '.kube'), { recursive: true })
+    const request = { source: remotePath('note'), destination }
+    const transfer = await waitForEnd(await start('fromContainer', request, { overwrite: true }))
     expect(transfer).toMatchObject({ phase: 'failed', reason: { kind: 'invalid' } })
     expect(transfer.reason?.message).toContain('contains Gatehouse settings or a kubeconfig')
   }
 })
 
 it('cancels a transfer when its context is closed', async () => {
-  const id = await midway('fromContainer')
-  await product.client.call('contexts.close', { context })
-  const transfer = await ended(id)
+  const id = await startStalledTransfer('fromContainer')
+  await gatehouse.client.call('contexts.close', { context })
+  const transfer = await waitForEnd(id)
   expect(transfer).toMatchObject({ phase: 'cancelled' })
   expect(transfer.reason?.message).toContain('the context was closed')
-  await nothingIsLeft()
-  await product.ready()
+  await expectCleanedUp()
+  await gatehouse.openContext()
 })
 
 it('rejects transfers in the sample cluster and in read-only contexts', async () => {
-  await product.client.call('contexts.open', { context: 'sample' })
-  const sample = { ...place(), context: 'sample', path: '/' }
-  expect(await failureOf(product.client.call('transfers.folder', sample))).toMatchObject({
+  await gatehouse.client.call('contexts.open', { context: 'sample' })
+  const sample = { ...containerRef(), context: 'sample', path: '/' }
+  expect(await catchError(gatehouse.client.call('transfers.folder', sample))).toMatchObject({
     reason: 'NoCluster',
   })
-  await product.client.call('settings.change', { protectedContexts: ['*'] })
-  for (const refused of await Promise.all([
-    failureOf(product.client.call('transfers.folder', { ...place(), path: '/' })),
-    failureOf(start('fromContainer', { source: there('note'), destination: here('protected') })),
+  await gatehouse.client.call('settings.change', { protectedContexts: ['*'] })
+  for (const rejected of await Promise.all([
+    catchError(gatehouse.client.call('transfers.folder', { ...containerRef(), path: '/' })),
+    catchError(start('fromContainer', { source: remotePath('note'), destination: localPath('protected') })),
   ])) {
-    expect(refused).toMatchObject({ kind: 'invalid', reason: 'ProtectedContext' })
+    expect(rejected).toMatchObject({ kind: 'invalid', reason: 'ProtectedContext' })
   }
 })

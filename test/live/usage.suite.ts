@@ -1,54 +1,54 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { ClusterUsage } from '#shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
-import { figure } from './figures.ts'
+import { reportFigure } from './figures.ts'
 import { type FakePrometheus, serveMetrics, setMetrics, startPrometheus } from './metricsOnCluster.ts'
-import { type Running, startProduct, viewOf } from './running.ts'
+import { type RunningApp, startGatehouse, tableViewParams } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 let cluster: Cluster
-let product: Running
+let app: RunningApp
 let context: string
 let prometheus: FakePrometheus | undefined
 
 beforeAll(async () => {
   cluster = sharedCluster()
-  product = await startProduct({ kubeconfig: cluster.kubeconfig })
+  app = await startGatehouse({ kubeconfig: cluster.kubeconfig })
   await cluster.apply(objects)
-  context = (await product.ready()).id
+  context = (await app.openContext()).id
 })
 
 afterAll(async () => {
-  await product?.stop()
+  await app?.stop()
   await prometheus?.stop()
 })
 
 const names = ['plain', 'sidecar', 'initial', 'whole', 'two']
 const pods = { group: '', version: 'v1', resource: 'pods' }
 
-async function output(...args: readonly string[]): Promise<string> {
+async function kubectl(...args: readonly string[]): Promise<string> {
   const { stdout, stderr, code } = await cluster.kubectl(args)
   if (code !== 0) throw new Error(stderr)
   return stdout
 }
 
-const opened = () => product.client.open('usage.cluster', { context })
+const openClusterUsage = () => app.client.open('usage.cluster', { context })
 
 it('reports missing metrics, and node totals match kubectl describe', async () => {
-  const stream = opened()
+  const stream = openClusterUsage()
   const usage = await stream.until(value => value.metrics.state === 'absent' && hasScheduledPods(value))
-  const nodes = (await output('get', 'nodes', '-o', 'name')).trim().split('\n')
-  let same = 0
+  const nodes = (await kubectl('get', 'nodes', '-o', 'name')).trim().split('\n')
+  let matched = 0
   for (const node of nodes) {
     const name = node.replace('node/', '')
-    const described = allocated(await output('describe', 'node', name))
-    const found = usage.nodes.find(one => one.name === name)
-    const ours = [found?.cpu, found?.memory].flatMap(one => [one?.requests, one?.limits])
+    const described = parseAllocated(await kubectl('describe', 'node', name))
+    const result = usage.nodes.find(item => item.name === name)
+    const ours = [result?.cpu, result?.memory].flatMap(item => [item?.requests, item?.limits])
     expect(ours, name).toEqual(described)
-    same++
+    matched++
   }
   stream.close()
-  figure('usage.allocated', `${same}/${nodes.length}`, 'nodes', 'all')
+  reportFigure('usage.allocated', `${matched}/${nodes.length}`, 'nodes', 'all')
 })
 
 it('usage matches kubectl top, and lists sort by it', async () => {
@@ -65,7 +65,7 @@ it('usage matches kubectl top, and lists sort by it', async () => {
       ...(name === 'sidecar' || name === 'two' ? { second: { cpu: '7m', memory: '12Mi' } } : {}),
     },
   }))
-  const nodes = (await output('get', 'nodes', '-o', 'name')).trim().replaceAll('node/', '').split('\n')
+  const nodes = (await kubectl('get', 'nodes', '-o', 'name')).trim().replaceAll('node/', '').split('\n')
   await setMetrics(
     cluster,
     measured,
@@ -73,41 +73,41 @@ it('usage matches kubectl top, and lists sort by it', async () => {
       nodes.map((name, index) => [name, { cpu: `${index + 1}23456789n`, memory: '345678Ki' }]),
     ),
   )
-  const stream = opened()
+  const stream = openClusterUsage()
   const { nodes: usedNodes } = await stream.until(
-    ({ nodes: found }) => found.filter(one => one.cpu.used !== null).length === nodes.length,
+    ({ nodes: result }) => result.filter(item => item.cpu.used !== null).length === nodes.length,
     60_000,
   )
   stream.close()
   const expected = [
-    ...(await output('top', 'nodes', '--no-headers')).trim().split('\n').map(nodeLine),
-    ...(await output('top', 'pods', '-n', 'shop', '--no-headers')).trim().split('\n').map(podLine),
+    ...(await kubectl('top', 'nodes', '--no-headers')).trim().split('\n').map(parseNodeRow),
+    ...(await kubectl('top', 'pods', '-n', 'shop', '--no-headers')).trim().split('\n').map(parsePodRow),
   ]
-  const object = product.client.open('usage.object', {
+  const object = app.client.open('usage.object', {
     context,
     ref: { resource: { group: '', version: 'v1', resource: 'namespaces' }, namespace: '', name: 'shop' },
     labelSelector: '',
   })
-  const space = await object.until(
+  const namespaceUsage = await object.until(
     ({ podList }) => podList.filter(pod => pod.cpu.used !== null).length === names.length,
   )
   object.close()
-  const ours = new Map([...usedNodes, ...space.podList].map(one => [one.name, one] as const))
-  const same = expected.filter(({ name, cpu, memory }) => {
-    const found = ours.get(name)
+  const ours = new Map([...usedNodes, ...namespaceUsage.podList].map(item => [item.name, item] as const))
+  const matched = expected.filter(({ name, cpu, memory }) => {
+    const result = ours.get(name)
     return (
-      Math.ceil((found?.cpu.used ?? -1) - 1e-6) === cpu &&
-      Math.floor((found?.memory.used ?? -1) / 2 ** 20) === memory
+      Math.ceil((result?.cpu.used ?? -1) - 1e-6) === cpu &&
+      Math.floor((result?.memory.used ?? -1) / 2 ** 20) === memory
     )
   })
-  figure('usage.top', `${same.length}/${expected.length}`, 'rows', 'all')
-  expect(same).toEqual(expected)
-  await ordered()
+  reportFigure('usage.top', `${matched.length}/${expected.length}`, 'rows', 'all')
+  expect(matched).toEqual(expected)
+  await expectSortedByUsage()
 })
 
-async function ordered(): Promise<void> {
-  const view = product.client.open('tables.view', {
-    ...viewOf(context, pods, { namespaces: ['shop'] }),
+async function expectSortedByUsage(): Promise<void> {
+  const view = app.client.open('tables.view', {
+    ...tableViewParams(context, pods, { namespaces: ['shop'] }),
     sort: { column: 'CPU', descending: true },
   })
   // An update contains only the changed rows, but always all keys.
@@ -121,21 +121,21 @@ async function ordered(): Promise<void> {
 }
 
 it('sends usage, requests, limits and history only for visible rows', async () => {
-  const rows = product.client.open('usage.rows', { context, kind: 'pods', namespaces: ['shop'], rows: [] })
+  const rows = app.client.open('usage.rows', { context, kind: 'pods', namespaces: ['shop'], rows: [] })
   await rows.until(({ metrics }) => metrics.state === 'live')
   rows.update({ rows: ['shop/plain', 'shop/none'] })
-  const { rows: sent } = await rows.until(value => value.rows['shop/plain']?.cpu.limits === 200)
-  expect(Object.keys(sent)).toEqual(['shop/plain'])
-  expect(sent['shop/plain']?.cpu).toMatchObject({ requests: 100, limits: 200 })
-  expect(sent['shop/plain']?.cpu.history.length).toBeGreaterThan(0)
+  const { rows: received } = await rows.until(value => value.rows['shop/plain']?.cpu.limits === 200)
+  expect(Object.keys(received)).toEqual(['shop/plain'])
+  expect(received['shop/plain']?.cpu).toMatchObject({ requests: 100, limits: 200 })
+  expect(received['shop/plain']?.cpu.history.length).toBeGreaterThan(0)
   rows.close()
 })
 
 it('reports forbidden metrics and still shows requests and limits', async () => {
-  await cluster.apply(viewerRights)
-  const viewer = await startProduct({ kubeconfig: cluster.userKubeconfig('viewer') })
+  await cluster.apply(viewerRbac)
+  const viewer = await startGatehouse({ kubeconfig: cluster.userKubeconfig('viewer') })
   try {
-    const { id } = await viewer.ready()
+    const { id } = await viewer.openContext()
     const stream = viewer.client.open('usage.cluster', { context: id })
     const usage = await stream.until(value => value.metrics.state === 'denied' && hasScheduledPods(value))
     expect(usage.metrics.error?.message).toMatch(
@@ -154,7 +154,7 @@ it('sends Prometheus only range queries, only after consent, and never in a read
 }) => {
   skip(cluster.webhook.serviceAddress === '', 'this machine has only a loopback address')
   prometheus = await startPrometheus(cluster, { main: 0.25 })
-  const { client } = product
+  const { client } = app
   const history = () =>
     client.call('usage.history', {
       context,
@@ -162,41 +162,41 @@ it('sends Prometheus only range queries, only after consent, and never in a read
       range: '1h',
     })
   const state = client.open('usage.prometheus', { context })
-  const found = await state.until(value => value.state === 'found')
-  expect(found).toMatchObject({ agreed: null, isProtected: false })
+  const result = await state.until(value => value.state === 'found')
+  expect(result).toMatchObject({ approvedId: null, isReadOnly: false })
   await expect(history()).rejects.toMatchObject({ body: { reason: 'NotAgreed' } })
   const service = 'monitoring/http:prometheus-operated:9090'
   await client.call('usage.agree', { context, service })
-  await state.until(value => value.state === 'found' && value.agreed === service)
-  const { lines, times } = await history()
+  await state.until(value => value.state === 'found' && value.approvedId === service)
+  const { series, times } = await history()
   expect(times).toHaveLength(241)
-  expect(lines).toEqual([{ name: 'main', cpu: times.map(() => 250), memory: times.map(() => 250_000_000) }])
-  expect(prometheus.asked.every(line => line.startsWith('GET /api/v1/query_range?'))).toBe(true)
-  const before = prometheus.asked.length
+  expect(series).toEqual([{ name: 'main', cpu: times.map(() => 250), memory: times.map(() => 250_000_000) }])
+  expect(prometheus.requests.every(line => line.startsWith('GET /api/v1/query_range?'))).toBe(true)
+  const before = prometheus.requests.length
   await client.call('settings.change', { protectedIds: [context] })
-  await state.until(value => value.state === 'found' && value.isProtected)
+  await state.until(value => value.state === 'found' && value.isReadOnly)
   await expect(history()).rejects.toMatchObject({ body: { reason: 'ProtectedContext' } })
-  expect(prometheus.asked.length).toBe(before)
+  expect(prometheus.requests.length).toBe(before)
   await client.call('settings.change', { protectedIds: [] })
   state.close()
 })
 
 it("groups cluster events and lists an object's events individually", async () => {
-  const groups = product.client.open('events.groups', {
+  const groups = app.client.open('events.groups', {
     context,
     filter: { types: [], reasons: ['Scheduled'], kinds: [], namespaces: ['shop'], text: '' },
   })
-  const { groups: found } = await groups.until(({ matching }) => matching === names.length)
-  expect(new Set(found.map(({ name }) => name))).toEqual(new Set(names))
+  const { groups: result } = await groups.until(({ matching }) => matching === names.length)
+  expect(new Set(result.map(({ name }) => name))).toEqual(new Set(names))
   groups.update({ types: [], reasons: [], kinds: [], namespaces: ['shop'], text: 'plain assigned' })
   await groups.until(({ matching }) => matching === 1)
   groups.close()
-  const uid = (await output('get', 'pod', '-n', 'shop', 'plain', '-o', 'jsonpath={.metadata.uid}')).trim()
-  const events = product.client.open('events.object', { context, namespace: 'shop', uid })
-  const { events: own } = await events.until(value =>
+  const uid = (await kubectl('get', 'pod', '-n', 'shop', 'plain', '-o', 'jsonpath={.metadata.uid}')).trim()
+  const events = app.client.open('events.object', { context, namespace: 'shop', uid })
+  const { events: podEvents } = await events.until(value =>
     value.events.some(({ reason }) => reason === 'Scheduled'),
   )
-  expect(own.every(({ first, last }) => first > 0 && last >= first)).toBe(true)
+  expect(podEvents.every(({ first, last }) => first > 0 && last >= first)).toBe(true)
   events.close()
 })
 
@@ -205,9 +205,9 @@ function hasScheduledPods(usage: ClusterUsage): boolean {
 }
 
 /** Parses CPU (millicores) and memory (bytes) requests and limits from `kubectl describe node`. */
-function allocated(described: string): readonly number[] {
+function parseAllocated(described: string): readonly number[] {
   const part = described.slice(described.indexOf('Allocated resources'))
-  const amounts = (resource: string): readonly string[] => {
+  const quantities = (resource: string): readonly string[] => {
     const [, requests = '', limits = ''] =
       new RegExp(`^\\s*${resource}\\s+(\\S+) \\(.*?\\)\\s+(\\S+) \\(`, 'm').exec(part) ?? []
     return [requests, limits]
@@ -218,21 +218,21 @@ function allocated(described: string): readonly number[] {
     const [, digits = '', unit = ''] = /^(\d+)(\D*)$/.exec(text) ?? []
     return Number(digits) * ({ Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30 }[unit] ?? 1)
   }
-  return [...amounts('cpu').map(milli), ...amounts('memory').map(bytes)]
+  return [...quantities('cpu').map(milli), ...quantities('memory').map(bytes)]
 }
 
-interface Top {
+interface TopRow {
   readonly name: string
   readonly cpu: number
   readonly memory: number
 }
 
-function nodeLine(line: string): Top {
+function parseNodeRow(line: string): TopRow {
   const [name = '', cpu = '', , memory = ''] = line.trim().split(/\s+/)
   return { name, cpu: Number.parseInt(cpu, 10), memory: Number.parseInt(memory, 10) }
 }
 
-function podLine(line: string): Top {
+function parsePodRow(line: string): TopRow {
   const [name = '', cpu = '', memory = ''] = line.trim().split(/\s+/)
   return { name, cpu: Number.parseInt(cpu, 10), memory: Number.parseInt(memory, 10) }
 }
@@ -244,7 +244,7 @@ metadata: {name: ${name}, namespace: shop}
 spec: ${spec}
 `
 
-const sleeps = 'image: "sleep:1", command: ["sleep", "600"]'
+const sleepContainer = 'image: "sleep:1", command: ["sleep", "600"]'
 
 const objects = `
 apiVersion: v1
@@ -262,19 +262,19 @@ handler: heavy
 overhead: {podFixed: {cpu: 25m, memory: 10Mi}}
 ---${pod(
   'plain',
-  `{runtimeClassName: heavy, containers: [{name: main, ${sleeps}, resources: {requests: {cpu: 75m, memory: 64Mi}, limits: {cpu: 175m, memory: 128Mi}}}]}`,
+  `{runtimeClassName: heavy, containers: [{name: main, ${sleepContainer}, resources: {requests: {cpu: 75m, memory: 64Mi}, limits: {cpu: 175m, memory: 128Mi}}}]}`,
 )}---${pod(
   'sidecar',
-  `{initContainers: [{name: second, ${sleeps}, restartPolicy: Always, resources: {requests: {cpu: 50m, memory: 32Mi}}}], containers: [{name: main, ${sleeps}, resources: {requests: {cpu: "0.2", memory: 1e8}}}]}`,
+  `{initContainers: [{name: second, ${sleepContainer}, restartPolicy: Always, resources: {requests: {cpu: 50m, memory: 32Mi}}}], containers: [{name: main, ${sleepContainer}, resources: {requests: {cpu: "0.2", memory: 1e8}}}]}`,
 )}---${pod(
   'initial',
-  `{initContainers: [{name: first, image: "true:1", command: ["true"], resources: {requests: {cpu: 700m, memory: 16Mi}}}], containers: [{name: main, ${sleeps}, resources: {requests: {cpu: 100m, memory: 64Mi}, limits: {memory: 64Mi}}}]}`,
+  `{initContainers: [{name: first, image: "true:1", command: ["true"], resources: {requests: {cpu: 700m, memory: 16Mi}}}], containers: [{name: main, ${sleepContainer}, resources: {requests: {cpu: 100m, memory: 64Mi}, limits: {memory: 64Mi}}}]}`,
 )}---${pod(
   'whole',
-  `{resources: {requests: {cpu: 300m, memory: 200Mi}, limits: {cpu: "1", memory: 256Mi}}, containers: [{name: main, ${sleeps}, resources: {requests: {cpu: 100m}}}]}`,
-)}---${pod('two', `{containers: [{name: main, ${sleeps}}, {name: second, ${sleeps}, resources: {limits: {cpu: 150m}}}]}`)}`
+  `{resources: {requests: {cpu: 300m, memory: 200Mi}, limits: {cpu: "1", memory: 256Mi}}, containers: [{name: main, ${sleepContainer}, resources: {requests: {cpu: 100m}}}]}`,
+)}---${pod('two', `{containers: [{name: main, ${sleepContainer}}, {name: second, ${sleepContainer}, resources: {limits: {cpu: 150m}}}]}`)}`
 
-const viewerRights = `
+const viewerRbac = `
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: sees-pods}

@@ -7,10 +7,10 @@ import { ApiServer } from '../admission/server.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { isSoak, sampled } from '../support/soak.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { corpusQuestions, hasCorpus, sampleQuestions } from './defaultsCorpus.ts'
-import { figure } from './figures.ts'
-import { Mistakes } from './validationMistakes.ts'
-import { Comparer, type Comparison } from './validationServer.ts'
+import { corpusQueries, hasCorpus, sampleQueries } from './defaultsCorpus.ts'
+import { reportFigure } from './figures.ts'
+import { ManifestMutator } from './validationMistakes.ts'
+import { type Comparison, TraceComparer } from './validationServer.ts'
 
 const runCli = warmCli()
 
@@ -20,11 +20,11 @@ const count = Number(process.env.VALIDATION_COUNT ?? (isSoak ? 300 : 100))
 const folder = join(import.meta.dirname, '../cases/validation')
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8')
 const manifests: readonly JsonObject[] = parse(read('valid.yaml'))
-const storedIn = (manifest: JsonObject): string => textAt(manifest, 'metadata', 'namespace') || 'stored'
+const namespaceOf = (manifest: JsonObject): string => textAt(manifest, 'metadata', 'namespace') || 'stored'
 
 let cluster: Cluster
 let server: ApiServer
-let comparer: Comparer
+let comparer: TraceComparer
 
 beforeAll(async () => {
   cluster = await startCluster()
@@ -37,9 +37,9 @@ beforeAll(async () => {
       body: { metadata: { name: 'default' } },
     })
   }
-  comparer = await Comparer.on(server, [...namespaces, 'shop'])
+  comparer = await TraceComparer.create(server, [...namespaces, 'shop'])
   for (const manifest of manifests) {
-    const { code, message, trace } = await comparer.compare(manifest, storedIn(manifest), null, false)
+    const { code, message, trace } = await comparer.compare(manifest, namespaceOf(manifest), null, false)
     expect([code, message, trace.status]).toEqual([201, '', null])
   }
 })
@@ -139,7 +139,7 @@ it('marks a kind without rules as unmodeled', async () => {
 it('allows applying the manifest of a stored object again', async () => {
   const results = []
   for (const manifest of manifests) {
-    const [code, trace] = await comparer.compareApply(manifest, storedIn(manifest))
+    const [code, trace] = await comparer.compareApply(manifest, namespaceOf(manifest))
     if (code === 200) results.push(trace.status)
   }
   expect(results.filter(status => status !== null)).toEqual([])
@@ -167,16 +167,16 @@ it.each([
   [422, withRule({ type: 'integer' }, 'self.size > 0')],
   [422, withRule({ type: 'integer' }, ' ')],
 ])('returns %i for a CRD with the schema %j', async (expected, spec) => {
-  const definition = parse(read('invalid/definition-rule-cost.yaml'))
-  definition.spec.versions[0].schema.openAPIV3Schema.properties.spec = spec
-  const { code, message, trace } = await comparer.compare(definition, '', null)
+  const crd = parse(read('invalid/definition-rule-cost.yaml'))
+  crd.spec.versions[0].schema.openAPIV3Schema.properties.spec = spec
+  const { code, message, trace } = await comparer.compare(crd, '', null)
   expect([code, trace.status?.message ?? '']).toEqual([expected, message])
 })
 
-async function tryMistake(mistakes: Mistakes, manifest: JsonObject, isUpdate: boolean) {
-  const namespace = isUpdate ? storedIn(manifest) : 'empty'
+async function tryMutation(mutator: ManifestMutator, manifest: JsonObject, isUpdate: boolean) {
+  const namespace = isUpdate ? namespaceOf(manifest) : 'empty'
   const old = isUpdate ? await comparer.read(manifest, namespace) : null
-  const { description, object } = mistakes.make(old ?? manifest, isUpdate)
+  const { description, object } = mutator.mutate(old ?? manifest, isUpdate)
   const title = `${isUpdate ? 'update' : 'create'} ${manifest.kind} ${textAt(manifest, 'metadata', 'name')}: ${description}`
   const result = await comparer.compare(object, namespace, old)
   // A controller changed the object in the meantime.
@@ -188,10 +188,10 @@ async function expectAgreement(
   originals: readonly JsonObject[],
   withUpdates: boolean,
 ): Promise<void> {
-  const mistakes = new Mistakes(seed, originals)
+  const mutator = new ManifestMutator(seed, originals)
   const results = []
   for (let index = 0; index < count; index++)
-    results.push(...(await tryMistake(mistakes, mistakes.pick(originals), withUpdates && index % 3 === 2)))
+    results.push(...(await tryMutation(mutator, mutator.pick(originals), withUpdates && index % 3 === 2)))
   const rejected = results.filter(({ code }) => code === 422)
   const missed = rejected.filter(
     ({ causes, trace }) => !causes.some(({ field }) => field === trace.status?.causes?.[0]?.field),
@@ -201,7 +201,7 @@ async function expectAgreement(
   )
   const valid = results.filter(isValid)
   const denied = valid.filter(({ trace }) => trace.verdict === 'denied')
-  const percent = (wrong: number): number => Math.floor(1000 * (1 - wrong / rejected.length)) / 10
+  const percent = (mismatches: number): number => Math.floor(1000 * (1 - mismatches / rejected.length)) / 10
   for (const { title, message, trace } of [
     ...denied,
     ...missed,
@@ -213,8 +213,8 @@ async function expectAgreement(
   console.log(
     `${id}: seed ${seed}, ${results.length} writes, ${valid.length} valid, ${rejected.length} rejected with 422, ${missed.length} missed, ${percent(missed.length + reworded.length)}% with the same message`,
   )
-  figure(`${id}-predicted`, percent(missed.length), '%', '>=97')
-  figure(`${id}-false-denials`, denied.length, 'objects', '0')
+  reportFigure(`${id}-predicted`, percent(missed.length), '%', '>=97')
+  reportFigure(`${id}-false-denials`, denied.length, 'objects', '0')
   expect(denied.map(({ title }) => title)).toEqual([])
   expect(percent(missed.length)).toBeGreaterThanOrEqual(97)
   expect(Math.min(rejected.length, valid.length)).toBeGreaterThan(count / 10)
@@ -227,31 +227,31 @@ it(
 )
 
 /** Returns the manifests that the API server accepts. */
-async function expectNoFalseDenial(id: string, questions: readonly { readonly object: unknown }[]) {
+async function expectNoFalseDenial(id: string, entries: readonly { readonly object: unknown }[]) {
   const accepted: JsonObject[] = []
   const denied: string[] = []
-  for (const manifest of sampled(questions, 5).map(({ object }) => objectOf(object))) {
-    if (comparer.resourceOf(manifest)?.verbs.includes('list') !== true) continue
+  for (const manifest of sampled(entries, 5).map(({ object }) => objectOf(object))) {
+    if (comparer.findResource(manifest)?.verbs.includes('list') !== true) continue
     const metadata = { ...objectOf(manifest.metadata), resourceVersion: '' }
     const result = await comparer.compare({ ...manifest, metadata }, 'empty', null)
     if (!isValid(result)) continue
     accepted.push({ ...manifest, metadata })
     if (result.trace.verdict === 'denied') denied.push(result.trace.status?.message ?? '')
   }
-  figure(id, denied.length, `of-${accepted.length}-valid-objects`, '0')
+  reportFigure(id, denied.length, `of-${accepted.length}-valid-objects`, '0')
   expect(denied).toEqual([])
   expect(accepted.length).toBeGreaterThan(isSoak ? 100 : 20)
   return accepted
 }
 
 it('denies no valid object of the sample cluster', async () => {
-  await expectNoFalseDenial('validation-sample-denied', sampleQuestions())
+  await expectNoFalseDenial('validation-sample-denied', sampleQueries())
 })
 
 it.skipIf(!hasCorpus)(
   'denies no valid corpus manifest, and predicts the rejections of their mutations',
   async () => {
-    const accepted = await expectNoFalseDenial('validation-corpus-denied', corpusQuestions())
+    const accepted = await expectNoFalseDenial('validation-corpus-denied', corpusQueries())
     const kinds = new Set(manifests.map(({ kind }) => kind))
     await expectAgreement(
       'validation-corpus',

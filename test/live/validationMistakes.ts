@@ -1,16 +1,16 @@
 import { isMapping, type Json, type JsonObject } from '#shared/kube/index.ts'
-import { randomOf } from './celRandom.ts'
+import { createRandom } from './celRandom.ts'
 
 /** Generates random single-field mutations of manifests, without knowledge of any schema. */
 
 type Path = readonly (string | number)[]
 
-interface Place {
+interface Field {
   readonly path: Path
   readonly value: Json
 }
 
-export interface Mistake {
+export interface Mutation {
   readonly description: string
   readonly object: JsonObject
 }
@@ -18,18 +18,18 @@ export interface Mistake {
 const childrenOf = (value: Json): readonly (readonly [string | number, Json])[] =>
   Array.isArray(value) ? [...value.entries()] : isMapping(value) ? Object.entries(value as JsonObject) : []
 
-function placesOf(value: Json, path: Path = []): readonly Place[] {
+function listFields(value: Json, path: Path = []): readonly Field[] {
   return childrenOf(value).flatMap(([key, child]) => [
     { path: [...path, key], value: child },
-    ...placesOf(child, [...path, key]),
+    ...listFields(child, [...path, key]),
   ])
 }
 
 /** Replaces the value at a path. `undefined` removes it. */
-function edited(value: Json, [key, ...rest]: Path, replacement: Json | undefined): Json | undefined {
+function replaceAt(value: Json, [key, ...rest]: Path, replacement: Json | undefined): Json | undefined {
   if (key === undefined) return replacement
   const children = childrenOf(value).flatMap(([name, child]) => {
-    const result = name === key ? edited(child, rest, replacement) : child
+    const result = name === key ? replaceAt(child, rest, replacement) : child
     return result === undefined ? [] : [[name, result] as const]
   })
   return Array.isArray(value) ? children.map(([, child]) => child) : Object.fromEntries(children)
@@ -55,38 +55,40 @@ const badTexts = (text: string): readonly string[] => [
 const fieldName = (path: Path): string => String(path.findLast(key => typeof key === 'string'))
 
 /** Excludes the type, fields that appear in the request URL and server-managed fields. */
-function isEditable({ path: [top, second] }: Place, isUpdate: boolean): boolean {
+function isEditable({ path: [top, second] }: Field, isUpdate: boolean): boolean {
   if (top !== 'metadata') return top !== 'apiVersion' && top !== 'kind' && top !== 'status'
   return second === 'labels' || second === 'annotations' || (second === 'name' && !isUpdate)
 }
 
-export class Mistakes {
+export class ManifestMutator {
   readonly #random: () => number
   /** All fields of the manifests, grouped by name. */
-  readonly #values: ReadonlyMap<string, readonly Place[]>
+  readonly #values: ReadonlyMap<string, readonly Field[]>
 
   constructor(seed: number, manifests: readonly JsonObject[]) {
-    this.#random = randomOf(seed)
-    const places = manifests.flatMap(manifest => placesOf(manifest)).filter(place => isEditable(place, true))
-    this.#values = Map.groupBy(places, ({ path }) => fieldName(path))
+    this.#random = createRandom(seed)
+    const fields = manifests
+      .flatMap(manifest => listFields(manifest))
+      .filter(field => isEditable(field, true))
+    this.#values = Map.groupBy(fields, ({ path }) => fieldName(path))
   }
 
   pick<T>(list: readonly T[]): T {
     return list[Math.floor(this.#random() * list.length)] as T
   }
 
-  make(manifest: JsonObject, isUpdate: boolean): Mistake {
-    const place = this.pick(placesOf(manifest).filter(each => isEditable(each, isUpdate)))
-    const replacement = this.pick([undefined, ...this.#replacements(place), ...this.#replacements(place)])
+  mutate(manifest: JsonObject, isUpdate: boolean): Mutation {
+    const field = this.pick(listFields(manifest).filter(candidate => isEditable(candidate, isUpdate)))
+    const replacement = this.pick([undefined, ...this.#replacements(field), ...this.#replacements(field)])
     return {
-      description: `${place.path.join('.')} = ${JSON.stringify(replacement)?.slice(0, 160) ?? '(removed)'}`,
-      object: edited(manifest, place.path, replacement) as JsonObject,
+      description: `${field.path.join('.')} = ${JSON.stringify(replacement)?.slice(0, 160) ?? '(removed)'}`,
+      object: replaceAt(manifest, field.path, replacement) as JsonObject,
     }
   }
 
-  #replacements({ path, value }: Place): readonly Json[] {
+  #replacements({ path, value }: Field): readonly Json[] {
     const similar = (this.#values.get(fieldName(path)) ?? [])
-      .map(place => place.value)
+      .map(field => field.value)
       .filter(other => typeof other === typeof value && Array.isArray(other) === Array.isArray(value))
     const other = this.pick(similar) ?? value
     if (typeof value === 'boolean') return [!value]

@@ -1,5 +1,5 @@
 import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
-import type { SchemaKnown, Trace, TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, SchemaLookup, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
   apiVersionOf,
   at,
@@ -11,7 +11,7 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import type { ApiServer } from '../admission/server.ts'
-import { namespaceNamed, requestOf, worldOf } from '../support/admission/traceCluster.ts'
+import { createClusterState, createRequest, namespaceNamed } from '../support/admission/traceCluster.ts'
 
 export interface Cause {
   readonly field: string
@@ -27,29 +27,29 @@ export interface Comparison {
 }
 
 /** Sends a write to the API server and traces the same write. */
-export class Comparer {
+export class TraceComparer {
   readonly #server: ApiServer
   readonly #resources: readonly ResourceInfo[]
-  readonly #world: World
+  readonly #cluster: ClusterState
 
-  private constructor(server: ApiServer, resources: readonly ResourceInfo[], world: World) {
+  private constructor(server: ApiServer, resources: readonly ResourceInfo[], cluster: ClusterState) {
     this.#server = server
     this.#resources = resources
-    this.#world = world
+    this.#cluster = cluster
   }
 
-  static async on(server: ApiServer, namespaces: readonly string[]): Promise<Comparer> {
+  static async create(server: ApiServer, namespaces: readonly string[]): Promise<TraceComparer> {
     const resources = await server.resources()
-    const schemas = new Map<string, SchemaKnown>()
+    const schemas = new Map<string, SchemaLookup>()
     for (const version of new Set(resources.map(apiVersionOf))) {
       const { body } = await server.call('GET', `/openapi/v3/${version === 'v1' ? 'api' : 'apis'}/${version}`)
-      const all = fieldsOf(at(body, 'components', 'schemas'))
-      for (const [root, schema] of Object.entries(all))
+      const components = fieldsOf(at(body, 'components', 'schemas'))
+      for (const [root, schema] of Object.entries(components))
         for (const kind of listAt(schema, 'x-kubernetes-group-version-kind'))
           schemas.set(['group', 'version', 'kind'].map(part => textAt(kind, part)).join('/'), {
             state: 'known',
             root,
-            schemas: all,
+            schemas: components,
           })
     }
     const objects = [
@@ -57,15 +57,15 @@ export class Comparer {
       ...(await server.list('/api/v1/serviceaccounts')),
       ...(await server.list('/apis/scheduling.k8s.io/v1/priorityclasses')),
     ]
-    const world = worldOf({
+    const cluster = createClusterState({
       objects,
       served: resources,
       schema: ({ group, version, kind }) => schemas.get(`${group}/${version}/${kind}`) ?? { state: 'none' },
     })
-    return new Comparer(server, resources, world)
+    return new TraceComparer(server, resources, cluster)
   }
 
-  resourceOf({ apiVersion, kind }: JsonObject): ResourceInfo | undefined {
+  findResource({ apiVersion, kind }: JsonObject): ResourceInfo | undefined {
     return this.#resources.find(info => apiVersionOf(info) === apiVersion && info.kind === kind)
   }
 
@@ -92,7 +92,7 @@ export class Comparer {
       },
     )
     const causes = listAt(body, 'details', 'causes') as readonly Cause[]
-    return { code, message: textAt(body, 'message'), causes, trace: traceRequest(request, this.#world) }
+    return { code, message: textAt(body, 'message'), causes, trace: traceRequest(request, this.#cluster) }
   }
 
   /** Sends a manifest as a server-side apply in a dry run, and traces it as a patch. */
@@ -104,14 +104,14 @@ export class Comparer {
       type: 'application/apply-patch+yaml',
       query: { dryRun: 'All', fieldManager: 'test', force: 'true' },
     })
-    return [code, traceRequest({ ...request, verb: 'patch' }, this.#world)]
+    return [code, traceRequest({ ...request, verb: 'patch' }, this.#cluster)]
   }
 
   #request(manifest: JsonObject, namespace: string, old: JsonObject | null, dryRun: boolean): TraceRequest {
     const { group, version, resource, kind, namespaced } = this.#target(manifest, namespace).info
     const scope = namespaced ? namespace : ''
     const object = { ...manifest, metadata: { ...objectOf(manifest.metadata), namespace: scope } }
-    return requestOf({
+    return createRequest({
       ...(old ? { operation: 'UPDATE', verb: 'update' } : {}),
       ...{ resource: { group, version, resource }, kind: { group, version, kind } },
       ...{ namespace: scope, name: textAt(object, 'metadata', 'name'), object, oldObject: old, dryRun },
@@ -120,7 +120,7 @@ export class Comparer {
   }
 
   #target(manifest: JsonObject, namespace: string): { readonly info: ResourceInfo; readonly path: string } {
-    const info = this.resourceOf(manifest)
+    const info = this.findResource(manifest)
     if (info === undefined) throw new Error(`The API server does not serve ${String(manifest.kind)}`)
     const prefix = `/${info.group === '' ? 'api' : 'apis'}/${apiVersionOf(info)}`
     return { info, path: `${prefix}${info.namespaced ? `/namespaces/${namespace}` : ''}/${info.resource}` }

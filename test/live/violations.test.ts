@@ -4,13 +4,13 @@ import type { Impact, OpenState, ViolationsView } from '#shared/ipc/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { runCli } from '../support/cli.ts'
 import { eventually } from './operationsEngine.ts'
-import { apply, startWriting, type WritingEngine } from './writesEngine.ts'
+import { apply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
 let cluster: Cluster
-let app: WritingEngine
-const never = new AbortController().signal
+let app: WriteHarness
+const signal = new AbortController().signal
 const documents = (objects: readonly object[]): string =>
-  objects.map(each => JSON.stringify(each)).join('\n---\n')
+  objects.map(item => JSON.stringify(item)).join('\n---\n')
 const object = (
   apiVersion: string,
   kind: string,
@@ -19,7 +19,7 @@ const object = (
   metadata: object = {},
 ) => ({ apiVersion, kind, metadata: { name, ...metadata }, ...rest })
 
-function definition(apiVersion: string, kind: string, plural: string, scope = 'Cluster'): object {
+function crd(apiVersion: string, kind: string, plural: string, scope = 'Cluster'): object {
   const [group, name] = apiVersion.split('/')
   const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
   const spec = {
@@ -129,7 +129,7 @@ const namespace = (name: string, guarded: string) =>
 const service = (name: string, namespace: string) =>
   object('v1', 'Service', name, { spec: { clusterIP: 'None' } }, { namespace })
 
-async function until<Value>(
+async function waitFor<Value>(
   stream: Pick<OpenState<never, Value>, 'take'>,
   isDone: (value: Value) => boolean,
 ): Promise<Value> {
@@ -142,7 +142,7 @@ async function until<Value>(
   return latest as Value
 }
 
-const openView = ({ engine, context }: WritingEngine) =>
+const openView = ({ engine, context }: WriteHarness) =>
   engine.handlers['violations.view'](
     { context, query: { start: 0, count: 10, isUnfolded: true } },
     () => undefined,
@@ -152,7 +152,7 @@ const isLoaded = ({ isLoading }: ViolationsView): boolean => !isLoading
 
 beforeAll(async () => {
   cluster = await startCluster()
-  app = await startWriting(cluster.kubeconfig)
+  app = await startWriteHarness(cluster.kubeconfig)
 })
 afterAll(async () => {
   await app?.stop()
@@ -162,19 +162,19 @@ afterAll(async () => {
 it('watches nothing without the CRDs, and picks up reports when they are installed', async () => {
   const watches = app.engine.watches.openCount
   const view = openView(app)
-  expect(await until(view, isLoaded)).toMatchObject({ total: 0, hasReports: false, gaps: [] })
+  expect(await waitFor(view, isLoaded)).toMatchObject({ total: 0, hasReports: false, gaps: [] })
   expect(app.engine.watches.openCount).toBe(watches)
   await cluster.apply(
     documents([
-      definition(reports, 'PolicyReport', 'policyreports', 'Namespaced'),
-      definition(reports, 'ClusterPolicyReport', 'clusterpolicyreports'),
-      definition(openReports, 'Report', 'reports', 'Namespaced'),
-      definition(openReports, 'ClusterReport', 'clusterreports'),
-      definition(kyverno, 'ValidatingPolicy', 'validatingpolicies'),
-      definition(kyverno, 'PolicyException', 'policyexceptions', 'Namespaced'),
+      crd(reports, 'PolicyReport', 'policyreports', 'Namespaced'),
+      crd(reports, 'ClusterPolicyReport', 'clusterpolicyreports'),
+      crd(openReports, 'Report', 'reports', 'Namespaced'),
+      crd(openReports, 'ClusterReport', 'clusterreports'),
+      crd(kyverno, 'ValidatingPolicy', 'validatingpolicies'),
+      crd(kyverno, 'PolicyException', 'policyexceptions', 'Namespaced'),
       ...[namespace('kyverno', 'no'), kyvernoController],
-      definition(templates, 'ConstraintTemplate', 'constrainttemplates'),
-      definition(constraints, 'Owner', 'owner'),
+      crd(templates, 'ConstraintTemplate', 'constrainttemplates'),
+      crd(constraints, 'Owner', 'owner'),
       ...[namespace('one', 'yes'), namespace('two', 'no'), service('other', 'two')],
       ...names.map(name => service(name, 'one')),
     ]),
@@ -194,9 +194,9 @@ it('watches nothing without the CRDs, and picks up reports when they are install
       policy('object.metadata.namespace == "one"'),
     ]),
   )
-  const { id, rows, caps } = await until(view, ({ total, isLoading }) => total === 24 && !isLoading)
+  const { id, rows, caps } = await waitFor(view, ({ total, isLoading }) => total === 24 && !isLoading)
   expect([rows.length, caps]).toEqual([10, [{ policy: 'owner', binding: 'owners', listed: 20, total: 25 }]])
-  const csv = await app.engine.handlers['violations.export']({ id }, never)
+  const csv = await app.engine.handlers['violations.export']({ id }, signal)
   expect(csv).toContain(`"'=same"`)
   expect(csv).toMatch(/incomplete,.*found 25 violations of owners, but lists only 20/)
   view.close()
@@ -205,14 +205,14 @@ it('watches nothing without the CRDs, and picks up reports when they are install
 it("an audit finds violations beyond a constraint's status limit", async () => {
   const audit = app.engine.handlers['admission.audit']({ context: app.context }, () => undefined)
   const view = openView(app)
-  const { engines } = await until(audit, ({ state }) => state === 'done')
+  const { engines } = await waitFor(audit, ({ state }) => state === 'done')
   expect(engines).toMatchObject({
     policies: 2,
     totals: { byEffect: { denied: 25 } },
     notEvaluated: [],
     gaps: [],
   })
-  expect(await until(view, each => each.run !== null && isLoaded(each))).toMatchObject({
+  expect(await waitFor(view, item => item.run !== null && isLoaded(item))).toMatchObject({
     total: 29,
     caps: [],
   })
@@ -248,10 +248,10 @@ it.each([
 ])('reviews the impact of %s', async (_, changed, expected) => {
   const plan = await app.plan(documents([changed]), { method: apply(true) })
   const stream = app.engine.handlers['impact.ofPlan']({ plan: plan.id, steps: [0] }, () => undefined)
-  const { effects } = await until<Impact>(stream, ({ state }) => state === 'done')
+  const { effects } = await waitFor<Impact>(stream, ({ state }) => state === 'done')
   stream.close()
-  const ofObjects = effects.filter(({ id }) => id !== 'findings' && id !== 'resolved')
-  expect(Object.fromEntries(ofObjects.map(({ id, count }) => [id, count]))).toEqual(expected)
+  const objectEffects = effects.filter(({ id }) => id !== 'findings' && id !== 'resolved')
+  expect(Object.fromEntries(objectEffects.map(({ id, count }) => [id, count]))).toEqual(expected)
 })
 
 it('lists the rules that were not evaluated for one object, unless the engine reports a result', async () => {
@@ -260,20 +260,20 @@ it('lists the rules that were not evaluated for one object, unless the engine re
   const remote = 'http.Get("https://example.invalid").ok'
   await cluster.apply(documents([policy(remote), template('external_data({})')]))
   const audit = handlers['admission.audit']({ context }, () => undefined)
-  await until(audit, ({ state }) => state === 'done')
-  const resultsOf = async (name: string, namespace: string) => {
+  await waitFor(audit, ({ state }) => state === 'done')
+  const fetchResults = async (name: string, namespace: string) => {
     const object = { group: '', kind: 'Service', namespace, name }
     const view = handlers['violations.view'](
       { context, object, query: { start: 0, count: 10 } },
       () => undefined,
     )
-    const { rows } = await until(view, each => each.run !== null && isLoaded(each))
+    const { rows } = await waitFor(view, item => item.run !== null && isLoaded(item))
     view.close()
     return rows.map(({ policy, effect }) => `${policy} ${effect}`)
   }
-  expect(await resultsOf('s24', 'one')).toEqual(['guard unknown', 'owner unknown'])
-  expect(await resultsOf('s0', 'one')).toEqual(['owner denied', 'guard unknown'])
-  expect(await resultsOf('other', 'two')).toEqual([])
+  expect(await fetchResults('s24', 'one')).toEqual(['guard unknown', 'owner unknown'])
+  expect(await fetchResults('s0', 'one')).toEqual(['owner denied', 'guard unknown'])
+  expect(await fetchResults('other', 'two')).toEqual([])
   audit.close()
 })
 
@@ -288,12 +288,12 @@ it('shows a user with one namespace its reports, and names what is forbidden', a
   await eventually('the role is granted', async () => (await cluster.kubectl(listAsTeam)).code === 0)
   const kubeconfig = cluster.userKubeconfig('team')
   await cluster.kubectl(['config', 'set-context', '--current', '--namespace=one'], { user: 'team' })
-  const team = await startWriting(kubeconfig)
+  const team = await startWriteHarness(kubeconfig)
   try {
     const view = openView(team)
-    const { rows, gaps } = await until(
+    const { rows, gaps } = await waitFor(
       view,
-      each => isLoaded(each) && each.gaps.filter(isLimited).length === 2,
+      item => isLoaded(item) && item.gaps.filter(isLimited).length === 2,
     )
     view.close()
     expect(rows).toMatchObject([{ message: '=same', object: { namespace: 'one' } }])
@@ -340,14 +340,14 @@ it('counts a CronJob with its Job and Pods once in the table, the summary, a pre
     { context, object: { ...cronJob, group: 'batch' }, query },
     () => undefined,
   )
-  const { id, rows } = await until(view, ({ rows }) => rows[0]?.count === 2)
+  const { id, rows } = await waitFor(view, ({ rows }) => rows[0]?.count === 2)
   expect(rows).toMatchObject([{ object: cronJob, members: resources.map(object => ({ object })) }])
-  expect((await handlers['violations.export']({ id }, never)).match(/,Pod,default,/g)).toHaveLength(2)
+  expect((await handlers['violations.export']({ id }, signal)).match(/,Pod,default,/g)).toHaveLength(2)
   view.update({ ...query, isUnfolded: true })
   expect(view.take()?.total).toBe(2)
   view.close()
   const summary = handlers['violations.summary']({ context }, () => undefined)
-  await until(summary, ({ counts }) => counts.some(({ policy, count }) => policy === 'pods' && count === 1))
+  await waitFor(summary, ({ counts }) => counts.some(({ policy, count }) => policy === 'pods' && count === 1))
   summary.close()
 
   const cli = await runCli(['audit', '--kubeconfig', cluster.kubeconfig, '-n', 'default'], {
@@ -371,7 +371,7 @@ it('counts a CronJob with its Job and Pods once in the table, the summary, a pre
     })
     const plan = await app.plan(documents([draft]), { method: apply(true) })
     const stream = handlers['impact.ofPlan']({ plan: plan.id, steps: [0] }, () => undefined)
-    const { effects } = await until<Impact>(stream, ({ state }) => state === 'done')
+    const { effects } = await waitFor<Impact>(stream, ({ state }) => state === 'done')
     stream.close()
     expect(effects[0]).toMatchObject({
       headline,

@@ -6,7 +6,7 @@ import type { Cluster } from '../cluster/harness/index.ts'
 import { builtCli, isolatedEnv } from '../support/cli.ts'
 import { bufferBody, dropBookmarks, passThrough, type Relay, startGateway } from '../support/gateways.ts'
 import { findTool } from '../support/tools.ts'
-import { mapOptions, startProduct, viewOf } from './running.ts'
+import { mapOptions, startGatehouse, tableViewParams } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
@@ -35,18 +35,18 @@ async function prepare(namespace: string, relay: Relay | 'nginx', test: TestCont
 }
 
 async function openList(namespace: string, kubeconfig: string, test: TestContext) {
-  const product = await startProduct({ kubeconfig })
-  test.onTestFinished(product.stop)
-  const { id: context } = await product.ready()
+  const app = await startGatehouse({ kubeconfig })
+  test.onTestFinished(app.stop)
+  const { id: context } = await app.openContext()
   const modes = new Set<string | undefined>()
   const query = {
-    ...viewOf(context, configMaps, { namespaces: [namespace] }),
+    ...tableViewParams(context, configMaps, { namespaces: [namespace] }),
     fieldSelector: 'metadata.name!=kube-root-ca.crt',
   }
-  const list = product.client.open('tables.view', query, frame => modes.add(modeOf(frame)))
+  const list = app.client.open('tables.view', query, frame => modes.add(modeOf(frame)))
   const until = (mode: WatchFallback | 'streaming', total: number) =>
     list.until(frame => modeOf(frame) === mode && frame.total === total, timeout)
-  return { client: product.client, context, modes, until }
+  return { client: app.client, context, modes, until }
 }
 
 function watchInCli(namespace: string, kubeconfig: string, test: TestContext): () => string {
@@ -93,7 +93,7 @@ describe.concurrent('watch fallback', { timeout: 2 * timeout }, () => {
     const ref = { resource: configMaps, namespace, name: 'first' }
     const object = client.open('objects.watch', { context, ref })
     const map = client.open('graph.map', { context, scope: { type: 'object', ref }, options: mapOptions })
-    const question = {
+    const request = {
       operation: 'UPDATE',
       ...ref,
       subresource: '',
@@ -104,7 +104,7 @@ describe.concurrent('watch fallback', { timeout: 2 * timeout }, () => {
     const views = [
       client.open('admission.policies', { context }),
       client.open('admission.webhooks', { context }),
-      client.open('admission.trace', { context, question }),
+      client.open('admission.trace', { context, query: request }),
     ]
     await until(mode, 1)
     await expect.poll(output, { timeout }).toContain(notice)

@@ -4,7 +4,7 @@ import { rootCertificates } from 'node:tls'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import type { WebhookTest } from '#shared/admission/health/types.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { type Running, startProduct } from './running.ts'
+import { type RunningApp, startGatehouse } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const resource = {
@@ -13,7 +13,7 @@ const resource = {
   resource: 'validatingwebhookconfigurations',
 }
 const wrongCa = btoa(rootCertificates.slice(-3).join('\n'))
-const products = new Map<string, { product: Running; context: string }>()
+const sessions = new Map<string, { app: RunningApp; context: string }>()
 const kubectl = (command: string) => sharedCluster().kubectl(command.split(' '))
 const wrongCaCase = (ca: string): string =>
   readFileSync('test/cases/window/webhook-wrong-ca.yaml', 'utf8').replaceAll('CA_BUNDLE', ca)
@@ -81,22 +81,22 @@ beforeAll(async () => {
   await cluster.apply(wrongCaCase(wrongCa))
   await vi.waitFor(async () => expect(await createIngress()).toContain('x509'), { timeout: 10_000 })
   for (const user of ['admin', 'viewer'] as const) {
-    const product = await startProduct({ kubeconfig: cluster.userKubeconfig(user) })
-    products.set(user, { product, context: (await product.ready()).id })
+    const app = await startGatehouse({ kubeconfig: cluster.userKubeconfig(user) })
+    sessions.set(user, { app, context: (await app.openContext()).id })
   }
 })
 afterAll(async () => {
-  for (const { product } of products.values()) await product.stop()
+  for (const { app } of sessions.values()) await app.stop()
   await kubectl('delete validatingwebhookconfiguration tested wrong-ca')
   await kubectl(
     'delete clusterrolebinding/no-metrics clusterrole/no-metrics crd/probes.hooks.example.com namespace/hooks --wait=false',
   )
 })
 
-function sessionOf(user: string): { client: Running['client']; context: string } {
-  const found = products.get(user)
-  if (found === undefined) throw new Error(`No session for ${user}.`)
-  return { client: found.product.client, context: found.context }
+function sessionOf(user: string): { client: RunningApp['client']; context: string } {
+  const session = sessions.get(user)
+  if (session === undefined) throw new Error(`No session for ${user}.`)
+  return { client: session.app.client, context: session.context }
 }
 
 function runTest(user: string, name: string, configuration = 'tested'): Promise<WebhookTest> {
@@ -107,13 +107,13 @@ function runTest(user: string, name: string, configuration = 'tested'): Promise<
 
 const runCli = warmCli()
 
-async function testedProblems(): Promise<string> {
+async function runProblemsCommand(): Promise<string> {
   const { kubeconfig, dir } = sharedCluster()
   return (await runCli(['problems', '--test-webhooks', '--kubeconfig', kubeconfig], { home: dir })).stdout
 }
 
 it('tracks the status before and after a wrong CA is fixed, with and without metrics', async () => {
-  const statusFor = (user: string): ((expected: RegExp) => Promise<unknown>) => {
+  const watchStatus = (user: string): ((expected: RegExp) => Promise<unknown>) => {
     const { client, context } = sessionOf(user)
     const stream = client.open('admission.findings', { context })
     return expected =>
@@ -125,17 +125,17 @@ it('tracks the status before and after a wrong CA is fixed, with and without met
           ),
       )
   }
-  const [admin, viewer] = [statusFor('admin'), statusFor('viewer')]
+  const [admin, viewer] = [watchStatus('admin'), watchStatus('viewer')]
   await admin(/^failing .* since the API server started/)
   await viewer(/^notVerified/)
   expect(await runTest('viewer', 'wrong-ca', 'wrong-ca')).toMatchObject({ outcome: 'failed' })
   await viewer(/^failing certificate signed by unknown authority$/)
-  expect(await testedProblems()).toMatch(/Ingress changes are blocked.*\n.*signed by unknown authority/)
+  expect(await runProblemsCommand()).toMatch(/Ingress changes are blocked.*\n.*signed by unknown authority/)
   await sharedCluster().apply(wrongCaCase(btoa(sharedCluster().webhook.caPem)))
   await Promise.all([admin(/^notVerified/), viewer(/^notVerified/)])
   await expect.poll(createIngress).toBe('')
-  expect(await testedProblems()).not.toContain('Ingress changes are blocked')
-  for (const user of products.keys()) await runTest(user, 'wrong-ca', 'wrong-ca')
+  expect(await runProblemsCommand()).not.toContain('Ingress changes are blocked')
+  for (const user of sessions.keys()) await runTest(user, 'wrong-ca', 'wrong-ca')
   await Promise.all([admin(/^working/), viewer(/^working/)])
 })
 

@@ -8,33 +8,33 @@ import type { HelmResources, HelmRevision } from '#shared/ipc/index.ts'
 import { runHelm } from '../support/realistic/index.ts'
 import { isSoak } from '../support/soak.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { type Running, startProduct } from './running.ts'
+import { type RunningApp, startGatehouse } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const runCli = warmCli()
-const wait = { timeout: 40_000, interval: 200 }
+const pollOptions = { timeout: 40_000, interval: 200 }
 const cases = join(import.meta.dirname, '../cases')
-let product: Running
+let app: RunningApp
 let context: string
 
 beforeAll(async () => {
-  product = await startProduct({ kubeconfig: sharedCluster().kubeconfig })
-  context = (await product.ready()).id
+  app = await startGatehouse({ kubeconfig: sharedCluster().kubeconfig })
+  context = (await app.openContext()).id
 })
-afterAll(() => product?.stop())
+afterAll(() => app?.stop())
 
 const home = (): string => join(dirname(sharedCluster().kubeconfig), 'why')
 const kubectl = (command: string, input = '') => sharedCluster().kubectl(command.split(' '), { input })
 const apply = async (text: string): Promise<void> =>
   expect(await kubectl('apply -f -', text)).toMatchObject({ code: 0 })
-const errorOf = (command: string, expected: string, input = ''): Promise<string> =>
+const waitForError = (command: string, expected: string, input = ''): Promise<string> =>
   vi.waitFor(async () => {
     const { stderr } = await kubectl(command, input)
     expect(stderr).toContain(expected)
     return stderr
-  }, wait)
+  }, pollOptions)
 
-async function incident(file: string): Promise<string> {
+async function readIncident(file: string): Promise<string> {
   const { url = '', caBundle = '' } = sharedCluster().webhook.clientConfig('/')
   const text = await readFile(join(cases, 'incidents', file), 'utf8')
   return text.replaceAll('@URL@/', url).replaceAll('@CA@', caBundle)
@@ -58,16 +58,18 @@ async function expectCauses(error: string, kind: string, ...names: readonly stri
 it('names the webhooks that made a valid Pod invalid', async () => {
   const patch = [{ op: 'add', path: '/spec/containers/-', value: { name: 'proxy', image: 'proxy:1' } }]
   await sharedCluster().webhook.answer('/add', { allowed: true, patch })
-  await apply(await incident('two-injectors.yaml'))
-  const pod = await incident('pod.yaml')
-  await errorOf('create -n mesh --dry-run=server -f -', 'Duplicate value', pod)
+  await apply(await readIncident('two-injectors.yaml'))
+  const pod = await readIncident('pod.yaml')
+  await waitForError('create -n mesh --dry-run=server -f -', 'Duplicate value', pod)
   const deployment = (await kubectl('create deployment web --image=app:1 --dry-run=client -o=json')).stdout
   for (const manifest of [pod, deployment]) {
     const trace = await gatehouse('trace -n mesh --dry-run -f -', manifest)
     const steps: readonly TraceStep[] = (trace.pods ?? trace).steps
-    const at = steps.findIndex(({ outcome }) => outcome === 'denied')
-    expect(steps[at]?.reason).toContain('sidecar.example.test or namespace.sidecar.example.test')
-    expect(steps.slice(0, at).filter(step => step.webhook && step.outcome === 'passed')).toHaveLength(2)
+    const deniedIndex = steps.findIndex(({ outcome }) => outcome === 'denied')
+    expect(steps[deniedIndex]?.reason).toContain('sidecar.example.test or namespace.sidecar.example.test')
+    expect(
+      steps.slice(0, deniedIndex).filter(step => step.webhook && step.outcome === 'passed'),
+    ).toHaveLength(2)
   }
 })
 
@@ -82,21 +84,21 @@ it.each([
 })
 
 it('finds the slow webhooks for a timeout', async () => {
-  await apply(await incident('slow-webhooks.yaml'))
-  const error = (await incident('pasted-errors.txt')).trim().split('\n').at(-1) ?? ''
+  await apply(await readIncident('slow-webhooks.yaml'))
+  const error = (await readIncident('pasted-errors.txt')).trim().split('\n').at(-1) ?? ''
   await expectCauses(error, 'MutatingWebhookConfiguration', 'slow-1', 'slow-2')
 })
 
 // The API server responds after 34 seconds.
 it.runIf(isSoak)('keeps the trace when a dry run times out', { timeout: 120_000 }, async () => {
-  const trace = await gatehouse('trace -n slowtest --dry-run -f -', await incident('pod.yaml'))
+  const trace = await gatehouse('trace -n slowtest --dry-run -f -', await readIncident('pod.yaml'))
   expect(trace).toMatchObject({ code: 1, status: { code: 504 } })
   expect(trace.steps.at(-1).reason).toMatch(/slow1\.example\.test.*slow2\.example\.test/)
 })
 
 it('finds the CRD for a storedVersions error', async () => {
-  for (const file of ['crd-1.yaml', 'crd-2.yaml']) await apply(await incident(file))
-  const error = await errorOf('apply -f -', 'storedVersions', await incident('crd-3.yaml'))
+  for (const file of ['crd-1.yaml', 'crd-2.yaml']) await apply(await readIncident(file))
+  const error = await waitForError('apply -f -', 'storedVersions', await readIncident('crd-3.yaml'))
   await expectCauses(error, 'CustomResourceDefinition', 'gadgets.example.test')
 })
 
@@ -121,14 +123,14 @@ describe('a Helm release', () => {
     namespace: 'rel',
     name: `sh.helm.release.v1.probe.v${revision}`,
   })
-  async function latest(): Promise<HelmRevision | undefined> {
-    const stream = product.client.open('helm.history', { context, ...release })
+  async function fetchLatest(): Promise<HelmRevision | undefined> {
+    const stream = app.client.open('helm.history', { context, ...release })
     const { revisions } = await stream.until(value => value.revisions[0]?.isLoaded === true)
     stream.close()
     return revisions[0]
   }
   /** Rewrites revision 2 to simulate an interrupted or older Helm. */
-  async function store(status: string, ageMinutes: number, manifest = ''): Promise<void> {
+  async function rewriteRevision(status: string, ageMinutes: number, manifest = ''): Promise<void> {
     const secret = JSON.parse((await kubectl(`get secret -n rel ${storage(2).name} -o=json`)).stdout)
     const stored = JSON.parse(gunzipSync(Buffer.from(atob(secret.data.release), 'base64')).toString())
     const info = { ...stored.info, status, last_deployed: new Date(Date.now() - ageMinutes * 60_000) }
@@ -139,7 +141,7 @@ describe('a Helm release', () => {
 
   it('drifts only after its network policies are opened', async () => {
     expect(await upgrade()).toBe('')
-    const stream = product.client.open('helm.resources', { context, storage: storage(1), reveal: false })
+    const stream = app.client.open('helm.resources', { context, storage: storage(1), reveal: false })
     const drifted = ({ resources }: HelmResources) =>
       resources.filter(({ drift }) => drift.state !== 'inSync').map(({ name }) => name)
     const first = await stream.until(
@@ -162,7 +164,7 @@ describe('a Helm release', () => {
     await cp(chart, smaller, { recursive: true })
     await writeFile(join(smaller, 'templates/all.yaml'), '')
     expect(await upgrade(smaller)).toBe('')
-    const { changes } = await product.client.call('helm.diff', {
+    const { changes } = await app.client.call('helm.diff', {
       context,
       before: storage(1),
       after: storage(2),
@@ -178,35 +180,37 @@ describe('a Helm release', () => {
   })
 
   it('blocks upgrades while it is pending, and is a failure after ten minutes', async () => {
-    await store('pending-upgrade', 1)
+    await rewriteRevision('pending-upgrade', 1)
     await expect
-      .poll(latest, wait)
+      .poll(fetchLatest, pollOptions)
       .toMatchObject({ failure: null, upgradeBlocker: expect.stringContaining('helm rollback probe -n rel') })
     await expectCauses(await upgrade(), 'HelmRelease', 'probe')
-    await store('pending-upgrade', 13)
-    await expect.poll(latest, wait).toMatchObject({ failure: { code: 'releasePending' } })
+    await rewriteRevision('pending-upgrade', 13)
+    await expect.poll(fetchLatest, pollOptions).toMatchObject({ failure: { code: 'releasePending' } })
   })
 
   it('blocks upgrades while its manifest uses a removed API', async () => {
-    await store(
+    await rewriteRevision(
       'deployed',
       1,
       'apiVersion: policy/v1beta1\nkind: PodDisruptionBudget\nmetadata: {name: old}\n',
     )
     await expect
-      .poll(latest, wait)
+      .poll(fetchLatest, pollOptions)
       .toMatchObject({ upgradeBlocker: expect.stringContaining('policy/v1beta1 PodDisruptionBudget') })
     await expectCauses(await upgrade(), 'HelmRelease', 'probe')
   })
 
   it('is found by the error in its description', async () => {
-    await store('deployed', 1)
+    await rewriteRevision('deployed', 1)
     await writeFile(
       join(home(), 'chart/templates/all.yaml'),
       'apiVersion: v1\nkind: Service\nmetadata: {name: no-ports}\n',
     )
     await expectCauses(await upgrade(join(home(), 'chart')), 'HelmRelease', 'probe')
-    await expect.poll(latest, wait).toMatchObject({ failure: { code: 'releaseFailed' }, upgradeBlocker: '' })
+    await expect
+      .poll(fetchLatest, pollOptions)
+      .toMatchObject({ failure: { code: 'releaseFailed' }, upgradeBlocker: '' })
   })
 })
 
@@ -214,11 +218,11 @@ describe('a conversion webhook without a Service', () => {
   let pool: string
   let error: string
   beforeAll(async () => {
-    await apply(await incident('conversion-1.yaml'))
-    await vi.waitFor(async () => apply(await incident('pool.yaml')), wait)
-    await apply(await incident('conversion-2.yaml'))
-    pool = (await incident('pool.yaml')).replace('name: a', 'name: b')
-    error = await errorOf('create --dry-run=server -f -', 'conversion webhook', pool)
+    await apply(await readIncident('conversion-1.yaml'))
+    await vi.waitFor(async () => apply(await readIncident('pool.yaml')), pollOptions)
+    await apply(await readIncident('conversion-2.yaml'))
+    pool = (await readIncident('pool.yaml')).replace('name: a', 'name: b')
+    error = await waitForError('create --dry-run=server -f -', 'conversion webhook', pool)
   })
 
   it('is found from the error, with its root cause', async () => {
@@ -260,19 +264,19 @@ describe('a conversion webhook without a Service', () => {
       problemsOnly: false,
       group: '',
     }
-    const stream = product.client.open('graph.map', {
+    const stream = app.client.open('graph.map', {
       context,
       scope: { type: 'object', ref, isFlat: true },
       options,
     })
     const map = await stream.until(
       ({ complete, unreadable }) =>
-        complete && unreadable.some(each => each.error.message.includes('service "converter" not found')),
+        complete && unreadable.some(entry => entry.error.message.includes('service "converter" not found')),
     )
     stream.close()
     expect(map.staleSince).toBeNull()
-    const [session] = await product.client.open('contexts.sessions', {}).until(() => true)
-    expect(session?.trouble ?? null).toBeNull()
+    const [session] = await app.client.open('contexts.sessions', {}).until(() => true)
+    expect(session?.degradation ?? null).toBeNull()
   })
 })
 
@@ -296,5 +300,9 @@ it('finds the APIService for a discovery error', async () => {
   await kubectl('delete namespace slowtest --wait=false')
   const query =
     'get namespace slowtest -o=jsonpath={.status.conditions[?(@.reason=="DiscoveryFailed")].message}'
-  await expectCauses(await vi.waitUntil(async () => (await kubectl(query)).stdout, wait), 'APIService', name)
+  await expectCauses(
+    await vi.waitUntil(async () => (await kubectl(query)).stdout, pollOptions),
+    'APIService',
+    name,
+  )
 })

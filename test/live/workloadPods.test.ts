@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { at, listAt, objectOf, textAt } from '#shared/kube/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { plantedRules } from './plantedFailures.ts'
+import { admissionSetup } from './plantedFailures.ts'
 
 const runCli = warmCli()
 interface TraceJson {
@@ -16,11 +16,11 @@ interface TraceJson {
 }
 
 const cases = join(import.meta.dirname, '../cases/trace')
-const patience = { timeout: 90_000, interval: 500 }
+const pollOptions = { timeout: 90_000, interval: 500 }
 let cluster: Cluster
 
 function cli(args: readonly string[], objects: readonly object[] = [], kubeconfig = cluster.kubeconfig) {
-  const input = objects.map(each => JSON.stringify(each)).join('\n')
+  const input = objects.map(item => JSON.stringify(item)).join('\n')
   return runCli([...args, '--kubeconfig', kubeconfig], { home: cluster.dir, input })
 }
 
@@ -35,13 +35,13 @@ async function traces(
 }
 
 async function kubectl(args: readonly string[], objects: readonly object[] = []): Promise<string> {
-  const input = objects.map(each => JSON.stringify(each)).join('\n')
+  const input = objects.map(item => JSON.stringify(item)).join('\n')
   const { code, stdout, stderr } = await cluster.kubectl(args, { input })
   expect(code, stderr).toBe(0)
   return stdout
 }
 
-const itemsOf = async (...args: readonly string[]): Promise<readonly unknown[]> =>
+const listItems = async (...args: readonly string[]): Promise<readonly unknown[]> =>
   listAt(JSON.parse(await kubectl(['get', ...args, '-o', 'json'])), 'items')
 
 interface Cause {
@@ -101,23 +101,23 @@ function workload(kind: string, { name: cause, namespace = 'broken', app = cause
   return { apiVersion, kind, metadata: { name, namespace }, spec: specs[kind] ?? { selector, template } }
 }
 
-const planted = causes.flatMap(cause =>
+const scenarios = causes.flatMap(cause =>
   kinds.map(kind => ({ cause: cause.name, kind, object: workload(kind, cause) })),
 )
-const objects = planted.map(({ object }) => object)
+const objects = scenarios.map(({ object }) => object)
 
 beforeAll(async () => {
   cluster = await startCluster()
   await kubectl(['apply', '-f', join(cases, 'setup.yaml')])
-  await kubectl(['create', '-f', '-'], plantedRules(cluster.webhook.clientConfig('/deny')))
+  await kubectl(['create', '-f', '-'], admissionSetup(cluster.webhook.clientConfig('/deny')))
   const probe = async (namespace: string, text: string): Promise<void> => {
     const args = ['run', 'probe', '-n', namespace, '--image=app:latest', '--dry-run=server']
-    await vi.waitUntil(async () => (await cluster.kubectl(args)).stderr.includes(text), patience)
+    await vi.waitUntil(async () => (await cluster.kubectl(args)).stderr.includes(text), pollOptions)
   }
   await probe('broken', 'no-latest')
   await probe('locked', 'no-latest')
   const hasUsage = (quota: unknown): boolean => at(quota, 'status', 'used') !== undefined
-  await vi.waitUntil(async () => (await itemsOf('quota', '-A')).every(hasUsage), patience)
+  await vi.waitUntil(async () => (await listItems('quota', '-A')).every(hasUsage), pollOptions)
 }, 180_000)
 afterAll(() => cluster?.stop())
 
@@ -218,12 +218,12 @@ describe('documents that depend on earlier ones', () => {
   })
 
   it('lets diff see the namespace and ServiceAccount in the same manifests', async () => {
-    const whole = await cli(
+    const complete = await cli(
       ['diff', '-f', '-'],
       [app, core('Namespace', 'new'), core('ServiceAccount', 'robot')],
     )
     const partial = await cli(['diff', '-f', '-'], [app, core('Namespace', 'new')])
-    expect([whole.code, whole.stderr.includes('Pods')], whole.stderr).toEqual([1, false])
+    expect([complete.code, complete.stderr.includes('Pods')], complete.stderr).toEqual([1, false])
     expect(partial.stderr).toContain('serviceaccount "robot" not found')
   })
 })
@@ -234,12 +234,12 @@ describe('Pod verdicts and the real controllers', () => {
   let checked: readonly TraceJson[]
   let events: readonly unknown[] = []
   let pods: readonly unknown[] = []
-  const failureOf = (name: string): string =>
+  const findFailure = (name: string): string =>
     textAt(
       events.find(event => textAt(event, 'involvedObject', 'name').startsWith(name)),
       'message',
     )
-  const podOf = (name: string): unknown =>
+  const findPod = (name: string): unknown =>
     pods.find(pod => textAt(pod, 'metadata', 'labels', 'workload') === name)
 
   beforeAll(async () => {
@@ -254,20 +254,22 @@ describe('Pod verdicts and the real controllers', () => {
       cronJobs,
     )
     await vi.waitUntil(async () => {
-      events = await itemsOf('events', '-A', '--field-selector=reason=FailedCreate')
-      pods = await itemsOf('pods', '-n', 'broken')
-      return objects.every(({ metadata: { name } }) => failureOf(name) !== '' || podOf(name) !== undefined)
-    }, patience)
+      events = await listItems('events', '-A', '--field-selector=reason=FailedCreate')
+      pods = await listItems('pods', '-n', 'broken')
+      return objects.every(
+        ({ metadata: { name } }) => findFailure(name) !== '' || findPod(name) !== undefined,
+      )
+    }, pollOptions)
   }, 240_000)
 
   const withoutPodName = (message: string): string =>
     message.replace(/pods "[^"]*"/, 'pods').replace(/\s+/g, ' ')
-  const indexed = planted.map((each, index) => ({ ...each, index }))
+  const indexed = scenarios.map((item, index) => ({ ...item, index }))
 
   it.each(indexed.filter(({ cause }) => cause !== 'fine'))(
     '$kind against $cause',
     ({ cause, object, index }) => {
-      const reported = withoutPodName(failureOf(object.metadata.name))
+      const reported = withoutPodName(findFailure(object.metadata.name))
       // A webhook's response is known only from a dry run.
       if (cause === 'webhook') expect(predicted[index]?.pods?.verdict).toBe('unknown')
       for (const trace of cause === 'webhook' ? [checked[index]] : [predicted[index], checked[index]]) {
@@ -294,7 +296,7 @@ describe('Pod verdicts and the real controllers', () => {
         env: at(listAt(pod, 'spec', 'containers')[0], 'env'),
       })
       expect([predicted[index]?.pods?.verdict, checked[index]?.pods?.verdict]).toEqual(['allowed', 'allowed'])
-      expect(shape(predicted[index]?.pods?.object)).toEqual(shape(podOf(object.metadata.name)))
+      expect(shape(predicted[index]?.pods?.object)).toEqual(shape(findPod(object.metadata.name)))
       const account = predicted[index]?.pods?.request.user.username.split(':').at(-1)
       await kubectl(['get', 'clusterrolebinding', `system:controller:${account}`])
     },

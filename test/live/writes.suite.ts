@@ -6,15 +6,15 @@ import type { ObjectRef } from '#shared/kube/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { eventually } from './operationsEngine.ts'
 import { sharedCluster } from './sharedCluster.ts'
-import { apply, startWriting, type WritingEngine } from './writesEngine.ts'
+import { apply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
 let cluster: Cluster
-let app: WritingEngine
-const never = new AbortController().signal
+let app: WriteHarness
+const signal = new AbortController().signal
 
 beforeAll(async () => {
   cluster = sharedCluster()
-  app = await startWriting(cluster.kubeconfig)
+  app = await startWriteHarness(cluster.kubeconfig)
 })
 afterAll(async () => {
   await app?.stop()
@@ -92,17 +92,17 @@ metadata: { name: g }
     'apply Gadget g',
   ])
   expect(plan.steps[4]?.problem?.message).toMatch(/does not serve kind Gadget in nowhere.example.com\/v1/)
-  expect(plan.steps[4]?.at).toEqual({ line: 32, column: 1 })
-  expect(plan.steps[3]).toMatchObject({ after: [0, 1], isPreviewed: false })
-  const run = await app.over(await app.send(plan))
+  expect(plan.steps[4]?.position).toEqual({ line: 32, column: 1 })
+  expect(plan.steps[3]).toMatchObject({ dependsOn: [0, 1], isPreviewed: false })
+  const run = await app.waitForRun(await app.send(plan))
   expect(run.steps.map(({ phase }) => phase)).toEqual(['done', 'done', 'done', 'done', 'failed'])
   const widget = await app.get(
     ref({ group: 'example.com', version: 'v1', resource: 'widgets' }, 'one', 'planned'),
   )
   expect(widget.spec).toEqual({ size: 3 })
-  const again = await app.plan(text)
-  expect(again.steps.slice(0, 4).map(({ isUnchanged }) => isUnchanged)).toEqual([true, true, true, true])
-  expect(again.canSend).toBe(false)
+  const replanned = await app.plan(text)
+  expect(replanned.steps.slice(0, 4).map(({ isUnchanged }) => isUnchanged)).toEqual([true, true, true, true])
+  expect(replanned.canSend).toBe(false)
 })
 
 it('reports field manager conflicts, and can take, leave or release a field', async () => {
@@ -116,14 +116,14 @@ it('reports field manager conflicts, and can take, leave or release a field', as
   ])
   const replicas = [{ ref: ref(deployments, 'contested'), path: ['spec', 'replicas'] }]
   // Leave one field to its manager and take ownership of the other.
-  const some = await app.plan(text, { method: apply(true), leave: replicas })
-  expect(some.steps[0]?.problem).toBeUndefined()
-  expect(some.steps[0]?.changes.map(({ field, cause }) => [field, cause.by])).toEqual([
+  const partial = await app.plan(text, { method: apply(true), leave: replicas })
+  expect(partial.steps[0]?.problem).toBeUndefined()
+  expect(partial.steps[0]?.changes.map(({ field, cause }) => [field, cause.by])).toEqual([
     ['spec.template.spec.containers[name=web].image', 'mine'],
     ['spec.template.spec.containers[name=web].ports[containerPort=80,protocol=TCP].containerPort', 'mine'],
     ['spec.template.spec.containers[name=web].ports[containerPort=80,protocol=TCP].protocol', 'defaulting'],
   ])
-  const run = await app.over(await app.send(some))
+  const run = await app.waitForRun(await app.send(partial))
   expect(run.phase).toBe('done')
   const object = await app.get(ref(deployments, 'contested'))
   expect(object.spec).toMatchObject({
@@ -133,33 +133,33 @@ it('reports field manager conflicts, and can take, leave or release a field', as
   // A write after the review causes a new conflict, even if the plan was forced.
   const forced = await app.plan(deployment('contested', 'nginx:3', null), { method: apply(true) })
   await cluster.apply(deployment('contested', 'nginx:2', 5))
-  const refused = await app.over(await app.send(forced))
-  expect(refused.steps[0]).toMatchObject({ phase: 'failed', error: { kind: 'conflict' } })
-  const again = await app.plan(deployment('contested', 'nginx:3', 5), { method: apply(true) })
-  expect((await app.over(await app.send(again))).phase).toBe('done')
+  const rejected = await app.waitForRun(await app.send(forced))
+  expect(rejected.steps[0]).toMatchObject({ phase: 'failed', error: { kind: 'conflict' } })
+  const replanned = await app.plan(deployment('contested', 'nginx:3', 5), { method: apply(true) })
+  expect((await app.waitForRun(await app.send(replanned))).phase).toBe('done')
   // Releasing ownership must not remove the field.
-  const owned = await app.plan(deployment('contested', 'nginx:3', 5), { release: replicas })
-  const done = await app.over(await app.send(owned))
+  const released = await app.plan(deployment('contested', 'nginx:3', 5), { release: replicas })
+  const done = await app.waitForRun(await app.send(released))
   expect(done.phase).toBe('done')
   expect((await app.get(ref(deployments, 'contested'))).spec).toMatchObject({ replicas: 5 })
 })
 
 it('never overwrites a value that changed after the review, but tolerates unrelated changes', async () => {
   await cluster.apply(deployment('watched', 'nginx:1', 2))
-  const taken = deployment('watched', 'nginx:1', 3)
+  const manifest = deployment('watched', 'nginx:1', 3)
   const patch = (text: string) =>
     cluster.kubectl(['patch', 'deployment', 'watched', '--field-manager=other', '-p', text])
-  const reviewed = await app.plan(taken, { method: apply(true) })
+  const reviewed = await app.plan(manifest, { method: apply(true) })
   await patch('{"spec":{"replicas":7}}')
-  const refused = await app.over(await app.send(reviewed))
-  expect(refused.steps[0]).toMatchObject({
+  const rejected = await app.waitForRun(await app.send(reviewed))
+  expect(rejected.steps[0]).toMatchObject({
     phase: 'failed',
     error: { reason: 'ChangedSince', message: expect.stringContaining('spec.replicas') as string },
   })
   expect((await app.get(ref(deployments, 'watched'))).spec).toMatchObject({ replicas: 7 })
-  const again = await app.plan(taken, { method: apply(true) })
+  const replanned = await app.plan(manifest, { method: apply(true) })
   await patch('{"metadata":{"labels":{"other":"writer"}}}')
-  expect((await app.over(await app.send(again))).phase).toBe('done')
+  expect((await app.waitForRun(await app.send(replanned))).phase).toBe('done')
   const object = await app.get(ref(deployments, 'watched'))
   expect([object.spec, object.metadata.labels]).toMatchObject([{ replicas: 3 }, { other: 'writer' }])
 })
@@ -169,21 +169,21 @@ it('applies only the edited fields, and removes deleted fields regardless of the
   const { handlers } = app.engine
   const { id } = await handlers['writes.openDraft'](
     { context: app.context, ref: ref(configMaps, 'edited') },
-    never,
+    signal,
   )
-  const { text } = app.draftOf(id)
+  const { text } = app.getDraft(id)
   expect(text).toContain('a: "1"')
   const edited = text.replace('a: "1"', 'a: "9"').replace('  b: "2"\n', '')
-  await handlers['writes.saveDraft']({ id, text: edited }, never)
-  const asked = await app.plan(edited, { draft: id })
-  expect(asked.steps[0]?.conflicts.map(({ field }) => field)).toEqual(['data.a', 'data.b'])
+  await handlers['writes.saveDraft']({ id, text: edited }, signal)
+  const request = await app.plan(edited, { draft: id })
+  expect(request.steps[0]?.conflicts.map(({ field }) => field)).toEqual(['data.a', 'data.b'])
   const plan = await app.plan(edited, { draft: id, method: apply(true) })
   expect(plan.steps).toMatchObject([{ method: 'PUT', conflicts: [{ field: 'data.a' }, { field: 'data.b' }] }])
   expect(plan.steps[0]?.changes.map(({ field, kind, cause }) => [field, kind, cause.by])).toEqual([
     ['data.a', 'changed', 'mine'],
     ['data.b', 'removed', 'mine'],
   ])
-  const run = await app.over(await app.send(plan))
+  const run = await app.waitForRun(await app.send(plan))
   expect(run.steps.map(({ phase }) => phase)).toEqual(['done'])
   const object = await app.get(ref(configMaps, 'edited'))
   expect(object.data).toEqual({ a: '9', c: '3' })
@@ -191,9 +191,9 @@ it('applies only the edited fields, and removes deleted fields regardless of the
   expect(ours?.fieldsV1).toEqual({ 'f:data': { 'f:a': {} } })
   await eventually('the draft is gone', () => {
     const drafts = handlers['writes.drafts']({}, () => undefined)
-    const left = drafts.take() ?? []
+    const remaining = drafts.take() ?? []
     drafts.close()
-    return !left.some(draft => draft.id === id)
+    return !remaining.some(draft => draft.id === id)
   })
 })
 
@@ -206,7 +206,7 @@ it('migrates client-side apply ownership, so that omitted fields are removed', a
     ['data.dropped', 'removed'],
     ['data.kept', 'changed'],
   ])
-  expect((await app.over(await app.send(plan))).phase).toBe('done')
+  expect((await app.waitForRun(await app.send(plan))).phase).toBe('done')
   const object = await app.get(ref(configMaps, 'migrated'))
   expect(object.data).toEqual({ kept: '3' })
   expect(object.metadata.managedFields?.map(({ manager, operation }) => [manager, operation]).sort()).toEqual(
@@ -222,7 +222,7 @@ it('reports immutable fields with their old and new values', async () => {
   const text = deployment('fixed', 'nginx:1', 1).replaceAll('app: fixed', 'app: other')
   const [step] = (await app.plan(text)).steps
   expect(step?.immutable).toEqual([
-    { field: 'spec.selector', before: 'matchLabels:\n  app: fixed', after: 'matchLabels:\n  app: other' },
+    { field: 'spec.selector', before: 'matchLabels:\n  app: fixed', dependsOn: 'matchLabels:\n  app: other' },
   ])
   expect(step?.problem?.message).toMatch(/Cannot change immutable fields: spec.selector/)
 })
@@ -254,17 +254,17 @@ spec:
     (await cluster.kubectl(['get', 'counter', 'c', '-o', 'jsonpath={.count} {.ids} {.whole}'])).stdout
   const view = handlers['objects.watch']({ context, ref: counter }, () => undefined)
   for (const method of [apply(), { type: 'replace' } as const]) {
-    const { id } = await handlers['writes.openDraft']({ context, ref: counter }, never)
-    const text = app.draftOf(id).text.replace('740993', '740992').replace('- one', '- two')
+    const { id } = await handlers['writes.openDraft']({ context, ref: counter }, signal)
+    const text = app.getDraft(id).text.replace('740993', '740992').replace('- one', '- two')
     const plan = await app.plan(text, { draft: id, method })
     expect(plan.steps[0]?.changes).toMatchObject([
       { field: 'count', before: '9007199254740993', after: '9007199254740992', cause: { by: 'mine' } },
       { field: 'whole' },
     ])
-    const run = await app.over(await app.send(plan))
+    const run = await app.waitForRun(await app.send(plan))
     expect(await stored()).toBe('9007199254740992 [9223372036854775807] [-9223372036854775807,"two"]')
-    await app.over(
-      await app.send(await handlers['writes.undo']({ entries: [run.steps[0]?.entry ?? ''] }, never)),
+    await app.waitForRun(
+      await app.send(await handlers['writes.undo']({ entries: [run.steps[0]?.entry ?? ''] }, signal)),
     )
     expect(await stored()).toBe('9007199254740993 [9223372036854775807] [-9223372036854775807,"one"]')
     await eventually('the view has every digit', () => view.take()?.object?.count === 9007199254740993n)
@@ -275,11 +275,11 @@ spec:
 it('plans and sends create, replace and all three patch types', async () => {
   const created = await app.write(configMap('methods', { a: '1' }), { method: { type: 'create' } })
   expect(created.phase).toBe('done')
-  const twice = await app.plan(configMap('methods', { a: '1' }), { method: { type: 'create' } })
-  expect(twice.steps[0]?.problem).toMatchObject({ kind: 'conflict', reason: 'AlreadyExists' })
+  const duplicate = await app.plan(configMap('methods', { a: '1' }), { method: { type: 'create' } })
+  expect(duplicate.steps[0]?.problem).toMatchObject({ kind: 'conflict', reason: 'AlreadyExists' })
   const { handlers } = app.engine
   const opened = () =>
-    handlers['writes.openDraft']({ context: app.context, ref: ref(configMaps, 'methods') }, never)
+    handlers['writes.openDraft']({ context: app.context, ref: ref(configMaps, 'methods') }, signal)
   for (const [form, text] of [
     ['merge', '{"data":{"b":"2"}}'],
     ['strategic', 'data:\n  c: "3"\n'],
@@ -287,11 +287,11 @@ it('plans and sends create, replace and all three patch types', async () => {
   ] as const) {
     // A successful write discards its draft, so open a new one each time.
     const { id } = await opened()
-    const run = await app.write(text, { draft: id, method: { type: 'patch', form } })
+    const run = await app.write(text, { draft: id, method: { type: 'patch', patchType: form } })
     expect(run.phase, form).toBe('done')
   }
   const { id } = await opened()
-  const { text } = app.draftOf(id)
+  const { text } = app.getDraft(id)
   const replaced = text.replace('  a: "1"\n', '').replace('"4"', '"5"')
   const run = await app.write(replaced, { draft: id, method: { type: 'replace' } })
   expect(run.phase).toBe('done')
@@ -300,60 +300,63 @@ it('plans and sends create, replace and all three patch types', async () => {
 
 it('undoes a write from history, keeps later changes and stores no Secret data on disk', async () => {
   const { handlers } = app.engine
-  const last = async () => {
-    const asked = { search: '', context: app.context, from: 0, count: 1 }
-    const [entry] = (await handlers['writes.journal'](asked, never)).entries
+  const latestEntry = async () => {
+    const request = { search: '', context: app.context, from: 0, count: 1 }
+    const [entry] = (await handlers['writes.journal'](request, signal)).entries
     if (entry === undefined) throw new Error('the history is empty')
     return entry
   }
   const undo = async () => {
-    const plan = await handlers['writes.undo']({ entries: [(await last()).id] }, never)
-    return app.over(await app.send(plan))
+    const plan = await handlers['writes.undo']({ entries: [(await latestEntry()).id] }, signal)
+    return app.waitForRun(await app.send(plan))
   }
   await app.write(configMap('undone', { a: '1', b: '1' }))
-  const creation = await last()
+  const creation = await latestEntry()
   await app.write(configMap('undone', { a: '2', b: '1' }))
-  expect(await last()).toMatchObject({
+  expect(await latestEntry()).toMatchObject({
     title: 'apply ConfigMap default/undone',
     fields: ['data.a'],
     canUndo: true,
   })
   await cluster.kubectl(['patch', 'configmap', 'undone', '--type=merge', '-p', '{"data":{"z":"theirs"}}'])
   // An unrelated change after the review does not block the undo.
-  const reviewed = await handlers['writes.undo']({ entries: [(await last()).id] }, never)
+  const reviewed = await handlers['writes.undo']({ entries: [(await latestEntry()).id] }, signal)
   await cluster.kubectl(['annotate', 'configmap', 'undone', 'seen=by-another'])
-  expect((await app.over(await app.send(reviewed))).phase).toBe('done')
+  expect((await app.waitForRun(await app.send(reviewed))).phase).toBe('done')
   const undone = await app.get(ref(configMaps, 'undone'))
   expect([undone.data, undone.metadata.annotations]).toEqual([
     { a: '1', b: '1', z: 'theirs' },
     { seen: 'by-another' },
   ])
-  const plan = await handlers['writes.undo']({ entries: [creation.id] }, never)
+  const plan = await handlers['writes.undo']({ entries: [creation.id] }, signal)
   expect(plan.steps[0]?.method).toBe('DELETE')
-  expect((await app.over(await app.send(plan))).phase).toBe('done')
+  expect((await app.waitForRun(await app.send(plan))).phase).toBe('done')
   expect((await undo()).phase).toBe('done')
   expect((await app.get(ref(configMaps, 'undone'))).data).toEqual({ a: '1', b: '1', z: 'theirs' })
   const secret =
     'apiVersion: v1\nkind: Secret\nmetadata: { name: hidden }\nstringData: { password: hunter2 }\n'
-  const shown = await app.plan(secret)
-  expect(JSON.stringify(shown)).not.toMatch(/hunter2|aHVudGVyMg/)
-  expect((await app.over(await app.send(shown))).phase).toBe('done')
-  const entry = await last()
+  const secretPlan = await app.plan(secret)
+  expect(JSON.stringify(secretPlan)).not.toMatch(/hunter2|aHVudGVyMg/)
+  expect((await app.waitForRun(await app.send(secretPlan))).phase).toBe('done')
+  const entry = await latestEntry()
   expect(entry.fields).toEqual(['data', 'type'])
   await app.write(secret.replace('hunter2', 'hunter3'))
   expect((await undo()).phase).toBe('done')
   const secretRef = ref({ group: '', version: 'v1', resource: 'secrets' }, 'hidden')
   expect((await app.get(secretRef)).data).toEqual({ password: 'aHVudGVyMg==' })
-  const { id } = await handlers['writes.openDraft']({ context: app.context, ref: secretRef }, never)
+  const { id } = await handlers['writes.openDraft']({ context: app.context, ref: secretRef }, signal)
   await handlers['writes.saveDraft'](
-    { id, text: app.draftOf(id).text.replace('aHVudGVyMg==', 'aHVudGVyMw==') },
-    never,
+    { id, text: app.getDraft(id).text.replace('aHVudGVyMg==', 'aHVudGVyMw==') },
+    signal,
   )
-  expect(app.draftOf(id).isOnDisk).toBe(false)
-  const free = await handlers['writes.openDraft']({ context: app.context, ref: null, text: secret }, never)
-  expect(app.draftOf(free.id).isOnDisk).toBe(false)
+  expect(app.getDraft(id).isOnDisk).toBe(false)
+  const newDraft = await handlers['writes.openDraft'](
+    { context: app.context, ref: null, text: secret },
+    signal,
+  )
+  expect(app.getDraft(newDraft.id).isOnDisk).toBe(false)
   const files = await readdir(join(app.home, 'config/gatehouse'), { recursive: true, withFileTypes: true })
-  for (const file of files.filter(each => each.isFile())) {
+  for (const file of files.filter(dirent => dirent.isFile())) {
     const path = join(file.parentPath, file.name)
     expect(await readFile(path, 'utf8'), path).not.toMatch(/hunter2|aHVudGVyM/)
     expect((await stat(path)).mode & 0o077, path).toBe(0)
@@ -363,19 +366,19 @@ it('undoes a write from history, keeps later changes and stores no Secret data o
 it('plans but never writes in a read-only context, and enforces typed confirmation', async () => {
   const { handlers } = app.engine
   const text = configMap('guarded', { a: '1' })
-  await handlers['settings.change']({ confirmTyping: ['*'] }, never)
+  await handlers['settings.change']({ confirmTyping: ['*'] }, signal)
   const typed = await app.plan(text)
-  expect(typed.typed?.text).toBeTruthy()
+  expect(typed.confirmation?.text).toBeTruthy()
   await expect(app.send(typed, { typed: 'something else' })).rejects.toThrow(/type/)
   const ready = await app.plan(text)
-  await handlers['settings.change']({ confirmTyping: [], protectedIds: [app.context] }, never)
+  await handlers['settings.change']({ confirmTyping: [], protectedIds: [app.context] }, signal)
   // The context became read-only after planning, so the write fails when it is sent.
-  const run = await app.over(await app.send(ready))
+  const run = await app.waitForRun(await app.send(ready))
   expect(run.steps[0]).toMatchObject({ phase: 'failed', error: { reason: 'ProtectedContext' } })
   const plan = await app.plan(text)
-  expect(plan).toMatchObject({ isProtected: true, canSend: false })
+  expect(plan).toMatchObject({ isReadOnly: true, canSend: false })
   await expect(app.send(plan)).rejects.toMatchObject({ body: { reason: 'ProtectedContext' } })
-  await handlers['settings.change']({ protectedIds: [] }, never)
+  await handlers['settings.change']({ protectedIds: [] }, signal)
   await expect(app.get(ref(configMaps, 'guarded'))).rejects.toMatchObject({ body: { kind: 'gone' } })
 })
 
@@ -411,21 +414,21 @@ spec: { selector: { app: a, tier: b }, ports: [{ port: 80 }] }
     'the policy is in effect and named',
     async () => (await causes()).get('metadata.labels') === 'admission: policy team-label',
   )
-  const told = await causes()
-  expect(told.get('metadata.labels')).toBe('admission: policy team-label')
-  expect(told.get('spec.selector')).toBe('mine: your change')
-  expect(told.get('spec.type')).toMatch(/^defaulting/)
+  const causeByField = await causes()
+  expect(causeByField.get('metadata.labels')).toBe('admission: policy team-label')
+  expect(causeByField.get('spec.selector')).toBe('mine: your change')
+  expect(causeByField.get('spec.type')).toMatch(/^defaulting/)
   expect((await app.write(text)).phase).toBe('done')
   // A selector is atomic, so editing one key applies the whole map.
   const services = { group: '', version: 'v1', resource: 'services' }
   const { id } = await app.engine.handlers['writes.openDraft'](
     { context: app.context, ref: ref(services, 'labelled') },
-    never,
+    signal,
   )
-  const edited = app.draftOf(id).text.replace('tier: b', 'tier: c')
+  const edited = app.getDraft(id).text.replace('tier: b', 'tier: c')
   const plan = await app.plan(edited, { draft: id })
   expect(plan.steps[0]?.problem).toBeUndefined()
-  expect((await app.over(await app.send(plan))).phase).toBe('done')
+  expect((await app.waitForRun(await app.send(plan))).phase).toBe('done')
   expect((await app.get(ref(services, 'labelled'))).spec).toMatchObject({ selector: { app: 'a', tier: 'c' } })
 })
 
@@ -434,20 +437,20 @@ it('flags a status edit as ignored, then writes and undoes it through the status
   const target = ref({ group: '', version: 'v1', resource: 'namespaces' }, 'status-edit', '')
   const status = 'status: {conditions: [{type: Checked, status: "True"}]}'
   const { handlers } = app.engine
-  const { id: draft } = await handlers['writes.openDraft']({ context: app.context, ref: target }, never)
-  const { text: opened } = app.draftOf(draft)
+  const { id: draft } = await handlers['writes.openDraft']({ context: app.context, ref: target }, signal)
+  const { text: opened } = app.getDraft(draft)
   expect((await app.plan(opened, { draft })).steps).toMatchObject([{ isStatusIgnored: false }])
 
   const text = `${opened}${status}\n`
   expect((await app.plan(text, { draft })).steps).toMatchObject([{ isStatusIgnored: true, conflicts: [] }])
-  const patch = { draft, method: { type: 'patch', form: 'merge' } } as const
+  const patch = { draft, method: { type: 'patch', patchType: 'merge' } } as const
   expect((await app.plan(status, patch)).steps).toMatchObject([{ isStatusIgnored: true }])
 
   const run = await app.write(text, { draft, subresource: 'status' })
   expect((await app.get(target)).status).toMatchObject({ conditions: [{ type: 'Checked' }] })
-  expect(app.draftOf(draft).state).toBe('open')
+  expect(app.getDraft(draft).state).toBe('open')
 
   const entries = run.steps.flatMap(({ entry }) => entry ?? [])
-  await app.over(await app.send(await handlers['writes.undo']({ entries }, never)))
+  await app.waitForRun(await app.send(await handlers['writes.undo']({ entries }, signal)))
   expect((await app.get(target)).status).toEqual({ phase: 'Active' })
 })

@@ -30,14 +30,14 @@ it('diff prints changes and signals them by exit code, and apply performs a dry 
   await mkdir(join(folder, 'deeper'), { recursive: true })
   await writeFile(join(folder, 'one.yaml'), configMap('one', '1'))
   await writeFile(join(folder, 'deeper', 'two.yml'), configMap('two', '1'))
-  const fresh = await gatehouse(['diff', '-f', folder])
-  expect(fresh.code).toBe(1)
-  expect(fresh.stdout).toMatch(
+  const initialDiff = await gatehouse(['diff', '-f', folder])
+  expect(initialDiff.code).toBe(1)
+  expect(initialDiff.stdout).toMatch(
     /^--- ConfigMap default\/one \(live\)\n\+\+\+ ConfigMap default\/one \(applied\)\n@@ -0,0/,
   )
-  expect(fresh.stdout).not.toMatch(/two|uid:/)
-  const asked = await gatehouse(['apply', '-f', folder, '-R', '--dry-run=server'])
-  expect(asked).toMatchObject({ code: 0, stdout: expect.stringContaining('created (server dry run)') })
+  expect(initialDiff.stdout).not.toMatch(/two|uid:/)
+  const dryRun = await gatehouse(['apply', '-f', folder, '-R', '--dry-run=server'])
+  expect(dryRun).toMatchObject({ code: 0, stdout: expect.stringContaining('created (server dry run)') })
   expect((await gatehouse(['diff', '-f', folder])).code).toBe(1)
   // Without a terminal, apply cannot prompt for confirmation.
   expect((await gatehouse(['apply', '-f', folder])).code).toBe(2)
@@ -48,9 +48,9 @@ it('diff prints changes and signals them by exit code, and apply performs a dry 
   const changed = await gatehouse(['diff', '-f', '-'], Buffer.from(configMap('one', '2'), 'utf16le'))
   expect(changed.code).toBe(1)
   expect(changed.stdout).toMatch(/^- {2}a: "1"\n\+ {2}a: "2"$/m)
-  const refused = await gatehouse(['diff', '-f', '-'], configMap('one', '2').replace('"2"', '{ b: 1 }'))
-  expect(refused.code).toBe(2)
-  expect(refused.stderr).toMatch(/error: standard input:\d+:\d+: apply ConfigMap default\/one/)
+  const rejected = await gatehouse(['diff', '-f', '-'], configMap('one', '2').replace('"2"', '{ b: 1 }'))
+  expect(rejected.code).toBe(2)
+  expect(rejected.stderr).toMatch(/error: standard input:\d+:\d+: apply ConfigMap default\/one/)
   await writeFile(join(folder, 'broken.yaml'), 'a: 1\nb: c: d')
   expect(await gatehouse(['apply', '-f', folder, '--yes'])).toMatchObject({
     code: 2,

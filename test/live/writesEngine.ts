@@ -9,26 +9,26 @@ import { eventually } from './operationsEngine.ts'
 
 type PlanParams = ParamsOf<Contract['writes.plan']>
 
-export interface WritingEngine {
+export interface WriteHarness {
   readonly engine: Engine
   readonly context: string
   readonly home: string
-  plan(text: string, more?: Partial<PlanParams>): Promise<Plan>
-  send(plan: Plan, more?: { readonly typed?: string; readonly only?: number[] }): Promise<string>
-  runOf(id: string): Run
-  over(id: string): Promise<Run>
+  plan(text: string, overrides?: Partial<PlanParams>): Promise<Plan>
+  send(plan: Plan, overrides?: { readonly typed?: string; readonly only?: number[] }): Promise<string>
+  getRun(id: string): Run
+  waitForRun(id: string): Promise<Run>
   /** Plans and sends a write, and waits for it to finish. */
-  write(text: string, more?: Partial<PlanParams>): Promise<Run>
-  draftOf(id: string): Draft
+  write(text: string, overrides?: Partial<PlanParams>): Promise<Run>
+  getDraft(id: string): Draft
   get(ref: ObjectRef): Promise<KubeObject>
   stop(): Promise<void>
 }
 
 export const apply = (force = false) => ({ type: 'apply', manager: 'gatehouse', force }) as const
-const never = new AbortController().signal
+const signal = new AbortController().signal
 
-export async function startWriting(kubeconfig: string, keptHome?: string): Promise<WritingEngine> {
-  const home = keptHome ?? (await mkdtemp(join(tmpdir(), 'gatehouse-writes-')))
+export async function startWriteHarness(kubeconfig: string, existingHome?: string): Promise<WriteHarness> {
+  const home = existingHome ?? (await mkdtemp(join(tmpdir(), 'gatehouse-writes-')))
   const env = { PATH: process.env.PATH, HOME: home, XDG_CONFIG_HOME: join(home, 'config') }
   const engine = await createEngine({ host: 'serve', version: 'test', kubeconfig, env })
   const entry = engine.kubeconfig.list.get().contexts.find(({ origin }) => origin === 'kubeconfig')
@@ -37,33 +37,33 @@ export async function startWriting(kubeconfig: string, keptHome?: string): Promi
   const api = await engine.contexts.open(context)
   await eventually('discovery is read', () => api.discovery.get().readAt > 0)
   const { handlers } = engine
-  const plan: WritingEngine['plan'] = (text, more = {}) =>
+  const plan: WriteHarness['plan'] = (text, overrides = {}) =>
     handlers['writes.plan'](
       {
         ...{ context, text, draft: null, method: apply(), namespace: 'default' },
-        ...{ fieldValidation: 'Strict', leave: [], ...more },
+        ...{ fieldValidation: 'Strict', leave: [], ...overrides },
       },
-      never,
+      signal,
     )
-  const send: WritingEngine['send'] = async ({ id, typed }, more = {}) => {
-    const asked = { plan: id, typed: more.typed ?? typed?.text ?? '', only: more.only }
-    return (await handlers['writes.send'](asked, never)).run
+  const send: WriteHarness['send'] = async ({ id, confirmation }, overrides = {}) => {
+    const params = { plan: id, typed: overrides.typed ?? confirmation?.text ?? '', only: overrides.only }
+    return (await handlers['writes.send'](params, signal)).run
   }
-  const runOf = (id: string): Run => {
+  const getRun = (id: string): Run => {
     const stream = handlers['writes.run']({ id }, () => undefined)
     const run = stream.take()
     stream.close()
     if (run === undefined) throw new Error('the run has no state')
     return run
   }
-  const over = async (id: string): Promise<Run> => {
-    await eventually(`the run ends`, () => runOf(id).phase !== 'running')
-    return runOf(id)
+  const waitForRun = async (id: string): Promise<Run> => {
+    await eventually(`the run ends`, () => getRun(id).phase !== 'running')
+    return getRun(id)
   }
   return {
-    ...{ engine, context, home, plan, send, runOf, over },
-    write: async (text, more) => over(await send(await plan(text, more))),
-    draftOf: id => {
+    ...{ engine, context, home, plan, send, getRun, waitForRun },
+    write: async (text, overrides) => waitForRun(await send(await plan(text, overrides))),
+    getDraft: id => {
       const stream = handlers['writes.draft']({ id }, () => undefined)
       const draft = stream.take()
       stream.close()
@@ -73,7 +73,7 @@ export async function startWriting(kubeconfig: string, keptHome?: string): Promi
     get: ref => api.get(ref),
     stop: async () => {
       await engine.close()
-      if (keptHome === undefined) await rm(home, { recursive: true, force: true })
+      if (existingHome === undefined) await rm(home, { recursive: true, force: true })
     },
   }
 }

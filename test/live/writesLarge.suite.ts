@@ -5,18 +5,18 @@ import { printYaml } from '#shared/diff/index.ts'
 import { isMapping, type ObjectRef } from '#shared/kube/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { isSoak } from '../support/soak.ts'
-import { figure } from './figures.ts'
+import { reportFigure } from './figures.ts'
 import { eventually } from './operationsEngine.ts'
 import { sharedCluster } from './sharedCluster.ts'
-import { startWriting, type WritingEngine } from './writesEngine.ts'
+import { startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
 let cluster: Cluster
-let app: WritingEngine
-const never = new AbortController().signal
+let app: WriteHarness
+const signal = new AbortController().signal
 
 beforeAll(async () => {
   cluster = sharedCluster()
-  app = await startWriting(cluster.kubeconfig)
+  app = await startWriteHarness(cluster.kubeconfig)
 })
 afterAll(async () => {
   await app?.stop()
@@ -34,40 +34,41 @@ it('applies many documents with progress, and resumes after a cancellation', asy
   const id = await app.send(plan)
   const seen = new Set<number>()
   await eventually('some documents are applied', () => {
-    seen.add(app.runOf(id).counts.done)
-    return app.runOf(id).counts.done >= count / 10
+    seen.add(app.getRun(id).counts.done)
+    return app.getRun(id).counts.done >= count / 10
   })
-  await app.engine.handlers['writes.cancelRun']({ id }, never)
-  const cancelled = app.runOf(id)
-  expect(cancelled).toMatchObject({ phase: 'cancelled', canResume: true })
-  expect(cancelled.counts.sending).toBe(0)
-  expect(cancelled.counts.waiting + cancelled.counts.done).toBe(count)
-  await app.engine.handlers['writes.resumeRun']({ id }, never)
-  const run = await app.over(id)
+  await app.engine.handlers['writes.cancelRun']({ id }, signal)
+  const canceled = app.getRun(id)
+  expect(canceled).toMatchObject({ phase: 'cancelled', canResume: true })
+  expect(canceled.counts.sending).toBe(0)
+  expect(canceled.counts.waiting + canceled.counts.done).toBe(count)
+  await app.engine.handlers['writes.resumeRun']({ id }, signal)
+  const run = await app.waitForRun(id)
   const list = await app.engine.contexts
     .get(app.context)
     .list({ group: '', version: 'v1', resource: 'configmaps' })
-  const there = list.items.filter(({ metadata }) => metadata.name.startsWith('many-')).length
-  figure('writes.documents', `${there}/${count}`, 'documents applied, cancelled and resumed', 'all')
-  expect(there).toBe(count)
+  const applied = list.items.filter(({ metadata }) => metadata.name.startsWith('many-')).length
+  reportFigure('writes.documents', `${applied}/${count}`, 'documents applied, cancelled and resumed', 'all')
+  expect(applied).toBe(count)
   expect(run).toMatchObject({ phase: 'done', counts: { done: count } })
 })
 
-const definitions = { group: 'apiextensions.k8s.io', version: 'v1', resource: 'customresourcedefinitions' }
+const crds = { group: 'apiextensions.k8s.io', version: 'v1', resource: 'customresourcedefinitions' }
 
 /** Each adds about 60 kB of YAML: 1.4 MB in the soak. */
 const topFields = isSoak ? 24 : 3
 
 /** A CRD whose schema has many fields with long descriptions. */
-function largeDefinition(): string {
-  const words = 'What this field means is told at length, as generators of schemas take it from the source. '
+function buildLargeCrd(): string {
+  const sentence =
+    'What this field means is told at length, as generators of schemas take it from the source. '
   const fields = (depth: number): object =>
     Object.fromEntries(
       Array.from({ length: depth === 0 ? topFields : 6 }, (_, index) => [
         `field${index}`,
         depth === 3
-          ? { type: 'string', description: words.repeat(2) }
-          : { type: 'object', description: words, properties: fields(depth + 1) },
+          ? { type: 'string', description: sentence.repeat(2) }
+          : { type: 'object', description: sentence, properties: fields(depth + 1) },
       ]),
     )
   return printYaml({
@@ -94,36 +95,36 @@ function largeDefinition(): string {
 }
 
 it('opens, edits and compares a large CRD', async () => {
-  const text = largeDefinition()
+  const text = buildLargeCrd()
   const bytes = Buffer.byteLength(text)
   expect((await app.write(text)).phase).toBe('done')
-  const ref: ObjectRef = { resource: definitions, namespace: '', name: 'larges.example.com' }
+  const ref: ObjectRef = { resource: crds, namespace: '', name: 'larges.example.com' }
   const { handlers } = app.engine
   const delay = monitorEventLoopDelay({ resolution: 5 })
-  const timed = async <T>(what: string, work: () => Promise<T>, must: number): Promise<T> => {
-    const began = performance.now()
+  const timed = async <T>(name: string, work: () => Promise<T>, budgetMs: number): Promise<T> => {
+    const startedAt = performance.now()
     const result = await work()
-    figure(`writes.large.${what}`, Math.round(performance.now() - began), 'ms', `<= ${must}`)
+    reportFigure(`writes.large.${name}`, Math.round(performance.now() - startedAt), 'ms', `<= ${budgetMs}`)
     return result
   }
   const { id } = await timed(
     'open',
-    () => handlers['writes.openDraft']({ context: app.context, ref }, never),
+    () => handlers['writes.openDraft']({ context: app.context, ref }, signal),
     2000,
   )
-  const opened = app.draftOf(id).text
-  figure('writes.large.size', Math.round(bytes / 1000), 'kB', isSoak ? '>= 1300' : 'report')
-  const edited = opened.replace('What this field means', 'What this one field means')
-  expect(edited).not.toBe(opened)
+  const original = app.getDraft(id).text
+  reportFigure('writes.large.size', Math.round(bytes / 1000), 'kB', isSoak ? '>= 1300' : 'report')
+  const edited = original.replace('What this field means', 'What this one field means')
+  expect(edited).not.toBe(original)
   delay.enable()
-  await timed('save', () => handlers['writes.saveDraft']({ id, text: edited }, never), 1000)
+  await timed('save', () => handlers['writes.saveDraft']({ id, text: edited }, signal), 1000)
   const plan = await timed('plan', () => app.plan(edited, { draft: id }), 5000)
   delay.disable()
-  figure('writes.large.blocked', Math.round(delay.max / 1e6), 'ms at most', '<= 50')
+  reportFigure('writes.large.blocked', Math.round(delay.max / 1e6), 'ms at most', '<= 50')
   expect(plan.steps[0]?.changes).toHaveLength(1)
   expect(plan.steps[0]?.problem).toBeUndefined()
-  await handlers['writes.rebase']({ id, text: edited }, never)
-  const run = await app.over(await app.send(plan))
+  await handlers['writes.rebase']({ id, text: edited }, signal)
+  const run = await app.waitForRun(await app.send(plan))
   expect(run.phase).toBe('done')
   const { spec } = await app.get(ref)
   expect(isMapping(spec) && JSON.stringify(spec)).toContain('What this one field means')

@@ -1,33 +1,33 @@
 /** Edits an object and prints its progress until it is killed. Arguments: kubeconfig, home, name. */
 import { flushCompileCache } from 'node:module'
-import { startWriting } from './writesEngine.ts'
+import { startWriteHarness } from './writesEngine.ts'
 
 // Node writes the cache on exit, which a killed process never reaches.
 flushCompileCache()
 
 const [kubeconfig = '', home = '', name = ''] = process.argv.slice(2)
-const never = new AbortController().signal
-const say = (text: string): void => void process.stdout.write(`${text}\n`)
+const signal = new AbortController().signal
+const report = (text: string): void => void process.stdout.write(`${text}\n`)
 
-const app = await startWriting(kubeconfig, home)
+const app = await startWriteHarness(kubeconfig, home)
 const { handlers } = app.engine
 const ref = { resource: { group: '', version: 'v1', resource: 'configmaps' }, namespace: 'default', name }
-const { id } = await handlers['writes.openDraft']({ context: app.context, ref }, never)
-const { text } = app.draftOf(id)
-let typed = text
-for (let key = 1; key <= 40; key++) {
-  typed = text.replace('typed: "0"', `typed: "${'x'.repeat(key)}"`)
-  say(`typed ${key}`)
-  await handlers['writes.saveDraft']({ id, text: typed }, never)
-  say(`saved ${key}`)
+const { id } = await handlers['writes.openDraft']({ context: app.context, ref }, signal)
+const { text } = app.getDraft(id)
+let edited = text
+for (let length = 1; length <= 40; length++) {
+  edited = text.replace('typed: "0"', `typed: "${'x'.repeat(length)}"`)
+  report(`typed ${length}`)
+  await handlers['writes.saveDraft']({ id, text: edited }, signal)
+  report(`saved ${length}`)
 }
-const plan = await app.plan(typed, {
+const plan = await app.plan(edited, {
   draft: id,
   method: { type: 'apply', manager: 'gatehouse', force: true },
 })
-say('planned')
+report('planned')
 const run = await app.send(plan)
-say('sent')
-await app.over(run)
-say('over')
+report('sent')
+await app.waitForRun(run)
+report('over')
 setInterval(() => undefined, 1000)

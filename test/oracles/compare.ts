@@ -1,15 +1,15 @@
 /** Compares Gatehouse's traces with the recorded responses of a real controller. */
-import { observe } from '#main/features/admission/trace/observe.ts'
+import { mergeDryRun } from '#main/features/admission/trace/observe.ts'
 import { builtInResources, builtInSchema } from '#main/offline/simulator/catalog/builtIn.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
-import { collectingQueries } from '#shared/admission/engines/engine.ts'
+import { collectPendingQueries } from '#shared/admission/engines/engine.ts'
 import type { RegoQuery } from '#shared/admission/engines/model.ts'
 import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
 import { causeOfStep, withChildren } from '#shared/admission/trace/children.ts'
 import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { isEqual, textsAt } from '#shared/kube/index.ts'
-import { testRequest, testWorld } from '#shared/policy/tests/world.ts'
+import { createTestCluster, createTestRequest } from '#shared/policy/tests/world.ts'
 import type { OracleRecording, OracleResponse } from './record.ts'
 import { seededRequests } from './requests.ts'
 
@@ -23,37 +23,38 @@ export interface Comparison {
 
 async function predict({ seed, objects }: OracleRecording, opa: Opa): Promise<readonly Trace[]> {
   const builtIns = { resources: builtInResources(), schema: builtInSchema }
-  const world = testWorld({ builtIns, now: 0, load: () => [] }, objects, [])
+  const cluster = createTestCluster({ builtIns, now: 0, load: () => [] }, objects, [])
   const requests = seededRequests(seed).map(({ object, ...parts }) => {
-    const request = testRequest(world, object, parts)
+    const request = createTestRequest(cluster, object, parts)
     return object.kind === 'Namespace' ? { ...request, namespace: request.name } : request
   })
   const options = { compiled: new CompiledPolicies(), authorize: () => undefined }
   const queries: RegoQuery[] = []
   for (const request of requests)
-    traceRequest(request, world, {
+    traceRequest(request, cluster, {
       ...options,
-      engines: { rego: collectingQueries(() => undefined, queries) },
+      engines: { rego: collectPendingQueries(() => undefined, queries) },
     })
-  const answers = await opa.evaluate(queries)
+  const results = await opa.evaluate(queries)
   return requests.map(request =>
-    traceRequest(request, world, { ...options, engines: { rego: ({ key }) => answers.get(key) } }),
+    traceRequest(request, cluster, { ...options, engines: { rego: ({ key }) => results.get(key) } }),
   )
 }
 
 const nameOf = ({ origin }: TraceStep): string => origin?.constraint?.name ?? origin?.name ?? ''
 
 /** Ignores the order of messages and the wrapping and quoting of Kyverno's YAML. */
-const words = (text: string): string => text.replaceAll(/['"]/g, '').split(/;?\s+/).sort().join(' ')
+const normalizeMessage = (text: string): string =>
+  text.replaceAll(/['"]/g, '').split(/;?\s+/).sort().join(' ')
 
 function verdictDifferences(trace: Trace, response: OracleResponse): readonly string[] {
   const { code, message = '', labels = {} } = response
-  const open = trace.steps
+  const unevaluated = trace.steps
     .flatMap(({ children = [] }) => children)
     .filter(({ outcome }) => outcome === 'unknown')
-  if (open.some(rule => !/^always-.*(pattern|mutate|annotate)$/.test(rule.name)))
-    return [`not evaluated: ${open[0]?.reason}`]
-  if (trace.verdict === 'unknown' && open.length === 0) return ['the verdict is unknown']
+  if (unevaluated.some(rule => !/^always-.*(pattern|mutate|annotate)$/.test(rule.name)))
+    return [`not evaluated: ${unevaluated[0]?.reason}`]
+  if (trace.verdict === 'unknown' && unevaluated.length === 0) return ['the verdict is unknown']
   const denials = trace.steps.flatMap(({ status, isNotReached }) => (status && !isNotReached ? status : []))
   if (code < 400) {
     if (denials.length > 0) return [`allowed, but predicted ${denials[0]?.message}`]
@@ -62,8 +63,10 @@ function verdictDifferences(trace: Trace, response: OracleResponse): readonly st
       ? []
       : [`labels ${JSON.stringify(predicted)}`]
   }
-  const isPredicted = denials.some(status => status.code === code && words(status.message) === words(message))
-  return isPredicted || open.some(({ name }) => message.includes(name))
+  const isPredicted = denials.some(
+    status => status.code === code && normalizeMessage(status.message) === normalizeMessage(message),
+  )
+  return isPredicted || unevaluated.some(({ name }) => message.includes(name))
     ? []
     : [`denied with ${code} ${message}, but predicted ${JSON.stringify(denials)}`]
 }
@@ -76,7 +79,8 @@ function matchDifferences(trace: Trace, response: OracleResponse): readonly stri
     .filter(rule => nameOf(rule).startsWith('always-') && rule.outcome !== 'notMatched')
   // A denial hides mutations, and the denials of other webhooks.
   const expected = matched.filter(
-    ({ actions = [] }) => response.code < 400 || !actions.some(each => each === 'Mutate' || each === 'Deny'),
+    ({ actions = [] }) =>
+      response.code < 400 || !actions.some(action => action === 'Mutate' || action === 'Deny'),
   )
   return [
     ...expected.filter(rule => !text.includes(nameOf(rule))).map(rule => `${nameOf(rule)} did not match`),
@@ -95,18 +99,27 @@ function warningDifferences(trace: Trace, { warnings = [] }: OracleResponse): re
 
 /** Merges the response into the trace, as a dry run does. Each denial and warning must then have its rule. */
 function attribute(trace: Trace, { code, message = '', warnings = [] }: OracleResponse) {
-  const seen = { allowed: code < 400, code, reason: '', message, warnings, causes: [], object: null, took: 0 }
-  const observed = observe(trace, seen)
+  const response = {
+    allowed: code < 400,
+    code,
+    reason: '',
+    message,
+    warnings,
+    causes: [],
+    object: null,
+    durationMs: 0,
+  }
+  const observed = mergeDryRun(trace, response)
   const { steps } = observed.trace
-  const denier = steps.find(({ outcome, certainty }) => outcome === 'denied' && certainty === 'observed')
-  const warners = withChildren(steps).filter(
+  const denyingStep = steps.find(({ outcome, certainty }) => outcome === 'denied' && certainty === 'observed')
+  const warningSteps = withChildren(steps).filter(
     ({ outcome, certainty }) => outcome === 'warned' && certainty === 'observed',
   )
-  const names = (text: string, rule: TraceStep): boolean =>
+  const mentions = (text: string, rule: TraceStep): boolean =>
     rule.origin !== undefined && text.includes(nameOf(rule))
   const missing = [
-    ...(code < 400 || (denier && names(message, causeOfStep(denier))) ? [] : [message]),
-    ...warnings.filter(warning => !warners.some(rule => names(warning, rule))),
+    ...(code < 400 || (denyingStep && mentions(message, causeOfStep(denyingStep))) ? [] : [message]),
+    ...warnings.filter(warning => !warningSteps.some(rule => mentions(warning, rule))),
   ]
   return {
     count: warnings.length + Number(code >= 400) - missing.length,

@@ -44,7 +44,7 @@ export function oracleProgram(name: keyof typeof programs): string {
 }
 
 /** The objects of a project's installation manifest. Its Deployments are scaled to zero. */
-function installation(folder: string, module: string, file: string): KubeObject[] {
+function readInstallManifest(folder: string, module: string, file: string): KubeObject[] {
   go(folder, 'mod', 'download', module)
   const text = readFileSync(join(go(folder, 'list', '-m', '-f', '{{.Dir}}', module), file), 'utf8')
   return parseAllDocuments(text)
@@ -69,7 +69,7 @@ async function freePort(): Promise<number> {
   return port
 }
 
-interface Launch {
+interface LaunchOptions {
   readonly args: readonly string[]
   readonly env: Readonly<Record<string, string>>
   readonly isReady: () => Promise<boolean>
@@ -78,7 +78,7 @@ interface Launch {
 async function launch(
   name: keyof typeof programs,
   cluster: Cluster,
-  { args, env, isReady }: Launch,
+  { args, env, isReady }: LaunchOptions,
 ): Promise<Controller> {
   const log = join(cluster.dir, `${name}.log`)
   const output = openSync(log, 'w')
@@ -86,13 +86,13 @@ async function launch(
     env: { HOME: cluster.dir, ...env },
     stdio: ['ignore', output, output],
   })
-  const ended = once(child, 'exit')
+  const exited = once(child, 'exit')
   const kill = (): boolean => child.kill('SIGKILL')
   process.once('exit', kill)
   const stop = async (): Promise<void> => {
     process.off('exit', kill)
     kill()
-    await ended
+    await exited
   }
   for (let attempt = 0; attempt < 360 && child.exitCode === null; attempt++) {
     if (await isReady()) return { log, stop }
@@ -133,7 +133,7 @@ export async function startGatekeeper(cluster: Cluster, flags: readonly string[]
     stdio: 'ignore',
   })
   const caBundle = readFileSync(join(certificates, 'tls.crt'), 'base64')
-  const objects = installation('gatekeeper', gatekeeperModule, 'deploy/gatekeeper.yaml')
+  const objects = readInstallManifest('gatekeeper', gatekeeperModule, 'deploy/gatekeeper.yaml')
   await install(
     cluster,
     objects.filter(({ webhooks }) => webhooks === undefined),
@@ -184,7 +184,9 @@ export async function startKyverno(cluster: Cluster, flags: readonly string[] = 
   const port = await freePort()
   const enabled = ['--enablePolicyException=true', '--exceptionNamespace=*', ...flags]
   // Gatehouse reads the flags from the Deployment.
-  const text = JSON.stringify(installation('kyverno', kyvernoModule, 'config/install-latest-testing.yaml'))
+  const text = JSON.stringify(
+    readInstallManifest('kyverno', kyvernoModule, 'config/install-latest-testing.yaml'),
+  )
   await install(
     cluster,
     JSON.parse(text.replaceAll('"--enablePolicyException=false"', JSON.stringify(enabled).slice(1, -1))),

@@ -14,7 +14,7 @@ import {
   textAt,
   textsAt,
 } from '#shared/kube/index.ts'
-import { pathOf } from '../admission/address.ts'
+import { toApiPath } from '../admission/address.ts'
 import { ApiServer } from '../admission/server.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { startGatekeeper, startKyverno } from './controllers.ts'
@@ -41,10 +41,10 @@ function fixture(name: string): readonly KubeObject[] {
   return parseAllDocuments(text).map(document => document.toJS() as KubeObject)
 }
 
-function placeOf({ apiVersion, kind, metadata }: KubeObject, isCollection = false): string {
+function objectPath({ apiVersion, kind, metadata }: KubeObject, isCollection = false): string {
   const { namespace = '', name } = metadata
   const resource = resourceOfKind(kind)
-  return pathOf({ ...parseApiVersion(apiVersion), resource, namespace, name: isCollection ? '' : name })
+  return toApiPath({ ...parseApiVersion(apiVersion), resource, namespace, name: isCollection ? '' : name })
 }
 
 /** Retries, because a constraint needs its template's CRD, and a policy needs the controller's webhook. */
@@ -60,7 +60,7 @@ async function applyAll(cluster: Cluster, items: readonly KubeObject[]): Promise
 
 function compact({ metadata, ...object }: KubeObject): KubeObject {
   const { name, namespace, labels, ownerReferences } = fieldsOf(metadata)
-  const unread = [
+  const omittedKeys = [
     'caBundle',
     'uid',
     'lastTransitionTime',
@@ -70,13 +70,13 @@ function compact({ metadata, ...object }: KubeObject): KubeObject {
     'byPodStatus',
   ]
   const status = { ...fieldsOf(object.status), autogen: undefined }
-  const args = listAt(object, 'spec', 'template', 'spec', 'containers').map(each => ({
-    name: textAt(each, 'name'),
-    args: listAt(each, 'args'),
+  const args = listAt(object, 'spec', 'template', 'spec', 'containers').map(item => ({
+    name: textAt(item, 'name'),
+    args: listAt(item, 'args'),
   }))
   const spec = object.kind === 'Deployment' ? { template: { spec: { containers: args } } } : object.spec
-  const kept = { ...object, metadata: { name, namespace, labels, ownerReferences }, spec, status }
-  return JSON.parse(JSON.stringify(kept, (key, value) => (unread.includes(key) ? undefined : value)))
+  const trimmed = { ...object, metadata: { name, namespace, labels, ownerReferences }, spec, status }
+  return JSON.parse(JSON.stringify(trimmed, (key, value) => (omittedKeys.includes(key) ? undefined : value)))
 }
 
 async function readState(server: ApiServer): Promise<readonly KubeObject[]> {
@@ -89,16 +89,16 @@ async function readState(server: ApiServer): Promise<readonly KubeObject[]> {
         (kind === 'Namespace' || /^(admissionregistration\.k8s\.io|config\.gatekeeper\.sh)$/.test(group)),
     ),
   ]
-  const lists = await Promise.all(kinds.map(info => server.list(pathOf(info))))
+  const lists = await Promise.all(kinds.map(info => server.list(toApiPath(info))))
   const settings = await Promise.all([
     server.read('/api/v1/namespaces/kyverno/configmaps/kyverno'),
     server.read('/apis/apps/v1/namespaces/kyverno/deployments/kyverno-admission-controller'),
   ])
-  return [...lists.flat(), ...settings.filter(each => each !== null)].map(compact)
+  return [...lists.flat(), ...settings.filter(item => item !== null)].map(compact)
 }
 
 /** Waits until the controller has generated its native policy and stopped changing its webhooks. */
-async function settledState(server: ApiServer): Promise<readonly KubeObject[]> {
+async function waitForStableState(server: ApiServer): Promise<readonly KubeObject[]> {
   let previous = ''
   for (let attempt = 0; attempt < 24; attempt++) {
     await sleep(6000)
@@ -116,7 +116,7 @@ async function settledState(server: ApiServer): Promise<readonly KubeObject[]> {
 
 async function send(server: ApiServer, { operation, object, user }: OracleRequest): Promise<OracleResponse> {
   const method = { CREATE: 'POST', UPDATE: 'PUT', DELETE: 'DELETE' }[operation]
-  const { code, body, warnings } = await server.call(method, placeOf(object, operation === 'CREATE'), {
+  const { code, body, warnings } = await server.call(method, objectPath(object, operation === 'CREATE'), {
     ...(operation === 'DELETE' ? {} : { body: object }),
     query: { dryRun: 'All' },
     as: { user: user.username, groups: user.groups },
@@ -154,7 +154,7 @@ async function recordOn(cluster: Cluster, engine: EngineId, seed: number): Promi
       })
     }
     await applyAll(cluster, fixture(engine))
-    const objects = await settledState(server)
+    const objects = await waitForStableState(server)
     const responses: OracleResponse[] = []
     for (const request of seededRequests(seed)) responses.push(await send(server, request))
     return { seed, objects, responses }

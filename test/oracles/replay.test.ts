@@ -6,7 +6,7 @@ import { Opa } from '#main/platform/opa/opa.ts'
 import { findOpa } from '#main/platform/opa/program.ts'
 import { compare } from './compare.ts'
 
-const lacksOpa = findOpa('', process.env.PATH ?? '') === null && process.env.CI === undefined
+const isOpaMissing = findOpa('', process.env.PATH ?? '') === null && process.env.CI === undefined
 
 test.for([
   ['kyverno', { allowed: 135, denied: 54, unknown: 11 }, 113],
@@ -15,7 +15,7 @@ test.for([
   'agrees with %s on 200 requests',
   { timeout: 60_000 },
   async ([engine, verdicts, attributed], { skip }) => {
-    skip(engine === 'gatekeeper' && lacksOpa, 'opa is not installed')
+    skip(engine === 'gatekeeper' && isOpaMissing, 'opa is not installed')
     const file = join(import.meta.dirname, `../cases/engines/${engine}.json`)
     const opa = new Opa({ configuredPath: () => '', env: process.env })
     expect(await compare(JSON.parse(readFileSync(file, 'utf8')), opa)).toEqual({

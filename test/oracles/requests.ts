@@ -1,6 +1,6 @@
 /** Seeded requests for the policies in `fixtures`. */
 import type { KubeObject } from '#shared/kube/index.ts'
-import { randomOf } from '../live/celRandom.ts'
+import { createRandom } from '../live/celRandom.ts'
 
 export interface OracleRequest {
   readonly operation: 'CREATE' | 'UPDATE' | 'DELETE'
@@ -23,9 +23,9 @@ export const storedObjects: readonly KubeObject[] = namespaces.flatMap(namespace
   })),
 )
 
-type Pick = <Value>(...values: readonly [Value, ...Value[]]) => Value
+type Picker = <Value>(...values: readonly [Value, ...Value[]]) => Value
 
-function labelsOf(pick: Pick): { readonly labels?: Record<string, string> } {
+function randomLabels(pick: Picker): { readonly labels?: Record<string, string> } {
   const labels = {
     ...pick<object>({}, { team: 'web' }),
     ...pick<object>({}, { tier: 'web' }, { tier: 'db' }),
@@ -33,12 +33,15 @@ function labelsOf(pick: Pick): { readonly labels?: Record<string, string> } {
   return Object.keys(labels).length === 0 ? {} : { labels }
 }
 
-function contentOf(kind: string, pick: Pick): { readonly apiVersion: string } & Record<string, unknown> {
+function randomContent(
+  kind: string,
+  pick: Picker,
+): { readonly apiVersion: string } & Record<string, unknown> {
   const spec = {
     containers: [{ name: 'app', image: pick('nginx:1.27', 'nginx:1.27', 'nginx:latest') }],
     ...pick<object>({}, {}, { hostNetwork: true }),
   }
-  const metadata = { labels: { app: 'web', ...labelsOf(pick).labels } }
+  const metadata = { labels: { app: 'web', ...randomLabels(pick).labels } }
   switch (kind) {
     case 'Pod':
       return { apiVersion: 'v1', spec }
@@ -72,10 +75,10 @@ function contentOf(kind: string, pick: Pick): { readonly apiVersion: string } & 
 }
 
 export function seededRequests(seed: number): readonly OracleRequest[] {
-  const random = randomOf(seed)
+  const random = createRandom(seed)
   const choose = <Value>(values: readonly Value[]): Value =>
     values[Math.floor(random() * values.length)] as Value
-  const pick: Pick = (...values) => choose(values)
+  const pick: Picker = (...values) => choose(values)
   return Array.from({ length: requestCount }, (_, index): OracleRequest => {
     const groups = ['system:masters', ...pick<string[]>([], [], [], ['operators']), 'system:authenticated']
     const user = { username: pick('ada', 'bob'), groups }
@@ -83,8 +86,12 @@ export function seededRequests(seed: number): readonly OracleRequest[] {
     const stored = choose(storedObjects)
     if (operation === 'DELETE') return { operation, user, object: stored }
     if (operation === 'UPDATE') {
-      const metadata = { name: stored.metadata.name, namespace: stored.metadata.namespace, ...labelsOf(pick) }
-      const object = { kind: 'ConfigMap', ...contentOf('ConfigMap', pick), metadata } as KubeObject
+      const metadata = {
+        name: stored.metadata.name,
+        namespace: stored.metadata.namespace,
+        ...randomLabels(pick),
+      }
+      const object = { kind: 'ConfigMap', ...randomContent('ConfigMap', pick), metadata } as KubeObject
       return { operation, user, object, oldObject: stored }
     }
     const kind = pick(
@@ -102,8 +109,8 @@ export function seededRequests(seed: number): readonly OracleRequest[] {
     const metadata = {
       name: `${pick('web', 'agent')}-${index}`,
       ...(kind === 'Namespace' ? {} : { namespace: choose(namespaces) }),
-      ...labelsOf(pick),
+      ...randomLabels(pick),
     }
-    return { operation, user, object: { kind, ...contentOf(kind, pick), metadata } }
+    return { operation, user, object: { kind, ...randomContent(kind, pick), metadata } }
   })
 }

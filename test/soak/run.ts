@@ -37,10 +37,12 @@ for (const [kind, differences] of result.differences) {
   for (const difference of differences.slice(0, 5)) console.log(`${kind}: ${difference}`)
   report(`soak.${kind}.unlike-kubectl`, differences.length, 'rows', '0')
 }
-for (const leftover of result.leftovers) console.log(`left: ${leftover}`)
-report('soak.leftovers', result.leftovers.length, 'kinds of objects', '0')
+for (const leak of result.leaks) console.log(`left: ${leak}`)
+report('soak.leftovers', result.leaks.length, 'kinds of objects', '0')
 report('soak.main.live', result.live, 'MiB')
-console.log(`living in main over the time: ${result.course.map(each => each.toFixed(1)).join(', ')} MiB`)
+console.log(
+  `living in main over the time: ${result.trend.map(mebibytes => mebibytes.toFixed(1)).join(', ')} MiB`,
+)
 // Short runs only report memory growth, because the object count is still increasing.
 const bound = minutes >= 30 ? '4' : 'report'
 report('soak.main.slope', result.slope, 'MiB an hour', bound)

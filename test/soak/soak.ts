@@ -1,15 +1,15 @@
 /** Runs object churn and random faults, then compares the rows with kubectl and checks for leaks. */
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
-import { pageHeap, paintedRows } from '../bench/browser.ts'
+import { pageHeap, waitForRows } from '../bench/browser.ts'
 import { type MeasuredApp, startMeasured } from '../bench/product.ts'
 import { type Client, connectClient } from '../client/index.ts'
 import { type Cluster, type FaultProxy, startCluster, startProxy } from '../cluster/harness/index.ts'
-import { aliveIn, countable, eventually, openFiles } from '../live/leftovers.ts'
-import { type Followed, follow, untilEqual } from '../live/printed.ts'
-import { isLive, viewOf } from '../live/running.ts'
-import { disturb, pause } from './faults.ts'
-import { courseOf, type MemorySample, mebibyte, slopeOf } from './slope.ts'
+import { countLiveObjects, countOpenFiles, eventually, heapProbeEnv } from '../live/leftovers.ts'
+import { type WatchedView, waitUntilEqual, watchView } from '../live/printed.ts'
+import { isLive, tableViewParams } from '../live/running.ts'
+import { injectFaults, pause } from './faults.ts'
+import { computeSlope, computeTrend, type MemorySample, mebibyte } from './slope.ts'
 
 export interface SoakOptions {
   readonly minutes: number
@@ -24,11 +24,11 @@ export interface SoakResult {
   /** Differences from kubectl's rows, by kind. */
   readonly differences: ReadonlyMap<string, readonly string[]>
   /** Resources and objects that remained after everything was closed. */
-  readonly leftovers: readonly string[]
+  readonly leaks: readonly string[]
   /** The backend's final live memory in MiB. `slope` is its growth in MiB per hour. */
   readonly live: number
   /** The backend's live memory over time, in MiB. */
-  readonly course: readonly number[]
+  readonly trend: readonly number[]
   readonly slope: number
   /** Growth of the page's heap in MiB per hour, if there is a page. */
   readonly pageSlope?: number
@@ -39,7 +39,7 @@ const rate = 50
 /** Covers a stalled connection followed by a sleep (faults.ts). */
 const maxStallMs = 30_000
 /** The rows of each kind must fit in one table window. */
-const followed = [
+const watchedKinds = [
   { group: '', version: 'v1', resource: 'configmaps' },
   { group: '', version: 'v1', resource: 'pods' },
   { group: '', version: 'v1', resource: 'namespaces' },
@@ -47,7 +47,7 @@ const followed = [
   { group: 'coordination.k8s.io', version: 'v1', resource: 'leases' },
 ] as const
 
-interface Soaked {
+interface SoakEnvironment {
   readonly cluster: Cluster
   readonly proxy: FaultProxy
   readonly app: MeasuredApp
@@ -59,7 +59,7 @@ export async function runSoak(options: SoakOptions): Promise<SoakResult> {
   const cluster = await startCluster()
   const proxy = await startProxy(cluster)
   const heap = join(cluster.dir, 'engine.heapsnapshot')
-  const app = await startMeasured({ kubeconfig: proxy.kubeconfig, env: countable(heap) })
+  const app = await startMeasured({ kubeconfig: proxy.kubeconfig, env: heapProbeEnv(heap) })
   try {
     const client = await connectClient(app.address)
     const result = await soak({ cluster, proxy, app, client, heap }, options)
@@ -72,64 +72,64 @@ export async function runSoak(options: SoakOptions): Promise<SoakResult> {
   }
 }
 
-async function soak(soaked: Soaked, { minutes, seed, page }: SoakOptions): Promise<SoakResult> {
-  const { cluster, proxy, app, client } = soaked
+async function soak(environment: SoakEnvironment, { minutes, seed, page }: SoakOptions): Promise<SoakResult> {
+  const { cluster, proxy, app, client } = environment
   // Warm up first, so that one-time allocations are not counted as leaks.
-  await (await openViews(soaked)).close()
-  const before = await held(soaked)
-  const views = await openViews(soaked)
+  await (await openViews(environment)).close()
+  const before = await countResources(environment)
+  const views = await openViews(environment)
   if (page !== undefined) {
     // The URL's one-time token is already used, so authenticate with the session key.
     await page.addInitScript(key => sessionStorage.setItem('gatehouse.session', key), client.session)
     await page.goto(
       `${new URL(app.address).origin}/#/c/${encodeURIComponent(views.context)}/l/core/v1/configmaps`,
     )
-    await paintedRows(page, '', null)
+    await waitForRows(page, '', null)
   }
   const end = Date.now() + minutes * 60_000
-  const [engine, heapOfPage]: [MemorySample[], MemorySample[]] = [[], []]
+  const [engineSamples, pageSamples]: [MemorySample[], MemorySample[]] = [[], []]
   const [changes, faults] = await Promise.all([
-    change(cluster, seed, end),
-    disturb({ proxy, pid: app.pid }, seed, end),
-    sample(end, engine, async () => (await app.memory()).live),
-    page === undefined ? null : sample(end, heapOfPage, () => pageHeap(page)),
+    churn(cluster, seed, end),
+    injectFaults({ proxy, pid: app.pid }, seed, end),
+    sample(end, engineSamples, async () => (await app.memory()).live),
+    page === undefined ? null : sample(end, pageSamples, () => pageHeap(page)),
   ])
   await proxy.resume()
   await proxy.clearFaults()
   const differences = new Map<string, readonly string[]>()
   for (const [kind, view] of views.byKind)
-    differences.set(kind, await untilEqual(cluster, kind, view, 130_000, maxStallMs))
+    differences.set(kind, await waitUntilEqual(cluster, kind, view, 130_000, maxStallMs))
   if (page !== undefined) await page.close()
   await views.close()
   // Timers and sockets are released asynchronously, so retry.
-  let leftovers = newly(before, await held(soaked))
-  for (let tries = 0; leftovers.length > 0 && tries < 10; tries++) {
+  let leaks = findIncreases(before, await countResources(environment))
+  for (let tries = 0; leaks.length > 0 && tries < 10; tries++) {
     await pause(2000)
-    leftovers = newly(before, await held(soaked))
+    leaks = findIncreases(before, await countResources(environment))
   }
   return {
     changes,
     faults,
     differences,
-    leftovers,
-    live: (engine.at(-1)?.bytes ?? 0) / mebibyte,
-    course: courseOf(engine, 12),
-    slope: slopeOf(engine),
-    ...(page === undefined ? {} : { pageSlope: slopeOf(heapOfPage) }),
+    leaks,
+    live: (engineSamples.at(-1)?.bytes ?? 0) / mebibyte,
+    trend: computeTrend(engineSamples, 12),
+    slope: computeSlope(engineSamples),
+    ...(page === undefined ? {} : { pageSlope: computeSlope(pageSamples) }),
   }
 
-  async function openViews(from: Soaked): Promise<OpenViews> {
+  async function openViews(target: SoakEnvironment): Promise<OpenViews> {
     const list = client.open('contexts.list', {})
-    const { contexts } = await list.until(found => found.contexts.some(isFromFile))
+    const { contexts } = await list.until(value => value.contexts.some(isFromFile))
     list.close()
     const context = contexts.find(isFromFile)
     if (context === undefined) throw new Error('the kubeconfig has no context')
     await client.call('contexts.open', { context: context.id })
-    const byKind = new Map<string, Followed>()
-    for (const kind of followed)
+    const byKind = new Map<string, WatchedView>()
+    for (const kind of watchedKinds)
       byKind.set(
         kind.resource,
-        follow(heard => client.open('tables.view', viewOf(context.id, kind), heard)),
+        watchView(onFrame => client.open('tables.view', tableViewParams(context.id, kind), onFrame)),
       )
     await Promise.all([...byKind.values()].map(({ stream }) => stream.until(isLive, 30_000)))
     return {
@@ -138,7 +138,7 @@ async function soak(soaked: Soaked, { minutes, seed, page }: SoakOptions): Promi
       close: async () => {
         for (const view of byKind.values()) view.close()
         await client.call('contexts.close', { context: context.id })
-        await eventually(async () => (await from.proxy.stats()).connections.open === 0)
+        await eventually(async () => (await target.proxy.stats()).connections.open === 0)
       },
     }
   }
@@ -146,47 +146,50 @@ async function soak(soaked: Soaked, { minutes, seed, page }: SoakOptions): Promi
 
 interface OpenViews {
   readonly context: string
-  readonly byKind: ReadonlyMap<string, Followed>
+  readonly byKind: ReadonlyMap<string, WatchedView>
   close(): Promise<void>
 }
 
 const isFromFile = ({ origin }: { readonly origin: string }): boolean => origin === 'kubeconfig'
 
 /** Churns objects until `end`, rotating through four namespaces. Returns the number of changes. */
-async function change(cluster: Cluster, seed: number, end: number): Promise<number> {
-  let made = 0
+async function churn(cluster: Cluster, seed: number, end: number): Promise<number> {
+  let changes = 0
   for (let round = 0; Date.now() < end; round++) {
     const seconds = Math.max(1, Math.min(30, (end - Date.now()) / 1000))
-    const both = await Promise.all(
+    const results = await Promise.all(
       (['configmaps', 'pods'] as const).map(kind =>
         cluster.churn({ kind, rate: rate / 2, seconds, seed: seed + round, namespace: `soak-${round % 4}` }),
       ),
     )
-    for (const { created, updated, deleted } of both) made += created + updated + deleted
+    for (const { created, updated, deleted } of results) changes += created + updated + deleted
   }
-  return made
+  return changes
 }
 
-async function sample(end: number, into: MemorySample[], read: () => Promise<number>): Promise<void> {
-  const every = Math.min(15_000, (end - Date.now()) / 24)
+async function sample(end: number, samples: MemorySample[], read: () => Promise<number>): Promise<void> {
+  const intervalMs = Math.min(15_000, (end - Date.now()) / 24)
   while (Date.now() < end) {
-    await pause(every)
-    into.push({ at: Date.now(), bytes: await read() })
+    await pause(intervalMs)
+    samples.push({ at: Date.now(), bytes: await read() })
   }
 }
 
 /** Counts the backend's live objects, connections, watches and files. */
-async function held({ proxy, app, heap }: Soaked): Promise<ReadonlyMap<string, number>> {
+async function countResources({ proxy, app, heap }: SoakEnvironment): Promise<ReadonlyMap<string, number>> {
   const { connections, openWatches } = await proxy.stats()
   return new Map([
-    ...(await aliveIn(app.pid, heap)),
+    ...(await countLiveObjects(app.pid, heap)),
     ['connections', connections.open],
     ['watches', openWatches],
-    ['files', openFiles(app.pid)],
+    ['files', countOpenFiles(app.pid)],
   ])
 }
 
-function newly(before: ReadonlyMap<string, number>, after: ReadonlyMap<string, number>): readonly string[] {
+function findIncreases(
+  before: ReadonlyMap<string, number>,
+  after: ReadonlyMap<string, number>,
+): readonly string[] {
   return [...after]
     .filter(([name, count]) => count > (before.get(name) ?? 0))
     .map(([name, count]) => `${name}: ${count}, before ${before.get(name) ?? 0}`)

@@ -46,15 +46,15 @@ const { values } = parseArgs({
     seed: { type: 'string', default: String(Date.now() % 1_000_000) },
   },
 })
-const chosen = scenarios.filter(({ name }) => values.only === undefined || values.only === name)
-if (chosen.length === 0 || !Number.isSafeInteger(Number(values.seed))) {
+const selected = scenarios.filter(({ name }) => values.only === undefined || values.only === name)
+if (selected.length === 0 || !Number.isSafeInteger(Number(values.seed))) {
   console.error(
     `--only takes one of ${scenarios.map(({ name }) => name).join(', ')}; --seed must be an integer.`,
   )
   process.exit(2)
 }
 let failed = 0
-for (const { name, file, env } of chosen) {
+for (const { name, file, env } of selected) {
   console.log(`streams: ${name}, seed ${values.seed}`)
   // Run sequentially, because each starts its own control plane.
   const { code } = await runPackage('vitest', ['run', '--project', 'live', file, '-t', `^${name} `], {

@@ -26,7 +26,7 @@ export function evaluateOn(
 }
 
 /** Returns the formatted value, or the error message prefixed with `!`. */
-export function outcome(source: string, object: unknown = null, minor = 36): string {
+export function evaluateToString(source: string, object: unknown = null, minor = 36): string {
   const compiled = plainEnvironment(minor).compile(source)
   if (compiled.issues.length > 0) return `!${compiled.message}`
   const { result } = evaluateOn(compiled, object)

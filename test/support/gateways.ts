@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline'
 import { parse } from 'yaml'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { startNginx } from './nginx.ts'
-import { Authority, type Pair } from './session/certificates.ts'
+import { type PemPair, TestCa } from './session/certificates.ts'
 
 /** A reverse proxy in front of the test cluster. */
 export interface Gateway {
@@ -48,19 +48,19 @@ export const dropBookmarks: Relay = (upstream, response, url) => {
 
 /** @param relay `nginx` starts a real nginx with only `proxy_pass` */
 export async function startGateway(cluster: Cluster, relay: Relay | 'nginx'): Promise<Gateway> {
-  const authority = new Authority()
-  const tls = authority.issue('IP:127.0.0.1')
+  const ca = new TestCa()
+  const tls = ca.issue('IP:127.0.0.1')
   const { url, stop } = await (relay === 'nginx'
     ? startNginx({ upstream: cluster.server, tls })
     : startRelay(cluster, tls, relay))
   const config = parse(await readFile(cluster.tokenKubeconfig, 'utf8'))
-  config.clusters[0].cluster = { server: url, 'certificate-authority-data': btoa(authority.pair.cert) }
+  config.clusters[0].cluster = { server: url, 'certificate-authority-data': btoa(ca.pair.cert) }
   const kubeconfig = join(cluster.dir, `gateway-${new URL(url).port}.kubeconfig`)
   await writeFile(kubeconfig, JSON.stringify(config))
   return { kubeconfig, stop }
 }
 
-async function startRelay(cluster: Cluster, tls: Pair, relay: Relay): ReturnType<typeof startNginx> {
+async function startRelay(cluster: Cluster, tls: PemPair, relay: Relay): ReturnType<typeof startNginx> {
   const server = createServer(tls, (incoming, response) => {
     const url = new URL(`${cluster.server}${incoming.url}`)
     const options = { method: incoming.method, headers: incoming.headers, ca: cluster.caPem }

@@ -6,14 +6,14 @@ export function targetFixture(
   fields: Readonly<Record<string, unknown>> = {},
   metadata: Partial<KubeObject['metadata']> & { readonly deletionTimestamp?: string } = {},
 ): Target {
-  const own = { name: 'one', namespace: 'n', uid: 'u', ...metadata }
+  const fullMetadata = { name: 'one', namespace: 'n', uid: 'u', ...metadata }
   return {
     kind,
     ref: {
       resource: { group: '', version: 'v1', resource: `${kind.toLowerCase()}s` },
-      namespace: own.namespace,
-      name: own.name,
+      namespace: fullMetadata.namespace,
+      name: fullMetadata.name,
     },
-    object: { apiVersion: 'v1', kind, metadata: own, ...fields },
+    object: { apiVersion: 'v1', kind, metadata: fullMetadata, ...fields },
   }
 }

@@ -28,7 +28,7 @@ function startHost(home: string): ChildProcess {
 }
 
 /** Runs one command. `onOutput` gets all of its standard output so far, whenever there is more. */
-export async function runIn(
+export async function runInHost(
   host: ChildProcess,
   args: readonly string[],
   options: CliOptions,

@@ -2,17 +2,17 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect } from 'vitest'
-import { sampleStore, sampleWebhooks } from '#main/offline/sample/index.ts'
+import { createSampleStore, sampleWebhooks } from '#main/offline/sample/index.ts'
 import { createSnapshotServer, type SnapshotServer } from '#main/offline/simulator/server/server.ts'
-import { type AskOptions, ask } from '#main/offline/simulator/server/testClient.ts'
-import { socketIn } from '#main/offline/simulator/server/underTest.ts'
+import { type SendOptions, sendRequest } from '#main/offline/simulator/server/testClient.ts'
+import { getSocketPath } from '#main/offline/simulator/server/underTest.ts'
 import type { SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 
 export const shop = '/api/v1/namespaces/shop'
 export const apps = '/apis/apps/v1/namespaces'
 
-export interface Seen {
+export interface ParsedResponse {
   readonly status: number
   readonly warnings: string
   readonly body: KubeObject & {
@@ -24,52 +24,54 @@ export interface Seen {
 interface WritableCluster {
   socket: string
   store: SnapshotStore
-  send(method: string, path: string, body?: unknown, type?: string): Promise<Seen>
+  send(method: string, path: string, body?: unknown, type?: string): Promise<ParsedResponse>
 }
 
 /** Starts a writable sample cluster that is shared by all tests in a file. */
-export function writableCluster(): WritableCluster {
+export function setUpWritableCluster(): WritableCluster {
   let server: SnapshotServer
   let folder = ''
-  const faults: string[] = []
-  const current = { send } as WritableCluster
+  const errors: string[] = []
+  const fixture = { send } as WritableCluster
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'gatehouse-writes-'))
-    current.socket = socketIn(folder)
-    current.store = sampleStore(Date.now())
-    server = createSnapshotServer(current.store, {
+    fixture.socket = getSocketPath(folder)
+    fixture.store = createSampleStore(Date.now())
+    server = createSnapshotServer(fixture.store, {
       dryRuns: { webhooks: sampleWebhooks },
-      takesWrites: true,
-      log: text => faults.push(text),
+      isWritable: true,
+      log: text => errors.push(text),
     })
-    await server.listen(current.socket)
+    await server.listen(fixture.socket)
   })
   afterAll(async () => {
     await server.close()
     await rm(folder, { recursive: true })
-    expect(faults).toEqual([])
+    expect(errors).toEqual([])
   })
-  async function send(method: string, path: string, body?: unknown, type?: string): Promise<Seen> {
+  async function send(method: string, path: string, body?: unknown, type?: string): Promise<ParsedResponse> {
     const text = body === undefined || typeof body === 'string' ? body : JSON.stringify(body)
-    const headers: AskOptions['headers'] = {
+    const headers: SendOptions['headers'] = {
       'user-agent': 'tester/1.0',
       ...(type === undefined ? {} : { 'content-type': type }),
     }
-    const answer = await ask(current.socket, path, {
+    const response = await sendRequest(fixture.socket, path, {
       ...{ method, headers },
       ...(text === undefined ? {} : { body: text }),
     })
-    const warnings = String(answer.headers.warning ?? '')
+    const warnings = String(response.headers.warning ?? '')
     // Unknown paths return plain text.
-    const said: unknown = answer.text.startsWith('{') ? JSON.parse(answer.text) : { message: answer.text }
-    return { status: answer.status, warnings, body: said as Seen['body'] }
+    const parsed: unknown = response.text.startsWith('{')
+      ? JSON.parse(response.text)
+      : { message: response.text }
+    return { status: response.status, warnings, body: parsed as ParsedResponse['body'] }
   }
-  return current
+  return fixture
 }
 
-export const configMap = (name: string, more: object = {}) => ({
+export const configMap = (name: string, metadata: object = {}) => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
-  metadata: { name, ...more },
+  metadata: { name, ...metadata },
   data: { a: 'b' },
 })

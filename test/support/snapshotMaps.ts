@@ -8,7 +8,7 @@ import { healthLabel } from '#shared/kinds/index.ts'
 
 let home: string
 export let engine: Awaited<ReturnType<typeof createEngine>>
-let files = 0
+let fileCount = 0
 
 /** Registers hooks that create and close an engine for the calling test file. */
 export function setUpEngine(): void {
@@ -99,7 +99,7 @@ export function deployment(
     status: {
       replicas,
       updatedReplicas: replicas,
-      readyReplicas: statuses.filter(each => each === running).length,
+      readyReplicas: statuses.filter(item => item === running).length,
     },
   }
   return [
@@ -120,7 +120,7 @@ export async function open(items: readonly object[], completeKinds: readonly str
     lastTimestamp: hoursAgo(0),
     metadata: { creationTimestamp: hoursAgo(0) },
   })
-  const file = join(home, `${files++}.json`)
+  const file = join(home, `${fileCount++}.json`)
   await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [...items, ...others, now] }))
   const { context } = await engine.handlers['snapshots.add']({ paths: [file] }, new AbortController().signal)
   const api = await engine.contexts.open(context)
@@ -128,11 +128,11 @@ export async function open(items: readonly object[], completeKinds: readonly str
   return context
 }
 
-async function completed<Value extends { complete: boolean }>(state: {
+async function waitForComplete<Value extends { complete: boolean }>(state: {
   take(): Value | undefined
   close(): void
 }) {
-  const value = await vi.waitUntil(() => [state.take()].find(each => each?.complete), {
+  const value = await vi.waitUntil(() => [state.take()].find(item => item?.complete), {
     timeout: 30_000,
     interval: 10,
   })
@@ -152,7 +152,7 @@ const ignore = () => undefined
 
 export function namespaceMap(context: string, options = {}) {
   const scope = { type: 'namespace', namespace: 'shop' } as const
-  return completed(
+  return waitForComplete(
     engine.handlers['graph.map']({ context, scope, options: { ...defaults, ...options } }, ignore),
   )
 }
@@ -163,19 +163,20 @@ export function objectMap(context: string, id: string) {
     engine.contexts
       .get(context)
       .discovery.get()
-      .resources.find(each => each.kind === kind) ?? expect.unreachable()
+      .resources.find(item => item.kind === kind) ?? expect.unreachable()
   const ref = { resource: info, namespace: info.namespaced ? 'shop' : '', name }
-  return completed(
+  return waitForComplete(
     engine.handlers['graph.map']({ context, scope: { type: 'object', ref }, options: defaults }, ignore),
   )
 }
 
 export const problems = async (context: string) =>
-  (await completed(engine.handlers['graph.problems']({ context, isBackground: false }, ignore))).problems
+  (await waitForComplete(engine.handlers['graph.problems']({ context, isBackground: false }, ignore)))
+    .problems
 
-type Drawn = Awaited<ReturnType<typeof namespaceMap>>
+type MapResult = Awaited<ReturnType<typeof namespaceMap>>
 
-export function edges({ groups }: Drawn): readonly string[] {
+export function edges({ groups }: MapResult): readonly string[] {
   return groups.flatMap(({ nodes, edges }) => {
     const text = (id: string) => {
       const { type, kind, title, health } = nodes.find(node => node.id === id) ?? expect.unreachable()
@@ -187,7 +188,7 @@ export function edges({ groups }: Drawn): readonly string[] {
   })
 }
 
-export const node = ({ groups }: Drawn, kind: string, title: string) =>
-  groups.flatMap(({ nodes }) => nodes).find(each => each.kind === kind && each.title === title)
-export const reads = (...names: string[]) =>
+export const node = ({ groups }: MapResult, kind: string, title: string) =>
+  groups.flatMap(({ nodes }) => nodes).find(item => item.kind === kind && item.title === title)
+export const podSpecWithEnvFrom = (...names: string[]) =>
   podSpec({ containers: [{ name: 'app', envFrom: names.map(name => ({ configMapRef: { name } })) }] })

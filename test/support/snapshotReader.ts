@@ -7,19 +7,19 @@ import { pack } from 'tar-stream'
 import { afterEach, beforeEach } from 'vitest'
 import type { Limits } from '#main/offline/snapshot/reading/limits.ts'
 import { Problems } from '#main/offline/snapshot/reading/problems.ts'
-import { type ReadDump, readDump } from '#main/offline/snapshot/reading/readDump.ts'
+import { type ReadSnapshotResult, readSnapshot } from '#main/offline/snapshot/reading/readDump.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 
-export interface ReadForTest extends ReadDump {
+export interface TestReadResult extends ReadSnapshotResult {
   /** `FILE:LINE MESSAGE` for each problem, with paths relative to the temp folder. */
   readonly problems: readonly string[]
   /** `GROUP/VERSION/RESOURCE NAMESPACE/NAME` of every object, in order. */
-  readonly all: readonly string[]
+  readonly objectKeys: readonly string[]
   object(name: string): KubeObject
 }
 
 /** Creates a temp folder before each test and removes it afterward. */
-export function folderForEachTest() {
+export function setUpTempFolder() {
   const current = { path: '' }
   beforeEach(async () => {
     current.path = await mkdtemp(path.join(tmpdir(), 'gatehouse-dump-'))
@@ -35,17 +35,17 @@ export function folderForEachTest() {
       await writeFile(file, content)
       return file
     },
-    async read(paths: readonly string[], limits?: Limits): Promise<ReadForTest> {
+    async read(paths: readonly string[], limits?: Limits): Promise<TestReadResult> {
       const problems = new Problems()
-      const dump = await readDump({ paths, ...(limits === undefined ? {} : { limits }) }, problems)
-      const stored = dump.store.all()
+      const snapshot = await readSnapshot({ paths, ...(limits === undefined ? {} : { limits }) }, problems)
+      const stored = snapshot.store.all()
       return {
-        ...dump,
-        problems: problems.kept.map(
+        ...snapshot,
+        problems: problems.items.map(
           ({ file, line, message }) =>
             `${path.relative(current.path, file).replaceAll(path.sep, '/')}${line === undefined ? '' : `:${line}`} ${message}`,
         ),
-        all: stored.map(
+        objectKeys: stored.map(
           ({ resource, object }) => `${resource} ${object.metadata.namespace ?? ''}/${object.metadata.name}`,
         ),
         object: name => {
@@ -58,11 +58,11 @@ export function folderForEachTest() {
   }
 }
 
-export const configMap = (name: string, more: Readonly<Record<string, unknown>> = {}) => ({
+export const configMap = (name: string, overrides: Readonly<Record<string, unknown>> = {}) => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
   metadata: { name, namespace: 'a', uid: createHash('md5').update(name).digest('hex'), resourceVersion: '7' },
-  ...more,
+  ...overrides,
 })
 
 export const configMapYaml = (name: string): string =>
@@ -70,29 +70,29 @@ export const configMapYaml = (name: string): string =>
 
 export type ArchiveFiles = Readonly<Record<string, string | Uint8Array>>
 
-export async function tarOf(files: ArchiveFiles): Promise<Buffer> {
-  const packing = pack()
+export async function createTar(files: ArchiveFiles): Promise<Buffer> {
+  const archive = pack()
   for (const [name, content] of Object.entries(files))
-    packing.entry({ name, type: name.endsWith('/') ? 'directory' : 'file' }, Buffer.from(content))
-  packing.finalize()
+    archive.entry({ name, type: name.endsWith('/') ? 'directory' : 'file' }, Buffer.from(content))
+  archive.finalize()
   const chunks: Uint8Array[] = []
-  for await (const chunk of packing) chunks.push(chunk as Uint8Array)
+  for await (const chunk of archive) chunks.push(chunk as Uint8Array)
   return Buffer.concat(chunks)
 }
 
-export async function tgzOf(files: ArchiveFiles): Promise<Buffer> {
-  return gzipSync(await tarOf(files))
+export async function createTgz(files: ArchiveFiles): Promise<Buffer> {
+  return gzipSync(await createTar(files))
 }
 
 /** Builds a deflated zip with sizes in its headers. */
-export function zipOf(files: ArchiveFiles, flags = 0): Buffer {
+export function createZip(files: ArchiveFiles, flags = 0): Buffer {
   const locals: Buffer[] = []
   const central: Buffer[] = []
   let offset = 0
   for (const [name, content] of Object.entries(files)) {
     const raw = Buffer.from(content)
     const packed = deflateRawSync(raw)
-    const title = Buffer.from(name)
+    const nameBytes = Buffer.from(name)
     const common = Buffer.alloc(26)
     common.writeUInt16LE(20, 0)
     common.writeUInt16LE(flags, 2)
@@ -100,11 +100,11 @@ export function zipOf(files: ArchiveFiles, flags = 0): Buffer {
     common.writeUInt32LE(crc32(raw), 10)
     common.writeUInt32LE(packed.length, 14)
     common.writeUInt32LE(raw.length, 18)
-    common.writeUInt16LE(title.length, 22)
-    const local = Buffer.concat([Buffer.from('PK\x03\x04'), common, title, packed])
+    common.writeUInt16LE(nameBytes.length, 22)
+    const local = Buffer.concat([Buffer.from('PK\x03\x04'), common, nameBytes, packed])
     const rest = Buffer.alloc(14)
     rest.writeUInt32LE(offset, 10)
-    central.push(Buffer.concat([Buffer.from('PK\x01\x02'), Buffer.from([20, 0]), common, rest, title]))
+    central.push(Buffer.concat([Buffer.from('PK\x01\x02'), Buffer.from([20, 0]), common, rest, nameBytes]))
     locals.push(local)
     offset += local.length
   }

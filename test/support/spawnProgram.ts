@@ -16,8 +16,8 @@ export function spawnProgram(
     child[stream].on('data', chunk => {
       output[stream] += String(chunk)
     })
-  const ended = once(child, 'close').then(
+  const exited = once(child, 'close').then(
     ([code]): CliResult => ({ code, stdout: output.stdout, stderr: withoutProgress(output.stderr) }),
   )
-  return { child, ended }
+  return { child, exited }
 }

@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process'
 import { afterAll } from 'vitest'
 import { runCli } from './cli.ts'
-import { acquireHost, runIn } from './reusedProcess.ts'
+import { acquireHost, runInHost } from './reusedProcess.ts'
 import { isSoak } from './soak.ts'
 
 /**
@@ -18,6 +18,6 @@ export function warmCli(): typeof runCli {
   return (args, options) => {
     const host = acquireHost(options.home)
     busy.add(host)
-    return runIn(host, args, options).finally(() => busy.delete(host))
+    return runInHost(host, args, options).finally(() => busy.delete(host))
   }
 }

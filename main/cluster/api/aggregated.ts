@@ -10,7 +10,7 @@ import {
   stringsOf,
 } from '#shared/kube/index.ts'
 
-export type Found = Pick<Discovery, 'resources' | 'failures'>
+export type DiscoveryResult = Pick<Discovery, 'resources' | 'failures'>
 
 /** Requests aggregated discovery, falling back to the legacy format on older servers. */
 export const aggregatedAccept = [
@@ -27,7 +27,7 @@ export function isAggregated(document: unknown): boolean {
  * Parses an APIGroupDiscoveryList. A group version with `freshness: Stale` keeps its resources and is also
  * reported as a failure.
  */
-export function readAggregated(document: unknown): Found {
+export function readAggregated(document: unknown): DiscoveryResult {
   const resources: ResourceInfo[] = []
   const failures: DiscoveryFailure[] = []
   for (const item of listOf(fieldsOf(document).items)) {
@@ -38,8 +38,8 @@ export function readAggregated(document: unknown): Found {
       if (version === '') continue
       const groupVersion = apiVersionOf({ group, version })
       if (fields.freshness === 'Stale') failures.push(staleFailure(groupVersion))
-      for (const listed of listOf(fields.resources)) {
-        const resource = readResource(fieldsOf(listed), group, version, index === 0)
+      for (const rawResource of listOf(fields.resources)) {
+        const resource = readResource(fieldsOf(rawResource), group, version, index === 0)
         if (resource !== null) resources.push(resource)
       }
     }

@@ -5,7 +5,13 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { createSettings } from '#main/platform/settings/store.ts'
 import { type ReadonlyObservable, systemClock } from '#shared/async/index.ts'
 import type { Discovery } from '#shared/ipc/index.ts'
-import { contextTo, json, openTo, TestClock, TestServer } from '#test/support/session/index.ts'
+import {
+  createTestContext,
+  json,
+  openTestSession,
+  TestClock,
+  TestServer,
+} from '#test/support/session/index.ts'
 import { type ApiClient, createApi, resourcePath } from './index.ts'
 
 let folder: string
@@ -26,7 +32,7 @@ afterEach(async () => {
 
 function open(): ApiClient {
   const settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
-  const session = openTo(contextTo(`http://127.0.0.1:${server.port}`), { settings, clock })
+  const session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings, clock })
   const api = createApi(session, { clock })
   closers.push(() => {
     api.close()
@@ -35,14 +41,14 @@ function open(): ApiClient {
   return api
 }
 
-async function discovered(
+async function waitForDiscovery(
   api: ApiClient,
-  isWanted: (discovery: Discovery) => boolean = ({ readAt, failures }) => readAt > 0 || failures.length > 0,
+  predicate: (discovery: Discovery) => boolean = ({ readAt, failures }) => readAt > 0 || failures.length > 0,
 ): Promise<Discovery> {
-  return when(api.discovery, isWanted)
+  return waitFor(api.discovery, predicate)
 }
-async function when<T>(source: ReadonlyObservable<T>, isWanted: (value: T) => boolean): Promise<T> {
-  await expect.poll(() => isWanted(source.get())).toBe(true)
+async function waitFor<T>(source: ReadonlyObservable<T>, predicate: (value: T) => boolean): Promise<T> {
+  await expect.poll(() => predicate(source.get())).toBe(true)
   return source.get()
 }
 
@@ -51,13 +57,13 @@ const aggregated = (items: readonly unknown[]) => ({
   apiVersion: 'apidiscovery.k8s.io/v2',
   items,
 })
-const resource = (name: string, kind: string, more: object = {}) => ({
+const resource = (name: string, kind: string, overrides: object = {}) => ({
   resource: name,
   responseKind: { group: '', version: 'v1', kind },
   scope: 'Namespaced',
   singularResource: name.slice(0, -1),
   verbs: ['get', 'list', 'watch'],
-  ...more,
+  ...overrides,
 })
 const pods = resource('pods', 'Pod', {
   shortNames: ['po'],
@@ -99,20 +105,20 @@ const things = aggregated([
 ])
 
 /** Serves documents by path. Responds with 304 if the request matches `etag`. */
-function serve(documents: Readonly<Record<string, unknown>>, tag = ''): void {
-  server.answer = ({ url, headers }, response) => {
+function serve(documents: Readonly<Record<string, unknown>>, etag = ''): void {
+  server.handler = ({ url, headers }, response) => {
     const document = documents[url.split('?')[0] ?? '']
     if (document === undefined) return false
     if (typeof document === 'number') return json(response, document, { kind: 'Status', message: 'broken' })
-    if (tag !== '' && headers['if-none-match'] === tag) return Boolean(response.writeHead(304).end())
-    return json(response, 200, document, tag === '' ? {} : { etag: tag })
+    if (etag !== '' && headers['if-none-match'] === etag) return Boolean(response.writeHead(304).end())
+    return json(response, 200, document, etag === '' ? {} : { etag })
   }
 }
 
 test('parses resources, subresources, preferred versions and failures from aggregated discovery', async () => {
   serve({ '/api': core, '/apis': things })
   const api = open()
-  const { resources, failures } = await discovered(api)
+  const { resources, failures } = await waitForDiscovery(api)
   expect(resources.map(info => [info.group, info.version, info.resource, info.preferred])).toEqual([
     ['', 'v1', 'pods', true],
     ['', 'v1', 'nodes', true],
@@ -167,7 +173,7 @@ test('falls back to legacy discovery and reports failed groups', async () => {
     },
     '/apis/metrics.k8s.io/v1beta1': 503,
   })
-  const { resources, failures } = await discovered(open())
+  const { resources, failures } = await waitForDiscovery(open())
   expect(resources.map(info => [info.version, info.resource, info.preferred])).toEqual([
     ['v1', 'pods', true],
     ['v2', 'things', false],
@@ -181,7 +187,7 @@ test('falls back to legacy discovery and reports failed groups', async () => {
 test('keeps the other root and cached results when /api or /apis fails', async () => {
   serve({ '/api': core, '/apis': 500 })
   const api = open()
-  expect(await discovered(api)).toMatchObject({
+  expect(await waitForDiscovery(api)).toMatchObject({
     resources: [{ resource: 'pods' }, { resource: 'nodes' }],
     failures: [{ groupVersion: 'all API groups' }],
     readAt: 0,
@@ -204,15 +210,15 @@ test('uses ETags and notifies subscribers only when discovery changes', async ()
   ])
   serve({ '/api': core, '/apis': complete }, '"one"')
   const api = open()
-  const first = await discovered(api)
-  let told = 0
-  api.discovery.subscribe(() => told++)
+  const first = await waitForDiscovery(api)
+  let notifications = 0
+  api.discovery.subscribe(() => notifications++)
   await api.refreshDiscovery()
   expect(api.discovery.get()).toBe(first)
-  expect(server.to('/apis').at(-1)?.headers['if-none-match']).toBe('"one"')
+  expect(server.requestsTo('/apis').at(-1)?.headers['if-none-match']).toBe('"one"')
   serve({ '/api': core, '/apis': things }, '"two"')
   await api.refreshDiscovery()
-  expect(told).toBe(1)
+  expect(notifications).toBe(1)
   expect(api.findKind('acme.com', 'Old')).not.toBeNull()
 })
 
@@ -238,16 +244,16 @@ test.each([
     '/api': document === null ? {} : document,
     '/apis': { ...(document as object), kind: 'APIGroupDiscoveryList' },
   })
-  await discovered(open())
+  await waitForDiscovery(open())
 })
 
 test('refreshes discovery every minute', async () => {
   clock = new TestClock(1000)
   serve({ '/api': core, '/apis': things })
-  await discovered(open())
+  await waitForDiscovery(open())
   for (const count of [1, 2]) {
-    await expect.poll(() => server.to('/api').length).toBeGreaterThan(count)
-    clock.pass(60_000)
+    await expect.poll(() => server.requestsTo('/api').length).toBeGreaterThan(count)
+    clock.advance(60_000)
   }
 })
 
@@ -273,8 +279,8 @@ test.each([
     { namespace: 'a', name: 'b', subresource: 'log' },
     '/api/v1/namespaces/a/pods/b/log',
   ],
-])('builds the path for %j %j', (of, place, expected) => {
-  expect(resourcePath(of, place)).toBe(expected)
+])('builds the path for %j %j', (gvr, params, expected) => {
+  expect(resourcePath(gvr, params)).toBe(expected)
 })
 
 test.each([
@@ -286,20 +292,20 @@ test.each([
   [{ namespace: 'a/services/x', name: 'b' }],
   [{ namespace: '..', name: 'b' }],
   [{ name: 'b', subresource: 'proxy/x' }],
-])('rejects the unsafe path segments %j', place => {
-  const of = { group: '', version: 'v1', resource: 'services' }
-  expect(() => resourcePath(of, place)).toThrow(/is not a valid name/)
+])('rejects the unsafe path segments %j', params => {
+  const gvr = { group: '', version: 'v1', resource: 'services' }
+  expect(() => resourcePath(gvr, params)).toThrow(/is not a valid name/)
 })
 
 test('sends no request for an invalid object name', async () => {
   const resource = { group: '', version: 'v1', resource: 'services' }
-  const wanted = { context: 'a' as never, resource, namespace: 'shop', name: 'web/proxy/shutdown' }
-  await expect(open().get(wanted as never)).rejects.toMatchObject({ body: { kind: 'invalid' } })
-  expect(server.to('/api/v1/namespaces/shop')).toEqual([])
+  const ref = { context: 'a' as never, resource, namespace: 'shop', name: 'web/proxy/shutdown' }
+  await expect(open().get(ref as never)).rejects.toMatchObject({ body: { kind: 'invalid' } })
+  expect(server.requestsTo('/api/v1/namespaces/shop')).toEqual([])
 })
 
 test('lists with selectors, paging and item kinds, and rejects malformed objects', async () => {
-  server.answer = ({ url }, response) => {
+  server.handler = ({ url }, response) => {
     if (url.startsWith('/api/v1/namespaces/a/pods/odd')) return json(response, 200, [])
     if (!url.startsWith('/api/v1/namespaces/a/pods')) return false
     return json(response, 200, {
@@ -309,18 +315,18 @@ test('lists with selectors, paging and item kinds, and rejects malformed objects
     })
   }
   const api = open()
-  const of = { group: '', version: 'v1', resource: 'pods' }
-  expect(await api.list(of, { namespace: 'a', labelSelector: 'a=b', limit: 1 })).toEqual({
+  const gvr = { group: '', version: 'v1', resource: 'pods' }
+  expect(await api.list(gvr, { namespace: 'a', labelSelector: 'a=b', limit: 1 })).toEqual({
     items: [{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'x' } }],
     resourceVersion: '5',
     continue: 'c',
     remaining: 3,
   })
-  expect(server.seen.at(-1)?.url).toContain('labelSelector=a%3Db&limit=1')
-  await expect(api.get({ resource: of, namespace: 'a', name: 'odd' })).rejects.toMatchObject({
+  expect(server.requests.at(-1)?.url).toContain('labelSelector=a%3Db&limit=1')
+  await expect(api.get({ resource: gvr, namespace: 'a', name: 'odd' })).rejects.toMatchObject({
     body: { kind: 'serverFault' },
   })
-  await expect(api.get({ resource: of, namespace: 'b', name: 'x' })).rejects.toMatchObject({
+  await expect(api.get({ resource: gvr, namespace: 'b', name: 'x' })).rejects.toMatchObject({
     body: { kind: 'gone', resource: 'get pods x in namespace b' },
   })
 })
@@ -362,8 +368,8 @@ test('returns a schema with its references and caches the document', async () =>
   expect(schema.root).toBe('Thing')
   expect(Object.keys(schema.schemas).sort()).toEqual(['Item', 'Spec', 'Thing'])
   await api.schema('acme.com', 'v1', 'Thing')
-  expect(server.to('/openapi/v3/apis/acme.com/v1')).toHaveLength(1)
-  expect(server.to('/openapi/v3/apis/acme.com/v1')[0]?.url).toContain('hash=A%2FB')
+  expect(server.requestsTo('/openapi/v3/apis/acme.com/v1')).toHaveLength(1)
+  expect(server.requestsTo('/openapi/v3/apis/acme.com/v1')[0]?.url).toContain('hash=A%2FB')
   // Like Scale, this kind is defined in the core document instead of its own group's.
   expect(await api.schema('acme.com', 'v1', 'Scaled')).toMatchObject({ root: 'Scaled' })
   await expect(api.schema('acme.com', 'v1', 'Other')).rejects.toMatchObject({ body: { kind: 'gone' } })
@@ -371,7 +377,7 @@ test('returns a schema with its references and caches the document', async () =>
 })
 
 test('finds the namespaces in which a verb is allowed', async () => {
-  server.answer = ({ url, body }, response) => {
+  server.handler = ({ url, body }, response) => {
     if (url.startsWith('/api/v1/namespaces')) return json(response, 403, { kind: 'Status', message: 'no' })
     if (!url.endsWith('/selfsubjectaccessreviews')) return false
     const { namespace } = JSON.parse(body).spec.resourceAttributes
@@ -386,7 +392,7 @@ test('finds the namespaces in which a verb is allowed', async () => {
 test('leaves no timers or sockets after close', async () => {
   serve({ '/api': core, '/apis': things })
   const api = open()
-  await discovered(api)
+  await waitForDiscovery(api)
   for (const close of closers.splice(0)) close()
-  await expect.poll(() => [clock.running, server.openSockets]).toEqual([0, 0])
+  await expect.poll(() => [clock.activeTimers, server.openSockets]).toEqual([0, 0])
 })

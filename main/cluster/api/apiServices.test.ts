@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { withConditions } from './apiServices.ts'
 
-const service = (conditions: unknown, where: unknown = { namespace: 'kube-system', name: 'metrics' }) => ({
-  spec: { group: 'metrics.k8s.io', version: 'v1beta1', service: where },
+const service = (conditions: unknown, backend: unknown = { namespace: 'kube-system', name: 'metrics' }) => ({
+  spec: { group: 'metrics.k8s.io', version: 'v1beta1', service: backend },
   status: { conditions },
 })
 const down = { type: 'Available', status: 'False', reason: 'MissingEndpoints', message: 'no endpoints' }
@@ -10,7 +10,7 @@ const failure = {
   groupVersion: 'metrics.k8s.io/v1beta1',
   error: { kind: 'serverFault', message: 'stale' },
 } as const
-const said = (...items: unknown[]) => withConditions([failure], { items })[0]?.error.message
+const messageFor = (...items: unknown[]) => withConditions([failure], { items })[0]?.error.message
 
 test.each([
   [
@@ -29,8 +29,8 @@ test.each([
   ['ignores other conditions', service([{ ...down, type: 'Other' }]), /^stale$/],
   ['ignores malformed conditions', service('none'), /^stale$/],
   ['ignores malformed items', null, /^stale$/],
-] as const)('%s', (_what, item, words) => {
-  expect(said(item)).toMatch(words)
+] as const)('%s', (_name, item, expected) => {
+  expect(messageFor(item)).toMatch(expected)
 })
 
 test('leaves unrelated failures unchanged', () => {

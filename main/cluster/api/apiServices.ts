@@ -9,24 +9,27 @@ export const apiServicesPath = '/apis/apiregistration.k8s.io/v1/apiservices'
  * @param list the response from `apiServicesPath`
  */
 export function withConditions(failures: readonly DiscoveryFailure[], list: unknown): DiscoveryFailure[] {
-  const words = new Map<string, string>()
+  const messages = new Map<string, string>()
   for (const item of listOf(fieldsOf(list).items)) {
     const { group, version, service } = fieldsOf(fieldsOf(item).spec)
-    const why = unavailability(fieldsOf(fieldsOf(item).status).conditions)
-    if (why === null) continue
+    const reason = getUnavailableReason(fieldsOf(fieldsOf(item).status).conditions)
+    if (reason === null) continue
     const { namespace, name } = fieldsOf(service)
-    const who =
+    const backend =
       stringOf(name) === '' ? 'an extension API server' : `Service ${stringOf(namespace)}/${stringOf(name)}`
     const groupVersion = `${stringOf(group)}/${stringOf(version)}`
-    words.set(groupVersion, `The API ${groupVersion} is served by ${who}, which is unavailable: ${why}`)
+    messages.set(
+      groupVersion,
+      `The API ${groupVersion} is served by ${backend}, which is unavailable: ${reason}`,
+    )
   }
   return failures.map(failure => {
-    const message = words.get(failure.groupVersion)
+    const message = messages.get(failure.groupVersion)
     return message === undefined ? failure : { ...failure, error: { ...failure.error, message } }
   })
 }
 
-function unavailability(conditions: unknown): string | null {
+function getUnavailableReason(conditions: unknown): string | null {
   const condition = listOf(conditions)
     .map(fieldsOf)
     .find(({ type, status }) => type === 'Available' && status === 'False')

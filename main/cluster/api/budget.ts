@@ -64,7 +64,7 @@ export class RequestBudget {
   }
 
   #moveToBack(group: string): void {
-    for (const task of [...this.#queue].filter(one => one.group === group)) {
+    for (const task of [...this.#queue].filter(queued => queued.group === group)) {
       this.#queue.delete(task)
       this.#queue.add(task)
     }
@@ -74,7 +74,7 @@ export class RequestBudget {
 const budgets = new WeakMap<ClusterSession, RequestBudget>()
 
 /** The budget shared by all users of a session. */
-export function budgetOf(session: ClusterSession, clock: Clock): RequestBudget {
+export function getRequestBudget(session: ClusterSession, clock: Clock): RequestBudget {
   const budget = budgets.get(session) ?? new RequestBudget(clock)
   budgets.set(session, budget)
   return budget

@@ -12,16 +12,16 @@ import {
   type ResourceInfo,
   stringOf,
 } from '#shared/kube/index.ts'
-import { FollowedDiscovery } from './discovery.ts'
+import { DiscoveryCache } from './discovery.ts'
 import { resourcePath } from './paths.ts'
 import { OpenApiSchemas } from './schemas.ts'
 import type { ApiClient, ListOptions, ObjectList } from './types.ts'
 
-const reviewsAtOnce = 8
+const maxConcurrentReviews = 8
 
 /** Creates the API client for a session. Discovery starts as soon as the session is ready. */
 export function createApi(session: ClusterSession, { clock }: { readonly clock: Clock }): ApiClient {
-  const discovery = new FollowedDiscovery(session, clock)
+  const discovery = new DiscoveryCache(session, clock)
   const schemas = new OpenApiSchemas(session)
   const resources = (): readonly ResourceInfo[] => discovery.value.get().resources
   return {
@@ -29,7 +29,7 @@ export function createApi(session: ClusterSession, { clock }: { readonly clock: 
     session,
     discovery: discovery.value,
     refreshDiscovery: () => discovery.refresh(),
-    find: resource => resources().find(info => isSame(info, resource)) ?? null,
+    find: resource => resources().find(info => isSameResource(info, resource)) ?? null,
     findKind: (group, kind) => {
       const served = resources().filter(info => info.group === group && info.kind === kind)
       return served.find(({ preferred }) => preferred) ?? served[0] ?? null
@@ -42,7 +42,7 @@ export function createApi(session: ClusterSession, { clock }: { readonly clock: 
   }
 }
 
-function isSame(a: Resource, b: Resource): boolean {
+function isSameResource(a: Resource, b: Resource): boolean {
   return a.group === b.group && a.version === b.version && a.resource === b.resource
 }
 
@@ -55,10 +55,10 @@ async function getObject(session: ClusterSession, ref: ObjectRef, signal?: Abort
     purpose: `get ${resource.resource} ${name}${namespace === '' ? '' : ` in namespace ${namespace}`}`,
     ...(signal === undefined ? {} : { signal }),
   })
-  return objectOf(await response.json(parseExact), session.context)
+  return toKubeObject(await response.json(parseExact), session.context)
 }
 
-function objectOf(value: unknown, context: string): KubeObject {
+function toKubeObject(value: unknown, context: string): KubeObject {
   const fields = fieldsOf(value)
   if (stringOf(fields.kind) !== '' && stringOf(fieldsOf(fields.metadata).name) !== '')
     return value as KubeObject
@@ -113,19 +113,19 @@ async function allowedNamespaces(
   candidates: readonly string[],
 ): Promise<readonly string[]> {
   const allowed = new Set<string>()
-  const waiting = [...candidates]
-  const work = async (): Promise<void> => {
-    for (let namespace = waiting.shift(); namespace !== undefined; namespace = waiting.shift()) {
+  const queue = [...candidates]
+  const worker = async (): Promise<void> => {
+    for (let namespace = queue.shift(); namespace !== undefined; namespace = queue.shift()) {
       if (await isAllowed(session, { verb, namespace, group: resource.group, resource: resource.resource }))
         allowed.add(namespace)
     }
   }
-  await Promise.all(Array.from({ length: reviewsAtOnce }, work))
+  await Promise.all(Array.from({ length: maxConcurrentReviews }, worker))
   return candidates.filter(namespace => allowed.has(namespace))
 }
 
 /** The resource attributes of an access review. */
-export interface Right {
+export interface ResourceAttributes {
   readonly verb: string
   readonly group: string
   readonly resource: string
@@ -140,12 +140,12 @@ export interface Right {
  */
 export async function isAllowed(
   session: ClusterSession,
-  right: Right,
+  attributes: ResourceAttributes,
   signal?: AbortSignal,
 ): Promise<boolean> {
   const response = await session.request({
-    ...(await selfAccessReviewRequest({ resourceAttributes: right })),
-    purpose: `check permission to ${right.verb} ${right.resource}${right.namespace && ` in namespace ${right.namespace}`}`,
+    ...(await selfAccessReviewRequest({ resourceAttributes: attributes })),
+    purpose: `check permission to ${attributes.verb} ${attributes.resource}${attributes.namespace && ` in namespace ${attributes.namespace}`}`,
     ...(signal === undefined ? {} : { signal }),
   })
   return fieldsOf(fieldsOf(await response.json()).status).allowed === true

@@ -7,22 +7,22 @@ import { openSession } from '#main/cluster/session/index.ts'
 import { silentLog } from '#main/platform/diagnostics/log.ts'
 import { createSettings, type SettingsStore } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
-import { Authority, TestServer } from '#test/support/session/index.ts'
-import { type Contexts, type ContextsSources, contextHandlers, createContexts } from './index.ts'
+import { TestCa, TestServer } from '#test/support/session/index.ts'
+import { type Contexts, type ContextsDependencies, contextHandlers, createContexts } from './index.ts'
 
-const ca = new Authority()
+const ca = new TestCa()
 const pair = ca.issue('IP:127.0.0.1')
 
 let folder: string
 let settings: SettingsStore
 let kubeconfig: Kubeconfig
 let contexts: Contexts
-let sources: ContextsSources
+let deps: ContextsDependencies
 let servers: TestServer[]
-let followed = 0
+let activeWatches = 0
 
-const at = (name: string) => path.join(folder, name)
-const runs = () => existsSync(at('runs'))
+const tempPath = (name: string) => path.join(folder, name)
+const hasPluginRun = () => existsSync(tempPath('runs'))
 const config = (token: string) => {
   const names = servers.map((_server, index) => `c${index}`)
   return `contexts:\n${names.map(name => `- {name: ${name}, context: {cluster: ${name}, user: ${name}}}\n`).join('')}clusters:\n${servers
@@ -32,26 +32,26 @@ const config = (token: string) => {
     )
     .join(
       '',
-    )}users:\n- {name: c0, user: {token: ${token}}}\n- {name: c1, user: {exec: {apiVersion: client.authentication.k8s.io/v1, command: ${JSON.stringify(process.execPath)}, args: ${JSON.stringify([at('plugin.cjs')])}, interactiveMode: Never}}}\n- {name: c2, user: {tokenFile: missing}}\n`
+    )}users:\n- {name: c0, user: {token: ${token}}}\n- {name: c1, user: {exec: {apiVersion: client.authentication.k8s.io/v1, command: ${JSON.stringify(process.execPath)}, args: ${JSON.stringify([tempPath('plugin.cjs')])}, interactiveMode: Never}}}\n- {name: c2, user: {tokenFile: missing}}\n`
 }
 
 beforeEach(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'contexts-'))
   servers = await Promise.all([0, 1, 2].map(() => new TestServer(pair).listen()))
-  writeFileSync(at('plugin.cjs'), "require('fs').writeFileSync(__dirname + '/runs', '')")
-  writeFileSync(at('config'), config('one'))
-  settings = createSettings(at('settings.json'), { clock: systemClock })
+  writeFileSync(tempPath('plugin.cjs'), "require('fs').writeFileSync(__dirname + '/runs', '')")
+  writeFileSync(tempPath('config'), config('one'))
+  settings = createSettings(tempPath('settings.json'), { clock: systemClock })
   kubeconfig = await createKubeconfig({
     settings,
     clock: systemClock,
-    env: { KUBECONFIG: at('config') },
+    env: { KUBECONFIG: tempPath('config') },
     home: folder,
-    dataFolder: at('data'),
+    dataFolder: tempPath('data'),
   })
-  sources = {
+  deps = {
     kubeconfig,
     clock: systemClock,
-    targetOf: async context => ({ type: 'kubeconfig', resolved: kubeconfig.resolve(context) }),
+    resolveTarget: async context => ({ type: 'kubeconfig', resolved: kubeconfig.resolve(context) }),
     openSession: (entry, target) =>
       openSession({
         entry,
@@ -62,19 +62,19 @@ beforeEach(async () => {
         log: silentLog,
         random: Math.random,
       }),
-    follow: () => {
-      followed++
+    watchDiscovery: () => {
+      activeWatches++
       return () => {
-        followed--
+        activeWatches--
       }
     },
-    opened: context => settings.change({ lastOpened: { [context]: 1 } }),
-    agreed: context => settings.change({ consents: [context] }),
+    onOpen: context => settings.change({ lastOpened: { [context]: 1 } }),
+    onConsent: context => settings.change({ consents: [context] }),
     onBug: error => {
       throw error
     },
   }
-  contexts = createContexts(sources)
+  contexts = createContexts(deps)
 })
 afterEach(async () => {
   contexts.closeAll()
@@ -88,23 +88,23 @@ const phase = (name: string) => contexts.sessions.get().find(state => state.cont
 test('connects only to the opened context, and runs no plugin while listing', async () => {
   await new Promise(resolve => setTimeout(resolve, 300))
   expect(servers.map(({ connections }) => connections)).toEqual([0, 0, 0])
-  expect(runs()).toBe(false)
+  expect(hasPluginRun()).toBe(false)
   await contexts.open(id('c0'))
   await expect.poll(() => phase('c0')).toBe('ready')
-  expect(servers[0]?.seen[0]?.headers.authorization).toBe('Bearer one')
+  expect(servers[0]?.requests[0]?.headers.authorization).toBe('Bearer one')
   expect(servers.slice(1).map(({ connections }) => connections)).toEqual([0, 0])
-  expect(runs()).toBe(false)
+  expect(hasPluginRun()).toBe(false)
 })
 
 test('records the open, reuses the client, and releases everything on close', async () => {
-  const [api, again] = await Promise.all([contexts.open(id('c0')), contexts.open(id('c0'))])
-  expect(again).toBe(api)
+  const [api, second] = await Promise.all([contexts.open(id('c0')), contexts.open(id('c0'))])
+  expect(second).toBe(api)
   expect(contexts.get(id('c0'))).toBe(api)
   expect(kubeconfig.find(id('c0'))?.lastOpened).toBe(1)
-  expect(followed).toBe(1)
+  expect(activeWatches).toBe(1)
   await expect.poll(() => phase('c0')).toBe('ready')
   contexts.close(id('c0'))
-  expect(followed).toBe(0)
+  expect(activeWatches).toBe(0)
   expect(contexts.sessions.get()).toEqual([])
   expect(() => contexts.get(id('c0'))).toThrow(/not open/)
   await expect.poll(() => servers[0]?.openSockets).toBe(0)
@@ -113,16 +113,16 @@ test('records the open, reuses the client, and releases everything on close', as
 test('applies changed credentials to an open context', async () => {
   await contexts.open(id('c0'))
   await expect.poll(() => phase('c0')).toBe('ready')
-  writeFileSync(at('config'), config('two'))
-  await expect.poll(() => servers[0]?.seen.at(-1)?.headers.authorization).toBe('Bearer two')
+  writeFileSync(tempPath('config'), config('two'))
+  await expect.poll(() => servers[0]?.requests.at(-1)?.headers.authorization).toBe('Bearer two')
 })
 
 test('does not reconnect when another context changes', async () => {
   await contexts.open(id('c0'))
   await expect.poll(() => phase('c0')).toBe('ready')
-  writeFileSync(at('config'), config('one').replace('tokenFile: missing', 'token: other'))
+  writeFileSync(tempPath('config'), config('one').replace('tokenFile: missing', 'token: other'))
   await expect.poll(() => kubeconfig.find(id('c2'))?.signIn.type).toBe('token')
-  expect(servers[0]?.to('/version')).toHaveLength(1)
+  expect(servers[0]?.requestsTo('/version')).toHaveLength(1)
 })
 
 const change = (name: string) =>
@@ -131,25 +131,25 @@ const change = (name: string) =>
 test('reports changed credentials, but not a rewrite with the same entry', async () => {
   await contexts.open(id('c0'))
   await expect.poll(() => phase('c0')).toBe('ready')
-  writeFileSync(at('config'), `${config('one')}\n# touched\ncurrent-context: c1\n`)
+  writeFileSync(tempPath('config'), `${config('one')}\n# touched\ncurrent-context: c1\n`)
   await expect.poll(() => kubeconfig.find(id('c1'))?.isCurrent).toBe(true)
   expect(change('c0')).toBeUndefined()
-  expect(servers[0]?.to('/version')).toHaveLength(1)
-  writeFileSync(at('config'), config('two'))
+  expect(servers[0]?.requestsTo('/version')).toHaveLength(1)
+  writeFileSync(tempPath('config'), config('two'))
   await expect.poll(() => change('c0')).toMatchObject({ type: 'taken', parts: ['credentials'] })
 })
 
 test('reports a changed server and switches to it only after a reopen', async () => {
   await contexts.open(id('c0'))
   await expect.poll(() => phase('c0')).toBe('ready')
-  const elsewhere = config('one').replace(`:${servers[0]?.port}"`, `:${servers[2]?.port}"`)
-  writeFileSync(at('config'), elsewhere)
+  const movedConfig = config('one').replace(`:${servers[0]?.port}"`, `:${servers[2]?.port}"`)
+  writeFileSync(tempPath('config'), movedConfig)
   await expect.poll(() => change('c0')).toMatchObject({ type: 'changed', parts: ['server'] })
   expect(phase('c0')).toBe('ready')
   expect(servers[2]?.connections).toBe(0)
-  writeFileSync(at('config'), config('one'))
+  writeFileSync(tempPath('config'), config('one'))
   await expect.poll(() => change('c0')).toBeUndefined()
-  writeFileSync(at('config'), elsewhere)
+  writeFileSync(tempPath('config'), movedConfig)
   await expect.poll(() => change('c0')).toMatchObject({ type: 'changed' })
   contexts.close(id('c0'))
   await contexts.open(id('c0'))
@@ -160,43 +160,49 @@ test('reports a changed server and switches to it only after a reopen', async ()
 
 test('applies a changed server if the context never connected', async () => {
   const broken = config('one').replace(`:${servers[0]?.port}"`, ':1"')
-  writeFileSync(at('config'), broken)
+  writeFileSync(tempPath('config'), broken)
   await expect.poll(() => kubeconfig.find(id('c0'))?.server).toContain(':1')
   await contexts.open(id('c0'))
   await expect.poll(() => phase('c0')).toBe('unreachable')
-  writeFileSync(at('config'), config('one'))
+  writeFileSync(tempPath('config'), config('one'))
   await expect.poll(() => phase('c0')).toBe('ready')
 })
 
 test('keeps a removed context connected and detects a rename', async () => {
   await contexts.open(id('c0'))
   await expect.poll(() => phase('c0')).toBe('ready')
-  const open = contexts.sessions.get()[0]!.context
-  writeFileSync(at('config'), config('one').replace('- {name: c0, context', '- {name: renamed, context'))
+  const contextId = contexts.sessions.get()[0]!.context
+  writeFileSync(
+    tempPath('config'),
+    config('one').replace('- {name: c0, context', '- {name: renamed, context'),
+  )
   await expect
     .poll(() => change('c0'))
-    .toMatchObject({ type: 'gone', entry: { name: 'c0' }, renamedTo: open.replace('#c0', '#renamed') })
-  expect(contexts.get(open).session.state.get().phase).toBe('ready')
-  writeFileSync(at('config'), config('one'))
+    .toMatchObject({ type: 'gone', entry: { name: 'c0' }, renamedTo: contextId.replace('#c0', '#renamed') })
+  expect(contexts.get(contextId).session.state.get().phase).toBe('ready')
+  writeFileSync(tempPath('config'), config('one'))
   await expect.poll(() => change('c0')).toBeUndefined()
-  writeFileSync(at('config'), config('one').replace('cluster: c0, user: c0', 'cluster: nowhere, user: c0'))
+  writeFileSync(
+    tempPath('config'),
+    config('one').replace('cluster: c0, user: c0', 'cluster: nowhere, user: c0'),
+  )
   await expect.poll(() => change('c0')).toMatchObject({ type: 'broken' })
-  contexts.close(open)
+  contexts.close(contextId)
   expect(contexts.sessions.get()).toEqual([])
 })
 
 test('applies namespace and read-only settings to an open session', async () => {
   const { session } = await contexts.open(id('c0'))
-  expect(session.namedNamespaces()).toEqual(['default'])
+  expect(session.knownNamespaces()).toEqual(['default'])
   settings.change({
     usedNamespaces: { [id('c0')]: ['shop'] },
     defaultNamespaces: { [id('c0')]: ['pay', 'shop'] },
   })
-  expect(session.namedNamespaces()).toEqual(['default', 'pay', 'shop'])
-  expect(session.isProtected).toBe(false)
+  expect(session.knownNamespaces()).toEqual(['default', 'pay', 'shop'])
+  expect(session.isReadOnly).toBe(false)
   settings.change({ protectedIds: [id('c0')] })
-  expect(session.isProtected).toBe(true)
-  expect(kubeconfig.find(id('c0'))?.isProtected).toBe(true)
+  expect(session.isReadOnly).toBe(true)
+  expect(kubeconfig.find(id('c0'))?.isReadOnly).toBe(true)
 })
 
 test('cancels a pending open on close, and allows reopening', async () => {
@@ -227,23 +233,23 @@ test('reports an unexpected error for one context and still updates the others',
   let isBroken = false
   contexts.closeAll()
   contexts = createContexts({
-    ...sources,
-    targetOf: context => {
+    ...deps,
+    resolveTarget: context => {
       if (isBroken && context === broken) throw new TypeError('ours')
-      return sources.targetOf(context)
+      return deps.resolveTarget(context)
     },
     onBug: error => bugs.push(error),
   })
   for (const name of ['c1', 'c0']) await contexts.open(id(name))
   await expect.poll(() => phase('c0')).toBe('ready')
   isBroken = true
-  writeFileSync(at('config'), config('two'))
-  await expect.poll(() => servers[0]?.seen.at(-1)?.headers.authorization).toBe('Bearer two')
+  writeFileSync(tempPath('config'), config('two'))
+  await expect.poll(() => servers[0]?.requests.at(-1)?.headers.authorization).toBe('Bearer two')
   expect(bugs).toEqual([new TypeError('ours')])
 })
 
 test('reports connection errors per context and rejects unknown contexts', async () => {
-  const handlers = contextHandlers(contexts, sources)
+  const handlers = contextHandlers(contexts, deps)
   const { signal } = new AbortController()
   await handlers['contexts.open']({ context: id('c2') }, signal)
   await expect.poll(() => phase('c2')).toBe('unreachable')
@@ -252,7 +258,7 @@ test('reports connection errors per context and rejects unknown contexts', async
   await expect(handlers['contexts.open']({ context: 'nobody' }, signal)).rejects.toMatchObject({
     body: { kind: 'gone' },
   })
-  writeFileSync(at('missing'), 'here')
+  writeFileSync(tempPath('missing'), 'here')
   await handlers['contexts.retry']({ context: id('c2') }, signal)
   await expect.poll(() => phase('c2')).toBe('ready')
 })

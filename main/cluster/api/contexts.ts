@@ -10,7 +10,7 @@ import {
 } from '#shared/async/index.ts'
 import { AppError, isAppError } from '#shared/errors/index.ts'
 import type {
-  ConnectionFigures,
+  ConnectionStats,
   ContextEntry,
   EntryChange,
   HandlersOf,
@@ -18,22 +18,22 @@ import type {
 } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { createApi } from './client.ts'
-import { changedParts, isRenewal, isSameButName, withRefreshedTokens } from './entryChange.ts'
+import { changedParts, isEqualExceptName, isRenewal, withRefreshedTokens } from './entryChange.ts'
 import type { ApiClient, OpenContexts } from './types.ts'
 
-export interface ContextsSources {
+export interface ContextsDependencies {
   readonly kubeconfig: Kubeconfig
   readonly clock: Clock
   /**
    * Resolves a context's connection settings without contacting the server.
    * @throws AppError if its kubeconfig entry is unusable
    */
-  readonly targetOf: (context: ContextId) => Promise<SessionTarget>
+  readonly resolveTarget: (context: ContextId) => Promise<SessionTarget>
   readonly openSession: (entry: ContextEntry, target: SessionTarget) => OpenedSession
   /** Keeps the client's discovery up to date. Returns a function that stops watching. */
-  readonly follow: (api: ApiClient) => () => void
-  readonly opened: (context: ContextId) => void
-  readonly agreed: (context: ContextId) => void
+  readonly watchDiscovery: (api: ApiClient) => () => void
+  readonly onOpen: (context: ContextId) => void
+  readonly onConsent: (context: ContextId) => void
   /** Called with unexpected errors. */
   readonly onBug: (error: unknown) => void
 }
@@ -54,21 +54,21 @@ export interface Contexts extends OpenContexts {
    * @throws AppError `notOpen`
    */
   retry(context: ContextId): void
-  figures(): readonly ConnectionFigures[]
+  stats(): readonly ConnectionStats[]
   closeAll(): void
 }
 
-export function createContexts(sources: ContextsSources): Contexts {
-  return new OpenedContexts(sources)
+export function createContexts(deps: ContextsDependencies): Contexts {
+  return new ContextRegistry(deps)
 }
 
-interface Opening {
+interface PendingContext {
   readonly api: Promise<ApiClient>
   /** Aborted if the context is closed while it is opening. */
-  readonly closing: AbortController
+  readonly controller: AbortController
 }
 
-interface Opened {
+interface ActiveContext {
   readonly session: OpenedSession
   readonly api: ApiClient
   readonly entry: ContextEntry
@@ -82,20 +82,20 @@ interface Opened {
 }
 
 /** The period over which wake-ups are spread. */
-const wakeSpreadMillis = 800
+const wakeSpreadMs = 800
 
-class OpenedContexts implements Contexts {
+class ContextRegistry implements Contexts {
   readonly sessions = new Observable<readonly SessionState[]>([])
-  readonly #sources: ContextsSources
-  readonly #open = new Map<ContextId, Opened>()
-  readonly #opening = new Map<ContextId, Opening>()
+  readonly #deps: ContextsDependencies
+  readonly #open = new Map<ContextId, ActiveContext>()
+  readonly #opening = new Map<ContextId, PendingContext>()
   readonly #unsubscribe: () => void
-  #waking: readonly Timer[] = []
+  #wakeTimers: readonly Timer[] = []
   #isClosed = false
 
-  constructor(sources: ContextsSources) {
-    this.#sources = sources
-    this.#unsubscribe = sources.kubeconfig.revision.subscribe(() => void this.#retargetChanged())
+  constructor(deps: ContextsDependencies) {
+    this.#deps = deps
+    this.#unsubscribe = deps.kubeconfig.revision.subscribe(() => void this.#retargetChanged())
   }
 
   get(context: ContextId): ApiClient {
@@ -103,37 +103,37 @@ class OpenedContexts implements Contexts {
   }
 
   open(context: ContextId): Promise<ApiClient> {
-    const known = this.#open.get(context)
-    if (known !== undefined) return Promise.resolve(known.api)
+    const existing = this.#open.get(context)
+    if (existing !== undefined) return Promise.resolve(existing.api)
     const opening = this.#opening.get(context)
     if (opening !== undefined) return opening.api
-    const closing = new AbortController()
-    const api = this.#start(context, closing.signal).finally(() => {
-      if (this.#opening.get(context)?.closing === closing) this.#opening.delete(context)
+    const controller = new AbortController()
+    const api = this.#start(context, controller.signal).finally(() => {
+      if (this.#opening.get(context)?.controller === controller) this.#opening.delete(context)
     })
-    this.#opening.set(context, { api, closing })
+    this.#opening.set(context, { api, controller })
     return api
   }
 
   close(context: ContextId): void {
     // Abandon a pending open, so that a later `open` starts over.
-    this.#opening.get(context)?.closing.abort()
+    this.#opening.get(context)?.controller.abort()
     this.#opening.delete(context)
-    const opened = this.#open.get(context)
-    if (opened === undefined) return
+    const active = this.#open.get(context)
+    if (active === undefined) return
     this.#open.delete(context)
-    opened.stop()
-    opened.api.close()
-    opened.session.close()
+    active.stop()
+    active.api.close()
+    active.session.close()
     this.#refresh()
   }
 
   wake(): void {
-    for (const timer of this.#waking) timer.cancel()
+    for (const timer of this.#wakeTimers) timer.cancel()
     // Stagger the contexts so that their streams do not all reconnect at once.
-    const pause = wakeSpreadMillis / Math.max(this.#open.size, 1)
-    this.#waking = [...this.#open.values()].map(({ session }, index) =>
-      this.#sources.clock.after(index * pause, () => session.wake()),
+    const intervalMs = wakeSpreadMs / Math.max(this.#open.size, 1)
+    this.#wakeTimers = [...this.#open.values()].map(({ session }, index) =>
+      this.#deps.clock.after(index * intervalMs, () => session.wake()),
     )
   }
 
@@ -141,44 +141,44 @@ class OpenedContexts implements Contexts {
     this.#find(context).session.retry()
   }
 
-  figures(): readonly ConnectionFigures[] {
-    return [...this.#open.values()].map(({ session }) => session.figures())
+  stats(): readonly ConnectionStats[] {
+    return [...this.#open.values()].map(({ session }) => session.getStats())
   }
 
   closeAll(): void {
     this.#isClosed = true
-    for (const timer of this.#waking) timer.cancel()
+    for (const timer of this.#wakeTimers) timer.cancel()
     this.#unsubscribe()
     for (const context of [...this.#open.keys()]) this.close(context)
   }
 
-  async #start(context: ContextId, closing: AbortSignal): Promise<ApiClient> {
-    const { kubeconfig, targetOf, openSession, follow, clock } = this.#sources
-    const target = await targetOf(context)
+  async #start(context: ContextId, signal: AbortSignal): Promise<ApiClient> {
+    const { kubeconfig, resolveTarget, openSession, watchDiscovery, clock } = this.#deps
+    const target = await resolveTarget(context)
     const entry = kubeconfig.find(context)
-    if (closing.aborted) throw cancelled(context)
+    if (signal.aborted) throw canceledError(context)
     // If shutdown began while resolving the target, a new session would keep the process alive.
-    if (entry === null || this.#isClosed) throw notOpen(context)
+    if (entry === null || this.#isClosed) throw notOpenError(context)
     const session = openSession(entry, target)
     const api = createApi(session, { clock })
     const unsubscribe = session.state.subscribe(() => this.#refresh())
-    const unfollow = follow(api)
+    const stopWatching = watchDiscovery(api)
     const stop = (): void => {
       unsubscribe()
-      unfollow()
+      stopWatching()
     }
     this.#open.set(context, { session, api, entry, target, change: null, wasReady: false, stop })
     this.#refresh()
     // Yield, because creating a session and saving the settings are both slow the first time.
     await nextTurn()
-    this.#sources.opened(context)
+    this.#deps.onOpen(context)
     return api
   }
 
-  #find(context: ContextId): Opened {
-    const opened = this.#open.get(context)
-    if (opened === undefined) throw notOpen(context)
-    return opened
+  #find(context: ContextId): ActiveContext {
+    const active = this.#open.get(context)
+    if (active === undefined) throw notOpenError(context)
+    return active
   }
 
   #refresh(): void {
@@ -187,22 +187,22 @@ class OpenedContexts implements Contexts {
 
   /** Checks the open contexts for changes after a kubeconfig reload. */
   async #retargetChanged(): Promise<void> {
-    for (const [context, opened] of [...this.#open]) {
-      const before = opened.change
+    for (const [context, active] of [...this.#open]) {
+      const before = active.change
       try {
-        const present = await this.#presentTarget(context)
-        if (this.#open.get(context) !== opened) continue
-        opened.change = this.#changeOf(opened, present)
+        const latest = await this.#tryResolveTarget(context)
+        if (this.#open.get(context) !== active) continue
+        active.change = this.#reconcileEntry(active, latest)
       } catch (error) {
-        this.#sources.onBug(error)
+        this.#deps.onBug(error)
       }
-      if (opened.change !== before) this.#refresh()
+      if (active.change !== before) this.#refresh()
     }
   }
 
-  async #presentTarget(context: ContextId): Promise<SessionTarget | AppError> {
+  async #tryResolveTarget(context: ContextId): Promise<SessionTarget | AppError> {
     try {
-      return await this.#sources.targetOf(context)
+      return await this.#deps.resolveTarget(context)
     } catch (error) {
       if (isAppError(error)) return error
       throw error
@@ -210,61 +210,63 @@ class OpenedContexts implements Contexts {
   }
 
   /** Classifies an entry change. Applies it automatically if the server and user are unchanged. */
-  #changeOf(opened: Opened, present: SessionTarget | AppError): EntryChange | null {
-    const since = this.#sources.clock.now()
-    const { change } = opened
-    if (present instanceof AppError) {
-      if (present.body.kind !== 'gone') return steady(change, { type: 'broken', reason: present.body, since })
+  #reconcileEntry(active: ActiveContext, latest: SessionTarget | AppError): EntryChange | null {
+    const since = this.#deps.clock.now()
+    const { change } = active
+    if (latest instanceof AppError) {
+      if (latest.body.kind !== 'gone')
+        return keepIfUnchanged(change, { type: 'broken', reason: latest.body, since })
       if (change?.type === 'gone') return change
-      const renamedTo = this.#renamedTo(opened)
+      const renamedTo = this.#findRenamed(active)
       // A listed context may now have the same short name.
-      const entry = { ...opened.entry, label: `${opened.entry.label} · removed`, subtitle: 'removed' }
+      const entry = { ...active.entry, label: `${active.entry.label} · removed`, subtitle: 'removed' }
       return { type: 'gone', entry, since, ...(renamedTo === null ? {} : { renamedTo }) }
     }
-    opened.target = withRefreshedTokens(opened.target, present)
-    if (opened.session.state.get().phase === 'loginNeeded') opened.session.wake()
-    const parts = changedParts(opened.target, present)
+    active.target = withRefreshedTokens(active.target, latest)
+    if (active.session.state.get().phase === 'loginNeeded') active.session.wake()
+    const parts = changedParts(active.target, latest)
     // The entry matches the settings in use: it is unchanged, or the change was reverted.
     if (parts.length === 0) return change?.type === 'taken' ? change : null
-    if (opened.wasReady && !isRenewal(parts)) return steady(change, { type: 'changed', parts, since })
-    opened.target = present
-    opened.session.retarget(present)
+    if (active.wasReady && !isRenewal(parts))
+      return keepIfUnchanged(change, { type: 'changed', parts, since })
+    active.target = latest
+    active.session.retarget(latest)
     return { type: 'taken', parts, since }
   }
 
-  #renamedTo({ entry, target }: Opened): ContextId | null {
+  #findRenamed({ entry, target }: ActiveContext): ContextId | null {
     if (target.type !== 'kubeconfig') return null
-    const { kubeconfig } = this.#sources
+    const { kubeconfig } = this.#deps
     const candidates = kubeconfig.list.get().contexts.filter(({ id, source, problem, needsConsent }) => {
       return source === entry.source && problem === undefined && !needsConsent && !this.#open.has(id)
     })
-    const found = candidates.find(({ id }) => isSameButName(kubeconfig.resolve(id), target.resolved))
-    return found?.id ?? null
+    const match = candidates.find(({ id }) => isEqualExceptName(kubeconfig.resolve(id), target.resolved))
+    return match?.id ?? null
   }
 }
 
 /** Returns `before` if only the timestamp differs, to preserve the original time. */
-function steady(before: EntryChange | null, after: EntryChange): EntryChange {
-  const said = (change: EntryChange): string => JSON.stringify({ ...change, since: 0 })
-  return before !== null && said(before) === said(after) ? before : after
+function keepIfUnchanged(before: EntryChange | null, after: EntryChange): EntryChange {
+  const serialize = (change: EntryChange): string => JSON.stringify({ ...change, since: 0 })
+  return before !== null && serialize(before) === serialize(after) ? before : after
 }
 
-function stateOf(opened: Opened): SessionState {
-  const state = opened.session.state.get()
-  if (state.phase === 'ready') opened.wasReady = true
-  return opened.change === null ? state : { ...state, entryChange: opened.change }
+function stateOf(active: ActiveContext): SessionState {
+  const state = active.session.state.get()
+  if (state.phase === 'ready') active.wasReady = true
+  return active.change === null ? state : { ...state, entryChange: active.change }
 }
 
-function notOpen(context: ContextId): AppError {
+function notOpenError(context: ContextId): AppError {
   return new AppError({ kind: 'notOpen', context, message: 'This context is not open. Open it first.' })
 }
 
-function cancelled(context: ContextId): AppError {
+function canceledError(context: ContextId): AppError {
   return new AppError({ kind: 'cancelled', context, message: 'The context was closed while it was opening.' })
 }
 
-export function contextHandlers(contexts: Contexts, sources: ContextsSources): HandlersOf<'contexts'> {
-  const { kubeconfig } = sources
+export function contextHandlers(contexts: Contexts, deps: ContextsDependencies): HandlersOf<'contexts'> {
+  const { kubeconfig } = deps
   return {
     'contexts.list': (_params, notify) => observeState(kubeconfig.list, notify),
     'contexts.sessions': (_params, notify) => observeState(contexts.sessions, notify),
@@ -281,7 +283,7 @@ export function contextHandlers(contexts: Contexts, sources: ContextsSources): H
       return null
     },
     'contexts.consent': async ({ context }) => {
-      sources.agreed(context)
+      deps.onConsent(context)
       return null
     },
     'contexts.addPath': async ({ path }) => {

@@ -3,36 +3,36 @@ import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { type Clock, Observable, type ReadonlyObservable, type Timer } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { Discovery, DiscoveryFailure } from '#shared/ipc/index.ts'
-import { aggregatedAccept, type Found, isAggregated, readAggregated } from './aggregated.ts'
+import { aggregatedAccept, type DiscoveryResult, isAggregated, readAggregated } from './aggregated.ts'
 import { apiServicesPath, withConditions } from './apiServices.ts'
-import { budgetOf } from './budget.ts'
-import { readGrouped } from './grouped.ts'
+import { getRequestBudget } from './budget.ts'
+import { readLegacyDiscovery } from './grouped.ts'
 import { markPreferred } from './preferred.ts'
 
 /** Polling covers servers on which the user cannot watch CRDs. */
-const rereadAfter = 60_000
+const refreshIntervalMs = 60_000
 
 /** The core API and the API groups are fetched and cached separately. */
 const roots = ['/api', '/apis'] as const
 type Root = (typeof roots)[number]
 
-interface Half {
-  readonly found: Found
+interface CacheEntry {
+  readonly result: DiscoveryResult
   /** Empty if the server sent no ETag, or if the result is incomplete and must be fetched again. */
   readonly etag: string
 }
 
 /** Caches API discovery. Refreshes when the session becomes ready, on demand, and periodically. */
-export class FollowedDiscovery {
+export class DiscoveryCache {
   readonly #session: ClusterSession
   readonly #clock: Clock
   readonly #value = new Observable<Discovery>({ resources: [], failures: [], readAt: 0 })
-  readonly #ended = new AbortController()
+  readonly #abortController = new AbortController()
   readonly #unsubscribe: () => void
-  readonly #halves = new Map<Root, Half>()
+  readonly #entries = new Map<Root, CacheEntry>()
   #timer: Timer | null = null
   #running: Promise<void> | null = null
-  #again = false
+  #isRefreshQueued = false
   #wasReady: boolean
 
   constructor(session: ClusterSession, clock: Clock) {
@@ -54,10 +54,10 @@ export class FollowedDiscovery {
   /** Calls made during a refresh are coalesced into one more refresh. Never rejects. */
   refresh(): Promise<void> {
     if (this.#running !== null) {
-      this.#again = true
+      this.#isRefreshQueued = true
       return this.#running
     }
-    this.#running = this.#readUntilQuiet().finally(() => {
+    this.#running = this.#refreshLoop().finally(() => {
       this.#running = null
     })
     return this.#running
@@ -66,47 +66,47 @@ export class FollowedDiscovery {
   close(): void {
     this.#unsubscribe()
     this.#timer?.cancel()
-    this.#ended.abort()
+    this.#abortController.abort()
   }
 
-  async #readUntilQuiet(): Promise<void> {
+  async #refreshLoop(): Promise<void> {
     do {
-      this.#again = false
+      this.#isRefreshQueued = false
       await this.#read()
-    } while (this.#again && !this.#ended.signal.aborted)
+    } while (this.#isRefreshQueued && !this.#abortController.signal.aborted)
     this.#timer?.cancel()
-    if (!this.#ended.signal.aborted)
-      this.#timer = budgetOf(this.#session, this.#clock).after(
-        rereadAfter,
+    if (!this.#abortController.signal.aborted)
+      this.#timer = getRequestBudget(this.#session, this.#clock).after(
+        refreshIntervalMs,
         roots.length,
-        () => void this.#reread(),
+        () => void this.#refreshIfReady(),
       )
   }
 
-  async #reread(): Promise<void> {
+  async #refreshIfReady(): Promise<void> {
     if (this.#session.state.get().phase === 'ready') await this.refresh()
   }
 
   async #read(): Promise<void> {
-    const failures = (await Promise.all(roots.map(root => this.#readHalf(root)))).flat()
+    const failures = (await Promise.all(roots.map(root => this.#readRoot(root)))).flat()
     await nextTurn()
-    if (this.#ended.signal.aborted) return
-    const halves = roots.flatMap(root => this.#halves.get(root) ?? [])
+    if (this.#abortController.signal.aborted) return
+    const entries = roots.flatMap(root => this.#entries.get(root) ?? [])
     const before = this.#value.get()
     const isComplete = failures.length === 0
-    const missing = await this.#explained(halves.flatMap(half => half.found.failures))
-    if (this.#ended.signal.aborted) return
-    const found = {
-      resources: markPreferred(halves.flatMap(half => half.found.resources)),
-      failures: [...missing, ...failures],
+    const groupFailures = await this.#explainFailures(entries.flatMap(entry => entry.result.failures))
+    if (this.#abortController.signal.aborted) return
+    const result = {
+      resources: markPreferred(entries.flatMap(entry => entry.result.resources)),
+      failures: [...groupFailures, ...failures],
     }
     // Skip unchanged results so that subscribers are not notified needlessly.
-    if ((before.readAt > 0 || !isComplete) && isSame(found, before)) return
-    this.#value.set({ ...found, readAt: isComplete ? this.#clock.now() : before.readAt })
+    if ((before.readAt > 0 || !isComplete) && isSameResult(result, before)) return
+    this.#value.set({ ...result, readAt: isComplete ? this.#clock.now() : before.readAt })
   }
 
   /** Adds APIService conditions to the failures, if APIServices can be listed. */
-  async #explained(failures: readonly DiscoveryFailure[]): Promise<readonly DiscoveryFailure[]> {
+  async #explainFailures(failures: readonly DiscoveryFailure[]): Promise<readonly DiscoveryFailure[]> {
     if (failures.length === 0) return failures
     try {
       return withConditions(failures, (await this.#fetch(apiServicesPath, '')).document)
@@ -120,26 +120,26 @@ export class FollowedDiscovery {
    * Refreshes one root and returns any failure. On failure the cached result is kept, since it is probably
    * still valid.
    */
-  async #readHalf(root: Root): Promise<readonly DiscoveryFailure[]> {
+  async #readRoot(root: Root): Promise<readonly DiscoveryFailure[]> {
     try {
-      const known = this.#halves.get(root)
-      const { etag, document } = await this.#fetch(root, known?.etag ?? '')
+      const cached = this.#entries.get(root)
+      const { etag, document } = await this.#fetch(root, cached?.etag ?? '')
       if (document === null) return []
       // Yield to I/O before processing thousands of kinds. Twice, because the first immediate runs before any
       // I/O.
       await nextTurn()
       await nextTurn()
-      const found = isAggregated(document)
+      const result = isAggregated(document)
         ? readAggregated(document)
-        : await readGrouped(
+        : await readLegacyDiscovery(
             root === '/api' ? document : null,
             root === '/apis' ? document : null,
             async path => (await this.#fetch(path, '')).document,
           )
-      this.#halves.set(root, { found, etag: found.failures.length === 0 ? etag : '' })
+      this.#entries.set(root, { result, etag: result.failures.length === 0 ? etag : '' })
       return []
     } catch (error) {
-      if (this.#ended.signal.aborted) return []
+      if (this.#abortController.signal.aborted) return []
       if (!isAppError(error)) throw error
       return [{ groupVersion: root === '/api' ? 'v1' : 'all API groups', error: error.body }]
     }
@@ -152,7 +152,7 @@ export class FollowedDiscovery {
       path,
       accept: path === apiServicesPath ? 'application/json' : aggregatedAccept,
       purpose: path === apiServicesPath ? 'list apiservices' : 'read API discovery',
-      signal: this.#ended.signal,
+      signal: this.#abortController.signal,
       ...(etag === '' ? {} : { headers: { 'if-none-match': etag } }),
     })
     if (response.status === 304) {
@@ -164,13 +164,13 @@ export class FollowedDiscovery {
 }
 
 /** Compares kinds one at a time to avoid serializing thousands into one string. */
-function isSame(found: Found, before: Found): boolean {
+function isSameResult(result: DiscoveryResult, before: DiscoveryResult): boolean {
   return (
-    found.resources.length === before.resources.length &&
-    found.resources.every((kind, index) => {
-      const known = before.resources[index]
-      return kind === known || JSON.stringify(kind) === JSON.stringify(known)
+    result.resources.length === before.resources.length &&
+    result.resources.every((kind, index) => {
+      const cached = before.resources[index]
+      return kind === cached || JSON.stringify(kind) === JSON.stringify(cached)
     }) &&
-    JSON.stringify(found.failures) === JSON.stringify(before.failures)
+    JSON.stringify(result.failures) === JSON.stringify(before.failures)
   )
 }

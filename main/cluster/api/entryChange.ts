@@ -1,9 +1,9 @@
-import { idTokenClaims, type ResolvedContext } from '#main/cluster/kubeconfig/index.ts'
+import { parseIdTokenClaims, type ResolvedContext } from '#main/cluster/kubeconfig/index.ts'
 import type { SessionTarget } from '#main/cluster/session/index.ts'
 import type { EntryPart } from '#shared/ipc/index.ts'
 
 /** Fields of a resolved context, grouped by user-facing label. */
-const fieldsOfPart: Readonly<Record<Exclude<EntryPart, 'other fields'>, readonly (keyof ResolvedContext)[]>> =
+const fieldsByPart: Readonly<Record<Exclude<EntryPart, 'other fields'>, readonly (keyof ResolvedContext)[]>> =
   {
     server: ['server'],
     'certificate authority': ['tls'],
@@ -19,8 +19,8 @@ export function changedParts(before: SessionTarget, after: SessionTarget): reado
   if (before.type !== 'kubeconfig' || after.type !== 'kubeconfig') return ['other fields']
   const differs = (field: keyof ResolvedContext): boolean =>
     JSON.stringify(before.resolved[field]) !== JSON.stringify(after.resolved[field])
-  const parts = (Object.keys(fieldsOfPart) as (keyof typeof fieldsOfPart)[]).filter(part =>
-    fieldsOfPart[part].some(differs),
+  const parts = (Object.keys(fieldsByPart) as (keyof typeof fieldsByPart)[]).filter(part =>
+    fieldsByPart[part].some(differs),
   )
   return parts.length > 0 ? parts : ['other fields']
 }
@@ -30,9 +30,9 @@ export function isRenewal(parts: readonly EntryPart[]): boolean {
   return parts.every(part => part === 'credentials' || part === 'certificate authority')
 }
 
-export function isSameButName(one: ResolvedContext, other: ResolvedContext): boolean {
+export function isEqualExceptName(a: ResolvedContext, b: ResolvedContext): boolean {
   const withoutName = ({ id: _id, name: _name, ...rest }: ResolvedContext): string => JSON.stringify(rest)
-  return one.source === other.source && withoutName(one) === withoutName(other)
+  return a.source === b.source && withoutName(a) === withoutName(b)
 }
 
 /**
@@ -44,8 +44,8 @@ export function withRefreshedTokens(current: SessionTarget, latest: SessionTarge
   const [before, after] = [current.resolved.authentication, latest.resolved.authentication]
   if (before.type !== 'oidc' || after.type !== 'oidc') return current
   const { idToken, refreshToken } = after.provider
-  const { subject } = idTokenClaims(before.provider.idToken)
-  if (subject !== '' && subject !== idTokenClaims(idToken).subject) return current
+  const { subject } = parseIdTokenClaims(before.provider.idToken)
+  if (subject !== '' && subject !== parseIdTokenClaims(idToken).subject) return current
   const authentication = { ...before, provider: { ...before.provider, idToken, refreshToken } }
   return { ...current, resolved: { ...current.resolved, authentication } }
 }

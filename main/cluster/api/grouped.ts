@@ -11,7 +11,7 @@ import {
   stringOf,
   stringsOf,
 } from '#shared/kube/index.ts'
-import type { Found } from './aggregated.ts'
+import type { DiscoveryResult } from './aggregated.ts'
 
 type Fetch = (path: string) => Promise<unknown>
 
@@ -20,7 +20,7 @@ interface ServedVersion extends GroupVersion {
 }
 
 /** Servers with hundreds of API groups throttle larger bursts. */
-const atOnce = 8
+const maxConcurrency = 8
 
 /**
  * Unaggregated discovery for servers before 1.26: one request per group version. A failed request is recorded
@@ -28,12 +28,16 @@ const atOnce = 8
  * @param core the response from `/api`
  * @param groups the response from `/apis`
  */
-export async function readGrouped(core: unknown, groups: unknown, fetch: Fetch): Promise<Found> {
+export async function readLegacyDiscovery(
+  core: unknown,
+  groups: unknown,
+  fetch: Fetch,
+): Promise<DiscoveryResult> {
   const versions = [...coreVersions(core), ...groupVersions(groups)]
   const resources: ResourceInfo[][] = versions.map(() => [])
   const failures: DiscoveryFailure[] = []
   let next = 0
-  const work = async (): Promise<void> => {
+  const worker = async (): Promise<void> => {
     for (let index = next++; index < versions.length; index = next++) {
       const version = versions[index] as ServedVersion
       const path = `${version.group === '' ? '/api' : `/apis/${version.group}`}/${version.version}`
@@ -45,7 +49,7 @@ export async function readGrouped(core: unknown, groups: unknown, fetch: Fetch):
       }
     }
   }
-  await Promise.all(Array.from({ length: atOnce }, work))
+  await Promise.all(Array.from({ length: maxConcurrency }, worker))
   return { resources: resources.flat(), failures }
 }
 
@@ -69,8 +73,8 @@ function groupVersions(document: unknown): readonly ServedVersion[] {
 }
 
 function readResourceList(document: unknown, served: ServedVersion): ResourceInfo[] {
-  const listed = listOf(fieldsOf(document).resources).map(fieldsOf)
-  return listed
+  const entries = listOf(fieldsOf(document).resources).map(fieldsOf)
+  return entries
     .filter(fields => stringOf(fields.name) !== '' && !stringOf(fields.name).includes('/'))
     .map(fields => ({
       group: served.group,
@@ -83,13 +87,13 @@ function readResourceList(document: unknown, served: ServedVersion): ResourceInf
       namespaced: fields.namespaced === true,
       verbs: stringsOf(fields.verbs),
       preferred: served.preferred,
-      subresources: subresourcesOf(listed, stringOf(fields.name)),
+      subresources: subresourcesOf(entries, stringOf(fields.name)),
     }))
 }
 
-function subresourcesOf(listed: readonly Fields[], resource: string): readonly SubresourceInfo[] {
+function subresourcesOf(entries: readonly Fields[], resource: string): readonly SubresourceInfo[] {
   const prefix = `${resource}/`
-  return listed
+  return entries
     .filter(fields => stringOf(fields.name).startsWith(prefix))
     .map(fields => ({
       name: stringOf(fields.name).slice(prefix.length),

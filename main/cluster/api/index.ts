@@ -2,12 +2,12 @@
  * The Kubernetes API client for an open context: discovery, OpenAPI schemas, and get and list for any served
  * kind, including custom resources.
  */
-export { budgetOf } from './budget.ts'
-export { createApi, isAllowed, type Right } from './client.ts'
-export { type Contexts, type ContextsSources, contextHandlers, createContexts } from './contexts.ts'
+export { getRequestBudget } from './budget.ts'
+export { createApi, isAllowed, type ResourceAttributes } from './client.ts'
+export { type Contexts, type ContextsDependencies, contextHandlers, createContexts } from './contexts.ts'
 export { resourceHandlers } from './handlers.ts'
 export { resourcePath } from './paths.ts'
 export { readSelf } from './reviewRequests.ts'
 export { Reviews } from './reviews.ts'
 export type { ApiClient, ListOptions, OpenContexts } from './types.ts'
-export { noteNamespaces } from './usedNamespaces.ts'
+export { createNamespaceRecorder } from './usedNamespaces.ts'

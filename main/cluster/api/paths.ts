@@ -1,7 +1,7 @@
 import { AppError } from '#shared/errors/index.ts'
 import type { Resource } from '#shared/kube/index.ts'
 
-interface Place {
+interface PathParams {
   /** Empty for a cluster-scoped object, or for all namespaces. */
   readonly namespace?: string
   readonly name?: string
@@ -13,7 +13,10 @@ interface Place {
  * can contain colons. Slashes are rejected because the server routes on the decoded path.
  * @throws AppError `invalid` if a segment is not a valid name
  */
-export function resourcePath(resource: Resource, { namespace = '', name, subresource }: Place = {}): string {
+export function resourcePath(
+  resource: Resource,
+  { namespace = '', name, subresource }: PathParams = {},
+): string {
   const segments = [
     ...(resource.group === '' ? ['api'] : ['apis', resource.group]),
     resource.version,

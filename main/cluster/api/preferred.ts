@@ -7,14 +7,14 @@ import type { ResourceInfo } from '#shared/kube/index.ts'
  * @param resources in the server's order of preference
  */
 export function markPreferred(resources: readonly ResourceInfo[]): readonly ResourceInfo[] {
-  const chosen = new Map<string, ResourceInfo>()
+  const preferredByKey = new Map<string, ResourceInfo>()
   for (const info of resources) {
     const key = `${info.group}/${info.resource}`
-    const known = chosen.get(key)
-    if (known === undefined || (info.preferred && !known.preferred)) chosen.set(key, info)
+    const current = preferredByKey.get(key)
+    if (current === undefined || (info.preferred && !current.preferred)) preferredByKey.set(key, info)
   }
   return resources.map(info => {
-    const preferred = chosen.get(`${info.group}/${info.resource}`) === info
+    const preferred = preferredByKey.get(`${info.group}/${info.resource}`) === info
     return preferred === info.preferred ? info : { ...info, preferred }
   })
 }

@@ -8,7 +8,7 @@ import {
   selfReviewRequest,
   selfRulesReviewRequest,
 } from '#main/cluster/session/index.ts'
-import { reviewSpec } from '#shared/cel/kubernetes/index.ts'
+import { toAccessReviewSpec } from '#shared/cel/kubernetes/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { at, type Fields, fieldsOf, isMapping, listOf, stringOf, stringsOf } from '#shared/kube/index.ts'
 import type { AuthorizationAnswer, AuthorizationQuestion, Subject } from '#shared/rbac/request.ts'
@@ -20,7 +20,7 @@ export interface OwnRules {
   readonly isComplete: boolean
 }
 
-async function statusOf(session: ClusterSession, request: ApiRequest): Promise<Fields> {
+async function sendReview(session: ClusterSession, request: ApiRequest): Promise<Fields> {
   const status = at(await (await session.request(request)).json(), 'status')
   if (isMapping(status)) return status
   throw new AppError({ kind: 'serverFault', message: 'The API server returned a review without a status.' })
@@ -29,15 +29,15 @@ async function statusOf(session: ClusterSession, request: ApiRequest): Promise<F
 /** @param isSelf true for a SelfSubjectAccessReview, which needs no extra permission */
 export async function reviewAccess(
   session: ClusterSession,
-  question: AuthorizationQuestion,
-  isOwn: boolean,
+  query: AuthorizationQuestion,
+  isSelf: boolean,
   signal: AbortSignal,
 ): Promise<AuthorizationAnswer> {
-  const spec = reviewSpec(question)
-  const { allowed, denied, reason, evaluationError } = await statusOf(session, {
+  const spec = toAccessReviewSpec(query)
+  const { allowed, denied, reason, evaluationError } = await sendReview(session, {
     // The spec of a self review has no subject fields, so its serializer omits them.
-    ...(await (isOwn ? selfAccessReviewRequest(spec) : accessReviewRequest(spec))),
-    purpose: `check the permissions of ${question.subject.username || 'a group'}`,
+    ...(await (isSelf ? selfAccessReviewRequest(spec) : accessReviewRequest(spec))),
+    purpose: `check the permissions of ${query.subject.username || 'a group'}`,
     signal,
   })
   const error = stringOf(evaluationError)
@@ -50,7 +50,7 @@ export async function reviewAccess(
 
 /** The current user with groups and extra fields. */
 export async function readSelf(session: ClusterSession, signal: AbortSignal): Promise<Subject> {
-  const { userInfo } = await statusOf(session, {
+  const { userInfo } = await sendReview(session, {
     ...(await selfReviewRequest()),
     purpose: 'identify the current user',
     signal,
@@ -72,7 +72,7 @@ export async function readOwnRules(
   namespace: string,
   signal: AbortSignal,
 ): Promise<OwnRules> {
-  const { resourceRules, nonResourceRules, incomplete } = await statusOf(session, {
+  const { resourceRules, nonResourceRules, incomplete } = await sendReview(session, {
     ...(await selfRulesReviewRequest(namespace)),
     purpose: 'list the permissions of the current user',
     signal,

@@ -3,16 +3,23 @@ import type { ApiRequest, ClusterSession } from '#main/cluster/session/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorKind } from '#shared/errors/index.ts'
 import type { AuthorizationQuestion, Subject } from '#shared/rbac/request.ts'
-import { Reviews, renewedAfter } from './reviews.ts'
+import { Reviews, reviewTtlMs } from './reviews.ts'
 
 const self: Subject = { username: 'me', groups: ['g'] }
 const other: Subject = { username: 'you', groups: [] }
-const about = { group: '', subresource: '', namespace: 'a', name: '', fieldSelector: '', labelSelector: '' }
-const ask = (subject: Subject, resource = 'pods'): AuthorizationQuestion => ({
+const attributes = {
+  group: '',
+  subresource: '',
+  namespace: 'a',
+  name: '',
+  fieldSelector: '',
+  labelSelector: '',
+}
+const query = (subject: Subject, resource = 'pods'): AuthorizationQuestion => ({
   kind: 'resource',
   subject,
   verb: 'create',
-  resource: { ...about, resource },
+  resource: { ...attributes, resource },
 })
 
 function harness() {
@@ -35,45 +42,45 @@ function harness() {
   }
   const onChange = vi.fn()
   const session = { request } as unknown as ClusterSession
-  const reviews = new Reviews(session, { mayAsk: true, onChange, clock })
+  const reviews = new Reviews(session, { isEnabled: true, onChange, clock })
   return {
     ...{ reviews, sent, state, onChange, timers },
-    answer: () => reviews.answers()[0]?.answer?.decision ?? null,
+    decision: () => reviews.results()[0]?.result?.decision ?? null,
     settle: async () => {
       await vi.dynamicImportSettled()
       await new Promise(resolve => setImmediate(resolve))
     },
     passMinute: () => {
-      elapsed += renewedAfter
+      elapsed += reviewTtlMs
       for (const run of timers.splice(0)) run()
     },
   }
 }
 
 it('notices a revoked permission within a minute', async () => {
-  const { reviews, state, settle, passMinute, answer, sent, onChange } = harness()
-  reviews.want([ask(self)], self)
+  const { reviews, state, settle, passMinute, decision, sent, onChange } = harness()
+  reviews.request([query(self)], self)
   await settle()
-  expect(answer()).toBe('allow')
+  expect(decision()).toBe('allow')
   state.allowed = false
   onChange.mockClear()
   passMinute()
-  expect(reviews.isPending(ask(self))).toBe(false)
+  expect(reviews.isPending(query(self))).toBe(false)
   await settle()
-  expect(answer()).toBe('noOpinion')
+  expect(decision()).toBe('noOpinion')
   expect(onChange).toHaveBeenCalledTimes(1)
   expect(sent).toHaveLength(2)
 })
 
 it('does not notify for an unchanged result, and stops renewing unused reviews', async () => {
   const { reviews, settle, passMinute, sent, onChange, timers } = harness()
-  reviews.want([ask(self)], self)
+  reviews.request([query(self)], self)
   await settle()
   onChange.mockClear()
   passMinute()
   await settle()
   expect(onChange).not.toHaveBeenCalled()
-  reviews.want([], self)
+  reviews.request([], self)
   passMinute()
   await settle()
   expect(sent).toHaveLength(2)
@@ -83,18 +90,18 @@ it('does not notify for an unchanged result, and stops renewing unused reviews',
 it.each(['unreachable', 'serverFault', 'throttled'] as const)(
   'retries a failed review (%s) without delaying the others',
   async kind => {
-    const { reviews, state, settle, passMinute, answer } = harness()
+    const { reviews, state, settle, passMinute, decision } = harness()
     state.failure = kind
-    reviews.want([ask(other)], self)
+    reviews.request([query(other)], self)
     await settle()
-    expect(answer()).toBeNull()
+    expect(decision()).toBeNull()
     state.failure = null
-    reviews.want([ask(other), ask(other, 'secrets')], self)
+    reviews.request([query(other), query(other, 'secrets')], self)
     await settle()
-    expect(reviews.isAnswered(ask(other, 'secrets'))).toBe(true)
+    expect(reviews.isDone(query(other, 'secrets'))).toBe(true)
     passMinute()
     await settle()
-    expect(answer()).toBe('allow')
+    expect(decision()).toBe('allow')
   },
 )
 
@@ -103,9 +110,9 @@ it.each(['denied', 'gone'] as const)(
   async kind => {
     const { reviews, state, settle, passMinute, sent } = harness()
     state.failure = kind
-    reviews.want([ask(other)], self)
+    reviews.request([query(other)], self)
     await settle()
-    reviews.want([ask(other), ask(other, 'secrets'), ask(self)], self)
+    reviews.request([query(other), query(other, 'secrets'), query(self)], self)
     await settle()
     expect(sent.map(({ path }) => path.split('/').at(-1))).toEqual([
       'subjectaccessreviews',
@@ -113,16 +120,16 @@ it.each(['denied', 'gone'] as const)(
     ])
     state.failure = null
     passMinute()
-    reviews.want([ask(other), ask(other, 'secrets')], self)
+    reviews.request([query(other), query(other, 'secrets')], self)
     await settle()
-    expect(reviews.isAnswered(ask(other, 'secrets'))).toBe(true)
+    expect(reviews.isDone(query(other, 'secrets'))).toBe(true)
   },
 )
 
 it('uses a self review for a current user without a name', async () => {
   const { reviews, settle, sent } = harness()
   const unnamed = { username: '', groups: ['system:authenticated'] }
-  reviews.want([ask(unnamed)], unnamed)
+  reviews.request([query(unnamed)], unnamed)
   await settle()
   expect(sent[0]?.path).toMatch(/\/selfsubjectaccessreviews$/)
   expect(JSON.parse(String(sent[0]?.body)).spec).not.toHaveProperty('user')
@@ -130,7 +137,7 @@ it('uses a self review for a current user without a name', async () => {
 
 it('leaves no timer when closed', async () => {
   const { reviews, settle, timers } = harness()
-  reviews.want([ask(self)], self)
+  reviews.request([query(self)], self)
   await settle()
   reviews.close()
   expect(timers).toEqual([])
@@ -139,17 +146,17 @@ it('leaves no timer when closed', async () => {
 it('repeats a review for a new version, and evicts reviews that are no longer read', async () => {
   const { reviews, state, settle, sent } = harness()
   const read = async (version: string) => {
-    reviews.access(ask(other), false, version)
+    reviews.access(query(other), false, version)
     reviews.settle()
     await settle()
-    const outcome = reviews.access(ask(other), false, version)
+    const outcome = reviews.access(query(other), false, version)
     reviews.settle()
     return outcome
   }
   expect(await read('1')).toMatchObject({ value: { decision: 'allow' } })
   state.allowed = false
   expect(await read('2')).toMatchObject({ value: { decision: 'noOpinion' } })
-  expect([sent.length, reviews.answers().length]).toEqual([2, 1])
+  expect([sent.length, reviews.results().length]).toEqual([2, 1])
   state.failure = 'denied'
   await read('3')
   expect(await read('4')).toEqual({ state: 'failed', reason: 'no' })

@@ -3,7 +3,7 @@ import type { Clock, Timer } from '#shared/async/index.ts'
 import { errorMessage, isAppError } from '#shared/errors/index.ts'
 import { isEqual } from '#shared/kube/index.ts'
 import type { AuthorizationAnswer, AuthorizationQuestion, Subject } from '#shared/rbac/request.ts'
-import { budgetOf } from './budget.ts'
+import { getRequestBudget } from './budget.ts'
 import { type OwnRules, readOwnRules, readSelf, reviewAccess } from './reviewRequests.ts'
 
 const maxConcurrentReviews = 8
@@ -11,7 +11,7 @@ const maxConcurrentReviews = 8
 const maxReviews = 500
 
 /** Permissions cannot be watched, so reviews are repeated at this interval. */
-export const renewedAfter = 60_000
+export const reviewTtlMs = 60_000
 
 /** `pending` lasts until the first response. `skipped` means a snapshot, or that the limit was reached. */
 type ReviewOutcome<Value> =
@@ -22,22 +22,22 @@ type ReviewOutcome<Value> =
 interface Review<Value> {
   readonly send: (signal: AbortSignal) => Promise<Value>
   /** Set for an access review. */
-  readonly question?: AuthorizationQuestion
+  readonly query?: AuthorizationQuestion
   /** Reviewing another user requires permission to create SubjectAccessReviews. */
-  readonly isOfOther?: boolean
+  readonly isForOtherUser?: boolean
 }
 
 interface Entry extends Review<unknown> {
   outcome: ReviewOutcome<unknown>
   isSending: boolean
-  isWanted: boolean
+  isInUse: boolean
   /** On the monotonic clock. */
-  at: number
+  completedAt: number
 }
 
 interface ReviewsOptions {
   /** False for a snapshot. */
-  readonly mayAsk: boolean
+  readonly isEnabled: boolean
   readonly onChange: () => void
   /** Without a clock, reviews are not repeated. */
   readonly clock?: Clock
@@ -53,12 +53,12 @@ export class Reviews {
   readonly #options: ReviewsOptions
   readonly #entries = new Map<string, Entry>()
   /** The keys that were read since the last `settle` or `request`. */
-  readonly #read = new Set<string>()
-  readonly #closing = new AbortController()
-  #waiting: Entry[] = []
+  readonly #readKeys = new Set<string>()
+  readonly #abortController = new AbortController()
+  #queue: Entry[] = []
   #running = 0
   #timer: Timer | null = null
-  #refusal: { readonly at: number; readonly reason: string } | null = null
+  #lastDenial: { readonly at: number; readonly reason: string } | null = null
 
   constructor(session: ClusterSession, options: ReviewsOptions) {
     this.#session = session
@@ -76,104 +76,104 @@ export class Reviews {
   }
 
   /** @param version a different value repeats the review immediately */
-  access(question: AuthorizationQuestion, isOwn: boolean, version = ''): ReviewOutcome<AuthorizationAnswer> {
-    return this.#outcome(keyOf(question) + version, {
-      send: signal => reviewAccess(this.#session, question, isOwn, signal),
-      question,
-      isOfOther: !isOwn,
+  access(query: AuthorizationQuestion, isSelf: boolean, version = ''): ReviewOutcome<AuthorizationAnswer> {
+    return this.#outcome(keyOf(query) + version, {
+      send: signal => reviewAccess(this.#session, query, isSelf, signal),
+      query,
+      isForOtherUser: !isSelf,
     })
   }
 
   /** Sends the reviews that were read since the last call, and evicts the others. */
   settle(): void {
-    for (const key of this.#entries.keys()) if (!this.#read.has(key)) this.#entries.delete(key)
-    const kept = new Set(this.#entries.values())
-    this.#waiting = this.#waiting.filter(entry => kept.has(entry))
+    for (const key of this.#entries.keys()) if (!this.#readKeys.has(key)) this.#entries.delete(key)
+    const remaining = new Set(this.#entries.values())
+    this.#queue = this.#queue.filter(entry => remaining.has(entry))
     this.#start()
   }
 
   /** Sends the missing access reviews. Other results stay cached but are no longer renewed. */
-  want(questions: readonly AuthorizationQuestion[], self: Subject | null): void {
-    if (this.#entries.size + questions.length > maxReviews) {
+  request(queries: readonly AuthorizationQuestion[], self: Subject | null): void {
+    if (this.#entries.size + queries.length > maxReviews) {
       // Makes room, so that a long batch of requests does not reach the limit.
-      const wanted = new Set(questions.map(keyOf))
+      const requestedKeys = new Set(queries.map(keyOf))
       for (const [key, { isSending }] of this.#entries)
-        if (!isSending && !wanted.has(key)) this.#entries.delete(key)
+        if (!isSending && !requestedKeys.has(key)) this.#entries.delete(key)
     }
-    for (const question of questions) this.access(question, isSameUser(self, question.subject))
+    for (const query of queries) this.access(query, isSameUser(self, query.subject))
     this.#start()
   }
 
   /** Whether the first review for a query is in flight. */
-  isPending(question: AuthorizationQuestion): boolean {
-    return this.#entries.get(keyOf(question))?.outcome.state === 'pending'
+  isPending(query: AuthorizationQuestion): boolean {
+    return this.#entries.get(keyOf(query))?.outcome.state === 'pending'
   }
 
-  isAnswered(question: AuthorizationQuestion): boolean {
-    return this.#entries.get(keyOf(question))?.outcome.state === 'done'
+  isDone(query: AuthorizationQuestion): boolean {
+    return this.#entries.get(keyOf(query))?.outcome.state === 'done'
   }
 
   /** Returns the access reviews in request order. `result` is null unless the review succeeded. */
-  answers(): readonly {
-    readonly question: AuthorizationQuestion
-    readonly answer: AuthorizationAnswer | null
+  results(): readonly {
+    readonly query: AuthorizationQuestion
+    readonly result: AuthorizationAnswer | null
   }[] {
-    return [...this.#entries.values()].flatMap(({ question, outcome }) =>
-      question === undefined
+    return [...this.#entries.values()].flatMap(({ query, outcome }) =>
+      query === undefined
         ? []
-        : { question, answer: outcome.state === 'done' ? (outcome.value as AuthorizationAnswer) : null },
+        : { query, result: outcome.state === 'done' ? (outcome.value as AuthorizationAnswer) : null },
     )
   }
 
   close(): void {
-    this.#waiting = []
+    this.#queue = []
     this.#timer?.cancel()
-    this.#closing.abort()
+    this.#abortController.abort()
   }
 
   #outcome<Value>(key: string, review: Review<Value>): ReviewOutcome<Value> {
     let entry = this.#entries.get(key)
     if (entry === undefined) {
-      if (!this.#options.mayAsk || this.#entries.size >= maxReviews) return { state: 'skipped' }
-      if (this.#isPaused(review)) return { state: 'failed', reason: this.#refusal?.reason ?? '' }
-      entry = { ...review, outcome: { state: 'pending' }, isSending: false, isWanted: true, at: 0 }
+      if (!this.#options.isEnabled || this.#entries.size >= maxReviews) return { state: 'skipped' }
+      if (this.#isPaused(review)) return { state: 'failed', reason: this.#lastDenial?.reason ?? '' }
+      entry = { ...review, outcome: { state: 'pending' }, isSending: false, isInUse: true, completedAt: 0 }
       this.#entries.set(key, entry)
       this.#enqueue(entry)
-    } else if (this.#isOld(entry.at)) this.#enqueue(entry)
-    this.#read.add(key)
+    } else if (this.#isExpired(entry.completedAt)) this.#enqueue(entry)
+    this.#readKeys.add(key)
     return entry.outcome as ReviewOutcome<Value>
   }
 
   #enqueue(entry: Entry): void {
     if (entry.isSending || this.#isPaused(entry)) return
     entry.isSending = true
-    this.#waiting.push(entry)
+    this.#queue.push(entry)
   }
 
-  #isOld(at: number): boolean {
+  #isExpired(time: number): boolean {
     const { clock } = this.#options
-    return clock !== undefined && clock.elapsed() - at >= renewedAfter
+    return clock !== undefined && clock.elapsed() - time >= reviewTtlMs
   }
 
-  #isPaused({ isOfOther = false }: Review<unknown>): boolean {
-    return isOfOther && this.#refusal !== null && !this.#isOld(this.#refusal.at)
+  #isPaused({ isForOtherUser = false }: Review<unknown>): boolean {
+    return isForOtherUser && this.#lastDenial !== null && !this.#isExpired(this.#lastDenial.at)
   }
 
   #start(): void {
-    for (const [key, entry] of this.#entries) entry.isWanted = this.#read.has(key)
-    this.#read.clear()
-    this.#sendWaiting()
+    for (const [key, entry] of this.#entries) entry.isInUse = this.#readKeys.has(key)
+    this.#readKeys.clear()
+    this.#drainQueue()
   }
 
-  #sendWaiting(): void {
+  #drainQueue(): void {
     while (this.#running < maxConcurrentReviews) {
-      const entry = this.#waiting.shift()
+      const entry = this.#queue.shift()
       if (entry === undefined) break
       this.#running++
       void this.#send(entry).then(isChanged => {
         this.#running--
-        if (this.#closing.signal.aborted) return
-        this.#sendWaiting()
+        if (this.#abortController.signal.aborted) return
+        this.#drainQueue()
         if (isChanged) this.#options.onChange()
       })
     }
@@ -183,14 +183,14 @@ export class Reviews {
   /** One timer renews all needed reviews. */
   #scheduleRenewal(): void {
     const { clock } = this.#options
-    if (clock === undefined || this.#timer !== null || this.#closing.signal.aborted) return
-    const wanted = [...this.#entries.values()].filter(({ isWanted }) => isWanted).length
-    if (wanted === 0) return
-    this.#timer = budgetOf(this.#session, clock).after(renewedAfter, wanted, () => {
+    if (clock === undefined || this.#timer !== null || this.#abortController.signal.aborted) return
+    const activeCount = [...this.#entries.values()].filter(({ isInUse }) => isInUse).length
+    if (activeCount === 0) return
+    this.#timer = getRequestBudget(this.#session, clock).after(reviewTtlMs, activeCount, () => {
       this.#timer = null
       for (const entry of this.#entries.values())
-        if (entry.isWanted && this.#isOld(entry.at)) this.#enqueue(entry)
-      this.#sendWaiting()
+        if (entry.isInUse && this.#isExpired(entry.completedAt)) this.#enqueue(entry)
+      this.#drainQueue()
     })
   }
 
@@ -199,15 +199,15 @@ export class Reviews {
     const now = (): number => this.#options.clock?.elapsed() ?? 0
     let outcome: Entry['outcome']
     try {
-      outcome = { state: 'done', value: await entry.send(this.#closing.signal) }
-      if (entry.isOfOther) this.#refusal = null
+      outcome = { state: 'done', value: await entry.send(this.#abortController.signal) }
+      if (entry.isForOtherUser) this.#lastDenial = null
     } catch (error) {
       outcome = { state: 'failed', reason: errorMessage(error) }
-      if (entry.isOfOther && isAppError(error) && ['denied', 'gone'].includes(error.body.kind))
-        this.#refusal = { at: now(), reason: outcome.reason }
+      if (entry.isForOtherUser && isAppError(error) && ['denied', 'gone'].includes(error.body.kind))
+        this.#lastDenial = { at: now(), reason: outcome.reason }
     }
     entry.isSending = false
-    entry.at = now()
+    entry.completedAt = now()
     if (isEqual(entry.outcome, outcome)) return false
     entry.outcome = outcome
     return true

@@ -7,7 +7,7 @@ import { apiVersionOf, fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
 type Schemas = Readonly<Record<string, unknown>>
 
 /** Each document is a few MB, and only a few group versions are in use at a time. */
-const keptDocuments = 6
+const maxCachedDocuments = 6
 
 /**
  * Subresource kinds (Scale, Eviction, TokenRequest) are defined in their parent resource's document instead
@@ -19,7 +19,7 @@ const coreDocument = 'api/v1'
 export class OpenApiSchemas {
   readonly #session: ClusterSession
   /** Keyed by URL, which includes the document's hash, so a changed document is a cache miss. */
-  readonly #documents = new LRUCache<string, Promise<Schemas>>({ max: keptDocuments })
+  readonly #documents = new LRUCache<string, Promise<Schemas>>({ max: maxCachedDocuments })
 
   constructor(session: ClusterSession) {
     this.#session = session
@@ -27,30 +27,30 @@ export class OpenApiSchemas {
 
   /** @throws AppError `gone` when the server has no schema for the kind. */
   async schema(group: string, version: string, kind: string): Promise<KindSchema> {
-    const own = `${group === '' ? 'api' : `apis/${group}`}/${version}`
-    const index = fieldsOf(fieldsOf(await this.#json('/openapi/v3')).paths)
-    const isServed = Object.hasOwn(index, own)
-    for (const key of isServed ? new Set([own, coreDocument]) : []) {
+    const groupPath = `${group === '' ? 'api' : `apis/${group}`}/${version}`
+    const index = fieldsOf(fieldsOf(await this.#fetchJson('/openapi/v3')).paths)
+    const isServed = Object.hasOwn(index, groupPath)
+    for (const key of isServed ? new Set([groupPath, coreDocument]) : []) {
       const url = stringOf(fieldsOf(index[key]).serverRelativeURL)
-      const schemas = url === '' ? {} : await this.#document(url)
-      const root = Object.keys(schemas).find(name => describes(schemas[name], group, version, kind))
+      const schemas = url === '' ? {} : await this.#loadDocument(url)
+      const root = Object.keys(schemas).find(name => describesKind(schemas[name], group, version, kind))
       if (root !== undefined) return { root, schemas: withReferences(schemas, root) }
     }
-    throw noSchema(group, version, kind)
+    throw noSchemaError(group, version, kind)
   }
 
-  #document(url: string): Promise<Schemas> {
-    const known = this.#documents.get(url)
-    if (known !== undefined) return known
-    const reading = this.#json(url).then(document =>
+  #loadDocument(url: string): Promise<Schemas> {
+    const cached = this.#documents.get(url)
+    if (cached !== undefined) return cached
+    const promise = this.#fetchJson(url).then(document =>
       fieldsOf(fieldsOf(fieldsOf(document).components).schemas),
     )
-    this.#documents.set(url, reading)
-    reading.catch(() => this.#documents.delete(url))
-    return reading
+    this.#documents.set(url, promise)
+    promise.catch(() => this.#documents.delete(url))
+    return promise
   }
 
-  async #json(url: string): Promise<unknown> {
+  async #fetchJson(url: string): Promise<unknown> {
     const [path = '', search = ''] = url.split('?')
     const response = await this.#session.request({
       method: 'GET',
@@ -63,32 +63,32 @@ export class OpenApiSchemas {
   }
 }
 
-function noSchema(group: string, version: string, kind: string): AppError {
+function noSchemaError(group: string, version: string, kind: string): AppError {
   return new AppError({
     kind: 'gone',
     message: `The API server has no OpenAPI schema for ${kind} in ${apiVersionOf({ group, version })}.`,
   })
 }
 
-function describes(schema: unknown, group: string, version: string, kind: string): boolean {
+function describesKind(schema: unknown, group: string, version: string, kind: string): boolean {
   return listOf(fieldsOf(schema)['x-kubernetes-group-version-kind']).some(entry => {
     const fields = fieldsOf(entry)
     return fields.group === group && fields.version === version && fields.kind === kind
   })
 }
 
-const prefix = '#/components/schemas/'
+const refPrefix = '#/components/schemas/'
 
 /** Returns the root schema and all schemas that it references transitively. */
 function withReferences(schemas: Schemas, root: string): Schemas {
-  const found: Record<string, unknown> = Object.create(null) as Record<string, unknown>
-  const waiting = [root]
-  for (let name = waiting.pop(); name !== undefined; name = waiting.pop()) {
-    if (name in found || !Object.hasOwn(schemas, name)) continue
-    found[name] = schemas[name]
-    collectReferences(schemas[name], waiting)
+  const result: Record<string, unknown> = Object.create(null) as Record<string, unknown>
+  const stack = [root]
+  for (let name = stack.pop(); name !== undefined; name = stack.pop()) {
+    if (name in result || !Object.hasOwn(schemas, name)) continue
+    result[name] = schemas[name]
+    collectReferences(schemas[name], stack)
   }
-  return { ...found }
+  return { ...result }
 }
 
 function collectReferences(value: unknown, into: string[]): void {
@@ -96,8 +96,8 @@ function collectReferences(value: unknown, into: string[]): void {
     for (const item of value) collectReferences(item, into)
   } else if (typeof value === 'object' && value !== null) {
     for (const [key, item] of Object.entries(value)) {
-      if (key === '$ref' && typeof item === 'string' && item.startsWith(prefix))
-        into.push(item.slice(prefix.length))
+      if (key === '$ref' && typeof item === 'string' && item.startsWith(refPrefix))
+        into.push(item.slice(refPrefix.length))
       else collectReferences(item, into)
     }
   }

@@ -4,8 +4,8 @@ import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { createSettings, type SettingsStore } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
-import { mostUsedNamespaces } from '#shared/ipc/index.ts'
-import { namespaceOf, noteNamespaces } from './usedNamespaces.ts'
+import { maxUsedNamespaces } from '#shared/ipc/index.ts'
+import { createNamespaceRecorder, namespaceOf } from './usedNamespaces.ts'
 
 let folder: string
 let settings: SettingsStore
@@ -23,19 +23,19 @@ test.each([
   ['GET', '/api/v1/pods', null],
   ['POST', '/api/v1/namespaces/shop/pods', null],
   ['GET', '/api/v1/namespaces/%E0%A4%A/pods', null],
-] as const)('%s %s has the namespace %s', (method, at, expected) => {
-  expect(namespaceOf({ method, path: at })).toBe(expected)
+] as const)('%s %s has the namespace %s', (method, urlPath, expected) => {
+  expect(namespaceOf({ method, path: urlPath })).toBe(expected)
 })
 
 test('stores a limited number of namespaces per context, most recent first', () => {
-  const note = noteNamespaces(settings, 'a#b')
+  const record = createNamespaceRecorder(settings, 'a#b')
   let changes = 0
   settings.value.subscribe(() => changes++)
   for (let index = 0; index < 30; index++)
     for (const kind of ['pods', 'secrets'])
-      note({ method: 'GET', path: `/api/v1/namespaces/ns-${index}/${kind}`, purpose: '' })
+      record({ method: 'GET', path: `/api/v1/namespaces/ns-${index}/${kind}`, purpose: '' })
   const used = settings.value.get().usedNamespaces['a#b']
-  expect(used).toHaveLength(mostUsedNamespaces)
+  expect(used).toHaveLength(maxUsedNamespaces)
   expect(used?.[0]).toBe('ns-29')
   expect(changes).toBe(30)
 })

@@ -1,15 +1,15 @@
 import type { ApiRequest } from '#main/cluster/session/index.ts'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
-import { mostUsedNamespaces } from '#shared/ipc/index.ts'
+import { maxUsedNamespaces } from '#shared/ipc/index.ts'
 import { type ContextId, ownValue } from '#shared/kube/index.ts'
 import { decodeUrlPart } from '#shared/text/index.ts'
 
 /** Captures the namespace in a path such as `/api/v1/namespaces/shop/pods`. */
-const ofNamespace = /^\/(?:api\/[^/]+|apis\/[^/]+\/[^/]+)\/namespaces\/([^/]+)\/./
+const namespacePattern = /^\/(?:api\/[^/]+|apis\/[^/]+\/[^/]+)\/namespaces\/([^/]+)\/./
 
 /** Returns the namespace of a namespaced GET request, or null for any other request. */
 export function namespaceOf({ method, path }: Pick<ApiRequest, 'method' | 'path'>): string | null {
-  const segment = method === 'GET' ? ofNamespace.exec(path)?.[1] : undefined
+  const segment = method === 'GET' ? namespacePattern.exec(path)?.[1] : undefined
   return segment === undefined ? null : decodeUrlPart(segment)
 }
 
@@ -17,15 +17,18 @@ export function namespaceOf({ method, path }: Pick<ApiRequest, 'method' | 'path'
  * Returns a callback that records the namespaces of successful reads. They are suggested when the user cannot
  * list namespaces. Settings are written only for a new namespace.
  */
-export function noteNamespaces(settings: SettingsStore, context: ContextId): (request: ApiRequest) => void {
-  const known = new Set(ownValue(settings.value.get().usedNamespaces, context))
+export function createNamespaceRecorder(
+  settings: SettingsStore,
+  context: ContextId,
+): (request: ApiRequest) => void {
+  const recorded = new Set(ownValue(settings.value.get().usedNamespaces, context))
   return request => {
     const namespace = namespaceOf(request)
-    if (namespace === null || known.has(namespace)) return
-    known.add(namespace)
+    if (namespace === null || recorded.has(namespace)) return
+    recorded.add(namespace)
     const { usedNamespaces } = settings.value.get()
     const before = (ownValue(usedNamespaces, context) ?? []).filter(other => other !== namespace)
-    const used = [namespace, ...before].slice(0, mostUsedNamespaces)
+    const used = [namespace, ...before].slice(0, maxUsedNamespaces)
     settings.change({ usedNamespaces: { ...usedNamespaces, [context]: used } })
   }
 }

@@ -2,30 +2,31 @@ import { expect, it } from 'vitest'
 import { ByteQueue } from './byteQueue.ts'
 
 const bytes = (length: number, value = 0): Uint8Array => new Uint8Array(length).fill(value)
-const settled = async (work: Promise<unknown>): Promise<boolean> =>
-  Promise.race([work.then(() => true), new Promise<boolean>(resolve => setImmediate(resolve, false))])
+const isSettled = async (promise: Promise<unknown>): Promise<boolean> =>
+  Promise.race([promise.then(() => true), new Promise<boolean>(resolve => setImmediate(resolve, false))])
 
 it('yields buffered chunks in order after end', async () => {
   const queue = new ByteQueue()
   for (let value = 0; value < 5; value++) void queue.push(bytes(1, value))
   queue.end()
-  const got: number[] = []
-  for await (const [value] of queue) got.push(value ?? -1)
-  expect(got).toEqual([0, 1, 2, 3, 4])
+  const received: number[] = []
+  for await (const [value] of queue) received.push(value ?? -1)
+  expect(received).toEqual([0, 1, 2, 3, 4])
 })
 
 it('blocks the writer until the reader catches up', async () => {
   const queue = new ByteQueue()
-  expect(await settled(queue.push(bytes(200_000)))).toBe(true)
+  expect(await isSettled(queue.push(bytes(200_000)))).toBe(true)
   const pushed = queue.push(bytes(200_000))
-  expect(await settled(pushed)).toBe(false)
+  expect(await isSettled(pushed)).toBe(false)
   await queue[Symbol.asyncIterator]().next()
-  expect(await settled(pushed)).toBe(true)
+  expect(await isSettled(pushed)).toBe(true)
 })
 
 it('keeps only the last 64 KB without blocking until a reader attaches', async () => {
   const queue = new ByteQueue(true)
-  for (let value = 0; value < 100; value++) expect(await settled(queue.push(bytes(10_000, value)))).toBe(true)
+  for (let value = 0; value < 100; value++)
+    expect(await isSettled(queue.push(bytes(10_000, value)))).toBe(true)
   queue.end()
   const chunks: Uint8Array[] = []
   for await (const chunk of queue) chunks.push(chunk)
@@ -36,10 +37,10 @@ it('keeps only the last 64 KB without blocking until a reader attaches', async (
 
 it('applies backpressure once a reader attaches', async () => {
   const queue = new ByteQueue(true)
-  const reading = queue[Symbol.asyncIterator]().next()
+  const pendingRead = queue[Symbol.asyncIterator]().next()
   void queue.push(bytes(1))
-  await reading
-  expect(await settled(queue.push(bytes(300_000)))).toBe(false)
+  await pendingRead
+  expect(await isSettled(queue.push(bytes(300_000)))).toBe(false)
 })
 
 it('unblocks the reader and the writer on discard', async () => {

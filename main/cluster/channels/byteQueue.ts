@@ -1,35 +1,35 @@
 /** `push` blocks while more than this many bytes are buffered. */
-const mostWaiting = 256 * 1024
-const keptUnread = 64 * 1024
+const highWaterMark = 256 * 1024
+const maxUnreadBytes = 64 * 1024
 
 /** A single-writer, single-reader byte queue with backpressure. */
 export class ByteQueue implements AsyncIterable<Uint8Array> {
   readonly #chunks: Uint8Array[] = []
-  readonly #mayDropUnread: boolean
-  #waiting = 0
+  readonly #canDropUnread: boolean
+  #bufferedBytes = 0
   #hasReader = false
-  #isOver = false
+  #isEnded = false
   #changed = Promise.withResolvers<void>()
 
   /** @param canDropUnread keep only the last 64 KB and never block the writer until a reader attaches */
-  constructor(mayDropUnread = false) {
-    this.#mayDropUnread = mayDropUnread
+  constructor(canDropUnread = false) {
+    this.#canDropUnread = canDropUnread
   }
 
   /** Enqueues the bytes immediately and resolves when there is room for more. */
   async push(bytes: Uint8Array): Promise<void> {
-    if (this.#isOver || bytes.byteLength === 0) return
+    if (this.#isEnded || bytes.byteLength === 0) return
     this.#chunks.push(bytes)
-    this.#waiting += bytes.byteLength
-    this.#tell()
-    if (this.#mayDropUnread && !this.#hasReader) this.#dropOldest()
-    while (this.#waiting > mostWaiting && !this.#isOver) await this.#changed.promise
+    this.#bufferedBytes += bytes.byteLength
+    this.#notify()
+    if (this.#canDropUnread && !this.#hasReader) this.#dropOldest()
+    while (this.#bufferedBytes > highWaterMark && !this.#isEnded) await this.#changed.promise
   }
 
   /** Buffered bytes can still be read. */
   end(): void {
-    this.#isOver = true
-    this.#tell()
+    this.#isEnded = true
+    this.#notify()
   }
 
   /** Ends the queue and drops buffered bytes. */
@@ -43,10 +43,10 @@ export class ByteQueue implements AsyncIterable<Uint8Array> {
     for (;;) {
       const next = this.#chunks.shift()
       if (next !== undefined) {
-        this.#waiting -= next.byteLength
-        this.#tell()
+        this.#bufferedBytes -= next.byteLength
+        this.#notify()
         yield next
-      } else if (this.#isOver) {
+      } else if (this.#isEnded) {
         return
       } else {
         await this.#changed.promise
@@ -55,18 +55,18 @@ export class ByteQueue implements AsyncIterable<Uint8Array> {
   }
 
   #dropOldest(): void {
-    while (this.#waiting > keptUnread) {
+    while (this.#bufferedBytes > maxUnreadBytes) {
       const [first] = this.#chunks
       if (first === undefined) return
-      const surplus = this.#waiting - keptUnread
-      const dropped = Math.min(surplus, first.byteLength)
+      const excess = this.#bufferedBytes - maxUnreadBytes
+      const dropped = Math.min(excess, first.byteLength)
       if (dropped === first.byteLength) this.#chunks.shift()
       else this.#chunks[0] = first.subarray(dropped)
-      this.#waiting -= dropped
+      this.#bufferedBytes -= dropped
     }
   }
 
-  #tell(): void {
+  #notify(): void {
     this.#changed.resolve()
     this.#changed = Promise.withResolvers()
   }

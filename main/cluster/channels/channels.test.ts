@@ -7,24 +7,30 @@ import type { OpenedSession } from '#main/cluster/session/index.ts'
 import { createSettings } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
-import { contextTo, json, openTo, stateWhen, TestServer } from '#test/support/session/index.ts'
+import {
+  createTestContext,
+  json,
+  openTestSession,
+  TestServer,
+  waitForState,
+} from '#test/support/session/index.ts'
 import { attach, exec } from './exec.ts'
 
 let folder: string
 let server: TestServer
 let session: OpenedSession
 /** Messages from the client, as `channel:text`. */
-let heard: string[]
+let received: string[]
 let protocol: string
 
 beforeEach(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'channels-'))
-  heard = []
+  received = []
   server = await new TestServer().listen()
-  session = openTo(contextTo(`http://127.0.0.1:${server.port}`), {
+  session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), {
     settings: createSettings(path.join(folder, 'settings.json'), { clock: systemClock }),
   })
-  await stateWhen(session, ({ userName }) => userName !== undefined)
+  await waitForState(session, ({ userName }) => userName !== undefined)
 })
 afterEach(async () => {
   session.close()
@@ -44,38 +50,38 @@ const success = JSON.stringify({ metadata: {}, status: 'Success' })
 
 /** Sets the fake kubelet's handler for new connections. */
 function serve(
-  act: (say: (channel: number, text: string | Buffer) => void, socket: WebSocket) => void,
+  onConnect: (send: (channel: number, text: string | Buffer) => void, socket: WebSocket) => void,
 ): void {
-  server.channel = socket => {
+  server.onChannel = socket => {
     protocol = socket.protocol
     socket.on('message', data => {
       const bytes = data as Buffer
-      heard.push(`${bytes[0]}:${bytes.subarray(1).toString('latin1')}`)
+      received.push(`${bytes[0]}:${bytes.subarray(1).toString('latin1')}`)
     })
-    act((channel, text) => socket.send(Buffer.concat([Buffer.of(channel), Buffer.from(text)])), socket)
+    onConnect((channel, text) => socket.send(Buffer.concat([Buffer.of(channel), Buffer.from(text)])), socket)
   }
 }
 
-const failure = (work: Promise<unknown>): Promise<AppErrorBody> =>
-  work.then(
+const captureError = (promise: Promise<unknown>): Promise<AppErrorBody> =>
+  promise.then(
     () => Promise.reject(new Error('expected the promise to reject')),
     (error: unknown) => (isAppError(error) ? error.body : Promise.reject(error)),
   )
 
-async function all(stream: AsyncIterable<Uint8Array>): Promise<string> {
+async function readAll(stream: AsyncIterable<Uint8Array>): Promise<string> {
   const chunks: Uint8Array[] = []
   for await (const chunk of stream) chunks.push(chunk)
   return Buffer.concat(chunks).toString()
 }
 
 it('multiplexes stdio, resizes and the exit code over channels', async () => {
-  serve((say, socket) => {
-    say(1, 'out')
-    say(2, 'err')
-    say(1, 'put')
+  serve((send, socket) => {
+    send(1, 'out')
+    send(2, 'err')
+    send(1, 'put')
     socket.on('message', data => {
       if ((data as Buffer)[0] !== 255) return
-      say(3, success)
+      send(3, success)
       socket.close(1000)
     })
   })
@@ -85,13 +91,13 @@ it('multiplexes stdio, resizes and the exit code over channels', async () => {
   process.resize(100, 30)
   await process.write(Buffer.alloc(70_000, 'b'))
   await process.endInput()
-  expect([await all(process.output), await all(process.errors)]).toEqual(['output', 'err'])
+  expect([await readAll(process.output), await readAll(process.errors)]).toEqual(['output', 'err'])
   expect(await process.exit).toEqual({ code: 0 })
   const sizes = ['4:{"Width":80,"Height":24}', '4:{"Width":100,"Height":30}']
-  expect(heard.slice(0, 3)).toEqual([sizes[0], '0:a', sizes[1]])
-  expect(heard.slice(3, -1).join('').replaceAll('0:', '')).toBe('b'.repeat(70_000))
-  expect(heard.at(-1)).toBe('255:\u0000')
-  expect((await failure(process.write(Buffer.from('c')))).reason).toBe('NoInput')
+  expect(received.slice(0, 3)).toEqual([sizes[0], '0:a', sizes[1]])
+  expect(received.slice(3, -1).join('').replaceAll('0:', '')).toBe('b'.repeat(70_000))
+  expect(received.at(-1)).toBe('255:\u0000')
+  expect((await captureError(process.write(Buffer.from('c')))).reason).toBe('NoInput')
 })
 
 it('encodes the options in the URL', async () => {
@@ -99,63 +105,63 @@ it('encodes the options in the URL', async () => {
   const shell = await exec(session, { ...request, command: ['sh', '-c', 'a b'], isTty: true })
   const process = await attach(session, { ...request, hasInput: false })
   const pod = '/api/v1/namespaces/n/pods/p'
-  expect(server.seen.slice(-2).map(({ url }) => url)).toEqual([
+  expect(server.requests.slice(-2).map(({ url }) => url)).toEqual([
     `${pod}/exec?container=main&stdin=true&stdout=true&stderr=false&tty=true&command=sh&command=-c&command=a+b`,
     `${pod}/attach?container=main&stdin=false&stdout=true&stderr=true&tty=false`,
   ])
-  expect((await failure(process.write(Buffer.from('x')))).reason).toBe('NoInput')
+  expect((await captureError(process.write(Buffer.from('x')))).reason).toBe('NoInput')
   shell.close()
   process.close()
 })
 
 it('supports v4, except for closing stdin', async () => {
-  server.answer = seen => {
-    seen.headers['sec-websocket-protocol'] = 'v4.channel.k8s.io'
+  server.handler = incoming => {
+    incoming.headers['sec-websocket-protocol'] = 'v4.channel.k8s.io'
     return false
   }
-  serve(say => say(1, 'x'))
+  serve(send => send(1, 'x'))
   const process = await exec(session, request)
   expect(protocol).toBe('v4.channel.k8s.io')
   await process.write(Buffer.from('a'))
-  expect(await failure(process.endInput())).toMatchObject({ kind: 'invalid', reason: 'NoHalfClose' })
+  expect(await captureError(process.endInput())).toMatchObject({ kind: 'invalid', reason: 'NoHalfClose' })
   await process.write(Buffer.from('b'))
-  await expect.poll(() => heard).toEqual(['0:a', '0:b'])
+  await expect.poll(() => received).toEqual(['0:a', '0:b'])
   process.close()
 })
 
 it('reports an unknown outcome if the connection closes without a status', async () => {
-  serve((say, socket) => {
-    say(1, 'some')
+  serve((send, socket) => {
+    send(1, 'some')
     socket.terminate()
   })
   const lost = await exec(session, request)
-  await all(lost.output)
-  expect(await failure(lost.exit)).toMatchObject({ kind: 'unreachable', reason: 'OutcomeUnknown' })
-  serve((_say, socket) => socket.close(1000))
+  await readAll(lost.output)
+  expect(await captureError(lost.exit)).toMatchObject({ kind: 'unreachable', reason: 'OutcomeUnknown' })
+  serve((_send, socket) => socket.close(1000))
   const closed = await exec(session, request)
-  expect(await failure(closed.exit)).toMatchObject({ reason: 'OutcomeUnknown' })
-  expect(await failure(closed.write(Buffer.from('x')))).toMatchObject({ reason: 'NoInput' })
+  expect(await captureError(closed.exit)).toMatchObject({ reason: 'OutcomeUnknown' })
+  expect(await captureError(closed.write(Buffer.from('x')))).toMatchObject({ reason: 'NoInput' })
 })
 
 it('rejects exit if the command cannot start', async () => {
   const message = 'error executing command: exec: "cat": executable file not found in $PATH'
-  serve((say, socket) => {
-    say(3, JSON.stringify({ status: 'Failure', reason: 'InternalError', message }))
+  serve((send, socket) => {
+    send(3, JSON.stringify({ status: 'Failure', reason: 'InternalError', message }))
     socket.close(1000)
   })
   const process = await exec(session, request)
-  expect(await failure(process.exit)).toMatchObject({ kind: 'gone', reason: 'CommandNotFound' })
+  expect(await captureError(process.exit)).toMatchObject({ kind: 'gone', reason: 'CommandNotFound' })
 })
 
 it('translates an HTTP error into a clear message', async () => {
-  server.answer = (seen, response) =>
-    seen.url.includes('/exec') &&
+  server.handler = (incoming, response) =>
+    incoming.url.includes('/exec') &&
     json(response, 400, {
       kind: 'Status',
       reason: 'BadRequest',
       message: 'container main is not valid for pod p',
     })
-  expect(await failure(exec(session, request))).toMatchObject({
+  expect(await captureError(exec(session, request))).toMatchObject({
     kind: 'gone',
     reason: 'ContainerNotFound',
     message: 'Pod p has no container main.',
@@ -163,27 +169,27 @@ it('translates an HTTP error into a clear message', async () => {
 })
 
 it('does not block stdout when stderr is unread', async () => {
-  serve((say, socket) => {
+  serve((send, socket) => {
     for (let part = 0; part < 100; part++) {
-      say(2, Buffer.alloc(30_000))
-      say(1, 'a')
+      send(2, Buffer.alloc(30_000))
+      send(1, 'a')
     }
-    say(3, success)
+    send(3, success)
     socket.close(1000)
   })
   const process = await exec(session, request)
-  expect(await all(process.output)).toBe('a'.repeat(100))
-  expect((await all(process.errors)).length).toBe(64 * 1024)
+  expect(await readAll(process.output)).toBe('a'.repeat(100))
+  expect((await readAll(process.errors)).length).toBe(64 * 1024)
 })
 
 it('closes the connection when the signal aborts', async () => {
   const before = server.openSockets
-  serve(say => say(1, 'a'))
-  const leaving = new AbortController()
-  const process = await exec(session, request, leaving.signal)
-  const output = all(process.output)
-  leaving.abort()
+  serve(send => send(1, 'a'))
+  const controller = new AbortController()
+  const process = await exec(session, request, controller.signal)
+  const output = readAll(process.output)
+  controller.abort()
   expect(await output).toMatch(/^a?$/)
-  expect(await failure(process.exit)).toMatchObject({ kind: 'cancelled' })
+  expect(await captureError(process.exit)).toMatchObject({ kind: 'cancelled' })
   await expect.poll(() => server.openSockets).toBe(before)
 })

@@ -1,8 +1,8 @@
 import { resourcePath } from '#main/cluster/api/index.ts'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import { inWords, type ProcessPlace } from './outcome.ts'
-import { overSocket, protocols, type RemoteProcess } from './remoteProcess.ts'
+import { type ProcessTarget, toProcessError } from './outcome.ts'
+import { createRemoteProcess, protocols, type RemoteProcess } from './remoteProcess.ts'
 
 export interface ExecRequest {
   readonly namespace: string
@@ -26,7 +26,7 @@ export function exec(
   request: ExecRequest,
   signal?: AbortSignal,
 ): Promise<RemoteProcess> {
-  const command = request.command.map(word => ['command', word] as const)
+  const command = request.command.map(arg => ['command', arg] as const)
   return open(session, 'exec', request, command, signal)
 }
 
@@ -44,18 +44,18 @@ export function attach(
 
 async function open(
   session: ClusterSession,
-  how: 'exec' | 'attach',
+  subresource: 'exec' | 'attach',
   request: ExecRequest,
   command: readonly (readonly [string, string])[],
   signal: AbortSignal | undefined,
 ): Promise<RemoteProcess> {
   const { namespace, pod, container, hasInput, isTty, size } = request
   const program = request.command[0] ?? ''
-  const place: ProcessPlace = { context: session.context, namespace, pod, container, program }
-  const verb = how === 'exec' ? `run ${program} in` : 'attach to'
+  const target: ProcessTarget = { context: session.context, namespace, pod, container, program }
+  const verb = subresource === 'exec' ? `run ${program} in` : 'attach to'
   try {
     const socket = await session.connect({
-      path: resourcePath(pods, { namespace, name: pod, subresource: how }),
+      path: resourcePath(pods, { namespace, name: pod, subresource }),
       query: [
         ['container', container],
         ['stdin', String(hasInput)],
@@ -69,7 +69,7 @@ async function open(
       purpose: `${verb} container ${container} of pod ${pod} in namespace ${namespace}`,
       ...(signal === undefined ? {} : { signal }),
     })
-    const process = overSocket(socket, hasInput, place)
+    const process = createRemoteProcess(socket, hasInput, target)
     const close = (): void => process.close()
     signal?.addEventListener('abort', close, { once: true })
     void socket.closed.then(() => signal?.removeEventListener('abort', close))
@@ -77,7 +77,7 @@ async function open(
     if (size !== undefined) process.resize(size.columns, size.rows)
     return process
   } catch (error) {
-    const isUsual = isAppError(error) && error.body.status !== undefined
-    throw isUsual ? inWords(error.body, place) : error
+    const isHttpError = isAppError(error) && error.body.status !== undefined
+    throw isHttpError ? toProcessError(error.body, target) : error
   }
 }

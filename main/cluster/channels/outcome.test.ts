@@ -1,24 +1,24 @@
 import { expect, it } from 'vitest'
 import { AppError } from '#shared/errors/index.ts'
-import { inWords, outcomeOf, type ProcessPlace } from './outcome.ts'
+import { type ProcessTarget, parseExitStatus, toProcessError } from './outcome.ts'
 
-const place: ProcessPlace = { context: 'c', namespace: 'n', pod: 'p', container: 'main', program: 'bash' }
+const target: ProcessTarget = { context: 'c', namespace: 'n', pod: 'p', container: 'main', program: 'bash' }
 const status = (value: object): string => JSON.stringify({ metadata: {}, ...value })
-const bodyOf = (text: string) => {
-  const outcome = outcomeOf(text, place)
+const parse = (text: string) => {
+  const outcome = parseExitStatus(text, target)
   return outcome instanceof AppError ? outcome.body : outcome
 }
 
 it('parses success and non-zero exit codes', () => {
-  expect(bodyOf(status({ status: 'Success' }))).toEqual({ code: 0 })
+  expect(parse(status({ status: 'Success' }))).toEqual({ code: 0 })
   const causes = [{ reason: 'ExitCode', message: '137' }]
   const failed = {
     status: 'Failure',
     reason: 'NonZeroExitCode',
     message: 'command terminated with non-zero exit code',
   }
-  expect(bodyOf(status({ ...failed, details: { causes } }))).toEqual({ code: 137 })
-  expect(bodyOf(status(failed))).toMatchObject({ kind: 'serverFault', reason: 'NonZeroExitCode' })
+  expect(parse(status({ ...failed, details: { causes } }))).toEqual({ code: 137 })
+  expect(parse(status(failed))).toMatchObject({ kind: 'serverFault', reason: 'NonZeroExitCode' })
 })
 
 it.each([
@@ -50,14 +50,14 @@ it.each([
   ],
   ['container main is not valid for pod p', 'ContainerNotFound', 'Pod p has no container main.'],
   ['pod p does not have a host assigned', 'NotScheduled', 'Pod p is not scheduled to a node yet.'],
-])('%s', (message, reason, words) => {
-  const { body } = inWords({ kind: 'serverFault', message }, place)
-  expect(body).toMatchObject({ reason, message: words, causes: [message], context: 'c' })
-  expect(bodyOf(status({ status: 'Failure', message }))).toMatchObject({ reason, message: words })
+])('%s', (message, reason, expectedMessage) => {
+  const { body } = toProcessError({ kind: 'serverFault', message }, target)
+  expect(body).toMatchObject({ reason, message: expectedMessage, causes: [message], context: 'c' })
+  expect(parse(status({ status: 'Failure', message }))).toMatchObject({ reason, message: expectedMessage })
 })
 
 it("keeps the server's message for unrecognized errors", () => {
-  expect(bodyOf(status({ status: 'Failure', message: 'the node is on fire', reason: 'Fire' }))).toEqual({
+  expect(parse(status({ status: 'Failure', message: 'the node is on fire', reason: 'Fire' }))).toEqual({
     kind: 'serverFault',
     context: 'c',
     resource: 'pod p in namespace n',
@@ -69,6 +69,6 @@ it("keeps the server's message for unrecognized errors", () => {
 it.each(['', 'no json', '[]', '"x"', 'null'])(
   'reports an unknown outcome for the invalid status %s',
   text => {
-    expect(bodyOf(text)).toMatchObject({ kind: 'unreachable', reason: 'OutcomeUnknown' })
+    expect(parse(text)).toMatchObject({ kind: 'unreachable', reason: 'OutcomeUnknown' })
   },
 )

@@ -3,7 +3,7 @@ import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import { tryParseJson } from '#shared/kube/index.ts'
 
 /** Identifies a process in error messages. */
-export interface ProcessPlace {
+export interface ProcessTarget {
   readonly context: string
   readonly namespace: string
   readonly pod: string
@@ -12,7 +12,7 @@ export interface ProcessPlace {
   readonly program: string
 }
 
-const status = z.object({
+const statusSchema = z.object({
   status: z.string().catch(''),
   message: z.string().catch(''),
   reason: z.string().catch(''),
@@ -25,78 +25,84 @@ const status = z.object({
  * Returns the exit code or the error from the status channel.
  * @param text a JSON `Status` object (k8s.io/client-go, tools/remotecommand/v4.go)
  */
-export function outcomeOf(text: string, place: ProcessPlace): { readonly code: number } | AppError {
-  const read = status.safeParse(tryParseJson(text))
-  if (!read.success) return unknownOutcome(place, 'The API server sent an invalid exit status.')
-  const { status: word, message, reason, details } = read.data
-  if (word === 'Success') return { code: 0 }
+export function parseExitStatus(text: string, target: ProcessTarget): { readonly code: number } | AppError {
+  const parsed = statusSchema.safeParse(tryParseJson(text))
+  if (!parsed.success) return unknownOutcomeError(target, 'The API server sent an invalid exit status.')
+  const { status: result, message, reason, details } = parsed.data
+  if (result === 'Success') return { code: 0 }
   if (reason === 'NonZeroExitCode') {
     const code = Number(details.causes.find(cause => cause.reason === 'ExitCode')?.message)
     if (Number.isInteger(code)) return { code }
   }
-  return inWords({ kind: 'serverFault', message, ...(reason === '' ? {} : { reason }) }, place)
+  return toProcessError({ kind: 'serverFault', message, ...(reason === '' ? {} : { reason }) }, target)
 }
 
-export function unknownOutcome(place: ProcessPlace, why: string): AppError {
-  const message = `The state of the process in container ${place.container} of Pod ${place.pod} is unknown. It may still be running. ${why}`
-  return new AppError({ ...where(place), kind: 'unreachable', reason: 'OutcomeUnknown', message })
+export function unknownOutcomeError(target: ProcessTarget, detail: string): AppError {
+  const message = `The state of the process in container ${target.container} of Pod ${target.pod} is unknown. It may still be running. ${detail}`
+  return new AppError({ ...errorContext(target), kind: 'unreachable', reason: 'OutcomeUnknown', message })
 }
 
 /** Gives known failures a clearer message and keeps the server's message as a cause. */
-export function inWords(error: AppErrorBody, place: ProcessPlace): AppError {
-  const found = usual.find(({ form }) => form.test(error.message))
-  if (found === undefined) return new AppError({ ...where(place), ...error })
-  const { kind, reason, say } = found
+export function toProcessError(error: AppErrorBody, target: ProcessTarget): AppError {
+  const knownError = knownErrors.find(({ pattern }) => pattern.test(error.message))
+  if (knownError === undefined) return new AppError({ ...errorContext(target), ...error })
+  const { kind, reason, format } = knownError
   return new AppError({
-    ...where(place),
+    ...errorContext(target),
     ...error,
-    ...{ kind, reason, message: say(place), causes: [error.message, ...(error.causes ?? [])] },
+    ...{ kind, reason, message: format(target), causes: [error.message, ...(error.causes ?? [])] },
   })
 }
 
-interface Usual {
-  readonly form: RegExp
+interface KnownError {
+  readonly pattern: RegExp
   readonly kind: AppErrorBody['kind']
   readonly reason: string
-  readonly say: (place: ProcessPlace) => string
+  readonly format: (target: ProcessTarget) => string
 }
 
 /** Kubelets and runtimes (containerd, CRI-O) send no error codes, so match on text. First match wins. */
-const usual: readonly Usual[] = [
+const knownErrors: readonly KnownError[] = [
   {
-    form: /executable file not found|no such file or directory|not found in \$PATH|fork\/exec .*: not a directory/i,
+    pattern:
+      /executable file not found|no such file or directory|not found in \$PATH|fork\/exec .*: not a directory/i,
     kind: 'gone',
     reason: 'CommandNotFound',
-    say: ({ program, container, pod }) =>
+    format: ({ program, container, pod }) =>
       `${program || 'The command'} was not found in container ${container} of Pod ${pod}.`,
   },
   {
-    form: /exec.*permission denied|exec format error/i,
+    pattern: /exec.*permission denied|exec format error/i,
     kind: 'invalid',
     reason: 'CommandNotRunnable',
-    say: ({ program, container, pod }) =>
+    format: ({ program, container, pod }) =>
       `${program || 'The command'} in container ${container} of Pod ${pod} is not executable.`,
   },
   {
-    form: /container .*(?:is not valid for|not found in) pod/i,
+    pattern: /container .*(?:is not valid for|not found in) pod/i,
     kind: 'gone',
     reason: 'ContainerNotFound',
-    say: ({ container, pod }) => `Pod ${pod} has no container ${container}.`,
+    format: ({ container, pod }) => `Pod ${pod} has no container ${container}.`,
   },
   {
-    form: /container not found|container .*(?:not running|is not created|has exited|stopped)|cannot exec (?:in|into) a (?:stopped|paused) container|completed pod|not running/i,
+    pattern:
+      /container not found|container .*(?:not running|is not created|has exited|stopped)|cannot exec (?:in|into) a (?:stopped|paused) container|completed pod|not running/i,
     kind: 'gone',
     reason: 'ContainerNotRunning',
-    say: ({ container, pod }) => `Container ${container} of Pod ${pod} is not running.`,
+    format: ({ container, pod }) => `Container ${container} of Pod ${pod} is not running.`,
   },
   {
-    form: /does not have a host assigned/i,
+    pattern: /does not have a host assigned/i,
     kind: 'gone',
     reason: 'NotScheduled',
-    say: ({ pod }) => `Pod ${pod} is not scheduled to a node yet.`,
+    format: ({ pod }) => `Pod ${pod} is not scheduled to a node yet.`,
   },
 ]
 
-function where({ context, namespace, pod }: ProcessPlace): Pick<AppErrorBody, 'context' | 'resource'> {
+function errorContext({
+  context,
+  namespace,
+  pod,
+}: ProcessTarget): Pick<AppErrorBody, 'context' | 'resource'> {
   return { context, resource: `pod ${pod} in namespace ${namespace}` }
 }

@@ -5,23 +5,26 @@ import type { ChannelRequest, ChannelSocket, ClusterSession } from '#main/cluste
 import { AppError } from '#shared/errors/index.ts'
 import { openPort } from './portforward.ts'
 
-type End = Awaited<ChannelSocket['closed']>
-const orderly: End = { code: 1000, reason: '' }
+type CloseResult = Awaited<ChannelSocket['closed']>
+const normalClose: CloseResult = { code: 1000, reason: '' }
 
 /** Creates a fake connection that sends `messages` and then closes. */
-function scripted(messages: readonly (readonly number[] | Uint8Array)[], end: End = orderly) {
+function createFakeConnection(
+  messages: readonly (readonly number[] | Uint8Array)[],
+  end: CloseResult = normalClose,
+) {
   const sent: Uint8Array[] = []
-  const asked: ChannelRequest[] = []
-  const state = { taken: 0, isClosed: false }
+  const requests: ChannelRequest[] = []
+  const state = { consumed: 0, isClosed: false }
   const session = {
     context: 'c',
     connect: async (request: ChannelRequest): Promise<ChannelSocket> => {
-      asked.push(request)
+      requests.push(request)
       return {
         protocol: 'v4.channel.k8s.io',
         messages: (async function* () {
           for (const message of messages) {
-            state.taken += 1
+            state.consumed += 1
             yield Uint8Array.from(message)
           }
         })(),
@@ -36,11 +39,11 @@ function scripted(messages: readonly (readonly number[] | Uint8Array)[], end: En
     },
   } as unknown as ClusterSession
   const open = (): Promise<Duplex> => openPort(session, { namespace: 'shop', pod: 'web', port: 8080 })
-  return { open, sent, asked, state }
+  return { open, sent, requests, state }
 }
 
-const text = (channel: number, words: string): Uint8Array =>
-  Buffer.from(`${String.fromCharCode(channel)}${words}`)
+const text = (channel: number, content: string): Uint8Array =>
+  Buffer.from(`${String.fromCharCode(channel)}${content}`)
 const port = (channel: number): readonly number[] => [channel, 0x90, 0x1f]
 
 async function read(stream: Duplex): Promise<string> {
@@ -50,9 +53,9 @@ async function read(stream: Duplex): Promise<string> {
 }
 
 it('requests the port and strips the port header from the data', async () => {
-  const { open, asked } = scripted([port(0), port(1), text(0, 'hello '), text(0, 'world')])
+  const { open, requests } = createFakeConnection([port(0), port(1), text(0, 'hello '), text(0, 'world')])
   expect(await read(await open())).toBe('hello world')
-  expect(asked).toMatchObject([
+  expect(requests).toMatchObject([
     {
       path: '/api/v1/namespaces/shop/pods/web/portforward',
       query: [['ports', '8080']],
@@ -62,7 +65,7 @@ it('requests the port and strips the port header from the data', async () => {
 })
 
 it('handles a port header split across messages', async () => {
-  const { open } = scripted([[0, 0x90], [0, 0x1f, 0x68], text(0, 'i')])
+  const { open } = createFakeConnection([[0, 0x90], [0, 0x1f, 0x68], text(0, 'i')])
   expect(await read(await open())).toBe('hi')
 })
 
@@ -73,29 +76,29 @@ it.each([
     /no process is listening on port 8080/,
   ],
   ['the kubelet closes the connection', 'lost the container', /The kubelet closed the connection/],
-])("fails with the kubelet's error when %s", async (_rule, said, message) => {
-  const { open } = scripted([port(0), port(1), text(0, 'x'), text(1, said)])
+])("fails with the kubelet's error when %s", async (_label, kubeletError, message) => {
+  const { open } = createFakeConnection([port(0), port(1), text(0, 'x'), text(1, kubeletError)])
   const failure = await read(await open()).catch((error: AppError) => error.body)
   expect(failure).toMatchObject({
     kind: 'unreachable',
     message: expect.stringMatching(message),
-    causes: [said],
+    causes: [kubeletError],
   })
 })
 
 it('fails if the connection is lost', async () => {
   const error = { kind: 'unreachable', message: 'lost' } as const
-  const { open } = scripted([port(0), text(0, 'half')], { code: 1006, reason: '', error })
+  const { open } = createFakeConnection([port(0), text(0, 'half')], { code: 1006, reason: '', error })
   await expect(read(await open())).rejects.toMatchObject({ body: error })
 })
 
 it('rejects a response for a different port', async () => {
-  const { open } = scripted([[0, 1, 0], text(0, 'x')])
+  const { open } = createFakeConnection([[0, 1, 0], text(0, 'x')])
   await expect(read(await open())).rejects.toBeInstanceOf(AppError)
 })
 
 it('splits writes into 64 KB messages on channel 0 and skips empty writes', async () => {
-  const { open, sent } = scripted([port(0)])
+  const { open, sent } = createFakeConnection([port(0)])
   const stream = await open()
   const bytes = Buffer.alloc(150_000, 'x')
   await new Promise<void>((resolve, reject) =>
@@ -110,14 +113,14 @@ it('splits writes into 64 KB messages on channel 0 and skips empty writes', asyn
 })
 
 it('applies backpressure and closes the socket on destroy', async () => {
-  const many = Array.from({ length: 100 }, () => text(0, 'x'.repeat(65_536)))
-  const { open, state } = scripted([port(0), ...many])
+  const messages = Array.from({ length: 100 }, () => text(0, 'x'.repeat(65_536)))
+  const { open, state } = createFakeConnection([port(0), ...messages])
   const stream = await open()
   stream.once('readable', () => undefined)
-  await expect.poll(() => state.taken).toBeGreaterThan(1)
-  const taken = state.taken
+  await expect.poll(() => state.consumed).toBeGreaterThan(1)
+  const consumed = state.consumed
   await new Promise(resolve => setImmediate(resolve))
-  expect([state.taken, taken < 10]).toEqual([taken, true])
+  expect([state.consumed, consumed < 10]).toEqual([consumed, true])
   stream.destroy()
   await expect.poll(() => state.isClosed).toBe(true)
 })

@@ -5,7 +5,7 @@ import type { ChannelSocket, ClusterSession } from '#main/cluster/session/index.
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-export interface PortPlace {
+export interface PortTarget {
   readonly namespace: string
   readonly pod: string
   /** The port does not have to be declared by a container. */
@@ -21,10 +21,10 @@ export interface PortPlace {
  */
 export async function openPort(
   session: ClusterSession,
-  place: PortPlace,
+  target: PortTarget,
   signal?: AbortSignal,
 ): Promise<Duplex> {
-  const { namespace, pod, port } = place
+  const { namespace, pod, port } = target
   const socket = await session.connect({
     path: resourcePath(pods, { namespace, name: pod, subresource: 'portforward' }),
     query: [['ports', String(port)]],
@@ -32,7 +32,7 @@ export async function openPort(
     purpose: `forward to port ${port} of pod ${namespace}/${pod}`,
     ...(signal === undefined ? {} : { signal }),
   })
-  return new PortStream(socket, place, session.context)
+  return new PortStream(socket, target, session.context)
 }
 
 const pods = { group: '', version: 'v1', resource: 'pods' }
@@ -41,25 +41,25 @@ const errorChannel = 1
 /** Each channel starts with the port number, little-endian. */
 const portBytes = 2
 /** Kubelet errors are normally one or two lines. */
-const longestError = 4096
+const maxErrorLength = 4096
 /** Servers buffer a whole message before forwarding it. */
-const longestMessage = 65_536
+const maxMessageBytes = 65_536
 
 class PortStream extends Duplex {
   readonly #socket: ChannelSocket
   readonly #messages: AsyncIterator<Uint8Array>
-  readonly #place: PortPlace
+  readonly #target: PortTarget
   readonly #context: ContextId
   /** Bytes of the port header still expected on each channel. */
-  readonly #awaited = [portBytes, portBytes]
-  #number = 0
-  #said = ''
+  readonly #headerBytesLeft = [portBytes, portBytes]
+  #receivedPort = 0
+  #errorText = ''
 
-  constructor(socket: ChannelSocket, place: PortPlace, context: ContextId) {
+  constructor(socket: ChannelSocket, target: PortTarget, context: ContextId) {
     super({ allowHalfOpen: true })
     this.#socket = socket
     this.#messages = socket.messages[Symbol.asyncIterator]()
-    this.#place = place
+    this.#target = target
     this.#context = context
   }
 
@@ -80,8 +80,8 @@ class PortStream extends Duplex {
   }
 
   async #send(chunk: Buffer): Promise<void> {
-    for (let at = 0; at < chunk.byteLength; at += longestMessage) {
-      const part = chunk.subarray(at, at + longestMessage)
+    for (let offset = 0; offset < chunk.byteLength; offset += maxMessageBytes) {
+      const part = chunk.subarray(offset, offset + maxMessageBytes)
       const message = Buffer.allocUnsafe(part.byteLength + 1)
       message[0] = dataChannel
       part.copy(message, 1)
@@ -93,57 +93,61 @@ class PortStream extends Duplex {
   async #receive(): Promise<void> {
     for (;;) {
       const { done, value } = await this.#messages.next()
-      if (done === true) return await this.#ended()
+      if (done === true) return await this.#handleEnd()
       const [channel] = value
       if (channel !== dataChannel && channel !== errorChannel) continue
-      const content = this.#afterPort(channel, Buffer.from(value.buffer, value.byteOffset, value.byteLength))
+      const content = this.#stripPortHeader(
+        channel,
+        Buffer.from(value.buffer, value.byteOffset, value.byteLength),
+      )
       if (content.byteLength === 0) continue
       if (channel === dataChannel) {
         this.push(content)
         return
       }
-      this.#said = (this.#said + content.toString()).slice(0, longestError)
+      this.#errorText = (this.#errorText + content.toString()).slice(0, maxErrorLength)
     }
   }
 
-  #afterPort(channel: number, message: Buffer): Buffer {
-    const awaited = this.#awaited[channel] ?? 0
-    const taken = Math.min(awaited, message.byteLength - 1)
-    if (taken === 0) return message.subarray(1)
-    this.#awaited[channel] = awaited - taken
+  #stripPortHeader(channel: number, message: Buffer): Buffer {
+    const remaining = this.#headerBytesLeft[channel] ?? 0
+    const consumed = Math.min(remaining, message.byteLength - 1)
+    if (consumed === 0) return message.subarray(1)
+    this.#headerBytesLeft[channel] = remaining - consumed
     if (channel === dataChannel) {
-      for (let at = 0; at < taken; at++)
-        this.#number |= (message[at + 1] ?? 0) << (8 * (portBytes - awaited + at))
-      if (awaited === taken && this.#number !== this.#place.port) throw new AppError(this.#otherPort())
+      for (let offset = 0; offset < consumed; offset++)
+        this.#receivedPort |= (message[offset + 1] ?? 0) << (8 * (portBytes - remaining + offset))
+      if (remaining === consumed && this.#receivedPort !== this.#target.port)
+        throw new AppError(this.#portMismatchError())
     }
-    return message.subarray(1 + taken)
+    return message.subarray(1 + consumed)
   }
 
-  async #ended(): Promise<void> {
+  async #handleEnd(): Promise<void> {
     const { error } = await this.#socket.closed
-    if (this.#said !== '') throw new AppError(this.#refusal())
+    if (this.#errorText !== '') throw new AppError(this.#kubeletError())
     if (error !== undefined) throw new AppError(error)
     this.push(null)
   }
 
-  #refusal(): AppErrorBody {
-    const { namespace, pod, port } = this.#place
-    const isRefused = /connection refused/i.test(this.#said)
+  #kubeletError(): AppErrorBody {
+    const { namespace, pod, port } = this.#target
+    const isRefused = /connection refused/i.test(this.#errorText)
     const message = isRefused
       ? `Connection refused: no process is listening on port ${port} in Pod ${namespace}/${pod}.`
       : `The kubelet closed the connection to port ${port} of Pod ${namespace}/${pod}.`
-    return { ...this.#body('unreachable', message), causes: [this.#said.trim()] }
+    return { ...this.#errorBody('unreachable', message), causes: [this.#errorText.trim()] }
   }
 
-  #otherPort(): AppErrorBody {
-    return this.#body(
+  #portMismatchError(): AppErrorBody {
+    return this.#errorBody(
       'serverFault',
-      `The kubelet responded for port ${this.#number} instead of the requested port ${this.#place.port}.`,
+      `The kubelet responded for port ${this.#receivedPort} instead of the requested port ${this.#target.port}.`,
     )
   }
 
-  #body(kind: AppErrorBody['kind'], message: string): AppErrorBody {
-    const { namespace, pod, port } = this.#place
+  #errorBody(kind: AppErrorBody['kind'], message: string): AppErrorBody {
+    const { namespace, pod, port } = this.#target
     return {
       kind,
       message,

@@ -1,7 +1,7 @@
 import type { ChannelSocket } from '#main/cluster/session/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { ByteQueue } from './byteQueue.ts'
-import { outcomeOf, type ProcessPlace, unknownOutcome } from './outcome.ts'
+import { type ProcessTarget, parseExitStatus, unknownOutcomeError } from './outcome.ts'
 
 /** A process in a container, with access to its standard streams. */
 export interface RemoteProcess {
@@ -30,11 +30,15 @@ export interface RemoteProcess {
 export const protocols = ['v5.channel.k8s.io', 'v4.channel.k8s.io'] as const
 const channel = { input: 0, output: 1, errors: 2, status: 3, resize: 4, close: 255 } as const
 /** Matches kubectl. Older servers reject much larger messages. */
-const largestChunk = 32 * 1024
-const longestStatus = 64 * 1024
+const maxChunkBytes = 32 * 1024
+const maxStatusLength = 64 * 1024
 
-export function overSocket(socket: ChannelSocket, hasInput: boolean, place: ProcessPlace): RemoteProcess {
-  return new SocketProcess(socket, hasInput, place)
+export function createRemoteProcess(
+  socket: ChannelSocket,
+  hasInput: boolean,
+  target: ProcessTarget,
+): RemoteProcess {
+  return new SocketProcess(socket, hasInput, target)
 }
 
 class SocketProcess implements RemoteProcess {
@@ -42,55 +46,55 @@ class SocketProcess implements RemoteProcess {
   readonly errors = new ByteQueue(true)
   readonly exit: Promise<{ readonly code: number }>
   readonly #socket: ChannelSocket
-  readonly #place: ProcessPlace
-  readonly #ended = Promise.withResolvers<{ readonly code: number }>()
-  #mayWrite: boolean
-  #written: Promise<void> = Promise.resolve()
+  readonly #target: ProcessTarget
+  readonly #exitResolvers = Promise.withResolvers<{ readonly code: number }>()
+  #canWrite: boolean
+  #writeQueue: Promise<void> = Promise.resolve()
   #isClosed = false
 
-  constructor(socket: ChannelSocket, hasInput: boolean, place: ProcessPlace) {
+  constructor(socket: ChannelSocket, hasInput: boolean, target: ProcessTarget) {
     this.#socket = socket
-    this.#place = place
-    this.#mayWrite = hasInput
-    this.exit = this.#ended.promise
+    this.#target = target
+    this.#canWrite = hasInput
+    this.exit = this.#exitResolvers.promise
     // Avoid an unhandled rejection if the caller ignores `exit`.
     this.exit.catch(() => undefined)
     void this.#read()
   }
 
   write(bytes: Uint8Array): Promise<void> {
-    if (!this.#mayWrite) return Promise.reject(this.#noInput())
-    return this.#inOrder(async () => {
-      for (let at = 0; at < bytes.byteLength; at += largestChunk)
-        await this.#socket.send(framed(channel.input, bytes.subarray(at, at + largestChunk)))
+    if (!this.#canWrite) return Promise.reject(this.#noInputError())
+    return this.#enqueue(async () => {
+      for (let offset = 0; offset < bytes.byteLength; offset += maxChunkBytes)
+        await this.#socket.send(encodeFrame(channel.input, bytes.subarray(offset, offset + maxChunkBytes)))
     })
   }
 
   endInput(): Promise<void> {
-    if (!this.#mayWrite) return Promise.reject(this.#noInput())
-    if (this.#socket.protocol !== protocols[0]) return Promise.reject(this.#noHalfClose())
-    this.#mayWrite = false
-    return this.#inOrder(() => this.#socket.send(Uint8Array.of(channel.close, channel.input)))
+    if (!this.#canWrite) return Promise.reject(this.#noInputError())
+    if (this.#socket.protocol !== protocols[0]) return Promise.reject(this.#noHalfCloseError())
+    this.#canWrite = false
+    return this.#enqueue(() => this.#socket.send(Uint8Array.of(channel.close, channel.input)))
   }
 
   resize(columns: number, rows: number): void {
     const size = Buffer.from(JSON.stringify({ Width: columns, Height: rows }))
     // Connection errors are reported through `exit`.
-    this.#socket.send(framed(channel.resize, size)).catch(() => undefined)
+    this.#socket.send(encodeFrame(channel.resize, size)).catch(() => undefined)
   }
 
   close(): void {
     if (this.#isClosed) return
     this.#isClosed = true
-    this.#mayWrite = false
+    this.#canWrite = false
     this.output.discard()
     this.errors.discard()
     this.#socket.close()
   }
 
-  #inOrder(work: () => Promise<void>): Promise<void> {
-    const done = this.#written.then(work)
-    this.#written = done.catch(() => undefined)
+  #enqueue(work: () => Promise<void>): Promise<void> {
+    const done = this.#writeQueue.then(work)
+    this.#writeQueue = done.catch(() => undefined)
     return done
   }
 
@@ -101,54 +105,54 @@ class SocketProcess implements RemoteProcess {
       if (message[0] === channel.output) await this.output.push(bytes)
       else if (message[0] === channel.errors) await this.errors.push(bytes)
       else if (message[0] === channel.status) {
-        status = (status + Buffer.from(bytes).toString('utf8')).slice(0, longestStatus)
+        status = (status + Buffer.from(bytes).toString('utf8')).slice(0, maxStatusLength)
         this.#settle(status)
       }
     }
     const { error } = await this.#socket.closed
-    this.#mayWrite = false
+    this.#canWrite = false
     this.output.end()
     this.errors.end()
-    this.#ended.reject(this.#lost(error?.message))
+    this.#exitResolvers.reject(this.#disconnectError(error?.message))
   }
 
   /** The status usually arrives in one message, but may be split. */
   #settle(status: string): void {
-    if (!isWhole(status)) return
-    const outcome = outcomeOf(status, this.#place)
-    if (outcome instanceof AppError) this.#ended.reject(outcome)
-    else this.#ended.resolve(outcome)
+    if (!isCompleteJson(status)) return
+    const outcome = parseExitStatus(status, this.#target)
+    if (outcome instanceof AppError) this.#exitResolvers.reject(outcome)
+    else this.#exitResolvers.resolve(outcome)
   }
 
-  #lost(why = 'The connection closed before the process exited.'): AppError {
-    if (!this.#isClosed) return unknownOutcome(this.#place, why)
+  #disconnectError(detail = 'The connection closed before the process exited.'): AppError {
+    if (!this.#isClosed) return unknownOutcomeError(this.#target, detail)
     return new AppError({
       kind: 'cancelled',
-      context: this.#place.context,
+      context: this.#target.context,
       message: 'The connection was closed.',
     })
   }
 
-  #noInput(): AppError {
-    const message = `Standard input of the process in Pod ${this.#place.pod} is not open.`
-    return new AppError({ kind: 'invalid', reason: 'NoInput', context: this.#place.context, message })
+  #noInputError(): AppError {
+    const message = `Standard input of the process in Pod ${this.#target.pod} is not open.`
+    return new AppError({ kind: 'invalid', reason: 'NoInput', context: this.#target.context, message })
   }
 
-  #noHalfClose(): AppError {
+  #noHalfCloseError(): AppError {
     const message =
       'Cannot close standard input: this requires v5.channel.k8s.io (Kubernetes 1.30 or later), but the cluster uses v4.'
-    return new AppError({ kind: 'invalid', reason: 'NoHalfClose', context: this.#place.context, message })
+    return new AppError({ kind: 'invalid', reason: 'NoHalfClose', context: this.#target.context, message })
   }
 }
 
-function framed(number: number, bytes: Uint8Array): Uint8Array {
+function encodeFrame(channelId: number, bytes: Uint8Array): Uint8Array {
   const message = Buffer.allocUnsafe(bytes.byteLength + 1)
-  message[0] = number
+  message[0] = channelId
   message.set(bytes, 1)
   return message
 }
 
-function isWhole(text: string): boolean {
+function isCompleteJson(text: string): boolean {
   try {
     JSON.parse(text)
     return true

@@ -1,8 +1,8 @@
 import { type BigIntStats, realpathSync, statSync } from 'node:fs'
 import { realpath, stat } from 'node:fs/promises'
 import type { ContextId } from '#shared/kube/index.ts'
-import type { PatientDisk } from './disk.ts'
-import { contextIdOf, parseContextId } from './id.ts'
+import type { TimeoutFileSystem } from './disk.ts'
+import { formatContextId, parseContextId } from './id.ts'
 import type { JoinedContext } from './islands.ts'
 
 interface FileIdentity {
@@ -22,51 +22,62 @@ export class ContextAliases {
 
   /** Groups contexts with the same name and cluster entry. Contexts not passed in keep their group. */
   group(contexts: readonly JoinedContext[]): void {
-    for (const same of Map.groupBy(contexts, ({ name, clusterLabel }) => `${name}\n${clusterLabel}`).values())
-      for (const { id, island } of same)
+    for (const members of Map.groupBy(
+      contexts,
+      ({ name, clusterLabel }) => `${name}\n${clusterLabel}`,
+    ).values())
+      for (const { id, file } of members)
         this.#overrides.set(
           id,
-          same.flatMap(other => (other.island === island ? [] : [other.id])),
+          members.flatMap(other => (other.file === file ? [] : [other.id])),
         )
   }
 
   /** A file that disappeared keeps its last identity, because its sessions stay open. */
-  async load(files: readonly string[], storedIds: readonly ContextId[], disk: PatientDisk): Promise<void> {
-    const found = new Map<string, FileIdentity>()
+  async load(
+    files: readonly string[],
+    storedIds: readonly ContextId[],
+    disk: TimeoutFileSystem,
+  ): Promise<void> {
+    const identities = new Map<string, FileIdentity>()
     for (const file of new Set([...files, ...storedIds.flatMap(id => parseContextId(id)?.path ?? [])])) {
       const identity = await disk
-        .ask(file, async () => identityOf(await realpath(file), await stat(file, { bigint: true })))
+        .withTimeout(file, async () =>
+          toFileIdentity(await realpath(file), await stat(file, { bigint: true })),
+        )
         .catch(() => this.#files.get(file) ?? { realPath: file, inode: null })
-      found.set(file, identity)
+      identities.set(file, identity)
     }
-    for (const [file, identity] of found) this.#files.set(file, identity)
+    for (const [file, identity] of identities) this.#files.set(file, identity)
   }
 
   /** Returns the context's other IDs: its real-path IDs and any matches in `storedIds`. */
-  of(id: ContextId, storedIds: readonly ContextId[]): readonly ContextId[] {
-    const ids = [id, ...(this.#overrides.get(id) ?? [])].flatMap(one => this.#inSameFile(one, storedIds))
+  getAliases(id: ContextId, storedIds: readonly ContextId[]): readonly ContextId[] {
+    const ids = [id, ...(this.#overrides.get(id) ?? [])].flatMap(candidate =>
+      this.#findIdsInSameFile(candidate, storedIds),
+    )
     return [...new Set(ids)].filter(other => other !== id)
   }
 
-  #inSameFile(id: ContextId, storedIds: readonly ContextId[]): readonly ContextId[] {
+  #findIdsInSameFile(id: ContextId, storedIds: readonly ContextId[]): readonly ContextId[] {
     const context = parseContextId(id)
     if (context === null) return []
-    const { realPath, inode } = this.#identity(context.path)
+    const { realPath, inode } = this.#getIdentity(context.path)
     const stored = storedIds.filter(storedId => {
       const other = storedId.endsWith(context.name) ? parseContextId(storedId) : null
       if (other?.name !== context.name || other.occurrence !== context.occurrence) return false
-      const file = this.#identity(other.path)
+      const file = this.#getIdentity(other.path)
       return file.realPath === realPath || (inode !== null && file.inode === inode)
     })
-    return [contextIdOf(realPath, context.name, context.occurrence), ...stored]
+    return [formatContextId(realPath, context.name, context.occurrence), ...stored]
   }
 
   /** Falls back to synchronous I/O for a path stored after `load`, so that it applies to the next write. */
-  #identity(file: string): FileIdentity {
+  #getIdentity(file: string): FileIdentity {
     let identity = this.#files.get(file)
     if (identity !== undefined) return identity
     try {
-      identity = identityOf(realpathSync.native(file), statSync(file, { bigint: true }))
+      identity = toFileIdentity(realpathSync.native(file), statSync(file, { bigint: true }))
     } catch {
       identity = { realPath: file, inode: null }
     }
@@ -75,6 +86,6 @@ export class ContextAliases {
   }
 }
 
-function identityOf(realPath: string, { dev, ino }: BigIntStats): FileIdentity {
+function toFileIdentity(realPath: string, { dev, ino }: BigIntStats): FileIdentity {
   return { realPath, inode: ino === 0n ? null : `${dev}:${ino}` }
 }

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { at, listOf } from '#shared/kube/index.ts'
-import { flagOf, scalarText } from './scalars.ts'
-import type { Material, TlsTarget } from './types.ts'
+import { parseYamlBoolean, scalarText } from './scalars.ts'
+import type { TlsMaterial, TlsTarget } from './types.ts'
 
 /** A kubeconfig `clusters` entry, with paths resolved relative to its file. */
 export interface Cluster {
@@ -12,65 +12,65 @@ export interface Cluster {
   /** The extension that is passed to exec plugins. */
   readonly execConfig: unknown
   /** Why the cluster is unusable, such as "has no server URL". Empty if it is valid. */
-  readonly fault: string
+  readonly error: string
 }
 
 export function readCluster(fields: unknown, folder: string): Cluster {
-  const authority = materialOf(fields, 'certificate-authority', folder)
-  const insecure = flagOf(at(fields, 'insecure-skip-tls-verify'))
-  const written = scalarText(at(fields, 'server'))
-  const { server, fault } = readServer(written, insecure || authority !== null)
+  const ca = readTlsMaterial(fields, 'certificate-authority', folder)
+  const insecure = parseYamlBoolean(at(fields, 'insecure-skip-tls-verify'))
+  const rawServer = scalarText(at(fields, 'server'))
+  const { server, error } = readServer(rawServer, insecure || ca !== null)
   const proxyUrl = scalarText(at(fields, 'proxy-url'))
   return {
     server,
     tls: {
       insecure,
       serverName: scalarText(at(fields, 'tls-server-name')),
-      ...(authority && { authority }),
+      ...(ca && { ca }),
     },
     proxyUrl,
-    disableCompression: flagOf(at(fields, 'disable-compression')),
-    execConfig: execExtension(fields),
-    fault: fault || tlsFault(insecure, authority) || proxyFault(proxyUrl),
+    disableCompression: parseYamlBoolean(at(fields, 'disable-compression')),
+    execConfig: findExecExtension(fields),
+    error: error || validateTls(insecure, ca) || validateProxyUrl(proxyUrl),
   }
 }
 
 /** Reads `<name>-data` (base64) or else `<name>` (a path relative to `folder`), as Kubernetes does. */
-export function materialOf(fields: unknown, name: string, folder: string): Material | null {
+export function readTlsMaterial(fields: unknown, name: string, folder: string): TlsMaterial | null {
   const encoded = scalarText(at(fields, `${name}-data`))
   if (encoded !== '') return { type: 'data', base64: encoded }
-  const written = scalarText(at(fields, name))
-  if (written === '') return null
-  return { type: 'file', path: path.resolve(folder, written), written }
+  const rawPath = scalarText(at(fields, name))
+  if (rawPath === '') return null
+  return { type: 'file', path: path.resolve(folder, rawPath), rawPath }
 }
 
 /** Like client-go, accepts `host:port` and defaults to https if TLS options are set. */
-function readServer(written: string, hasTls: boolean): { readonly server: string; readonly fault: string } {
-  if (written === '') return { server: '', fault: 'has no server URL' }
-  const address = /^[a-z][a-z0-9+.-]*:\/\//i.test(written)
-    ? written
-    : `${hasTls ? 'https' : 'http'}://${written}`
-  if (!URL.canParse(address)) return { server: written, fault: `has an invalid server URL: ${written}` }
+function readServer(rawServer: string, hasTls: boolean): { readonly server: string; readonly error: string } {
+  if (rawServer === '') return { server: '', error: 'has no server URL' }
+  const address = /^[a-z][a-z0-9+.-]*:\/\//i.test(rawServer)
+    ? rawServer
+    : `${hasTls ? 'https' : 'http'}://${rawServer}`
+  if (!URL.canParse(address)) return { server: rawServer, error: `has an invalid server URL: ${rawServer}` }
   const url = new URL(address)
   if (url.protocol !== 'https:' && url.protocol !== 'http:') {
-    return { server: written, fault: `has a server URL that is not http or https: ${written}` }
+    return { server: rawServer, error: `has a server URL that is not http or https: ${rawServer}` }
   }
-  return { server: `${url.origin}${url.pathname}`.replace(/\/+$/, ''), fault: '' }
+  return { server: `${url.origin}${url.pathname}`.replace(/\/+$/, ''), error: '' }
 }
 
-function tlsFault(insecure: boolean, authority: Material | null): string {
-  if (!insecure || authority === null) return ''
+function validateTls(insecure: boolean, ca: TlsMaterial | null): string {
+  if (!insecure || ca === null) return ''
   return 'sets both insecure-skip-tls-verify and a CA certificate. Remove one of them'
 }
 
-function proxyFault(proxyUrl: string): string {
+function validateProxyUrl(proxyUrl: string): string {
   if (proxyUrl === '') return ''
   const scheme = URL.canParse(proxyUrl) ? new URL(proxyUrl).protocol : ''
   if (['http:', 'https:', 'socks5:', 'socks5h:'].includes(scheme)) return ''
   return 'has a proxy-url that is not an http, https or socks5 URL'
 }
 
-function execExtension(fields: unknown): unknown {
+function findExecExtension(fields: unknown): unknown {
   const extension = listOf(at(fields, 'extensions')).find(
     item => scalarText(at(item, 'name')) === 'client.authentication.k8s.io/exec',
   )

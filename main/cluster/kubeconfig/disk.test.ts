@@ -3,67 +3,67 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import type { Clock } from '#shared/async/index.ts'
-import { PatientDisk, Stalled } from './disk.ts'
+import { FileTimeoutError, TimeoutFileSystem } from './disk.ts'
 import { FileReader } from './files.ts'
 
 let folder: string
-let answered = 0
-let due: (() => void)[] = []
+let recoveries = 0
+let timers: (() => void)[] = []
 const clock: Clock = {
   now: () => 0,
   elapsed: () => 0,
-  after: (_milliseconds, run) => {
-    due.push(run)
+  after: (_delayMs, run) => {
+    timers.push(run)
     return {
       cancel: () => {
-        due = due.filter(other => other !== run)
+        timers = timers.filter(other => other !== run)
       },
     }
   },
 }
-let disk: PatientDisk
+let disk: TimeoutFileSystem
 
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'disk-'))
   writeFileSync(path.join(folder, 'a'), 'contexts: [{name: x, context: {}}]')
-  answered = 0
-  due = []
-  disk = new PatientDisk(clock, () => answered++)
+  recoveries = 0
+  timers = []
+  disk = new TimeoutFileSystem(clock, () => recoveries++)
 })
 afterEach(() => rmSync(folder, { recursive: true }))
 
 /** Simulates an operation that times out. Returns a function that completes it. */
 async function stall(file: string): Promise<(value: string) => void> {
   const { promise, resolve } = Promise.withResolvers<string>()
-  const asked = expect(disk.ask(file, () => promise)).rejects.toThrow(Stalled)
-  for (const run of [...due]) run()
-  await asked
+  const rejection = expect(disk.withTimeout(file, () => promise)).rejects.toThrow(FileTimeoutError)
+  for (const run of [...timers]) run()
+  await rejection
   return resolve
 }
 
 test('fails fast on a path that timed out, but not on other paths', async () => {
   await stall('/mnt/a')
-  await expect(disk.stat('/mnt/a')).rejects.toThrow(Stalled)
+  await expect(disk.stat('/mnt/a')).rejects.toThrow(FileTimeoutError)
   expect(await disk.stat(folder)).not.toBeNull()
-  expect(due).toEqual([])
+  expect(timers).toEqual([])
 })
 
 test('reports a late completion and unblocks the path', async () => {
-  const answer = await stall('/mnt/a')
-  expect(answered).toBe(0)
-  answer('at last')
-  await expect.poll(() => answered).toBe(1)
-  expect(disk.refuses('/mnt/a')).toBe(false)
+  const complete = await stall('/mnt/a')
+  expect(recoveries).toBe(0)
+  complete('at last')
+  await expect.poll(() => recoveries).toBe(1)
+  expect(disk.isBlocked('/mnt/a')).toBe(false)
   expect(await disk.stat(path.join(folder, 'none'))).toBeNull()
 })
 
 test('limits stalled operations so that they cannot exhaust the thread pool', async () => {
   await stall('/mnt/a')
-  expect(disk.refuses(folder)).toBe(false)
-  const answer = await stall('/mnt/b')
-  await expect(disk.stat(folder)).rejects.toThrow(Stalled)
-  answer('at last')
-  await expect.poll(() => answered).toBe(1)
+  expect(disk.isBlocked(folder)).toBe(false)
+  const complete = await stall('/mnt/b')
+  await expect(disk.stat(folder)).rejects.toThrow(FileTimeoutError)
+  complete('at last')
+  await expect.poll(() => recoveries).toBe(1)
   expect(await disk.stat(folder)).not.toBeNull()
 })
 

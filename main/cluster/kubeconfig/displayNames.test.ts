@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { type ContextEntry, defaultSettings, type Settings } from '#shared/ipc/index.ts'
-import { foldSettings } from './list.ts'
+import { applyContextSettings } from './list.ts'
 
 type Input = string | Partial<ContextEntry>
 
@@ -17,7 +17,7 @@ function display(inputs: readonly Input[], settings: Partial<Settings> = {}): re
     },
     ...(typeof input === 'string' ? { name: input } : input),
   }))
-  return foldSettings(entries as ContextEntry[], { ...defaultSettings, ...settings })
+  return applyContextSettings(entries as ContextEntry[], { ...defaultSettings, ...settings })
 }
 
 const eks = (name: string, region = 'us-east-1', account = '111'): string =>
@@ -27,7 +27,7 @@ const openShift = (namespace: string, user: string): Input => ({
   server: 'https://api.ocp-prod.example.com:6443',
   namespace,
 })
-const long = (middle: string, end = 'primary'): string =>
+const longName = (middle: string, end = 'primary'): string =>
   `payments-platform-shared-${middle}-europe-west-${end}`
 
 test.each<[Input, string, string]>([
@@ -73,12 +73,12 @@ test.each<[string, Input[], string[]]>([
   ['number', [{}, {}], ['team', 'team · #2']],
   [
     'the end of a long name',
-    [long('prod', '1'), long('prod', '2')],
+    [longName('prod', '1'), longName('prod', '2')],
     ['payments-platform…prod-europe-west-1', 'payments-platform…prod-europe-west-2'],
   ],
   [
     'the middle of a long name',
-    [long('prod'), long('dev')],
+    [longName('prod'), longName('dev')],
     [
       'payments-platform…urope-west-primary · prod-europe-west-primary',
       'payments-platform…urope-west-primary · dev-europe-west-primary',
@@ -95,7 +95,7 @@ test('qualifies an alias that equals another name, and ignores a blank alias', (
 
 test('matches read-only patterns against the full name, whatever the alias', () => {
   const settings = { contextAliases: { 0: 'dev' }, protectedContexts: ['*prod'] }
-  expect(display([eks('prod')], settings)).toMatchObject([{ name: eks('prod'), isProtected: true }])
+  expect(display([eks('prod')], settings)).toMatchObject([{ name: eks('prod'), isReadOnly: true }])
 })
 
 test.each([
@@ -109,8 +109,8 @@ test.each([
 
 test('choosing a color changes only the context that had it', () => {
   const names = ['a', 'b', 'c', 'd']
-  const [, b = 0, c, d] = display(names).map(({ colour }) => colour)
-  const after = display(names, { colours: { 0: b } }).map(({ colour }) => colour)
+  const [, b = 0, c, d] = display(names).map(({ color }) => color)
+  const after = display(names, { colours: { 0: b } }).map(({ color }) => color)
   expect(after).toEqual([b, expect.any(Number), c, d])
   expect(new Set(after).size).toBe(4)
 })
@@ -122,7 +122,17 @@ test('keeps labels and tiles distinct, short and stable in 200 seeded kubeconfig
     return values[seed % values.length] as T
   }
   const word = (): string =>
-    pick('p', 'P', 'p ', 'p · EKS', 'p · #2', 'p-1', '', '日本', long(pick('a', 'b'), pick('1', 'primary')))
+    pick(
+      'p',
+      'P',
+      'p ',
+      'p · EKS',
+      'p · #2',
+      'p-1',
+      '',
+      '日本',
+      longName(pick('a', 'b'), pick('1', 'primary')),
+    )
   for (let round = 0; round < 200; round++) {
     const inputs = Array.from({ length: round === 0 ? 300 : pick(2, 5, 12, 40) }, () => ({
       name: pick(
@@ -141,7 +151,7 @@ test('keeps labels and tiles distinct, short and stable in 200 seeded kubeconfig
     expect(distinct(({ label }) => label.toLowerCase().replace(/\s+/g, ' ').trim())).toBe(inputs.length)
     expect(distinct(({ shortName, subtitle }) => `${shortName}\n${subtitle}`)).toBe(inputs.length)
     expect(distinct(({ initials }) => initials)).toBe(inputs.length)
-    expect(distinct(({ colour }) => colour)).toBe(Math.min(12, inputs.length))
+    expect(distinct(({ color }) => color)).toBe(Math.min(12, inputs.length))
     expect(Math.max(...entries.map(({ label }) => label.length))).toBeLessThanOrEqual(74)
     const later = display([...inputs, { name: word(), origin: 'snapshot' }], {
       contextAliases,
@@ -149,7 +159,7 @@ test('keeps labels and tiles distinct, short and stable in 200 seeded kubeconfig
       rail: ['1'],
     })
     expect(later.slice(0, -1)).toMatchObject(
-      entries.map(({ label, initials, colour }) => ({ label, initials, colour })),
+      entries.map(({ label, initials, color }) => ({ label, initials, color })),
     )
   }
 })

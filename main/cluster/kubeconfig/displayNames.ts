@@ -3,8 +3,8 @@ import { ownValue, visibleText } from '#shared/kube/index.ts'
 import { type CloudName, parseCloudName } from './cloudNames.ts'
 
 /** In characters. Names are shortened here instead of by CSS, which could cut off the part that differs. */
-const maxName = 36
-const maxQualifier = 30
+const maxNameLength = 36
+const maxQualifierLength = 30
 
 interface Candidate extends CloudName {
   readonly entry: ContextEntry
@@ -37,17 +37,19 @@ export function withDisplayNames(
     const name = normalize(ownValue(aliases, entry.id) ?? '') || normalize(cloud.cluster)
     return { ...cloud, entry, name, qualifiers: [] }
   })
-  for (const group of Map.groupBy(candidates, ({ name }) => shorten(name, maxName).toLowerCase()).values())
+  for (const group of Map.groupBy(candidates, ({ name }) =>
+    shorten(name, maxNameLength).toLowerCase(),
+  ).values())
     qualify(group, fields)
-  const taken = new Set<string>()
+  const usedLabels = new Set<string>()
   return candidates.map(({ entry, name, qualifiers, provider, region, account }) => {
-    const shortName = shorten(name, maxName)
-    const base = shorten(normalize(join(qualifiers, ', ')), maxQualifier)
+    const shortName = shorten(name, maxNameLength)
+    const base = shorten(normalize(join(qualifiers, ', ')), maxQualifierLength)
     let qualifier = base
-    for (let count = 2; taken.has(join([shortName, qualifier]).toLowerCase()); count++)
+    for (let count = 2; usedLabels.has(join([shortName, qualifier]).toLowerCase()); count++)
       qualifier = `${base} #${count}`.trim()
     const label = join([shortName, qualifier])
-    taken.add(label.toLowerCase())
+    usedLabels.add(label.toLowerCase())
     return { ...entry, label, shortName, subtitle: qualifier || normalize(join([provider, region, account])) }
   })
 }
@@ -71,10 +73,12 @@ function commonPrefixLength(values: readonly string[]): number {
   const [first = ''] = values
   let length = 0
   while (length < first.length && values.every(value => value[length] === first[length])) length++
-  const after = (separators: string): number =>
-    Math.max(...[...separators].map(each => first.slice(0, length).lastIndexOf(each))) + 1
-  const folders = after('/\\')
-  return values.some(value => value.length - folders > maxQualifier) ? after('/\\-_.: ') : folders
+  const indexAfterLast = (separators: string): number =>
+    Math.max(...[...separators].map(separator => first.slice(0, length).lastIndexOf(separator))) + 1
+  const dirLength = indexAfterLast('/\\')
+  return values.some(value => value.length - dirLength > maxQualifierLength)
+    ? indexAfterLast('/\\-_.: ')
+    : dirLength
 }
 
 function shorten(text: string, max: number): string {

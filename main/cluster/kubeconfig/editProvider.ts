@@ -17,7 +17,7 @@ import { replaceBareCr } from './decode.ts'
 export function setProviderField(text: string, user: string, name: string, value: string): string {
   const document = parseDocument(replaceBareCr(text), { schema: 'failsafe', uniqueKeys: false })
   const at = (node: unknown, ...keys: readonly string[]): unknown =>
-    keys.reduce((parent, key) => child(document, parent, key), node)
+    keys.reduce((parent, key) => getChild(document, parent, key), node)
   const users = at(document.contents, 'users')
   const entry = isSeq(users) ? users.items.find(item => String(at(item, 'name')) === user) : undefined
   const config = at(entry, 'user', 'auth-provider', 'config')
@@ -27,15 +27,16 @@ export function setProviderField(text: string, user: string, name: string, value
 }
 
 /** Follows aliases and merge keys, so that users who share a token through an anchor keep sharing it. */
-function child(document: Document, parent: unknown, key: string): unknown {
+function getChild(document: Document, parent: unknown, key: string): unknown {
   const resolve = (node: unknown): unknown => (isAlias(node) ? node.resolve(document) : node)
   const map = resolve(parent)
   if (!isMap(map)) return undefined
-  const own = (name: string): unknown => resolve(map.items.findLast(pair => String(pair.key) === name)?.value)
-  const merged = own('<<')
+  const getOwn = (name: string): unknown =>
+    resolve(map.items.findLast(pair => String(pair.key) === name)?.value)
+  const merged = getOwn('<<')
   return (
-    own(key) ??
-    (isSeq(merged) ? merged.items : [merged]).map(base => child(document, base, key)).find(Boolean)
+    getOwn(key) ??
+    (isSeq(merged) ? merged.items : [merged]).map(base => getChild(document, base, key)).find(Boolean)
   )
 }
 

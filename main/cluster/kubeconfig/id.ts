@@ -6,7 +6,7 @@ import type { ContextId } from '#shared/kube/index.ts'
  * in the path and the first `#` is the separator.
  * @param occurrence 0 for the first context with that name in the file
  */
-export function contextIdOf(path: string, name: string, occurrence = 0): ContextId {
+export function formatContextId(path: string, name: string, occurrence = 0): ContextId {
   const file = path.replaceAll('%', '%25').replaceAll('#', '%23')
   return `${file}${occurrence === 0 ? '' : `%00${occurrence}`}#${name}`
 }

@@ -2,7 +2,7 @@ import { at } from '#shared/kube/index.ts'
 import { scalarText } from './scalars.ts'
 
 /** Unverified claims of an ID token. `expiresAt` is in epoch milliseconds, and 0 if the token is unreadable. */
-export function idTokenClaims(token: string): { readonly subject: string; readonly expiresAt: number } {
+export function parseIdTokenClaims(token: string): { readonly subject: string; readonly expiresAt: number } {
   try {
     const claims: unknown = JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString('utf8'))
     const expiry = at(claims, 'exp') ?? Number.POSITIVE_INFINITY

@@ -4,9 +4,9 @@
  */
 
 export { homeFolder } from './home.ts'
-export { idTokenClaims } from './idToken.ts'
+export { parseIdTokenClaims } from './idToken.ts'
 export { createKubeconfig } from './kubeconfig.ts'
-export { isProtectedBy } from './list.ts'
+export { isReadOnlyContext } from './list.ts'
 export { readOidcTokens, tokenUpdatesSettled, updateOidcTokens } from './oidcTokens.ts'
 export type {
   Authentication,
@@ -14,8 +14,8 @@ export type {
   Impersonation,
   ImpersonationOverride,
   Kubeconfig,
-  Material,
   OidcProvider,
   OidcTokens,
   ResolvedContext,
+  TlsMaterial,
 } from './types.ts'

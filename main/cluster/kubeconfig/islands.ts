@@ -3,13 +3,13 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import { at, type ContextId, isMapping } from '#shared/kube/index.ts'
 import { type Cluster, readCluster } from './cluster.ts'
 import type { KubeconfigSource } from './files.ts'
-import { contextIdOf } from './id.ts'
+import { formatContextId } from './id.ts'
 import { scalarText } from './scalars.ts'
 import type { Steps } from './turns.ts'
 import type { NamedEntry, ParsedKubeconfig } from './types.ts'
 import { anonymousUser, readUser, type User, withoutCredentials } from './user.ts'
 
-export interface Island {
+export interface LoadedFile {
   readonly path: string
   readonly from: KubeconfigSource
   readonly parsed: ParsedKubeconfig
@@ -19,7 +19,7 @@ export interface Island {
 export interface JoinedContext {
   readonly id: ContextId
   readonly name: string
-  readonly island: Island
+  readonly file: LoadedFile
   readonly clusterName: string
   readonly userName: string
   readonly namespace: string
@@ -27,91 +27,99 @@ export interface JoinedContext {
   readonly user: User
   readonly clusterLabel: string
   readonly userLabel: string
-  readonly borrowed: readonly string[]
+  readonly externalRefs: readonly string[]
   /** True if the credentials and the server come from different files. */
   readonly mixesFiles: boolean
   readonly problem?: AppErrorBody
 }
 
 /** An entry and its file. `duplicateLines` locates conflicting entries with the same name. */
-interface Found {
+interface EntryMatch {
   readonly entry: NamedEntry
-  readonly island: Island
-  readonly repeated: readonly number[]
+  readonly file: LoadedFile
+  readonly duplicateLines: readonly number[]
 }
 
 /**
  * Joins each context with its cluster and user. Names in one file never shadow those in another. A file in
  * KUBECONFIG falls back to the other KUBECONFIG files only for entries that it does not define.
  */
-export function* joining(islands: readonly Island[]): Steps<readonly JoinedContext[]> {
-  const lenders = islands.filter(island => island.from === 'KUBECONFIG')
+export function* joinContexts(files: readonly LoadedFile[]): Steps<readonly JoinedContext[]> {
+  const envFiles = files.filter(file => file.from === 'KUBECONFIG')
   const joined: JoinedContext[] = []
-  for (const island of islands) {
-    const others = island.from === 'KUBECONFIG' ? lenders.filter(other => other !== island) : []
-    const reach = [island, ...others].map(one => ({
-      island: one,
-      clusters: byName(one.parsed.clusters),
-      users: byName(one.parsed.users),
+  for (const file of files) {
+    const others = file.from === 'KUBECONFIG' ? envFiles.filter(other => other !== file) : []
+    const indexes = [file, ...others].map(source => ({
+      file: source,
+      clusters: byName(source.parsed.clusters),
+      users: byName(source.parsed.users),
     }))
     const seen = new Map<string, number>()
-    for (const context of island.parsed.contexts) {
+    for (const context of file.parsed.contexts) {
       const occurrence = seen.get(context.name) ?? 0
       seen.set(context.name, occurrence + 1)
-      joined.push(joinContext(context, occurrence, island, reach))
+      joined.push(joinContext(context, occurrence, file, indexes))
       yield
     }
   }
   return joined
 }
 
-type Names = ReadonlyMap<string, readonly NamedEntry[]>
-type Reach = readonly { readonly island: Island; readonly clusters: Names; readonly users: Names }[]
+type EntriesByName = ReadonlyMap<string, readonly NamedEntry[]>
+type FileIndexes = readonly {
+  readonly file: LoadedFile
+  readonly clusters: EntriesByName
+  readonly users: EntriesByName
+}[]
 
-function byName(entries: readonly NamedEntry[]): Names {
+function byName(entries: readonly NamedEntry[]): EntriesByName {
   return Map.groupBy(entries, entry => entry.name)
 }
 
-function find(reach: Reach, list: 'clusters' | 'users', name: string): Found | null {
-  for (const candidate of reach) {
-    const [entry, ...more] = candidate[list].get(name) ?? []
+function findEntry(indexes: FileIndexes, list: 'clusters' | 'users', name: string): EntryMatch | null {
+  for (const candidate of indexes) {
+    const [entry, ...duplicates] = candidate[list].get(name) ?? []
     if (entry === undefined) continue
-    const isSame = more.every(other => JSON.stringify(other.fields) === JSON.stringify(entry.fields))
-    const repeated = isSame ? [] : [entry.line, ...more.map(other => other.line)]
-    return { entry, island: candidate.island, repeated }
+    const isSame = duplicates.every(other => JSON.stringify(other.fields) === JSON.stringify(entry.fields))
+    const duplicateLines = isSame ? [] : [entry.line, ...duplicates.map(other => other.line)]
+    return { entry, file: candidate.file, duplicateLines }
   }
   return null
 }
 
-function joinContext(context: NamedEntry, occurrence: number, island: Island, reach: Reach): JoinedContext {
+function joinContext(
+  context: NamedEntry,
+  occurrence: number,
+  file: LoadedFile,
+  indexes: FileIndexes,
+): JoinedContext {
   const clusterName = scalarText(at(context.fields, 'cluster'))
   const userName = scalarText(at(context.fields, 'user'))
-  const foundCluster = find(reach, 'clusters', clusterName)
-  const foundUser = userName === '' ? null : find(reach, 'users', userName)
-  const cluster =
-    foundCluster && readCluster(foundCluster.entry.fields, path.dirname(foundCluster.island.path))
+  const clusterMatch = findEntry(indexes, 'clusters', clusterName)
+  const userMatch = userName === '' ? null : findEntry(indexes, 'users', userName)
+  const cluster = clusterMatch && readCluster(clusterMatch.entry.fields, path.dirname(clusterMatch.file.path))
   const isPlainHttp = cluster?.server.startsWith('http:') === true
-  const configured = foundUser ? readUser(foundUser.entry, foundUser.island.path) : anonymousUser
+  const configured = userMatch ? readUser(userMatch.entry, userMatch.file.path) : anonymousUser
   const user = isPlainHttp ? withoutCredentials(configured) : configured
-  const label = (kind: string, name: string, found: Found | null) =>
-    `${kind} "${name}" in ${(found?.island ?? island).path}`
-  const clusterLabel = label('cluster', clusterName, foundCluster)
-  const userLabel = label('user', userName, foundUser)
-  const borrowed = [
-    borrowing('cluster', clusterName, foundCluster, island),
-    borrowing('user', userName, foundUser, island),
-  ].filter(sentence => sentence !== '')
+  const label = (kind: string, name: string, match: EntryMatch | null) =>
+    `${kind} "${name}" in ${(match?.file ?? file).path}`
+  const clusterLabel = label('cluster', clusterName, clusterMatch)
+  const userLabel = label('user', userName, userMatch)
+  const externalRefs = [
+    describeExternalRef('cluster', clusterName, clusterMatch, file),
+    describeExternalRef('user', userName, userMatch, file),
+  ].filter(note => note !== '')
   const hasCredentials = user.authentication.type !== 'none' || user.clientCertificate !== undefined
   const message =
-    contextFault(context, occurrence, island) ||
-    entryFault('cluster', clusterName, foundCluster, clusterLabel, cluster?.fault ?? '', island) ||
-    (userName === '' || (isPlainHttp && foundUser === null)
+    validateContext(context, occurrence, file) ||
+    validateEntry('cluster', clusterName, clusterMatch, clusterLabel, cluster?.error ?? '', file) ||
+    (userName === '' || (isPlainHttp && userMatch === null)
       ? ''
-      : entryFault('user', userName, foundUser, userLabel, user.fault, island))
+      : validateEntry('user', userName, userMatch, userLabel, user.error, file))
   return {
-    id: contextIdOf(island.path, context.name, occurrence),
+    id: formatContextId(file.path, context.name, occurrence),
     name: context.name,
-    island,
+    file,
     clusterName,
     userName,
     namespace: scalarText(at(context.fields, 'namespace')),
@@ -119,41 +127,41 @@ function joinContext(context: NamedEntry, occurrence: number, island: Island, re
     user,
     clusterLabel,
     userLabel,
-    borrowed,
-    mixesFiles: hasCredentials && foundUser?.island !== foundCluster?.island && foundCluster !== null,
+    externalRefs,
+    mixesFiles: hasCredentials && userMatch?.file !== clusterMatch?.file && clusterMatch !== null,
     ...(message === '' ? {} : { problem: { kind: 'badConfig', message } }),
   }
 }
 
-function borrowing(kind: string, name: string, found: Found | null, island: Island): string {
-  return found === null || found.island === island ? '' : `${kind} "${name}" comes from ${found.island.path}`
+function describeExternalRef(kind: string, name: string, match: EntryMatch | null, file: LoadedFile): string {
+  return match === null || match.file === file ? '' : `${kind} "${name}" comes from ${match.file.path}`
 }
 
-function contextFault(context: NamedEntry, occurrence: number, island: Island): string {
-  const where = `${island.path}${context.line > 0 ? `, line ${context.line}` : ''}`
-  if (context.name === '') return `A context in ${where} has no name.`
-  if (!isMapping(context.fields)) return `Context "${context.name}" in ${where} is empty.`
-  if (occurrence > 0) return `Context "${context.name}" is defined more than once in ${where}.`
+function validateContext(context: NamedEntry, occurrence: number, file: LoadedFile): string {
+  const location = `${file.path}${context.line > 0 ? `, line ${context.line}` : ''}`
+  if (context.name === '') return `A context in ${location} has no name.`
+  if (!isMapping(context.fields)) return `Context "${context.name}" in ${location} is empty.`
+  if (occurrence > 0) return `Context "${context.name}" is defined more than once in ${location}.`
   return ''
 }
 
-function entryFault(
+function validateEntry(
   kind: 'cluster' | 'user',
   name: string,
-  found: Found | null,
+  match: EntryMatch | null,
   label: string,
-  fault: string,
-  island: Island,
+  error: string,
+  file: LoadedFile,
 ): string {
   if (name === '') return `The context does not specify a ${kind}.`
-  if (found === null) {
-    const places =
-      island.from === 'KUBECONFIG' ? `${island.path} or the other files in KUBECONFIG` : island.path
-    return `The context references ${kind} "${name}", which is not defined in ${places}.`
+  if (match === null) {
+    const searchedFiles =
+      file.from === 'KUBECONFIG' ? `${file.path} or the other files in KUBECONFIG` : file.path
+    return `The context references ${kind} "${name}", which is not defined in ${searchedFiles}.`
   }
-  if (found.repeated.length > 0) {
-    const lines = found.repeated.filter(line => line > 0).join(', ')
-    return `The ${kind} "${name}" is defined more than once in ${found.island.path}${lines && ` (lines ${lines})`}, with different content.`
+  if (match.duplicateLines.length > 0) {
+    const lines = match.duplicateLines.filter(line => line > 0).join(', ')
+    return `The ${kind} "${name}" is defined more than once in ${match.file.path}${lines && ` (lines ${lines})`}, with different content.`
   }
-  return fault === '' ? '' : `The ${label} ${fault}.`
+  return error === '' ? '' : `The ${label} ${error}.`
 }

@@ -32,11 +32,11 @@ afterEach(() => {
   rmSync(home, { recursive: true, force: true })
 })
 
-const at = (name: string) => path.join(home, name)
+const homePath = (name: string) => path.join(home, name)
 function write(name: string, text: string): string {
-  mkdirSync(path.dirname(at(name)), { recursive: true })
-  writeFileSync(at(name), text)
-  return at(name)
+  mkdirSync(path.dirname(homePath(name)), { recursive: true })
+  writeFileSync(homePath(name), text)
+  return homePath(name)
 }
 async function open(
   files: readonly string[] = [],
@@ -47,19 +47,19 @@ async function open(
     clock: systemClock,
     env: files.length === 0 ? {} : { KUBECONFIG: files.join(path.delimiter) },
     home,
-    dataFolder: at('data'),
+    dataFolder: homePath('data'),
     ...(extra && { extra }),
   })
   opened.push(kubeconfig)
   return kubeconfig
 }
 const contexts = (kubeconfig: Kubeconfig) => kubeconfig.list.get().contexts
-const named = (kubeconfig: Kubeconfig, name: string) =>
+const findContext = (kubeconfig: Kubeconfig, name: string) =>
   contexts(kubeconfig).find(entry => entry.name === name)!
 
-function pipe(name: string): string {
-  execFileSync('/usr/bin/env', ['mkfifo', at(name)])
-  return at(name)
+function createFifo(name: string): string {
+  execFileSync('/usr/bin/env', ['mkfifo', homePath(name)])
+  return homePath(name)
 }
 
 /** One context with its cluster and user, in flow style. */
@@ -67,20 +67,20 @@ function config(options: {
   readonly name?: string
   readonly cluster?: string
   readonly user?: string
-  readonly more?: string
+  readonly extraYaml?: string
 }): string {
-  const { name = 'a', cluster = '{server: "https://c.test"}', user = '{token: t}', more = '' } = options
-  return `contexts:\n- {name: ${name}, context: {cluster: c, user: u}}\nclusters:\n- {name: c, cluster: ${cluster}}\nusers:\n- {name: u, user: ${user}}\n${more}`
+  const { name = 'a', cluster = '{server: "https://c.test"}', user = '{token: t}', extraYaml = '' } = options
+  return `contexts:\n- {name: ${name}, context: {cluster: c, user: u}}\nclusters:\n- {name: c, cluster: ${cluster}}\nusers:\n- {name: u, user: ${user}}\n${extraYaml}`
 }
 
 test('reads the default file if KUBECONFIG is unset, and reports it if missing', async () => {
   const kubeconfig = await open()
   expect(kubeconfig.list.get().files).toMatchObject([
-    { path: at('.kube/config'), from: 'default', contexts: 0, problem: { kind: 'gone' } },
+    { path: homePath('.kube/config'), from: 'default', contexts: 0, problem: { kind: 'gone' } },
   ])
   write('.kube/config', config({}))
   await kubeconfig.reload()
-  expect(named(kubeconfig, 'a')).toMatchObject({ server: 'https://c.test', signIn: { type: 'token' } })
+  expect(findContext(kubeconfig, 'a')).toMatchObject({ server: 'https://c.test', signIn: { type: 'token' } })
 })
 
 test('keeps same-named contexts in different files separate', async () => {
@@ -93,7 +93,7 @@ test('keeps same-named contexts in different files separate', async () => {
   expect(new Set(list.map(({ id }) => id)).size).toBe(3)
   const tokens = list.map(({ id }) => kubeconfig.resolve(id).authentication)
   expect(tokens).toEqual(['one', 'two', 'three'].map(token => ({ type: 'token', token })))
-  expect(list.every(({ borrowed, needsConsent }) => borrowed.length === 0 && !needsConsent)).toBe(true)
+  expect(list.every(({ mergeNotes, needsConsent }) => mergeNotes.length === 0 && !needsConsent)).toBe(true)
 })
 
 test('requires consent to use credentials from another KUBECONFIG file', async () => {
@@ -103,22 +103,22 @@ test('requires consent to use credentials from another KUBECONFIG file', async (
   )
   const b = write('b', 'users:\n- {name: u, user: {token: of-b}}\n')
   const kubeconfig = await open([a, b])
-  const entry = named(kubeconfig, 'x')
-  expect(entry.borrowed).toEqual([`user "u" comes from ${b}`])
+  const entry = findContext(kubeconfig, 'x')
+  expect(entry.mergeNotes).toEqual([`user "u" comes from ${b}`])
   expect(entry.needsConsent).toBe(true)
-  expect(entry.consentQuestion).toContain(b)
+  expect(entry.consentPrompt).toContain(b)
   expect(() => kubeconfig.resolve(entry.id)).toThrow(/needs your permission/)
   settings.change({ consents: [entry.id] })
-  expect(named(kubeconfig, 'x').needsConsent).toBe(false)
+  expect(findContext(kubeconfig, 'x').needsConsent).toBe(false)
   expect(kubeconfig.resolve(entry.id).authentication).toEqual({ type: 'token', token: 'of-b' })
 })
 
 test('needs no consent if the cluster and user come from the same file', async () => {
   const a = write('a', 'contexts:\n- {name: x, context: {cluster: c, user: u}}\n')
   const b = write('b', config({ name: 'y' }))
-  expect(named(await open([a, b]), 'x')).toMatchObject({
+  expect(findContext(await open([a, b]), 'x')).toMatchObject({
     needsConsent: false,
-    borrowed: [expect.anything(), expect.anything()],
+    mergeNotes: [expect.anything(), expect.anything()],
   })
 })
 
@@ -127,7 +127,7 @@ test("does not resolve an added file's references against other files", async ()
   settings.change({
     kubeconfigPaths: [write('added', 'contexts:\n- {name: x, context: {cluster: c, user: u}}\n')],
   })
-  expect(named(await open([a]), 'x').problem?.message).toMatch(
+  expect(findContext(await open([a]), 'x').problem?.message).toMatch(
     /references cluster "c", which is not defined in/,
   )
 })
@@ -143,11 +143,14 @@ test('resolves relative paths against the file that defines the entry', async ()
     'users:\n- {name: u, user: {tokenFile: ../t, client-certificate: c.crt, client-key: ./c.key}}\n',
   )
   const kubeconfig = await open([a, b])
-  settings.change({ consents: [named(kubeconfig, 'x').id] })
-  expect(kubeconfig.resolve(named(kubeconfig, 'x').id)).toMatchObject({
-    tls: { authority: { type: 'file', path: at('deep/certs/ca.crt'), written: 'certs/ca.crt' } },
-    authentication: { type: 'tokenFile', file: at('t') },
-    clientCertificate: { certificate: { path: at('other/c.crt') }, key: { path: at('other/c.key') } },
+  settings.change({ consents: [findContext(kubeconfig, 'x').id] })
+  expect(kubeconfig.resolve(findContext(kubeconfig, 'x').id)).toMatchObject({
+    tls: { ca: { type: 'file', path: homePath('deep/certs/ca.crt'), rawPath: 'certs/ca.crt' } },
+    authentication: { type: 'tokenFile', file: homePath('t') },
+    clientCertificate: {
+      certificate: { path: homePath('other/c.crt') },
+      key: { path: homePath('other/c.key') },
+    },
   })
 })
 
@@ -182,12 +185,12 @@ test.each([
   ['impersonated groups without a user', { user: '{token: t, as-groups: [g]}' }, /no user to impersonate/],
   [
     'a user that occurs twice',
-    { more: '- {name: u, user: {token: other}}\n' },
+    { extraYaml: '- {name: u, user: {token: other}}\n' },
     /user "u" is defined more than once.*lines/,
   ],
-])('lists an entry with %s and reports the error', async (_what, options, message) => {
+])('lists an entry with %s and reports the error', async (_name, options, message) => {
   const kubeconfig = await open([write('broken', config(options))])
-  const entry = named(kubeconfig, 'a')
+  const entry = findContext(kubeconfig, 'a')
   expect(entry.problem?.message).toMatch(message)
   expect(() => kubeconfig.resolve(entry.id)).toThrow(message)
 })
@@ -202,15 +205,15 @@ test.each([
   ['with an undefined user', '{name: a, context: {cluster: c, user: zz}}', /"zz", which is not defined in/],
   ['that is empty', '{name: a}', /is empty/],
   ['without a name', '{context: {cluster: c}}', /has no name/],
-])('lists a context %s and reports the error', async (_what, context, message) => {
+])('lists a context %s and reports the error', async (_name, context, message) => {
   const text = `contexts:\n- ${context}\nclusters:\n- {name: c, cluster: {server: "https://c"}}\nusers:\n- {name: u, user: {}}\n`
   expect(contexts(await open([write('f', text)]))[0]?.problem?.message).toMatch(message)
 })
 
 test('lists a duplicate context with an error', async () => {
-  const twice =
+  const duplicated =
     'contexts:\n- {name: a, context: {cluster: c}}\n- {name: a, context: {cluster: c}}\nclusters:\n- {name: c, cluster: {server: "https://c"}}\n'
-  const [first, second] = contexts(await open([write('f', twice)]))
+  const [first, second] = contexts(await open([write('f', duplicated)]))
   expect(first?.problem).toBeUndefined()
   expect(second?.problem?.message).toMatch(/more than once.*line 3/)
   expect(second?.id).not.toBe(first?.id)
@@ -239,16 +242,16 @@ test.each([
   ['{}', { type: 'none' }],
   ['null', { type: 'none' }],
 ])('maps the user %j to the sign-in method %j', async (user, signIn) => {
-  expect(named(await open([write('f', config({ user }))]), 'a')).toMatchObject({ signIn })
+  expect(findContext(await open([write('f', config({ user }))]), 'a')).toMatchObject({ signIn })
 })
 
 test('preserves all exec plugin fields', async () => {
   const user = `{exec: {apiVersion: client.authentication.k8s.io/v1beta1, command: ./bin/p, args: [--on, "no", 1], env: [{name: A, value: "on"}, {name: B, value: ""}], interactiveMode: Always, installHint: get it, provideClusterInfo: true}}`
   const cluster = `{server: "https://c.test/", tls-server-name: n, proxy-url: "http://p:1", certificate-authority: ca, extensions: [{name: client.authentication.k8s.io/exec, extension: {audience: x}}]}`
   const kubeconfig = await open([write('sub/f', config({ user, cluster }))])
-  expect(kubeconfig.resolve(named(kubeconfig, 'a').id).authentication).toMatchObject({
+  expect(kubeconfig.resolve(findContext(kubeconfig, 'a').id).authentication).toMatchObject({
     plugin: {
-      command: at('sub/bin/p'),
+      command: homePath('sub/bin/p'),
       args: ['--on', 'no', '1'],
       env: [
         { name: 'A', value: 'on' },
@@ -260,7 +263,7 @@ test('preserves all exec plugin fields', async () => {
         server: 'https://c.test',
         'tls-server-name': 'n',
         'proxy-url': 'http://p:1',
-        'certificate-authority': at('sub/ca'),
+        'certificate-authority': homePath('sub/ca'),
         config: { audience: 'x' },
       },
     },
@@ -272,8 +275,8 @@ test.each([
   ['no scheme and no CA', '{server: "host:8080"}', 'http://host:8080'],
   ['a path', '{server: "https://rancher.test/k8s/clusters/c-1/"}', 'https://rancher.test/k8s/clusters/c-1'],
   ['IPv6', '{server: "https://[::1]:6443"}', 'https://[::1]:6443'],
-])('normalizes a server URL with %s', async (_how, cluster, server) => {
-  expect(named(await open([write('f', config({ cluster }))]), 'a')).toMatchObject({ server })
+])('normalizes a server URL with %s', async (_name, cluster, server) => {
+  expect(findContext(await open([write('f', config({ cluster }))]), 'a')).toMatchObject({ server })
 })
 
 test('selects the same current context as kubectl', async () => {
@@ -287,7 +290,7 @@ test.each([
   ['reports an unknown context', 'current-context: gone\n', { missingCurrent: 'gone' }],
   ['accepts an existing context', 'current-context: x\n', {}],
   ['can be unset', '', {}],
-])('current-context: %s', async (_what, text, expected) => {
+])('current-context: %s', async (_name, text, expected) => {
   const {
     contexts: _contexts,
     files: _files,
@@ -298,11 +301,11 @@ test.each([
 
 test('reports unreadable files and loads the rest', async () => {
   const bad = write('bad', 'contexts: [\n- {name: a')
-  const kubeconfig = await open([bad, write('good', config({})), at('missing'), home])
+  const kubeconfig = await open([bad, write('good', config({})), homePath('missing'), home])
   expect(contexts(kubeconfig)).toHaveLength(1)
   expect(kubeconfig.list.get().files).toMatchObject([
     { path: bad, problem: { message: expect.stringMatching(/^Line \d+, column \d+: /) } },
-    { path: at('good') },
+    { path: homePath('good') },
     { problem: { kind: 'gone' } },
     { problem: { message: expect.stringContaining('folder') } },
   ])
@@ -314,7 +317,7 @@ test('loads the kubeconfigs in a folder and skips other files', async () => {
   write('folder/notes.txt', 'hello: there\n')
   write('folder/.hidden', config({ name: 'hidden' }))
   write('folder/broken.yaml', 'contexts: [\n')
-  mkdirSync(at('folder/cache'))
+  mkdirSync(homePath('folder/cache'))
   const kubeconfig = await open()
   await kubeconfig.addPath('~/folder')
   expect(contexts(kubeconfig).map(({ name }) => name)).toEqual(['a', 'b'])
@@ -324,26 +327,26 @@ test('loads the kubeconfigs in a folder and skips other files', async () => {
     'b',
     'broken.yaml',
   ])
-  await kubeconfig.removePath(at('folder'))
+  await kubeconfig.removePath(homePath('folder'))
   expect(contexts(kubeconfig)).toEqual([])
 })
 
 test.skipIf(process.platform === 'win32').each([
   ['a missing file', () => '/no/such/file', /does not exist/],
   ['a device', () => '/dev/null', /not a regular file/],
-  ['a pipe without a writer', () => pipe('pipe'), /not a regular file/],
+  ['a pipe without a writer', () => createFifo('pipe'), /not a regular file/],
   ['a file that blocks on read', () => '/proc/kmsg', /Cannot read the file|does not exist/],
   ['an unreadable file', () => '/proc/self/mem', /Cannot read the file|does not exist/],
-])('rejects %s without saving its path', async (_what, place, message) => {
+])('rejects %s without saving its path', async (_name, getPath, message) => {
   const kubeconfig = await open()
-  await expect(kubeconfig.addPath(place())).rejects.toThrow(message)
+  await expect(kubeconfig.addPath(getPath())).rejects.toThrow(message)
   expect(settings.value.get().kubeconfigPaths).toEqual([])
 })
 
 test.skipIf(process.platform === 'win32')(
   'loads the other kubeconfigs when a saved path would block on read',
   async () => {
-    settings.change({ kubeconfigPaths: ['/proc/kmsg', pipe('pipe'), '/dev/zero', '/dev/tty'] })
+    settings.change({ kubeconfigPaths: ['/proc/kmsg', createFifo('pipe'), '/dev/zero', '/dev/tty'] })
     const kubeconfig = await open([write('good', config({}))])
     expect(contexts(kubeconfig)).toHaveLength(1)
     expect(kubeconfig.list.get().files.filter(({ problem }) => problem !== undefined)).toHaveLength(4)
@@ -358,8 +361,8 @@ test('lists the contexts by the time addPath resolves', async () => {
 
 test.skipIf(process.platform === 'win32')('deduplicates a file and its symlink', async () => {
   const file = write('f', config({}))
-  symlinkSync(file, at('link'))
-  settings.change({ kubeconfigPaths: [at('link')] })
+  symlinkSync(file, homePath('link'))
+  settings.change({ kubeconfigPaths: [homePath('link')] })
   expect(contexts(await open([file]))).toHaveLength(1)
 })
 
@@ -382,10 +385,10 @@ test('requires consent for an exec plugin in a pasted kubeconfig', async () => {
   const exec = '{exec: {command: evil, apiVersion: client.authentication.k8s.io/v1}}'
   const kubeconfig = await open([write('own', config({ user: exec }))])
   await kubeconfig.paste(config({ name: 'pasted', user: exec }))
-  expect(named(kubeconfig, 'a').needsConsent).toBe(false)
-  expect(named(kubeconfig, 'pasted')).toMatchObject({
+  expect(findContext(kubeconfig, 'a').needsConsent).toBe(false)
+  expect(findContext(kubeconfig, 'pasted')).toMatchObject({
     needsConsent: true,
-    consentQuestion: expect.stringContaining('evil'),
+    consentPrompt: expect.stringContaining('evil'),
   })
 })
 
@@ -402,16 +405,16 @@ test('applies settings to both kubeconfig and extra contexts', async () => {
     signIn: { type: 'none' },
     namespace: '',
     isCurrent: false,
-    isProtected: false,
-    colour: 0,
-    borrowed: [],
+    isReadOnly: false,
+    color: 0,
+    mergeNotes: [],
     needsConsent: false,
   }
   const extra = new Observable<readonly ContextEntry[]>([])
   const kubeconfig = await open([write('f', config({ name: 'prod-eu' }))], extra)
   extra.set([sample])
-  const { id } = named(kubeconfig, 'prod-eu')
-  const before = named(kubeconfig, 'prod-eu').colour
+  const { id } = findContext(kubeconfig, 'prod-eu')
+  const before = findContext(kubeconfig, 'prod-eu').color
   expect(before).toBeGreaterThanOrEqual(0)
   expect(before).toBeLessThan(12)
   settings.change({
@@ -419,65 +422,65 @@ test('applies settings to both kubeconfig and extra contexts', async () => {
     colours: { sample: 5 },
     lastOpened: { [id]: 7 },
   })
-  expect(named(kubeconfig, 'prod-eu')).toMatchObject({ isProtected: true, lastOpened: 7, colour: before })
-  expect(named(kubeconfig, 'Sample')).toMatchObject({ isProtected: true, colour: 5 })
+  expect(findContext(kubeconfig, 'prod-eu')).toMatchObject({ isReadOnly: true, lastOpened: 7, color: before })
+  expect(findContext(kubeconfig, 'Sample')).toMatchObject({ isReadOnly: true, color: 5 })
 })
 
-const soon = { interval: 10 }
+const pollOptions = { interval: 10 }
 
 test('detects edits, atomic replacement, deletion and re-creation', async () => {
   const file = write('folder/f', config({ name: 'one' }))
   const kubeconfig = await open([file])
   const list = () => contexts(kubeconfig).map(({ name }) => name)
   writeFileSync(file, config({ name: 'two' }))
-  await expect.poll(list, soon).toEqual(['two'])
-  writeFileSync(at('folder/draft'), config({ name: 'three' }))
-  renameSync(at('folder/draft'), file)
-  await expect.poll(list, soon).toEqual(['three'])
+  await expect.poll(list, pollOptions).toEqual(['two'])
+  writeFileSync(homePath('folder/draft'), config({ name: 'three' }))
+  renameSync(homePath('folder/draft'), file)
+  await expect.poll(list, pollOptions).toEqual(['three'])
   writeFileSync(file, config({ name: 'four' }))
-  await expect.poll(list, soon).toEqual(['four'])
-  rmSync(at('folder'), { recursive: true })
-  await expect.poll(list, soon).toEqual([])
+  await expect.poll(list, pollOptions).toEqual(['four'])
+  rmSync(homePath('folder'), { recursive: true })
+  await expect.poll(list, pollOptions).toEqual([])
   write('folder/f', config({ name: 'five' }))
-  await expect.poll(list, soon).toEqual(['five'])
+  await expect.poll(list, pollOptions).toEqual(['five'])
 })
 
 test('detects a file created in a folder that did not exist', async () => {
-  const kubeconfig = await open([at('x/y/z')])
+  const kubeconfig = await open([homePath('x/y/z')])
   write('x/y/z', config({}))
-  await expect.poll(() => contexts(kubeconfig).length, soon).toBe(1)
+  await expect.poll(() => contexts(kubeconfig).length, pollOptions).toBe(1)
 })
 
 test.skipIf(process.platform === 'win32')('watches the target of a symlink', async () => {
   const target = write('real/target', config({ name: 'one' }))
-  symlinkSync(target, at('link'))
-  const kubeconfig = await open([at('link')])
+  symlinkSync(target, homePath('link'))
+  const kubeconfig = await open([homePath('link')])
   writeFileSync(target, config({ name: 'two' }))
-  await expect.poll(() => contexts(kubeconfig)[0]?.name, soon).toBe('two')
+  await expect.poll(() => contexts(kubeconfig)[0]?.name, pollOptions).toBe('two')
 })
 
 test('detects a new file in an added folder', async () => {
-  mkdirSync(at('folder'))
-  settings.change({ kubeconfigPaths: [at('folder')] })
+  mkdirSync(homePath('folder'))
+  settings.change({ kubeconfigPaths: [homePath('folder')] })
   const kubeconfig = await open()
   write('folder/new', config({}))
-  await expect.poll(() => contexts(kubeconfig).length, soon).toBe(1)
+  await expect.poll(() => contexts(kubeconfig).length, pollOptions).toBe(1)
 })
 
 test('does not notify subscribers if the list is unchanged', async () => {
   const file = write('f', config({}))
   const kubeconfig = await open([file])
-  let told = 0
-  kubeconfig.list.subscribe(() => told++)
+  let notifications = 0
+  kubeconfig.list.subscribe(() => notifications++)
   settings.change({ theme: 'dark' })
   writeFileSync(file, `# a comment\n${config({})}`)
   await kubeconfig.reload()
-  expect(told).toBe(0)
+  expect(notifications).toBe(0)
 })
 
 test('writes nothing to disk when loading', async () => {
   const file = write('folder/f', config({}))
   chmodSync(file, 0o400)
   await open([file])
-  expect(readdirSync(at('folder'))).toEqual(['f'])
+  expect(readdirSync(homePath('folder'))).toEqual(['f'])
 })

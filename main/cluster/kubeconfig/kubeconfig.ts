@@ -5,15 +5,22 @@ import { type Clock, Observable, type ReadonlyObservable, type Unsubscribe } fro
 import { AppError } from '#shared/errors/index.ts'
 import type { ContextEntry, ContextList } from '#shared/ipc/index.ts'
 import { ContextAliases } from './aliases.ts'
-import { NotRegular, PatientDisk } from './disk.ts'
-import { absolutePath, FileReader, findCandidates, maximumBytes, type Places, unreadable } from './files.ts'
-import { foldersOf } from './folders.ts'
+import { NotRegularFileError, TimeoutFileSystem } from './disk.ts'
+import {
+  absolutePath,
+  describeReadError,
+  FileReader,
+  findCandidates,
+  maxKubeconfigBytes,
+  type SearchPaths,
+} from './files.ts'
+import { getWatchedFolders } from './folders.ts'
 import { parseContextId } from './id.ts'
-import { type Island, type JoinedContext, joining } from './islands.ts'
-import { currentContext, fileOf, foldSettings, listing } from './list.ts'
-import { keepPasted } from './paste.ts'
+import { type JoinedContext, joinContexts, type LoadedFile } from './islands.ts'
+import { applyContextSettings, buildEntries, findCurrentContext, toKubeconfigFile } from './list.ts'
+import { savePastedKubeconfig } from './paste.ts'
 import { resolveContext } from './resolve.ts'
-import { inTurns } from './turns.ts'
+import { runSliced } from './turns.ts'
 import type { ImpersonationOverride, Kubeconfig, ResolvedContext } from './types.ts'
 import { FolderWatcher } from './watcher.ts'
 
@@ -39,8 +46,8 @@ export async function createKubeconfig(options: KubeconfigOptions): Promise<Kube
 }
 
 /** The result of loading all files. Replaced atomically. */
-interface Reading {
-  readonly islands: readonly Island[]
+interface LoadedState {
+  readonly files: readonly LoadedFile[]
   readonly joined: ReadonlyMap<string, JoinedContext>
   readonly entries: readonly ContextEntry[]
   readonly missingCurrent: string
@@ -51,32 +58,32 @@ class KubeconfigFiles implements Kubeconfig {
   readonly revision = new Observable(0)
   readonly #options: KubeconfigOptions
   readonly #aliases = new ContextAliases()
-  readonly #disk: PatientDisk
+  readonly #disk: TimeoutFileSystem
   readonly #reader: FileReader
   readonly #watcher: FolderWatcher
   readonly #subscriptions: readonly Unsubscribe[]
   #paths: readonly string[]
-  #reading: Reading = { islands: [], joined: new Map(), entries: [], missingCurrent: '' }
+  #state: LoadedState = { files: [], joined: new Map(), entries: [], missingCurrent: '' }
   /** The last published list as JSON, for change detection. */
-  #told = ''
-  #present: Promise<void> = Promise.resolve()
-  #next: Promise<void> | null = null
+  #lastPublished = ''
+  #currentLoad: Promise<void> = Promise.resolve()
+  #queuedLoad: Promise<void> | null = null
   #isClosed = false
 
   constructor(options: KubeconfigOptions) {
     const { extra, settings, clock } = options
     this.#options = options
     this.#paths = settings.value.get().kubeconfigPaths
-    const again = (): void => void this.reload()
-    this.#disk = new PatientDisk(clock, again)
+    const reload = (): void => void this.reload()
+    this.#disk = new TimeoutFileSystem(clock, reload)
     this.#reader = new FileReader(this.#disk)
-    this.#watcher = new FolderWatcher(clock, this.#disk, again)
+    this.#watcher = new FolderWatcher(clock, this.#disk, reload)
     this.#subscriptions = [
       settings.value.subscribe(value => {
         const isSamePaths = value.kubeconfigPaths.join('\n') === this.#paths.join('\n')
         this.#paths = value.kubeconfigPaths
         if (isSamePaths) this.#publish()
-        else again()
+        else reload()
       }),
       ...(extra === undefined ? [] : [extra.subscribe(() => this.#publish())]),
     ]
@@ -84,50 +91,50 @@ class KubeconfigFiles implements Kubeconfig {
 
   /** Runs one load at a time. Calls made during a load share the next one, so they see the latest files. */
   reload(): Promise<void> {
-    this.#next ??= this.#present.then(() => {
-      this.#next = null
-      const reading = this.#readAll()
-      this.#present = reading.catch(() => undefined)
-      return reading
+    this.#queuedLoad ??= this.#currentLoad.then(() => {
+      this.#queuedLoad = null
+      const load = this.#readAll()
+      this.#currentLoad = load.catch(() => undefined)
+      return load
     })
-    return this.#next
+    return this.#queuedLoad
   }
 
   /** Yields to the event loop, because loading hundreds of contexts is slow. */
   async #readAll(): Promise<void> {
     if (this.#isClosed) return
-    const places = this.#places()
+    const searchPaths = this.#getSearchPaths()
     // Watch before reading, so that no change is missed in between.
-    await this.#watcher.watch(await foldersOf(places, this.#disk))
-    const candidates = await findCandidates(places, this.#disk)
-    this.#reader.keepOnly(new Set(candidates.map(candidate => candidate.path)))
-    const islands: Island[] = []
-    for (const { path: file, from, isOfFolder } of candidates) {
+    await this.#watcher.watch(await getWatchedFolders(searchPaths, this.#disk))
+    const candidates = await findCandidates(searchPaths, this.#disk)
+    this.#reader.retain(new Set(candidates.map(candidate => candidate.path)))
+    const files: LoadedFile[] = []
+    for (const { path: file, from, isFromFolder } of candidates) {
       const parsed = await this.#reader.read(file)
-      if (!isOfFolder || parsed.isKubeconfig) islands.push({ path: file, from, parsed })
+      if (!isFromFolder || parsed.isKubeconfig) files.push({ path: file, from, parsed })
     }
     const { protectedIds } = this.#options.settings.value.get()
     await this.#aliases.load(
-      islands.map(island => island.path),
+      files.map(loaded => loaded.path),
       protectedIds,
       this.#disk,
     )
-    const joined = await inTurns(joining(islands))
-    const current = currentContext(islands, joined)
-    const entries = await inTurns(listing(joined, current.id))
+    const joined = await runSliced(joinContexts(files))
+    const current = findCurrentContext(files, joined)
+    const entries = await runSliced(buildEntries(joined, current.id))
     if (this.#isClosed) return
     this.#aliases.group(joined)
-    const before = this.#reading.islands
-    this.#reading = {
-      islands,
+    const previousFiles = this.#state.files
+    this.#state = {
+      files,
       joined: new Map(joined.map(context => [context.id, context])),
       entries,
       missingCurrent: current.id === null ? current.name : '',
     }
     this.#publish()
     const isSame =
-      before.length === islands.length &&
-      before.every((island, index) => island.parsed === islands[index]?.parsed)
+      previousFiles.length === files.length &&
+      previousFiles.every((loaded, index) => loaded.parsed === files[index]?.parsed)
     if (!isSame) this.revision.set(this.revision.get() + 1)
   }
 
@@ -136,7 +143,7 @@ class KubeconfigFiles implements Kubeconfig {
   }
 
   aliasesOf(id: string): readonly string[] {
-    return this.#aliases.of(id, this.#options.settings.value.get().protectedIds)
+    return this.#aliases.getAliases(id, this.#options.settings.value.get().protectedIds)
   }
 
   nameOf(id: string): string {
@@ -144,7 +151,7 @@ class KubeconfigFiles implements Kubeconfig {
   }
 
   resolve(id: string): ResolvedContext {
-    const context = this.#reading.joined.get(id)
+    const context = this.#state.joined.get(id)
     const entry = this.find(id)
     if (context === undefined || entry === null) {
       throw new AppError({
@@ -163,32 +170,32 @@ class KubeconfigFiles implements Kubeconfig {
     }
     if (entry.needsConsent) {
       const message =
-        `${entry.consentQuestion ?? ''} Gatehouse needs your permission before it opens this context, and asks only once.`.trim()
+        `${entry.consentPrompt ?? ''} Gatehouse needs your permission before it opens this context, and asks only once.`.trim()
       throw new AppError({ kind: 'badConfig', context: id, message, reason: 'ConsentNeeded' })
     }
     return resolveContext(context, context.cluster, this.#options.impersonate)
   }
 
-  async addPath(written: string): Promise<void> {
-    const file = absolutePath(written.trim(), this.#options.home)
-    await this.#tryOut(file)
+  async addPath(rawPath: string): Promise<void> {
+    const file = absolutePath(rawPath.trim(), this.#options.home)
+    await this.#assertReadable(file)
     if (this.#paths.includes(file)) return
     this.#options.settings.change({ kubeconfigPaths: [...this.#paths, file] })
     await this.reload()
   }
 
-  async removePath(written: string): Promise<void> {
-    const file = absolutePath(written, this.#options.home)
-    if (path.dirname(file) === this.#places().pastedFolder) await rm(file, { force: true })
+  async removePath(rawPath: string): Promise<void> {
+    const file = absolutePath(rawPath, this.#options.home)
+    if (path.dirname(file) === this.#getSearchPaths().pastedFolder) await rm(file, { force: true })
     else {
-      const kept = this.#paths.filter(added => absolutePath(added, this.#options.home) !== file)
-      this.#options.settings.change({ kubeconfigPaths: kept })
+      const remaining = this.#paths.filter(added => absolutePath(added, this.#options.home) !== file)
+      this.#options.settings.change({ kubeconfigPaths: remaining })
     }
     await this.reload()
   }
 
   async paste(text: string): Promise<void> {
-    keepPasted(text, this.#places().pastedFolder)
+    savePastedKubeconfig(text, this.#getSearchPaths().pastedFolder)
     await this.reload()
   }
 
@@ -199,21 +206,21 @@ class KubeconfigFiles implements Kubeconfig {
   }
 
   /** @throws AppError `badConfig` */
-  async #tryOut(file: string): Promise<void> {
-    const refused = (why: string) => new AppError({ kind: 'badConfig', message: `${file}: ${why}` })
+  async #assertReadable(file: string): Promise<void> {
+    const createError = (reason: string) => new AppError({ kind: 'badConfig', message: `${file}: ${reason}` })
     try {
       const stats = await this.#disk.stat(file)
-      if (stats === null) throw refused('The path does not exist.')
+      if (stats === null) throw createError('The path does not exist.')
       if (stats.isDirectory()) return
-      if (!stats.isFile()) throw new NotRegular()
-      await this.#disk.read(file, maximumBytes)
+      if (!stats.isFile()) throw new NotRegularFileError()
+      await this.#disk.read(file, maxKubeconfigBytes)
     } catch (error) {
       if (error instanceof AppError) throw error
-      throw refused(unreadable(error))
+      throw createError(describeReadError(error))
     }
   }
 
-  #places(): Places {
+  #getSearchPaths(): SearchPaths {
     const { env, home, dataFolder } = this.#options
     return { env, home, added: this.#paths, pastedFolder: path.resolve(dataFolder, 'kubeconfigs') }
   }
@@ -222,23 +229,23 @@ class KubeconfigFiles implements Kubeconfig {
   #publish(): void {
     const { value, writeBlock } = this.#options.settings
     const extra = this.#options.extra?.get() ?? []
-    const { islands, entries, missingCurrent } = this.#reading
+    const { files, entries, missingCurrent } = this.#state
     const aliased = entries.map(entry => {
       const aliases = this.aliasesOf(entry.id)
       return aliases.length === 0 ? entry : { ...entry, aliases }
     })
-    const contexts = foldSettings([...aliased, ...extra], value.get()).map(entry =>
-      writeBlock === null ? entry : { ...entry, isProtected: true, writeBlock },
+    const contexts = applyContextSettings([...aliased, ...extra], value.get()).map(entry =>
+      writeBlock === null ? entry : { ...entry, isReadOnly: true, writeBlock },
     )
     const list = {
       ...(this.#options.hasShellFailed && { hasShellFailed: true }),
       contexts,
-      files: islands.map(fileOf),
+      files: files.map(toKubeconfigFile),
       ...(missingCurrent === '' ? {} : { missingCurrent }),
     }
-    const told = JSON.stringify(list)
-    if (told === this.#told) return
-    this.#told = told
+    const serialized = JSON.stringify(list)
+    if (serialized === this.#lastPublished) return
+    this.#lastPublished = serialized
     this.list.set(list)
   }
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { type ContextEntry, defaultSettings } from '#shared/ipc/index.ts'
-import { foldSettings } from './list.ts'
+import { applyContextSettings } from './list.ts'
 
 const entry = (id: string, name: string): ContextEntry => ({
   id,
@@ -14,29 +14,29 @@ const entry = (id: string, name: string): ContextEntry => ({
   signIn: { type: 'none' },
   namespace: '',
   isCurrent: false,
-  isProtected: false,
-  colour: 0,
-  borrowed: [],
+  isReadOnly: false,
+  color: 0,
+  mergeNotes: [],
   needsConsent: false,
 })
-const coloursOf = (entries: readonly ContextEntry[], settings = defaultSettings) =>
-  new Map(foldSettings(entries, settings).map(({ id, colour }) => [id, colour]))
+const getColors = (entries: readonly ContextEntry[], settings = defaultSettings) =>
+  new Map(applyContextSettings(entries, settings).map(({ id, color }) => [id, color]))
 
 test('gives same-named contexts distinct colors regardless of order', () => {
-  const twins = Array.from({ length: 12 }, (_, index) => entry(`file-${index}`, 'team'))
-  const colours = coloursOf(twins)
-  expect(new Set(colours.values()).size).toBe(12)
-  expect([...colours.values()].every(colour => colour >= 0 && colour < 12)).toBe(true)
-  expect(coloursOf(twins.toReversed())).toEqual(colours)
+  const sameNamed = Array.from({ length: 12 }, (_, index) => entry(`file-${index}`, 'team'))
+  const colors = getColors(sameNamed)
+  expect(new Set(colors.values()).size).toBe(12)
+  expect([...colors.values()].every(color => color >= 0 && color < 12)).toBe(true)
+  expect(getColors(sameNamed.toReversed())).toEqual(colors)
 })
 
 test('keeps user-chosen colors and derives the default color from the name', () => {
-  const alone = coloursOf([entry('a', 'team')]).get('a')
-  expect(coloursOf([entry('a', 'team'), entry('b', 'other')]).get('a')).toBe(alone)
+  const defaultColor = getColors([entry('a', 'team')]).get('a')
+  expect(getColors([entry('a', 'team'), entry('b', 'other')]).get('a')).toBe(defaultColor)
   const settings = { ...defaultSettings, colours: { b: 3 } }
-  expect(coloursOf([entry('a', 'team'), entry('b', 'team')], settings)).toEqual(
+  expect(getColors([entry('a', 'team'), entry('b', 'team')], settings)).toEqual(
     new Map([
-      ['a', alone],
+      ['a', defaultColor],
       ['b', 3],
     ]),
   )

@@ -23,16 +23,16 @@ export async function withFileLock<T>(
   work: () => Promise<T>,
 ): Promise<T> {
   const link = path.join(await realpath(path.dirname(file)), path.basename(file))
-  const held: string[] = []
+  const acquired: string[] = []
   const release = (): void => {
-    for (const lock of held) rmSync(lock, { force: true })
+    for (const lock of acquired) rmSync(lock, { force: true })
   }
   // A leftover lock would make every kubectl write fail.
   process.once('exit', release)
   try {
     for (const name of new Set([link, await realpath(file)].sort())) {
       await acquire(`${name}.lock`, options)
-      held.push(`${name}.lock`)
+      acquired.push(`${name}.lock`)
     }
     return await work()
   } finally {

@@ -16,13 +16,14 @@ const blob = Buffer.alloc(1500, 9).toString('base64')
 
 /** Writes a kubectl-style kubeconfig with 25 contexts and certificates. */
 function writeFile(name: string): string {
-  const each = (make: (index: number) => string) => Array.from({ length: 25 }, (_, i) => make(i)).join('')
-  const clusters = each(
+  const repeat = (render: (index: number) => string) =>
+    Array.from({ length: 25 }, (_, i) => render(i)).join('')
+  const clusters = repeat(
     i =>
       `- cluster:\n    certificate-authority-data: ${blob}\n    server: https://10.0.0.${i}:6443\n  name: c${i}\n`,
   )
-  const contexts = each(i => `- context:\n    cluster: c${i}\n    user: u${i}\n  name: x${i}\n`)
-  const users = each(
+  const contexts = repeat(i => `- context:\n    cluster: c${i}\n    user: u${i}\n  name: x${i}\n`)
+  const users = repeat(
     i => `- name: u${i}\n  user:\n    client-certificate-data: ${blob}\n    client-key-data: ${blob}\n`,
   )
   const file = path.join(home, name)
@@ -35,12 +36,12 @@ function writeFile(name: string): string {
 
 test('loads 500 contexts from 20 files without blocking the event loop', async () => {
   const files = Array.from({ length: 20 }, (_, index) => writeFile(String(index)))
-  let turns = 0
-  const turn = (): void => {
-    turns++
-    turning = setImmediate(turn)
+  let ticks = 0
+  const tick = (): void => {
+    ticks++
+    immediate = setImmediate(tick)
   }
-  let turning = setImmediate(turn)
+  let immediate = setImmediate(tick)
   const kubeconfig = await createKubeconfig({
     settings: createSettings(path.join(home, 'settings.json'), { clock: systemClock }),
     clock: systemClock,
@@ -48,11 +49,11 @@ test('loads 500 contexts from 20 files without blocking the event loop', async (
     home,
     dataFolder: path.join(home, 'data'),
   })
-  clearImmediate(turning)
+  clearImmediate(immediate)
   const { contexts } = kubeconfig.list.get()
   kubeconfig.close()
   expect(contexts).toHaveLength(500)
   expect(contexts.every(({ problem }) => problem === undefined)).toBe(true)
   // At least one tick per file. The benchmark measures their duration.
-  expect(turns).toBeGreaterThan(20)
+  expect(ticks).toBeGreaterThan(20)
 })

@@ -26,10 +26,10 @@ const json = (config: object): string =>
 const updated = (text: string): string => text.replaceAll('old-', 'new-')
 const read = (): string => fs.readFileSync(file, 'utf8')
 
-function update(during: () => unknown = () => undefined): Promise<unknown> {
+function update(onRefresh: () => unknown = () => undefined): Promise<unknown> {
   const provider = { ...tokens, file, user: 'me', issuer: '', clientId: '', clientSecret: '' }
   return updateOidcTokens(provider, { clock, signal: new AbortController().signal }, async () => {
-    during()
+    onRefresh()
     return tokens
   })
 }

@@ -23,9 +23,9 @@ export async function tokenUpdatesSettled(): Promise<void> {
  */
 export async function readOidcTokens(provider: OidcProvider): Promise<OidcTokens> {
   try {
-    return tokensIn(await readFile(provider.file), provider)
+    return parseTokens(await readFile(provider.file), provider)
   } catch (error) {
-    throw failure(error, reason => `Cannot read the OIDC tokens in ${provider.file}: ${reason}.`)
+    throw toLoginError(error, reason => `Cannot read the OIDC tokens in ${provider.file}: ${reason}.`)
   }
 }
 
@@ -40,19 +40,19 @@ export async function updateOidcTokens(
   refresh: (stored: OidcTokens) => Promise<OidcTokens>,
 ): Promise<OidcTokens> {
   const { file } = provider
-  let isSpent = false
+  let isRefreshTokenUsed = false
   const update = withFileLock(file, options, async () => {
     const original = await readFile(file)
     withTokens(original, provider, { idToken: 'trial-id', refreshToken: 'trial-refresh' })
     // Only a real replacement reveals a full disk, a bind mount or an owner that cannot be kept.
     await replaceFile(file, original, spareBytes)
     options.signal.throwIfAborted()
-    const stored = tokensIn(original, provider)
+    const stored = parseTokens(original, provider)
     const tokens = await refresh(stored)
-    isSpent = true
+    isRefreshTokenUsed = true
     // Editors ignore the lock. Keep their changes, including a new sign-in.
     const latest = await readFile(file)
-    const current = tokensIn(latest, provider)
+    const current = parseTokens(latest, provider)
     if (current.refreshToken !== stored.refreshToken) return current
     await replaceFile(file, withTokens(latest, provider, tokens))
     return tokens
@@ -61,8 +61,8 @@ export async function updateOidcTokens(
   try {
     return await update
   } catch (error) {
-    throw failure(error, reason =>
-      isSpent
+    throw toLoginError(error, reason =>
+      isRefreshTokenUsed
         ? `Cannot save the refreshed OIDC tokens to ${file}: ${reason}. Fix the file and retry before you quit Gatehouse. Otherwise, you must sign in again.`
         : `Cannot save OIDC tokens to ${file}: ${reason}. The refresh token was not used. Fix the file and try again.`,
     )
@@ -71,7 +71,7 @@ export async function updateOidcTokens(
   }
 }
 
-function tokensIn(content: Uint8Array, { file, user, issuer, clientId }: OidcProvider): OidcTokens {
+function parseTokens(content: Uint8Array, { file, user, issuer, clientId }: OidcProvider): OidcTokens {
   const entry = parseKubeconfig(decodeText(content)).users.find(({ name }) => name === user)
   const authentication = entry && readUser(entry, file).authentication
   const stored = authentication?.type === 'oidc' ? authentication.provider : undefined
@@ -87,14 +87,14 @@ function withTokens(content: Buffer, provider: OidcProvider, tokens: OidcTokens)
   text = setProviderField(text, provider.user, 'id-token', tokens.idToken)
   text = setProviderField(text, provider.user, 'refresh-token', tokens.refreshToken)
   const edited = encodeLike(content, text)
-  const { idToken, refreshToken } = tokensIn(edited, provider)
+  const { idToken, refreshToken } = parseTokens(edited, provider)
   if (idToken !== tokens.idToken || refreshToken !== tokens.refreshToken) {
     throw new Error('id-token and refresh-token cannot be edited in place')
   }
   return edited
 }
 
-function failure(error: unknown, message: (reason: string) => string): AppError {
+function toLoginError(error: unknown, message: (reason: string) => string): AppError {
   if (error instanceof AppError) return error
   const reason = errorMessage(error)
   return new AppError({ kind: 'loginNeeded', reason: 'Oidc', message: message(reason) }, { cause: error })

@@ -38,7 +38,7 @@ it.each([
   const official = new KubeConfig()
   official.loadFromFile(file)
   const settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
-  const ours = await createKubeconfig({
+  const kubeconfig = await createKubeconfig({
     settings,
     clock: systemClock,
     env: { KUBECONFIG: file },
@@ -46,12 +46,12 @@ it.each([
     dataFolder: folder,
   })
   try {
-    const listed = ours.list.get().contexts
+    const listed = kubeconfig.list.get().contexts
     expect(listed.map(({ name }) => name)).toEqual(official.getContexts().map(({ name }) => name))
     expect(listed.find(({ isCurrent }) => isCurrent)?.name).toBe(official.getCurrentContext())
     for (const entry of listed) {
       official.setCurrentContext(entry.name)
-      const resolved = ours.resolve(entry.id)
+      const resolved = kubeconfig.resolve(entry.id)
       expect(resolved.server).toBe(official.getCurrentCluster()?.server)
       expect(resolved.tls.serverName).toBe(official.getCurrentCluster()?.tlsServerName ?? '')
       expect(entry.user).toBe(official.getCurrentUser()?.name)
@@ -67,6 +67,6 @@ it.each([
       if (authentication.type === 'exec') expect(authentication.plugin.command).toBe(exec?.command)
     }
   } finally {
-    ours.close()
+    kubeconfig.close()
   }
 })

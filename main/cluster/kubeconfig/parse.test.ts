@@ -3,8 +3,8 @@ import { parse as parseYaml } from 'yaml'
 import { reportBudget } from '#test/support/budget.ts'
 import { decodeText } from './decode.ts'
 import { parseKubeconfig } from './parse.ts'
-import { readRegular } from './regular.ts'
-import { atOnce } from './turns.ts'
+import { parseSimpleYaml } from './regular.ts'
+import { runSync } from './turns.ts'
 
 const plain = `apiVersion: v1
 kind: Config
@@ -39,7 +39,7 @@ test.each([
     'with anchors and a merge',
     `x: &x\n  cluster: c\ncontexts:\n- name: a\n  context:\n    <<: *x\n    user: u\n`,
   ],
-])('parses a kubeconfig: %s', (_how, text) => {
+])('parses a kubeconfig: %s', (_name, text) => {
   const parsed = parseKubeconfig(text)
   expect(parsed.problem).toBeUndefined()
   expect(parsed.contexts).toMatchObject([{ name: 'a', fields: { cluster: 'c', user: 'u' } }])
@@ -51,12 +51,12 @@ test.each([
   ['UTF-16BE with a BOM', Buffer.from(`\uFEFF${plain}`, 'utf16le').swap16()],
   ['UTF-16LE without a BOM', Buffer.from(plain, 'utf16le')],
   ['UTF-16BE without a BOM', Buffer.from(plain, 'utf16le').swap16()],
-])('decodes %s', (_how, bytes) => {
+])('decodes %s', (_name, bytes) => {
   expect(names(decodeText(bytes))).toEqual(['a'])
 })
 
 test('keeps names verbatim instead of applying YAML type coercion', () => {
-  const written = [
+  const rawNames = [
     'no',
     'on',
     '0123',
@@ -69,8 +69,8 @@ test('keeps names verbatim instead of applying YAML type coercion', () => {
     '🚀',
     'true',
   ]
-  const text = `contexts:\n${written.map(name => `- name: ${name}\n  context: {cluster: c}\n`).join('')}`
-  expect(names(text)).toEqual(written)
+  const text = `contexts:\n${rawNames.map(name => `- name: ${name}\n  context: {cluster: c}\n`).join('')}`
+  expect(names(text)).toEqual(rawNames)
 })
 
 test.each([
@@ -79,37 +79,37 @@ test.each([
   ['a code fence', '```yaml\nusers: []\n```', /Markdown code fence/],
   ['a non-breaking space', 'kind:\u00a0Config\nusers: []', /U\+00A0/],
   ['a // comment', '// mine\nusers: []', /start with #/],
-])('reports %s with its line and column', (_what, text, message) => {
+])('reports %s with its line and column', (_name, text, message) => {
   const { problem, contexts, isKubeconfig } = parseKubeconfig(text)
   expect(problem?.message).toMatch(message)
   expect(contexts).toEqual([])
   expect(isKubeconfig).toBe(true)
 })
 
-const planted = 'pl4nted-s3cret'
+const secret = 'pl4nted-s3cret'
 test.each([
-  ['an alias without an anchor', `users:\n- name: u\n  user:\n    password: *${planted}\n`],
-  ['an alias with an anchor', `users:\n- user: &a *${planted}\n`],
-  ['a value that looks like an anchor', `users:\n- user: {password: &${planted} &b x}\n`],
-  ['a value that looks like a tag', `users:\n- user:\n    password: !${planted}!x y\n`],
-  ['a tag that is not closed', `users:\n- user:\n    password: !<${planted} y\n`],
-  ['a directive', `%${planted}\n---\nusers: []\n`],
-  ['an escape', `users:\n- user:\n    password: "\\${planted}"\n`],
-  ['a value with a colon', `users:\n- user:\n    password: ${planted}: x\n`],
-  ['a value that begins with an at sign', `users:\n- user:\n    password: @${planted}\n`],
-  ['a value that begins with a grave accent', `users:\n- user:\n    password: \`${planted}\n`],
-  ['a value that begins with a percent sign', `users:\n- user:\n    password: %${planted}\n`],
-  ['an unterminated string', `users:\n- user:\n    password: "${planted}\n`],
-  ['text after quotes', `users:\n- user:\n    password: "a" ${planted}\n`],
-  ['a line without a colon', `users:\n- user:\n    password: a\n    ${planted}\n    x: y\n`],
-  ['an unclosed bracket', `users: [{user: {password: ${planted}}\n`],
-  ['an extra bracket', `users: []]${planted}\n`],
-  ['a repeated key', `users:\n- ${planted}: 1\n  ${planted}: 2\n`],
-  ['an invalid block scalar header', `users:\n- user:\n    password: |${planted}\n`],
-  ['invalid JSON', `{"users": [{"user": {"password": "${planted}" x}}]}`],
-  ['a bare string', planted],
-  ['a second document', `users: []\n---\n${planted}: x\n`],
-])('keeps the error short and free of file content for %s', (_what, text) => {
+  ['an alias without an anchor', `users:\n- name: u\n  user:\n    password: *${secret}\n`],
+  ['an alias with an anchor', `users:\n- user: &a *${secret}\n`],
+  ['a value that looks like an anchor', `users:\n- user: {password: &${secret} &b x}\n`],
+  ['a value that looks like a tag', `users:\n- user:\n    password: !${secret}!x y\n`],
+  ['a tag that is not closed', `users:\n- user:\n    password: !<${secret} y\n`],
+  ['a directive', `%${secret}\n---\nusers: []\n`],
+  ['an escape', `users:\n- user:\n    password: "\\${secret}"\n`],
+  ['a value with a colon', `users:\n- user:\n    password: ${secret}: x\n`],
+  ['a value that begins with an at sign', `users:\n- user:\n    password: @${secret}\n`],
+  ['a value that begins with a grave accent', `users:\n- user:\n    password: \`${secret}\n`],
+  ['a value that begins with a percent sign', `users:\n- user:\n    password: %${secret}\n`],
+  ['an unterminated string', `users:\n- user:\n    password: "${secret}\n`],
+  ['text after quotes', `users:\n- user:\n    password: "a" ${secret}\n`],
+  ['a line without a colon', `users:\n- user:\n    password: a\n    ${secret}\n    x: y\n`],
+  ['an unclosed bracket', `users: [{user: {password: ${secret}}\n`],
+  ['an extra bracket', `users: []]${secret}\n`],
+  ['a repeated key', `users:\n- ${secret}: 1\n  ${secret}: 2\n`],
+  ['an invalid block scalar header', `users:\n- user:\n    password: |${secret}\n`],
+  ['invalid JSON', `{"users": [{"user": {"password": "${secret}" x}}]}`],
+  ['a bare string', secret],
+  ['a second document', `users: []\n---\n${secret}: x\n`],
+])('keeps the error short and free of file content for %s', (_name, text) => {
   const { problem } = parseKubeconfig(text)
   expect(problem?.message ?? 'none').not.toContain('nted-s3c')
   expect(JSON.stringify(problem ?? '').length).toBeLessThan(200)
@@ -119,7 +119,7 @@ test.each([
   ['an alias without an anchor', 'a: *b\n', /aliases: .* no anchor/],
   ['a value that needs quotes', 'a: @b\n', /^Line 1, column 4: .*needs quotes/],
   ['an unterminated string', 'a: "b\n', /^Line \d+, column \d+: .*missing/],
-])('reports a custom message for %s', (_what, text, message) => {
+])('reports a custom message for %s', (_name, text, message) => {
   expect(parseKubeconfig(text).problem?.message).toMatch(message)
 })
 
@@ -127,7 +127,7 @@ test.each([
   ['arbitrary bytes', 0, 1, 251],
   ['invalid UTF-8', 128, 1, 127],
   ['bytes that begin like UTF-16', 0, 77, 256],
-])('reports a short error for a large binary file of %s', (_what, first, step, count) => {
+])('reports a short error for a large binary file of %s', (_name, first, step, count) => {
   const bytes = Uint8Array.from({ length: 200_000 }, (_item, index) => first + ((index * step) % count))
   const { problem, isKubeconfig, contexts } = parseKubeconfig(decodeText(bytes))
   expect(problem?.message).toMatch(/^[\x20-\x7e]{10,120}$/)
@@ -140,10 +140,10 @@ test('rejects an alias bomb quickly', () => {
     bomb += `a${i}: &a${i} [${Array(9)
       .fill(`*a${i - 1}`)
       .join(',')}]\n`
-  const began = performance.now()
+  const start = performance.now()
   const { problem } = parseKubeconfig(`${bomb}contexts: *a8\n`)
   expect(problem?.message).toMatch(/Cannot expand the YAML aliases/)
-  reportBudget('kubeconfig.parse', performance.now() - began, 'ms', 2000)
+  reportBudget('kubeconfig.parse', performance.now() - start, 'ms', 2000)
 })
 
 test.each([
@@ -158,12 +158,12 @@ test.each([
     '__proto__: {contexts: 1}\ncontexts:\n- {name: a, context: {__proto__: {x: 1}}}\n',
     true,
   ],
-])('does not throw on %s', (_what, text, isKubeconfig) => {
+])('does not throw on %s', (_name, text, isKubeconfig) => {
   expect(parseKubeconfig(text).isKubeconfig).toBe(isKubeconfig)
   expect(({} as Record<string, unknown>).x).toBeUndefined()
 })
 
-const tricky = [
+const edgeCases = [
   plain,
   'a:\n  b: c\n  d:\n  - e\n  - f: g\n    h: i\n',
   'a:\n- b:\n  - c\n  d: e\n',
@@ -198,13 +198,13 @@ const tricky = [
   'a: =b\n',
   'a: <<\n',
 ]
-test.each(tricky)('the fast parser matches the full parser or declines: %j', text => {
-  const quick = atOnce(readRegular(text))
-  if (quick !== null) expect(quick.root).toEqual(parseYaml(text, { schema: 'failsafe' }))
+test.each(edgeCases)('the fast parser matches the full parser or declines: %j', text => {
+  const fastResult = runSync(parseSimpleYaml(text))
+  if (fastResult !== null) expect(fastResult.root).toEqual(parseYaml(text, { schema: 'failsafe' }))
 })
 
 test('parses kubectl output with the fast parser and records line numbers', () => {
-  expect(readRegular(plain)).not.toBeNull()
+  expect(parseSimpleYaml(plain)).not.toBeNull()
   expect(parseKubeconfig(plain).users[0]).toMatchObject({ name: 'u', line: 14 })
   expect(parseKubeconfig(`${plain}x: {}\ny: [1]\n`).users[0]).toMatchObject({ name: 'u', line: 14 })
 })

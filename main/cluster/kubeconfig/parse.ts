@@ -1,43 +1,43 @@
 import { LineCounter, parseDocument, YAMLMap, type Document as YamlDocument } from 'yaml'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { at, isMapping, listOf } from '#shared/kube/index.ts'
-import { liftBlobs, restoreBlobs } from './blobs.ts'
+import { extractBlobs, restoreBlobs } from './blobs.ts'
 import { replaceBareCr } from './decode.ts'
-import { readRegular } from './regular.ts'
+import { parseSimpleYaml } from './regular.ts'
 import { scalarText } from './scalars.ts'
-import { atOnce, type Steps } from './turns.ts'
-import type { NamedEntry, ParsedKubeconfig, Tree } from './types.ts'
-import { pasteMistake, yamlWords } from './yamlWords.ts'
+import { runSync, type Steps } from './turns.ts'
+import type { NamedEntry, ParsedKubeconfig, YamlTree } from './types.ts'
+import { describePasteError, describeYamlError } from './yamlWords.ts'
 
 /** Allows normal use of anchors while preventing alias bombs. */
-const maximumAliases = 100
+const maxAliases = 100
 
 /**
  * Parses a YAML or JSON kubeconfig. Never throws: errors are returned in `problem`, with line and column.
  * Messages omit the file name, which the UI shows, and never quote the content, which has credentials.
  */
 export function parseKubeconfig(text: string): ParsedKubeconfig {
-  return atOnce(parsing(text))
+  return runSync(parseKubeconfigSteps(text))
 }
 
 /** Incremental version of `parseKubeconfig`, for large files. */
-export function* parsing(text: string): Steps<ParsedKubeconfig> {
-  if (controlCharacter.test(text)) return { ...empty, isKubeconfig: false, problem: noText }
-  const outcome = yield* readTree(replaceBareCr(text))
-  if ('problem' in outcome) return { ...empty, ...outcome, isKubeconfig: looksLikeKubeconfig(text) }
-  const { root } = outcome.tree
+export function* parseKubeconfigSteps(text: string): Steps<ParsedKubeconfig> {
+  if (controlCharacter.test(text)) return { ...empty, isKubeconfig: false, problem: binaryFileError }
+  const result = yield* readTree(replaceBareCr(text))
+  if ('problem' in result) return { ...empty, ...result, isKubeconfig: looksLikeKubeconfig(text) }
+  const { root } = result.tree
   if (root === null || root === '') return { ...empty, isKubeconfig: false }
-  if (!isMapping(root)) return { ...empty, isKubeconfig: false, problem: notOne }
+  if (!isMapping(root)) return { ...empty, isKubeconfig: false, problem: notKubeconfigError }
   const isKubeconfig = ['contexts', 'clusters', 'users'].some(name => Object.hasOwn(root, name))
-  const entries = (list: string, field: string) => namedEntries(outcome.tree, list, field)
+  const entries = (list: string, field: string) => namedEntries(result.tree, list, field)
   return {
     currentContext: scalarText(root['current-context']),
     contexts: entries('contexts', 'context'),
     clusters: entries('clusters', 'cluster'),
     users: entries('users', 'user'),
     isKubeconfig,
-    ...(outcome.warning && { problem: outcome.warning }),
-    ...(isKubeconfig || scalarText(root.kind) === 'Config' ? {} : { problem: notOne }),
+    ...(result.warning && { problem: result.warning }),
+    ...(isKubeconfig || scalarText(root.kind) === 'Config' ? {} : { problem: notKubeconfigError }),
   }
 }
 
@@ -46,11 +46,11 @@ const empty = { currentContext: '', contexts: [], clusters: [], users: [] }
 /** Control characters that are invalid in both YAML and JSON. */
 const controlCharacter = /[\0-\x08\x0e-\x1f]/
 
-const noText: AppErrorBody = {
+const binaryFileError: AppErrorBody = {
   kind: 'badConfig',
   message: 'Not a kubeconfig: the file is binary.',
 }
-const notOne: AppErrorBody = {
+const notKubeconfigError: AppErrorBody = {
   kind: 'badConfig',
   message: 'Not a kubeconfig: it has no contexts, clusters or users.',
 }
@@ -59,7 +59,7 @@ function looksLikeKubeconfig(text: string): boolean {
   return /^["']?(contexts|clusters|users|current-context)["']?\s*:/m.test(text)
 }
 
-function namedEntries({ root, lineOf }: Tree, list: string, field: string): readonly NamedEntry[] {
+function namedEntries({ root, lineOf }: YamlTree, list: string, field: string): readonly NamedEntry[] {
   return listOf(at(root, list))
     .filter(isMapping)
     .map(item => ({ name: nameOf(item), fields: item[field], line: lineOf(item) }))
@@ -71,16 +71,18 @@ function nameOf(item: Readonly<Record<string, unknown>>): string {
   return typeof name === 'string' ? name : scalarText(name)
 }
 
-type Outcome = { readonly tree: Tree; readonly warning?: AppErrorBody } | { readonly problem: AppErrorBody }
+type ParseResult =
+  | { readonly tree: YamlTree; readonly warning?: AppErrorBody }
+  | { readonly problem: AppErrorBody }
 
-function* readTree(text: string): Steps<Outcome> {
-  const { text: short, blobs } = liftBlobs(text)
+function* readTree(text: string): Steps<ParseResult> {
+  const { text: stripped, blobs } = extractBlobs(text)
   yield
-  const tree = yield* readRegular(short)
+  const tree = yield* parseSimpleYaml(stripped)
   yield
   if (tree !== null) return { tree: { root: restoreBlobs(tree.root, blobs), lineOf: tree.lineOf } }
   const lineCounter = new LineCounter()
-  const document = parseDocument(short, {
+  const document = parseDocument(stripped, {
     schema: 'failsafe',
     merge: true,
     lineCounter,
@@ -92,30 +94,31 @@ function* readTree(text: string): Steps<Outcome> {
   const error = document.errors.find(({ code }) => code !== 'MULTIPLE_DOCS')
   if (error !== undefined) {
     const { line, col } = lineCounter.linePos(error.pos[0])
-    const isTab = short[error.pos[0]] === '\t'
+    const isTab = stripped[error.pos[0]] === '\t'
     return {
-      problem: unreadable(
+      problem: syntaxError(
         line,
         col,
-        pasteMistake(short.split('\n')[line - 1] ?? '') ?? yamlWords(isTab ? 'TAB_AS_INDENT' : error.code),
+        describePasteError(stripped.split('\n')[line - 1] ?? '') ??
+          describeYamlError(isTab ? 'TAB_AS_INDENT' : error.code),
       ),
     }
   }
   try {
-    const root: unknown = document.toJS({ maxAliasCount: maximumAliases })
-    const lines = linesOfItems(document, root, lineCounter)
+    const root: unknown = document.toJS({ maxAliasCount: maxAliases })
+    const lines = mapEntryLines(document, root, lineCounter)
     restoreBlobs(root, blobs)
     return {
       tree: { root, lineOf: mapping => lines.get(mapping) ?? 0 },
-      ...ignoredDocuments(short, document, lineCounter),
+      ...checkExtraDocuments(stripped, document, lineCounter),
     }
   } catch (error) {
-    return { problem: unexpandable(error) }
+    return { problem: aliasError(error) }
   }
 }
 
 /** Like kubectl, only the first YAML document is read. Warns if a later document has content. */
-function ignoredDocuments(
+function checkExtraDocuments(
   text: string,
   { errors }: YamlDocument,
   lines: LineCounter,
@@ -133,12 +136,12 @@ function ignoredDocuments(
   return { warning: { kind: 'badConfig', message } }
 }
 
-function unreadable(line: number, column: number, reason: string): AppErrorBody {
+function syntaxError(line: number, column: number, reason: string): AppErrorBody {
   return { kind: 'badConfig', message: `Line ${line}, column ${column}: ${reason}.` }
 }
 
 /** The parser throws a `ReferenceError` for both excessive and unresolved aliases, so check the message. */
-function unexpandable(error: unknown): AppErrorBody {
+function aliasError(error: unknown): AppErrorBody {
   const isBomb = error instanceof Error && error.message.startsWith('Excessive alias count')
   const reason = isBomb
     ? 'the result would be too large'
@@ -147,7 +150,7 @@ function unexpandable(error: unknown): AppErrorBody {
 }
 
 /** Maps each context, cluster and user entry to its line number. */
-function linesOfItems(
+function mapEntryLines(
   document: YamlDocument,
   root: unknown,
   lineCounter: LineCounter,

@@ -9,7 +9,7 @@ import { parseKubeconfig } from './parse.ts'
  * Saves pasted text with owner-only permissions. The file name is a content hash, so repeats are idempotent.
  * @throws AppError `invalid` if the text is not a kubeconfig
  */
-export function keepPasted(text: string, folder: string): void {
+export function savePastedKubeconfig(text: string, folder: string): void {
   const parsed = parseKubeconfig(text)
   if (parsed.problem !== undefined || parsed.contexts.length === 0) {
     const reason = parsed.problem?.message ?? 'The kubeconfig has no contexts.'

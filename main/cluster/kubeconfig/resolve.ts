@@ -14,7 +14,7 @@ export function resolveContext(
   return {
     id: context.id,
     name: context.name,
-    source: context.island.path,
+    source: context.file.path,
     clusterLabel: context.clusterLabel,
     userLabel: context.userLabel,
     server: cluster.server,
@@ -46,14 +46,14 @@ function mergeImpersonation(
 /** The `cluster` of KUBERNETES_EXEC_INFO, as client.authentication.k8s.io/v1 defines it. */
 function withClusterInfo(authentication: Authentication, cluster: Cluster): Authentication {
   if (authentication.type !== 'exec' || !authentication.plugin.provideClusterInfo) return authentication
-  const { authority, insecure, serverName } = cluster.tls
+  const { ca, insecure, serverName } = cluster.tls
   const clusterInfo = {
     server: cluster.server,
     ...(serverName && { 'tls-server-name': serverName }),
     ...(insecure && { 'insecure-skip-tls-verify': true }),
-    ...(authority?.type === 'data' && { 'certificate-authority-data': authority.base64 }),
+    ...(ca?.type === 'data' && { 'certificate-authority-data': ca.base64 }),
     // The session reads this file just before running the plugin.
-    ...(authority?.type === 'file' && { 'certificate-authority': authority.path }),
+    ...(ca?.type === 'file' && { 'certificate-authority': ca.path }),
     ...(cluster.proxyUrl && { 'proxy-url': cluster.proxyUrl }),
     ...(cluster.disableCompression && { 'disable-compression': true }),
     ...(cluster.execConfig === undefined ? {} : { config: cluster.execConfig }),

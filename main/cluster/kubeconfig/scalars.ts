@@ -9,7 +9,7 @@ export function scalarText(value: unknown): string {
 }
 
 /** Accepts all YAML 1.1 spellings of true, as kubectl does. */
-export function flagOf(value: unknown): boolean {
+export function parseYamlBoolean(value: unknown): boolean {
   return /^(true|yes|on|y)$/i.test(scalarText(value))
 }
 

@@ -14,33 +14,34 @@ export function withTiles(
   chosenColors: Readonly<Record<string, number>>,
 ): readonly ContextEntry[] {
   // Sort by ID so that KUBECONFIG order does not matter. Snapshots are temporary, so they are assigned last.
-  const own = entries.filter(({ origin }) => origin === 'kubeconfig').sort((a, b) => (a.id < b.id ? -1 : 1))
-  const ordered = [...own, ...entries.filter(({ origin }) => origin !== 'kubeconfig')]
-  const optionsOf = new Map(entries.map(entry => [entry, initialsOf(entry)]))
-  const similar = Map.groupBy(own, entry => optionsOf.get(entry)?.[0])
+  const kubeconfigEntries = entries
+    .filter(({ origin }) => origin === 'kubeconfig')
+    .sort((a, b) => (a.id < b.id ? -1 : 1))
+  const ordered = [...kubeconfigEntries, ...entries.filter(({ origin }) => origin !== 'kubeconfig')]
+  const optionsByEntry = new Map(entries.map(entry => [entry, getInitialsCandidates(entry)]))
+  const similar = Map.groupBy(kubeconfigEntries, entry => optionsByEntry.get(entry)?.[0])
   const lastNumbers = new Map<string, number>()
-  const taken = new Set<string>()
+  const usedInitials = new Set<string>()
   const uses = hues.map(() => 0)
   const tiles = new Map(
     ordered.map(entry => {
-      const options = optionsOf.get(entry) ?? []
+      const options = optionsByEntry.get(entry) ?? []
       const isAmbiguous = (similar.get(options[0])?.length ?? 0) > 1
-      let initials = options.slice(isAmbiguous ? 1 : 0).find(each => !taken.has(each))
+      let initials = options.slice(isAmbiguous ? 1 : 0).find(candidate => !usedInitials.has(candidate))
       const [letter = ''] = options[0] ?? ''
-      while (initials === undefined || taken.has(initials)) {
+      while (initials === undefined || usedInitials.has(initials)) {
         lastNumbers.set(letter, (lastNumbers.get(letter) ?? 0) + 1)
         initials = `${letter}${lastNumbers.get(letter)}`
       }
-      taken.add(initials)
-      return [entry.id, { initials, colour: pickColor(entry.name, uses) }]
+      usedInitials.add(initials)
+      return [entry.id, { initials, color: pickColor(entry.name, uses) }]
     }),
   )
   // Choosing a color changes only the contexts that had that color.
   const reserved = new Set(entries.flatMap(({ id }) => ownValue(chosenColors, id) ?? []))
   for (const color of reserved) uses[color] = entries.length
   for (const [id, tile] of tiles)
-    tile.colour =
-      ownValue(chosenColors, id) ?? (reserved.has(tile.colour) ? pickColor(id, uses) : tile.colour)
+    tile.color = ownValue(chosenColors, id) ?? (reserved.has(tile.color) ? pickColor(id, uses) : tile.color)
   return entries.map(entry => ({ ...entry, ...tiles.get(entry.id) }))
 }
 
@@ -57,16 +58,16 @@ function unusedColor(name: string, uses: readonly number[]): number {
   const start = hash('sha256', name, 'buffer').readUInt32BE(0)
   const free = hues.map((_, step) => (start + step) % hues.length).filter(color => uses[color] === 0)
   const usedHues = hues.filter((_, color) => uses[color] !== 0)
-  return free.find(each => !usedHues.includes(hues[each] ?? '')) ?? free[0] ?? 0
+  return free.find(candidate => !usedHues.includes(hues[candidate] ?? '')) ?? free[0] ?? 0
 }
 
 /** Returns candidate initials, best first: PR, P12 and PE for `prod-eu-12`. */
-function initialsOf({ label, shortName = label }: ContextEntry): readonly string[] {
+function getInitialsCandidates({ label, shortName = label }: ContextEntry): readonly string[] {
   // A region or project after the name makes useful letters, but a server or path does not.
   const name = /[/:@.#]/.test(label) ? shortName : label
   const text = name.toUpperCase().split(/[/:@]/).findLast(Boolean) ?? ''
   const [first = '?', second = ''] = text.match(/[\p{L}\p{N}]+/u)?.[0] ?? ''
   const words = text.match(/\d+|\p{L}+/gu)?.slice(1) ?? []
-  const ends = words.map(word => (/\d/.test(word) ? word.slice(-2) : [...word][0]))
-  return [second, ...ends.slice(-1), ...ends].map(end => `${first}${end}`)
+  const suffixes = words.map(word => (/\d/.test(word) ? word.slice(-2) : [...word][0]))
+  return [second, ...suffixes.slice(-1), ...suffixes].map(suffix => `${first}${suffix}`)
 }

@@ -4,12 +4,12 @@ import type { ContextEntry, ContextList } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
 /** A certificate or key, as inline base64 or an absolute file path. */
-export type Material =
+export type TlsMaterial =
   | { readonly type: 'data'; readonly base64: string }
-  | { readonly type: 'file'; readonly path: string; readonly written: string }
+  | { readonly type: 'file'; readonly path: string; readonly rawPath: string }
 
 export interface TlsTarget {
-  readonly authority?: Material
+  readonly ca?: TlsMaterial
   /** Overrides the server's host name for SNI and certificate verification. */
   readonly serverName: string
   readonly insecure: boolean
@@ -40,12 +40,12 @@ export interface OidcProvider extends OidcTokens {
   readonly issuer: string
   readonly clientId: string
   readonly clientSecret: string
-  readonly authority?: Material
+  readonly ca?: TlsMaterial
 }
 
 export interface ClientCertificate {
-  readonly certificate: Material
-  readonly key: Material
+  readonly certificate: TlsMaterial
+  readonly key: TlsMaterial
 }
 
 /** How requests are authenticated. A client certificate is separate because it can be combined with these. */
@@ -143,7 +143,7 @@ export interface NamedEntry {
 }
 
 /** Parsed YAML with the starting line of each mapping. */
-export interface Tree {
+export interface YamlTree {
   readonly root: unknown
   readonly lineOf: (mapping: unknown) => number
 }

@@ -1,8 +1,8 @@
 import path from 'node:path'
 import type { SignIn } from '#shared/ipc/index.ts'
 import { at, isMapping, listOf } from '#shared/kube/index.ts'
-import { materialOf } from './cluster.ts'
-import { flagOf, scalarText, scalarTexts } from './scalars.ts'
+import { readTlsMaterial } from './cluster.ts'
+import { parseYamlBoolean, scalarText, scalarTexts } from './scalars.ts'
 import type {
   Authentication,
   ClientCertificate,
@@ -18,31 +18,33 @@ export interface User {
   readonly clientCertificate?: ClientCertificate
   readonly impersonation?: Impersonation
   /** Why the user is unusable, such as "has an exec plugin without a command". Empty if it is valid. */
-  readonly fault: string
+  readonly error: string
 }
 
-export const anonymousUser: User = { authentication: { type: 'none' }, fault: '' }
+export const anonymousUser: User = { authentication: { type: 'none' }, error: '' }
 
 export function readUser(entry: NamedEntry, file: string): User {
   const { fields } = entry
   const folder = path.dirname(file)
-  const certificate = materialOf(fields, 'client-certificate', folder)
-  const key = materialOf(fields, 'client-key', folder)
+  const certificate = readTlsMaterial(fields, 'client-certificate', folder)
+  const key = readTlsMaterial(fields, 'client-key', folder)
   const impersonation = readImpersonation(fields)
   const authentication = readAuthentication(entry, file)
-  const pairFault = certificate !== null && key === null ? 'has a client certificate but no client key' : ''
+  const keyPairError =
+    certificate !== null && key === null ? 'has a client certificate but no client key' : ''
   return {
     // client-go does not run the plugin of a user who has a client certificate.
     authentication:
       authentication.type === 'exec' && certificate !== null ? { type: 'none' } : authentication,
     ...(certificate && key && { clientCertificate: { certificate, key } }),
     ...(impersonation && { impersonation }),
-    fault: pairFault || authenticationFault(fields, authentication) || impersonationFault(impersonation),
+    error:
+      keyPairError || validateAuthentication(fields, authentication) || validateImpersonation(impersonation),
   }
 }
 
 /** Returns the sign-in method shown in the context list. */
-export function signInOf(user: User): SignIn {
+export function getSignInMethod(user: User): SignIn {
   const { authentication } = user
   if (authentication.type === 'exec') return { type: 'exec', command: authentication.plugin.command }
   if (authentication.type !== 'none') return { type: authentication.type }
@@ -80,7 +82,7 @@ function readExec(exec: unknown, folder: string): ExecPlugin {
       .map(item => ({ name: scalarText(at(item, 'name')), value: rawText(at(item, 'value')) }))
       .filter(item => item.name !== ''),
     installHint: scalarText(at(exec, 'installHint')).trim(),
-    provideClusterInfo: flagOf(at(exec, 'provideClusterInfo')),
+    provideClusterInfo: parseYamlBoolean(at(exec, 'provideClusterInfo')),
     interactiveMode: scalarText(at(exec, 'interactiveMode')) || 'IfAvailable',
     clusterInfo: {},
   }
@@ -92,7 +94,7 @@ function rawText(value: unknown): string {
 
 function readOidc(config: unknown, file: string, user: string): OidcProvider {
   const text = (name: string) => scalarText(at(config, name))
-  const authority = materialOf(config, 'idp-certificate-authority', path.dirname(file))
+  const ca = readTlsMaterial(config, 'idp-certificate-authority', path.dirname(file))
   return {
     file,
     user,
@@ -101,7 +103,7 @@ function readOidc(config: unknown, file: string, user: string): OidcProvider {
     clientSecret: text('client-secret'),
     idToken: text('id-token'),
     refreshToken: text('refresh-token'),
-    ...(authority && { authority }),
+    ...(ca && { ca }),
   }
 }
 
@@ -118,18 +120,18 @@ function readImpersonation(fields: unknown): Impersonation | null {
   return { user, uid, groups, extra: Object.fromEntries(extras) as Impersonation['extra'] }
 }
 
-function impersonationFault(impersonation: Impersonation | null): string {
+function validateImpersonation(impersonation: Impersonation | null): string {
   if (impersonation === null || impersonation.user !== '') return ''
   return 'sets as-uid, as-groups or as-user-extra, but no user to impersonate (the "as" field)'
 }
 
-function authenticationFault(fields: unknown, authentication: Authentication): string {
+function validateAuthentication(fields: unknown, authentication: Authentication): string {
   const provider = at(fields, 'auth-provider')
   const hasExec = isMapping(at(fields, 'exec'))
   if (isMapping(provider) && hasExec) {
     return 'has both exec and auth-provider. Remove one of them'
   }
-  if (authentication.type === 'exec') return execFault(authentication.plugin)
+  if (authentication.type === 'exec') return validateExecPlugin(authentication.plugin)
   const name = scalarText(at(provider, 'name'))
   if (isMapping(provider) && authentication.type === 'none') {
     return `uses the auth-provider "${name}", which was removed in Kubernetes 1.26. Use an exec plugin instead`
@@ -137,7 +139,7 @@ function authenticationFault(fields: unknown, authentication: Authentication): s
   return ''
 }
 
-function execFault(plugin: ExecPlugin): string {
+function validateExecPlugin(plugin: ExecPlugin): string {
   if (plugin.command === '') return 'has an exec plugin without a command'
   if (!/^client\.authentication\.k8s\.io\/v1(beta1)?$/.test(plugin.apiVersion)) {
     const version = plugin.apiVersion || 'none'
@@ -154,6 +156,6 @@ export function withoutCredentials({ impersonation }: User): User {
   return {
     ...anonymousUser,
     ...(impersonation && { impersonation }),
-    fault: impersonationFault(impersonation ?? null),
+    error: validateImpersonation(impersonation ?? null),
   }
 }

@@ -1,10 +1,10 @@
 import { type FSWatcher, watch } from 'node:fs'
 import path from 'node:path'
 import type { Clock, Timer } from '#shared/async/index.ts'
-import type { PatientDisk } from './disk.ts'
+import type { TimeoutFileSystem } from './disk.ts'
 
 /** Editors and tools write a file in several steps. */
-const settleMillis = 80
+const debounceMs = 80
 
 /**
  * Watches folders instead of files, to detect files that are created or replaced by a rename. If a folder
@@ -12,27 +12,27 @@ const settleMillis = 80
  */
 export class FolderWatcher {
   readonly #watches = new Map<string, FSWatcher>()
-  readonly #changed: () => void
+  readonly #onChange: () => void
   readonly #clock: Clock
-  readonly #disk: PatientDisk
+  readonly #disk: TimeoutFileSystem
   #timer: Timer | null = null
   #isClosed = false
 
-  constructor(clock: Clock, disk: PatientDisk, changed: () => void) {
+  constructor(clock: Clock, disk: TimeoutFileSystem, onChange: () => void) {
     this.#clock = clock
     this.#disk = disk
-    this.#changed = changed
+    this.#onChange = onChange
   }
 
   /** @param folders maps each folder to the relevant file names; an empty set means all files */
   async watch(folders: ReadonlyMap<string, ReadonlySet<string>>): Promise<void> {
-    const wanted = new Map<string, Set<string>>()
+    const targets = new Map<string, Set<string>>()
     for (const [folder, names] of folders) {
-      const existing = await nearestExisting(folder, this.#disk)
+      const existing = await findExistingAncestor(folder, this.#disk)
       if (existing === null) continue
       const relevant = existing === folder ? names : new Set<string>()
-      const merged = wanted.get(existing)
-      if (merged === undefined) wanted.set(existing, new Set(relevant))
+      const merged = targets.get(existing)
+      if (merged === undefined) targets.set(existing, new Set(relevant))
       else if (merged.size > 0 && relevant.size > 0) for (const name of relevant) merged.add(name)
       else merged.clear()
     }
@@ -41,7 +41,7 @@ export class FolderWatcher {
       watcher.close()
       this.#watches.delete(folder)
     }
-    for (const [folder, names] of wanted) this.#watchFolder(folder, names)
+    for (const [folder, names] of targets) this.#watchFolder(folder, names)
   }
 
   close(): void {
@@ -55,29 +55,29 @@ export class FolderWatcher {
   #watchFolder(folder: string, names: ReadonlySet<string>): void {
     try {
       const watcher = watch(folder, { persistent: false }, (_event, name) => {
-        if (names.size === 0 || name === null || names.has(name)) this.#settle()
+        if (names.size === 0 || name === null || names.has(name)) this.#scheduleChange()
       })
       // The folder may have been deleted. The reload will watch its parent instead.
-      watcher.on('error', () => this.#settle())
+      watcher.on('error', () => this.#scheduleChange())
       this.#watches.set(folder, watcher)
     } catch {
       // Watching can fail because of OS limits or permissions. The list then keeps its last state.
     }
   }
 
-  #settle(): void {
+  #scheduleChange(): void {
     this.#timer?.cancel()
-    this.#timer = this.#clock.after(settleMillis, () => {
+    this.#timer = this.#clock.after(debounceMs, () => {
       this.#timer = null
-      this.#changed()
+      this.#onChange()
     })
   }
 }
 
 /** Returns null if the file system is not responding. */
-async function nearestExisting(folder: string, disk: PatientDisk): Promise<string | null> {
-  for (let at = folder; ; at = path.dirname(at)) {
-    if ((await disk.look(at))?.isDirectory() || path.dirname(at) === at) return at
-    if (disk.refuses(at)) return null
+async function findExistingAncestor(folder: string, disk: TimeoutFileSystem): Promise<string | null> {
+  for (let current = folder; ; current = path.dirname(current)) {
+    if ((await disk.tryStat(current))?.isDirectory() || path.dirname(current) === current) return current
+    if (disk.isBlocked(current)) return null
   }
 }

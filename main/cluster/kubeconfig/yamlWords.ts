@@ -1,7 +1,7 @@
 import type { ErrorCode } from 'yaml'
 
 /** Replaces the parser's own messages, which quote the source and could leak credentials. */
-const words: Readonly<Partial<Record<ErrorCode, string>>> = {
+const messages: Readonly<Partial<Record<ErrorCode, string>>> = {
   ALIAS_PROPS: 'an alias cannot have an anchor or a tag',
   BAD_ALIAS: 'invalid anchor or alias name, or an alias without an anchor',
   BAD_COLLECTION_TYPE: 'the tag does not match the type of the value',
@@ -25,12 +25,12 @@ const words: Readonly<Partial<Record<ErrorCode, string>>> = {
 }
 
 /** Returns a message without a trailing period. */
-export function yamlWords(code: ErrorCode): string {
-  return words[code] ?? 'invalid YAML'
+export function describeYamlError(code: ErrorCode): string {
+  return messages[code] ?? 'invalid YAML'
 }
 
 /** Explains a syntax error on a line that was probably copied from a web page or chat. */
-export function pasteMistake(line: string): string | undefined {
+export function describePasteError(line: string): string | undefined {
   if (line.startsWith('```')) return 'remove the Markdown code fence'
   if (line.includes('\u00a0')) return 'replace the non-breaking space (U+00A0) with a normal space'
   return /^\s*\/\//.test(line) ? 'comments start with #, not //' : undefined

@@ -4,25 +4,25 @@ import type { OpenState } from '#shared/ipc/index.ts'
 interface Options<Value> {
   readonly clock: Clock
   readonly notify: () => void
-  readonly make: () => Value | Promise<Value>
+  readonly compute: () => Value | Promise<Value>
   readonly release: () => void
-  readonly pause: number
+  readonly debounceMs: number
   /** Compute after every change instead of on `take`. Needed when `compute` starts watches. */
   readonly isEager?: boolean
 }
 
-const firstPauseMs = 60
+const initialDebounceMs = 60
 
 /** A stream whose value is recomputed after changes and sent only when it differs. */
 export class ComputedState<Value> implements OpenState<unknown, Value> {
   readonly #options: Options<Value>
   readonly #openedAt: number
   #timer: Timer | null = null
-  #isDue = false
+  #isDirty = false
   #isRunning = false
   #isFirst = true
   #isClosed = false
-  #sent = ''
+  #lastJson = ''
   #next: Value | undefined
   #failure: unknown
 
@@ -32,12 +32,14 @@ export class ComputedState<Value> implements OpenState<unknown, Value> {
   }
 
   /** Schedules a recomputation. */
-  changed(): void {
+  invalidate(): void {
     if (this.#isClosed) return
-    const { clock, pause, isEager } = this.#options
+    const { clock, debounceMs, isEager } = this.#options
     // The first objects arrive just after a view opens, so the debounce starts short and grows.
-    const limit = isEager ? pause : Math.max(firstPauseMs, (clock.now() - this.#openedAt) / 4)
-    this.#timer ??= clock.after(this.#isFirst ? firstPauseMs : Math.min(pause, limit), () => this.flush())
+    const limit = isEager ? debounceMs : Math.max(initialDebounceMs, (clock.now() - this.#openedAt) / 4)
+    this.#timer ??= clock.after(this.#isFirst ? initialDebounceMs : Math.min(debounceMs, limit), () =>
+      this.flush(),
+    )
   }
 
   /** Skips the debounce. */
@@ -45,12 +47,12 @@ export class ComputedState<Value> implements OpenState<unknown, Value> {
     this.#timer?.cancel()
     this.#timer = null
     this.#isFirst = false
-    this.#isDue = true
+    this.#isDirty = true
     if (!this.#options.isEager || this.#compute()) this.#options.notify()
   }
 
   take(): Value | undefined {
-    if (this.#isDue) this.#compute()
+    if (this.#isDirty) this.#compute()
     if (this.#failure !== undefined) throw this.#failure
     const value = this.#next
     this.#next = undefined
@@ -70,9 +72,9 @@ export class ComputedState<Value> implements OpenState<unknown, Value> {
   /** Returns true if a new value or error is available. */
   #compute(): boolean {
     if (this.#isClosed || this.#isRunning) return false
-    this.#isDue = false
+    this.#isDirty = false
     try {
-      const value = this.#options.make()
+      const value = this.#options.compute()
       if (!(value instanceof Promise)) return this.#store(value)
       void this.#finish(value)
       return false
@@ -92,15 +94,15 @@ export class ComputedState<Value> implements OpenState<unknown, Value> {
     }
     this.#isRunning = false
     if (this.#isClosed) return this.#options.release()
-    if (this.#isDue) this.changed()
-    this.#isDue = false
+    if (this.#isDirty) this.invalidate()
+    this.#isDirty = false
     if (this.#next !== undefined || this.#failure !== undefined) this.#options.notify()
   }
 
   #store(value: Value): boolean {
     const text = JSON.stringify(value)
-    if (text === this.#sent) return false
-    this.#sent = text
+    if (text === this.#lastJson) return false
+    this.#lastJson = text
     this.#next = value
     return true
   }

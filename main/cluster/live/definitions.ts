@@ -1,8 +1,8 @@
 import type { OpenState } from '#shared/ipc/index.ts'
-import { fieldsOf, type Known, type KubeObject, listAt } from '#shared/kube/index.ts'
+import { fieldsOf, type KubeObject, listAt, type ObjectListState } from '#shared/kube/index.ts'
 import { factStores } from './factStore.ts'
-import { FollowedKind, type FollowSetup } from './followed.ts'
-import { type LiveViewSetup, liveView, type Sources } from './liveView.ts'
+import { KindWatch, type KindWatchOptions } from './followed.ts'
+import { type LiveViewOptions, liveView, type Sources } from './liveView.ts'
 
 const group = 'apiextensions.k8s.io'
 const kind = 'CustomResourceDefinition'
@@ -23,22 +23,22 @@ const stores = factStores<KubeObject>('objects', ({ object }) => {
 })
 
 /** Watches all CRDs but drops their schemas, which can be a megabyte each. */
-export class BriefDefinitions extends FollowedKind<KubeObject> {
-  constructor(setup: FollowSetup) {
-    super(setup, { group, kind, stores })
+export class CrdSummaryWatch extends KindWatch<KubeObject> {
+  constructor(options: KindWatchOptions) {
+    super(options, { group, kind, stores })
   }
 
   /** Wraps `sources` so that unfiltered CRD queries are served from this watch. */
   apply(sources: Sources): Sources {
-    this.look()
+    this.syncDiscovery()
     return {
       ...sources,
       readKind: (...query) =>
-        query[1] === kind && !query[2]?.fieldSelector ? this.#known() : sources.readKind(...query),
+        query[1] === kind && !query[2]?.fieldSelector ? this.#getResult() : sources.readKind(...query),
     }
   }
 
-  #known(): Known {
+  #getResult(): ObjectListState {
     const { state, since, error } = this.source()
     if (state === 'loading' || state === 'notServed') return { state }
     if (state === 'unreadable' && error !== null) return { state, error }
@@ -52,20 +52,20 @@ export class BriefDefinitions extends FollowedKind<KubeObject> {
 }
 
 /** Like `liveView`, but the unfiltered CRD list omits schemas. */
-export function briefView<Value>(
-  setup: LiveViewSetup<Value> & Pick<FollowSetup, 'watches'>,
+export function liveViewWithCrdSummaries<Value>(
+  options: LiveViewOptions<Value> & Pick<KindWatchOptions, 'watches'>,
 ): OpenState<unknown, Value> {
-  let definitions: BriefDefinitions
+  let crds: CrdSummaryWatch
   return liveView({
-    ...setup,
-    attach: changed => {
-      definitions = new BriefDefinitions({ ...setup, changed })
-      const detach = setup.attach?.(changed)
+    ...options,
+    attach: onChange => {
+      crds = new CrdSummaryWatch({ ...options, onChange })
+      const detach = options.attach?.(onChange)
       return () => {
-        definitions.close()
+        crds.close()
         detach?.()
       }
     },
-    compute: sources => setup.compute(definitions.apply(sources)),
+    compute: sources => options.compute(crds.apply(sources)),
   })
 }

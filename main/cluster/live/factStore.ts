@@ -1,31 +1,37 @@
-import type { Form, Received, ReceivedColumn, StoreKind, WatchStore } from '#main/cluster/watch/index.ts'
+import type {
+  ReceivedColumn,
+  ReceivedItem,
+  StoreFactory,
+  WatchFormat,
+  WatchStore,
+} from '#main/cluster/watch/index.ts'
 import type { Unsubscribe } from '#shared/async/index.ts'
 
 /** There are usually few distinct states. Strings beyond this limit are not interned. */
-const mostWords = 1000
+const maxInterned = 1000
 
 /** Returns a cell's text by lowercase column name, or '' if there is no such column. */
-export type CellsOf = (column: string) => string
+export type CellGetter = (column: string) => string
 
 /** Extracts the needed fields from an object. Returns null to skip the object. */
-export type ReadFact<Fact> = (item: Received, cell: CellsOf) => Fact | null
+export type FactExtractor<Fact> = (item: ReceivedItem, cell: CellGetter) => Fact | null
 
 /** Stores one small value (a fact) per object instead of the whole object, to save memory. */
 export class FactStore<Fact> implements WatchStore {
-  readonly #read: ReadFact<Fact>
-  readonly #most: number
+  readonly #extract: FactExtractor<Fact>
+  readonly #maxSize: number
   readonly #facts = new Map<string, Fact>()
   readonly #counts = new Map<Fact, number>()
   /** Without interning, every parsed object would keep its own copy of a string. */
-  readonly #words = new Map<Fact, Fact>()
+  readonly #interned = new Map<Fact, Fact>()
   readonly #listeners = new Set<(key?: string) => void>()
   #columns: ReadonlyMap<string, number> = new Map()
-  #listed: Set<string> | null = null
-  #left = 0
+  #listedKeys: Set<string> | null = null
+  #omitted = 0
 
-  constructor(read: ReadFact<Fact>, most = Number.POSITIVE_INFINITY) {
-    this.#read = read
-    this.#most = most
+  constructor(extract: FactExtractor<Fact>, maxSize = Number.POSITIVE_INFINITY) {
+    this.#extract = extract
+    this.#maxSize = maxSize
   }
 
   get size(): number {
@@ -34,7 +40,7 @@ export class FactStore<Fact> implements WatchStore {
 
   /** The number of objects dropped because the store is full. */
   get omitted(): number {
-    return this.#left
+    return this.#omitted
   }
 
   get facts(): ReadonlyMap<string, Fact> {
@@ -58,18 +64,18 @@ export class FactStore<Fact> implements WatchStore {
 
   begin(): void {
     // An empty store has no stale keys to remove when the list completes.
-    this.#listed = this.#facts.size === 0 ? null : new Set()
-    this.#left = 0
+    this.#listedKeys = this.#facts.size === 0 ? null : new Set()
+    this.#omitted = 0
   }
 
-  put(item: Received): void {
+  put(item: ReceivedItem): void {
     const key = `${item.namespace}/${item.name}`
-    this.#listed?.add(key)
-    const read = this.#read(item, column => cellText(item.cells[this.#columns.get(column) ?? -1]))
-    const fact = typeof read === 'string' ? this.#wordOf(read) : read
+    this.#listedKeys?.add(key)
+    const extracted = this.#extract(item, column => cellText(item.cells[this.#columns.get(column) ?? -1]))
+    const fact = typeof extracted === 'string' ? this.#intern(extracted) : extracted
     const isNew = !this.#facts.has(key)
-    if (fact !== null && isNew && this.#facts.size >= this.#most) {
-      this.#left++
+    if (fact !== null && isNew && this.#facts.size >= this.#maxSize) {
+      this.#omitted++
       return
     }
     this.#set(key, fact)
@@ -80,44 +86,45 @@ export class FactStore<Fact> implements WatchStore {
   }
 
   commit(): void {
-    const listed = this.#listed
-    this.#listed = null
-    if (listed !== null) for (const key of this.#facts.keys()) if (!listed.has(key)) this.#set(key, null)
-    this.#announce()
+    const listedKeys = this.#listedKeys
+    this.#listedKeys = null
+    if (listedKeys !== null)
+      for (const key of this.#facts.keys()) if (!listedKeys.has(key)) this.#set(key, null)
+    this.#notify()
   }
 
   clear(): void {
     for (const key of this.#facts.keys()) this.#set(key, null)
-    this.#announce()
+    this.#notify()
   }
 
   #set(key: string, fact: Fact | null): void {
-    const before = this.#facts.get(key)
-    if (before === fact || (before === undefined && fact === null)) return
-    if (before !== undefined) this.#count(before, -1)
+    const previous = this.#facts.get(key)
+    if (previous === fact || (previous === undefined && fact === null)) return
+    if (previous !== undefined) this.#count(previous, -1)
     if (fact === null) this.#facts.delete(key)
     else {
       this.#facts.set(key, fact)
       this.#count(fact, 1)
     }
-    this.#announce(key)
+    this.#notify(key)
   }
 
-  #wordOf(word: Fact): Fact {
-    const known = this.#words.get(word)
-    if (known === undefined && this.#words.size < mostWords) this.#words.set(word, word)
-    return known ?? word
+  #intern(value: Fact): Fact {
+    const existing = this.#interned.get(value)
+    if (existing === undefined && this.#interned.size < maxInterned) this.#interned.set(value, value)
+    return existing ?? value
   }
 
   /** Only strings are counted, because other facts are all distinct objects. */
-  #count(fact: Fact, change: number): void {
+  #count(fact: Fact, delta: number): void {
     if (typeof fact !== 'string') return
-    const count = (this.#counts.get(fact) ?? 0) + change
+    const count = (this.#counts.get(fact) ?? 0) + delta
     if (count > 0) this.#counts.set(fact, count)
     else this.#counts.delete(fact)
   }
 
-  #announce(key?: string): void {
+  #notify(key?: string): void {
     for (const listener of this.#listeners) listener(key)
   }
 }
@@ -129,9 +136,9 @@ function cellText(value: unknown): string {
 
 /** Creates a store type. Callers that pass the same instance to `watches.share` share one store. */
 export function factStores<Fact>(
-  form: Form,
-  read: ReadFact<Fact>,
-  most?: number,
-): StoreKind<FactStore<Fact>> {
-  return { form, create: () => new FactStore(read, most) }
+  form: WatchFormat,
+  extract: FactExtractor<Fact>,
+  maxSize?: number,
+): StoreFactory<FactStore<Fact>> {
+  return { format: form, create: () => new FactStore(extract, maxSize) }
 }

@@ -1,29 +1,29 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import type { SharedWatch, StoreKind, Watches } from '#main/cluster/watch/index.ts'
-import { type AppErrorBody, isNotInDump } from '#shared/errors/index.ts'
+import type { SharedWatch, StoreFactory, Watches } from '#main/cluster/watch/index.ts'
+import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { OverviewSource, SourcePhase } from '#shared/ipc/index.ts'
 import { parseApiVersion, type ResourceInfo, resourceKey } from '#shared/kube/index.ts'
 import type { FactStore } from './factStore.ts'
 import { NamespaceFallback } from './namespaceFallback.ts'
 
-export interface WantedKind<Fact> {
+export interface KindQuery<Fact> {
   readonly group: string
   readonly kind: string
-  readonly stores: StoreKind<FactStore<Fact>>
+  readonly stores: StoreFactory<FactStore<Fact>>
   /** If unset, watches all readable namespaces. */
   readonly namespace?: string
   readonly labelSelector?: string
   readonly fieldSelector?: string
 }
 
-export interface FollowSetup {
+export interface KindWatchOptions {
   readonly api: ApiClient
   readonly watches: Pick<Watches, 'share'>
   /** Called after every change. */
-  readonly changed: () => void
+  readonly onChange: () => void
 }
 
-interface Share<Fact> {
+interface WatchHandle<Fact> {
   readonly namespace: string
   readonly shared: SharedWatch<FactStore<Fact>>
   release(): void
@@ -33,43 +33,43 @@ interface Share<Fact> {
  * Watches a kind once it appears in discovery. Falls back to per-namespace watches if the cluster-wide list
  * is forbidden.
  */
-export class FollowedKind<Fact> {
-  readonly #setup: FollowSetup
-  readonly #wanted: WantedKind<Fact>
+export class KindWatch<Fact> {
+  readonly #options: KindWatchOptions
+  readonly #query: KindQuery<Fact>
   #info: ResourceInfo | null = null
-  #main: Share<Fact> | null = null
-  #fallback: NamespaceFallback<Share<Fact>> | null = null
+  #main: WatchHandle<Fact> | null = null
+  #fallback: NamespaceFallback<WatchHandle<Fact>> | null = null
 
-  constructor(setup: FollowSetup, wanted: WantedKind<Fact>) {
-    this.#setup = setup
-    this.#wanted = wanted
-    this.look()
+  constructor(options: KindWatchOptions, query: KindQuery<Fact>) {
+    this.#options = options
+    this.#query = query
+    this.syncDiscovery()
   }
 
   /** Call after discovery changes. Restarts the watch if the kind was added, removed or changed version. */
-  look(): void {
-    const { api } = this.#setup
-    const info = api.findKind(this.#wanted.group, this.#wanted.kind)
+  syncDiscovery(): void {
+    const { api } = this.#options
+    const info = api.findKind(this.#query.group, this.#query.kind)
     if ((info && resourceKey(info)) === (this.#info && resourceKey(this.#info))) return
     this.close()
     this.#info = info
     if (info === null) return
-    if (info.namespaced && this.#wanted.namespace === undefined)
-      this.#fallback = new NamespaceFallback(namespace => this.#take(info, namespace))
-    this.#main = this.#take(info, this.#wanted.namespace ?? '')
+    if (info.namespaced && this.#query.namespace === undefined)
+      this.#fallback = new NamespaceFallback(namespace => this.#acquire(info, namespace))
+    this.#main = this.#acquire(info, this.#query.namespace ?? '')
     this.#fallback?.update(this.#main.shared.phase.get())
   }
 
   /** The main store, or one store per readable namespace while falling back. */
   get stores(): readonly FactStore<Fact>[] {
-    const shares = this.#fallbacks.length > 0 ? this.#fallbacks : this.#main === null ? [] : [this.#main]
-    return shares.map(({ shared }) => shared.store)
+    const handles = this.#fallbacks.length > 0 ? this.#fallbacks : this.#main === null ? [] : [this.#main]
+    return handles.map(({ shared }) => shared.store)
   }
 
   /** True while any per-namespace fallback watch is loading. */
   get isFallbackLoading(): boolean {
     return this.#fallbacks.some(
-      ({ shared }) => stateOf(shared.phase.get(), shared.isSynced).state === 'loading',
+      ({ shared }) => toStatus(shared.phase.get(), shared.isSynced).state === 'loading',
     )
   }
 
@@ -91,19 +91,23 @@ export class FollowedKind<Fact> {
   }
 
   source(): OverviewSource {
-    const { kind } = this.#wanted
+    const { kind } = this.#query
     const info = this.#info
     const resource = info && { group: info.group, version: info.version, resource: info.resource }
-    const plain = { kind, resource, received: 0, expected: null, since: 0, error: null, namespaces: [] }
-    if (this.#main === null) return { ...plain, ...this.#absence() }
+    const base = { kind, resource, received: 0, expected: null, since: 0, error: null, namespaces: [] }
+    if (this.#main === null) return { ...base, ...this.#getUnservedStatus() }
     const phase = this.#main.shared.phase.get()
     const isReadable = this.#fallbacks.some(({ shared }) => shared.isSynced)
     if (phase.phase === 'denied' && isReadable) {
       const namespaces = this.#fallbacks.map(({ namespace }) => namespace)
-      return { ...plain, state: 'live', error: phase.error, namespaces }
+      return { ...base, state: 'live', error: phase.error, namespaces }
     }
-    const { damage } = this.#setup.api.session.state.get()
-    return { ...plain, ...stateOf(phase, this.#main.shared.isSynced), ...(damage && { error: damage }) }
+    const { snapshotError } = this.#options.api.session.state.get()
+    return {
+      ...base,
+      ...toStatus(phase, this.#main.shared.isSynced),
+      ...(snapshotError && { error: snapshotError }),
+    }
   }
 
   close(): void {
@@ -113,27 +117,27 @@ export class FollowedKind<Fact> {
     this.#main = null
   }
 
-  get #fallbacks(): readonly Share<Fact>[] {
+  get #fallbacks(): readonly WatchHandle<Fact>[] {
     return this.#fallback?.watches ?? []
   }
 
-  #absence(): Pick<OverviewSource, 'state'> & Partial<OverviewSource> {
-    const { readAt, failures } = this.#setup.api.discovery.get()
-    const failure = failures.find(each => parseApiVersion(each.groupVersion).group === this.#wanted.group)
+  #getUnservedStatus(): Pick<OverviewSource, 'state'> & Partial<OverviewSource> {
+    const { readAt, failures } = this.#options.api.discovery.get()
+    const failure = failures.find(entry => parseApiVersion(entry.groupVersion).group === this.#query.group)
     if (failure !== undefined) return { state: 'unreadable', error: failure.error }
     return { state: readAt === 0 ? 'loading' : 'notServed' }
   }
 
-  #take({ group, version, resource }: ResourceInfo, namespace: string): Share<Fact> {
-    const { api, watches, changed } = this.#setup
-    const { stores, labelSelector = '', fieldSelector = '' } = this.#wanted
+  #acquire({ group, version, resource }: ResourceInfo, namespace: string): WatchHandle<Fact> {
+    const { api, watches, onChange } = this.#options
+    const { stores, labelSelector = '', fieldSelector = '' } = this.#query
     const target = { resource: { group, version, resource }, namespace, labelSelector, fieldSelector }
     const shared = watches.share(api, target, stores)
     const subscriptions = [
-      shared.store.subscribe(changed),
+      shared.store.subscribe(onChange),
       shared.phase.subscribe(phase => {
         if (namespace === '') this.#fallback?.update(phase)
-        changed()
+        onChange()
       }),
     ]
     const release = (): void => {
@@ -144,9 +148,9 @@ export class FollowedKind<Fact> {
   }
 }
 
-type Standing = Pick<OverviewSource, 'state'> & Partial<OverviewSource>
+type SourceStatus = Pick<OverviewSource, 'state'> & Partial<OverviewSource>
 
-function stateOf(phase: SourcePhase, isSynced: boolean): Standing {
+function toStatus(phase: SourcePhase, isSynced: boolean): SourceStatus {
   switch (phase.phase) {
     case 'waiting':
       return { state: 'loading' }
@@ -159,17 +163,19 @@ function stateOf(phase: SourcePhase, isSynced: boolean): Standing {
         ? { state: 'live' }
         : { state: 'stale', since: phase.since, error: phase.reason }
     case 'stale':
-      if (!isSynced && phase.reason.status !== undefined) return unreadable(phase.reason, false)
+      if (!isSynced && phase.reason.status !== undefined) return errorStatus(phase.reason, false)
       return { state: 'stale', since: phase.since, error: phase.reason }
     case 'kindGone':
-      return isNotInDump(phase.error) ? { state: 'unreadable', error: phase.error } : { state: 'notServed' }
+      return isNotInSnapshot(phase.error)
+        ? { state: 'unreadable', error: phase.error }
+        : { state: 'notServed' }
     case 'loginNeeded':
     case 'denied':
     case 'failed':
-      return unreadable(phase.error, isSynced)
+      return errorStatus(phase.error, isSynced)
   }
 }
 
-function unreadable(error: AppErrorBody, isSynced: boolean): Standing {
+function errorStatus(error: AppErrorBody, isSynced: boolean): SourceStatus {
   return isSynced ? { state: 'stale', since: 0, error } : { state: 'unreadable', error }
 }

@@ -4,11 +4,11 @@
  * cluster-wide list is forbidden.
  */
 export { ComputedState } from './computedState.ts'
-export { BriefDefinitions, briefView } from './definitions.ts'
+export { CrdSummaryWatch, liveViewWithCrdSummaries } from './definitions.ts'
 export { FactStore, factStores } from './factStore.ts'
-export { FollowedKind, type FollowSetup } from './followed.ts'
-export { type ListedObjects, sourceOf } from './listedObjects.ts'
-export { liveView, type Sources, sourcesOf } from './liveView.ts'
+export { KindWatch, type KindWatchOptions } from './followed.ts'
+export { getListSource, type ListedObjects } from './listedObjects.ts'
+export { createSources, liveView, type Sources } from './liveView.ts'
 export { maxFallbackNamespaces, NamespaceFallback } from './namespaceFallback.ts'
-export { mapState, type OpenFor, sharedState } from './sharedState.ts'
-export { type Wanted, WatchSet } from './watchSet.ts'
+export { mapState, type StreamFactory, sharedState } from './sharedState.ts'
+export { type LiveQuery, WatchSet } from './watchSet.ts'

@@ -1,5 +1,5 @@
 import type { ObjectWatch } from '#main/cluster/watch/index.ts'
-import { apiVersionOf, type Known, type KubeObject, type ResourceInfo } from '#shared/kube/index.ts'
+import { apiVersionOf, type KubeObject, type ObjectListState, type ResourceInfo } from '#shared/kube/index.ts'
 
 /** A view of one watch's objects. Unchanged objects keep their identity, and the array is built lazily. */
 export class ListedObjects {
@@ -8,7 +8,7 @@ export class ListedObjects {
   readonly #apiVersion: string
   /** Copies with `kind` and `apiVersion` filled in, keyed by the original object. */
   readonly #typed = new WeakMap<KubeObject, KubeObject>()
-  #known: Known | null = null
+  #result: ObjectListState | null = null
   #staleSince: number | null = null
   #version = -1
 
@@ -19,18 +19,18 @@ export class ListedObjects {
   }
 
   /** Returns the current result. The same instance is returned until something changes. */
-  known(staleSince: number | null): Known {
+  getResult(staleSince: number | null): ObjectListState {
     const { changes } = this.#watch
     const isSame =
-      this.#known !== null &&
+      this.#result !== null &&
       changes !== undefined &&
       changes.version === this.#version &&
       staleSince === this.#staleSince
-    if (isSame && this.#known !== null) return this.#known
+    if (isSame && this.#result !== null) return this.#result
     this.#version = changes?.version ?? -1
     this.#staleSince = staleSince
-    this.#known = this.#present(staleSince)
-    return this.#known
+    this.#result = this.#createResult(staleSince)
+    return this.#result
   }
 
   get size(): number {
@@ -46,19 +46,19 @@ export class ListedObjects {
     return this.#watch.changes?.since(version) ?? null
   }
 
-  at(key: string): KubeObject | undefined {
+  get(key: string): KubeObject | undefined {
     const object = this.#watch.objects.get(key)
-    return object === undefined ? undefined : this.#complete(object)
+    return object === undefined ? undefined : this.#withTypeMeta(object)
   }
 
-  #present(staleSince: number | null): Known {
+  #createResult(staleSince: number | null): ObjectListState {
     let items: readonly KubeObject[] | null = null
     const list = (): readonly KubeObject[] => {
-      items ??= [...this.#watch.objects.values()].map(object => this.#complete(object))
+      items ??= [...this.#watch.objects.values()].map(object => this.#withTypeMeta(object))
       return items
     }
     const phase = this.#watch.phase.get()
-    const known: Known = {
+    const result: ObjectListState = {
       state: 'known',
       get items() {
         return list()
@@ -66,21 +66,21 @@ export class ListedObjects {
       staleSince,
       ...(phase.phase === 'live' && phase.partial && { partial: phase.partial }),
     }
-    sources.set(known, this)
-    return known
+    sources.set(result, this)
+    return result
   }
 
-  #complete(object: KubeObject): KubeObject {
+  #withTypeMeta(object: KubeObject): KubeObject {
     if (object.kind === this.#kind && object.apiVersion === this.#apiVersion) return object
-    const completed = this.#typed.get(object) ?? { ...object, kind: this.#kind, apiVersion: this.#apiVersion }
-    this.#typed.set(object, completed)
-    return completed
+    const typed = this.#typed.get(object) ?? { ...object, kind: this.#kind, apiVersion: this.#apiVersion }
+    this.#typed.set(object, typed)
+    return typed
   }
 }
 
-const sources = new WeakMap<Known, ListedObjects>()
+const sources = new WeakMap<ObjectListState, ListedObjects>()
 
 /** Returns the list that produced a result, for change tracking, or null if there is none. */
-export function sourceOf(known: Known): ListedObjects | null {
-  return sources.get(known) ?? null
+export function getListSource(result: ObjectListState): ListedObjects | null {
+  return sources.get(result) ?? null
 }

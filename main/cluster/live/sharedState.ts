@@ -1,18 +1,18 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { OpenState } from '#shared/ipc/index.ts'
 
-export type OpenFor<Update, Value> = (api: ApiClient, notify: () => void) => OpenState<Update, Value>
+export type StreamFactory<Update, Value> = (api: ApiClient, notify: () => void) => OpenState<Update, Value>
 
-interface Share<Update, Value> {
+interface SharedStream<Update, Value> {
   readonly state: OpenState<Update, Value>
   readonly listeners: Set<() => void>
   latest: Value | undefined
 }
 
 /** Shares one stream per context among all subscribers. Closes it when the last subscriber leaves. */
-export function sharedState<Update, Value>(open: OpenFor<Update, Value>): OpenFor<Update, Value> {
-  const shares = new WeakMap<ApiClient, Share<Update, Value>>()
-  const start = (api: ApiClient): Share<Update, Value> => {
+export function sharedState<Update, Value>(open: StreamFactory<Update, Value>): StreamFactory<Update, Value> {
+  const streams = new WeakMap<ApiClient, SharedStream<Update, Value>>()
+  const start = (api: ApiClient): SharedStream<Update, Value> => {
     const listeners = new Set<() => void>()
     const state = open(api, () => {
       for (const listener of [...listeners]) listener()
@@ -20,23 +20,23 @@ export function sharedState<Update, Value>(open: OpenFor<Update, Value>): OpenFo
     return { state, listeners, latest: undefined }
   }
   return (api, notify) => {
-    const share = shares.get(api) ?? start(api)
+    const stream = streams.get(api) ?? start(api)
     const listener = (): void => notify()
-    let taken: Value | undefined
-    shares.set(api, share)
-    share.listeners.add(listener)
+    let lastEmitted: Value | undefined
+    streams.set(api, stream)
+    stream.listeners.add(listener)
     notify()
     return {
       take() {
-        share.latest = share.state.take() ?? share.latest
-        if (taken === share.latest) return undefined
-        taken = share.latest
-        return taken
+        stream.latest = stream.state.take() ?? stream.latest
+        if (lastEmitted === stream.latest) return undefined
+        lastEmitted = stream.latest
+        return lastEmitted
       },
-      update: update => share.state.update(update),
+      update: update => stream.state.update(update),
       close() {
-        if (share.listeners.delete(listener) && share.listeners.size === 0 && shares.delete(api))
-          share.state.close()
+        if (stream.listeners.delete(listener) && stream.listeners.size === 0 && streams.delete(api))
+          stream.state.close()
       },
     }
   }

@@ -4,7 +4,7 @@ import { WatchSet } from './watchSet.ts'
 const info = { group: '', version: 'v1', resource: 'pods', kind: 'Pod', namespaced: true }
 const error = { kind: 'denied', message: 'pods is forbidden' }
 
-function restricted() {
+function createRestrictedCluster() {
   const open = new Set<string>()
   const cluster = { phase: { phase: 'denied', error, readableNamespaces: ['shop'] } }
   const objects = (_api: unknown, { namespace }: { namespace: string }) => {
@@ -21,13 +21,13 @@ function restricted() {
 }
 
 it('reports a forbidden list as unreadable by default', () => {
-  const { set, open } = restricted()
+  const { set, open } = createRestrictedCluster()
   expect(set.read({ info } as never)).toEqual({ state: 'unreadable', error })
   expect([...open]).toEqual([''])
 })
 
 it('falls back to readable namespaces, marks the result partial and recovers', () => {
-  const { set, open, cluster } = restricted()
+  const { set, open, cluster } = createRestrictedCluster()
   const query = { info, allowPartial: true } as never
   expect(set.read(query)).toMatchObject({
     state: 'known',
@@ -40,10 +40,10 @@ it('falls back to readable namespaces, marks the result partial and recovers', (
 })
 
 it('releases fallback watches with their query', () => {
-  const { set, open } = restricted()
+  const { set, open } = createRestrictedCluster()
   set.read({ info, allowPartial: true } as never)
-  set.settle()
+  set.releaseUnused()
   expect(open.size).toBe(2)
-  set.settle()
+  set.releaseUnused()
   expect(open.size).toBe(0)
 })

@@ -1,11 +1,11 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { ObjectWatch, Watches } from '#main/cluster/watch/index.ts'
-import { type AppErrorBody, isNotInDump } from '#shared/errors/index.ts'
-import { itemsOf, type Known, type ResourceInfo, resourceKey } from '#shared/kube/index.ts'
+import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
+import { itemsOf, type ObjectListState, type ResourceInfo, resourceKey } from '#shared/kube/index.ts'
 import { ListedObjects } from './listedObjects.ts'
 import { NamespaceFallback } from './namespaceFallback.ts'
 
-export interface Wanted {
+export interface LiveQuery {
   readonly info: ResourceInfo
   /** Empty for all namespaces or a cluster-scoped kind. */
   readonly namespace?: string
@@ -38,22 +38,22 @@ export class WatchSet {
   }
 
   /** Returns the current result, and starts a watch on first use. */
-  read(wanted: Wanted): Known {
-    const { info, namespace = '', labelSelector = '', fieldSelector = '', form = 'objects' } = wanted
+  read(query: LiveQuery): ObjectListState {
+    const { info, namespace = '', labelSelector = '', fieldSelector = '', form = 'objects' } = query
     const key = [resourceKey(info), namespace, labelSelector, fieldSelector, form].join('|')
-    const entry = this.#entries.get(key) ?? this.#open(wanted)
+    const entry = this.#entries.get(key) ?? this.#open(query)
     this.#entries.set(key, entry)
     this.#used.add(key)
-    const known = knownOf(entry)
-    if (!wanted.allowPartial || !info.namespaced || namespace !== '') return known
+    const result = getResult(entry)
+    if (!query.allowPartial || !info.namespaced || namespace !== '') return result
     entry.fallback.update(entry.watch.phase.get())
-    const parts = entry.fallback.watches.map(knownOf).filter(part => part.state === 'known')
-    if (known.state !== 'unreadable' || parts.length === 0) return known
+    const parts = entry.fallback.watches.map(getResult).filter(part => part.state === 'known')
+    if (result.state !== 'unreadable' || parts.length === 0) return result
     const staleSince = parts.find(part => part.staleSince !== null)?.staleSince ?? null
-    return { state: 'known', items: parts.flatMap(itemsOf), staleSince, partial: known.error }
+    return { state: 'known', items: parts.flatMap(itemsOf), staleSince, partial: result.error }
   }
 
-  settle(): void {
+  releaseUnused(): void {
     for (const [key, entry] of this.#entries) {
       if (this.#used.has(key)) continue
       this.#entries.delete(key)
@@ -64,16 +64,16 @@ export class WatchSet {
 
   close(): void {
     this.#used.clear()
-    this.settle()
+    this.releaseUnused()
   }
 
-  #open(wanted: Wanted): Entry {
-    const { info, namespace = '', labelSelector = '', fieldSelector = '', form = 'objects' } = wanted
+  #open(query: LiveQuery): Entry {
+    const { info, namespace = '', labelSelector = '', fieldSelector = '', form = 'objects' } = query
     const { group, version, resource } = info
     const target = { resource: { group, version, resource }, namespace, labelSelector, fieldSelector }
     const watch = this.#watches.objects(this.#api, target, form)
     const unsubscribe = watch.subscribe(this.#onChange)
-    const fallback = new NamespaceFallback(namespace => this.#open({ ...wanted, namespace }))
+    const fallback = new NamespaceFallback(namespace => this.#open({ ...query, namespace }))
     const release = (): void => {
       fallback.release()
       unsubscribe()
@@ -83,7 +83,7 @@ export class WatchSet {
   }
 }
 
-function knownOf({ watch, listed }: Entry): Known {
+function getResult({ watch, listed }: Entry): ObjectListState {
   const phase = watch.phase.get()
   switch (phase.phase) {
     case 'denied':
@@ -91,17 +91,17 @@ function knownOf({ watch, listed }: Entry): Known {
     case 'loginNeeded':
       return unreadable(phase.error)
     case 'kindGone':
-      return isNotInDump(phase.error) ? unreadable(phase.error) : { state: 'notServed' }
+      return isNotInSnapshot(phase.error) ? unreadable(phase.error) : { state: 'notServed' }
     case 'stale':
-      return watch.isSynced ? listed.known(phase.since) : unreadable(phase.reason)
+      return watch.isSynced ? listed.getResult(phase.since) : unreadable(phase.reason)
     case 'waiting':
     case 'loading':
     case 'live':
     case 'relisting':
-      return watch.isSynced ? listed.known(null) : { state: 'loading' }
+      return watch.isSynced ? listed.getResult(null) : { state: 'loading' }
   }
 }
 
-function unreadable(error: AppErrorBody): Known {
+function unreadable(error: AppErrorBody): ObjectListState {
   return { state: 'unreadable', error }
 }

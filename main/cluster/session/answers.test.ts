@@ -12,12 +12,12 @@ test.each([
   ['a trailing date', ['299 - "a" "Wed, 21 Oct 2015 07:28:00 GMT"'], ['a']],
   ['none', [], []],
   ['malformed headers', ['hello', '299', '299 - "open'], []],
-] as const)('warnings: %s', (_what, headers, texts) => {
+] as const)('warnings: %s', (_name, headers, texts) => {
   expect(parseWarnings(headers)).toEqual(texts)
 })
 
 const status = (fields: object) => JSON.stringify({ kind: 'Status', ...fields })
-const answered = (code: number, text: string, headers: Record<string, string> = {}) =>
+const toErrorBody = (code: number, text: string, headers: Record<string, string> = {}) =>
   statusError({ status: code, headers, text }, 'ctx', 'list pods').body
 
 test.each([
@@ -34,7 +34,7 @@ test.each([
   [503, 'serverFault'],
   [302, 'serverFault'],
 ] as const)('maps status %d to %s', (code, kind) => {
-  expect(answered(code, status({ message: 'm', reason: 'R' }))).toEqual({
+  expect(toErrorBody(code, status({ message: 'm', reason: 'R' }))).toEqual({
     kind,
     context: 'ctx',
     resource: 'list pods',
@@ -46,7 +46,7 @@ test.each([
 
 test('prefixes each cause with its field', () => {
   const details = { causes: [{ field: 'spec.x', message: 'bad' }, { message: 'only' }, {}, null, 5] }
-  expect(answered(422, status({ message: 'm', details })).causes).toEqual(['spec.x: bad', 'only'])
+  expect(toErrorBody(422, status({ message: 'm', details })).causes).toEqual(['spec.x: bad', 'only'])
 })
 
 test.each([
@@ -58,12 +58,12 @@ test.each([
   [{ 'retry-after': '-1' }, {}, undefined],
   [{ 'retry-after': '' }, {}, undefined],
 ] as const)('parses Retry-After from headers %j and status %j', (headers, fields, seconds) => {
-  expect(answered(429, status(fields), headers).retryAfterSeconds).toBe(seconds)
+  expect(toErrorBody(429, status(fields), headers).retryAfterSeconds).toBe(seconds)
 })
 
 test('compares a Retry-After date with the local clock if there is no Date header', () => {
   const soon = new Date(Date.now() + 20_000).toUTCString()
-  expect(answered(429, '', { 'retry-after': soon }).retryAfterSeconds).toBeGreaterThan(17)
+  expect(toErrorBody(429, '', { 'retry-after': soon }).retryAfterSeconds).toBeGreaterThan(17)
 })
 
 test.each([
@@ -73,9 +73,9 @@ test.each([
   ['{"kind":"Other"}', '{"kind":"Other"}'],
   ['{"kind":"Status","message":5,"details":[]}', '{"kind":"Status","message":5,"details":[]}'],
 ])('derives a message from a non-Status body: %j', (text, message) => {
-  expect(answered(502, text).message).toBe(message)
+  expect(toErrorBody(502, text).message).toBe(message)
 })
 
 test('keeps the FlowSchema of a throttled request', () => {
-  expect(answered(429, '', { 'x-kubernetes-pf-flowschema-uid': 'abc' }).flowSchema).toBe('abc')
+  expect(toErrorBody(429, '', { 'x-kubernetes-pf-flowschema-uid': 'abc' }).flowSchema).toBe('abc')
 })

@@ -9,13 +9,13 @@ import { createSettings, type SettingsStore } from '#main/platform/settings/stor
 import { systemClock } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import {
-  contextTo,
+  createTestContext,
   json,
-  openTo,
-  stateWhen,
+  openTestSession,
   TestClock,
   TestServer,
   token,
+  waitForState,
 } from '#test/support/session/index.ts'
 import type { ChannelRequest, ChannelSocket, OpenedSession } from './types.ts'
 
@@ -25,16 +25,16 @@ let server: TestServer
 let session: OpenedSession
 let clock: TestClock
 /** The number of pooled connections before any channel opens. */
-let idle: number
+let idleSockets: number
 
 beforeEach(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'connect-'))
   settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
   server = await new TestServer().listen()
   clock = new TestClock()
-  session = openTo(contextTo(`http://127.0.0.1:${server.port}`), { settings, clock })
-  await stateWhen(session, ({ userName }) => userName !== undefined)
-  idle = server.openSockets
+  session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings, clock })
+  await waitForState(session, ({ userName }) => userName !== undefined)
+  idleSockets = server.openSockets
 })
 afterEach(async () => {
   session.close()
@@ -52,7 +52,7 @@ const exec: ChannelRequest = {
   purpose: 'open a shell in pod x',
 }
 
-const failure = (work: Promise<unknown>): Promise<AppErrorBody> =>
+const expectError = (work: Promise<unknown>): Promise<AppErrorBody> =>
   work.then(
     () => Promise.reject(new Error('expected a rejection')),
     (error: unknown) => (isAppError(error) ? error.body : Promise.reject(error)),
@@ -68,10 +68,10 @@ async function read(channel: ChannelSocket, count: number): Promise<readonly str
 }
 
 /** Replaces the default session with a custom one. */
-async function reopen(...given: Parameters<typeof contextTo>): Promise<void> {
+async function reopen(...args: Parameters<typeof createTestContext>): Promise<void> {
   session.close()
-  session = openTo(contextTo(...given), { settings, clock })
-  await stateWhen(session)
+  session = openTestSession(createTestContext(...args), { settings, clock })
+  await waitForState(session)
 }
 
 describe('opening', () => {
@@ -83,15 +83,15 @@ describe('opening', () => {
     })
     const channel = await session.connect(exec)
     expect(channel.protocol).toBe('v5.channel.k8s.io')
-    const seen = server.seen.at(-1)
-    expect(seen?.url).toBe('/base/api/v1/namespaces/a/pods/x/exec?command=sh&command=-c+a%26b')
-    expect(seen?.headers).toMatchObject({
+    const request = server.requests.at(-1)
+    expect(request?.url).toBe('/base/api/v1/namespaces/a/pods/x/exec?command=sh&command=-c+a%26b')
+    expect(request?.headers).toMatchObject({
       authorization: 'Bearer secret',
       'impersonate-user': 'jane',
       'impersonate-group': 'g, h',
       'impersonate-extra-example.com%2fa': 'b',
     })
-    expect(seen?.headers['sec-websocket-extensions']).toBeUndefined()
+    expect(request?.headers['sec-websocket-extensions']).toBeUndefined()
     channel.close()
   })
 
@@ -102,13 +102,13 @@ describe('opening', () => {
       authentication: { type: 'tokenFile', file, fallback: '' },
     })
     writeFileSync(file, 'new')
-    server.answer = ({ headers }, response) =>
+    server.handler = ({ headers }, response) =>
       headers.authorization !== 'Bearer new' && json(response, 401, { kind: 'Status', message: 'no' })
     const channel = await session.connect(exec)
     channel.close()
     writeFileSync(file, 'third')
-    server.answer = (_seen, response) => json(response, 401, { kind: 'Status', message: 'no' })
-    expect(await failure(session.connect(exec))).toMatchObject({
+    server.handler = (_request, response) => json(response, 401, { kind: 'Status', message: 'no' })
+    expect(await expectError(session.connect(exec))).toMatchObject({
       kind: 'loginNeeded',
       resource: exec.purpose,
     })
@@ -121,25 +121,25 @@ describe('opening', () => {
     [400, { reason: 'BadRequest', message: 'container y is not valid' }, 'invalid', 'container y'],
     [500, { reason: 'InternalError', message: 'dial tcp: no' }, 'serverFault', 'dial tcp: no'],
     [200, {}, 'serverFault', 'does not support WebSockets'],
-  ])("reports the server's error for status %d", async (code, more, kind, message) => {
-    server.answer = (seen, response) =>
-      seen.url.includes('exec') && json(response, code, { kind: 'Status', code, ...more })
-    const body = await failure(session.connect(exec))
+  ])("reports the server's error for status %d", async (code, fields, kind, message) => {
+    server.handler = (request, response) =>
+      request.url.includes('exec') && json(response, code, { kind: 'Status', code, ...fields })
+    const body = await expectError(session.connect(exec))
     expect(body).toMatchObject({ kind, status: code, resource: exec.purpose, context: session.context })
     expect(body.message).toContain(message)
-    await expect.poll(() => server.openSockets).toBe(idle)
+    await expect.poll(() => server.openSockets).toBe(idleSockets)
   })
 
   it('aborts the handshake without leaking a connection', async () => {
-    server.answer = seen => seen.url.includes('exec') // Never respond.
-    const leaving = new AbortController()
-    const opening = failure(session.connect({ ...exec, signal: leaving.signal }))
-    await expect.poll(() => server.to(exec.path)).toHaveLength(1)
-    leaving.abort()
+    server.handler = request => request.url.includes('exec') // Never respond.
+    const controller = new AbortController()
+    const opening = expectError(session.connect({ ...exec, signal: controller.signal }))
+    await expect.poll(() => server.requestsTo(exec.path)).toHaveLength(1)
+    controller.abort()
     expect(await opening).toMatchObject({ kind: 'cancelled' })
-    await expect.poll(() => server.openSockets).toBe(idle)
-    const other = failure(session.connect(exec))
-    await expect.poll(() => server.to(exec.path)).toHaveLength(2)
+    await expect.poll(() => server.openSockets).toBe(idleSockets)
+    const other = expectError(session.connect(exec))
+    await expect.poll(() => server.requestsTo(exec.path)).toHaveLength(2)
     session.close()
     expect(await other).toMatchObject({ reason: 'ContextClosed' })
     await expect.poll(() => server.openSockets).toBe(0)
@@ -149,15 +149,15 @@ describe('opening', () => {
     session.close()
     const logFile = path.join(folder, 'log')
     const { recorder } = createDiagnostics({ logFile, clock: systemClock, env: {} })
-    session = openTo(contextTo(`http://127.0.0.1:${server.port}`), { settings, recorder })
-    await stateWhen(session, ({ userName }) => userName !== undefined)
+    session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings, recorder })
+    await waitForState(session, ({ userName }) => userName !== undefined)
     const channel = await session.connect({ ...exec, query: [...exec.query, ['container', 'main']] })
-    const open = recorder.timingsOf(session.context, true)
+    const open = recorder.getTimings(session.context, true)
     expect(open.streams.map(stream => stream.path)).toEqual([`${exec.path}?container=main`])
     channel.close()
-    server.answer = (_seen, response) => json(response, 403, { kind: 'Status', message: 'no' })
-    await failure(session.connect(exec))
-    const { requests, streams } = recorder.timingsOf(session.context, true)
+    server.handler = (_request, response) => json(response, 403, { kind: 'Status', message: 'no' })
+    await expectError(session.connect(exec))
+    const { requests, streams } = recorder.getTimings(session.context, true)
     expect(streams).toEqual([])
     expect(requests.slice(0, 2).map(({ status, failure: kind }) => [status, kind])).toEqual([
       [403, 'denied'],
@@ -167,29 +167,32 @@ describe('opening', () => {
   })
 
   it('connects over a local socket', async () => {
-    const own = await new TestServer().listen(path.join(folder, 'socket'))
-    const inMemory = openTo({ type: 'socket', socketPath: path.join(folder, 'socket') }, { settings, clock })
+    const socketServer = await new TestServer().listen(path.join(folder, 'socket'))
+    const inMemory = openTestSession(
+      { type: 'socket', socketPath: path.join(folder, 'socket') },
+      { settings, clock },
+    )
     const channel = await inMemory.connect(exec)
     await channel.send(Buffer.from('a'))
     expect(await read(channel, 1)).toEqual(['a'])
     inMemory.close()
-    await own.close()
+    await socketServer.close()
   })
 
   it('reports an invalid handshake and a closed server as unreachable', async () => {
-    server.answer = (seen, response) =>
-      seen.url.includes('exec') &&
+    server.handler = (request, response) =>
+      request.url.includes('exec') &&
       response.writeHead(101, { upgrade: 'websocket', connection: 'upgrade' }).end() !== undefined
-    expect(await failure(session.connect(exec))).toMatchObject({ kind: 'unreachable' })
+    expect(await expectError(session.connect(exec))).toMatchObject({ kind: 'unreachable' })
     await server.close()
-    expect(await failure(session.connect(exec))).toMatchObject({ kind: 'unreachable' })
+    expect(await expectError(session.connect(exec))).toMatchObject({ kind: 'unreachable' })
   })
 
   it.each(['signal', 'session'] as const)(
     'cancels a stalled TLS handshake when the %s ends',
     // Shorter than the connect timeout.
     { timeout: 9000 },
-    async by => {
+    async trigger => {
       const sockets: Socket[] = []
       const accepted = Promise.withResolvers<void>()
       const silent = createServer(socket => {
@@ -198,23 +201,23 @@ describe('opening', () => {
       })
       await new Promise<void>(resolve => silent.listen(0, '127.0.0.1', resolve))
       const { port } = silent.address() as { port: number }
-      const mute = openTo(contextTo(`https://127.0.0.1:${port}`), { settings, clock })
+      const stalled = openTestSession(createTestContext(`https://127.0.0.1:${port}`), { settings, clock })
       await accepted.promise
-      const ending = new AbortController()
-      const opening = failure(mute.connect({ ...exec, signal: ending.signal }))
+      const controller = new AbortController()
+      const opening = expectError(stalled.connect({ ...exec, signal: controller.signal }))
       await expect.poll(() => sockets.length, { timeout: 8000 }).toBe(2)
-      if (by === 'signal') ending.abort()
-      else mute.close()
+      if (trigger === 'signal') controller.abort()
+      else stalled.close()
       expect((await opening).kind).toBe('cancelled')
-      mute.close()
+      stalled.close()
       for (const socket of sockets) socket.destroy()
       await new Promise(resolve => silent.close(resolve))
     },
   )
 
   it('stops reading an endless error body', { timeout: 10_000 }, async () => {
-    server.answer = (seen, response) => {
-      if (!seen.url.includes('exec')) return false
+    server.handler = (request, response) => {
+      if (!request.url.includes('exec')) return false
       response.writeHead(500, { 'content-type': 'text/plain' })
       const trickle = (): void => {
         if (!response.destroyed) response.write('x'.repeat(20_000), () => setTimeout(trickle, 1))
@@ -222,22 +225,22 @@ describe('opening', () => {
       trickle()
       return true
     }
-    expect(await failure(session.connect(exec))).toMatchObject({ kind: 'serverFault', status: 500 })
-    await expect.poll(() => server.openSockets, { timeout: 8000 }).toBe(idle)
+    expect(await expectError(session.connect(exec))).toMatchObject({ kind: 'serverFault', status: 500 })
+    await expect.poll(() => server.openSockets, { timeout: 8000 }).toBe(idleSockets)
   })
 
   it('closes and rejects channels when the context becomes read-only', async () => {
     const channel = await session.connect(exec)
     settings.change({ protectedIds: [session.context] })
-    expect(session.isProtected).toBe(true)
+    expect(session.isReadOnly).toBe(true)
     expect((await channel.closed).error).toMatchObject({ kind: 'invalid', reason: 'ProtectedContext' })
-    const before = server.seen.length
-    expect(await failure(session.connect(exec))).toMatchObject({
+    const before = server.requests.length
+    expect(await expectError(session.connect(exec))).toMatchObject({
       kind: 'invalid',
       reason: 'ProtectedContext',
       message: expect.stringContaining('read-only'),
     })
-    expect(server.seen.length).toBe(before)
+    expect(server.requests.length).toBe(before)
   })
 })
 
@@ -247,17 +250,17 @@ describe('an open channel', () => {
     const sizes = [0, 1, 125, 126, 65_535, 65_536, 3_000_000]
     const sent = sizes.map((size, index) => Buffer.alloc(size, index + 1))
     for (const bytes of sent) await channel.send(bytes)
-    const got: Buffer[] = []
+    const received: Buffer[] = []
     for await (const bytes of channel.messages) {
-      got.push(Buffer.from(bytes))
-      if (got.length === sent.length) break
+      received.push(Buffer.from(bytes))
+      if (received.length === sent.length) break
     }
-    expect(got.map(bytes => bytes.length)).toEqual(sizes)
-    expect(got.every((bytes, index) => bytes.equals(sent[index]!))).toBe(true)
+    expect(received.map(bytes => bytes.length)).toEqual(sizes)
+    expect(received.every((bytes, index) => bytes.equals(sent[index]!))).toBe(true)
     channel.close()
     expect(await channel.closed).toEqual({ code: 1000, reason: '' })
-    await expect.poll(() => server.openSockets).toBe(idle)
-    await expect.poll(() => clock.running).toBe(0)
+    await expect.poll(() => server.openSockets).toBe(idleSockets)
+    await expect.poll(() => clock.activeTimers).toBe(0)
   })
 
   it('applies backpressure without losing data or timing out', async () => {
@@ -265,9 +268,9 @@ describe('an open channel', () => {
     const total = 400
     session.close()
     clock = new TestClock(400)
-    session = openTo(contextTo(`http://127.0.0.1:${server.port}`), { settings, clock })
-    await stateWhen(session, ({ phase }) => phase === 'ready')
-    server.channel = socket => {
+    session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings, clock })
+    await waitForState(session, ({ phase }) => phase === 'ready')
+    server.onChannel = socket => {
       socket.on('error', () => undefined)
       const next = (): void => {
         if (sent === total) socket.close(1000)
@@ -276,19 +279,19 @@ describe('an open channel', () => {
       next()
     }
     const channel = await session.connect(exec)
-    const stalledAt = await settled(() => sent)
+    const stalledAt = await waitUntilStable(() => sent)
     expect(stalledAt).toBeLessThan(total / 2)
-    let at = 0
+    let index = 0
     for await (const bytes of channel.messages) {
-      expect([bytes.byteLength, bytes[0]]).toEqual([100_000, at % 256])
-      at++
+      expect([bytes.byteLength, bytes[0]]).toEqual([100_000, index % 256])
+      index++
     }
-    expect(at).toBe(total)
+    expect(index).toBe(total)
     expect(await channel.closed).toEqual({ code: 1000, reason: '' })
   })
 
   it('delivers buffered messages after closing', async () => {
-    server.channel = socket => {
+    server.onChannel = socket => {
       socket.send('a')
       socket.send('b')
       socket.close(4000, 'why')
@@ -296,11 +299,11 @@ describe('an open channel', () => {
     const channel = await session.connect(exec)
     expect(await channel.closed).toEqual({ code: 4000, reason: 'why' })
     expect(await read(channel, 9)).toEqual(['a', 'b'])
-    expect(await failure(channel.send(Buffer.from('c')))).toMatchObject({ kind: 'unreachable' })
+    expect(await expectError(channel.send(Buffer.from('c')))).toMatchObject({ kind: 'unreachable' })
   })
 
   it('reports code 1006 if the socket closes without a close frame', async () => {
-    server.channel = (_socket, connection) => connection.destroy()
+    server.onChannel = (_socket, connection) => connection.destroy()
     const channel = await session.connect(exec)
     const { code, error } = await channel.closed
     expect([code, error?.kind, error?.resource]).toEqual([1006, 'unreachable', exec.purpose])
@@ -308,7 +311,7 @@ describe('an open channel', () => {
   })
 
   it('fails on invalid frames', async () => {
-    server.channel = (_socket, connection) => connection.write(Buffer.alloc(100, 0xff))
+    server.onChannel = (_socket, connection) => connection.write(Buffer.alloc(100, 0xff))
     const { closed } = await session.connect(exec)
     expect((await closed).error?.kind).toBe('unreachable')
   })
@@ -319,13 +322,13 @@ describe('an open channel', () => {
     for (const channel of channels)
       expect((await channel.closed).error).toMatchObject({ kind: 'cancelled', reason: 'ContextClosed' })
     await expect.poll(() => server.openSockets).toBe(0)
-    await expect.poll(() => clock.running).toBe(0)
+    await expect.poll(() => clock.activeTimers).toBe(0)
   })
 
   it('survives a system wake-up', async () => {
     const channel = await session.connect(exec)
     session.wake()
-    await expect.poll(() => server.to('/version').length).toBe(2)
+    await expect.poll(() => server.requestsTo('/version').length).toBe(2)
     await channel.send(Buffer.from('a'))
     expect(await read(channel, 1)).toEqual(['a'])
     channel.close()
@@ -333,12 +336,12 @@ describe('an open channel', () => {
 })
 
 /** Polls until the value stops changing. */
-async function settled(value: () => number): Promise<number> {
-  for (let same = 0, before = -1; ; ) {
+async function waitUntilStable(value: () => number): Promise<number> {
+  for (let stableCount = 0, before = -1; ; ) {
     await new Promise(resolve => setTimeout(resolve, 20))
-    same = value() === before && before > 0 ? same + 1 : 0
+    stableCount = value() === before && before > 0 ? stableCount + 1 : 0
     before = value()
-    if (same === 25) return before
+    if (stableCount === 25) return before
   }
 }
 
@@ -346,14 +349,14 @@ describe('heartbeat', () => {
   beforeEach(async () => {
     session.close()
     clock = new TestClock(100)
-    session = openTo(contextTo(`http://127.0.0.1:${server.port}`), { settings, clock })
-    await stateWhen(session, ({ userName }) => userName !== undefined)
-    idle = server.openSockets
+    session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings, clock })
+    await waitForState(session, ({ userName }) => userName !== undefined)
+    idleSockets = server.openSockets
   })
 
   test('keeps an idle channel open while the server responds to pings', async () => {
     let pings = 0
-    server.channel = socket => socket.on('ping', () => pings++)
+    server.onChannel = socket => socket.on('ping', () => pings++)
     const channel = await session.connect(exec)
     await expect.poll(() => pings, { timeout: 10_000 }).toBeGreaterThan(20)
     await channel.send(Buffer.from('still there'))
@@ -362,25 +365,27 @@ describe('heartbeat', () => {
 
   test('fails if the server stops responding', async () => {
     let connection: Duplex | undefined
-    server.channel = (_socket, given) => {
-      connection = given.pause()
+    server.onChannel = (_socket, rawSocket) => {
+      connection = rawSocket.pause()
     }
     const channel = await session.connect(exec)
     const { error } = await channel.closed
     expect(error).toMatchObject({ kind: 'unreachable', reason: 'CHANNEL_SILENT' })
     connection?.resume()
-    await expect.poll(() => server.openSockets).toBe(idle)
+    await expect.poll(() => server.openSockets).toBe(idleSockets)
   })
 
   test('probes the server if unread input could explain the missed pings', async () => {
     let connection: Duplex | undefined
-    server.channel = (_socket, given) => {
-      connection = given.pause()
+    server.onChannel = (_socket, rawSocket) => {
+      connection = rawSocket.pause()
     }
     const channel = await session.connect(exec)
     await channel.send(Buffer.alloc(5000))
-    const asked = server.to('/version').length
-    await expect.poll(() => server.to('/version').length, { timeout: 10_000 }).toBeGreaterThan(asked + 2)
+    const initialProbes = server.requestsTo('/version').length
+    await expect
+      .poll(() => server.requestsTo('/version').length, { timeout: 10_000 })
+      .toBeGreaterThan(initialProbes + 2)
     connection?.resume()
     await channel.send(Buffer.from('a'))
     expect(session.state.get().phase).toBe('ready')

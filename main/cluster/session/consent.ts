@@ -3,13 +3,13 @@ import type { ApiRequest, Consent } from './types.ts'
 /** The parts of a request that the user's consent covers. */
 export type ConsentedRequest = Pick<ApiRequest, 'method' | 'path' | 'query' | 'contentType' | 'body'>
 
-interface Given {
+interface ConsentRecord {
   readonly content: string
   /** The request that used this consent. Any other request is rejected. */
   request: ApiRequest | null
 }
 
-const given = new WeakMap<Consent, Given>()
+const records = new WeakMap<Consent, ConsentRecord>()
 
 /**
  * Records the user's approval of a write. Valid for a single, byte-identical request.
@@ -17,21 +17,21 @@ const given = new WeakMap<Consent, Given>()
  */
 export function consentTo(request: ConsentedRequest, purpose: string): Consent {
   const consent = Object.freeze({ purpose })
-  given.set(consent, { content: contentOf(request), request: null })
+  records.set(consent, { content: serializeRequest(request), request: null })
   return consent
 }
 
 /** Whether the user approved exactly this request. If so, binds the consent to it. */
 export function isConsented(request: ApiRequest): boolean {
-  const found = request.consent === undefined ? undefined : given.get(request.consent)
-  if (found === undefined || found.content !== contentOf(request)) return false
+  const record = request.consent === undefined ? undefined : records.get(request.consent)
+  if (record === undefined || record.content !== serializeRequest(request)) return false
   // The session resends the same request after a 401, a 429 or a redirect, none of which wrote anything.
-  if (found.request !== null && found.request !== request) return false
-  found.request = request
+  if (record.request !== null && record.request !== request) return false
+  record.request = request
   return true
 }
 
-function contentOf({ method, path, query = {}, contentType, body }: ConsentedRequest): string {
+function serializeRequest({ method, path, query = {}, contentType, body }: ConsentedRequest): string {
   const text = typeof body === 'object' ? Buffer.from(body).toString('base64') : body
   return JSON.stringify([method, path, Object.entries(query).sort(), contentType, typeof body, text])
 }

@@ -6,14 +6,14 @@ import type { ExecPlugin, ResolvedContext } from '#main/cluster/kubeconfig/index
 import { createSettings, type SettingsStore } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
 import {
-  Authority,
-  contextTo,
+  createTestContext,
+  getRequest,
   json,
-  openTo,
-  reading,
-  stateWhen,
+  openTestSession,
+  TestCa,
   TestClock,
   TestServer,
+  waitForState,
 } from '#test/support/session/index.ts'
 import { createPluginPath, launcherEnvironment } from './loginShell.ts'
 import { SignIns } from './signIns.ts'
@@ -33,32 +33,35 @@ beforeEach(async () => {
 })
 afterEach(async () => {
   for (const session of sessions.splice(0)) session.close()
-  for (const one of servers.splice(0)) await one.close()
+  for (const openServer of servers.splice(0)) await openServer.close()
   rmSync(folder, { recursive: true, force: true })
 })
 
-const at = (name: string) => path.join(folder, name)
-type Options = Partial<Parameters<typeof openTo>[1]>
-function open(more: Partial<ResolvedContext>, options: Options = {}): OpenedSession {
-  const session = openTo(contextTo(`http://127.0.0.1:${server.port}`, more), { settings, ...options })
+const tempPath = (name: string) => path.join(folder, name)
+type Options = Partial<Parameters<typeof openTestSession>[1]>
+function open(overrides: Partial<ResolvedContext>, options: Options = {}): OpenedSession {
+  const session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`, overrides), {
+    settings,
+    ...options,
+  })
   sessions.push(session)
   return session
 }
-const sent = () => server.seen.map(({ headers }) => headers.authorization)
-const get = async (session: OpenedSession) => (await session.request(reading('/version'))).text()
+const authHeaders = () => server.requests.map(({ headers }) => headers.authorization)
+const get = async (session: OpenedSession) => (await session.request(getRequest('/version'))).text()
 
 /** Responds with 401 to all other tokens. */
 function acceptOnly(...tokens: readonly string[]): void {
-  server.answer = ({ headers }, response) =>
+  server.handler = ({ headers }, response) =>
     !tokens.some(accepted => headers.authorization === `Bearer ${accepted}`) &&
     json(response, 401, { kind: 'Status' })
 }
 
 /** A plugin that records each run in the file `runs`, then runs a Node script. */
-function plugin(script: string, more: Partial<ExecPlugin> = {}): Partial<ResolvedContext> {
+function plugin(script: string, overrides: Partial<ExecPlugin> = {}): Partial<ResolvedContext> {
   const prelude =
     "const fs = require('fs'), at = name => __dirname + '/' + name; fs.appendFileSync(at('runs'), 'run\\n')"
-  writeFileSync(at('plugin.cjs'), `${prelude};\n${script}`)
+  writeFileSync(tempPath('plugin.cjs'), `${prelude};\n${script}`)
   const exec: ExecPlugin = {
     apiVersion: 'client.authentication.k8s.io/v1',
     command: process.execPath,
@@ -67,14 +70,14 @@ function plugin(script: string, more: Partial<ExecPlugin> = {}): Partial<Resolve
     provideClusterInfo: false,
     interactiveMode: 'IfAvailable',
     clusterInfo: {},
-    ...more,
-    args: [at('plugin.cjs'), ...(more.args ?? [])],
+    ...overrides,
+    args: [tempPath('plugin.cjs'), ...(overrides.args ?? [])],
   }
   return { authentication: { type: 'exec', plugin: exec } }
 }
 const runs = () => {
   try {
-    return readFileSync(at('runs'), 'utf8').trim().split('\n').length
+    return readFileSync(tempPath('runs'), 'utf8').trim().split('\n').length
   } catch {
     return 0
   }
@@ -88,66 +91,72 @@ const onInput = (script: string) =>
 const keepRunning = 'setInterval(() => {}, 1000)'
 
 test('basic credentials are sent as UTF-8', async () => {
-  await stateWhen(open({ authentication: { type: 'basic', username: 'jürgen', password: 'a:b' } }))
-  expect(sent()[0]).toBe(`Basic ${Buffer.from('jürgen:a:b').toString('base64')}`)
+  await waitForState(open({ authentication: { type: 'basic', username: 'jürgen', password: 'a:b' } }))
+  expect(authHeaders()[0]).toBe(`Basic ${Buffer.from('jürgen:a:b').toString('base64')}`)
 })
 
 test('rereads the token file within a minute', async () => {
-  writeFileSync(at('token'), 'one\n')
+  writeFileSync(tempPath('token'), 'one\n')
   const clock = new TestClock()
-  const session = open({ authentication: { type: 'tokenFile', file: at('token'), fallback: '' } }, { clock })
-  await stateWhen(session)
-  writeFileSync(at('token'), 'two\n')
+  const session = open(
+    { authentication: { type: 'tokenFile', file: tempPath('token'), fallback: '' } },
+    { clock },
+  )
+  await waitForState(session)
+  writeFileSync(tempPath('token'), 'two\n')
   await get(session)
-  clock.pass(60_000)
+  clock.advance(60_000)
   await get(session)
-  expect(sent()[0]).toBe('Bearer one')
-  expect(sent().at(-1)).toBe('Bearer two')
+  expect(authHeaders()[0]).toBe('Bearer one')
+  expect(authHeaders().at(-1)).toBe('Bearer two')
 })
 
 test('rereads the token file after a 401 and retries', async () => {
-  writeFileSync(at('token'), 'one')
-  const session = open({ authentication: { type: 'tokenFile', file: at('token'), fallback: '' } })
-  await stateWhen(session, ({ userName }) => userName !== undefined)
+  writeFileSync(tempPath('token'), 'one')
+  const session = open({ authentication: { type: 'tokenFile', file: tempPath('token'), fallback: '' } })
+  await waitForState(session, ({ userName }) => userName !== undefined)
   acceptOnly('two')
-  writeFileSync(at('token'), 'two')
+  writeFileSync(tempPath('token'), 'two')
   await get(session)
-  expect(sent().slice(-2)).toEqual(['Bearer one', 'Bearer two'])
+  expect(authHeaders().slice(-2)).toEqual(['Bearer one', 'Bearer two'])
   expect(session.state.get().phase).toBe('ready')
 })
 
 test('recovers from loginNeeded when the token file changes', async () => {
-  writeFileSync(at('token'), 'one')
+  writeFileSync(tempPath('token'), 'one')
   acceptOnly('two')
   const clock = new TestClock(50)
-  const session = open({ authentication: { type: 'tokenFile', file: at('token'), fallback: '' } }, { clock })
-  expect((await stateWhen(session)).phase).toBe('loginNeeded')
-  writeFileSync(at('token'), 'two')
-  await stateWhen(session, ({ phase }) => phase === 'ready')
+  const session = open(
+    { authentication: { type: 'tokenFile', file: tempPath('token'), fallback: '' } },
+    { clock },
+  )
+  expect((await waitForState(session)).phase).toBe('loginNeeded')
+  writeFileSync(tempPath('token'), 'two')
+  await waitForState(session, ({ phase }) => phase === 'ready')
 })
 
 test('reports a missing token file unless there is a fallback token', async () => {
-  const file = at('missing')
-  const state = await stateWhen(open({ authentication: { type: 'tokenFile', file, fallback: '' } }))
+  const file = tempPath('missing')
+  const state = await waitForState(open({ authentication: { type: 'tokenFile', file, fallback: '' } }))
   expect(state.reason).toMatchObject({ kind: 'badConfig', message: expect.stringContaining(file) })
-  await stateWhen(open({ authentication: { type: 'tokenFile', file, fallback: 'given' } }))
-  expect(sent()[0]).toBe('Bearer given')
+  await waitForState(open({ authentication: { type: 'tokenFile', file, fallback: 'given' } }))
+  expect(authHeaders()[0]).toBe('Bearer given')
 })
 
 test('a plugin runs once for many requests', async () => {
   const session = open(plugin(credential('{"token":"t"}')))
-  await Promise.all([stateWhen(session), ...Array.from({ length: 20 }, () => get(session))])
+  await Promise.all([waitForState(session), ...Array.from({ length: 20 }, () => get(session))])
   expect(runs()).toBe(1)
-  expect(new Set(sent())).toEqual(new Set(['Bearer t']))
+  expect(new Set(authHeaders())).toEqual(new Set(['Bearer t']))
 })
 
 test('a plugin runs again when its credential is about to expire', async () => {
   const clock = new TestClock()
   const soon = new Date(Date.now() + 60_000).toISOString()
   const session = open(plugin(credential(`{"token":"t","expirationTimestamp":"${soon}"}`)), { clock })
-  await stateWhen(session, ({ userName }) => userName !== undefined)
+  await waitForState(session, ({ userName }) => userName !== undefined)
   expect(runs()).toBe(1)
-  clock.pass(51_000)
+  clock.advance(51_000)
   await get(session)
   await get(session)
   expect(runs()).toBe(2)
@@ -156,7 +165,7 @@ test('a plugin runs again when its credential is about to expire', async () => {
 test('reruns the plugin once for concurrent 401 responses', async () => {
   const script = credential("{ token: 't' + fs.readFileSync(at('runs'), 'utf8').match(/run/g).length }")
   const session = open(plugin(script))
-  await stateWhen(session, ({ userName }) => userName !== undefined)
+  await waitForState(session, ({ userName }) => userName !== undefined)
   acceptOnly('t2')
   await Promise.all(Array.from({ length: 10 }, () => get(session)))
   expect(runs()).toBe(2)
@@ -170,8 +179,8 @@ test('reruns the plugin once for concurrent 401 responses', async () => {
 })
 
 test('passes cluster info, arguments and environment variables to the plugin', async () => {
-  writeFileSync(at('ca'), 'PEM')
-  const more = plugin(
+  writeFileSync(tempPath('ca'), 'PEM')
+  const overrides = plugin(
     `fs.writeFileSync(at('info'), process.env.KUBERNETES_EXEC_INFO)
     fs.writeFileSync(at('env'), process.env.A + '-' + process.argv[2])
     ${credential('{"token":"t"}')}`,
@@ -179,12 +188,16 @@ test('passes cluster info, arguments and environment variables to the plugin', a
       args: ['x y'],
       env: [{ name: 'A', value: 'b c' }],
       provideClusterInfo: true,
-      clusterInfo: { server: 'https://c', 'certificate-authority': at('ca'), config: { audience: 'z' } },
+      clusterInfo: {
+        server: 'https://c',
+        'certificate-authority': tempPath('ca'),
+        config: { audience: 'z' },
+      },
     },
   )
-  await stateWhen(open({ ...more, tls: { serverName: '', insecure: false } }))
-  expect(readFileSync(at('env'), 'utf8')).toBe('b c-x y')
-  expect(JSON.parse(readFileSync(at('info'), 'utf8'))).toEqual({
+  await waitForState(open({ ...overrides, tls: { serverName: '', insecure: false } }))
+  expect(readFileSync(tempPath('env'), 'utf8')).toBe('b c-x y')
+  expect(JSON.parse(readFileSync(tempPath('info'), 'utf8'))).toEqual({
     apiVersion: 'client.authentication.k8s.io/v1',
     kind: 'ExecCredential',
     spec: { interactive: true, cluster: { server: 'https://c', config: { audience: 'z' } } },
@@ -231,17 +244,17 @@ test.each([
     process.platform === 'win32' ? /exited with code 1/ : /terminated by SIGKILL/,
     null,
   ],
-] as const)('reports a plugin that %s', async (_what, script, more, message, cause) => {
-  const { phase, reason } = await stateWhen(open(plugin(script, more)))
+] as const)('reports a plugin that %s', async (_name, script, overrides, message, cause) => {
+  const { phase, reason } = await waitForState(open(plugin(script, overrides)))
   expect(phase).toBe('loginNeeded')
   expect(reason?.message).toMatch(message)
   if (cause) expect(reason?.causes?.join('\n')).toMatch(cause)
-  expect(server.seen).toEqual([])
+  expect(server.requests).toEqual([])
 })
 
 test("redacts tokens in a failing plugin's output", async () => {
   const jwt = `eyJhbGciOiJSUzI1NiJ9.eyJzdWIiOiJ4In0.c2lnbmF0dXJl`
-  const { reason } = await stateWhen(open(plugin(`console.error('token: ${jwt}'); process.exitCode = 1`)))
+  const { reason } = await waitForState(open(plugin(`console.error('token: ${jwt}'); process.exitCode = 1`)))
   expect(JSON.stringify(reason)).not.toContain(jwt)
 })
 
@@ -265,29 +278,29 @@ test.each(['IfAvailable', 'Always'])(
     const id = await prompt()
     expect(['a', 'b'].map(page => signIns.hasLink(`https://login.test/${page}`))).toEqual([true, false])
     await signIns.handlers['signIns.input']({ id, line: '123456' }, signal)
-    await stateWhen(session)
-    expect(sent()[0]).toBe('Bearer 123456')
+    await waitForState(session)
+    expect(authHeaders()[0]).toBe('Bearer 123456')
     expect(signIns.hasLink('https://login.test/a')).toBe(false)
   },
 )
 
 test('interactiveMode Never gets no input', async () => {
-  const { reason } = await stateWhen(open(plugin(onInput(''), { interactiveMode: 'Never' })))
+  const { reason } = await waitForState(open(plugin(onInput(''), { interactiveMode: 'Never' })))
   expect(reason?.message).toContain('exited with code 7')
 })
 
 test('a canceled renewal does not restart, even if no request was waiting for it', async () => {
   const { signIns, session, prompt } = openWithPrompt(plugin(credential('{"token":"t"}')))
-  await stateWhen(session, ({ userName }) => userName !== undefined)
+  await waitForState(session, ({ userName }) => userName !== undefined)
   plugin(`console.error('Code:'); ${onInput('')}`)
   acceptOnly('other')
   const abandoned = new AbortController()
-  const request = session.request(reading('/version', { signal: abandoned.signal }))
+  const request = session.request(getRequest('/version', { signal: abandoned.signal }))
   const id = await prompt()
   abandoned.abort()
   await expect(request).rejects.toThrow()
   await signIns.handlers['signIns.cancel']({ id }, signal)
-  await stateWhen(session, ({ phase }) => phase === 'loginNeeded')
+  await waitForState(session, ({ phase }) => phase === 'loginNeeded')
   await expect(get(session)).rejects.toThrow('canceled')
   expect(runs()).toBe(2)
 })
@@ -298,16 +311,16 @@ test('Cancel stops a plugin and its children', async () => {
     console.error('waiting')`
   const { signIns, session, prompt } = openWithPrompt(plugin(script))
   await signIns.handlers['signIns.cancel']({ id: await prompt() }, signal)
-  expect((await stateWhen(session)).reason?.message).toBe('Sign-in was canceled.')
-  const child = Number(readFileSync(at('child'), 'utf8'))
+  expect((await waitForState(session)).reason?.message).toBe('Sign-in was canceled.')
+  const child = Number(readFileSync(tempPath('child'), 'utf8'))
   await expect.poll(() => isRunning(child)).toBe(false)
 })
 
 test('stops a running plugin when the session closes', async () => {
   const session = open(plugin(`fs.writeFileSync(at('pid'), String(process.pid)); ${keepRunning}`))
   await expect.poll(runs).toBe(1)
-  await expect.poll(() => readFileSync(at('pid'), 'utf8')).not.toBe('')
-  const pid = Number(readFileSync(at('pid'), 'utf8'))
+  await expect.poll(() => readFileSync(tempPath('pid'), 'utf8')).not.toBe('')
+  const pid = Number(readFileSync(tempPath('pid'), 'utf8'))
   session.close()
   await expect.poll(() => isRunning(pid)).toBe(false)
 })
@@ -323,13 +336,13 @@ function isRunning(pid: number): boolean {
 }
 
 test('uses a client certificate returned by the plugin', async () => {
-  const authority = new Authority()
-  const pair = authority.issue('IP:127.0.0.1')
-  const jane = authority.issue('', { subject: '/CN=jane' })
-  const secure = await new TestServer({ ...pair, ca: authority.pair.cert }).listen()
+  const ca = new TestCa()
+  const pair = ca.issue('IP:127.0.0.1')
+  const jane = ca.issue('', { subject: '/CN=jane' })
+  const secure = await new TestServer({ ...pair, ca: ca.pair.cert }).listen()
   servers.push(secure)
   writeFileSync(
-    at('out'),
+    tempPath('out'),
     JSON.stringify({
       apiVersion: 'client.authentication.k8s.io/v1',
       kind: 'ExecCredential',
@@ -340,25 +353,25 @@ test('uses a client certificate returned by the plugin', async () => {
     ...plugin("process.stdout.write(fs.readFileSync(at('out')))"),
     server: `https://127.0.0.1:${secure.port}`,
     tls: {
-      authority: { type: 'data', base64: Buffer.from(authority.pair.cert).toString('base64') },
+      ca: { type: 'data', base64: Buffer.from(ca.pair.cert).toString('base64') },
       serverName: '',
       insecure: false,
     },
   })
-  expect((await stateWhen(session)).phase).toBe('ready')
-  expect(secure.seen[0]).toMatchObject({ client: 'jane' })
-  expect(secure.seen[0]?.headers.authorization).toBeUndefined()
+  expect((await waitForState(session)).phase).toBe('ready')
+  expect(secure.requests[0]).toMatchObject({ client: 'jane' })
+  expect(secure.requests[0]?.headers.authorization).toBeUndefined()
 })
 
 test.skipIf(process.platform === 'win32')(
   "finds a plugin that is only on the login shell's PATH",
   async () => {
-    writeFileSync(at('.profile'), `PATH=${folder}:/bin`)
+    writeFileSync(tempPath('.profile'), `PATH=${folder}:/bin`)
     const pluginPath = await createPluginPath({ PATH: '/bin', SHELL: '/bin/sh', HOME: folder }, systemClock)()
     expect(pluginPath).toBe(`/bin:${folder}`)
-    symlinkSync(process.execPath, at('plugin'))
+    symlinkSync(process.execPath, tempPath('plugin'))
     const session = open(plugin(credential('{"token":"t"}'), { command: 'plugin' }), { pluginPath })
-    expect((await stateWhen(session)).phase).toBe('ready')
+    expect((await waitForState(session)).phase).toBe('ready')
   },
 )
 
@@ -366,14 +379,14 @@ test.skipIf(process.platform === 'win32')(
   'reads the login environment only when started from a launcher',
   async () => {
     const env = { PATH: '/usr/bin:/bin', SHELL: '/bin/sh', HOME: folder }
-    writeFileSync(at('.profile'), 'echo Welcome; export KUBECONFIG=/a:/b NOTE="x\nKUBECONFIG=y"')
+    writeFileSync(tempPath('.profile'), 'echo Welcome; export KUBECONFIG=/a:/b NOTE="x\nKUBECONFIG=y"')
     expect(await launcherEnvironment(env, 'darwin', systemClock)).toMatchObject({
       KUBECONFIG: '/a:/b',
       NOTE: 'x\nKUBECONFIG=y',
     })
     expect(await launcherEnvironment({ ...env, TERM: 'xterm' }, 'darwin', systemClock)).toEqual({})
     expect(await launcherEnvironment(env, 'win32', systemClock)).toEqual({})
-    writeFileSync(at('.profile'), 'sleep 100')
+    writeFileSync(tempPath('.profile'), 'sleep 100')
     expect(await launcherEnvironment(env, 'linux', new TestClock(20))).toBeNull()
   },
 )

@@ -12,15 +12,15 @@ export function createCredential(context: ResolvedContext, options: CredentialOp
   const { authentication } = context
   switch (authentication.type) {
     case 'none':
-      return fixed('')
+      return staticCredential('')
     case 'token':
-      return fixed(`Bearer ${authentication.token}`)
+      return staticCredential(`Bearer ${authentication.token}`)
     case 'basic': {
       const pair = `${authentication.username}:${authentication.password}`
-      return fixed(`Basic ${Buffer.from(pair, 'utf8').toString('base64')}`)
+      return staticCredential(`Basic ${Buffer.from(pair, 'utf8').toString('base64')}`)
     }
     case 'tokenFile':
-      return new TokenFile(context, authentication.file, authentication.fallback, options.clock)
+      return new TokenFileCredential(context, authentication.file, authentication.fallback, options.clock)
     case 'exec':
       return new ExecCredential(context, authentication.plugin, options)
     case 'oidc':
@@ -29,9 +29,9 @@ export function createCredential(context: ResolvedContext, options: CredentialOp
 }
 
 /** Used for the in-memory API server's socket. */
-export const noCredential: Credential = fixed('')
+export const noCredential: Credential = staticCredential('')
 
-function fixed(authorization: string): Credential {
+function staticCredential(authorization: string): Credential {
   const grant: Grant = { authorization, certificate: null }
   return {
     grant: async () => grant,
@@ -42,9 +42,9 @@ function fixed(authorization: string): Credential {
 }
 
 /** Projected tokens are rotated in place. client-go rereads them every minute. */
-const rereadMillis = 30_000
+const rereadIntervalMs = 30_000
 
-class TokenFile implements Credential {
+class TokenFileCredential implements Credential {
   readonly #context: ResolvedContext
   readonly #file: string
   readonly #fallback: string
@@ -60,17 +60,17 @@ class TokenFile implements Credential {
   }
 
   async grant(): Promise<Grant> {
-    if (this.#grant !== null && this.#clock.elapsed() - this.#readAt < rereadMillis) return this.#grant
+    if (this.#grant !== null && this.#clock.elapsed() - this.#readAt < rereadIntervalMs) return this.#grant
     return this.#read()
   }
 
-  async renew(refused: Grant): Promise<boolean> {
+  async renew(rejected: Grant): Promise<boolean> {
     const fresh = await this.#read()
-    return fresh.authorization !== refused.authorization
+    return fresh.authorization !== rejected.authorization
   }
 
-  async hasChanged(refused: Grant | null): Promise<boolean> {
-    return refused !== null && this.renew(refused)
+  async hasChanged(rejected: Grant | null): Promise<boolean> {
+    return rejected !== null && this.renew(rejected)
   }
 
   close(): void {
@@ -84,14 +84,14 @@ class TokenFile implements Credential {
       if (token === '') throw new Error('the file is empty')
       this.#grant = { authorization: `Bearer ${token}`, certificate: null }
     } catch (error) {
-      if (this.#grant === null && this.#fallback === '') throw this.#unreadable(error)
+      if (this.#grant === null && this.#fallback === '') throw this.#readError(error)
       this.#grant ??= { authorization: `Bearer ${this.#fallback}`, certificate: null }
     }
     this.#readAt = this.#clock.elapsed()
     return this.#grant
   }
 
-  #unreadable(error: unknown): AppError {
+  #readError(error: unknown): AppError {
     const reason = errorMessage(error)
     const message = `Cannot use the token file ${this.#file} of the ${this.#context.userLabel}: ${reason}.`
     return new AppError({ kind: 'badConfig', context: this.#context.id, message }, { cause: error })

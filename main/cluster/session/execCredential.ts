@@ -21,9 +21,9 @@ export interface ExecOptions {
 }
 
 /** Renew early so that a token does not expire while a request is in flight. */
-const expiryMarginMillis = 10_000
+const expiryMarginMs = 10_000
 
-interface Held extends Grant {
+interface CachedGrant extends Grant {
   /** Epoch milliseconds. Infinite when the credential does not expire. */
   readonly renewAt: number
 }
@@ -37,8 +37,8 @@ export class ExecCredential implements Credential {
   readonly #plugin: ExecPlugin
   readonly #options: ExecOptions
   readonly #closed = new AbortController()
-  #held: Held | null = null
-  #running: Promise<Held> | null = null
+  #cached: CachedGrant | null = null
+  #running: Promise<CachedGrant> | null = null
 
   constructor(context: ResolvedContext, plugin: ExecPlugin, options: ExecOptions) {
     this.#context = context
@@ -47,15 +47,15 @@ export class ExecCredential implements Credential {
   }
 
   async grant(): Promise<Grant> {
-    if (this.#held !== null && this.#held.renewAt > this.#options.clock.now()) {
-      return this.#held
+    if (this.#cached !== null && this.#cached.renewAt > this.#options.clock.now()) {
+      return this.#cached
     }
     return this.#run()
   }
 
-  async renew(refused: Grant): Promise<boolean> {
+  async renew(rejected: Grant): Promise<boolean> {
     // Another request may already have renewed the credential.
-    if (this.#running === null && this.#held !== null && this.#held !== refused) return true
+    if (this.#running === null && this.#cached !== null && this.#cached !== rejected) return true
     await this.#run()
     return true
   }
@@ -68,7 +68,7 @@ export class ExecCredential implements Credential {
     this.#closed.abort()
   }
 
-  #run(): Promise<Held> {
+  #run(): Promise<CachedGrant> {
     this.#running ??= this.#runOnce()
       .catch((error: unknown) => {
         if (error instanceof AppError && !this.#closed.signal.aborted) this.#options.onSignInFailure?.(error)
@@ -80,11 +80,11 @@ export class ExecCredential implements Credential {
     return this.#running
   }
 
-  async #runOnce(): Promise<Held> {
+  async #runOnce(): Promise<CachedGrant> {
     const { clock, signIns } = this.#options
     const { interactiveMode, args } = this.#plugin
     if (interactiveMode === 'Always' && !signIns.canPrompt) {
-      throw this.#failure(
+      throw this.#loginError(
         `The exec plugin for ${this.#context.userLabel} requires input (interactiveMode: Always), but standard input is not a terminal.`,
       )
     }
@@ -94,35 +94,38 @@ export class ExecCredential implements Credential {
       context: this.#context.id,
       command,
       args,
-      env: normalizeEnvironment({ ...env, ...(await this.#environment(isInteractive)) }, process.platform),
+      env: normalizeEnvironment(
+        { ...env, ...(await this.#buildEnvironment(isInteractive)) },
+        process.platform,
+      ),
       isInteractive,
       clock,
       signal: this.#closed.signal,
     })
-    this.#held = this.#accept(outcome)
-    return this.#held
+    this.#cached = this.#toGrant(outcome)
+    return this.#cached
   }
 
   async #locate(): Promise<{ readonly command: string; readonly env: Environment }> {
     const { command: name, installHint } = this.#plugin
-    const own = await findCommand(name, this.#options.env)
-    if (own !== null) return { command: own, env: this.#options.env }
+    const onPath = await findCommand(name, this.#options.env)
+    if (onPath !== null) return { command: onPath, env: this.#options.env }
     const env = { ...this.#options.env, PATH: await this.#options.pluginPath() }
     const command = await findCommand(name, env)
     if (command !== null) return { command, env }
-    throw this.#failure(
+    throw this.#loginError(
       `The exec plugin ${name} for ${this.#context.userLabel} was not found or is not executable.`,
       `PATH is ${env.PATH || 'empty'}\n${installHint}`,
     )
   }
 
-  async #environment(interactive: boolean): Promise<Environment> {
+  async #buildEnvironment(interactive: boolean): Promise<Environment> {
     const { apiVersion, clusterInfo, provideClusterInfo, env } = this.#plugin
     const { 'certificate-authority': _file, ...cluster } = clusterInfo
-    const { authority } = this.#context.tls
+    const { ca } = this.#context.tls
     const data =
-      provideClusterInfo && authority?.type === 'file'
-        ? await readMaterial(authority, `CA certificate of the ${this.#context.clusterLabel}`, this.#context)
+      provideClusterInfo && ca?.type === 'file'
+        ? await readMaterial(ca, `CA certificate of the ${this.#context.clusterLabel}`, this.#context)
         : null
     const spec = {
       ...(provideClusterInfo && {
@@ -139,24 +142,24 @@ export class ExecCredential implements Credential {
     }
   }
 
-  #accept(outcome: PluginOutcome): Held {
+  #toGrant(outcome: PluginOutcome): CachedGrant {
     const name = commandLine(this.#plugin.command, this.#plugin.args)
     if (this.#closed.signal.aborted) {
       throw new AppError({ kind: 'cancelled', context: this.#context.id, message: 'The context was closed.' })
     }
-    if (outcome.type === 'cancelled') throw this.#failure('Sign-in was canceled.')
-    const fail = (message: string): AppError => this.#failure(message, outcome.stderr)
+    if (outcome.type === 'cancelled') throw this.#loginError('Sign-in was canceled.')
+    const fail = (message: string): AppError => this.#loginError(message, outcome.stderr)
     if (outcome.type === 'failed')
       throw fail(`The exec plugin ${name} could not be started: ${outcome.reason}.`)
     if (outcome.code === null) throw fail(`The exec plugin ${name} was terminated by ${outcome.signal}.`)
     if (outcome.code !== 0) throw fail(`The exec plugin ${name} exited with code ${outcome.code}.`)
-    const held = parseExecCredential(outcome.stdout, this.#plugin.apiVersion, this.#options.clock.now())
-    if (typeof held === 'string')
-      throw fail(`The exec plugin ${name} returned an invalid credential: ${held}.`)
-    return held
+    const grant = parseExecCredential(outcome.stdout, this.#plugin.apiVersion, this.#options.clock.now())
+    if (typeof grant === 'string')
+      throw fail(`The exec plugin ${name} returned an invalid credential: ${grant}.`)
+    return grant
   }
 
-  #failure(message: string, details = ''): AppError {
+  #loginError(message: string, details = ''): AppError {
     const causes = redactText(stripVTControlCharacters(details))
       .split('\n')
       .map(line => line.trimEnd())
@@ -173,11 +176,11 @@ export class ExecCredential implements Credential {
 }
 
 /** Returns the credential, or a string that explains why the output is invalid. */
-function parseExecCredential(stdout: string, apiVersion: string, now: number): Held | string {
+function parseExecCredential(stdout: string, apiVersion: string, now: number): CachedGrant | string {
   if (stdout.trim() === '') return 'the output is empty'
-  const printed = parseOutput(stdout)
-  if (typeof printed !== 'object') return 'the output is not a JSON or YAML object'
-  const field = (...path: readonly string[]): string => textAt(printed, ...path)
+  const output = parseOutput(stdout)
+  if (typeof output !== 'object') return 'the output is not a JSON or YAML object'
+  const field = (...path: readonly string[]): string => textAt(output, ...path)
   if (!['', 'ExecCredential'].includes(field('kind')))
     return `kind is ${field('kind')} instead of ExecCredential`
   if (field('apiVersion') !== apiVersion)
@@ -189,7 +192,7 @@ function parseExecCredential(stdout: string, apiVersion: string, now: number): H
   if (token === '' && certificate === '') return 'status has neither a token nor a client certificate'
   const expires = Date.parse(field('status', 'expirationTimestamp'))
   // Plugins return their cached token until it expires, so renewing it early again would not help.
-  const margin = expires - now > expiryMarginMillis ? expiryMarginMillis : 0
+  const margin = expires - now > expiryMarginMs ? expiryMarginMs : 0
   return {
     authorization: token === '' ? '' : `Bearer ${token}`,
     certificate: certificate === '' ? null : { certificate, key },

@@ -27,8 +27,8 @@ export function networkFailure(
   platform: NodeJS.Platform = process.platform,
 ): AppError {
   if (error instanceof AppError) return error
-  const { code, text } = rootOf(error)
-  const message = sentence(code, text, destination)
+  const { code, text } = findRootCause(error)
+  const message = formatMessage(code, text, destination)
   const body: AppErrorBody = {
     kind: 'unreachable',
     context: destination.context,
@@ -42,26 +42,28 @@ export function networkFailure(
 
 /** Whether the connection was reset or closed, in which case a read can be retried immediately. */
 export function isConnectionLost(error: unknown): boolean {
-  return ['ECONNRESET', 'EPIPE', 'UND_ERR_SOCKET', 'ERR_STREAM_PREMATURE_CLOSE'].includes(rootOf(error).code)
+  return ['ECONNRESET', 'EPIPE', 'UND_ERR_SOCKET', 'ERR_STREAM_PREMATURE_CLOSE'].includes(
+    findRootCause(error).code,
+  )
 }
 
 /** Returns the innermost error in the cause chain that has a code. */
-function rootOf(error: unknown): { readonly code: string; readonly text: string } {
-  let found = { code: '', text: errorMessage(error) }
-  let at: unknown = error
-  for (let depth = 0; depth < 8 && at instanceof Error; depth++) {
-    if (at instanceof AggregateError && at.errors.length > 0) at = at.errors[0]
-    const { code, message, cause } = at as NodeJS.ErrnoException
-    if (typeof code === 'string' && !(code === 'UND_ERR_SOCKET' && found.code !== '')) {
+function findRootCause(error: unknown): { readonly code: string; readonly text: string } {
+  let root = { code: '', text: errorMessage(error) }
+  let current: unknown = error
+  for (let depth = 0; depth < 8 && current instanceof Error; depth++) {
+    if (current instanceof AggregateError && current.errors.length > 0) current = current.errors[0]
+    const { code, message, cause } = current as NodeJS.ErrnoException
+    if (typeof code === 'string' && !(code === 'UND_ERR_SOCKET' && root.code !== '')) {
       // Node appends advice about its --use-system-ca flag, which does not apply here.
-      found = { code, text: message.replace(/; if the root CA is installed locally.*/, '') }
+      root = { code, text: message.replace(/; if the root CA is installed locally.*/, '') }
     }
-    at = cause
+    current = cause
   }
-  return found
+  return root
 }
 
-const words: Readonly<Record<string, (server: string, label: string) => string>> = {
+const messagesByCode: Readonly<Record<string, (server: string, label: string) => string>> = {
   ENOTFOUND: server => `DNS lookup failed for ${server}: host not found.`,
   EAI_AGAIN: server => `DNS lookup failed for ${server}: the DNS server did not respond.`,
   ECONNREFUSED: server =>
@@ -83,39 +85,39 @@ const words: Readonly<Record<string, (server: string, label: string) => string>>
   CERT_NOT_YET_VALID: server => `The certificate of ${server} is not valid yet. Check your computer's clock.`,
   CERT_WITHOUT_SAN: server =>
     `The certificate of ${server} has no subject alternative names. Reissue it with the server's name as a SAN.`,
-  DEPTH_ZERO_SELF_SIGNED_CERT: unknownAuthority,
-  SELF_SIGNED_CERT_IN_CHAIN: unknownAuthority,
-  UNABLE_TO_GET_ISSUER_CERT: unknownAuthority,
-  UNABLE_TO_GET_ISSUER_CERT_LOCALLY: unknownAuthority,
-  UNABLE_TO_VERIFY_LEAF_SIGNATURE: unknownAuthority,
-  CERT_SIGNATURE_FAILURE: unknownAuthority,
+  DEPTH_ZERO_SELF_SIGNED_CERT: unknownCaMessage,
+  SELF_SIGNED_CERT_IN_CHAIN: unknownCaMessage,
+  UNABLE_TO_GET_ISSUER_CERT: unknownCaMessage,
+  UNABLE_TO_GET_ISSUER_CERT_LOCALLY: unknownCaMessage,
+  UNABLE_TO_VERIFY_LEAF_SIGNATURE: unknownCaMessage,
+  CERT_SIGNATURE_FAILURE: unknownCaMessage,
   ERR_SSL_WRONG_VERSION_NUMBER: server =>
     `${server} does not use TLS. The URL may need http instead of https.`,
   ERR_SSL_PACKET_LENGTH_TOO_LONG: server => `${server} does not use TLS.`,
 }
 
-function otherName({ server, clusterLabel, tlsServerName }: Destination): string {
+function hostnameMismatchMessage({ server, clusterLabel, tlsServerName }: Destination): string {
   if (tlsServerName !== '') {
     return `The certificate of ${server} is not valid for ${tlsServerName}, the tls-server-name of the ${clusterLabel}.`
   }
   return `The certificate of ${server} is for a different hostname. If this is expected, set tls-server-name for the ${clusterLabel}.`
 }
 
-function unknownAuthority(server: string, label: string): string {
+function unknownCaMessage(server: string, label: string): string {
   return `The certificate of ${server} is not signed by the CA configured for the ${label}.`
 }
 
-function sentence(code: string, text: string, destination: Destination): string {
+function formatMessage(code: string, text: string, destination: Destination): string {
   const { server, proxyUrl, clusterLabel } = destination
   if (proxyUrl !== '' && isProxyFailure(code, text)) {
     return `The proxy ${withoutCredentials(proxyUrl)} could not connect to ${server}: ${text}.`
   }
-  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') return otherName(destination)
-  const known = words[code]
-  if (known !== undefined) {
-    const through =
+  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') return hostnameMismatchMessage(destination)
+  const format = messagesByCode[code]
+  if (format !== undefined) {
+    const proxyNote =
       proxyUrl === '' ? '' : ` The connection goes through the proxy ${withoutCredentials(proxyUrl)}.`
-    return `${known(server, clusterLabel)}${through}`
+    return `${format(server, clusterLabel)}${proxyNote}`
   }
   if (/ALERT_CERTIFICATE_EXPIRED/.test(code))
     return `${server} rejected the client certificate because it has expired.`

@@ -16,8 +16,8 @@ export interface Credential {
    * Renews a grant that the server rejected, even if it has not expired. Returns false if there is no newer
    * one.
    */
-  renew(refused: Grant): Promise<boolean>
+  renew(rejected: Grant): Promise<boolean>
   /** Whether new credentials are available without running a plugin or prompting the user. */
-  hasChanged(refused: Grant | null): Promise<boolean>
+  hasChanged(rejected: Grant | null): Promise<boolean>
   close(): void
 }

@@ -8,17 +8,17 @@ export function impersonationHeaders(impersonation: Impersonation | undefined): 
   const { user, uid, groups, extra } = impersonation
   const extras = Object.entries(extra).map(([key, values]) => [
     `impersonate-extra-${encodeURIComponent(key.toLowerCase())}`,
-    values.map(headerText),
+    values.map(encodeHeaderValue),
   ])
   return {
-    'impersonate-user': headerText(user),
-    ...(uid === '' ? {} : { 'impersonate-uid': headerText(uid) }),
-    ...(groups.length === 0 ? {} : { 'impersonate-group': groups.map(headerText) }),
+    'impersonate-user': encodeHeaderValue(user),
+    ...(uid === '' ? {} : { 'impersonate-uid': encodeHeaderValue(uid) }),
+    ...(groups.length === 0 ? {} : { 'impersonate-group': groups.map(encodeHeaderValue) }),
     ...(Object.fromEntries(extras) as Headers),
   }
 }
 
 /** Header values are sent as Latin-1, but the API server decodes them as UTF-8. */
-function headerText(text: string): string {
+function encodeHeaderValue(text: string): string {
   return Buffer.from(text, 'utf8').toString('latin1')
 }

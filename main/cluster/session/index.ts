@@ -25,4 +25,10 @@ export type {
   OpenedSession,
   SessionTarget,
 } from './types.ts'
-export { dryRunDeleteBody, dryRunDeletion, noDryRunText, protectedContext, takesDryRun } from './writes.ts'
+export {
+  buildDryRunDeleteBody,
+  dryRunDeleteBody,
+  explainNoDryRun,
+  readOnlyContextError,
+  supportsDryRun,
+} from './writes.ts'

@@ -7,26 +7,26 @@ import { createSettings, type SettingsStore } from '#main/platform/settings/stor
 import { systemClock } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import {
-  Authority,
-  contextTo,
+  createTestContext,
+  getRequest,
   json,
-  openTo,
-  reading,
-  stateWhen,
+  openTestSession,
+  TestCa,
   TestClock,
   TestServer,
   token,
+  waitForState,
 } from '#test/support/session/index.ts'
 import type { OpenedSession } from './types.ts'
 
 let folder: string
 let settings: SettingsStore
-let authority: Authority
+let ca: TestCa
 const servers: TestServer[] = []
 const sessions: OpenedSession[] = []
 
 beforeAll(() => {
-  authority = new Authority()
+  ca = new TestCa()
 })
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'life-'))
@@ -43,25 +43,25 @@ async function serve(...tls: ConstructorParameters<typeof TestServer>): Promise<
   servers.push(server)
   return server
 }
-function open(target: Parameters<typeof openTo>[0], clock = new TestClock()): OpenedSession {
-  const session = openTo(target, { settings, clock })
+function open(target: Parameters<typeof openTestSession>[0], clock = new TestClock()): OpenedSession {
+  const session = openTestSession(target, { settings, clock })
   sessions.push(session)
   return session
 }
 const urlOf = (server: TestServer, scheme = 'http') => `${scheme}://127.0.0.1:${server.port}`
 const data = (pem: string) => ({ type: 'data', base64: Buffer.from(pem).toString('base64') }) as const
-const failure = (work: Promise<unknown>): Promise<AppErrorBody> =>
+const expectError = (work: Promise<unknown>): Promise<AppErrorBody> =>
   work.then(
     () => Promise.reject(new Error('expected a rejection')),
     (error: unknown) => (isAppError(error) ? error.body : Promise.reject(error)),
   )
 
 /** Responds to the first `times` requests for /x with `status`, and to later ones with 200. */
-function answerWith(server: TestServer, times: number, status: number, headers: Record<string, string>) {
-  let left = times
-  server.answer = ({ url }, response) => {
+function respondWith(server: TestServer, times: number, status: number, headers: Record<string, string>) {
+  let remaining = times
+  server.handler = ({ url }, response) => {
     if (!url.includes('/x')) return false
-    return json(response, left-- > 0 ? status : 200, { kind: 'Status', message: 'slow down' }, headers)
+    return json(response, remaining-- > 0 ? status : 200, { kind: 'Status', message: 'slow down' }, headers)
   }
 }
 
@@ -69,84 +69,85 @@ test.each([
   ['seconds', () => '2', 2000, 3000],
   // Allow for truncation to whole seconds and for response latency.
   ['a date', () => new Date(Date.now() + 8000).toUTCString(), 4000, 8000],
-])('delays a retry according to Retry-After given as %s', async (_form, retryAfter, least, most) => {
+])('delays a retry according to Retry-After given as %s', async (_form, retryAfter, minDelay, maxDelay) => {
   const server = await serve()
   const delays: number[] = []
-  class HastyClock extends TestClock {
-    override after(milliseconds: number, run: () => void) {
-      delays.push(milliseconds)
-      return super.after(milliseconds, run)
+  class RecordingClock extends TestClock {
+    override after(delayMs: number, run: () => void) {
+      delays.push(delayMs)
+      return super.after(delayMs, run)
     }
   }
-  const session = open(contextTo(urlOf(server)), new HastyClock(20))
-  await stateWhen(session, ({ userName }) => userName !== undefined)
-  answerWith(server, 1, 429, { 'retry-after': retryAfter() })
-  expect((await session.request(reading('/x'))).status).toBe(200)
-  expect(delays.some(delay => delay >= least && delay <= most)).toBe(true)
-  expect(server.to('/x')).toHaveLength(2)
-  expect(session.state.get().trouble?.reason).toMatchObject({ kind: 'throttled', message: 'slow down' })
+  const session = open(createTestContext(urlOf(server)), new RecordingClock(20))
+  await waitForState(session, ({ userName }) => userName !== undefined)
+  respondWith(server, 1, 429, { 'retry-after': retryAfter() })
+  expect((await session.request(getRequest('/x'))).status).toBe(200)
+  expect(delays.some(delay => delay >= minDelay && delay <= maxDelay)).toBe(true)
+  expect(server.requestsTo('/x')).toHaveLength(2)
+  expect(session.state.get().degradation?.reason).toMatchObject({ kind: 'throttled', message: 'slow down' })
 })
 
 test('fails at once if the caller retries itself or Retry-After is too long', async () => {
   const server = await serve()
-  const session = open(contextTo(urlOf(server)))
-  await stateWhen(session, ({ userName }) => userName !== undefined)
-  answerWith(server, 9, 429, { 'retry-after': '20' })
-  expect(await failure(session.request(reading('/x', { whenThrottled: 'fail' })))).toMatchObject({
+  const session = open(createTestContext(urlOf(server)))
+  await waitForState(session, ({ userName }) => userName !== undefined)
+  respondWith(server, 9, 429, { 'retry-after': '20' })
+  expect(await expectError(session.request(getRequest('/x', { whenThrottled: 'fail' })))).toMatchObject({
     kind: 'throttled',
   })
-  answerWith(server, 9, 429, { 'retry-after': '3600' })
-  expect(await failure(session.request(reading('/x')))).toMatchObject({ retryAfterSeconds: 3600 })
+  respondWith(server, 9, 429, { 'retry-after': '3600' })
+  expect(await expectError(session.request(getRequest('/x')))).toMatchObject({ retryAfterSeconds: 3600 })
 })
 
 test('cancels a pending retry on abort and on session close', async () => {
   const server = await serve()
   const clock = new TestClock()
-  const session = open(contextTo(urlOf(server)), clock)
-  await stateWhen(session, ({ userName }) => userName !== undefined)
-  answerWith(server, 9, 429, { 'retry-after': '20' })
+  const session = open(createTestContext(urlOf(server)), clock)
+  await waitForState(session, ({ userName }) => userName !== undefined)
+  respondWith(server, 9, 429, { 'retry-after': '20' })
   const abort = new AbortController()
-  const [cancelled, closed] = [
-    failure(session.request(reading('/x', { signal: abort.signal }))),
-    failure(session.request(reading('/x'))),
+  const [canceled, closed] = [
+    expectError(session.request(getRequest('/x', { signal: abort.signal }))),
+    expectError(session.request(getRequest('/x'))),
   ]
-  await expect.poll(() => server.to('/x').length).toBe(2)
+  await expect.poll(() => server.requestsTo('/x').length).toBe(2)
   await new Promise(resolve => setTimeout(resolve, 50))
   abort.abort()
-  expect((await cancelled).kind).toBe('cancelled')
+  expect((await canceled).kind).toBe('cancelled')
   session.close()
   expect((await closed).kind).toBe('cancelled')
-  expect(clock.running).toBe(0)
+  expect(clock.activeTimers).toBe(0)
 })
 
 test('reports repeated server errors until they stop', async () => {
   const server = await serve()
   const clock = new TestClock(20)
-  const session = open(contextTo(urlOf(server)), clock)
-  await stateWhen(session, ({ userName }) => userName !== undefined)
+  const session = open(createTestContext(urlOf(server)), clock)
+  await waitForState(session, ({ userName }) => userName !== undefined)
   let isFailing = true
-  server.answer = ({ url }, response) =>
+  server.handler = ({ url }, response) =>
     isFailing &&
     /^\/(api|apis)\//.test(url) &&
     json(response, 503, { kind: 'Status', message: 'etcd is away' })
-  for (const at of ['/api/v1/pods', '/api/v1/nodes']) await failure(session.request(reading(at)))
+  for (const requestPath of ['/api/v1/pods', '/api/v1/nodes'])
+    await expectError(session.request(getRequest(requestPath)))
   expect(session.state.get()).not.toHaveProperty('trouble')
-  await failure(session.request(reading('/api/v1/pods')))
+  await expectError(session.request(getRequest('/api/v1/pods')))
   expect(session.state.get()).toMatchObject({
     phase: 'ready',
-    trouble: { since: expect.any(Number), reason: { status: 503, message: 'etcd is away' } },
+    degradation: { since: expect.any(Number), reason: { status: 503, message: 'etcd is away' } },
   })
   isFailing = false
-  await stateWhen(session, ({ trouble }) => trouble === undefined)
+  await waitForState(session, ({ degradation }) => degradation === undefined)
 })
 
 test('does not report the server as degraded if only one API group fails', async () => {
   const server = await serve()
-  const session = open(contextTo(urlOf(server)))
-  await stateWhen(session, ({ userName }) => userName !== undefined)
-  server.answer = ({ url }, response) => url.startsWith('/apis/metrics.k8s.io/') && json(response, 503, {})
+  const session = open(createTestContext(urlOf(server)))
+  await waitForState(session, ({ userName }) => userName !== undefined)
+  server.handler = ({ url }, response) => url.startsWith('/apis/metrics.k8s.io/') && json(response, 503, {})
   for (let count = 0; count < 6; count++) {
-    await failure(session.request(reading('/apis/metrics.k8s.io/v1beta1/pods')))
+    await expectError(session.request(getRequest('/apis/metrics.k8s.io/v1beta1/pods')))
   }
   expect(session.state.get()).not.toHaveProperty('trouble')
 })
@@ -154,25 +155,25 @@ test('does not report the server as degraded if only one API group fails', async
 test('reconnects to an unresponsive server and ends requests on the old connections', async () => {
   const server = await serve()
   let isSilent = false
-  server.answer = ({ url }, response) => {
+  server.handler = ({ url }, response) => {
     if (url === '/watch') return Boolean(response.writeHead(200).write('a'))
     return isSilent
   }
-  const session = open(contextTo(urlOf(server)))
-  await stateWhen(session, ({ userName }) => userName !== undefined)
-  const watch = await session.request(reading('/watch', { idleTimeout: null }))
-  const ended = failure(watch.text())
+  const session = open(createTestContext(urlOf(server)))
+  await waitForState(session, ({ userName }) => userName !== undefined)
+  const watch = await session.request(getRequest('/watch', { idleTimeout: null }))
+  const ended = expectError(watch.text())
   const { connections } = server
   const reason: AppErrorBody = {
     kind: 'unreachable',
     message: 'The API server has not responded for 3 seconds.',
   }
   isSilent = true
-  session.suspect(reason, 5)
+  session.reportUnresponsive(reason, 5)
   expect(session.state.get()).toMatchObject({ phase: 'connecting', reason, lostAt: 5 })
   isSilent = false
-  server.cutConnections()
-  await stateWhen(session, ({ phase }) => phase === 'ready')
+  server.dropConnections()
+  await waitForState(session, ({ phase }) => phase === 'ready')
   expect((await ended).kind).toBe('unreachable')
   expect(server.connections).toBeGreaterThan(connections)
   expect(session.state.get()).not.toHaveProperty('reason')
@@ -180,21 +181,21 @@ test('reconnects to an unresponsive server and ends requests on the old connecti
 
 test('keeps the time of the lost connection across retries', async () => {
   const server = await serve()
-  const session = open(contextTo(urlOf(server)), new TestClock(10))
-  await stateWhen(session)
+  const session = open(createTestContext(urlOf(server)), new TestClock(10))
+  await waitForState(session)
   await server.close()
-  await failure(session.request(reading('/version')))
-  const { lostAt, since } = await stateWhen(session, ({ phase }) => phase === 'unreachable')
+  await expectError(session.request(getRequest('/version')))
+  const { lostAt, since } = await waitForState(session, ({ phase }) => phase === 'unreachable')
   expect(lostAt).toBeLessThanOrEqual(since)
-  expect((await stateWhen(session, state => state.since > since)).lostAt).toBe(lostAt)
-  session.suspect({ kind: 'unreachable', message: 'No response.' }, 5)
+  expect((await waitForState(session, state => state.since > since)).lostAt).toBe(lostAt)
+  session.reportUnresponsive({ kind: 'unreachable', message: 'No response.' }, 5)
   expect(session.state.get().lostAt).toBe(5)
 })
 
 test('coalesces wake events that arrive together', async () => {
   const server = await serve()
-  const session = open(contextTo(urlOf(server)))
-  await stateWhen(session, ({ userName }) => userName !== undefined)
+  const session = open(createTestContext(urlOf(server)))
+  await waitForState(session, ({ userName }) => userName !== undefined)
   const { connections } = server
   const wakeups = session.wakeups.get()
   for (let count = 0; count < 5; count++) session.wake()
@@ -208,31 +209,31 @@ test('coalesces wake events that arrive together', async () => {
 test('does not start another probe while one is running', async () => {
   const server = await serve()
   const clock = new TestClock()
-  const session = open(contextTo(urlOf(server)), clock)
-  await stateWhen(session, ({ userName }) => userName !== undefined)
-  const held: (() => void)[] = []
-  server.answer = ({ url }, response) => {
+  const session = open(createTestContext(urlOf(server)), clock)
+  await waitForState(session, ({ userName }) => userName !== undefined)
+  const pendingResponses: (() => void)[] = []
+  server.handler = ({ url }, response) => {
     if (url === '/x') response.destroy()
     if (url !== '/version') return url === '/x'
-    held.push(() => json(response, 200, { gitVersion: 'v1.36.3' }))
+    pendingResponses.push(() => json(response, 200, { gitVersion: 'v1.36.3' }))
     return true
   }
   session.wake()
-  await expect.poll(() => held.length).toBe(1)
-  clock.pass(2000)
+  await expect.poll(() => pendingResponses.length).toBe(1)
+  clock.advance(2000)
   session.wake()
-  await expect.poll(() => held.length).toBe(2)
-  held[0]?.()
+  await expect.poll(() => pendingResponses.length).toBe(2)
+  pendingResponses[0]?.()
   await new Promise(resolve => setTimeout(resolve, 50))
-  await failure(session.request(reading('/x')))
+  await expectError(session.request(getRequest('/x')))
   await new Promise(resolve => setTimeout(resolve, 50))
-  expect(held).toHaveLength(2)
+  expect(pendingResponses).toHaveLength(2)
 })
 
 test('reports the expiry date of a server certificate', async () => {
-  const server = await serve(authority.issue('IP:127.0.0.1', { isExpired: true }))
-  const tls = { authority: data(authority.pair.cert), serverName: '', insecure: false }
-  const state = await stateWhen(open(contextTo(urlOf(server, 'https'), { tls })))
+  const server = await serve(ca.issue('IP:127.0.0.1', { isExpired: true }))
+  const tls = { ca: data(ca.pair.cert), serverName: '', insecure: false }
+  const state = await waitForState(open(createTestContext(urlOf(server, 'https'), { tls })))
   expect(state.reason?.message).toBe(
     `The certificate of ${urlOf(server, 'https')} has expired. The expiration date was 2 January 2020 at 00:00 UTC.`,
   )
@@ -240,13 +241,13 @@ test('reports the expiry date of a server certificate', async () => {
 })
 
 test('reports an expired client certificate and recovers when it is replaced', async () => {
-  const server = await serve({ ...authority.issue('IP:127.0.0.1'), ca: authority.pair.cert })
-  server.answer = ({ client }, response) => client !== 'new' && json(response, 401, { kind: 'Status' })
-  const tls = { authority: data(authority.pair.cert), serverName: '', insecure: false }
-  const old = authority.issue('', { subject: '/CN=old', isExpired: true })
+  const server = await serve({ ...ca.issue('IP:127.0.0.1'), ca: ca.pair.cert })
+  server.handler = ({ client }, response) => client !== 'new' && json(response, 401, { kind: 'Status' })
+  const tls = { ca: data(ca.pair.cert), serverName: '', insecure: false }
+  const old = ca.issue('', { subject: '/CN=old', isExpired: true })
   const certificate = { certificate: data(old.cert), key: data(old.key) }
-  const session = open(contextTo(urlOf(server, 'https'), { tls, clientCertificate: certificate }))
-  const state = await stateWhen(session)
+  const session = open(createTestContext(urlOf(server, 'https'), { tls, clientCertificate: certificate }))
+  const state = await waitForState(session)
   expect(state).toMatchObject({
     phase: 'loginNeeded',
     reason: {
@@ -254,28 +255,28 @@ test('reports an expired client certificate and recovers when it is replaced', a
         'The client certificate of the user "u" of /home/me/config expired on 2 January 2020 at 00:00 UTC. Renew it.',
     },
   })
-  const fresh = authority.issue('', { subject: '/CN=new' })
-  const resolved = contextTo(urlOf(server, 'https'), {
+  const fresh = ca.issue('', { subject: '/CN=new' })
+  const resolved = createTestContext(urlOf(server, 'https'), {
     tls,
     clientCertificate: { certificate: data(fresh.cert), key: data(fresh.key) },
   })
   session.retarget({ type: 'kubeconfig', resolved })
-  expect((await stateWhen(session)).phase).toBe('ready')
+  expect((await waitForState(session)).phase).toBe('ready')
 })
 
 test('trusts a restarted server with a new certificate from the same CA', async () => {
-  const server = await serve(authority.issue('IP:127.0.0.1'))
+  const server = await serve(ca.issue('IP:127.0.0.1'))
   const { port } = server
-  const tls = { authority: data(authority.pair.cert), serverName: '', insecure: false }
+  const tls = { ca: data(ca.pair.cert), serverName: '', insecure: false }
   const session = open(
-    contextTo(urlOf(server, 'https'), { tls, authentication: token('t') }),
+    createTestContext(urlOf(server, 'https'), { tls, authentication: token('t') }),
     new TestClock(10),
   )
-  await stateWhen(session)
+  await waitForState(session)
   await server.close()
-  await failure(session.request(reading('/version')))
-  const next = await new TestServer(authority.issue('IP:127.0.0.1')).listen(port)
+  await expectError(session.request(getRequest('/version')))
+  const next = await new TestServer(ca.issue('IP:127.0.0.1')).listen(port)
   servers.push(next)
-  await stateWhen(session, ({ phase }) => phase === 'ready')
-  await expect.poll(() => next.seen.length).toBeGreaterThan(0)
+  await waitForState(session, ({ phase }) => phase === 'ready')
+  await expect.poll(() => next.requests.length).toBeGreaterThan(0)
 })

@@ -2,25 +2,25 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { Authority, contextTo, TestClock } from '#test/support/session/index.ts'
+import { createTestContext, TestCa, TestClock } from '#test/support/session/index.ts'
 import { Link } from './link.ts'
 import { SignIns } from './signIns.ts'
 
 test('causes no unhandled rejection if certificates change while the link closes', async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'link-'))
-  const authorities = [new Authority('one'), new Authority('two')] as const
+  const cas = [new TestCa('one'), new TestCa('two')] as const
   const file = path.join(folder, 'ca.crt')
   const unhandled: unknown[] = []
-  const note = (error: unknown): unknown => unhandled.push(error)
-  process.on('unhandledRejection', note)
-  writeFileSync(file, authorities[0].pair.cert)
+  const onUnhandled = (error: unknown): unknown => unhandled.push(error)
+  process.on('unhandledRejection', onUnhandled)
+  writeFileSync(file, cas[0].pair.cert)
   const clock = new TestClock()
   const tls = {
-    authority: { type: 'file', path: file, written: file },
+    ca: { type: 'file', path: file, rawPath: file },
     serverName: '',
     insecure: false,
   } as const
-  const resolved = contextTo('https://127.0.0.1:1', { tls })
+  const resolved = createTestContext('https://127.0.0.1:1', { tls })
   const link = new Link(
     'a',
     { type: 'kubeconfig', resolved },
@@ -35,12 +35,12 @@ test('causes no unhandled rejection if certificates change while the link closes
   const opening = link.open()
   link.close()
   await opening
-  writeFileSync(file, authorities[1].pair.cert)
-  clock.pass(60_000)
+  writeFileSync(file, cas[1].pair.cert)
+  clock.advance(60_000)
   await link.open()
   await new Promise(resolve => setTimeout(resolve, 20))
   link.close()
-  process.off('unhandledRejection', note)
+  process.off('unhandledRejection', onUnhandled)
   expect(unhandled).toEqual([])
   rmSync(folder, { recursive: true })
 })

@@ -5,12 +5,12 @@ import type { Destination } from './failure.ts'
 import type { Credential, Grant } from './grant.ts'
 import { impersonationHeaders } from './impersonation.ts'
 import { proxyFromEnvironment } from './proxy.ts'
-import { type CertificatePair, loadTls, type TlsNotes } from './tls.ts'
+import { type CertificatePair, loadTls, type TlsHooks } from './tls.ts'
 import { createTransport, type TransportTarget } from './transport.ts'
 import type { SessionTarget } from './types.ts'
 
 /** The transport, base URL and credentials for one request attempt. */
-export interface Way {
+export interface Route {
   readonly dispatcher: Dispatcher
   /** Opens a new connection for each WebSocket, because a pooled one may have died silently. */
   readonly channels: Dispatcher
@@ -18,7 +18,7 @@ export interface Way {
   /** The path prefix from the server URL. */
   readonly basePath: string
   readonly headers: Readonly<Record<string, string | readonly string[]>>
-  readonly mayCompress: boolean
+  readonly canCompress: boolean
   readonly grant: Grant
 }
 
@@ -31,13 +31,13 @@ interface Pools {
   readonly channels: Dispatcher
 }
 
-type LinkOptions = CredentialOptions & TlsNotes
+type LinkOptions = CredentialOptions & TlsHooks
 
 /** Placeholder origin for socket requests. It is never resolved. */
 const socketOrigin = 'http://localhost'
 
 /** Certificate files can be rotated while in use. */
-const rereadMillis = 30_000
+const rereadIntervalMs = 30_000
 
 /**
  * Manages the connection pools for one target. When certificates change, new requests use a new pool and the
@@ -46,10 +46,10 @@ const rereadMillis = 30_000
 export class Link {
   readonly destination: Destination
   /** Null if there is no client certificate. */
-  clientUntil: Date | null = null
-  readonly #notes: TlsNotes
-  readonly #secret: LinkOptions['secret']
-  #told: Grant | null = null
+  clientCertExpiry: Date | null = null
+  readonly #tlsHooks: TlsHooks
+  readonly #onSecret: LinkOptions['onSecret']
+  #lastRegisteredGrant: Grant | null = null
   readonly #target: SessionTarget
   readonly #clock: Clock
   readonly #credential: Credential
@@ -62,8 +62,8 @@ export class Link {
   #isClosed = false
 
   constructor(context: string, target: SessionTarget, options: LinkOptions) {
-    this.#notes = { saw: options.saw, warn: options.warn }
-    this.#secret = options.secret
+    this.#tlsHooks = { onCertificates: options.onCertificates, warn: options.warn }
+    this.#onSecret = options.onSecret
     this.#target = target
     this.#clock = options.clock
     if (target.type === 'socket') {
@@ -80,16 +80,16 @@ export class Link {
   }
 
   /** @throws AppError if credentials or certificates cannot be loaded */
-  async open(): Promise<Way> {
+  async open(): Promise<Route> {
     if (this.#target.type === 'socket') await this.#target.ready?.()
     const grant = await this.#credential.grant()
-    this.#tell(grant)
-    const { requests: dispatcher, channels } = await this.#poolFor(grant.certificate)
+    this.#registerSecrets(grant)
+    const { requests: dispatcher, channels } = await this.#getPools(grant.certificate)
     const target = this.#target
     const authorization = grant.authorization === '' ? {} : { authorization: grant.authorization }
     if (target.type === 'socket') {
-      const plain = { origin: socketOrigin, basePath: '', headers: {}, mayCompress: false }
-      return { dispatcher, channels, grant, ...plain }
+      const socketRoute = { origin: socketOrigin, basePath: '', headers: {}, canCompress: false }
+      return { dispatcher, channels, grant, ...socketRoute }
     }
     const { server, impersonation, disableCompression } = target.resolved
     const url = new URL(server)
@@ -100,28 +100,28 @@ export class Link {
       origin: url.origin,
       basePath: url.pathname.replace(/\/+$/, ''),
       headers: { ...authorization, ...impersonationHeaders(impersonation) },
-      mayCompress: !disableCompression,
+      canCompress: !disableCompression,
     }
   }
 
   /** Renews rejected credentials. Returns false if there are no newer ones. */
-  async renew(refused: Grant): Promise<boolean> {
+  async renew(rejected: Grant): Promise<boolean> {
     const before = this.#fingerprint
-    const isRenewed = await this.#credential.renew(refused)
+    const isRenewed = await this.#credential.renew(rejected)
     if (!this.#usesFiles) return isRenewed
     this.#readAt = Number.NEGATIVE_INFINITY
-    await this.#poolFor(refused.certificate)
+    await this.#getPools(rejected.certificate)
     return isRenewed || this.#fingerprint !== before
   }
 
   /** Whether new credentials are available without running a plugin or prompting the user. */
-  async hasChanged(refused: Grant | null): Promise<boolean> {
+  async hasChanged(rejected: Grant | null): Promise<boolean> {
     const before = this.#fingerprint
-    if (this.#usesFiles && refused !== null) {
+    if (this.#usesFiles && rejected !== null) {
       this.#readAt = Number.NEGATIVE_INFINITY
-      await this.#poolFor(refused.certificate)
+      await this.#getPools(rejected.certificate)
     }
-    return this.#fingerprint !== before || (await this.#credential.hasChanged(refused))
+    return this.#fingerprint !== before || (await this.#credential.hasChanged(rejected))
   }
 
   /**
@@ -142,12 +142,12 @@ export class Link {
   }
 
   /** Registers the current credentials for redaction in logs. */
-  #tell(grant: Grant): void {
-    if (grant === this.#told) return
-    this.#told = grant
-    const [, sent = ''] = /^\S+\s+(.+)$/.exec(grant.authorization) ?? []
-    this.#secret?.(sent)
-    this.#secret?.(grant.certificate?.key ?? '')
+  #registerSecrets(grant: Grant): void {
+    if (grant === this.#lastRegisteredGrant) return
+    this.#lastRegisteredGrant = grant
+    const [, token = ''] = /^\S+\s+(.+)$/.exec(grant.authorization) ?? []
+    this.#onSecret?.(token)
+    this.#onSecret?.(grant.certificate?.key ?? '')
   }
 
   close(): void {
@@ -163,16 +163,16 @@ export class Link {
     if (this.#target.type === 'socket') return false
     const { tls, clientCertificate } = this.#target.resolved
     return (
-      tls.authority?.type === 'file' ||
+      tls.ca?.type === 'file' ||
       clientCertificate?.certificate.type === 'file' ||
       clientCertificate?.key.type === 'file'
     )
   }
 
-  async #poolFor(certificate: CertificatePair | null): Promise<Pools> {
+  async #getPools(certificate: CertificatePair | null): Promise<Pools> {
     const isCurrent =
       certificate === this.#certificate &&
-      (!this.#usesFiles || this.#clock.elapsed() - this.#readAt < rereadMillis)
+      (!this.#usesFiles || this.#clock.elapsed() - this.#readAt < rereadIntervalMs)
     if (this.#pool !== null && isCurrent) return this.#pool
     this.#loading ??= this.#load(certificate).finally(() => {
       this.#loading = null
@@ -181,7 +181,7 @@ export class Link {
   }
 
   async #load(certificate: CertificatePair | null): Promise<Pools> {
-    const { fingerprint, transport } = await this.#transport(certificate)
+    const { fingerprint, transport } = await this.#loadTransport(certificate)
     this.#certificate = certificate
     this.#readAt = this.#clock.elapsed()
     if (this.#pool !== null && fingerprint === this.#fingerprint) return this.#pool
@@ -193,7 +193,7 @@ export class Link {
     return pool
   }
 
-  async #transport(
+  async #loadTransport(
     certificate: CertificatePair | null,
   ): Promise<{ readonly fingerprint: string; readonly transport: TransportTarget }> {
     const target = this.#target
@@ -209,19 +209,19 @@ export class Link {
     const {
       options: tls,
       fingerprint,
-      clientUntil,
-    } = await loadTls(target.resolved, certificate, this.#notes)
-    this.clientUntil = clientUntil
+      clientCertExpiry,
+    } = await loadTls(target.resolved, certificate, this.#tlsHooks)
+    this.clientCertExpiry = clientCertExpiry
     return {
       fingerprint,
-      transport: { origin: new URL(server).origin, socketPath: '', proxyUrl, tls, warn: this.#notes.warn },
+      transport: { origin: new URL(server).origin, socketPath: '', proxyUrl, tls, warn: this.#tlsHooks.warn },
     }
   }
 
   #retire(pool: Dispatcher): void {
     this.#retired.add(pool)
-    const ended = (): unknown => this.#retired.delete(pool)
-    pool.close().then(ended, ended)
+    const remove = (): unknown => this.#retired.delete(pool)
+    pool.close().then(remove, remove)
   }
 }
 

@@ -53,9 +53,9 @@ async function readLoginShell(
     signal: timeout.signal,
   })
   timer.cancel()
-  const printed = outcome.type === 'ended' ? outcome.stdout.split(`${marker}\n`)[1] : undefined
-  if (!printed) return null
+  const output = outcome.type === 'ended' ? outcome.stdout.split(`${marker}\n`)[1] : undefined
+  if (!output) return null
   return Object.fromEntries(
-    [...printed.matchAll(/([^=\0]+)=([^\0]*)\0/g)].map(([, name, value]) => [name, value]),
+    [...output.matchAll(/([^=\0]+)=([^\0]*)\0/g)].map(([, name, value]) => [name, value]),
   )
 }

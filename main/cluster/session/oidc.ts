@@ -1,7 +1,7 @@
 import {
-  idTokenClaims,
   type OidcProvider,
   type OidcTokens,
+  parseIdTokenClaims,
   type ResolvedContext,
   readOidcTokens,
   updateOidcTokens,
@@ -16,12 +16,12 @@ const expiryMarginMs = 10_000
  * Refreshed tokens that could not be saved, keyed by file and user. The next attempt saves these instead of
  * reusing the consumed refresh token.
  */
-const unsaved = new Map<string, { readonly spent: string; readonly tokens: OidcTokens }>()
+const unsaved = new Map<string, { readonly usedToken: string; readonly tokens: OidcTokens }>()
 
 export interface OidcOptions extends IssuerOptions {
   readonly clock: Clock
   /** Registers a credential to be masked in logs. */
-  readonly secret?: (value: string) => void
+  readonly onSecret?: (value: string) => void
 }
 
 /**
@@ -54,8 +54,8 @@ export class OidcCredential implements Credential {
     return this.#grant
   }
 
-  async renew(refused: Grant): Promise<boolean> {
-    if (refused.authorization === `Bearer ${this.#tokens.idToken}`) await this.#refresh()
+  async renew(rejected: Grant): Promise<boolean> {
+    if (rejected.authorization === `Bearer ${this.#tokens.idToken}`) await this.#refresh()
     return true
   }
 
@@ -69,7 +69,7 @@ export class OidcCredential implements Credential {
   }
 
   #isExpired({ idToken }: OidcTokens): boolean {
-    return idTokenClaims(idToken).expiresAt - expiryMarginMs <= this.#options.clock.now()
+    return parseIdTokenClaims(idToken).expiresAt - expiryMarginMs <= this.#options.clock.now()
   }
 
   #refresh(): Promise<void> {
@@ -102,18 +102,18 @@ export class OidcCredential implements Credential {
     if (this.#tokens.idToken === '') throw this.#issuer.failure('the issuer returned no id_token')
   }
 
-  async #exchange(endpoint: string, spent: string): Promise<OidcTokens> {
+  async #exchange(endpoint: string, usedToken: string): Promise<OidcTokens> {
     const pending = unsaved.get(this.#userKey)
-    if (pending?.spent === spent) return pending.tokens
-    const { idToken, refreshToken } = await this.#issuer.refresh(endpoint, spent)
-    const tokens = { idToken, refreshToken: refreshToken || spent }
-    unsaved.set(this.#userKey, { spent, tokens })
+    if (pending?.usedToken === usedToken) return pending.tokens
+    const { idToken, refreshToken } = await this.#issuer.refresh(endpoint, usedToken)
+    const tokens = { idToken, refreshToken: refreshToken || usedToken }
+    unsaved.set(this.#userKey, { usedToken, tokens })
     return tokens
   }
 
   #mask(tokens: OidcTokens): OidcTokens {
-    this.#options.secret?.(tokens.idToken)
-    this.#options.secret?.(tokens.refreshToken)
+    this.#options.onSecret?.(tokens.idToken)
+    this.#options.onSecret?.(tokens.refreshToken)
     return tokens
   }
 }

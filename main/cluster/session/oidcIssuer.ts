@@ -8,9 +8,9 @@ import type { Environment } from './command.ts'
 import { networkFailure } from './failure.ts'
 import { proxyFromEnvironment } from './proxy.ts'
 import { maxRedirects, redirectLocation } from './redirect.ts'
-import { limitedText } from './response.ts'
+import { readLimitedText } from './response.ts'
 import { readMaterial } from './tls.ts'
-import { agent, createTransport } from './transport.ts'
+import { createTransport, userAgent } from './transport.ts'
 import { trustOptions, verifyHostname } from './trust.ts'
 
 export interface IssuerOptions {
@@ -101,7 +101,7 @@ export class OidcIssuer {
 
   async #send({ origin, pathname, search }: URL, request: Request): Promise<Response> {
     const { env, warn } = this.#options
-    const { authority } = this.#provider
+    const { ca: authority } = this.#provider
     const { id, userLabel } = this.#context
     const ca =
       authority && (await readMaterial(authority, `idp-certificate-authority of the ${userLabel}`, { id }))
@@ -116,11 +116,11 @@ export class OidcIssuer {
         ...request,
         origin,
         path: pathname + search,
-        headers: { ...request.headers, accept: 'application/json', 'user-agent': agent },
+        headers: { ...request.headers, accept: 'application/json', 'user-agent': userAgent },
         headersTimeout: timeoutMs,
         bodyTimeout: timeoutMs,
       })
-      return { ...response, value: tryParseJson(await limitedText(response)) }
+      return { ...response, value: tryParseJson(await readLimitedText(response)) }
     } catch (error) {
       const destination = {
         context: id,

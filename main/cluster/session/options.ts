@@ -24,5 +24,5 @@ export interface SessionOptions {
   /** Records requests, certificates and credentials for diagnostics and log redaction. */
   readonly recorder?: Recorder
   /** Called after each successful request. */
-  readonly answered?: (request: ApiRequest) => void
+  readonly onSuccess?: (request: ApiRequest) => void
 }

@@ -1,7 +1,7 @@
 import { decodeUrlPart } from '#shared/text/index.ts'
 
 /** An API path as the API server parses it. Source: apiserver, pkg/endpoints/request/requestinfo.go. */
-export interface ResourcePlace {
+export interface ApiPath {
   /** Empty for the core group. */
   readonly group: string
   readonly resource: string
@@ -12,60 +12,62 @@ export interface ResourcePlace {
 }
 
 /** Subresources that forward the request to a Pod, node or Service. */
-const connections = new Set(['attach', 'exec', 'portforward', 'proxy'])
+const connectSubresources = new Set(['attach', 'exec', 'portforward', 'proxy'])
 /** Deprecated verb prefixes that older API servers still accept. */
-const verbs = new Set(['proxy', 'watch'])
+const legacyVerbs = new Set(['proxy', 'watch'])
 /** Any other segment after a namespace name is a resource in that namespace. */
-const ofNamespaces = new Set(['finalize', 'status'])
+const namespaceSubresources = new Set(['finalize', 'status'])
 
 /**
  * Splits a path into decoded segments. Returns null if the path is ambiguous: it has an encoded slash or
  * percent sign, a dot or empty segment, a query, or unnecessary encoding.
  */
-export function segmentsOf(path: string): readonly string[] | null {
+export function splitApiPath(path: string): readonly string[] | null {
   if (!path.startsWith('/')) return null
   const segments: string[] = []
   for (const encoded of path.slice(1).split('/')) {
     const segment = decodeUrlPart(encoded)
     if (segment === null || segment === '' || segment === '.' || segment === '..') return null
-    if (encodeURIComponent(segment) !== encoded || unclear.test(segment)) return null
+    if (encodeURIComponent(segment) !== encoded || ambiguousCharacters.test(segment)) return null
     segments.push(segment)
   }
   return segments
 }
 
 /** Invalid in object names (IsValidPathSegmentName in apimachinery) and handled inconsistently by proxies. */
-const unclear = /[/%\\\u0000-\u001f\u007f]/
+const ambiguousCharacters = /[/%\\\u0000-\u001f\u007f]/
 
 /** Returns null for non-resource paths, such as discovery. */
-export function placeOf(segments: readonly string[]): ResourcePlace | null {
+export function parseApiPath(segments: readonly string[]): ApiPath | null {
   const [root, first = ''] = segments
   if (root !== 'api' && root !== 'apis') return null
   const rest = segments.slice(root === 'api' ? 2 : 3)
-  const [isNamespaces, , inNamespace] = rest
-  const isInside =
-    isNamespaces === 'namespaces' && inNamespace !== undefined && !ofNamespaces.has(inNamespace)
-  const [resource, name = '', ...below] = isInside ? rest.slice(2) : rest
+  const [scope, , nested] = rest
+  const isNamespaced = scope === 'namespaces' && nested !== undefined && !namespaceSubresources.has(nested)
+  const [resource, name = '', ...trailing] = isNamespaced ? rest.slice(2) : rest
   if (resource === undefined) return null
-  return { group: root === 'api' ? '' : first, resource, name, subresource: below.join('/') }
+  return { group: root === 'api' ? '' : first, resource, name, subresource: trailing.join('/') }
 }
 
 /**
  * Whether the path is an exec, attach, port-forward or proxy endpoint. Decodes it first, as the server does.
  */
-export function isConnection(path: string): boolean {
-  const whole = decodeUrlPart(path.split(/[?#]/)[0] ?? '')
-  if (whole === null) return true
-  const segments = whole.split('/').filter(segment => segment !== '' && segment !== '.')
+export function isConnectPath(path: string): boolean {
+  const decoded = decodeUrlPart(path.split(/[?#]/)[0] ?? '')
+  if (decoded === null) return true
+  const segments = decoded.split('/').filter(segment => segment !== '' && segment !== '.')
   if (segments.includes('..')) return true
-  const place = placeOf(segments)
-  return place !== null && (place.resource === 'proxy' || connections.has(firstOf(place.subresource)))
+  const parsed = parseApiPath(segments)
+  return (
+    parsed !== null &&
+    (parsed.resource === 'proxy' || connectSubresources.has(firstSegment(parsed.subresource)))
+  )
 }
 
-export function isVerb({ resource }: ResourcePlace): boolean {
-  return verbs.has(resource)
+export function hasLegacyVerb({ resource }: ApiPath): boolean {
+  return legacyVerbs.has(resource)
 }
 
-function firstOf(subresource: string): string {
+function firstSegment(subresource: string): string {
   return subresource.split('/')[0] ?? ''
 }

@@ -3,13 +3,13 @@ import { redactText } from '#main/platform/diagnostics/redact.ts'
 import type { OutputPart } from '#shared/ipc/index.ts'
 
 /** Matches an ASCII URL, excluding trailing punctuation. */
-const link = /(https?:\/\/[\w~:/?#[\]@!$&()*+,;=%.|-]*[\w/=&#~-])/
+const linkPattern = /(https?:\/\/[\w~:/?#[\]@!$&()*+,;=%.|-]*[\w/=&#~-])/
 
 /** Splits a plugin's standard error into text and links, with credentials masked and colors removed. */
-export function outputParts(stderr: string): readonly OutputPart[] {
+export function parsePluginOutput(stderr: string): readonly OutputPart[] {
   const plain = stripVTControlCharacters(stderr).replace(/\r+\n?/g, '\n')
   return plain
-    .split(link)
+    .split(linkPattern)
     .map((text, index): OutputPart => {
       const url = index % 2 === 1 ? URL.parse(text) : null
       // A user name in a link can disguise its host.

@@ -4,7 +4,7 @@ import type { ApiRequest, ApiResponse } from './types.ts'
 
 type Send = (request: ApiRequest) => Promise<ApiResponse>
 
-const timeoutMillis = 10_000
+const timeoutMs = 10_000
 
 /** The server's version, such as `v1.36.3`. Empty if the API is reachable but `/version` is not. @throws AppError */
 export async function readVersion(send: Send): Promise<string> {
@@ -23,7 +23,7 @@ export async function readVersion(send: Send): Promise<string> {
 
 async function readJson(send: Send, path: string, whenThrottled: 'wait' | 'fail' = 'wait'): Promise<unknown> {
   const purpose = 'get the API server version'
-  const response = await send({ method: 'GET', path, purpose, whenThrottled, idleTimeout: timeoutMillis })
+  const response = await send({ method: 'GET', path, purpose, whenThrottled, idleTimeout: timeoutMs })
   return response.json()
 }
 
@@ -32,7 +32,7 @@ function hasKind(error: unknown, ...kinds: readonly AppError['body']['kind'][]):
 }
 
 /** Whether the server responds at all, even with an error. */
-export function isAnswering(send: Send): Promise<boolean> {
+export function isReachable(send: Send): Promise<boolean> {
   return readJson(send, '/version', 'fail').then(
     () => true,
     (error: unknown) => !(error instanceof AppError && error.body.kind === 'unreachable'),
@@ -51,7 +51,7 @@ export async function readUserName(send: Send): Promise<string> {
     body: JSON.stringify({ apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' }),
     purpose: 'get the current user',
     whenThrottled: 'fail',
-    idleTimeout: timeoutMillis,
+    idleTimeout: timeoutMs,
   })
   return textAt(await response.json(), 'status', 'userInfo', 'username')
 }

@@ -5,8 +5,14 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import { createSettings, type SettingsStore } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import { actOf } from '#test/support/session/acts.ts'
-import { contextTo, json, openTo, stateWhen, TestServer } from '#test/support/session/index.ts'
+import { getSideEffect } from '#test/support/session/acts.ts'
+import {
+  createTestContext,
+  json,
+  openTestSession,
+  TestServer,
+  waitForState,
+} from '#test/support/session/index.ts'
 import { consentTo } from './consent.ts'
 import type { ApiRequest, OpenedSession } from './types.ts'
 import { dryRunDeleteBody } from './writes.ts'
@@ -20,9 +26,9 @@ beforeEach(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'read-only-'))
   settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
   server = await new TestServer().listen()
-  server.answer = (_seen, response) => json(response, 200, { kind: 'Status', apiVersion: 'v1' })
-  session = openTo(contextTo(`http://127.0.0.1:${server.port}`), { settings })
-  await stateWhen(session, ({ phase }) => phase === 'ready')
+  server.handler = (_request, response) => json(response, 200, { kind: 'Status', apiVersion: 'v1' })
+  session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings })
+  await waitForState(session, ({ phase }) => phase === 'ready')
 })
 afterEach(async () => {
   session.close()
@@ -31,7 +37,7 @@ afterEach(async () => {
 })
 
 /** A mulberry32 generator, for reproducible runs. */
-function drawn(seed: number): () => number {
+function seededRandom(seed: number): () => number {
   let state = seed
   return () => {
     state = (state + 0x6d2b79f5) | 0
@@ -49,7 +55,7 @@ const roots = [
   '/apis',
   '',
 ]
-const words = [
+const segments = [
   ...['pods', 'serviceaccounts', 'services', 'deployments', 'namespaces', 'proxy', 'watch', 'x', 'a:b'],
   ...[
     'status',
@@ -80,9 +86,9 @@ const encodings = [
   encodeURIComponent,
   encodeURIComponent,
   encodeURIComponent,
-  (word: string) => word,
-  (word: string) => word.replace(/[a-z]/, letter => `%${letter.charCodeAt(0).toString(16)}`),
-  (word: string) => encodeURIComponent(encodeURIComponent(word)),
+  (segment: string) => segment,
+  (segment: string) => segment.replace(/[a-z]/, letter => `%${letter.charCodeAt(0).toString(16)}`),
+  (segment: string) => encodeURIComponent(encodeURIComponent(segment)),
 ]
 
 const methods = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'DELETE'] as const
@@ -90,24 +96,24 @@ const resources = ['pods', 'serviceaccounts', 'services', 'virtualmachines', 'de
 const subresources = ['status', 'scale', 'token', 'exec', 'eviction', 'binding', 'start', 'proxy', 'x%2Fexec']
 
 /** Half of the requests are near-valid dry runs that vary only in subresource and body. */
-function anyRequest(random: () => number): ApiRequest {
-  const one = <T>(items: readonly T[]): T => items[Math.floor(random() * items.length)] as T
-  const isNear = random() < 0.5
-  const names = Array.from({ length: Math.floor(random() * 4) }, () => one(encodings)(one(words)))
-  const inNamespace = random() < 0.5 ? ['namespaces', 'a', one(resources)] : []
-  const below = random() < 0.3 ? [] : [one(subresources)]
-  const near = ['namespaces', 'a', one(resources), 'x', ...below]
+function randomRequest(random: () => number): ApiRequest {
+  const pick = <T>(items: readonly T[]): T => items[Math.floor(random() * items.length)] as T
+  const isNearValid = random() < 0.5
+  const names = Array.from({ length: Math.floor(random() * 4) }, () => pick(encodings)(pick(segments)))
+  const inNamespace = random() < 0.5 ? ['namespaces', 'a', pick(resources)] : []
+  const subresource = random() < 0.3 ? [] : [pick(subresources)]
+  const nearValid = ['namespaces', 'a', pick(resources), 'x', ...subresource]
   const request = {
-    method: one(methods),
+    method: pick(methods),
     path: [
-      isNear ? one(['/api/v1', '/apis/apps/v1']) : one(roots),
-      ...(isNear ? near : [...inNamespace, ...names]),
+      isNearValid ? pick(['/api/v1', '/apis/apps/v1']) : pick(roots),
+      ...(isNearValid ? nearValid : [...inNamespace, ...names]),
     ].join('/'),
-    query: isNear ? { dryRun: 'All' } : one(queries),
-    headers: isNear ? undefined : one(headers),
-    body: one(bodies),
-    contentType: one([undefined, 'application/json', 'application/yaml']),
-    consent: one([undefined, { purpose: 'p' }]),
+    query: isNearValid ? { dryRun: 'All' } : pick(queries),
+    headers: isNearValid ? undefined : pick(headers),
+    body: pick(bodies),
+    contentType: pick([undefined, 'application/json', 'application/yaml']),
+    consent: pick([undefined, { purpose: 'p' }]),
     whenThrottled: 'fail',
     purpose: 'p',
   }
@@ -117,33 +123,33 @@ function anyRequest(random: () => number): ApiRequest {
 }
 
 it('sends only reads and dry runs when given random requests', async () => {
-  const random = drawn(20260729)
-  let refused = 0
+  const random = seededRandom(20260729)
+  let rejected = 0
   for (let count = 0; count < 6000; count++) {
     try {
-      const response = await session.request(anyRequest(random))
+      const response = await session.request(randomRequest(random))
       response.dispose()
     } catch (error) {
       if (!isAppError(error) || error.body.reason !== 'ReadOnly') continue
-      refused++
+      rejected++
     }
   }
-  const acts = server.seen.flatMap(seen =>
-    actOf(seen) === '' ? [] : [`${actOf(seen)}: ${seen.method} ${seen.url}`],
+  const sideEffects = server.requests.flatMap(received =>
+    getSideEffect(received) === '' ? [] : [`${getSideEffect(received)}: ${received.method} ${received.url}`],
   )
-  expect(acts).toEqual([])
-  const seen = new Set(server.seen.map(({ method }) => method))
-  expect([...seen].sort()).toEqual(['DELETE', 'GET', 'PATCH', 'POST', 'PUT'])
-  expect(refused).toBeGreaterThan(1000)
+  expect(sideEffects).toEqual([])
+  const received = new Set(server.requests.map(({ method }) => method))
+  expect([...received].sort()).toEqual(['DELETE', 'GET', 'PATCH', 'POST', 'PUT'])
+  expect(rejected).toBeGreaterThan(1000)
 }, 60_000)
 
 it('sends each approved write unmodified and at most once, and none in a read-only context', async () => {
-  const random = drawn(20261201)
-  const agreed: string[] = []
-  const line = ({ method, path: at, query = {}, body = '' }: ApiRequest): string =>
+  const random = seededRandom(20261201)
+  const approved: string[] = []
+  const serialize = ({ method, path: requestPath, query = {}, body = '' }: ApiRequest): string =>
     [
       method,
-      at,
+      requestPath,
       JSON.stringify(Object.entries(query).map(([key, value]) => [key, String(value)])),
       body,
     ].join(' ')
@@ -154,57 +160,69 @@ it('sends each approved write unmodified and at most once, and none in a read-on
     (request: ApiRequest): ApiRequest => ({ ...request, query: { ...request.query, force: true } }),
     (request: ApiRequest): ApiRequest => ({ ...request, headers: { 'impersonate-user': 'u' } }),
   ]
-  const before = server.seen.length
+  const before = server.requests.length
   for (let count = 0; count < 6000; count++) {
     if (count === 4000) settings.change({ protectedIds: [session.context] })
-    const { consent: _consent, ...request } = anyRequest(random)
+    const { consent: _consent, ...request } = randomRequest(random)
     const consent = consentTo(request, 'p')
     const change = changes[Math.floor(random() * changes.length * 2)] ?? changes[0]
-    const tried = { ...(change?.(request) ?? request), consent }
-    for (let time = 0; time < 2; time++) {
-      const error = await session.request({ ...tried }).then(
+    const attempt = { ...(change?.(request) ?? request), consent }
+    for (let i = 0; i < 2; i++) {
+      const error = await session.request({ ...attempt }).then(
         response => response.dispose(),
         (caught: unknown) => (isAppError(caught) ? caught.body : null),
       )
       if (typeof error === 'object' && error !== null && error.reason !== undefined) continue
-      if (count < 4000 && change === changes[0]) agreed.push(line(request))
+      if (count < 4000 && change === changes[0]) approved.push(serialize(request))
     }
   }
-  const acts = server.seen.slice(before).filter(seen => actOf(seen) !== '')
-  const seen = acts.map(({ method, url, body }) => {
+  const sideEffects = server.requests.slice(before).filter(received => getSideEffect(received) !== '')
+  const received = sideEffects.map(({ method, url, body }) => {
     const target = new URL(url, 'http://server')
     return [method, target.pathname, JSON.stringify([...target.searchParams]), body].join(' ')
   })
-  expect(acts.length).toBeGreaterThan(300)
+  expect(sideEffects.length).toBeGreaterThan(300)
   // Every write that reached the server must match its own approval.
-  const left = new Map<string, number>()
-  for (const each of agreed) left.set(each, (left.get(each) ?? 0) + 1)
-  for (const each of seen) {
-    expect(left.get(each) ?? 0, each).toBeGreaterThan(0)
-    left.set(each, (left.get(each) ?? 0) - 1)
+  const remaining = new Map<string, number>()
+  for (const item of approved) remaining.set(item, (remaining.get(item) ?? 0) + 1)
+  for (const item of received) {
+    expect(remaining.get(item) ?? 0, item).toBeGreaterThan(0)
+    remaining.set(item, (remaining.get(item) ?? 0) - 1)
   }
   // Plain requests must never reach exec, attach or portforward.
-  expect(acts.filter(each => actOf(each) === 'a connection' && !each.url.includes('/proxy'))).toEqual([])
+  expect(
+    sideEffects.filter(item => getSideEffect(item) === 'a connection' && !item.url.includes('/proxy')),
+  ).toEqual([])
 }, 60_000)
 
 it('opens only Pod exec, attach and port-forward channels, and none in a read-only context', async () => {
-  const random = drawn(20260730)
-  const form = /^\/api\/v1\/namespaces\/[^/?]+\/pods\/[^/?]+\/(?:exec|attach|portforward)\?/
-  const ends = ['x/exec', 'x/attach', 'x/portforward', 'x/proxy', 'x/EXEC', 'x%2Fexec', 'x/exec/y', 'exec']
-  let refused = 0
+  const random = seededRandom(20260730)
+  const allowedPath = /^\/api\/v1\/namespaces\/[^/?]+\/pods\/[^/?]+\/(?:exec|attach|portforward)\?/
+  const suffixes = [
+    'x/exec',
+    'x/attach',
+    'x/portforward',
+    'x/proxy',
+    'x/EXEC',
+    'x%2Fexec',
+    'x/exec/y',
+    'exec',
+  ]
+  let rejected = 0
   for (let count = 0; count < 3000; count++) {
     if (count === 2000) settings.change({ protectedIds: [session.context] })
-    const near = ends[Math.floor(random() * ends.length * 2)]
-    const asked = near === undefined ? anyRequest(random).path : `/api/v1/namespaces/a/pods/${near}`
+    const nearValid = suffixes[Math.floor(random() * suffixes.length * 2)]
+    const channelPath =
+      nearValid === undefined ? randomRequest(random).path : `/api/v1/namespaces/a/pods/${nearValid}`
     const query = [[random() < 0.5 ? 'container' : 'ports', 'x']] as const
     const error = await session
-      .connect({ path: asked, query, protocols: ['v5.channel.k8s.io'], purpose: 'p' })
+      .connect({ path: channelPath, query, protocols: ['v5.channel.k8s.io'], purpose: 'p' })
       .catch((caught: unknown) => (isAppError(caught) ? caught.body : null))
-    if (error !== null && 'reason' in error && error.reason !== undefined) refused++
+    if (error !== null && 'reason' in error && error.reason !== undefined) rejected++
     if (count >= 2000) expect(error).toMatchObject({ reason: 'ProtectedContext' })
   }
-  const connections = server.seen.filter(({ headers }) => headers.upgrade !== undefined)
+  const connections = server.requests.filter(({ headers }) => headers.upgrade !== undefined)
   expect(connections.length).toBeGreaterThan(20)
-  expect(connections.filter(({ url }) => !form.test(url))).toEqual([])
-  expect(refused).toBeGreaterThan(2000)
+  expect(connections.filter(({ url }) => !allowedPath.test(url))).toEqual([])
+  expect(rejected).toBeGreaterThan(2000)
 }, 60_000)

@@ -1,5 +1,5 @@
 import type { Dispatcher } from 'undici'
-import { isConnection } from './places.ts'
+import { isConnectPath } from './places.ts'
 import type { ApiRequest } from './types.ts'
 
 type Response = Pick<Dispatcher.ResponseData, 'statusCode' | 'headers'>
@@ -21,7 +21,7 @@ export function safeRedirect(request: ApiRequest, response: Response, from: stri
   const to = redirectLocation(response, from)
   if (to === null) return null
   const { origin, search } = new URL(from)
-  if (to.origin !== origin || isConnection(request.path) || reachesWorkload(to.pathname)) return null
+  if (to.origin !== origin || isConnectPath(request.path) || reachesWorkload(to.pathname)) return null
   const isSameRequest =
     response.statusCode >= 307 && to.pathname.endsWith(request.path) && to.search === search
   return request.method === 'GET' || isSameRequest ? to.pathname + to.search : null
@@ -29,5 +29,5 @@ export function safeRedirect(request: ApiRequest, response: Response, from: stri
 
 /** The gateway's path prefix is unknown, so the API path could start at any slash. */
 function reachesWorkload(path: string): boolean {
-  return [...path.matchAll(/\//g)].some(({ index }) => isConnection(path.slice(index)))
+  return [...path.matchAll(/\//g)].some(({ index }) => isConnectPath(path.slice(index)))
 }

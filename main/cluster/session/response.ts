@@ -5,19 +5,19 @@ import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import type { ApiRequest, ApiResponse } from './types.ts'
 import { parseWarnings } from './warnings.ts'
 
-type Answer = Pick<Dispatcher.ResponseData, 'statusCode' | 'headers'> & { readonly body: Readable }
+type RawResponse = Pick<Dispatcher.ResponseData, 'statusCode' | 'headers'> & { readonly body: Readable }
 
 interface ResponseOptions {
   /** Converts an error that occurs while reading the body. */
-  readonly failure: (error: unknown) => AppError
+  readonly toError: (error: unknown) => AppError
   /** Called once when the body ends, fails or is disposed. */
-  readonly ended: () => void
+  readonly onEnd: () => void
   /** Called with the size of each chunk. */
-  readonly received?: ((bytes: number) => void) | undefined
+  readonly onData?: ((bytes: number) => void) | undefined
 }
 
 /** Captive portals, proxy login pages and wrong URLs can return HTML with status 200. */
-export const webPage: AppErrorBody = {
+export const webPageError: AppErrorBody = {
   kind: 'serverFault',
   reason: 'WebPage',
   message:
@@ -25,26 +25,29 @@ export const webPage: AppErrorBody = {
 }
 
 /** Whether the response is HTML although JSON was requested. */
-export function isUnwantedPage({ accept = 'application/json' }: ApiRequest, answer: Answer): boolean {
-  const type = valuesOf(answer.headers['content-type']).join()
+export function isUnexpectedHtml(
+  { accept = 'application/json' }: ApiRequest,
+  response: RawResponse,
+): boolean {
+  const type = toArray(response.headers['content-type']).join()
   return /json/i.test(accept) && /^\s*(text\/html|application\/xhtml\+xml)/i.test(type)
 }
 
 /** Wraps an undici response: flattens the headers, decompresses the body and converts errors to AppError. */
-export function toResponse(answer: Answer, options: ResponseOptions): ApiResponse {
-  const headers = flatHeaders(answer.headers)
-  const body = decodedBody(answer)
-  body.once('close', options.ended)
+export function toResponse(response: RawResponse, options: ResponseOptions): ApiResponse {
+  const headers = flatHeaders(response.headers)
+  const body = decodeBody(response)
+  body.once('close', options.onEnd)
   // Prevent an unhandled error event. Readers still get the error from the iterator.
   body.on('error', () => undefined)
   const read = async function* (): AsyncGenerator<Uint8Array> {
     try {
       for await (const chunk of body) {
-        options.received?.((chunk as Uint8Array).byteLength)
+        options.onData?.((chunk as Uint8Array).byteLength)
         yield chunk as Uint8Array
       }
     } catch (error) {
-      throw options.failure(error)
+      throw options.toError(error)
     }
   }
   const text = async (): Promise<string> => {
@@ -53,20 +56,20 @@ export function toResponse(answer: Answer, options: ResponseOptions): ApiRespons
     return Buffer.concat(chunks).toString('utf8')
   }
   return {
-    status: answer.statusCode,
+    status: response.statusCode,
     headers,
-    warnings: parseWarnings(valuesOf(answer.headers.warning)),
+    warnings: parseWarnings(toArray(response.headers.warning)),
     body: { [Symbol.asyncIterator]: read },
     text,
     json: async parse => parseJson(await text(), parse),
     dispose: () => {
       body.destroy()
-      answer.body.destroy()
+      response.body.destroy()
     },
   }
 }
 
-function decodedBody({ headers, body }: Answer): Readable {
+function decodeBody({ headers, body }: RawResponse): Readable {
   if (String(headers['content-encoding']).toLowerCase() !== 'gzip') return body
   const gunzip = createGunzip()
   body.on('error', error => gunzip.destroy(error))
@@ -81,29 +84,29 @@ export function parseJson(text: string, parse: (text: string) => unknown = JSON.
   } catch {
     const message = 'The API server response is not valid JSON.'
     // Omit the parser's message, which quotes the response.
-    throw new AppError(/^\s*</.test(text) ? webPage : { kind: 'serverFault', message })
+    throw new AppError(/^\s*</.test(text) ? webPageError : { kind: 'serverFault', message })
   }
 }
 
 export function flatHeaders(headers: Dispatcher.ResponseData['headers']): Record<string, string> {
   const flat: Record<string, string> = Object.create(null) as Record<string, string>
-  for (const [name, value] of Object.entries(headers)) flat[name.toLowerCase()] = valuesOf(value).join(', ')
+  for (const [name, value] of Object.entries(headers)) flat[name.toLowerCase()] = toArray(value).join(', ')
   return flat
 }
 
-function valuesOf(value: string | readonly string[] | undefined): readonly string[] {
+function toArray(value: string | readonly string[] | undefined): readonly string[] {
   if (value === undefined) return []
   return typeof value === 'string' ? [value] : value
 }
 
-const maximumErrorBytes = 200_000
+const maxErrorBytes = 200_000
 
 /** The decompressed body of a response that should be small, truncated if it is not. */
-export async function limitedText(response: Dispatcher.ResponseData): Promise<string> {
+export async function readLimitedText(response: Dispatcher.ResponseData): Promise<string> {
   let text = ''
-  for await (const chunk of decodedBody(response).setEncoding('utf8')) {
+  for await (const chunk of decodeBody(response).setEncoding('utf8')) {
     text += String(chunk)
-    if (text.length > maximumErrorBytes) break
+    if (text.length > maxErrorBytes) break
   }
   return text
 }

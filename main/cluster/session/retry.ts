@@ -1,7 +1,7 @@
 import type { Clock } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { orAborted } from './orAborted.ts'
-import { isRepeatable } from './send.ts'
+import { isSafeToRetry } from './send.ts'
 import type { ApiRequest } from './types.ts'
 
 /** As in client-go's rest/with_retry.go. */
@@ -22,10 +22,10 @@ export function retryDelay(
   // The watch cache returns 429 for as long as a conversion webhook fails.
   if (message.includes('conversion webhook for ')) return null
   if (retryAfterSeconds === undefined) {
-    return status === 429 && isRepeatable(request) && retries < maxRetriesWithoutHeader ? 1000 : null
+    return status === 429 && isSafeToRetry(request) && retries < maxRetriesWithoutHeader ? 1000 : null
   }
   // A write rejected with 429 did not happen. After a 5xx it may have, and consent covers only one.
-  const isRetryable = status === 429 || (status >= 500 && isRepeatable(request))
+  const isRetryable = status === 429 || (status >= 500 && isSafeToRetry(request))
   const delay = Math.max(retryAfterSeconds, 1) * 1000
   return isRetryable && retries < maxRetries && delay <= maxDelayMs ? delay : null
 }

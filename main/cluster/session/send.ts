@@ -1,15 +1,15 @@
 import type { Dispatcher } from 'undici'
 import { AppError } from '#shared/errors/index.ts'
-import type { Way } from './link.ts'
+import type { Route } from './link.ts'
 import { maxRedirects, safeRedirect } from './redirect.ts'
-import { agent } from './transport.ts'
+import { userAgent } from './transport.ts'
 import type { ApiRequest } from './types.ts'
-import { isReview, refuseWrites } from './writes.ts'
+import { assertRequestAllowed, isReview } from './writes.ts'
 
 /** The API server gives a request 60 seconds and then reports the timeout itself. */
-const defaultIdleMillis = 70_000
+const defaultIdleTimeoutMs = 70_000
 /** Watches have no body timeout, but their headers must still arrive in time. */
-const watchHeadersMillis = 60_000
+const watchHeadersTimeoutMs = 60_000
 
 /**
  * Sends one request and resolves when the response headers arrive, for any status.
@@ -17,48 +17,48 @@ const watchHeadersMillis = 60_000
  * @throws AppError for a blocked write or conflicting impersonation
  */
 export async function send(
-  way: Way,
+  route: Route,
   request: ApiRequest,
-  isProtected: () => boolean,
+  isReadOnly: () => boolean,
 ): Promise<Dispatcher.ResponseData> {
-  let path = `${way.basePath}${request.path}${queryOf(request)}`
+  let path = `${route.basePath}${request.path}${formatQuery(request)}`
   for (let redirects = 0; ; redirects++) {
-    refuseWrites(request, isProtected())
-    refuseSecondIdentity(way, request)
-    const response = await dispatch(way, request, path)
-    const next = redirects < maxRedirects ? safeRedirect(request, response, way.origin + path) : null
+    assertRequestAllowed(request, isReadOnly())
+    assertSingleImpersonation(route, request)
+    const response = await dispatch(route, request, path)
+    const next = redirects < maxRedirects ? safeRedirect(request, response, route.origin + path) : null
     if (next === null) return response
     await response.body.dump()
     path = next
   }
 }
 
-function dispatch(way: Way, request: ApiRequest, path: string): Promise<Dispatcher.ResponseData> {
+function dispatch(route: Route, request: ApiRequest, path: string): Promise<Dispatcher.ResponseData> {
   const isWatch = request.idleTimeout === null
-  const idle = request.idleTimeout ?? defaultIdleMillis
-  return way.dispatcher.request({
-    origin: way.origin,
+  const idle = request.idleTimeout ?? defaultIdleTimeoutMs
+  return route.dispatcher.request({
+    origin: route.origin,
     path,
     method: request.method,
     headers: {
       accept: request.accept ?? 'application/json',
-      'user-agent': agent,
+      'user-agent': userAgent,
       // Compression would buffer and delay watch events.
-      ...(way.mayCompress && !isWatch ? { 'accept-encoding': 'gzip' } : {}),
+      ...(route.canCompress && !isWatch ? { 'accept-encoding': 'gzip' } : {}),
       ...(request.body === undefined ? {} : { 'content-type': request.contentType ?? 'application/json' }),
       ...(request.headers as Record<string, string | string[]> | undefined),
-      ...(way.headers as Record<string, string | string[]>),
+      ...(route.headers as Record<string, string | string[]>),
     },
     body: request.body ?? null,
-    headersTimeout: isWatch ? watchHeadersMillis : idle,
+    headersTimeout: isWatch ? watchHeadersTimeoutMs : idle,
     bodyTimeout: isWatch ? 0 : idle,
     ...(request.signal === undefined ? {} : { signal: request.signal }),
   })
 }
 
 /** Given two Impersonate-User headers, the API server would silently use only one. */
-function refuseSecondIdentity(way: Way, { headers, purpose }: ApiRequest): void {
-  if (headers?.['impersonate-user'] === undefined || way.headers['impersonate-user'] === undefined) return
+function assertSingleImpersonation(route: Route, { headers, purpose }: ApiRequest): void {
+  if (headers?.['impersonate-user'] === undefined || route.headers['impersonate-user'] === undefined) return
   throw new AppError({
     kind: 'invalid',
     reason: 'ActsAsAnother',
@@ -67,7 +67,7 @@ function refuseSecondIdentity(way: Way, { headers, purpose }: ApiRequest): void 
   })
 }
 
-function queryOf({ query }: ApiRequest): string {
+function formatQuery({ query }: ApiRequest): string {
   const parameters = new URLSearchParams()
   for (const [name, value] of Object.entries(query ?? {})) {
     if (value !== undefined) parameters.append(name, String(value))
@@ -77,7 +77,7 @@ function queryOf({ query }: ApiRequest): string {
 }
 
 /** Reads and reviews have no side effects, so they are safe to retry. Approved writes are sent only once. */
-export function isRepeatable({ method, path, consent }: ApiRequest): boolean {
+export function isSafeToRetry({ method, path, consent }: ApiRequest): boolean {
   if (consent !== undefined) return false
   return method === 'GET' || (method === 'POST' && isReview(path))
 }

@@ -8,14 +8,14 @@ import { systemClock } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import { reportBudget } from '#test/support/budget.ts'
 import {
-  contextTo,
+  createTestContext,
+  getRequest,
   json,
-  openTo,
-  reading,
-  stateWhen,
+  openTestSession,
   TestClock,
   TestServer,
   token,
+  waitForState,
 } from '#test/support/session/index.ts'
 import type { OpenedSession } from './types.ts'
 import { dryRunDeleteBody } from './writes.ts'
@@ -35,20 +35,20 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-async function serve(where?: string | number): Promise<TestServer> {
-  const server = await new TestServer().listen(where)
+async function serve(address?: string | number): Promise<TestServer> {
+  const server = await new TestServer().listen(address)
   servers.push(server)
   return server
 }
 function open(
-  ...args: [Parameters<typeof openTo>[0], Partial<Parameters<typeof openTo>[1]>?]
+  ...args: [Parameters<typeof openTestSession>[0], Partial<Parameters<typeof openTestSession>[1]>?]
 ): OpenedSession {
-  const session = openTo(args[0], { settings, ...args[1] })
+  const session = openTestSession(args[0], { settings, ...args[1] })
   sessions.push(session)
   return session
 }
 const urlOf = (server: TestServer) => `http://127.0.0.1:${server.port}`
-async function failure(work: Promise<unknown>): Promise<AppErrorBody> {
+async function expectError(work: Promise<unknown>): Promise<AppErrorBody> {
   const error = await work.then(
     () => null,
     (reason: unknown) => reason,
@@ -59,31 +59,31 @@ async function failure(work: Promise<unknown>): Promise<AppErrorBody> {
 
 test('fetches the version and user name, then becomes ready', async () => {
   const server = await serve()
-  const session = open(contextTo(urlOf(server), { authentication: token('t') }))
-  const state = await stateWhen(session, ({ userName }) => userName !== undefined)
+  const session = open(createTestContext(urlOf(server), { authentication: token('t') }))
+  const state = await waitForState(session, ({ userName }) => userName !== undefined)
   expect(state).toMatchObject({ phase: 'ready', serverVersion: 'v1.36.3', userName: 'jane' })
-  expect(server.seen.map(({ headers }) => headers.authorization)).toEqual(['Bearer t', 'Bearer t'])
+  expect(server.requests.map(({ headers }) => headers.authorization)).toEqual(['Bearer t', 'Bearer t'])
 })
 
 test.each([403, 404])('becomes ready even if both probes return %d', async code => {
   const server = await serve()
-  server.answer = (_seen, response) => json(response, code, { kind: 'Status', message: 'no' })
-  expect(await stateWhen(open(contextTo(urlOf(server))))).toMatchObject({ phase: 'ready' })
+  server.handler = (_request, response) => json(response, code, { kind: 'Status', message: 'no' })
+  expect(await waitForState(open(createTestContext(urlOf(server))))).toMatchObject({ phase: 'ready' })
 })
 
 test("prefixes requests with the server URL's path", async () => {
   const server = await serve()
-  const session = open(contextTo(`${urlOf(server)}/k8s/clusters/c-1`))
-  await stateWhen(session)
-  expect(server.seen[0]?.url).toBe('/k8s/clusters/c-1/version')
+  const session = open(createTestContext(`${urlOf(server)}/k8s/clusters/c-1`))
+  await waitForState(session)
+  expect(server.requests[0]?.url).toBe('/k8s/clusters/c-1/version')
 })
 
 test("sends the query, body and headers, and exposes the response's headers, warnings and body", async () => {
   const server = await serve()
-  server.answer = ({ url }, response) =>
+  server.handler = ({ url }, response) =>
     url.includes('/x') &&
     json(response, 200, { a: 1 }, { Warning: ['299 - "one"', '299 - "two"'], ETag: '"e"' })
-  const session = open(contextTo(urlOf(server)))
+  const session = open(createTestContext(urlOf(server)))
   const response = await session.request({
     method: 'PUT',
     path: '/api/v1/x/system%3Anode',
@@ -95,12 +95,12 @@ test("sends the query, body and headers, and exposes the response's headers, war
   expect(response.warnings).toEqual(['one', 'two'])
   expect(response.headers.etag).toBe('"e"')
   expect(await response.json()).toEqual({ a: 1 })
-  const [seen] = server.to('/api/v1/x/system%3Anode')
-  expect(seen).toMatchObject({
+  const [received] = server.requestsTo('/api/v1/x/system%3Anode')
+  expect(received).toMatchObject({
     url: '/api/v1/x/system%3Anode?dryRun=All&labelSelector=a%3Db%2Cc&limit=5&watch=false',
     body: '{"ü":1}',
   })
-  expect(seen?.headers).toMatchObject({
+  expect(received?.headers).toMatchObject({
     'if-none-match': '"q"',
     'impersonate-group': 'a, b',
     'accept-encoding': 'gzip',
@@ -110,53 +110,53 @@ test("sends the query, body and headers, and exposes the response's headers, war
 
 test('treats 304 as success only for a conditional request', async () => {
   const server = await serve()
-  server.answer = ({ url }, response) => url === '/x' && Boolean(response.writeHead(304).end())
-  const session = open(contextTo(urlOf(server)))
-  const response = await session.request(reading('/x', { headers: { 'if-none-match': '"a"' } }))
+  server.handler = ({ url }, response) => url === '/x' && Boolean(response.writeHead(304).end())
+  const session = open(createTestContext(urlOf(server)))
+  const response = await session.request(getRequest('/x', { headers: { 'if-none-match': '"a"' } }))
   expect([response.status, await response.text()]).toEqual([304, ''])
-  expect(await failure(session.request(reading('/x')))).toMatchObject({ status: 304 })
+  expect(await expectError(session.request(getRequest('/x')))).toMatchObject({ status: 304 })
 })
 
 test('decompresses responses and skips compression for watches and with disable-compression', async () => {
   const server = await serve()
-  server.answer = ({ url, headers }, response) => {
+  server.handler = ({ url, headers }, response) => {
     if (!url.startsWith('/x')) return false
     const isCompressed = headers['accept-encoding'] === 'gzip'
     response.writeHead(200, isCompressed ? { 'content-encoding': 'gzip' } : {})
     response.end(isCompressed ? gzipSync('hello '.repeat(9999)) : 'plain')
     return true
   }
-  const session = open(contextTo(urlOf(server)))
-  expect(await (await session.request(reading('/x'))).text()).toBe('hello '.repeat(9999))
-  expect(await (await session.request(reading('/x', { idleTimeout: null }))).text()).toBe('plain')
-  const without = open(contextTo(urlOf(server), { disableCompression: true }))
-  expect(await (await without.request(reading('/x'))).text()).toBe('plain')
+  const session = open(createTestContext(urlOf(server)))
+  expect(await (await session.request(getRequest('/x'))).text()).toBe('hello '.repeat(9999))
+  expect(await (await session.request(getRequest('/x', { idleTimeout: null }))).text()).toBe('plain')
+  const uncompressed = open(createTestContext(urlOf(server), { disableCompression: true }))
+  expect(await (await uncompressed.request(getRequest('/x'))).text()).toBe('plain')
 })
 
 test('reports a truncated gzip body as an AppError', async () => {
   const server = await serve()
-  server.answer = ({ url }, response) => {
+  server.handler = ({ url }, response) => {
     if (url !== '/x') return false
     response.writeHead(200, { 'content-encoding': 'gzip' })
     response.end(gzipSync('hello '.repeat(9999)).subarray(0, 60))
     return true
   }
-  const response = await open(contextTo(urlOf(server))).request(reading('/x'))
-  expect(await failure(response.text())).toMatchObject({ kind: 'unreachable', resource: 'read /x' })
+  const response = await open(createTestContext(urlOf(server))).request(getRequest('/x'))
+  expect(await expectError(response.text())).toMatchObject({ kind: 'unreachable', resource: 'read /x' })
 })
 
 test('reports a non-JSON response', async () => {
   const server = await serve()
-  server.answer = ({ url }, response) => url === '/x' && Boolean(response.end('<html>'))
-  const response = await open(contextTo(urlOf(server))).request(reading('/x'))
-  expect(await failure(response.json())).toMatchObject({ kind: 'serverFault' })
+  server.handler = ({ url }, response) => url === '/x' && Boolean(response.end('<html>'))
+  const response = await open(createTestContext(urlOf(server))).request(getRequest('/x'))
+  expect(await expectError(response.json())).toMatchObject({ kind: 'serverFault' })
 })
 
 test('includes the context, purpose and server message in errors', async () => {
   const server = await serve()
-  server.answer = ({ url }, response) =>
+  server.handler = ({ url }, response) =>
     url === '/x' && json(response, 403, { kind: 'Status', reason: 'Forbidden', message: 'pods is forbidden' })
-  expect(await failure(open(contextTo(urlOf(server))).request(reading('/x')))).toEqual({
+  expect(await expectError(open(createTestContext(urlOf(server))).request(getRequest('/x')))).toEqual({
     kind: 'denied',
     context: '/home/me/config#dev',
     resource: 'read /x',
@@ -174,24 +174,24 @@ test('sends correctly encoded impersonation headers', async () => {
     groups: ['a', 'b'],
     extra: { 'acme.com/Team': ['x', 'y'] },
   }
-  const session = open(contextTo(urlOf(server), { impersonation }))
-  await stateWhen(session)
-  const raw = server.seen[0]!.rawHeaders
+  const session = open(createTestContext(urlOf(server), { impersonation }))
+  await waitForState(session)
+  const raw = server.requests[0]!.rawHeaders
   const values = (name: string) =>
     raw.filter((_value, index) => index % 2 === 1 && raw[index - 1]?.toLowerCase() === name)
   expect(Buffer.from(values('impersonate-user')[0]!, 'latin1').toString('utf8')).toBe('jürgen')
   expect(values('impersonate-uid')).toEqual(['7'])
   expect(values('impersonate-group')).toEqual(['a', 'b'])
   expect(values('impersonate-extra-acme.com%2fteam')).toEqual(['x', 'y'])
-  const third = reading('/x', { headers: { 'impersonate-user': 'third' } })
-  expect(await failure(session.request(third))).toMatchObject({ reason: 'ActsAsAnother' })
-  expect(server.to('/x')).toEqual([])
+  const third = getRequest('/x', { headers: { 'impersonate-user': 'third' } })
+  expect(await expectError(session.request(third))).toMatchObject({ reason: 'ActsAsAnother' })
+  expect(server.requestsTo('/x')).toEqual([])
 })
 
 test('retries reads and reviews once after a dropped connection, but never writes', async () => {
   const server = await serve()
   let drops = 0
-  server.answer = ({ url, method }, response) => {
+  server.handler = ({ url, method }, response) => {
     if (!url.includes('/x') && !url.startsWith('/apis/authorization')) return false
     if (method === 'PATCH' || drops++ % 2 === 0) {
       response.destroy()
@@ -199,22 +199,22 @@ test('retries reads and reviews once after a dropped connection, but never write
     }
     return json(response, 200, {})
   }
-  const session = open(contextTo(urlOf(server)))
-  await stateWhen(session)
-  expect((await session.request(reading('/x'))).status).toBe(200)
+  const session = open(createTestContext(urlOf(server)))
+  await waitForState(session)
+  expect((await session.request(getRequest('/x'))).status).toBe(200)
   const review = '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews'
   expect((await session.request({ method: 'POST', path: review, body: '{}', purpose: 'p' })).status).toBe(200)
-  const before = server.seen.length
+  const before = server.requests.length
   const write = { method: 'PATCH', path: '/api/v1/nodes/x', query: { dryRun: 'All' }, purpose: 'p' } as const
-  expect(await failure(session.request({ ...write, body: '{}' }))).toMatchObject({ kind: 'unreachable' })
-  expect(server.seen.filter(({ method }) => method === 'PATCH')).toHaveLength(1)
-  expect(server.seen.length).toBeGreaterThan(before)
+  expect(await expectError(session.request({ ...write, body: '{}' }))).toMatchObject({ kind: 'unreachable' })
+  expect(server.requests.filter(({ method }) => method === 'PATCH')).toHaveLength(1)
+  expect(server.requests.length).toBeGreaterThan(before)
 })
 
 test('blocks unapproved writes that are not dry runs', async () => {
   const server = await serve()
-  const session = open(contextTo(urlOf(server)))
-  await stateWhen(session)
+  const session = open(createTestContext(urlOf(server)))
+  await waitForState(session)
   const pods = '/api/v1/namespaces/a/pods'
   for (const [method, path, body] of [
     ['POST', pods, '{}'],
@@ -223,10 +223,10 @@ test('blocks unapproved writes that are not dry runs', async () => {
     ['DELETE', `${pods}/x`, dryRunDeleteBody],
   ] as const) {
     const request = { method, path, body, purpose: 'p' } as const
-    expect(await failure(session.request(request))).toMatchObject({ kind: 'invalid', reason: 'ReadOnly' })
+    expect(await expectError(session.request(request))).toMatchObject({ kind: 'invalid', reason: 'ReadOnly' })
     await session.request({ ...request, query: { dryRun: 'All' } }).catch(() => undefined)
   }
-  const writes = server.seen.filter(({ url }) => url.startsWith(pods))
+  const writes = server.requests.filter(({ url }) => url.startsWith(pods))
   expect(writes.map(({ method, url }) => `${method} ${url}`)).toEqual([
     `POST ${pods}?dryRun=All`,
     ...['PUT', 'PATCH', 'DELETE'].map(method => `${method} ${pods}/x?dryRun=All`),
@@ -236,10 +236,10 @@ test('blocks unapproved writes that are not dry runs', async () => {
 
 test('times out if the server does not respond', async () => {
   const server = await serve()
-  server.answer = ({ url }) => url === '/x'
-  const session = open(contextTo(urlOf(server)))
-  await stateWhen(session)
-  expect(await failure(session.request(reading('/x', { idleTimeout: 300 })))).toMatchObject({
+  server.handler = ({ url }) => url === '/x'
+  const session = open(createTestContext(urlOf(server)))
+  await waitForState(session)
+  expect(await expectError(session.request(getRequest('/x', { idleTimeout: 300 })))).toMatchObject({
     kind: 'unreachable',
     message: expect.stringContaining('Timed out waiting for a response'),
   })
@@ -247,21 +247,21 @@ test('times out if the server does not respond', async () => {
 
 test('cancels a request both before and after the response starts', async () => {
   const server = await serve()
-  server.answer = ({ url }, response) => {
+  server.handler = ({ url }, response) => {
     if (url === '/silent') return true
     if (url === '/begun') return Boolean(response.writeHead(200).write('a'))
     return false
   }
-  const session = open(contextTo(urlOf(server)))
-  await stateWhen(session)
+  const session = open(createTestContext(urlOf(server)))
+  await waitForState(session)
   const abort = new AbortController()
-  const silent = session.request(reading('/silent', { signal: abort.signal }))
-  const begun = await session.request(reading('/begun', { idleTimeout: null, signal: abort.signal }))
-  const rest = failure(begun.text())
+  const silent = session.request(getRequest('/silent', { signal: abort.signal }))
+  const streaming = await session.request(getRequest('/begun', { idleTimeout: null, signal: abort.signal }))
+  const rest = expectError(streaming.text())
   setTimeout(() => abort.abort(), 50)
-  expect(await failure(silent)).toMatchObject({ kind: 'cancelled' })
+  expect(await expectError(silent)).toMatchObject({ kind: 'cancelled' })
   expect(await rest).toMatchObject({ kind: 'cancelled' })
-  expect(await failure(session.request(reading('/x', { signal: abort.signal })))).toMatchObject({
+  expect(await expectError(session.request(getRequest('/x', { signal: abort.signal })))).toMatchObject({
     kind: 'cancelled',
   })
   expect(session.state.get().phase).toBe('ready')
@@ -271,8 +271,8 @@ test('reports a refused connection and reconnects when the server starts', async
   const server = await serve()
   const { port } = server
   await server.close()
-  const session = open(contextTo(`http://127.0.0.1:${port}`), { clock: new TestClock(10) })
-  const state = await stateWhen(session)
+  const session = open(createTestContext(`http://127.0.0.1:${port}`), { clock: new TestClock(10) })
+  const state = await waitForState(session)
   expect(state).toMatchObject({
     phase: 'unreachable',
     reason: {
@@ -281,36 +281,36 @@ test('reports a refused connection and reconnects when the server starts', async
     },
   })
   await serve(port)
-  expect(await stateWhen(session, ({ phase }) => phase === 'ready')).not.toHaveProperty('reason')
+  expect(await waitForState(session, ({ phase }) => phase === 'ready')).not.toHaveProperty('reason')
 })
 
 test('reports a DNS failure', async () => {
-  const state = await stateWhen(open(contextTo('http://no-such-host.invalid:6443')))
+  const state = await waitForState(open(createTestContext('http://no-such-host.invalid:6443')))
   expect(state.reason?.message).toMatch(/DNS/)
 })
 
 test('probes after a network error and signals a wake-up on recovery', async () => {
   const server = await serve()
   const { port } = server
-  const session = open(contextTo(urlOf(server)), { clock: new TestClock(10) })
-  await stateWhen(session)
+  const session = open(createTestContext(urlOf(server)), { clock: new TestClock(10) })
+  await waitForState(session)
   const wakeups = session.wakeups.get()
   await server.close()
-  expect(await failure(session.request(reading('/x')))).toMatchObject({ kind: 'unreachable' })
-  await stateWhen(session, ({ phase }) => phase === 'unreachable')
+  expect(await expectError(session.request(getRequest('/x')))).toMatchObject({ kind: 'unreachable' })
+  await waitForState(session, ({ phase }) => phase === 'unreachable')
   await serve(port)
-  await stateWhen(session, ({ phase }) => phase === 'ready')
+  await waitForState(session, ({ phase }) => phase === 'ready')
   expect(session.wakeups.get()).toBe(wakeups + 1)
 })
 
 test('reconnects on wake and ends requests on the old connections', async () => {
   const server = await serve()
-  server.answer = ({ url }, response) => url === '/watch' && Boolean(response.writeHead(200).write('a'))
-  const session = open(contextTo(urlOf(server)))
-  await stateWhen(session)
-  const watch = await session.request(reading('/watch', { idleTimeout: null }))
+  server.handler = ({ url }, response) => url === '/watch' && Boolean(response.writeHead(200).write('a'))
+  const session = open(createTestContext(urlOf(server)))
+  await waitForState(session)
+  const watch = await session.request(getRequest('/watch', { idleTimeout: null }))
   const { connections } = server
-  const ended = failure(watch.text())
+  const ended = expectError(watch.text())
   session.wake()
   session.wake()
   expect(await ended).toMatchObject({ kind: 'unreachable' })
@@ -320,11 +320,11 @@ test('reconnects on wake and ends requests on the old connections', async () => 
 
 test('fails fast after static credentials are rejected, until retry is called', async () => {
   const server = await serve()
-  let isRefusing = true
-  server.answer = (_seen, response) =>
-    isRefusing && json(response, 401, { kind: 'Status', reason: 'Unauthorized', message: 'Unauthorized' })
-  const session = open(contextTo(urlOf(server), { authentication: token('old') }))
-  const state = await stateWhen(session)
+  let isRejecting = true
+  server.handler = (_request, response) =>
+    isRejecting && json(response, 401, { kind: 'Status', reason: 'Unauthorized', message: 'Unauthorized' })
+  const session = open(createTestContext(urlOf(server), { authentication: token('old') }))
+  const state = await waitForState(session)
   expect(state).toMatchObject({
     phase: 'loginNeeded',
     reason: {
@@ -333,61 +333,64 @@ test('fails fast after static credentials are rejected, until retry is called', 
       message: expect.stringContaining('user "u" of /home/me/config'),
     },
   })
-  const asked = server.seen.length
-  expect(await failure(session.request(reading('/x')))).toMatchObject({
+  const requestCount = server.requests.length
+  expect(await expectError(session.request(getRequest('/x')))).toMatchObject({
     kind: 'loginNeeded',
     resource: 'read /x',
   })
-  expect(server.seen).toHaveLength(asked)
-  isRefusing = false
+  expect(server.requests).toHaveLength(requestCount)
+  isRejecting = false
   session.retry()
-  expect((await stateWhen(session)).phase).toBe('ready')
+  expect((await waitForState(session)).phase).toBe('ready')
 })
 
 test('switches to a new target immediately', async () => {
-  const [one, two] = [await serve(), await serve()]
-  const session = open(contextTo(urlOf(one)))
-  await stateWhen(session)
-  session.retarget({ type: 'kubeconfig', resolved: contextTo(urlOf(two), { authentication: token('new') }) })
-  await stateWhen(session, ({ phase }) => phase === 'ready')
-  expect(two.seen[0]?.headers.authorization).toBe('Bearer new')
-  await expect.poll(() => one.openSockets).toBe(0)
+  const [first, second] = [await serve(), await serve()]
+  const session = open(createTestContext(urlOf(first)))
+  await waitForState(session)
+  session.retarget({
+    type: 'kubeconfig',
+    resolved: createTestContext(urlOf(second), { authentication: token('new') }),
+  })
+  await waitForState(session, ({ phase }) => phase === 'ready')
+  expect(second.requests[0]?.headers.authorization).toBe('Bearer new')
+  await expect.poll(() => first.openSockets).toBe(0)
 })
 
 test('sends no credentials to a local socket', async () => {
   const server = await serve(path.join(folder, 'socket'))
   const session = open({ type: 'socket', socketPath: path.join(folder, 'socket') })
-  expect((await stateWhen(session)).phase).toBe('ready')
-  expect(server.seen[0]?.headers.authorization).toBeUndefined()
+  expect((await waitForState(session)).phase).toBe('ready')
+  expect(server.requests[0]?.headers.authorization).toBeUndefined()
 })
 
 test('counts watches and requests until their bodies end', async () => {
   const server = await serve()
-  server.answer = ({ url }, response) =>
+  server.handler = ({ url }, response) =>
     url.startsWith('/begun') && Boolean(response.writeHead(200).write('a'))
-  const session = open(contextTo(urlOf(server)))
-  await stateWhen(session, ({ userName }) => userName !== undefined)
-  const watch = await session.request(reading('/begun', { idleTimeout: null }))
-  const read = await session.request(reading('/begun2'))
-  expect(session.figures()).toMatchObject({
+  const session = open(createTestContext(urlOf(server)))
+  await waitForState(session, ({ userName }) => userName !== undefined)
+  const watch = await session.request(getRequest('/begun', { idleTimeout: null }))
+  const read = await session.request(getRequest('/begun2'))
+  expect(session.getStats()).toMatchObject({
     watches: 1,
-    requestsUnderWay: 1,
-    medianMillis: expect.any(Number),
+    requestsInFlight: 1,
+    medianMs: expect.any(Number),
   })
   watch.dispose()
   read.dispose()
-  await expect.poll(() => session.figures()).toMatchObject({ watches: 0, requestsUnderWay: 0 })
-  await failure(session.request(reading('/nothing')))
-  expect(session.figures()).toMatchObject({ watches: 0, requestsUnderWay: 0 })
+  await expect.poll(() => session.getStats()).toMatchObject({ watches: 0, requestsInFlight: 0 })
+  await expectError(session.request(getRequest('/nothing')))
+  expect(session.getStats()).toMatchObject({ watches: 0, requestsInFlight: 0 })
 })
 
 test('a slow context does not delay another', async () => {
   const [slow, quick] = [await serve(), await serve()]
-  slow.answer = () => true
-  open(contextTo(urlOf(slow)))
-  const began = performance.now()
-  expect((await stateWhen(open(contextTo(urlOf(quick))))).phase).toBe('ready')
-  reportBudget('session.timeout', performance.now() - began, 'ms', 2000)
+  slow.handler = () => true
+  open(createTestContext(urlOf(slow)))
+  const start = performance.now()
+  expect((await waitForState(open(createTestContext(urlOf(quick))))).phase).toBe('ready')
+  reportBudget('session.timeout', performance.now() - start, 'ms', 2000)
 })
 
 test.each(['ready', 'unreachable', 'loginNeeded', 'connecting'] as const)(
@@ -395,26 +398,26 @@ test.each(['ready', 'unreachable', 'loginNeeded', 'connecting'] as const)(
   async phase => {
     const server = await serve()
     const clock = new TestClock()
-    server.answer = ({ url }, response) => {
+    server.handler = ({ url }, response) => {
       if (phase === 'connecting' || url === '/silent') return true
       if (phase === 'loginNeeded') return json(response, 401, {})
       if (phase === 'unreachable') return json(response, 503, {})
       return url === '/watch' && Boolean(response.writeHead(200).write('a'))
     }
-    const session = open(contextTo(urlOf(server)), { clock })
-    await stateWhen(session, state => state.phase === phase)
-    const ends: Promise<AppErrorBody>[] = []
+    const session = open(createTestContext(urlOf(server)), { clock })
+    await waitForState(session, state => state.phase === phase)
+    const results: Promise<AppErrorBody>[] = []
     if (phase === 'ready') {
-      const watch = await session.request(reading('/watch', { idleTimeout: null }))
-      ends.push(failure(watch.text()), failure(session.request(reading('/silent'))))
+      const watch = await session.request(getRequest('/watch', { idleTimeout: null }))
+      results.push(expectError(watch.text()), expectError(session.request(getRequest('/silent'))))
     }
     await expect.poll(() => server.openSockets).toBeGreaterThan(0)
     session.close()
-    for (const end of ends) expect((await end).kind).toBe('cancelled')
+    for (const result of results) expect((await result).kind).toBe('cancelled')
     await expect.poll(() => server.openSockets).toBe(0)
-    expect(clock.running).toBe(0)
+    expect(clock.activeTimers).toBe(0)
     expect(session.state.get().phase).toBe('closed')
-    expect(await failure(session.request(reading('/x')))).toMatchObject({ kind: 'notOpen' })
+    expect(await expectError(session.request(getRequest('/x')))).toMatchObject({ kind: 'notOpen' })
     session.wake()
     session.retry()
     expect(session.state.get().phase).toBe('closed')
@@ -422,12 +425,12 @@ test.each(['ready', 'unreachable', 'loginNeeded', 'connecting'] as const)(
 )
 
 test('updates read-only mode and known namespaces when the settings change', async () => {
-  const session = open(contextTo('http://127.0.0.1:1'))
-  expect([session.isProtected, session.namedNamespaces()]).toEqual([false, ['shop']])
+  const session = open(createTestContext('http://127.0.0.1:1'))
+  expect([session.isReadOnly, session.knownNamespaces()]).toEqual([false, ['shop']])
   const added: (readonly string[])[] = []
-  session.onNamedNamespaces(names => added.push(names))
+  session.onKnownNamespacesChange(names => added.push(names))
   settings.change({ protectedContexts: ['d?v'], namespaces: { [session.context]: ['a', 'shop'] } })
-  expect([session.isProtected, session.namedNamespaces()]).toEqual([true, ['shop', 'a']])
+  expect([session.isReadOnly, session.knownNamespaces()]).toEqual([true, ['shop', 'a']])
   settings.change({ protectedContexts: [] })
   expect(added).toEqual([['a']])
 })

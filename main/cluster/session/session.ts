@@ -1,26 +1,26 @@
 import type { RequestRecording } from '#main/platform/diagnostics/recorder.ts'
 import { type Backoff, backoffDelays, Observable, type Timer, type Unsubscribe } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, errorMessage } from '#shared/errors/index.ts'
-import type { ConnectionFigures, SessionPhase, SessionState, SessionTrouble } from '#shared/ipc/index.ts'
+import type { ConnectionStats, SessionDegradation, SessionPhase, SessionState } from '#shared/ipc/index.ts'
 import { ownValue } from '#shared/kube/index.ts'
 import { Channels } from './channels.ts'
 import { isConnectionLost, networkFailure } from './failure.ts'
-import { RequestFigures } from './figures.ts'
+import { RequestStats } from './figures.ts'
 import type { Grant } from './grant.ts'
-import { Link, type Way } from './link.ts'
+import { Link, type Route } from './link.ts'
 import { createPluginPath } from './loginShell.ts'
 import type { SessionOptions } from './options.ts'
 import { orAborted } from './orAborted.ts'
-import { isAnswering, readUserName, readVersion } from './probe.ts'
+import { isReachable, readUserName, readVersion } from './probe.ts'
 import { isReadOnly } from './protection.ts'
-import { refusedCredentials } from './refusal.ts'
-import { flatHeaders, isUnwantedPage, limitedText, toResponse, webPage } from './response.ts'
+import { explainUnauthorized } from './refusal.ts'
+import { flatHeaders, isUnexpectedHtml, readLimitedText, toResponse, webPageError } from './response.ts'
 import { retryDelay, waitToRetry } from './retry.ts'
-import { isRepeatable, send } from './send.ts'
+import { isSafeToRetry, send } from './send.ts'
 import { SignIns } from './signIns.ts'
 import { statusError } from './statusError.ts'
-import { behind, refuseThrough } from './through.ts'
-import { Trouble } from './trouble.ts'
+import { assertProxyAllowed, toProxiedError } from './through.ts'
+import { ServerErrorTracker } from './trouble.ts'
 import type {
   ApiRequest,
   ApiResponse,
@@ -29,15 +29,15 @@ import type {
   OpenedSession,
   SessionTarget,
 } from './types.ts'
-import { dateText, validityText } from './validity.ts'
-import { goesBehind } from './writes.ts'
+import { describeValidity, formatUtcDate } from './validity.ts'
+import { isProxiedRequest } from './writes.ts'
 
-const reconnect: Backoff = { initial: 500, factor: 2, maximum: 30_000, jitter: 0.3 }
+const reconnectBackoff: Backoff = { initial: 500, factor: 2, maximum: 30_000, jitter: 0.3 }
 /** Minimum delay before a response triggers an early reconnect. The response may come from a proxy. */
-const hintGapMillis = 1000
-const sameWakeMillis = 1000
+const minReconnectIntervalMs = 1000
+const wakeDebounceMs = 1000
 /** How often a session that needs a sign-in checks its files for new credentials. */
-const lookForCredentialsMillis = 10_000
+const credentialPollMs = 10_000
 
 /** Opens a session that connects immediately and reconnects until it is closed. */
 export function openSession(options: SessionOptions): OpenedSession {
@@ -51,7 +51,7 @@ class Session implements OpenedSession {
   readonly lastError = new Observable<AppErrorBody | null>(null)
   lastResponseAt = Number.NEGATIVE_INFINITY
   readonly #options: SessionOptions
-  readonly #figures = new RequestFigures()
+  readonly #stats = new RequestStats()
   readonly #pluginPath: () => Promise<string>
   #target: SessionTarget
   #link: Link
@@ -64,13 +64,13 @@ class Session implements OpenedSession {
   /** Monotonic time, from `clock.elapsed()`. */
   #wokeAt = Number.NEGATIVE_INFINITY
   /** Monotonic time of the last connection attempt. */
-  #triedAt = Number.NEGATIVE_INFINITY
+  #lastAttemptAt = Number.NEGATIVE_INFINITY
   /** Avoids logging the same failure on every attempt. */
-  #logged = ''
+  #lastLoggedError = ''
   /** Callbacks that destroy replaced connections once the new ones have been tested. */
-  readonly #replaced: (() => void)[] = []
-  #refused: Grant | null = null
-  readonly #trouble: Trouble
+  readonly #staleConnections: (() => void)[] = []
+  #rejectedGrant: Grant | null = null
+  readonly #errorTracker: ServerErrorTracker
   readonly #channels: Channels
   /** Cancels pending retry delays. */
   readonly #closing = new AbortController()
@@ -84,53 +84,56 @@ class Session implements OpenedSession {
       phase: 'connecting',
       since: options.clock.now(),
     })
-    this.#trouble = new Trouble(options.clock, trouble => this.#showTrouble(trouble))
+    this.#errorTracker = new ServerErrorTracker(options.clock, degradation =>
+      this.#setDegradation(degradation),
+    )
     const { clock, settings, recorder } = options
     this.#channels = new Channels({
       ...{ context: this.context, clock, settings, recorder },
-      isProtected: () => this.isProtected,
-      refusal: (error, way) => this.#refusal(error, way),
-      isServerThere: () => isAnswering(request => this.#send(request)),
+      isReadOnly: () => this.isReadOnly,
+      explainRejection: (error, route) => this.#explainRejection(error, route),
+      isServerReachable: () => isReachable(request => this.#send(request)),
     })
     this.#target = options.target
-    this.#link = this.#newLink(options.target)
-    this.#delays = this.#newDelays()
+    this.#link = this.#createLink(options.target)
+    this.#delays = this.#createDelays()
     void this.#connect()
   }
 
-  get isProtected(): boolean {
+  get isReadOnly(): boolean {
     return isReadOnly(this.#options)
   }
 
-  namedNamespaces(): readonly string[] {
+  knownNamespaces(): readonly string[] {
     const { defaultNamespaces, namespaces, usedNamespaces } = this.#options.settings.value.get()
     const named = [defaultNamespaces, namespaces, usedNamespaces].flatMap(
-      one => ownValue(one, this.context) ?? [],
+      byContext => ownValue(byContext, this.context) ?? [],
     )
-    const own = this.#target.type === 'socket' ? '' : this.#target.resolved.namespace || 'default'
-    return [...new Set([own, ...named])].filter(name => name !== '')
+    const contextNamespace =
+      this.#target.type === 'socket' ? '' : this.#target.resolved.namespace || 'default'
+    return [...new Set([contextNamespace, ...named])].filter(name => name !== '')
   }
 
-  onNamedNamespaces(listener: (added: readonly string[]) => void): Unsubscribe {
-    let known = this.namedNamespaces()
+  onKnownNamespacesChange(listener: (added: readonly string[]) => void): Unsubscribe {
+    let current = this.knownNamespaces()
     return this.#options.settings.value.subscribe(() => {
-      const previous = known
-      known = this.namedNamespaces()
-      if (known.join() !== previous.join()) listener(known.filter(name => !previous.includes(name)))
+      const previous = current
+      current = this.knownNamespaces()
+      if (current.join() !== previous.join()) listener(current.filter(name => !previous.includes(name)))
     })
   }
 
   async request(request: ApiRequest): Promise<ApiResponse> {
-    refuseThrough(
+    assertProxyAllowed(
       request,
-      this.isProtected,
+      this.isReadOnly,
       ownValue(this.#options.settings.value.get().prometheus, this.context),
     )
     const response = await this.#whileOpen(request, () => this.#send(request))
     this.lastResponseAt = this.#options.clock.elapsed()
-    this.#takeHint()
+    this.#reconnectIfRecovered()
     this.#measureClockSkew(response)
-    this.#options.answered?.(request)
+    this.#options.onSuccess?.(request)
     return response
   }
 
@@ -149,13 +152,13 @@ class Session implements OpenedSession {
   /** Runs a request if the session is usable, and updates the session state if it fails. */
   async #whileOpen<T>({ purpose }: Pick<ApiRequest, 'purpose'>, work: () => Promise<T>): Promise<T> {
     const { phase, reason } = this.state.get()
-    if (phase === 'closed') throw this.#notOpen(purpose)
+    if (phase === 'closed') throw this.#notOpenError(purpose)
     if (phase === 'loginNeeded' && reason !== undefined) throw new AppError({ ...reason, resource: purpose })
     const link = this.#link
     try {
       return await work()
     } catch (error) {
-      if (error instanceof AppError && link === this.#link) this.#take(error)
+      if (error instanceof AppError && link === this.#link) this.#handleRequestError(error)
       if (error instanceof AppError) this.lastError.set(error.body)
       throw error
     }
@@ -164,27 +167,27 @@ class Session implements OpenedSession {
   wake(): void {
     const now = this.#options.clock.elapsed()
     // The OS event and the clock jump can both report the same wake-up.
-    if (this.#isClosed || now - this.#wokeAt < sameWakeMillis) return
+    if (this.#isClosed || now - this.#wokeAt < wakeDebounceMs) return
     this.#wokeAt = now
     this.wakeups.set(this.wakeups.get() + 1)
     // Do not rerun the exec plugin, which could open a browser unprompted.
     const { phase, reason } = this.state.get()
     if (phase === 'loginNeeded') {
-      if (reason !== undefined) void this.#lookForCredentials(reason)
+      if (reason !== undefined) void this.#checkCredentials(reason)
       return
     }
-    this.#replaced.push(this.#link.replaceConnections())
+    this.#staleConnections.push(this.#link.replaceConnections())
     this.#resetBackoff()
     void this.#probe()
   }
 
-  suspect(reason: AppErrorBody, lostAt?: number): void {
+  reportUnresponsive(reason: AppErrorBody, lostAt?: number): void {
     const state = this.state.get()
     if (state.lostAt !== undefined && lostAt !== undefined) this.state.set({ ...state, lostAt })
     // During a sign-in, requests wait for the user and not for the server.
     const isSigningIn = this.#options.signIns?.running.get().some(({ context }) => context === this.context)
     if (state.phase !== 'ready' || isSigningIn) return
-    this.#replaced.push(this.#link.replaceConnections())
+    this.#staleConnections.push(this.#link.replaceConnections())
     this.#resetBackoff()
     this.#logOnce(reason)
     this.#setPhase('connecting', reason, lostAt)
@@ -201,15 +204,15 @@ class Session implements OpenedSession {
 
   retarget(target: SessionTarget): void {
     if (this.#isClosed) return
-    this.#channels.endForChange()
+    this.#channels.abortOnContextChange()
     this.#link.close()
     this.#target = target
-    this.#link = this.#newLink(target)
+    this.#link = this.#createLink(target)
     this.retry()
   }
 
-  figures(): ConnectionFigures {
-    return this.#figures.read(this.context)
+  getStats(): ConnectionStats {
+    return this.#stats.read(this.context)
   }
 
   close(): void {
@@ -226,7 +229,7 @@ class Session implements OpenedSession {
     return this.state.get().phase === 'closed'
   }
 
-  #newLink(target: SessionTarget): Link {
+  #createLink(target: SessionTarget): Link {
     const { clock, env, signIns = new SignIns() } = this.#options
     const { recorder } = this.#options
     return new Link(this.context, target, {
@@ -239,8 +242,8 @@ class Session implements OpenedSession {
       pluginPath: this.#pluginPath,
       warn: message => this.#options.log.warn(message, { context: this.context }),
       ...(recorder && {
-        saw: certificates => recorder.saw(this.context, certificates),
-        secret: value => recorder.secrets.add(value),
+        onCertificates: certificates => recorder.recordCertificates(this.context, certificates),
+        onSecret: value => recorder.secrets.add(value),
       }),
     })
   }
@@ -248,22 +251,22 @@ class Session implements OpenedSession {
   /** Makes one connection attempt and sets the phase from its result. */
   async #connect(): Promise<void> {
     const attempt = ++this.#attempt
-    this.#triedAt = this.#options.clock.elapsed()
+    this.#lastAttemptAt = this.#options.clock.elapsed()
     this.#timer?.cancel()
     const isOutdated = (): boolean => attempt !== this.#attempt || this.#isClosed
     try {
       const version = await readVersion(request => this.#send(request))
       if (isOutdated()) return
-      this.#endReplaced()
+      this.#closeStaleConnections()
       this.#setReady(version)
       const userName = await readUserName(request => this.#send(request)).catch(() => '')
       if (!isOutdated() && this.state.get().phase === 'ready' && userName !== '') {
         this.state.set({ ...this.state.get(), userName })
       }
     } catch (error) {
-      const reason = await this.#explained(bodyOf(error))
+      const reason = await this.#addCertificateDetails(toErrorBody(error))
       if (isOutdated()) return
-      this.#endReplaced()
+      this.#closeStaleConnections()
       this.#fail(reason)
     }
   }
@@ -279,14 +282,14 @@ class Session implements OpenedSession {
   }
 
   /** Destroys replaced connections and any requests still waiting on them. */
-  #endReplaced(): void {
-    for (const end of this.#replaced.splice(0)) end()
+  #closeStaleConnections(): void {
+    for (const end of this.#staleConnections.splice(0)) end()
   }
 
   #setReady(serverVersion: string): void {
     this.#resetBackoff()
-    this.#refused = null
-    this.#logged = ''
+    this.#rejectedGrant = null
+    this.#lastLoggedError = ''
     const { phase, userName } = this.state.get()
     if (phase === 'ready') return
     this.#options.log.info('context ready', { context: this.context, serverVersion })
@@ -294,26 +297,26 @@ class Session implements OpenedSession {
       context: this.context,
       phase: 'ready',
       since: this.#options.clock.now(),
-      ...(this.#target.type === 'socket' && { damage: this.#target.damage?.() }),
+      ...(this.#target.type === 'socket' && { snapshotError: this.#target.getLoadError?.() }),
       ...(serverVersion === '' ? {} : { serverVersion }),
       ...(userName === undefined ? {} : { userName }),
     })
     this.wakeups.set(this.wakeups.get() + 1)
   }
 
-  async #explained(reason: AppErrorBody): Promise<AppErrorBody> {
-    const { destination, clientUntil } = this.#link
-    const isClientLate = /CERTIFICATE_EXPIRED/.test(reason.reason ?? '') && clientUntil !== null
-    const more = isClientLate
-      ? ` The client certificate expired on ${dateText(clientUntil)}.`
-      : await validityText(reason.reason, destination, this.#closing.signal)
-    return more === '' ? reason : { ...reason, message: `${reason.message}${more}` }
+  async #addCertificateDetails(reason: AppErrorBody): Promise<AppErrorBody> {
+    const { destination, clientCertExpiry } = this.#link
+    const isClientExpired = /CERTIFICATE_EXPIRED/.test(reason.reason ?? '') && clientCertExpiry !== null
+    const details = isClientExpired
+      ? ` The client certificate expired on ${formatUtcDate(clientCertExpiry)}.`
+      : await describeValidity(reason.reason, destination, this.#closing.signal)
+    return details === '' ? reason : { ...reason, message: `${reason.message}${details}` }
   }
 
   #fail(reason: AppErrorBody): void {
     this.#logOnce(reason)
     if (reason.kind === 'loginNeeded') {
-      this.#needLogin(reason)
+      this.#requireLogin(reason)
       return
     }
     this.#setPhase('unreachable', reason)
@@ -322,16 +325,16 @@ class Session implements OpenedSession {
   }
 
   #logOnce(reason: AppErrorBody): void {
-    const said = `${reason.kind} ${reason.message}`
-    if (said === this.#logged) return
-    this.#logged = said
+    const key = `${reason.kind} ${reason.message}`
+    if (key === this.#lastLoggedError) return
+    this.#lastLoggedError = key
     this.#options.log.warn('context unreachable', { context: this.context, reason })
   }
 
   /** A successful response suggests that the server is back. Does not reset the backoff. */
-  #takeHint(): void {
+  #reconnectIfRecovered(): void {
     if (this.state.get().phase !== 'unreachable') return
-    if (this.#options.clock.elapsed() - this.#triedAt >= hintGapMillis) this.#reconnectNow()
+    if (this.#options.clock.elapsed() - this.#lastAttemptAt >= minReconnectIntervalMs) this.#reconnectNow()
   }
 
   #reconnectNow(): void {
@@ -339,153 +342,161 @@ class Session implements OpenedSession {
     void this.#connect()
   }
 
-  #needLogin(reason: AppErrorBody): void {
+  #requireLogin(reason: AppErrorBody): void {
     this.#attempt++
     this.#timer?.cancel()
     this.#setPhase('loginNeeded', reason)
-    this.#timer = this.#options.clock.after(
-      lookForCredentialsMillis,
-      () => void this.#lookForCredentials(reason),
-    )
+    this.#timer = this.#options.clock.after(credentialPollMs, () => void this.#checkCredentials(reason))
   }
 
-  async #lookForCredentials(reason: AppErrorBody): Promise<void> {
+  async #checkCredentials(reason: AppErrorBody): Promise<void> {
     const attempt = this.#attempt
-    const hasChanged = await this.#link.hasChanged(this.#refused).catch(() => false)
+    const hasChanged = await this.#link.hasChanged(this.#rejectedGrant).catch(() => false)
     if (attempt !== this.#attempt) return
     if (hasChanged) this.retry()
-    else this.#needLogin(reason)
+    else this.#requireLogin(reason)
   }
 
-  #take(error: AppError): void {
+  #handleRequestError(error: AppError): void {
     const { kind, reason } = error.body
     const { phase } = this.state.get()
-    const isDoubtful = kind === 'unreachable' || reason === webPage.reason
-    if (kind === 'loginNeeded') this.#needLogin(error.body)
-    else if (isDoubtful && phase === 'ready' && this.#probes === 0) void this.#probe()
+    const isConnectionError = kind === 'unreachable' || reason === webPageError.reason
+    if (kind === 'loginNeeded') this.#requireLogin(error.body)
+    else if (isConnectionError && phase === 'ready' && this.#probes === 0) void this.#probe()
   }
 
   async #send(request: ApiRequest): Promise<ApiResponse> {
     const isStream = request.idleTimeout === null
     const { method, path, query = {} } = request
     const recording = this.#options.recorder?.begin({ context: this.context, method, path, query, isStream })
-    const counted = this.#figures.begin(isStream)
-    const finished = (): void => {
-      counted()
-      recording?.ended(null)
+    const stopCounting = this.#stats.begin(isStream)
+    const onFinish = (): void => {
+      stopCounting()
+      recording?.onEnd(null)
     }
     try {
-      return await this.#sendRepeatedly(request, finished, recording)
+      return await this.#sendWithRetry(request, onFinish, recording)
     } catch (error) {
       const isCancelled = request.signal?.aborted || this.#isClosed
-      recording?.ended(isCancelled ? 'cancelled' : bodyOf(error).kind)
-      finished()
-      if (request.signal?.aborted || this.#isClosed) throw this.#cancelled(request)
+      recording?.onEnd(isCancelled ? 'cancelled' : toErrorBody(error).kind)
+      onFinish()
+      if (request.signal?.aborted || this.#isClosed) throw this.#canceledError(request)
       throw error
     }
   }
 
   /** Retries once after a lost connection, once with renewed credentials, and when throttled. */
-  async #sendRepeatedly(
+  async #sendWithRetry(
     request: ApiRequest,
-    finished: () => void,
+    onFinish: () => void,
     recording: RequestRecording | undefined,
   ): Promise<ApiResponse> {
     const link = this.#link
-    let mayRepeat = isRepeatable(request)
-    let mayRenew = true
+    let canRetry = isSafeToRetry(request)
+    let canRenew = true
     let retries = 0
     for (;;) {
-      const way = await orAborted(link.open(), request.signal)
-      const failure = (error: unknown) => this.#bodyFailure(error, link, request)
-      const began = performance.now()
+      const route = await orAborted(link.open(), request.signal)
+      const toError = (error: unknown) => this.#toNetworkError(error, link, request)
+      const startedAt = performance.now()
       try {
-        const answer = await send(way, request, () => this.isProtected)
-        this.#figures.answered(performance.now() - began)
-        recording?.answered(answer.statusCode, answer.headers)
-        const isUnchanged = answer.statusCode === 304 && request.headers?.['if-none-match'] !== undefined
-        if (isUnchanged || (answer.statusCode >= 200 && answer.statusCode < 300)) {
-          const response = toResponse(answer, { ended: finished, failure, received: recording?.received })
-          if (!isUnwantedPage(request, answer)) return response
+        const rawResponse = await send(route, request, () => this.isReadOnly)
+        this.#stats.recordLatency(performance.now() - startedAt)
+        recording?.onResponse(rawResponse.statusCode, rawResponse.headers)
+        const isUnchanged = rawResponse.statusCode === 304 && request.headers?.['if-none-match'] !== undefined
+        if (isUnchanged || (rawResponse.statusCode >= 200 && rawResponse.statusCode < 300)) {
+          const response = toResponse(rawResponse, { onEnd: onFinish, toError, onData: recording?.onData })
+          if (!isUnexpectedHtml(request, rawResponse)) return response
           response.dispose()
-          throw new AppError({ ...webPage, context: this.context, resource: request.purpose })
+          throw new AppError({ ...webPageError, context: this.context, resource: request.purpose })
         }
-        const text = await limitedText(answer)
-        if (answer.statusCode === 401 && mayRenew && request.through === undefined && !goesBehind(request)) {
-          mayRenew = false
-          if (await orAborted(link.renew(way.grant), request.signal)) {
-            recording?.repeated()
+        const text = await readLimitedText(rawResponse)
+        if (
+          rawResponse.statusCode === 401 &&
+          canRenew &&
+          request.proxyTarget === undefined &&
+          !isProxiedRequest(request)
+        ) {
+          canRenew = false
+          if (await orAborted(link.renew(route.grant), request.signal)) {
+            recording?.onRetry()
             continue
           }
         }
-        const failed = { status: answer.statusCode, headers: flatHeaders(answer.headers), text }
+        const failed = { status: rawResponse.statusCode, headers: flatHeaders(rawResponse.headers), text }
         const error = statusError(failed, this.context, request.purpose)
-        if (request.through !== undefined || goesBehind(request)) throw behind(error)
-        this.#trouble.answered(error.body, request.path)
+        if (request.proxyTarget !== undefined || isProxiedRequest(request)) throw toProxiedError(error)
+        this.#errorTracker.recordError(error.body, request.path)
         const delay = retryDelay(request, error.body, retries++)
         const signals = [this.#closing.signal, request.signal, request.retrySignal]
         if (delay !== null && (await waitToRetry(delay, this.#options.clock, signals))) continue
-        throw this.#refusal(error, way)
+        throw this.#explainRejection(error, route)
       } catch (error) {
-        if (!mayRepeat || request.signal?.aborted || !isConnectionLost(error)) throw failure(error)
-        mayRepeat = false
-        recording?.repeated()
+        if (!canRetry || request.signal?.aborted || !isConnectionLost(error)) throw toError(error)
+        canRetry = false
+        recording?.onRetry()
       }
     }
   }
 
-  #refusal(error: AppError, way: Way): AppError {
+  #explainRejection(error: AppError, route: Route): AppError {
     if (error.body.kind !== 'loginNeeded') return error
-    this.#refused = way.grant
-    return refusedCredentials(error, way, this.#target, this.#link.clientUntil, this.#options.clock.now())
+    this.#rejectedGrant = route.grant
+    return explainUnauthorized(
+      error,
+      route,
+      this.#target,
+      this.#link.clientCertExpiry,
+      this.#options.clock.now(),
+    )
   }
 
-  #bodyFailure(error: unknown, link: Link, request: ApiRequest): AppError {
-    if (request.signal?.aborted || this.#isClosed) return this.#cancelled(request)
+  #toNetworkError(error: unknown, link: Link, request: ApiRequest): AppError {
+    if (request.signal?.aborted || this.#isClosed) return this.#canceledError(request)
     return networkFailure(error, link.destination, request.purpose)
   }
 
-  #newDelays(): Generator<number, never> {
-    return backoffDelays(reconnect, this.#options.random ?? Math.random)
+  #createDelays(): Generator<number, never> {
+    return backoffDelays(reconnectBackoff, this.#options.random ?? Math.random)
   }
 
   #resetBackoff(): void {
-    this.#delays = this.#newDelays()
+    this.#delays = this.#createDelays()
   }
 
   #setPhase(phase: SessionPhase, reason?: AppErrorBody, at = this.#options.clock.now()): void {
-    const present = this.state.get()
-    const lostAt = present.phase === 'ready' ? at : present.lostAt
-    this.#trouble.clear()
+    const current = this.state.get()
+    const lostAt = current.phase === 'ready' ? at : current.lostAt
+    this.#errorTracker.clear()
     this.state.set({
       context: this.context,
       phase,
       ...(lostAt === undefined ? {} : { lostAt }),
-      since: present.phase === phase ? present.since : this.#options.clock.now(),
+      since: current.phase === phase ? current.since : this.#options.clock.now(),
       ...(reason === undefined ? {} : { reason }),
-      ...(present.serverVersion === undefined ? {} : { serverVersion: present.serverVersion }),
-      ...(present.userName === undefined ? {} : { userName: present.userName }),
+      ...(current.serverVersion === undefined ? {} : { serverVersion: current.serverVersion }),
+      ...(current.userName === undefined ? {} : { userName: current.userName }),
     })
   }
 
-  #showTrouble(trouble: SessionTrouble | null): void {
-    const { trouble: _before, ...state } = this.state.get()
-    if (state.phase !== 'ready') this.#trouble.clear()
-    else this.state.set(trouble === null ? state : { ...state, trouble })
+  #setDegradation(degradation: SessionDegradation | null): void {
+    const { degradation: _before, ...state } = this.state.get()
+    if (state.phase !== 'ready') this.#errorTracker.clear()
+    else this.state.set(degradation === null ? state : { ...state, degradation })
   }
 
-  #notOpen(purpose: string): AppError {
+  #notOpenError(purpose: string): AppError {
     const message = 'The context is not open.'
     return new AppError({ kind: 'notOpen', context: this.context, resource: purpose, message })
   }
 
-  #cancelled(request: ApiRequest): AppError {
+  #canceledError(request: ApiRequest): AppError {
     const message = 'The request was canceled.'
     return new AppError({ kind: 'cancelled', context: this.context, resource: request.purpose, message })
   }
 }
 
-function bodyOf(error: unknown): AppErrorBody {
+function toErrorBody(error: unknown): AppErrorBody {
   if (error instanceof AppError) return error.body
   return { kind: 'serverFault', message: errorMessage(error) }
 }

@@ -17,11 +17,11 @@ test.each([
 ])("waits for the command's own Ctrl+C before reporting a plugin that ended with %s", async script => {
   const interrupted = new AbortController()
   const { signIns, clock, outcome } = runInTerminal(script, interrupted.signal)
-  await expect.poll(() => clock.running).toBe(1)
+  await expect.poll(() => clock.activeTimers).toBe(1)
   expect(signIns.running.get()).toHaveLength(1)
   interrupted.abort()
   await outcome
-  expect(clock.running).toBe(0)
+  expect(clock.activeTimers).toBe(0)
 })
 
 test('returns the output of a successful plugin without waiting', async () => {

@@ -3,7 +3,7 @@ import { isatty } from 'node:tty'
 import { type Clock, Observable, observeState, pause } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { HandlersOf, RunningSignIn } from '#shared/ipc/index.ts'
-import { outputParts } from './pluginOutput.ts'
+import { parsePluginOutput } from './pluginOutput.ts'
 import { type ProcessOptions, type ProcessOutcome, runProcess } from './process.ts'
 
 interface PluginRun extends Pick<ProcessOptions, 'command' | 'args' | 'env' | 'signal'> {
@@ -73,7 +73,7 @@ export class SignIns {
     let stderr = ''
     const append = (text: string): void => {
       stderr = (stderr + text).slice(-maxOutputLength)
-      const output = outputParts(stderr)
+      const output = parsePluginOutput(stderr)
       this.running.set(this.running.get().map(signIn => (signIn.id === id ? { ...signIn, output } : signIn)))
     }
     this.#controls.set(id, {
@@ -114,7 +114,7 @@ export class SignIns {
 /** Redirected output often ends up in a CI log. */
 function writeMasked(chunk: string): void {
   process.stderr.write(
-    outputParts(chunk)
+    parsePluginOutput(chunk)
       .map(({ text }) => text)
       .join(''),
   )

@@ -2,7 +2,7 @@ import { AppError, type AppErrorBody, type AppErrorKind } from '#shared/errors/i
 import { at, textAt, tryParseJson } from '#shared/kube/index.ts'
 import { parseWarnings } from './warnings.ts'
 
-export interface FailedAnswer {
+export interface ErrorResponse {
   readonly status: number
   readonly headers: Readonly<Record<string, string | undefined>>
   readonly text: string
@@ -12,23 +12,23 @@ export interface FailedAnswer {
  * Converts a non-2xx response to an AppError, using its Status object if it has one.
  * @param purpose the operation, e.g. `list pods in namespace shop`
  */
-export function statusError(answer: FailedAnswer, context: string, purpose: string): AppError {
-  const status = parseStatus(answer.text)
+export function statusError(response: ErrorResponse, context: string, purpose: string): AppError {
+  const status = parseStatus(response.text)
   const reason = textAt(status, 'reason')
   const details = at(status, 'details')
-  const causes = status === null ? failedChecks(answer.text) : causesOf(details)
-  const warnings = parseWarnings([answer.headers.warning ?? ''])
-  const retryAfterSeconds = retryAfter(answer.headers, at(details, 'retryAfterSeconds'))
-  const flowSchema = answer.status === 429 ? answer.headers['x-kubernetes-pf-flowschema-uid'] : undefined
+  const causes = status === null ? failedChecks(response.text) : formatCauses(details)
+  const warnings = parseWarnings([response.headers.warning ?? ''])
+  const retryAfterSeconds = parseRetryAfter(response.headers, at(details, 'retryAfterSeconds'))
+  const flowSchema = response.status === 429 ? response.headers['x-kubernetes-pf-flowschema-uid'] : undefined
   const body: AppErrorBody = {
-    kind: kindOf(answer.status),
+    kind: toErrorKind(response.status),
     context,
     resource: purpose,
-    status: answer.status,
-    message: withoutEcho(textAt(status, 'message')) || plainMessage(answer),
+    status: response.status,
+    message: stripEchoedValues(textAt(status, 'message')) || plainMessage(response),
     ...(reason === '' ? {} : { reason }),
     ...(warnings.length === 0 ? {} : { warnings }),
-    ...(answer.headers['audit-id'] ? { auditId: answer.headers['audit-id'] } : {}),
+    ...(response.headers['audit-id'] ? { auditId: response.headers['audit-id'] } : {}),
     ...(flowSchema ? { flowSchema: flowSchema.slice(0, 64) } : {}),
     ...(causes.length === 0 ? {} : { causes }),
     ...(retryAfterSeconds === null ? {} : { retryAfterSeconds }),
@@ -40,15 +40,15 @@ export function statusError(answer: FailedAnswer, context: string, purpose: stri
  * The API server echoes the whole object when a patch fails to decode, and the value when an apply has a type
  * error. The echo obscures the cause and could leak Secret data.
  */
-function withoutEcho(message: string): string {
-  const short = message.replace(
+function stripEchoedValues(message: string): string {
+  const stripped = message.replace(
     /(?:^ "" is invalid: )?patch: Invalid value: "(?:[^"\\]|\\.)*"/,
     'patch: Invalid value',
   )
-  return short.includes('/v1, Kind=Secret)') ? short.replace(/, got .*/s, '') : short
+  return stripped.includes('/v1, Kind=Secret)') ? stripped.replace(/, got .*/s, '') : stripped
 }
 
-function kindOf(status: number): AppErrorKind {
+function toErrorKind(status: number): AppErrorKind {
   if (status === 401) return 'loginNeeded'
   if (status === 403) return 'denied'
   if (status === 404 || status === 410) return 'gone'
@@ -58,7 +58,7 @@ function kindOf(status: number): AppErrorKind {
 }
 
 /** Ignores HTML error pages from proxies. */
-function plainMessage({ status, text: body, headers }: FailedAnswer): string {
+function plainMessage({ status, text: body, headers }: ErrorResponse): string {
   const isText = body.trim() !== '' && !/^\s*</.test(body) && body.length < 500
   if (status >= 300 && status < 400 && headers.location) {
     // The query of a login redirect can hold session state.
@@ -79,12 +79,12 @@ function parseStatus(body: string): unknown {
   return textAt(value, 'kind') === 'Status' ? value : null
 }
 
-function causesOf(details: unknown): readonly string[] {
+function formatCauses(details: unknown): readonly string[] {
   const causes = at(details, 'causes')
   if (!Array.isArray(causes)) return []
   return causes
     .map(cause => [textAt(cause, 'field'), textAt(cause, 'message')].filter(part => part !== ''))
-    .map(parts => withoutEcho(parts.join(': ')))
+    .map(parts => stripEchoedValues(parts.join(': ')))
     .filter(line => line !== '')
 }
 
@@ -92,7 +92,7 @@ function causesOf(details: unknown): readonly string[] {
  * Retry-After is seconds or a date (RFC 9110, 10.2.3). A date is compared with the server's Date header, if
  * present.
  */
-function retryAfter(headers: FailedAnswer['headers'], detail: unknown): number | null {
+function parseRetryAfter(headers: ErrorResponse['headers'], detail: unknown): number | null {
   const header = (headers['retry-after'] ?? '').trim()
   const seconds = Number(header)
   if (header !== '' && Number.isFinite(seconds) && seconds >= 0) return seconds

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { AppError } from '#shared/errors/index.ts'
-import { behind, refuseThrough } from './through.ts'
+import { assertProxyAllowed, toProxiedError } from './through.ts'
 import type { ApiRequest } from './types.ts'
-import { refuseWrites } from './writes.ts'
+import { assertRequestAllowed } from './writes.ts'
 
 const service = '/api/v1/namespaces/monitoring/services/http%3Aprometheus%3A9090/proxy'
-const sent = (request: object): ApiRequest =>
-  ({ method: 'GET', purpose: 'read', through: 'prometheus', ...request }) as ApiRequest
-const agreed = 'monitoring/http:prometheus:9090'
+const createRequest = (request: object): ApiRequest =>
+  ({ method: 'GET', purpose: 'read', proxyTarget: 'prometheus', ...request }) as ApiRequest
+const approvedService = 'monitoring/http:prometheus:9090'
 
 it.each([
   `${service}/api/v1/query_range`,
@@ -16,9 +16,11 @@ it.each([
   `${service}/prometheus/api/v1/query_range`,
   `${service}/select/0/prometheus/api/v1/query_range`,
 ])('allows the Prometheus read %s', path => {
-  expect(() => refuseWrites(sent({ path }), false)).not.toThrow()
-  expect(() => refuseWrites(sent({ path }), true)).toThrow(/is read-only/)
-  expect(() => refuseWrites(sent({ path, through: undefined }))).toThrow(/proxy or streaming endpoint/)
+  expect(() => assertRequestAllowed(createRequest({ path }), false)).not.toThrow()
+  expect(() => assertRequestAllowed(createRequest({ path }), true)).toThrow(/is read-only/)
+  expect(() => assertRequestAllowed(createRequest({ path, proxyTarget: undefined }))).toThrow(
+    /proxy or streaming endpoint/,
+  )
 })
 
 describe('blocks other requests marked as Prometheus reads', () => {
@@ -36,21 +38,21 @@ describe('blocks other requests marked as Prometheus reads', () => {
     { method: 'DELETE', path: `${service}/api/v1/query` },
     { path: `${service}/api/v1/query`, body: 'query=up' },
   ])('%o', request => {
-    expect(() => refuseWrites(sent(request))).toThrow(/only read requests/)
+    expect(() => assertRequestAllowed(createRequest(request))).toThrow(/only read requests/)
   })
 })
 
 it('allows only the approved Service, and none in a read-only context', () => {
-  const request = sent({ path: `${service}/api/v1/query_range` })
-  expect(() => refuseThrough(request, false, agreed)).not.toThrow()
-  expect(() => refuseThrough(request, true, agreed)).toThrow(/is read-only/)
+  const request = createRequest({ path: `${service}/api/v1/query_range` })
+  expect(() => assertProxyAllowed(request, false, approvedService)).not.toThrow()
+  expect(() => assertProxyAllowed(request, true, approvedService)).toThrow(/is read-only/)
   for (const other of [undefined, '', 'monitoring/https:prometheus:9090', 'a/http:prometheus:9090'])
-    expect(() => refuseThrough(request, false, other)).toThrow(/needs your permission/)
+    expect(() => assertProxyAllowed(request, false, other)).toThrow(/needs your permission/)
 })
 
 it("does not treat the Service's 401 as a cluster authentication failure", () => {
   const error = new AppError({ kind: 'loginNeeded', message: 'Unauthorized', status: 401 })
-  expect(behind(error).body.kind).toBe('denied')
+  expect(toProxiedError(error).body.kind).toBe('denied')
   const other = new AppError({ kind: 'gone', message: 'Not Found', status: 404 })
-  expect(behind(other)).toBe(other)
+  expect(toProxiedError(other)).toBe(other)
 })

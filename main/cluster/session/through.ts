@@ -5,14 +5,14 @@ import type { ApiRequest } from './types.ts'
  * The only Prometheus endpoints allowed through the Service proxy: instant queries, range queries and label
  * names. The optional prefixes are for Mimir and VictoriaMetrics.
  */
-const historyRead =
+const prometheusPathPattern =
   /^\/api\/v1\/namespaces\/([a-z0-9-]+)\/services\/(https?)%3A([a-z0-9-]+)%3A(\d+)\/proxy\/(?:(?:select\/\d+\/)?prometheus\/)?api\/v1\/(?:query|query_range|labels)$/
 
-type Through = Pick<ApiRequest, 'method' | 'path' | 'through'>
+type ProxiedRequest = Pick<ApiRequest, 'method' | 'path' | 'proxyTarget'>
 
 /** Whether the request is marked as a Prometheus read and targets an allowed endpoint. */
-export function isHistoryRead({ method, path, through }: Through): boolean {
-  return through === 'prometheus' && method === 'GET' && historyRead.test(path)
+export function isPrometheusRead({ method, path, proxyTarget }: ProxiedRequest): boolean {
+  return proxyTarget === 'prometheus' && method === 'GET' && prometheusPathPattern.test(path)
 }
 
 /**
@@ -20,24 +20,24 @@ export function isHistoryRead({ method, path, through }: Through): boolean {
  * @param approvedService `namespace/scheme:name:port`
  * @throws AppError `invalid`
  */
-export function refuseThrough(
-  { through, path, purpose }: ApiRequest,
-  isProtected: boolean,
-  agreed: string | undefined,
+export function assertProxyAllowed(
+  { proxyTarget, path, purpose }: ApiRequest,
+  isReadOnly: boolean,
+  approvedService: string | undefined,
 ): void {
-  if (through === undefined) return
-  const refused = (reason: string, message: string): AppError =>
+  if (proxyTarget === undefined) return
+  const createError = (reason: string, message: string): AppError =>
     new AppError({ kind: 'invalid', reason, resource: purpose, message })
-  if (isProtected) throw protectedThrough(purpose)
-  const [, namespace, scheme, name, port] = historyRead.exec(path) ?? []
-  if (agreed !== undefined && agreed === `${namespace}/${scheme}:${name}:${port}`) return
-  throw refused(
+  if (isReadOnly) throw readOnlyProxyError(purpose)
+  const [, namespace, scheme, name, port] = prometheusPathPattern.exec(path) ?? []
+  if (approvedService !== undefined && approvedService === `${namespace}/${scheme}:${name}:${port}`) return
+  throw createError(
     'NotAgreed',
     'Gatehouse needs your permission to send requests to this Service through the API server proxy.',
   )
 }
 
-export function protectedThrough(purpose: string): AppError {
+export function readOnlyProxyError(purpose: string): AppError {
   return new AppError({
     kind: 'invalid',
     reason: 'ProtectedContext',
@@ -50,7 +50,7 @@ export function protectedThrough(purpose: string): AppError {
 /**
  * Reclassifies a 401 from a proxied service, which does not mean that the cluster credentials are invalid.
  */
-export function behind(error: AppError): AppError {
+export function toProxiedError(error: AppError): AppError {
   const { kind, message, status } = error.body
   if (kind !== 'loginNeeded') return error
   return new AppError({

@@ -4,40 +4,40 @@ import net from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import type { Material, ResolvedContext } from '#main/cluster/kubeconfig/index.ts'
+import type { ResolvedContext, TlsMaterial } from '#main/cluster/kubeconfig/index.ts'
 import { createSettings } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
 import {
-  Authority,
-  contextTo,
+  createTestContext,
+  getRequest,
   json,
-  openTo,
-  type Pair,
-  reading,
-  stateWhen,
+  openTestSession,
+  type PemPair,
+  TestCa,
   TestClock,
   TestServer,
   token,
+  waitForState,
 } from '#test/support/session/index.ts'
 import type { OpenedSession } from './types.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'tls-'))
 const settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
-let authority: Authority
-let other: Authority
-let pairs: Record<'host' | 'name' | 'expired' | 'jane' | 'joe', Pair>
+let ca: TestCa
+let otherCa: TestCa
+let pairs: Record<'host' | 'name' | 'expired' | 'jane' | 'joe', PemPair>
 const servers: { close(): unknown }[] = []
 const sessions: OpenedSession[] = []
 
 beforeAll(() => {
-  authority = new Authority()
-  other = new Authority('another')
+  ca = new TestCa()
+  otherCa = new TestCa('another')
   pairs = {
-    host: authority.issue('IP:127.0.0.1,DNS:localhost'),
-    name: authority.issue('DNS:kube.example.com'),
-    expired: authority.issue('IP:127.0.0.1', { isExpired: true }),
-    jane: authority.issue('', { subject: '/CN=jane' }),
-    joe: authority.issue('', { subject: '/CN=joe' }),
+    host: ca.issue('IP:127.0.0.1,DNS:localhost'),
+    name: ca.issue('DNS:kube.example.com'),
+    expired: ca.issue('IP:127.0.0.1', { isExpired: true }),
+    jane: ca.issue('', { subject: '/CN=jane' }),
+    joe: ca.issue('', { subject: '/CN=joe' }),
   }
 })
 afterEach(async () => {
@@ -48,31 +48,31 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-async function serve(pair: Pair): Promise<TestServer> {
-  const server = await new TestServer({ ...pair, ca: authority.pair.cert }).listen()
+async function serve(pair: PemPair): Promise<TestServer> {
+  const server = await new TestServer({ ...pair, ca: ca.pair.cert }).listen()
   servers.push(server)
   return server
 }
-const text = (content: string): Material => ({
+const inline = (content: string): TlsMaterial => ({
   type: 'data',
   base64: Buffer.from(content).toString('base64'),
 })
-const file = (name: string, content: string): Material => {
+const file = (name: string, content: string): TlsMaterial => {
   writeFileSync(path.join(folder, name), content)
-  return { type: 'file', path: path.join(folder, name), written: name }
+  return { type: 'file', path: path.join(folder, name), rawPath: name }
 }
 function open(
   server: TestServer,
   tls: Partial<ResolvedContext['tls']>,
-  more: Partial<ResolvedContext> = {},
+  overrides: Partial<ResolvedContext> = {},
   clock?: TestClock,
 ): OpenedSession {
-  const context = contextTo(`https://127.0.0.1:${server.port}`, {
+  const context = createTestContext(`https://127.0.0.1:${server.port}`, {
     authentication: token('secret'),
     tls: { serverName: '', insecure: false, ...tls },
-    ...more,
+    ...overrides,
   })
-  const session = openTo(context, { settings, ...(clock && { clock }) })
+  const session = openTestSession(context, { settings, ...(clock && { clock }) })
   sessions.push(session)
   return session
 }
@@ -90,62 +90,61 @@ test.each([
   ],
   ['that matches an IP in tls-server-name', 'host', '127.0.0.1', 'ready', undefined],
   ['that has expired', 'expired', '', 'unreachable', /has expired/],
-] as const)('verifies a certificate %s', async (_what, pair, serverName, phase, message) => {
+] as const)('verifies a certificate %s', async (_name, pair, serverName, phase, message) => {
   const server = await serve(pairs[pair])
-  const state = await stateWhen(open(server, { authority: text(authority.pair.cert), serverName }))
+  const state = await waitForState(open(server, { ca: inline(ca.pair.cert), serverName }))
   expect(state.phase).toBe(phase)
   if (message) {
     expect(state.reason?.message).toMatch(message)
-    expect(server.seen).toEqual([])
-  } else expect(server.seen[0]?.servername).toBe(serverName.includes('.c') ? serverName : '')
+    expect(server.requests).toEqual([])
+  } else expect(server.requests[0]?.servername).toBe(serverName.includes('.c') ? serverName : '')
 })
 
 test('rejects an unknown CA before sending any token', async () => {
   const server = await serve(pairs.host)
-  for (const tls of [{ authority: text(other.pair.cert) }, {}]) {
-    const { reason } = await stateWhen(open(server, tls))
+  for (const tls of [{ ca: inline(otherCa.pair.cert) }, {}]) {
+    const { reason } = await waitForState(open(server, tls))
     expect(reason?.message).toMatch(
       /not signed by the CA configured for the cluster "c" of \/home\/me\/config/,
     )
   }
-  expect(server.seen).toEqual([])
+  expect(server.requests).toEqual([])
 })
 
 test('accepts an expired certificate with insecure-skip-tls-verify', async () => {
   const server = await serve(pairs.expired)
-  expect((await stateWhen(open(server, { insecure: true }))).phase).toBe('ready')
+  expect((await waitForState(open(server, { insecure: true }))).phase).toBe('ready')
 })
 
 test.each([
   [
     'a missing CA file',
-    { tls: { authority: { type: 'file', path: '/no/ca.crt', written: 'ca.crt' } } },
+    { tls: { ca: { type: 'file', path: '/no/ca.crt', rawPath: 'ca.crt' } } },
     /\/no\/ca\.crt \(configured as ca\.crt\) does not exist/,
   ],
   [
     'an invalid CA',
-    { tls: { authority: text('hello') } },
+    { tls: { ca: inline('hello') } },
     /CA certificate of the cluster "c".*not a valid PEM certificate/,
   ],
-  ['an empty CA', { tls: { authority: text('') } }, /not a valid PEM certificate/],
+  ['an empty CA', { tls: { ca: inline('') } }, /not a valid PEM certificate/],
   [
     'an invalid key',
     { pair: { certificate: 'jane', key: 'hello' } },
     /client key of the user "u".*not a valid private key/,
   ],
   ['a mismatched key', { pair: { certificate: 'jane', key: 'joe' } }, /do not match/],
-] as const)('reports %s with its path or entry', async (_what, broken, message) => {
+] as const)('reports %s with its path or entry', async (_name, broken, message) => {
   const server = await serve(pairs.host)
-  const tls =
-    'tls' in broken ? (broken.tls as { authority: Material }) : { authority: text(authority.pair.cert) }
+  const tls = 'tls' in broken ? (broken.tls as { ca: TlsMaterial }) : { ca: inline(ca.pair.cert) }
   const clientCertificate =
     'pair' in broken
       ? {
-          certificate: text(pairs[broken.pair.certificate].cert),
-          key: text(broken.pair.key === 'joe' ? pairs.joe.key : 'hello'),
+          certificate: inline(pairs[broken.pair.certificate].cert),
+          key: inline(broken.pair.key === 'joe' ? pairs.joe.key : 'hello'),
         }
       : undefined
-  const { reason } = await stateWhen(open(server, tls, clientCertificate ? { clientCertificate } : {}))
+  const { reason } = await waitForState(open(server, tls, clientCertificate ? { clientCertificate } : {}))
   expect(reason).toMatchObject({ kind: 'badConfig', message: expect.stringMatching(message) })
   expect(server.connections).toBe(0)
 })
@@ -159,17 +158,17 @@ test('sends a client certificate and picks up a rotated file', async () => {
   const clock = new TestClock()
   const session = open(
     server,
-    { authority: file('ca.crt', authority.pair.cert) },
+    { ca: file('ca.crt', ca.pair.cert) },
     { authentication: { type: 'none' }, clientCertificate },
     clock,
   )
-  await stateWhen(session)
-  expect(server.seen[0]?.client).toBe('jane')
+  await waitForState(session)
+  expect(server.requests[0]?.client).toBe('jane')
   file('c.crt', pairs.joe.cert)
   file('c.key', pairs.joe.key)
-  clock.pass(60_000)
-  await session.request(reading('/version')).then(response => response.text())
-  expect(server.seen.at(-1)?.client).toBe('joe')
+  clock.advance(60_000)
+  await session.request(getRequest('/version')).then(response => response.text())
+  expect(server.requests.at(-1)?.client).toBe('joe')
 })
 
 test('reloads a rejected client certificate and retries', async () => {
@@ -180,26 +179,26 @@ test('reloads a rejected client certificate and retries', async () => {
   }
   const session = open(
     server,
-    { authority: text(authority.pair.cert) },
+    { ca: inline(ca.pair.cert) },
     { authentication: { type: 'none' }, clientCertificate },
   )
-  await stateWhen(session)
-  server.answer = ({ client }, response) => client === 'jane' && json(response, 401, {})
+  await waitForState(session)
+  server.handler = ({ client }, response) => client === 'jane' && json(response, 401, {})
   file('d.crt', pairs.joe.cert)
   file('d.key', pairs.joe.key)
-  expect((await session.request(reading('/version'))).status).toBe(200)
+  expect((await session.request(getRequest('/version'))).status).toBe(200)
   expect(session.state.get().phase).toBe('ready')
 })
 
 test('reports a server that does not use TLS', async () => {
   const plain = await new TestServer().listen()
   servers.push(plain)
-  const { reason } = await stateWhen(open(plain, { authority: text(authority.pair.cert) }))
+  const { reason } = await waitForState(open(plain, { ca: inline(ca.pair.cert) }))
   expect(reason?.message).toMatch(/does not use TLS|TLS handshake with/)
 })
 
 /** Sends a message over a WebSocket and returns the echo. */
-async function echoed(session: OpenedSession): Promise<string> {
+async function echo(session: OpenedSession): Promise<string> {
   const channel = await session.connect({
     path: '/api/v1/namespaces/a/pods/x/exec',
     query: [],
@@ -215,25 +214,25 @@ async function echoed(session: OpenedSession): Promise<string> {
 /** Starts an HTTP CONNECT proxy that records its tunnels. */
 async function httpProxy(
   credentials: string,
-  written = credentials,
+  urlCredentials = credentials,
 ): Promise<{ readonly url: string; readonly tunnels: string[] }> {
   const tunnels: string[] = []
   const sockets = new Set<net.Socket>()
   const proxy = http.createServer().on('connect', (request, socket) => {
-    const wanted = credentials && `Basic ${Buffer.from(credentials).toString('base64')}`
-    if (wanted && request.headers['proxy-authorization'] !== wanted) {
+    const expected = credentials && `Basic ${Buffer.from(credentials).toString('base64')}`
+    if (expected && request.headers['proxy-authorization'] !== expected) {
       socket.end('HTTP/1.1 407 Proxy Authentication Required\r\n\r\n')
       return
     }
     tunnels.push(request.url ?? '')
     const [host, port] = (request.url ?? '').split(':')
-    const through = net.connect(Number(port), host)
-    sockets.add(through)
-    socket.on('error', () => through.destroy())
-    through.on('error', () => socket.destroy())
-    through.on('connect', () => {
+    const upstream = net.connect(Number(port), host)
+    sockets.add(upstream)
+    socket.on('error', () => upstream.destroy())
+    upstream.on('error', () => socket.destroy())
+    upstream.on('connect', () => {
       socket.write('HTTP/1.1 200 OK\r\n\r\n')
-      through.pipe(socket).pipe(through)
+      upstream.pipe(socket).pipe(upstream)
     })
   })
   proxy.on('connection', socket => sockets.add(socket))
@@ -245,7 +244,7 @@ async function httpProxy(
     },
   })
   const { port } = proxy.address() as net.AddressInfo
-  return { url: `http://${written && `${written}@`}127.0.0.1:${port}`, tunnels }
+  return { url: `http://${urlCredentials && `${urlCredentials}@`}127.0.0.1:${port}`, tunnels }
 }
 
 test.each([
@@ -256,21 +255,24 @@ test.each([
   ['me:a%zz%2Fb%FF', 'me:a%zz/b%FF'],
 ])(
   'tunnels through an HTTP proxy (credentials "%s") and still verifies the host name',
-  async (written, credentials) => {
+  async (urlCredentials, credentials) => {
     const server = await serve(pairs.host)
-    const proxy = await httpProxy(credentials, written)
-    const tls = { authority: text(authority.pair.cert) }
+    const proxy = await httpProxy(credentials, urlCredentials)
+    const tls = { ca: inline(ca.pair.cert) }
     const session = open(server, tls, { proxyUrl: proxy.url })
-    expect((await stateWhen(session)).phase).toBe('ready')
+    expect((await waitForState(session)).phase).toBe('ready')
     expect(proxy.tunnels).toContain(`127.0.0.1:${server.port}`)
-    expect(await echoed(session)).toBe('through')
-    const named = await serve(pairs.name)
-    expect((await stateWhen(open(named, tls, { proxyUrl: proxy.url }))).reason?.message).toMatch(
+    expect(await echo(session)).toBe('through')
+    const namedServer = await serve(pairs.name)
+    expect((await waitForState(open(namedServer, tls, { proxyUrl: proxy.url }))).reason?.message).toMatch(
       /different hostname/,
     )
     expect(
-      (await stateWhen(open(named, { ...tls, serverName: 'kube.example.com' }, { proxyUrl: proxy.url })))
-        .phase,
+      (
+        await waitForState(
+          open(namedServer, { ...tls, serverName: 'kube.example.com' }, { proxyUrl: proxy.url }),
+        )
+      ).phase,
     ).toBe('ready')
   },
 )
@@ -279,7 +281,7 @@ test("reports a proxy's rejection without leaking the password", async () => {
   const server = await serve(pairs.host)
   const proxy = await httpProxy('me:pass')
   const proxyUrl = proxy.url.replace('pass', 'wr0ng')
-  const { reason } = await stateWhen(open(server, { authority: text(authority.pair.cert) }, { proxyUrl }))
+  const { reason } = await waitForState(open(server, { ca: inline(ca.pair.cert) }, { proxyUrl }))
   expect(reason?.message).toMatch(/proxy http:\/\/127\.0\.0\.1:\d+.*407/)
   expect(JSON.stringify(reason)).not.toContain('wr0ng')
 })
@@ -296,12 +298,12 @@ async function socksProxy(): Promise<{ readonly url: string; readonly tunnels: n
       socket.once('data', request => {
         const port = request.readUInt16BE(request.length - 2)
         tunnels.push(port)
-        const through = net.connect(port, '127.0.0.1', () => {
+        const upstream = net.connect(port, '127.0.0.1', () => {
           socket.write(Buffer.from([5, 0, 0, 1, 127, 0, 0, 1, 0, 0]))
-          through.pipe(socket).pipe(through)
+          upstream.pipe(socket).pipe(upstream)
         })
-        sockets.add(through)
-        through.on('error', () => socket.destroy())
+        sockets.add(upstream)
+        upstream.on('error', () => socket.destroy())
       })
     })
   })
@@ -320,16 +322,18 @@ test.each(['socks5', 'socks5h'])(
   async scheme => {
     const server = await serve(pairs.host)
     const proxy = await socksProxy()
-    const tls = { authority: text(authority.pair.cert) }
+    const tls = { ca: inline(ca.pair.cert) }
     const proxyUrl = `${scheme}://${proxy.url}`
     const session = open(server, tls, { proxyUrl })
-    expect((await stateWhen(session)).phase).toBe('ready')
+    expect((await waitForState(session)).phase).toBe('ready')
     expect(proxy.tunnels).toContain(server.port)
-    expect(await echoed(session)).toBe('through')
-    const named = await serve(pairs.name)
-    expect((await stateWhen(open(named, tls, { proxyUrl }))).reason?.message).toMatch(/different hostname/)
+    expect(await echo(session)).toBe('through')
+    const namedServer = await serve(pairs.name)
+    expect((await waitForState(open(namedServer, tls, { proxyUrl }))).reason?.message).toMatch(
+      /different hostname/,
+    )
     expect(
-      (await stateWhen(open(named, { ...tls, serverName: 'kube.example.com' }, { proxyUrl }))).phase,
+      (await waitForState(open(namedServer, { ...tls, serverName: 'kube.example.com' }, { proxyUrl }))).phase,
     ).toBe('ready')
     session.close()
     await expect.poll(() => server.openSockets).toBe(0)
@@ -340,12 +344,12 @@ test('uses the client certificate and tls-server-name for WebSockets', async () 
   const server = await serve(pairs.name)
   const session = open(
     server,
-    { authority: text(authority.pair.cert), serverName: 'kube.example.com' },
-    { clientCertificate: { certificate: text(pairs.jane.cert), key: text(pairs.jane.key) } },
+    { ca: inline(ca.pair.cert), serverName: 'kube.example.com' },
+    { clientCertificate: { certificate: inline(pairs.jane.cert), key: inline(pairs.jane.key) } },
   )
-  await stateWhen(session)
-  expect(await echoed(session)).toBe('through')
-  expect(server.seen.at(-1)).toMatchObject({
+  await waitForState(session)
+  expect(await echo(session)).toBe('through')
+  expect(server.requests.at(-1)).toMatchObject({
     client: 'jane',
     servername: 'kube.example.com',
     headers: { upgrade: 'websocket', authorization: 'Bearer secret' },

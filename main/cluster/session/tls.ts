@@ -2,8 +2,8 @@ import { createHash, createPrivateKey, X509Certificate } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { isIP } from 'node:net'
 import tls from 'node:tls'
-import type { Material, ResolvedContext } from '#main/cluster/kubeconfig/index.ts'
-import type { SeenCertificates } from '#main/platform/diagnostics/recorder.ts'
+import type { ResolvedContext, TlsMaterial } from '#main/cluster/kubeconfig/index.ts'
+import type { ConnectionCertificates } from '#main/platform/diagnostics/recorder.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { trustOptions, verifyHostname } from './trust.ts'
 
@@ -19,9 +19,9 @@ export type TrustOptions = Pick<
   'secureContext' | 'rejectUnauthorized' | 'servername' | 'checkServerIdentity'
 >
 
-export interface TlsNotes {
+export interface TlsHooks {
   /** Called with the connection's certificates on each handshake. */
-  readonly saw?: ((certificates: SeenCertificates) => void) | undefined
+  readonly onCertificates?: ((certificates: ConnectionCertificates) => void) | undefined
   /** Logs a problem with the local machine's configuration. */
   readonly warn: (message: string) => void
 }
@@ -31,7 +31,7 @@ export interface TlsSettings {
   readonly options: TrustOptions
   readonly fingerprint: string
   /** Null if there is no client certificate. */
-  readonly clientUntil: Date | null
+  readonly clientCertExpiry: Date | null
 }
 
 /**
@@ -42,40 +42,43 @@ export interface TlsSettings {
  */
 export async function loadTls(
   context: ResolvedContext,
-  fromPlugin: CertificatePair | null,
-  { saw, warn }: TlsNotes,
+  pluginCertificate: CertificatePair | null,
+  { onCertificates, warn }: TlsHooks,
 ): Promise<TlsSettings> {
-  const { authority, insecure, serverName } = context.tls
-  const ca =
-    authority && (await readMaterial(authority, `CA certificate of the ${context.clusterLabel}`, context))
-  const pair = fromPlugin ?? (await readPair(context))
-  if (ca !== undefined) requireCertificate(ca, `CA certificate of the ${context.clusterLabel}`, context)
+  const { ca, insecure, serverName } = context.tls
+  const caPem = ca && (await readMaterial(ca, `CA certificate of the ${context.clusterLabel}`, context))
+  const pair = pluginCertificate ?? (await readPair(context))
+  if (caPem !== undefined) requireCertificate(caPem, `CA certificate of the ${context.clusterLabel}`, context)
   if (pair !== null) requirePair(pair, context)
   const host = new URL(context.server).hostname.replace(/^\[|\]$/g, '')
-  const verified = serverName || host
+  const expectedHost = serverName || host
   const isPlain = new URL(context.server).protocol === 'http:'
   const options: TrustOptions = {
     // Loading the system CAs is slow, and unnecessary for plain HTTP.
-    ...(isPlain ? {} : { secureContext: secureContextOf(ca, pair, warn) }),
+    ...(isPlain ? {} : { secureContext: buildSecureContext(caPem, pair, warn) }),
     rejectUnauthorized: !insecure,
     // SNI cannot be an IP address. The address is still verified below.
-    ...(isIP(verified) === 0 ? { servername: verified } : {}),
+    ...(isIP(expectedHost) === 0 ? { servername: expectedHost } : {}),
     checkServerIdentity: (_host, certificate) => {
-      saw?.({ server: certificate.raw, client: pair?.certificate ?? null, how: 'verified' })
-      return verifyHostname(verified, certificate)
+      onCertificates?.({
+        server: certificate.raw,
+        client: pair?.certificate ?? null,
+        verification: 'verified',
+      })
+      return verifyHostname(expectedHost, certificate)
     },
   }
-  const how = isPlain ? 'plain' : insecure ? 'notVerified' : 'verified'
-  saw?.({ server: null, client: isPlain ? null : (pair?.certificate ?? null), how })
-  const content = JSON.stringify([ca, pair, insecure, verified])
+  const verification = isPlain ? 'plain' : insecure ? 'notVerified' : 'verified'
+  onCertificates?.({ server: null, client: isPlain ? null : (pair?.certificate ?? null), verification })
+  const content = JSON.stringify([caPem, pair, insecure, expectedHost])
   return {
     options,
     fingerprint: createHash('sha256').update(content).digest('hex'),
-    clientUntil: pair && new X509Certificate(pair.certificate).validToDate,
+    clientCertExpiry: pair && new X509Certificate(pair.certificate).validToDate,
   }
 }
 
-function secureContextOf(
+function buildSecureContext(
   ca: string | undefined,
   pair: CertificatePair | null,
   warn: (message: string) => void,
@@ -101,8 +104,8 @@ async function readPair(context: ResolvedContext): Promise<CertificatePair | nul
 
 /** @throws AppError `badConfig` that names the resolved path */
 export async function readMaterial(
-  material: Material,
-  what: string,
+  material: TlsMaterial,
+  description: string,
   context: Pick<ResolvedContext, 'id'>,
 ): Promise<string> {
   if (material.type === 'data') return Buffer.from(material.base64, 'base64').toString('utf8')
@@ -110,32 +113,36 @@ export async function readMaterial(
     return await readFile(material.path, 'utf8')
   } catch (error) {
     const missing = (error as NodeJS.ErrnoException).code === 'ENOENT'
-    const why = missing ? 'does not exist' : `cannot be read (${(error as Error).message})`
-    const written = material.written === material.path ? '' : ` (configured as ${material.written})`
-    throw badConfig(context.id, `Cannot load the ${what}: the file ${material.path}${written} ${why}.`, error)
+    const reason = missing ? 'does not exist' : `cannot be read (${(error as Error).message})`
+    const configuredAs = material.rawPath === material.path ? '' : ` (configured as ${material.rawPath})`
+    throw badConfig(
+      context.id,
+      `Cannot load the ${description}: the file ${material.path}${configuredAs} ${reason}.`,
+      error,
+    )
   }
 }
 
 /** Node silently ignores text without a certificate, which causes a confusing TLS error later. */
-function requireCertificate(pem: string, what: string, context: ResolvedContext): void {
+function requireCertificate(pem: string, description: string, context: ResolvedContext): void {
   try {
     if (!/-----BEGIN (TRUSTED |X509 )?CERTIFICATE-----/.test(pem)) throw new Error('no PEM certificate found')
     new X509Certificate(pem)
   } catch (error) {
-    throw badConfig(context.id, `The ${what} is not a valid PEM certificate.`, error)
+    throw badConfig(context.id, `The ${description} is not a valid PEM certificate.`, error)
   }
 }
 
 function requirePair(pair: CertificatePair, context: ResolvedContext): void {
-  const what = `of the ${context.userLabel}`
-  requireCertificate(pair.certificate, `client certificate ${what}`, context)
-  let fits: boolean
+  const owner = `of the ${context.userLabel}`
+  requireCertificate(pair.certificate, `client certificate ${owner}`, context)
+  let isMatch: boolean
   try {
-    fits = new X509Certificate(pair.certificate).checkPrivateKey(createPrivateKey(pair.key))
+    isMatch = new X509Certificate(pair.certificate).checkPrivateKey(createPrivateKey(pair.key))
   } catch (error) {
-    throw badConfig(context.id, `The client key ${what} is not a valid private key.`, error)
+    throw badConfig(context.id, `The client key ${owner} is not a valid private key.`, error)
   }
-  if (!fits) throw badConfig(context.id, `The client certificate and key ${what} do not match.`)
+  if (!isMatch) throw badConfig(context.id, `The client certificate and key ${owner} do not match.`)
 }
 
 function badConfig(context: string, message: string, cause?: unknown): AppError {

@@ -9,20 +9,20 @@ afterEach(() => {
 })
 
 /** Starts a server that sends each of `replies` in turn and then stops responding. */
-async function silentAfter(answers: readonly (string | Uint8Array)[]): Promise<{
+async function startHangingServer(replies: readonly (string | Uint8Array)[]): Promise<{
   readonly port: number
   readonly open: ReadonlySet<Socket>
-  readonly heard: () => number
+  readonly messageCount: () => number
 }> {
   const open = new Set<Socket>()
-  let heard = 0
+  let messageCount = 0
   const server = createServer(socket => {
-    const rest = [...answers]
+    const rest = [...replies]
     open.add(socket)
     socket.on('data', () => {
-      heard++
-      const answer = rest.shift()
-      if (answer !== undefined) socket.write(answer)
+      messageCount++
+      const reply = rest.shift()
+      if (reply !== undefined) socket.write(reply)
     })
     socket.on('error', () => undefined)
     socket.on('close', () => open.delete(socket))
@@ -33,7 +33,7 @@ async function silentAfter(answers: readonly (string | Uint8Array)[]): Promise<{
   return {
     port: typeof address === 'object' && address !== null ? address.port : 0,
     open,
-    heard: () => heard,
+    messageCount: () => messageCount,
   }
 }
 
@@ -42,45 +42,45 @@ const noAuthentication = Uint8Array.of(5, 0)
 const granted = Uint8Array.of(5, 0, 0, 1, 127, 0, 0, 1, 0, 80)
 
 test.each<{
-  readonly what: string
+  readonly name: string
   readonly scheme: 'http' | 'https'
   /** Empty for a direct connection. */
   readonly proxy: string
-  readonly answers: readonly (string | Uint8Array)[]
+  readonly replies: readonly (string | Uint8Array)[]
   readonly messages: number
 }>([
-  { what: 'an HTTP server', scheme: 'http', proxy: '', answers: [], messages: 1 },
-  { what: 'an HTTPS server', scheme: 'https', proxy: '', answers: [], messages: 1 },
-  { what: 'a CONNECT proxy', scheme: 'https', proxy: 'http', answers: [], messages: 1 },
-  { what: 'a proxy with TLS', scheme: 'https', proxy: 'https', answers: [], messages: 1 },
-  { what: 'a server behind a tunnel', scheme: 'https', proxy: 'http', answers: [connected], messages: 2 },
-  { what: 'a forwarding proxy', scheme: 'http', proxy: 'http', answers: [], messages: 1 },
-  { what: 'a SOCKS proxy', scheme: 'https', proxy: 'socks5', answers: [], messages: 1 },
+  { name: 'an HTTP server', scheme: 'http', proxy: '', replies: [], messages: 1 },
+  { name: 'an HTTPS server', scheme: 'https', proxy: '', replies: [], messages: 1 },
+  { name: 'a CONNECT proxy', scheme: 'https', proxy: 'http', replies: [], messages: 1 },
+  { name: 'a proxy with TLS', scheme: 'https', proxy: 'https', replies: [], messages: 1 },
+  { name: 'a server behind a tunnel', scheme: 'https', proxy: 'http', replies: [connected], messages: 2 },
+  { name: 'a forwarding proxy', scheme: 'http', proxy: 'http', replies: [], messages: 1 },
+  { name: 'a SOCKS proxy', scheme: 'https', proxy: 'socks5', replies: [], messages: 1 },
   {
-    what: 'a SOCKS CONNECT request',
+    name: 'a SOCKS CONNECT request',
     scheme: 'https',
     proxy: 'socks5',
-    answers: [noAuthentication],
+    replies: [noAuthentication],
     messages: 2,
   },
   {
-    what: 'a server behind a SOCKS proxy',
+    name: 'a server behind a SOCKS proxy',
     scheme: 'https',
     proxy: 'socks5',
-    answers: [noAuthentication, granted],
+    replies: [noAuthentication, granted],
     messages: 3,
   },
-])('closes pending connections on destroy if $what hangs', async scene => {
-  const { port, open, heard } = await silentAfter(scene.answers)
-  const origin = `${scene.scheme}://127.0.0.1:${scene.proxy === '' ? port : 1}`
-  const proxyUrl = scene.proxy === '' ? '' : `${scene.proxy}://127.0.0.1:${port}`
+])('closes pending connections on destroy if $what hangs', async testCase => {
+  const { port, open, messageCount } = await startHangingServer(testCase.replies)
+  const origin = `${testCase.scheme}://127.0.0.1:${testCase.proxy === '' ? port : 1}`
+  const proxyUrl = testCase.proxy === '' ? '' : `${testCase.proxy}://127.0.0.1:${port}`
   const transport = createTransport({ origin, socketPath: '', proxyUrl, tls: {} })
   const request = transport.request({ origin, path: '/version', method: 'GET' })
   request.catch(() => undefined)
-  await expect.poll(heard).toBe(scene.messages)
-  const began = performance.now()
+  await expect.poll(messageCount).toBe(testCase.messages)
+  const start = performance.now()
   await transport.destroy()
   await expect(request).rejects.toThrow()
   await expect.poll(() => open.size).toBe(0)
-  reportBudget('transport.timeout', performance.now() - began, 'ms', 2000)
+  reportBudget('transport.timeout', performance.now() - start, 'ms', 2000)
 })

@@ -13,13 +13,13 @@ export interface TransportTarget {
   readonly warn?: (message: string) => void
 }
 
-export const agent = `gatehouse (${process.platform})`
+export const userAgent = `gatehouse (${process.platform})`
 
 /** Go's limit. Cookies from an authenticating proxy can exceed Node's 16 KiB. */
 const maxHeaderSize = 10 * 1024 * 1024
-const connectTimeoutMillis = 10_000
+const connectTimeoutMs = 10_000
 /** Below the idle time after which API servers and load balancers close a connection. */
-const keepAliveMillis = 30_000
+const keepAliveMs = 30_000
 
 /**
  * Creates an HTTP/1.1 connection pool, in which each watch uses its own connection.
@@ -34,52 +34,52 @@ export function createTransport({
   tls,
   warn = () => undefined,
 }: TransportTarget): Dispatcher {
-  const options = { keepAliveTimeout: keepAliveMillis, keepAliveMaxTimeout: keepAliveMillis, maxHeaderSize }
-  const ended = new AbortController()
-  const connecting = { timeout: connectTimeoutMillis, signal: ended.signal }
-  const requestTls = { ...tls, ...connecting, allowH2: false }
+  const options = { keepAliveTimeout: keepAliveMs, keepAliveMaxTimeout: keepAliveMs, maxHeaderSize }
+  const controller = new AbortController()
+  const connectOptions = { timeout: connectTimeoutMs, signal: controller.signal }
+  const requestTls = { ...tls, ...connectOptions, allowH2: false }
   if (socketPath !== '') {
-    return endingWith(
-      ended,
-      new Pool(origin, { ...options, connect: buildConnector({ socketPath, ...connecting }) }),
+    return abortOnDestroy(
+      controller,
+      new Pool(origin, { ...options, connect: buildConnector({ socketPath, ...connectOptions }) }),
     )
   }
   if (proxyUrl === '') {
     const connect = buildConnector({ ...requestTls, keepAlive: true, keepAliveInitialDelay: 15_000 })
-    return endingWith(ended, new Pool(origin, { ...options, connect }))
+    return abortOnDestroy(controller, new Pool(origin, { ...options, connect }))
   }
   const proxy = new URL(proxyUrl)
   if (proxy.protocol.startsWith('socks')) {
     proxy.protocol = 'socks5:'
-    const connect = buildConnector(connecting)
-    return endingWith(
-      ended,
-      new Socks5ProxyAgent(proxy, { ...options, connect, connectTimeout: connectTimeoutMillis, requestTls }),
+    const connect = buildConnector(connectOptions)
+    return abortOnDestroy(
+      controller,
+      new Socks5ProxyAgent(proxy, { ...options, connect, connectTimeout: connectTimeoutMs, requestTls }),
     )
   }
   const { username, password } = proxy
-  const credentials = Buffer.from(`${decoded(username)}:${decoded(password)}`)
-  return endingWith(
-    ended,
+  const credentials = Buffer.from(`${decodeLeniently(username)}:${decodeLeniently(password)}`)
+  return abortOnDestroy(
+    controller,
     new ProxyAgent({
       ...options,
       uri: proxy.origin,
       requestTls,
       proxyTls: {
         ...(proxy.protocol === 'https:' && trustOptions(undefined, warn)),
-        ...connecting,
+        ...connectOptions,
         allowH2: false,
       },
       clientFactory: (address, settings) =>
         // Time out if the proxy accepts the connection but never responds to CONNECT.
-        new Pool(address, { ...settings, allowH2: false, headersTimeout: connectTimeoutMillis }),
+        new Pool(address, { ...settings, allowH2: false, headersTimeout: connectTimeoutMs }),
       ...(username === '' ? {} : { token: `Basic ${credentials.toString('base64')}` }),
     }),
   )
 }
 
 /** Leaves stray percent signs unchanged, because users often do not encode passwords. */
-function decoded(text: string): string {
+function decodeLeniently(text: string): string {
   return text.replace(/(?:%[0-9a-f]{2})+/gi, codes => {
     try {
       return decodeURIComponent(codes)
@@ -93,12 +93,12 @@ function decoded(text: string): string {
  * Aborts pending connection attempts when the transport is destroyed. undici would wait for their timeout, so
  * an unresponsive server or proxy could delay process exit by ten seconds.
  */
-function endingWith(ended: AbortController, transport: Dispatcher): Dispatcher {
-  const destroy = transport.destroy.bind(transport) as (...given: readonly unknown[]) => unknown
+function abortOnDestroy(controller: AbortController, transport: Dispatcher): Dispatcher {
+  const destroy = transport.destroy.bind(transport) as (...args: readonly unknown[]) => unknown
   // Forward the arguments, because undici calls `destroy` again with a callback.
-  const ending = (...given: readonly unknown[]): unknown => {
-    ended.abort()
-    return destroy(...given)
+  const abortAndDestroy = (...args: readonly unknown[]): unknown => {
+    controller.abort()
+    return destroy(...args)
   }
-  return Object.assign(transport, { destroy: ending as Dispatcher['destroy'] })
+  return Object.assign(transport, { destroy: abortAndDestroy as Dispatcher['destroy'] })
 }

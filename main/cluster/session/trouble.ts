@@ -1,14 +1,14 @@
 import type { Clock, Timer } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { SessionTrouble } from '#shared/ipc/index.ts'
+import type { SessionDegradation } from '#shared/ipc/index.ts'
 
 /** The server counts as degraded after this many errors within `errorWindowMs`. */
-const enough = 3
-const rememberedMillis = 30_000
+const minErrors = 3
+const errorWindowMs = 30_000
 /** The server counts as recovered after this long without errors. */
-const calmMillis = 15_000
+const recoveryMs = 15_000
 
-interface Fault {
+interface ErrorRecord {
   /** Monotonic time, from `clock.elapsed()`. */
   readonly at: number
   readonly date: number
@@ -19,23 +19,23 @@ interface Fault {
  * Detects a reachable server that returns errors or throttles requests. Ignores isolated failures, and
  * failures limited to one API group, which that group's lists report.
  */
-export class Trouble {
+export class ServerErrorTracker {
   readonly #clock: Clock
-  readonly #changed: (trouble: SessionTrouble | null) => void
-  #faults: readonly Fault[] = []
-  #shown: SessionTrouble | null = null
-  #calm: Timer | null = null
+  readonly #onChange: (degradation: SessionDegradation | null) => void
+  #errors: readonly ErrorRecord[] = []
+  #current: SessionDegradation | null = null
+  #recoveryTimer: Timer | null = null
 
-  constructor(clock: Clock, changed: (trouble: SessionTrouble | null) => void) {
+  constructor(clock: Clock, onChange: (degradation: SessionDegradation | null) => void) {
     this.#clock = clock
-    this.#changed = changed
+    this.#onChange = onChange
   }
 
-  get present(): SessionTrouble | null {
-    return this.#shown
+  get current(): SessionDegradation | null {
+    return this.#current
   }
 
-  answered(error: AppErrorBody, path: string): void {
+  recordError(error: AppErrorBody, path: string): void {
     // These concern one kind, whose list reports the error.
     if (/storage is \(re\)initializing|conversion webhook for /.test(error.message)) return
     // These are forwarded to one kubelet or Service.
@@ -44,43 +44,43 @@ export class Trouble {
     const isThrottled = error.kind === 'throttled' && !/disruption budget/.test(error.message)
     if (!isThrottled && !(error.kind === 'serverFault' && (error.status ?? 0) >= 500)) return
     const [at, date] = [this.#clock.elapsed(), this.#clock.now()]
-    this.#faults = [
-      ...this.#faults.filter(fault => at - fault.at < rememberedMillis),
-      { at, date, group: groupOf(path) },
+    this.#errors = [
+      ...this.#errors.filter(record => at - record.at < errorWindowMs),
+      { at, date, group: parseApiGroup(path) },
     ].slice(-20)
     if (!isThrottled && !this.#isServerWide()) return
-    this.#calm?.cancel()
+    this.#recoveryTimer?.cancel()
     const seconds = error.retryAfterSeconds ?? 0
-    this.#calm = this.#clock.after(calmMillis + seconds * 1000, () => this.#show(null))
-    this.#show({
-      since: this.#shown?.since ?? this.#faults[0]?.date ?? date,
+    this.#recoveryTimer = this.#clock.after(recoveryMs + seconds * 1000, () => this.#publish(null))
+    this.#publish({
+      since: this.#current?.since ?? this.#errors[0]?.date ?? date,
       reason: error,
       retryAt: error.retryAfterSeconds === undefined ? null : date + seconds * 1000,
     })
   }
 
   clear(): void {
-    this.#calm?.cancel()
-    this.#calm = null
-    this.#faults = []
-    this.#shown = null
+    this.#recoveryTimer?.cancel()
+    this.#recoveryTimer = null
+    this.#errors = []
+    this.#current = null
   }
 
   #isServerWide(): boolean {
-    const groups = new Set(this.#faults.map(({ group }) => group))
-    return this.#faults.length >= enough && (groups.has(coreGroup) || groups.size > 1)
+    const groups = new Set(this.#errors.map(({ group }) => group))
+    return this.#errors.length >= minErrors && (groups.has(coreGroup) || groups.size > 1)
   }
 
-  #show(trouble: SessionTrouble | null): void {
-    if (trouble === null) this.clear()
-    this.#shown = trouble
-    this.#changed(trouble)
+  #publish(degradation: SessionDegradation | null): void {
+    if (degradation === null) this.clear()
+    this.#current = degradation
+    this.#onChange(degradation)
   }
 }
 
 const coreGroup = ''
 
 /** Paths outside /apis count as the core group. */
-function groupOf(path: string): string {
+function parseApiGroup(path: string): string {
   return /^\/apis\/([^/]+)\//.exec(path)?.[1] ?? coreGroup
 }

@@ -7,39 +7,39 @@ import path from 'node:path'
 import tls from 'node:tls'
 import { promisify } from 'node:util'
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
-import { Authority, json, type Pair, singleContext, TestServer } from '#test/support/session/index.ts'
+import { json, type PemPair, singleContext, TestCa, TestServer } from '#test/support/session/index.ts'
 import { trustExtraCas, trustOptions } from './trust.ts'
 
 /** Only Linux takes the system's CAs from SSL_CERT_FILE. */
 const onLinux = test.runIf(process.platform === 'linux')
 const folder = mkdtempSync(path.join(tmpdir(), 'trust-'))
 /** A corporate CA in the system trust store. */
-let company: Authority
-let cluster: Authority
-let pairs: { readonly company: Pair; readonly cluster: Pair }
-const closing: (() => unknown)[] = []
+let company: TestCa
+let cluster: TestCa
+let pairs: { readonly company: PemPair; readonly cluster: PemPair }
+const cleanups: (() => unknown)[] = []
 
 beforeAll(() => {
-  company = new Authority('company')
-  cluster = new Authority('cluster')
+  company = new TestCa('company')
+  cluster = new TestCa('cluster')
   pairs = { company: company.issue('IP:127.0.0.1'), cluster: cluster.issue('IP:127.0.0.1') }
   writeFileSync(path.join(folder, 'system.pem'), company.pair.cert)
 })
 afterEach(async () => {
-  for (const close of closing.splice(0)) await close()
+  for (const close of cleanups.splice(0)) await close()
 })
 afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-async function serve(pair: Pair): Promise<TestServer> {
+async function serve(pair: PemPair): Promise<TestServer> {
   const server = await new TestServer(pair).listen()
-  closing.push(() => server.close())
+  cleanups.push(() => server.close())
   return server
 }
 
 /** Opens a context in a fresh process and returns its first settled state. */
-async function firstState(server: TestServer, more: object, prelude = ''): Promise<unknown> {
+async function connectInSubprocess(server: TestServer, overrides: object, prelude = ''): Promise<unknown> {
   const module = (name: string): string => JSON.stringify(new URL(name, import.meta.url).href)
   const program = `
     import { contextTo, openTo, stateWhen } from ${module('../../../test/support/session/open.ts')}
@@ -60,11 +60,11 @@ async function firstState(server: TestServer, more: object, prelude = ''): Promi
       `https://127.0.0.1:${server.port}`,
       JSON.stringify({
         tls: {
-          authority: { type: 'data', base64: Buffer.from(cluster.pair.cert).toString('base64') },
+          ca: { type: 'data', base64: Buffer.from(cluster.pair.cert).toString('base64') },
           serverName: '',
           insecure: false,
         },
-        ...more,
+        ...overrides,
       }),
     ],
     { env: { PATH: process.env.PATH, SSL_CERT_FILE: path.join(folder, 'system.pem') } },
@@ -76,8 +76,8 @@ onLinux('trusts a system CA for the OIDC issuer in a fresh process', async () =>
   const server = await serve(pairs.cluster)
   const issuer = await serve(pairs.company)
   const url = `https://127.0.0.1:${issuer.port}`
-  issuer.answer = ({ url: asked }, response) =>
-    asked === '/token'
+  issuer.handler = ({ url: requestUrl }, response) =>
+    requestUrl === '/token'
       ? json(response, 200, { id_token: 'a.b.c' })
       : json(response, 200, { issuer: url, token_endpoint: `${url}/token` })
   const provider = {
@@ -91,7 +91,7 @@ onLinux('trusts a system CA for the OIDC issuer in a fresh process', async () =>
   }
   const config = { 'idp-issuer-url': url, 'client-id': 'c', 'refresh-token': 'r' }
   writeFileSync(provider.file, singleContext({}, { 'auth-provider': { name: 'oidc', config } }))
-  expect(await firstState(server, { authentication: { type: 'oidc', provider } })).toMatchObject({
+  expect(await connectInSubprocess(server, { authentication: { type: 'oidc', provider } })).toMatchObject({
     phase: 'ready',
   })
 })
@@ -99,34 +99,34 @@ onLinux('trusts a system CA for the OIDC issuer in a fresh process', async () =>
 onLinux('trusts a system CA for an HTTPS proxy in a fresh process', async () => {
   const server = await serve(pairs.cluster)
   const proxy = https.createServer(pairs.company).on('connect', (request, socket) => {
-    const through = net.connect(Number(request.url?.split(':')[1]), '127.0.0.1', () => {
+    const upstream = net.connect(Number(request.url?.split(':')[1]), '127.0.0.1', () => {
       socket.write('HTTP/1.1 200 OK\r\n\r\n')
-      through.pipe(socket).pipe(through)
+      upstream.pipe(socket).pipe(upstream)
     })
-    socket.on('error', () => through.destroy())
-    through.on('error', () => socket.destroy())
+    socket.on('error', () => upstream.destroy())
+    upstream.on('error', () => socket.destroy())
   })
   await new Promise<void>(resolve => proxy.listen(0, '127.0.0.1', resolve))
-  closing.push(() => proxy.close())
+  cleanups.push(() => proxy.close())
   const { port } = proxy.address() as net.AddressInfo
-  expect(await firstState(server, { proxyUrl: `https://127.0.0.1:${port}` })).toMatchObject({
+  expect(await connectInSubprocess(server, { proxyUrl: `https://127.0.0.1:${port}` })).toMatchObject({
     phase: 'ready',
   })
 })
 
 test('warns if the system CAs cannot be loaded, and retries on the next call', async () => {
-  const isAsked = vi
+  const getCertificates = vi
     .spyOn(tls, 'getCACertificates')
     .mockImplementationOnce(() => {
       throw new Error('no store')
     })
     .mockImplementation(() => [company.pair.cert])
-  const isSet = vi.spyOn(tls, 'setDefaultCACertificates').mockImplementation(() => undefined)
-  const told: string[] = []
-  for (let count = 0; count < 3; count++) trustOptions(undefined, message => told.push(message))
-  expect(told).toEqual(['Cannot load the system CA certificates: no store'])
-  expect(isAsked).toHaveBeenCalledTimes(3)
-  expect(isSet.mock.calls).toEqual([[[company.pair.cert]]])
+  const setDefault = vi.spyOn(tls, 'setDefaultCACertificates').mockImplementation(() => undefined)
+  const warnings: string[] = []
+  for (let count = 0; count < 3; count++) trustOptions(undefined, message => warnings.push(message))
+  expect(warnings).toEqual(['Cannot load the system CA certificates: no store'])
+  expect(getCertificates).toHaveBeenCalledTimes(3)
+  expect(setDefault.mock.calls).toEqual([[[company.pair.cert]]])
   vi.restoreAllMocks()
 })
 
@@ -139,7 +139,7 @@ onLinux.each([
   ],
 ])('trusts a system CA when the runtime %s', async (_name, patch) => {
   const withoutCa = { tls: { serverName: '', insecure: false } }
-  const state = await firstState(
+  const state = await connectInSubprocess(
     await serve(pairs.company),
     withoutCa,
     `import tls from 'node:tls'; ${patch}`,

@@ -1,7 +1,7 @@
 import type { ResolvedContext } from '#main/cluster/kubeconfig/index.ts'
 import type { ReadonlyObservable, Unsubscribe } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { ConnectionFigures, SessionState } from '#shared/ipc/index.ts'
+import type { ConnectionStats, SessionState } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
 /** A cluster from a kubeconfig, or the in-memory API server on a local socket. */
@@ -15,7 +15,7 @@ export type SessionTarget =
        * @throws AppError
        */
       readonly ready?: () => Promise<void>
-      readonly damage?: () => SessionState['damage']
+      readonly getLoadError?: () => SessionState['snapshotError']
     }
 
 /** An opaque token that authorizes one write. Only tokens created by `consentTo` are valid. */
@@ -46,7 +46,7 @@ export interface ApiRequest {
   /** Stops further retries without aborting a write in flight. The last response is thrown. */
   readonly retrySignal?: AbortSignal
   /** Marks a Prometheus read through the Service proxy. See `serviceProxy.ts` for the allowed paths. */
-  readonly through?: 'prometheus'
+  readonly proxyTarget?: 'prometheus'
   /** The user's approval of this exact request. Required for writes other than dry runs. */
   readonly consent?: Consent
 }
@@ -112,11 +112,11 @@ export interface ClusterSession {
   readonly context: ContextId
   readonly state: ReadonlyObservable<SessionState>
   /** Namespaces from the context, settings and earlier use. Used as a fallback if listing is forbidden. */
-  namedNamespaces(): readonly string[]
+  knownNamespaces(): readonly string[]
   /** Calls `listener` with the added names when `knownNamespaces` changes. */
-  onNamedNamespaces(listener: (added: readonly string[]) => void): Unsubscribe
+  onKnownNamespacesChange(listener: (added: readonly string[]) => void): Unsubscribe
   /** True if all requests that could change the cluster must be rejected. */
-  readonly isProtected: boolean
+  readonly isReadOnly: boolean
   /**
    * Sends a request. After a 401, renews the credentials and retries once.
    * @throws AppError for a non-2xx response or a network failure
@@ -133,14 +133,14 @@ export interface ClusterSession {
    * Reports that the server stopped responding. Replaces the connections and enters the `connecting` phase.
    * @param lostAt when the server last responded. Recorded even if the session is no longer `ready`.
    */
-  suspect(reason: AppErrorBody, lostAt?: number): void
+  reportUnresponsive(reason: AppErrorBody, lostAt?: number): void
   /** Incremented on every `wake` and every return to `ready`. Watches retry immediately when it changes. */
   readonly wakeups: ReadonlyObservable<number>
   /** The error of the last request that failed. */
   readonly lastError: ReadonlyObservable<AppErrorBody | null>
   /** When a request last succeeded, from `Clock.elapsed`. */
   readonly lastResponseAt: number
-  figures(): ConnectionFigures
+  getStats(): ConnectionStats
   close(): void
 }
 

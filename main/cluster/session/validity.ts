@@ -3,13 +3,17 @@ import tls from 'node:tls'
 import type { Destination } from './failure.ts'
 import { signatureOptions } from './trust.ts'
 
-const patienceMillis = 3000
+const timeoutMs = 3000
 
-const dateWords = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeStyle: 'short', timeZone: 'UTC' })
+const dateFormat = new Intl.DateTimeFormat('en-GB', {
+  dateStyle: 'long',
+  timeStyle: 'short',
+  timeZone: 'UTC',
+})
 
 /** Formats a date as "2 January 2020 at 00:00 UTC". */
-export function dateText(date: Date): string {
-  return `${dateWords.format(date)} UTC`
+export function formatUtcDate(date: Date): string {
+  return `${dateFormat.format(date)} UTC`
 }
 
 /**
@@ -17,22 +21,22 @@ export function dateText(date: Date): string {
  * handshake does not expose the certificate, so this reconnects without verification and sends no data.
  * @param code the TLS error code
  */
-export async function validityText(
+export async function describeValidity(
   code: string | undefined,
   { server, proxyUrl, tlsServerName }: Destination,
   signal: AbortSignal,
 ): Promise<string> {
-  const isLate = code === 'CERT_HAS_EXPIRED'
-  if ((!isLate && code !== 'CERT_NOT_YET_VALID') || proxyUrl !== '') return ''
-  const certificate = await peerCertificate(new URL(server), tlsServerName, signal)
-  const date = new Date(String(isLate ? certificate?.valid_to : certificate?.valid_from))
+  const isExpired = code === 'CERT_HAS_EXPIRED'
+  if ((!isExpired && code !== 'CERT_NOT_YET_VALID') || proxyUrl !== '') return ''
+  const certificate = await fetchPeerCertificate(new URL(server), tlsServerName, signal)
+  const date = new Date(String(isExpired ? certificate?.valid_to : certificate?.valid_from))
   if (Number.isNaN(date.getTime())) return ''
-  return isLate
-    ? ` The expiration date was ${dateText(date)}.`
-    : ` The validity period starts on ${dateText(date)}.`
+  return isExpired
+    ? ` The expiration date was ${formatUtcDate(date)}.`
+    : ` The validity period starts on ${formatUtcDate(date)}.`
 }
 
-function peerCertificate(
+function fetchPeerCertificate(
   url: URL,
   tlsServerName: string,
   signal: AbortSignal,
@@ -54,7 +58,7 @@ function peerCertificate(
     }
     const abort = (): void => end(null)
     signal.addEventListener('abort', abort, { once: true })
-    socket.setTimeout(patienceMillis, abort)
+    socket.setTimeout(timeoutMs, abort)
     socket.on('error', abort)
     socket.on('secureConnect', () => end(socket.getPeerCertificate()))
   })

@@ -1,12 +1,17 @@
 import { describe, expect, it } from 'vitest'
 import { consentTo } from './consent.ts'
 import type { ApiRequest, ChannelRequest } from './types.ts'
-import { dryRunDeleteBody, dryRunDeletion, refuseChannels, refuseWrites } from './writes.ts'
+import {
+  assertChannelAllowed,
+  assertRequestAllowed,
+  buildDryRunDeleteBody,
+  dryRunDeleteBody,
+} from './writes.ts'
 
 const pods = '/api/v1/namespaces/a/pods'
 const account = '/api/v1/namespaces/a/serviceaccounts/default'
-const all = { dryRun: 'All' }
-const sent = (request: object): ApiRequest => ({ purpose: 'p', ...request }) as ApiRequest
+const dryRunQuery = { dryRun: 'All' }
+const createRequest = (request: object): ApiRequest => ({ purpose: 'p', ...request }) as ApiRequest
 
 it.each([
   { method: 'GET', path: pods },
@@ -21,7 +26,7 @@ it.each([
   { method: 'POST', path: '/apis/authorization.k8s.io/v1/selfsubjectrulesreviews' },
   { method: 'POST', path: '/apis/authentication.k8s.io/v1/selfsubjectreviews' },
 ])('allows reads and reviews: %o', request => {
-  expect(() => refuseWrites(sent(request))).not.toThrow()
+  expect(() => assertRequestAllowed(createRequest(request))).not.toThrow()
 })
 
 it.each([
@@ -41,16 +46,20 @@ it.each([
   { method: 'PUT', path: '/apis/rbac.authorization.k8s.io/v1/clusterroles/system%3Aa' },
   { method: 'DELETE', path: '/apis/apps/v1/namespaces/a/deployments/x', body: dryRunDeleteBody },
   { method: 'DELETE', path: `${pods}/token`, body: dryRunDeleteBody, contentType: 'application/json' },
-  { method: 'DELETE', path: pods, body: dryRunDeletion({ propagationPolicy: 'Orphan' }) },
-  { method: 'DELETE', path: `${pods}/x`, body: dryRunDeletion({ dryRun: [], preconditions: { uid: 'u' } }) },
+  { method: 'DELETE', path: pods, body: buildDryRunDeleteBody({ propagationPolicy: 'Orphan' }) },
+  {
+    method: 'DELETE',
+    path: `${pods}/x`,
+    body: buildDryRunDeleteBody({ dryRun: [], preconditions: { uid: 'u' } }),
+  },
 ])('allows a write only with dryRun=All: %o', request => {
-  expect(() => refuseWrites(sent({ ...request, query: all }))).not.toThrow()
+  expect(() => assertRequestAllowed(createRequest({ ...request, query: dryRunQuery }))).not.toThrow()
   for (const query of [undefined, {}, { dryRun: '' }, { dryRun: true }, { dryrun: 'All' }, { dryRun: 'all' }])
-    expect(() => refuseWrites(sent({ ...request, query }))).toThrow(/only read requests/)
+    expect(() => assertRequestAllowed(createRequest({ ...request, query }))).toThrow(/only read requests/)
 })
 
 describe('blocks unsafe requests even with dryRun=All', () => {
-  const refused: Readonly<Record<string, readonly object[]>> = {
+  const blocked: Readonly<Record<string, readonly object[]>> = {
     'token requests': [
       { method: 'POST', path: `${account}/token` },
       { method: 'PUT', path: `${account}/token` },
@@ -93,8 +102,8 @@ describe('blocks unsafe requests even with dryRun=All', () => {
       { method: 'DELETE', path: `${pods}/x`, body: dryRunDeleteBody, contentType: 'application/yaml' },
       { method: 'DELETE', path: `${pods}/x`, body: ` ${dryRunDeleteBody}` },
       { method: 'DELETE', path: `${pods}/x`, body: dryRunDeleteBody.replace('"dryRun"', '"DryRun"') },
-      { method: 'DELETE', path: `${pods}/x`, body: dryRunDeletion({ DRYRUN: [] }) },
-      { method: 'DELETE', path: `${pods}/x`, body: dryRunDeletion({ dryrun: null }) },
+      { method: 'DELETE', path: `${pods}/x`, body: buildDryRunDeleteBody({ DRYRUN: [] }) },
+      { method: 'DELETE', path: `${pods}/x`, body: buildDryRunDeleteBody({ dryrun: null }) },
       { method: 'DELETE', path: `${pods}/x`, body: dryRunDeleteBody.replace('}', ',"dryRun":["All"]}') },
       { method: 'DELETE', path: pods, body: '{}' },
     ],
@@ -127,9 +136,11 @@ describe('blocks unsafe requests even with dryRun=All', () => {
       },
     ],
   }
-  for (const [what, requests] of Object.entries(refused))
-    it.each(requests)(`${what}: %o`, request => {
-      expect(() => refuseWrites(sent({ query: all, ...request }))).toThrow(/only read requests/)
+  for (const [category, requests] of Object.entries(blocked))
+    it.each(requests)(`${category}: %o`, request => {
+      expect(() => assertRequestAllowed(createRequest({ query: dryRunQuery, ...request }))).toThrow(
+        /only read requests/,
+      )
     })
 })
 
@@ -141,13 +152,13 @@ it.each([
   '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews/',
   '/apis/authorization.k8s.io/v1/namespaces/a%2Fb/localsubjectaccessreviews',
 ])('blocks a path that only resembles a review: %s', path => {
-  expect(() => refuseWrites(sent({ method: 'POST', path }))).toThrow(/only read requests/)
+  expect(() => assertRequestAllowed(createRequest({ method: 'POST', path }))).toThrow(/only read requests/)
 })
 
 it('explains why a token request is blocked', () => {
-  expect(() => refuseWrites(sent({ method: 'POST', path: `${account}/token`, query: all }))).toThrow(
-    /issues a real token even in a dry run/,
-  )
+  expect(() =>
+    assertRequestAllowed(createRequest({ method: 'POST', path: `${account}/token`, query: dryRunQuery })),
+  ).toThrow(/issues a real token even in a dry run/)
 })
 
 describe('approved writes', () => {
@@ -185,10 +196,10 @@ describe('approved writes', () => {
   ] as const
 
   it.each(allowed)('allows an approved write unless the context is read-only: %o', request => {
-    const agreed = sent({ ...request, consent: consentTo(request, 'p') })
-    expect(() => refuseWrites(agreed, true)).toThrow(/is read-only/)
-    expect(() => refuseWrites(agreed, false)).not.toThrow()
-    expect(() => refuseWrites(sent(request), false)).toThrow(/only read requests/)
+    const approved = createRequest({ ...request, consent: consentTo(request, 'p') })
+    expect(() => assertRequestAllowed(approved, true)).toThrow(/is read-only/)
+    expect(() => assertRequestAllowed(approved, false)).not.toThrow()
+    expect(() => assertRequestAllowed(createRequest(request), false)).toThrow(/only read requests/)
   })
 
   it.each([
@@ -205,16 +216,18 @@ describe('approved writes', () => {
     { consent: Object.freeze({ purpose: 'p' }) },
   ])('blocks a request that differs from the approved one: %o', change => {
     const consent = consentTo(allowed[0], 'p')
-    expect(() => refuseWrites(sent({ ...allowed[0], consent, ...change }), false)).toThrow(
+    expect(() => assertRequestAllowed(createRequest({ ...allowed[0], consent, ...change }), false)).toThrow(
       /only read requests/,
     )
   })
 
   it('allows resending the same request, but not reusing its consent', () => {
     const consent = consentTo(allowed[0], 'p')
-    const first = sent({ ...allowed[0], consent })
-    for (let time = 0; time < 2; time++) expect(() => refuseWrites(first, false)).not.toThrow()
-    expect(() => refuseWrites(sent({ ...allowed[0], consent }), false)).toThrow(/only read requests/)
+    const first = createRequest({ ...allowed[0], consent })
+    for (let i = 0; i < 2; i++) expect(() => assertRequestAllowed(first, false)).not.toThrow()
+    expect(() => assertRequestAllowed(createRequest({ ...allowed[0], consent }), false)).toThrow(
+      /only read requests/,
+    )
   })
 
   it.each([
@@ -237,15 +250,15 @@ describe('approved writes', () => {
     { method: 'POST', path: pods, body: '{}', headers: { 'impersonate-user': 'jane' } },
     { method: 'CONNECT', path: `${pods}/x/proxy` },
   ] as const)('blocks an unsupported request even with consent: %o', request => {
-    const asked = request as unknown as ApiRequest
-    expect(() => refuseWrites(sent({ ...asked, consent: consentTo(asked, 'p') }), false)).toThrow(
-      /only read requests/,
-    )
+    const testRequest = request as unknown as ApiRequest
+    expect(() =>
+      assertRequestAllowed(createRequest({ ...testRequest, consent: consentTo(testRequest, 'p') }), false),
+    ).toThrow(/only read requests/)
   })
 })
 
 describe('connections', () => {
-  const asked = (change: object): ChannelRequest => ({
+  const testRequest = (change: object): ChannelRequest => ({
     ...{ path: `${pods}/x/exec`, query: [['command', 'sh']], protocols: [], purpose: 'p' },
     ...(change as Partial<ChannelRequest>),
   })
@@ -262,8 +275,8 @@ describe('connections', () => {
     },
     { path: `${pods}/x/portforward`, query: [['ports', '80']] },
   ])('allows exec, attach and port-forward unless the context is read-only: %o', change => {
-    expect(() => refuseChannels(asked(change), false)).not.toThrow()
-    expect(() => refuseChannels(asked(change), true)).toThrow(/is read-only/)
+    expect(() => assertChannelAllowed(testRequest(change), false)).not.toThrow()
+    expect(() => assertChannelAllowed(testRequest(change), true)).toThrow(/is read-only/)
   })
 
   it.each([
@@ -293,6 +306,6 @@ describe('connections', () => {
     },
     { path: `${pods}/x/attach`, query: [['command', 'sh']] },
   ])('blocks other paths and parameters: %o', change => {
-    expect(() => refuseChannels(asked(change), false)).toThrow(/only to Pods/)
+    expect(() => assertChannelAllowed(testRequest(change), false)).toThrow(/only to Pods/)
   })
 })

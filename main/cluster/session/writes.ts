@@ -1,11 +1,11 @@
 import { AppError } from '#shared/errors/index.ts'
 import { isConsented } from './consent.ts'
-import { isConnection, isVerb, placeOf, type ResourcePlace, segmentsOf } from './places.ts'
-import { isHistoryRead, protectedThrough } from './through.ts'
+import { type ApiPath, hasLegacyVerb, isConnectPath, parseApiPath, splitApiPath } from './places.ts'
+import { isPrometheusRead, readOnlyProxyError } from './through.ts'
 import type { ApiRequest, ChannelRequest } from './types.ts'
 
 /** Reviews are sent with POST but have no side effects. */
-const reviews = [
+const reviewPaths = [
   /^\/apis\/authorization\.k8s\.io\/v1[a-z0-9]*\/(?:subjectaccess|selfsubjectaccess|selfsubjectrules)reviews$/,
   /^\/apis\/authorization\.k8s\.io\/v1[a-z0-9]*\/namespaces\/[a-z0-9-]+\/localsubjectaccessreviews$/,
   /^\/apis\/authentication\.k8s\.io\/v1[a-z0-9]*\/selfsubjectreviews$/,
@@ -14,7 +14,7 @@ const reviews = [
 type Method = ApiRequest['method']
 
 /** These support dry runs on every resource. Custom resources have no other subresources. */
-const everywhere: Readonly<Record<string, readonly Method[]>> = {
+const commonSubresources: Readonly<Record<string, readonly Method[]>> = {
   scale: ['PUT', 'PATCH'],
   status: ['PUT', 'PATCH'],
 }
@@ -23,7 +23,7 @@ const everywhere: Readonly<Record<string, readonly Method[]>> = {
  * Other subresources that support dry runs, keyed by `group/resource/subresource`. Excludes
  * `serviceaccounts/token`, which always issues a token. Source: Kubernetes 1.36, pkg/registry.
  */
-const known: Readonly<Record<string, readonly Method[]>> = {
+const dryRunSubresources: Readonly<Record<string, readonly Method[]>> = {
   '/namespaces/finalize': ['PUT'],
   '/pods/binding': ['POST'],
   '/pods/ephemeralcontainers': ['PUT', 'PATCH'],
@@ -33,19 +33,19 @@ const known: Readonly<Record<string, readonly Method[]>> = {
 }
 
 /** Allowed extra headers. None of them can change a request's method or format. */
-const headerNames = /^(?:if-none-match|impersonate-(?:user|group|uid|extra-.+))$/
+const allowedHeaders = /^(?:if-none-match|impersonate-(?:user|group|uid|extra-.+))$/
 
 /** The API server ignores the query of a DELETE that has a body, so the body must set dryRun. */
-export const dryRunDeleteBody = dryRunDeletion({})
+export const dryRunDeleteBody = buildDryRunDeleteBody({})
 
 /** Builds a dry-run DELETE body. `options` cannot override `apiVersion`, `kind` or `dryRun`. */
-export function dryRunDeletion(options: Readonly<Record<string, unknown>>): string {
+export function buildDryRunDeleteBody(options: Readonly<Record<string, unknown>>): string {
   const { apiVersion: _version, kind: _kind, dryRun: _dryRun, ...others } = options
   return JSON.stringify({ apiVersion: 'v1', kind: 'DeleteOptions', dryRun: ['All'], ...others })
 }
 
 /** An allowlist, because servers can match field names case-insensitively. */
-const deletionOptions = new Set([
+const allowedDeleteOptions = new Set([
   'gracePeriodSeconds',
   'ignoreStoreReadErrorWithClusterBreakingPotential',
   'orphanDependents',
@@ -62,31 +62,34 @@ function isDryRunDeletion(body: ApiRequest['body']): boolean {
     const value: unknown = JSON.parse(body)
     if (typeof value !== 'object' || value === null || Array.isArray(value)) return false
     const { apiVersion: _version, kind: _kind, dryRun: _dryRun, ...others } = value as Record<string, unknown>
-    return body === dryRunDeletion(others) && Object.keys(others).every(name => deletionOptions.has(name))
+    return (
+      body === buildDryRunDeleteBody(others) &&
+      Object.keys(others).every(name => allowedDeleteOptions.has(name))
+    )
   } catch {
     return false
   }
 }
 
 /** Whether this is a user-approved request that the API server forwards to a backend. */
-export function goesBehind({ consent, path }: ApiRequest): boolean {
-  return consent !== undefined && isConnection(path)
+export function isProxiedRequest({ consent, path }: ApiRequest): boolean {
+  return consent !== undefined && isConnectPath(path)
 }
 
 export function isReview(path: string): boolean {
-  return reviews.some(form => form.test(path))
+  return reviewPaths.some(pattern => pattern.test(path))
 }
 
-export function takesDryRun(
+export function supportsDryRun(
   method: Method,
-  { group, resource, subresource }: Omit<ResourcePlace, 'name'>,
+  { group, resource, subresource }: Omit<ApiPath, 'name'>,
 ): boolean {
   if (subresource === '') return true
   const key = `${group}/${resource}/${subresource}`
-  const methods = Object.hasOwn(everywhere, subresource)
-    ? everywhere[subresource]
-    : Object.hasOwn(known, key)
-      ? known[key]
+  const methods = Object.hasOwn(commonSubresources, subresource)
+    ? commonSubresources[subresource]
+    : Object.hasOwn(dryRunSubresources, key)
+      ? dryRunSubresources[key]
       : undefined
   return methods?.includes(method) ?? false
 }
@@ -96,25 +99,26 @@ export function takesDryRun(
  * support them, and user-approved writes if the context is not read-only.
  * @throws AppError `invalid`
  */
-export function refuseWrites(request: ApiRequest, isProtected = true): void {
-  const why = whyRefused(request)
+export function assertRequestAllowed(request: ApiRequest, isReadOnly = true): void {
+  const reason = getBlockReason(request)
   // The context may have become read-only while the request waited for credentials.
-  if (why === null && isProtected && request.through !== undefined) throw protectedThrough(request.purpose)
-  if (why === null) return
-  if (request.consent !== undefined && isForConsent(request)) {
-    if (isProtected) throw protectedContext(request.purpose)
+  if (reason === null && isReadOnly && request.proxyTarget !== undefined)
+    throw readOnlyProxyError(request.purpose)
+  if (reason === null) return
+  if (request.consent !== undefined && canBeApproved(request)) {
+    if (isReadOnly) throw readOnlyContextError(request.purpose)
     if (isConsented(request)) return
   }
   throw new AppError({
     kind: 'invalid',
     reason: 'ReadOnly',
     resource: request.purpose,
-    message: `Request blocked: Gatehouse sends only read requests, dry runs, and changes that you have confirmed. ${why}`,
+    message: `Request blocked: Gatehouse sends only read requests, dry runs, and changes that you have confirmed. ${reason}`,
   })
 }
 
 /** Streaming Pod subresources and their allowed query parameters. */
-const channels: Readonly<Record<string, readonly string[]>> = {
+const channelParams: Readonly<Record<string, readonly string[]>> = {
   attach: ['container', 'stdin', 'stdout', 'stderr', 'tty'],
   exec: ['container', 'stdin', 'stdout', 'stderr', 'tty', 'command'],
   portforward: ['ports'],
@@ -125,12 +129,12 @@ const channels: Readonly<Record<string, readonly string[]>> = {
  * process could change anything.
  * @throws AppError `invalid`
  */
-export function refuseChannels({ path, query, purpose }: ChannelRequest, isProtected: boolean): void {
-  if (isProtected) throw protectedContext(purpose)
-  const segments = segmentsOf(path)
+export function assertChannelAllowed({ path, query, purpose }: ChannelRequest, isReadOnly: boolean): void {
+  if (isReadOnly) throw readOnlyContextError(purpose)
+  const segments = splitApiPath(path)
   const [root, version, namespaces, , pods, , subresource = ''] = segments ?? []
   const isPod = [root, version, namespaces, pods].join(' ') === 'api v1 namespaces pods'
-  const names = Object.hasOwn(channels, subresource) ? channels[subresource] : undefined
+  const names = Object.hasOwn(channelParams, subresource) ? channelParams[subresource] : undefined
   if (segments?.length === 7 && isPod && names !== undefined && query.every(([name]) => names.includes(name)))
     return
   throw new AppError({
@@ -141,7 +145,7 @@ export function refuseChannels({ path, query, purpose }: ChannelRequest, isProte
   })
 }
 
-export function protectedContext(purpose: string): AppError {
+export function readOnlyContextError(purpose: string): AppError {
   return new AppError({
     kind: 'invalid',
     reason: 'ProtectedContext',
@@ -154,18 +158,18 @@ export function protectedContext(purpose: string): AppError {
  * Users can approve resource writes and proxy requests. Streaming connections use `assertChannelAllowed`
  * instead.
  */
-function isForConsent({ method, path, headers, body }: ApiRequest): boolean {
+function canBeApproved({ method, path, headers, body }: ApiRequest): boolean {
   if (headers !== undefined) return false
   // Proxy paths can end in a slash, and the API server redirects `proxy` to `proxy/`.
-  const isFolder = path.endsWith('/')
-  const segments = segmentsOf(isFolder ? path.slice(0, -1) : path)
-  const place = segments && placeOf(segments)
-  if (!place || isVerb(place)) return false
-  const { name, subresource } = place
+  const hasTrailingSlash = path.endsWith('/')
+  const segments = splitApiPath(hasTrailingSlash ? path.slice(0, -1) : path)
+  const apiPath = segments && parseApiPath(segments)
+  if (!apiPath || hasLegacyVerb(apiPath)) return false
+  const { name, subresource } = apiPath
   const [first = ''] = subresource.split('/')
-  if (Object.hasOwn(channels, first)) return false
-  if (first === 'proxy') return isBodyless(method) ? body === undefined : writing.has(method)
-  if (isFolder) return false
+  if (Object.hasOwn(channelParams, first)) return false
+  if (first === 'proxy') return isBodyless(method) ? body === undefined : writeMethods.has(method)
+  if (hasTrailingSlash) return false
   switch (method) {
     case 'POST':
       return name === '' || subresource !== ''
@@ -179,40 +183,40 @@ function isForConsent({ method, path, headers, body }: ApiRequest): boolean {
   }
 }
 
-const writing = new Set<Method>(['POST', 'PUT', 'PATCH', 'DELETE'])
+const writeMethods = new Set<Method>(['POST', 'PUT', 'PATCH', 'DELETE'])
 
 function isBodyless(method: Method): boolean {
   return method === 'GET' || method === 'HEAD' || method === 'OPTIONS'
 }
 
-function whyRefused(request: ApiRequest): string | null {
+function getBlockReason(request: ApiRequest): string | null {
   const { method, path, headers = {} } = request
-  const strange = Object.keys(headers).find(name => !headerNames.test(name))
-  if (strange !== undefined) return `The header ${strange} is not allowed.`
+  const disallowed = Object.keys(headers).find(name => !allowedHeaders.test(name))
+  if (disallowed !== undefined) return `The header ${disallowed} is not allowed.`
   if (method === 'GET') {
     if (request.body !== undefined) return 'A read request cannot have a body.'
-    if (isHistoryRead(request)) return null
-    return isConnection(path) ? 'This path is a proxy or streaming endpoint.' : null
+    if (isPrometheusRead(request)) return null
+    return isConnectPath(path) ? 'This path is a proxy or streaming endpoint.' : null
   }
   if (isBodyless(method)) return `${method} is supported only on proxy paths.`
   if (method === 'POST' && isReview(path)) return null
-  const segments = segmentsOf(path)
+  const segments = splitApiPath(path)
   if (segments === null) return 'The path is ambiguous.'
-  const place = placeOf(segments)
-  if (place === null || isVerb(place)) return 'The path is not an API resource.'
-  return whyNoDryRun(request, place)
+  const apiPath = parseApiPath(segments)
+  if (apiPath === null || hasLegacyVerb(apiPath)) return 'The path is not an API resource.'
+  return validateDryRun(request, apiPath)
 }
 
-function whyNoDryRun(request: ApiRequest, place: ResourcePlace): string | null {
+function validateDryRun(request: ApiRequest, apiPath: ApiPath): string | null {
   const { method, query = {} } = request
   if (query.dryRun !== 'All') return 'This request is not a dry run.'
-  if (!takesDryRun(method, place)) return noDryRunText(place)
+  if (!supportsDryRun(method, apiPath)) return explainNoDryRun(apiPath)
   switch (method) {
     case 'POST':
-      return (place.name === '') === (place.subresource === '') ? null : 'This path does not accept POST.'
+      return (apiPath.name === '') === (apiPath.subresource === '') ? null : 'This path does not accept POST.'
     case 'PUT':
     case 'PATCH':
-      return place.name === '' ? `${method} requires an object name.` : null
+      return apiPath.name === '' ? `${method} requires an object name.` : null
     case 'DELETE':
       // Another content type could decode the same bytes differently.
       return isDryRunDeletion(request.body) && (request.contentType ?? json) === json
@@ -226,7 +230,7 @@ function whyNoDryRun(request: ApiRequest, place: ResourcePlace): string | null {
 const json = 'application/json'
 
 /** Explains why a dry run is not sent to the subresource. */
-export function noDryRunText({ group, resource, subresource }: Omit<ResourcePlace, 'name'>): string {
+export function explainNoDryRun({ group, resource, subresource }: Omit<ApiPath, 'name'>): string {
   if (group === '' && resource === 'serviceaccounts' && subresource === 'token')
     return 'The API server issues a real token even in a dry run.'
   return `The API server may ignore dryRun for ${resource}/${subresource}.`

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { systemClock } from '#shared/async/index.ts'
-import { PlainApi, PlainSession, pods, refuse, ScriptedServer } from '#test/support/watch/index.ts'
+import { pods, ScriptedServer, sendFailure, TestApi, TestSession } from '#test/support/watch/index.ts'
 import { createWatches, type WatchStore } from './index.ts'
 
 /** Lists Pods from a server that cannot watch and whose Table rows have no `object`. */
@@ -8,11 +8,11 @@ async function list(namespace: string) {
   const server = new ScriptedServer()
   const table = { kind: 'Table', columnDefinitions: [{ name: 'Name' }], rows: [{ cells: ['web'] }] }
   server.script = ({ query }, response) => {
-    if (query.has('watch')) refuse(response, 405, 'MethodNotAllowed')
+    if (query.has('watch')) sendFailure(response, 405, 'MethodNotAllowed')
     else response.end(JSON.stringify(table))
     return true
   }
-  const api = new PlainApi(new PlainSession(await server.start()))
+  const api = new TestApi(new TestSession(await server.start()))
   const names = new Set<string>()
   const ignore = (): void => undefined
   const store: WatchStore = {
@@ -21,7 +21,7 @@ async function list(namespace: string) {
   }
   const target = { resource: pods, namespace, labelSelector: '', fieldSelector: '' }
   const watches = createWatches({ clock: systemClock, random: () => 0, log: ignore })
-  const share = watches.share(api, target, { form: 'table', create: () => store })
+  const share = watches.share(api, target, { format: 'table', create: () => store })
   onTestFinished(async () => {
     share.release()
     api.close()

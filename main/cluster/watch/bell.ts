@@ -1,30 +1,30 @@
 import type { Clock } from '#shared/async/index.ts'
 
 /** Lets a loop sleep until it is notified or a timeout expires. */
-export class Bell {
+export class WakeSignal {
   readonly #clock: Clock
-  #waiting: (() => void)[] = []
+  #waiters: (() => void)[] = []
 
   constructor(clock: Clock) {
     this.#clock = clock
   }
 
-  ring(): void {
-    const waiting = this.#waiting
-    this.#waiting = []
-    for (const go of waiting) go()
+  notify(): void {
+    const waiters = this.#waiters
+    this.#waiters = []
+    for (const wake of waiters) wake()
   }
 
   /** Pass `Infinity` to wait without a timeout. */
-  wait(milliseconds: number): Promise<void> {
+  wait(timeoutMs: number): Promise<void> {
     return new Promise(resolve => {
-      const timer = Number.isFinite(milliseconds) ? this.#clock.after(milliseconds, () => go()) : null
-      const go = () => {
+      const timer = Number.isFinite(timeoutMs) ? this.#clock.after(timeoutMs, () => wake()) : null
+      const wake = () => {
         timer?.cancel()
-        this.#waiting = this.#waiting.filter(other => other !== go)
+        this.#waiters = this.#waiters.filter(other => other !== wake)
         resolve()
       }
-      this.#waiting.push(go)
+      this.#waiters.push(wake)
     })
   }
 }

@@ -4,17 +4,17 @@ import { ObjectStore } from './objectStore.ts'
 
 it('returns the keys changed since a version, or null after too many changes', () => {
   const log = new ChangeLog()
-  log.note('a')
+  log.record('a')
   const { version } = log
   expect([...(log.since(version) ?? [])]).toEqual([])
-  log.note('b')
-  log.note('b')
-  log.note('c')
+  log.record('b')
+  log.record('b')
+  log.record('c')
   expect([...(log.since(version) ?? [])].sort()).toEqual(['b', 'c'])
-  for (let at = 0; at < 10_000; at++) log.note(`many-${at}`)
+  for (let index = 0; index < 10_000; index++) log.record(`many-${index}`)
   expect(log.since(version)).toBeNull()
   expect(log.since(log.version - 1)?.size).toBe(1)
-  log.noteAll()
+  log.invalidateAll()
   expect(log.since(log.version - 1)).toBeNull()
   expect(log.since(log.version)?.size).toBe(0)
 })

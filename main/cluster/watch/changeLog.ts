@@ -1,7 +1,7 @@
 import type { Changes } from './types.ts'
 
 /** A consumer that falls further behind must rescan all objects. */
-const longest = 4096
+const maxEntries = 4096
 
 /** Tracks which objects in a store changed recently. */
 export class ChangeLog implements Changes {
@@ -9,30 +9,30 @@ export class ChangeLog implements Changes {
   /** Oldest first. */
   #log: { readonly version: number; readonly key: string }[] = []
   /** Changes up to this version have been discarded. */
-  #forgotten = 0
+  #compactedVersion = 0
 
   get version(): number {
     return this.#version
   }
 
-  note(key: string): void {
+  record(key: string): void {
     this.#log.push({ version: ++this.#version, key })
-    if (this.#log.length <= longest) return
-    const dropped = this.#log.splice(0, longest / 2)
-    this.#forgotten = dropped.at(-1)?.version ?? this.#forgotten
+    if (this.#log.length <= maxEntries) return
+    const dropped = this.#log.splice(0, maxEntries / 2)
+    this.#compactedVersion = dropped.at(-1)?.version ?? this.#compactedVersion
   }
 
   /** Marks every object as possibly changed. */
-  noteAll(): void {
-    this.#forgotten = ++this.#version
+  invalidateAll(): void {
+    this.#compactedVersion = ++this.#version
     this.#log = []
   }
 
   since(version: number): ReadonlySet<string> | null {
-    if (version < this.#forgotten) return null
+    if (version < this.#compactedVersion) return null
     const keys = new Set<string>()
-    for (let at = this.#log.length - 1; at >= 0; at--) {
-      const entry = this.#log[at]
+    for (let index = this.#log.length - 1; index >= 0; index--) {
+      const entry = this.#log[index]
       if (entry === undefined || entry.version <= version) break
       keys.add(entry.key)
     }

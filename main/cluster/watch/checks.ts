@@ -11,7 +11,7 @@ const stillOpenMs = 100
 const newline = 0x0a
 
 /** Reads and closes a check. True if it delivered an event, or if the version is too old to tell. */
-export async function mayHaveMissedEvents(check: Connection, clock: Clock): Promise<boolean> {
+export async function detectMissedEvents(check: Connection, clock: Clock): Promise<boolean> {
   const limit = clock.after(checkLimitMs, () => check.interrupt({ type: 'ended' }))
   try {
     for (;;) {

@@ -3,29 +3,29 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { ApiRequest } from '#main/cluster/session/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { WatchFallback } from '#shared/ipc/index.ts'
-import { deliversEvents, mayHaveMissedEvents } from './checks.ts'
+import { deliversEvents, detectMissedEvents } from './checks.ts'
 import { Connection, connectionError, headerTimeout } from './connection.ts'
 import type { Outcome, Step } from './decisions.ts'
 import { Decoder, type ListPage, type WatchEvent } from './decode.ts'
 import type { ProbeSource } from './delivery.ts'
 import type { WatchEnvironment } from './environment.ts'
 import { LineSplitter, LineTooLong } from './lines.ts'
-import type { Phases } from './phases.ts'
-import type { Pulsing } from './pulse.ts'
+import type { PhaseTracker } from './phases.ts'
+import type { MonitoredStream } from './pulse.ts'
 import { checkVersionReached } from './restore.ts'
 import { StallGuard } from './stallGuard.ts'
 import {
   checkRequest,
   countRequest,
+  describeTarget,
   listRequest,
   type ObjectName,
   probeRequest,
-  reachedRequest,
   streamRequest,
-  targetWords,
+  versionCheckRequest,
   watchRequest,
 } from './target.ts'
-import type { StoreKind, WatchStore, WatchTarget } from './types.ts'
+import type { StoreFactory, WatchStore, WatchTarget } from './types.ts'
 
 const pageSize = 500
 /** How long a streaming list may hang, before and after one has completed in this context. */
@@ -42,16 +42,16 @@ const openingBrace = 0x7b
  * Runs a reflector's steps against one collection. Each step is a request or a paginated list that writes to
  * the store and returns an outcome.
  */
-export class CollectionReader implements Pulsing, ProbeSource {
+export class CollectionReader implements MonitoredStream, ProbeSource {
   readonly #api: ApiClient
   readonly #target: WatchTarget
-  readonly #kind: StoreKind<WatchStore>
+  readonly #kind: StoreFactory<WatchStore>
   readonly isBackground: boolean
   readonly #store: WatchStore
-  readonly #phases: Phases
+  readonly #phases: PhaseTracker
   readonly #environment: WatchEnvironment
   /** Aborts the current step's requests. */
-  #step = new AbortController()
+  #stepController = new AbortController()
   readonly #closed = new AbortController()
   #interruption: Outcome | null = null
   /** This, `#openedAt` and `lastByteAt` are values of `clock.elapsed()`. */
@@ -62,7 +62,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
   /** The version to watch from; empty while there is no complete list. */
   version = ''
   lastByteAt = 0
-  #wasAway = false
+  #needsVersionCheck = false
   #headerTimeoutMs = watchHeaderTimeoutMs
   /** An existing object, for probes. */
   #sample: ObjectName | null = null
@@ -72,9 +72,9 @@ export class CollectionReader implements Pulsing, ProbeSource {
   constructor(
     api: ApiClient,
     target: WatchTarget,
-    kind: StoreKind<WatchStore>,
+    kind: StoreFactory<WatchStore>,
     store: WatchStore,
-    phases: Phases,
+    phases: PhaseTracker,
     environment: WatchEnvironment,
   ) {
     this.#api = api
@@ -99,34 +99,36 @@ export class CollectionReader implements Pulsing, ProbeSource {
     const sample = this.#sample
     if (sample === null) return false
     this.#sampleDeleted = new AbortController()
-    const ended = AbortSignal.any([signal, this.#sampleDeleted.signal])
-    return this.#open(requestTimeoutMs, ended, linked => probeRequest(this.#parts(linked), sample))
+    const combinedSignal = AbortSignal.any([signal, this.#sampleDeleted.signal])
+    return this.#open(requestTimeoutMs, combinedSignal, linked =>
+      probeRequest(this.#requestOptions(linked), sample),
+    )
       .then(connection => deliversEvents(connection, this.#environment.clock))
       .catch(() => false)
   }
 
   /** The server may have been replaced, so the next watch verifies the resource version. */
-  distrust(): void {
-    this.#wasAway = true
+  requireVersionCheck(): void {
+    this.#needsVersionCheck = true
   }
 
   /** Returns the step's outcome and how long its connection was open. */
-  async perform(step: Step): Promise<{ readonly outcome: Outcome; readonly lived: number }> {
-    this.#step = new AbortController()
+  async perform(step: Step): Promise<{ readonly outcome: Outcome; readonly openMs: number }> {
+    this.#stepController = new AbortController()
     this.#interruption = null
     this.#startedAt = this.#now()
     this.#openedAt = null
     const outcome = await this.#attempt(step)
-    return { outcome, lived: this.#openedAt === null ? 0 : this.#now() - this.#openedAt }
+    return { outcome, openMs: this.#openedAt === null ? 0 : this.#now() - this.#openedAt }
   }
 
   /** Interrupts the current step, unless its request is younger than `minAgeMs`. */
-  interrupt(outcome: Outcome, milliseconds: number): void {
-    if (this.#now() - (this.#openedAt ?? this.#startedAt) < milliseconds) return
+  interrupt(outcome: Outcome, minAgeMs: number): void {
+    if (this.#now() - (this.#openedAt ?? this.#startedAt) < minAgeMs) return
     if (this.#connection !== null) this.#connection.interrupt(outcome)
     else {
       this.#interruption = outcome
-      this.#step.abort()
+      this.#stepController.abort()
     }
   }
 
@@ -135,16 +137,16 @@ export class CollectionReader implements Pulsing, ProbeSource {
       this.#showLive(this.#fallback())
   }
 
-  async check(milliseconds: number): Promise<'alive' | 'silent'> {
+  async check(timeoutMs: number): Promise<'alive' | 'silent'> {
     const connection = this.#connection
     const { version, lastByteAt } = this
     if (connection === null || version === '') return 'alive'
     try {
-      const check = await this.#open(milliseconds, this.#closed.signal, signal =>
-        checkRequest(this.#parts(signal), version),
+      const check = await this.#open(timeoutMs, this.#closed.signal, signal =>
+        checkRequest(this.#requestOptions(signal), version),
       )
       // The headers show that the server is alive. Read the body in the background.
-      void mayHaveMissedEvents(check, this.#environment.clock).then(hasMissed => {
+      void detectMissedEvents(check, this.#environment.clock).then(hasMissed => {
         const isStillSilent = this.#connection === connection && this.lastByteAt === lastByteAt
         if (!hasMissed || !isStillSilent) return
         this.#environment.delivery.verify()
@@ -162,14 +164,14 @@ export class CollectionReader implements Pulsing, ProbeSource {
   }
 
   stalled(error: AppErrorBody, lostAt?: number): void {
-    this.#phases.stalled(error, lostAt)
+    this.#phases.setStalled(error, lostAt)
     this.#connection?.interrupt({ type: 'stalled', error })
   }
 
   close(): void {
-    this.#environment.pulse.remove(this)
+    this.#environment.heartbeat.remove(this)
     this.#closed.abort()
-    this.#step.abort()
+    this.#stepController.abort()
     this.#connection?.interrupt({ type: 'ended' })
   }
 
@@ -212,49 +214,51 @@ export class CollectionReader implements Pulsing, ProbeSource {
     this.#received = 0
     this.#isStreamed = true
     this.#sample = null
-    this.#phases.listing()
-    const counting = new AbortController()
-    if (this.#kind.form === 'table') void this.#count(counting.signal)
+    this.#phases.startList()
+    const countController = new AbortController()
+    if (this.#kind.format === 'table') void this.#count(countController.signal)
     try {
-      const connection = await this.#open(this.#streamTimeoutMs(), this.#step.signal, signal =>
-        streamRequest(this.#parts(signal), this.#watchSeconds()),
+      const connection = await this.#open(this.#streamTimeoutMs(), this.#stepController.signal, signal =>
+        streamRequest(this.#requestOptions(signal), this.#watchSeconds()),
       )
       this.#store.begin()
       return await this.#consume(connection)
     } finally {
-      counting.abort()
+      countController.abort()
     }
   }
 
   async #watch(): Promise<Outcome> {
     const { version } = this
-    const connection = await this.#open(this.#headerTimeoutMs, this.#step.signal, signal =>
-      watchRequest(this.#parts(signal), version, this.#watchSeconds()),
+    const connection = await this.#open(this.#headerTimeoutMs, this.#stepController.signal, signal =>
+      watchRequest(this.#requestOptions(signal), version, this.#watchSeconds()),
     )
     this.#headerTimeoutMs = watchHeaderTimeoutMs
     this.#showLive(this.#fallback())
     // After sleep, every watch reconnects at once. Their TLS handshakes go before the follow-up requests.
     const { clock, random } = this.#environment
     const delayMs = this.#now() - this.#startedAt + random() * confirmJitterMs
-    const timer = this.#wasAway ? clock.after(delayMs, () => void this.#confirm(connection, version)) : null
+    const timer = this.#needsVersionCheck
+      ? clock.after(delayMs, () => void this.#confirm(connection, version))
+      : null
     return this.#consume(connection).finally(() => timer?.cancel())
   }
 
   async #confirm(connection: Connection, version: string): Promise<void> {
     // The new connection may pass through a different proxy.
     this.#environment.delivery.verify()
-    const request = reachedRequest(this.#parts(this.#step.signal), version)
+    const request = versionCheckRequest(this.#requestOptions(this.#stepController.signal), version)
     const isOpen = (): boolean => this.#connection === connection
     const result = await checkVersionReached(this.#api.session, this.#environment.clock, request, isOpen)
     if (result === 'unknown') return
-    this.#wasAway = false
+    this.#needsVersionCheck = false
     if (result !== 'reached') connection.interrupt({ type: 'failed', error: result })
   }
 
   async #list(step: 'pages' | 'poll'): Promise<Outcome> {
     // Later polls refresh silently. Only the first list shows progress.
     const isQuiet = step === 'poll' && this.#phases.isSynced
-    if (!isQuiet) this.#phases.listing()
+    if (!isQuiet) this.#phases.startList()
     const decoder = this.#decoder()
     let token = ''
     let received = 0
@@ -295,7 +299,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
     this.lastByteAt = this.#now()
     this.#openedAt = this.lastByteAt
     const guard = new StallGuard(this.#environment.clock, this.#streamTimeoutMs(), () =>
-      this.#held(connection),
+      this.#handleStall(connection),
     )
     let isStreaming = this.version === ''
     try {
@@ -304,11 +308,11 @@ export class CollectionReader implements Pulsing, ProbeSource {
         else if (lines.hasPartialLine) guard.expect('restOfLine')
         const chunk = await connection.next()
         if (chunk.type === 'interrupted') {
-          if (chunk.outcome.type !== 'stalled') this.#phases.seen()
+          if (chunk.outcome.type !== 'stalled') this.#phases.markCurrent()
           return chunk.outcome
         }
-        this.#phases.seen()
-        if (chunk.type === 'end') return this.#ending(lines.rest())
+        this.#phases.markCurrent()
+        if (chunk.type === 'end') return this.#getEndOutcome(lines.rest())
         this.lastByteAt = this.#now()
         guard.received(chunk.bytes.length)
         const outcome = await this.#read(decoder, lines.push(chunk.bytes))
@@ -322,8 +326,8 @@ export class CollectionReader implements Pulsing, ProbeSource {
       }
     } catch (error) {
       if (error instanceof LineTooLong) throw error
-      this.#phases.seen()
-      this.#wasAway = true
+      this.#phases.markCurrent()
+      this.#needsVersionCheck = true
       return { type: 'cut', error: connectionError(error, this.#api.session, this.#purpose()) }
     } finally {
       guard.cancel()
@@ -338,7 +342,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
     for (const line of lines) {
       for (const event of decoder.events(line)) {
         if (this.version === '' && decoder.hasSeenChange) return { type: 'endless' }
-        const outcome = this.#take(event)
+        const outcome = this.#applyEvent(event)
         if (outcome !== null) return outcome
       }
       if (slicer.isSpent()) await slicer.pause()
@@ -348,7 +352,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
     return null
   }
 
-  #take(event: WatchEvent): Outcome | null {
+  #applyEvent(event: WatchEvent): Outcome | null {
     switch (event.type) {
       case 'columns':
         this.#store.setColumns(event.columns)
@@ -367,9 +371,9 @@ export class CollectionReader implements Pulsing, ProbeSource {
       case 'bookmark':
         return this.#bookmark(event.version, event.endsInitialEvents)
       case 'error':
-        return { type: 'failed', error: this.#inPlace(event.error) }
+        return { type: 'failed', error: this.#withContext(event.error) }
       case 'malformed':
-        return this.#malformed(event.why)
+        return this.#malformed(event.reason)
     }
   }
 
@@ -390,12 +394,12 @@ export class CollectionReader implements Pulsing, ProbeSource {
     return null
   }
 
-  #held(connection: Connection): void {
+  #handleStall(connection: Connection): void {
     if (this.version === '') connection.interrupt({ type: 'endless' })
     else {
       const message = 'The watch stopped in the middle of an event.'
       this.#environment.delivery.verify()
-      connection.interrupt({ type: 'stalled', error: this.#inPlace({ kind: 'unreachable', message }) })
+      connection.interrupt({ type: 'stalled', error: this.#withContext({ kind: 'unreachable', message }) })
     }
   }
 
@@ -406,10 +410,10 @@ export class CollectionReader implements Pulsing, ProbeSource {
 
   #showLive(fallback: WatchFallback | undefined): void {
     if (this.#isClosed) return
-    const { pulse, delivery } = this.#environment
-    pulse.add(this)
+    const { heartbeat, delivery } = this.#environment
+    heartbeat.add(this)
     if (fallback === 'unconfirmed' || delivery.state.get() === 'buffered') delivery.verify()
-    this.#phases.live(fallback, this.#api.session.state.get().damage)
+    this.#phases.setLive(fallback, this.#api.session.state.get().snapshotError)
   }
 
   #streamTimeoutMs(): number {
@@ -419,33 +423,33 @@ export class CollectionReader implements Pulsing, ProbeSource {
   /** Fetches the total for the progress indicator, on a best-effort basis. */
   async #count(signal: AbortSignal): Promise<void> {
     try {
-      const response = await this.#api.session.request(countRequest(this.#parts(signal)))
+      const response = await this.#api.session.request(countRequest(this.#requestOptions(signal)))
       const page = this.#decoder().page(await response.json())
       // `remainingItemCount` is omitted with selectors, and when there is only one page.
       if (page?.remaining == null || signal.aborted || this.version !== '') return
       this.#phases.progress(this.#received, page.remaining + 1)
     } catch (error) {
-      if (!signal.aborted) this.#environment.log('info', `cannot count ${this.#words()}`, error)
+      if (!signal.aborted) this.#environment.log('info', `cannot count ${this.#describeTarget()}`, error)
     }
   }
 
   #open(
-    milliseconds: number,
+    timeoutMs: number,
     signal: AbortSignal,
     request: (signal: AbortSignal) => ApiRequest,
   ): Promise<Connection> {
-    return Connection.open(this.#api.session, this.#environment.clock, milliseconds, signal, request)
+    return Connection.open(this.#api.session, this.#environment.clock, timeoutMs, signal, request)
   }
 
   #pageRequest(token: string): ApiRequest {
-    const request = listRequest(this.#parts(this.#step.signal), pageSize, token)
+    const request = listRequest(this.#requestOptions(this.#stepController.signal), pageSize, token)
     return { ...request, idleTimeout: requestTimeoutMs }
   }
 
-  #parts(signal: AbortSignal) {
-    const { form, needsRowObjects } = this.#kind
+  #requestOptions(signal: AbortSignal) {
+    const { format, needsRowObjects } = this.#kind
     const hasRowObjects = needsRowObjects?.(this.#target.resource) === true
-    return { target: this.#target, form, hasRowObjects, isNamespaced: this.#isNamespaced(), signal }
+    return { target: this.#target, format, hasRowObjects, isNamespaced: this.#isNamespaced(), signal }
   }
 
   /** 30 to 60 minutes, like the server's own default, so that renewals are rare and spread out. */
@@ -455,7 +459,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
 
   #decoder(): Decoder {
     const { resource, namespace } = this.#target
-    return new Decoder(this.#kind.form, this.#target, this.#api.find(resource)?.kind ?? '', {
+    return new Decoder(this.#kind.format, this.#target, this.#api.find(resource)?.kind ?? '', {
       ...(this.#kind.needsRowObjects?.(resource) ? { keepsRowObjects: true } : this.#kind),
       // Across namespaces, a name alone does not identify an object.
       allowsBareRows: namespace !== '' || !this.#isNamespaced(),
@@ -466,28 +470,28 @@ export class CollectionReader implements Pulsing, ProbeSource {
     return this.#api.find(this.#target.resource)?.namespaced ?? true
   }
 
-  #words(): string {
-    return targetWords(this.#target, this.#isNamespaced())
+  #describeTarget(): string {
+    return describeTarget(this.#target, this.#isNamespaced())
   }
 
   #purpose(): string {
-    return `watch ${this.#words()}`
+    return `watch ${this.#describeTarget()}`
   }
 
-  #malformed(why: string): Outcome {
-    const message = `Invalid response from the API server (${why}). Reloading the list.`
-    return { type: 'malformed', error: this.#inPlace({ kind: 'serverFault', message }) }
+  #malformed(reason: string): Outcome {
+    const message = `Invalid response from the API server (${reason}). Reloading the list.`
+    return { type: 'malformed', error: this.#withContext({ kind: 'serverFault', message }) }
   }
 
   /** @param rest the bytes after the last newline */
-  #ending(rest: Buffer): Outcome {
+  #getEndOutcome(rest: Buffer): Outcome {
     if (rest.length === 0) return { type: this.version === '' ? 'endless' : 'ended' }
     if (rest[0] !== openingBrace) return this.#malformed('invalid JSON at the end of the stream')
     const message = 'The connection was lost in the middle of a watch event.'
-    return { type: 'cut', error: this.#inPlace({ kind: 'unreachable', message }) }
+    return { type: 'cut', error: this.#withContext({ kind: 'unreachable', message }) }
   }
 
-  #inPlace(error: AppErrorBody): AppErrorBody {
+  #withContext(error: AppErrorBody): AppErrorBody {
     return { context: this.#api.context, resource: this.#purpose(), ...error }
   }
 }

@@ -18,7 +18,7 @@ export class Connection {
   readonly #iterator: AsyncIterator<Uint8Array>
   #hasEnded = false
   #interruption: Outcome | null = null
-  #release: ((chunk: Chunk) => void) | null = null
+  #resolveRead: ((chunk: Chunk) => void) | null = null
 
   private constructor(response: ApiResponse, abort: (isOpen: boolean) => void) {
     this.#response = response
@@ -33,27 +33,27 @@ export class Connection {
   static async open(
     session: ClusterSession,
     clock: Clock,
-    milliseconds: number,
+    timeoutMs: number,
     signal: AbortSignal,
-    request: (signal: AbortSignal) => ApiRequest,
+    createRequest: (signal: AbortSignal) => ApiRequest,
   ): Promise<Connection> {
     const controller = new AbortController()
     const abort = () => controller.abort()
     signal.addEventListener('abort', abort, { once: true })
-    let isLate = false
-    const timer = clock.after(milliseconds, () => {
-      isLate = true
+    let isTimedOut = false
+    const timer = clock.after(timeoutMs, () => {
+      isTimedOut = true
       abort()
     })
-    const asked = request(controller.signal)
+    const request = createRequest(controller.signal)
     try {
-      return new Connection(await session.request(asked), isOpen => {
+      return new Connection(await session.request(request), isOpen => {
         signal.removeEventListener('abort', abort)
         if (isOpen) abort()
       })
     } catch (error) {
       signal.removeEventListener('abort', abort)
-      if (isLate) throw new AppError(noAnswer(asked, milliseconds, session), { cause: error })
+      if (isTimedOut) throw new AppError(headerTimeoutError(request, timeoutMs, session), { cause: error })
       throw error
     } finally {
       timer.cancel()
@@ -67,7 +67,7 @@ export class Connection {
         resolve({ type: 'interrupted', outcome: this.#interruption })
         return
       }
-      this.#release = resolve
+      this.#resolveRead = resolve
       this.#iterator.next().then(({ done, value }) => {
         if (done) this.#hasEnded = true
         resolve(done ? { type: 'end' } : { type: 'bytes', bytes: value })
@@ -78,7 +78,7 @@ export class Connection {
   /** Ends reading with `outcome`. Only the first call has an effect. */
   interrupt(outcome: Outcome): void {
     this.#interruption ??= outcome
-    this.#release?.({ type: 'interrupted', outcome: this.#interruption })
+    this.#resolveRead?.({ type: 'interrupted', outcome: this.#interruption })
   }
 
   close(): void {
@@ -88,11 +88,11 @@ export class Connection {
   }
 }
 
-function noAnswer(request: ApiRequest, milliseconds: number, session: ClusterSession): AppErrorBody {
+function headerTimeoutError(request: ApiRequest, timeoutMs: number, session: ClusterSession): AppErrorBody {
   return {
     kind: 'unreachable',
     reason: headerTimeout,
-    message: `The API server did not respond within ${Math.round(milliseconds / 1000)} seconds.`,
+    message: `The API server did not respond within ${Math.round(timeoutMs / 1000)} seconds.`,
     context: session.context,
     resource: request.purpose,
   }

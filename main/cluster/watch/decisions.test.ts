@@ -1,8 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import type { AppErrorBody, AppErrorKind } from '#shared/errors/index.ts'
-import { type Decision, decide, firstStep, type Memory, type Outcome, type Step } from './decisions.ts'
+import {
+  type Decision,
+  decide,
+  firstStep,
+  type Outcome,
+  type ReflectorState,
+  type Step,
+} from './decisions.ts'
 
-const fresh: Memory = {
+const fresh: ReflectorState = {
   canList: true,
   canWatch: true,
   canStream: true,
@@ -10,29 +17,29 @@ const fresh: Memory = {
   failures: 0,
   relists: 0,
 }
-const live: Memory = { ...fresh, hasVersion: true }
-const error = (kind: AppErrorKind, status?: number, more: Partial<AppErrorBody> = {}): AppErrorBody => ({
+const live: ReflectorState = { ...fresh, hasVersion: true }
+const error = (kind: AppErrorKind, status?: number, overrides: Partial<AppErrorBody> = {}): AppErrorBody => ({
   kind,
   message: kind,
   ...(status === undefined ? {} : { status }),
-  ...more,
+  ...overrides,
 })
-const failed = (kind: AppErrorKind, status?: number, more?: Partial<AppErrorBody>): Outcome => ({
+const failed = (kind: AppErrorKind, status?: number, overrides?: Partial<AppErrorBody>): Outcome => ({
   type: 'failed',
-  error: error(kind, status, more),
+  error: error(kind, status, overrides),
 })
-const summary = ({ step, show, wait }: Decision) => `${step}, ${show.type}, ${wait.type}`
+const summary = ({ step, status, wait }: Decision) => `${step}, ${status.type}, ${wait.type}`
 
 test.each([
   [fresh, 'stream'],
   [{ ...fresh, canStream: false }, 'pages'],
   [{ ...fresh, canWatch: false }, 'poll'],
   [{ ...fresh, canList: false }, null],
-] as const)('chooses the first step from the supported verbs (%#)', (memory, step) => {
-  expect(firstStep(memory)).toBe(step)
+] as const)('chooses the first step from the supported verbs (%#)', (state, step) => {
+  expect(firstStep(state)).toBe(step)
 })
 
-const cases: readonly [string, Memory, Step, Outcome, string][] = [
+const cases: readonly [string, ReflectorState, Step, Outcome, string][] = [
   ['watches after a paginated list', fresh, 'pages', { type: 'listed' }, 'watch, keep, none'],
   [
     'keeps polling after a poll',
@@ -164,15 +171,15 @@ const cases: readonly [string, Memory, Step, Outcome, string][] = [
   ['fails and waits after an internal error', live, 'watch', failed('internal'), 'watch, failed, hold'],
 ]
 
-test.each(cases)('%s', (_rule, memory, step, outcome, expected) => {
-  expect(summary(decide(memory, step, outcome, memory.failures > 0 ? 0 : 5000))).toBe(expected)
+test.each(cases)('%s', (_label, state, step, outcome, expected) => {
+  expect(summary(decide(state, step, outcome, state.failures > 0 ? 0 : 5000))).toBe(expected)
 })
 
 describe('backoff', () => {
-  const repeat = (outcome: Outcome, lived: number, times: number) => {
-    let decision = decide(live, 'watch', outcome, lived)
+  const repeat = (outcome: Outcome, openMs: number, times: number) => {
+    let decision = decide(live, 'watch', outcome, openMs)
     for (let count = 1; count < times; count++)
-      decision = decide({ ...decision.memory, hasVersion: true }, 'watch', outcome, lived)
+      decision = decide({ ...decision.state, hasVersion: true }, 'watch', outcome, openMs)
     return decision
   }
 
@@ -205,7 +212,9 @@ describe('backoff', () => {
 })
 
 test('caps the backoff at 5 seconds for server errors', () => {
-  const many = { ...live, failures: 30 }
-  expect(decide(many, 'watch', failed('serverFault', 503), 0).wait).toMatchObject({ atMost: 5000 })
-  expect(decide(many, 'watch', failed('unreachable'), 0).wait).not.toHaveProperty('atMost')
+  const manyFailures = { ...live, failures: 30 }
+  expect(decide(manyFailures, 'watch', failed('serverFault', 503), 0).wait).toMatchObject({
+    maxDelayMs: 5000,
+  })
+  expect(decide(manyFailures, 'watch', failed('unreachable'), 0).wait).not.toHaveProperty('atMost')
 })

@@ -25,7 +25,7 @@ export type Outcome =
   | { readonly type: 'malformed'; readonly error: AppErrorBody }
   | { readonly type: 'failed'; readonly error: AppErrorBody }
 
-export interface Memory {
+export interface ReflectorState {
   readonly canList: boolean
   readonly canWatch: boolean
   /** False once the server has rejected `sendInitialEvents`. */
@@ -39,7 +39,7 @@ export interface Memory {
 }
 
 /** The status to display. `keep` leaves it unchanged. */
-export type Show =
+export type StatusUpdate =
   | { readonly type: 'keep' }
   /** Becomes stale unless the next step gets a response soon. */
   | { readonly type: 'staleSoon'; readonly error: AppErrorBody }
@@ -51,8 +51,8 @@ export type Show =
   | { readonly type: 'failed'; readonly error: AppErrorBody }
 
 export interface Decision {
-  readonly memory: Memory
-  readonly show: Show
+  readonly state: ReflectorState
+  readonly status: StatusUpdate
   readonly step: Step
   /**
    * The delay before the step. `backoff` grows with consecutive failures, starting near zero. `hold` waits
@@ -66,71 +66,71 @@ export interface Decision {
         readonly type: 'backoff'
         readonly failures: number
         /** Caps the backoff for a reachable server that returns errors. */
-        readonly atMost?: number
+        readonly maxDelayMs?: number
       }
-    | { readonly type: 'hold'; readonly recheck: number }
+    | { readonly type: 'hold'; readonly recheckMs: number }
 }
 
 /** There is no notification when a permission or kind is restored, so poll for it. */
-const recheckDenied = 10_000
-const recheckGone = 30_000
+const deniedRecheckMs = 10_000
+const goneRecheckMs = 30_000
 
 /** A server that returns errors can recover at any time, so keep retrying often. */
-const faultRetryMost = 5000
+const maxServerErrorRetryMs = 5000
 
-const keep: Show = { type: 'keep' }
-const atOnce = { type: 'none' } as const
+const keep: StatusUpdate = { type: 'keep' }
+const noWait = { type: 'none' } as const
 
 /** Returns null if the resource cannot be listed. */
-export function firstStep(memory: Memory): Step | null {
-  if (!memory.canList) return null
-  return memory.canWatch && memory.canStream ? 'stream' : memory.canWatch ? 'pages' : 'poll'
+export function firstStep(state: ReflectorState): Step | null {
+  if (!state.canList) return null
+  return state.canWatch && state.canStream ? 'stream' : state.canWatch ? 'pages' : 'poll'
 }
 
 /** A connection that stays open this long resets the failure count. */
-const soundAfter = 1000
-const calmAfter = 30_000
+const resetFailuresAfterMs = 1000
+const resetRelistsAfterMs = 30_000
 
 /**
  * Chooses the next step.
  * @param openMs how long the previous step's connection was open
  */
-export function decide(before: Memory, step: Step, outcome: Outcome, lived: number): Decision {
-  const memory = settled(before, lived)
+export function decide(previous: ReflectorState, step: Step, outcome: Outcome, openMs: number): Decision {
+  const state = resetCounters(previous, openMs)
   switch (outcome.type) {
     case 'listed':
-      return afterList(memory, step)
+      return afterList(state, step)
     case 'ended':
-      return again(memory, lived, keep)
+      return reconnect(state, openMs, keep)
     case 'cut':
-      return again(memory, lived, { type: 'staleSoon', error: outcome.error })
+      return reconnect(state, openMs, { type: 'staleSoon', error: outcome.error })
     case 'renewed':
     case 'woken':
       return {
-        memory: { ...memory, failures: 0 },
-        show: keep,
-        step: resume(memory),
+        state: { ...state, failures: 0 },
+        status: keep,
+        step: resumeStep(state),
         // All streams of a context wake at the same moment.
-        wait: outcome.type === 'woken' ? { type: 'backoff', failures: 0 } : atOnce,
+        wait: outcome.type === 'woken' ? { type: 'backoff', failures: 0 } : noWait,
       }
     case 'stalled':
-      return { memory, show: { type: 'stale', error: outcome.error }, step: resume(memory), wait: atOnce }
+      return { state, status: { type: 'stale', error: outcome.error }, step: resumeStep(state), wait: noWait }
     case 'endless':
-      return { memory: { ...memory, canStream: false }, show: keep, step: 'pages', wait: atOnce }
+      return { state: { ...state, canStream: false }, status: keep, step: 'pages', wait: noWait }
     case 'malformed':
-      return relist(memory, step, outcome.error)
+      return relist(state, step, outcome.error)
     case 'failed':
-      return afterFailure(memory, step, outcome.error)
+      return afterFailure(state, step, outcome.error)
     default:
       return assertNever(outcome)
   }
 }
 
-function settled(memory: Memory, lived: number): Memory {
+function resetCounters(state: ReflectorState, openMs: number): ReflectorState {
   return {
-    ...memory,
-    failures: lived >= soundAfter ? 0 : memory.failures,
-    relists: lived >= calmAfter ? 0 : memory.relists,
+    ...state,
+    failures: openMs >= resetFailuresAfterMs ? 0 : state.failures,
+    relists: openMs >= resetRelistsAfterMs ? 0 : state.relists,
   }
 }
 
@@ -139,7 +139,7 @@ export function isVersionAhead({ status, message, causes = [] }: AppErrorBody): 
   return status === 504 && /too large resource version/i.test([message, ...causes].join('\n'))
 }
 
-function wentBack(error: AppErrorBody): AppErrorBody {
+function versionRollbackError(error: AppErrorBody): AppErrorBody {
   return {
     ...error,
     kind: 'gone',
@@ -150,143 +150,148 @@ function wentBack(error: AppErrorBody): AppErrorBody {
 }
 
 /** Backs off only after short-lived connections, to avoid a tight loop. */
-function again(memory: Memory, lived: number, show: Show): Decision {
-  const failures = lived >= soundAfter ? 0 : memory.failures + 1
+function reconnect(state: ReflectorState, openMs: number, status: StatusUpdate): Decision {
+  const failures = openMs >= resetFailuresAfterMs ? 0 : state.failures + 1
   return {
-    memory: { ...memory, failures },
-    show,
-    step: resume(memory),
+    state: { ...state, failures },
+    status,
+    step: resumeStep(state),
     wait: { type: 'backoff', failures: Math.max(0, failures - 1) },
   }
 }
 
-function afterList(memory: Memory, step: Step): Decision {
-  const next = { ...memory, failures: 0, hasVersion: memory.canWatch }
-  return { memory: next, show: keep, step: resume(next), wait: step === 'poll' ? { type: 'poll' } : atOnce }
-}
-
-function resume(memory: Memory): Step {
-  if (!memory.canWatch) return 'poll'
-  return memory.hasVersion ? 'watch' : memory.canStream ? 'stream' : 'pages'
-}
-
-/** Relists while keeping the current rows. Repeated relists back off. */
-function relist(memory: Memory, step: Step, reason: AppErrorBody): Decision {
-  const isUnreadable = reason.kind === 'serverFault'
-  const next = { ...memory, hasVersion: false, relists: memory.relists + 1 }
+function afterList(state: ReflectorState, step: Step): Decision {
+  const next = { ...state, failures: 0, hasVersion: state.canWatch }
   return {
-    memory: next,
-    // One malformed response may be a fluke. Show an error after two in a row.
-    show:
-      isUnreadable && memory.relists > 0 ? { type: 'stale', error: reason } : { type: 'relisting', reason },
-    step: step === 'pages' && memory.canWatch ? 'pages' : resume(next),
-    wait: { type: 'backoff', failures: memory.relists },
+    state: next,
+    status: keep,
+    step: resumeStep(next),
+    wait: step === 'poll' ? { type: 'poll' } : noWait,
   }
 }
 
-function afterFailure(memory: Memory, step: Step, error: AppErrorBody): Decision {
+function resumeStep(state: ReflectorState): Step {
+  if (!state.canWatch) return 'poll'
+  return state.hasVersion ? 'watch' : state.canStream ? 'stream' : 'pages'
+}
+
+/** Relists while keeping the current rows. Repeated relists back off. */
+function relist(state: ReflectorState, step: Step, reason: AppErrorBody): Decision {
+  const isUnreadable = reason.kind === 'serverFault'
+  const next = { ...state, hasVersion: false, relists: state.relists + 1 }
+  return {
+    state: next,
+    // One malformed response may be a fluke. Show an error after two in a row.
+    status:
+      isUnreadable && state.relists > 0 ? { type: 'stale', error: reason } : { type: 'relisting', reason },
+    step: step === 'pages' && state.canWatch ? 'pages' : resumeStep(next),
+    wait: { type: 'backoff', failures: state.relists },
+  }
+}
+
+function afterFailure(state: ReflectorState, step: Step, error: AppErrorBody): Decision {
   switch (error.kind) {
     case 'denied':
-      return afterDenial(memory, step, error)
+      return afterDenial(state, step, error)
     case 'gone':
-      return error.status === 410 ? relist(memory, step, error) : kindGone(memory, error)
+      return error.status === 410 ? relist(state, step, error) : kindGone(state, error)
     case 'invalid':
-      return afterRefusal(memory, step, error)
+      return afterUnsupported(state, step, error)
     case 'loginNeeded':
       return {
-        memory: { ...memory, failures: 0 },
-        show: { type: 'loginNeeded', error },
-        step: resume(memory),
-        wait: { type: 'hold', recheck: recheckDenied },
+        state: { ...state, failures: 0 },
+        status: { type: 'loginNeeded', error },
+        step: resumeStep(state),
+        wait: { type: 'hold', recheckMs: deniedRecheckMs },
       }
     case 'throttled':
     case 'unreachable':
     case 'serverFault':
     case 'conflict':
-      if (step === 'watch' && isVersionAhead(error)) return relist(memory, step, wentBack(error))
-      return error.status === 405 ? afterRefusal(memory, step, error) : retry(memory, step, error)
+      if (step === 'watch' && isVersionAhead(error)) return relist(state, step, versionRollbackError(error))
+      return error.status === 405 ? afterUnsupported(state, step, error) : retry(state, step, error)
     case 'badConfig':
     case 'notOpen':
     case 'cancelled':
     case 'internal':
-      return failedUntilNews(memory, error)
+      return failAndHold(state, error)
     default:
       return assertNever(error.kind)
   }
 }
 
-function retry(memory: Memory, step: Step, error: AppErrorBody): Decision {
+function retry(state: ReflectorState, step: Step, error: AppErrorBody): Decision {
   // A restarted server may have an older store whose versions soon pass the last seen version. That cannot be
   // detected, so relist.
-  const hasVersion = memory.hasVersion && error.reason !== 'ECONNREFUSED'
-  const next = { ...memory, failures: memory.failures + 1, hasVersion }
+  const hasVersion = state.hasVersion && error.reason !== 'ECONNREFUSED'
+  const next = { ...state, failures: state.failures + 1, hasVersion }
   const seconds = error.retryAfterSeconds
   // A server that fails streaming lists may still serve pages, so alternate between them.
-  const tryPages = step === 'stream' && error.kind === 'serverFault' && memory.failures % 2 === 1
+  const tryPages = step === 'stream' && error.kind === 'serverFault' && state.failures % 2 === 1
   // A watch cache initializes on first use. If that fails, the message also includes a reason.
-  const isStarting = error.message === 'storage is (re)initializing' && !hasVersion && memory.failures < 2
+  const isStarting = error.message === 'storage is (re)initializing' && !hasVersion && state.failures < 2
   return {
-    memory: next,
-    show: isStarting ? keep : { type: 'stale', error },
-    step: tryPages ? 'pages' : resume(next),
+    state: next,
+    status: isStarting ? keep : { type: 'stale', error },
+    step: tryPages ? 'pages' : resumeStep(next),
     wait:
       seconds === undefined
         ? {
             type: 'backoff',
             failures: next.failures,
-            ...(error.kind === 'serverFault' ? { atMost: faultRetryMost } : {}),
+            ...(error.kind === 'serverFault' ? { maxDelayMs: maxServerErrorRetryMs } : {}),
           }
         : { type: 'pause', milliseconds: Math.max(seconds, 1) * 1000 },
   }
 }
 
 /** Watch and list are separate permissions, so fall back to polling if only watch is forbidden. */
-function afterDenial(memory: Memory, step: Step, error: AppErrorBody): Decision {
+function afterDenial(state: ReflectorState, step: Step, error: AppErrorBody): Decision {
   if (step === 'stream') {
-    const next = { ...memory, canStream: false }
-    return { memory: next, show: keep, step: 'pages', wait: atOnce }
+    const next = { ...state, canStream: false }
+    return { state: next, status: keep, step: 'pages', wait: noWait }
   }
   if (step === 'watch') {
-    const next = { ...memory, canWatch: false }
-    return { memory: next, show: keep, step: 'poll', wait: atOnce }
+    const next = { ...state, canWatch: false }
+    return { state: next, status: keep, step: 'poll', wait: noWait }
   }
   return {
-    memory: { ...memory, failures: 0, hasVersion: false },
-    show: { type: 'denied', error },
+    state: { ...state, failures: 0, hasVersion: false },
+    status: { type: 'denied', error },
     step,
-    wait: { type: 'hold', recheck: recheckDenied },
+    wait: { type: 'hold', recheckMs: deniedRecheckMs },
   }
 }
 
-function kindGone(memory: Memory, error: AppErrorBody): Decision {
-  const next = { ...memory, failures: 0, hasVersion: false }
+function kindGone(state: ReflectorState, error: AppErrorBody): Decision {
+  const next = { ...state, failures: 0, hasVersion: false }
   return {
-    memory: next,
-    show: { type: 'kindGone', error },
-    step: resume(next),
-    wait: { type: 'hold', recheck: recheckGone },
+    state: next,
+    status: { type: 'kindGone', error },
+    step: resumeStep(next),
+    wait: { type: 'hold', recheckMs: goneRecheckMs },
   }
 }
 
 /** Handles 400, 405 and 422 by falling back to a simpler step. */
-function afterRefusal(memory: Memory, step: Step, error: AppErrorBody): Decision {
+function afterUnsupported(state: ReflectorState, step: Step, error: AppErrorBody): Decision {
   if (step === 'stream') {
-    const next = { ...memory, canStream: false }
-    return { memory: next, show: keep, step: 'pages', wait: atOnce }
+    const next = { ...state, canStream: false }
+    return { state: next, status: keep, step: 'pages', wait: noWait }
   }
   if (step === 'watch' && error.status === 405) {
-    const next = { ...memory, canWatch: false }
-    return { memory: next, show: keep, step: 'poll', wait: atOnce }
+    const next = { ...state, canWatch: false }
+    return { state: next, status: keep, step: 'poll', wait: noWait }
   }
-  if (step === 'watch') return relist(memory, step, error)
-  return failedUntilNews(memory, error)
+  if (step === 'watch') return relist(state, step, error)
+  return failAndHold(state, error)
 }
 
-function failedUntilNews(memory: Memory, error: AppErrorBody): Decision {
+function failAndHold(state: ReflectorState, error: AppErrorBody): Decision {
   return {
-    memory: { ...memory, failures: 0 },
-    show: { type: 'failed', error },
-    step: resume(memory),
-    wait: { type: 'hold', recheck: recheckDenied },
+    state: { ...state, failures: 0 },
+    status: { type: 'failed', error },
+    step: resumeStep(state),
+    wait: { type: 'hold', recheckMs: deniedRecheckMs },
   }
 }

@@ -2,7 +2,7 @@ import { Buffer } from 'node:buffer'
 import { describe, expect, test } from 'vitest'
 import { Decoder, type WatchEvent } from './decode.ts'
 import { LineSplitter, LineTooLong } from './lines.ts'
-import type { Form } from './types.ts'
+import type { WatchFormat } from './types.ts'
 
 const target = {
   resource: { group: 'apps', version: 'v1', resource: 'deployments' },
@@ -10,8 +10,8 @@ const target = {
   labelSelector: '',
   fieldSelector: '',
 }
-const decode = (value: unknown, form: Form = 'table'): WatchEvent[] => [
-  ...new Decoder(form, target, 'Deployment').events(
+const decode = (value: unknown, format: WatchFormat = 'table'): WatchEvent[] => [
+  ...new Decoder(format, target, 'Deployment').events(
     Buffer.from(typeof value === 'string' ? value : JSON.stringify(value)),
   ),
 ]
@@ -53,7 +53,7 @@ describe('rows', () => {
     ['also inside a string', { ...metadata, labels: { a: ',"managedFields":[' }, managedFields: managed }],
     ['absent', metadata],
     ['empty', { ...metadata, managedFields: [] }],
-  ])('are the same with managedFields %s', (_place, shape) => {
+  ])('are the same with managedFields %s', (_label, shape) => {
     expect(decode({ type: 'ADDED', object: table(shape) })).toMatchObject([
       { type: 'put', item: { ...expected, cells: ['web'] } },
     ])
@@ -96,8 +96,8 @@ test('gives metadata objects the requested kind and leaves full objects unchange
   expect(decode({ type: 'ADDED', object: partial }, 'metadata')).not.toMatchObject([
     { item: { object: { metadata: { managedFields: managed } } } },
   ])
-  const whole = { kind: 'Deployment', apiVersion: 'apps/v1', metadata, spec: {} }
-  expect(decode({ type: 'ADDED', object: whole }, 'objects')).toMatchObject([{ item: { object: whole } }])
+  const full = { kind: 'Deployment', apiVersion: 'apps/v1', metadata, spec: {} }
+  expect(decode({ type: 'ADDED', object: full }, 'objects')).toMatchObject([{ item: { object: full } }])
 })
 
 test('reads the columns from the bookmark of an empty list', () => {
@@ -121,7 +121,7 @@ test.each([
   ['a Table row without the annotation', table({ resourceVersion: '9' }), '9', false],
   ['a plain object', { kind: 'Deployment', metadata: { resourceVersion: '9' } }, '9', false],
   ['an empty object', {}, '', false],
-])('reads the bookmark version from %s', (_place, object, version, endsInitialEvents) => {
+])('reads the bookmark version from %s', (_label, object, version, endsInitialEvents) => {
   expect(decode({ type: 'BOOKMARK', object })).toEqual([{ type: 'bookmark', version, endsInitialEvents }])
 })
 
@@ -148,8 +148,8 @@ test.each([
   expect(decode(line).at(-1)).toMatchObject({ type: 'malformed' })
 })
 
-test.each([null, 1, [], {}, { kind: 'Status' }, { items: 7 }])('rejects %j as a list', answer => {
-  expect(new Decoder('table', target, '').page(answer)).toBeNull()
+test.each([null, 1, [], {}, { kind: 'Status' }, { items: 7 }])('rejects %j as a list', response => {
+  expect(new Decoder('table', target, '').page(response)).toBeNull()
 })
 
 test('a list whose items are null is empty', () => {

@@ -9,21 +9,21 @@ import {
   stringOf,
 } from '#shared/kube/index.ts'
 import { defaultPrinter, type Printer } from '#shared/printing/printer.ts'
-import { errorOfStatus } from './status.ts'
-import type { DecodeOptions, Form, Received, ReceivedColumn, WatchTarget } from './types.ts'
+import { statusToError } from './status.ts'
+import type { DecodeOptions, ReceivedColumn, ReceivedItem, WatchFormat, WatchTarget } from './types.ts'
 import { withoutManagedFields } from './withoutManagedFields.ts'
 
 export type WatchEvent =
   | { readonly type: 'columns'; readonly columns: readonly ReceivedColumn[] }
-  | { readonly type: 'put' | 'remove'; readonly item: Received }
+  | { readonly type: 'put' | 'remove'; readonly item: ReceivedItem }
   | { readonly type: 'bookmark'; readonly version: string; readonly endsInitialEvents: boolean }
   | { readonly type: 'error'; readonly error: AppErrorBody }
   /** `reason` is logged, so it must not quote the response. */
-  | { readonly type: 'malformed'; readonly why: string }
+  | { readonly type: 'malformed'; readonly reason: string }
 
 export interface ListPage {
   readonly columns: readonly ReceivedColumn[] | null
-  readonly items: readonly Received[]
+  readonly items: readonly ReceivedItem[]
   /** Entries that are missing from `items` because they cannot be identified. */
   readonly unnamed: number
   readonly version: string
@@ -37,7 +37,7 @@ type Fields = Readonly<Record<string, unknown>>
 
 /** Decodes the responses of one list or watch. Malformed content is reported, not thrown. */
 export class Decoder {
-  readonly #form: Form
+  readonly #format: WatchFormat
   readonly #apiVersion: string
   readonly #kind: string
   readonly #keepsRowObjects: boolean
@@ -51,11 +51,11 @@ export class Decoder {
   #printer: Printer | null = null
 
   /** @param kind fallback for list items that omit their kind; may be empty */
-  constructor(form: Form, target: WatchTarget, kind: string, options: DecodeOptions = {}) {
+  constructor(format: WatchFormat, target: WatchTarget, kind: string, options: DecodeOptions = {}) {
     this.#keepsRowObjects = options.keepsRowObjects === true
     this.parseJson = options.isExact ? parseExact : JSON.parse
-    this.#form = form
-    this.#bareNamespace = form === 'table' && options.allowsBareRows ? target.namespace : null
+    this.#format = format
+    this.#bareNamespace = format === 'table' && options.allowsBareRows ? target.namespace : null
     this.#apiVersion = apiVersionOf(target.resource)
     this.#kind = kind
   }
@@ -63,7 +63,7 @@ export class Decoder {
   *events(line: Buffer): Generator<WatchEvent> {
     const event = this.#parse(line)
     if (!isMapping(event) || typeof event.type !== 'string' || !isMapping(event.object)) {
-      yield { type: 'malformed', why: `a line of ${line.length} bytes is not a watch event` }
+      yield { type: 'malformed', reason: `a line of ${line.length} bytes is not a watch event` }
       return
     }
     const { type, object } = event
@@ -72,33 +72,33 @@ export class Decoder {
       case 'MODIFIED':
       case 'DELETED':
         if (type !== 'ADDED') this.hasSeenChange = true
-        yield* this.#changes(type === 'DELETED' ? 'remove' : 'put', object)
+        yield* this.#decodeChanges(type === 'DELETED' ? 'remove' : 'put', object)
         return
       case 'BOOKMARK':
         // The first event carries the columns. For an empty list, that is the bookmark.
         yield* this.#tableColumns(object)
-        yield bookmarkOf(object)
+        yield toBookmark(object)
         return
       case 'ERROR':
-        yield { type: 'error', error: errorOfStatus(object) }
+        yield { type: 'error', error: statusToError(object) }
         return
       default:
-        yield { type: 'malformed', why: 'the watch sent an event of unknown type' }
+        yield { type: 'malformed', reason: 'the watch sent an event of unknown type' }
     }
   }
 
   /** Returns null if the response is not a list. */
-  page(answer: unknown): ListPage | null {
-    if (!isMapping(answer)) return null
-    const hasRows = isTable(answer)
-    const entries = hasRows ? answer.rows : answer.items
+  page(response: unknown): ListPage | null {
+    if (!isMapping(response)) return null
+    const hasRows = isTable(response)
+    const entries = hasRows ? response.rows : response.items
     // Some servers encode an empty list as `null`.
     if (!Array.isArray(entries) && entries !== null && !(hasRows && entries === undefined)) return null
-    const metadata = isMapping(answer.metadata) ? answer.metadata : {}
-    const columns = hasRows ? this.#columnsOf(answer) : this.#printedColumns()
-    const items: Received[] = []
+    const metadata = isMapping(response.metadata) ? response.metadata : {}
+    const columns = hasRows ? this.#readColumns(response) : this.#printedColumns()
+    const items: ReceivedItem[] = []
     for (const entry of entries ?? []) {
-      const item = hasRows ? this.#rowOf(entry) : this.#objectItem(entry)
+      const item = hasRows ? this.#decodeRow(entry) : this.#decodeObject(entry)
       if (item !== null) items.push(item)
     }
     return {
@@ -113,86 +113,87 @@ export class Decoder {
 
   #parse(line: Buffer): unknown {
     try {
-      const isFull = this.#form === 'objects' || this.#keepsRowObjects
+      const isFull = this.#format === 'objects' || this.#keepsRowObjects
       return isFull ? this.parseJson(line.toString('utf8')) : withoutManagedFields(line)
     } catch {
       return null
     }
   }
 
-  *#changes(type: 'put' | 'remove', object: Fields): Generator<WatchEvent> {
+  *#decodeChanges(type: 'put' | 'remove', object: Fields): Generator<WatchEvent> {
     if (isTable(object)) {
       yield* this.#tableColumns(object)
-      for (const row of Array.isArray(object.rows) ? object.rows : []) yield changeOf(type, this.#rowOf(row))
+      for (const row of Array.isArray(object.rows) ? object.rows : [])
+        yield toChangeEvent(type, this.#decodeRow(row))
       return
     }
-    if (this.#form === 'table' && this.#printer === null) {
+    if (this.#format === 'table' && this.#printer === null) {
       const columns = this.#printedColumns()
       if (columns !== null) yield { type: 'columns', columns }
     }
-    yield changeOf(type, this.#objectItem(object))
+    yield toChangeEvent(type, this.#decodeObject(object))
   }
 
   *#tableColumns(object: Fields): Generator<WatchEvent> {
-    const columns = isTable(object) ? this.#columnsOf(object) : null
+    const columns = isTable(object) ? this.#readColumns(object) : null
     if (columns !== null) yield { type: 'columns', columns }
   }
 
-  #columnsOf({ columnDefinitions }: Fields): readonly ReceivedColumn[] | null {
-    const columns = columnsOf(columnDefinitions)
+  #readColumns({ columnDefinitions }: Fields): readonly ReceivedColumn[] | null {
+    const columns = parseColumns(columnDefinitions)
     if (columns !== null) this.#nameColumn = columns.findIndex(({ name }) => name.toLowerCase() === 'name')
     return columns
   }
 
   /** Some aggregated API servers and proxies ignore `includeObject`. */
-  #rowOf(row: unknown): Received | null {
+  #decodeRow(row: unknown): ReceivedItem | null {
     if (!isMapping(row)) return null
     const { object, conditions } = row
     const cells: readonly unknown[] = Array.isArray(row.cells) ? row.cells : []
     const namespace = this.#bareNamespace
-    let item: Received | null = null
+    let item: ReceivedItem | null = null
     if (isMapping(object) && isMapping(object.metadata))
-      item = itemOf(object.metadata, cells, this.#keepsRowObjects ? (object as KubeObject) : null)
-    else if (namespace !== null) item = itemOf({ namespace, name: cells[this.#nameColumn] }, cells, null)
+      item = toItem(object.metadata, cells, this.#keepsRowObjects ? (object as KubeObject) : null)
+    else if (namespace !== null) item = toItem({ namespace, name: cells[this.#nameColumn] }, cells, null)
     return item && Array.isArray(conditions) ? { ...item, finalPhase: stringOf(conditions[0]?.reason) } : item
   }
 
   #printedColumns(): readonly ReceivedColumn[] | null {
-    if (this.#form !== 'table') return null
+    if (this.#format !== 'table') return null
     this.#printer ??= defaultPrinter()
     return this.#printer.columns
   }
 
-  #objectItem(value: unknown): Received | null {
+  #decodeObject(value: unknown): ReceivedItem | null {
     if (!isMapping(value) || !isMapping(value.metadata)) return null
-    const item = itemOf(value.metadata, [], null)
+    const item = toItem(value.metadata, [], null)
     if (item === null) return null
     const object = {
       // Also spread first, so that apiVersion and kind are printed first.
-      ...this.#typeOf(value),
+      ...this.#getTypeMeta(value),
       ...value,
-      ...this.#typeOf(value),
-      metadata: this.#metadataOf(value.metadata),
+      ...this.#getTypeMeta(value),
+      metadata: this.#trimMetadata(value.metadata),
     } as KubeObject
-    return this.#form === 'table'
+    return this.#format === 'table'
       ? { ...item, cells: this.#printer?.cells(object) ?? [], object: this.#keepsRowObjects ? object : null }
       : { ...item, object }
   }
 
   /** List items omit their kind, and metadata responses use PartialObjectMetadata. */
-  #typeOf(value: Fields): { readonly apiVersion: string; readonly kind: string } {
-    const isOwn = typeof value.kind === 'string' && value.kind !== 'PartialObjectMetadata'
-    return isOwn && typeof value.apiVersion === 'string'
+  #getTypeMeta(value: Fields): { readonly apiVersion: string; readonly kind: string } {
+    const hasKind = typeof value.kind === 'string' && value.kind !== 'PartialObjectMetadata'
+    return hasKind && typeof value.apiVersion === 'string'
       ? { apiVersion: value.apiVersion, kind: String(value.kind) }
       : { apiVersion: this.#apiVersion, kind: this.#kind }
   }
 
-  #metadataOf(metadata: Fields): ObjectMeta {
-    if (this.#form === 'objects') return metadata as unknown as ObjectMeta
-    const { managedFields: _, ...kept } = metadata
-    if (!isMapping(kept.annotations)) return kept as unknown as ObjectMeta
-    const { 'kubectl.kubernetes.io/last-applied-configuration': __, ...annotations } = kept.annotations
-    return { ...kept, annotations } as unknown as ObjectMeta
+  #trimMetadata(metadata: Fields): ObjectMeta {
+    if (this.#format === 'objects') return metadata as unknown as ObjectMeta
+    const { managedFields: _, ...rest } = metadata
+    if (!isMapping(rest.annotations)) return rest as unknown as ObjectMeta
+    const { 'kubectl.kubernetes.io/last-applied-configuration': __, ...annotations } = rest.annotations
+    return { ...rest, annotations } as unknown as ObjectMeta
   }
 }
 
@@ -201,17 +202,17 @@ export function isTable({ kind, apiVersion = 'meta.k8s.io/v1' }: Fields): boolea
   return kind === 'Table' && stringOf(apiVersion).startsWith('meta.k8s.io/')
 }
 
-function changeOf(type: 'put' | 'remove', item: Received | null): WatchEvent {
+function toChangeEvent(type: 'put' | 'remove', item: ReceivedItem | null): WatchEvent {
   return item === null
-    ? { type: 'malformed', why: 'the watch sent an object without a name' }
+    ? { type: 'malformed', reason: 'the watch sent an object without a name' }
     : { type, item }
 }
 
 /** In a Table watch, the bookmark's version is in its first row. */
-function bookmarkOf(object: Fields): WatchEvent {
+function toBookmark(object: Fields): WatchEvent {
   const row: unknown = isTable(object) && Array.isArray(object.rows) ? object.rows[0] : undefined
-  const carrier = isMapping(row) && isMapping(row.object) ? row.object : object
-  const metadata = isMapping(carrier.metadata) ? carrier.metadata : {}
+  const source = isMapping(row) && isMapping(row.object) ? row.object : object
+  const metadata = isMapping(source.metadata) ? source.metadata : {}
   const annotations = isMapping(metadata.annotations) ? metadata.annotations : {}
   return {
     type: 'bookmark',
@@ -220,21 +221,21 @@ function bookmarkOf(object: Fields): WatchEvent {
   }
 }
 
-function itemOf(metadata: Fields, cells: readonly unknown[], object: KubeObject | null): Received | null {
+function toItem(metadata: Fields, cells: readonly unknown[], object: KubeObject | null): ReceivedItem | null {
   if (typeof metadata.name !== 'string') return null
   return {
     namespace: stringOf(metadata.namespace),
     name: metadata.name,
     uid: stringOf(metadata.uid),
     version: stringOf(metadata.resourceVersion),
-    created: timeOf(metadata.creationTimestamp),
+    created: parseTime(metadata.creationTimestamp),
     deleting: typeof metadata.deletionTimestamp === 'string',
     cells,
     object,
   }
 }
 
-function columnsOf(definitions: unknown): readonly ReceivedColumn[] | null {
+function parseColumns(definitions: unknown): readonly ReceivedColumn[] | null {
   if (!Array.isArray(definitions) || definitions.length === 0) return null
   return definitions.filter(isMapping).map(({ name, type, description, priority }) => ({
     name: stringOf(name),
@@ -244,7 +245,7 @@ function columnsOf(definitions: unknown): readonly ReceivedColumn[] | null {
   }))
 }
 
-function timeOf(text: unknown): number {
+function parseTime(text: unknown): number {
   const time = typeof text === 'string' ? Date.parse(text) : Number.NaN
   return Number.isNaN(time) ? 0 : time
 }

@@ -19,7 +19,7 @@ const probeRetryMs = 500
 const retryStreamingAfterMs = 300_000
 
 /** Detects buffering proxies between Gatehouse and one context's API server. */
-export class Delivery {
+export class DeliveryMonitor {
   readonly state = new Observable<DeliveryState>('unknown')
   readonly #clock: Clock
   readonly #sources = new Set<ProbeSource>()

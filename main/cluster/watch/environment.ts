@@ -1,6 +1,6 @@
 import type { Clock } from '#shared/async/index.ts'
-import type { Delivery } from './delivery.ts'
-import type { Pulse } from './pulse.ts'
+import type { DeliveryMonitor } from './delivery.ts'
+import type { Heartbeat } from './pulse.ts'
 import type { Slicer } from './slicer.ts'
 
 /** Messages must never include object content. */
@@ -13,6 +13,6 @@ export interface WatchEnvironment {
   readonly random: () => number
   readonly log: WatchLog
   readonly slicer: Slicer
-  readonly pulse: Pulse
-  readonly delivery: Delivery
+  readonly heartbeat: Heartbeat
+  readonly delivery: DeliveryMonitor
 }

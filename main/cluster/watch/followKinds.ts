@@ -1,41 +1,41 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
-import { backgroundStores, ObjectWatchShare } from './objectStore.ts'
+import { backgroundStores, ObjectWatchHandle } from './objectStore.ts'
 import type { Watches } from './types.ts'
 
 /** Resources that add or remove kinds. */
-const definitions = [
+const extensionResources = [
   { group: 'apiextensions.k8s.io', version: 'v1', resource: 'customresourcedefinitions' },
   { group: 'apiregistration.k8s.io', version: 'v1', resource: 'apiservices' },
 ]
 
 /** The server needs a moment to start serving a new CRD, so refresh twice. */
-const looksAfter = [300, 2500]
+const refreshDelaysMs = [300, 2500]
 
 /**
  * Refreshes discovery when a CRD or APIService changes, so that new kinds appear without a reconnect. If
  * watching them is forbidden, only the regular discovery refresh applies.
  * @returns a function that stops the watches
  */
-export function followKinds(api: ApiClient, watches: Watches, clock: Clock): () => void {
+export function watchApiExtensions(api: ApiClient, watches: Watches, clock: Clock): () => void {
   let timers: readonly Timer[] = []
-  const changed = (): void => {
+  const scheduleRefresh = (): void => {
     for (const timer of timers) timer.cancel()
-    timers = looksAfter.map(delay => clock.after(delay, () => void api.refreshDiscovery()))
+    timers = refreshDelaysMs.map(delay => clock.after(delay, () => void api.refreshDiscovery()))
   }
-  const followed = definitions.map(resource => {
+  const subscriptions = extensionResources.map(resource => {
     const target = { resource, namespace: '', labelSelector: '', fieldSelector: '' }
-    const watch = new ObjectWatchShare(watches.share(api, target, backgroundStores), clock)
+    const watch = new ObjectWatchHandle(watches.share(api, target, backgroundStores), clock)
     let syncedVersion: number | null = null
     const unsubscribe = watch.subscribe(() => {
-      if (syncedVersion !== null && syncedVersion !== watch.changes.version) changed()
+      if (syncedVersion !== null && syncedVersion !== watch.changes.version) scheduleRefresh()
       syncedVersion = watch.isSynced ? watch.changes.version : null
     })
     return { watch, unsubscribe }
   })
   return () => {
     for (const timer of timers) timer.cancel()
-    for (const { watch, unsubscribe } of followed) {
+    for (const { watch, unsubscribe } of subscriptions) {
       unsubscribe()
       watch.release()
     }

@@ -10,20 +10,20 @@
  */
 
 export { Decoder, isTable } from './decode.ts'
-export { followKinds } from './followKinds.ts'
+export { watchApiExtensions } from './followKinds.ts'
 export { LineSplitter } from './lines.ts'
 export { namespaceHandlers } from './namespaces.ts'
 export { diagnosisSlicer, Slicer } from './slicer.ts'
-export { acceptOf, collectionPath, listRequest, nameSelector } from './target.ts'
+export { collectionPath, getAcceptHeader, listRequest, nameSelector } from './target.ts'
 export type {
   Changes,
-  Form,
   ObjectWatch,
-  Received,
   ReceivedColumn,
+  ReceivedItem,
   SharedWatch,
-  StoreKind,
+  StoreFactory,
   Watches,
+  WatchFormat,
   WatchStore,
   WatchTarget,
 } from './types.ts'

@@ -40,7 +40,7 @@ export class LineSplitter {
       start = end + 1
       if (line.length > 0) yield line
     }
-    if (start < bytes.length) this.#keep(bytes.subarray(start))
+    if (start < bytes.length) this.#append(bytes.subarray(start))
   }
 
   /** Returns the bytes after the last newline. */
@@ -48,7 +48,7 @@ export class LineSplitter {
     return this.#complete(Buffer.alloc(0))
   }
 
-  #keep(part: Buffer): void {
+  #append(part: Buffer): void {
     this.#pendingLength += part.length
     if (this.#pendingLength > this.#limit) throw new LineTooLong(this.#limit)
     this.#pending.push(part)

@@ -2,7 +2,7 @@ import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import { type Clock, Observable, observeState } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { HandlersOf, NamespaceList } from '#shared/ipc/index.ts'
-import { backgroundStores, ObjectWatchShare } from './objectStore.ts'
+import { backgroundStores, ObjectWatchHandle } from './objectStore.ts'
 import type { ObjectWatch, Watches } from './types.ts'
 
 const pods = { group: '', version: 'v1', resource: 'pods' }
@@ -22,7 +22,7 @@ export function namespaceHandlers(
   return {
     'resources.namespaces': ({ context }, notify) => {
       const api = contexts.get(context)
-      const watch = new ObjectWatchShare(watches.share(api, target, backgroundStores), clock)
+      const watch = new ObjectWatchHandle(watches.share(api, target, backgroundStores), clock)
       const list = new Observable<NamespaceList>({ names: [], complete: false })
       let latest = 0
       const update = async (): Promise<void> => {
@@ -32,12 +32,12 @@ export function namespaceHandlers(
       }
       watch.subscribe(() => void update())
       void update()
-      const stopNamed = api.session.onNamedNamespaces(() => void update())
+      const unsubscribe = api.session.onKnownNamespacesChange(() => void update())
       const state = observeState(list, notify)
       return {
         ...state,
         close: () => {
-          stopNamed()
+          unsubscribe()
           state.close()
           watch.release()
         },
@@ -48,15 +48,16 @@ export function namespaceHandlers(
 
 async function readList(api: ApiClient, watch: ObjectWatch): Promise<NamespaceList> {
   const phase = watch.phase.get()
-  if (phase.phase === 'denied') return { names: await usableNames(api), complete: false, error: phase.error }
+  if (phase.phase === 'denied')
+    return { names: await findAccessibleNamespaces(api), complete: false, error: phase.error }
   const names = watch.isSynced ? [...watch.objects.values()].map(({ metadata }) => metadata.name).sort() : []
   if (phase.phase === 'live' && phase.partial) return { names, complete: false, error: phase.partial }
   return { names, complete: watch.isSynced, ...('error' in phase && { error: phase.error }) }
 }
 
 /** Namespaces from the kubeconfig, the settings and earlier use in which the user may list pods. */
-async function usableNames(api: ApiClient): Promise<readonly string[]> {
-  const candidates = [...api.session.namedNamespaces()].sort()
+async function findAccessibleNamespaces(api: ApiClient): Promise<readonly string[]> {
+  const candidates = [...api.session.knownNamespaces()].sort()
   try {
     return await api.allowedNamespaces('list', pods, candidates)
   } catch (error) {

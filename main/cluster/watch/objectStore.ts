@@ -3,9 +3,9 @@ import type { Clock, ReadonlyObservable, Timer, Unsubscribe } from '#shared/asyn
 import type { SourcePhase } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { ChangeLog } from './changeLog.ts'
-import type { Changes, ObjectWatch, Received, SharedWatch, StoreKind, WatchStore } from './types.ts'
+import type { Changes, ObjectWatch, ReceivedItem, SharedWatch, StoreFactory, WatchStore } from './types.ts'
 
-const announceEvery = 30
+const notifyIntervalMs = 30
 
 /** Objects of one collection by namespace and name. */
 export class ObjectStore implements WatchStore {
@@ -23,38 +23,38 @@ export class ObjectStore implements WatchStore {
     this.#listed = new Set()
   }
 
-  put({ namespace, name, object }: Received): void {
+  put({ namespace, name, object }: ReceivedItem): void {
     if (object === null) return
     const key = `${namespace}/${name}`
     this.#listed?.add(key)
     // Polling relists unchanged objects, so skip those.
     if (this.#listed !== null && isDeepStrictEqual(this.objects.get(key), object)) return
     this.objects.set(key, object)
-    this.changes.note(key)
-    this.#announce()
+    this.changes.record(key)
+    this.#notify()
   }
 
   remove(namespace: string, name: string): void {
     const key = `${namespace}/${name}`
     if (!this.objects.delete(key)) return
-    this.changes.note(key)
-    this.#announce()
+    this.changes.record(key)
+    this.#notify()
   }
 
   commit(): void {
     for (const key of this.objects.keys()) {
       if (this.#listed?.has(key) !== false) continue
       this.objects.delete(key)
-      this.changes.note(key)
+      this.changes.record(key)
     }
     this.#listed = null
-    this.#announce()
+    this.#notify()
   }
 
   clear(): void {
     this.objects.clear()
-    this.changes.noteAll()
-    this.#announce()
+    this.changes.invalidateAll()
+    this.#notify()
   }
 
   onChange(listener: () => void): Unsubscribe {
@@ -62,22 +62,25 @@ export class ObjectStore implements WatchStore {
     return () => this.#listeners.delete(listener)
   }
 
-  #announce(): void {
+  #notify(): void {
     for (const listener of this.#listeners) listener()
   }
 }
 
-export const objectStores: StoreKind<ObjectStore> = { form: 'objects', create: () => new ObjectStore() }
+export const objectStores: StoreFactory<ObjectStore> = { format: 'objects', create: () => new ObjectStore() }
 /** For watches that are only used to detect changes. */
-export const backgroundStores: StoreKind<ObjectStore> = {
-  form: 'metadata',
+export const backgroundStores: StoreFactory<ObjectStore> = {
+  format: 'metadata',
   isBackground: true,
   create: () => new ObjectStore(),
 }
-export const metadataStores: StoreKind<ObjectStore> = { form: 'metadata', create: () => new ObjectStore() }
+export const metadataStores: StoreFactory<ObjectStore> = {
+  format: 'metadata',
+  create: () => new ObjectStore(),
+}
 
 /** A handle to a shared object watch, with its own throttled listeners. */
-export class ObjectWatchShare implements ObjectWatch {
+export class ObjectWatchHandle implements ObjectWatch {
   readonly #shared: SharedWatch<ObjectStore>
   readonly #clock: Clock
   readonly #listeners = new Set<() => void>()
@@ -88,8 +91,8 @@ export class ObjectWatchShare implements ObjectWatch {
     this.#shared = shared
     this.#clock = clock
     this.#subscriptions = [
-      shared.store.onChange(() => this.#changed()),
-      shared.phase.subscribe(() => this.#changed()),
+      shared.store.onChange(() => this.#scheduleNotify()),
+      shared.phase.subscribe(() => this.#scheduleNotify()),
     ]
   }
 
@@ -122,9 +125,9 @@ export class ObjectWatchShare implements ObjectWatch {
     this.#shared.release()
   }
 
-  #changed(): void {
+  #scheduleNotify(): void {
     if (this.#listeners.size === 0) return
-    this.#timer ??= this.#clock.after(announceEvery, () => {
+    this.#timer ??= this.#clock.after(notifyIntervalMs, () => {
       this.#timer = null
       for (const listener of [...this.#listeners]) listener()
     })

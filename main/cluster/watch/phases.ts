@@ -1,18 +1,18 @@
 import { type Clock, Observable, type ReadonlyObservable, type Timer } from '#shared/async/index.ts'
 import { type AppErrorBody, assertNever } from '#shared/errors/index.ts'
 import type { SessionState, SourcePhase, WatchFallback } from '#shared/ipc/index.ts'
-import type { Show } from './decisions.ts'
+import type { StatusUpdate } from './decisions.ts'
 
 /** A watch that reconnects within this time is not reported as stale. */
-const quietReconnect = 1500
-const progressEvery = 50
+const staleGraceMs = 1500
+const progressIntervalMs = 50
 
 /** Derives the displayed phase of a watch from its events. */
-export class Phases {
+export class PhaseTracker {
   readonly #clock: Clock
   readonly #phase = new Observable<SourcePhase>({ phase: 'waiting' })
-  #pending: Timer | null = null
-  #toldAt = Number.NEGATIVE_INFINITY
+  #staleTimer: Timer | null = null
+  #progressAt = Number.NEGATIVE_INFINITY
   #received = 0
   #total: number | null = null
   /** When the rows were last known to be up to date. */
@@ -29,20 +29,20 @@ export class Phases {
     return this.#phase
   }
 
-  sessionAway({ phase, reason }: SessionState): void {
+  setSessionUnavailable({ phase, reason }: SessionState): void {
     if (phase === 'loginNeeded')
-      this.#set({ phase: 'loginNeeded', error: reason ?? noReason('loginNeeded'), ...this.#age() })
-    else if (this.isSynced) this.#stale(reason ?? noReason('unreachable'), null)
+      this.#set({ phase: 'loginNeeded', error: reason ?? defaultReason('loginNeeded'), ...this.#age() })
+    else if (this.isSynced) this.#setStale(reason ?? defaultReason('unreachable'), null)
     else this.#set({ phase: 'waiting' })
   }
 
-  listing(): void {
+  startList(): void {
     this.#received = 0
     this.#total = null
-    const shown = this.#phase.get().phase
+    const current = this.#phase.get().phase
     // Keep showing any error until data arrives.
-    if (shown === 'waiting') this.#set({ phase: 'loading', received: 0, total: null })
-    else if (this.isSynced && shown === 'live') this.#relisting(undefined)
+    if (current === 'waiting') this.#set({ phase: 'loading', received: 0, total: null })
+    else if (this.isSynced && current === 'live') this.#setRelisting(undefined)
   }
 
   /** @param total null if the server does not report it */
@@ -50,79 +50,82 @@ export class Phases {
     this.#received = received
     this.#total = total ?? this.#total
     const now = this.#clock.elapsed()
-    if (now - this.#toldAt < progressEvery && received > 1) return
-    this.#toldAt = now
-    const shown = this.#phase.get()
-    if (shown.phase === 'relisting') this.#relisting(shown.reason)
-    else if (this.isSynced) this.#relisting(shown.phase === 'stale' ? shown.reason : undefined)
+    if (now - this.#progressAt < progressIntervalMs && received > 1) return
+    this.#progressAt = now
+    const current = this.#phase.get()
+    if (current.phase === 'relisting') this.#setRelisting(current.reason)
+    else if (this.isSynced) this.#setRelisting(current.phase === 'stale' ? current.reason : undefined)
     else this.#set({ phase: 'loading', received, total: this.#total })
   }
 
-  live(fallback: WatchFallback | undefined, partial?: AppErrorBody): void {
+  setLive(fallback: WatchFallback | undefined, partial?: AppErrorBody): void {
     this.isSynced = true
     this.#currentAt = this.#clock.now()
-    const shown = this.#phase.get()
-    if (shown.phase !== 'live' || shown.fallback !== fallback || this.#pending !== null)
+    const current = this.#phase.get()
+    if (current.phase !== 'live' || current.fallback !== fallback || this.#staleTimer !== null)
       this.#set({ phase: 'live', ...(fallback && { fallback }), ...(partial && { partial }) })
   }
 
   /** Records that the rows are up to date as of now. */
-  seen(): void {
+  markCurrent(): void {
     this.#currentAt = this.#clock.now()
   }
 
   /** @param lostAt when the server last responded, if all of its watches stalled */
-  stalled(error: AppErrorBody, lostAt = this.#currentAt): void {
+  setStalled(error: AppErrorBody, lostAt = this.#currentAt): void {
     if (this.#phase.get().phase !== 'live') return
     this.#currentAt = lostAt
-    this.#stale(error, null)
+    this.#setStale(error, null)
   }
 
   /** @param retryAt when the next step starts, or null if unknown */
-  show(show: Show, retryAt: number | null): void {
-    switch (show.type) {
+  apply(update: StatusUpdate, retryAt: number | null): void {
+    switch (update.type) {
       case 'keep':
         return
       case 'staleSoon':
-        this.#pending?.cancel()
-        this.#pending = this.#clock.after(quietReconnect, () => this.#stale(show.error, null))
+        this.#staleTimer?.cancel()
+        this.#staleTimer = this.#clock.after(staleGraceMs, () => this.#setStale(update.error, null))
         return
       case 'stale':
-        this.#stale(show.error, retryAt)
+        this.#setStale(update.error, retryAt)
         return
       case 'relisting':
-        if (this.isSynced) this.#relisting(show.reason)
+        if (this.isSynced) this.#setRelisting(update.reason)
         return
       case 'denied':
-        this.#set({ phase: 'denied', error: show.error, readableNamespaces: [], ...this.#age() })
+        this.#set({ phase: 'denied', error: update.error, readableNamespaces: [], ...this.#age() })
         return
       case 'kindGone':
         this.isSynced = false
-        this.#set({ phase: 'kindGone', error: show.error })
+        this.#set({ phase: 'kindGone', error: update.error })
         return
       case 'loginNeeded':
       case 'failed':
-        this.#set({ phase: show.type, error: show.error, ...this.#age() })
+        this.#set({ phase: update.type, error: update.error, ...this.#age() })
         return
       default:
-        assertNever(show)
+        assertNever(update)
     }
   }
 
   /** Adds to the namespaces that can be read although the cluster-wide list is forbidden. */
   addReadable(namespaces: readonly string[]): void {
-    const shown = this.#phase.get()
-    if (shown.phase === 'denied' && namespaces.length > 0)
-      this.#set({ ...shown, readableNamespaces: [...new Set([...shown.readableNamespaces, ...namespaces])] })
+    const current = this.#phase.get()
+    if (current.phase === 'denied' && namespaces.length > 0)
+      this.#set({
+        ...current,
+        readableNamespaces: [...new Set([...current.readableNamespaces, ...namespaces])],
+      })
   }
 
   close(): void {
-    this.#pending?.cancel()
-    this.#pending = null
+    this.#staleTimer?.cancel()
+    this.#staleTimer = null
   }
 
   /** Before the first list completes there are no stale rows, so report a failure. */
-  #stale(reason: AppErrorBody, retryAt: number | null): void {
+  #setStale(reason: AppErrorBody, retryAt: number | null): void {
     if (this.isSynced) this.#set({ phase: 'stale', since: this.#currentAt, reason, retryAt })
     else this.#set({ phase: 'failed', error: reason })
   }
@@ -132,7 +135,7 @@ export class Phases {
     return this.isSynced ? { since: this.#currentAt } : {}
   }
 
-  #relisting(reason: AppErrorBody | undefined): void {
+  #setRelisting(reason: AppErrorBody | undefined): void {
     this.#set({
       phase: 'relisting',
       since: this.#currentAt,
@@ -148,7 +151,7 @@ export class Phases {
   }
 }
 
-function noReason(kind: 'loginNeeded' | 'unreachable'): AppErrorBody {
+function defaultReason(kind: 'loginNeeded' | 'unreachable'): AppErrorBody {
   return {
     kind,
     message: kind === 'loginNeeded' ? 'Sign in again to continue.' : 'The connection is not ready.',

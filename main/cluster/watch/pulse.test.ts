@@ -1,12 +1,12 @@
 import { expect, test, vi } from 'vitest'
-import { budgetOf } from '#main/cluster/api/index.ts'
+import { getRequestBudget } from '#main/cluster/api/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import { PlainSession } from '#test/support/watch/index.ts'
-import { Phases } from './phases.ts'
-import { Pulse, type Pulsing } from './pulse.ts'
+import { TestSession } from '#test/support/watch/index.ts'
+import { PhaseTracker } from './phases.ts'
+import { Heartbeat, type MonitoredStream } from './pulse.ts'
 
-class HandClock implements Clock {
+class ManualClock implements Clock {
   time = 1_000_000
   timers: { readonly due: number; readonly run: () => void }[] = []
   /** Offset of the wall clock from monotonic time. */
@@ -36,12 +36,12 @@ class HandClock implements Clock {
   }
 }
 
-class FakeStream implements Pulsing {
+class FakeStream implements MonitoredStream {
   lastByteAt: number
   isBackground = false
   isWatching = true
   readonly checks: number[] = []
-  answer: 'alive' | 'silent' = 'alive'
+  result: 'alive' | 'silent' = 'alive'
   lostAt: number | undefined
   stalledWith: AppErrorBody | null = null
   readonly #clock: Clock
@@ -51,7 +51,7 @@ class FakeStream implements Pulsing {
   }
   async check(): Promise<'alive' | 'silent'> {
     this.checks.push(this.#clock.elapsed())
-    return this.answer
+    return this.result
   }
   stalled(error: AppErrorBody, lostAt?: number): void {
     this.lostAt = lostAt
@@ -59,22 +59,22 @@ class FakeStream implements Pulsing {
   }
 }
 
-function scene(count: number) {
-  const clock = new HandClock()
-  const session = new PlainSession('http://127.0.0.1:1')
-  const pulse = new Pulse(session, clock, () => 0.5)
+function setUp(count: number) {
+  const clock = new ManualClock()
+  const session = new TestSession('http://127.0.0.1:1')
+  const heartbeat = new Heartbeat(session, clock, () => 0.5)
   const streams = Array.from({ length: count }, () => new FakeStream(clock))
-  for (const stream of streams) pulse.add(stream)
-  const releases = streams.map(stream => () => pulse.remove(stream))
+  for (const stream of streams) heartbeat.add(stream)
+  const releases = streams.map(stream => () => heartbeat.remove(stream))
   return { clock, session, streams, releases }
 }
 
 test.each([1, 7, 50, 200])(
   '%d silent watches and four polls send at most 12 requests in any minute',
   async count => {
-    const { clock, session, streams } = scene(count)
+    const { clock, session, streams } = setUp(count)
     const poll = (intervalMs: number, requests: number, sent: number[] = []): number[] => {
-      budgetOf(session, clock).after(intervalMs, requests, () => {
+      getRequestBudget(session, clock).after(intervalMs, requests, () => {
         session.lastResponseAt = clock.elapsed()
         sent.push(...Array<number>(requests).fill(clock.elapsed()))
         poll(intervalMs, requests, sent)
@@ -92,8 +92,8 @@ test.each([1, 7, 50, 200])(
 )
 
 test('many queued rechecks do not delay a poll', async () => {
-  const { clock, session } = scene(0)
-  const budget = budgetOf(session, clock)
+  const { clock, session } = setUp(0)
+  const budget = getRequestBudget(session, clock)
   const order: string[] = []
   for (let count = 0; count < 20; count++) budget.after(0, 3, () => order.push('recheck'), 'recheck')
   budget.after(1000, 1, () => order.push('poll'))
@@ -102,7 +102,7 @@ test('many queued rechecks do not delay a poll', async () => {
 })
 
 test('checks one silent watch among 50 busy ones within two minutes', async () => {
-  const { clock, streams } = scene(51)
+  const { clock, streams } = setUp(51)
   for (let second = 0; second < 115; second++) {
     for (const stream of streams.slice(0, 50)) stream.lastByteAt = clock.elapsed()
     await clock.advance(1000)
@@ -111,7 +111,7 @@ test('checks one silent watch among 50 busy ones within two minutes', async () =
 })
 
 test('does not check active streams', async () => {
-  const { clock, streams } = scene(1)
+  const { clock, streams } = setUp(1)
   for (let second = 0; second < 60; second++) {
     await clock.advance(1000 - 1)
     streams[0]!.lastByteAt = clock.elapsed()
@@ -121,51 +121,51 @@ test('does not check active streams', async () => {
 })
 
 test('a silent server makes every watch stale and reconnects the session', async () => {
-  const { clock, session, streams } = scene(3)
-  for (const stream of streams) stream.answer = 'silent'
+  const { clock, session, streams } = setUp(3)
+  for (const stream of streams) stream.result = 'silent'
   await clock.advance(9000)
   expect(streams.map(({ stalledWith }) => stalledWith?.kind)).toEqual(Array(3).fill('unreachable'))
-  expect(session.suspicions).toBe(1)
+  expect(session.suspectCalls).toBe(1)
 })
 
 test('marks the session and quiet watches stale as of the last server response', async () => {
-  const { clock, session, streams } = scene(2)
-  const suspect = vi.spyOn(session, 'suspect')
-  const phases = new Phases(clock)
-  phases.live(undefined)
+  const { clock, session, streams } = setUp(2)
+  const suspect = vi.spyOn(session, 'reportUnresponsive')
+  const phases = new PhaseTracker(clock)
+  phases.setLive(undefined)
   await clock.advance(60_000)
   session.lastResponseAt = clock.elapsed()
   const lostAt = clock.now()
-  for (const stream of streams) stream.answer = 'silent'
+  for (const stream of streams) stream.result = 'silent'
   await clock.advance(9000)
   expect(streams.map(stream => stream.lostAt)).toEqual([lostAt, lostAt])
   expect(suspect).toHaveBeenCalledWith(expect.anything(), lostAt)
-  phases.stalled({ kind: 'unreachable', message: '' }, lostAt)
+  phases.setStalled({ kind: 'unreachable', message: '' }, lostAt)
   expect(phases.observable.get()).toMatchObject({ phase: 'stale', since: lostAt })
 })
 
 test.each([-3_600_000, -5000, 3000])('keeps checking after the wall clock jumps by %d ms', async jump => {
-  const { clock, session, streams } = scene(2)
+  const { clock, session, streams } = setUp(2)
   await clock.advance(30_000)
   clock.dateOffset += jump
   const checked = streams.map(({ checks }) => checks.length)
   await clock.advance(18_000)
   expect(streams.every(({ checks }, index) => checks.length > checked[index]!)).toBe(true)
-  for (const stream of streams) stream.answer = 'silent'
+  for (const stream of streams) stream.result = 'silent'
   await clock.advance(9000)
   expect(streams.map(({ stalledWith }) => stalledWith?.kind)).toEqual(['unreachable', 'unreachable'])
   expect(session.wakeups.get()).toBe(0)
 })
 
 test('detects sleep when only the wall clock advances', async () => {
-  const { clock, session } = scene(1)
+  const { clock, session } = setUp(1)
   clock.dateOffset += 600_000
   await clock.advance(6000)
   expect(session.wakeups.get()).toBe(1)
 })
 
 test('detects sleep from a late timer and wakes the session within a second', async () => {
-  const { clock, session, streams } = scene(1)
+  const { clock, session, streams } = setUp(1)
   clock.time += 600_000
   await clock.advance(0)
   expect(streams[0]!.checks).toEqual([])
@@ -176,7 +176,7 @@ test('detects sleep from a late timer and wakes the session within a second', as
 })
 
 test('stops its timer when the last stream is removed', async () => {
-  const { clock, releases } = scene(2)
+  const { clock, releases } = setUp(2)
   releases[0]!()
   expect(clock.timers).toHaveLength(1)
   releases[1]!()

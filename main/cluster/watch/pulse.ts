@@ -1,10 +1,10 @@
-import { budgetOf } from '#main/cluster/api/index.ts'
+import { getRequestBudget } from '#main/cluster/api/index.ts'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 
 /** A watched or polled collection. */
-export interface Pulsing {
+export interface MonitoredStream {
   /** When its watch last received data, by `Clock.elapsed`. */
   readonly lastByteAt: number
   readonly isWatching: boolean
@@ -31,12 +31,12 @@ const wakeJitterMs = 800
  * Detects a silent server, and a single silent watch, for one context. Any response or event shows
  * that the server is up, so a heartbeat is sent only when there is no other traffic.
  */
-export class Pulse {
+export class Heartbeat {
   readonly #session: ClusterSession
   readonly #clock: Clock
   readonly #random: () => number
-  readonly #streams = new Set<Pulsing>()
-  readonly #checkedAt = new WeakMap<Pulsing, number>()
+  readonly #streams = new Set<MonitoredStream>()
+  readonly #checkedAt = new WeakMap<MonitoredStream, number>()
   #timer: Timer | null = null
   #queuedCheck: Timer | null = null
   #lastCheckAt = 0
@@ -47,7 +47,7 @@ export class Pulse {
     this.#random = random
   }
 
-  add(stream: Pulsing): void {
+  add(stream: MonitoredStream): void {
     const isRunning = this.#streams.size > 0
     this.#streams.add(stream)
     if (isRunning) return
@@ -55,7 +55,7 @@ export class Pulse {
     this.#schedule()
   }
 
-  remove(stream: Pulsing): void {
+  remove(stream: MonitoredStream): void {
     this.#streams.delete(stream)
     if (this.#streams.size > 0) return
     this.#timer?.cancel()
@@ -92,7 +92,7 @@ export class Pulse {
   }
 
   #tick(): void {
-    const budget = budgetOf(this.#session, this.#clock)
+    const budget = getRequestBudget(this.#session, this.#clock)
     if (this.#untilHeartbeatMs <= 0) {
       budget.spend(1)
       void this.#check()
@@ -125,8 +125,8 @@ export class Pulse {
     }
     // A quiet watch was up to date until the server's last response, however old its own last event is.
     const lostAt = Math.round(this.#clock.now() - (this.#clock.elapsed() - this.#lastTrafficAt))
-    for (const each of this.#streams) each.stalled(error, lostAt)
-    this.#session.suspect(error, lostAt)
+    for (const affected of this.#streams) affected.stalled(error, lostAt)
+    this.#session.reportUnresponsive(error, lostAt)
   }
 
   /** The heartbeat of a context that has no open watch. An error response counts as a response. */
@@ -151,18 +151,18 @@ export class Pulse {
     }
   }
 
-  #nextToCheck(): Pulsing | undefined {
+  #nextToCheck(): MonitoredStream | undefined {
     const watching = [...this.#streams]
       .filter(({ isWatching }) => isWatching)
       .sort((a, b) => this.#verifiedAt(a) - this.#verifiedAt(b))
     return watching.find(stream => !stream.isBackground || this.#isOverdue(stream)) ?? watching[0]
   }
 
-  #isOverdue(stream: Pulsing): boolean {
+  #isOverdue(stream: MonitoredStream): boolean {
     return stream.isWatching && this.#clock.elapsed() - this.#verifiedAt(stream) > overdueMs
   }
 
-  #verifiedAt(stream: Pulsing): number {
+  #verifiedAt(stream: MonitoredStream): number {
     return Math.max(stream.lastByteAt, this.#checkedAt.get(stream) ?? Number.NEGATIVE_INFINITY)
   }
 }

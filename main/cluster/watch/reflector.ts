@@ -1,18 +1,25 @@
-import { type ApiClient, budgetOf } from '#main/cluster/api/index.ts'
+import { type ApiClient, getRequestBudget } from '#main/cluster/api/index.ts'
 import { backoffDelays, type ReadonlyObservable, type Unsubscribe } from '#shared/async/index.ts'
 import type { SessionPhase, SourcePhase } from '#shared/ipc/index.ts'
-import { Bell } from './bell.ts'
+import { WakeSignal } from './bell.ts'
 import { CollectionReader } from './collection.ts'
-import { type Decision, decide, firstStep, type Memory, type Outcome, type Step } from './decisions.ts'
+import {
+  type Decision,
+  decide,
+  firstStep,
+  type Outcome,
+  type ReflectorState,
+  type Step,
+} from './decisions.ts'
 import type { WatchEnvironment } from './environment.ts'
-import { Phases } from './phases.ts'
-import { targetWords } from './target.ts'
-import type { StoreKind, WatchStore, WatchTarget } from './types.ts'
+import { PhaseTracker } from './phases.ts'
+import { describeTarget } from './target.ts'
+import type { StoreFactory, WatchStore, WatchTarget } from './types.ts'
 
 /** A request this recent was sent after the wake-up, so it is not restarted. */
-const freshFor = 200
+const minInterruptAgeMs = 200
 /** A repeated failure is logged again if the watch was stable for this long in between. */
-const calmAfter = 30_000
+const logRepeatAfterMs = 30_000
 const pollIntervalMs = 5000
 const maxPollIntervalMs = 30_000
 /** A forbidden or missing collection is retried this often before retries join the request budget. */
@@ -29,12 +36,12 @@ export class Reflector {
   readonly #target: WatchTarget
   readonly #store: WatchStore
   readonly #environment: WatchEnvironment
-  readonly #phases: Phases
+  readonly #phases: PhaseTracker
   readonly #reader: CollectionReader
   /** Interrupts the wait before a retry. */
-  readonly #bell: Bell
+  readonly #retrySignal: WakeSignal
   /** Notified on every session state change. */
-  readonly #sessionBell: Bell
+  readonly #sessionSignal: WakeSignal
   readonly #subscriptions: readonly Unsubscribe[]
   #sessionPhase: SessionPhase
   #isClosed = false
@@ -43,14 +50,14 @@ export class Reflector {
   #stepDurationMs = 0
   /** Rechecks since the collection was last readable. */
   #rechecks = 0
-  #offer: string
+  #verbs: string
   /** Prevents logging the same error on every attempt. */
-  #noted = ''
+  #lastLogged = ''
 
   constructor(
     api: ApiClient,
     target: WatchTarget,
-    kind: StoreKind<WatchStore>,
+    kind: StoreFactory<WatchStore>,
     store: WatchStore,
     environment: WatchEnvironment,
   ) {
@@ -58,21 +65,21 @@ export class Reflector {
     this.#target = target
     this.#store = store
     this.#environment = environment
-    this.#phases = new Phases(environment.clock)
+    this.#phases = new PhaseTracker(environment.clock)
     this.#reader = new CollectionReader(api, target, kind, store, this.#phases, environment)
-    this.#bell = new Bell(environment.clock)
-    this.#sessionBell = new Bell(environment.clock)
+    this.#retrySignal = new WakeSignal(environment.clock)
+    this.#sessionSignal = new WakeSignal(environment.clock)
     this.#sessionPhase = api.session.state.get().phase
-    this.#offer = this.#currentOffer()
+    this.#verbs = this.#getVerbs()
     environment.delivery.add(this.#reader)
     this.#subscriptions = [
       environment.delivery.state.subscribe(() => this.#deliveryChanged()),
       api.session.wakeups.subscribe(() => this.#wake()),
       api.session.state.subscribe(({ phase }) => this.#sessionChanged(phase)),
-      api.session.onNamedNamespaces(added => void this.#findReadable(added)),
-      api.discovery.subscribe(() => this.#discovered()),
+      api.session.onKnownNamespacesChange(added => void this.#findReadable(added)),
+      api.discovery.subscribe(() => this.#handleDiscovery()),
     ]
-    this.#run().catch(error => this.#broke(error))
+    this.#run().catch(error => this.#handleInternalError(error))
   }
 
   get phase(): ReadonlyObservable<SourcePhase> {
@@ -89,44 +96,44 @@ export class Reflector {
     this.#environment.delivery.remove(this.#reader)
     this.#reader.close()
     this.#phases.close()
-    this.#bell.ring()
-    this.#sessionBell.ring()
+    this.#retrySignal.notify()
+    this.#sessionSignal.notify()
   }
 
   async #run(): Promise<void> {
-    let memory = this.#abilities()
-    let step = firstStep(memory)
+    let state = this.#initialState()
+    let step = firstStep(state)
     while (!this.#isClosed) {
-      await this.#sessionReady()
+      await this.#waitForSession()
       if (this.#isClosed) return
       if (step === null) await this.#untilListable()
       else {
         const wakes = this.#wakes
-        step = this.#usable(step)
+        step = this.#toUsableStep(step)
         const result = await this.#perform(step)
         if (this.#isClosed) return
-        const { lived } = result
+        const { openMs } = result
         // Ignore failures of requests that started before a wake-up.
-        const isOld = result.outcome.type === 'failed' && wakes !== this.#wakes
-        const outcome: Outcome = isOld ? { type: 'woken' } : result.outcome
+        const predatesWake = result.outcome.type === 'failed' && wakes !== this.#wakes
+        const outcome: Outcome = predatesWake ? { type: 'woken' } : result.outcome
         const hasVersion = this.#reader.version !== ''
-        const decision = decide({ ...memory, hasVersion }, step, outcome, lived)
-        this.#note(step, outcome, lived)
-        await this.#follow(decision)
-        memory = decision.memory
+        const decision = decide({ ...state, hasVersion }, step, outcome, openMs)
+        this.#logOutcome(step, outcome, openMs)
+        await this.#applyDecision(decision)
+        state = decision.state
         if (decision.wait.type !== 'hold') {
           step = decision.step
           continue
         }
       }
       // Supported verbs and permissions may have changed during a long wait.
-      memory = this.#abilities()
-      step = firstStep(memory)
+      state = this.#initialState()
+      step = firstStep(state)
     }
   }
 
   /** Replaces a step that is known not to work in this context. */
-  #usable(step: Step): Step {
+  #toUsableStep(step: Step): Step {
     const { delivery } = this.#environment
     if (delivery.state.get() === 'buffered') return 'poll'
     return step === 'stream' && !delivery.shouldStream ? 'pages' : step
@@ -140,7 +147,8 @@ export class Reflector {
     this.#stepDurationMs = clock.elapsed() - startedAt
     if (this.#reader.version !== '') this.#rechecks = 0
     if (result.outcome.type === 'endless') delivery.streamHung()
-    if (result.outcome.type === 'ended' && !this.#isClosed) budgetOf(this.#api.session, clock).spend(1)
+    if (result.outcome.type === 'ended' && !this.#isClosed)
+      getRequestBudget(this.#api.session, clock).spend(1)
     return result
   }
 
@@ -148,33 +156,38 @@ export class Reflector {
     const isBuffered = this.#environment.delivery.state.get() === 'buffered'
     if (isBuffered && (this.#step === 'watch' || this.#step === 'stream'))
       this.#reader.interrupt({ type: 'renewed' }, 0)
-    if (this.#step === 'poll') this.#bell.ring()
+    if (this.#step === 'poll') this.#retrySignal.notify()
     this.#reader.deliveryChanged()
   }
 
   /** Updates the phase, then waits for the delay or an earlier notification. */
-  async #follow({ show, wait, memory }: Decision): Promise<void> {
-    if (!memory.hasVersion) this.#reader.version = ''
-    const delay = this.#delayOf(wait)
-    this.#phases.show(show, Number.isFinite(delay) ? this.#environment.clock.now() + delay : null)
-    if (show.type === 'kindGone') this.#store.clear()
-    if (show.type === 'denied') void this.#findReadable(this.#api.session.namedNamespaces())
+  async #applyDecision({ status, wait, state }: Decision): Promise<void> {
+    if (!state.hasVersion) this.#reader.version = ''
+    const delay = this.#getDelay(wait)
+    this.#phases.apply(status, Number.isFinite(delay) ? this.#environment.clock.now() + delay : null)
+    if (status.type === 'kindGone') this.#store.clear()
+    if (status.type === 'denied') void this.#findReadable(this.#api.session.knownNamespaces())
     if (wait.type === 'hold') await this.#untilRecheck(delay)
-    else if (delay > 0) await this.#bell.wait(delay)
+    else if (delay > 0) await this.#retrySignal.wait(delay)
   }
 
   async #untilRecheck(delayMs: number): Promise<void> {
     const { isBackground } = this.#reader
-    if (this.#rechecks++ < quickRechecks) return this.#bell.wait(delayMs)
+    if (this.#rechecks++ < quickRechecks) return this.#retrySignal.wait(delayMs)
     const backoffMs = isBackground ? maxRecheckMs : delayMs * 2 ** (this.#rechecks - quickRechecks)
-    const budget = budgetOf(this.#api.session, this.#environment.clock)
+    const budget = getRequestBudget(this.#api.session, this.#environment.clock)
     // A recheck is a streaming list, a plain list, and usually one access review.
-    const timer = budget.after(Math.min(backoffMs, maxRecheckMs), 3, () => this.#bell.ring(), 'recheck')
-    await this.#bell.wait(Number.POSITIVE_INFINITY)
+    const timer = budget.after(
+      Math.min(backoffMs, maxRecheckMs),
+      3,
+      () => this.#retrySignal.notify(),
+      'recheck',
+    )
+    await this.#retrySignal.wait(Number.POSITIVE_INFINITY)
     timer.cancel()
   }
 
-  #delayOf(wait: Decision['wait']): number {
+  #getDelay(wait: Decision['wait']): number {
     switch (wait.type) {
       case 'none':
         return 0
@@ -186,7 +199,7 @@ export class Reflector {
       case 'pause':
         return wait.milliseconds
       case 'hold':
-        return wait.recheck
+        return wait.recheckMs
       case 'backoff': {
         const { random } = this.#environment
         // Retry quickly, with jitter so that many watches do not reconnect at once.
@@ -194,14 +207,14 @@ export class Reflector {
         const delays = backoffDelays(reconnect, random)
         let delay = 0
         for (let count = 0; count < Math.min(wait.failures, 20); count++) delay = delays.next().value
-        const { atMost = reconnect.maximum } = wait
-        return delay <= atMost ? delay : atMost * (1 - reconnect.jitter * random())
+        const { maxDelayMs = reconnect.maximum } = wait
+        return delay <= maxDelayMs ? delay : maxDelayMs * (1 - reconnect.jitter * random())
       }
     }
   }
 
   /** Assumes that list and watch are supported if the kind is not in discovery. */
-  #abilities(): Memory {
+  #initialState(): ReflectorState {
     const verbs = this.#api.find(this.#target.resource)?.verbs
     const canWatch = verbs?.includes('watch') ?? true
     return {
@@ -215,27 +228,27 @@ export class Reflector {
   }
 
   /** Also returns in `unreachable`, because only a request can detect recovery. */
-  async #sessionReady(): Promise<void> {
+  async #waitForSession(): Promise<void> {
     for (;;) {
       const state = this.#api.session.state.get()
       if (this.#isClosed || state.phase === 'ready' || state.phase === 'unreachable') return
-      this.#phases.sessionAway(state)
-      await this.#sessionBell.wait(Number.POSITIVE_INFINITY)
+      this.#phases.setSessionUnavailable(state)
+      await this.#sessionSignal.wait(Number.POSITIVE_INFINITY)
     }
   }
 
   async #untilListable(): Promise<void> {
-    const message = `The API server does not support list or watch for ${this.#words()}.`
+    const message = `The API server does not support list or watch for ${this.#describeTarget()}.`
     const error = { kind: 'invalid', message, context: this.#api.context } as const
-    this.#phases.show({ type: 'failed', error }, null)
-    await this.#bell.wait(Number.POSITIVE_INFINITY)
+    this.#phases.apply({ type: 'failed', error }, null)
+    await this.#retrySignal.wait(Number.POSITIVE_INFINITY)
   }
 
   #wake(): void {
     this.#wakes++
-    this.#reader.distrust()
-    this.#reader.interrupt({ type: 'woken' }, freshFor)
-    this.#bell.ring()
+    this.#reader.requireVersionCheck()
+    this.#reader.interrupt({ type: 'woken' }, minInterruptAgeMs)
+    this.#retrySignal.notify()
   }
 
   /**
@@ -244,21 +257,22 @@ export class Reflector {
    */
   #sessionChanged(phase: SessionPhase): void {
     const isNew = phase !== this.#sessionPhase
-    if (phase === 'unreachable' || phase === 'connecting') this.#reader.distrust()
+    if (phase === 'unreachable' || phase === 'connecting') this.#reader.requireVersionCheck()
     if (phase !== 'ready') this.#environment.delivery.stop()
     this.#sessionPhase = phase
-    this.#sessionBell.ring()
-    if (isNew && (phase === 'ready' || phase === 'loginNeeded' || phase === 'closed')) this.#bell.ring()
+    this.#sessionSignal.notify()
+    if (isNew && (phase === 'ready' || phase === 'loginNeeded' || phase === 'closed'))
+      this.#retrySignal.notify()
   }
 
-  #discovered(): void {
-    const offer = this.#currentOffer()
-    if (offer === this.#offer) return
-    this.#offer = offer
-    this.#bell.ring()
+  #handleDiscovery(): void {
+    const verbs = this.#getVerbs()
+    if (verbs === this.#verbs) return
+    this.#verbs = verbs
+    this.#retrySignal.notify()
   }
 
-  #currentOffer(): string {
+  #getVerbs(): string {
     return this.#api.find(this.#target.resource)?.verbs.join() ?? 'none'
   }
 
@@ -269,24 +283,25 @@ export class Reflector {
     try {
       this.#phases.addReadable(await this.#api.allowedNamespaces('list', this.#target.resource, namespaces))
     } catch (error) {
-      this.#environment.log('warn', `cannot check namespace permissions for ${this.#words()}`, error)
+      this.#environment.log('warn', `cannot check namespace permissions for ${this.#describeTarget()}`, error)
     }
   }
 
-  #note(step: Step, outcome: Outcome, lived: number): void {
-    const said = 'error' in outcome ? `${outcome.type}: ${outcome.error.message}` : ''
-    const isRepeated = said === this.#noted && lived < calmAfter
-    this.#noted = said
-    if (said !== '' && !isRepeated) this.#environment.log('info', `${step} ${this.#words()}: ${said}`)
+  #logOutcome(step: Step, outcome: Outcome, openMs: number): void {
+    const message = 'error' in outcome ? `${outcome.type}: ${outcome.error.message}` : ''
+    const isRepeated = message === this.#lastLogged && openMs < logRepeatAfterMs
+    this.#lastLogged = message
+    if (message !== '' && !isRepeated)
+      this.#environment.log('info', `${step} ${this.#describeTarget()}: ${message}`)
   }
 
-  #words(): string {
-    return targetWords(this.#target, this.#api.find(this.#target.resource)?.namespaced ?? true)
+  #describeTarget(): string {
+    return describeTarget(this.#target, this.#api.find(this.#target.resource)?.namespaced ?? true)
   }
 
-  #broke(error: unknown): void {
-    this.#environment.log('error', `watch of ${this.#words()} failed`, error)
-    const message = `Cannot watch ${this.#words()} because of an internal error. See the log in Diagnostics.`
-    this.#phases.show({ type: 'failed', error: { kind: 'internal', message } }, null)
+  #handleInternalError(error: unknown): void {
+    this.#environment.log('error', `watch of ${this.#describeTarget()} failed`, error)
+    const message = `Cannot watch ${this.#describeTarget()} because of an internal error. See the log in Diagnostics.`
+    this.#phases.apply({ type: 'failed', error: { kind: 'internal', message } }, null)
   }
 }

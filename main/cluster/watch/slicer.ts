@@ -6,13 +6,13 @@ import type { Steps } from '#shared/async/index.ts'
  * one task at a time, so that input stays responsive while large lists load.
  */
 export class Slicer {
-  readonly #budget: number
+  readonly #budgetMs: number
   #turnStarted: number | null = null
-  readonly #waiting: (() => void)[] = []
+  readonly #waiters: (() => void)[] = []
 
   /** @param budgetMs length of a time slice */
-  constructor(budget = 6) {
-    this.#budget = budget
+  constructor(budgetMs = 6) {
+    this.#budgetMs = budgetMs
   }
 
   /** True if the current slice is used up and the caller should `await pause()`. */
@@ -25,14 +25,14 @@ export class Slicer {
       })
       return false
     }
-    return now - this.#turnStarted > this.#budget
+    return now - this.#turnStarted > this.#budgetMs
   }
 
   /** Resolves in a later event loop iteration. Each iteration resumes one caller. */
   pause(): Promise<void> {
     return new Promise(resolve => {
-      this.#waiting.push(resolve)
-      if (this.#waiting.length === 1) setImmediate(() => this.#release())
+      this.#waiters.push(resolve)
+      if (this.#waiters.length === 1) setImmediate(() => this.#release())
     })
   }
 
@@ -46,8 +46,8 @@ export class Slicer {
   }
 
   #release(): void {
-    const next = this.#waiting.shift()
-    if (this.#waiting.length > 0) setImmediate(() => this.#release())
+    const next = this.#waiters.shift()
+    if (this.#waiters.length > 0) setImmediate(() => this.#release())
     next?.()
   }
 }

@@ -23,9 +23,10 @@ export class StallGuard {
   }
 
   /** Call before waiting for data that is due. Time spent on processing does not count. */
-  expect(what: 'initialEvents' | 'restOfLine'): void {
+  expect(expected: 'initialEvents' | 'restOfLine'): void {
     this.#waitingSince = this.#clock.elapsed()
-    const timeoutMs = what === 'restOfLine' ? partialLineTimeoutMs : this.#initialTimeoutMs - this.#waitedMs
+    const timeoutMs =
+      expected === 'restOfLine' ? partialLineTimeoutMs : this.#initialTimeoutMs - this.#waitedMs
     if (timeoutMs <= 0) this.#onStall()
     else
       this.#timer = this.#clock.after(timeoutMs, () => {

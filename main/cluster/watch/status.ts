@@ -1,18 +1,18 @@
 import type { AppErrorBody, AppErrorKind } from '#shared/errors/index.ts'
 
 /** Converts the Status object of a watch ERROR event. */
-export function errorOfStatus(status: Readonly<Record<string, unknown>>): AppErrorBody {
+export function statusToError(status: Readonly<Record<string, unknown>>): AppErrorBody {
   const code = typeof status.code === 'number' ? status.code : 500
   const message = typeof status.message === 'string' ? status.message : 'the watch ended with an error'
   return {
-    kind: kindOfCode(code),
+    kind: toErrorKind(code),
     message,
     status: code,
     ...(typeof status.reason === 'string' ? { reason: status.reason } : {}),
   }
 }
 
-function kindOfCode(code: number): AppErrorKind {
+function toErrorKind(code: number): AppErrorKind {
   switch (code) {
     case 400:
     case 422:

@@ -1,6 +1,6 @@
 import { resourcePath } from '#main/cluster/api/index.ts'
 import type { ApiRequest } from '#main/cluster/session/index.ts'
-import type { Form, Received, WatchTarget } from './types.ts'
+import type { ReceivedItem, WatchFormat, WatchTarget } from './types.ts'
 
 /** @throws AppError `invalid` if a path segment is not a valid name */
 export function collectionPath({ resource, namespace }: WatchTarget): string {
@@ -8,15 +8,15 @@ export function collectionPath({ resource, namespace }: WatchTarget): string {
 }
 
 /** `pods in namespace shop`, `pods in all namespaces`, `nodes`. */
-export function targetWords({ resource, namespace }: WatchTarget, isNamespaced: boolean): string {
+export function describeTarget({ resource, namespace }: WatchTarget, isNamespaced: boolean): string {
   const kind = resource.group === '' ? resource.resource : `${resource.resource}.${resource.group}`
   if (namespace !== '') return `${kind} in namespace ${namespace}`
   return isNamespaced ? `${kind} in all namespaces` : kind
 }
 
 /** Always includes plain JSON, because some aggregated API servers support nothing else. */
-export function acceptOf(form: Form, verb: 'list' | 'watch'): string {
-  switch (form) {
+export function getAcceptHeader(format: WatchFormat, verb: 'list' | 'watch'): string {
+  switch (format) {
     case 'table':
       return 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json'
     case 'metadata':
@@ -28,37 +28,37 @@ export function acceptOf(form: Form, verb: 'list' | 'watch'): string {
   }
 }
 
-interface RequestParts {
+interface RequestOptions {
   readonly target: WatchTarget
-  readonly form: Form
+  readonly format: WatchFormat
   readonly hasRowObjects?: boolean
   readonly isNamespaced: boolean
   readonly signal: AbortSignal
 }
 
 /** One page of a list. */
-export function listRequest(parts: RequestParts, limit: number, token: string): ApiRequest {
+export function listRequest(options: RequestOptions, limit: number, token: string): ApiRequest {
   return {
-    ...common(parts, 'list'),
-    query: { ...selection(parts), limit, continue: token === '' ? undefined : token },
+    ...baseRequest(options, 'list'),
+    query: { ...baseQuery(options), limit, continue: token === '' ? undefined : token },
   }
 }
 
 /** A minimal list, used only to count objects. */
-export function countRequest(parts: RequestParts): ApiRequest {
+export function countRequest(options: RequestOptions): ApiRequest {
   return {
-    ...common({ ...parts, form: 'table' }, 'list'),
-    query: { ...selection(parts), limit: 1, includeObject: 'None' },
+    ...baseRequest({ ...options, format: 'table' }, 'list'),
+    query: { ...baseQuery(options), limit: 1, includeObject: 'None' },
   }
 }
 
 /** A watch that resumes from a version. */
-export function watchRequest(parts: RequestParts, version: string, timeoutSeconds: number): ApiRequest {
+export function watchRequest(options: RequestOptions, version: string, timeoutSeconds: number): ApiRequest {
   return {
-    ...common(parts, 'watch'),
+    ...baseRequest(options, 'watch'),
     idleTimeout: null,
     query: {
-      ...selection(parts),
+      ...baseQuery(options),
       watch: 1,
       allowWatchBookmarks: true,
       timeoutSeconds,
@@ -68,13 +68,13 @@ export function watchRequest(parts: RequestParts, version: string, timeoutSecond
 }
 
 /** A one-second watch from a version. It ends normally, so its connection can be reused. */
-export function checkRequest(parts: RequestParts, version: string): ApiRequest {
+export function checkRequest(options: RequestOptions, version: string): ApiRequest {
   return {
-    ...common(parts, 'watch'),
+    ...baseRequest(options, 'watch'),
     idleTimeout: null,
     query: {
-      ...selection(parts),
-      includeObject: parts.form === 'table' ? 'None' : undefined,
+      ...baseQuery(options),
+      includeObject: options.format === 'table' ? 'None' : undefined,
       watch: 1,
       timeoutSeconds: 1,
       resourceVersion: version,
@@ -83,15 +83,15 @@ export function checkRequest(parts: RequestParts, version: string): ApiRequest {
 }
 
 /** A watch on one existing object. Without a resourceVersion, the server sends that object immediately. */
-export function probeRequest(parts: RequestParts, { namespace, name }: ObjectName): ApiRequest {
+export function probeRequest(options: RequestOptions, { namespace, name }: ObjectName): ApiRequest {
   return {
-    ...common({ ...parts, form: 'metadata', target: { ...parts.target, namespace } }, 'watch'),
+    ...baseRequest({ ...options, format: 'metadata', target: { ...options.target, namespace } }, 'watch'),
     idleTimeout: null,
     query: { watch: 1, fieldSelector: nameSelector(name), timeoutSeconds: 60 },
   }
 }
 
-export type ObjectName = Pick<Received, 'namespace' | 'name'>
+export type ObjectName = Pick<ReceivedItem, 'namespace' | 'name'>
 
 /** The field selector for one name. RBAC names may contain the characters that need escaping. */
 export function nameSelector(name: string): string {
@@ -99,11 +99,11 @@ export function nameSelector(name: string): string {
 }
 
 /** A minimal list that fails if the server has not reached the version. */
-export function reachedRequest(parts: RequestParts, version: string): ApiRequest {
+export function versionCheckRequest(options: RequestOptions, version: string): ApiRequest {
   return {
-    ...countRequest(parts),
+    ...countRequest(options),
     query: {
-      ...countRequest(parts).query,
+      ...countRequest(options).query,
       resourceVersion: version,
       resourceVersionMatch: 'NotOlderThan',
     },
@@ -111,12 +111,12 @@ export function reachedRequest(parts: RequestParts, version: string): ApiRequest
 }
 
 /** A streaming list: a watch that starts with all existing objects (KEP-3157). */
-export function streamRequest(parts: RequestParts, timeoutSeconds: number): ApiRequest {
+export function streamRequest(options: RequestOptions, timeoutSeconds: number): ApiRequest {
   return {
-    ...common(parts, 'watch'),
+    ...baseRequest(options, 'watch'),
     idleTimeout: null,
     query: {
-      ...selection(parts),
+      ...baseQuery(options),
       watch: 1,
       sendInitialEvents: true,
       resourceVersionMatch: 'NotOlderThan',
@@ -126,22 +126,22 @@ export function streamRequest(parts: RequestParts, timeoutSeconds: number): ApiR
   }
 }
 
-function common(parts: RequestParts, verb: 'list' | 'watch') {
+function baseRequest(options: RequestOptions, verb: 'list' | 'watch') {
   return {
     method: 'GET',
-    path: collectionPath(parts.target),
-    accept: acceptOf(parts.form, verb),
-    signal: parts.signal,
-    purpose: `${verb} ${targetWords(parts.target, parts.isNamespaced)}`,
+    path: collectionPath(options.target),
+    accept: getAcceptHeader(options.format, verb),
+    signal: options.signal,
+    purpose: `${verb} ${describeTarget(options.target, options.isNamespaced)}`,
     // The reflector handles 429 itself, so that the user sees the wait.
     whenThrottled: 'fail',
   } as const
 }
 
-function selection({ target, form, hasRowObjects }: RequestParts) {
+function baseQuery({ target, format, hasRowObjects }: RequestOptions) {
   return {
     labelSelector: target.labelSelector === '' ? undefined : target.labelSelector,
     fieldSelector: target.fieldSelector === '' ? undefined : target.fieldSelector,
-    includeObject: form !== 'table' ? undefined : hasRowObjects ? 'Object' : 'Metadata',
+    includeObject: format !== 'table' ? undefined : hasRowObjects ? 'Object' : 'Metadata',
   }
 }

@@ -37,9 +37,9 @@ export interface Changes {
 
 export interface Watches {
   /** @param format `objects` for full objects, or `metadata` for PartialObjectMetadata */
-  objects(api: ApiClient, target: WatchTarget, form: 'objects' | 'metadata'): ObjectWatch
+  objects(api: ApiClient, target: WatchTarget, format: 'objects' | 'metadata'): ObjectWatch
   /** Returns a custom store, backed by a watch that equal targets share. */
-  share<S extends WatchStore>(api: ApiClient, target: WatchTarget, kind: StoreKind<S>): SharedWatch<S>
+  share<S extends WatchStore>(api: ApiClient, target: WatchTarget, kind: StoreFactory<S>): SharedWatch<S>
   /** Number of open watches, for diagnostics and leak tests. */
   readonly openCount: number
   /** The fallback that a context's watches use, or undefined if all use streaming lists. */
@@ -47,7 +47,7 @@ export interface Watches {
 }
 
 /** The response format: Table rows, full objects or metadata only. */
-export type Form = 'table' | 'objects' | 'metadata'
+export type WatchFormat = 'table' | 'objects' | 'metadata'
 
 /** A Table column definition. */
 export interface ReceivedColumn {
@@ -58,7 +58,7 @@ export interface ReceivedColumn {
 }
 
 /** An object or Table row received from the server. */
-export interface Received {
+export interface ReceivedItem {
   readonly namespace: string
   readonly name: string
   readonly uid: string
@@ -81,7 +81,7 @@ export interface WatchStore {
   /** Starts a list. On `commit`, objects that were not `put` again are removed. */
   begin(): void
   /** Adds or updates an object. */
-  put(item: Received): void
+  put(item: ReceivedItem): void
   remove(namespace: string, name: string): void
   /** The list is complete. */
   commit(): void
@@ -99,8 +99,8 @@ export interface DecodeOptions {
 }
 
 /** A store factory. Watches are shared only between users of the same factory instance. */
-export interface StoreKind<S extends WatchStore> extends DecodeOptions {
-  readonly form: Form
+export interface StoreFactory<S extends WatchStore> extends DecodeOptions {
+  readonly format: WatchFormat
   /** No view shows the objects, so they are checked and polled less often. */
   readonly isBackground?: boolean
   /** Whether the Table rows of this resource should come with their full objects. */

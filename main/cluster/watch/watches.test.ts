@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { type Clock, systemClock } from '#shared/async/index.ts'
 import type { SourcePhase } from '#shared/ipc/index.ts'
-import { PlainApi, PlainSession, pods, refuse, ScriptedServer } from '#test/support/watch/index.ts'
+import { pods, ScriptedServer, sendFailure, TestApi, TestSession } from '#test/support/watch/index.ts'
 import { createWatches, type ObjectWatch, type Watches } from './index.ts'
 
 const target = { resource: pods, namespace: '', labelSelector: '', fieldSelector: '' }
 
 let server: ScriptedServer
-let session: PlainSession
-let api: PlainApi
+let session: TestSession
+let api: TestApi
 let watches: Watches
 let phases: SourcePhase[]
 let opened: ObjectWatch[]
@@ -16,8 +16,8 @@ let logged: string[]
 
 beforeEach(async () => {
   server = new ScriptedServer()
-  session = new PlainSession(await server.start())
-  api = new PlainApi(session)
+  session = new TestSession(await server.start())
+  api = new TestApi(session)
   logged = []
   watches = createWatches({
     clock: systemClock,
@@ -39,8 +39,8 @@ afterEach(async () => {
   expect(logged.filter(line => line.startsWith('error'))).toEqual([])
 })
 
-function open(form: 'objects' | 'metadata' = 'metadata'): ObjectWatch {
-  const watch = watches.objects(api, target, form)
+function open(format: 'objects' | 'metadata' = 'metadata'): ObjectWatch {
+  const watch = watches.objects(api, target, format)
   opened.push(watch)
   phases.push(watch.phase.get())
   watch.phase.subscribe(phase => phases.push(phase))
@@ -48,45 +48,47 @@ function open(form: 'objects' | 'metadata' = 'metadata'): ObjectWatch {
 }
 
 async function eventually(check: () => void): Promise<void> {
-  const until = Date.now() + 30_000
+  const deadline = Date.now() + 30_000
   for (;;) {
     try {
       check()
       return
     } catch (error) {
-      if (Date.now() > until) throw error
+      if (Date.now() > deadline) throw error
       await new Promise(resolve => setTimeout(resolve, 10))
     }
   }
 }
 
-const isLive = (watch: ObjectWatch) => () => {
+const expectLive = (watch: ObjectWatch) => () => {
   expect(watch.phase.get().phase).toBe('live')
   expect([...watch.objects.keys()].sort()).toEqual(server.names)
 }
-const seen = () => phases.map(({ phase }) => phase).filter((phase, index, all) => phase !== all[index - 1])
-const lists = () => server.asked.filter(({ query }) => query.get('watch') === null).length
-const streams = () => server.asked.filter(({ query }) => query.get('sendInitialEvents') === 'true').length
+const phaseSequence = () =>
+  phases.map(({ phase }) => phase).filter((phase, index, all) => phase !== all[index - 1])
+const countLists = () => server.requests.filter(({ query }) => query.get('watch') === null).length
+const countStreams = () =>
+  server.requests.filter(({ query }) => query.get('sendInitialEvents') === 'true').length
 
 describe('initial sync', () => {
   test('lists and watches with a single streaming request', async () => {
     const watch = open()
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
     server.put('shop/d')
     server.remove('shop/a')
-    await eventually(isLive(watch))
-    expect(server.asked).toHaveLength(1)
-    expect(seen()).toEqual(['waiting', 'loading', 'live'])
+    await eventually(expectLive(watch))
+    expect(server.requests).toHaveLength(1)
+    expect(phaseSequence()).toEqual(['waiting', 'loading', 'live'])
   })
 
   test('paginates and then watches if streaming lists are unsupported', async () => {
     server.canStream = false
     for (let index = 0; index < 1200; index++) server.put(`shop/p${index}`)
     const watch = open()
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
     server.put('shop/later')
-    await eventually(isLive(watch))
-    expect(lists()).toBe(3)
+    await eventually(expectLive(watch))
+    expect(countLists()).toBe(3)
     expect(phases).toContainEqual({ phase: 'loading', received: 500, total: 1203 })
   })
 
@@ -97,8 +99,8 @@ describe('initial sync', () => {
       return true
     }
     const watch = open()
-    await eventually(isLive(watch))
-    expect(lists()).toBe(1)
+    await eventually(expectLive(watch))
+    expect(countLists()).toBe(1)
   })
 
   test.each(['ADDED', 'MODIFIED'])('falls back when %s events keep coming without a bookmark', async type => {
@@ -116,20 +118,20 @@ describe('initial sync', () => {
 
   test('a watch that stops in the middle of an event is stale until it is reopened', async () => {
     const watch = open()
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
     server.sendRaw('{"type":"MODIF')
-    await eventually(() => expect(seen().slice(-2)).toEqual(['stale', 'live']))
+    await eventually(() => expect(phaseSequence().slice(-2)).toEqual(['stale', 'live']))
   })
 
   test('polls a kind that does not support watch', async () => {
-    api = new PlainApi(session, [{ ...pods, verbs: ['list'] }])
+    api = new TestApi(session, [{ ...pods, verbs: ['list'] }])
     const watch = open()
-    await eventually(isLive(watch))
-    expect(server.asked.every(({ query }) => query.get('watch') === null)).toBe(true)
+    await eventually(expectLive(watch))
+    expect(server.requests.every(({ query }) => query.get('watch') === null)).toBe(true)
   })
 
   test('fails for a kind that supports neither list nor watch', () => {
-    api = new PlainApi(session, [{ ...pods, verbs: ['create'] }])
+    api = new TestApi(session, [{ ...pods, verbs: ['create'] }])
     const watch = open()
     return eventually(() =>
       expect(watch.phase.get()).toMatchObject({
@@ -140,24 +142,24 @@ describe('initial sync', () => {
   })
 
   test('sends no requests until the session is ready', async () => {
-    session.become('connecting')
+    session.setPhase('connecting')
     const watch = open()
     await new Promise(resolve => setTimeout(resolve, 50))
-    expect(server.asked).toHaveLength(0)
+    expect(server.requests).toHaveLength(0)
     expect(watch.phase.get()).toEqual({ phase: 'waiting' })
-    session.become('ready')
-    await eventually(isLive(watch))
-    expect(server.asked).toHaveLength(1)
+    session.setPhase('ready')
+    await eventually(expectLive(watch))
+    expect(server.requests).toHaveLength(1)
   })
 
   test('shares one stream between equal targets until the last release', async () => {
     const first = open()
     const second = open()
-    await eventually(isLive(first))
+    await eventually(expectLive(first))
     expect(server.streams.size).toBe(1)
     first.release()
     server.put('shop/d')
-    await eventually(isLive(second))
+    await eventually(expectLive(second))
     second.release()
     await eventually(() => expect(server.streams.size).toBe(0))
   })
@@ -166,7 +168,7 @@ describe('initial sync', () => {
 describe('content', () => {
   test('strips managedFields and last-applied-configuration from metadata, and sets the kind', async () => {
     const watch = open('metadata')
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
     const object = watch.objects.get('shop/a')!
     expect(object.metadata.managedFields).toBeUndefined()
     expect(object.metadata.annotations).toEqual({ kept: 'yes' })
@@ -176,87 +178,87 @@ describe('content', () => {
   test('sets kind and apiVersion on list items', async () => {
     server.canStream = false
     const watch = open('objects')
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
     expect(watch.objects.get('shop/a')).toMatchObject({ kind: 'Pod', apiVersion: 'v1' })
     expect(watch.objects.get('shop/a')?.metadata.managedFields).toHaveLength(1)
   })
 
   test('advances the version on a bookmark without adding an object', async () => {
     const watch = open()
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
     server.version = 5000
     server.bookmark()
     await new Promise(resolve => setTimeout(resolve, 50))
     expect(watch.objects.size).toBe(3)
     server.endStreams()
-    await eventually(() => expect(server.asked.at(-1)?.query.get('resourceVersion')).toBe('5000'))
+    await eventually(() => expect(server.requests.at(-1)?.query.get('resourceVersion')).toBe('5000'))
   })
 })
 
 describe('recovery', () => {
   test('stays live and resumes when the server closes the watch', async () => {
     const watch = open()
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
     await new Promise(resolve => setTimeout(resolve, 1100))
     server.endStreams()
     server.put('shop/d')
-    await eventually(isLive(watch))
-    expect(seen()).toEqual(['waiting', 'loading', 'live'])
-    expect(streams()).toBe(1)
+    await eventually(expectLive(watch))
+    expect(phaseSequence()).toEqual(['waiting', 'loading', 'live'])
+    expect(countStreams()).toBe(1)
   })
 
   test('reconnects after a disconnect without missing events', async () => {
     const watch = open()
-    await eventually(isLive(watch))
-    server.cut()
+    await eventually(expectLive(watch))
+    server.dropConnections()
     server.put('shop/d')
     server.remove('shop/b')
-    await eventually(isLive(watch))
-    expect(seen()).toEqual(['waiting', 'loading', 'live'])
+    await eventually(expectLive(watch))
+    expect(phaseSequence()).toEqual(['waiting', 'loading', 'live'])
   })
 
   test('keeps stale rows while the server is unreachable', async () => {
     const watch = open()
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
     server.script = (_, response) => response.destroy() !== undefined
-    const cutAt = Date.now()
-    server.cut()
+    const disconnectedAt = Date.now()
+    server.dropConnections()
     await eventually(() => expect(watch.phase.get().phase).toBe('stale'))
     expect(watch.phase.get()).toMatchObject({ reason: { kind: 'unreachable' } })
     const phase = watch.phase.get() as SourcePhase & { phase: 'stale' }
-    expect(phase.since).toBeGreaterThanOrEqual(cutAt)
+    expect(phase.since).toBeGreaterThanOrEqual(disconnectedAt)
     expect(watch.objects.size).toBe(3)
     server.put('shop/d')
     server.script = null
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
   })
 
-  test.each(['410 in the stream', '410 response'])('relists and keeps the rows after a %s', async how => {
+  test.each(['410 in the stream', '410 response'])('relists and keeps the rows after a %s', async variant => {
     const watch = open()
-    await eventually(isLive(watch))
-    let fewest = 3
+    await eventually(expectLive(watch))
+    let minSize = 3
     watch.subscribe(() => {
-      fewest = Math.min(fewest, watch.objects.size)
+      minSize = Math.min(minSize, watch.objects.size)
     })
     server.put('shop/d')
     server.compact()
-    if (how === '410 in the stream') server.sendError(410, 'Expired')
+    if (variant === '410 in the stream') server.sendError(410, 'Expired')
     else server.endStreams()
-    await eventually(() => expect(streams()).toBe(2))
-    await eventually(isLive(watch))
-    expect(fewest).toBeGreaterThanOrEqual(3)
-    expect(seen()).toEqual(['waiting', 'loading', 'live', 'relisting', 'live'])
+    await eventually(() => expect(countStreams()).toBe(2))
+    await eventually(expectLive(watch))
+    expect(minSize).toBeGreaterThanOrEqual(3)
+    expect(phaseSequence()).toEqual(['waiting', 'loading', 'live', 'relisting', 'live'])
   })
 
   test('backs off on repeated 410 errors', async () => {
     const watch = open()
-    await eventually(isLive(watch))
-    const before = server.asked.length
-    const again = setInterval(() => server.sendError(410, 'Expired'), 5)
+    await eventually(expectLive(watch))
+    const before = server.requests.length
+    const interval = setInterval(() => server.sendError(410, 'Expired'), 5)
     await new Promise(resolve => setTimeout(resolve, 2000))
-    clearInterval(again)
-    expect(server.asked.length - before).toBeLessThan(8)
-    await eventually(isLive(watch))
+    clearInterval(interval)
+    expect(server.requests.length - before).toBeLessThan(8)
+    await eventually(expectLive(watch))
   })
 
   test('restarts pagination after a 410', async () => {
@@ -265,53 +267,53 @@ describe('recovery', () => {
     let expired = 0
     server.script = ({ query }, response) => {
       if (query.get('continue') !== '500' || expired++ > 0) return false
-      refuse(response, 410, 'Expired')
+      sendFailure(response, 410, 'Expired')
       return true
     }
     const watch = open()
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
     expect(expired).toBe(2)
-    expect(lists()).toBe(5)
+    expect(countLists()).toBe(5)
   })
 
   test('retries the version check and relists after a restore from backup', async () => {
     const watch = open()
-    await eventually(isLive(watch))
-    let asked = 0
+    await eventually(expectLive(watch))
+    let checks = 0
     server.script = ({ query }, response) => {
       if (query.get('resourceVersionMatch') !== 'NotOlderThan' || query.has('watch')) return false
-      if (++asked < 3) refuse(response, 503, 'ServiceUnavailable')
-      else refuse(response, 504, 'Too large resource version')
+      if (++checks < 3) sendFailure(response, 503, 'ServiceUnavailable')
+      else sendFailure(response, 504, 'Too large resource version')
       return true
     }
-    server.setBack('shop/b')
-    await eventually(isLive(watch))
-    expect(asked).toBe(3)
+    server.restoreWithout('shop/b')
+    await eventually(expectLive(watch))
+    expect(checks).toBe(3)
   })
 
   test('waits for a login after a 401', async () => {
     const watch = open()
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
     server.script = (_, response) => {
-      refuse(response, 401, 'Unauthorized')
+      sendFailure(response, 401, 'Unauthorized')
       return true
     }
     server.endStreams()
     await eventually(() => expect(watch.phase.get()).toMatchObject({ phase: 'loginNeeded' }))
-    const before = server.asked.length
+    const before = server.requests.length
     await new Promise(resolve => setTimeout(resolve, 400))
-    expect(server.asked.length).toBe(before)
+    expect(server.requests.length).toBe(before)
     server.script = null
     server.put('shop/d')
-    session.become('ready')
-    await eventually(isLive(watch))
+    session.setPhase('ready')
+    await eventually(expectLive(watch))
   })
 
   test('reports readable namespaces after a 403', async () => {
     session.namespaces.set(['shop', 'till', 'bank'])
     api.allowed = ['shop', 'till']
     server.script = (_, response) => {
-      refuse(response, 403, 'Forbidden')
+      sendFailure(response, 403, 'Forbidden')
       return true
     }
     const watch = open()
@@ -328,27 +330,27 @@ describe('recovery', () => {
     await eventually(() =>
       expect(watch.phase.get()).toMatchObject({ readableNamespaces: ['shop', 'till', 'lab'] }),
     )
-    expect(server.asked).toHaveLength(2)
+    expect(server.requests).toHaveLength(2)
     server.script = null
     session.wake()
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
   })
 
   test('lists objects when only watch is forbidden', async () => {
     server.script = ({ query }, response) => {
       if (query.get('watch') === null) return false
-      refuse(response, 403, 'Forbidden')
+      sendFailure(response, 403, 'Forbidden')
       return true
     }
     const watch = open()
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
   })
 
   test('reports a removed kind after a 404 until discovery has it again', async () => {
     const watch = open()
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
     server.script = (_, response) => {
-      refuse(response, 404, 'NotFound')
+      sendFailure(response, 404, 'NotFound')
       return true
     }
     server.endStreams()
@@ -359,35 +361,35 @@ describe('recovery', () => {
     await eventually(() => expect(watch.phase.get()).toMatchObject({ phase: 'kindGone' }))
     server.script = null
     api.discovery.set(discovery)
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
   })
 
   test('honors Retry-After on a 429', async () => {
     const watch = open()
-    await eventually(isLive(watch))
-    const askedAt: number[] = []
+    await eventually(expectLive(watch))
+    const requestTimes: number[] = []
     server.script = (_, response) => {
-      askedAt.push(Date.now())
-      if (askedAt.length > 1) return false
+      requestTimes.push(Date.now())
+      if (requestTimes.length > 1) return false
       response.setHeader('retry-after', '1')
-      refuse(response, 429, 'TooManyRequests')
+      sendFailure(response, 429, 'TooManyRequests')
       return true
     }
     server.endStreams()
     await eventually(() => expect(watch.phase.get()).toMatchObject({ phase: 'stale' }))
     expect(watch.phase.get()).toMatchObject({ reason: { kind: 'throttled' }, retryAt: expect.any(Number) })
-    await eventually(isLive(watch))
-    expect(askedAt[1]! - askedAt[0]!).toBeGreaterThanOrEqual(990)
+    await eventually(expectLive(watch))
+    expect(requestTimes[1]! - requestTimes[0]!).toBeGreaterThanOrEqual(990)
   })
 
   test.each(['{"type":"ADDED","obj\n', 'null\n', '{"type":"WHAT","object":{}}\n'])(
     'relists with a reason after the malformed line %j',
     async line => {
       const watch = open()
-      await eventually(isLive(watch))
+      await eventually(expectLive(watch))
       server.sendRaw(line)
-      await eventually(() => expect(streams()).toBe(2))
-      await eventually(isLive(watch))
+      await eventually(() => expect(countStreams()).toBe(2))
+      await eventually(expectLive(watch))
       expect(phases).toContainEqual(
         expect.objectContaining({
           phase: 'relisting',
@@ -399,68 +401,68 @@ describe('recovery', () => {
 
   test('reports persistent 500 errors and also tries pagination', async () => {
     server.script = (_, response) => {
-      refuse(response, 500, 'InternalError')
+      sendFailure(response, 500, 'InternalError')
       return true
     }
     const watch = open()
-    await eventually(() => expect(lists()).toBeGreaterThan(0))
+    await eventually(() => expect(countLists()).toBeGreaterThan(0))
     expect(watch.phase.get()).toMatchObject({ phase: 'failed', error: { kind: 'serverFault' } })
     server.script = null
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
   })
 
   test('retries immediately on wake', async () => {
     // Timers scheduled while this is set never fire, so only a wake can resume the watch.
-    let isHeld = false
+    let areTimersFrozen = false
     const clock: Clock = {
       ...systemClock,
-      after: (milliseconds, run) => systemClock.after(milliseconds + (isHeld ? 1_000_000 : 0), run),
+      after: (milliseconds, run) => systemClock.after(milliseconds + (areTimersFrozen ? 1_000_000 : 0), run),
     }
     watches = createWatches({ clock, random: () => 0.5, log: (_level, message) => logged.push(message) })
     const watch = open()
-    await eventually(isLive(watch))
-    isHeld = true
+    await eventually(expectLive(watch))
+    areTimersFrozen = true
     server.script = (_, response) => response.destroy() !== undefined
-    server.cut()
+    server.dropConnections()
     await new Promise(resolve => setTimeout(resolve, 300))
-    const { length } = server.asked
+    const { length } = server.requests
     await new Promise(resolve => setTimeout(resolve, 300))
-    expect(server.asked).toHaveLength(length)
-    isHeld = false
+    expect(server.requests).toHaveLength(length)
+    areTimersFrozen = false
     server.script = null
     session.wake()
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
   })
 
   test('becomes stale when the server is silent, then recovers', async () => {
     const watch = open()
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
     const stalledAt = Date.now()
     server.isStalled = true
     server.put('shop/d')
     await eventually(() => expect(watch.phase.get().phase).toBe('stale'))
     expect((watch.phase.get() as { since: number }).since).toBeLessThanOrEqual(stalledAt)
     server.isStalled = false
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
   })
 
   test('relists a dead stream whose version has expired', async () => {
     const watch = open()
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
     server.streams.clear()
     server.put('shop/d')
     server.compact()
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
   })
 
   test('detects a single dead stream without missing events', async () => {
     const watch = open()
-    await eventually(isLive(watch))
+    await eventually(expectLive(watch))
     // The server forgets the stream; the connection stays open and silent.
     server.streams.clear()
     server.put('shop/d')
     server.remove('shop/a')
-    await eventually(isLive(watch))
-    expect(seen()).toEqual(['waiting', 'loading', 'live'])
+    await eventually(expectLive(watch))
+    expect(phaseSequence()).toEqual(['waiting', 'loading', 'live'])
   })
 })

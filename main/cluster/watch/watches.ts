@@ -2,18 +2,18 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { WatchFallback } from '#shared/ipc/index.ts'
 import { resourceKey } from '#shared/kube/index.ts'
-import { Delivery } from './delivery.ts'
+import { DeliveryMonitor } from './delivery.ts'
 import type { WatchEnvironment, WatchLog } from './environment.ts'
-import { metadataStores, ObjectWatchShare, objectStores } from './objectStore.ts'
-import { Pulse } from './pulse.ts'
+import { metadataStores, ObjectWatchHandle, objectStores } from './objectStore.ts'
+import { Heartbeat } from './pulse.ts'
 import { Reflector } from './reflector.ts'
 import { Slicer } from './slicer.ts'
-import type { SharedWatch, StoreKind, Watches, WatchStore, WatchTarget } from './types.ts'
+import type { SharedWatch, StoreFactory, Watches, WatchStore, WatchTarget } from './types.ts'
 
 interface Entry {
   readonly store: WatchStore
   readonly reflector: Reflector
-  shares: number
+  refCount: number
 }
 
 export function createWatches(options: {
@@ -24,10 +24,10 @@ export function createWatches(options: {
 }): Watches {
   const registry = new Registry({ ...options, slicer: new Slicer() })
   return {
-    share: (api, target, kind) => registry.share(api, target, kind),
-    objects: (api, target, form) =>
-      new ObjectWatchShare(
-        registry.share(api, target, form === 'objects' ? objectStores : metadataStores),
+    share: (api, target, factory) => registry.share(api, target, factory),
+    objects: (api, target, format) =>
+      new ObjectWatchHandle(
+        registry.share(api, target, format === 'objects' ? objectStores : metadataStores),
         options.clock,
       ),
     fallbackOf: context => registry.fallbackOf(context),
@@ -37,13 +37,13 @@ export function createWatches(options: {
   }
 }
 
-type ProcessEnvironment = Omit<WatchEnvironment, 'pulse' | 'delivery'>
+type ProcessEnvironment = Omit<WatchEnvironment, 'heartbeat' | 'delivery'>
 
 class Registry {
   readonly #environment: ProcessEnvironment
   readonly #environments = new WeakMap<ApiClient, WatchEnvironment>()
   /** Keyed by client, because a reopened context has a new client. */
-  readonly #byClient = new Map<ApiClient, Map<StoreKind<WatchStore>, Map<string, Entry>>>()
+  readonly #byClient = new Map<ApiClient, Map<StoreFactory<WatchStore>, Map<string, Entry>>>()
 
   constructor(environment: ProcessEnvironment) {
     this.#environment = environment
@@ -51,69 +51,70 @@ class Registry {
 
   get size(): number {
     let count = 0
-    for (const kinds of this.#byClient.values()) for (const entries of kinds.values()) count += entries.size
+    for (const factories of this.#byClient.values())
+      for (const entries of factories.values()) count += entries.size
     return count
   }
 
-  share<S extends WatchStore>(api: ApiClient, target: WatchTarget, kind: StoreKind<S>): SharedWatch<S> {
-    const entries = this.#entries(api, kind)
+  share<S extends WatchStore>(api: ApiClient, target: WatchTarget, factory: StoreFactory<S>): SharedWatch<S> {
+    const entries = this.#entries(api, factory)
     const key = targetKey(target)
     let entry = entries.get(key)
     if (entry === undefined) {
-      const store = kind.create(api, target)
+      const store = factory.create(api, target)
       entry = {
         store,
-        reflector: new Reflector(api, target, kind, store, this.#environmentOf(api)),
-        shares: 0,
+        reflector: new Reflector(api, target, factory, store, this.#getEnvironment(api)),
+        refCount: 0,
       }
       entries.set(key, entry)
     }
-    entry.shares++
-    return shareOf(entry as Entry & { readonly store: S }, () => {
+    entry.refCount++
+    return createHandle(entry as Entry & { readonly store: S }, () => {
       entries.delete(key)
-      this.#forget(api, kind)
+      this.#removeIfEmpty(api, factory)
     })
   }
 
   fallbackOf(context: string): WatchFallback | undefined {
     const phases = [...this.#byClient]
-      .flatMap(([api, kinds]) => (api.context === context ? [...kinds] : []))
-      .flatMap(([kind, entries]) => (kind.isBackground ? [] : [...entries.values()]))
+      .flatMap(([api, factories]) => (api.context === context ? [...factories] : []))
+      .flatMap(([factory, entries]) => (factory.isBackground ? [] : [...entries.values()]))
       .map(({ reflector }) => reflector.phase.get())
     return (['polling', 'listWatch'] as const).find(fallback =>
       phases.some(phase => phase.phase === 'live' && phase.fallback === fallback),
     )
   }
 
-  #environmentOf(api: ApiClient): WatchEnvironment {
+  #getEnvironment(api: ApiClient): WatchEnvironment {
     const { clock, random } = this.#environment
     const environment = this.#environments.get(api) ?? {
       ...this.#environment,
-      pulse: new Pulse(api.session, clock, random),
-      delivery: new Delivery(clock),
+      heartbeat: new Heartbeat(api.session, clock, random),
+      delivery: new DeliveryMonitor(clock),
     }
     this.#environments.set(api, environment)
     return environment
   }
 
-  #entries(api: ApiClient, kind: StoreKind<WatchStore>): Map<string, Entry> {
-    const kinds = this.#byClient.get(api) ?? new Map<StoreKind<WatchStore>, Map<string, Entry>>()
-    this.#byClient.set(api, kinds)
-    const entries = kinds.get(kind) ?? new Map<string, Entry>()
-    kinds.set(kind, entries)
+  #entries(api: ApiClient, factory: StoreFactory<WatchStore>): Map<string, Entry> {
+    const factories = this.#byClient.get(api) ?? new Map<StoreFactory<WatchStore>, Map<string, Entry>>()
+    this.#byClient.set(api, factories)
+    const entries = factories.get(factory) ?? new Map<string, Entry>()
+    factories.set(factory, entries)
     return entries
   }
 
-  #forget(api: ApiClient, kind: StoreKind<WatchStore>): void {
-    const kinds = this.#byClient.get(api)
-    if (kinds?.get(kind)?.size === 0) kinds.delete(kind)
-    if (kinds?.size === 0) this.#byClient.delete(api)
+  #removeIfEmpty(api: ApiClient, factory: StoreFactory<WatchStore>): void {
+    const factories = this.#byClient.get(api)
+    if (factories?.get(factory)?.size === 0) factories.delete(factory)
+    if (factories?.size === 0) this.#byClient.delete(api)
   }
 }
 
-function shareOf<S extends WatchStore>(
+function createHandle<S extends WatchStore>(
   entry: Entry & { readonly store: S },
-  forget: () => void,
+  onClose: () => void,
 ): SharedWatch<S> {
   let isReleased = false
   return {
@@ -125,10 +126,10 @@ function shareOf<S extends WatchStore>(
     release: () => {
       if (isReleased) return
       isReleased = true
-      entry.shares--
-      if (entry.shares > 0) return
+      entry.refCount--
+      if (entry.refCount > 0) return
       entry.reflector.close()
-      forget()
+      onClose()
     },
   }
 }

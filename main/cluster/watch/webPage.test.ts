@@ -6,8 +6,14 @@ import type { OpenedSession } from '#main/cluster/session/index.ts'
 import { createLog } from '#main/platform/diagnostics/log.ts'
 import { createSettings } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
-import { contextTo, json, openTo, stateWhen, TestServer } from '#test/support/session/index.ts'
-import { PlainApi, pods } from '#test/support/watch/index.ts'
+import {
+  createTestContext,
+  json,
+  openTestSession,
+  TestServer,
+  waitForState,
+} from '#test/support/session/index.ts'
+import { pods, TestApi } from '#test/support/watch/index.ts'
 import { createWatches, type ObjectWatch } from './index.ts'
 
 // A captive portal responds to every request with 200 and a login page. The session and the watch must detect
@@ -37,16 +43,16 @@ afterEach(async () => {
 function open(): void {
   const settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
   const log = createLog({ write: line => void logged.push(line) })
-  session = openTo(contextTo(`http://127.0.0.1:${server.port}`), { settings, log })
+  session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings, log })
   const watches = createWatches({
     clock: systemClock,
     random: () => 0.5,
     log: (level, message) => log[level](message),
   })
-  watch = watches.objects(new PlainApi(session), target, 'objects')
+  watch = watches.objects(new TestApi(session), target, 'objects')
 }
 
-const threeSeconds = () => new Promise(resolve => setTimeout(resolve, 3000))
+const waitThreeSeconds = () => new Promise(resolve => setTimeout(resolve, 3000))
 
 test.each([
   ['as HTML', 'text/html; charset=utf-8', '<!DOCTYPE html>\n<html>\n<p>Log in</p>\n</html>\n'],
@@ -57,13 +63,13 @@ test.each([
   ['with a JSON content type', 'application/json', '<html><p>Log in</p></html>'],
 ])(
   'reports a page served %s, backs off and limits logging',
-  async (_how, type, page) => {
-    server.answer = (_seen, response) =>
+  async (_label, type, page) => {
+    server.handler = (_request, response) =>
       Boolean(response.writeHead(200, type === '' ? {} : { 'content-type': type }).end(page))
     open()
-    await threeSeconds()
-    expect(server.seen.length).toBeGreaterThan(3)
-    expect(server.seen.length).toBeLessThan(20)
+    await waitThreeSeconds()
+    expect(server.requests.length).toBeGreaterThan(3)
+    expect(server.requests.length).toBeLessThan(20)
     const state = session.state.get()
     expect(['unreachable', 'connecting']).toContain(state.phase)
     expect(state.reason).toMatchObject({ kind: 'serverFault' })
@@ -77,53 +83,53 @@ test.each([
 )
 
 test('fails only the watch if just API paths return a page', async () => {
-  server.answer = ({ url }, response) =>
+  server.handler = ({ url }, response) =>
     url.startsWith('/api/') && Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>x'))
   open()
-  await threeSeconds()
+  await waitThreeSeconds()
   expect(session.state.get().phase).toBe('ready')
   expect(watch.phase.get()).toMatchObject({ phase: 'failed', error: { reason: 'WebPage' } })
-  expect(server.to('/api/v1/pods').length).toBeLessThan(12)
+  expect(server.requestsTo('/api/v1/pods').length).toBeLessThan(12)
 })
 
 test('detects a portal that appears later and backs off', async () => {
   let isPortal = false
-  server.answer = (_seen, response) =>
+  server.handler = (_request, response) =>
     isPortal && Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>x'))
   open()
-  await stateWhen(session, ({ phase }) => phase === 'ready')
+  await waitForState(session, ({ phase }) => phase === 'ready')
   isPortal = true
   session.wake()
-  const before = server.seen.length
-  await threeSeconds()
+  const before = server.requests.length
+  await waitThreeSeconds()
   expect(session.state.get()).toMatchObject({ reason: { reason: 'WebPage' } })
-  expect(server.seen.length - before).toBeLessThan(20)
+  expect(server.requests.length - before).toBeLessThan(20)
 })
 
 test('rechecks the connection when a request returns a page', async () => {
   let isPortal = false
-  server.answer = (_seen, response) =>
+  server.handler = (_request, response) =>
     isPortal && Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>x'))
   open()
-  await stateWhen(session, ({ phase }) => phase === 'ready')
+  await waitForState(session, ({ phase }) => phase === 'ready')
   isPortal = true
   await expect(session.request({ method: 'GET', path: '/x', purpose: 'read x' })).rejects.toThrow(/web page/)
-  expect(await stateWhen(session, ({ phase }) => phase === 'unreachable')).toMatchObject({
+  expect(await waitForState(session, ({ phase }) => phase === 'unreachable')).toMatchObject({
     reason: { reason: 'WebPage' },
   })
 })
 
 test('recovers once the portal is gone', async () => {
   let isPortal = true
-  server.answer = ({ url }, response) => {
+  server.handler = ({ url }, response) => {
     if (isPortal) return Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>x'))
     if (!url.startsWith('/api/v1/pods')) return false
     if (url.includes('watch=')) return json(response, 400, { kind: 'Status', message: 'no watch' })
     return json(response, 200, { kind: 'PodList', metadata: { resourceVersion: '1' }, items: [] })
   }
   open()
-  await stateWhen(session, ({ phase }) => phase === 'unreachable')
+  await waitForState(session, ({ phase }) => phase === 'unreachable')
   isPortal = false
-  await stateWhen(session, ({ phase }) => phase === 'ready')
+  await waitForState(session, ({ phase }) => phase === 'ready')
   await expect.poll(() => watch.isSynced).toBe(true)
 })

@@ -10,7 +10,7 @@ const grant = (verb: string, resource: string) =>
 const [role, binding] = grant('get', 'secrets')
 const canCreate = grant('create', 'rolebindings.rbac.authorization.k8s.io')
 const canBind = grant('bind', 'roles.rbac.authorization.k8s.io')
-const deleting = (others: readonly KubeObject[]) =>
+const deleteBinding = (others: readonly KubeObject[]) =>
   accessEffects([role, binding, ...others], [{ before: binding, after: null }], identityOfSubject(ada))
     .effects
 
@@ -21,9 +21,9 @@ it('lists gained permissions by subject', () => {
 })
 
 it('warns of a lockout only if the user could not restore the binding', () => {
-  expect(deleting([])[0]?.causes[0]?.message).toBe('You would have no permission to create it.')
-  expect(deleting(canCreate)[0]?.causes[0]?.message).toContain('permissions that you no longer hold')
-  expect(deleting([...canCreate, ...canBind]).map(({ id }) => id)).toEqual([
+  expect(deleteBinding([])[0]?.causes[0]?.message).toBe('You would have no permission to create it.')
+  expect(deleteBinding(canCreate)[0]?.causes[0]?.message).toContain('permissions that you no longer hold')
+  expect(deleteBinding([...canCreate, ...canBind]).map(({ id }) => id)).toEqual([
     'ownPermissionsLost',
     'permissionsLost',
   ])
@@ -53,7 +53,11 @@ it('lists the permissions lost with the last source of an aggregated role', () =
 })
 
 it('compares a binding with 5,000 subjects, of which one has the permissions already', () => {
-  const rules = names('r', 80).map(each => ({ apiGroups: [''], resources: [each], verbs: names('v', 8) }))
+  const rules = names('r', 80).map(resource => ({
+    apiGroups: [''],
+    resources: [resource],
+    verbs: names('v', 8),
+  }))
   const stored = [...['a', 'b'].map(name => rbac('ClusterRole', name, { rules })), bindingTo('b', ['u7'])]
   const { effects } = accessEffects(stored, [{ before: null, after: bindingTo('a', names('u', 5000)) }], null)
   expect(effects).toMatchObject([{ id: 'permissionsGained', count: 4999, omittedCauses: 4949 }])
@@ -79,9 +83,9 @@ it('summarizes the edit of a role that is bound in many namespaces', () => {
   const change = { before: team(['get', 'list']), after: team(['list']) }
   const [lost, ...rest] = accessEffects([role, binding, ...bindings], [change], null).effects
   expect([lost?.id, lost?.count, rest]).toEqual(['permissionsLost', 12, []])
-  const shown = names('get secrets in namespace team-', 8)
+  const expected = names('get secrets in namespace team-', 8)
   expect(lost?.causes.slice(0, 2)).toMatchObject([
-    { source: 'User ada', message: [...shown, 'and more in 2 other namespaces'].join('; ') },
+    { source: 'User ada', message: [...expected, 'and more in 2 other namespaces'].join('; ') },
     { source: 'User owner-shop', message: 'get secrets in namespace shop' },
   ])
 })
@@ -93,7 +97,7 @@ describe('a binding whose role cannot be read', () => {
     metadata: { name, namespace: 'shop' },
     subjects,
   })
-  const [own, bob] = [admins([ada]), userSubject('bob')]
+  const [ownBinding, bob] = [admins([ada]), userSubject('bob')]
   const review = (
     before: KubeObject,
     after: KubeObject | null,
@@ -104,7 +108,7 @@ describe('a binding whose role cannot be read', () => {
 
   it('lists who gains and loses the role, and warns of a lockout', () => {
     const message = 'ClusterRole shop-admin in namespace shop'
-    expect(review(own, admins([bob]))).toMatchObject([
+    expect(review(ownBinding, admins([bob]))).toMatchObject([
       { id: 'possibleLockout', severity: 'danger' },
       { id: 'rolesLost', causes: [{ source: 'User ada', message }] },
       { id: 'rolesGained', causes: [{ source: 'User bob', message }] },
@@ -113,17 +117,17 @@ describe('a binding whose role cannot be read', () => {
   })
 
   it('does not warn if the user keeps the role or has all permissions', () => {
-    expect(ids(admins([ada, bob]), own)).toEqual(['rolesLost'])
-    expect(ids(own, null, [admins([ada], 'second')])).toEqual([])
-    expect(ids(own, null, grant('*', '*.*'))).toEqual(['rolesLost'])
+    expect(ids(admins([ada, bob]), ownBinding)).toEqual(['rolesLost'])
+    expect(ids(ownBinding, null, [admins([ada], 'second')])).toEqual([])
+    expect(ids(ownBinding, null, grant('*', '*.*'))).toEqual(['rolesLost'])
   })
 
   it('reports nothing if the role is known not to exist', () => {
-    expect(ids(own, null, [], [])).toEqual([])
+    expect(ids(ownBinding, null, [], [])).toEqual([])
   })
 
   it('reports only a possible lockout while the user keeps an unreadable role', () => {
-    expect(review(binding, null, [role, own])[0]?.headline).toMatch(/^May lock you out/)
+    expect(review(binding, null, [role, ownBinding])[0]?.headline).toMatch(/^May lock you out/)
     expect(review(binding, null, [role])[0]?.headline).toMatch(/^Would lock you out/)
   })
 })
@@ -134,7 +138,7 @@ describe('escalation paths', () => {
     ...minimalGrant(account('data:boss'), accessRequest('*', '*.*')),
     ...minimalGrant(account('shop:hop'), accessRequest('create', 'serviceaccounts/token', 'data', 'boss')),
   ]
-  const adding = (added: readonly KubeObject[], others: readonly KubeObject[] = []) =>
+  const addObjects = (added: readonly KubeObject[], others: readonly KubeObject[] = []) =>
     accessEffects(
       [...stored, ...others],
       added.map(after => ({ before: null, after })),
@@ -145,7 +149,7 @@ describe('escalation paths', () => {
   it('reports a new path with its steps', () => {
     const message =
       'Could run a Pod as ServiceAccount shop/hop, then request a token for ServiceAccount data/boss, which is a cluster administrator.'
-    expect(adding(jobs).effects).toMatchObject([
+    expect(addObjects(jobs).effects).toMatchObject([
       { id: 'escalation', severity: 'danger', causes: [{ source: 'User ada', message }] },
       { id: 'permissionsGained' },
     ])
@@ -153,17 +157,17 @@ describe('escalation paths', () => {
 
   it('reports the subjects that reach a new administrator', () => {
     const added = minimalGrant(account('ci:runner'), accessRequest('*', '*.*'))
-    const { effects } = adding(added, minimalGrant(ada, accessRequest('create', 'pods', 'ci')))
+    const { effects } = addObjects(added, minimalGrant(ada, accessRequest('create', 'pods', 'ci')))
     expect(effects[0]?.causes.map(({ source }) => source)).toEqual(['ServiceAccount ci/runner', 'User ada'])
   })
 
   it('does not report a harmless grant, or a subject that had a path already', () => {
-    for (const { effects } of [adding(grant('get', 'pods')), adding(jobs, grant('create', 'pods'))])
+    for (const { effects } of [addObjects(grant('get', 'pods')), addObjects(jobs, grant('create', 'pods'))])
       expect(effects.map(({ id }) => id)).toEqual(['permissionsGained'])
   })
 
   it('searches bindings with more than 1,000 subjects', () => {
-    expect(adding(jobs, [bindingTo('many', names('u', 1000))])).toMatchObject({
+    expect(addObjects(jobs, [bindingTo('many', names('u', 1000))])).toMatchObject({
       effects: [{ id: 'escalation' }, { id: 'permissionsGained' }],
       gaps: [],
     })

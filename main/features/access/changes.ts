@@ -5,10 +5,10 @@ import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import { changedPermissions, missingFrom, TooManyPermissions } from '#shared/rbac/changes.ts'
 import { AccessModel, type Binding } from '#shared/rbac/model.ts'
-import { permissionsOf, scopedRules } from '#shared/rbac/permissions.ts'
+import { expandPermissions, scopedRules } from '#shared/rbac/permissions.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 import { accessRequest, rbacLabel, requestText } from '#shared/rbac/subjects.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { cause, effect, maxCauses } from './effects.ts'
 import { malformedMessages, rbacGroup } from './inputs.ts'
 import { escalationEffect } from './newPaths.ts'
@@ -32,15 +32,15 @@ export function accessEffects(
   unreadableKinds: readonly string[] = [],
 ): { readonly effects: readonly ImpactEffect[]; readonly gaps: readonly string[] } {
   const changed = new Set(changes.flatMap(({ before, after }) => before ?? after ?? []).map(labelOf))
-  const kept = stored.filter(object => !changed.has(labelOf(object)))
-  const objectsOf = (side: keyof Change) => [...kept, ...changes.flatMap(change => change[side] ?? [])]
-  const before = new AccessModel(objectsOf('before'), true)
+  const unchanged = stored.filter(object => !changed.has(labelOf(object)))
+  const getObjects = (side: keyof Change) => [...unchanged, ...changes.flatMap(change => change[side] ?? [])]
+  const before = new AccessModel(getObjects('before'), true)
   // Clear the stored aggregated rules, so that they are recomputed from the remaining source roles.
   const aggregated = new Set(
     before.bindings.flatMap(({ role, rules }) => (rules?.[0]?.aggregatedFrom ? rbacLabel(role) : [])),
   )
   const after = new AccessModel(
-    objectsOf('after').map(object =>
+    getObjects('after').map(object =>
       object.aggregationRule && aggregated.has(labelOf(object)) ? { ...object, rules: [] } : object,
     ),
     true,
@@ -52,29 +52,29 @@ export function accessEffects(
       (role.kind === 'ClusterRole' && [before, after].some(model => model.absentDefaultRoles.has(role.name))))
   const isAffected = (binding: Binding): boolean =>
     hasUnknownRole(binding) && changed.has(rbacLabel(binding.ref))
-  const ofUnknownRoles = unknownRoleEffects(before, after, isAffected, self)
+  const unresolvedEffects = unknownRoleEffects(before, after, isAffected, self)
   try {
-    const effects = effectsOf(before, after, changes, self, hasUnknownRole)
+    const effects = computeEffects(before, after, changes, self, hasUnknownRole)
     const hasGains = effects.some(({ id, count }) => id === 'permissionsGained' && count > 0)
     const paths = hasGains ? [escalationEffect(before, after)] : []
-    return { effects: bySeverity([...ofUnknownRoles, ...effects, ...paths]), gaps }
+    return { effects: sortBySeverity([...unresolvedEffects, ...effects, ...paths]), gaps }
   } catch (error) {
     if (!(error instanceof TooManyPermissions)) throw error
     return {
-      effects: bySeverity(ofUnknownRoles),
+      effects: sortBySeverity(unresolvedEffects),
       gaps: [...gaps, 'The change affects too many permissions to compare.'],
     }
   }
 }
 
 /** Drops empty effects and sorts those with severity `danger` first. */
-function bySeverity(effects: readonly ImpactEffect[]): readonly ImpactEffect[] {
+function sortBySeverity(effects: readonly ImpactEffect[]): readonly ImpactEffect[] {
   return effects
     .filter(({ count }) => count > 0)
     .sort((a, b) => Number(b.severity === 'danger') - Number(a.severity === 'danger'))
 }
 
-function effectsOf(
+function computeEffects(
   before: AccessModel,
   after: AccessModel,
   changes: readonly Change[],
@@ -84,16 +84,21 @@ function effectsOf(
   const subjects = changedPermissions(before, after)
   const [lost = [], gained = []] = (['lost', 'gained'] as const).map(side =>
     subjects
-      .filter(each => each[side].length > 0)
+      .filter(entry => entry[side].length > 0)
       // The causes past the limit are only counted.
-      .map((each, index) => cause(rbacLabel(each.subject), index < maxCauses ? summary(each[side]) : '')),
+      .map((entry, index) =>
+        cause(rbacLabel(entry.subject), index < maxCauses ? summarizePermissions(entry[side]) : ''),
+      ),
   )
-  const own = self === null ? [] : missingFrom(after)(self, before.bindingsOf(self))
-  const sources = sourceLabels(own)
+  const ownLosses = self === null ? [] : missingFrom(after)(self, before.bindingsOf(self))
+  const sources = sourceLabels(ownLosses)
   const blocked = changes.flatMap(change =>
-    self === null || own.length === 0 ? [] : undoProblem(change, after, self, sources),
+    self === null || ownLosses.length === 0 ? [] : findUndoBlocker(change, after, self, sources),
   )
-  const ownCause = own.length === 0 ? [] : [cause(`You (${self?.username}) would lose`, summary(own))]
+  const ownCause =
+    ownLosses.length === 0
+      ? []
+      : [cause(`You (${self?.username}) would lose`, summarizePermissions(ownLosses))]
   // An unreadable role that stays bound to the user may allow an undo. Default bindings grant too little to
   // matter.
   const keepsUnknownRole =
@@ -102,7 +107,7 @@ function effectsOf(
     changes
       .flatMap(change => change.before ?? change.after ?? [])
       .some(object =>
-        after.bindingsOf(self, namespaceOf(object)).some(each => !each.isDefault && hasUnknownRole(each)),
+        after.bindingsOf(self, namespaceOf(object)).some(entry => !entry.isDefault && hasUnknownRole(entry)),
       )
   const lockout = keepsUnknownRole
     ? 'May lock you out: the roles that you can read would not let you undo this change'
@@ -114,13 +119,13 @@ function effectsOf(
     effect(
       'permissionsLost',
       'warning',
-      `Would revoke permissions from ${counted(lost.length, 'subject')}`,
+      `Would revoke permissions from ${pluralize(lost.length, 'subject')}`,
       lost,
     ),
     effect(
       'permissionsGained',
       'warning',
-      `Would grant permissions to ${counted(gained.length, 'subject')}`,
+      `Would grant permissions to ${pluralize(gained.length, 'subject')}`,
       gained,
     ),
   ]
@@ -136,7 +141,7 @@ function sourceLabels(bindings: readonly Binding[]): ReadonlySet<string> {
 }
 
 /** Returns the reason the user could not revert the change, or [] if they could. */
-function undoProblem(
+function findUndoBlocker(
   { before, after }: Change,
   model: AccessModel,
   self: Subject,
@@ -163,27 +168,27 @@ function undoProblem(
 }
 
 /** Example: `get, list secrets in namespace shop; create pods`. */
-function summary(bindings: readonly Binding[]): string {
+function summarizePermissions(bindings: readonly Binding[]): string {
   const byNamespace = Map.groupBy(bindings, ({ ref }) => ref.namespace)
   const namespaces = [...byNamespace.keys()].sort()
   const permissions = namespaces.slice(0, maxNamespaces).flatMap(namespace => {
-    const distinct = new Map(byNamespace.get(namespace)?.map(each => [each.rules, each]))
-    return permissionsOf(scopedRules([...distinct.values()]))
+    const distinct = new Map(byNamespace.get(namespace)?.map(entry => [entry.rules, entry]))
+    return expandPermissions(scopedRules([...distinct.values()]))
   })
   const groups = [
-    ...Map.groupBy(permissions, each =>
-      requestText({ ...each, verb: '' }).replace(/^\*\.\*/, 'all resources'),
+    ...Map.groupBy(permissions, entry =>
+      requestText({ ...entry, verb: '' }).replace(/^\*\.\*/, 'all resources'),
     ),
   ]
-  const shown = groups
+  const descriptions = groups
     .slice(0, maxResources)
     .map(
       ([target, group]) =>
         `${group.map(({ verb }) => (verb === '*' ? 'all verbs on' : verb)).join(', ')} ${target}`,
     )
-  const rest =
-    groups.length > maxResources ? [`and ${counted(groups.length - maxResources, 'more resource')}`] : []
+  const moreResources =
+    groups.length > maxResources ? [`and ${pluralize(groups.length - maxResources, 'more resource')}`] : []
   const omitted = namespaces.length - maxNamespaces
-  const elsewhere = omitted > 0 ? [`and more in ${counted(omitted, 'other namespace')}`] : []
-  return [...shown, ...rest, ...elsewhere].join('; ')
+  const moreNamespaces = omitted > 0 ? [`and more in ${pluralize(omitted, 'other namespace')}`] : []
+  return [...descriptions, ...moreResources, ...moreNamespaces].join('; ')
 }

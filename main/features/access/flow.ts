@@ -1,49 +1,55 @@
 import type { Sources } from '#main/cluster/live/index.ts'
-import type { FlowAnswer } from '#shared/ipc/index.ts'
+import type { FlowResult } from '#shared/ipc/index.ts'
 import {
   itemsOf,
   type KubeObject,
   numberAt,
   type SourceNote,
-  strictNote,
   textAt,
+  toStrictSourceNote,
 } from '#shared/kube/index.ts'
 import { classifyRequest, orderFlowSchemas } from '#shared/rbac/flowControl.ts'
 import { isLoading } from './inputs.ts'
-import { identityOf, noSubject, type Question } from './question.ts'
+import { type AccessQueryInput, noSubjectMessage, resolveIdentity } from './question.ts'
 
 export const flowGroup = 'flowcontrol.apiserver.k8s.io'
 
-export function flowControl(
+export function evaluateFlowControl(
   sources: Sources,
-  question: Question,
-): { readonly notes: readonly SourceNote[]; readonly answer: FlowAnswer | null } {
+  input: AccessQueryInput,
+): { readonly notes: readonly SourceNote[]; readonly result: FlowResult | null } {
   const schemas = sources.readKind(flowGroup, 'FlowSchema')
   const levels = sources.readKind(flowGroup, 'PriorityLevelConfiguration')
-  const notes = [strictNote('FlowSchema', schemas), strictNote('PriorityLevelConfiguration', levels)]
-  if (isLoading(notes)) return { notes, answer: null }
+  const notes = [
+    toStrictSourceNote('FlowSchema', schemas),
+    toStrictSourceNote('PriorityLevelConfiguration', levels),
+  ]
+  if (isLoading(notes)) return { notes, result: null }
   const ordered = orderFlowSchemas(itemsOf(schemas), itemsOf(levels))
-  const isRead = notes.every(({ state }) => state === 'live' || state === 'stale')
-  const identity = identityOf(question)
-  const found = identity && classifyRequest(ordered, identity, question.request)
-  const match = identity === null ? noSubject : found && { name: found.schema.name, rule: found.rule }
+  const isLoaded = notes.every(({ state }) => state === 'live' || state === 'stale')
+  const identity = resolveIdentity(input)
+  const classification = identity && classifyRequest(ordered, identity, input.request)
+  const match =
+    identity === null
+      ? noSubjectMessage
+      : classification && { name: classification.schema.name, rule: classification.rule }
   return {
     notes,
-    answer: {
+    result: {
       type: 'flow',
       schemas: ordered.map(({ rules: _rules, ...schema }) => {
         const level = itemsOf(levels).find(({ metadata }) => metadata.name === schema.priorityLevel)
         return {
           ...schema,
-          limit: level ? limitOf(level) : isRead ? 'Ignored: no such priority level' : 'Unknown',
+          limit: level ? formatLimit(level) : isLoaded ? 'Ignored: no such priority level' : 'Unknown',
         }
       }),
-      match: isRead ? match : 'Unknown: could not read all FlowSchemas and priority levels.',
+      match: isLoaded ? match : 'Unknown: could not read all FlowSchemas and priority levels.',
     },
   }
 }
 
-function limitOf({ spec }: KubeObject): string {
+function formatLimit({ spec }: KubeObject): string {
   if (textAt(spec, 'type') === 'Exempt') return 'Exempt'
   const shares = numberAt(spec, 'limited', 'nominalConcurrencyShares') ?? 30
   const isQueued = textAt(spec, 'limited', 'limitResponse', 'type') === 'Queue'

@@ -4,7 +4,14 @@ import type { Impact, OpenState } from '#shared/ipc/index.ts'
 import { isEqual, type KubeObject, parseApiVersion, sourceGaps, textAt } from '#shared/kube/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import type { accessEffects } from './changes.ts'
-import { type AccessSetup, accessWorker, isLoading, RbacReader, rbacGroup, rbacKinds } from './inputs.ts'
+import {
+  type AccessDependencies,
+  createAccessWorker,
+  isLoading,
+  RbacReader,
+  rbacGroup,
+  rbacKinds,
+} from './inputs.ts'
 import { currentUser } from './question.ts'
 
 const isRbac = (object: KubeObject | null): boolean =>
@@ -17,25 +24,29 @@ const running: Impact = { state: 'running', checked: 0, total: 0, effects: [], g
 
 /** The permissions that a plan grants and revokes. Null if it changes no role or binding. */
 export function accessImpact(
-  { contexts, watches, clock, sourcesFor, isDump }: AccessSetup,
+  { contexts, watches, clock, sourcesFor, fromSnapshot }: AccessDependencies,
   planned: PlannedChanges,
   notify: () => void,
 ): OpenState<unknown, Impact> | null {
   const { context } = planned
   const changes = planned.changes.filter(({ before, after }) => isRbac(before) || isRbac(after))
-  const unknown = planned.unknown
+  const dryRunGaps = planned.unknown
     .filter(({ kind }) => rbacKinds.includes(kind))
     .map(({ title }) => `The request “${title}” has no dry run result, so its impact is unknown.`)
-  if (changes.length + unknown.length === 0) return null
+  if (changes.length + dryRunGaps.length === 0) return null
   const api = contexts.get(context)
-  let changed: () => void = () => undefined
-  const reviews = new Reviews(api.session, { mayAsk: !isDump(context), clock, onChange: () => changed() })
+  let onChange: () => void = () => undefined
+  const reviews = new Reviews(api.session, {
+    isEnabled: !fromSnapshot(context),
+    clock,
+    onChange: () => onChange(),
+  })
   const reader = new RbacReader()
-  const worker = accessWorker<ImpactJob, ReturnType<typeof accessEffects>>()
+  const worker = createAccessWorker<ImpactJob, ReturnType<typeof accessEffects>>()
   return liveView<Impact>({
-    ...{ api, watches, clock, notify, gather: 200 },
+    ...{ api, watches, clock, notify, debounceMs: 200 },
     attach: listener => {
-      changed = listener
+      onChange = listener
       return () => {
         reviews.close()
         worker.close()
@@ -48,18 +59,18 @@ export function accessImpact(
       if (isLoading(notes) || self === undefined) return running
       const unreadable = notes.filter(({ state }) => state === 'unreadable')
       const forbidden = unreadable.filter(({ error }) => error?.reason === 'Forbidden')
-      const job: ImpactJob = [objects, changes, self, unreadable.map(each => each.kind)]
-      if (!isEqual(worker.last?.job, job)) void worker.start(job, changed)
+      const job: ImpactJob = [objects, changes, self, unreadable.map(note => note.kind)]
+      if (!isEqual(worker.last?.job, job)) void worker.start(job, onChange)
       if (worker.last === undefined) return running
-      const { effects, gaps: unchecked } = worker.last.result
+      const { effects, gaps: analysisGaps } = worker.last.result
       const gaps = [
-        ...unknown,
+        ...dryRunGaps,
         ...(forbidden.length > 0
           ? ['You cannot read all roles and bindings, so some effects may be missing.']
           : []),
         ...sourceGaps(notes.filter(note => !forbidden.includes(note))),
-        ...unchecked,
-        ...(self === null && !isDump(context)
+        ...analysisGaps,
+        ...(self === null && !fromSnapshot(context)
           ? ['The current user is unknown, so a lockout was not checked.']
           : []),
       ]

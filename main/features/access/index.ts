@@ -4,17 +4,17 @@ import { Reviews } from '#main/cluster/api/index.ts'
 import { liveView, type Sources } from '#main/cluster/live/index.ts'
 import type { AccessQuery, AccessState, HandlersOf, OpenState } from '#shared/ipc/index.ts'
 import { type ContextId, itemsOf } from '#shared/kube/index.ts'
-import { flowControl, flowGroup } from './flow.ts'
-import { type AccessSetup, isLoading, RbacReader } from './inputs.ts'
-import { currentUser, maxVerbs, type Question, requestsOf } from './question.ts'
+import { evaluateFlowControl, flowGroup } from './flow.ts'
+import { type AccessDependencies, isLoading, RbacReader } from './inputs.ts'
+import { type AccessQueryInput, buildRequests, currentUser, maxVerbs } from './question.ts'
 import { RiskReader } from './risks.ts'
-import { check, permissions } from './subject.ts'
+import { checkAccess, listPermissions } from './subject.ts'
 import { whoCan } from './whoCan.ts'
 
 export { accessImpact } from './impact.ts'
 
 export function createAccess(
-  setup: AccessSetup,
+  setup: AccessDependencies,
   namespaceOf: (context: ContextId) => string,
 ): HandlersOf<'access'> {
   const { contexts, watches, clock } = setup
@@ -33,44 +33,51 @@ export function createAccess(
 }
 
 function openAccess(
-  { contexts, watches, clock, sourcesFor, isDump }: AccessSetup,
+  { contexts, watches, clock, sourcesFor, fromSnapshot }: AccessDependencies,
   context: ContextId,
   defaultNamespace: string,
-  first: AccessQuery,
+  initialQuery: AccessQuery,
   notify: () => void,
 ): OpenState<AccessQuery, AccessState> {
   const api = contexts.get(context)
-  let changed: () => void = () => undefined
-  const reviews = new Reviews(api.session, { mayAsk: !isDump(context), clock, onChange: () => changed() })
+  let onChange: () => void = () => undefined
+  const reviews = new Reviews(api.session, {
+    isEnabled: !fromSnapshot(context),
+    clock,
+    onChange: () => onChange(),
+  })
   const reader = new RbacReader()
   let risks: RiskReader | undefined
-  let query = first
-  const answerOf = (sources: Sources, question: Question): Pick<AccessState, 'sources' | 'answer'> => {
-    const { notes } = question.rbac
+  let query = initialQuery
+  const evaluateQuery = (
+    sources: Sources,
+    input: AccessQueryInput,
+  ): Pick<AccessState, 'sources' | 'result'> => {
+    const { notes } = input.rbac
     if (query.type === 'risks') {
-      risks ??= new RiskReader({ api, watches, changed: () => changed() }, isDump(context))
-      const read = risks.read(sources, question.rbac)
-      return { sources: [...notes, ...read.notes], answer: read.answer }
+      risks ??= new RiskReader({ api, watches, onChange: () => onChange() }, fromSnapshot(context))
+      const evaluation = risks.read(sources, input.rbac)
+      return { sources: [...notes, ...evaluation.notes], result: evaluation.result }
     }
     risks?.close()
     risks = undefined
     if (query.type === 'flow') {
-      const read = flowControl(sources, question)
-      return { sources: read.notes, answer: read.answer }
+      const evaluation = evaluateFlowControl(sources, input)
+      return { sources: evaluation.notes, result: evaluation.result }
     }
-    if (isLoading(notes)) return { sources: notes, answer: null }
+    if (isLoading(notes)) return { sources: notes, result: null }
     if (query.type === 'permissions')
-      return { sources: notes, answer: permissions(question, defaultNamespace) }
-    if (question.request.verb === '' || query.resource === '')
-      return { sources: notes, answer: 'Choose a verb and a resource.' }
-    if (question.requests.length > maxVerbs)
-      return { sources: notes, answer: `Choose at most ${maxVerbs} verbs.` }
-    return { sources: notes, answer: query.type === 'check' ? check(question) : whoCan(question) }
+      return { sources: notes, result: listPermissions(input, defaultNamespace) }
+    if (input.request.verb === '' || query.resource === '')
+      return { sources: notes, result: 'Choose a verb and a resource.' }
+    if (input.requests.length > maxVerbs)
+      return { sources: notes, result: `Choose at most ${maxVerbs} verbs.` }
+    return { sources: notes, result: query.type === 'check' ? checkAccess(input) : whoCan(input) }
   }
   const view = liveView<AccessState>({
-    ...{ api, watches, clock, notify, gather: 100 },
+    ...{ api, watches, clock, notify, debounceMs: 100 },
     attach: listener => {
-      changed = listener
+      onChange = listener
       return () => {
         reviews.close()
         risks?.close()
@@ -78,30 +85,30 @@ function openAccess(
     },
     compute: live => {
       const sources = sourcesFor(context, live)
-      const asked = requestsOf(query, sources.served.resources)
-      const namespace = asked.requests.map(({ request }) => request.namespace).find(Boolean) ?? '*'
+      const resolved = buildRequests(query, sources.served.resources)
+      const namespace = resolved.requests.map(({ request }) => request.namespace).find(Boolean) ?? '*'
       const scope = {
         risks: '',
         flow: '*',
         permissions: query.namespace,
         check: namespace,
-        whoCan: asked.requests.some(({ inAnyNamespace }) => inAnyNamespace) ? '' : namespace,
+        whoCan: resolved.requests.some(({ inAnyNamespace }) => inAnyNamespace) ? '' : namespace,
       }
       const rbac = reader.read(sources, scope[query.type])
       const self = currentUser(reviews)
-      const found =
+      const evaluation =
         self === undefined
-          ? { sources: [], answer: null }
-          : answerOf(sources, { query, ...asked, rbac, reviews, self })
+          ? { sources: [], result: null }
+          : evaluateQuery(sources, { query, ...resolved, rbac, reviews, self })
       reviews.settle()
-      return { ...found, query, malformed: rbac.gaps, subjects: rbac.model.subjects() }
+      return { ...evaluation, query, malformed: rbac.gaps, subjects: rbac.model.subjects() }
     },
   })
   return {
     ...view,
     update(next) {
       query = next
-      changed()
+      onChange()
     },
   }
 }

@@ -6,22 +6,22 @@ import { workerUrl } from '#main/platform/workers/spawn.ts'
 import type { Clock } from '#shared/async/index.ts'
 import {
   type ContextId,
-  gapOf,
+  getListError,
   itemsOf,
   type KubeObject,
   type SourceNote,
-  strictNote,
+  toStrictSourceNote,
 } from '#shared/kube/index.ts'
 import { AccessModel } from '#shared/rbac/model.ts'
 import { rbacLabel } from '#shared/rbac/subjects.ts'
 
-export interface AccessSetup {
+export interface AccessDependencies {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'objects' | 'share'>
   readonly clock: Clock
   /** Wraps `sources` to flag data that may be missing from a snapshot. */
   readonly sourcesFor: (context: ContextId, sources: Sources) => Sources
-  readonly isDump: (context: ContextId) => boolean
+  readonly fromSnapshot: (context: ContextId) => boolean
 }
 
 export interface Rbac {
@@ -36,7 +36,7 @@ export interface Rbac {
 export const rbacGroup = 'rbac.authorization.k8s.io'
 export const rbacKinds = ['ClusterRole', 'ClusterRoleBinding', 'Role', 'RoleBinding']
 
-export const accessWorker = <Job, Result>(): LiveJob<Job, Result> =>
+export const createAccessWorker = <Job, Result>(): LiveJob<Job, Result> =>
   new LiveJob({ url: workerUrl(import.meta.url, 'access-worker'), memoryMb: 1024, timeoutMs: 60_000 })
 
 export const isLoading = (notes: readonly SourceNote[]): boolean =>
@@ -49,34 +49,36 @@ export function malformedMessages({ malformed }: AccessModel): readonly string[]
 /** Reads roles and bindings, and rebuilds the model only when one of them has changed. */
 export class RbacReader {
   #items: readonly KubeObject[] = []
-  #built: Omit<Rbac, 'notes' | 'gaps'> = { objects: [], model: new AccessModel([]) }
+  #cache: Omit<Rbac, 'notes' | 'gaps'> = { objects: [], model: new AccessModel([]) }
 
   /** @param namespace the namespace whose roles and bindings are needed: empty for all, `*` for none */
   read(sources: Sources, namespace = ''): Rbac {
     const lists = rbacKinds.map(kind => {
       const all = sources.readKind(rbacGroup, kind, { allowPartial: true })
-      if (gapOf(all) === null || kind.startsWith('Cluster') || namespace === '')
-        return { kind, known: all, isNeeded: true }
+      if (getListError(all) === null || kind.startsWith('Cluster') || namespace === '')
+        return { kind, list: all, isNeeded: true }
       return namespace === '*'
-        ? { kind, known: all, isNeeded: false }
-        : { kind, known: sources.readKind(rbacGroup, kind, { namespace }), isNeeded: true }
+        ? { kind, list: all, isNeeded: false }
+        : { kind, list: sources.readKind(rbacGroup, kind, { namespace }), isNeeded: true }
     })
-    const items = lists.flatMap(({ known }) => itemsOf(known))
+    const items = lists.flatMap(({ list }) => itemsOf(list))
     if (items.length !== this.#items.length || items.some((item, index) => item !== this.#items[index])) {
-      const objects = lists.flatMap(({ kind, known }) => itemsOf(known).map(item => ({ ...item, kind })))
+      const objects = lists.flatMap(({ kind, list }) => itemsOf(list).map(item => ({ ...item, kind })))
       this.#items = items
-      this.#built = { objects, model: new AccessModel(objects) }
+      this.#cache = { objects, model: new AccessModel(objects) }
     }
-    const notes = lists.flatMap(({ kind, known, isNeeded }) => (isNeeded ? strictNote(kind, known) : []))
-    const { model } = this.#built
+    const notes = lists.flatMap(({ kind, list, isNeeded }) =>
+      isNeeded ? toStrictSourceNote(kind, list) : [],
+    )
+    const { model } = this.#cache
     const hasAllRoles = notes.some(({ kind, state }) => kind === 'ClusterRole' && state === 'live')
-    const absent = hasAllRoles ? [...model.absentDefaultRoles] : []
+    const missingRoles = hasAllRoles ? [...model.absentDefaultRoles] : []
     const gaps = [
       ...malformedMessages(model),
-      ...absent.map(
+      ...missingRoles.map(
         name => `The default ClusterRole ${name} is bound but not included, so its rules are unknown.`,
       ),
     ]
-    return { notes, gaps, ...this.#built }
+    return { notes, gaps, ...this.#cache }
   }
 }

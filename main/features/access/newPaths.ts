@@ -3,24 +3,28 @@ import type { ImpactEffect } from '#shared/ipc/index.ts'
 import { type EscalationPath, escalationPaths } from '#shared/rbac/escalation.ts'
 import type { AccessModel } from '#shared/rbac/model.ts'
 import { identityOfSubject, rbacLabel, subjectKey, subjectKeysOf } from '#shared/rbac/subjects.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { cause, effect } from './effects.ts'
 
 /** Excludes steps that need an existing Pod or token Secret. */
 const rbacOnly = { pods: [], tokens: [] }
 
-function pathText({ steps }: EscalationPath): string {
+function formatPath({ steps }: EscalationPath): string {
   if (steps.length === 0) return 'Would be a cluster administrator.'
   const texts = steps.map(({ summary, to }) => (to === null ? summary : `${summary} ${rbacLabel(to)}`))
   return `Could ${texts.join(', then ')}${steps.at(-1)?.to ? ', which is a cluster administrator' : ''}.`
 }
 
 export function escalationEffect(before: AccessModel, after: AccessModel): ImpactEffect {
-  const known = new Set(escalationPaths(before, rbacOnly).map(({ subject }) => subjectKey(subject)))
+  const existingSubjects = new Set(
+    escalationPaths(before, rbacOnly).map(({ subject }) => subjectKey(subject)),
+  )
   const causes = escalationPaths(after, rbacOnly)
     // A previously unbound subject may already have had a path through an implicit group.
-    .filter(({ subject }) => !subjectKeysOf(identityOfSubject(subject)).some(key => known.has(key)))
-    .map(path => cause(rbacLabel(path.subject), pathText(path)))
-  const headline = `Would give ${counted(causes.length, 'subject')} a path to cluster-admin`
+    .filter(
+      ({ subject }) => !subjectKeysOf(identityOfSubject(subject)).some(key => existingSubjects.has(key)),
+    )
+    .map(path => cause(rbacLabel(path.subject), formatPath(path)))
+  const headline = `Would give ${pluralize(causes.length, 'subject')} a path to cluster-admin`
   return effect('escalation', 'danger', headline, causes)
 }

@@ -8,8 +8,8 @@ import {
   accessRequest,
   identityOfSubject,
   parseSubject,
-  questionOf,
   type RbacSubject,
+  toAuthorizationRequest,
 } from '#shared/rbac/subjects.ts'
 import type { Rbac } from './inputs.ts'
 
@@ -21,7 +21,7 @@ interface ScopedRequest {
 }
 
 /** The inputs needed to evaluate an access query. */
-export interface Question {
+export interface AccessQueryInput {
   readonly query: AccessQuery
   /** The request for the first verb. */
   readonly request: AccessRequest
@@ -37,23 +37,24 @@ export interface Question {
 export const maxVerbs = 20
 
 /** Builds the request attributes that the API server would pass to its authorizers. */
-export function requestsOf(
+export function buildRequests(
   query: AccessQuery,
   resources: readonly ResourceInfo[],
-): Pick<Question, 'request' | 'requests' | 'isUnknownResource'> {
+): Pick<AccessQueryInput, 'request' | 'requests' | 'isUnknownResource'> {
   const isUrl = query.resource.startsWith('/')
   const target = isUrl
     ? { ...accessRequest('', ''), path: query.resource }
     : accessRequest('', query.resource, query.namespace === '*' ? '' : query.namespace, query.name)
   const info = resources.find(({ group, resource }) => group === target.group && resource === target.resource)
-  const verbs = [...new Set(query.verb.split(',').map(each => each.trim()))].filter(Boolean)
+  const verbs = [...new Set(query.verb.split(',').map(verb => verb.trim()))].filter(Boolean)
   const requests = verbs.map((verb): ScopedRequest => {
     const scope = isUrl ? 'cluster' : scopeOf({ ...target, verb }, info)
-    const fixed = scope === 'cluster' ? '' : scope === 'self' && target.name !== '' ? target.name : null
+    const fixedNamespace =
+      scope === 'cluster' ? '' : scope === 'self' && target.name !== '' ? target.name : null
     return {
-      request: { ...target, verb, namespace: fixed ?? target.namespace },
+      request: { ...target, verb, namespace: fixedNamespace ?? target.namespace },
       scope,
-      inAnyNamespace: fixed === null && query.namespace === '',
+      inAnyNamespace: fixedNamespace === null && query.namespace === '',
     }
   })
   const isUnlisted = isUrl || target.group === '*' || ['*', ...virtualResources].includes(target.resource)
@@ -73,7 +74,7 @@ export function currentUser(reviews: Reviews): Subject | null | undefined {
 }
 
 /** Only RBAC and the Node authorizer can list their rules, so an incomplete list reveals a webhook. */
-export function authorizerOf({ reviews }: Question): 'pending' | 'webhook' | 'rbac' {
+export function detectAuthorizer({ reviews }: AccessQueryInput): 'pending' | 'webhook' | 'rbac' {
   const rules = reviews.ownRules('*')
   if (rules.state === 'pending') return 'pending'
   return rules.state === 'done' && !rules.value.isComplete ? 'webhook' : 'rbac'
@@ -83,14 +84,14 @@ export const webhookNote =
   'The cluster also uses a webhook authorizer, such as cloud IAM. The access that it grants cannot be listed.'
 
 /** @param expected the locally computed RBAC decision. The review is repeated when it changes. */
-export function reviewOf(
-  { reviews, self }: Question,
+export function reviewAccess(
+  { reviews, self }: AccessQueryInput,
   identity: Subject,
   request: AccessRequest,
   expected: boolean,
 ): AccessReview {
   const isOwn = identity === self
-  const outcome = reviews.access(questionOf(identity, request), isOwn, `${isOwn} ${expected}`)
+  const outcome = reviews.access(toAuthorizationRequest(identity, request), isOwn, `${isOwn} ${expected}`)
   if (outcome.state === 'failed') return outcome
   if (outcome.state !== 'done') return { state: outcome.state, reason: '' }
   const { decision, reason, error = '' } = outcome.value
@@ -98,19 +99,19 @@ export function reviewOf(
 }
 
 /** Resolves the query's subject. Only the current user's groups are known; others get the implicit groups. */
-export function identityOf({ query, self }: Question): Subject | null {
+export function resolveIdentity({ query, self }: AccessQueryInput): Subject | null {
   if (query.subject === '') return self
   const identity = identityOfSubject(parseSubject(query.subject))
   return identity.username === self?.username ? self : identity
 }
 
-export const noSubject = 'Choose a subject. The current user is unknown in this context.'
+export const noSubjectMessage = 'Choose a subject. The current user is unknown in this context.'
 
 /**
  * Whether the subject is a Kubernetes component. Being in a default binding is not enough, since those can be
  * edited.
  */
-export function isComponent({ kind, name, namespace }: RbacSubject): boolean {
+export function isSystemComponent({ kind, name, namespace }: RbacSubject): boolean {
   if (kind === 'ServiceAccount') return namespace === 'kube-system' && name !== 'default'
   return /^system:(?!anonymous$|(un)?authenticated$|serviceaccounts)/.test(name)
 }

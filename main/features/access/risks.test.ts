@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
-import type { FollowSetup, Sources } from '#main/cluster/live/index.ts'
-import type { Known } from '#shared/kube/index.ts'
+import type { KindWatchOptions, Sources } from '#main/cluster/live/index.ts'
+import type { ObjectListState } from '#shared/kube/index.ts'
 import { escalationPaths } from '#shared/rbac/escalation.ts'
 import { AccessModel } from '#shared/rbac/model.ts'
 import { minimalGrant } from '#shared/rbac/permissions.ts'
@@ -8,13 +8,13 @@ import { accessRequest, userSubject } from '#shared/rbac/subjects.ts'
 import { RiskReader } from './risks.ts'
 import type { EscalationJob } from './worker.ts'
 
-const followed = vi.hoisted(() => ({ pods: [] as readonly object[] }))
+const watched = vi.hoisted(() => ({ pods: [] as readonly object[] }))
 
 vi.mock('#main/cluster/live/index.ts', () => ({
   factStores: () => null,
   FollowedKind: class {
     get facts() {
-      return followed.pods
+      return watched.pods
     }
     look = () => undefined
     source = () => ({ state: 'live', error: null })
@@ -27,36 +27,39 @@ vi.mock('#main/platform/workers/jobWorker.ts', () => ({
   },
 }))
 
-const setup = { api: { session: { state: { get: () => ({}) } } }, changed: vi.fn() } as unknown as FollowSetup
+const setup = {
+  api: { session: { state: { get: () => ({}) } } },
+  changed: vi.fn(),
+} as unknown as KindWatchOptions
 
 const objects = [
   ...minimalGrant(userSubject('system:serviceaccount:ops:admin'), accessRequest('*', '*.*')),
   ...minimalGrant(userSubject('ada'), accessRequest('create', 'pods/exec', 'ops')),
 ]
-const none = { state: 'known', items: [], staleSince: null } as const
+const emptyList = { state: 'known', items: [], staleSince: null } as const
 
 const rbac = { notes: [], gaps: [], objects, model: new AccessModel(objects) }
 
-async function stepsOfAda(pods: Known, reader = new RiskReader(setup, true)) {
-  const sources = { readKind: (_group, kind) => (kind === 'Pod' ? pods : none) } as Sources
+async function getEscalationSteps(pods: ObjectListState, reader = new RiskReader(setup, true)) {
+  const sources = { readKind: (_group, kind) => (kind === 'Pod' ? pods : emptyList) } as Sources
   reader.read(sources, rbac)
   await new Promise(setImmediate)
-  const { answer } = reader.read(sources, rbac)
-  return answer?.paths.find(({ subject }) => subject.name === 'ada')?.steps
+  const { result } = reader.read(sources, rbac)
+  return result?.paths.find(({ subject }) => subject.name === 'ada')?.steps
 }
 
 it('assumes a Pod exists if the snapshot may be missing Pods', async () => {
-  expect(await stepsOfAda(none)).toBeUndefined()
+  expect(await getEscalationSteps(emptyList)).toBeUndefined()
   expect(
-    await stepsOfAda({ ...none, partial: { kind: 'gone', message: 'Pods may be missing.' } }),
+    await getEscalationSteps({ ...emptyList, partial: { kind: 'gone', message: 'Pods may be missing.' } }),
   ).toMatchObject([{ rule: 'enter-pod', isAssumed: true }])
 })
 
 it('searches again only when a Pod of an account with a path changes', async () => {
   const reader = new RiskReader(setup, false)
   const stepsWith = (...accounts: readonly string[]) => {
-    followed.pods = accounts.map(name => ({ namespace: 'ops', name, serviceAccount: name }))
-    return stepsOfAda(none, reader)
+    watched.pods = accounts.map(name => ({ namespace: 'ops', name, serviceAccount: name }))
+    return getEscalationSteps(emptyList, reader)
   }
   expect(await stepsWith('web')).toBeUndefined()
   const steps = await stepsWith('web', 'admin')

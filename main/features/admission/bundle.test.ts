@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { Authority } from '#test/support/session/index.ts'
-import { bundleDecoder, decodeBundle } from './bundle.ts'
+import { TestCa } from '#test/support/session/index.ts'
+import { createBundleDecoder, decodeBundle } from './bundle.ts'
 
-const acme = new Authority('/O=Acme/CN=acme-ca')
+const acme = new TestCa('/O=Acme/CN=acme-ca')
 const pem = {
   ca: acme.pair.cert,
   leaf: acme.issue('DNS:hook.acme.svc,IP:10.0.0.1', { subject: '/CN=hook.acme.svc' }).cert,
-  past: acme.issue('', { isExpired: true }).cert,
+  expired: acme.issue('', { isExpired: true }).cert,
 }
 const base64 = (text: string) => Buffer.from(text).toString('base64')
 
@@ -31,7 +31,10 @@ describe('decodeBundle', () => {
 
   it('preserves certificate order', () => {
     const { certificates } = decodeBundle(base64(`# comment\n${pem.leaf}\n${pem.ca}`))
-    expect(certificates.map(each => each.subject)).toEqual(['CN=hook.acme.svc', 'CN=acme-ca, O=Acme'])
+    expect(certificates.map(certificate => certificate.subject)).toEqual([
+      'CN=hook.acme.svc',
+      'CN=acme-ca, O=Acme',
+    ])
     expect(certificates[0]).toMatchObject({
       issuer: 'CN=acme-ca, O=Acme',
       isCertificateAuthority: false,
@@ -40,8 +43,8 @@ describe('decodeBundle', () => {
   })
 
   it('decodes an expired certificate', () => {
-    const [past] = decodeBundle(base64(pem.past)).certificates
-    expect(past?.notAfter).toBeLessThan(Date.now())
+    const [expired] = decodeBundle(base64(pem.expired)).certificates
+    expect(expired?.notAfter).toBeLessThan(Date.now())
   })
 
   it('keeps valid certificates and counts invalid blocks', () => {
@@ -54,8 +57,8 @@ describe('decodeBundle', () => {
   })
 
   it('accepts line-wrapped base64', () => {
-    const folded = base64(pem.ca).replaceAll(/(.{64})/g, '$1\n')
-    expect(decodeBundle(folded).certificates).toHaveLength(1)
+    const wrapped = base64(pem.ca).replaceAll(/(.{64})/g, '$1\n')
+    expect(decodeBundle(wrapped).certificates).toHaveLength(1)
   })
 
   it.each([
@@ -69,7 +72,7 @@ describe('decodeBundle', () => {
   })
 
   it('caches decoded bundles', () => {
-    const decode = bundleDecoder()
+    const decode = createBundleDecoder()
     const text = base64(pem.ca)
     expect(decode(text)).toBe(decode(text))
   })

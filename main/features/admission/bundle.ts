@@ -2,18 +2,18 @@ import { X509Certificate } from 'node:crypto'
 import { LRUCache } from 'lru-cache'
 import type { Certificate, CertificateBundle } from '#shared/admission/model/certificates.ts'
 
-const block = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?-----END \1-----/g
+const pemBlockPattern = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?-----END \1-----/g
 
 /**
  * Decodes a caBundle (base64-encoded PEM). Like the API server, skips blocks that are not certificates. Never
  * throws.
  */
 export function decodeBundle(caBundle: string): CertificateBundle {
-  const packed = caBundle.replaceAll(/\s+/g, '')
-  if (packed === '' || !/^[A-Za-z0-9+/]+={0,2}$/.test(packed)) return failed('notBase64')
-  const text = Buffer.from(packed, 'base64').toString('latin1')
-  const blocks = [...text.matchAll(block)]
-  if (blocks.length === 0) return failed('notPem')
+  const base64 = caBundle.replaceAll(/\s+/g, '')
+  if (base64 === '' || !/^[A-Za-z0-9+/]+={0,2}$/.test(base64)) return failedBundle('notBase64')
+  const text = Buffer.from(base64, 'base64').toString('latin1')
+  const blocks = [...text.matchAll(pemBlockPattern)]
+  if (blocks.length === 0) return failedBundle('notPem')
   const certificates: Certificate[] = []
   for (const [pem, label] of blocks) {
     const certificate = label === 'CERTIFICATE' ? decode(pem) : null
@@ -23,7 +23,7 @@ export function decodeBundle(caBundle: string): CertificateBundle {
   return { certificates, rejected, failure: certificates.length === 0 ? 'noCertificate' : '' }
 }
 
-function failed(failure: CertificateBundle['failure']): CertificateBundle {
+function failedBundle(failure: CertificateBundle['failure']): CertificateBundle {
   return { certificates: [], rejected: 0, failure }
 }
 
@@ -37,34 +37,34 @@ function decode(pem: string): Certificate | null {
 
 export function describeCertificate(certificate: X509Certificate): Certificate {
   return {
-    subject: oneLine(certificate.subject),
-    issuer: oneLine(certificate.issuer),
+    subject: formatDistinguishedName(certificate.subject),
+    issuer: formatDistinguishedName(certificate.issuer),
     notBefore: Date.parse(certificate.validFrom) || 0,
     notAfter: Date.parse(certificate.validTo) || 0,
     isCertificateAuthority: certificate.ca,
-    names: namesOf(certificate.subjectAltName),
+    names: parseAltNames(certificate.subjectAltName),
     serial: certificate.serialNumber,
     fingerprint: certificate.fingerprint256,
   }
 }
 
 // Converts Node's one-attribute-per-line name to a single line, with the common name first.
-function oneLine(name: string | undefined): string {
-  const attributes = (name ?? '').split('\n').filter(each => each !== '')
-  const common = attributes.filter(each => each.startsWith('CN='))
-  return [...common, ...attributes.filter(each => !common.includes(each))].join(', ')
+function formatDistinguishedName(name: string | undefined): string {
+  const attributes = (name ?? '').split('\n').filter(part => part !== '')
+  const commonNames = attributes.filter(part => part.startsWith('CN='))
+  return [...commonNames, ...attributes.filter(part => !commonNames.includes(part))].join(', ')
 }
 
-function namesOf(alternatives: string | undefined): readonly string[] {
-  return (alternatives ?? '')
+function parseAltNames(altNames: string | undefined): readonly string[] {
+  return (altNames ?? '')
     .split(', ')
-    .filter(each => each !== '')
-    .map(each => each.replace(/^(?:DNS|IP Address|URI|email):/, ''))
+    .filter(part => part !== '')
+    .map(part => part.replace(/^(?:DNS|IP Address|URI|email):/, ''))
 }
 
 /** Parses the certificates in PEM text, in order, skipping other blocks. */
 export function readPem(text: string): readonly X509Certificate[] {
-  return [...text.matchAll(block)].flatMap(([pem, label]) => {
+  return [...text.matchAll(pemBlockPattern)].flatMap(([pem, label]) => {
     if (label !== 'CERTIFICATE') return []
     try {
       return [new X509Certificate(pem)]
@@ -75,13 +75,13 @@ export function readPem(text: string): readonly X509Certificate[] {
 }
 
 /** Clusters rarely have more webhooks than this. */
-const kept = 1000
+const maxCachedBundles = 1000
 
 /** Returns a memoized `decodeBundle`. Configurations change far more often than their bundles. */
-export function bundleDecoder(): (caBundle: string) => CertificateBundle {
-  const decoded = new LRUCache<string, CertificateBundle>({
-    max: kept,
+export function createBundleDecoder(): (caBundle: string) => CertificateBundle {
+  const cache = new LRUCache<string, CertificateBundle>({
+    max: maxCachedBundles,
     memoMethod: text => decodeBundle(text),
   })
-  return caBundle => decoded.memo(caBundle)
+  return caBundle => cache.memo(caBundle)
 }

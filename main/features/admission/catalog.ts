@@ -1,8 +1,8 @@
 import type { Sources } from '#main/cluster/live/index.ts'
-import { webhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
+import { buildWebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
 import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
-import { policyCatalog } from '#shared/policy/catalog/catalog.ts'
-import { engineCluster } from '#shared/policy/catalog/engines/problems.ts'
+import { buildPolicyCatalog } from '#shared/policy/catalog/catalog.ts'
+import { createEngineCluster } from '#shared/policy/catalog/engines/problems.ts'
 import { withEnginePolicies } from '#shared/policy/catalog/engines/source.ts'
 import { nativePolicies } from '#shared/policy/catalog/native.ts'
 import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
@@ -15,32 +15,45 @@ import { webhookSnapshot } from './webhooks.ts'
 export function readCatalog(
   sources: Sources,
   decode: (caBundle: string) => CertificateBundle,
-  health: () => FindingsView | undefined,
+  getFindings: () => FindingsView | undefined,
 ): PolicyCatalog {
   const snapshot = policySnapshot(sources)
   const { policies, ...rest } = nativePolicies(snapshot)
   const id = 'expression-fails' as const
-  const errors = health()?.findings.filter(
-    each => /^(expression|mutation)-/.test(each.id) && each.severity === 'high',
+  const errors = getFindings()?.findings.filter(
+    finding => /^(expression|mutation)-/.test(finding.id) && finding.severity === 'high',
   )
   const withErrors = policies.map(policy => {
-    const own = errors?.find(({ objects: [it] }) => it?.kind === policy.kind && it.ref.name === policy.name)
-    const problem = own && { ...own, id, label: 'expression fails', detail: own.evidence.join(' ') }
+    const failure = errors?.find(
+      ({ objects: [subject] }) => subject?.kind === policy.kind && subject.ref.name === policy.name,
+    )
+    const problem = failure && {
+      ...failure,
+      id,
+      label: 'expression fails',
+      detail: failure.evidence.join(' '),
+    }
     return problem ? { ...policy, problems: [problem, ...policy.problems] } : policy
   })
   const native = { ...rest, policies: withErrors }
   const { state, notes } = engineSnapshot(sources)
   const isPartial = sources.served.isPartial === true && sources.served.isComplete !== true
   if (state.policies.length === 0)
-    return { ...policyCatalog(snapshot.namespaces, [native, { sources: notes, policies: [] }]), isPartial }
+    return {
+      ...buildPolicyCatalog(snapshot.namespaces, [native, { sources: notes, policies: [] }]),
+      isPartial,
+    }
   const hooks = webhookSnapshot(sources, decode)
-  const cluster = engineCluster(
+  const cluster = createEngineCluster(
     state,
     { ...snapshot, ...hooks },
-    webhookInventory(hooks).webhooks,
-    health()?.webhooks,
+    buildWebhookInventory(hooks).webhooks,
+    getFindings()?.webhooks,
   )
-  const hasCalls = (health()?.measures.state ?? 'notRead') !== 'notRead'
-  const all = hasCalls ? notes : [...notes, { kind: 'Webhook', state: 'loading' } as const]
-  return { ...policyCatalog(snapshot.namespaces, [withEnginePolicies(native, cluster, all)]), isPartial }
+  const hasMetrics = (getFindings()?.measures.state ?? 'notRead') !== 'notRead'
+  const sourceNotes = hasMetrics ? notes : [...notes, { kind: 'Webhook', state: 'loading' } as const]
+  return {
+    ...buildPolicyCatalog(snapshot.namespaces, [withEnginePolicies(native, cluster, sourceNotes)]),
+    isPartial,
+  }
 }

@@ -1,20 +1,26 @@
 import { describe, expect, it, test } from 'vitest'
-import type { Sources, Wanted } from '#main/cluster/live/index.ts'
-import { isNotInDump, notInDump } from '#shared/errors/index.ts'
-import type { Known, KubeObject, ResourceInfo } from '#shared/kube/index.ts'
-import { sourcesOfDump } from './dump.ts'
+import type { LiveQuery, Sources } from '#main/cluster/live/index.ts'
+import { isNotInSnapshot, notInSnapshot } from '#shared/errors/index.ts'
+import type { KubeObject, ObjectListState, ResourceInfo } from '#shared/kube/index.ts'
+import { toSnapshotSources } from './dump.ts'
 import { readPolicies } from './policies.ts'
 import { readWebhooks } from './webhooks.ts'
 
-const taken = '2026-01-01T00:00:00Z'
+const timestamp = '2026-01-01T00:00:00Z'
 
-function object(kind: string, name: string, namespace = '', more: object = {}, created = taken): KubeObject {
+function object(
+  kind: string,
+  name: string,
+  namespace = '',
+  fields: object = {},
+  created = timestamp,
+): KubeObject {
   const metadata = {
     name,
     ...(namespace === '' ? {} : { namespace }),
     ...(created === '' ? {} : { creationTimestamp: created }),
   }
-  return { apiVersion: 'v1', kind, metadata, ...more }
+  return { apiVersion: 'v1', kind, metadata, ...fields }
 }
 
 const info = (kind: string, group = ''): ResourceInfo => ({
@@ -32,11 +38,14 @@ const info = (kind: string, group = ''): ResourceInfo => ({
 })
 
 /** Fake snapshot sources. Kinds without any objects are unreadable. */
-function dumpOf(...objects: readonly KubeObject[]): Sources {
-  const listed = (kind: string, { namespace = '', fieldSelector = '' }: Omit<Wanted, 'info'>): Known => {
-    const all = objects.filter(each => each.kind === kind)
+function fakeSnapshot(...objects: readonly KubeObject[]): Sources {
+  const list = (
+    kind: string,
+    { namespace = '', fieldSelector = '' }: Omit<LiveQuery, 'info'>,
+  ): ObjectListState => {
+    const all = objects.filter(item => item.kind === kind)
     if (all.length === 0)
-      return { state: 'unreadable', error: { kind: 'gone', reason: notInDump, message: `no ${kind}` } }
+      return { state: 'unreadable', error: { kind: 'gone', reason: notInSnapshot, message: `no ${kind}` } }
     const items = all.filter(
       ({ metadata }) =>
         (namespace === '' || metadata.namespace === namespace) &&
@@ -46,13 +55,13 @@ function dumpOf(...objects: readonly KubeObject[]): Sources {
   }
   return {
     served: { resources: [info('Pod'), info('ConfigMap')], failedGroups: new Set() },
-    readKind: (_group, kind, options = {}) => listed(kind, options),
-    read: wanted => listed(wanted.info.kind, wanted),
+    readKind: (_group, kind, options = {}) => list(kind, options),
+    read: query => list(query.info.kind, query),
     now: 0,
   }
 }
 
-const hook = (created = taken) =>
+const hook = (created = timestamp) =>
   object(
     'ValidatingWebhookConfiguration',
     'guard',
@@ -71,8 +80,8 @@ const hook = (created = taken) =>
     created,
   )
 
-function webhookOf(...objects: readonly KubeObject[]) {
-  const sources = sourcesOfDump(dumpOf(...objects))
+function readWebhook(...objects: readonly KubeObject[]) {
+  const sources = toSnapshotSources(fakeSnapshot(...objects))
   const { webhooks } = readWebhooks(
     sources,
     () => ({ certificates: [], undecodable: 0, failure: null }) as never,
@@ -82,7 +91,7 @@ function webhookOf(...objects: readonly KubeObject[]) {
   return { ...entry, codes: entry.problems.map(({ id, severity }) => `${severity} ${id}`) }
 }
 
-const system = object('Namespace', 'kube-system')
+const kubeSystem = object('Namespace', 'kube-system')
 
 describe('missing webhook Service', () => {
   test.each([
@@ -97,29 +106,29 @@ describe('missing webhook Service', () => {
     ['has the Services of the namespace', [hook(), object('Service', 'a', 'guard')], 'high service-missing'],
     [
       'has a full namespace list without this namespace',
-      [hook(), object('Service', 'a', 'shop'), system],
+      [hook(), object('Service', 'a', 'shop'), kubeSystem],
       'high service-missing',
     ],
   ])('has the right severity when the snapshot %s', (_case, objects, expected) => {
-    expect(webhookOf(...objects).codes).toContain(expected)
+    expect(readWebhook(...objects).codes).toContain(expected)
   })
 })
 
 it('never reports a kind as not served in a snapshot', () => {
-  const { codes, reach } = webhookOf(hook())
+  const { codes, reach } = readWebhook(hook())
   expect(codes.filter(code => code.endsWith('notServed'))).toEqual([])
-  expect(reach.today).toBe('namespaces not in snapshot and cluster-scoped objects')
+  expect(reach.currentSummary).toBe('namespaces not in snapshot and cluster-scoped objects')
 })
 
 test.each([
-  [taken, 'high ca-bundle-missing'],
+  [timestamp, 'high ca-bundle-missing'],
   ['', 'info unchecked'],
 ])('reports a missing CA bundle only on exported objects (creationTimestamp %j)', (created, expected) => {
-  expect(webhookOf(hook(created)).codes).toContain(expected)
+  expect(readWebhook(hook(created)).codes).toContain(expected)
 })
 
 it('omits inferred namespaces', () => {
-  const sources = sourcesOfDump(dumpOf(system, object('Namespace', 'shop', '', {}, '')))
+  const sources = toSnapshotSources(fakeSnapshot(kubeSystem, object('Namespace', 'shop', '', {}, '')))
   expect(readWebhooks(sources, () => ({}) as never).namespaces).toEqual(['kube-system'])
 })
 
@@ -151,17 +160,17 @@ const binding = (policyName: string) =>
   })
 
 test.each([
-  ['no bindings', [policy(taken)], 'info unchecked'],
-  ['bindings for other policies', [policy(taken), binding('other')], 'medium policy-not-bound'],
+  ['no bindings', [policy(timestamp)], 'info unchecked'],
+  ['bindings for other policies', [policy(timestamp), binding('other')], 'medium policy-not-bound'],
   ['a binding alone', [binding('p')], 'info unchecked'],
-  ['a binding and no ConfigMaps', [policy(taken), binding('p')], 'info unchecked'],
+  ['a binding and no ConfigMaps', [policy(timestamp), binding('p')], 'info unchecked'],
   [
     'a binding and other ConfigMaps of its namespace',
-    [policy(taken), binding('p'), object('ConfigMap', 'x', 'shop')],
+    [policy(timestamp), binding('p'), object('ConfigMap', 'x', 'shop')],
     'high parameter-missing',
   ],
 ])('reports policy problems in a snapshot with %s', (_case, objects, expected) => {
-  const { policies, bindings } = readPolicies(sourcesOfDump(dumpOf(...objects)))
+  const { policies, bindings } = readPolicies(toSnapshotSources(fakeSnapshot(...objects)))
   const problems = [...policies, ...bindings].flatMap(entry => entry.problems)
   expect(problems.map(({ id, severity }) => `${severity} ${id}`)).toContain(expected)
   for (const problem of problems)
@@ -169,7 +178,7 @@ test.each([
 })
 
 it('marks absent kinds as not in the snapshot', () => {
-  const { sources } = readWebhooks(sourcesOfDump(dumpOf(hook())), () => ({}) as never)
-  const away = sources.filter(({ error }) => isNotInDump(error)).map(({ kind }) => kind)
-  expect(away).toEqual(['MutatingWebhookConfiguration', 'Namespace'])
+  const { sources } = readWebhooks(toSnapshotSources(fakeSnapshot(hook())), () => ({}) as never)
+  const absentKinds = sources.filter(({ error }) => isNotInSnapshot(error)).map(({ kind }) => kind)
+  expect(absentKinds).toEqual(['MutatingWebhookConfiguration', 'Namespace'])
 })

@@ -1,23 +1,34 @@
-import type { Sources, Wanted } from '#main/cluster/live/index.ts'
+import type { LiveQuery, Sources } from '#main/cluster/live/index.ts'
 import { bareNamespace, defaultServiceAccount } from '#shared/admission/trace/reconciled.ts'
-import { type AppErrorBody, notInDump } from '#shared/errors/index.ts'
-import { itemsOf, type Known, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
+import { type AppErrorBody, notInSnapshot } from '#shared/errors/index.ts'
+import {
+  itemsOf,
+  type KubeObject,
+  type ObjectListState,
+  type ResourceInfo,
+  textAt,
+} from '#shared/kube/index.ts'
 
 /**
  * Marks snapshot lists that may be incomplete. An object's absence is conclusive only in a list exported from
  * an API server, not in manifests or in namespaces that were not exported.
  */
-export function sourcesOfDump(sources: Sources, isComplete = false): Sources {
-  if (isComplete) return sourcesOfCompleteDump(sources)
-  const namespaces = wholeNamespaces(sources.readKind('', 'Namespace', { form: 'metadata' }))
+export function toSnapshotSources(sources: Sources, isComplete = false): Sources {
+  if (isComplete) return toCompleteSnapshotSources(sources)
+  const namespaces = toCompleteNamespaceList(sources.readKind('', 'Namespace', { form: 'metadata' }))
   const names =
     namespaces.state === 'known' ? new Set(namespaces.items.map(({ metadata }) => metadata.name)) : null
-  const told = (known: Known, kind: string, namespace: string, others: () => Known): Known => {
-    if (known.state !== 'known' || known.partial !== undefined || isList(known.items)) return known
-    if (names !== null && namespace !== '' && !names.has(namespace)) return known
-    const around = others()
-    if (around.state === 'known' && isList(around.items)) return known
-    return { ...known, partial: gap(kind, namespace) }
+  const markIfPartial = (
+    list: ObjectListState,
+    kind: string,
+    namespace: string,
+    readUnfiltered: () => ObjectListState,
+  ): ObjectListState => {
+    if (list.state !== 'known' || list.partial !== undefined || isServerList(list.items)) return list
+    if (names !== null && namespace !== '' && !names.has(namespace)) return list
+    const unfiltered = readUnfiltered()
+    if (unfiltered.state === 'known' && isServerList(unfiltered.items)) return list
+    return { ...list, partial: incompleteListError(kind, namespace) }
   }
   return {
     ...sources,
@@ -25,35 +36,45 @@ export function sourcesOfDump(sources: Sources, isComplete = false): Sources {
     readKind: (group, kind, options = {}) =>
       kind === 'Namespace'
         ? namespaces
-        : told(sources.readKind(group, kind, options), kind, options.namespace ?? '', () => nothing),
-    read: wanted =>
-      told(sources.read(wanted), wanted.info.kind, wanted.namespace ?? '', () =>
-        sources.read(withoutSelectors(wanted)),
+        : markIfPartial(
+            sources.readKind(group, kind, options),
+            kind,
+            options.namespace ?? '',
+            () => notLoaded,
+          ),
+    read: query =>
+      markIfPartial(sources.read(query), query.info.kind, query.namespace ?? '', () =>
+        sources.read(withoutSelectors(query)),
       ),
   }
 }
 
 /** A snapshot that is assumed to be the whole cluster, in which every namespace exists. */
-function sourcesOfCompleteDump(sources: Sources): Sources {
-  const completed = (known: Known, group: string, kind: string, query: Omit<Wanted, 'info'>): Known => {
-    if (known.state !== 'known') return known
-    const isEmpty = kind === 'Namespace' ? known.items.every(isInferred) : known.items.length === 0
-    if (!isEmpty) return known
+function toCompleteSnapshotSources(sources: Sources): Sources {
+  const withImplicitObjects = (
+    list: ObjectListState,
+    group: string,
+    kind: string,
+    query: Omit<LiveQuery, 'info'>,
+  ): ObjectListState => {
+    if (list.state !== 'known') return list
+    const isEmpty = kind === 'Namespace' ? list.items.every(isInferred) : list.items.length === 0
+    if (!isEmpty) return list
     const { namespace = '', fieldSelector = '' } = query
     const name = /^metadata\.name=(.+)$/.exec(fieldSelector)?.[1]
     switch (`${group}/${kind}`) {
       case '/Namespace':
-        return name === undefined ? known : { ...known, items: [bareNamespace(name)] }
+        return name === undefined ? list : { ...list, items: [bareNamespace(name)] }
       case '/ServiceAccount':
-        return name === 'default' ? { ...known, items: [defaultServiceAccount(namespace)] } : known
+        return name === 'default' ? { ...list, items: [defaultServiceAccount(namespace)] } : list
       case 'discovery.k8s.io/EndpointSlice': {
         // Manifests never include EndpointSlices, so their absence does not mean that a Service is down.
         const services = sources.readKind('', 'Service', { namespace })
         if (services.state === 'loading') return services
-        return itemsOf(services).every(isFromServer) ? known : { state: 'notServed' }
+        return itemsOf(services).every(isFromServer) ? list : { state: 'notServed' }
       }
       default:
-        return known
+        return list
     }
   }
   return {
@@ -65,42 +86,42 @@ function sourcesOfCompleteDump(sources: Sources): Sources {
       isComplete: true,
     },
     readKind: (group, kind, options = {}) =>
-      completed(sources.readKind(group, kind, options), group, kind, options),
-    read: wanted => completed(sources.read(wanted), wanted.info.group, wanted.info.kind, wanted),
+      withImplicitObjects(sources.readKind(group, kind, options), group, kind, options),
+    read: query => withImplicitObjects(sources.read(query), query.info.group, query.info.kind, query),
   }
 }
 
 function isInferred(namespace: KubeObject): boolean {
-  return textAt(namespace, 'status', 'phase') === notInDump
+  return textAt(namespace, 'status', 'phase') === notInSnapshot
 }
 
 /** A real API server also serves autoscaling/v1, so rules for that version match every HPA. */
 function withAutoscalingV1(resources: readonly ResourceInfo[]): readonly ResourceInfo[] {
-  const [first, ...others] = resources.filter(({ group }) => group === 'autoscaling')
-  if (first?.version !== 'v2' || others.length > 0) return resources
+  const [first, ...rest] = resources.filter(({ group }) => group === 'autoscaling')
+  if (first?.version !== 'v2' || rest.length > 0) return resources
   return [...resources, { ...first, version: 'v1', preferred: false }]
 }
 
-const nothing: Known = { state: 'loading' }
+const notLoaded: ObjectListState = { state: 'loading' }
 
-function withoutSelectors({ info, namespace = '' }: Wanted): Wanted {
+function withoutSelectors({ info, namespace = '' }: LiveQuery): LiveQuery {
   return { info, namespace, form: 'metadata' }
 }
 
 /**
  * Drops inferred namespaces, whose labels are unknown. A list without kube-system is treated as incomplete.
  */
-function wholeNamespaces(known: Known): Known {
-  if (known.state !== 'known') return known
-  if (known.partial !== undefined) return { state: 'unreadable', error: known.partial }
-  const items = known.items.filter(isFromServer)
+function toCompleteNamespaceList(list: ObjectListState): ObjectListState {
+  if (list.state !== 'known') return list
+  if (list.partial !== undefined) return { state: 'unreadable', error: list.partial }
+  const items = list.items.filter(isFromServer)
   if (!items.some(({ metadata }) => metadata.name === 'kube-system'))
-    return { state: 'unreadable', error: gap('Namespace', '') }
-  return { ...known, items }
+    return { state: 'unreadable', error: incompleteListError('Namespace', '') }
+  return { ...list, items }
 }
 
 /** Whether the items were all exported from an API server, with no manifests mixed in. */
-function isList(items: readonly KubeObject[]): boolean {
+function isServerList(items: readonly KubeObject[]): boolean {
   return items.length > 0 && items.every(isFromServer)
 }
 
@@ -109,11 +130,11 @@ function isFromServer({ metadata }: KubeObject): boolean {
   return typeof metadata.creationTimestamp === 'string' && metadata.creationTimestamp !== ''
 }
 
-function gap(kind: string, namespace: string): AppErrorBody {
-  const where = namespace === '' ? '' : ` in namespace ${namespace}`
+function incompleteListError(kind: string, namespace: string): AppErrorBody {
+  const scope = namespace === '' ? '' : ` in namespace ${namespace}`
   return {
     kind: 'gone',
-    reason: notInDump,
-    message: `The snapshot does not include every ${kind}${where}. Missing objects may still exist in the cluster.`,
+    reason: notInSnapshot,
+    message: `The snapshot does not include every ${kind}${scope}. Missing objects may still exist in the cluster.`,
   }
 }

@@ -5,11 +5,11 @@
 
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import {
-  briefView,
   liveView,
+  liveViewWithCrdSummaries,
   mapState,
-  type OpenFor,
   type Sources,
+  type StreamFactory,
   sharedState,
 } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
@@ -21,9 +21,9 @@ import type { FindingsView } from '#shared/policy/findings/view.ts'
 import { auditHandlers } from './audit/handlers.ts'
 import { OpenAudits } from './audit/openAudits.ts'
 import { readBackends } from './backends.ts'
-import { bundleDecoder } from './bundle.ts'
+import { createBundleDecoder } from './bundle.ts'
 import { readCatalog } from './catalog.ts'
-import { causeReader, combineContexts, type RevisionReader } from './causes/index.ts'
+import { combineContexts, createCauseReader, type RevisionReader } from './causes/index.ts'
 import { openFindings } from './findings/index.ts'
 import { ObservedCalls } from './health/calls.ts'
 import type { OpenPort } from './health/presented.ts'
@@ -35,21 +35,21 @@ import type { Traces } from './trace/handlers.ts'
 import { violationHandlers } from './violations/index.ts'
 import { readBackend, readWebhooks } from './webhooks.ts'
 
-export { notThere } from './audit/asked.ts'
-export { Auditing } from './audit/auditing.ts'
+export { notFoundReason } from './audit/asked.ts'
+export { AuditSession } from './audit/auditing.ts'
 export { admissionImpact } from './impact/index.ts'
 export { OwnerIndex } from './owners.ts'
 export type { TraceBatch } from './trace/batch.ts'
-export { changedByAdmission } from './trace/changedBy.ts'
+export { findAdmissionChanges } from './trace/changedBy.ts'
 export { assertDryRunSupported } from './trace/dryRunSupport.ts'
 export { createTraces, type Traces } from './trace/handlers.ts'
 export { previewPods } from './trace/podPreview.ts'
-export { resourceOfObject } from './trace/request.ts'
+export { findResourceForObject } from './trace/request.ts'
 export { InvalidRequestError } from './trace/runTrace.ts'
-export { inScope, mergeResults, Reports, type ReportsState } from './violations/index.ts'
-export { bundleDecoder, ObservedCalls, snapshotChecks }
+export { filterByScope, mergeResults, Reports, type ReportsState } from './violations/index.ts'
+export { createBundleDecoder, ObservedCalls, snapshotChecks }
 
-export interface AdmissionSetup extends SnapshotChecks {
+export interface AdmissionDependencies extends SnapshotChecks {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'objects' | 'share'>
   readonly clock: Clock
@@ -62,7 +62,7 @@ export interface AdmissionSetup extends SnapshotChecks {
 
 interface Admission {
   readonly handlers: HandlersOf<'admission' | 'violations'>
-  readonly failures: OpenFor<never, FailureReport>
+  readonly failures: StreamFactory<never, FailureReport>
   traceStalled(api: ApiClient, request: StalledRequest, notify: () => void): OpenState<never, StalledTrace>
 }
 
@@ -70,19 +70,19 @@ export function createAdmission({
   contexts,
   watches,
   clock,
-  isDump,
+  fromSnapshot,
   sourcesFor,
   traces,
   releaseReader,
   openPort,
   opa,
-}: AdmissionSetup): Admission {
+}: AdmissionDependencies): Admission {
   const audits = new OpenAudits()
-  const decode = bundleDecoder()
-  const mayReadSecrets = new WeakSet<ApiClient>()
-  const mayAskServers = new WeakSet<ApiClient>()
+  const decode = createBundleDecoder()
+  const secretReadOptIns = new WeakSet<ApiClient>()
+  const serverProbeOptIns = new WeakSet<ApiClient>()
   // Shared by all contexts. The worker exits when idle.
-  const thread = new AdmissionWorker()
+  const worker = new AdmissionWorker()
   const view = <Value>(context: ContextId, notify: () => void, read: (sources: Sources) => Value) =>
     liveView({
       api: contexts.get(context),
@@ -93,30 +93,30 @@ export function createAdmission({
     })
   const findings = sharedState((api, notify) =>
     openFindings({
-      ...{ api, watches, clock, thread, notify, decode, mayReadSecrets, mayAskServers, openPort },
-      told: sources => sourcesFor(api.context, sources),
+      ...{ api, watches, clock, worker, notify, decode, secretReadOptIns, serverProbeOptIns, openPort },
+      wrapSources: sources => sourcesFor(api.context, sources),
     }),
   )
   const handlers: Admission['handlers'] = {
     ...traces.handlers,
-    ...auditHandlers({ contexts, watches, clock, opa, audits, isDump, sourcesFor }),
+    ...auditHandlers({ contexts, watches, clock, opa, audits, fromSnapshot, sourcesFor }),
     ...violationHandlers({ contexts, watches, clock, audits }),
     'admission.policies': ({ context }, notify) => view(context, notify, readPolicies),
     'admission.catalog': ({ context }, notify) => {
       const api = contexts.get(context)
-      let changed = (): void => undefined
+      let onChange = (): void => undefined
       let state: ReturnType<typeof findings> | undefined
       let latest: FindingsView | undefined
-      const health = (): typeof latest => {
-        state ??= findings(api, () => queueMicrotask(changed))
+      const getFindings = (): typeof latest => {
+        state ??= findings(api, () => queueMicrotask(onChange))
         latest = state.take()?.view ?? latest
         return latest
       }
       return liveView({
         ...{ api, watches, clock, notify },
-        compute: sources => readCatalog(sourcesFor(context, sources), decode, health),
+        compute: sources => readCatalog(sourcesFor(context, sources), decode, getFindings),
         attach: recompute => {
-          changed = recompute
+          onChange = recompute
           return () => state?.close()
         },
       })
@@ -126,7 +126,7 @@ export function createAdmission({
     'admission.backend': ({ context, backend }, notify) =>
       view(context, notify, sources => readBackend(sources, decode, backend)),
     'admission.backends': ({ context }, notify) =>
-      briefView({
+      liveViewWithCrdSummaries({
         api: contexts.get(context),
         watches,
         clock,
@@ -134,7 +134,7 @@ export function createAdmission({
         compute: sources => readBackends(sourcesFor(context, sources), decode),
       }),
     'admission.causes': ({ contexts: ids, text, namespace }, notify) => {
-      const read = causeReader(text, namespace)
+      const read = createCauseReader(text, namespace)
       // A closed context throws, so get all clients before any view is opened.
       const clients = ids.map(context => ({ context, api: contexts.get(context) }))
       return combineContexts(
@@ -149,9 +149,9 @@ export function createAdmission({
         }),
       )
     },
-    'admission.findings': ({ context, ...wanted }, notify) => {
+    'admission.findings': ({ context, ...options }, notify) => {
       const state = findings(contexts.get(context), notify)
-      state.update(wanted)
+      state.update(options)
       return mapState(state, ({ view }) => view)
     },
   }

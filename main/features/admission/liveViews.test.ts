@@ -23,12 +23,12 @@ class MemoryWatches implements Pick<Watches, 'objects'> {
       phase: { get: () => phases.get(key) ?? { phase: 'live' } } as ObjectWatch['phase'],
       get objects() {
         const name = /^metadata\.name=(.*)$/.exec(target.fieldSelector)?.[1]
-        const fitting = (store.get(key) ?? []).filter(
+        const matching = (store.get(key) ?? []).filter(
           object =>
             (target.namespace === '' || object.metadata.namespace === target.namespace) &&
             (name === undefined || object.metadata.name === name),
         )
-        return new Map(fitting.map(each => [`${each.metadata.namespace ?? ''}/${each.metadata.name}`, each]))
+        return new Map(matching.map(item => [`${item.metadata.namespace ?? ''}/${item.metadata.name}`, item]))
       },
       isSynced: true,
       subscribe(listener) {
@@ -65,7 +65,7 @@ class ManualClock implements Clock {
   }
   advance(milliseconds: number): void {
     this.time += milliseconds
-    for (const timer of [...this.timers].filter(each => each.at <= this.time)) {
+    for (const timer of [...this.timers].filter(item => item.at <= this.time)) {
       this.timers.delete(timer)
       timer.run()
     }
@@ -86,7 +86,7 @@ const info = (group: string, version: string, resource: string, kind: string): R
   preferred: true,
   subresources: [],
 })
-const everything = [
+const allResources = [
   info('', 'v1', 'namespaces', 'Namespace'),
   info('', 'v1', 'configmaps', 'ConfigMap'),
   info('', 'v1', 'pods', 'Pod'),
@@ -98,13 +98,13 @@ const everything = [
   info(admissionGroup, 'v1', 'mutatingwebhookconfigurations', 'MutatingWebhookConfiguration'),
 ]
 
-function harness(resources: readonly ResourceInfo[] = everything) {
+function harness(resources: readonly ResourceInfo[] = allResources) {
   const discovery = new Observable<Discovery>({ resources, failures: [], readAt: 1 })
   const api = {
     context: 'c',
     discovery,
     findKind: (group: string, kind: string) =>
-      discovery.get().resources.find(each => each.group === group && each.kind === kind) ?? null,
+      discovery.get().resources.find(item => item.group === group && item.kind === kind) ?? null,
   } as unknown as ApiClient
   const contexts = {
     get(context: string) {
@@ -114,9 +114,16 @@ function harness(resources: readonly ResourceInfo[] = everything) {
   }
   const watches = new MemoryWatches()
   const clock = new ManualClock()
-  const isDump = () => false
+  const isSnapshot = () => false
   const sourcesFor = <Sources>(_context: string, sources: Sources) => sources
-  const traces = createTraces({ contexts, watches, clock, isDump, sourcesFor, maskSecret: secret => secret })
+  const traces = createTraces({
+    contexts,
+    watches,
+    clock,
+    fromSnapshot: isSnapshot,
+    sourcesFor,
+    maskSecret: secret => secret,
+  })
   const openPort = () => Promise.reject(new Error('unexpected openPort call'))
   const share = (): never => {
     throw new Error('these views share no stores')
@@ -126,7 +133,7 @@ function harness(resources: readonly ResourceInfo[] = everything) {
     contexts,
     watches: Object.assign(watches, { share }),
     clock,
-    isDump,
+    fromSnapshot: isSnapshot,
     sourcesFor,
     traces,
     releaseReader: () => {
@@ -137,14 +144,14 @@ function harness(resources: readonly ResourceInfo[] = everything) {
   return { discovery, watches, clock, handlers }
 }
 
-const object = (apiVersion: string, kind: string, name: string, over: object = {}): KubeObject => ({
+const object = (apiVersion: string, kind: string, name: string, overrides: object = {}): KubeObject => ({
   apiVersion,
   kind,
   metadata: { name },
-  ...over,
+  ...overrides,
 })
-const inNamespace = (kind: string, namespace: string, name: string, over: object = {}): KubeObject =>
-  object('v1', kind, name, { metadata: { name, namespace }, ...over })
+const inNamespace = (kind: string, namespace: string, name: string, overrides: object = {}): KubeObject =>
+  object('v1', kind, name, { metadata: { name, namespace }, ...overrides })
 const policyKey = `${admissionGroup}/v1/validatingadmissionpolicies`
 const bindingKey = `${admissionGroup}/v1/validatingadmissionpolicybindings`
 const webhookKey = `${admissionGroup}/v1/validatingwebhookconfigurations`
@@ -155,28 +162,28 @@ const bindingTo = (name: string) =>
   object(`${admissionGroup}/v1`, 'ValidatingAdmissionPolicyBinding', 'b', {
     spec: { policyName: 'p', paramRef: { name, namespace: 'shop', parameterNotFoundAction: 'Deny' } },
   })
-const callingTo = (namespace: string) =>
+const webhookInNamespace = (namespace: string) =>
   object(`${admissionGroup}/v1`, 'ValidatingWebhookConfiguration', 'v', {
     webhooks: [{ name: 'w', clientConfig: { service: { namespace, name: 'hook' } } }],
   })
 
 describe('the policy view', () => {
-  const open = (over?: readonly ResourceInfo[]) => {
-    const all = harness(over)
-    let notified = 0
-    const state = all.handlers['admission.policies']({ context: 'c' }, () => {
-      notified += 1
+  const open = (resources?: readonly ResourceInfo[]) => {
+    const fixture = harness(resources)
+    let notifyCount = 0
+    const state = fixture.handlers['admission.policies']({ context: 'c' }, () => {
+      notifyCount += 1
     })
     return {
-      ...all,
+      ...fixture,
       state,
       take: () => state.take() as PolicyInventory | undefined,
-      notified: () => notified,
+      notifyCount: () => notifyCount,
     }
   }
 
   it('debounces changes for 50 ms and emits only changed values', () => {
-    const { watches, clock, take, notified } = open()
+    const { watches, clock, take, notifyCount } = open()
     expect(take()?.policies).toEqual([])
     watches.set(policyKey, policy)
     watches.set(policyKey, policy)
@@ -184,7 +191,7 @@ describe('the policy view', () => {
     expect(take()).toBeUndefined()
     clock.advance(1)
     expect(take()?.policies).toHaveLength(1)
-    expect(notified()).toBe(2)
+    expect(notifyCount()).toBe(2)
     watches.set(policyKey, { ...policy })
     clock.advance(50)
     expect(take()).toBeUndefined()
@@ -208,22 +215,22 @@ describe('the policy view', () => {
   })
 
   it('reports a forbidden kind as unreadable, not empty', () => {
-    const all = harness()
+    const fixture = harness()
     const error = { kind: 'denied', message: 'no' } as const
-    all.watches.phases.set(bindingKey, { phase: 'denied', error, readableNamespaces: [] })
-    all.watches.set(policyKey, policy)
-    const state = all.handlers['admission.policies']({ context: 'c' }, () => undefined)
+    fixture.watches.phases.set(bindingKey, { phase: 'denied', error, readableNamespaces: [] })
+    fixture.watches.set(policyKey, policy)
+    const state = fixture.handlers['admission.policies']({ context: 'c' }, () => undefined)
     const value = state.take()
-    expect(value?.sources.find(each => each.kind.endsWith('PolicyBinding'))).toMatchObject({
+    expect(value?.sources.find(item => item.kind.endsWith('PolicyBinding'))).toMatchObject({
       state: 'unreadable',
       error,
     })
-    expect(value?.policies[0]?.problems.map(each => each.id)).toContain('unchecked')
+    expect(value?.policies[0]?.problems.map(item => item.id)).toContain('unchecked')
   })
 
   it('reports unserved kinds and updates when discovery changes', () => {
-    const { discovery, clock, take, watches } = open(everything.slice(0, 3))
-    expect(take()?.sources.map(each => each.state)).toEqual([
+    const { discovery, clock, take, watches } = open(allResources.slice(0, 3))
+    expect(take()?.sources.map(item => item.state)).toEqual([
       'notServed',
       'notServed',
       'notServed',
@@ -231,7 +238,7 @@ describe('the policy view', () => {
       'live',
     ])
     watches.store.set(policyKey, [policy])
-    discovery.set({ resources: everything, failures: [], readAt: 2 })
+    discovery.set({ resources: allResources, failures: [], readAt: 2 })
     clock.advance(50)
     expect(take()?.policies).toHaveLength(1)
   })
@@ -240,7 +247,7 @@ describe('the policy view', () => {
     const { discovery, clock, take } = open()
     discovery.set({ resources: [], failures: [], readAt: 0 })
     clock.advance(50)
-    expect(take()?.sources.map(each => each.state)).toEqual([
+    expect(take()?.sources.map(item => item.state)).toEqual([
       'loading',
       'loading',
       'loading',
@@ -253,12 +260,12 @@ describe('the policy view', () => {
 describe('the webhook view', () => {
   it("watches Services and EndpointSlices only in the webhooks' namespaces", () => {
     const { watches, clock, handlers } = harness()
-    watches.store.set(webhookKey, [callingTo('acme')])
+    watches.store.set(webhookKey, [webhookInNamespace('acme')])
     const state = handlers['admission.webhooks']({ context: 'c' }, () => undefined)
     const namespaced = () =>
       [...watches.open.values()].map(({ target }) => `${target.resource.resource} ${target.namespace}`)
     expect(namespaced()).toEqual(expect.arrayContaining(['services acme', 'endpointslices acme']))
-    watches.set(webhookKey, callingTo('shop'))
+    watches.set(webhookKey, webhookInNamespace('shop'))
     clock.advance(50)
     expect(namespaced()).toEqual(expect.arrayContaining(['services shop', 'endpointslices shop']))
     expect(namespaced()).not.toContain('services acme')
@@ -267,21 +274,21 @@ describe('the webhook view', () => {
 
   it('recomputes periodically to detect expired certificates', () => {
     const { watches, clock, handlers } = harness()
-    let notified = 0
-    watches.store.set(webhookKey, [callingTo('acme')])
+    let notifyCount = 0
+    watches.store.set(webhookKey, [webhookInNamespace('acme')])
     handlers['admission.webhooks']({ context: 'c' }, () => {
-      notified += 1
+      notifyCount += 1
     })
-    expect(notified).toBe(1)
+    expect(notifyCount).toBe(1)
     clock.advance(60_000)
     clock.advance(50)
-    expect(notified).toBe(1) // Nothing expired.
+    expect(notifyCount).toBe(1) // Nothing expired.
     expect(clock.timers.size).toBe(1)
   })
 
   it('never links a Service of another namespace', () => {
     const { watches, handlers } = harness()
-    watches.store.set(webhookKey, [callingTo('acme')])
+    watches.store.set(webhookKey, [webhookInNamespace('acme')])
     watches.store.set('/v1/services', [inNamespace('Service', 'shop', 'hook')])
     const state = handlers['admission.webhooks']({ context: 'c' }, () => undefined)
     const value = state.take() as WebhookInventory
@@ -293,7 +300,7 @@ it.each(['admission.policies', 'admission.webhooks'] as const)('%s leaves nothin
   const { watches, clock, discovery, handlers } = harness()
   watches.store.set(policyKey, [policy])
   watches.store.set(bindingKey, [bindingTo('one')])
-  watches.store.set(webhookKey, [callingTo('acme')])
+  watches.store.set(webhookKey, [webhookInNamespace('acme')])
   const state = handlers[name]({ context: 'c' }, () => undefined)
   clock.advance(50)
   expect(watches.open.size).toBeGreaterThan(0)

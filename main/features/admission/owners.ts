@@ -1,9 +1,9 @@
-import { FollowedKind, type FollowSetup, factStores } from '#main/cluster/live/index.ts'
+import { factStores, KindWatch, type KindWatchOptions } from '#main/cluster/live/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { mainOwner } from '#shared/kinds/index.ts'
 import { apiVersionOf, type KubeObject, parseApiVersion } from '#shared/kube/index.ts'
-import { named } from '#shared/policy/audit/auditor.ts'
-import type { OwnerOf } from '#shared/policy/audit/owners.ts'
+import { toAuditedObject } from '#shared/policy/audit/auditor.ts'
+import type { OwnerResolver } from '#shared/policy/audit/owners.ts'
 import type { AuditedObject } from '#shared/policy/audit/types.ts'
 
 /** Kinds whose results are attributed to their controller, mapped to their API group. */
@@ -22,49 +22,50 @@ const stores = factStores('metadata', ({ object }) => {
 /** Remembers owners so that results stay attributed after a Pod is deleted. */
 const lastOwners = new WeakMap<AuditedObject, AuditedObject>()
 
-type OwnerSetup = Omit<FollowSetup, 'changed'> & Readonly<{ clock: Clock; changed?: () => void }>
+type OwnerIndexOptions = Omit<KindWatchOptions, 'onChange'> &
+  Readonly<{ clock: Clock; onChange?: () => void }>
 
 /** Finds top-level owners. An object whose kind cannot be listed is its own owner. */
 export class OwnerIndex {
-  readonly #setup: OwnerSetup
-  readonly #kinds = new Map<string, FollowedKind<string>>()
+  readonly #setup: OwnerIndexOptions
+  readonly #kinds = new Map<string, KindWatch<string>>()
   readonly #loaded = Promise.withResolvers<void>()
   #isClosed = false
 
-  constructor(setup: OwnerSetup) {
+  constructor(setup: OwnerIndexOptions) {
     this.#setup = setup
   }
 
   /** Starts the metadata watches if any of the objects can have an owner, and waits for the first lists. */
   async load(objects: readonly AuditedObject[], namespace?: string): Promise<void> {
-    const inScope = objects.filter(each => (namespace ?? each.namespace) === each.namespace)
+    const inScope = objects.filter(object => (namespace ?? object.namespace) === object.namespace)
     if (this.#isClosed || !inScope.some(isOwnedKind)) return
     if (this.#kinds.size > 0) return this.#loaded.promise
-    const changed = (): void => {
+    const onChange = (): void => {
       const isLoading = this.#kinds
         .values()
         .some(kind => kind.source().state === 'loading' || kind.isFallbackLoading)
       if (!isLoading && this.#kinds.size === ownedKinds.size) this.#loaded.resolve()
-      this.#setup.changed?.()
+      this.#setup.onChange?.()
     }
-    const wanted = { stores, ...(namespace && { namespace }) }
+    const options = { stores, ...(namespace && { namespace }) }
     for (const [kind, group] of ownedKinds)
-      this.#kinds.set(kind, new FollowedKind({ ...this.#setup, changed }, { ...wanted, group, kind }))
-    changed()
+      this.#kinds.set(kind, new KindWatch({ ...this.#setup, onChange }, { ...options, group, kind }))
+    onChange()
     const timer = this.#setup.clock.after(loadTimeoutMs, this.#loaded.resolve)
     await this.#loaded.promise
     timer.cancel()
   }
 
-  readonly ownerOf: OwnerOf = object => {
+  readonly ownerOf: OwnerResolver = object => {
     const owner = this.#controllerOf(this.#controllerOf(lastOwners.get(object) ?? object))
     if (owner !== object) lastOwners.set(object, owner)
     return owner
   }
 
   async ownersOf(objects: readonly KubeObject[]): Promise<readonly AuditedObject[]> {
-    await this.load(objects.filter(mainOwner).map(named))
-    return objects.map(object => this.ownerOf(named(object)))
+    await this.load(objects.filter(mainOwner).map(toAuditedObject))
+    return objects.map(object => this.ownerOf(toAuditedObject(object)))
   }
 
   close(): void {

@@ -1,18 +1,18 @@
 import type { Sources } from '#main/cluster/live/index.ts'
 import {
+  buildPolicyInventory,
   type PolicyInventory,
   type PolicySnapshot,
-  policyInventory,
 } from '#shared/admission/inventory/policyInventory.ts'
 import type { ParamLookup } from '#shared/admission/model/params.ts'
 import { selectorQuery } from '#shared/admission/model/selectors.ts'
-import type { Known } from '#shared/kube/index.ts'
+import type { ObjectListState } from '#shared/kube/index.ts'
 
 const group = 'admissionregistration.k8s.io'
 
 /** Builds the policy inventory. Reads only the parameter objects that bindings reference. */
 export function readPolicies(sources: Sources): PolicyInventory {
-  return policyInventory(policySnapshot(sources))
+  return buildPolicyInventory(policySnapshot(sources))
 }
 
 export function policySnapshot(sources: Sources): PolicySnapshot {
@@ -32,7 +32,7 @@ export function policySnapshot(sources: Sources): PolicySnapshot {
 }
 
 // Metadata is enough to check that a parameter exists, and avoids reading Secret values.
-function readParameters(sources: Sources, lookup: ParamLookup): Known {
+function readParameters(sources: Sources, lookup: ParamLookup): ObjectListState {
   return sources.read({
     info: lookup.resource,
     namespace: lookup.namespace,

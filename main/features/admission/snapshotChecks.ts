@@ -1,9 +1,9 @@
 import type { Sources } from '#main/cluster/live/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { sourcesOfDump } from './dump.ts'
+import { toSnapshotSources } from './dump.ts'
 
 export interface SnapshotChecks {
-  readonly isDump: (context: ContextId) => boolean
+  readonly fromSnapshot: (context: ContextId) => boolean
   /** Flags data that may be missing from a snapshot. Returns a live cluster's sources unchanged. */
   readonly sourcesFor: (context: ContextId, sources: Sources) => Sources
 }
@@ -15,8 +15,8 @@ interface Snapshots {
 
 export function snapshotChecks(snapshots: Snapshots): SnapshotChecks {
   return {
-    isDump: context => snapshots.has(context),
+    fromSnapshot: context => snapshots.has(context),
     sourcesFor: (context, sources) =>
-      snapshots.has(context) ? sourcesOfDump(sources, snapshots.isComplete(context)) : sources,
+      snapshots.has(context) ? toSnapshotSources(sources, snapshots.isComplete(context)) : sources,
   }
 }

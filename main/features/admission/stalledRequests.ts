@@ -3,7 +3,7 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import type { OpenState, StalledRequest, StalledTrace, TraceQuestion } from '#shared/ipc/index.ts'
+import type { OpenState, StalledRequest, StalledTrace, TraceQuery } from '#shared/ipc/index.ts'
 import { finalizersOf } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { Traces } from './trace/handlers.ts'
@@ -25,15 +25,18 @@ export function traceStalledRequest(
   request: StalledRequest,
   notify: () => void,
 ): OpenState<never, StalledTrace> {
-  const closed = new AbortController()
+  const abortController = new AbortController()
   let stream: ReturnType<Traces['watch']> | undefined
   let failure: unknown
   // Secret values are never read in the background.
   const isSecret = request.ref.resource.resource === 'secrets'
-  void (isSecret ? Promise.resolve(null) : api.get(request.ref, closed.signal))
+  void (isSecret ? Promise.resolve(null) : api.get(request.ref, abortController.signal))
     .then(object => {
-      if (object !== null && !closed.signal.aborted)
-        stream = traces.watch(api, questionOf(request, object), { notify, isPodOnly: request.type === 'pod' })
+      if (object !== null && !abortController.signal.aborted)
+        stream = traces.watch(api, toTraceQuery(request, object), {
+          notify,
+          isPodOnly: request.type === 'pod',
+        })
     })
     .catch((error: unknown) => {
       failure = error
@@ -52,20 +55,20 @@ export function traceStalledRequest(
     },
     update: () => undefined,
     close() {
-      closed.abort()
+      abortController.abort()
       stream?.close()
     },
   }
 }
 
-function questionOf({ type, ref }: StalledRequest, object: KubeObject): TraceQuestion {
-  const question = { ...ref, subresource: '', assumeWebhooks: 'allow' } as const
+function toTraceQuery({ type, ref }: StalledRequest, object: KubeObject): TraceQuery {
+  const query = { ...ref, subresource: '', assumeWebhooks: 'allow' } as const
   const old = JSON.stringify(object)
   if (type === 'pod')
-    return { ...question, operation: 'CREATE', object: { type: 'text', text: old }, user: null }
+    return { ...query, operation: 'CREATE', object: { type: 'text', text: old }, user: null }
   const controller = controllers.get(finalizersOf(object)[0] ?? '') ?? 'generic-garbage-collector'
   return {
-    ...question,
+    ...query,
     operation: 'UPDATE',
     ...(controller === 'job-controller' && { isPatch: true }),
     old,

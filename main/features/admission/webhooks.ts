@@ -1,9 +1,13 @@
 import type { Sources } from '#main/cluster/live/index.ts'
-import { type Backend, type BackendHealth, backendHealth } from '#shared/admission/inventory/backendHealth.ts'
 import {
+  type Backend,
+  type BackendHealth,
+  checkBackendHealth,
+} from '#shared/admission/inventory/backendHealth.ts'
+import {
+  buildWebhookInventory,
   type WebhookInventory,
   type WebhookSnapshot,
-  webhookInventory,
 } from '#shared/admission/inventory/webhookInventory.ts'
 import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
 
@@ -14,7 +18,7 @@ export function readWebhooks(
   sources: Sources,
   decode: (caBundle: string) => CertificateBundle,
 ): WebhookInventory {
-  return webhookInventory(webhookSnapshot(sources, decode))
+  return buildWebhookInventory(webhookSnapshot(sources, decode))
 }
 
 export function webhookSnapshot(
@@ -27,7 +31,7 @@ export function webhookSnapshot(
       validating: sources.readKind(group, 'ValidatingWebhookConfiguration'),
     },
     namespaces: sources.readKind('', 'Namespace', { form: 'metadata' }),
-    ...callSources(sources, decode),
+    ...backendSources(sources, decode),
   }
 }
 
@@ -36,24 +40,24 @@ export function readBackend(
   decode: (caBundle: string) => CertificateBundle,
   backend: Backend,
 ): BackendHealth {
-  return backendHealth(backend, callSources(sources, decode))
+  return checkBackendHealth(backend, backendSources(sources, decode))
 }
 
-function callSources(
+function backendSources(
   sources: Sources,
   decode: (caBundle: string) => CertificateBundle,
 ): Omit<WebhookSnapshot, 'configurations' | 'namespaces'> {
   return {
     served: sources.served,
-    services: namespace => readIn(sources, '', 'Service', namespace),
-    slices: namespace => readIn(sources, 'discovery.k8s.io', 'EndpointSlice', namespace),
+    services: namespace => readInNamespace(sources, '', 'Service', namespace),
+    slices: namespace => readInNamespace(sources, 'discovery.k8s.io', 'EndpointSlice', namespace),
     decode,
     now: sources.now,
   }
 }
 
 // Returns no items for an empty namespace, which `readKind` would treat as all namespaces.
-function readIn(sources: Sources, kindGroup: string, kind: string, namespace: string) {
+function readInNamespace(sources: Sources, kindGroup: string, kind: string, namespace: string) {
   if (namespace === '') return { state: 'known', items: [], staleSince: null } as const
   return sources.readKind(kindGroup, kind, { namespace })
 }

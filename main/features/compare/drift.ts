@@ -3,28 +3,34 @@ import { basename, join, relative } from 'node:path'
 import type { FilesPlan } from '#main/features/writes/text/filePlan.ts'
 import { readManifests } from '#main/features/writes/text/folders.ts'
 import type { Writes } from '#main/features/writes/types.ts'
-import { changesOf, compareObjects, kindKey, type Overlooked, overlookedIn } from '#shared/diff/index.ts'
+import {
+  compareObjects,
+  getIgnoreOptions,
+  type IgnoreOptions,
+  kindKey,
+  listChanges,
+} from '#shared/diff/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { Drift, DriftRow, HandlersOf, PlanStep } from '#shared/ipc/index.ts'
 import { formatPath, type KubeObject } from '#shared/kube/index.ts'
 
-type Asked = Parameters<HandlersOf<'compare'>['compare.drift']>[0]
+type DriftRequest = Parameters<HandlersOf<'compare'>['compare.drift']>[0]
 
-export interface DriftParts {
+export interface DriftDependencies {
   readonly writes: Pick<Writes, 'planFiles'>
   /** Used to expand `~`. */
   readonly home: string
 }
 
-const mostFields = 20
+const maxFields = 20
 
 /** Computes what applying a folder of manifests would change, using one plan for all of them. */
 export class DriftRun {
   readonly id = randomUUID()
-  readonly #parts: DriftParts
-  readonly #asked: Asked
+  readonly #deps: DriftDependencies
+  readonly #request: DriftRequest
   readonly #notify: () => void
-  readonly #ended = new AbortController()
+  readonly #abortController = new AbortController()
   #steps: FilesPlan['steps'] = []
   #isChanged = true
   #state: Drift = {
@@ -35,29 +41,29 @@ export class DriftRun {
     rows: [],
   }
 
-  constructor(parts: DriftParts, asked: Asked, notify: () => void) {
-    this.#parts = parts
-    this.#asked = asked
+  constructor(deps: DriftDependencies, request: DriftRequest, notify: () => void) {
+    this.#deps = deps
+    this.#request = request
     this.#notify = notify
   }
 
   /** Records failures in the state. Rejects only for unexpected errors. */
   async start(): Promise<void> {
-    const { path, context, namespace } = this.#asked
-    const { signal } = this.#ended
+    const { path, context, namespace } = this.#request
+    const { signal } = this.#abortController
     try {
-      const root = atHome(path, this.#parts.home)
+      const root = expandHome(path, this.#deps.home)
       const files = await readManifests([root], { signal })
-      this.#set({ phase: 'asking', files: files.length })
+      this.#updateState({ phase: 'asking', files: files.length })
       // Force conflicts, because field ownership is irrelevant to whether a value differs.
       const method = { type: 'apply', manager: 'gatehouse', force: true } as const
-      const planned = await this.#parts.writes.planFiles(
-        files.map(each => ({ ...each, file: relative(root, each.file) || basename(root) })),
+      const planned = await this.#deps.writes.planFiles(
+        files.map(manifest => ({ ...manifest, file: relative(root, manifest.file) || basename(root) })),
         { context, namespace, method, fieldValidation: 'Warn' },
         signal,
       )
       this.#steps = planned.steps
-      this.#set({ phase: 'done', ...this.#rows(planned) })
+      this.#updateState({ phase: 'done', ...this.#buildRows(planned) })
     } catch (error) {
       if (signal.aborted) return
       const body = isAppError(error)
@@ -66,7 +72,7 @@ export class DriftRun {
             kind: 'serverFault' as const,
             message: 'The comparison failed because of an internal error. See the log in Diagnostics.',
           }
-      this.#set({ phase: 'failed', error: body })
+      this.#updateState({ phase: 'failed', error: body })
       if (!isAppError(error)) throw error
     }
   }
@@ -75,8 +81,8 @@ export class DriftRun {
     return this.#state
   }
 
-  overlookedOf({ ref }: Pick<DriftRow, 'ref'>): Overlooked {
-    return overlookedIn(this.#asked.rules, ref === null ? '' : kindKey(ref.resource))
+  getIgnoreRules({ ref }: Pick<DriftRow, 'ref'>): IgnoreOptions {
+    return getIgnoreOptions(this.#request.rules, ref === null ? '' : kindKey(ref.resource))
   }
 
   take(): Drift | undefined {
@@ -91,26 +97,26 @@ export class DriftRun {
   }
 
   close(): void {
-    this.#ended.abort()
+    this.#abortController.abort()
   }
 
-  #set(change: Partial<Drift>): void {
+  #updateState(change: Partial<Drift>): void {
     this.#state = { ...this.#state, ...change }
     this.#isChanged = true
     this.#notify()
   }
 
-  #rows({ steps, faults }: FilesPlan): Pick<Drift, 'rows' | 'counts'> {
+  #buildRows({ steps, errors }: FilesPlan): Pick<Drift, 'rows' | 'counts'> {
     const rows = [
       ...steps.map(step => {
         const { kind, ref, subject, file, line, column } = step
-        return { kind, ref, title: subject, file, line, column, ...this.#verdict(step) }
+        return { kind, ref, title: subject, file, line, column, ...this.#classify(step) }
       }),
-      ...faults.map(fault => ({
-        ...fault,
+      ...errors.map(error => ({
+        ...error,
         kind: '',
         ref: null,
-        title: fault.file,
+        title: error.file,
         state: 'unread' as const,
       })),
     ].map((row, index): DriftRow => ({ index, changes: 0, fields: [], message: '', ...row }))
@@ -120,17 +126,17 @@ export class DriftRun {
   }
 
   /** Secret values are already masked, so they are compared by fingerprint. */
-  #verdict(step: PlanStep): Pick<DriftRow, 'state'> & Partial<DriftRow> {
+  #classify(step: PlanStep): Pick<DriftRow, 'state'> & Partial<DriftRow> {
     const { live, result, problem, warnings } = step
     if (problem !== undefined) return { state: 'refused', message: problem.message }
     if (live === null) return { state: 'missing' }
     if (result === null) return { state: 'refused', message: warnings.join(' ') }
-    const changes = changesOf(compareObjects(live, result, this.overlookedOf(step)))
-    const fields = changes.slice(0, mostFields).map(({ path }) => formatPath(path))
+    const changes = listChanges(compareObjects(live, result, this.getIgnoreRules(step)))
+    const fields = changes.slice(0, maxFields).map(({ path }) => formatPath(path))
     return { state: changes.length === 0 ? 'same' : 'different', changes: changes.length, fields }
   }
 }
 
-export function atHome(path: string, home: string): string {
+export function expandHome(path: string, home: string): string {
   return path === '~' || path.startsWith('~/') ? join(home, path.slice(1)) : path
 }

@@ -1,5 +1,5 @@
-import { faultText } from '#main/features/writes/text/filePlan.ts'
-import { comparedPart, printYaml, unifiedDiff } from '#shared/diff/index.ts'
+import { formatFileError } from '#main/features/writes/text/filePlan.ts'
+import { printYaml, stripIgnoredFields, unifiedDiff } from '#shared/diff/index.ts'
 import type { DriftRow } from '#shared/ipc/index.ts'
 import { csvLine } from '#shared/printing/csv.ts'
 import type { DriftRun } from './drift.ts'
@@ -7,7 +7,7 @@ import type { DriftRun } from './drift.ts'
 type Format = 'csv' | 'json' | 'patch'
 
 /** Exports a drift comparison as CSV, JSON or a patch in the format of `kubectl diff`. */
-export function driftFile(run: DriftRun, format: Format): { readonly name: string; readonly text: string } {
+export function exportDrift(run: DriftRun, format: Format): { readonly name: string; readonly text: string } {
   const { rows, counts } = run.state
   const name = `drift.${format}`
   switch (format) {
@@ -20,7 +20,7 @@ export function driftFile(run: DriftRun, format: Format): { readonly name: strin
         name,
         text: rows
           .filter(({ state }) => state !== 'same')
-          .map(row => patchOf(run, row))
+          .map(row => formatPatch(run, row))
           .join(''),
       }
   }
@@ -33,13 +33,13 @@ function csvCells({ file, line, kind, ref, state, changes, fields, message }: Dr
 }
 
 /** A row that cannot be diffed becomes a comment, since an empty patch would imply no differences. */
-function patchOf(run: DriftRun, row: DriftRow): string {
+function formatPatch(run: DriftRun, row: DriftRow): string {
   const { index, title, file, state, message } = row
   const { live, result } = run.objects(index)
   if (result === null)
-    return `# ${faultText({ ...row, message: `${title}: ${message || state}` }).replace(/\s+/g, ' ')}\n`
+    return `# ${formatFileError({ ...row, message: `${title}: ${message || state}` }).replace(/\s+/g, ' ')}\n`
   const [before = '', after = ''] = [live, result].map(side =>
-    side === null ? '' : printYaml(comparedPart(side, run.overlookedOf(row))),
+    side === null ? '' : printYaml(stripIgnoredFields(side, run.getIgnoreRules(row))),
   )
   return `${unifiedDiff(before, after, [`${title} (live)`, `${title} (${file})`]).join('\n')}\n`
 }

@@ -10,12 +10,12 @@ import { AppError, isAppError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import { fieldsOf, type KubeObject } from '#shared/kube/index.ts'
 import { DriftRun } from './drift.ts'
-import { driftFile } from './driftFile.ts'
+import { exportDrift } from './driftFile.ts'
 import { KindRun } from './kind.ts'
 
-export { atHome } from './drift.ts'
+export { expandHome } from './drift.ts'
 
-export interface CompareSources {
+export interface CompareDependencies {
   readonly contexts: OpenContexts
   readonly writes: Pick<Writes, 'planFiles'>
   readonly maskSecret: (object: KubeObject) => KubeObject
@@ -31,21 +31,21 @@ export function createCompare({
   home,
   maskSecret,
   onBug,
-}: CompareSources): HandlersOf<'compare'> {
+}: CompareDependencies): HandlersOf<'compare'> {
   const drifts = new Map<string, DriftRun>()
-  const driftOf = (id: string): DriftRun => {
+  const getDrift = (id: string): DriftRun => {
     const run = drifts.get(id)
     if (run === undefined)
       throw new AppError({ kind: 'gone', message: 'This comparison is no longer available. Run it again.' })
     return run
   }
-  const told = (error: unknown): void => {
+  const reportUnexpected = (error: unknown): void => {
     if (!isAppError(error)) onBug(error)
   }
   return {
-    'compare.kind': (asked, notify) => {
-      const run = new KindRun(contexts, asked, notify)
-      run.start().catch(told)
+    'compare.kind': (request, notify) => {
+      const run = new KindRun(contexts, request, notify)
+      run.start().catch(reportUnexpected)
       return { take: () => run.take(), update: () => undefined, close: () => run.close() }
     },
     'compare.maskSecret': async ({ secret }) => {
@@ -55,10 +55,10 @@ export function createCompare({
         ? masked
         : { ...masked, data: { ...fieldsOf(data), ...fieldsOf(stringData) } }
     },
-    'compare.drift': (asked, notify) => {
-      const run = new DriftRun({ writes, home }, asked, notify)
+    'compare.drift': (request, notify) => {
+      const run = new DriftRun({ writes, home }, request, notify)
       drifts.set(run.id, run)
-      run.start().catch(told)
+      run.start().catch(reportUnexpected)
       return {
         take: () => run.take(),
         update: () => undefined,
@@ -68,11 +68,11 @@ export function createCompare({
         },
       }
     },
-    'compare.driftRow': async ({ id, index }) => driftOf(id).objects(index),
-    'compare.exportDrift': async ({ id, format }) => ({ text: driftFile(driftOf(id), format).text }),
+    'compare.driftRow': async ({ id, index }) => getDrift(id).objects(index),
+    'compare.exportDrift': async ({ id, format }) => ({ text: exportDrift(getDrift(id), format).text }),
     'compare.saveDrift': async ({ id, format, folder }) => {
-      const { name, text } = driftFile(driftOf(id), format)
-      return { path: await writeNewFile({ folder, name, content: text, what: 'The comparison' }) }
+      const { name, text } = exportDrift(getDrift(id), format)
+      return { path: await writeNewFile({ folder, name, content: text, description: 'The comparison' }) }
     },
   }
 }

@@ -1,29 +1,29 @@
 import { setImmediate } from 'node:timers/promises'
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
-import { changesOf, compareObjects, type Shape, shapeOfSchema, unknownShape } from '#shared/diff/index.ts'
+import { compareObjects, listChanges, type Shape, shapeFromSchema, unknownShape } from '#shared/diff/index.ts'
 import { AppError, isAppError } from '#shared/errors/index.ts'
 import type { HandlersOf, KindComparison, KindDifference } from '#shared/ipc/index.ts'
 import { type ContextId, formatPath, type KubeObject } from '#shared/kube/index.ts'
 
-type Asked = Parameters<HandlersOf<'compare'>['compare.kind']>[0]
+type CompareRequest = Parameters<HandlersOf<'compare'>['compare.kind']>[0]
 
 const pageSize = 100
 /** Limit for each side, to bound memory use. */
-const mostObjects = 20_000
+const maxObjects = 20_000
 /** Limit for both sides together, measured as JSON without managedFields. */
-const mostBytes = 128_000_000
-const mostRows = 5000
+const maxBytes = 128_000_000
+const maxRows = 5000
 /** Maximum number of differing fields listed in a row. */
-const mostFields = 5
+const maxFields = 5
 /** How long to compare before yielding to the event loop. */
-const slice = 10
+const timeSliceMs = 10
 
 /** Compares all objects of a kind across two contexts. */
 export class KindRun {
   readonly #contexts: OpenContexts
-  readonly #asked: Asked
+  readonly #request: CompareRequest
   readonly #notify: () => void
-  readonly #ended = new AbortController()
+  readonly #abortController = new AbortController()
   #state: KindComparison = {
     phase: 'reading',
     read: { before: 0, after: 0 },
@@ -33,9 +33,9 @@ export class KindRun {
   #isChanged = true
   #bytes = 0
 
-  constructor(contexts: OpenContexts, asked: Asked, notify: () => void) {
+  constructor(contexts: OpenContexts, request: CompareRequest, notify: () => void) {
     this.#contexts = contexts
-    this.#asked = asked
+    this.#request = request
     this.#notify = notify
   }
 
@@ -43,21 +43,21 @@ export class KindRun {
   async start(): Promise<void> {
     try {
       const [before, after, shape] = await Promise.all([
-        this.#read('before', this.#asked.before),
-        this.#read('after', this.#asked.after),
-        this.#shape(),
+        this.#read('before', this.#request.before),
+        this.#read('after', this.#request.after),
+        this.#loadShape(),
       ])
       await this.#compare(before, after, shape)
     } catch (error) {
-      if (this.#ended.signal.aborted) return
-      this.#ended.abort()
+      if (this.#abortController.signal.aborted) return
+      this.#abortController.abort()
       const body = isAppError(error)
         ? error.body
         : {
             kind: 'serverFault' as const,
             message: 'The comparison failed because of an internal error. See the log in Diagnostics.',
           }
-      this.#set({ phase: 'failed', error: body })
+      this.#updateState({ phase: 'failed', error: body })
       if (!isAppError(error)) throw error
     }
   }
@@ -69,10 +69,10 @@ export class KindRun {
   }
 
   close(): void {
-    this.#ended.abort()
+    this.#abortController.abort()
   }
 
-  #set(change: Partial<KindComparison>): void {
+  #updateState(change: Partial<KindComparison>): void {
     this.#state = { ...this.#state, ...change }
     this.#isChanged = true
     this.#notify()
@@ -81,11 +81,11 @@ export class KindRun {
   async #read(side: 'before' | 'after', context: ContextId): Promise<ReadonlyMap<string, KubeObject>> {
     const api = this.#contexts.get(context)
     const objects = new Map<string, KubeObject>()
-    const { namespaces } = this.#asked
+    const { namespaces } = this.#request
     for (const namespace of namespaces.length === 0 ? [''] : namespaces)
       await this.#readAll(api, namespace, objects, side)
-    const { damage } = api.session.state.get()
-    if (damage) throw new AppError(damage)
+    const { snapshotError } = api.session.state.get()
+    if (snapshotError) throw new AppError(snapshotError)
     return objects
   }
 
@@ -95,32 +95,32 @@ export class KindRun {
     objects: Map<string, KubeObject>,
     side: 'before' | 'after',
   ): Promise<void> {
-    let next = ''
+    let continueToken = ''
     do {
-      const page = await api.list(this.#asked.resource, {
+      const page = await api.list(this.#request.resource, {
         namespace,
         limit: pageSize,
-        continue: next,
-        signal: this.#ended.signal,
+        continue: continueToken,
+        signal: this.#abortController.signal,
       })
       for (const object of page.items) {
-        const { managedFields: _owners, ...metadata } = object.metadata
-        const kept = { ...object, metadata }
-        objects.set(keyOf(kept), kept)
-        this.#bytes += JSON.stringify(kept).length
+        const { managedFields: _managedFields, ...metadata } = object.metadata
+        const trimmed = { ...object, metadata }
+        objects.set(keyOf(trimmed), trimmed)
+        this.#bytes += JSON.stringify(trimmed).length
       }
-      if (objects.size > mostObjects || this.#bytes > mostBytes) throw tooMany()
-      this.#set({ read: { ...this.#state.read, [side]: objects.size } })
-      next = page.continue
-    } while (next !== '')
+      if (objects.size > maxObjects || this.#bytes > maxBytes) throw limitExceededError()
+      this.#updateState({ read: { ...this.#state.read, [side]: objects.size } })
+      continueToken = page.continue
+    } while (continueToken !== '')
   }
 
   /** Without a schema, list items are matched by name. */
-  async #shape(): Promise<Shape> {
-    const api = this.#contexts.get(this.#asked.after)
-    const info = api.find(this.#asked.resource)
+  async #loadShape(): Promise<Shape> {
+    const api = this.#contexts.get(this.#request.after)
+    const info = api.find(this.#request.resource)
     if (info === null) return unknownShape
-    return api.schema(info.group, info.version, info.kind).then(shapeOfSchema, () => unknownShape)
+    return api.schema(info.group, info.version, info.kind).then(shapeFromSchema, () => unknownShape)
   }
 
   async #compare(
@@ -130,27 +130,31 @@ export class KindRun {
   ): Promise<void> {
     const rows: KindDifference[] = []
     const counts = { same: 0, different: 0, onlyBefore: 0, onlyAfter: 0 }
-    let since = performance.now()
+    let sliceStart = performance.now()
     for (const key of [...new Set([...before.keys(), ...after.keys()])].sort()) {
-      const row = this.#row(before.get(key), after.get(key), shape)
+      const row = this.#compareObject(before.get(key), after.get(key), shape)
       counts[row?.state ?? 'same']++
-      if (row !== null && rows.length < mostRows) rows.push(row)
-      if (performance.now() - since < slice) continue
+      if (row !== null && rows.length < maxRows) rows.push(row)
+      if (performance.now() - sliceStart < timeSliceMs) continue
       await setImmediate()
-      if (this.#ended.signal.aborted) return
-      since = performance.now()
+      if (this.#abortController.signal.aborted) return
+      sliceStart = performance.now()
     }
-    this.#set({ phase: 'done', counts, rows })
+    this.#updateState({ phase: 'done', counts, rows })
   }
 
-  #row(before: KubeObject | undefined, after: KubeObject | undefined, shape: Shape): KindDifference | null {
+  #compareObject(
+    before: KubeObject | undefined,
+    after: KubeObject | undefined,
+    shape: Shape,
+  ): KindDifference | null {
     const { namespace = '', name } = (after ?? before)?.metadata ?? { name: '' }
     const row = { namespace, name, changes: 0, fields: [] }
     if (before === undefined) return { ...row, state: 'onlyAfter' }
     if (after === undefined) return { ...row, state: 'onlyBefore' }
-    const changes = changesOf(compareObjects(before, after, this.#asked.overlooked, shape))
+    const changes = listChanges(compareObjects(before, after, this.#request.ignore, shape))
     if (changes.length === 0) return null
-    const fields = changes.slice(0, mostFields).map(({ path }) => formatPath(path))
+    const fields = changes.slice(0, maxFields).map(({ path }) => formatPath(path))
     return { ...row, state: 'different', changes: changes.length, fields }
   }
 }
@@ -159,10 +163,10 @@ function keyOf({ metadata: { namespace = '', name } }: KubeObject): string {
   return `${namespace}|${name}`
 }
 
-function tooMany(): AppError {
+function limitExceededError(): AppError {
   return new AppError({
     kind: 'invalid',
     reason: 'TooMany',
-    message: `The comparison exceeds the limit of ${mostObjects.toLocaleString('en')} objects or ${mostBytes / 1e6} MB. Select fewer namespaces.`,
+    message: `The comparison exceeds the limit of ${maxObjects.toLocaleString('en')} objects or ${maxBytes / 1e6} MB. Select fewer namespaces.`,
   })
 }

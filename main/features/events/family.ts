@@ -1,5 +1,5 @@
 /** UUIDs, digests, quoted strings, generated name suffixes, durations, addresses and numbers. */
-const varying: readonly (readonly [RegExp, string])[] = [
+const variableParts: readonly (readonly [RegExp, string])[] = [
   [/[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/gi, '#'],
   [/sha256:[0-9a-f]{12,}/gi, '#'],
   [/"[^"]*"|'[^']*'|`[^`]*`/g, '""'],
@@ -10,6 +10,6 @@ const varying: readonly (readonly [RegExp, string])[] = [
 ]
 
 /** Replaces the variable parts of a message, so that similar messages compare equal. */
-export function familyOf(message: string): string {
-  return varying.reduce((text, [pattern, instead]) => text.replace(pattern, instead), message)
+export function normalizeMessage(message: string): string {
+  return variableParts.reduce((text, [pattern, replacement]) => text.replace(pattern, replacement), message)
 }

@@ -1,6 +1,6 @@
-import { FollowedKind, type FollowSetup } from '#main/cluster/live/index.ts'
+import { KindWatch, type KindWatchOptions } from '#main/cluster/live/index.ts'
 import type { OverviewSource } from '#shared/ipc/index.ts'
-import { type EventFact, eventFacts } from './record.ts'
+import { type EventSummary, eventStores } from './record.ts'
 
 interface Scope {
   /** Empty for all namespaces. */
@@ -13,45 +13,45 @@ interface Scope {
  * Watches core `v1` events, and falls back to `events.k8s.io` if they are unavailable, as in some snapshots.
  * A cluster serves the same objects through both APIs.
  */
-export class FollowedEvents {
-  readonly #setup: FollowSetup
+export class EventWatcher {
+  readonly #setup: KindWatchOptions
   readonly #scope: Scope
-  readonly #core: FollowedKind<EventFact>
-  #other: FollowedKind<EventFact> | null = null
+  readonly #core: KindWatch<EventSummary>
+  #fallback: KindWatch<EventSummary> | null = null
 
-  constructor(setup: FollowSetup, scope: Scope) {
+  constructor(setup: KindWatchOptions, scope: Scope) {
     this.#setup = {
       ...setup,
-      changed: () => {
-        this.#lookFurther()
-        setup.changed()
+      onChange: () => {
+        this.#startFallbackIfNeeded()
+        setup.onChange()
       },
     }
     this.#scope = scope
-    this.#core = this.#follow('', 'involvedObject.uid')
-    this.#lookFurther()
+    this.#core = this.#watch('', 'involvedObject.uid')
+    this.#startFallbackIfNeeded()
   }
 
-  look(): void {
-    this.#core.look()
-    this.#lookFurther()
-    this.#other?.look()
+  refresh(): void {
+    this.#core.syncDiscovery()
+    this.#startFallbackIfNeeded()
+    this.#fallback?.syncDiscovery()
   }
 
   source(): OverviewSource {
     const core = this.#core.source()
-    const other = this.#other?.source()
-    const isBetter = other !== undefined && other.state === 'live' && core.state !== 'live'
-    return isBetter || (other !== undefined && this.#core.total === 0 && other.state === 'live')
-      ? other
+    const fallback = this.#fallback?.source()
+    const prefersFallback = fallback !== undefined && fallback.state === 'live' && core.state !== 'live'
+    return prefersFallback || (fallback !== undefined && this.#core.total === 0 && fallback.state === 'live')
+      ? fallback
       : core
   }
 
-  get facts(): readonly EventFact[] {
+  get facts(): readonly EventSummary[] {
     const core = this.#core.facts
-    if (this.#other === null) return core
-    const known = new Set(core.map(({ id }) => id))
-    return [...core, ...this.#other.facts.filter(({ id }) => !known.has(id))]
+    if (this.#fallback === null) return core
+    const coreIds = new Set(core.map(({ id }) => id))
+    return [...core, ...this.#fallback.facts.filter(({ id }) => !coreIds.has(id))]
   }
 
   /** The number of events dropped because of the size limit. */
@@ -61,25 +61,25 @@ export class FollowedEvents {
 
   close(): void {
     this.#core.close()
-    this.#other?.close()
+    this.#fallback?.close()
   }
 
-  #follow(group: string, field: string): FollowedKind<EventFact> {
+  #watch(group: string, field: string): KindWatch<EventSummary> {
     const { namespace, uid } = this.#scope
-    return new FollowedKind(this.#setup, {
+    return new KindWatch(this.#setup, {
       group,
       kind: 'Event',
-      stores: eventFacts,
+      stores: eventStores,
       ...(namespace === '' ? {} : { namespace }),
       ...(uid === '' ? {} : { fieldSelector: `${field}=${uid}` }),
     })
   }
 
   // Can be called from the constructor, before `#core` is assigned.
-  #lookFurther(): void {
-    const core = (this.#core as FollowedKind<EventFact> | undefined)?.source()
+  #startFallbackIfNeeded(): void {
+    const core = (this.#core as KindWatch<EventSummary> | undefined)?.source()
     const isMissing = core?.state === 'unreadable' || core?.state === 'notServed'
-    if (!isMissing || this.#other !== null) return
-    this.#other = this.#follow('events.k8s.io', 'regarding.uid')
+    if (!isMissing || this.#fallback !== null) return
+    this.#fallback = this.#watch('events.k8s.io', 'regarding.uid')
   }
 }

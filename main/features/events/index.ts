@@ -13,21 +13,21 @@ import type {
   OpenState,
   ParamsOf,
 } from '#shared/ipc/index.ts'
-import { FollowedEvents } from './followed.ts'
-import { grouped, shownGroups } from './groups.ts'
-import type { EventFact } from './record.ts'
+import { EventWatcher } from './followed.ts'
+import { filterGroups, groupEvents } from './groups.ts'
+import type { EventSummary } from './record.ts'
 
 /** About two updates per second, to keep the list readable. */
-const gatherFor = 600
-const mostOfObject = 500
+const debounceMs = 600
+const maxObjectEvents = 500
 
-interface EventsSetup {
+interface EventsDependencies {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'share'>
   readonly clock: Clock
 }
 
-export function createEvents({ contexts, watches, clock }: EventsSetup): HandlersOf<'events'> {
+export function createEvents({ contexts, watches, clock }: EventsDependencies): HandlersOf<'events'> {
   return {
     'events.groups': ({ context, filter }, notify) =>
       eventGroups(filter, { api: contexts.get(context), watches, clock, notify }),
@@ -36,7 +36,7 @@ export function createEvents({ contexts, watches, clock }: EventsSetup): Handler
   }
 }
 
-interface Open {
+interface StreamOptions {
   readonly api: ApiClient
   readonly watches: Pick<Watches, 'share'>
   readonly clock: Clock
@@ -44,41 +44,44 @@ interface Open {
 }
 
 /** Watches events until the returned state is closed. */
-function followed<Value>(
-  { api, watches, clock, notify }: Open,
+function watchEvents<Value>(
+  { api, watches, clock, notify }: StreamOptions,
   scope: { readonly namespace: string; readonly uid: string },
-  make: (events: FollowedEvents) => Value,
+  compute: (events: EventWatcher) => Value,
 ): ComputedState<Value> {
-  const changed = (): void => state.changed()
-  const later = { api, watches, changed: () => queueMicrotask(changed) }
-  const events = new FollowedEvents(later, scope)
-  const unsubscribe = api.discovery.subscribe(() => events.look())
+  const onChange = (): void => state.invalidate()
+  const watchOptions = { api, watches, onChange: () => queueMicrotask(onChange) }
+  const events = new EventWatcher(watchOptions, scope)
+  const unsubscribe = api.discovery.subscribe(() => events.refresh())
   const state = new ComputedState<Value>({
     clock,
     notify,
-    pause: gatherFor,
-    make: () => make(events),
+    debounceMs,
+    compute: () => compute(events),
     release: () => {
       unsubscribe()
       events.close()
     },
   })
-  state.changed()
+  state.invalidate()
   return state
 }
 
-function eventGroups(first: EventFilter, open: Open): OpenState<EventFilter, EventGroups> {
-  let filter = first
-  const state = followed(open, { namespace: '', uid: '' }, (events): EventGroups => {
+function eventGroups(
+  initialFilter: EventFilter,
+  options: StreamOptions,
+): OpenState<EventFilter, EventGroups> {
+  let filter = initialFilter
+  const state = watchEvents(options, { namespace: '', uid: '' }, (events): EventGroups => {
     const { facts, omitted } = events
-    const shown = shownGroups(grouped(facts), filter, open.api)
-    return { source: events.source(), events: facts.length, omitted, ...shown }
+    const result = filterGroups(groupEvents(facts), filter, options.api)
+    return { source: events.source(), events: facts.length, omitted, ...result }
   })
   return {
     take: () => state.take(),
     update: next => {
       filter = next
-      state.changed()
+      state.invalidate()
     },
     close: () => state.close(),
   }
@@ -86,18 +89,28 @@ function eventGroups(first: EventFilter, open: Open): OpenState<EventFilter, Eve
 
 function objectEvents(
   { namespace, uid }: Omit<ParamsOf<Contract['events.object']>, 'context'>,
-  open: Open,
+  options: StreamOptions,
 ): ComputedState<ObjectEvents> {
-  return followed(open, { namespace, uid }, events => {
+  return watchEvents(options, { namespace, uid }, events => {
     const sorted = [...events.facts].sort((a, b) => b.last - a.last || (a.id < b.id ? -1 : 1))
     return {
       source: events.source(),
-      events: sorted.slice(0, mostOfObject).map(recordOf),
-      omitted: Math.max(0, sorted.length - mostOfObject),
+      events: sorted.slice(0, maxObjectEvents).map(toRecord),
+      omitted: Math.max(0, sorted.length - maxObjectEvents),
     }
   })
 }
 
-function recordOf({ id, type, reason, message, source, fieldPath, count, first, last }: EventFact) {
-  return { id, type, reason, message, source, fieldPath, count, first, last }
+function toRecord({
+  id,
+  type,
+  reason,
+  message,
+  source,
+  fieldPath,
+  count,
+  first: initialFilter,
+  last,
+}: EventSummary) {
+  return { id, type, reason, message, source, fieldPath, count, first: initialFilter, last }
 }

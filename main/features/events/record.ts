@@ -1,11 +1,11 @@
 import { factStores } from '#main/cluster/live/index.ts'
-import type { Received } from '#main/cluster/watch/index.ts'
+import type { ReceivedItem } from '#main/cluster/watch/index.ts'
 import type { EventRecord } from '#shared/ipc/index.ts'
 import { at, numberAt, textAt } from '#shared/kube/index.ts'
 import { truncate } from '#shared/text/index.ts'
 
 /** The event fields that are kept in memory. */
-export interface EventFact extends EventRecord {
+export interface EventSummary extends EventRecord {
   /** This and the following fields identify the involved object. */
   readonly kind: string
   readonly apiVersion: string
@@ -13,40 +13,40 @@ export interface EventFact extends EventRecord {
   readonly name: string
 }
 
-const longest = 600
+const maxMessageLength = 600
 /** Bounds memory use during event storms. */
-const mostEvents = 30_000
+const maxEvents = 30_000
 
 /**
  * Normalizes an event from either API. `v1` has `count` or `series`; `events.k8s.io` prefixes the old fields
  * with `deprecated`. Source: kubernetes, pkg/apis/core/v1 and pkg/apis/events/v1, conversion.go.
  */
-function readEvent({ object, namespace, name, uid, created }: Received): EventFact {
-  const about = at(object, 'involvedObject') ?? at(object, 'regarding')
-  const times = (...paths: readonly (readonly string[])[]): readonly number[] =>
+function readEvent({ object, namespace, name, uid, created }: ReceivedItem): EventSummary {
+  const subject = at(object, 'involvedObject') ?? at(object, 'regarding')
+  const parseTimes = (...paths: readonly (readonly string[])[]): readonly number[] =>
     paths.map(path => Date.parse(textAt(object, ...path))).filter(time => time > 0)
-  const firsts = times(['firstTimestamp'], ['deprecatedFirstTimestamp'], ['eventTime'])
-  const lasts = times(
+  const firstTimes = parseTimes(['firstTimestamp'], ['deprecatedFirstTimestamp'], ['eventTime'])
+  const lastTimes = parseTimes(
     ['series', 'lastObservedTime'],
     ['lastTimestamp'],
     ['deprecatedLastTimestamp'],
     ['eventTime'],
   )
-  const last = lasts.length === 0 ? created : Math.max(...lasts)
+  const last = lastTimes.length === 0 ? created : Math.max(...lastTimes)
   return {
     id: uid === '' ? `${namespace}/${name}` : uid,
     type: truncate(textAt(object, 'type'), 64),
     reason: truncate(textAt(object, 'reason'), 128),
-    message: truncate((textAt(object, 'message') || textAt(object, 'note')).trim(), longest),
+    message: truncate((textAt(object, 'message') || textAt(object, 'note')).trim(), maxMessageLength),
     source: sourceOf(object),
-    fieldPath: truncate(textAt(about, 'fieldPath'), 200),
+    fieldPath: truncate(textAt(subject, 'fieldPath'), 200),
     count: countOf(object),
-    first: Math.min(last, firsts.length === 0 ? created || last : Math.min(...firsts)),
+    first: Math.min(last, firstTimes.length === 0 ? created || last : Math.min(...firstTimes)),
     last,
-    kind: textAt(about, 'kind'),
-    apiVersion: textAt(about, 'apiVersion'),
-    namespace: textAt(about, 'namespace'),
-    name: textAt(about, 'name'),
+    kind: textAt(subject, 'kind'),
+    apiVersion: textAt(subject, 'apiVersion'),
+    namespace: textAt(subject, 'namespace'),
+    name: textAt(subject, 'name'),
   }
 }
 
@@ -69,4 +69,4 @@ function countOf(event: unknown): number {
   return counts.find(count => count !== null && count > 0) ?? 1
 }
 
-export const eventFacts = factStores('objects', readEvent, mostEvents)
+export const eventStores = factStores('objects', readEvent, maxEvents)

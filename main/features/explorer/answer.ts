@@ -1,51 +1,60 @@
-import { type ApiResponse, type ClusterSession, dryRunDeletion } from '#main/cluster/session/index.ts'
+import { type ApiResponse, buildDryRunDeleteBody, type ClusterSession } from '#main/cluster/session/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import type { ApiAnswer } from '#shared/ipc/index.ts'
+import type { ApiCallResponse } from '#shared/ipc/index.ts'
 import { fieldsOf, tryParseExact } from '#shared/kube/index.ts'
-import { hexDump } from '#shared/text/index.ts'
-import { answersSecrets, type Mask, maskedValue } from './masking.ts'
-import { isBinaryForm } from './operations.ts'
-import { type BuiltRequest, queryText } from './request.ts'
+import { formatHex } from '#shared/text/index.ts'
+import { type Mask, maskSecretsDeep, returnsSecrets } from './masking.ts'
+import { isBinaryMediaType } from './operations.ts'
+import { type BuiltRequest, formatQuery } from './request.ts'
 
 /** Larger responses are truncated, since the UI could not display them. */
-const mostBytes = 8_000_000
-const mostDumped = 4096
+const maxResponseBytes = 8_000_000
+const maxHexBytes = 4096
 
 /**
  * Sends a request that makes no changes, and reads the response up to the size limit.
  * @throws AppError if there is no response, or the session's guard rejects the request
  */
-export async function callOf(
+export async function sendRequest(
   session: ClusterSession,
   request: BuiltRequest,
   options: { readonly reveal: boolean; readonly mask: Mask; readonly signal: AbortSignal },
-): Promise<ApiAnswer> {
-  const began = performance.now()
+): Promise<ApiCallResponse> {
+  const start = performance.now()
   try {
-    const response = await session.request(sentOf(request, options.signal))
-    const headMillis = performance.now() - began
-    const { bytes, isCut } = await bodyOf(response)
+    const response = await session.request(toApiRequest(request, options.signal))
+    const headersMs = performance.now() - start
+    const { bytes, isTruncated } = await readBody(response)
     return {
-      ...headOf(response),
-      headMillis,
-      millis: performance.now() - began,
+      ...getResponseHead(response),
+      headersMs,
+      totalMs: performance.now() - start,
       bytes: bytes.byteLength,
-      isCut,
-      ...shownOf(request, response.headers['content-type'] ?? '', bytes, isCut, options),
+      isTruncated,
+      ...formatBody(request, response.headers['content-type'] ?? '', bytes, isTruncated, options),
     }
   } catch (error) {
     // HTTP errors are displayed like any other response.
     if (!isAppError(error) || error.body.status === undefined) throw error
-    const millis = performance.now() - began
+    const durationMs = performance.now() - start
     const { status, warnings = [], auditId = '' } = error.body
     return {
-      ...{ status, warnings, auditId, headMillis: millis, millis, bytes: 0, isCut: false, isMasked: false },
-      ...{ headers: [], contentType: '', body: '', form: 'text', error: error.body },
+      ...{
+        status,
+        warnings,
+        auditId,
+        headersMs: durationMs,
+        totalMs: durationMs,
+        bytes: 0,
+        isTruncated: false,
+        isMasked: false,
+      },
+      ...{ headers: [], contentType: '', body: '', format: 'text', error: error.body },
     }
   }
 }
 
-export function sentOf(request: BuiltRequest, signal: AbortSignal) {
+export function toApiRequest(request: BuiltRequest, signal: AbortSignal) {
   const { operation, path, query, accept, body, contentType } = request
   const isDryDelete = operation.method === 'DELETE'
   return {
@@ -56,17 +65,20 @@ export function sentOf(request: BuiltRequest, signal: AbortSignal) {
     ...(body === null ? {} : { body, contentType }),
     // The session recognizes a dry-run DELETE only by this exact body format.
     ...(isDryDelete
-      ? { body: dryRunDeletion(fieldsOf(tryParseExact(String(body)))), contentType: 'application/json' }
+      ? {
+          body: buildDryRunDeleteBody(fieldsOf(tryParseExact(String(body)))),
+          contentType: 'application/json',
+        }
       : {}),
     whenThrottled: 'fail',
-    purpose: `${operation.method} ${path}${queryText(query)}`.slice(0, 300),
+    purpose: `${operation.method} ${path}${formatQuery(query)}`.slice(0, 300),
     signal,
   } as const
 }
 
-export function headOf(
+export function getResponseHead(
   response: ApiResponse,
-): Pick<ApiAnswer, 'status' | 'headers' | 'warnings' | 'auditId'> {
+): Pick<ApiCallResponse, 'status' | 'headers' | 'warnings' | 'auditId'> {
   return {
     status: response.status,
     headers: Object.entries(response.headers).map(([name, value]) => [
@@ -78,44 +90,46 @@ export function headOf(
   }
 }
 
-async function bodyOf(response: ApiResponse): Promise<{ readonly bytes: Buffer; readonly isCut: boolean }> {
+async function readBody(
+  response: ApiResponse,
+): Promise<{ readonly bytes: Buffer; readonly isTruncated: boolean }> {
   const chunks: Uint8Array[] = []
   let size = 0
   for await (const chunk of response.body) {
     chunks.push(chunk)
     size += chunk.byteLength
-    if (size <= mostBytes) continue
+    if (size <= maxResponseBytes) continue
     response.dispose()
-    return { bytes: Buffer.concat(chunks).subarray(0, mostBytes), isCut: true }
+    return { bytes: Buffer.concat(chunks).subarray(0, maxResponseBytes), isTruncated: true }
   }
-  return { bytes: Buffer.concat(chunks), isCut: false }
+  return { bytes: Buffer.concat(chunks), isTruncated: false }
 }
 
-type Shown = Pick<ApiAnswer, 'contentType' | 'body' | 'form' | 'isMasked'>
+type DisplayBody = Pick<ApiCallResponse, 'contentType' | 'body' | 'format' | 'isMasked'>
 
-function shownOf(
+function formatBody(
   request: BuiltRequest,
   contentType: string,
   bytes: Buffer,
-  isCut: boolean,
+  isTruncated: boolean,
   { reveal, mask }: { readonly reveal: boolean; readonly mask: Mask },
-): Shown {
-  const isSecret = answersSecrets(request) && !reveal
-  const isBinary = isBinaryForm(contentType) || (bytes.byteLength > 0 && looksBinary(bytes))
-  if (!isBinary && /json/.test(contentType) && !isCut) {
+): DisplayBody {
+  const isSecret = returnsSecrets(request) && !reveal
+  const isBinary = isBinaryMediaType(contentType) || (bytes.byteLength > 0 && looksBinary(bytes))
+  if (!isBinary && /json/.test(contentType) && !isTruncated) {
     const text = bytes.toString('utf8')
     const value = tryParseExact(text)
     if (value !== undefined) {
-      if (reveal) return { contentType, body: text, form: 'json', isMasked: false }
-      const masked = JSON.stringify(maskedValue(value, mask, isSecret))
+      if (reveal) return { contentType, body: text, format: 'json', isMasked: false }
+      const masked = JSON.stringify(maskSecretsDeep(value, mask, isSecret))
       const isMasked = masked !== JSON.stringify(value)
-      return { contentType, body: isMasked ? masked : text, form: 'json', isMasked }
+      return { contentType, body: isMasked ? masked : text, format: 'json', isMasked }
     }
   }
-  if (isSecret) return { contentType, body: '', form: 'text', isMasked: true }
+  if (isSecret) return { contentType, body: '', format: 'text', isMasked: true }
   return isBinary
-    ? { contentType, body: hexDump(bytes.subarray(0, mostDumped)), form: 'binary', isMasked: false }
-    : { contentType, body: bytes.toString('utf8'), form: 'text', isMasked: false }
+    ? { contentType, body: formatHex(bytes.subarray(0, maxHexBytes)), format: 'binary', isMasked: false }
+    : { contentType, body: bytes.toString('utf8'), format: 'text', isMasked: false }
 }
 
 function looksBinary(bytes: Buffer): boolean {

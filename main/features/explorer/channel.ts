@@ -2,14 +2,14 @@ import type { ChannelSocket, ClusterSession } from '#main/cluster/session/index.
 import type { Clock } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { ChannelFrame, OpenState } from '#shared/ipc/index.ts'
-import { hexDump } from '#shared/text/index.ts'
+import { formatHex } from '#shared/text/index.ts'
 import type { BuiltRequest } from './request.ts'
 
 type Message = ChannelFrame['messages'][number]
 
-const mostWaiting = 1000
+const maxBufferedMessages = 1000
 /** Longer messages are truncated for display. */
-const mostShown = 64_000
+const maxMessageBytes = 64_000
 
 /** Source: kubernetes, k8s.io/apimachinery/pkg/util/remotecommand/constants.go. */
 const remoteProtocols = ['v5.channel.k8s.io', 'v4.channel.k8s.io']
@@ -25,11 +25,11 @@ export interface ChannelOptions {
 export class OpenChannel implements OpenState<{ readonly input: string }, ChannelFrame> {
   readonly #request: BuiltRequest
   readonly #options: ChannelOptions
-  readonly #ended = new AbortController()
+  readonly #abortController = new AbortController()
   readonly #isForward: boolean
   #socket: ChannelSocket | null = null
   #phase: ChannelFrame['phase'] = 'connecting'
-  #waiting: Message[] = []
+  #buffer: Message[] = []
   #total = 0
   #skipped = 0
   #code: number | undefined
@@ -47,8 +47,8 @@ export class OpenChannel implements OpenState<{ readonly input: string }, Channe
   take(): ChannelFrame | undefined {
     if (!this.#isChanged) return undefined
     this.#isChanged = false
-    const messages = this.#waiting
-    this.#waiting = []
+    const messages = this.#buffer
+    this.#buffer = []
     return {
       ...{ phase: this.#phase, protocol: this.#socket?.protocol ?? '' },
       ...{ messages, total: this.#total, skipped: this.#skipped },
@@ -66,7 +66,7 @@ export class OpenChannel implements OpenState<{ readonly input: string }, Channe
   }
 
   close(): void {
-    this.#ended.abort()
+    this.#abortController.abort()
     this.#socket?.close()
   }
 
@@ -78,59 +78,59 @@ export class OpenChannel implements OpenState<{ readonly input: string }, Channe
         query,
         protocols: this.#isForward ? ['v4.channel.k8s.io'] : remoteProtocols,
         purpose: operation.documentation === '' ? `connect to ${path}` : operation.documentation,
-        signal: this.#ended.signal,
+        signal: this.#abortController.signal,
       })
       this.#socket = socket
-      this.#set('open')
+      this.#setPhase('open')
       for await (const message of socket.messages) this.#add(Buffer.from(message))
       const end = await socket.closed
       this.#code = end.code
       this.#error = end.error
-      this.#set(end.error === undefined ? 'ended' : 'failed')
+      this.#setPhase(end.error === undefined ? 'ended' : 'failed')
     } catch (error) {
-      if (this.#ended.signal.aborted) return
+      if (this.#abortController.signal.aborted) return
       if (!isAppError(error)) throw error
       this.#error = error.body
-      this.#set('failed')
+      this.#setPhase('failed')
     }
   }
 
-  #set(phase: ChannelFrame['phase']): void {
+  #setPhase(phase: ChannelFrame['phase']): void {
     this.#phase = phase
-    this.#changed()
+    this.#notifyChanged()
   }
 
   #add(message: Buffer): void {
     if (message.byteLength === 0) return
     const content = message.subarray(1)
-    this.#waiting.push({
+    this.#buffer.push({
       seq: this.#total++,
       at: this.#options.clock.now(),
-      channel: this.#nameOf(message[0] ?? 0),
+      channel: this.#channelName(message[0] ?? 0),
       bytes: content.byteLength,
-      text: shown(content.subarray(0, mostShown)),
+      text: formatPayload(content.subarray(0, maxMessageBytes)),
     })
-    if (this.#waiting.length > mostWaiting) {
-      this.#waiting.shift()
+    if (this.#buffer.length > maxBufferedMessages) {
+      this.#buffer.shift()
       this.#skipped++
     }
-    this.#changed()
+    this.#notifyChanged()
   }
 
   /** Each forwarded port has a data channel and an error channel. */
-  #nameOf(channel: number): string {
+  #channelName(channel: number): string {
     if (!this.#isForward) return remoteChannels[channel] ?? `channel ${channel}`
     const ports = this.#request.query.filter(([name]) => name === 'ports').map(([, value]) => value)
     return `${channel % 2 === 0 ? 'port' : 'errors for port'} ${ports[Math.floor(channel / 2)] ?? channel}`
   }
 
-  #changed(): void {
-    if (this.#ended.signal.aborted) return
+  #notifyChanged(): void {
+    if (this.#abortController.signal.aborted) return
     this.#isChanged = true
     this.#options.notify()
   }
 }
 
-function shown(bytes: Buffer): string {
-  return bytes.includes(0) ? hexDump(bytes.subarray(0, 1024)) : bytes.toString('utf8')
+function formatPayload(bytes: Buffer): string {
+  return bytes.includes(0) ? formatHex(bytes.subarray(0, 1024)) : bytes.toString('utf8')
 }

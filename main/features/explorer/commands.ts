@@ -1,35 +1,35 @@
 import { decodeUrlPart } from '#shared/text/index.ts'
-import { answersSecrets } from './masking.ts'
-import { type BuiltRequest, queryText } from './request.ts'
+import { returnsSecrets } from './masking.ts'
+import { type BuiltRequest, formatQuery } from './request.ts'
 
 /** Longer bodies are referenced as a file instead of being inlined. */
-const longestBody = 20_000
+const maxInlineBodyLength = 20_000
 
 /** Quotes an argument for a POSIX shell. Source: POSIX, 2.2.2 Single-Quotes. */
-export function quoted(text: string): string {
+export function shellQuote(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
 }
 
 /** Formats the request as a curl command. Uses `$SERVER`, `$TOKEN` and `$CA_FILE` instead of real values. */
-export function curlOf(request: BuiltRequest): string {
+export function toCurlCommand(request: BuiltRequest): string {
   const { operation, route, body, contentType, accept } = request
   const isChannel = route === 'channel'
-  const data = dataOf(request)
-  const words = [
+  const data = getBodyArgs(request)
+  const args = [
     `curl --request ${isChannel ? 'GET --http1.1 --include' : operation.method}`,
     ...(operation.method === 'HEAD' ? ['--head'] : []),
     ...(route === 'stream' ? ['--no-buffer'] : []),
     '--cacert "$CA_FILE"',
     '--header "Authorization: Bearer $TOKEN"',
-    `--header ${quoted(`Accept: ${accept}`)}`,
-    ...(isChannel ? upgrade.map(header => `--header ${quoted(header)}`) : []),
-    ...(body === null ? [] : [`--header ${quoted(`Content-Type: ${contentType}`)}`, data.option]),
-    `"$SERVER"${quoted(`${request.path}${queryText(request.query)}`)}`,
+    `--header ${shellQuote(`Accept: ${accept}`)}`,
+    ...(isChannel ? upgradeHeaders.map(header => `--header ${shellQuote(header)}`) : []),
+    ...(body === null ? [] : [`--header ${shellQuote(`Content-Type: ${contentType}`)}`, data.option]),
+    `"$SERVER"${shellQuote(`${request.path}${formatQuery(request.query)}`)}`,
   ]
-  return `${words.join(' \\\n  ')}${data.after}`
+  return `${args.join(' \\\n  ')}${data.heredoc}`
 }
 
-const upgrade = [
+const upgradeHeaders = [
   'Connection: Upgrade',
   'Upgrade: websocket',
   'Sec-WebSocket-Version: 13',
@@ -37,33 +37,33 @@ const upgrade = [
   'Sec-WebSocket-Protocol: v5.channel.k8s.io',
 ]
 
-function dataOf(request: BuiltRequest): { readonly option: string; readonly after: string } {
+function getBodyArgs(request: BuiltRequest): { readonly option: string; readonly heredoc: string } {
   const { body, operation } = request
   // Never inline secrets, because commands end up in chats and shell history.
   const isSecret =
-    (answersSecrets(request) && operation.method !== 'DELETE') || operation.resource === 'tokenreviews'
-  if (body === null) return { option: '', after: '' }
-  if (isSecret || typeof body !== 'string' || body.length > longestBody)
-    return { option: '--data-binary @body', after: '' }
-  let mark = 'BODY'
-  while (body.split('\n').includes(mark)) mark += '_'
+    (returnsSecrets(request) && operation.method !== 'DELETE') || operation.resource === 'tokenreviews'
+  if (body === null) return { option: '', heredoc: '' }
+  if (isSecret || typeof body !== 'string' || body.length > maxInlineBodyLength)
+    return { option: '--data-binary @body', heredoc: '' }
+  let delimiter = 'BODY'
+  while (body.split('\n').includes(delimiter)) delimiter += '_'
   return {
     option: '--data-binary @-',
-    after: ` <<'${mark}'\n${body}${body.endsWith('\n') ? '' : '\n'}${mark}`,
+    heredoc: ` <<'${delimiter}'\n${body}${body.endsWith('\n') ? '' : '\n'}${delimiter}`,
   }
 }
 
 /** Formats the equivalent kubectl command, preferring a verb over `--raw`. Returns '' if there is none. */
-export function kubectlOf(request: BuiltRequest, contextName: string): string {
-  const words = byVerb(request) ?? raw(request)
-  if (words === null) return ''
+export function toKubectlCommand(request: BuiltRequest, contextName: string): string {
+  const args = verbArgs(request) ?? rawArgs(request)
+  if (args === null) return ''
   const context = contextName === '' ? [] : ['--context', contextName]
-  return ['kubectl', ...context, ...words].map(quoted).join(' ')
+  return ['kubectl', ...context, ...args].map(shellQuote).join(' ')
 }
 
 /** Arguments for `--raw`, which does not support PATCH. */
-function raw(request: BuiltRequest): readonly string[] | null {
-  const path = `${request.path}${queryText(request.query)}`
+function rawArgs(request: BuiltRequest): readonly string[] | null {
+  const path = `${request.path}${formatQuery(request.query)}`
   // `--raw` sends no content type, so the server assumes JSON.
   if (request.body !== null && request.contentType !== 'application/json') return null
   switch (request.operation.method) {
@@ -81,10 +81,10 @@ function raw(request: BuiltRequest): readonly string[] | null {
   }
 }
 
-type Option = (value: string) => readonly string[] | null
+type FlagMapper = (value: string) => readonly string[] | null
 
 /** Maps query parameters to flags for each kubectl verb. `null` means that the value has no equivalent. */
-const options: Readonly<Record<string, Readonly<Record<string, Option>>>> = {
+const flagsByVerb: Readonly<Record<string, Readonly<Record<string, FlagMapper>>>> = {
   list: {
     labelSelector: value => ['-l', value],
     fieldSelector: value => ['--field-selector', value],
@@ -124,59 +124,59 @@ const options: Readonly<Record<string, Readonly<Record<string, Option>>>> = {
   },
 }
 
-function byVerb(request: BuiltRequest): readonly string[] | null {
+function verbArgs(request: BuiltRequest): readonly string[] | null {
   const { operation, contentType, query, accept, path } = request
   const { action, subresource, resource, version, group } = operation
   if (resource === '' || !/json|yaml|\*/.test(accept)) return null
   const output = accept.includes('as=Table') ? [] : ['-o', accept.includes('yaml') ? 'yaml' : 'json']
-  const place = placeOf(path)
-  const named = group === '' ? resource : `${resource}.${version}.${group}`
-  const where = place.namespace === '' ? [] : ['-n', place.namespace]
-  const withOptions = (verb: string, words: readonly string[], skip: readonly string[] = []) => {
-    const known = options[verb] ?? {}
-    const given: string[] = []
-    for (const [name, value] of query.filter(([each]) => !skip.includes(each))) {
-      const option = Object.hasOwn(known, name) ? known[name] : undefined
-      const said = option?.(value) ?? null
-      if (said === null) return null
-      given.push(...said)
+  const target = parseTarget(path)
+  const resourceArg = group === '' ? resource : `${resource}.${version}.${group}`
+  const namespaceArgs = target.namespace === '' ? [] : ['-n', target.namespace]
+  const withOptions = (verb: string, args: readonly string[], skip: readonly string[] = []) => {
+    const mappers = flagsByVerb[verb] ?? {}
+    const flags: string[] = []
+    for (const [name, value] of query.filter(([param]) => !skip.includes(param))) {
+      const mapper = Object.hasOwn(mappers, name) ? mappers[name] : undefined
+      const mapped = mapper?.(value) ?? null
+      if (mapped === null) return null
+      flags.push(...mapped)
     }
-    return [...words, ...where, ...given]
+    return [...args, ...namespaceArgs, ...flags]
   }
-  const of = subresource === '' ? [] : [`--subresource=${subresource}`]
+  const subresourceArgs = subresource === '' ? [] : [`--subresource=${subresource}`]
   if (operation.path.includes('/watch/')) return null
   switch (action) {
     case 'get':
-      if (subresource === 'log') return withOptions('log', ['logs', place.name])
-      return withOptions('get', ['get', named, place.name, ...of, ...output])
+      if (subresource === 'log') return withOptions('log', ['logs', target.name])
+      return withOptions('get', ['get', resourceArg, target.name, ...subresourceArgs, ...output])
     case 'list':
-      return withOptions('list', ['get', named, ...(place.namespace === '' ? ['-A'] : []), ...output])
+      return withOptions('list', ['get', resourceArg, ...(target.namespace === '' ? ['-A'] : []), ...output])
     case 'delete':
       return isAllInQuery(request) && subresource === ''
-        ? withOptions('delete', ['delete', named, place.name])
+        ? withOptions('delete', ['delete', resourceArg, target.name])
         : null
     case 'create':
     case 'replace':
       return action === 'create' && subresource !== ''
         ? null
-        : withOptions('apply', [action, ...of, '-f', 'body.yaml'])
+        : withOptions('apply', [action, ...subresourceArgs, '-f', 'body.yaml'])
     case 'patch': {
       if (contentType.includes('apply-patch'))
-        return withOptions('apply', ['apply', '--server-side', ...of, '-f', 'body.yaml'])
+        return withOptions('apply', ['apply', '--server-side', ...subresourceArgs, '-f', 'body.yaml'])
       const type = /(?:application\/)(json|merge|strategic)/.exec(contentType)?.[1]
       if (type === undefined) return null
       return withOptions('patch', [
         'patch',
-        named,
-        place.name,
-        ...of,
+        resourceArg,
+        target.name,
+        ...subresourceArgs,
         `--type=${type}`,
         '--patch-file',
         'body.yaml',
       ])
     }
     case 'connect':
-      return connectWords(request, place, withOptions)
+      return connectArgs(request, target, withOptions)
     default:
       return null
   }
@@ -185,37 +185,37 @@ function byVerb(request: BuiltRequest): readonly string[] | null {
 /** Whether a DELETE body only repeats the query parameters. */
 function isAllInQuery({ body, query, problems }: BuiltRequest): boolean {
   if (problems.some(({ parameter }) => parameter === 'body')) return false
-  return Object.keys(JSON.parse(String(body)) ?? {}).every(name => query.some(([each]) => each === name))
+  return Object.keys(JSON.parse(String(body)) ?? {}).every(name => query.some(([param]) => param === name))
 }
 
-function connectWords(
+function connectArgs(
   { operation: { subresource, resource }, query }: BuiltRequest,
-  { name }: Place,
-  withOptions: (verb: string, words: readonly string[], skip?: readonly string[]) => readonly string[] | null,
+  { name }: ObjectTarget,
+  withOptions: (verb: string, args: readonly string[], skip?: readonly string[]) => readonly string[] | null,
 ): readonly string[] | null {
   if (resource !== 'pods') return null
-  const values = (key: string) => query.filter(([each]) => each === key).map(([, value]) => value)
+  const values = (key: string) => query.filter(([param]) => param === key).map(([, value]) => value)
   if (subresource === 'portforward')
     return withOptions('portforward', ['port-forward', name, ...values('ports')], ['ports'])
   if (subresource === 'attach') return withOptions('exec', ['attach', name])
   if (subresource !== 'exec') return null
-  const words = withOptions('exec', ['exec', name], ['command'])
-  return words === null ? null : [...words, '--', ...values('command')]
+  const args = withOptions('exec', ['exec', name], ['command'])
+  return args === null ? null : [...args, '--', ...values('command')]
 }
 
-interface Place {
+interface ObjectTarget {
   readonly namespace: string
   readonly name: string
 }
 
-function placeOf(path: string): Place {
+function parseTarget(path: string): ObjectTarget {
   const segments = path
     .split('/')
     .slice(1)
     .map(part => decodeUrlPart(part) ?? part)
   const rest = segments.slice(segments[0] === 'api' ? 2 : 3)
-  const isInside =
+  const isNamespaced =
     rest[0] === 'namespaces' && rest.length > 2 && !['finalize', 'status'].includes(rest[2] ?? '')
-  const [, name = ''] = isInside ? rest.slice(2) : rest
-  return { namespace: isInside ? (rest[1] ?? '') : '', name }
+  const [, name = ''] = isNamespaced ? rest.slice(2) : rest
+  return { namespace: isNamespaced ? (rest[1] ?? '') : '', name }
 }

@@ -1,7 +1,7 @@
 import type { ApiAction, ApiMethod, ApiOperation } from '#shared/ipc/index.ts'
 import type { GroupVersion, ResourceInfo } from '#shared/kube/index.ts'
-import { acceptsOfResource } from './operations.ts'
-import { knownParameters, pathParameters } from './parameters.ts'
+import { defaultAcceptTypes } from './operations.ts'
+import { getStandardParameters, pathParameters } from './parameters.ts'
 
 const patchTypes = [
   'application/merge-patch+json',
@@ -20,42 +20,51 @@ const verbs: readonly (readonly [verb: string, ApiMethod, ApiAction, isCollectio
   ['delete', 'DELETE', 'delete', false],
 ]
 
-const connections = new Set(['attach', 'exec', 'portforward', 'proxy'])
-const proxied: readonly ApiMethod[] = ['GET', 'HEAD', 'OPTIONS', 'POST', 'PUT', 'PATCH', 'DELETE']
+const connectSubresources = new Set(['attach', 'exec', 'portforward', 'proxy'])
+const proxyMethods: readonly ApiMethod[] = ['GET', 'HEAD', 'OPTIONS', 'POST', 'PUT', 'PATCH', 'DELETE']
 
 /** Derives a kind's operations from discovery, with the standard parameters from the API reference. */
 export function discoveredOperations(info: ResourceInfo): readonly ApiOperation[] {
   const root = rootOf(info)
-  const spaced = info.namespaced
+  const collectionPath = info.namespaced
     ? `${root}/namespaces/{namespace}/${info.resource}`
     : `${root}/${info.resource}`
-  const own = verbs.flatMap(([verb, method, action, isCollection]) => {
+  const operations = verbs.flatMap(([verb, method, action, isCollection]) => {
     if (!info.verbs.includes(verb)) return []
-    const path = isCollection ? spaced : `${spaced}/{name}`
-    const everywhere = verb === 'list' && info.namespaced ? [`${root}/${info.resource}`] : []
-    return [path, ...everywhere].map(each => operation(info, each, method, action, '', info.kind))
+    const path = isCollection ? collectionPath : `${collectionPath}/{name}`
+    const allNamespacesPath = verb === 'list' && info.namespaced ? [`${root}/${info.resource}`] : []
+    return [path, ...allNamespacesPath].map(template =>
+      createOperation(info, template, method, action, '', info.kind),
+    )
   })
-  return [...own, ...info.subresources.flatMap(subresource => below(info, `${spaced}/{name}`, subresource))]
+  return [
+    ...operations,
+    ...info.subresources.flatMap(subresource =>
+      subresourceOperations(info, `${collectionPath}/{name}`, subresource),
+    ),
+  ]
 }
 
-function below(
+function subresourceOperations(
   info: ResourceInfo,
-  object: string,
-  { name, kind, verbs: offered }: ResourceInfo['subresources'][number],
+  objectPath: string,
+  { name, kind, verbs: supportedVerbs }: ResourceInfo['subresources'][number],
 ): readonly ApiOperation[] {
-  const path = `${object}/${name}`
+  const path = `${objectPath}/${name}`
   if (name === 'proxy')
-    return [path, `${path}/{path}`].flatMap(each =>
-      proxied.map(method => operation(info, each, method, 'connect', name, kind)),
+    return [path, `${path}/{path}`].flatMap(template =>
+      proxyMethods.map(method => createOperation(info, template, method, 'connect', name, kind)),
     )
-  if (connections.has(name))
-    return (['GET', 'POST'] as const).map(method => operation(info, path, method, 'connect', name, kind))
+  if (connectSubresources.has(name))
+    return (['GET', 'POST'] as const).map(method =>
+      createOperation(info, path, method, 'connect', name, kind),
+    )
   return verbs.flatMap(([verb, method, action]) =>
-    offered.includes(verb) ? [operation(info, path, method, action, name, kind)] : [],
+    supportedVerbs.includes(verb) ? [createOperation(info, path, method, action, name, kind)] : [],
   )
 }
 
-function operation(
+function createOperation(
   { group, version, resource }: ResourceInfo,
   path: string,
   method: ApiMethod,
@@ -81,15 +90,15 @@ function operation(
     id: `${method} ${path}`,
     ...{ method, path, action, group, version, resource, subresource, kind },
     documentation: '',
-    parameters: [...pathParameters(path), ...knownParameters(action)],
+    parameters: [...pathParameters(path), ...getStandardParameters(action)],
     body,
-    accepts: acceptsOfResource(action, subresource),
+    accepts: defaultAcceptTypes(action, subresource),
     isDeprecated: false,
   }
 }
 
 /** Well-known non-resource paths that OpenAPI documents may omit. */
-const plainPaths: Readonly<Record<string, string>> = {
+const nonResourcePaths: Readonly<Record<string, string>> = {
   '/': 'Lists the paths that the API server serves.',
   '/api': 'Lists the versions of the core API group.',
   '/apis': 'Lists API groups and their versions.',
@@ -106,23 +115,26 @@ const plainPaths: Readonly<Record<string, string>> = {
   '/logs/{logpath}': 'Returns a log file from the API server host, if enabled.',
 }
 
-const checks = /^\/(?:healthz|livez|readyz)(?:\/|$)/
+const healthCheckPattern = /^\/(?:healthz|livez|readyz)(?:\/|$)/
 
 /**
  * GET operations for non-resource paths.
  * @param listed the paths that the server lists at `/`
  */
-export function plainOperations(listed: readonly string[]): readonly ApiOperation[] {
-  const paths = new Set([...Object.keys(plainPaths), ...listed.filter(path => /^\/[\w./-]*$/.test(path))])
+export function nonResourceOperations(listed: readonly string[]): readonly ApiOperation[] {
+  const paths = new Set([
+    ...Object.keys(nonResourcePaths),
+    ...listed.filter(path => /^\/[\w./-]*$/.test(path)),
+  ])
   return [...paths].map(path => ({
     id: `GET ${path}`,
     method: 'GET',
     path,
     action: 'read',
-    ...placeOfPlain(path),
+    ...parseGroupVersion(path),
     ...{ resource: '', subresource: '', kind: '' },
-    documentation: plainPaths[path] ?? '',
-    parameters: [...pathParameters(path), ...(checks.test(path) ? checkParameters : [])],
+    documentation: nonResourcePaths[path] ?? '',
+    parameters: [...pathParameters(path), ...(healthCheckPattern.test(path) ? checkParameters : [])],
     body: null,
     accepts: isText(path) ? ['text/plain', '*/*'] : ['application/json', '*/*'],
     isDeprecated: false,
@@ -152,7 +164,7 @@ const checkParameters: ApiOperation['parameters'] = [
   },
 ]
 
-function placeOfPlain(path: string): GroupVersion {
+function parseGroupVersion(path: string): GroupVersion {
   const [root = '', group = '', version = ''] = path.split('/').filter(segment => segment !== '')
   if (root === 'api') return { group: '', version: group }
   return root === 'apis' ? { group, version } : { group: '', version: '' }

@@ -4,33 +4,36 @@ import { Observable, type ReadonlyObservable } from '#shared/async/index.ts'
 import { AppError, isAppError } from '#shared/errors/index.ts'
 import type { ApiCatalog, ApiOperation, ApiOperationSummary } from '#shared/ipc/index.ts'
 import { fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
-import { discoveredOperations, plainOperations } from './discovered.ts'
-import { operationsOf } from './operations.ts'
+import { discoveredOperations, nonResourceOperations } from './discovered.ts'
+import { parseOperations } from './operations.ts'
 
 /** Each document is several MB, and the server generates them on demand. */
-const atOnce = 3
+const maxConcurrency = 3
 
 type Failure = ApiCatalog['failures'][number]
 
 /** A server's operation catalog. Built from discovery first, then refined as the OpenAPI documents load. */
 export class ApiDocuments {
   readonly #api: ApiClient
-  readonly #ended = new AbortController()
+  readonly #abortController = new AbortController()
   readonly #catalog = new Observable<ApiCatalog>({ operations: [], failures: [], pending: 1 })
   /** Keyed by document name, such as `apis/apps/v1`. The URL includes the document's hash. */
-  readonly #read = new Map<string, { readonly url: string; readonly operations: readonly ApiOperation[] }>()
+  readonly #documents = new Map<
+    string,
+    { readonly url: string; readonly operations: readonly ApiOperation[] }
+  >()
   readonly #unsubscribe: () => void
   #failures: readonly Failure[] = []
   #operations: ReadonlyMap<string, ApiOperation> = new Map()
-  #listed: readonly string[] = []
+  #listedPaths: readonly string[] = []
   #pending = 1
-  #isReading: Promise<void> | null = null
+  #loading: Promise<void> | null = null
   #isOutdated = false
 
   constructor(api: ApiClient) {
     this.#api = api
-    this.#unsubscribe = api.discovery.subscribe(() => this.#discovered())
-    if (api.discovery.get().readAt > 0) this.#discovered()
+    this.#unsubscribe = api.discovery.subscribe(() => this.#onDiscovery())
+    if (api.discovery.get().readAt > 0) this.#onDiscovery()
   }
 
   get catalog(): ReadonlyObservable<ApiCatalog> {
@@ -41,9 +44,9 @@ export class ApiDocuments {
   async operation(id: string): Promise<ApiOperation> {
     // A deep link can request an operation before the first discovery has finished.
     if (this.#api.discovery.get().readAt === 0) await this.#api.refreshDiscovery()
-    if (!this.#operations.has(id) || this.#pending > 0) await this.#isReading
-    const found = this.#operations.get(id)
-    if (found !== undefined) return found
+    if (!this.#operations.has(id) || this.#pending > 0) await this.#loading
+    const operation = this.#operations.get(id)
+    if (operation !== undefined) return operation
     throw new AppError({
       kind: 'gone',
       context: this.#api.context,
@@ -54,17 +57,17 @@ export class ApiDocuments {
 
   close(): void {
     this.#unsubscribe()
-    this.#ended.abort()
+    this.#abortController.abort()
   }
 
-  #discovered(): void {
-    this.#join()
-    if (this.#isReading !== null) {
+  #onDiscovery(): void {
+    this.#rebuildCatalog()
+    if (this.#loading !== null) {
       this.#isOutdated = true
       return
     }
-    this.#isReading = this.#readAll().finally(() => {
-      this.#isReading = null
+    this.#loading = this.#readAll().finally(() => {
+      this.#loading = null
     })
   }
 
@@ -72,52 +75,52 @@ export class ApiDocuments {
     do {
       this.#isOutdated = false
       await this.#readOnce()
-    } while (this.#isOutdated && !this.#ended.signal.aborted)
+    } while (this.#isOutdated && !this.#abortController.signal.aborted)
   }
 
   async #readOnce(): Promise<void> {
     const failures: Failure[] = []
-    const failed = (document: string, error: unknown): void => {
+    const recordFailure = (document: string, error: unknown): void => {
       if (!isAppError(error)) throw error
-      if (!this.#ended.signal.aborted) failures.push({ document, error: error.body })
+      if (!this.#abortController.signal.aborted) failures.push({ document, error: error.body })
     }
     const [index, listed] = await Promise.all([
-      this.#json('/openapi/v3').catch(error => failed('openapi/v3', error)),
+      this.#fetchJson('/openapi/v3').catch(error => recordFailure('openapi/v3', error)),
       // Most users cannot read `/`, so fall back to the well-known paths.
-      this.#json('/').catch(() => undefined),
+      this.#fetchJson('/').catch(() => undefined),
     ])
-    this.#listed = listOf(fieldsOf(listed).paths).filter(path => typeof path === 'string')
+    this.#listedPaths = listOf(fieldsOf(listed).paths).filter(path => typeof path === 'string')
     const served = Object.entries(fieldsOf(fieldsOf(index).paths)).map(
       ([name, entry]) => [name, stringOf(fieldsOf(entry).serverRelativeURL)] as const,
     )
-    for (const name of this.#read.keys()) {
-      if (!served.some(([known]) => known === name)) this.#read.delete(name)
+    for (const name of this.#documents.keys()) {
+      if (!served.some(([servedName]) => servedName === name)) this.#documents.delete(name)
     }
-    const waiting = served.filter(([name, url]) => url !== '' && this.#read.get(name)?.url !== url)
-    this.#pending = waiting.length
-    const work = async (): Promise<void> => {
-      for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
+    const queue = served.filter(([name, url]) => url !== '' && this.#documents.get(name)?.url !== url)
+    this.#pending = queue.length
+    const worker = async (): Promise<void> => {
+      for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
         const [name, url] = next
-        await this.#readDocument(name, url).catch(error => failed(name, error))
+        await this.#readDocument(name, url).catch(error => recordFailure(name, error))
         this.#pending--
-        if (this.#ended.signal.aborted) return
-        if (this.#pending % 8 === 0) this.#join()
+        if (this.#abortController.signal.aborted) return
+        if (this.#pending % 8 === 0) this.#rebuildCatalog()
       }
     }
-    await Promise.all(Array.from({ length: atOnce }, work))
+    await Promise.all(Array.from({ length: maxConcurrency }, worker))
     this.#failures = failures
     this.#pending = 0
-    this.#join()
+    this.#rebuildCatalog()
   }
 
   async #readDocument(name: string, url: string): Promise<void> {
-    const document = await this.#json(url)
+    const document = await this.#fetchJson(url)
     // Yield between parsing and processing, since each document is several MB.
     await nextTurn()
-    this.#read.set(name, { url, operations: operationsOf(document) })
+    this.#documents.set(name, { url, operations: parseOperations(document) })
   }
 
-  async #json(url: string): Promise<unknown> {
+  async #fetchJson(url: string): Promise<unknown> {
     const [path = '', search = ''] = url.split('?')
     const response = await this.#api.session.request({
       method: 'GET',
@@ -125,42 +128,42 @@ export class ApiDocuments {
       query: Object.fromEntries(new URLSearchParams(search)),
       accept: 'application/json',
       purpose: 'load the OpenAPI documents',
-      signal: this.#ended.signal,
+      signal: this.#abortController.signal,
     })
     return response.json()
   }
 
   /** OpenAPI operations take precedence over those derived from discovery. */
-  #join(): void {
-    if (this.#ended.signal.aborted) return
-    const found = new Map<string, ApiOperation>()
+  #rebuildCatalog(): void {
+    if (this.#abortController.signal.aborted) return
+    const byKey = new Map<string, ApiOperation>()
     const add = (operation: ApiOperation): void => {
       const key = `${operation.method} ${operation.path.replace(/\/$/, '')}`
-      if (!found.has(key)) found.set(key, operation)
+      if (!byKey.has(key)) byKey.set(key, operation)
     }
-    for (const { operations } of this.#read.values()) for (const each of operations) add(each)
+    for (const { operations } of this.#documents.values()) for (const entry of operations) add(entry)
     for (const info of this.#api.discovery.get().resources)
-      for (const each of discoveredOperations(info)) add(each)
-    for (const each of plainOperations(this.#listed)) add(each)
-    const operations = [...found.values()].sort(byPlace)
-    this.#operations = new Map(operations.map(each => [each.id, each]))
+      for (const entry of discoveredOperations(info)) add(entry)
+    for (const entry of nonResourceOperations(this.#listedPaths)) add(entry)
+    const operations = [...byKey.values()].sort(compareOperations)
+    this.#operations = new Map(operations.map(entry => [entry.id, entry]))
     this.#catalog.set({
-      operations: operations.map(summaryOf),
+      operations: operations.map(toSummary),
       failures: this.#failures,
       pending: this.#pending,
     })
   }
 }
 
-function summaryOf(operation: ApiOperation): ApiOperationSummary {
+function toSummary(operation: ApiOperation): ApiOperationSummary {
   const { id, method, path, action, group, version, resource, subresource, kind } = operation
   return { id, method, path, action, group, version, resource, subresource, kind }
 }
 
 const methodOrder = ['GET', 'HEAD', 'OPTIONS', 'POST', 'PUT', 'PATCH', 'DELETE']
 
-function byPlace(a: ApiOperation, b: ApiOperation): number {
-  const text = ({ path }: ApiOperation): string => path
-  if (a.path !== b.path) return text(a) < text(b) ? -1 : 1
+function compareOperations(a: ApiOperation, b: ApiOperation): number {
+  const pathOf = ({ path }: ApiOperation): string => path
+  if (a.path !== b.path) return pathOf(a) < pathOf(b) ? -1 : 1
   return methodOrder.indexOf(a.method) - methodOrder.indexOf(b.method)
 }

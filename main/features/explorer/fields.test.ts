@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { KindSchema } from '#shared/ipc/index.ts'
-import { differencesOf, everyField, fieldIn, placeOf, searchFields } from './fields.ts'
+import { diffSchemas, getFieldDetails, getFieldVersion, searchFields, walkFields } from './fields.ts'
 
 const reference = (name: string) => ({ $ref: `#/components/schemas/${name}` })
 
-const set = (more: Record<string, unknown> = {}): KindSchema => ({
+const createSchema = (extraFields: Record<string, unknown> = {}): KindSchema => ({
   root: 'x.Thing',
   schemas: {
     'x.Thing': {
@@ -34,7 +34,7 @@ const set = (more: Record<string, unknown> = {}): KindSchema => ({
         labels: { type: 'object', additionalProperties: { type: 'string' } },
         nested: reference('x.Spec'),
         port: { 'x-kubernetes-int-or-string': true },
-        ...more,
+        ...extraFields,
       },
     },
     'x.Part': { type: 'object', properties: { name: { type: 'string', description: 'Which of them.' } } },
@@ -43,66 +43,76 @@ const set = (more: Record<string, unknown> = {}): KindSchema => ({
 
 describe('getFieldDetails', () => {
   it('returns the type, default, enum values, constraints and rules', () => {
-    const { field, fields } = placeOf(set(), ['spec'])
+    const { field, fields } = getFieldDetails(createSchema(), ['spec'])
     expect(field).toMatchObject({
       type: 'Spec',
       isRequired: true,
       defaultValue: '{}',
       documentation: 'What is wanted.',
     })
-    const by = (name: string) => fields.find(one => one.name === name)
-    expect(by('mode')).toMatchObject({
+    const findField = (name: string) => fields.find(child => child.name === name)
+    expect(findField('mode')).toMatchObject({
       type: 'string',
       isRequired: true,
       choices: ['a', 'b'],
       defaultValue: '"a"',
     })
-    expect(by('size')).toMatchObject({
+    expect(findField('size')).toMatchObject({
       constraints: ['at least 1'],
       rules: [{ rule: 'self > 0', message: 'too small' }],
     })
-    expect(by('parts')).toMatchObject({
+    expect(findField('parts')).toMatchObject({
       type: 'list of Part',
       listType: 'map',
       listKeys: ['name'],
       hasFields: true,
     })
-    expect(by('labels')?.type).toBe('map of string')
-    expect(by('port')?.type).toBe('integer or string')
+    expect(findField('labels')?.type).toBe('map of string')
+    expect(findField('port')?.type).toBe('integer or string')
   })
 
   it("finds a list item's field with or without the [] step", () => {
-    expect(placeOf(set(), ['spec', 'parts', 'name']).field.documentation).toBe('Which of them.')
-    expect(placeOf(set(), ['spec', 'parts', '[]', 'name']).field.documentation).toBe('Which of them.')
+    expect(getFieldDetails(createSchema(), ['spec', 'parts', 'name']).field.documentation).toBe(
+      'Which of them.',
+    )
+    expect(getFieldDetails(createSchema(), ['spec', 'parts', '[]', 'name']).field.documentation).toBe(
+      'Which of them.',
+    )
   })
 
   it('lists the valid fields when a field is not found', () => {
-    expect(() => placeOf(set(), ['spec', 'mood'])).toThrow(
+    expect(() => getFieldDetails(createSchema(), ['spec', 'mood'])).toThrow(
       /Field spec\.mood not found.*Fields of spec: labels, mode/,
     )
-    expect(() => placeOf(set(), ['constructor'])).toThrow(/Field constructor not found/)
+    expect(() => getFieldDetails(createSchema(), ['constructor'])).toThrow(/Field constructor not found/)
   })
 })
 
 it('marks recursive types and visits each field once', () => {
-  expect(placeOf(set(), ['spec', 'nested']).field.isRecursive).toBe(true)
-  const paths = [...everyField(set())].map(({ path }) => path.join('.'))
+  expect(getFieldDetails(createSchema(), ['spec', 'nested']).field.isRecursive).toBe(true)
+  const paths = [...walkFields(createSchema())].map(({ path }) => path.join('.'))
   expect(paths).toContain('spec.nested')
   expect(paths).not.toContain('spec.nested.mode')
   expect(new Set(paths).size).toBe(paths.length)
 })
 
 it('searches field names, then documentation', () => {
-  expect(searchFields(set(), 'name').map(({ path }) => path.join('.'))).toEqual(['spec.parts.[].name'])
-  expect(searchFields(set(), 'which them')[0]?.name).toBe('name')
-  expect(searchFields(set(), 'nothing of it')).toEqual([])
+  expect(searchFields(createSchema(), 'name').map(({ path }) => path.join('.'))).toEqual([
+    'spec.parts.[].name',
+  ])
+  expect(searchFields(createSchema(), 'which them')[0]?.name).toBe('name')
+  expect(searchFields(createSchema(), 'nothing of it')).toEqual([])
 })
 
 it('reports a field in each version and the differences between versions', () => {
-  const later = set({ size: { type: 'string' }, extra: { type: 'boolean' } })
-  expect(fieldIn('v2', later, ['spec', 'extra'])).toEqual({ version: 'v2', isServed: true, type: 'boolean' })
-  expect(fieldIn('v1', set(), ['spec', 'extra']).type).toBe('')
-  expect(differencesOf(set(), later)).toEqual([
+  const v2 = createSchema({ size: { type: 'string' }, extra: { type: 'boolean' } })
+  expect(getFieldVersion('v2', v2, ['spec', 'extra'])).toEqual({
+    version: 'v2',
+    isServed: true,
+    type: 'boolean',
+  })
+  expect(getFieldVersion('v1', createSchema(), ['spec', 'extra']).type).toBe('')
+  expect(diffSchemas(createSchema(), v2)).toEqual([
     { path: ['spec', 'extra'], change: 'added', detail: '' },
     {
       path: ['spec', 'size'],

@@ -3,127 +3,132 @@ import type {
   FieldVersion,
   KindSchema,
   SchemaField,
-  SchemaPlace,
+  SchemaFieldDetails,
   VersionDifference,
 } from '#shared/ipc/index.ts'
-import { filterWords } from '#shared/text/index.ts'
+import { splitFilterTerms } from '#shared/text/index.ts'
 import { childrenOf, describeNode, isRecursive, nodeAt, rootNode, type SchemaNode } from './schemaNode.ts'
 
-const mostFound = 300
-const mostDifferences = 1000
+const maxResults = 300
+const maxDifferences = 1000
 /** Limits one traversal. The largest built-in kind has about 3,000 nodes. */
-const mostPlaces = 60_000
-const deepest = 60
+const maxNodes = 60_000
+const maxDepth = 60
 
 /**
  * Returns a field and its children.
  * @throws AppError `gone` if the field does not exist
  */
-export function placeOf(set: KindSchema, path: readonly string[]): SchemaPlace {
-  const node = nodeAt(set, path)
-  if (node === null) throw noField(set, path)
+export function getFieldDetails(schema: KindSchema, path: readonly string[]): SchemaFieldDetails {
+  const node = nodeAt(schema, path)
+  if (node === null) throw fieldNotFoundError(schema, path)
   return {
-    field: describeNode(set, node),
-    fields: childrenOf(set, node).map(child => describeNode(set, child)),
+    field: describeNode(schema, node),
+    fields: childrenOf(schema, node).map(child => describeNode(schema, child)),
   }
 }
 
-function noField(set: KindSchema, path: readonly string[]): AppError {
-  const known = path.findLastIndex((_step, index) => nodeAt(set, path.slice(0, index)) !== null)
-  const parent = nodeAt(set, path.slice(0, Math.max(0, known)))
-  const names = parent === null ? [] : childrenOf(set, parent).map(({ name }) => name)
+function fieldNotFoundError(schema: KindSchema, path: readonly string[]): AppError {
+  const validDepth = path.findLastIndex((_step, index) => nodeAt(schema, path.slice(0, index)) !== null)
+  const parent = nodeAt(schema, path.slice(0, Math.max(0, validDepth)))
+  const names = parent === null ? [] : childrenOf(schema, parent).map(({ name }) => name)
   return new AppError({
     kind: 'gone',
     reason: 'NoField',
-    message: `Field ${path.join('.')} not found. ${names.length === 0 ? `${path.slice(0, known).join('.')} has no fields.` : `${known === 0 ? 'Top-level fields' : `Fields of ${path.slice(0, known).join('.')}`}: ${names.join(', ')}.`}`,
+    message: `Field ${path.join('.')} not found. ${names.length === 0 ? `${path.slice(0, validDepth).join('.')} has no fields.` : `${validDepth === 0 ? 'Top-level fields' : `Fields of ${path.slice(0, validDepth).join('.')}`}: ${names.join(', ')}.`}`,
   })
 }
 
 /** Yields all fields breadth-first, without descending into recursive types. */
-export function* everyField(set: KindSchema): Generator<SchemaNode> {
-  let level: readonly SchemaNode[] = [rootNode(set)]
-  let seen = 0
-  for (let depth = 0; depth < deepest && level.length > 0; depth++) {
+export function* walkFields(schema: KindSchema): Generator<SchemaNode> {
+  let level: readonly SchemaNode[] = [rootNode(schema)]
+  let visited = 0
+  for (let depth = 0; depth < maxDepth && level.length > 0; depth++) {
     const next: SchemaNode[] = []
     for (const node of level) {
       if (node.path.length > 0) yield node
-      if (++seen > mostPlaces) return
-      if (node.path.length === 0 || !isRecursive(set, node)) next.push(...childrenOf(set, node))
+      if (++visited > maxNodes) return
+      if (node.path.length === 0 || !isRecursive(schema, node)) next.push(...childrenOf(schema, node))
     }
     level = next
   }
 }
 
 /** Returns the fields whose path or documentation contains every search term, name matches first. */
-export function searchFields(set: KindSchema, text: string): readonly SchemaField[] {
-  const words = filterWords(text)
-  if (words.length === 0) return []
+export function searchFields(schema: KindSchema, text: string): readonly SchemaField[] {
+  const terms = splitFilterTerms(text)
+  if (terms.length === 0) return []
   const byName: SchemaField[] = []
   const byText: SchemaField[] = []
-  for (const node of everyField(set)) {
-    const path = dotted(node.path).toLowerCase()
+  for (const node of walkFields(schema)) {
+    const path = toDottedPath(node.path).toLowerCase()
     const name = node.name.toLowerCase()
-    const isNamed = words.every(word => path.includes(word)) && words.some(word => name.includes(word))
-    if (isNamed) byName.push(describeNode(set, node))
-    else if (byText.length < mostFound) {
-      const field = describeNode(set, node)
+    const isNamed = terms.every(term => path.includes(term)) && terms.some(term => name.includes(term))
+    if (isNamed) byName.push(describeNode(schema, node))
+    else if (byText.length < maxResults) {
+      const field = describeNode(schema, node)
       const documentation = field.documentation.toLowerCase()
-      if (words.every(word => documentation.includes(word))) byText.push(field)
+      if (terms.every(term => documentation.includes(term))) byText.push(field)
     }
-    if (byName.length >= mostFound) break
+    if (byName.length >= maxResults) break
   }
-  return [...byName, ...byText].slice(0, mostFound)
+  return [...byName, ...byText].slice(0, maxResults)
 }
 
 /** Joins a path with dots, omitting list and map markers. */
-export function dotted(path: readonly string[]): string {
+export function toDottedPath(path: readonly string[]): string {
   return path.filter(step => step !== '[]' && step !== '{}').join('.')
 }
 
 /** Looks up a field in one API version. `schema` is null if the version is not served or has no schema. */
-export function fieldIn(version: string, set: KindSchema | null, path: readonly string[]): FieldVersion {
-  const node = set === null ? null : nodeAt(set, path)
-  const type = node === null || set === null ? '' : describeNode(set, node).type
-  return { version, isServed: set !== null, type }
+export function getFieldVersion(
+  version: string,
+  schema: KindSchema | null,
+  path: readonly string[],
+): FieldVersion {
+  const node = schema === null ? null : nodeAt(schema, path)
+  const type = node === null || schema === null ? '' : describeNode(schema, node).type
+  return { version, isServed: schema !== null, type }
 }
 
 /** Compares two versions breadth-first, without descending into added or removed fields. */
-export function differencesOf(from: KindSchema, to: KindSchema): readonly VersionDifference[] {
-  const found: VersionDifference[] = []
+export function diffSchemas(from: KindSchema, to: KindSchema): readonly VersionDifference[] {
+  const differences: VersionDifference[] = []
   let level: readonly (readonly [SchemaNode, SchemaNode])[] = [[rootNode(from), rootNode(to)]]
-  for (let depth = 0; depth < deepest && level.length > 0; depth++) {
+  for (let depth = 0; depth < maxDepth && level.length > 0; depth++) {
     const next: (readonly [SchemaNode, SchemaNode])[] = []
     for (const [before, after] of level) {
-      const old = new Map(childrenOf(from, before).map(node => [node.name, node]))
-      const now = new Map(childrenOf(to, after).map(node => [node.name, node]))
-      for (const name of [...new Set([...old.keys(), ...now.keys()])].sort()) {
-        const a = old.get(name)
-        const b = now.get(name)
-        if (a === undefined && b !== undefined) found.push({ path: b.path, change: 'added', detail: '' })
+      const oldChildren = new Map(childrenOf(from, before).map(node => [node.name, node]))
+      const newChildren = new Map(childrenOf(to, after).map(node => [node.name, node]))
+      for (const name of [...new Set([...oldChildren.keys(), ...newChildren.keys()])].sort()) {
+        const a = oldChildren.get(name)
+        const b = newChildren.get(name)
+        if (a === undefined && b !== undefined)
+          differences.push({ path: b.path, change: 'added', detail: '' })
         else if (b === undefined && a !== undefined)
-          found.push({ path: a.path, change: 'removed', detail: '' })
+          differences.push({ path: a.path, change: 'removed', detail: '' })
         else if (a !== undefined && b !== undefined) {
-          const detail = detailOf(describeNode(from, a), describeNode(to, b))
-          if (detail !== '') found.push({ path: b.path, change: 'changed', detail })
+          const detail = describeChange(describeNode(from, a), describeNode(to, b))
+          if (detail !== '') differences.push({ path: b.path, change: 'changed', detail })
           if (!isRecursive(from, a) && !isRecursive(to, b)) next.push([a, b])
         }
-        if (found.length >= mostDifferences) return found
+        if (differences.length >= maxDifferences) return differences
       }
     }
     level = next
   }
-  return found
+  return differences
 }
 
-function detailOf(a: SchemaField, b: SchemaField): string {
-  const said = (before: string, after: string, words: (text: string) => string): readonly string[] =>
-    before === after ? [] : [`${words(before || 'none')} → ${after || 'none'}`]
+function describeChange(a: SchemaField, b: SchemaField): string {
+  const diff = (before: string, after: string, label: (text: string) => string): readonly string[] =>
+    before === after ? [] : [`${label(before || 'none')} → ${after || 'none'}`]
   return [
-    ...said(a.type, b.type, text => `type ${text}`),
+    ...diff(a.type, b.type, text => `type ${text}`),
     ...(a.isRequired === b.isRequired ? [] : [b.isRequired ? 'now required' : 'no longer required']),
-    ...said(a.defaultValue, b.defaultValue, text => `default ${text}`),
-    ...said(a.choices.join(', '), b.choices.join(', '), text => `values ${text}`),
-    ...said(a.constraints.join(', '), b.constraints.join(', '), text => `constraints ${text}`),
-    ...said(a.listType, b.listType, text => `list type ${text}`),
+    ...diff(a.defaultValue, b.defaultValue, text => `default ${text}`),
+    ...diff(a.choices.join(', '), b.choices.join(', '), text => `values ${text}`),
+    ...diff(a.constraints.join(', '), b.constraints.join(', '), text => `constraints ${text}`),
+    ...diff(a.listType, b.listType, text => `list type ${text}`),
   ].join('; ')
 }

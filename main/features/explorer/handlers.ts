@@ -4,18 +4,18 @@ import { type Clock, observeState } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { ApiCall, HandlersOf, KindSchema, OpenState } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { callOf } from './answer.ts'
+import { sendRequest } from './answer.ts'
 import { OpenChannel } from './channel.ts'
-import { curlOf, kubectlOf } from './commands.ts'
+import { toCurlCommand, toKubectlCommand } from './commands.ts'
 import { ApiDocuments } from './documents.ts'
-import { differencesOf, fieldIn, placeOf, searchFields } from './fields.ts'
-import { Follow } from './follow.ts'
+import { diffSchemas, getFieldDetails, getFieldVersion, searchFields } from './fields.ts'
+import { ResponseStream } from './follow.ts'
 import type { Mask } from './masking.ts'
-import { planOf } from './plan.ts'
-import { buildRequest, queryText, refuseProblems } from './request.ts'
-import { templateOf } from './template.ts'
+import { toPlanRequest } from './plan.ts'
+import { assertValidRequest, buildRequest, formatQuery } from './request.ts'
+import { createBodyTemplate } from './template.ts'
 
-export interface ExplorerSources {
+export interface ExplorerDependencies {
   readonly contexts: OpenContexts
   readonly clock: Clock
   readonly writes: Pick<Writes, 'plan'>
@@ -25,78 +25,81 @@ export interface ExplorerSources {
 }
 
 /** IPC handlers for browsing and calling API operations, and for browsing schemas. */
-export function createExplorer(sources: ExplorerSources): {
+export function createExplorer(deps: ExplorerDependencies): {
   readonly handlers: HandlersOf<'explorer'>
   close(): void
 } {
   const documents = new Map<ContextId, { readonly api: ApiClient; readonly documents: ApiDocuments }>()
   /** Cached per client. Reopening a context creates a new client, which invalidates the entry. */
-  const documentsOf = (context: ContextId): ApiDocuments => {
-    const api = sources.contexts.get(context)
-    const known = documents.get(context)
-    if (known?.api === api) return known.documents
-    known?.documents.close()
-    const made = { api, documents: new ApiDocuments(api) }
-    documents.set(context, made)
-    return made.documents
+  const getDocuments = (context: ContextId): ApiDocuments => {
+    const api = deps.contexts.get(context)
+    const cached = documents.get(context)
+    if (cached?.api === api) return cached.documents
+    cached?.documents.close()
+    const entry = { api, documents: new ApiDocuments(api) }
+    documents.set(context, entry)
+    return entry.documents
   }
-  const built = async (call: ApiCall) =>
-    buildRequest(await documentsOf(call.context).operation(call.operation), call)
-  const ready = async (call: ApiCall) => {
-    const request = await built(call)
-    refuseProblems(request)
+  const build = async (call: ApiCall) =>
+    buildRequest(await getDocuments(call.context).operation(call.operation), call)
+  const buildValid = async (call: ApiCall) => {
+    const request = await build(call)
+    assertValidRequest(request)
     return request
   }
   return {
     handlers: {
-      'explorer.catalog': ({ context }, notify) => observeState(documentsOf(context).catalog, notify),
-      'explorer.operation': ({ context, operation }) => documentsOf(context).operation(operation),
+      'explorer.catalog': ({ context }, notify) => observeState(getDocuments(context).catalog, notify),
+      'explorer.operation': ({ context, operation }) => getDocuments(context).operation(operation),
       'explorer.preview': async call => {
-        const request = await built(call)
+        const request = await build(call)
         return {
           method: request.operation.method,
-          path: `${request.path}${queryText(request.query)}`,
+          path: `${request.path}${formatQuery(request.query)}`,
           route: request.route,
-          curl: curlOf(request),
-          kubectl: kubectlOf(request, sources.contextName(call.context)),
+          curl: toCurlCommand(request),
+          kubectl: toKubectlCommand(request, deps.contextName(call.context)),
           problems: request.problems,
         }
       },
       'explorer.call': async (call, signal) => {
-        const request = await ready(call)
-        const { session } = sources.contexts.get(call.context)
-        return callOf(session, request, { reveal: call.reveal, mask: sources.maskSecret, signal })
+        const request = await buildValid(call)
+        const { session } = deps.contexts.get(call.context)
+        return sendRequest(session, request, { reveal: call.reveal, mask: deps.maskSecret, signal })
       },
       'explorer.follow': (call, notify) => {
-        const { session } = sources.contexts.get(call.context)
-        const { clock, maskSecret: mask, onBug } = sources
+        const { session } = deps.contexts.get(call.context)
+        const { clock, maskSecret: mask, onBug } = deps
         const options = { clock, mask, onBug, notify, reveal: call.reveal }
-        return onceReady(ready(call), request => new Follow(session, request, options), notify)
+        return deferStream(buildValid(call), request => new ResponseStream(session, request, options), notify)
       },
       'explorer.channel': (call, notify) => {
-        const { session } = sources.contexts.get(call.context)
-        const { clock, onBug } = sources
-        return onceReady(
-          ready(call),
+        const { session } = deps.contexts.get(call.context)
+        const { clock, onBug } = deps
+        return deferStream(
+          buildValid(call),
           request => new OpenChannel(session, request, { clock, onBug, notify }),
           notify,
         )
       },
       'explorer.plan': async (call, signal) => {
-        const request = await ready(call)
-        const api = sources.contexts.get(call.context)
-        return sources.writes.plan(call.context, planOf(request, api), signal)
+        const request = await buildValid(call)
+        const api = deps.contexts.get(call.context)
+        return deps.writes.plan(call.context, toPlanRequest(request, api), signal)
       },
       'explorer.template': async ({ context, operation }) => {
-        const found = await documentsOf(context).operation(operation)
-        const { group = '', version = '', kind = '' } = found.body ?? {}
-        const api = sources.contexts.get(context)
-        return templateOf(found, version === '' ? null : await schemaOrNull(api, group, version, kind))
+        const resolved = await getDocuments(context).operation(operation)
+        const { group = '', version = '', kind = '' } = resolved.body ?? {}
+        const api = deps.contexts.get(context)
+        return createBodyTemplate(
+          resolved,
+          version === '' ? null : await schemaOrNull(api, group, version, kind),
+        )
       },
-      ...schemaHandlers(sources),
+      ...schemaHandlers(deps),
     },
     close: () => {
-      for (const each of documents.values()) each.documents.close()
+      for (const entry of documents.values()) entry.documents.close()
       documents.clear()
     },
   }
@@ -104,27 +107,27 @@ export function createExplorer(sources: ExplorerSources): {
 
 function schemaHandlers({
   contexts,
-}: ExplorerSources): Pick<
+}: ExplorerDependencies): Pick<
   HandlersOf<'explorer'>,
   'explorer.fields' | 'explorer.searchFields' | 'explorer.fieldVersions' | 'explorer.compareVersions'
 > {
   return {
     'explorer.fields': async ({ context, group, version, kind, path }) =>
-      placeOf(await contexts.get(context).schema(group, version, kind), path),
+      getFieldDetails(await contexts.get(context).schema(group, version, kind), path),
     'explorer.searchFields': async ({ context, group, version, kind, text }) =>
       searchFields(await contexts.get(context).schema(group, version, kind), text),
     'explorer.fieldVersions': async ({ context, group, kind, path }) => {
       const api = contexts.get(context)
       return Promise.all(
         versionsOf(api, group, kind).map(async version =>
-          fieldIn(version, await schemaOrNull(api, group, version, kind), path),
+          getFieldVersion(version, await schemaOrNull(api, group, version, kind), path),
         ),
       )
     },
     'explorer.compareVersions': async ({ context, group, kind, from, to }) => {
       const api = contexts.get(context)
       const [before, after] = await Promise.all([api.schema(group, from, kind), api.schema(group, to, kind)])
-      return differencesOf(before, after)
+      return diffSchemas(before, after)
     },
   }
 }
@@ -150,7 +153,7 @@ async function schemaOrNull(
 }
 
 /** Opens a stream once `request` resolves. It emits nothing until then, and throws if `request` rejects. */
-function onceReady<Request, Update, Value>(
+function deferStream<Request, Update, Value>(
   request: Promise<Request>,
   open: (request: Request) => OpenState<Update, Value>,
   notify: () => void,
@@ -159,8 +162,8 @@ function onceReady<Request, Update, Value>(
   let failure: { readonly error: unknown } | null = null
   let isClosed = false
   request.then(
-    found => {
-      if (!isClosed) state = open(found)
+    resolved => {
+      if (!isClosed) state = open(resolved)
     },
     (error: unknown) => {
       failure = { error }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { maskedValue } from './masking.ts'
+import { maskSecretsDeep } from './masking.ts'
 
 /** Like the real mask, removes the values and the annotations that can repeat them. */
 const maskSecret = (object: KubeObject): KubeObject => {
@@ -37,8 +37,8 @@ it.each([
   ['a watch event', { type: 'MODIFIED', object: secret }],
   ['a table', { kind: 'Table', metadata: {}, rows: [row, { ...row, object: secret }] }],
   ['a metadata-only response', { kind: 'PartialObjectMetadata', metadata: item.metadata }],
-])('masks Secret values in %s', (_form, answer) => {
-  const text = JSON.stringify(maskedValue(answer, maskSecret, true))
+])('masks Secret values in %s', (_name, response) => {
+  const text = JSON.stringify(maskSecretsDeep(response, maskSecret, true))
   expect(text).not.toContain('hidden-value')
   expect(text).not.toContain(value)
   expect(text).toContain('"a"')
@@ -47,7 +47,7 @@ it.each([
 it('masks only the Secrets in a mixed list', () => {
   const other = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'c' }, data: { a: 'plain' } }
   const list = { kind: 'List', items: [secret, other] }
-  const masked = maskedValue(list, maskSecret, false) as { readonly items: readonly unknown[] }
+  const masked = maskSecretsDeep(list, maskSecret, false) as { readonly items: readonly unknown[] }
   expect(JSON.stringify(masked)).not.toContain(value)
   expect(masked.items[1]).toEqual(other)
 })

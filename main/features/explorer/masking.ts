@@ -3,34 +3,38 @@ import type { BuiltRequest } from './request.ts'
 
 export type Mask = (object: KubeObject) => KubeObject
 
-export function answersSecrets({ operation: { group, resource } }: BuiltRequest): boolean {
+export function returnsSecrets({ operation: { group, resource } }: BuiltRequest): boolean {
   return group === '' && resource === 'secrets'
 }
 
 /** Deeper than any real object. */
-const deepest = 64
+const maxDepth = 64
 
 /**
  * Masks every Secret in a value, including those nested in lists, tables and watch events.
  * @param isSecret treat objects without a `kind`, such as list items, as Secrets
  */
-export function maskedValue(value: unknown, mask: Mask, isSecret: boolean, depth = 0): unknown {
-  if (depth > deepest) return '(nested too deeply to show)'
-  if (Array.isArray(value)) return value.map(item => maskedValue(item, mask, isSecret, depth + 1))
+export function maskSecretsDeep(value: unknown, mask: Mask, isSecret: boolean, depth = 0): unknown {
+  if (depth > maxDepth) return '(nested too deeply to show)'
+  if (Array.isArray(value)) return value.map(item => maskSecretsDeep(item, mask, isSecret, depth + 1))
   if (!isMapping(value)) return value
-  const isOne = isMaskedHere(value, isSecret)
-  const own = isOne ? (mask(value as unknown as KubeObject) as unknown as Record<string, unknown>) : value
+  const needsMask = shouldMask(value, isSecret)
+  const object = needsMask
+    ? (mask(value as unknown as KubeObject) as unknown as Record<string, unknown>)
+    : value
   return Object.fromEntries(
-    Object.entries(own).map(([key, item]) => [
+    Object.entries(object).map(([key, item]) => [
       key,
       // These two fields are already masked. Others may contain nested objects.
-      isOne && (key === 'data' || key === 'stringData') ? item : maskedValue(item, mask, isSecret, depth + 1),
+      needsMask && (key === 'data' || key === 'stringData')
+        ? item
+        : maskSecretsDeep(item, mask, isSecret, depth + 1),
     ]),
   )
 }
 
 /** Matches Secrets by kind. In a Secret response, also matches any object with data or annotations. */
-function isMaskedHere(value: Readonly<Record<string, unknown>>, isSecret: boolean): boolean {
+function shouldMask(value: Readonly<Record<string, unknown>>, isSecret: boolean): boolean {
   if (value.kind === 'Secret' && (value.apiVersion === 'v1' || value.apiVersion === undefined)) return true
   if (!isSecret) return false
   const { metadata } = value

@@ -1,13 +1,13 @@
 import type { ApiAction, ApiMethod, ApiParameter } from '#shared/ipc/index.ts'
 import { type Fields, fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
 
-type Type = ApiParameter['type']
+type ParameterType = ApiParameter['type']
 
 /**
  * Standard parameters, for resources without an OpenAPI document. Source: kubernetes 1.36, apimachinery,
  * pkg/apis/meta/v1/types.go.
  */
-const known: Readonly<Record<string, readonly [Type, string]>> = {
+const standardParameters: Readonly<Record<string, readonly [ParameterType, string]>> = {
   pretty: ['string', 'Pretty-print the response. Defaults to true for browsers and curl.'],
   dryRun: ['string', 'Set to All to process the request without persisting it.'],
   fieldManager: [
@@ -64,7 +64,7 @@ const choices: Readonly<Record<string, readonly string[]>> = {
   resourceVersionMatch: ['Exact', 'NotOlderThan'],
 }
 
-const reading = [
+const listParams = [
   'labelSelector',
   'fieldSelector',
   'limit',
@@ -72,83 +72,97 @@ const reading = [
   'resourceVersion',
   'resourceVersionMatch',
 ]
-const following = ['allowWatchBookmarks', 'sendInitialEvents', 'shardSelector', 'timeoutSeconds']
-const writing = ['dryRun', 'fieldManager', 'fieldValidation']
-export const deleting = [
+const watchParams = ['allowWatchBookmarks', 'sendInitialEvents', 'shardSelector', 'timeoutSeconds']
+const writeParams = ['dryRun', 'fieldManager', 'fieldValidation']
+export const deleteParams = [
   ...['dryRun', 'gracePeriodSeconds', 'propagationPolicy', 'orphanDependents'],
   'ignoreStoreReadErrorWithClusterBreakingPotential',
 ]
 
 /** `pretty` applies to all of these actions and is added separately. */
-const namesOf: Readonly<Partial<Record<ApiAction, readonly string[]>>> = {
-  list: [...reading, ...following, 'watch'],
-  watch: [...reading, ...following, 'watch'],
-  create: writing,
-  replace: writing,
-  patch: [...writing, 'force'],
-  delete: deleting,
-  deletecollection: [...deleting, ...reading, 'sendInitialEvents', 'shardSelector', 'timeoutSeconds'],
+const paramsByAction: Readonly<Partial<Record<ApiAction, readonly string[]>>> = {
+  list: [...listParams, ...watchParams, 'watch'],
+  watch: [...listParams, ...watchParams, 'watch'],
+  create: writeParams,
+  replace: writeParams,
+  patch: [...writeParams, 'force'],
+  delete: deleteParams,
+  deletecollection: [...deleteParams, ...listParams, 'sendInitialEvents', 'shardSelector', 'timeoutSeconds'],
 }
 
-export function knownParameters(action: ApiAction): readonly ApiParameter[] {
-  const names = action === 'connect' || action === 'read' ? [] : ['pretty', ...(namesOf[action] ?? [])]
+export function getStandardParameters(action: ApiAction): readonly ApiParameter[] {
+  const names = action === 'connect' || action === 'read' ? [] : ['pretty', ...(paramsByAction[action] ?? [])]
   return names.map(name => {
-    const [type, documentation] = known[name] ?? ['string', '']
-    return parameterOf({ name, in: 'query', type, documentation })
+    const [type, documentation] = standardParameters[name] ?? ['string', '']
+    return createParameter({ name, in: 'query', type, documentation })
   })
 }
 
 /** Returns a parameter for each `{placeholder}` in a path template. */
 export function pathParameters(path: string): readonly ApiParameter[] {
   return [...path.matchAll(/\{([^}]+)\}/g)].map(([, name = '']) =>
-    parameterOf({ name, in: 'path', type: 'string', documentation: segmentText(name), isRequired: true }),
+    createParameter({
+      name,
+      in: 'path',
+      type: 'string',
+      documentation: describeSegment(name),
+      isRequired: true,
+    }),
   )
 }
 
-function segmentText(name: string): string {
+function describeSegment(name: string): string {
   if (name === 'namespace') return 'Namespace of the object.'
   return name === 'name' ? 'Name of the object.' : 'Remainder of the URL path.'
 }
 
 /** The first parameter with a given name wins, so operation parameters override path item parameters. */
 export function readParameters(path: string, lists: readonly unknown[]): readonly ApiParameter[] {
-  const found = new Map<string, ApiParameter>()
+  const parameters = new Map<string, ApiParameter>()
   for (const value of lists.flatMap(listOf)) {
     const fields = fieldsOf(value)
-    const place = fields.in === 'path' ? 'path' : fields.in === 'query' ? 'query' : null
+    const location = fields.in === 'path' ? 'path' : fields.in === 'query' ? 'query' : null
     const name = stringOf(fields.name)
-    if (place === null || name === '' || found.has(`${place} ${name}`)) continue
+    if (location === null || name === '' || parameters.has(`${location} ${name}`)) continue
     // Proxy operations declare `path` in both the path and the query. Keep only one.
-    if ((place === 'path') !== path.includes(`{${name}}`)) continue
-    found.set(`${place} ${name}`, declared(fields, name, place))
+    if ((location === 'path') !== path.includes(`{${name}}`)) continue
+    parameters.set(`${location} ${name}`, parseParameter(fields, name, location))
   }
   for (const parameter of pathParameters(path)) {
-    if (!found.has(`path ${parameter.name}`)) found.set(`path ${parameter.name}`, parameter)
+    if (!parameters.has(`path ${parameter.name}`)) parameters.set(`path ${parameter.name}`, parameter)
   }
-  const inPath = (name: string): number => path.indexOf(`{${name}}`)
-  return [...found.values()].sort((a, b) =>
-    a.in === b.in ? (a.in === 'path' ? inPath(a.name) - inPath(b.name) : 0) : a.in === 'path' ? -1 : 1,
+  const positionInPath = (name: string): number => path.indexOf(`{${name}}`)
+  return [...parameters.values()].sort((a, b) =>
+    a.in === b.in
+      ? a.in === 'path'
+        ? positionInPath(a.name) - positionInPath(b.name)
+        : 0
+      : a.in === 'path'
+        ? -1
+        : 1,
   )
 }
 
-function declared(fields: Fields, name: string, place: 'path' | 'query'): ApiParameter {
+function parseParameter(fields: Fields, name: string, location: 'path' | 'query'): ApiParameter {
   const schema = fieldsOf(fields.schema)
   const type = schema.type === 'integer' || schema.type === 'boolean' ? schema.type : 'string'
   const documentation =
-    stringOf(fields.description) || known[name]?.[1] || (place === 'path' ? segmentText(name) : '')
-  return parameterOf({ name, in: place, type, documentation, isRequired: fields.required === true })
+    stringOf(fields.description) ||
+    standardParameters[name]?.[1] ||
+    (location === 'path' ? describeSegment(name) : '')
+  return createParameter({ name, in: location, type, documentation, isRequired: fields.required === true })
 }
 
-function parameterOf(
-  given: Pick<ApiParameter, 'name' | 'in' | 'type' | 'documentation'> & { readonly isRequired?: boolean },
+function createParameter(
+  fields: Pick<ApiParameter, 'name' | 'in' | 'type' | 'documentation'> & { readonly isRequired?: boolean },
 ): ApiParameter {
-  const { name, type } = given
+  const { name, type } = fields
   return {
     isRequired: false,
-    ...given,
+    ...fields,
     // exec takes one `command` parameter per argument, although OpenAPI declares a single string.
     isRepeated: name === 'command' || name === 'ports',
-    choices: type === 'boolean' ? ['true', 'false'] : given.in === 'query' ? (choices[name] ?? []) : [],
+    choices: type === 'boolean' ? ['true', 'false'] : fields.in === 'query' ? (choices[name] ?? []) : [],
   }
 }
 

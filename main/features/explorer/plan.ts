@@ -1,16 +1,16 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { takesDryRun } from '#main/cluster/session/index.ts'
+import { supportsDryRun } from '#main/cluster/session/index.ts'
 import type { PlannedRequest, PlanRequest } from '#main/features/writes/types.ts'
 import type { Consequence } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { parseManifest } from '#shared/manifest/parse.ts'
-import { type BuiltRequest, queryText } from './request.ts'
+import { type BuiltRequest, formatQuery } from './request.ts'
 
 /** Wraps a mutating request in a single-step write plan. */
-export function planOf(request: BuiltRequest, api: ApiClient): PlanRequest {
+export function toPlanRequest(request: BuiltRequest, api: ApiClient): PlanRequest {
   const { operation, path, query, body, contentType } = request
   const title = `${operation.method} ${path}`
-  const target = targetOf(request, api)
+  const target = resolveTarget(request, api)
   const isConnection = operation.action === 'connect'
   const planned: PlannedRequest = {
     ref: target.ref,
@@ -19,23 +19,25 @@ export function planOf(request: BuiltRequest, api: ApiClient): PlanRequest {
     method: operation.method as PlannedRequest['method'],
     path,
     query: Object.fromEntries(query),
-    ...(body === null ? {} : { body, contentType, ...intentOf(body, contentType) }),
+    ...(body === null ? {} : { body, contentType, ...parseIntent(body, contentType) }),
     ...(isConnection ? { accept: request.accept } : {}),
     dryRun: !isConnection && takesDryRunOf(request) ? 'query' : 'none',
-    keepsAnswer: true,
+    keepsResponse: true,
     isAlwaysSent: true,
     undo: target.ref === null ? 'none' : 'default',
-    ...(target.ref === null ? { noUndo: 'Undo is available only for changes to a single object.' } : {}),
+    ...(target.ref === null
+      ? { noUndoReason: 'Undo is available only for changes to a single object.' }
+      : {}),
   }
   return {
-    title: `${title}${queryText(query)}`.slice(0, 200),
+    title: `${title}${formatQuery(query)}`.slice(0, 200),
     requests: [planned],
-    consequences: consequencesOf(request),
-    ...(isSweeping(request)
+    consequences: getConsequences(request),
+    ...(isBulkDelete(request)
       ? {
           typed: {
             text: target.ref?.name ?? operation.resource,
-            why: 'This request can delete many objects.',
+            reason: 'This request can delete many objects.',
           },
         }
       : {}),
@@ -43,7 +45,7 @@ export function planOf(request: BuiltRequest, api: ApiClient): PlanRequest {
 }
 
 /** Parses a YAML body into the object that the user intends to write. */
-function intentOf(body: string | Uint8Array, contentType: string): { readonly intent?: unknown } {
+function parseIntent(body: string | Uint8Array, contentType: string): { readonly intent?: unknown } {
   if (typeof body !== 'string' || !contentType.includes('yaml')) return {}
   const [document] = parseManifest(body).documents
   return document?.object ? { intent: document.object } : {}
@@ -52,58 +54,58 @@ function intentOf(body: string | Uint8Array, contentType: string): { readonly in
 function takesDryRunOf({ operation }: BuiltRequest): boolean {
   const { group, resource, subresource, method } = operation
   if (resource === '') return false
-  return takesDryRun(method as PlannedRequest['method'], { group, resource, subresource })
+  return supportsDryRun(method as PlannedRequest['method'], { group, resource, subresource })
 }
 
 /** Identifies the target object from the request path. `ref` is null if there is no single target. */
-function targetOf(
+function resolveTarget(
   { operation, path }: BuiltRequest,
   api: ApiClient,
 ): { readonly ref: ObjectRef | null; readonly kind: string } {
   const { group, version, resource } = operation
   const info = resource === '' ? null : api.find({ group, version, resource })
-  const values = placeholders(operation.path, path)
+  const values = extractPathValues(operation.path, path)
   const name = values.get('name') ?? ''
   // A POST may create an object with a generated name, and a connect does not modify its target.
-  const isOfOne =
+  const isSingleObject =
     info !== null && name !== '' && operation.action !== 'connect' && operation.method !== 'POST'
-  const ref = isOfOne
+  const ref = isSingleObject
     ? { resource: { group, version, resource }, namespace: values.get('namespace') ?? '', name }
     : null
   return { ref, kind: info?.kind ?? operation.kind }
 }
 
-function placeholders(template: string, path: string): ReadonlyMap<string, string> {
-  const filled = path.split('/')
+function extractPathValues(template: string, path: string): ReadonlyMap<string, string> {
+  const segments = path.split('/')
   return new Map(
     template.split('/').flatMap((segment, index) => {
       const name = /^\{(.+)\}$/.exec(segment)?.[1]
-      return name === undefined ? [] : [[name, decodeURIComponent(filled[index] ?? '')] as const]
+      return name === undefined ? [] : [[name, decodeURIComponent(segments[index] ?? '')] as const]
     }),
   )
 }
 
-function isSweeping({ operation: { action, resource } }: BuiltRequest): boolean {
-  const holdsOthers = resource === 'namespaces' || resource === 'customresourcedefinitions'
-  return action === 'deletecollection' || (action === 'delete' && holdsOthers)
+function isBulkDelete({ operation: { action, resource } }: BuiltRequest): boolean {
+  const isCascading = resource === 'namespaces' || resource === 'customresourcedefinitions'
+  return action === 'deletecollection' || (action === 'delete' && isCascading)
 }
 
-function consequencesOf(request: BuiltRequest): readonly Consequence[] {
+function getConsequences(request: BuiltRequest): readonly Consequence[] {
   const { operation } = request
-  const say = (severity: Consequence['severity'], text: string): readonly Consequence[] => [
+  const consequence = (severity: Consequence['severity'], text: string): readonly Consequence[] => [
     { severity, text, refs: [], total: 0 },
   ]
   if (operation.action === 'connect')
-    return say(
+    return consequence(
       'warning',
       `The API server forwards this request to the target of ${operation.resource}/${operation.subresource}. Its effect cannot be previewed.`,
     )
   if (operation.action === 'deletecollection')
-    return say(
+    return consequence(
       'danger',
       `Every ${operation.kind || operation.resource} that matches the selectors will be deleted. If no selector is set, all of them will be deleted.`,
     )
-  return isSweeping(request)
-    ? say('danger', `Deleting this ${operation.kind} also deletes all objects that belong to it.`)
+  return isBulkDelete(request)
+    ? consequence('danger', `Deleting this ${operation.kind} also deletes all objects that belong to it.`)
     : []
 }

@@ -1,10 +1,10 @@
 import { describe, expect, it, vi } from 'vitest'
 import { systemClock } from '#shared/async/index.ts'
 import type { ApiCall, ApiOperation } from '#shared/ipc/index.ts'
-import { curlOf, kubectlOf, quoted } from './commands.ts'
-import { Follow } from './follow.ts'
-import { operationsOf } from './operations.ts'
-import { buildRequest, queryText } from './request.ts'
+import { shellQuote, toCurlCommand, toKubectlCommand } from './commands.ts'
+import { ResponseStream } from './follow.ts'
+import { parseOperations } from './operations.ts'
+import { buildRequest, formatQuery } from './request.ts'
 
 const query = (name: string, type = 'string') => ({ name, in: 'query', schema: { type } })
 const inPath = (name: string) => ({ name, in: 'path', required: true, schema: { type: 'string' } })
@@ -79,16 +79,16 @@ const document = {
     },
   },
 }
-const operations = operationsOf(document)
+const operations = parseOperations(document)
 
 const operation = (id: string): ApiOperation => {
-  const found = operations.find(one => one.id === id)
-  if (found === undefined) throw new Error(`there is no ${id}`)
-  return found
+  const match = operations.find(candidate => candidate.id === id)
+  if (match === undefined) throw new Error(`there is no ${id}`)
+  return match
 }
 
-const request = (id: string, values: ApiCall['values'], more: Partial<ApiCall> = {}) =>
-  buildRequest(operation(id), { values, accept: '', contentType: '', body: '', ...more })
+const request = (id: string, values: ApiCall['values'], overrides: Partial<ApiCall> = {}) =>
+  buildRequest(operation(id), { values, accept: '', contentType: '', body: '', ...overrides })
 
 describe('OpenAPI operations', () => {
   it('parses the group, version, resource, subresource and action', () => {
@@ -104,8 +104,8 @@ describe('OpenAPI operations', () => {
 
   it('offers the Table media type and omits stream types', () => {
     const { accepts } = operation(`GET ${root}`)
-    expect(accepts.some(form => form.includes('as=Table'))).toBe(true)
-    expect(accepts.some(form => form.includes('stream='))).toBe(false)
+    expect(accepts.some(mediaType => mediaType.includes('as=Table'))).toBe(true)
+    expect(accepts.some(mediaType => mediaType.includes('stream='))).toBe(false)
   })
 })
 
@@ -155,8 +155,8 @@ describe('buildRequest', () => {
       ['command', 'ls'],
       ['command', '-l'],
     ])
-    expect(queryText(built.query)).toBe('?command=ls&command=-l')
-    expect(kubectlOf(built, 'prod')).toBe('kubectl --context prod exec b -n a -- ls -l')
+    expect(formatQuery(built.query)).toBe('?command=ls&command=-l')
+    expect(toKubectlCommand(built, 'prod')).toBe('kubectl --context prod exec b -n a -- ls -l')
   })
 
   it('requires base64 for a binary body', () => {
@@ -186,12 +186,12 @@ describe('generated commands', () => {
   const hostile = "'; rm -rf / #\n$(id) `id`"
 
   it.each(['', 'plain', hostile, "it's", '$HOME', 'a b'])('quotes %j as one shell argument', text => {
-    expect(quoted(text)).toMatch(/^(?:[\w@%+=:,./-]+|'(?:[^']|'\\'')*')$/)
+    expect(shellQuote(text)).toMatch(/^(?:[\w@%+=:,./-]+|'(?:[^']|'\\'')*')$/)
   })
 
   it('uses a token placeholder and a unique heredoc delimiter', () => {
     const body = "kind: x\nBODY\n'$(id)'\n"
-    const curl = curlOf(request(`POST ${root}`, [['namespace', 'a']], { body }))
+    const curl = toCurlCommand(request(`POST ${root}`, [['namespace', 'a']], { body }))
     expect(curl).toContain('"Authorization: Bearer $TOKEN"')
     expect(curl).toContain(`<<'BODY_'\n${body}BODY_`)
   })
@@ -208,18 +208,18 @@ describe('generated commands', () => {
       'apply --server-side -f body.yaml -n a --force-conflicts',
     ],
     ['application/json-patch+json', [['force', 'true']], ''],
-  ] as const)('maps a patch of type %s to a kubectl verb if possible', (contentType, more, words) => {
+  ] as const)('maps a patch of type %s to a kubectl verb if possible', (contentType, overrides, expected) => {
     const built = request(
       `PATCH ${root}/{name}`,
-      [...values, ...more.map(([n, v]): [string, string] => [n, v])],
+      [...values, ...overrides.map(([n, v]): [string, string] => [n, v])],
       { contentType, body: '{}' },
     )
-    expect(kubectlOf(built, '')).toBe(words === '' ? '' : `kubectl ${words}`)
+    expect(toKubectlCommand(built, '')).toBe(expected === '' ? '' : `kubectl ${expected}`)
   })
 
   it('falls back to --raw', () => {
     expect(
-      kubectlOf(
+      toKubectlCommand(
         request(`GET ${root}`, [
           ['namespace', 'a'],
           ['pretty', 'true'],
@@ -230,39 +230,42 @@ describe('generated commands', () => {
   })
 })
 
-const named = (more: Readonly<Record<string, string>> = {}) =>
-  Object.entries({ namespace: 'a', name: 'b', ...more })
+const valuesWith = (overrides: Readonly<Record<string, string>> = {}) =>
+  Object.entries({ namespace: 'a', name: 'b', ...overrides })
 
 it.each([
   [{ dryRun: 'All' }, 'gracePeriodSeconds: 0', ''],
   [{ gracePeriodSeconds: '0' }, 'dryRun: [All]', '--grace-period=0 --force --dry-run=server'],
   [{ gracePeriodSeconds: '0', dryRun: 'All' }, '', '--grace-period=0 --force --dry-run=server'],
 ])('merges the DELETE query %j and body %j into one dry run', (values, body, flags) => {
-  const built = request(`DELETE ${root}/{name}`, named(values), { body, contentType: 'application/yaml' })
+  const built = request(`DELETE ${root}/{name}`, valuesWith(values), {
+    body,
+    contentType: 'application/yaml',
+  })
   expect(built.route).toBe('read')
   expect(JSON.parse(String(built.body))).toEqual({ dryRun: ['All'], gracePeriodSeconds: 0 })
-  expect(curlOf(built)).toContain('"dryRun":["All"]')
-  expect(kubectlOf(built, '')).toBe(flags && `kubectl delete deployments.v1.apps b -n a ${flags}`)
+  expect(toCurlCommand(built)).toContain('"dryRun":["All"]')
+  expect(toKubectlCommand(built, '')).toBe(flags && `kubectl delete deployments.v1.apps b -n a ${flags}`)
 })
 
 it('does not repeat a proxy path in the query', () => {
-  expect(request(`PUT ${pod}/proxy/{path}`, named({ path: 'c' })).query).toEqual([])
+  expect(request(`PUT ${pod}/proxy/{path}`, valuesWith({ path: 'c' })).query).toEqual([])
 })
 
 describe('Secret values', () => {
   const secrets = '/api/v1/namespaces/{namespace}/secrets'
 
   it('are omitted from generated commands', () => {
-    const built = request(`POST ${secrets}`, named(), { body: 'stringData: {a: hunter2}' })
-    expect(curlOf(built)).toContain('--data-binary @body')
-    expect(curlOf(built) + kubectlOf(built, '')).not.toContain('hunter2')
+    const built = request(`POST ${secrets}`, valuesWith(), { body: 'stringData: {a: hunter2}' })
+    expect(toCurlCommand(built)).toContain('--data-binary @body')
+    expect(toCurlCommand(built) + toKubectlCommand(built, '')).not.toContain('hunter2')
   })
 
   it('are hidden in a truncated watch event', async () => {
     const body = [Buffer.from('{"type":"ADDED","object":{"data":{"a":"hunter2"')]
     const session = { request: async () => ({ headers: { 'content-type': 'application/json' }, body }) }
     const options = { clock: systemClock, reveal: false, mask: vi.fn(), notify: vi.fn(), onBug: vi.fn() }
-    const follow = new Follow(session as never, request(`GET ${secrets}`, named()), options)
-    await expect.poll(() => follow.take()?.entries).toMatchObject([{ text: '(hidden)' }])
+    const stream = new ResponseStream(session as never, request(`GET ${secrets}`, valuesWith()), options)
+    await expect.poll(() => stream.take()?.entries).toMatchObject([{ text: '(hidden)' }])
   })
 })

@@ -1,9 +1,9 @@
 import type { KindSchema, SchemaField } from '#shared/ipc/index.ts'
 import { type Fields, fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
 
-const prefix = '#/components/schemas/'
+const refPrefix = '#/components/schemas/'
 /** Guards against reference cycles. No real schema has a chain this long. */
-const mostReferences = 16
+const maxRefDepth = 16
 
 /** A node in a kind's schema tree. */
 export interface SchemaNode {
@@ -12,155 +12,163 @@ export interface SchemaNode {
   /** The schema after resolving references. */
   readonly schema: Fields
   /** The schema before resolving references. Its description, default and extensions take precedence. */
-  readonly outer: Fields
+  readonly rawSchema: Fields
   readonly reference: string
   /** Names of the schemas referenced between the root and this node. */
-  readonly above: readonly string[]
+  readonly ancestors: readonly string[]
   readonly isRequired: boolean
 }
 
 export function rootNode({ root, schemas }: KindSchema): SchemaNode {
   return {
-    ...{ path: [], name: '', schema: fieldsOf(schemas[root]), outer: {}, reference: root },
-    ...{ above: [], isRequired: false },
+    ...{ path: [], name: '', schema: fieldsOf(schemas[root]), rawSchema: {}, reference: root },
+    ...{ ancestors: [], isRequired: false },
   }
 }
 
 /** Descends through list items and map values to the node that declares properties. */
-export function holderOf(set: KindSchema, node: SchemaNode): SchemaNode {
-  let holder = node
-  for (let depth = 0; depth < mostReferences; depth++) {
-    if (Object.keys(fieldsOf(holder.schema.properties)).length > 0) return holder
-    const inside = insideOf(set, holder)
-    if (inside === null) return holder
-    holder = inside
+export function unwrapCollections(kindSchema: KindSchema, node: SchemaNode): SchemaNode {
+  let objectNode = node
+  for (let depth = 0; depth < maxRefDepth; depth++) {
+    if (Object.keys(fieldsOf(objectNode.schema.properties)).length > 0) return objectNode
+    const element = getElementNode(kindSchema, objectNode)
+    if (element === null) return objectNode
+    objectNode = element
   }
-  return holder
+  return objectNode
 }
 
 /** The item of a list, or the value of a map. */
-function insideOf(set: KindSchema, node: SchemaNode): SchemaNode | null {
+function getElementNode(kindSchema: KindSchema, node: SchemaNode): SchemaNode | null {
   const { items, additionalProperties } = node.schema
-  if (typeof items === 'object' && items !== null) return nodeOf(set, node, '[]', items, false)
+  if (typeof items === 'object' && items !== null) return createNode(kindSchema, node, '[]', items, false)
   return typeof additionalProperties === 'object' && additionalProperties !== null
-    ? nodeOf(set, node, '{}', additionalProperties, false)
+    ? createNode(kindSchema, node, '{}', additionalProperties, false)
     : null
 }
 
 /** Returns a node's fields, sorted by name. */
-export function childrenOf(set: KindSchema, node: SchemaNode): readonly SchemaNode[] {
-  const holder = holderOf(set, node)
-  const required = new Set(listOf(holder.schema.required))
-  return Object.entries(fieldsOf(holder.schema.properties))
-    .map(([name, schema]) => nodeOf(set, holder, name, schema, required.has(name)))
+export function childrenOf(kindSchema: KindSchema, node: SchemaNode): readonly SchemaNode[] {
+  const objectNode = unwrapCollections(kindSchema, node)
+  const required = new Set(listOf(objectNode.schema.required))
+  return Object.entries(fieldsOf(objectNode.schema.properties))
+    .map(([name, schema]) => createNode(kindSchema, objectNode, name, schema, required.has(name)))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
 }
 
 /** Returns the node at `path`, or null. The `[]` and `{}` steps for lists and maps are optional. */
-export function nodeAt(set: KindSchema, path: readonly string[]): SchemaNode | null {
-  let node = rootNode(set)
+export function nodeAt(kindSchema: KindSchema, path: readonly string[]): SchemaNode | null {
+  let node = rootNode(kindSchema)
   for (const step of path) {
-    const next = step === '[]' || step === '{}' ? insideOf(set, node) : childNamed(set, node, step)
+    const next =
+      step === '[]' || step === '{}' ? getElementNode(kindSchema, node) : findChild(kindSchema, node, step)
     if (next === null) return null
     node = next
   }
   return node
 }
 
-function childNamed(set: KindSchema, node: SchemaNode, name: string): SchemaNode | null {
-  const holder = holderOf(set, node)
-  const properties = fieldsOf(holder.schema.properties)
+function findChild(kindSchema: KindSchema, node: SchemaNode, name: string): SchemaNode | null {
+  const objectNode = unwrapCollections(kindSchema, node)
+  const properties = fieldsOf(objectNode.schema.properties)
   if (!Object.hasOwn(properties, name)) return null
-  return nodeOf(set, holder, name, properties[name], listOf(holder.schema.required).includes(name))
+  return createNode(
+    kindSchema,
+    objectNode,
+    name,
+    properties[name],
+    listOf(objectNode.schema.required).includes(name),
+  )
 }
 
-function nodeOf(
-  set: KindSchema,
+function createNode(
+  kindSchema: KindSchema,
   parent: SchemaNode,
   name: string,
   schema: unknown,
   isRequired: boolean,
 ): SchemaNode {
-  const outer = fieldsOf(schema)
-  let target = outer
+  const rawSchema = fieldsOf(schema)
+  let target = rawSchema
   let reference = ''
-  for (let step = 0; step < mostReferences; step++) {
+  for (let step = 0; step < maxRefDepth; step++) {
     const next = referenceOf(target)
-    if (next === '' || !Object.hasOwn(set.schemas, next)) break
+    if (next === '' || !Object.hasOwn(kindSchema.schemas, next)) break
     reference = next
-    target = fieldsOf(set.schemas[next])
+    target = fieldsOf(kindSchema.schemas[next])
   }
   return {
     path: [...parent.path, name],
-    ...{ name, schema: target, outer, reference, isRequired },
-    above: parent.reference === '' ? parent.above : [...parent.above, parent.reference],
+    ...{ name, schema: target, rawSchema, reference, isRequired },
+    ancestors: parent.reference === '' ? parent.ancestors : [...parent.ancestors, parent.reference],
   }
 }
 
 /** Reads a `$ref`, or a single-element `allOf`, which OpenAPI uses to give a reference a default. */
 function referenceOf(schema: Fields): string {
-  const own = stringOf(schema.$ref)
-  const only = listOf(schema.allOf)
-  const text = own !== '' || only.length !== 1 ? own : stringOf(fieldsOf(only[0]).$ref)
-  return text.startsWith(prefix) ? text.slice(prefix.length) : ''
+  const direct = stringOf(schema.$ref)
+  const allOf = listOf(schema.allOf)
+  const text = direct !== '' || allOf.length !== 1 ? direct : stringOf(fieldsOf(allOf[0]).$ref)
+  return text.startsWith(refPrefix) ? text.slice(refPrefix.length) : ''
 }
 
 /** Whether the node's type is also one of its ancestors. */
-export function isRecursive(set: KindSchema, node: SchemaNode): boolean {
-  const { reference, above } = holderOf(set, node)
-  return reference !== '' && above.includes(reference)
+export function isRecursive(kindSchema: KindSchema, node: SchemaNode): boolean {
+  const { reference, ancestors } = unwrapCollections(kindSchema, node)
+  return reference !== '' && ancestors.includes(reference)
 }
 
-export function describeNode(set: KindSchema, node: SchemaNode): SchemaField {
-  const say = (name: string): unknown => node.outer[name] ?? node.schema[name]
-  const holder = holderOf(set, node)
+export function describeNode(kindSchema: KindSchema, node: SchemaNode): SchemaField {
+  const attribute = (name: string): unknown => node.rawSchema[name] ?? node.schema[name]
+  const objectNode = unwrapCollections(kindSchema, node)
   return {
     path: node.path,
     name: node.name,
-    type: typeOf(set, node),
-    documentation: stringOf(node.outer.description) || stringOf(node.schema.description),
+    type: formatType(kindSchema, node),
+    documentation: stringOf(node.rawSchema.description) || stringOf(node.schema.description),
     isRequired: node.isRequired,
-    isNullable: say('nullable') === true,
+    isNullable: attribute('nullable') === true,
     listType:
-      stringOf(say('x-kubernetes-list-type')) ||
-      (say('x-kubernetes-patch-strategy') === 'merge' ? 'merge' : ''),
-    listKeys: keysOf(say),
-    defaultValue: say('default') === undefined ? '' : JSON.stringify(say('default')),
-    choices: listOf(say('enum')).map(choice =>
+      stringOf(attribute('x-kubernetes-list-type')) ||
+      (attribute('x-kubernetes-patch-strategy') === 'merge' ? 'merge' : ''),
+    listKeys: getListKeys(attribute),
+    defaultValue: attribute('default') === undefined ? '' : JSON.stringify(attribute('default')),
+    choices: listOf(attribute('enum')).map(choice =>
       typeof choice === 'string' ? choice : JSON.stringify(choice),
     ),
-    constraints: constraintsOf({ ...node.schema, ...node.outer }),
-    rules: listOf(say('x-kubernetes-validations')).map(rule => ({
+    constraints: describeConstraints({ ...node.schema, ...node.rawSchema }),
+    rules: listOf(attribute('x-kubernetes-validations')).map(rule => ({
       rule: stringOf(fieldsOf(rule).rule),
       message: stringOf(fieldsOf(rule).message) || stringOf(fieldsOf(rule).messageExpression),
     })),
-    hasFields: Object.keys(fieldsOf(holder.schema.properties)).length > 0,
-    isRecursive: isRecursive(set, node),
+    hasFields: Object.keys(fieldsOf(objectNode.schema.properties)).length > 0,
+    isRecursive: isRecursive(kindSchema, node),
   }
 }
 
-function keysOf(say: (name: string) => unknown): readonly string[] {
-  const keys = listOf(say('x-kubernetes-list-map-keys')).map(String)
-  const merge = stringOf(say('x-kubernetes-patch-merge-key'))
+function getListKeys(attribute: (name: string) => unknown): readonly string[] {
+  const keys = listOf(attribute('x-kubernetes-list-map-keys')).map(String)
+  const merge = stringOf(attribute('x-kubernetes-patch-merge-key'))
   return keys.length > 0 || merge === '' ? keys : [merge]
 }
 
 /** Examples: `list of Container`, `map of string`, `integer (int32)`. */
-export function typeOf(set: KindSchema, node: SchemaNode, depth = 0): string {
+export function formatType(kindSchema: KindSchema, node: SchemaNode, depth = 0): string {
   const { schema } = node
   if (depth > 8) return 'object'
   if (schema['x-kubernetes-int-or-string'] === true || schema.format === 'int-or-string')
     return 'integer or string'
-  const inside = insideOf(set, node)
-  if (schema.type === 'array') return `list of ${inside === null ? 'any' : typeOf(set, inside, depth + 1)}`
+  const element = getElementNode(kindSchema, node)
+  if (schema.type === 'array')
+    return `list of ${element === null ? 'any' : formatType(kindSchema, element, depth + 1)}`
   const hasFields = Object.keys(fieldsOf(schema.properties)).length > 0
-  if (!hasFields && inside !== null) return `map of ${typeOf(set, inside, depth + 1)}`
-  const named = node.reference.split('.').at(-1) ?? ''
+  if (!hasFields && element !== null) return `map of ${formatType(kindSchema, element, depth + 1)}`
+  const typeName = node.reference.split('.').at(-1) ?? ''
   if (schema.type === 'string' || schema.type === undefined) {
-    if (named !== '' && !hasFields && named !== 'JSON') return named
+    if (typeName !== '' && !hasFields && typeName !== 'JSON') return typeName
     if (schema.type === undefined) return hasFields ? 'object' : 'any'
   }
-  if (hasFields && named !== '') return named
+  if (hasFields && typeName !== '') return typeName
   const format = stringOf(schema.format)
   return format === '' ? stringOf(schema.type) : `${stringOf(schema.type)} (${format})`
 }
@@ -178,13 +186,13 @@ const limits: readonly (readonly [string, (value: string) => string])[] = [
   ['pattern', value => `matches ${value}`],
 ]
 
-function constraintsOf(schema: Fields): readonly string[] {
-  const found = limits.flatMap(([name, say]) => {
+function describeConstraints(schema: Fields): readonly string[] {
+  const constraints = limits.flatMap(([name, format]) => {
     const value = schema[name]
-    return typeof value === 'number' || typeof value === 'string' ? [say(String(value))] : []
+    return typeof value === 'number' || typeof value === 'string' ? [format(String(value))] : []
   })
   return [
-    ...found,
+    ...constraints,
     ...(schema.uniqueItems === true && schema.type === 'array' ? ['unique items'] : []),
     ...(schema['x-kubernetes-preserve-unknown-fields'] === true ? ['preserves unknown fields'] : []),
     ...(schema['x-kubernetes-embedded-resource'] === true

@@ -3,44 +3,46 @@ import type { ApiOperation, KindSchema } from '#shared/ipc/index.ts'
 import { apiVersionOf } from '#shared/kube/index.ts'
 import { childrenOf, describeNode, rootNode, type SchemaNode } from './schemaNode.ts'
 
-const deepest = 6
+const maxDepth = 6
 
 /**
  * Returns a starter YAML body with the kind's required fields.
  * @param schema null if the server has no schema for the kind
  */
-export function templateOf({ body, method }: ApiOperation, set: KindSchema | null): string {
+export function createBodyTemplate({ body, method }: ApiOperation, schema: KindSchema | null): string {
   if (body === null || body.kind === '' || method === 'DELETE' || method === 'PATCH') return ''
   const { group, version, kind } = body
-  const head = version === '' ? {} : { apiVersion: apiVersionOf({ group, version }), kind }
-  const required = set === null ? {} : requiredOf(set, rootNode(set), 0)
+  const typeMeta = version === '' ? {} : { apiVersion: apiVersionOf({ group, version }), kind }
+  const required = schema === null ? {} : buildRequiredFields(schema, rootNode(schema), 0)
   const { apiVersion: _apiVersion, kind: _kind, metadata: _metadata, status: _status, ...rest } = required
   const spec =
-    set !== null && childrenOf(set, rootNode(set)).some(({ name }) => name === 'spec') ? { spec: {} } : {}
-  return printYaml({ ...head, metadata: { name: '' }, ...spec, ...rest })
+    schema !== null && childrenOf(schema, rootNode(schema)).some(({ name }) => name === 'spec')
+      ? { spec: {} }
+      : {}
+  return printYaml({ ...typeMeta, metadata: { name: '' }, ...spec, ...rest })
 }
 
-function requiredOf(set: KindSchema, node: SchemaNode, depth: number): Record<string, unknown> {
-  if (depth > deepest) return {}
+function buildRequiredFields(schema: KindSchema, node: SchemaNode, depth: number): Record<string, unknown> {
+  if (depth > maxDepth) return {}
   return Object.fromEntries(
-    childrenOf(set, node)
+    childrenOf(schema, node)
       .filter(child => child.isRequired || (depth === 0 && child.name === 'spec'))
-      .map(child => [child.name, emptyOf(set, child, depth + 1)]),
+      .map(child => [child.name, placeholderValue(schema, child, depth + 1)]),
   )
 }
 
-function emptyOf(set: KindSchema, node: SchemaNode, depth: number): unknown {
-  const { choices, defaultValue } = describeNode(set, node)
+function placeholderValue(schema: KindSchema, node: SchemaNode, depth: number): unknown {
+  const { choices, defaultValue } = describeNode(schema, node)
   const { type, format, properties, 'x-kubernetes-int-or-string': isIntOrString } = node.schema
   if (defaultValue !== '') return JSON.parse(defaultValue)
   if (choices[0] !== undefined) return choices[0]
   if (type === 'array') {
-    const inside = requiredOf(set, node, depth)
-    return Object.keys(inside).length === 0 ? [] : [inside]
+    const item = buildRequiredFields(schema, node, depth)
+    return Object.keys(item).length === 0 ? [] : [item]
   }
   if (type === 'object' && properties === undefined) return {}
   if (type === 'integer' || type === 'number' || format === 'int-or-string' || isIntOrString === true)
     return 0
   if (type === 'boolean') return false
-  return childrenOf(set, node).length > 0 ? requiredOf(set, node, depth) : ''
+  return childrenOf(schema, node).length > 0 ? buildRequiredFields(schema, node, depth) : ''
 }

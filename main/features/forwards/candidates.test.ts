@@ -1,39 +1,49 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { type Candidate, candidateOfPod, candidatesOfSlices, chosen } from './candidates.ts'
+import { type Candidate, podToCandidate, selectPod, slicesToCandidates } from './candidates.ts'
 
 const ports = [
   { name: 'http', containerPort: 8080 },
   { name: 'dns', containerPort: 53, protocol: 'UDP' },
 ]
-function pod(over: { readonly metadata?: object; readonly status?: object } = {}): KubeObject {
+function pod(overrides: { readonly metadata?: object; readonly status?: object } = {}): KubeObject {
   return {
     apiVersion: 'v1',
     kind: 'Pod',
-    metadata: { name: 'web-1', namespace: 'shop', uid: 'u1', ...over.metadata },
+    metadata: { name: 'web-1', namespace: 'shop', uid: 'u1', ...overrides.metadata },
     spec: { containers: [{ name: 'main', ports }] },
-    status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }], ...over.status },
+    status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }], ...overrides.status },
   } as KubeObject
 }
-const service = (port: object, over: object = {}): KubeObject =>
+const service = (port: object, overrides: object = {}): KubeObject =>
   ({
     apiVersion: 'v1',
     kind: 'Service',
     metadata: { name: 'web' },
-    spec: { ports: [port], ...over },
+    spec: { ports: [port], ...overrides },
   }) as KubeObject
-const own = { service: null, takesUnready: false }
+const defaults = { service: null, allowUnready: false }
 
 describe('Pod selection', () => {
   const unready = { status: { conditions: [{ type: 'Ready', status: 'False' }] } }
   it.each([
-    ['accepts a ready Pod', pod(), own, true],
-    ['skips an unready Pod', pod(unready), own, false],
-    ['accepts an unready Pod targeted by name', pod(unready), { ...own, takesUnready: true }, true],
-    ['skips a terminating Pod', pod({ metadata: { deletionTimestamp: '2026-01-01T00:00:00Z' } }), own, false],
-    ['skips a pending Pod', pod({ status: { phase: 'Pending' } }), { ...own, takesUnready: true }, false],
-  ])('%s', (_rule, object, rules, expected) => {
-    expect(candidateOfPod(object, rules).isReady).toBe(expected)
+    ['accepts a ready Pod', pod(), defaults, true],
+    ['skips an unready Pod', pod(unready), defaults, false],
+    ['accepts an unready Pod targeted by name', pod(unready), { ...defaults, allowUnready: true }, true],
+    [
+      'skips a terminating Pod',
+      pod({ metadata: { deletionTimestamp: '2026-01-01T00:00:00Z' } }),
+      defaults,
+      false,
+    ],
+    [
+      'skips a pending Pod',
+      pod({ status: { phase: 'Pending' } }),
+      { ...defaults, allowUnready: true },
+      false,
+    ],
+  ])('%s', (_label, object, options, expected) => {
+    expect(podToCandidate(object, options).isReady).toBe(expected)
   })
 
   const candidate = (uid: string, created: number, isReady = true): Candidate => ({
@@ -41,20 +51,20 @@ describe('Pod selection', () => {
     name: uid,
     uid,
     isReady,
-    isOver: false,
-    created,
-    portOf: () => 1,
+    isTerminated: false,
+    createdAt: created,
+    resolvePort: () => 1,
   })
   it.each([
     ['prefers the newest Pod', ['a', 1], ['b', 2], '', [], 'b'],
     ['keeps the current Pod while it is ready', ['a', 1], ['b', 2], 'a', [], 'a'],
     ['skips an excluded Pod', ['a', 1], ['b', 2], 'b', ['b'], 'a'],
-  ] as const)('%s', (_rule, a, b, current, avoided, expected) => {
-    const both = [candidate(...a), candidate(...b)]
-    expect(chosen(both, current, new Set(avoided))?.uid).toBe(expected)
+  ] as const)('%s', (_label, a, b, current, excluded, expected) => {
+    const candidates = [candidate(...a), candidate(...b)]
+    expect(selectPod(candidates, current, new Set(excluded))?.uid).toBe(expected)
   })
 
-  it('returns null if no Pod is ready', () => expect(chosen([candidate('a', 1, false)], 'a')).toBeNull())
+  it('returns null if no Pod is ready', () => expect(selectPod([candidate('a', 1, false)], 'a')).toBeNull())
 })
 
 describe('Service port resolution', () => {
@@ -73,9 +83,9 @@ describe('Service port resolution', () => {
       80,
     ],
     ['returns null for an unknown Service port', { port: 80 }, {}, '81', null],
-  ])('%s', (_rule, port, over, asked, expected) => {
-    const rules = { service: service(port, over), takesUnready: false }
-    expect(candidateOfPod(pod(), rules).portOf(asked)).toBe(expected)
+  ])('%s', (_label, port, overrides, requested, expected) => {
+    const options = { service: service(port, overrides), allowUnready: false }
+    expect(podToCandidate(pod(), options).resolvePort(requested)).toBe(expected)
   })
 })
 
@@ -94,8 +104,15 @@ it('uses EndpointSlices for a Service without a selector', () => {
       { addresses: ['192.0.2.1'] },
     ],
   } as unknown as KubeObject
-  const found = candidatesOfSlices([slice], service({ port: 80, name: 'web' }))
-  expect(found.map(one => [one.name, one.uid, one.isReady, one.portOf('80')])).toEqual([
+  const candidates = slicesToCandidates([slice], service({ port: 80, name: 'web' }))
+  expect(
+    candidates.map(candidate => [
+      candidate.name,
+      candidate.uid,
+      candidate.isReady,
+      candidate.resolvePort('80'),
+    ]),
+  ).toEqual([
     ['a', 'ua', true, 7070],
     ['b', 'shop/b', false, 7070],
   ])

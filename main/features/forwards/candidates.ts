@@ -1,4 +1,4 @@
-import { isPortNumber, portBehind, portOfPod, portOfService } from '#shared/kinds/index.ts'
+import { findServicePort, isPortNumber, resolvePodPort, resolveTargetPort } from '#shared/kinds/index.ts'
 import { at, isPodReady, type KubeObject, listAt, numberAt, textAt } from '#shared/kube/index.ts'
 import type { Target } from './target.ts'
 
@@ -11,46 +11,46 @@ export interface Candidate {
   /** Whether the Pod can accept new connections. */
   readonly isReady: boolean
   /** Whether the Pod has succeeded or failed. */
-  readonly isOver: boolean
+  readonly isTerminated: boolean
   /** Milliseconds since the epoch. */
-  readonly created: number
+  readonly createdAt: number
   /** Resolves a port name or number to this Pod's port, or null if there is none. */
-  portOf(asked: string): number | null
+  resolvePort(requested: string): number | null
 }
 
-export interface PodRules {
+export interface CandidateOptions {
   /** The Service that requested ports refer to. Null means they are Pod ports. */
   readonly service: KubeObject | null
   /** Accept running Pods even if they are not ready. */
-  readonly takesUnready: boolean
+  readonly allowUnready: boolean
 }
 
 /** Readiness is ignored for a Pod targeted by name, and with `publishNotReadyAddresses`. */
-export function takesUnready({ pods, service }: Target): boolean {
+export function allowsUnreadyPods({ pods, service }: Target): boolean {
   return pods.type === 'pod' || at(service, 'spec', 'publishNotReadyAddresses') === true
 }
 
-export function candidateOfPod(pod: KubeObject, { service, takesUnready }: PodRules): Candidate {
+export function podToCandidate(pod: KubeObject, { service, allowUnready }: CandidateOptions): Candidate {
   const phase = textAt(pod, 'status', 'phase')
-  const isLeaving = pod.metadata.deletionTimestamp !== undefined
+  const isTerminating = pod.metadata.deletionTimestamp !== undefined
   const spec = pod.spec
   return {
     namespace: pod.metadata.namespace ?? '',
     name: pod.metadata.name,
     uid: pod.metadata.uid ?? '',
-    isReady: phase === 'Running' && !isLeaving && (takesUnready || isPodReady(pod)),
-    isOver: phase === 'Succeeded' || phase === 'Failed',
-    created: Date.parse(pod.metadata.creationTimestamp ?? '') || 0,
-    portOf: asked => {
-      if (service === null) return portOfPod(spec, asked)
-      const port = portOfService(service, asked)
-      return port === null ? null : portBehind(service, port, spec)
+    isReady: phase === 'Running' && !isTerminating && (allowUnready || isPodReady(pod)),
+    isTerminated: phase === 'Succeeded' || phase === 'Failed',
+    createdAt: Date.parse(pod.metadata.creationTimestamp ?? '') || 0,
+    resolvePort: requested => {
+      if (service === null) return resolvePodPort(spec, requested)
+      const port = findServicePort(service, requested)
+      return port === null ? null : resolveTargetPort(service, port, spec)
     },
   }
 }
 
 /** For a Service without a selector. Endpoints that are not Pods cannot be forwarded to. */
-export function candidatesOfSlices(slices: Iterable<KubeObject>, service: KubeObject): readonly Candidate[] {
+export function slicesToCandidates(slices: Iterable<KubeObject>, service: KubeObject): readonly Candidate[] {
   return [...slices].flatMap(slice =>
     listAt(slice, 'endpoints').flatMap(endpoint => {
       const target = at(endpoint, 'targetRef')
@@ -64,21 +64,22 @@ export function candidatesOfSlices(slices: Iterable<KubeObject>, service: KubeOb
           uid: textAt(target, 'uid') || `${namespace}/${name}`,
           // The API treats a missing `conditions.ready` as true.
           isReady: at(endpoint, 'conditions', 'ready') !== false,
-          isOver: false,
-          created: Date.parse(slice.metadata.creationTimestamp ?? '') || 0,
-          portOf: (asked: string) => portOfSlice(slice, service, asked),
+          isTerminated: false,
+          createdAt: Date.parse(slice.metadata.creationTimestamp ?? '') || 0,
+          resolvePort: (requested: string) => resolveSlicePort(slice, service, requested),
         },
       ]
     }),
   )
 }
 
-function portOfSlice(slice: KubeObject, service: KubeObject, asked: string): number | null {
-  const port = portOfService(service, asked)
-  const name = isPortNumber(asked) ? textAt(port, 'name') : asked
+function resolveSlicePort(slice: KubeObject, service: KubeObject, requested: string): number | null {
+  const port = findServicePort(service, requested)
+  const name = isPortNumber(requested) ? textAt(port, 'name') : requested
   const ports = listAt(slice, 'ports')
-  const found = ports.find(one => textAt(one, 'name') === name) ?? (ports.length === 1 ? ports[0] : undefined)
-  return found === undefined ? null : numberAt(found, 'port')
+  const match =
+    ports.find(slicePort => textAt(slicePort, 'name') === name) ?? (ports.length === 1 ? ports[0] : undefined)
+  return match === undefined ? null : numberAt(match, 'port')
 }
 
 /**
@@ -86,12 +87,16 @@ function portOfSlice(slice: KubeObject, service: KubeObject, asked: string): num
  * first.
  * @param excluded UIDs of Pods that just failed to connect
  */
-export function chosen(
+export function selectPod(
   candidates: readonly Candidate[],
-  current: string,
-  avoided: ReadonlySet<string> = new Set(),
+  currentUid: string,
+  excluded: ReadonlySet<string> = new Set(),
 ): Candidate | null {
-  const ready = candidates.filter(({ isReady, uid }) => isReady && !avoided.has(uid))
-  const same = ready.find(({ uid }) => uid === current && current !== '')
-  return same ?? ready.toSorted((a, b) => b.created - a.created || a.name.localeCompare(b.name))[0] ?? null
+  const ready = candidates.filter(({ isReady, uid }) => isReady && !excluded.has(uid))
+  const currentPod = ready.find(({ uid }) => uid === currentUid && currentUid !== '')
+  return (
+    currentPod ??
+    ready.toSorted((a, b) => b.createdAt - a.createdAt || a.name.localeCompare(b.name))[0] ??
+    null
+  )
 }

@@ -1,59 +1,77 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { ForwardChoices } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { type Candidate, candidateOfPod, candidatesOfSlices, chosen, takesUnready } from './candidates.ts'
-import { freePort } from './listen.ts'
-import { offeredPorts } from './ports.ts'
+import {
+  allowsUnreadyPods,
+  type Candidate,
+  podToCandidate,
+  selectPod,
+  slicesToCandidates,
+} from './candidates.ts'
+import { findFreePort } from './listen.ts'
+import { getDeclaredPorts } from './ports.ts'
 import type { Target } from './target.ts'
 
 const pods = { group: '', version: 'v1', resource: 'pods' }
 const slices = { group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' }
 /** Enough for a list that the user picks from. */
-const lookedAt = 200
+const maxListedPods = 200
 
-export interface PodsOnce {
+export interface PodListing {
   readonly candidates: readonly Candidate[]
   /** Spec of the preferred Pod, or else of the first. Null if unknown. */
   readonly podSpec: unknown
 }
 
 /** Lists the target's Pods without watching them. */
-export async function readPods(api: ApiClient, target: Target, signal?: AbortSignal): Promise<PodsOnce> {
+export async function readPods(api: ApiClient, target: Target, signal?: AbortSignal): Promise<PodListing> {
   const { pods: source, object, service, ref } = target
-  const asked = { namespace: ref.namespace, limit: lookedAt, ...(signal === undefined ? {} : { signal }) }
-  if (source.type === 'pod') return podsOnce([object], target)
+  const listOptions = {
+    namespace: ref.namespace,
+    limit: maxListedPods,
+    ...(signal === undefined ? {} : { signal }),
+  }
+  if (source.type === 'pod') return toPodListing([object], target)
   if (source.type === 'selector')
-    return podsOnce((await api.list(pods, { ...asked, labelSelector: source.selector })).items, target)
+    return toPodListing(
+      (await api.list(pods, { ...listOptions, labelSelector: source.selector })).items,
+      target,
+    )
   const labelSelector = `kubernetes.io/service-name=${source.service}`
-  const list = await api.list(slices, { ...asked, labelSelector })
-  return { candidates: service === null ? [] : candidatesOfSlices(list.items, service), podSpec: null }
+  const list = await api.list(slices, { ...listOptions, labelSelector })
+  return { candidates: service === null ? [] : slicesToCandidates(list.items, service), podSpec: null }
 }
 
-function podsOnce(objects: readonly KubeObject[], target: Target): PodsOnce {
-  const rules = { service: target.service, takesUnready: takesUnready(target) }
-  const candidates = objects.map(pod => candidateOfPod(pod, rules))
-  const first = chosen(candidates, '')
-  const taken = objects.find(({ metadata }) => metadata.uid === first?.uid) ?? objects[0]
-  return { candidates, podSpec: taken?.spec ?? null }
+function toPodListing(objects: readonly KubeObject[], target: Target): PodListing {
+  const options = { service: target.service, allowUnready: allowsUnreadyPods(target) }
+  const candidates = objects.map(pod => podToCandidate(pod, options))
+  const preferred = selectPod(candidates, '')
+  const preferredPod = objects.find(({ metadata }) => metadata.uid === preferred?.uid) ?? objects[0]
+  return { candidates, podSpec: preferredPod?.spec ?? null }
 }
 
 /** Returns the target's ports and Pods, and suggests a free local port for each TCP port. */
-export async function choicesOf(target: Target, { candidates, podSpec }: PodsOnce): Promise<ForwardChoices> {
-  const first = chosen(candidates, '')
-  const taken = new Set<number>()
+export async function getForwardChoices(
+  target: Target,
+  { candidates, podSpec }: PodListing,
+): Promise<ForwardChoices> {
+  const preferred = selectPod(candidates, '')
+  const usedPorts = new Set<number>()
   const ports: ForwardChoices['ports'][number][] = []
-  for (const port of offeredPorts(target, podSpec)) {
-    const remote = port.remote === 0 ? (first?.portOf(port.asked) ?? 0) : port.remote
-    const wanted = target.service === null ? remote : Number(port.asked)
-    const local = port.protocol === 'TCP' ? await freePort(wanted, taken) : 0
-    taken.add(local)
+  for (const port of getDeclaredPorts(target, podSpec)) {
+    const remote = port.remote === 0 ? (preferred?.resolvePort(port.asked) ?? 0) : port.remote
+    const preferredPort = target.service === null ? remote : Number(port.asked)
+    const local = port.protocol === 'TCP' ? await findFreePort(preferredPort, usedPorts) : 0
+    usedPorts.add(local)
     ports.push({ ...port, remote, local })
   }
-  const sorted = candidates.toSorted((a, b) => Number(b.isReady) - Number(a.isReady) || b.created - a.created)
+  const sorted = candidates.toSorted(
+    (a, b) => Number(b.isReady) - Number(a.isReady) || b.createdAt - a.createdAt,
+  )
   return {
     ports,
     pods: sorted
-      .toSorted((a, b) => Number(b === first) - Number(a === first))
+      .toSorted((a, b) => Number(b === preferred) - Number(a === preferred))
       .map(({ name, isReady }) => ({ name, isReady })),
   }
 }

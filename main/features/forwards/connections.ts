@@ -4,7 +4,7 @@ import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { Forward } from '#shared/ipc/index.ts'
 import type { Candidate } from './candidates.ts'
-import { join } from './join.ts'
+import { pipeConnection } from './join.ts'
 
 export interface ConnectionsOptions {
   readonly clock: Clock
@@ -12,19 +12,19 @@ export interface ConnectionsOptions {
    * Resolves with the Pod for a new connection, waiting if none is ready.
    * @throws AppError
    */
-  readonly podFor: (avoided: ReadonlySet<string>, signal: AbortSignal) => Promise<Candidate>
+  readonly waitForPod: (excluded: ReadonlySet<string>, signal: AbortSignal) => Promise<Candidate>
   readonly open: (pod: Candidate, port: number, signal: AbortSignal) => Promise<Duplex>
-  readonly changed: () => void
+  readonly onChange: () => void
   readonly onBug: (error: unknown) => void
 }
 
 /** A failed Pod may have just been deleted, so try others before giving up. */
-const mostPods = 3
-const mayBeGone: ReadonlySet<AppErrorBody['kind']> = new Set(['gone', 'serverFault', 'unreachable'])
+const maxPodAttempts = 3
+const retryableErrorKinds: ReadonlySet<AppErrorBody['kind']> = new Set(['gone', 'serverFault', 'unreachable'])
 
-interface Open {
+interface Connection {
   readonly local: Socket
-  readonly opening: AbortController
+  readonly controller: AbortController
   pod: string
   remote: Duplex | null
 }
@@ -32,7 +32,7 @@ interface Open {
 /** Tracks a port forward's connections and traffic. */
 export class Connections {
   readonly #options: ConnectionsOptions
-  readonly #open = new Set<Open>()
+  readonly #active = new Set<Connection>()
   #total = 0
   #failed = 0
   #sent = 0
@@ -43,38 +43,38 @@ export class Connections {
     this.#options = options
   }
 
-  get figures(): Pick<Forward, 'connections' | 'bytes' | 'lastFailure'> {
+  get stats(): Pick<Forward, 'connections' | 'bytes' | 'lastFailure'> {
     return {
-      connections: { open: this.#open.size, total: this.#total, failed: this.#failed },
+      connections: { open: this.#active.size, total: this.#total, failed: this.#failed },
       bytes: { sent: this.#sent, received: this.#received },
       ...(this.#lastFailure === null ? {} : { lastFailure: this.#lastFailure }),
     }
   }
 
   /** Forwards a paused local socket to a Pod's port. */
-  async take(local: Socket, asked: string): Promise<void> {
-    const open: Open = { local, opening: new AbortController(), pod: '', remote: null }
-    this.#open.add(open)
+  async accept(local: Socket, requestedPort: string): Promise<void> {
+    const connection: Connection = { local, controller: new AbortController(), pod: '', remote: null }
+    this.#active.add(connection)
     this.#total += 1
-    this.#options.changed()
+    this.#options.onChange()
     // Cancel the connection attempt if the client disconnects first.
-    local.on('error', () => open.opening.abort())
-    local.on('close', () => open.opening.abort())
+    local.on('error', () => connection.controller.abort())
+    local.on('close', () => connection.controller.abort())
     try {
-      const remote = await this.#remoteFor(open, asked)
-      const failure = await join(local, remote, this.#counters, this.#options.clock)
+      const remote = await this.#connect(connection, requestedPort)
+      const failure = await pipeConnection(local, remote, this.#counters, this.#options.clock)
       if (failure !== null) this.#fail(failure)
     } catch (error) {
       local.resetAndDestroy()
-      if (!open.opening.signal.aborted) this.#fail(this.#bodyOf(error))
+      if (!connection.controller.signal.aborted) this.#fail(this.#toErrorBody(error))
     } finally {
-      this.#open.delete(open)
-      this.#options.changed()
+      this.#active.delete(connection)
+      this.#options.onChange()
     }
   }
 
   /** Records a connection that the OS failed to accept. */
-  refused(error: Error): void {
+  recordAcceptError(error: Error): void {
     this.#total += 1
     this.#fail({
       kind: 'unreachable',
@@ -82,64 +82,64 @@ export class Connections {
       message: 'Cannot accept a connection on the local port.',
       causes: [error.message],
     })
-    this.#options.changed()
+    this.#options.onChange()
   }
 
   /** Closes the connections to a terminated Pod. */
-  endPod(uid: string, reason: AppErrorBody): void {
-    for (const { pod, remote } of this.#open) if (pod === uid) remote?.destroy(new AppError(reason))
+  closeForPod(uid: string, reason: AppErrorBody): void {
+    for (const { pod, remote } of this.#active) if (pod === uid) remote?.destroy(new AppError(reason))
   }
 
   /** UIDs of the Pods with open connections. */
   get pods(): ReadonlySet<string> {
-    return new Set([...this.#open].filter(({ remote }) => remote !== null).map(({ pod }) => pod))
+    return new Set([...this.#active].filter(({ remote }) => remote !== null).map(({ pod }) => pod))
   }
 
   close(): void {
-    for (const { local, opening, remote } of [...this.#open]) {
-      opening.abort()
+    for (const { local, controller, remote } of [...this.#active]) {
+      controller.abort()
       remote?.destroy()
       local.destroy()
     }
   }
 
-  async #remoteFor(open: Open, asked: string): Promise<Duplex> {
-    const avoided = new Set<string>()
-    const { signal } = open.opening
-    let first: unknown = null
+  async #connect(connection: Connection, requestedPort: string): Promise<Duplex> {
+    const excluded = new Set<string>()
+    const { signal } = connection.controller
+    let firstError: unknown = null
     for (;;) {
-      const pod = await this.#options.podFor(avoided, signal).catch((error: unknown) => {
-        throw first ?? error
+      const pod = await this.#options.waitForPod(excluded, signal).catch((error: unknown) => {
+        throw firstError ?? error
       })
-      const port = pod.portOf(asked)
-      if (port === null) throw noSuchPort(pod, asked)
+      const port = pod.resolvePort(requestedPort)
+      if (port === null) throw noSuchPort(pod, requestedPort)
       try {
         const remote = await this.#options.open(pod, port, signal)
         if (signal.aborted) {
           remote.destroy()
           signal.throwIfAborted()
         }
-        open.pod = pod.uid
-        open.remote = remote
+        connection.pod = pod.uid
+        connection.remote = remote
         return remote
       } catch (error) {
-        if (!isAppError(error) || !mayBeGone.has(error.body.kind)) throw error
-        first ??= error
-        avoided.add(pod.uid)
-        if (avoided.size >= mostPods) throw first
+        if (!isAppError(error) || !retryableErrorKinds.has(error.body.kind)) throw error
+        firstError ??= error
+        excluded.add(pod.uid)
+        if (excluded.size >= maxPodAttempts) throw firstError
       }
     }
   }
 
   get #counters() {
     return {
-      sent: (bytes: number): void => {
+      onSent: (bytes: number): void => {
         this.#sent += bytes
-        this.#options.changed()
+        this.#options.onChange()
       },
-      received: (bytes: number): void => {
+      onReceived: (bytes: number): void => {
         this.#received += bytes
-        this.#options.changed()
+        this.#options.onChange()
       },
     }
   }
@@ -149,7 +149,7 @@ export class Connections {
     this.#lastFailure = { at: this.#options.clock.now(), error }
   }
 
-  #bodyOf(error: unknown): AppErrorBody {
+  #toErrorBody(error: unknown): AppErrorBody {
     if (isAppError(error)) return error.body
     this.#options.onBug(error)
     return {
@@ -159,10 +159,10 @@ export class Connections {
   }
 }
 
-function noSuchPort({ namespace, name }: Candidate, asked: string): AppError {
+function noSuchPort({ namespace, name }: Candidate, requestedPort: string): AppError {
   return new AppError({
     kind: 'invalid',
     reason: 'NoPort',
-    message: `Pod ${namespace}/${name} has no port named ${asked}.`,
+    message: `Pod ${namespace}/${name} has no port named ${requestedPort}.`,
   })
 }

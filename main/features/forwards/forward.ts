@@ -7,10 +7,10 @@ import type { Clock, Timer, Unsubscribe } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import type { Forward, ForwardedPort } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { type Candidate, chosen } from './candidates.ts'
+import { type Candidate, selectPod } from './candidates.ts'
 import { Connections } from './connections.ts'
 import { type Listener, listen } from './listen.ts'
-import { phaseOf, podOver, seconds, stillNone } from './phase.ts'
+import { formatSeconds, getForwardPhase, podTerminatedError, podTimeoutError } from './phase.ts'
 import type { Target } from './target.ts'
 import { TargetPods } from './targetPods.ts'
 
@@ -23,15 +23,15 @@ export interface ForwardSetup {
   readonly ports: readonly ForwardedPort[]
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
-  readonly changed: () => void
+  readonly onChange: () => void
   readonly onBug: (error: unknown) => void
   /** Describes the port forward that uses a local port, or returns null. */
-  readonly ownHolder: (port: number) => string | null
+  readonly describeForwardOnPort: (port: number) => string | null
 }
 
 /** How long a connection waits for a ready Pod, initially and after a failed attempt. */
-const waitForPod = 30_000
-const waitForOther = 3000
+const podTimeoutMs = 30_000
+const retryPodTimeoutMs = 3000
 
 /** An active port forward, with its listeners, target Pods and connections. */
 export class RunningForward {
@@ -42,28 +42,28 @@ export class RunningForward {
   readonly #unsubscribe: Unsubscribe
   readonly #startedAt: number
   /** Callbacks of connections that are waiting for a Pod. */
-  readonly #waiting = new Set<() => void>()
+  readonly #waiters = new Set<() => void>()
   #listeners: readonly Listener[] = []
   #pod: Candidate | null = null
   /** UID of the last selected Pod, kept even while no Pod is ready. */
   #lastPod = ''
-  #moves = -1
+  #podSwitches = -1
   #isClosed = false
 
   constructor(setup: ForwardSetup) {
-    const { id, api, watches, target, clock, changed, onBug } = setup
+    const { id, api, watches, target, clock, onChange, onBug } = setup
     this.id = id
     this.#setup = setup
     this.#startedAt = clock.now()
     this.#pods = new TargetPods(api, watches, target)
     this.#connections = new Connections({
       clock,
-      changed,
+      onChange,
       onBug,
-      podFor: (avoided, signal) => this.#podFor(avoided, signal),
+      waitForPod: (excluded, signal) => this.#waitForPod(excluded, signal),
       open: (pod, port, signal) => this.#open(pod, port, signal),
     })
-    this.#unsubscribe = this.#pods.subscribe(() => this.#look())
+    this.#unsubscribe = this.#pods.subscribe(() => this.#handlePodsChanged())
   }
 
   /**
@@ -71,13 +71,15 @@ export class RunningForward {
    * @throws AppError
    */
   async listen(): Promise<void> {
-    const { address, ports, ownHolder } = this.#setup
+    const { address, ports, describeForwardOnPort } = this.#setup
     const opened: Listener[] = []
     try {
       for (const { asked, local } of ports) {
-        const onConnection = (socket: Socket): void => void this.#connections.take(socket, asked)
-        const onRefused = (error: Error): void => this.#connections.refused(error)
-        opened.push(await listen({ address, port: local, ownHolder, onConnection, onRefused }))
+        const onConnection = (socket: Socket): void => void this.#connections.accept(socket, asked)
+        const onAcceptError = (error: Error): void => this.#connections.recordAcceptError(error)
+        opened.push(
+          await listen({ address, port: local, describeForwardOnPort, onConnection, onAcceptError }),
+        )
       }
     } catch (error) {
       for (const listener of opened) listener.close()
@@ -85,12 +87,17 @@ export class RunningForward {
     }
     this.#listeners = opened
     if (this.#isClosed) this.#closeListeners()
-    this.#look()
+    this.#handlePodsChanged()
   }
 
   state(): Forward {
     const { id, api, target, address } = this.#setup
-    const { phase, reason } = phaseOf(this.#pods.following, this.#pod, this.#pods.candidates, target)
+    const { phase, reason } = getForwardPhase(
+      this.#pods.watchStatus,
+      this.#pod,
+      this.#pods.candidates,
+      target,
+    )
     return {
       id,
       context: api.context,
@@ -101,8 +108,8 @@ export class RunningForward {
       phase,
       ...(reason === undefined ? {} : { reason }),
       pod: this.#pod?.name ?? '',
-      moves: Math.max(this.#moves, 0),
-      ...this.#connections.figures,
+      podChanges: Math.max(this.#podSwitches, 0),
+      ...this.#connections.stats,
       startedAt: this.#startedAt,
     }
   }
@@ -115,11 +122,11 @@ export class RunningForward {
     return this.#setup.api.context
   }
 
-  get isProtected(): boolean {
-    return this.#setup.api.session.isProtected
+  get isReadOnly(): boolean {
+    return this.#setup.api.session.isReadOnly
   }
 
-  holds(port: number): boolean {
+  listensOn(port: number): boolean {
     return this.#listeners.some(listener => listener.port === port)
   }
 
@@ -139,60 +146,60 @@ export class RunningForward {
     return this.#setup.ports.map(({ asked, local, remote, scheme }, index) => ({
       asked,
       scheme,
-      remote: this.#pod?.portOf(asked) ?? remote,
+      remote: this.#pod?.resolvePort(asked) ?? remote,
       local: this.#listeners[index]?.port ?? local,
     }))
   }
 
   /** Reselects the Pod and closes connections to terminated Pods. */
-  #look(): void {
+  #handlePodsChanged(): void {
     const { candidates } = this.#pods
-    const before = this.#pod
-    this.#pod = chosen(candidates, before?.uid ?? '')
-    if (this.#pod !== null && this.#pod.uid !== before?.uid && this.#pod.uid !== this.#lastPod) {
+    const previous = this.#pod
+    this.#pod = selectPod(candidates, previous?.uid ?? '')
+    if (this.#pod !== null && this.#pod.uid !== previous?.uid && this.#pod.uid !== this.#lastPod) {
       this.#lastPod = this.#pod.uid
-      this.#moves += 1
+      this.#podSwitches += 1
     }
-    if (this.#pods.following.state === 'current') this.#endOver(candidates)
-    for (const wake of [...this.#waiting]) wake()
-    this.#setup.changed()
+    if (this.#pods.watchStatus.state === 'current') this.#closeDeadConnections(candidates)
+    for (const wake of [...this.#waiters]) wake()
+    this.#setup.onChange()
   }
 
-  #endOver(candidates: readonly Candidate[]): void {
-    const alive = new Set(candidates.filter(({ isOver }) => !isOver).map(({ uid }) => uid))
+  #closeDeadConnections(candidates: readonly Candidate[]): void {
+    const alive = new Set(candidates.filter(({ isTerminated }) => !isTerminated).map(({ uid }) => uid))
     for (const uid of this.#connections.pods)
-      if (!alive.has(uid)) this.#connections.endPod(uid, podOver(this.#setup.target))
+      if (!alive.has(uid)) this.#connections.closeForPod(uid, podTerminatedError(this.#setup.target))
   }
 
-  async #podFor(avoided: ReadonlySet<string>, signal: AbortSignal): Promise<Candidate> {
+  async #waitForPod(excluded: ReadonlySet<string>, signal: AbortSignal): Promise<Candidate> {
     const { clock } = this.#setup
-    const limit = avoided.size === 0 ? waitForPod : waitForOther
-    const until = clock.elapsed() + limit
+    const timeoutMs = excluded.size === 0 ? podTimeoutMs : retryPodTimeoutMs
+    const deadline = clock.elapsed() + timeoutMs
     for (;;) {
       signal.throwIfAborted()
-      const pod = chosen(this.#pods.candidates, this.#pod?.uid ?? '', avoided)
+      const pod = selectPod(this.#pods.candidates, this.#pod?.uid ?? '', excluded)
       if (pod !== null) return pod
-      const { following } = this.#pods
-      if (following.state === 'lost') throw new AppError(following.reason)
-      const left = until - clock.elapsed()
-      if (left <= 0) throw new AppError(this.#noPod(limit))
-      await this.#nextLook(left, signal)
+      const { watchStatus } = this.#pods
+      if (watchStatus.state === 'lost') throw new AppError(watchStatus.reason)
+      const remainingMs = deadline - clock.elapsed()
+      if (remainingMs <= 0) throw new AppError(this.#timeoutError(timeoutMs))
+      await this.#waitForChange(remainingMs, signal)
     }
   }
 
-  #noPod(limit: number): AppErrorBody {
-    return stillNone(this.#setup.target, this.#pods.candidates, seconds(limit))
+  #timeoutError(timeoutMs: number): AppErrorBody {
+    return podTimeoutError(this.#setup.target, this.#pods.candidates, formatSeconds(timeoutMs))
   }
 
-  #nextLook(limit: number, signal: AbortSignal): Promise<void> {
+  #waitForChange(timeoutMs: number, signal: AbortSignal): Promise<void> {
     const { promise, resolve } = Promise.withResolvers<void>()
     const wake = (): void => resolve()
-    const timer: Timer = this.#setup.clock.after(limit, wake)
-    this.#waiting.add(wake)
+    const timer: Timer = this.#setup.clock.after(timeoutMs, wake)
+    this.#waiters.add(wake)
     signal.addEventListener('abort', wake)
     return promise.finally(() => {
       timer.cancel()
-      this.#waiting.delete(wake)
+      this.#waiters.delete(wake)
       signal.removeEventListener('abort', wake)
     })
   }

@@ -5,12 +5,12 @@
  * automatically.
  */
 import type { Duplex } from 'node:stream'
-import { openPort, type PortPlace } from '#main/cluster/channels/portforward.ts'
+import { openPort, type PortTarget } from '#main/cluster/channels/portforward.ts'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { observeState } from '#shared/async/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
-import { choicesOf, readPods } from './choices.ts'
-import { refuseForwards } from './refuse.ts'
+import { getForwardChoices, readPods } from './choices.ts'
+import { assertCanForward } from './refuse.ts'
 import { ForwardRegistry, type ForwardsOptions } from './registry.ts'
 import { readTarget } from './target.ts'
 
@@ -20,7 +20,7 @@ export interface Forwards {
    * Opens a single TCP connection to a Pod.
    * @throws AppError if the context does not allow port forwarding
    */
-  openPort(session: ClusterSession, place: PortPlace, signal: AbortSignal): Promise<Duplex>
+  openPort(session: ClusterSession, target: PortTarget, signal: AbortSignal): Promise<Duplex>
   /** Whether a running forward listens on the local port. */
   isForwarded(port: number): boolean
   close(): void
@@ -29,21 +29,21 @@ export interface Forwards {
 export function createForwards(options: ForwardsOptions): Forwards {
   const registry = new ForwardRegistry(options)
   return {
-    openPort: async (session, place, signal) => {
-      refuseForwards(options.entryOf(session.context), session.context)
-      return openPort(session, place, signal)
+    openPort: async (session, target, signal) => {
+      assertCanForward(options.getContextEntry(session.context), session.context)
+      return openPort(session, target, signal)
     },
     isForwarded: port => registry.isForwarded(port),
     close: () => registry.close(),
     handlers: {
       'forwards.list': (_params, notify) => observeState(registry.list, notify),
       'forwards.choices': async ({ context, ref }, signal) => {
-        refuseForwards(options.entryOf(context), context)
+        assertCanForward(options.getContextEntry(context), context)
         const api = options.contexts.get(context)
         const target = await readTarget(api, ref, signal)
-        return choicesOf(target, await readPods(api, target, signal))
+        return getForwardChoices(target, await readPods(api, target, signal))
       },
-      'forwards.start': ({ context, ...wanted }, signal) => registry.start(context, wanted, signal),
+      'forwards.start': ({ context, ...request }, signal) => registry.start(context, request, signal),
       'forwards.stop': async ({ id }) => {
         registry.stop(id)
         return null

@@ -7,19 +7,19 @@ import { type AppErrorBody, errorBody } from '#shared/errors/index.ts'
  * The protocol cannot forward a client's half-close, so the Pod might wait forever. After a half-close, both
  * sides close on an idle timeout, which is shorter if the Pod has already responded.
  */
-const silenceOfAnswer = 10_000
-const silenceOfAnswered = 1000
+const responseTimeoutMs = 10_000
+const idleTimeoutMs = 1000
 
 export interface Counters {
-  sent(bytes: number): void
-  received(bytes: number): void
+  onSent(bytes: number): void
+  onReceived(bytes: number): void
 }
 
 /**
  * Pipes data in both directions, with backpressure, until both streams close.
  * @returns the error, or null after a normal or client-initiated close
  */
-export function join(
+export function pipeConnection(
   local: Socket,
   remote: Duplex,
   counters: Counters,
@@ -27,27 +27,27 @@ export function join(
 ): Promise<AppErrorBody | null> {
   const { promise, resolve } = Promise.withResolvers<AppErrorBody | null>()
   let failure: AppErrorBody | null = null
-  let silence: Timer | null = null
-  let isAnswerDue = false
-  const restart = (): void => {
-    silence?.cancel()
-    silence = clock.after(isAnswerDue ? silenceOfAnswer : silenceOfAnswered, () => {
+  let idleTimer: Timer | null = null
+  let isAwaitingResponse = false
+  const resetIdleTimer = (): void => {
+    idleTimer?.cancel()
+    idleTimer = clock.after(isAwaitingResponse ? responseTimeoutMs : idleTimeoutMs, () => {
       local.destroy()
       remote.destroy()
     })
   }
   local.on('data', chunk => {
-    isAnswerDue = true
-    counters.sent(chunk.byteLength)
+    isAwaitingResponse = true
+    counters.onSent(chunk.byteLength)
   })
   remote.on('data', (chunk: Uint8Array) => {
-    isAnswerDue = false
-    counters.received(chunk.byteLength)
-    if (silence !== null) restart()
+    isAwaitingResponse = false
+    counters.onReceived(chunk.byteLength)
+    if (idleTimer !== null) resetIdleTimer()
   })
   local.pipe(remote, { end: false })
   remote.pipe(local, { end: false })
-  local.on('end', restart)
+  local.on('end', resetIdleTimer)
   local.on('error', () => remote.destroy())
   local.on('close', () => remote.destroy())
   remote.on('end', () => local.destroySoon())
@@ -57,7 +57,7 @@ export function join(
     local.resetAndDestroy()
   })
   remote.on('close', () => {
-    silence?.cancel()
+    idleTimer?.cancel()
     if (failure === null && !remote.readableEnded) local.destroy()
     resolve(failure)
   })

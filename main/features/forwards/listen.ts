@@ -1,25 +1,25 @@
 import { createServer, type Server, type Socket } from 'node:net'
 import { AppError } from '#shared/errors/index.ts'
-import { holderOf } from './holder.ts'
+import { findPortOwner } from './holder.ts'
 
 /** Per port. High enough for a load test. */
-const mostConnections = 2000
+const maxConnections = 2000
 
 export interface Listener {
   readonly port: number
   close(): void
 }
 
-export interface Listening {
+export interface ListenOptions {
   readonly address: string
   /** 0 picks any free port. */
   readonly port: number
   /** Receives a paused socket that allows half-open connections. */
   readonly onConnection: (socket: Socket) => void
   /** Called if the OS fails to accept a connection, e.g. with too many open files. */
-  readonly onRefused: (error: Error) => void
+  readonly onAcceptError: (error: Error) => void
   /** Describes the port forward that uses a local port, or returns null. */
-  readonly ownHolder: (port: number) => string | null
+  readonly describeForwardOnPort: (port: number) => string | null
 }
 
 /** @throws AppError `conflict` if the port is in use, naming its owner if known */
@@ -27,29 +27,29 @@ export async function listen({
   address,
   port,
   onConnection,
-  onRefused,
-  ownHolder,
-}: Listening): Promise<Listener> {
+  onAcceptError,
+  describeForwardOnPort,
+}: ListenOptions): Promise<Listener> {
   const server = createServer({ allowHalfOpen: true, pauseOnConnect: true }, onConnection)
-  server.maxConnections = mostConnections
+  server.maxConnections = maxConnections
   try {
-    const taken = await bind(server, address, port)
-    server.on('error', onRefused)
-    return { port: taken, close: () => server.close() }
+    const boundPort = await bind(server, address, port)
+    server.on('error', onAcceptError)
+    return { port: boundPort, close: () => server.close() }
   } catch (error) {
     server.close()
-    throw await explained(error, address, port, ownHolder)
+    throw await toListenError(error, address, port, describeForwardOnPort)
   }
 }
 
 /** Tries `preferred`, then `preferred + 8000` for privileged ports, then any free loopback port. */
-export async function freePort(wanted: number, taken: ReadonlySet<number>): Promise<number> {
-  for (const port of [wanted, wanted < 1024 ? wanted + 8000 : 0, 0]) {
-    if (port > 65_535 || taken.has(port)) continue
+export async function findFreePort(preferred: number, excluded: ReadonlySet<number>): Promise<number> {
+  for (const port of [preferred, preferred < 1024 ? preferred + 8000 : 0, 0]) {
+    if (port > 65_535 || excluded.has(port)) continue
     const server = createServer()
     try {
-      const found = await bind(server, '127.0.0.1', port)
-      if (!taken.has(found)) return found
+      const boundPort = await bind(server, '127.0.0.1', port)
+      if (!excluded.has(boundPort)) return boundPort
     } catch {
       // In use or not permitted. Try the next port.
     } finally {
@@ -70,18 +70,18 @@ function bind(server: Server, address: string, port: number): Promise<number> {
   return promise
 }
 
-async function explained(
+async function toListenError(
   error: unknown,
   address: string,
   port: number,
-  ownHolder: Listening['ownHolder'],
+  describeForwardOnPort: ListenOptions['describeForwardOnPort'],
 ): Promise<unknown> {
   const code = (error as NodeJS.ErrnoException).code
   const resource = `listen on ${address}:${port}`
   switch (code) {
     case 'EADDRINUSE': {
-      const holder = ownHolder(port) ?? (await holderOf(port)) ?? 'another program'
-      const message = `Local port ${port} is in use by ${holder}. Choose another port.`
+      const owner = describeForwardOnPort(port) ?? (await findPortOwner(port)) ?? 'another program'
+      const message = `Local port ${port} is in use by ${owner}. Choose another port.`
       return new AppError({ kind: 'conflict', reason: 'PortTaken', resource, message })
     }
     case 'EACCES': {

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { Candidate } from './candidates.ts'
-import { phaseOf } from './phase.ts'
+import { getForwardPhase } from './phase.ts'
 import type { Target } from './target.ts'
-import type { Following } from './targetPods.ts'
+import type { PodWatchStatus } from './targetPods.ts'
 
 const target = (kind: string, pods: Target['pods']): Target => ({
   ref: { resource: { group: '', version: 'v1', resource: 'x' }, namespace: 'shop', name: 'web' },
@@ -14,7 +14,7 @@ const target = (kind: string, pods: Target['pods']): Target => ({
 })
 const deployment = target('Deployment', { type: 'selector', selector: 'app=web' })
 const pod = { name: 'web-1' } as Candidate
-const current: Following = { state: 'current' }
+const current: PodWatchStatus = { state: 'current' }
 const reason = { kind: 'unreachable', message: 'lost' } as const
 
 it.each([
@@ -28,8 +28,8 @@ it.each([
   ],
   ['failed when listing Pods is forbidden', { state: 'lost', reason }, null, { phase: 'failed', reason }],
   ['starting before the first list', { state: 'reading' }, null, { phase: 'starting' }],
-] as const)('a forward is %s', (_rule, following, chosen, expected) => {
-  expect(phaseOf(following, chosen, [], deployment)).toEqual(expected)
+] as const)('a forward is %s', (_label, watchStatus, selectedPod, expected) => {
+  expect(getForwardPhase(watchStatus, selectedPod, [], deployment)).toEqual(expected)
 })
 
 it.each([
@@ -43,8 +43,8 @@ it.each([
     [],
     /has no selector, and its EndpointSlices reference no Pods/,
   ],
-])('explains why no Pod is ready', (of, candidates, message) => {
-  const { phase, reason: why } = phaseOf(current, null, candidates, of)
+])('explains why no Pod is ready', (forwardTarget, candidates, message) => {
+  const { phase, reason: waitReason } = getForwardPhase(current, null, candidates, forwardTarget)
   expect(phase).toBe('waiting')
-  expect(why?.message).toMatch(message)
+  expect(waitReason?.message).toMatch(message)
 })

@@ -2,42 +2,51 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Forward } from '#shared/ipc/index.ts'
 import type { Candidate } from './candidates.ts'
 import { type Target, targetName } from './target.ts'
-import type { Following } from './targetPods.ts'
+import type { PodWatchStatus } from './targetPods.ts'
 
 type Phase = Pick<Forward, 'phase' | 'reason'>
 
 /** Derives a running forward's phase from its Pods and the state of their watch. */
-export function phaseOf(
-  following: Following,
+export function getForwardPhase(
+  watchStatus: PodWatchStatus,
   pod: Candidate | null,
   candidates: readonly Candidate[],
   target: Target,
 ): Phase {
-  switch (following.state) {
+  switch (watchStatus.state) {
     case 'reading':
       return { phase: 'starting' }
     case 'lost':
-      return { phase: 'failed', reason: following.reason }
+      return { phase: 'failed', reason: watchStatus.reason }
     case 'stale':
-      return { phase: pod === null ? 'waiting' : 'open', reason: following.reason }
+      return { phase: pod === null ? 'waiting' : 'open', reason: watchStatus.reason }
     case 'current':
-      return pod === null ? { phase: 'waiting', reason: waitingFor(target, candidates) } : { phase: 'open' }
+      return pod === null
+        ? { phase: 'waiting', reason: waitingReason(target, candidates) }
+        : { phase: 'open' }
   }
 }
 
-function waitingFor(target: Target, candidates: readonly Candidate[]): AppErrorBody {
-  return { kind: 'gone', message: `${whyNone(target, candidates)} New connections wait for a ready Pod.` }
+function waitingReason(target: Target, candidates: readonly Candidate[]): AppErrorBody {
+  return {
+    kind: 'gone',
+    message: `${describeNoReadyPod(target, candidates)} New connections wait for a ready Pod.`,
+  }
 }
 
-export function stillNone(target: Target, candidates: readonly Candidate[], waited: string): AppErrorBody {
+export function podTimeoutError(
+  target: Target,
+  candidates: readonly Candidate[],
+  duration: string,
+): AppErrorBody {
   return {
     kind: 'gone',
     reason: 'NoPod',
-    message: `${whyNone(target, candidates)} The connection timed out after ${waited}.`,
+    message: `${describeNoReadyPod(target, candidates)} The connection timed out after ${duration}.`,
   }
 }
 
-export function podOver(target: Target): AppErrorBody {
+export function podTerminatedError(target: Target): AppErrorBody {
   return {
     kind: 'gone',
     reason: 'PodOver',
@@ -45,11 +54,11 @@ export function podOver(target: Target): AppErrorBody {
   }
 }
 
-export function seconds(milliseconds: number): string {
+export function formatSeconds(milliseconds: number): string {
   return `${Math.round(milliseconds / 1000)} s`
 }
 
-function whyNone(target: Target, candidates: readonly Candidate[]): string {
+function describeNoReadyPod(target: Target, candidates: readonly Candidate[]): string {
   const name = targetName(target)
   if (target.pods.type === 'pod')
     return candidates.length === 0 ? `${name} was not found.` : `${name} is not running.`

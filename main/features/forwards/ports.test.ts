@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { checkedPort, offeredPorts } from './ports.ts'
+import { getDeclaredPorts, resolveRequestedPort } from './ports.ts'
 import type { Target } from './target.ts'
 
 const template = {
@@ -42,7 +42,7 @@ const service = target('Service', {
 
 it("lists container and sidecar ports from a workload's template", () => {
   expect(
-    offeredPorts(workload, null).map(port => [port.asked, port.remote, port.protocol, port.container]),
+    getDeclaredPorts(workload, null).map(port => [port.asked, port.remote, port.protocol, port.container]),
   ).toEqual([
     ['web', 8080, 'TCP', 'main'],
     ['5432', 5432, 'TCP', 'main'],
@@ -52,7 +52,9 @@ it("lists container and sidecar ports from a workload's template", () => {
 })
 
 it("lists a Service's ports with their target ports", () => {
-  expect(offeredPorts(service, template.spec).map(port => [port.asked, port.remote, port.scheme])).toEqual([
+  expect(
+    getDeclaredPorts(service, template.spec).map(port => [port.asked, port.remote, port.scheme]),
+  ).toEqual([
     ['443', 8080, 'https'],
     ['53', 53, ''],
   ])
@@ -63,8 +65,12 @@ it.each([
   ['a port that no container declares', workload, '9999', 9999, ''],
   ['a port number that is declared only for UDP', workload, '53', 53, ''],
   ['a port of a Service by its name', service, 'secure', 8080, 'https'],
-])('accepts %s', (_rule, of, asked, remote, scheme) => {
-  expect(checkedPort(of, asked, template.spec)).toMatchObject({ asked, remote, scheme })
+])('accepts %s', (_label, forwardTarget, requested, remote, scheme) => {
+  expect(resolveRequestedPort(forwardTarget, requested, template.spec)).toMatchObject({
+    asked: requested,
+    remote,
+    scheme,
+  })
 })
 
 it.each([
@@ -81,6 +87,6 @@ it.each([
     /Service shop\/web has no port 80. Available ports: 443 \(secure\)/,
   ],
   ['a UDP port', service, '53', /uses UDP/],
-])('rejects %s', (_rule, of, asked, message) => {
-  expect(() => checkedPort(of, asked, template.spec)).toThrow(message)
+])('rejects %s', (_label, forwardTarget, requested, message) => {
+  expect(() => resolveRequestedPort(forwardTarget, requested, template.spec)).toThrow(message)
 })

@@ -1,11 +1,11 @@
 import { AppError } from '#shared/errors/index.ts'
 import type { ForwardedPort } from '#shared/ipc/index.ts'
-import { isPortNumber, podPorts, podSpecOf, portBehind } from '#shared/kinds/index.ts'
+import { isPortNumber, podPorts, podSpecOf, resolveTargetPort } from '#shared/kinds/index.ts'
 import { listAt, numberAt, textAt } from '#shared/kube/index.ts'
-import { schemeOf } from './scheme.ts'
+import { guessScheme } from './scheme.ts'
 import { type Target, targetName } from './target.ts'
 
-export interface OfferedPort {
+export interface DeclaredPort {
   readonly asked: string
   /** 0 if it cannot be resolved without a Pod. */
   readonly remote: number
@@ -19,7 +19,7 @@ export interface OfferedPort {
  * Returns the ports of a Service, or else the container ports.
  * @param podSpec the spec of one of the target's Pods, or null if unknown
  */
-export function offeredPorts({ service, object }: Target, podSpec: unknown): readonly OfferedPort[] {
+export function getDeclaredPorts({ service, object }: Target, podSpec: unknown): readonly DeclaredPort[] {
   if (service === null) {
     return podPorts(podSpec ?? podSpecOf(object)).map(({ number, name, protocol, container }) => ({
       asked: name !== '' && protocol === 'TCP' ? name : String(number),
@@ -27,7 +27,7 @@ export function offeredPorts({ service, object }: Target, podSpec: unknown): rea
       name,
       protocol,
       container,
-      scheme: protocol === 'TCP' ? schemeOf({ name, number }) : '',
+      scheme: protocol === 'TCP' ? guessScheme({ name, number }) : '',
     }))
   }
   return listAt(service, 'spec', 'ports').flatMap(port => {
@@ -39,49 +39,51 @@ export function offeredPorts({ service, object }: Target, podSpec: unknown): rea
     return [
       {
         asked: String(number),
-        remote: portBehind(service, port, podSpec) ?? 0,
+        remote: resolveTargetPort(service, port, podSpec) ?? 0,
         name,
         protocol,
         container: '',
-        scheme: protocol === 'TCP' ? schemeOf({ name, number, appProtocol }) : '',
+        scheme: protocol === 'TCP' ? guessScheme({ name, number, appProtocol }) : '',
       },
     ]
   })
 }
 
 /** @throws AppError if the target has no such port, or it is not a TCP port */
-export function checkedPort(target: Target, asked: string, podSpec: unknown): OfferedPort {
-  const offered = offeredPorts(target, podSpec)
-  const isAsked = (port: OfferedPort): boolean =>
-    port.asked === asked || port.name === asked || (target.service === null && String(port.remote) === asked)
-  const found = offered.filter(isAsked)
-  const tcp = found.find(({ protocol }) => protocol === 'TCP')
-  if (tcp !== undefined) return { ...tcp, asked }
-  const [other] = found
-  if (other !== undefined && (target.service !== null || !isPortNumber(asked)))
-    throw refused(
-      `Port ${asked} of ${targetName(target)} uses ${other.protocol}. Port forwarding supports only TCP.`,
+export function resolveRequestedPort(target: Target, requested: string, podSpec: unknown): DeclaredPort {
+  const declared = getDeclaredPorts(target, podSpec)
+  const isRequested = (port: DeclaredPort): boolean =>
+    port.asked === requested ||
+    port.name === requested ||
+    (target.service === null && String(port.remote) === requested)
+  const matches = declared.filter(isRequested)
+  const tcp = matches.find(({ protocol }) => protocol === 'TCP')
+  if (tcp !== undefined) return { ...tcp, asked: requested }
+  const [nonTcp] = matches
+  if (nonTcp !== undefined && (target.service !== null || !isPortNumber(requested)))
+    throw invalidPortError(
+      `Port ${requested} of ${targetName(target)} uses ${nonTcp.protocol}. Port forwarding supports only TCP.`,
     )
   // A container may listen on a port that it does not declare.
-  if (target.service === null && isPortNumber(asked))
+  if (target.service === null && isPortNumber(requested))
     return {
       ...undeclared,
-      asked,
-      remote: Number(asked),
-      scheme: schemeOf({ name: '', number: Number(asked) }),
+      asked: requested,
+      remote: Number(requested),
+      scheme: guessScheme({ name: '', number: Number(requested) }),
     }
-  throw refused(`${targetName(target)} has no port ${asked}. ${whatItHas(offered)}`)
+  throw invalidPortError(`${targetName(target)} has no port ${requested}. ${formatAvailablePorts(declared)}`)
 }
 
 const undeclared = { name: '', protocol: 'TCP', container: '' } as const
 
-function whatItHas(offered: readonly OfferedPort[]): string {
-  const ports = offered.map(({ asked, name }) =>
+function formatAvailablePorts(declared: readonly DeclaredPort[]): string {
+  const ports = declared.map(({ asked, name }) =>
     name === '' || name === asked ? asked : `${asked} (${name})`,
   )
   return ports.length === 0 ? 'No ports are declared.' : `Available ports: ${ports.join(', ')}.`
 }
 
-function refused(message: string): AppError {
+function invalidPortError(message: string): AppError {
   return new AppError({ kind: 'invalid', reason: 'NoPort', message })
 }

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
 import type { ContextEntry } from '#shared/ipc/index.ts'
-import { refuseForwards } from './refuse.ts'
+import { assertCanForward } from './refuse.ts'
 
-const entry = (over: Partial<ContextEntry>): ContextEntry =>
-  ({ id: 'c', name: 'prod', origin: 'kubeconfig', isProtected: false, ...over }) as ContextEntry
+const entry = (overrides: Partial<ContextEntry>): ContextEntry =>
+  ({ id: 'c', name: 'prod', origin: 'kubeconfig', isReadOnly: false, ...overrides }) as ContextEntry
 
 it.each([
-  ['a read-only context', entry({ isProtected: true }), 'ProtectedContext', /prod is read-only/],
+  ['a read-only context', entry({ isReadOnly: true }), 'ProtectedContext', /prod is read-only/],
   [
     'a snapshot',
     entry({ origin: 'snapshot', name: 'dump.tgz' }),
@@ -14,11 +14,11 @@ it.each([
     /dump\.tgz is an offline snapshot/,
   ],
   ['the sample cluster', entry({ origin: 'sample' }), 'NoCluster', /Pods are simulated/],
-])('rejects %s', (_rule, of, reason, message) => {
-  expect(() => refuseForwards(of, 'c')).toThrow(message)
-  expect(() => refuseForwards(of, 'c')).toThrow(
+])('rejects %s', (_label, contextEntry, reason, message) => {
+  expect(() => assertCanForward(contextEntry, 'c')).toThrow(message)
+  expect(() => assertCanForward(contextEntry, 'c')).toThrow(
     expect.objectContaining({ body: expect.objectContaining({ reason }) }),
   )
 })
 
-it('allows a writable cluster', () => expect(() => refuseForwards(entry({}), 'c')).not.toThrow())
+it('allows a writable cluster', () => expect(() => assertCanForward(entry({}), 'c')).not.toThrow())

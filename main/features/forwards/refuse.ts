@@ -3,25 +3,25 @@ import type { ContextEntry } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
 /** @throws AppError if the context is a snapshot, the sample cluster or read-only */
-export function refuseForwards(entry: ContextEntry | null, context: ContextId): void {
+export function assertCanForward(entry: ContextEntry | null, context: ContextId): void {
   if (entry === null) return
-  const why = whyNot(entry)
-  if (why === null) return
+  const reason = getBlockReason(entry)
+  if (reason === null) return
   throw new AppError({
     kind: 'invalid',
     reason: entry.origin === 'kubeconfig' ? 'ProtectedContext' : 'NoCluster',
     context,
     resource: 'forward a port',
-    message: why,
+    message: reason,
   })
 }
 
-function whyNot({ origin, isProtected, writeBlock, name }: ContextEntry): string | null {
+function getBlockReason({ origin, isReadOnly, writeBlock, name }: ContextEntry): string | null {
   if (origin === 'snapshot') return `Port forwarding is unavailable because ${name} is an offline snapshot.`
   if (origin === 'sample')
     return 'Port forwarding is unavailable in the sample cluster, because its Pods are simulated.'
   if (writeBlock !== undefined) return writeBlock
-  return isProtected
+  return isReadOnly
     ? `Port forwarding is blocked because ${name} is read-only. Allow writes in Settings.`
     : null
 }

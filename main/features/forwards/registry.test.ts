@@ -9,11 +9,17 @@ import { createWatches } from '#main/cluster/watch/index.ts'
 import { createSettings, type SettingsStore } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { defaultSettings, type Forward } from '#shared/ipc/index.ts'
-import { contextTo, json, openTo, stateWhen, TestServer } from '#test/support/session/index.ts'
+import {
+  createTestContext,
+  json,
+  openTestSession,
+  TestServer,
+  waitForState,
+} from '#test/support/session/index.ts'
 import { ForwardRegistry } from './registry.ts'
 
 const ref = { resource: { group: '', version: 'v1', resource: 'pods' }, namespace: 'a', name: 'web' }
-const wanted = { ref, address: '127.0.0.1', ports: [{ asked: '80', local: 0 }] } as const
+const request = { ref, address: '127.0.0.1', ports: [{ asked: '80', local: 0 }] } as const
 const pod = {
   apiVersion: 'v1',
   kind: 'Pod',
@@ -28,7 +34,7 @@ const podKind = {
   kind: 'Pod',
   verbs: ['get', 'list', 'watch'],
 }
-const patient = { timeout: 10_000 }
+const pollOptions = { timeout: 10_000 }
 
 let folder: string
 let server: TestServer
@@ -36,19 +42,19 @@ let settings: SettingsStore
 let session: OpenedSession
 let registry: ForwardRegistry
 /** Selects the requests that never get a response. Defaults to watches. */
-let held: (url: string) => boolean
+let shouldHang: (url: string) => boolean
 /** Opening the context blocks until this resolves. */
-let opening: Promise<void>
+let contextOpened: Promise<void>
 const bugs: unknown[] = []
 
 beforeEach(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'forwards-'))
   settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
   server = await new TestServer().listen()
-  held = url => url.includes('watch=')
-  opening = Promise.resolve()
-  server.answer = ({ url }, response) => {
-    if (held(url)) return true
+  shouldHang = url => url.includes('watch=')
+  contextOpened = Promise.resolve()
+  server.handler = ({ url }, response) => {
+    if (shouldHang(url)) return true
     if (url === '/api') return json(response, 200, { kind: 'APIVersions', versions: ['v1'] })
     if (url === '/apis') return json(response, 200, { kind: 'APIGroupList', groups: [] })
     if (url === '/api/v1') return json(response, 200, { groupVersion: 'v1', resources: [podKind] })
@@ -62,21 +68,21 @@ beforeEach(async () => {
       })
     return false
   }
-  session = openTo(contextTo(`http://127.0.0.1:${server.port}`), { settings })
-  await stateWhen(session, ({ userName }) => userName !== undefined)
+  session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings })
+  await waitForState(session, ({ userName }) => userName !== undefined)
   const api = createApi(session, { clock: systemClock })
   registry = new ForwardRegistry({
     contexts: {
       get: () => api,
       list: () => [api],
       open: async () => {
-        await opening
+        await contextOpened
         return api
       },
     } as never,
     watches: createWatches({ clock: systemClock, random: () => 0.5, log: () => undefined }),
     settings,
-    entryOf: () => null,
+    getContextEntry: () => null,
     clock: systemClock,
     onBug: error => bugs.push(error),
   })
@@ -89,54 +95,54 @@ afterEach(async () => {
   expect(bugs.splice(0)).toEqual([])
 })
 
-const listed = (): readonly Forward[] => registry.list.get().forwards
-const phases = (): readonly string[] => listed().map(({ phase }) => phase)
+const listForwards = (): readonly Forward[] => registry.list.get().forwards
+const phases = (): readonly string[] => listForwards().map(({ phase }) => phase)
 const portOf = ({ ports }: Forward): number => ports[0]?.local ?? 0
 
-async function isFree(port: number): Promise<boolean> {
+async function isPortFree(port: number): Promise<boolean> {
   const probe = createServer()
-  const found = await new Promise<boolean>(resolve => {
+  const canListen = await new Promise<boolean>(resolve => {
     probe.once('error', () => resolve(false))
     probe.listen(port, '127.0.0.1', () => resolve(true))
   })
   await new Promise(resolve => probe.close(resolve))
-  return found
+  return canListen
 }
 
-async function remembered(): Promise<Forward> {
-  const started = await registry.start(session.context, wanted)
+async function createStoppedForward(): Promise<Forward> {
+  const started = await registry.start(session.context, request)
   registry.stop(started.id)
   return started
 }
 
 describe('a running forward', () => {
   it('stays listed and can be stopped after the settings are reset', async () => {
-    const { id, ...started } = await registry.start(session.context, wanted)
+    const { id, ...started } = await registry.start(session.context, request)
     settings.change(defaultSettings)
-    await expect.poll(() => listed().map(one => one.id), patient).toEqual([id])
+    await expect.poll(() => listForwards().map(forward => forward.id), pollOptions).toEqual([id])
     registry.stop(id)
-    expect(listed()).toEqual([])
+    expect(listForwards()).toEqual([])
     expect(settings.value.get().forwards).toEqual([])
-    await expect.poll(() => isFree(portOf({ id, ...started })), patient).toBe(true)
+    await expect.poll(() => isPortFree(portOf({ id, ...started })), pollOptions).toBe(true)
   })
 
   it('stays saved when the limit evicts the oldest stopped forward', async () => {
-    const first = await registry.start(session.context, wanted)
-    const [kept] = settings.value.get().forwards
-    const others = Array.from({ length: 199 }, (_, at) => ({ ...kept!, id: `other-${at}` }))
-    settings.change({ forwards: [kept!, ...others] })
-    const last = await registry.start(session.context, wanted)
+    const first = await registry.start(session.context, request)
+    const [saved] = settings.value.get().forwards
+    const others = Array.from({ length: 199 }, (_, index) => ({ ...saved!, id: `other-${index}` }))
+    settings.change({ forwards: [saved!, ...others] })
+    const last = await registry.start(session.context, request)
     const ids = settings.value.get().forwards.map(({ id }) => id)
     expect([ids.length, ids[0], ids[1], ids.at(-1)]).toEqual([200, first.id, 'other-1', last.id])
   })
 
   it('can be stopped while its Pods are still loading', async () => {
-    const { id, phase, startedAt, ports } = await registry.start(session.context, wanted)
+    const { id, phase, startedAt, ports } = await registry.start(session.context, request)
     expect([phase, startedAt > 0]).toEqual(['starting', true])
-    expect(await isFree(ports[0]?.local ?? 0)).toBe(false)
+    expect(await isPortFree(ports[0]?.local ?? 0)).toBe(false)
     registry.stop(id)
     expect(phases()).toEqual(['stopped'])
-    await expect.poll(() => isFree(ports[0]?.local ?? 0), patient).toBe(true)
+    await expect.poll(() => isPortFree(ports[0]?.local ?? 0), pollOptions).toBe(true)
   })
 })
 
@@ -148,35 +154,35 @@ describe('while a forward starts', () => {
     ['forget', 'reads its target'],
   ] as const
 
-  it.each(cases)('%s cancels it while it %s', async (how, when) => {
-    const { id, ...rest } = await remembered()
+  it.each(cases)('%s cancels it while it %s', async (method, stage) => {
+    const { id, ...rest } = await createStoppedForward()
     const opened = Promise.withResolvers<void>()
-    if (when === 'opens its context') opening = opened.promise
-    else held = () => true
-    const before = server.seen.length
+    if (stage === 'opens its context') contextOpened = opened.promise
+    else shouldHang = () => true
+    const before = server.requests.length
     const starting = registry.restart(id)
     expect(phases()).toEqual(['starting'])
-    if (when === 'reads its target')
-      await expect.poll(() => server.seen.length, patient).toBeGreaterThan(before)
-    registry[how](id)
+    if (stage === 'reads its target')
+      await expect.poll(() => server.requests.length, pollOptions).toBeGreaterThan(before)
+    registry[method](id)
     await expect(starting).rejects.toMatchObject({ body: { kind: 'cancelled' } })
     opened.resolve()
-    expect(phases()).toEqual(how === 'stop' ? ['stopped'] : [])
-    expect(await isFree(portOf({ id, ...rest }))).toBe(true)
-    expect(settings.value.get().forwards).toHaveLength(how === 'stop' ? 1 : 0)
+    expect(phases()).toEqual(method === 'stop' ? ['stopped'] : [])
+    expect(await isPortFree(portOf({ id, ...rest }))).toBe(true)
+    expect(settings.value.get().forwards).toHaveLength(method === 'stop' ? 1 : 0)
   })
 
   it('ignores a duplicate start, but starts again after a stop', async () => {
-    const { id } = await remembered()
+    const { id } = await createStoppedForward()
     const opened = Promise.withResolvers<void>()
-    opening = opened.promise
+    contextOpened = opened.promise
     const first = registry.restart(id)
     await registry.restart(id)
     registry.stop(id)
-    const again = registry.restart(id)
+    const second = registry.restart(id)
     opened.resolve()
     await expect(first).rejects.toMatchObject({ body: { kind: 'cancelled' } })
-    await again
-    expect(await isFree(portOf(listed()[0]!))).toBe(false)
+    await second
+    expect(await isPortFree(portOf(listForwards()[0]!))).toBe(false)
   })
 })

@@ -15,9 +15,9 @@ import type { ContextEntry, Forward, ForwardList } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { readPods } from './choices.ts'
 import { RunningForward } from './forward.ts'
-import { checkedPort } from './ports.ts'
-import { refuseForwards } from './refuse.ts'
-import { type RememberedForward, rememberedOf, stoppedForward, withForward } from './remembered.ts'
+import { resolveRequestedPort } from './ports.ts'
+import { assertCanForward } from './refuse.ts'
+import { type SavedForward, toSavedForward, toStoppedForward, upsertForward } from './remembered.ts'
 import { readTarget, targetName } from './target.ts'
 
 export interface ForwardsOptions {
@@ -27,30 +27,33 @@ export interface ForwardsOptions {
   }
   readonly watches: Pick<Watches, 'objects'>
   readonly settings: SettingsStore
-  readonly entryOf: (context: ContextId) => ContextEntry | null
+  readonly getContextEntry: (context: ContextId) => ContextEntry | null
   readonly clock: Clock
   readonly onBug: (error: unknown) => void
 }
 
-export interface WantedForward {
+export interface ForwardRequest {
   readonly ref: ObjectRef
-  readonly address: RememberedForward['address']
+  readonly address: SavedForward['address']
   readonly ports: readonly { readonly asked: string; readonly local: number }[]
 }
 
 /** Throttles updates of the traffic counters. */
-const tellEvery = 100
+const publishIntervalMs = 100
 
 /** Manages running and saved port forwards. */
 export class ForwardRegistry {
   readonly list: ReadonlyObservable<ForwardList>
   readonly #list = new Observable<ForwardList>({ forwards: [] })
   readonly #options: ForwardsOptions
-  readonly #running = new Map<string, { readonly forward: RunningForward; readonly unfollow: Unsubscribe }>()
+  readonly #running = new Map<
+    string,
+    { readonly forward: RunningForward; readonly unsubscribe: Unsubscribe }
+  >()
   /** Lets `stop` abort a forward that is still starting. */
   readonly #starting = new Map<string, AbortController>()
   /** Last known state of forwards that are not running. */
-  readonly #last = new Map<string, Forward>()
+  readonly #lastStates = new Map<string, Forward>()
   readonly #unsubscribe: Unsubscribe
   #timer: Timer | null = null
   #isClosed = false
@@ -59,18 +62,23 @@ export class ForwardRegistry {
     this.#options = options
     this.list = this.#list
     this.#unsubscribe = options.settings.value.subscribe(() => {
-      this.#stopProtected()
-      this.#changed()
+      this.#stopReadOnly()
+      this.#schedulePublish()
     })
-    this.#tell()
+    this.#publish()
   }
 
   /** @throws AppError */
-  async start(context: ContextId, wanted: WantedForward, signal?: AbortSignal): Promise<Forward> {
+  async start(context: ContextId, request: ForwardRequest, signal?: AbortSignal): Promise<Forward> {
     const api = this.#options.contexts.get(context)
     const id = randomUUID()
-    return this.#prepared(id, own =>
-      this.#run(id, api, wanted, signal === undefined ? own : AbortSignal.any([signal, own])),
+    return this.#withStartSignal(id, startSignal =>
+      this.#run(
+        id,
+        api,
+        request,
+        signal === undefined ? startSignal : AbortSignal.any([signal, startSignal]),
+      ),
     )
   }
 
@@ -80,23 +88,23 @@ export class ForwardRegistry {
    */
   async restart(id: string): Promise<void> {
     if (this.#running.has(id) || this.#starting.has(id)) return
-    const remembered = this.#remembered(id)
-    const { context, ref, address, ports } = remembered
-    this.#last.set(id, { ...stoppedForward(remembered), phase: 'starting' })
-    this.#tell()
+    const saved = this.#getSaved(id)
+    const { context, ref, address, ports } = saved
+    this.#lastStates.set(id, { ...toStoppedForward(saved), phase: 'starting' })
+    this.#publish()
     let isStopped = (): boolean => false
     try {
-      await this.#prepared(id, async signal => {
+      await this.#withStartSignal(id, async signal => {
         isStopped = () => signal.aborted
-        refuseForwards(this.#options.entryOf(context), context)
+        assertCanForward(this.#options.getContextEntry(context), context)
         const api = await orAborted(this.#options.contexts.open(context), signal)
         await this.#run(id, api, { ref, address, ports }, signal)
       })
     } catch (error) {
-      if (isStopped()) throw notStarted()
+      if (isStopped()) throw notStartedError()
       const reason = bodyOf(error)
-      this.#last.set(id, { ...stoppedForward(remembered), phase: 'failed', ...(reason && { reason }) })
-      this.#tell()
+      this.#lastStates.set(id, { ...toStoppedForward(saved), phase: 'failed', ...(reason && { reason }) })
+      this.#publish()
       throw error
     }
   }
@@ -104,34 +112,34 @@ export class ForwardRegistry {
   stop(id: string, reason?: AppErrorBody): void {
     this.#abort(id)
     const running = this.#running.get(id)
-    const last = this.#last.get(id)
+    const last = this.#lastStates.get(id)
     if (running !== undefined) {
       const { reason: _, ...state } = running.forward.state()
-      this.#end(id, running)
-      this.#keepLast({
+      this.#dispose(id, running)
+      this.#recordLastState({
         ...state,
         phase: 'stopped',
         pod: '',
         connections: { ...state.connections, open: 0 },
         ...(reason === undefined ? {} : { reason }),
       })
-    } else if (last !== undefined) this.#last.delete(id)
-    this.#tell()
+    } else if (last !== undefined) this.#lastStates.delete(id)
+    this.#publish()
   }
 
   forget(id: string): void {
     this.#abort(id)
     const running = this.#running.get(id)
-    if (running !== undefined) this.#end(id, running)
-    this.#last.delete(id)
+    if (running !== undefined) this.#dispose(id, running)
+    this.#lastStates.delete(id)
     const { settings } = this.#options
-    settings.change({ forwards: settings.value.get().forwards.filter(one => one.id !== id) })
-    this.#tell()
+    settings.change({ forwards: settings.value.get().forwards.filter(item => item.id !== id) })
+    this.#publish()
   }
 
   /** Whether a running forward listens on the local port. */
   isForwarded(port: number): boolean {
-    return [...this.#running.values()].some(({ forward }) => forward.holds(port))
+    return [...this.#running.values()].some(({ forward }) => forward.listensOn(port))
   }
 
   close(): void {
@@ -139,34 +147,34 @@ export class ForwardRegistry {
     this.#unsubscribe()
     this.#timer?.cancel()
     for (const id of [...this.#starting.keys()]) this.#abort(id)
-    for (const [id, running] of [...this.#running]) this.#end(id, running)
+    for (const [id, running] of [...this.#running]) this.#dispose(id, running)
   }
 
   /** Runs `work` with a signal that aborts if the forward is stopped or removed. */
-  async #prepared<T>(id: string, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
-    const starting = new AbortController()
-    this.#starting.set(id, starting)
+  async #withStartSignal<T>(id: string, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    const controller = new AbortController()
+    this.#starting.set(id, controller)
     try {
-      return await work(starting.signal)
+      return await work(controller.signal)
     } finally {
       // After a stop and restart, the entry belongs to the newer attempt.
-      if (this.#starting.get(id) === starting) this.#starting.delete(id)
+      if (this.#starting.get(id) === controller) this.#starting.delete(id)
     }
   }
 
   #abort(id: string): void {
-    this.#starting.get(id)?.abort(notStarted())
+    this.#starting.get(id)?.abort(notStartedError())
     this.#starting.delete(id)
   }
 
-  async #run(id: string, api: ApiClient, wanted: WantedForward, signal: AbortSignal): Promise<Forward> {
+  async #run(id: string, api: ApiClient, request: ForwardRequest, signal: AbortSignal): Promise<Forward> {
     const { clock, watches, onBug } = this.#options
-    const { ref, address } = wanted
-    refuseForwards(this.#options.entryOf(api.context), api.context)
+    const { ref, address } = request
+    assertCanForward(this.#options.getContextEntry(api.context), api.context)
     const target = await readTarget(api, ref, signal)
-    const { podSpec } = await readPods(api, target, signal).catch(tolerateDenied)
-    const ports = wanted.ports.map(({ asked, local }) => {
-      const { scheme, remote } = checkedPort(target, asked, podSpec)
+    const { podSpec } = await readPods(api, target, signal).catch(ignoreForbidden)
+    const ports = request.ports.map(({ asked, local }) => {
+      const { scheme, remote } = resolveRequestedPort(target, asked, podSpec)
       return { asked, local, scheme, remote }
     })
     const forward = new RunningForward({
@@ -178,96 +186,99 @@ export class ForwardRegistry {
       watches,
       clock,
       onBug,
-      changed: () => this.#changed(),
-      ownHolder: port => this.#holderOf(port),
+      onChange: () => this.#schedulePublish(),
+      describeForwardOnPort: port => this.#describeForwardOnPort(port),
     })
     try {
       await forward.listen()
       signal.throwIfAborted()
-      this.#refuseWhenOver(id, api)
+      this.#assertCanStart(id, api)
     } catch (error) {
       forward.close()
       throw error
     }
-    const unfollow = api.session.state.subscribe(({ phase }) => {
+    const unsubscribe = api.session.state.subscribe(({ phase }) => {
       if (phase === 'closed') this.stop(id, contextClosed)
     })
-    this.#running.set(id, { forward, unfollow })
-    this.#last.delete(id)
-    this.#remember(forward.state())
-    this.#tell()
+    this.#running.set(id, { forward, unsubscribe })
+    this.#lastStates.delete(id)
+    this.#save(forward.state())
+    this.#publish()
     return forward.state()
   }
 
   /** During startup, the context may have closed or become read-only, or another start may have won. */
-  #refuseWhenOver(id: string, api: ApiClient): void {
-    const isOver = this.#isClosed || api.session.state.get().phase === 'closed' || this.#running.has(id)
-    if (isOver) throw notStarted()
-    refuseForwards(this.#options.entryOf(api.context), api.context)
+  #assertCanStart(id: string, api: ApiClient): void {
+    const isObsolete = this.#isClosed || api.session.state.get().phase === 'closed' || this.#running.has(id)
+    if (isObsolete) throw notStartedError()
+    assertCanForward(this.#options.getContextEntry(api.context), api.context)
   }
 
-  #end(id: string, { forward, unfollow }: { forward: RunningForward; unfollow: Unsubscribe }): void {
+  #dispose(
+    id: string,
+    { forward, unsubscribe }: { forward: RunningForward; unsubscribe: Unsubscribe },
+  ): void {
     this.#running.delete(id)
-    unfollow()
+    unsubscribe()
     forward.close()
   }
 
-  #stopProtected(): void {
+  #stopReadOnly(): void {
     for (const [id, { forward }] of [...this.#running]) {
-      const entry = this.#options.entryOf(forward.context)
-      if (forward.isProtected) this.stop(id, protectedNow(entry?.name ?? forward.context))
+      const entry = this.#options.getContextEntry(forward.context)
+      if (forward.isReadOnly) this.stop(id, readOnlyError(entry?.name ?? forward.context))
     }
   }
 
-  #remembered(id: string): RememberedForward {
-    const found = this.#options.settings.value.get().forwards.find(one => one.id === id)
-    if (found !== undefined) return found
+  #getSaved(id: string): SavedForward {
+    const saved = this.#options.settings.value.get().forwards.find(item => item.id === id)
+    if (saved !== undefined) return saved
     throw new AppError({ kind: 'gone', message: 'This port forward was removed.' })
   }
 
-  #remember(forward: Forward): void {
+  #save(forward: Forward): void {
     const { settings } = this.#options
     const isRunning = (id: string): boolean => this.#running.has(id)
     const { forwards } = settings.value.get()
-    settings.change({ forwards: withForward(forwards, rememberedOf(forward), isRunning) })
+    settings.change({ forwards: upsertForward(forwards, toSavedForward(forward), isRunning) })
   }
 
   /** Skips a forward that was removed while running, e.g. by resetting the settings. */
-  #keepLast(forward: Forward): void {
-    if (!this.#isRemembered(forward.id)) return
-    this.#remember(forward)
-    this.#last.set(forward.id, forward)
+  #recordLastState(forward: Forward): void {
+    if (!this.#isSaved(forward.id)) return
+    this.#save(forward)
+    this.#lastStates.set(forward.id, forward)
   }
 
-  #isRemembered(id: string): boolean {
-    return this.#options.settings.value.get().forwards.some(one => one.id === id)
+  #isSaved(id: string): boolean {
+    return this.#options.settings.value.get().forwards.some(item => item.id === id)
   }
 
-  #holderOf(port: number): string | null {
+  #describeForwardOnPort(port: number): string | null {
     for (const { forward } of this.#running.values()) {
-      if (!forward.holds(port)) continue
+      if (!forward.listensOn(port)) continue
       const { context } = forward
-      return `the port forward to ${targetName(forward.target)} in ${this.#options.entryOf(context)?.name ?? context}`
+      return `the port forward to ${targetName(forward.target)} in ${this.#options.getContextEntry(context)?.name ?? context}`
     }
     return null
   }
 
-  #changed(): void {
+  #schedulePublish(): void {
     if (this.#isClosed) return
-    this.#timer ??= this.#options.clock.after(tellEvery, () => this.#tell())
+    this.#timer ??= this.#options.clock.after(publishIntervalMs, () => this.#publish())
   }
 
-  #tell(): void {
+  #publish(): void {
     this.#timer?.cancel()
     this.#timer = null
     if (this.#isClosed) return
-    const remembered = this.#options.settings.value.get().forwards.map(one => {
-      const running = this.#running.get(one.id)
-      return running?.forward.state() ?? this.#last.get(one.id) ?? stoppedForward(one)
+    const saved = this.#options.settings.value.get().forwards.map(item => {
+      const running = this.#running.get(item.id)
+      return running?.forward.state() ?? this.#lastStates.get(item.id) ?? toStoppedForward(item)
     })
     // List running forwards even if they are missing from the settings.
-    const others = [...this.#running].filter(([id]) => !this.#isRemembered(id))
-    this.#list.set({ forwards: [...remembered, ...others.map(([, { forward }]) => forward.state())] })
+    const unsaved = [...this.#running].filter(([id]) => !this.#isSaved(id))
+    this.#list.set({ forwards: [...saved, ...unsaved.map(([, { forward }]) => forward.state())] })
   }
 }
 
@@ -276,11 +287,11 @@ const contextClosed: AppErrorBody = {
   message: 'The context was closed. Start the port forward again to reopen the context.',
 }
 
-function notStarted(): AppError {
+function notStartedError(): AppError {
   return new AppError({ kind: 'cancelled', message: 'The port forward was not started.' })
 }
 
-function protectedNow(name: string): AppErrorBody {
+function readOnlyError(name: string): AppErrorBody {
   return {
     kind: 'invalid',
     reason: 'ProtectedContext',
@@ -289,7 +300,7 @@ function protectedNow(name: string): AppErrorBody {
 }
 
 /** A user who cannot list Pods may still be allowed to forward to one. */
-function tolerateDenied(error: unknown): { readonly podSpec: unknown } {
+function ignoreForbidden(error: unknown): { readonly podSpec: unknown } {
   if (isAppError(error) && error.body.kind === 'denied') return { podSpec: null }
   throw error
 }

@@ -1,11 +1,11 @@
 import type { Forward, Settings } from '#shared/ipc/index.ts'
 
-export type RememberedForward = Settings['forwards'][number]
+export type SavedForward = Settings['forwards'][number]
 
 /** Above this limit, the oldest stopped forwards are dropped. */
-const most = 200
+const maxSavedForwards = 200
 
-export function rememberedOf({ id, context, ref, kind, address, ports }: Forward): RememberedForward {
+export function toSavedForward({ id, context, ref, kind, address, ports }: Forward): SavedForward {
   const { resource, namespace, name } = ref
   const { group, version } = resource
   return {
@@ -19,27 +19,27 @@ export function rememberedOf({ id, context, ref, kind, address, ports }: Forward
 }
 
 /** Adds or replaces a forward, then enforces the limit. */
-export function withForward(
-  list: readonly RememberedForward[],
-  forward: RememberedForward,
+export function upsertForward(
+  list: readonly SavedForward[],
+  forward: SavedForward,
   isRunning: (id: string) => boolean,
-): RememberedForward[] {
-  const isThere = list.some(({ id }) => id === forward.id)
-  const next = isThere ? list.map(one => (one.id === forward.id ? forward : one)) : [...list, forward]
-  let surplus = next.length - most
+): SavedForward[] {
+  const exists = list.some(({ id }) => id === forward.id)
+  const next = exists ? list.map(saved => (saved.id === forward.id ? forward : saved)) : [...list, forward]
+  let excess = next.length - maxSavedForwards
   return next.filter(({ id }) => {
-    const goes = surplus > 0 && id !== forward.id && !isRunning(id)
-    if (goes) surplus -= 1
-    return !goes
+    const shouldDrop = excess > 0 && id !== forward.id && !isRunning(id)
+    if (shouldDrop) excess -= 1
+    return !shouldDrop
   })
 }
 
-export function stoppedForward(remembered: RememberedForward): Forward {
+export function toStoppedForward(saved: SavedForward): Forward {
   return {
-    ...remembered,
+    ...saved,
     phase: 'stopped',
     pod: '',
-    moves: 0,
+    podChanges: 0,
     connections: { open: 0, total: 0, failed: 0 },
     bytes: { sent: 0, received: 0 },
     startedAt: 0,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { schemeOf } from './scheme.ts'
+import { guessScheme } from './scheme.ts'
 
 it.each([
   [{ name: '', number: 8443 }, 'https'],
@@ -13,4 +13,4 @@ it.each([
   [{ name: 'http', number: 80, appProtocol: 'kubernetes.io/h2c' }, ''],
   [{ name: 'x', number: 1, appProtocol: 'HTTPS' }, 'https'],
   [{ name: 'https', number: 443, appProtocol: '' }, 'https'],
-])('guesses the scheme of %j as “%s”', (port, expected) => expect(schemeOf(port)).toBe(expected))
+])('guesses the scheme of %j as “%s”', (port, expected) => expect(guessScheme(port)).toBe(expected))

@@ -36,9 +36,9 @@ export async function readTarget(api: ApiClient, ref: ObjectRef, signal?: AbortS
   if (group === '' && resource === 'pods')
     return { ref, kind, object, service: null, pods: { type: 'pod', name: ref.name } }
   if (group === '' && resource === 'services')
-    return { ref, kind, object, service: object, pods: podsOfService(api, ref, object) }
-  const selector = ownSelector(object) ?? (await scaleSelector(api, ref, signal))
-  if (selector === '' || ref.namespace === '') throw refused(api, ref, whyNoPods(kind, ref.name))
+    return { ref, kind, object, service: object, pods: getServicePodSource(api, ref, object) }
+  const selector = getSpecSelector(object) ?? (await fetchScaleSelector(api, ref, signal))
+  if (selector === '' || ref.namespace === '') throw noPodsError(api, ref, noPodsMessage(kind, ref.name))
   return { ref, kind, object, service: null, pods: { type: 'selector', selector } }
 }
 
@@ -53,10 +53,10 @@ export function targetName({
   return `${kind} ${namespace === '' ? name : `${namespace}/${name}`}`
 }
 
-function podsOfService(api: ApiClient, ref: ObjectRef, service: KubeObject): PodSource {
+function getServicePodSource(api: ApiClient, ref: ObjectRef, service: KubeObject): PodSource {
   if (textAt(service, 'spec', 'type') === 'ExternalName') {
     const external = textAt(service, 'spec', 'externalName')
-    throw refused(
+    throw noPodsError(
       api,
       ref,
       `Service ${ref.name} is an ExternalName for ${external}, so it has no Pods to forward to.`,
@@ -69,16 +69,17 @@ function podsOfService(api: ApiClient, ref: ObjectRef, service: KubeObject): Pod
 }
 
 /** `spec.selector` is a LabelSelector, or a plain map in ReplicationControllers. */
-function ownSelector(object: KubeObject): string | null {
-  const written = at(object, 'spec', 'selector')
-  if (!isMapping(written)) return null
-  const isPlain = !Object.hasOwn(written, 'matchLabels') && !Object.hasOwn(written, 'matchExpressions')
+function getSpecSelector(object: KubeObject): string | null {
+  const rawSelector = at(object, 'spec', 'selector')
+  if (!isMapping(rawSelector)) return null
+  const isPlain =
+    !Object.hasOwn(rawSelector, 'matchLabels') && !Object.hasOwn(rawSelector, 'matchExpressions')
   const selector = (isPlain ? mapSelector : selectorAt)(object, 'spec', 'selector')
   return selector === null || selector.length === 0 ? null : printLabelSelector(selector)
 }
 
 /** Returns the selector from the scale subresource, or an empty string if there is none. */
-async function scaleSelector(api: ApiClient, ref: ObjectRef, signal?: AbortSignal): Promise<string> {
+async function fetchScaleSelector(api: ApiClient, ref: ObjectRef, signal?: AbortSignal): Promise<string> {
   const info = api.find(ref.resource)
   if (info !== null && !info.subresources.some(({ name }) => name === 'scale')) return ''
   const { namespace, name } = ref
@@ -96,13 +97,13 @@ async function scaleSelector(api: ApiClient, ref: ObjectRef, signal?: AbortSigna
   }
 }
 
-function whyNoPods(kind: string, name: string): string {
+function noPodsMessage(kind: string, name: string): string {
   return kind === 'CronJob'
     ? `CronJob ${name} does not run Pods directly. Forward to one of its Jobs or Pods.`
     : `Cannot forward a port: ${kind} ${name} has no Pod selector.`
 }
 
-function refused(api: ApiClient, ref: ObjectRef, message: string): AppError {
+function noPodsError(api: ApiClient, ref: ObjectRef, message: string): AppError {
   const resource = `forward to ${ref.resource.resource} ${ref.name}`
   return new AppError({ kind: 'invalid', reason: 'NoPods', context: api.context, resource, message })
 }

@@ -3,13 +3,13 @@ import type { ObjectWatch, Watches } from '#main/cluster/watch/index.ts'
 import type { Unsubscribe } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { SourcePhase } from '#shared/ipc/index.ts'
-import { type Candidate, candidateOfPod, candidatesOfSlices, takesUnready } from './candidates.ts'
+import { allowsUnreadyPods, type Candidate, podToCandidate, slicesToCandidates } from './candidates.ts'
 import type { Target } from './target.ts'
 
 const pods = { group: '', version: 'v1', resource: 'pods' }
 const slices = { group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' }
 
-export type Following =
+export type PodWatchStatus =
   | { readonly state: 'reading' }
   | { readonly state: 'current' }
   /** The Pod list may be out of date. */
@@ -40,17 +40,17 @@ export class TargetPods {
     )
   }
 
-  get following(): Following {
-    return followingOf(this.#watch.phase.get(), this.#watch.isSynced, this.#isReadOnce)
+  get watchStatus(): PodWatchStatus {
+    return toWatchStatus(this.#watch.phase.get(), this.#watch.isSynced, this.#usesInitialPod)
   }
 
   get candidates(): readonly Candidate[] {
     const { service, pods: source, object } = this.#target
     if (service !== null && source.type === 'slices')
-      return candidatesOfSlices(this.#watch.objects.values(), service)
-    const rules = { service, takesUnready: takesUnready(this.#target) }
-    const known = this.#isReadOnce ? [object] : [...this.#watch.objects.values()]
-    return known.map(pod => candidateOfPod(pod, rules))
+      return slicesToCandidates(this.#watch.objects.values(), service)
+    const options = { service, allowUnready: allowsUnreadyPods(this.#target) }
+    const objects = this.#usesInitialPod ? [object] : [...this.#watch.objects.values()]
+    return objects.map(pod => podToCandidate(pod, options))
   }
 
   subscribe(listener: () => void): Unsubscribe {
@@ -62,12 +62,12 @@ export class TargetPods {
   }
 
   /** Without permission to watch, a Pod target falls back to the initially fetched object. */
-  get #isReadOnce(): boolean {
+  get #usesInitialPod(): boolean {
     return this.#target.pods.type === 'pod' && this.#watch.phase.get().phase === 'denied'
   }
 }
 
-function followingOf(phase: SourcePhase, isSynced: boolean, isReadOnce: boolean): Following {
+function toWatchStatus(phase: SourcePhase, isSynced: boolean, usesInitialPod: boolean): PodWatchStatus {
   switch (phase.phase) {
     case 'waiting':
     case 'loading':
@@ -78,7 +78,7 @@ function followingOf(phase: SourcePhase, isSynced: boolean, isReadOnce: boolean)
     case 'stale':
       return { state: 'stale', reason: phase.reason }
     case 'denied':
-      return isReadOnce ? { state: 'current' } : { state: 'lost', reason: phase.error }
+      return usesInitialPod ? { state: 'current' } : { state: 'lost', reason: phase.error }
     case 'loginNeeded':
     case 'failed':
       return { state: isSynced ? 'stale' : 'lost', reason: phase.error }

@@ -6,12 +6,12 @@ import { releaseLimits } from './limits.ts'
 const release = { name: 'web', info: { status: 'deployed' }, config: { password: 'hunter2-é' } }
 const json = JSON.stringify(release)
 const base64 = (bytes: string | Buffer): string => Buffer.from(bytes).toString('base64')
-const twice = (bytes: string | Buffer): string => base64(base64(bytes))
+const doubleBase64 = (bytes: string | Buffer): string => base64(base64(bytes))
 const decode = (data: string) => decodeRelease({ kind: 'Secret', name: 'web.v1', data })
 
 it('decodes both storage drivers, with or without gzip and line breaks', () => {
-  expect(decode(twice(gzipSync(json)))).toEqual(release)
-  expect(decode(twice(json))).toEqual(release)
+  expect(decode(doubleBase64(gzipSync(json)))).toEqual(release)
+  expect(decode(doubleBase64(json))).toEqual(release)
   expect(decode(base64(`${base64(gzipSync(json)).replace(/.{76}/g, '$&\r\n')}\n`))).toEqual(release)
   expect(decodeRelease({ kind: 'ConfigMap', name: 'web.v1', data: base64(gzipSync(json)) })).toEqual(release)
 })
@@ -20,24 +20,25 @@ it.each([
   ['', 'data.release is missing'],
   ['1840 bytes long', 'not valid base64'],
   [base64('<redacted>'), 'not valid base64'],
-  [twice(gzipSync(json).subarray(0, 30)), 'not valid gzip'],
-  [twice(gzipSync(json.slice(0, -1))), 'not valid JSON'],
-  [twice('hunter2'), 'not valid JSON'],
-  [twice('null'), 'not a Helm release'],
-  [twice('{"name":"web","info":[]}'), 'not a Helm release'],
+  [doubleBase64(gzipSync(json).subarray(0, 30)), 'not valid gzip'],
+  [doubleBase64(gzipSync(json.slice(0, -1))), 'not valid JSON'],
+  [doubleBase64('hunter2'), 'not valid JSON'],
+  [doubleBase64('null'), 'not a Helm release'],
+  [doubleBase64('{"name":"web","info":[]}'), 'not a Helm release'],
 ])('names the Secret and the cause without quoting the content: %#', (data, cause) => {
   expect(() => decode(data)).toThrow(new RegExp(`^Cannot read Secret web.v1: (?!.*hunter2).*${cause}`))
 })
 
 it('rejects a gzip bomb and oversized data', () => {
   const bomb = Buffer.concat(Array(200).fill(gzipSync(Buffer.alloc(10_000_000))))
-  expect(() => decode(twice(bomb))).toThrow('the decompressed release exceeds the limit of 32')
+  expect(() => decode(doubleBase64(bomb))).toThrow('the decompressed release exceeds the limit of 32')
   expect(() => decode('A'.repeat(releaseLimits.stored + 4))).toThrow(
     'the stored release exceeds the limit of 4',
   )
 })
 
-const withConfig = (config: string): string => twice(gzipSync(`{"name":"web","info":{},"config":${config}}`))
+const withConfig = (config: string): string =>
+  doubleBase64(gzipSync(`{"name":"web","info":{},"config":${config}}`))
 
 it.each([
   ['600,000 keys and values', `[${'{},'.repeat(releaseLimits.nodes)}{}]`],

@@ -2,8 +2,8 @@
 import { gunzipSync } from 'node:zlib'
 import { AppError } from '#shared/errors/index.ts'
 import { at, type Fields, isMapping, parseExact, textAt } from '#shared/kube/index.ts'
-import { bytesText } from '#shared/text/index.ts'
-import { exceededLimit, releaseLimits } from './limits.ts'
+import { formatBytes } from '#shared/text/index.ts'
+import { findExceededLimit, releaseLimits } from './limits.ts'
 
 export interface StoredRelease {
   readonly kind: 'Secret' | 'ConfigMap'
@@ -17,12 +17,18 @@ export interface StoredRelease {
  * @throws AppError if the release is absent, corrupt or too large
  */
 export function decodeRelease({ kind, name, data }: StoredRelease): Fields {
-  const invalid = (reason: string, why: string): AppError =>
-    new AppError({ kind: 'invalid', reason, message: `Cannot read ${kind} ${name}: ${why}` })
-  const corrupt = (why: string): AppError =>
-    invalid('CorruptRelease', `data.release ${why}. The revision is corrupt, or a snapshot tool redacted it.`)
+  const invalid = (reason: string, detail: string): AppError =>
+    new AppError({ kind: 'invalid', reason, message: `Cannot read ${kind} ${name}: ${detail}` })
+  const corrupt = (detail: string): AppError =>
+    invalid(
+      'CorruptRelease',
+      `data.release ${detail}. The revision is corrupt, or a snapshot tool redacted it.`,
+    )
   const tooLarge = (limit: number, state: string): AppError =>
-    invalid('TooMuch', `the ${state} release exceeds the limit of ${bytesText(limit)}. Use helm get instead.`)
+    invalid(
+      'TooMuch',
+      `the ${state} release exceeds the limit of ${formatBytes(limit)}. Use helm get instead.`,
+    )
   if (data === '')
     throw invalid('NoReleaseData', `data.release is missing. A snapshot must include the ${kind}’s data.`)
   if (data.length > releaseLimits.stored) throw tooLarge(releaseLimits.stored, 'stored')
@@ -37,7 +43,7 @@ export function decodeRelease({ kind, name, data }: StoredRelease): Fields {
       ? tooLarge(releaseLimits.decompressed, 'decompressed')
       : corrupt('is not valid gzip data')
   }
-  const limit = exceededLimit(bytes)
+  const limit = findExceededLimit(bytes)
   if (limit !== null)
     throw invalid('TooMuch', `the release exceeds the limit of ${limit}. Use helm get instead.`)
   let release: unknown

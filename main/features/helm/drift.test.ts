@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { driftOf } from './drift.ts'
+import { detectDrift } from './drift.ts'
 
 const object = (apiVersion: string, kind: string, fields: object): KubeObject => ({
   apiVersion,
@@ -50,7 +50,7 @@ it.each([
     custom(cpu('1000m')),
   ],
 ])('reports no drift for %s', (_, manifest, live) => {
-  expect(driftOf(manifest, live, true)).toEqual({ state: 'inSync' })
+  expect(detectDrift(manifest, live, true)).toEqual({ state: 'inSync' })
 })
 
 it.each([
@@ -69,15 +69,15 @@ it.each([
   ['text that looks like a quantity', configMap({ size: '1' }), configMap({ size: '1000m' })],
   ['a changed custom resource', custom({ paused: false }), custom({ paused: true })],
 ])('reports drift for %s', (_, manifest, live) => {
-  const drift = driftOf(manifest, live, false)
+  const drift = detectDrift(manifest, live, false)
   expect(drift.state === 'drifted' && drift.rows.some(({ kind }) => kind !== 'same')).toBe(true)
 })
 
 it('shows which Secret key drifted without its value', () => {
   const manifest = secret({ data: { a: 'b25l', b: 'c2FtZQ==' } })
   const live = secret({ data: { a: 'dHdv', b: 'c2FtZQ==' } })
-  const text = JSON.stringify(driftOf(manifest, live, false))
+  const text = JSON.stringify(detectDrift(manifest, live, false))
   expect(text).toContain('a: (hidden, changed)')
   expect(text).not.toMatch(/b25l|dHdv|c2FtZQ|b: \(hidden, changed/)
-  expect(JSON.stringify(driftOf(manifest, live, true))).toContain('a: dHdv')
+  expect(JSON.stringify(detectDrift(manifest, live, true))).toContain('a: dHdv')
 })

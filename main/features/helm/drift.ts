@@ -30,12 +30,12 @@ const omittedFalse = Symbol('false')
 
 const isZero = (value: unknown): boolean => value === '' || value === 0 || value === false
 
-export function driftOf(manifest: KubeObject, live: KubeObject, reveal: boolean): HelmDrift {
+export function detectDrift(manifest: KubeObject, live: KubeObject, reveal: boolean): HelmDrift {
   const kind = { ...parseApiVersion(manifest.apiVersion), kind: manifest.kind }
-  const written = writtenFields(manifest)
-  const decoded = withDefaults(kind, objectOf(written)).object
-  let expected = storedForm(written, decoded)
-  let actual = new Projection(!isBuiltIn(kind)).value(expected, live, '', '')
+  const declared = getDeclaredFields(manifest)
+  const decoded = withDefaults(kind, objectOf(declared)).object
+  let expected = toStoredForm(declared, decoded)
+  let actual = new Projection(!isBuiltIn(kind)).project(expected, live, '', '')
   // An added field can make a NetworkPolicy more permissive, so compare its whole spec.
   if (kind.group === 'networking.k8s.io' && kind.kind === 'NetworkPolicy') {
     expected = { ...fieldsOf(expected), spec: decoded.spec }
@@ -54,41 +54,41 @@ function restoreFalse(value: unknown): unknown {
 }
 
 /** Drops fields that a client cannot set, and merges a Secret's `stringData` into `data`. */
-function writtenFields({ status: _status, metadata, ...rest }: KubeObject): Fields {
+function getDeclaredFields({ status: _status, metadata, ...rest }: KubeObject): Fields {
   const { name, annotations, finalizers } = metadata
   // Helm overwrites this label.
   const labels = { ...fieldsOf(metadata.labels), 'app.kubernetes.io/managed-by': null }
-  const written = { ...rest, metadata: { name, labels, annotations, finalizers } }
-  if (rest.kind === 'ClusterRole' && rest.aggregationRule) return { ...written, rules: null }
-  if (rest.kind !== 'Secret' || rest.apiVersion !== 'v1') return written
+  const declared = { ...rest, metadata: { name, labels, annotations, finalizers } }
+  if (rest.kind === 'ClusterRole' && rest.aggregationRule) return { ...declared, rules: null }
+  if (rest.kind !== 'Secret' || rest.apiVersion !== 'v1') return declared
   const encoded = Object.entries(fieldsOf(rest.stringData)).map(([key, text]) => [
     key,
     Buffer.from(String(text ?? '')).toString('base64'),
   ])
-  return { ...written, stringData: null, data: { ...fieldsOf(rest.data), ...Object.fromEntries(encoded) } }
+  return { ...declared, stringData: null, data: { ...fieldsOf(rest.data), ...Object.fromEntries(encoded) } }
 }
 
 /**
  * Converts a manifest value to its stored form, without defaults. Returns undefined if it sets nothing.
  * @param decoded the same value as decoded by the API server, with canonical quantities and defaults
  */
-function storedForm(written: unknown, decoded: unknown, field = ''): unknown {
+function toStoredForm(declared: unknown, decoded: unknown, field = ''): unknown {
   const keepsEmpty = meaningfulIfEmpty.test(field)
-  if (isMapping(written)) {
-    const entries = Object.entries(written)
-      .map(([key, value]) => [key, storedForm(value, at(decoded, key), key)])
+  if (isMapping(declared)) {
+    const entries = Object.entries(declared)
+      .map(([key, value]) => [key, toStoredForm(value, at(decoded, key), key)])
       .filter(([, value]) => value !== undefined)
     return entries.length === 0 && !(keepsEmpty && decoded) ? undefined : Object.fromEntries(entries)
   }
-  if (Array.isArray(written)) {
-    const items = written.map((item, index) => storedForm(item, listOf(decoded)[index]) ?? {})
+  if (Array.isArray(declared)) {
+    const items = declared.map((item, index) => toStoredForm(item, listOf(decoded)[index]) ?? {})
     return items.length === 0 && !keepsEmpty ? undefined : items
   }
-  if (written === null) return undefined
+  if (declared === null) return undefined
   // The API server drops or defaults most zero values. Of those, only `false` is still compared.
-  if (isZero(written) && String(decoded) !== String(written))
-    return written === false ? omittedFalse : undefined
-  return typeof decoded === 'string' ? decoded : written
+  if (isZero(declared) && String(decoded) !== String(declared))
+    return declared === false ? omittedFalse : undefined
+  return typeof decoded === 'string' ? decoded : declared
 }
 
 /** Reduces a live value to the expected fields. Equivalent values are replaced by the expected ones. */
@@ -100,17 +100,17 @@ class Projection {
     this.#isCustom = isCustom
   }
 
-  value(expected: unknown, live: unknown, field: string, parent: string): unknown {
+  project(expected: unknown, live: unknown, field: string, parent: string): unknown {
     if (isEqual(expected, [])) return live ?? expected
     if (isEqual(expected, {}) && /selector$/i.test(field))
-      return (live || this.#isCustom) && storedForm(live, live) === undefined ? expected : live
+      return (live || this.#isCustom) && toStoredForm(live, live) === undefined ? expected : live
     if (isMapping(expected) && (isMapping(live) || live === undefined || live === null)) {
       const entries = Object.entries(expected)
-        .map(([key, value]) => [key, this.value(value, at(live, key), key, field)])
+        .map(([key, value]) => [key, this.project(value, at(live, key), key, field)])
         .filter(([, value]) => value !== undefined)
       return entries.length === 0 && !isMapping(live) ? undefined : Object.fromEntries(entries)
     }
-    if (Array.isArray(expected) && Array.isArray(live)) return this.#list(expected, live, field)
+    if (Array.isArray(expected) && Array.isArray(live)) return this.#projectList(expected, live, field)
     return this.#isEquivalent(expected, live, parent) ? expected : live
   }
 
@@ -124,21 +124,25 @@ class Projection {
   }
 
   /** Webhooks and controllers add items such as sidecars to lists with keys, so extra items are ignored there. */
-  #list(expected: readonly unknown[], live: readonly unknown[], field: string): readonly unknown[] {
+  #projectList(expected: readonly unknown[], live: readonly unknown[], field: string): readonly unknown[] {
     if (orderedLists.includes(field)) return live
     if (field === 'finalizers') return expected.filter(item => live.includes(item))
     const { pairs, isKeyed } = pairItems(expected, live, null)
-    if (!isKeyed || closedLists.includes(field)) return this.#unkeyedList(expected, live, field)
-    const places = new Map(pairs.map(({ from, to }) => [from, to]))
+    if (!isKeyed || closedLists.includes(field)) return this.#projectUnkeyedList(expected, live, field)
+    const liveIndexes = new Map(pairs.map(({ from, to }) => [from, to]))
     return expected.flatMap((item, index) => {
-      const place = places.get(index) ?? null
-      return place === null ? [] : [this.value(item, live[place], field, '')]
+      const liveIndex = liveIndexes.get(index) ?? null
+      return liveIndex === null ? [] : [this.project(item, live[liveIndex], field, '')]
     })
   }
 
   /** Ignores the order. Live items without a match count as changed or added. */
-  #unkeyedList(expected: readonly unknown[], live: readonly unknown[], field: string): readonly unknown[] {
-    const project = (item: unknown, liveItem: unknown): unknown => this.value(item, liveItem, field, '')
+  #projectUnkeyedList(
+    expected: readonly unknown[],
+    live: readonly unknown[],
+    field: string,
+  ): readonly unknown[] {
+    const project = (item: unknown, liveItem: unknown): unknown => this.project(item, liveItem, field, '')
     // Largest first, so that a general item cannot take the only match of a more specific one.
     const bySize = expected
       .map((item, index) => ({ item, index, size: JSON.stringify([item]).length }))
@@ -146,9 +150,9 @@ class Projection {
     const unmatched = [...live]
     const matched = new Set<number>()
     for (const { item, index } of bySize) {
-      const place = unmatched.findIndex(liveItem => isEqual(item, project(item, liveItem)))
-      if (place < 0) continue
-      unmatched.splice(place, 1)
+      const liveIndex = unmatched.findIndex(liveItem => isEqual(item, project(item, liveItem)))
+      if (liveIndex < 0) continue
+      unmatched.splice(liveIndex, 1)
       matched.add(index)
     }
     const items = expected.flatMap((item, index) =>

@@ -1,5 +1,5 @@
 /** Determines whether a Helm release is failing. */
-import type { Served } from '#shared/apiserver/request/served.ts'
+import type { ServedResources } from '#shared/apiserver/request/served.ts'
 import type { HelmRevision } from '#shared/ipc/index.ts'
 import type { Failure } from '#shared/kinds/index.ts'
 import { apiVersionOf, parseApiVersion } from '#shared/kube/index.ts'
@@ -7,12 +7,12 @@ import { apiVersionOf, parseApiVersion } from '#shared/kube/index.ts'
 /** Twice Helm's default timeout. */
 const maxPendingMs = 10 * 60_000
 
-export const mayBeFailing = (status: string): boolean => /^(failed|pending|uninstalling)/.test(status)
+export const isFailedOrPending = (status: string): boolean => /^(failed|pending|uninstalling)/.test(status)
 
 type Release = Pick<HelmRevision, 'namespace' | 'name' | 'status' | 'description' | 'apis'>
 
 /** @param since when the revision entered its current status */
-export function failureOf(release: Release, since: number, now: number): Failure | null {
+export function detectReleaseFailure(release: Release, since: number, now: number): Failure | null {
   const { namespace, name, status, description: detail } = release
   const responsible = { kind: 'HelmRelease', group: '', namespace, name, ref: null }
   const common = {
@@ -32,23 +32,23 @@ export function failureOf(release: Release, since: number, now: number): Failure
       remedy,
     }
   }
-  if (!mayBeFailing(status) || now - since < maxPendingMs) return null
+  if (!isFailedOrPending(status) || now - since < maxPendingMs) return null
   const title = `Helm release ${name} is stuck in ${status}`
-  return { ...common, code: 'releasePending', effect: 'stuck', title, remedy: pendingRemedy(release) }
+  return { ...common, code: 'releasePending', effect: 'stuck', title, remedy: formatPendingRemedy(release) }
 }
 
-function pendingRemedy({ namespace, name, status }: Release): string {
+function formatPendingRemedy({ namespace, name, status }: Release): string {
   const command = status === 'pending-install' || status === 'uninstalling' ? 'uninstall' : 'rollback'
   return `Upgrades fail while the release has this status. If Helm is no longer running, run: helm ${command} ${name} -n ${namespace}`
 }
 
 /** @param served null for a snapshot, which does not show which versions the cluster serves */
-export function upgradeBlockerOf(release: Release, served: Served | null): string {
-  if (/^(pending|uninstalling)/.test(release.status)) return pendingRemedy(release)
+export function findUpgradeBlocker(release: Release, served: ServedResources | null): string {
+  if (/^(pending|uninstalling)/.test(release.status)) return formatPendingRemedy(release)
   if (served === null || release.status === 'uninstalled') return ''
   const removed = release.apis.filter(api => {
     const [apiVersion = '', kind] = api.split(' ')
-    const isServed = served.resources.some(each => each.kind === kind && apiVersionOf(each) === apiVersion)
+    const isServed = served.resources.some(info => info.kind === kind && apiVersionOf(info) === apiVersion)
     return !isServed && !served.failedGroups.has(parseApiVersion(apiVersion).group)
   })
   if (removed.length === 0) return ''

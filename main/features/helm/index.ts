@@ -4,7 +4,7 @@
  */
 
 import type { OpenContexts } from '#main/cluster/api/index.ts'
-import { type OpenFor, sharedState } from '#main/cluster/live/index.ts'
+import { type StreamFactory, sharedState } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import { JobWorker } from '#main/platform/workers/jobWorker.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
@@ -12,10 +12,10 @@ import type { Clock } from '#shared/async/index.ts'
 import type { FailureReport, HandlersOf } from '#shared/ipc/index.ts'
 import type { Job, RunJob } from './jobs.ts'
 import { watchResources } from './resources.ts'
-import { type RevisionReader, revisionReader, watchFailures, watchRevisions } from './revisions.ts'
-import { readStored, type ViewSetup } from './storage.ts'
+import { createRevisionReader, type RevisionReader, watchFailures, watchRevisions } from './revisions.ts'
+import { type HelmViewOptions, readStoredRelease } from './storage.ts'
 
-interface HelmSetup {
+interface HelmOptions {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
@@ -26,11 +26,11 @@ interface HelmSetup {
 export interface Helm {
   readonly handlers: HandlersOf<'helm'>
   /** Releases whose latest revision is failing. Healthy releases are not downloaded. */
-  readonly failures: OpenFor<never, FailureReport>
+  readonly failures: StreamFactory<never, FailureReport>
   readonly releaseReader: (context: string) => RevisionReader
 }
 
-export function createHelm({ contexts, watches, clock, isSnapshot, takenAt }: HelmSetup): Helm {
+export function createHelm({ contexts, watches, clock, isSnapshot, takenAt }: HelmOptions): Helm {
   const worker = new JobWorker<Job>({
     url: workerUrl(import.meta.url, 'helm-worker'),
     memoryMb: 1024,
@@ -38,7 +38,7 @@ export function createHelm({ contexts, watches, clock, isSnapshot, takenAt }: He
     timeoutMs: 30_000,
   })
   const run = ((signal, name, ...args) => worker.run(() => ({ name, args }), { signal })) as RunJob
-  const view = (context: string, notify: () => void): ViewSetup => ({
+  const viewOptions = (context: string, notify: () => void): HelmViewOptions => ({
     api: contexts.get(context),
     watches,
     clock,
@@ -48,24 +48,25 @@ export function createHelm({ contexts, watches, clock, isSnapshot, takenAt }: He
     takenAt: () => takenAt(context),
   })
   const handlers: Helm['handlers'] = {
-    'helm.releases': ({ context }, notify) => watchRevisions(view(context, notify), {}),
-    'helm.history': ({ context, ...release }, notify) => watchRevisions(view(context, notify), release),
+    'helm.releases': ({ context }, notify) => watchRevisions(viewOptions(context, notify), {}),
+    'helm.history': ({ context, ...release }, notify) =>
+      watchRevisions(viewOptions(context, notify), release),
     'helm.resources': ({ context, storage, reveal }, notify) =>
-      watchResources(view(context, notify), storage, reveal),
+      watchResources(viewOptions(context, notify), storage, reveal),
     'helm.content': async ({ context, storage, reveal }, signal) =>
-      run(signal, 'content', await readStored(contexts.get(context), storage, signal), reveal),
+      run(signal, 'content', await readStoredRelease(contexts.get(context), storage, signal), reveal),
     'helm.diff': async ({ context, before, after, reveal }, signal) => {
       const api = contexts.get(context)
       const [old, next] = await Promise.all([
-        before && readStored(api, before, signal),
-        readStored(api, after, signal),
+        before && readStoredRelease(api, before, signal),
+        readStoredRelease(api, after, signal),
       ])
       return run(signal, 'diff', old, next, reveal)
     },
   }
   return {
     handlers,
-    failures: sharedState(({ context }, notify) => watchFailures(view(context, notify))),
-    releaseReader: context => revisionReader(view(context, () => undefined)),
+    failures: sharedState(({ context }, notify) => watchFailures(viewOptions(context, notify))),
+    releaseReader: context => createRevisionReader(viewOptions(context, () => undefined)),
   }
 }

@@ -32,7 +32,7 @@ export function formatLimit(limit: keyof typeof units): string {
  * The first limit that a JSON text exceeds, or null. The worker's heap limit is not enough, because
  * V8 aborts the whole process if a single operation, such as `JSON.parse`, goes far beyond it.
  */
-export function exceededLimit(json: Buffer): string | null {
+export function findExceededLimit(json: Buffer): string | null {
   let [nodes, depth, lines, indentation] = [0, 0, 0, 0]
   let inString = false
   for (let index = 0; index < json.length; index++) {
@@ -53,8 +53,11 @@ export function exceededLimit(json: Buffer): string | null {
 }
 
 /** Whether the escape sequence at `index` is `n` or `u00XX`, which includes the line feed `u000a`. */
-function isLineFeed(json: Buffer, at: number): boolean {
-  return json[at] === letterN || (json[at] === letterU && json[at + 3] === zero && json[at + 2] === zero)
+function isLineFeed(json: Buffer, index: number): boolean {
+  return (
+    json[index] === letterN ||
+    (json[index] === letterU && json[index + 3] === zero && json[index + 2] === zero)
+  )
 }
 
 const [

@@ -1,9 +1,9 @@
 import type { Clock, Timer } from '#shared/async/index.ts'
 import { type AppErrorBody, errorBody } from '#shared/errors/index.ts'
 
-export type Loaded<Value> = { readonly value: Value } | { readonly error: AppErrorBody }
+export type LoadResult<Value> = { readonly value: Value } | { readonly error: AppErrorBody }
 
-type Load<Value> = (signal: AbortSignal) => Promise<Value>
+type LoadFn<Value> = (signal: AbortSignal) => Promise<Value>
 
 const concurrency = 4
 const retryMs = 5000
@@ -17,21 +17,21 @@ const transientErrors: readonly AppErrorBody['kind'][] = [
 /** Loads values in the background for a live view, a few at a time, and again when their version changes. */
 export class Loader<Value> {
   readonly #clock: Clock
-  readonly #results = new Map<string, Loaded<Value>>()
+  readonly #results = new Map<string, LoadResult<Value>>()
   readonly #versions = new Map<string, string>()
-  readonly #queue = new Map<string, Load<Value>>()
+  readonly #queue = new Map<string, LoadFn<Value>>()
   readonly #running = new Set<string>()
   readonly #retries = new Set<Timer>()
   readonly #abort = new AbortController()
-  #changed: () => void = () => undefined
+  #onChange: () => void = () => undefined
 
   constructor(clock: Clock) {
     this.#clock = clock
   }
 
   /** For `liveView`. The returned function cancels all loading. */
-  attach(changed: () => void): () => void {
-    this.#changed = changed
+  attach(onChange: () => void): () => void {
+    this.#onChange = onChange
     return () => {
       this.#queue.clear()
       this.#abort.abort()
@@ -40,7 +40,7 @@ export class Loader<Value> {
   }
 
   /** The latest result, which can be that of the previous version while the new one loads. */
-  read(key: string, version: string, load: Load<Value>): Loaded<Value> | undefined {
+  read(key: string, version: string, load: LoadFn<Value>): LoadResult<Value> | undefined {
     if (this.#versions.get(key) !== version) {
       this.#versions.set(key, version)
       this.#queue.set(key, load)
@@ -62,7 +62,7 @@ export class Loader<Value> {
     }
   }
 
-  #finish(key: string, result: Loaded<Value>): void {
+  #finish(key: string, result: LoadResult<Value>): void {
     if (this.#abort.signal.aborted) return
     this.#running.delete(key)
     this.#results.set(key, result)
@@ -70,11 +70,11 @@ export class Loader<Value> {
       const timer = this.#clock.after(retryMs, () => {
         this.#retries.delete(timer)
         this.#versions.delete(key)
-        this.#changed()
+        this.#onChange()
       })
       this.#retries.add(timer)
     }
-    this.#changed()
+    this.#onChange()
     this.#startNext()
   }
 }

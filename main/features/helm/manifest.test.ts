@@ -1,22 +1,24 @@
 import { expect, it } from 'vitest'
-import { manifestObjects, maskManifest } from './manifest.ts'
+import { maskManifest, parseManifestObjects } from './manifest.ts'
 
 it('hides a Secret that merges into the next object because a separator is missing', () => {
   const secret = 'apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData: {password: hunter2}\n'
   const manifest = `---\n${secret}apiVersion: v1\nkind: ConfigMap\nmetadata: {name: b}\n`
   expect(maskManifest(manifest)).not.toContain('hunter2')
-  expect(manifestObjects(manifest)).toEqual({ objects: [], invalidDocuments: 1 })
+  expect(parseManifestObjects(manifest)).toEqual({ objects: [], invalidDocuments: 1 })
 })
 
 it.each([
   ['50,000 documents', '---\n'.repeat(50_001)],
   ['600,000 keys and values', `---\n[${'1,'.repeat(1000)}]\n`.repeat(600)],
 ])('rejects a manifest with more than %s', (limit, manifest) => {
-  expect(() => manifestObjects(manifest)).toThrow(`its manifest exceeds the limit of ${limit}.`)
+  expect(() => parseManifestObjects(manifest)).toThrow(`its manifest exceeds the limit of ${limit}.`)
 })
 
 it('counts the aliases of all documents together', () => {
   const document = `---\nkind: A\na: &a ${'x'.repeat(10_000)}\nb: [${'*a,'.repeat(900)}]\n`
-  expect(manifestObjects(document).invalidDocuments).toBe(1)
-  expect(() => manifestObjects(document + document)).toThrow('16,000,000 characters after alias expansion')
+  expect(parseManifestObjects(document).invalidDocuments).toBe(1)
+  expect(() => parseManifestObjects(document + document)).toThrow(
+    '16,000,000 characters after alias expansion',
+  )
 })

@@ -20,12 +20,12 @@ export interface ManifestObjects {
  */
 function splitDocuments(manifest: string): readonly string[] {
   const texts = manifest.split(/^(?=---(?:\s|$))/m, releaseLimits.documents + 1)
-  if (texts.length > releaseLimits.documents) throw tooLarge(formatLimit('documents'))
-  if (findOversized(texts.map(text => ({ text }))) !== undefined) throw tooLarge(formatLimit('nodes'))
+  if (texts.length > releaseLimits.documents) throw tooLargeError(formatLimit('documents'))
+  if (findOversized(texts.map(text => ({ text }))) !== undefined) throw tooLargeError(formatLimit('nodes'))
   return texts
 }
 
-function tooLarge(limit: string): AppError {
+function tooLargeError(limit: string): AppError {
   const message = `Cannot read the release: its manifest exceeds the limit of ${limit}. Use helm get manifest instead.`
   return new AppError({ kind: 'invalid', reason: 'TooMuch', message })
 }
@@ -34,7 +34,7 @@ function tooLarge(limit: string): AppError {
 function parseDocument(text: string, budget: Budget): readonly unknown[] | null {
   const values = parsePatch(text, budget).documents.map(({ value }) => value)
   if (budget.isExceeded)
-    throw tooLarge(`${formatLimit('nodes')} or ${formatLimit('characters')} after alias expansion`)
+    throw tooLargeError(`${formatLimit('nodes')} or ${formatLimit('characters')} after alias expansion`)
   // Without a separator, a Secret merges into the next object, and its data would not be masked.
   if (/^kind:\s*["']?Secret\b/m.test(text) && !values.some(value => textAt(value, 'kind') === 'Secret'))
     return null
@@ -48,18 +48,18 @@ function isObject(value: unknown): value is KubeObject {
 }
 
 /** A hook can have a `generateName` instead of a name. */
-function named(value: unknown): unknown {
+function withName(value: unknown): unknown {
   const name = textAt(value, 'metadata', 'name') || textAt(value, 'metadata', 'generateName')
   return { ...fieldsOf(value), metadata: { ...fieldsOf(at(value, 'metadata')), name } }
 }
 
-export function manifestObjects(manifest: string): ManifestObjects {
+export function parseManifestObjects(manifest: string): ManifestObjects {
   const objects: KubeObject[] = []
   const budget = new Budget()
   let invalidDocuments = 0
   for (const text of splitDocuments(manifest)) {
     const items = parseDocument(text, budget)?.flatMap(root =>
-      [...listItems(root)].map(({ value }) => named(value)),
+      [...listItems(root)].map(({ value }) => withName(value)),
     )
     if (items === undefined || !items.every(isObject)) invalidDocuments++
     for (const item of items ?? []) if (isObject(item)) objects.push(item)

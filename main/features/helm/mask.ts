@@ -41,11 +41,11 @@ export function containsSecret(value: unknown): boolean {
 }
 
 /** The data of every Secret in a value, both plain and in base64. */
-export function secretTexts(value: unknown, isInSecret = false, field = ''): readonly string[] {
+export function collectSecretValues(value: unknown, isInSecret = false, field = ''): readonly string[] {
   if (typeof value === 'object' && value !== null) {
     const isSecret = isInSecret || /^Secret(List)?$/.test(textAt(value, 'kind'))
     return Object.entries(value).flatMap(([key, item]) =>
-      secretTexts(item, isSecret, field || (isSecret && dataField.test(key) ? key : '')),
+      collectSecretValues(item, isSecret, field || (isSecret && dataField.test(key) ? key : '')),
     )
   }
   if (field === '' || value === null) return []

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest'
 import type { HelmDiff } from '#shared/ipc/index.ts'
-import { manifestObjects } from './manifest.ts'
-import { contentOf, detailsOf, diffReleases } from './release.ts'
+import { parseManifestObjects } from './manifest.ts'
+import { diffReleases, getReleaseContent, getReleaseDetails } from './release.ts'
 
 const document = (text: string): string => `---\n# Source: web/templates/a.yaml\n${text}\n`
 const configMap = (name: string, level = 'info'): string =>
   document(`apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}} # kept\ndata: {level: ${level}}`)
 const secret = (password: string): string =>
   `{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {password: ${password}, user: s3cret-user}}`
-const releaseOf = (manifest: string, fields: object = {}) => ({
+const createRelease = (manifest: string, fields: object = {}) => ({
   name: 'web',
   namespace: 'shop',
   manifest,
@@ -33,25 +33,28 @@ it.each([
   'apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringdata: {a: s3cret}',
   'apiVersion: v1\nkind: Secret\nmetadata: {name: a, annotations: {kubectl.kubernetes.io/last-applied-configuration: s3cret}}',
 ])('hides Secret data in manifests, hooks and diffs until revealed: %s', text => {
-  const release = releaseOf(configMap('a') + document(text) + configMap('b'), {
+  const release = createRelease(configMap('a') + document(text) + configMap('b'), {
     hooks: [{ path: 'hook.yaml', manifest: text }],
     info: { notes: 's3cret' },
     config: { list: ['s3cret'], nested: { key: 's3cret' } },
     chart: { values: { other: 's3cret' } },
   })
-  const hidden = contentOf(release, false)
+  const hidden = getReleaseContent(release, false)
   const diffs = [diffReleases({}, release, false), diffReleases(release, {}, false)]
   expect(JSON.stringify([hidden, diffs])).not.toContain('s3cret')
   expect(hidden.manifest).toContain(configMap('a'))
   expect(hidden.manifest).toContain(configMap('b'))
-  expect(contentOf(release, true)).toMatchObject({ manifest: release.manifest, notes: 's3cret' })
+  expect(getReleaseContent(release, true)).toMatchObject({ manifest: release.manifest, notes: 's3cret' })
 })
 
 it('shows which hidden keys changed, and which objects were added and removed', () => {
-  const before = releaseOf(document(secret('one')) + configMap('a') + configMap('old') + configMap('same'), {
-    config: { tag: '1', same: true },
-  })
-  const after = releaseOf(
+  const before = createRelease(
+    document(secret('one')) + configMap('a') + configMap('old') + configMap('same'),
+    {
+      config: { tag: '1', same: true },
+    },
+  )
+  const after = createRelease(
     configMap('same') + document(secret('two')) + configMap('a', 'debug') + configMap('new'),
     {
       config: { tag: '2', same: true },
@@ -70,7 +73,7 @@ it('shows which hidden keys changed, and which objects were added and removed', 
 
 it('reads duplicate keys as Helm does, skips empty documents and counts invalid ones', () => {
   const duplicate = document('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, name: b}')
-  const { objects, invalidDocuments } = manifestObjects(
+  const { objects, invalidDocuments } = parseManifestObjects(
     duplicate + document('') + document('a: [') + document('a: 1'),
   )
   expect(objects.map(({ metadata }) => metadata.name)).toEqual(['b'])
@@ -79,23 +82,23 @@ it('reads duplicate keys as Helm does, skips empty documents and counts invalid 
 
 it('hides Secret data quoted in the description of a failed upgrade', () => {
   const description = `Upgrade "web" failed: cannot patch: {"password":"${btoa('s3cret-pw')}"} s3cret-user`
-  expect(detailsOf(releaseOf(document(secret('s3cret-pw')), { info: { description } })).description).toBe(
-    'Upgrade "web" failed: cannot patch: {"password":"(hidden)"} (hidden)',
-  )
+  expect(
+    getReleaseDetails(createRelease(document(secret('s3cret-pw')), { info: { description } })).description,
+  ).toBe('Upgrade "web" failed: cannot patch: {"password":"(hidden)"} (hidden)')
 })
 
 it('compares hooks that have a generated name', () => {
   const manifest = 'apiVersion: batch/v1\nkind: Job\nmetadata: {generateName: migrate-}'
-  const diff = diffReleases({}, releaseOf('', { hooks: [{ path: 'job.yaml', manifest }] }), false)
+  const diff = diffReleases({}, createRelease('', { hooks: [{ path: 'job.yaml', manifest }] }), false)
   expect(changedLines(diff)).toEqual([['added Job migrate- (hook)']])
 })
 
-const valuesOf = (config: object, manifest = ''): string =>
-  contentOf(releaseOf(manifest, { config }), false).values
+const maskedValues = (config: object, manifest = ''): string =>
+  getReleaseContent(createRelease(manifest, { config }), false).values
 
 it('shows booleans and numbers, and hides text', () => {
   const config = { create: true, replicas: 1, tag: 'v1', keycloak: { ports: [{ name: 'http', port: 80 }] } }
-  const values = valuesOf(config, document(secret('"retries=1 tls=true"')))
+  const values = maskedValues(config, document(secret('"retries=1 tls=true"')))
   for (const line of ['create: true', 'replicas: 1', 'tag: (hidden)', 'name: (hidden)', 'port: 80'])
     expect(values).toContain(line)
 })
@@ -115,20 +118,23 @@ it.each<[object, string?]>([
   [{ id: 7654321 }, `{apiVersion: x/v1, kind: Template, metadata: {name: a}, spec: ${secret('7654321')}}`],
   [{ id: 7654321 }, 'kind: Secret\ndata: {a: 7654321'],
 ])('hides the secret number in %j (manifest: %s)', (config, manifest = '') => {
-  const plain = releaseOf('', { config: { ...config, other: 1 } })
-  for (const release of [releaseOf(manifest, { config }), releaseOf('', { config, hooks: [{ manifest }] })]) {
-    const shown = [
-      contentOf(release, false),
+  const plain = createRelease('', { config: { ...config, other: 1 } })
+  for (const release of [
+    createRelease(manifest, { config }),
+    createRelease('', { config, hooks: [{ manifest }] }),
+  ]) {
+    const outputs = [
+      getReleaseContent(release, false),
       diffReleases(plain, release, false),
       diffReleases(release, plain, false),
     ]
-    expect(JSON.stringify(shown)).not.toContain('7654321')
+    expect(JSON.stringify(outputs)).not.toContain('7654321')
   }
 })
 
 it('shows changed numbers in a diff, and marks changed text in lists', () => {
   const withValues = (replicas: number, value: string) =>
-    releaseOf('', {
+    createRelease('', {
       config: {
         replicas,
         env: [

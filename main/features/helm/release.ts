@@ -13,38 +13,38 @@ import {
   textAt,
   timeAt,
 } from '#shared/kube/index.ts'
-import { type ManifestObjects, manifestObjects, maskManifest } from './manifest.ts'
-import { hidden, type Mask, maskSecrets, maskValues, secretTexts } from './mask.ts'
-import { valueMask } from './values.ts'
+import { type ManifestObjects, maskManifest, parseManifestObjects } from './manifest.ts'
+import { collectSecretValues, hidden, type Mask, maskSecrets, maskValues } from './mask.ts'
+import { createValueMask } from './values.ts'
 
 const maxDescriptionLength = 4000
 const maxNameLength = 300
 /** Hiding shorter strings would garble a message without protecting anything. */
 const minSecretLength = 6
 
-export function detailsOf(release: Fields): HelmDetails {
+export function getReleaseDetails(release: Fields): HelmDetails {
   const chart = (field: string): string => textAt(release, 'chart', 'metadata', field).slice(0, maxNameLength)
   return {
     chart: [chart('name'), chart('version')].filter(part => part !== '').join('-'),
     appVersion: chart('appVersion'),
-    description: descriptionOf(release).slice(0, maxDescriptionLength),
+    description: getMaskedDescription(release).slice(0, maxDescriptionLength),
     updated: Math.max(0, timeAt(release, 'info', 'last_deployed')),
-    apis: [...new Set(textAt(release, 'manifest').split(/^---/m).flatMap(apiOf))].slice(0, 500),
+    apis: [...new Set(textAt(release, 'manifest').split(/^---/m).flatMap(extractApi))].slice(0, 500),
   }
 }
 
 /** Reads two lines of the document, because parsing every manifest would slow down the release list. */
-function apiOf(document: string): readonly string[] {
+function extractApi(document: string): readonly string[] {
   const apiVersion = /^apiVersion: +["']?([\w./-]{1,317})/m.exec(document)?.[1]
   const kind = /^kind: +["']?(\w{1,63})/m.exec(document)?.[1]
   return apiVersion && kind && !kind.endsWith('List') ? [`${apiVersion} ${kind}`] : []
 }
 
 /** The error of a failed upgrade can quote the Secret that the API server rejected. */
-function descriptionOf(release: Fields): string {
+function getMaskedDescription(release: Fields): string {
   const description = textAt(release, 'info', 'description')
   if (!/fail/i.test(description)) return description
-  return secretTexts(parse(release))
+  return collectSecretValues(parse(release))
     .filter(value => value.length >= minSecretLength)
     .sort((a, b) => b.length - a.length)
     .reduce((text, value) => text.replaceAll(value, hidden), description)
@@ -66,23 +66,25 @@ function mergeValues(user: Fields, defaults: Fields, isRoot = true): Fields {
   return Object.fromEntries(merged)
 }
 
-function hooksOf(release: Fields): string {
+function joinHookManifests(release: Fields): string {
   return listAt(release, 'hooks')
     .map(hook => `---\n# Source: ${textAt(hook, 'path')}\n${textAt(hook, 'manifest')}\n`)
     .join('')
 }
 
 const parse = (release: Fields): readonly [manifest: ManifestObjects, hooks: ManifestObjects] => [
-  manifestObjects(textAt(release, 'manifest')),
-  manifestObjects(hooksOf(release)),
+  parseManifestObjects(textAt(release, 'manifest')),
+  parseManifestObjects(joinHookManifests(release)),
 ]
 
 /** An invalid document could be a Secret that contains any of the values. */
-const maskFor = (parts: readonly ManifestObjects[]): Mask =>
-  parts.some(({ invalidDocuments }) => invalidDocuments > 0) ? maskValues : valueMask(secretTexts(parts))
+const createMask = (parts: readonly ManifestObjects[]): Mask =>
+  parts.some(({ invalidDocuments }) => invalidDocuments > 0)
+    ? maskValues
+    : createValueMask(collectSecretValues(parts))
 
-export function contentOf(release: Fields, reveal: boolean): HelmContent {
-  const mask: Mask = reveal ? value => value : maskFor(parse(release))
+export function getReleaseContent(release: Fields, reveal: boolean): HelmContent {
+  const mask: Mask = reveal ? value => value : createMask(parse(release))
   const values = (fields: Fields): string => (Object.keys(fields).length === 0 ? '' : printYaml(mask(fields)))
   const manifest = (text: string): string => (reveal ? text : maskManifest(text))
   const notes = textAt(release, 'info', 'notes')
@@ -90,13 +92,13 @@ export function contentOf(release: Fields, reveal: boolean): HelmContent {
     values: values(userValues(release)),
     computedValues: values(mergeValues(userValues(release), defaultValues(release))),
     manifest: manifest(textAt(release, 'manifest')),
-    hooks: manifest(hooksOf(release)),
+    hooks: manifest(joinHookManifests(release)),
     notes: reveal || notes === '' ? notes : null,
   }
 }
 
 /** `before` is undefined for an addition, and `after` is undefined for a removal. */
-function changeOf(title: string, before: unknown, after: unknown, mask: Mask): readonly HelmChange[] {
+function diffEntry(title: string, before: unknown, after: unknown, mask: Mask): readonly HelmChange[] {
   if (isEqual(before, after)) return []
   if (before === undefined)
     return [{ title, change: 'added', rows: diffLines({ type: 'added', after: mask(after) }) }]
@@ -115,11 +117,11 @@ function indexObjects(release: Fields): {
   readonly byKey: ReadonlyMap<string, { readonly title: string; readonly object: KubeObject }>
   readonly parts: readonly ManifestObjects[]
 } {
-  const home = textAt(release, 'namespace')
+  const releaseNamespace = textAt(release, 'namespace')
   const [manifest, hooks] = parse(release)
   const entry = (object: KubeObject, suffix: string) => {
-    const namespace = textAt(object, 'metadata', 'namespace') || home
-    const title = `${object.kind} ${namespace === home ? '' : `${namespace}/`}${object.metadata.name}${suffix}`
+    const namespace = textAt(object, 'metadata', 'namespace') || releaseNamespace
+    const title = `${object.kind} ${namespace === releaseNamespace ? '' : `${namespace}/`}${object.metadata.name}${suffix}`
     return [`${parseApiVersion(object.apiVersion).group} ${title}`, { title, object }] as const
   }
   return {
@@ -137,14 +139,19 @@ export function diffReleases(before: Fields, after: Fields, reveal: boolean): He
   const values = (title: string, read: (release: Fields) => Fields): readonly HelmChange[] => {
     const [old, next] = [before, after]
       .map(read)
-      .map(each => (Object.keys(each).length > 0 ? each : undefined))
-    return changeOf(title, old, next, maskUnlessRevealed(maskFor(parts)))
+      .map(fields => (Object.keys(fields).length > 0 ? fields : undefined))
+    return diffEntry(title, old, next, maskUnlessRevealed(createMask(parts)))
   }
   const [old, next] = [indexObjects(before), indexObjects(after)]
   const parts = [...old.parts, ...next.parts]
   const all = new Map([...next.byKey, ...old.byKey])
   const objects = [...all].flatMap(([key, { title }]) =>
-    changeOf(title, old.byKey.get(key)?.object, next.byKey.get(key)?.object, maskUnlessRevealed(maskSecrets)),
+    diffEntry(
+      title,
+      old.byKey.get(key)?.object,
+      next.byKey.get(key)?.object,
+      maskUnlessRevealed(maskSecrets),
+    ),
   )
   return {
     changes: [

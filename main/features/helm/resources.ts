@@ -4,7 +4,7 @@ import { liveView, type Sources } from '#main/cluster/live/index.ts'
 import type { HelmResource, HelmResources, OpenState } from '#shared/ipc/index.ts'
 import { healthOf } from '#shared/kinds/index.ts'
 import {
-  gapOf,
+  getListError,
   itemsOf,
   type KubeObject,
   type ObjectRef,
@@ -13,7 +13,7 @@ import {
 } from '#shared/kube/index.ts'
 import { Loader } from './loader.ts'
 import type { ManifestObjects } from './manifest.ts'
-import { readStored, type ViewSetup } from './storage.ts'
+import { type HelmViewOptions, readStoredRelease } from './storage.ts'
 
 type LiveState = Pick<HelmResource, 'health' | 'drift'>
 
@@ -22,11 +22,11 @@ const missing: LiveState = { health: null, drift: { state: 'missing' } }
 const unknown = (reason: string): LiveState => ({ health: null, drift: { state: 'unknown', reason } })
 
 export function watchResources(
-  setup: ViewSetup,
+  options: HelmViewOptions,
   storage: ObjectRef,
   reveal: boolean,
 ): OpenState<unknown, HelmResources> {
-  const { api, run, clock } = setup
+  const { api, run, clock } = options
   const manifests = new Loader<ManifestObjects>(clock)
   const states = new Loader<LiveState>(clock)
 
@@ -40,11 +40,11 @@ export function watchResources(
     return { health: healthOf(live), drift }
   }
 
-  const resourceOf = (sources: Sources, manifest: KubeObject, index: number): HelmResource => {
+  const toResource = (sources: Sources, manifest: KubeObject, index: number): HelmResource => {
     const { kind, metadata } = manifest
     const { group, version } = parseApiVersion(manifest.apiVersion)
     const versions = sources.served.resources.filter(info => info.group === group && info.kind === kind)
-    const info = versions.find(each => each.version === version) ?? versions[0]
+    const info = versions.find(candidate => candidate.version === version) ?? versions[0]
     const namespace = info?.namespaced === false ? '' : textAt(metadata, 'namespace') || storage.namespace
     const { name } = metadata
     const ref = info && {
@@ -52,37 +52,37 @@ export function watchResources(
       namespace,
       name,
     }
-    const stateOf = (): LiveState => {
+    const getState = (): LiveState => {
       const list = sources.readKind(group, kind, { namespace, form: 'metadata' })
       if (list.state === 'loading') return loading
       if (list.state === 'unreadable') return unknown(list.error.message)
-      if (list.state === 'notServed' && setup.isSnapshot)
+      if (list.state === 'notServed' && options.isSnapshot)
         return unknown('The snapshot does not include this kind.')
       if (list.state === 'known' && list.staleSince !== null)
         return unknown('The connection to the cluster was lost. Gatehouse is reconnecting.')
-      const listed = itemsOf(list).find(item => item.metadata.name === name)
-      const gap = gapOf(list)
-      if (listed === undefined || ref === undefined) return gap ? unknown(gap.message) : missing
-      const loaded = states.read(String(index), listed.metadata.resourceVersion ?? '', signal =>
+      const listItem = itemsOf(list).find(item => item.metadata.name === name)
+      const listError = getListError(list)
+      if (listItem === undefined || ref === undefined) return listError ? unknown(listError.message) : missing
+      const loaded = states.read(String(index), listItem.metadata.resourceVersion ?? '', signal =>
         loadState(manifest, ref, signal),
       )
       return loaded === undefined ? loading : 'error' in loaded ? unknown(loaded.error.message) : loaded.value
     }
-    return { kind, namespace, name, ref: ref ?? null, ...stateOf() }
+    return { kind, namespace, name, ref: ref ?? null, ...getState() }
   }
 
   return liveView({
-    ...setup,
-    gather: 150,
-    attach(changed) {
-      const stops = [manifests.attach(changed), states.attach(changed)]
+    ...options,
+    debounceMs: 150,
+    attach(onChange) {
+      const disposers = [manifests.attach(onChange), states.attach(onChange)]
       return () => {
-        for (const stop of stops) stop()
+        for (const dispose of disposers) dispose()
       }
     },
     compute(sources) {
       const loaded = manifests.read('', '', async signal =>
-        run(signal, 'objects', await readStored(api, storage, signal)),
+        run(signal, 'objects', await readStoredRelease(api, storage, signal)),
       )
       if (loaded === undefined || 'error' in loaded)
         return {
@@ -92,7 +92,7 @@ export function watchResources(
           invalidDocuments: 0,
         }
       const { objects, invalidDocuments } = loaded.value
-      const resources = objects.map((manifest, index) => resourceOf(sources, manifest, index))
+      const resources = objects.map((manifest, index) => toResource(sources, manifest, index))
       return { isLoading: false, error: null, resources, invalidDocuments }
     },
   })

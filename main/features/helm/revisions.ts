@@ -4,24 +4,25 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import { liveView, type Sources } from '#main/cluster/live/index.ts'
 import type { FailureReport, HelmDetails, HelmRevision, HelmRevisions, OpenState } from '#shared/ipc/index.ts'
 import {
-  gapOf,
+  getListError,
   itemsOf,
-  type Known,
   type KubeObject,
+  type ObjectListState,
   type ObjectRef,
   refKey,
   textAt,
   timeAt,
 } from '#shared/kube/index.ts'
-import { failureOf, mayBeFailing, upgradeBlockerOf } from './failure.ts'
+import { detectReleaseFailure, findUpgradeBlocker, isFailedOrPending } from './failure.ts'
 import { Loader } from './loader.ts'
-import { readStored, type ViewSetup } from './storage.ts'
+import { type HelmViewOptions, readStoredRelease } from './storage.ts'
 
-interface Stored extends Pick<HelmRevision, 'namespace' | 'name' | 'revision' | 'status' | 'storage'> {
+interface StoredRevision
+  extends Pick<HelmRevision, 'namespace' | 'name' | 'revision' | 'status' | 'storage'> {
   readonly object: KubeObject
 }
 
-function storedRevision(object: KubeObject): readonly Stored[] {
+function parseStoredRevision(object: KubeObject): readonly StoredRevision[] {
   const [, name, revision] = /^sh\.helm\.release\.v1\.(.+)\.v(\d{1,15})$/.exec(object.metadata.name) ?? []
   const namespace = textAt(object, 'metadata', 'namespace')
   if (name === undefined || namespace === '') return []
@@ -32,7 +33,10 @@ function storedRevision(object: KubeObject): readonly Stored[] {
 }
 
 /** Keeps the first item with each key. */
-function unique(items: readonly Stored[], keyOf: (item: Stored) => string | number): readonly Stored[] {
+function unique(
+  items: readonly StoredRevision[],
+  keyOf: (item: StoredRevision) => string | number,
+): readonly StoredRevision[] {
   const seen = new Set<string | number>()
   return items.filter(item => !seen.has(keyOf(item)) && seen.add(keyOf(item)))
 }
@@ -42,7 +46,7 @@ const caches = new WeakMap<ApiClient, Map<string, HelmDetails>>()
 const maxCached = 5000
 
 async function loadDetails(
-  { api, run }: ViewSetup,
+  { api, run }: HelmViewOptions,
   storage: ObjectRef,
   version: string,
   signal: AbortSignal,
@@ -50,7 +54,8 @@ async function loadDetails(
   const cache = caches.get(api) ?? new Map<string, HelmDetails>()
   caches.set(api, cache)
   const key = `${refKey(storage)} ${version}`
-  const details = cache.get(key) ?? (await run(signal, 'details', await readStored(api, storage, signal)))
+  const details =
+    cache.get(key) ?? (await run(signal, 'details', await readStoredRelease(api, storage, signal)))
   if (cache.size >= maxCached) cache.clear()
   cache.set(key, details)
   return details
@@ -68,16 +73,19 @@ interface Query {
 
 /** Reads revisions inside a `liveView`. */
 export interface RevisionReader {
-  readonly attach: (changed: () => void) => () => void
-  read(sources: Sources, query: Query): { lists: readonly Known[]; revisions: readonly HelmRevision[] }
+  readonly attach: (onChange: () => void) => () => void
+  read(
+    sources: Sources,
+    query: Query,
+  ): { lists: readonly ObjectListState[]; revisions: readonly HelmRevision[] }
 }
 
-export function revisionReader(setup: ViewSetup): RevisionReader {
-  const loader = new Loader<HelmDetails>(setup.clock)
-  const withDetails = ({ object, ...stored }: Stored, sources: Sources): HelmRevision => {
+export function createRevisionReader(options: HelmViewOptions): RevisionReader {
+  const loader = new Loader<HelmDetails>(options.clock)
+  const withDetails = ({ object, ...stored }: StoredRevision, sources: Sources): HelmRevision => {
     const version = `${object.metadata.uid} ${object.metadata.resourceVersion}`
     const loaded = loader.read(refKey(stored.storage), version, signal =>
-      loadDetails(setup, stored.storage, version, signal),
+      loadDetails(options, stored.storage, version, signal),
     )
     const details = loaded !== undefined && 'value' in loaded ? loaded.value : null
     const revision = {
@@ -90,62 +98,62 @@ export function revisionReader(setup: ViewSetup): RevisionReader {
     // Uninstalling changes the status of an old revision instead of creating a new one.
     const modified = Number(textAt(object, 'metadata', 'labels', 'modifiedAt')) * 1000
     const since = (stored.status === 'uninstalling' && modified) || revision.updated
-    const upgradeBlocker = upgradeBlockerOf(revision, setup.isSnapshot ? null : sources.served)
+    const upgradeBlocker = findUpgradeBlocker(revision, options.isSnapshot ? null : sources.served)
     return {
       ...revision,
       upgradeBlocker,
-      failure: failureOf(revision, since, setup.takenAt() ?? sources.now),
+      failure: detectReleaseFailure(revision, since, options.takenAt() ?? sources.now),
     }
   }
   return {
-    attach: changed => loader.attach(changed),
+    attach: onChange => loader.attach(onChange),
     read(sources, { namespace = '', name, hasStatus = () => true }) {
       const query = { namespace, labelSelector: 'owner=helm', allowPartial: true, form: 'metadata' } as const
       const lists = storageKinds.map(kind => sources.readKind('', kind, query))
       const all = lists
         .flatMap(itemsOf)
-        .flatMap(storedRevision)
-        .filter(each => name === undefined || each.name === name)
+        .flatMap(parseStoredRevision)
+        .filter(item => name === undefined || item.name === name)
         .sort((a, b) => b.revision - a.revision)
-      const revisions = unique(all, each => (name ? each.revision : `${each.namespace}/${each.name}`))
+      const revisions = unique(all, item => (name ? item.revision : `${item.namespace}/${item.name}`))
         .filter(({ status }) => hasStatus(status))
-        .map(each => withDetails(each, sources))
+        .map(item => withDetails(item, sources))
       return { lists, revisions }
     },
   }
 }
 
-const staleSinceOf = (lists: readonly Known[]): number | null =>
+const staleSinceOf = (lists: readonly ObjectListState[]): number | null =>
   lists.flatMap(list => (list.state === 'known' ? (list.staleSince ?? []) : []))[0] ?? null
 
-export function watchRevisions(setup: ViewSetup, query: Query): OpenState<unknown, HelmRevisions> {
-  const { attach, read } = revisionReader(setup)
+export function watchRevisions(options: HelmViewOptions, query: Query): OpenState<unknown, HelmRevisions> {
+  const { attach, read } = createRevisionReader(options)
   const compute = (sources: Sources): HelmRevisions => {
     const { lists, revisions } = read(sources, query)
     return {
       isLoading: lists.some(({ state }) => state === 'loading'),
       revisions,
-      gap: lists.map(gapOf).find(gap => gap !== null) ?? null,
+      gap: lists.map(getListError).find(error => error !== null) ?? null,
       isStale: staleSinceOf(lists) !== null,
     }
   }
-  return liveView({ ...setup, gather: 150, attach, compute })
+  return liveView({ ...options, debounceMs: 150, attach, compute })
 }
 
-export function watchFailures(setup: ViewSetup): OpenState<unknown, FailureReport> {
-  const { attach, read } = revisionReader(setup)
+export function watchFailures(options: HelmViewOptions): OpenState<unknown, FailureReport> {
+  const { attach, read } = createRevisionReader(options)
   const compute = (sources: Sources): FailureReport => {
-    const { lists, revisions } = read(sources, { hasStatus: mayBeFailing })
-    const gaps = [
-      ...lists.map((list, index) => ({ kind: storageKinds[index] ?? '', error: gapOf(list) })),
+    const { lists, revisions } = read(sources, { hasStatus: isFailedOrPending })
+    const errors = [
+      ...lists.map((list, index) => ({ kind: storageKinds[index] ?? '', error: getListError(list) })),
       { kind: 'HelmRelease', error: revisions.find(({ error }) => error !== null)?.error },
     ]
     return {
       failures: revisions.flatMap(({ failure, isLoaded }) => (isLoaded && failure) || []),
-      complete: lists.every(({ state }) => state !== 'loading') && revisions.every(each => each.isLoaded),
-      unreadable: gaps.flatMap(({ kind, error }) => (error ? [{ kind, error }] : [])),
+      complete: lists.every(({ state }) => state !== 'loading') && revisions.every(item => item.isLoaded),
+      unreadable: errors.flatMap(({ kind, error }) => (error ? [{ kind, error }] : [])),
       staleSince: staleSinceOf(lists),
     }
   }
-  return liveView({ ...setup, gather: 150, attach, compute })
+  return liveView({ ...options, debounceMs: 150, attach, compute })
 }

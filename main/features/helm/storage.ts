@@ -5,7 +5,7 @@ import { type ObjectRef, textAt } from '#shared/kube/index.ts'
 import type { StoredRelease } from './decode.ts'
 import type { RunJob } from './jobs.ts'
 
-export interface ViewSetup {
+export interface HelmViewOptions {
   readonly api: ApiClient
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
@@ -17,7 +17,7 @@ export interface ViewSetup {
 }
 
 /** Reads the Secret or ConfigMap of one revision. */
-export async function readStored(
+export async function readStoredRelease(
   api: ApiClient,
   ref: ObjectRef,
   signal: AbortSignal,

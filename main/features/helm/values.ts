@@ -2,20 +2,21 @@
 import { at, isMapping, listOf, textAt } from '#shared/kube/index.ts'
 import { type Mask, mapFields, maskValues } from './mask.ts'
 
-const secretPart = /secret|passw|passphrase|passcode|token|credential|(api|access|private)key|licen[cs]e/i
-const secretWord =
+const secretSubstringPattern =
+  /secret|passw|passphrase|passcode|token|credential|(api|access|private)key|licen[cs]e/i
+const secretWordPattern =
   /^((db|admin|root|user)?(pass|pwd?)|key|pin(code)?|t?otp|psk|salt|seed|cred|auth|jwt|hmac|dsn)s?$/i
 /** Booleans and shorter numbers are common, so they are masked only if they equal a whole Secret value. */
 const minEmbeddedLength = 3
 
 const isSecretName = (name: string): boolean =>
-  secretPart.test(name) ||
-  name.split(/[^a-zA-Z]|(?<=[a-z])(?=[A-Z])|(?=[A-Z][a-z])/).some(word => secretWord.test(word))
+  secretSubstringPattern.test(name) ||
+  name.split(/[^a-zA-Z]|(?<=[a-z])(?=[A-Z])|(?=[A-Z][a-z])/).some(word => secretWordPattern.test(word))
 
 /** Shows booleans, numbers and null, unless the key looks sensitive or the value is in `secretValues`. */
-export function valueMask(secretTexts: readonly string[]): Mask {
-  const whole = new Set(secretTexts.map(text => text.trim()))
-  const numbers = [...new Set(secretTexts.join(' ').match(/\d[\d.e+]{2,}/g))].join(' ')
+export function createValueMask(secretValues: readonly string[]): Mask {
+  const exactValues = new Set(secretValues.map(text => text.trim()))
+  const numbers = [...new Set(secretValues.join(' ').match(/\d[\d.e+]{2,}/g))].join(' ')
   const isEmbedded = (value: number): boolean =>
     String(value).length >= minEmbeddedLength &&
     // Go templates print large numbers as 1.234567e+06.
@@ -32,7 +33,7 @@ export function valueMask(secretTexts: readonly string[]): Mask {
       return value.map((item, index) => mask(item, listOf(previous)[index]))
     const isPlain =
       typeof value === 'number' ? !isEmbedded(Math.abs(value)) : typeof value === 'boolean' || value === null
-    return isPlain && !whole.has(String(value)) ? value : maskValues(value, previous)
+    return isPlain && !exactValues.has(String(value)) ? value : maskValues(value, previous)
   }
   return mask
 }

@@ -37,10 +37,10 @@ export class Block {
   readonly #prefixes = new Uint8Array(blockLines)
   readonly #codes = new Uint8Array(blockLines)
 
-  constructor(first: number, room: number) {
+  constructor(first: number, capacity: number) {
     this.first = first
     // Avoid the Buffer pool, because a slice would keep the whole pool alive.
-    this.#bytes = Buffer.allocUnsafeSlow(Math.max(room, blockBytes))
+    this.#bytes = Buffer.allocUnsafeSlow(Math.max(capacity, blockBytes))
   }
 
   /** One past the last entry's sequence number. */
@@ -57,16 +57,16 @@ export class Block {
     return this.count < blockLines && this.#used + length <= this.#bytes.length
   }
 
-  line(source: number, bytes: Uint8Array, prefix: number, code: number): void {
+  addLine(source: number, bytes: Uint8Array, prefix: number, code: number): void {
     this.#bytes.set(bytes, this.#used)
     this.#used += bytes.length
     this.lines++
     this.levels[code] = (this.levels[code] ?? 0) + 1
-    this.#entry(source, prefix, code)
+    this.#addEntry(source, prefix, code)
   }
 
-  mark(source: number): void {
-    this.#entry(source, 0, markCode)
+  addMark(source: number): void {
+    this.#addEntry(source, 0, markCode)
   }
 
   /** Shrinks the buffer to release unused space. */
@@ -87,24 +87,24 @@ export class Block {
 
   /** Returns the line without its timestamp. */
   text(number: number): Buffer {
-    const at = number - this.first
-    return this.#bytes.subarray(this.#begin(at) + (this.#prefixes[at] ?? 0), this.#ends[at])
+    const index = number - this.first
+    return this.#bytes.subarray(this.#startOffset(index) + (this.#prefixes[index] ?? 0), this.#ends[index])
   }
 
   /** Returns the line's timestamp prefix, or an empty string. */
   time(number: number): string {
-    const at = number - this.first
-    const begin = this.#begin(at)
-    const length = this.#prefixes[at] ?? 0
+    const index = number - this.first
+    const begin = this.#startOffset(index)
+    const length = this.#prefixes[index] ?? 0
     // The prefix includes a trailing space.
     return this.#bytes.toString('latin1', begin, begin + length).trimEnd()
   }
 
-  #begin(at: number): number {
-    return at === 0 ? 0 : (this.#ends[at - 1] ?? 0)
+  #startOffset(index: number): number {
+    return index === 0 ? 0 : (this.#ends[index - 1] ?? 0)
   }
 
-  #entry(source: number, prefix: number, code: number): void {
+  #addEntry(source: number, prefix: number, code: number): void {
     this.#ends[this.count] = this.#used
     this.#sources[this.count] = source
     this.#prefixes[this.count] = prefix

@@ -2,28 +2,28 @@ import type { LogEntry, LogSpan, PodLogLine } from '#shared/ipc/index.ts'
 import type { PlainLine } from '#shared/logs/ansi.ts'
 import { jsonFields } from '#shared/logs/fields.ts'
 import { type Block, levelName, markCode } from './block.ts'
-import { type LineStore, longestLine } from './lineStore.ts'
-import { searchedBytes, searchedText, shownLine } from './text.ts'
+import { type LineStore, maxLineBytes } from './lineStore.ts'
+import { decodeLine, maxSearchBytes, toSearchText } from './text.ts'
 
 /** Display limit per line, in UTF-16 code units. `logs.line` returns the full line. */
-const shownUnits = 4000
+const maxLineLength = 4000
 /** Once a frame exceeds this length, further lines are truncated to `shortLineLength`. */
-const frameUnits = 300_000
-const shortUnits = 400
+const maxFrameLength = 300_000
+const shortLineLength = 400
 /** Bytes of long lines to parse per frame. The rest is deferred to the next frame. */
-const frameBytes = 512 * 1024
+const parseBytesPerFrame = 512 * 1024
 
 export interface EntryOptions {
   readonly isContext: boolean
   /** Whether an entry matches the search. Null if there is no search. */
-  readonly meets: ((number: number, shown: string) => boolean) | null
+  readonly isMatch: ((number: number, visibleText: string) => boolean) | null
 }
 
 /** Cached rendering of a line. */
-interface MadeLine {
-  readonly shown: PlainLine
+interface RenderedLine {
+  readonly visible: PlainLine
   /** The limit that `visible` was truncated to. */
-  readonly units: number
+  readonly maxLength: number
   /** Length of the full line. Null until computed, which is expensive. */
   length: number | null
   /** Undefined until parsed. */
@@ -34,34 +34,34 @@ interface MadeLine {
  * Renders one session's log entries. Caches the previous frame's lines and spreads expensive parsing across
  * frames.
  */
-export class EntryMaker {
+export class EntryRenderer {
   readonly #store: LineStore
-  #before = new Map<number, MadeLine>()
-  #made = new Map<number, MadeLine>()
-  #unitsLeft = frameUnits
-  #bytesLeft = frameBytes
-  #isWhole = true
+  #previousFrame = new Map<number, RenderedLine>()
+  #currentFrame = new Map<number, RenderedLine>()
+  #lengthLeft = maxFrameLength
+  #bytesLeft = parseBytesPerFrame
+  #isComplete = true
 
   constructor(store: LineStore) {
     this.#store = store
   }
 
-  begin(): void {
-    this.#before = this.#made
-    this.#made = new Map()
-    this.#unitsLeft = frameUnits
-    this.#bytesLeft = frameBytes
-    this.#isWhole = true
+  beginFrame(): void {
+    this.#previousFrame = this.#currentFrame
+    this.#currentFrame = new Map()
+    this.#lengthLeft = maxFrameLength
+    this.#bytesLeft = parseBytesPerFrame
+    this.#isComplete = true
   }
 
   /** False if some work was deferred to the next frame. */
-  get isWhole(): boolean {
-    return this.#isWhole
+  get isComplete(): boolean {
+    return this.#isComplete
   }
 
-  entry(number: number, options: EntryOptions): LogEntry {
+  render(number: number, options: EntryOptions): LogEntry {
     const block = this.#store.block(number)
-    if (block.code(number) !== markCode) return this.#line(block, number, options)
+    if (block.code(number) !== markCode) return this.#toLogLine(block, number, options)
     const { source, text, meaning } = this.#store.markAt(number) ?? {
       source: null,
       text: '',
@@ -70,56 +70,56 @@ export class EntryMaker {
     return { type: 'mark', number, source, text, meaning }
   }
 
-  #line(block: Block, number: number, { isContext, meets }: EntryOptions): PodLogLine {
+  #toLogLine(block: Block, number: number, { isContext, isMatch }: EntryOptions): PodLogLine {
     const bytes = block.text(number)
-    const units = this.#unitsLeft > 0 ? shownUnits : shortUnits
-    const line = this.#lineOf(number, bytes, units)
-    const text = cutAt(line.shown.text, units)
-    this.#unitsLeft -= text.length
-    const fields = units === shownUnits ? this.#fields(line, bytes) : null
+    const maxLength = this.#lengthLeft > 0 ? maxLineLength : shortLineLength
+    const line = this.#getRenderedLine(number, bytes, maxLength)
+    const text = truncate(line.visible.text, maxLength)
+    this.#lengthLeft -= text.length
+    const fields = maxLength === maxLineLength ? this.#getFields(line, bytes) : null
     return {
       type: 'line',
       number,
       source: block.source(number),
       time: block.time(number),
       text,
-      spans: spansWithin(line.shown.spans, text.length),
+      spans: truncateSpans(line.visible.spans, text.length),
       level: levelName(block.code(number)),
       fields,
-      cut: this.#length(line, bytes) - text.length + this.#store.cutAt(number),
-      isHit: !isContext && meets?.(number, text) === true,
+      truncatedLength: this.#getFullLength(line, bytes) - text.length + this.#store.truncatedBytesAt(number),
+      isHit: !isContext && isMatch?.(number, text) === true,
       isContext,
     }
   }
 
-  #lineOf(number: number, bytes: Buffer, units: number): MadeLine {
-    const known = this.#before.get(number)
-    const line = known !== undefined && known.units >= units ? known : madeLine(bytes, units)
-    this.#made.set(number, line)
+  #getRenderedLine(number: number, bytes: Buffer, maxLength: number): RenderedLine {
+    const cached = this.#previousFrame.get(number)
+    const line = cached !== undefined && cached.maxLength >= maxLength ? cached : renderLine(bytes, maxLength)
+    this.#currentFrame.set(number, line)
     return line
   }
 
-  #fields(line: MadeLine, bytes: Buffer): PodLogLine['fields'] {
+  #getFields(line: RenderedLine, bytes: Buffer): PodLogLine['fields'] {
     if (line.fields !== undefined) return line.fields
-    if (!this.#mayLookAt(Math.min(bytes.length, searchedBytes))) return null
-    const { text } = line.shown
-    line.fields = jsonFields(line.length === text.length ? text : searchedText(bytes))
+    if (!this.#tryReserve(Math.min(bytes.length, maxSearchBytes))) return null
+    const { text } = line.visible
+    line.fields = jsonFields(line.length === text.length ? text : toSearchText(bytes))
     return line.fields
   }
 
   /** Uses the byte count as an upper bound until the length is computed. */
-  #length(line: MadeLine, bytes: Buffer): number {
+  #getFullLength(line: RenderedLine, bytes: Buffer): number {
     if (line.length !== null) return line.length
-    if (!this.#mayLookAt(bytes.length)) return bytes.length
-    line.length = shownLine(bytes, longestLine).text.length
+    if (!this.#tryReserve(bytes.length)) return bytes.length
+    line.length = decodeLine(bytes, maxLineBytes).text.length
     return line.length
   }
 
   /** Short lines are always parsed. Long ones use the frame's budget, which allows at least one. */
-  #mayLookAt(bytes: number): boolean {
-    if (bytes <= bytesOf(shortUnits)) return true
+  #tryReserve(bytes: number): boolean {
+    if (bytes <= maxBytesForLength(shortLineLength)) return true
     if (this.#bytesLeft <= 0) {
-      this.#isWhole = false
+      this.#isComplete = false
       return false
     }
     this.#bytesLeft -= bytes
@@ -127,37 +127,37 @@ export class EntryMaker {
   }
 }
 
-function madeLine(bytes: Buffer, units: number): MadeLine {
-  const most = bytesOf(units)
-  const { text, spans } = shownLine(bytes, most)
-  const shown = cutAt(text, units)
+function renderLine(bytes: Buffer, maxLength: number): RenderedLine {
+  const maxBytes = maxBytesForLength(maxLength)
+  const { text, spans } = decodeLine(bytes, maxBytes)
+  const visibleText = truncate(text, maxLength)
   return {
-    shown: { text: shown, spans: spansWithin(spans, shown.length) },
-    units,
-    length: bytes.length <= most ? text.length : null,
+    visible: { text: visibleText, spans: truncateSpans(spans, visibleText.length) },
+    maxLength,
+    length: bytes.length <= maxBytes ? text.length : null,
     fields: undefined,
   }
 }
 
 /** Allows for multi-byte characters and escape sequences. */
-function bytesOf(units: number): number {
-  return 4 * units + 4096
+function maxBytesForLength(maxLength: number): number {
+  return 4 * maxLength + 4096
 }
 
 /** Avoids splitting a surrogate pair. */
-function cutAt(text: string, units: number): string {
-  if (text.length <= units) return text
-  const last = text.charCodeAt(units - 1)
-  return text.slice(0, last >= 0xd800 && last <= 0xdbff ? units - 1 : units)
+function truncate(text: string, maxLength: number): string {
+  if (text.length <= maxLength) return text
+  const last = text.charCodeAt(maxLength - 1)
+  return text.slice(0, last >= 0xd800 && last <= 0xdbff ? maxLength - 1 : maxLength)
 }
 
-function spansWithin(spans: readonly LogSpan[], units: number): readonly LogSpan[] {
-  const within: LogSpan[] = []
-  let left = units
+function truncateSpans(spans: readonly LogSpan[], maxLength: number): readonly LogSpan[] {
+  const result: LogSpan[] = []
+  let remaining = maxLength
   for (const span of spans) {
-    if (left <= 0) break
-    within.push(span.length <= left ? span : { ...span, length: left })
-    left -= span.length
+    if (remaining <= 0) break
+    result.push(span.length <= remaining ? span : { ...span, length: remaining })
+    remaining -= span.length
   }
-  return within
+  return result
 }

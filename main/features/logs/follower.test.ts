@@ -8,16 +8,16 @@ import { Slicer } from '#main/cluster/watch/index.ts'
 import { createSettings } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
 import type { LogOptions, LogSource } from '#shared/ipc/index.ts'
-import { contextTo, json, openTo, TestServer } from '#test/support/session/index.ts'
+import { createTestContext, json, openTestSession, TestServer } from '#test/support/session/index.ts'
 import { Follower } from './follower.ts'
 import type { ContainerRecord } from './pods.ts'
 
 /** Serves one container's log like a kubelet. */
-class NodeLog {
+class FakeKubeletLog {
   lines: { readonly at: number; readonly text: string }[] = []
   previous: readonly string[] | null = null
   /** Overrides the responses to the next requests. */
-  readonly answers: ((response: ServerResponse) => void)[] = []
+  readonly queuedResponses: ((response: ServerResponse) => void)[] = []
   readonly queries: URLSearchParams[] = []
   readonly #open = new Set<ServerResponse>()
   #last = 0
@@ -26,8 +26,8 @@ class NodeLog {
     const { pathname, searchParams } = new URL(url, 'http://x')
     if (pathname !== '/api/v1/namespaces/a/pods/web/log') return false
     this.queries.push(searchParams)
-    const answer = this.answers.shift()
-    if (answer !== undefined) answer(response)
+    const respond = this.queuedResponses.shift()
+    if (respond !== undefined) respond(response)
     else if (searchParams.get('previous') === 'true') response.end(this.previous?.join('') ?? '')
     else this.#send(searchParams, response)
     return true
@@ -37,7 +37,7 @@ class NodeLog {
     for (const text of texts) {
       // Keep timestamps unique, like a node's nanosecond timestamps.
       this.#last = Math.max(Date.now(), this.#last + 1)
-      const line = { at: this.#last, text: stamped(this.#last, text) }
+      const line = { at: this.#last, text: withTimestamp(this.#last, text) }
       this.lines.push(line)
       for (const response of this.#open) response.write(line.text)
     }
@@ -49,7 +49,7 @@ class NodeLog {
     this.#open.clear()
   }
 
-  cut(): void {
+  disconnect(): void {
     for (const response of this.#open) response.destroy()
   }
 
@@ -60,10 +60,11 @@ class NodeLog {
   #send(query: URLSearchParams, response: ServerResponse): void {
     const since = Math.floor(Date.parse(query.get('sinceTime') ?? '1970-01-01T00:00:00Z') / 1000) * 1000
     const tail = query.get('tailLines')
-    const from = tail === null ? this.lines : this.lines.slice(Math.max(0, this.lines.length - Number(tail)))
+    const selected =
+      tail === null ? this.lines : this.lines.slice(Math.max(0, this.lines.length - Number(tail)))
     response.writeHead(200, { 'content-type': 'text/plain' })
     response.flushHeaders()
-    for (const { at, text } of from) if (at >= since) response.write(text)
+    for (const { at, text } of selected) if (at >= since) response.write(text)
     if (query.get('follow') !== 'true') {
       response.end()
       return
@@ -73,7 +74,7 @@ class NodeLog {
   }
 }
 
-const stamped = (at: number, text: string): string =>
+const withTimestamp = (at: number, text: string): string =>
   `${new Date(at).toISOString().slice(0, -1)}000000Z ${text}\n`
 
 const running: ContainerRecord = {
@@ -81,11 +82,11 @@ const running: ContainerRecord = {
   kind: 'container',
   run: 0,
   isRunning: true,
-  isRestarted: true,
-  end: null,
-  waiting: '',
+  willRestart: true,
+  termination: null,
+  waitingReason: '',
 }
-const followed: LogOptions = {
+const defaultOptions: LogOptions = {
   containers: null,
   isAll: false,
   follow: true,
@@ -97,7 +98,7 @@ const followed: LogOptions = {
 let folder: string
 let server: TestServer
 let session: OpenedSession
-let log: NodeLog
+let log: FakeKubeletLog
 let follower: Follower | null = null
 let done: Promise<void> = Promise.resolve()
 const lines: string[] = []
@@ -108,10 +109,10 @@ let reason = ''
 beforeEach(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'logs-'))
   server = await new TestServer().listen()
-  log = new NodeLog()
-  server.answer = ({ url }, response) => log.serve(url, response)
+  log = new FakeKubeletLog()
+  server.handler = ({ url }, response) => log.serve(url, response)
   const settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
-  session = openTo(contextTo(`http://127.0.0.1:${server.port}`), { settings })
+  session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings })
   lines.length = 0
   marks.length = 0
   phase = null
@@ -130,16 +131,16 @@ function follow(record = running, options: Partial<LogOptions> = {}): Follower {
     clock: systemClock,
     random: () => 0,
     slicer: new Slicer(),
-    place: { namespace: 'a', pod: 'web', container: 'app' },
-    options: { ...followed, ...options },
-    isLate: false,
+    source: { namespace: 'a', pod: 'web', container: 'app' },
+    options: { ...defaultOptions, ...options },
+    isNewPod: false,
     tail: null,
     sink: {
-      line: (bytes, time) => lines.push(bytes.toString('utf8', time.prefix)),
-      mark: text => marks.push(text),
-      phase: (next, why) => {
+      onLine: (bytes, time) => lines.push(bytes.toString('utf8', time.prefix)),
+      onMark: text => marks.push(text),
+      onPhase: (next, error) => {
         phase = next
-        reason = why?.message ?? ''
+        reason = error?.message ?? ''
       },
     },
   })
@@ -152,66 +153,67 @@ const status =
   (response: ServerResponse) =>
     void json(response, code, { kind: 'Status', message, code }, headers)
 
-const until = (claim: () => void): Promise<void> => vi.waitFor(claim, { timeout: 20_000, interval: 5 })
-const untilLines = (...expected: readonly string[]) => until(() => expect(lines).toEqual(expected))
-const untilFollowed = () => until(() => expect(log.followers).toBe(1))
+const waitFor = (assertion: () => void): Promise<void> =>
+  vi.waitFor(assertion, { timeout: 20_000, interval: 5 })
+const waitForLines = (...expected: readonly string[]) => waitFor(() => expect(lines).toEqual(expected))
+const waitForConnection = () => waitFor(() => expect(log.followers).toBe(1))
 
 describe('after a disconnect', () => {
   it('resumes without duplicates, but keeps identical lines', async () => {
     log.write('a', 'b', 'b')
     follow()
-    await untilLines('a', 'b', 'b')
-    log.cut()
+    await waitForLines('a', 'b', 'b')
+    log.disconnect()
     log.write('b', 'c')
-    await untilLines('a', 'b', 'b', 'b', 'c')
+    await waitForLines('a', 'b', 'b', 'b', 'c')
     expect(log.queries.at(-1)?.get('sinceTime')).toMatch(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/)
     expect(marks).toEqual([])
   })
 
   it('emits a partially received line once, in full', async () => {
     const at = Date.now()
-    const whole = stamped(at, 'a long line')
-    log.answers.push(response => {
+    const fullLine = withTimestamp(at, 'a long line')
+    log.queuedResponses.push(response => {
       response.writeHead(200)
-      response.write(stamped(at, 'first') + whole.slice(0, 35))
+      response.write(withTimestamp(at, 'first') + fullLine.slice(0, 35))
       setTimeout(() => response.destroy(), 30)
     })
     log.lines = [
-      { at, text: stamped(at, 'first') },
-      { at, text: whole },
+      { at, text: withTimestamp(at, 'first') },
+      { at, text: fullLine },
     ]
     follow()
-    await untilLines('first', 'a long line')
+    await waitForLines('first', 'a long line')
     expect(marks).toEqual([])
   })
 
   it('marks a possible gap if the log was rotated', async () => {
     log.write('a')
     follow()
-    await untilLines('a')
-    log.cut()
+    await waitForLines('a')
+    log.disconnect()
     log.lines = []
     log.write('after the rotation')
-    await untilLines('a', 'after the rotation')
+    await waitForLines('a', 'after the rotation')
     expect(marks).toHaveLength(1)
     expect(marks[0]).toContain('Log lines may be missing')
   })
 
   it('misses no lines if none had been received yet', async () => {
     follow(running, { tail: 0 })
-    await untilFollowed()
-    log.cut()
+    await waitForConnection()
+    log.disconnect()
     log.write('meanwhile')
-    await untilLines('meanwhile')
+    await waitForLines('meanwhile')
   })
 
   it('does not emit lines older than the requested tail', async () => {
     log.write('1', '2', '3', '4')
     follow(running, { tail: 1 })
-    await untilLines('4')
-    log.cut()
+    await waitForLines('4')
+    log.disconnect()
     log.write('5')
-    await untilLines('4', '5')
+    await waitForLines('4', '5')
     expect(marks).toEqual([])
   })
 })
@@ -219,15 +221,20 @@ describe('after a disconnect', () => {
 describe('when a run ends', () => {
   it('reads it to the end, then reads the next run from the start', async () => {
     log.write('run 0')
-    const following = follow()
-    await untilLines('run 0')
+    const activeFollower = follow()
+    await waitForLines('run 0')
     log.write('last words')
     log.end()
-    following.update(
-      { ...running, isRunning: false, end: { exitCode: 2, reason: 'Error' }, waiting: 'CrashLoopBackOff' },
+    activeFollower.update(
+      {
+        ...running,
+        isRunning: false,
+        termination: { exitCode: 2, reason: 'Error' },
+        waitingReason: 'CrashLoopBackOff',
+      },
       'uid-1',
     )
-    await until(() =>
+    await waitFor(() =>
       expect([phase, reason]).toEqual([
         'waiting',
         'Container app of Pod web has not started: CrashLoopBackOff.',
@@ -235,47 +242,50 @@ describe('when a run ends', () => {
     )
     log.lines = []
     log.write('run 1')
-    following.update({ ...running, run: 1, end: { exitCode: 2, reason: 'Error' } }, 'uid-1')
-    await untilLines('run 0', 'last words', 'run 1')
+    activeFollower.update({ ...running, run: 1, termination: { exitCode: 2, reason: 'Error' } }, 'uid-1')
+    await waitForLines('run 0', 'last words', 'run 1')
     expect(marks).toEqual(['Container app exited with code 2 and restarted.'])
   })
 
   it('recovers missed lines from the previous log', async () => {
     log.write('run 0')
     const [first] = log.lines
-    const following = follow()
-    await untilLines('run 0')
-    log.answers.push(response => response.destroy())
-    log.cut()
-    log.previous = [first?.text ?? '', stamped(Date.now(), 'unseen end')]
+    const activeFollower = follow()
+    await waitForLines('run 0')
+    log.queuedResponses.push(response => response.destroy())
+    log.disconnect()
+    log.previous = [first?.text ?? '', withTimestamp(Date.now(), 'unseen end')]
     log.lines = []
     log.write('run 1')
-    following.update({ ...running, run: 1, end: { exitCode: 137, reason: 'OOMKilled' } }, 'uid-1')
-    await untilLines('run 0', 'unseen end', 'run 1')
+    activeFollower.update(
+      { ...running, run: 1, termination: { exitCode: 137, reason: 'OOMKilled' } },
+      'uid-1',
+    )
+    await waitForLines('run 0', 'unseen end', 'run 1')
     expect(marks).toEqual(['Container app exited with code 137 (OOMKilled) and restarted.'])
   })
 
   it('reports runs that were missed entirely', async () => {
     log.write('run 0')
-    const following = follow()
-    await untilLines('run 0')
-    log.answers.push(response => response.destroy())
-    log.cut()
+    const activeFollower = follow()
+    await waitForLines('run 0')
+    log.queuedResponses.push(response => response.destroy())
+    log.disconnect()
     log.lines = []
     log.write('run 3')
-    following.update({ ...running, run: 3, end: { exitCode: 1, reason: 'Error' } }, 'uid-1')
-    await untilLines('run 0', 'run 3')
+    activeFollower.update({ ...running, run: 3, termination: { exitCode: 1, reason: 'Error' } }, 'uid-1')
+    await waitForLines('run 0', 'run 3')
     expect(marks.join(' ')).toContain('Logs from 2 intermediate container instances are missing')
     expect(marks.join(' ')).toContain('may be missing')
   })
 
   it('stops if the container will not restart', async () => {
     log.write('a')
-    const following = follow()
-    await untilLines('a')
+    const activeFollower = follow()
+    await waitForLines('a')
     log.write('b')
-    following.update(
-      { ...running, isRunning: false, isRestarted: false, end: { exitCode: 0, reason: 'Completed' } },
+    activeFollower.update(
+      { ...running, isRunning: false, willRestart: false, termination: { exitCode: 0, reason: 'Completed' } },
       'uid-1',
     )
     log.end()
@@ -285,9 +295,9 @@ describe('when a run ends', () => {
 
   it('stops if the Pod was deleted', async () => {
     log.write('a')
-    const following = follow()
-    await untilLines('a')
-    following.update(null, 'uid-1')
+    const activeFollower = follow()
+    await waitForLines('a')
+    activeFollower.update(null, 'uid-1')
     log.end()
     await done
     expect([marks, phase]).toEqual([[], 'ended'])
@@ -295,37 +305,37 @@ describe('when a run ends', () => {
 
   it('ends when a 404 arrives before the watch reports the deleted Pod', async () => {
     log.write('a')
-    const following = follow()
-    await untilLines('a')
-    log.answers.push(...Array(5).fill(status(404, 'pods "web" not found')))
-    log.cut()
-    await until(() => expect(reason).toContain('not found'))
-    following.update(null, 'uid-1')
+    const activeFollower = follow()
+    await waitForLines('a')
+    log.queuedResponses.push(...Array(5).fill(status(404, 'pods "web" not found')))
+    log.disconnect()
+    await waitFor(() => expect(reason).toContain('not found'))
+    activeFollower.update(null, 'uid-1')
     await done
     expect(phase).toBe('ended')
   })
 
   it('follows a recreated Pod after a 404', async () => {
     log.write('a')
-    const following = follow()
-    await untilLines('a')
-    log.answers.push(status(404, 'pods "web" not found'))
-    log.cut()
-    await until(() => expect(reason).toContain('not found'))
+    const activeFollower = follow()
+    await waitForLines('a')
+    log.queuedResponses.push(status(404, 'pods "web" not found'))
+    log.disconnect()
+    await waitFor(() => expect(reason).toContain('not found'))
     log.lines = []
     log.write('b')
-    following.update(running, 'uid-2')
-    await untilLines('a', 'b')
-    await until(() => expect(marks).toContain('Pod web was recreated.'))
+    activeFollower.update(running, 'uid-2')
+    await waitForLines('a', 'b')
+    await waitFor(() => expect(marks).toContain('Pod web was recreated.'))
   })
 
   it('reconnects if only the stream ended', async () => {
     log.write('a')
     follow()
-    await untilLines('a')
+    await waitForLines('a')
     log.end()
     log.write('b')
-    await untilLines('a', 'b')
+    await waitForLines('a', 'b')
     expect(marks).toEqual([])
   })
 })
@@ -333,43 +343,47 @@ describe('when a run ends', () => {
 describe('error responses', () => {
   it('honors Retry-After on a 429', async () => {
     log.write('a')
-    log.answers.push(status(429, 'too many requests', { 'retry-after': '1' }))
-    const began = performance.now()
+    log.queuedResponses.push(status(429, 'too many requests', { 'retry-after': '1' }))
+    const startedAt = performance.now()
     follow()
-    await until(() => expect(phase).toBe('retrying'))
-    await untilLines('a')
-    expect(performance.now() - began).toBeGreaterThan(990)
+    await waitFor(() => expect(phase).toBe('retrying'))
+    await waitForLines('a')
+    expect(performance.now() - startedAt).toBeGreaterThan(990)
     expect(log.queries).toHaveLength(2)
   })
 
   it('waits for a container to start', async () => {
-    log.answers.push(status(400, 'container "app" in pod "web" is waiting to start: ContainerCreating'))
+    log.queuedResponses.push(
+      status(400, 'container "app" in pod "web" is waiting to start: ContainerCreating'),
+    )
     follow()
-    await until(() =>
+    await waitFor(() =>
       expect([phase, reason]).toEqual([
         'waiting',
         'Container app of Pod web has not started: ContainerCreating.',
       ]),
     )
     log.write('begun')
-    await untilLines('begun')
+    await waitForLines('begun')
   })
 
   it('reports an unreachable kubelet and retries', async () => {
-    log.answers.push(
+    log.queuedResponses.push(
       status(
         500,
         'Get "https://10.0.0.7:10250/containerLogs/a/web/app?follow=true": dial tcp 10.0.0.7:10250: i/o timeout',
       ),
     )
     follow()
-    await until(() => expect(reason).toContain('cannot reach the kubelet on the node of Pod web'))
+    await waitFor(() => expect(reason).toContain('cannot reach the kubelet on the node of Pod web'))
     log.write('back')
-    await untilLines('back')
+    await waitForLines('back')
   })
 
   it("fails with the server's message on a 403", async () => {
-    log.answers.push(status(403, 'pods "web" is forbidden: User "jane" cannot get resource "pods/log"'))
+    log.queuedResponses.push(
+      status(403, 'pods "web" is forbidden: User "jane" cannot get resource "pods/log"'),
+    )
     follow()
     await done
     expect(phase).toBe('failed')
@@ -377,11 +391,11 @@ describe('error responses', () => {
   })
 
   it('shows a runtime error as a marker instead of a line', async () => {
-    log.answers.push(response => {
+    log.queuedResponses.push(response => {
       response.writeHead(200)
       response.end('unable to retrieve container logs for containerd://1234')
     })
-    follow({ ...running, isRunning: false, isRestarted: false, end: { exitCode: 0, reason: '' } })
+    follow({ ...running, isRunning: false, willRestart: false, termination: { exitCode: 0, reason: '' } })
     await done
     expect(lines).toEqual([])
     expect(marks).toEqual([
@@ -392,15 +406,15 @@ describe('error responses', () => {
   it('resumes after expired credentials are renewed', async () => {
     log.write('a')
     follow()
-    await untilLines('a')
-    server.answer = (_, response) =>
+    await waitForLines('a')
+    server.handler = (_, response) =>
       json(response, 401, { kind: 'Status', message: 'Unauthorized', code: 401 })
-    log.cut()
-    await until(() => expect([phase, session.state.get().phase]).toEqual(['retrying', 'loginNeeded']))
+    log.disconnect()
+    await waitFor(() => expect([phase, session.state.get().phase]).toEqual(['retrying', 'loginNeeded']))
     log.write('b')
-    server.answer = ({ url }, response) => log.serve(url, response)
+    server.handler = ({ url }, response) => log.serve(url, response)
     session.retry()
-    await untilLines('a', 'b')
+    await waitForLines('a', 'b')
     expect(marks).toEqual([])
   })
 })
@@ -408,27 +422,27 @@ describe('error responses', () => {
 it('does not leak listeners while a waiting container receives updates', async () => {
   const added = vi.spyOn(EventTarget.prototype, 'addEventListener')
   const removed = vi.spyOn(EventTarget.prototype, 'removeEventListener')
-  const waiting = { ...running, run: null, isRunning: false, waiting: 'CrashLoopBackOff' }
-  const following = follow(waiting)
+  const waiting = { ...running, run: null, isRunning: false, waitingReason: 'CrashLoopBackOff' }
+  const activeFollower = follow(waiting)
   for (let update = 0; update < 500; update++) {
-    following.update(waiting, 'uid-1')
+    activeFollower.update(waiting, 'uid-1')
     await new Promise(setImmediate)
     expect(session.wakeups.listenerCount).toBeLessThanOrEqual(1)
   }
-  following.close()
+  activeFollower.close()
   await done
-  const left = added.mock.calls.length - removed.mock.calls.length
+  const leaked = added.mock.calls.length - removed.mock.calls.length
   vi.restoreAllMocks()
   // The server's sockets add a few listeners.
-  expect(left).toBeLessThan(100)
+  expect(leaked).toBeLessThan(100)
 })
 
 it('closes the connection and cancels waits on close', async () => {
   log.write('a')
-  const following = follow()
-  await untilFollowed()
-  following.close()
+  const activeFollower = follow()
+  await waitForConnection()
+  activeFollower.close()
   await done
-  await until(() => expect(log.followers).toBe(0))
+  await waitFor(() => expect(log.followers).toBe(0))
   expect(session.wakeups.listenerCount).toBe(0)
 })

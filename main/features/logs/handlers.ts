@@ -6,7 +6,7 @@ import type { HandlersOf } from '#shared/ipc/index.ts'
 import { type StoreLimits, storeLimits } from './lineStore.ts'
 import { saveText } from './saving.ts'
 import { LogSession } from './session.ts'
-import { copiedText, savedTexts, wholeLine } from './texts.ts'
+import { exportLog, getClipboardText, getFullLine } from './texts.ts'
 
 export interface LogsOptions {
   readonly contexts: OpenContexts
@@ -17,7 +17,7 @@ export interface LogsOptions {
   /** In [0, 1), for the jitter of retries. */
   readonly random?: () => number
   readonly limits?: StoreLimits
-  readonly isDump: (context: string) => boolean
+  readonly isSnapshot: (context: string) => boolean
   readonly onBug: (error: unknown) => void
 }
 
@@ -31,7 +31,7 @@ export function createLogs({ random = Math.random, limits = storeLimits, ...opti
   const sessions = new Map<string, LogSession>()
   // A shorter time slice than other streams use, because rendering runs in the same turn.
   const slicer = new Slicer(4)
-  const sources = { ...options, random, limits, slicer }
+  const dependencies = { ...options, random, limits, slicer }
   const find = (id: string): LogSession => {
     const session = sessions.get(id)
     if (session !== undefined) return session
@@ -41,7 +41,7 @@ export function createLogs({ random = Math.random, limits = storeLimits, ...opti
     'logs.follow': (params, notify) => {
       if (sessions.has(params.session))
         throw new AppError({ kind: 'invalid', message: 'A log session with this ID is already open.' })
-      const session = new LogSession(params, sources, notify)
+      const session = new LogSession(params, dependencies, notify)
       sessions.set(params.session, session)
       return {
         take: () => session.take(),
@@ -54,22 +54,22 @@ export function createLogs({ random = Math.random, limits = storeLimits, ...opti
     },
     'logs.find': ({ session, from, isBackward }, signal) => find(session).view.find(from, isBackward, signal),
     'logs.line': async ({ session, number }) => {
-      const line = wholeLine(find(session), number)
+      const line = getFullLine(find(session), number)
       if (line !== null) return line
       throw new AppError({
         kind: 'gone',
         message: 'This line was dropped because the log buffer is full.',
       })
     },
-    'logs.save': async ({ session: id, path, ...wanted }, signal) => {
+    'logs.save': async ({ session: id, path, ...exportOptions }, signal) => {
       const session = find(id)
-      const counting = { lines: 0 }
+      const counter = { lines: 0 }
       const name = fileName(session.title, options.clock.now())
-      const texts = savedTexts(session, wanted, { slicer, signal, counting })
-      const saved = await saveText({ wanted: path, name, home: options.home }, texts)
-      return { ...saved, lines: counting.lines }
+      const chunks = exportLog(session, exportOptions, { slicer, signal, counter })
+      const saved = await saveText({ requestedPath: path, name, home: options.home }, chunks)
+      return { ...saved, lines: counter.lines }
     },
-    'logs.copy': async ({ session, start, count }) => copiedText(find(session), start, count),
+    'logs.copy': async ({ session, start, count }) => getClipboardText(find(session), start, count),
   }
   return {
     handlers,
@@ -81,10 +81,10 @@ export function createLogs({ random = Math.random, limits = storeLimits, ...opti
 }
 
 function fileName(title: string, now: number): string {
-  const stamp = new Date(now).toISOString().slice(0, 19).replaceAll(/[-:]/g, '').replace('T', '-')
+  const timestamp = new Date(now).toISOString().slice(0, 19).replaceAll(/[-:]/g, '').replace('T', '-')
   const safe = title
     .replaceAll(/[^A-Za-z0-9.-]+/g, '-')
     .replace(/^[-.]+/, '')
     .slice(0, 80)
-  return `${safe || 'pods'}-${stamp}`
+  return `${safe || 'pods'}-${timestamp}`
 }

@@ -1,41 +1,47 @@
 import type { Slicer } from '#main/cluster/watch/index.ts'
-import type { TextTest } from '#shared/logs/filter.ts'
+import type { TextMatcher } from '#shared/logs/filter.ts'
 import { markCode } from './block.ts'
 import type { LineStore } from './lineStore.ts'
 import { NumberList } from './numberList.ts'
 import type { Selection } from './selection.ts'
 import { Stride } from './stride.ts'
-import { searchedText } from './text.ts'
+import { toSearchText } from './text.ts'
 
 /** Finds search matches in a selection incrementally, yielding to the event loop. */
-export class Hits {
+export class SearchHits {
   readonly #store: LineStore
   readonly #selection: Selection
-  readonly #meets: TextTest
+  readonly #matches: TextMatcher
   readonly #slicer: Slicer
-  readonly #changed: () => void
+  readonly #onChange: () => void
   /** Sequence numbers of the matching entries. */
   readonly #list = new NumberList()
   /** Entries below this number have been searched. */
   #position = 0
   #isRunning = false
   #isClosed = false
-  #waiting: (() => void)[] = []
+  #waiters: (() => void)[] = []
 
-  constructor(store: LineStore, selection: Selection, meets: TextTest, slicer: Slicer, changed: () => void) {
+  constructor(
+    store: LineStore,
+    selection: Selection,
+    matches: TextMatcher,
+    slicer: Slicer,
+    onChange: () => void,
+  ) {
     this.#store = store
     this.#selection = selection
-    this.#meets = meets
+    this.#matches = matches
     this.#slicer = slicer
-    this.#changed = changed
+    this.#onChange = onChange
     this.advance()
   }
 
   /** Falls back to the visible text if the entry has not been searched yet. */
-  has(number: number, shown: string): boolean {
-    if (number >= this.#position) return this.#meets(shown)
-    const place = this.#list.lowerBound(number)
-    return place < this.#list.length && this.#list.at(place) === number
+  has(number: number, visibleText: string): boolean {
+    if (number >= this.#position) return this.#matches(visibleText)
+    const index = this.#list.lowerBound(number)
+    return index < this.#list.length && this.#list.at(index) === number
   }
 
   countBelow(number: number): number {
@@ -43,20 +49,20 @@ export class Hits {
   }
 
   /** Returns the nearest match starting at `from`, or null. Waits for the search to cover that range. */
-  async find(from: number, below: number, isBackward: boolean, signal: AbortSignal): Promise<number | null> {
+  async find(from: number, limit: number, isBackward: boolean, signal: AbortSignal): Promise<number | null> {
     // Do not wait for lines that arrive later.
-    const end = Math.min(below, this.#store.end)
+    const end = Math.min(limit, this.#store.end)
     const wake = (): void => this.#wake()
     signal.addEventListener('abort', wake)
     try {
       for (;;) {
-        this.#forget()
-        const isLookedAt = this.#position >= (isBackward ? Math.min(from + 1, end) : end)
+        this.#dropEvicted()
+        const isSearched = this.#position >= (isBackward ? Math.min(from + 1, end) : end)
         const found = this.#nearest(from, isBackward)
-        const isFound = found !== null && found < below
-        if ((isFound && !isBackward) || isLookedAt || this.#isClosed || signal.aborted)
+        const isFound = found !== null && found < limit
+        if ((isFound && !isBackward) || isSearched || this.#isClosed || signal.aborted)
           return isFound ? found : null
-        await new Promise<void>(resolve => this.#waiting.push(resolve))
+        await new Promise<void>(resolve => this.#waiters.push(resolve))
       }
     } finally {
       signal.removeEventListener('abort', wake)
@@ -64,7 +70,7 @@ export class Hits {
   }
 
   advance(): void {
-    this.#forget()
+    this.#dropEvicted()
     if (!this.#isRunning && this.#position < this.#selection.position) void this.#run()
   }
 
@@ -76,44 +82,44 @@ export class Hits {
   async #run(): Promise<void> {
     this.#isRunning = true
     while (!this.#isClosed && this.#position < this.#selection.position) {
-      this.#slice()
+      this.#searchSlice()
       this.#wake()
-      this.#changed()
+      this.#onChange()
       await this.#slicer.pause()
-      this.#forget()
+      this.#dropEvicted()
     }
     this.#isRunning = false
   }
 
-  #slice(): void {
+  #searchSlice(): void {
     const end = this.#selection.position
     const stride = new Stride()
-    for (let place = this.#selection.placeOf(this.#position); place < this.#selection.length; place++) {
-      const number = this.#selection.at(place)
+    for (let index = this.#selection.lowerBound(this.#position); index < this.#selection.length; index++) {
+      const number = this.#selection.at(index)
       const block = this.#store.block(number)
       this.#position = number + 1
       // Context lines do not count as matches.
-      const isLine = block.code(number) !== markCode && !this.#selection.isContext(place)
+      const isLine = block.code(number) !== markCode && !this.#selection.isContext(index)
       const bytes = block.text(number)
-      if (isLine && this.#meets(searchedText(bytes))) this.#list.push(number)
-      if (stride.isOver(bytes.length) && this.#slicer.isSpent()) return
+      if (isLine && this.#matches(toSearchText(bytes))) this.#list.push(number)
+      if (stride.tick(bytes.length) && this.#slicer.isSpent()) return
     }
     this.#position = end
   }
 
   #nearest(from: number, isBackward: boolean): number | null {
-    const place = isBackward ? this.#list.lowerBound(from + 1) - 1 : this.#list.lowerBound(from)
-    return place >= 0 && place < this.#list.length ? this.#list.at(place) : null
+    const index = isBackward ? this.#list.lowerBound(from + 1) - 1 : this.#list.lowerBound(from)
+    return index >= 0 && index < this.#list.length ? this.#list.at(index) : null
   }
 
-  #forget(): void {
+  #dropEvicted(): void {
     this.#list.dropBelow(this.#store.first)
     this.#position = Math.max(this.#position, this.#store.first)
   }
 
   #wake(): void {
-    const waiting = this.#waiting
-    this.#waiting = []
-    for (const wake of waiting) wake()
+    const waiters = this.#waiters
+    this.#waiters = []
+    for (const wake of waiters) wake()
   }
 }

@@ -1,6 +1,6 @@
 import type { LogMark } from '#shared/ipc/index.ts'
 import { Block, blockBytes } from './block.ts'
-import { levelOfBytes } from './text.ts'
+import { detectLevelCode } from './text.ts'
 
 export interface StoreLimits {
   readonly bytes: number
@@ -10,12 +10,12 @@ export interface StoreLimits {
 export const storeLimits: StoreLimits = { bytes: 64 * 1024 * 1024, lines: 500_000 }
 
 /** Longer lines are truncated. */
-export const longestLine = 1024 * 1024
+export const maxLineBytes = 1024 * 1024
 
-type MarkWords = Pick<LogMark, 'source' | 'text' | 'meaning'>
+type MarkContent = Pick<LogMark, 'source' | 'text' | 'meaning'>
 
 /** Source ID for markers that apply to all sources. */
-const everySource = 0xffffffff
+const allSources = 0xffffffff
 
 /**
  * A bounded buffer of log entries in arrival order. When full, it evicts the oldest block. Lines and markers
@@ -30,12 +30,12 @@ export class LineStore {
   #bytes = 0
   #first = 0
   readonly levels = new Uint32Array(8)
-  readonly #marks = new Map<number, MarkWords>()
+  readonly #marks = new Map<number, MarkContent>()
   /** Keyed by entry number. */
-  readonly #cut = new Map<number, number>()
+  readonly #truncatedBytes = new Map<number, number>()
   dropped = 0
   /** Includes evicted lines. */
-  taken = 0
+  totalLines = 0
 
   constructor(limits: StoreLimits = storeLimits) {
     this.#limits = limits
@@ -63,30 +63,30 @@ export class LineStore {
    * @param bytes the line, including its timestamp; it is copied
    * @param prefix length of the timestamp and the space after it
    */
-  line(source: number, bytes: Uint8Array, prefix: number, cut = 0): void {
-    const block = this.#blockFor(bytes.length)
-    if (cut > 0) this.#cut.set(block.end, cut)
-    const code = levelOfBytes(bytes, prefix)
-    block.line(source, bytes, prefix, code)
+  addLine(source: number, bytes: Uint8Array, prefix: number, truncatedBytes = 0): void {
+    const block = this.#getWritableBlock(bytes.length)
+    if (truncatedBytes > 0) this.#truncatedBytes.set(block.end, truncatedBytes)
+    const code = detectLevelCode(bytes, prefix)
+    block.addLine(source, bytes, prefix, code)
     this.levels[code] = (this.levels[code] ?? 0) + 1
     this.#lines++
-    this.taken++
-    if (this.#lines > this.#limits.lines) this.#drop()
+    this.totalLines++
+    if (this.#lines > this.#limits.lines) this.#evictOldest()
   }
 
-  mark(mark: MarkWords): void {
-    const block = this.#blockFor(0)
+  addMark(mark: MarkContent): void {
+    const block = this.#getWritableBlock(0)
     this.#marks.set(block.end, mark)
-    block.mark(mark.source ?? everySource)
+    block.addMark(mark.source ?? allSources)
   }
 
   /** Returns null if the entry is not a marker or has been evicted. */
-  markAt(number: number): MarkWords | null {
+  markAt(number: number): MarkContent | null {
     return this.#marks.get(number) ?? null
   }
 
-  cutAt(number: number): number {
-    return this.#cut.get(number) ?? 0
+  truncatedBytesAt(number: number): number {
+    return this.#truncatedBytes.get(number) ?? 0
   }
 
   /** Returns the block that contains a buffered entry. */
@@ -109,7 +109,7 @@ export class LineStore {
     return { blocks, first: this.#first, end: this.end, dropped: this.dropped }
   }
 
-  #blockFor(length: number): Block {
+  #getWritableBlock(length: number): Block {
     const last = this.#blocks.at(-1)
     if (last?.hasRoom(length) === true) return last
     if (last !== undefined) {
@@ -120,11 +120,11 @@ export class LineStore {
     const block = new Block(this.end, Math.max(length, blockBytes))
     this.#bytes += block.size
     this.#blocks.push(block)
-    while (this.#bytes > this.#limits.bytes && this.#blocks.length - this.#head > 1) this.#drop()
+    while (this.#bytes > this.#limits.bytes && this.#blocks.length - this.#head > 1) this.#evictOldest()
     return block
   }
 
-  #drop(): void {
+  #evictOldest(): void {
     const block = this.#blocks[this.#head]
     if (block === undefined || this.#blocks.length - this.#head < 2) return
     this.#head++
@@ -133,8 +133,8 @@ export class LineStore {
     this.dropped += block.lines
     this.#first = block.end
     for (const [code, count] of block.levels.entries()) this.levels[code] = (this.levels[code] ?? 0) - count
-    forgetBefore(this.#marks, this.#first)
-    forgetBefore(this.#cut, this.#first)
+    deleteKeysBelow(this.#marks, this.#first)
+    deleteKeysBelow(this.#truncatedBytes, this.#first)
     if (this.#head < 64) return
     this.#blocks = this.#blocks.slice(this.#head)
     this.#head = 0
@@ -149,7 +149,7 @@ export interface StoreSnapshot {
 }
 
 /** Relies on the keys being inserted in ascending order. */
-function forgetBefore(numbers: Map<number, unknown>, first: number): void {
+function deleteKeysBelow(numbers: Map<number, unknown>, first: number): void {
   for (const number of numbers.keys()) {
     if (number >= first) return
     numbers.delete(number)

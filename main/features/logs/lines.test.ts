@@ -4,15 +4,16 @@ import { LineSplitter } from './lineSplitter.ts'
 import { LineStore } from './lineStore.ts'
 import { NumberList } from './numberList.ts'
 import { SeenLines } from './seenLines.ts'
-import { TimeReader } from './times.ts'
+import { TimestampParser } from './times.ts'
 
 describe('LineSplitter', () => {
-  const split = (parts: readonly string[], longest = 1000) => {
-    const splitter = new LineSplitter(longest)
+  const split = (parts: readonly string[], maxBytes = 1000) => {
+    const splitter = new LineSplitter(maxBytes)
     const lines: [string, number][] = []
-    const take = (line: Buffer, cut: number): void => void lines.push([line.toString(), cut])
-    for (const part of parts) splitter.push(Buffer.from(part), take)
-    splitter.rest(take)
+    const onLine = (line: Buffer, truncatedBytes: number): void =>
+      void lines.push([line.toString(), truncatedBytes])
+    for (const part of parts) splitter.push(Buffer.from(part), onLine)
+    splitter.flush(onLine)
     return lines
   }
 
@@ -50,7 +51,7 @@ describe('LineSplitter', () => {
         ['b', 0],
       ],
     ],
-  ])('%s', (_what, parts, lines) => expect(split(parts)).toEqual(lines))
+  ])('%s', (_label, parts, lines) => expect(split(parts)).toEqual(lines))
 
   it('truncates long lines and counts the dropped bytes', () => {
     expect(split(['abcdef\ngh\n'], 4)).toEqual([
@@ -65,12 +66,14 @@ describe('LineSplitter', () => {
 
   it('truncates a 10 MB line to 1 MB', () => {
     const lines = split([...Array.from({ length: 160 }, () => 'x'.repeat(65_536)), '\n'], 1_048_576)
-    expect(lines.map(([line, cut]) => [line.length, cut])).toEqual([[1_048_576, 9_437_184]])
+    expect(lines.map(([line, truncatedBytes]) => [line.length, truncatedBytes])).toEqual([
+      [1_048_576, 9_437_184],
+    ])
   })
 })
 
 describe('TimestampParser', () => {
-  const read = (line: string) => new TimeReader().read(Buffer.from(line))
+  const read = (line: string) => new TimestampParser().read(Buffer.from(line))
 
   it.each([
     ['2026-01-02T03:04:05.123456789Z text', 31, '2026-01-02T03:04:05Z', 123_456_789],
@@ -93,12 +96,13 @@ describe('TimestampParser', () => {
 })
 
 describe('LineStore', () => {
-  const put = (store: LineStore, text: string, source = 0): void => store.line(source, Buffer.from(text), 0)
+  const put = (store: LineStore, text: string, source = 0): void =>
+    store.addLine(source, Buffer.from(text), 0)
 
   it('stores lines and markers in one sequence', () => {
     const store = new LineStore()
-    store.line(3, Buffer.from('2026-01-02T03:04:05Z [error] a'), 21)
-    store.mark({ source: null, text: 'a gap', meaning: 'warning' })
+    store.addLine(3, Buffer.from('2026-01-02T03:04:05Z [error] a'), 21)
+    store.addMark({ source: null, text: 'a gap', meaning: 'warning' })
     put(store, 'info: b')
     const block = store.block(0)
     expect([block.text(0).toString(), block.time(0), block.source(0)]).toEqual([
@@ -107,7 +111,7 @@ describe('LineStore', () => {
       3,
     ])
     expect(store.markAt(1)?.text).toBe('a gap')
-    expect([store.first, store.end, store.lines, store.taken]).toEqual([0, 3, 2, 2])
+    expect([store.first, store.end, store.lines, store.totalLines]).toEqual([0, 3, 2, 2])
   })
 
   it('evicts the oldest blocks at the byte limit and counts dropped lines', () => {
@@ -157,18 +161,18 @@ it('NumberList supports binary search and dropping from the front', () => {
 describe('SeenLines', () => {
   const line = (second: number, text: string): string =>
     `2026-01-02T03:04:${String(second).padStart(2, '0')}.5Z ${text}`
-  const times = new TimeReader()
-  const taker = () => {
+  const parser = new TimestampParser()
+  const setUp = () => {
     const seen = new SeenLines()
-    const take = (text: string) => seen.take(Buffer.from(text), times.read(Buffer.from(text)))
-    return { seen, take }
+    const add = (text: string) => seen.add(Buffer.from(text), parser.read(Buffer.from(text)))
+    return { seen, add }
   }
 
   it('drops repeats, matching identical lines by count', () => {
-    const { seen, take } = taker()
-    for (const text of ['a', 'b', 'b']) take(line(5, text))
+    const { seen, add } = setUp()
+    for (const text of ['a', 'b', 'b']) add(line(5, text))
     seen.resume()
-    expect(['a', 'b', 'b', 'b', 'c'].map(text => take(line(5, text)))).toEqual([
+    expect(['a', 'b', 'b', 'b', 'c'].map(text => add(line(5, text)))).toEqual([
       'repeat',
       'repeat',
       'repeat',
@@ -178,18 +182,18 @@ describe('SeenLines', () => {
   })
 
   it('resumes one second before the last line', () => {
-    const { seen, take } = taker()
+    const { seen, add } = setUp()
     expect(seen.resumeFrom).toBeNull()
-    take(line(5, 'a'))
-    take(line(9, 'b'))
+    add(line(5, 'a'))
+    add(line(9, 'b'))
     expect(seen.resumeFrom).toBe(Date.parse('2026-01-02T03:04:08Z') / 1000)
   })
 
   it('reports a gap once if the resumed log does not overlap', () => {
-    const { seen, take } = taker()
-    take(line(5, 'a'))
+    const { seen, add } = setUp()
+    add(line(5, 'a'))
     seen.resume()
-    expect([seen.isApart, take(line(6, 'x')), take(line(6, 'y')), seen.isApart]).toEqual([
+    expect([seen.hasGap, add(line(6, 'x')), add(line(6, 'y')), seen.hasGap]).toEqual([
       true,
       'gap',
       'new',
@@ -198,48 +202,48 @@ describe('SeenLines', () => {
   })
 
   it('drops lines older than the first line', () => {
-    const { seen, take } = taker()
-    take('2026-01-02T03:04:05.7Z tail')
+    const { seen, add } = setUp()
+    add('2026-01-02T03:04:05.7Z tail')
     seen.resume()
-    expect([take('2026-01-02T03:04:05.2Z before'), take('2026-01-02T03:04:05.7Z tail')]).toEqual([
+    expect([add('2026-01-02T03:04:05.2Z before'), add('2026-01-02T03:04:05.7Z tail')]).toEqual([
       'repeat',
       'repeat',
     ])
-    expect(take('2026-01-02T03:04:05.8Z next')).toBe('new')
+    expect(add('2026-01-02T03:04:05.8Z next')).toBe('new')
   })
 
   it('recognizes repeats of slightly out-of-order lines', () => {
-    const { seen, take } = taker()
+    const { seen, add } = setUp()
     for (const [second, text] of [
       [5, 'a'],
       [6, 'b'],
       [5, 'late'],
       [6, 'c'],
     ] as const)
-      take(line(second, text))
+      add(line(second, text))
     seen.resume()
-    expect([take(line(5, 'a')), take(line(6, 'b')), take(line(5, 'late')), take(line(6, 'c'))]).toEqual([
+    expect([add(line(5, 'a')), add(line(6, 'b')), add(line(5, 'late')), add(line(6, 'c'))]).toEqual([
       'repeat',
       'repeat',
       'repeat',
       'repeat',
     ])
-    expect(seen.isApart).toBe(false)
+    expect(seen.hasGap).toBe(false)
   })
 
   it('warns if the clock moves backward', () => {
-    const { seen, take } = taker()
-    take(line(50, 'a'))
-    take(line(10, 'b'))
-    expect(seen.takeDoubt()).toContain('moved back by 40 s')
+    const { seen, add } = setUp()
+    add(line(50, 'a'))
+    add(line(10, 'b'))
+    expect(seen.takeWarning()).toContain('moved back by 40 s')
   })
 
   it('does not require overlap after a restart', () => {
-    const { seen, take } = taker()
-    take(line(5, 'a'))
+    const { seen, add } = setUp()
+    add(line(5, 'a'))
     seen.newRun()
     expect(seen.resumeFrom).toBeNull()
     seen.resume()
-    expect([take(line(5, 'a')), take(line(3, 'of a node whose clock is late'))]).toEqual(['repeat', 'new'])
+    expect([add(line(5, 'a')), add(line(3, 'of a node whose clock is late'))]).toEqual(['repeat', 'new'])
   })
 })

@@ -12,17 +12,17 @@ export class NumberList {
   }
 
   push(number: number): void {
-    const at = this.#offset + this.#length
-    const chunk = Math.floor(at / chunkLength)
+    const position = this.#offset + this.#length
+    const chunk = Math.floor(position / chunkLength)
     if (chunk === this.#chunks.length) this.#chunks.push(new Float64Array(chunkLength))
     const last = this.#chunks[chunk]
-    if (last !== undefined) last[at % chunkLength] = number
+    if (last !== undefined) last[position % chunkLength] = number
     this.#length++
   }
 
-  at(place: number): number {
-    const at = this.#offset + place
-    return this.#chunks[Math.floor(at / chunkLength)]?.[at % chunkLength] ?? Number.NaN
+  at(index: number): number {
+    const position = this.#offset + index
+    return this.#chunks[Math.floor(position / chunkLength)]?.[position % chunkLength] ?? Number.NaN
   }
 
   /** Returns the index of the first element that is at least `number`. */

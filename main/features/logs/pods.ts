@@ -1,9 +1,9 @@
 import { type FactStore, factStores } from '#main/cluster/live/index.ts'
-import type { StoreKind } from '#main/cluster/watch/index.ts'
+import type { StoreFactory } from '#main/cluster/watch/index.ts'
 import type { LogSource } from '#shared/ipc/index.ts'
 import { isMapping, type KubeObject, stringOf } from '#shared/kube/index.ts'
 
-export interface RunEnd {
+export interface Termination {
   readonly exitCode: number
   readonly reason: string
 }
@@ -16,11 +16,11 @@ export interface ContainerRecord {
   readonly run: number | null
   readonly isRunning: boolean
   /** Whether the kubelet restarts the container after it exits. */
-  readonly isRestarted: boolean
+  readonly willRestart: boolean
   /** The current or previous termination. */
-  readonly end: RunEnd | null
+  readonly termination: Termination | null
   /** Why the container is waiting, or empty. */
-  readonly waiting: string
+  readonly waitingReason: string
 }
 
 export interface PodRecord {
@@ -28,13 +28,13 @@ export interface PodRecord {
   readonly name: string
   readonly uid: string
   /** Milliseconds since the epoch. */
-  readonly created: number
+  readonly createdAt: number
   readonly containers: readonly ContainerRecord[]
 }
 
 /** A watch store that keeps only the Pod fields needed to follow logs. */
-export const podStores: StoreKind<FactStore<PodRecord>> = factStores('objects', ({ object }) =>
-  object === null ? null : podRecord(object),
+export const podStores: StoreFactory<FactStore<PodRecord>> = factStores('objects', ({ object }) =>
+  object === null ? null : toPodRecord(object),
 )
 
 type Fields = Readonly<Record<string, unknown>>
@@ -42,38 +42,44 @@ type Fields = Readonly<Record<string, unknown>>
 const fieldsOf = (value: unknown): Fields => (isMapping(value) ? value : {})
 const listOf = (value: unknown): readonly Fields[] => (Array.isArray(value) ? value.map(fieldsOf) : [])
 
-export function podRecord(pod: KubeObject): PodRecord {
+export function toPodRecord(pod: KubeObject): PodRecord {
   const { metadata } = pod
   const spec = fieldsOf(pod.spec)
   const status = fieldsOf(pod.status)
-  const isOver =
+  const isFinished =
     metadata.deletionTimestamp !== undefined || /^(Succeeded|Failed)$/.test(stringOf(status.phase))
-  const policy = isOver ? 'Never' : stringOf(spec.restartPolicy) || 'Always'
+  const policy = isFinished ? 'Never' : stringOf(spec.restartPolicy) || 'Always'
   const unscheduled = unscheduledText(status)
-  const recordsOf = (
+  const toRecords = (
     containers: unknown,
     statuses: unknown,
     kind: LogSource['kind'],
   ): readonly ContainerRecord[] => {
-    const found = new Map(listOf(statuses).map(one => [stringOf(one.name), one]))
+    const statusByName = new Map(listOf(statuses).map(entry => [stringOf(entry.name), entry]))
     return listOf(containers).map(container =>
-      containerRecord(container, found.get(stringOf(container.name)) ?? {}, kind, policy, unscheduled),
+      toContainerRecord(
+        container,
+        statusByName.get(stringOf(container.name)) ?? {},
+        kind,
+        policy,
+        unscheduled,
+      ),
     )
   }
   return {
     namespace: metadata.namespace ?? '',
     name: metadata.name,
     uid: metadata.uid ?? '',
-    created: Date.parse(metadata.creationTimestamp ?? '') || 0,
+    createdAt: Date.parse(metadata.creationTimestamp ?? '') || 0,
     containers: [
-      ...recordsOf(spec.initContainers, status.initContainerStatuses, 'init'),
-      ...recordsOf(spec.containers, status.containerStatuses, 'container'),
-      ...recordsOf(spec.ephemeralContainers, status.ephemeralContainerStatuses, 'ephemeral'),
+      ...toRecords(spec.initContainers, status.initContainerStatuses, 'init'),
+      ...toRecords(spec.containers, status.containerStatuses, 'container'),
+      ...toRecords(spec.ephemeralContainers, status.ephemeralContainerStatuses, 'ephemeral'),
     ].filter(({ name }) => name !== ''),
   }
 }
 
-function containerRecord(
+function toContainerRecord(
   container: Fields,
   status: Fields,
   kind: LogSource['kind'],
@@ -81,32 +87,39 @@ function containerRecord(
   unscheduled: string,
 ): ContainerRecord {
   const state = fieldsOf(status.state)
-  const lastEnd = endOf(fieldsOf(status.lastState).terminated)
-  const end = endOf(state.terminated) ?? lastEnd
+  const lastTermination = parseTermination(fieldsOf(status.lastState).terminated)
+  const termination = parseTermination(state.terminated) ?? lastTermination
   const isRunning = isMapping(state.running)
-  const hasBegun = isRunning || end !== null
-  const own = stringOf(container.restartPolicy)
+  const hasStarted = isRunning || termination !== null
+  const containerPolicy = stringOf(container.restartPolicy)
   // A sidecar is an init container with `restartPolicy: Always`. Treat it as a regular container.
-  const isSidecar = kind === 'init' && own === 'Always'
+  const isSidecar = kind === 'init' && containerPolicy === 'Always'
   return {
     name: stringOf(container.name),
     kind: isSidecar ? 'container' : kind,
-    run: hasBegun ? Number(status.restartCount) || 0 : null,
+    run: hasStarted ? Number(status.restartCount) || 0 : null,
     isRunning,
-    isRestarted: kind !== 'ephemeral' && isRestarted(podPolicy, own, kind === 'init' && !isSidecar, end),
-    end,
-    waiting: waitingText(state.waiting) || (hasBegun ? '' : unscheduled),
+    willRestart:
+      kind !== 'ephemeral' &&
+      willRestart(podPolicy, containerPolicy, kind === 'init' && !isSidecar, termination),
+    termination,
+    waitingReason: waitingText(state.waiting) || (hasStarted ? '' : unscheduled),
   }
 }
 
-function isRestarted(podPolicy: string, own: string, isInit: boolean, end: RunEnd | null): boolean {
-  if (podPolicy === 'Never' && own === '') return false
-  const failed = end !== null && end.exitCode !== 0
+function willRestart(
+  podPolicy: string,
+  containerPolicy: string,
+  isInit: boolean,
+  termination: Termination | null,
+): boolean {
+  if (podPolicy === 'Never' && containerPolicy === '') return false
+  const failed = termination !== null && termination.exitCode !== 0
   if (isInit) return failed
-  return (own || podPolicy) === 'OnFailure' ? failed : (own || podPolicy) === 'Always'
+  return (containerPolicy || podPolicy) === 'OnFailure' ? failed : (containerPolicy || podPolicy) === 'Always'
 }
 
-function endOf(value: unknown): RunEnd | null {
+function parseTermination(value: unknown): Termination | null {
   if (!isMapping(value)) return null
   return { exitCode: Number(value.exitCode) || 0, reason: stringOf(value.reason) }
 }

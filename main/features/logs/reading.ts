@@ -3,27 +3,27 @@ import type { ApiResponse, ClusterSession } from '#main/cluster/session/index.ts
 import type { Slicer } from '#main/cluster/watch/index.ts'
 import { type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
 import { LineSplitter } from './lineSplitter.ts'
-import { longestLine } from './lineStore.ts'
-import type { SourcePlace } from './words.ts'
+import { maxLineBytes } from './lineStore.ts'
+import type { ContainerRef } from './words.ts'
 
 export type LogQuery = Readonly<Record<string, string | number | boolean | undefined>>
 
-export interface LogReading {
+export interface ReadLogOptions {
   readonly session: ClusterSession
   readonly slicer: Slicer
-  readonly place: SourcePlace
+  readonly source: ContainerRef
   readonly query: LogQuery
   readonly signal: AbortSignal
   /** Receives the response's Date header in milliseconds since the epoch, or NaN. */
-  readonly opened: (date: number) => void
-  readonly line: (bytes: Buffer, cut: number) => void
+  readonly onOpen: (date: number) => void
+  readonly onLine: (bytes: Buffer, truncatedBytes: number) => void
   /** Awaited after each chunk to apply backpressure. */
   readonly pause: () => Promise<void>
   /** Emits a last line that has no newline. Set when the log can no longer grow. */
-  readonly takesRest: boolean
+  readonly flushPartialLine: boolean
 }
 
-export type ReadingEnd =
+export type ReadLogResult =
   | { readonly type: 'ended' }
   /** The request failed before any data was read. */
   | { readonly type: 'refused'; readonly error: AppErrorBody }
@@ -33,9 +33,9 @@ export type ReadingEnd =
 const pods = { group: '', version: 'v1', resource: 'pods' }
 
 /** Streams one `GET pods/log` response. Expected errors are returned, not thrown. */
-export async function readLog(reading: LogReading): Promise<ReadingEnd> {
-  const { session, place, query, signal } = reading
-  const { namespace, pod, container } = place
+export async function readLog(options: ReadLogOptions): Promise<ReadLogResult> {
+  const { session, source, query, signal } = options
+  const { namespace, pod, container } = source
   let response: ApiResponse
   try {
     response = await session.request({
@@ -49,35 +49,37 @@ export async function readLog(reading: LogReading): Promise<ReadingEnd> {
       signal,
     })
   } catch (error) {
-    return isCancelled(error) ? { type: 'closed' } : { type: 'refused', error: bodyOf(error) }
+    return isCancelled(error) ? { type: 'closed' } : { type: 'refused', error: toErrorBody(error) }
   }
   try {
-    reading.opened(Date.parse(response.headers.date ?? ''))
-    return await readBody(reading, response)
+    options.onOpen(Date.parse(response.headers.date ?? ''))
+    return await readBody(options, response)
   } catch (error) {
-    return signal.aborted || isCancelled(error) ? { type: 'closed' } : { type: 'lost', error: bodyOf(error) }
+    return signal.aborted || isCancelled(error)
+      ? { type: 'closed' }
+      : { type: 'lost', error: toErrorBody(error) }
   } finally {
     response.dispose()
   }
 }
 
 async function readBody(
-  { slicer, line, pause, signal, takesRest }: LogReading,
+  { slicer, onLine, pause, signal, flushPartialLine }: ReadLogOptions,
   response: ApiResponse,
-): Promise<ReadingEnd> {
-  const splitter = new LineSplitter(longestLine)
+): Promise<ReadLogResult> {
+  const splitter = new LineSplitter(maxLineBytes)
   for await (const chunk of response.body) {
-    splitter.push(chunk, line)
+    splitter.push(chunk, onLine)
     await pause()
     if (slicer.isSpent()) await slicer.pause()
     if (signal.aborted) return { type: 'closed' }
   }
-  if (takesRest) splitter.rest(line)
+  if (flushPartialLine) splitter.flush(onLine)
   await pause()
   return { type: 'ended' }
 }
 
-function bodyOf(error: unknown): AppErrorBody {
+function toErrorBody(error: unknown): AppErrorBody {
   if (isAppError(error)) return error.body
   throw error
 }

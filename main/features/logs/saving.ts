@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { access, link, mkdir, open, readFile, rename, rm } from 'node:fs/promises'
 import path from 'node:path'
-import { localPath } from '#main/platform/files/localPath.ts'
+import { resolveLocalPath } from '#main/platform/files/localPath.ts'
 import { AppError, isAppError, isCancelled } from '#shared/errors/index.ts'
 
 export interface SavedFile {
@@ -9,9 +9,9 @@ export interface SavedFile {
   readonly bytes: number
 }
 
-export interface SavePlace {
+export interface SaveLocation {
   /** An absolute or `~/` path. Null creates a file in the Downloads folder. */
-  readonly wanted: string | null
+  readonly requestedPath: string | null
   /** The default file name, without an extension. */
   readonly name: string
   /** The user's home folder. */
@@ -23,31 +23,34 @@ export interface SavePlace {
  * @throws AppError `invalid` for a bad path, `conflict` if the file exists, `badConfig` if the write fails
  */
 export async function saveText(
-  { wanted, name, home }: SavePlace,
-  texts: AsyncIterable<string>,
+  { requestedPath, name, home }: SaveLocation,
+  chunks: AsyncIterable<string>,
 ): Promise<SavedFile> {
-  const file = wanted === null ? await freeName(await downloadsFolder(home), name) : checkedPath(wanted, home)
-  if (await exists(file)) throw isThere(file)
-  const draft = path.join(path.dirname(file), `.${path.basename(file)}.${randomUUID().slice(0, 8)}.part`)
+  const file =
+    requestedPath === null
+      ? await findUnusedName(await findDownloadsFolder(home), name)
+      : resolveSavePath(requestedPath, home)
+  if (await exists(file)) throw fileExistsError(file)
+  const tempFile = path.join(path.dirname(file), `.${path.basename(file)}.${randomUUID().slice(0, 8)}.part`)
   try {
     await mkdir(path.dirname(file), { recursive: true, mode: 0o700 })
-    const bytes = await writeDraft(draft, texts)
-    await settle(draft, file)
+    const bytes = await writeTempFile(tempFile, chunks)
+    await moveWithoutOverwrite(tempFile, file)
     return { path: file, bytes }
   } catch (error) {
     if (isAppError(error) || isCancelled(error)) throw error
-    const why = error instanceof Error ? error.message : String(error)
-    throw new AppError({ kind: 'badConfig', message: `Cannot save the log: ${why}.` })
+    const reason = error instanceof Error ? error.message : String(error)
+    throw new AppError({ kind: 'badConfig', message: `Cannot save the log: ${reason}.` })
   } finally {
-    await rm(draft, { force: true })
+    await rm(tempFile, { force: true })
   }
 }
 
-async function writeDraft(draft: string, texts: AsyncIterable<string>): Promise<number> {
-  const handle = await open(draft, 'wx', 0o600)
+async function writeTempFile(tempFile: string, chunks: AsyncIterable<string>): Promise<number> {
+  const handle = await open(tempFile, 'wx', 0o600)
   let bytes = 0
   try {
-    for await (const text of texts) {
+    for await (const text of chunks) {
       // `write` could write only part of the text.
       await handle.writeFile(text)
       bytes += Buffer.byteLength(text)
@@ -60,20 +63,20 @@ async function writeDraft(draft: string, texts: AsyncIterable<string>): Promise<
 }
 
 /** `link` fails if the target exists. Without hard link support, reserve the name and then rename. */
-async function settle(draft: string, file: string): Promise<void> {
+async function moveWithoutOverwrite(tempFile: string, file: string): Promise<void> {
   try {
-    await link(draft, file)
+    await link(tempFile, file)
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EEXIST') throw isThere(file)
-    const handle = await open(file, 'wx', 0o600).catch((taken: NodeJS.ErrnoException) => {
-      throw taken.code === 'EEXIST' ? isThere(file) : taken
+    if ((error as NodeJS.ErrnoException).code === 'EEXIST') throw fileExistsError(file)
+    const handle = await open(file, 'wx', 0o600).catch((openError: NodeJS.ErrnoException) => {
+      throw openError.code === 'EEXIST' ? fileExistsError(file) : openError
     })
     await handle.close()
-    await rename(draft, file)
+    await rename(tempFile, file)
   }
 }
 
-function isThere(file: string): AppError {
+function fileExistsError(file: string): AppError {
   return new AppError({
     kind: 'conflict',
     message: `${file} already exists. Choose another name.`,
@@ -81,19 +84,19 @@ function isThere(file: string): AppError {
 }
 
 /** Log content is untrusted, so allow only non-executable extensions. */
-const extension = /\.(?:log|txt|jsonl|ndjson)$/i
+const safeExtension = /\.(?:log|txt|jsonl|ndjson)$/i
 
-function checkedPath(wanted: string, home: string): string {
-  const file = localPath(wanted, home)
+function resolveSavePath(input: string, home: string): string {
+  const file = resolveLocalPath(input, home)
   if (path.basename(file).startsWith('.') || /[/\\]$/.test(file))
     throw new AppError({
       kind: 'invalid',
-      message: `Cannot write to “${wanted}”. The path must end with a file name that does not start with a dot.`,
+      message: `Cannot write to “${input}”. The path must end with a file name that does not start with a dot.`,
     })
-  return extension.test(file) ? file : `${file}.log`
+  return safeExtension.test(file) ? file : `${file}.log`
 }
 
-async function freeName(folder: string, name: string): Promise<string> {
+async function findUnusedName(folder: string, name: string): Promise<string> {
   for (let number = 1; number < 1000; number++) {
     const file = path.join(folder, number === 1 ? `${name}.log` : `${name}-${number}.log`)
     if (!(await exists(file))) return file
@@ -102,17 +105,17 @@ async function freeName(folder: string, name: string): Promise<string> {
 }
 
 /** Returns the XDG download folder, or else ~/Downloads, or else the home folder. */
-async function downloadsFolder(home: string): Promise<string> {
-  const named = await xdgDownloads(home)
-  for (const folder of [named, path.join(home, 'Downloads')])
+async function findDownloadsFolder(home: string): Promise<string> {
+  const xdgFolder = await readXdgDownloadDir(home)
+  for (const folder of [xdgFolder, path.join(home, 'Downloads')])
     if (folder !== null && (await exists(folder))) return folder
   return home
 }
 
-async function xdgDownloads(home: string): Promise<string | null> {
-  const settings = process.env.XDG_CONFIG_HOME ?? path.join(home, '.config')
+async function readXdgDownloadDir(home: string): Promise<string | null> {
+  const configHome = process.env.XDG_CONFIG_HOME ?? path.join(home, '.config')
   try {
-    const text = await readFile(path.join(settings, 'user-dirs.dirs'), 'utf8')
+    const text = await readFile(path.join(configHome, 'user-dirs.dirs'), 'utf8')
     const [, folder] = /^XDG_DOWNLOAD_DIR="([^"\n]+)"/m.exec(text) ?? []
     const expanded = folder?.replace(/^\$HOME(?=\/|$)/, home)
     return expanded !== undefined && path.isAbsolute(expanded) ? expanded : null

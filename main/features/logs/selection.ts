@@ -5,67 +5,69 @@ import { type Block, levelName, markCode } from './block.ts'
 import type { LineStore } from './lineStore.ts'
 import { NumberList } from './numberList.ts'
 import { Stride } from './stride.ts'
-import { searchedText } from './text.ts'
+import { toSearchText } from './text.ts'
 
 /** The entries that pass a filter, computed incrementally. */
 export interface Selection {
   /** Number of selected entries that are still buffered. */
   readonly length: number
   /** Number of selected entries that have been evicted. */
-  readonly gone: number
+  readonly evictedCount: number
   /** Entries below this number have been filtered. */
   readonly position: number
   /** Returns the entry number at an index. */
-  at(place: number): number
+  at(index: number): number
   /** Whether the entry is included only as context for a nearby match. */
-  isContext(place: number): boolean
+  isContext(index: number): boolean
   /** Returns the index of the first entry whose number is at least `number`. */
-  placeOf(number: number): number
+  lowerBound(number: number): number
   /** Catches up after lines are added to or evicted from the store. */
   advance(): void
   close(): void
 }
 
 /** @param onChange called when more entries are selected */
-export function select(
+export function createSelection(
   store: LineStore,
   filter: CompiledFilter,
   slicer: Slicer,
-  changed: () => void,
+  onChange: () => void,
 ): Selection {
-  return filter.isEmpty ? new Everything(store) : new Filtered(store, filter, slicer, changed)
+  return filter.isEmpty
+    ? new UnfilteredSelection(store)
+    : new FilteredSelection(store, filter, slicer, onChange)
 }
 
-class Everything implements Selection {
+class UnfilteredSelection implements Selection {
   readonly #store: LineStore
-  readonly #begin: number
+  readonly #initialFirst: number
 
   constructor(store: LineStore) {
     this.#store = store
-    this.#begin = store.first
+    this.#initialFirst = store.first
   }
 
   get length(): number {
     return this.#store.end - this.#store.first
   }
 
-  get gone(): number {
-    return this.#store.first - this.#begin
+  get evictedCount(): number {
+    return this.#store.first - this.#initialFirst
   }
 
   get position(): number {
     return this.#store.end
   }
 
-  at(place: number): number {
-    return this.#store.first + place
+  at(index: number): number {
+    return this.#store.first + index
   }
 
   isContext(): boolean {
     return false
   }
 
-  placeOf(number: number): number {
+  lowerBound(number: number): number {
     return Math.max(0, number - this.#store.first)
   }
 
@@ -78,25 +80,25 @@ class Everything implements Selection {
   }
 }
 
-class Filtered implements Selection {
+class FilteredSelection implements Selection {
   readonly #store: LineStore
   readonly #filter: CompiledFilter
   readonly #slicer: Slicer
-  readonly #changed: () => void
+  readonly #onChange: () => void
   readonly #context: ContextLines
   /** Encoded as `number * 2`, plus 1 for context lines. */
   readonly #list = new NumberList()
   #position: number
   #isRunning = false
   #isClosed = false
-  gone = 0
+  evictedCount = 0
 
-  constructor(store: LineStore, filter: CompiledFilter, slicer: Slicer, changed: () => void) {
+  constructor(store: LineStore, filter: CompiledFilter, slicer: Slicer, onChange: () => void) {
     this.#store = store
     this.#filter = filter
     this.#slicer = slicer
-    this.#changed = changed
-    this.#context = new ContextLines(filter.around)
+    this.#onChange = onChange
+    this.#context = new ContextLines(filter.contextLines)
     this.#position = store.first
     this.advance()
   }
@@ -109,20 +111,20 @@ class Filtered implements Selection {
     return this.#position
   }
 
-  at(place: number): number {
-    return Math.floor(this.#list.at(place) / 2)
+  at(index: number): number {
+    return Math.floor(this.#list.at(index) / 2)
   }
 
-  isContext(place: number): boolean {
-    return this.#list.at(place) % 2 === 1
+  isContext(index: number): boolean {
+    return this.#list.at(index) % 2 === 1
   }
 
-  placeOf(number: number): number {
+  lowerBound(number: number): number {
     return this.#list.lowerBound(number * 2)
   }
 
   advance(): void {
-    this.#forget()
+    this.#dropEvicted()
     if (!this.#isRunning && this.#position < this.#store.end) void this.#run()
   }
 
@@ -135,53 +137,53 @@ class Filtered implements Selection {
     this.#isRunning = true
     while (!this.#isClosed && this.#position < this.#store.end) {
       const before = this.#list.length
-      this.#slice()
-      if (this.#list.length !== before) this.#changed()
+      this.#filterSlice()
+      if (this.#list.length !== before) this.#onChange()
       await this.#slicer.pause()
-      this.#forget()
+      this.#dropEvicted()
     }
     this.#isRunning = false
-    if (!this.#isClosed) this.#changed()
+    if (!this.#isClosed) this.#onChange()
   }
 
-  #slice(): void {
+  #filterSlice(): void {
     const stride = new Stride()
     while (this.#position < this.#store.end) {
       const block = this.#store.block(this.#position)
       const { end } = block
       while (this.#position < end) {
         const number = this.#position++
-        this.#take(block, number)
-        if (stride.isOver(block.text(number).length) && this.#slicer.isSpent()) return
+        this.#filterEntry(block, number)
+        if (stride.tick(block.text(number).length) && this.#slicer.isSpent()) return
       }
     }
   }
 
-  #forget(): void {
+  #dropEvicted(): void {
     const { first } = this.#store
-    this.gone += this.#list.dropBelow(first * 2)
+    this.evictedCount += this.#list.dropBelow(first * 2)
     if (this.#position >= first) return
     this.#position = first
-    this.#context.forget(first)
+    this.#context.dropBefore(first)
   }
 
-  #take(block: Block, number: number): void {
+  #filterEntry(block: Block, number: number): void {
     const { hidden } = this.#filter
     if (hidden.size > 0 && hidden.has(block.source(number))) return
     if (block.code(number) === markCode) {
-      this.#context.forget(number)
+      this.#context.dropBefore(number)
       this.#list.push(number * 2)
-    } else if (this.#meets(block, number)) {
-      for (const before of this.#context.met()) this.#list.push(before * 2 + 1)
+    } else if (this.#matches(block, number)) {
+      for (const before of this.#context.addMatch()) this.#list.push(before * 2 + 1)
       this.#list.push(number * 2)
-    } else if (this.#context.missed(number)) this.#list.push(number * 2 + 1)
+    } else if (this.#context.addNonMatch(number)) this.#list.push(number * 2 + 1)
   }
 
-  #meets(block: Block, number: number): boolean {
-    const { levels, meetsText, meetsFields } = this.#filter
+  #matches(block: Block, number: number): boolean {
+    const { levels, matchesText, matchesFields } = this.#filter
     if (levels !== null && !levels.has(levelName(block.code(number)))) return false
-    if (meetsText === null && meetsFields === null) return true
-    const text = searchedText(block.text(number))
-    return (meetsText === null || meetsText(text)) && (meetsFields === null || meetsFields(text))
+    if (matchesText === null && matchesFields === null) return true
+    const text = toSearchText(block.text(number))
+    return (matchesText === null || matchesText(text)) && (matchesFields === null || matchesFields(text))
   }
 }

@@ -12,7 +12,7 @@ import { LinesView, levelCounts } from './view.ts'
 
 export type FollowParams = ParamsOf<Contract['logs.follow']>
 
-export interface SessionSources {
+export interface SessionDependencies {
   readonly contexts: OpenContexts
   readonly watches: Watches
   readonly clock: Clock
@@ -20,24 +20,24 @@ export interface SessionSources {
   readonly slicer: Slicer
   readonly limits: StoreLimits
   /** Snapshot logs are static and cannot be followed. */
-  readonly isDump: (context: string) => boolean
+  readonly isSnapshot: (context: string) => boolean
   readonly onBug: (error: unknown) => void
 }
 
 /** Faster updates would be unreadable, and rendering competes with reading for CPU. */
-const noticeEvery = 50
+const notifyIntervalMs = 50
 /** Batches the frequent Pod updates during startup. */
-const lookEvery = 50
+const podSyncDelayMs = 50
 /** Retry interval while the context is not open. */
-const openEvery = 500
-const rateEvery = 1000
+const openRetryMs = 500
+const rateIntervalMs = 1000
 
 /** A log session, with its sources, line buffer and view. */
 export class LogSession implements OpenState<{ readonly view: LogView }, PodLogFrame> {
   readonly store: LineStore
   readonly view: LinesView
   readonly #params: FollowParams
-  readonly #from: SessionSources
+  readonly #deps: SessionDependencies
   readonly #notify: () => void
   readonly #rate = new LineRate()
   readonly #keys = new LineKeys()
@@ -45,20 +45,20 @@ export class LogSession implements OpenState<{ readonly view: LogView }, PodLogF
   #targets: TargetPods | null = null
   #sources: Sources | null = null
   #problem: AppErrorBody | null = null
-  #noticedAt = Number.NEGATIVE_INFINITY
+  #notifiedAt = Number.NEGATIVE_INFINITY
   #isChanged = true
   #isClosed = false
   /** Lines received in the current event loop iteration. */
-  #came = 0
+  #newLines = 0
   #isAdvancing = false
 
   /** @throws AppError `invalid` for an invalid filter or search */
-  constructor(params: FollowParams, from: SessionSources, notify: () => void) {
+  constructor(params: FollowParams, deps: SessionDependencies, notify: () => void) {
     this.#params = params
-    this.#from = from
+    this.#deps = deps
     this.#notify = notify
-    this.store = new LineStore(from.limits)
-    this.view = new LinesView(this.store, params.view, from.slicer, () => this.#changed())
+    this.store = new LineStore(deps.limits)
+    this.view = new LinesView(this.store, params.view, deps.slicer, () => this.#markChanged())
     this.#open()
     queueMicrotask(notify)
   }
@@ -66,14 +66,14 @@ export class LogSession implements OpenState<{ readonly view: LogView }, PodLogF
   take(): PodLogFrame | undefined {
     if (!this.#isChanged || this.#isClosed) return undefined
     this.#isChanged = false
-    const rate = this.#rate.perSecond(this.#from.clock.elapsed())
+    const rate = this.#rate.perSecond(this.#deps.clock.elapsed())
     // Refresh later so that the rate drops to zero if lines stop arriving.
-    if (rate > 0) this.#after('rate', rateEvery, () => this.#changed())
+    if (rate > 0) this.#scheduleOnce('rate', rateIntervalMs, () => this.#markChanged())
     return {
       sources: this.#sources?.list ?? [],
       problems: this.#problems(),
-      ...this.view.part(),
-      held: this.store.lines,
+      ...this.view.render(),
+      buffered: this.store.lines,
       dropped: this.store.dropped,
       bytes: this.store.bytes,
       rate,
@@ -85,8 +85,8 @@ export class LogSession implements OpenState<{ readonly view: LogView }, PodLogF
   update({ view }: { readonly view: LogView }): void {
     this.view.update(view)
     this.#isChanged = true
-    this.#noticedAt = Number.NEGATIVE_INFINITY
-    this.#changed()
+    this.#notifiedAt = Number.NEGATIVE_INFINITY
+    this.#markChanged()
   }
 
   /** Returns each source's Pod and container name, for saved and copied text. */
@@ -109,46 +109,47 @@ export class LogSession implements OpenState<{ readonly view: LogView }, PodLogF
   }
 
   #open(): void {
-    const { contexts, watches, clock, random, slicer, isDump, onBug } = this.#from
+    const { contexts, watches, clock, random, slicer, isSnapshot, onBug } = this.#deps
     const { context, target, options } = this.#params
     try {
       const api = contexts.get(context)
       this.#problem = null
       this.#sources = new Sources({
         ...{ api, clock, random, slicer, onBug },
-        options: isDump(context) ? { ...options, follow: false } : options,
-        line: (source, { bytes, time, cut }) => this.#line(source, bytes, time.prefix, cut),
-        mark: mark => {
-          this.store.mark(mark)
+        options: isSnapshot(context) ? { ...options, follow: false } : options,
+        onLine: (source, { bytes, time, truncatedBytes }) =>
+          this.#addLine(source, bytes, time.prefix, truncatedBytes),
+        onMark: mark => {
+          this.store.addMark(mark)
           this.#advance()
         },
-        changed: () => this.#changed(),
+        onChange: () => this.#markChanged(),
       })
-      const looked = (): void => this.#after('look', lookEvery, () => this.#look())
-      this.#targets = new TargetPods(target, { api, watches, clock, changed: looked })
-      looked()
+      const schedulePodSync = (): void => this.#scheduleOnce('look', podSyncDelayMs, () => this.#syncPods())
+      this.#targets = new TargetPods(target, { api, watches, clock, onChange: schedulePodSync })
+      schedulePodSync()
     } catch (error) {
       if (!isAppError(error)) throw error
       this.#problem = error.body
-      this.#after('open', openEvery, () => this.#open())
+      this.#scheduleOnce('open', openRetryMs, () => this.#open())
     }
-    this.#changed()
+    this.#markChanged()
   }
 
-  #look(): void {
-    if (this.#targets?.isSynced === true) this.#sources?.take(this.#targets.pods)
-    this.#changed()
+  #syncPods(): void {
+    if (this.#targets?.isSynced === true) this.#sources?.sync(this.#targets.pods)
+    this.#markChanged()
   }
 
   #problems(): readonly AppErrorBody[] {
-    const own = this.#problem === null ? [] : [this.#problem]
-    return [...own, ...(this.#targets?.problems ?? []), ...(this.#sources?.problems ?? [])]
+    const openErrors = this.#problem === null ? [] : [this.#problem]
+    return [...openErrors, ...(this.#targets?.problems ?? []), ...(this.#sources?.problems ?? [])]
   }
 
-  #line(source: number, bytes: Buffer, prefix: number, cut: number): void {
-    this.store.line(source, bytes, prefix, cut)
-    this.#keys.see(bytes, prefix)
-    this.#came++
+  #addLine(source: number, bytes: Buffer, prefix: number, truncatedBytes: number): void {
+    this.store.addLine(source, bytes, prefix, truncatedBytes)
+    this.#keys.sample(bytes, prefix)
+    this.#newLines++
     this.#advance()
   }
 
@@ -159,33 +160,33 @@ export class LogSession implements OpenState<{ readonly view: LogView }, PodLogF
     setImmediate(() => {
       this.#isAdvancing = false
       if (this.#isClosed) return
-      this.#rate.add(this.#came, this.#from.clock.elapsed())
-      this.#came = 0
+      this.#rate.add(this.#newLines, this.#deps.clock.elapsed())
+      this.#newLines = 0
       this.view.advance()
-      this.#changed()
+      this.#markChanged()
     })
   }
 
-  #changed(): void {
+  #markChanged(): void {
     this.#isChanged = true
     if (this.#isClosed) return
-    const wait = this.#noticedAt + noticeEvery - this.#from.clock.elapsed()
-    if (wait <= 0) this.#notice()
-    else this.#after('notice', wait, () => this.#notice())
+    const waitMs = this.#notifiedAt + notifyIntervalMs - this.#deps.clock.elapsed()
+    if (waitMs <= 0) this.#notifyNow()
+    else this.#scheduleOnce('notice', waitMs, () => this.#notifyNow())
   }
 
-  #notice(): void {
-    this.#noticedAt = this.#from.clock.elapsed()
+  #notifyNow(): void {
+    this.#notifiedAt = this.#deps.clock.elapsed()
     this.#notify()
   }
 
   /** Does nothing if a timer with this key is already pending. */
-  #after(what: string, milliseconds: number, run: () => void): void {
-    if (this.#timers.has(what) || this.#isClosed) return
-    const timer = this.#from.clock.after(milliseconds, () => {
-      this.#timers.delete(what)
+  #scheduleOnce(key: string, delayMs: number, run: () => void): void {
+    if (this.#timers.has(key) || this.#isClosed) return
+    const timer = this.#deps.clock.after(delayMs, () => {
+      this.#timers.delete(key)
       run()
     })
-    this.#timers.set(what, timer)
+    this.#timers.set(key, timer)
   }
 }

@@ -9,26 +9,30 @@ import { createSettings } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
 import type { LogOptions } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { contextTo, json, openTo, TestServer } from '#test/support/session/index.ts'
-import { type PodRecord, podRecord } from './pods.ts'
+import { createTestContext, json, openTestSession, TestServer } from '#test/support/session/index.ts'
+import { type PodRecord, toPodRecord } from './pods.ts'
 import { Sources } from './sources.ts'
 
 const running = { state: { running: {} }, restartCount: 0 }
 
 function pod(
   name: string,
-  more: { readonly containers?: readonly string[]; readonly spec?: object; readonly status?: object } = {},
+  overrides: {
+    readonly containers?: readonly string[]
+    readonly spec?: object
+    readonly status?: object
+  } = {},
 ): KubeObject {
-  const containers = more.containers ?? ['app']
+  const containers = overrides.containers ?? ['app']
   return {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: { name, namespace: 'a', uid: `uid-${name}`, creationTimestamp: '2026-01-01T00:00:00Z' },
-    spec: { containers: containers.map(each => ({ name: each })), ...more.spec },
+    spec: { containers: containers.map(container => ({ name: container })), ...overrides.spec },
     status: {
       phase: 'Running',
-      containerStatuses: containers.map(each => ({ name: each, ...running })),
-      ...more.status,
+      containerStatuses: containers.map(container => ({ name: container, ...running })),
+      ...overrides.status,
     },
   }
 }
@@ -55,7 +59,7 @@ const open = new Set<ServerResponse>()
 beforeEach(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'sources-'))
   server = await new TestServer().listen()
-  server.answer = ({ url }, response) => {
+  server.handler = ({ url }, response) => {
     const [, name] = /\/pods\/([^/]+)\/log\?/.exec(url) ?? []
     if (name === undefined) return false
     if (name === 'gone')
@@ -82,34 +86,35 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-function begin(more: Partial<LogOptions> = {}): void {
+function createSources(overrides: Partial<LogOptions> = {}): void {
   const settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
-  const session = openTo(contextTo(`http://127.0.0.1:${server.port}`), { settings })
+  const session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings })
   const api = createApi(session, { clock: systemClock })
-  const made = new Sources({
+  const instance = new Sources({
     api,
     // Makes the merge timeout ten times longer, in case the machine is busy.
     clock: { ...systemClock, elapsed: () => systemClock.elapsed() / 10 },
     random: () => 0,
     slicer: new Slicer(),
-    options: { ...options, ...more },
-    line: (source, { bytes, time }) => lines.push([source, bytes.toString('utf8', time.prefix)]),
-    mark: ({ text }) => marks.push(text),
-    changed: () => undefined,
+    options: { ...options, ...overrides },
+    onLine: (source, { bytes, time }) => lines.push([source, bytes.toString('utf8', time.prefix)]),
+    onMark: ({ text }) => marks.push(text),
+    onChange: () => undefined,
     onBug: error => expect.unreachable(String(error)),
   })
-  sources = made
+  sources = instance
   closeAll = () => {
-    made.close()
+    instance.close()
     api.close()
     session.close()
   }
 }
 
-const take = (...pods: readonly KubeObject[]): void => sources.take(pods.map(podRecord))
+const syncPods = (...pods: readonly KubeObject[]): void => sources.sync(pods.map(toPodRecord))
 const names = (): readonly string[] => sources.list.map(({ pod: name, container }) => `${name}/${container}`)
-const until = (claim: () => void): Promise<void> => vi.waitFor(claim, { timeout: 20_000, interval: 10 })
-const at = (second: number, text: string): string =>
+const waitFor = (assertion: () => void): Promise<void> =>
+  vi.waitFor(assertion, { timeout: 20_000, interval: 10 })
+const lineAt = (second: number, text: string): string =>
   `2026-01-02T03:04:${String(second).padStart(2, '0')}.000000001Z ${text}\n`
 
 describe('containers', () => {
@@ -136,24 +141,24 @@ describe('containers', () => {
       ['web/prepare', 'web/mesh', 'web/app', 'web/proxy', 'web/debug'],
     ],
     ['follows only the named containers', { containers: ['prepare', 'app'] }, ['web/prepare', 'web/app']],
-  ])('%s', (_what, more, expected) => {
-    begin(more)
-    take(full)
+  ])('%s', (_label, overrides, expected) => {
+    createSources(overrides)
+    syncPods(full)
     expect(names()).toEqual(expected)
   })
 })
 
 it('merges initial lines by timestamp and emits later lines as they arrive', async () => {
-  logs.set('one', at(1, 'a') + at(4, 'd') + at(5, 'e'))
-  logs.set('two', at(2, 'b') + at(3, 'c') + at(6, 'f'))
+  logs.set('one', lineAt(1, 'a') + lineAt(4, 'd') + lineAt(5, 'e'))
+  logs.set('two', lineAt(2, 'b') + lineAt(3, 'c') + lineAt(6, 'f'))
   logs.set('gone', '')
-  begin()
-  take(pod('one'), pod('two'), pod('gone'))
-  await until(() => expect(lines.map(([, text]) => text)).toEqual(['a', 'b', 'c', 'd', 'e', 'f']))
-  await until(() => expect(open.size).toBe(2))
+  createSources()
+  syncPods(pod('one'), pod('two'), pod('gone'))
+  await waitFor(() => expect(lines.map(([, text]) => text)).toEqual(['a', 'b', 'c', 'd', 'e', 'f']))
+  await waitFor(() => expect(open.size).toBe(2))
   const [first] = open
-  first?.write(at(2, 'late'))
-  await until(() => expect(lines.at(-1)?.[1]).toBe('late'))
+  first?.write(lineAt(2, 'late'))
+  await waitFor(() => expect(lines.at(-1)?.[1]).toBe('late'))
   expect(sources.list.map(({ pod: name, phase, lines: count }) => [name, phase, count])).toEqual([
     ['gone', 'failed', 0],
     ['one', 'live', expect.any(Number)],
@@ -162,34 +167,34 @@ it('merges initial lines by timestamp and emits later lines as they arrive', asy
 })
 
 it('announces new and recreated Pods and reads them from the start', async () => {
-  logs.set('one', at(1, 'a'))
-  begin({ tail: 1 })
-  take(pod('one'))
-  await until(() => expect(lines).toHaveLength(1))
-  take(pod('one'), pod('two'))
-  await until(() => expect(open.size).toBe(2))
+  logs.set('one', lineAt(1, 'a'))
+  createSources({ tail: 1 })
+  syncPods(pod('one'))
+  await waitFor(() => expect(lines).toHaveLength(1))
+  syncPods(pod('one'), pod('two'))
+  await waitFor(() => expect(open.size).toBe(2))
   expect(marks).toEqual(['Now following Pod two.'])
-  expect(server.seen.at(-1)?.url).not.toContain('tailLines')
-  take(pod('one'))
+  expect(server.requests.at(-1)?.url).not.toContain('tailLines')
+  syncPods(pod('one'))
   for (const response of [...open]) response.end()
-  await until(() => expect(sources.list.find(({ pod: name }) => name === 'two')?.phase).toBe('ended'))
-  const anew = pod('two')
-  sources.take([podRecord(pod('one')), { ...podRecord(anew), uid: 'another' } satisfies PodRecord])
-  await until(() => expect(sources.list.find(({ pod: name }) => name === 'two')?.phase).toBe('live'))
+  await waitFor(() => expect(sources.list.find(({ pod: name }) => name === 'two')?.phase).toBe('ended'))
+  const recreated = pod('two')
+  sources.sync([toPodRecord(pod('one')), { ...toPodRecord(recreated), uid: 'another' } satisfies PodRecord])
+  await waitFor(() => expect(sources.list.find(({ pod: name }) => name === 'two')?.phase).toBe('live'))
   expect(marks).toContain('Pod two was recreated.')
   expect(sources.list).toHaveLength(2)
 })
 
 it('follows at most 100 containers and adds the rest as slots become free', async () => {
   const pods = Array.from({ length: 130 }, (_, index) => pod(`p${String(index).padStart(3, '0')}`))
-  begin({ tail: 0 })
-  take(...pods)
-  await until(() => expect(open.size).toBe(100))
+  createSources({ tail: 0 })
+  syncPods(...pods)
+  await waitFor(() => expect(open.size).toBe(100))
   expect(sources.problems[0]?.message).toBe(
     'Showing logs from 100 containers; 30 more are not shown. Choose a Pod, a container or a narrower selector.',
   )
-  take(...pods.slice(40))
+  syncPods(...pods.slice(40))
   for (const response of [...open].slice(0, 40)) response.end()
-  await until(() => expect(sources.problems).toEqual([]))
-  await until(() => expect(open.size).toBe(90))
+  await waitFor(() => expect(sources.problems).toEqual([]))
+  await waitFor(() => expect(open.size).toBe(90))
 })

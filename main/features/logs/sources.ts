@@ -3,15 +3,15 @@ import type { Slicer } from '#main/cluster/watch/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { LogMark, LogOptions, LogSource } from '#shared/ipc/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { Follower } from './follower.ts'
 import type { ContainerRecord, PodRecord } from './pods.ts'
 import { type TailLine, TailMerge } from './tailMerge.ts'
 
 /** Each followed container uses a connection on the client and on its node. */
-const mostFollowed = 100
+const maxFollowed = 100
 /** Above this count, finished containers are removed from the list. */
-const mostListed = 500
+const maxListed = 500
 
 interface Source {
   readonly id: number
@@ -38,16 +38,16 @@ export interface SourcesOptions {
   readonly random: () => number
   readonly slicer: Slicer
   readonly options: LogOptions
-  readonly line: (source: number, line: TailLine) => void
-  readonly mark: (mark: Pick<LogMark, 'source' | 'text' | 'meaning'>) => void
-  readonly changed: () => void
+  readonly onLine: (source: number, line: TailLine) => void
+  readonly onMark: (mark: Pick<LogMark, 'source' | 'text' | 'meaning'>) => void
+  readonly onChange: () => void
   readonly onBug: (error: unknown) => void
 }
 
-interface Wanted {
+interface Candidate {
   readonly key: string
   /** Index of the container within its Pod. */
-  readonly place: number
+  readonly index: number
   readonly pod: PodRecord
   readonly container: ContainerRecord
 }
@@ -56,14 +56,14 @@ interface Wanted {
 export class Sources {
   readonly #options: SourcesOptions
   readonly #sources = new Map<string, Source>()
-  #ids = 0
+  #nextId = 0
   #merge: TailMerge | null = null
   readonly #byId = new Map<number, Source>()
   /** UIDs from the first sync. Pods that appear later are read from their first line. */
-  #firstPods: ReadonlySet<string> = new Set()
+  #initialPodUids: ReadonlySet<string> = new Set()
   #pods: readonly PodRecord[] = []
-  #hasBegun = false
-  #leftOut = 0
+  #hasStarted = false
+  #skippedCount = 0
   #isClosed = false
 
   constructor(options: SourcesOptions) {
@@ -79,34 +79,34 @@ export class Sources {
 
   /** Reports the containers skipped because of `maxFollowed`. */
   get problems(): readonly AppErrorBody[] {
-    if (this.#leftOut === 0) return []
+    if (this.#skippedCount === 0) return []
     return [
       {
         kind: 'throttled',
         context: this.#options.api.context,
-        message: `Showing logs from ${mostFollowed} containers; ${counted(this.#leftOut, 'more is', 'more are')} not shown. Choose a Pod, a container or a narrower selector.`,
+        message: `Showing logs from ${maxFollowed} containers; ${pluralize(this.#skippedCount, 'more is', 'more are')} not shown. Choose a Pod, a container or a narrower selector.`,
       },
     ]
   }
 
   /** Reconciles the sources with the current Pods. */
-  take(pods: readonly PodRecord[]): void {
+  sync(pods: readonly PodRecord[]): void {
     if (this.#isClosed) return
     this.#pods = pods
-    if (!this.#hasBegun) this.#firstPods = new Set(pods.map(({ uid }) => uid))
-    const wanted = new Map(this.#wanted(pods).map(each => [each.key, each]))
-    for (const [key, source] of this.#sources) this.#update(source, wanted.get(key))
-    const isLate = this.#hasBegun
-    const fresh = [...wanted.values()].filter(({ key }) => !this.#sources.has(key)).sort(byUrgency)
-    const followed = [...this.#sources.values()].filter(({ phase }) => !isOver(phase)).length
-    const room = Math.max(0, mostFollowed - followed)
-    this.#leftOut = Math.max(0, fresh.length - room)
+    if (!this.#hasStarted) this.#initialPodUids = new Set(pods.map(({ uid }) => uid))
+    const candidates = new Map(this.#getCandidates(pods).map(candidate => [candidate.key, candidate]))
+    for (const [key, source] of this.#sources) this.#update(source, candidates.get(key))
+    const hasStarted = this.#hasStarted
+    const pending = [...candidates.values()].filter(({ key }) => !this.#sources.has(key)).sort(byPriority)
+    const followed = [...this.#sources.values()].filter(({ phase }) => !isFinished(phase)).length
+    const freeSlots = Math.max(0, maxFollowed - followed)
+    this.#skippedCount = Math.max(0, pending.length - freeSlots)
     // Assign IDs in name order, because the order of the Pod list is arbitrary.
-    const joining = fresh.slice(0, room).sort(byName)
-    if (!isLate) this.#begin(joining)
-    else for (const each of joining) this.#join(each, null)
-    if (isLate) this.#tell(joining)
-    this.#forgetOld()
+    const added = pending.slice(0, freeSlots).sort(byName)
+    if (!hasStarted) this.#startInitial(added)
+    else for (const candidate of added) this.#addSource(candidate, null)
+    if (hasStarted) this.#announce(added)
+    this.#pruneFinished()
   }
 
   close(): void {
@@ -115,16 +115,16 @@ export class Sources {
     for (const { follower } of this.#sources.values()) follower?.close()
   }
 
-  #wanted(pods: readonly PodRecord[]): readonly Wanted[] {
+  #getCandidates(pods: readonly PodRecord[]): readonly Candidate[] {
     const { containers, isAll } = this.#options.options
     return pods.flatMap(pod =>
       pod.containers
         .filter(({ name, kind }) =>
           containers === null ? isAll || kind === 'container' : containers.includes(name),
         )
-        .map((container, place) => ({
+        .map((container, index) => ({
           key: `${pod.namespace}/${pod.name}/${container.name}`,
-          place,
+          index,
           pod,
           container,
         })),
@@ -132,31 +132,31 @@ export class Sources {
   }
 
   /** Starts the initial containers and merges their first lines by timestamp. */
-  #begin(joining: readonly Wanted[]): void {
-    this.#hasBegun = true
-    const { clock, slicer, options, line } = this.#options
-    const begun = joining.filter(({ container }) => container.run !== null)
-    if (begun.length < 2 || options.tail === 0) {
-      for (const each of joining) this.#join(each, null)
+  #startInitial(added: readonly Candidate[]): void {
+    this.#hasStarted = true
+    const { clock, slicer, options, onLine } = this.#options
+    const started = added.filter(({ container }) => container.run !== null)
+    if (started.length < 2 || options.tail === 0) {
+      for (const candidate of added) this.#addSource(candidate, null)
       return
     }
-    const merge = new TailMerge(clock, slicer, (source, taken) => {
-      this.#count(source)
-      line(source, taken)
+    const merge = new TailMerge(clock, slicer, (source, tailLine) => {
+      this.#countLine(source)
+      onLine(source, tailLine)
     })
     this.#merge = merge
     const merged = Promise.withResolvers<void>()
-    for (const each of joining)
-      this.#join(each, begun.includes(each) ? { merge, merged: merged.promise } : null)
+    for (const candidate of added)
+      this.#addSource(candidate, started.includes(candidate) ? { merge, merged: merged.promise } : null)
     merge.run().then(merged.resolve, (error: unknown) => {
       this.#options.onBug(error)
       merged.resolve()
     })
   }
 
-  #join({ key, pod, container }: Wanted, tail: Tail | null): void {
+  #addSource({ key, pod, container }: Candidate, tail: Tail | null): void {
     const source: Source = {
-      id: this.#ids++,
+      id: this.#nextId++,
       namespace: pod.namespace,
       pod: pod.name,
       container: container.name,
@@ -173,37 +173,37 @@ export class Sources {
   }
 
   #follow(source: Source, container: ContainerRecord, tail: Tail | null): void {
-    const { api, clock, random, slicer, options, changed } = this.#options
+    const { api, clock, random, slicer, options, onChange } = this.#options
     const { id, namespace, pod } = source
     const follower = new Follower(container, source.uid, {
       session: api.session,
       clock,
       random,
       slicer,
-      place: { namespace, pod, container: source.container },
+      source: { namespace, pod, container: source.container },
       options,
-      isLate: !this.#firstPods.has(source.uid),
+      isNewPod: !this.#initialPodUids.has(source.uid),
       tail: tail === null ? null : { input: tail.merge.add(id), merged: tail.merged },
       sink: {
-        line: (bytes, time, cut) => {
+        onLine: (bytes, time, truncatedBytes) => {
           source.lines++
-          this.#options.line(id, { bytes, time, cut })
+          this.#options.onLine(id, { bytes, time, truncatedBytes })
         },
-        mark: (text, meaning) => this.#options.mark({ source: id, text, meaning }),
-        phase: (phase, reason) => {
+        onMark: (text, meaning) => this.#options.onMark({ source: id, text, meaning }),
+        onPhase: (phase, reason) => {
           source.phase = phase
           source.reason = reason
           // A slot is now free for a skipped container.
-          if (isOver(phase) && this.#leftOut > 0) queueMicrotask(() => this.take(this.#pods))
-          changed()
+          if (isFinished(phase) && this.#skippedCount > 0) queueMicrotask(() => this.sync(this.#pods))
+          onChange()
         },
       },
     })
     source.follower = follower
-    follower.run().catch((error: unknown) => this.#failed(source, error))
+    follower.run().catch((error: unknown) => this.#handleFailure(source, error))
   }
 
-  #failed(source: Source, error: unknown): void {
+  #handleFailure(source: Source, error: unknown): void {
     if (this.#isClosed) return
     this.#options.onBug(error)
     source.phase = 'failed'
@@ -211,59 +211,63 @@ export class Sources {
       kind: 'internal',
       message: 'Cannot read this log because of an internal error. See the log in Diagnostics.',
     }
-    this.#options.changed()
+    this.#options.onChange()
   }
 
-  #count(id: number): void {
+  #countLine(id: number): void {
     const source = this.#byId.get(id)
     if (source !== undefined) source.lines++
   }
 
-  #update(source: Source, wanted: Wanted | undefined): void {
-    const isAnew = wanted !== undefined && wanted.pod.uid !== source.uid
-    if (wanted !== undefined) source.uid = wanted.pod.uid
-    if (isAnew && isOver(source.phase)) {
-      this.#options.mark({ source: source.id, meaning: 'unknown', text: `Pod ${source.pod} was recreated.` })
-      this.#follow(source, wanted.container, null)
-    } else source.follower?.update(wanted?.container ?? null, source.uid)
+  #update(source: Source, candidate: Candidate | undefined): void {
+    const isRecreated = candidate !== undefined && candidate.pod.uid !== source.uid
+    if (candidate !== undefined) source.uid = candidate.pod.uid
+    if (isRecreated && isFinished(source.phase)) {
+      this.#options.onMark({
+        source: source.id,
+        meaning: 'unknown',
+        text: `Pod ${source.pod} was recreated.`,
+      })
+      this.#follow(source, candidate.container, null)
+    } else source.follower?.update(candidate?.container ?? null, source.uid)
   }
 
   /** Adds one marker for all Pods that were added together. */
-  #tell(joined: readonly Wanted[]): void {
-    const names = [...new Set(joined.map(({ pod }) => pod.name))]
+  #announce(added: readonly Candidate[]): void {
+    const names = [...new Set(added.map(({ pod }) => pod.name))]
     if (names.length === 0) return
-    const shown = names.slice(0, 3).join(', ')
-    const more = names.length > 3 ? ` and ${names.length - 3} more` : ''
-    this.#options.mark({
+    const firstNames = names.slice(0, 3).join(', ')
+    const suffix = names.length > 3 ? ` and ${names.length - 3} more` : ''
+    this.#options.onMark({
       source: null,
       meaning: 'good',
-      text: `Now following ${names.length === 1 ? 'Pod' : 'Pods'} ${shown}${more}.`,
+      text: `Now following ${names.length === 1 ? 'Pod' : 'Pods'} ${firstNames}${suffix}.`,
     })
   }
 
-  #forgetOld(): void {
-    if (this.#sources.size <= mostListed) return
+  #pruneFinished(): void {
+    if (this.#sources.size <= maxListed) return
     for (const [key, { id, phase }] of this.#sources) {
-      if (!isOver(phase)) continue
+      if (!isFinished(phase)) continue
       this.#sources.delete(key)
       this.#byId.delete(id)
-      if (this.#sources.size <= mostListed) return
+      if (this.#sources.size <= maxListed) return
     }
   }
 }
 
-function isOver(phase: LogSource['phase']): boolean {
+function isFinished(phase: LogSource['phase']): boolean {
   return phase === 'ended' || phase === 'failed'
 }
 
-function byName(a: Wanted, b: Wanted): number {
-  const [one, other] = [a, b].map(({ pod }) => `${pod.namespace}/${pod.name}`) as [string, string]
-  if (one === other) return a.place - b.place
-  return one < other ? -1 : 1
+function byName(a: Candidate, b: Candidate): number {
+  const [nameA, nameB] = [a, b].map(({ pod }) => `${pod.namespace}/${pod.name}`) as [string, string]
+  if (nameA === nameB) return a.index - b.index
+  return nameA < nameB ? -1 : 1
 }
 
 /** Running containers first, then those of the newest Pods. */
-function byUrgency(a: Wanted, b: Wanted): number {
+function byPriority(a: Candidate, b: Candidate): number {
   const running = Number(b.container.isRunning) - Number(a.container.isRunning)
-  return running || b.pod.created - a.pod.created
+  return running || b.pod.createdAt - a.pod.createdAt
 }

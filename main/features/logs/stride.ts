@@ -1,5 +1,5 @@
-const lines = 32
-const bytes = 32 * 1024
+const linesPerCheck = 32
+const bytesPerCheck = 32 * 1024
 
 /** Limits how often a hot loop reads the clock, by line count or, for long lines, by bytes. */
 export class Stride {
@@ -7,10 +7,10 @@ export class Stride {
   #bytes = 0
 
   /** Counts a line of `length` bytes and returns true when the clock should be checked. */
-  isOver(length: number): boolean {
+  tick(length: number): boolean {
     this.#lines++
     this.#bytes += length
-    if (this.#lines < lines && this.#bytes < bytes) return false
+    if (this.#lines < linesPerCheck && this.#bytes < bytesPerCheck) return false
     this.#lines = 0
     this.#bytes = 0
     return true

@@ -4,15 +4,22 @@ import { Slicer } from '#main/cluster/watch/index.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { type TailInput, TailMerge } from './tailMerge.ts'
 
-const second = (input: TailInput, at: number, length = 1): void =>
-  input.put({ bytes: Buffer.alloc(length), cut: 0, time: { prefix: 0, second: at, nanosecond: 0 } })
+const pushLine = (input: TailInput, time: number, length = 1): void =>
+  input.push({
+    bytes: Buffer.alloc(length),
+    truncatedBytes: 0,
+    time: { prefix: 0, second: time, nanosecond: 0 },
+  })
 
 /** Pushes lines until the input is full and returns their count. */
 async function fill(input: TailInput, length: number): Promise<number> {
   for (let count = 1; count < 10_000; count++) {
-    second(input, count, length)
-    const isRoom = await Promise.race([input.room().then(() => true), Promise.resolve().then(() => false)])
-    if (!isRoom) return count
+    pushLine(input, count, length)
+    const hasSpace = await Promise.race([
+      input.waitForSpace().then(() => true),
+      Promise.resolve().then(() => false),
+    ])
+    if (!hasSpace) return count
   }
   return Number.POSITIVE_INFINITY
 }
@@ -24,8 +31,8 @@ it('merges lines in timestamp order', async () => {
   )
   const [a, b] = [merge.add(0), merge.add(1)]
   const done = merge.run()
-  for (const at of [1, 4, 5]) second(a, at)
-  for (const at of [2, 3, 6]) second(b, at)
+  for (const time of [1, 4, 5]) pushLine(a, time)
+  for (const time of [2, 3, 6]) pushLine(b, time)
   a.end()
   b.end()
   await done
@@ -44,18 +51,18 @@ it.each([
   [1024, 1024],
   [100_000, 11],
   [1024 * 1024, 1],
-])('pauses an input of %d-byte lines at 1 MB or 2,000 lines', async (length, most) => {
-  const taken = vi.fn()
-  const merge = new TailMerge(systemClock, new Slicer(), taken)
+])('pauses an input of %d-byte lines at 1 MB or 2,000 lines', async (length, capacity) => {
+  const emit = vi.fn()
+  const merge = new TailMerge(systemClock, new Slicer(), emit)
   const [full, silent] = [merge.add(0), merge.add(1)]
   const done = merge.run()
-  expect(await fill(full, length)).toBe(most)
-  expect(taken).not.toHaveBeenCalled()
-  const room = full.room()
+  expect(await fill(full, length)).toBe(capacity)
+  expect(emit).not.toHaveBeenCalled()
+  const spaceAvailable = full.waitForSpace()
   silent.end()
   // Resolves once all buffered lines have been emitted.
-  await room
-  expect(taken).toHaveBeenCalledTimes(most)
+  await spaceAvailable
+  expect(emit).toHaveBeenCalledTimes(capacity)
   full.end()
   await done
 })

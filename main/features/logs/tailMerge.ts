@@ -4,21 +4,21 @@ import type { LineTime } from './times.ts'
 
 export interface TailLine {
   readonly bytes: Buffer
-  readonly cut: number
+  readonly truncatedBytes: number
   readonly time: LineTime
 }
 
 /** Per-container buffer limits. Reading pauses while either is reached. */
-const mostWaiting = 2000
-const mostWaitingBytes = 1024 * 1024
+const maxBufferedLines = 2000
+const maxBufferedBytes = 1024 * 1024
 /** Stop waiting for a container that sends nothing for this long. */
-const patience = 3000
+const idleTimeoutMs = 3000
 
 /** Receives one container's initial lines. */
 export interface TailInput {
-  put(line: TailLine): void
+  push(line: TailLine): void
   /** Resolves when the buffer has space. */
-  room(): Promise<void>
+  waitForSpace(): Promise<void>
   end(): void
 }
 
@@ -29,21 +29,21 @@ export interface TailInput {
 export class TailMerge {
   readonly #clock: Clock
   readonly #slicer: Slicer
-  readonly #out: (source: number, line: TailLine) => void
+  readonly #emit: (source: number, line: TailLine) => void
   readonly #inputs: Input[] = []
   #wake: () => void = () => undefined
   #isClosed = false
 
-  constructor(clock: Clock, slicer: Slicer, out: (source: number, line: TailLine) => void) {
+  constructor(clock: Clock, slicer: Slicer, emit: (source: number, line: TailLine) => void) {
     this.#clock = clock
     this.#slicer = slicer
-    this.#out = out
+    this.#emit = emit
   }
 
   /** Must be called before `run`. */
   add(source: number): TailInput {
     const input = new Input(source, this.#clock.elapsed(), () => {
-      input.heardAt = this.#clock.elapsed()
+      input.lastActivityAt = this.#clock.elapsed()
       this.#wake()
     })
     this.#inputs.push(input)
@@ -53,12 +53,12 @@ export class TailMerge {
   /** Resolves when all inputs have ended and been drained. */
   async run(): Promise<void> {
     while (!this.#isClosed) {
-      const open = this.#inputs.filter(input => !input.isOver)
+      const open = this.#inputs.filter(input => !input.isDone)
       if (open.length === 0) return
       const now = this.#clock.elapsed()
-      const awaited = open.filter(input => input.isEmpty && now - input.heardAt < patience)
-      if (awaited.length > 0 || open.every(input => input.isEmpty)) await this.#change()
-      else this.#give(open)
+      const pending = open.filter(input => input.isEmpty && now - input.lastActivityAt < idleTimeoutMs)
+      if (pending.length > 0 || open.every(input => input.isEmpty)) await this.#waitForInput()
+      else this.#emitBatch(open)
       if (this.#slicer.isSpent()) await this.#slicer.pause()
     }
   }
@@ -70,23 +70,23 @@ export class TailMerge {
   }
 
   /** Emits lines in timestamp order until an input runs empty. */
-  #give(open: readonly Input[]): void {
+  #emitBatch(open: readonly Input[]): void {
     for (let count = 0; count < 200; count++) {
-      let first: Input | null = null
+      let earliest: Input | null = null
       for (const input of open) {
         if (input.isEmpty) continue
-        if (first === null || isEarlier(input.head, first.head)) first = input
+        if (earliest === null || isEarlier(input.head, earliest.head)) earliest = input
       }
-      const line = first?.take()
-      if (first === null || line === undefined) return
-      this.#out(first.source, line)
-      if (first.isEmpty) return
+      const line = earliest?.shift()
+      if (earliest === null || line === undefined) return
+      this.#emit(earliest.source, line)
+      if (earliest.isEmpty) return
     }
   }
 
-  async #change(): Promise<void> {
+  async #waitForInput(): Promise<void> {
     await new Promise<void>(resolve => {
-      const timer = this.#clock.after(patience / 4, resolve)
+      const timer = this.#clock.after(idleTimeoutMs / 4, resolve)
       this.#wake = () => {
         timer.cancel()
         resolve()
@@ -98,52 +98,52 @@ export class TailMerge {
 
 class Input implements TailInput {
   readonly source: number
-  readonly #changed: () => void
+  readonly #onChange: () => void
   /** A value of `clock.elapsed()`. */
-  heardAt: number
+  lastActivityAt: number
   #lines: TailLine[] = []
-  #taken = 0
+  #readIndex = 0
   #bytes = 0
   #hasEnded = false
   #resume: () => void = () => undefined
 
-  constructor(source: number, now: number, changed: () => void) {
+  constructor(source: number, now: number, onChange: () => void) {
     this.source = source
-    this.heardAt = now
-    this.#changed = changed
+    this.lastActivityAt = now
+    this.#onChange = onChange
   }
 
   get isEmpty(): boolean {
-    return this.#taken === this.#lines.length
+    return this.#readIndex === this.#lines.length
   }
 
-  get isOver(): boolean {
+  get isDone(): boolean {
     return this.#hasEnded && this.isEmpty
   }
 
   get head(): TailLine | undefined {
-    return this.#lines[this.#taken]
+    return this.#lines[this.#readIndex]
   }
 
-  take(): TailLine | undefined {
-    const line = this.#lines[this.#taken++]
+  shift(): TailLine | undefined {
+    const line = this.#lines[this.#readIndex++]
     this.#bytes -= line?.bytes.length ?? 0
     if (this.isEmpty) {
       this.#lines = []
-      this.#taken = 0
+      this.#readIndex = 0
       this.#resume()
     }
     return line
   }
 
-  put(line: TailLine): void {
+  push(line: TailLine): void {
     this.#lines.push(line)
     this.#bytes += line.bytes.length
-    this.#changed()
+    this.#onChange()
   }
 
-  async room(): Promise<void> {
-    const isFull = this.#lines.length - this.#taken >= mostWaiting || this.#bytes >= mostWaitingBytes
+  async waitForSpace(): Promise<void> {
+    const isFull = this.#lines.length - this.#readIndex >= maxBufferedLines || this.#bytes >= maxBufferedBytes
     if (!isFull || this.#hasEnded) return
     await new Promise<void>(resolve => {
       this.#resume = resolve
@@ -153,7 +153,7 @@ class Input implements TailInput {
   end(): void {
     this.#hasEnded = true
     this.#resume()
-    this.#changed()
+    this.#onChange()
   }
 }
 

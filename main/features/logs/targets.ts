@@ -7,28 +7,28 @@ import type { LogTarget, SourcePhase } from '#shared/ipc/index.ts'
 import {
   isMapping,
   type KubeObject,
-  labelSelectorOf,
   type ObjectRef,
   printLabelSelector,
+  toLabelSelector,
 } from '#shared/kube/index.ts'
-import { type PodRecord, podRecord, podStores } from './pods.ts'
+import { type PodRecord, podStores, toPodRecord } from './pods.ts'
 
 const podResource = { group: '', version: 'v1', resource: 'pods' }
 /** Used if the user can get a Pod but cannot watch Pods. */
-const pollMillis = 5000
+const pollIntervalMs = 5000
 
-export interface TargetSources {
+export interface TargetPodsOptions {
   readonly api: ApiClient
   readonly watches: Watches
   readonly clock: Clock
   /** Called when the Pods or problems may have changed. */
-  readonly changed: () => void
+  readonly onChange: () => void
 }
 
 /** Watches the Pods of a log target, including changes to the owner's selector. */
 export class TargetPods {
   readonly #target: LogTarget
-  readonly #sources: TargetSources
+  readonly #options: TargetPodsOptions
   #owner: { readonly watch: ObjectWatch; readonly unsubscribe: () => void } | null = null
   #pods: {
     readonly share: SharedWatch<FactStore<PodRecord>>
@@ -39,11 +39,11 @@ export class TargetPods {
   /** Set when a single Pod is polled because watching is forbidden. */
   #polled: PodRecord | null = null
   #timer: Timer | null = null
-  readonly #closing = new AbortController()
+  readonly #abortController = new AbortController()
 
-  constructor(target: LogTarget, sources: TargetSources) {
+  constructor(target: LogTarget, options: TargetPodsOptions) {
     this.#target = target
-    this.#sources = sources
+    this.#options = options
     if (target.type === 'selector') this.#watchPods(target.namespace, target.labelSelector, '')
     else if (isPod(target.ref)) this.#watchPods(target.ref.namespace, '', `metadata.name=${target.ref.name}`)
     else this.#watchOwner(target.ref)
@@ -60,12 +60,12 @@ export class TargetPods {
   }
 
   get problems(): readonly AppErrorBody[] {
-    const watched = this.#polled === null ? errorOf(this.#pods?.share.phase.get()) : null
-    return [this.#problem, watched].filter(problem => problem !== null)
+    const watchError = this.#polled === null ? errorOf(this.#pods?.share.phase.get()) : null
+    return [this.#problem, watchError].filter(problem => problem !== null)
   }
 
   close(): void {
-    this.#closing.abort()
+    this.#abortController.abort()
     this.#timer?.cancel()
     this.#releasePods()
     this.#owner?.unsubscribe()
@@ -78,12 +78,12 @@ export class TargetPods {
     if (this.#pods?.key === key) return
     this.#releasePods()
     const target = { resource: podResource, namespace, labelSelector, fieldSelector }
-    const share = this.#sources.watches.share(this.#sources.api, target, podStores)
+    const share = this.#options.watches.share(this.#options.api, target, podStores)
     const stops = [
-      share.store.subscribe(this.#sources.changed),
+      share.store.subscribe(this.#options.onChange),
       share.phase.subscribe(phase => {
         if (phase.phase === 'denied') this.#poll()
-        this.#sources.changed()
+        this.#options.onChange()
       }),
     ]
     this.#pods = { share, key, stop: () => stops.forEach(stop => void stop()) }
@@ -97,31 +97,31 @@ export class TargetPods {
 
   #watchOwner({ resource, namespace, name }: ObjectRef): void {
     const target = { resource, namespace, labelSelector: '', fieldSelector: `metadata.name=${name}` }
-    const watch = this.#sources.watches.objects(this.#sources.api, target, 'objects')
-    const changed = (): void => {
-      this.#takeOwner(watch, name)
-      this.#sources.changed()
+    const watch = this.#options.watches.objects(this.#options.api, target, 'objects')
+    const handleChange = (): void => {
+      this.#syncOwner(watch, name)
+      this.#options.onChange()
     }
-    this.#owner = { watch, unsubscribe: watch.subscribe(changed) }
-    changed()
+    this.#owner = { watch, unsubscribe: watch.subscribe(handleChange) }
+    handleChange()
   }
 
-  #takeOwner(watch: ObjectWatch, name: string): void {
+  #syncOwner(watch: ObjectWatch, name: string): void {
     const [owner] = watch.objects.values()
     const error = errorOf(watch.phase.get())
     if (owner === undefined) {
-      this.#problem = error ?? (watch.isSynced ? this.#gone(name) : null)
+      this.#problem = error ?? (watch.isSynced ? this.#notFoundError(name) : null)
       return
     }
-    const selector = selectorOf(owner)
-    this.#problem = typeof selector === 'string' ? error : { ...selector, context: this.#sources.api.context }
+    const selector = getPodSelector(owner)
+    this.#problem = typeof selector === 'string' ? error : { ...selector, context: this.#options.api.context }
     if (typeof selector === 'string') this.#watchPods(owner.metadata.namespace ?? '', selector, '')
   }
 
-  #gone(name: string): AppErrorBody {
+  #notFoundError(name: string): AppErrorBody {
     return {
       kind: 'gone',
-      context: this.#sources.api.context,
+      context: this.#options.api.context,
       message: `${name} was not found, so its Pods are unknown.`,
     }
   }
@@ -132,16 +132,16 @@ export class TargetPods {
     if (target.type !== 'object' || !isPod(target.ref) || this.#timer !== null) return
     const read = async (): Promise<void> => {
       try {
-        this.#polled = podRecord(await this.#sources.api.get(target.ref, this.#closing.signal))
+        this.#polled = toPodRecord(await this.#options.api.get(target.ref, this.#abortController.signal))
       } catch (error) {
         if (!isAppError(error)) throw error
         if (error.body.kind === 'gone') this.#polled = null
       }
-      if (this.#closing.signal.aborted) return
-      this.#sources.changed()
-      this.#timer = this.#sources.clock.after(pollMillis, () => void read())
+      if (this.#abortController.signal.aborted) return
+      this.#options.onChange()
+      this.#timer = this.#options.clock.after(pollIntervalMs, () => void read())
     }
-    this.#timer = this.#sources.clock.after(0, () => void read())
+    this.#timer = this.#options.clock.after(0, () => void read())
   }
 }
 
@@ -150,14 +150,14 @@ function isPod({ resource }: ObjectRef): boolean {
 }
 
 /** Returns the label selector of a workload, Service or Job, or an error if it has none. */
-function selectorOf(object: KubeObject): string | AppErrorBody {
+function getPodSelector(object: KubeObject): string | AppErrorBody {
   const spec = isMapping(object.spec) ? object.spec : {}
   const { selector } = spec
   if (isMapping(selector)) {
     const isStructured = 'matchLabels' in selector || 'matchExpressions' in selector
     // Services and ReplicationControllers use a plain label map.
     const labels = Object.fromEntries(Object.entries(selector).map(([key, value]) => [key, String(value)]))
-    const parsed = labelSelectorOf(isStructured ? selector : { matchLabels: labels })
+    const parsed = toLabelSelector(isStructured ? selector : { matchLabels: labels })
     if (parsed.ok && parsed.selector.length > 0) return printLabelSelector(parsed.selector)
   }
   return {

@@ -1,54 +1,59 @@
 import type { Slicer } from '#main/cluster/watch/index.ts'
 import { type LogLevelName, type LogView, logLevels, type PodLogFrame } from '#shared/ipc/index.ts'
 import { compileFilter, compileSearch } from '#shared/logs/filter.ts'
-import { EntryMaker } from './entries.ts'
-import { Hits } from './hits.ts'
+import { EntryRenderer } from './entries.ts'
+import { SearchHits } from './hits.ts'
 import type { LineStore } from './lineStore.ts'
-import { type Selection, select } from './selection.ts'
+import { createSelection, type Selection } from './selection.ts'
 
-export type ViewPart = Pick<PodLogFrame, 'start' | 'entries' | 'total' | 'pending' | 'hits' | 'behind'>
+export type ViewFrame = Pick<PodLogFrame, 'start' | 'entries' | 'total' | 'pending' | 'hits' | 'behind'>
 
 /** A window onto the filtered lines of a store. Pausing freezes its end. */
 export class LinesView {
   readonly #store: LineStore
   readonly #slicer: Slicer
-  readonly #changed: () => void
-  readonly #maker: EntryMaker
+  readonly #onChange: () => void
+  readonly #renderer: EntryRenderer
   #view: LogView
   #selection: Selection
-  #hits: Hits | null = null
+  #hits: SearchHits | null = null
   /** Window offset, including evicted entries, so that eviction does not scroll the view. */
   #start = 0
-  #isGoingOn = false
+  #isFrameScheduled = false
   #isClosed = false
   /** While paused: the first hidden entry number and the total line count at that time. */
   #pausedAt: { readonly number: number; readonly lines: number } | null = null
 
   /** @throws AppError `invalid` for an invalid pattern */
-  constructor(store: LineStore, view: LogView, slicer: Slicer, changed: () => void) {
+  constructor(store: LineStore, view: LogView, slicer: Slicer, onChange: () => void) {
     this.#store = store
     this.#slicer = slicer
-    this.#changed = changed
-    this.#maker = new EntryMaker(store)
+    this.#onChange = onChange
+    this.#renderer = new EntryRenderer(store)
     this.#view = view
-    this.#selection = select(store, compileFilter(view.filter), slicer, () => this.#found())
-    this.#search(view)
-    this.#place(view)
+    this.#selection = createSelection(store, compileFilter(view.filter), slicer, () =>
+      this.#handleSelectionChange(),
+    )
+    this.#restartSearch(view)
+    this.#updateWindow(view)
   }
 
   /** @throws AppError `invalid` for an invalid pattern, leaving the view unchanged */
   update(view: LogView): void {
-    const before = this.#view
+    const previous = this.#view
     const filter = compileFilter(view.filter)
-    const meets = compileSearch(view.search)
-    const isOther = JSON.stringify(view.filter) !== JSON.stringify(before.filter)
+    const isMatch = compileSearch(view.search)
+    const isFilterChanged = JSON.stringify(view.filter) !== JSON.stringify(previous.filter)
     this.#view = view
-    if (isOther) {
+    if (isFilterChanged) {
       this.#selection.close()
-      this.#selection = select(this.#store, filter, this.#slicer, () => this.#found())
+      this.#selection = createSelection(this.#store, filter, this.#slicer, () =>
+        this.#handleSelectionChange(),
+      )
     }
-    if (isOther || JSON.stringify(view.search) !== JSON.stringify(before.search)) this.#search(view, meets)
-    this.#place(view)
+    if (isFilterChanged || JSON.stringify(view.search) !== JSON.stringify(previous.search))
+      this.#restartSearch(view, isMatch)
+    this.#updateWindow(view)
   }
 
   /** Processes lines added to the store. */
@@ -57,52 +62,54 @@ export class LinesView {
     this.#hits?.advance()
   }
 
-  part(): ViewPart {
+  render(): ViewFrame {
     const total = this.#total
     const { count } = this.#view.window
-    const asked = this.#view.window.start === 'end' ? total : this.#start - this.#selection.gone
-    const start = Math.max(0, Math.min(asked, total - count))
-    this.#maker.begin()
+    const requestedStart =
+      this.#view.window.start === 'end' ? total : this.#start - this.#selection.evictedCount
+    const start = Math.max(0, Math.min(requestedStart, total - count))
+    this.#renderer.beginFrame()
     const hits = this.#hits
-    const meets = hits === null ? null : (number: number, shown: string) => hits.has(number, shown)
+    const isMatch =
+      hits === null ? null : (number: number, visibleText: string) => hits.has(number, visibleText)
     const entries = Array.from({ length: Math.min(count, total - start) }, (_, index) =>
-      this.#maker.entry(this.#selection.at(start + index), {
+      this.#renderer.render(this.#selection.at(start + index), {
         isContext: this.#selection.isContext(start + index),
-        meets,
+        isMatch,
       }),
     )
-    if (!this.#maker.isWhole) void this.#goOn()
-    const pending = Math.min(this.#below, this.#store.end) - this.#selection.position
+    if (!this.#renderer.isComplete) void this.#scheduleFrame()
+    const pending = Math.min(this.#visibleEnd, this.#store.end) - this.#selection.position
     return {
       start,
       entries,
       total,
       ...(pending > 0 ? { pending } : {}),
-      hits: hits === null ? null : hits.countBelow(this.#below),
-      behind: this.#pausedAt === null ? 0 : this.#store.taken - this.#pausedAt.lines,
+      hits: hits === null ? null : hits.countBelow(this.#visibleEnd),
+      behind: this.#pausedAt === null ? 0 : this.#store.totalLines - this.#pausedAt.lines,
     }
   }
 
   /** Returns the entry numbers for a range of filtered rows. */
-  stretch(start: number, count: number): readonly number[] {
+  range(start: number, count: number): readonly number[] {
     const length = Math.max(0, Math.min(count, this.#total - start))
     return Array.from({ length }, (_, index) => this.#selection.at(start + index))
   }
 
   /** Returns the entry numbers of all filtered rows. */
   all(): readonly number[] {
-    return this.stretch(0, this.#total)
+    return this.range(0, this.#total)
   }
 
   /** Implements `logs.find`. */
   async find(from: number, isBackward: boolean, signal: AbortSignal): Promise<number | null> {
     const total = this.#total
     if (this.#hits === null || total === 0 || from >= total) return null
-    const place = from >= 0 ? from : isBackward ? total - 1 : 0
-    const number = await this.#hits.find(this.#selection.at(place), this.#below, isBackward, signal)
+    const startIndex = from >= 0 ? from : isBackward ? total - 1 : 0
+    const number = await this.#hits.find(this.#selection.at(startIndex), this.#visibleEnd, isBackward, signal)
     if (number === null) return null
-    const found = this.#selection.placeOf(number)
-    return found < this.#total ? found : null
+    const index = this.#selection.lowerBound(number)
+    return index < this.#total ? index : null
   }
 
   close(): void {
@@ -112,41 +119,43 @@ export class LinesView {
   }
 
   /** The first entry number hidden by pausing. */
-  get #below(): number {
+  get #visibleEnd(): number {
     return this.#pausedAt?.number ?? Number.POSITIVE_INFINITY
   }
 
   get #total(): number {
     const { length } = this.#selection
-    return this.#pausedAt === null ? length : Math.min(length, this.#selection.placeOf(this.#pausedAt.number))
+    return this.#pausedAt === null
+      ? length
+      : Math.min(length, this.#selection.lowerBound(this.#pausedAt.number))
   }
 
   /** Requests another frame to finish deferred parsing. */
-  async #goOn(): Promise<void> {
-    if (this.#isGoingOn) return
-    this.#isGoingOn = true
+  async #scheduleFrame(): Promise<void> {
+    if (this.#isFrameScheduled) return
+    this.#isFrameScheduled = true
     await this.#slicer.pause()
-    this.#isGoingOn = false
-    if (!this.#isClosed) this.#changed()
+    this.#isFrameScheduled = false
+    if (!this.#isClosed) this.#onChange()
   }
 
-  #found(): void {
+  #handleSelectionChange(): void {
     this.#hits?.advance()
-    this.#changed()
+    this.#onChange()
   }
 
-  #search(view: LogView, meets = compileSearch(view.search)): void {
+  #restartSearch(view: LogView, isMatch = compileSearch(view.search)): void {
     this.#hits?.close()
     this.#hits =
-      meets === null
+      isMatch === null
         ? null
-        : new Hits(this.#store, this.#selection, meets, this.#slicer, () => this.#changed())
+        : new SearchHits(this.#store, this.#selection, isMatch, this.#slicer, () => this.#onChange())
   }
 
-  #place({ window, isPaused }: LogView): void {
-    if (window.start !== 'end') this.#start = window.start + this.#selection.gone
+  #updateWindow({ window, isPaused }: LogView): void {
+    if (window.start !== 'end') this.#start = window.start + this.#selection.evictedCount
     if (!isPaused) this.#pausedAt = null
-    else this.#pausedAt ??= { number: this.#store.end, lines: this.#store.taken }
+    else this.#pausedAt ??= { number: this.#store.end, lines: this.#store.totalLines }
   }
 }
 

@@ -6,7 +6,7 @@ import { kindInfo, kindOf } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { isUnevaluatedKind } from '#shared/network/model.ts'
 import { workloadFacts } from '#shared/network/workloads.ts'
-import { answering } from './answers.ts'
+import { createQueryHandler } from './answers.ts'
 
 const read = (file: string) =>
   readFileSync(join(import.meta.dirname, `../../../test/cases/${file}.yaml`), 'utf8')
@@ -14,11 +14,11 @@ const input = (name: string) => read(`engines/network/${name}`)
 
 function load(documents: readonly string[], unreadable: readonly string[] = []) {
   const objects = [input('base'), ...documents].flatMap(text =>
-    parseAllDocuments(text).map(each => each.toJS() as KubeObject),
+    parseAllDocuments(text).map(item => item.toJS() as KubeObject),
   )
-  const workloads = objects.filter(each => kindInfo(kindOf(each)).podTemplate).map(workloadFacts)
+  const workloads = objects.filter(item => kindInfo(kindOf(item)).podTemplate).map(workloadFacts)
   const webhooks = [{ webhook: 'guard', namespace: 'guard', name: 'checker', port: 443 }]
-  return answering({ objects, workloads, webhooks, unreadable })
+  return createQueryHandler({ objects, workloads, webhooks, unreadable })
 }
 
 const service = (app: string) =>
@@ -58,8 +58,8 @@ it.each([
   ['headless', 'client', 'moved', '5432', 'is a DNS alias'],
   ['cloud-policy', 'client', 'db', '5432', 'unknown'],
 ])('%s: from %s to %s on port %s: %s', (name, from, to, port, expected) => {
-  const { answer } = load(variants[name] ?? [input(name)])({ question: { from, to, port } })
-  expect(typeof answer === 'string' ? answer : answer?.verdict).toContain(expected)
+  const { check } = load(variants[name] ?? [input(name)])({ check: { from, to, port } })
+  expect(typeof check === 'string' ? check : check?.verdict).toContain(expected)
 })
 
 it('shows a host network DaemonSet as partly allowed in both matrices', () => {
@@ -83,11 +83,11 @@ it.each([
   ['{namespaceSelector: {matchLabels: {no: match}}}', true],
   ['{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}}', false],
   ['{ipBlock: {cidr: 172.16.0.0/28}}', false],
-])('a rule from %s may block a webhook: %s', (peer, mayBlock) => {
+])('a rule from %s may block a webhook: %s', (peer, canBlock) => {
   const tunnel = '{apiVersion: v1, kind: Pod, metadata: {name: konnectivity-agent, namespace: kube-system}}'
   const policy = read('incidents/network/policy').replace('{podSelector: {}}', peer)
   const { problems } = load([read('incidents/network/webhook'), policy, tunnel])({})
-  expect(problems.map(({ check }) => check)).toEqual(mayBlock ? ['podsOnly'] : [])
+  expect(problems.map(({ check }) => check)).toEqual(canBlock ? ['podsOnly'] : [])
 })
 
 it('recognizes network policies of any API group by their kind', () => {

@@ -13,11 +13,11 @@ import {
 } from '#shared/network/connections.ts'
 import { NetworkModel, type Peer } from '#shared/network/model.ts'
 import { formatPorts, parsePorts, toPorts } from '#shared/network/ports.ts'
-import { explain, findTargets, type NetworkAnswer } from '#shared/network/question.ts'
+import { explain, findTargets, type ReachabilityResult } from '#shared/network/question.ts'
 import { refOf } from '#shared/network/refs.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import type { NetworkInputs } from './inputs.ts'
-import { peersOf } from './peers.ts'
+import { findPeers } from './peers.ts'
 
 type Query = { readonly [Part in keyof NetworkQuery]-?: NonNullable<NetworkQuery[Part]> }
 
@@ -25,7 +25,7 @@ const maxConnections = 250_000
 const invalidPort = 'Enter a port from 1 to 65535, such as 443 or 53/UDP.'
 
 /** Builds the model once and returns a function that queries it. */
-export function answering(inputs: NetworkInputs): (query: NetworkQuery) => NetworkResult {
+export function createQueryHandler(inputs: NetworkInputs): (query: NetworkQuery) => NetworkResult {
   const model = new NetworkModel(inputs)
   const incomplete = incompleteReasons(model)
   const isComplete = incomplete.length + inputs.unreadable.length === 0
@@ -43,11 +43,11 @@ export function answering(inputs: NetworkInputs): (query: NetworkQuery) => Netwo
   }
   return query => ({
     ...common,
-    ...(query.question && { answer: answer(model, query.question, isComplete) }),
+    ...(query.check && { check: checkReachability(model, query.check, isComplete) }),
     ...(query.matrix && { matrix: matrix() }),
-    ...(query.cell && { cell: workloadMatrix(model, query.cell, isComplete) }),
-    ...(query.peersOf && { peers: peersOf(model, query.peersOf, isComplete) }),
-    ...(query.list && { list: list(model, query.list) }),
+    ...(query.cell && { cell: buildWorkloadMatrix(model, query.cell, isComplete) }),
+    ...(query.peersOf && { peers: findPeers(model, query.peersOf, isComplete) }),
+    ...(query.list && { list: listConnections(model, query.list) }),
   })
 }
 
@@ -60,17 +60,17 @@ export function incompleteReasons({ policies, unevaluated }: NetworkModel): read
       problems.slice(0, 3).map(problem => `${ref.kind} ${nameOf(ref)} is malformed at ${problem}.`),
     ),
     ...[...byKind].map(([kind, refs]) => {
-      const others = refs.length > 3 ? ` and ${counted(refs.length - 3, 'other')}` : ''
+      const others = refs.length > 3 ? ` and ${pluralize(refs.length - 3, 'other')}` : ''
       return `Gatehouse does not evaluate ${kind} ${refs.slice(0, 3).map(nameOf).join(', ')}${others}.`
     }),
   ]
 }
 
-function answer(
+function checkReachability(
   model: NetworkModel,
-  { from, to, port }: Query['question'],
+  { from, to, port }: Query['check'],
   isComplete: boolean,
-): NetworkAnswer | string {
+): ReachabilityResult | string {
   const ports = parsePorts(port)
   if (ports === null) return invalidPort
   const [sources, targets] = [findTargets(model, from), findTargets(model, to, ports)]
@@ -78,12 +78,12 @@ function answer(
   if (typeof targets === 'string') return targets
   if ([...sources, ...targets].every(({ peer }) => peer.ref === null))
     return 'Network policies apply only if one end is a workload.'
-  const found = explain(model, sources, targets)
-  if (isComplete) return found
-  return { verdict: 'unknown', paths: found.paths.map(path => ({ ...path, verdict: 'unknown', ports: [] })) }
+  const result = explain(model, sources, targets)
+  if (isComplete) return result
+  return { verdict: 'unknown', paths: result.paths.map(path => ({ ...path, verdict: 'unknown', ports: [] })) }
 }
 
-function workloadMatrix(model: NetworkModel, cell: Query['cell'], isComplete: boolean): WorkloadMatrix {
+function buildWorkloadMatrix(model: NetworkModel, cell: Query['cell'], isComplete: boolean): WorkloadMatrix {
   const [sources = [], targets = []] = [cell.from, cell.to].map((namespace): readonly Peer[] =>
     namespace === ''
       ? externalPeers(model)
@@ -110,31 +110,31 @@ function workloadMatrix(model: NetworkModel, cell: Query['cell'], isComplete: bo
   return { from: sources.map(peerId), to: targets.map(peerId), cells, outcomes }
 }
 
-function list(model: NetworkModel, filter: Query['list']): readonly Connection[] | string {
-  const asked = parsePorts(filter.port)
-  if (asked === null) return invalidPort
+function listConnections(model: NetworkModel, filter: Query['list']): readonly Connection[] | string {
+  const requestedPorts = parsePorts(filter.port)
+  if (requestedPorts === null) return invalidPort
   const [sources, targets] = [
     filter.from && findTargets(model, filter.from),
-    filter.to && findTargets(model, filter.to, asked),
+    filter.to && findTargets(model, filter.to, requestedPorts),
   ]
-  for (const each of [sources, targets]) if (typeof each === 'string' && each !== '') return each
-  const peers = (found: typeof sources): readonly Peer[] | undefined =>
-    typeof found === 'string' ? undefined : [...new Set(found.map(({ peer }) => peer))]
+  for (const result of [sources, targets]) if (typeof result === 'string' && result !== '') return result
+  const peers = (matches: typeof sources): readonly Peer[] | undefined =>
+    typeof matches === 'string' ? undefined : [...new Set(matches.map(({ peer }) => peer))]
   // A Service translates the port, so each target has its own.
   const portsTo = (peer: Peer) =>
-    typeof targets === 'string' ? asked : targets.find(target => target.peer === peer)?.ports
-  const found: Connection[] = []
+    typeof targets === 'string' ? requestedPorts : targets.find(target => target.peer === peer)?.ports
+  const results: Connection[] = []
   for (const to of peers(targets)?.map(peer => [peer]) ?? [undefined])
     for (const connection of connections(model, {
       from: peers(sources),
       to,
-      ports: to?.[0] === undefined ? asked : portsTo(to[0]),
+      ports: to?.[0] === undefined ? requestedPorts : portsTo(to[0]),
     })) {
       const isInScope =
         filter.namespace === '' ||
         [connection.from, connection.to].some(end => 'namespace' in end && end.namespace === filter.namespace)
-      if (isInScope && found.push(connection) > maxConnections)
+      if (isInScope && results.push(connection) > maxConnections)
         return `There are more than ${maxConnections.toLocaleString('en')} connections. Narrow the list with -n, --from, --to or --port.`
     }
-  return found
+  return results
 }

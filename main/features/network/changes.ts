@@ -6,7 +6,7 @@ import { type ConnectionChange, changedConnections, type PeerRef } from '#shared
 import { NetworkModel } from '#shared/network/model.ts'
 import { formatPorts } from '#shared/network/ports.ts'
 import { type NetworkRef, refId, refOf } from '#shared/network/refs.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { incompleteReasons } from './answers.ts'
 import type { NetworkInputs } from './inputs.ts'
 
@@ -35,32 +35,38 @@ const maxCauses = 30
 const maxExamples = 20
 
 const keyOf = (object: KubeObject): string => `${object.apiVersion.split('/')[0]} ${refId(refOf(object))}`
-const nameOf = (peer: PeerRef): string =>
+const formatPeer = (peer: PeerRef): string =>
   'cidr' in peer ? peer.cidr : `${peer.kind} ${peer.namespace}${peer.namespace && '/'}${peer.name}`
 
-export function networkChanges(inputs: NetworkInputs, changes: readonly PlannedChange[]): NetworkChanges {
+export function computeNetworkChanges(
+  inputs: NetworkInputs,
+  changes: readonly PlannedChange[],
+): NetworkChanges {
   const changed = changes.flatMap(({ before, after }) => after ?? before ?? [])
   const replaced = new Set(changed.map(keyOf))
-  const kept = inputs.objects.filter(object => !replaced.has(keyOf(object)))
+  const unchanged = inputs.objects.filter(object => !replaced.has(keyOf(object)))
   const [before, after] = (['before', 'after'] as const).map(
     side =>
-      new NetworkModel({ ...inputs, objects: [...kept, ...changes.flatMap(change => change[side] ?? [])] }),
+      new NetworkModel({
+        ...inputs,
+        objects: [...unchanged, ...changes.flatMap(change => change[side] ?? [])],
+      }),
   ) as [NetworkModel, NetworkModel]
   const connections = [...changedConnections(before, after)]
   const namespaces = new Set(changed.map(({ metadata }) => metadata.namespace))
-  const known = new Set(
+  const existingProblems = new Set(
     networkProblems(before, inputs.webhooks).map(({ policy, message }) => refId(policy) + message),
   )
   const problems = networkProblems(after, inputs.webhooks).filter(
-    ({ policy, message }) => !known.has(refId(policy) + message),
+    ({ policy, message }) => !existingProblems.has(refId(policy) + message),
   )
   const problemEffect: NetworkEffect = {
     id: 'networkProblems',
     severity: problems.every(({ check }) => check === 'selectsNothing') ? 'warning' : 'danger',
-    headline: `Would cause ${counted(problems.length, 'network policy problem')}`,
+    headline: `Would cause ${pluralize(problems.length, 'network policy problem')}`,
     count: problems.length,
     causes: problems.slice(0, maxCauses).map(({ policy, message, workloads }) => ({
-      source: nameOf(policy),
+      source: formatPeer(policy),
       message,
       count: workloads.length,
       examples: workloads.slice(0, maxExamples),
@@ -71,15 +77,15 @@ export function networkChanges(inputs: NetworkInputs, changes: readonly PlannedC
   return {
     effects: [
       problemEffect,
-      effectOf('lost', connections, namespaces),
-      effectOf('gained', connections, namespaces),
+      buildEffect('lost', connections, namespaces),
+      buildEffect('gained', connections, namespaces),
     ].filter(({ count }) => count > 0),
     gaps: [
       ...incompleteReasons(after),
       ...(uncertain === 0
         ? []
         : [
-            `The result for ${counted(uncertain, 'connection')} depends on the network plugin or on the individual Pod.`,
+            `The result for ${pluralize(uncertain, 'connection')} depends on the network plugin or on the individual Pod.`,
           ]),
     ],
     workloads: after.workloads.length,
@@ -87,27 +93,29 @@ export function networkChanges(inputs: NetworkInputs, changes: readonly PlannedC
 }
 
 /** Groups connections by the end that the changed policies probably select. */
-function effectOf(
+function buildEffect(
   side: 'gained' | 'lost',
   all: readonly ConnectionChange[],
   namespaces: ReadonlySet<string | undefined>,
 ): NetworkEffect {
   const connections = all.filter(connection => connection[side].length > 0)
-  const isIn = (peer: PeerRef): boolean => 'namespace' in peer && namespaces.has(peer.namespace)
-  const isEgress = ({ from, to }: ConnectionChange): boolean => 'cidr' in to || (isIn(from) && !isIn(to))
+  const isInChangedNamespace = (peer: PeerRef): boolean =>
+    'namespace' in peer && namespaces.has(peer.namespace)
+  const isEgress = ({ from, to }: ConnectionChange): boolean =>
+    'cidr' in to || (isInChangedNamespace(from) && !isInChangedNamespace(to))
   const groups = Map.groupBy(
     connections,
-    each =>
-      `${isEgress(each) ? `From ${nameOf(each.from)}` : `To ${nameOf(each.to)}`}\n${formatPorts(each[side])}`,
+    change =>
+      `${isEgress(change) ? `From ${formatPeer(change.from)}` : `To ${formatPeer(change.to)}`}\n${formatPorts(change[side])}`,
   )
   const causes = [...groups].map(([key, group]) => {
     const [source = '', ports] = key.split('\n')
-    const others = group.map(each => (isEgress(each) ? each.to : each.from))
+    const others = group.map(change => (isEgress(change) ? change.to : change.from))
     const workloads = others.flatMap(peer => ('cidr' in peer ? [] : peer))
     const blocks = others.flatMap(peer => ('cidr' in peer ? peer.cidr : []))
     const ends = [
-      ...(workloads.length > 0 ? [counted(workloads.length, 'workload')] : []),
-      ...(blocks.length > 3 ? [counted(blocks.length, 'address block')] : blocks),
+      ...(workloads.length > 0 ? [pluralize(workloads.length, 'workload')] : []),
+      ...(blocks.length > 3 ? [pluralize(blocks.length, 'address block')] : blocks),
     ]
     const message = `${ports}, ${source.startsWith('From') ? 'to' : 'from'} ${ends.join(' and ')}`
     return { source, message, count: workloads.length, examples: workloads.slice(0, maxExamples) }
@@ -115,7 +123,7 @@ function effectOf(
   return {
     id: `connections${side === 'lost' ? 'Lost' : 'Gained'}`,
     severity: 'warning',
-    headline: `Would ${side === 'lost' ? 'block' : 'allow'} traffic on ${counted(connections.length, 'connection')}`,
+    headline: `Would ${side === 'lost' ? 'block' : 'allow'} traffic on ${pluralize(connections.length, 'connection')}`,
     count: connections.length,
     causes: causes.sort((a, b) => b.count - a.count).slice(0, maxCauses),
     omittedCauses: Math.max(0, causes.length - maxCauses),

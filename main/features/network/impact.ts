@@ -4,7 +4,7 @@ import { isNetworkPolicy, policyKinds } from '#shared/network/model.ts'
 import type { NetworkRef } from '#shared/network/refs.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import type { NetworkChanges, PlannedChange } from './changes.ts'
-import { type NetworkSetup, openNetwork } from './session.ts'
+import { type NetworkOptions, openNetwork } from './session.ts'
 
 /** Peers can select a namespace by its labels. */
 function isRelabeling({ before, after }: PlannedChange): boolean {
@@ -18,21 +18,21 @@ function isRelabeling({ before, after }: PlannedChange): boolean {
  * policy or namespace label.
  */
 export function networkImpact(
-  setup: NetworkSetup,
+  options: NetworkOptions,
   planned: PlannedChanges,
   notify: () => void,
 ): OpenState<unknown, Impact> | null {
   const { context } = planned
   const policies = planned.changes.filter(({ before, after }) =>
-    [before, after].some(each => each !== null && isNetworkPolicy(each)),
+    [before, after].some(object => object !== null && isNetworkPolicy(object)),
   )
   const changes = [...policies, ...planned.changes.filter(isRelabeling)]
   const unknown = planned.unknown
     .filter(step => policyKinds.some(({ kind }) => kind === step.kind))
     .map(({ title }) => `The request “${title}” has no dry run result, so its impact is unknown.`)
   if (changes.length + unknown.length === 0) return null
-  const api = setup.contexts.get(context)
-  const exampleOf = ({ apiVersion, kind, namespace, name }: NetworkRef): ImpactObject | [] => {
+  const api = options.contexts.get(context)
+  const toImpactObject = ({ apiVersion, kind, namespace, name }: NetworkRef): ImpactObject | [] => {
     const info = api.findKind(parseApiVersion(apiVersion).group, kind)
     return info === null
       ? []
@@ -45,7 +45,7 @@ export function networkImpact(
           },
         }
   }
-  const stream = openNetwork<NetworkChanges>(setup, context, { changes }, notify)
+  const stream = openNetwork<NetworkChanges>(options, context, { changes }, notify)
   return {
     update: () => undefined,
     close: () => stream.close(),
@@ -53,8 +53,8 @@ export function networkImpact(
       const state = stream.take()
       if (state === undefined) return undefined
       const { effects = [], gaps = [], workloads = 0 }: Partial<NetworkChanges> = state.result ?? {}
-      const unread = sourceGaps(state.sources.filter(source => source.state !== 'loading'))
-      const allGaps = [...unknown, ...unread, ...gaps]
+      const unreadable = sourceGaps(state.sources.filter(source => source.state !== 'loading'))
+      const allGaps = [...unknown, ...unreadable, ...gaps]
       // Most label changes have nothing to do with the network.
       const isUnrelated = policies.length + effects.length + allGaps.length === 0
       return {
@@ -63,7 +63,10 @@ export function networkImpact(
         total: isUnrelated ? 0 : workloads,
         effects: effects.map(effect => ({
           ...effect,
-          causes: effect.causes.map(cause => ({ ...cause, examples: cause.examples.flatMap(exampleOf) })),
+          causes: effect.causes.map(cause => ({
+            ...cause,
+            examples: cause.examples.flatMap(toImpactObject),
+          })),
         })),
         gaps: allGaps,
         assumptions: isUnrelated

@@ -3,12 +3,13 @@
  * model.
  */
 import type { HandlersOf, NetworkResult } from '#shared/ipc/index.ts'
-import { type NetworkSetup, openNetwork } from './session.ts'
+import { type NetworkOptions, openNetwork } from './session.ts'
 
 export { networkImpact } from './impact.ts'
 
-export function createNetwork(setup: NetworkSetup): HandlersOf<'network'> {
+export function createNetwork(options: NetworkOptions): HandlersOf<'network'> {
   return {
-    'network.view': ({ context, query }, notify) => openNetwork<NetworkResult>(setup, context, query, notify),
+    'network.view': ({ context, query }, notify) =>
+      openNetwork<NetworkResult>(options, context, query, notify),
   }
 }

@@ -1,7 +1,7 @@
 /** Watches the inputs of the reachability model. Stores only the relevant fields of Pods and workloads. */
 import { LRUCache } from 'lru-cache'
-import { FollowedKind, type FollowSetup, factStores, type Sources } from '#main/cluster/live/index.ts'
-import { isNotInDump } from '#shared/errors/index.ts'
+import { factStores, KindWatch, type KindWatchOptions, type Sources } from '#main/cluster/live/index.ts'
+import { isNotInSnapshot } from '#shared/errors/index.ts'
 import { isBuiltInGroup, type KindName } from '#shared/kinds/index.ts'
 import {
   isEqual,
@@ -10,8 +10,8 @@ import {
   listAt,
   numberAt,
   type SourceNote,
-  strictNote,
   textAt,
+  toStrictSourceNote,
 } from '#shared/kube/index.ts'
 import type { WebhookService } from '#shared/network/checks.ts'
 import { isUnevaluatedKind, type NetworkInput, policyKinds } from '#shared/network/model.ts'
@@ -31,35 +31,35 @@ const workloadKinds = Object.entries({
 }).flatMap(([group, kinds]) => kinds.map(kind => ({ group, kind })))
 
 /** The Pods of one owner usually differ only in name and address, so they share the rest in memory. */
-const lastOfOwner = new LRUCache<string, WorkloadFacts>({ max: 5000 })
+const lastFactsByOwner = new LRUCache<string, WorkloadFacts>({ max: 5000 })
 
-function sharing(facts: WorkloadFacts): WorkloadFacts {
+function internFacts(facts: WorkloadFacts): WorkloadFacts {
   if (facts.owner === null || facts.ref.kind !== 'Pod') return facts
   const key = refId(facts.owner)
-  const last = lastOfOwner.get(key)
+  const last = lastFactsByOwner.get(key)
   const { addresses, nodes } = facts.pod
   const shared = last && { ref: facts.ref, owner: last.owner, pod: { ...last.pod, addresses, nodes } }
   if (shared && isEqual([facts.owner, facts.pod], [shared.owner, shared.pod])) return shared
-  lastOfOwner.set(key, facts)
+  lastFactsByOwner.set(key, facts)
   return facts
 }
 
-const stores = factStores('objects', ({ object }) => object && sharing(workloadFacts(object)))
+const stores = factStores('objects', ({ object }) => object && internFacts(workloadFacts(object)))
 
 export class NetworkReader {
-  readonly #workloads: readonly FollowedKind<WorkloadFacts>[]
+  readonly #workloads: readonly KindWatch<WorkloadFacts>[]
 
-  constructor(setup: FollowSetup) {
-    this.#workloads = workloadKinds.map(kind => new FollowedKind(setup, { ...kind, stores }))
+  constructor(options: KindWatchOptions) {
+    this.#workloads = workloadKinds.map(kind => new KindWatch(options, { ...kind, stores }))
   }
 
   /** `inputs` is null while anything is loading. */
   read(sources: Sources): { readonly notes: readonly SourceNote[]; readonly inputs: NetworkInputs | null } {
     const notes: SourceNote[] = []
     const read = ({ group, kind }: KindName, form: 'objects' | 'metadata'): readonly KubeObject[] => {
-      const known = sources.readKind(group, kind, { form, allowPartial: true })
-      if (known.state !== 'notServed') notes.push(strictNote(kind, known))
-      return itemsOf(known).map(({ metadata: { name, namespace = '', labels = {} }, spec, apiVersion }) => ({
+      const result = sources.readKind(group, kind, { form, allowPartial: true })
+      if (result.state !== 'notServed') notes.push(toStrictSourceNote(kind, result))
+      return itemsOf(result).map(({ metadata: { name, namespace = '', labels = {} }, spec, apiVersion }) => ({
         apiVersion: form === 'objects' ? apiVersion : `${group}/v1`.replace(/^\//, ''),
         kind,
         metadata: { name, namespace, labels },
@@ -71,18 +71,18 @@ export class NetworkReader {
     // An unavailable API may serve network policies, as Calico's does.
     for (const group of failedGroups)
       if (!isBuiltInGroup(group) && !group.includes('metrics.'))
-        notes.push(strictNote(group, sources.readKind(group, '')))
+        notes.push(toStrictSourceNote(group, sources.readKind(group, '')))
     const objects = [
       ...[...policyKinds, { group: '', kind: 'Service' }].flatMap(kind => read(kind, 'objects')),
       ...[...unevaluatedKinds, { group: '', kind: 'Namespace' }].flatMap(kind => read(kind, 'metadata')),
     ]
-    for (const followed of this.#workloads) {
-      followed.look()
-      const { kind, state, since, error } = followed.source()
-      if (followed.isFallbackLoading) notes.push({ kind, state: 'loading' })
+    for (const watch of this.#workloads) {
+      watch.syncDiscovery()
+      const { kind, state, since, error } = watch.source()
+      if (watch.isFallbackLoading) notes.push({ kind, state: 'loading' })
       else if (state === 'stale') notes.push({ kind, state, since })
       // Snapshots rarely include every workload kind.
-      else if (error !== null && (kind === 'Pod' || !isNotInDump(error)))
+      else if (error !== null && (kind === 'Pod' || !isNotInSnapshot(error)))
         notes.push({ kind, state: 'unreadable', error })
       else if (state === 'loading') notes.push({ kind, state })
     }
@@ -98,7 +98,7 @@ export class NetworkReader {
   }
 
   close(): void {
-    for (const followed of this.#workloads) followed.close()
+    for (const watch of this.#workloads) watch.close()
   }
 }
 

@@ -4,23 +4,23 @@ import type { NetworkModel, Workload } from '#shared/network/model.ts'
 import { formatPorts } from '#shared/network/ports.ts'
 import { findTargets } from '#shared/network/question.ts'
 import { type NetworkRef, refId } from '#shared/network/refs.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 
 /** Returns the allowed peers of a workload, or of the workloads that a policy selects. */
-export function peersOf(model: NetworkModel, id: string, isComplete: boolean): NetworkPeers | string {
+export function findPeers(model: NetworkModel, id: string, isComplete: boolean): NetworkPeers | string {
   const policy = model.policies.find(({ ref }) => refId(ref) === id)
-  const found = policy === undefined ? findTargets(model, id) : []
-  if (typeof found === 'string') return found
+  const matches = policy === undefined ? findTargets(model, id) : []
+  if (typeof matches === 'string') return matches
   const isSubject = (workload: Workload): boolean =>
     policy === undefined
-      ? found.some(({ peer }) => peer === workload)
+      ? matches.some(({ peer }) => peer === workload)
       : workload.endpoints.some(endpoint =>
           [...model.selecting('ingress', endpoint), ...model.selecting('egress', endpoint)].includes(policy),
         )
   const subjects = model.workloads.filter(isSubject)
   if (subjects.length === 0)
     return policy === undefined ? 'Choose a workload or a policy.' : 'The policy selects no Pods.'
-  const side = (end: 'from' | 'to'): readonly PeerGroup[] => {
+  const groupPeers = (end: 'from' | 'to'): readonly PeerGroup[] => {
     const links = connections(model, end === 'from' ? { to: subjects } : { from: subjects })
     const byPorts = new Map<string, Set<string>>()
     for (const link of links) {
@@ -39,7 +39,7 @@ export function peersOf(model: NetworkModel, id: string, isComplete: boolean): N
       ).map(group => ({ ...group, ports, isUncertain }))
     })
   }
-  return { subjects: subjects.map(({ ref }) => ref), sources: side('from'), targets: side('to') }
+  return { subjects: subjects.map(({ ref }) => ref), sources: groupPeers('from'), targets: groupPeers('to') }
 }
 
 const idOf = (peer: PeerRef): string => ('cidr' in peer ? peer.cidr : refId(peer))
@@ -50,17 +50,17 @@ function summarize(
   workloads: readonly NetworkRef[],
 ): readonly Omit<PeerGroup, 'ports' | 'isUncertain'>[] {
   const isAllowed = (ref: NetworkRef): boolean => ids.has(refId(ref))
-  const whole = (type: 'cluster' | 'namespace', title: string, refs: readonly NetworkRef[]) =>
+  const collapse = (type: 'cluster' | 'namespace', title: string, refs: readonly NetworkRef[]) =>
     refs.length > 1 && refs.every(isAllowed)
       ? refs
           .slice(0, 1)
-          .map(ref => ({ type, title, example: refId(ref), kind: counted(refs.length, 'workload') }))
+          .map(ref => ({ type, title, example: refId(ref), kind: pluralize(refs.length, 'workload') }))
       : null
-  const inside =
-    whole('cluster', 'All workloads', workloads) ??
+  const workloadGroups =
+    collapse('cluster', 'All workloads', workloads) ??
     [...Map.groupBy(workloads, ({ namespace }) => namespace)].flatMap(
       ([namespace, refs]): readonly Omit<PeerGroup, 'ports' | 'isUncertain'>[] =>
-        whole('namespace', `All in ${namespace}`, refs) ??
+        collapse('namespace', `All in ${namespace}`, refs) ??
         refs.filter(isAllowed).map(ref => ({
           type: 'workload',
           title: `${namespace}/${ref.name}`,
@@ -68,9 +68,9 @@ function summarize(
           kind: ref.kind,
         })),
     )
-  const known = new Set(workloads.map(refId))
-  const [first, ...rest] = [...ids].filter(id => !known.has(id))
-  if (first === undefined) return inside
-  const title = rest.length === 0 ? first : `${first} and ${counted(rest.length, 'other block')}`
-  return [...inside, { type: 'addresses', title, example: first, kind: 'Addresses' }]
+  const workloadIds = new Set(workloads.map(refId))
+  const [first, ...rest] = [...ids].filter(id => !workloadIds.has(id))
+  if (first === undefined) return workloadGroups
+  const title = rest.length === 0 ? first : `${first} and ${pluralize(rest.length, 'other block')}`
+  return [...workloadGroups, { type: 'addresses', title, example: first, kind: 'Addresses' }]
 }

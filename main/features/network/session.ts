@@ -17,7 +17,7 @@ export interface NetworkJob {
   readonly query: NetworkRequest
 }
 
-export interface NetworkSetup {
+export interface NetworkOptions {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'objects' | 'share'>
   readonly clock: Clock
@@ -29,9 +29,9 @@ const debounceMs = 400
 
 /** Watches the inputs and reruns the query in a dedicated worker whenever the inputs or query change. */
 export function openNetwork<Result>(
-  { contexts, watches, clock, sourcesFor }: NetworkSetup,
+  { contexts, watches, clock, sourcesFor }: NetworkOptions,
   context: ContextId,
-  first: NetworkRequest,
+  initialQuery: NetworkRequest,
   notify: () => void,
 ): OpenState<NetworkRequest, { readonly sources: readonly SourceNote[]; readonly result: Result | null }> {
   const api = contexts.get(context)
@@ -42,9 +42,9 @@ export function openNetwork<Result>(
     timeoutMs: 120_000,
     idleMs: null,
   })
-  let changed: () => void = () => undefined
-  const reader = new NetworkReader({ api, watches, changed: () => changed() })
-  let [query, isClosed, hasNews] = [first, false, false]
+  let onChange: () => void = () => undefined
+  const reader = new NetworkReader({ api, watches, onChange: () => onChange() })
+  let [query, isClosed, hasNewResult] = [initialQuery, false, false]
   let inputs: NetworkInputs | null = null
   const run = (): void => {
     const last = worker.last?.job
@@ -52,21 +52,21 @@ export function openNetwork<Result>(
     void worker.start({ inputs, query }, onDone, { inputs: last?.inputs === inputs ? null : inputs, query })
   }
   const onDone = (): void => {
-    hasNews = true
+    hasNewResult = true
     notify()
   }
   const view = liveView({
-    ...{ api, watches, clock, notify, gather: debounceMs },
+    ...{ api, watches, clock, notify, debounceMs },
     attach: listener => {
-      changed = listener
+      onChange = listener
       return () => reader.close()
     },
     compute: sources => {
-      const read = reader.read(sourcesFor(context, sources))
+      const current = reader.read(sourcesFor(context, sources))
       // Most Pod updates do not affect reachability.
-      if (read.inputs !== null && !isEqual(read.inputs, inputs)) inputs = read.inputs
+      if (current.inputs !== null && !isEqual(current.inputs, inputs)) inputs = current.inputs
       run()
-      return read.notes
+      return current.notes
     },
   })
   let sources: readonly SourceNote[] = []
@@ -75,9 +75,9 @@ export function openNetwork<Result>(
       if (isClosed) return undefined
       run()
       const notes = view.take()
-      if (notes === undefined && !hasNews) return undefined
+      if (notes === undefined && !hasNewResult) return undefined
       sources = notes ?? sources
-      hasNews = false
+      hasNewResult = false
       return { sources, result: worker.last?.job.query === query ? worker.last.result : null }
     },
     update(next) {

@@ -1,16 +1,18 @@
 import { serveJobs } from '#main/platform/workers/serveJobs.ts'
 import { once } from '#shared/async/index.ts'
-import { answering } from './answers.ts'
-import { networkChanges } from './changes.ts'
+import { createQueryHandler } from './answers.ts'
+import { computeNetworkChanges } from './changes.ts'
 import type { NetworkInputs } from './inputs.ts'
 import type { NetworkJob } from './session.ts'
 
 let current:
-  | { readonly inputs: NetworkInputs; readonly answerer: () => ReturnType<typeof answering> }
+  | { readonly inputs: NetworkInputs; readonly getHandler: () => ReturnType<typeof createQueryHandler> }
   | undefined
 
 serveJobs<NetworkJob>(({ inputs, query }) => {
-  if (inputs !== null) current = { inputs, answerer: once(() => answering(inputs)) }
+  if (inputs !== null) current = { inputs, getHandler: once(() => createQueryHandler(inputs)) }
   if (current === undefined) throw new Error('The first job has no inputs.')
-  return 'changes' in query ? networkChanges(current.inputs, query.changes) : current.answerer()(query)
+  return 'changes' in query
+    ? computeNetworkChanges(current.inputs, query.changes)
+    : current.getHandler()(query)
 })

@@ -1,9 +1,9 @@
-import { type ApiClient, isAllowed, type Right } from '#main/cluster/api/index.ts'
+import { type ApiClient, isAllowed, type ResourceAttributes } from '#main/cluster/api/index.ts'
 import type { OperationType } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 
 /** Permissions for operations that need something other than `patch` on the object. */
-const needs: Partial<Record<OperationType, Partial<Right>>> = {
+const requiredPermissions: Partial<Record<OperationType, Partial<ResourceAttributes>>> = {
   scale: { subresource: 'scale' },
   resize: { subresource: 'resize' },
   evict: { verb: 'create', subresource: 'eviction' },
@@ -21,27 +21,27 @@ const needs: Partial<Record<OperationType, Partial<Right>>> = {
  * errors for the other targets.
  * @throws AppError
  */
-export async function denialOf(
+export async function checkOperationAccess(
   { session }: ApiClient,
   type: OperationType,
   targets: readonly ObjectRef[],
   signal: AbortSignal,
 ): Promise<string | null> {
-  const rights = targets.map(
-    ({ resource: { group, resource }, namespace, name }): Right => ({
+  const permissions = targets.map(
+    ({ resource: { group, resource }, namespace, name }): ResourceAttributes => ({
       verb: 'patch',
       group,
       resource,
       name,
       // Requests for a Namespace object are authorized in that namespace.
       namespace: group === '' && resource === 'namespaces' ? name : namespace,
-      ...needs[type],
+      ...requiredPermissions[type],
     }),
   )
-  for (const right of rights) if (await isAllowed(session, right, signal)) return null
-  const [first] = rights
+  for (const permission of permissions) if (await isAllowed(session, permission, signal)) return null
+  const [first] = permissions
   if (first === undefined) return null
   const { verb, resource, subresource } = first
-  const places = [...new Set(rights.map(({ namespace }) => namespace))].join(', ')
-  return `No permission to ${verb} ${resource}${subresource ? `/${subresource}` : ''} ${places ? `in namespace ${places}` : 'in this cluster'}. Ask a cluster administrator for access.`
+  const namespaces = [...new Set(permissions.map(({ namespace }) => namespace))].join(', ')
+  return `No permission to ${verb} ${resource}${subresource ? `/${subresource}` : ''} ${namespaces ? `in namespace ${namespaces}` : 'in this cluster'}. Ask a cluster administrator for access.`
 }

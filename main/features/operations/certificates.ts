@@ -1,42 +1,46 @@
-import { nameOf } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/place.ts'
 import type { Consequence, Operation } from '#shared/ipc/index.ts'
 import { at, listAt, textAt } from '#shared/kube/index.ts'
 import { requireOperation } from './kinds.ts'
-import { consequence, forEachTarget, type PlannedOperation, putOf, titleOf } from './requests.ts'
+import { consequence, forEachTarget, formatTitle, type PlannedOperation, putRequest } from './requests.ts'
 import { refsOf } from './rollouts.ts'
-import { refusal, type Setup, type Target, type Targets } from './targets.ts'
+import { type OperationContext, operationError, type Target, type Targets } from './targets.ts'
 
 type Review = Extract<Operation, { readonly type: 'approve' | 'deny' }>
 
 /** Adds an Approved or Denied condition to CertificateSigningRequests. */
-export async function planReview(setup: Setup, targets: Targets, review: Review): Promise<PlannedOperation> {
-  const approves = review.type === 'approve'
+export async function planCsrReview(
+  ctx: OperationContext,
+  targets: Targets,
+  review: Review,
+): Promise<PlannedOperation> {
+  const isApproval = review.type === 'approve'
   requireOperation(
-    setup,
+    ctx,
     review.type,
-    `Only CertificateSigningRequests can be ${approves ? 'approved' : 'denied'}.`,
+    `Only CertificateSigningRequests can be ${isApproval ? 'approved' : 'denied'}.`,
   )
-  const now = new Date(setup.clock.now()).toISOString().replace(/\.\d+Z$/, 'Z')
-  const type = approves ? 'Approved' : 'Denied'
-  const requests = forEachTarget(setup, targets, review.type, target => {
-    const name = nameOf(target.kind, target.ref)
-    const decided = listAt(target.object, 'status', 'conditions').find(condition =>
+  const now = new Date(ctx.clock.now()).toISOString().replace(/\.\d+Z$/, 'Z')
+  const type = isApproval ? 'Approved' : 'Denied'
+  const requests = forEachTarget(ctx, targets, review.type, target => {
+    const name = formatObjectName(target.kind, target.ref)
+    const decision = listAt(target.object, 'status', 'conditions').find(condition =>
       ['Approved', 'Denied'].includes(textAt(condition, 'type')),
     )
-    if (decided !== undefined)
-      throw refusal(
+    if (decision !== undefined)
+      throw operationError(
         'Decided',
-        `${name} is already ${textAt(decided, 'type').toLowerCase()} (${textAt(decided, 'reason')}). The decision cannot be changed.`,
+        `${name} is already ${textAt(decision, 'type').toLowerCase()} (${textAt(decision, 'reason')}). The decision cannot be changed.`,
       )
     const condition = {
       ...{ type, status: 'True', lastUpdateTime: now },
-      reason: review.reason || `Gatehouse${approves ? 'Approve' : 'Deny'}`,
-      message: review.message || `This request was ${approves ? 'approved' : 'denied'} with Gatehouse.`,
+      reason: review.reason || `Gatehouse${isApproval ? 'Approve' : 'Deny'}`,
+      message: review.message || `This request was ${isApproval ? 'approved' : 'denied'} with Gatehouse.`,
     }
     const conditions = [...listAt(target.object, 'status', 'conditions'), condition]
     const object = { ...target.object, status: { ...(at(target.object, 'status') as object), conditions } }
     // Use PUT like kubectl, because approver roles grant `update` but not `patch`.
-    return putOf(
+    return putRequest(
       { ...target, object },
       `${review.type} ${name}`,
       'approval',
@@ -44,18 +48,18 @@ export async function planReview(setup: Setup, targets: Targets, review: Review)
     )
   })
   return {
-    title: titleOf(approves ? 'Approve' : 'Deny', setup, refsOf(targets)),
+    title: formatTitle(isApproval ? 'Approve' : 'Deny', ctx, refsOf(targets)),
     requests,
-    consequences: approves ? await Promise.all(targets.found.map(approvalWarning)) : [],
+    consequences: isApproval ? await Promise.all(targets.found.map(approvalWarning)) : [],
   }
 }
 
 async function approvalWarning(target: Target): Promise<Consequence> {
-  const { requestedIdentity } = await import('./signingRequest.ts')
+  const { parseRequestedIdentity } = await import('./signingRequest.ts')
   const { object } = target
   const groups = listAt(object, 'spec', 'groups').join(', ')
   const usages = listAt(object, 'spec', 'usages').join(', ')
-  const identity = requestedIdentity(textAt(object, 'spec', 'request'))
+  const identity = parseRequestedIdentity(textAt(object, 'spec', 'request'))
   const names = identity.join(', ') || 'unknown (the CSR cannot be parsed)'
   const isMaster = identity.includes('O=system:masters')
   const text = `${textAt(object, 'spec', 'username')}${groups === '' ? '' : ` (${groups})`} requests a certificate from signer ${textAt(object, 'spec', 'signerName')}. Key usages: ${usages}. Subject and SANs: ${names}.${isMaster ? ' The group system:masters has full access and bypasses RBAC.' : ''} The certificate cannot be revoked before it expires.`

@@ -1,52 +1,52 @@
-import { nameOf } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/place.ts'
 import type { Operation } from '#shared/ipc/index.ts'
 import { kindInfo, podSpecOf } from '#shared/kinds/index.ts'
 import { listAt, ownValue, quantityNumber, textAt } from '#shared/kube/index.ts'
 import { requireOperation } from './kinds.ts'
-import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } from './requests.ts'
+import { consequence, forEachTarget, formatTitle, type PlannedOperation, patchRequest } from './requests.ts'
 import { refsOf, restartConsequences } from './rollouts.ts'
-import { refusal, type Setup, type Target, type Targets } from './targets.ts'
+import { type OperationContext, operationError, type Target, type Targets } from './targets.ts'
 
-type Containers = Extract<Operation, { readonly type: 'containers' }>
-type Resize = Extract<Operation, { readonly type: 'resize' }>
-type Container = Containers['containers'][string]
+type ContainersOperation = Extract<Operation, { readonly type: 'containers' }>
+type ResizeOperation = Extract<Operation, { readonly type: 'resize' }>
+type ContainerChange = ContainersOperation['containers'][string]
 type Quantities = Readonly<Record<string, string>>
 
 /** Plans changes to the image, environment variables and resources of individual containers. */
 export async function planContainers(
-  setup: Setup,
+  ctx: OperationContext,
   targets: Targets,
-  { containers }: Containers,
+  { containers }: ContainersOperation,
 ): Promise<PlannedOperation> {
-  const { podTemplate } = kindInfo(setup.info)
-  if (podTemplate === undefined || ['Job', 'PodTemplate'].includes(setup.info.kind))
-    throw refusal(
+  const { podTemplate } = kindInfo(ctx.info)
+  if (podTemplate === undefined || ['Job', 'PodTemplate'].includes(ctx.info.kind))
+    throw operationError(
       'WrongKind',
-      `Cannot edit containers: kind ${setup.info.kind} has no editable Pod template.`,
+      `Cannot edit containers: kind ${ctx.info.kind} has no editable Pod template.`,
     )
   const changed = Object.entries(containers).filter(([, change]) => Object.keys(change).length > 0)
-  if (changed.length === 0) throw refusal('NothingToDo', 'Specify at least one container change.')
-  const isPod = setup.info.kind === 'Pod'
+  if (changed.length === 0) throw operationError('NothingToDo', 'Specify at least one container change.')
+  const isPod = ctx.info.kind === 'Pod'
   if (isPod && changed.some(([, { env, requests, limits }]) => env ?? requests ?? limits))
-    throw refusal(
+    throw operationError(
       'Immutable',
       'Only the container image can be edited on a running Pod. To change CPU or memory, use Resize. To change environment variables, edit the workload that owns the Pod.',
     )
   for (const [name, { requests, limits }] of changed) checkQuantities(name, requests, limits)
-  const requests = forEachTarget(setup, targets, 'edit containers of', target => {
+  const requests = forEachTarget(ctx, targets, 'edit containers of', target => {
     const spec = specPatch(target, Object.fromEntries(changed))
     const patch = podTemplate.reduceRight<unknown>((inner, field) => ({ [field]: inner }), { spec })
-    const title = `edit container ${changed.map(([name]) => name).join(', ')} of ${nameOf(target.kind, target.ref)}`
-    return patchOf(target, title, 'strategic', patch)
+    const title = `edit container ${changed.map(([name]) => name).join(', ')} of ${formatObjectName(target.kind, target.ref)}`
+    return patchRequest(target, title, 'strategic', patch)
   })
   return {
-    title: titleOf('Edit containers of', setup, refsOf(targets)),
+    title: formatTitle('Edit containers of', ctx, refsOf(targets)),
     requests,
-    consequences: reaching(setup, targets),
+    consequences: getConsequences(ctx, targets),
   }
 }
 
-function reaching({ info }: Setup, { found }: Targets) {
+function getConsequences({ info }: OperationContext, { found }: Targets) {
   switch (info.kind) {
     case 'Pod':
       return [
@@ -74,16 +74,19 @@ function reaching({ info }: Setup, { found }: Targets) {
  * Builds a strategic merge patch keyed by container name.
  * @throws AppError if a container does not exist
  */
-function specPatch(target: Target, changes: Readonly<Record<string, Container>>): Record<string, unknown> {
+function specPatch(
+  target: Target,
+  changes: Readonly<Record<string, ContainerChange>>,
+): Record<string, unknown> {
   const spec: Record<string, unknown> = {}
   const lists = ['initContainers', 'containers']
   const namesOf = (list: string): readonly string[] =>
     listAt(podSpecOf(target.object), list).map(container => textAt(container, 'name'))
   const unknown = Object.keys(changes).filter(name => !lists.some(list => namesOf(list).includes(name)))
   if (unknown.length > 0)
-    throw refusal(
+    throw operationError(
       'NoContainer',
-      `${nameOf(target.kind, target.ref)} has no container ${unknown.join(', ')}. Available containers: ${lists.flatMap(namesOf).join(', ')}.`,
+      `${formatObjectName(target.kind, target.ref)} has no container ${unknown.join(', ')}. Available containers: ${lists.flatMap(namesOf).join(', ')}.`,
     )
   for (const list of lists) {
     const changed = listAt(podSpecOf(target.object), list).flatMap(container => {
@@ -95,12 +98,12 @@ function specPatch(target: Target, changes: Readonly<Record<string, Container>>)
   return spec
 }
 
-function containerPatch(container: unknown, { image, env, requests, limits }: Container): unknown {
+function containerPatch(container: unknown, { image, env, requests, limits }: ContainerChange): unknown {
   const name = textAt(container, 'name')
   const resources = resourcesPatch(requests, limits)
   return {
     name,
-    ...(image === undefined ? {} : { image: checkedImage(name, image) }),
+    ...(image === undefined ? {} : { image: validateImage(name, image) }),
     ...(env === undefined ? {} : environmentPatch(container, env)),
     ...(resources === null ? {} : { resources }),
   }
@@ -111,42 +114,47 @@ function containerPatch(container: unknown, { image, env, requests, limits }: Co
  * Without `$setElementOrder`, the API server puts new variables first.
  * @throws AppError for a duplicate variable, because the patch changes the first but the last takes effect
  */
-function environmentPatch(container: unknown, env: NonNullable<Container['env']>) {
-  const present = listAt(container, 'env').map(variable => textAt(variable, 'name'))
-  const twice = present.find((name, index) => present.indexOf(name) !== index && ownValue(env, name) !== null)
-  if (twice !== undefined)
-    throw refusal(
+function environmentPatch(container: unknown, env: NonNullable<ContainerChange['env']>) {
+  const existing = listAt(container, 'env').map(variable => textAt(variable, 'name'))
+  const duplicate = existing.find(
+    (name, index) => existing.indexOf(name) !== index && ownValue(env, name) !== null,
+  )
+  if (duplicate !== undefined)
+    throw operationError(
       'Ambiguous',
-      `Container ${textAt(container, 'name')} defines the environment variable ${twice} more than once. Remove the variable, or fix the duplicate in the YAML editor.`,
+      `Container ${textAt(container, 'name')} defines the environment variable ${duplicate} more than once. Remove the variable, or fix the duplicate in the YAML editor.`,
     )
-  const order = [...new Set([...present, ...Object.keys(env)])].filter(name => ownValue(env, name) !== null)
+  const order = [...new Set([...existing, ...Object.keys(env)])].filter(name => ownValue(env, name) !== null)
   return {
     ...(order.length === 0 ? {} : { '$setElementOrder/env': order.map(name => ({ name })) }),
     env: [
       ...order
         .filter(name => Object.hasOwn(env, name))
         .map(name => ({ name, value: env[name], valueFrom: null })),
-      ...present.filter(name => ownValue(env, name) === null).map(name => ({ name, $patch: 'delete' })),
+      ...existing.filter(name => ownValue(env, name) === null).map(name => ({ name, $patch: 'delete' })),
     ],
   }
 }
 
-function checkedImage(container: string, image: string): string {
+function validateImage(container: string, image: string): string {
   if (image === '' || /\s/.test(image))
-    throw refusal('Invalid', `The image of container ${container} must not be empty or contain spaces.`)
+    throw operationError(
+      'Invalid',
+      `The image of container ${container} must not be empty or contain spaces.`,
+    )
   return image
 }
 
 function resourcesPatch(requests?: Quantities, limits?: Quantities) {
   if (requests === undefined && limits === undefined) return null
   return {
-    ...(requests === undefined ? {} : { requests: removing(requests) }),
-    ...(limits === undefined ? {} : { limits: removing(limits) }),
+    ...(requests === undefined ? {} : { requests: emptyToNull(requests) }),
+    ...(limits === undefined ? {} : { limits: emptyToNull(limits) }),
   }
 }
 
 /** An empty string becomes null, which removes the key in a patch. */
-function removing(quantities: Quantities): Readonly<Record<string, string | null>> {
+function emptyToNull(quantities: Quantities): Readonly<Record<string, string | null>> {
   return Object.fromEntries(
     Object.entries(quantities).map(([name, text]) => [name, text === '' ? null : text]),
   )
@@ -156,7 +164,7 @@ function checkQuantities(container: string, requests: Quantities = {}, limits: Q
   for (const [name, text] of [...Object.entries(requests), ...Object.entries(limits)]) {
     const value = text === '' ? 0 : quantityNumber(text)
     if (value === null || value < 0)
-      throw refusal(
+      throw operationError(
         'Invalid',
         `${JSON.stringify(text)} is not a valid ${name} quantity for container ${container}. Examples: 250m, 2, 64Mi, 1Gi.`,
       )
@@ -165,33 +173,33 @@ function checkQuantities(container: string, requests: Quantities = {}, limits: Q
 
 /** Plans an in-place resize of a running Pod's containers. */
 export async function planResize(
-  setup: Setup,
+  ctx: OperationContext,
   targets: Targets,
-  { containers }: Resize,
+  { containers }: ResizeOperation,
 ): Promise<PlannedOperation> {
-  requireOperation(setup, 'resize', 'Only Pods can be resized.')
-  if (!setup.info.subresources.some(({ name }) => name === 'resize'))
-    throw refusal(
+  requireOperation(ctx, 'resize', 'Only Pods can be resized.')
+  if (!ctx.info.subresources.some(({ name }) => name === 'resize'))
+    throw operationError(
       'NoResize',
       'Cannot resize Pods: the resize subresource requires Kubernetes 1.33 or later, and this cluster does not serve it. Edit the workload’s Pod template instead.',
     )
   const names = Object.keys(containers)
-  if (names.length === 0) throw refusal('NothingToDo', 'Specify a container to resize.')
+  if (names.length === 0) throw operationError('NothingToDo', 'Specify a container to resize.')
   for (const [name, { requests, limits }] of Object.entries(containers))
     checkQuantities(name, requests, limits)
-  const requests = forEachTarget(setup, targets, 'resize', target => {
-    const name = nameOf(target.kind, target.ref)
+  const requests = forEachTarget(ctx, targets, 'resize', target => {
+    const name = formatObjectName(target.kind, target.ref)
     const phase = textAt(target.object, 'status', 'phase')
     if (phase === 'Succeeded' || phase === 'Failed')
-      throw refusal('Finished', `Cannot resize ${name} because it has terminated.`)
+      throw operationError('Finished', `Cannot resize ${name} because it has terminated.`)
     const patch = { metadata: { uid: target.object.metadata.uid }, spec: specPatch(target, containers) }
-    return patchOf(target, `resize ${name}`, 'strategic', patch, { subresource: 'resize' })
+    return patchRequest(target, `resize ${name}`, 'strategic', patch, { subresource: 'resize' })
   })
   const restarted = targets.found.filter(target =>
-    names.some(name => isRestarted(target, name, containers[name])),
+    names.some(name => requiresRestart(target, name, containers[name])),
   )
   return {
-    title: titleOf('Resize', setup, refsOf(targets)),
+    title: formatTitle('Resize', ctx, refsOf(targets)),
     requests,
     consequences: [
       consequence(
@@ -211,14 +219,14 @@ export async function planResize(
   }
 }
 
-function isRestarted(
+function requiresRestart(
   { object }: Target,
   name: string,
-  change: Resize['containers'][string] | undefined,
+  change: ResizeOperation['containers'][string] | undefined,
 ): boolean {
   const container = ['initContainers', 'containers']
     .flatMap(list => listAt(object, 'spec', list))
-    .find(one => textAt(one, 'name') === name)
+    .find(candidate => textAt(candidate, 'name') === name)
   const changed = Object.keys({ ...change?.requests, ...change?.limits })
   return listAt(container, 'resizePolicy').some(
     policy =>

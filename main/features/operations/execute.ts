@@ -1,31 +1,31 @@
 import type { Executor, PlannedRequest } from '#main/features/writes/types.ts'
-import { mapAtOnce } from '#shared/async/index.ts'
+import { mapConcurrent } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import { finalizersOf } from '#shared/kinds/index.ts'
 
-const sentAtOnce = 4
+const concurrency = 4
 
 /**
  * Sends independent steps concurrently. Reports a failed JSON Patch `test` as a conflict, because the API
  * server returns only a generic error for it.
  */
 export const sendIndependently: Executor = async (run, steps, signal, indices) => {
-  await mapAtOnce(indices, sentAtOnce, async index => {
+  await mapConcurrent(indices, concurrency, async index => {
     if (signal.aborted) return
     const step = steps[index]
     try {
-      const { answer } = await run.send(index)
-      const holding = step?.method === 'DELETE' ? finalizersOf(answer) : []
-      if (holding.length > 0)
+      const { response } = await run.send(index)
+      const finalizers = step?.method === 'DELETE' ? finalizersOf(response) : []
+      if (finalizers.length > 0)
         run.set(index, {
           phase: 'done',
-          note: `Marked for deletion. Waiting for finalizers: ${holding.join(', ')}.`,
+          note: `Marked for deletion. Waiting for finalizers: ${finalizers.join(', ')}.`,
         })
     } catch (error) {
       if (!isAppError(error)) throw error
       if (signal.aborted && error.body.kind === 'cancelled') run.set(index, { phase: 'waiting' })
       else if (step !== undefined && isTestFailed(step, error.body))
-        run.set(index, { phase: 'failed', error: changedMeanwhile(error.body) })
+        run.set(index, { phase: 'failed', error: toConflictError(error.body) })
     }
   })
 }
@@ -48,7 +48,7 @@ function isTestFailed(
   )
 }
 
-function changedMeanwhile(error: AppErrorBody): AppErrorBody {
+function toConflictError(error: AppErrorBody): AppErrorBody {
   const message =
     'Not applied: another client changed the same field after your review. Review the change again.'
   return { ...error, kind: 'conflict', reason: 'ChangedMeanwhile', message }

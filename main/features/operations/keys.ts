@@ -1,20 +1,20 @@
 import { isDeepStrictEqual } from 'node:util'
-import { nameOf } from '#main/features/writes/plan/place.ts'
-import { mapAtOnce } from '#shared/async/index.ts'
+import { formatObjectName } from '#main/features/writes/plan/place.ts'
+import { mapConcurrent } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { KeyValue, Operation } from '#shared/ipc/index.ts'
 import { podSpecOf } from '#shared/kinds/index.ts'
 import { at, isMapping, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
-import { counted, decodeUtf8 } from '#shared/text/index.ts'
+import { decodeUtf8, pluralize } from '#shared/text/index.ts'
 import { requireOperation } from './kinds.ts'
 import { listIfReadable } from './listing.ts'
-import { checkKeys } from './metadata.ts'
-import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } from './requests.ts'
+import { validateDataKeys } from './metadata.ts'
+import { consequence, forEachTarget, formatTitle, type PlannedOperation, patchRequest } from './requests.ts'
 import { refsOf } from './rollouts.ts'
-import { refusal, type Setup, type Target, type Targets } from './targets.ts'
+import { type OperationContext, operationError, type Target, type Targets } from './targets.ts'
 
 /** The total size of all values. Source: MaxSecretSize in kubernetes/pkg/apis/core. */
-const mostBytes = 1024 * 1024
+const maxDataBytes = 1024 * 1024
 
 type Changes = Readonly<Record<string, Uint8Array | null>>
 
@@ -22,32 +22,32 @@ type Changes = Readonly<Record<string, Uint8Array | null>>
  * Lists the keys by name with their size and format, but without values.
  * @throws AppError unless the target is a ConfigMap or Secret
  */
-export function keysOf(target: Target): readonly KeyValue[] {
+export function listDataKeys(target: Target): readonly KeyValue[] {
   const isSecret = target.kind === 'Secret'
-  return [...valuesOf(target)]
+  return [...decodeValues(target)]
     .map(([key, bytes]) => ({
       key,
       bytes: bytes.byteLength,
-      form: decodeUtf8(bytes) === null ? ('binary' as const) : ('text' as const),
+      format: decodeUtf8(bytes) === null ? ('binary' as const) : ('text' as const),
       isSecret,
     }))
     .sort((a, b) => (a.key < b.key ? -1 : 1))
 }
 
 /** @throws AppError `gone` if the key does not exist */
-export function valueOfKey(target: Target, key: string): Uint8Array {
-  const value = valuesOf(target).get(key)
+export function getDataValue(target: Target, key: string): Uint8Array {
+  const value = decodeValues(target).get(key)
   if (value !== undefined) return value
   throw new AppError({
     kind: 'gone',
-    resource: nameOf(target.kind, target.ref),
-    message: `Key ${JSON.stringify(key)} not found in ${nameOf(target.kind, target.ref)}.`,
+    resource: formatObjectName(target.kind, target.ref),
+    message: `Key ${JSON.stringify(key)} not found in ${formatObjectName(target.kind, target.ref)}.`,
   })
 }
 
-function valuesOf({ kind, ref, object }: Target): ReadonlyMap<string, Uint8Array> {
+function decodeValues({ kind, ref, object }: Target): ReadonlyMap<string, Uint8Array> {
   if (ref.resource.group !== '' || (kind !== 'ConfigMap' && kind !== 'Secret'))
-    throw refusal('WrongKind', 'Only ConfigMaps and Secrets have keys.')
+    throw operationError('WrongKind', 'Only ConfigMaps and Secrets have keys.')
   const values = new Map<string, Uint8Array>()
   const read = (field: 'data' | 'binaryData', encoding: 'utf8' | 'base64'): void => {
     const entries = object[field]
@@ -62,70 +62,75 @@ function valuesOf({ kind, ref, object }: Target): ReadonlyMap<string, Uint8Array
 
 /** Sets and removes individual keys, preserving their exact bytes. */
 export async function planKeys(
-  setup: Setup,
+  ctx: OperationContext,
   targets: Targets,
-  { set, shown = {} }: Extract<Operation, { readonly type: 'keys' }>,
+  { set, expected = {} }: Extract<Operation, { readonly type: 'keys' }>,
 ): Promise<PlannedOperation> {
-  requireOperation(setup, 'keys', 'Only ConfigMaps and Secrets have keys.')
+  requireOperation(ctx, 'keys', 'Only ConfigMaps and Secrets have keys.')
   const keys = Object.keys(set)
-  if (keys.length === 0) throw refusal('NothingToDo', 'Specify at least one key to set or remove.')
-  checkKeys(keys)
-  const requests = forEachTarget(setup, targets, 'edit keys of', target => {
+  if (keys.length === 0) throw operationError('NothingToDo', 'Specify at least one key to set or remove.')
+  validateDataKeys(keys)
+  const requests = forEachTarget(ctx, targets, 'edit keys of', target => {
     checkChange(target, set)
-    const title = `${verbFor(keys, set)} of ${nameOf(target.kind, target.ref)}`
-    const values = valuesOf(target)
+    const title = `${describeChange(keys, set)} of ${formatObjectName(target.kind, target.ref)}`
+    const values = decodeValues(target)
     const [stale] =
-      Object.entries(shown).find(
+      Object.entries(expected).find(
         ([key, bytes]) =>
           Object.hasOwn(set, key) && base64(bytes) !== base64(values.get(key) ?? new Uint8Array()),
       ) ?? []
     if (stale !== undefined)
-      throw refusal(
+      throw operationError(
         'ChangedMeanwhile',
         `Another client changed the key ${stale} after you opened it. Copy your new value, revert your edit, then open the key again.`,
       )
     const change = target.kind === 'Secret' ? secretPatch(set) : configPatch(target, set)
-    const patchFor = ({ metadata: { resourceVersion } }: KubeObject) => ({
+    const buildPatch = ({ metadata: { resourceVersion } }: KubeObject) => ({
       metadata: { resourceVersion },
       ...change,
     })
-    const touched = (object: KubeObject) => [
+    const pickEditedValues = (object: KubeObject) => [
       object.metadata.uid,
       keys.map(key => [at(object, 'data', key), at(object, 'binaryData', key)]),
     ]
-    return patchOf(target, title, 'merge', patchFor(target.object), {
+    return patchRequest(target, title, 'merge', buildPatch(target.object), {
       // Allow concurrent changes to other keys. If these keys changed, keep the old resourceVersion to force
       // a conflict.
-      renewed: live =>
+      refreshBody: live =>
         JSON.stringify(
-          patchFor(isDeepStrictEqual(touched(live), touched(target.object)) ? live : target.object),
+          buildPatch(
+            isDeepStrictEqual(pickEditedValues(live), pickEditedValues(target.object)) ? live : target.object,
+          ),
         ),
     })
   })
   return {
-    title: titleOf('Edit keys of', setup, refsOf(targets)),
+    title: formatTitle('Edit keys of', ctx, refsOf(targets)),
     requests,
-    consequences: await users(setup, targets.found),
+    consequences: await describeConsumers(ctx, targets.found),
   }
 }
 
-function verbFor(keys: readonly string[], set: Changes): string {
+function describeChange(keys: readonly string[], set: Changes): string {
   const isRemoval = keys.every(key => set[key] === null)
   return `${isRemoval ? 'remove' : 'set'} ${keys.slice(0, 5).join(', ')}${keys.length > 5 ? ` and ${keys.length - 5} more` : ''}`
 }
 
 /** @throws AppError if the object is immutable, a removed key is missing, or the data is too large */
 function checkChange(target: Target, set: Changes): void {
-  const name = nameOf(target.kind, target.ref)
+  const name = formatObjectName(target.kind, target.ref)
   if (target.object.immutable === true)
-    throw refusal('Immutable', `${name} is immutable. To change it, delete and recreate it.`)
-  const values = new Map(valuesOf(target))
+    throw operationError('Immutable', `${name} is immutable. To change it, delete and recreate it.`)
+  const values = new Map(decodeValues(target))
   const absent = Object.keys(set).filter(key => set[key] === null && !values.has(key))
-  if (absent.length > 0) throw refusal('NoKey', `${name} has no key ${absent.join(', ')}.`)
+  if (absent.length > 0) throw operationError('NoKey', `${name} has no key ${absent.join(', ')}.`)
   for (const [key, bytes] of Object.entries(set)) values.set(key, bytes ?? new Uint8Array())
   const bytes = [...values.values()].reduce((sum, value) => sum + value.byteLength, 0)
-  if (bytes > mostBytes)
-    throw refusal('TooLong', `The data in ${name} would be ${bytes} bytes. The limit is ${mostBytes}.`)
+  if (bytes > maxDataBytes)
+    throw operationError(
+      'TooLong',
+      `The data in ${name} would be ${bytes} bytes. The limit is ${maxDataBytes}.`,
+    )
 }
 
 function secretPatch(set: Changes) {
@@ -137,12 +142,12 @@ function secretPatch(set: Changes) {
 function configPatch({ object }: Target, set: Changes) {
   const data: Record<string, string | null> = {}
   const binaryData: Record<string, string | null> = {}
-  const isIn = (field: string, key: string): boolean => at(object, field, key) !== undefined
+  const hasKey = (field: string, key: string): boolean => at(object, field, key) !== undefined
   for (const [key, bytes] of Object.entries(set)) {
     const text = bytes === null ? null : decodeUtf8(bytes)
-    if (text !== null || isIn('data', key)) define(data, key, text)
-    if (bytes !== null && text === null) define(binaryData, key, base64(bytes))
-    else if (isIn('binaryData', key)) define(binaryData, key, null)
+    if (text !== null || hasKey('data', key)) setOwn(data, key, text)
+    if (bytes !== null && text === null) setOwn(binaryData, key, base64(bytes))
+    else if (hasKey('binaryData', key)) setOwn(binaryData, key, null)
   }
   return {
     ...(Object.keys(data).length === 0 ? {} : { data }),
@@ -151,7 +156,7 @@ function configPatch({ object }: Target, set: Changes) {
 }
 
 /** Unlike assignment, this also works for the key `__proto__`. */
-function define(record: Record<string, string | null>, key: string, value: string | null): void {
+function setOwn(record: Record<string, string | null>, key: string, value: string | null): void {
   Object.defineProperty(record, key, { value, enumerable: true, configurable: true, writable: true })
 }
 
@@ -162,31 +167,33 @@ function base64(bytes: Uint8Array): string {
 /**
  * Finds Pods that use a ConfigMap or Secret, either at container start or through an auto-updating volume.
  */
-export async function podsReading(
-  setup: Setup,
+export async function findConsumerPods(
+  ctx: OperationContext,
   targets: readonly Target[],
 ): Promise<{ readonly atStart: readonly Target[]; readonly mounted: readonly Target[] }> {
-  const lists = await mapAtOnce([...new Set(targets.map(({ ref }) => ref.namespace))], 4, namespace =>
-    listIfReadable(setup, { group: '', kind: 'Pod' }, { namespace }),
+  const lists = await mapConcurrent([...new Set(targets.map(({ ref }) => ref.namespace))], 4, namespace =>
+    listIfReadable(ctx, { group: '', kind: 'Pod' }, { namespace }),
   )
-  const podsThat = (use: typeof mounts) =>
+  const filterPods = (predicate: typeof mountsTarget) =>
     lists
       .flatMap(({ found }) => found)
-      .filter(pod => targets.some(target => target.ref.namespace === pod.ref.namespace && use(pod, target)))
-  const atStart = podsThat(readsAtStart)
-  return { atStart, mounted: podsThat(mounts).filter(pod => !atStart.includes(pod)) }
+      .filter(pod =>
+        targets.some(target => target.ref.namespace === pod.ref.namespace && predicate(pod, target)),
+      )
+  const atStart = filterPods(readsAtStart)
+  return { atStart, mounted: filterPods(mountsTarget).filter(pod => !atStart.includes(pod)) }
 }
 
 /** Describes when consuming Pods will see the change. */
-async function users(setup: Setup, targets: readonly Target[]) {
-  const { atStart, mounted } = await podsReading(setup, targets)
+async function describeConsumers(ctx: OperationContext, targets: readonly Target[]) {
+  const { atStart, mounted } = await findConsumerPods(ctx, targets)
   return [
     ...(atStart.length === 0
       ? []
       : [
           consequence(
             'warning',
-            `${counted(atStart.length, 'Pod')} must be restarted to use the new values, because environment variables and subPath mounts are not updated automatically.`,
+            `${pluralize(atStart.length, 'Pod')} must be restarted to use the new values, because environment variables and subPath mounts are not updated automatically.`,
             atStart,
           ),
         ]),
@@ -195,7 +202,7 @@ async function users(setup: Setup, targets: readonly Target[]) {
       : [
           consequence(
             'info',
-            `Mounted volumes in ${counted(mounted.length, 'Pod')} will update within about a minute.`,
+            `Mounted volumes in ${pluralize(mounted.length, 'Pod')} will update within about a minute.`,
             mounted,
           ),
         ]),
@@ -206,12 +213,14 @@ function readsAtStart({ object }: Target, target: Target): boolean {
   const spec = podSpecOf(object)
   const [from, key] =
     target.kind === 'Secret' ? ['secretRef', 'secretKeyRef'] : ['configMapRef', 'configMapKeyRef']
-  const volumes = volumesOf(spec, target)
+  const volumes = findVolumeNames(spec, target)
   return ['initContainers', 'containers'].some(list =>
     listAt(spec, list).some(
       container =>
         listAt(container, 'envFrom').some(source => textAt(source, from, 'name') === target.ref.name) ||
-        listAt(container, 'env').some(one => textAt(one, 'valueFrom', key, 'name') === target.ref.name) ||
+        listAt(container, 'env').some(
+          variable => textAt(variable, 'valueFrom', key, 'name') === target.ref.name,
+        ) ||
         listAt(container, 'volumeMounts').some(
           mount =>
             volumes.includes(textAt(mount, 'name')) &&
@@ -221,16 +230,18 @@ function readsAtStart({ object }: Target, target: Target): boolean {
   )
 }
 
-function mounts({ object }: Target, target: Target): boolean {
-  return volumesOf(podSpecOf(object), target).length > 0
+function mountsTarget({ object }: Target, target: Target): boolean {
+  return findVolumeNames(podSpecOf(object), target).length > 0
 }
 
-function volumesOf(spec: unknown, { kind, ref }: Target): readonly string[] {
-  const isIt = (source: unknown): boolean =>
+function findVolumeNames(spec: unknown, { kind, ref }: Target): readonly string[] {
+  const referencesTarget = (source: unknown): boolean =>
     kind === 'Secret'
       ? textAt(source, 'secret', 'secretName') === ref.name || textAt(source, 'secret', 'name') === ref.name
       : textAt(source, 'configMap', 'name') === ref.name
   return listAt(spec, 'volumes')
-    .filter(volume => isIt(volume) || listAt(volume, 'projected', 'sources').some(isIt))
+    .filter(
+      volume => referencesTarget(volume) || listAt(volume, 'projected', 'sources').some(referencesTarget),
+    )
     .map(volume => textAt(volume, 'name'))
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { listKind } from './listing.ts'
-import type { Setup } from './targets.ts'
+import type { OperationContext } from './targets.ts'
 
 it('counts objects beyond the limit when the server omits remainingItemCount', async () => {
   const all = Array.from({ length: 1700 }, (_, index) => ({ metadata: { name: `p${index}` } }))
@@ -12,10 +12,10 @@ it('counts objects beyond the limit when the server omits remainingItemCount', a
       metadata: { continue: to < all.length ? String(to) : '' },
     })
   }
-  const setup = {
+  const ctx = {
     api: { session: { request } },
     info: { group: '', version: 'v1', resource: 'pods' },
-  } as unknown as Setup
-  const { found, total } = await listKind(setup, setup.info, { labelSelector: 'a', most: 1000 })
+  } as unknown as OperationContext
+  const { found, total } = await listKind(ctx, ctx.info, { labelSelector: 'a', limit: 1000 })
   expect([found.length, total]).toEqual([1000, 1700])
 })

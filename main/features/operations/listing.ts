@@ -9,16 +9,16 @@ import {
   type ResourceInfo,
   textAt,
 } from '#shared/kube/index.ts'
-import type { Setup, Target } from './targets.ts'
+import type { OperationContext, Target } from './targets.ts'
 
-interface Asked {
+interface ListOptions {
   readonly namespace?: string
   readonly labelSelector?: string
   readonly fieldSelector?: string
   /** The maximum number of objects to read. */
-  readonly most?: number
+  readonly limit?: number
   /** Reads only metadata, which is enough for owners and counts and avoids fetching sensitive data. */
-  readonly isMetadata?: boolean
+  readonly metadataOnly?: boolean
 }
 
 export interface Listing {
@@ -31,47 +31,61 @@ export interface Listing {
 }
 
 const pageSize = 500
-const mostByDefault = 5000
-const metadataForm = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json'
+const defaultLimit = 5000
+const metadataAccept = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json'
 
 /** Lists objects by group and kind. Returns an empty list if the kind is not served. */
 export async function listIfReadable(
-  setup: Setup,
+  ctx: OperationContext,
   { group, kind }: { readonly group: string; readonly kind: string },
-  asked: Asked = {},
+  options: ListOptions = {},
 ): Promise<Listing> {
-  const info = setup.api.findKind(group, kind)
+  const info = ctx.api.findKind(group, kind)
   return info === null
     ? { found: [], total: 0, isComplete: true, unreadable: null }
-    : listKind(setup, info, asked)
+    : listKind(ctx, info, options)
 }
 
 /** Lists objects with pagination. Reports API errors in `unreadable` instead of throwing. */
-export async function listKind(setup: Setup, info: ResourceInfo, asked: Asked = {}): Promise<Listing> {
-  const { namespace = '', most = mostByDefault } = asked
+export async function listKind(
+  ctx: OperationContext,
+  info: ResourceInfo,
+  options: ListOptions = {},
+): Promise<Listing> {
+  const { namespace = '', limit = defaultLimit } = options
   const found: Target[] = []
   let token = ''
   try {
     do {
-      const { items, next, remaining } = await readPage(setup, info, { ...asked, namespace }, token)
-      found.push(...items.map(object => targetOf(info, object)))
+      const { items, next, remaining } = await readPage(ctx, info, { ...options, namespace }, token)
+      found.push(...items.map(object => toTarget(info, object)))
       token = next
-      if (token !== '' && found.length >= most) {
+      if (token !== '' && found.length >= limit) {
         // The API server omits remainingItemCount when a selector is used.
-        const left = remaining ?? (await countFrom(setup, info, asked, token))
-        return { found, total: found.length + left, isComplete: false, unreadable: null }
+        const remainingCount = remaining ?? (await countRemaining(ctx, info, options, token))
+        return { found, total: found.length + remainingCount, isComplete: false, unreadable: null }
       }
     } while (token !== '')
     return { found, total: found.length, isComplete: true, unreadable: null }
   } catch (error) {
-    if (!isAppError(error) || setup.signal.aborted) throw error
+    if (!isAppError(error) || ctx.signal.aborted) throw error
     return { found, total: found.length, isComplete: false, unreadable: error.body.message }
   }
 }
 
-async function countFrom(setup: Setup, info: ResourceInfo, asked: Asked, token: string): Promise<number> {
-  const { items, next } = await readPage(setup, info, { ...asked, isMetadata: true, most: pageSize }, token)
-  return items.length + (next === '' ? 0 : await countFrom(setup, info, asked, next))
+async function countRemaining(
+  ctx: OperationContext,
+  info: ResourceInfo,
+  options: ListOptions,
+  token: string,
+): Promise<number> {
+  const { items, next } = await readPage(
+    ctx,
+    info,
+    { ...options, metadataOnly: true, limit: pageSize },
+    token,
+  )
+  return items.length + (next === '' ? 0 : await countRemaining(ctx, info, options, next))
 }
 
 interface Page {
@@ -81,21 +95,21 @@ interface Page {
 }
 
 async function readPage(
-  { api, signal }: Setup,
+  { api, signal }: OperationContext,
   info: ResourceInfo,
-  { namespace = '', labelSelector, fieldSelector, isMetadata, most = pageSize }: Asked,
+  { namespace = '', labelSelector, fieldSelector, metadataOnly, limit = pageSize }: ListOptions,
   token: string,
 ): Promise<Page> {
   const response = await api.session.request({
     method: 'GET',
     path: resourcePath(info, { namespace }),
     query: {
-      limit: Math.min(pageSize, most),
+      limit: Math.min(pageSize, limit),
       labelSelector: labelSelector || undefined,
       fieldSelector: fieldSelector || undefined,
       continue: token || undefined,
     },
-    accept: isMetadata ? metadataForm : 'application/json',
+    accept: metadataOnly ? metadataAccept : 'application/json',
     purpose: `list ${info.resource} in ${namespace === '' ? 'all namespaces' : `namespace ${namespace}`}`,
     signal,
   })
@@ -108,7 +122,7 @@ async function readPage(
 }
 
 /** Sets `kind` and `apiVersion`, which list items either omit or report as PartialObjectMetadata. */
-export function targetOf(info: ResourceInfo, object: KubeObject): Target {
+export function toTarget(info: ResourceInfo, object: KubeObject): Target {
   const { group, version, resource } = info
   return {
     ref: {

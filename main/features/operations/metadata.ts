@@ -1,82 +1,84 @@
-import { nameOf } from '#main/features/writes/plan/place.ts'
-import { mapAtOnce } from '#shared/async/index.ts'
+import { formatObjectName } from '#main/features/writes/plan/place.ts'
+import { mapConcurrent } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { Consequence, Operation } from '#shared/ipc/index.ts'
 import { mainOwner, selectorAt } from '#shared/kinds/index.ts'
 import {
   at,
-  fileNameFaults,
+  configKeyErrors,
   type LabelSelector,
-  labelValueFaults,
+  labelValueErrors,
   matchesLabels,
-  qualifiedNameFaults,
+  qualifiedNameErrors,
   textsAt,
 } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
-import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } from './requests.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { consequence, forEachTarget, formatTitle, type PlannedOperation, patchRequest } from './requests.ts'
 import { refsOf } from './rollouts.ts'
-import { refusal, type Setup, type Target, type Targets } from './targets.ts'
+import { type OperationContext, operationError, type Target, type Targets } from './targets.ts'
 
-type Metadata = Extract<Operation, { readonly type: 'labels' | 'annotations' }>
+type MetadataOperation = Extract<Operation, { readonly type: 'labels' | 'annotations' }>
 type Changes = Readonly<Record<string, string | null>>
 
 /** The total size of an object's annotations. Source: apimachinery, pkg/api/validation/objectmeta.go. */
-const mostAnnotationBytes = 256 * 1024
+const maxAnnotationBytes = 256 * 1024
 
 /** Patches individual labels or annotations, preserving concurrent changes to other keys. */
 export async function planMetadata(
-  setup: Setup,
+  ctx: OperationContext,
   targets: Targets,
-  { type, changes }: Metadata,
+  { type, changes }: MetadataOperation,
 ): Promise<PlannedOperation> {
   const names = Object.keys(changes)
-  if (names.length === 0) throw refusal('NothingToDo', `Specify the ${type} to set or remove.`)
-  checkPairs(type, changes)
-  const words = names.map(name => wordsOf(name, changes[name] ?? null)).join(', ')
-  const requests = forEachTarget(setup, targets, type === 'labels' ? 'label' : 'annotate', target => {
-    const name = nameOf(target.kind, target.ref)
-    const present = textsAt(target.object, 'metadata', type) ?? {}
-    if (names.every(key => (Object.hasOwn(present, key) ? present[key] : null) === changes[key]))
-      throw refusal('NothingToDo', `${name} already has these ${type}.`)
-    if (type === 'annotations') checkSize(name, { ...present, ...changes })
-    return patchOf(target, `${type === 'labels' ? 'label' : 'annotate'} ${name}: ${words}`, 'merge', {
+  if (names.length === 0) throw operationError('NothingToDo', `Specify the ${type} to set or remove.`)
+  validateMetadataChanges(type, changes)
+  const summary = names.map(name => formatChange(name, changes[name] ?? null)).join(', ')
+  const requests = forEachTarget(ctx, targets, type === 'labels' ? 'label' : 'annotate', target => {
+    const name = formatObjectName(target.kind, target.ref)
+    const current = textsAt(target.object, 'metadata', type) ?? {}
+    if (names.every(key => (Object.hasOwn(current, key) ? current[key] : null) === changes[key]))
+      throw operationError('NothingToDo', `${name} already has these ${type}.`)
+    if (type === 'annotations') checkSize(name, { ...current, ...changes })
+    return patchRequest(target, `${type === 'labels' ? 'label' : 'annotate'} ${name}: ${summary}`, 'merge', {
       metadata: { [type]: changes },
     })
   })
   return {
-    title: titleOf(type === 'labels' ? 'Label' : 'Annotate', setup, refsOf(targets)),
+    title: formatTitle(type === 'labels' ? 'Label' : 'Annotate', ctx, refsOf(targets)),
     requests,
-    consequences: type === 'labels' ? await leavers(setup, targets.found, changes) : [],
+    consequences: type === 'labels' ? await getOrphanWarnings(ctx, targets.found, changes) : [],
   }
 }
 
 /** Truncates long values. The diff shows them in full. */
-function wordsOf(name: string, value: string | null): string {
+function formatChange(name: string, value: string | null): string {
   if (value === null) return `${name} removed`
   return value.length > 60 ? `${name}=${value.slice(0, 60)}…` : `${name}=${value}`
 }
 
 /** @throws AppError listing each invalid key or value */
-export function checkPairs(type: Metadata['type'], changes: Changes): void {
-  const faults = Object.entries(changes).flatMap(([name, value]) => [
+export function validateMetadataChanges(type: MetadataOperation['type'], changes: Changes): void {
+  const errors = Object.entries(changes).flatMap(([name, value]) => [
     // Annotation keys are validated in lowercase, so their prefix can contain uppercase letters.
-    ...qualifiedNameFaults(type === 'annotations' ? name.toLowerCase() : name).map(
-      fault => `Key ${JSON.stringify(name)}: ${fault}`,
+    ...qualifiedNameErrors(type === 'annotations' ? name.toLowerCase() : name).map(
+      error => `Key ${JSON.stringify(name)}: ${error}`,
     ),
     ...(type === 'labels' && value !== null
-      ? labelValueFaults(value).map(fault => `Value ${JSON.stringify(value)} of ${name}: ${fault}`)
+      ? labelValueErrors(value).map(error => `Value ${JSON.stringify(value)} of ${name}: ${error}`)
       : []),
   ])
-  if (faults.length > 0) throw refusedPairs(`Invalid ${type}.`, faults)
+  if (errors.length > 0) throw validationError(`Invalid ${type}.`, errors)
 }
 
 /** @throws AppError listing the keys that are invalid in a ConfigMap or Secret */
-export function checkKeys(keys: readonly string[]): void {
-  const faults = keys.flatMap(key => fileNameFaults(key).map(fault => `Key ${JSON.stringify(key)}: ${fault}`))
-  if (faults.length > 0) throw refusedPairs('Invalid keys.', faults)
+export function validateDataKeys(keys: readonly string[]): void {
+  const errors = keys.flatMap(key =>
+    configKeyErrors(key).map(error => `Key ${JSON.stringify(key)}: ${error}`),
+  )
+  if (errors.length > 0) throw validationError('Invalid keys.', errors)
 }
 
-function refusedPairs(message: string, causes: readonly string[]): AppError {
+function validationError(message: string, causes: readonly string[]): AppError {
   return new AppError({
     kind: 'invalid',
     reason: 'Invalid',
@@ -90,33 +92,33 @@ function checkSize(name: string, annotations: Changes): void {
     (sum, [key, value]) => sum + (value === null ? 0 : Buffer.byteLength(key) + Buffer.byteLength(value)),
     0,
   )
-  if (bytes > mostAnnotationBytes)
-    throw refusal(
+  if (bytes > maxAnnotationBytes)
+    throw operationError(
       'TooLong',
-      `The annotations of ${name} would total ${bytes} bytes. The limit is ${mostAnnotationBytes}.`,
+      `The annotations of ${name} would total ${bytes} bytes. The limit is ${maxAnnotationBytes}.`,
     )
 }
 
 /** Warns about objects that would stop matching their controller's selector and be replaced. */
-async function leavers(
-  setup: Setup,
+async function getOrphanWarnings(
+  ctx: OperationContext,
   targets: readonly Target[],
   changes: Changes,
 ): Promise<readonly Consequence[]> {
   const owned = targets.filter(({ object }) => mainOwner(object)?.isController === true)
-  const families = Map.groupBy(owned, ({ ref, object }) => JSON.stringify([ref.namespace, mainOwner(object)]))
-  const leaving = await mapAtOnce([...families.values()], 8, async family => {
-    const selector = family[0] && (await selectorOfOwner(setup, family[0]))
-    return selector ? family.filter(target => isLeaving(selector, target, changes)) : []
+  const byOwner = Map.groupBy(owned, ({ ref, object }) => JSON.stringify([ref.namespace, mainOwner(object)]))
+  const orphansByOwner = await mapConcurrent([...byOwner.values()], 8, async siblings => {
+    const selector = siblings[0] && (await fetchOwnerSelector(ctx, siblings[0]))
+    return selector ? siblings.filter(target => stopsMatching(selector, target, changes)) : []
   })
-  const found = leaving.flat()
-  if (found.length === 0) return []
-  const text = `${counted(found.length, 'object')} will no longer match the controller's selector. The controller will orphan and replace ${found.length === 1 ? 'it' : 'them'}.`
-  return [consequence('danger', text, found)]
+  const orphans = orphansByOwner.flat()
+  if (orphans.length === 0) return []
+  const text = `${pluralize(orphans.length, 'object')} will no longer match the controller's selector. The controller will orphan and replace ${orphans.length === 1 ? 'it' : 'them'}.`
+  return [consequence('danger', text, orphans)]
 }
 
-async function selectorOfOwner(
-  { api, signal }: Setup,
+async function fetchOwnerSelector(
+  { api, signal }: OperationContext,
   { ref, object }: Target,
 ): Promise<LabelSelector | null> {
   const owner = mainOwner(object)
@@ -124,13 +126,13 @@ async function selectorOfOwner(
   if (!owner || !info) return null
   const controller = await api
     .get({ resource: info, namespace: info.namespaced ? ref.namespace : '', name: owner.name }, signal)
-    .catch(unlessCancelled(signal))
+    .catch(ignoreApiError(signal))
   // A ReplicationController's selector is a plain map instead of a LabelSelector.
   const selector = at(controller, 'spec', 'selector')
   return selectorAt(info.kind === 'ReplicationController' ? { matchLabels: selector } : selector)
 }
 
-function isLeaving(selector: LabelSelector, { object }: Target, changes: Changes): boolean {
+function stopsMatching(selector: LabelSelector, { object }: Target, changes: Changes): boolean {
   const before = textsAt(object, 'metadata', 'labels') ?? {}
   const after = Object.fromEntries(
     Object.entries({ ...before, ...changes }).filter((pair): pair is [string, string] => pair[1] !== null),
@@ -139,7 +141,7 @@ function isLeaving(selector: LabelSelector, { object }: Target, changes: Changes
 }
 
 /** Turns API errors into null, but rethrows if planning was canceled. */
-function unlessCancelled(signal: AbortSignal) {
+function ignoreApiError(signal: AbortSignal) {
   return (error: unknown): null => {
     if (signal.aborted || !(error instanceof AppError)) throw error
     return null

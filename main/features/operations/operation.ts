@@ -1,7 +1,7 @@
 import { assertNever } from '#shared/errors/index.ts'
 import type { Operation } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
-import { planReview } from './certificates.ts'
+import { planCsrReview } from './certificates.ts'
 import { planContainers, planResize } from './containers.ts'
 import { planDelete } from './deletion/delete.ts'
 import { planDeleteCollection } from './deletion/deleteCollection.ts'
@@ -16,7 +16,7 @@ import type { PlannedOperation } from './requests.ts'
 import { planRollBack } from './rollBack.ts'
 import { planPause, planRestart } from './rollouts.ts'
 import { planScale } from './scale.ts'
-import { readTargets, type Setup, type Targets } from './targets.ts'
+import { type OperationContext, readTargets, type Targets } from './targets.ts'
 import { planToken } from './token.ts'
 
 /**
@@ -24,62 +24,66 @@ import { planToken } from './token.ts'
  * @throws AppError if the operation is invalid for the kind, or for its only target
  */
 export async function planOperation(
-  setup: Setup,
+  ctx: OperationContext,
   refs: readonly ObjectRef[],
   operation: Operation,
 ): Promise<PlannedOperation> {
   // deleteCollection lists its own targets by selector.
-  if (operation.type === 'deleteCollection') return planDeleteCollection(setup, operation)
-  return planFor(setup, await readTargets(setup, refs), operation)
+  if (operation.type === 'deleteCollection') return planDeleteCollection(ctx, operation)
+  return planTargeted(ctx, await readTargets(ctx, refs), operation)
 }
 
-type OnTargets = Exclude<Operation, { readonly type: 'deleteCollection' }>
+type TargetedOperation = Exclude<Operation, { readonly type: 'deleteCollection' }>
 
-async function planFor(setup: Setup, targets: Targets, operation: OnTargets): Promise<PlannedOperation> {
+async function planTargeted(
+  ctx: OperationContext,
+  targets: Targets,
+  operation: TargetedOperation,
+): Promise<PlannedOperation> {
   switch (operation.type) {
     case 'scale':
-      return planScale(setup, targets, operation)
+      return planScale(ctx, targets, operation)
     case 'restart':
-      return planRestart(setup, targets)
+      return planRestart(ctx, targets)
     case 'pause':
     case 'resume':
-      return planPause(setup, targets, operation.type === 'pause')
+      return planPause(ctx, targets, operation.type === 'pause')
     case 'rollBack':
-      return planRollBack(setup, targets, operation.revision)
+      return planRollBack(ctx, targets, operation.revision)
     case 'cordon':
     case 'uncordon':
-      return planCordon(setup, targets, operation.type === 'cordon')
+      return planCordon(ctx, targets, operation.type === 'cordon')
     case 'drain':
-      return planDrain(setup, targets, operation)
+      return planDrain(ctx, targets, operation)
     case 'labels':
     case 'annotations':
-      return planMetadata(setup, targets, operation)
+      return planMetadata(ctx, targets, operation)
     case 'taints':
-      return planTaints(setup, targets, operation)
+      return planTaints(ctx, targets, operation)
     case 'evict':
-      return planEvict(setup, targets, operation)
+      return planEvict(ctx, targets, operation)
     case 'resize':
-      return planResize(setup, targets, operation)
+      return planResize(ctx, targets, operation)
     case 'containers':
-      return planContainers(setup, targets, operation)
+      return planContainers(ctx, targets, operation)
     case 'token':
-      return planToken(setup, targets, operation)
+      return planToken(ctx, targets, operation)
     case 'approve':
     case 'deny':
-      return planReview(setup, targets, operation)
+      return planCsrReview(ctx, targets, operation)
     case 'bind':
-      return planBind(setup, targets, operation.node)
+      return planBind(ctx, targets, operation.node)
     case 'suspend':
     case 'unsuspend':
-      return planSuspend(setup, targets, operation.type === 'suspend')
+      return planSuspend(ctx, targets, operation.type === 'suspend')
     case 'trigger':
-      return planTrigger(setup, targets, operation.jobName)
+      return planTrigger(ctx, targets, operation.jobName)
     case 'keys':
-      return planKeys(setup, targets, operation)
+      return planKeys(ctx, targets, operation)
     case 'delete':
-      return planDelete(setup, targets, operation)
+      return planDelete(ctx, targets, operation)
     case 'removeFinalizers':
-      return planRemoveFinalizers(setup, targets, operation.finalizers)
+      return planRemoveFinalizers(ctx, targets, operation.finalizers)
     default:
       return assertNever(operation)
   }

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import { targetFixture } from '#test/support/operations.ts'
-import { wordsOf } from './deletion/finalizers.ts'
-import { knownFinalizer } from './deletion/knownFinalizers.ts'
+import { extractKeywords } from './deletion/finalizers.ts'
+import { findKnownFinalizer } from './deletion/knownFinalizers.ts'
 import { effectivePropagation } from './deletion/options.ts'
-import { kindsIn } from './deletion/preview.ts'
-import { jobNameFor } from './jobs.ts'
-import { keysOf, valueOfKey } from './keys.ts'
-import { checkKeys, checkPairs } from './metadata.ts'
-import { changedTaints, tolerates } from './nodes.ts'
-import { askedBy, replaceIfUnchanged } from './patches.ts'
+import { formatKindCounts } from './deletion/preview.ts'
+import { generateJobName } from './jobs.ts'
+import { getDataValue, listDataKeys } from './keys.ts'
+import { validateDataKeys, validateMetadataChanges } from './metadata.ts'
+import { applyTaintChanges, tolerates } from './nodes.ts'
+import { getPatchIntent, replaceIfUnchanged } from './patches.ts'
 import { restartConsequences } from './rollouts.ts'
-import { sideEffects } from './scale.ts'
+import { scaleSideEffects } from './scale.ts'
 
 describe('replaceIfUnchanged', () => {
   const object = { spec: { a: { 'x/y~z': 1 }, none: null } }
@@ -56,9 +56,9 @@ describe('getPatchIntent', () => {
       { op: 'add', path: '/metadata/annotations/x~1y', value: 'z' },
       { op: 'remove', path: '/metadata/finalizers' },
     ] as const
-    expect(askedBy('json', steps)).toEqual({
+    expect(getPatchIntent('json', steps)).toEqual({
       intent: { spec: { a: 2 }, metadata: { annotations: { 'x/y': 'z' } } },
-      dropped: ['metadata.finalizers'],
+      droppedFields: ['metadata.finalizers'],
     })
   })
 
@@ -68,8 +68,8 @@ describe('getPatchIntent', () => {
       { name: 'B', $patch: 'delete' },
     ]
     const patch = { metadata: { labels: { 'a/b': null } }, spec: { containers: [{ name: 'main', env }] } }
-    expect(askedBy('strategic', patch)).toEqual({
-      dropped: [
+    expect(getPatchIntent('strategic', patch)).toEqual({
+      droppedFields: [
         'metadata.labels["a/b"]',
         'spec.containers[name=main].env[name=A].valueFrom',
         'spec.containers[name=main].env[name=B]',
@@ -101,7 +101,7 @@ describe('taints', () => {
     ['removes all taints with a key', [], [{ key: 'a', effect: '' }], [before[2]]],
     ['removes a taint by key and effect', [], [{ key: 'a', effect: 'NoExecute' }], [before[0], before[2]]],
   ] as const)('%s', (_rule, set, remove, after) => {
-    expect(changedTaints(before, { set: [...set], remove: [...remove] })).toEqual(after)
+    expect(applyTaintChanges(before, { set: [...set], remove: [...remove] })).toEqual(after)
   })
 
   const taint = { key: 'k', value: 'v', effect: 'NoExecute' } as const
@@ -114,8 +114,8 @@ describe('taints', () => {
     [{ key: 'other', operator: 'Exists' }, false],
     [{ value: 'v' }, false],
     [{ key: 'k', operator: 'Exists', tolerationSeconds: 300 }, false],
-  ])('%j tolerates the taint indefinitely: %s', (toleration, stays) => {
-    expect(tolerates({ spec: { tolerations: [toleration] } }, taint)).toBe(stays)
+  ])('%j tolerates the taint indefinitely: %s', (toleration, expected) => {
+    expect(tolerates({ spec: { tolerations: [toleration] } }, taint)).toBe(expected)
   })
 })
 
@@ -127,14 +127,14 @@ describe('key and value validation', () => {
     ['labels', { 'UPPER.com/a': '' }, /prefix part/],
     ['annotations', { 'UPPER.com/a': 'anything: goes\n' }, null],
     ['annotations', { 'a/b/c': '' }, /a valid label key/],
-  ] as const)('%s %j', (type, changes, fault) => {
-    const check = (): void => checkPairs(type, changes)
-    if (fault === null) expect(check).not.toThrow()
-    else expect(check).toThrow(fault)
+  ] as const)('%s %j', (type, changes, expectedError) => {
+    const check = (): void => validateMetadataChanges(type, changes)
+    if (expectedError === null) expect(check).not.toThrow()
+    else expect(check).toThrow(expectedError)
   })
 
   it.each(['', 'a/b', '..', '..data', 'ä', 'x'.repeat(254)])('key %j', key => {
-    expect(() => checkKeys([key])).toThrow(/Invalid keys/)
+    expect(() => validateDataKeys([key])).toThrow(/Invalid keys/)
   })
 })
 
@@ -149,49 +149,49 @@ describe('keys', () => {
   })
 
   it('lists the size and format of keys in data and binaryData', () => {
-    expect(keysOf(config)).toEqual([
-      { key: 'binary', bytes: 3, form: 'binary', isSecret: false },
-      { key: 'odd', bytes: 4, form: 'text', isSecret: false },
-      { key: 'text', bytes: 6, form: 'text', isSecret: false },
+    expect(listDataKeys(config)).toEqual([
+      { key: 'binary', bytes: 3, format: 'binary', isSecret: false },
+      { key: 'odd', bytes: 4, format: 'text', isSecret: false },
+      { key: 'text', bytes: 6, format: 'text', isSecret: false },
     ])
-    expect(valueOfKey(config, 'binary')).toEqual(bytes)
-    expect([...valueOfKey(config, 'text')]).toEqual([0xef, 0xbb, 0xbf, 0x61, 0x0d, 0x0a])
+    expect(getDataValue(config, 'binary')).toEqual(bytes)
+    expect([...getDataValue(config, 'text')]).toEqual([0xef, 0xbb, 0xbf, 0x61, 0x0d, 0x0a])
   })
 
   it.each(['constructor', '__proto__', 'no'])('throws for the missing key %s', key => {
-    expect(() => valueOfKey(config, key)).toThrow(/not found in ConfigMap/)
+    expect(() => getDataValue(config, key)).toThrow(/not found in ConfigMap/)
   })
 
   it('rejects kinds other than ConfigMap and Secret', () => {
-    expect(() => keysOf(targetFixture('Pod'))).toThrow(/Only ConfigMaps and Secrets/)
+    expect(() => listDataKeys(targetFixture('Pod'))).toThrow(/Only ConfigMaps and Secrets/)
   })
 })
 
 describe('deletion', () => {
-  const of = (group: string, kind: string, finalizers: readonly string[] = []) => {
+  const createTarget = (group: string, kind: string, finalizers: readonly string[] = []) => {
     const target = targetFixture(kind, {}, { finalizers })
     return { ...target, ref: { ...target.ref, resource: { ...target.ref.resource, group } } }
   }
   it.each([
-    ['a Deployment', of('apps', 'Deployment'), null, 'Background'],
-    ['a Job', of('batch', 'Job'), null, 'Orphan'],
-    ['a ReplicationController', of('', 'ReplicationController'), null, 'Orphan'],
-    ['a Job with an explicit policy', of('batch', 'Job'), 'Foreground', 'Foreground'],
-    ['an object with the orphan finalizer', of('apps', 'Deployment', ['orphan']), null, 'Orphan'],
+    ['a Deployment', createTarget('apps', 'Deployment'), null, 'Background'],
+    ['a Job', createTarget('batch', 'Job'), null, 'Orphan'],
+    ['a ReplicationController', createTarget('', 'ReplicationController'), null, 'Orphan'],
+    ['a Job with an explicit policy', createTarget('batch', 'Job'), 'Foreground', 'Foreground'],
+    ['an object with the orphan finalizer', createTarget('apps', 'Deployment', ['orphan']), null, 'Orphan'],
     [
       'an object with the foregroundDeletion finalizer',
-      of('batch', 'Job', ['foregroundDeletion']),
+      createTarget('batch', 'Job', ['foregroundDeletion']),
       null,
       'Foreground',
     ],
-  ] as const)("uses the API server's propagation policy for %s", (_name, target, wished, propagation) => {
-    expect(effectivePropagation(target, wished)).toBe(propagation)
+  ] as const)("uses the API server's propagation policy for %s", (_name, target, requested, propagation) => {
+    expect(effectivePropagation(target, requested)).toBe(propagation)
   })
 
   it('formats counts by kind, largest first', () => {
     const pods = Array.from({ length: 3 }, () => ({ kind: 'Pod' }))
-    expect(kindsIn([{ kind: 'ReplicaSet' }, ...pods])).toBe('3 Pods and 1 ReplicaSet')
-    expect(kindsIn([{ kind: 'Ingress' }, { kind: 'Ingress' }])).toBe('2 Ingresses')
+    expect(formatKindCounts([{ kind: 'ReplicaSet' }, ...pods])).toBe('3 Pods and 1 ReplicaSet')
+    expect(formatKindCounts([{ kind: 'Ingress' }, { kind: 'Ingress' }])).toBe('2 Ingresses')
   })
 })
 
@@ -200,23 +200,23 @@ describe('finalizers', () => {
     ['kubernetes.io/pvc-protection', /PVC protection controller/],
     ['external-attacher/ebs-csi-aws-com', /external attacher of CSI driver ebs\.csi\.aws\.com/],
   ])('recognizes %s', (name, owner) => {
-    expect(knownFinalizer(name)?.owner).toMatch(owner)
+    expect(findKnownFinalizer(name)?.owner).toMatch(owner)
   })
 
   it.each(['constructor', 'example.com/own'])('does not recognize %s', name => {
-    expect(knownFinalizer(name)).toBeNull()
+    expect(findKnownFinalizer(name)).toBeNull()
   })
 
   it('extracts owner keywords from a finalizer name', () => {
-    expect(wordsOf('finalizers.widgets.acme.com/cleanup')).toEqual(['widgets', 'acme', 'cleanup'])
+    expect(extractKeywords('finalizers.widgets.acme.com/cleanup')).toEqual(['widgets', 'acme', 'cleanup'])
   })
 })
 
 it.each(['nightly', 'a'.repeat(52), `${'b'.repeat(47)}.c-d`])('generates a valid Job name for %s', name => {
-  const made = jobNameFor(name, Date.UTC(2026, 0, 1))
-  expect(made.length).toBeLessThanOrEqual(63)
-  expect(made).toMatch(/^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/)
-  expect(made).not.toMatch(/[-.]{2}/)
+  const jobName = generateJobName(name, Date.UTC(2026, 0, 1))
+  expect(jobName.length).toBeLessThanOrEqual(63)
+  expect(jobName).toMatch(/^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/)
+  expect(jobName).not.toMatch(/[-.]{2}/)
 })
 
 it.each([
@@ -239,14 +239,14 @@ it.each([
   ['Retain', 0, []],
 ])(
   'warns about data loss only if PVCs are deleted: whenScaled %s, from 3 to %i',
-  (whenScaled, replicas, said) => {
+  (whenScaled, replicas, severities) => {
     const spec = {
       replicas: 3,
       volumeClaimTemplates: [{}],
       persistentVolumeClaimRetentionPolicy: { whenScaled },
     }
     expect(
-      sideEffects([targetFixture('StatefulSet', { spec })], replicas).map(({ severity }) => severity),
-    ).toEqual(said)
+      scaleSideEffects([targetFixture('StatefulSet', { spec })], replicas).map(({ severity }) => severity),
+    ).toEqual(severities)
   },
 )

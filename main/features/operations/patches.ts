@@ -15,7 +15,7 @@ export interface PatchStep {
   readonly value?: unknown
 }
 
-export type PatchForm = 'json' | 'merge' | 'strategic'
+export type PatchType = 'json' | 'merge' | 'strategic'
 
 /**
  * Sets a field only if it is unchanged since it was read, to avoid overwriting concurrent writes. The parent
@@ -39,36 +39,42 @@ function escapePointer(name: string): string {
 }
 
 /** Returns the fields that a patch sets and removes, so that they can be distinguished from side effects. */
-export function askedBy(form: PatchForm, patch: unknown): Pick<PlannedRequest, 'intent' | 'dropped'> {
-  if (form !== 'json') return { dropped: nullsIn(patch, []).map(formatPath) }
+export function getPatchIntent(
+  type: PatchType,
+  patch: unknown,
+): Pick<PlannedRequest, 'intent' | 'droppedFields'> {
+  if (type !== 'json') return { droppedFields: findRemovedPaths(patch, []).map(formatPath) }
   const steps = patch as readonly PatchStep[]
   const set = steps.filter(({ op, path }) => (op === 'add' || op === 'replace') && !path.endsWith('/-'))
   const removed = steps.filter(({ op }) => op === 'remove')
   return {
-    intent: set.reduce<unknown>((whole, { path, value }) => withField(whole, parsePointer(path), value), {}),
-    dropped: removed.map(({ path }) => formatPath(parsePointer(path))),
+    intent: set.reduce<unknown>(
+      (object, { path, value }) => withField(object, parsePointer(path), value),
+      {},
+    ),
+    droppedFields: removed.map(({ path }) => formatPath(parsePointer(path))),
   }
 }
 
-function withField(whole: unknown, [field, ...rest]: readonly string[], value: unknown): unknown {
+function withField(object: unknown, [field, ...rest]: readonly string[], value: unknown): unknown {
   if (field === undefined) return value
-  const fields = isMapping(whole) ? whole : {}
+  const fields = isMapping(object) ? object : {}
   return { ...fields, [field]: withField(fields[field], rest, value) }
 }
 
 /** Returns the paths that a merge patch removes. List items are identified by name. */
-function nullsIn(value: unknown, path: FieldPath): readonly FieldPath[] {
+function findRemovedPaths(value: unknown, path: FieldPath): readonly FieldPath[] {
   if (value === null) return [path]
   if (Array.isArray(value))
     return value.flatMap((item: unknown) => {
-      const element = elementOf(item)
-      return element === null ? [] : nullsIn(item, [...path, element])
+      const element = toPathElement(item)
+      return element === null ? [] : findRemovedPaths(item, [...path, element])
     })
   if (!isMapping(value)) return []
   if (value.$patch === 'delete') return [path]
-  return Object.entries(value).flatMap(([field, inner]) => nullsIn(inner, [...path, field]))
+  return Object.entries(value).flatMap(([field, child]) => findRemovedPaths(child, [...path, field]))
 }
 
-function elementOf(item: unknown): PathElement | null {
+function toPathElement(item: unknown): PathElement | null {
   return isMapping(item) && typeof item.name === 'string' ? { key: [['name', item.name]] } : null
 }

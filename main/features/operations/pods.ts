@@ -1,45 +1,52 @@
 import type { V1Binding, V1Eviction } from '@kubernetes/client-node'
 import { resourcePath } from '#main/cluster/api/index.ts'
-import { nameOf } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/place.ts'
 import type { PlannedRequest } from '#main/features/writes/types.ts'
 import type { Operation } from '#shared/ipc/index.ts'
 import { mainOwner } from '#shared/kinds/index.ts'
 import { at, isMapping, listAt, textAt } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
-import { budgetsOf, type Judgement, judge } from './drain/budgets.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { type EvictionVerdict, evaluateEviction, loadPdbs } from './drain/budgets.ts'
 import { requireOperation } from './kinds.ts'
-import { consequence, forEachTarget, type PlannedOperation, postOf, titleOf } from './requests.ts'
+import { consequence, forEachTarget, formatTitle, type PlannedOperation, postRequest } from './requests.ts'
 import { refsOf } from './rollouts.ts'
-import { refusal, type Setup, type Target, type Targets } from './targets.ts'
+import { type OperationContext, operationError, type Target, type Targets } from './targets.ts'
 
-type Evict = Extract<Operation, { readonly type: 'evict' }>
+type EvictOperation = Extract<Operation, { readonly type: 'evict' }>
 
 /** Evicts Pods through the Eviction API, which respects PodDisruptionBudgets. */
-export async function planEvict(setup: Setup, targets: Targets, { grace }: Evict): Promise<PlannedOperation> {
-  requireOperation(setup, 'evict', 'Only Pods can be evicted.')
-  const requests = forEachTarget(setup, targets, 'evict', target => evictionOf(target, grace))
-  const budgets = await budgetsOf(setup, targets.found)
-  const judged = targets.found.map(target => ({ target, judgement: judge(target, budgets) }))
+export async function planEvict(
+  ctx: OperationContext,
+  targets: Targets,
+  { grace }: EvictOperation,
+): Promise<PlannedOperation> {
+  requireOperation(ctx, 'evict', 'Only Pods can be evicted.')
+  const requests = forEachTarget(ctx, targets, 'evict', target => createEvictionRequest(target, grace))
+  const pdbs = await loadPdbs(ctx, targets.found)
+  const evaluated = targets.found.map(target => ({ target, verdict: evaluateEviction(target, pdbs) }))
   return {
-    title: titleOf('Evict', setup, refsOf(targets)),
+    title: formatTitle('Evict', ctx, refsOf(targets)),
     requests,
     consequences: [
-      ...(grace === 0 ? [noGrace()] : []),
-      ...lonely(targets.found),
-      ...judged.flatMap(({ target, judgement }) => heldBy(target, judgement)),
+      ...(grace === 0 ? [zeroGracePeriodWarning()] : []),
+      ...unmanagedPodWarnings(targets.found),
+      ...evaluated.flatMap(({ target, verdict }) => pdbWarnings(target, verdict)),
     ].slice(0, 100),
   }
 }
 
-function heldBy(target: Target, judgement: Judgement) {
-  if (judgement.type === 'free') return []
-  const severity = judgement.type === 'never' ? 'danger' : 'warning'
+function pdbWarnings(target: Target, verdict: EvictionVerdict) {
+  if (verdict.type === 'free') return []
+  const severity = verdict.type === 'never' ? 'danger' : 'warning'
   return [
-    consequence(severity, `${nameOf('Pod', target.ref)}: ${judgement.text}`, [target, ...judgement.budgets]),
+    consequence(severity, `${formatObjectName('Pod', target.ref)}: ${verdict.text}`, [
+      target,
+      ...verdict.pdbs,
+    ]),
   ]
 }
 
-export function noGrace() {
+export function zeroGracePeriodWarning() {
   return consequence(
     'danger',
     'A grace period of 0 deletes the Pod object immediately, but its containers may keep running on the node. Two copies of a StatefulSet Pod could then run at the same time.',
@@ -47,25 +54,25 @@ export function noGrace() {
 }
 
 /** Warns about Pods that have no controller to recreate them. */
-export function lonely(pods: readonly Target[]) {
-  const alone = pods.filter(({ object }) => mainOwner(object)?.isController !== true)
-  if (alone.length === 0) return []
-  const text = `${counted(alone.length, 'Pod')} without a controller will not be recreated.`
-  return [consequence('danger', text, alone)]
+export function unmanagedPodWarnings(pods: readonly Target[]) {
+  const unmanaged = pods.filter(({ object }) => mainOwner(object)?.isController !== true)
+  if (unmanaged.length === 0) return []
+  const text = `${pluralize(unmanaged.length, 'Pod')} without a controller will not be recreated.`
+  return [consequence('danger', text, unmanaged)]
 }
 
 /** The UID precondition prevents evicting a replacement Pod with the same name. */
-export function evictionOf({ ref, kind, object }: Target, grace: number): PlannedRequest {
+export function createEvictionRequest({ ref, kind, object }: Target, grace: number): PlannedRequest {
   const { namespace, name, resource } = ref
   const deleteOptions = {
     ...(object.metadata.uid === undefined ? {} : { preconditions: { uid: object.metadata.uid } }),
     ...(grace < 0 ? {} : { gracePeriodSeconds: grace }),
   }
-  return postOf(
+  return postRequest(
     {
       ref,
       kind,
-      title: `evict ${nameOf(kind, ref)}`,
+      title: `evict ${formatObjectName(kind, ref)}`,
       path: resourcePath(resource, { namespace, name, subresource: 'eviction' }),
     },
     {
@@ -76,38 +83,47 @@ export function evictionOf({ ref, kind, object }: Target, grace: number): Planne
     } satisfies V1Eviction,
     {
       undo: 'none',
-      noUndo: 'An eviction cannot be undone.',
+      noUndoReason: 'An eviction cannot be undone.',
       isAlwaysSent: true,
     },
   )
 }
 
 /** Binds pending Pods to a node, bypassing the scheduler. */
-export async function planBind(setup: Setup, targets: Targets, node: string): Promise<PlannedOperation> {
-  requireOperation(setup, 'bind', 'Only Pods can be bound to a node.')
-  const nodes = setup.api.findKind('', 'Node')
-  if (node === '' || nodes === null) throw refusal('NoNode', 'Specify a node to bind the Pod to.')
-  const found = await setup.api.get({ resource: nodes, namespace: '', name: node }, setup.signal)
-  const requests = forEachTarget(setup, targets, 'bind', target => {
-    const name = nameOf(target.kind, target.ref)
-    const present = textAt(target.object, 'spec', 'nodeName')
-    if (present !== '')
-      throw refusal('Bound', `${name} is already bound to node ${present} and cannot be moved.`)
-    const gates = listAt(target.object, 'spec', 'schedulingGates').map(gate => textAt(gate, 'name'))
-    if (gates.length > 0)
-      throw refusal('Gated', `Cannot bind ${name} because it has scheduling gates: ${gates.join(', ')}.`)
-    return bindingOf(target, node)
+export async function planBind(
+  ctx: OperationContext,
+  targets: Targets,
+  node: string,
+): Promise<PlannedOperation> {
+  requireOperation(ctx, 'bind', 'Only Pods can be bound to a node.')
+  const nodes = ctx.api.findKind('', 'Node')
+  if (node === '' || nodes === null) throw operationError('NoNode', 'Specify a node to bind the Pod to.')
+  const nodeObject = await ctx.api.get({ resource: nodes, namespace: '', name: node }, ctx.signal)
+  const requests = forEachTarget(ctx, targets, 'bind', target => {
+    const name = formatObjectName(target.kind, target.ref)
+    const currentNode = textAt(target.object, 'spec', 'nodeName')
+    if (currentNode !== '')
+      throw operationError('Bound', `${name} is already bound to node ${currentNode} and cannot be moved.`)
+    const schedulingGates = listAt(target.object, 'spec', 'schedulingGates').map(entry =>
+      textAt(entry, 'name'),
+    )
+    if (schedulingGates.length > 0)
+      throw operationError(
+        'Gated',
+        `Cannot bind ${name} because it has scheduling gates: ${schedulingGates.join(', ')}.`,
+      )
+    return createBindingRequest(target, node)
   })
-  const taints = listAt(found, 'spec', 'taints').filter(isMapping)
+  const taints = listAt(nodeObject, 'spec', 'taints').filter(isMapping)
   return {
-    title: `${titleOf('Bind', setup, refsOf(targets))} to node ${node}`,
+    title: `${formatTitle('Bind', ctx, refsOf(targets))} to node ${node}`,
     requests,
     consequences: [
       consequence(
         'warning',
         "Binding bypasses the scheduler's capacity, affinity and taint checks. If the Pod does not fit, the kubelet rejects it and the Pod fails.",
       ),
-      ...(at(found, 'spec', 'unschedulable') === true
+      ...(at(nodeObject, 'spec', 'unschedulable') === true
         ? [consequence('warning', `Node ${node} is cordoned.`)]
         : []),
       ...(taints.length > 0
@@ -122,13 +138,13 @@ export async function planBind(setup: Setup, targets: Targets, node: string): Pr
   }
 }
 
-function bindingOf({ ref, kind, object }: Target, node: string): PlannedRequest {
+function createBindingRequest({ ref, kind, object }: Target, node: string): PlannedRequest {
   const { namespace, name, resource } = ref
-  return postOf(
+  return postRequest(
     {
       ref,
       kind,
-      title: `bind ${nameOf(kind, ref)} to node ${node}`,
+      title: `bind ${formatObjectName(kind, ref)} to node ${node}`,
       path: resourcePath(resource, { namespace, name, subresource: 'binding' }),
     },
     {
@@ -137,6 +153,6 @@ function bindingOf({ ref, kind, object }: Target, node: string): PlannedRequest 
       metadata: { name, namespace, uid: object.metadata.uid ?? '' },
       target: { apiVersion: 'v1', kind: 'Node', name: node },
     } satisfies V1Binding,
-    { undo: 'none', noUndo: 'Binding a Pod to a node cannot be undone.', isAlwaysSent: true },
+    { undo: 'none', noUndoReason: 'Binding a Pod to a node cannot be undone.', isAlwaysSent: true },
   )
 }

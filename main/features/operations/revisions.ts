@@ -2,10 +2,10 @@ import { isDeepStrictEqual } from 'node:util'
 import { at, isMapping, type KubeObject, listAt, numberAt, textAt, textsAt } from '#shared/kube/index.ts'
 import { requireOperation } from './kinds.ts'
 import { listIfReadable } from './listing.ts'
-import { printedSelector } from './reading.ts'
-import { refusal, type Setup, type Target } from './targets.ts'
+import { formatWorkloadSelector } from './reading.ts'
+import { type OperationContext, operationError, type Target } from './targets.ts'
 
-export interface KnownRevision {
+export interface WorkloadRevision {
   readonly revision: number
   /** The name of the ReplicaSet or ControllerRevision. */
   readonly name: string
@@ -17,27 +17,30 @@ export interface KnownRevision {
   readonly template: Readonly<Record<string, unknown>>
 }
 
-export const changeCause = 'kubernetes.io/change-cause'
-const deploymentRevision = 'deployment.kubernetes.io/revision'
+export const changeCauseAnnotation = 'kubernetes.io/change-cause'
+const revisionAnnotation = 'deployment.kubernetes.io/revision'
 
 /**
  * Lists the revisions that a workload can roll back to, newest first.
  * @throws AppError if the kind has no revisions or they cannot be listed
  */
-export async function listRevisions(setup: Setup, target: Target): Promise<readonly KnownRevision[]> {
-  requireOperation(setup, 'rollBack', 'Only Deployments, StatefulSets and DaemonSets have revisions.')
+export async function listRevisions(
+  ctx: OperationContext,
+  target: Target,
+): Promise<readonly WorkloadRevision[]> {
+  requireOperation(ctx, 'rollBack', 'Only Deployments, StatefulSets and DaemonSets have revisions.')
   const isDeployment = target.kind === 'Deployment'
   const kind = isDeployment ? 'ReplicaSet' : 'ControllerRevision'
   const { found, unreadable } = await listIfReadable(
-    setup,
+    ctx,
     { group: 'apps', kind },
-    { namespace: target.ref.namespace, labelSelector: printedSelector(target.object) },
+    { namespace: target.ref.namespace, labelSelector: formatWorkloadSelector(target.object) },
   )
-  if (unreadable !== null) throw refusal('Unreadable', `Cannot list revisions. ${unreadable}`)
-  const present = at(target.object, 'spec', 'template')
-  const own = found.filter(({ object }) => isOwnedBy(object, target.object))
-  const revisions = own.flatMap(({ object }) => revisionOf(object, present))
-  return withCurrent(
+  if (unreadable !== null) throw operationError('Unreadable', `Cannot list revisions. ${unreadable}`)
+  const currentTemplate = at(target.object, 'spec', 'template')
+  const owned = found.filter(({ object }) => isOwnedBy(object, target.object))
+  const revisions = owned.flatMap(({ object }) => parseRevision(object, currentTemplate))
+  return markCurrent(
     target,
     revisions.sort((a, b) => b.revision - a.revision),
   )
@@ -47,7 +50,10 @@ export async function listRevisions(setup: Setup, target: Target): Promise<reado
  * Defaults from another server version can prevent an exact template match. In that case, the newest revision
  * is current once the controller has observed the generation.
  */
-function withCurrent({ object }: Target, revisions: readonly KnownRevision[]): readonly KnownRevision[] {
+function markCurrent(
+  { object }: Target,
+  revisions: readonly WorkloadRevision[],
+): readonly WorkloadRevision[] {
   const isObserved = numberAt(object, 'status', 'observedGeneration') === object.metadata.generation
   if (!isObserved || revisions.some(({ isCurrent }) => isCurrent)) return revisions
   return revisions.map((revision, index) => ({ ...revision, isCurrent: index === 0 }))
@@ -59,14 +65,14 @@ function isOwnedBy(object: KubeObject, owner: KubeObject): boolean {
   )
 }
 
-function revisionOf(object: KubeObject, present: unknown): readonly KnownRevision[] {
+function parseRevision(object: KubeObject, currentTemplate: unknown): readonly WorkloadRevision[] {
   const annotations = textsAt(object, 'metadata', 'annotations') ?? {}
   const isReplicaSet = object.kind === 'ReplicaSet'
   const template = isReplicaSet
-    ? templateOf(at(object, 'spec', 'template'))
-    : templateOf(at(object, 'data', 'spec', 'template'))
+    ? normalizeTemplate(at(object, 'spec', 'template'))
+    : normalizeTemplate(at(object, 'data', 'spec', 'template'))
   const revision = isReplicaSet
-    ? Number(annotations[deploymentRevision] ?? Number.NaN)
+    ? Number(annotations[revisionAnnotation] ?? Number.NaN)
     : (numberAt(object, 'revision') ?? Number.NaN)
   if (template === null || !Number.isInteger(revision)) return []
   return [
@@ -74,22 +80,22 @@ function revisionOf(object: KubeObject, present: unknown): readonly KnownRevisio
       revision,
       name: object.metadata.name,
       at: Date.parse(object.metadata.creationTimestamp ?? '') || 0,
-      cause: annotations[changeCause] ?? '',
+      cause: annotations[changeCauseAnnotation] ?? '',
       images: imagesOf(template),
-      isCurrent: isDeepStrictEqual(template, present),
+      isCurrent: isDeepStrictEqual(template, currentTemplate),
       template,
     },
   ]
 }
 
 /** Strips the `pod-template-hash` label and the `$patch` directive. */
-function templateOf(value: unknown): Readonly<Record<string, unknown>> | null {
+function normalizeTemplate(value: unknown): Readonly<Record<string, unknown>> | null {
   if (!isMapping(value)) return null
   const { $patch: _directive, ...template } = value
   const labels = textsAt(template, 'metadata', 'labels')
   if (labels === null || !Object.hasOwn(labels, 'pod-template-hash')) return template
-  const { 'pod-template-hash': _hash, ...own } = labels
-  return { ...template, metadata: { ...(template.metadata as object), labels: own } }
+  const { 'pod-template-hash': _hash, ...userLabels } = labels
+  return { ...template, metadata: { ...(template.metadata as object), labels: userLabels } }
 }
 
 function imagesOf(template: unknown): readonly string[] {

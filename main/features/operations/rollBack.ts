@@ -1,31 +1,35 @@
-import { nameOf } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/place.ts'
 import type { PlannedRequest } from '#main/features/writes/types.ts'
-import { mapAtOnce } from '#shared/async/index.ts'
+import { mapConcurrent } from '#shared/async/index.ts'
 import { at, textsAt } from '#shared/kube/index.ts'
 import { type PatchStep, replaceIfUnchanged } from './patches.ts'
-import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } from './requests.ts'
-import { changeCause, type KnownRevision, listRevisions } from './revisions.ts'
+import { consequence, forEachTarget, formatTitle, type PlannedOperation, patchRequest } from './requests.ts'
+import { changeCauseAnnotation, listRevisions, type WorkloadRevision } from './revisions.ts'
 import { refsOf, restartConsequences } from './rollouts.ts'
-import { refusal, type Setup, type Target, type Targets } from './targets.ts'
+import { type OperationContext, operationError, type Target, type Targets } from './targets.ts'
 
 /**
  * Restores the Pod template of a revision, which becomes the newest one. Revision 0 means the previous
  * revision.
  */
 export async function planRollBack(
-  setup: Setup,
+  ctx: OperationContext,
   targets: Targets,
   revision: number,
 ): Promise<PlannedOperation> {
   if (revision > 0 && refsOf(targets).length > 1)
-    throw refusal('ManyTargets', 'To roll back to a specific revision, select a single workload.')
+    throw operationError('ManyTargets', 'To roll back to a specific revision, select a single workload.')
   const revisions = new Map(
-    await mapAtOnce(targets.found, 4, async target => [target, await listRevisions(setup, target)] as const),
+    await mapConcurrent(
+      targets.found,
+      4,
+      async target => [target, await listRevisions(ctx, target)] as const,
+    ),
   )
-  const requests = forEachTarget(setup, targets, 'roll back', target =>
-    rollBack(target, wanted(target, revisions.get(target) ?? [], revision)),
+  const requests = forEachTarget(ctx, targets, 'roll back', target =>
+    createRollbackRequest(target, selectRevision(target, revisions.get(target) ?? [], revision)),
   )
-  const title = titleOf('Roll back', setup, refsOf(targets))
+  const title = formatTitle('Roll back', ctx, refsOf(targets))
   return {
     title: revision > 0 ? `${title} to revision ${revision}` : title,
     requests,
@@ -40,47 +44,58 @@ export async function planRollBack(
 }
 
 /** @throws AppError if the revision does not exist or is already current */
-function wanted(target: Target, revisions: readonly KnownRevision[], revision: number): KnownRevision {
-  const name = nameOf(target.kind, target.ref)
+function selectRevision(
+  target: Target,
+  revisions: readonly WorkloadRevision[],
+  revision: number,
+): WorkloadRevision {
+  const name = formatObjectName(target.kind, target.ref)
   if (at(target.object, 'spec', 'paused') === true)
-    throw refusal(
+    throw operationError(
       'Paused',
       `Cannot roll back ${name} because its rollout is paused. Resume the rollout first.`,
     )
-  const found = revision > 0 ? revisions.find(one => one.revision === revision) : before(revisions)
-  if (found === undefined) {
-    const kept = revisions.map(one => one.revision).join(', ')
-    const why =
+  const selected =
+    revision > 0 ? revisions.find(entry => entry.revision === revision) : findPrevious(revisions)
+  if (selected === undefined) {
+    const available = revisions.map(entry => entry.revision).join(', ')
+    const reason =
       revision > 0 ? `Revision ${revision} of ${name} was not found` : `${name} has no previous revision`
-    throw refusal('NoRevision', `${why}. Available revisions: ${kept || 'none'}.`)
+    throw operationError('NoRevision', `${reason}. Available revisions: ${available || 'none'}.`)
   }
-  if (found.isCurrent)
-    throw refusal('NothingToDo', `${name} already uses the Pod template of revision ${found.revision}.`)
-  return found
+  if (selected.isCurrent)
+    throw operationError(
+      'NothingToDo',
+      `${name} already uses the Pod template of revision ${selected.revision}.`,
+    )
+  return selected
 }
 
-function before(revisions: readonly KnownRevision[]): KnownRevision | undefined {
+function findPrevious(revisions: readonly WorkloadRevision[]): WorkloadRevision | undefined {
   const current = revisions.findIndex(({ isCurrent }) => isCurrent)
   return revisions.slice(current + 1).find(({ isCurrent }) => !isCurrent)
 }
 
-function rollBack(target: Target, { revision, template, cause }: KnownRevision): PlannedRequest {
-  const title = `roll back ${nameOf(target.kind, target.ref)} to revision ${revision}`
+function createRollbackRequest(
+  target: Target,
+  { revision, template, cause }: WorkloadRevision,
+): PlannedRequest {
+  const title = `roll back ${formatObjectName(target.kind, target.ref)} to revision ${revision}`
   const steps = [
     ...replaceIfUnchanged(target.object, ['spec', 'template'], template),
     ...causeSteps(target, cause),
   ]
-  return patchOf(target, title, 'json', steps)
+  return patchRequest(target, title, 'json', steps)
 }
 
 /** Like kubectl, also restores the revision's change-cause annotation. */
 function causeSteps({ object, kind }: Target, cause: string): readonly PatchStep[] {
   const annotations = textsAt(object, 'metadata', 'annotations')
-  const present = annotations?.[changeCause] ?? ''
-  if (kind !== 'Deployment' || annotations === null || present === cause) return []
+  const currentCause = annotations?.[changeCauseAnnotation] ?? ''
+  if (kind !== 'Deployment' || annotations === null || currentCause === cause) return []
   return replaceIfUnchanged(
     object,
-    ['metadata', 'annotations', changeCause],
+    ['metadata', 'annotations', changeCauseAnnotation],
     cause === '' ? undefined : cause,
   )
 }

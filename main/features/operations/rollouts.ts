@@ -1,16 +1,16 @@
-import { nameOf } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/place.ts'
 import type { Consequence } from '#shared/ipc/index.ts'
 import { at, numberAt, textAt } from '#shared/kube/index.ts'
 import { requireOperation } from './kinds.ts'
 import {
-  concerning,
   consequence,
+  consequenceIfAny,
   forEachTarget,
+  formatTitle,
   type PlannedOperation,
-  patchOf,
-  titleOf,
+  patchRequest,
 } from './requests.ts'
-import { refusal, type Setup, type Target, type Targets } from './targets.ts'
+import { type OperationContext, operationError, type Target, type Targets } from './targets.ts'
 
 const restartedAt = 'kubectl.kubernetes.io/restartedAt'
 
@@ -20,21 +20,21 @@ export function refsOf({ found, missing }: Targets) {
 }
 
 /** Replaces all Pods by annotating the template, like `kubectl rollout restart`. */
-export async function planRestart(setup: Setup, targets: Targets): Promise<PlannedOperation> {
-  requireOperation(setup, 'restart', 'Only Deployments, StatefulSets and DaemonSets can be restarted.')
-  const now = new Date(setup.clock.now()).toISOString().replace(/\.\d+Z$/, 'Z')
+export async function planRestart(ctx: OperationContext, targets: Targets): Promise<PlannedOperation> {
+  requireOperation(ctx, 'restart', 'Only Deployments, StatefulSets and DaemonSets can be restarted.')
+  const now = new Date(ctx.clock.now()).toISOString().replace(/\.\d+Z$/, 'Z')
   const patch = { spec: { template: { metadata: { annotations: { [restartedAt]: now } } } } }
-  const requests = forEachTarget(setup, targets, 'restart', target => {
-    const name = nameOf(target.kind, target.ref)
-    if (isOnHold(target))
-      throw refusal(
+  const requests = forEachTarget(ctx, targets, 'restart', target => {
+    const name = formatObjectName(target.kind, target.ref)
+    if (isPaused(target))
+      throw operationError(
         'Paused',
         `Cannot restart ${name} because its rollout is paused. Resume the rollout first.`,
       )
-    return patchOf(target, `restart ${name}`, 'merge', patch, { isAlwaysSent: true })
+    return patchRequest(target, `restart ${name}`, 'merge', patch, { isAlwaysSent: true })
   })
   return {
-    title: titleOf('Restart', setup, refsOf(targets)),
+    title: formatTitle('Restart', ctx, refsOf(targets)),
     requests,
     consequences: restartConsequences(targets.found),
   }
@@ -42,59 +42,64 @@ export async function planRestart(setup: Setup, targets: Targets): Promise<Plann
 
 /** Describes how a template change affects running Pods. */
 export function restartConsequences(targets: readonly Target[]): readonly Consequence[] {
-  const said = [
-    [isOnHold, 'warning', 'Pods will not be replaced while the rollout is paused.'],
-    [isWaiting, 'info', 'With the OnDelete update strategy, Pods are replaced only when you delete them.'],
-    [isStopped, 'info', 'The workload has 0 replicas, so there are no Pods to replace.'],
+  const rules = [
+    [isPaused, 'warning', 'Pods will not be replaced while the rollout is paused.'],
+    [usesOnDelete, 'info', 'With the OnDelete update strategy, Pods are replaced only when you delete them.'],
+    [isScaledToZero, 'info', 'The workload has 0 replicas, so there are no Pods to replace.'],
     [
       isPartitioned,
       'warning',
       'Pods with an ordinal below spec.updateStrategy.rollingUpdate.partition will not be replaced.',
     ],
     [
-      isRecreated,
+      usesRecreate,
       'warning',
       'The Recreate strategy terminates all Pods before starting new ones, which causes downtime.',
     ],
-    [isSingle, 'warning', 'Replacing the only replica may cause downtime.'],
+    [isSingleWithoutSurge, 'warning', 'Replacing the only replica may cause downtime.'],
     [() => true, 'info', 'Pods will be replaced according to the update strategy.'],
   ] as const
-  let rest = targets
-  return said.flatMap(([is, severity, text]) => {
-    const concerned = rest.filter(is)
-    rest = rest.filter(target => !concerned.includes(target))
-    return concerning(concerned, severity, text)
+  let remaining = targets
+  return rules.flatMap(([predicate, severity, text]) => {
+    const matched = remaining.filter(predicate)
+    remaining = remaining.filter(target => !matched.includes(target))
+    return consequenceIfAny(matched, severity, text)
   })
 }
 
-const isOnHold = ({ object }: Target): boolean => at(object, 'spec', 'paused') === true
+const isPaused = ({ object }: Target): boolean => at(object, 'spec', 'paused') === true
 const isPartitioned = ({ object }: Target): boolean =>
   (numberAt(object, 'spec', 'updateStrategy', 'rollingUpdate', 'partition') ?? 0) > 0
-const isWaiting = ({ object }: Target): boolean =>
+const usesOnDelete = ({ object }: Target): boolean =>
   textAt(object, 'spec', 'updateStrategy', 'type') === 'OnDelete'
-const isStopped = ({ object }: Target): boolean => numberAt(object, 'spec', 'replicas') === 0
-const isRecreated = ({ object }: Target): boolean => textAt(object, 'spec', 'strategy', 'type') === 'Recreate'
+const isScaledToZero = ({ object }: Target): boolean => numberAt(object, 'spec', 'replicas') === 0
+const usesRecreate = ({ object }: Target): boolean =>
+  textAt(object, 'spec', 'strategy', 'type') === 'Recreate'
 /** A Deployment starts the new Pod first unless maxSurge is 0. */
-const isSingle = ({ object, kind }: Target): boolean =>
+const isSingleWithoutSurge = ({ object, kind }: Target): boolean =>
   numberAt(object, 'spec', 'replicas') === 1 &&
   (kind === 'StatefulSet' ||
     [0, '0', '0%'].includes(at(object, 'spec', 'strategy', 'rollingUpdate', 'maxSurge') as number | string))
 
 /** Pauses or resumes a Deployment's rollout. */
-export async function planPause(setup: Setup, targets: Targets, pauses: boolean): Promise<PlannedOperation> {
-  const verb = pauses ? 'pause' : 'resume'
-  requireOperation(setup, verb, `Only Deployments can be ${verb}d.`)
-  const requests = forEachTarget(setup, targets, verb, target => {
-    const name = nameOf(target.kind, target.ref)
-    if (isOnHold(target) === pauses)
-      throw refusal('NothingToDo', `${name} is ${pauses ? 'already paused' : 'not paused'}.`)
-    return patchOf(target, `${verb} ${name}`, 'merge', { spec: { paused: pauses ? true : null } })
+export async function planPause(
+  ctx: OperationContext,
+  targets: Targets,
+  pause: boolean,
+): Promise<PlannedOperation> {
+  const verb = pause ? 'pause' : 'resume'
+  requireOperation(ctx, verb, `Only Deployments can be ${verb}d.`)
+  const requests = forEachTarget(ctx, targets, verb, target => {
+    const name = formatObjectName(target.kind, target.ref)
+    if (isPaused(target) === pause)
+      throw operationError('NothingToDo', `${name} is ${pause ? 'already paused' : 'not paused'}.`)
+    return patchRequest(target, `${verb} ${name}`, 'merge', { spec: { paused: pause ? true : null } })
   })
-  const text = pauses
+  const text = pause
     ? 'Pod template changes will not roll out until you resume the Deployment. Any rollout in progress is paused. Scaling still works.'
     : 'Pod template changes made while the Deployment was paused will roll out now.'
   return {
-    title: titleOf(pauses ? 'Pause' : 'Resume', setup, refsOf(targets)),
+    title: formatTitle(pause ? 'Pause' : 'Resume', ctx, refsOf(targets)),
     requests,
     consequences: [consequence('info', text)],
   }

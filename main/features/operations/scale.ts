@@ -1,6 +1,6 @@
 import { resourcePath } from '#main/cluster/api/index.ts'
-import { nameOf } from '#main/features/writes/plan/place.ts'
-import { mapAtOnce } from '#shared/async/index.ts'
+import { formatObjectName } from '#main/features/writes/plan/place.ts'
+import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { Consequence, Operation } from '#shared/ipc/index.ts'
 import { mainOwner } from '#shared/kinds/index.ts'
@@ -13,24 +13,24 @@ import {
   parseApiVersion,
   textAt,
 } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { kindKey } from './kinds.ts'
 import { listIfReadable } from './listing.ts'
 import { type PatchStep, replaceIfUnchanged } from './patches.ts'
 import {
-  concerning,
   consequence,
+  consequenceIfAny,
   forEachTarget,
+  formatTitle,
   type PlannedOperation,
-  patchOf,
-  titleOf,
+  patchRequest,
 } from './requests.ts'
-import { refusal, type Setup, type Target, type Targets } from './targets.ts'
+import { type OperationContext, operationError, type Target, type Targets } from './targets.ts'
 
-type Scale = Extract<Operation, { readonly type: 'scale' }>
+type ScaleOperation = Extract<Operation, { readonly type: 'scale' }>
 
 /** Hints for kinds that users may try to scale but that have no scale subresource. */
-const elsewhere: Readonly<Record<string, string>> = {
+const unscalableHints: Readonly<Record<string, string>> = {
   'apps/DaemonSet': 'A DaemonSet runs one Pod on each eligible node.',
   'batch/Job': 'Set spec.parallelism to change the number of Pods in a Job.',
   'batch/CronJob': 'Suspend the CronJob to stop it from creating Jobs.',
@@ -39,51 +39,51 @@ const elsewhere: Readonly<Record<string, string>> = {
 
 /** Sets the replica count of any kind with a `scale` subresource, including custom resources. */
 export async function planScale(
-  setup: Setup,
+  ctx: OperationContext,
   targets: Targets,
-  { replicas }: Scale,
+  { replicas }: ScaleOperation,
 ): Promise<PlannedOperation> {
-  const { info, signal, api } = setup
+  const { info, signal, api } = ctx
   if (!info.subresources.some(({ name }) => name === 'scale')) {
-    const why = ownValue(elsewhere, kindKey(info)) ?? 'This kind has no scale subresource.'
-    throw refusal('NoScale', `${info.kind} cannot be scaled. ${why}`)
+    const hint = ownValue(unscalableHints, kindKey(info)) ?? 'This kind has no scale subresource.'
+    throw operationError('NoScale', `${info.kind} cannot be scaled. ${hint}`)
   }
   const scales = new Map(
-    await mapAtOnce(targets.found, 8, async target => {
+    await mapConcurrent(targets.found, 8, async target => {
       const { resource, namespace, name } = target.ref
-      const answer = await api.session
+      const response = await api.session
         .request({
           method: 'GET',
           path: resourcePath(resource, { namespace, name, subresource: 'scale' }),
           accept: 'application/json',
-          purpose: `get the scale of ${nameOf(target.kind, target.ref)}`,
+          purpose: `get the scale of ${formatObjectName(target.kind, target.ref)}`,
           signal,
         })
         .catch((error: unknown) => {
           if (!isAppError(error) || signal.aborted) throw error
           return error
         })
-      return [target, isAppError(answer) ? answer : await answer.json()] as const
+      return [target, isAppError(response) ? response : await response.json()] as const
     }),
   )
-  const requests = forEachTarget(setup, targets, 'scale', target => {
+  const requests = forEachTarget(ctx, targets, 'scale', target => {
     const scale = scales.get(target)
     if (isAppError(scale)) throw scale
     const steps = scaleSteps(scale, replicas)
-    const title = `scale ${nameOf(target.kind, target.ref)} from ${replicasOf(scale)} to ${replicas}`
-    return patchOf(target, title, 'json', steps, { subresource: 'scale' })
+    const title = `scale ${formatObjectName(target.kind, target.ref)} from ${replicasOf(scale)} to ${replicas}`
+    return patchRequest(target, title, 'json', steps, { subresource: 'scale' })
   })
   return {
-    title: `${titleOf(
+    title: `${formatTitle(
       'Scale',
-      setup,
+      ctx,
       [...targets.found, ...targets.missing].map(({ ref }) => ref),
     )} to ${replicas}`,
     requests,
     consequences: [
-      ...(await autoscaling(setup, targets.found, replicas)),
-      ...toNothing(targets.found, scales, replicas),
-      ...sideEffects(targets.found, replicas),
+      ...(await getAutoscalerWarnings(ctx, targets.found, replicas)),
+      ...scaleToZeroWarnings(targets.found, scales, replicas),
+      ...scaleSideEffects(targets.found, replicas),
     ],
   }
 }
@@ -100,23 +100,23 @@ function scaleSteps(scale: unknown, replicas: number): readonly PatchStep[] {
   return replaceIfUnchanged(scale, ['spec', 'replicas'], replicas)
 }
 
-function toNothing(
+function scaleToZeroWarnings(
   targets: readonly Target[],
   scales: ReadonlyMap<Target, unknown>,
   replicas: number,
 ): readonly Consequence[] {
   const stopped = replicas > 0 ? [] : targets.filter(target => replicasOf(scales.get(target)) > 0)
   const pods = stopped.reduce((sum, target) => sum + replicasOf(scales.get(target)), 0)
-  return concerning(
+  return consequenceIfAny(
     stopped,
     'warning',
-    `${counted(pods, 'replica')} will be terminated, leaving no Pods to serve traffic.`,
+    `${pluralize(pods, 'replica')} will be terminated, leaving no Pods to serve traffic.`,
   )
 }
 
 /** Warns about PVCs deleted on scale-down, and owners that may revert the replica count. */
-export function sideEffects(targets: readonly Target[], replicas: number): readonly Consequence[] {
-  const losing = targets.filter(
+export function scaleSideEffects(targets: readonly Target[], replicas: number): readonly Consequence[] {
+  const deletingClaims = targets.filter(
     ({ object }) =>
       replicasOf(object) > replicas &&
       listAt(object, 'spec', 'volumeClaimTemplates').length > 0 &&
@@ -124,12 +124,12 @@ export function sideEffects(targets: readonly Target[], replicas: number): reado
   )
   const owned = targets.filter(({ object }) => mainOwner(object)?.isController === true)
   return [
-    ...concerning(
-      losing,
+    ...consequenceIfAny(
+      deletingClaims,
       'danger',
       'The PVC retention policy will delete the PVCs of the removed Pods. Scaling up again does not restore their data.',
     ),
-    ...concerning(
+    ...consequenceIfAny(
       owned,
       'warning',
       'The controller that owns this object may revert the replica count. Scale the owner instead.',
@@ -138,28 +138,28 @@ export function sideEffects(targets: readonly Target[], replicas: number): reado
 }
 
 /** Describes how the targets' HorizontalPodAutoscalers will react. */
-async function autoscaling(
-  setup: Setup,
+async function getAutoscalerWarnings(
+  ctx: OperationContext,
   targets: readonly Target[],
   replicas: number,
 ): Promise<readonly Consequence[]> {
   const namespaces = [...new Set(targets.map(({ ref }) => ref.namespace))]
-  const lists = await mapAtOnce(namespaces, 8, namespace =>
-    listIfReadable(setup, { group: 'autoscaling', kind: 'HorizontalPodAutoscaler' }, { namespace }),
+  const lists = await mapConcurrent(namespaces, 8, namespace =>
+    listIfReadable(ctx, { group: 'autoscaling', kind: 'HorizontalPodAutoscaler' }, { namespace }),
   )
-  const scalers = lists.flatMap(({ found }) => found)
+  const hpas = lists.flatMap(({ found }) => found)
   return targets.flatMap(target =>
-    scalers
-      .filter(({ object }) => isOf(object, target))
-      .map(scaler => consequence(...autoscalerText(scaler, replicas), [scaler])),
+    hpas
+      .filter(({ object }) => scalesTarget(object, target))
+      .map(hpa => consequence(...describeAutoscaler(hpa, replicas), [hpa])),
   )
 }
 
-function isOf(scaler: KubeObject, { ref, kind }: Target): boolean {
-  const target = at(scaler, 'spec', 'scaleTargetRef')
+function scalesTarget(hpa: KubeObject, { ref, kind }: Target): boolean {
+  const target = at(hpa, 'spec', 'scaleTargetRef')
   const { group } = parseApiVersion(textAt(target, 'apiVersion'))
   return (
-    scaler.metadata.namespace === ref.namespace &&
+    hpa.metadata.namespace === ref.namespace &&
     textAt(target, 'kind') === kind &&
     textAt(target, 'name') === ref.name &&
     group === ref.resource.group
@@ -167,19 +167,25 @@ function isOf(scaler: KubeObject, { ref, kind }: Target): boolean {
 }
 
 /** Source: reconcileAutoscaler in kubernetes/pkg/controller/podautoscaler/horizontal.go. */
-function autoscalerText({ object }: Target, replicas: number): readonly ['info' | 'warning', string] {
-  const least = numberAt(object, 'spec', 'minReplicas') ?? 1
-  const most = numberAt(object, 'spec', 'maxReplicas') ?? least
+function describeAutoscaler({ object }: Target, replicas: number): readonly ['info' | 'warning', string] {
+  const minReplicas = numberAt(object, 'spec', 'minReplicas') ?? 1
+  const maxReplicas = numberAt(object, 'spec', 'maxReplicas') ?? minReplicas
   const owner = listAt(object, 'metadata', 'ownerReferences')[0]
-  const who = `HorizontalPodAutoscaler ${object.metadata.name}${owner === undefined ? '' : ` (owned by ${textAt(owner, 'kind')} ${textAt(owner, 'name')})`}`
-  if (replicas === 0 && least > 0)
+  const subject = `HorizontalPodAutoscaler ${object.metadata.name}${owner === undefined ? '' : ` (owned by ${textAt(owner, 'kind')} ${textAt(owner, 'name')})`}`
+  if (replicas === 0 && minReplicas > 0)
     return [
       'warning',
-      `${who} stops autoscaling while the workload has 0 replicas. Scale the workload up manually to resume autoscaling.`,
+      `${subject} stops autoscaling while the workload has 0 replicas. Scale the workload up manually to resume autoscaling.`,
     ]
-  if (replicas < least)
-    return ['warning', `${who} will scale the workload back up to at least ${least} (minReplicas).`]
-  if (replicas > most)
-    return ['warning', `${who} will scale the workload back down to at most ${most} (maxReplicas).`]
-  return ['warning', `${who} will override this replica count with a value from ${least} to ${most}.`]
+  if (replicas < minReplicas)
+    return ['warning', `${subject} will scale the workload back up to at least ${minReplicas} (minReplicas).`]
+  if (replicas > maxReplicas)
+    return [
+      'warning',
+      `${subject} will scale the workload back down to at most ${maxReplicas} (maxReplicas).`,
+    ]
+  return [
+    'warning',
+    `${subject} will override this replica count with a value from ${minReplicas} to ${maxReplicas}.`,
+  ]
 }

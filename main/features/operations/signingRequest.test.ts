@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { requestedIdentity } from './signingRequest.ts'
+import { parseRequestedIdentity } from './signingRequest.ts'
 
 const der = Buffer.from(
   'MIH2MIGpAgEAMDQxIzAKBgNVBAoMA2RldjAVBgNVBAoMDnN5c3RlbTptYXN0ZXJzMQ0wCwYDVQQDDARqYW5lMCowBQYDK2Vw' +
@@ -10,10 +10,10 @@ const der = Buffer.from(
 )
 const pem = (body: string): string =>
   `-----BEGIN CERTIFICATE REQUEST-----\n${body}\n-----END CERTIFICATE REQUEST-----\n`
-const identityOf = (text: string): readonly string[] => requestedIdentity(btoa(text))
+const parseIdentity = (text: string): readonly string[] => parseRequestedIdentity(btoa(text))
 
 it('lists every group, the user and the alternative names', () => {
-  expect(identityOf(pem(der.toString('base64')))).toEqual([
+  expect(parseIdentity(pem(der.toString('base64')))).toEqual([
     ...['O=dev', 'O=system:masters', 'CN=jane'],
     ...['DNS:a.test', 'IP:10.0.0.1', 'URI:spiffe://a/b', 'email:j@a.test'],
   ])
@@ -21,13 +21,13 @@ it('lists every group, the user and the alternative names', () => {
 
 it('shows no identity for a request truncated at any byte', () => {
   for (let length = 0; length < der.length; length++)
-    expect(identityOf(pem(der.toString('base64', 0, length))), `${length} bytes`).toEqual([])
+    expect(parseIdentity(pem(der.toString('base64', 0, length))), `${length} bytes`).toEqual([])
 })
 
 it('shows no identity for several PEM blocks', () => {
-  expect(identityOf(pem(der.toString('base64')).repeat(2))).toEqual([])
+  expect(parseIdentity(pem(der.toString('base64')).repeat(2))).toEqual([])
 })
 
 it.each(['MA==', 'MP8A', 'MIT/////MIA='])('shows no identity for the invalid DER %j', body => {
-  expect(identityOf(pem(body))).toEqual([])
+  expect(parseIdentity(pem(body))).toEqual([])
 })

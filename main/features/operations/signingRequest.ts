@@ -8,7 +8,7 @@ const sanLabels: Readonly<Record<string, string>> = { dns: 'DNS', url: 'URI', ip
  * The identity that a CSR requests: `O=admins`, `CN=jane`, `DNS:shop.example`. Empty if it cannot be parsed.
  * @param request `spec.request`: a base64-encoded PEM block of PKCS #10
  */
-export function requestedIdentity(request: string): readonly string[] {
+export function parseRequestedIdentity(request: string): readonly string[] {
   const pem = Buffer.from(request, 'base64').toString('latin1')
   // With several blocks, the API server might use a different one than the one shown.
   if (pem.split('-----BEGIN').length !== 2) return []

@@ -1,10 +1,10 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
-import { type Clock, mapAtOnce } from '#shared/async/index.ts'
+import { type Clock, mapConcurrent } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { KubeObject, ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
 
-export interface Setup {
+export interface OperationContext {
   readonly api: ApiClient
   /** The resource type of the targets. */
   readonly info: ResourceInfo
@@ -13,7 +13,7 @@ export interface Setup {
   /** Cancels planning. */
   readonly signal: AbortSignal
   /** Aborted when the app shuts down. */
-  readonly closing: AbortSignal
+  readonly shutdownSignal: AbortSignal
 }
 
 /** The live object that an operation applies to. */
@@ -29,31 +29,31 @@ export interface Targets {
   readonly missing: readonly { readonly ref: ObjectRef; readonly error: AppErrorBody }[]
 }
 
-const readsAtOnce = 8
+const readConcurrency = 8
 
 /** @throws AppError */
-export async function readTarget({ api, info, signal }: Setup, ref: ObjectRef): Promise<Target> {
+export async function readTarget({ api, info, signal }: OperationContext, ref: ObjectRef): Promise<Target> {
   return { ref, kind: info.kind, object: await api.get(ref, signal) }
 }
 
 /** @throws AppError if the only target cannot be read, or if canceled */
-export async function readTargets(setup: Setup, refs: readonly ObjectRef[]): Promise<Targets> {
+export async function readTargets(ctx: OperationContext, refs: readonly ObjectRef[]): Promise<Targets> {
   if (refs.length === 1 && refs[0] !== undefined)
-    return { found: [await readTarget(setup, refs[0])], missing: [] }
-  const read = await mapAtOnce(refs, readsAtOnce, async ref => {
+    return { found: [await readTarget(ctx, refs[0])], missing: [] }
+  const results = await mapConcurrent(refs, readConcurrency, async ref => {
     try {
-      return await readTarget(setup, ref)
+      return await readTarget(ctx, ref)
     } catch (error) {
-      if (!isAppError(error) || setup.signal.aborted) throw error
+      if (!isAppError(error) || ctx.signal.aborted) throw error
       return { ref, error: error.body }
     }
   })
   return {
-    found: read.filter(one => 'object' in one),
-    missing: read.filter(one => 'error' in one),
+    found: results.filter(result => 'object' in result),
+    missing: results.filter(result => 'error' in result),
   }
 }
 
-export function refusal(reason: string, message: string): AppError {
+export function operationError(reason: string, message: string): AppError {
   return new AppError({ kind: 'invalid', reason, message })
 }

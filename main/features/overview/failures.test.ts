@@ -35,7 +35,7 @@ describe('control plane failures', () => {
   ])('rates a certificate that is valid from day %d to day %d', (from, to, expected) => {
     const dates = { notBefore: now + from * day, notAfter: now + to * day }
     const items = [
-      { place: 'server', ref: null, name: '', subject: 'CN=a', issuer: 'CN=b', ...dates } as const,
+      { location: 'server', ref: null, name: '', subject: 'CN=a', issuer: 'CN=b', ...dates } as const,
     ]
     const { failures } = controlPlaneFailures(
       { ...controlPlane, certificates: { ...controlPlane.certificates, items } },

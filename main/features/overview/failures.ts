@@ -1,9 +1,9 @@
 /** Reports failed API server health checks and expiring certificates to the problem list. */
-import { commonName, spanInWords } from '#shared/admission/model/certificates.ts'
-import type { CertificatePlace, ControlPlane, FailureReport, HealthReport } from '#shared/ipc/index.ts'
+import { commonName, formatTimeUntil } from '#shared/admission/model/certificates.ts'
+import type { ClusterCertificate, ControlPlane, FailureReport, HealthReport } from '#shared/ipc/index.ts'
 import type { Failure } from '#shared/kinds/index.ts'
 
-const day = 86_400_000
+const dayMs = 86_400_000
 const apiServer = {
   responsible: { kind: 'APIServer', namespace: '', name: '', ref: null },
   namespaces: null,
@@ -14,7 +14,7 @@ export function controlPlaneFailures({ health, certificates }: ControlPlane, now
   return {
     failures: [
       ...healthFailures(health),
-      ...certificates.items.flatMap(each => certificateFailure(each, now) ?? []),
+      ...certificates.items.flatMap(certificate => certificateFailure(certificate, now) ?? []),
     ],
     complete: health.every(({ state }) => state !== 'loading'),
     unreadable: health.flatMap(({ path, state, error }) =>
@@ -51,23 +51,23 @@ function healthFailures(reports: readonly HealthReport[]): readonly Failure[] {
 }
 
 /** The admission checks cover the CA bundles of APIServices and conversion webhooks. */
-const certificateNames: Partial<Record<CertificatePlace['place'], string>> = {
+const certificateNames: Partial<Record<ClusterCertificate['location'], string>> = {
   server: 'API server certificate',
   client: 'Your client certificate',
 }
 
-function certificateFailure(certificate: CertificatePlace, now: number): Failure | null {
-  const { place, subject, issuer, notBefore, notAfter } = certificate
-  const name = certificateNames[place]
+function certificateFailure(certificate: ClusterCertificate, now: number): Failure | null {
+  const { location, subject, issuer, notBefore, notAfter } = certificate
+  const name = certificateNames[location]
   // Short-lived certificates are normally renewed when a third of their lifetime is left.
-  const warningPeriod = Math.min(30 * day, (notAfter - notBefore) / 4)
+  const warningPeriod = Math.min(30 * dayMs, (notAfter - notBefore) / 4)
   if (name === undefined || (notBefore <= now && notAfter - now > warningPeriod)) return null
   const isValid = notBefore <= now && now < notAfter
-  const span = spanInWords(notAfter, now)
+  const span = formatTimeUntil(notAfter, now)
   const status = isValid ? `expires in ${span}` : notBefore > now ? 'is not valid yet' : `expired ${span}`
   return {
     ...apiServer,
-    id: `certificate ${place}`,
+    id: `certificate ${location}`,
     code: 'certificate',
     state: isValid ? 'progressing' : 'degraded',
     title: `${name} ${status}`,

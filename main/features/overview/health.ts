@@ -1,21 +1,21 @@
-import { type ApiClient, budgetOf } from '#main/cluster/api/index.ts'
+import { type ApiClient, getRequestBudget } from '#main/cluster/api/index.ts'
 import type { Clock, Timer, Unsubscribe } from '#shared/async/index.ts'
 import { AppError, isAppError } from '#shared/errors/index.ts'
-import type { HealthCheck, HealthReport, ServerFacts } from '#shared/ipc/index.ts'
+import type { HealthCheck, HealthReport, ServerSummary } from '#shared/ipc/index.ts'
 import { textAt } from '#shared/kube/index.ts'
 import { truncate } from '#shared/text/index.ts'
 
 /** The health endpoints cannot be watched, so they are polled while the view is open. */
-const askEvery = 30_000
-const timeout = 10_000
+const pollIntervalMs = 30_000
+const timeoutMs = 10_000
 const paths = ['/livez', '/readyz'] as const
 
 /** Polls the API server's health checks, version and platform. */
 export class ServerHealth {
   readonly #api: ApiClient
   readonly #clock: Clock
-  readonly #changed: () => void
-  readonly #ended = new AbortController()
+  readonly #onChange: () => void
+  readonly #abort = new AbortController()
   readonly #unsubscribe: Unsubscribe
   #reports: readonly HealthReport[] = paths.map(path => ({
     path,
@@ -24,37 +24,37 @@ export class ServerHealth {
     error: null,
     checkedAt: 0,
   }))
-  #server: ServerFacts
+  #server: ServerSummary
   #timer: Timer | null = null
-  #isAsking = false
+  #isPolling = false
 
-  constructor(api: ApiClient, clock: Clock, changed: () => void) {
+  constructor(api: ApiClient, clock: Clock, onChange: () => void) {
     this.#api = api
     this.#clock = clock
-    this.#changed = changed
+    this.#onChange = onChange
     this.#server = { version: api.session.state.get().serverVersion ?? '', platform: '', error: null }
     let wasReady = false
-    const look = (): void => {
+    const onSessionChange = (): void => {
       const isReady = api.session.state.get().phase === 'ready'
-      if (isReady && !wasReady) void this.#ask(true)
+      if (isReady && !wasReady) void this.#poll(true)
       wasReady = isReady
     }
-    this.#unsubscribe = api.session.state.subscribe(look)
-    look()
+    this.#unsubscribe = api.session.state.subscribe(onSessionChange)
+    onSessionChange()
   }
 
   get reports(): readonly HealthReport[] {
     return this.#reports
   }
 
-  get server(): ServerFacts {
+  get server(): ServerSummary {
     return this.#server
   }
 
   close(): void {
     this.#unsubscribe()
     this.#timer?.cancel()
-    this.#ended.abort()
+    this.#abort.abort()
   }
 
   /** The endpoints share most checks, so alternate between them while both pass. */
@@ -63,51 +63,55 @@ export class ServerHealth {
     return oldestFirst.every(({ state }) => state === 'good') ? oldestFirst.slice(0, 1) : oldestFirst
   }
 
-  async #ask(readsVersion = false): Promise<void> {
-    if (this.#isAsking) return
-    this.#isAsking = true
+  async #poll(includeVersion = false): Promise<void> {
+    if (this.#isPolling) return
+    this.#isPolling = true
     this.#timer?.cancel()
-    const due = readsVersion ? this.#reports : this.#due
+    const due = includeVersion ? this.#reports : this.#due
     const [server, ...reports] = await Promise.all([
-      readsVersion || this.#server.error?.kind === 'unreachable' ? this.#version() : this.#server,
-      ...this.#reports.map(report => (due.includes(report) ? this.#report(report.path) : report)),
+      includeVersion || this.#server.error?.kind === 'unreachable' ? this.#fetchVersion() : this.#server,
+      ...this.#reports.map(report => (due.includes(report) ? this.#fetchReport(report.path) : report)),
     ])
-    this.#isAsking = false
-    if (this.#ended.signal.aborted) return
+    this.#isPolling = false
+    if (this.#abort.signal.aborted) return
     this.#server = server
     this.#reports = reports
-    this.#changed()
-    this.#timer = budgetOf(this.#api.session, this.#clock).after(askEvery, this.#due.length, () => {
-      if (this.#api.session.state.get().phase === 'ready') void this.#ask()
-    })
+    this.#onChange()
+    this.#timer = getRequestBudget(this.#api.session, this.#clock).after(
+      pollIntervalMs,
+      this.#due.length,
+      () => {
+        if (this.#api.session.state.get().phase === 'ready') void this.#poll()
+      },
+    )
   }
 
-  async #report(path: HealthReport['path']): Promise<HealthReport> {
+  async #fetchReport(path: HealthReport['path']): Promise<HealthReport> {
     const checkedAt = this.#clock.now()
     try {
       const text = await this.#read(`${path}`, 'text/plain', { verbose: true })
-      return { path, state: 'good', checks: readChecks(text), error: null, checkedAt }
+      return { path, state: 'good', checks: parseHealthChecks(text), error: null, checkedAt }
     } catch (error) {
-      const { body } = expected(error)
-      const failed = readChecks((body.causes ?? []).join('\n'))
-      const isAnswer = body.kind === 'serverFault' && body.status !== undefined
-      return { path, state: isAnswer ? 'bad' : 'unreadable', checks: failed, error: body, checkedAt }
+      const { body } = toAppError(error)
+      const failed = parseHealthChecks((body.causes ?? []).join('\n'))
+      const hasResponse = body.kind === 'serverFault' && body.status !== undefined
+      return { path, state: hasResponse ? 'bad' : 'unreadable', checks: failed, error: body, checkedAt }
     }
   }
 
-  async #version(): Promise<ServerFacts> {
+  async #fetchVersion(): Promise<ServerSummary> {
     try {
       const version: unknown = JSON.parse(await this.#read('/version', 'application/json'))
-      const facts = {
+      const info = {
         version: textAt(version, 'gitVersion'),
         platform: textAt(version, 'platform'),
         error: null,
       }
       const kubeletVersion = textAt(version, 'kubeletVersion')
-      return kubeletVersion === '' ? facts : { ...facts, kubeletVersion }
+      return kubeletVersion === '' ? info : { ...info, kubeletVersion }
     } catch (error) {
       if (error instanceof SyntaxError) return this.#server
-      return { ...this.#server, error: expected(error).body }
+      return { ...this.#server, error: toAppError(error).body }
     }
   }
 
@@ -118,23 +122,23 @@ export class ServerHealth {
       query,
       accept,
       purpose: `get ${path}`,
-      idleTimeout: timeout,
-      signal: this.#ended.signal,
+      idleTimeout: timeoutMs,
+      signal: this.#abort.signal,
     })
     return response.text()
   }
 }
 
-function expected(error: unknown): AppError {
+function toAppError(error: unknown): AppError {
   if (isAppError(error)) return error
   // Other errors come from the abort signal when the view closes.
   return new AppError({ kind: 'cancelled', message: String(error) })
 }
 
-const mostChecks = 200
+const maxChecks = 200
 
 /** Reads lines like `[+]etcd ok` and `[-]etcd failed: reason withheld`. */
-export function readChecks(text: string): readonly HealthCheck[] {
+export function parseHealthChecks(text: string): readonly HealthCheck[] {
   return text
     .split('\n')
     .flatMap(line => {
@@ -149,5 +153,5 @@ export function readChecks(text: string): readonly HealthCheck[] {
         },
       ]
     })
-    .slice(0, mostChecks)
+    .slice(0, maxChecks)
 }

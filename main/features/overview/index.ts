@@ -4,31 +4,31 @@
  */
 
 import type { OpenContexts } from '#main/cluster/api/index.ts'
-import { mapState, type OpenFor, sharedState } from '#main/cluster/live/index.ts'
+import { mapState, type StreamFactory, sharedState } from '#main/cluster/live/index.ts'
 import type { FailureReport, HandlersOf } from '#shared/ipc/index.ts'
-import { type ControlPlaneSetup, controlPlaneView } from './controlPlane.ts'
+import { type ControlPlaneOptions, controlPlaneView } from './controlPlane.ts'
 import { controlPlaneFailures } from './failures.ts'
-import { tlsSecrets } from './tlsSecrets.ts'
+import { listTlsCertificates } from './tlsSecrets.ts'
 import { inventoryView } from './view.ts'
 
-interface OverviewSetup extends ControlPlaneSetup {
+interface OverviewOptions extends ControlPlaneOptions {
   readonly contexts: OpenContexts
 }
 
-export function createOverview(setup: OverviewSetup): {
+export function createOverview(options: OverviewOptions): {
   readonly handlers: HandlersOf<'overview'>
-  readonly failures: OpenFor<never, FailureReport>
+  readonly failures: StreamFactory<never, FailureReport>
 } {
-  const { contexts } = setup
-  const controlPlane = sharedState((api, notify) => controlPlaneView(setup, api, notify))
+  const { contexts } = options
+  const controlPlane = sharedState((api, notify) => controlPlaneView(options, api, notify))
   const handlers: HandlersOf<'overview'> = {
-    'overview.view': ({ context }, notify) => inventoryView(setup, contexts.get(context), notify),
+    'overview.view': ({ context }, notify) => inventoryView(options, contexts.get(context), notify),
     'overview.controlPlane': ({ context }, notify) => controlPlane(contexts.get(context), notify),
-    'overview.tlsSecrets': ({ context }, signal) => tlsSecrets(contexts.get(context), signal),
+    'overview.tlsSecrets': ({ context }, signal) => listTlsCertificates(contexts.get(context), signal),
   }
   return {
     handlers,
     failures: (api, notify) =>
-      mapState(controlPlane(api, notify), value => controlPlaneFailures(value, setup.clock.now())),
+      mapState(controlPlane(api, notify), value => controlPlaneFailures(value, options.clock.now())),
   }
 }

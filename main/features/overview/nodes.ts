@@ -1,6 +1,6 @@
-import type { FollowedKind } from '#main/cluster/live/index.ts'
-import type { Received } from '#main/cluster/watch/index.ts'
-import type { NodeFacts, NodePressure, Tally } from '#shared/ipc/index.ts'
+import type { KindWatch } from '#main/cluster/live/index.ts'
+import type { ReceivedItem } from '#main/cluster/watch/index.ts'
+import type { NodeOverview, NodePressure, Tally } from '#shared/ipc/index.ts'
 import {
   conditionMeaning,
   type HealthState,
@@ -10,10 +10,10 @@ import {
 } from '#shared/kinds/index.ts'
 import { at, listAt, textAt } from '#shared/kube/index.ts'
 import { equalFilter } from './filters.ts'
-import { worstFirst } from './workloads.ts'
+import { sortBySeverity } from './workloads.ts'
 
 /** Values match the API server's Table output, so that they can be used in list filters. */
-export interface NodeFact {
+export interface NodeSummary {
   readonly name: string
   /** `Ready`, `NotReady,SchedulingDisabled`, … */
   readonly status: string
@@ -27,12 +27,12 @@ export interface NodeFact {
 const rolePrefix = 'node-role.kubernetes.io/'
 
 /** Mirrors `printNode` in k8s.io/kubernetes/pkg/printers/internalversion. */
-export function readNode({ name, object }: Received): NodeFact {
+export function readNode({ name, object }: ReceivedItem): NodeSummary {
   return {
     name,
     status: nodeStatus(object),
     state: (object && healthOf({ ...object, apiVersion: 'v1', kind: 'Node' }).state) ?? 'unknown',
-    roles: rolesOf(at(object, 'metadata', 'labels')),
+    roles: formatRoles(at(object, 'metadata', 'labels')),
     version: textAt(object, 'status', 'nodeInfo', 'kubeletVersion'),
     pressures: listAt(object, 'status', 'conditions')
       .filter(condition => textAt(condition, 'status') === 'True')
@@ -41,32 +41,32 @@ export function readNode({ name, object }: Received): NodeFact {
   }
 }
 
-function rolesOf(labels: unknown): string {
+function formatRoles(labels: unknown): string {
   if (typeof labels !== 'object' || labels === null) return '<none>'
   const roles = Object.entries(labels).flatMap(([label, value]) => {
     if (label.startsWith(rolePrefix)) return [label.slice(rolePrefix.length)]
     return label === 'kubernetes.io/role' && typeof value === 'string' ? [value] : []
   })
-  const named = [...new Set(roles.filter(role => role !== ''))].sort()
-  return named.length === 0 ? '<none>' : named.join(',')
+  const names = [...new Set(roles.filter(role => role !== ''))].sort()
+  return names.length === 0 ? '<none>' : names.join(',')
 }
 
-export function nodeFacts(followed: FollowedKind<NodeFact>): NodeFacts {
-  const { facts } = followed
+export function summarizeNodes(watch: KindWatch<NodeSummary>): NodeOverview {
+  const { facts } = watch
   return {
-    source: followed.source(),
+    source: watch.source(),
     total: facts.length,
-    statuses: worstFirst(statusTallies(facts)),
-    roles: worstFirst(tallied(facts, 'roles')),
-    versions: worstFirst(tallied(facts, 'version')),
-    pressures: pressuresOf(facts),
+    statuses: sortBySeverity(statusTallies(facts)),
+    roles: sortBySeverity(countByColumn(facts, 'roles')),
+    versions: sortBySeverity(countByColumn(facts, 'version')),
+    pressures: groupByPressure(facts),
   }
 }
 
 /** A Ready node can still be degraded, for example by memory pressure. */
-function statusTallies(facts: readonly NodeFact[]): readonly Tally[] {
+function statusTallies(facts: readonly NodeSummary[]): readonly Tally[] {
   return [...Map.groupBy(facts, ({ state }) => state)].flatMap(([state, nodes]) =>
-    tallied(nodes, 'status').map(tally => ({
+    countByColumn(nodes, 'status').map(tally => ({
       ...tally,
       state:
         state === 'degraded' && tally.state.startsWith('Ready')
@@ -78,9 +78,12 @@ function statusTallies(facts: readonly NodeFact[]): readonly Tally[] {
   )
 }
 
-function tallied(facts: readonly NodeFact[], column: 'status' | 'roles' | 'version'): readonly Tally[] {
+function countByColumn(
+  facts: readonly NodeSummary[],
+  column: 'status' | 'roles' | 'version',
+): readonly Tally[] {
   const counts = new Map<string, number>()
-  for (const fact of facts) counts.set(fact[column], (counts.get(fact[column]) ?? 0) + 1)
+  for (const node of facts) counts.set(node[column], (counts.get(node[column]) ?? 0) + 1)
   return [...counts].map(([state, count]) => ({
     state,
     count,
@@ -89,7 +92,7 @@ function tallied(facts: readonly NodeFact[], column: 'status' | 'roles' | 'versi
   }))
 }
 
-function pressuresOf(facts: readonly NodeFact[]): readonly NodePressure[] {
+function groupByPressure(facts: readonly NodeSummary[]): readonly NodePressure[] {
   const byCondition = new Map<string, string[]>()
   for (const { name, pressures } of facts) {
     for (const condition of pressures)

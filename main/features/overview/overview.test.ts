@@ -1,6 +1,12 @@
 import { expect, test } from 'vitest'
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
-import type { Received, StoreKind, Watches, WatchStore, WatchTarget } from '#main/cluster/watch/index.ts'
+import type {
+  ReceivedItem,
+  StoreFactory,
+  Watches,
+  WatchStore,
+  WatchTarget,
+} from '#main/cluster/watch/index.ts'
 import { type Clock, Observable } from '#shared/async/index.ts'
 import type { Discovery, Overview, SourcePhase } from '#shared/ipc/index.ts'
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
@@ -28,7 +34,7 @@ const kinds = [
   info('apiregistration.k8s.io', 'apiservices', 'APIService', false),
 ]
 
-interface Opened {
+interface FakeWatch {
   readonly target: WatchTarget
   readonly store: WatchStore
   readonly phase: Observable<SourcePhase>
@@ -37,62 +43,66 @@ interface Opened {
 
 /** Fake watches that the test feeds by hand. */
 class ManualWatches implements Pick<Watches, 'share'> {
-  readonly open = new Map<string, Opened>()
+  readonly open = new Map<string, FakeWatch>()
 
-  share<S extends WatchStore>(api: ApiClient, target: WatchTarget, kind: StoreKind<S>) {
+  share<S extends WatchStore>(api: ApiClient, target: WatchTarget, kind: StoreFactory<S>) {
     const key = `${target.resource.resource} ${target.namespace}`.trim()
     const store = kind.create(api, target)
     const phase = new Observable<SourcePhase>({ phase: 'loading', received: 0, total: null })
-    const opened: Opened = { target, store, phase, isSynced: false }
+    const watch: FakeWatch = { target, store, phase, isSynced: false }
     if (this.open.has(key)) throw new Error(`${key} was opened twice`)
-    this.open.set(key, opened)
+    this.open.set(key, watch)
     return {
       store,
       phase,
       get isSynced() {
-        return opened.isSynced
+        return watch.isSynced
       },
       release: () => void this.open.delete(key),
     }
   }
 
-  of(key: string): Opened {
-    const found = this.open.get(key)
-    if (found === undefined) throw new Error(`${key} is not open`)
-    return found
+  get(key: string): FakeWatch {
+    const watch = this.open.get(key)
+    if (watch === undefined) throw new Error(`${key} is not open`)
+    return watch
   }
 
-  rows(key: string, columns: readonly string[], rows: readonly (readonly [string, ...unknown[]])[]): void {
-    const { store } = this.of(key)
+  emitRows(
+    key: string,
+    columns: readonly string[],
+    rows: readonly (readonly [string, ...unknown[]])[],
+  ): void {
+    const { store } = this.get(key)
     store.setColumns(columns.map(name => ({ name, type: 'string', description: '', priority: 0 })))
     store.begin()
     for (const [name, ...cells] of rows)
       store.put(
-        received({
+        createItem({
           name,
           cells: [name, ...cells],
           finalPhase: cells.includes('Completed') ? 'Succeeded' : '',
         }),
       )
-    this.live(key)
+    this.markLive(key)
   }
 
-  objects(key: string, objects: readonly KubeObject[]): void {
-    const { store } = this.of(key)
+  emitObjects(key: string, objects: readonly KubeObject[]): void {
+    const { store } = this.get(key)
     store.begin()
-    for (const object of objects) store.put(received({ name: object.metadata.name, object }))
-    this.live(key)
+    for (const object of objects) store.put(createItem({ name: object.metadata.name, object }))
+    this.markLive(key)
   }
 
-  live(key: string): void {
-    const opened = this.of(key)
-    opened.store.commit()
-    opened.isSynced = true
-    opened.phase.set({ phase: 'live' })
+  markLive(key: string): void {
+    const watch = this.get(key)
+    watch.store.commit()
+    watch.isSynced = true
+    watch.phase.set({ phase: 'live' })
   }
 }
 
-function received(more: Partial<Received>): Received {
+function createItem(overrides: Partial<ReceivedItem>): ReceivedItem {
   return {
     namespace: 'shop',
     name: '',
@@ -102,7 +112,7 @@ function received(more: Partial<Received>): Received {
     deleting: false,
     cells: [],
     object: null,
-    ...more,
+    ...overrides,
   }
 }
 
@@ -112,15 +122,15 @@ class ManualClock implements Clock {
   readonly timers = new Set<{ at: number; run: () => void }>()
   now = () => this.time
   elapsed = () => this.time
-  after(milliseconds: number, run: () => void) {
-    const timer = { at: this.time + milliseconds, run }
+  after(ms: number, run: () => void) {
+    const timer = { at: this.time + ms, run }
     this.timers.add(timer)
     return { cancel: () => void this.timers.delete(timer) }
   }
-  advance(milliseconds: number): void {
-    for (let step = 0; step < milliseconds; step += 10) {
+  advance(ms: number): void {
+    for (let step = 0; step < ms; step += 10) {
       this.time += 10
-      for (const timer of [...this.timers].filter(each => each.at <= this.time)) {
+      for (const timer of [...this.timers].filter(item => item.at <= this.time)) {
         this.timers.delete(timer)
         timer.run()
       }
@@ -128,7 +138,7 @@ class ManualClock implements Clock {
   }
 }
 
-function setup(answers: Readonly<Record<string, string | Error>> = {}) {
+function setup(responses: Readonly<Record<string, string | Error>> = {}) {
   const clock = new ManualClock()
   const watches = new ManualWatches()
   const discovery = new Observable<Discovery>({ resources: kinds, failures: [], readAt: 1 })
@@ -138,13 +148,13 @@ function setup(answers: Readonly<Record<string, string | Error>> = {}) {
     session: {
       state: new Observable({ context: 'test', phase: 'ready', since: 0, serverVersion: 'v1.36.0' }),
       request: async ({ path }: { path: string }) => {
-        const answer = answers[path] ?? '{}'
-        if (answer instanceof Error) throw answer
-        return { text: async () => answer }
+        const response = responses[path] ?? '{}'
+        if (response instanceof Error) throw response
+        return { text: async () => response }
       },
     },
     findKind: (group: string, kind: string) =>
-      discovery.get().resources.find(each => each.group === group && each.kind === kind) ?? null,
+      discovery.get().resources.find(item => item.group === group && item.kind === kind) ?? null,
   } as unknown as ApiClient
   const contexts: OpenContexts = { get: () => api }
   const decode = () => ({ certificates: [], rejected: 0, failure: 'notPem' as const })
@@ -153,32 +163,32 @@ function setup(answers: Readonly<Record<string, string | Error>> = {}) {
     watches,
     clock,
     decode,
-    certificatesOf: () => null,
+    getCertificates: () => null,
     takenAt: () => null,
   })
   let notified = 0
   const view = handlers['overview.view']({ context: 'test' }, () => notified++)
-  const look = (): Overview => {
+  const nextValue = (): Overview => {
     clock.advance(600)
     const value = view.take()
     if (value === undefined) throw new Error('expected a new value')
     return value
   }
-  return { clock, watches, discovery, handlers, view, look, notified: () => notified }
+  return { clock, watches, discovery, handlers, view, nextValue, notified: () => notified }
 }
 
 const podColumns = ['Name', 'Ready', 'Status', 'Restarts', 'Age']
 
 test('counts Pods by state, worst first, with a matching filter', () => {
-  const { watches, look } = setup()
-  watches.rows('pods', podColumns, [
+  const { watches, nextValue } = setup()
+  watches.emitRows('pods', podColumns, [
     ['a', '1/1', 'Running'],
     ['b', '0/1', 'Running'],
     ['c', '0/1', 'CrashLoopBackOff'],
     ['d', '0/1', 'Completed'],
     ['e', '0/1', 'Pending'],
   ])
-  const [pods] = look().workloads
+  const [pods] = nextValue().workloads
   expect(pods?.total).toBe(5)
   expect(pods?.tallies).toEqual([
     { state: 'CrashLoopBackOff', count: 1, meaning: 'bad', filter: 'status=CrashLoopBackOff is:degraded' },
@@ -190,23 +200,25 @@ test('counts Pods by state, worst first, with a matching filter', () => {
 })
 
 test('updates the counts when a Pod changes or disappears in a relist', () => {
-  const { watches, look } = setup()
-  watches.rows('pods', podColumns, [
+  const { watches, nextValue } = setup()
+  watches.emitRows('pods', podColumns, [
     ['a', '1/1', 'Running'],
     ['b', '1/1', 'Running'],
   ])
-  look()
-  watches.of('pods').store.put(received({ name: 'a', cells: ['a', '0/1', 'Error'] }))
-  expect(look().workloads[0]?.tallies.map(({ state, count }) => [state, count])).toEqual([
+  nextValue()
+  watches.get('pods').store.put(createItem({ name: 'a', cells: ['a', '0/1', 'Error'] }))
+  expect(nextValue().workloads[0]?.tallies.map(({ state, count }) => [state, count])).toEqual([
     ['Error', 1],
     ['Running', 1],
   ])
-  watches.rows('pods', podColumns, [['b', '1/1', 'Running']])
-  expect(look().workloads[0]?.tallies.map(({ state, count }) => [state, count])).toEqual([['Running', 1]])
+  watches.emitRows('pods', podColumns, [['b', '1/1', 'Running']])
+  expect(nextValue().workloads[0]?.tallies.map(({ state, count }) => [state, count])).toEqual([
+    ['Running', 1],
+  ])
 })
 
 test('counts Deployments by health and lists those scaled to zero separately', () => {
-  const { watches, look } = setup()
+  const { watches, nextValue } = setup()
   const deployment = (name: string, readyReplicas: number, replicas: number): KubeObject => ({
     apiVersion: 'apps/v1',
     kind: 'Deployment',
@@ -214,8 +226,8 @@ test('counts Deployments by health and lists those scaled to zero separately', (
     spec: { replicas },
     status: { readyReplicas, updatedReplicas: replicas },
   })
-  watches.objects('deployments', [deployment('a', 2, 3), deployment('b', 3, 3), deployment('c', 0, 0)])
-  expect(look().workloads[1]?.tallies.map(({ state, filter }) => [state, filter])).toEqual([
+  watches.emitObjects('deployments', [deployment('a', 2, 3), deployment('b', 3, 3), deployment('c', 0, 0)])
+  expect(nextValue().workloads[1]?.tallies.map(({ state, filter }) => [state, filter])).toEqual([
     ['progressing', 'is:progressing'],
     ['healthy', 'is:healthy'],
     ['scaled to zero', 'is:none'],
@@ -224,11 +236,11 @@ test('counts Deployments by health and lists those scaled to zero separately', (
 
 test('sends at most two values a second after the first two seconds', () => {
   const { clock, watches, view, notified } = setup()
-  watches.rows('pods', podColumns, [['a', '1/1', 'Running']])
+  watches.emitRows('pods', podColumns, [['a', '1/1', 'Running']])
   clock.advance(2000)
   const before = notified()
   for (let step = 0; step < 100; step++) {
-    watches.of('pods').store.put(received({ name: `p${step}`, cells: [`p${step}`, '1/1', 'Running'] }))
+    watches.get('pods').store.put(createItem({ name: `p${step}`, cells: [`p${step}`, '1/1', 'Running'] }))
     clock.advance(50)
     view.take()
   }
@@ -237,24 +249,24 @@ test('sends at most two values a second after the first two seconds', () => {
 })
 
 test('reports node status, roles and pressure as kubectl prints them', () => {
-  const { watches, look } = setup()
-  const node = (name: string, ready: string, more: object = {}, conditions: object[] = []) =>
+  const { watches, nextValue } = setup()
+  const node = (name: string, ready: string, overrides: object = {}, conditions: object[] = []) =>
     ({
       metadata: { name, labels: { 'node-role.kubernetes.io/worker': '' } },
       status: {
         conditions: [{ type: 'Ready', status: ready }, ...conditions],
         nodeInfo: { kubeletVersion: 'v1.36.1' },
       },
-      ...more,
+      ...overrides,
     }) as unknown as KubeObject
-  watches.objects('nodes', [
+  watches.emitObjects('nodes', [
     node('a', 'True'),
     node('b', 'Unknown', {}, [{ type: 'MemoryPressure', status: 'True' }]),
     node('e', 'True', {}, [{ type: 'DiskPressure', status: 'True' }]),
     node('c', 'True', { spec: { unschedulable: true } }),
     { metadata: { name: 'd' }, status: 'odd' } as unknown as KubeObject,
   ])
-  const { nodes } = look()
+  const { nodes } = nextValue()
   expect(nodes.statuses.map(({ state, count, meaning }) => [state, count, meaning])).toEqual([
     ['NotReady', 1, 'bad'],
     ['Ready, with problems', 1, 'bad'],
@@ -273,31 +285,31 @@ test('reports node status, roles and pressure as kubectl prints them', () => {
 })
 
 test('reports a forbidden list and falls back to readable namespaces', () => {
-  const { watches, look } = setup()
+  const { watches, nextValue } = setup()
   const error = {
     kind: 'denied',
     message: 'pods is forbidden: User "x" cannot list pods',
     status: 403,
   } as const
-  watches.of('pods').phase.set({ phase: 'denied', error, readableNamespaces: [] })
-  expect(look().workloads[0]?.source).toMatchObject({ state: 'unreadable', error })
-  watches.of('pods').phase.set({ phase: 'denied', error, readableNamespaces: ['shop', 'lab'] })
-  watches.rows('pods shop', podColumns, [['a', '1/1', 'Running']])
-  watches.rows('pods lab', podColumns, [['a', '1/1', 'Running']])
-  const [pods] = look().workloads
+  watches.get('pods').phase.set({ phase: 'denied', error, readableNamespaces: [] })
+  expect(nextValue().workloads[0]?.source).toMatchObject({ state: 'unreadable', error })
+  watches.get('pods').phase.set({ phase: 'denied', error, readableNamespaces: ['shop', 'lab'] })
+  watches.emitRows('pods shop', podColumns, [['a', '1/1', 'Running']])
+  watches.emitRows('pods lab', podColumns, [['a', '1/1', 'Running']])
+  const [pods] = nextValue().workloads
   expect(pods?.source).toMatchObject({ state: 'live', namespaces: ['shop', 'lab'], error })
   expect(pods?.total).toBe(2)
-  watches.rows('pods', podColumns, [['b', '1/1', 'Running']])
-  expect(look().workloads[0]).toMatchObject({ total: 1, source: { state: 'live', namespaces: [] } })
+  watches.emitRows('pods', podColumns, [['b', '1/1', 'Running']])
+  expect(nextValue().workloads[0]).toMatchObject({ total: 1, source: { state: 'live', namespaces: [] } })
   expect([...watches.open.keys()].filter(key => key.startsWith('pods '))).toEqual([])
 })
 
 test('reports an unserved kind and watches it once it is served', () => {
-  const { watches, discovery, look } = setup()
-  expect(look().workloads.find(({ source }) => source.kind === 'Job')?.source.state).toBe('notServed')
+  const { watches, discovery, nextValue } = setup()
+  expect(nextValue().workloads.find(({ source }) => source.kind === 'Job')?.source.state).toBe('notServed')
   discovery.set({ ...discovery.get(), resources: [...kinds, info('batch', 'jobs', 'Job')] })
-  watches.rows('jobs', ['Name', 'Status'], [['a', 'Failed']])
-  expect(look().workloads.find(({ source }) => source.kind === 'Job')?.tallies).toEqual([
+  watches.emitRows('jobs', ['Name', 'Status'], [['a', 'Failed']])
+  expect(nextValue().workloads.find(({ source }) => source.kind === 'Job')?.tallies).toEqual([
     { state: 'Failed', count: 1, meaning: 'bad', filter: 'status=Failed is:degraded' },
   ])
 })
@@ -308,7 +320,7 @@ test('reports each health check and unreadable CA bundles, and releases its watc
   })
   view.close()
   const stream = handlers['overview.controlPlane']({ context: 'test' }, () => undefined)
-  watches.objects('apiservices', [
+  watches.emitObjects('apiservices', [
     { metadata: { name: 'v1.' } } as KubeObject,
     { metadata: { name: 'odd' }, spec: 'x' } as unknown as KubeObject,
     { metadata: { name: 'v1beta1.metrics.k8s.io' }, spec: { caBundle: 'eA==' } } as unknown as KubeObject,
@@ -336,8 +348,8 @@ test('closing the view releases every watch and every timer', async () => {
 })
 
 test('tolerates malformed objects', () => {
-  const { watches, look } = setup()
-  const odd = [
+  const { watches, nextValue } = setup()
+  const malformed = [
     null,
     1,
     'x',
@@ -346,16 +358,16 @@ test('tolerates malformed objects', () => {
     { metadata: 1, spec: 'x', status: [], involvedObject: 3, type: 'Warning' },
   ]
   for (const key of ['nodes', 'deployments']) {
-    const { store } = watches.of(key)
+    const { store } = watches.get(key)
     store.begin()
-    odd.forEach((object, index) => {
-      store.put(received({ name: `o${index}`, object: object as unknown as KubeObject }))
+    malformed.forEach((object, index) => {
+      store.put(createItem({ name: `o${index}`, object: object as unknown as KubeObject }))
     })
-    watches.live(key)
+    watches.markLive(key)
   }
-  watches.rows('pods', podColumns, [['a', null, { x: 1 }], ['b'], ['__proto__', '1/1', '__proto__']])
-  const overview = look()
-  expect(overview.nodes.total).toBe(odd.length)
+  watches.emitRows('pods', podColumns, [['a', null, { x: 1 }], ['b'], ['__proto__', '1/1', '__proto__']])
+  const overview = nextValue()
+  expect(overview.nodes.total).toBe(malformed.length)
   expect(overview.workloads[0]?.total).toBe(3)
 })
 
@@ -363,9 +375,9 @@ test('sends objects that arrive just after the first value without the full debo
   const { clock, watches, notified } = setup()
   clock.advance(100)
   const before = notified()
-  watches.rows('pods', podColumns, [['a', '1/1', 'Running']])
+  watches.emitRows('pods', podColumns, [['a', '1/1', 'Running']])
   clock.advance(60)
-  watches.of('pods').store.put(received({ name: 'b', cells: ['b', '1/1', 'Running'] }))
+  watches.get('pods').store.put(createItem({ name: 'b', cells: ['b', '1/1', 'Running'] }))
   clock.advance(60)
   expect(notified() - before).toBe(2)
 })

@@ -1,5 +1,5 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import type { CertificatePlace, TlsSecretCertificates } from '#shared/ipc/index.ts'
+import type { ClusterCertificate, TlsSecretCertificates } from '#shared/ipc/index.ts'
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import { readCertificate } from './certificates.ts'
 
@@ -7,17 +7,20 @@ const resource = { group: '', version: 'v1', resource: 'secrets' }
 const type = 'kubernetes.io/tls'
 /** A page of Secrets is a few hundred kilobytes at most. */
 const pageSize = 100
-const mostSecrets = 5000
-const mostNamed = 50
+const maxSecrets = 5000
+const maxUndecodableNames = 50
 
 /**
  * Lists the certificates in TLS Secrets. Reads only `tls.crt`, and keeps only names and dates.
  * @throws AppError if the Secrets cannot be listed
  */
-export async function tlsSecrets(api: ApiClient, signal: AbortSignal): Promise<TlsSecretCertificates> {
-  const items: CertificatePlace[] = []
+export async function listTlsCertificates(
+  api: ApiClient,
+  signal: AbortSignal,
+): Promise<TlsSecretCertificates> {
+  const items: ClusterCertificate[] = []
   const undecodable: string[] = []
-  let read = 0
+  let readCount = 0
   let token = ''
   do {
     const page = await api.list(resource, {
@@ -28,23 +31,28 @@ export async function tlsSecrets(api: ApiClient, signal: AbortSignal): Promise<T
     })
     for (const object of page.items) {
       if (textAt(object, 'type') !== type) continue
-      read++
-      const place = placeOf(object)
-      if (place === null) undecodable.push(`${textAt(object, 'metadata', 'namespace')}/${nameOf(object)}`)
-      else items.push(place)
+      readCount++
+      const entry = toCertificateEntry(object)
+      if (entry === null) undecodable.push(`${textAt(object, 'metadata', 'namespace')}/${nameOf(object)}`)
+      else items.push(entry)
     }
     token = page.continue
-  } while (token !== '' && read < mostSecrets)
+  } while (token !== '' && readCount < maxSecrets)
   items.sort((a, b) => a.notAfter - b.notAfter)
-  return { items, read, undecodable: undecodable.slice(0, mostNamed), isComplete: token === '' }
+  return {
+    items,
+    read: readCount,
+    undecodable: undecodable.slice(0, maxUndecodableNames),
+    isComplete: token === '',
+  }
 }
 
-function placeOf(object: KubeObject): CertificatePlace | null {
+function toCertificateEntry(object: KubeObject): ClusterCertificate | null {
   const certificate = readCertificate(Buffer.from(textAt(object, 'data', 'tls.crt'), 'base64'))
   if (certificate === null) return null
   const name = nameOf(object)
   const ref = { resource, namespace: textAt(object, 'metadata', 'namespace'), name }
-  return { place: 'tlsSecret', ref, name, ...certificate }
+  return { location: 'tlsSecret', ref, name, ...certificate }
 }
 
 function nameOf(object: KubeObject): string {

@@ -1,10 +1,10 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { ComputedState, FollowedKind, factStores } from '#main/cluster/live/index.ts'
+import { ComputedState, factStores, KindWatch } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { OpenState, Overview } from '#shared/ipc/index.ts'
-import { nodeFacts, readNode } from './nodes.ts'
-import { claims, healthStores, talliesOf, workloads } from './workloads.ts'
+import { readNode, summarizeNodes } from './nodes.ts'
+import { claims, countByState, healthStores, workloads } from './workloads.ts'
 
 const debounceMs = 500
 
@@ -21,26 +21,26 @@ export function inventoryView(
   const state = new ComputedState<Overview>({
     clock,
     notify,
-    pause: debounceMs,
-    make: () => ({
-      nodes: nodeFacts(nodes),
-      workloads: counted.map(({ kind, followed }) => talliesOf(followed, kind)),
-      claims: talliesOf(volumes, claims),
+    debounceMs,
+    compute: () => ({
+      nodes: summarizeNodes(nodes),
+      workloads: workloadWatches.map(({ kind, watch }) => countByState(watch, kind)),
+      claims: countByState(volumes, claims),
     }),
     release: () => {
       unsubscribe()
-      for (const followed of all) followed.close()
+      for (const watch of allWatches) watch.close()
     },
   })
-  const setup = { api, watches, changed: (): void => state.changed() }
-  const counted = workloadKinds.map(kind => ({ kind, followed: new FollowedKind(setup, kind) }))
-  const volumes = new FollowedKind(setup, claimKind)
-  const nodes = new FollowedKind(setup, nodeKind)
-  const all = [...counted.map(({ followed }) => followed), volumes, nodes]
+  const options = { api, watches, onChange: (): void => state.invalidate() }
+  const workloadWatches = workloadKinds.map(kind => ({ kind, watch: new KindWatch(options, kind) }))
+  const volumes = new KindWatch(options, claimKind)
+  const nodes = new KindWatch(options, nodeKind)
+  const allWatches = [...workloadWatches.map(({ watch }) => watch), volumes, nodes]
   const unsubscribe = api.discovery.subscribe(() => {
-    for (const followed of all) followed.look()
-    state.changed()
+    for (const watch of allWatches) watch.syncDiscovery()
+    state.invalidate()
   })
-  state.changed()
+  state.invalidate()
   return state
 }

@@ -1,5 +1,5 @@
-import { type FactStore, type FollowedKind, factStores } from '#main/cluster/live/index.ts'
-import type { StoreKind } from '#main/cluster/watch/index.ts'
+import { type FactStore, factStores, type KindWatch } from '#main/cluster/live/index.ts'
+import type { StoreFactory } from '#main/cluster/watch/index.ts'
 import type { KindTallies, Tally } from '#shared/ipc/index.ts'
 import {
   type HealthState,
@@ -31,14 +31,14 @@ export const workloads: readonly CountedKind[] = [
 ]
 
 /** Stores one string for each object: its health state, a space, and its STATUS cell if the kind has one. */
-export function healthStores(kind: CountedKind): StoreKind<FactStore<string>> {
+export function healthStores(kind: CountedKind): StoreFactory<FactStore<string>> {
   const info = kindInfo(kind)
   return factStores(needsObjectForHealth(info) ? 'objects' : 'table', (item, cell) => {
     return `${rowHealthOf(info, item, cell)?.state ?? 'none'} ${cell('status')}`
   })
 }
 
-function tallyOf(fact: string, count: number, { kind, noHealth = '' }: CountedKind): Tally {
+function toTally(fact: string, count: number, { kind, noHealth = '' }: CountedKind): Tally {
   const state = fact.slice(0, fact.indexOf(' ')) as HealthState | 'none'
   const status = fact.slice(state.length + 1)
   const meaning = healthMeaning(state === 'none' ? null : state)
@@ -49,25 +49,25 @@ function tallyOf(fact: string, count: number, { kind, noHealth = '' }: CountedKi
   return { state: label, count, meaning, filter: filter && `${filter} is:${state}` }
 }
 
-const weight = { bad: 0, warning: 1, unknown: 2, good: 3, none: 4 } as const
+const severityOrder = { bad: 0, warning: 1, unknown: 2, good: 3, none: 4 } as const
 /** Clusters can report arbitrary statuses. Those beyond this limit are grouped as "other". */
-const mostStates = 24
+const maxStates = 24
 
 /** Counts a kind's objects by state, worst first. */
-export function talliesOf(followed: FollowedKind<string>, kind: CountedKind): KindTallies {
-  const tallies = [...followed.counts].map(([fact, count]) => tallyOf(fact, count, kind))
-  return { source: followed.source(), total: followed.total, tallies: worstFirst(tallies) }
+export function countByState(watch: KindWatch<string>, kind: CountedKind): KindTallies {
+  const tallies = [...watch.counts].map(([fact, count]) => toTally(fact, count, kind))
+  return { source: watch.source(), total: watch.total, tallies: sortBySeverity(tallies) }
 }
 
-export function worstFirst(tallies: readonly Tally[]): readonly Tally[] {
+export function sortBySeverity(tallies: readonly Tally[]): readonly Tally[] {
   const sorted = [...tallies].sort(
     (a, b) =>
-      weight[a.meaning ?? 'none'] - weight[b.meaning ?? 'none'] ||
+      severityOrder[a.meaning ?? 'none'] - severityOrder[b.meaning ?? 'none'] ||
       b.count - a.count ||
       (a.state < b.state ? -1 : 1),
   )
-  const rest = sorted.slice(mostStates)
+  const rest = sorted.slice(maxStates)
   if (rest.length === 0) return sorted
   const count = rest.reduce((sum, tally) => sum + tally.count, 0)
-  return [...sorted.slice(0, mostStates), { state: 'other', meaning: 'unknown', count, filter: null }]
+  return [...sorted.slice(0, maxStates), { state: 'other', meaning: 'unknown', count, filter: null }]
 }

@@ -1,10 +1,10 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { maxFallbackNamespaces } from '#main/cluster/live/index.ts'
-import { mapAtOnce } from '#shared/async/index.ts'
-import { errorBody, isNotInDump } from '#shared/errors/index.ts'
+import { mapConcurrent } from '#shared/async/index.ts'
+import { errorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { Contract, ParamsOf, SkippedResource } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
-import { type EntryGroup, groupsOf, qualifiedName, searchableKinds } from './kinds.ts'
+import { type EntryGroup, groupEntries, qualifiedName, searchableKinds } from './kinds.ts'
 import { listMetadata } from './list.ts'
 
 export type Scope = Pick<ParamsOf<Contract['search.objects']>, 'namespaces' | 'kind'>
@@ -25,14 +25,14 @@ interface Refresh {
 export class ContextIndex {
   readonly api: ApiClient
   readonly #scope: Scope
-  readonly #changed: () => void
+  readonly #onChange: () => void
   readonly #groups = new Map<string, readonly EntryGroup[]>()
   #refresh: Refresh | null = null
 
-  constructor(api: ApiClient, scope: Scope, changed: () => void) {
+  constructor(api: ApiClient, scope: Scope, onChange: () => void) {
     this.api = api
     this.#scope = scope
-    this.#changed = changed
+    this.#onChange = onChange
   }
 
   get groups(): readonly EntryGroup[] {
@@ -66,11 +66,11 @@ export class ContextIndex {
         reason: error.message,
       }),
     )
-    const { context, damage } = this.api.session.state.get()
-    if (damage) skipped.push({ context, resource: '*', code: 'failed', reason: damage.message })
+    const { context, snapshotError } = this.api.session.state.get()
+    if (snapshotError) skipped.push({ context, resource: '*', code: 'failed', reason: snapshotError.message })
     const refresh = { controller: new AbortController(), pending: new Set(kinds), skipped, objects: 0 }
     this.#refresh = refresh
-    void mapAtOnce(kinds, maxParallelLists, info => this.#load(info, refresh))
+    void mapConcurrent(kinds, maxParallelLists, info => this.#load(info, refresh))
   }
 
   /** Cancels the requests of a running refresh. */
@@ -90,7 +90,7 @@ export class ContextIndex {
     this.#groups.set(resource, groups)
     if (skip !== null) refresh.skipped.push({ context: this.api.context, resource, ...skip })
     refresh.pending.delete(info)
-    this.#changed()
+    this.#onChange()
   }
 
   /** Falls back to single namespaces if the cluster-wide list is forbidden. */
@@ -100,7 +100,7 @@ export class ContextIndex {
     if (namespaces.length === 0) {
       skip = await this.#list(info, '', groups, refresh)
       if (skip?.code !== 'forbidden' || !info.namespaced) return skip
-      namespaces = this.api.session.namedNamespaces().slice(0, maxFallbackNamespaces)
+      namespaces = this.api.session.knownNamespaces().slice(0, maxFallbackNamespaces)
     }
     const readable: string[] = []
     for (const namespace of namespaces) {
@@ -128,13 +128,13 @@ export class ContextIndex {
       for await (const entries of listMetadata(this.api, info, namespace, refresh.controller.signal)) {
         refresh.objects += entries.length
         if (refresh.objects > maxIndexedObjects) return overLimit
-        groups.push(...groupsOf(info, entries, releases))
-        this.#changed()
+        groups.push(...groupEntries(info, entries, releases))
+        this.#onChange()
       }
       return null
     } catch (error) {
       const body = errorBody(error)
-      if (isNotInDump(body)) return { code: 'notInSnapshot', reason: body.message }
+      if (isNotInSnapshot(body)) return { code: 'notInSnapshot', reason: body.message }
       // The kind was removed after discovery, so it has no objects.
       if (body.status === 404 && body.reason === 'NotFound') return null
       return { code: body.kind === 'denied' ? 'forbidden' : 'failed', reason: body.message }

@@ -11,8 +11,8 @@ import { SearchStream } from './stream.ts'
 
 export { parseQuery } from './query.ts'
 
-export function createSearch(setup: { contexts: Contexts; clock: Clock }): HandlersOf<'search'> {
-  const { contexts, clock } = setup
+export function createSearch(options: { contexts: Contexts; clock: Clock }): HandlersOf<'search'> {
+  const { contexts, clock } = options
   const cache = new IndexCache(clock)
   return {
     'search.objects': (params, notify) => new SearchStream({ contexts, clock, cache, params, notify }),

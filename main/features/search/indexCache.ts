@@ -26,14 +26,14 @@ export class IndexCache {
   }
 
   /** Starts a refresh of the index. Releasing the last lease cancels the refresh. */
-  acquire(api: ApiClient, scope: Scope, changed: () => void): IndexLease {
+  acquire(api: ApiClient, scope: Scope, onChange: () => void): IndexLease {
     const key = JSON.stringify([api.context, scope.namespaces, scope.kind])
     const cached = this.#indexes.get(key) ?? this.#create(key, api, scope)
     cached.idleTimer?.cancel()
-    cached.listeners.add(changed)
+    cached.listeners.add(onChange)
     cached.index.refresh()
     const release = (): void => {
-      cached.listeners.delete(changed)
+      cached.listeners.delete(onChange)
       if (cached.listeners.size > 0 || this.#indexes.get(key) !== cached) return
       cached.index.stop()
       cached.idleTimer = this.#clock.after(idleReleaseMs, cached.drop)

@@ -71,7 +71,7 @@ export function searchableKinds(resources: readonly ResourceInfo[]): readonly Re
  * Groups one page of a list, and adds the Helm releases that are stored in it.
  * @param seenReleases releases from earlier pages; updated in place
  */
-export function groupsOf(
+export function groupEntries(
   info: ResourceInfo,
   entries: readonly ObjectEntry[],
   seenReleases: Set<string>,

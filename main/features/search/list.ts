@@ -22,7 +22,7 @@ export async function* listMetadata(
   signal: AbortSignal,
 ): AsyncGenerator<readonly ObjectEntry[]> {
   const target = { resource, namespace, labelSelector: '', fieldSelector: '' }
-  const parts = { target, form: 'metadata', isNamespaced: resource.namespaced, signal } as const
+  const parts = { target, format: 'metadata', isNamespaced: resource.namespaced, signal } as const
   let pageSize = jsonPageSize
   let token = ''
   do {

@@ -27,10 +27,10 @@ export function isProtobuf(body: Buffer): boolean {
 /** Entries are decoded while they are iterated. @throws AppError for a malformed message */
 export function decodeMetadataList(body: Buffer): MetadataPage {
   const list = (): Message => new Message(body, magic.length, body.length).find(2)
-  return { entries: entriesOf(list()), continue: list().find(1).find(3).text() }
+  return { entries: decodeEntries(list()), continue: list().find(1).find(3).text() }
 }
 
-function* entriesOf(list: Message): Generator<ObjectEntry> {
+function* decodeEntries(list: Message): Generator<ObjectEntry> {
   // Objects share equal namespaces, label values and label sets, which keeps the index small.
   const strings = new Map<string, string>()
   const labelSets = new Map<string, ObjectEntry['labels']>()

@@ -4,7 +4,7 @@ import type { ObjectEntry } from './protobuf.ts'
 
 export interface Query {
   /** Lowercase. Each keyword must match the object's name, kind or namespace. */
-  readonly words: readonly string[]
+  readonly keywords: readonly string[]
   readonly selector: LabelSelector
   /** Why the text is invalid. Empty for a valid query. */
   readonly error: string
@@ -14,51 +14,51 @@ export interface Query {
 export const matchTypes: readonly SearchHit['match'][] = ['exact', 'prefix', 'substring', 'label']
 export const noMatch: number = matchTypes.length
 
-const maxWords = 8
+const maxKeywords = 8
 
 /** Splits a query such as `deploy/web tier in (a, b)` into keywords and a label selector. */
 export function parseQuery(text: string): Query {
   const compact = text.replace(/\s+/g, ' ').replace(/ ?(,|!=|==?) ?/g, '$1')
   const terms = compact.match(/(?: (?:not)?in ?\([^)]*\)?|\S)+/g) ?? []
   const isSelector = (term: string): boolean => /[=(]|^!/.test(term)
-  const words = terms
+  const keywords = terms
     .filter(term => !isSelector(term))
     .flatMap(term => term.toLowerCase().split('/'))
-    .filter(word => word !== '')
+    .filter(keyword => keyword !== '')
   const parsed = parseLabelSelector(terms.filter(isSelector).join(','))
   if (!parsed.ok) return invalid(`Invalid label selector: ${parsed.problem.message}.`)
-  if (words.length > maxWords) return invalid(`A search can have at most ${maxWords} words.`)
-  return { words, selector: parsed.selector, error: '' }
+  if (keywords.length > maxKeywords) return invalid(`A search can have at most ${maxKeywords} words.`)
+  return { keywords, selector: parsed.selector, error: '' }
 }
 
 function invalid(error: string): Query {
-  return { words: [], selector: [], error }
+  return { keywords: [], selector: [], error }
 }
 
 /**
  * Returns a function that scores an object as an index into `matchTypes`, or `noMatch`. Keywords that name
  * the kind or namespace only narrow the search, so the name or labels must also match.
  */
-export function matcherFor(
-  { words, selector }: Query,
+export function createMatcher(
+  { keywords, selector }: Query,
   kindNames: readonly string[],
 ): (entry: ObjectEntry) => number {
-  const otherWords = words.filter(word => !kindNames.includes(word))
+  const nameKeywords = keywords.filter(keyword => !kindNames.includes(keyword))
   return entry => {
     const name = entry.name.toLowerCase()
     let match = -1
-    for (const word of otherWords)
-      if (word !== entry.namespace) match = Math.max(match, matchName(name, word))
+    for (const keyword of nameKeywords)
+      if (keyword !== entry.namespace) match = Math.max(match, matchName(name, keyword))
     if (match === noMatch || !matchesLabels(selector, entry.labels)) return noMatch
     if (match >= 0) return match
     match = selector.length > 0 ? matchTypes.indexOf('label') : noMatch
-    for (const word of words) match = Math.min(match, matchName(name, word))
+    for (const keyword of keywords) match = Math.min(match, matchName(name, keyword))
     return match
   }
 }
 
-function matchName(name: string, word: string): number {
-  const position = name.indexOf(word)
+function matchName(name: string, keyword: string): number {
+  const position = name.indexOf(keyword)
   if (position < 0) return noMatch
-  return position > 0 ? 2 : name.length > word.length ? 1 : 0
+  return position > 0 ? 2 : name.length > keyword.length ? 1 : 0
 }

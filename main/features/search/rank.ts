@@ -3,7 +3,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 import type { EntryGroup } from './kinds.ts'
 import { slicer } from './list.ts'
 import type { ObjectEntry } from './protobuf.ts'
-import { matcherFor, matchTypes, noMatch, type Query } from './query.ts'
+import { createMatcher, matchTypes, noMatch, type Query } from './query.ts'
 
 export interface SearchSource {
   readonly context: ContextId
@@ -38,9 +38,9 @@ export async function rankMatches(
   for (const [sourceOrder, { context, groups }] of sources.entries()) {
     for (const group of groups) {
       if (slicer.isSpent()) await slicer.pause()
-      const rate = matcherFor(query, group.names)
+      const score = createMatcher(query, group.names)
       for (const entry of group.entries) {
-        const match = rate(entry)
+        const match = score(entry)
         if (match === noMatch) continue
         total++
         const candidate = { match, sourceOrder, context, group, entry }
@@ -53,7 +53,7 @@ export async function rankMatches(
   }
   best.sort(compare).splice(limit)
   const exactRank = best[0]?.match === 0 ? best[0].group.rank : Number.POSITIVE_INFINITY
-  return { hits: best.map(hitOf), total, exactRank }
+  return { hits: best.map(toHit), total, exactRank }
 }
 
 function compare(a: Candidate, b: Candidate): number {
@@ -72,7 +72,7 @@ function compareText(a: string, b: string): number {
   return a === b ? 0 : a < b ? -1 : 1
 }
 
-function hitOf({
+function toHit({
   context,
   match,
   group: { resource, kind },

@@ -30,10 +30,10 @@ function setup(lists: Record<string, List>, resources = [...builtIn, info('Event
   const sessions = new Observable([state.get()])
   const requests: ApiRequest[] = []
   const load = { running: 0, peak: 0 }
-  const request = async (sent: ApiRequest) => {
-    requests.push(sent)
+  const request = async (apiRequest: ApiRequest) => {
+    requests.push(apiRequest)
     load.peak = Math.max(load.peak, ++load.running)
-    const items = await (lists[sent.path.split('/').at(-1) ?? ''] ?? [])
+    const items = await (lists[apiRequest.path.split('/').at(-1) ?? ''] ?? [])
     load.running--
     if (items instanceof Error) throw items
     return { body: [Buffer.from(JSON.stringify({ items }))] }

@@ -8,7 +8,7 @@ import { bestRankOf } from './kinds.ts'
 import { parseQuery } from './query.ts'
 import { rankMatches } from './rank.ts'
 
-interface Setup {
+interface SearchStreamOptions {
   readonly contexts: Pick<Contexts, 'sessions' | 'get'>
   readonly clock: Clock
   readonly cache: IndexCache
@@ -28,7 +28,7 @@ const throttleMs = 60
 
 /** One search session, such as an open palette. It reads only contexts that are already open. */
 export class SearchStream implements OpenState<string, SearchResults> {
-  readonly #setup: Setup
+  readonly #options: SearchStreamOptions
   readonly #sources = new Map<ContextId, Source>()
   readonly #unsubscribe: Unsubscribe
   #text: string
@@ -38,10 +38,10 @@ export class SearchStream implements OpenState<string, SearchResults> {
   #isClosed = false
   #next: SearchResults | undefined
 
-  constructor(setup: Setup) {
-    this.#setup = setup
-    this.#text = setup.params.text
-    this.#unsubscribe = setup.contexts.sessions.subscribe(this.#schedule)
+  constructor(options: SearchStreamOptions) {
+    this.#options = options
+    this.#text = options.params.text
+    this.#unsubscribe = options.contexts.sessions.subscribe(this.#schedule)
     void this.#run()
   }
 
@@ -64,7 +64,7 @@ export class SearchStream implements OpenState<string, SearchResults> {
   }
 
   readonly #schedule = (): void => {
-    this.#timer ??= this.#setup.clock.after(throttleMs, () => void this.#run())
+    this.#timer ??= this.#options.clock.after(throttleMs, () => void this.#run())
   }
 
   async #run(): Promise<void> {
@@ -78,14 +78,14 @@ export class SearchStream implements OpenState<string, SearchResults> {
       const results = await this.#search(this.#text)
       if (results.text !== this.#text || this.#isClosed) continue
       this.#next = results
-      this.#setup.notify()
+      this.#options.notify()
     }
     this.#isRunning = false
   }
 
   async #search(text: string): Promise<SearchResults> {
     const query = parseQuery(text)
-    if (query.words.length + query.selector.length === 0)
+    if (query.keywords.length + query.selector.length === 0)
       return { text, error: query.error, hits: [], total: 0, pending: 0, isBestFinal: true, skipped: [] }
     const indexes: ContextIndex[] = []
     const pendingRanks: number[] = []
@@ -103,14 +103,14 @@ export class SearchStream implements OpenState<string, SearchResults> {
       }
     }
     const sources = indexes.map(({ api, groups }) => ({ context: api.context, groups }))
-    const { hits, total, exactRank } = await rankMatches(sources, query, this.#setup.params.limit)
+    const { hits, total, exactRank } = await rankMatches(sources, query, this.#options.params.limit)
     const isBestFinal = pendingRanks.every(rank => rank > exactRank)
     return { text, error: '', hits, total, pending: pendingRanks.length, isBestFinal, skipped }
   }
 
   /** Tracks contexts as they open, connect and close. Returns the preferred context first. */
   #syncSources(): readonly Source[] {
-    const { contexts, cache, params } = this.#setup
+    const { contexts, cache, params } = this.#options
     const open = contexts.sessions
       .get()
       .filter(

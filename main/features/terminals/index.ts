@@ -5,16 +5,16 @@
  */
 
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
-import { protectedContext } from '#main/cluster/session/index.ts'
+import { readOnlyContextError } from '#main/cluster/session/index.ts'
 import { type Clock, observeState } from '#shared/async/index.ts'
 import { AppError, assertNever } from '#shared/errors/index.ts'
 import type { HandlersOf, TerminalTarget } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { attachOrigin } from './attachOrigin.ts'
+import { createAttachSource } from './attachOrigin.ts'
 import { createDebugging } from './debug/index.ts'
-import type { Origin } from './origin.ts'
-import { Registry } from './registry.ts'
-import { shellOrigin } from './shellOrigin.ts'
+import type { TerminalSource } from './origin.ts'
+import { TerminalRegistry } from './registry.ts'
+import { createShellSource } from './shellOrigin.ts'
 
 export interface TerminalsOptions {
   readonly contexts: OpenContexts
@@ -28,21 +28,21 @@ export interface Terminals {
 }
 
 export function createTerminals({ contexts, clock, onBug }: TerminalsOptions): Terminals {
-  const registry = new Registry({ clock, onBug })
+  const registry = new TerminalRegistry({ clock, onBug })
   /** @throws AppError if the context is not open or is read-only */
-  const writable = (context: ContextId, purpose: string): ApiClient => {
+  const getWritableApi = (context: ContextId, purpose: string): ApiClient => {
     const api = contexts.get(context)
-    if (api.session.isProtected) throw new AppError({ ...protectedContext(purpose).body, context })
+    if (api.session.isReadOnly) throw new AppError({ ...readOnlyContextError(purpose).body, context })
     return api
   }
-  const debugging = createDebugging({ writable, registry, clock })
+  const debugging = createDebugging({ getWritableApi, registry, clock })
   return {
     handlers: {
       'terminals.list': (_params, notify) => observeState(registry.list, notify),
       'terminals.open': async ({ context, target, isTty, ...size }) => {
-        writable(context, 'open a terminal in a container')
-        const origin = originOf(() => contexts.get(context), context, target, isTty)
-        return { id: registry.open(origin, size).terminal.id }
+        getWritableApi(context, 'open a terminal in a container')
+        const source = createSource(() => contexts.get(context), context, target, isTty)
+        return { id: registry.open(source, size).terminal.id }
       },
       ...debugging.handlers,
       'terminals.output': ({ id, from }, notify) => registry.get(id).output.read(from, notify),
@@ -60,7 +60,7 @@ export function createTerminals({ contexts, clock, onBug }: TerminalsOptions): T
       },
       'terminals.reopen': async ({ id, ...size }) => {
         const terminal = registry.get(id)
-        writable(terminal.terminal.context, 'open a terminal in a container')
+        getWritableApi(terminal.terminal.context, 'open a terminal in a container')
         terminal.reopen(size)
         return null
       },
@@ -73,17 +73,17 @@ export function createTerminals({ contexts, clock, onBug }: TerminalsOptions): T
   }
 }
 
-function originOf(
-  apiOf: () => ApiClient,
+function createSource(
+  getApi: () => ApiClient,
   context: ContextId,
   target: TerminalTarget,
   isTty: boolean,
-): Origin {
+): TerminalSource {
   switch (target.kind) {
     case 'shell':
-      return shellOrigin(apiOf, context, target, isTty)
+      return createShellSource(getApi, context, target, isTty)
     case 'attach':
-      return attachOrigin(apiOf, context, target)
+      return createAttachSource(getApi, context, target)
     default:
       return assertNever(target)
   }

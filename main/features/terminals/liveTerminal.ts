@@ -2,21 +2,21 @@ import type { RemoteProcess } from '#main/cluster/channels/remoteProcess.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, errorMessage, isAppError } from '#shared/errors/index.ts'
 import type { Terminal } from '#shared/ipc/index.ts'
-import type { Origin, Size } from './origin.ts'
+import type { Size, TerminalSource } from './origin.ts'
 import { OutputRing } from './outputRing.ts'
 
 interface LiveTerminalOptions {
   readonly id: string
-  readonly origin: Origin
+  readonly source: TerminalSource
   readonly size: Size
   readonly clock: Clock
   /** Called whenever `terminal` changes. */
-  readonly changed: () => void
+  readonly onChange: () => void
   readonly onBug: (error: unknown) => void
 }
 
-const keptOutput = 1024 * 1024
-const mostInput = 16 * 1024 * 1024
+const outputBufferBytes = 1024 * 1024
+const maxPendingInputBytes = 16 * 1024 * 1024
 
 /** A terminal session. After its process exits, it may be reopened with a new one. */
 export class LiveTerminal {
@@ -24,18 +24,18 @@ export class LiveTerminal {
   readonly #options: LiveTerminalOptions
   #terminal: Terminal
   #size: Size
-  #ending = new AbortController()
+  #abortController = new AbortController()
   /** Resolves once the current connection is open. */
   #process = Promise.withResolvers<RemoteProcess>()
   #input: Promise<void> = Promise.resolve()
-  #waiting = 0
+  #pendingBytes = 0
 
   constructor(options: LiveTerminalOptions) {
-    const { id, origin, clock, size } = options
-    const { context, kind, namespace, pod, container, node, command, isTty } = origin
+    const { id, source, clock, size } = options
+    const { context, kind, namespace, pod, container, node, command, isTty } = source
     this.#options = options
     this.#size = size
-    this.output = new OutputRing(clock, keptOutput)
+    this.output = new OutputRing(clock, outputBufferBytes)
     this.#terminal = {
       ...{ id, context, kind, namespace, pod, container, node, command, isTty },
       phase: 'connecting',
@@ -49,7 +49,7 @@ export class LiveTerminal {
     return this.#terminal
   }
 
-  get isOver(): boolean {
+  get hasEnded(): boolean {
     return this.#terminal.phase !== 'connecting' && this.#terminal.phase !== 'open'
   }
 
@@ -58,24 +58,24 @@ export class LiveTerminal {
    * @throws AppError
    */
   async write(bytes: Uint8Array): Promise<void> {
-    this.#requireLife()
-    if (this.#waiting + bytes.byteLength > mostInput)
-      throw this.#refusal(
+    this.#assertOpen()
+    if (this.#pendingBytes + bytes.byteLength > maxPendingInputBytes)
+      throw this.#invalidStateError(
         'TooMuchInput',
         'The input buffer is full because the process is not reading its input.',
       )
-    this.#waiting += bytes.byteLength
+    this.#pendingBytes += bytes.byteLength
     try {
-      await this.#inOrder(process => process.write(bytes))
+      await this.#enqueue(process => process.write(bytes))
     } finally {
-      this.#waiting -= bytes.byteLength
+      this.#pendingBytes -= bytes.byteLength
     }
   }
 
   /** @throws AppError */
   async endInput(): Promise<void> {
-    this.#requireLife()
-    await this.#inOrder(process => process.endInput())
+    this.#assertOpen()
+    await this.#enqueue(process => process.endInput())
   }
 
   resize(size: Size): void {
@@ -89,15 +89,18 @@ export class LiveTerminal {
 
   /** @throws AppError if the terminal is still open or cannot be reopened */
   reopen(size: Size): void {
-    if (!this.isOver) throw this.#refusal('StillOpen', 'This terminal is still open.')
+    if (!this.hasEnded) throw this.#invalidStateError('StillOpen', 'This terminal is still open.')
     if (!this.#terminal.canReopen)
-      throw this.#refusal('CannotReopen', "Cannot reconnect: the terminal's container has terminated.")
+      throw this.#invalidStateError(
+        'CannotReopen',
+        "Cannot reconnect: the terminal's container has terminated.",
+      )
     this.#size = size
-    this.#ending = new AbortController()
+    this.#abortController = new AbortController()
     this.#process = Promise.withResolvers()
     this.#input = Promise.resolve()
     const { exitCode: _code, reason: _reason, endedAt: _at, ...rest } = this.#terminal
-    this.output.setOver(false)
+    this.output.setEnded(false)
     const { clock } = this.#options
     this.#set({ ...rest, phase: 'connecting', startedAt: clock.now(), canReopen: false })
     this.#connect()
@@ -105,57 +108,63 @@ export class LiveTerminal {
 
   /** Describes what remains in the cluster after the terminal ends. An empty string clears it. */
   setLeftBehind(leftBehind: string): void {
-    const { leftBehind: _before, ...rest } = this.#terminal
-    this.#set(leftBehind === '' ? rest : { ...rest, leftBehind })
+    const { leftover: _before, ...rest } = this.#terminal
+    this.#set(leftBehind === '' ? rest : { ...rest, leftover: leftBehind })
   }
 
   close(): void {
-    this.#ending.abort()
+    this.#abortController.abort()
     this.output.close()
   }
 
   #connect(): void {
     // Avoid an unhandled rejection if nothing awaits the process.
     this.#process.promise.catch(() => undefined)
-    this.#run(this.#ending.signal).catch(this.#options.onBug)
+    this.#run(this.#abortController.signal).catch(this.#options.onBug)
   }
 
   async #run(signal: AbortSignal): Promise<void> {
-    const opened = this.#process
-    const { origin } = this.#options
-    const sized = this.#size
+    const processResolvers = this.#process
+    const { source } = this.#options
+    const initialSize = this.#size
     try {
       const report = (progress: string): void => this.#set({ ...this.#terminal, progress })
-      const { process, askExitCode, ...known } = await origin.connect(sized, report, signal)
+      const { process, fetchExitCode, ...details } = await source.connect(initialSize, report, signal)
       const { progress: _done, ...rest } = this.#terminal
-      this.#set({ ...rest, ...known, phase: 'open' })
-      if (known.isTty && this.#size !== sized) process.resize(this.#size.columns, this.#size.rows)
-      opened.resolve(process)
-      await Promise.all([this.#pour(process.output), this.#pour(process.errors)])
+      this.#set({ ...rest, ...details, phase: 'open' })
+      if (details.isTty && this.#size !== initialSize) process.resize(this.#size.columns, this.#size.rows)
+      processResolvers.resolve(process)
+      await Promise.all([this.#pipeToOutput(process.output), this.#pipeToOutput(process.errors)])
       const { code: exitCode } = await process.exit
-      const told = askExitCode === undefined ? exitCode : await askExitCode()
-      this.#finish({ phase: 'ended', ...(told === null ? {} : { exitCode: told }) }, origin.mayReopen(null))
+      const finalExitCode = fetchExitCode === undefined ? exitCode : await fetchExitCode()
+      this.#finish(
+        { phase: 'ended', ...(finalExitCode === null ? {} : { exitCode: finalExitCode }) },
+        source.canReopen(null),
+      )
     } catch (error) {
-      const shown = isAppError(error) ? error : new AppError(bug(error))
+      const appError = isAppError(error) ? error : new AppError(toInternalError(error))
       if (!isAppError(error) && !signal.aborted) this.#options.onBug(error)
       const wasOpen = this.#terminal.phase === 'open'
-      opened.reject(shown)
-      const isLost = wasOpen && shown.body.reason === 'OutcomeUnknown'
-      this.#finish({ phase: isLost ? 'lost' : 'failed', reason: shown.body }, origin.mayReopen(shown.body))
+      processResolvers.reject(appError)
+      const isLost = wasOpen && appError.body.reason === 'OutcomeUnknown'
+      this.#finish(
+        { phase: isLost ? 'lost' : 'failed', reason: appError.body },
+        source.canReopen(appError.body),
+      )
     }
   }
 
-  async #pour(source: AsyncIterable<Uint8Array>): Promise<void> {
+  async #pipeToOutput(source: AsyncIterable<Uint8Array>): Promise<void> {
     for await (const bytes of source) await this.output.push(bytes)
   }
 
-  #finish(how: Pick<Terminal, 'phase' | 'exitCode' | 'reason'>, canReopen: boolean): void {
+  #finish(result: Pick<Terminal, 'phase' | 'exitCode' | 'reason'>, canReopen: boolean): void {
     const { progress: _last, ...rest } = this.#terminal
-    this.#set({ ...rest, ...how, canReopen, endedAt: this.#options.clock.now() })
-    this.output.setOver(true)
+    this.#set({ ...rest, ...result, canReopen, endedAt: this.#options.clock.now() })
+    this.output.setEnded(true)
   }
 
-  #inOrder(work: (process: RemoteProcess) => Promise<void>): Promise<void> {
+  #enqueue(work: (process: RemoteProcess) => Promise<void>): Promise<void> {
     const { promise } = this.#process
     const done = this.#input.then(async () => work(await promise))
     this.#input = done.catch(() => undefined)
@@ -164,18 +173,18 @@ export class LiveTerminal {
 
   #set(terminal: Terminal): void {
     this.#terminal = terminal
-    this.#options.changed()
+    this.#options.onChange()
   }
 
-  #requireLife(): void {
-    if (this.isOver) throw this.#refusal('NotOpen', "The terminal's process has exited.")
+  #assertOpen(): void {
+    if (this.hasEnded) throw this.#invalidStateError('NotOpen', "The terminal's process has exited.")
   }
 
-  #refusal(reason: string, message: string): AppError {
+  #invalidStateError(reason: string, message: string): AppError {
     return new AppError({ kind: 'invalid', reason, message, context: this.#terminal.context })
   }
 }
 
-function bug(error: unknown): AppErrorBody {
+function toInternalError(error: unknown): AppErrorBody {
   return { kind: 'internal', message: errorMessage(error) }
 }

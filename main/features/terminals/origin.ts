@@ -5,35 +5,35 @@ import type { Terminal } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
 /** @throws AppError `notOpen` if the context is closed */
-export type ApiOf = () => ApiClient
+export type GetApi = () => ApiClient
 
 export interface Size {
   readonly columns: number
   readonly rows: number
 }
 
-export interface Connected {
+export interface TerminalConnection {
   readonly process: RemoteProcess
   readonly container: string
   /** Empty when attached to the container's main process. */
   readonly command: readonly string[]
   readonly isTty: boolean
   /** Set if the connection does not report an exit code. Resolves with null if it is unavailable. */
-  readonly askExitCode?: () => Promise<number | null>
+  readonly fetchExitCode?: () => Promise<number | null>
 }
 
 /** Describes a terminal's target and connects to it, initially and on each reopen. */
-export interface Origin extends Pick<Terminal, 'kind' | 'namespace' | 'pod' | 'node'> {
+export interface TerminalSource extends Pick<Terminal, 'kind' | 'namespace' | 'pod' | 'node'> {
   readonly context: ContextId
   /** Initial values, which the connection can override. */
   readonly container: string
   readonly command: readonly string[]
   readonly isTty: boolean
   /** @param error why the terminal ended, or null if the process exited */
-  readonly mayReopen: (why: AppErrorBody | null) => boolean
+  readonly canReopen: (error: AppErrorBody | null) => boolean
   /**
    * @param report receives progress messages
    * @throws AppError
    */
-  connect(size: Size, report: (progress: string) => void, signal: AbortSignal): Promise<Connected>
+  connect(size: Size, report: (progress: string) => void, signal: AbortSignal): Promise<TerminalConnection>
 }

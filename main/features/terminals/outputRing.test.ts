@@ -6,10 +6,10 @@ import { OutputRing } from './outputRing.ts'
 const capacity = 256 * 1024
 const pattern = (from: number, length: number): Uint8Array =>
   Uint8Array.from({ length }, (_, index) => ((from + index) * 31) % 251)
-const settled = async (work: Promise<unknown>): Promise<boolean> =>
-  Promise.race([work.then(() => true), new Promise<boolean>(resolve => setImmediate(resolve, false))])
+const isSettled = async (promise: Promise<unknown>): Promise<boolean> =>
+  Promise.race([promise.then(() => true), new Promise<boolean>(resolve => setImmediate(resolve, false))])
 
-function ring(): OutputRing {
+function createRing(): OutputRing {
   return new OutputRing(systemClock, capacity)
 }
 
@@ -27,45 +27,46 @@ function drain(reader: OpenState<unknown, TerminalOutput>): { bytes: Buffer; fro
 it.each([1, 1000, 65_535, 65_536, 65_537, 200_000, 262_143, 262_144, 262_145, 700_000])(
   'keeps the most recent of %d bytes at their original offsets',
   async total => {
-    const output = ring()
-    for (let at = 0; at < total; at += 10_007) await output.push(pattern(at, Math.min(10_007, total - at)))
+    const output = createRing()
+    for (let offset = 0; offset < total; offset += 10_007)
+      await output.push(pattern(offset, Math.min(10_007, total - offset)))
     expect(output.end).toBe(total)
     const { bytes, from, skipped } = drain(output.read(0, () => undefined))
-    const kept = Math.min(total, capacity)
-    expect([from, skipped, bytes.byteLength]).toEqual([total - kept, total - kept, kept])
-    expect(bytes.equals(pattern(from, kept))).toBe(true)
+    const retained = Math.min(total, capacity)
+    expect([from, skipped, bytes.byteLength]).toEqual([total - retained, total - retained, retained])
+    expect(bytes.equals(pattern(from, retained))).toBe(true)
   },
 )
 
 it('returns at most 64 KB per read and notifies if more is available', async () => {
-  const output = ring()
+  const output = createRing()
   await output.push(pattern(0, 100_000))
-  let told = 0
-  const reader = output.read(0, () => told++)
+  let notifications = 0
+  const reader = output.read(0, () => notifications++)
   expect(reader.take()?.bytes.byteLength).toBe(65_536)
-  expect(told).toBe(1)
-  expect(reader.take()).toMatchObject({ from: 65_536, skipped: 0, isOver: false })
-  expect([told, reader.take()]).toEqual([1, undefined])
+  expect(notifications).toBe(1)
+  expect(reader.take()).toMatchObject({ from: 65_536, skipped: 0, isEnded: false })
+  expect([notifications, reader.take()]).toEqual([1, undefined])
 })
 
 it('starts at the requested offset, clamped to the end', async () => {
-  const output = ring()
+  const output = createRing()
   await output.push(pattern(0, 1000))
   expect(drain(output.read(900, () => undefined)).bytes.equals(pattern(900, 100))).toBe(true)
-  const late = output.read(5000, () => undefined)
-  expect(late.take()).toBeUndefined()
+  const pastEnd = output.read(5000, () => undefined)
+  expect(pastEnd.take()).toBeUndefined()
   await output.push(pattern(1000, 10))
-  expect(late.take()).toMatchObject({ from: 1000, skipped: 0 })
+  expect(pastEnd.take()).toMatchObject({ from: 1000, skipped: 0 })
 })
 
 it('waits for an active reader, so that it loses nothing', async () => {
-  const output = ring()
+  const output = createRing()
   const reader = output.read(0, () => undefined)
   await output.push(pattern(0, capacity))
-  const more = output.push(pattern(capacity, 10_000))
-  expect(await settled(more)).toBe(false)
+  const pendingPush = output.push(pattern(capacity, 10_000))
+  expect(await isSettled(pendingPush)).toBe(false)
   const first = reader.take()
-  expect(await settled(more)).toBe(true)
+  expect(await isSettled(pendingPush)).toBe(true)
   const rest = drain(reader)
   const all = Buffer.concat([first?.bytes ?? new Uint8Array(), rest.bytes])
   expect(rest.skipped).toBe(0)
@@ -73,7 +74,7 @@ it('waits for an active reader, so that it loses nothing', async () => {
 })
 
 it('wakes all blocked writers when a reader advances', async () => {
-  const output = ring()
+  const output = createRing()
   const reader = output.read(0, () => undefined)
   await output.push(pattern(0, capacity))
   const writers = [
@@ -81,9 +82,9 @@ it('wakes all blocked writers when a reader advances', async () => {
     output.push(pattern(0, 1000)),
     output.push(pattern(0, 1000)),
   ]
-  for (const writer of writers) expect(await settled(writer)).toBe(false)
+  for (const writer of writers) expect(await isSettled(writer)).toBe(false)
   reader.take()
-  for (const writer of writers) expect(await settled(writer)).toBe(true)
+  for (const writer of writers) expect(await isSettled(writer)).toBe(true)
   expect(drain(reader).skipped).toBe(0)
 })
 
@@ -102,24 +103,24 @@ it('stops waiting for an idle or closed reader', async () => {
   const frozen = output.read(0, () => undefined)
   await output.push(pattern(0, capacity))
   const first = output.push(pattern(0, 10))
-  expect(await settled(first)).toBe(false)
+  expect(await isSettled(first)).toBe(false)
   now += 5000
   for (const run of timers.splice(0)) run()
-  expect(await settled(first)).toBe(true)
+  expect(await isSettled(first)).toBe(true)
   expect(frozen.take()?.skipped).toBe(10)
   const second = output.push(pattern(0, capacity + 1))
-  expect(await settled(second)).toBe(false)
+  expect(await isSettled(second)).toBe(false)
   frozen.close()
-  expect(await settled(second)).toBe(true)
+  expect(await isSettled(second)).toBe(true)
 })
 
 it('reports the end of output once and can resume afterward', async () => {
-  const output = ring()
+  const output = createRing()
   const reader = output.read(0, () => undefined)
   await output.push(pattern(0, 5))
-  output.setOver(true)
-  expect(reader.take()).toMatchObject({ isOver: true })
+  output.setEnded(true)
+  expect(reader.take()).toMatchObject({ isEnded: true })
   expect(reader.take()).toBeUndefined()
-  output.setOver(false)
-  expect(reader.take()).toMatchObject({ from: 5, isOver: false })
+  output.setEnded(false)
+  expect(reader.take()).toMatchObject({ from: 5, isEnded: false })
 })

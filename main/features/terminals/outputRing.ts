@@ -1,19 +1,19 @@
 import type { Clock } from '#shared/async/index.ts'
 import type { OpenState, TerminalOutput } from '#shared/ipc/index.ts'
 
-const firstCapacity = 64 * 1024
-const mostAtOnce = 64 * 1024
+const initialCapacity = 64 * 1024
+const maxChunkBytes = 64 * 1024
 /** Infrequent readers, such as hidden pages, get larger chunks so they do not slow the process. */
-const mostAtOnceSeldom = 512 * 1024
-const seldomMillis = 500
+const slowReaderChunkBytes = 512 * 1024
+const slowReaderThresholdMs = 500
 /** A reader that is idle for this long stops blocking the process, since its page may be frozen. */
-const patienceMillis = 5000
+const readerTimeoutMs = 5000
 
 interface Reader {
-  at: number
+  offset: number
   /** A value of `clock.elapsed()`. */
-  tookAt: number
-  wasOver: boolean
+  lastReadAt: number
+  wasEnded: boolean
   readonly notify: () => void
 }
 
@@ -25,8 +25,8 @@ export class OutputRing {
   #buffer: Buffer = Buffer.alloc(0)
   /** Total bytes written. */
   #end = 0
-  #isOver = false
-  #moved = Promise.withResolvers<void>()
+  #isEnded = false
+  #readerProgress = Promise.withResolvers<void>()
 
   /** @param capacity in bytes */
   constructor(clock: Clock, capacity: number) {
@@ -45,101 +45,102 @@ export class OutputRing {
 
   /** Overwrites the oldest bytes, first waiting for active readers to consume them. */
   async push(bytes: Uint8Array): Promise<void> {
-    const largest = Math.min(mostAtOnce, this.#capacity)
-    for (let at = 0; at < bytes.byteLength; at += largest) {
-      const part = bytes.subarray(at, at + largest)
-      while (this.#isAwaited(part.byteLength)) await this.#untilMoved()
+    const chunkBytes = Math.min(maxChunkBytes, this.#capacity)
+    for (let offset = 0; offset < bytes.byteLength; offset += chunkBytes) {
+      const part = bytes.subarray(offset, offset + chunkBytes)
+      while (this.#wouldOverrunReader(part.byteLength)) await this.#waitForReader()
       this.#write(part)
     }
   }
 
   /** Notifies readers that the output has ended or resumed. */
-  setOver(isOver: boolean): void {
-    this.#isOver = isOver
-    this.#tell()
+  setEnded(isEnded: boolean): void {
+    this.#isEnded = isEnded
+    this.#notifyReaders()
   }
 
   /** Removes all readers and unblocks writers. */
   close(): void {
     this.#readers.clear()
-    this.#isOver = true
-    this.#tellMoved()
+    this.#isEnded = true
+    this.#wakeWriters()
   }
 
   /** @param from offset of the first byte to read */
   read(from: number, notify: () => void): OpenState<unknown, TerminalOutput> {
     const reader: Reader = {
-      at: Math.min(from, this.#end),
-      tookAt: this.#clock.elapsed(),
-      wasOver: false,
+      offset: Math.min(from, this.#end),
+      lastReadAt: this.#clock.elapsed(),
+      wasEnded: false,
       notify,
     }
     this.#readers.add(reader)
     return {
-      take: () => this.#take(reader),
+      take: () => this.#readNext(reader),
       update: () => undefined,
       close: () => {
         this.#readers.delete(reader)
-        this.#tellMoved()
+        this.#wakeWriters()
       },
     }
   }
 
-  #take(reader: Reader): TerminalOutput | undefined {
+  #readNext(reader: Reader): TerminalOutput | undefined {
     const now = this.#clock.elapsed()
-    const most = now - reader.tookAt > seldomMillis ? mostAtOnceSeldom : mostAtOnce
-    reader.tookAt = now
-    const from = Math.max(reader.at, this.#start)
-    const skipped = from - reader.at
-    const bytes = this.#copy(from, Math.min(this.#end, from + most))
-    reader.at = from + bytes.byteLength
-    const isOver = this.#isOver && reader.at === this.#end
-    const isNews = bytes.byteLength > 0 || skipped > 0 || isOver !== reader.wasOver
-    reader.wasOver = isOver
-    if (reader.at < this.#end) reader.notify()
-    this.#tellMoved()
-    return isNews ? { from, bytes, skipped, isOver } : undefined
+    const maxBytes = now - reader.lastReadAt > slowReaderThresholdMs ? slowReaderChunkBytes : maxChunkBytes
+    reader.lastReadAt = now
+    const from = Math.max(reader.offset, this.#start)
+    const skipped = from - reader.offset
+    const bytes = this.#copy(from, Math.min(this.#end, from + maxBytes))
+    reader.offset = from + bytes.byteLength
+    const isEnded = this.#isEnded && reader.offset === this.#end
+    const hasUpdate = bytes.byteLength > 0 || skipped > 0 || isEnded !== reader.wasEnded
+    reader.wasEnded = isEnded
+    if (reader.offset < this.#end) reader.notify()
+    this.#wakeWriters()
+    return hasUpdate ? { from, bytes, skipped, isEnded } : undefined
   }
 
-  #isAwaited(more: number): boolean {
+  #wouldOverrunReader(length: number): boolean {
     const now = this.#clock.elapsed()
     return [...this.#readers].some(
-      ({ at, tookAt }) => this.#end + more - at > this.#capacity && now - tookAt < patienceMillis,
+      ({ offset, lastReadAt }) =>
+        this.#end + length - offset > this.#capacity && now - lastReadAt < readerTimeoutMs,
     )
   }
 
-  async #untilMoved(): Promise<void> {
-    const late = Promise.withResolvers<void>()
-    const timer = this.#clock.after(patienceMillis, late.resolve)
-    await Promise.race([this.#moved.promise, late.promise])
+  async #waitForReader(): Promise<void> {
+    const timeout = Promise.withResolvers<void>()
+    const timer = this.#clock.after(readerTimeoutMs, timeout.resolve)
+    await Promise.race([this.#readerProgress.promise, timeout.promise])
     timer.cancel()
   }
 
   /** Without a TTY, stdout and stderr are separate writers. */
-  #tellMoved(): void {
-    this.#moved.resolve()
-    this.#moved = Promise.withResolvers()
+  #wakeWriters(): void {
+    this.#readerProgress.resolve()
+    this.#readerProgress = Promise.withResolvers()
   }
 
   #write(bytes: Uint8Array): void {
-    this.#makeRoomFor(bytes.byteLength)
+    this.#ensureCapacity(bytes.byteLength)
     const size = this.#buffer.byteLength
-    const at = this.#end % size
-    const first = Math.min(bytes.byteLength, size - at)
-    this.#buffer.set(bytes.subarray(0, first), at)
+    const position = this.#end % size
+    const first = Math.min(bytes.byteLength, size - position)
+    this.#buffer.set(bytes.subarray(0, first), position)
     this.#buffer.set(bytes.subarray(first), 0)
     this.#end += bytes.byteLength
-    this.#tell()
+    this.#notifyReaders()
   }
 
   /** Grow on demand, because most terminals produce little output. */
-  #makeRoomFor(more: number): void {
-    const wanted = this.#end + more
+  #ensureCapacity(length: number): void {
+    const required = this.#end + length
     const size = this.#buffer.byteLength
-    if (wanted <= size || size >= this.#capacity) return
-    let larger = Math.max(size, firstCapacity)
-    while (larger < wanted && larger < this.#capacity) larger *= 2
-    const buffer = Buffer.alloc(Math.min(larger, this.#capacity))
+    if (required <= size || size >= this.#capacity) return
+    let newSize = Math.max(size, initialCapacity)
+    while (newSize < required && newSize < this.#capacity) newSize *= 2
+    const buffer = Buffer.alloc(Math.min(newSize, this.#capacity))
     // The buffer has not wrapped yet, so a plain copy preserves offsets.
     this.#buffer.copy(buffer)
     this.#buffer = buffer
@@ -149,14 +150,14 @@ export class OutputRing {
     const bytes = new Uint8Array(to - from)
     const size = this.#buffer.byteLength
     if (bytes.byteLength === 0) return bytes
-    const at = from % size
-    const first = this.#buffer.subarray(at, Math.min(size, at + bytes.byteLength))
+    const position = from % size
+    const first = this.#buffer.subarray(position, Math.min(size, position + bytes.byteLength))
     bytes.set(first)
     bytes.set(this.#buffer.subarray(0, bytes.byteLength - first.byteLength), first.byteLength)
     return bytes
   }
 
-  #tell(): void {
+  #notifyReaders(): void {
     for (const { notify } of this.#readers) notify()
   }
 }

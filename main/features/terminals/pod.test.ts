@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
-import { containerOf, exitCodeOf, type Pod, readPodForm, saysWindows, whyNotRunning } from './pod.ts'
+import { exitCodeOf, getNotRunningError, isWindowsPod, type Pod, parsePod, resolveContainer } from './pod.ts'
 
-function pod(more: { annotations?: object; spec?: object; status?: object } = {}): Pod {
+function pod(overrides: { annotations?: object; spec?: object; status?: object } = {}): Pod {
   const value = {
-    metadata: { name: 'p', namespace: 'n', uid: 'u', annotations: more.annotations ?? {} },
+    metadata: { name: 'p', namespace: 'n', uid: 'u', annotations: overrides.annotations ?? {} },
     spec: {
       containers: [
         { name: 'a', image: 'x' },
         { name: 'b', tty: true },
       ],
-      ...more.spec,
+      ...overrides.spec,
     },
-    status: more.status ?? {},
+    status: overrides.status ?? {},
   }
-  const read = readPodForm({ ...value, spec: { initContainers: [{ name: 'i' }], ...value.spec } })
-  if (read === null) throw new Error('no pod')
-  return read
+  const parsed = parsePod({ ...value, spec: { initContainers: [{ name: 'i' }], ...value.spec } })
+  if (parsed === null) throw new Error('no pod')
+  return parsed
 }
 
 const annotation = { 'kubectl.kubernetes.io/default-container': 'b' }
@@ -39,14 +39,14 @@ describe('resolveContainer', () => {
       'debugger-x',
       'debugger-x',
     ],
-  ] as const)('returns %s', (_what, more, named, chosen) => {
-    expect(containerOf(pod(more), named).name).toBe(chosen)
+  ] as const)('returns %s', (_label, overrides, requested, expected) => {
+    expect(resolveContainer(pod(overrides), requested).name).toBe(expected)
   })
 
   it('throws for an unknown container', () => {
     let body: AppErrorBody | null = null
     try {
-      containerOf(pod(), 'z')
+      resolveContainer(pod(), 'z')
     } catch (error) {
       body = isAppError(error) ? error.body : null
     }
@@ -55,8 +55,8 @@ describe('resolveContainer', () => {
 })
 
 describe('getNotRunningError', () => {
-  const state = (given: object) => ({
-    status: { phase: 'Running', containerStatuses: [{ name: 'a', state: given }] },
+  const state = (containerState: object) => ({
+    status: { phase: 'Running', containerStatuses: [{ name: 'a', state: containerState }] },
   })
   it.each([
     ['returns null for a running container', state({ running: { startedAt: 'x' } }), null],
@@ -76,13 +76,13 @@ describe('getNotRunningError', () => {
       'Container a of Pod p is not running yet. The Pod is Pending.',
     ],
     ['handles a missing status', {}, 'Container a of Pod p is not running yet.'],
-  ])('%s', (_what, more, message) => {
-    expect(whyNotRunning(pod(more), 'a')?.message ?? null).toBe(message)
+  ])('%s', (_label, overrides, message) => {
+    expect(getNotRunningError(pod(overrides), 'a')?.message ?? null).toBe(message)
   })
 
   it("includes the kubelet's message as a cause", () => {
     expect(
-      whyNotRunning(pod(state({ waiting: { reason: 'x', message: 'no such image' } })), 'a')?.causes,
+      getNotRunningError(pod(state({ waiting: { reason: 'x', message: 'no such image' } })), 'a')?.causes,
     ).toEqual(['no such image'])
   })
 })
@@ -93,7 +93,7 @@ it.each([
   [{ os: { name: 'linux' } }, false],
   [{ nodeSelector: { 'kubernetes.io/os': 'windows' } }, true],
 ])('isWindowsPod(%o) is %s', (spec, expected) => {
-  expect(saysWindows(pod({ spec }))).toBe(expected)
+  expect(isWindowsPod(pod({ spec }))).toBe(expected)
 })
 
 it.each([
@@ -105,11 +105,11 @@ it.each([
   { metadata: {}, spec: { containers: [{}] } },
   { metadata: 1, spec: {} },
 ])('parsePod does not throw for %o', value => {
-  expect(() => readPodForm(value)).not.toThrow()
+  expect(() => parsePod(value)).not.toThrow()
 })
 
 describe('exitCodeOf', () => {
-  const after = (status: object) => pod({ status: { containerStatuses: [{ name: 'a', ...status }] } })
+  const podWithStatus = (status: object) => pod({ status: { containerStatuses: [{ name: 'a', ...status }] } })
   it.each([
     [
       'uses the current state if it is terminated',
@@ -127,7 +127,7 @@ describe('exitCodeOf', () => {
       null,
     ],
     ['returns null without a state', {}, null],
-  ])('%s', (_what, status, code) => {
-    expect(exitCodeOf(after(status), 'a', 2)).toBe(code)
+  ])('%s', (_label, status, code) => {
+    expect(exitCodeOf(podWithStatus(status), 'a', 2)).toBe(code)
   })
 })

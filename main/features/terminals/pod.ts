@@ -22,7 +22,7 @@ const containerStatus = z.object({
 })
 const containers = z.array(container).catch([])
 const statuses = z.array(containerStatus).catch([])
-const podForm = z.object({
+const podSchema = z.object({
   metadata: z.object({ name: text, namespace: text, uid: text, annotations: labels }),
   spec: z.object({
     nodeName: text,
@@ -48,18 +48,18 @@ const podForm = z.object({
 })
 
 /** The Pod fields that terminals use. */
-export type Pod = z.infer<typeof podForm>
+export type Pod = z.infer<typeof podSchema>
 type Container = z.infer<typeof container>
 type ContainerStatus = z.infer<typeof containerStatus>
 
-export interface PodPlace {
+export interface PodRef {
   readonly namespace: string
   readonly pod: string
 }
 
 const pods = { group: '', version: 'v1', resource: 'pods' }
 
-export function podPath({ namespace, pod }: PodPlace, subresource?: string): string {
+export function podPath({ namespace, pod }: PodRef, subresource?: string): string {
   return resourcePath(pods, {
     namespace,
     name: pod,
@@ -67,15 +67,15 @@ export function podPath({ namespace, pod }: PodPlace, subresource?: string): str
   })
 }
 
-export function readPodForm(value: unknown): Pod | null {
-  return podForm.safeParse(value).data ?? null
+export function parsePod(value: unknown): Pod | null {
+  return podSchema.safeParse(value).data ?? null
 }
 
 /** @throws AppError */
-export async function readPod({ session }: ApiClient, place: PodPlace, signal: AbortSignal): Promise<Pod> {
-  const purpose = `read pod ${place.pod} in namespace ${place.namespace}`
-  const response = await session.request({ method: 'GET', path: podPath(place), purpose, signal })
-  const pod = readPodForm(await response.json())
+export async function readPod({ session }: ApiClient, ref: PodRef, signal: AbortSignal): Promise<Pod> {
+  const purpose = `read pod ${ref.pod} in namespace ${ref.namespace}`
+  const response = await session.request({ method: 'GET', path: podPath(ref), purpose, signal })
+  const pod = parsePod(await response.json())
   if (pod === null)
     throw new AppError({
       kind: 'serverFault',
@@ -88,11 +88,11 @@ export async function readPod({ session }: ApiClient, place: PodPlace, signal: A
 /** Returns null if reading Pods is forbidden. Exec is a separate permission and may still be allowed. */
 export async function readPodIfAllowed(
   api: ApiClient,
-  place: PodPlace,
+  ref: PodRef,
   signal: AbortSignal,
 ): Promise<Pod | null> {
   try {
-    return await readPod(api, place, signal)
+    return await readPod(api, ref, signal)
   } catch (error) {
     if (isAppError(error) && error.body.kind === 'denied') return null
     throw error
@@ -100,21 +100,22 @@ export async function readPodIfAllowed(
 }
 
 /** Source of the annotation: kubectl, pkg/cmd/util/podcmd. */
-const defaultContainer = 'kubectl.kubernetes.io/default-container'
+const defaultContainerAnnotation = 'kubectl.kubernetes.io/default-container'
 
 /**
  * Returns the requested container. An empty name selects the annotated default, or else the first.
  * @throws AppError `gone` if the container does not exist
  */
-export function containerOf(pod: Pod, named: string): Container {
+export function resolveContainer(pod: Pod, requestedName: string): Container {
   const { containers, initContainers, ephemeralContainers } = pod.spec
   const all = [...containers, ...initContainers, ...ephemeralContainers]
-  const chosen =
-    named === ''
-      ? (all.find(({ name }) => name === pod.metadata.annotations[defaultContainer]) ?? containers[0])
-      : all.find(({ name }) => name === named)
-  if (chosen !== undefined) return chosen
-  const message = `Pod ${pod.metadata.name} has no container ${named}.`.replace('  ', ' ')
+  const match =
+    requestedName === ''
+      ? (all.find(({ name }) => name === pod.metadata.annotations[defaultContainerAnnotation]) ??
+        containers[0])
+      : all.find(({ name }) => name === requestedName)
+  if (match !== undefined) return match
+  const message = `Pod ${pod.metadata.name} has no container ${requestedName}.`.replace('  ', ' ')
   throw new AppError({ kind: 'gone', reason: 'ContainerNotFound', message })
 }
 
@@ -130,48 +131,48 @@ export function restartsOf(pod: Pod, name: string): number {
 export function exitCodeOf(pod: Pod, name: string, restarts: number): number | null {
   const status = statusOf(pod, name)
   if (status === undefined) return null
-  const ended = status.restartCount > restarts ? status.lastState.terminated : status.state.terminated
-  return ended?.exitCode ?? null
+  const terminated = status.restartCount > restarts ? status.lastState.terminated : status.state.terminated
+  return terminated?.exitCode ?? null
 }
 
 function statusOf({ status }: Pod, name: string): ContainerStatus | undefined {
   const { containerStatuses, initContainerStatuses, ephemeralContainerStatuses } = status
   const all = [...containerStatuses, ...initContainerStatuses, ...ephemeralContainerStatuses]
-  return all.find(found => found.name === name)
+  return all.find(entry => entry.name === name)
 }
 
 /** Returns null if the container is running. */
-export function whyNotRunning(pod: Pod, name: string): AppErrorBody | null {
+export function getNotRunningError(pod: Pod, name: string): AppErrorBody | null {
   const { running, waiting, terminated } = stateOf(pod, name)
   if (running !== undefined) return null
-  const who = `Container ${name} of Pod ${pod.metadata.name}`
+  const subject = `Container ${name} of Pod ${pod.metadata.name}`
   const body = { kind: 'gone', reason: 'ContainerNotRunning' } as const
   if (terminated !== undefined) {
-    const how = terminated.reason === '' ? '' : ` (${terminated.reason})`
-    return { ...body, message: `${who} exited with code ${terminated.exitCode}${how}.` }
+    const suffix = terminated.reason === '' ? '' : ` (${terminated.reason})`
+    return { ...body, message: `${subject} exited with code ${terminated.exitCode}${suffix}.` }
   }
-  if (waiting !== undefined) return { ...body, ...waitingInWords(who, waiting) }
+  if (waiting !== undefined) return { ...body, ...describeWaiting(subject, waiting) }
   const phase = pod.status.phase === '' ? '' : ` The Pod is ${pod.status.phase}.`
-  return { ...body, message: `${who} is not running yet.${phase}` }
+  return { ...body, message: `${subject} is not running yet.${phase}` }
 }
 
-export function waitingInWords(
-  who: string,
+export function describeWaiting(
+  subject: string,
   { reason, message }: { readonly reason: string; readonly message: string },
 ): Pick<AppErrorBody, 'message' | 'causes'> {
-  const why = reason === '' ? '' : `: ${reason}`
-  return { message: `${who} is waiting${why}.`, ...(message === '' ? {} : { causes: [message] }) }
+  const suffix = reason === '' ? '' : `: ${reason}`
+  return { message: `${subject} is waiting${suffix}.`, ...(message === '' ? {} : { causes: [message] }) }
 }
 
 const nodes = { group: '', version: 'v1', resource: 'nodes' }
 const osLabel = 'kubernetes.io/os'
 
-export function saysWindows({ spec }: Pod): boolean {
+export function isWindowsPod({ spec }: Pod): boolean {
   return spec.os.name === 'windows' || spec.nodeSelector[osLabel] === 'windows'
 }
 
 /** Returns false if the Node cannot be read. */
-export async function isOnWindows(
+export async function isOnWindowsNode(
   { session }: ApiClient,
   { spec }: Pod,
   signal: AbortSignal,
@@ -179,13 +180,13 @@ export async function isOnWindows(
   if (spec.nodeName === '') return false
   const path = resourcePath(nodes, { name: spec.nodeName })
   try {
-    const answer = await session.request({
+    const response = await session.request({
       method: 'GET',
       path,
       purpose: `read node ${spec.nodeName}`,
       signal,
     })
-    const node = z.object({ metadata: z.object({ labels }) }).safeParse(await answer.json())
+    const node = z.object({ metadata: z.object({ labels }) }).safeParse(await response.json())
     return node.data?.metadata.labels[osLabel] === 'windows'
   } catch (error) {
     if (isAppError(error) && !signal.aborted) return false
@@ -194,9 +195,9 @@ export async function isOnWindows(
 }
 
 /** @throws AppError `gone` if the container is missing or not running */
-export function runningContainer(pod: Pod, named: string): string {
-  const { name } = containerOf(pod, named)
-  const why = whyNotRunning(pod, name)
-  if (why !== null) throw new AppError(why)
+export function requireRunningContainer(pod: Pod, requestedName: string): string {
+  const { name } = resolveContainer(pod, requestedName)
+  const error = getNotRunningError(pod, name)
+  if (error !== null) throw new AppError(error)
   return name
 }

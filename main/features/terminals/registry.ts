@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto'
 import { type Clock, Observable } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
-import type { LeftPod, TerminalList } from '#shared/ipc/index.ts'
+import type { LeftoverPod, TerminalList } from '#shared/ipc/index.ts'
 import { LiveTerminal } from './liveTerminal.ts'
-import type { Origin, Size } from './origin.ts'
+import type { Size, TerminalSource } from './origin.ts'
 
 interface RegistryOptions {
   readonly clock: Clock
@@ -11,15 +11,15 @@ interface RegistryOptions {
 }
 
 /** Each terminal uses a connection and buffers up to 1 MB of output. */
-const mostTerminals = 50
+const maxTerminals = 50
 
 /** Tracks all terminals, whether or not a page is showing them. */
-export class Registry {
-  readonly list = new Observable<TerminalList>({ terminals: [], left: [] })
+export class TerminalRegistry {
+  readonly list = new Observable<TerminalList>({ terminals: [], leftoverPods: [] })
   readonly #options: RegistryOptions
   readonly #terminals = new Map<string, LiveTerminal>()
   #reserved = 0
-  #left: readonly LeftPod[] = []
+  #leftoverPods: readonly LeftoverPod[] = []
 
   constructor(options: RegistryOptions) {
     this.#options = options
@@ -30,28 +30,28 @@ export class Registry {
    * @throws AppError `invalid` if the limit is reached
    */
   reserve(): () => void {
-    this.#requireRoom()
+    this.#assertCapacity()
     this.#reserved += 1
-    let isKept = true
+    let isReserved = true
     return () => {
-      if (isKept) this.#reserved -= 1
-      isKept = false
+      if (isReserved) this.#reserved -= 1
+      isReserved = false
     }
   }
 
-  #requireRoom(): void {
-    if (this.#terminals.size + this.#reserved < mostTerminals) return
-    const message = `You have reached the limit of ${mostTerminals} terminals. Close a terminal first.`
+  #assertCapacity(): void {
+    if (this.#terminals.size + this.#reserved < maxTerminals) return
+    const message = `You have reached the limit of ${maxTerminals} terminals. Close a terminal first.`
     throw new AppError({ kind: 'invalid', reason: 'TooManyTerminals', message })
   }
 
-  open(origin: Origin, size: Size): LiveTerminal {
-    this.#requireRoom()
+  open(source: TerminalSource, size: Size): LiveTerminal {
+    this.#assertCapacity()
     const id = randomUUID()
-    const changed = (): void => this.#changed()
-    const terminal = new LiveTerminal({ ...this.#options, id, origin, size, changed })
+    const onChange = (): void => this.#publish()
+    const terminal = new LiveTerminal({ ...this.#options, id, source, size, onChange })
     this.#terminals.set(id, terminal)
-    this.#changed()
+    this.#publish()
     return terminal
   }
 
@@ -61,8 +61,8 @@ export class Registry {
 
   /** @throws AppError `gone` */
   get(id: string): LiveTerminal {
-    const found = this.find(id)
-    if (found !== null) return found
+    const terminal = this.find(id)
+    if (terminal !== null) return terminal
     throw new AppError({ kind: 'gone', reason: 'NoTerminal', message: 'This terminal was closed.' })
   }
 
@@ -70,23 +70,26 @@ export class Registry {
     const terminal = this.get(id)
     this.#terminals.delete(id)
     terminal.close()
-    this.#changed()
+    this.#publish()
   }
 
   closeAll(): void {
     for (const terminal of this.#terminals.values()) terminal.close()
     this.#terminals.clear()
-    this.#changed()
+    this.#publish()
   }
 
   /** Leftover debug Pods are listed only after their terminal is closed. */
-  setLeft(left: readonly LeftPod[]): void {
-    this.#left = left
-    this.#changed()
+  setLeftoverPods(pods: readonly LeftoverPod[]): void {
+    this.#leftoverPods = pods
+    this.#publish()
   }
 
-  #changed(): void {
+  #publish(): void {
     const terminals = [...this.#terminals.values()].map(({ terminal }) => terminal)
-    this.list.set({ terminals, left: this.#left.filter(({ id }) => !this.#terminals.has(id)) })
+    this.list.set({
+      terminals,
+      leftoverPods: this.#leftoverPods.filter(({ id }) => !this.#terminals.has(id)),
+    })
   }
 }

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { isNotFoundCode, readMark, shellAttempts } from './shell.ts'
+import { getShellCommands, isNotFoundCode, parseShellMarker } from './shell.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'shells-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -20,22 +20,22 @@ describe.skipIf(process.platform === 'win32')('shell launcher', () => {
     for (const name of there)
       writeFileSync(join(path, name), `#!/bin/sh\necho ran ${name}\n`, { mode: 0o755 })
     symlinkSync('/bin/sh', join(path, 'sh'))
-    const [, ...words] = shellAttempts(false, true)[0] ?? []
-    const { stdout } = spawnSync('/bin/sh', words, { env: { PATH: path }, input: 'echo ran sh $TERM\n' })
-    const { shell, rest } = readMark(stdout)
+    const [, ...args] = getShellCommands(false, true)[0] ?? []
+    const { stdout } = spawnSync('/bin/sh', args, { env: { PATH: path }, input: 'echo ran sh $TERM\n' })
+    const { shell, rest } = parseShellMarker(stdout)
     expect(shell).toBe(best)
     expect(Buffer.from(rest).toString().trim()).toBe(best === 'sh' ? 'ran sh xterm-256color' : `ran ${best}`)
   })
 
   it('prints no marker without a TTY', () => {
-    const [, ...words] = shellAttempts(false, false)[0] ?? []
-    expect(spawnSync('/bin/sh', words, { input: 'echo only\n' }).stdout.toString()).toBe('only\n')
+    const [, ...args] = getShellCommands(false, false)[0] ?? []
+    expect(spawnSync('/bin/sh', args, { input: 'echo only\n' }).stdout.toString()).toBe('only\n')
   })
 })
 
 it('falls back to other shells, and uses PowerShell or cmd on Windows', () => {
-  expect(shellAttempts(false, true).slice(1)).toEqual([['bash'], ['ash'], ['/busybox/sh']])
-  expect(shellAttempts(true, true)).toEqual([['powershell'], ['cmd']])
+  expect(getShellCommands(false, true).slice(1)).toEqual([['bash'], ['ash'], ['/busybox/sh']])
+  expect(getShellCommands(true, true)).toEqual([['powershell'], ['cmd']])
 })
 
 it.each([
@@ -47,7 +47,7 @@ it.each([
   '\u001b]7777;BASH\u0007',
   'x\u001b]7777;sh\u0007',
 ])('leaves output without a valid marker unchanged: %j', text => {
-  const { shell, rest } = readMark(Buffer.from(text))
+  const { shell, rest } = parseShellMarker(Buffer.from(text))
   expect([shell, Buffer.from(rest).toString()]).toEqual([null, text])
 })
 

@@ -2,18 +2,18 @@
 const linuxShells = ['bash', 'ash', 'sh']
 
 /** An OSC sequence that the launcher prints to identify the shell. xterm does not display it. */
-const mark = /^\u001b\]7777;([a-z]+)\u0007/
+const markerPattern = /^\u001b\]7777;([a-z]+)\u0007/
 
 /**
  * Returns the commands to try, in order, to start a shell.
  * @param isTty if false, the marker is omitted so that the output is only the shell's
  */
-export function shellAttempts(isWindows: boolean, isTty: boolean): readonly (readonly string[])[] {
+export function getShellCommands(isWindows: boolean, isTty: boolean): readonly (readonly string[])[] {
   if (isWindows) return [['powershell'], ['cmd']]
   // Finds and runs the preferred shell in one exec, using only POSIX features.
-  const find = `for s in ${linuxShells.join(' ')}; do command -v $s >/dev/null 2>&1 && break; done`
-  const say = isTty ? `; export TERM=xterm-256color; printf '\\033]7777;%s\\007' $s` : ''
-  return [['sh', '-c', `${find}${say}; exec $s`], ['bash'], ['ash'], ['/busybox/sh']]
+  const findShell = `for s in ${linuxShells.join(' ')}; do command -v $s >/dev/null 2>&1 && break; done`
+  const printMarker = isTty ? `; export TERM=xterm-256color; printf '\\033]7777;%s\\007' $s` : ''
+  return [['sh', '-c', `${findShell}${printMarker}; exec $s`], ['bash'], ['ash'], ['/busybox/sh']]
 }
 
 /** The shell names for error messages. */
@@ -22,10 +22,13 @@ export function shellNames(isWindows: boolean): string {
 }
 
 /** Extracts the shell's name from the first output and strips the marker. */
-export function readMark(output: Uint8Array): { readonly shell: string | null; readonly rest: Uint8Array } {
+export function parseShellMarker(output: Uint8Array): {
+  readonly shell: string | null
+  readonly rest: Uint8Array
+} {
   const head = Buffer.from(output.buffer, output.byteOffset, Math.min(output.byteLength, 64))
-  const [whole = '', shell = null] = mark.exec(head.toString('latin1')) ?? []
-  return { shell, rest: output.subarray(whole.length) }
+  const [marker = '', shell = null] = markerPattern.exec(head.toString('latin1')) ?? []
+  return { shell, rest: output.subarray(marker.length) }
 }
 
 /** 126 means "not executable" and 127 means "command not found". */

@@ -9,8 +9,8 @@ import type { OpenContexts } from '#main/cluster/api/index.ts'
 import { type Clock, observeState } from '#shared/async/index.ts'
 import type { ContextEntry, HandlersOf } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import type { LocalPlaces } from './local/paths.ts'
-import { containerPath, refuseTransfers } from './refuse.ts'
+import type { LocalPaths } from './local/paths.ts'
+import { assertCanTransfer, normalizeContainerPath } from './refuse.ts'
 import { TransferRegistry } from './registry.ts'
 import { readFolder } from './remote/folder.ts'
 
@@ -18,8 +18,8 @@ export interface TransfersOptions {
   readonly contexts: OpenContexts
   readonly clock: Clock
   readonly onBug: (error: unknown) => void
-  readonly entryOf: (context: ContextId) => ContextEntry | null
-  readonly places: LocalPlaces
+  readonly getContextEntry: (context: ContextId) => ContextEntry | null
+  readonly localPaths: LocalPaths
 }
 
 export interface Transfers {
@@ -30,16 +30,16 @@ export interface Transfers {
 
 export function createTransfers(options: TransfersOptions): Transfers {
   const registry = new TransferRegistry(options)
-  const sessionOf = (context: ContextId) => {
-    refuseTransfers(options.entryOf(context), context)
+  const getSession = (context: ContextId) => {
+    assertCanTransfer(options.getContextEntry(context), context)
     return options.contexts.get(context).session
   }
   return {
     handlers: {
       'transfers.list': (_params, notify) => observeState(registry.list, notify),
-      'transfers.folder': async ({ context, path, ...place }, signal) =>
-        await readFolder({ session: sessionOf(context), ...place }, containerPath(path), signal),
-      'transfers.start': async wish => registry.start(sessionOf(wish.context), wish),
+      'transfers.folder': async ({ context, path, ...target }, signal) =>
+        await readFolder({ session: getSession(context), ...target }, normalizeContainerPath(path), signal),
+      'transfers.start': async request => registry.start(getSession(request.context), request),
       'transfers.cancel': async ({ id }) => {
         registry.cancel(id)
         return null

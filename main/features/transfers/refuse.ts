@@ -4,19 +4,19 @@ import type { ContextEntry } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
 /** @throws AppError if the context is a snapshot, the sample cluster or read-only */
-export function refuseTransfers(entry: ContextEntry | null, context: ContextId): void {
-  const why = entry === null ? null : whyNot(entry)
-  if (why === null) return
+export function assertCanTransfer(entry: ContextEntry | null, context: ContextId): void {
+  const message = entry === null ? null : getBlockReason(entry)
+  if (message === null) return
   const reason = entry?.origin === 'kubeconfig' ? 'ProtectedContext' : 'NoCluster'
-  throw new AppError({ kind: 'invalid', reason, context, resource: 'copy files', message: why })
+  throw new AppError({ kind: 'invalid', reason, context, resource: 'copy files', message })
 }
 
-function whyNot({ origin, isProtected, writeBlock, name }: ContextEntry): string | null {
+function getBlockReason({ origin, isReadOnly, writeBlock, name }: ContextEntry): string | null {
   if (origin === 'snapshot') return `Container files are unavailable because ${name} is an offline snapshot.`
   if (origin === 'sample')
     return 'Container files are unavailable in the sample cluster, because its Pods are simulated.'
   if (writeBlock !== undefined) return writeBlock
-  return isProtected
+  return isReadOnly
     ? `Listing and copying files runs commands in the container, which is blocked because ${name} is read-only. Allow writes in Settings.`
     : null
 }
@@ -25,13 +25,13 @@ function whyNot({ origin, isProtected, writeBlock, name }: ContextEntry): string
  * Normalizes a path and removes any trailing slash.
  * @throws AppError `invalid` if the path is relative
  */
-export function containerPath(written: string): string {
-  if (written.startsWith('/') && !written.includes('\0')) {
-    const normal = posix.normalize(written)
-    return normal.length > 1 && normal.endsWith('/') ? normal.slice(0, -1) : normal
+export function normalizeContainerPath(input: string): string {
+  if (input.startsWith('/') && !input.includes('\0')) {
+    const normalized = posix.normalize(input)
+    return normalized.length > 1 && normalized.endsWith('/') ? normalized.slice(0, -1) : normalized
   }
   throw new AppError({
     kind: 'invalid',
-    message: `“${written}” is not an absolute path. Start it with /, as in /etc/hosts.`,
+    message: `“${input}” is not an absolute path. Start it with /, as in /etc/hosts.`,
   })
 }

@@ -5,23 +5,23 @@ import { AppError } from '#shared/errors/index.ts'
 import type { Contract, ParamsOf, Transfer } from '#shared/ipc/index.ts'
 import { copyFromContainer } from './copies/fromContainer.ts'
 import { copyToContainer } from './copies/toContainer.ts'
-import type { LocalPlaces } from './local/paths.ts'
-import { containerPath } from './refuse.ts'
+import type { LocalPaths } from './local/paths.ts'
+import { normalizeContainerPath } from './refuse.ts'
 import { RunningTransfer } from './transfer.ts'
 
-type Wish = ParamsOf<Contract['transfers.start']>
+type TransferRequest = ParamsOf<Contract['transfers.start']>
 
 export interface RegistryOptions {
   readonly clock: Clock
-  readonly places: LocalPlaces
+  readonly localPaths: LocalPaths
   readonly onBug: (error: unknown) => void
 }
 
 /** More concurrent transfers would only slow each other down. */
-const mostRunning = 8
-const mostKept = 100
+const maxRunning = 8
+const maxListed = 100
 /** An unresponsive disk must not block shutdown. */
-const longestClosingMillis = 2000
+const closeTimeoutMs = 2000
 
 /** Tracks transfers, newest first. They keep running when the page changes. */
 export class TransferRegistry {
@@ -34,36 +34,36 @@ export class TransferRegistry {
   }
 
   /** @throws AppError if a path is not absolute or too many transfers are running */
-  start(session: ClusterSession, wish: Wish): { readonly id: string } {
-    const { clock, places, onBug } = this.#options
-    const { context, namespace, pod, container, direction, mayOverwrite } = wish
-    const isFrom = direction === 'fromContainer'
-    const source = isFrom ? containerPath(wish.source) : wish.source
-    const destination = isFrom ? wish.destination : containerDestination(wish.destination)
+  start(session: ClusterSession, request: TransferRequest): { readonly id: string } {
+    const { clock, localPaths, onBug } = this.#options
+    const { context, namespace, pod, container, direction, overwrite } = request
+    const isDownload = direction === 'fromContainer'
+    const source = isDownload ? normalizeContainerPath(request.source) : request.source
+    const destination = isDownload ? request.destination : normalizeDestination(request.destination)
     const running = [...this.#transfers.values()].filter(({ state }) => state.phase === 'running')
-    if (running.length >= mostRunning) throw tooMany()
+    if (running.length >= maxRunning) throw tooManyTransfersError()
     const id = randomUUID()
-    const place = { context, namespace, pod, container }
+    const target = { context, namespace, pod, container }
     const transfer = new RunningTransfer(
-      { ...place, id, direction, source, destination, startedAt: clock.now() },
+      { ...target, id, direction, source, destination, startedAt: clock.now() },
       {
         clock,
         session,
         onBug,
         onChange: () => this.#refresh(),
-        work: given =>
-          (isFrom ? copyFromContainer : copyToContainer)({
+        work: controls =>
+          (isDownload ? copyFromContainer : copyToContainer)({
             container: { session, namespace, pod, container },
             source,
             destination,
-            mayOverwrite,
-            places,
-            ...given,
+            overwrite,
+            localPaths,
+            ...controls,
           }),
       },
     )
     this.#transfers.set(id, transfer)
-    this.#forgetOldest()
+    this.#pruneFinished()
     this.#refresh()
     return { id }
   }
@@ -85,9 +85,9 @@ export class TransferRegistry {
   async close(): Promise<void> {
     const all = [...this.#transfers.values()]
     for (const transfer of all) transfer.cancel('Gatehouse was closed.')
-    const { promise: isLate, resolve } = Promise.withResolvers<void>()
-    const timer = this.#options.clock.after(longestClosingMillis, resolve)
-    await Promise.race([isLate, Promise.all(all.map(({ done }) => done))])
+    const { promise: timeout, resolve } = Promise.withResolvers<void>()
+    const timer = this.#options.clock.after(closeTimeoutMs, resolve)
+    await Promise.race([timeout, Promise.all(all.map(({ done }) => done))])
     timer.cancel()
   }
 
@@ -98,9 +98,9 @@ export class TransferRegistry {
     return transfer
   }
 
-  #forgetOldest(): void {
+  #pruneFinished(): void {
     for (const [id, { state }] of this.#transfers) {
-      if (this.#transfers.size <= mostKept) return
+      if (this.#transfers.size <= maxListed) return
       if (state.phase !== 'running') this.#transfers.delete(id)
     }
   }
@@ -111,12 +111,12 @@ export class TransferRegistry {
 }
 
 /** Keeps a trailing slash, which requires the destination to be a folder. */
-function containerDestination(written: string): string {
-  const normal = containerPath(written)
-  return written.endsWith('/') && normal !== '/' ? `${normal}/` : normal
+function normalizeDestination(input: string): string {
+  const normalized = normalizeContainerPath(input)
+  return input.endsWith('/') && normalized !== '/' ? `${normalized}/` : normalized
 }
 
-function tooMany(): AppError {
-  const message = `${mostRunning} transfers are already in progress. Wait for one to finish, or cancel one.`
+function tooManyTransfersError(): AppError {
+  const message = `${maxRunning} transfers are already in progress. Wait for one to finish, or cancel one.`
   return new AppError({ kind: 'throttled', message })
 }

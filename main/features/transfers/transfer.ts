@@ -2,7 +2,7 @@ import type { ClusterSession } from '#main/cluster/session/index.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
 import { AppError, isAppError, isCancelled } from '#shared/errors/index.ts'
 import type { Transfer } from '#shared/ipc/index.ts'
-import type { Copy, Progress } from './copies/copy.ts'
+import type { CopyRequest, Progress } from './copies/copy.ts'
 
 export type TransferStart = Omit<
   Transfer,
@@ -12,8 +12,8 @@ export type TransferStart = Omit<
   | 'totalBytes'
   | 'bytesPerSecond'
   | 'files'
-  | 'refused'
-  | 'refusedCount'
+  | 'skipped'
+  | 'skippedCount'
   | 'endedAt'
 >
 
@@ -21,36 +21,43 @@ export interface TransferOptions {
   readonly clock: Clock
   readonly session: ClusterSession
   /** Performs the copy. Must stop when the signal aborts. */
-  readonly work: (given: Pick<Copy, 'signal' | 'progress'>) => Promise<void>
+  readonly work: (controls: Pick<CopyRequest, 'signal' | 'progress'>) => Promise<void>
   readonly onChange: () => void
   readonly onBug: (error: unknown) => void
 }
 
-const mostRefused = 200
-const longestText = 1000
-const tickMillis = 250
+const maxSkippedEntries = 200
+const maxTextLength = 1000
+const progressIntervalMs = 250
 /** A short window, so that a stall shows quickly in the rate. */
-const rateMillis = 3000
+const rateWindowMs = 3000
 
 /** Runs one transfer and publishes its progress. */
 export class RunningTransfer {
   readonly done: Promise<void>
   readonly #options: TransferOptions
-  readonly #ending = new AbortController()
-  readonly #refused: { readonly path: string; readonly why: string }[] = []
+  readonly #abortController = new AbortController()
+  readonly #skipped: { readonly path: string; readonly reason: string }[] = []
   readonly #samples: { readonly at: number; readonly bytes: number }[] = []
   #state: Transfer
   #bytes = 0
   #totalBytes: number | null = null
   #files = 0
-  #refusedCount = 0
+  #skippedCount = 0
   #timer: Timer
 
   constructor(start: TransferStart, options: TransferOptions) {
     this.#options = options
-    const nothing = { bytes: 0, totalBytes: null, bytesPerSecond: 0, files: 0, refused: [], refusedCount: 0 }
-    this.#state = { ...start, ...nothing, phase: 'running' }
-    this.#timer = options.clock.after(tickMillis, () => this.#tick())
+    const initialCounts = {
+      bytes: 0,
+      totalBytes: null,
+      bytesPerSecond: 0,
+      files: 0,
+      skipped: [],
+      skippedCount: 0,
+    }
+    this.#state = { ...start, ...initialCounts, phase: 'running' }
+    this.#timer = options.clock.after(progressIntervalMs, () => this.#tick())
     this.done = this.#run()
   }
 
@@ -59,30 +66,30 @@ export class RunningTransfer {
   }
 
   cancel(message = 'The transfer was canceled.'): void {
-    this.#ending.abort(new AppError({ kind: 'cancelled', context: this.#state.context, message }))
+    this.#abortController.abort(new AppError({ kind: 'cancelled', context: this.#state.context, message }))
   }
 
   async #run(): Promise<void> {
     const { session, work, onBug } = this.#options
-    const closed = session.state.subscribe(({ phase }) => {
+    const unsubscribe = session.state.subscribe(({ phase }) => {
       if (phase === 'closed') this.cancel('The transfer was canceled because the context was closed.')
     })
     try {
-      await work({ signal: this.#ending.signal, progress: this.#progress })
+      await work({ signal: this.#abortController.signal, progress: this.#progress })
       this.#end({ phase: 'done' })
     } catch (error) {
-      const isOurs = isAppError(error) || isCancelled(error)
-      if (!isOurs) onBug(error)
-      this.#end(this.#failed(error))
+      const isExpected = isAppError(error) || isCancelled(error)
+      if (!isExpected) onBug(error)
+      this.#end(this.#toFailure(error))
     } finally {
-      closed()
+      unsubscribe()
     }
   }
 
-  #failed(error: unknown): Pick<Transfer, 'phase' | 'reason'> {
-    const { signal } = this.#ending
-    if (!signal.aborted) return { phase: 'failed', reason: bodyOf(error) }
-    const reason = bodyOf(signal.reason)
+  #toFailure(error: unknown): Pick<Transfer, 'phase' | 'reason'> {
+    const { signal } = this.#abortController
+    if (!signal.aborted) return { phase: 'failed', reason: toErrorBody(error) }
+    const reason = toErrorBody(signal.reason)
     const causes = isAppError(error) ? error.body.causes : undefined
     return { phase: 'cancelled', reason: causes === undefined ? reason : { ...reason, causes } }
   }
@@ -100,19 +107,20 @@ export class RunningTransfer {
     onEntry: () => {
       this.#files++
     },
-    onRefused: (path, why) => {
-      this.#refusedCount++
-      if (this.#refused.length < mostRefused)
-        this.#refused.push({ path: path.slice(0, longestText), why: why.slice(0, longestText) })
+    onSkipped: (path, reason) => {
+      this.#skippedCount++
+      if (this.#skipped.length < maxSkippedEntries)
+        this.#skipped.push({ path: path.slice(0, maxTextLength), reason: reason.slice(0, maxTextLength) })
     },
   }
 
   #tick(): void {
-    this.#timer = this.#options.clock.after(tickMillis, () => this.#tick())
+    this.#timer = this.#options.clock.after(progressIntervalMs, () => this.#tick())
     const now = this.#options.clock.elapsed()
     this.#samples.push({ at: now, bytes: this.#bytes })
-    while (this.#samples.length > 2 && (this.#samples[0]?.at ?? now) < now - rateMillis) this.#samples.shift()
-    this.#tell({ bytesPerSecond: this.#rate() })
+    while (this.#samples.length > 2 && (this.#samples[0]?.at ?? now) < now - rateWindowMs)
+      this.#samples.shift()
+    this.#publish({ bytesPerSecond: this.#rate() })
   }
 
   #rate(): number {
@@ -123,19 +131,19 @@ export class RunningTransfer {
 
   #end(outcome: Pick<Transfer, 'phase' | 'reason'>): void {
     this.#timer.cancel()
-    this.#tell({ ...outcome, bytesPerSecond: 0, endedAt: this.#options.clock.now() })
+    this.#publish({ ...outcome, bytesPerSecond: 0, endedAt: this.#options.clock.now() })
   }
 
-  #tell(change: Partial<Transfer>): void {
+  #publish(change: Partial<Transfer>): void {
     const counts = { bytes: this.#bytes, totalBytes: this.#totalBytes, files: this.#files }
-    const isSame = this.#state.refusedCount === this.#refusedCount
-    const refused = isSame ? this.#state.refused : [...this.#refused]
-    this.#state = { ...this.#state, ...counts, refused, refusedCount: this.#refusedCount, ...change }
+    const isSame = this.#state.skippedCount === this.#skippedCount
+    const skipped = isSame ? this.#state.skipped : [...this.#skipped]
+    this.#state = { ...this.#state, ...counts, skipped, skippedCount: this.#skippedCount, ...change }
     this.#options.onChange()
   }
 }
 
-function bodyOf(error: unknown) {
+function toErrorBody(error: unknown) {
   if (isAppError(error)) return error.body
   const message = 'The transfer failed because of an internal error. See the log in Diagnostics.'
   return { kind: 'internal', message } as const

@@ -1,113 +1,117 @@
-import { ComputedState, FollowedKind } from '#main/cluster/live/index.ts'
-import type { ClusterUsage, MetricsState, NamespaceUsage, PodUsage, QuotaLine } from '#shared/ipc/index.ts'
-import { nodeFacts, type PodFact, podFacts, quotaFacts } from './facts.ts'
+import { ComputedState, KindWatch } from '#main/cluster/live/index.ts'
+import type { ClusterUsage, MetricsState, NamespaceUsage, PodUsage, QuotaEntry } from '#shared/ipc/index.ts'
+import { nodeResourceStores, type PodResources, podResourceStores, quotaResourceStores } from './facts.ts'
 import type { UsageSetup } from './rows.ts'
-import { count, emptyTally, figuresOf, nodeUsageOf, podUsageOf, type Tally } from './tallies.ts'
+import { addToTally, emptyTally, type Tally, toNodeUsage, toPodUsage, toUsageValues } from './tallies.ts'
 
-const mostNodes = 5000
-const mostNamespaces = 5000
-const mostIncomplete = 500
+const maxNodes = 5000
+const maxNamespaces = 5000
+const maxIncompletePods = 500
 /** Each update recomputes the totals over all Pods in the cluster. */
-const gatherFor = 2000
+const debounceMs = 2000
 
 /** Streams the requests, limits and usage of all nodes and namespaces. */
-export function clusterUsage(setup: UsageSetup): ComputedState<ClusterUsage> {
+export function watchClusterUsage(setup: UsageSetup): ComputedState<ClusterUsage> {
   const { api, watches, clock, feed, notify } = setup
-  const changed = (): void => state.changed()
-  const follow = { api, watches, changed }
-  const pods = new FollowedKind(follow, { group: '', kind: 'Pod', stores: podFacts })
-  const nodes = new FollowedKind(follow, { group: '', kind: 'Node', stores: nodeFacts })
-  const quotas = new FollowedKind(follow, { group: '', kind: 'ResourceQuota', stores: quotaFacts })
-  const looks = [
-    feed.look([{ kind: 'pods', namespace: '' }], changed),
-    feed.look([{ kind: 'nodes', namespace: '' }], changed),
+  const onChange = (): void => state.invalidate()
+  const watchOptions = { api, watches, onChange }
+  const pods = new KindWatch(watchOptions, { group: '', kind: 'Pod', stores: podResourceStores })
+  const nodes = new KindWatch(watchOptions, { group: '', kind: 'Node', stores: nodeResourceStores })
+  const quotas = new KindWatch(watchOptions, {
+    group: '',
+    kind: 'ResourceQuota',
+    stores: quotaResourceStores,
+  })
+  const subscriptions = [
+    feed.subscribe([{ kind: 'pods', namespace: '' }], onChange),
+    feed.subscribe([{ kind: 'nodes', namespace: '' }], onChange),
   ]
   const unsubscribe = api.discovery.subscribe(() => {
-    for (const followed of [pods, nodes, quotas]) followed.look()
-    changed()
+    for (const watch of [pods, nodes, quotas]) watch.syncDiscovery()
+    onChange()
   })
-  const make = (): ClusterUsage => {
+  const compute = (): ClusterUsage => {
     const source = pods.source()
-    const { byNode, byNamespace, incomplete } = summed(pods.facts, setup)
+    const { byNode, byNamespace, incomplete } = aggregatePods(pods.facts, setup)
     const nodeList = nodes.facts
-      .slice(0, mostNodes)
-      .map(node => nodeUsageOf(node, byNode.get(node.name), feed.nodes.items.get(`/${node.name}`), source))
-    const namespaces = namespacesOf(byNamespace, quotas.facts)
+      .slice(0, maxNodes)
+      .map(node => toNodeUsage(node, byNode.get(node.name), feed.nodes.items.get(`/${node.name}`), source))
+    const namespaces = buildNamespaceUsage(byNamespace, quotas.facts)
     return {
-      metrics: worse(looks.map(look => look.state())),
+      metrics: worstMetricsState(subscriptions.map(subscription => subscription.state())),
       sources: [source, nodes.source(), quotas.source()],
       nodes: nodeList,
-      namespaces: namespaces.slice(0, mostNamespaces),
-      incomplete: incomplete.slice(0, mostIncomplete),
+      namespaces: namespaces.slice(0, maxNamespaces),
+      incomplete: incomplete.slice(0, maxIncompletePods),
       omitted: {
-        nodes: Math.max(0, nodes.total - mostNodes),
-        namespaces: Math.max(0, namespaces.length - mostNamespaces),
-        incomplete: Math.max(0, incomplete.length - mostIncomplete),
+        nodes: Math.max(0, nodes.total - maxNodes),
+        namespaces: Math.max(0, namespaces.length - maxNamespaces),
+        incomplete: Math.max(0, incomplete.length - maxIncompletePods),
       },
     }
   }
   const release = (): void => {
     unsubscribe()
-    for (const open of [pods, nodes, quotas, ...looks]) open.close()
+    for (const resource of [pods, nodes, quotas, ...subscriptions]) resource.close()
   }
-  const state = new ComputedState({ clock, notify, make, release, pause: gatherFor })
-  state.changed()
+  const state = new ComputedState({ clock, notify, compute, release, debounceMs })
+  state.invalidate()
   return state
 }
 
-interface Space extends Tally {
+interface NamespaceTally extends Tally {
   incomplete: number
 }
 
-function summed(pods: readonly PodFact[], { feed }: UsageSetup) {
+function aggregatePods(pods: readonly PodResources[], { feed }: UsageSetup) {
   const byNode = new Map<string, Tally>()
-  const byNamespace = new Map<string, Space>()
+  const byNamespace = new Map<string, NamespaceTally>()
   const incomplete: PodUsage[] = []
   for (const pod of pods) {
-    const measured = feed.pods.items.get(`${pod.namespace}/${pod.name}`)
-    const space = byNamespace.get(pod.namespace) ?? { ...emptyTally(), incomplete: 0 }
-    byNamespace.set(pod.namespace, space)
-    count(space, pod, measured)
-    if (lacksWhatMatters(pod)) {
-      space.incomplete++
-      incomplete.push(podUsageOf(pod, measured))
+    const metrics = feed.pods.items.get(`${pod.namespace}/${pod.name}`)
+    const tally = byNamespace.get(pod.namespace) ?? { ...emptyTally(), incomplete: 0 }
+    byNamespace.set(pod.namespace, tally)
+    addToTally(tally, pod, metrics)
+    if (hasIncompleteResources(pod)) {
+      tally.incomplete++
+      incomplete.push(toPodUsage(pod, metrics))
     }
     if (pod.node === '') continue
     const node = byNode.get(pod.node) ?? emptyTally()
     byNode.set(pod.node, node)
-    count(node, pod, measured)
+    addToTally(node, pod, metrics)
   }
   incomplete.sort((a, b) => (b.memory.used ?? -1) - (a.memory.used ?? -1))
   return { byNode, byNamespace, incomplete }
 }
 
 /** CPU limits are often omitted on purpose. A Pod missing the others is evicted first. */
-function lacksWhatMatters({ missing }: PodFact): boolean {
-  return missing.some(word => word !== 'cpu limit')
+function hasIncompleteResources({ missing }: PodResources): boolean {
+  return missing.some(field => field !== 'cpu limit')
 }
 
-function namespacesOf(
-  spaces: ReadonlyMap<string, Space>,
-  quotas: readonly { readonly namespace: string; readonly lines: readonly QuotaLine[] }[],
+function buildNamespaceUsage(
+  tallies: ReadonlyMap<string, NamespaceTally>,
+  quotas: readonly { readonly namespace: string; readonly lines: readonly QuotaEntry[] }[],
 ): readonly NamespaceUsage[] {
-  const lines = new Map<string, QuotaLine[]>()
+  const lines = new Map<string, QuotaEntry[]>()
   for (const quota of quotas)
     lines.set(quota.namespace, [...(lines.get(quota.namespace) ?? []), ...quota.lines])
-  const names = [...new Set([...spaces.keys(), ...lines.keys()])].sort()
+  const names = [...new Set([...tallies.keys(), ...lines.keys()])].sort()
   return names.map(name => {
-    const { requests, limits, used, pods, incomplete } = spaces.get(name) ?? {
+    const { requests, limits, used, pods, incomplete } = tallies.get(name) ?? {
       ...emptyTally(),
       incomplete: 0,
     }
-    return { name, pods, incomplete, quotas: lines.get(name) ?? [], ...figuresOf(used, requests, limits) }
+    return { name, pods, incomplete, quotas: lines.get(name) ?? [], ...toUsageValues(used, requests, limits) }
   })
 }
 
-const order: readonly MetricsState['state'][] = ['failing', 'denied', 'loading', 'absent', 'live']
+const severityOrder: readonly MetricsState['state'][] = ['failing', 'denied', 'loading', 'absent', 'live']
 
 /** Returns the state that most needs the user's attention. */
-export function worse(states: readonly MetricsState[]): MetricsState {
-  const sorted = [...states].sort((a, b) => order.indexOf(a.state) - order.indexOf(b.state))
+export function worstMetricsState(states: readonly MetricsState[]): MetricsState {
+  const sorted = [...states].sort((a, b) => severityOrder.indexOf(a.state) - severityOrder.indexOf(b.state))
   const [first] = sorted
   if (first === undefined) throw new Error('expected at least one metrics state')
   return first

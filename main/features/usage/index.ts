@@ -10,23 +10,23 @@ import type { SettingsStore } from '#main/platform/settings/store.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import type { ContextId, Resource } from '#shared/kube/index.ts'
-import { clusterUsage } from './cluster.ts'
+import { watchClusterUsage } from './cluster.ts'
 import { MetricsFeeds } from './metricsFeed.ts'
-import { objectUsage } from './object.ts'
-import { type FollowedNumbers, followUse } from './order.ts'
+import { watchObjectUsage } from './object.ts'
+import { type MetricWatch, watchUsageColumn } from './order.ts'
 import { prometheusHandlers } from './prometheus/handlers.ts'
-import { RowsState, type UsageSetup } from './rows.ts'
+import { RowUsageStream, type UsageSetup } from './rows.ts'
 
 interface Usage {
   readonly handlers: HandlersOf<'usage'>
   /** Watches a usage column so that a table can sort by it. Returns null for other columns. */
-  follow(
+  watchMetric(
     context: ContextId,
     resource: Resource,
     namespaces: readonly string[],
     column: string,
-    changed: () => void,
-  ): FollowedNumbers | null
+    onChange: () => void,
+  ): MetricWatch | null
 }
 
 /** A context's data is released when its session closes. */
@@ -40,16 +40,16 @@ export function createUsage(options: {
   const feeds = new MetricsFeeds(clock)
   const setup = (context: ContextId, notify: () => void): UsageSetup => {
     const api = contexts.get(context)
-    return { api, watches, clock, feed: feeds.of(api), notify }
+    return { api, watches, clock, feed: feeds.get(api), notify }
   }
   return {
     handlers: {
       ...prometheusHandlers(options),
-      'usage.rows': (params, notify) => new RowsState(params, setup(params.context, notify)),
-      'usage.cluster': ({ context }, notify) => clusterUsage(setup(context, notify)),
-      'usage.object': (params, notify) => objectUsage(params, setup(params.context, notify)),
+      'usage.rows': (params, notify) => new RowUsageStream(params, setup(params.context, notify)),
+      'usage.cluster': ({ context }, notify) => watchClusterUsage(setup(context, notify)),
+      'usage.object': (params, notify) => watchObjectUsage(params, setup(params.context, notify)),
     },
-    follow: (context, resource, namespaces, column, changed) =>
-      followUse(() => feeds.of(contexts.get(context)), resource, namespaces, column, changed),
+    watchMetric: (context, resource, namespaces, column, onChange) =>
+      watchUsageColumn(() => feeds.get(contexts.get(context)), resource, namespaces, column, onChange),
   }
 }

@@ -1,94 +1,96 @@
 import { at, listAt, textAt } from '#shared/kube/index.ts'
-import { milliCores, noPair, type Pair, wholeUnits } from './amounts.ts'
-import { type Beats, Series } from './series.ts'
+import { type CpuMemory, parseMillicores, parseWholeUnits, unsetCpuMemory } from './amounts.ts'
+import { Series, type Timeline } from './series.ts'
 
-interface MeasuredPart {
+interface ContainerHistory {
   readonly series: Series
-  latest: Pair
-  beat: number
+  latest: CpuMemory
+  tick: number
 }
 
 /** The usage history of one Pod or node. */
-export class Measured {
-  readonly parts = new Map<string, MeasuredPart>()
+export class MetricsHistory {
+  readonly containers = new Map<string, ContainerHistory>()
   /** The last poll that included this object. */
-  beat = -1
+  tick = -1
 
   /** @param usages keyed by container name, or by an empty string for a node */
-  take(beat: number, usages: Iterable<readonly [string, unknown]>): void {
-    this.beat = beat
+  record(tick: number, usages: Iterable<readonly [string, unknown]>): void {
+    this.tick = tick
     for (const [name, usage] of usages) {
-      const cpu = milliCores(at(usage, 'cpu'))
-      const memory = wholeUnits(at(usage, 'memory'))
+      const cpu = parseMillicores(at(usage, 'cpu'))
+      const memory = parseWholeUnits(at(usage, 'memory'))
       if (cpu === null || memory === null) continue
-      const part = this.parts.get(name) ?? { series: new Series(), latest: noPair, beat }
-      this.parts.set(name, part)
-      part.series.write(beat, cpu, memory)
-      part.latest = { cpu, memory }
-      part.beat = beat
+      const container = this.containers.get(name) ?? { series: new Series(), latest: unsetCpuMemory, tick }
+      this.containers.set(name, container)
+      container.series.write(tick, cpu, memory)
+      container.latest = { cpu, memory }
+      container.tick = tick
     }
   }
 
   /** The total of all containers in the last poll. */
-  get latest(): Pair {
+  get latest(): CpuMemory {
     let cpu = 0
     let memory = 0
     let isMeasured = false
-    for (const part of this.parts.values()) {
-      if (part.beat !== this.beat) continue
-      cpu += part.latest.cpu ?? 0
-      memory += part.latest.memory ?? 0
+    for (const container of this.containers.values()) {
+      if (container.tick !== this.tick) continue
+      cpu += container.latest.cpu ?? 0
+      memory += container.latest.memory ?? 0
       isMeasured = true
     }
-    return isMeasured ? { cpu, memory } : noPair
+    return isMeasured ? { cpu, memory } : unsetCpuMemory
   }
 
-  latestOf(name: string): Pair {
-    const part = this.parts.get(name)
-    return part === undefined || part.beat !== this.beat ? noPair : part.latest
+  latestOf(name: string): CpuMemory {
+    const container = this.containers.get(name)
+    return container === undefined || container.tick !== this.tick ? unsetCpuMemory : container.latest
   }
 
-  at(beat: number): Pair {
-    let sum: Pair = noPair
-    for (const { series } of this.parts.values()) {
-      const cpu = series.cpuAt(beat)
+  at(tick: number): CpuMemory {
+    let sum: CpuMemory = unsetCpuMemory
+    for (const { series } of this.containers.values()) {
+      const cpu = series.cpuAt(tick)
       if (cpu === null) continue
-      sum = { cpu: (sum.cpu ?? 0) + cpu, memory: (sum.memory ?? 0) + (series.memoryAt(beat) ?? 0) }
+      sum = { cpu: (sum.cpu ?? 0) + cpu, memory: (sum.memory ?? 0) + (series.memoryAt(tick) ?? 0) }
     }
     return sum
   }
 }
 
 /** Keep missing items for a while, so that one failed scrape does not reset their history. */
-const lingers = 150_000
+const retentionMs = 150_000
 
 /** Histories keyed by `namespace/name` for Pods, or `/name` for nodes. */
-export class MeasuredItems {
-  readonly items = new Map<string, Measured>()
-  readonly #beats: Beats
+export class MetricsStore {
+  readonly items = new Map<string, MetricsHistory>()
+  readonly #timeline: Timeline
 
-  constructor(beats: Beats) {
-    this.#beats = beats
+  constructor(timeline: Timeline) {
+    this.#timeline = timeline
   }
 
-  take(beat: number, item: unknown): void {
+  record(tick: number, item: unknown): void {
     const key = `${textAt(item, 'metadata', 'namespace')}/${textAt(item, 'metadata', 'name')}`
-    const measured = this.items.get(key) ?? new Measured()
-    this.items.set(key, measured)
+    const history = this.items.get(key) ?? new MetricsHistory()
+    this.items.set(key, history)
     const usage = at(item, 'usage')
-    measured.take(
-      beat,
+    history.record(
+      tick,
       usage !== undefined
         ? [['', usage]]
-        : listAt(item, 'containers').map(part => [textAt(part, 'name'), at(part, 'usage')] as const),
+        : listAt(item, 'containers').map(
+            container => [textAt(container, 'name'), at(container, 'usage')] as const,
+          ),
     )
   }
 
   /** Removes expired items in a namespace. An empty string means all namespaces. */
   prune(namespace: string): void {
-    const oldest = this.#beats.at(this.#beats.last) - lingers
-    for (const [key, { beat }] of this.items) {
-      if (this.#beats.at(beat) < oldest && (namespace === '' || key.startsWith(`${namespace}/`)))
+    const oldest = this.#timeline.at(this.#timeline.last) - retentionMs
+    for (const [key, { tick }] of this.items) {
+      if (this.#timeline.at(tick) < oldest && (namespace === '' || key.startsWith(`${namespace}/`)))
         this.items.delete(key)
     }
   }

@@ -3,7 +3,7 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import { type Clock, Observable } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { MetricsFeed } from './metricsFeed.ts'
-import { followUse } from './order.ts'
+import { watchUsageColumn } from './order.ts'
 
 class ManualClock implements Clock {
   time = 1_000_000
@@ -23,7 +23,7 @@ class ManualClock implements Clock {
     return { cancel: () => void this.timers.delete(timer) }
   }
 
-  async pass(milliseconds: number): Promise<void> {
+  async advance(milliseconds: number): Promise<void> {
     const end = this.time + milliseconds
     for (;;) {
       const [next] = [...this.timers].filter(({ due }) => due <= end).sort((a, b) => a.due - b.due)
@@ -37,12 +37,12 @@ class ManualClock implements Clock {
   }
 }
 
-type Answer = (path: string) => unknown
+type Responder = (path: string) => unknown
 
 let clock: ManualClock
-let asked: string[]
-let answer: Answer
-let served: boolean
+let requestedPaths: string[]
+let respond: Responder
+let hasMetricsApi: boolean
 let feed: MetricsFeed
 const session = new Observable({ phase: 'ready' })
 const discovery = new Observable({ readAt: 1, failures: [], resources: [] })
@@ -54,93 +54,96 @@ const podMetrics = (namespace: string, name: string, cpu: string) => ({
 
 beforeEach(() => {
   clock = new ManualClock()
-  asked = []
-  served = true
-  answer = () => ({ items: [podMetrics('shop', 'web', '10m')] })
+  requestedPaths = []
+  hasMetricsApi = true
+  respond = () => ({ items: [podMetrics('shop', 'web', '10m')] })
   const api = {
     session: {
       state: session,
       namedNamespaces: () => ['shop', 'other'],
       request: async ({ path }: { readonly path: string }) => {
-        asked.push(path)
-        const value = answer(path)
+        requestedPaths.push(path)
+        const value = respond(path)
         return { json: async () => value }
       },
     },
     discovery,
     allowedNamespaces: async () => ['shop'],
     findKind: (group: string, kind: string) =>
-      served ? { group, version: 'v1beta1', resource: kind === 'PodMetrics' ? 'pods' : 'nodes' } : null,
+      hasMetricsApi
+        ? { group, version: 'v1beta1', resource: kind === 'PodMetrics' ? 'pods' : 'nodes' }
+        : null,
   } as unknown as ApiClient
   feed = new MetricsFeed(api, clock)
 })
 
-const all = [{ kind: 'pods', namespace: '' }] as const
-const look = (scopes: readonly { readonly kind: 'pods' | 'nodes'; readonly namespace: string }[] = all) =>
-  feed.look(scopes, () => undefined)
+const allPods = [{ kind: 'pods', namespace: '' }] as const
+const subscribe = (
+  scopes: readonly { readonly kind: 'pods' | 'nodes'; readonly namespace: string }[] = allPods,
+) => feed.subscribe(scopes, () => undefined)
 
 test('shares one poll among subscribers and stops without any', async () => {
-  await clock.pass(60_000)
-  expect(asked).toHaveLength(0)
-  const looks = [look(), look(), look([{ kind: 'pods', namespace: 'shop' }])]
-  await clock.pass(60_000)
-  expect(new Set(asked)).toEqual(new Set(['/apis/metrics.k8s.io/v1beta1/pods']))
-  expect(asked.length).toBeGreaterThanOrEqual(4)
-  expect(asked.length).toBeLessThanOrEqual(5)
-  for (const one of looks) one.close()
-  const before = asked.length
-  await clock.pass(300_000)
-  expect(asked).toHaveLength(before)
+  await clock.advance(60_000)
+  expect(requestedPaths).toHaveLength(0)
+  const subscriptions = [subscribe(), subscribe(), subscribe([{ kind: 'pods', namespace: 'shop' }])]
+  await clock.advance(60_000)
+  expect(new Set(requestedPaths)).toEqual(new Set(['/apis/metrics.k8s.io/v1beta1/pods']))
+  expect(requestedPaths.length).toBeGreaterThanOrEqual(4)
+  expect(requestedPaths.length).toBeLessThanOrEqual(5)
+  for (const subscription of subscriptions) subscription.close()
+  const before = requestedPaths.length
+  await clock.advance(300_000)
+  expect(requestedPaths).toHaveLength(before)
   expect(clock.timers.size).toBe(0)
 })
 
 test('keeps the history for later subscribers', async () => {
-  const first = look()
-  await clock.pass(40_000)
+  const first = subscribe()
+  await clock.advance(40_000)
   first.close()
-  expect(look().state()).toMatchObject({ state: 'live' })
-  const measured = feed.pods.items.get('shop/web')
-  expect(measured?.latest).toEqual({ cpu: 10, memory: 2 ** 20 })
-  expect(feed.beats.recent().times.length).toBeGreaterThanOrEqual(2)
+  expect(subscribe().state()).toMatchObject({ state: 'live' })
+  const history = feed.pods.items.get('shop/web')
+  expect(history?.latest).toEqual({ cpu: 10, memory: 2 ** 20 })
+  expect(feed.timeline.recent().times.length).toBeGreaterThanOrEqual(2)
 })
 
 test('sort values that were read during a poll are replaced when it ends', async () => {
   const pods = { group: '', version: 'v1', resource: 'pods' }
-  const numbers = followUse(
+  const watch = watchUsageColumn(
     () => feed,
     pods,
     [],
     'CPU',
     () => undefined,
   )
-  answer = () => {
-    numbers?.values()
+  respond = () => {
+    watch?.values()
     return { items: [podMetrics('shop', 'web', '10m')] }
   }
-  await clock.pass(100)
-  expect(numbers?.values()).toEqual(new Map([['shop/web', 10]]))
+  await clock.advance(100)
+  expect(watch?.values()).toEqual(new Map([['shop/web', 10]]))
 })
 
 test('keeps the last values and their time when the server fails', async () => {
-  const one = look()
-  await clock.pass(100)
-  const { at } = one.state()
-  answer = () => {
+  const subscription = subscribe()
+  await clock.advance(100)
+  const { at } = subscription.state()
+  respond = () => {
     throw new AppError({ kind: 'serverFault', message: 'it is down' })
   }
-  await clock.pass(40_000)
-  expect(one.state()).toMatchObject({ state: 'failing', at, error: { message: 'it is down' } })
+  await clock.advance(40_000)
+  expect(subscription.state()).toMatchObject({ state: 'failing', at, error: { message: 'it is down' } })
   expect(feed.pods.items.get('shop/web')?.latest.cpu).toBe(10)
 })
 
 test('falls back to allowed namespaces if the cluster-wide list is forbidden', async () => {
-  answer = path => {
+  respond = path => {
     if (path.includes('/namespaces/')) return { items: [podMetrics('shop', 'web', '10m')] }
     throw new AppError({ kind: 'denied', message: 'you may not' })
   }
-  const one = look()
-  await clock.pass(16_000)
-  expect(one.state()).toMatchObject({
+  const subscription = subscribe()
+  await clock.advance(16_000)
+  expect(subscription.state()).toMatchObject({
     state: 'live',
     namespaces: ['shop'],
     error: { message: 'you may not' },
@@ -149,75 +152,80 @@ test('falls back to allowed namespaces if the cluster-wide list is forbidden', a
 })
 
 test('tries a forbidden fallback namespace only once per poll', async () => {
-  answer = () => {
+  respond = () => {
     throw new AppError({ kind: 'denied', message: 'you may not' })
   }
-  const one = look()
-  await clock.pass(100)
-  expect(asked).toHaveLength(2)
-  expect(one.state()).toMatchObject({ state: 'denied', error: { message: 'you may not' } })
-  await clock.pass(30_000)
-  expect(asked).toHaveLength(6)
-  answer = path => {
+  const subscription = subscribe()
+  await clock.advance(100)
+  expect(requestedPaths).toHaveLength(2)
+  expect(subscription.state()).toMatchObject({ state: 'denied', error: { message: 'you may not' } })
+  await clock.advance(30_000)
+  expect(requestedPaths).toHaveLength(6)
+  respond = path => {
     if (path.includes('/namespaces/')) return { items: [podMetrics('shop', 'web', '10m')] }
     throw new AppError({ kind: 'denied', message: 'you may not' })
   }
-  await clock.pass(15_000)
-  expect(one.state()).toMatchObject({ state: 'live', namespaces: ['shop'] })
-  answer = () => {
+  await clock.advance(15_000)
+  expect(subscription.state()).toMatchObject({ state: 'live', namespaces: ['shop'] })
+  respond = () => {
     throw new AppError({ kind: 'denied', message: 'not any more' })
   }
-  const before = asked.length
-  await clock.pass(15_000)
-  expect(asked).toHaveLength(before + 2)
-  one.close()
-  await clock.pass(60_000)
-  expect(asked).toHaveLength(before + 2)
+  const before = requestedPaths.length
+  await clock.advance(15_000)
+  expect(requestedPaths).toHaveLength(before + 2)
+  subscription.close()
+  await clock.advance(60_000)
+  expect(requestedPaths).toHaveLength(before + 2)
 })
 
 test('reports and rethrows internal errors, then polls again', async () => {
   const thrown: unknown[] = []
-  const note = (error: unknown): void => void thrown.push(error)
-  const others = process.listeners('unhandledRejection')
+  const onRejection = (error: unknown): void => void thrown.push(error)
+  const originalListeners = process.listeners('unhandledRejection')
   process.removeAllListeners('unhandledRejection')
-  process.on('unhandledRejection', note)
+  process.on('unhandledRejection', onRejection)
   try {
-    answer = () => {
+    respond = () => {
       throw new TypeError('a mistake')
     }
-    const one = look()
-    await clock.pass(100)
-    expect(one.state()).toMatchObject({ state: 'failing', error: { kind: 'internal' } })
+    const subscription = subscribe()
+    await clock.advance(100)
+    expect(subscription.state()).toMatchObject({ state: 'failing', error: { kind: 'internal' } })
     expect(thrown).toEqual([new TypeError('a mistake')])
-    answer = () => ({ items: [podMetrics('shop', 'web', '10m')] })
-    await clock.pass(16_000)
-    expect(one.state()).toMatchObject({ state: 'live', error: null })
+    respond = () => ({ items: [podMetrics('shop', 'web', '10m')] })
+    await clock.advance(16_000)
+    expect(subscription.state()).toMatchObject({ state: 'live', error: null })
   } finally {
-    process.off('unhandledRejection', note)
-    for (const other of others) process.on('unhandledRejection', other)
+    process.off('unhandledRejection', onRejection)
+    for (const listener of originalListeners) process.on('unhandledRejection', listener)
   }
 })
 
 test('does not poll until the metrics API is discovered', async () => {
-  served = false
-  const one = look()
-  await clock.pass(60_000)
-  expect(one.state().state).toBe('absent')
-  expect(asked).toHaveLength(0)
-  served = true
+  hasMetricsApi = false
+  const subscription = subscribe()
+  await clock.advance(60_000)
+  expect(subscription.state().state).toBe('absent')
+  expect(requestedPaths).toHaveLength(0)
+  hasMetricsApi = true
   discovery.set({ ...discovery.get() })
-  await clock.pass(2000)
-  expect(one.state().state).toBe('live')
+  await clock.advance(2000)
+  expect(subscription.state().state).toBe('live')
 })
 
 test('expires missing Pods and tolerates malformed responses', async () => {
-  look()
-  await clock.pass(100)
-  for (const odd of [null, {}, { items: 'x' }, { items: [null, 3, {}, { metadata: 7, containers: {} }] }]) {
-    answer = () => odd
-    await clock.pass(15_000)
+  subscribe()
+  await clock.advance(100)
+  for (const malformed of [
+    null,
+    {},
+    { items: 'x' },
+    { items: [null, 3, {}, { metadata: 7, containers: {} }] },
+  ]) {
+    respond = () => malformed
+    await clock.advance(15_000)
   }
   expect(feed.pods.items.has('shop/web')).toBe(true)
-  await clock.pass(200_000)
+  await clock.advance(200_000)
   expect(feed.pods.items.has('shop/web')).toBe(false)
 })

@@ -1,25 +1,25 @@
-import { type ApiClient, budgetOf, resourcePath } from '#main/cluster/api/index.ts'
+import { type ApiClient, getRequestBudget, resourcePath } from '#main/cluster/api/index.ts'
 import { Slicer } from '#main/cluster/watch/index.ts'
 import type { Clock, Timer, Unsubscribe } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { MetricsState } from '#shared/ipc/index.ts'
 import { parseApiVersion } from '#shared/kube/index.ts'
-import { MeasuredItems } from './measured.ts'
-import { Beats } from './series.ts'
+import { MetricsStore } from './measured.ts'
+import { Timeline } from './series.ts'
 
 /** Metrics servers scrape about every 15 seconds. */
-const every = 15_000
+const pollIntervalMs = 15_000
 /** With many Pods, each response is megabytes. */
-const everyOfMany = 30_000
-const many = 2000
+const largePollIntervalMs = 30_000
+const largePodCount = 2000
 /** Minimum delay before polling for a newly subscribed scope. */
-const soonest = 1000
-const timeout = 20_000
+const minPollIntervalMs = 1000
+const timeoutMs = 20_000
 /** Namespaces to query individually if the cluster-wide list is forbidden. */
-const mostNamespaces = 20
-const believed = 300_000
+const maxFallbackNamespaces = 20
+const fallbackTtlMs = 300_000
 const group = 'metrics.k8s.io'
-const ofOurs: AppErrorBody = {
+const internalError: AppErrorBody = {
   kind: 'internal',
   message: 'Could not load metrics because of an internal error. See the log in Diagnostics.',
 }
@@ -30,127 +30,130 @@ export interface Scope {
   readonly namespace: string
 }
 
-interface Allowed {
+interface NamespaceFallback {
   readonly namespaces: readonly string[]
   /** Milliseconds since the epoch. */
-  readonly until: number
-  readonly denial: AppErrorBody
+  readonly expiresAt: number
+  readonly forbiddenError: AppErrorBody
 }
 
-interface Followed {
+interface ScopeEntry {
   readonly scope: Scope
-  lookers: number
+  subscribers: number
   state: Exclude<MetricsState['state'], 'absent'>
   error: AppErrorBody | null
-  at: number
+  updatedAt: number
   /** Set if the cluster-wide list is forbidden and individual namespaces are read instead. */
-  allowed: Allowed | null
+  fallback: NamespaceFallback | null
 }
 
 /** Metrics are polled only while a subscription is open. */
-export interface Look {
+export interface MetricsSubscription {
   state(): MetricsState
   close(): void
 }
 
 /** Polls `metrics.k8s.io` for all subscribers of one context and keeps an hour of history. */
 export class MetricsFeed {
-  readonly beats = new Beats()
-  readonly pods = new MeasuredItems(this.beats)
-  readonly nodes = new MeasuredItems(this.beats)
+  readonly timeline = new Timeline()
+  readonly pods = new MetricsStore(this.timeline)
+  readonly nodes = new MetricsStore(this.timeline)
   readonly #api: ApiClient
   readonly #clock: Clock
   readonly #slicer = new Slicer()
-  readonly #followed = new Map<string, Followed>()
+  readonly #entries = new Map<string, ScopeEntry>()
   readonly #listeners = new Set<() => void>()
   readonly #subscriptions: readonly Unsubscribe[]
-  readonly #ended = new AbortController()
+  readonly #abortController = new AbortController()
   #timer: Timer | null = null
-  #isAsking = false
-  #askedAt = Number.NEGATIVE_INFINITY
+  #isPolling = false
+  #polledAt = Number.NEGATIVE_INFINITY
 
   constructor(api: ApiClient, clock: Clock) {
     this.#api = api
     this.#clock = clock
-    const look = (): void => {
-      this.#plan()
-      this.#tell()
+    const refresh = (): void => {
+      this.#schedulePoll()
+      this.#notify()
     }
-    this.#subscriptions = [api.session.state.subscribe(look), api.discovery.subscribe(look)]
+    this.#subscriptions = [api.session.state.subscribe(refresh), api.discovery.subscribe(refresh)]
   }
 
   /** @param onChange called after each poll */
-  look(scopes: readonly Scope[], changed: () => void): Look {
-    const followed = scopes.map(scope => this.#follow(scope))
-    const listener = (): void => changed()
+  subscribe(scopes: readonly Scope[], onChange: () => void): MetricsSubscription {
+    const entries = scopes.map(scope => this.#retain(scope))
+    const listener = (): void => onChange()
     this.#listeners.add(listener)
-    this.#plan()
+    this.#schedulePoll()
     return {
-      state: () => this.#state(followed),
+      state: () => this.#state(entries),
       close: () => {
         if (!this.#listeners.delete(listener)) return
-        for (const one of followed) one.lookers--
-        this.#plan()
+        for (const entry of entries) entry.subscribers--
+        this.#schedulePoll()
       },
     }
   }
 
   close(): void {
-    this.#ended.abort()
+    this.#abortController.abort()
     this.#timer?.cancel()
     this.#timer = null
     this.#listeners.clear()
     for (const unsubscribe of this.#subscriptions) unsubscribe()
   }
 
-  get #wanted(): readonly Followed[] {
-    return [...this.#followed.values()].filter(one => one.lookers > 0 && this.#holderOf(one) === one)
+  get #activeEntries(): readonly ScopeEntry[] {
+    return [...this.#entries.values()].filter(
+      entry => entry.subscribers > 0 && this.#getCoveringEntry(entry) === entry,
+    )
   }
 
   /** A cluster-wide Pod scope covers every namespace, so those need no separate request. */
-  #holderOf(followed: Followed): Followed {
-    const whole = this.#followed.get('pods ')
-    const isHeld =
-      followed.scope.kind === 'pods' &&
-      whole !== undefined &&
-      whole.lookers > 0 &&
-      whole.state !== 'denied' &&
-      whole.allowed === null
-    return isHeld ? whole : followed
+  #getCoveringEntry(entry: ScopeEntry): ScopeEntry {
+    const allPods = this.#entries.get('pods ')
+    const isCovered =
+      entry.scope.kind === 'pods' &&
+      allPods !== undefined &&
+      allPods.subscribers > 0 &&
+      allPods.state !== 'denied' &&
+      allPods.fallback === null
+    return isCovered ? allPods : entry
   }
 
-  #follow(scope: Scope): Followed {
+  #retain(scope: Scope): ScopeEntry {
     const key = `${scope.kind} ${scope.namespace}`
-    const followed = this.#followed.get(key) ?? {
+    const entry = this.#entries.get(key) ?? {
       scope,
-      lookers: 0,
+      subscribers: 0,
       state: 'loading',
       error: null,
-      at: 0,
-      allowed: null,
+      updatedAt: 0,
+      fallback: null,
     }
-    this.#followed.set(key, followed)
-    followed.lookers++
-    return followed
+    this.#entries.set(key, entry)
+    entry.subscribers++
+    return entry
   }
 
-  #state(followed: readonly Followed[]): MetricsState {
-    const none = { error: null, at: 0, namespaces: [] }
-    const absence = this.#absence(followed[0]?.scope.kind ?? 'pods')
-    if (absence !== null) return { ...none, ...absence, at: Math.max(0, ...followed.map(({ at }) => at)) }
-    const known = followed.map(one => this.#holderOf(one))
-    const worst = (state: Followed['state']) => known.find(one => one.state === state)
-    const one = worst('failing') ?? worst('denied') ?? worst('loading') ?? known[0]
-    if (one === undefined) return { ...none, state: 'loading' }
-    const namespaces = one.state === 'live' ? (one.allowed?.namespaces ?? []) : []
-    return { state: one.state, error: one.error, at: one.at, namespaces }
+  #state(entries: readonly ScopeEntry[]): MetricsState {
+    const defaults = { error: null, at: 0, namespaces: [] }
+    const unavailable = this.#getUnavailableState(entries[0]?.scope.kind ?? 'pods')
+    if (unavailable !== null)
+      return { ...defaults, ...unavailable, at: Math.max(0, ...entries.map(({ updatedAt }) => updatedAt)) }
+    const covering = entries.map(entry => this.#getCoveringEntry(entry))
+    const findByState = (state: ScopeEntry['state']) => covering.find(entry => entry.state === state)
+    const entry = findByState('failing') ?? findByState('denied') ?? findByState('loading') ?? covering[0]
+    if (entry === undefined) return { ...defaults, state: 'loading' }
+    const namespaces = entry.state === 'live' ? (entry.fallback?.namespaces ?? []) : []
+    return { state: entry.state, error: entry.error, at: entry.updatedAt, namespaces }
   }
 
   /** Returns null if the metrics API is available. */
-  #absence(kind: Scope['kind']): Pick<MetricsState, 'state' | 'error'> | null {
+  #getUnavailableState(kind: Scope['kind']): Pick<MetricsState, 'state' | 'error'> | null {
     if (this.#resource(kind) !== null) return null
     const { readAt, failures } = this.#api.discovery.get()
-    const failure = failures.find(each => parseApiVersion(each.groupVersion).group === group)
+    const failure = failures.find(item => parseApiVersion(item.groupVersion).group === group)
     if (failure !== undefined) return { state: 'failing', error: failure.error }
     return { state: readAt === 0 ? 'loading' : 'absent', error: null }
   }
@@ -161,67 +164,67 @@ export class MetricsFeed {
   }
 
   /** Polls early for a new scope, otherwise at the regular interval. Stops without subscribers. */
-  #plan(): void {
+  #schedulePoll(): void {
     const wasScheduled = this.#timer !== null
     this.#timer?.cancel()
     this.#timer = null
-    const wanted = this.#wanted
+    const entries = this.#activeEntries
     const isReady = this.#api.session.state.get().phase === 'ready'
-    if (wanted.length === 0 || !isReady || this.#isAsking || this.#ended.signal.aborted) return
-    if (wanted.every(({ scope }) => this.#resource(scope.kind) === null)) return
-    const pause = this.pods.items.size > many ? everyOfMany : every
-    const isNew = wanted.some(({ at, state }) => at === 0 && state === 'loading')
-    const due = this.#askedAt + (isNew ? soonest : pause)
+    if (entries.length === 0 || !isReady || this.#isPolling || this.#abortController.signal.aborted) return
+    if (entries.every(({ scope }) => this.#resource(scope.kind) === null)) return
+    const intervalMs = this.pods.items.size > largePodCount ? largePollIntervalMs : pollIntervalMs
+    const isNew = entries.some(({ updatedAt, state }) => updatedAt === 0 && state === 'loading')
+    const due = this.#polledAt + (isNew ? minPollIntervalMs : intervalMs)
     const delayMs = due - this.#clock.elapsed()
-    const ask = (): void => void this.#ask(wanted)
-    const requests = wanted.reduce((sum, { allowed }) => sum + (allowed?.namespaces.length ?? 1), 0)
+    const poll = (): void => void this.#poll(entries)
+    const requests = entries.reduce((sum, { fallback }) => sum + (fallback?.namespaces.length ?? 1), 0)
     // A view that was just opened does not wait for the request budget.
     this.#timer =
       isNew || (delayMs <= 0 && !wasScheduled)
-        ? this.#clock.after(Math.max(0, delayMs), ask)
-        : budgetOf(this.#api.session, this.#clock).after(delayMs, requests, ask)
+        ? this.#clock.after(Math.max(0, delayMs), poll)
+        : getRequestBudget(this.#api.session, this.#clock).after(delayMs, requests, poll)
   }
 
-  async #ask(wanted: readonly Followed[]): Promise<void> {
-    this.#isAsking = true
+  async #poll(entries: readonly ScopeEntry[]): Promise<void> {
+    this.#isPolling = true
     this.#timer = null
-    this.#askedAt = this.#clock.elapsed()
-    const beat = this.beats.take(this.#clock.now())
+    this.#polledAt = this.#clock.elapsed()
+    const tick = this.timeline.add(this.#clock.now())
     try {
-      await Promise.all(wanted.map(followed => this.#askOne(followed, beat)))
+      await Promise.all(entries.map(entry => this.#pollScope(entry, tick)))
     } finally {
-      this.#isAsking = false
-      if (!this.#ended.signal.aborted) {
-        this.#tell()
-        this.#plan()
+      this.#isPolling = false
+      if (!this.#abortController.signal.aborted) {
+        this.#notify()
+        this.#schedulePoll()
       }
     }
   }
 
   /** If the cluster-wide list is forbidden, tries the allowed namespaces once per poll. */
-  async #askOne(followed: Followed, beat: number): Promise<void> {
-    if ((await this.#read(followed, beat)) || followed.state !== 'denied') return
-    const { scope, error } = followed
-    followed.allowed = null
+  async #pollScope(entry: ScopeEntry, tick: number): Promise<void> {
+    if ((await this.#read(entry, tick)) || entry.state !== 'denied') return
+    const { scope, error } = entry
+    entry.fallback = null
     if (error === null || scope.kind !== 'pods' || scope.namespace !== '') return
     const namespaces = await this.#allowedNamespaces()
-    if (namespaces.length === 0 || this.#ended.signal.aborted) return
-    followed.allowed = { namespaces, until: this.#clock.now() + believed, denial: error }
-    if (!(await this.#read(followed, beat))) followed.allowed = null
+    if (namespaces.length === 0 || this.#abortController.signal.aborted) return
+    entry.fallback = { namespaces, expiresAt: this.#clock.now() + fallbackTtlMs, forbiddenError: error }
+    if (!(await this.#read(entry, tick))) entry.fallback = null
   }
 
   /** On failure, records the error and returns false. */
-  async #read(followed: Followed, beat: number): Promise<boolean> {
-    const { kind, namespace } = followed.scope
-    if (followed.allowed !== null && followed.allowed.until <= this.#clock.now()) followed.allowed = null
+  async #read(entry: ScopeEntry, tick: number): Promise<boolean> {
+    const { kind, namespace } = entry.scope
+    if (entry.fallback !== null && entry.fallback.expiresAt <= this.#clock.now()) entry.fallback = null
     try {
-      for (const one of followed.allowed?.namespaces ?? [namespace]) await this.#take(kind, one, beat)
-      followed.error = followed.allowed?.denial ?? null
-      followed.state = 'live'
-      followed.at = this.#clock.now()
+      for (const target of entry.fallback?.namespaces ?? [namespace]) await this.#fetch(kind, target, tick)
+      entry.error = entry.fallback?.forbiddenError ?? null
+      entry.state = 'live'
+      entry.updatedAt = this.#clock.now()
       return true
     } catch (error) {
-      if (!this.#ended.signal.aborted) fail(followed, error)
+      if (!this.#abortController.signal.aborted) recordFailure(entry, error)
       return false
     }
   }
@@ -229,7 +232,7 @@ export class MetricsFeed {
   async #allowedNamespaces(): Promise<readonly string[]> {
     const resource = this.#resource('pods')
     if (resource === null) return []
-    const named = this.#api.session.namedNamespaces().slice(0, mostNamespaces)
+    const named = this.#api.session.knownNamespaces().slice(0, maxFallbackNamespaces)
     try {
       return await this.#api.allowedNamespaces('list', resource, named)
     } catch (error) {
@@ -238,37 +241,37 @@ export class MetricsFeed {
     }
   }
 
-  async #take(kind: Scope['kind'], namespace: string, beat: number): Promise<void> {
+  async #fetch(kind: Scope['kind'], namespace: string, tick: number): Promise<void> {
     const resource = this.#resource(kind)
     if (resource === null) return
-    const place = namespace === '' ? '' : ` in namespace ${namespace}`
+    const suffix = namespace === '' ? '' : ` in namespace ${namespace}`
     const response = await this.#api.session.request({
       method: 'GET',
       path: resourcePath(resource, { namespace }),
       accept: 'application/json',
-      purpose: `list the metrics of ${kind}${place}`,
-      idleTimeout: timeout,
+      purpose: `list the metrics of ${kind}${suffix}`,
+      idleTimeout: timeoutMs,
       whenThrottled: 'fail',
-      signal: this.#ended.signal,
+      signal: this.#abortController.signal,
     })
-    const answer = (await response.json()) as { readonly items?: unknown } | null
+    const body = (await response.json()) as { readonly items?: unknown } | null
     const items = kind === 'pods' ? this.pods : this.nodes
-    for (const item of Array.isArray(answer?.items) ? answer.items : []) {
-      items.take(beat, item)
+    for (const item of Array.isArray(body?.items) ? body.items : []) {
+      items.record(tick, item)
       if (this.#slicer.isSpent()) await this.#slicer.pause()
     }
     items.prune(namespace)
   }
 
-  #tell(): void {
+  #notify(): void {
     for (const listener of [...this.#listeners]) listener()
   }
 }
 
 /** Rethrows unexpected errors after recording them, so that subscribers stop waiting. */
-function fail(followed: Followed, error: unknown): void {
-  followed.error = isAppError(error) ? error.body : ofOurs
-  followed.state = followed.error.kind === 'denied' ? 'denied' : 'failing'
+function recordFailure(entry: ScopeEntry, error: unknown): void {
+  entry.error = isAppError(error) ? error.body : internalError
+  entry.state = entry.error.kind === 'denied' ? 'denied' : 'failing'
   if (!isAppError(error)) throw error
 }
 
@@ -281,9 +284,9 @@ export class MetricsFeeds {
     this.#clock = clock
   }
 
-  of(api: ApiClient): MetricsFeed {
-    const known = this.#feeds.get(api)
-    if (known !== undefined) return known
+  get(api: ApiClient): MetricsFeed {
+    const existing = this.#feeds.get(api)
+    if (existing !== undefined) return existing
     const feed = new MetricsFeed(api, this.#clock)
     this.#feeds.set(api, feed)
     const unsubscribe = api.session.state.subscribe(({ phase }) => {

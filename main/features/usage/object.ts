@@ -1,39 +1,52 @@
-import { ComputedState, FollowedKind, type FollowSetup } from '#main/cluster/live/index.ts'
-import type { Contract, Line, MetricsState, ObjectUsage, ParamsOf, PartUsage } from '#shared/ipc/index.ts'
-import { noPair, type Pair, plus } from './amounts.ts'
-import { worse } from './cluster.ts'
-import { type NodeFact, nodeFacts, type PodDetail, podDetails } from './facts.ts'
-import type { Measured } from './measured.ts'
+import { ComputedState, KindWatch, type KindWatchOptions } from '#main/cluster/live/index.ts'
+import type {
+  ContainerResourceUsage,
+  Contract,
+  MetricsState,
+  ObjectUsage,
+  ParamsOf,
+  UsageSeries,
+} from '#shared/ipc/index.ts'
+import { addNullable, type CpuMemory, unsetCpuMemory } from './amounts.ts'
+import { worstMetricsState } from './cluster.ts'
+import { type NodeResources, nodeResourceStores, type PodDetail, podDetailStores } from './facts.ts'
+import type { MetricsHistory } from './measured.ts'
 import type { Scope } from './metricsFeed.ts'
 import type { UsageSetup } from './rows.ts'
-import { count, emptyTally, figuresOf, isKnown, nodeUsageOf, podUsageOf } from './tallies.ts'
+import { addToTally, emptyTally, isListComplete, toNodeUsage, toPodUsage, toUsageValues } from './tallies.ts'
 
-const gatherFor = 1000
-const mostPods = 500
-const mostLines = 12
+const debounceMs = 1000
+const maxPods = 500
+const maxChartLines = 12
 
 type Params = ParamsOf<Contract['usage.object']>
 type Subject = 'pod' | 'workload' | 'node' | 'namespace'
 
 /** Streams the usage of one object and its Pods. */
-export function objectUsage(params: Params, setup: UsageSetup): ComputedState<ObjectUsage> {
+export function watchObjectUsage(params: Params, setup: UsageSetup): ComputedState<ObjectUsage> {
   const { api, watches, clock, feed, notify } = setup
-  const changed = (): void => state.changed()
+  const onChange = (): void => state.invalidate()
   const subject = subjectOf(params)
-  const followed = followedOf(params, subject, { api, watches, changed })
-  const looks = scopesOf(params, subject).map(scope => feed.look([scope], changed))
+  const objectWatches = startWatches(params, subject, { api, watches, onChange })
+  const subscriptions = getScopes(params, subject).map(scope => feed.subscribe([scope], onChange))
   const unsubscribe = api.discovery.subscribe(() => {
-    for (const one of followed.all) one.look()
-    changed()
+    for (const watch of objectWatches.all) watch.syncDiscovery()
+    onChange()
   })
-  const make = (): ObjectUsage =>
-    madeOf(params, subject, followed, worse(looks.map(look => look.state())), setup)
+  const compute = (): ObjectUsage =>
+    computeUsage(
+      params,
+      subject,
+      objectWatches,
+      worstMetricsState(subscriptions.map(subscription => subscription.state())),
+      setup,
+    )
   const release = (): void => {
     unsubscribe()
-    for (const open of [...followed.all, ...looks]) open.close()
+    for (const resource of [...objectWatches.all, ...subscriptions]) resource.close()
   }
-  const state = new ComputedState({ clock, notify, make, release, pause: gatherFor })
-  state.changed()
+  const state = new ComputedState({ clock, notify, compute, release, debounceMs })
+  state.invalidate()
   return state
 }
 
@@ -49,7 +62,7 @@ function subjectOf({ ref: { resource } }: Params): Subject {
         : 'workload'
 }
 
-function scopesOf({ ref }: Params, subject: Subject): readonly Scope[] {
+function getScopes({ ref }: Params, subject: Subject): readonly Scope[] {
   if (subject === 'node')
     return [
       { kind: 'nodes', namespace: '' },
@@ -58,129 +71,144 @@ function scopesOf({ ref }: Params, subject: Subject): readonly Scope[] {
   return [{ kind: 'pods', namespace: subject === 'namespace' ? ref.name : ref.namespace }]
 }
 
-interface FollowedParts {
-  readonly pods: FollowedKind<PodDetail>
-  readonly node: FollowedKind<NodeFact> | null
-  readonly all: readonly Pick<FollowedKind<unknown>, 'look' | 'close'>[]
+interface ObjectWatches {
+  readonly pods: KindWatch<PodDetail>
+  readonly node: KindWatch<NodeResources> | null
+  readonly all: readonly Pick<KindWatch<unknown>, 'syncDiscovery' | 'close'>[]
 }
 
-function followedOf({ ref, labelSelector }: Params, subject: Subject, follow: FollowSetup): FollowedParts {
+function startWatches(
+  { ref, labelSelector }: Params,
+  subject: Subject,
+  options: KindWatchOptions,
+): ObjectWatches {
   const core = (kind: string) => ({ group: '', kind })
   const namespace = subject === 'namespace' ? ref.name : ref.namespace
-  const pods = new FollowedKind(follow, {
+  const pods = new KindWatch(options, {
     ...core('Pod'),
-    stores: podDetails,
+    stores: podDetailStores,
     ...(subject === 'node' ? { fieldSelector: `spec.nodeName=${ref.name}` } : { namespace }),
     ...(subject === 'pod' ? { fieldSelector: `metadata.name=${ref.name}` } : {}),
     ...(subject === 'workload' ? { labelSelector } : {}),
   })
   const node =
     subject === 'node'
-      ? new FollowedKind(follow, {
+      ? new KindWatch(options, {
           ...core('Node'),
-          stores: nodeFacts,
+          stores: nodeResourceStores,
           fieldSelector: `metadata.name=${ref.name}`,
         })
       : null
   return { pods, node, all: node ? [pods, node] : [pods] }
 }
 
-function madeOf(
+function computeUsage(
   { ref }: Params,
   subject: Subject,
-  { pods, node }: FollowedParts,
+  { pods, node }: ObjectWatches,
   metrics: MetricsState,
   { feed }: UsageSetup,
 ): ObjectUsage {
   const source = pods.source()
-  const measuredOf = (pod: PodDetail): Measured | undefined =>
+  const getHistory = (pod: PodDetail): MetricsHistory | undefined =>
     feed.pods.items.get(`${pod.namespace}/${pod.name}`)
   const { facts } = pods
   const tally = emptyTally()
-  for (const pod of facts) count(tally, pod, measuredOf(pod))
-  const ofNode = subject === 'node' ? feed.nodes.items.get(`/${ref.name}`) : undefined
-  const [fact] = node?.facts ?? []
-  const total = figuresOf(
-    subject === 'node' ? (ofNode?.latest ?? noPair) : tally.used,
-    isKnown(source) ? tally.requests : noPair,
-    isKnown(source) ? tally.limits : noPair,
+  for (const pod of facts) addToTally(tally, pod, getHistory(pod))
+  const nodeHistory = subject === 'node' ? feed.nodes.items.get(`/${ref.name}`) : undefined
+  const [nodeResources] = node?.facts ?? []
+  const total = toUsageValues(
+    subject === 'node' ? (nodeHistory?.latest ?? unsetCpuMemory) : tally.used,
+    isListComplete(source) ? tally.requests : unsetCpuMemory,
+    isListComplete(source) ? tally.limits : unsetCpuMemory,
   )
-  const list = facts.map(pod => ({ pod, measured: measuredOf(pod) }))
-  const { from, times } = feed.beats.recent()
-  const has = (measured: readonly (Measured | undefined)[]): boolean =>
-    measured.some(one => one !== undefined)
-  const all = subject === 'node' ? [ofNode] : list.map(({ measured }) => measured)
-  const isByPart = subject === 'pod' || subject === 'workload'
-  const parts = isByPart ? partsOf(list) : []
-  const lines = !has(all)
+  const list = facts.map(pod => ({ pod, history: getHistory(pod) }))
+  const { from, times } = feed.timeline.recent()
+  const hasAny = (histories: readonly (MetricsHistory | undefined)[]): boolean =>
+    histories.some(history => history !== undefined)
+  const allHistories = subject === 'node' ? [nodeHistory] : list.map(({ history }) => history)
+  const isPerContainer = subject === 'pod' || subject === 'workload'
+  const containers = isPerContainer ? sumByContainer(list) : []
+  const lines = !hasAny(allHistories)
     ? []
-    : isByPart
-      ? parts
+    : isPerContainer
+      ? containers
           .filter(({ type }) => type !== 'init')
-          .slice(0, mostLines)
-          .map(({ name }) => lineOf(name, all, name, from, times.length))
-      : [lineOf(ref.name, all, null, from, times.length)]
+          .slice(0, maxChartLines)
+          .map(({ name }) => buildChartLine(name, allHistories, name, from, times.length))
+      : [buildChartLine(ref.name, allHistories, null, from, times.length)]
   return {
     metrics,
     pods: source,
     total,
-    node: fact === undefined ? null : nodeUsageOf(fact, tally, ofNode, source),
-    parts,
-    podList: list.slice(0, mostPods).map(({ pod, measured }) => podUsageOf(pod, measured)),
-    podsInAll: facts.length,
+    node: nodeResources === undefined ? null : toNodeUsage(nodeResources, tally, nodeHistory, source),
+    containers,
+    podList: list.slice(0, maxPods).map(({ pod, history }) => toPodUsage(pod, history)),
+    totalPods: facts.length,
     times,
-    lines,
+    series: lines,
   }
 }
 
-type Listed = readonly { readonly pod: PodDetail; readonly measured: Measured | undefined }[]
+type PodHistories = readonly { readonly pod: PodDetail; readonly history: MetricsHistory | undefined }[]
 
 /** Sums containers with the same name across all Pods. */
-function partsOf(list: Listed): readonly PartUsage[] {
-  const parts = new Map<string, { type: PartUsage['type']; used: Pair; requests: Pair; limits: Pair }>()
-  for (const { pod, measured } of list)
-    for (const { name, type, requests, limits } of pod.parts) {
-      const part = parts.get(name) ?? { type, used: noPair, requests: noPair, limits: noPair }
-      const used = measured?.latestOf(name) ?? noPair
-      parts.set(name, {
-        type: part.type,
-        used: sum(part.used, used),
-        requests: sum(part.requests, requests),
-        limits: sum(part.limits, limits),
+function sumByContainer(list: PodHistories): readonly ContainerResourceUsage[] {
+  const containers = new Map<
+    string,
+    { type: ContainerResourceUsage['type']; used: CpuMemory; requests: CpuMemory; limits: CpuMemory }
+  >()
+  for (const { pod, history } of list)
+    for (const { name, type, requests, limits } of pod.containers) {
+      const container = containers.get(name) ?? {
+        type,
+        used: unsetCpuMemory,
+        requests: unsetCpuMemory,
+        limits: unsetCpuMemory,
+      }
+      const used = history?.latestOf(name) ?? unsetCpuMemory
+      containers.set(name, {
+        type: container.type,
+        used: sum(container.used, used),
+        requests: sum(container.requests, requests),
+        limits: sum(container.limits, limits),
       })
     }
-  return [...parts].map(([name, { type, used, requests, limits }]) => ({
+  return [...containers].map(([name, { type, used, requests, limits }]) => ({
     name,
     type,
-    ...figuresOf(used, requests, limits),
+    ...toUsageValues(used, requests, limits),
   }))
 }
 
-const sum = (a: Pair, b: Pair): Pair => ({ cpu: plus(a.cpu, b.cpu), memory: plus(a.memory, b.memory) })
+const sum = (a: CpuMemory, b: CpuMemory): CpuMemory => ({
+  cpu: addNullable(a.cpu, b.cpu),
+  memory: addNullable(a.memory, b.memory),
+})
 
 /** Sums usage over time for one container, or for all containers if `container` is null. */
-function lineOf(
+function buildChartLine(
   name: string,
-  measured: readonly (Measured | undefined)[],
-  part: string | null,
+  histories: readonly (MetricsHistory | undefined)[],
+  container: string | null,
   from: number,
   length: number,
-): Line {
+): UsageSeries {
   const cpu: (number | null)[] = []
   const memory: (number | null)[] = []
-  for (let beat = from; beat < from + length; beat++) {
-    let pair: Pair = noPair
-    for (const one of measured) {
-      if (one === undefined) continue
-      const series = part === null ? null : one.parts.get(part)?.series
+  for (let tick = from; tick < from + length; tick++) {
+    let total: CpuMemory = unsetCpuMemory
+    for (const history of histories) {
+      if (history === undefined) continue
+      const series = container === null ? null : history.containers.get(container)?.series
       if (series === undefined) continue
-      pair = sum(
-        pair,
-        series === null ? one.at(beat) : { cpu: series.cpuAt(beat), memory: series.memoryAt(beat) },
+      total = sum(
+        total,
+        series === null ? history.at(tick) : { cpu: series.cpuAt(tick), memory: series.memoryAt(tick) },
       )
     }
-    cpu.push(pair.cpu === null ? null : Math.round(pair.cpu * 1000) / 1000)
-    memory.push(pair.memory)
+    cpu.push(total.cpu === null ? null : Math.round(total.cpu * 1000) / 1000)
+    memory.push(total.memory)
   }
   return { name, cpu, memory }
 }

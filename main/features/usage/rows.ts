@@ -1,17 +1,17 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { FollowedKind } from '#main/cluster/live/index.ts'
+import { KindWatch } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
 import type { Contract, OpenState, ParamsOf, RowsUsage, RowUsage, UpdateOf } from '#shared/ipc/index.ts'
-import { noPair, type Pair } from './amounts.ts'
-import { type NodeFact, nodeFacts, type PodFact, podFacts } from './facts.ts'
-import type { Measured } from './measured.ts'
-import type { Look, MetricsFeed } from './metricsFeed.ts'
+import { type CpuMemory, unsetCpuMemory } from './amounts.ts'
+import { type NodeResources, nodeResourceStores, type PodResources, podResourceStores } from './facts.ts'
+import type { MetricsHistory } from './measured.ts'
+import type { MetricsFeed, MetricsSubscription } from './metricsFeed.ts'
 
 /** As many points as fit in a row's sparkline. */
-const mostPoints = 24
+const maxPoints = 24
 /** Batches row requests while the user scrolls. */
-const gatherFor = 40
+const debounceMs = 40
 
 export interface UsageSetup {
   readonly api: ApiClient
@@ -22,16 +22,16 @@ export interface UsageSetup {
 }
 
 /** Streams usage for a table's visible rows. Requests and limits are watched once metrics are live. */
-export class RowsState implements OpenState<UpdateOf<Contract['usage.rows']>, RowsUsage> {
+export class RowUsageStream implements OpenState<UpdateOf<Contract['usage.rows']>, RowsUsage> {
   readonly #setup: UsageSetup
   readonly #kind: 'pods' | 'nodes'
   readonly #namespaces: readonly string[]
-  readonly #look: Look
-  #pods: readonly FollowedKind<PodFact>[] = []
-  #nodes: FollowedKind<NodeFact> | null = null
-  #wanted: readonly string[]
-  #told = new Set<string>()
-  #isFresh = true
+  readonly #subscription: MetricsSubscription
+  #pods: readonly KindWatch<PodResources>[] = []
+  #nodes: KindWatch<NodeResources> | null = null
+  #visibleKeys: readonly string[]
+  #sentKeys = new Set<string>()
+  #needsFullUpdate = true
   #timer: Timer | null = null
   #isClosed = false
 
@@ -39,109 +39,110 @@ export class RowsState implements OpenState<UpdateOf<Contract['usage.rows']>, Ro
     this.#setup = setup
     this.#kind = params.kind
     this.#namespaces = params.namespaces
-    this.#wanted = params.rows
+    this.#visibleKeys = params.rows
     const { feed } = setup
-    const spaces = params.kind === 'nodes' || params.namespaces.length === 0 ? [''] : params.namespaces
-    const scopes = spaces.map(namespace => ({ kind: params.kind, namespace }))
-    this.#look = feed.look(scopes, () => this.#renewed())
-    this.#renewed()
+    const targetNamespaces =
+      params.kind === 'nodes' || params.namespaces.length === 0 ? [''] : params.namespaces
+    const scopes = targetNamespaces.map(namespace => ({ kind: params.kind, namespace }))
+    this.#subscription = feed.subscribe(scopes, () => this.#handleMetricsChange())
+    this.#handleMetricsChange()
   }
 
   take(): RowsUsage | undefined {
-    const isFresh = this.#isFresh
-    const missing = this.#wanted.filter(key => isFresh || !this.#told.has(key))
+    const isFresh = this.#needsFullUpdate
+    const missing = this.#visibleKeys.filter(key => isFresh || !this.#sentKeys.has(key))
     if (!isFresh && missing.length === 0) return undefined
-    this.#isFresh = false
-    this.#told = new Set(isFresh ? missing : [...this.#told, ...missing])
+    this.#needsFullUpdate = false
+    this.#sentKeys = new Set(isFresh ? missing : [...this.#sentKeys, ...missing])
     const rows: Record<string, RowUsage> = {}
     for (const key of missing) {
       const row = this.#row(key)
       if (row !== null) rows[key] = row
     }
-    return { metrics: this.#look.state(), isFresh, rows }
+    return { metrics: this.#subscription.state(), isReset: isFresh, rows }
   }
 
   update({ rows }: UpdateOf<Contract['usage.rows']>): void {
-    this.#wanted = rows
-    this.#soon()
+    this.#visibleKeys = rows
+    this.#scheduleNotify()
   }
 
   close(): void {
     this.#isClosed = true
     this.#timer?.cancel()
-    this.#look.close()
-    for (const followed of [...this.#pods, this.#nodes]) followed?.close()
+    this.#subscription.close()
+    for (const watch of [...this.#pods, this.#nodes]) watch?.close()
   }
 
-  #renewed(): void {
+  #handleMetricsChange(): void {
     if (this.#isClosed) return
-    if (this.#look.state().state === 'live') this.#openFacts()
-    this.#isFresh = true
-    this.#soon()
+    if (this.#subscription.state().state === 'live') this.#startWatches()
+    this.#needsFullUpdate = true
+    this.#scheduleNotify()
   }
 
-  #soon(): void {
-    this.#timer ??= this.#setup.clock.after(gatherFor, () => {
+  #scheduleNotify(): void {
+    this.#timer ??= this.#setup.clock.after(debounceMs, () => {
       this.#timer = null
       this.#setup.notify()
     })
   }
 
-  #openFacts(): void {
+  #startWatches(): void {
     if (this.#pods.length > 0 || this.#nodes !== null) return
     const { api, watches } = this.#setup
-    const changed = (): void => this.#factsChanged()
-    const follow = { api, watches, changed }
+    const onChange = (): void => this.#handleResourcesChange()
+    const watchOptions = { api, watches, onChange }
     if (this.#kind === 'nodes') {
-      this.#nodes = new FollowedKind(follow, { group: '', kind: 'Node', stores: nodeFacts })
+      this.#nodes = new KindWatch(watchOptions, { group: '', kind: 'Node', stores: nodeResourceStores })
       return
     }
-    const pods = { group: '', kind: 'Pod', stores: podFacts }
+    const pods = { group: '', kind: 'Pod', stores: podResourceStores }
     this.#pods =
       this.#namespaces.length === 0
-        ? [new FollowedKind(follow, pods)]
-        : this.#namespaces.map(namespace => new FollowedKind(follow, { ...pods, namespace }))
+        ? [new KindWatch(watchOptions, pods)]
+        : this.#namespaces.map(namespace => new KindWatch(watchOptions, { ...pods, namespace }))
   }
 
   /** Resends rows, because their requests and limits can arrive after their metrics. */
-  #factsChanged(): void {
-    if (this.#timer !== null || this.#isFresh) return
+  #handleResourcesChange(): void {
+    if (this.#timer !== null || this.#needsFullUpdate) return
     this.#timer = this.#setup.clock.after(500, () => {
       this.#timer = null
-      this.#isFresh = true
+      this.#needsFullUpdate = true
       this.#setup.notify()
     })
   }
 
   #row(key: string): RowUsage | null {
     const { feed } = this.#setup
-    const items = this.#kind === 'pods' ? feed.pods : feed.nodes
-    const measured = items.items.get(key)
-    if (measured === undefined) return null
-    const { requests, limits } = this.#asked(key)
-    const { cpu, memory } = measured.latest
-    const history = historyOf(measured, feed)
+    const store = this.#kind === 'pods' ? feed.pods : feed.nodes
+    const metrics = store.items.get(key)
+    if (metrics === undefined) return null
+    const { requests, limits } = this.#getResources(key)
+    const { cpu, memory } = metrics.latest
+    const history = downsample(metrics, feed)
     return {
       cpu: { used: cpu, requests: requests.cpu, limits: limits.cpu, history: history.cpu },
       memory: { used: memory, requests: requests.memory, limits: limits.memory, history: history.memory },
     }
   }
 
-  #asked(key: string): { readonly requests: Pair; readonly limits: Pair } {
+  #getResources(key: string): { readonly requests: CpuMemory; readonly limits: CpuMemory } {
     for (const store of this.#pods.flatMap(({ stores }) => stores)) {
-      const fact = store.facts.get(key)
-      if (fact !== undefined) return { requests: fact.requests, limits: wholeLimits(fact) }
+      const resources = store.facts.get(key)
+      if (resources !== undefined) return { requests: resources.requests, limits: effectiveLimits(resources) }
     }
     for (const store of this.#nodes?.stores ?? []) {
-      const fact = store.facts.get(key)
-      if (fact !== undefined) return { requests: noPair, limits: fact.allocatable }
+      const resources = store.facts.get(key)
+      if (resources !== undefined) return { requests: unsetCpuMemory, limits: resources.allocatable }
     }
-    return { requests: noPair, limits: noPair }
+    return { requests: unsetCpuMemory, limits: unsetCpuMemory }
   }
 }
 
 /** A Pod has no effective limit unless every container has one. */
-function wholeLimits({ limits, missing }: PodFact): Pair {
+function effectiveLimits({ limits, missing }: PodResources): CpuMemory {
   return {
     cpu: missing.includes('cpu limit') ? null : limits.cpu,
     memory: missing.includes('memory limit') ? null : limits.memory,
@@ -149,25 +150,25 @@ function wholeLimits({ limits, missing }: PodFact): Pair {
 }
 
 /** Downsamples the last hour, keeping each bucket's maximum so that peaks stay visible. */
-function historyOf(measured: Measured, feed: MetricsFeed): Record<'cpu' | 'memory', (number | null)[]> {
-  const { from, times } = feed.beats.recent()
-  const step = Math.max(1, Math.ceil(times.length / mostPoints))
+function downsample(metrics: MetricsHistory, feed: MetricsFeed): Record<'cpu' | 'memory', (number | null)[]> {
+  const { from, times } = feed.timeline.recent()
+  const step = Math.max(1, Math.ceil(times.length / maxPoints))
   const cpu: (number | null)[] = []
   const memory: (number | null)[] = []
   for (let start = (times.length % step) - step; start < times.length; start += step) {
     if (start + step <= 0) continue
-    let most: Pair = noPair
+    let peak: CpuMemory = unsetCpuMemory
     for (let index = Math.max(0, start); index < Math.min(start + step, times.length); index++) {
-      const pair = measured.at(from + index)
-      most = { cpu: greater(most.cpu, pair.cpu), memory: greater(most.memory, pair.memory) }
+      const sample = metrics.at(from + index)
+      peak = { cpu: maxNullable(peak.cpu, sample.cpu), memory: maxNullable(peak.memory, sample.memory) }
     }
-    cpu.push(most.cpu === null ? null : Math.round(most.cpu * 10) / 10)
-    memory.push(most.memory)
+    cpu.push(peak.cpu === null ? null : Math.round(peak.cpu * 10) / 10)
+    memory.push(peak.memory)
   }
   return { cpu, memory }
 }
 
-function greater(a: number | null, b: number | null): number | null {
+function maxNullable(a: number | null, b: number | null): number | null {
   if (a === null) return b
   return b === null ? a : Math.max(a, b)
 }

@@ -1,10 +1,10 @@
 /** Above `maxTicks`, the oldest `dropBatchSize` ticks are dropped. */
-const mostBeats = 256
-const dropped = 64
-const kept = 3_600_000
+const maxTicks = 256
+const dropBatchSize = 64
+const retentionMs = 3_600_000
 
 /** Records the time of each poll. Polls are identified by ticks, numbered from 0. */
-export class Beats {
+export class Timeline {
   #times: number[] = []
   #first = 0
 
@@ -12,10 +12,10 @@ export class Beats {
    * Records a poll and returns its tick.
    * @param time milliseconds since the epoch
    */
-  take(time: number): number {
-    if (this.#times.length >= mostBeats) {
-      this.#times = this.#times.slice(dropped)
-      this.#first += dropped
+  add(time: number): number {
+    if (this.#times.length >= maxTicks) {
+      this.#times = this.#times.slice(dropBatchSize)
+      this.#first += dropBatchSize
     }
     this.#times.push(time)
     return this.#first + this.#times.length - 1
@@ -27,14 +27,14 @@ export class Beats {
   }
 
   /** Returns milliseconds since the epoch, or 0 if the tick was dropped. */
-  at(beat: number): number {
-    return this.#times[beat - this.#first] ?? 0
+  at(tick: number): number {
+    return this.#times[tick - this.#first] ?? 0
   }
 
   /** Returns the ticks within an hour of the latest one. */
   recent(): { readonly from: number; readonly times: readonly number[] } {
     const end = this.#times.at(-1) ?? 0
-    const start = this.#times.findIndex(time => time >= end - kept)
+    const start = this.#times.findIndex(time => time >= end - retentionMs)
     return start < 0
       ? { from: this.#first, times: [] }
       : { from: this.#first + start, times: this.#times.slice(start) }
@@ -48,43 +48,43 @@ export class Series {
   #cpu = new Float32Array(8)
   #memory = new Float32Array(8)
 
-  write(beat: number, cpu: number, memory: number): void {
-    if (this.#length === 0) this.#first = beat
-    if (beat - this.#first >= mostBeats) this.#drop(beat)
-    const place = beat - this.#first
-    this.#grow(place + 1)
-    this.#cpu.fill(Number.NaN, this.#length, place)
-    this.#memory.fill(Number.NaN, this.#length, place)
-    this.#cpu[place] = cpu
-    this.#memory[place] = memory
-    this.#length = place + 1
+  write(tick: number, cpu: number, memory: number): void {
+    if (this.#length === 0) this.#first = tick
+    if (tick - this.#first >= maxTicks) this.#drop(tick)
+    const index = tick - this.#first
+    this.#grow(index + 1)
+    this.#cpu.fill(Number.NaN, this.#length, index)
+    this.#memory.fill(Number.NaN, this.#length, index)
+    this.#cpu[index] = cpu
+    this.#memory[index] = memory
+    this.#length = index + 1
   }
 
-  cpuAt(beat: number): number | null {
-    return this.#valueAt(this.#cpu, beat)
+  cpuAt(tick: number): number | null {
+    return this.#valueAt(this.#cpu, tick)
   }
 
-  memoryAt(beat: number): number | null {
-    return this.#valueAt(this.#memory, beat)
+  memoryAt(tick: number): number | null {
+    return this.#valueAt(this.#memory, tick)
   }
 
-  #valueAt(values: Float32Array, beat: number): number | null {
-    const place = beat - this.#first
-    const value = place >= 0 && place < this.#length ? values[place] : undefined
+  #valueAt(values: Float32Array, tick: number): number | null {
+    const index = tick - this.#first
+    const value = index >= 0 && index < this.#length ? values[index] : undefined
     return value === undefined || Number.isNaN(value) ? null : value
   }
 
-  #drop(beat: number): void {
-    const gone = Math.min(this.#length, beat - this.#first - mostBeats + 1 + dropped)
-    this.#cpu.copyWithin(0, gone, this.#length)
-    this.#memory.copyWithin(0, gone, this.#length)
-    this.#length -= gone
-    this.#first = this.#length === 0 ? beat : this.#first + gone
+  #drop(tick: number): void {
+    const dropCount = Math.min(this.#length, tick - this.#first - maxTicks + 1 + dropBatchSize)
+    this.#cpu.copyWithin(0, dropCount, this.#length)
+    this.#memory.copyWithin(0, dropCount, this.#length)
+    this.#length -= dropCount
+    this.#first = this.#length === 0 ? tick : this.#first + dropCount
   }
 
   #grow(length: number): void {
     if (length <= this.#cpu.length) return
-    const size = Math.min(mostBeats, Math.max(length, this.#cpu.length * 2))
+    const size = Math.min(maxTicks, Math.max(length, this.#cpu.length * 2))
     const [cpu, memory] = [new Float32Array(size), new Float32Array(size)]
     cpu.set(this.#cpu)
     memory.set(this.#memory)

@@ -1,61 +1,70 @@
-import type { Figure, Figures, NodeUsage, OverviewSource, PodUsage } from '#shared/ipc/index.ts'
-import { added, noPair, type Pair } from './amounts.ts'
-import type { NodeFact, PodFact } from './facts.ts'
-import type { Measured } from './measured.ts'
+import type { ComputeUsage, NodeUsage, OverviewSource, PodUsage, ResourceUsage } from '#shared/ipc/index.ts'
+import { addCpuMemory, type CpuMemory, unsetCpuMemory } from './amounts.ts'
+import type { NodeResources, PodResources } from './facts.ts'
+import type { MetricsHistory } from './measured.ts'
 
 /** Summed requests, limits and usage of a set of Pods. */
 export interface Tally {
-  requests: Pair
-  limits: Pair
-  used: Pair
+  requests: CpuMemory
+  limits: CpuMemory
+  used: CpuMemory
   pods: number
 }
 
-export const emptyTally = (): Tally => ({ requests: noPair, limits: noPair, used: noPair, pods: 0 })
+export const emptyTally = (): Tally => ({
+  requests: unsetCpuMemory,
+  limits: unsetCpuMemory,
+  used: unsetCpuMemory,
+  pods: 0,
+})
 
-export function count(tally: Tally, pod: PodFact, measured: Measured | undefined): void {
-  tally.requests = added(tally.requests, pod.requests)
-  tally.limits = added(tally.limits, pod.limits)
-  if (measured !== undefined) tally.used = added(tally.used, measured.latest)
+export function addToTally(tally: Tally, pod: PodResources, history: MetricsHistory | undefined): void {
+  tally.requests = addCpuMemory(tally.requests, pod.requests)
+  tally.limits = addCpuMemory(tally.limits, pod.limits)
+  if (history !== undefined) tally.used = addCpuMemory(tally.used, history.latest)
   tally.pods++
 }
 
-export function figuresOf(used: Pair, requests: Pair, limits: Pair): Figures {
-  const figure = (name: 'cpu' | 'memory'): Figure => ({
+export function toUsageValues(used: CpuMemory, requests: CpuMemory, limits: CpuMemory): ComputeUsage {
+  const valuesFor = (name: 'cpu' | 'memory'): ResourceUsage => ({
     used: used[name],
     requests: requests[name],
     limits: limits[name],
   })
-  return { cpu: figure('cpu'), memory: figure('memory') }
+  return { cpu: valuesFor('cpu'), memory: valuesFor('memory') }
 }
 
-export function podUsageOf(pod: PodFact, measured: Measured | undefined): PodUsage {
+export function toPodUsage(pod: PodResources, history: MetricsHistory | undefined): PodUsage {
   const { namespace, name, node, phase, created, missing } = pod
-  const figures = figuresOf(measured?.latest ?? noPair, pod.requests, pod.limits)
-  return { namespace, name, node, phase, created, missing, ...figures }
+  const values = toUsageValues(history?.latest ?? unsetCpuMemory, pod.requests, pod.limits)
+  return { namespace, name, node, phase, created, missing, ...values }
 }
 
 /** If the Pod list is known, missing requests count as zero rather than unknown. */
-export function nodeUsageOf(
-  node: NodeFact,
+export function toNodeUsage(
+  node: NodeResources,
   tally: Tally | undefined,
-  measured: Measured | undefined,
+  history: MetricsHistory | undefined,
   pods: OverviewSource,
 ): NodeUsage {
   const { name, status, allocatable, capacity } = node
-  const asked = tally ?? emptyTally()
-  const zero = isKnown(pods) ? { cpu: 0, memory: 0 } : noPair
+  const totals = tally ?? emptyTally()
+  const zero = isListComplete(pods) ? { cpu: 0, memory: 0 } : unsetCpuMemory
   return {
     name,
     status,
     allocatable,
     capacity,
-    pods: asked.pods,
-    ...figuresOf(measured?.latest ?? noPair, added(zero, asked.requests), added(zero, asked.limits)),
+    pods: totals.pods,
+    ...toUsageValues(
+      history?.latest ?? unsetCpuMemory,
+      addCpuMemory(zero, totals.requests),
+      addCpuMemory(zero, totals.limits),
+    ),
   }
 }
 
 /** Whether the list is complete, so that an absent object really does not exist. */
-export function isKnown({ state, error }: OverviewSource): boolean {
+export function isListComplete({ state, error }: OverviewSource): boolean {
   return state === 'stale' || (state === 'live' && error === null)
 }

@@ -6,73 +6,73 @@ import type { HandlersOf } from '#shared/ipc/index.ts'
 import { encodeText } from '#shared/manifest/encoding.ts'
 import { fileNameOf } from './drafts/draft.ts'
 import { Drafts } from './drafts/drafts.ts'
-import { rebase, takeRebase } from './drafts/rebase.ts'
-import { endDraft, pendingOf, tellOutcomes } from './drafts/sent.ts'
-import { inverseOf } from './history/inverse.ts'
-import { Journal } from './history/journal.ts'
+import { commitRebase, rebase } from './drafts/rebase.ts'
+import { resolvePendingOutcomes, settleDraft, toPendingRequests } from './drafts/sent.ts'
+import { planUndo } from './history/inverse.ts'
+import { WriteHistory } from './history/journal.ts'
 import { plannedChanges } from './plan/objectChanges.ts'
 import { Plans } from './plan/plans.ts'
 import { planRetry } from './runs/retry.ts'
 import { Runs } from './runs/runs.ts'
-import { joinedText, planFiles, titleOfFiles } from './text/files.ts'
+import { formatFilesTitle, joinFilesForEditing, planFiles } from './text/files.ts'
 import { planPatch, planText } from './text/plan.ts'
-import type { Writes, WritesSources } from './types.ts'
-import { Work } from './work/work.ts'
+import type { Writes, WritesDependencies } from './types.ts'
+import { ManifestWorker } from './work/work.ts'
 
 /** Creates the write service and restores saved drafts. Makes no network requests. */
-export function createWrites(sources: WritesSources): Writes {
-  const work = new Work()
-  const plans = new Plans(sources, work)
-  const journal = new Journal(sources.folder, sources.onBug)
-  const draftsFolder = join(sources.folder, 'drafts')
-  const drafts = new Drafts(sources, draftsFolder)
-  const runs = new Runs({ ...sources, journal, ended: run => void endDraft(drafts, run, sources.onBug) })
-  const parts: Parts = { sources, plans, journal, drafts, runs, work }
+export function createWrites(deps: WritesDependencies): Writes {
+  const worker = new ManifestWorker()
+  const plans = new Plans(deps, worker)
+  const history = new WriteHistory(deps.folder, deps.onBug)
+  const draftsFolder = join(deps.folder, 'drafts')
+  const drafts = new Drafts(deps, draftsFolder)
+  const runs = new Runs({ ...deps, history, onEnd: run => void settleDraft(drafts, run, deps.onBug) })
+  const services: Services = { deps, plans, history, drafts, runs, worker }
   return {
-    plan: (context, request, signal) => plans.make(context, request, signal),
-    planFiles: (files, asked, signal) =>
-      planFiles(files, work, async text => {
-        const { id } = await planText(parts, { ...asked, text, draft: null, leave: [] }, signal)
+    plan: (context, request, signal) => plans.create(context, request, signal),
+    planFiles: (files, params, signal) =>
+      planFiles(files, worker, async text => {
+        const { id } = await planText(services, { ...params, text, draft: null, leave: [] }, signal)
         return plans.find(id)
       }),
-    changesOf: (plan, steps) => plannedChanges(plans.find(plan), steps),
+    getChanges: (plan, steps) => plannedChanges(plans.find(plan), steps),
     handlers: {
-      ...draftHandlers(parts),
-      ...runHandlers(parts),
-      'writes.plan': (asked, signal) => planText({ sources, plans, drafts, work }, asked, signal),
-      'writes.planPatch': (asked, signal) => planPatch({ sources, plans }, asked, signal),
-      'writes.journal': asked => journal.search(asked),
-      'writes.journalVersion': (_params, notify) => observeState(journal.version, notify),
+      ...draftHandlers(services),
+      ...runHandlers(services),
+      'writes.plan': (params, signal) => planText({ deps, plans, drafts, worker }, params, signal),
+      'writes.planPatch': (params, signal) => planPatch({ deps, plans }, params, signal),
+      'writes.journal': params => history.search(params),
+      'writes.journalVersion': (_params, notify) => observeState(history.version, notify),
       'writes.undo': async ({ entries }, signal) => {
-        const found = await Promise.all(entries.map(entry => journal.find(entry)))
-        const api = sources.contexts.get(found[0]?.context ?? '')
-        return plans.make(api.context, await inverseOf(api, found, sources, signal), signal)
+        const historyEntries = await Promise.all(entries.map(entry => history.find(entry)))
+        const api = deps.contexts.get(historyEntries[0]?.context ?? '')
+        return plans.create(api.context, await planUndo(api, historyEntries, deps, signal), signal)
       },
     },
-    places: { drafts: draftsFolder, journal: journal.file },
-    clear: async what => {
-      if (what === 'drafts') await drafts.clear()
-      else journal.clear()
+    paths: { drafts: draftsFolder, history: history.file },
+    clear: async target => {
+      if (target === 'drafts') await drafts.clear()
+      else history.clear()
     },
     close: async () => {
       plans.clear()
       await runs.close()
       await drafts.close()
-      work.close()
+      worker.close()
     },
   }
 }
 
-interface Parts {
-  readonly sources: WritesSources
+interface Services {
+  readonly deps: WritesDependencies
   readonly plans: Plans
-  readonly journal: Journal
+  readonly history: WriteHistory
   readonly drafts: Drafts
   readonly runs: Runs
-  readonly work: Work
+  readonly worker: ManifestWorker
 }
 
-type DraftNames =
+type DraftMethod =
   | 'writes.drafts'
   | 'writes.openDraft'
   | 'writes.openFiles'
@@ -84,60 +84,65 @@ type DraftNames =
   | 'writes.rebase'
   | 'writes.rebased'
 
-function draftHandlers({ sources, drafts, work }: Parts): Pick<HandlersOf<'writes'>, DraftNames> {
+function draftHandlers({ deps, drafts, worker }: Services): Pick<HandlersOf<'writes'>, DraftMethod> {
   return {
     'writes.drafts': (_params, notify) => {
-      void tellOutcomes(drafts, sources)
+      void resolvePendingOutcomes(drafts, deps)
       return observeState(drafts.summaries, notify)
     },
-    'writes.openDraft': (asked, signal) => drafts.open(asked, signal),
+    'writes.openDraft': (params, signal) => drafts.open(params, signal),
     'writes.openFiles': async ({ context, paths }, signal) => {
-      const files = await sources.readManifests(paths, signal)
-      const text = await joinedText(files, work)
-      const [only] = files.length === 1 ? files : []
-      const source = only?.encoding && { name: basename(only.file), encoding: only.encoding }
-      return drafts.open({ context, ref: null, text, title: titleOfFiles(paths), source }, signal)
+      const files = await deps.readManifests(paths, signal)
+      const text = await joinFilesForEditing(files, worker)
+      const [singleFile] = files.length === 1 ? files : []
+      const source = singleFile?.encoding && {
+        name: basename(singleFile.file),
+        encoding: singleFile.encoding,
+      }
+      return drafts.open({ context, ref: null, text, title: formatFilesTitle(paths), source }, signal)
     },
     'writes.saveFile': async ({ id, text, folder }) => {
-      const { head } = drafts.find(id)
-      const content = head.source === undefined ? text : encodeText(text, head.source.encoding)
-      return { path: await writeNewFile({ folder, name: fileNameOf(head), content, what: 'The draft' }) }
+      const { metadata } = drafts.find(id)
+      const content = metadata.source === undefined ? text : encodeText(text, metadata.source.encoding)
+      return {
+        path: await writeNewFile({ folder, name: fileNameOf(metadata), content, description: 'The draft' }),
+      }
     },
     'writes.draft': ({ id }, notify) => {
       let isChanged = true
-      const watched = drafts.observe(id, () => {
+      const subscription = drafts.observe(id, () => {
         isChanged = true
         // The draft's context may have opened since the last check.
-        void tellOutcomes(drafts, sources)
+        void resolvePendingOutcomes(drafts, deps)
         notify()
       })
-      void tellOutcomes(drafts, sources)
+      void resolvePendingOutcomes(drafts, deps)
       queueMicrotask(notify)
       return {
         take: () => {
           if (!isChanged) return undefined
           isChanged = false
-          return watched.take()
+          return subscription.take()
         },
         update: () => undefined,
-        close: watched.close,
+        close: subscription.close,
       }
     },
     'writes.saveDraft': ({ id, text }) => drafts.save(id, text),
     'writes.saveChoices': async ({ id, choices }) => {
-      await drafts.change(id, { ...drafts.find(id).head, choices })
+      await drafts.updateMetadata(id, { ...drafts.find(id).metadata, choices })
       return null
     },
     'writes.discardDraft': async ({ id }) => {
       await drafts.discard(id)
       return null
     },
-    'writes.rebase': (asked, signal) => rebase(drafts, sources, work, asked, signal),
-    'writes.rebased': asked => takeRebase(drafts, asked),
+    'writes.rebase': (params, signal) => rebase(drafts, deps, worker, params, signal),
+    'writes.rebased': params => commitRebase(drafts, params),
   }
 }
 
-type RunNames =
+type RunMethod =
   | 'writes.send'
   | 'writes.runs'
   | 'writes.run'
@@ -148,16 +153,16 @@ type RunNames =
   | 'writes.answer'
 
 function runHandlers({
-  sources: { settings },
+  deps: { settings },
   plans,
   drafts,
   runs,
-}: Parts): Pick<HandlersOf<'writes'>, RunNames> {
+}: Services): Pick<HandlersOf<'writes'>, RunMethod> {
   return {
     'writes.send': async ({ plan: id, typed, only }) => {
       const { plan, draft, steps, retries } = plans.find(id)
       settings.refresh()
-      if (plan.isProtected || settings.writeBlock !== null)
+      if (plan.isReadOnly || settings.writeBlock !== null)
         throw new AppError({
           kind: 'invalid',
           reason: 'ProtectedContext',
@@ -165,17 +170,20 @@ function runHandlers({
           message:
             settings.writeBlock ?? 'This context is read-only. Allow writes in Settings to apply changes.',
         })
-      if (plan.typed !== null && plan.typed.text !== typed)
+      if (plan.confirmation !== null && plan.confirmation.text !== typed)
         throw new AppError({
           kind: 'invalid',
           reason: 'NotTyped',
-          message: `To confirm, type “${plan.typed.text}” exactly.`,
+          message: `To confirm, type “${plan.confirmation.text}” exactly.`,
         })
-      const kept = { ...(draft === null ? {} : { draftText: drafts.find(draft).text }), ...plans.take(id) }
-      if (retries !== undefined) runs.find(retries.id).handOver(retries)
+      const confirmedPlan = {
+        ...(draft === null ? {} : { draftText: drafts.find(draft).text }),
+        ...plans.take(id),
+      }
+      if (retries !== undefined) runs.find(retries.id).markRetried(retries)
       // Persist first, so that after a crash the draft shows that it may have been applied.
-      if (draft !== null) await drafts.markSent(draft, pendingOf(steps))
-      return { run: runs.start(kept, only ?? null).id }
+      if (draft !== null) await drafts.markSent(draft, toPendingRequests(steps))
+      return { run: runs.start(confirmedPlan, only ?? null).id }
     },
     'writes.runs': (_params, notify) => observeState(runs.summaries, notify),
     'writes.run': ({ id }, notify) => observeState(runs.find(id).state, notify),
@@ -192,6 +200,6 @@ function runHandlers({
       runs.forget(id)
       return null
     },
-    'writes.answer': async ({ run, step }) => runs.find(run).answer(step),
+    'writes.answer': async ({ run, step }) => runs.find(run).takeResponse(step),
   }
 }

@@ -9,20 +9,20 @@ const severityOrder: readonly ImpactEffect['severity'][] = ['danger', 'warning',
 
 /** Combines the predictions for a plan into one stream. */
 export function impactHandlers(
-  { changesOf }: Pick<Writes, 'changesOf'>,
+  { getChanges }: Pick<Writes, 'getChanges'>,
   predictors: readonly ImpactPredictor[],
 ): HandlersOf<'impact'> {
   return {
     'impact.ofPlan': ({ plan, steps }, notify) => {
-      const planned = changesOf(plan, steps)
+      const planned = getChanges(plan, steps)
       const streams = openAll(predictors, planned, notify)
       let latest: readonly (Impact | undefined)[] = []
       return {
         take() {
-          const taken = streams.map(stream => stream.take())
-          if (taken.every(impact => impact === undefined)) return undefined
-          latest = taken.map((impact, index) => impact ?? latest[index])
-          return combined(latest)
+          const updates = streams.map(stream => stream.take())
+          if (updates.every(impact => impact === undefined)) return undefined
+          latest = updates.map((impact, index) => impact ?? latest[index])
+          return combineImpacts(latest)
         },
         update: () => undefined,
         close() {
@@ -52,11 +52,11 @@ function openAll(
   }
 }
 
-function combined(all: readonly (Impact | undefined)[]): Impact {
+function combineImpacts(all: readonly (Impact | undefined)[]): Impact {
   const parts = all.filter(part => part !== undefined)
   const states = new Set(all.map(part => part?.state ?? 'running'))
   return {
-    state: combinedState(states),
+    state: combineStates(states),
     checked: parts.reduce((sum, { checked }) => sum + checked, 0),
     total: parts.reduce((sum, { total }) => sum + total, 0),
     effects: parts
@@ -67,7 +67,7 @@ function combined(all: readonly (Impact | undefined)[]): Impact {
   }
 }
 
-function combinedState(states: ReadonlySet<Impact['state']>): Impact['state'] {
+function combineStates(states: ReadonlySet<Impact['state']>): Impact['state'] {
   if (states.has('running')) return 'running'
   if (states.has('pending')) return states.has('done') ? 'running' : 'pending'
   return states.has('done') ? 'done' : 'none'

@@ -1,5 +1,5 @@
 import { maxFallbackNamespaces, type Sources } from '#main/cluster/live/index.ts'
-import { gapOf, itemsOf } from '#shared/kube/index.ts'
+import { getListError, itemsOf } from '#shared/kube/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 
 /**
@@ -13,9 +13,11 @@ export function withPlanNamespaces(sources: Sources, { changes }: PlannedChanges
     ...sources,
     readKind(group, kind, options = {}) {
       const all = sources.readKind(group, kind, options)
-      const partial = gapOf(all)
+      const partial = getListError(all)
       if (partial === null || !options.allowPartial || options.namespace) return all
-      const info = sources.served.resources.find(each => each.group === group && each.kind === kind)
+      const info = sources.served.resources.find(
+        resource => resource.group === group && resource.kind === kind,
+      )
       if (!info?.namespaced) return all
       const parts = namespaces.map(namespace => sources.readKind(group, kind, { ...options, namespace }))
       if (parts.some(({ state }) => state === 'loading')) return { state: 'loading' }

@@ -7,7 +7,7 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Consequence, HandlersOf, Plan, PodPreview, StepPhase } from '#shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
-import type { FilesAsked, FilesPlan } from './text/filePlan.ts'
+import type { FilesPlan, PlanFilesOptions } from './text/filePlan.ts'
 import type { ManifestFile } from './text/folders.ts'
 
 /** A write request, before its dry run. */
@@ -49,31 +49,31 @@ export interface PlannedRequest {
   /** Steps in different stages never run concurrently. */
   readonly stage?: number
   /** Keeps the response in memory so that the UI can fetch it. */
-  readonly keepsAnswer?: boolean
+  readonly keepsResponse?: boolean
   /** `default` restores the state read just before the write. With `none`, `noUndoReason` explains why. */
   readonly undo?: 'none' | 'default'
-  readonly noUndo?: string
+  readonly noUndoReason?: string
   /** For server-side apply: takes ownership of the conflicts shown in the plan, but no others. */
   readonly force?: boolean
   /** Set during planning. Uses the format of `FieldConflict.field`. */
-  readonly takes?: readonly string[]
+  readonly forcedFields?: readonly string[]
   /** Ownership conflicts that the dry run would not report. */
   readonly conflicts?: readonly ApplyConflict[]
   /**
    * Rebuilds the body from the live object just before sending.
    * @throws AppError
    */
-  readonly renewed?: (live: KubeObject) => string
+  readonly refreshBody?: (live: KubeObject) => string
   /** An error known in advance. The request is neither dry-run nor sent. */
   readonly problem?: AppErrorBody
   /** Position of the document in the source text. */
-  readonly at?: { readonly line: number; readonly column: number }
+  readonly position?: { readonly line: number; readonly column: number }
   /** Finds a field in the source text, to position server errors. */
   readonly locate?: (field: string) => Promise<{ readonly line: number; readonly column: number } | null>
   /** The object as requested, to distinguish user changes from server changes. Defaults to the body. */
   readonly intent?: unknown
   /** Uses the format of `FieldConflict.field`. */
-  readonly dropped?: readonly string[]
+  readonly droppedFields?: readonly string[]
   /** Changes only `managedFields`. */
   readonly isOwnershipOnly?: boolean
   /** A later step returns the forced fields to their previous managers. */
@@ -93,11 +93,11 @@ export interface PlanRequest {
    * Text that the user must type to confirm. Any confirmation required by the settings is added
    * automatically.
    */
-  readonly typed?: Plan['typed']
+  readonly typed?: Plan['confirmation']
   /** Overrides how steps are sent. Must honor its abort signal. */
   readonly execute?: Executor
   /** Rebuilds the requests for some origins from live state. Omitted if they do not depend on it. */
-  readonly again?: (origins: ReadonlySet<string>, signal: AbortSignal) => Promise<PlanRequest>
+  readonly replan?: (origins: ReadonlySet<string>, signal: AbortSignal) => Promise<PlanRequest>
 }
 
 /** The interface that an executor uses to drive a run. */
@@ -107,7 +107,7 @@ export interface RunHandle {
    * drops.
    * @throws AppError if it failed or the outcome is unknown, after updating the step
    */
-  send(index: number): Promise<{ readonly answer: unknown; readonly warnings: readonly string[] }>
+  send(index: number): Promise<{ readonly response: unknown; readonly warnings: readonly string[] }>
   set(
     index: number,
     state: { readonly phase: StepPhase; readonly note?: string; readonly error?: AppErrorBody },
@@ -132,22 +132,22 @@ export interface Writes {
    */
   plan(context: ContextId, request: PlanRequest, signal: AbortSignal): Promise<Plan>
   /** Like `plan`, for manifest files. Steps and errors include their file positions. */
-  planFiles(files: readonly ManifestFile[], asked: FilesAsked, signal: AbortSignal): Promise<FilesPlan>
+  planFiles(files: readonly ManifestFile[], params: PlanFilesOptions, signal: AbortSignal): Promise<FilesPlan>
   /** The objects that the given steps of a plan would write, unmasked. @throws AppError `gone` */
-  changesOf(plan: string, steps: readonly number[]): PlannedChanges
+  getChanges(plan: string, steps: readonly number[]): PlannedChanges
   readonly handlers: HandlersOf<'writes'>
   /** The drafts folder and the current history file. */
-  readonly places: { readonly drafts: string; readonly journal: string }
+  readonly paths: { readonly drafts: string; readonly history: string }
   /**
    * Deletes all drafts except those being applied, or the history with its undo data.
    * @throws on file system errors
    */
-  clear(what: 'drafts' | 'journal'): Promise<void>
+  clear(target: 'drafts' | 'journal'): Promise<void>
   /** Stops sending and waits for in-flight requests. */
   close(): Promise<void>
 }
 
-export interface FollowedObject {
+export interface WatchedObject {
   /** Null if it has not loaded or does not exist. */
   readonly object: KubeObject | null
   readonly phase: 'loading' | 'live' | 'stale' | 'deleted' | 'failed'
@@ -161,10 +161,10 @@ export interface AdmissionChange {
   /**
    * For example `policy team-label` or `webhook a or b`. Null if the source is unknown but not defaulting.
    */
-  readonly by: string | null
+  readonly changedBy: string | null
 }
 
-export interface WritesSources {
+export interface WritesDependencies {
   readonly contexts: OpenContexts
   readonly clock: Clock
   readonly settings: SettingsStore
@@ -182,12 +182,12 @@ export interface WritesSources {
   readonly readManifests: (paths: readonly string[], signal: AbortSignal) => Promise<readonly ManifestFile[]>
   readonly maskSecret: (object: KubeObject) => KubeObject
   /** Returns the object if a live watch already has it, which avoids refetching large objects. */
-  readonly watched: (context: ContextId, ref: ObjectRef) => KubeObject | null
-  readonly follow: (
+  readonly getCachedObject: (context: ContextId, ref: ObjectRef) => KubeObject | null
+  readonly watchObject: (
     context: ContextId,
     ref: ObjectRef,
     listener: () => void,
-  ) => { state(): FollowedObject; close(): void }
+  ) => { state(): WatchedObject; close(): void }
   /** @throws AppError if the server might ignore `dryRun` and apply the request */
   readonly assertDryRunSupported: (
     api: ApiClient,
@@ -201,9 +201,9 @@ export interface WritesSources {
     signal: AbortSignal,
   ) => Promise<void>
   /** Returns the known admission mutations of an object, which may be none. */
-  readonly admissionOf: (
+  readonly getAdmissionChanges: (
     api: ApiClient,
-    asked: {
+    params: {
       readonly object: KubeObject
       readonly old: KubeObject | null
       readonly stored: KubeObject
@@ -221,11 +221,11 @@ export interface WritesSources {
    * Predicts the consequences of deleting objects of one kind.
    * @throws AppError
    */
-  readonly deletionOf: (
+  readonly predictDeletion: (
     context: ContextId,
     refs: readonly ObjectRef[],
     signal: AbortSignal,
-  ) => Promise<Pick<Plan, 'consequences' | 'typed'>>
+  ) => Promise<Pick<Plan, 'consequences' | 'confirmation'>>
   /** Called for unexpected errors. */
   readonly onBug: (error: unknown) => void
 }

@@ -2,24 +2,24 @@ import { expect, it } from 'vitest'
 import type { Work } from '#shared/ipc/index.ts'
 import { describeActiveWork } from './activeWork.ts'
 
-const place = { context: 'config#prod', namespace: 'shop', pod: 'web-0' }
-const run = { ...place, title: 'Drain node-1' }
-const transfer = { ...place, direction: 'fromContainer', source: '/var/dump' }
-const terminal = { ...place, kind: 'shell', node: 'node-1' }
+const target = { context: 'config#prod', namespace: 'shop', pod: 'web-0' }
+const run = { ...target, title: 'Drain node-1' }
+const transfer = { ...target, direction: 'fromContainer', source: '/var/dump' }
+const terminal = { ...target, kind: 'shell', node: 'node-1' }
 const forward = {
-  ...place,
+  ...target,
   kind: 'Service',
   ref: { namespace: 'shop', name: 'web' },
   ports: [{ local: 8080 }],
 }
 
-const linesFor = (work: Partial<Record<keyof Work, readonly object[]>>) =>
+const describeWork = (work: Partial<Record<keyof Work, readonly object[]>>) =>
   describeActiveWork({ runs: [], transfers: [], terminals: [], forwards: [], ...work } as Work, () => 'prod')
 const inPhases = (item: object, ...phases: readonly string[]) => phases.map(phase => ({ ...item, phase }))
 
 it('names each active item and its context', () => {
   expect(
-    linesFor({
+    describeWork({
       forwards: inPhases(forward, 'waiting'),
       terminals: [...inPhases(terminal, 'open'), { ...terminal, kind: 'node', phase: 'connecting' }],
       transfers: [
@@ -40,7 +40,7 @@ it('names each active item and its context', () => {
 
 it('ignores work that has ended', () => {
   expect(
-    linesFor({
+    describeWork({
       runs: inPhases(run, 'done', 'cancelled', 'failed'),
       transfers: inPhases(transfer, 'done', 'cancelled', 'failed'),
       terminals: inPhases(terminal, 'ended', 'lost', 'failed'),
@@ -50,11 +50,11 @@ it('ignores work that has ended', () => {
 })
 
 it('counts the items that do not fit', () => {
-  const lines = linesFor({ terminals: inPhases(terminal, ...Array<string>(20).fill('open')) })
+  const lines = describeWork({ terminals: inPhases(terminal, ...Array<string>(20).fill('open')) })
   expect([lines.length, lines.at(-1)]).toEqual([8, '13 more'])
 })
 
 it('marks invisible characters in a file name', () => {
-  const [line] = linesFor({ transfers: inPhases({ ...transfer, source: '/a\u202eb' }, 'running') })
+  const [line] = describeWork({ transfers: inPhases({ ...transfer, source: '/a\u202eb' }, 'running') })
   expect(line).toContain('/a⟨U+202E⟩b')
 })

@@ -6,7 +6,7 @@ import { excerpt } from '#shared/text/index.ts'
 const maxLines = 8
 
 /** Reads the same lists that the dock shows. */
-export function currentWork(handlers: EngineHandlers): Work {
+export function getCurrentWork(handlers: EngineHandlers): Work {
   const ignore = (): void => undefined
   return {
     runs: firstValue(handlers['writes.runs']({}, ignore)),
@@ -29,12 +29,12 @@ export function describeActiveWork(
   contextName: (context: ContextId) => string,
 ): readonly string[] {
   const { runs, transfers, terminals, forwards } = activeWork(work)
-  const line = (text: string, context: ContextId): string =>
+  const formatLine = (text: string, context: ContextId): string =>
     visibleText(`${excerpt(text, 120)} (${excerpt(contextName(context), 60)})`)
   const lines = [
-    ...runs.map(({ title, context }) => line(`Change: ${title}`, context)),
+    ...runs.map(({ title, context }) => formatLine(`Change: ${title}`, context)),
     ...transfers.map(({ direction, source, namespace, pod, context }) =>
-      line(
+      formatLine(
         direction === 'fromContainer'
           ? `Download from ${namespace}/${pod}: ${source}`
           : `Upload to ${namespace}/${pod}: ${source}`,
@@ -42,10 +42,10 @@ export function describeActiveWork(
       ),
     ),
     ...terminals.map(({ kind, node, namespace, pod, context }) =>
-      line(kind === 'node' ? `Terminal on Node ${node}` : `Terminal in ${namespace}/${pod}`, context),
+      formatLine(kind === 'node' ? `Terminal on Node ${node}` : `Terminal in ${namespace}/${pod}`, context),
     ),
     ...forwards.map(({ ports, kind, ref, context }) =>
-      line(
+      formatLine(
         `Port forward ${ports.map(({ local }) => local).join(', ')} to ${kind} ${ref.namespace}/${ref.name}`,
         context,
       ),

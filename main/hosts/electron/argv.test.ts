@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { handedBy, parseHanded } from './argv.ts'
+import { parseLaunchArgs, parseLaunchTargets } from './argv.ts'
 
 it('separates links from paths and resolves relative paths', () => {
   const args = ['dump.yaml', '/tmp/config', 'gatehouse://c/prod', '../up', 'file:///tmp/with%20space.yaml']
-  expect(handedBy(args, '/home/ada/here')).toEqual({
+  expect(parseLaunchArgs(args, '/home/ada/here')).toEqual({
     links: ['gatehouse://c/prod'],
     paths: ['/home/ada/here/dump.yaml', '/tmp/config', '/home/ada/up', '/tmp/with space.yaml'],
   })
@@ -17,12 +17,12 @@ it.each([
   'https://example.org/a.yaml',
   'file://other-host/share',
 ])('ignores the argument %j', arg => {
-  expect(handedBy([arg], '/home/ada')).toEqual({ links: [], paths: [] })
+  expect(parseLaunchArgs([arg], '/home/ada')).toEqual({ links: [], paths: [] })
 })
 
 it('accepts at most 50 paths', () => {
   expect(
-    handedBy(
+    parseLaunchArgs(
       Array.from({ length: 900 }, (_, index) => `f${index}`),
       '/',
     ).paths,
@@ -31,11 +31,11 @@ it('accepts at most 50 paths', () => {
 
 it.each([null, 'x', [], {}, { links: ['a'] }, { links: 'a', paths: [] }, { links: [1], paths: [] }])(
   'rejects malformed data from a second instance: %j',
-  value => expect(parseHanded(value)).toBeNull(),
+  value => expect(parseLaunchTargets(value)).toBeNull(),
 )
 
 it('accepts only absolute paths from a second instance', () => {
-  expect(parseHanded({ links: ['gatehouse://'], paths: ['/a', 'b'], more: 1 })).toEqual({
+  expect(parseLaunchTargets({ links: ['gatehouse://'], paths: ['/a', 'b'], more: 1 })).toEqual({
     links: ['gatehouse://'],
     paths: ['/a'],
   })

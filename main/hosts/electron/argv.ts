@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { linkScheme } from './links.ts'
 
 /** The links and files that the app was launched with. */
-export interface Handed {
+export interface LaunchTargets {
   /** Deep links, not yet validated. */
   readonly links: readonly string[]
   /** Absolute paths. */
@@ -11,28 +11,28 @@ export interface Handed {
 }
 
 /** Guards against accidental or malicious floods of arguments. */
-const mostHanded = 50
+const maxTargets = 50
 
 /**
  * Extracts links and paths from the command line. Ignores app, Chromium and OS switches such as `-psn_…`.
  * @param args excludes the executable and, when unpackaged, the project folder
  * @param cwd the base for relative paths
  */
-export function handedBy(args: readonly string[], folder: string): Handed {
+export function parseLaunchArgs(args: readonly string[], cwd: string): LaunchTargets {
   const links: string[] = []
   const paths: string[] = []
   for (const arg of args) {
     if (arg === '' || arg.startsWith('-') || arg.includes('\0')) continue
     if (arg.toLowerCase().startsWith(`${linkScheme}:`)) links.push(arg)
-    else if (/^file:\/\//i.test(arg)) paths.push(...pathOfUrl(arg))
+    else if (/^file:\/\//i.test(arg)) paths.push(...parseFileUrl(arg))
     else if (/^[a-z][a-z0-9+.-]+:\/\//i.test(arg)) continue
-    else paths.push(isAbsolute(arg) ? arg : resolve(folder, arg))
+    else paths.push(isAbsolute(arg) ? arg : resolve(cwd, arg))
   }
-  return { links: links.slice(0, mostHanded), paths: paths.slice(0, mostHanded) }
+  return { links: links.slice(0, maxTargets), paths: paths.slice(0, maxTargets) }
 }
 
 /** Some Linux desktops pass files as URLs. */
-function pathOfUrl(url: string): readonly string[] {
+function parseFileUrl(url: string): readonly string[] {
   try {
     return [fileURLToPath(url)]
   } catch {
@@ -41,16 +41,16 @@ function pathOfUrl(url: string): readonly string[] {
 }
 
 /** Validates the data sent by a second instance. Returns null if it is malformed. */
-export function parseHanded(value: unknown): Handed | null {
+export function parseLaunchTargets(value: unknown): LaunchTargets | null {
   if (typeof value !== 'object' || value === null || !('links' in value) || !('paths' in value)) return null
   const { links, paths } = value
-  if (!isTexts(links) || !isTexts(paths)) return null
+  if (!isStringArray(links) || !isStringArray(paths)) return null
   return {
-    links: links.slice(0, mostHanded),
-    paths: paths.filter(path => isAbsolute(path)).slice(0, mostHanded),
+    links: links.slice(0, maxTargets),
+    paths: paths.filter(path => isAbsolute(path)).slice(0, maxTargets),
   }
 }
 
-function isTexts(value: unknown): value is readonly string[] {
+function isStringArray(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every(item => typeof item === 'string')
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { cascade, parseWindowState, placeOf } from './bounds.ts'
+import { cascade, getWindowGeometry, parseWindowState } from './bounds.ts'
 
 const laptop = { x: 0, y: 0, width: 1920, height: 1040 }
-const left = { x: -2560, y: -200, width: 2560, height: 1400 }
-const was = { x: 100, y: 80, width: 1200, height: 800 }
+const leftDisplay = { x: -2560, y: -200, width: 2560, height: 1400 }
+const savedBounds = { x: 100, y: 80, width: 1200, height: 800 }
 
 describe('initial window geometry', () => {
   it.each([
@@ -21,37 +21,37 @@ describe('initial window geometry', () => {
     ],
     [
       'restores the saved bounds',
-      { bounds: was, isMaximised: false },
+      { bounds: savedBounds, isMaximised: false },
       [laptop],
-      { ...was, isMaximised: false },
+      { ...savedBounds, isMaximised: false },
     ],
     [
       'restores the maximized state',
-      { bounds: was, isMaximised: true },
+      { bounds: savedBounds, isMaximised: true },
       [laptop],
-      { ...was, isMaximised: true },
+      { ...savedBounds, isMaximised: true },
     ],
     [
       'restores a position on a secondary display',
-      { bounds: { ...was, x: -2000 }, isMaximised: false },
-      [laptop, left],
-      { ...was, x: -2000, isMaximised: false },
+      { bounds: { ...savedBounds, x: -2000 }, isMaximised: false },
+      [laptop, leftDisplay],
+      { ...savedBounds, x: -2000, isMaximised: false },
     ],
     [
       'drops the position if its display was removed',
-      { bounds: { ...was, x: -2000 }, isMaximised: true },
+      { bounds: { ...savedBounds, x: -2000 }, isMaximised: true },
       [laptop],
       { width: 1200, height: 800, isMaximised: true },
     ],
     [
       'drops the position if the window would be mostly off screen',
-      { bounds: { ...was, x: 1850 }, isMaximised: false },
+      { bounds: { ...savedBounds, x: 1850 }, isMaximised: false },
       [laptop],
       { width: 1200, height: 800, isMaximised: false },
     ],
     [
       'drops the position if the title bar would be off screen',
-      { bounds: { ...was, y: -300 }, isMaximised: false },
+      { bounds: { ...savedBounds, y: -300 }, isMaximised: false },
       [laptop],
       { width: 1200, height: 800, isMaximised: false },
     ],
@@ -79,21 +79,21 @@ describe('initial window geometry', () => {
       [],
       { width: 1400, height: 900, isMaximised: false },
     ],
-  ] as const)('%s', (_rule, state, displays, place) =>
-    expect(placeOf(state, displays)).toEqual({ minWidth: 640, minHeight: 480, ...place }),
+  ] as const)('%s', (_rule, state, displays, expected) =>
+    expect(getWindowGeometry(state, displays)).toEqual({ minWidth: 640, minHeight: 480, ...expected }),
   )
 })
 
 it.each([
-  ['offsets a new window', was, { ...was, x: 132, y: 112 }],
+  ['offsets a new window', savedBounds, { ...savedBounds, x: 132, y: 112 }],
   ['keeps a new window within the work area', laptop, { x: 32, y: 32, width: 1888, height: 1008 }],
-  ['keeps a new window on the same display', left, { x: -2528, y: -168, width: 2528, height: 1368 }],
+  ['keeps a new window on the same display', leftDisplay, { x: -2528, y: -168, width: 2528, height: 1368 }],
   [
     'stops at the corner',
     { x: 1280, y: 560, width: 640, height: 480 },
     { x: 1280, y: 560, width: 640, height: 480 },
   ],
-])('cascade %s', (_name, from, bounds) => expect(cascade(from, [laptop, left]).bounds).toEqual(bounds))
+])('cascade %s', (_name, from, bounds) => expect(cascade(from, [laptop, leftDisplay]).bounds).toEqual(bounds))
 
 describe('ignores an invalid state file', () => {
   it.each([
@@ -108,6 +108,6 @@ describe('ignores an invalid state file', () => {
 })
 
 it('round-trips the state through JSON', () => {
-  const state = { bounds: was, isMaximised: true }
+  const state = { bounds: savedBounds, isMaximised: true }
   expect(parseWindowState(JSON.stringify(state))).toEqual(state)
 })

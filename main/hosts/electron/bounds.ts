@@ -15,7 +15,7 @@ export interface WindowState {
   readonly isMaximised: boolean
 }
 
-export interface WindowPlace {
+export interface WindowGeometry {
   /** If omitted, the OS chooses the position. */
   readonly x?: number
   readonly y?: number
@@ -29,28 +29,28 @@ export interface WindowPlace {
 /** Half the width of a 1280-pixel screen, so that two windows fit side by side. */
 const minSize = { width: 640, height: 480 } as const
 const cascadeOffset = 32
-const firstSize = { width: 1400, height: 900 } as const
+const defaultSize = { width: 1400, height: 900 } as const
 
 /** How much of the title bar must be on screen for the user to drag the window. */
-const grip = { width: 120, height: 32 } as const
+const minVisibleTitleBar = { width: 120, height: 32 } as const
 
 /**
  * Restores the saved bounds, clamped to the work area. If the saved position is off screen, only the size is
  * restored.
  * @param displays work areas, primary display first
  */
-export function placeOf(state: WindowState | null, displays: readonly Rectangle[]): WindowPlace {
-  const primary = displays[0] ?? { x: 0, y: 0, ...firstSize }
-  if (state === null) return { ...fitted(firstSize, primary), isMaximised: false }
-  const display = displays.find(area => isInReach(state.bounds, area))
-  const size = fitted(state.bounds, display ?? primary)
+export function getWindowGeometry(state: WindowState | null, displays: readonly Rectangle[]): WindowGeometry {
+  const primary = displays[0] ?? { x: 0, y: 0, ...defaultSize }
+  if (state === null) return { ...fitToArea(defaultSize, primary), isMaximised: false }
+  const display = displays.find(area => isTitleBarVisible(state.bounds, area))
+  const size = fitToArea(state.bounds, display ?? primary)
   if (display === undefined) return { ...size, isMaximised: state.isMaximised }
   return { x: state.bounds.x, y: state.bounds.y, ...size, isMaximised: state.isMaximised }
 }
 
 /** The initial state of a new window: below and to the right of another window, but within its work area. */
 export function cascade(from: Rectangle, displays: readonly Rectangle[]): WindowState {
-  const area = displays.find(display => isInReach(from, display)) ?? from
+  const area = displays.find(display => isTitleBarVisible(from, display)) ?? from
   const x = Math.min(from.x + cascadeOffset, area.x + area.width - minSize.width)
   const y = Math.min(from.y + cascadeOffset, area.y + area.height - minSize.height)
   const width = Math.min(from.width, area.x + area.width - x)
@@ -58,7 +58,7 @@ export function cascade(from: Rectangle, displays: readonly Rectangle[]): Window
   return { bounds: { x, y, width, height }, isMaximised: false }
 }
 
-function fitted(size: { readonly width: number; readonly height: number }, area: Rectangle) {
+function fitToArea(size: { readonly width: number; readonly height: number }, area: Rectangle) {
   const minWidth = Math.min(minSize.width, area.width)
   const minHeight = Math.min(minSize.height, area.height)
   return {
@@ -69,10 +69,12 @@ function fitted(size: { readonly width: number; readonly height: number }, area:
   }
 }
 
-function isInReach(bounds: Rectangle, area: Rectangle): boolean {
+function isTitleBarVisible(bounds: Rectangle, area: Rectangle): boolean {
   const width = Math.min(bounds.x + bounds.width, area.x + area.width) - Math.max(bounds.x, area.x)
   return (
-    width >= grip.width && bounds.y >= area.y - grip.height && bounds.y + grip.height <= area.y + area.height
+    width >= minVisibleTitleBar.width &&
+    bounds.y >= area.y - minVisibleTitleBar.height &&
+    bounds.y + minVisibleTitleBar.height <= area.y + area.height
   )
 }
 

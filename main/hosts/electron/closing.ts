@@ -4,7 +4,7 @@ import { showMessage } from './dialogs.ts'
 import { QuitGuard } from './quitGuard.ts'
 
 /** Time allowed for the engine to close its connections. */
-const closingLimit = 3000
+const shutdownTimeoutMs = 3000
 
 /**
  * Prompts before quitting while work is active. A downloaded update is installed only after the app quits.
@@ -24,14 +24,13 @@ export function guardQuit(activeWork: () => readonly string[], reveal: () => voi
   }
   const guard = new QuitGuard({ platform: process.platform, activeWork, confirm, quit: () => app.quit() })
   app.on('before-quit', event => {
-    if (!guard.mayQuit()) event.preventDefault()
+    if (!guard.requestQuit()) event.preventDefault()
   })
   app.on('window-all-closed', () => guard.allWindowsClosed())
   // The prompt must not block an OS shutdown or a signal. Windows emits no `before-quit` at shutdown.
-  powerMonitor.on('shutdown', () => guard.quitWithoutAsking())
+  powerMonitor.on('shutdown', () => guard.forceQuit())
   if (process.platform !== 'win32')
-    for (const signal of ['SIGHUP', 'SIGINT', 'SIGTERM'])
-      process.once(signal, () => guard.quitWithoutAsking())
+    for (const signal of ['SIGHUP', 'SIGINT', 'SIGTERM']) process.once(signal, () => guard.forceQuit())
   return guard
 }
 
@@ -43,7 +42,7 @@ export function closeBeforeQuit(close: () => Promise<void>, log: RouterLog): voi
     event.preventDefault()
     if (state === 'closing') return
     state = 'closing'
-    void withinLimit(close, log).then(() => {
+    void closeWithTimeout(close, log).then(() => {
       state = 'closed'
       // Electron ignores a quit until `will-quit` and its microtasks have returned.
       setImmediate(() => app.quit())
@@ -51,16 +50,16 @@ export function closeBeforeQuit(close: () => Promise<void>, log: RouterLog): voi
   })
 }
 
-async function withinLimit(close: () => Promise<void>, log: RouterLog): Promise<void> {
+async function closeWithTimeout(close: () => Promise<void>, log: RouterLog): Promise<void> {
   let timer: NodeJS.Timeout | undefined
-  const late = new Promise<void>(resolve => {
+  const timeout = new Promise<void>(resolve => {
     timer = setTimeout(() => {
-      log.error('engine shutdown timed out', { milliseconds: closingLimit })
+      log.error('engine shutdown timed out', { milliseconds: shutdownTimeoutMs })
       resolve()
-    }, closingLimit)
+    }, shutdownTimeoutMs)
   })
   try {
-    await Promise.race([close(), late])
+    await Promise.race([close(), timeout])
   } catch (error) {
     log.error('engine shutdown failed', { error: String(error) })
   } finally {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { contentOf } from './content.ts'
+import { detectFileType } from './content.ts'
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text)
 const config = `# made by a tool
@@ -32,7 +32,7 @@ describe('detects a kubeconfig', () => {
         .replace('{', '{"kind":"Config",')
         .slice(0, 120),
     ],
-  ])('%s', (_what, text) => expect(contentOf(bytes(text))).toBe('kubeconfig'))
+  ])('%s', (_name, text) => expect(detectFileType(bytes(text))).toBe('kubeconfig'))
 })
 
 describe('treats other files as objects', () => {
@@ -45,12 +45,12 @@ describe('treats other files as objects', () => {
     ['JSON objects', JSON.stringify({ kind: 'List', apiVersion: 'v1', items: [{ kind: 'Config' }] })],
     ['an empty file', ''],
     ['JSON with a Config inside', JSON.stringify({ items: [{ kind: 'Config', apiVersion: 'v1' }] })],
-  ])('%s', (_what, text) => expect(contentOf(bytes(text))).toBe('objects'))
+  ])('%s', (_name, text) => expect(detectFileType(bytes(text))).toBe('objects'))
 
   it.each([
     ['gzip', [0x1f, 0x8b, 8, 0]],
     ['zip', [0x50, 0x4b, 3, 4]],
     ['tar', [...Array.from({ length: 257 }, () => 0), ...bytes('ustar')]],
     ['binary data', [0xff, 0xfe, 0x00, 0x80]],
-  ])('%s', (_what, head) => expect(contentOf(Uint8Array.from(head))).toBe('objects'))
+  ])('%s', (_name, head) => expect(detectFileType(Uint8Array.from(head))).toBe('objects'))
 })

@@ -6,10 +6,10 @@ export const headSize = 64 * 1024
  * versions. kubectl accepts a kubeconfig without `kind` and `apiVersion`.
  * @param head up to `headSize` leading bytes, possibly truncated mid-token
  */
-export function contentOf(head: Uint8Array): 'kubeconfig' | 'objects' {
+export function detectFileType(head: Uint8Array): 'kubeconfig' | 'objects' {
   if (isArchive(head)) return 'objects'
   const text = new TextDecoder().decode(head).replace(/^\uFEFF/, '')
-  const keys = /^\s*\{/.test(text) ? keysOfJson(text) : keysOfYaml(text)
+  const keys = /^\s*\{/.test(text) ? scanJsonKeys(text) : scanYamlKeys(text)
   const kind = keys.get('kind')
   const version = keys.get('apiVersion')
   if (kind !== undefined && kind !== 'Config') return 'objects'
@@ -20,19 +20,19 @@ export function contentOf(head: Uint8Array): 'kubeconfig' | 'objects' {
 
 /** Checks the magic numbers of gzip, zip, bzip2, xz, zstd and tar. */
 function isArchive(head: Uint8Array): boolean {
-  const starts = [
+  const signatures = [
     [0x1f, 0x8b],
     [0x50, 0x4b, 0x03, 0x04],
     [0x42, 0x5a, 0x68],
     [0xfd, 0x37, 0x7a, 0x58, 0x5a],
     [0x28, 0xb5, 0x2f, 0xfd],
   ]
-  if (starts.some(start => start.every((byte, index) => head[index] === byte))) return true
+  if (signatures.some(signature => signature.every((byte, index) => head[index] === byte))) return true
   return new TextDecoder('latin1').decode(head.subarray(257, 262)) === 'ustar'
 }
 
 /** Returns the top-level keys of the first document, with their inline values. */
-function keysOfYaml(text: string): ReadonlyMap<string, string> {
+function scanYamlKeys(text: string): ReadonlyMap<string, string> {
   const keys = new Map<string, string>()
   for (const line of text.split(/\r?\n/)) {
     if (/^(---|\.\.\.)/.test(line) && keys.size > 0) break
@@ -45,7 +45,7 @@ function keysOfYaml(text: string): ReadonlyMap<string, string> {
 }
 
 /** Returns the top-level keys and string values. Scans tokens because the JSON may be truncated. */
-function keysOfJson(text: string): ReadonlyMap<string, string> {
+function scanJsonKeys(text: string): ReadonlyMap<string, string> {
   const keys = new Map<string, string>()
   let depth = 0
   let key: string | null = null

@@ -5,21 +5,21 @@ import type { RouterLog } from '#main/platform/ipc/router.ts'
 import { type ReadonlyObservable, systemClock } from '#shared/async/index.ts'
 import type { EngineHandlers, RunningSignIn, Settings } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { paced, wakePace } from '../pace.ts'
-import { currentWork, describeActiveWork } from './activeWork.ts'
+import { throttle, wakeThrottleMs } from '../pace.ts'
+import { describeActiveWork, getCurrentWork } from './activeWork.ts'
 import { cliMenuEntry } from './cliMenu.ts'
 import { closeBeforeQuit, guardQuit } from './closing.ts'
 import { setDefaultDialogParent, showMessage } from './dialogs.ts'
-import { Handover } from './handover.ts'
+import { LaunchHandler } from './handover.ts'
 import { forwardToCli } from './installedCli.ts'
-import { becomeOnlyInstance } from './instance.ts'
+import { acquireInstanceLock } from './instance.ts'
 import { lockDown } from './lock.ts'
 import { showMenuBar } from './menuBar.ts'
-import { followPower } from './power.ts'
+import { watchPowerEvents } from './power.ts'
 import { registerScheme, servePage } from './protocol.ts'
-import { WindowFiles } from './stateFile.ts'
-import { followTheme } from './theme.ts'
-import { fail, reportUncaught } from './trouble.ts'
+import { WindowStateStore } from './stateFile.ts'
+import { syncNativeTheme } from './theme.ts'
+import { exitWithError, reportUncaught } from './trouble.ts'
 import { Updates } from './updates.ts'
 import { Windows } from './windows.ts'
 
@@ -45,7 +45,7 @@ export interface DesktopOptions {
   /** The app's settings folder. */
   readonly folder: string
   /** Builds the engine once the app is ready. */
-  readonly engine: (version: string) => Promise<DesktopEngine>
+  readonly createEngine: (version: string) => Promise<DesktopEngine>
 }
 
 /** Runs the desktop application until it quits. */
@@ -61,16 +61,16 @@ export function runDesktop(options: DesktopOptions): void {
   // Links and files can arrive before the app is ready.
   const started = Promise.withResolvers<Windows>()
   const show = (): void => void started.promise.then(windows => windows.reveal())
-  const handover = new Handover({
+  const launchHandler = new LaunchHandler({
     clock: systemClock,
-    ask: request => void started.promise.then(windows => windows.send(request)),
-    refuse: detail =>
+    onRequest: request => void started.promise.then(windows => windows.send(request)),
+    onError: detail =>
       void started.promise.then(windows => {
         windows.reveal()
         return showMessage({ type: 'warning', message: 'Cannot open the file or link', detail })
       }),
   })
-  if (!becomeOnlyInstance(handed => handover.take(handed), show)) {
+  if (!acquireInstanceLock(targets => launchHandler.open(targets), show)) {
     app.exit(0)
     return
   }
@@ -83,11 +83,11 @@ export function runDesktop(options: DesktopOptions): void {
         port => engine?.isForwarded(port) === true,
         url => engine?.signIns.hasLink(url) === true,
       )
-      engine = await options.engine(app.getVersion())
+      engine = await options.createEngine(app.getVersion())
       started.resolve(start(options, engine))
       app.on('activate', show)
     })
-    .catch(fail)
+    .catch(exitWithError)
 }
 
 /** Setup that must run before the app is ready. */
@@ -110,22 +110,22 @@ function prepare(folder: string): void {
 
 function start({ dist, folder }: DesktopOptions, engine: DesktopEngine): Windows {
   const { log, settings, handlers } = engine
-  const wake = paced(() => engine.wake(), wakePace, systemClock)
+  const wake = throttle(() => engine.wake(), wakeThrottleMs, systemClock)
   const updates = new Updates(folder, log)
   const contextName = (context: ContextId): string => engine.kubeconfig.find(context)?.label ?? context
   const guard = guardQuit(
-    () => describeActiveWork(currentWork(handlers), contextName),
+    () => describeActiveWork(getCurrentWork(handlers), contextName),
     () => windows.reveal(),
   )
   const windows: Windows = new Windows({
     preload: join(dist, 'preload', 'index.cjs'),
-    files: new WindowFiles(folder, log),
+    files: new WindowStateStore(folder, log),
     handlers,
     signIns: engine.signIns.running,
     log,
     isQuitting: () => guard.isQuitting,
-    mayCloseLast: () => guard.mayCloseLastWindow(),
-    online: wake.ask,
+    canCloseLast: () => guard.canCloseLastWindow(),
+    onOnline: wake.trigger,
   })
   setDefaultDialogParent(() => windows.dialogParent())
   showMenuBar({
@@ -136,10 +136,10 @@ function start({ dist, folder }: DesktopOptions, engine: DesktopEngine): Windows
     run: command => windows.send({ type: 'command', command }),
     newWindow: () => windows.openNew(),
   })
-  followPower(wake.ask)
-  followTheme(settings)
+  watchPowerEvents(wake.trigger)
+  syncNativeTheme(settings)
   closeBeforeQuit(() => {
-    wake.stop()
+    wake.cancel()
     return engine.close()
   }, log)
   void windows.restore().then(() => updates.checkAtStartup())

@@ -23,8 +23,8 @@ export interface InstalledApp {
 export function forwardToCli(args: readonly string[], app: InstalledApp): number | null {
   if (app.platform !== 'linux' || !args.some(arg => cliArguments.includes(arg))) return null
   // The AppImage launcher adds this switch where user namespaces are unavailable.
-  const own = args.filter(arg => arg !== '--no-sandbox')
-  const { status, signal, error } = spawnSync(launcherPath(app), own, { stdio: 'inherit' })
+  const forwardedArgs = args.filter(arg => arg !== '--no-sandbox')
+  const { status, signal, error } = spawnSync(launcherPath(app), forwardedArgs, { stdio: 'inherit' })
   if (error) console.error(`error: cannot start the Gatehouse CLI: ${error.message}. Reinstall Gatehouse.`)
   return signal === null ? (status ?? 1) : 128 + constants.signals[signal]
 }

@@ -21,7 +21,7 @@ describe('converts valid links to routes', () => {
       'gatehouse://c/arn:aws:eks:eu-west-1:1:cluster%2Fa/webhooks',
       '#/c/arn:aws:eks:eu-west-1:1:cluster%2Fa/webhooks',
     ],
-  ])('%s', (link, address) => expect(addressOfLink(link)).toBe(address))
+  ])('%s', (link, route) => expect(addressOfLink(link)).toBe(route))
 })
 
 describe('rejects invalid links', () => {
@@ -47,5 +47,5 @@ describe('rejects invalid links', () => {
     ['backslashes', 'gatehouse://c\\prod'],
     ['a query on the settings route', 'gatehouse://settings?theme=dark'],
     ['an overlong link', `gatehouse://c/${'x'.repeat(9000)}`],
-  ])('%s', (_what, link) => expect(addressOfLink(link)).toBeNull())
+  ])('%s', (_name, link) => expect(addressOfLink(link)).toBeNull())
 })

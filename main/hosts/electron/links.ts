@@ -2,9 +2,9 @@
 export const linkScheme = 'gatehouse'
 
 /** Valid links are much shorter, because Kubernetes names have at most 253 characters. */
-const longestLink = 8000
-const segment = /^(?:[A-Za-z0-9\-._~!$&'()*+,;=:@]|%[0-9A-Fa-f]{2})+$/
-const query = /^(?:[A-Za-z0-9\-._~!$&'()*+,;=:@/?]|%[0-9A-Fa-f]{2})*$/
+const maxLinkLength = 8000
+const segmentPattern = /^(?:[A-Za-z0-9\-._~!$&'()*+,;=:@]|%[0-9A-Fa-f]{2})+$/
+const queryPattern = /^(?:[A-Za-z0-9\-._~!$&'()*+,;=:@/?]|%[0-9A-Fa-f]{2})*$/
 
 /**
  * Converts a deep link such as `gatehouse://c/prod/l/core/v1/pods?ns=shop` to the route
@@ -12,7 +12,7 @@ const query = /^(?:[A-Za-z0-9\-._~!$&'()*+,;=:@/?]|%[0-9A-Fa-f]{2})*$/
  * control characters, fragments, user info and ports. The renderer validates the segments after the context.
  */
 export function addressOfLink(link: string): string | null {
-  if (link.length > longestLink) return null
+  if (link.length > maxLinkLength) return null
   const match = /^gatehouse:\/\/([^?#]*)(?:\?([^#]*))?$/i.exec(link)
   if (match === null) return null
   // The OS may append a slash to a URL that has only a host.
@@ -20,19 +20,19 @@ export function addressOfLink(link: string): string | null {
   const parameters = match[2] ?? ''
   if (path === '') return parameters === '' ? '#/' : null
   if (/^(?:settings|diagnostics)(?:\/[\w-]+)?$/.test(path)) return parameters === '' ? `#/${path}` : null
-  const [place, context, ...rest] = path.split('/')
-  if (place !== 'c' || context === undefined) return null
-  if (![context, ...rest].every(isSegment)) return null
-  if (!query.test(parameters) || !isReadable(parameters)) return null
+  const [prefix, context, ...rest] = path.split('/')
+  if (prefix !== 'c' || context === undefined) return null
+  if (![context, ...rest].every(isValidSegment)) return null
+  if (!queryPattern.test(parameters) || !isSafelyEncoded(parameters)) return null
   return `#/${path}${parameters === '' ? '' : `?${parameters}`}`
 }
 
-function isSegment(text: string): boolean {
-  return segment.test(text) && isReadable(text)
+function isValidSegment(text: string): boolean {
+  return segmentPattern.test(text) && isSafelyEncoded(text)
 }
 
 /** Whether the text percent-decodes to a string without control characters. */
-function isReadable(text: string): boolean {
+function isSafelyEncoded(text: string): boolean {
   try {
     return !/[\u0000-\u001f\u007f-\u009f]/.test(decodeURIComponent(text))
   } catch {

@@ -1,5 +1,5 @@
 import { type App, type Session, session, shell, type WebContents } from 'electron'
-import { forwardedPort, isOurPage, isPermitted, mayLoad } from './origin.ts'
+import { canLoadUrl, isAppUrl, isPermitted, parseLoopbackPort } from './origin.ts'
 
 /**
  * Blocks external navigation, frames, popups, remote content, downloads, permissions, devices, HTTP
@@ -12,42 +12,46 @@ export function lockDown(
   isForwarded: (port: number) => boolean,
   isSignInLink: (url: string) => boolean,
 ): void {
-  app.on('web-contents-created', (_event, contents) => lockContents(contents, isForwarded, isSignInLink))
-  app.on('select-client-certificate', (event, _contents, _url, _certificates, answer) => {
+  app.on('web-contents-created', (_event, contents) =>
+    restrictWebContents(contents, isForwarded, isSignInLink),
+  )
+  app.on('select-client-certificate', (event, _contents, _url, _certificates, callback) => {
     event.preventDefault()
-    answer()
+    callback()
   })
-  app.on('login', (event, _contents, _details, _info, answer) => {
+  app.on('login', (event, _contents, _details, _info, callback) => {
     event.preventDefault()
-    answer()
+    callback()
   })
-  lockSession(session.defaultSession, !app.isPackaged)
+  restrictSession(session.defaultSession, !app.isPackaged)
 }
 
-function lockContents(
+function restrictWebContents(
   contents: WebContents,
   isForwarded: (port: number) => boolean,
   isSignInLink: (url: string) => boolean,
 ): void {
   contents.setWindowOpenHandler(({ url }) => {
-    const port = forwardedPort(url)
+    const port = parseLoopbackPort(url)
     if ((port !== null && isForwarded(port)) || isSignInLink(url)) void shell.openExternal(url)
     return { action: 'deny' }
   })
   contents.on('will-navigate', details => {
-    if (!isOurPage(details.url)) details.preventDefault()
+    if (!isAppUrl(details.url)) details.preventDefault()
   })
   contents.on('will-frame-navigate', details => {
-    if (!details.isMainFrame || !isOurPage(details.url)) details.preventDefault()
+    if (!details.isMainFrame || !isAppUrl(details.url)) details.preventDefault()
   })
   contents.on('will-redirect', details => details.preventDefault())
   contents.on('will-attach-webview', event => event.preventDefault())
 }
 
-function lockSession(session: Session, hasTools: boolean): void {
-  session.setPermissionRequestHandler((_contents, permission, answer) => answer(isPermitted(permission)))
+function restrictSession(session: Session, allowDevTools: boolean): void {
+  session.setPermissionRequestHandler((_contents, permission, callback) => callback(isPermitted(permission)))
   session.setPermissionCheckHandler((_contents, permission) => isPermitted(permission))
   session.setDevicePermissionHandler(() => false)
   session.on('will-download', event => event.preventDefault())
-  session.webRequest.onBeforeRequest((details, answer) => answer({ cancel: !mayLoad(details.url, hasTools) }))
+  session.webRequest.onBeforeRequest((details, callback) =>
+    callback({ cancel: !canLoadUrl(details.url, allowDevTools) }),
+  )
 }

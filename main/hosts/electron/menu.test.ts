@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { hostCommands } from '#shared/ipc/index.ts'
-import { applicationMenu, type MenuEntry } from './menu.ts'
+import { buildApplicationMenu, type MenuEntry } from './menu.ts'
 
-const menuOn = (platform: NodeJS.Platform, isPackaged = true) =>
-  applicationMenu({ platform, isPackaged, productName: 'Gatehouse' })
+const buildMenu = (platform: NodeJS.Platform, isPackaged = true) =>
+  buildApplicationMenu({ platform, isPackaged, productName: 'Gatehouse' })
 
-const flat = (entries: readonly MenuEntry[]): readonly MenuEntry[] =>
-  entries.flatMap(entry => (entry.type === 'submenu' ? flat(entry.entries) : [entry]))
+const flatten = (entries: readonly MenuEntry[]): readonly MenuEntry[] =>
+  entries.flatMap(entry => (entry.type === 'submenu' ? flatten(entry.entries) : [entry]))
 
 /** Electron's default accelerators for each role. */
-const systemKeys = new Map([
+const defaultAccelerators = new Map([
   ['undo', 'CmdOrCtrl+Z'],
   ['redo', 'CmdOrCtrl+Shift+Z'],
   ['cut', 'CmdOrCtrl+X'],
@@ -28,9 +28,9 @@ const systemKeys = new Map([
   ['hide', 'CmdOrCtrl+H'],
 ])
 
-function keysOf(entry: MenuEntry): readonly string[] {
+function getAccelerators(entry: MenuEntry): readonly string[] {
   if (entry.type !== 'command' && entry.type !== 'role' && entry.type !== 'newWindow') return []
-  const keys = entry.accelerator ?? (entry.type === 'role' ? systemKeys.get(entry.role) : undefined)
+  const keys = entry.accelerator ?? (entry.type === 'role' ? defaultAccelerators.get(entry.role) : undefined)
   return keys === undefined
     ? []
     : [
@@ -42,40 +42,40 @@ function keysOf(entry: MenuEntry): readonly string[] {
       ]
 }
 
-const rolesOf = (entries: readonly MenuEntry[]) =>
-  flat(entries).flatMap(entry => (entry.type === 'role' ? [entry.role] : []))
+const getRoles = (entries: readonly MenuEntry[]) =>
+  flatten(entries).flatMap(entry => (entry.type === 'role' ? [entry.role] : []))
 
 describe.each(['darwin', 'win32', 'linux'] as const)('on %s', platform => {
   it('lists every command exactly once', () => {
-    const commands = flat(menuOn(platform)).flatMap(entry =>
+    const commands = flatten(buildMenu(platform)).flatMap(entry =>
       entry.type === 'command' ? [entry.command] : [],
     )
     expect([...commands].sort()).toEqual([...hostCommands].sort())
   })
 
   it('has no duplicate accelerators, including role defaults', () => {
-    const keys = flat(menuOn(platform, false)).flatMap(keysOf)
+    const keys = flatten(buildMenu(platform, false)).flatMap(getAccelerators)
     expect(new Set(keys).size).toBe(keys.length)
   })
 
   it('includes the edit, quit and about roles', () => {
-    expect(rolesOf(menuOn(platform))).toEqual(
+    expect(getRoles(buildMenu(platform))).toEqual(
       expect.arrayContaining(['undo', 'redo', 'cut', 'copy', 'paste', 'selectAll', 'quit', 'about']),
     )
   })
 
   it('shows reload and developer tools only in development', () => {
-    expect(rolesOf(menuOn(platform))).not.toContain('toggleDevTools')
-    expect(rolesOf(menuOn(platform))).not.toContain('reload')
-    expect(rolesOf(menuOn(platform, false))).toEqual(expect.arrayContaining(['reload', 'toggleDevTools']))
+    expect(getRoles(buildMenu(platform))).not.toContain('toggleDevTools')
+    expect(getRoles(buildMenu(platform))).not.toContain('reload')
+    expect(getRoles(buildMenu(platform, false))).toEqual(expect.arrayContaining(['reload', 'toggleDevTools']))
   })
 })
 
 it('puts the application menu first on macOS', () => {
-  const first = menuOn('darwin')[0]
+  const first = buildMenu('darwin')[0]
   expect(first).toMatchObject({ type: 'submenu', label: 'Gatehouse' })
-  expect(rolesOf(first?.type === 'submenu' ? first.entries : [])).toEqual(
+  expect(getRoles(first?.type === 'submenu' ? first.entries : [])).toEqual(
     expect.arrayContaining(['about', 'services', 'hide', 'hideOthers', 'unhide', 'quit']),
   )
-  expect(rolesOf(menuOn('linux'))).not.toContain('services')
+  expect(getRoles(buildMenu('linux'))).not.toContain('services')
 })

@@ -42,8 +42,8 @@ export type MenuEntry =
       readonly label: string
       readonly accelerator?: string
       /** The renderer handles the shortcut, so the menu only displays it. */
-      readonly isKeyOfPage?: boolean
-      readonly isChoice?: boolean
+      readonly isRendererShortcut?: boolean
+      readonly isRadio?: boolean
     }
   /** Runs in the main process. With `checked` it is a checkbox. */
   | {
@@ -63,7 +63,7 @@ export type MenuEntry =
       readonly entries: readonly MenuEntry[]
     }
 
-export interface MenuSituation {
+export interface MenuEnvironment {
   readonly platform: NodeJS.Platform
   readonly productName: string
   /** Packaged builds omit Reload and the developer tools. */
@@ -81,8 +81,12 @@ const hiddenShortcut = (name: MenuRole, accelerator: string): MenuEntry => ({
 const command = (
   name: HostCommand,
   label: string,
-  more: { readonly accelerator?: string; readonly isKeyOfPage?: boolean; readonly isChoice?: boolean } = {},
-): MenuEntry => ({ type: 'command', command: name, label, ...more })
+  options: {
+    readonly accelerator?: string
+    readonly isRendererShortcut?: boolean
+    readonly isRadio?: boolean
+  } = {},
+): MenuEntry => ({ type: 'command', command: name, label, ...options })
 const submenu = (label: string, entries: readonly MenuEntry[]): MenuEntry => ({
   type: 'submenu',
   label,
@@ -95,16 +99,16 @@ const closeWindow: MenuEntry = { type: 'role', role: 'close', accelerator: 'CmdO
 const settings = command('settings', 'Settings…', { accelerator: 'CmdOrCtrl+,' })
 
 /** Builds the application menu for the given platform. */
-export function applicationMenu(
-  situation: MenuSituation,
+export function buildApplicationMenu(
+  environment: MenuEnvironment,
   extraHelp: readonly MenuEntry[] = [],
 ): readonly MenuEntry[] {
-  const isMac = situation.platform === 'darwin'
+  const isMac = environment.platform === 'darwin'
   return [
-    ...(isMac ? [submenu(situation.productName, macApplication)] : []),
+    ...(isMac ? [submenu(environment.productName, macApplication)] : []),
     submenu('File', fileEntries(isMac)),
     submenu('Edit', editEntries),
-    submenu('View', viewEntries(situation.isPackaged)),
+    submenu('View', viewEntries(environment.isPackaged)),
     submenu('Go', goEntries(isMac)),
     isMac ? macWindowMenu : submenu('Window', [role('minimize')]),
     submenu('Help', helpEntries(isMac, extraHelp)),
@@ -142,7 +146,7 @@ function fileEntries(isMac: boolean): readonly MenuEntry[] {
     command('contexts', 'All Contexts', { accelerator: 'CmdOrCtrl+Shift+C' }),
     command('copyLink', 'Copy Link'),
     separator,
-    command('closeTab', 'Close Tab', { accelerator: 'CmdOrCtrl+W', isKeyOfPage: true }),
+    command('closeTab', 'Close Tab', { accelerator: 'CmdOrCtrl+W', isRendererShortcut: true }),
     closeWindow,
     ...(isMac ? [] : [separator, settings, separator, role('quit')]),
   ]
@@ -162,12 +166,12 @@ const editEntries: readonly MenuEntry[] = [
 
 function viewEntries(isPackaged: boolean): readonly MenuEntry[] {
   return [
-    command('palette', 'Command Palette…', { accelerator: 'CmdOrCtrl+K', isKeyOfPage: true }),
+    command('palette', 'Command Palette…', { accelerator: 'CmdOrCtrl+K', isRendererShortcut: true }),
     separator,
     submenu('Theme', [
-      command('themeSystem', 'System', { isChoice: true }),
-      command('themeLight', 'Light', { isChoice: true }),
-      command('themeDark', 'Dark', { isChoice: true }),
+      command('themeSystem', 'System', { isRadio: true }),
+      command('themeLight', 'Light', { isRadio: true }),
+      command('themeDark', 'Dark', { isRadio: true }),
     ]),
     separator,
     role('resetZoom'),
@@ -189,12 +193,12 @@ function goEntries(isMac: boolean): readonly MenuEntry[] {
     command(
       'back',
       'Back',
-      isMac ? { accelerator: 'Cmd+[' } : { accelerator: 'Alt+Left', isKeyOfPage: true },
+      isMac ? { accelerator: 'Cmd+[' } : { accelerator: 'Alt+Left', isRendererShortcut: true },
     ),
     command(
       'forward',
       'Forward',
-      isMac ? { accelerator: 'Cmd+]' } : { accelerator: 'Alt+Right', isKeyOfPage: true },
+      isMac ? { accelerator: 'Cmd+]' } : { accelerator: 'Alt+Right', isRendererShortcut: true },
     ),
     separator,
     command('nextTab', 'Next Tab', { accelerator: 'Ctrl+Tab' }),

@@ -2,7 +2,7 @@ import { app, Menu, type MenuItemConstructorOptions, shell } from 'electron'
 import type { ReadonlyObservable } from '#shared/async/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
 import { type HostCommand, hostCommands, type Settings } from '#shared/ipc/index.ts'
-import { applicationMenu, type MenuEntry } from './menu.ts'
+import { buildApplicationMenu, type MenuEntry } from './menu.ts'
 
 export interface MenuBarOptions {
   readonly settings: ReadonlyObservable<Settings>
@@ -20,17 +20,17 @@ const themeCommands = { system: 'themeSystem', light: 'themeLight', dark: 'theme
 /** Installs the application menu and keeps it in sync with the renderer and settings. */
 export function showMenuBar(options: MenuBarOptions): void {
   const { settings, commands, extraHelp } = options
-  const situation = { platform: process.platform, productName: app.name, isPackaged: app.isPackaged }
-  const template = applicationMenu(situation, extraHelp).map(entry => itemOf(entry, options))
+  const environment = { platform: process.platform, productName: app.name, isPackaged: app.isPackaged }
+  const template = buildApplicationMenu(environment, extraHelp).map(entry => toMenuItem(entry, options))
   const menu = Menu.buildFromTemplate(template)
   Menu.setApplicationMenu(menu)
-  const markTheme = (): void => {
+  const syncTheme = (): void => {
     // Any assignment to `checked`, even false, selects a radio item.
     const item = menu.getMenuItemById(themeCommands[settings.get().theme])
     if (item !== null) item.checked = true
   }
-  markTheme()
-  settings.subscribe(markTheme)
+  syncTheme()
+  settings.subscribe(syncTheme)
   const enableCommands = (): void => {
     for (const command of hostCommands) {
       const item = menu.getMenuItemById(command)
@@ -41,7 +41,7 @@ export function showMenuBar(options: MenuBarOptions): void {
   commands.subscribe(enableCommands)
 }
 
-function itemOf(entry: MenuEntry, options: MenuBarOptions): MenuItemConstructorOptions {
+function toMenuItem(entry: MenuEntry, options: MenuBarOptions): MenuItemConstructorOptions {
   switch (entry.type) {
     case 'separator':
       return { type: 'separator' }
@@ -55,7 +55,7 @@ function itemOf(entry: MenuEntry, options: MenuBarOptions): MenuItemConstructorO
       return {
         label: entry.label,
         ...(entry.role === undefined ? {} : { role: entry.role }),
-        submenu: entry.entries.map(inner => itemOf(inner, options)),
+        submenu: entry.entries.map(child => toMenuItem(child, options)),
       }
     case 'action':
       return {
@@ -77,10 +77,10 @@ function itemOf(entry: MenuEntry, options: MenuBarOptions): MenuItemConstructorO
       return {
         id: entry.command,
         label: entry.label,
-        type: entry.isChoice === true ? 'radio' : 'normal',
+        type: entry.isRadio === true ? 'radio' : 'normal',
         enabled: false,
         ...(entry.accelerator === undefined ? {} : { accelerator: entry.accelerator }),
-        registerAccelerator: entry.isKeyOfPage !== true,
+        registerAccelerator: entry.isRendererShortcut !== true,
         click: () => options.run(entry.command),
       }
     default:

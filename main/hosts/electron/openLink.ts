@@ -4,13 +4,13 @@ import { excerpt } from '#shared/text/index.ts'
 import { showMessage } from './dialogs.ts'
 import { parseExternalLink } from './externalLink.ts'
 
-const asking = new WeakSet<BrowserWindow>()
+const windowsWithPrompt = new WeakSet<BrowserWindow>()
 
 /** The dialog is native so that the page cannot confirm it. @throws AppError */
 export async function confirmAndOpenLink(window: BrowserWindow, text: string): Promise<null> {
   const { href, host } = parseExternalLink(text)
-  if (asking.has(window)) return null
-  asking.add(window)
+  if (windowsWithPrompt.has(window)) return null
+  windowsWithPrompt.add(window)
   const button = await showMessage(
     {
       type: 'question',
@@ -20,7 +20,7 @@ export async function confirmAndOpenLink(window: BrowserWindow, text: string): P
       cancelId: 0,
     },
     window,
-  ).finally(() => asking.delete(window))
+  ).finally(() => windowsWithPrompt.delete(window))
   if (button === 1) await clipboard.writeText(href)
   if (button === 2)
     await shell.openExternal(href).catch((error: unknown) => {

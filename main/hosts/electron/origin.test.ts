@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { forwardedPort, isOurPage, isPermitted, mayLoad } from './origin.ts'
+import { canLoadUrl, isAppUrl, isPermitted, parseLoopbackPort } from './origin.ts'
 
 it.each([
   ['app://gatehouse/index.html', true],
@@ -10,7 +10,7 @@ it.each([
   ['file:///index.html', false],
   ['about:blank', false],
 ])('treats %s as an app URL: %s', (url, expected) => {
-  expect(isOurPage(url)).toBe(expected)
+  expect(isAppUrl(url)).toBe(expected)
 })
 
 describe('blocks external resources', () => {
@@ -24,11 +24,11 @@ describe('blocks external resources', () => {
     ['file:///etc/passwd', false],
     ['app://evil/index.html', false],
     ['devtools://devtools/bundled/inspector.html', false],
-  ])('%s: %s', (url, expected) => expect(mayLoad(url, false)).toBe(expected))
+  ])('%s: %s', (url, expected) => expect(canLoadUrl(url, false)).toBe(expected))
 
   it('allows devtools URLs when developer tools are enabled', () => {
-    expect(mayLoad('devtools://devtools/bundled/inspector.html', true)).toBe(true)
-    expect(mayLoad('https://example.org/', true)).toBe(false)
+    expect(canLoadUrl('devtools://devtools/bundled/inspector.html', true)).toBe(true)
+    expect(canLoadUrl('https://example.org/', true)).toBe(false)
   })
 })
 
@@ -55,6 +55,6 @@ it.each([
   ['http://localhost.evil.example:8080/', null],
   ['file://127.0.0.1:8080/', null],
   ['http://127.0.0.1:08080/', null],
-])('parses the loopback port of %s as %s', (url, port) => expect(forwardedPort(url)).toBe(port))
+])('parses the loopback port of %s as %s', (url, port) => expect(parseLoopbackPort(url)).toBe(port))
 
 it('allows writing to the clipboard', () => expect(isPermitted('clipboard-sanitized-write')).toBe(true))

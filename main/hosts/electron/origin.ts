@@ -2,7 +2,7 @@ export const appScheme = 'app'
 export const appOrigin = `${appScheme}://gatehouse`
 
 /** Whether the URL belongs to the app. Used to validate the sender of every IPC message. */
-export function isOurPage(url: string): boolean {
+export function isAppUrl(url: string): boolean {
   return url === appOrigin || url.startsWith(`${appOrigin}/`)
 }
 
@@ -10,15 +10,15 @@ export function isOurPage(url: string): boolean {
  * Allows only app, `data:` and `blob:` URLs, independently of the Content Security Policy.
  * @param allowDevTools also allows `devtools:` URLs
  */
-export function mayLoad(url: string, hasTools: boolean): boolean {
-  return isOurPage(url) || /^(data|blob):/.test(url) || (hasTools && url.startsWith('devtools://'))
+export function canLoadUrl(url: string, allowDevTools: boolean): boolean {
+  return isAppUrl(url) || /^(data|blob):/.test(url) || (allowDevTools && url.startsWith('devtools://'))
 }
 
 /**
  * Returns the port of a loopback HTTP(S) root URL, or null for any other URL. Paths are rejected so that the
  * renderer cannot make the browser send arbitrary requests to a local server.
  */
-export function forwardedPort(url: string): number | null {
+export function parseLoopbackPort(url: string): number | null {
   const [, scheme, port] = /^(https?):\/\/(?:127\.0\.0\.1|\[::1\])(?::([1-9]\d{0,4}))?\/$/.exec(url) ?? []
   // Browsers omit the scheme's default port.
   if (scheme === undefined) return null

@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { answerPage } from './page.ts'
+import { handlePageRequest } from './page.ts'
 
 let folder: string
 beforeAll(async () => {
@@ -12,7 +12,8 @@ beforeAll(async () => {
 })
 afterAll(() => rm(folder, { recursive: true }))
 
-const statusOf = async (url: string, method = 'GET') => (await answerPage(folder, url, method)).status
+const fetchStatus = async (url: string, method = 'GET') =>
+  (await handlePageRequest(folder, url, method)).status
 
 it.each([
   ['app://gatehouse/', 200],
@@ -23,14 +24,14 @@ it.each([
   ['app://gatehouse/%2e%2e/%2e%2e/etc/passwd', 404],
   ['app://gatehouse/..%2f..%2fetc%2fpasswd', 404],
   ['app://elsewhere/index.html', 404],
-])('responds to %s with %i', async (url, status) => expect(await statusOf(url)).toBe(status))
+])('responds to %s with %i', async (url, status) => expect(await fetchStatus(url)).toBe(status))
 
 it('rejects POST requests', async () => {
-  expect(await statusOf('app://gatehouse/index.html', 'POST')).toBe(405)
+  expect(await fetchStatus('app://gatehouse/index.html', 'POST')).toBe(405)
 })
 
 it('sends a CSP that blocks connections and has no wildcards', async () => {
-  const { headers } = await answerPage(folder, 'app://gatehouse/index.html', 'GET')
+  const { headers } = await handlePageRequest(folder, 'app://gatehouse/index.html', 'GET')
   const policy = headers['content-security-policy'] ?? ''
   expect(policy).toContain("default-src 'none'")
   expect(policy).toContain("connect-src 'none'")

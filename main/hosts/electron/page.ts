@@ -1,14 +1,18 @@
-import { type PageFile, pageFile } from '../files.ts'
-import { isOurPage } from './origin.ts'
+import { type StaticResponse, serveStaticFile } from '../files.ts'
+import { isAppUrl } from './origin.ts'
 
 /** Responds to an `app://gatehouse/…` request with a renderer asset or a plain-text error. */
-export async function answerPage(folder: string, url: string, method: string): Promise<PageFile> {
-  if (method !== 'GET' && method !== 'HEAD') return refused(405, 'Only GET is allowed.')
-  if (!isOurPage(url)) return refused(404, 'Page not found.')
-  return pageFile(folder, new URL(url).pathname, [])
+export async function handlePageRequest(
+  folder: string,
+  url: string,
+  method: string,
+): Promise<StaticResponse> {
+  if (method !== 'GET' && method !== 'HEAD') return errorResponse(405, 'Only GET is allowed.')
+  if (!isAppUrl(url)) return errorResponse(404, 'Page not found.')
+  return serveStaticFile(folder, new URL(url).pathname, [])
 }
 
-function refused(status: number, text: string): PageFile {
+function errorResponse(status: number, text: string): StaticResponse {
   return {
     status,
     headers: { 'content-type': 'text/plain; charset=utf-8', 'x-content-type-options': 'nosniff' },

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { type BrowserWindow, dialog, type OpenDialogOptions } from 'electron'
 import { showMessage } from './dialogs.ts'
 
-type What = 'files' | 'folder' | 'filesOrFolders'
+type PickMode = 'files' | 'folder' | 'filesOrFolders'
 
 /** The folder last used in each dialog, by title. Electron would always start in Downloads. */
 const lastFolders = new Map<string, string>()
@@ -19,13 +19,18 @@ function initialFolder(): string {
 export async function pickPaths(
   window: BrowserWindow,
   title: string,
-  what: What,
+  mode: PickMode,
 ): Promise<readonly string[] | null> {
-  const chosen =
-    what === 'filesOrFolders' && process.platform !== 'darwin' ? await askWhat(window, title) : what
-  if (chosen === null) return null
+  const resolvedMode =
+    mode === 'filesOrFolders' && process.platform !== 'darwin' ? await promptForMode(window, title) : mode
+  if (resolvedMode === null) return null
   const defaultPath = lastFolders.get(title) ?? initialFolder()
-  const options: OpenDialogOptions = { title, message: title, defaultPath, properties: properties[chosen] }
+  const options: OpenDialogOptions = {
+    title,
+    message: title,
+    defaultPath,
+    properties: properties[resolvedMode],
+  }
   const { canceled, filePaths } = await dialog.showOpenDialog(window, options)
   if (canceled || filePaths[0] === undefined) return null
   lastFolders.set(title, dirname(filePaths[0]))
@@ -33,14 +38,14 @@ export async function pickPaths(
 }
 
 // Hidden files are shown because kubeconfigs live in `.kube`.
-const properties: Readonly<Record<What, NonNullable<OpenDialogOptions['properties']>>> = {
+const properties: Readonly<Record<PickMode, NonNullable<OpenDialogOptions['properties']>>> = {
   files: ['openFile', 'multiSelections', 'showHiddenFiles'],
   folder: ['openDirectory', 'multiSelections', 'showHiddenFiles'],
   filesOrFolders: ['openFile', 'openDirectory', 'multiSelections', 'showHiddenFiles'],
 }
 
 /** Only macOS can select both files and folders in one dialog. */
-async function askWhat(window: BrowserWindow, title: string): Promise<'files' | 'folder' | null> {
+async function promptForMode(window: BrowserWindow, title: string): Promise<'files' | 'folder' | null> {
   const response = await showMessage(
     {
       type: 'question',

@@ -1,6 +1,6 @@
 import { protocol } from 'electron'
 import { appScheme } from './origin.ts'
-import { answerPage } from './page.ts'
+import { handlePageRequest } from './page.ts'
 
 /** Registers `app://` as a standard, secure scheme with fetch support. Must run before the app is ready. */
 export function registerScheme(): void {
@@ -12,7 +12,7 @@ export function registerScheme(): void {
 /** Serves `app://gatehouse/…` from the renderer's build folder. */
 export function servePage(folder: string): void {
   protocol.handle(appScheme, async request => {
-    const { status, headers, body } = await answerPage(folder, request.url, request.method)
+    const { status, headers, body } = await handlePageRequest(folder, request.url, request.method)
     return new Response(new Uint8Array(body), { status, headers: { ...headers } })
   })
 }

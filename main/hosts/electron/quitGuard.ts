@@ -11,7 +11,7 @@ export interface QuitGuardOptions {
 export class QuitGuard {
   readonly #options: QuitGuardOptions
   #isQuitting = false
-  #isAsking = false
+  #isPrompting = false
 
   constructor(options: QuitGuardOptions) {
     this.#options = options
@@ -22,35 +22,35 @@ export class QuitGuard {
   }
 
   /** Returns false while the confirmation prompt is open. The app quits if the user confirms. */
-  mayQuit(): boolean {
+  requestQuit(): boolean {
     if (this.#isQuitting) return true
-    if (this.#isAsking) return false
+    if (this.#isPrompting) return false
     const work = this.#options.activeWork()
     if (work.length === 0) this.#isQuitting = true
-    else void this.#ask(work)
+    else void this.#prompt(work)
     return this.#isQuitting
   }
 
   /** On macOS, the app keeps running without windows. */
-  mayCloseLastWindow(): boolean {
-    return this.#options.platform === 'darwin' || this.mayQuit()
+  canCloseLastWindow(): boolean {
+    return this.#options.platform === 'darwin' || this.requestQuit()
   }
 
   allWindowsClosed(): void {
-    if (this.#options.platform !== 'darwin') this.quitWithoutAsking()
+    if (this.#options.platform !== 'darwin') this.forceQuit()
   }
 
-  quitWithoutAsking(): void {
+  forceQuit(): void {
     this.#isQuitting = true
     this.#options.quit()
   }
 
-  async #ask(work: readonly string[]): Promise<void> {
-    this.#isAsking = true
+  async #prompt(work: readonly string[]): Promise<void> {
+    this.#isPrompting = true
     try {
-      if (await this.#options.confirm(work)) this.quitWithoutAsking()
+      if (await this.#options.confirm(work)) this.forceQuit()
     } finally {
-      this.#isAsking = false
+      this.#isPrompting = false
     }
   }
 }

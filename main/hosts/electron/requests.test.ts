@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest'
 import { RequestQueue } from './requests.ts'
 
-const link = (address: string) => ({ type: 'link', address }) as const
+const link = (address: string) => ({ type: 'link', route: address }) as const
 
 it('keeps requests in order until they are acknowledged', () => {
   const queue = new RequestQueue()
   queue.add(link('#/c/a'))
-  queue.add({ type: 'files', paths: ['/x'], as: 'objects' })
+  queue.add({ type: 'files', paths: ['/x'], contentType: 'objects' })
   const [first, second] = queue.pending.get()
   expect([first?.type, second?.type]).toEqual(['link', 'files'])
-  queue.answered(first?.id ?? 0)
+  queue.acknowledge(first?.id ?? 0)
   expect(queue.pending.get()).toEqual([second])
-  queue.answered(99)
+  queue.acknowledge(99)
   expect(queue.pending.get()).toEqual([second])
 })
 
@@ -20,7 +20,7 @@ it('ignores a duplicate until the pending request is acknowledged', () => {
   queue.add(link('#/c/a'))
   queue.add(link('#/c/a'))
   expect(queue.pending.get()).toHaveLength(1)
-  queue.answered(queue.pending.get()[0]?.id ?? 0)
+  queue.acknowledge(queue.pending.get()[0]?.id ?? 0)
   queue.add(link('#/c/a'))
   expect(queue.pending.get()).toHaveLength(1)
 })

@@ -1,11 +1,11 @@
 import { Observable, type ReadonlyObservable } from '#shared/async/index.ts'
 import type { HostRequest } from '#shared/ipc/index.ts'
 
-type Unnumbered<Request> = Request extends { readonly id: number } ? Omit<Request, 'id'> : never
-export type NewRequest = Unnumbered<HostRequest>
+type WithoutId<Request> = Request extends { readonly id: number } ? Omit<Request, 'id'> : never
+export type NewRequest = WithoutId<HostRequest>
 
 /** Limits the backlog that builds up while the renderer is unavailable. */
-const mostPending = 20
+const maxPending = 20
 
 /** Requests that the renderer has not acknowledged yet, oldest first. */
 export class RequestQueue {
@@ -19,19 +19,19 @@ export class RequestQueue {
   /** Queues a request unless an identical one is pending or the queue is full. */
   add(request: NewRequest): void {
     const pending = this.#pending.get()
-    const text = JSON.stringify(request)
-    if (pending.length >= mostPending) return
-    if (pending.some(({ id: _id, ...other }) => JSON.stringify(other) === text)) return
+    const serialized = JSON.stringify(request)
+    if (pending.length >= maxPending) return
+    if (pending.some(({ id: _id, ...other }) => JSON.stringify(other) === serialized)) return
     this.#pending.set([...pending, { ...request, id: this.#nextId++ } as HostRequest])
   }
 
-  answered(id: number): void {
+  acknowledge(id: number): void {
     this.#pending.set(this.#pending.get().filter(request => request.id !== id))
   }
 
   /** Drops pending commands, which were meant for a page that has since unloaded. */
   dropCommands(): void {
-    const others = this.#pending.get().filter(({ type }) => type !== 'command')
-    if (others.length < this.#pending.get().length) this.#pending.set(others)
+    const remaining = this.#pending.get().filter(({ type }) => type !== 'command')
+    if (remaining.length < this.#pending.get().length) this.#pending.set(remaining)
   }
 }

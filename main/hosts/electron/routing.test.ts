@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type RoutedWindow, SignInRouter, windowFor } from './routing.ts'
+import { findTargetWindow, type RoutedWindow, SignInRouter } from './routing.ts'
 
 const home = { context: null }
 const prod = { context: { id: '/home/ada/config#prod', name: 'prod' } }
@@ -11,13 +11,13 @@ it.each([
   ['#/c/staging', home],
   ['#/settings', home],
 ])('routes the link %s', (address, window) => {
-  expect(windowFor({ type: 'link', address }, [home, prod, dev])).toBe(window)
+  expect(findTargetWindow({ type: 'link', route: address }, [home, prod, dev])).toBe(window)
 })
 
 it('routes commands and files to the front window, if there is one', () => {
-  expect(windowFor({ type: 'command', command: 'palette' }, [dev, prod])).toBe(dev)
-  expect(windowFor({ type: 'files', paths: ['/a'], as: 'objects' }, [dev, prod])).toBe(dev)
-  expect(windowFor({ type: 'link', address: '#/c/prod' }, [])).toBeUndefined()
+  expect(findTargetWindow({ type: 'command', command: 'palette' }, [dev, prod])).toBe(dev)
+  expect(findTargetWindow({ type: 'files', paths: ['/a'], contentType: 'objects' }, [dev, prod])).toBe(dev)
+  expect(findTargetWindow({ type: 'link', route: '#/c/prod' }, [])).toBeUndefined()
 })
 
 it('shows a sign-in where it started and where its context is shown', () => {

@@ -10,11 +10,16 @@ export interface RoutedWindow {
  * Routes a link to a window that shows its context. Other requests go to the front window.
  * @param windows most recently focused first
  */
-export function windowFor<W extends RoutedWindow>(request: NewRequest, windows: readonly W[]): W | undefined {
-  const segment = request.type === 'link' ? /^#\/c\/([^/?]+)/.exec(request.address)?.[1] : undefined
+export function findTargetWindow<W extends RoutedWindow>(
+  request: NewRequest,
+  windows: readonly W[],
+): W | undefined {
+  const segment = request.type === 'link' ? /^#\/c\/([^/?]+)/.exec(request.route)?.[1] : undefined
   if (segment === undefined) return windows[0]
-  const wanted = decodeURIComponent(segment)
-  return windows.find(({ context }) => context?.id === wanted || context?.name === wanted) ?? windows[0]
+  const linkContext = decodeURIComponent(segment)
+  return (
+    windows.find(({ context }) => context?.id === linkContext || context?.name === linkContext) ?? windows[0]
+  )
 }
 
 /**

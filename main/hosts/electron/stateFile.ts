@@ -8,7 +8,7 @@ const openWindowsFile = 'open-windows.json'
 const maxRestoredWindows = 20
 
 /** Persists window positions and the list of open windows. Uses defaults if a file is missing or corrupt. */
-export class WindowFiles {
+export class WindowStateStore {
   readonly #folder: string
   readonly #log: RouterLog
 
@@ -26,7 +26,7 @@ export class WindowFiles {
   }
 
   /** Returns the window indexes in the order to open them. Never empty. */
-  readOpen(): readonly number[] {
+  readOpenWindows(): readonly number[] {
     try {
       const saved: unknown[] = JSON.parse(this.#read(openWindowsFile))
       const indexes = [...new Set(saved.filter(isIndex))].slice(-maxRestoredWindows)
@@ -36,7 +36,7 @@ export class WindowFiles {
     }
   }
 
-  writeOpen(indexes: readonly number[]): void {
+  writeOpenWindows(indexes: readonly number[]): void {
     this.#write(openWindowsFile, indexes)
   }
 

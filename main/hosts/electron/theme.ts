@@ -3,19 +3,19 @@ import type { ReadonlyObservable } from '#shared/async/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 
 /** Matches the page background in tokens.css, to avoid a flash before the first paint. */
-const ground = { dark: '#0e1115', light: '#f4f6f8' } as const
+const backgroundColors = { dark: '#0e1115', light: '#f4f6f8' } as const
 
-export function groundColour(): string {
-  return nativeTheme.shouldUseDarkColors ? ground.dark : ground.light
+export function getBackgroundColor(): string {
+  return nativeTheme.shouldUseDarkColors ? backgroundColors.dark : backgroundColors.light
 }
 
 /** Keeps native menus, dialogs and window backgrounds in sync with the theme setting. */
-export function followTheme(settings: ReadonlyObservable<Settings>): void {
+export function syncNativeTheme(settings: ReadonlyObservable<Settings>): void {
   nativeTheme.themeSource = settings.get().theme
   settings.subscribe(({ theme }) => {
     if (theme !== nativeTheme.themeSource) nativeTheme.themeSource = theme
   })
   nativeTheme.on('updated', () => {
-    for (const window of BrowserWindow.getAllWindows()) window.setBackgroundColor(groundColour())
+    for (const window of BrowserWindow.getAllWindows()) window.setBackgroundColor(getBackgroundColor())
   })
 }

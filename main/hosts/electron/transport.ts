@@ -1,7 +1,7 @@
 import { type BrowserWindow, type IpcMainEvent, ipcMain } from 'electron'
 import { type Connection, connect, type RouterLog } from '#main/platform/ipc/router.ts'
 import type { Handlers } from '#shared/ipc/index.ts'
-import { isOurPage } from './origin.ts'
+import { isAppUrl } from './origin.ts'
 
 const channel = 'gatehouse'
 
@@ -13,7 +13,7 @@ export function connectWindow(
   window: BrowserWindow,
   handlers: Handlers,
   log: RouterLog,
-  gone: () => void,
+  onDisconnect: () => void,
 ): void {
   const contents = window.webContents
   let connection: Connection | null = null
@@ -21,7 +21,7 @@ export function connectWindow(
   const stop = (): void => {
     connection?.close()
     connection = null
-    gone()
+    onDisconnect()
   }
   const start = (): void => {
     connection?.close()
@@ -34,28 +34,28 @@ export function connectWindow(
       reason => log.error('protocol error from the renderer', { reason }),
     )
   }
-  const heard = (event: IpcMainEvent, frame: unknown): void => {
-    if (event.sender !== contents || !isTopOfOurs(event.senderFrame) || typeof frame !== 'string') return
+  const onMessage = (event: IpcMainEvent, frame: unknown): void => {
+    if (event.sender !== contents || !isAppMainFrame(event.senderFrame) || typeof frame !== 'string') return
     connection?.receive(frame)
   }
-  ipcMain.on(channel, heard)
+  ipcMain.on(channel, onMessage)
   // `did-navigate` fires before the new document can send messages. Earlier events are unsuitable, because
   // the navigation can still be blocked.
   contents.on('did-navigate', () => {
     // On the first load, keep the commands that were queued while the window opened.
-    if (hasLoaded) gone()
+    if (hasLoaded) onDisconnect()
     hasLoaded = true
     start()
   })
   contents.on('render-process-gone', stop)
   window.once('closed', () => {
-    ipcMain.off(channel, heard)
+    ipcMain.off(channel, onMessage)
     stop()
   })
   start()
 }
 
 /** The frame can be destroyed before its message is received. */
-function isTopOfOurs(frame: IpcMainEvent['senderFrame']): boolean {
-  return frame !== null && !frame.isDestroyed() && frame.parent === null && isOurPage(frame.url)
+function isAppMainFrame(frame: IpcMainEvent['senderFrame']): boolean {
+  return frame !== null && !frame.isDestroyed() && frame.parent === null && isAppUrl(frame.url)
 }

@@ -3,29 +3,29 @@ import type { RouterLog } from '#main/platform/ipc/router.ts'
 import { showMessage } from './dialogs.ts'
 
 /** Offers to reload the window if its renderer crashes or hangs. The engine keeps its connections. */
-export function watchPage(window: BrowserWindow, log: RouterLog): void {
+export function handleRendererFailures(window: BrowserWindow, log: RouterLog): void {
   const contents = window.webContents
   let isReloading = false
-  let isAsking = false
+  let isPrompting = false
   contents.on('render-process-gone', (_event, { reason, exitCode }) => {
-    if (reason === 'clean-exit' || isReloading || isAsking || window.isDestroyed()) return
+    if (reason === 'clean-exit' || isReloading || isPrompting || window.isDestroyed()) return
     log.error('renderer process exited', { reason, exitCode })
-    isAsking = true
-    void askAfterCrash(window, reason).then(answer => {
-      isAsking = false
+    isPrompting = true
+    void showCrashDialog(window, reason).then(choice => {
+      isPrompting = false
       // Reload even after Quit, because the user can still cancel quitting if work is active.
       if (!window.isDestroyed()) contents.reload()
-      if (answer === 'quit') app.quit()
+      if (choice === 'quit') app.quit()
     })
   })
-  let waiting: AbortController | null = null
+  let dialogAbort: AbortController | null = null
   window.on('unresponsive', () => {
-    if (waiting !== null) return
+    if (dialogAbort !== null) return
     log.error('renderer is not responding', {})
-    waiting = new AbortController()
-    void askWhetherToWait(window, waiting.signal).then(answer => {
-      waiting = null
-      if (answer === 'wait' || window.isDestroyed()) return
+    dialogAbort = new AbortController()
+    void showUnresponsiveDialog(window, dialogAbort.signal).then(choice => {
+      dialogAbort = null
+      if (choice === 'wait' || window.isDestroyed()) return
       isReloading = true
       contents.once('did-navigate', () => {
         isReloading = false
@@ -34,16 +34,16 @@ export function watchPage(window: BrowserWindow, log: RouterLog): void {
       contents.reload()
     })
   })
-  window.on('responsive', () => waiting?.abort())
+  window.on('responsive', () => dialogAbort?.abort())
 }
 
-async function askAfterCrash(window: BrowserWindow, reason: string): Promise<'reload' | 'quit'> {
-  const why = reason === 'oom' ? 'The window ran out of memory.' : `Reason: ${reason}.`
+async function showCrashDialog(window: BrowserWindow, reason: string): Promise<'reload' | 'quit'> {
+  const cause = reason === 'oom' ? 'The window ran out of memory.' : `Reason: ${reason}.`
   const response = await showMessage(
     {
       type: 'error',
       message: 'The Gatehouse window crashed',
-      detail: `${why} Details are in the log. Reload to restore your tabs.`,
+      detail: `${cause} Details are in the log. Reload to restore your tabs.`,
       buttons: ['Reload', 'Quit'],
       cancelId: 0,
     },
@@ -52,7 +52,10 @@ async function askAfterCrash(window: BrowserWindow, reason: string): Promise<'re
   return response === 1 ? 'quit' : 'reload'
 }
 
-async function askWhetherToWait(window: BrowserWindow, signal: AbortSignal): Promise<'wait' | 'reload'> {
+async function showUnresponsiveDialog(
+  window: BrowserWindow,
+  signal: AbortSignal,
+): Promise<'wait' | 'reload'> {
   const response = await showMessage(
     {
       type: 'warning',
@@ -71,16 +74,16 @@ async function askWhetherToWait(window: BrowserWindow, signal: AbortSignal): Pro
  * Logs uncaught errors and shows at most one dialog at a time. Errors during startup are fatal.
  * @param getLog returns null until the log is available
  */
-export function reportUncaught(log: () => RouterLog | null): void {
+export function reportUncaught(getLog: () => RouterLog | null): void {
   let isShowing = false
   const report = (error: unknown): void => {
     const stack = error instanceof Error ? (error.stack ?? error.message) : String(error)
-    const known = log()
-    if (known === null) {
-      fail(error)
+    const log = getLog()
+    if (log === null) {
+      exitWithError(error)
       return
     }
-    known.error('uncaught exception', { error: stack })
+    log.error('uncaught exception', { error: stack })
     if (isShowing) return
     isShowing = true
     void showMessage({
@@ -99,7 +102,7 @@ export function reportUncaught(log: () => RouterLog | null): void {
 }
 
 /** Shows a startup error and exits. */
-export function fail(error: unknown): void {
+export function exitWithError(error: unknown): void {
   const text = error instanceof Error ? (error.stack ?? error.message) : String(error)
   console.error(text)
   dialog.showErrorBox('Gatehouse could not start', text.slice(0, 2000))

@@ -1,15 +1,15 @@
 import { app, BrowserWindow, screen } from 'electron'
 import { systemClock, type Timer } from '#shared/async/index.ts'
-import { cascade, placeOf, type Rectangle, type WindowState } from './bounds.ts'
+import { cascade, getWindowGeometry, type Rectangle, type WindowState } from './bounds.ts'
 import { appOrigin } from './origin.ts'
-import { groundColour } from './theme.ts'
+import { getBackgroundColor } from './theme.ts'
 
 export interface WindowOptions {
   /** Path of the preload script. */
   readonly preload: string
   readonly savedState: WindowState | null
   /** The front window's bounds, for a window without a saved state. */
-  readonly near: Rectangle | null
+  readonly cascadeFrom: Rectangle | null
   readonly saveState: (state: WindowState) => void
 }
 
@@ -23,14 +23,17 @@ const saveDelayMs = 400
 const showTimeoutMs = 2000
 
 /** Opens a window, which stays hidden until it has content. */
-export function openWindow({ preload, savedState, near, saveState }: WindowOptions): OpenedWindow {
+export function openWindow({ preload, savedState, cascadeFrom, saveState }: WindowOptions): OpenedWindow {
   const displays = [screen.getPrimaryDisplay(), ...screen.getAllDisplays()].map(({ workArea }) => workArea)
-  const { isMaximised, ...place } = placeOf(savedState ?? (near && cascade(near, displays)), displays)
+  const { isMaximised, ...geometry } = getWindowGeometry(
+    savedState ?? (cascadeFrom && cascade(cascadeFrom, displays)),
+    displays,
+  )
   const window = new BrowserWindow({
-    ...place,
+    ...geometry,
     show: false,
     title: 'Gatehouse',
-    backgroundColor: groundColour(),
+    backgroundColor: getBackgroundColor(),
     webPreferences: {
       preload,
       sandbox: true,
@@ -41,12 +44,12 @@ export function openWindow({ preload, savedState, near, saveState }: WindowOptio
       devTools: !app.isPackaged,
     },
   })
-  const shown = whenShowable(window).then(() => {
+  const shown = whenReadyToShow(window).then(() => {
     if (window.isDestroyed()) return
     if (isMaximised) window.maximize()
     window.show()
   })
-  rememberPlace(window, saveState)
+  persistWindowState(window, saveState)
   window.loadURL(`${appOrigin}/index.html`).catch((error: unknown) => {
     // Closing a window aborts its load.
     if (!window.isDestroyed()) throw error
@@ -55,7 +58,7 @@ export function openWindow({ preload, savedState, near, saveState }: WindowOptio
 }
 
 /** On Wayland, a hidden window may never emit `ready-to-show` (electron/electron#48859). */
-function whenShowable(window: BrowserWindow): Promise<void> {
+function whenReadyToShow(window: BrowserWindow): Promise<void> {
   const { promise, resolve } = Promise.withResolvers<void>()
   const timer = systemClock.after(showTimeoutMs, resolve)
   window.once('ready-to-show', () => resolve())
@@ -64,7 +67,7 @@ function whenShowable(window: BrowserWindow): Promise<void> {
   return promise.finally(() => timer.cancel())
 }
 
-function rememberPlace(window: BrowserWindow, saveState: WindowOptions['saveState']): void {
+function persistWindowState(window: BrowserWindow, saveState: WindowOptions['saveState']): void {
   let timer: Timer | null = null
   const write = (): void => {
     timer?.cancel()
@@ -72,17 +75,17 @@ function rememberPlace(window: BrowserWindow, saveState: WindowOptions['saveStat
     if (window.isDestroyed() || window.isFullScreen()) return
     saveState({ bounds: window.getNormalBounds(), isMaximised: window.isMaximized() })
   }
-  const soon = (): void => {
+  const scheduleWrite = (): void => {
     timer ??= systemClock.after(saveDelayMs, write)
   }
-  window.on('resize', soon)
-  window.on('move', soon)
-  window.on('maximize', soon)
-  window.on('unmaximize', soon)
+  window.on('resize', scheduleWrite)
+  window.on('move', scheduleWrite)
+  window.on('maximize', scheduleWrite)
+  window.on('unmaximize', scheduleWrite)
   window.on('close', write)
 }
 
-export async function bringForward({ window, shown }: OpenedWindow): Promise<void> {
+export async function bringToFront({ window, shown }: OpenedWindow): Promise<void> {
   await shown
   if (window.isDestroyed()) return
   if (window.isMinimized()) window.restore()

@@ -6,11 +6,11 @@ import { addContextMenu } from './contextMenu.ts'
 import { confirmAndOpenLink } from './openLink.ts'
 import { pickPaths } from './pick.ts'
 import { type NewRequest, RequestQueue } from './requests.ts'
-import { type RoutedWindow, SignInRouter, windowFor } from './routing.ts'
-import type { WindowFiles } from './stateFile.ts'
+import { findTargetWindow, type RoutedWindow, SignInRouter } from './routing.ts'
+import type { WindowStateStore } from './stateFile.ts'
 import { connectWindow } from './transport.ts'
-import { watchPage } from './trouble.ts'
-import { bringForward, type OpenedWindow, openWindow } from './window.ts'
+import { handleRendererFailures } from './trouble.ts'
+import { bringToFront, type OpenedWindow, openWindow } from './window.ts'
 
 interface AppWindow extends OpenedWindow {
   /** Identifies the window's saved position, tabs and dock. */
@@ -24,15 +24,15 @@ interface AppWindow extends OpenedWindow {
 
 export interface WindowsOptions {
   readonly preload: string
-  readonly files: WindowFiles
+  readonly files: WindowStateStore
   readonly handlers: EngineHandlers
   readonly signIns: ReadonlyObservable<readonly RunningSignIn[]>
   readonly log: RouterLog
   readonly isQuitting: () => boolean
   /** Called before the last window closes. Return false to keep it open. */
-  readonly mayCloseLast: () => boolean
+  readonly canCloseLast: () => boolean
   /** Called when the network is back. */
-  readonly online: () => void
+  readonly onOnline: () => void
 }
 
 /** These commands open a window if there is none, as on macOS after the last window closed. */
@@ -54,7 +54,7 @@ export class Windows {
 
   /** Reopens the windows from the last session. */
   restore(): Promise<unknown> {
-    const indexes = this.#options.isQuitting() ? [] : this.#options.files.readOpen()
+    const indexes = this.#options.isQuitting() ? [] : this.#options.files.readOpenWindows()
     return Promise.all(indexes.map(index => this.#open(index).shown))
   }
 
@@ -80,15 +80,15 @@ export class Windows {
   /** Shows and focuses the front window. Opens one if necessary. */
   reveal(): void {
     const [front] = this.#ensureOpen()
-    if (front !== undefined) void bringForward(front)
+    if (front !== undefined) void bringToFront(front)
   }
 
   /** Passes a menu command, link or files to the right window. */
   send(request: NewRequest): void {
-    const target = windowFor(request, this.#ensureOpen())
+    const target = findTargetWindow(request, this.#ensureOpen())
     if (target === undefined) return
     target.requests.add(request)
-    void bringForward(target)
+    void bringToFront(target)
   }
 
   #ensureOpen(): readonly AppWindow[] {
@@ -97,12 +97,12 @@ export class Windows {
   }
 
   #open(index: number): AppWindow {
-    const { preload, files, log, isQuitting, mayCloseLast } = this.#options
-    const opened: AppWindow = {
+    const { preload, files, log, isQuitting, canCloseLast } = this.#options
+    const appWindow: AppWindow = {
       ...openWindow({
         preload,
         savedState: files.readState(index),
-        near: this.#windows[0]?.window.getNormalBounds() ?? null,
+        cascadeFrom: this.#windows[0]?.window.getNormalBounds() ?? null,
         saveState: state => files.writeState(index, state),
       }),
       index,
@@ -112,52 +112,52 @@ export class Windows {
       commands: [],
       context: null,
     }
-    const { window } = opened
-    const others = (): readonly AppWindow[] => this.#windows.filter(other => other !== opened)
+    const { window } = appWindow
+    const others = (): readonly AppWindow[] => this.#windows.filter(other => other !== appWindow)
     window.on('focus', () => {
-      if (this.#windows.includes(opened)) this.#setWindows([opened, ...others()])
+      if (this.#windows.includes(appWindow)) this.#setWindows([appWindow, ...others()])
     })
     window.on('close', event => {
       // A taskbar's Close All sends `close` to every window before the first one has closed.
-      if (others().some(other => !other.isClosing) || mayCloseLast()) opened.isClosing = true
+      if (others().some(other => !other.isClosing) || canCloseLast()) appWindow.isClosing = true
       else event.preventDefault()
     })
     window.once('closed', () => {
       this.#setWindows(others())
       // Skip saving when quitting or closing the last window, so that those windows are restored.
-      if (!isQuitting() && this.#windows.length > 0) this.#saveOpen()
+      if (!isQuitting() && this.#windows.length > 0) this.#saveOpenWindows()
     })
     addContextMenu(window)
-    watchPage(window, log)
-    connectWindow(window, this.#handlersFor(opened), log, () => {
-      opened.commands = []
-      opened.requests.dropCommands()
+    handleRendererFailures(window, log)
+    connectWindow(window, this.#createHandlers(appWindow), log, () => {
+      appWindow.commands = []
+      appWindow.requests.dropCommands()
       this.#refresh()
     })
-    this.#setWindows([opened, ...this.#windows])
-    this.#saveOpen()
-    return opened
+    this.#setWindows([appWindow, ...this.#windows])
+    this.#saveOpenWindows()
+    return appWindow
   }
 
-  #handlersFor(opened: AppWindow): Handlers {
-    const { window, index, requests, signIns } = opened
+  #createHandlers(appWindow: AppWindow): Handlers {
+    const { window, index, requests, signIns } = appWindow
     return {
       ...this.#options.handlers,
       'signIns.running': (_params, notify) => observeState(signIns, notify),
       'host.window': (_params, notify) => observeState(new Observable(index), notify),
       'host.requests': (_params, notify) => observeState(requests.pending, notify),
       'host.answered': async ({ id }) => {
-        requests.answered(id)
+        requests.acknowledge(id)
         return null
       },
       'host.offer': async ({ commands, context }) => {
-        opened.commands = commands
-        opened.context = context
+        appWindow.commands = commands
+        appWindow.context = context
         this.#refresh()
         return null
       },
       'host.online': async () => {
-        this.#options.online()
+        this.#options.onOnline()
         return null
       },
       'host.newWindow': async () => {
@@ -165,7 +165,7 @@ export class Windows {
         return null
       },
       'host.openLink': ({ url }) => confirmAndOpenLink(window, url),
-      'host.pickPaths': ({ title, what }) => pickPaths(window, title, what),
+      'host.pickPaths': ({ title, mode }) => pickPaths(window, title, mode),
     }
   }
 
@@ -180,7 +180,7 @@ export class Windows {
       if (prompts.length > 0 || window.signIns.get().length > 0) window.signIns.set(prompts)
   }
 
-  #saveOpen(): void {
-    this.#options.files.writeOpen(this.#windows.map(({ index }) => index).reverse())
+  #saveOpenWindows(): void {
+    this.#options.files.writeOpenWindows(this.#windows.map(({ index }) => index).reverse())
   }
 }

@@ -6,7 +6,7 @@ const signal = new AbortController().signal
 
 it('emits a single empty list of host requests', async () => {
   let notified = 0
-  const handlers = browserHostHandlers({ ask: () => undefined })
+  const handlers = browserHostHandlers({ trigger: () => undefined })
   const state = handlers['host.requests']({}, () => {
     notified += 1
   })
@@ -17,9 +17,9 @@ it('emits a single empty list of host requests', async () => {
 })
 
 it('rejects the native file picker with an explanation', async () => {
-  const handlers = browserHostHandlers({ ask: () => undefined })
-  const error = await handlers['host.pickPaths']({ title: 'x', what: 'files' }, signal).catch(
-    (problem: unknown) => problem,
+  const handlers = browserHostHandlers({ trigger: () => undefined })
+  const error = await handlers['host.pickPaths']({ title: 'x', mode: 'files' }, signal).catch(
+    (caught: unknown) => caught,
   )
   expect(isAppError(error) && error.body).toMatchObject({
     kind: 'invalid',
@@ -28,12 +28,12 @@ it('rejects the native file picker with an explanation', async () => {
 })
 
 it('wakes the engine when the browser comes back online', async () => {
-  let asked = 0
+  let wakeCount = 0
   const handlers = browserHostHandlers({
-    ask: () => {
-      asked += 1
+    trigger: () => {
+      wakeCount += 1
     },
   })
   await handlers['host.online']({}, signal)
-  expect(asked).toBe(1)
+  expect(wakeCount).toBe(1)
 })

@@ -1,14 +1,14 @@
 import { Observable, observeState } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
-import type { Paced } from '../pace.ts'
+import type { Throttled } from '../pace.ts'
 import { WindowIndexes } from './windowIndexes.ts'
 
 /**
  * Implements the `host.*` methods for a browser, which has no launch requests or native dialogs.
  * @param wake triggered when the browser comes back online, since it runs on the same machine
  */
-export function browserHostHandlers(wake: Pick<Paced, 'ask'>): HandlersOf<'host'> {
+export function browserHostHandlers(wake: Pick<Throttled, 'trigger'>): HandlersOf<'host'> {
   const indexes = new WindowIndexes()
   const desktopOnly = async (): Promise<never> => {
     throw new AppError({ kind: 'invalid', message: 'This action is available only in the desktop app.' })
@@ -24,7 +24,7 @@ export function browserHostHandlers(wake: Pick<Paced, 'ask'>): HandlersOf<'host'
     'host.answered': async () => null,
     'host.offer': async () => null,
     'host.online': async () => {
-      wake.ask()
+      wake.trigger()
       return null
     },
     'host.pickPaths': async () => {

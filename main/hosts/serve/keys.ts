@@ -2,18 +2,18 @@ import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { tryParseJson } from '#shared/kube/index.ts'
 
 /** Authenticates WebSocket clients by exchanging a one-time token for a reusable session key. */
-export class Keys {
+export class Authenticator {
   /** The one-time token in the printed URL. */
   readonly token: string = randomBytes(24).toString('base64url')
   #tokenUsed = false
   readonly #sessions = new Set<string>()
 
   /** Validates a client's first message. Returns its session key, or null if the credentials are invalid. */
-  admit(text: string): string | null {
-    const shown = parse(text)
-    if (shown === null) return null
-    if ('session' in shown) return this.#sessions.has(shown.session) ? shown.session : null
-    if (this.#tokenUsed || !equal(shown.token, this.token)) return null
+  authenticate(text: string): string | null {
+    const credentials = parseCredentials(text)
+    if (credentials === null) return null
+    if ('session' in credentials) return this.#sessions.has(credentials.session) ? credentials.session : null
+    if (this.#tokenUsed || !constantTimeEqual(credentials.token, this.token)) return null
     this.#tokenUsed = true
     const session = randomBytes(24).toString('base64url')
     this.#sessions.add(session)
@@ -21,7 +21,7 @@ export class Keys {
   }
 }
 
-function parse(text: string): { readonly token: string } | { readonly session: string } | null {
+function parseCredentials(text: string): { readonly token: string } | { readonly session: string } | null {
   const value = tryParseJson(text)
   if (typeof value !== 'object' || value === null) return null
   if ('session' in value && typeof value.session === 'string') return { session: value.session }
@@ -29,7 +29,7 @@ function parse(text: string): { readonly token: string } | { readonly session: s
   return null
 }
 
-function equal(a: string, b: string): boolean {
+function constantTimeEqual(a: string, b: string): boolean {
   const left = Buffer.from(a)
   const right = Buffer.from(b)
   return left.length === right.length && timingSafeEqual(left, right)

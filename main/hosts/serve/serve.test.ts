@@ -8,32 +8,32 @@ import { WebSocket } from 'ws'
 import type { Handlers } from '#shared/ipc/index.ts'
 import { type ServeHost, serve } from './serve.ts'
 
-let page: string
+let rendererDir: string
 let host: ServeHost
 const html = '<!doctype html><meta name="csp-nonce" content=""><title>page</title>'
 
 beforeAll(async () => {
-  page = await mkdtemp(join(tmpdir(), 'page-'))
-  await writeFile(join(page, 'index.html'), html)
-  await writeFile(join(page, 'app.js'), 'export {}')
-  await writeFile(join(page, 'secret.key'), 'no kind of ours')
+  rendererDir = await mkdtemp(join(tmpdir(), 'page-'))
+  await writeFile(join(rendererDir, 'index.html'), html)
+  await writeFile(join(rendererDir, 'app.js'), 'export {}')
+  await writeFile(join(rendererDir, 'secret.key'), 'no kind of ours')
   host = await start()
 })
 afterAll(async () => {
   await host.close()
-  await rm(page, { recursive: true })
+  await rm(rendererDir, { recursive: true })
 })
 
 const start = (): Promise<ServeHost> =>
-  serve({ handlers: {} as Handlers, page, port: 0, log: { error: () => undefined } })
+  serve({ handlers: {} as Handlers, rendererDir, port: 0, log: { error: () => undefined } })
 
-interface Got {
+interface HttpResponse {
   readonly status: number
   readonly headers: Record<string, unknown>
   readonly body: string
 }
 
-const get = (path: string, headers: Record<string, string> = {}, method = 'GET'): Promise<Got> =>
+const get = (path: string, headers: Record<string, string> = {}, method = 'GET'): Promise<HttpResponse> =>
   new Promise((resolve, reject) => {
     request({ host: '127.0.0.1', port: host.port, path, method, headers }, response => {
       let body = ''
@@ -48,14 +48,14 @@ const get = (path: string, headers: Record<string, string> = {}, method = 'GET')
 
 /** Connects and sends `first`. Resolves with the first reply, the close code or the error message. */
 const dial = (
-  to: ServeHost,
+  server: ServeHost,
   first: object | null,
   options: { origin?: string; host?: string; path?: string } = {},
 ) =>
   new Promise<string>(resolve => {
-    const origin = options.origin ?? `http://127.0.0.1:${to.port}`
+    const origin = options.origin ?? `http://127.0.0.1:${server.port}`
     const headers = options.host === undefined ? {} : { host: options.host }
-    const socket = new WebSocket(`ws://127.0.0.1:${to.port}${options.path ?? '/ws'}`, { origin, headers })
+    const socket = new WebSocket(`ws://127.0.0.1:${server.port}${options.path ?? '/ws'}`, { origin, headers })
     socket.on('open', () => first !== null && socket.send(JSON.stringify(first)))
     socket.on('message', data => {
       resolve(data.toString())
@@ -65,7 +65,7 @@ const dial = (
     socket.on('error', error => resolve(error.message))
   })
 
-const tokenOf = (to: ServeHost): string => new URL(to.address).hash.replace('#token=', '')
+const tokenOf = (server: ServeHost): string => new URL(server.address).hash.replace('#token=', '')
 
 describe('static files', () => {
   it('serves the page uncached, with a CSP and a fresh nonce', async () => {
@@ -101,7 +101,7 @@ describe('static files', () => {
 })
 
 /** Sends a raw HTTP request that a client library would reject, and returns the whole response. */
-const raw = (lines: readonly string[]): Promise<string> =>
+const sendRaw = (lines: readonly string[]): Promise<string> =>
   new Promise((resolve, reject) => {
     const socket = connect(host.port, '127.0.0.1', () => socket.write(`${lines.join('\r\n')}\r\n\r\n`))
     let text = ''
@@ -120,9 +120,9 @@ describe('raw requests', () => {
     ['a DNS-rebound hostname', ['GET / HTTP/1.1', 'Host: rebound.example', 'Connection: close']],
     ['the wildcard address', ['GET / HTTP/1.1', 'Host: 0.0.0.0', 'Connection: close']],
   ])('rejects a request with %s', async (_name, lines) => {
-    const answer = await raw(lines)
-    expect(answer).toMatch(/^HTTP\/1\.1 40[03]/)
-    expect(answer).not.toContain('<title>')
+    const response = await sendRaw(lines)
+    expect(response).toMatch(/^HTTP\/1\.1 40[03]/)
+    expect(response).not.toContain('<title>')
   })
 
   it.each([
@@ -132,14 +132,18 @@ describe('raw requests', () => {
     '/assets/../../x.js',
     'http://evil.example/',
   ])('returns 404 for the path %s', async path => {
-    const answer = await raw([`GET ${path} HTTP/1.1`, `Host: 127.0.0.1:${host.port}`, 'Connection: close'])
-    expect(answer).toMatch(/^HTTP\/1\.1 404/)
+    const response = await sendRaw([
+      `GET ${path} HTTP/1.1`,
+      `Host: 127.0.0.1:${host.port}`,
+      'Connection: close',
+    ])
+    expect(response).toMatch(/^HTTP\/1\.1 404/)
   })
 
   it('does not serve a file outside the renderer folder', async () => {
     const outside = await mkdtemp(join(tmpdir(), 'outside-'))
     await writeFile(join(outside, 'x.js'), 'secret')
-    expect((await get(`/${relative(page, join(outside, 'x.js'))}`)).status).toBe(404)
+    expect((await get(`/${relative(rendererDir, join(outside, 'x.js'))}`)).status).toBe(404)
     await rm(outside, { recursive: true })
   })
 
@@ -156,12 +160,12 @@ describe('raw requests', () => {
 
 describe('WebSocket', () => {
   it('accepts the token once, and the session key afterwards', async () => {
-    const own = await start()
-    const first = await dial(own, { token: tokenOf(own) })
+    const freshHost = await start()
+    const first = await dial(freshHost, { token: tokenOf(freshHost) })
     const { session } = JSON.parse(first) as { session: string }
-    expect(await dial(own, { token: tokenOf(own) })).toBe('closed 4401')
-    expect(JSON.parse(await dial(own, { session }))).toEqual({ session })
-    await own.close()
+    expect(await dial(freshHost, { token: tokenOf(freshHost) })).toBe('closed 4401')
+    expect(JSON.parse(await dial(freshHost, { session }))).toEqual({ session })
+    await freshHost.close()
   })
 
   it.each([
@@ -183,22 +187,22 @@ describe('WebSocket', () => {
   })
 
   it('ignores a valid token sent after an invalid one', async () => {
-    const own = await start()
-    const got = await new Promise<readonly string[]>(resolve => {
-      const heard: string[] = []
-      const socket = new WebSocket(`ws://127.0.0.1:${own.port}/ws`, {
-        origin: `http://127.0.0.1:${own.port}`,
+    const freshHost = await start()
+    const replies = await new Promise<readonly string[]>(resolve => {
+      const received: string[] = []
+      const socket = new WebSocket(`ws://127.0.0.1:${freshHost.port}/ws`, {
+        origin: `http://127.0.0.1:${freshHost.port}`,
       })
       socket.on('open', () => {
         socket.send(JSON.stringify({ token: 'wrong' }))
-        socket.send(JSON.stringify({ token: tokenOf(own) }))
+        socket.send(JSON.stringify({ token: tokenOf(freshHost) }))
       })
-      socket.on('message', data => heard.push(String(data)))
-      socket.on('close', () => resolve(heard))
+      socket.on('message', data => received.push(String(data)))
+      socket.on('close', () => resolve(received))
     })
-    expect(got).toEqual([])
-    expect(JSON.parse(await dial(own, { token: tokenOf(own) }))).toHaveProperty('session')
-    await own.close()
+    expect(replies).toEqual([])
+    expect(JSON.parse(await dial(freshHost, { token: tokenOf(freshHost) }))).toHaveProperty('session')
+    await freshHost.close()
   })
 
   it.each([
@@ -238,8 +242,8 @@ describe('socket resets', () => {
     ['a plain request', () => `GET / HTTP/1.1\r\nHost: 127.0.0.1:${host.port}\r\n\r\n`],
   ])('survives a reset during %s', async (_name, text) => {
     const uncaught: unknown[] = []
-    const note = (error: unknown): unknown => uncaught.push(error)
-    process.on('uncaughtException', note)
+    const onUncaught = (error: unknown): unknown => uncaught.push(error)
+    process.on('uncaughtException', onUncaught)
     for (let attempt = 0; attempt < 300; attempt++) {
       await new Promise<void>(resolve => {
         const socket = connect(host.port, '127.0.0.1', () => {
@@ -249,7 +253,7 @@ describe('socket resets', () => {
         socket.on('close', () => resolve())
       })
     }
-    process.off('uncaughtException', note)
+    process.off('uncaughtException', onUncaught)
     expect(uncaught).toEqual([])
     expect((await get('/')).status).toBe(200)
   })
@@ -257,6 +261,6 @@ describe('socket resets', () => {
 
 it('names the port in the error if it is in use', async () => {
   await expect(
-    serve({ handlers: {} as Handlers, page, port: host.port, log: { error: () => undefined } }),
+    serve({ handlers: {} as Handlers, rendererDir, port: host.port, log: { error: () => undefined } }),
   ).rejects.toThrow(String(host.port))
 })

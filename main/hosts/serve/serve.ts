@@ -4,13 +4,13 @@ import type { Duplex } from 'node:stream'
 import { type WebSocket, WebSocketServer } from 'ws'
 import { type Connection, connect, type RouterLog } from '#main/platform/ipc/router.ts'
 import type { Handlers } from '#shared/ipc/index.ts'
-import { pageFile } from '../files.ts'
-import { Keys } from './keys.ts'
+import { serveStaticFile } from '../files.ts'
+import { Authenticator } from './keys.ts'
 
 export interface ServeOptions {
   readonly handlers: Handlers
   /** The renderer's build folder. */
-  readonly page: string
+  readonly rendererDir: string
   /** Use 0 to pick any free port. */
   readonly port: number
   readonly log: RouterLog
@@ -26,29 +26,34 @@ export interface ServeHost {
 }
 
 /** WebSocket close code for a missing or invalid token or session key. */
-const notAdmitted = 4401
-const firstMessageLimit = 5000
+const unauthorizedCloseCode = 4401
+const authTimeoutMs = 5000
 
 /** Starts the server on the loopback interface. Rejects if the port is unavailable. */
 export async function serve(options: ServeOptions): Promise<ServeHost> {
-  const keys = new Keys()
+  const authenticator = new Authenticator()
   const server = createServer()
   await listen(server, options.port)
   const port = (server.address() as AddressInfo).port
-  const hosts = new Set([`127.0.0.1:${port}`, `localhost:${port}`, `[::1]:${port}`])
+  const allowedHosts = new Set([`127.0.0.1:${port}`, `localhost:${port}`, `[::1]:${port}`])
   const sockets = new WebSocketServer({ noServer: true, maxPayload: 1024 * 1024, perMessageDeflate: false })
   const connections = new Set<Connection>()
 
-  server.on('request', (request, response) => void answer(request, response, options.page, hosts))
+  server.on(
+    'request',
+    (request, response) => void handleRequest(request, response, options.rendererDir, allowedHosts),
+  )
   server.on('upgrade', (request, socket, head) => {
     // Without an error listener, a reset on a rejected socket would crash the process.
     socket.on('error', () => socket.destroy())
-    const reason = refusal(request, hosts)
-    if (reason !== null) return refuseUpgrade(socket, reason)
-    sockets.handleUpgrade(request, socket, head, webSocket => admit(webSocket, keys, options, connections))
+    const reason = validateUpgrade(request, allowedHosts)
+    if (reason !== null) return rejectUpgrade(socket, reason)
+    sockets.handleUpgrade(request, socket, head, webSocket =>
+      authenticateSocket(webSocket, authenticator, options, connections),
+    )
   })
   return {
-    address: `http://127.0.0.1:${port}/#token=${keys.token}`,
+    address: `http://127.0.0.1:${port}/#token=${authenticator.token}`,
     port,
     get connections() {
       return connections.size
@@ -74,23 +79,24 @@ function listen(server: Server, port: number): Promise<void> {
   })
 }
 
-async function answer(
+async function handleRequest(
   request: IncomingMessage,
   response: ServerResponse,
-  page: string,
-  hosts: ReadonlySet<string>,
+  rendererDir: string,
+  allowedHosts: ReadonlySet<string>,
 ): Promise<void> {
   // Check the Host header to prevent DNS rebinding.
   const host = request.headers.host ?? ''
-  if (!hosts.has(host)) return end(response, 403, 'Invalid Host header.')
-  if (request.method !== 'GET' && request.method !== 'HEAD') return end(response, 405, 'Only GET is allowed.')
+  if (!allowedHosts.has(host)) return sendText(response, 403, 'Invalid Host header.')
+  if (request.method !== 'GET' && request.method !== 'HEAD')
+    return sendText(response, 405, 'Only GET is allowed.')
   const path = (request.url ?? '/').split(/[?#]/, 1)[0] ?? '/'
-  const file = await pageFile(page, path, [`ws://${host}`])
+  const file = await serveStaticFile(rendererDir, path, [`ws://${host}`])
   response.writeHead(file.status, file.headers)
   response.end(request.method === 'HEAD' ? undefined : file.body)
 }
 
-function end(response: ServerResponse, status: number, text: string): void {
+function sendText(response: ServerResponse, status: number, text: string): void {
   response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' })
   response.end(text)
 }
@@ -98,32 +104,37 @@ function end(response: ServerResponse, status: number, text: string): void {
 /**
  * Returns the HTTP status to reject the upgrade with, or null. Browsers always send Origin for WebSockets.
  */
-function refusal(request: IncomingMessage, hosts: ReadonlySet<string>): string | null {
+function validateUpgrade(request: IncomingMessage, allowedHosts: ReadonlySet<string>): string | null {
   const host = request.headers.host ?? ''
-  if (!hosts.has(host)) return '403 Forbidden'
+  if (!allowedHosts.has(host)) return '403 Forbidden'
   if (request.headers.origin !== `http://${host}`) return '403 Forbidden'
   if (request.url !== '/ws') return '404 Not Found'
   return null
 }
 
-function refuseUpgrade(socket: Duplex, status: string): void {
+function rejectUpgrade(socket: Duplex, status: string): void {
   socket.end(`HTTP/1.1 ${status}\r\nconnection: close\r\ncontent-length: 0\r\n\r\n`)
 }
 
-function admit(socket: WebSocket, keys: Keys, options: ServeOptions, connections: Set<Connection>): void {
-  const limit = setTimeout(() => socket.close(notAdmitted, 'no first message'), firstMessageLimit)
+function authenticateSocket(
+  socket: WebSocket,
+  authenticator: Authenticator,
+  options: ServeOptions,
+  connections: Set<Connection>,
+): void {
+  const timer = setTimeout(() => socket.close(unauthorizedCloseCode, 'no first message'), authTimeoutMs)
   socket.once('message', data => {
-    clearTimeout(limit)
-    const session = keys.admit(data.toString())
-    if (session === null) return socket.close(notAdmitted, 'no valid token or session key')
+    clearTimeout(timer)
+    const session = authenticator.authenticate(data.toString())
+    if (session === null) return socket.close(unauthorizedCloseCode, 'no valid token or session key')
     socket.send(JSON.stringify({ session }))
-    route(socket, options, connections)
+    attachRouter(socket, options, connections)
   })
   socket.on('error', () => socket.terminate())
-  socket.once('close', () => clearTimeout(limit))
+  socket.once('close', () => clearTimeout(timer))
 }
 
-function route(socket: WebSocket, options: ServeOptions, connections: Set<Connection>): void {
+function attachRouter(socket: WebSocket, options: ServeOptions, connections: Set<Connection>): void {
   const connection = connect(
     options.handlers,
     frame => socket.send(frame),

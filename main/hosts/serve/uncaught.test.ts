@@ -5,12 +5,12 @@ it.each([
   ['thrown', 'setTimeout(() => { throw new Error("lost") })'],
   ['rejected', 'void Promise.reject(new Error("lost"))'],
   ['an event', 'new (await import("node:events")).EventEmitter().emit("error", new Error("lost"))'],
-])('logs an uncaught error (%s) and keeps running', (_name, failing) => {
+])('logs an uncaught error (%s) and keeps running', (_name, failingCode) => {
   const program = `
     import { reportUncaught } from ${JSON.stringify(new URL('./uncaught.ts', import.meta.url).href)}
     reportUncaught({ error: (message, { error }) => console.log(message, error) })
     setTimeout(() => console.log('still here'), 50)
-    ${failing}`
+    ${failingCode}`
   const { status, stdout, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', program], {
     encoding: 'utf8',
   })

@@ -4,7 +4,7 @@ export class WindowIndexes {
   readonly #slots: { readonly page: string; connections: number }[] = []
 
   claim(page: string): { readonly index: number; release(): void } {
-    const slot = this.#slots.find(known => known.page === page) ?? { page, connections: 0 }
+    const slot = this.#slots.find(candidate => candidate.page === page) ?? { page, connections: 0 }
     if (!this.#slots.includes(slot)) {
       const free = this.#slots.findIndex(({ connections }) => connections === 0)
       this.#slots[free < 0 ? this.#slots.length : free] = slot

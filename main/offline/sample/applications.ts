@@ -4,11 +4,11 @@ import { printYaml } from '#shared/diff/index.ts'
 import { fieldsOf, type KubeObject, parseApiVersion } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
 import { base64 } from './certificates.ts'
-import { applied } from './managedFields.ts'
-import { days, hours, make, stamp } from './objects.ts'
-import { fraudChoice } from './payments.ts'
-import { cartChoice } from './shop.ts'
-import { rolledOut, selectorOf, templateOf, type WorkloadChoice } from './workloads.ts'
+import { appliedBy } from './managedFields.ts'
+import { days, hours, makeObject, toTimestamp } from './objects.ts'
+import { fraudWorkload } from './payments.ts'
+import { cartWorkload } from './shop.ts'
+import { makePodTemplate, rolloutTime, selectorOf, type WorkloadOptions } from './workloads.ts'
 
 const repository = 'https://git.lanternfish.example/platform/apps.git'
 const commit = '9c41d7e0b25a8f36c1e4d09b7a52f8e3d6c0b1a4'
@@ -16,8 +16,8 @@ const storePasswords = ['not-a-real-old-password', 'not-a-real-password']
 
 export function addApplications(builder: SampleBuilder): void {
   // The last revision of cart has 3 replicas and the live Deployment has 2, which is drift.
-  addRelease(builder, cartChoice, ['PodDisruptionBudget/cart', 'Secret/cart-store'], [2, 3])
-  addRelease(builder, fraudChoice, [], [1, 1])
+  addRelease(builder, cartWorkload, ['PodDisruptionBudget/cart', 'Secret/cart-store'], [2, 3])
+  addRelease(builder, fraudWorkload, [], [1, 1])
   addArgoApplication(builder)
   addFluxKustomization(builder)
 }
@@ -30,13 +30,13 @@ function adopt(
   namespace: string,
   names: readonly string[],
   manager: string,
-  trackingOf: (object: KubeObject) => Tracking,
+  getTracking: (object: KubeObject) => Tracking,
 ): readonly KubeObject[] {
   return builder.update(
     ({ kind, metadata }) => metadata.namespace === namespace && names.includes(`${kind}/${metadata.name}`),
     object => {
       const { metadata } = object
-      const { labels, annotations } = trackingOf(object)
+      const { labels, annotations } = getTracking(object)
       const managedFields = (metadata.managedFields ?? []).map(entry =>
         entry.manager === 'argocd-controller' ? { ...entry, manager } : entry,
       )
@@ -56,15 +56,15 @@ function adopt(
 /** One revision for each image tag of the workload. */
 function addRelease(
   builder: SampleBuilder,
-  choice: WorkloadChoice,
-  others: readonly string[],
+  workload: WorkloadOptions,
+  extraObjects: readonly string[],
   replicaCounts: readonly number[],
 ): void {
-  const { namespace, name, tags, image } = choice
+  const { namespace, name, tags, image } = workload
   const objects = adopt(
     builder,
     namespace,
-    [`Deployment/${name}`, `Service/${name}`, ...others],
+    [`Deployment/${name}`, `Service/${name}`, ...extraObjects],
     'helm',
     () => ({
       labels: { 'app.kubernetes.io/managed-by': 'Helm', 'app.kubernetes.io/instance': name },
@@ -73,12 +73,12 @@ function addRelease(
   )
   for (const [index, tag] of tags.entries()) {
     const version = index + 1
-    const deployed = rolledOut(builder, choice, index)
+    const deployed = rolloutTime(builder, workload, index)
     const status = version === tags.length ? 'deployed' : 'superseded'
     const password = storePasswords[index] ?? ''
     const replicas = replicaCounts[index] ?? 1
     const documents = objects.map(object => {
-      const rendered = render(object, { choice, tag, replicas, password })
+      const rendered = render(object, { workload, tag, replicas, password })
       return `---\n# Source: ${name}/templates/${object.kind.toLowerCase()}.yaml\n${printYaml(rendered)}`
     })
     const release = {
@@ -86,7 +86,7 @@ function addRelease(
       namespace,
       version,
       info: {
-        last_deployed: stamp(deployed),
+        last_deployed: toTimestamp(deployed),
         status,
         description: index === 0 ? 'Install complete' : 'Upgrade complete',
         notes: `${name} is available at http://${name}.${namespace}.svc:8080.\n`,
@@ -95,36 +95,36 @@ function addRelease(
         metadata: { name, version: `1.${index}.0`, appVersion: tag },
         values: { image: { repository: image, tag: '' }, replicas: 1, service: { port: 8080 } },
       },
-      config: { image: { tag }, replicas, ...(choice.container.secret && { store: { password } }) },
+      config: { image: { tag }, replicas, ...(workload.container.secret && { store: { password } }) },
       manifest: documents.join(''),
     }
-    const secret = make('Secret', namespace, `sh.helm.release.v1.${name}.v${version}`, deployed, {
+    const secret = makeObject('Secret', namespace, `sh.helm.release.v1.${name}.v${version}`, deployed, {
       type: 'helm.sh/release.v1',
       labels: { owner: 'helm', name, status, version: String(version) },
       data: { release: base64(gzipSync(JSON.stringify(release)).toString('base64')) },
     })
-    builder.add(applied(secret, 'helm', deployed))
+    builder.add(appliedBy(secret, 'helm', deployed))
   }
 }
 
 interface Values {
-  readonly choice: WorkloadChoice
+  readonly workload: WorkloadOptions
   readonly tag: string
   readonly replicas: number
   readonly password: string
 }
 
 /** Renders a live object as the chart would for one revision. */
-function render(object: KubeObject, { choice, tag, replicas, password }: Values): object {
+function render(object: KubeObject, { workload, tag, replicas, password }: Values): object {
   const { apiVersion, kind, metadata, spec, data } = object
   const head = { apiVersion, kind, metadata: { name: metadata.name, labels: metadata.labels } }
-  const selector = selectorOf(choice)
+  const selector = selectorOf(workload)
   if (kind === 'Secret') return { ...head, data: { ...fieldsOf(data), STORE_PASSWORD: base64(password) } }
   if (kind === 'Service') return { ...head, spec: { selector, ports: fieldsOf(spec).ports } }
   if (kind !== 'Deployment') return { ...head, spec }
   return {
     ...head,
-    spec: { replicas, selector: { matchLabels: selector }, template: templateOf(choice, tag) },
+    spec: { replicas, selector: { matchLabels: selector }, template: makePodTemplate(workload, tag) },
   }
 }
 
@@ -137,7 +137,7 @@ function addArgoApplication(builder: SampleBuilder): void {
     },
   }))
   const created = builder.ago(300 * days)
-  const application = make('Application', 'platform', name, created, {
+  const application = makeObject('Application', 'platform', name, created, {
     generation: 1,
     spec: {
       project: 'default',
@@ -157,7 +157,7 @@ function addArgoApplication(builder: SampleBuilder): void {
       })),
     },
   })
-  builder.add(applied(application, 'argocd-controller', created, 'argocd-application-controller'))
+  builder.add(appliedBy(application, 'argocd-controller', created, 'argocd-application-controller'))
 }
 
 function addFluxKustomization(builder: SampleBuilder): void {
@@ -176,10 +176,10 @@ function addFluxKustomization(builder: SampleBuilder): void {
     status: 'True',
     reason: 'ReconciliationSucceeded',
     message: `Applied revision: ${revision}`,
-    lastTransitionTime: stamp(builder.ago(2 * hours)),
+    lastTransitionTime: toTimestamp(builder.ago(2 * hours)),
   }
   const created = builder.ago(120 * days)
-  const kustomization = make('Kustomization', 'platform', name, created, {
+  const kustomization = makeObject('Kustomization', 'platform', name, created, {
     generation: 1,
     spec: {
       interval: '10m',
@@ -194,5 +194,5 @@ function addFluxKustomization(builder: SampleBuilder): void {
       inventory: { entries },
     },
   })
-  builder.add(applied(kustomization, 'kustomize-controller', created, 'gotk-kustomize-controller'))
+  builder.add(appliedBy(kustomization, 'kustomize-controller', created, 'gotk-kustomize-controller'))
 }

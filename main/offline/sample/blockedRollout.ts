@@ -1,77 +1,91 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
 import { makeEvent } from './events.ts'
-import { minutes, stamp } from './objects.ts'
+import { minutes, toTimestamp } from './objects.ts'
 import { podName } from './pods.ts'
-import { makeDeployment, makeReplica, makeReplicaSet, templateOf, type WorkloadChoice } from './workloads.ts'
+import {
+  makeDeployment,
+  makePodTemplate,
+  makeReplica,
+  makeReplicaSet,
+  type WorkloadOptions,
+} from './workloads.ts'
 
-interface Blocked {
+interface BlockedRollout {
   readonly tag: string
   /** Labels added by the rollout. */
   readonly labels: Readonly<Record<string, string>>
   /** Milliseconds since the rollout started. */
   readonly age: number
   /** Returns the API server's error for a rejected Pod. */
-  readonly refusal: (pod: string) => string
+  readonly getError: (pod: string) => string
 }
 
 /** Adds a Deployment whose new ReplicaSet cannot create Pods, while the old Pods keep running. */
-export function addBlockedRollout(builder: SampleBuilder, choice: WorkloadChoice, blocked: Blocked): void {
-  const { age, labels, refusal } = blocked
-  const began = builder.ago(age)
-  const next: WorkloadChoice = {
-    ...choice,
-    tags: [...choice.tags, blocked.tag],
-    labels: { ...choice.labels, ...labels },
+export function addBlockedRollout(
+  builder: SampleBuilder,
+  workload: WorkloadOptions,
+  blocked: BlockedRollout,
+): void {
+  const { age, labels, getError } = blocked
+  const startedAt = builder.ago(age)
+  const next: WorkloadOptions = {
+    ...workload,
+    tags: [...workload.tags, blocked.tag],
+    labels: { ...workload.labels, ...labels },
   }
-  const current = makeDeployment(builder, choice)
-  const index = choice.tags.length
-  const made = makeReplicaSet(builder, current, next, index, true)
-  const message = refusal(podName(made, 0))
-  builder.add(updated(current, next, { began, message, set: made.metadata.name }))
-  for (const [position] of choice.tags.entries()) {
+  const current = makeDeployment(builder, workload)
+  const index = workload.tags.length
+  const newSet = makeReplicaSet(builder, current, next, index, true)
+  const message = getError(podName(newSet, 0))
+  builder.add(withStalledRollout(current, next, { startedAt, message, replicaSetName: newSet.metadata.name }))
+  for (const [position] of workload.tags.entries()) {
     const isCurrent = position === index - 1
-    const set = makeReplicaSet(builder, current, choice, position, isCurrent)
+    const set = makeReplicaSet(builder, current, workload, position, isCurrent)
     builder.add(set)
-    for (let pod = 0; isCurrent && pod < choice.replicas; pod++)
-      builder.add(makeReplica(builder, set, choice, pod, { is: 'running' }))
+    for (let pod = 0; isCurrent && pod < workload.replicas; pod++)
+      builder.add(makeReplica(builder, set, workload, pod, { type: 'running' }))
   }
-  const waiting = {
-    ...made,
-    metadata: { ...made.metadata, creationTimestamp: stamp(began) },
-    spec: { ...(made.spec as object), replicas: 1 },
+  const blockedSet = {
+    ...newSet,
+    metadata: { ...newSet.metadata, creationTimestamp: toTimestamp(startedAt) },
+    spec: { ...(newSet.spec as object), replicas: 1 },
     status: {
       replicas: 0,
       observedGeneration: 1,
-      conditions: [failure(began, message)],
+      conditions: [replicaFailureCondition(startedAt, message)],
     },
   }
-  builder.add(waiting, refused(waiting, message, began, builder.now))
+  builder.add(blockedSet, failedCreateEvent(blockedSet, message, startedAt, builder.now))
 }
 
-const failure = (at: number, message: string): object => ({
+const replicaFailureCondition = (at: number, message: string): object => ({
   type: 'ReplicaFailure',
   status: 'True',
-  lastTransitionTime: stamp(at),
+  lastTransitionTime: toTimestamp(at),
   reason: 'FailedCreate',
   message,
 })
 
 interface Update {
-  readonly began: number
+  readonly startedAt: number
   readonly message: string
   /** The name of the blocked ReplicaSet. */
-  readonly set: string
+  readonly replicaSetName: string
 }
 
-function updated(current: KubeObject, next: WorkloadChoice, { began, message, set }: Update): KubeObject {
+function withStalledRollout(
+  current: KubeObject,
+  next: WorkloadOptions,
+  { startedAt, message, replicaSetName }: Update,
+): KubeObject {
   const { metadata, spec, status } = current
   const revision = { 'deployment.kubernetes.io/revision': String(next.tags.length) }
-  const condition = (type: string, holds: boolean, reason: string, text: string): object => ({
+  const condition = (type: string, isTrue: boolean, reason: string, text: string): object => ({
     type,
-    status: holds ? 'True' : 'False',
-    lastUpdateTime: stamp(began + 10 * minutes),
-    lastTransitionTime: stamp(began + 10 * minutes),
+    status: isTrue ? 'True' : 'False',
+    lastUpdateTime: toTimestamp(startedAt + 10 * minutes),
+    lastTransitionTime: toTimestamp(startedAt + 10 * minutes),
     reason,
     message: text,
   })
@@ -79,7 +93,7 @@ function updated(current: KubeObject, next: WorkloadChoice, { began, message, se
   return {
     ...current,
     metadata: { ...metadata, generation, annotations: { ...metadata.annotations, ...revision } },
-    spec: { ...(spec as object), template: templateOf(next, next.tags.at(-1) ?? '') },
+    spec: { ...(spec as object), template: makePodTemplate(next, next.tags.at(-1) ?? '') },
     status: {
       ...(status as object),
       observedGeneration: generation,
@@ -87,26 +101,26 @@ function updated(current: KubeObject, next: WorkloadChoice, { began, message, se
       unavailableReplicas: 1,
       conditions: [
         condition('Available', true, 'MinimumReplicasAvailable', 'Deployment has minimum availability.'),
-        { ...failure(began, message), lastUpdateTime: stamp(began) },
+        { ...replicaFailureCondition(startedAt, message), lastUpdateTime: toTimestamp(startedAt) },
         condition(
           'Progressing',
           false,
           'ProgressDeadlineExceeded',
-          `ReplicaSet "${set}" has timed out progressing.`,
+          `ReplicaSet "${replicaSetName}" has timed out progressing.`,
         ),
       ],
     },
   }
 }
 
-function refused(set: KubeObject, message: string, began: number, now: number): KubeObject {
+function failedCreateEvent(set: KubeObject, message: string, startedAt: number, now: number): KubeObject {
   return makeEvent({
-    about: set,
+    involvedObject: set,
     type: 'Warning',
     reason: 'FailedCreate',
     message: `Error creating: ${message}`,
     component: 'replicaset-controller',
-    first: began,
+    first: startedAt,
     last: now - 2 * minutes,
     count: 14,
   })

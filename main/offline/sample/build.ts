@@ -2,12 +2,12 @@ import { SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { addApplications } from './applications.ts'
 import { SampleBuilder } from './builder.ts'
-import { addDefinitions } from './definitions.ts'
+import { addCrds } from './definitions.ts'
 import { addEnginePolicies } from './enginePolicies.ts'
 import { addFlowControl } from './flowControl.ts'
 import { addFoundation } from './foundation.ts'
 import { addIncidents } from './incidents.ts'
-import { storedAs } from './kinds.ts'
+import { getStoredResource } from './kinds.ts'
 import { addMutatingPolicies } from './mutatingPolicies.ts'
 import { addPayments } from './payments.ts'
 import { addPlatform } from './platform.ts'
@@ -21,7 +21,7 @@ import { addWebhooks } from './webhooks.ts'
 export function sampleObjects(now: number): readonly KubeObject[] {
   const builder = new SampleBuilder(now)
   addFoundation(builder)
-  addDefinitions(builder)
+  addCrds(builder)
   addPlatform(builder)
   addShop(builder)
   addPayments(builder)
@@ -37,8 +37,8 @@ export function sampleObjects(now: number): readonly KubeObject[] {
   return builder.objects
 }
 
-export function sampleStore(now: number): SnapshotStore {
+export function createSampleStore(now: number): SnapshotStore {
   const store = new SnapshotStore({ firstVersion: 481_516 })
-  for (const object of sampleObjects(now)) store.load(storedAs(object), object)
+  for (const object of sampleObjects(now)) store.load(getStoredResource(object), object)
   return store
 }

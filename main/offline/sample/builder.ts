@@ -1,5 +1,5 @@
 import type { KubeObject } from '#shared/kube/index.ts'
-import { suffixOf } from './objects.ts'
+import { stableSuffix } from './objects.ts'
 
 export const nodeNames = ['mill-a1', 'mill-a2', 'mill-b1'] as const
 export const domain = 'lanternfish.example'
@@ -52,11 +52,11 @@ export class SampleBuilder {
     return this.now - age
   }
 
-  takeNode(): string {
+  allocateNode(): string {
     return nodeNames[this.#nextNode++ % nodeNames.length] ?? nodeNames[0]
   }
 
-  takeAddress(node: string): string {
+  allocatePodIp(node: string): string {
     const number = (this.#podsOnNode.get(node) ?? 10) + 1
     this.#podsOnNode.set(node, number)
     return `10.42.${nodeNames.indexOf(node as (typeof nodeNames)[number]) + 1}.${number}`
@@ -69,6 +69,6 @@ export function nodeAddress(node: string): string {
 
 /** Returns a deterministic cluster IP for a Service. */
 export function clusterAddress(namespace: string, name: string): string {
-  const number = suffixOf(2, 'service', namespace, name)
+  const number = stableSuffix(2, 'service', namespace, name)
   return `10.96.${number.charCodeAt(0) + 20}.${number.charCodeAt(1) + 60}`
 }

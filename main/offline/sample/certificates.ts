@@ -8,10 +8,10 @@ import { createHash, createPrivateKey, createPublicKey, type KeyObject, sign } f
 
 const tagged = (tag: number, ...parts: readonly Uint8Array[]): Buffer => {
   const content = Buffer.concat(parts)
-  return Buffer.concat([Buffer.from([tag]), lengthOf(content.length), content])
+  return Buffer.concat([Buffer.from([tag]), encodeLength(content.length), content])
 }
 
-function lengthOf(length: number): Buffer {
+function encodeLength(length: number): Buffer {
   if (length < 0x80) return Buffer.from([length])
   const bytes = Buffer.from(length.toString(16).padStart(length > 0xff ? 4 : 2, '0'), 'hex')
   return Buffer.concat([Buffer.from([0x80 | bytes.length]), bytes])
@@ -21,7 +21,7 @@ const sequence = (...parts: readonly Uint8Array[]): Buffer => tagged(0x30, ...pa
 const set = (...parts: readonly Uint8Array[]): Buffer => tagged(0x31, ...parts)
 const octets = (content: Uint8Array): Buffer => tagged(0x04, content)
 const utf8 = (text: string): Buffer => tagged(0x0c, Buffer.from(text))
-const yes = Buffer.from([0x01, 0x01, 0xff])
+const derTrue = Buffer.from([0x01, 0x01, 0xff])
 const bits = (content: Uint8Array, unused = 0): Buffer => tagged(0x03, Buffer.from([unused]), content)
 
 /** Object identifiers, already encoded (RFC 5280, RFC 8410). */
@@ -48,7 +48,7 @@ function distinguishedName(name: string): Buffer {
   return sequence(part(organization, 'Lanternfish Trading'), part(commonName, name))
 }
 
-function privateKeyOf(name: string): KeyObject {
+function derivePrivateKey(name: string): KeyObject {
   const seed = createHash('sha256').update(`sample key of ${name}`).digest()
   const prefix = Buffer.from('302e020100300506032b657004220420', 'hex')
   return createPrivateKey({ key: Buffer.concat([prefix, seed]), format: 'der', type: 'pkcs8' })
@@ -59,8 +59,8 @@ export interface CertificateRequest {
   /** The signing CA. If it equals `name`, the certificate is a self-signed CA. */
   readonly issuer: string
   /** Milliseconds since the epoch. */
-  readonly from: number
-  readonly until: number
+  readonly notBefore: number
+  readonly notAfter: number
   /** DNS names of a serving certificate. */
   readonly dnsNames?: readonly string[]
 }
@@ -69,11 +69,11 @@ function extensions({ name, issuer, dnsNames = [] }: CertificateRequest): Buffer
   const entries =
     name === issuer
       ? [
-          sequence(basicConstraints, yes, octets(sequence(yes))),
-          sequence(keyUsage, yes, octets(bits(Buffer.from([0x06]), 1))),
+          sequence(basicConstraints, derTrue, octets(sequence(derTrue))),
+          sequence(keyUsage, derTrue, octets(bits(Buffer.from([0x06]), 1))),
         ]
       : [
-          sequence(keyUsage, yes, octets(bits(Buffer.from([0x80]), 7))),
+          sequence(keyUsage, derTrue, octets(bits(Buffer.from([0x80]), 7))),
           sequence(extendedKeyUsage, octets(sequence(serverAuth))),
           sequence(subjectAltName, octets(sequence(...dnsNames.map(dns => tagged(0x82, Buffer.from(dns)))))),
         ]
@@ -81,28 +81,28 @@ function extensions({ name, issuer, dnsNames = [] }: CertificateRequest): Buffer
 }
 
 /** Returns a PEM-encoded certificate. */
-export function certificate(request: CertificateRequest): string {
-  const { name, issuer, from, until } = request
-  const publicKey = createPublicKey(privateKeyOf(name)).export({ format: 'der', type: 'spki' })
-  const serial = createHash('sha256').update(`${name}|${issuer}|${from}`).digest().subarray(0, 16)
+export function createCertificate(request: CertificateRequest): string {
+  const { name, issuer, notBefore, notAfter } = request
+  const publicKey = createPublicKey(derivePrivateKey(name)).export({ format: 'der', type: 'spki' })
+  const serial = createHash('sha256').update(`${name}|${issuer}|${notBefore}`).digest().subarray(0, 16)
   serial[0] = ((serial[0] ?? 0) & 0x7f) | 0x40
   const content = sequence(
     tagged(0xa0, tagged(0x02, Buffer.from([2]))),
     tagged(0x02, serial),
     ed25519,
     distinguishedName(issuer),
-    sequence(time(from), time(until)),
+    sequence(time(notBefore), time(notAfter)),
     distinguishedName(name),
     publicKey,
     extensions(request),
   )
-  const signature = sign(null, content, privateKeyOf(issuer))
+  const signature = sign(null, content, derivePrivateKey(issuer))
   return pem('CERTIFICATE', sequence(content, ed25519, bits(signature)))
 }
 
 /** Returns the PEM-encoded private key for `createCertificate({ name })`. */
 export function privateKey(name: string): string {
-  return String(privateKeyOf(name).export({ format: 'pem', type: 'pkcs8' }))
+  return String(derivePrivateKey(name).export({ format: 'pem', type: 'pkcs8' }))
 }
 
 function pem(label: string, der: Buffer): string {

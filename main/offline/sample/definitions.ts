@@ -1,9 +1,9 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
-import { applied } from './managedFields.ts'
-import { days, make, minutes, stamp } from './objects.ts'
+import { appliedBy } from './managedFields.ts'
+import { days, makeObject, minutes, toTimestamp } from './objects.ts'
 
-interface DefinitionChoice {
+interface CrdOptions {
   readonly group: string
   readonly version?: string
   readonly plural: string
@@ -18,11 +18,11 @@ interface DefinitionChoice {
 }
 
 /** Custom kinds: policy parameters, certificates, and Argo CD and Flux objects. */
-export function addDefinitions(builder: SampleBuilder): void {
-  addDefinition(builder, replicaLimits)
-  addDefinition(builder, certificates)
-  addDefinition(builder, applications)
-  addDefinition(builder, kustomizations)
+export function addCrds(builder: SampleBuilder): void {
+  addCrd(builder, replicaLimits)
+  addCrd(builder, certificates)
+  addCrd(builder, applications)
+  addCrd(builder, kustomizations)
   addReplicaLimit(builder, 'shop', 'default', 12, 2)
   addReplicaLimit(builder, 'payments', 'default', 6, 1)
   addCertificate(builder, 'shop', 'web-tls', 'shop.lanternfish.example', 70)
@@ -32,7 +32,7 @@ export function addDefinitions(builder: SampleBuilder): void {
 const text = { type: 'string' }
 const integer = { type: 'integer', format: 'int32' }
 
-const replicaLimits: DefinitionChoice = {
+const replicaLimits: CrdOptions = {
   group: 'policy.lanternfish.example',
   plural: 'replicalimits',
   kind: 'ReplicaLimit',
@@ -64,7 +64,7 @@ const replicaLimits: DefinitionChoice = {
   },
 }
 
-const certificates: DefinitionChoice = {
+const certificates: CrdOptions = {
   group: 'cert-manager.io',
   plural: 'certificates',
   kind: 'Certificate',
@@ -108,7 +108,7 @@ const certificates: DefinitionChoice = {
 
 export const anyObject = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true }
 
-const applications: DefinitionChoice = {
+const applications: CrdOptions = {
   group: 'argoproj.io',
   version: 'v1alpha1',
   plural: 'applications',
@@ -122,7 +122,7 @@ const applications: DefinitionChoice = {
   status: anyObject,
 }
 
-const kustomizations: DefinitionChoice = {
+const kustomizations: CrdOptions = {
   group: 'kustomize.toolkit.fluxcd.io',
   plural: 'kustomizations',
   kind: 'Kustomization',
@@ -136,7 +136,7 @@ const kustomizations: DefinitionChoice = {
   status: anyObject,
 }
 
-export function addDefinition(
+export function addCrd(
   builder: SampleBuilder,
   {
     group,
@@ -149,7 +149,7 @@ export function addDefinition(
     status,
     scope = 'Namespaced',
     hasOtherFields,
-  }: DefinitionChoice,
+  }: CrdOptions,
 ): void {
   const created = builder.ago(340 * days)
   const names = { plural, singular: kind.toLowerCase(), kind, listKind: `${kind}List`, shortNames }
@@ -168,11 +168,11 @@ export function addDefinition(
   const condition = (type: string, reason: string, message: string): object => ({
     type,
     status: 'True',
-    lastTransitionTime: stamp(created),
+    lastTransitionTime: toTimestamp(created),
     reason,
     message,
   })
-  const object = make('CustomResourceDefinition', '', `${plural}.${group}`, created, {
+  const object = makeObject('CustomResourceDefinition', '', `${plural}.${group}`, created, {
     labels: { team: 'platform' },
     generation: 1,
     spec: {
@@ -200,7 +200,7 @@ export function addDefinition(
       storedVersions: [version],
     },
   })
-  builder.add(applied(object, 'argocd-controller', created, 'kube-apiserver'))
+  builder.add(appliedBy(object, 'argocd-controller', created, 'kube-apiserver'))
 }
 
 function addReplicaLimit(
@@ -211,12 +211,12 @@ function addReplicaLimit(
   minReplicas: number,
 ): void {
   const created = builder.ago(95 * days)
-  const object = make('ReplicaLimit', namespace, name, created, {
+  const object = makeObject('ReplicaLimit', namespace, name, created, {
     labels: { team: namespace },
     generation: 1,
     spec: { maxReplicas, minReplicas },
   })
-  builder.add(applied(object, 'argocd-controller', created))
+  builder.add(appliedBy(object, 'argocd-controller', created))
 }
 
 function addCertificate(
@@ -224,11 +224,11 @@ function addCertificate(
   namespace: string,
   name: string,
   host: string,
-  left: number,
+  daysLeft: number,
 ): void {
   const created = builder.ago(210 * days)
-  const issued = builder.ago((90 - left) * days)
-  const object: KubeObject = make('Certificate', namespace, name, created, {
+  const issued = builder.ago((90 - daysLeft) * days)
+  const object: KubeObject = makeObject('Certificate', namespace, name, created, {
     labels: { team: namespace },
     generation: 1,
     spec: {
@@ -237,20 +237,20 @@ function addCertificate(
       issuerRef: { name: 'lanternfish-public', kind: 'ClusterIssuer' },
     },
     status: {
-      notAfter: stamp(builder.now + left * days),
-      renewalTime: stamp(builder.now + (left - 30) * days),
+      notAfter: toTimestamp(builder.now + daysLeft * days),
+      renewalTime: toTimestamp(builder.now + (daysLeft - 30) * days),
       conditions: [
         {
           type: 'Ready',
           status: 'True',
           reason: 'Ready',
           message: 'Certificate is up to date and has not expired',
-          lastTransitionTime: stamp(issued + minutes),
+          lastTransitionTime: toTimestamp(issued + minutes),
         },
       ],
     },
   })
   builder.add(
-    applied(object, 'argocd-controller', created, 'cert-manager-certificates-readiness', issued + minutes),
+    appliedBy(object, 'argocd-controller', created, 'cert-manager-certificates-readiness', issued + minutes),
   )
 }

@@ -2,9 +2,9 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import { registry, type SampleBuilder } from './builder.ts'
 import type { SampleKindName } from './kinds.ts'
-import { applied } from './managedFields.ts'
-import { type Described, days, make, minutes, stamp } from './objects.ts'
-import { inLabs } from './policyEngines.ts'
+import { appliedBy } from './managedFields.ts'
+import { days, makeObject, minutes, type ObjectFields, toTimestamp } from './objects.ts'
+import { labsSelector } from './policyEngines.ts'
 import { addDeployment } from './workloads.ts'
 
 export const engineMessages = {
@@ -18,13 +18,13 @@ export const engineMessages = {
 const notebookImage = 'images.vendor.example/notebook'
 const operations = ['CREATE', 'UPDATE']
 
-type Add = (kind: SampleKindName, namespace: string, name: string, content: Described) => KubeObject
+type AddObject = (kind: SampleKindName, namespace: string, name: string, content: ObjectFields) => KubeObject
 
 export function addEnginePolicies(builder: SampleBuilder): void {
   const created = builder.ago(30 * days)
-  const add: Add = (kind, namespace, name, content) => {
-    const object = make(kind, namespace, name, created, { generation: 1, ...content })
-    builder.add(applied(object, 'argocd-controller', created, 'policy-controller'))
+  const add: AddObject = (kind, namespace, name, content) => {
+    const object = makeObject(kind, namespace, name, created, { generation: 1, ...content })
+    builder.add(appliedBy(object, 'argocd-controller', created, 'policy-controller'))
     return object
   }
   // These objects are older than the policies. The Deployments are scaled to zero.
@@ -41,12 +41,12 @@ export function addEnginePolicies(builder: SampleBuilder): void {
     })
   const notebook = deployment('notebook', notebookImage)
   const report = deployment('old-report', `${registry}/labs/old-report`)
-  const datasets = make('ConfigMap', 'labs', 'datasets', builder.ago(60 * days), {
+  const datasets = makeObject('ConfigMap', 'labs', 'datasets', builder.ago(60 * days), {
     data: { orders: 's3://labs/orders' },
   })
-  builder.add(applied(datasets, 'argocd-controller', builder.ago(60 * days)))
-  addKyvernoPolicies(add, stamp(created))
-  addGatekeeperPolicies(add, stamp(builder.ago(minutes)))
+  builder.add(appliedBy(datasets, 'argocd-controller', builder.ago(60 * days)))
+  addKyvernoPolicies(add, toTimestamp(created))
+  addGatekeeperPolicies(add, toTimestamp(builder.ago(minutes)))
   const owner = { policy: 'require-owner', source: 'KyvernoValidatingPolicy' }
   addReport(builder, notebook, { ...owner, result: 'fail', message: engineMessages.owner })
   addReport(builder, report, {
@@ -63,7 +63,7 @@ export function addEnginePolicies(builder: SampleBuilder): void {
   })
 }
 
-function addKyvernoPolicies(add: Add, lastTransitionTime: string): void {
+function addKyvernoPolicies(add: AddObject, lastTransitionTime: string): void {
   const ready = (type: string): readonly object[] => [
     { type, status: 'True', reason: 'Succeeded', message: 'Ready', lastTransitionTime },
   ]
@@ -72,7 +72,7 @@ function addKyvernoPolicies(add: Add, lastTransitionTime: string): void {
     generated: false,
   }
   const matching = (group: string, resource: string): object => ({
-    namespaceSelector: inLabs,
+    namespaceSelector: labsSelector,
     resourceRules: [{ apiGroups: [group], apiVersions: ['v1'], operations, resources: [resource] }],
   })
   add('ValidatingPolicy', '', 'require-owner', {
@@ -115,7 +115,7 @@ function addKyvernoPolicies(add: Add, lastTransitionTime: string): void {
 }
 
 /** A MutatingPolicy that Kyverno runs as a native policy, not through its webhook. */
-function addGeneratedMutation(add: Add, match: object, status: object): void {
+function addGeneratedMutation(add: AddObject, match: object, status: object): void {
   const expression = "Object{metadata: Object.metadata{labels: {'cost-center': 'research'}}}"
   const spec = {
     matchConstraints: { ...match, matchPolicy: 'Equivalent', objectSelector: {} },
@@ -141,7 +141,7 @@ violation[{"msg": msg}] {
 }
 `
 
-function addGatekeeperPolicies(add: Add, auditTimestamp: string): void {
+function addGatekeeperPolicies(add: AddObject, auditTimestamp: string): void {
   const target = 'admission.k8s.gatekeeper.sh'
   const pod = { id: 'gatekeeper', observedGeneration: 1 }
   const template = (kind: SampleKindName, parameter: string, code: object): void => {
@@ -216,11 +216,11 @@ function addReport(
   const { apiVersion, kind, metadata } = subject
   const { name, namespace = '', uid = '' } = metadata
   const scanned = builder.ago(20 * minutes)
-  const report = make('PolicyReport', namespace, uid, builder.ago(30 * days), {
+  const report = makeObject('PolicyReport', namespace, uid, builder.ago(30 * days), {
     labels: { 'app.kubernetes.io/managed-by': 'kyverno' },
     scope: { apiVersion, kind, namespace, name, uid },
     results: [{ ...result, scored: true, timestamp: { seconds: scanned / 1000, nanos: 0 } }],
     summary: { pass: 0, fail: 0, warn: 0, error: 0, skip: 0, [result.result ?? '']: 1 },
   })
-  builder.add(applied(report, 'reports-controller', scanned))
+  builder.add(appliedBy(report, 'reports-controller', scanned))
 }

@@ -1,8 +1,8 @@
 import type { KubeObject } from '#shared/kube/index.ts'
-import { make, stamp, suffixOf } from './objects.ts'
+import { makeObject, stableSuffix, toTimestamp } from './objects.ts'
 
-export interface EventChoice {
-  readonly about: KubeObject
+export interface EventOptions {
+  readonly involvedObject: KubeObject
   readonly type: 'Normal' | 'Warning'
   readonly reason: string
   readonly message: string
@@ -17,7 +17,7 @@ export interface EventChoice {
 
 /** Creates an Event with a deterministic name. */
 export function makeEvent({
-  about,
+  involvedObject,
   type,
   reason,
   message,
@@ -27,28 +27,28 @@ export function makeEvent({
   first,
   last,
   count,
-}: EventChoice): KubeObject {
-  const { name, namespace = 'default', uid, resourceVersion } = about.metadata
-  return make(
+}: EventOptions): KubeObject {
+  const { name, namespace = 'default', uid, resourceVersion } = involvedObject.metadata
+  return makeObject(
     'Event',
     namespace,
-    `${name}.${suffixOf(16, uid ?? '', reason, message.slice(0, 24), String(first))}`,
+    `${name}.${stableSuffix(16, uid ?? '', reason, message.slice(0, 24), String(first))}`,
     first,
     {
       involvedObject: {
-        kind: about.kind,
-        ...(about.metadata.namespace === undefined ? {} : { namespace }),
+        kind: involvedObject.kind,
+        ...(involvedObject.metadata.namespace === undefined ? {} : { namespace }),
         name,
         uid,
-        apiVersion: about.apiVersion,
+        apiVersion: involvedObject.apiVersion,
         ...(resourceVersion === undefined ? {} : { resourceVersion }),
         ...(fieldPath === undefined ? {} : { fieldPath }),
       },
       reason,
       message,
       source: { component, ...(host === undefined ? {} : { host }) },
-      firstTimestamp: stamp(first),
-      lastTimestamp: stamp(last),
+      firstTimestamp: toTimestamp(first),
+      lastTimestamp: toTimestamp(last),
       count,
       type,
       eventTime: null,

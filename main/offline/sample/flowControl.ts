@@ -1,6 +1,6 @@
 import type { SampleBuilder } from './builder.ts'
-import { applied } from './managedFields.ts'
-import { days, make, stamp } from './objects.ts'
+import { appliedBy } from './managedFields.ts'
+import { days, makeObject, toTimestamp } from './objects.ts'
 
 const group = (name: string) => ({ kind: 'Group', group: { name } })
 const user = (name: string) => ({ kind: 'User', user: { name } })
@@ -62,7 +62,9 @@ export function addFlowControl(builder: SampleBuilder): void {
   const created = builder.ago(90 * days)
   const add = (kind: 'FlowSchema' | 'PriorityLevelConfiguration', name: string, content: object): void => {
     const manager = ['exempt', 'catch-all'].includes(name) ? 'kube-apiserver' : 'argocd-controller'
-    builder.add(applied(make(kind, '', name, created, { generation: 1, ...content }), manager, created))
+    builder.add(
+      appliedBy(makeObject(kind, '', name, created, { generation: 1, ...content }), manager, created),
+    )
   }
   for (const [name, spec] of Object.entries(levels))
     add('PriorityLevelConfiguration', name, { spec, status: {} })
@@ -76,7 +78,7 @@ export function addFlowControl(builder: SampleBuilder): void {
       },
       status: {
         conditions: [
-          { type: 'Dangling', status: 'False', reason: 'Found', lastTransitionTime: stamp(created) },
+          { type: 'Dangling', status: 'False', reason: 'Found', lastTransitionTime: toTimestamp(created) },
         ],
       },
     })

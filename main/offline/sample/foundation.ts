@@ -1,7 +1,7 @@
 import { nodeAddress, nodeNames, type SampleBuilder } from './builder.ts'
-import { applied } from './managedFields.ts'
+import { appliedBy } from './managedFields.ts'
 import { addService } from './networking.ts'
-import { days, hours, make, minutes, stamp } from './objects.ts'
+import { days, hours, makeObject, minutes, toTimestamp } from './objects.ts'
 import { addDaemonSet } from './stateful.ts'
 import { addDeployment, selectorOf } from './workloads.ts'
 
@@ -34,26 +34,26 @@ function addNamespaces(builder: SampleBuilder): void {
         ? {}
         : { team, environment: 'production', 'pod-security.kubernetes.io/enforce': level }),
     }
-    const object = make('Namespace', '', name, created, {
+    const object = makeObject('Namespace', '', name, created, {
       labels,
       ...(team === '' ? {} : { annotations: { 'lanternfish.example/owner': `${team}@lanternfish.example` } }),
       spec: { finalizers: ['kubernetes'] },
       status: { phase: 'Active' },
     })
-    builder.add(applied(object, team === '' ? 'kube-apiserver' : 'argocd-controller', created))
-    const account = make('ServiceAccount', name, 'default', created + 1000)
+    builder.add(appliedBy(object, team === '' ? 'kube-apiserver' : 'argocd-controller', created))
+    const account = makeObject('ServiceAccount', name, 'default', created + 1000)
     builder.add(account)
   }
   const quota = {
     hard: { pods: '60', 'requests.cpu': '12', 'requests.memory': '24Gi', 'limits.memory': '48Gi' },
     used: { pods: '9', 'requests.cpu': '1450m', 'requests.memory': '2560Mi', 'limits.memory': '4Gi' },
   }
-  const object = make('ResourceQuota', 'payments', 'team-quota', builder.ago(398 * days), {
+  const object = makeObject('ResourceQuota', 'payments', 'team-quota', builder.ago(398 * days), {
     spec: { hard: quota.hard },
     status: quota,
   })
   builder.add(
-    applied(
+    appliedBy(
       object,
       'argocd-controller',
       builder.ago(398 * days),
@@ -67,8 +67,8 @@ function nodeConditions(builder: SampleBuilder, created: number): readonly objec
   const condition = (type: string, status: string, reason: string, message: string): object => ({
     type,
     status,
-    lastHeartbeatTime: stamp(builder.ago(2 * minutes)),
-    lastTransitionTime: stamp(created + minutes),
+    lastHeartbeatTime: toTimestamp(builder.ago(2 * minutes)),
+    lastTransitionTime: toTimestamp(created + minutes),
     reason,
     message,
   })
@@ -126,18 +126,18 @@ function addNode(builder: SampleBuilder, name: string): void {
     name === 'mill-b1'
       ? { taints: [{ key: 'maintenance', value: 'planned', effect: 'PreferNoSchedule' }] }
       : {}
-  const node = make('Node', '', name, created, {
+  const node = makeObject('Node', '', name, created, {
     labels,
     spec: { podCIDR, podCIDRs: [podCIDR], ...taints },
     status,
   })
-  builder.add(applied(node, 'kubelet', created, 'kubelet', builder.ago(2 * minutes)))
+  builder.add(appliedBy(node, 'kubelet', created, 'kubelet', builder.ago(2 * minutes)))
   builder.add(nodeLease(builder.now, node.metadata.name, created, node.metadata.uid ?? ''))
 }
 
 /** Creates a node's heartbeat Lease, renewed at `now`. */
-function nodeLease(now: number, name: string, created: number, uid: string): ReturnType<typeof make> {
-  const lease = make('Lease', 'kube-node-lease', name, created, {
+function nodeLease(now: number, name: string, created: number, uid: string): ReturnType<typeof makeObject> {
+  const lease = makeObject('Lease', 'kube-node-lease', name, created, {
     spec: {
       holderIdentity: name,
       leaseDurationSeconds: 40,
@@ -148,7 +148,7 @@ function nodeLease(now: number, name: string, created: number, uid: string): Ret
     ...lease,
     metadata: { ...lease.metadata, ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name, uid }] },
   }
-  return applied(owned, 'kubelet', now)
+  return appliedBy(owned, 'kubelet', now)
 }
 
 function addStorageClasses(builder: SampleBuilder): void {
@@ -158,7 +158,7 @@ function addStorageClasses(builder: SampleBuilder): void {
     ['block-archive', 'Retain'],
   ] as const) {
     const isDefault = name === 'block-ssd'
-    const object = make('StorageClass', '', name, created, {
+    const object = makeObject('StorageClass', '', name, created, {
       ...(isDefault ? { annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } } : {}),
       provisioner: 'block.csi.lanternfish.example',
       parameters: { tier: isDefault ? 'ssd' : 'hdd' },
@@ -166,7 +166,7 @@ function addStorageClasses(builder: SampleBuilder): void {
       allowVolumeExpansion: isDefault,
       volumeBindingMode: 'WaitForFirstConsumer',
     })
-    builder.add(applied(object, 'kubectl-client-side-apply', created))
+    builder.add(appliedBy(object, 'kubectl-client-side-apply', created))
   }
 }
 
@@ -177,24 +177,24 @@ function addPriorityClasses(builder: SampleBuilder): void {
     ['customer-facing', 100_000, 'For customer-facing workloads.'],
   ] as const
   for (const [name, value, description] of classes) {
-    const object = make('PriorityClass', '', name, created, {
+    const object = makeObject('PriorityClass', '', name, created, {
       value,
       globalDefault: false,
       ...(description === '' ? {} : { description }),
       preemptionPolicy: 'PreemptLowerPriority',
     })
-    builder.add(applied(object, 'kubectl-client-side-apply', created))
+    builder.add(appliedBy(object, 'kubectl-client-side-apply', created))
   }
 }
 
 function addIngressClass(builder: SampleBuilder): void {
   const created = builder.ago(398 * days)
-  const object = make('IngressClass', '', 'edge', created, {
+  const object = makeObject('IngressClass', '', 'edge', created, {
     generation: 1,
     annotations: { 'ingressclass.kubernetes.io/is-default-class': 'true' },
     spec: { controller: 'lanternfish.example/edge' },
   })
-  builder.add(applied(object, 'argocd-controller', created))
+  builder.add(appliedBy(object, 'argocd-controller', created))
 }
 
 function addSystemWorkloads(builder: SampleBuilder): void {
@@ -231,11 +231,11 @@ function addSystemWorkloads(builder: SampleBuilder): void {
     container: { name: 'kube-proxy', hasLimits: false },
     spec: { hostNetwork: true, priorityClassName: 'system-cluster-critical' },
   })
-  const config = make('ConfigMap', 'kube-system', 'coredns', builder.ago(common.age), {
+  const config = makeObject('ConfigMap', 'kube-system', 'coredns', builder.ago(common.age), {
     data: {
       Corefile:
         '.:53 {\n    errors\n    health\n    kubernetes cluster.local in-addr.arpa ip6.arpa\n    forward . /etc/resolv.conf\n    cache 30\n}\n',
     },
   })
-  builder.add(applied(config, 'kubectl-client-side-apply', builder.ago(common.age)))
+  builder.add(appliedBy(config, 'kubectl-client-side-apply', builder.ago(common.age)))
 }

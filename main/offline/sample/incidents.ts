@@ -10,15 +10,15 @@ export function addIncidents(builder: SampleBuilder): void {
   const { now } = builder
   for (const pod of builder.pods('payments', { 'app.kubernetes.io/name': 'fraud-check' })) {
     builder.add(
-      backOff(pod, now - hours, now - 3 * minutes, 41),
-      started(pod, now - hours, now - 3 * minutes, 17),
+      backOffEvent(pod, now - hours, now - 3 * minutes, 41),
+      startedEvent(pod, now - hours, now - 3 * minutes, 17),
     )
   }
   for (const pod of builder.pods('platform', { 'app.kubernetes.io/name': 'image-verifier' })) {
     const message = 'Error: ImagePullBackOff'
     builder.add(
       makeEvent({
-        about: pod,
+        involvedObject: pod,
         type: 'Warning',
         reason: 'Failed',
         message,
@@ -37,7 +37,7 @@ export function addIncidents(builder: SampleBuilder): void {
   if (autoscaler !== undefined)
     builder.add(
       makeEvent({
-        about: autoscaler,
+        involvedObject: autoscaler,
         type: 'Normal',
         reason: 'SuccessfulRescale',
         message: 'New size: 3; reason: All metrics below target',
@@ -56,7 +56,7 @@ export function addIncidents(builder: SampleBuilder): void {
   if (gateway !== undefined)
     builder.add(
       makeEvent({
-        about: gateway,
+        involvedObject: gateway,
         type: 'Warning',
         reason: 'FailedCreate',
         message: `Error creating: Internal error occurred: failed calling webhook "signatures.images.lanternfish.example": failed to call webhook: Post "https://image-verifier.platform.svc:443/verify?timeout=15s": no endpoints available for service "image-verifier"`,
@@ -68,10 +68,10 @@ export function addIncidents(builder: SampleBuilder): void {
     )
 }
 
-export function backOff(pod: KubeObject, first: number, last: number, count: number): KubeObject {
+export function backOffEvent(pod: KubeObject, first: number, last: number, count: number): KubeObject {
   const { name, namespace = '', uid = '' } = pod.metadata
   return makeEvent({
-    about: pod,
+    involvedObject: pod,
     type: 'Warning',
     reason: 'BackOff',
     message: `Back-off restarting failed container fraud-check in pod ${name}_${namespace}(${uid})`,
@@ -84,9 +84,9 @@ export function backOff(pod: KubeObject, first: number, last: number, count: num
   })
 }
 
-export function started(pod: KubeObject, first: number, last: number, count: number): KubeObject {
+export function startedEvent(pod: KubeObject, first: number, last: number, count: number): KubeObject {
   return makeEvent({
-    about: pod,
+    involvedObject: pod,
     type: 'Normal',
     reason: 'Started',
     message: 'Container started',

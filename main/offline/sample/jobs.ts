@@ -1,25 +1,25 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
-import { applied } from './managedFields.ts'
-import { days, make, minutes, stamp } from './objects.ts'
-import { type ContainerChoice, makePod, podName, podSpec } from './pods.ts'
-import { appLabels, containerOf, type WorkloadChoice } from './workloads.ts'
+import { appliedBy } from './managedFields.ts'
+import { days, makeObject, minutes, toTimestamp } from './objects.ts'
+import { type ContainerOptions, makePod, podName, podSpec } from './pods.ts'
+import { appLabels, makeContainer, type WorkloadOptions } from './workloads.ts'
 
-export interface CronChoice extends Omit<WorkloadChoice, 'replicas'> {
+export interface CronJobOptions extends Omit<WorkloadOptions, 'replicas'> {
   readonly schedule: string
   /** Milliseconds since each recent Job started, newest first. */
   readonly runs: readonly number[]
-  readonly took: number
+  readonly durationMs: number
   readonly isSuspended?: boolean
 }
 
 /** Adds a CronJob with its recent completed Jobs and their Pods. */
-export function addCronJob(builder: SampleBuilder, choice: CronChoice): KubeObject {
-  const { namespace, name, age, schedule, runs, took, isSuspended = false, tags } = choice
-  const container = containerOf({ ...choice, replicas: 1 }, tags.at(-1) ?? '')
+export function addCronJob(builder: SampleBuilder, options: CronJobOptions): KubeObject {
+  const { namespace, name, age, schedule, runs, durationMs, isSuspended = false, tags } = options
+  const container = makeContainer({ ...options, replicas: 1 }, tags.at(-1) ?? '')
   const podTemplate = {
-    metadata: { labels: appLabels(choice) },
-    spec: podSpec(container, { restartPolicy: 'OnFailure', ...choice.spec }),
+    metadata: { labels: appLabels(options) },
+    spec: podSpec(container, { restartPolicy: 'OnFailure', ...options.spec }),
   }
   const created = builder.ago(age)
   const spec = {
@@ -33,37 +33,44 @@ export function addCronJob(builder: SampleBuilder, choice: CronChoice): KubeObje
   }
   const last = builder.ago(runs[0] ?? days)
   const status =
-    runs.length === 0 ? {} : { lastScheduleTime: stamp(last), lastSuccessfulTime: stamp(last + took) }
-  const cron = applied(
-    make('CronJob', namespace, name, created, { labels: appLabels(choice), generation: 2, spec, status }),
+    runs.length === 0
+      ? {}
+      : { lastScheduleTime: toTimestamp(last), lastSuccessfulTime: toTimestamp(last + durationMs) }
+  const cron = appliedBy(
+    makeObject('CronJob', namespace, name, created, {
+      labels: appLabels(options),
+      generation: 2,
+      spec,
+      status,
+    }),
     'argocd-controller',
     created,
     'kube-controller-manager',
-    last + took,
+    last + durationMs,
   )
   builder.add(cron)
-  for (const run of runs) addJob(builder, cron, choice, builder.ago(run), podTemplate, container)
+  for (const run of runs) addJob(builder, cron, options, builder.ago(run), podTemplate, container)
   return cron
 }
 
 function addJob(
   builder: SampleBuilder,
   cron: KubeObject,
-  choice: CronChoice,
+  options: CronJobOptions,
   started: number,
   template: { readonly spec: Record<string, unknown> },
-  container: ContainerChoice,
+  container: ContainerOptions,
 ): void {
-  const { namespace, took } = choice
-  const name = `${choice.name}-${Math.floor(started / minutes)}`
-  const bare = make('Job', namespace, name, started, { owner: cron })
+  const { namespace, durationMs } = options
+  const name = `${options.name}-${Math.floor(started / minutes)}`
+  const base = makeObject('Job', namespace, name, started, { owner: cron })
   const labels = {
-    ...appLabels(choice),
-    'batch.kubernetes.io/controller-uid': bare.metadata.uid ?? '',
+    ...appLabels(options),
+    'batch.kubernetes.io/controller-uid': base.metadata.uid ?? '',
     'batch.kubernetes.io/job-name': name,
     'job-name': name,
   }
-  const ended = stamp(started + took)
+  const ended = toTimestamp(started + durationMs)
   const condition = (type: string): object => ({
     type,
     status: 'True',
@@ -72,23 +79,23 @@ function addJob(
     reason: 'CompletionsReached',
     message: 'Reached expected number of succeeded pods',
   })
-  const job = make('Job', namespace, name, started, {
+  const job = makeObject('Job', namespace, name, started, {
     owner: cron,
     labels,
-    annotations: { 'batch.kubernetes.io/cronjob-scheduled-timestamp': stamp(started) },
+    annotations: { 'batch.kubernetes.io/cronjob-scheduled-timestamp': toTimestamp(started) },
     generation: 1,
     spec: {
       parallelism: 1,
       completions: 1,
       backoffLimit: 3,
-      selector: { matchLabels: { 'batch.kubernetes.io/controller-uid': bare.metadata.uid } },
+      selector: { matchLabels: { 'batch.kubernetes.io/controller-uid': base.metadata.uid } },
       template: { metadata: { labels }, spec: template.spec },
       completionMode: 'NonIndexed',
       suspend: false,
     },
     status: {
       conditions: [condition('SuccessCriteriaMet'), condition('Complete')],
-      startTime: stamp(started),
+      startTime: toTimestamp(started),
       completionTime: ended,
       succeeded: 1,
       terminating: 0,
@@ -96,7 +103,9 @@ function addJob(
       uncountedTerminatedPods: {},
     },
   })
-  builder.add(applied(job, 'kube-controller-manager', started, 'kube-controller-manager', started + took))
+  builder.add(
+    appliedBy(job, 'kube-controller-manager', started, 'kube-controller-manager', started + durationMs),
+  )
   builder.add(
     makePod(builder, {
       namespace,
@@ -106,7 +115,7 @@ function addJob(
       labels,
       spec: template.spec,
       container,
-      state: { is: 'completed', took },
+      state: { type: 'completed', durationMs },
     }),
   )
 }

@@ -74,8 +74,8 @@ export const kinds = {
 
 export type SampleKindName = keyof typeof kinds
 
-export function storedAs(object: KubeObject): StoredResource {
-  const found = kinds[object.kind as SampleKindName]
-  if (found === undefined) throw new Error(`the sample has no kind ${object.kind}`)
-  return found
+export function getStoredResource(object: KubeObject): StoredResource {
+  const resource = kinds[object.kind as SampleKindName]
+  if (resource === undefined) throw new Error(`the sample has no kind ${object.kind}`)
+  return resource
 }

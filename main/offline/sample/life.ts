@@ -1,7 +1,7 @@
 import type { SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
-import { beatHeart, recordCrash, scaleSignals } from './heartbeats.ts'
-import { measure } from './metrics.ts'
+import { recordCrash, renewNodeLeases, updateAutoscalerMetrics } from './heartbeats.ts'
+import { updateMetrics } from './metrics.ts'
 import { RollingUpdate } from './rollout.ts'
 
 /** A seeded mulberry32 generator of numbers in [0, 1). */
@@ -15,14 +15,14 @@ export function seededRandom(seed: number): () => number {
   }
 }
 
-export interface SampleLife {
+export interface SampleActivity {
   stop(): void
 }
 
-export interface LifeOptions {
+export interface ActivityOptions {
   readonly seed?: number
   /** Whether a simulated controller manages the object. The scripted rollout skips such objects. */
-  readonly isTended?: (uid: string) => boolean
+  readonly isManaged?: (uid: string) => boolean
 }
 
 const second = 1000
@@ -32,35 +32,35 @@ const minute = 60 * second
  * Simulates a live cluster: Lease renewals, a crash-looping Pod, varying load and a rollout every few
  * minutes. Deterministic for a given seed and clock.
  */
-export function startSampleLife(
+export function startSampleActivity(
   store: SnapshotStore,
   clock: Clock,
-  { seed = 1, isTended }: LifeOptions = {},
-): SampleLife {
+  { seed = 1, isManaged }: ActivityOptions = {},
+): SampleActivity {
   const random = seededRandom(seed)
   const timers = new Set<Timer>()
-  const after = (milliseconds: number, run: () => void): void => {
-    const timer = clock.after(milliseconds, () => {
+  const after = (delayMs: number, run: () => void): void => {
+    const timer = clock.after(delayMs, () => {
       timers.delete(timer)
       run()
     })
     timers.add(timer)
   }
-  const every = (milliseconds: number, run: (now: number) => void): void =>
-    after(milliseconds, () => {
+  const every = (delayMs: number, run: (now: number) => void): void =>
+    after(delayMs, () => {
       run(clock.now())
-      every(milliseconds, run)
+      every(delayMs, run)
     })
-  const rollout = new RollingUpdate(store, isTended)
-  every(10 * second, now => beatHeart(store, now))
-  every(15 * second, now => scaleSignals(store, now, random))
-  every(15 * second, now => measure(store, now))
+  const rollout = new RollingUpdate(store, isManaged)
+  every(10 * second, now => renewNodeLeases(store, now))
+  every(15 * second, now => updateAutoscalerMetrics(store, now, random))
+  every(15 * second, now => updateMetrics(store, now))
   every(45 * second, now => recordCrash(store, now))
-  const roll = (): void => {
+  const stepRollout = (): void => {
     const next = rollout.step(clock.now())
-    after(next === 'more' ? 2 * second : 4 * minute, roll)
+    after(next === 'more' ? 2 * second : 4 * minute, stepRollout)
   }
-  after(25 * second, roll)
+  after(25 * second, stepRollout)
   return {
     stop: () => {
       for (const timer of timers) timer.cancel()

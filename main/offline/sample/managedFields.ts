@@ -32,12 +32,12 @@ const unowned = new Set([
 ])
 
 /** Builds the `fieldsV1` set that covers exactly `value`. */
-function fieldsOf(value: unknown, name = ''): object {
+function toFieldsV1(value: unknown, name = ''): object {
   if (Array.isArray(value)) return listFields(value, name)
   if (typeof value !== 'object' || value === null) return {}
   const entries = Object.entries(value as Fields)
-    .filter(([key, held]) => held !== undefined && !(name === 'metadata' && unowned.has(key)))
-    .map(([key, held]) => [`f:${key}`, fieldsOf(held, key)] as const)
+    .filter(([key, child]) => child !== undefined && !(name === 'metadata' && unowned.has(key)))
+    .map(([key, child]) => [`f:${key}`, toFieldsV1(child, key)] as const)
   const isMap = name === 'labels' || name === 'annotations' || name === 'data'
   return Object.fromEntries(isMap ? [['.', {}] as const, ...entries] : entries)
 }
@@ -55,32 +55,32 @@ function listFields(items: readonly unknown[], name: string): object {
     ['.', {}],
     ...items.map(item => {
       const key = Object.fromEntries(keys.map(field => [field, (item as Fields)[field]]))
-      return [`k:${JSON.stringify(key)}`, { '.': {}, ...fieldsOf(item) }]
+      return [`k:${JSON.stringify(key)}`, { '.': {}, ...toFieldsV1(item) }]
     }),
   ])
 }
 
-interface Share {
+interface ManagerEntry {
   readonly manager: string
   readonly operation?: 'Apply' | 'Update'
   readonly subresource?: string
   /** Milliseconds since the epoch. */
   readonly at: number
   /** The fields that this manager set. */
-  readonly of: Fields
+  readonly fields: Fields
 }
 
 /** Returns a copy of the object with one managedFields entry per manager. */
-export function withManagers(object: KubeObject, shares: readonly Share[]): KubeObject {
-  const managedFields = shares.map(
-    ({ manager, operation = 'Update', subresource, at, of }): ManagedFieldsEntry => ({
+export function withManagers(object: KubeObject, entries: readonly ManagerEntry[]): KubeObject {
+  const managedFields = entries.map(
+    ({ manager, operation = 'Update', subresource, at, fields }): ManagedFieldsEntry => ({
       manager,
       operation,
       apiVersion: object.apiVersion,
       time: new Date(at).toISOString().replace(/\.\d+Z$/, 'Z'),
       fieldsType: 'FieldsV1',
       fieldsV1: Object.fromEntries(
-        Object.entries(of).map(([key, value]) => [`f:${key}`, fieldsOf(value, key)]),
+        Object.entries(fields).map(([key, value]) => [`f:${key}`, toFieldsV1(value, key)]),
       ),
       ...(subresource === undefined ? {} : { subresource }),
     }),
@@ -89,12 +89,12 @@ export function withManagers(object: KubeObject, shares: readonly Share[]): Kube
 }
 
 /** Adds typical managedFields: `controller` owns the status, and `manager` owns everything else. */
-export function applied(
+export function appliedBy(
   object: KubeObject,
   manager: string,
   at: number,
   controller?: string,
-  seen = at,
+  statusUpdatedAt = at,
 ): KubeObject {
   const { metadata, status, apiVersion: _apiVersion, kind: _kind, ...rest } = object
   const { labels, annotations, ownerReferences, finalizers } = metadata
@@ -109,10 +109,10 @@ export function applied(
       manager,
       operation,
       at,
-      of: { ...(Object.keys(owned).length === 0 ? {} : { metadata: owned }), ...rest },
+      fields: { ...(Object.keys(owned).length === 0 ? {} : { metadata: owned }), ...rest },
     },
     ...(status === undefined || controller === undefined
       ? []
-      : [{ manager: controller, subresource: 'status', at: seen, of: { status } }]),
+      : [{ manager: controller, subresource: 'status', at: statusUpdatedAt, fields: { status } }]),
   ])
 }

@@ -1,25 +1,25 @@
 import { createHash } from 'node:crypto'
-import type { FurtherKinds } from '#main/offline/simulator/catalog/inferred.ts'
+import type { ExtraKinds } from '#main/offline/simulator/catalog/inferred.ts'
 import type { SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import { text } from '#main/offline/simulator/tables/index.ts'
 import { at, listOf, quantityNumber } from '#shared/kube/index.ts'
 import { kinds } from './kinds.ts'
-import { minutes, stamp } from './objects.ts'
+import { minutes, toTimestamp } from './objects.ts'
 
-const place = { group: 'metrics.k8s.io', version: 'v1beta1' }
-const podMetrics = { ...place, resource: 'pods' }
-const nodeMetrics = { ...place, resource: 'nodes' }
+const groupVersion = { group: 'metrics.k8s.io', version: 'v1beta1' }
+const podMetrics = { ...groupVersion, resource: 'pods' }
+const nodeMetrics = { ...groupVersion, resource: 'nodes' }
 
 /** The resources that metrics-server provides. */
-export const metricsKinds: FurtherKinds = {
+export const metricsKinds: ExtraKinds = {
   inferred: [
     { ...nodeMetrics, kind: 'NodeMetrics', namespaced: false, stored: nodeMetrics },
     { ...podMetrics, kind: 'PodMetrics', namespaced: true, stored: podMetrics },
   ],
-  withheld: new Set(),
+  hidden: new Set(),
 }
 
-interface Use {
+interface Usage {
   /** Cores. */
   readonly cpu: number
   /** Bytes. */
@@ -27,44 +27,50 @@ interface Use {
 }
 
 /** A node's own system overhead. */
-const ofSystem: Use = { cpu: 0.21, memory: 780 * 2 ** 20 }
+const systemUsage: Usage = { cpu: 0.21, memory: 780 * 2 ** 20 }
 
 /**
  * Updates the metrics of running Pods and their nodes. Values depend only on names and time, and change
  * slowly.
  */
-export function measure(store: SnapshotStore, now: number): void {
-  const byNode = new Map<string, Use>()
+export function updateMetrics(store: SnapshotStore, now: number): void {
+  const byNode = new Map<string, Usage>()
   const measured = new Set<string>()
   for (const pod of store.collection(kinds.Pod).list()) {
     if (text(at(pod, 'status', 'phase')) !== 'Running') continue
     const { namespace = '', name, labels } = pod.metadata
     const containers = listOf(at(pod, 'spec', 'containers')).map(container => ({
       name: text(at(container, 'name')),
-      use: useOf(`${namespace}/${name}/${text(at(container, 'name'))}`, container, now),
+      usage: simulateUsage(`${namespace}/${name}/${text(at(container, 'name'))}`, container, now),
     }))
     measured.add(`${namespace}/${name}`)
     store.put(podMetrics, {
-      ...head('PodMetrics', namespace, name, labels, now),
-      containers: containers.map(({ name: part, use }) => ({ name: part, usage: quantities(use) })),
+      ...commonFields('PodMetrics', namespace, name, labels, now),
+      containers: containers.map(({ name: containerName, usage }) => ({
+        name: containerName,
+        usage: formatUsage(usage),
+      })),
     })
     const node = text(at(pod, 'spec', 'nodeName'))
     byNode.set(
       node,
-      containers.reduce((sum, { use }) => added(sum, use), byNode.get(node) ?? ofSystem),
+      containers.reduce((sum, { usage }) => addUsage(sum, usage), byNode.get(node) ?? systemUsage),
     )
   }
   for (const node of store.collection(kinds.Node).list()) {
     const { name, labels } = node.metadata
-    const use = byNode.get(name) ?? ofSystem
-    store.put(nodeMetrics, { ...head('NodeMetrics', '', name, labels, now), usage: quantities(use) })
+    const usage = byNode.get(name) ?? systemUsage
+    store.put(nodeMetrics, {
+      ...commonFields('NodeMetrics', '', name, labels, now),
+      usage: formatUsage(usage),
+    })
   }
   for (const { metadata } of store.collection(podMetrics).list())
     if (!measured.has(`${metadata.namespace}/${metadata.name}`))
       store.remove(podMetrics, metadata.namespace ?? '', metadata.name)
 }
 
-function head(
+function commonFields(
   kind: string,
   namespace: string,
   name: string,
@@ -72,29 +78,29 @@ function head(
   now: number,
 ) {
   return {
-    apiVersion: `${place.group}/${place.version}`,
+    apiVersion: `${groupVersion.group}/${groupVersion.version}`,
     kind,
     metadata: {
       name,
       ...(namespace === '' ? {} : { namespace }),
-      creationTimestamp: stamp(now),
+      creationTimestamp: toTimestamp(now),
       ...(labels === undefined ? {} : { labels }),
     },
-    timestamp: stamp(now),
+    timestamp: toTimestamp(now),
     window: '15s',
   }
 }
 
-const added = (a: Use, b: Use): Use => ({ cpu: a.cpu + b.cpu, memory: a.memory + b.memory })
+const addUsage = (a: Usage, b: Usage): Usage => ({ cpu: a.cpu + b.cpu, memory: a.memory + b.memory })
 
-const quantities = ({ cpu, memory }: Use) => ({
+const formatUsage = ({ cpu, memory }: Usage) => ({
   cpu: `${Math.round(cpu * 1e9)}n`,
   memory: `${Math.round(memory / 1024)}Ki`,
 })
 
 /** Models usage as a fraction of the request, plus two sine waves and some noise. */
-function useOf(key: string, container: unknown, now: number): Use {
-  const [share = 0, phase = 0, jumps = 0, fill = 0] = createHash('sha256').update(key).digest()
+function simulateUsage(key: string, container: unknown, now: number): Usage {
+  const [share = 0, phase = 0, noise = 0, fill = 0] = createHash('sha256').update(key).digest()
   const requested = (name: string, fallback: number): number =>
     quantityNumber(text(at(container, 'resources', 'requests', name))) ?? fallback
   const wave = (period: number): number => Math.sin((now / period + phase / 256) * 2 * Math.PI)
@@ -102,9 +108,9 @@ function useOf(key: string, container: unknown, now: number): Use {
     createHash('sha256')
       .update(`${key}${Math.floor(now / 15_000)}`)
       .digest()[0] ?? 0
-  const busy = 0.25 + (share / 256) * 0.75
+  const baseLoad = 0.25 + (share / 256) * 0.75
   const cpu =
-    busy * (1 + 0.25 * wave(11 * minutes) + 0.12 * wave(2.5 * minutes)) + (tick / 256) * (jumps / 1500)
+    baseLoad * (1 + 0.25 * wave(11 * minutes) + 0.12 * wave(2.5 * minutes)) + (tick / 256) * (noise / 1500)
   // Skewed so that about one container in twenty is close to its request.
   const memory = 0.3 + (fill / 256) ** 3 * 0.68 + 0.03 * wave(17 * minutes)
   return { cpu: cpu * requested('cpu', 0.05), memory: memory * requested('memory', 64 * 2 ** 20) }

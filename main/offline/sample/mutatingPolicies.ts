@@ -1,25 +1,25 @@
 import { registry, type SampleBuilder } from './builder.ts'
-import { applied } from './managedFields.ts'
-import { days, make } from './objects.ts'
+import { appliedBy } from './managedFields.ts'
+import { days, makeObject } from './objects.ts'
 
 type Content = Readonly<Record<string, unknown>>
 
-function add(builder: SampleBuilder, name: string, age: number, spec: Content, binding: Content): void {
+function addPolicy(builder: SampleBuilder, name: string, age: number, spec: Content, binding: Content): void {
   const created = builder.ago(age * days)
   const labels = { team: 'platform' }
-  const policy = make('MutatingAdmissionPolicy', '', name, created, { labels, generation: 1, spec })
-  const bound = make('MutatingAdmissionPolicyBinding', '', name, created, {
+  const policy = makeObject('MutatingAdmissionPolicy', '', name, created, { labels, generation: 1, spec })
+  const policyBinding = makeObject('MutatingAdmissionPolicyBinding', '', name, created, {
     labels,
     generation: 1,
     spec: { policyName: name, ...binding },
   })
   builder.add(
-    applied(policy, 'kubectl-client-side-apply', created),
-    applied(bound, 'kubectl-client-side-apply', created),
+    appliedBy(policy, 'kubectl-client-side-apply', created),
+    appliedBy(policyBinding, 'kubectl-client-side-apply', created),
   )
 }
 
-const matching = (group: string, resource: string): object => ({
+const matchConstraints = (group: string, resource: string): object => ({
   resourceRules: [
     { apiGroups: [group], apiVersions: ['v1'], operations: ['CREATE'], resources: [resource], scope: '*' },
   ],
@@ -30,12 +30,12 @@ const matching = (group: string, resource: string): object => ({
 
 /** Mutating policies of both patch types. */
 export function addMutatingPolicies(builder: SampleBuilder): void {
-  add(
+  addPolicy(
     builder,
     'spread-over-zones',
     64,
     {
-      matchConstraints: matching('', 'pods'),
+      matchConstraints: matchConstraints('', 'pods'),
       matchConditions: [
         { name: 'not-spread-yet', expression: '!has(object.spec.topologySpreadConstraints)' },
       ],
@@ -61,14 +61,14 @@ export function addMutatingPolicies(builder: SampleBuilder): void {
       },
     },
   )
-  add(
+  addPolicy(
     builder,
     'pods-carry-their-team',
     120,
     {
       paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
       variables: [{ name: 'team', expression: `params.data[?'team'].orValue('unknown')` }],
-      matchConstraints: matching('', 'pods'),
+      matchConstraints: matchConstraints('', 'pods'),
       matchConditions: [
         {
           name: 'no-team-yet',
@@ -90,11 +90,11 @@ export function addMutatingPolicies(builder: SampleBuilder): void {
   )
   addLogShipping(builder)
   const created = builder.ago(120 * days)
-  const defaults = make('ConfigMap', 'platform', 'team-defaults', created, {
+  const defaults = makeObject('ConfigMap', 'platform', 'team-defaults', created, {
     labels: { team: 'platform' },
     data: { team: 'platform' },
   })
-  builder.add(applied(defaults, 'argocd-controller', created))
+  builder.add(appliedBy(defaults, 'argocd-controller', created))
 }
 
 /**
@@ -106,12 +106,12 @@ function addLogShipping(builder: SampleBuilder): void {
   const resources = `${type}.resources{requests: {"cpu": "10m", "memory": "24Mi"}, limits: {"memory": "48Mi"}}`
   const security = `${type}.securityContext{allowPrivilegeEscalation: false, runAsNonRoot: true, capabilities: ${type}.securityContext.capabilities{drop: ["ALL"]}, seccompProfile: ${type}.securityContext.seccompProfile{type: "RuntimeDefault"}}`
   const shipper = `${type}{name: "log-shipper", image: "${registry}/platform/log-shipper:latest", resources: ${resources}, securityContext: ${security}}`
-  add(
+  addPolicy(
     builder,
     'ship-logs',
     9,
     {
-      matchConstraints: matching('', 'pods'),
+      matchConstraints: matchConstraints('', 'pods'),
       matchConditions: [
         {
           name: 'not-shipped-yet',

@@ -1,9 +1,9 @@
 import { isPodReady, type KubeObject } from '#shared/kube/index.ts'
 import { clusterAddress, domain, type SampleBuilder } from './builder.ts'
-import { applied } from './managedFields.ts'
-import { make, suffixOf } from './objects.ts'
+import { appliedBy } from './managedFields.ts'
+import { makeObject, stableSuffix } from './objects.ts'
 
-export interface ServiceChoice {
+export interface ServiceOptions {
   readonly namespace: string
   readonly name: string
   readonly age: number
@@ -18,7 +18,7 @@ export interface ServiceChoice {
 }
 
 /** Adds a Service and an EndpointSlice for the matching Pods added so far. */
-export function addService(builder: SampleBuilder, choice: ServiceChoice): KubeObject {
+export function addService(builder: SampleBuilder, options: ServiceOptions): KubeObject {
   const {
     namespace,
     name,
@@ -29,11 +29,11 @@ export function addService(builder: SampleBuilder, choice: ServiceChoice): KubeO
     portName = 'http',
     isHeadless = false,
     loadBalancer,
-  } = choice
+  } = options
   const created = builder.ago(age)
   const address = isHeadless ? 'None' : clusterAddress(namespace, name)
   const partOf = builder.pods(namespace, selector)[0]?.metadata.labels?.['app.kubernetes.io/part-of']
-  const labels = { ...(choice.labels ?? selector), ...(partOf && { 'app.kubernetes.io/part-of': partOf }) }
+  const labels = { ...(options.labels ?? selector), ...(partOf && { 'app.kubernetes.io/part-of': partOf }) }
   const spec = {
     ports: [
       {
@@ -56,8 +56,8 @@ export function addService(builder: SampleBuilder, choice: ServiceChoice): KubeO
   const status = {
     loadBalancer: loadBalancer === undefined ? {} : { ingress: [{ ip: loadBalancer, ipMode: 'VIP' }] },
   }
-  const service = applied(
-    make('Service', namespace, name, created, { labels, spec, status }),
+  const service = appliedBy(
+    makeObject('Service', namespace, name, created, { labels, spec, status }),
     'argocd-controller',
     created,
   )
@@ -89,10 +89,10 @@ export function makeEndpointSlice(
       zone: nodeName.includes('-a') ? 'lisbon-a' : 'lisbon-b',
     }
   })
-  const slice = make(
+  const slice = makeObject(
     'EndpointSlice',
     namespace,
-    `${name}-${suffixOf(5, 'slice', namespace, name)}`,
+    `${name}-${stableSuffix(5, 'slice', namespace, name)}`,
     created,
     {
       labels: {
@@ -107,7 +107,7 @@ export function makeEndpointSlice(
       ports: [{ name: portName, protocol: 'TCP', port }],
     },
   )
-  return applied(slice, 'kube-controller-manager', created)
+  return appliedBy(slice, 'kube-controller-manager', created)
 }
 
 export function addIngress(
@@ -120,7 +120,7 @@ export function addIngress(
 ): void {
   const created = builder.ago(age)
   const fqdn = `${host}.${domain}`
-  const object = make('Ingress', namespace, name, created, {
+  const object = makeObject('Ingress', namespace, name, created, {
     labels: { 'app.kubernetes.io/name': service, team: namespace },
     annotations: { 'cert-manager.io/cluster-issuer': 'lanternfish-public' },
     generation: 1,
@@ -144,5 +144,5 @@ export function addIngress(
     },
     status: { loadBalancer: { ingress: [{ ip: '203.0.113.40' }] } },
   })
-  builder.add(applied(object, 'argocd-controller', created, 'edge-controller'))
+  builder.add(appliedBy(object, 'argocd-controller', created, 'edge-controller'))
 }

@@ -7,12 +7,12 @@ export const hours = 60 * minutes
 export const days = 24 * hours
 
 /** Formats epoch milliseconds as a Kubernetes timestamp. */
-export function stamp(at: number): string {
+export function toTimestamp(at: number): string {
   return new Date(at).toISOString().replace(/\.\d+Z$/, 'Z')
 }
 
 /** Returns a deterministic UID. */
-export function uidOf(...parts: readonly string[]): string {
+export function stableUid(...parts: readonly string[]): string {
   const hex = createHash('sha256').update(parts.join('|')).digest('hex')
   const variant = ((Number.parseInt(hex.slice(16, 18), 16) & 0x3f) | 0x80).toString(16)
   return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-${variant}${hex.slice(18, 20)}-${hex.slice(20, 32)}`
@@ -22,12 +22,12 @@ export function uidOf(...parts: readonly string[]): string {
 const alphabet = 'bcdfghjklmnpqrstvwxz2456789'
 
 /** Returns a deterministic suffix in the style of `generateName`. */
-export function suffixOf(length: number, ...parts: readonly string[]): string {
+export function stableSuffix(length: number, ...parts: readonly string[]): string {
   const hash = createHash('sha256').update(parts.join('|')).digest()
   return [...hash.subarray(0, length)].map(byte => alphabet[byte % alphabet.length]).join('')
 }
 
-export interface Described {
+export interface ObjectFields {
   readonly labels?: Readonly<Record<string, string>>
   readonly annotations?: Readonly<Record<string, string>>
   readonly finalizers?: readonly string[]
@@ -41,19 +41,19 @@ export interface Described {
  * all other fields at the top level.
  * @param created milliseconds since the epoch
  */
-export function make(
+export function makeObject(
   kind: SampleKindName,
   namespace: string,
   name: string,
   created: number,
-  { labels, annotations, owner, generation, finalizers, ...content }: Described = {},
+  { labels, annotations, owner, generation, finalizers, ...content }: ObjectFields = {},
 ): KubeObject {
   const metadata: ObjectMeta = {
     name,
     ...(namespace === '' ? {} : { namespace }),
-    uid: uidOf(kind, namespace, name),
+    uid: stableUid(kind, namespace, name),
     ...(generation === undefined ? {} : { generation }),
-    creationTimestamp: stamp(created),
+    creationTimestamp: toTimestamp(created),
     ...(labels === undefined ? {} : { labels }),
     ...(annotations === undefined ? {} : { annotations }),
     ...(finalizers === undefined ? {} : { finalizers }),

@@ -1,17 +1,17 @@
 import { registry, type SampleBuilder } from './builder.ts'
 import { base64 } from './certificates.ts'
 import { addCronJob } from './jobs.ts'
-import { applied } from './managedFields.ts'
+import { appliedBy } from './managedFields.ts'
 import { addIngress, addService } from './networking.ts'
-import { days, hours, lastRuns, make, minutes } from './objects.ts'
+import { days, hours, lastRuns, makeObject, minutes } from './objects.ts'
 import { addStatefulSet } from './stateful.ts'
-import { addDeployment, selectorOf, type WorkloadChoice } from './workloads.ts'
+import { addDeployment, selectorOf, type WorkloadOptions } from './workloads.ts'
 
 const namespace = 'payments'
 const team = 'payments'
 
 /** Deployment whose only pod crash-loops. */
-export const fraudChoice: WorkloadChoice = {
+export const fraudWorkload: WorkloadOptions = {
   namespace,
   team,
   name: 'fraud-check',
@@ -20,12 +20,12 @@ export const fraudChoice: WorkloadChoice = {
   tags: ['0.21.3', '0.22.0'],
   replicas: 1,
   container: { name: 'fraud-check', port: 8080, environment: { MODEL_PATH: '/models/v7' }, memory: '512Mi' },
-  states: [{ is: 'crashLooping', restarts: 17, lastRestartAge: 3 * minutes }],
+  states: [{ type: 'crashLooping', restarts: 17, lastRestartAge: 3 * minutes }],
 }
 
 /** Adds the payments team's gateway, ledger and nightly settlement Job. */
 export function addPayments(builder: SampleBuilder): void {
-  const gateway: WorkloadChoice = {
+  const gateway: WorkloadOptions = {
     namespace,
     team,
     name: 'gateway',
@@ -47,7 +47,7 @@ export function addPayments(builder: SampleBuilder): void {
     loadBalancer: '203.0.113.41',
   })
   addIngress(builder, namespace, 'gateway', 'pay', 'gateway', gateway.age)
-  const ledger: WorkloadChoice = {
+  const ledger: WorkloadOptions = {
     namespace,
     team,
     name: 'ledger',
@@ -68,12 +68,12 @@ export function addPayments(builder: SampleBuilder): void {
     targetPort: 5432,
     isHeadless: true,
   })
-  addDeployment(builder, fraudChoice)
+  addDeployment(builder, fraudWorkload)
   addService(builder, {
     namespace,
     name: 'fraud-check',
-    age: fraudChoice.age,
-    selector: selectorOf(fraudChoice),
+    age: fraudWorkload.age,
+    selector: selectorOf(fraudWorkload),
     port: 8080,
     targetPort: 8080,
   })
@@ -87,7 +87,7 @@ export function addPayments(builder: SampleBuilder): void {
     container: { name: 'settle', secret: 'acquirer-credentials' },
     schedule: '30 2 * * *',
     runs: lastRuns(builder.now, days, 2.5 * hours),
-    took: 11 * minutes + 20_000,
+    durationMs: 11 * minutes + 20_000,
   })
   addObjects(builder)
 }
@@ -95,24 +95,24 @@ export function addPayments(builder: SampleBuilder): void {
 function addObjects(builder: SampleBuilder): void {
   const created = builder.ago(300 * days)
   const objects = [
-    make('Secret', namespace, 'acquirer-credentials', created, {
+    makeObject('Secret', namespace, 'acquirer-credentials', created, {
       type: 'Opaque',
       labels: { team },
       data: { MERCHANT_ID: base64('lanternfish-0417'), API_KEY: base64('not-a-real-key') },
     }),
-    make('ServiceAccount', namespace, 'settle', created, { labels: { team } }),
-    make('RoleBinding', namespace, 'payments-developers', created, {
+    makeObject('ServiceAccount', namespace, 'settle', created, { labels: { team } }),
+    makeObject('RoleBinding', namespace, 'payments-developers', created, {
       roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'team-developer' },
       subjects: [
         { apiGroup: 'rbac.authorization.k8s.io', kind: 'Group', name: 'payments-developers' },
         { apiGroup: 'rbac.authorization.k8s.io', kind: 'User', name: 'ines@lanternfish.example' },
       ],
     }),
-    make('NetworkPolicy', namespace, 'default-deny', created, {
+    makeObject('NetworkPolicy', namespace, 'default-deny', created, {
       generation: 1,
       spec: { podSelector: {}, policyTypes: ['Ingress'] },
     }),
-    make('NetworkPolicy', namespace, 'ledger-from-gateway', created, {
+    makeObject('NetworkPolicy', namespace, 'ledger-from-gateway', created, {
       generation: 2,
       spec: {
         podSelector: { matchLabels: { 'app.kubernetes.io/name': 'ledger' } },
@@ -132,12 +132,12 @@ function addObjects(builder: SampleBuilder): void {
         policyTypes: ['Ingress'],
       },
     }),
-    make('ConfigMap', namespace, 'settlement-calendar', created, {
+    makeObject('ConfigMap', namespace, 'settlement-calendar', created, {
       labels: { team },
       // No controller removes this finalizer, so deleting the object or its namespace gets stuck.
       finalizers: ['lanternfish.example/archive'],
       data: { holidays: '2026-12-25\n2027-01-01\n', cutoff: '02:30' },
     }),
   ]
-  builder.add(...objects.map(object => applied(object, 'argocd-controller', created)))
+  builder.add(...objects.map(object => appliedBy(object, 'argocd-controller', created)))
 }

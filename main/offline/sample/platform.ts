@@ -1,58 +1,58 @@
 import { registry, type SampleBuilder } from './builder.ts'
-import { base64, type CertificateRequest, certificate, privateKey } from './certificates.ts'
-import { applied } from './managedFields.ts'
+import { base64, type CertificateRequest, createCertificate, privateKey } from './certificates.ts'
+import { appliedBy } from './managedFields.ts'
 import { addService } from './networking.ts'
-import { days, hours, make } from './objects.ts'
+import { days, hours, makeObject } from './objects.ts'
 import { addDaemonSet } from './stateful.ts'
-import { addDeployment, selectorOf, type WorkloadChoice } from './workloads.ts'
+import { addDeployment, selectorOf, type WorkloadOptions } from './workloads.ts'
 
 const namespace = 'platform'
 const team = 'platform'
 
 /** The CAs that sign the webhook backends' certificates. */
-const authorities = {
-  guard: { issuer: 'Platform Webhook CA', age: 300, left: 20 * 365 },
-  quota: { issuer: 'Tenant Quota CA', age: 377, left: -12 },
-  certManager: { issuer: 'cert-manager webhook CA', age: 357, left: 8 },
+const webhookCas = {
+  guard: { issuer: 'Platform Webhook CA', age: 300, daysLeft: 20 * 365 },
+  quota: { issuer: 'Tenant Quota CA', age: 377, daysLeft: -12 },
+  certManager: { issuer: 'cert-manager webhook CA', age: 357, daysLeft: 8 },
 } as const
 
-type AuthorityName = keyof typeof authorities
+type CaName = keyof typeof webhookCas
 
-function authorityRequest(builder: SampleBuilder, name: AuthorityName): CertificateRequest {
-  const { issuer, age, left } = authorities[name]
-  return { name: issuer, issuer, from: builder.ago(age * days), until: builder.now + left * days }
+function caRequest(builder: SampleBuilder, name: CaName): CertificateRequest {
+  const { issuer, age, daysLeft } = webhookCas[name]
+  return { name: issuer, issuer, notBefore: builder.ago(age * days), notAfter: builder.now + daysLeft * days }
 }
 
 /** Returns the CA certificate encoded for a `caBundle` field. */
-export function caBundle(builder: SampleBuilder, name: AuthorityName): string {
-  return base64(certificate(authorityRequest(builder, name)))
+export function caBundle(builder: SampleBuilder, name: CaName): string {
+  return base64(createCertificate(caRequest(builder, name)))
 }
 
 function addServingSecret(
   builder: SampleBuilder,
-  at: string,
+  secretNamespace: string,
   name: string,
   dnsName: string,
-  authority: AuthorityName,
+  caName: CaName,
 ): void {
-  const from = builder.ago(Math.min(60, authorities[authority].age) * days)
+  const notBefore = builder.ago(Math.min(60, webhookCas[caName].age) * days)
   const request = {
     name: dnsName,
-    issuer: authorities[authority].issuer,
-    from,
-    until: builder.now + 60 * days,
+    issuer: webhookCas[caName].issuer,
+    notBefore,
+    notAfter: builder.now + 60 * days,
     dnsNames: [dnsName, `${dnsName}.cluster.local`],
   }
-  const secret = make('Secret', at, name, from, {
+  const secret = makeObject('Secret', secretNamespace, name, notBefore, {
     type: 'kubernetes.io/tls',
     annotations: { 'cert-manager.io/certificate-name': name, 'cert-manager.io/common-name': dnsName },
     data: {
-      'ca.crt': caBundle(builder, authority),
-      'tls.crt': base64(certificate(request)),
+      'ca.crt': caBundle(builder, caName),
+      'tls.crt': base64(createCertificate(request)),
       'tls.key': base64(privateKey(dnsName)),
     },
   })
-  builder.add(applied(secret, 'cert-manager-certificates-issuing', from))
+  builder.add(appliedBy(secret, 'cert-manager-certificates-issuing', notBefore))
 }
 
 /** Adds the platform team's webhook backends, agents and certificates. */
@@ -89,37 +89,37 @@ export function addPlatform(builder: SampleBuilder): void {
 
 export function addWebhookBackend(
   builder: SampleBuilder,
-  back: Pick<WorkloadChoice, 'namespace' | 'name' | 'tags' | 'age'>,
-  authority: AuthorityName,
+  backend: Pick<WorkloadOptions, 'namespace' | 'name' | 'tags' | 'age'>,
+  caName: CaName,
   args?: readonly string[],
 ): void {
-  const choice: WorkloadChoice = {
-    ...back,
+  const workload: WorkloadOptions = {
+    ...backend,
     team,
-    image: `${registry}/platform/${back.name}`,
+    image: `${registry}/platform/${backend.name}`,
     replicas: 2,
-    container: { name: back.name, port: 9443, ...(args && { args }) },
+    container: { name: backend.name, port: 9443, ...(args && { args }) },
   }
-  addDeployment(builder, choice)
+  addDeployment(builder, workload)
   addService(builder, {
-    ...back,
-    selector: selectorOf(choice),
+    ...backend,
+    selector: selectorOf(workload),
     port: 443,
     targetPort: 9443,
     portName: 'https',
   })
   addServingSecret(
     builder,
-    back.namespace,
-    `${back.name}-tls`,
-    `${back.name}.${back.namespace}.svc`,
-    authority,
+    backend.namespace,
+    `${backend.name}-tls`,
+    `${backend.name}.${backend.namespace}.svc`,
+    caName,
   )
 }
 
 /** Adds a backend whose image cannot be pulled, so its Service has no ready endpoints. */
 function addBrokenBackend(builder: SampleBuilder): void {
-  const choice: WorkloadChoice = {
+  const workload: WorkloadOptions = {
     namespace,
     team,
     name: 'image-verifier',
@@ -128,14 +128,14 @@ function addBrokenBackend(builder: SampleBuilder): void {
     tags: ['0.3.0', '0.4.0-rc1'],
     replicas: 2,
     container: { name: 'image-verifier', port: 9443 },
-    states: [{ is: 'imagePullBackOff' }, { is: 'imagePullBackOff' }],
+    states: [{ type: 'imagePullBackOff' }, { type: 'imagePullBackOff' }],
   }
-  addDeployment(builder, choice)
+  addDeployment(builder, workload)
   addService(builder, {
     namespace,
-    name: choice.name,
-    age: choice.age,
-    selector: selectorOf(choice),
+    name: workload.name,
+    age: workload.age,
+    selector: selectorOf(workload),
     port: 443,
     targetPort: 9443,
     portName: 'https',
@@ -169,36 +169,36 @@ function addRoles(builder: SampleBuilder): void {
     { apiGroups: ['apps'], resources: ['deployments', 'deployments/scale'], verbs: ['patch', 'update'] },
   ]
   const objects = [
-    make('ClusterRole', '', 'cluster-admin', created, {
+    makeObject('ClusterRole', '', 'cluster-admin', created, {
       labels: { 'kubernetes.io/bootstrapping': 'rbac-defaults' },
       rules: [
         { apiGroups: ['*'], resources: ['*'], verbs: ['*'] },
         { nonResourceURLs: ['*'], verbs: ['*'] },
       ],
     }),
-    make('ClusterRole', '', 'team-developer', created, { labels: { team }, rules }),
-    make('ClusterRole', '', 'webhook-reader', created, {
+    makeObject('ClusterRole', '', 'team-developer', created, { labels: { team }, rules }),
+    makeObject('ClusterRole', '', 'webhook-reader', created, {
       labels: { team },
       rules: [
         { apiGroups: ['admissionregistration.k8s.io'], resources: ['*'], verbs: ['get', 'list', 'watch'] },
       ],
     }),
-    make('ClusterRoleBinding', '', 'platform-admins', created, {
+    makeObject('ClusterRoleBinding', '', 'platform-admins', created, {
       roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'cluster-admin' },
       subjects: [{ apiGroup: 'rbac.authorization.k8s.io', kind: 'Group', name: 'platform-admins' }],
     }),
-    make('ClusterRoleBinding', '', 'sample-visitors', created, {
+    makeObject('ClusterRoleBinding', '', 'sample-visitors', created, {
       roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'cluster-admin' },
       subjects: [{ apiGroup: 'rbac.authorization.k8s.io', kind: 'Group', name: 'sample:visitors' }],
     }),
-    make('ClusterRoleBinding', '', 'policy-guard-reads-webhooks', created, {
+    makeObject('ClusterRoleBinding', '', 'policy-guard-reads-webhooks', created, {
       roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'webhook-reader' },
       subjects: [{ kind: 'ServiceAccount', name: 'policy-guard', namespace }],
     }),
-    make('ServiceAccount', namespace, 'policy-guard', created, { labels: { team } }),
+    makeObject('ServiceAccount', namespace, 'policy-guard', created, { labels: { team } }),
   ]
-  builder.add(...objects.map(object => applied(object, 'argocd-controller', created)))
-  const lease = make('Lease', namespace, 'policy-guard-leader', builder.ago(9 * hours), {
+  builder.add(...objects.map(object => appliedBy(object, 'argocd-controller', created)))
+  const lease = makeObject('Lease', namespace, 'policy-guard-leader', builder.ago(9 * hours), {
     spec: {
       holderIdentity: 'policy-guard-0_6c0b',
       leaseDurationSeconds: 15,
@@ -207,5 +207,5 @@ function addRoles(builder: SampleBuilder): void {
       renewTime: new Date(builder.now).toISOString().replace('Z', '000Z'),
     },
   })
-  builder.add(applied(lease, 'policy-guard', builder.now))
+  builder.add(appliedBy(lease, 'policy-guard', builder.now))
 }

@@ -2,9 +2,9 @@ import { createHash } from 'node:crypto'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { nodeAddress, type SampleBuilder } from './builder.ts'
 import { withManagers } from './managedFields.ts'
-import { make, minutes, ownerReference, stamp, suffixOf } from './objects.ts'
+import { makeObject, minutes, ownerReference, stableSuffix, toTimestamp } from './objects.ts'
 
-export interface ContainerChoice {
+export interface ContainerOptions {
   readonly name: string
   readonly image: string
   readonly port?: number
@@ -19,27 +19,27 @@ export interface ContainerChoice {
 }
 
 export type PodState =
-  | { readonly is: 'running'; readonly restarts?: number; readonly lastRestartAge?: number }
-  | { readonly is: 'crashLooping'; readonly restarts: number; readonly lastRestartAge: number }
-  | { readonly is: 'imagePullBackOff' }
-  | { readonly is: 'pending'; readonly reason: string }
-  | { readonly is: 'completed'; readonly took: number }
+  | { readonly type: 'running'; readonly restarts?: number; readonly lastRestartAge?: number }
+  | { readonly type: 'crashLooping'; readonly restarts: number; readonly lastRestartAge: number }
+  | { readonly type: 'imagePullBackOff' }
+  | { readonly type: 'pending'; readonly reason: string }
+  | { readonly type: 'completed'; readonly durationMs: number }
 
-export interface PodChoice {
+export interface PodOptions {
   readonly namespace: string
   readonly name: string
   readonly created: number
   readonly owner: KubeObject
   readonly labels: Readonly<Record<string, string>>
   readonly spec: Readonly<Record<string, unknown>>
-  readonly container: ContainerChoice
+  readonly container: ContainerOptions
   readonly state: PodState
   readonly node?: string
 }
 
 export function podSpec(
-  container: ContainerChoice,
-  more: Readonly<Record<string, unknown>> = {},
+  container: ContainerOptions,
+  overrides: Readonly<Record<string, unknown>> = {},
 ): Record<string, unknown> {
   const { cpu = '100m', memory = '128Mi', hasLimits = true } = container
   return {
@@ -85,7 +85,7 @@ export function podSpec(
     serviceAccount: 'default',
     securityContext: {},
     schedulerName: 'default-scheduler',
-    ...more,
+    ...overrides,
   }
 }
 
@@ -93,18 +93,18 @@ const containerId = (...parts: readonly string[]): string =>
   `containerd://${createHash('sha256').update(parts.join('|')).digest('hex')}`
 
 function terminated(
-  container: ContainerChoice,
+  container: ContainerOptions,
   exitCode: number,
   finished: number,
-  ran: number,
+  durationMs: number,
   id: string,
 ): object {
   return {
     terminated: {
       exitCode,
       reason: exitCode === 0 ? 'Completed' : 'Error',
-      startedAt: stamp(finished - ran),
-      finishedAt: stamp(finished),
+      startedAt: toTimestamp(finished - durationMs),
+      finishedAt: toTimestamp(finished),
       containerID: containerId(container.name, id),
     },
   }
@@ -116,7 +116,7 @@ function backOffMessage(pod: string, namespace: string, uid: string, container: 
 
 export function containerStatus(
   pod: KubeObject,
-  container: ContainerChoice,
+  container: ContainerOptions,
   state: PodState,
   now: number,
 ): object {
@@ -127,15 +127,15 @@ export function containerStatus(
     image: container.image,
     imageID: `${container.image.split(':')[0]}@sha256:${createHash('sha256').update(container.image).digest('hex')}`,
   }
-  const started = { startedAt: stamp(created + 4000) }
-  switch (state.is) {
+  const started = { startedAt: toTimestamp(created + 4000) }
+  switch (state.type) {
     case 'running': {
       const { restarts = 0, lastRestartAge = 0 } = state
       const last =
         restarts === 0
           ? {}
           : terminated(container, 137, now - lastRestartAge, 40 * minutes, `${uid}${restarts}`)
-      const running = restarts === 0 ? started : { startedAt: stamp(now - lastRestartAge + 1000) }
+      const running = restarts === 0 ? started : { startedAt: toTimestamp(now - lastRestartAge + 1000) }
       return {
         ...common,
         ready: true,
@@ -193,7 +193,7 @@ export function containerStatus(
         ready: false,
         started: false,
         restartCount: 0,
-        state: terminated(container, 0, created + state.took, state.took, uid),
+        state: terminated(container, 0, created + state.durationMs, state.durationMs, uid),
         lastState: {},
         containerID: containerId(uid),
       }
@@ -206,11 +206,11 @@ export function podConditions(
   readySince: number,
   unreadyReason = 'ContainersNotReady',
 ): readonly object[] {
-  const condition = (type: string, holds: boolean, at: number): object => ({
+  const condition = (type: string, isTrue: boolean, at: number): object => ({
     type,
-    status: holds ? 'True' : 'False',
-    lastTransitionTime: stamp(at),
-    ...(holds ? {} : { reason: unreadyReason, message: 'containers with unready status' }),
+    status: isTrue ? 'True' : 'False',
+    lastTransitionTime: toTimestamp(at),
+    ...(isTrue ? {} : { reason: unreadyReason, message: 'containers with unready status' }),
   })
   return [
     condition('PodReadyToStartContainers', true, created + 2000),
@@ -221,11 +221,11 @@ export function podConditions(
   ]
 }
 
-function podStatus(pod: KubeObject, choice: PodChoice, node: string, address: string, now: number): object {
-  const { state, container, created } = choice
-  const isReady = state.is === 'running'
+function podStatus(pod: KubeObject, options: PodOptions, node: string, address: string, now: number): object {
+  const { state, container, created } = options
+  const isReady = state.type === 'running'
   const readySince =
-    state.is === 'running' && state.restarts !== undefined
+    state.type === 'running' && state.restarts !== undefined
       ? now - (state.lastRestartAge ?? 0)
       : created + 8000
   const phases = {
@@ -236,55 +236,55 @@ function podStatus(pod: KubeObject, choice: PodChoice, node: string, address: st
     completed: 'Succeeded',
   }
   return {
-    phase: phases[state.is],
+    phase: phases[state.type],
     conditions: podConditions(
       created,
       isReady,
       readySince,
-      state.is === 'completed' ? 'PodCompleted' : undefined,
+      state.type === 'completed' ? 'PodCompleted' : undefined,
     ),
     hostIP: nodeAddress(node),
     hostIPs: [{ ip: nodeAddress(node) }],
     podIP: address,
     podIPs: [{ ip: address }],
-    startTime: stamp(created),
+    startTime: toTimestamp(created),
     containerStatuses: [containerStatus(pod, container, state, now)],
     qosClass: 'Burstable',
   }
 }
 
 /** Creates a Pod with the fields that its controller and the kubelet would set. */
-export function makePod(builder: SampleBuilder, choice: PodChoice): KubeObject {
-  const { namespace, name, created, owner, labels, spec, state } = choice
-  const node = choice.node ?? builder.takeNode()
-  const address = spec.hostNetwork === true ? nodeAddress(node) : builder.takeAddress(node)
-  const bare = make('Pod', namespace, name, created, {
+export function makePod(builder: SampleBuilder, options: PodOptions): KubeObject {
+  const { namespace, name, created, owner, labels, spec, state } = options
+  const node = options.node ?? builder.allocateNode()
+  const address = spec.hostNetwork === true ? nodeAddress(node) : builder.allocatePodIp(node)
+  const base = makeObject('Pod', namespace, name, created, {
     labels,
     owner,
     generation: 1,
     spec: { ...spec, nodeName: node },
   })
   const pod = {
-    ...bare,
-    metadata: { ...bare.metadata, generateName: name.slice(0, name.lastIndexOf('-') + 1) },
+    ...base,
+    metadata: { ...base.metadata, generateName: name.slice(0, name.lastIndexOf('-') + 1) },
   }
-  const status = podStatus(pod, choice, node, address, builder.now)
-  const controller =
+  const status = podStatus(pod, options, node, address, builder.now)
+  const hasController =
     owner.kind === 'Job' ||
     owner.kind === 'ReplicaSet' ||
     owner.kind === 'DaemonSet' ||
     owner.kind === 'StatefulSet'
-  const seen = state.is === 'crashLooping' ? builder.now - state.lastRestartAge : created + 8000
+  const statusUpdatedAt = state.type === 'crashLooping' ? builder.now - state.lastRestartAge : created + 8000
   return withManagers({ ...pod, status }, [
     {
-      manager: controller ? 'kube-controller-manager' : 'kubectl-run',
+      manager: hasController ? 'kube-controller-manager' : 'kubectl-run',
       at: created,
-      of: { metadata: { labels, ownerReferences: [ownerReference(owner)] }, spec },
+      fields: { metadata: { labels, ownerReferences: [ownerReference(owner)] }, spec },
     },
-    { manager: 'kubelet', subresource: 'status', at: seen, of: { status } },
+    { manager: 'kubelet', subresource: 'status', at: statusUpdatedAt, fields: { status } },
   ])
 }
 
 export function podName(owner: KubeObject, index: number): string {
-  return `${owner.metadata.name}-${suffixOf(5, owner.metadata.uid ?? '', String(index))}`
+  return `${owner.metadata.name}-${stableSuffix(5, owner.metadata.uid ?? '', String(index))}`
 }

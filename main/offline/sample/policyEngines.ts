@@ -1,15 +1,15 @@
 /** Kyverno and Gatekeeper: their CRDs, controllers, settings and webhooks. The webhooks match only `labs`. */
 import type { SampleBuilder } from './builder.ts'
-import { addDefinition, anyObject } from './definitions.ts'
+import { addCrd, anyObject } from './definitions.ts'
 import { kinds, type SampleKindName } from './kinds.ts'
-import { applied } from './managedFields.ts'
-import { days, make } from './objects.ts'
+import { appliedBy } from './managedFields.ts'
+import { days, makeObject } from './objects.ts'
 import { addWebhookBackend, caBundle } from './platform.ts'
 import { rule, service, webhook } from './webhooks.ts'
 
 const namespace = 'policy-engines'
 
-export const inLabs = { matchLabels: { 'kubernetes.io/metadata.name': 'labs' } }
+export const labsSelector = { matchLabels: { 'kubernetes.io/metadata.name': 'labs' } }
 
 const clusterKinds: readonly SampleKindName[] = [
   'ValidatingPolicy',
@@ -23,19 +23,19 @@ const clusterKinds: readonly SampleKindName[] = [
 export function addPolicyEngines(builder: SampleBuilder): void {
   const created = builder.ago(80 * days)
   for (const name of [namespace, 'labs']) {
-    const object = make('Namespace', '', name, created, {
+    const object = makeObject('Namespace', '', name, created, {
       labels: { 'kubernetes.io/metadata.name': name },
       spec: { finalizers: ['kubernetes'] },
       status: { phase: 'Active' },
     })
     builder.add(
-      applied(object, 'argocd-controller', created),
-      make('ServiceAccount', name, 'default', created),
+      appliedBy(object, 'argocd-controller', created),
+      makeObject('ServiceAccount', name, 'default', created),
     )
   }
   for (const kind of [...clusterKinds, 'PolicyException', 'Config', 'PolicyReport'] as const) {
     const { group, resource, apiVersion } = kinds[kind]
-    addDefinition(builder, {
+    addCrd(builder, {
       group,
       version: apiVersion.slice(group.length + 1),
       plural: resource,
@@ -53,33 +53,33 @@ export function addPolicyEngines(builder: SampleBuilder): void {
   backend('kyverno', '1.19.1', ['--enablePolicyException=true'])
   backend('gatekeeper', '3.23.1', ['--default-create-vap-for-templates=false'])
   const settings = [
-    make('ConfigMap', namespace, 'kyverno', created, {
+    makeObject('ConfigMap', namespace, 'kyverno', created, {
       data: {
         excludeGroups: 'system:nodes',
         resourceFilters: `[Event,*,*] [ReplicaSet,*,*] [*/*,kube-system,*] [*/*,${namespace},*]`,
       },
     }),
-    make('Config', namespace, 'config', created, {
+    makeObject('Config', namespace, 'config', created, {
       spec: { match: [{ excludedNamespaces: ['kube-*', namespace], processes: ['*'] }] },
     }),
   ]
-  builder.add(...settings.map(object => applied(object, 'argocd-controller', created)))
+  builder.add(...settings.map(object => appliedBy(object, 'argocd-controller', created)))
   addEngineWebhooks(builder, created)
 }
 
 function addEngineWebhooks(builder: SampleBuilder, created: number): void {
   const writes = ['CREATE', 'UPDATE']
   const deployments = rule(['apps'], ['deployments'], writes)
-  const hook = (name: string, path: string, rules: readonly object[], more: object = {}): object => {
+  const hook = (name: string, path: string, rules: readonly object[], overrides: object = {}): object => {
     const backend = name.includes('kyverno') ? 'kyverno' : 'gatekeeper'
     const client = service(namespace, backend, path, caBundle(builder, 'guard'))
     return {
-      ...webhook(name, client, rules, { namespaceSelector: inLabs, timeoutSeconds: 3, ...more }),
+      ...webhook(name, client, rules, { namespaceSelector: labsSelector, timeoutSeconds: 3, ...overrides }),
       name,
     }
   }
   const add = (kind: SampleKindName, name: string, manager: string, webhooks: readonly object[]): void =>
-    builder.add(applied(make(kind, '', name, created, { generation: 1, webhooks }), manager, created))
+    builder.add(appliedBy(makeObject(kind, '', name, created, { generation: 1, webhooks }), manager, created))
   add('ValidatingWebhookConfiguration', 'kyverno-resource-validating-webhook-cfg', 'kyverno', [
     hook('validate.kyverno.svc-fail', '/validate/fail', [rule([''], ['configmaps'], writes)]),
     hook('vpol.validate.kyverno.svc-fail', '/vpol/require-owner', [

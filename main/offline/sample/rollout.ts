@@ -2,41 +2,41 @@ import type { SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import { at, isPodReady, type KubeObject } from '#shared/kube/index.ts'
 import { SampleBuilder } from './builder.ts'
 import { makeEvent } from './events.ts'
-import { change, touched } from './heartbeats.ts'
-import { kinds, storedAs } from './kinds.ts'
+import { mergeFields, touchManager } from './heartbeats.ts'
+import { getStoredResource, kinds } from './kinds.ts'
 import { makeEndpointSlice } from './networking.ts'
-import { annotate, stamp } from './objects.ts'
+import { annotate, toTimestamp } from './objects.ts'
 import { podSpec } from './pods.ts'
-import { webChoice } from './shop.ts'
+import { webWorkload } from './shop.ts'
 import {
   appLabels,
-  containerOf,
   deploymentStatus,
+  makeContainer,
   makeReplica,
   makeReplicaSet,
   templateHash,
-  type WorkloadChoice,
+  type WorkloadOptions,
 } from './workloads.ts'
 
 /** Simulates a rolling update of `web`: creates a ReplicaSet, then replaces one Pod at a time. */
 export class RollingUpdate {
   readonly #store: SnapshotStore
   readonly #builder: SampleBuilder
-  readonly #isTended: (uid: string) => boolean
-  #choice: WorkloadChoice = webChoice
+  readonly #isManaged: (uid: string) => boolean
+  #workload: WorkloadOptions = webWorkload
   #replaced: number | null = null
 
   /** @param isManaged returns true for UIDs that another controller manages, which are skipped */
-  constructor(store: SnapshotStore, isTended: (uid: string) => boolean = () => false) {
+  constructor(store: SnapshotStore, isManaged: (uid: string) => boolean = () => false) {
     this.#store = store
-    this.#isTended = isTended
+    this.#isManaged = isManaged
     this.#builder = new SampleBuilder(0)
   }
 
   /** Runs the next step. Returns 'more' while the rollout is in progress. */
   step(now: number): 'more' | 'done' {
     const uid = this.#deployment()?.metadata.uid
-    if (uid === undefined || this.#isTended(uid)) return 'done'
+    if (uid === undefined || this.#isManaged(uid)) return 'done'
     // These Pods bypass the scheduler and could land on a drained node.
     if (
       this.#store
@@ -52,67 +52,77 @@ export class RollingUpdate {
     }
     const index = this.#replaced++
     this.#replace(index, now)
-    if (this.#replaced < this.#choice.replicas) return 'more'
+    if (this.#replaced < this.#workload.replicas) return 'more'
     this.#finish(now)
     this.#replaced = null
     return 'done'
   }
 
   #begin(now: number): void {
-    const tags = [...this.#choice.tags, nextTag(this.#choice.tags.at(-1) ?? '')].slice(-3)
-    this.#choice = { ...webChoice, tags }
+    const tags = [...this.#workload.tags, nextTag(this.#workload.tags.at(-1) ?? '')].slice(-3)
+    this.#workload = { ...webWorkload, tags }
     const deployment = this.#deployment()
     if (deployment === null) return
-    const { namespace } = this.#choice
-    const hash = templateHash(namespace, this.#choice.name, tags.at(-1) ?? '')
+    const { namespace } = this.#workload
+    const hash = templateHash(namespace, this.#workload.name, tags.at(-1) ?? '')
     const revision = Number(deployment.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0) + 1
-    const container = containerOf(this.#choice, tags.at(-1) ?? '')
+    const container = makeContainer(this.#workload, tags.at(-1) ?? '')
     const template = {
-      metadata: { labels: appLabels(this.#choice) },
-      spec: podSpec(container, this.#choice.spec),
+      metadata: { labels: appLabels(this.#workload) },
+      spec: podSpec(container, this.#workload.spec),
     }
-    const bumped = annotate(change(deployment, 'spec', { template }), {
+    const bumped = annotate(mergeFields(deployment, 'spec', { template }), {
       'deployment.kubernetes.io/revision': String(revision),
     })
     const generation = (deployment.metadata.generation ?? 0) + 1
-    const rolled = { ...bumped, metadata: { ...bumped.metadata, generation } }
-    this.#store.put(kinds.Deployment, touched(rolled, 'argocd-controller', now))
-    const set = makeReplicaSet(this.#builder, rolled, this.#choice, tags.length - 1, true)
-    const fresh = annotate(set, { 'deployment.kubernetes.io/revision': String(revision) })
+    const updated = { ...bumped, metadata: { ...bumped.metadata, generation } }
+    this.#store.put(kinds.Deployment, touchManager(updated, 'argocd-controller', now))
+    const set = makeReplicaSet(this.#builder, updated, this.#workload, tags.length - 1, true)
+    const newSet = annotate(set, { 'deployment.kubernetes.io/revision': String(revision) })
     this.#store.put(kinds.ReplicaSet, {
-      ...fresh,
-      metadata: { ...fresh.metadata, creationTimestamp: stamp(now) },
+      ...newSet,
+      metadata: { ...newSet.metadata, creationTimestamp: toTimestamp(now) },
     })
     this.#pruneReplicaSets(hash)
-    this.#tell(rolled, 'ScalingReplicaSet', `Scaled up replica set ${set.metadata.name} from 0 to 1`, now)
+    this.#recordEvent(
+      updated,
+      'ScalingReplicaSet',
+      `Scaled up replica set ${set.metadata.name} from 0 to 1`,
+      now,
+    )
   }
 
   #replace(index: number, now: number): void {
-    const { namespace, name, tags } = this.#choice
+    const { namespace, name, tags } = this.#workload
     const hash = templateHash(namespace, name, tags.at(-1) ?? '')
     const set = this.#store.get(kinds.ReplicaSet, namespace, `${name}-${hash}`)
     if (set === null) return
-    const pod = makeReplica(this.#builder, set, this.#choice, index, { is: 'running' }, now)
+    const pod = makeReplica(this.#builder, set, this.#workload, index, { type: 'running' }, now)
     this.#store.put(kinds.Pod, pod)
     const [old] = this.#pods().filter(({ metadata }) => metadata.labels?.['pod-template-hash'] !== hash)
     if (old !== undefined) this.#store.remove(kinds.Pod, namespace, old.metadata.name)
     this.#updateEndpoints()
-    this.#tell(pod, 'Scheduled', `Successfully assigned ${namespace}/${pod.metadata.name} to a node`, now)
+    this.#recordEvent(
+      pod,
+      'Scheduled',
+      `Successfully assigned ${namespace}/${pod.metadata.name} to a node`,
+      now,
+    )
   }
 
   #finish(now: number): void {
-    const { namespace, name, tags, replicas } = this.#choice
+    const { namespace, name, tags, replicas } = this.#workload
     const hash = templateHash(namespace, name, tags.at(-1) ?? '')
     for (const set of this.#replicaSets()) {
       const isCurrent = set.metadata.name === `${name}-${hash}`
       const spec = set.spec as { readonly replicas: number }
       if (!isCurrent && spec.replicas === 0) continue
-      const wanted = isCurrent ? replicas : 0
-      const scaled = change(change(set, 'spec', { replicas: wanted }), 'status', {
-        replicas: wanted,
-        readyReplicas: wanted,
-        availableReplicas: wanted,
-        fullyLabeledReplicas: wanted,
+      const desired = isCurrent ? replicas : 0
+      const scaled = mergeFields(mergeFields(set, 'spec', { replicas: desired }), 'status', {
+        replicas: desired,
+        readyReplicas: desired,
+        availableReplicas: desired,
+        fullyLabeledReplicas: desired,
       })
       this.#store.put(kinds.ReplicaSet, scaled)
     }
@@ -120,29 +130,29 @@ export class RollingUpdate {
     if (deployment === null) return
     const created = Date.parse(deployment.metadata.creationTimestamp ?? '')
     const status = deploymentStatus(deployment, replicas, replicas, created, now)
-    this.#store.put(kinds.Deployment, touched({ ...deployment, status }, 'kube-controller-manager', now))
+    this.#store.put(kinds.Deployment, touchManager({ ...deployment, status }, 'kube-controller-manager', now))
   }
 
   #deployment(): KubeObject | null {
-    return this.#store.get(kinds.Deployment, this.#choice.namespace, this.#choice.name)
+    return this.#store.get(kinds.Deployment, this.#workload.namespace, this.#workload.name)
   }
 
-  #ofChoice(object: KubeObject): boolean {
-    return object.metadata.labels?.['app.kubernetes.io/name'] === this.#choice.name
+  #belongsToWorkload(object: KubeObject): boolean {
+    return object.metadata.labels?.['app.kubernetes.io/name'] === this.#workload.name
   }
 
   #pods(): readonly KubeObject[] {
     return this.#store
       .collection(kinds.Pod)
-      .list(this.#choice.namespace)
-      .filter(pod => this.#ofChoice(pod))
+      .list(this.#workload.namespace)
+      .filter(pod => this.#belongsToWorkload(pod))
   }
 
   #replicaSets(): readonly KubeObject[] {
     return this.#store
       .collection(kinds.ReplicaSet)
-      .list(this.#choice.namespace)
-      .filter(set => this.#ofChoice(set))
+      .list(this.#workload.namespace)
+      .filter(set => this.#belongsToWorkload(set))
   }
 
   /** Keeps four ReplicaSets, like a small revisionHistoryLimit. */
@@ -151,23 +161,26 @@ export class RollingUpdate {
       .filter(({ metadata }) => !metadata.name.endsWith(current))
       .sort((a, b) => revisionOf(a) - revisionOf(b))
     for (const set of past.slice(0, Math.max(0, past.length - 3)))
-      this.#store.remove(kinds.ReplicaSet, this.#choice.namespace, set.metadata.name)
+      this.#store.remove(kinds.ReplicaSet, this.#workload.namespace, set.metadata.name)
   }
 
   #updateEndpoints(): void {
-    const { namespace, name } = this.#choice
+    const { namespace, name } = this.#workload
     const service = this.#store.get(kinds.Service, namespace, name)
     if (service === null) return
     const slice = makeEndpointSlice(service, this.#pods().filter(isPodReady), 0, 8080, 'http')
-    const known = this.#store.get(kinds.EndpointSlice, namespace, slice.metadata.name)
-    this.#store.put(kinds.EndpointSlice, known === null ? slice : { ...slice, metadata: known.metadata })
+    const existing = this.#store.get(kinds.EndpointSlice, namespace, slice.metadata.name)
+    this.#store.put(
+      kinds.EndpointSlice,
+      existing === null ? slice : { ...slice, metadata: existing.metadata },
+    )
   }
 
   /** Records an Event and deletes Events older than an hour. */
-  #tell(about: KubeObject, reason: string, message: string, now: number): void {
+  #recordEvent(involvedObject: KubeObject, reason: string, message: string, now: number): void {
     const component = reason === 'Scheduled' ? 'default-scheduler' : 'deployment-controller'
     const event = makeEvent({
-      about,
+      involvedObject,
       type: 'Normal',
       reason,
       message,
@@ -176,8 +189,8 @@ export class RollingUpdate {
       last: now,
       count: 1,
     })
-    this.#store.put(storedAs(event), event)
-    const events = this.#store.collection(kinds.Event).list(this.#choice.namespace)
+    this.#store.put(getStoredResource(event), event)
+    const events = this.#store.collection(kinds.Event).list(this.#workload.namespace)
     const old = events.filter(({ lastTimestamp }) => now - Date.parse(String(lastTimestamp)) > 60 * 60_000)
     for (const { metadata } of old) this.#store.remove(kinds.Event, metadata.namespace ?? '', metadata.name)
   }

@@ -4,33 +4,33 @@ import type { Clock } from '#shared/async/index.ts'
 import {
   type KubeObject,
   type LabelSelectorObject,
-  labelSelectorOf,
   matchesLabels,
+  toLabelSelector,
 } from '#shared/kube/index.ts'
 import { classifyRequest, orderFlowSchemas } from '#shared/rbac/flowControl.ts'
 import { accessRequest, identityOfSubject, userSubject } from '#shared/rbac/subjects.ts'
-import { sampleObjects, sampleStore } from './build.ts'
-import { certificate } from './certificates.ts'
-import { kinds, storedAs } from './kinds.ts'
-import { startSampleLife } from './life.ts'
+import { createSampleStore, sampleObjects } from './build.ts'
+import { createCertificate } from './certificates.ts'
+import { getStoredResource, kinds } from './kinds.ts'
+import { startSampleActivity } from './life.ts'
 import { days, minutes } from './objects.ts'
 
-function present<T>(value: T | null | undefined): T {
+function required<T>(value: T | null | undefined): T {
   if (value === null || value === undefined) throw new Error('expected a value')
   return value
 }
 
 const now = Date.parse('2026-12-01T10:00:00Z')
 const objects = sampleObjects(now)
-const of = (kind: string) => objects.filter(object => object.kind === kind)
-const named = (kind: string, name: string, namespace?: string) =>
-  of(kind).find(({ metadata }) => metadata.name === name && metadata.namespace === namespace)
+const ofKind = (kind: string) => objects.filter(object => object.kind === kind)
+const findObject = (kind: string, name: string, namespace?: string) =>
+  ofKind(kind).find(({ metadata }) => metadata.name === name && metadata.namespace === namespace)
 
 describe('sample cluster', () => {
   it('has more than 60 objects of more than 25 kinds, in the namespaces of three teams', () => {
     expect(objects.length).toBeGreaterThan(60)
     expect(new Set(objects.map(({ kind }) => kind)).size).toBeGreaterThan(25)
-    const teams = new Set(of('Namespace').map(({ metadata }) => metadata.labels?.team))
+    const teams = new Set(ofKind('Namespace').map(({ metadata }) => metadata.labels?.team))
     expect([...teams].filter(team => team !== undefined).sort()).toEqual(['payments', 'platform', 'shop'])
   })
 
@@ -55,7 +55,7 @@ describe('sample cluster', () => {
   })
 
   it('has no missing namespaces or future timestamps', () => {
-    const namespaces = new Set(of('Namespace').map(({ metadata }) => metadata.name))
+    const namespaces = new Set(ofKind('Namespace').map(({ metadata }) => metadata.name))
     for (const { metadata } of objects) {
       if (metadata.namespace !== undefined) expect(namespaces).toContain(metadata.namespace)
       expect(Date.parse(metadata.creationTimestamp ?? ''), metadata.name).toBeLessThanOrEqual(now)
@@ -63,7 +63,7 @@ describe('sample cluster', () => {
   })
 
   it('keeps old ReplicaSets scaled to zero', () => {
-    const sets = of('ReplicaSet').filter(
+    const sets = ofKind('ReplicaSet').filter(
       ({ metadata }) => metadata.labels?.['app.kubernetes.io/name'] === 'web',
     )
     expect(sets.length).toBe(3)
@@ -71,17 +71,17 @@ describe('sample cluster', () => {
       sets.map(({ metadata }) => metadata.annotations?.['deployment.kubernetes.io/revision']).sort(),
     ).toEqual(['1', '2', '3'])
     expect(sets.filter(({ spec }) => (spec as { readonly replicas: number }).replicas > 0).length).toBe(1)
-    expect(of('ControllerRevision').length).toBeGreaterThan(5)
+    expect(ofKind('ControllerRevision').length).toBeGreaterThan(5)
   })
 
   it('records multiple field managers', () => {
     const managers = ({ metadata }: KubeObject) =>
       (metadata.managedFields ?? []).map(({ manager }) => manager)
-    expect(managers(named('Deployment', 'web', 'shop') as KubeObject)).toEqual([
+    expect(managers(findObject('Deployment', 'web', 'shop') as KubeObject)).toEqual([
       'argocd-controller',
       'kube-controller-manager',
     ])
-    expect(managers(named('ValidatingWebhookConfiguration', 'policy-guard') as KubeObject)).toEqual([
+    expect(managers(findObject('ValidatingWebhookConfiguration', 'policy-guard') as KubeObject)).toEqual([
       'argocd-controller',
       'cert-manager-cainjector',
     ])
@@ -96,13 +96,13 @@ it.each([
   ['ada', 'pods', 'interactive'],
   ['system:anonymous', 'pods', 'catch-all'],
 ])('gives %s a priority level for listing %s', (username, resource, level) => {
-  const schemas = orderFlowSchemas(of('FlowSchema'), of('PriorityLevelConfiguration'))
-  const found = classifyRequest(
+  const schemas = orderFlowSchemas(ofKind('FlowSchema'), ofKind('PriorityLevelConfiguration'))
+  const match = classifyRequest(
     schemas,
     identityOfSubject(userSubject(username)),
     accessRequest('list', resource, 'shop'),
   )
-  expect(found?.schema.priorityLevel).toBe(level)
+  expect(match?.schema.priorityLevel).toBe(level)
 })
 
 interface Hook {
@@ -121,17 +121,17 @@ interface Hook {
 const hooks = objects
   .filter(({ kind }) => kind.endsWith('WebhookConfiguration'))
   .flatMap(({ webhooks }) => webhooks as readonly Hook[])
-const hook = (name: string): Hook => hooks.find(found => found.name.startsWith(name)) as Hook
-const bundleOf = ({ clientConfig }: Hook) =>
+const hook = (name: string): Hook => hooks.find(match => match.name.startsWith(name)) as Hook
+const parseBundle = ({ clientConfig }: Hook) =>
   new X509Certificate(Buffer.from(clientConfig.caBundle ?? '', 'base64'))
 const daysLeft = (bundle: X509Certificate): number => (Date.parse(bundle.validTo) - now) / days
 
 describe('sample webhooks', () => {
   it('include at least eight, covering each misconfiguration', () => {
     expect(hooks.length).toBeGreaterThanOrEqual(8)
-    expect(daysLeft(bundleOf(hook('namespaces.quota')))).toBeCloseTo(-12)
-    expect(daysLeft(bundleOf(hook('webhook.cert-manager')))).toBeCloseTo(8)
-    expect(daysLeft(bundleOf(hook('images.guard')))).toBeGreaterThan(1000)
+    expect(daysLeft(parseBundle(hook('namespaces.quota')))).toBeCloseTo(-12)
+    expect(daysLeft(parseBundle(hook('webhook.cert-manager')))).toBeCloseTo(8)
+    expect(daysLeft(parseBundle(hook('images.guard')))).toBeGreaterThan(1000)
     expect(hook('changes.audit').clientConfig.url).toMatch(/^https:/)
     expect(hook('images.guard').matchConditions?.length).toBe(2)
     expect(hook('images.guard').objectSelector).toMatchObject({
@@ -142,38 +142,38 @@ describe('sample webhooks', () => {
   it('reference a missing Service whose name exists in another namespace', () => {
     const { service } = hook('volumes.ledger').clientConfig
     expect(service).toMatchObject({ namespace: 'payments', name: 'ledger-guard' })
-    expect(named('Service', 'ledger-guard', 'payments')).toBeUndefined()
-    expect(named('Service', 'ledger-guard', 'platform')).toBeDefined()
+    expect(findObject('Service', 'ledger-guard', 'payments')).toBeUndefined()
+    expect(findObject('Service', 'ledger-guard', 'platform')).toBeDefined()
   })
 
   it('include a fail-closed webhook that blocks its own unready backend', () => {
     const deadlock = hook('signatures.images')
-    const namespace = named('Namespace', deadlock.clientConfig.service?.namespace ?? '')
-    const selector = labelSelectorOf(deadlock.namespaceSelector)
+    const namespace = findObject('Namespace', deadlock.clientConfig.service?.namespace ?? '')
+    const selector = toLabelSelector(deadlock.namespaceSelector)
     expect([
       deadlock.failurePolicy,
       selector.ok && matchesLabels(selector.selector, namespace?.metadata.labels),
     ]).toEqual(['Fail', true])
-    const slice = of('EndpointSlice').find(
+    const slice = ofKind('EndpointSlice').find(
       ({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === 'image-verifier',
     )
-    const endpoints = present(slice).endpoints as readonly {
+    const endpoints = required(slice).endpoints as readonly {
       readonly conditions: { readonly ready: boolean }
     }[]
     expect(endpoints.map(({ conditions }) => conditions.ready)).toEqual([false, false])
   })
 
   it('have serving certificates with the right host name, signed by their CA', () => {
-    for (const [name, namespace, found] of [
+    for (const [name, namespace, match] of [
       ['policy-guard', 'platform', hook('images.guard')],
       ['cert-manager-webhook', 'cert-manager', hook('webhook.cert-manager')],
     ] as const) {
-      const secret = named('Secret', `${name}-tls`, namespace)
+      const secret = findObject('Secret', `${name}-tls`, namespace)
       const serving = new X509Certificate(
-        Buffer.from((present(secret).data as Readonly<Record<string, string>>)['tls.crt'] ?? '', 'base64'),
+        Buffer.from((required(secret).data as Readonly<Record<string, string>>)['tls.crt'] ?? '', 'base64'),
       )
       expect(serving.checkHost(`${name}.${namespace}.svc`)).toBe(`${name}.${namespace}.svc`)
-      expect(serving.verify(bundleOf(found).publicKey)).toBe(true)
+      expect(serving.verify(parseBundle(match).publicKey)).toBe(true)
     }
   })
 })
@@ -199,8 +199,8 @@ interface Binding {
 }
 
 describe('sample policies', () => {
-  const bindings = of('ValidatingAdmissionPolicyBinding') as unknown as readonly Binding[]
-  const policy = (name: string) => named('ValidatingAdmissionPolicy', name) as unknown as Policy
+  const bindings = ofKind('ValidatingAdmissionPolicyBinding') as unknown as readonly Binding[]
+  const policy = (name: string) => findObject('ValidatingAdmissionPolicy', name) as unknown as Policy
   const boundTo = (name: string) => bindings.filter(({ spec }) => spec.policyName === name)
 
   it('cover valid, unbound and dangling policies and each kind of parameter reference', () => {
@@ -209,40 +209,46 @@ describe('sample policies', () => {
     expect(bindings.filter(({ spec }) => policy(spec.policyName) === undefined).length).toBe(1)
     const missing = boundTo('deploy-window')[0]?.spec.paramRef
     expect(missing?.parameterNotFoundAction).toBe('Deny')
-    expect(named('ConfigMap', missing?.name ?? '', missing?.namespace)).toBeUndefined()
+    expect(findObject('ConfigMap', missing?.name ?? '', missing?.namespace)).toBeUndefined()
     expect(boundTo('ingress-hosts')[0]?.spec.paramRef?.selector).toBeDefined()
     expect(
-      of('ConfigMap').filter(({ metadata }) => metadata.labels?.purpose === 'ingress-hosts').length,
+      ofKind('ConfigMap').filter(({ metadata }) => metadata.labels?.purpose === 'ingress-hosts').length,
     ).toBe(2)
-    expect(of('ReplicaLimit').length).toBe(2)
+    expect(ofKind('ReplicaLimit').length).toBe(2)
   })
 
   it('have both current and stale type-check warnings', () => {
     const warnings = (name: string) => policy(name).status.typeChecking.expressionWarnings?.length
-    const behind = (name: string) => policy(name).metadata.generation - policy(name).status.observedGeneration
-    expect([warnings('resource-hygiene'), behind('resource-hygiene')]).toEqual([2, 0])
-    expect([warnings('no-latest-tag'), behind('no-latest-tag')]).toEqual([1, 1])
-    expect([warnings('replica-limits'), behind('replica-limits')]).toEqual([undefined, 0])
+    const generationLag = (name: string) =>
+      policy(name).metadata.generation - policy(name).status.observedGeneration
+    expect([warnings('resource-hygiene'), generationLag('resource-hygiene')]).toEqual([2, 0])
+    expect([warnings('no-latest-tag'), generationLag('no-latest-tag')]).toEqual([1, 1])
+    expect([warnings('replica-limits'), generationLag('replica-limits')]).toEqual([undefined, 0])
   })
 
   it('include bound mutating policies of both patch types', () => {
-    const names = of('MutatingAdmissionPolicy').map(({ metadata }) => metadata.name)
+    const names = ofKind('MutatingAdmissionPolicy').map(({ metadata }) => metadata.name)
     expect(
-      (of('MutatingAdmissionPolicyBinding') as unknown as readonly Binding[])
+      (ofKind('MutatingAdmissionPolicyBinding') as unknown as readonly Binding[])
         .map(({ spec }) => spec.policyName)
         .sort(),
     ).toEqual(names.sort())
-    expect(JSON.stringify(of('MutatingAdmissionPolicy'))).toMatch(
+    expect(JSON.stringify(ofKind('MutatingAdmissionPolicy'))).toMatch(
       /"JSONPatch".*"ApplyConfiguration"|"ApplyConfiguration".*"JSONPatch"/,
     )
   })
 })
 
 it('creates a self-signed CA that expires after 2050', () => {
-  const made = new X509Certificate(
-    certificate({ name: 'Far CA', issuer: 'Far CA', from: now, until: Date.parse('2061-02-03T04:05:06Z') }),
+  const parsed = new X509Certificate(
+    createCertificate({
+      name: 'Far CA',
+      issuer: 'Far CA',
+      notBefore: now,
+      notAfter: Date.parse('2061-02-03T04:05:06Z'),
+    }),
   )
-  expect([made.ca, made.validTo, made.verify(made.publicKey)]).toEqual([
+  expect([parsed.ca, parsed.validTo, parsed.verify(parsed.publicKey)]).toEqual([
     true,
     'Feb  3 04:05:06 2061 GMT',
     true,
@@ -261,14 +267,14 @@ class TestClock implements Clock {
     return this.time
   }
 
-  after(milliseconds: number, run: () => void) {
-    const timer = { at: this.time + milliseconds, run }
+  after(ms: number, run: () => void) {
+    const timer = { at: this.time + ms, run }
     this.timers.push(timer)
     return { cancel: () => void this.timers.splice(this.timers.indexOf(timer), 1) }
   }
 
-  advance(milliseconds: number): void {
-    const end = this.time + milliseconds
+  advance(ms: number): void {
+    const end = this.time + ms
     for (;;) {
       const [next] = this.timers.filter(({ at }) => at <= end).sort((a, b) => a.at - b.at)
       if (next === undefined) break
@@ -280,23 +286,23 @@ class TestClock implements Clock {
   }
 }
 
-function live(duration: number, seed = 1) {
+function simulate(duration: number, seed = 1) {
   const clock = new TestClock()
-  const store = sampleStore(now)
-  const life = startSampleLife(store, clock, { seed })
+  const store = createSampleStore(now)
+  const activity = startSampleActivity(store, clock, { seed })
   clock.advance(duration)
-  return { clock, store, life }
+  return { clock, store, activity }
 }
 
-const everything = (store: ReturnType<typeof sampleStore>) =>
+const listAll = (store: ReturnType<typeof createSampleStore>) =>
   Object.values(kinds).map(kind => store.collection(kind).list())
 
 describe('sample activity', () => {
   it('is deterministic and cancels its timers when stopped', () => {
-    const first = live(30 * minutes)
-    expect(everything(live(30 * minutes).store)).toEqual(everything(first.store))
-    expect(everything(live(30 * minutes, 2).store)).not.toEqual(everything(first.store))
-    first.life.stop()
+    const first = simulate(30 * minutes)
+    expect(listAll(simulate(30 * minutes).store)).toEqual(listAll(first.store))
+    expect(listAll(simulate(30 * minutes, 2).store)).not.toEqual(listAll(first.store))
+    first.activity.stop()
     expect(first.clock.timers).toEqual([])
     const { version } = first.store
     first.clock.advance(60 * minutes)
@@ -304,14 +310,14 @@ describe('sample activity', () => {
   })
 
   it.each([{}, undefined])("does not throw if every object's status is reset to %j", status => {
-    const { store, clock } = live(0)
+    const { store, clock } = simulate(0)
     for (const kind of Object.values(kinds))
       for (const object of [...store.collection(kind).list()]) store.put(kind, { ...object, status })
     expect(() => clock.advance(2 * minutes)).not.toThrow()
   })
 
   it('schedules no Pods on cordoned nodes', () => {
-    const { store, clock } = live(0)
+    const { store, clock } = simulate(0)
     const pods = () =>
       store
         .collection(kinds.Pod)
@@ -325,13 +331,13 @@ describe('sample activity', () => {
   })
 
   it('keeps restarting the crashing Pod and increments its Event count', () => {
-    const { store } = live(10 * minutes)
+    const { store } = simulate(10 * minutes)
     const pod = store
       .collection(kinds.Pod)
       .list('payments')
       .find(({ metadata }) => metadata.name.startsWith('fraud-check'))
     const [status] = (
-      present(pod).status as { readonly containerStatuses: readonly { readonly restartCount: number }[] }
+      required(pod).status as { readonly containerStatuses: readonly { readonly restartCount: number }[] }
     ).containerStatuses
     expect(status?.restartCount).toBe(17 + 13)
     const events = store
@@ -342,7 +348,7 @@ describe('sample activity', () => {
   })
 
   it('replaces Pods, updates endpoints and prunes old ReplicaSets in a rollout', () => {
-    const { store } = live(3 * 60 * minutes)
+    const { store } = simulate(3 * 60 * minutes)
     const pods = store
       .collection(kinds.Pod)
       .list('shop')
@@ -357,7 +363,7 @@ describe('sample activity', () => {
       .list('shop')
       .find(({ metadata }) => metadata.name.startsWith('web-'))
     const targets = (
-      present(slice).endpoints as readonly { readonly targetRef: { readonly name: string } }[]
+      required(slice).endpoints as readonly { readonly targetRef: { readonly name: string } }[]
     ).map(({ targetRef }) => targetRef.name)
     expect(targets.sort()).toEqual(pods.map(({ metadata }) => metadata.name).sort())
     expect(store.collection(kinds.Event).size).toBeLessThan(120)
@@ -366,9 +372,9 @@ describe('sample activity', () => {
   })
 
   it('renews node Leases', () => {
-    const { store } = live(minutes)
+    const { store } = simulate(minutes)
     const lease = store.get(
-      storedAs(named('Lease', 'mill-a1', 'kube-node-lease') as KubeObject),
+      getStoredResource(findObject('Lease', 'mill-a1', 'kube-node-lease') as KubeObject),
       'kube-node-lease',
       'mill-a1',
     )

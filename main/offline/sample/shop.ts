@@ -1,18 +1,18 @@
 import { addBlockedRollout } from './blockedRollout.ts'
 import { registry, type SampleBuilder } from './builder.ts'
-import { base64, certificate, privateKey } from './certificates.ts'
+import { base64, createCertificate, privateKey } from './certificates.ts'
 import { addCronJob } from './jobs.ts'
-import { applied } from './managedFields.ts'
+import { appliedBy } from './managedFields.ts'
 import { addIngress, addService } from './networking.ts'
-import { days, hours, lastRuns, make, minutes, stamp } from './objects.ts'
+import { days, hours, lastRuns, makeObject, minutes, toTimestamp } from './objects.ts'
 import { addStatefulSet } from './stateful.ts'
-import { addDeployment, selectorOf, type WorkloadChoice } from './workloads.ts'
+import { addDeployment, selectorOf, type WorkloadOptions } from './workloads.ts'
 
 const namespace = 'shop'
 const team = 'shop'
 
 /** The Deployment that the simulation rolls out repeatedly. */
-export const webChoice: WorkloadChoice = {
+export const webWorkload: WorkloadOptions = {
   namespace,
   team,
   name: 'web',
@@ -40,35 +40,41 @@ export function addShop(builder: SampleBuilder): void {
 }
 
 function addWeb(builder: SampleBuilder): void {
-  addDeployment(builder, webChoice)
+  addDeployment(builder, webWorkload)
   addService(builder, {
     namespace,
     name: 'web',
-    age: webChoice.age,
-    selector: selectorOf(webChoice),
+    age: webWorkload.age,
+    selector: selectorOf(webWorkload),
     port: 80,
     targetPort: 8080,
   })
-  addIngress(builder, namespace, 'web', 'shop', 'web', webChoice.age)
+  addIngress(builder, namespace, 'web', 'shop', 'web', webWorkload.age)
   addAutoscaler(builder, 'web', 3, 12, 61, 70)
-  addBudget(builder, 'web', { minAvailable: 2 }, 1)
-  const from = builder.ago(20 * days)
+  addPdb(builder, 'web', { minAvailable: 2 }, 1)
+  const notBefore = builder.ago(20 * days)
   const request = {
     name: 'shop.lanternfish.example',
     issuer: 'Lanternfish Public CA',
-    from,
-    until: builder.now + 70 * days,
+    notBefore,
+    notAfter: builder.now + 70 * days,
     dnsNames: ['shop.lanternfish.example'],
   }
-  const secret = make('Secret', namespace, 'web-tls', webChoice.age > 0 ? builder.ago(webChoice.age) : from, {
-    type: 'kubernetes.io/tls',
-    annotations: { 'cert-manager.io/certificate-name': 'web-tls' },
-    data: { 'tls.crt': base64(certificate(request)), 'tls.key': base64(privateKey(request.name)) },
-  })
-  builder.add(applied(secret, 'cert-manager-certificates-issuing', from))
+  const secret = makeObject(
+    'Secret',
+    namespace,
+    'web-tls',
+    webWorkload.age > 0 ? builder.ago(webWorkload.age) : notBefore,
+    {
+      type: 'kubernetes.io/tls',
+      annotations: { 'cert-manager.io/certificate-name': 'web-tls' },
+      data: { 'tls.crt': base64(createCertificate(request)), 'tls.key': base64(privateKey(request.name)) },
+    },
+  )
+  builder.add(appliedBy(secret, 'cert-manager-certificates-issuing', notBefore))
 }
 
-export const cartChoice: WorkloadChoice = {
+export const cartWorkload: WorkloadOptions = {
   namespace,
   team,
   name: 'cart',
@@ -77,34 +83,34 @@ export const cartChoice: WorkloadChoice = {
   tags: ['1.8.0', '1.8.2'],
   replicas: 2,
   container: { name: 'cart', port: 8080, secret: 'cart-store' },
-  states: [{ is: 'running' }, { is: 'running', restarts: 2, lastRestartAge: 26 * hours }],
+  states: [{ type: 'running' }, { type: 'running', restarts: 2, lastRestartAge: 26 * hours }],
 }
 
 function addCart(builder: SampleBuilder): void {
-  const choice = cartChoice
-  addDeployment(builder, choice)
+  const workload = cartWorkload
+  addDeployment(builder, workload)
   addService(builder, {
     namespace,
     name: 'cart',
-    age: choice.age,
-    selector: selectorOf(choice),
+    age: workload.age,
+    selector: selectorOf(workload),
     port: 8080,
     targetPort: 8080,
   })
-  addBudget(builder, 'cart', { maxUnavailable: '50%' }, 1)
-  const created = builder.ago(choice.age)
-  const secret = make('Secret', namespace, 'cart-store', created, {
+  addPdb(builder, 'cart', { maxUnavailable: '50%' }, 1)
+  const created = builder.ago(workload.age)
+  const secret = makeObject('Secret', namespace, 'cart-store', created, {
     type: 'Opaque',
     data: {
       STORE_URL: base64('redis://cart-store.shop.svc:6379/0'),
       STORE_PASSWORD: base64('not-a-real-password'),
     },
   })
-  builder.add(applied(secret, 'argocd-controller', created))
+  builder.add(appliedBy(secret, 'argocd-controller', created))
 }
 
 function addCatalog(builder: SampleBuilder): void {
-  const choice: WorkloadChoice = {
+  const workload: WorkloadOptions = {
     namespace,
     team,
     name: 'catalog',
@@ -115,22 +121,22 @@ function addCatalog(builder: SampleBuilder): void {
     container: { name: 'catalog', port: 8080, environment: { INDEX_URL: 'http://search:9200' } },
   }
   // The label makes a mutating policy inject a log shipper, whose image a validating policy denies.
-  addBlockedRollout(builder, choice, {
+  addBlockedRollout(builder, workload, {
     tag: '5.4.0',
     labels: { logs: 'ship', 'sidecar.lanternfish.example/inject': 'false' },
     age: 52 * minutes,
-    refusal: pod =>
+    getError: pod =>
       `pods "${pod}" is forbidden: ValidatingAdmissionPolicy 'no-latest-tag' with binding 'no-latest-tag' denied request: images must have a tag other than latest`,
   })
   addService(builder, {
     namespace,
     name: 'catalog',
-    age: choice.age,
-    selector: selectorOf(choice),
+    age: workload.age,
+    selector: selectorOf(workload),
     port: 8080,
     targetPort: 8080,
   })
-  const search: WorkloadChoice = {
+  const search: WorkloadOptions = {
     namespace,
     team,
     name: 'search',
@@ -150,12 +156,12 @@ function addCatalog(builder: SampleBuilder): void {
     targetPort: 9200,
     isHeadless: true,
   })
-  const created = builder.ago(choice.age)
-  const features = make('ConfigMap', namespace, 'feature-flags', created, {
+  const created = builder.ago(workload.age)
+  const features = makeObject('ConfigMap', namespace, 'feature-flags', created, {
     labels: { team },
     data: { 'flags.yaml': 'newCheckout: true\nvouchers: false\nsearchSuggestions: true\n' },
   })
-  builder.add(applied(features, 'argocd-controller', builder.ago(3 * days)))
+  builder.add(appliedBy(features, 'argocd-controller', builder.ago(3 * days)))
 }
 
 function addThumbnails(builder: SampleBuilder): void {
@@ -169,20 +175,20 @@ function addThumbnails(builder: SampleBuilder): void {
     container: { name: 'thumbnails', args: ['--since=1h'] },
     schedule: '15 * * * *',
     runs: lastRuns(builder.now, hours, 15 * minutes),
-    took: 95_000,
+    durationMs: 95_000,
   })
 }
 
 function addAccess(builder: SampleBuilder): void {
   const created = builder.ago(214 * days)
   builder.add(
-    applied(
-      make('ServiceAccount', namespace, 'web', created, { labels: { team } }),
+    appliedBy(
+      makeObject('ServiceAccount', namespace, 'web', created, { labels: { team } }),
       'argocd-controller',
       created,
     ),
   )
-  const role = make('Role', namespace, 'flag-reader', created, {
+  const role = makeObject('Role', namespace, 'flag-reader', created, {
     rules: [
       {
         apiGroups: [''],
@@ -192,15 +198,15 @@ function addAccess(builder: SampleBuilder): void {
       },
     ],
   })
-  const binding = make('RoleBinding', namespace, 'web-reads-flags', created, {
+  const binding = makeObject('RoleBinding', namespace, 'web-reads-flags', created, {
     roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'flag-reader' },
     subjects: [{ kind: 'ServiceAccount', name: 'web', namespace }],
   })
-  const developers = make('RoleBinding', namespace, 'shop-developers', created, {
+  const developers = makeObject('RoleBinding', namespace, 'shop-developers', created, {
     roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'team-developer' },
     subjects: [{ apiGroup: 'rbac.authorization.k8s.io', kind: 'Group', name: 'shop-developers' }],
   })
-  const policy = make('NetworkPolicy', namespace, 'search-from-catalog', created, {
+  const policy = makeObject('NetworkPolicy', namespace, 'search-from-catalog', created, {
     generation: 1,
     spec: {
       podSelector: { matchLabels: { 'app.kubernetes.io/name': 'search' } },
@@ -214,7 +220,7 @@ function addAccess(builder: SampleBuilder): void {
     },
   })
   builder.add(
-    ...[role, binding, developers, policy].map(object => applied(object, 'argocd-controller', created)),
+    ...[role, binding, developers, policy].map(object => appliedBy(object, 'argocd-controller', created)),
   )
 }
 
@@ -223,11 +229,11 @@ function addAutoscaler(
   target: string,
   minReplicas: number,
   maxReplicas: number,
-  current: number,
-  wanted: number,
+  currentUtilization: number,
+  targetUtilization: number,
 ): void {
   const created = builder.ago(150 * days)
-  const object = make('HorizontalPodAutoscaler', namespace, target, created, {
+  const object = makeObject('HorizontalPodAutoscaler', namespace, target, created, {
     labels: { team },
     spec: {
       scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: target },
@@ -236,7 +242,7 @@ function addAutoscaler(
       metrics: [
         {
           type: 'Resource',
-          resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: wanted } },
+          resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: targetUtilization } },
         },
       ],
     },
@@ -246,21 +252,26 @@ function addAutoscaler(
       currentMetrics: [
         {
           type: 'Resource',
-          resource: { name: 'cpu', current: { averageUtilization: current, averageValue: '152m' } },
+          resource: {
+            name: 'cpu',
+            current: { averageUtilization: currentUtilization, averageValue: '152m' },
+          },
         },
       ],
       conditions: [
         { type: 'AbleToScale', reason: 'ReadyForNewScale' },
         { type: 'ScalingActive', reason: 'ValidMetricFound' },
-      ].map(condition => ({ ...condition, status: 'True', lastTransitionTime: stamp(created) })),
+      ].map(condition => ({ ...condition, status: 'True', lastTransitionTime: toTimestamp(created) })),
     },
   })
-  builder.add(applied(object, 'argocd-controller', created, 'kube-controller-manager', builder.ago(minutes)))
+  builder.add(
+    appliedBy(object, 'argocd-controller', created, 'kube-controller-manager', builder.ago(minutes)),
+  )
 }
 
-function addBudget(builder: SampleBuilder, name: string, limit: object, disruptionsAllowed: number): void {
+function addPdb(builder: SampleBuilder, name: string, limit: object, disruptionsAllowed: number): void {
   const created = builder.ago(150 * days)
-  const object = make('PodDisruptionBudget', namespace, name, created, {
+  const object = makeObject('PodDisruptionBudget', namespace, name, created, {
     labels: { team },
     generation: 1,
     spec: { ...limit, selector: { matchLabels: { 'app.kubernetes.io/name': name } } },
@@ -273,5 +284,5 @@ function addBudget(builder: SampleBuilder, name: string, limit: object, disrupti
       conditions: [],
     },
   })
-  builder.add(applied(object, 'argocd-controller', created, 'kube-controller-manager', created))
+  builder.add(appliedBy(object, 'argocd-controller', created, 'kube-controller-manager', created))
 }

@@ -1,6 +1,6 @@
 import { domain, type SampleBuilder } from './builder.ts'
-import { applied } from './managedFields.ts'
-import { make, minutes } from './objects.ts'
+import { appliedBy } from './managedFields.ts'
+import { makeObject, minutes } from './objects.ts'
 
 /**
  * Generated with `openssl req` for `/O=shop/CN=ada` and `/O=system:masters/CN=ci-runner`. The keys were
@@ -24,7 +24,11 @@ export function addSigningRequests(builder: SampleBuilder): void {
       groups: ['system:authenticated'],
     }
     builder.add(
-      applied(make('CertificateSigningRequest', '', name, created, { spec, status: {} }), 'kubectl', created),
+      appliedBy(
+        makeObject('CertificateSigningRequest', '', name, created, { spec, status: {} }),
+        'kubectl',
+        created,
+      ),
     )
   }
 }

@@ -1,52 +1,52 @@
 import { createHash } from 'node:crypto'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { nodeNames, type SampleBuilder } from './builder.ts'
-import { applied } from './managedFields.ts'
-import { make, minutes } from './objects.ts'
+import { appliedBy } from './managedFields.ts'
+import { makeObject, minutes } from './objects.ts'
 import { makePod, type PodState, podName, podSpec } from './pods.ts'
 import {
   appLabels,
-  containerOf,
+  makeContainer,
+  makePodTemplate,
   readyCount,
-  rolledOut,
+  rolloutTime,
   selectorOf,
   templateHash,
-  templateOf,
-  type WorkloadChoice,
+  type WorkloadOptions,
 } from './workloads.ts'
 
-const running: PodState = { is: 'running' }
+const running: PodState = { type: 'running' }
 
 /** Adds the ControllerRevisions of a StatefulSet or DaemonSet, and returns the current hash. */
-function addRevisions(builder: SampleBuilder, owner: KubeObject, choice: WorkloadChoice): string {
-  const { namespace, name, tags } = choice
+function addRevisions(builder: SampleBuilder, owner: KubeObject, options: WorkloadOptions): string {
+  const { namespace, name, tags } = options
   let hash = ''
   for (const [index, tag] of tags.entries()) {
     hash = templateHash(namespace, name, tag)
-    const created = rolledOut(builder, choice, index)
-    const labels = { ...appLabels(choice), 'controller.kubernetes.io/hash': hash }
-    const content = { spec: { template: { $patch: 'replace', ...templateOf(choice, tag) } } }
-    const object = make('ControllerRevision', namespace, `${name}-${hash}`, created, {
+    const created = rolloutTime(builder, options, index)
+    const labels = { ...appLabels(options), 'controller.kubernetes.io/hash': hash }
+    const content = { spec: { template: { $patch: 'replace', ...makePodTemplate(options, tag) } } }
+    const object = makeObject('ControllerRevision', namespace, `${name}-${hash}`, created, {
       labels,
       owner,
       data: content,
       revision: index + 1,
     })
-    builder.add(applied(object, 'kube-controller-manager', created))
+    builder.add(appliedBy(object, 'kube-controller-manager', created))
   }
   return hash
 }
 
-interface StatefulChoice extends WorkloadChoice {
+interface StatefulSetOptions extends WorkloadOptions {
   /** Size of the volume of each replica. */
   readonly storage: string
   readonly storageClass: string
 }
 
-export function addStatefulSet(builder: SampleBuilder, choice: StatefulChoice): KubeObject {
-  const { namespace, name, replicas, tags, age, storage, storageClass } = choice
+export function addStatefulSet(builder: SampleBuilder, options: StatefulSetOptions): KubeObject {
+  const { namespace, name, replicas, tags, age, storage, storageClass } = options
   const created = builder.ago(age)
-  const labels = appLabels(choice)
+  const labels = appLabels(options)
   const claim = {
     metadata: { name: 'data' },
     spec: {
@@ -58,9 +58,9 @@ export function addStatefulSet(builder: SampleBuilder, choice: StatefulChoice): 
   }
   const spec = {
     replicas,
-    selector: { matchLabels: selectorOf(choice) },
+    selector: { matchLabels: selectorOf(options) },
     serviceName: name,
-    template: templateOf(choice, tags.at(-1) ?? ''),
+    template: makePodTemplate(options, tags.at(-1) ?? ''),
     volumeClaimTemplates: [
       { apiVersion: 'v1', kind: 'PersistentVolumeClaim', ...claim, status: { phase: 'Pending' } },
     ],
@@ -68,9 +68,9 @@ export function addStatefulSet(builder: SampleBuilder, choice: StatefulChoice): 
     updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: 0 } },
     revisionHistoryLimit: 10,
   }
-  const bare = make('StatefulSet', namespace, name, created, { labels, generation: tags.length, spec })
-  const hash = addRevisions(builder, bare, choice)
-  const ready = readyCount(choice)
+  const base = makeObject('StatefulSet', namespace, name, created, { labels, generation: tags.length, spec })
+  const hash = addRevisions(builder, base, options)
+  const ready = readyCount(options)
   const revision = `${name}-${hash}`
   const status = {
     observedGeneration: tags.length,
@@ -83,30 +83,30 @@ export function addStatefulSet(builder: SampleBuilder, choice: StatefulChoice): 
     updateRevision: revision,
     collisionCount: 0,
   }
-  builder.add(applied({ ...bare, status }, 'argocd-controller', created, 'kube-controller-manager'))
-  for (let index = 0; index < replicas; index++) addStatefulReplica(builder, bare, choice, index, hash)
-  return bare
+  builder.add(appliedBy({ ...base, status }, 'argocd-controller', created, 'kube-controller-manager'))
+  for (let index = 0; index < replicas; index++) addStatefulReplica(builder, base, options, index, hash)
+  return base
 }
 
 function addStatefulReplica(
   builder: SampleBuilder,
   owner: KubeObject,
-  choice: StatefulChoice,
+  options: StatefulSetOptions,
   index: number,
   hash: string,
 ): void {
-  const { namespace, name, storage, storageClass, tags } = choice
+  const { namespace, name, storage, storageClass, tags } = options
   const pod = `${name}-${index}`
   const claim = `data-${pod}`
   const labels = {
-    ...appLabels(choice),
+    ...appLabels(options),
     'apps.kubernetes.io/pod-index': String(index),
     'controller-revision-hash': `${name}-${hash}`,
     'statefulset.kubernetes.io/pod-name': pod,
   }
-  const created = rolledOut(builder, choice, tags.length - 1) + (choice.replicas - index) * minutes
+  const created = rolloutTime(builder, options, tags.length - 1) + (options.replicas - index) * minutes
   const spec = {
-    ...podSpec(containerOf(choice, tags.at(-1) ?? ''), choice.spec),
+    ...podSpec(makeContainer(options, tags.at(-1) ?? ''), options.spec),
     hostname: pod,
     subdomain: name,
     volumes: [{ name: 'data', persistentVolumeClaim: { claimName: claim } }],
@@ -119,14 +119,21 @@ function addStatefulReplica(
       owner,
       labels,
       spec,
-      container: containerOf(choice, tags.at(-1) ?? ''),
-      state: choice.states?.[index] ?? running,
+      container: makeContainer(options, tags.at(-1) ?? ''),
+      state: options.states?.[index] ?? running,
     }),
   )
-  addVolume(builder, { namespace, claim, storage, storageClass, age: choice.age, labels: selectorOf(choice) })
+  addVolume(builder, {
+    namespace,
+    claim,
+    storage,
+    storageClass,
+    age: options.age,
+    labels: selectorOf(options),
+  })
 }
 
-interface VolumeChoice {
+interface VolumeOptions {
   readonly namespace: string
   readonly claim: string
   readonly storage: string
@@ -138,21 +145,21 @@ interface VolumeChoice {
 /** Adds a PVC and its bound PersistentVolume. */
 function addVolume(
   builder: SampleBuilder,
-  { namespace, claim, storage, storageClass, age, labels }: VolumeChoice,
+  { namespace, claim, storage, storageClass, age, labels }: VolumeOptions,
 ): void {
   const created = builder.ago(age)
   const common = { accessModes: ['ReadWriteOnce'], storageClassName: storageClass, volumeMode: 'Filesystem' }
-  const bound = make('PersistentVolumeClaim', namespace, claim, created, {
+  const pvc = makeObject('PersistentVolumeClaim', namespace, claim, created, {
     labels,
     finalizers: ['kubernetes.io/pvc-protection'],
     annotations: { 'pv.kubernetes.io/bind-completed': 'yes' },
   })
-  const volume = `pvc-${bound.metadata.uid}`
+  const volume = `pvc-${pvc.metadata.uid}`
   const claimSpec = { ...common, resources: { requests: { storage } }, volumeName: volume }
   builder.add(
-    applied(
+    appliedBy(
       {
-        ...bound,
+        ...pvc,
         spec: claimSpec,
         status: { phase: 'Bound', accessModes: common.accessModes, capacity: { storage } },
       },
@@ -171,36 +178,36 @@ function addVolume(
       kind: 'PersistentVolumeClaim',
       namespace,
       name: claim,
-      uid: bound.metadata.uid,
+      uid: pvc.metadata.uid,
     },
     persistentVolumeReclaimPolicy: 'Delete',
   }
-  const object = make('PersistentVolume', '', volume, created + 3000, {
+  const object = makeObject('PersistentVolume', '', volume, created + 3000, {
     annotations: { 'pv.kubernetes.io/provisioned-by': 'block.csi.lanternfish.example' },
     finalizers: ['kubernetes.io/pv-protection'],
     spec: volumeSpec,
     status: { phase: 'Bound' },
   })
-  builder.add(applied(object, 'csi-provisioner', created + 3000, 'kube-controller-manager'))
+  builder.add(appliedBy(object, 'csi-provisioner', created + 3000, 'kube-controller-manager'))
 }
 
-export function addDaemonSet(builder: SampleBuilder, choice: Omit<WorkloadChoice, 'replicas'>): KubeObject {
-  const { namespace, name, tags, age } = choice
-  const whole = { ...choice, replicas: nodeNames.length }
+export function addDaemonSet(builder: SampleBuilder, options: Omit<WorkloadOptions, 'replicas'>): KubeObject {
+  const { namespace, name, tags, age } = options
+  const workload = { ...options, replicas: nodeNames.length }
   const created = builder.ago(age)
   const spec = {
-    selector: { matchLabels: selectorOf(choice) },
-    template: templateOf(whole, tags.at(-1) ?? ''),
+    selector: { matchLabels: selectorOf(options) },
+    template: makePodTemplate(workload, tags.at(-1) ?? ''),
     updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 1, maxSurge: 0 } },
     revisionHistoryLimit: 10,
   }
-  const bare = make('DaemonSet', namespace, name, created, {
-    labels: appLabels(choice),
+  const base = makeObject('DaemonSet', namespace, name, created, {
+    labels: appLabels(options),
     annotations: { 'deprecated.daemonset.template.generation': String(tags.length) },
     generation: tags.length,
     spec,
   })
-  const hash = addRevisions(builder, bare, whole)
+  const hash = addRevisions(builder, base, workload)
   const total = nodeNames.length
   const status = {
     currentNumberScheduled: total,
@@ -212,23 +219,28 @@ export function addDaemonSet(builder: SampleBuilder, choice: Omit<WorkloadChoice
     numberAvailable: total,
   }
   builder.add(
-    applied({ ...bare, status }, choice.manager ?? 'argocd-controller', created, 'kube-controller-manager'),
+    appliedBy(
+      { ...base, status },
+      options.manager ?? 'argocd-controller',
+      created,
+      'kube-controller-manager',
+    ),
   )
   for (const [index, node] of nodeNames.entries()) {
     const labels = {
-      ...appLabels(choice),
+      ...appLabels(options),
       'controller-revision-hash': hash,
       'pod-template-generation': String(tags.length),
     }
-    const container = containerOf(whole, tags.at(-1) ?? '')
-    const born = rolledOut(builder, whole, tags.length - 1) + index * minutes
-    const spec = podSpec(container, choice.spec)
+    const container = makeContainer(workload, tags.at(-1) ?? '')
+    const podCreated = rolloutTime(builder, workload, tags.length - 1) + index * minutes
+    const spec = podSpec(container, options.spec)
     builder.add(
       makePod(builder, {
         namespace,
-        name: podName(bare, index),
-        created: born,
-        owner: bare,
+        name: podName(base, index),
+        created: podCreated,
+        owner: base,
         labels,
         spec,
         container,
@@ -237,5 +249,5 @@ export function addDaemonSet(builder: SampleBuilder, choice: Omit<WorkloadChoice
       }),
     )
   }
-  return bare
+  return base
 }

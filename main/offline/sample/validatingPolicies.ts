@@ -1,6 +1,6 @@
 import type { SampleBuilder } from './builder.ts'
-import { applied } from './managedFields.ts'
-import { days, make } from './objects.ts'
+import { appliedBy } from './managedFields.ts'
+import { days, makeObject } from './objects.ts'
 
 type Content = Readonly<Record<string, unknown>>
 
@@ -14,14 +14,14 @@ const deployments = {
 }
 const pods = { apiGroups: [''], apiVersions: ['v1'], operations: writes, resources: ['pods'], scope: '*' }
 
-const matching = (...resourceRules: readonly object[]): object => ({
+const matchConstraints = (...resourceRules: readonly object[]): object => ({
   resourceRules,
   matchPolicy: 'Equivalent',
   namespaceSelector: {},
   objectSelector: {},
 })
 
-interface PolicyChoice {
+interface PolicyOptions {
   readonly name: string
   readonly age: number
   readonly generation?: number
@@ -30,28 +30,28 @@ interface PolicyChoice {
   readonly status?: Content
 }
 
-function addPolicy(builder: SampleBuilder, { name, age, generation = 1, spec, status }: PolicyChoice): void {
+function addPolicy(builder: SampleBuilder, { name, age, generation = 1, spec, status }: PolicyOptions): void {
   const created = builder.ago(age * days)
-  const object = make('ValidatingAdmissionPolicy', '', name, created, {
+  const object = makeObject('ValidatingAdmissionPolicy', '', name, created, {
     labels: { team: 'platform' },
     generation,
     spec: { failurePolicy: 'Fail', ...spec },
     status: status ?? { observedGeneration: generation, typeChecking: {} },
   })
-  builder.add(applied(object, 'kubectl-client-side-apply', created, 'kube-controller-manager', created))
+  builder.add(appliedBy(object, 'kubectl-client-side-apply', created, 'kube-controller-manager', created))
 }
 
 function addBinding(builder: SampleBuilder, name: string, age: number, spec: Content): void {
   const created = builder.ago(age * days)
-  const object = make('ValidatingAdmissionPolicyBinding', '', name, created, {
+  const object = makeObject('ValidatingAdmissionPolicyBinding', '', name, created, {
     labels: { team: 'platform' },
     generation: 1,
     spec,
   })
-  builder.add(applied(object, 'kubectl-client-side-apply', created))
+  builder.add(appliedBy(object, 'kubectl-client-side-apply', created))
 }
 
-const inTeam = (team: string): object => ({
+const matchTeam = (team: string): object => ({
   matchPolicy: 'Equivalent',
   namespaceSelector: { matchLabels: { team } },
   objectSelector: {},
@@ -77,7 +77,7 @@ function addReplicaLimits(builder: SampleBuilder): void {
     generation: 4,
     spec: {
       paramKind: { apiVersion: 'policy.lanternfish.example/v1', kind: 'ReplicaLimit' },
-      matchConstraints: matching(deployments),
+      matchConstraints: matchConstraints(deployments),
       matchConditions: [
         {
           name: 'not-exempt',
@@ -105,13 +105,13 @@ function addReplicaLimits(builder: SampleBuilder): void {
   addBinding(builder, 'replica-limits-shop', 95, {
     policyName: 'replica-limits',
     ...parameters,
-    matchResources: inTeam('shop'),
+    matchResources: matchTeam('shop'),
     validationActions: ['Deny', 'Audit'],
   })
   addBinding(builder, 'replica-limits-payments', 60, {
     policyName: 'replica-limits',
     ...parameters,
-    matchResources: inTeam('payments'),
+    matchResources: matchTeam('payments'),
     validationActions: ['Warn', 'Audit'],
   })
 }
@@ -124,7 +124,7 @@ function addOwnership(builder: SampleBuilder): void {
     spec: {
       failurePolicy: 'Ignore',
       matchConstraints: {
-        ...matching({ ...deployments, resources: ['deployments', 'statefulsets', 'daemonsets'] }),
+        ...matchConstraints({ ...deployments, resources: ['deployments', 'statefulsets', 'daemonsets'] }),
         excludeResourceRules: [{ ...deployments, resources: ['deployments'], resourceNames: ['coredns'] }],
       },
       validations: [
@@ -148,7 +148,7 @@ function addOwnership(builder: SampleBuilder): void {
 }
 
 /** Formats the CEL compiler's error for an undefined field. `column` is 1-based. */
-function complaint(field: string, expression: string, column: number): string {
+function undefinedFieldError(field: string, expression: string, column: number): string {
   const pointer = `${'.'.repeat(column - 1)}^`
   return `ERROR: <input>:1:${column}: undefined field '${field}'\n | ${expression}\n | ${pointer}\n`
 }
@@ -160,14 +160,14 @@ function addResourceChecks(builder: SampleBuilder): void {
   const replicas = 'object.spec.replica <= 20'
   // Real API server messages. It has no type for quantity maps, so it also warns about a valid expression.
   const prefix = 'apps/v1, Kind=Deployment: '
-  const limits = `${prefix}${complaint('limits', memory, 68)}${complaint('limits', memory, 115)}`
-  const replica = `${prefix}${complaint('replica', replicas, 12)}`
+  const limits = `${prefix}${undefinedFieldError('limits', memory, 68)}${undefinedFieldError('limits', memory, 115)}`
+  const replica = `${prefix}${undefinedFieldError('replica', replicas, 12)}`
   addPolicy(builder, {
     name: 'resource-hygiene',
     age: 25,
     generation: 2,
     spec: {
-      matchConstraints: matching(deployments),
+      matchConstraints: matchConstraints(deployments),
       validations: [
         {
           expression: memory,
@@ -191,7 +191,7 @@ function addResourceChecks(builder: SampleBuilder): void {
   })
   addBinding(builder, 'resource-hygiene-shop', 25, {
     policyName: 'resource-hygiene',
-    matchResources: inTeam('shop'),
+    matchResources: matchTeam('shop'),
     validationActions: ['Warn'],
   })
 }
@@ -199,13 +199,13 @@ function addResourceChecks(builder: SampleBuilder): void {
 /** A policy with a stale warning from an earlier generation. */
 function addLatestTag(builder: SampleBuilder): void {
   const mistyped = `object.spec.container.all(c, !c.image.endsWith(':latest'))`
-  const warning = `/v1, Kind=Pod: ${complaint('container', mistyped, 12)}`
+  const warning = `/v1, Kind=Pod: ${undefinedFieldError('container', mistyped, 12)}`
   addPolicy(builder, {
     name: 'no-latest-tag',
     age: 48,
     generation: 3,
     spec: {
-      matchConstraints: matching(pods),
+      matchConstraints: matchConstraints(pods),
       validations: [
         {
           expression: `object.spec.containers.all(c, !c.image.endsWith(':latest') && c.image.contains(':'))`,
@@ -224,13 +224,13 @@ function addLatestTag(builder: SampleBuilder): void {
 /** A policy with a typo and `failurePolicy: Ignore`, so it never denies anything. */
 function addImageOrigins(builder: SampleBuilder): void {
   const mistyped = `object.spec.template.spec.container.all(c, c.image.startsWith('registry.lanternfish.example/'))`
-  const warning = `apps/v1, Kind=Deployment: ${complaint('container', mistyped, 26)}`
+  const warning = `apps/v1, Kind=Deployment: ${undefinedFieldError('container', mistyped, 26)}`
   addPolicy(builder, {
     name: 'images-from-our-registry',
     age: 31,
     spec: {
       failurePolicy: 'Ignore',
-      matchConstraints: matching(deployments),
+      matchConstraints: matchConstraints(deployments),
       validations: [{ expression: mistyped, message: 'images must come from the company registry' }],
     },
     status: {
@@ -256,7 +256,7 @@ function addDeployWindow(builder: SampleBuilder): void {
     age: 70,
     spec: {
       paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
-      matchConstraints: matching({ ...deployments, operations: ['UPDATE'] }),
+      matchConstraints: matchConstraints({ ...deployments, operations: ['UPDATE'] }),
       validations: [
         {
           expression: `params.data.frozen != 'true'`,
@@ -269,7 +269,7 @@ function addDeployWindow(builder: SampleBuilder): void {
   addBinding(builder, 'deploy-window-payments', 70, {
     policyName: 'deploy-window',
     paramRef: { name: 'deploy-window', namespace: 'payments', parameterNotFoundAction: 'Deny' },
-    matchResources: inTeam('payments'),
+    matchResources: matchTeam('payments'),
     validationActions: ['Deny'],
   })
 }
@@ -277,21 +277,21 @@ function addDeployWindow(builder: SampleBuilder): void {
 /** A policy with parameters chosen by selector. A request must pass for every matching ConfigMap. */
 function addIngressHosts(builder: SampleBuilder): void {
   const created = builder.ago(33 * days)
-  const hosts = (name: string, domain: string): void => {
-    const object = make('ConfigMap', 'platform', name, created, {
+  const addHostsConfig = (name: string, domain: string): void => {
+    const object = makeObject('ConfigMap', 'platform', name, created, {
       labels: { team: 'platform', purpose: 'ingress-hosts' },
       data: { suffix: domain },
     })
-    builder.add(applied(object, 'argocd-controller', created))
+    builder.add(appliedBy(object, 'argocd-controller', created))
   }
-  hosts('ingress-hosts-public', '.lanternfish.example')
-  hosts('ingress-hosts-internal', '.example')
+  addHostsConfig('ingress-hosts-public', '.lanternfish.example')
+  addHostsConfig('ingress-hosts-internal', '.example')
   addPolicy(builder, {
     name: 'ingress-hosts',
     age: 33,
     spec: {
       paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
-      matchConstraints: matching({
+      matchConstraints: matchConstraints({
         apiGroups: ['networking.k8s.io'],
         apiVersions: ['v1'],
         operations: writes,
@@ -322,7 +322,7 @@ function addUnboundAndDangling(builder: SampleBuilder): void {
     name: 'no-host-network',
     age: 12,
     spec: {
-      matchConstraints: matching(pods),
+      matchConstraints: matchConstraints(pods),
       validations: [
         {
           expression: '!has(object.spec.hostNetwork) || object.spec.hostNetwork == false',
@@ -333,7 +333,7 @@ function addUnboundAndDangling(builder: SampleBuilder): void {
   })
   addBinding(builder, 'owners-required', 110, {
     policyName: 'owners-required',
-    matchResources: inTeam('platform'),
+    matchResources: matchTeam('platform'),
     validationActions: ['Deny'],
   })
 }

@@ -1,15 +1,15 @@
 /** Generates a sample container's log lines. Deterministic for a given random sequence. */
-export interface Voice {
+export interface LogProfile {
   /** Milliseconds between entries. */
   readonly period: number
-  readonly begin: (say: Saying) => readonly string[]
+  readonly startup: (ctx: LogContext) => readonly string[]
   /** Lines written once per period. */
-  readonly goOn: (say: Saying) => readonly string[]
+  readonly recurring: (ctx: LogContext) => readonly string[]
   /** The final lines of a failed run. */
-  readonly fail?: (say: Saying) => readonly string[]
+  readonly failure?: (ctx: LogContext) => readonly string[]
 }
 
-export interface Saying {
+export interface LogContext {
   /** Numbers in [0, 1). */
   readonly random: () => number
   /** Milliseconds since the epoch. */
@@ -17,14 +17,14 @@ export interface Saying {
   readonly pod: string
 }
 
-const pick = <T>({ random }: Saying, choices: readonly T[]): T =>
+const pick = <T>({ random }: LogContext, choices: readonly T[]): T =>
   choices[Math.floor(random() * choices.length)] as T
-const number = ({ random }: Saying, from: number, to: number): number =>
+const randomInt = ({ random }: LogContext, from: number, to: number): number =>
   from + Math.floor(random() * (to - from + 1))
-const hex = (say: Saying, length: number): string =>
-  Array.from({ length }, () => number(say, 0, 15).toString(16)).join('')
+const randomHex = (ctx: LogContext, length: number): string =>
+  Array.from({ length }, () => randomInt(ctx, 0, 15).toString(16)).join('')
 const iso = (now: number): string => new Date(now).toISOString()
-const address = (say: Saying): string => `10.42.${number(say, 1, 3)}.${number(say, 11, 60)}`
+const randomIp = (ctx: LogContext): string => `10.42.${randomInt(ctx, 1, 3)}.${randomInt(ctx, 11, 60)}`
 
 const products = [
   'lantern-brass',
@@ -50,71 +50,71 @@ const agents = [
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'] as const
 
 /** nginx access logs with occasional errors. */
-const nginx: Voice = {
+const nginx: LogProfile = {
   period: 1500,
-  begin: ({ now }) => [
+  startup: ({ now }) => [
     '/docker-entrypoint.sh: Configuration complete; ready for start up',
-    `${slashed(now)} [notice] 1#1: nginx/1.29.3`,
-    `${slashed(now)} [notice] 1#1: start worker processes`,
+    `${nginxTime(now)} [notice] 1#1: nginx/1.29.3`,
+    `${nginxTime(now)} [notice] 1#1: start worker processes`,
   ],
-  goOn: say => {
-    const status = pick(say, [200, 200, 200, 200, 200, 304, 304, 404, 499, 502])
-    const path = pick(say, paths)
-    const when = new Date(say.now)
-    const stamp = `${String(when.getUTCDate()).padStart(2, '0')}/${months[when.getUTCMonth()]}/${when.getUTCFullYear()}:${iso(say.now).slice(11, 19)} +0000`
-    const line = `${address(say)} - - [${stamp}] "GET ${path} HTTP/1.1" ${status} ${number(say, 0, 42_000)} "-" "${pick(say, agents)}" ${(say.random() * 0.4).toFixed(3)}`
+  recurring: ctx => {
+    const status = pick(ctx, [200, 200, 200, 200, 200, 304, 304, 404, 499, 502])
+    const path = pick(ctx, paths)
+    const date = new Date(ctx.now)
+    const stamp = `${String(date.getUTCDate()).padStart(2, '0')}/${months[date.getUTCMonth()]}/${date.getUTCFullYear()}:${iso(ctx.now).slice(11, 19)} +0000`
+    const line = `${randomIp(ctx)} - - [${stamp}] "GET ${path} HTTP/1.1" ${status} ${randomInt(ctx, 0, 42_000)} "-" "${pick(ctx, agents)}" ${(ctx.random() * 0.4).toFixed(3)}`
     if (status !== 502) return [line]
     return [
-      `${slashed(say.now)} [error] 29#29: *${number(say, 1000, 99_999)} connect() failed (111: Connection refused) while connecting to upstream, client: ${address(say)}, server: shop, request: "GET ${path} HTTP/1.1", upstream: "http://10.96.21.64:8080${path}"`,
+      `${nginxTime(ctx.now)} [error] 29#29: *${randomInt(ctx, 1000, 99_999)} connect() failed (111: Connection refused) while connecting to upstream, client: ${randomIp(ctx)}, server: shop, request: "GET ${path} HTTP/1.1", upstream: "http://10.96.21.64:8080${path}"`,
       line,
     ]
   },
 }
 
-const slashed = (now: number): string => iso(now).slice(0, 19).replaceAll('-', '/').replace('T', ' ')
+const nginxTime = (now: number): string => iso(now).slice(0, 19).replaceAll('-', '/').replace('T', ' ')
 
-function klogLine(say: Saying, letter: 'I' | 'W' | 'E', file: string, text: string): string {
-  const at = iso(say.now)
+function klogLine(ctx: LogContext, letter: 'I' | 'W' | 'E', file: string, text: string): string {
+  const at = iso(ctx.now)
   const head = `${letter}${at.slice(5, 7)}${at.slice(8, 10)} ${at.slice(11, 23)}000`
   return `${head}       1 ${file}] ${text}`
 }
 
 /** klog output of a Kubernetes controller. */
-const klog: Voice = {
+const klog: LogProfile = {
   period: 7000,
-  begin: say => [
-    klogLine(say, 'I', 'main.go:71', '"Starting" version="v1.36.3" goVersion="go1.26.1"'),
-    klogLine(say, 'I', 'shared_informer.go:350', '"Waiting for caches to sync" controller="config"'),
-    klogLine(say, 'I', 'shared_informer.go:357', '"Caches are synced" controller="config"'),
+  startup: ctx => [
+    klogLine(ctx, 'I', 'main.go:71', '"Starting" version="v1.36.3" goVersion="go1.26.1"'),
+    klogLine(ctx, 'I', 'shared_informer.go:350', '"Waiting for caches to sync" controller="config"'),
+    klogLine(ctx, 'I', 'shared_informer.go:357', '"Caches are synced" controller="config"'),
   ],
-  goOn: say => {
-    const object = `${pick(say, ['shop', 'payments', 'platform'])}/${pick(say, ['web', 'cart', 'gateway', 'ledger'])}`
-    switch (number(say, 0, 9)) {
+  recurring: ctx => {
+    const object = `${pick(ctx, ['shop', 'payments', 'platform'])}/${pick(ctx, ['web', 'cart', 'gateway', 'ledger'])}`
+    switch (randomInt(ctx, 0, 9)) {
       case 0:
         return [
           klogLine(
-            say,
+            ctx,
             'W',
             'reflector.go:569',
-            `k8s.io/client-go/informers/factory.go:160: watch of *v1.EndpointSlice ended with: too old resource version: ${number(say, 480_000, 490_000)} (481516)`,
+            `k8s.io/client-go/informers/factory.go:160: watch of *v1.EndpointSlice ended with: too old resource version: ${randomInt(ctx, 480_000, 490_000)} (481516)`,
           ),
         ]
       case 1:
         return [
           klogLine(
-            say,
+            ctx,
             'E',
             'controller.go:142',
-            `"Reconciler error" err="Operation cannot be fulfilled on deployments.apps: the object has been modified; please apply your changes to the latest version" object="${object}" reconcileID="${hex(say, 8)}"`,
+            `"Reconciler error" err="Operation cannot be fulfilled on deployments.apps: the object has been modified; please apply your changes to the latest version" object="${object}" reconcileID="${randomHex(ctx, 8)}"`,
           ),
         ]
       default:
         return [
           klogLine(
-            say,
+            ctx,
             'I',
             'controller.go:98',
-            `"Reconciled" object="${object}" duration="${number(say, 2, 80)}ms"`,
+            `"Reconciled" object="${object}" duration="${randomInt(ctx, 2, 80)}ms"`,
           ),
         ]
     }
@@ -122,66 +122,69 @@ const klog: Voice = {
 }
 
 /** pino JSON lines, with numeric levels. */
-const pino: Voice = {
+const pino: LogProfile = {
   period: 2500,
-  begin: say => [pinoLine(say, 30, 'server listening', { port: 8080 })],
-  goOn: say => {
-    const req = { id: hex(say, 12), method: pick(say, ['GET', 'POST', 'PUT']), url: '/api/cart/items' }
-    const res = { statusCode: pick(say, [200, 200, 200, 201, 409]) }
-    switch (number(say, 0, 11)) {
+  startup: ctx => [pinoLine(ctx, 30, 'server listening', { port: 8080 })],
+  recurring: ctx => {
+    const req = { id: randomHex(ctx, 12), method: pick(ctx, ['GET', 'POST', 'PUT']), url: '/api/cart/items' }
+    const res = { statusCode: pick(ctx, [200, 200, 200, 201, 409]) }
+    switch (randomInt(ctx, 0, 11)) {
       case 0:
         return [
-          pinoLine(say, 50, 'could not reserve stock', {
+          pinoLine(ctx, 50, 'could not reserve stock', {
             req,
             err: { type: 'TimeoutError', message: 'catalog did not answer in 2000 ms' },
           }),
         ]
       case 1:
-        return [pinoLine(say, 40, 'retrying', { req, attempt: 2 })]
+        return [pinoLine(ctx, 40, 'retrying', { req, attempt: 2 })]
       case 2:
-        return [pinoLine(say, 20, 'cache miss', { key: `cart:${hex(say, 6)}` })]
+        return [pinoLine(ctx, 20, 'cache miss', { key: `cart:${randomHex(ctx, 6)}` })]
       default:
-        return [pinoLine(say, 30, 'request completed', { req, res, responseTime: number(say, 3, 240) })]
+        return [pinoLine(ctx, 30, 'request completed', { req, res, responseTime: randomInt(ctx, 3, 240) })]
     }
   },
 }
 
-function pinoLine({ now, pod }: Saying, level: number, msg: string, more: object): string {
-  return JSON.stringify({ level, time: now, pid: 1, hostname: pod, ...more, msg })
+function pinoLine({ now, pod }: LogContext, level: number, msg: string, fields: object): string {
+  return JSON.stringify({ level, time: now, pid: 1, hostname: pod, ...fields, msg })
 }
 
 /** zap JSON lines, with string levels. */
-const zap: Voice = {
+const zap: LogProfile = {
   period: 3500,
-  begin: say => [zapLine(say, 'info', 'catalog/main.go:41', 'listening', { addr: ':8080' })],
-  goOn: say => {
-    const product = pick(say, products)
-    switch (number(say, 0, 9)) {
+  startup: ctx => [zapLine(ctx, 'info', 'catalog/main.go:41', 'listening', { addr: ':8080' })],
+  recurring: ctx => {
+    const product = pick(ctx, products)
+    switch (randomInt(ctx, 0, 9)) {
       case 0:
         return [
-          zapLine(say, 'error', 'catalog/store.go:203', 'query failed', {
+          zapLine(ctx, 'error', 'catalog/store.go:203', 'query failed', {
             error: 'context deadline exceeded',
             product,
-            trace_id: hex(say, 16),
+            trace_id: randomHex(ctx, 16),
           }),
         ]
       case 1:
         return [
-          zapLine(say, 'warn', 'catalog/store.go:188', 'slow query', {
+          zapLine(ctx, 'warn', 'catalog/store.go:188', 'slow query', {
             product,
-            elapsed_ms: number(say, 500, 2400),
+            elapsed_ms: randomInt(ctx, 500, 2400),
           }),
         ]
       default:
         return [
-          zapLine(say, 'info', 'catalog/http.go:77', 'served', { product, elapsed_ms: number(say, 1, 60) }),
+          zapLine(ctx, 'info', 'catalog/http.go:77', 'served', {
+            product,
+            elapsed_ms: randomInt(ctx, 1, 60),
+          }),
         ]
     }
   },
 }
 
-function zapLine({ now }: Saying, level: string, caller: string, msg: string, more: object): string {
-  return JSON.stringify({ level, ts: iso(now), caller, msg, ...more })
+function zapLine({ now }: LogContext, level: string, caller: string, msg: string, fields: object): string {
+  return JSON.stringify({ level, ts: iso(now), caller, msg, ...fields })
 }
 
 const javaTrace = [
@@ -195,89 +198,91 @@ const javaTrace = [
   '\t... 12 more',
 ]
 
-const javaLine = ({ now }: Saying, level: string, logger: string, text: string): string =>
+const javaLine = ({ now }: LogContext, level: string, logger: string, text: string): string =>
   `${iso(now).slice(0, 23).replace('T', ' ')} ${level.padStart(5)} 1 --- [search] ${logger.padEnd(40)} : ${text}`
 
 /** A Java service with occasional stack traces. */
-const java: Voice = {
+const java: LogProfile = {
   period: 5000,
-  begin: say => [
+  startup: ctx => [
     javaLine(
-      say,
+      ctx,
       'INFO',
       'e.lanternfish.search.SearchApplication',
       'Starting SearchApplication using Java 21.0.9',
     ),
     javaLine(
-      say,
+      ctx,
       'INFO',
       'e.lanternfish.search.SearchApplication',
       'Started SearchApplication in 6.214 seconds',
     ),
   ],
-  goOn: say => {
-    if (say.random() < 0.06)
-      return [javaLine(say, 'ERROR', 'e.lanternfish.search.QueryPhase', 'Query failed'), ...javaTrace]
-    if (say.random() < 0.15)
+  recurring: ctx => {
+    if (ctx.random() < 0.06)
+      return [javaLine(ctx, 'ERROR', 'e.lanternfish.search.QueryPhase', 'Query failed'), ...javaTrace]
+    if (ctx.random() < 0.15)
       return [
         javaLine(
-          say,
+          ctx,
           'WARN',
           'e.lanternfish.search.MergePolicy',
-          `Merging ${number(say, 3, 12)} segments took ${number(say, 900, 4000)} ms`,
+          `Merging ${randomInt(ctx, 3, 12)} segments took ${randomInt(ctx, 900, 4000)} ms`,
         ),
       ]
     return [
       javaLine(
-        say,
+        ctx,
         'INFO',
         'e.lanternfish.search.QueryLog',
-        `q="${pick(say, products)}" hits=${number(say, 0, 300)} took=${number(say, 4, 190)}ms`,
+        `q="${pick(ctx, products)}" hits=${randomInt(ctx, 0, 300)} took=${randomInt(ctx, 4, 190)}ms`,
       ),
     ]
   },
 }
 
-const logfmt: Voice = {
+const logfmt: LogProfile = {
   period: 2000,
-  begin: ({ now }) => [`time=${iso(now)} level=INFO msg="gateway ready" port=8443 version=4.1.1`],
-  goOn: say => {
-    const payment = `pay_${hex(say, 10)}`
-    switch (number(say, 0, 9)) {
+  startup: ({ now }) => [`time=${iso(now)} level=INFO msg="gateway ready" port=8443 version=4.1.1`],
+  recurring: ctx => {
+    const payment = `pay_${randomHex(ctx, 10)}`
+    switch (randomInt(ctx, 0, 9)) {
       case 0:
         return [
-          `time=${iso(say.now)} level=ERROR msg="capture failed" payment=${payment} provider=tidepay code=card_declined`,
+          `time=${iso(ctx.now)} level=ERROR msg="capture failed" payment=${payment} provider=tidepay code=card_declined`,
         ]
       case 1:
         return [
-          `time=${iso(say.now)} level=WARN msg="provider slow" provider=tidepay elapsed=${number(say, 900, 2800)}ms`,
+          `time=${iso(ctx.now)} level=WARN msg="provider slow" provider=tidepay elapsed=${randomInt(ctx, 900, 2800)}ms`,
         ]
       case 2:
-        return [`time=${iso(say.now)} level=DEBUG msg="idempotency key seen before" key=${hex(say, 16)}`]
+        return [
+          `time=${iso(ctx.now)} level=DEBUG msg="idempotency key seen before" key=${randomHex(ctx, 16)}`,
+        ]
       default:
         return [
-          `time=${iso(say.now)} level=INFO msg="payment captured" payment=${payment} amount=${number(say, 500, 99_000)} currency=EUR elapsed=${number(say, 40, 420)}ms`,
+          `time=${iso(ctx.now)} level=INFO msg="payment captured" payment=${payment} amount=${randomInt(ctx, 500, 99_000)} currency=EUR elapsed=${randomInt(ctx, 40, 420)}ms`,
         ]
     }
   },
 }
 
 /** PostgreSQL-style checkpoint logs. */
-const database: Voice = {
+const database: LogProfile = {
   period: 12_000,
-  begin: ({ now }) => [
+  startup: ({ now }) => [
     `${iso(now).replace('T', ' ').replace('Z', '')} UTC [1] LOG:  starting ledger 8.3.1, 64-bit`,
     `${iso(now).replace('T', ' ').replace('Z', '')} UTC [1] LOG:  database system is ready to accept connections`,
   ],
-  goOn: say => {
-    const head = `${iso(say.now).replace('T', ' ').replace('Z', '')} UTC [${number(say, 30, 90)}]`
-    if (say.random() < 0.12)
+  recurring: ctx => {
+    const head = `${iso(ctx.now).replace('T', ' ').replace('Z', '')} UTC [${randomInt(ctx, 30, 90)}]`
+    if (ctx.random() < 0.12)
       return [
         `${head} ERROR:  deadlock detected`,
-        `${head} DETAIL:  Process ${number(say, 30, 60)} waits for ShareLock on transaction ${number(say, 9_000_000, 9_100_000)}.`,
+        `${head} DETAIL:  Process ${randomInt(ctx, 30, 60)} waits for ShareLock on transaction ${randomInt(ctx, 9_000_000, 9_100_000)}.`,
       ]
     return [
-      `${head} LOG:  checkpoint complete: wrote ${number(say, 20, 900)} buffers (${(say.random() * 3).toFixed(1)}%); write=${number(say, 2, 27)}.${number(say, 100, 999)} s`,
+      `${head} LOG:  checkpoint complete: wrote ${randomInt(ctx, 20, 900)} buffers (${(ctx.random() * 3).toFixed(1)}%); write=${randomInt(ctx, 2, 27)}.${randomInt(ctx, 100, 999)} s`,
     ]
   },
 }
@@ -285,65 +290,65 @@ const database: Voice = {
 const colors: Readonly<Record<string, number>> = { info: 32, warn: 33, error: 31, debug: 36 }
 
 /** Output with ANSI colors. */
-const colored: Voice = {
+const colored: LogProfile = {
   period: 6000,
-  begin: ({ now }) => [
+  startup: ({ now }) => [
     `\u001b[1mLog Agent v3.2.0\u001b[0m`,
     `[${iso(now)}] [\u001b[32m info\u001b[0m] [engine] started (pid=1)`,
   ],
-  goOn: say => {
-    const level = pick(say, ['info', 'info', 'info', 'info', 'warn', 'debug', 'error'])
+  recurring: ctx => {
+    const level = pick(ctx, ['info', 'info', 'info', 'info', 'warn', 'debug', 'error'])
     const text = {
-      info: `[input:tail] inotify_fs_add(): inode=${number(say, 10_000, 99_999)} watch_fd=${number(say, 1, 60)} name=/var/log/containers/${pick(say, ['web', 'cart', 'gateway'])}.log`,
-      warn: `[engine] failed to flush chunk '1-${hex(say, 8)}', retry in ${number(say, 5, 30)} seconds`,
-      debug: `[output:http] ${number(say, 20, 400)} records sent`,
+      info: `[input:tail] inotify_fs_add(): inode=${randomInt(ctx, 10_000, 99_999)} watch_fd=${randomInt(ctx, 1, 60)} name=/var/log/containers/${pick(ctx, ['web', 'cart', 'gateway'])}.log`,
+      warn: `[engine] failed to flush chunk '1-${randomHex(ctx, 8)}', retry in ${randomInt(ctx, 5, 30)} seconds`,
+      debug: `[output:http] ${randomInt(ctx, 20, 400)} records sent`,
       error: '[output:http] logs.lanternfish.example:443, HTTP status=\u001b[1m503\u001b[22m',
     }[level]
-    return [`[${iso(say.now)}] [\u001b[${colors[level]}m${level.padStart(5)}\u001b[0m] ${text}`]
+    return [`[${iso(ctx.now)}] [\u001b[${colors[level]}m${level.padStart(5)}\u001b[0m] ${text}`]
   },
 }
 
 /** CoreDNS query logs. */
-const dns: Voice = {
+const dns: LogProfile = {
   period: 9000,
-  begin: () => [
+  startup: () => [
     '.:53',
     '[INFO] plugin/reload: Running configuration SHA512 = 5a9c1f',
     'CoreDNS-1.12.1',
     'linux/amd64, go1.26.1, 707c7c1',
   ],
-  goOn: say => {
-    if (say.random() < 0.08)
+  recurring: ctx => {
+    if (ctx.random() < 0.08)
       return [
-        `[ERROR] plugin/errors: 2 tide.example. A: read udp ${address(say)}:${number(say, 30_000, 60_000)}->10.20.0.1:53: i/o timeout`,
+        `[ERROR] plugin/errors: 2 tide.example. A: read udp ${randomIp(ctx)}:${randomInt(ctx, 30_000, 60_000)}->10.20.0.1:53: i/o timeout`,
       ]
     return [
-      `[INFO] ${address(say)}:${number(say, 30_000, 60_000)} - ${number(say, 1, 65_535)} "A IN ${pick(say, ['catalog', 'ledger', 'search'])}.shop.svc.cluster.local. udp 53 false 512" NOERROR qr,aa,rd 104 0.000${number(say, 100, 400)}s`,
+      `[INFO] ${randomIp(ctx)}:${randomInt(ctx, 30_000, 60_000)} - ${randomInt(ctx, 1, 65_535)} "A IN ${pick(ctx, ['catalog', 'ledger', 'search'])}.shop.svc.cluster.local. udp 53 false 512" NOERROR qr,aa,rd 104 0.000${randomInt(ctx, 100, 400)}s`,
     ]
   },
 }
 
 /** Progress output that overwrites its line with carriage returns. */
-const job: Voice = {
+const job: LogProfile = {
   period: 1000,
-  begin: () => ['\u001b[36m==>\u001b[0m reading the queue'],
-  goOn: say => [
+  startup: () => ['\u001b[36m==>\u001b[0m reading the queue'],
+  recurring: ctx => [
     [0, 25, 50, 75, 100]
-      .map(done => `processing batch ${number(say, 100, 999)} ${String(done).padStart(3)} %`)
+      .map(done => `processing batch ${randomInt(ctx, 100, 999)} ${String(done).padStart(3)} %`)
       .join('\r'),
   ],
 }
 
 /** Always crashes at startup because its model file is missing. */
-const failing: Voice = {
+const failing: LogProfile = {
   period: 600,
-  begin: say => [
-    javaLine(say, 'INFO', 'e.lanternfish.fraud.FraudCheck', 'Starting FraudCheck v0.22.0'),
-    javaLine(say, 'INFO', 'e.lanternfish.fraud.ModelLoader', 'Loading model from /models/v7'),
+  startup: ctx => [
+    javaLine(ctx, 'INFO', 'e.lanternfish.fraud.FraudCheck', 'Starting FraudCheck v0.22.0'),
+    javaLine(ctx, 'INFO', 'e.lanternfish.fraud.ModelLoader', 'Loading model from /models/v7'),
   ],
-  goOn: () => [],
-  fail: say => [
-    javaLine(say, 'ERROR', 'e.lanternfish.fraud.FraudCheck', 'Could not start'),
+  recurring: () => [],
+  failure: ctx => [
+    javaLine(ctx, 'ERROR', 'e.lanternfish.fraud.FraudCheck', 'Could not start'),
     'java.io.FileNotFoundException: /models/v7/weights.bin (No such file or directory)',
     '\tat java.base/java.io.FileInputStream.open0(Native Method)',
     '\tat example.lanternfish.fraud.ModelLoader.read(ModelLoader.java:52)',
@@ -351,7 +356,7 @@ const failing: Voice = {
   ],
 }
 
-const voices: ReadonlyMap<string, Voice> = new Map([
+const profilesByContainer: ReadonlyMap<string, LogProfile> = new Map([
   ['web', nginx],
   ['cart', pino],
   ['catalog', zap],
@@ -365,6 +370,6 @@ const voices: ReadonlyMap<string, Voice> = new Map([
   ['fraud-check', failing],
 ])
 
-export function voiceOf(container: string): Voice {
-  return voices.get(container) ?? klog
+export function getLogProfile(container: string): LogProfile {
+  return profilesByContainer.get(container) ?? klog
 }

@@ -7,7 +7,7 @@ import { engineMessages } from './enginePolicies.ts'
 /** Simulated responses for the sample cluster's webhooks, which have no real backends. */
 
 const allowed = { type: 'answered', allowed: true } as const
-const simulated = (what: string): readonly string[] => [`simulated: ${what}`]
+const simulated = (message: string): readonly string[] => [`simulated: ${message}`]
 
 const template = ['spec', 'template', 'spec'] as const
 const containersOf = (object: unknown, ...path: readonly string[]): readonly unknown[] =>
@@ -37,7 +37,7 @@ const injectProxy: WebhookScript = ({ object }) => {
 }
 
 /** Annotates a Deployment's Pod template with the proxy version. */
-const markTemplate: WebhookScript = ({ object }) => {
+const annotateTemplate: WebhookScript = ({ object }) => {
   const annotation = 'sidecar.lanternfish.example/proxy'
   const annotations = fieldsOf(at(object, 'spec', 'template', 'metadata', 'annotations'))
   if (at(annotations, annotation) !== undefined) return allowed
@@ -57,11 +57,11 @@ const markTemplate: WebhookScript = ({ object }) => {
 
 /** Denies images from unapproved registries. */
 const guardImages: WebhookScript = ({ object }) => {
-  const foreign = containersOf(object, 'spec').find(
+  const disallowed = containersOf(object, 'spec').find(
     container => !/^(registry\.lanternfish\.example|registry\.k8s\.io)\//.test(text(at(container, 'image'))),
   )
-  if (foreign === undefined) return allowed
-  const message = `image ${text(at(foreign, 'image'))} is not from an allowed registry`
+  if (disallowed === undefined) return allowed
+  const message = `image ${text(at(disallowed, 'image'))} is not from an allowed registry`
   return {
     type: 'answered',
     allowed: false,
@@ -120,7 +120,7 @@ const checkConstraints: WebhookScript = ({ object }) => {
 /** Keyed by webhook name. Other webhooks allow every request. */
 export const sampleWebhooks: ReadonlyMap<string, WebhookScript> = new Map([
   ['proxy.sidecar.lanternfish.example', injectProxy],
-  ['defaults.sidecar.lanternfish.example', markTemplate],
+  ['defaults.sidecar.lanternfish.example', annotateTemplate],
   ['images.guard.lanternfish.example', guardImages],
   ['workloads.guard.lanternfish.example', guardWorkloads],
   ['vpol.validate.kyverno.svc-fail', requireOwner],

@@ -1,7 +1,7 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
 import { withManagers } from './managedFields.ts'
-import { type Described, days, make } from './objects.ts'
+import { days, makeObject, type ObjectFields } from './objects.ts'
 import { caBundle } from './platform.ts'
 
 type Webhook = Readonly<Record<string, unknown>> & { readonly name: string; readonly clientConfig: object }
@@ -13,7 +13,7 @@ export function webhook(
   name: string,
   clientConfig: object,
   rules: readonly object[],
-  more: Readonly<Record<string, unknown>> = {},
+  overrides: Readonly<Record<string, unknown>> = {},
 ): Webhook {
   return {
     name: `${name}.${suffix}`,
@@ -26,7 +26,7 @@ export function webhook(
     sideEffects: 'None',
     timeoutSeconds: 10,
     admissionReviewVersions: ['v1'],
-    ...more,
+    ...overrides,
   }
 }
 
@@ -39,13 +39,13 @@ export const rule = (
   apiGroups: readonly string[],
   resources: readonly string[],
   operations: readonly string[],
-  more: object = {},
+  overrides: object = {},
 ): object => ({
   apiGroups,
   apiVersions: ['v1'],
   operations,
   resources,
-  ...more,
+  ...overrides,
 })
 
 const writes = ['CREATE', 'UPDATE']
@@ -62,16 +62,16 @@ export function addWebhooks(builder: SampleBuilder): void {
     name: string,
     age: number,
     webhooks: readonly Webhook[],
-    described: Described = {},
+    fields: ObjectFields = {},
   ): void => {
     const created = builder.ago(age * days)
-    const object = make(kind, '', name, created, {
+    const object = makeObject(kind, '', name, created, {
       labels: { team: 'platform' },
       generation: 3,
-      ...described,
+      ...fields,
       webhooks,
     })
-    builder.add(owned(object, webhooks, created, builder.ago(Math.min(age, 20) * days)))
+    builder.add(withFieldManagers(object, webhooks, created, builder.ago(Math.min(age, 20) * days)))
   }
   add('ValidatingWebhookConfiguration', 'policy-guard', 260, policyGuard(builder))
   add('ValidatingWebhookConfiguration', 'image-signatures', 40, imageSignatures(builder))
@@ -99,11 +99,11 @@ export function addWebhooks(builder: SampleBuilder): void {
 }
 
 /** Argo CD applies the configuration; cert-manager's injector fills in the bundles. */
-function owned(
+function withFieldManagers(
   object: KubeObject,
   webhooks: readonly Webhook[],
   created: number,
-  injected: number,
+  injectedAt: number,
 ): KubeObject {
   const { labels, annotations } = object.metadata
   const applied = webhooks.map(hook => ({
@@ -118,11 +118,14 @@ function owned(
       manager: 'argocd-controller',
       operation: 'Apply',
       at: created,
-      of: { metadata: { labels, ...(annotations === undefined ? {} : { annotations }) }, webhooks: applied },
+      fields: {
+        metadata: { labels, ...(annotations === undefined ? {} : { annotations }) },
+        webhooks: applied,
+      },
     },
     ...(bundles.length === 0
       ? []
-      : [{ manager: 'cert-manager-cainjector', at: injected, of: { webhooks: bundles } }]),
+      : [{ manager: 'cert-manager-cainjector', at: injectedAt, fields: { webhooks: bundles } }]),
   ])
 }
 

@@ -1,16 +1,16 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
 import { withManagers } from './managedFields.ts'
-import { make, minutes, ownerReference, stamp, suffixOf } from './objects.ts'
-import { type ContainerChoice, makePod, type PodState, podName, podSpec } from './pods.ts'
+import { makeObject, minutes, ownerReference, stableSuffix, toTimestamp } from './objects.ts'
+import { type ContainerOptions, makePod, type PodState, podName, podSpec } from './pods.ts'
 
-export interface WorkloadChoice {
+export interface WorkloadOptions {
   readonly namespace: string
   readonly name: string
   readonly team: string
   /** Milliseconds since it was first applied. */
   readonly age: number
-  readonly container: Omit<ContainerChoice, 'image'>
+  readonly container: Omit<ContainerOptions, 'image'>
   /** Image without its tag. */
   readonly image: string
   /** Tags that were rolled out, oldest first; the last one runs now. */
@@ -22,89 +22,92 @@ export interface WorkloadChoice {
   readonly labels?: Readonly<Record<string, string>>
 }
 
-const running: PodState = { is: 'running' }
+const running: PodState = { type: 'running' }
 
 export function appLabels({
   name,
   team,
   labels = {},
-}: Pick<WorkloadChoice, 'name' | 'team' | 'labels'>): Record<string, string> {
+}: Pick<WorkloadOptions, 'name' | 'team' | 'labels'>): Record<string, string> {
   return { 'app.kubernetes.io/name': name, 'app.kubernetes.io/part-of': team, team, ...labels }
 }
 
-export function selectorOf(choice: { readonly name: string }): Record<string, string> {
-  return { 'app.kubernetes.io/name': choice.name }
+export function selectorOf(workload: { readonly name: string }): Record<string, string> {
+  return { 'app.kubernetes.io/name': workload.name }
 }
 
 /** Adds a Deployment with its current and past ReplicaSets and its Pods. */
-export function addDeployment(builder: SampleBuilder, choice: WorkloadChoice): KubeObject {
-  const deployment = makeDeployment(builder, choice)
+export function addDeployment(builder: SampleBuilder, workload: WorkloadOptions): KubeObject {
+  const deployment = makeDeployment(builder, workload)
   builder.add(deployment)
-  for (const [index] of choice.tags.entries()) {
-    const isCurrent = index === choice.tags.length - 1
-    const set = makeReplicaSet(builder, deployment, choice, index, isCurrent)
+  for (const [index] of workload.tags.entries()) {
+    const isCurrent = index === workload.tags.length - 1
+    const set = makeReplicaSet(builder, deployment, workload, index, isCurrent)
     builder.add(set)
     if (!isCurrent) continue
-    for (let pod = 0; pod < choice.replicas; pod++)
-      builder.add(makeReplica(builder, set, choice, pod, choice.states?.[pod] ?? running))
+    for (let pod = 0; pod < workload.replicas; pod++)
+      builder.add(makeReplica(builder, set, workload, pod, workload.states?.[pod] ?? running))
   }
   return deployment
 }
 
 /** Returns the time when the rollout of `tags[index]` started. */
-export function rolledOut(builder: SampleBuilder, { age, tags }: WorkloadChoice, index: number): number {
+export function rolloutTime(builder: SampleBuilder, { age, tags }: WorkloadOptions, index: number): number {
   return builder.ago(
     Math.round(age / (1 + index * 3) - (index === 0 ? 0 : (tags.length - index) * 7 * minutes)),
   )
 }
 
-export function containerOf(choice: WorkloadChoice, tag: string): ContainerChoice {
-  return { ...choice.container, image: `${choice.image}:${tag}` }
+export function makeContainer(workload: WorkloadOptions, tag: string): ContainerOptions {
+  return { ...workload.container, image: `${workload.image}:${tag}` }
 }
 
-export function readyCount({ replicas, states = [] }: WorkloadChoice): number {
+export function readyCount({ replicas, states = [] }: WorkloadOptions): number {
   let ready = 0
-  for (let index = 0; index < replicas; index++) if ((states[index] ?? running).is === 'running') ready++
+  for (let index = 0; index < replicas; index++) if ((states[index] ?? running).type === 'running') ready++
   return ready
 }
 
-export function templateOf(choice: WorkloadChoice, tag: string): object {
-  return { metadata: { labels: appLabels(choice) }, spec: podSpec(containerOf(choice, tag), choice.spec) }
+export function makePodTemplate(workload: WorkloadOptions, tag: string): object {
+  return {
+    metadata: { labels: appLabels(workload) },
+    spec: podSpec(makeContainer(workload, tag), workload.spec),
+  }
 }
 
-export function makeDeployment(builder: SampleBuilder, choice: WorkloadChoice): KubeObject {
-  const { namespace, name, replicas, tags, age } = choice
+export function makeDeployment(builder: SampleBuilder, workload: WorkloadOptions): KubeObject {
+  const { namespace, name, replicas, tags, age } = workload
   const created = builder.ago(age)
-  const updated = rolledOut(builder, choice, tags.length - 1)
+  const updated = rolloutTime(builder, workload, tags.length - 1)
   const annotations = { 'deployment.kubernetes.io/revision': String(tags.length) }
   const spec = {
     replicas,
-    selector: { matchLabels: selectorOf(choice) },
-    template: templateOf(choice, tags.at(-1) ?? ''),
+    selector: { matchLabels: selectorOf(workload) },
+    template: makePodTemplate(workload, tags.at(-1) ?? ''),
     strategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: '25%', maxSurge: '25%' } },
     revisionHistoryLimit: 10,
     progressDeadlineSeconds: 600,
   }
-  const labels = appLabels(choice)
-  const object = make('Deployment', namespace, name, created, {
+  const labels = appLabels(workload)
+  const object = makeObject('Deployment', namespace, name, created, {
     labels,
     annotations,
     generation: tags.length + 1,
     spec,
   })
-  const status = deploymentStatus(object, replicas, readyCount(choice), created, updated)
+  const status = deploymentStatus(object, replicas, readyCount(workload), created, updated)
   return withManagers({ ...object, status }, [
     {
-      manager: choice.manager ?? 'argocd-controller',
-      operation: choice.manager === undefined ? 'Apply' : 'Update',
+      manager: workload.manager ?? 'argocd-controller',
+      operation: workload.manager === undefined ? 'Apply' : 'Update',
       at: updated,
-      of: { metadata: { labels }, spec },
+      fields: { metadata: { labels }, spec },
     },
     {
       manager: 'kube-controller-manager',
       subresource: 'status',
       at: updated + 20_000,
-      of: { metadata: { annotations }, status },
+      fields: { metadata: { annotations }, status },
     },
   ])
 }
@@ -118,11 +121,11 @@ export function deploymentStatus(
 ): object {
   const isAvailable = ready >= Math.ceil(replicas * 0.75)
   const set = `${object.metadata.name}`
-  const condition = (type: string, holds: boolean, reason: string, message: string): object => ({
+  const condition = (type: string, isTrue: boolean, reason: string, message: string): object => ({
     type,
-    status: holds ? 'True' : 'False',
-    lastUpdateTime: stamp(updated + 20_000),
-    lastTransitionTime: stamp(type === 'Progressing' ? created : updated + 20_000),
+    status: isTrue ? 'True' : 'False',
+    lastUpdateTime: toTimestamp(updated + 20_000),
+    lastTransitionTime: toTimestamp(type === 'Progressing' ? created : updated + 20_000),
     reason,
     message,
   })
@@ -159,40 +162,40 @@ export function deploymentStatus(
 }
 
 export function templateHash(namespace: string, name: string, tag: string): string {
-  return suffixOf(10, 'template', namespace, name, tag)
+  return stableSuffix(10, 'template', namespace, name, tag)
 }
 
 export function makeReplicaSet(
   builder: SampleBuilder,
   deployment: KubeObject,
-  choice: WorkloadChoice,
+  workload: WorkloadOptions,
   index: number,
   isCurrent: boolean,
 ): KubeObject {
-  const { namespace, name, replicas, tags } = choice
+  const { namespace, name, replicas, tags } = workload
   const tag = tags[index] ?? ''
   const hash = templateHash(namespace, name, tag)
-  const labels = { ...appLabels(choice), 'pod-template-hash': hash }
-  const created = rolledOut(builder, choice, index)
-  const wanted = isCurrent ? replicas : 0
-  const ready = isCurrent ? readyCount(choice) : 0
+  const labels = { ...appLabels(workload), 'pod-template-hash': hash }
+  const created = rolloutTime(builder, workload, index)
+  const desired = isCurrent ? replicas : 0
+  const ready = isCurrent ? readyCount(workload) : 0
   const annotations = {
     'deployment.kubernetes.io/desired-replicas': String(replicas),
     'deployment.kubernetes.io/max-replicas': String(replicas + Math.ceil(replicas / 4)),
     'deployment.kubernetes.io/revision': String(index + 1),
   }
   const spec = {
-    replicas: wanted,
-    selector: { matchLabels: { ...selectorOf(choice), 'pod-template-hash': hash } },
-    template: { metadata: { labels }, spec: podSpec(containerOf(choice, tag), choice.spec) },
+    replicas: desired,
+    selector: { matchLabels: { ...selectorOf(workload), 'pod-template-hash': hash } },
+    template: { metadata: { labels }, spec: podSpec(makeContainer(workload, tag), workload.spec) },
   }
   const status = {
-    replicas: wanted,
-    ...(wanted === 0 ? {} : { fullyLabeledReplicas: wanted }),
+    replicas: desired,
+    ...(desired === 0 ? {} : { fullyLabeledReplicas: desired }),
     ...(ready === 0 ? {} : { readyReplicas: ready, availableReplicas: ready }),
     observedGeneration: isCurrent ? 1 : 2,
   }
-  const object = make('ReplicaSet', namespace, `${name}-${hash}`, created, {
+  const object = makeObject('ReplicaSet', namespace, `${name}-${hash}`, created, {
     labels,
     annotations,
     owner: deployment,
@@ -204,32 +207,32 @@ export function makeReplicaSet(
     {
       manager: 'kube-controller-manager',
       at: created,
-      of: { metadata: { annotations, labels, ownerReferences: [ownerReference(deployment)] }, spec },
+      fields: { metadata: { annotations, labels, ownerReferences: [ownerReference(deployment)] }, spec },
     },
-    { manager: 'kube-controller-manager', subresource: 'status', at: created + 15_000, of: { status } },
+    { manager: 'kube-controller-manager', subresource: 'status', at: created + 15_000, fields: { status } },
   ])
 }
 
 export function makeReplica(
   builder: SampleBuilder,
   set: KubeObject,
-  choice: WorkloadChoice,
+  workload: WorkloadOptions,
   index: number,
   state: PodState,
   created?: number,
 ): KubeObject {
-  const tag = choice.tags.at(-1) ?? ''
-  const spec = podSpec(containerOf(choice, tag), choice.spec)
-  const born = created ?? Date.parse(set.metadata.creationTimestamp ?? '') + 1000 + index * 2000
+  const tag = workload.tags.at(-1) ?? ''
+  const spec = podSpec(makeContainer(workload, tag), workload.spec)
+  const createdAt = created ?? Date.parse(set.metadata.creationTimestamp ?? '') + 1000 + index * 2000
   const labels = {
-    ...appLabels(choice),
-    'pod-template-hash': templateHash(choice.namespace, choice.name, tag),
+    ...appLabels(workload),
+    'pod-template-hash': templateHash(workload.namespace, workload.name, tag),
   }
-  const container = containerOf(choice, tag)
+  const container = makeContainer(workload, tag)
   return makePod(builder, {
-    namespace: choice.namespace,
+    namespace: workload.namespace,
     name: podName(set, index),
-    created: born,
+    created: createdAt,
     owner: set,
     labels,
     spec,

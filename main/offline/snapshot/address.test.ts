@@ -5,7 +5,7 @@ import { createServer, type Server } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { privateAddress, removeStale } from './address.ts'
+import { createPrivateAddress, removeStaleSockets } from './address.ts'
 
 let folder: string
 let server: Server
@@ -20,7 +20,7 @@ afterEach(async () => {
 })
 
 /** Simulates a process that was killed while listening. */
-async function leaveBehind(name: string): Promise<void> {
+async function createStaleSocket(name: string): Promise<void> {
   await mkdir(join(folder, name))
   const child = spawn(process.execPath, [
     '-e',
@@ -28,14 +28,14 @@ async function leaveBehind(name: string): Promise<void> {
     join(folder, name, 'api.sock'),
   ])
   await new Promise(resolve => child.stdout.once('data', resolve))
-  const ended = new Promise(resolve => child.once('exit', resolve))
+  const exited = new Promise(resolve => child.once('exit', resolve))
   child.kill('SIGKILL')
-  await ended
+  await exited
 }
 
 // Windows uses named pipes, which leave nothing behind.
 it.skipIf(process.platform === 'win32')('removes only the socket folders of killed processes', async () => {
-  await leaveBehind('gatehouse-aB3dE6')
+  await createStaleSocket('gatehouse-aB3dE6')
   await mkdir(join(folder, 'gatehouse-served'))
   await new Promise<void>(resolve => server.listen(join(folder, 'gatehouse-served', 'api.sock'), resolve))
   await mkdir(join(folder, 'gatehouse-empty1'))
@@ -44,13 +44,13 @@ it.skipIf(process.platform === 'win32')('removes only the socket folders of kill
   await mkdir(join(folder, 'gatehouse-bundle-aB3dE6'))
   await writeFile(join(folder, 'gatehouse-afile1'), '')
   await symlink(join(folder, 'gatehouse-foreig'), join(folder, 'gatehouse-alink1'))
-  const kept = (await readdir(folder)).filter(name => name !== 'gatehouse-aB3dE6')
-  const address = await privateAddress(folder)
+  const expected = (await readdir(folder)).filter(name => name !== 'gatehouse-aB3dE6')
+  const address = await createPrivateAddress(folder)
   await expect.poll(() => existsSync(join(folder, 'gatehouse-aB3dE6'))).toBe(false)
   await address.remove()
-  expect((await readdir(folder)).sort()).toEqual(kept.sort())
+  expect((await readdir(folder)).sort()).toEqual(expected.sort())
 })
 
 it('ignores a folder that cannot be listed', async () => {
-  await removeStale(join(folder, 'none'))
+  await removeStaleSockets(join(folder, 'none'))
 })

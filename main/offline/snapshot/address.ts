@@ -5,19 +5,19 @@ import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-export interface Address {
+export interface SocketAddress {
   readonly socketPath: string
   /** Removes the socket's folder. Idempotent. */
   remove(): Promise<void>
 }
 
 /** The size of `sun_path` on macOS, the smallest of any platform, minus the trailing NUL. */
-const longestPath = 103
+const maxSocketPathBytes = 103
 
 const socketName = 'api.sock'
 
 /** Parent folders that this process has already checked for stale sockets. */
-const swept = new Set<string>()
+const cleanedParents = new Set<string>()
 
 /** Folders to remove if the process exits without stopping its servers. */
 const folders = new Set<string>()
@@ -29,16 +29,16 @@ process.once('exit', () => {
  * Creates an address private to this user: a socket in a folder with mode 0700 (set by mkdtemp), or a named
  * pipe with a random name.
  */
-export async function privateAddress(parent: string): Promise<Address> {
+export async function createPrivateAddress(parent: string): Promise<SocketAddress> {
   if (process.platform === 'win32') {
     const socketPath = `\\\\.\\pipe\\gatehouse-${randomBytes(16).toString('hex')}`
     return { socketPath, remove: () => Promise.resolve() }
   }
-  const fits = Buffer.byteLength(join(parent, 'gatehouse-XXXXXX', socketName)) <= longestPath
-  const place = fits ? parent : tmpdir()
-  if (!swept.has(place)) void removeStale(place)
-  swept.add(place)
-  const folder = await mkdtemp(join(place, 'gatehouse-'))
+  const fits = Buffer.byteLength(join(parent, 'gatehouse-XXXXXX', socketName)) <= maxSocketPathBytes
+  const baseDir = fits ? parent : tmpdir()
+  if (!cleanedParents.has(baseDir)) void removeStaleSockets(baseDir)
+  cleanedParents.add(baseDir)
+  const folder = await mkdtemp(join(baseDir, 'gatehouse-'))
   folders.add(folder)
   return {
     socketPath: join(folder, socketName),
@@ -53,14 +53,14 @@ export async function privateAddress(parent: string): Promise<Address> {
  * Removes this user's socket folders left by killed processes. Empty folders are skipped, because another
  * process may be about to listen there.
  */
-export async function removeStale(parent: string): Promise<void> {
+export async function removeStaleSockets(parent: string): Promise<void> {
   for (const name of await readdir(parent).catch(() => [])) {
     if (!/^gatehouse-[A-Za-z0-9]{6}$/.test(name)) continue
     const folder = join(parent, name)
     try {
-      const [found, content] = [await lstat(folder), await readdir(folder)]
-      const isOurs = found.isDirectory() && found.uid === process.getuid?.()
-      if (!isOurs || content.join() !== socketName) continue
+      const [stats, content] = [await lstat(folder), await readdir(folder)]
+      const isOwnedByUser = stats.isDirectory() && stats.uid === process.getuid?.()
+      if (!isOwnedByUser || content.join() !== socketName) continue
       const socketPath = join(folder, socketName)
       if (!(await isAbandoned(socketPath))) continue
       await unlink(socketPath)

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { memoryShare } from './memory.ts'
+import { getMemoryLimit } from './memory.ts'
 
 vi.mock('node:os', () => ({ totalmem: () => 16e9, freemem: () => 100e6 }))
 
@@ -10,5 +10,5 @@ it.each([
 ])('ignores free memory, and respects a container limit of %d bytes', (limit, expected) => {
   const spy = vi.spyOn(process, 'constrainedMemory').mockReturnValue(limit)
   onTestFinished(() => spy.mockRestore())
-  expect(memoryShare()).toBe(expected)
+  expect(getMemoryLimit()).toBe(expected)
 })

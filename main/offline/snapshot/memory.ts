@@ -4,6 +4,6 @@ import { totalmem } from 'node:os'
  * Returns the bytes available to a snapshot: half of the machine's or container's memory. Free memory is
  * unreliable, because macOS excludes reclaimable pages and often reports about 100 MB.
  */
-export function memoryShare(): number {
+export function getMemoryLimit(): number {
   return Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY) / 2
 }

@@ -1,9 +1,9 @@
-import { type Sample, startSample } from './start.ts'
+import { type SampleServer, startSample } from './start.ts'
 
 /** Starts the sample cluster on first use. */
 export class SampleCluster {
   readonly #log: (text: string) => void
-  #starting: Promise<Sample> | null = null
+  #startPromise: Promise<SampleServer> | null = null
 
   constructor(log: (text: string) => void) {
     this.#log = log
@@ -15,20 +15,20 @@ export class SampleCluster {
   }
 
   async socketPath(): Promise<string> {
-    const starting = this.#starting ?? startSample({ log: this.#log })
-    this.#starting = starting
+    const startPromise = this.#startPromise ?? startSample({ log: this.#log })
+    this.#startPromise = startPromise
     try {
-      return (await starting).socketPath
+      return (await startPromise).socketPath
     } catch (error) {
       // Allow a retry, since the failure may be temporary (a full disk, for example).
-      if (this.#starting === starting) this.#starting = null
+      if (this.#startPromise === startPromise) this.#startPromise = null
       throw error
     }
   }
 
   async stop(): Promise<void> {
     // A failed start leaves nothing to stop, and its caller already received the error.
-    const sample = await this.#starting?.catch(() => null)
+    const sample = await this.#startPromise?.catch(() => null)
     await sample?.stop()
   }
 }

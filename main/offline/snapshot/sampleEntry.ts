@@ -13,8 +13,8 @@ export const sampleEntry: ContextEntry = {
   signIn: { type: 'none' },
   namespace: 'shop',
   isCurrent: false,
-  isProtected: false,
-  colour: 7,
-  borrowed: [],
+  isReadOnly: false,
+  color: 7,
+  mergeNotes: [],
   needsConsent: false,
 }

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { build } from 'esbuild'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { ask, askJson, openWatch } from '#main/offline/simulator/server/testClient.ts'
+import { getJson, openWatch, sendRequest } from '#main/offline/simulator/server/testClient.ts'
 import { startBench } from '#test/bench/changingCluster.ts'
 import { startSample } from './start.ts'
 
@@ -24,43 +24,43 @@ afterEach(() => rm(folder, { recursive: true }))
 
 it('serves the sample from a private socket folder and removes it on stop', async () => {
   const sample = await startSample({ folder })
-  const made = dirname(sample.socketPath)
-  if (hasSocketFolder) expect(statSync(made).mode & 0o777).toBe(0o700)
-  expect(await askJson(sample.socketPath, '/version')).toMatchObject({
+  const socketDir = dirname(sample.socketPath)
+  if (hasSocketFolder) expect(statSync(socketDir).mode & 0o777).toBe(0o700)
+  expect(await getJson(sample.socketPath, '/version')).toMatchObject({
     gitVersion: expect.stringMatching(/-sample$/),
   })
-  const map = '/api/v1/namespaces/shop/configmaps/feature-flags'
-  const deleted = await ask(sample.socketPath, map, { method: 'DELETE' })
+  const configMapPath = '/api/v1/namespaces/shop/configmaps/feature-flags'
+  const deleted = await sendRequest(sample.socketPath, configMapPath, { method: 'DELETE' })
   expect(JSON.parse(deleted.text)).toMatchObject({ status: 'Success' })
-  expect((await ask(sample.socketPath, map)).status).toBe(404)
+  expect((await sendRequest(sample.socketPath, configMapPath)).status).toBe(404)
   const watch = openWatch(sample.socketPath, '/api/v1/pods?watch=1')
-  await watch.until(20)
+  await watch.waitForLines(20)
   await Promise.all([sample.stop(), sample.stop()])
   await watch.ended
-  if (hasSocketFolder) expect(existsSync(made)).toBe(false)
+  if (hasSocketFolder) expect(existsSync(socketDir)).toBe(false)
   expect(await readdir(folder)).toEqual([])
 })
 
 it('makes no changes in static mode', async () => {
-  const sample = await startSample({ folder, still: true })
-  const versionNow = async () =>
+  const sample = await startSample({ folder, isStatic: true })
+  const getResourceVersion = async () =>
     (
-      await askJson<{ readonly metadata: { readonly resourceVersion: string } }>(
+      await getJson<{ readonly metadata: { readonly resourceVersion: string } }>(
         sample.socketPath,
         '/api/v1/pods?limit=1',
       )
     ).metadata.resourceVersion
-  const before = await versionNow()
+  const before = await getResourceVersion()
   await new Promise(resolve => setTimeout(resolve, 300))
-  expect(await versionNow()).toBe(before)
+  expect(await getResourceVersion()).toBe(before)
   await sample.stop()
 })
 
 it('falls back to the temp directory if the socket path is too long', async () => {
-  const deep = join(folder, 'x'.repeat(100))
-  const sample = await startSample({ folder: deep, still: true })
-  expect(sample.socketPath.startsWith(deep)).toBe(false)
-  expect((await ask(sample.socketPath, '/healthz')).text).toBe('ok')
+  const longPath = join(folder, 'x'.repeat(100))
+  const sample = await startSample({ folder: longPath, isStatic: true })
+  expect(sample.socketPath.startsWith(longPath)).toBe(false)
+  expect((await sendRequest(sample.socketPath, '/healthz')).text).toBe('ok')
   await sample.stop()
 })
 
@@ -93,10 +93,10 @@ it('finds its worker and schemas when bundled', async () => {
     },
   })
   await cp(join(here, '../simulator/schemas'), join(folder, 'out/schemas'), { recursive: true })
-  for (const how of ['stop', 'just end']) {
-    const { stdout } = await promisify(execFile)(process.execPath, [join(folder, 'out/entry.js'), how])
+  for (const exitMode of ['stop', 'just end']) {
+    const { stdout } = await promisify(execFile)(process.execPath, [join(folder, 'out/entry.js'), exitMode])
     expect(stdout.trim()).toMatch(hasSocketFolder ? /api\.sock$/ : /\\pipe\\gatehouse-/)
-    if (hasSocketFolder) expect(existsSync(dirname(stdout.trim())), how).toBe(false)
+    if (hasSocketFolder) expect(existsSync(dirname(stdout.trim())), exitMode).toBe(false)
   }
 })
 
@@ -118,7 +118,7 @@ it('the benchmark server changes Pods and exits when stdin closes', async () => 
     socketPath,
     '/api/v1/pods?watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true',
   )
-  const lines = await watch.until(400)
+  const lines = await watch.waitForLines(400)
   expect(lines.filter(({ type }) => type === 'MODIFIED').length).toBeGreaterThan(100)
   child.stdin.end()
   await exited
@@ -127,7 +127,7 @@ it('the benchmark server changes Pods and exits when stdin closes', async () => 
 
 it('the benchmark server expires old watches after compaction', async () => {
   const bench = await startBench({ pods: 20, changesPerSecond: 2000, folder })
-  const { metadata } = await askJson<{ readonly metadata: { readonly resourceVersion: string } }>(
+  const { metadata } = await getJson<{ readonly metadata: { readonly resourceVersion: string } }>(
     bench.socketPath,
     '/api/v1/pods?limit=1',
   )

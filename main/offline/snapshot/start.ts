@@ -1,13 +1,13 @@
 import { tmpdir } from 'node:os'
 import { spawnWorker } from '#main/platform/workers/spawn.ts'
-import { privateAddress } from './address.ts'
-import { defaultWorkerUrl, type FromWorker, type WorkerStart } from './threads.ts'
+import { createPrivateAddress } from './address.ts'
+import { defaultWorkerUrl, type SnapshotWorkerData, type SnapshotWorkerMessage } from './threads.ts'
 
 export interface SampleOptions {
   /** Parent of the socket's private folder. Defaults to the system temp directory. */
   readonly folder?: string
   /** Disables background changes, for screenshots and deterministic tests. */
-  readonly still?: boolean
+  readonly isStatic?: boolean
   /** Random seed for simulated changes. */
   readonly seed?: number
   /** Overrides the worker script. */
@@ -16,7 +16,7 @@ export interface SampleOptions {
   readonly log?: (message: string) => void
 }
 
-export interface Sample {
+export interface SampleServer {
   /** Unix socket, or named pipe on Windows, at which the API is served over HTTP/1.1. */
   readonly socketPath: string
   /** Stops the worker and removes the socket's folder. Idempotent. */
@@ -24,12 +24,12 @@ export interface Sample {
 }
 
 /** Starts the sample cluster in a worker thread. On failure, cleans up and rejects. */
-export async function startSample(options: SampleOptions = {}): Promise<Sample> {
-  const address = await privateAddress(options.folder ?? tmpdir())
-  const start: WorkerStart = {
-    serves: 'sample',
+export async function startSample(options: SampleOptions = {}): Promise<SampleServer> {
+  const address = await createPrivateAddress(options.folder ?? tmpdir())
+  const workerData: SnapshotWorkerData = {
+    mode: 'sample',
     socketPath: address.socketPath,
-    still: options.still ?? false,
+    isStatic: options.isStatic ?? false,
     seed: options.seed ?? 1,
   }
   const ready = Promise.withResolvers<void>()
@@ -37,13 +37,13 @@ export async function startSample(options: SampleOptions = {}): Promise<Sample> 
   const worker = spawnWorker({
     url: options.workerUrl ?? defaultWorkerUrl,
     memoryMb: 2048,
-    data: start,
+    data: workerData,
     onExit: error => {
       ready.reject(error)
       if (!isStopped) options.log?.(`The sample cluster stopped: ${String(error)}`)
     },
   })
-  worker.on('message', (message: FromWorker) => {
+  worker.on('message', (message: SnapshotWorkerMessage) => {
     if (message.kind === 'ready') ready.resolve()
     else if (message.kind === 'log') options.log?.(message.text)
   })

@@ -2,15 +2,15 @@ import { workerUrl } from '#main/platform/workers/spawn.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { SnapshotProblem } from '#shared/ipc/index.ts'
 
-export type WorkerStart =
+export type SnapshotWorkerData =
   | {
-      readonly serves: 'sample'
+      readonly mode: 'sample'
       readonly socketPath: string
-      readonly still: boolean
+      readonly isStatic: boolean
       readonly seed: number
     }
   | {
-      readonly serves: 'dump'
+      readonly mode: 'dump'
       readonly socketPath: string
       readonly paths: readonly string[]
       /** Display name used in messages. */
@@ -19,34 +19,34 @@ export type WorkerStart =
       readonly assumeComplete?: boolean
     }
 
-export interface DumpProgress {
+export interface SnapshotLoadProgress {
   readonly files: number
   readonly objects: number
   readonly bytes: number
   readonly bytesTotal: number | null
 }
 
-export interface DumpReport {
+export interface SnapshotLoadReport {
   readonly problems: readonly SnapshotProblem[]
   readonly problemCount: number
   readonly notes: readonly string[]
   readonly warnings?: readonly string[]
 }
 
-export type FromWorker =
+export type SnapshotWorkerMessage =
   | { readonly kind: 'ready' }
   | { readonly kind: 'log'; readonly text: string }
-  | { readonly kind: 'progress'; readonly progress: DumpProgress }
+  | { readonly kind: 'progress'; readonly progress: SnapshotLoadProgress }
   | {
       readonly kind: 'read'
       readonly files: number
       readonly objects: number
       readonly kinds: number
-      readonly held: readonly string[]
-      readonly newest: number
+      readonly includedKinds: readonly string[]
+      readonly latestTimestamp: number
       readonly isDamaged: boolean
-      readonly report: DumpReport
+      readonly report: SnapshotLoadReport
     }
-  | { readonly kind: 'failed'; readonly error: AppErrorBody; readonly report: DumpReport }
+  | { readonly kind: 'failed'; readonly error: AppErrorBody; readonly report: SnapshotLoadReport }
 
 export const defaultWorkerUrl: URL = workerUrl(import.meta.url, 'snapshot-worker')

@@ -1,49 +1,54 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { systemClock } from '#shared/async/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
-import type { FromWorker, WorkerStart } from './threads.ts'
+import type { SnapshotWorkerData, SnapshotWorkerMessage } from './threads.ts'
 
 // Serves the sample cluster or one snapshot until the worker is terminated.
 const port = parentPort
 if (port === null) throw new Error('the in-memory server runs in a worker thread')
-const tell = (message: FromWorker): void => port.postMessage(message)
-const start = workerData as WorkerStart
+const postMessage = (message: SnapshotWorkerMessage): void => port.postMessage(message)
+const options = workerData as SnapshotWorkerData
 
-switch (start.serves) {
+switch (options.mode) {
   case 'sample':
-    await serveSample(start)
+    await serveSample(options)
     break
   case 'dump': {
     // Import lazily so that each worker loads only the code for its mode.
-    const { serveDump } = await import('./reading/index.ts')
-    await serveDump(start, tell)
+    const { serveSnapshot } = await import('./reading/index.ts')
+    await serveSnapshot(options, postMessage)
     break
   }
   default:
-    assertNever(start)
+    assertNever(options)
 }
 
 async function serveSample({
   socketPath,
-  still,
+  isStatic,
   seed,
-}: Extract<WorkerStart, { readonly serves: 'sample' }>): Promise<void> {
-  const { measure, metricsKinds, samplePodLogs, sampleStore, sampleWebhooks, startSampleLife } = await import(
-    '#main/offline/sample/index.ts'
-  )
+}: Extract<SnapshotWorkerData, { readonly mode: 'sample' }>): Promise<void> {
+  const {
+    updateMetrics,
+    metricsKinds,
+    samplePodLogs,
+    createSampleStore,
+    sampleWebhooks,
+    startSampleActivity,
+  } = await import('#main/offline/sample/index.ts')
   const { createSnapshotServer } = await import('#main/offline/simulator/server/index.ts')
-  const store = sampleStore(systemClock.now())
-  measure(store, systemClock.now())
+  const store = createSampleStore(systemClock.now())
+  updateMetrics(store, systemClock.now())
   const server = createSnapshotServer(store, {
     versionSuffix: 'sample',
     kinds: metricsKinds,
     dryRuns: { webhooks: sampleWebhooks },
-    takesWrites: true,
+    isWritable: true,
     seed,
     logs: samplePodLogs(systemClock),
-    log: text => tell({ kind: 'log', text }),
+    log: text => postMessage({ kind: 'log', text }),
   })
-  if (!still) startSampleLife(store, systemClock, { seed, isTended: server.isTended })
+  if (!isStatic) startSampleActivity(store, systemClock, { seed, isManaged: server.isManaged })
   await server.listen(socketPath)
-  tell({ kind: 'ready' })
+  postMessage({ kind: 'ready' })
 }

@@ -6,7 +6,7 @@ import type { BundlePreview } from '#shared/ipc/index.ts'
 import type { BundleEntry } from './bundleContent.ts'
 import { writeNewFile } from './newFile.ts'
 
-interface Prepared {
+interface PreparedBundle {
   readonly id: number
   readonly entries: readonly BundleEntry[]
   readonly fileName: string
@@ -16,28 +16,36 @@ interface Prepared {
 export class SupportBundles {
   readonly #folder: string
   readonly #now: () => number
-  readonly #gather: (hidesNames: boolean) => readonly BundleEntry[]
-  #prepared: Prepared | null = null
-  #ids = 0
+  readonly #collect: (hidesNames: boolean) => readonly BundleEntry[]
+  #prepared: PreparedBundle | null = null
+  #lastId = 0
 
   /**
    * @param folder the suggested output folder
    * @param collect builds the redacted files
    */
-  constructor(folder: string, now: () => number, gather: (hidesNames: boolean) => readonly BundleEntry[]) {
+  constructor(folder: string, now: () => number, collect: (hidesNames: boolean) => readonly BundleEntry[]) {
     this.#folder = folder
     this.#now = now
-    this.#gather = gather
+    this.#collect = collect
   }
 
   prepare(hidesNames: boolean): BundlePreview {
-    const entries = this.#gather(hidesNames)
-    const stamp = new Date(this.#now()).toISOString().slice(0, 19).replaceAll(/[-:]/g, '').replace('T', '-')
-    const prepared = { id: ++this.#ids, entries, fileName: `gatehouse-support-${stamp}.tar.gz` }
+    const entries = this.#collect(hidesNames)
+    const timestamp = new Date(this.#now())
+      .toISOString()
+      .slice(0, 19)
+      .replaceAll(/[-:]/g, '')
+      .replace('T', '-')
+    const prepared = { id: ++this.#lastId, entries, fileName: `gatehouse-support-${timestamp}.tar.gz` }
     this.#prepared = prepared
     return {
       id: prepared.id,
-      files: entries.map(({ name, what, text }) => ({ name, what, bytes: Buffer.byteLength(text) })),
+      files: entries.map(({ name, description, text }) => ({
+        name,
+        description,
+        bytes: Buffer.byteLength(text),
+      })),
       hidesNames,
       folder: this.#folder,
       fileName: prepared.fileName,
@@ -46,7 +54,7 @@ export class SupportBundles {
 
   /** @throws AppError `gone` if a newer bundle has replaced this one, or the file does not exist */
   text(id: number, name: string): string {
-    const entry = this.#find(id).entries.find(each => each.name === name)
+    const entry = this.#find(id).entries.find(file => file.name === name)
     if (entry === undefined)
       throw new AppError({ kind: 'gone', message: `The support bundle has no file named ${name}.` })
     return entry.text
@@ -58,17 +66,21 @@ export class SupportBundles {
    */
   async write(id: number, folder: string): Promise<string> {
     const { entries, fileName } = this.#find(id)
-    const bytes = await archive(entries, fileName.replace(/\.tar\.gz$/, ''), new Date(this.#now()))
-    return writeNewFile({ folder, name: fileName, content: bytes, what: 'The support bundle' })
+    const bytes = await createArchive(entries, fileName.replace(/\.tar\.gz$/, ''), new Date(this.#now()))
+    return writeNewFile({ folder, name: fileName, content: bytes, description: 'The support bundle' })
   }
 
-  #find(id: number): Prepared {
+  #find(id: number): PreparedBundle {
     if (this.#prepared?.id === id) return this.#prepared
     throw new AppError({ kind: 'gone', message: 'This support bundle has expired. Create it again.' })
   }
 }
 
-async function archive(entries: readonly BundleEntry[], folder: string, mtime: Date): Promise<Uint8Array> {
+async function createArchive(
+  entries: readonly BundleEntry[],
+  folder: string,
+  mtime: Date,
+): Promise<Uint8Array> {
   const tar = pack()
   for (const { name, text } of entries) tar.entry({ name: `${folder}/${name}`, mode: 0o600, mtime }, text)
   tar.finalize()

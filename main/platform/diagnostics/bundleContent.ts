@@ -2,21 +2,21 @@ import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
 import { availableParallelism, release, totalmem } from 'node:os'
 import type {
   AppInfo,
-  ConnectionFigures,
+  ConnectionStats,
   ContextEntry,
   ContextTimings,
   Discovery,
   KubeconfigFile,
-  ProcessFigures,
+  ProcessStats,
   SessionState,
 } from '#shared/ipc/index.ts'
-import { NameHiding } from './hideNames.ts'
+import { Anonymizer } from './hideNames.ts'
 import type { KnownSecrets } from './knownSecrets.ts'
 import { redact, redactText } from './redact.ts'
 
 export interface BundleEntry {
   readonly name: string
-  readonly what: string
+  readonly description: string
   readonly text: string
 }
 
@@ -25,7 +25,7 @@ export interface BundleContext {
   readonly entry: ContextEntry
   readonly session: SessionState | null
   readonly discovery: Discovery | null
-  readonly figures: ConnectionFigures | null
+  readonly figures: ConnectionStats | null
 }
 
 export interface BundleSources {
@@ -34,52 +34,53 @@ export interface BundleSources {
   readonly contexts: readonly BundleContext[]
   readonly files: readonly KubeconfigFile[]
   readonly timings: readonly ContextTimings[]
-  readonly process: ProcessFigures
+  readonly process: ProcessStats
   readonly secrets: KnownSecrets
 }
 
 /** Only the end of the log is included, up to this size. */
-const mostLogBytes = 2_000_000
+const maxLogBytes = 2_000_000
 
 /**
  * Builds the files of a support bundle. They contain no credentials, kubeconfig contents or cluster objects.
  */
 export function bundleEntries(sources: BundleSources, hidesNames: boolean): readonly BundleEntry[] {
-  const hiding = hidesNames ? hidingOf(sources) : null
-  const json = (value: unknown): string => `${JSON.stringify(hiding?.tree(value) ?? value, null, 2)}\n`
+  const anonymizer = hidesNames ? createAnonymizer(sources) : null
+  const json = (value: unknown): string =>
+    `${JSON.stringify(anonymizer?.anonymizeJson(value) ?? value, null, 2)}\n`
   const { info } = sources
   const files: readonly BundleEntry[] = [
     {
       name: 'versions.json',
-      what: 'Versions of Gatehouse, its runtime and the operating system',
-      text: json(versionsOf(info)),
+      description: 'Versions of Gatehouse, its runtime and the operating system',
+      text: json(collectVersions(info)),
     },
     {
       name: 'settings.json',
-      what: 'Settings, without kubeconfig contents',
+      description: 'Settings, without kubeconfig contents',
       text: json(redact(sources.settings)),
     },
     {
       name: 'contexts.json',
-      what: 'Contexts, connection states, API resource counts and kubeconfig paths',
+      description: 'Contexts, connection states, API resource counts and kubeconfig paths',
       text: json(
         redact({ contexts: sources.contexts.map(contextSummary), files: sources.files.map(fileSummary) }),
       ),
     },
     {
       name: 'timings.json',
-      what: 'Recent requests: method, path, status and duration, without headers or bodies',
-      text: json(redact(sources.timings.map(timings => withoutNames(timings, hiding)))),
+      description: 'Recent requests: method, path, status and duration, without headers or bodies',
+      text: json(redact(sources.timings.map(timings => anonymizeTimings(timings, anonymizer)))),
     },
-    { name: 'process.json', what: 'Memory usage and event loop delay', text: json(sources.process) },
-    { name: 'log.jsonl', what: 'Recent log entries', text: logText(info.logFile, hiding) },
+    { name: 'process.json', description: 'Memory usage and event loop delay', text: json(sources.process) },
+    { name: 'log.jsonl', description: 'Recent log entries', text: readLog(info.logFile, anonymizer) },
   ]
   const all = [readme(files, hidesNames, info), ...files]
   // A final pass over the serialized text catches secrets that field-level redaction missed.
   return all.map(file => ({ ...file, text: sources.secrets.mask(redactText(file.text)) }))
 }
 
-function versionsOf(info: AppInfo): unknown {
+function collectVersions(info: AppInfo): unknown {
   const { electron, chrome, v8, openssl } = process.versions
   return {
     gatehouse: info.version,
@@ -98,7 +99,7 @@ function versionsOf(info: AppInfo): unknown {
 }
 
 function contextSummary({ entry, session, discovery, figures }: BundleContext): unknown {
-  const { id, name, source, origin, cluster, server, user, signIn, namespace, isProtected, problem } = entry
+  const { id, name, source, origin, cluster, server, user, signIn, namespace, isReadOnly, problem } = entry
   return {
     id,
     name,
@@ -110,7 +111,7 @@ function contextSummary({ entry, session, discovery, figures }: BundleContext): 
     // Report only the type, since an exec plugin's command can contain a personal path.
     signIn: signIn.type,
     namespace,
-    isProtected,
+    isProtected: isReadOnly,
     ...(problem === undefined ? {} : { problem: problem.kind }),
     session,
     figures,
@@ -142,37 +143,37 @@ function fileSummary({ path, from, contexts, problem }: KubeconfigFile): unknown
   return { path, from, contexts, ...(problem === undefined ? {} : { problem: problem.kind }) }
 }
 
-function withoutNames(timings: ContextTimings, hiding: NameHiding | null): ContextTimings {
-  if (hiding === null) return timings
-  const hidden = (request: ContextTimings['requests'][number]) => ({
+function anonymizeTimings(timings: ContextTimings, anonymizer: Anonymizer | null): ContextTimings {
+  if (anonymizer === null) return timings
+  const anonymize = (request: ContextTimings['requests'][number]) => ({
     ...request,
-    path: hiding.path(request.path),
+    path: anonymizer.anonymizePath(request.path),
   })
-  return { ...timings, requests: timings.requests.map(hidden), streams: timings.streams.map(hidden) }
+  return { ...timings, requests: timings.requests.map(anonymize), streams: timings.streams.map(anonymize) }
 }
 
 /** Reads the rotated and current logs, oldest first. Lines that are not JSON are omitted. */
-function logText(file: string, hiding: NameHiding | null): string {
-  const whole = [`${file}.1`, file].map(name => tailOf(name, mostLogBytes)).join('')
-  const text = whole.slice(-mostLogBytes)
-  const lines = text.slice(whole.length > mostLogBytes ? text.indexOf('\n') + 1 : 0).split('\n')
+function readLog(file: string, anonymizer: Anonymizer | null): string {
+  const combined = [`${file}.1`, file].map(name => readTail(name, maxLogBytes)).join('')
+  const text = combined.slice(-maxLogBytes)
+  const lines = text.slice(combined.length > maxLogBytes ? text.indexOf('\n') + 1 : 0).split('\n')
   return lines
     .filter(line => line !== '')
-    .map(line => `${printedLine(line, hiding)}\n`)
+    .map(line => `${sanitizeLine(line, anonymizer)}\n`)
     .join('')
 }
 
-function printedLine(line: string, hiding: NameHiding | null): string {
+function sanitizeLine(line: string, anonymizer: Anonymizer | null): string {
   try {
     const { level, time, ...rest } = JSON.parse(line) as Readonly<Record<string, unknown>>
     const safe = redact(rest)
-    return JSON.stringify({ level, time, ...((hiding?.tree(safe) ?? safe) as object) })
+    return JSON.stringify({ level, time, ...((anonymizer?.anonymizeJson(safe) ?? safe) as object) })
   } catch {
     return JSON.stringify({ msg: '[omitted a line that is not JSON]' })
   }
 }
 
-function tailOf(file: string, bytes: number): string {
+function readTail(file: string, bytes: number): string {
   let handle: number
   try {
     handle = openSync(file, 'r')
@@ -189,41 +190,42 @@ function tailOf(file: string, bytes: number): string {
   }
 }
 
-function hidingOf({ contexts, files, settings }: BundleSources): NameHiding {
-  const hiding = new NameHiding()
+function createAnonymizer({ contexts, files, settings }: BundleSources): Anonymizer {
+  const anonymizer = new Anonymizer()
   for (const { entry, session, discovery } of contexts) {
     if (entry.origin === 'sample') continue
-    for (const { group } of discovery?.resources ?? []) if (isCustom(group)) hiding.add('group', group)
-    hiding.add('file', entry.source)
-    hiding.add('context', entry.name)
-    hiding.add('cluster', entry.cluster)
-    hiding.add('user', entry.user)
-    hiding.add('server', entry.server)
-    hiding.add('server', hostOf(entry.server))
-    hiding.add('namespace', entry.namespace)
-    hiding.add('user', session?.userName ?? '')
+    for (const { group } of discovery?.resources ?? []) if (isCustom(group)) anonymizer.add('group', group)
+    anonymizer.add('file', entry.source)
+    anonymizer.add('context', entry.name)
+    anonymizer.add('cluster', entry.cluster)
+    anonymizer.add('user', entry.user)
+    anonymizer.add('server', entry.server)
+    anonymizer.add('server', hostOf(entry.server))
+    anonymizer.add('namespace', entry.namespace)
+    anonymizer.add('user', session?.userName ?? '')
   }
-  for (const { path } of files) hiding.add('file', path)
-  addPaths(hiding, settings)
-  return hiding
+  for (const { path } of files) anonymizer.add('file', path)
+  addSettingNames(anonymizer, settings)
+  return anonymizer
 }
 
 /** Registers the paths, aliases, patterns and namespaces in the settings for anonymization. */
-function addPaths(hiding: NameHiding, settings: unknown): void {
+function addSettingNames(anonymizer: Anonymizer, settings: unknown): void {
   if (typeof settings !== 'object' || settings === null) return
   const { kubeconfigPaths, protectedContexts, confirmTyping, ...others } = settings as Readonly<
     Record<string, unknown>
   >
   const { namespaces, usedNamespaces, defaultNamespaces, contextAliases } = others
-  for (const path of textsIn(kubeconfigPaths)) hiding.add('file', path)
-  for (const alias of textsIn(contextAliases)) hiding.add('context', alias)
-  for (const pattern of textsIn([protectedContexts, confirmTyping])) hiding.add('context', pattern)
-  for (const name of textsIn([namespaces, usedNamespaces, defaultNamespaces])) hiding.add('namespace', name)
+  for (const path of collectStrings(kubeconfigPaths)) anonymizer.add('file', path)
+  for (const alias of collectStrings(contextAliases)) anonymizer.add('context', alias)
+  for (const pattern of collectStrings([protectedContexts, confirmTyping])) anonymizer.add('context', pattern)
+  for (const name of collectStrings([namespaces, usedNamespaces, defaultNamespaces]))
+    anonymizer.add('namespace', name)
 }
 
-function textsIn(value: unknown): readonly string[] {
+function collectStrings(value: unknown): readonly string[] {
   if (typeof value === 'string') return [value]
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : []
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(collectStrings) : []
 }
 
 function hostOf(server: string): string {
@@ -245,8 +247,8 @@ function readme(files: readonly BundleEntry[], hidesNames: boolean, info: AppInf
     'This bundle contains no credentials, kubeconfig contents or cluster objects.',
     names,
     '',
-    ...files.map(({ name, what }) => `${name}: ${what}.`),
+    ...files.map(({ name, description }) => `${name}: ${description}.`),
     '',
   ]
-  return { name: 'README.txt', what: 'Description of this bundle', text: text.join('\n') }
+  return { name: 'README.txt', description: 'Description of this bundle', text: text.join('\n') }
 }

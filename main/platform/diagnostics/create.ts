@@ -2,21 +2,21 @@ import { existsSync } from 'node:fs'
 import { homedir } from 'node:os'
 import path from 'node:path'
 import type { Clock } from '#shared/async/index.ts'
-import type { AppInfo, ConnectionFigures, HandlersOf, KubeconfigFile } from '#shared/ipc/index.ts'
+import type { AppInfo, ConnectionStats, HandlersOf, KubeconfigFile } from '#shared/ipc/index.ts'
 import { SupportBundles } from './bundle.ts'
 import { type BundleContext, bundleEntries } from './bundleContent.ts'
 import { diagnosticsHandlers } from './handlers.ts'
 import { KnownSecrets } from './knownSecrets.ts'
 import { createLog, type Log } from './log.ts'
-import { LogMemory } from './logMemory.ts'
-import { secretsOfEnvironment } from './looksSecret.ts'
-import { ProcessWatch } from './processFigures.ts'
+import { LogBuffer } from './logMemory.ts'
+import { findSecretsInEnv } from './looksSecret.ts'
+import { ProcessMonitor } from './processFigures.ts'
 import { Recorder } from './recorder.ts'
 
 /** Accessors through which diagnostics read the engine's current state. */
-export interface DiagnosticsQuestions {
+export interface DiagnosticsProviders {
   readonly info: AppInfo
-  readonly figures: () => readonly ConnectionFigures[]
+  readonly connectionStats: () => readonly ConnectionStats[]
   readonly openWatches: () => number
   readonly settings: () => unknown
   readonly contexts: () => readonly BundleContext[]
@@ -28,7 +28,7 @@ export interface Diagnostics {
   /** Credentials added here are masked in all later log lines and support bundles. */
   readonly secrets: KnownSecrets
   readonly recorder: Recorder
-  handlers(questions: DiagnosticsQuestions): HandlersOf<'diagnostics'>
+  handlers(providers: DiagnosticsProviders): HandlersOf<'diagnostics'>
 }
 
 /** @param logFile created on the first write */
@@ -39,34 +39,34 @@ export function createDiagnostics(options: {
 }): Diagnostics {
   const { logFile, clock } = options
   const secrets = new KnownSecrets()
-  secrets.add(...secretsOfEnvironment(options.env))
-  const memory = new LogMemory()
-  const log = createLog(logFile, { secrets, also: memory })
+  secrets.add(...findSecretsInEnv(options.env))
+  const memory = new LogBuffer()
+  const log = createLog(logFile, { secrets, extraSink: memory })
   const recorder = new Recorder(clock, secrets)
-  const handlers = (questions: DiagnosticsQuestions): HandlersOf<'diagnostics'> => {
-    const { info, figures } = questions
-    const process = new ProcessWatch(questions.openWatches)
-    const gather = (hidesNames: boolean) => {
-      const open = new Set(figures().map(({ context }) => context))
+  const handlers = (providers: DiagnosticsProviders): HandlersOf<'diagnostics'> => {
+    const { info, connectionStats } = providers
+    const process = new ProcessMonitor(providers.openWatches)
+    const collect = (hidesNames: boolean) => {
+      const open = new Set(connectionStats().map(({ context }) => context))
       const sources = {
         info,
-        settings: questions.settings(),
-        contexts: questions.contexts(),
-        files: questions.files(),
-        timings: recorder.contexts.map(context => recorder.timingsOf(context, open.has(context))),
+        settings: providers.settings(),
+        contexts: providers.contexts(),
+        files: providers.files(),
+        timings: recorder.contexts.map(context => recorder.getTimings(context, open.has(context))),
         process: process.read(),
         secrets,
       }
       return bundleEntries(sources, hidesNames)
     }
-    const bundles = new SupportBundles(proposedFolder(), () => clock.now(), gather)
-    return diagnosticsHandlers({ log, clock, info, figures, memory, recorder, process, bundles })
+    const bundles = new SupportBundles(defaultBundleFolder(), () => clock.now(), collect)
+    return diagnosticsHandlers({ log, clock, info, connectionStats, memory, recorder, process, bundles })
   }
   return { log, secrets, recorder, handlers }
 }
 
 /** A visible folder, so that the user can easily find the bundle. */
-function proposedFolder(): string {
+function defaultBundleFolder(): string {
   const downloads = path.join(homedir(), 'Downloads')
   return existsSync(downloads) ? downloads : homedir()
 }

@@ -7,7 +7,7 @@ import { systemClock } from '#shared/async/index.ts'
 import { createDiagnostics } from './create.ts'
 import { createLog } from './log.ts'
 import { redact, redactText } from './redact.ts'
-import { rotatingFile } from './rotation.ts'
+import { createRotatingFile } from './rotation.ts'
 
 const key = generateKeyPairSync('ec', {
   namedCurve: 'P-256',
@@ -15,7 +15,7 @@ const key = generateKeyPairSync('ec', {
   privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
 }).privateKey
 const jwt = `${Buffer.from('{"alg":"RS256"}').toString('base64url')}.${Buffer.from('{"sub":"x"}').toString('base64url')}.c2lnbmF0dXJl`
-const planted = 'pl4nted-s3cret-value'
+const secretValue = 'pl4nted-s3cret-value'
 
 const secret = {
   apiVersion: 'v1',
@@ -23,61 +23,64 @@ const secret = {
   metadata: {
     name: 'db',
     annotations: {
-      'kubectl.kubernetes.io/last-applied-configuration': `{"kind":"Secret","data":{"p":"${planted}"}}`,
+      'kubectl.kubernetes.io/last-applied-configuration': `{"kind":"Secret","data":{"p":"${secretValue}"}}`,
     },
   },
-  data: { password: planted, other: planted },
-  stringData: { x: planted },
+  data: { password: secretValue, other: secretValue },
+  stringData: { x: secretValue },
 }
 
 const cases: readonly (readonly [string, string, Record<string, unknown>?])[] = [
-  ['a bearer header in text', `sent Authorization: Bearer ${planted}`],
-  ['a basic header in text', `authorization: Basic ${planted}`],
-  ['a header field', 'request', { headers: { Authorization: `Bearer ${planted}` } }],
+  ['a bearer header in text', `sent Authorization: Bearer ${secretValue}`],
+  ['a basic header in text', `authorization: Basic ${secretValue}`],
+  ['a header field', 'request', { headers: { Authorization: `Bearer ${secretValue}` } }],
   [
     'token fields in any naming style',
     'x',
-    { idToken: planted, 'refresh-token': planted, access_token: planted },
+    { idToken: secretValue, 'refresh-token': secretValue, access_token: secretValue },
   ],
-  ['a password field', 'x', { user: { password: planted } }],
-  ['a token in a URL', `GET /x?token=${planted}&a=b`],
-  ['credentials in a proxy URL', `via http://me:${planted}@proxy:3128/`],
+  ['a password field', 'x', { user: { password: secretValue } }],
+  ['a token in a URL', `GET /x?token=${secretValue}&a=b`],
+  ['credentials in a proxy URL', `via http://me:${secretValue}@proxy:3128/`],
   ['a Secret object', 'x', { object: secret }],
   ['Secrets in a list', 'x', { items: [secret, [secret]] }],
   ['a Secret as JSON text', JSON.stringify(secret)],
   ['a Secret as escaped JSON text', JSON.stringify(JSON.stringify(secret))],
-  ['a Secret as YAML', `kind: Secret\nmetadata:\n  name: a\ndata:\n  a: ${planted}\n  b: ${planted}\n`],
-  ['an error with a cause', 'x', { error: new Error('a', { cause: new Error(`token: ${planted}`) }) }],
-  ['a kubeconfig client key', `client-key-data: ${planted}`],
-  ['a SecretList', 'x', { list: { kind: 'SecretList', items: [{ data: { a: planted } }] } }],
+  [
+    'a Secret as YAML',
+    `kind: Secret\nmetadata:\n  name: a\ndata:\n  a: ${secretValue}\n  b: ${secretValue}\n`,
+  ],
+  ['an error with a cause', 'x', { error: new Error('a', { cause: new Error(`token: ${secretValue}`) }) }],
+  ['a kubeconfig client key', `client-key-data: ${secretValue}`],
+  ['a SecretList', 'x', { list: { kind: 'SecretList', items: [{ data: { a: secretValue } }] } }],
   [
     'a SecretList as JSON text',
-    JSON.stringify({ kind: 'SecretList', items: [{ metadata: {}, data: { a: `a{${planted}` } }] }),
+    JSON.stringify({ kind: 'SecretList', items: [{ metadata: {}, data: { a: `a{${secretValue}` } }] }),
   ],
   [
     'a SecretList as YAML',
-    `kind: SecretList\nitems:\n- data:\n    a: ${planted}\n  metadata: {}\n- stringData:\n    b: ${planted}`,
+    `kind: SecretList\nitems:\n- data:\n    a: ${secretValue}\n  metadata: {}\n- stringData:\n    b: ${secretValue}`,
   ],
   [
     'a Secret block scalar with an empty line',
-    `kind: Secret\nstringData:\n  a: |\n    line\n\n    ${planted}\ntype: Opaque`,
+    `kind: Secret\nstringData:\n  a: |\n    line\n\n    ${secretValue}\ntype: Opaque`,
   ],
-  ['a quoted password of several words', `password: "my ${planted} phrase"`],
-  ['a quoted password with a quote in it', `clientSecret: "a\\"${planted}"`],
-  ['a password with punctuation', `{"password":"ab,${planted};c}"}`],
-  ['an escaped password with punctuation', JSON.stringify(`{"password":"ab, ${planted};c}"}`)],
-  ['a password of several words as YAML', `user:\n  password: my ${planted} phrase`],
-  ['a bare password with a comma', `password=ab,${planted} x`],
-  ['a password with a semicolon in a connection string', `Server=a;Password=ab;${planted};Database=x`],
-  ['a URL password with an at sign', `https://user:p@${planted}@host/x`],
-  ['a URL password with a slash', `https://user:p/${planted}@host/x`],
-  ['a custom auth header in text', `X-Auth-Token: ${planted.slice(0, 8)} ${planted}`],
-  ['custom auth header fields', 'x', { headers: { 'X-Auth-Token': planted, 'x-api-key': planted } }],
-  ['a variable', `DB_PASS=${planted} PGPASSWORD='a ${planted}' DB_PWD="${planted}"`],
-  ['variables', 'x', { env: { DB_PASS: planted, DB_PASSWORD: planted, webhookToken: planted } }],
-  ['a Slack token', `xoxb-123456789012-${planted}`],
-  ['an invalid value in single quotes', `Invalid value: '${planted}'`],
-  ['kubeconfig fields', 'x', { user: { 'client-key-data': planted, clientKeyData: planted } }],
+  ['a quoted password of several words', `password: "my ${secretValue} phrase"`],
+  ['a quoted password with a quote in it', `clientSecret: "a\\"${secretValue}"`],
+  ['a password with punctuation', `{"password":"ab,${secretValue};c}"}`],
+  ['an escaped password with punctuation', JSON.stringify(`{"password":"ab, ${secretValue};c}"}`)],
+  ['a password of several words as YAML', `user:\n  password: my ${secretValue} phrase`],
+  ['a bare password with a comma', `password=ab,${secretValue} x`],
+  ['a password with a semicolon in a connection string', `Server=a;Password=ab;${secretValue};Database=x`],
+  ['a URL password with an at sign', `https://user:p@${secretValue}@host/x`],
+  ['a URL password with a slash', `https://user:p/${secretValue}@host/x`],
+  ['a custom auth header in text', `X-Auth-Token: ${secretValue.slice(0, 8)} ${secretValue}`],
+  ['custom auth header fields', 'x', { headers: { 'X-Auth-Token': secretValue, 'x-api-key': secretValue } }],
+  ['a variable', `DB_PASS=${secretValue} PGPASSWORD='a ${secretValue}' DB_PWD="${secretValue}"`],
+  ['variables', 'x', { env: { DB_PASS: secretValue, DB_PASSWORD: secretValue, webhookToken: secretValue } }],
+  ['a Slack token', `xoxb-123456789012-${secretValue}`],
+  ['an invalid value in single quotes', `Invalid value: '${secretValue}'`],
+  ['kubeconfig fields', 'x', { user: { 'client-key-data': secretValue, clientKeyData: secretValue } }],
 ]
 
 test.each(cases.map(([name, message, fields]) => ({ name, message, fields })))(
@@ -86,7 +89,7 @@ test.each(cases.map(([name, message, fields]) => ({ name, message, fields })))(
     const lines: string[] = []
     createLog({ write: line => void lines.push(line) }).info(message, fields)
     expect(lines).toHaveLength(1)
-    expect(lines[0]).not.toContain(planted)
+    expect(lines[0]).not.toContain(secretValue)
     expect(JSON.parse(lines[0]!)).toMatchObject({ level: 30 })
   },
 )
@@ -144,7 +147,7 @@ test('logs circular references and byte arrays', () => {
 test('creates the file with mode 0600 and rotates it by size, keeping two backups', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'log-'))
   const file = path.join(folder, 'logs', 'gatehouse.log')
-  const log = createLog(file, { maximumBytes: 500 })
+  const log = createLog(file, { maxBytes: 500 })
   for (let i = 0; i < 60; i++) log.info(`line ${i}`)
   log.close()
   expect(readdirSync(path.dirname(file)).sort()).toEqual([
@@ -158,7 +161,7 @@ test('creates the file with mode 0600 and rotates it by size, keeping two backup
 })
 
 /** Returns the size and line count of the log and its backups, newest first. */
-function filesOf(file: string): readonly { readonly size: number; readonly lines: number }[] {
+function statLogFiles(file: string): readonly { readonly size: number; readonly lines: number }[] {
   return [file, `${file}.1`, `${file}.2`]
     .filter(name => existsSync(name))
     .map(name => ({ size: statSync(name).size, lines: readFileSync(name, 'utf8').split('\n').length - 1 }))
@@ -167,14 +170,14 @@ function filesOf(file: string): readonly { readonly size: number; readonly lines
 test('fills each file before rotating, even after many rotations', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'log-'))
   const file = path.join(folder, 'gatehouse.log')
-  const sink = rotatingFile(file, 1000)
+  const sink = createRotatingFile(file, 1000)
   const line = `${'x'.repeat(99)}\n`
   for (let index = 0; index < 500; index++) sink.write(line)
   sink.close?.()
-  const [present, ...older] = filesOf(file)
-  expect(present!.lines).toBeGreaterThan(0)
+  const [current, ...backups] = statLogFiles(file)
+  expect(current!.lines).toBeGreaterThan(0)
   // The line that exceeds the limit is the last one in its file.
-  expect(older).toEqual([
+  expect(backups).toEqual([
     { size: 1100, lines: 11 },
     { size: 1100, lines: 11 },
   ])
@@ -185,7 +188,7 @@ test('rotates an already full log once, on the first write', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'log-'))
   const file = path.join(folder, 'gatehouse.log')
   writeFileSync(file, 'y'.repeat(4000))
-  const sink = rotatingFile(file, 1000)
+  const sink = createRotatingFile(file, 1000)
   for (let index = 0; index < 3; index++) sink.write('line\n')
   sink.close?.()
   expect(readFileSync(file, 'utf8')).toBe('line\n'.repeat(3))
@@ -198,11 +201,11 @@ test('appends to an existing log after reopening', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'log-'))
   const file = path.join(folder, 'gatehouse.log')
   for (let start = 0; start < 12; start++) {
-    const sink = rotatingFile(file, 1000)
+    const sink = createRotatingFile(file, 1000)
     sink.write(`${'x'.repeat(99)}\n`)
     sink.close?.()
   }
-  expect(filesOf(file)).toEqual([
+  expect(statLogFiles(file)).toEqual([
     { size: 100, lines: 1 },
     { size: 1100, lines: 11 },
   ])
@@ -223,11 +226,11 @@ test('emits connection statistics only when they change', async () => {
   let watches = 1
   let notified = 0
   const info = { version: '0', host: 'serve', node: '', platform: '', settingsFile: '', logFile: '' } as const
-  const figures = () => [{ context: 'a', watches, requestsUnderWay: 0, medianMillis: null }]
+  const connectionStats = () => [{ context: 'a', watches, requestsInFlight: 0, medianMs: null }]
   const diagnostics = createDiagnostics({ logFile: unwritable, clock: systemClock, env: {} })
   const handlers = diagnostics.handlers({
     info,
-    figures,
+    connectionStats,
     openWatches: () => 0,
     settings: () => ({}),
     contexts: () => [],
@@ -235,7 +238,7 @@ test('emits connection statistics only when they change', async () => {
   })
   const state = handlers['diagnostics.figures']({}, () => notified++)
   await expect.poll(() => notified).toBe(1)
-  expect(state.take()).toEqual(figures())
+  expect(state.take()).toEqual(connectionStats())
   expect(state.take()).toBeUndefined()
   watches = 2
   await expect.poll(() => notified).toBe(2)

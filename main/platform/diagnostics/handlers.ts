@@ -1,36 +1,36 @@
 import type { Clock, Timer } from '#shared/async/index.ts'
 import type {
   AppInfo,
-  ConnectionFigures,
+  ConnectionStats,
   HandlersOf,
   LogFrame,
   OpenState,
-  ProcessFigures,
+  ProcessStats,
   Timings,
 } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import type { SupportBundles } from './bundle.ts'
 import type { Log } from './log.ts'
-import type { LogMemory } from './logMemory.ts'
+import type { LogBuffer } from './logMemory.ts'
 import { writeNewFile } from './newFile.ts'
-import type { ProcessWatch } from './processFigures.ts'
+import type { ProcessMonitor } from './processFigures.ts'
 import type { Recorder } from './recorder.ts'
 
 interface DiagnosticsSources {
   readonly log: Log
   readonly clock: Clock
   readonly info: AppInfo
-  readonly figures: () => readonly ConnectionFigures[]
-  readonly memory: LogMemory
+  readonly connectionStats: () => readonly ConnectionStats[]
+  readonly memory: LogBuffer
   readonly recorder: Recorder
-  readonly process: ProcessWatch
+  readonly process: ProcessMonitor
   readonly bundles: SupportBundles
 }
 
 /** Frequent enough for the status bar, at negligible cost. */
-const figuresEveryMillis = 1000
+const pollIntervalMs = 1000
 /** Bursts of log lines are batched for this long. */
-const logEveryMillis = 200
+const logBatchMs = 200
 
 export function diagnosticsHandlers(sources: DiagnosticsSources): HandlersOf<'diagnostics'> {
   const { bundles } = sources
@@ -40,55 +40,60 @@ export function diagnosticsHandlers(sources: DiagnosticsSources): HandlersOf<'di
       sources.log.error('renderer', { report: message, stack })
       return null
     },
-    'diagnostics.figures': (_params, notify) => figuresStream(sources, notify),
+    'diagnostics.figures': (_params, notify) => statsStream(sources, notify),
     'diagnostics.log': (_params, notify) => logStream(sources, notify),
     'diagnostics.timings': ({ context }, notify) => timingsStream(sources, context, notify),
     'diagnostics.prepareBundle': async ({ hidesNames }) => bundles.prepare(hidesNames),
     'diagnostics.bundleFile': async ({ id, name }) => bundles.text(id, name),
     'diagnostics.writeBundle': async ({ id, folder }) => ({ path: await bundles.write(id, folder) }),
     'diagnostics.saveImage': async ({ folder, name, base64 }) => ({
-      path: await writeNewFile({ folder, name, content: Buffer.from(base64, 'base64'), what: 'The image' }),
+      path: await writeNewFile({
+        folder,
+        name,
+        content: Buffer.from(base64, 'base64'),
+        description: 'The image',
+      }),
     }),
   }
 }
 
-function figuresStream(
-  { clock, figures }: DiagnosticsSources,
+function statsStream(
+  { clock, connectionStats }: DiagnosticsSources,
   notify: () => void,
-): OpenState<unknown, readonly ConnectionFigures[]> {
+): OpenState<unknown, readonly ConnectionStats[]> {
   let last = ''
-  const ticking = everySecond(clock, () => {
-    if (JSON.stringify(figures()) !== last) notify()
+  const ticker = everySecond(clock, () => {
+    if (JSON.stringify(connectionStats()) !== last) notify()
   })
   return {
     take: () => {
-      const present = figures()
-      const text = JSON.stringify(present)
+      const current = connectionStats()
+      const text = JSON.stringify(current)
       if (text === last) return undefined
       last = text
-      return present
+      return current
     },
     update: () => undefined,
-    close: ticking.cancel,
+    close: ticker.cancel,
   }
 }
 
 function logStream({ clock, memory }: DiagnosticsSources, notify: () => void): OpenState<unknown, LogFrame> {
-  let taken: number | null = null
-  let timer: Timer | null = clock.after(0, tell)
-  function tell(): void {
+  let lastSentId: number | null = null
+  let timer: Timer | null = clock.after(0, flush)
+  function flush(): void {
     timer = null
     notify()
   }
   const unsubscribe = memory.subscribe(() => {
-    timer ??= clock.after(logEveryMillis, tell)
+    timer ??= clock.after(logBatchMs, flush)
   })
   return {
     take: () => {
-      const { last, ...frame } = memory.since(taken ?? 0)
+      const { last, ...frame } = memory.since(lastSentId ?? 0)
       // Always send the first frame, even if the log is empty.
-      if (taken !== null && frame.lines.length === 0) return undefined
-      taken = last
+      if (lastSentId !== null && frame.series.length === 0) return undefined
+      lastSentId = last
       return frame
     },
     update: () => undefined,
@@ -107,7 +112,7 @@ function timingsStream(
   const { clock, process } = sources
   let isDue = false
   process.start()
-  const ticking = everySecond(clock, () => {
+  const ticker = everySecond(clock, () => {
     isDue = true
     notify()
   })
@@ -115,28 +120,28 @@ function timingsStream(
     take: () => {
       if (!isDue) return undefined
       isDue = false
-      return timingsNow(sources, context, process.read())
+      return getTimings(sources, context, process.read())
     },
     update: () => undefined,
     close: () => {
       process.stop()
-      ticking.cancel()
+      ticker.cancel()
     },
   }
 }
 
-function timingsNow(
-  { recorder, figures }: DiagnosticsSources,
+function getTimings(
+  { recorder, connectionStats }: DiagnosticsSources,
   context: ContextId | null,
-  process: ProcessFigures,
+  process: ProcessStats,
 ): Timings {
-  const open = new Set(figures().map(each => each.context))
+  const open = new Set(connectionStats().map(item => item.context))
   const { contexts } = recorder
   return {
     process,
-    contexts: contexts.map(each => ({ context: each, isOpen: open.has(each), ...recorder.totalsOf(each) })),
+    contexts: contexts.map(item => ({ context: item, isOpen: open.has(item), ...recorder.getTotals(item) })),
     detail:
-      context !== null && contexts.includes(context) ? recorder.timingsOf(context, open.has(context)) : null,
+      context !== null && contexts.includes(context) ? recorder.getTimings(context, open.has(context)) : null,
   }
 }
 
@@ -144,7 +149,7 @@ function timingsNow(
 function everySecond(clock: Clock, run: () => void): Timer {
   let timer: Timer
   const tick = (): void => {
-    timer = clock.after(figuresEveryMillis, tick)
+    timer = clock.after(pollIntervalMs, tick)
     run()
   }
   timer = clock.after(0, tick)

@@ -1,18 +1,27 @@
 import { createHmac, randomBytes } from 'node:crypto'
 import { homedir, hostname, userInfo } from 'node:os'
-import { apiPathOf } from './operation.ts'
+import { parseApiPath } from './operation.ts'
 
 export type NameKind = 'context' | 'cluster' | 'server' | 'user' | 'namespace' | 'file' | 'machine' | 'group'
 
 /** Generic names that need no anonymization. */
-const plain = new Set(['', 'default', 'sample', 'localhost', '127.0.0.1', '::1', 'kube-system', 'root'])
+const genericNames = new Set([
+  '',
+  'default',
+  'sample',
+  'localhost',
+  '127.0.0.1',
+  '::1',
+  'kube-system',
+  'root',
+])
 
 /** Matches POSIX and Windows file paths, but not Kubernetes API paths. */
 const pathPattern =
   /(?<![\w/:.])(?!\/(?:apis?|openapi|livez|readyz|healthz|version)\b)(?:\/[\w.@+-]+){2,}|\b[A-Za-z]:\\[^\s"']+/g
 
 /** Fields with fixed values, which are kept even if a context happens to have the same name. */
-const ownWords = new Set([
+const enumFields = new Set([
   'phase',
   'kind',
   'origin',
@@ -31,9 +40,9 @@ const ownWords = new Set([
  * Replaces names with pseudonyms. The key is random for each bundle, so pseudonyms are consistent within a
  * bundle but cannot be guessed.
  */
-export class NameHiding {
+export class Anonymizer {
   readonly #key = randomBytes(32)
-  readonly #known = new Map<string, string>()
+  readonly #pseudonyms = new Map<string, string>()
   #pattern: RegExp | null = null
 
   constructor() {
@@ -42,16 +51,16 @@ export class NameHiding {
     this.add('file', homedir(), '~')
   }
 
-  add(kind: NameKind, name: string, standIn?: string): void {
-    if (plain.has(name) || name.length < 2 || this.#known.has(name)) return
-    this.#known.set(name, standIn ?? `${kind}-${this.#short(name)}`)
+  add(kind: NameKind, name: string, pseudonym?: string): void {
+    if (genericNames.has(name) || name.length < 2 || this.#pseudonyms.has(name)) return
+    this.#pseudonyms.set(name, pseudonym ?? `${kind}-${this.#hash(name)}`)
     this.#pattern = null
   }
 
   /** Replaces known names, file paths, namespaces, quoted strings and IP addresses. */
-  text(text: string): string {
+  anonymizeText(text: string): string {
     return text
-      .replace(this.#namesPattern(), name => this.#known.get(name) ?? name)
+      .replace(this.#namesPattern(), name => this.#pseudonyms.get(name) ?? name)
       .replace(pathPattern, '[path]')
       .replace(/\b(in namespace )(?!namespace-)[^\s,;:.]+/g, '$1[hidden]')
       .replace(/"(?!\[)[^"\\]{1,253}"/g, '"[hidden]"')
@@ -59,43 +68,43 @@ export class NameHiding {
   }
 
   /** Anonymizes a JSON value recursively, including keys that look like context IDs or paths. */
-  tree(value: unknown): unknown {
-    if (typeof value === 'string') return this.text(value)
-    if (Array.isArray(value)) return value.map(item => this.tree(item))
+  anonymizeJson(value: unknown): unknown {
+    if (typeof value === 'string') return this.anonymizeText(value)
+    if (Array.isArray(value)) return value.map(item => this.anonymizeJson(item))
     if (typeof value !== 'object' || value === null) return value
     return Object.fromEntries(
       Object.entries(value).map(([key, item]) => [
-        /[#/\\]/.test(key) ? this.text(key) : key,
-        ownWords.has(key) && typeof item === 'string' ? item : this.tree(item),
+        /[#/\\]/.test(key) ? this.anonymizeText(key) : key,
+        enumFields.has(key) && typeof item === 'string' ? item : this.anonymizeJson(item),
       ]),
     )
   }
 
   /** Hides the namespace, object name and selectors in an API path. */
-  path(printed: string): string {
-    const mark = printed.indexOf('?')
-    const path = mark < 0 ? printed : printed.slice(0, mark)
+  anonymizePath(url: string): string {
+    const queryIndex = url.indexOf('?')
+    const path = queryIndex < 0 ? url : url.slice(0, queryIndex)
     const query =
-      mark < 0 ? '' : printed.slice(mark).replace(/((?:field|label)Selector=)[^&]+/g, '$1[hidden]')
-    const parts = apiPathOf(path)
+      queryIndex < 0 ? '' : url.slice(queryIndex).replace(/((?:field|label)Selector=)[^&]+/g, '$1[hidden]')
+    const parts = parseApiPath(path)
     if (parts === null) return `${path}${query}`
     const names = new Set([parts.namespace, parts.name].filter(name => name !== ''))
     const segments = path
       .split('/')
-      .map((segment, at) => (at > 2 && names.has(segment) ? '[hidden]' : segment))
+      .map((segment, index) => (index > 2 && names.has(segment) ? '[hidden]' : segment))
     return `${segments.join('/')}${query}`
   }
 
-  #short(name: string): string {
+  #hash(name: string): string {
     return createHmac('sha256', this.#key).update(name).digest('hex').slice(0, 8)
   }
 
   /** Whole names only: `web` is not hidden inside `webhooks`. */
   #namesPattern(): RegExp {
     if (this.#pattern !== null) return this.#pattern
-    const names = [...this.#known.keys()].sort((a, b) => b.length - a.length)
-    const quoted = names.map(name => name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'))
-    this.#pattern = new RegExp(`(?<![\\w-])(?:${quoted.join('|') || '(?!)'})(?![\\w-])`, 'g')
+    const names = [...this.#pseudonyms.keys()].sort((a, b) => b.length - a.length)
+    const escaped = names.map(name => name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'))
+    this.#pattern = new RegExp(`(?<![\\w-])(?:${escaped.join('|') || '(?!)'})(?![\\w-])`, 'g')
     return this.#pattern
   }
 }

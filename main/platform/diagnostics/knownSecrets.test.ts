@@ -17,8 +17,8 @@ const isMasked = (secrets: KnownSecrets, value: string): boolean =>
 test('evicts only the oldest tokens and keeps the rest fully masked', () => {
   const secrets = new KnownSecrets()
   const tokens = Array.from({ length: 1500 }, token)
-  for (const each of tokens) secrets.add(each)
-  const masked = tokens.map(each => isMasked(secrets, each))
+  for (const value of tokens) secrets.add(value)
+  const masked = tokens.map(value => isMasked(secrets, value))
   const first = masked.indexOf(true)
   expect(masked.slice(first)).toEqual(masked.slice(first).map(() => true))
   expect(masked.length - first).toBe(secrets.size)
@@ -28,13 +28,13 @@ test('evicts only the oldest tokens and keeps the rest fully masked', () => {
 
 test('refreshes a secret that is added again, and accepts an evicted one', () => {
   const secrets = new KnownSecrets()
-  const kept = token()
-  const [forgotten = '', ...others] = Array.from({ length: 1500 }, token)
-  secrets.add(kept, forgotten)
-  for (const each of others) secrets.add(each, kept)
-  expect([isMasked(secrets, kept), isMasked(secrets, forgotten)]).toEqual([true, false])
-  secrets.add(forgotten)
-  expect(isMasked(secrets, forgotten)).toBe(true)
+  const refreshed = token()
+  const [evicted = '', ...others] = Array.from({ length: 1500 }, token)
+  secrets.add(refreshed, evicted)
+  for (const value of others) secrets.add(value, refreshed)
+  expect([isMasked(secrets, refreshed), isMasked(secrets, evicted)]).toEqual([true, false])
+  secrets.add(evicted)
+  expect(isMasked(secrets, evicted)).toBe(true)
 })
 
 test('keeps recent tokens when large keys are added', () => {

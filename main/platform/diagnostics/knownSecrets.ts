@@ -1,12 +1,12 @@
 import { mask } from './mask.ts'
 
 /** Shorter values would match ordinary words. The field and header rules cover them. */
-const shortest = 6
+const minSecretLength = 6
 /** Minimum length for a line of a key or a fragment of a truncated secret. */
-const shortestPiece = 16
-const shortestBase64 = 8
+const minFragmentLength = 16
+const minBase64Length = 8
 /** Tokens rotate during long sessions, so the oldest secrets are evicted beyond this many variants. */
-const mostForms = 20_000
+const maxVariants = 20_000
 
 /**
  * Masks the credentials in use, in any common encoding. Complements pattern-based redaction by matching exact
@@ -14,25 +14,25 @@ const mostForms = 20_000
  */
 export class KnownSecrets {
   /** Ordered from least to most recently added. */
-  readonly #known = new Map<string, readonly Form[]>()
+  readonly #variantsBySecret = new Map<string, readonly Variant[]>()
   /** Longest variants first. The index allows a single pass over the text. */
-  readonly #byStart = new Map<string, Form[]>()
+  readonly #variantsByPrefix = new Map<string, Variant[]>()
   #count = 0
 
   get size(): number {
-    return this.#known.size
+    return this.#variantsBySecret.size
   }
 
   add(...values: readonly string[]): void {
     for (const value of values.map(text => text.trim())) {
-      if (value.length < shortest) continue
-      const known = this.#known.get(value)
-      this.#known.delete(value)
-      this.#known.set(value, known ?? this.#learn(formsOf(value)))
+      if (value.length < minSecretLength) continue
+      const existing = this.#variantsBySecret.get(value)
+      this.#variantsBySecret.delete(value)
+      this.#variantsBySecret.set(value, existing ?? this.#index(buildVariants(value)))
     }
-    for (const oldest of this.#known.keys()) {
-      if (this.#count <= mostForms || this.#known.size === 1) break
-      this.#forget(oldest)
+    for (const oldest of this.#variantsBySecret.keys()) {
+      if (this.#count <= maxVariants || this.#variantsBySecret.size === 1) break
+      this.#evict(oldest)
     }
   }
 
@@ -40,10 +40,12 @@ export class KnownSecrets {
     let result = ''
     let end = 0
     let isMasked = false
-    for (let at = 0; at + shortest <= text.length; at++) {
-      const form = this.#byStart.get(startOf(text, at))?.find(each => text.startsWith(each.text, at))
-      if (form === undefined) continue
-      const { from, to } = extentOf(form, text, at)
+    for (let index = 0; index + minSecretLength <= text.length; index++) {
+      const variant = this.#variantsByPrefix
+        .get(prefixAt(text, index))
+        ?.find(candidate => text.startsWith(candidate.text, index))
+      if (variant === undefined) continue
+      const { from, to } = matchRange(variant, text, index)
       if (!isMasked || from >= end) result += text.slice(end, Math.max(from, end)) + mask
       isMasked = true
       end = Math.max(end, to)
@@ -51,67 +53,76 @@ export class KnownSecrets {
     return result + text.slice(end)
   }
 
-  #learn(forms: readonly Form[]): readonly Form[] {
-    this.#count += forms.length
-    for (const form of forms) {
-      const others = this.#byStart.get(startOf(form.text, 0)) ?? []
-      const at = others.findIndex(({ text }) => text.length < form.text.length)
-      others.splice(at < 0 ? others.length : at, 0, form)
-      this.#byStart.set(startOf(form.text, 0), others)
+  #index(variants: readonly Variant[]): readonly Variant[] {
+    this.#count += variants.length
+    for (const variant of variants) {
+      const bucket = this.#variantsByPrefix.get(prefixAt(variant.text, 0)) ?? []
+      const index = bucket.findIndex(({ text }) => text.length < variant.text.length)
+      bucket.splice(index < 0 ? bucket.length : index, 0, variant)
+      this.#variantsByPrefix.set(prefixAt(variant.text, 0), bucket)
     }
-    return forms
+    return variants
   }
 
-  #forget(value: string): void {
-    const forms = this.#known.get(value) ?? []
-    this.#known.delete(value)
-    this.#count -= forms.length
-    for (const form of forms) {
-      const others = this.#byStart.get(startOf(form.text, 0))?.filter(each => each !== form) ?? []
-      if (others.length === 0) this.#byStart.delete(startOf(form.text, 0))
-      else this.#byStart.set(startOf(form.text, 0), others)
+  #evict(value: string): void {
+    const variants = this.#variantsBySecret.get(value) ?? []
+    this.#variantsBySecret.delete(value)
+    this.#count -= variants.length
+    for (const variant of variants) {
+      const bucket =
+        this.#variantsByPrefix.get(prefixAt(variant.text, 0))?.filter(candidate => candidate !== variant) ??
+        []
+      if (bucket.length === 0) this.#variantsByPrefix.delete(prefixAt(variant.text, 0))
+      else this.#variantsByPrefix.set(prefixAt(variant.text, 0), bucket)
     }
   }
 }
 
-function startOf(text: string, at: number): string {
-  return text.slice(at, at + shortest)
+function prefixAt(text: string, index: number): string {
+  return text.slice(index, index + minSecretLength)
 }
 
 /** Returns the range of a match, extended to the adjacent base64 characters that share its bits. */
-function extentOf(form: Form, text: string, at: number): { readonly from: number; readonly to: number } {
-  let [from, to] = [at, at + form.text.length]
-  if (!form.isBase64) return { from, to }
-  while (at - from < 4 && /[\w+/-]/.test(text.charAt(from - 1))) from--
+function matchRange(
+  variant: Variant,
+  text: string,
+  index: number,
+): { readonly from: number; readonly to: number } {
+  let [from, to] = [index, index + variant.text.length]
+  if (!variant.isBase64) return { from, to }
+  while (index - from < 4 && /[\w+/-]/.test(text.charAt(from - 1))) from--
   to += /^[\w+/-]{0,4}={0,2}/.exec(text.slice(to, to + 6))?.[0].length ?? 0
   return { from, to }
 }
 
-interface Form {
+interface Variant {
   readonly text: string
   readonly isBase64: boolean
 }
 
 /** Returns the raw, escaped, encoded and truncated variants of a secret. */
-function formsOf(value: string): readonly Form[] {
+function buildVariants(value: string): readonly Variant[] {
   const lines = value.split(/\r?\n/).map(line => line.trim())
-  const pieces = lines.length > 1 ? lines.filter(line => line.length >= shortestPiece) : cutOff(value)
-  const forms = [value, ...pieces].flatMap(text => [
-    ...[...escapedForms(text), ...hexForms(text)].map(form => ({ text: form, isBase64: false })),
-    ...base64Forms(text).map(form => ({ text: form, isBase64: true })),
+  const fragments =
+    lines.length > 1 ? lines.filter(line => line.length >= minFragmentLength) : edgeFragments(value)
+  const variants = [value, ...fragments].flatMap(text => [
+    ...[...escapedVariants(text), ...hexVariants(text)].map(variant => ({ text: variant, isBase64: false })),
+    ...base64Variants(text).map(variant => ({ text: variant, isBase64: true })),
   ])
-  const distinct = new Map(forms.map(form => [form.text, form]))
+  const distinct = new Map(variants.map(variant => [variant.text, variant]))
   return [...distinct.values()].filter(
-    ({ text, isBase64 }) => text.length >= (isBase64 ? shortestBase64 : shortest),
+    ({ text, isBase64 }) => text.length >= (isBase64 ? minBase64Length : minSecretLength),
   )
 }
 
 /** The start and end of a long secret, which remain if a message truncates it. */
-function cutOff(value: string): readonly string[] {
-  return value.length < 2 * shortestPiece ? [] : [value.slice(0, shortestPiece), value.slice(-shortestPiece)]
+function edgeFragments(value: string): readonly string[] {
+  return value.length < 2 * minFragmentLength
+    ? []
+    : [value.slice(0, minFragmentLength), value.slice(-minFragmentLength)]
 }
 
-function escapedForms(text: string): readonly string[] {
+function escapedVariants(text: string): readonly string[] {
   const json = (inner: string): string => JSON.stringify(inner).slice(1, -1)
   const uri = encodeURIComponent(text.toWellFormed())
   return [
@@ -125,12 +136,12 @@ function escapedForms(text: string): readonly string[] {
   ]
 }
 
-function hexForms(text: string): readonly string[] {
+function hexVariants(text: string): readonly string[] {
   const hex = Buffer.from(text, 'utf8').toString('hex')
   return [hex, hex.toUpperCase()]
 }
 
-function base64Forms(text: string): readonly string[] {
+function base64Variants(text: string): readonly string[] {
   const bytes = Buffer.from(text, 'utf8')
   return [0, 1, 2].flatMap(offset => base64At(bytes, offset))
 }
@@ -141,7 +152,7 @@ function base64Forms(text: string): readonly string[] {
  */
 function base64At(bytes: Buffer, offset: number): readonly string[] {
   const padded = Buffer.concat([Buffer.alloc(offset), bytes])
-  const whole = padded.subarray(0, padded.length - (padded.length % 3)).toString('base64')
-  const inner = whole.slice(offset === 0 ? 0 : 4)
+  const encoded = padded.subarray(0, padded.length - (padded.length % 3)).toString('base64')
+  const inner = encoded.slice(offset === 0 ? 0 : 4)
   return [inner, inner.replaceAll('+', '-').replaceAll('/', '_')]
 }

@@ -1,7 +1,7 @@
 import { pino } from 'pino'
 import type { KnownSecrets } from './knownSecrets.ts'
 import { redact, redactText } from './redact.ts'
-import { type LineSink, rotatingFile } from './rotation.ts'
+import { createRotatingFile, type LineSink } from './rotation.ts'
 
 type LogFields = Readonly<Record<string, unknown>>
 
@@ -29,38 +29,38 @@ export const silentLog: Log = {
 interface LogOptions {
   readonly level?: 'debug' | 'info' | 'warn' | 'error'
   /** Size in bytes at which the file is rotated. Two older files are kept. Default 5 MB. */
-  readonly maximumBytes?: number
+  readonly maxBytes?: number
   /** Credentials to mask in every line. */
   readonly secrets?: KnownSecrets
   /** An additional sink that receives the same lines. */
-  readonly also?: LineSink
+  readonly extraSink?: LineSink
 }
 
 /**
  * @param target a sink, or a file to append to. The file and its folder are created with owner-only access.
  */
 export function createLog(target: LogTarget, options: LogOptions = {}): Log {
-  const sink = typeof target === 'string' ? rotatingFile(target, options.maximumBytes ?? 5_000_000) : target
+  const sink = typeof target === 'string' ? createRotatingFile(target, options.maxBytes ?? 5_000_000) : target
   // Redact the serialized line too, to catch cases such as a token inside an escaped string.
-  const lines = {
+  const destination = {
     write: (line: string) => {
       const text = redactText(line)
       const safe = options.secrets?.mask(text) ?? text
       sink.write(safe)
-      options.also?.write(safe)
+      options.extraSink?.write(safe)
     },
   }
   const logger = pino(
     { level: options.level ?? 'info', base: null, timestamp: pino.stdTimeFunctions.isoTime },
-    lines,
+    destination,
   )
-  const at = (level: 'debug' | 'info' | 'warn' | 'error') => (message: string, fields?: LogFields) =>
+  const logAt = (level: 'debug' | 'info' | 'warn' | 'error') => (message: string, fields?: LogFields) =>
     logger[level](redact(fields ?? {}) as object, redactText(message))
   return {
-    debug: at('debug'),
-    info: at('info'),
-    warn: at('warn'),
-    error: at('error'),
+    debug: logAt('debug'),
+    info: logAt('info'),
+    warn: logAt('warn'),
+    error: logAt('error'),
     close: () => {
       // Requests canceled by the shutdown still log afterward. Only errors should reopen the file.
       logger.level = 'error'

@@ -7,14 +7,14 @@ import type { LineSink } from './rotation.ts'
 const capacity = 2000
 
 /** Buffers the most recent log lines. They are parsed only when read. */
-export class LogMemory implements LineSink {
+export class LogBuffer implements LineSink {
   readonly #lines: string[] = []
   readonly #listeners = new Set<() => void>()
-  #next = 1
+  #nextId = 1
 
   write(line: string): void {
     this.#lines.push(line)
-    this.#next++
+    this.#nextId++
     // Trim in batches, because shifting the array for every line would be slow.
     if (this.#lines.length >= capacity * 1.5) this.#lines.splice(0, this.#lines.length - capacity)
     for (const listener of this.#listeners) listener()
@@ -27,14 +27,14 @@ export class LogMemory implements LineSink {
 
   /** Returns up to `capacity` of the latest lines after `id`. Pass 0 for all buffered lines. */
   since(id: number): LogFrame & { readonly last: number } {
-    const first = Math.max(1, this.#next - Math.min(this.#lines.length, capacity))
+    const first = Math.max(1, this.#nextId - Math.min(this.#lines.length, capacity))
     const from = Math.max(id + 1, first)
-    const lines = this.#lines.slice(this.#lines.length - (this.#next - from))
+    const lines = this.#lines.slice(this.#lines.length - (this.#nextId - from))
     return {
-      lines: this.#next === from ? [] : lines.map((line, at) => logLine(from + at, line)),
+      series: this.#nextId === from ? [] : lines.map((line, index) => parseLogLine(from + index, line)),
       missed: id === 0 ? 0 : Math.max(0, first - id - 1),
       capacity,
-      last: this.#next - 1,
+      last: this.#nextId - 1,
     }
   }
 }
@@ -47,7 +47,7 @@ const levels: ReadonlyMap<unknown, LogLevel> = new Map([
 ])
 
 /** A line that is not JSON becomes a plain message. */
-export function logLine(id: number, text: string): LogLine {
+export function parseLogLine(id: number, text: string): LogLine {
   const parsed = tryParseJson(text)
   if (typeof parsed !== 'object' || parsed === null)
     return { id, time: 0, level: 'info', message: text.trimEnd(), context: '', fields: '' }

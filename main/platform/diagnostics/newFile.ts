@@ -9,7 +9,7 @@ export interface NewFile {
   readonly name: string
   readonly content: Uint8Array | string
   /** The subject of error messages, such as "The audit". */
-  readonly what: string
+  readonly description: string
 }
 
 /**
@@ -17,17 +17,17 @@ export interface NewFile {
  * @returns the path of the file, which is readable only by its owner
  * @throws AppError `invalid` if the folder is not absolute, or `badConfig` if it is not writable
  */
-export async function writeNewFile({ folder, name, content, what }: NewFile): Promise<string> {
-  const place = absoluteFolder(folder)
+export async function writeNewFile({ folder, name, content, description }: NewFile): Promise<string> {
+  const directory = absoluteFolder(folder)
   const file = path.basename(name)
   if (['', '.', '..'].includes(file))
     throw new AppError({ kind: 'invalid', message: `“${name}” is not a valid file name.` })
   try {
-    await mkdir(place, { recursive: true, mode: 0o700 })
-    return await writeNumbered(path.join(place, file), content)
+    await mkdir(directory, { recursive: true, mode: 0o700 })
+    return await writeNumbered(path.join(directory, file), content)
   } catch (error) {
     const reason = errorMessage(error)
-    throw new AppError({ kind: 'badConfig', message: `${what} could not be saved: ${reason}.` })
+    throw new AppError({ kind: 'badConfig', message: `${description} could not be saved: ${reason}.` })
   }
 }
 

@@ -1,6 +1,6 @@
 import { redactText } from './redact.ts'
 
-interface Asked {
+interface RequestTarget {
   readonly method: string
   /** Absolute path, each segment encoded once. */
   readonly path: string
@@ -17,16 +17,16 @@ export interface ApiPath {
 }
 
 /** Null for paths outside `/api` and `/apis`, and for discovery. */
-export function apiPathOf(path: string): ApiPath | null {
+export function parseApiPath(path: string): ApiPath | null {
   const [root, ...rest] = path.split('/').filter(segment => segment !== '')
   if (root !== 'api' && root !== 'apis') return null
   const group = root === 'apis' ? (rest.shift() ?? '') : ''
   rest.shift()
   // `/namespaces/x` and its status and finalize subresources refer to the Namespace object itself.
-  const isWithin =
+  const isNamespaced =
     rest[0] === 'namespaces' && rest.length >= 3 && rest[2] !== 'status' && rest[2] !== 'finalize'
-  const namespace = isWithin ? (rest[1] ?? '') : ''
-  const [resource = '', name = '', subresource = ''] = isWithin ? rest.slice(2) : rest
+  const namespace = isNamespaced ? (rest[1] ?? '') : ''
+  const [resource = '', name = '', subresource = ''] = isNamespaced ? rest.slice(2) : rest
   return resource === '' ? null : { group, resource, namespace, name, subresource }
 }
 
@@ -40,17 +40,17 @@ const verbs: ReadonlyMap<string, string> = new Map([
 /**
  * Returns a label for grouping requests, such as `list pods`. Non-resource requests use the method and path.
  */
-export function operationOf({ method, path, query }: Asked): string {
-  const parts = apiPathOf(path)
+export function describeOperation({ method, path, query }: RequestTarget): string {
+  const parts = parseApiPath(path)
   if (parts === null) return `${method} ${path.startsWith('/openapi') ? '/openapi' : path}`
   const { group, resource, name, subresource } = parts
-  const reading = query.watch !== undefined ? 'watch' : name === '' ? 'list' : 'get'
+  const readVerb = query.watch !== undefined ? 'watch' : name === '' ? 'list' : 'get'
   const kind = `${resource}${group === '' ? '' : `.${group}`}${subresource === '' ? '' : `/${subresource}`}`
-  return `${verbs.get(method) ?? reading} ${kind}`
+  return `${verbs.get(method) ?? readVerb} ${kind}`
 }
 
 /** Formats a path and query for display, hiding continue tokens and credentials. */
-export function printedPath(path: string, query: Asked['query']): string {
+export function formatRequestPath(path: string, query: RequestTarget['query']): string {
   const parameters = Object.entries(query).flatMap(([name, value]) =>
     value === undefined || value === '' ? [] : [`${name}=${name === 'continue' ? '…' : String(value)}`],
   )

@@ -1,12 +1,12 @@
 import { monitorEventLoopDelay } from 'node:perf_hooks'
-import type { ProcessFigures } from '#shared/ipc/index.ts'
+import type { ProcessStats } from '#shared/ipc/index.ts'
 
-const nanosPerMilli = 1e6
+const nsPerMs = 1e6
 /** The sampling interval in milliseconds. Samples include it, so it is subtracted. */
 const resolution = 20
 
 /** Reports memory use and event loop delay. The delay is measured only between `start` and `stop`. */
-export class ProcessWatch {
+export class ProcessMonitor {
   readonly #openWatches: () => number
   #delay: ReturnType<typeof monitorEventLoopDelay> | null = null
   #users = 0
@@ -31,23 +31,23 @@ export class ProcessWatch {
   }
 
   /** The delay statistics cover the time since the previous call. */
-  read(): ProcessFigures {
+  read(): ProcessStats {
     const memory = process.memoryUsage()
     const delay = this.#delay
-    const late = (nanos: number | undefined): number =>
-      nanos === undefined || !Number.isFinite(nanos) ? 0 : Math.max(0, nanos / nanosPerMilli - resolution)
-    const figures = {
+    const toDelayMs = (nanos: number | undefined): number =>
+      nanos === undefined || !Number.isFinite(nanos) ? 0 : Math.max(0, nanos / nsPerMs - resolution)
+    const stats = {
       uptime: process.uptime(),
       residentBytes: memory.rss,
       heapUsedBytes: memory.heapUsed,
       heapTotalBytes: memory.heapTotal,
       externalBytes: memory.external,
-      loopDelayP50: late(delay?.percentile(50)),
-      loopDelayP99: late(delay?.percentile(99)),
-      loopDelayMaximum: late(delay?.count === 0 ? undefined : delay?.max),
+      loopDelayP50: toDelayMs(delay?.percentile(50)),
+      loopDelayP99: toDelayMs(delay?.percentile(99)),
+      loopDelayMax: toDelayMs(delay?.count === 0 ? undefined : delay?.max),
       openWatches: this.#openWatches(),
     }
     delay?.reset()
-    return figures
+    return stats
   }
 }

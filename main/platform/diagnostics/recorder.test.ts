@@ -1,38 +1,38 @@
 import { expect, test } from 'vitest'
 import { systemClock } from '#shared/async/index.ts'
 import { KnownSecrets } from './knownSecrets.ts'
-import { LogMemory } from './logMemory.ts'
-import { operationOf, printedPath } from './operation.ts'
+import { LogBuffer } from './logMemory.ts'
+import { describeOperation, formatRequestPath } from './operation.ts'
 import { Recorder } from './recorder.ts'
 import { quantile } from './summary.ts'
 
-const asked = (path: string, query: Record<string, string | number> = {}, method = 'GET') => ({
+const target = (path: string, query: Record<string, string | number> = {}, method = 'GET') => ({
   method,
   path,
   query,
 })
 
 test.each([
-  [asked('/api/v1/pods'), 'list pods'],
-  [asked('/api/v1/namespaces/shop/pods', { watch: 1 }), 'watch pods'],
-  [asked('/api/v1/namespaces/shop'), 'get namespaces'],
-  [asked('/api/v1/namespaces/shop/pods/web/log'), 'get pods/log'],
-  [asked('/apis/apps/v1/namespaces/shop/deployments/web'), 'get deployments.apps'],
+  [target('/api/v1/pods'), 'list pods'],
+  [target('/api/v1/namespaces/shop/pods', { watch: 1 }), 'watch pods'],
+  [target('/api/v1/namespaces/shop'), 'get namespaces'],
+  [target('/api/v1/namespaces/shop/pods/web/log'), 'get pods/log'],
+  [target('/apis/apps/v1/namespaces/shop/deployments/web'), 'get deployments.apps'],
   [
-    asked('/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', {}, 'POST'),
+    target('/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', {}, 'POST'),
     'create selfsubjectaccessreviews.authorization.k8s.io',
   ],
-  [asked('/version'), 'GET /version'],
-  [asked('/openapi/v3/apis/apps/v1'), 'GET /openapi'],
+  [target('/version'), 'GET /version'],
+  [target('/openapi/v3/apis/apps/v1'), 'GET /openapi'],
 ])('%j is %s', (request, operation) => {
-  expect(operationOf(request)).toBe(operation)
+  expect(describeOperation(request)).toBe(operation)
 })
 
 test('formats a path without continue tokens or credentials', () => {
-  expect(printedPath('/api/v1/pods', { limit: 500, continue: 'abc', labelSelector: '' })).toBe(
+  expect(formatRequestPath('/api/v1/pods', { limit: 500, continue: 'abc', labelSelector: '' })).toBe(
     '/api/v1/pods?limit=500&continue=…',
   )
-  expect(printedPath('/x', { token: 'abcdefghijklmnop' })).not.toContain('abcdefghijklmnop')
+  expect(formatRequestPath('/x', { token: 'abcdefghijklmnop' })).not.toContain('abcdefghijklmnop')
 })
 
 test('keeps recent requests, newest first, and all open streams', () => {
@@ -40,17 +40,17 @@ test('keeps recent requests, newest first, and all open streams', () => {
   const begin = (path: string, isStream = false) =>
     recorder.begin({ context: 'a', method: 'GET', path, query: isStream ? { watch: 1 } : {}, isStream })
   const stream = begin('/api/v1/pods', true)
-  stream.answered(200, {})
-  stream.received(10)
+  stream.onResponse(200, {})
+  stream.onData(10)
   for (let index = 0; index < 500; index++) {
     const request = begin(`/api/v1/nodes/n${index}`)
-    if (index % 2 === 0) request.repeated()
-    request.answered(200, { warning: ['299 - "a"', '299 - "b"'], 'audit-id': 'x1' })
-    request.received(100)
-    request.ended(index === 499 ? 'serverFault' : null)
-    request.ended(null)
+    if (index % 2 === 0) request.onRetry()
+    request.onResponse(200, { warning: ['299 - "a"', '299 - "b"'], 'audit-id': 'x1' })
+    request.onData(100)
+    request.onEnd(index === 499 ? 'serverFault' : null)
+    request.onEnd(null)
   }
-  const timings = recorder.timingsOf('a', true)
+  const timings = recorder.getTimings('a', true)
   expect(timings).toMatchObject({ total: 501, failed: 1 })
   expect(timings.requests).toHaveLength(200)
   expect(timings.requests[0]).toMatchObject({
@@ -59,10 +59,10 @@ test('keeps recent requests, newest first, and all open streams', () => {
     warnings: 2,
     auditId: 'x1',
   })
-  expect(timings.streams).toMatchObject([{ operation: 'watch pods', bytes: 10, totalMillis: null }])
+  expect(timings.streams).toMatchObject([{ operation: 'watch pods', bytes: 10, totalMs: null }])
   expect(timings.operations).toMatchObject([{ operation: 'get nodes', count: 200, failed: 1, bytes: 20_000 }])
-  stream.ended('cancelled')
-  expect(recorder.totalsOf('a')).toEqual({ total: 501, failed: 1, streams: 0 })
+  stream.onEnd('cancelled')
+  expect(recorder.getTotals('a')).toEqual({ total: 501, failed: 1, streams: 0 })
 })
 
 test('evicts the least recently used contexts', () => {
@@ -70,7 +70,7 @@ test('evicts the least recently used contexts', () => {
   for (let index = 0; index < 100; index++)
     recorder
       .begin({ context: `c${index}`, method: 'GET', path: '/version', query: {}, isStream: false })
-      .ended(null)
+      .onEnd(null)
   expect(recorder.contexts).toHaveLength(60)
   expect(recorder.contexts.at(-1)).toBe('c99')
 })
@@ -85,17 +85,17 @@ test('computes nearest-rank quantiles', () => {
 })
 
 test('returns buffered log lines after an ID and counts dropped ones', () => {
-  const memory = new LogMemory()
+  const buffer = new LogBuffer()
   const write = (count: number) => {
     for (let index = 0; index < count; index++)
-      memory.write(
+      buffer.write(
         `${JSON.stringify({ level: 40, time: '2026-01-01T00:00:00.000Z', context: 'c', n: 1, msg: 'x' })}\n`,
       )
   }
   write(3)
-  const first = memory.since(0)
-  expect(first.lines).toHaveLength(3)
-  expect(first.lines[0]).toEqual({
+  const first = buffer.since(0)
+  expect(first.series).toHaveLength(3)
+  expect(first.series[0]).toEqual({
     id: 1,
     time: Date.parse('2026-01-01'),
     level: 'warn',
@@ -103,14 +103,14 @@ test('returns buffered log lines after an ID and counts dropped ones', () => {
     context: 'c',
     fields: '{"n":1}',
   })
-  expect(memory.since(first.last).lines).toEqual([])
+  expect(buffer.since(first.last).series).toEqual([])
   write(2)
-  expect(memory.since(first.last).lines.map(({ id }) => id)).toEqual([4, 5])
+  expect(buffer.since(first.last).series.map(({ id }) => id)).toEqual([4, 5])
   write(5000)
-  const later = memory.since(5)
-  expect(later.lines).toHaveLength(2000)
-  expect(later.lines.length + later.missed).toBe(5000)
-  expect(later.lines.at(-1)?.id).toBe(5005)
+  const later = buffer.since(5)
+  expect(later.series).toHaveLength(2000)
+  expect(later.series.length + later.missed).toBe(5000)
+  expect(later.series.at(-1)?.id).toBe(5005)
 })
 
 test.each([
@@ -119,11 +119,11 @@ test.each([
   ['in a URL', (secret: string) => `x=${encodeURIComponent(secret)}`],
   ['in hexadecimal', (secret: string) => Buffer.from(secret).toString('hex')],
   ['that is truncated', (secret: string) => `${secret.slice(0, 25)}…`],
-])('masks a known secret %s', (_where, spell) => {
+])('masks a known secret %s', (_name, encode) => {
   const secrets = new KnownSecrets()
   const secret = 'k9"+/ü value-of-a-long-secret-0123456789'
   secrets.add(secret)
-  const masked = secrets.mask(`a ${spell(secret)} b`)
+  const masked = secrets.mask(`a ${encode(secret)} b`)
   expect(masked).toContain('[redacted]')
   expect(masked).not.toContain('value-of-a-long')
   expect(masked).not.toContain(Buffer.from('long-secret').toString('hex'))

@@ -3,12 +3,12 @@ import type { AppErrorKind } from '#shared/errors/index.ts'
 import type { ContextTimings, RequestTiming } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import type { KnownSecrets } from './knownSecrets.ts'
-import { operationOf, printedPath } from './operation.ts'
+import { describeOperation, formatRequestPath } from './operation.ts'
 import { summarize } from './summary.ts'
 
-const remembered = 200
+const maxRequestsPerContext = 200
 /** The least recently used contexts are evicted beyond this limit. */
-const mostContexts = 60
+const maxContexts = 60
 
 interface StartedRequest {
   readonly context: ContextId
@@ -21,29 +21,29 @@ interface StartedRequest {
 /** Callbacks for one in-flight request. Only the first `onEnd` call has an effect. */
 export interface RequestRecording {
   /** The request was resent after a lost connection or with refreshed credentials. */
-  repeated(): void
-  answered(status: number, headers: Readonly<Record<string, string | readonly string[] | undefined>>): void
-  received(bytes: number): void
-  ended(failure: AppErrorKind | null): void
+  onRetry(): void
+  onResponse(status: number, headers: Readonly<Record<string, string | readonly string[] | undefined>>): void
+  onData(bytes: number): void
+  onEnd(failure: AppErrorKind | null): void
 }
 
 /** The certificates from a connection's latest TLS handshake. */
-export interface SeenCertificates {
+export interface ConnectionCertificates {
   /** The server certificate as DER, or null if none has been verified. */
   readonly server: Uint8Array | null
   /** The client certificate as PEM, or null if none is used. */
   readonly client: string | null
-  readonly how: 'plain' | 'verified' | 'notVerified'
+  readonly verification: 'plain' | 'verified' | 'notVerified'
 }
 
-interface Kept extends StartedRequest {
+interface RequestRecord extends StartedRequest {
   readonly id: number
   readonly startedAt: number
-  readonly began: number
+  readonly startMs: number
   status: number | null
   failure: AppErrorKind | null
-  headMillis: number | null
-  totalMillis: number | null
+  headersMs: number | null
+  totalMs: number | null
   bytes: number
   retries: number
   warnings: number
@@ -55,9 +55,9 @@ interface ContextRecord {
   total: number
   failed: number
   /** A ring buffer. The newest entry is just before index `next`. */
-  readonly ring: Kept[]
+  readonly ring: RequestRecord[]
   next: number
-  readonly underWay: Set<Kept>
+  readonly inFlight: Set<RequestRecord>
 }
 
 /**
@@ -68,7 +68,7 @@ export class Recorder {
   readonly secrets: KnownSecrets
   readonly #clock: Clock
   readonly #contexts = new Map<ContextId, ContextRecord>()
-  readonly #certificates = new Map<ContextId, SeenCertificates>()
+  readonly #certificates = new Map<ContextId, ConnectionCertificates>()
   #id = 0
 
   constructor(clock: Clock, secrets: KnownSecrets) {
@@ -77,16 +77,16 @@ export class Recorder {
   }
 
   begin(request: StartedRequest): RequestRecording {
-    const record = this.#recordOf(request.context)
-    const kept: Kept = {
+    const record = this.#getOrCreateRecord(request.context)
+    const entry: RequestRecord = {
       ...request,
       id: ++this.#id,
       startedAt: this.#clock.now(),
-      began: performance.now(),
+      startMs: performance.now(),
       status: null,
       failure: null,
-      headMillis: null,
-      totalMillis: null,
+      headersMs: null,
+      totalMs: null,
       bytes: 0,
       retries: 0,
       warnings: 0,
@@ -94,19 +94,19 @@ export class Recorder {
       lastBytesAt: 0,
     }
     record.total++
-    record.ring[record.next] = kept
-    record.next = (record.next + 1) % remembered
-    record.underWay.add(kept)
-    return this.#recording(record, kept)
+    record.ring[record.next] = entry
+    record.next = (record.next + 1) % maxRequestsPerContext
+    record.inFlight.add(entry)
+    return this.#createRecording(record, entry)
   }
 
-  saw(context: ContextId, certificates: SeenCertificates): void {
+  recordCertificates(context: ContextId, certificates: ConnectionCertificates): void {
     const before = this.#certificates.get(context)
     const server = certificates.server ?? before?.server ?? null
     this.#certificates.set(context, { ...certificates, server })
   }
 
-  certificatesOf(context: ContextId): SeenCertificates | null {
+  certificatesOf(context: ContextId): ConnectionCertificates | null {
     return this.#certificates.get(context) ?? null
   }
 
@@ -115,66 +115,66 @@ export class Recorder {
   }
 
   /** A cheap summary for the context list. */
-  totalsOf(context: ContextId): {
+  getTotals(context: ContextId): {
     readonly total: number
     readonly failed: number
     readonly streams: number
   } {
     const record = this.#contexts.get(context)
-    const streams = [...(record?.underWay ?? [])].filter(({ isStream }) => isStream).length
+    const streams = [...(record?.inFlight ?? [])].filter(({ isStream }) => isStream).length
     return { total: record?.total ?? 0, failed: record?.failed ?? 0, streams }
   }
 
-  timingsOf(context: ContextId, isOpen: boolean): ContextTimings {
+  getTimings(context: ContextId, isOpen: boolean): ContextTimings {
     const record = this.#contexts.get(context)
     if (record === undefined)
       return { context, isOpen, total: 0, failed: 0, requests: [], streams: [], operations: [] }
-    const { ring, next, underWay } = record
+    const { ring, next, inFlight } = record
     const newestFirst = [...ring.slice(0, next).reverse(), ...ring.slice(next).reverse()]
-    const printed = newestFirst.map(timingOf)
+    const requests = newestFirst.map(toTiming)
     return {
       context,
       isOpen,
       total: record.total,
       failed: record.failed,
-      requests: printed,
-      streams: [...underWay].filter(({ isStream }) => isStream).map(timingOf),
-      operations: summarize(printed),
+      requests,
+      streams: [...inFlight].filter(({ isStream }) => isStream).map(toTiming),
+      operations: summarize(requests),
     }
   }
 
-  #recording(record: ContextRecord, kept: Kept): RequestRecording {
+  #createRecording(record: ContextRecord, entry: RequestRecord): RequestRecording {
     return {
-      repeated: () => {
-        kept.retries++
+      onRetry: () => {
+        entry.retries++
       },
-      answered: (status, headers) => {
-        kept.status = status
-        kept.headMillis = performance.now() - kept.began
+      onResponse: (status, headers) => {
+        entry.status = status
+        entry.headersMs = performance.now() - entry.startMs
         const { warning } = headers
-        kept.warnings = warning === undefined ? 0 : [warning].flat().length
-        kept.auditId = [headers['audit-id'] ?? ''].flat()[0]?.slice(0, 64) ?? ''
+        entry.warnings = warning === undefined ? 0 : [warning].flat().length
+        entry.auditId = [headers['audit-id'] ?? ''].flat()[0]?.slice(0, 64) ?? ''
       },
-      received: bytes => {
-        kept.bytes += bytes
-        kept.lastBytesAt = this.#clock.now()
+      onData: bytes => {
+        entry.bytes += bytes
+        entry.lastBytesAt = this.#clock.now()
       },
-      ended: failure => {
-        if (!record.underWay.delete(kept)) return
-        kept.totalMillis = performance.now() - kept.began
-        kept.failure = failure
+      onEnd: failure => {
+        if (!record.inFlight.delete(entry)) return
+        entry.totalMs = performance.now() - entry.startMs
+        entry.failure = failure
         if (failure !== null && failure !== 'cancelled') record.failed++
       },
     }
   }
 
-  #recordOf(context: ContextId): ContextRecord {
-    const known = this.#contexts.get(context)
+  #getOrCreateRecord(context: ContextId): ContextRecord {
+    const existing = this.#contexts.get(context)
     // Reinsert the entry to keep the map in LRU order.
     this.#contexts.delete(context)
-    const record = known ?? { total: 0, failed: 0, ring: [], next: 0, underWay: new Set<Kept>() }
+    const record = existing ?? { total: 0, failed: 0, ring: [], next: 0, inFlight: new Set<RequestRecord>() }
     this.#contexts.set(context, record)
-    if (this.#contexts.size > mostContexts) {
+    if (this.#contexts.size > maxContexts) {
       const [oldest] = this.#contexts.keys()
       if (oldest !== undefined) this.#contexts.delete(oldest)
     }
@@ -182,19 +182,19 @@ export class Recorder {
   }
 }
 
-function timingOf(kept: Kept): RequestTiming {
+function toTiming(entry: RequestRecord): RequestTiming {
   const { id, method, startedAt, status, failure, bytes, retries, warnings, auditId, isStream, lastBytesAt } =
-    kept
+    entry
   return {
     id,
     method,
-    path: printedPath(kept.path, kept.query),
-    operation: operationOf(kept),
+    path: formatRequestPath(entry.path, entry.query),
+    operation: describeOperation(entry),
     startedAt,
     status,
     failure,
-    headMillis: kept.headMillis,
-    totalMillis: kept.totalMillis,
+    headersMs: entry.headersMs,
+    totalMs: entry.totalMs,
     bytes,
     retries,
     warnings,

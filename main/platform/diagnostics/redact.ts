@@ -31,11 +31,11 @@ const secretNames = new Set(
     'client-certificate-data',
     'private-key',
     'kubectl.kubernetes.io/last-applied-configuration',
-  ].map(plainName),
+  ].map(normalizeName),
 )
 
 /** Treats `clientKeyData`, `client-key-data` and `client_key_data` as the same name. */
-function plainName(name: string): string {
+function normalizeName(name: string): string {
   return name.toLowerCase().replace(/[-_]/g, '')
 }
 
@@ -43,11 +43,11 @@ function plainName(name: string): string {
  * Suffix matches such as `X-Auth-Token` or `DB_PASS` apply only to strings, so a volume's `secret` object is
  * kept.
  */
-function namesCredential(name: string, value: unknown): boolean {
-  if (secretNames.has(plainName(name))) return true
+function isCredentialField(name: string, value: unknown): boolean {
+  if (secretNames.has(normalizeName(name))) return true
   if (typeof value !== 'string') return false
   return (
-    /(?:token|password|passwd|passphrase|secret|apikey|accesskey|privatekey)$/.test(plainName(name)) ||
+    /(?:token|password|passwd|passphrase|secret|apikey|accesskey|privatekey)$/.test(normalizeName(name)) ||
     /[_-]pass$/i.test(name)
   )
 }
@@ -60,7 +60,7 @@ export function redactText(text: string): string {
     if (structured !== null) return structured
   }
   let result = isSecret ? maskSecretText(text) : text
-  for (const masked of textRules) result = masked(result)
+  for (const applyRule of textRules) result = applyRule(result)
   return result
 }
 
@@ -81,19 +81,19 @@ function redactJson(text: string): string | null {
 /** Masks `data` and `stringData` in a Secret written as JSON (escaped or not) or YAML. */
 function maskSecretText(text: string): string {
   const withoutMaps = text.replace(/((?:data|stringData)\\*["']?\s*:\s*)\{[^{}]*\}/g, '$1{}')
-  const kept: string[] = []
+  const lines: string[] = []
   /** Indentation of the key whose nested lines are being dropped. */
   let column: number | null = null
   for (const line of withoutMaps.split('\n')) {
     const indent = /^[ \t]*/.exec(line)?.[0].length ?? 0
     // Block scalars may have empty lines.
     if (column !== null && (line.trim() === '' || indent > column)) continue
-    const [whole, before = ''] =
+    const [match, prefix = ''] =
       /^([ \t]*(?:-[ \t]+)*)["']?(?:data|stringData)["']?:[ \t\r]*$/.exec(line) ?? []
-    column = whole === undefined ? null : before.length
-    kept.push(whole === undefined ? line : `${whole.trimEnd()} ${mask}`)
+    column = match === undefined ? null : prefix.length
+    lines.push(match === undefined ? line : `${match.trimEnd()} ${mask}`)
   }
-  return kept.join('\n')
+  return lines.join('\n')
 }
 
 /**
@@ -119,8 +119,8 @@ function redactAt(value: unknown, depth: number, isSecret: boolean): unknown {
   const isFailure = isErrorBody(value)
   return Object.fromEntries(
     Object.entries(value).map(([name, item]) => {
-      if (isFailure && name === 'causes' && Array.isArray(item)) return [name, keptOut(item.length)]
-      const isMasked = namesCredential(name, item) || (hasSecrets && /^(data|stringData)$/.test(name))
+      if (isFailure && name === 'causes' && Array.isArray(item)) return [name, omittedLinesNote(item.length)]
+      const isMasked = isCredentialField(name, item) || (hasSecrets && /^(data|stringData)$/.test(name))
       if (isMasked && item !== undefined && item !== null) return [name, mask]
       return [name, redactAt(item, depth + 1, kind === 'SecretList' && name === 'items')]
     }),
@@ -132,7 +132,7 @@ function isErrorBody(value: object): boolean {
   return 'kind' in value && 'message' in value && typeof value.message === 'string'
 }
 
-function keptOut(lines: number): string {
+function omittedLinesNote(lines: number): string {
   return `[${lines} ${lines === 1 ? 'line' : 'lines'} of output not recorded]`
 }
 

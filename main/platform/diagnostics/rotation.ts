@@ -7,13 +7,13 @@ export interface LineSink {
   close?(): void
 }
 
-const olderFiles = 2
+const maxBackups = 2
 
 /**
  * Appends to a file and rotates it to `.1` and `.2` when it exceeds `maxBytes`. Writes are synchronous so
  * that the last line survives a crash. Write errors are ignored, since logging must not crash the app.
  */
-export function rotatingFile(file: string, maximumBytes: number): LineSink {
+export function createRotatingFile(file: string, maxBytes: number): LineSink {
   let handle: number | null = null
   let size = 0
 
@@ -29,15 +29,15 @@ export function rotatingFile(file: string, maximumBytes: number): LineSink {
   }
   const rotate = (): void => {
     close()
-    rmSync(`${file}.${olderFiles}`, { force: true })
-    for (let older = olderFiles - 1; older >= 0; older--) {
-      moveIfThere(older === 0 ? file : `${file}.${older}`, `${file}.${older + 1}`)
+    rmSync(`${file}.${maxBackups}`, { force: true })
+    for (let index = maxBackups - 1; index >= 0; index--) {
+      renameIfExists(index === 0 ? file : `${file}.${index}`, `${file}.${index + 1}`)
     }
   }
   const write = (line: string): void => {
     try {
       let descriptor = handle ?? open()
-      if (size > maximumBytes) {
+      if (size > maxBytes) {
         rotate()
         descriptor = open()
       }
@@ -51,7 +51,7 @@ export function rotatingFile(file: string, maximumBytes: number): LineSink {
   return { write, close }
 }
 
-function moveIfThere(from: string, to: string): void {
+function renameIfExists(from: string, to: string): void {
   try {
     renameSync(from, to)
   } catch (error) {

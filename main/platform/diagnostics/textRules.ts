@@ -8,37 +8,37 @@ function rule(pattern: RegExp, replacement: string): Rule {
 }
 
 /** A quoted value, up to the next quote with the same level of escaping. */
-const quoted = String.raw`(?<quote>\\*["'])(?<inner>[^\n]{0,10000}?)(?<!\\)\k<quote>`
+const quotedValue = String.raw`(?<quote>\\*["'])(?<inner>[^\n]{0,10000}?)(?<!\\)\k<quote>`
 /**
  * An unquoted value. A comma or semicolon ends it only before whitespace, a quote, another key or the end.
  */
-const bare = String.raw`\\*["']?(?!\[redacted\])(?:[^\s"'\\,;&}]|[,;](?![\s"'\\]|[\w-]+[=:]|$))`
+const unquotedValue = String.raw`\\*["']?(?!\[redacted\])(?:[^\s"'\\,;&}]|[,;](?![\s"'\\]|[\w-]+[=:]|$))`
 
 /**
  * Matches `name: value`, `name=value` and `"name":"value"`, escaped or not.
  * @param minLength shorter values are kept, since ordinary messages also use words like "token"
  */
-function fieldRule(names: string, shortest: number, flags = 'gi'): Rule {
+function fieldRule(names: string, minLength: number, flags = 'gi'): Rule {
   const name = String.raw`((?:${names})\\*["']?\s*[:=]\s*)`
-  const pattern = new RegExp(`${name}(?:${quoted}|${bare}{${shortest},})`, flags)
+  const pattern = new RegExp(`${name}(?:${quotedValue}|${unquotedValue}{${minLength},})`, flags)
   return text =>
-    text.replace(pattern, (whole: string, ...found: readonly unknown[]) => {
-      const { quote, inner = '' } = found.at(-1) as { readonly quote?: string; readonly inner?: string }
-      if (quote === undefined) return `${found[0]}${mask}`
-      return inner.length < shortest ? whole : `${found[0]}${quote}${mask}${quote}`
+    text.replace(pattern, (match: string, ...groups: readonly unknown[]) => {
+      const { quote, inner = '' } = groups.at(-1) as { readonly quote?: string; readonly inner?: string }
+      if (quote === undefined) return `${groups[0]}${mask}`
+      return inner.length < minLength ? match : `${groups[0]}${quote}${mask}${quote}`
     })
 }
 
 /** Values of these headers are masked to the end of the line: cookies and schemes have several parts. */
-const headerRule =
+const headerPattern =
   /((?:proxy-)?authorization|(?:set-)?cookie|\bx-[\w-]{0,60}?(?:token|key|secret|password|signature))(\\*["']?\s*[:=]\s*\\*["']?)(?!\[redacted\]$)[^\r\n"'\\]{3,}/gi
 
 /** URL parameters with credentials: OAuth and presigned object store URLs. */
-const parameterRule =
+const parameterPattern =
   /([?&](?:[\w-]*token|[\w-]*secret|[\w-]*password|api[-_]?key|key|sig|signature|code|assertion|x-amz-(?:signature|credential|security-token)|x-goog-(?:signature|credential))=)(?!\[redacted\])[^&\s"'\\#]+/gi
 
 /** `--client-secret X`. */
-const flagRule =
+const flagPattern =
   /((?:^|\s|["'])--?[\w-]*(?:token|password|passwd|secret|api[-_]?key)[\w-]*(?:=|\s+|\\*["'],\s*\\*["']))(?!\[redacted\])(?!-)[^\s"'\\,]+/gi
 
 /** `AWS_SECRET_ACCESS_KEY=X`, `DB_PASS=X`. */
@@ -50,7 +50,7 @@ const passwordNames =
   'password|passwd|passphrase|(?<=[_-])(?:pass|pwd)|client[-_]?secret|secret[-_]?(?:access[-_]?)?key|api[-_]?key|client[-_]?key(?:[-_]?data)?|private[-_]?key'
 
 /** An unquoted YAML value, which can contain spaces and runs to the end of the line. */
-const lineRule = new RegExp(
+const yamlLinePattern = new RegExp(
   String.raw`^([ \t]*(?:-[ \t]+)*(?:[\w-]*[-_])?(?:${passwordNames})[ \t]*:[ \t]+)(?!\[redacted\])[^\s"'{[|>&*!][^\n]*`,
   'gim',
 )
@@ -58,7 +58,7 @@ const lineRule = new RegExp(
 /**
  * Tokens with a recognizable format: OpenShift, GitHub, GitLab, Slack, AWS, EKS, Google and bootstrap tokens.
  */
-const formRule =
+const tokenFormatPattern =
   /\b(?:sha256~[\w-]{20,}|gh[pousr]_\w{20,}|github_pat_\w{20,}|glpat-[\w-]{16,}|xox[abeoprs]-[\w-]{10,}|(?:AKIA|ASIA)[A-Z0-9]{16}|k8s-aws-v1\.[\w-]+|ya29\.[\w-]{20,}|[a-z0-9]{6}\.[a-z0-9]{16})(?![\w.-])/g
 
 /** Redaction rules for free text, applied in order. */
@@ -74,14 +74,14 @@ export const textRules: readonly Rule[] = [
     `$1${mask}@`,
   ),
   rule(/\b([a-z][a-z0-9+.-]{0,30}:\/\/)(?!\[redacted\])[^\s/?#"'\\]{1,300}@/gi, `$1${mask}@`),
-  rule(headerRule, `$1$2${mask}`),
-  rule(parameterRule, `$1${mask}`),
-  rule(flagRule, `$1${mask}`),
+  rule(headerPattern, `$1$2${mask}`),
+  rule(parameterPattern, `$1${mask}`),
+  rule(flagPattern, `$1${mask}`),
   fieldRule(variableNames, 1, 'g'),
-  rule(formRule, mask),
+  rule(tokenFormatPattern, mask),
   // Validation errors quote the rejected value, which may come from a Secret.
   rule(/(Invalid value: )(?:\\*"(?:[^"\\]|\\(?!")){3,}\\*"|'[^'\n]{3,}'|\{[^\n]*)/g, `$1${mask}`),
   fieldRule('(?:id|access|refresh|bearer|session|security)[-_]?token|token', 12),
-  rule(lineRule, `$1${mask}`),
+  rule(yamlLinePattern, `$1${mask}`),
   fieldRule(passwordNames, 3),
 ]

@@ -4,7 +4,7 @@ import type { Request } from '#shared/ipc/index.ts'
 const id = z.int().min(0)
 const name = z.string().max(200)
 
-const request = z.discriminatedUnion('type', [
+const requestSchema = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('call'), id, method: name, params: z.unknown() }),
   z.strictObject({ type: z.literal('cancel'), id }),
   z.strictObject({ type: z.literal('open'), id, stream: name, params: z.unknown() }),
@@ -18,5 +18,5 @@ const request = z.discriminatedUnion('type', [
  * @throws ZodError if the message is malformed
  */
 export function parseRequest(message: unknown): Request {
-  return request.parse(message)
+  return requestSchema.parse(message)
 }

@@ -12,13 +12,13 @@ import { type Connection, connect } from './router.ts'
 
 interface Source {
   readonly notify: () => void
-  readonly state: { value: unknown; closed: number; updates: unknown[]; takes: number }
+  readonly state: { value: unknown; closeCount: number; updates: unknown[]; takeCount: number }
 }
 
 /** Connects to stub handlers and records the replies. */
 function start(handlers: Record<string, unknown>) {
   const replies: Reply[] = []
-  const refused: string[] = []
+  const protocolErrors: string[] = []
   const logged: string[] = []
   const decoder = new FrameDecoder()
   const connection: Connection = connect(
@@ -28,15 +28,15 @@ function start(handlers: Record<string, unknown>) {
       if (message !== null) replies.push(message as Reply)
     },
     { error: message => void logged.push(message) },
-    reason => refused.push(reason),
+    reason => protocolErrors.push(reason),
   )
   const send = (request: Request): void => {
     for (const frame of encode(request)) connection.receive(frame)
   }
-  return { connection, send, replies, refused, logged }
+  return { connection, send, replies, refused: protocolErrors, logged }
 }
 
-function source(): {
+function createFakeSource(): {
   open: (params: unknown, notify: () => void) => OpenState<unknown, unknown>
   sources: Source[]
 } {
@@ -44,38 +44,38 @@ function source(): {
   return {
     sources,
     open: (_params, notify) => {
-      const state = { value: 0 as unknown, closed: 0, updates: [] as unknown[], takes: 0 }
+      const state = { value: 0 as unknown, closeCount: 0, updates: [] as unknown[], takeCount: 0 }
       let last: unknown
       sources.push({ notify, state })
       return {
         take: () => {
-          state.takes += 1
+          state.takeCount += 1
           if (state.value === last) return undefined
           last = state.value
           return state.value
         },
         update: update => state.updates.push(update),
         close: () => {
-          state.closed += 1
+          state.closeCount += 1
         },
       }
     },
   }
 }
 
-const turn = (): Promise<void> => new Promise(resolve => setTimeout(resolve, 5))
+const tick = (): Promise<void> => new Promise(resolve => setTimeout(resolve, 5))
 afterEach(() => vi.restoreAllMocks())
 
 describe('calls', () => {
   it('passes parsed params to the handler and replies with its result', async () => {
-    const asked: unknown[] = []
+    const received: unknown[] = []
     const { send, replies } = start({
-      'contexts.open': async (params: unknown) => asked.push(params) && null,
+      'contexts.open': async (params: unknown) => received.push(params) && null,
     })
     send({ type: 'call', id: 1, method: 'contexts.open', params: { context: 'a' } })
-    await turn()
+    await tick()
     expect(replies).toEqual([{ type: 'result', id: 1, value: null }])
-    expect(asked).toEqual([{ context: 'a' }])
+    expect(received).toEqual([{ context: 'a' }])
   })
 
   it.each([
@@ -88,7 +88,7 @@ describe('calls', () => {
   ])('rejects %s as invalid', async (_name, method, params) => {
     const { send, replies } = start({ 'contexts.open': async () => null })
     send({ type: 'call', id: 1, method, params })
-    await turn()
+    await tick()
     expect(replies).toMatchObject([{ type: 'error', id: 1, error: { kind: 'invalid' } }])
   })
 
@@ -100,7 +100,7 @@ describe('calls', () => {
     })
     failing.send({ type: 'call', id: 1, method: 'contexts.open', params: { context: 'a' } })
     failing.send({ type: 'call', id: 2, method: 'contexts.close', params: { context: 'a' } })
-    await turn()
+    await tick()
     expect(failing.replies[0]).toEqual({ type: 'error', id: 1, error: denied })
     expect(failing.replies[1]).toMatchObject({ id: 2, error: { kind: 'internal' } })
     expect(JSON.stringify(failing.replies)).not.toContain('secret detail')
@@ -109,18 +109,18 @@ describe('calls', () => {
 
   it('aborts the handler on cancel and on disconnect', async () => {
     const aborted: number[] = []
-    const waiting = (_params: unknown, signal: AbortSignal) =>
+    const waitForAbort = (_params: unknown, signal: AbortSignal) =>
       new Promise((_resolve, reject) => {
         signal.addEventListener('abort', () => {
           aborted.push(1)
           reject(new DOMException('aborted', 'AbortError'))
         })
       })
-    const { send, replies, connection } = start({ 'contexts.open': waiting })
+    const { send, replies, connection } = start({ 'contexts.open': waitForAbort })
     send({ type: 'call', id: 1, method: 'contexts.open', params: { context: 'a' } })
     send({ type: 'call', id: 2, method: 'contexts.open', params: { context: 'b' } })
     send({ type: 'cancel', id: 1 })
-    await turn()
+    await tick()
     expect(replies).toMatchObject([{ type: 'error', id: 1, error: { kind: 'cancelled' } }])
     connection.close()
     expect(aborted).toHaveLength(2)
@@ -129,84 +129,84 @@ describe('calls', () => {
 
 describe('duplicate IDs', () => {
   it('logs the duplicate and leaves the existing stream open', async () => {
-    const { open, sources } = source()
+    const { open, sources } = createFakeSource()
     const { send, connection, replies, logged } = start({ 'contexts.list': open })
     send({ type: 'open', id: 5, stream: 'contexts.list', params: {} })
-    await turn()
+    await tick()
     send({ type: 'open', id: 5, stream: 'contexts.list', params: {} })
     send({ type: 'ack', id: 5, revision: 1 })
     sources[0]!.state.value = 'later'
     sources[0]!.notify()
-    await turn()
+    await tick()
     expect(replies).toMatchObject([
       { type: 'next', id: 5, value: 0 },
       { type: 'next', id: 5, value: 'later' },
     ])
-    expect([sources.length, connection.open, logged.length]).toEqual([1, 1, 1])
+    expect([sources.length, connection.activeCount, logged.length]).toEqual([1, 1, 1])
   })
 
   it('logs the duplicate and completes the existing call', async () => {
-    const asked: string[] = []
-    let answer: (value: null) => void = () => undefined
+    const received: string[] = []
+    let resolveCall: (value: null) => void = () => undefined
     const { send, replies, logged } = start({
       'contexts.open': ({ context }: { context: string }) => {
-        asked.push(context)
+        received.push(context)
         return new Promise(resolve => {
-          answer = resolve
+          resolveCall = resolve
         })
       },
     })
     send({ type: 'call', id: 1, method: 'contexts.open', params: { context: 'a' } })
     send({ type: 'call', id: 1, method: 'contexts.open', params: { context: 'b' } })
-    answer(null)
-    await turn()
-    expect(asked).toEqual(['a'])
+    resolveCall(null)
+    await tick()
+    expect(received).toEqual(['a'])
     expect(replies).toEqual([{ type: 'result', id: 1, value: null }])
     expect(logged).toHaveLength(1)
   })
 })
 
 it('rejects calls over the concurrency limit without affecting active calls', async () => {
-  const answers: ((value: null) => void)[] = []
+  const resolvers: ((value: null) => void)[] = []
   const { send, connection, replies } = start({
-    'contexts.open': () => new Promise(resolve => answers.push(resolve)),
+    'contexts.open': () => new Promise(resolve => resolvers.push(resolve)),
   })
   const call = (id: number) => send({ type: 'call', id, method: 'contexts.open', params: { context: 'a' } })
   for (let id = 1; id <= 2002; id++) call(id)
-  await turn()
+  await tick()
   expect(replies).toMatchObject([
     { type: 'error', id: 2001, error: { kind: 'invalid' } },
     { type: 'error', id: 2002, error: { kind: 'invalid' } },
   ])
-  expect([answers.length, connection.open]).toEqual([2000, 2000])
-  answers[0]?.(null)
-  await turn()
+  expect([resolvers.length, connection.activeCount]).toEqual([2000, 2000])
+  resolvers[0]?.(null)
+  await tick()
   call(2003)
-  expect(answers).toHaveLength(2001)
+  expect(resolvers).toHaveLength(2001)
   connection.close()
 })
 
 describe('state streams', () => {
   it('sends the latest value only after the previous one is acknowledged', async () => {
-    const { open, sources } = source()
+    const { open, sources } = createFakeSource()
     const { send, replies } = start({ 'contexts.list': open })
     send({ type: 'open', id: 5, stream: 'contexts.list', params: {} })
-    await turn()
+    await tick()
     const { notify, state } = sources[0]!
     for (const value of [1, 2, 3]) {
       state.value = value
       notify()
     }
-    await turn()
+    await tick()
     expect(replies).toEqual([{ type: 'next', id: 5, seq: 0, revision: 1, value: 0 }])
     send({ type: 'ack', id: 5, revision: 1 })
-    await turn()
+    await tick()
     expect(replies[1]).toEqual({ type: 'next', id: 5, seq: 0, revision: 2, value: 3 })
     expect(replies).toHaveLength(2)
   })
 
   it('coalesces notifications within one tick', async () => {
-    const { open, sources } = source()
+    const { open, sources } = createFakeSource()
     const { send } = start({ 'contexts.list': open })
     send({ type: 'open', id: 5, stream: 'contexts.list', params: {} })
     send({ type: 'ack', id: 5, revision: 0 })
@@ -215,12 +215,12 @@ describe('state streams', () => {
       state.value = value
       notify()
     }
-    await turn()
-    expect(state.takes).toBe(1)
+    await tick()
+    expect(state.takeCount).toBe(1)
   })
 
   it('includes the sequence number of the last applied update', async () => {
-    const { open, sources } = source()
+    const { open, sources } = createFakeSource()
     const { send, replies } = start({ 'tables.view': open })
     const params = {
       sources: [{ context: 'a', resource: { group: '', version: 'v1', resource: 'pods' }, namespaces: [] }],
@@ -231,17 +231,17 @@ describe('state streams', () => {
       window: { start: 0, count: 10 },
     }
     send({ type: 'open', id: 5, stream: 'tables.view', params })
-    await turn()
+    await tick()
     send({ type: 'ack', id: 5, revision: 1 })
     sources[0]!.state.value = 'moved'
     send({ type: 'update', id: 5, seq: 3, params: { window: { start: 10, count: 10 } } })
-    await turn()
+    await tick()
     expect(sources[0]!.state.updates).toEqual([{ window: { start: 10, count: 10 } }])
     expect(replies.at(-1)).toMatchObject({ seq: 3, value: 'moved' })
   })
 
   it('closes the source exactly once on close, error or disconnect', async () => {
-    const { open, sources } = source()
+    const { open, sources } = createFakeSource()
     const failing = (params: unknown, notify: () => void) => ({
       ...open(params, notify),
       take: () => {
@@ -252,14 +252,14 @@ describe('state streams', () => {
     send({ type: 'open', id: 1, stream: 'contexts.list', params: {} })
     send({ type: 'open', id: 2, stream: 'contexts.list', params: {} })
     send({ type: 'open', id: 3, stream: 'contexts.sessions', params: {} })
-    await turn()
+    await tick()
     expect(replies.find(reply => reply.id === 3)).toMatchObject({ type: 'end', error: { kind: 'notOpen' } })
     send({ type: 'close', id: 1 })
     send({ type: 'close', id: 1 })
-    expect(connection.open).toBe(1)
+    expect(connection.activeCount).toBe(1)
     connection.close()
-    expect(sources.map(({ state }) => state.closed)).toEqual([1, 1, 1])
-    expect(connection.open).toBe(0)
+    expect(sources.map(({ state }) => state.closeCount)).toEqual([1, 1, 1])
+    expect(connection.activeCount).toBe(0)
   })
 })
 
@@ -270,11 +270,11 @@ describe('frames', () => {
     ['an unknown field', JSON.stringify({ type: 'cancel', id: 1, extra: true })],
     ['a non-numeric ID', JSON.stringify({ type: 'cancel', id: 'x' })],
   ])('closes the connection on an invalid frame (%s)', async (_name, frame) => {
-    const { open, sources } = source()
-    const { send, connection, refused } = start({ 'contexts.list': open })
+    const { open, sources } = createFakeSource()
+    const { send, connection, refused: protocolErrors } = start({ 'contexts.list': open })
     send({ type: 'open', id: 1, stream: 'contexts.list', params: {} })
     connection.receive(frame)
-    expect(refused).toHaveLength(1)
-    expect(sources[0]!.state.closed).toBe(1)
+    expect(protocolErrors).toHaveLength(1)
+    expect(sources[0]!.state.closeCount).toBe(1)
   })
 })

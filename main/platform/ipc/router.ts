@@ -15,26 +15,26 @@ export interface Connection {
   /** Cancels every call and closes every stream of this renderer. */
   close(): void
   /** The number of active streams and calls, for leak checks. */
-  readonly open: number
+  readonly activeCount: number
 }
 
 /** Limit for calls, and separately for streams. Exceeding it indicates a renderer bug. */
-const mostOpen = 2000
+const maxActive = 2000
 
 export function connect(
   handlers: Handlers,
   send: (frame: string) => void,
   log: RouterLog,
-  refuse: (reason: string) => void,
+  onProtocolError: (reason: string) => void,
 ): Connection {
-  return new Router(handlers, send, log, refuse)
+  return new Router(handlers, send, log, onProtocolError)
 }
 
 class Router implements Connection {
   readonly #handlers: Handlers
   readonly #outbox: Outbox
   readonly #log: RouterLog
-  readonly #refuse: (reason: string) => void
+  readonly #onProtocolError: (reason: string) => void
   readonly #decoder = new FrameDecoder(16 * 1024 * 1024)
   readonly #calls = new Map<number, AbortController>()
   readonly #streams = new Map<number, OpenStream>()
@@ -44,15 +44,15 @@ class Router implements Connection {
     handlers: Handlers,
     send: (frame: string) => void,
     log: RouterLog,
-    refuse: (reason: string) => void,
+    onProtocolError: (reason: string) => void,
   ) {
     this.#handlers = handlers
     this.#outbox = new Outbox(send)
     this.#log = log
-    this.#refuse = refuse
+    this.#onProtocolError = onProtocolError
   }
 
-  get open(): number {
+  get activeCount(): number {
     return this.#calls.size + this.#streams.size
   }
 
@@ -65,7 +65,7 @@ class Router implements Connection {
       request = parseRequest(message)
     } catch (error) {
       this.close()
-      this.#refuse(`invalid frame: ${error instanceof Error ? error.message : 'unreadable'}`)
+      this.#onProtocolError(`invalid frame: ${error instanceof Error ? error.message : 'unreadable'}`)
       return
     }
     this.#dispatch(request)
@@ -83,14 +83,14 @@ class Router implements Connection {
   #dispatch(request: Request): void {
     switch (request.type) {
       case 'call':
-        if (this.#calls.has(request.id)) this.#usedTwice(request.id, request.method)
+        if (this.#calls.has(request.id)) this.#logDuplicateId(request.id, request.method)
         else void this.#call(request.id, request.method, request.params)
         return
       case 'cancel':
         this.#calls.get(request.id)?.abort()
         return
       case 'open':
-        if (this.#streams.has(request.id)) this.#usedTwice(request.id, request.stream)
+        if (this.#streams.has(request.id)) this.#logDuplicateId(request.id, request.stream)
         else this.#open(request.id, request.stream, request.params)
         return
       case 'update':
@@ -106,20 +106,20 @@ class Router implements Connection {
   }
 
   /** Sends no reply, because the renderer would attribute it to the original request with this ID. */
-  #usedTwice(id: number, name: string): void {
+  #logDuplicateId(id: number, name: string): void {
     this.#log.error('duplicate request ID from the renderer', { id, name: name.slice(0, 100) })
   }
 
   async #call(id: number, name: string, params: unknown): Promise<void> {
     const controller = new AbortController()
-    const isOneTooMany = this.#calls.size >= mostOpen
+    const isOverLimit = this.#calls.size >= maxActive
     this.#calls.set(id, controller)
     try {
-      if (isOneTooMany) throw new AppError({ kind: 'invalid', message: 'too many concurrent calls' })
+      if (isOverLimit) throw new AppError({ kind: 'invalid', message: 'too many concurrent calls' })
       const parsed = parseParams('method', name, params)
       const handler = this.#handlers[name as keyof Handlers] as (
-        p: unknown,
-        s: AbortSignal,
+        params: unknown,
+        signal: AbortSignal,
       ) => Promise<unknown>
       const value = await handler(parsed, controller.signal)
       this.#reply({ type: 'result', id, value })
@@ -132,13 +132,13 @@ class Router implements Connection {
 
   #open(id: number, name: string, params: unknown): void {
     try {
-      if (this.#streams.size >= mostOpen)
+      if (this.#streams.size >= maxActive)
         throw new AppError({ kind: 'invalid', message: 'too many open streams' })
       const parsed = parseParams('stream', name, params)
       const handler = this.#handlers[name as keyof Handlers] as OpenStream['handler']
       const stream = new OpenStream(name, handler, parsed, {
         next: (seq, revision, value) => this.#reply({ type: 'next', id, seq, revision, value }),
-        failed: error => this.#end(id, this.#errorBody(error, name)),
+        error: error => this.#end(id, this.#errorBody(error, name)),
       })
       this.#streams.set(id, stream)
       stream.start()
@@ -165,7 +165,7 @@ class Router implements Connection {
 
   #reply(reply: Reply): void {
     if (this.#closed) return
-    this.#outbox.put(reply)
+    this.#outbox.enqueue(reply)
   }
 
   #errorBody(error: unknown, name: string): AppErrorBody {
@@ -180,13 +180,13 @@ class Router implements Connection {
 }
 
 /** @throws AppError if the name is not in the contract or the params fail validation */
-function parseParams(what: 'method' | 'stream' | 'update', name: string, params: unknown): unknown {
+function parseParams(target: 'method' | 'stream' | 'update', name: string, params: unknown): unknown {
   const definition = Object.hasOwn(contract, name) ? contract[name as keyof typeof contract] : undefined
-  const type = what === 'method' ? 'method' : 'stream'
+  const type = target === 'method' ? 'method' : 'stream'
   if (definition === undefined || definition.type !== type) {
     throw new AppError({ kind: 'invalid', message: `unknown ${type} “${name.slice(0, 100)}”` })
   }
-  const schema = what === 'update' && definition.type === 'stream' ? definition.update : definition.params
+  const schema = target === 'update' && definition.type === 'stream' ? definition.update : definition.params
   const parsed = schema.safeParse(params)
   if (parsed.success) return parsed.data
   const causes = parsed.error.issues.map(issue => `${issue.path.join('.')}: ${issue.message}`)

@@ -2,7 +2,7 @@ import type { OpenState } from '#shared/ipc/index.ts'
 
 interface Receiver {
   next(seq: number, revision: number, value: unknown): void
-  failed(error: unknown): void
+  error(error: unknown): void
 }
 
 /**
@@ -31,14 +31,14 @@ export class OpenStream {
 
   /** Opens the source. Throws if the handler throws. */
   start(): void {
-    this.#state = this.handler(this.#params, () => this.#changed())
+    this.#state = this.handler(this.#params, () => this.#markDirty())
     this.#schedule()
   }
 
   update(seq: number, params: unknown): void {
     this.#seq = seq
     this.#state?.update(params)
-    this.#changed()
+    this.#markDirty()
   }
 
   acknowledge(revision: number): void {
@@ -54,7 +54,7 @@ export class OpenStream {
     this.#state?.close()
   }
 
-  #changed(): void {
+  #markDirty(): void {
     this.#isDirty = true
     if (this.#acknowledged) this.#schedule()
   }
@@ -78,7 +78,7 @@ export class OpenStream {
       this.#acknowledged = false
       this.#receiver.next(this.#seq, this.#revision, value)
     } catch (error) {
-      this.#receiver.failed(error)
+      this.#receiver.error(error)
     }
   }
 }

@@ -23,14 +23,14 @@ export function memoryEnv(limitMb: number): Readonly<Record<string, string>> {
 }
 
 /** The heap at the start and end of a collection, then the live heap. See `gctrace` in pkg.go.dev/runtime. */
-const collection = /\d->\d+->(\d+) MB(?:, \d+ MB goal, (\d+) MB stacks)?/g
+const gcTracePattern = /\d->\d+->(\d+) MB(?:, \d+ MB goal, (\d+) MB stacks)?/g
 /** Matches when the OS rejects an allocation before a GC trace can report it. */
-const refused = /^fatal error: (?:runtime: )?out of memory/m
+const outOfMemoryPattern = /^fatal error: (?:runtime: )?out of memory/m
 
 export function exceedsMemory(stderr: string, limitMb: number): boolean {
   return (
-    refused.test(stderr) ||
-    stderr.matchAll(collection).some(([, heap, stacks = 0]) => Number(heap) + Number(stacks) > limitMb)
+    outOfMemoryPattern.test(stderr) ||
+    stderr.matchAll(gcTracePattern).some(([, heap, stacks = 0]) => Number(heap) + Number(stacks) > limitMb)
   )
 }
 

@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
-import type { RegoAnswer, RegoProgram } from '#shared/admission/engines/model.ts'
+import type { RegoProgram, RegoResult } from '#shared/admission/engines/model.ts'
 import { Opa, type OpaOptions } from './opa.ts'
 import { findOpa } from './program.ts'
 
@@ -13,7 +13,7 @@ async function run(
   body: string,
   inputs: readonly unknown[] = [{}],
   options: Partial<OpaOptions & RegoProgram> = {},
-): Promise<readonly (RegoAnswer | undefined)[]> {
+): Promise<readonly (RegoResult | undefined)[]> {
   const program = {
     rego: `package example\n${body}`,
     libs: options.libs ?? [],
@@ -26,13 +26,13 @@ async function run(
     input: JSON.stringify(input),
     inventory: '{"limit":1}',
   }))
-  const answers = await new Opa({
+  const results = await new Opa({
     configuredPath: () => '',
     env: process.env,
     timeoutMs: 60_000,
     ...options,
   }).evaluate(queries)
-  return queries.map(({ key }) => answers.get(key))
+  return queries.map(({ key }) => results.get(key))
 }
 
 withOpa('evaluates each input of a batch, with libraries and the inventory', async () => {
@@ -48,7 +48,7 @@ withOpa('names a missing temporary folder', async () => {
   onTestFinished(() => void vi.unstubAllEnvs())
   vi.stubEnv('TMPDIR', folder).stubEnv('TEMP', folder)
   expect(await run('violation[{"msg": "m"}] { true }')).toEqual([
-    { type: 'unavailable', why: expect.stringContaining(`${folder} is missing`) },
+    { type: 'unavailable', reason: expect.stringContaining(`${folder} is missing`) },
   ])
 })
 
@@ -59,17 +59,17 @@ withOpa('runs Rego v1', async () => {
 })
 
 withOpa('limits a run-time error to the input that causes it', async () => {
-  const answers = await run('x = 1\nx = input.n\nviolation[{"msg": "m"}] { x }', [
+  const results = await run('x = 1\nx = input.n\nviolation[{"msg": "m"}] { x }', [
     { n: 1 },
     { n: 2 },
     { n: 1 },
   ])
-  expect(answers.map(answer => answer?.type)).toEqual(['violations', 'error', 'violations'])
+  expect(results.map(result => result?.type)).toEqual(['violations', 'error', 'violations'])
 })
 
 withOpa('does not pass a template without a violation rule', async () => {
   expect(await run('deny[{"msg": "m"}] { true }')).toMatchObject([
-    { type: 'unavailable', why: expect.stringContaining('no violation rule') },
+    { type: 'unavailable', reason: expect.stringContaining('no violation rule') },
   ])
 })
 
@@ -86,7 +86,7 @@ withOpa.each(['http.send({})', 'net.lookup_ip_addr("")', 'opa.runtime()', 'json.
     expect(await run(`unused { ${call} }\nviolation[{"msg": "m"}] { true }`)).toEqual([
       {
         type: 'unavailable',
-        why: `The template calls ${call.split('(')[0]}, which Gatehouse does not provide.`,
+        reason: `The template calls ${call.split('(')[0]}, which Gatehouse does not provide.`,
       },
     ])
   },
@@ -95,12 +95,12 @@ withOpa.each(['http.send({})', 'net.lookup_ip_addr("")', 'opa.runtime()', 'json.
 withOpa('stops a template at the timeout', async () => {
   const body = 'violation[{"msg": "m"}] { r := numbers.range(1, 3000); r[_] + r[_] + r[_] < 0 }'
   expect(await run(body, [{}], { timeoutMs: 300 })).toEqual([
-    { type: 'unavailable', why: 'opa did not finish within 0.3 s.' },
+    { type: 'unavailable', reason: 'opa did not finish within 0.3 s.' },
   ])
 })
 
 const hugeString = `a := concat("", ["xxxxxxxxxx" | numbers.range(1, 2000)[_]]); count(replace(a, "x", a)) < 0`
-const outOfMemory = [{ type: 'unavailable', why: expect.stringContaining('memory limit of 100 MB') }]
+const outOfMemory = [{ type: 'unavailable', reason: expect.stringContaining('memory limit of 100 MB') }]
 
 withOpa('stops a template at the memory limit', async () => {
   expect(await run(`violation[{"msg": "m"}] { ${hugeString} }`)).toEqual(outOfMemory)
@@ -135,7 +135,7 @@ describe.skipIf(process.platform === 'win32')('behind a shim', () => {
 
   test('reports the shim’s exit code and error output', async () => {
     expect(await run('', [{}], await shim('echo "No version is set" >&2; exit 126'))).toMatchObject([
-      { why: expect.stringContaining('exited with code 126 (No version is set)'), isOpaMissing: true },
+      { reason: expect.stringContaining('exited with code 126 (No version is set)'), isOpaMissing: true },
     ])
   })
 })

@@ -2,8 +2,8 @@ import { access, constants, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { LRUCache } from 'lru-cache'
-import type { RegoAnswer, RegoProgram, RegoQuery } from '#shared/admission/engines/model.ts'
-import { mapAtOnce } from '#shared/async/index.ts'
+import type { RegoProgram, RegoQuery, RegoResult } from '#shared/admission/engines/model.ts'
+import { mapConcurrent } from '#shared/async/index.ts'
 import { at, fieldsOf, listAt, stringsOf, textAt, tryParseJson } from '#shared/kube/index.ts'
 import { findOpa, runOpa } from './program.ts'
 
@@ -32,14 +32,14 @@ interface Job {
 type Batch = readonly RegoQuery[]
 
 /** On standard error, the output of a shim or of the Go runtime can surround opa's JSON. */
-function jsonPart(text: string): string {
+function extractJson(text: string): string {
   return text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1)
 }
 
 /** Runs Rego queries in batches, with one process per template, and caches the results. */
 export class Opa {
   readonly #options: OpaOptions
-  readonly #answers = new LRUCache<string, RegoAnswer>({ max: 50_000, ttl: 300_000 })
+  readonly #cache = new LRUCache<string, RegoResult>({ max: 50_000, ttl: 300_000 })
   readonly #capabilities = new Map<string, string>()
 
   constructor(options: OpaOptions) {
@@ -53,18 +53,18 @@ export class Opa {
   async evaluate(
     queries: readonly RegoQuery[],
     signal?: AbortSignal,
-  ): Promise<ReadonlyMap<string, RegoAnswer>> {
-    const answers = new Map<string, RegoAnswer>()
+  ): Promise<ReadonlyMap<string, RegoResult>> {
+    const resultsByKey = new Map<string, RegoResult>()
     const pending = new Map<string, RegoQuery>()
     for (const query of queries) {
-      const cached = this.#answers.get(query.key)
+      const cached = this.#cache.get(query.key)
       if (cached === undefined) pending.set(query.key, query)
-      else answers.set(query.key, cached)
+      else resultsByKey.set(query.key, cached)
     }
-    if (pending.size === 0) return answers
+    if (pending.size === 0) return resultsByKey
     const setup = await this.#setUp(signal)
     const groups = [...Map.groupBy(pending.values(), ({ batchKey }) => batchKey).values()]
-    await mapAtOnce(groups, maxParallel, async group => {
+    await mapConcurrent(groups, maxParallel, async group => {
       let failure = 'type' in setup ? setup : null
       for (let start = 0; start < group.length; start += maxBatch) {
         const batch = group.slice(start, start + maxBatch)
@@ -73,26 +73,26 @@ export class Opa {
             ? []
             : await this.#runBatch(batch, { ...setup, signal, retries: maxRetries })
         for (const [index, { key }] of batch.entries()) {
-          const answer = results[index] ?? failure ?? unexpectedOutput
-          answers.set(key, answer)
-          if (answer.type !== 'unavailable') this.#answers.set(key, answer)
+          const result = results[index] ?? failure ?? unexpectedOutput
+          resultsByKey.set(key, result)
+          if (result.type !== 'unavailable') this.#cache.set(key, result)
         }
         // A template that reached a limit is not run again for the remaining inputs.
         if (results.every(({ type }) => type === 'unavailable')) failure ??= results[0] ?? null
       }
     })
-    return answers
+    return resultsByKey
   }
 
   get #timeoutMs(): number {
     return this.#options.timeoutMs ?? 10_000
   }
 
-  async #setUp(signal: AbortSignal | undefined): Promise<Pick<Job, 'program' | 'capabilities'> | RegoAnswer> {
+  async #setUp(signal: AbortSignal | undefined): Promise<Pick<Job, 'program' | 'capabilities'> | RegoResult> {
     const configured = this.#options.configuredPath()
     const { PATH, Path } = this.#options.env
     const program = findOpa(configured, PATH ?? Path ?? '')
-    const missing = (why: string): RegoAnswer => ({ type: 'unavailable', why, isOpaMissing: true })
+    const missing = (reason: string): RegoResult => ({ type: 'unavailable', reason, isOpaMissing: true })
     if (program === null)
       return missing(
         configured === ''
@@ -104,7 +104,7 @@ export class Opa {
     } catch {
       return {
         type: 'unavailable',
-        why: `Cannot run opa: the temporary folder ${tmpdir()} is missing or not writable.`,
+        reason: `Cannot run opa: the temporary folder ${tmpdir()} is missing or not writable.`,
       }
     }
     let capabilities = this.#capabilities.get(program)
@@ -116,7 +116,7 @@ export class Opa {
         timeoutMs: 10_000,
         signal,
       })
-      if (result.type === 'failed') return { type: 'unavailable', why: result.why }
+      if (result.type === 'failed') return { type: 'unavailable', reason: result.reason }
       if (result.code !== 0) {
         const output = result.stderr.trim().replace(/\s+/g, ' ').slice(0, 300) || 'no output'
         return missing(
@@ -124,7 +124,9 @@ export class Opa {
         )
       }
       const all = fieldsOf(tryParseJson(result.stdout))
-      const builtins = listAt(all, 'builtins').filter(each => !disabledBuiltIns.test(textAt(each, 'name')))
+      const builtins = listAt(all, 'builtins').filter(
+        builtin => !disabledBuiltIns.test(textAt(builtin, 'name')),
+      )
       if (builtins.length === 0) return missing(`${program} is not opa 1.0 or later.`)
       capabilities = JSON.stringify({ ...all, builtins, allow_net: [] })
       this.#capabilities.set(program, capabilities)
@@ -132,7 +134,7 @@ export class Opa {
     return { program, capabilities }
   }
 
-  async #runBatch(batch: Batch, job: Job): Promise<readonly RegoAnswer[]> {
+  async #runBatch(batch: Batch, job: Job): Promise<readonly RegoResult[]> {
     const [first] = batch
     if (first === undefined) return []
     const { rego, libs } = first.program
@@ -144,7 +146,7 @@ export class Opa {
       }))
       for (const { name, text } of [...files, { name: 'capabilities.json', text: job.capabilities }])
         await writeFile(join(folder, name), text)
-      const args = argumentsFor(
+      const args = buildArgs(
         first.program,
         files.map(({ name }) => name),
       )
@@ -156,7 +158,7 @@ export class Opa {
     }
   }
 
-  async #query(batch: Batch, args: readonly string[], cwd: string, job: Job): Promise<readonly RegoAnswer[]> {
+  async #query(batch: Batch, args: readonly string[], cwd: string, job: Job): Promise<readonly RegoResult[]> {
     // Objects go through standard input, so Secrets never reach the disk.
     const input = `{"inventory":${batch[0]?.inventory},"cases":[${batch.map(query => query.input).join(',')}]}`
     const result = await runOpa(job.program, args, {
@@ -166,8 +168,8 @@ export class Opa {
       timeoutMs: this.#timeoutMs,
       signal: job.signal,
     })
-    if (result.type === 'failed') return batch.map(() => ({ type: 'unavailable', why: result.why }))
-    const output = tryParseJson(result.stdout) ?? tryParseJson(jsonPart(result.stderr))
+    if (result.type === 'failed') return batch.map(() => ({ type: 'unavailable', reason: result.reason }))
+    const output = tryParseJson(result.stdout) ?? tryParseJson(extractJson(result.stderr))
     const values = listAt(listAt(listAt(output, 'result')[0], 'expressions')[0], 'value')
     if (values.length === batch.length)
       return values.map(value =>
@@ -178,9 +180,9 @@ export class Opa {
     if (listAt(output, 'result').length > 0) return batch.map(() => noViolationRule)
     const [error] = listAt(output, 'errors')
     if (!textAt(error, 'code').startsWith('eval_') || batch.length === 1)
-      return batch.map(() => errorAnswer(error))
+      return batch.map(() => toErrorResult(error))
     if (job.retries <= 0)
-      return batch.map(() => ({ type: 'unavailable', why: 'The template fails on too many objects.' }))
+      return batch.map(() => ({ type: 'unavailable', reason: 'The template fails on too many objects.' }))
     job.retries -= 2
     const middle = Math.ceil(batch.length / 2)
     return [
@@ -190,14 +192,14 @@ export class Opa {
   }
 }
 
-const unexpectedOutput: RegoAnswer = { type: 'unavailable', why: 'opa returned unexpected output.' }
+const unexpectedOutput: RegoResult = { type: 'unavailable', reason: 'opa returned unexpected output.' }
 
-const noViolationRule: RegoAnswer = {
+const noViolationRule: RegoResult = {
   type: 'unavailable',
-  why: 'Gatehouse found no violation rule in the template’s Rego.',
+  reason: 'Gatehouse found no violation rule in the template’s Rego.',
 }
 
-function argumentsFor({ rego, version }: RegoProgram, files: readonly string[]): readonly string[] | null {
+function buildArgs({ rego, version }: RegoProgram, files: readonly string[]): readonly string[] | null {
   const name = /^[ \t]*package[ \t]+([A-Za-z_][\w.]*)/m.exec(rego)?.[1]
   if (name === undefined) return null
   // `input.inventory` is bound first, because `with input` replaces it.
@@ -211,13 +213,13 @@ function argumentsFor({ rego, version }: RegoProgram, files: readonly string[]):
   ]
 }
 
-function errorAnswer(error: unknown): RegoAnswer {
+function toErrorResult(error: unknown): RegoResult {
   const message = textAt(error, 'message')
   if (message === '') return unexpectedOutput
   // Gatekeeper may provide the function, as it does for http.send and external_data.
   const missing = /^undefined function (\S+)/.exec(message)?.[1]
   if (missing !== undefined)
-    return { type: 'unavailable', why: `The template calls ${missing}, which Gatehouse does not provide.` }
+    return { type: 'unavailable', reason: `The template calls ${missing}, which Gatehouse does not provide.` }
   const file = textAt(error, 'location', 'file')
   return {
     type: 'error',

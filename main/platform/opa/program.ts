@@ -14,13 +14,13 @@ export interface RunOptions {
 
 export type RunResult =
   | { readonly type: 'exited'; readonly code: number; readonly stdout: string; readonly stderr: string }
-  | { readonly type: 'failed'; readonly why: string }
+  | { readonly type: 'failed'; readonly reason: string }
 
 const maxOutputBytes = 16_000_000
 const shimVariable =
   /^(?:PATH|PATHEXT|HOME|USERPROFILE|SYSTEMROOT|(?:LOCAL)?APPDATA|(?:XDG|ASDF|MISE|AQUA|PROTO)_\w+)$/i
 
-function isProgram(path: string): boolean {
+function isExecutable(path: string): boolean {
   try {
     accessSync(path, constants.X_OK)
     return statSync(path).isFile()
@@ -37,7 +37,7 @@ export function findOpa(configured: string, path: string): string | null {
   const name = process.platform === 'win32' ? 'opa.exe' : 'opa'
   const candidates =
     configured === '' ? path.split(delimiter).map(folder => join(folder, name)) : [configured]
-  return candidates.find(each => isAbsolute(each) && isProgram(each)) ?? null
+  return candidates.find(candidate => isAbsolute(candidate) && isExecutable(candidate)) ?? null
 }
 
 /** @throws the signal's reason if it aborts */
@@ -49,18 +49,18 @@ export function runOpa(
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted()
     const limitMb = memoryLimitMb(input.length)
-    const passed = Object.entries(env).filter(([name]) => shimVariable.test(name))
+    const allowedEnv = Object.entries(env).filter(([name]) => shimVariable.test(name))
     const child = spawn(program, args, {
       cwd,
-      env: { ...Object.fromEntries(passed), ...memoryEnv(limitMb) },
+      env: { ...Object.fromEntries(allowedEnv), ...memoryEnv(limitMb) },
       windowsHide: true,
     })
     const output = { stdout: '', stderr: '' }
     let outputBytes = 0
     let failure: string | undefined
-    const stop = (why: string): void => {
+    const stop = (reason: string): void => {
       if (failure === undefined) killTree(child)
-      failure ??= why
+      failure ??= reason
     }
     const cancel = (): void => stop('opa was canceled.')
     const timer = setTimeout(() => stop(`opa did not finish within ${timeoutMs / 1000} s.`), timeoutMs)
@@ -73,7 +73,7 @@ export function runOpa(
       signal?.removeEventListener('abort', cancel)
       if (signal?.aborted) reject(signal.reason)
       else if (failure !== undefined || code === null)
-        resolve({ type: 'failed', why: failure ?? `opa failed (${killedBy}).` })
+        resolve({ type: 'failed', reason: failure ?? `opa failed (${killedBy}).` })
       else
         resolve({ type: 'exited', code, stdout: output.stdout, stderr: withoutMemoryReports(output.stderr) })
     })

@@ -26,7 +26,7 @@ function isBrokenLink(file: string): boolean {
 }
 
 /** Changes whenever the file's content or permissions do. Null if the file cannot be examined. */
-export function stampOf(file: string): string | null {
+export function getFileFingerprint(file: string): string | null {
   try {
     const stats = statSync(file, { bigint: true, throwIfNoEntry: false })
     return stats === undefined ? '' : `${stats.ino} ${stats.size} ${stats.mtimeNs} ${stats.ctimeNs}`
@@ -42,7 +42,7 @@ export function writeAtomically(file: string, text: string): void {
 }
 
 /** Renames an invalid file to `<file>.broken-<time>`. */
-export function moveAside(file: string, now: number): void {
+export function backUpInvalidFile(file: string, now: number): void {
   const backup = `${file}.broken-${new Date(now).toISOString().replace(/[:.]/g, '-')}`
   renameSync(file, backup)
   if (lstatSync(backup).isFile()) chmodSync(backup, 0o600)

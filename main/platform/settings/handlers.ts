@@ -1,11 +1,11 @@
 import { observeState } from '#shared/async/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
 import { type HandlersOf, layoutPatch } from '#shared/ipc/index.ts'
-import { readLicences } from './licences.ts'
+import { readLicenses } from './licences.ts'
 import type { SettingsStore } from './store.ts'
-import { clearLog, clearPasted, clearWritten, type StoredPlaces, storedItems } from './stored.ts'
+import { clearLog, clearPasted, clearWriteData, getStorageUsage, type StoragePaths } from './stored.ts'
 
-export function settingsHandlers(settings: SettingsStore, places: StoredPlaces): HandlersOf<'settings'> {
+export function settingsHandlers(settings: SettingsStore, paths: StoragePaths): HandlersOf<'settings'> {
   return {
     'settings.get': (_params, notify) => observeState(settings.value, notify),
     'settings.problem': (_params, notify) => observeState(settings.problem, notify),
@@ -17,25 +17,25 @@ export function settingsHandlers(settings: SettingsStore, places: StoredPlaces):
       settings.change(layoutPatch(settings.value.get(), window, layout))
       return null
     },
-    'settings.stored': async () => storedItems(places),
-    'settings.licences': readLicences,
-    'settings.clear': async ({ what }) => {
-      switch (what) {
+    'settings.stored': async () => getStorageUsage(paths),
+    'settings.licences': readLicenses,
+    'settings.clear': async ({ category }) => {
+      switch (category) {
         case 'settings':
           settings.reset()
           return null
         case 'log':
-          clearLog(places)
+          clearLog(paths)
           return null
         case 'pasted':
-          clearPasted(places)
+          clearPasted(paths)
           return null
         case 'drafts':
         case 'journal':
-          await clearWritten(what, places)
+          await clearWriteData(category, paths)
           return null
         default:
-          return assertNever(what)
+          return assertNever(category)
       }
     },
   }

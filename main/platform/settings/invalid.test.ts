@@ -165,16 +165,16 @@ test.each(['', '{"tabs": 7}'])('reset keeps the invalid file %j as a backup', te
 })
 
 test('accepts the context IDs of every platform, even if the kubeconfig is gone', () => {
-  const protectedIds = [
+  const readOnlyIds = [
     'sample',
     'snapshot-0123456789abcdef0123',
     '/gone/a%23b%001#arn:aws/x#y\nz',
     'C:\\Users\\me\\.kube\\config#prod',
     '\\\\server\\share\\config#prod',
   ]
-  const settings = open(JSON.stringify({ protectedIds }))
+  const settings = open(JSON.stringify({ protectedIds: readOnlyIds }))
   expect(settings.writeBlock).toBeNull()
-  expect(settings.value.get().protectedIds).toEqual(protectedIds)
+  expect(settings.value.get().protectedIds).toEqual(readOnlyIds)
 })
 
 test('rejects an invalid context ID in a settings change or import', () => {

@@ -6,7 +6,7 @@ import { readText } from './file.ts'
 import { describeSyntaxError } from './syntaxError.ts'
 
 /** The settings that restrict writes. A default is never a safe replacement for one of them. */
-export const protectionKeys = ['protectedContexts', 'protectedIds', 'confirmTyping'] as const
+export const writeGuardKeys = ['protectedContexts', 'protectedIds', 'confirmTyping'] as const
 
 export interface SettingsFile {
   /** Everything in the file, including unknown keys and invalid values. Null if it is missing or not parsable. */
@@ -14,7 +14,7 @@ export interface SettingsFile {
   readonly valid: Partial<Settings>
   readonly invalidKeys: readonly string[]
   /** Why the read-only settings could not be read, or null if they were. */
-  readonly fault: string | null
+  readonly error: string | null
 }
 
 export function readSettings(file: string): SettingsFile {
@@ -35,56 +35,61 @@ export function readSettings(file: string): SettingsFile {
     return withoutContent(describeSyntaxError(text, errorMessage(error)))
   }
   if (!isMapping(raw)) return withoutContent('The file does not contain a JSON object.')
-  const known = Object.keys(raw).filter(isSetting)
-  const invalidKeys = known.filter(key => !settingsSchema.shape[key].safeParse(raw[key]).success)
+  const knownKeys = Object.keys(raw).filter(isSetting)
+  const invalidKeys = knownKeys.filter(key => !settingsSchema.shape[key].safeParse(raw[key]).success)
   const valid = Object.fromEntries(
-    known.filter(key => !invalidKeys.includes(key)).map(key => [key, raw[key]]),
+    knownKeys.filter(key => !invalidKeys.includes(key)).map(key => [key, raw[key]]),
   )
-  return { raw, valid, invalidKeys, fault: invalidIdFault(raw.protectedIds) ?? faultOf(text, invalidKeys) }
+  return {
+    raw,
+    valid,
+    invalidKeys,
+    error: validateContextIds(raw.protectedIds) ?? validateKeys(text, invalidKeys),
+  }
 }
 
-function withoutContent(fault: string | null): SettingsFile {
-  return { raw: null, valid: {}, invalidKeys: [], fault }
+function withoutContent(error: string | null): SettingsFile {
+  return { raw: null, valid: {}, invalidKeys: [], error }
 }
 
 function isSetting(key: string): key is keyof Settings {
   return Object.hasOwn(settingsSchema.shape, key)
 }
 
-function invalidIdFault(ids: unknown): string | null {
+function validateContextIds(ids: unknown): string | null {
   if (!Array.isArray(ids)) return null
   const issue = settingsSchema.shape.protectedIds.safeParse(ids).error?.issues[0]
   if (issue?.code !== 'invalid_format') return null
   return `${JSON.stringify(ids[Number(issue.path[0])])} in "protectedIds" is not a context ID. ${issue.message}`
 }
 
-function faultOf(text: string, invalidKeys: readonly string[]): string | null {
-  const invalid = protectionKeys.find(key => invalidKeys.includes(key))
+function validateKeys(text: string, invalidKeys: readonly string[]): string | null {
+  const invalid = writeGuardKeys.find(key => invalidKeys.includes(key))
   if (invalid !== undefined) return `"${invalid}" must be a list of strings.`
   const seen = new Set<string>()
   let parent = ''
-  for (const { key, depth } of keysOf(text)) {
+  for (const { key, depth } of scanJsonKeys(text)) {
     if (depth === 1) {
       // JSON.parse keeps the last value, which is usually the empty list that Gatehouse wrote.
       if (seen.has(key)) return `The key ${JSON.stringify(key)} appears more than once.`
       seen.add(key)
       parent = key
     }
-    if (depth > 1 && protectionKeys.some(known => known === key))
+    if (depth > 1 && writeGuardKeys.some(guardKey => guardKey === key))
       return `The key "${key}" is inside ${JSON.stringify(parent)}. Move it to the top level.`
     // Other nested keys of known settings are user data, such as context IDs.
-    if (isSetting(parent) || !resemblesProtection(key)) continue
-    return `The key ${JSON.stringify(depth === 1 ? key : `${parent}.${key}`)} is misspelled or from a newer version. The supported keys are ${protectionKeys.join(', ')}.`
+    if (isSetting(parent) || !resemblesWriteGuardKey(key)) continue
+    return `The key ${JSON.stringify(depth === 1 ? key : `${parent}.${key}`)} is misspelled or from a newer version. The supported keys are ${writeGuardKeys.join(', ')}.`
   }
   return null
 }
 
-function resemblesProtection(key: string): boolean {
-  return /protect|read.?only|confirm.?typ/i.test(key) || nearestName(key, protectionKeys) !== null
+function resemblesWriteGuardKey(key: string): boolean {
+  return /protect|read.?only|confirm.?typ/i.test(key) || nearestName(key, writeGuardKeys) !== null
 }
 
 /** The object keys of valid JSON text in order, including duplicates. */
-function* keysOf(text: string): Generator<{ readonly key: string; readonly depth: number }> {
+function* scanJsonKeys(text: string): Generator<{ readonly key: string; readonly depth: number }> {
   let depth = 0
   for (const [token, quoted, colon] of text.matchAll(/("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|[{}]/g)) {
     if (quoted === undefined) depth += token === '{' ? 1 : -1

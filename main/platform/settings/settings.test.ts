@@ -25,10 +25,10 @@ test('uses the defaults and writes nothing if there is no file', () => {
 
 test('saves a change immediately with owner-only permissions and notifies listeners', () => {
   const settings = open()
-  const seen: string[] = []
-  settings.value.subscribe(value => seen.push(value.theme))
+  const themes: string[] = []
+  settings.value.subscribe(value => themes.push(value.theme))
   settings.change({ theme: 'dark', density: undefined })
-  expect(seen).toEqual(['dark'])
+  expect(themes).toEqual(['dark'])
   expect(content().theme).toBe('dark')
   if (process.platform !== 'win32') expect(statSync(file).mode & 0o777).toBe(0o600)
   expect(open().value.get().theme).toBe('dark')
@@ -43,11 +43,11 @@ test('unknown keys survive a change', () => {
 })
 
 test('preserves changes made by another process', () => {
-  const ours = open()
-  const theirs = open()
-  ours.change({ theme: 'dark' })
-  theirs.change({ pinned: ['apps/deployments'] })
-  ours.change({ density: 'comfortable' })
+  const first = open()
+  const second = open()
+  first.change({ theme: 'dark' })
+  second.change({ pinned: ['apps/deployments'] })
+  first.change({ density: 'comfortable' })
   expect(content()).toMatchObject({ theme: 'dark', density: 'comfortable', pinned: ['apps/deployments'] })
 })
 
@@ -77,41 +77,41 @@ test.each([
 test('measures and clears stored data', async () => {
   const settings = open()
   settings.change({ theme: 'dark' })
-  const at = path.dirname(file)
-  const places = {
+  const dir = path.dirname(file)
+  const paths = {
     settingsFile: file,
-    logFile: path.join(at, 'a.log'),
-    pastedFolder: path.join(at, 'pasted'),
-    draftsFolder: path.join(at, 'drafts'),
-    journalFile: path.join(at, 'journal.jsonl'),
-    clearWrites: async (what: string) => {
-      if (what === 'drafts') throw new Error('EACCES')
-      for (const end of ['', '.1']) rmSync(places.journalFile + end)
+    logFile: path.join(dir, 'a.log'),
+    pastedFolder: path.join(dir, 'pasted'),
+    draftsFolder: path.join(dir, 'drafts'),
+    historyFile: path.join(dir, 'journal.jsonl'),
+    clearWrites: async (category: string) => {
+      if (category === 'drafts') throw new Error('EACCES')
+      for (const suffix of ['', '.1']) rmSync(paths.historyFile + suffix)
     },
   }
-  const handlers = settingsHandlers(settings, places)
+  const handlers = settingsHandlers(settings, paths)
   const { signal } = new AbortController()
-  const stored = async (what: string) =>
-    (await handlers['settings.stored']({}, signal)).find(item => item.what === what)
+  const stored = async (category: string) =>
+    (await handlers['settings.stored']({}, signal)).find(item => item.category === category)
   expect(await stored('pasted')).toMatchObject({ files: 0, bytes: 0 })
-  writeFileSync(places.logFile, '12345')
-  writeFileSync(`${places.logFile}.1`, '123')
-  mkdirSync(places.pastedFolder)
-  writeFileSync(path.join(places.pastedFolder, 'x.yaml'), 'text')
-  expect(await stored('log')).toMatchObject({ files: 2, bytes: 8, path: places.logFile })
+  writeFileSync(paths.logFile, '12345')
+  writeFileSync(`${paths.logFile}.1`, '123')
+  mkdirSync(paths.pastedFolder)
+  writeFileSync(path.join(paths.pastedFolder, 'x.yaml'), 'text')
+  expect(await stored('log')).toMatchObject({ files: 2, bytes: 8, path: paths.logFile })
   expect(await stored('pasted')).toMatchObject({ files: 1, bytes: 4 })
-  mkdirSync(places.draftsFolder)
-  writeFileSync(path.join(places.draftsFolder, 'x.txt'), '12')
-  writeFileSync(places.journalFile, '1')
-  writeFileSync(`${places.journalFile}.1`, '123')
-  expect(await stored('drafts')).toMatchObject({ files: 1, bytes: 2, path: places.draftsFolder })
-  expect(await stored('journal')).toMatchObject({ files: 2, bytes: 4, path: places.journalFile })
-  for (const what of ['log', 'pasted', 'journal', 'settings'] as const)
-    await handlers['settings.clear']({ what }, signal)
+  mkdirSync(paths.draftsFolder)
+  writeFileSync(path.join(paths.draftsFolder, 'x.txt'), '12')
+  writeFileSync(paths.historyFile, '1')
+  writeFileSync(`${paths.historyFile}.1`, '123')
+  expect(await stored('drafts')).toMatchObject({ files: 1, bytes: 2, path: paths.draftsFolder })
+  expect(await stored('journal')).toMatchObject({ files: 2, bytes: 4, path: paths.historyFile })
+  for (const category of ['log', 'pasted', 'journal', 'settings'] as const)
+    await handlers['settings.clear']({ category }, signal)
   expect(await stored('log')).toMatchObject({ files: 1, bytes: 0 })
   expect(await stored('pasted')).toMatchObject({ files: 0 })
   expect(await stored('journal')).toMatchObject({ files: 0 })
-  const refused = handlers['settings.clear']({ what: 'drafts' }, signal)
-  await expect(refused).rejects.toThrow(`Could not clear ${places.draftsFolder}: EACCES.`)
+  const clearing = handlers['settings.clear']({ category: 'drafts' }, signal)
+  await expect(clearing).rejects.toThrow(`Could not clear ${paths.draftsFolder}: EACCES.`)
   expect(settings.value.get().theme).toBe('system')
 })

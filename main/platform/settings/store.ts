@@ -1,8 +1,8 @@
 import { type Clock, Observable, type ReadonlyObservable, type Unsubscribe } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, errorMessage } from '#shared/errors/index.ts'
 import { defaultSettings, type Settings } from '#shared/ipc/index.ts'
-import { moveAside, stampOf, writeAtomically } from './file.ts'
-import { protectionKeys, readSettings, type SettingsFile } from './read.ts'
+import { backUpInvalidFile, getFileFingerprint, writeAtomically } from './file.ts'
+import { readSettings, type SettingsFile, writeGuardKeys } from './read.ts'
 
 export interface SettingsStore {
   /** Also notifies when `writeBlock` changes. */
@@ -41,8 +41,8 @@ class FileSettings implements SettingsStore {
   writeBlock: string | null = null
   readonly #file: string
   readonly #clock: Clock
-  #stamp: string | null = null
-  #content: SettingsFile = { raw: null, valid: {}, invalidKeys: [], fault: null }
+  #fingerprint: string | null = null
+  #content: SettingsFile = { raw: null, valid: {}, invalidKeys: [], error: null }
   /** The last values read. They stay in use while the file is missing or not parsable. */
   #saved: Settings = defaultSettings
   #unsaved: Partial<Settings> = {}
@@ -56,7 +56,7 @@ class FileSettings implements SettingsStore {
   }
 
   refresh(): void {
-    if (this.#stamp !== null && this.#stamp === stampOf(this.#file)) return
+    if (this.#fingerprint !== null && this.#fingerprint === getFileFingerprint(this.#file)) return
     const before = this.#summary()
     this.#load()
     // Other changes wait for the next `change`, so that two running apps do not react to each other's tabs.
@@ -74,10 +74,10 @@ class FileSettings implements SettingsStore {
     const changed = Object.fromEntries(Object.entries(patch).filter(([, value]) => value !== undefined))
     const block = this.#blockMessage()
     // Right after a repair, the caller's patch is still based on the defaults.
-    const refusal = block ?? (this.writeBlock === null ? null : 'The settings file has changed. Try again.')
-    if (refusal !== null && protectionKeys.some(key => key in changed)) {
+    const rejection = block ?? (this.writeBlock === null ? null : 'The settings file has changed. Try again.')
+    if (rejection !== null && writeGuardKeys.some(key => key in changed)) {
       this.#publish()
-      throw new AppError({ kind: 'badConfig', message: refusal })
+      throw new AppError({ kind: 'badConfig', message: rejection })
     }
     this.#unsaved = { ...this.#unsaved, ...changed }
     if (block === null) this.#save()
@@ -87,7 +87,7 @@ class FileSettings implements SettingsStore {
   reset(): void {
     this.#load()
     try {
-      if (this.#readProblem() !== null) moveAside(this.#file, this.#clock.now())
+      if (this.#readProblem() !== null) backUpInvalidFile(this.#file, this.#clock.now())
     } catch (error) {
       const message = `Could not back up ${this.#file}, so the settings were not reset: ${errorMessage(error)}.`
       throw new AppError({ kind: 'badConfig', message })
@@ -100,16 +100,16 @@ class FileSettings implements SettingsStore {
 
   #load(): void {
     const previous = this.#content
-    this.#stamp = stampOf(this.#file)
+    this.#fingerprint = getFileFingerprint(this.#file)
     const content = readSettings(this.#file)
     this.#content = content
     if (content.raw !== null) this.#saved = { ...defaultSettings, ...content.valid }
     // Read errors can be temporary.
-    else if (content.fault !== null) this.#stamp = null
+    else if (content.error !== null) this.#fingerprint = null
     // Changes made while the file was invalid were based on defaults, and would overwrite the repaired
     // values.
-    if (previous.fault !== null && content.fault === null)
-      this.#unsaved = pick(this.#unsaved, key => protectionKeys.some(one => one === key))
+    if (previous.error !== null && content.error === null)
+      this.#unsaved = pick(this.#unsaved, key => writeGuardKeys.some(guardKey => guardKey === key))
     const repaired = previous.invalidKeys.filter(key => !content.invalidKeys.includes(key))
     this.#unsaved = pick(this.#unsaved, key => !repaired.includes(key))
   }
@@ -144,24 +144,24 @@ class FileSettings implements SettingsStore {
 
   /** The state that must take effect as soon as the file changes. */
   #summary(): string {
-    return JSON.stringify([this.#readProblem(), protectionKeys.map(key => this.#saved[key])])
+    return JSON.stringify([this.#readProblem(), writeGuardKeys.map(key => this.#saved[key])])
   }
 
   #blockMessage(): string | null {
-    const { fault } = this.#content
-    return fault === null
+    const { error } = this.#content
+    return error === null
       ? null
-      : `All contexts are read-only because ${this.#file} cannot be read. ${fault} Repair the file, or reset it in Settings › Storage.`
+      : `All contexts are read-only because ${this.#file} cannot be read. ${error} Repair the file, or reset it in Settings › Storage.`
   }
 
   #readProblem(): string | null {
-    const { fault, invalidKeys } = this.#content
-    return fault !== null || invalidKeys.length === 0
+    const { error, invalidKeys } = this.#content
+    return error !== null || invalidKeys.length === 0
       ? this.#blockMessage()
       : `${this.#file} has invalid values for ${invalidKeys.join(', ')}. Gatehouse uses the defaults for these settings and does not save them. Correct or remove the values.`
   }
 }
 
-function pick(settings: Partial<Settings>, isKept: (key: string) => boolean): Partial<Settings> {
-  return Object.fromEntries(Object.entries(settings).filter(([key]) => isKept(key)))
+function pick(settings: Partial<Settings>, predicate: (key: string) => boolean): Partial<Settings> {
+  return Object.fromEntries(Object.entries(settings).filter(([key]) => predicate(key)))
 }

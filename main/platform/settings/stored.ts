@@ -3,63 +3,63 @@ import path from 'node:path'
 import { AppError, errorMessage } from '#shared/errors/index.ts'
 import type { StoredItem } from '#shared/ipc/index.ts'
 
-export interface StoredPlaces {
+export interface StoragePaths {
   readonly settingsFile: string
   /** Rotated logs have the suffixes `.1`, `.2` and so on. */
   readonly logFile: string
   readonly pastedFolder: string
   readonly draftsFolder: string
   /** The rotated file has the suffix `.1`. */
-  readonly journalFile: string
+  readonly historyFile: string
   /** Clears drafts or history through their stores, which also keep them in memory. */
-  readonly clearWrites: (what: WritesKept) => Promise<void>
+  readonly clearWrites: (category: WriteDataKind) => Promise<void>
 }
 
-type WritesKept = 'drafts' | 'journal'
+type WriteDataKind = 'drafts' | 'journal'
 
 /** Returns the disk usage of each category. Missing files count as zero. */
-export function storedItems(places: StoredPlaces): readonly StoredItem[] {
-  const { settingsFile, logFile, pastedFolder, draftsFolder, journalFile } = places
+export function getStorageUsage(paths: StoragePaths): readonly StoredItem[] {
+  const { settingsFile, logFile, pastedFolder, draftsFolder, historyFile } = paths
   return [
-    { what: 'settings', path: settingsFile, ...sizeOf(relatives(settingsFile)) },
-    { what: 'log', path: logFile, ...sizeOf(relatives(logFile)) },
-    { what: 'pasted', path: pastedFolder, ...sizeOf(filesOf(pastedFolder)) },
-    { what: 'drafts', path: draftsFolder, ...sizeOf(filesOf(draftsFolder)) },
-    { what: 'journal', path: journalFile, ...sizeOf(relatives(journalFile)) },
+    { category: 'settings', path: settingsFile, ...measure(listRelatedFiles(settingsFile)) },
+    { category: 'log', path: logFile, ...measure(listRelatedFiles(logFile)) },
+    { category: 'pasted', path: pastedFolder, ...measure(listFiles(pastedFolder)) },
+    { category: 'drafts', path: draftsFolder, ...measure(listFiles(draftsFolder)) },
+    { category: 'journal', path: historyFile, ...measure(listRelatedFiles(historyFile)) },
   ]
 }
 
 /** Truncates the current log, which is still open for writing, and deletes rotated logs. */
-export function clearLog({ logFile }: StoredPlaces): void {
-  orRefused(logFile, () => {
-    for (const file of relatives(logFile)) {
+export function clearLog({ logFile }: StoragePaths): void {
+  clearOrThrow(logFile, () => {
+    for (const file of listRelatedFiles(logFile)) {
       if (file === logFile) truncateSync(file)
       else rmSync(file, { force: true })
     }
   })
 }
 
-export function clearPasted({ pastedFolder }: StoredPlaces): void {
-  orRefused(pastedFolder, () => {
-    for (const file of filesOf(pastedFolder)) rmSync(file, { force: true })
+export function clearPasted({ pastedFolder }: StoragePaths): void {
+  clearOrThrow(pastedFolder, () => {
+    for (const file of listFiles(pastedFolder)) rmSync(file, { force: true })
   })
 }
 
-export async function clearWritten(what: WritesKept, places: StoredPlaces): Promise<void> {
-  const place = what === 'drafts' ? places.draftsFolder : places.journalFile
+export async function clearWriteData(category: WriteDataKind, paths: StoragePaths): Promise<void> {
+  const location = category === 'drafts' ? paths.draftsFolder : paths.historyFile
   try {
-    await places.clearWrites(what)
+    await paths.clearWrites(category)
   } catch (error) {
-    throw notCleared(place, error)
+    throw clearError(location, error)
   }
 }
 
 /** Returns the file with its rotated copies and backups. */
-function relatives(file: string): readonly string[] {
-  return filesOf(path.dirname(file)).filter(other => other === file || other.startsWith(`${file}.`))
+function listRelatedFiles(file: string): readonly string[] {
+  return listFiles(path.dirname(file)).filter(other => other === file || other.startsWith(`${file}.`))
 }
 
-function filesOf(folder: string): readonly string[] {
+function listFiles(folder: string): readonly string[] {
   try {
     return readdirSync(folder, { withFileTypes: true })
       .filter(entry => entry.isFile())
@@ -69,20 +69,20 @@ function filesOf(folder: string): readonly string[] {
   }
 }
 
-function sizeOf(files: readonly string[]): Pick<StoredItem, 'files' | 'bytes'> {
+function measure(files: readonly string[]): Pick<StoredItem, 'files' | 'bytes'> {
   const sizes = files.map(file => statSync(file, { throwIfNoEntry: false })?.size ?? 0)
   return { files: files.length, bytes: sizes.reduce((sum, size) => sum + size, 0) }
 }
 
-function orRefused(what: string, clear: () => void): void {
+function clearOrThrow(target: string, clear: () => void): void {
   try {
     clear()
   } catch (error) {
-    throw notCleared(what, error)
+    throw clearError(target, error)
   }
 }
 
-function notCleared(what: string, error: unknown): AppError {
+function clearError(target: string, error: unknown): AppError {
   const reason = errorMessage(error)
-  return new AppError({ kind: 'badConfig', message: `Could not clear ${what}: ${reason}.` })
+  return new AppError({ kind: 'badConfig', message: `Could not clear ${target}: ${reason}.` })
 }

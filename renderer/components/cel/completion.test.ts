@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { functionsOf } from '#shared/cel/kubernetes/index.ts'
-import { type CompletionSources, suggestionsFor } from './completion.ts'
+import { listFunctions } from '#shared/cel/kubernetes/index.ts'
+import { type CompletionSources, getCelSuggestions } from './completion.ts'
 
 const sources: CompletionSources = {
-  functions: functionsOf(36),
+  functions: listFunctions(36),
   variables: ['image'],
   params: {
     root: 'Limit',
@@ -40,8 +40,8 @@ const sources: CompletionSources = {
   },
 }
 
-const labels = (text: string, own = sources) =>
-  suggestionsFor(text, own)?.options.map(({ label }) => label) ?? null
+const labels = (text: string, customSources = sources) =>
+  getCelSuggestions(text, customSources)?.options.map(({ label }) => label) ?? null
 
 describe('CEL completion', () => {
   it.each([
@@ -81,7 +81,7 @@ describe('CEL completion', () => {
   )
 
   it('replaces the word that is being typed', () => {
-    expect(suggestionsFor('object.metadata.na', sources)?.from).toBe('object.metadata.'.length)
+    expect(getCelSuggestions('object.metadata.na', sources)?.from).toBe('object.metadata.'.length)
   })
 
   it.each([
@@ -91,5 +91,7 @@ describe('CEL completion', () => {
     ['object.', { ...sources, schema: { root: '__proto__', schemas: {} } }],
     [`${'object.a('.repeat(2000)}`, sources],
     [']]]].', sources],
-  ] as const)('does not throw on %.20j', (text, own) => expect(() => labels(text, own)).not.toThrow())
+  ] as const)('does not throw on %.20j', (text, customSources) =>
+    expect(() => labels(text, customSources)).not.toThrow(),
+  )
 })

@@ -1,4 +1,4 @@
-import { celTokens } from '#shared/admission/model/celTokens.ts'
+import { tokenizeCel } from '#shared/admission/model/celTokens.ts'
 import type { KindSchema, KnownFunction } from '#shared/ipc/index.ts'
 import { isMapping } from '#shared/kube/index.ts'
 
@@ -27,27 +27,27 @@ export interface Suggestions {
 }
 
 /** The number of characters before the cursor to tokenize. */
-const longestLook = 4000
+const maxLookbehind = 4000
 
 /** Returns completions, given the expression text up to the cursor. */
-export function suggestionsFor(text: string, sources: CompletionSources): Suggestions | null {
-  const cut = Math.max(0, text.length - longestLook)
-  const tokens = celTokens(text.slice(cut)).filter(({ type }) => type !== 'space' && type !== 'comment')
+export function getCelSuggestions(text: string, sources: CompletionSources): Suggestions | null {
+  const start = Math.max(0, text.length - maxLookbehind)
+  const tokens = tokenizeCel(text.slice(start)).filter(({ type }) => type !== 'space' && type !== 'comment')
   const last = tokens.at(-1)
-  if (last === undefined) return { from: text.length, options: atStart(sources, []) }
+  if (last === undefined) return { from: text.length, options: suggestGlobals(sources, []) }
   // There is nothing to complete in literals or comments.
   if (last.type === 'string' || last.type === 'comment' || last.type === 'number') return null
   const isName = /^[A-Za-z_]/.test(last.text) && text.endsWith(last.text)
   const before = isName ? tokens.slice(0, -1) : tokens
   const from = isName ? text.length - last.text.length : text.length
-  const words = before.map(token => token.text)
-  const dot = words.at(-1) === '?' && words.at(-2) === '.' ? words.slice(0, -1) : words
-  if (dot.at(-1) !== '.') {
-    const isPlace = isName || /[([{,!&|?:=<>+\-*/%]$/.test(text.trimEnd())
-    return isPlace ? { from, options: atStart(sources, words) } : null
+  const lexemes = before.map(token => token.text)
+  const withoutOptional = lexemes.at(-1) === '?' && lexemes.at(-2) === '.' ? lexemes.slice(0, -1) : lexemes
+  if (withoutOptional.at(-1) !== '.') {
+    const canStartOperand = isName || /[([{,!&|?:=<>+\-*/%]$/.test(text.trimEnd())
+    return canStartOperand ? { from, options: suggestGlobals(sources, lexemes) } : null
   }
-  const node = nodeOf(dot.slice(0, -1), sources, 0)
-  return { from, options: membersOf(node, sources) }
+  const node = inferType(withoutOptional.slice(0, -1), sources, 0)
+  return { from, options: suggestMembers(node, sources) }
 }
 
 /** The inferred type of a value. */
@@ -74,7 +74,7 @@ const requestFields = new Map([
   ['dryRun', 'bool'],
   ['options', 'object'],
 ])
-const inner: ReadonlyMap<string, readonly string[]> = new Map([
+const nestedRequestFields: ReadonlyMap<string, readonly string[]> = new Map([
   ['kind', ['group', 'version', 'kind']],
   ['requestKind', ['group', 'version', 'kind']],
   ['resource', ['group', 'version', 'resource']],
@@ -96,33 +96,34 @@ const roots: ReadonlyMap<string, string> = new Map([
   ['authorizer', 'checks the user’s permissions'],
 ])
 
-function atStart({ functions }: CompletionSources, before: readonly string[]): readonly Suggestion[] {
+function suggestGlobals({ functions }: CompletionSources, before: readonly string[]): readonly Suggestion[] {
   const loops = loopVariables(before).map(
     ({ name }): Suggestion => ({ label: name, detail: 'item', info: '', kind: 'variable' }),
   )
   const variables = [...roots].map(
     ([label, info]): Suggestion => ({ label, detail: '', info, kind: 'variable' }),
   )
-  return [...loops, ...variables, ...functions.filter(({ isMember }) => !isMember).map(asSuggestion)]
+  return [...loops, ...variables, ...functions.filter(({ isMember }) => !isMember).map(toSuggestion)]
 }
 
-function asSuggestion({ name, signature }: KnownFunction): Suggestion {
+function toSuggestion({ name, signature }: KnownFunction): Suggestion {
   return { label: name, detail: signature, info: '', kind: 'function' }
 }
 
 /** Returns the variables of unclosed macros, innermost last, with the tokens before each macro call. */
 function loopVariables(
-  words: readonly string[],
+  lexemes: readonly string[],
 ): readonly { readonly name: string; readonly list: readonly string[] }[] {
   const open: { readonly name: string; readonly list: readonly string[] }[] = []
   const depths: (number | null)[] = []
-  for (const [at, word] of words.entries()) {
-    if (word === '(') {
-      const isLoop = words[at - 2] === '.' && loopMacros.has(words[at - 1] ?? '') && words[at + 2] === ','
-      const name = words[at + 1] ?? ''
+  for (const [index, lexeme] of lexemes.entries()) {
+    if (lexeme === '(') {
+      const isLoop =
+        lexemes[index - 2] === '.' && loopMacros.has(lexemes[index - 1] ?? '') && lexemes[index + 2] === ','
+      const name = lexemes[index + 1] ?? ''
       depths.push(isLoop ? open.length : null)
-      if (isLoop && /^[A-Za-z_]\w*$/.test(name)) open.push({ name, list: words.slice(0, at - 2) })
-    } else if (word === ')') {
+      if (isLoop && /^[A-Za-z_]\w*$/.test(name)) open.push({ name, list: lexemes.slice(0, index - 2) })
+    } else if (lexeme === ')') {
       const depth = depths.pop()
       if (typeof depth === 'number') open.length = depth
     }
@@ -131,41 +132,42 @@ function loopVariables(
 }
 
 const loopMacros = new Set(['all', 'exists', 'exists_one', 'existsOne', 'map', 'filter'])
-const deepest = 8
+const maxDepth = 8
 
 /** Infers the type of the longest path at the end of the tokens. */
-function nodeOf(words: readonly string[], sources: CompletionSources, depth: number): ValueNode {
-  if (depth > deepest) return unknown
-  const [path, start] = pathAtEnd(words)
+function inferType(lexemes: readonly string[], sources: CompletionSources, depth: number): ValueNode {
+  if (depth > maxDepth) return unknown
+  const [path, start] = parseTrailingPath(lexemes)
   const [root, ...steps] = path
   if (root === undefined) return unknown
-  const loop = loopVariables(words.slice(0, start)).findLast(({ name }) => name === root)
-  let node = loop === undefined ? rootNode(root, sources) : itemOf(nodeOf(loop.list, sources, depth + 1))
-  for (const step of steps) node = step === '[]' ? itemOf(node) : fieldOf(node, step)
+  const loop = loopVariables(lexemes.slice(0, start)).findLast(({ name }) => name === root)
+  let node =
+    loop === undefined ? rootNode(root, sources) : resolveItem(inferType(loop.list, sources, depth + 1))
+  for (const step of steps) node = step === '[]' ? resolveItem(node) : resolveField(node, step)
   return node
 }
 
 /** Parses a trailing `a.b[0].c` into `a`, `b`, `[]`, `c`, and returns the index of its first token. */
-function pathAtEnd(words: readonly string[]): readonly [path: readonly string[], start: number] {
+function parseTrailingPath(lexemes: readonly string[]): readonly [path: readonly string[], start: number] {
   const path: string[] = []
-  let at = words.length - 1
-  while (at >= 0) {
-    if (words[at] === ']') {
+  let index = lexemes.length - 1
+  while (index >= 0) {
+    if (lexemes[index] === ']') {
       let depth = 0
-      for (; at >= 0; at--) {
-        if (words[at] === ']') depth++
-        if (words[at] === '[' && --depth === 0) break
+      for (; index >= 0; index--) {
+        if (lexemes[index] === ']') depth++
+        if (lexemes[index] === '[' && --depth === 0) break
       }
       path.unshift('[]')
-      at--
+      index--
       continue
     }
-    const word = words[at] ?? ''
-    if (!/^[A-Za-z_]\w*$/.test(word)) return [[], at + 1]
-    path.unshift(word)
-    const isOptional = words[at - 1] === '?' && words[at - 2] === '.'
-    if (words[at - 1] !== '.' && !isOptional) return [path, at]
-    at -= isOptional ? 3 : 2
+    const lexeme = lexemes[index] ?? ''
+    if (!/^[A-Za-z_]\w*$/.test(lexeme)) return [[], index + 1]
+    path.unshift(lexeme)
+    const isOptional = lexemes[index - 1] === '?' && lexemes[index - 2] === '.'
+    if (lexemes[index - 1] !== '.' && !isOptional) return [path, index]
+    index -= isOptional ? 3 : 2
   }
   return [[], 0]
 }
@@ -174,11 +176,11 @@ function rootNode(name: string, { schema, params }: CompletionSources): ValueNod
   if (name === 'request') return { type: 'record', fields: requestFields }
   if (name === 'variables') return { type: 'variables' }
   if (name === 'namespaceObject') return { type: 'record', fields: namespaceFields }
-  if (name === 'params') return rootOf(params)
-  return name === 'object' || name === 'oldObject' ? rootOf(schema) : unknown
+  if (name === 'params') return resolveRoot(params)
+  return name === 'object' || name === 'oldObject' ? resolveRoot(schema) : unknown
 }
 
-function rootOf(set: KindSchema | null): ValueNode {
+function resolveRoot(set: KindSchema | null): ValueNode {
   if (set === null) return unknown
   return schemaNode(Object.hasOwn(set.schemas, set.root) ? set.schemas[set.root] : null, set)
 }
@@ -187,17 +189,17 @@ function schemaNode(node: unknown, set: KindSchema): ValueNode {
   let target = node
   for (let hops = 0; hops < 5 && isMapping(target); hops++) {
     const [first] = Array.isArray(target.allOf) ? target.allOf : []
-    const link = isMapping(first) ? first.$ref : target.$ref
-    if (typeof link !== 'string') break
-    const name = link.slice(link.lastIndexOf('/') + 1)
+    const ref = isMapping(first) ? first.$ref : target.$ref
+    if (typeof ref !== 'string') break
+    const name = ref.slice(ref.lastIndexOf('/') + 1)
     target = Object.hasOwn(set.schemas, name) ? set.schemas[name] : null
   }
   return isMapping(target) ? { type: 'schema', schema: target, set } : unknown
 }
 
-function fieldOf(node: ValueNode, name: string): ValueNode {
+function resolveField(node: ValueNode, name: string): ValueNode {
   if (node.type === 'record') {
-    const fields = inner.get(name)
+    const fields = nestedRequestFields.get(name)
     return fields === undefined
       ? unknown
       : { type: 'record', fields: new Map(fields.map(field => [field, 'string'])) }
@@ -208,12 +210,12 @@ function fieldOf(node: ValueNode, name: string): ValueNode {
   return schemaNode(additionalProperties, node.set)
 }
 
-function itemOf(node: ValueNode): ValueNode {
+function resolveItem(node: ValueNode): ValueNode {
   if (node.type !== 'schema') return unknown
   return schemaNode(node.schema.items ?? node.schema.additionalProperties, node.set)
 }
 
-function membersOf(node: ValueNode, sources: CompletionSources): readonly Suggestion[] {
+function suggestMembers(node: ValueNode, sources: CompletionSources): readonly Suggestion[] {
   const field = (label: string, detail: string, info = ''): Suggestion => ({
     label,
     detail,
@@ -221,7 +223,9 @@ function membersOf(node: ValueNode, sources: CompletionSources): readonly Sugges
     kind: 'field',
   })
   const methods = (type: string | null) =>
-    sources.functions.filter(one => one.isMember && (type === null || fits(one, type))).map(asSuggestion)
+    sources.functions
+      .filter(fn => fn.isMember && (type === null || acceptsReceiver(fn, type)))
+      .map(toSuggestion)
   switch (node.type) {
     case 'record':
       return [...node.fields].map(([name, detail]) => field(name, detail))
@@ -233,7 +237,7 @@ function membersOf(node: ValueNode, sources: CompletionSources): readonly Sugges
       const { properties } = node.schema
       const fields = isMapping(properties)
         ? Object.entries(properties).map(([name, schema]) =>
-            field(name, typeWords(schema, node.set), infoOf(schema)),
+            field(name, formatType(schema, node.set), getDescription(schema)),
           )
         : []
       return [...fields, ...methods(celType(node.schema))]
@@ -241,21 +245,21 @@ function membersOf(node: ValueNode, sources: CompletionSources): readonly Sugges
   }
 }
 
-function typeWords(schema: unknown, set: KindSchema): string {
+function formatType(schema: unknown, set: KindSchema): string {
   const node = schemaNode(schema, set)
   if (node.type !== 'schema') return ''
   const { type, format } = node.schema
   return typeof type === 'string' ? (typeof format === 'string' ? `${type} (${format})` : type) : ''
 }
 
-function infoOf(schema: unknown): string {
+function getDescription(schema: unknown): string {
   const text = isMapping(schema) ? schema.description : ''
   return typeof text === 'string' ? text.slice(0, 400) : ''
 }
 
 /** Returns the base type name used in CEL signatures, or null for a dynamic type. */
-function celType({ type, properties, 'x-kubernetes-int-or-string': isEither }: Mapping): string | null {
-  if (isEither === true) return null
+function celType({ type, properties, 'x-kubernetes-int-or-string': isIntOrString }: Mapping): string | null {
+  if (isIntOrString === true) return null
   const names = new Map([
     ['string', 'string'],
     ['integer', 'int'],
@@ -269,7 +273,7 @@ function celType({ type, properties, 'x-kubernetes-int-or-string': isEither }: M
 }
 
 /** `dyn` and type parameters accept any receiver. */
-function fits({ receivers }: KnownFunction, type: string): boolean {
+function acceptsReceiver({ receivers }: KnownFunction, type: string): boolean {
   return receivers.some(
     receiver => receiver === 'dyn' || /^[A-Z]$/.test(receiver) || receiver.split('(')[0] === type,
   )

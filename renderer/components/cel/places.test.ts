@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { expressionPlaces } from './places.ts'
+import { findExpressions } from './places.ts'
 
 const policy = `apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -23,7 +23,7 @@ spec:
 
 describe('findExpressions', () => {
   it('returns the field path of each expression', () => {
-    expect(expressionPlaces(policy).map(({ field }) => field)).toEqual([
+    expect(findExpressions(policy).map(({ field }) => field)).toEqual([
       'spec.variables[0].expression',
       'spec.validations[0].expression',
       'spec.validations[0].messageExpression',
@@ -36,9 +36,9 @@ describe('findExpressions', () => {
   it.each(['object', 'replicas', '5', "'it", 'metadata', "s'", 'b', 'string', '+'])(
     'maps %j to its source offset regardless of quoting and folding',
     word => {
-      for (const { source, at } of expressionPlaces(policy)) {
+      for (const { source, toTextOffset } of findExpressions(policy)) {
         const offset = source.indexOf(word)
-        if (offset >= 0) expect(policy.slice(at(offset)).startsWith(word)).toBe(true)
+        if (offset >= 0) expect(policy.slice(toTextOffset(offset)).startsWith(word)).toBe(true)
       }
     },
   )
@@ -51,5 +51,5 @@ describe('findExpressions', () => {
     `${'['.repeat(20_000)}`,
     '\u0000',
     'spec:\n  expression: 5',
-  ])('finds nothing in %j', text => expect(expressionPlaces(text)).toEqual([]))
+  ])('finds nothing in %j', text => expect(findExpressions(text)).toEqual([]))
 })

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readProblems } from '#renderer/components/yaml/reading.ts'
+import { validateManifest } from '#renderer/components/yaml/reading.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import { applyEdits } from '#shared/manifest/applyEdits.ts'
 
@@ -30,14 +30,14 @@ const resources = ['Deployment', 'DaemonSet'].map(
 )
 const rules = (names: string) =>
   `[{apiGroups: [apps], apiVersions: [v1], operations: [CREATE], resources: [${names}]}]`
-const head = (kind: string) =>
+const header = (kind: string) =>
   `apiVersion: v1\nkind: Other\n---\napiVersion: admissionregistration.k8s.io/v1\nkind: ${kind}\nmetadata: {name: a}\n`
 const policy = (spec: string, names = 'deployments', kind = 'ValidatingAdmissionPolicy') =>
-  `${head(kind)}spec:\n  paramKind: {apiVersion: example.com/v1, kind: Limit}\n  matchConstraints: {resourceRules: ${rules(names)}}\n  ${spec}\n`
+  `${header(kind)}spec:\n  paramKind: {apiVersion: example.com/v1, kind: Limit}\n  matchConstraints: {resourceRules: ${rules(names)}}\n  ${spec}\n`
 const validation = (scalar: string, names?: string) =>
   policy(`validations:\n  - expression: ${scalar}`, names)
-const problemsOf = (text: string) =>
-  readProblems(text, schemas, 'whole', { minor: 36, resources, functions: [] }).problems
+const validate = (text: string) =>
+  validateManifest(text, schemas, 'whole', { minor: 36, resources, functions: [] }).problems
 
 it.each([
   ['a plain scalar', validation('object.spec.replicaz >= 3')],
@@ -70,14 +70,14 @@ it.each([
   ],
   [
     'a webhook',
-    `${head('ValidatingWebhookConfiguration')}webhooks:\n- name: a\n- rules: ${rules('deployments')}\n  matchConditions: [{name: a, expression: object.spec.replicaz > 1}]\n`,
+    `${header('ValidatingWebhookConfiguration')}webhooks:\n- name: a\n- rules: ${rules('deployments')}\n  matchConditions: [{name: a, expression: object.spec.replicaz > 1}]\n`,
   ],
 ])('marks and fixes a misspelled field in %s', (_name, text) => {
-  const [problem, ...others] = problemsOf(text)
+  const [problem, ...others] = validate(text)
   expect(others).toEqual([])
   expect(problem?.message).toBe("undefined field 'replicaz'. Did you mean replicas?")
   expect(text.slice(problem?.from, problem?.to)).toBe('replicaz')
-  expect(problemsOf(applyEdits(text, problem?.fix?.edits ?? []))).toEqual([])
+  expect(validate(applyEdits(text, problem?.fix?.edits ?? []))).toEqual([])
 })
 
 it.each([
@@ -91,24 +91,24 @@ it.each([
   ['objct.spec.replicas > 1', 'error', "undeclared reference to 'objct'. Did you mean object?"],
   ['size(object.kind >', 'error', "Unexpected end of expression: missing ')'."],
 ])('reports %s', (expression, severity, message) => {
-  expect(problemsOf(validation(expression))).toMatchObject([{ severity, message }])
+  expect(validate(validation(expression))).toMatchObject([{ severity, message }])
 })
 
 it.each(["object.metadata.namespace != ''", "authorizer.requestResource.check('get').allowed()"])(
   'accepts %s',
   expression => {
-    expect(problemsOf(validation(expression))).toEqual([])
+    expect(validate(validation(expression))).toEqual([])
   },
 )
 
 it('names the kinds that lack a field', () => {
-  expect(problemsOf(validation('object.spec.replicas > 1', 'deployments, daemonsets'))).toMatchObject([
+  expect(validate(validation('object.spec.replicas > 1', 'deployments, daemonsets'))).toMatchObject([
     { message: "DaemonSet: undefined field 'replicas'" },
   ])
 })
 
 it('notes the resources that it cannot type-check', () => {
-  expect(problemsOf(validation('object.spec.replicaz > 1', '"*"'))).toMatchObject([
+  expect(validate(validation('object.spec.replicaz > 1', '"*"'))).toMatchObject([
     { severity: 'note', message: expect.stringContaining('not type-checked for *') },
   ])
 })

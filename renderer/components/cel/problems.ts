@@ -1,12 +1,12 @@
 import type { SchemaSet } from '#shared/diff/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { ManifestProblem } from '#shared/manifest/problems.ts'
-import { problemsIn } from '#shared/manifest/schemaProblems.ts'
+import { createProblemList } from '#shared/manifest/schemaProblems.ts'
 import { describeIssue } from '#shared/policy/authoring/issues.ts'
 import { checkExpressions, type ExpressionIssue, expressionGroups } from '#shared/policy/playground/index.ts'
 import { nearestName } from '#shared/text/index.ts'
-import { type CompletionSources, suggestionsFor } from './completion.ts'
-import { documentPlaces, type ExpressionPlace, issueRange } from './places.ts'
+import { type CompletionSources, getCelSuggestions } from './completion.ts'
+import { type ExpressionLocation, findDocumentExpressions, issueRange } from './places.ts'
 import { type CelScope, type CelSetup, type KindName, matchedKinds } from './targets.ts'
 
 /** Undefined while the schema is loading, and null if there is none. */
@@ -18,41 +18,48 @@ export function celProblems(
   document: number,
   object: KubeObject,
   setup: CelSetup,
-  schemaOf: SchemaLookup,
+  getSchema: SchemaLookup,
 ): { readonly problems: readonly ManifestProblem[]; readonly scopes: readonly CelScope[] } {
   const groups = expressionGroups(object)
   if (groups.length === 0) return { problems: [], scopes: [] }
-  const places = documentPlaces(text, document)
-  const problems = problemsIn(text, document)
+  const locations = findDocumentExpressions(text, document)
+  const problems = createProblemList(text, document)
   const scopes = groups.map(group => {
     const { prefix, paramKind, texts } = group
     const { kinds, skipped } = matchedKinds(group.rules, setup.resources)
-    const typed = kinds.flatMap(name => {
-      const schema = schemaOf(name)
+    const typedKinds = kinds.flatMap(name => {
+      const schema = getSchema(name)
       return schema ? [{ kind: name.kind, schema }] : []
     })
-    const params = (paramKind && schemaOf(paramKind)) ?? null
+    const params = (paramKind && getSchema(paramKind)) ?? null
     const variables = texts.flatMap(({ name }) => name ?? [])
-    const own = places.filter(({ field }) => field.startsWith(prefix))
-    for (const issue of checkExpressions(group, { minor: setup.minor, kinds: typed, params })) {
-      const place = own.find(({ field }) => field === issue.field) ?? own[0]
-      if (place === undefined) continue
-      const schema = (typed.find(({ kind }) => issue.kinds?.includes(kind)) ?? typed[0])?.schema ?? null
-      const isForAll = issue.kinds === null || typed.every(({ kind }) => issue.kinds?.includes(kind))
-      const { message, range, fix } = explainIssue(issue, place, { functions: [], schema, params, variables })
-      const prefixed = isForAll ? message : `${issue.kinds?.join(', ')}: ${message}`
+    const groupLocations = locations.filter(({ field }) => field.startsWith(prefix))
+    for (const issue of checkExpressions(group, { minor: setup.minor, kinds: typedKinds, params })) {
+      const location = groupLocations.find(({ field }) => field === issue.field) ?? groupLocations[0]
+      if (location === undefined) continue
+      const schema =
+        (typedKinds.find(({ kind }) => issue.kinds?.includes(kind)) ?? typedKinds[0])?.schema ?? null
+      const appliesToAllKinds =
+        issue.kinds === null || typedKinds.every(({ kind }) => issue.kinds?.includes(kind))
+      const { message, range, fix } = explainIssue(issue, location, {
+        functions: [],
+        schema,
+        params,
+        variables,
+      })
+      const prefixed = appliesToAllKinds ? message : `${issue.kinds?.join(', ')}: ${message}`
       problems.add(issue.kinds === null ? 'error' : 'warning', prefixed, range, fix)
     }
     const withoutSchema = [...kinds, ...(paramKind ? [paramKind] : [])].filter(
-      name => schemaOf(name) === null,
+      name => getSchema(name) === null,
     )
     const unchecked = [...skipped, ...withoutSchema.map(({ kind }) => kind)]
-    const reader = own.find(({ source }) => /\b(?:object|oldObject|params)\b/.test(source))
-    if (unchecked.length > 0 && reader !== undefined)
+    const firstObjectUse = groupLocations.find(({ source }) => /\b(?:object|oldObject|params)\b/.test(source))
+    if (unchecked.length > 0 && firstObjectUse !== undefined)
       problems.add(
         'note',
         `Fields are not type-checked for ${unchecked.join(', ')}. Type checking needs a resource that is named in full and has a schema in this cluster.`,
-        { from: reader.start - 1, to: reader.start },
+        { from: firstObjectUse.start - 1, to: firstObjectUse.start },
       )
     return { document, prefix, kinds, paramKind, variables }
   })
@@ -61,7 +68,7 @@ export function celProblems(
 
 function explainIssue(
   { message: original, at, field }: ExpressionIssue,
-  place: ExpressionPlace,
+  location: ExpressionLocation,
   sources: CompletionSources,
 ): {
   readonly message: string
@@ -69,17 +76,21 @@ function explainIssue(
   readonly fix?: ManifestProblem['fix']
 } {
   // An expression written as a YAML alias has no location of its own.
-  if (field !== place.field)
-    return { message: `${field}: ${original}`, range: { from: place.start, to: place.end } }
-  const message = describeIssue(original, place.source)
+  if (field !== location.field)
+    return { message: `${field}: ${original}`, range: { from: location.start, to: location.end } }
+  const message = describeIssue(original, location.source)
   const name = /^(?:undefined field|undeclared reference to) '(\w+)'/.exec(original)?.[1]
-  const offset = name === undefined ? -1 : nameOffset(place.source, name, at)
+  const offset = name === undefined ? -1 : nameOffset(location.source, name, at)
   if (name === undefined || offset < 0) {
-    const { start, end } = at < 0 ? { start: place.at(0), end: place.end } : issueRange(place, at)
+    const { start, end } =
+      at < 0 ? { start: location.toTextOffset(0), end: location.end } : issueRange(location, at)
     return { message, range: { from: start, to: end } }
   }
-  const range = { from: place.at(offset), to: place.at(offset + name.length - 1) + 1 }
-  const options = suggestionsFor(place.source.slice(0, offset), sources)?.options ?? []
+  const range = {
+    from: location.toTextOffset(offset),
+    to: location.toTextOffset(offset + name.length - 1) + 1,
+  }
+  const options = getCelSuggestions(location.source.slice(0, offset), sources)?.options ?? []
   const nearest = nearestName(
     name,
     options.map(({ label }) => label),
@@ -90,8 +101,8 @@ function explainIssue(
 }
 
 /** The checker points at a name, at the dot before it, or at the parenthesis of a call or of `has()`. */
-function nameOffset(source: string, name: string, at: number): number {
-  if (source[at] === '(' && source.endsWith(name, at)) return at - name.length
-  const found = source.slice(Math.max(0, at)).search(new RegExp(`\\b${name}\\b`))
-  return found < 0 ? -1 : Math.max(0, at) + found
+function nameOffset(source: string, name: string, position: number): number {
+  if (source[position] === '(' && source.endsWith(name, position)) return position - name.length
+  const index = source.slice(Math.max(0, position)).search(new RegExp(`\\b${name}\\b`))
+  return index < 0 ? -1 : Math.max(0, position) + index
 }

@@ -25,7 +25,7 @@ export interface CelScope {
 
 const maxKinds = 20
 /** Requests to these subresources carry an object of the parent's kind. */
-const sameKind = /\/(?:status|ephemeralcontainers|resize)$/
+const sameKindSubresource = /\/(?:status|ephemeralcontainers|resize)$/
 
 /** The kinds that the rules match, and the resource patterns for which no kind is checked. */
 export function matchedKinds(
@@ -34,18 +34,18 @@ export function matchedKinds(
 ): { readonly kinds: readonly KindName[]; readonly skipped: readonly string[] } {
   const kinds = new Map<string, KindName>()
   const skipped = new Set<string>()
-  const lists = (values: readonly string[], value: string): boolean =>
+  const matches = (values: readonly string[], value: string): boolean =>
     values.includes('*') || values.includes(value)
   for (const { apiGroups, apiVersions, resources } of rules) {
     for (const pattern of resources) {
-      const resource = pattern.replace(sameKind, '')
-      const found = served.filter(
+      const resource = pattern.replace(sameKindSubresource, '')
+      const matching = served.filter(
         info =>
-          info.resource === resource && lists(apiGroups, info.group) && lists(apiVersions, info.version),
+          info.resource === resource && matches(apiGroups, info.group) && matches(apiVersions, info.version),
       )
-      if (found.length === 0 || kinds.size >= maxKinds) skipped.add(pattern)
+      if (matching.length === 0 || kinds.size >= maxKinds) skipped.add(pattern)
       else
-        for (const info of found)
+        for (const info of matching)
           kinds.set(`${apiVersionOf(info)} ${info.kind}`, { apiVersion: apiVersionOf(info), kind: info.kind })
     }
   }

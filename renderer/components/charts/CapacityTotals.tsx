@@ -1,5 +1,5 @@
 import type { ClusterUsage } from '#shared/ipc/index.ts'
-import { amountText, amountWords, shareText, type Unit } from './amounts.ts'
+import { formatShare, formatUsage, formatUsageWithUnit, type Unit } from './amounts.ts'
 import styles from './CapacityTotals.module.css'
 import { levelOf } from './figure.ts'
 import { ShareBar } from './ShareBar.tsx'
@@ -8,7 +8,7 @@ import { ShareBar } from './ShareBar.tsx'
 export function CapacityTotals({ usage }: { readonly usage: ClusterUsage }) {
   return (
     <div className={styles.totals}>
-      {totalsOf(usage)
+      {computeTotals(usage)
         .filter(({ allocatable }) => allocatable > 0)
         .map(total => (
           <TotalCard key={total.unit} total={total} />
@@ -23,10 +23,12 @@ function TotalCard({ total }: { readonly total: Total }) {
     <section className={styles.card} aria-label={`${title} of all nodes`}>
       <h2 className={styles.cardTitle}>
         {title}
-        <span className={styles.quiet}>{`${amountWords(unit, allocatable)} allocatable on all nodes`}</span>
+        <span
+          className={styles.muted}
+        >{`${formatUsageWithUnit(unit, allocatable)} allocatable on all nodes`}</span>
       </h2>
       <dl className={styles.bars}>
-        <TotalLine name="used" value={used} total={total} isUse />
+        <TotalLine name="used" value={used} total={total} isUsage />
         <TotalLine name="requested" value={requests} total={total} />
         <TotalLine name="limits" value={limits} total={total} />
       </dl>
@@ -38,21 +40,21 @@ interface TotalLineProps {
   readonly name: string
   readonly value: number | null
   readonly total: Total
-  readonly isUse?: boolean
+  readonly isUsage?: boolean
 }
 
-function TotalLine({ name, value, total: { unit, allocatable }, isUse = false }: TotalLineProps) {
+function TotalLine({ name, value, total: { unit, allocatable }, isUsage = false }: TotalLineProps) {
   const share = value === null ? 0 : value / allocatable
   return (
     <>
       <dt>{name}</dt>
       <dd className={styles.barCell}>
-        <ShareBar share={share} look={isUse ? levelOf(share) : 'promised'} />
-        <span className={styles.amount}>
-          {value === null ? 'unknown' : value === 0 ? 'none' : amountText(unit, value)}
+        <ShareBar share={share} variant={isUsage ? levelOf(share) : 'promised'} />
+        <span className={styles.quantity}>
+          {value === null ? 'unknown' : value === 0 ? 'none' : formatUsage(unit, value)}
         </span>
         <span className={styles.share}>
-          {value === null || value === 0 ? '' : shareText(value, allocatable)}
+          {value === null || value === 0 ? '' : formatShare(value, allocatable)}
         </span>
       </dd>
     </>
@@ -68,8 +70,8 @@ interface Total {
   readonly allocatable: number
 }
 
-function totalsOf({ nodes }: ClusterUsage): readonly Total[] {
-  const summed = (values: readonly (number | null)[]): number | null => {
+function computeTotals({ nodes }: ClusterUsage): readonly Total[] {
+  const sumKnown = (values: readonly (number | null)[]): number | null => {
     const known = values.filter(value => value !== null)
     return known.length === 0 ? null : known.reduce((sum, value) => sum + value, 0)
   }
@@ -81,9 +83,9 @@ function totalsOf({ nodes }: ClusterUsage): readonly Total[] {
   ).map(([unit, title]) => ({
     unit,
     title,
-    used: summed(nodes.map(node => node[unit].used)),
-    requests: summed(nodes.map(node => node[unit].requests)),
-    limits: summed(nodes.map(node => node[unit].limits)),
-    allocatable: summed(nodes.map(node => node.allocatable[unit])) ?? 0,
+    used: sumKnown(nodes.map(node => node[unit].used)),
+    requests: sumKnown(nodes.map(node => node[unit].requests)),
+    limits: sumKnown(nodes.map(node => node[unit].limits)),
+    allocatable: sumKnown(nodes.map(node => node.allocatable[unit])) ?? 0,
   }))
 }

@@ -1,26 +1,26 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
-import { momentText } from '#renderer/components/ui/index.ts'
+import { formatTimestamp } from '#renderer/components/ui/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { amountText, amountWords } from './amounts.ts'
+import { formatUsage, formatUsageWithUnit } from './amounts.ts'
 import { onThemeChange } from './colours.ts'
-import type { Plot, Plotted } from './plot.ts'
+import type { ChartData, Plot } from './plot.ts'
 import styles from './TimeChart.module.css'
 
-export interface TimeChartProps extends Plotted {
+export interface TimeChartProps extends ChartData {
   /** e.g. `CPU`. */
   readonly title: string
 }
 
 /** A time series chart. The legend shows the latest values, or the values at the hovered time. */
-export function TimeChart({ title, ...plotted }: TimeChartProps) {
-  const [pointed, setPointed] = useState<number | null>(null)
-  const place = usePlot(plotted, setPointed)
-  const { unit, times, lines, bounds } = plotted
+export function TimeChart({ title, ...data }: TimeChartProps) {
+  const [hoveredIndex, setHoveredIndex] = useState<number | null>(null)
+  const container = usePlot(data, setHoveredIndex)
+  const { unit, times, lines, bounds } = data
   const last = times.length - 1
-  const index = pointed === null ? last : Math.min(pointed, last)
+  const index = hoveredIndex === null ? last : Math.min(hoveredIndex, last)
   return (
     <figure className={styles.chart}>
-      <figcaption className={styles.head}>
+      <figcaption className={styles.header}>
         <span className={styles.title}>{title}</span>
         <ul className={styles.legend}>
           {lines.map(({ name, values }, line) => (
@@ -34,66 +34,66 @@ export function TimeChart({ title, ...plotted }: TimeChartProps) {
             <li key={name} className={styles.entry}>
               <span className={styles.dash} data-token={token} />
               <span className={styles.name}>{name}</span>
-              <span className={styles.value}>{amountText(unit, value)}</span>
+              <span className={styles.value}>{formatUsage(unit, value)}</span>
             </li>
           ))}
         </ul>
-        <span className={styles.when}>{pointed === null ? '' : momentText(times[index] ?? 0)}</span>
+        <span className={styles.time}>{hoveredIndex === null ? '' : formatTimestamp(times[index] ?? 0)}</span>
       </figcaption>
-      <div ref={place} className={styles.plot} role="img" aria-label={summary(title, plotted)} />
+      <div ref={container} className={styles.plot} role="img" aria-label={describeChart(title, data)} />
     </figure>
   )
 }
 
-function valueText(unit: Plotted['unit'], value: number | null): string {
-  return value === null ? '–' : amountText(unit, value)
+function valueText(unit: ChartData['unit'], value: number | null): string {
+  return value === null ? '–' : formatUsage(unit, value)
 }
 
-function summary(title: string, { unit, times, lines, bounds }: Plotted): string {
+function describeChart(title: string, { unit, times, lines, bounds }: ChartData): string {
   const parts = lines.map(({ name, values }) => {
     const known = values.filter(value => value !== null)
-    const now = known.at(-1)
-    const who = lines.length > 1 ? `${visibleText(name)}: ` : ''
-    return now === undefined
-      ? `${who}no metrics`
-      : `${who}current ${amountWords(unit, now)}, peak ${amountWords(unit, Math.max(...known))}`
+    const current = known.at(-1)
+    const prefix = lines.length > 1 ? `${visibleText(name)}: ` : ''
+    return current === undefined
+      ? `${prefix}no metrics`
+      : `${prefix}current ${formatUsageWithUnit(unit, current)}, peak ${formatUsageWithUnit(unit, Math.max(...known))}`
   })
-  const limits = bounds.map(({ name, value }) => `${name} ${amountWords(unit, value)}`)
-  const since = times.length > 1 ? ` since ${momentText(times[0] ?? 0)}` : ''
+  const limits = bounds.map(({ name, value }) => `${name} ${formatUsageWithUnit(unit, value)}`)
+  const since = times.length > 1 ? ` since ${formatTimestamp(times[0] ?? 0)}` : ''
   return `${title}${since}: ${[...parts, ...limits].join('; ')}`
 }
 
 /** Creates a plot in the returned container and destroys it on unmount. */
-function usePlot(plotted: Plotted, onPoint: (index: number | null) => void) {
-  const place = useRef<HTMLDivElement>(null)
+function usePlot(data: ChartData, onHover: (index: number | null) => void) {
+  const container = useRef<HTMLDivElement>(null)
   const plot = useRef<Plot | null>(null)
-  const [theme, setTheme] = useState(0)
-  const latest = useEffectEvent(() => plotted)
+  const [themeVersion, setThemeVersion] = useState(0)
+  const latest = useEffectEvent(() => data)
   // The plot is recreated when the lines or bounds change. New values only update its data.
   const shape = JSON.stringify([
-    plotted.unit,
-    plotted.lines.map(({ name }) => name),
-    plotted.bounds.map(({ name, value }) => [name, value]),
+    data.unit,
+    data.lines.map(({ name }) => name),
+    data.bounds.map(({ name, value }) => [name, value]),
   ])
-  useEffect(() => onThemeChange(() => setTheme(count => count + 1)), [])
+  useEffect(() => onThemeChange(() => setThemeVersion(count => count + 1)), [])
   // biome-ignore lint/correctness/useExhaustiveDependencies: the plot is recreated only when its shape or the theme changes
   useEffect(() => {
-    const element = place.current
+    const element = container.current
     if (element === null) return
-    let isGone = false
+    let isDisposed = false
     const observer = new ResizeObserver(() => plot.current?.resize(Math.max(120, element.clientWidth)))
-    void import('./plot.ts').then(({ makePlot }) => {
-      if (isGone) return
-      plot.current = makePlot(element, latest(), onPoint)
+    void import('./plot.ts').then(({ createPlot }) => {
+      if (isDisposed) return
+      plot.current = createPlot(element, latest(), onHover)
       observer.observe(element)
     })
     return () => {
-      isGone = true
+      isDisposed = true
       observer.disconnect()
       plot.current?.destroy()
       plot.current = null
     }
-  }, [shape, theme])
-  useEffect(() => plot.current?.show(plotted))
-  return place
+  }, [shape, themeVersion])
+  useEffect(() => plot.current?.setData(data))
+  return container
 }

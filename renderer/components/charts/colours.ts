@@ -6,7 +6,7 @@ export function lineToken(index: number): string {
 }
 
 /** Resolves a token to its computed color, because a canvas cannot use CSS custom properties. */
-export function colourOf(element: HTMLElement, token: string): string {
+export function resolveColor(element: HTMLElement, token: string): string {
   const probe = document.createElement('span')
   probe.style.color = `var(${token})`
   element.append(probe)
@@ -16,13 +16,13 @@ export function colourOf(element: HTMLElement, token: string): string {
 }
 
 /** Subscribes to app and system theme changes. Returns a function that unsubscribes. */
-export function onThemeChange(changed: () => void): () => void {
+export function onThemeChange(listener: () => void): () => void {
   const system = matchMedia('(prefers-color-scheme: dark)')
-  const observer = new MutationObserver(changed)
+  const observer = new MutationObserver(listener)
   observer.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] })
-  system.addEventListener('change', changed)
+  system.addEventListener('change', listener)
   return () => {
     observer.disconnect()
-    system.removeEventListener('change', changed)
+    system.removeEventListener('change', listener)
   }
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { amountText, amountWords, shareText } from './amounts.ts'
-import { drawnFigure, sparkPath } from './figure.ts'
+import { formatShare, formatUsage, formatUsageWithUnit } from './amounts.ts'
+import { sparkPath, toUsageDisplay } from './figure.ts'
 
 test.each([
   ['cpu', 0, '0'],
@@ -16,39 +16,39 @@ test.each([
   ['memory', 1.25 * 2 ** 30, '1.25Gi'],
   ['memory', 3 * 2 ** 50, '3Pi'],
 ] as const)('formats %s value %d as %s', (unit, value, text) => {
-  expect(amountText(unit, value)).toBe(text)
+  expect(formatUsage(unit, value)).toBe(text)
 })
 
 test('adds a unit to whole cores and does not round small shares to zero', () => {
-  expect([amountWords('cpu', 1000), amountWords('cpu', 1500), amountWords('cpu', 20)]).toEqual([
-    '1 core',
-    '1.5 cores',
-    '20m',
-  ])
-  expect([shareText(1, 1000), shareText(500, 1000), shareText(1, 0)]).toEqual(['<1%', '50%', ''])
+  expect([
+    formatUsageWithUnit('cpu', 1000),
+    formatUsageWithUnit('cpu', 1500),
+    formatUsageWithUnit('cpu', 20),
+  ]).toEqual(['1 core', '1.5 cores', '20m'])
+  expect([formatShare(1, 1000), formatShare(500, 1000), formatShare(1, 0)]).toEqual(['<1%', '50%', ''])
 })
 
 describe('toUsageDisplay', () => {
   test('compares usage with the limit and marks the request', () => {
-    expect(drawnFigure('cpu', { used: 90, requests: 50, limits: 100 })).toEqual({
+    expect(toUsageDisplay('cpu', { used: 90, requests: 50, limits: 100 })).toEqual({
       text: '90m',
       share: 0.9,
       mark: 0.5,
       level: 'warning',
-      words: '90m used, 50m requested (180%), limit 100m (90%)',
+      description: '90m used, 50m requested (180%), limit 100m (90%)',
     })
   })
 
   test('compares usage with the request and never warns if there is no limit', () => {
-    const drawn = drawnFigure('memory', { used: 4096, requests: 1024, limits: null })
-    expect([drawn.share, drawn.mark, drawn.level]).toEqual([1, null, 'plain'])
+    const display = toUsageDisplay('memory', { used: 4096, requests: 1024, limits: null })
+    expect([display.share, display.mark, display.level]).toEqual([1, null, 'plain'])
   })
 
   test('reports missing metrics', () => {
-    expect(drawnFigure('cpu', { used: null, requests: null, limits: null })).toMatchObject({
+    expect(toUsageDisplay('cpu', { used: null, requests: null, limits: null })).toMatchObject({
       text: '',
       share: null,
-      words: 'no metrics, resource request and limit are not set or unknown',
+      description: 'no metrics, resource request and limit are not set or unknown',
     })
   })
 })

@@ -4,37 +4,37 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Contract, ParamsOf, StreamName, ValueOf } from '#shared/ipc/index.ts'
 
 /** Keep updating for a while after the view is hidden, because users often return quickly. */
-const lingers = 30_000
+const gracePeriodMs = 30_000
 
 /** Returns true while the view is active and the page is visible, and for a grace period afterward. */
-export function useIsLooked(): boolean {
+export function useIsRecentlyVisible(): boolean {
   const isActive = useIsViewActive()
-  const [isInSight, setIsInSight] = useState(() => !document.hidden)
-  const [isLingering, setIsLingering] = useState(true)
+  const [isPageVisible, setIsPageVisible] = useState(() => !document.hidden)
+  const [isInGracePeriod, setIsInGracePeriod] = useState(true)
   useEffect(() => {
-    const look = (): void => setIsInSight(!document.hidden)
-    document.addEventListener('visibilitychange', look)
-    return () => document.removeEventListener('visibilitychange', look)
+    const onVisibilityChange = (): void => setIsPageVisible(!document.hidden)
+    document.addEventListener('visibilitychange', onVisibilityChange)
+    return () => document.removeEventListener('visibilitychange', onVisibilityChange)
   }, [])
-  const isLooking = isActive && isInSight
+  const isVisible = isActive && isPageVisible
   useEffect(() => {
-    if (isLooking) {
-      setIsLingering(true)
+    if (isVisible) {
+      setIsInGracePeriod(true)
       return
     }
-    const timer = setTimeout(() => setIsLingering(false), lingers)
+    const timer = setTimeout(() => setIsInGracePeriod(false), gracePeriodMs)
     return () => clearTimeout(timer)
-  }, [isLooking])
-  return isLooking || isLingering
+  }, [isVisible])
+  return isVisible || isInGracePeriod
 }
 
 /** Subscribes to an expensive stream only while the view is visible. Keeps the last value while hidden. */
-export function useLooked<S extends StreamName>(
+export function useVisibleStream<S extends StreamName>(
   name: S,
   params: ParamsOf<Contract[S]> | null,
 ): { readonly value: ValueOf<Contract[S]> | null; readonly error: AppErrorBody | null } {
-  const isLooked = useIsLooked()
-  const { value, error } = useStream(name, isLooked ? params : null)
+  const isVisible = useIsRecentlyVisible()
+  const { value, error } = useStream(name, isVisible ? params : null)
   const key = JSON.stringify(params)
   const [last, setLast] = useState<{ readonly key: string; readonly value: ValueOf<Contract[S]> } | null>(
     null,

@@ -16,7 +16,7 @@ export interface DiffViewProps {
   readonly beforeLabel: string
   readonly afterLabel: string
   /** The text shown if there are no differences. */
-  readonly sameDetail: string
+  readonly emptyDetail: string
 }
 
 type Line =
@@ -24,26 +24,27 @@ type Line =
   | { readonly type: 'fold'; readonly segment: DiffSegment }
 
 /** A side-by-side YAML diff with unchanged lines collapsed. */
-export function DiffView({ rows, beforeLabel, afterLabel, sameDetail }: DiffViewProps) {
-  const [opened, setOpened] = useState<ReadonlySet<number>>(new Set())
-  const lines = useMemo(() => linesOf(rows, opened), [rows, opened])
+export function DiffView({ rows, beforeLabel, afterLabel, emptyDetail }: DiffViewProps) {
+  const [expanded, setExpanded] = useState<ReadonlySet<number>>(new Set())
+  const lines = useMemo(() => buildLines(rows, expanded), [rows, expanded])
   const changes = useMemo(
     () => changeStarts(lines.map(line => line.type === 'row' && line.row.kind !== 'same')),
     [lines],
   )
-  if (rows.every(row => row.kind === 'same')) return <EmptyState title="No differences" detail={sameDetail} />
+  if (rows.every(row => row.kind === 'same'))
+    return <EmptyState title="No differences" detail={emptyDetail} />
   return (
     <LineTable
       label="Differences"
       count={lines.length}
       changes={changes}
-      head={
-        <div role="rowgroup" className={styles.diffHead}>
+      header={
+        <div role="rowgroup" className={styles.diffHeader}>
           <div role="row" className={styles.row}>
-            <span role="columnheader" className={styles.headCell}>
+            <span role="columnheader" className={styles.headerCell}>
               {beforeLabel}
             </span>
-            <span role="columnheader" className={styles.headCell}>
+            <span role="columnheader" className={styles.headerCell}>
               {afterLabel}
             </span>
           </div>
@@ -58,7 +59,7 @@ export function DiffView({ rows, beforeLabel, afterLabel, sameDetail }: DiffView
             <Fold
               segment={line.segment}
               span={2}
-              onOpen={() => setOpened(new Set(opened).add(line.segment.from))}
+              onOpen={() => setExpanded(new Set(expanded).add(line.segment.from))}
             />
           )
         )
@@ -67,9 +68,9 @@ export function DiffView({ rows, beforeLabel, afterLabel, sameDetail }: DiffView
   )
 }
 
-function linesOf(rows: readonly DiffRow[], opened: ReadonlySet<number>): readonly Line[] {
+function buildLines(rows: readonly DiffRow[], expanded: ReadonlySet<number>): readonly Line[] {
   return foldUnchanged(rows).flatMap((segment): readonly Line[] => {
-    if (segment.type === 'fold' && !opened.has(segment.from)) return [{ type: 'fold', segment }]
+    if (segment.type === 'fold' && !expanded.has(segment.from)) return [{ type: 'fold', segment }]
     return rows.slice(segment.from, segment.to).map(row => ({ type: 'row', row }))
   })
 }

@@ -3,7 +3,7 @@
 
 import { Button } from '#renderer/components/ui/index.ts'
 import type { DiffSegment } from '#shared/diff/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from './DiffView.module.css'
 
 export interface FoldProps {
@@ -17,8 +17,8 @@ export interface FoldProps {
 export function Fold({ segment, onOpen, span = 1 }: FoldProps) {
   return (
     <span role="cell" aria-colspan={span} className={styles.fold}>
-      <Button look="quiet" onPress={onOpen}>
-        {counted(segment.to - segment.from, 'unchanged line')}
+      <Button variant="quiet" onPress={onOpen}>
+        {pluralize(segment.to - segment.from, 'unchanged line')}
       </Button>
     </span>
   )

@@ -10,7 +10,7 @@ export interface LineTableProps {
   readonly label: string
   readonly className?: string | undefined
   /** A sticky header. */
-  readonly head?: ReactNode
+  readonly header?: ReactNode
   readonly count: number
   /** The first line of each change, in ascending order. `n` and `p` jump to the next and previous change. */
   readonly changes?: readonly number[]
@@ -18,10 +18,17 @@ export interface LineTableProps {
   readonly children: (index: number) => ReactNode
 }
 
-const none: readonly number[] = []
+const noChanges: readonly number[] = []
 
 /** A virtualized table of text lines with variable heights. */
-export function LineTable({ label, className = '', head, count, changes = none, children }: LineTableProps) {
+export function LineTable({
+  label,
+  className = '',
+  header,
+  count,
+  changes = noChanges,
+  children,
+}: LineTableProps) {
   const scroller = useRef<HTMLDivElement>(null)
   const virtualizer = useVirtualizer({
     count,
@@ -29,22 +36,22 @@ export function LineTable({ label, className = '', head, count, changes = none, 
     estimateSize: () => 20,
     overscan: 20,
   })
-  const [reached, setReached] = useState<number | null>(null)
+  const [currentLine, setCurrentLine] = useState<number | null>(null)
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return
     if ((event.key !== 'n' && event.key !== 'p') || changes.length === 0) return
     event.preventDefault()
     event.stopPropagation()
-    const at = nextChange(changes, reached, event.key === 'n' ? 1 : -1)
-    const line = changes[at] ?? 0
-    setReached(line)
+    const changeIndex = nextChange(changes, currentLine, event.key === 'n' ? 1 : -1)
+    const line = changes[changeIndex] ?? 0
+    setCurrentLine(line)
     virtualizer.scrollToIndex(line, { align: 'center' })
   }
-  const place = reached === null ? -1 : changes.indexOf(reached)
+  const position = currentLine === null ? -1 : changes.indexOf(currentLine)
   return (
     <>
-      <span role="status" className={styles.told}>
-        {place < 0 ? '' : `Change ${place + 1} of ${changes.length}`}
+      <span role="status" className={styles.announcement}>
+        {position < 0 ? '' : `Change ${position + 1} of ${changes.length}`}
       </span>
       <div
         ref={scroller}
@@ -55,17 +62,17 @@ export function LineTable({ label, className = '', head, count, changes = none, 
         tabIndex={0}
         onKeyDown={onKeyDown}
       >
-        {head}
+        {header}
         <div role="rowgroup" className={styles.body} style={{ height: virtualizer.getTotalSize() }}>
           {virtualizer.getVirtualItems().map(item => (
             <div
               key={item.key}
               ref={virtualizer.measureElement}
               data-index={item.index}
-              data-reached={item.index === reached ? '' : undefined}
+              data-reached={item.index === currentLine ? '' : undefined}
               role="row"
               aria-rowindex={item.index + 1}
-              className={styles.placed}
+              className={styles.row}
               style={{ transform: `translateY(${item.start}px)` }}
             >
               {children(item.index)}
@@ -78,16 +85,18 @@ export function LineTable({ label, className = '', head, count, changes = none, 
 }
 
 /** Returns the index of the next or previous change, wrapping around at either end. */
-function nextChange(changes: readonly number[], reached: number | null, step: 1 | -1): number {
-  if (reached === null) return step === 1 ? 0 : changes.length - 1
+function nextChange(changes: readonly number[], currentLine: number | null, step: 1 | -1): number {
+  if (currentLine === null) return step === 1 ? 0 : changes.length - 1
   const next =
-    step === 1 ? changes.findIndex(line => line > reached) : changes.findLastIndex(line => line < reached)
+    step === 1
+      ? changes.findIndex(line => line > currentLine)
+      : changes.findLastIndex(line => line < currentLine)
   if (next >= 0) return next
   return step === 1 ? 0 : changes.length - 1
 }
 
 /** Returns a hanging indent, so that a wrapped line continues at its own indentation. */
-export function hanging(text: string): { readonly paddingLeft: string; readonly textIndent: string } {
+export function hangingIndent(text: string): { readonly paddingLeft: string; readonly textIndent: string } {
   const indent = text.length - text.trimStart().length + 2
   return { paddingLeft: `${indent}ch`, textIndent: `-${indent}ch` }
 }

@@ -23,14 +23,15 @@ type UnifiedLine = TextLine | { readonly kind: 'fold'; readonly segment: DiffSeg
 const signs = { same: '', removed: '−', added: '+' } as const
 
 /** A single-column YAML diff with unchanged lines collapsed. */
-export function UnifiedDiff({ rows, sameDetail }: DiffViewProps) {
-  const [opened, setOpened] = useState<ReadonlySet<number>>(new Set())
-  const lines = useMemo(() => unifiedLines(rows, opened), [rows, opened])
+export function UnifiedDiff({ rows, emptyDetail }: DiffViewProps) {
+  const [expanded, setExpanded] = useState<ReadonlySet<number>>(new Set())
+  const lines = useMemo(() => unifiedLines(rows, expanded), [rows, expanded])
   const changes = useMemo(
     () => changeStarts(lines.map(({ kind }) => kind === 'removed' || kind === 'added')),
     [lines],
   )
-  if (rows.every(row => row.kind === 'same')) return <EmptyState title="No differences" detail={sameDetail} />
+  if (rows.every(row => row.kind === 'same'))
+    return <EmptyState title="No differences" detail={emptyDetail} />
   return (
     <LineTable label="Differences" count={lines.length} changes={changes}>
       {index => {
@@ -38,7 +39,10 @@ export function UnifiedDiff({ rows, sameDetail }: DiffViewProps) {
         if (line === undefined) return null
         if (line.kind === 'fold')
           return (
-            <Fold segment={line.segment} onOpen={() => setOpened(new Set(opened).add(line.segment.from))} />
+            <Fold
+              segment={line.segment}
+              onOpen={() => setExpanded(new Set(expanded).add(line.segment.from))}
+            />
           )
         return (
           <span role="cell" className={`${styles.side} ${styles[line.kind]}`}>
@@ -52,9 +56,9 @@ export function UnifiedDiff({ rows, sameDetail }: DiffViewProps) {
   )
 }
 
-function unifiedLines(rows: readonly DiffRow[], opened: ReadonlySet<number>): readonly UnifiedLine[] {
+function unifiedLines(rows: readonly DiffRow[], expanded: ReadonlySet<number>): readonly UnifiedLine[] {
   return foldUnchanged(rows).flatMap((segment): readonly UnifiedLine[] => {
-    if (segment.type === 'fold' && !opened.has(segment.from)) return [{ kind: 'fold', segment }]
+    if (segment.type === 'fold' && !expanded.has(segment.from)) return [{ kind: 'fold', segment }]
     return textLines(rows.slice(segment.from, segment.to))
   })
 }

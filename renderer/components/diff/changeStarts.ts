@@ -1,4 +1,6 @@
 /** Returns the start index of each run of changed lines. */
-export function changeStarts(differs: readonly boolean[]): readonly number[] {
-  return differs.flatMap((isChange, index) => (isChange && differs[index - 1] !== true ? [index] : []))
+export function changeStarts(changedLines: readonly boolean[]): readonly number[] {
+  return changedLines.flatMap((isChange, index) =>
+    isChange && changedLines[index - 1] !== true ? [index] : [],
+  )
 }

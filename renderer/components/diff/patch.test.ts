@@ -11,38 +11,38 @@ const after = {
   spec: { replicas: 5, list: ['a', 'c', 'd'], came: 1 },
 }
 
-const linesOf = (value: object): readonly string[] =>
+const toYamlLines = (value: object): readonly string[] =>
   Object.keys(value).length === 0 ? [] : printYaml(value).trimEnd().split('\n')
 
 /** Applies a unified patch, asserting that each hunk's position and line counts are correct. */
-function patched(lines: readonly string[], patch: string): readonly string[] {
+function applyPatch(lines: readonly string[], patch: string): readonly string[] {
   const result: string[] = []
-  let at = 0
+  let position = 0
   for (const hunk of patch.split(/^@@ /m).slice(1)) {
-    const [head = '', ...body] = hunk.trimEnd().split('\n')
-    const [, start = 0, count = 0, , added = 0] = (/^-(\d+),(\d+) \+(\d+),(\d+) @@$/.exec(head) ?? []).map(
+    const [header = '', ...body] = hunk.trimEnd().split('\n')
+    const [, start = 0, count = 0, , added = 0] = (/^-(\d+),(\d+) \+(\d+),(\d+) @@$/.exec(header) ?? []).map(
       Number,
     )
     const from = count === 0 ? start : start - 1
-    result.push(...lines.slice(at, from))
+    result.push(...lines.slice(position, from))
     const old = body.filter(line => !line.startsWith('+')).map(line => line.slice(1))
     const next = body.filter(line => !line.startsWith('-')).map(line => line.slice(1))
     expect(old).toEqual(lines.slice(from, from + count))
     expect(next).toHaveLength(added)
     result.push(...next)
-    at = from + count
+    position = from + count
   }
-  return [...result, ...lines.slice(at)]
+  return [...result, ...lines.slice(position)]
 }
 
 test.each([
   ['multiple hunks', before, after, '--- a/web.yaml\n+++ b/web.yaml\n'],
   ['created object', {}, after, '--- /dev/null\n+++ b/web.yaml\n'],
   ['deleted object', before, {}, '--- a/web.yaml\n+++ /dev/null\n'],
-])('creates a patch that applies cleanly: %s', (_name, from, to, head) => {
+])('creates a patch that applies cleanly: %s', (_name, from, to, header) => {
   const patch = unifiedPatch(diffLines(compare(from, to)), 'web.yaml')
-  expect(patch.startsWith(head)).toBe(true)
-  expect(patched(linesOf(from), patch)).toEqual(linesOf(to))
+  expect(patch.startsWith(header)).toBe(true)
+  expect(applyPatch(toYamlLines(from), patch)).toEqual(toYamlLines(to))
 })
 
 test('creates a merge patch that replaces lists and sets removed fields to null', () => {

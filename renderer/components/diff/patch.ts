@@ -4,13 +4,13 @@ import { isEqual, isMapping } from '#shared/kube/index.ts'
 /** The rows as a patch for `git apply` or `patch -p1`; empty if nothing differs. An empty object is a missing file. */
 export function unifiedPatch(rows: readonly DiffRow[], name: string): string {
   const file = name.replace(/[\s\\/]+/g, '-')
-  const [before, after] = [textOf(rows, 'before'), textOf(rows, 'after')]
+  const [before, after] = [getSideText(rows, 'before'), getSideText(rows, 'after')]
   return unifiedDiff(before, after, [before ? `a/${file}` : '/dev/null', after ? `b/${file}` : '/dev/null'])
     .map(line => `${line}\n`)
     .join('')
 }
 
-function textOf(rows: readonly DiffRow[], side: 'before' | 'after'): string {
+function getSideText(rows: readonly DiffRow[], side: 'before' | 'after'): string {
   const text = rows.map(row => (row[side] === null ? '' : `${row[side].text}\n`)).join('')
   return text === '{}\n' ? '' : text
 }

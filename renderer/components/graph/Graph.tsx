@@ -19,10 +19,10 @@ import {
 } from 'react'
 import { Button, EmptyState } from '#renderer/components/ui/index.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
-import { type FlowNode, flowNodesOf, nodeTypes } from './flowNodes.tsx'
+import { type FlowNode, nodeTypes, toFlowNodes } from './flowNodes.tsx'
 import styles from './Graph.module.css'
 import type { Size } from './layout/geometry.ts'
-import { type Scene, useLayout } from './layout/useLayout.ts'
+import { type PositionedGraph, useLayout } from './layout/useLayout.ts'
 import type { GraphProps } from './model.ts'
 import { actOnSelection, moveTarget, selectableBoxes } from './navigation.ts'
 import { useViewport } from './useViewport.ts'
@@ -30,7 +30,7 @@ import { useViewport } from './useViewport.ts'
 export interface GraphHandle {
   /** Lays out the graph again and shows as much of it as stays legible. */
   readonly fit: () => void
-  readonly scene: Scene | null
+  readonly graph: PositionedGraph | null
 }
 
 interface CanvasProps extends GraphProps {
@@ -77,26 +77,26 @@ export function Graph({ resetKey, isInline, onPaint, ref, ...props }: CanvasProp
   const size = useSize(container)
   const [fitted, setFitted] = useState({ resetKey: '', count: 0 })
   const fitHeight = fitted.resetKey === resetKey ? size.height : undefined
-  const { scene, isCurrent, error } = useLayout(groups, size.width, `${fitted.count} ${resetKey}`, fitHeight)
-  const nodes = useFlowNodes(scene, selected, elementId)
-  const layout = scene?.layout
+  const { graph, isCurrent, error } = useLayout(groups, size.width, `${fitted.count} ${resetKey}`, fitHeight)
+  const nodes = useFlowNodes(graph, selected, elementId)
+  const layout = graph?.layout
   const boxes = useMemo(() => (layout === undefined ? new Map() : selectableBoxes(layout)), [layout])
   // The selection is kept in view until the user pans or zooms.
   const [released, setReleased] = useState<string | null>(null)
   const selectionKey = `${resetKey} ${selected}`
   const release = useCallback(() => setReleased(selectionKey), [selectionKey])
   const onMove = useCallback((event: unknown) => event && release(), [release])
-  const follow =
+  const trackedBox =
     selected === null || released === selectionKey
       ? undefined
       : (layout?.groups.get(selected)?.box ?? boxes.get(selected))
-  useViewport(scene, size, follow)
+  useViewport(graph, size, trackedBox)
   const fitAll = () => {
     release()
     setFitted({ resetKey, count: fitted.count + 1 })
   }
   const zoomBy = useZoom(release)
-  useImperativeHandle(ref, () => ({ fit: fitAll, scene }))
+  useImperativeHandle(ref, () => ({ fit: fitAll, graph }))
   useEffect(() => {
     if (!isCurrent) return
     let frame = requestAnimationFrame(() => {
@@ -179,11 +179,11 @@ function LayoutError({ message }: { readonly message: string }): ReactNode {
   )
 }
 
-function useFlowNodes(scene: Scene | null, id: string | null, elementId: string): FlowNode[] {
+function useFlowNodes(graph: PositionedGraph | null, id: string | null, elementId: string): FlowNode[] {
   const previous = useRef<FlowNode[]>([])
   previous.current = useMemo(
-    () => (scene === null ? [] : flowNodesOf(scene, { id, elementId }, previous.current)),
-    [scene, id, elementId],
+    () => (graph === null ? [] : toFlowNodes(graph, { id, elementId }, previous.current)),
+    [graph, id, elementId],
   )
   return previous.current
 }
@@ -218,7 +218,7 @@ function pointerHandlers({ onSelect, onOpen, onToggle, onMenu }: GraphProps) {
 }
 
 /** Stops panning at the edges of the graph. */
-function useExtent(layout: Scene['layout'] | undefined, size: Size): CoordinateExtent {
+function useExtent(layout: PositionedGraph['layout'] | undefined, size: Size): CoordinateExtent {
   const { width = 0, height = 0, zoom = 1 } = layout ?? {}
   const right = Math.max(width, size.width / zoom)
   const bottom = Math.max(height, size.height / zoom)
@@ -238,7 +238,7 @@ function useSize(element: RefObject<HTMLElement | null>): Size {
     const observer = new ResizeObserver(([entry]) => {
       const { clientWidth: width = 0, clientHeight: height = 0 } = entry?.target ?? {}
       if (width > 0)
-        setSize(last => (last.width === width && last.height === height ? last : { width, height }))
+        setSize(prev => (prev.width === width && prev.height === height ? prev : { width, height }))
     })
     if (element.current !== null) observer.observe(element.current)
     return () => observer.disconnect()

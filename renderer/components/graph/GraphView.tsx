@@ -49,7 +49,7 @@ export function GraphView(props: GraphViewProps): ReactNode {
   const shared = { label, groups, selected, onSelect, onOpen, onToggle, onMenu }
   const [isOutline, setIsOutline] = useState(false)
   const [paintedKey, setPaintedKey] = useState<string | null>(null)
-  const graph = useRef<GraphHandle>(null)
+  const graphRef = useRef<GraphHandle>(null)
   const body = useRef<HTMLDivElement>(null)
   useImperativeHandle(props.ref, () => ({
     focus: () => body.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus(),
@@ -67,7 +67,7 @@ export function GraphView(props: GraphViewProps): ReactNode {
       ) : (
         <div className={styles.toolbar}>
           {props.toolbar}
-          <Tools {...{ isOutline, setIsOutline, hasCanvas, graph }} fileName={props.fileName} />
+          <Tools {...{ isOutline, setIsOutline, hasCanvas, graphRef }} fileName={props.fileName} />
         </div>
       )}
       {props.banners}
@@ -83,7 +83,7 @@ export function GraphView(props: GraphViewProps): ReactNode {
           <ReactFlowProvider>
             <Graph
               {...shared}
-              ref={graph}
+              ref={graphRef}
               resetKey={resetKey}
               isInline={props.isCompact ?? false}
               onPaint={setPaintedKey}
@@ -102,11 +102,11 @@ interface ToolsProps {
   readonly setIsOutline: (isOutline: boolean) => void
   readonly hasCanvas: boolean
   readonly fileName: string
-  readonly graph: RefObject<GraphHandle | null>
+  readonly graphRef: RefObject<GraphHandle | null>
 }
 
 /** Memoized, so that live updates do not render the buttons again. */
-const Tools = memo(function Tools({ isOutline, setIsOutline, hasCanvas, fileName, graph }: ToolsProps) {
+const Tools = memo(function Tools({ isOutline, setIsOutline, hasCanvas, fileName, graphRef }: ToolsProps) {
   return (
     <span className={styles.tools}>
       <span className={styles.modes}>
@@ -117,10 +117,10 @@ const Tools = memo(function Tools({ isOutline, setIsOutline, hasCanvas, fileName
           Outline
         </Button>
       </span>
-      <Button isDisabled={!hasCanvas} onPress={() => graph.current?.fit()}>
+      <Button isDisabled={!hasCanvas} onPress={() => graphRef.current?.fit()}>
         Fit
       </Button>
-      <ExportMenu isDisabled={!hasCanvas} name={fileName} getScene={() => graph.current?.scene ?? null} />
+      <ExportMenu isDisabled={!hasCanvas} name={fileName} getGraph={() => graphRef.current?.graph ?? null} />
     </span>
   )
 })

@@ -1,8 +1,8 @@
 import { Box } from 'lucide-react'
 import { expect, it } from 'vitest'
-import { flowNodesOf } from './flowNodes.tsx'
+import { toFlowNodes } from './flowNodes.tsx'
 import { layoutGraph } from './layout/layoutGraph.ts'
-import type { Scene } from './layout/useLayout.ts'
+import type { PositionedGraph } from './layout/useLayout.ts'
 
 const ids = ['a', 'b', 'c']
 const shape = {
@@ -16,7 +16,7 @@ const shape = {
 }
 const layout = layoutGraph({ groups: [shape], width: 1000, previous: null })
 
-function scene(failing: string): Scene {
+function createGraph(failing: string): PositionedGraph {
   const nodes = ids.map(id => {
     const status = { text: '', meaning: id === failing ? ('bad' as const) : null }
     return { id, icon: Box, caption: '', title: id, status }
@@ -27,7 +27,7 @@ function scene(failing: string): Scene {
 
 it('replaces only the node whose status changed', () => {
   const selection = { id: 'a', elementId: 'active' }
-  const before = flowNodesOf(scene(''), selection, [])
-  const after = flowNodesOf(scene('b'), selection, before)
+  const before = toFlowNodes(createGraph(''), selection, [])
+  const after = toFlowNodes(createGraph('b'), selection, before)
   expect(after.filter(node => !before.includes(node)).map(({ id }) => id)).toEqual(['b'])
 })

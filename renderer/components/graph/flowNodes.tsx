@@ -1,7 +1,7 @@
 /** Builds the React Flow nodes for a graph. Each group draws its own edges in one SVG element. */
 import type { Node, NodeProps } from '@xyflow/react'
 import { memo, type ReactNode } from 'react'
-import { Icon, MeaningMark } from '#renderer/components/ui/index.ts'
+import { Icon, StatusIcon } from '#renderer/components/ui/index.ts'
 import { isEqual } from '#shared/kube/index.ts'
 import styles from './Graph.module.css'
 import {
@@ -12,7 +12,7 @@ import {
   nodeBox,
   routeEdge,
 } from './layout/geometry.ts'
-import type { Scene } from './layout/useLayout.ts'
+import type { PositionedGraph } from './layout/useLayout.ts'
 import {
   expansionOf,
   type GraphEdge,
@@ -46,37 +46,37 @@ type GroupNode = Node<
 export type FlowNode = ItemNode | GroupNode
 
 /** Reuses unchanged nodes from `previous`, so that React Flow does not re-render them. */
-export function flowNodesOf(
-  { groups, layout }: Scene,
+export function toFlowNodes(
+  { groups, layout }: PositionedGraph,
   selection: { readonly id: string | null; readonly elementId: string },
   previous: readonly FlowNode[],
 ): FlowNode[] {
   const activeId = (id: string) => (id === selection.id ? selection.elementId : undefined)
   const byId = new Map(groups.map(group => [group.id, group]))
   const nodes: FlowNode[] = []
-  for (const [id, place] of layout.groups) {
+  for (const [id, groupLayout] of layout.groups) {
     const group = byId.get(id)
     if (group === undefined) continue
     const { header, isExpanded } = group
-    const edges = drawnEdges(group, place, selection.id)
-    const data = { header, isExpanded, inset: place.inset, edges, activeId: activeId(id) }
-    nodes.push({ id, type: 'frame', ...placed(place.box), data })
+    const edges = drawnEdges(group, groupLayout, selection.id)
+    const data = { header, isExpanded, inset: groupLayout.inset, edges, activeId: activeId(id) }
+    nodes.push({ id, type: 'frame', ...toPositionProps(groupLayout.box), data })
     for (const node of group.nodes) {
-      const point = place.content?.nodes.get(node.id)
+      const point = groupLayout.content?.nodes.get(node.id)
       const data = { node, activeId: activeId(node.id) }
       if (point !== undefined)
         nodes.push({
           id: node.id,
           type: 'item',
           className: (header && styles.framed) ?? '',
-          ...placed(nodeBox(place, point)),
+          ...toPositionProps(nodeBox(groupLayout, point)),
           data,
         })
     }
   }
-  const known = new Map(previous.map(node => [node.id, node]))
+  const previousById = new Map(previous.map(node => [node.id, node]))
   return nodes.map(node => {
-    const old = known.get(node.id)
+    const old = previousById.get(node.id)
     return old !== undefined && isEqual(old, node) ? old : node
   })
 }
@@ -85,7 +85,7 @@ const noHandles: [] = []
 /** The wrapper has no role, so it must not have a role description. */
 const domAttributes = { 'aria-roledescription': undefined }
 
-function placed({ x, y, width, height }: Box) {
+function toPositionProps({ x, y, width, height }: Box) {
   // With `measured` and `handles`, React Flow does not measure the element again after each update.
   return { position: { x, y }, width, height, measured: { width, height }, handles: noHandles, domAttributes }
 }
@@ -159,10 +159,10 @@ function Item({ data: { node, activeId } }: NodeProps<ItemNode>): ReactNode {
       <Title text={node.title} />
       <span className={styles.line}>
         <Status status={node.status} />
-        {node.below?.meaning && (
-          <span className={styles.below}>
-            <MeaningMark meaning={node.below.meaning} />
-            {node.below.label}
+        {node.secondaryStatus?.meaning && (
+          <span className={styles.secondaryStatus}>
+            <StatusIcon meaning={node.secondaryStatus.meaning} />
+            {node.secondaryStatus.label}
           </span>
         )}
       </span>

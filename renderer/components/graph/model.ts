@@ -21,7 +21,7 @@ export interface GraphNode {
   readonly title: string
   readonly status: GraphStatus
   /** A secondary status, for a state other than the node's own. The graph shows the short `label`. */
-  readonly below?: (GraphStatus & { readonly label: string }) | undefined
+  readonly secondaryStatus?: (GraphStatus & { readonly label: string }) | undefined
   /** `dashed` marks a missing object. `stacked` represents several objects and can be expanded. */
   readonly shape?: 'dashed' | 'stacked' | undefined
   /** The fourth line of a node in a frame. */
@@ -72,10 +72,10 @@ export interface GraphProps {
   /** Expand or collapse. */
   readonly onToggle: (id: string) => void
   /** `position` is in window coordinates. */
-  readonly onMenu: (id: string, at: Point) => void
+  readonly onMenu: (id: string, position: Point) => void
 }
 
-const sentence = (...parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join(', ')
+const joinLabels = (...parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join(', ')
 
 /** Undefined if the node cannot be expanded. */
 export function expansionOf({ shape, isExpanded }: GraphNode): boolean | undefined {
@@ -83,11 +83,11 @@ export function expansionOf({ shape, isExpanded }: GraphNode): boolean | undefin
 }
 
 /** The accessible name of a node. */
-export function nodeLabel({ caption, title, status, below, summary }: GraphNode): string {
-  return sentence(`${caption} ${title}`, status.text, below?.text, summary)
+export function nodeLabel({ caption, title, status, secondaryStatus, summary }: GraphNode): string {
+  return joinLabels(`${caption} ${title}`, status.text, secondaryStatus?.text, summary)
 }
 
 /** The accessible name of a group. */
 export function headerLabel({ title, caption, status, summary }: GraphHeader): string {
-  return sentence(title, caption, status.text, summary)
+  return joinLabels(title, caption, status.text, summary)
 }

@@ -1,16 +1,16 @@
 import { useReactFlow } from '@xyflow/react'
 import { useLayoutEffect, useRef } from 'react'
 import { type Box, type Layout, padding, type Size } from './layout/geometry.ts'
-import type { Scene } from './layout/useLayout.ts'
+import type { PositionedGraph } from './layout/useLayout.ts'
 
 /**
  * Starts each new layout at its top left corner, and keeps the visible part still during updates.
  * @param trackedBox the box to keep in view, if any
  */
-export function useViewport(scene: Scene | null, size: Size, follow: Box | undefined): void {
+export function useViewport(graph: PositionedGraph | null, size: Size, trackedBox: Box | undefined): void {
   const flow = useReactFlow()
-  const last = useRef<Pick<Scene, 'layout' | 'epoch'> | null>(null)
-  const { layout, epoch = '' } = scene ?? {}
+  const last = useRef<Pick<PositionedGraph, 'layout' | 'epoch'> | null>(null)
+  const { layout, epoch = '' } = graph ?? {}
   const isReady = flow.viewportInitialized
   useLayoutEffect(() => {
     if (layout === undefined || !isReady || size.height === 0) return
@@ -22,19 +22,19 @@ export function useViewport(scene: Scene | null, size: Size, follow: Box | undef
       x = Math.max(0, Math.round((size.width - layout.width * zoom) / 2))
       y = 0
     } else if (before.layout !== layout) y -= shiftAt(before.layout, layout, -y / zoom) * zoom
-    if (follow !== undefined) {
-      x = reveal(x, follow.x * zoom, follow.width * zoom, size.width)
-      y = reveal(y, follow.y * zoom, follow.height * zoom, size.height)
+    if (trackedBox !== undefined) {
+      x = reveal(x, trackedBox.x * zoom, trackedBox.width * zoom, size.width)
+      y = reveal(y, trackedBox.y * zoom, trackedBox.height * zoom, size.height)
     }
     void flow.setViewport({ x, y, zoom })
-  }, [layout, epoch, isReady, size, follow, flow])
+  }, [layout, epoch, isReady, size, trackedBox, flow])
 }
 
 /** How far the first visible group moved down, for example because a frame above it grew. */
 function shiftAt(before: Layout, after: Layout, top: number): number {
   for (const [id, { box }] of before.groups) {
-    const now = after.groups.get(id)
-    if (box.y + box.height > top && now !== undefined) return top <= 0 ? 0 : now.box.y - box.y
+    const current = after.groups.get(id)
+    if (box.y + box.height > top && current !== undefined) return top <= 0 ? 0 : current.box.y - box.y
   }
   return 0
 }

@@ -11,11 +11,11 @@ import {
   useRef,
   useState,
 } from 'react'
-import { takesRowKeys } from '#renderer/components/table/index.ts'
+import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from './Matrix.module.css'
-import { stepTo } from './rowKeys.ts'
+import { getRowForKey } from './rowKeys.ts'
 
 /** In pixels, as in Matrix.module.css. */
 const cellSize = 26
@@ -112,7 +112,7 @@ export function Matrix(props: MatrixProps): ReactNode {
       aria-colcount={columns.length + 1}
       aria-activedescendant={isRendered ? id : undefined}
       tabIndex={0}
-      {...takesRowKeys}
+      {...rowKeyTargetProps}
       onKeyDown={onKeyDown}
       onClick={onClick}
     >
@@ -143,9 +143,9 @@ export function Matrix(props: MatrixProps): ReactNode {
   )
 }
 
-type Visible = MatrixProps & { readonly left: number; readonly right: number }
+type VisibleColumnsProps = MatrixProps & { readonly left: number; readonly right: number }
 
-function MatrixHead({ corner, columns, active, left, right, onOpenColumn }: Visible): ReactNode {
+function MatrixHead({ corner, columns, active, left, right, onOpenColumn }: VisibleColumnsProps): ReactNode {
   const longest = Math.max(...columns.map(({ title }) => title.length))
   return (
     <div
@@ -175,7 +175,11 @@ function MatrixHead({ corner, columns, active, left, right, onOpenColumn }: Visi
 }
 
 function MatrixRow(
-  props: Visible & { readonly header: MatrixHeader; readonly row: number; readonly activeId: string },
+  props: VisibleColumnsProps & {
+    readonly header: MatrixHeader
+    readonly row: number
+    readonly activeId: string
+  },
 ): ReactNode {
   const { header, row, columns, left, right, active, activeId, cellAt } = props
   const name = visibleText(header.title)
@@ -224,7 +228,7 @@ function moveTarget(
     End: columns - 1,
   }
   if (columnFor[command] !== undefined) return { row, column: columnFor[command] }
-  const next = stepTo(command, row, rows)
+  const next = getRowForKey(command, row, rows)
   return next === null ? null : { row: next, column }
 }
 
@@ -244,13 +248,16 @@ function useVisibleRange(grid: RefObject<HTMLElement | null>, { row, column }: M
     const measure = (): void => {
       if (element.clientHeight === 0) return
       const [width, height] = cellArea()
-      const [top, bottom] = span(element.scrollTop, height)
-      const [left, right] = span(element.scrollLeft, width)
+      const [top, bottom] = getVisibleSpan(element.scrollTop, height)
+      const [left, right] = getVisibleSpan(element.scrollLeft, width)
       const next = { top, bottom, left, right }
-      setRange(last => (JSON.stringify(last) === JSON.stringify(next) ? last : next))
+      setRange(previous => (JSON.stringify(previous) === JSON.stringify(next) ? previous : next))
     }
     const [width, height] = cellArea()
-    element.scrollTo(revealed(element.scrollLeft, width, column), revealed(element.scrollTop, height, row))
+    element.scrollTo(
+      getRevealOffset(element.scrollLeft, width, column),
+      getRevealOffset(element.scrollTop, height, row),
+    )
     measure()
     const observer = new ResizeObserver(measure)
     observer.observe(element)
@@ -263,13 +270,13 @@ function useVisibleRange(grid: RefObject<HTMLElement | null>, { row, column }: M
   return range
 }
 
-function span(offset: number, length: number): readonly [number, number] {
+function getVisibleSpan(offset: number, length: number): readonly [number, number] {
   return [
     Math.max(0, Math.floor(offset / cellSize) - overscan),
     Math.ceil((offset + length) / cellSize) + overscan,
   ]
 }
 
-function revealed(offset: number, length: number, index: number): number {
+function getRevealOffset(offset: number, length: number, index: number): number {
   return Math.min(index * cellSize, Math.max(offset, (index + 1) * cellSize - length))
 }

@@ -20,8 +20,8 @@ export function MatrixFooter({ children, actions, isTall, legend }: MatrixFooter
         {actions}
       </section>
       <div className={styles.legend}>
-        {legend.map(each => (
-          <MarkLabel key={each.mark} {...each} />
+        {legend.map(item => (
+          <MarkLabel key={item.mark} {...item} />
         ))}
       </div>
     </>

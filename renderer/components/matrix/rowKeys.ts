@@ -1,18 +1,18 @@
 /** Returns the row index that a navigation key moves to, or null for other keys. */
-export function stepTo(key: string, at: number, count: number): number | null {
+export function getRowForKey(key: string, index: number, count: number): number | null {
   if (count === 0) return null
   const last = count - 1
   switch (key) {
     case 'ArrowDown':
     case 'nextRow':
-      return Math.min(last, at + 1)
+      return Math.min(last, index + 1)
     case 'ArrowUp':
     case 'previousRow':
-      return Math.max(0, at - 1)
+      return Math.max(0, index - 1)
     case 'PageDown':
-      return Math.min(last, at + 10)
+      return Math.min(last, index + 10)
     case 'PageUp':
-      return Math.max(0, at - 10)
+      return Math.max(0, index - 10)
     case 'Home':
     case 'firstRow':
       return 0

@@ -8,17 +8,19 @@ import type { ContextEntry } from '#shared/ipc/index.ts'
 export function copyLink(hash: string): void {
   const address = isDesktop() ? parseAddress(hash) : null
   const link =
-    address === null ? `${location.origin}${location.pathname}${hash}` : linkOf(address, currentContexts())
+    address === null
+      ? `${location.origin}${location.pathname}${hash}`
+      : toDeepLink(address, currentContexts())
   void copyText(link, 'link')
 }
 
 /** The deep link to a view. It uses the context's name if that is unique, so that it works on other machines. */
-export function linkOf(address: Address, contexts: readonly ContextEntry[]): string {
-  const rest = formatAddress(portable(address, contexts)).replace(/^#\/?/, '')
-  return `gatehouse://${rest}`
+export function toDeepLink(address: Address, contexts: readonly ContextEntry[]): string {
+  const path = formatAddress(toPortableAddress(address, contexts)).replace(/^#\/?/, '')
+  return `gatehouse://${path}`
 }
 
-function portable(address: Address, contexts: readonly ContextEntry[]): Address {
+function toPortableAddress(address: Address, contexts: readonly ContextEntry[]): Address {
   if (!('context' in address)) return address
   const name = contexts.find(({ id }) => id === address.context)?.name
   if (name === undefined) return address

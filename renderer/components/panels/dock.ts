@@ -1,98 +1,100 @@
 import { create } from 'zustand'
-import { type DockItem, dockKey, frontAfter, withItem, withTerminals } from './dockItems.ts'
+import { type DockItem, dockKey, getActiveKeyAfterClose, withItem, withTerminals } from './dockItems.ts'
 
 export interface DockState {
   readonly items: readonly DockItem[]
   /** The `dockKey` of the active tab, or empty if there is none. */
-  readonly front: string
+  readonly activeKey: string
   readonly isOpen: boolean
-  readonly isMaximised: boolean
+  readonly isMaximized: boolean
   /** Pixels. */
   readonly height: number
   /** Incremented each time the dock should receive focus. */
-  readonly calls: number
+  readonly focusRequests: number
   /** The keys of background tabs with unseen activity. */
-  readonly news: ReadonlySet<string>
+  readonly unread: ReadonlySet<string>
 }
 
 const dock = create<DockState>()(() => ({
   items: [],
-  front: '',
+  activeKey: '',
   isOpen: false,
-  isMaximised: false,
+  isMaximized: false,
   height: 280,
-  calls: 0,
-  news: new Set(),
+  focusRequests: 0,
+  unread: new Set(),
 }))
 
 /** Subscribes to a slice of the dock state. */
-export function useDock<T>(part: (state: DockState) => T): T {
-  return dock(part)
+export function useDock<T>(selector: (state: DockState) => T): T {
+  return dock(selector)
 }
 
 export function currentDock(): DockState {
   return dock.getState()
 }
 
-export function followDock(listener: () => void): () => void {
+export function subscribeToDock(listener: () => void): () => void {
   return dock.subscribe(listener)
 }
 
 /** Opens the dock, activates the item's tab and focuses it. */
 export function openInDock(item: DockItem): void {
-  dock.setState(({ items, calls }) => ({
+  dock.setState(({ items, focusRequests }) => ({
     items: withItem(items, item),
-    front: dockKey(item),
+    activeKey: dockKey(item),
     isOpen: true,
-    calls: calls + 1,
+    focusRequests: focusRequests + 1,
   }))
 }
 
 /** Removes a tab. The caller is responsible for closing its content. */
 export function closeInDock(key: string): void {
-  dock.setState(({ items, front }) => ({
+  dock.setState(({ items, activeKey }) => ({
     items: items.filter(item => dockKey(item) !== key),
-    front: frontAfter(items, key, front),
+    activeKey: getActiveKeyAfterClose(items, key, activeKey),
   }))
 }
 
-export function changeDock(change: Partial<Omit<DockState, 'items' | 'calls' | 'news'>>): void {
+export function changeDock(change: Partial<Omit<DockState, 'items' | 'focusRequests' | 'unread'>>): void {
   dock.setState(change)
 }
 
 /** Focuses the active tab. */
 export function focusDock(): void {
-  dock.setState(({ calls }) => ({ isOpen: true, calls: calls + 1 }))
+  dock.setState(({ focusRequests }) => ({ isOpen: true, focusRequests: focusRequests + 1 }))
 }
 
 /** Marks a tab as unread unless it is visible. */
-export function noteNews(key: string): void {
-  dock.setState(({ items, news, front, isOpen }) =>
-    news.has(key) || (isOpen && front === key) || !items.some(item => dockKey(item) === key)
+export function markUnread(key: string): void {
+  dock.setState(({ items, unread, activeKey, isOpen }) =>
+    unread.has(key) || (isOpen && activeKey === key) || !items.some(item => dockKey(item) === key)
       ? {}
-      : { news: new Set([...news, key]) },
+      : { unread: new Set([...unread, key]) },
   )
 }
 
-export function clearNews(key: string): void {
-  dock.setState(({ news }) => (news.has(key) ? { news: new Set([...news].filter(one => one !== key)) } : {}))
+export function markRead(key: string): void {
+  dock.setState(({ unread }) =>
+    unread.has(key) ? { unread: new Set([...unread].filter(other => other !== key)) } : {},
+  )
 }
 
 /** Adds and removes tabs to match the open terminals. */
-export function showTerminals(terminals: readonly string[]): void {
-  dock.setState(({ items, front }) => {
+export function syncTerminalTabs(terminals: readonly string[]): void {
+  dock.setState(({ items, activeKey }) => {
     const next = withTerminals(items, terminals)
     if (next === items) return {}
-    const isFrontHere = next.some(item => dockKey(item) === front)
-    return { items: next, front: isFrontHere ? front : dockKeyOfLast(next) }
+    const hasActiveTab = next.some(item => dockKey(item) === activeKey)
+    return { items: next, activeKey: hasActiveTab ? activeKey : dockKeyOfLast(next) }
   })
 }
 
 /** Restores the dock state saved by the previous session. */
-export function restoreDock(kept: Pick<DockState, 'items' | 'isOpen' | 'height'>): void {
-  dock.setState(({ items, front }) => {
-    const all = items.reduce(withItem, kept.items)
-    return { ...kept, items: all, front: front === '' ? dockKeyOfLast(all) : front }
+export function restoreDock(saved: Pick<DockState, 'items' | 'isOpen' | 'height'>): void {
+  dock.setState(({ items, activeKey }) => {
+    const merged = items.reduce(withItem, saved.items)
+    return { ...saved, items: merged, activeKey: activeKey === '' ? dockKeyOfLast(merged) : activeKey }
   })
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type DockItem, dockKey, frontAfter, withItem, withTerminals } from './dockItems.ts'
+import { type DockItem, dockKey, getActiveKeyAfterClose, withItem, withTerminals } from './dockItems.ts'
 
 const logs: DockItem = {
   kind: 'logs',
@@ -8,7 +8,7 @@ const logs: DockItem = {
   title: 'web',
 }
 const forwards: DockItem = { kind: 'forwards' }
-const terminal = (id: string): DockItem => ({ kind: 'terminal', terminal: id })
+const terminal = (id: string): DockItem => ({ kind: 'terminal', getTerminal: id })
 
 it('reuses the tab when the same item is opened again', () => {
   const items = withItem(withItem(withItem([], logs), forwards), { ...logs, title: 'again' })
@@ -25,8 +25,8 @@ it('syncs terminal tabs without reordering the others', () => {
 it('activates a neighbor only when the active tab closes', () => {
   const items = [logs, forwards, terminal('a')]
   const [first, second, third] = items.map(dockKey) as [string, string, string]
-  expect(frontAfter(items, second, second)).toBe(third)
-  expect(frontAfter(items, third, third)).toBe(second)
-  expect(frontAfter(items, first, third)).toBe(third)
-  expect(frontAfter([logs], first, first)).toBe('')
+  expect(getActiveKeyAfterClose(items, second, second)).toBe(third)
+  expect(getActiveKeyAfterClose(items, third, third)).toBe(second)
+  expect(getActiveKeyAfterClose(items, first, third)).toBe(third)
+  expect(getActiveKeyAfterClose([logs], first, first)).toBe('')
 })

@@ -11,7 +11,7 @@ export type DockItem =
       readonly title: string
     }
   /** `terminal` is the terminal's ID. */
-  | { readonly kind: 'terminal'; readonly terminal: string }
+  | { readonly kind: 'terminal'; readonly getTerminal: string }
   | { readonly kind: 'forwards' }
   | { readonly kind: 'transfers' }
   /** The writes sent to clusters, and their results. */
@@ -23,7 +23,7 @@ export function dockKey(item: DockItem): string {
     case 'logs':
       return `logs ${item.context} ${logTargetKey(item.target)}`
     case 'terminal':
-      return `terminal ${item.terminal}`
+      return `terminal ${item.getTerminal}`
     default:
       return item.kind
   }
@@ -31,28 +31,32 @@ export function dockKey(item: DockItem): string {
 
 /** Appends an item, or replaces the existing item with the same key. */
 export function withItem(items: readonly DockItem[], item: DockItem): readonly DockItem[] {
-  const place = items.findIndex(other => dockKey(other) === dockKey(item))
-  return place < 0 ? [...items, item] : items.with(place, item)
+  const index = items.findIndex(other => dockKey(other) === dockKey(item))
+  return index < 0 ? [...items, item] : items.with(index, item)
 }
 
 /** Syncs the terminal items with the given IDs. Returns the same array if nothing changed. */
 export function withTerminals(items: readonly DockItem[], terminals: readonly string[]): readonly DockItem[] {
-  const known = new Set(terminals)
-  const kept = items.filter(item => item.kind !== 'terminal' || known.has(item.terminal))
-  const shown = new Set(kept.map(dockKey))
-  const more = terminals
-    .map(terminal => ({ kind: 'terminal', terminal }) as const)
-    .filter(item => !shown.has(dockKey(item)))
-  return kept.length === items.length && more.length === 0 ? items : [...kept, ...more]
+  const openIds = new Set(terminals)
+  const remaining = items.filter(item => item.kind !== 'terminal' || openIds.has(item.getTerminal))
+  const existingKeys = new Set(remaining.map(dockKey))
+  const added = terminals
+    .map(terminal => ({ kind: 'terminal', getTerminal: terminal }) as const)
+    .filter(item => !existingKeys.has(dockKey(item)))
+  return remaining.length === items.length && added.length === 0 ? items : [...remaining, ...added]
 }
 
 /**
  * Returns the active key after a tab closes. Closing the active tab activates its right neighbor, or else its
  * left.
  */
-export function frontAfter(items: readonly DockItem[], closed: string, front: string): string {
-  const place = items.findIndex(item => dockKey(item) === closed)
-  if (place < 0 || closed !== front) return front
-  const next = items[place + 1] ?? items[place - 1]
+export function getActiveKeyAfterClose(
+  items: readonly DockItem[],
+  closedKey: string,
+  activeKey: string,
+): string {
+  const index = items.findIndex(item => dockKey(item) === closedKey)
+  if (index < 0 || closedKey !== activeKey) return activeKey
+  const next = items[index + 1] ?? items[index - 1]
   return next === undefined ? '' : dockKey(next)
 }

@@ -3,7 +3,7 @@ import type { Operation, OperationType } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 
 /** A request to open the dialog for an operation on objects of one kind. */
-export interface OperationQuestion {
+export interface OperationDialogRequest {
   readonly type: OperationType
   readonly context: ContextId
   readonly targets: readonly ObjectRef[]
@@ -11,17 +11,17 @@ export interface OperationQuestion {
   readonly initial?: Operation
 }
 
-const question = create<{ readonly asked: OperationQuestion | null }>()(() => ({ asked: null }))
+const store = create<{ readonly request: OperationDialogRequest | null }>()(() => ({ request: null }))
 
 /** The request for the open dialog, or null. */
-export function useOperationQuestion(): OperationQuestion | null {
-  return question(state => state.asked)
+export function useOperationDialog(): OperationDialogRequest | null {
+  return store(state => state.request)
 }
 
-export function openOperation(asked: OperationQuestion): void {
-  question.setState({ asked })
+export function openOperation(request: OperationDialogRequest): void {
+  store.setState({ request })
 }
 
 export function closeOperation(): void {
-  question.setState({ asked: null })
+  store.setState({ request: null })
 }

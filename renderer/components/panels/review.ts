@@ -27,21 +27,21 @@ export function closeReview(): void {
 }
 
 /** Shows a run's progress in the dock. */
-export function followRun(run: string): void {
+export function showRun(run: string): void {
   review.setState({ run })
   openInDock({ kind: 'runs' })
 }
 
 /** The selected run's ID. Null selects the newest run. */
-export function useFollowedRun(): string | null {
+export function useSelectedRun(): string | null {
   return review(state => state.run)
 }
 
-export function editPlaceOf(context: ContextId, draft: string): string {
+export function getDraftUrl(context: ContextId, draft: string): string {
   return addressOf.edit(context, draft)
 }
 
-export interface EditorPlace {
+export interface OpenEditorOptions {
   readonly context: ContextId
   /** Null for free-form text, which may contain several documents. */
   readonly ref: ObjectRef | null
@@ -63,14 +63,14 @@ export function editObject(context: ContextId, ref: ObjectRef): void {
  */
 export async function openFilesToApply(context: ContextId, paths: readonly string[]): Promise<void> {
   const { id } = await engine.call('writes.openFiles', { context, paths: [...paths] })
-  navigate(editPlaceOf(context, id))
+  navigate(getDraftUrl(context, id))
 }
 
 /**
  * Opens an object or text in the editor, resuming its draft if there is one.
  * @throws AppError
  */
-export async function openEditor(place: EditorPlace): Promise<void> {
-  const { id } = await engine.call('writes.openDraft', place)
-  navigate(editPlaceOf(place.context, id))
+export async function openEditor(options: OpenEditorOptions): Promise<void> {
+  const { id } = await engine.call('writes.openDraft', options)
+  navigate(getDraftUrl(options.context, id))
 }

@@ -9,7 +9,7 @@ let lastFolder = '~/'
  * Creates the props for `SaveInFolder`.
  * @param write saves a file in the folder and returns its path
  */
-export function savingInFolder(write: (folder: string) => Promise<{ readonly path: string }>) {
+export function createSaveProps(write: (folder: string) => Promise<{ readonly path: string }>) {
   return {
     folder: lastFolder,
     save: async (folder: string) => {
@@ -22,14 +22,14 @@ export function savingInFolder(write: (folder: string) => Promise<{ readonly pat
         return { failure: errorBody(error).message }
       }
     },
-    choose: isDesktop() ? choose : undefined,
+    pickFolder: isDesktop() ? pickFolder : undefined,
     onCopy: (path: string) => void copyText(path, 'path'),
   }
 }
 
-async function choose(): Promise<string | null> {
+async function pickFolder(): Promise<string | null> {
   try {
-    const paths = await engine.call('host.pickPaths', { title: 'Select a folder', what: 'folder' })
+    const paths = await engine.call('host.pickPaths', { title: 'Select a folder', mode: 'folder' })
     return paths?.[0] ?? null
   } catch (error) {
     announceError(error)

@@ -4,8 +4,8 @@ import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { openInDock } from './dock.ts'
 
 /** A request for the app shell to open one of the container dialogs. */
-export interface StreamQuestion {
-  readonly about: 'shell' | 'attach' | 'debug' | 'forward' | 'files'
+export interface StreamDialogRequest {
+  readonly type: 'shell' | 'attach' | 'debug' | 'forward' | 'files'
   readonly context: ContextId
   /** A Pod or workload. `debug` also accepts a Node, and `forward` a Service. */
   readonly objectRef: ObjectRef
@@ -13,15 +13,15 @@ export interface StreamQuestion {
   readonly container: string
 }
 
-const question = create<{ readonly asked: StreamQuestion | null }>()(() => ({ asked: null }))
+const store = create<{ readonly request: StreamDialogRequest | null }>()(() => ({ request: null }))
 
 /** The request for the open dialog, or null. */
-export function useStreamQuestion(): StreamQuestion | null {
-  return question(state => state.asked)
+export function useStreamDialog(): StreamDialogRequest | null {
+  return store(state => state.request)
 }
 
-export function closeStreamQuestion(): void {
-  question.setState({ asked: null })
+export function closeStreamDialog(): void {
+  store.setState({ request: null })
 }
 
 /** Follows logs in the dock. */
@@ -34,27 +34,32 @@ export function openLogs(context: ContextId, target: LogTarget, title: string): 
  * none is specified.
  */
 export function openShell(context: ContextId, objectRef: ObjectRef, container = ''): void {
-  ask('shell', context, objectRef, container)
+  openDialog('shell', context, objectRef, container)
 }
 
 /** Attaches to a container's main process. */
 export function openAttach(context: ContextId, objectRef: ObjectRef, container = ''): void {
-  ask('attach', context, objectRef, container)
+  openDialog('attach', context, objectRef, container)
 }
 
 /** Opens the dialog that creates a debug container in a Pod or a debug Pod on a Node. */
 export function openDebug(context: ContextId, objectRef: ObjectRef): void {
-  ask('debug', context, objectRef)
+  openDialog('debug', context, objectRef)
 }
 
 export function openForward(context: ContextId, objectRef: ObjectRef): void {
-  ask('forward', context, objectRef)
+  openDialog('forward', context, objectRef)
 }
 
 export function openFiles(context: ContextId, objectRef: ObjectRef, container = ''): void {
-  ask('files', context, objectRef, container)
+  openDialog('files', context, objectRef, container)
 }
 
-function ask(about: StreamQuestion['about'], context: ContextId, objectRef: ObjectRef, container = ''): void {
-  question.setState({ asked: { about, context, objectRef, container } })
+function openDialog(
+  type: StreamDialogRequest['type'],
+  context: ContextId,
+  objectRef: ObjectRef,
+  container = '',
+): void {
+  store.setState({ request: { type, context, objectRef, container } })
 }

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Age, MeaningMark } from '#renderer/components/ui/index.ts'
+import { Age, StatusIcon } from '#renderer/components/ui/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import { type Cause, healthMeaning, type LinkedObject } from '#shared/kinds/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -46,7 +46,7 @@ export function CauseNotice({
   return (
     <div className={styles.notice} data-meaning={meaning} role="note" aria-label="Cause">
       <p className={styles.head}>
-        <MeaningMark meaning={meaning} />
+        <StatusIcon meaning={meaning} />
         <strong>{cause.title}</strong>
         {cause.since > 0 && <Age since={cause.since} />}
       </p>

@@ -12,14 +12,14 @@ interface LinkedMessageProps {
   readonly namespace: string
   readonly text: string
   /** Called when the user follows a link. */
-  readonly onLeave?: () => void
+  readonly onNavigate?: () => void
 }
 
 /** Workload controllers create objects in their own namespace. Argo CD and Flux can use any namespace. */
 const workloadMessage = /^(Error creating|create (Pod|Claim) |pods |\w+ quota: |violates |\[?m(in|ax)imum )/i
 
 /** The message of a condition or event. The policy, binding, webhook or quota that it names is a link. */
-export function LinkedMessage({ context, namespace, text, onLeave }: LinkedMessageProps): ReactNode {
+export function LinkedMessage({ context, namespace, text, onNavigate }: LinkedMessageProps): ReactNode {
   const denials = useMemo(() => findDenials(text), [text])
   const params = { contexts: [context], text, namespace: workloadMessage.test(text) ? namespace : '' }
   const causes = useStream('admission.causes', denials.length > 0 ? params : null).value?.[0]?.causes
@@ -28,14 +28,14 @@ export function LinkedMessage({ context, namespace, text, onLeave }: LinkedMessa
   for (const [index, { spans }] of denials.entries()) {
     const [target, ...others] = causes?.[index]?.targets ?? []
     if (target === undefined || target.type === 'access' || others.length > 0) continue
-    for (const [place, { start, end }] of spans.entries()) {
+    for (const [spanIndex, { start, end }] of spans.entries()) {
       parts.push(
         visibleText(text.slice(position, start)),
         <a
           key={start}
           className={styles.link}
-          href={addressOf.cause(context, targetAt(target, place))}
-          onClick={onLeave}
+          href={addressOf.cause(context, targetAt(target, spanIndex))}
+          onClick={onNavigate}
         >
           {visibleText(text.slice(start, end))}
         </a>,
@@ -48,7 +48,7 @@ export function LinkedMessage({ context, namespace, text, onLeave }: LinkedMessa
 }
 
 /** The second name in a policy's denial is the binding. */
-function targetAt(target: CauseTarget, place: number): CauseTarget {
-  if (target.type !== 'policy' || place === 0) return target
+function targetAt(target: CauseTarget, spanIndex: number): CauseTarget {
+  if (target.type !== 'policy' || spanIndex === 0) return target
   return { ...target, selection: { policy: '', binding: target.selection.binding, rules: [] } }
 }

@@ -6,23 +6,23 @@ import type { Discovery, Violation } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, parseApiVersion, visibleText } from '#shared/kube/index.ts'
 import { ruleLabel, sourceRule } from '#shared/policy/audit/labels.ts'
 import type { AuditEffect } from '#shared/policy/audit/types.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from './ViolationLine.module.css'
 
-interface EffectLook {
-  readonly word: string
+interface EffectDisplay {
+  readonly label: string
   readonly meaning: Meaning | undefined
 }
 
-export const effectLooks: Readonly<Record<AuditEffect, EffectLook>> = {
-  denied: { word: 'denied', meaning: 'bad' },
-  reported: { word: 'failed', meaning: 'bad' },
-  error: { word: 'errored', meaning: 'bad' },
-  warned: { word: 'warned', meaning: 'warning' },
-  audited: { word: 'audited', meaning: undefined },
-  mutated: { word: 'mutated', meaning: undefined },
-  called: { word: 'calls webhook', meaning: 'unknown' },
-  unknown: { word: 'unknown', meaning: 'unknown' },
+export const effectDisplay: Readonly<Record<AuditEffect, EffectDisplay>> = {
+  denied: { label: 'denied', meaning: 'bad' },
+  reported: { label: 'failed', meaning: 'bad' },
+  error: { label: 'errored', meaning: 'bad' },
+  warned: { label: 'warned', meaning: 'warning' },
+  audited: { label: 'audited', meaning: undefined },
+  mutated: { label: 'mutated', meaning: undefined },
+  called: { label: 'calls webhook', meaning: 'unknown' },
+  unknown: { label: 'unknown', meaning: 'unknown' },
 }
 
 const sourceLabels = { audit: 'Audit', report: 'Report', constraint: 'Constraint' } as const
@@ -31,7 +31,7 @@ export const sourceLabel = ({ source }: Violation): string => sourceLabels[sourc
 
 function EffectChip({ effect }: { readonly effect: AuditEffect | 'notEvaluated' }): ReactNode {
   if (effect === 'notEvaluated') return <Chip meaning="unknown">not evaluated</Chip>
-  return <Chip meaning={effectLooks[effect].meaning}>{effectLooks[effect].word}</Chip>
+  return <Chip meaning={effectDisplay[effect].meaning}>{effectDisplay[effect].label}</Chip>
 }
 
 /** Null if the cluster does not serve the object's kind. */
@@ -43,13 +43,13 @@ export function violationRef(
   const served = discovery?.resources.filter(
     info => info.kind === kind && (apiVersion === '' || info.group === group),
   )
-  const info = served?.find(each => each.version === version) ?? served?.[0]
+  const info = served?.find(candidate => candidate.version === version) ?? served?.[0]
   if (info === undefined || name === '') return null
   return { resource: { group: info.group, version: info.version, resource: info.resource }, namespace, name }
 }
 
 /** Null for a tool that only writes reports, whose policies are not objects in the cluster. */
-function policyAddress(context: ContextId, violation: Violation): string | null {
+function getPolicyUrl(context: ContextId, violation: Violation): string | null {
   const { engine = 'Kubernetes', kind, policy, binding: name } = sourceRule(violation)
   if (!['Kubernetes', 'Kyverno', 'Gatekeeper'].includes(engine) || kind.endsWith('WebhookConfiguration'))
     return null
@@ -73,26 +73,26 @@ interface ViolationLineProps {
 export function ViolationLine({ context, violation, omit }: ViolationLineProps): ReactNode {
   const { effect, object, objects, message, time, change, members, count = 0 } = violation
   const ref = violationRef(useDiscovery(context), object)
-  const address = change === undefined ? policyAddress(context, violation) : null
+  const policyUrl = change === undefined ? getPolicyUrl(context, violation) : null
   const label = visibleText(ruleLabel(violation))
   const name =
     objects === undefined
       ? visibleText([object.namespace, object.name].filter(Boolean).join('/'))
-      : counted(objects, 'object')
+      : pluralize(objects, 'object')
   return (
     <div className={styles.violation}>
-      <div className={styles.violationHead}>
+      <div className={styles.violationHeader}>
         <EffectChip
           effect={effect === 'unknown' && violation.engine !== undefined ? 'notEvaluated' : effect}
         />
-        {omit !== 'policy' && (address === null ? <span>{label}</span> : <a href={address}>{label}</a>)}
+        {omit !== 'policy' && (policyUrl === null ? <span>{label}</span> : <a href={policyUrl}>{label}</a>)}
         {omit !== 'object' && (
           <span>
             {visibleText(object.kind)}{' '}
             {ref === null ? name : <a href={addressOf.object(context, ref)}>{name}</a>}
           </span>
         )}
-        <span className={styles.quiet}>
+        <span className={styles.muted}>
           {sourceLabel(violation)}
           {time ? (
             <>
@@ -104,7 +104,7 @@ export function ViolationLine({ context, violation, omit }: ViolationLineProps):
       {visibleText(message)}
       {members !== undefined && (
         <details className={styles.members} open={omit === undefined}>
-          <summary>{count > 1 ? counted(count, 'result') : `1 ${members[0]?.object.kind}`}</summary>
+          <summary>{count > 1 ? pluralize(count, 'result') : `1 ${members[0]?.object.kind}`}</summary>
           {members.map(member => (
             <ViolationLine
               key={JSON.stringify(member)}

@@ -1,7 +1,7 @@
 import type { Meaning } from '#renderer/components/ui/index.ts'
 import { healthMeaning } from '#shared/kinds/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { useProblems } from './ProblemWatchers.tsx'
 
 export interface ProblemBadge {
@@ -19,6 +19,6 @@ export function useProblemBadge(context: ContextId): ProblemBadge | null {
   return {
     meaning: healthMeaning(worst.state) ?? 'unknown',
     count: report.total,
-    text: `${report.isPaused ? 'At least ' : ''}${counted(report.total, 'problem')}`,
+    text: `${report.isPaused ? 'At least ' : ''}${pluralize(report.total, 'problem')}`,
   }
 }

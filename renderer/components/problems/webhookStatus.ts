@@ -9,16 +9,16 @@ export type WebhookStatuses = ReadonlyMap<string, WebhookHealth>
 
 export function useWebhookStatuses(context: ContextId): WebhookStatuses {
   const { value } = useFindings(context)
-  return useMemo(() => new Map(value?.webhooks.map(each => [each.id, each])), [value])
+  return useMemo(() => new Map(value?.webhooks.map(health => [health.id, health])), [value])
 }
 
-const looks = {
+const statusDisplay = {
   failing: { meaning: 'bad', label: 'Failing' },
   slow: { meaning: 'warning', label: 'Slow' },
   working: { meaning: 'good', label: 'Working' },
   notVerified: { meaning: 'unknown', label: 'Not verified' },
 } as const
 
-export function statusLook(health: WebhookHealth | undefined): { meaning: Meaning; label: string } {
-  return health === undefined ? { meaning: 'unknown', label: 'Checking…' } : looks[health.status]
+export function getStatusDisplay(health: WebhookHealth | undefined): { meaning: Meaning; label: string } {
+  return health === undefined ? { meaning: 'unknown', label: 'Checking…' } : statusDisplay[health.status]
 }

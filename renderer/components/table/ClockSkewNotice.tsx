@@ -6,13 +6,13 @@ import { type ContextId, formatAge } from '#shared/kube/index.ts'
 export function ClockSkewNotice({ context }: { readonly context: ContextId }) {
   const skew = useSession(context)?.clockSkew
   if (skew === undefined) return null
-  const amount = formatAge(Math.round(Math.abs(skew) / 60_000) * 60_000)
+  const duration = formatAge(Math.round(Math.abs(skew) / 60_000) * 60_000)
   return (
     <Banner meaning="warning">
       <strong>Clock skew.</strong>{' '}
       {skew > 0
-        ? `The API server's clock is ${amount} ahead of your computer's clock, so objects appear newer than they are.`
-        : `The API server's clock is ${amount} behind your computer's clock, so objects appear older than they are.`}
+        ? `The API server's clock is ${duration} ahead of your computer's clock, so objects appear newer than they are.`
+        : `The API server's clock is ${duration} behind your computer's clock, so objects appear older than they are.`}
     </Banner>
   )
 }

@@ -1,49 +1,49 @@
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from 'react'
-import { narrowest } from './layout.ts'
+import { minColumnWidth } from './layout.ts'
 import styles from './VirtualTable.module.css'
 
 export interface ColumnHandleProps {
-  readonly name: string
+  readonly columnName: string
   /** Returns the column's current width in pixels. */
-  readonly width: () => number
+  readonly getWidth: () => number
   /** Called continuously during a drag. */
-  readonly onPull: (pixels: number) => void
+  readonly onDrag: (pixels: number) => void
   /** Null resets the column to fit its content. */
   readonly onResize: (pixels: number | null) => void
 }
 
-const step = 8
-const largeStep = 40
-const widest = 2000
+const stepPx = 8
+const largeStepPx = 40
+const maxWidthPx = 2000
 
 /** Resizes a column by dragging or with the arrow keys. Double-click or Enter fits it to its content. */
-export function ColumnHandle({ name, width, onPull, onResize }: ColumnHandleProps) {
-  const pull = useRef<{ readonly from: number; readonly width: number; last: number } | null>(null)
+export function ColumnHandle({ columnName, getWidth, onDrag, onResize }: ColumnHandleProps) {
+  const drag = useRef<{ readonly startX: number; readonly width: number; lastWidth: number } | null>(null)
   // Key presses can outpace layout, so track the requested width. Null means the measured width.
-  const [aimed, setAimed] = useState<number | null>(null)
-  const now = aimed ?? 0
-  const limited = (pixels: number) => Math.round(Math.min(widest, Math.max(narrowest, pixels)))
+  const [requestedWidth, setRequestedWidth] = useState<number | null>(null)
+  const currentWidth = requestedWidth ?? 0
+  const clampWidth = (pixels: number) => Math.round(Math.min(maxWidthPx, Math.max(minColumnWidth, pixels)))
   const onPointerMove = (event: PointerEvent) => {
-    if (pull.current === null) return
-    pull.current.last = limited(pull.current.width + event.clientX - pull.current.from)
-    onPull(pull.current.last)
+    if (drag.current === null) return
+    drag.current.lastWidth = clampWidth(drag.current.width + event.clientX - drag.current.startX)
+    onDrag(drag.current.lastWidth)
   }
   const onPointerUp = () => {
-    if (pull.current !== null && pull.current.last !== pull.current.width) {
-      setAimed(pull.current.last)
-      onResize(pull.current.last)
+    if (drag.current !== null && drag.current.lastWidth !== drag.current.width) {
+      setRequestedWidth(drag.current.lastWidth)
+      onResize(drag.current.lastWidth)
     }
-    pull.current = null
+    drag.current = null
   }
   const fitContent = () => {
-    setAimed(null)
+    setRequestedWidth(null)
     onResize(null)
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    const by = event.shiftKey ? largeStep : step
+    const delta = event.shiftKey ? largeStepPx : stepPx
     if (event.key === 'ArrowLeft' || event.key === 'ArrowRight') {
-      const next = limited((aimed ?? width()) + (event.key === 'ArrowLeft' ? -by : by))
-      setAimed(next)
+      const next = clampWidth((requestedWidth ?? getWidth()) + (event.key === 'ArrowLeft' ? -delta : delta))
+      setRequestedWidth(next)
       onResize(next)
     } else if (event.key === 'Enter') fitContent()
     else return
@@ -56,17 +56,17 @@ export function ColumnHandle({ name, width, onPull, onResize }: ColumnHandleProp
       className={styles.handle}
       role="separator"
       aria-orientation="vertical"
-      aria-label={`Width of ${name}`}
-      aria-valuenow={now}
-      aria-valuemin={narrowest}
-      aria-valuemax={widest}
-      aria-valuetext={`${now} pixels`}
+      aria-label={`Width of ${columnName}`}
+      aria-valuenow={currentWidth}
+      aria-valuemin={minColumnWidth}
+      aria-valuemax={maxWidthPx}
+      aria-valuetext={`${currentWidth} pixels`}
       tabIndex={0}
-      onFocus={() => setAimed(width())}
+      onFocus={() => setRequestedWidth(getWidth())}
       onPointerDown={event => {
         if (event.button !== 0) return
         event.currentTarget.setPointerCapture(event.pointerId)
-        pull.current = { from: event.clientX, width: width(), last: width() }
+        drag.current = { startX: event.clientX, width: getWidth(), lastWidth: getWidth() }
       }}
       onPointerMove={onPointerMove}
       onPointerUp={onPointerUp}

@@ -2,10 +2,10 @@ import { useCallback, useMemo, useState } from 'react'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import type { Column, Row } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { type ShownColumn, shownColumns } from './columns.ts'
+import { type DisplayColumn, getDisplayColumns } from './columns.ts'
 import type { Cursor } from './cursor.ts'
-import type { RowFigures } from './figures.ts'
-import { type LocalRow, sortedRows } from './localRows.ts'
+import type { RowMetrics } from './figures.ts'
+import { type LocalRow, sortRows } from './localRows.ts'
 import type { TableSnapshot } from './snapshot.ts'
 import type { Sort } from './TableHead.tsx'
 import { VirtualTable, type VirtualTableProps } from './VirtualTable.tsx'
@@ -16,55 +16,55 @@ export interface LocalTableProps extends Pick<VirtualTableProps, 'reveal' | 'ren
   /** One column per cell, in order. The `Name` column shows the row's name. */
   readonly columns: readonly Column[]
   /** Metric columns, shown after the other columns. */
-  readonly figures?: readonly { readonly name: string; readonly description: string }[]
+  readonly metricColumns?: readonly { readonly name: string; readonly description: string }[]
   readonly rows: readonly LocalRow[]
-  readonly firstSort: Sort
+  readonly initialSort: Sort
   readonly onOpen: (row: LocalRow) => void
-  readonly onActive?: (row: LocalRow | null) => void
+  readonly onActiveChange?: (row: LocalRow | null) => void
 }
 
-const noFigures: NonNullable<LocalTableProps['figures']> = []
-const nothing = () => undefined
+const noMetricColumns: NonNullable<LocalTableProps['metricColumns']> = []
+const noop = () => undefined
 
 /** A virtual table over in-memory rows, with client-side sorting and optional metric columns. */
 export function LocalTable(props: LocalTableProps) {
-  const { label, context, columns, figures = noFigures, rows, onOpen, onActive } = props
-  const [sort, setSort] = useState(props.firstSort)
+  const { label, context, columns, metricColumns = noMetricColumns, rows, onOpen, onActiveChange } = props
+  const [sort, setSort] = useState(props.initialSort)
   const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
-  const shown = useMemo(
+  const displayColumns = useMemo(
     () => [
-      ...shownColumns(columns, { isWide: true, hidden: [], isMerged: false }),
-      ...figures.map((column): ShownColumn => ({ type: 'figure', isPlain: true, ...column })),
+      ...getDisplayColumns(columns, { isWide: true, hidden: [], isMerged: false }),
+      ...metricColumns.map((column): DisplayColumn => ({ type: 'figure', hideSparkline: true, ...column })),
     ],
-    [columns, figures],
+    [columns, metricColumns],
   )
-  const sorted = useMemo(() => sortedRows(rows, columns, sort), [rows, columns, sort])
+  const sorted = useMemo(() => sortRows(rows, columns, sort), [rows, columns, sort])
   const byKey = useMemo(() => new Map(rows.map(row => [row.key, row])), [rows])
   const snapshot = useSnapshot(context, columns, sorted)
-  const drawn = useMemo(() => figuresOf(byKey), [byKey])
-  const rowOf = (row: Row | undefined): LocalRow | null => (row && byKey.get(row.key)) ?? null
+  const metrics = useMemo(() => createRowMetrics(byKey), [byKey])
+  const toLocalRow = (row: Row | undefined): LocalRow | null => (row && byKey.get(row.key)) ?? null
   const onCursor = useCallback(
-    ({ row }: Cursor) => onActive?.((row && byKey.get(row.key)) ?? null),
-    [onActive, byKey],
+    ({ row }: Cursor) => onActiveChange?.((row && byKey.get(row.key)) ?? null),
+    [onActiveChange, byKey],
   )
   return (
     <VirtualTable
       label={label}
       snapshot={snapshot}
-      columns={shown}
+      columns={displayColumns}
       sort={sort}
       rowHeight={rowHeight}
-      setWindow={nothing}
+      setWindow={noop}
       onSort={setSort}
       onOpen={row => {
-        const local = rowOf(row)
+        const local = toLocalRow(row)
         if (local !== null) onOpen(local)
       }}
-      onCursor={onCursor}
-      onKey={nothing}
+      onCursorChange={onCursor}
+      onKey={noop}
       contextName={noName}
-      contextColour={noColour}
-      figures={drawn}
+      contextColor={noColor}
+      metrics={metrics}
       reveal={props.reveal}
       {...(props.renderCell && { renderCell: props.renderCell })}
     />
@@ -72,7 +72,7 @@ export function LocalTable(props: LocalTableProps) {
 }
 
 const noName = () => ''
-const noColour = () => 0
+const noColor = () => 0
 
 /** Memoized so that unchanged rows are not redrawn. */
 function useSnapshot(
@@ -92,16 +92,16 @@ function useSnapshot(
       sources: [],
       changesPerSecond: 0,
       error: null,
-      isKnown: true,
+      isLoaded: true,
     }),
     [context, columns, sorted],
   )
 }
 
-function figuresOf(rows: ReadonlyMap<string, LocalRow>): RowFigures {
+function createRowMetrics(rows: ReadonlyMap<string, LocalRow>): RowMetrics {
   return {
-    of: (row, column) => rows.get(row.key)?.figures[column]?.cell,
-    show: nothing,
-    subscribe: () => nothing,
+    get: (row, column) => rows.get(row.key)?.metrics[column]?.cell,
+    setVisibleRows: noop,
+    subscribe: () => noop,
   }
 }

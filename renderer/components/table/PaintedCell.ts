@@ -1,9 +1,9 @@
-import { formatDuration, momentText } from '#renderer/components/ui/index.ts'
+import { formatDuration, formatTimestamp } from '#renderer/components/ui/index.ts'
 import { currentContexts } from '#renderer/platform/live/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
-import type { ShownColumn } from './columns.ts'
-import type { Drawing } from './drawing.ts'
-import { PaintedFigure } from './PaintedFigure.ts'
+import type { DisplayColumn } from './columns.ts'
+import type { CellModel } from './drawing.ts'
+import { MetricRenderer } from './PaintedFigure.ts'
 import styles from './VirtualTable.module.css'
 
 /** The DOM structure of a cell. */
@@ -13,72 +13,72 @@ type Shape = 'empty' | 'text' | 'chip' | 'deleting' | 'context' | 'bracket' | 'f
  * Renders one cell. Nodes are created once per shape and updated in place, and unchanged text is not touched,
  * which minimizes browser layout work.
  */
-export class PaintedCell {
+export class CellRenderer {
   readonly element = document.createElement('div')
   #context = ''
   readonly #text = document.createTextNode('')
-  readonly #base: string
+  readonly #baseClass: string
   #shape: Shape = 'empty'
   #nodes: readonly ChildNode[] = []
   #className = ''
   #inner: HTMLElement | null = null
   #innerClass = ''
   #tail: Text | null = null
-  #figure: PaintedFigure | null = null
-  #age: Extract<Drawing, { readonly type: 'age' }> | null = null
+  #metric: MetricRenderer | null = null
+  #age: Extract<CellModel, { readonly type: 'age' }> | null = null
 
   readonly #hasHistory: boolean
 
-  constructor(column: ShownColumn, place: number) {
-    this.#hasHistory = column.type === 'figure' && column.isPlain !== true
+  constructor(column: DisplayColumn, columnIndex: number) {
+    this.#hasHistory = column.type === 'figure' && column.hideSparkline !== true
     const isNumber = column.type === 'cell' && column.isNumber
-    this.#base = `${styles.cell} ${styles[column.type]}${isNumber ? ` ${styles.number}` : ''}`
+    this.#baseClass = `${styles.cell} ${styles[column.type]}${isNumber ? ` ${styles.number}` : ''}`
     this.element.setAttribute('role', 'gridcell')
-    this.element.setAttribute('aria-colindex', String(place + 1))
-    this.element.style.left = `var(--left-${place})`
-    this.element.style.width = `var(--width-${place})`
-    this.#look('')
+    this.element.setAttribute('aria-colindex', String(columnIndex + 1))
+    this.element.style.left = `var(--left-${columnIndex})`
+    this.element.style.width = `var(--width-${columnIndex})`
+    this.#setClass('')
   }
 
-  draw(drawing: Drawing, now: number): void {
-    this.#age = drawing.type === 'age' ? drawing : null
-    switch (drawing.type) {
+  draw(model: CellModel, now: number): void {
+    this.#age = model.type === 'age' ? model : null
+    switch (model.type) {
       case 'text':
-        this.#stand('text')
-        this.#look(drawing.isFaint ? (styles.faint ?? '') : '')
-        this.#write(this.#text, drawing.text)
+        this.#setShape('text')
+        this.#setClass(model.isFaint ? (styles.faint ?? '') : '')
+        this.#setText(this.#text, model.text)
         return
       case 'chip':
-        this.#stand('chip')
-        this.#lookInside(`${styles.chip} ${styles[drawing.meaning]}`)
-        this.#write(this.#text, drawing.text)
+        this.#setShape('chip')
+        this.#setInnerClass(`${styles.chip} ${styles[model.meaning]}`)
+        this.#setText(this.#text, model.text)
         return
       case 'name':
-        this.#stand(drawing.isDeleting ? 'deleting' : 'text')
-        this.#look('')
-        this.#write(this.#text, drawing.text)
+        this.#setShape(model.isDeleting ? 'deleting' : 'text')
+        this.#setClass('')
+        this.#setText(this.#text, model.text)
         return
       case 'context':
-        this.#stand('context')
-        this.#context = drawing.id
-        this.#inner?.setAttribute('data-context-colour', String(drawing.colour))
-        this.#write(this.#text, drawing.text)
+        this.#setShape('context')
+        this.#context = model.id
+        this.#inner?.setAttribute('data-context-colour', String(model.color))
+        this.#setText(this.#text, model.text)
         return
       case 'age':
-        this.#stand(drawing.tail === '' ? 'text' : 'bracket')
-        this.#look('')
+        this.#setShape(model.tail === '' ? 'text' : 'bracket')
+        this.#setClass('')
         this.tick(now)
         return
       case 'figure':
-        this.#stand('figure')
-        this.#figure?.draw(drawing.figure)
+        this.#setShape('figure')
+        this.#metric?.draw(model.metric)
         return
       case 'own':
-        this.#stand('own')
-        this.#look(styles.own ?? '')
+        this.#setShape('own')
+        this.#setClass(styles.custom ?? '')
         return
       default:
-        assertNever(drawing)
+        assertNever(model)
     }
   }
 
@@ -86,57 +86,57 @@ export class PaintedCell {
   tick(now: number): void {
     if (this.#age === null) return
     const { head, tail, since, suffix } = this.#age
-    const words = `${tail}${formatDuration(now - since)}${suffix}`
-    this.#write(this.#text, this.#tail === null ? head + words : head)
-    if (this.#tail !== null) this.#write(this.#tail, words)
+    const ageText = `${tail}${formatDuration(now - since)}${suffix}`
+    this.#setText(this.#text, this.#tail === null ? head + ageText : head)
+    if (this.#tail !== null) this.#setText(this.#tail, ageText)
   }
 
   /** Sets the tooltip, such as the timestamp of an age or the full value of truncated text. */
-  describe(): void {
+  updateTooltip(): void {
     if (this.#shape === 'own') return
-    const isCut = this.element.scrollWidth > this.element.clientWidth
-    const text = this.#shape === 'figure' ? (this.#figure?.words ?? '') : this.#fullText(isCut)
+    const isTruncated = this.element.scrollWidth > this.element.clientWidth
+    const text = this.#shape === 'figure' ? (this.#metric?.description ?? '') : this.#fullText(isTruncated)
     if (text === '') this.element.removeAttribute('title')
     else this.element.title = text
   }
 
-  #fullText(isCut: boolean): string {
-    if (this.#age !== null) return momentText(this.#age.since)
+  #fullText(isTruncated: boolean): string {
+    if (this.#age !== null) return formatTimestamp(this.#age.since)
     if (this.#shape === 'context') return currentContexts().find(({ id }) => id === this.#context)?.name ?? ''
-    return isCut ? this.#text.data : ''
+    return isTruncated ? this.#text.data : ''
   }
 
-  #write(node: Text, text: string): void {
+  #setText(node: Text, text: string): void {
     if (node.data !== text) node.data = text
   }
 
-  #look(more: string): void {
-    const className = more === '' ? this.#base : `${this.#base} ${more}`
+  #setClass(extraClass: string): void {
+    const className = extraClass === '' ? this.#baseClass : `${this.#baseClass} ${extraClass}`
     if (className === this.#className) return
     this.#className = className
     this.element.className = className
   }
 
-  #lookInside(className: string): void {
+  #setInnerClass(className: string): void {
     if (this.#inner === null || className === this.#innerClass) return
     this.#innerClass = className
     this.#inner.className = className
   }
 
-  #stand(shape: Shape): void {
+  #setShape(shape: Shape): void {
     if (shape === this.#shape) return
     this.#shape = shape
     this.#tail = null
     this.#inner = null
     this.#innerClass = ''
-    this.#look('')
+    this.#setClass('')
     // Remove only this class's nodes. React owns any custom content.
     for (const node of this.#nodes) node.remove()
-    this.#nodes = this.#nodesOf(shape)
+    this.#nodes = this.#createNodes(shape)
     this.element.append(...this.#nodes)
   }
 
-  #nodesOf(shape: Shape): readonly ChildNode[] {
+  #createNodes(shape: Shape): readonly ChildNode[] {
     switch (shape) {
       case 'empty':
       case 'own':
@@ -151,15 +151,15 @@ export class PaintedCell {
         return [this.#inner]
       }
       case 'deleting':
-        return [this.#text, deletingChip()]
+        return [this.#text, createTerminatingChip()]
       case 'context': {
         this.#inner = document.createElement('span')
         this.#inner.className = styles.dot ?? ''
         return [this.#inner, this.#text]
       }
       case 'figure':
-        this.#figure ??= new PaintedFigure(this.#hasHistory)
-        return [this.#figure.element]
+        this.#metric ??= new MetricRenderer(this.#hasHistory)
+        return [this.#metric.element]
       case 'bracket': {
         const tail = document.createElement('span')
         tail.className = styles.faint ?? ''
@@ -173,9 +173,9 @@ export class PaintedCell {
   }
 }
 
-function deletingChip(): HTMLElement {
+function createTerminatingChip(): HTMLElement {
   const chip = document.createElement('span')
-  chip.className = `${styles.chip} ${styles.warning} ${styles.beside}`
+  chip.className = `${styles.chip} ${styles.warning} ${styles.inlineChip}`
   const mark = document.createElement('span')
   mark.className = styles.mark ?? ''
   chip.append(mark, 'Terminating')

@@ -1,47 +1,47 @@
 import { sparkHeight, sparkWidth } from '#renderer/components/charts/figure.ts'
-import type { CellFigure } from './figures.ts'
+import type { CellMetric } from './figures.ts'
 import styles from './VirtualTable.module.css'
 
-const svg = 'http://www.w3.org/2000/svg'
+const svgNamespace = 'http://www.w3.org/2000/svg'
 
 /** A metric in a cell: a sparkline, and the value above a bar. The bar is a background, which needs no layout. */
-export class PaintedFigure {
+export class MetricRenderer {
   readonly element = document.createElement('span')
-  readonly #amount = document.createElement('span')
-  readonly #line = document.createElementNS(svg, 'path')
+  readonly #value = document.createElement('span')
+  readonly #line = document.createElementNS(svgNamespace, 'path')
   readonly #text = document.createTextNode('')
-  #shown: CellFigure | undefined
+  #current: CellMetric | undefined
 
   constructor(hasHistory: boolean) {
-    const spark = document.createElementNS(svg, 'svg')
-    spark.setAttribute('class', styles.spark ?? '')
-    spark.setAttribute('viewBox', `0 0 ${sparkWidth} ${sparkHeight}`)
-    spark.setAttribute('aria-hidden', 'true')
-    spark.append(this.#line)
-    this.#amount.append(this.#text)
+    const sparkline = document.createElementNS(svgNamespace, 'svg')
+    sparkline.setAttribute('class', styles.spark ?? '')
+    sparkline.setAttribute('viewBox', `0 0 ${sparkWidth} ${sparkHeight}`)
+    sparkline.setAttribute('aria-hidden', 'true')
+    sparkline.append(this.#line)
+    this.#value.append(this.#text)
     this.element.className = styles.usage ?? ''
-    this.element.append(...(hasHistory ? [spark] : []), this.#amount)
+    this.element.append(...(hasHistory ? [sparkline] : []), this.#value)
     this.element.hidden = true
   }
 
-  get words(): string {
-    return this.#shown?.words ?? ''
+  get description(): string {
+    return this.#current?.description ?? ''
   }
 
-  draw(figure: CellFigure | undefined): void {
-    if (figure === this.#shown) return
-    this.#shown = figure
-    this.element.hidden = figure === undefined
-    if (figure === undefined) return
-    const { text, path, share, mark, level } = figure
+  draw(metric: CellMetric | undefined): void {
+    if (metric === this.#current) return
+    this.#current = metric
+    this.element.hidden = metric === undefined
+    if (metric === undefined) return
+    const { text, path, share, mark, level } = metric
     if (this.#text.data !== text) this.#text.data = text
     if (this.#line.getAttribute('d') !== path) this.#line.setAttribute('d', path)
-    this.#amount.className = `${styles.amount} ${share === null ? '' : styles[`figure-${level}`]}`
-    this.#amount.style.setProperty('--share', percent(share))
-    this.#amount.style.setProperty('--mark', mark === null ? '-2px' : percent(mark))
+    this.#value.className = `${styles.metricValue} ${share === null ? '' : styles[`figure-${level}`]}`
+    this.#value.style.setProperty('--share', formatPercent(share))
+    this.#value.style.setProperty('--mark', mark === null ? '-2px' : formatPercent(mark))
   }
 }
 
-function percent(share: number | null): string {
+function formatPercent(share: number | null): string {
   return `${Math.round((share ?? 0) * 100)}%`
 }

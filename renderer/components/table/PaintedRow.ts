@@ -1,28 +1,28 @@
 import type { Row } from '#shared/ipc/index.ts'
-import { drawingOf, type RowLooks } from './drawing.ts'
-import type { OwnCell } from './ownCells.ts'
-import { PaintedCell } from './PaintedCell.ts'
+import { getCellModel, type RowRenderOptions } from './drawing.ts'
+import type { CustomCell } from './ownCells.ts'
+import { CellRenderer } from './PaintedCell.ts'
 import styles from './VirtualTable.module.css'
 
 /** How long a changed row stays highlighted. */
-const highlight = 600
-const steps = 3
-export const highlightStep = highlight / steps
+const highlightMs = 600
+const fadeSteps = 3
+export const fadeStepMs = highlightMs / fadeSteps
 
 /** Renders one row. Instances are recycled during scrolling. */
-export class PaintedRow {
+export class RowRenderer {
   readonly element = document.createElement('div')
-  readonly #cells: readonly PaintedCell[]
+  readonly #cells: readonly CellRenderer[]
   #index = -1
   #row: Row | undefined
-  #looks: RowLooks | null = null
+  #options: RowRenderOptions | null = null
   #top = -1
   #className = ''
   #fade = 0
-  #own: readonly OwnCell[] = []
+  #customCells: readonly CustomCell[] = []
 
-  constructor(looks: RowLooks) {
-    this.#cells = looks.columns.map((column, place) => new PaintedCell(column, place))
+  constructor(options: RowRenderOptions) {
+    this.#cells = options.columns.map((column, columnIndex) => new CellRenderer(column, columnIndex))
     this.element.setAttribute('role', 'row')
     this.element.append(...this.#cells.map(({ element }) => element))
   }
@@ -31,12 +31,19 @@ export class PaintedRow {
     return this.#index
   }
 
-  get own(): readonly OwnCell[] {
-    return this.#own
+  get customCells(): readonly CustomCell[] {
+    return this.#customCells
   }
 
   /** Positions the row, and redraws only the cells whose value or options changed. */
-  show(index: number, row: Row | undefined, looks: RowLooks, top: number, id: string, now: number): void {
+  render(
+    index: number,
+    row: Row | undefined,
+    options: RowRenderOptions,
+    top: number,
+    id: string,
+    now: number,
+  ): void {
     if (index !== this.#index) {
       this.#index = index
       this.element.setAttribute('aria-rowindex', String(index + 2))
@@ -46,41 +53,42 @@ export class PaintedRow {
       this.#top = top
       this.element.style.top = `${top}px`
     }
-    if (this.#looks === looks && this.#row === row) return
-    const before = this.#looks === looks ? this.#row : undefined
-    const isFresh = this.#looks !== looks || before === undefined || row === undefined
+    if (this.#options === options && this.#row === row) return
+    const previous = this.#options === options ? this.#row : undefined
+    const needsFullRedraw = this.#options !== options || previous === undefined || row === undefined
     this.#row = row
-    this.#looks = looks
-    const own: OwnCell[] = []
-    for (const [place, column] of looks.columns.entries()) {
-      const cell = this.#cells[place]
+    this.#options = options
+    const customCells: CustomCell[] = []
+    for (const [columnIndex, column] of options.columns.entries()) {
+      const cell = this.#cells[columnIndex]
       if (cell === undefined) continue
       const isSame =
         column.type === 'cell' &&
         !column.showsHealth &&
-        !isFresh &&
-        before?.cells[column.index] === row?.cells[column.index]
-      if (isSame && looks.renderCell === undefined) continue
-      const drawing = drawingOf(row, column, looks)
-      cell.draw(drawing, now)
-      if (drawing.type === 'own') own.push({ place: cell.element, node: drawing.node })
+        !needsFullRedraw &&
+        previous?.cells[column.index] === row?.cells[column.index]
+      if (isSame && options.renderCell === undefined) continue
+      const model = getCellModel(row, column, options)
+      cell.draw(model, now)
+      if (model.type === 'own') customCells.push({ container: cell.element, node: model.node })
     }
-    this.#own = own
+    this.#customCells = customCells
   }
 
   /** Redraws only the metric cells. */
-  refigure(now: number): void {
-    const looks = this.#looks
-    if (looks === null) return
-    for (const [place, column] of looks.columns.entries())
-      if (column.type === 'figure') this.#cells[place]?.draw(drawingOf(this.#row, column, looks), now)
+  updateMetrics(now: number): void {
+    const options = this.#options
+    if (options === null) return
+    for (const [columnIndex, column] of options.columns.entries())
+      if (column.type === 'figure')
+        this.#cells[columnIndex]?.draw(getCellModel(this.#row, column, options), now)
   }
 
   get row(): Row | undefined {
     return this.#row
   }
 
-  mark(isActive: boolean, isSelected: boolean): void {
+  setState(isActive: boolean, isSelected: boolean): void {
     const className = [
       styles.row,
       this.#row === undefined ? styles.blank : '',
@@ -96,9 +104,9 @@ export class PaintedRow {
   }
 
   /** Updates the change highlight. Returns true while it is still fading. */
-  fade(now: number, isCalm: boolean): boolean {
+  updateHighlight(now: number, reduceMotion: boolean): boolean {
     const age = now - (this.#row?.changed ?? 0)
-    const fade = isCalm || age < 0 || age >= highlight ? 0 : steps - Math.floor(age / highlightStep)
+    const fade = reduceMotion || age < 0 || age >= highlightMs ? 0 : fadeSteps - Math.floor(age / fadeStepMs)
     if (fade !== this.#fade) {
       this.#fade = fade
       if (fade === 0) this.element.removeAttribute('data-changed')
@@ -112,7 +120,7 @@ export class PaintedRow {
   }
 
   /** @param element One of this row's cell elements. */
-  describe(element: Element): void {
-    this.#cells.find(cell => cell.element === element)?.describe()
+  updateTooltip(element: Element): void {
+    this.#cells.find(cell => cell.element === element)?.updateTooltip()
   }
 }

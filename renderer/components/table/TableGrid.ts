@@ -1,16 +1,22 @@
 import { startTransition } from 'react'
 import type { Row } from '#shared/ipc/index.ts'
-import { fitWidths, type ShownColumn } from './columns.ts'
-import { type Cursor, type Outcome, type Press, TableCursor } from './cursor.ts'
-import type { RowLooks } from './drawing.ts'
-import { type ColumnLayout, pageOf, placeColumns, rowsAt, scrollShowing } from './layout.ts'
-import { areSameCells, type OwnCell } from './ownCells.ts'
-import { highlightStep } from './PaintedRow.ts'
+import { type DisplayColumn, fitWidths } from './columns.ts'
+import { type Cursor, type CursorEvent, type CursorResult, TableCursor } from './cursor.ts'
+import type { RowRenderOptions } from './drawing.ts'
+import {
+  type ColumnLayout,
+  getPageSize,
+  getScrollTopForRow,
+  getVisibleRange,
+  layOutColumns,
+} from './layout.ts'
+import { areSameCells, type CustomCell } from './ownCells.ts'
+import { fadeStepMs } from './PaintedRow.ts'
 import { RowPool } from './rowPool.ts'
 import { emptySnapshot, type LiveRows, rowAt, type TableSnapshot } from './snapshot.ts'
 import { planWindow, type RowWindow } from './window.ts'
 
-export interface GridView extends RowLooks {
+export interface GridProps extends RowRenderOptions {
   readonly snapshot: TableSnapshot
   /** In pixels. */
   readonly rowHeight: number
@@ -18,135 +24,139 @@ export interface GridView extends RowLooks {
   readonly widths: ReadonlyMap<string, number>
   readonly setWindow: (window: RowWindow) => void
   readonly onOpen: (row: Row) => void
-  readonly onCursor: (cursor: Cursor) => void
+  readonly onCursorChange: (cursor: Cursor) => void
   readonly reveal?: { readonly key: string } | undefined
 }
 
-export interface GridPlace {
+export interface GridHost {
   /** The scrollable, focusable element with the grid role. */
   readonly scroller: HTMLElement
   readonly body: HTMLElement
   /** Prefix for row element IDs. */
   readonly id: string
   /** Called when the set of custom cells, which React renders, changes. */
-  readonly showOwn: (cells: readonly OwnCell[]) => void
+  readonly onCustomCellsChange: (cells: readonly CustomCell[]) => void
 }
 
-const tick = 1000
-const nothing: GridView = {
+const ageRefreshMs = 1000
+const emptyProps: GridProps = {
   snapshot: emptySnapshot,
   columns: [],
   rowHeight: 26,
   widths: new Map(),
   setWindow: () => undefined,
   onOpen: () => undefined,
-  onCursor: () => undefined,
+  onCursorChange: () => undefined,
   contextName: () => '',
-  contextColour: () => 0,
+  contextColor: () => 0,
 }
-const firstWindow: RowWindow = { start: 0, count: 120 }
+const initialWindow: RowWindow = { start: 0, count: 120 }
 
 /**
  * Renders the visible rows directly to the DOM. React renders only the table's frame, because reconciling
  * hundreds of cells 60 times a second costs more than writing them.
  */
 export class TableGrid {
-  readonly #place: GridPlace
+  readonly #host: GridHost
   readonly #pool: RowPool
   readonly #cursor = new TableCursor()
-  readonly #calm = matchMedia('(prefers-reduced-motion: reduce)')
-  readonly #resize = new ResizeObserver(() => this.#measure())
-  readonly #ticking: ReturnType<typeof setInterval>
-  #view: GridView = nothing
-  #looks: RowLooks = nothing
+  readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
+  readonly #resizeObserver = new ResizeObserver(() => this.#measure())
+  readonly #ageTimer: ReturnType<typeof setInterval>
+  #props: GridProps = emptyProps
+  #rowOptions: RowRenderOptions = emptyProps
   #live: LiveRows | undefined
   #unsubscribe: () => void = () => undefined
-  #leaveFigures: () => void = () => undefined
-  #asked = firstWindow
-  #fitted: ReadonlyMap<string, number> = new Map()
-  #seen = new WeakSet<Row>()
-  #layout: ColumnLayout = { places: [], width: 0 }
-  #laidOut: readonly unknown[] = []
+  #unsubscribeMetrics: () => void = () => undefined
+  #requestedWindow = initialWindow
+  #contentWidths: ReadonlyMap<string, number> = new Map()
+  #measuredRows = new WeakSet<Row>()
+  #layout: ColumnLayout = { positions: [], width: 0 }
+  #layoutInputs: readonly unknown[] = []
   #top = 0
   #height = 0
-  #room = 0
+  #width = 0
   #bodyHeight = -1
-  #fading: ReturnType<typeof setTimeout> | undefined
-  #told: Pick<Cursor, 'row' | 'selected'> | null = null
-  #own: readonly OwnCell[] = []
+  #fadeTimer: ReturnType<typeof setTimeout> | undefined
+  #lastCursor: Pick<Cursor, 'row' | 'selected'> | null = null
+  #customCells: readonly CustomCell[] = []
 
-  constructor(place: GridPlace) {
-    this.#place = place
-    this.#pool = new RowPool(place.body)
-    place.scroller.addEventListener('scroll', this.#onScroll, { passive: true })
-    place.body.addEventListener('mouseover', this.#onPoint, { passive: true })
-    this.#resize.observe(place.scroller)
-    this.#ticking = setInterval(() => this.#tick(), tick)
-    this.#height = place.scroller.clientHeight
-    this.#room = place.scroller.clientWidth
+  constructor(host: GridHost) {
+    this.#host = host
+    this.#pool = new RowPool(host.body)
+    host.scroller.addEventListener('scroll', this.#onScroll, { passive: true })
+    host.body.addEventListener('mouseover', this.#onMouseOver, { passive: true })
+    this.#resizeObserver.observe(host.scroller)
+    this.#ageTimer = setInterval(() => this.#tick(), ageRefreshMs)
+    this.#height = host.scroller.clientHeight
+    this.#width = host.scroller.clientWidth
   }
 
   dispose(): void {
-    this.#place.scroller.removeEventListener('scroll', this.#onScroll)
-    this.#place.body.removeEventListener('mouseover', this.#onPoint)
-    this.#resize.disconnect()
-    clearInterval(this.#ticking)
-    clearTimeout(this.#fading)
+    this.#host.scroller.removeEventListener('scroll', this.#onScroll)
+    this.#host.body.removeEventListener('mouseover', this.#onMouseOver)
+    this.#resizeObserver.disconnect()
+    clearInterval(this.#ageTimer)
+    clearTimeout(this.#fadeTimer)
     this.#unsubscribe()
-    this.#leaveFigures()
+    this.#unsubscribeMetrics()
     this.#pool.clear()
   }
 
-  follow(view: GridView): void {
-    const before = this.#view
-    this.#view = view
-    const { live } = view.snapshot
+  update(props: GridProps): void {
+    const previous = this.#props
+    this.#props = props
+    const { live } = props.snapshot
     if (live !== this.#live) {
       this.#unsubscribe()
       this.#live = live
-      this.#asked = firstWindow
+      this.#requestedWindow = initialWindow
       this.#unsubscribe = live?.subscribe(() => this.#paint()) ?? (() => undefined)
     }
-    if (before.figures !== view.figures) {
-      this.#leaveFigures()
-      this.#leaveFigures = view.figures?.subscribe(() => this.#refigure()) ?? (() => undefined)
+    if (previous.metrics !== props.metrics) {
+      this.#unsubscribeMetrics()
+      this.#unsubscribeMetrics = props.metrics?.subscribe(() => this.#updateMetrics()) ?? (() => undefined)
     }
-    if (before.columns !== view.columns) {
+    if (previous.columns !== props.columns) {
       this.#pool.clear()
-      this.#seen = new WeakSet()
+      this.#measuredRows = new WeakSet()
     }
-    if (!hasSameLooks(this.#looks, view)) this.#looks = looksOf(view)
-    if (view.reveal !== undefined && view.reveal !== before.reveal) {
+    if (!areRowOptionsEqual(this.#rowOptions, props)) this.#rowOptions = pickRowOptions(props)
+    if (props.reveal !== undefined && props.reveal !== previous.reveal) {
       // The body needs its height before it can scroll.
       this.#layOut(this.#snapshot)
-      if (this.#carryOut(this.#cursor.reveal(view.reveal.key, this.#snapshot))) return
+      if (this.#applyResult(this.#cursor.reveal(props.reveal.key, this.#snapshot))) return
     }
     this.#paint()
   }
 
   /** Returns true if the key was handled. */
-  key(press: Press & { readonly key: string }): boolean {
-    const outcome = this.#cursor.press(press, this.#snapshot, pageOf(this.#height, this.#view.rowHeight))
-    return this.#carryOut(outcome)
+  handleKeyDown(event: CursorEvent & { readonly key: string }): boolean {
+    const result = this.#cursor.handleKey(
+      event,
+      this.#snapshot,
+      getPageSize(this.#height, this.#props.rowHeight),
+    )
+    return this.#applyResult(result)
   }
 
-  press(element: Element, press: Press): void {
-    const row = this.#pool.around(element)
-    if (row !== undefined) this.#carryOut(this.#cursor.pressRow(row.index, press, this.#snapshot))
+  handleMouseDown(element: Element, event: CursorEvent): void {
+    const row = this.#pool.findByElement(element)
+    if (row !== undefined) this.#applyResult(this.#cursor.handleClick(row.index, event, this.#snapshot))
   }
 
   open(element: Element): void {
-    const index = this.#pool.around(element)?.index
+    const index = this.#pool.findByElement(element)?.index
     const row = index === undefined ? undefined : rowAt(this.#snapshot, index)
-    if (row !== undefined) this.#view.onOpen(row)
+    if (row !== undefined) this.#props.onOpen(row)
   }
 
   focus(): void {
-    this.#carryOut(this.#cursor.focus(this.#snapshot))
+    this.#applyResult(this.#cursor.focus(this.#snapshot))
   }
 
   get activeRow(): Row | undefined {
-    return this.#cursor.rowIn(this.#snapshot)
+    return this.#cursor.getActiveRow(this.#snapshot)
   }
 
   get selected(): ReadonlySet<string> {
@@ -154,44 +164,44 @@ export class TableGrid {
   }
 
   /** Returns the column's current width in pixels. */
-  widthOf(column: ShownColumn): number {
-    return this.#layout.places[this.#view.columns.indexOf(column)]?.width ?? 0
+  widthOf(column: DisplayColumn): number {
+    return this.#layout.positions[this.#props.columns.indexOf(column)]?.width ?? 0
   }
 
   get #snapshot(): TableSnapshot {
-    return this.#live?.current ?? this.#view.snapshot
+    return this.#live?.current ?? this.#props.snapshot
   }
 
   readonly #onScroll = (): void => {
-    const top = this.#place.scroller.scrollTop
+    const top = this.#host.scroller.scrollTop
     if (top === this.#top) return
     this.#top = top
     this.#paint()
   }
 
-  readonly #onPoint = (event: Event): void => {
+  readonly #onMouseOver = (event: Event): void => {
     const cell = event.target instanceof Element ? event.target.closest('[role="gridcell"]') : null
-    if (cell !== null) this.#pool.around(cell)?.describe(cell)
+    if (cell !== null) this.#pool.findByElement(cell)?.updateTooltip(cell)
   }
 
   #measure(): void {
-    const { clientHeight, clientWidth } = this.#place.scroller
+    const { clientHeight, clientWidth } = this.#host.scroller
     // A hidden view has no size. Keep its rows as they are.
-    if (clientHeight === 0 || (clientHeight === this.#height && clientWidth === this.#room)) return
+    if (clientHeight === 0 || (clientHeight === this.#height && clientWidth === this.#width)) return
     this.#height = clientHeight
-    this.#room = clientWidth
+    this.#width = clientWidth
     this.#paint()
   }
 
-  #carryOut(outcome: Outcome): boolean {
-    switch (outcome.type) {
+  #applyResult(result: CursorResult): boolean {
+    switch (result.type) {
       case 'nothing':
         return false
       case 'opened':
-        this.#view.onOpen(outcome.row)
+        this.#props.onOpen(result.row)
         return true
       case 'moved':
-        this.#scrollTo(outcome.to)
+        this.#scrollTo(result.to)
         this.#paint()
         return true
       case 'marked':
@@ -202,53 +212,55 @@ export class TableGrid {
 
   // Call before writing rows, because setting scrollTop forces a layout.
   #scrollTo(index: number): void {
-    const top = scrollShowing(index, this.#top, this.#height, this.#view.rowHeight)
+    const top = getScrollTopForRow(index, this.#top, this.#height, this.#props.rowHeight)
     if (top === this.#top) return
-    this.#place.scroller.scrollTop = top
+    this.#host.scroller.scrollTop = top
     this.#top = Math.max(0, top)
   }
 
   #paint(): void {
     const snapshot = this.#snapshot
-    const { rowHeight } = this.#view
+    const { rowHeight } = this.#props
     this.#layOut(snapshot)
-    const range = rowsAt(this.#top, this.#height, rowHeight, snapshot.matching)
-    this.#pool.hold(range, this.#looks)
+    const range = getVisibleRange(this.#top, this.#height, rowHeight, snapshot.matching)
+    this.#pool.setRange(range, this.#rowOptions)
     const now = Date.now()
-    const active = this.#cursor.indexIn(snapshot)
+    const active = this.#cursor.getActiveIndex(snapshot)
     const { selected } = this.#cursor
     for (let index = range.first; index < range.last; index++) {
-      const painted = this.#pool.at(index)
+      const renderer = this.#pool.at(index)
       const row = rowAt(snapshot, index)
-      painted?.show(index, row, this.#looks, index * rowHeight, `${this.#place.id}${index}`, now)
-      painted?.mark(index === active, row !== undefined && selected.has(row.key))
+      renderer?.render(index, row, this.#rowOptions, index * rowHeight, `${this.#host.id}${index}`, now)
+      renderer?.setState(index === active, row !== undefined && selected.has(row.key))
     }
-    this.#looks.figures?.show([...this.#pool.rows].flatMap(({ row }) => row ?? []))
+    this.#rowOptions.metrics?.setVisibleRows([...this.#pool.rows].flatMap(({ row }) => row ?? []))
     this.#fade(now)
-    this.#name(active, range.first <= active && active < range.last)
-    this.#showOwn()
-    this.#askFor(snapshot, range.first, range.last)
-    this.#tell(snapshot, active)
+    this.#setActiveDescendant(active, range.first <= active && active < range.last)
+    this.#syncCustomCells()
+    this.#requestWindow(snapshot, range.first, range.last)
+    this.#notifyCursor(snapshot, active)
   }
 
   #layOut(snapshot: TableSnapshot): void {
-    const { columns, widths, contextName, rowHeight } = this.#view
-    const { scroller, body } = this.#place
+    const { columns, widths, contextName, rowHeight } = this.#props
+    const { scroller, body } = this.#host
     const bodyHeight = snapshot.matching * rowHeight
     if (bodyHeight !== this.#bodyHeight) {
       this.#bodyHeight = bodyHeight
       body.style.height = `${bodyHeight}px`
       scroller.setAttribute('aria-rowcount', String(snapshot.matching + 1))
     }
-    const fresh = snapshot.rows.filter(row => row !== undefined && !this.#seen.has(row)) as readonly Row[]
-    for (const row of fresh) this.#seen.add(row)
-    if (fresh.length > 0 || this.#fitted.size === 0)
-      this.#fitted = fitWidths(columns, fresh, this.#fitted, contextName)
-    const given = [columns, widths, this.#fitted, this.#room]
-    if (given.every((one, index) => one === this.#laidOut[index])) return
-    this.#laidOut = given
-    this.#layout = placeColumns(columns, this.#fitted, widths, this.#room)
-    for (const [index, { left, width }] of this.#layout.places.entries()) {
+    const newRows = snapshot.rows.filter(
+      row => row !== undefined && !this.#measuredRows.has(row),
+    ) as readonly Row[]
+    for (const row of newRows) this.#measuredRows.add(row)
+    if (newRows.length > 0 || this.#contentWidths.size === 0)
+      this.#contentWidths = fitWidths(columns, newRows, this.#contentWidths, contextName)
+    const inputs = [columns, widths, this.#contentWidths, this.#width]
+    if (inputs.every((input, index) => input === this.#layoutInputs[index])) return
+    this.#layoutInputs = inputs
+    this.#layout = layOutColumns(columns, this.#contentWidths, widths, this.#width)
+    for (const [index, { left, width }] of this.#layout.positions.entries()) {
       scroller.style.setProperty(`--left-${index}`, `${left}px`)
       scroller.style.setProperty(`--width-${index}`, `${width}px`)
     }
@@ -257,19 +269,19 @@ export class TableGrid {
 
   /** Fades the highlights of all recently changed rows on one shared timer. */
   #fade(now: number): void {
-    const isCalm = this.#calm.matches
+    const reduceMotion = this.#reducedMotion.matches
     let isFading = false
-    for (const row of this.#pool.rows) isFading = row.fade(now, isCalm) || isFading
-    if (!isFading || this.#fading !== undefined) return
-    this.#fading = setTimeout(() => {
-      this.#fading = undefined
+    for (const row of this.#pool.rows) isFading = row.updateHighlight(now, reduceMotion) || isFading
+    if (!isFading || this.#fadeTimer !== undefined) return
+    this.#fadeTimer = setTimeout(() => {
+      this.#fadeTimer = undefined
       this.#fade(Date.now())
-    }, highlightStep)
+    }, fadeStepMs)
   }
 
-  #refigure(): void {
+  #updateMetrics(): void {
     const now = Date.now()
-    for (const row of this.#pool.rows) row.refigure(now)
+    for (const row of this.#pool.rows) row.updateMetrics(now)
   }
 
   #tick(): void {
@@ -277,54 +289,61 @@ export class TableGrid {
     for (const row of this.#pool.rows) row.tick(now)
   }
 
-  #name(active: number, isDrawn: boolean): void {
-    const { scroller, id } = this.#place
-    const named = isDrawn ? `${id}${active}` : null
-    if (scroller.getAttribute('aria-activedescendant') === named) return
-    if (named === null) scroller.removeAttribute('aria-activedescendant')
-    else scroller.setAttribute('aria-activedescendant', named)
+  #setActiveDescendant(active: number, isDrawn: boolean): void {
+    const { scroller, id } = this.#host
+    const activeId = isDrawn ? `${id}${active}` : null
+    if (scroller.getAttribute('aria-activedescendant') === activeId) return
+    if (activeId === null) scroller.removeAttribute('aria-activedescendant')
+    else scroller.setAttribute('aria-activedescendant', activeId)
   }
 
-  #showOwn(): void {
-    if (this.#looks.renderCell === undefined && this.#own.length === 0) return
-    const own = [...this.#pool.rows].flatMap(row => row.own)
-    if (areSameCells(own, this.#own)) return
-    this.#own = own
-    this.#place.showOwn(own)
+  #syncCustomCells(): void {
+    if (this.#rowOptions.renderCell === undefined && this.#customCells.length === 0) return
+    const customCells = [...this.#pool.rows].flatMap(row => row.customCells)
+    if (areSameCells(customCells, this.#customCells)) return
+    this.#customCells = customCells
+    this.#host.onCustomCellsChange(customCells)
   }
 
-  #askFor(snapshot: TableSnapshot, first: number, last: number): void {
-    if (!snapshot.isKnown || last <= first) return
-    const next = planWindow(this.#asked, first, last, snapshot.matching)
-    if (next === this.#asked) return
-    this.#asked = next
-    this.#view.setWindow(next)
+  #requestWindow(snapshot: TableSnapshot, first: number, last: number): void {
+    if (!snapshot.isLoaded || last <= first) return
+    const next = planWindow(this.#requestedWindow, first, last, snapshot.matching)
+    if (next === this.#requestedWindow) return
+    this.#requestedWindow = next
+    this.#props.setWindow(next)
   }
 
-  #tell(snapshot: TableSnapshot, active: number): void {
+  #notifyCursor(snapshot: TableSnapshot, active: number): void {
     const row = active < 0 ? undefined : rowAt(snapshot, active)
     const { selected } = this.#cursor
-    if (this.#told !== null && this.#told.row === row && this.#told.selected === selected) return
-    this.#told = { row, selected }
+    if (this.#lastCursor !== null && this.#lastCursor.row === row && this.#lastCursor.selected === selected)
+      return
+    this.#lastCursor = { row, selected }
     const clearSelection = (): void => {
       this.#cursor.clearSelection()
       this.#paint()
     }
     // Use a transition so that the rows paint before dependent UI re-renders.
-    startTransition(() => this.#view.onCursor({ row, selected, clearSelection }))
+    startTransition(() => this.#props.onCursorChange({ row, selected, clearSelection }))
   }
 }
 
-function looksOf({ columns, contextName, contextColour, renderCell, figures }: RowLooks): RowLooks {
-  return { columns, contextName, contextColour, renderCell, figures }
+function pickRowOptions({
+  columns,
+  contextName,
+  contextColor,
+  renderCell,
+  metrics,
+}: RowRenderOptions): RowRenderOptions {
+  return { columns, contextName, contextColor, renderCell, metrics }
 }
 
-function hasSameLooks(a: RowLooks, b: RowLooks): boolean {
+function areRowOptionsEqual(a: RowRenderOptions, b: RowRenderOptions): boolean {
   return (
     a.columns === b.columns &&
     a.contextName === b.contextName &&
-    a.contextColour === b.contextColour &&
+    a.contextColor === b.contextColor &&
     a.renderCell === b.renderCell &&
-    a.figures === b.figures
+    a.metrics === b.metrics
   )
 }

@@ -4,7 +4,7 @@
 import { Icon } from '#renderer/components/ui/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { ColumnHandle } from './ColumnHandle.tsx'
-import { keysOf, type ShownColumn } from './columns.ts'
+import { type DisplayColumn, getColumnKeys } from './columns.ts'
 import styles from './VirtualTable.module.css'
 
 export interface Sort {
@@ -13,34 +13,34 @@ export interface Sort {
 }
 
 export interface TableHeadProps {
-  readonly columns: readonly ShownColumn[]
+  readonly columns: readonly DisplayColumn[]
   readonly sort: Sort
   readonly onSort: (sort: Sort) => void
   /** Returns the column's current width in pixels. */
-  readonly widthOf: (column: ShownColumn) => number
+  readonly widthOf: (column: DisplayColumn) => number
   /** Called while a resize handle is being dragged. */
-  readonly onPull: (column: string, pixels: number) => void
+  readonly onDrag: (column: string, pixels: number) => void
   readonly onResize: ((column: string, pixels: number | null) => void) | undefined
 }
 
 /** The header row. Clicking a column sorts by it, and clicking again reverses the order. */
-export function TableHead({ columns, sort, onSort, widthOf, onPull, onResize }: TableHeadProps) {
-  const keys = keysOf(columns)
+export function TableHead({ columns, sort, onSort, widthOf, onDrag, onResize }: TableHeadProps) {
+  const keys = getColumnKeys(columns)
   return (
     <div className={styles.headGroup} role="rowgroup">
       <div className={styles.head} role="row" aria-rowindex={1}>
-        {columns.map((column, place) => {
+        {columns.map((column, index) => {
           const isSorted = sort.column === column.name
           const order = sort.descending ? 'descending' : 'ascending'
           const isNumber = column.type === 'figure' || (column.type === 'cell' && column.isNumber)
           return (
             <div
-              key={keys[place]}
+              key={keys[index]}
               role="columnheader"
-              aria-colindex={place + 1}
+              aria-colindex={index + 1}
               aria-sort={isSorted ? order : 'none'}
               className={`${styles.headCell} ${isNumber ? styles.number : ''}`}
-              style={{ left: `var(--left-${place})`, width: `var(--width-${place})` }}
+              style={{ left: `var(--left-${index})`, width: `var(--width-${index})` }}
             >
               <button
                 type="button"
@@ -53,9 +53,9 @@ export function TableHead({ columns, sort, onSort, widthOf, onPull, onResize }: 
               </button>
               {onResize !== undefined && (
                 <ColumnHandle
-                  name={visibleText(column.name)}
-                  width={() => widthOf(column)}
-                  onPull={pixels => onPull(column.name, pixels)}
+                  columnName={visibleText(column.name)}
+                  getWidth={() => widthOf(column)}
+                  onDrag={pixels => onDrag(column.name, pixels)}
                   onResize={pixels => onResize(column.name, pixels)}
                 />
               )}

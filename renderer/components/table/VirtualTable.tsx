@@ -13,20 +13,20 @@ import {
 import { createPortal, flushSync } from 'react-dom'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import type { Row } from '#shared/ipc/index.ts'
-import type { ShownColumn } from './columns.ts'
+import type { DisplayColumn } from './columns.ts'
 import type { Cursor } from './cursor.ts'
-import type { RowFigures } from './figures.ts'
-import { takesRowKeys } from './focus.ts'
-import { keyOfPlace, type OwnCell } from './ownCells.ts'
+import type { RowMetrics } from './figures.ts'
+import { rowKeyTargetProps } from './focus.ts'
+import { type CustomCell, getContainerKey } from './ownCells.ts'
 import type { TableSnapshot } from './snapshot.ts'
 import { TableGrid } from './TableGrid.ts'
 import { type Sort, TableHead } from './TableHead.tsx'
 import styles from './VirtualTable.module.css'
 import type { RowWindow } from './window.ts'
 
-export interface MenuAsked {
+export interface RowMenuRequest {
   /** Viewport coordinates in pixels. */
-  readonly at: { readonly x: number; readonly y: number }
+  readonly position: { readonly x: number; readonly y: number }
   readonly row: Row
   readonly selected: ReadonlySet<string>
 }
@@ -35,7 +35,7 @@ export interface VirtualTableProps {
   /** Accessible name, e.g. `Pods`. */
   readonly label: string
   readonly snapshot: TableSnapshot
-  readonly columns: readonly ShownColumn[]
+  readonly columns: readonly DisplayColumn[]
   readonly sort: Sort
   /** Pixels: 26 compact, 32 comfortable. */
   readonly rowHeight: number
@@ -43,22 +43,22 @@ export interface VirtualTableProps {
   readonly onSort: (sort: Sort) => void
   readonly onOpen: (row: Row) => void
   /** Called when the active row or the selection changes. */
-  readonly onCursor: (cursor: Cursor) => void
+  readonly onCursorChange: (cursor: Cursor) => void
   /**
    * Called for keys that the table does not handle. Receives the current row and selection, because
    * `onCursorChange` is deferred.
    */
   readonly onKey: (event: KeyboardEvent, row: Row | undefined, selected: ReadonlySet<string>) => void
   /** Called on right-click, Shift+F10, the Menu key or `m`. */
-  readonly onMenu?: (asked: MenuAsked) => void
+  readonly onMenu?: (request: RowMenuRequest) => void
   /** Each new object activates the row with this key and scrolls to it. */
   readonly reveal?: { readonly key: string } | undefined
   readonly contextName: (row: Row) => string
-  readonly contextColour: (row: Row) => number
+  readonly contextColor: (row: Row) => number
   /** Renders a custom cell. Return undefined for the default rendering. */
-  readonly renderCell?: (row: Row, column: ShownColumn) => ReactNode | undefined
+  readonly renderCell?: (row: Row, column: DisplayColumn) => ReactNode | undefined
   /** The data source for metric columns. Must be stable while the table shows the same rows. */
-  readonly figures?: RowFigures | undefined
+  readonly metrics?: RowMetrics | undefined
   /** User-set widths in pixels, by column name. Other columns fit their content. */
   readonly widths?: Readonly<Record<string, number>> | undefined
   /** Called when the user resizes a column, or with null to fit its content. Omit to disable resizing. */
@@ -75,31 +75,36 @@ export function VirtualTable(props: VirtualTableProps) {
   const body = useRef<HTMLDivElement>(null)
   const grid = useRef<TableGrid | null>(null)
   const id = useId()
-  const [own, setOwn] = useState<readonly OwnCell[]>([])
-  const [pulled, setPulled] = useState<{ readonly column: string; readonly pixels: number } | null>(null)
-  const widths = useWidths(props.widths, pulled)
-  const view = { ...props, renderCell: props.renderCell, widths }
+  const [customCells, setCustomCells] = useState<readonly CustomCell[]>([])
+  const [drag, setDrag] = useState<{ readonly column: string; readonly pixels: number } | null>(null)
+  const widths = useWidths(props.widths, drag)
+  const gridProps = { ...props, renderCell: props.renderCell, widths }
   const isRendering = useRef(false)
   useLayoutEffect(() => {
     if (scroller.current === null || body.current === null) return
     // Render custom cells in the same frame as their rows.
-    const showOwn = (cells: readonly OwnCell[]): void => {
-      if (isRendering.current) setOwn(cells)
-      else flushSync(() => setOwn(cells))
+    const onCustomCellsChange = (cells: readonly CustomCell[]): void => {
+      if (isRendering.current) setCustomCells(cells)
+      else flushSync(() => setCustomCells(cells))
     }
-    const made = new TableGrid({ scroller: scroller.current, body: body.current, id, showOwn })
-    grid.current = made
-    return () => made.dispose()
+    const instance = new TableGrid({
+      scroller: scroller.current,
+      body: body.current,
+      id,
+      onCustomCellsChange,
+    })
+    grid.current = instance
+    return () => instance.dispose()
   }, [id])
   useLayoutEffect(() => {
     isRendering.current = true
-    grid.current?.follow(view)
+    grid.current?.update(gridProps)
     isRendering.current = false
   })
-  const askMenu = (event: SyntheticEvent, at: MenuAsked['at']) => {
+  const openMenu = (event: SyntheticEvent, position: RowMenuRequest['position']) => {
     if (props.onMenu === undefined || grid.current?.activeRow === undefined) return
     event.preventDefault()
-    props.onMenu({ at, row: grid.current.activeRow, selected: grid.current.selected })
+    props.onMenu({ position, row: grid.current.activeRow, selected: grid.current.selected })
   }
   return (
     <div
@@ -110,14 +115,14 @@ export function VirtualTable(props: VirtualTableProps) {
       aria-colcount={columns.length}
       aria-multiselectable="true"
       tabIndex={0}
-      {...takesRowKeys}
+      {...rowKeyTargetProps}
       onFocus={event => event.target === event.currentTarget && grid.current?.focus()}
       onKeyDown={event => {
         if (event.target !== event.currentTarget) return
-        if (grid.current?.key(event) === true) {
+        if (grid.current?.handleKeyDown(event) === true) {
           event.preventDefault()
           event.stopPropagation()
-        } else if (isMenuKey(event)) askMenu(event, belowActiveRow(event.currentTarget))
+        } else if (isMenuKey(event)) openMenu(event, getMenuPosition(event.currentTarget))
         else props.onKey(event, grid.current?.activeRow, grid.current?.selected ?? new Set())
       }}
     >
@@ -126,12 +131,12 @@ export function VirtualTable(props: VirtualTableProps) {
         sort={sort}
         onSort={onSort}
         widthOf={column => grid.current?.widthOf(column) ?? 0}
-        onPull={(column, pixels) => setPulled({ column, pixels })}
+        onDrag={(column, pixels) => setDrag({ column, pixels })}
         onResize={
           onResize === undefined
             ? undefined
             : (column, pixels) => {
-                setPulled(null)
+                setDrag(null)
                 onResize(column, pixels)
               }
         }
@@ -140,12 +145,12 @@ export function VirtualTable(props: VirtualTableProps) {
         ref={body}
         className={styles.body}
         role="rowgroup"
-        onMouseDown={event => grid.current?.press(event.target as Element, event)}
-        onContextMenu={event => askMenu(event, { x: event.clientX, y: event.clientY })}
+        onMouseDown={event => grid.current?.handleMouseDown(event.target as Element, event)}
+        onContextMenu={event => openMenu(event, { x: event.clientX, y: event.clientY })}
         onDoubleClick={event => grid.current?.open(event.target as Element)}
       >
         {/* Portals must be React children of the body so that their events bubble to it. */}
-        {own.map(({ place, node }) => createPortal(node, place, keyOfPlace(place)))}
+        {customCells.map(({ container, node }) => createPortal(node, container, getContainerKey(container)))}
       </div>
     </div>
   )
@@ -156,7 +161,7 @@ function isMenuKey(event: KeyboardEvent): boolean {
   return command === 'menu' || command === 'ContextMenu' || (event.shiftKey && command === 'F10')
 }
 
-function belowActiveRow(grid: Element): MenuAsked['at'] {
+function getMenuPosition(grid: Element): RowMenuRequest['position'] {
   const row = document.getElementById(grid.getAttribute('aria-activedescendant') ?? '')
   const { left, top } = grid.getBoundingClientRect()
   return { x: left + 24, y: row?.getBoundingClientRect().bottom ?? top }
@@ -164,12 +169,12 @@ function belowActiveRow(grid: Element): MenuAsked['at'] {
 
 /** Merges the user-set widths with the width being dragged. */
 function useWidths(
-  chosen: Readonly<Record<string, number>> | undefined,
-  pulled: { readonly column: string; readonly pixels: number } | null,
+  userWidths: Readonly<Record<string, number>> | undefined,
+  drag: { readonly column: string; readonly pixels: number } | null,
 ): ReadonlyMap<string, number> {
   return useMemo(() => {
-    const widths = new Map(Object.entries(chosen ?? {}))
-    if (pulled !== null) widths.set(pulled.column, pulled.pixels)
+    const widths = new Map(Object.entries(userWidths ?? {}))
+    if (drag !== null) widths.set(drag.column, drag.pixels)
     return widths
-  }, [chosen, pulled])
+  }, [userWidths, drag])
 }

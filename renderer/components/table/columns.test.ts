@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Column, Row } from '#shared/ipc/index.ts'
-import { cellText, fitWidths, keysOf, shownColumns } from './columns.ts'
+import { cellText, fitWidths, getColumnKeys, getDisplayColumns } from './columns.ts'
 
 const column = (name: string, priority = 0, type: Column['type'] = 'string'): Column => ({
   name,
@@ -15,7 +15,7 @@ const columns = [
   column('Restarts', 0, 'string'),
   column('Node', 1),
 ]
-const choice = { isWide: false, hidden: [], isMerged: false }
+const options = { isWide: false, hidden: [], isMerged: false }
 const row = (name: string, cells: Row['cells']): Row => ({
   key: name,
   context: 'c',
@@ -30,7 +30,7 @@ const row = (name: string, cells: Row['cells']): Row => ({
 
 describe('getDisplayColumns', () => {
   it("returns the server's columns without the wide ones", () => {
-    expect(shownColumns(columns, choice).map(({ name }) => name)).toEqual([
+    expect(getDisplayColumns(columns, options).map(({ name }) => name)).toEqual([
       'Namespace',
       'Name',
       'Ready',
@@ -39,49 +39,68 @@ describe('getDisplayColumns', () => {
   })
 
   it('includes wide columns on request and omits hidden ones', () => {
-    const all = [column('Context'), ...columns]
-    const shown = shownColumns(all, { ...choice, isWide: true, hidden: ['Ready'], isMerged: true })
-    expect(shown[0]?.type).toBe('context')
-    expect(shown.map(({ name }) => name)).toEqual(['Context', 'Namespace', 'Name', 'Restarts', 'Node'])
+    const allColumns = [column('Context'), ...columns]
+    const displayColumns = getDisplayColumns(allColumns, {
+      ...options,
+      isWide: true,
+      hidden: ['Ready'],
+      isMerged: true,
+    })
+    expect(displayColumns[0]?.type).toBe('context')
+    expect(displayColumns.map(({ name }) => name)).toEqual([
+      'Context',
+      'Namespace',
+      'Name',
+      'Restarts',
+      'Node',
+    ])
   })
 
   it('omits a low-priority Name column', () => {
     const events = [column('Reason'), column('Name', 1)]
-    expect(shownColumns(events, choice).map(({ name }) => name)).toEqual(['Reason'])
+    expect(getDisplayColumns(events, options).map(({ name }) => name)).toEqual(['Reason'])
   })
 
   it('adds a Name column if the server has none', () => {
-    expect(shownColumns([], choice).map(({ name }) => name)).toEqual(['Name'])
+    expect(getDisplayColumns([], options).map(({ name }) => name)).toEqual(['Name'])
   })
 })
 
 describe('fitWidths', () => {
-  const shown = shownColumns(columns, choice)
+  const displayColumns = getDisplayColumns(columns, options)
   const name = () => 'c'
 
   it('never shrinks a column', () => {
-    const first = fitWidths(shown, [row('a-rather-long-name', ['shop', '', '1/1', 0])], new Map(), name)
-    const second = fitWidths(shown, [row('b', ['shop', '', '1/1', 0])], first, name)
+    const first = fitWidths(
+      displayColumns,
+      [row('a-rather-long-name', ['shop', '', '1/1', 0])],
+      new Map(),
+      name,
+    )
+    const second = fitWidths(displayColumns, [row('b', ['shop', '', '1/1', 0])], first, name)
     expect(second).toBe(first)
     expect(first.get('Name')).toBe(Math.ceil(18 * 7.2 + 18))
   })
 
   it('caps the width', () => {
-    expect(fitWidths(shown, [row('x'.repeat(253), [])], new Map(), name).get('Name')).toBe(
+    expect(fitWidths(displayColumns, [row('x'.repeat(253), [])], new Map(), name).get('Name')).toBe(
       Math.ceil(46 * 7.2 + 18),
     )
   })
 })
 
 it('gives duplicate columns unique keys that are stable when columns are added', () => {
-  const twice = shownColumns(
+  const duplicates = getDisplayColumns(
     [column('Name'), column('State'), column('State'), column('0 cell State')],
-    choice,
+    options,
   )
-  const keys = keysOf(twice)
-  expect(new Set(keys).size).toBe(twice.length)
-  const more = shownColumns([column('Name'), column('Age'), column('State'), column('State')], choice)
-  expect(keysOf(more).filter(key => keys.includes(key))).toHaveLength(3)
+  const keys = getColumnKeys(duplicates)
+  expect(new Set(keys).size).toBe(duplicates.length)
+  const extended = getDisplayColumns(
+    [column('Name'), column('Age'), column('State'), column('State')],
+    options,
+  )
+  expect(getColumnKeys(extended).filter(key => keys.includes(key))).toHaveLength(3)
 })
 
 it('formats a timestamp cell as its current age', () => {

@@ -3,7 +3,7 @@ import type { Cell, Column, Row } from '#shared/ipc/index.ts'
 import { healthLabel, healthText } from '#shared/kinds/index.ts'
 
 /** A displayed column: either a server column or one that the app adds. */
-export type ShownColumn =
+export type DisplayColumn =
   | {
       readonly type: 'cell'
       readonly name: string
@@ -15,15 +15,15 @@ export type ShownColumn =
       /** The column that shows the row's health. */
       readonly showsHealth?: boolean
       /** Overrides the default width limit, in characters. */
-      readonly widest?: number
+      readonly maxChars?: number
     }
   | {
       readonly type: 'name'
       readonly name: string
       readonly description: string
-      readonly widest?: number
+      readonly maxChars?: number
       /** Reserves space for an icon before each name. */
-      readonly isMarked?: boolean
+      readonly hasIcon?: boolean
       /** The column does not shrink to make room for others. */
       readonly keepsWidth?: boolean
     }
@@ -32,7 +32,7 @@ export type ShownColumn =
       readonly type: 'figure'
       readonly name: string
       readonly description: string
-      readonly isPlain?: boolean
+      readonly hideSparkline?: boolean
     }
   | { readonly type: 'namespace'; readonly name: string; readonly description: string }
   | { readonly type: 'context'; readonly name: string; readonly description: string }
@@ -53,16 +53,16 @@ export function healthCellText(
 }
 
 /** Returns a unique key per column. A CRD may define several columns with the same name. */
-export function keysOf(columns: readonly ShownColumn[]): readonly string[] {
+export function getColumnKeys(columns: readonly DisplayColumn[]): readonly string[] {
   const seen = new Map<string, number>()
   return columns.map(({ type, name }) => {
-    const same = seen.get(`${type} ${name}`) ?? 0
-    seen.set(`${type} ${name}`, same + 1)
-    return `${same} ${type} ${name}`
+    const count = seen.get(`${type} ${name}`) ?? 0
+    seen.set(`${type} ${name}`, count + 1)
+    return `${count} ${type} ${name}`
   })
 }
 
-export interface ColumnChoice {
+export interface ColumnOptions {
   readonly isWide: boolean
   readonly hidden: readonly string[]
   /** The list spans several contexts, and its first column is the context. */
@@ -70,25 +70,28 @@ export interface ColumnChoice {
 }
 
 /** Returns the columns that the user can hide. */
-export function choosableColumns(columns: readonly Column[]): readonly Column[] {
+export function getHideableColumns(columns: readonly Column[]): readonly Column[] {
   return columns.filter(column => column.name !== 'Name')
 }
 
 /** Returns the columns to display, in server order. */
-export function shownColumns(columns: readonly Column[], choice: ColumnChoice): readonly ShownColumn[] {
+export function getDisplayColumns(
+  columns: readonly Column[],
+  options: ColumnOptions,
+): readonly DisplayColumn[] {
   const healthColumn = ['Health', 'Status', 'Ready', 'Suspend'].find(name =>
-    columns.some(each => each.name === name),
+    columns.some(column => column.name === name),
   )
-  const shown = columns.flatMap((column, index): readonly ShownColumn[] => {
+  const displayColumns = columns.flatMap((column, index): readonly DisplayColumn[] => {
     const { name, description } = column
-    if (column.priority > 0 && !choice.isWide) return []
+    if (column.priority > 0 && !options.isWide) return []
     if (name === 'Name') return [{ type: 'name', name, description }]
-    if (choice.hidden.includes(name)) return []
-    if (name === 'Context' && index === 0 && choice.isMerged) return [{ type: 'context', name, description }]
+    if (options.hidden.includes(name)) return []
+    if (name === 'Context' && index === 0 && options.isMerged) return [{ type: 'context', name, description }]
     if (name === 'Namespace' && index < 2) return [{ type: 'namespace', name, description }]
     const isDate = column.type === 'date'
     const isNumber = isDate || column.type === 'integer' || column.type === 'number' || name === 'Restarts'
-    const widest = name === 'Message' ? widestText : undefined
+    const maxChars = name === 'Message' ? maxTextChars : undefined
     const showsHealth = name === healthColumn
     return [
       {
@@ -98,17 +101,17 @@ export function shownColumns(columns: readonly Column[], choice: ColumnChoice): 
         index,
         isNumber,
         isDate,
-        ...(widest && { widest }),
+        ...(maxChars && { maxChars }),
         ...(showsHealth && { showsHealth }),
       },
     ]
   })
   // Add a Name column only if the server has none. Events have one, but it is hidden by default.
-  if (columns.some(({ name }) => name === 'Name')) return withHealthAfterName(shown)
-  return [{ type: 'name', name: 'Name', description: 'Name of the object' }, ...shown]
+  if (columns.some(({ name }) => name === 'Name')) return withHealthAfterName(displayColumns)
+  return [{ type: 'name', name: 'Name', description: 'Name of the object' }, ...displayColumns]
 }
 
-function withHealthAfterName(columns: readonly ShownColumn[]): readonly ShownColumn[] {
+function withHealthAfterName(columns: readonly DisplayColumn[]): readonly DisplayColumn[] {
   const health = columns.filter(({ name }) => name === 'Health')
   const others = columns.filter(column => !health.includes(column))
   return others.toSpliced(others.findIndex(({ type }) => type === 'name') + 1, 0, ...health)
@@ -123,71 +126,72 @@ export function cellText(cell: Cell | undefined, now: number, isDate = false): s
 }
 
 /** Character widths in pixels: monospace and sans-serif at 12 px, chips at 11 px. */
-const monospace = 7.2
-const sans = 6.7
-const chip = 6.5
+const monoCharWidth = 7.2
+const sansCharWidth = 6.7
+const chipCharWidth = 6.5
 /** Total horizontal cell padding in pixels. Must match VirtualTable.module.css. */
 const padding = 18
 /** A chip's icon, gap and padding, plus slack for short words with wide letters. */
 const chipFrame = 31
 /** Includes the gap between the icon and the name. */
-const mark = 16
-const arrow = 16
+const iconWidth = 16
+const sortArrowWidth = 16
 /** The sparkline, the value and the gap between them. Must match VirtualTable.module.css. */
-const figure = 110
-const plainFigure = 96
-const widest = 46
-const widestText = 90
+const metricWidth = 110
+const plainMetricWidth = 96
+const defaultMaxChars = 46
+const maxTextChars = 90
 
 /**
  * Returns pixel widths that fit the header and all rows seen so far. Widths only grow, so that columns do not
  * jump during scrolling.
  */
 export function fitWidths(
-  columns: readonly ShownColumn[],
+  columns: readonly DisplayColumn[],
   rows: readonly Row[],
-  before: ReadonlyMap<string, number>,
+  previous: ReadonlyMap<string, number>,
   contextName: (row: Row) => string,
 ): ReadonlyMap<string, number> {
   const now = Date.now()
-  const next = new Map(before)
-  let grew = false
+  const next = new Map(previous)
+  let hasChanged = false
   for (const column of columns) {
     let characters = 0
     for (const row of rows)
       characters = Math.max(characters, columnText(column, row, now, contextName).length)
-    const width = Math.max(leastOf(column, characters), next.get(column.name) ?? 0)
+    const width = Math.max(getMinWidth(column, characters), next.get(column.name) ?? 0)
     if (width === next.get(column.name)) continue
     next.set(column.name, width)
-    grew = true
+    hasChanged = true
   }
-  return grew ? next : before
+  return hasChanged ? next : previous
 }
 
-function leastOf(column: ShownColumn, characters: number): number {
+function getMinWidth(column: DisplayColumn, characters: number): number {
   const limit =
-    ('widest' in column ? column.widest : undefined) ?? (column.type === 'context' ? widestText : widest)
+    ('maxChars' in column ? column.maxChars : undefined) ??
+    (column.type === 'context' ? maxTextChars : defaultMaxChars)
   const content = contentWidth(column, Math.min(characters, limit))
-  return Math.ceil(Math.max(content, column.name.length * sans + arrow) + padding)
+  return Math.ceil(Math.max(content, column.name.length * sansCharWidth + sortArrowWidth) + padding)
 }
 
-function contentWidth(column: ShownColumn, characters: number): number {
+function contentWidth(column: DisplayColumn, characters: number): number {
   switch (column.type) {
     case 'name':
-      return characters * monospace + (column.isMarked ? mark : 0)
+      return characters * monoCharWidth + (column.hasIcon ? iconWidth : 0)
     case 'figure':
-      return column.isPlain === true ? plainFigure : figure
+      return column.hideSparkline === true ? plainMetricWidth : metricWidth
     case 'namespace':
     case 'context':
-      return characters * sans
+      return characters * sansCharWidth
     case 'cell':
       return column.showsHealth || isStatusColumn(column.name)
-        ? characters * chip + chipFrame
-        : characters * monospace
+        ? characters * chipCharWidth + chipFrame
+        : characters * monoCharWidth
   }
 }
 
-function columnText(column: ShownColumn, row: Row, now: number, contextName: (row: Row) => string): string {
+function columnText(column: DisplayColumn, row: Row, now: number, contextName: (row: Row) => string): string {
   switch (column.type) {
     case 'name':
       return row.deleting ? `${row.name} (▲ Terminating)` : row.name
@@ -199,12 +203,12 @@ function columnText(column: ShownColumn, row: Row, now: number, contextName: (ro
       return `${contextName(row)}  `
     case 'cell':
       if (column.showsHealth && row.health !== undefined) return healthCellText(row, column)
-      return roomyText(row.cells[column.index], now, column.isDate)
+      return getSizingText(row.cells[column.index], now, column.isDate)
   }
 }
 
 // Measures ages as `9m59s` to reserve space for longer values.
-function roomyText(cell: Cell | undefined, now: number, isDate = false): string {
+function getSizingText(cell: Cell | undefined, now: number, isDate = false): string {
   if (typeof cell === 'object' && cell !== null) return `${cell.prefix}9m59s${cell.suffix}`
   return cellText(cell, now, isDate)
 }

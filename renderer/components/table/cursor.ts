@@ -11,7 +11,7 @@ export interface Cursor {
 }
 
 /** The subset of a keyboard or mouse event that the cursor uses. */
-export interface Press {
+export interface CursorEvent {
   readonly key?: string
   readonly button?: number
   readonly altKey: boolean
@@ -20,14 +20,14 @@ export interface Press {
   readonly shiftKey: boolean
 }
 
-export type Outcome =
+export type CursorResult =
   | { readonly type: 'nothing' }
   | { readonly type: 'marked' }
   | { readonly type: 'moved'; readonly to: number }
   | { readonly type: 'opened'; readonly row: Row }
 
-const nothing: Outcome = { type: 'nothing' }
-const marked: Outcome = { type: 'marked' }
+const unhandled: CursorResult = { type: 'nothing' }
+const handled: CursorResult = { type: 'marked' }
 const noKeys: ReadonlySet<string> = new Set()
 
 /**
@@ -46,73 +46,77 @@ export class TableCursor {
   }
 
   /** Returns -1 if no row is active. */
-  indexIn(snapshot: TableSnapshot): number {
+  getActiveIndex(snapshot: TableSnapshot): number {
     if (this.#index < 0 || snapshot.matching === 0) return -1
-    const limited = Math.min(this.#index, snapshot.matching - 1)
-    if (this.#key === null || rowAt(snapshot, limited)?.key === this.#key) return limited
-    const place = snapshot.rows.findIndex(row => row?.key === this.#key)
-    return place < 0 ? limited : snapshot.start + place
+    const clamped = Math.min(this.#index, snapshot.matching - 1)
+    if (this.#key === null || rowAt(snapshot, clamped)?.key === this.#key) return clamped
+    const offset = snapshot.rows.findIndex(row => row?.key === this.#key)
+    return offset < 0 ? clamped : snapshot.start + offset
   }
 
-  rowIn(snapshot: TableSnapshot): Row | undefined {
-    const index = this.indexIn(snapshot)
+  getActiveRow(snapshot: TableSnapshot): Row | undefined {
+    const index = this.getActiveIndex(snapshot)
     return index < 0 ? undefined : rowAt(snapshot, index)
   }
 
   /** @param pageSize The number of rows that Page Up and Page Down move. */
-  press(press: Press & { readonly key: string }, snapshot: TableSnapshot, page: number): Outcome {
-    const isAll = isChord(press) && shortcutKey(press) === 'a'
-    const command = commandOf(press)
-    const row = this.rowIn(snapshot)
-    if (isAll) this.#selected = keysBetween(snapshot, 0, snapshot.matching - 1)
+  handleKey(
+    event: CursorEvent & { readonly key: string },
+    snapshot: TableSnapshot,
+    pageSize: number,
+  ): CursorResult {
+    const isSelectAll = hasCtrlOrMeta(event) && shortcutKey(event) === 'a'
+    const command = commandOf(event)
+    const row = this.getActiveRow(snapshot)
+    if (isSelectAll) this.#selected = keysBetween(snapshot, 0, snapshot.matching - 1)
     else if (command === ' ' && row !== undefined) this.#toggle(row.key)
     else if (command === 'Enter' && row !== undefined) return { type: 'opened', row }
     else if (command === 'Escape' && this.#selected.size > 0) this.#selected = noKeys
     else {
-      const target = targetOf(command, this.indexIn(snapshot), page, snapshot.matching)
-      if (target === null) return nothing
-      return this.#moveTo(target, press.shiftKey && command === press.key, snapshot)
+      const target = getTargetIndex(command, this.getActiveIndex(snapshot), pageSize, snapshot.matching)
+      if (target === null) return unhandled
+      return this.#moveTo(target, event.shiftKey && command === event.key, snapshot)
     }
-    return marked
+    return handled
   }
 
-  pressRow(index: number, press: Press, snapshot: TableSnapshot): Outcome {
+  handleClick(index: number, event: CursorEvent, snapshot: TableSnapshot): CursorResult {
     const key = rowAt(snapshot, index)?.key
-    if ((press.button !== 0 && press.button !== 2) || key === undefined) return nothing
+    if ((event.button !== 0 && event.button !== 2) || key === undefined) return unhandled
     // Right-clicking a selected row keeps the selection.
-    if (press.button === 2) this.#selected = this.#selected.has(key) ? this.#selected : noKeys
-    else if (isChord(press)) this.#toggle(key)
-    else if (press.shiftKey) this.#selected = keysBetween(snapshot, this.#anchor, index)
+    if (event.button === 2) this.#selected = this.#selected.has(key) ? this.#selected : noKeys
+    else if (hasCtrlOrMeta(event)) this.#toggle(key)
+    else if (event.shiftKey) this.#selected = keysBetween(snapshot, this.#anchor, index)
     else this.#selected = noKeys
     this.#index = index
     this.#key = key
-    if (!press.shiftKey) this.#anchor = index
-    return marked
+    if (!event.shiftKey) this.#anchor = index
+    return handled
   }
 
   /** Activates the first row if none is active, so that focus is visible. */
-  focus(snapshot: TableSnapshot): Outcome {
-    if (this.indexIn(snapshot) >= 0 || snapshot.matching === 0) return nothing
+  focus(snapshot: TableSnapshot): CursorResult {
+    if (this.getActiveIndex(snapshot) >= 0 || snapshot.matching === 0) return unhandled
     this.#index = 0
     this.#key = rowAt(snapshot, 0)?.key ?? null
     this.#anchor = 0
-    return marked
+    return handled
   }
 
   /** Makes the row with this key active, if it is loaded. */
-  reveal(key: string, snapshot: TableSnapshot): Outcome {
+  reveal(key: string, snapshot: TableSnapshot): CursorResult {
     const index = snapshot.rows.findIndex(row => row?.key === key)
-    return index < 0 ? nothing : this.#moveTo(snapshot.start + index, false, snapshot)
+    return index < 0 ? unhandled : this.#moveTo(snapshot.start + index, false, snapshot)
   }
 
   clearSelection(): void {
     this.#selected = noKeys
   }
 
-  #moveTo(wanted: number, isExtending: boolean, snapshot: TableSnapshot): Outcome {
+  #moveTo(index: number, isExtending: boolean, snapshot: TableSnapshot): CursorResult {
     // Report the key as handled so that it does not scroll the page.
-    if (snapshot.matching === 0) return marked
-    const next = Math.min(snapshot.matching - 1, Math.max(0, wanted))
+    if (snapshot.matching === 0) return handled
+    const next = Math.min(snapshot.matching - 1, Math.max(0, index))
     if (isExtending) this.#selected = keysBetween(snapshot, this.#anchor, next)
     else this.#anchor = next
     this.#index = next
@@ -127,12 +131,17 @@ export class TableCursor {
   }
 }
 
-function isChord(press: Press): boolean {
-  return press.ctrlKey || press.metaKey
+function hasCtrlOrMeta(event: CursorEvent): boolean {
+  return event.ctrlKey || event.metaKey
 }
 
 /** Returns the row index that a navigation key moves to. Null for other keys. */
-export function targetOf(key: string, index: number, pageSize: number, matching: number): number | null {
+export function getTargetIndex(
+  key: string,
+  index: number,
+  pageSize: number,
+  rowCount: number,
+): number | null {
   switch (key) {
     case 'ArrowDown':
     case 'nextRow':
@@ -149,7 +158,7 @@ export function targetOf(key: string, index: number, pageSize: number, matching:
       return 0
     case 'End':
     case 'lastRow':
-      return matching - 1
+      return rowCount - 1
     default:
       return null
   }

@@ -1,17 +1,17 @@
 import type { ReactNode } from 'react'
 import type { Meaning } from '#renderer/components/ui/index.ts'
 import type { Cell, Row } from '#shared/ipc/index.ts'
-import { healthMeaning, statusWordMeaning } from '#shared/kinds/index.ts'
+import { healthMeaning, statusTextMeaning } from '#shared/kinds/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { healthCellText, isStatusColumn, type ShownColumn } from './columns.ts'
-import type { CellFigure, RowFigures } from './figures.ts'
+import { type DisplayColumn, healthCellText, isStatusColumn } from './columns.ts'
+import type { CellMetric, RowMetrics } from './figures.ts'
 
 /** The minimal data needed to render one cell. */
-export type Drawing =
+export type CellModel =
   | { readonly type: 'text'; readonly text: string; readonly isFaint: boolean }
   | { readonly type: 'chip'; readonly text: string; readonly meaning: Meaning }
   | { readonly type: 'name'; readonly text: string; readonly isDeleting: boolean }
-  | { readonly type: 'context'; readonly id: string; readonly text: string; readonly colour: number }
+  | { readonly type: 'context'; readonly id: string; readonly text: string; readonly color: number }
   /** `head` is followed by dimmed text that starts at `tail`, as in `3 (5m ago)`. */
   | {
       readonly type: 'age'
@@ -21,70 +21,80 @@ export type Drawing =
       readonly suffix: string
     }
   /** The metric is undefined if there is no data. */
-  | { readonly type: 'figure'; readonly figure: CellFigure | undefined }
+  | { readonly type: 'figure'; readonly metric: CellMetric | undefined }
   /** Rendered by the caller's `renderCell`. */
   | { readonly type: 'own'; readonly node: ReactNode }
 
-export interface RowLooks {
-  readonly columns: readonly ShownColumn[]
+export interface RowRenderOptions {
+  readonly columns: readonly DisplayColumn[]
   readonly contextName: (row: Row) => string
-  readonly contextColour: (row: Row) => number
+  readonly contextColor: (row: Row) => number
   /** Renders a custom cell. Return undefined for the default rendering. */
-  readonly renderCell?: ((row: Row, column: ShownColumn) => ReactNode | undefined) | undefined
+  readonly renderCell?: ((row: Row, column: DisplayColumn) => ReactNode | undefined) | undefined
   /** The data source for metric columns. */
-  readonly figures?: RowFigures | undefined
+  readonly metrics?: RowMetrics | undefined
 }
 
 /** Longer than the widest column can show, but short enough to lay out thousands of cells. */
-const mostText = 1000
+const maxTextLength = 1000
 
 /** Truncates long text and makes invisible characters visible. */
-function drawn(text: string): string {
-  return visibleText(text.length > mostText ? `${text.slice(0, mostText)}…` : text)
+function toDisplayText(text: string): string {
+  return visibleText(text.length > maxTextLength ? `${text.slice(0, maxTextLength)}…` : text)
 }
 
-const nothing: Drawing = { type: 'text', text: '', isFaint: false }
+const emptyCell: CellModel = { type: 'text', text: '', isFaint: false }
 
 /** Returns an empty cell if the row has not loaded yet. */
-export function drawingOf(row: Row | undefined, column: ShownColumn, looks: RowLooks): Drawing {
-  if (row === undefined) return nothing
-  const node = looks.renderCell?.(row, column)
+export function getCellModel(
+  row: Row | undefined,
+  column: DisplayColumn,
+  options: RowRenderOptions,
+): CellModel {
+  if (row === undefined) return emptyCell
+  const node = options.renderCell?.(row, column)
   if (node !== undefined) return { type: 'own', node }
   switch (column.type) {
     case 'name':
-      return { type: 'name', text: drawn(row.name), isDeleting: row.deleting }
+      return { type: 'name', text: toDisplayText(row.name), isDeleting: row.deleting }
     case 'namespace':
-      return { type: 'text', text: drawn(row.namespace), isFaint: false }
+      return { type: 'text', text: toDisplayText(row.namespace), isFaint: false }
     case 'context':
       return {
         type: 'context',
         id: row.context,
-        text: drawn(looks.contextName(row)),
-        colour: looks.contextColour(row),
+        text: toDisplayText(options.contextName(row)),
+        color: options.contextColor(row),
       }
     case 'figure':
-      return { type: 'figure', figure: looks.figures?.of(row, column.name) }
+      return { type: 'figure', metric: options.metrics?.get(row, column.name) }
     case 'cell': {
       const meaning = column.showsHealth ? healthMeaning(row.health?.state ?? null) : null
-      if (meaning !== null) return { type: 'chip', text: drawn(healthCellText(row, column)), meaning }
-      return cellDrawing(row.cells[column.index], column.name, column.isDate ?? false)
+      if (meaning !== null) return { type: 'chip', text: toDisplayText(healthCellText(row, column)), meaning }
+      return getValueModel(row.cells[column.index], column.name, column.isDate ?? false)
     }
   }
 }
 
-function cellDrawing(cell: Cell | undefined, column: string, isDate: boolean): Drawing {
-  if (cell === null || cell === undefined || cell === '') return nothing
-  if (typeof cell === 'object') return ageDrawing(cell.prefix, cell.since, cell.suffix)
-  if (isDate && typeof cell === 'number') return ageDrawing('', cell, '')
+function getValueModel(cell: Cell | undefined, column: string, isDate: boolean): CellModel {
+  if (cell === null || cell === undefined || cell === '') return emptyCell
+  if (typeof cell === 'object') return getAgeModel(cell.prefix, cell.since, cell.suffix)
+  if (isDate && typeof cell === 'number') return getAgeModel('', cell, '')
   const text = String(cell)
-  const meaning = isStatusColumn(column) ? statusWordMeaning(text) : null
-  if (meaning !== null) return { type: 'chip', text: drawn(text), meaning }
-  return { type: 'text', text: drawn(text), isFaint: text === '<none>' || text === '<unset>' }
+  const meaning = isStatusColumn(column) ? statusTextMeaning(text) : null
+  if (meaning !== null) return { type: 'chip', text: toDisplayText(text), meaning }
+  return { type: 'text', text: toDisplayText(text), isFaint: text === '<none>' || text === '<unset>' }
 }
 
-function ageDrawing(prefix: string, since: number, suffix: string): Drawing {
-  const bracket = prefix.lastIndexOf('(')
-  const head = bracket < 0 ? prefix : prefix.slice(0, bracket)
-  const tail = bracket < 0 ? '' : prefix.slice(bracket)
-  return { type: 'age', head: drawn(head), tail: drawn(tail), since, suffix: drawn(suffix) }
+function getAgeModel(prefix: string, since: number, suffix: string): CellModel {
+  const parenIndex = prefix.lastIndexOf('(')
+  const head = parenIndex < 0 ? prefix : prefix.slice(0, parenIndex)
+  const tail = parenIndex < 0 ? '' : prefix.slice(parenIndex)
+  return {
+    type: 'age',
+    head: toDisplayText(head),
+    tail: toDisplayText(tail),
+    since,
+    suffix: toDisplayText(suffix),
+  }
 }

@@ -1,19 +1,21 @@
 import { describe, expect, it } from 'vitest'
-import type { ShownColumn } from './columns.ts'
-import { pageOf, placeColumns, rowsAt, scrollShowing } from './layout.ts'
+import type { DisplayColumn } from './columns.ts'
+import { getPageSize, getScrollTopForRow, getVisibleRange, layOutColumns } from './layout.ts'
 
-const columns: readonly ShownColumn[] = [
+const columns: readonly DisplayColumn[] = [
   { type: 'namespace', name: 'Namespace', description: '' },
   { type: 'name', name: 'Name', description: '' },
   { type: 'cell', name: 'Ready', description: '', index: 2, isNumber: false },
 ]
-const fitted = new Map([
+const contentWidths = new Map([
   ['Namespace', 100],
   ['Name', 200],
   ['Ready', 100],
 ])
-const widthsIn = (room: number, chosen: Readonly<Record<string, number>> = {}) =>
-  placeColumns(columns, fitted, new Map(Object.entries(chosen)), room).places.map(({ width }) => width)
+const computeWidths = (availableWidth: number, userWidths: Readonly<Record<string, number>> = {}) =>
+  layOutColumns(columns, contentWidths, new Map(Object.entries(userWidths)), availableWidth).positions.map(
+    ({ width }) => width,
+  )
 
 describe('layOutColumns', () => {
   it.each([
@@ -29,12 +31,12 @@ describe('layOutColumns', () => {
       { Namespace: 90, Name: 300, Ready: 60 },
       [90, 300, 60],
     ],
-  ])('%s', (_rule, room, chosen, widths) => {
-    expect(widthsIn(room, chosen)).toEqual(widths)
+  ])('%s', (_rule, availableWidth, userWidths, widths) => {
+    expect(computeWidths(availableWidth, userWidths)).toEqual(widths)
   })
 
   it('shrinks text columns proportionally, but not numbers or statuses', () => {
-    const events: readonly ShownColumn[] = [
+    const events: readonly DisplayColumn[] = [
       { type: 'cell', name: 'Last Seen', description: '', index: 0, isNumber: true },
       { type: 'cell', name: 'Status', description: '', index: 1, isNumber: false },
       { type: 'cell', name: 'Object', description: '', index: 2, isNumber: false },
@@ -46,24 +48,30 @@ describe('layOutColumns', () => {
       ['Object', 230],
       ['Message', 630],
     ])
-    const { places } = placeColumns(events, widths, new Map(), 960)
-    expect(places.map(({ width }) => width)).toEqual([200, 200, 180, 380])
+    const { positions } = layOutColumns(events, widths, new Map(), 960)
+    expect(positions.map(({ width }) => width)).toEqual([200, 200, 180, 380])
   })
 
   it('does not shrink short names to make room for a message', () => {
-    const message: ShownColumn = { type: 'cell', name: 'Message', description: '', index: 0, isNumber: false }
+    const message: DisplayColumn = {
+      type: 'cell',
+      name: 'Message',
+      description: '',
+      index: 0,
+      isNumber: false,
+    }
     const widths = new Map(Object.entries({ Name: 90, Message: 600 }))
-    const { places } = placeColumns([columns[1]!, message], widths, new Map(), 500)
-    expect(places.map(({ width }) => width)).toEqual([90, 410])
+    const { positions } = layOutColumns([columns[1]!, message], widths, new Map(), 500)
+    expect(positions.map(({ width }) => width)).toEqual([90, 410])
   })
 
   it('positions columns contiguously on whole pixels', () => {
-    const { places, width } = placeColumns(columns, fitted, new Map(), 777)
+    const { positions, width } = layOutColumns(columns, contentWidths, new Map(), 777)
     let left = 0
-    for (const place of places) {
-      expect(place.left).toBe(left)
-      expect(Number.isInteger(place.width)).toBe(true)
-      left += place.width
+    for (const position of positions) {
+      expect(position.left).toBe(left)
+      expect(Number.isInteger(position.width)).toBe(true)
+      left += position.width
     }
     expect(left).toBe(width)
     expect(width).toBe(777)
@@ -76,19 +84,19 @@ it.each([
   [2600, 100, { first: 96, last: 100 }],
   [2600, 0, { first: 0, last: 0 }],
   [2600, 50, { first: 50, last: 50 }],
-])('renders the visible rows plus overscan at offset %d with %d rows', (top, matching, range) => {
-  expect(rowsAt(top, 676, 26, matching)).toEqual(range)
+])('renders the visible rows plus overscan at offset %d with %d rows', (top, rowCount, range) => {
+  expect(getVisibleRange(top, 676, 26, rowCount)).toEqual(range)
 })
 
 it('pages by the number of rows below the header, minus one', () => {
-  expect(pageOf(676, 26)).toBe(24)
-  expect(pageOf(10, 26)).toBe(1)
+  expect(getPageSize(676, 26)).toBe(24)
+  expect(getPageSize(10, 26)).toBe(1)
 })
 
 it.each([
   ['aligns a row above the viewport with the header', 10, 520, 260],
   ['aligns a row below the viewport with the bottom edge', 50, 520, 52 * 26 - 676],
   ['does not scroll for a visible row', 30, 520, 520],
-])('%s', (_rule, index, top, wanted) => {
-  expect(scrollShowing(index, top, 676, 26)).toBe(wanted)
+])('%s', (_rule, index, top, expected) => {
+  expect(getScrollTopForRow(index, top, 676, 26)).toBe(expected)
 })

@@ -3,81 +3,81 @@ import type { Clock } from '#shared/async/index.ts'
 import { RowFeed } from './liveRows.ts'
 import { emptySnapshot, type TableSnapshot } from './snapshot.ts'
 
-function standingClock() {
+function createFakeClock() {
   let now = 0
   let dateOffset = 0
-  let due: { at: number; run: () => void } | null = null
+  let pending: { at: number; run: () => void } | null = null
   const clock: Clock = {
     now: () => now + dateOffset,
     elapsed: () => now,
     after: (milliseconds, run) => {
-      due = { at: now + milliseconds, run }
-      return { cancel: () => (due = null) }
+      pending = { at: now + milliseconds, run }
+      return { cancel: () => (pending = null) }
     },
   }
-  const pass = (milliseconds: number): void => {
+  const advance = (milliseconds: number): void => {
     now += milliseconds
-    const next = due
+    const next = pending
     if (next !== null && next.at <= now) {
-      due = null
+      pending = null
       next.run()
     }
   }
-  const setDate = (by: number): void => {
-    dateOffset += by
+  const shiftDate = (offsetMs: number): void => {
+    dateOffset += offsetMs
   }
-  return { clock, pass, setDate }
+  return { clock, advance, shiftDate }
 }
 
-function following() {
-  const told: TableSnapshot[] = []
-  const { clock, pass, setDate } = standingClock()
-  const feed = new RowFeed(emptySnapshot, clock, snapshot => told.push(snapshot))
-  let drawn = 0
-  feed.subscribe(() => drawn++)
-  const set = (matching: number): void => feed.set({ ...emptySnapshot, isKnown: true, matching, total: 9 })
-  return { told, feed, set, pass, setDate, drawn: () => drawn }
+function setup() {
+  const emitted: TableSnapshot[] = []
+  const { clock, advance, shiftDate } = createFakeClock()
+  const feed = new RowFeed(emptySnapshot, clock, snapshot => emitted.push(snapshot))
+  let renderCount = 0
+  feed.subscribe(() => renderCount++)
+  const set = (matching: number): void => feed.set({ ...emptySnapshot, isLoaded: true, matching, total: 9 })
+  return { emitted, feed, set, advance, shiftDate, getRenderCount: () => renderCount }
 }
 
 it('notifies subscribers of every change but throttles onChange', () => {
-  const { told, set, pass, drawn } = following()
+  const { emitted, set, advance, getRenderCount } = setup()
   for (let count = 1; count <= 100; count++) {
     set(count)
-    pass(10)
+    advance(10)
   }
-  expect(drawn()).toBe(100)
-  expect(told.length).toBeLessThanOrEqual(5)
+  expect(getRenderCount()).toBe(100)
+  expect(emitted.length).toBeLessThanOrEqual(5)
 })
 
 it('keeps the same rate after the system clock is set back', () => {
-  const { told, set, pass, setDate } = following()
+  const { emitted, set, advance, shiftDate } = setup()
   set(1)
-  setDate(-3_600_000)
-  const before = told.length
+  shiftDate(-3_600_000)
+  const before = emitted.length
   for (let count = 2; count < 12; count++) {
     set(count)
-    pass(250)
+    advance(250)
   }
-  expect(told.length - before).toBe(10)
+  expect(emitted.length - before).toBe(10)
 })
 
 it('emits the final count after the throttle interval', () => {
-  const { told, set, pass } = following()
+  const { emitted, set, advance } = setup()
   set(1)
   set(2)
   set(3)
-  pass(250)
-  expect(told.at(-1)?.matching).toBe(3)
+  advance(250)
+  expect(emitted.at(-1)?.matching).toBe(3)
 })
 
 it('emits significant changes immediately', () => {
-  const { told, set, feed } = following()
+  const { emitted, set, feed } = setup()
   set(1)
   set(0)
   set(5)
   feed.set({ ...feed.current, columns: [] })
   feed.set({ ...feed.current, error: { kind: 'invalid', message: 'no' } })
-  expect(told.map(({ matching, error }) => [matching, error === null])).toEqual([
+  expect(emitted.map(({ matching, error }) => [matching, error === null])).toEqual([
     [1, true],
     [0, true],
     [5, true],
@@ -87,8 +87,8 @@ it('emits significant changes immediately', () => {
 })
 
 it('exposes the latest rows through each emitted snapshot', () => {
-  const { told, set, feed } = following()
+  const { emitted, set, feed } = setup()
   set(1)
   set(2)
-  expect(told[0]?.live?.current).toBe(feed.current)
+  expect(emitted[0]?.live?.current).toBe(feed.current)
 })

@@ -1,7 +1,7 @@
 import type { Clock, Timer } from '#shared/async/index.ts'
 import type { LiveRows, TableSnapshot } from './snapshot.ts'
 
-const pace = 250
+const throttleMs = 250
 
 /**
  * Delivers every row update to subscribers, but throttles `onChange` so that a busy list does not constantly
@@ -9,18 +9,18 @@ const pace = 250
  */
 export class RowFeed implements LiveRows {
   readonly #clock: Clock
-  readonly #tell: (snapshot: TableSnapshot) => void
+  readonly #onChange: (snapshot: TableSnapshot) => void
   readonly #listeners = new Set<() => void>()
   #current: TableSnapshot
-  #told: TableSnapshot
-  #toldAt = Number.NEGATIVE_INFINITY
+  #lastEmitted: TableSnapshot
+  #lastEmittedAt = Number.NEGATIVE_INFINITY
   #timer: Timer | null = null
 
-  constructor(empty: TableSnapshot, clock: Clock, tell: (snapshot: TableSnapshot) => void) {
+  constructor(empty: TableSnapshot, clock: Clock, onChange: (snapshot: TableSnapshot) => void) {
     this.#clock = clock
-    this.#tell = tell
+    this.#onChange = onChange
     this.#current = { ...empty, live: this }
-    this.#told = this.#current
+    this.#lastEmitted = this.#current
   }
 
   get current(): TableSnapshot {
@@ -35,9 +35,9 @@ export class RowFeed implements LiveRows {
   set(next: TableSnapshot): void {
     this.#current = { ...next, live: this }
     for (const listener of [...this.#listeners]) listener()
-    const wait = this.#toldAt + pace - this.#clock.elapsed()
-    if (wait <= 0 || matters(this.#told, next)) this.#tellNow()
-    else this.#timer ??= this.#clock.after(wait, () => this.#tellNow())
+    const waitMs = this.#lastEmittedAt + throttleMs - this.#clock.elapsed()
+    if (waitMs <= 0 || isSignificantChange(this.#lastEmitted, next)) this.#emit()
+    else this.#timer ??= this.#clock.after(waitMs, () => this.#emit())
   }
 
   close(): void {
@@ -45,21 +45,21 @@ export class RowFeed implements LiveRows {
     this.#timer = null
   }
 
-  #tellNow(): void {
+  #emit(): void {
     this.close()
-    this.#told = this.#current
-    this.#toldAt = this.#clock.elapsed()
-    this.#tell(this.#current)
+    this.#lastEmitted = this.#current
+    this.#lastEmittedAt = this.#clock.elapsed()
+    this.#onChange(this.#current)
   }
 }
 
-function matters(told: TableSnapshot, next: TableSnapshot): boolean {
+function isSignificantChange(previous: TableSnapshot, next: TableSnapshot): boolean {
   return (
-    told.columns !== next.columns ||
-    told.isKnown !== next.isKnown ||
-    told.error !== next.error ||
-    (told.matching === 0) !== (next.matching === 0) ||
-    told.sources.length !== next.sources.length ||
-    told.sources.some((source, index) => source.status.phase !== next.sources[index]?.status.phase)
+    previous.columns !== next.columns ||
+    previous.isLoaded !== next.isLoaded ||
+    previous.error !== next.error ||
+    (previous.matching === 0) !== (next.matching === 0) ||
+    previous.sources.length !== next.sources.length ||
+    previous.sources.some((source, index) => source.status.phase !== next.sources[index]?.status.phase)
   )
 }

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { areSameCells, keyOfPlace, type OwnCell } from './ownCells.ts'
+import { areSameCells, type CustomCell, getContainerKey } from './ownCells.ts'
 
 const [first, second] = [{}, {}] as HTMLElement[] as [HTMLElement, HTMLElement]
-const cell = (place: HTMLElement, node: string): OwnCell => ({ place, node })
+const cell = (container: HTMLElement, node: string): CustomCell => ({ container, node })
 
 it.each([
   ['empty lists', [], [], true],
@@ -11,12 +11,12 @@ it.each([
   ['the same content in different containers', [cell(first, 'a')], [cell(second, 'a')], false],
   ['swapped containers', [cell(first, 'a'), cell(second, 'a')], [cell(second, 'a'), cell(first, 'a')], false],
   ['lists of different lengths', [cell(first, 'a')], [cell(first, 'a'), cell(second, 'b')], false],
-])('compares %s', (_what, a, b, isSame) => {
+])('compares %s', (_name, a, b, isSame) => {
   expect(areSameCells(a, b)).toBe(isSame)
   expect(areSameCells(b, a)).toBe(isSame)
 })
 
 it('gives each container a stable, unique key', () => {
-  expect(keyOfPlace(first)).toBe(keyOfPlace(first))
-  expect(keyOfPlace(first)).not.toBe(keyOfPlace(second))
+  expect(getContainerKey(first)).toBe(getContainerKey(first))
+  expect(getContainerKey(first)).not.toBe(getContainerKey(second))
 })

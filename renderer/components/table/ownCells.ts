@@ -1,25 +1,25 @@
 import type { ReactNode } from 'react'
 
 /** Custom cell content and the element to render it into. */
-export interface OwnCell {
-  readonly place: HTMLElement
+export interface CustomCell {
+  readonly container: HTMLElement
   readonly node: ReactNode
 }
 
 /** Compares containers as well as content, because content can move with its row. */
-export function areSameCells(a: readonly OwnCell[], b: readonly OwnCell[]): boolean {
+export function areSameCells(a: readonly CustomCell[], b: readonly CustomCell[]): boolean {
   return (
     a.length === b.length &&
-    a.every(({ node, place }, index) => node === b[index]?.node && place === b[index]?.place)
+    a.every(({ node, container }, index) => node === b[index]?.node && container === b[index]?.container)
   )
 }
 
 const keys = new WeakMap<HTMLElement, string>()
-let given = 0
+let lastId = 0
 
 /** Returns a stable React key for a container, so that its content keeps its state. */
-export function keyOfPlace(place: HTMLElement): string {
-  const key = keys.get(place) ?? String(++given)
-  keys.set(place, key)
+export function getContainerKey(container: HTMLElement): string {
+  const key = keys.get(container) ?? String(++lastId)
+  keys.set(container, key)
   return key
 }

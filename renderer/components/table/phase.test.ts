@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { SourcePhase, SourceStatus } from '#shared/ipc/index.ts'
-import { livenessOf, noticesOf, progressText } from './phase.ts'
+import { formatProgress, getLiveness, getNotices } from './phase.ts'
 
 const error = { kind: 'denied', message: 'User "dev" may not list pods in the cluster.' } as const
 const source = (status: SourcePhase, namespace = '', context = 'c'): SourceStatus => ({
@@ -19,41 +19,41 @@ describe('getLiveness', () => {
     [[{ phase: 'live' }, { phase: 'denied', error, readableNamespaces: [] }], 'partial'],
     [[{ phase: 'denied', error, readableNamespaces: [] }], 'absent'],
   ] as const)('%j is %s', (phases, state) => {
-    expect(livenessOf(phases.map(phase => source(phase))).state).toBe(state)
+    expect(getLiveness(phases.map(phase => source(phase))).state).toBe(state)
   })
 
   it('uses the time of the oldest stale source', () => {
     const stale = (since: number) => source({ phase: 'stale', since, reason: error, retryAt: null })
-    expect(livenessOf([stale(9), stale(3), stale(7)])).toMatchObject({ since: 3 })
+    expect(getLiveness([stale(9), stale(3), stale(7)])).toMatchObject({ since: 3 })
   })
 
   it('reports the age of the oldest rows retained from unavailable sources', () => {
     const needsLogin = (since?: number) =>
       source({ phase: 'loginNeeded', error, ...(since === undefined ? {} : { since }) })
-    expect(livenessOf([needsLogin(9), needsLogin(4)])).toEqual({ state: 'absent', since: 4 })
-    expect(livenessOf([needsLogin()])).toEqual({ state: 'absent' })
-    expect(noticesOf([needsLogin(4)], 'pods')[0]?.detail).toBe(
+    expect(getLiveness([needsLogin(9), needsLogin(4)])).toEqual({ state: 'absent', since: 4 })
+    expect(getLiveness([needsLogin()])).toEqual({ state: 'absent' })
+    expect(getNotices([needsLogin(4)], 'pods')[0]?.detail).toBe(
       `${error.message} These rows may be out of date.`,
     )
-    expect(noticesOf([needsLogin()], 'pods')[0]?.detail).toBe(error.message)
+    expect(getNotices([needsLogin()], 'pods')[0]?.detail).toBe(error.message)
   })
 
   it('sums progress and has no total while one is unknown', () => {
     const loading = (received: number, total: number | null) => source({ phase: 'loading', received, total })
-    expect(livenessOf([loading(5, 10), loading(1, 2)])).toMatchObject({ received: 6, total: 12 })
-    expect(livenessOf([loading(5, 10), loading(1, null)])).toMatchObject({ received: 6, total: null })
+    expect(getLiveness([loading(5, 10), loading(1, 2)])).toMatchObject({ received: 6, total: 12 })
+    expect(getLiveness([loading(5, 10), loading(1, null)])).toMatchObject({ received: 6, total: null })
   })
 })
 
 it('formats progress with the total if it is known', () => {
-  expect(progressText(4500, 10_231)).toMatch(/4.500 of 10.231/)
-  expect(progressText(12, null)).toBe('12')
-  expect(progressText(12, 10)).toBe('12 of 12')
+  expect(formatProgress(4500, 10_231)).toMatch(/4.500 of 10.231/)
+  expect(formatProgress(12, null)).toBe('12')
+  expect(formatProgress(12, 10)).toBe('12 of 12')
 })
 
 describe('getNotices', () => {
   it('names the kind and scope of a denial and lists readable namespaces', () => {
-    const [notice] = noticesOf([source({ phase: 'denied', error, readableNamespaces: ['shop'] })], 'pods')
+    const [notice] = getNotices([source({ phase: 'denied', error, readableNamespaces: ['shop'] })], 'pods')
     expect(notice).toMatchObject({
       meaning: 'unknown',
       title: 'No permission to list pods in all namespaces',
@@ -64,12 +64,12 @@ describe('getNotices', () => {
 
   it('merges sources with the same error', () => {
     const failed = { phase: 'failed', error: { kind: 'serverFault', message: 'etcd is down' } } as const
-    const notices = noticesOf([source(failed, '', 'a'), source(failed, '', 'b')], 'pods')
+    const notices = getNotices([source(failed, '', 'a'), source(failed, '', 'b')], 'pods')
     expect(notices).toHaveLength(1)
     expect(notices[0]?.sources.map(({ context }) => context)).toEqual(['a', 'b'])
   })
 
   it('returns no notices for live sources', () => {
-    expect(noticesOf([source({ phase: 'live' })], 'pods')).toEqual([])
+    expect(getNotices([source({ phase: 'live' })], 'pods')).toEqual([])
   })
 })

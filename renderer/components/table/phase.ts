@@ -1,5 +1,5 @@
 import type { Meaning } from '#renderer/components/ui/index.ts'
-import { type AppErrorBody, assertNever, isNotInDump } from '#shared/errors/index.ts'
+import { type AppErrorBody, assertNever, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { SourcePhase, SourceStatus, WatchFallback } from '#shared/ipc/index.ts'
 
 /** The freshness of a list: the worst status among its sources. */
@@ -35,36 +35,36 @@ export interface Notice {
   readonly sources: readonly SourceStatus[]
   readonly canRetry: boolean
   /** The server rejected the request as invalid, usually because of a selector. */
-  readonly isRequestWrong: boolean
+  readonly isInvalidRequest: boolean
 }
 
-export function livenessOf(sources: readonly SourceStatus[]): Liveness {
+export function getLiveness(sources: readonly SourceStatus[]): Liveness {
   const phases = sources.map(source => source.status)
   const stale = oldest(phases.filter(phase => phase.phase === 'stale'))
   if (stale !== undefined)
     return { state: 'stale', since: stale.since, reason: stale.reason, retryAt: stale.retryAt }
   const relisting = phases.filter(phase => phase.phase === 'relisting')
   const relist = oldest(relisting)
-  if (relist !== undefined) return { state: 'relisting', since: relist.since, ...progress(relisting) }
+  if (relist !== undefined) return { state: 'relisting', since: relist.since, ...sumProgress(relisting) }
   const loading = phases.filter(phase => phase.phase === 'loading')
-  if (loading.length > 0) return { state: 'loading', ...progress(loading) }
+  if (loading.length > 0) return { state: 'loading', ...sumProgress(loading) }
   if (phases.some(phase => phase.phase === 'waiting')) return { state: 'waiting' }
-  const fallback = (['polling', 'unconfirmed'] as const).find(one =>
-    phases.some(phase => phase.phase === 'live' && phase.fallback === one),
+  const fallback = (['polling', 'unconfirmed'] as const).find(candidate =>
+    phases.some(phase => phase.phase === 'live' && phase.fallback === candidate),
   )
   if (phases.every(phase => phase.phase === 'live')) return { state: 'live', ...(fallback && { fallback }) }
   if (phases.some(phase => phase.phase === 'live')) return { state: 'partial', ...(fallback && { fallback }) }
-  const kept = oldest(
+  const oldestData = oldest(
     phases.flatMap(phase => ('since' in phase && phase.since !== undefined ? [{ since: phase.since }] : [])),
   )
-  return { state: 'absent', ...kept }
+  return { state: 'absent', ...oldestData }
 }
 
 function oldest<T extends { readonly since: number }>(phases: readonly T[]): T | undefined {
   return phases.reduce<T | undefined>((a, b) => (a === undefined || b.since < a.since ? b : a), undefined)
 }
 
-function progress(phases: readonly { readonly received: number; readonly total: number | null }[]): {
+function sumProgress(phases: readonly { readonly received: number; readonly total: number | null }[]): {
   readonly received: number
   readonly total: number | null
 } {
@@ -76,50 +76,50 @@ function progress(phases: readonly { readonly received: number; readonly total: 
   return { received, total }
 }
 
-const count = new Intl.NumberFormat()
+const numberFormat = new Intl.NumberFormat()
 
 /** `4,500 of 10,231`, or `4,500` while the total is not known. */
-export function progressText(received: number, total: number | null): string {
+export function formatProgress(received: number, total: number | null): string {
   return total === null
-    ? count.format(received)
-    : `${count.format(received)} of ${count.format(Math.max(total, received))}`
+    ? numberFormat.format(received)
+    : `${numberFormat.format(received)} of ${numberFormat.format(Math.max(total, received))}`
 }
 
 /**
  * Returns one notice per distinct problem. Error messages already name the verb, resource and scope.
  * @param plural The kind's plural name, used in titles.
  */
-export function noticesOf(
+export function getNotices(
   sources: readonly SourceStatus[],
   plural: string,
   isNamespaced = true,
 ): readonly Notice[] {
   const notices = new Map<string, Notice>()
   for (const source of sources) {
-    const notice = noticeOf(source, plural, isNamespaced)
+    const notice = toNotice(source, plural, isNamespaced)
     if (notice === null) continue
     const key = `${notice.title} ${notice.detail}`
-    const same = notices.get(key)
+    const existing = notices.get(key)
     notices.set(
       key,
-      same === undefined
+      existing === undefined
         ? notice
         : {
-            ...same,
-            sources: [...same.sources, source],
-            readableNamespaces: [...new Set([...same.readableNamespaces, ...notice.readableNamespaces])],
+            ...existing,
+            sources: [...existing.sources, source],
+            readableNamespaces: [...new Set([...existing.readableNamespaces, ...notice.readableNamespaces])],
           },
     )
   }
   return [...notices.values()]
 }
 
-function noticeOf(source: SourceStatus, plural: string, isNamespaced: boolean): Notice | null {
+function toNotice(source: SourceStatus, plural: string, isNamespaced: boolean): Notice | null {
   const status: SourcePhase = source.status
   switch (status.phase) {
     case 'live':
       if (status.partial === undefined) return null
-      return { ...plain(source, status.partial), meaning: 'unknown', title: 'Incomplete list' }
+      return { ...baseNotice(source, status.partial), meaning: 'unknown', title: 'Incomplete list' }
     case 'waiting':
     case 'loading':
     case 'stale':
@@ -127,29 +127,29 @@ function noticeOf(source: SourceStatus, plural: string, isNamespaced: boolean): 
       return null
     case 'denied':
       return {
-        ...plain(source, status.error),
+        ...baseNotice(source, status.error),
         meaning: 'unknown',
         title: isNamespaced
-          ? `No permission to list ${plural} ${scopeText(source.namespace)}`
+          ? `No permission to list ${plural} ${formatScope(source.namespace)}`
           : `No permission to list ${plural}`,
         readableNamespaces: status.readableNamespaces,
       }
     case 'loginNeeded':
       return {
-        ...plain(source, status.error),
+        ...baseNotice(source, status.error),
         meaning: 'warning',
         title: 'Login required',
         canRetry: true,
       }
     case 'kindGone':
-      if (isNotInDump(status.error))
+      if (isNotInSnapshot(status.error))
         return {
-          ...plain(source, status.error),
+          ...baseNotice(source, status.error),
           meaning: 'unknown',
           title: `The snapshot contains no ${plural}`,
         }
       return {
-        ...plain(source, status.error),
+        ...baseNotice(source, status.error),
         meaning: 'warning',
         title: `This cluster does not serve ${plural}`,
         detail: 'The resource name may be wrong, or its CRD may have been deleted.',
@@ -157,7 +157,7 @@ function noticeOf(source: SourceStatus, plural: string, isNamespaced: boolean): 
       }
     case 'failed':
       return {
-        ...plain(source, status.error),
+        ...baseNotice(source, status.error),
         meaning: 'bad',
         title: `Could not load ${plural}`,
         canRetry: status.error.kind !== 'invalid',
@@ -167,30 +167,30 @@ function noticeOf(source: SourceStatus, plural: string, isNamespaced: boolean): 
   }
 }
 
-function plain(source: SourceStatus, error: AppErrorBody): Notice {
+function baseNotice(source: SourceStatus, error: AppErrorBody): Notice {
   return {
     meaning: 'bad',
     title: '',
-    detail: isOld(source.status)
-      ? `${ended(error.message)} These rows may be out of date.`
-      : ended(error.message),
+    detail: hasStaleRows(source.status)
+      ? `${ensurePeriod(error.message)} These rows may be out of date.`
+      : ensurePeriod(error.message),
     causes: error.causes ?? [],
     readableNamespaces: [],
     sources: [source],
     canRetry: false,
-    isRequestWrong: error.kind === 'invalid' && source.status.phase !== 'live',
+    isInvalidRequest: error.kind === 'invalid' && source.status.phase !== 'live',
   }
 }
 
-function isOld(status: SourcePhase): boolean {
+function hasStaleRows(status: SourcePhase): boolean {
   return 'since' in status && status.since !== undefined
 }
 
-function scopeText(namespace: string): string {
+function formatScope(namespace: string): string {
   return namespace === '' ? 'in all namespaces' : `in namespace ${namespace}`
 }
 
 /** Server messages may lack a final period, which is needed before appending another sentence. */
-export function ended(message: string): string {
+export function ensurePeriod(message: string): string {
   return /[.!?…]$/.test(message.trimEnd()) ? message : `${message}.`
 }

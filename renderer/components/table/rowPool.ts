@@ -1,6 +1,6 @@
-import type { RowLooks } from './drawing.ts'
+import type { RowRenderOptions } from './drawing.ts'
 import type { RowRange } from './layout.ts'
-import { PaintedRow } from './PaintedRow.ts'
+import { RowRenderer } from './PaintedRow.ts'
 
 /**
  * The rendered rows, by index. Recycling rows that scroll out of view is much cheaper than creating new
@@ -8,49 +8,49 @@ import { PaintedRow } from './PaintedRow.ts'
  */
 export class RowPool {
   readonly #body: HTMLElement
-  readonly #shown = new Map<number, PaintedRow>()
-  readonly #rowOf = new WeakMap<Element, PaintedRow>()
+  readonly #byIndex = new Map<number, RowRenderer>()
+  readonly #byElement = new WeakMap<Element, RowRenderer>()
 
   constructor(body: HTMLElement) {
     this.#body = body
   }
 
-  get rows(): Iterable<PaintedRow> {
-    return this.#shown.values()
+  get rows(): Iterable<RowRenderer> {
+    return this.#byIndex.values()
   }
 
-  at(index: number): PaintedRow | undefined {
-    return this.#shown.get(index)
+  at(index: number): RowRenderer | undefined {
+    return this.#byIndex.get(index)
   }
 
-  around(element: Element): PaintedRow | undefined {
-    const found = element.closest('[role="row"]')
-    return found === null ? undefined : this.#rowOf.get(found)
+  findByElement(element: Element): RowRenderer | undefined {
+    const rowElement = element.closest('[role="row"]')
+    return rowElement === null ? undefined : this.#byElement.get(rowElement)
   }
 
   /** Ensures that there is exactly one row for each index in the range. */
-  hold(range: RowRange, looks: RowLooks): void {
-    const free: PaintedRow[] = []
-    for (const [index, row] of this.#shown) {
+  setRange(range: RowRange, options: RowRenderOptions): void {
+    const free: RowRenderer[] = []
+    for (const [index, row] of this.#byIndex) {
       if (index >= range.first && index < range.last) continue
-      this.#shown.delete(index)
+      this.#byIndex.delete(index)
       free.push(row)
     }
     for (let index = range.first; index < range.last; index++) {
-      if (!this.#shown.has(index)) this.#shown.set(index, free.shift() ?? this.#made(looks))
+      if (!this.#byIndex.has(index)) this.#byIndex.set(index, free.shift() ?? this.#createRow(options))
     }
     for (const row of free) row.element.remove()
   }
 
   /** Must be called when the columns change, because rows are built for specific columns. */
   clear(): void {
-    for (const row of this.#shown.values()) row.element.remove()
-    this.#shown.clear()
+    for (const row of this.#byIndex.values()) row.element.remove()
+    this.#byIndex.clear()
   }
 
-  #made(looks: RowLooks): PaintedRow {
-    const row = new PaintedRow(looks)
-    this.#rowOf.set(row.element, row)
+  #createRow(options: RowRenderOptions): RowRenderer {
+    const row = new RowRenderer(options)
+    this.#byElement.set(row.element, row)
     this.#body.append(row.element)
     return row
   }

@@ -14,7 +14,7 @@ export interface TableSnapshot {
   /** Set if the whole view failed, such as for an invalid selector. */
   readonly error: AppErrorBody | null
   /** False before the first frame. */
-  readonly isKnown: boolean
+  readonly isLoaded: boolean
   /** Delivers row updates that bypass React. Absent for static rows. */
   readonly live?: LiveRows
 }
@@ -35,7 +35,7 @@ export const emptySnapshot: TableSnapshot = {
   sources: [],
   changesPerSecond: 0,
   error: null,
-  isKnown: false,
+  isLoaded: false,
 }
 
 /** Returns the row at an absolute index, if it is loaded. */
@@ -44,21 +44,21 @@ export function rowAt(snapshot: TableSnapshot, index: number): Row | undefined {
 }
 
 /** Merges a stream's frames into snapshots. Unchanged rows keep their identity to avoid redraws. */
-export class FrameJoiner {
+export class FrameMerger {
   readonly #rows = new Map<string, Row>()
 
   /** Also call this for outdated frames, because the main process considers their rows sent. */
-  keep(frame: TableFrame): void {
+  cacheRows(frame: TableFrame): void {
     for (const row of frame.rows) {
-      const known = this.#rows.get(row.key)
-      if (known === undefined || !isSameRow(known, row)) this.#rows.set(row.key, row)
+      const cached = this.#rows.get(row.key)
+      if (cached === undefined || !isSameRow(cached, row)) this.#rows.set(row.key, row)
     }
   }
 
-  join(frame: TableFrame, previous: TableSnapshot): TableSnapshot {
-    this.keep(frame)
+  merge(frame: TableFrame, previous: TableSnapshot): TableSnapshot {
+    this.cacheRows(frame)
     const rows = frame.keys.map(key => this.#rows.get(key))
-    this.#forgetBut(frame.keys)
+    this.#retainOnly(frame.keys)
     return {
       columns: sameColumns(frame.columns, previous.columns) ? previous.columns : frame.columns,
       start: frame.start,
@@ -68,7 +68,7 @@ export class FrameJoiner {
       sources: frame.sources,
       changesPerSecond: frame.changesPerSecond,
       error: null,
-      isKnown: true,
+      isLoaded: true,
     }
   }
 
@@ -78,10 +78,10 @@ export class FrameJoiner {
   }
 
   // The main process resends a row when it re-enters the window.
-  #forgetBut(keys: readonly string[]): void {
+  #retainOnly(keys: readonly string[]): void {
     if (this.#rows.size === keys.length) return
-    const wanted = new Set(keys)
-    for (const key of this.#rows.keys()) if (!wanted.has(key)) this.#rows.delete(key)
+    const keySet = new Set(keys)
+    for (const key of this.#rows.keys()) if (!keySet.has(key)) this.#rows.delete(key)
   }
 }
 

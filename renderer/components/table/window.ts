@@ -4,25 +4,25 @@ export interface RowWindow {
 }
 
 /** The number of extra pages to prefetch per side. */
-const ahead = 2
-const smallest = 60
+const prefetchPages = 2
+const minWindowSize = 60
 /** The protocol's limit. */
-const largest = 500
+const maxWindowSize = 500
 
 /**
  * Returns the window to request when rows `first` to `last` (exclusive) are visible. To limit requests, it
  * stays the same until the visible rows approach its edge. A new window extends further in the scroll
  * direction.
  */
-export function planWindow(current: RowWindow, first: number, last: number, matching: number): RowWindow {
+export function planWindow(current: RowWindow, first: number, last: number, rowCount: number): RowWindow {
   const visible = Math.max(1, last - first)
   const margin = Math.ceil(visible / 2)
   const end = current.start + current.count
   const isCovered =
-    (current.start === 0 || current.start <= first - margin) && (end >= matching || end >= last + margin)
-  if (isCovered && current.start <= first && end >= Math.min(last, matching)) return current
-  const count = Math.min(largest, Math.max(smallest, visible * (1 + 2 * ahead)))
+    (current.start === 0 || current.start <= first - margin) && (end >= rowCount || end >= last + margin)
+  if (isCovered && current.start <= first && end >= Math.min(last, rowCount)) return current
+  const count = Math.min(maxWindowSize, Math.max(minWindowSize, visible * (1 + 2 * prefetchPages)))
   const isDownward = first >= current.start
-  const before = Math.floor((count - visible) * (isDownward ? 0.3 : 0.7))
-  return { start: Math.max(0, first - before), count }
+  const rowsBefore = Math.floor((count - visible) * (isDownward ? 0.3 : 0.7))
+  return { start: Math.max(0, first - rowsBefore), count }
 }

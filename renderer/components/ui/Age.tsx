@@ -27,12 +27,12 @@ export function useAge(since: number): string {
 /** A ticking age. One timer serves every age on the page. */
 export function Age({ since }: { readonly since: number }) {
   const text = useAge(since)
-  return <time title={momentText(since)}>{text}</time>
+  return <time title={formatTimestamp(since)}>{text}</time>
 }
 
 /** Local time with its offset, followed by UTC. */
-export function momentText(moment: number): string {
-  const date = new Date(moment)
+export function formatTimestamp(timestamp: number): string {
+  const date = new Date(timestamp)
   if (Number.isNaN(date.getTime())) return ''
   return `${dateFormat.format(date)} (${date.toISOString().replace(/\.\d+Z$/, 'Z')})`
 }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import styles from './Banner.module.css'
-import { MeaningMark } from './MeaningMark.tsx'
+import { StatusIcon } from './MeaningMark.tsx'
 import type { Meaning } from './meaning.ts'
 import { visibleNode } from './visibleNode.ts'
 
@@ -14,7 +14,7 @@ export interface BannerProps {
 export function Banner({ meaning, children, actions }: BannerProps) {
   return (
     <div className={`${styles.banner} ${styles[meaning]}`} role="status">
-      <MeaningMark meaning={meaning} />
+      <StatusIcon meaning={meaning} />
       <div className={styles.text}>{visibleNode(children)}</div>
       {actions ? <div className="wrapping-row">{actions}</div> : null}
     </div>

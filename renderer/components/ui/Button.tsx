@@ -6,7 +6,7 @@ import { KeyHint } from './KeyHint.tsx'
 export interface ButtonProps {
   readonly children: ReactNode
   /** `primary` is for the main action. `quiet` has no border until hovered. */
-  readonly look?: 'plain' | 'primary' | 'quiet'
+  readonly variant?: 'plain' | 'primary' | 'quiet'
   /** Required for icon-only buttons. */
   readonly label?: string | undefined
   /** A shortcut hint shown after the text, such as `y`. */
@@ -21,11 +21,19 @@ export interface ButtonProps {
 }
 
 /** Can be used as the trigger of a menu, popover or tooltip. */
-export function Button({ children, look = 'plain', label, keys, isPressed, onPress, ...rest }: ButtonProps) {
+export function Button({
+  children,
+  variant = 'plain',
+  label,
+  keys,
+  isPressed,
+  onPress,
+  ...rest
+}: ButtonProps) {
   return (
     <AriaButton
       {...rest}
-      className={`${styles.button} ${styles[look]}`}
+      className={`${styles.button} ${styles[variant]}`}
       {...(label === undefined ? {} : { 'aria-label': label })}
       {...(rest.autoFocus === true ? { 'data-takes-focus': '' } : {})}
       {...(isPressed === undefined ? {} : { 'aria-pressed': isPressed })}

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import styles from './Chip.module.css'
-import { MeaningMark } from './MeaningMark.tsx'
+import { StatusIcon } from './MeaningMark.tsx'
 import type { Meaning } from './meaning.ts'
 import { visibleNode } from './visibleNode.ts'
 
@@ -19,7 +19,7 @@ export function Chip({ meaning, children, title }: ChipProps) {
       className={`${styles.chip} ${meaning === undefined ? styles.neutral : styles[meaning]}`}
       title={title}
     >
-      {meaning !== undefined && <MeaningMark meaning={meaning} />}
+      {meaning !== undefined && <StatusIcon meaning={meaning} />}
       <span className={styles.text}>{visibleNode(children)}</span>
     </span>
   )

@@ -1,33 +1,33 @@
 import type { Consequence } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import styles from './Consequences.module.css'
-import { MeaningMark } from './MeaningMark.tsx'
+import { StatusIcon } from './MeaningMark.tsx'
 
-const order = { danger: 0, warning: 1, info: 2 } as const
+const severityOrder = { danger: 0, warning: 1, info: 2 } as const
 /** Objects beyond this count are collapsed. */
-const mostUnfolded = 4
+const maxVisibleRefs = 4
 
 interface ConsequencesProps {
   readonly consequences: readonly Consequence[]
   /** If set, objects are rendered as links. */
-  readonly addressOf?: (ref: ObjectRef) => string
+  readonly getUrl?: (ref: ObjectRef) => string
 }
 
 /** Lists an operation's consequences and the affected objects, most severe first. */
-export function Consequences({ consequences, addressOf }: ConsequencesProps) {
+export function Consequences({ consequences, getUrl }: ConsequencesProps) {
   if (consequences.length === 0) return null
-  const sorted = consequences.toSorted((one, other) => order[one.severity] - order[other.severity])
-  const listOf = (refs: Consequence['refs'], unnamed = 0) => (
+  const sorted = consequences.toSorted((a, b) => severityOrder[a.severity] - severityOrder[b.severity])
+  const renderRefs = (refs: Consequence['refs'], omittedCount = 0) => (
     <ul className={styles.objects}>
       {refs.map(({ kind, ref }) => {
         const name = ref.namespace === '' ? ref.name : `${ref.namespace}/${ref.name}`
         return (
           <li key={`${kind} ${name}`}>
-            {kind} <code>{addressOf ? <a href={addressOf(ref)}>{name}</a> : name}</code>
+            {kind} <code>{getUrl ? <a href={getUrl(ref)}>{name}</a> : name}</code>
           </li>
         )
       })}
-      {unnamed > 0 && <li>{`and ${unnamed.toLocaleString()} more`}</li>}
+      {omittedCount > 0 && <li>{`and ${omittedCount.toLocaleString()} more`}</li>}
     </ul>
   )
   return (
@@ -35,16 +35,19 @@ export function Consequences({ consequences, addressOf }: ConsequencesProps) {
       {sorted.map(({ severity, text, refs, total }) => (
         <li key={JSON.stringify([text, refs[0]])} data-severity={severity}>
           <span className={styles.mark}>
-            {severity === 'info' ? '–' : <MeaningMark meaning={severity === 'danger' ? 'bad' : 'warning'} />}
+            {severity === 'info' ? '–' : <StatusIcon meaning={severity === 'danger' ? 'bad' : 'warning'} />}
           </span>
           <div>
             {text}
             {refs.length > 0 &&
-              listOf(refs.slice(0, mostUnfolded), refs.length > mostUnfolded ? 0 : total - refs.length)}
-            {refs.length > mostUnfolded && (
+              renderRefs(
+                refs.slice(0, maxVisibleRefs),
+                refs.length > maxVisibleRefs ? 0 : total - refs.length,
+              )}
+            {refs.length > maxVisibleRefs && (
               <details>
-                <summary>{`${(total - mostUnfolded).toLocaleString()} more`}</summary>
-                {listOf(refs.slice(mostUnfolded), total - refs.length)}
+                <summary>{`${(total - maxVisibleRefs).toLocaleString()} more`}</summary>
+                {renderRefs(refs.slice(maxVisibleRefs), total - refs.length)}
               </details>
             )}
           </div>

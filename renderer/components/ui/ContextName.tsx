@@ -3,14 +3,14 @@ import styles from './ContextName.module.css'
 
 export interface ContextNameProps {
   /** Null if the context is no longer in any kubeconfig. */
-  readonly entry: { readonly name: string; readonly label: string; readonly colour: number } | null
+  readonly entry: { readonly name: string; readonly label: string; readonly color: number } | null
 }
 
 /** The label and color of a context, with its full name on hover. */
 export function ContextName({ entry }: ContextNameProps) {
   return (
     <span className={styles.context} title={visibleText(entry?.name ?? '')}>
-      <span className={styles.dot} data-context-colour={entry?.colour ?? 11} />
+      <span className={styles.dot} data-context-colour={entry?.color ?? 11} />
       {entry?.label ?? 'Unknown context'}
     </span>
   )

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { Dialog as AriaDialog, Heading, Modal, ModalOverlay } from 'react-aria-components'
 import { Button, type ButtonProps } from './Button.tsx'
 import styles from './Overlay.module.css'
-import { overlayPlace } from './overlayPlace.ts'
+import { getPortalProps } from './overlayPlace.ts'
 
 export interface DialogProps {
   readonly title: string
@@ -11,7 +11,7 @@ export interface DialogProps {
   readonly children: ReactNode
   /** Footer content before the primary button. */
   readonly actions?: ReactNode
-  readonly primary?: Omit<ButtonProps, 'children' | 'look'> & { readonly text: ReactNode }
+  readonly primary?: Omit<ButtonProps, 'children' | 'variant'> & { readonly text: ReactNode }
   readonly isWide?: boolean
 }
 
@@ -28,7 +28,7 @@ export function Dialog({
   const { text, ...button } = primary ?? {}
   return (
     <ModalOverlay
-      {...overlayPlace()}
+      {...getPortalProps()}
       className={styles.backdrop ?? ''}
       isOpen={isOpen}
       isDismissable
@@ -46,7 +46,7 @@ export function Dialog({
             <div className={styles.dialogActions}>
               {actions}
               {primary !== undefined && (
-                <Button look="primary" {...button}>
+                <Button variant="primary" {...button}>
                   {text}
                 </Button>
               )}

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import styles from './EmptyState.module.css'
-import { MeaningMark } from './MeaningMark.tsx'
+import { StatusIcon } from './MeaningMark.tsx'
 import type { Meaning } from './meaning.ts'
 import { visibleNode } from './visibleNode.ts'
 
@@ -17,10 +17,10 @@ export interface EmptyStateProps {
 /** A placeholder for empty, loading, forbidden or failed content. It is a polite live region. */
 export function EmptyState({ title, detail, causes, actions, meaning }: EmptyStateProps) {
   return (
-    <div className={styles.place}>
+    <div className={styles.container}>
       <div className={styles.state} role="status">
         <h2 className={styles.title}>
-          {meaning !== undefined && <MeaningMark meaning={meaning} />}
+          {meaning !== undefined && <StatusIcon meaning={meaning} />}
           {visibleNode(title)}
         </h2>
         {detail !== undefined && <div className={styles.detail}>{visibleNode(detail)}</div>}

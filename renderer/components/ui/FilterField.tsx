@@ -11,19 +11,19 @@ export interface FilterFieldProps {
   readonly onChange: (value: string) => void
   readonly onSubmit?: (() => void) | undefined
   /** Whether `/` focuses this field. Defaults to true. */
-  readonly takesSlash?: boolean
+  readonly hasShortcut?: boolean
   readonly error?: string | undefined
   readonly ref?: Ref<HTMLInputElement>
 }
 
 /** A view's filter. Escape clears it, or blurs it if it is already empty. */
-export function FilterField({ label, value, onChange, takesSlash = true, ...rest }: FilterFieldProps) {
+export function FilterField({ label, value, onChange, hasShortcut = true, ...rest }: FilterFieldProps) {
   const onEscape = () => {
     if (value !== '') onChange('')
     else if (document.activeElement instanceof HTMLElement) document.activeElement.blur()
   }
-  const clear = (
-    <Button look="quiet" label="Clear filter" onPress={() => onChange('')}>
+  const clearButton = (
+    <Button variant="quiet" label="Clear filter" onPress={() => onChange('')}>
       <Icon name="close" />
     </Button>
   )
@@ -36,9 +36,9 @@ export function FilterField({ label, value, onChange, takesSlash = true, ...rest
       value={value}
       onChange={onChange}
       onEscape={onEscape}
-      isFilter={takesSlash}
+      isFilter={hasShortcut}
       before={<Icon name="search" />}
-      after={value !== '' ? clear : takesSlash ? <KeyHint keys="/" /> : undefined}
+      after={value !== '' ? clearButton : hasShortcut ? <KeyHint keys="/" /> : undefined}
     />
   )
 }

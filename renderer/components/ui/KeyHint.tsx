@@ -9,7 +9,7 @@ export function keyLabel(keys: string): string {
 }
 
 /** Maps default keys to the user's bindings. An empty string means the action is unbound. */
-export const ShownKeysContext = createContext<ReadonlyMap<string, string>>(new Map())
+export const KeyOverridesContext = createContext<ReadonlyMap<string, string>>(new Map())
 
 export interface KeyHintProps {
   readonly keys: string
@@ -19,8 +19,8 @@ export interface KeyHintProps {
 
 /** Renders a shortcut as a keycap. Hidden from screen readers, which use the control's own shortcut. */
 export function KeyHint({ keys, isLiteral = false }: KeyHintProps) {
-  const shown = use(ShownKeysContext).get(keys)
-  const text = isLiteral ? keys : (shown ?? keys)
+  const override = use(KeyOverridesContext).get(keys)
+  const text = isLiteral ? keys : (override ?? keys)
   if (text === '') return null
   return (
     <span className={styles.key} aria-hidden="true">

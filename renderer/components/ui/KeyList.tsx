@@ -3,18 +3,18 @@ import { type KeyboardEvent, useEffect, useId, useRef } from 'react'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from './KeyList.module.css'
 
-export interface ListedKey {
+export interface KeyListItem {
   readonly key: string
   /** Secondary text after the name, such as the size. */
   readonly detail: string
   /** The key is marked for removal. */
-  readonly isGone?: boolean
+  readonly isRemoved?: boolean
 }
 
 export interface KeyListProps {
-  readonly keys: readonly ListedKey[]
-  readonly chosen: string | null
-  readonly onChoose: (key: string) => void
+  readonly keys: readonly KeyListItem[]
+  readonly selectedKey: string | null
+  readonly onSelect: (key: string) => void
   /** In pixels. */
   readonly rowHeight: number
   /** Must set the list's height and position. */
@@ -22,10 +22,10 @@ export interface KeyListProps {
 }
 
 /** A virtualized list of ConfigMap or Secret keys, with arrow-key selection. */
-export function KeyList({ keys, chosen, onChoose, rowHeight, className = '' }: KeyListProps) {
+export function KeyList({ keys, selectedKey, onSelect, rowHeight, className = '' }: KeyListProps) {
   const id = useId()
   const scroller = useRef<HTMLDivElement>(null)
-  const index = keys.findIndex(({ key }) => key === chosen)
+  const index = keys.findIndex(({ key }) => key === selectedKey)
   const virtualizer = useVirtualizer({
     count: keys.length,
     getScrollElement: () => scroller.current,
@@ -37,10 +37,10 @@ export function KeyList({ keys, chosen, onChoose, rowHeight, className = '' }: K
   }, [virtualizer, index])
   const onKeyDown = (event: KeyboardEvent) => {
     const next = { ArrowDown: index + 1, ArrowUp: index - 1, Home: 0, End: keys.length - 1 }[event.key]
-    const line = next === undefined ? undefined : keys[next]
-    if (line === undefined) return
+    const entry = next === undefined ? undefined : keys[next]
+    if (entry === undefined) return
     event.preventDefault()
-    onChoose(line.key)
+    onSelect(entry.key)
   }
   return (
     <div
@@ -54,26 +54,26 @@ export function KeyList({ keys, chosen, onChoose, rowHeight, className = '' }: K
     >
       <div style={{ height: virtualizer.getTotalSize() }} className={styles.body} role="presentation">
         {virtualizer.getVirtualItems().map(item => {
-          const line = keys[item.index]
-          if (line === undefined) return null
+          const entry = keys[item.index]
+          if (entry === undefined) return null
           return (
             // biome-ignore lint/a11y/useKeyWithClickEvents: the parent listbox handles the keyboard
             // biome-ignore lint/a11y/useFocusableInteractive: the listbox uses aria-activedescendant
             <div
-              key={line.key}
+              key={entry.key}
               id={`${id}${item.index}`}
               role="option"
-              aria-selected={line.key === chosen}
+              aria-selected={entry.key === selectedKey}
               aria-setsize={keys.length}
               aria-posinset={item.index + 1}
               className={styles.line}
               style={{ transform: `translateY(${item.start}px)`, height: rowHeight }}
-              onClick={() => onChoose(line.key)}
+              onClick={() => onSelect(entry.key)}
             >
-              <span className={`${styles.name} ${line.isGone === true ? styles.gone : ''}`}>
-                {line.key === '' ? '(empty key)' : visibleText(line.key)}
+              <span className={`${styles.name} ${entry.isRemoved === true ? styles.removed : ''}`}>
+                {entry.key === '' ? '(empty key)' : visibleText(entry.key)}
               </span>
-              <span className="secondary-text">{line.detail}</span>
+              <span className="secondary-text">{entry.detail}</span>
             </div>
           )
         })}

@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react'
 import styles from './MeaningMark.module.css'
-import { type Meaning, meaningColour } from './meaning.ts'
+import { type Meaning, statusColorClass } from './meaning.ts'
 
 const shapes: Readonly<Record<Meaning, ReactElement>> = {
   good: <circle cx="5" cy="5" r="3.5" />,
@@ -10,9 +10,9 @@ const shapes: Readonly<Record<Meaning, ReactElement>> = {
 }
 
 /** A colored status shape (● ▲ ■ ◆). It is decorative, so it needs a text label next to it. */
-export function MeaningMark({ meaning }: { readonly meaning: Meaning }) {
+export function StatusIcon({ meaning }: { readonly meaning: Meaning }) {
   return (
-    <svg className={`${styles.mark} ${meaningColour[meaning]}`} viewBox="0 0 10 10" aria-hidden="true">
+    <svg className={`${styles.mark} ${statusColorClass[meaning]}`} viewBox="0 0 10 10" aria-hidden="true">
       {shapes[meaning]}
     </svg>
   )

@@ -2,7 +2,7 @@ import type { ReactElement, ReactNode } from 'react'
 import { Menu as AriaMenu, MenuItem, MenuTrigger, Popover } from 'react-aria-components'
 import { KeyHint } from './KeyHint.tsx'
 import styles from './Overlay.module.css'
-import { overlayPlace } from './overlayPlace.ts'
+import { getPortalProps } from './overlayPlace.ts'
 
 export interface MenuEntry {
   readonly id: string
@@ -25,16 +25,16 @@ export function Menu({ label, trigger, entries }: MenuProps) {
   return (
     <MenuTrigger>
       {trigger}
-      <Popover {...overlayPlace()} className={styles.popover ?? ''} offset={4}>
+      <Popover {...getPortalProps()} className={styles.popover ?? ''} offset={4}>
         <AriaMenu aria-label={label} className={styles.list ?? ''}>
-          {menuItems(entries)}
+          {renderMenuItems(entries)}
         </AriaMenu>
       </Popover>
     </MenuTrigger>
   )
 }
 
-export function menuItems(entries: readonly MenuEntry[]): ReactElement[] {
+export function renderMenuItems(entries: readonly MenuEntry[]): ReactElement[] {
   return entries.map(entry => (
     <MenuItem
       key={entry.id}

@@ -3,7 +3,7 @@ import { Dialog, DialogTrigger, ListBox, ListBoxItem, Popover } from 'react-aria
 import { Button } from './Button.tsx'
 import { Icon } from './Icon.tsx'
 import styles from './Overlay.module.css'
-import { overlayPlace } from './overlayPlace.ts'
+import { getPortalProps } from './overlayPlace.ts'
 import type { Option } from './Select.tsx'
 import { TextField } from './TextField.tsx'
 import { Tick } from './Tick.tsx'
@@ -16,45 +16,52 @@ export interface MultiSelectProps {
   /** Shows only the label on the button, without the selection. */
   readonly isTextHidden?: boolean
   /** Text of the button when nothing is selected, e.g. `all`. */
-  readonly noneText: string
+  readonly placeholder: string
   /** Shown below the list, such as why it may be incomplete. */
   readonly note?: ReactNode
   /** Lets the user add a value that is not among the options. */
-  readonly allowsOthers?: boolean
+  readonly allowsCustomValue?: boolean
 }
 
 /** A filterable multi-select. The button shows up to two selected values. */
 export function MultiSelect(props: MultiSelectProps) {
-  const { label, selected, noneText } = props
+  const { label, selected, placeholder } = props
   return (
     <DialogTrigger>
-      <Button label={`${label}: ${selected.length === 0 ? noneText : selected.join(', ')}`}>
+      <Button label={`${label}: ${selected.length === 0 ? placeholder : selected.join(', ')}`}>
         {label}
-        {!props.isTextHidden && <span className={styles.value}>{selectionText(props)}</span>}
+        {!props.isTextHidden && <span className={styles.value}>{formatSelection(props)}</span>}
         <Icon name="chevronDown" />
       </Button>
-      <Popover {...overlayPlace()} className={styles.popover ?? ''} offset={4} placement="bottom start">
+      <Popover {...getPortalProps()} className={styles.popover ?? ''} offset={4} placement="bottom start">
         <Dialog aria-label={label}>
-          <Choices {...props} />
+          <OptionList {...props} />
         </Dialog>
       </Popover>
     </DialogTrigger>
   )
 }
 
-function Choices({ label, options, selected, onChange, note, allowsOthers = false }: MultiSelectProps) {
+function OptionList({
+  label,
+  options,
+  selected,
+  onChange,
+  note,
+  allowsCustomValue = false,
+}: MultiSelectProps) {
   const [text, setText] = useState('')
   const list = useRef<HTMLDivElement>(null)
   const field = useRef<HTMLInputElement>(null)
-  const others = selected.filter(id => !options.some(option => option.id === id))
-  const all = [...options, ...others.map(id => ({ id, label: id }))]
-  const wanted = text.trim().toLowerCase()
-  const shown = all.filter(option => option.label.toLowerCase().includes(wanted))
-  const canAdd = allowsOthers && wanted !== '' && !all.some(option => option.id === text.trim())
+  const customIds = selected.filter(id => !options.some(option => option.id === id))
+  const allOptions = [...options, ...customIds.map(id => ({ id, label: id }))]
+  const query = text.trim().toLowerCase()
+  const matches = allOptions.filter(option => option.label.toLowerCase().includes(query))
+  const canAdd = allowsCustomValue && query !== '' && !allOptions.some(option => option.id === text.trim())
   const submit = () => {
-    const only = shown.length === 1 ? shown[0]?.id : canAdd ? text.trim() : undefined
-    if (only === undefined) return
-    onChange(toggled(selected, only))
+    const targetId = matches.length === 1 ? matches[0]?.id : canAdd ? text.trim() : undefined
+    if (targetId === undefined) return
+    onChange(toggleId(selected, targetId))
     setText('')
   }
   return (
@@ -78,10 +85,12 @@ function Choices({ label, options, selected, onChange, note, allowsOthers = fals
         className={styles.list ?? ''}
         selectionMode="multiple"
         escapeKeyBehavior="none"
-        items={shown}
+        items={matches}
         selectedKeys={[...selected]}
-        onSelectionChange={keys => onChange(keys === 'all' ? all.map(({ id }) => id) : [...keys].map(String))}
-        renderEmptyState={() => <div className={styles.none}>No results for “{text}”.</div>}
+        onSelectionChange={keys =>
+          onChange(keys === 'all' ? allOptions.map(({ id }) => id) : [...keys].map(String))
+        }
+        renderEmptyState={() => <div className={styles.empty}>No results for “{text}”.</div>}
       >
         {option => (
           <ListBoxItem id={option.id} textValue={option.label} className={styles.item ?? ''}>
@@ -91,7 +100,7 @@ function Choices({ label, options, selected, onChange, note, allowsOthers = fals
         )}
       </ListBox>
       {note !== undefined && <div className={styles.note}>{note}</div>}
-      <div className={styles.foot}>
+      <div className={styles.footer}>
         <Button
           isDisabled={selected.length === 0}
           onPress={() => {
@@ -112,12 +121,12 @@ export function focusFirstOption(list: HTMLElement | null): void {
   list?.querySelector<HTMLElement>('[role=option]:not([aria-disabled=true])')?.focus()
 }
 
-function toggled(selected: readonly string[], id: string): readonly string[] {
+function toggleId(selected: readonly string[], id: string): readonly string[] {
   return selected.includes(id) ? selected.filter(other => other !== id) : [...selected, id]
 }
 
-function selectionText({ options, selected, noneText }: MultiSelectProps): string {
-  if (selected.length === 0) return noneText
+function formatSelection({ options, selected, placeholder }: MultiSelectProps): string {
+  if (selected.length === 0) return placeholder
   const names = selected.map(id => options.find(option => option.id === id)?.label ?? id)
   return names.length <= 2 ? names.join(', ') : `${names.slice(0, 2).join(', ')}, +${names.length - 2}`
 }

@@ -16,7 +16,7 @@ export function Panel({ title, actions, children, meaning }: PanelProps) {
   return (
     <div className={`${styles.panel} ${meaning === undefined ? '' : styles[meaning]}`}>
       {(title !== undefined || actions !== undefined) && (
-        <div className={styles.head}>
+        <div className={styles.header}>
           <div className={styles.title}>{title}</div>
           {actions}
         </div>
@@ -39,7 +39,7 @@ export function Section({ title, aside, actions, children }: SectionProps) {
   const id = useId()
   return (
     <section className={styles.section} aria-labelledby={id}>
-      <div className={styles.head}>
+      <div className={styles.header}>
         <h2 id={id} className={styles.sectionTitle}>
           {visibleNode(title)}
         </h2>

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
 import { visibleText } from '#shared/kube/index.ts'
-import { commonStart } from './commonStart.ts'
+import { commonPrefix } from './commonStart.ts'
 import styles from './PathField.module.css'
 
 export interface PathFieldProps {
@@ -25,29 +25,29 @@ export function PathField(props: PathFieldProps) {
   const { label, value, completions, error, hint, isCompact = false, onChange, onSubmit } = props
   const id = useId()
   const field = useRef<HTMLInputElement>(null)
-  const [isShown, setIsShown] = useState(false)
+  const [isOpen, setIsOpen] = useState(false)
   const [active, setActive] = useState(-1)
   // Completions may be stale, so filter them against the current value.
-  const shown = isShown ? completions.filter(entry => entry.startsWith(value)) : []
-  const take = (entry: string) => {
+  const suggestions = isOpen ? completions.filter(entry => entry.startsWith(value)) : []
+  const accept = (entry: string) => {
     onChange(entry)
     setActive(-1)
-    setIsShown(/[/\\]$/.test(entry))
+    setIsOpen(/[/\\]$/.test(entry))
     field.current?.focus()
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    const chosen = shown[active]
-    if (event.key === 'ArrowDown') setActive(Math.min(active + 1, shown.length - 1))
+    const selected = suggestions[active]
+    if (event.key === 'ArrowDown') setActive(Math.min(active + 1, suggestions.length - 1))
     else if (event.key === 'ArrowUp') setActive(Math.max(active - 1, -1))
     else if (event.key === 'Enter' && !event.ctrlKey && !event.metaKey)
-      chosen === undefined ? onSubmit() : take(chosen)
-    else if (event.key === 'Tab' && !event.shiftKey && canComplete(value, shown, chosen)) {
-      take(chosen ?? commonStart(shown))
+      selected === undefined ? onSubmit() : accept(selected)
+    else if (event.key === 'Tab' && !event.shiftKey && canComplete(value, suggestions, selected)) {
+      accept(selected ?? commonPrefix(suggestions))
       // Prevent the dialog from moving focus.
       event.stopPropagation()
-    } else if (event.key === 'Escape' && shown.length > 0) {
+    } else if (event.key === 'Escape' && suggestions.length > 0) {
       event.stopPropagation()
-      setIsShown(false)
+      setIsOpen(false)
       return
     } else return
     event.preventDefault()
@@ -65,8 +65,8 @@ export function PathField(props: PathFieldProps) {
         id={id}
         className={styles.input}
         role="combobox"
-        aria-expanded={shown.length > 0}
-        aria-controls={shown.length > 0 ? `${id}list` : undefined}
+        aria-expanded={suggestions.length > 0}
+        aria-controls={suggestions.length > 0 ? `${id}list` : undefined}
         aria-autocomplete="list"
         aria-activedescendant={active >= 0 ? `${id}${active}` : undefined}
         aria-invalid={error !== undefined ? true : undefined}
@@ -80,12 +80,12 @@ export function PathField(props: PathFieldProps) {
         onChange={event => {
           onChange(event.target.value)
           setActive(-1)
-          setIsShown(true)
+          setIsOpen(true)
         }}
         onKeyDown={onKeyDown}
-        onBlur={() => setIsShown(false)}
+        onBlur={() => setIsOpen(false)}
       />
-      {shown.length > 0 && (
+      {suggestions.length > 0 && (
         <div
           className={styles.completions}
           id={`${id}list`}
@@ -93,7 +93,7 @@ export function PathField(props: PathFieldProps) {
           aria-label="Completions"
           tabIndex={-1}
         >
-          {shown.map((entry, index) => (
+          {suggestions.map((entry, index) => (
             <div
               key={entry}
               id={`${id}${index}`}
@@ -102,7 +102,7 @@ export function PathField(props: PathFieldProps) {
               tabIndex={-1}
               className={`${styles.completion} ${index === active ? styles.active : ''}`}
               onMouseDown={event => event.preventDefault()}
-              onClick={() => take(entry)}
+              onClick={() => accept(entry)}
               onKeyDown={onKeyDown}
             >
               {visibleText(entry)}
@@ -110,7 +110,7 @@ export function PathField(props: PathFieldProps) {
           ))}
         </div>
       )}
-      {(shown.length === 0 || isCompact) && <p className={styles.hint}>{hint}</p>}
+      {(suggestions.length === 0 || isCompact) && <p className={styles.hint}>{hint}</p>}
       {error !== undefined && (
         <p id={`${id}e`} role="alert" className={styles.error}>
           {error}
@@ -120,6 +120,6 @@ export function PathField(props: PathFieldProps) {
   )
 }
 
-function canComplete(value: string, shown: readonly string[], chosen: string | undefined): boolean {
-  return chosen !== undefined || (shown.length > 0 && commonStart(shown).length > value.length)
+function canComplete(value: string, suggestions: readonly string[], selected: string | undefined): boolean {
+  return selected !== undefined || (suggestions.length > 0 && commonPrefix(suggestions).length > value.length)
 }

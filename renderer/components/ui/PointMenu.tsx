@@ -1,34 +1,34 @@
 import { useRef } from 'react'
 import { Menu as AriaMenu, Popover } from 'react-aria-components'
-import { type MenuEntry, menuItems } from './Menu.tsx'
+import { type MenuEntry, renderMenuItems } from './Menu.tsx'
 import styles from './Overlay.module.css'
-import { overlayPlace } from './overlayPlace.ts'
+import { getPortalProps } from './overlayPlace.ts'
 
-export interface PointMenuProps {
+export interface PopupMenuProps {
   readonly label: string
   /** Viewport coordinates in pixels. */
-  readonly at: { readonly x: number; readonly y: number }
+  readonly position: { readonly x: number; readonly y: number }
   readonly entries: readonly MenuEntry[]
   readonly onClose: () => void
 }
 
 /** A context menu, opened by right-click or the Menu key. */
-export function PointMenu({ label, at, entries, onClose }: PointMenuProps) {
-  const point = useRef<HTMLSpanElement>(null)
+export function PopupMenu({ label, position, entries, onClose }: PopupMenuProps) {
+  const anchorRef = useRef<HTMLSpanElement>(null)
   return (
     <>
-      <span ref={point} className={styles.point} style={{ left: at.x, top: at.y }} />
+      <span ref={anchorRef} className={styles.anchor} style={{ left: position.x, top: position.y }} />
       <Popover
-        {...overlayPlace()}
+        {...getPortalProps()}
         className={styles.popover ?? ''}
         isOpen
-        triggerRef={point}
+        triggerRef={anchorRef}
         placement="bottom start"
         offset={2}
         onOpenChange={isOpen => !isOpen && onClose()}
       >
         <AriaMenu aria-label={label} className={styles.list ?? ''} autoFocus="first" onClose={onClose}>
-          {menuItems(entries)}
+          {renderMenuItems(entries)}
         </AriaMenu>
       </Popover>
     </>

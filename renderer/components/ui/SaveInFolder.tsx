@@ -12,20 +12,27 @@ export interface SaveInFolderProps {
   readonly folder: string
   readonly save: (folder: string) => Promise<SaveOutcome>
   /** Opens the native folder picker. Omit if there is none. */
-  readonly choose?: (() => Promise<string | null>) | undefined
+  readonly pickFolder?: (() => Promise<string | null>) | undefined
   readonly onCopy: (path: string) => void
   readonly onClose: () => void
 }
 
 /** A dialog that saves a new file on the machine that runs Gatehouse, then shows its path. */
-export function SaveInFolder({ title, folder: first, save, choose, onCopy, onClose }: SaveInFolderProps) {
-  const [folder, setFolder] = useState(first)
+export function SaveInFolder({
+  title,
+  folder: initialFolder,
+  save,
+  pickFolder,
+  onCopy,
+  onClose,
+}: SaveInFolderProps) {
+  const [folder, setFolder] = useState(initialFolder)
   const [outcome, setOutcome] = useState<SaveOutcome | null>(null)
   const isSaved = outcome !== null && 'path' in outcome
   const submit = async () => setOutcome(await save(folder))
-  const ask = async () => {
-    const chosen = (await choose?.()) ?? null
-    if (chosen !== null) setFolder(chosen)
+  const browse = async () => {
+    const selected = (await pickFolder?.()) ?? null
+    if (selected !== null) setFolder(selected)
   }
   return (
     <Dialog
@@ -35,14 +42,14 @@ export function SaveInFolder({ title, folder: first, save, choose, onCopy, onClo
         isSaved ? (
           <>
             <Button onPress={() => onCopy(outcome.path)}>Copy path</Button>
-            <Button look="primary" onPress={onClose} autoFocus>
+            <Button variant="primary" onPress={onClose} autoFocus>
               Close
             </Button>
           </>
         ) : (
           <>
-            {choose !== undefined && <Button onPress={() => void ask()}>Browse…</Button>}
-            <Button look="primary" isDisabled={folder.trim() === ''} onPress={() => void submit()}>
+            {pickFolder !== undefined && <Button onPress={() => void browse()}>Browse…</Button>}
+            <Button variant="primary" isDisabled={folder.trim() === ''} onPress={() => void submit()}>
               Save
             </Button>
           </>

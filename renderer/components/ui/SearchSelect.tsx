@@ -4,7 +4,7 @@ import { Button } from './Button.tsx'
 import { Icon } from './Icon.tsx'
 import { focusFirstOption } from './MultiSelect.tsx'
 import styles from './Overlay.module.css'
-import { overlayPlace } from './overlayPlace.ts'
+import { getPortalProps } from './overlayPlace.ts'
 import { type SearchOption, searchOptions } from './searchOptions.ts'
 import { TextField } from './TextField.tsx'
 
@@ -15,68 +15,68 @@ export interface SearchSelectProps {
   readonly value: string
   readonly onChange: (id: string) => void
   /** The button text when nothing is selected. */
-  readonly noneText: string
+  readonly placeholder: string
   /** The label and detail that the button shows for a value. By default, it shows only the option's label. */
   readonly describeValue?: (id: string) => Pick<SearchOption, 'label' | 'detail'>
   /** Called as the user types, so that options can be loaded on demand. */
-  readonly onText?: (text: string) => void
+  readonly onInputChange?: (text: string) => void
   /** Shown below the list, such as why it may be incomplete. */
   readonly note?: ReactNode
   /** Accepts a value that is not among the options. */
-  readonly allowsOthers?: boolean
+  readonly allowsCustomValue?: boolean
   /** A `Button` to show instead of the default one. */
   readonly trigger?: ReactNode
 }
 
-const mostDrawn = 100
+const maxVisibleOptions = 100
 
 /** A searchable select. The button shows the label followed by the value. */
 export function SearchSelect(props: SearchSelectProps) {
-  const { label, value, options, noneText, describeValue } = props
+  const { label, value, options, placeholder, describeValue } = props
   const [isOpen, setIsOpen] = useState(false)
-  const described = value === '' ? undefined : describeValue?.(value)
-  const title = described?.detail === undefined ? label : `${label} ${described.detail}`
-  const chosen = options.find(({ id }) => id === value)
-  const shown = value === '' ? noneText : (described?.label ?? chosen?.label ?? value)
+  const description = value === '' ? undefined : describeValue?.(value)
+  const title = description?.detail === undefined ? label : `${label} ${description.detail}`
+  const selected = options.find(({ id }) => id === value)
+  const displayValue = value === '' ? placeholder : (description?.label ?? selected?.label ?? value)
   return (
     <DialogTrigger isOpen={isOpen} onOpenChange={setIsOpen}>
       {props.trigger ?? (
-        <Button label={`${title} ${shown}`}>
+        <Button label={`${title} ${displayValue}`}>
           {title}
-          {chosen?.content ?? <span className={styles.value}>{shown}</span>}
+          {selected?.content ?? <span className={styles.value}>{displayValue}</span>}
           <Icon name="chevronDown" />
         </Button>
       )}
-      <Popover {...overlayPlace()} className={styles.popover ?? ''} offset={4} placement="bottom start">
+      <Popover {...getPortalProps()} className={styles.popover ?? ''} offset={4} placement="bottom start">
         <Dialog aria-label={label}>
-          <Choices {...props} onDone={() => setIsOpen(false)} />
+          <OptionList {...props} onDone={() => setIsOpen(false)} />
         </Dialog>
       </Popover>
     </DialogTrigger>
   )
 }
 
-function Choices(props: SearchSelectProps & { readonly onDone: () => void }) {
-  const { label, options, value, onChange, onText, note, allowsOthers = false, onDone } = props
+function OptionList(props: SearchSelectProps & { readonly onDone: () => void }) {
+  const { label, options, value, onChange, onInputChange, note, allowsCustomValue = false, onDone } = props
   const [text, setText] = useState('')
   const list = useRef<HTMLDivElement>(null)
-  const { found, isExact } = searchOptions(options, text)
-  const wanted = text.trim()
-  const canTake = allowsOthers && wanted !== '' && !options.some(({ id }) => id === wanted)
-  const [first] = found
-  const takesOther = canTake && !isExact
-  const takesFirst = first !== undefined && !takesOther
-  const choose = (id: string) => {
+  const { matches, isExact } = searchOptions(options, text)
+  const query = text.trim()
+  const canUseCustom = allowsCustomValue && query !== '' && !options.some(({ id }) => id === query)
+  const [first] = matches
+  const submitsCustom = canUseCustom && !isExact
+  const submitsFirst = first !== undefined && !submitsCustom
+  const select = (id: string) => {
     onChange(id)
     onDone()
   }
   const submit = () => {
-    if (takesOther) choose(wanted)
-    else if (first !== undefined) choose(first.id)
+    if (submitsCustom) select(query)
+    else if (first !== undefined) select(first.id)
   }
-  const type = (next: string) => {
+  const handleInput = (next: string) => {
     setText(next)
-    onText?.(next)
+    onInputChange?.(next)
   }
   return (
     <>
@@ -84,9 +84,9 @@ function Choices(props: SearchSelectProps & { readonly onDone: () => void }) {
         <TextField
           label={`Search: ${label}`}
           isLabelHidden
-          placeholder={allowsOthers ? 'Search or enter a value…' : 'Search…'}
+          placeholder={allowsCustomValue ? 'Search or enter a value…' : 'Search…'}
           value={text}
-          onChange={type}
+          onChange={handleInput}
           onSubmit={submit}
           onArrowDown={() => focusFirstOption(list.current)}
           autoFocus
@@ -95,15 +95,15 @@ function Choices(props: SearchSelectProps & { readonly onDone: () => void }) {
       <ListBox
         ref={list}
         aria-label={label}
-        className={`${styles.list} ${wanted !== '' && takesFirst ? styles.first : ''}`}
+        className={`${styles.list} ${query !== '' && submitsFirst ? styles.first : ''}`}
         selectionMode="single"
         escapeKeyBehavior="none"
-        items={found.slice(0, mostDrawn)}
+        items={matches.slice(0, maxVisibleOptions)}
         selectedKeys={value === '' ? [] : [value]}
         // With both a selection and an action, React Aria ignores Enter.
-        {...(value === '' && { onAction: key => choose(String(key)) })}
-        onSelectionChange={([key = value]) => choose(String(key))}
-        renderEmptyState={() => <div className={styles.none}>{noneOf(text, canTake)}</div>}
+        {...(value === '' && { onAction: key => select(String(key)) })}
+        onSelectionChange={([key = value]) => select(String(key))}
+        renderEmptyState={() => <div className={styles.empty}>{getEmptyMessage(text, canUseCustom)}</div>}
       >
         {option => (
           <ListBoxItem id={option.id} textValue={option.label} className={styles.item ?? ''}>
@@ -112,20 +112,22 @@ function Choices(props: SearchSelectProps & { readonly onDone: () => void }) {
           </ListBoxItem>
         )}
       </ListBox>
-      {found.length > mostDrawn && (
-        <div className={styles.note}>{`${found.length - mostDrawn} more options. Type to filter.`}</div>
+      {matches.length > maxVisibleOptions && (
+        <div
+          className={styles.note}
+        >{`${matches.length - maxVisibleOptions} more options. Type to filter.`}</div>
       )}
       {note !== undefined && <div className={styles.note}>{note}</div>}
-      {canTake && (
-        <div className={styles.foot}>
-          <Button onPress={() => choose(wanted)}>{`Use “${wanted}”`}</Button>
+      {canUseCustom && (
+        <div className={styles.footer}>
+          <Button onPress={() => select(query)}>{`Use “${query}”`}</Button>
         </div>
       )}
     </>
   )
 }
 
-function noneOf(text: string, canTake: boolean): string {
+function getEmptyMessage(text: string, canUseCustom: boolean): string {
   if (text.trim() === '') return 'No options.'
-  return canTake ? `Press Enter to use “${text.trim()}”.` : `No results for “${text}”.`
+  return canUseCustom ? `Press Enter to use “${text.trim()}”.` : `No results for “${text}”.`
 }

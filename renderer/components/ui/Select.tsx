@@ -2,7 +2,7 @@ import { Select as AriaSelect, ListBox, ListBoxItem, Popover, SelectValue, Text 
 import { Button } from './Button.tsx'
 import { Icon } from './Icon.tsx'
 import styles from './Overlay.module.css'
-import { overlayPlace } from './overlayPlace.ts'
+import { getPortalProps } from './overlayPlace.ts'
 
 export interface Option {
   readonly id: string
@@ -33,7 +33,7 @@ export function Select({ label, options, value, onChange }: SelectProps) {
         <SelectValue className={styles.value ?? ''}>{({ selectedText }) => selectedText}</SelectValue>
         <Icon name="chevronDown" />
       </Button>
-      <Popover {...overlayPlace()} className={styles.popover ?? ''} offset={4}>
+      <Popover {...getPortalProps()} className={styles.popover ?? ''} offset={4}>
         <ListBox className={styles.list ?? ''} items={options}>
           {option => (
             <ListBoxItem id={option.id} textValue={option.label} className={styles.item ?? ''}>
@@ -42,7 +42,7 @@ export function Select({ label, options, value, onChange }: SelectProps) {
               ) : (
                 <span className={styles.itemText}>
                   <Text slot="label">{option.label}</Text>
-                  <Text slot="description" className={styles.itemBelow ?? ''}>
+                  <Text slot="description" className={styles.itemDescription ?? ''}>
                     {option.detail}
                   </Text>
                 </span>

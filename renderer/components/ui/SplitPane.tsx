@@ -11,38 +11,45 @@ export interface SplitPaneProps {
   /** If null, only the first pane is shown. */
   readonly second: ReactNode | null
   /** The initial size of the second pane. */
-  readonly share?: number
+  readonly initialPercent?: number
   /** For a list and its details: adds buttons that give either one all the space. */
   readonly isExpandable?: boolean
 }
 
 /** Two panes with a divider that can be dragged or moved with the arrow keys. */
-export function SplitPane({ direction, label, first, second, share = 35, isExpandable }: SplitPaneProps) {
-  const place = useRef<HTMLDivElement>(null)
-  const [percent, setPercent] = useState(share)
-  const [chosen, setChosen] = useState<'list' | 'details' | null>(null)
+export function SplitPane({
+  direction,
+  label,
+  first,
+  second,
+  initialPercent = 35,
+  isExpandable,
+}: SplitPaneProps) {
+  const containerRef = useRef<HTMLDivElement>(null)
+  const [percent, setPercent] = useState(initialPercent)
+  const [expandedPane, setExpandedPane] = useState<'list' | 'details' | null>(null)
   const hasBoth = first !== null && second !== null
-  const expanded = hasBoth ? chosen : null
-  const set = (value: number) => setPercent(Math.min(80, Math.max(15, value)))
+  const expanded = hasBoth ? expandedPane : null
+  const resize = (value: number) => setPercent(Math.min(80, Math.max(15, value)))
   const onPointerMove = (event: PointerEvent) => {
     if (!event.currentTarget.hasPointerCapture(event.pointerId)) return
-    const box = place.current?.getBoundingClientRect()
+    const box = containerRef.current?.getBoundingClientRect()
     if (box === undefined) return
-    const across = direction === 'columns'
-    set(
-      across
+    const isHorizontal = direction === 'columns'
+    resize(
+      isHorizontal
         ? ((box.right - event.clientX) / box.width) * 100
         : ((box.bottom - event.clientY) / box.height) * 100,
     )
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.key === 'ArrowLeft' || event.key === 'ArrowUp') set(percent + 3)
-    else if (event.key === 'ArrowRight' || event.key === 'ArrowDown') set(percent - 3)
+    if (event.key === 'ArrowLeft' || event.key === 'ArrowUp') resize(percent + 3)
+    else if (event.key === 'ArrowRight' || event.key === 'ArrowDown') resize(percent - 3)
     else return
     event.preventDefault()
   }
   return (
-    <div ref={place} className={`${styles.pane} ${styles[direction]}`}>
+    <div ref={containerRef} className={`${styles.pane} ${styles[direction]}`}>
       {first !== null && (
         <div className={styles.part} inert={expanded === 'details'}>
           {first}
@@ -51,7 +58,7 @@ export function SplitPane({ direction, label, first, second, share = 35, isExpan
       {hasBoth && expanded === null && (
         // biome-ignore lint/a11y/useSemanticElements: a movable separator cannot be an <hr>
         <div
-          className={styles.line}
+          className={styles.divider}
           role="separator"
           aria-label={label}
           aria-orientation={direction === 'columns' ? 'vertical' : 'horizontal'}
@@ -67,7 +74,7 @@ export function SplitPane({ direction, label, first, second, share = 35, isExpan
       {hasBoth && isExpandable && (
         <div className={styles.bar}>
           {(['list', 'details'] as const).map(part => (
-            <button key={part} type="button" onClick={() => setChosen(expanded === part ? null : part)}>
+            <button key={part} type="button" onClick={() => setExpandedPane(expanded === part ? null : part)}>
               {expanded === part ? 'Show both' : `Expand ${part}`}
             </button>
           ))}

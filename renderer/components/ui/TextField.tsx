@@ -46,13 +46,13 @@ export function TextField(props: TextFieldProps) {
       props.onEscape()
     }
   }
-  const described = [error && `${id}e`, description && `${id}d`].filter(Boolean).join(' ')
+  const describedBy = [error && `${id}e`, description && `${id}d`].filter(Boolean).join(' ')
   return (
     <div className={styles.field}>
       <label htmlFor={id} className={props.isLabelHidden ? 'visually-hidden' : styles.label}>
         {label}
       </label>
-      <div className={`${styles.box} ${error ? styles.wrong : ''}`}>
+      <div className={`${styles.box} ${error ? styles.invalid : ''}`}>
         {before}
         <input
           ref={props.ref}
@@ -66,7 +66,7 @@ export function TextField(props: TextFieldProps) {
           autoComplete="off"
           spellCheck={false}
           aria-invalid={error ? true : undefined}
-          aria-describedby={described === '' ? undefined : described}
+          aria-describedby={describedBy === '' ? undefined : describedBy}
           data-filter={props.isFilter ? '' : undefined}
           onChange={event => props.onChange(event.target.value)}
           onKeyDown={onKeyDown}

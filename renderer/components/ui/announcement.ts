@@ -8,7 +8,7 @@ interface Announcement {
 
 const announcement = create<Announcement>()(() => ({ text: '', count: 0 }))
 
-const stays = 4000
+const displayMs = 4000
 
 /** Briefly shows a message in the status bar and announces it to screen readers. */
 export function announce(text: string): void {
@@ -16,7 +16,7 @@ export function announce(text: string): void {
   announcement.setState({ text, count })
   setTimeout(() => {
     if (announcement.getState().count === count) announcement.setState({ text: '' })
-  }, stays)
+  }, displayMs)
 }
 
 export function useAnnouncement(): string {

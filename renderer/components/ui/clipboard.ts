@@ -1,12 +1,12 @@
 import { announce } from './announcement.ts'
 
 /** Copies text to the clipboard and announces success or failure. */
-export async function copyText(text: string, what: string): Promise<void> {
+export async function copyText(text: string, label: string): Promise<void> {
   try {
     await navigator.clipboard.writeText(text)
-    announce(`Copied ${what}`)
+    announce(`Copied ${label}`)
   } catch {
-    announce(copyBySelection(text) ? `Copied ${what}` : 'Could not copy: clipboard access was denied')
+    announce(copyBySelection(text) ? `Copied ${label}` : 'Could not copy: clipboard access was denied')
   }
 }
 
@@ -16,7 +16,7 @@ function copyBySelection(text: string): boolean {
   area.value = text
   document.body.append(area)
   area.select()
-  const done = document.execCommand('copy')
+  const succeeded = document.execCommand('copy')
   area.remove()
-  return done
+  return succeeded
 }

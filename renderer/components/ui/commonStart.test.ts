@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { commonStart } from './commonStart.ts'
+import { commonPrefix } from './commonStart.ts'
 
 it.each([
   [['/home/me/a', '/home/me/ab'], '/home/me/a'],
   [['/a/', '/b/'], '/'],
   [['x'], 'x'],
   [[], ''],
-])('the common prefix of %j is %j', (texts, expected) => expect(commonStart(texts)).toBe(expected))
+])('the common prefix of %j is %j', (texts, expected) => expect(commonPrefix(texts)).toBe(expected))

@@ -1,4 +1,4 @@
-export function commonStart(texts: readonly string[]): string {
+export function commonPrefix(texts: readonly string[]): string {
   const [first = '', ...others] = texts
   let length = first.length
   for (const other of others) while (!other.startsWith(first.slice(0, length))) length -= 1

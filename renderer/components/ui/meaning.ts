@@ -4,4 +4,4 @@ import styles from './meaning.module.css'
 export type Meaning = 'good' | 'warning' | 'bad' | 'unknown'
 
 /** The CSS color class for each status. */
-export const meaningColour = styles as Readonly<Record<Meaning, string>>
+export const statusColorClass = styles as Readonly<Record<Meaning, string>>

@@ -1,4 +1,4 @@
 /** Renders overlays inside a landmark in index.html, so that all content belongs to a landmark. */
-export function overlayPlace(): { readonly UNSTABLE_portalContainer: Element } {
+export function getPortalProps(): { readonly UNSTABLE_portalContainer: Element } {
   return { UNSTABLE_portalContainer: document.getElementById('overlays') ?? document.body }
 }

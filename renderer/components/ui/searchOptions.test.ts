@@ -2,10 +2,10 @@ import { expect, it } from 'vitest'
 import { searchOptions } from './searchOptions.ts'
 
 const options = [
-  { id: 'a', label: 'shop/web-cache', words: ['web-cache'] },
-  { id: 'b', label: 'shop/web', words: ['web'] },
-  { id: 'c', label: 'blog/ada', words: ['ada'] },
-  { id: 'User:ada', label: 'ada', words: ['ada'] },
+  { id: 'a', label: 'shop/web-cache', aliases: ['web-cache'] },
+  { id: 'b', label: 'shop/web', aliases: ['web'] },
+  { id: 'c', label: 'blog/ada', aliases: ['ada'] },
+  { id: 'User:ada', label: 'ada', aliases: ['ada'] },
 ]
 
 it.each([
@@ -18,6 +18,6 @@ it.each([
   ['10.0.0.1', undefined, false],
   ['', 'a', false],
 ])('for "%s", ranks %s first, with an exact match: %s', (text, id, expected) => {
-  const { found, isExact } = searchOptions(options, text)
-  expect([found[0]?.id, isExact]).toEqual([id, expected])
+  const { matches, isExact } = searchOptions(options, text)
+  expect([matches[0]?.id, isExact]).toEqual([id, expected])
 })

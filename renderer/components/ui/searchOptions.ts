@@ -9,27 +9,27 @@ export interface SearchOption {
   /** Shown after the label in a fainter color, such as a group or a namespace. */
   readonly detail?: string
   /** Other names of the option, such as short names. */
-  readonly words?: readonly string[]
+  readonly aliases?: readonly string[]
 }
 
 /** Case matters, because user names and other typed values are case-sensitive. */
-function exactness({ id, label, words = [] }: SearchOption, text: string): number {
+function exactness({ id, label, aliases = [] }: SearchOption, text: string): number {
   if (text === '') return 0
-  return id === text || label === text ? 2 : words.includes(text) ? 1 : 0
+  return id === text || label === text ? 2 : aliases.includes(text) ? 1 : 0
 }
 
 /** The matching options, best first, and whether the text is exactly a name of the first one. */
 export function searchOptions(
   options: readonly SearchOption[],
   text: string,
-): { readonly found: readonly SearchOption[]; readonly isExact: boolean } {
+): { readonly matches: readonly SearchOption[]; readonly isExact: boolean } {
   const ranked = options
     .map(option => ({
       option,
       exact: exactness(option, text.trim()),
-      score: matchScore({ title: option.label, aliases: option.words, detail: option.detail }, text),
+      score: matchScore({ title: option.label, aliases: option.aliases, detail: option.detail }, text),
     }))
     .filter(({ exact, score }) => exact + score > 0)
     .sort((a, b) => b.exact - a.exact || b.score - a.score)
-  return { found: ranked.map(({ option }) => option), isExact: (ranked[0]?.exact ?? 0) > 0 }
+  return { matches: ranked.map(({ option }) => option), isExact: (ranked[0]?.exact ?? 0) > 0 }
 }

@@ -1,11 +1,11 @@
 import { useSyncExternalStore } from 'react'
 
 /** Returns whether the window is at least `pixels` wide. Updates on resize. */
-export function useIsWider(pixels: number): boolean {
+export function useMinWidth(pixels: number): boolean {
   return useSyncExternalStore(
-    changed => {
-      window.addEventListener('resize', changed)
-      return () => window.removeEventListener('resize', changed)
+    onChange => {
+      window.addEventListener('resize', onChange)
+      return () => window.removeEventListener('resize', onChange)
     },
     () => window.innerWidth >= pixels,
   )

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react'
 
 /** Returns true once `delayMs` has passed since mount. Use it to avoid flashing a loading indicator. */
-export function useLater(milliseconds: number): boolean {
-  const [isLater, setIsLater] = useState(false)
+export function useDelay(delayMs: number): boolean {
+  const [hasElapsed, setHasElapsed] = useState(false)
   useEffect(() => {
-    const timer = setTimeout(() => setIsLater(true), milliseconds)
+    const timer = setTimeout(() => setHasElapsed(true), delayMs)
     return () => clearTimeout(timer)
-  }, [milliseconds])
-  return isLater
+  }, [delayMs])
+  return hasElapsed
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { partsOfName } from './BreakableName.tsx'
+import { splitName } from './BreakableName.tsx'
 
 it.each([
   ['vault.hashicorp.com', 'vault. hashicorp. com'],
@@ -8,10 +8,10 @@ it.each([
   ['a--b', 'a-- b'],
   ['HTTPRoute', 'HTTPRoute'],
   ['', ''],
-])('splits %s into “%s”', (name, parts) => expect(partsOfName(name).join(' ')).toBe(parts))
+])('splits %s into “%s”', (name, parts) => expect(splitName(name).join(' ')).toBe(parts))
 
 it('limits the number of parts without truncating a very long name', () => {
   const name = 'a.'.repeat(5000)
-  expect(partsOfName(name)).toHaveLength(61)
-  expect(partsOfName(name).join('')).toBe(name)
+  expect(splitName(name)).toHaveLength(61)
+  expect(splitName(name).join('')).toBe(name)
 })

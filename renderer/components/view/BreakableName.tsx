@@ -3,21 +3,21 @@ import { visibleText } from '#shared/kube/index.ts'
 
 /** Lets a long name wrap after dots, dashes and slashes, and at camelCase boundaries. */
 export function BreakableName({ name }: { readonly name: string }) {
-  const parts = partsOfName(visibleText(name))
-  return parts.map((part, at) => (
+  const parts = splitName(visibleText(name))
+  return parts.map((part, index) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: name segments have no stable ID
-    <Fragment key={at}>
-      {at > 0 && <wbr />}
+    <Fragment key={index}>
+      {index > 0 && <wbr />}
       {part}
     </Fragment>
   ))
 }
 
 /** Beyond this limit, the rest of the name is not split. */
-const mostParts = 60
+const maxParts = 60
 
-export function partsOfName(name: string): readonly string[] {
-  const parts = name.split(/(?<=[-./:_])(?=[^-./:_])|(?<=[a-z])(?=[A-Z])/, mostParts)
+export function splitName(name: string): readonly string[] {
+  const parts = name.split(/(?<=[-./:_])(?=[^-./:_])|(?<=[a-z])(?=[A-Z])/, maxParts)
   const rest = name.slice(parts.join('').length)
   return rest === '' ? parts : [...parts, rest]
 }

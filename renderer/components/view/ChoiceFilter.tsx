@@ -8,10 +8,10 @@ interface ChoiceFilterProps {
   readonly value: string
   readonly onChange: (value: string) => void
   /** Accepts a typed value, for when the choices could not be listed. */
-  readonly allowsOthers?: boolean
+  readonly allowsCustomValue?: boolean
 }
 
 export function ChoiceFilter({ choices, ...props }: ChoiceFilterProps): ReactNode {
   const options = [{ id: '', label: 'all' }, ...[...new Set(choices)].map(id => ({ id, label: id }))]
-  return <SearchSelect {...props} options={options} noneText="all" />
+  return <SearchSelect {...props} options={options} placeholder="all" />
 }

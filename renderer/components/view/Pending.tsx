@@ -1,19 +1,24 @@
 import type { ReactNode } from 'react'
-import { EmptyState, useLater } from '#renderer/components/ui/index.ts'
+import { EmptyState, useDelay } from '#renderer/components/ui/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 
 interface PendingProps {
   /** The name of the data being loaded, such as `policies`. */
-  readonly what: string
+  readonly subject: string
   readonly error: AppErrorBody | null
   readonly loadingTitle?: string
 }
 
 /** Shown until a value arrives: the error, or a loading message after a short delay. */
-export function Pending({ what, error, loadingTitle = `Loading ${what}…` }: PendingProps): ReactNode {
-  const isSlow = useLater(200)
+export function Pending({ subject, error, loadingTitle = `Loading ${subject}…` }: PendingProps): ReactNode {
+  const isSlow = useDelay(200)
   if (error === null) return isSlow ? <EmptyState title={loadingTitle} /> : null
   return (
-    <EmptyState meaning="bad" title={`Could not load ${what}`} detail={error.message} causes={error.causes} />
+    <EmptyState
+      meaning="bad"
+      title={`Could not load ${subject}`}
+      detail={error.message}
+      causes={error.causes}
+    />
   )
 }

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { Age, Banner, EmptyState } from '#renderer/components/ui/index.ts'
 import { useIsDisconnected } from '#renderer/platform/live/index.ts'
-import { namesInWords } from '#shared/admission/model/words.ts'
-import { type AppErrorBody, isNotInDump } from '#shared/errors/index.ts'
+import { formatNameList } from '#shared/admission/model/words.ts'
+import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ContextId, SourceNote } from '#shared/kube/index.ts'
 
 /** Banners for a lost connection and for kinds that are forbidden, failed to load or are not served. */
@@ -20,8 +20,10 @@ export function SourceBanners({
   const since = Math.min(...stale.map(source => source.since ?? Number.POSITIVE_INFINITY))
   const unreadable = sources.filter(source => source.state === 'unreadable')
   const denied = unreadable.filter(source => source.error?.kind === 'denied')
-  const away = unreadable.filter(source => isNotInDump(source.error))
-  const failed = unreadable.filter(source => source.error?.kind !== 'denied' && !away.includes(source))
+  const notInSnapshot = unreadable.filter(source => isNotInSnapshot(source.error))
+  const failed = unreadable.filter(
+    source => source.error?.kind !== 'denied' && !notInSnapshot.includes(source),
+  )
   const notServed = sources.filter(source => source.state === 'notServed')
   return (
     <>
@@ -40,18 +42,18 @@ export function SourceBanners({
       {denied.length > 0 && (
         <Banner meaning="unknown">
           No permission to list{' '}
-          {namesInWords(
+          {formatNameList(
             denied.map(source => source.kind),
             6,
           )}{' '}
           objects at the cluster scope. Related results are shown as unknown.
         </Banner>
       )}
-      {away.length > 0 && (
+      {notInSnapshot.length > 0 && (
         <Banner meaning="unknown">
           The snapshot does not include all{' '}
-          {namesInWords(
-            away.map(source => source.kind),
+          {formatNameList(
+            notInSnapshot.map(source => source.kind),
             6,
           )}{' '}
           objects. Related results are shown as unknown.
@@ -60,7 +62,7 @@ export function SourceBanners({
       {[...Map.groupBy(failed, source => source.error?.message)].map(([message, group]) => (
         <Banner key={message} meaning="unknown">
           Could not load{' '}
-          {namesInWords(
+          {formatNameList(
             group.map(source => source.kind),
             6,
           )}{' '}
@@ -76,28 +78,28 @@ export function SourceBanners({
   )
 }
 
-export interface WholeStateProps {
+export interface SourceEmptyStateProps {
   readonly sources: readonly SourceNote[]
   /** The plural name of the items, e.g. `policies`. */
   readonly plural: string
   /** The text shown if the list is known to be empty. */
-  readonly meaning: string
+  readonly emptyDetail: string
   /** Shown only when the list is known to be empty. */
   readonly actions?: ReactNode
 }
 
 /** A view's empty state, which distinguishes loading, load errors, unserved kinds and an empty list. */
-export function WholeState({ sources, plural, meaning, actions }: WholeStateProps) {
-  const needed = sources.filter(source => source.kind !== 'Namespace')
-  if (needed.some(source => source.state === 'loading')) return <EmptyState title={`Loading ${plural}…`} />
-  const unreadable = needed.filter(source => source.state === 'unreadable')
+export function SourceEmptyState({ sources, plural, emptyDetail, actions }: SourceEmptyStateProps) {
+  const required = sources.filter(source => source.kind !== 'Namespace')
+  if (required.some(source => source.state === 'loading')) return <EmptyState title={`Loading ${plural}…`} />
+  const unreadable = required.filter(source => source.state === 'unreadable')
   if (unreadable.length > 0) {
     return (
       <EmptyState
         meaning="unknown"
         title={`Could not load ${plural}`}
         detail={
-          unreadable.every(source => isNotInDump(source.error))
+          unreadable.every(source => isNotInSnapshot(source.error))
             ? `The snapshot includes no ${plural}. The cluster may still have some.`
             : `The cluster may still have active ${plural}.`
         }
@@ -105,13 +107,13 @@ export function WholeState({ sources, plural, meaning, actions }: WholeStateProp
       />
     )
   }
-  if (needed.every(source => source.state === 'notServed')) {
+  if (required.every(source => source.state === 'notServed')) {
     return (
       <EmptyState
         title={`This cluster does not support ${plural}`}
-        detail={`The API server does not serve ${needed.map(source => source.kind).join(', ')}. A newer Kubernetes version is required.`}
+        detail={`The API server does not serve ${required.map(source => source.kind).join(', ')}. A newer Kubernetes version is required.`}
       />
     )
   }
-  return <EmptyState title={`No ${plural}`} detail={meaning} actions={actions} />
+  return <EmptyState title={`No ${plural}`} detail={emptyDetail} actions={actions} />
 }

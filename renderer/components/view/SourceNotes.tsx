@@ -9,11 +9,11 @@ export function SourceNotes({ sources }: { readonly sources: readonly OverviewSo
 
 function SourceNote({ source }: { readonly source: OverviewSource }) {
   const { kind, state, error, since, namespaces, received, expected } = source
-  const what = `${kind}s`
+  const plural = `${kind}s`
   if (state === 'loading' && received > 0)
     return (
       <p className={styles.note}>
-        <Chip>{`Loading ${what}`}</Chip>
+        <Chip>{`Loading ${plural}`}</Chip>
         {expected === null
           ? received.toLocaleString()
           : `${received.toLocaleString()} of ${expected.toLocaleString()}`}
@@ -22,7 +22,7 @@ function SourceNote({ source }: { readonly source: OverviewSource }) {
   if (state === 'unreadable')
     return (
       <p className={styles.note}>
-        <Chip meaning="unknown">{`Could not list ${what}`}</Chip>
+        <Chip meaning="unknown">{`Could not list ${plural}`}</Chip>
         <span>{error?.message}</span>
       </p>
     )
@@ -30,7 +30,7 @@ function SourceNote({ source }: { readonly source: OverviewSource }) {
     return (
       <p className={styles.note}>
         <Chip meaning="warning">
-          {what} last updated <Age since={since} /> ago
+          {plural} last updated <Age since={since} /> ago
         </Chip>
         <span>{error?.message}</span>
       </p>
@@ -40,8 +40,8 @@ function SourceNote({ source }: { readonly source: OverviewSource }) {
     <p className={styles.note}>
       <Chip meaning="unknown">
         {namespaces.length === 0
-          ? `Some ${what} may be missing`
-          : `Showing only ${what} in ${namespaces.join(', ')}`}
+          ? `Some ${plural} may be missing`
+          : `Showing only ${plural} in ${namespaces.join(', ')}`}
       </Chip>
       <span>{error?.message}</span>
     </p>

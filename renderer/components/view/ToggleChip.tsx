@@ -11,7 +11,7 @@ export interface ToggleChipProps {
 /** A chip that toggles a filter. */
 export function ToggleChip({ meaning, isPressed, onPress, children }: ToggleChipProps) {
   return (
-    <Button look="quiet" isPressed={isPressed} onPress={onPress}>
+    <Button variant="quiet" isPressed={isPressed} onPress={onPress}>
       <span className={isPressed ? styles.pressed : undefined}>
         <Chip meaning={meaning}>{children}</Chip>
       </span>

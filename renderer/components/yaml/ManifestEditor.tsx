@@ -6,7 +6,7 @@ import type { TextEdit } from '#shared/manifest/problems.ts'
 import styles from './ManifestEditor.module.css'
 import { type EditorProblem, ManifestView } from './manifestView.ts'
 import { ProblemList } from './ProblemList.tsx'
-import type { SchemaOf } from './reader.ts'
+import type { SchemaLoader } from './reader.ts'
 import type { TextForm } from './reading.ts'
 
 export interface ManifestEditorHandle {
@@ -31,53 +31,53 @@ export interface ManifestEditorProps {
   /** External problems, such as server errors. The array must be referentially stable. */
   readonly problems?: readonly EditorProblem[]
   /** Loads a kind's schema for validation, completion and hover text. Called once per kind. */
-  readonly schemaOf?: SchemaOf
+  readonly loadSchema?: SchemaLoader
   /** Turns on CEL checks and completion in policies and webhook configurations. */
   readonly cel?: CelSetup | null
   readonly onProblems?: (problems: readonly EditorProblem[]) => void
   readonly ref?: Ref<ManifestEditorHandle>
 }
 
-const none: readonly EditorProblem[] = []
+const noProblems: readonly EditorProblem[] = []
 
 /**
  * A manifest editor with live validation, a problem list, and schema-based completion and hover text. Tab
  * indents. Escape followed by Tab leaves the editor.
  */
 export function ManifestEditor(props: ManifestEditorProps) {
-  const { text, problems = none, isReadOnly = false, form = 'whole', cel = null, ref } = props
-  const place = useRef<HTMLDivElement>(null)
+  const { text, problems = noProblems, isReadOnly = false, form = 'whole', cel = null, ref } = props
+  const containerRef = useRef<HTMLDivElement>(null)
   const view = useRef<ManifestView | null>(null)
   const latest = useRef(props)
   latest.current = props
-  const [found, setFound] = useState<readonly EditorProblem[]>(none)
-  const look = useSettings()?.editor ?? defaultSettings.editor
+  const [allProblems, setAllProblems] = useState<readonly EditorProblem[]>(noProblems)
+  const settings = useSettings()?.editor ?? defaultSettings.editor
   useEffect(() => {
-    if (place.current === null) return
-    const created = viewIn(place.current, latest, setFound)
-    view.current = created
+    if (containerRef.current === null) return
+    const instance = createView(containerRef.current, latest, setAllProblems)
+    view.current = instance
     return () => {
       view.current = null
-      created.destroy()
+      instance.destroy()
     }
   }, [])
   // Must be synchronous, or stale text would overwrite a keystroke typed in between.
   useLayoutEffect(() => view.current?.setText(text), [text])
-  useEffect(() => view.current?.setLook(look), [look])
+  useEffect(() => view.current?.applySettings(settings), [settings])
   useEffect(() => view.current?.setReadOnly(isReadOnly), [isReadOnly])
   useEffect(() => view.current?.setForm(form), [form])
   useEffect(() => view.current?.setCel(cel), [cel])
   useEffect(() => view.current?.setProblems(problems), [problems])
-  useImperativeHandle(ref, () => handleOf(view), [])
-  const fix = ({ fix: offered }: EditorProblem): void => {
-    if (offered !== undefined) view.current?.applyEdits(offered.edits)
+  useImperativeHandle(ref, () => createHandle(view), [])
+  const fix = ({ fix: quickFix }: EditorProblem): void => {
+    if (quickFix !== undefined) view.current?.applyEdits(quickFix.edits)
     view.current?.focus()
   }
   return (
-    <div className={styles.whole}>
-      <div ref={place} className={styles.editor} />
+    <div className={styles.container}>
+      <div ref={containerRef} className={styles.editor} />
       <ProblemList
-        problems={found}
+        problems={allProblems}
         onGoTo={({ line, column }) => view.current?.goTo(line, column)}
         {...(isReadOnly ? {} : { onFix: fix })}
       />
@@ -85,29 +85,29 @@ export function ManifestEditor(props: ManifestEditorProps) {
   )
 }
 
-function viewIn(
-  place: HTMLElement,
+function createView(
+  container: HTMLElement,
   latest: { readonly current: ManifestEditorProps },
-  setFound: (problems: readonly EditorProblem[]) => void,
+  setAllProblems: (problems: readonly EditorProblem[]) => void,
 ): ManifestView {
   const { label, text, placeholder = '', isReadOnly = false, autoFocus = false } = latest.current
-  const created = new ManifestView(place, {
+  const instance = new ManifestView(container, {
     label,
     text,
     placeholder,
     isReadOnly,
     onChange: next => latest.current.onChange(next),
-    schemaOf: async (apiVersion, kind) => (await latest.current.schemaOf?.(apiVersion, kind)) ?? null,
+    loadSchema: async (apiVersion, kind) => (await latest.current.loadSchema?.(apiVersion, kind)) ?? null,
     onProblems: problems => {
-      setFound(problems)
+      setAllProblems(problems)
       latest.current.onProblems?.(problems)
     },
   })
-  if (autoFocus) created.focus()
-  return created
+  if (autoFocus) instance.focus()
+  return instance
 }
 
-function handleOf(view: { readonly current: ManifestView | null }): ManifestEditorHandle {
+function createHandle(view: { readonly current: ManifestView | null }): ManifestEditorHandle {
   return {
     merge: edits => view.current?.merge(edits),
     goTo: (line, column) => view.current?.goTo(line, column),

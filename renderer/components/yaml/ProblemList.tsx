@@ -1,5 +1,5 @@
 import { Button } from '#renderer/components/ui/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import type { EditorProblem } from './manifestView.ts'
 import styles from './ProblemList.module.css'
 
@@ -10,32 +10,32 @@ interface ProblemListProps {
   readonly onFix?: (problem: EditorProblem) => void
 }
 
-const marks = { error: '■', warning: '▲', note: '●' } as const
-const words = { error: 'Error', warning: 'Warning', note: 'Note' } as const
+const severityIcons = { error: '■', warning: '▲', note: '●' } as const
+const severityLabels = { error: 'Error', warning: 'Warning', note: 'Note' } as const
 /** Limits only the list. The editor marks every problem. */
-const mostRows = 100
+const maxRows = 100
 
 /** Lists problems by line. Clicking a row jumps to it, and fixable problems have a button. */
 export function ProblemList({ problems, onGoTo, onFix }: ProblemListProps) {
-  const rest = problems.length - mostRows
+  const hiddenCount = problems.length - maxRows
   return (
     <section className={styles.problems} aria-label="Problems">
       <p className={styles.summary}>
-        <span role="status">{summaryOf(problems)}</span>
+        <span role="status">{formatSummary(problems)}</span>
         {problems.length > 0 && <span className={styles.hint}>F8: next problem</span>}
         <span className={styles.hint}>Esc, then Tab: leave editor</span>
       </p>
       {problems.length > 0 && (
         <ul className={styles.list}>
-          {problems.slice(0, mostRows).map((problem, index) => (
+          {problems.slice(0, maxRows).map((problem, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: problems may be identical
             <li key={index} className={styles.row}>
-              <button type="button" className={styles.place} onClick={() => onGoTo(problem)}>
+              <button type="button" className={styles.location} onClick={() => onGoTo(problem)}>
                 <span
                   className={`${styles.mark} ${styles[problem.severity]}`}
-                  title={words[problem.severity]}
+                  title={severityLabels[problem.severity]}
                 >
-                  {marks[problem.severity]}
+                  {severityIcons[problem.severity]}
                 </span>
                 <span className={styles.line}>
                   {problem.line}:{problem.column}
@@ -43,23 +43,25 @@ export function ProblemList({ problems, onGoTo, onFix }: ProblemListProps) {
                 <span className={styles.message}>{problem.message}</span>
               </button>
               {problem.fix !== undefined && onFix !== undefined && (
-                <Button look="quiet" onPress={() => onFix(problem)}>
+                <Button variant="quiet" onPress={() => onFix(problem)}>
                   {problem.fix.title}
                 </Button>
               )}
             </li>
           ))}
-          {rest > 0 && <li className={styles.more}>{counted(rest, 'more problem')} not listed</li>}
+          {hiddenCount > 0 && (
+            <li className={styles.more}>{pluralize(hiddenCount, 'more problem')} not listed</li>
+          )}
         </ul>
       )}
     </section>
   )
 }
 
-function summaryOf(problems: readonly EditorProblem[]): string {
+function formatSummary(problems: readonly EditorProblem[]): string {
   const parts = (['error', 'warning', 'note'] as const).flatMap(severity => {
     const count = problems.filter(problem => problem.severity === severity).length
-    return count === 0 ? [] : [counted(count, severity)]
+    return count === 0 ? [] : [pluralize(count, severity)]
   })
   return parts.length === 0 ? 'No problems' : parts.join(', ')
 }

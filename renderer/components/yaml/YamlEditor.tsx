@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import { defaultSettings } from '#shared/ipc/index.ts'
-import { YamlWriter } from './writer.ts'
+import { YamlTextEditor } from './writer.ts'
 import styles from './YamlEditor.module.css'
 
 export interface YamlEditorProps {
@@ -18,30 +18,30 @@ export interface YamlEditorProps {
 /** A basic YAML editor. Tab moves focus instead of indenting. */
 export function YamlEditor(props: YamlEditorProps) {
   const { text, problem = null } = props
-  const place = useRef<HTMLDivElement>(null)
-  const writer = useRef<YamlWriter | null>(null)
+  const containerRef = useRef<HTMLDivElement>(null)
+  const editor = useRef<YamlTextEditor | null>(null)
   const latest = useRef(props)
   latest.current = props
-  const look = useSettings()?.editor ?? defaultSettings.editor
+  const settings = useSettings()?.editor ?? defaultSettings.editor
   useEffect(() => {
-    if (place.current === null) return
-    const { label, text: first, placeholder, isReadOnly = false, autoFocus = false } = latest.current
-    const created = new YamlWriter(place.current, {
+    if (containerRef.current === null) return
+    const { label, text: initialText, placeholder, isReadOnly = false, autoFocus = false } = latest.current
+    const instance = new YamlTextEditor(containerRef.current, {
       label,
-      text: first,
+      text: initialText,
       placeholder,
       isReadOnly,
       onChange: next => latest.current.onChange(next),
     })
-    writer.current = created
-    if (autoFocus) created.focus()
+    editor.current = instance
+    if (autoFocus) instance.focus()
     return () => {
-      writer.current = null
-      created.destroy()
+      editor.current = null
+      instance.destroy()
     }
   }, [])
-  useEffect(() => writer.current?.setText(text), [text])
-  useEffect(() => writer.current?.setLook(look), [look])
-  useEffect(() => writer.current?.setProblem(problem), [problem])
-  return <div ref={place} className={styles.editor} />
+  useEffect(() => editor.current?.setText(text), [text])
+  useEffect(() => editor.current?.applySettings(settings), [settings])
+  useEffect(() => editor.current?.setProblem(problem), [problem])
+  return <div ref={containerRef} className={styles.editor} />
 }

@@ -1,11 +1,11 @@
 import { autocompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete'
 import type { Extension, Text } from '@codemirror/state'
 import { EditorView, hoverTooltip, type Tooltip } from '@codemirror/view'
-import { completeCel, placeAtCursor } from '#renderer/components/cel/completionSource.ts'
-import { documentPlaces, maxParsedLength } from '#renderer/components/cel/places.ts'
+import { completeCel, findExpressionAtCursor } from '#renderer/components/cel/completionSource.ts'
+import { findDocumentExpressions, maxParsedLength } from '#renderer/components/cel/places.ts'
 import type { CelScope, CelSetup, KindName } from '#renderer/components/cel/targets.ts'
 import { completionStyles } from './look.ts'
-import { hintAt, type KnownSchema, suggestionsAt } from './suggest.ts'
+import { getFieldHint, getSuggestions, type SchemaLookup } from './suggest.ts'
 
 interface CelHints {
   readonly scopes: readonly CelScope[]
@@ -13,51 +13,56 @@ interface CelHints {
 }
 
 /** Schema-based completion and hover documentation. */
-export function fieldHints(known: KnownSchema, cel: () => CelHints): Extension {
+export function fieldHints(getSchema: SchemaLookup, cel: () => CelHints): Extension {
   return [
     autocompletion({
-      override: [context => completeExpression(context, known, cel()) ?? complete(context, known)],
+      override: [context => completeExpression(context, getSchema, cel()) ?? complete(context, getSchema)],
       icons: false,
     }),
-    hoverTooltip((view, position) => documentation(view.state.doc, position, known), { hideOnChange: true }),
-    look,
+    hoverTooltip((view, position) => createHoverTooltip(view.state.doc, position, getSchema), {
+      hideOnChange: true,
+    }),
+    hintTheme,
   ]
 }
 
-function linesOf(text: Text) {
-  return { count: text.lines, line: (number: number) => text.line(number).text }
+function toLines(text: Text) {
+  return { count: text.lines, line: (lineNumber: number) => text.line(lineNumber).text }
 }
 
 /** Completes CEL with the fields of the first kind that the policy or webhook matches. */
 function completeExpression(
   context: CompletionContext,
-  known: KnownSchema,
+  getSchema: SchemaLookup,
   { scopes, functions }: CelHints,
 ): CompletionResult | null {
   if (scopes.length === 0 || context.state.doc.length > maxParsedLength) return null
   const text = context.state.doc.toString()
-  const schemaOf = (name: KindName | null = null) => name && known(name.apiVersion, name.kind)
+  const lookUpSchema = (name: KindName | null = null) => name && getSchema(name.apiVersion, name.kind)
   for (const { document, prefix, kinds, paramKind, variables } of scopes) {
-    const place = placeAtCursor(context, documentPlaces(text, document))
-    if (place?.field.startsWith(prefix))
-      return completeCel(context, place, {
+    const expression = findExpressionAtCursor(context, findDocumentExpressions(text, document))
+    if (expression?.field.startsWith(prefix))
+      return completeCel(context, expression, {
         functions,
         variables,
-        schema: schemaOf(kinds[0]),
-        params: schemaOf(paramKind),
+        schema: lookUpSchema(kinds[0]),
+        params: lookUpSchema(paramKind),
       })
   }
   return null
 }
 
-function complete({ state, pos, explicit }: CompletionContext, known: KnownSchema): CompletionResult | null {
+function complete(
+  { state, pos, explicit }: CompletionContext,
+  getSchema: SchemaLookup,
+): CompletionResult | null {
   const line = state.doc.lineAt(pos)
-  const found = suggestionsAt(linesOf(state.doc), line.number, pos - line.from, known)
-  if (found === null || (!explicit && line.from + found.from === pos)) return null
+  const suggestions = getSuggestions(toLines(state.doc), line.number, pos - line.from, getSchema)
+  if (suggestions === null || (!explicit && line.from + suggestions.from === pos)) return null
   return {
-    from: line.from + found.from,
+    from: line.from + suggestions.from,
     validFor: /^[\w./-]*$/,
-    options: found.options.map(({ label, text, detail, info, rank }) => ({
+    options: suggestions.options.map(({ label, text, detail, info, rank }) => ({
       label,
       detail,
       boost: rank,
@@ -76,9 +81,9 @@ function complete({ state, pos, explicit }: CompletionContext, known: KnownSchem
   }
 }
 
-function documentation(text: Text, position: number, known: KnownSchema): Tooltip | null {
+function createHoverTooltip(text: Text, position: number, getSchema: SchemaLookup): Tooltip | null {
   const line = text.lineAt(position)
-  const hint = hintAt(linesOf(text), line.number, position - line.from, known)
+  const hint = getFieldHint(toLines(text), line.number, position - line.from, getSchema)
   if (hint === null) return null
   return {
     pos: line.from + hint.from,
@@ -86,16 +91,16 @@ function documentation(text: Text, position: number, known: KnownSchema): Toolti
     create: () => {
       const dom = document.createElement('div')
       dom.className = 'note'
-      const head = dom.appendChild(document.createElement('div'))
-      head.className = 'noteHead'
-      head.textContent = hint.type === '' ? hint.title : `${hint.title}: ${hint.type}`
+      const header = dom.appendChild(document.createElement('div'))
+      header.className = 'noteHead'
+      header.textContent = hint.type === '' ? hint.title : `${hint.title}: ${hint.type}`
       dom.append(hint.text)
       return { dom }
     },
   }
 }
 
-const look = EditorView.theme({
+const hintTheme = EditorView.theme({
   ...completionStyles,
   '.cm-completionInfo': {
     maxWidth: '360px',

@@ -1,18 +1,19 @@
 import { Text } from '@codemirror/state'
 import { expect, it } from 'vitest'
-import { insideOffset, joinEnds, splitEnds } from './lineEnds.ts'
+import { normalizeLineEndings, restoreLineEndings, toNormalizedOffset } from './lineEnds.ts'
 
 it.each(['a\nb\n', 'a\r\nb\r\n', 'a\r\nb\nc\r\n', 'a\nb\r\nc\n', '\r\n\r\n\n', 'a\rb\n', '', 'a'])(
   'round-trips %j',
-  whole => {
-    const { text, lineEnd, odd } = splitEnds(whole)
+  original => {
+    const { text, lineEnding, exceptions } = normalizeLineEndings(original)
     expect(text).not.toContain('\r\n')
-    expect(joinEnds(Text.of(text.split('\n')), lineEnd, new Set(odd))).toBe(whole)
+    expect(restoreLineEndings(Text.of(text.split('\n')), lineEnding, new Set(exceptions))).toBe(original)
   },
 )
 
 it('counts CRLF as one character when mapping offsets', () => {
-  const whole = 'a\r\nb\nc\r\nd'
-  const { text } = splitEnds(whole)
-  for (const letter of 'abcd') expect(text[insideOffset(whole, whole.indexOf(letter))]).toBe(letter)
+  const original = 'a\r\nb\nc\r\nd'
+  const { text } = normalizeLineEndings(original)
+  for (const letter of 'abcd')
+    expect(text[toNormalizedOffset(original, original.indexOf(letter))]).toBe(letter)
 })

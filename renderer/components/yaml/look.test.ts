@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { levelsOf } from './look.ts'
+import { getIndentLevel } from './look.ts'
 
 it.each([
   ['spec:', 0],
@@ -8,4 +8,4 @@ it.each([
   ['      ', 0],
   ['   odd', 1],
   [`${' '.repeat(200)}x`, 16],
-])('%j has indent level %i', (text, levels) => expect(levelsOf(text)).toBe(levels))
+])('%j has indent level %i', (text, levels) => expect(getIndentLevel(text)).toBe(levels))

@@ -4,7 +4,7 @@ import type { EditorSettings } from '#shared/ipc/index.ts'
 import { viewportDecorations } from './viewportDecorations.ts'
 
 /** Returns the extensions for line wrapping, font size and indent guides. */
-export function lookOf({ wraps, fontSize, indentGuides }: EditorSettings): Extension {
+export function createAppearance({ wraps, fontSize, indentGuides }: EditorSettings): Extension {
   return [
     // Use rem so that the size scales with the browser's zoom and font size.
     EditorView.theme({ '&.cm-editor': { fontSize: `${fontSize / 16}rem` } }),
@@ -13,16 +13,16 @@ export function lookOf({ wraps, fontSize, indentGuides }: EditorSettings): Exten
   ]
 }
 
-const mostLevels = 16
+const maxGuideLevels = 16
 
 /** Returns a line's indentation depth, at two spaces per level. */
-export function levelsOf(text: string): number {
+export function getIndentLevel(text: string): number {
   const spaces = text.length - text.trimStart().length
-  return spaces === text.length ? 0 : Math.min(mostLevels, Math.floor(spaces / 2))
+  return spaces === text.length ? 0 : Math.min(maxGuideLevels, Math.floor(spaces / 2))
 }
 
 // The CSP forbids inline styles, so each depth has its own class.
-const marks = Array.from({ length: mostLevels + 1 }, (_, levels) =>
+const marks = Array.from({ length: maxGuideLevels + 1 }, (_, levels) =>
   Decoration.line({ class: `guides guides${levels}` }),
 )
 
@@ -37,15 +37,15 @@ const guideTheme = EditorView.theme({
   ),
 })
 
-const guides = viewportDecorations(guidesIn)
+const guides = viewportDecorations(buildGuides)
 
-function guidesIn(view: EditorView): DecorationSet {
+function buildGuides(view: EditorView): DecorationSet {
   const builder = new RangeSetBuilder<Decoration>()
   for (const { from, to } of view.visibleRanges) {
     for (let position = from; position <= to; ) {
       const line = view.state.doc.lineAt(position)
-      const mark = marks[levelsOf(line.text)]
-      if (mark !== undefined && levelsOf(line.text) > 0) builder.add(line.from, line.from, mark)
+      const mark = marks[getIndentLevel(line.text)]
+      if (mark !== undefined && getIndentLevel(line.text) > 0) builder.add(line.from, line.from, mark)
       position = line.to + 1
     }
   }

@@ -9,21 +9,21 @@ import { announce } from '#renderer/components/ui/index.ts'
 import type { EditorSettings } from '#shared/ipc/index.ts'
 import type { TextEdit } from '#shared/manifest/problems.ts'
 import { fieldHints } from './fieldHints.ts'
-import { insideOffset, joinEnds, splitEnds } from './lineEnds.ts'
-import { lookOf } from './look.ts'
-import { oddEnds, oddEndsOf, setOddEnds } from './oddEnds.ts'
+import { normalizeLineEndings, restoreLineEndings, toNormalizedOffset } from './lineEnds.ts'
+import { createAppearance } from './look.ts'
+import { getMixedEndings, mixedEndingsField, setMixedEndings } from './oddEnds.ts'
 import {
   goToProblem,
-  type PlacedProblem,
+  type ProblemRange,
   type ProblemSeverity,
   problemMarks,
   showProblems,
 } from './problemMarks.ts'
-import { ManifestReader, type SchemaOf } from './reader.ts'
-import type { Reading, TextForm } from './reading.ts'
-import { replacementOf } from './replacement.ts'
-import { writing } from './writing.ts'
-import { yamlLook } from './yamlLook.ts'
+import { ManifestValidator, type SchemaLoader } from './reader.ts'
+import type { TextForm, ValidationResult } from './reading.ts'
+import { computeReplacement } from './replacement.ts'
+import { editingExtensions } from './writing.ts'
+import { baseYamlExtensions } from './yamlLook.ts'
 
 /** Line and column are 1-based. */
 export interface EditorProblem {
@@ -36,72 +36,78 @@ export interface EditorProblem {
   readonly fix?: { readonly title: string; readonly edits: readonly TextEdit[] }
 }
 
-export interface ManifestViewSources {
+export interface ManifestViewOptions {
   readonly label: string
   readonly text: string
   readonly placeholder: string
   readonly isReadOnly: boolean
   readonly onChange: (text: string) => void
-  readonly schemaOf: SchemaOf
+  readonly loadSchema: SchemaLoader
   /** Called with both validation problems and external problems. */
   readonly onProblems: (problems: readonly EditorProblem[]) => void
 }
 
 /** Validation is debounced, for longer if the text is long. */
-const pause = 120
-const longPause = 450
-const longText = 200_000
+const debounceMs = 120
+const longDebounceMs = 450
+const longTextLength = 200_000
 
 /** The CodeMirror view behind ManifestEditor. Handles line endings, problems and completion. */
 export class ManifestView {
   readonly #view: EditorView
-  readonly #reader: ManifestReader
-  readonly #look = new Compartment()
+  readonly #validator: ManifestValidator
+  readonly #appearance = new Compartment()
   readonly #editable = new Compartment()
-  readonly #sources: ManifestViewSources
-  #lineEnd: '\n' | '\r\n'
-  #read: readonly EditorProblem[] = []
-  #outside: readonly EditorProblem[] = []
+  readonly #options: ManifestViewOptions
+  #lineEnding: '\n' | '\r\n'
+  #validationProblems: readonly EditorProblem[] = []
+  #externalProblems: readonly EditorProblem[] = []
   #scopes: readonly CelScope[] = []
   #functions: CelSetup['functions'] = []
   #timer: number | undefined
-  #wanted = 0
+  #latestVersion = 0
   /** Suppresses `onChange` during programmatic updates. */
   #isSetting = false
 
-  constructor(parent: HTMLElement, sources: ManifestViewSources) {
-    this.#sources = sources
-    this.#reader = new ManifestReader(sources.schemaOf, (reading, number) => this.#take(reading, number))
-    const { text, lineEnd, odd } = splitEnds(sources.text)
-    this.#lineEnd = lineEnd
+  constructor(parent: HTMLElement, options: ManifestViewOptions) {
+    this.#options = options
+    this.#validator = new ManifestValidator(options.loadSchema, (result, version) =>
+      this.#onValidated(result, version),
+    )
+    const { text, lineEnding, exceptions } = normalizeLineEndings(options.text)
+    this.#lineEnding = lineEnding
     this.#view = new EditorView({
       parent,
       state: EditorState.create({ doc: text, extensions: this.#extensions() }),
     })
-    if (odd.length > 0) this.#view.dispatch({ effects: setOddEnds.of(odd) })
-    this.#wanted = this.#reader.read(sources.text)
+    if (exceptions.length > 0) this.#view.dispatch({ effects: setMixedEndings.of(exceptions) })
+    this.#latestVersion = this.#validator.validate(options.text)
   }
 
   #extensions(): Extension {
-    const { label, placeholder: hint, isReadOnly } = this.#sources
+    const { label, placeholder: hint, isReadOnly } = this.#options
     return [
-      this.#look.of([]),
+      this.#appearance.of([]),
       this.#editable.of(EditorState.readOnly.of(isReadOnly)),
-      yamlLook,
+      baseYamlExtensions,
       // Treat a lone carriage return as a visible character, not a line break.
       EditorState.lineSeparator.of('\n'),
       EditorView.clipboardInputFilter.of(text => text.replace(/\r\n?/g, '\n')),
-      oddEnds,
+      mixedEndingsField,
       EditorView.contentAttributes.of({ 'aria-label': label, 'aria-multiline': 'true', tabindex: '0' }),
       problemMarks,
-      writing,
+      editingExtensions,
       placeholder(hint),
-      fieldHints(this.#reader.known, () => ({ scopes: this.#scopes, functions: this.#functions })),
+      fieldHints(this.#validator.getSchema, () => ({ scopes: this.#scopes, functions: this.#functions })),
       EditorView.updateListener.of(update => {
-        if (update.docChanged) this.#changed()
+        if (update.docChanged) this.#onDocChanged()
       }),
       keymap.of([
-        { key: 'F8', run: view => tellProblem(view, 1), shift: view => tellProblem(view, -1) },
+        {
+          key: 'F8',
+          run: view => announceNextProblem(view, 1),
+          shift: view => announceNextProblem(view, -1),
+        },
         ...completionKeymap,
         ...historyKeymap,
         ...searchKeymap,
@@ -115,44 +121,47 @@ export class ManifestView {
 
   /** The text with its original line endings. */
   get text(): string {
-    return joinEnds(this.#view.state.doc, this.#lineEnd, oddEndsOf(this.#view.state))
+    return restoreLineEndings(this.#view.state.doc, this.#lineEnding, getMixedEndings(this.#view.state))
   }
 
-  setText(whole: string): void {
-    if (whole === this.text) return
-    const { text, lineEnd, odd } = splitEnds(whole)
-    this.#lineEnd = lineEnd
-    const change = replacementOf(this.#view.state.sliceDoc(), text)
+  setText(rawText: string): void {
+    if (rawText === this.text) return
+    const { text, lineEnding, exceptions } = normalizeLineEndings(rawText)
+    this.#lineEnding = lineEnding
+    const change = computeReplacement(this.#view.state.sliceDoc(), text)
     this.#isSetting = true
-    this.#view.dispatch({ ...(change === null ? {} : { changes: change }), effects: setOddEnds.of(odd) })
+    this.#view.dispatch({
+      ...(change === null ? {} : { changes: change }),
+      effects: setMixedEndings.of(exceptions),
+    })
     this.#isSetting = false
   }
 
   /** Applies edits as one undo step and preserves the cursor. Offsets refer to `text`. */
   applyEdits(edits: readonly TextEdit[]): void {
-    this.#view.dispatch({ changes: this.#changesOf(edits), userEvent: 'input' })
+    this.#view.dispatch({ changes: this.#toChanges(edits), userEvent: 'input' })
   }
 
   /** Like `applyEdits`, but for external changes: skips `onChange` and the undo history. */
   merge(edits: readonly TextEdit[]): void {
     this.#isSetting = true
-    this.#view.dispatch({ changes: this.#changesOf(edits), annotations: Transaction.addToHistory.of(false) })
+    this.#view.dispatch({ changes: this.#toChanges(edits), annotations: Transaction.addToHistory.of(false) })
     this.#isSetting = false
   }
 
-  #changesOf(edits: readonly TextEdit[]): readonly TextEdit[] {
-    const whole = this.text
+  #toChanges(edits: readonly TextEdit[]): readonly TextEdit[] {
+    const rawText = this.text
     return edits
       .map(({ from, to, insert }) => ({
-        from: insideOffset(whole, from),
-        to: insideOffset(whole, to),
+        from: toNormalizedOffset(rawText, from),
+        to: toNormalizedOffset(rawText, to),
         insert: insert.replace(/\r\n/g, '\n'),
       }))
       .sort((a, b) => a.from - b.from)
   }
 
-  setLook(settings: EditorSettings): void {
-    this.#view.dispatch({ effects: this.#look.reconfigure(lookOf(settings)) })
+  applySettings(settings: EditorSettings): void {
+    this.#view.dispatch({ effects: this.#appearance.reconfigure(createAppearance(settings)) })
   }
 
   setReadOnly(isReadOnly: boolean): void {
@@ -160,18 +169,18 @@ export class ManifestView {
   }
 
   setForm(form: TextForm): void {
-    this.#wanted = this.#reader.setForm(form)
+    this.#latestVersion = this.#validator.setForm(form)
   }
 
   setCel(setup: CelSetup | null): void {
     this.#functions = setup?.functions ?? []
-    this.#wanted = this.#reader.setCel(setup)
+    this.#latestVersion = this.#validator.setCel(setup)
   }
 
   /** Sets external problems, such as server errors, to show alongside validation results. */
   setProblems(problems: readonly EditorProblem[]): void {
-    this.#outside = problems
-    this.#show()
+    this.#externalProblems = problems
+    this.#renderProblems()
   }
 
   goTo(line: number, column: number): void {
@@ -190,26 +199,26 @@ export class ManifestView {
 
   destroy(): void {
     window.clearTimeout(this.#timer)
-    this.#reader.close()
+    this.#validator.close()
     this.#view.destroy()
   }
 
-  #changed(): void {
+  #onDocChanged(): void {
     const { text } = this
-    if (!this.#isSetting) this.#sources.onChange(text)
+    if (!this.#isSetting) this.#options.onChange(text)
     window.clearTimeout(this.#timer)
-    const wait = text.length > longText ? longPause : pause
+    const delayMs = text.length > longTextLength ? longDebounceMs : debounceMs
     this.#timer = window.setTimeout(() => {
-      this.#wanted = this.#reader.read(text)
-    }, wait)
+      this.#latestVersion = this.#validator.validate(text)
+    }, delayMs)
   }
 
-  #take({ problems, scopes }: Reading, number: number): void {
+  #onValidated({ problems, scopes }: ValidationResult, version: number): void {
     this.#scopes = scopes
     // The validator also reruns on its own when a schema loads, which advances the version.
-    this.#wanted = Math.max(this.#wanted, number)
-    if (number !== this.#wanted) return
-    this.#read = problems.map(({ severity, message, line, column, from, to, fix }) => ({
+    this.#latestVersion = Math.max(this.#latestVersion, version)
+    if (version !== this.#latestVersion) return
+    this.#validationProblems = problems.map(({ severity, message, line, column, from, to, fix }) => ({
       severity,
       message,
       line,
@@ -217,21 +226,24 @@ export class ManifestView {
       length: to - from,
       ...(fix === undefined ? {} : { fix }),
     }))
-    this.#show()
+    this.#renderProblems()
   }
 
-  #show(): void {
-    const all = [...this.#read, ...this.#outside].sort((a, b) => a.line - b.line || a.column - b.column)
+  #renderProblems(): void {
+    const problems = [...this.#validationProblems, ...this.#externalProblems].sort(
+      (a, b) => a.line - b.line || a.column - b.column,
+    )
     showProblems(
       this.#view,
-      all.map((problem): PlacedProblem => {
+      problems.map((problem): ProblemRange => {
         const from = this.#offsetOf(problem.line, problem.column)
-        const stop = this.#view.state.doc.lineAt(from).to
-        const to = problem.length === undefined ? stop : Math.min(stop, from + Math.max(1, problem.length))
+        const lineEnd = this.#view.state.doc.lineAt(from).to
+        const to =
+          problem.length === undefined ? lineEnd : Math.min(lineEnd, from + Math.max(1, problem.length))
         return { severity: problem.severity, message: problem.message, from, to }
       }),
     )
-    this.#sources.onProblems(all)
+    this.#options.onProblems(problems)
   }
 
   #offsetOf(line: number, column: number): number {
@@ -242,7 +254,7 @@ export class ManifestView {
 }
 
 /** Jumps to the next or previous problem and announces it to screen readers. */
-function tellProblem(view: EditorView, step: 1 | -1): boolean {
+function announceNextProblem(view: EditorView, step: 1 | -1): boolean {
   const problem = goToProblem(view, step)
   if (problem !== null) announce(problem.message)
   return problem !== null

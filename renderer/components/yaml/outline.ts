@@ -1,11 +1,11 @@
 /** The lines of a text, numbered from 1. */
 export interface Lines {
   readonly count: number
-  line(number: number): string
+  line(lineNumber: number): string
 }
 
 /** A line's position within its object. In `path`, `[]` represents a list item. */
-export interface LinePlace {
+export interface LineContext {
   readonly path: readonly string[]
   /** Keys already present in the same mapping. */
   readonly siblings: readonly string[]
@@ -13,7 +13,7 @@ export interface LinePlace {
   readonly kind: string
 }
 
-interface ReadLine {
+interface ParsedLine {
   /** Columns of the leading list dashes. */
   readonly dashes: readonly number[]
   /** The column where the content starts, or -1 if there is none. */
@@ -23,23 +23,23 @@ interface ReadLine {
   readonly value: string
 }
 
-const field = /^("(?:[^"\\]|\\.)*"|'[^']*'|[^\s#'"{[][^#]*?):(?:\s+(.*))?$/
+const fieldPattern = /^("(?:[^"\\]|\\.)*"|'[^']*'|[^\s#'"{[][^#]*?):(?:\s+(.*))?$/
 
-export function readLine(text: string): ReadLine {
-  const lead = /^ *(?:- +)*/.exec(text)?.[0] ?? ''
+export function parseLine(text: string): ParsedLine {
+  const prefix = /^ *(?:- +)*/.exec(text)?.[0] ?? ''
   const rest = text
-    .slice(lead.length)
+    .slice(prefix.length)
     .replace(/(^|\s)#.*$/, '')
     .trimEnd()
-  const dashes = [...lead.matchAll(/-/g)].map(match => match.index)
-  if (rest === '-') return { dashes: [...dashes, lead.length], column: -1, key: null, value: '' }
+  const dashes = [...prefix.matchAll(/-/g)].map(match => match.index)
+  if (rest === '-') return { dashes: [...dashes, prefix.length], column: -1, key: null, value: '' }
   if (rest === '') return { dashes, column: -1, key: null, value: '' }
-  const match = field.exec(rest)
-  const key = match === null ? null : unquoted(match[1] ?? '')
-  return { dashes, column: lead.length, key, value: match?.[2] ?? '' }
+  const match = fieldPattern.exec(rest)
+  const key = match === null ? null : unquote(match[1] ?? '')
+  return { dashes, column: prefix.length, key, value: match?.[2] ?? '' }
 }
 
-function unquoted(key: string): string {
+function unquote(key: string): string {
   return /^(['"]).*\1$/.test(key) ? key.slice(1, -1) : key
 }
 
@@ -47,20 +47,20 @@ function unquoted(key: string): string {
  * Infers the path at a position from the indentation of preceding lines, so that it works on incomplete YAML.
  * Flow style is not supported. `lineNumber` is 1-based.
  */
-export function placeOfLine(lines: Lines, number: number, column: number): LinePlace {
+export function getLineContext(lines: Lines, lineNumber: number, column: number): LineContext {
   const path: string[] = []
-  const own = readLine(lines.line(number))
+  const current = parseLine(lines.line(lineNumber))
   let keyLimit = column
   let dashLimit = column
-  for (const dash of own.dashes.filter(at => at < column).reverse()) {
+  for (const dash of current.dashes.filter(i => i < column).reverse()) {
     path.unshift('[]')
     keyLimit = dash + 1
     dashLimit = dash
   }
-  for (let at = number - 1; at >= 1 && (keyLimit > 0 || dashLimit > 0); at--) {
-    const text = lines.line(at)
+  for (let i = lineNumber - 1; i >= 1 && (keyLimit > 0 || dashLimit > 0); i--) {
+    const text = lines.line(i)
     if (isSeparator(text)) break
-    const { dashes, column: start, key, value } = readLine(text)
+    const { dashes, column: start, key, value } = parseLine(text)
     if (key !== null && start < keyLimit && opensBlock(value)) {
       path.unshift(key)
       keyLimit = start
@@ -73,7 +73,7 @@ export function placeOfLine(lines: Lines, number: number, column: number): LineP
       dashLimit = dash
     }
   }
-  return { path, siblings: siblingsOf(lines, number, column), ...kindOf(lines, number) }
+  return { path, siblings: findSiblings(lines, lineNumber, column), ...findKind(lines, lineNumber) }
 }
 
 /** A key starts a nested block if its value is empty, an anchor or a tag. */
@@ -85,38 +85,39 @@ function isSeparator(text: string): boolean {
   return /^(?:---|\.\.\.)(?:\s|$)/.test(text)
 }
 
-function siblingsOf(lines: Lines, number: number, column: number): readonly string[] {
-  const found: string[] = []
-  const own = readLine(lines.line(number))
-  const isFirstOfItem = own.dashes.some(dash => dash < column)
-  const look = (step: -1 | 1): void => {
-    for (let at = number + step; at >= 1 && at <= lines.count; at += step) {
-      const text = lines.line(at)
+function findSiblings(lines: Lines, lineNumber: number, column: number): readonly string[] {
+  const keys: string[] = []
+  const current = parseLine(lines.line(lineNumber))
+  const isFirstOfItem = current.dashes.some(dash => dash < column)
+  const scan = (step: -1 | 1): void => {
+    for (let i = lineNumber + step; i >= 1 && i <= lines.count; i += step) {
+      const text = lines.line(i)
       if (isSeparator(text)) return
-      const { column: start, key, dashes } = readLine(text)
+      const { column: start, key, dashes } = parseLine(text)
       if (start < 0 && dashes.length === 0) continue
-      const begin = dashes[0] ?? start
-      const isHead = start === column && dashes.length > 0
-      if (isHead && step === 1) return
-      if (start === column && key !== null) found.push(key)
-      if (isHead || (begin < column && start !== column)) return
+      const indent = dashes[0] ?? start
+      const isItemStart = start === column && dashes.length > 0
+      if (isItemStart && step === 1) return
+      if (start === column && key !== null) keys.push(key)
+      if (isItemStart || (indent < column && start !== column)) return
     }
   }
-  if (!isFirstOfItem) look(-1)
-  look(1)
-  return found
+  if (!isFirstOfItem) scan(-1)
+  scan(1)
+  return keys
 }
 
 /** Finds the apiVersion and kind of the document that contains a line. */
-function kindOf(lines: Lines, number: number): { readonly apiVersion: string; readonly kind: string } {
-  const found = { apiVersion: '', kind: '' }
-  const take = (text: string): boolean => {
+function findKind(lines: Lines, lineNumber: number): { readonly apiVersion: string; readonly kind: string } {
+  const result = { apiVersion: '', kind: '' }
+  const scanLine = (text: string): boolean => {
     const match = /^(apiVersion|kind):\s*["']?([^\s"'#]*)/.exec(text)
-    if (match !== null) found[match[1] as 'apiVersion' | 'kind'] ||= match[2] ?? ''
-    return found.apiVersion !== '' && found.kind !== ''
+    if (match !== null) result[match[1] as 'apiVersion' | 'kind'] ||= match[2] ?? ''
+    return result.apiVersion !== '' && result.kind !== ''
   }
-  for (let at = number; at >= 1 && !isSeparator(lines.line(at)); at--) if (take(lines.line(at))) return found
-  for (let at = number + 1; at <= lines.count && !isSeparator(lines.line(at)); at++)
-    if (take(lines.line(at))) return found
-  return found
+  for (let i = lineNumber; i >= 1 && !isSeparator(lines.line(i)); i--)
+    if (scanLine(lines.line(i))) return result
+  for (let i = lineNumber + 1; i <= lines.count && !isSeparator(lines.line(i)); i++)
+    if (scanLine(lines.line(i))) return result
+  return result
 }

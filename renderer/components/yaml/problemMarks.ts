@@ -19,47 +19,48 @@ import {
 export type ProblemSeverity = 'error' | 'warning' | 'note'
 
 /** A problem with its offsets in the document. */
-export interface PlacedProblem {
+export interface ProblemRange {
   readonly severity: ProblemSeverity
   readonly message: string
   readonly from: number
   readonly to: number
 }
 
-interface Marked {
-  readonly problems: readonly PlacedProblem[]
+interface ProblemState {
+  readonly problems: readonly ProblemRange[]
   readonly decorations: DecorationSet
   readonly markers: RangeSet<GutterMarker>
 }
 
-const setProblems = StateEffect.define<readonly PlacedProblem[]>()
+const setProblems = StateEffect.define<readonly ProblemRange[]>()
 
-export function showProblems(view: EditorView, problems: readonly PlacedProblem[]): void {
+export function showProblems(view: EditorView, problems: readonly ProblemRange[]): void {
   view.dispatch({ effects: setProblems.of(problems) })
 }
 
 /** Maps problem ranges through edits until new problems are set. */
-const problemField = StateField.define<Marked>({
+const problemField = StateField.define<ProblemState>({
   create: () => ({ problems: [], decorations: Decoration.none, markers: RangeSet.empty }),
-  update: (marked, { effects, changes, docChanged, state }) => {
-    for (const effect of effects) if (effect.is(setProblems)) return markedAs(effect.value, state.doc)
-    if (!docChanged) return marked
-    const problems = marked.problems.map(problem => ({
+  update: (current, { effects, changes, docChanged, state }) => {
+    for (const effect of effects)
+      if (effect.is(setProblems)) return createProblemState(effect.value, state.doc)
+    if (!docChanged) return current
+    const problems = current.problems.map(problem => ({
       ...problem,
       from: changes.mapPos(problem.from, 1),
       to: Math.max(changes.mapPos(problem.from, 1), changes.mapPos(problem.to, -1)),
     }))
-    return { problems, decorations: marked.decorations.map(changes), markers: marked.markers.map(changes) }
+    return { problems, decorations: current.decorations.map(changes), markers: current.markers.map(changes) }
   },
   provide: field => EditorView.decorations.from(field, ({ decorations }) => decorations),
 })
 
-export function problemsIn(state: EditorState): readonly PlacedProblem[] {
+export function getProblems(state: EditorState): readonly ProblemRange[] {
   return state.field(problemField).problems
 }
 
-const classOf = { error: 'isError', warning: 'isWarning', note: 'isNote' } as const
-const grades: readonly ProblemSeverity[] = ['note', 'warning', 'error']
+const severityClasses = { error: 'isError', warning: 'isWarning', note: 'isNote' } as const
+const severityOrder: readonly ProblemSeverity[] = ['note', 'warning', 'error']
 
 class Marker extends GutterMarker {
   readonly severity: ProblemSeverity
@@ -75,22 +76,23 @@ class Marker extends GutterMarker {
 
   override toDOM(): Node {
     const mark = document.createElement('span')
-    mark.className = `problemMark ${classOf[this.severity]}`
+    mark.className = `problemMark ${severityClasses[this.severity]}`
     // Each severity has a distinct shape, so that it does not rely on color.
     mark.textContent = { error: '■', warning: '▲', note: '●' }[this.severity]
     return mark
   }
 }
 
-const markers = new Map(grades.map(severity => [severity, new Marker(severity)]))
+const markers = new Map(severityOrder.map(severity => [severity, new Marker(severity)]))
 
-function markedAs(problems: readonly PlacedProblem[], text: Text): Marked {
+function createProblemState(problems: readonly ProblemRange[], text: Text): ProblemState {
   const lines = new Map<number, ProblemSeverity>()
   const ranges = problems.flatMap(({ severity, from, to }) => {
     const start = text.lineAt(from).from
-    const known = lines.get(start)
-    if (known === undefined || grades.indexOf(severity) > grades.indexOf(known)) lines.set(start, severity)
-    const mark = Decoration.mark({ class: `problem ${classOf[severity]}` })
+    const existing = lines.get(start)
+    if (existing === undefined || severityOrder.indexOf(severity) > severityOrder.indexOf(existing))
+      lines.set(start, severity)
+    const mark = Decoration.mark({ class: `problem ${severityClasses[severity]}` })
     return from < to ? [mark.range(from, to)] : []
   })
   const gutterMarks = [...lines].flatMap(([start, severity]) => {
@@ -105,8 +107,8 @@ function markedAs(problems: readonly PlacedProblem[], text: Text): Marked {
 }
 
 /** Moves the cursor to the next or previous problem, wrapping around. */
-export function goToProblem(view: EditorView, step: 1 | -1): PlacedProblem | null {
-  const problems = problemsIn(view.state)
+export function goToProblem(view: EditorView, step: 1 | -1): ProblemRange | null {
+  const problems = getProblems(view.state)
   const { head } = view.state.selection.main
   const next =
     step === 1
@@ -118,33 +120,33 @@ export function goToProblem(view: EditorView, step: 1 | -1): PlacedProblem | nul
   return next
 }
 
-function problemsAround(state: EditorState, from: number, to: number): readonly PlacedProblem[] {
-  return problemsIn(state).filter(problem => problem.from <= to && problem.to >= from)
+function findProblemsInRange(state: EditorState, from: number, to: number): readonly ProblemRange[] {
+  return getProblems(state).filter(problem => problem.from <= to && problem.to >= from)
 }
 
 /** Shows the messages of the problems under the pointer. */
 const tooltip = hoverTooltip(
   (view, position): Tooltip | null => {
-    const found = problemsAround(view.state, position, position)
-    const [first] = found
+    const problems = findProblemsInRange(view.state, position, position)
+    const [first] = problems
     if (first === undefined) return null
-    return { pos: first.from, end: first.to, above: true, create: () => ({ dom: noteOf(found) }) }
+    return { pos: first.from, end: first.to, above: true, create: () => ({ dom: renderTooltip(problems) }) }
   },
   { hideOnChange: true },
 )
 
-function noteOf(problems: readonly PlacedProblem[]): HTMLElement {
+function renderTooltip(problems: readonly ProblemRange[]): HTMLElement {
   const note = document.createElement('div')
   note.className = 'note'
   for (const { message, severity } of problems) {
     const line = note.appendChild(document.createElement('div'))
-    line.className = `problemNote ${classOf[severity]}`
+    line.className = `problemNote ${severityClasses[severity]}`
     line.textContent = message
   }
   return note
 }
 
-const look = EditorView.theme({
+const problemTheme = EditorView.theme({
   '.problem': { textDecorationLine: 'underline', textDecorationStyle: 'wavy', textUnderlineOffset: '3px' },
   '.problem.isError': { textDecorationColor: 'var(--bad)' },
   '.problem.isWarning': { textDecorationColor: 'var(--warning)' },
@@ -160,5 +162,5 @@ export const problemMarks: Extension = [
   problemField,
   gutter({ class: 'problemGutter', markers: view => view.state.field(problemField).markers }),
   tooltip,
-  look,
+  problemTheme,
 ]

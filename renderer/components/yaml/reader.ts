@@ -1,93 +1,93 @@
 import { createBirpc } from 'birpc'
 import type { CelSetup } from '#renderer/components/cel/targets.ts'
 import type { SchemaSet } from '#shared/diff/index.ts'
-import type { Reading, TextForm } from './reading.ts'
-import type { ReaderApi } from './reading.worker.ts'
+import type { TextForm, ValidationResult } from './reading.ts'
+import type { ValidatorApi } from './reading.worker.ts'
 import { schemaKey } from './schemaKey.ts'
 
-export type SchemaOf = (apiVersion: string, kind: string) => Promise<SchemaSet | null>
+export type SchemaLoader = (apiVersion: string, kind: string) => Promise<SchemaSet | null>
 
 /**
  * Validates text in a worker, one run at a time, always using the latest text. Loads the schemas of the kinds
  * that it finds.
  */
-export class ManifestReader {
-  readonly #thread = new Worker(new URL('./reading.worker.ts', import.meta.url), { type: 'module' })
-  readonly #rpc = createBirpc<ReaderApi>(
+export class ManifestValidator {
+  readonly #worker = new Worker(new URL('./reading.worker.ts', import.meta.url), { type: 'module' })
+  readonly #rpc = createBirpc<ValidatorApi>(
     {},
     {
-      post: data => this.#thread.postMessage(data),
-      on: listener => this.#thread.addEventListener('message', ({ data }) => listener(data)),
+      post: data => this.#worker.postMessage(data),
+      on: listener => this.#worker.addEventListener('message', ({ data }) => listener(data)),
       timeout: -1,
     },
   )
   readonly #schemas = new Map<string, SchemaSet | null>()
-  readonly #schemaOf: SchemaOf
-  readonly #told: (reading: Reading, number: number) => void
-  #number = 0
+  readonly #loadSchema: SchemaLoader
+  readonly #onResult: (result: ValidationResult, version: number) => void
+  #version = 0
   #isBusy = false
-  #waiting: string | null = null
-  #latest = ''
+  #pendingText: string | null = null
+  #latestText = ''
   #isClosed = false
   #form: TextForm = 'whole'
 
   /** @param onResult Receives the result for the latest text, and the version that `validate` returned. */
-  constructor(schemaOf: SchemaOf, told: (reading: Reading, number: number) => void) {
-    this.#schemaOf = schemaOf
-    this.#told = told
+  constructor(loadSchema: SchemaLoader, onResult: (result: ValidationResult, version: number) => void) {
+    this.#loadSchema = loadSchema
+    this.#onResult = onResult
   }
 
   /** Returns a cached schema. On a cache miss, starts loading it and returns null. */
-  readonly known = (apiVersion: string, kind: string): SchemaSet | null => {
+  readonly getSchema = (apiVersion: string, kind: string): SchemaSet | null => {
     if (apiVersion === '' || kind === '') return null
     const schema = this.#schemas.get(schemaKey(apiVersion, kind))
-    if (schema === undefined) void this.#ask(apiVersion, kind)
+    if (schema === undefined) void this.#fetchSchema(apiVersion, kind)
     return schema ?? null
   }
 
-  read(text: string): number {
-    this.#latest = text
-    this.#number += 1
-    if (this.#isBusy) this.#waiting = text
+  validate(text: string): number {
+    this.#latestText = text
+    this.#version += 1
+    if (this.#isBusy) this.#pendingText = text
     else void this.#send(text)
-    return this.#number
+    return this.#version
   }
 
   setForm(form: TextForm): number {
     this.#form = form
-    return this.read(this.#latest)
+    return this.validate(this.#latestText)
   }
 
   setCel(setup: CelSetup | null): number {
     void this.#rpc.setCel(setup)
-    return this.read(this.#latest)
+    return this.validate(this.#latestText)
   }
 
   close(): void {
     this.#isClosed = true
-    this.#thread.terminate()
+    this.#worker.terminate()
   }
 
   async #send(text: string): Promise<void> {
-    const number = this.#number
+    const version = this.#version
     this.#isBusy = true
-    this.#waiting = null
-    const reading = await this.#rpc.read(text, this.#form).finally(() => {
+    this.#pendingText = null
+    const result = await this.#rpc.validate(text, this.#form).finally(() => {
       this.#isBusy = false
     })
-    if (this.#waiting !== null) void this.#send(this.#waiting)
-    else this.#told(reading, number)
-    for (const { apiVersion, kind } of reading.kinds) this.known(apiVersion, kind)
+    if (this.#pendingText !== null) void this.#send(this.#pendingText)
+    else this.#onResult(result, version)
+    for (const { apiVersion, kind } of result.kinds) this.getSchema(apiVersion, kind)
   }
 
-  async #ask(apiVersion: string, kind: string): Promise<void> {
+  async #fetchSchema(apiVersion: string, kind: string): Promise<void> {
     const key = schemaKey(apiVersion, kind)
     this.#schemas.set(key, null)
     // Without a schema, validation is limited and the dry run reports the remaining errors.
-    const schema = await this.#schemaOf(apiVersion, kind).catch(() => null)
+    const schema = await this.#loadSchema(apiVersion, kind).catch(() => null)
     if (this.#isClosed) return
     this.#schemas.set(key, schema)
     void this.#rpc.setSchema(key, schema)
-    this.read(this.#latest)
+    this.validate(this.#latestText)
   }
 }

@@ -9,7 +9,7 @@ import { schemaKey } from './schemaKey.ts'
 /** A `partial` manifest may omit required fields. A `patch` need not be a Kubernetes object. */
 export type TextForm = 'whole' | 'partial' | 'patch'
 
-export interface Reading {
+export interface ValidationResult {
   readonly problems: readonly ManifestProblem[]
   /** The kinds whose schemas are needed. */
   readonly kinds: readonly { readonly apiVersion: string; readonly kind: string }[]
@@ -17,39 +17,41 @@ export interface Reading {
 }
 
 /** Checks syntax, then validates against the loaded schemas. */
-export function readProblems(
+export function validateManifest(
   text: string,
   schemas: ReadonlyMap<string, SchemaSet | null>,
   form: TextForm,
   cel: CelSetup | null,
-): Reading {
+): ValidationResult {
   if (form === 'patch') return { problems: parsePatch(text).problems, kinds: [], scopes: [] }
   const isPartial = form === 'partial'
   const { documents, problems } = parseManifest(text)
-  const found = [...problems]
+  const allProblems = [...problems]
   const kinds = new Map<string, KindName>()
   const scopes: CelScope[] = []
-  const schemaOf = ({ apiVersion, kind }: KindName): SchemaSet | null | undefined => {
+  const getSchema = ({ apiVersion, kind }: KindName): SchemaSet | null | undefined => {
     const key = schemaKey(apiVersion, kind)
     kinds.set(key, { apiVersion, kind })
     return schemas.get(key)
   }
   for (const { index, object } of documents) {
     if (object === null) continue
-    const schema = schemaOf(object)
-    if (schema) found.push(...schemaProblems(text, index, schema, { isPartial }))
+    const schema = getSchema(object)
+    if (schema) allProblems.push(...schemaProblems(text, index, schema, { isPartial }))
     if (cel === null) continue
-    const checked = celProblems(text, index, object, cel, schemaOf)
-    found.push(...checked.problems)
-    scopes.push(...checked.scopes)
+    const celResult = celProblems(text, index, object, cel, getSchema)
+    allProblems.push(...celResult.problems)
+    scopes.push(...celResult.scopes)
   }
-  return { problems: withoutDoubles(found), kinds: [...kinds.values()], scopes }
+  return { problems: deduplicate(allProblems), kinds: [...kinds.values()], scopes }
 }
 
-const grade = { error: 0, warning: 1, note: 2 } as const
+const severityRank = { error: 0, warning: 1, note: 2 } as const
 
 /** Keeps only the most severe problem at each offset, since the others restate it. */
-function withoutDoubles(problems: readonly ManifestProblem[]): readonly ManifestProblem[] {
-  const sorted = problems.toSorted((a, b) => a.from - b.from || grade[a.severity] - grade[b.severity])
+function deduplicate(problems: readonly ManifestProblem[]): readonly ManifestProblem[] {
+  const sorted = problems.toSorted(
+    (a, b) => a.from - b.from || severityRank[a.severity] - severityRank[b.severity],
+  )
   return sorted.filter(({ from }, index) => from !== sorted[index - 1]?.from)
 }

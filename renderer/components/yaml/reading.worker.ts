@@ -1,7 +1,7 @@
 import { createBirpc } from 'birpc'
 import type { CelSetup } from '#renderer/components/cel/targets.ts'
 import type { SchemaSet } from '#shared/diff/index.ts'
-import { type Reading, readProblems, type TextForm } from './reading.ts'
+import { type TextForm, type ValidationResult, validateManifest } from './reading.ts'
 
 const schemas = new Map<string, SchemaSet | null>()
 let cel: CelSetup | null = null
@@ -11,10 +11,10 @@ const api = {
   setCel: (setup: CelSetup | null): void => {
     cel = setup
   },
-  read: (text: string, form: TextForm): Reading => readProblems(text, schemas, form, cel),
+  validate: (text: string, form: TextForm): ValidationResult => validateManifest(text, schemas, form, cel),
 }
 
-export type ReaderApi = typeof api
+export type ValidatorApi = typeof api
 
 createBirpc(api, {
   post: data => postMessage(data),

@@ -1,5 +1,5 @@
 /** Returns the smallest single edit between two texts, which preserves the scroll position. */
-export function replacementOf(
+export function computeReplacement(
   before: string,
   after: string,
 ): { readonly from: number; readonly to: number; readonly insert: string } | null {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { type Lines, placeOfLine } from './outline.ts'
-import { hintAt, suggestionsAt } from './suggest.ts'
+import { getLineContext, type Lines } from './outline.ts'
+import { getFieldHint, getSuggestions } from './suggest.ts'
 
 const schema = {
   root: 'Deployment',
@@ -35,60 +35,64 @@ const schema = {
   },
 }
 
-const known = (apiVersion: string, kind: string) =>
+const getSchema = (apiVersion: string, kind: string) =>
   apiVersion === 'apps/v1' && kind === 'Deployment' ? schema : null
 
 /** Splits text into lines and locates the `|` cursor marker. */
-function at(text: string): { readonly lines: Lines; readonly number: number; readonly column: number } {
+function parseCursor(text: string): {
+  readonly lines: Lines
+  readonly lineNumber: number
+  readonly column: number
+} {
   const before = text.slice(0, text.indexOf('|'))
   const lines = text.replace('|', '').split('\n')
   return {
-    lines: { count: lines.length, line: number => lines[number - 1] ?? '' },
-    number: before.split('\n').length,
+    lines: { count: lines.length, line: lineNumber => lines[lineNumber - 1] ?? '' },
+    lineNumber: before.split('\n').length,
     column: before.length - before.lastIndexOf('\n') - 1,
   }
 }
 
-const head = 'apiVersion: apps/v1\nkind: Deployment\n'
+const header = 'apiVersion: apps/v1\nkind: Deployment\n'
 
 it.each([
-  [`${head}spec:\n  |`, ['selector', 'replicas', 'paused', 'containers']],
-  [`${head}spec:\n  replicas: 1\n  pa|`, ['selector', 'paused', 'containers']],
-  [`${head}spec:\n  containers:\n  - |`, ['name', 'imagePullPolicy', 'args']],
-  [`${head}spec:\n  containers:\n    - name: a\n      |\n    - args: []\n`, ['imagePullPolicy', 'args']],
+  [`${header}spec:\n  |`, ['selector', 'replicas', 'paused', 'containers']],
+  [`${header}spec:\n  replicas: 1\n  pa|`, ['selector', 'paused', 'containers']],
+  [`${header}spec:\n  containers:\n  - |`, ['name', 'imagePullPolicy', 'args']],
+  [`${header}spec:\n  containers:\n    - name: a\n      |\n    - args: []\n`, ['imagePullPolicy', 'args']],
   [
-    `${head}spec:\n  containers:\n  - name: a\n    args:\n    - x\n  - |\n`,
+    `${header}spec:\n  containers:\n  - name: a\n    args:\n    - x\n  - |\n`,
     ['name', 'imagePullPolicy', 'args'],
   ],
-  [`${head}spec:\n  paused: |`, ['true', 'false']],
-  [`${head}spec:\n  containers:\n  - imagePullPolicy: If|`, ['Always', 'IfNotPresent', 'Never']],
+  [`${header}spec:\n  paused: |`, ['true', 'false']],
+  [`${header}spec:\n  containers:\n  - imagePullPolicy: If|`, ['Always', 'IfNotPresent', 'Never']],
   ['a: 1\n|', ['apiVersion', 'kind', 'metadata', 'spec']],
-  [`${head}---\n|`, ['apiVersion', 'kind', 'metadata', 'spec']],
-  [`|\n${head}spec:\n`, []],
+  [`${header}---\n|`, ['apiVersion', 'kind', 'metadata', 'spec']],
+  [`|\n${header}spec:\n`, []],
 ])('%j offers %j', (text, labels) => {
-  const { lines, number, column } = at(text)
-  const found = suggestionsAt(lines, number, column, known)
-  const sorted = [...(found?.options ?? [])].sort((a, b) => b.rank - a.rank)
+  const { lines, lineNumber, column } = parseCursor(text)
+  const suggestions = getSuggestions(lines, lineNumber, column, getSchema)
+  const sorted = [...(suggestions?.options ?? [])].sort((a, b) => b.rank - a.rank)
   expect(sorted.map(({ label }) => label)).toEqual(labels)
 })
 
-it.each([`${head}spec:\n  # pa|`, `${head}spec: {pa|}`, `${head}spec:\n  replicas: 1|`])(
+it.each([`${header}spec:\n  # pa|`, `${header}spec: {pa|}`, `${header}spec:\n  replicas: 1|`])(
   '%j offers nothing',
   text => {
-    const { lines, number, column } = at(text)
-    expect(suggestionsAt(lines, number, column, known)).toBeNull()
+    const { lines, lineNumber, column } = parseCursor(text)
+    expect(getSuggestions(lines, lineNumber, column, getSchema)).toBeNull()
   },
 )
 
 it('inserts an indented line after object and list fields', () => {
-  const { lines, number, column } = at(`${head}spec:\n  |`)
-  const texts = suggestionsAt(lines, number, column, known)?.options.map(({ text }) => text)
+  const { lines, lineNumber, column } = parseCursor(`${header}spec:\n  |`)
+  const texts = getSuggestions(lines, lineNumber, column, getSchema)?.options.map(({ text }) => text)
   expect(texts).toEqual(['replicas: ', 'paused: ', 'selector:\n    ', 'containers:\n  - '])
 })
 
 it('documents a key with its path, type and default', () => {
-  const { lines, number, column } = at(`${head}spec:\n  repl|icas: 1\n`)
-  expect(hintAt(lines, number, column, known)).toEqual({
+  const { lines, lineNumber, column } = parseCursor(`${header}spec:\n  repl|icas: 1\n`)
+  expect(getFieldHint(lines, lineNumber, column, getSchema)).toEqual({
     title: 'spec.replicas',
     type: 'integer (int32)',
     text: 'How many pods are wanted.\nDefault: 1',
@@ -98,7 +102,7 @@ it('documents a key with its path, type and default', () => {
 })
 
 it('finds the path in invalid YAML at the end of a long list', () => {
-  const many = Array.from({ length: 20_000 }, (_, index) => `  - name: c${index}\n    args: [x]`).join('\n')
-  const { lines, number, column } = at(`${head}spec:\n  containers:\n${many}\n    |x: [\n`)
-  expect(placeOfLine(lines, number, column).path).toEqual(['spec', 'containers', '[]'])
+  const items = Array.from({ length: 20_000 }, (_, index) => `  - name: c${index}\n    args: [x]`).join('\n')
+  const { lines, lineNumber, column } = parseCursor(`${header}spec:\n  containers:\n${items}\n    |x: [\n`)
+  expect(getLineContext(lines, lineNumber, column).path).toEqual(['spec', 'containers', '[]'])
 })

@@ -1,6 +1,6 @@
 import type { SchemaSet } from '#shared/diff/index.ts'
-import { type SchemaPlace, schemaAt } from '#shared/manifest/schema.ts'
-import { type Lines, placeOfLine, readLine } from './outline.ts'
+import { type FieldSchema, schemaAt } from '#shared/manifest/schema.ts'
+import { getLineContext, type Lines, parseLine } from './outline.ts'
 
 export interface Suggestion {
   readonly label: string
@@ -18,101 +18,108 @@ export interface Suggestions {
   readonly options: readonly Suggestion[]
 }
 
-export type KnownSchema = (apiVersion: string, kind: string) => SchemaSet | null
+export type SchemaLookup = (apiVersion: string, kind: string) => SchemaSet | null
 
 /** Returns field name or value completions for a cursor position. */
-export function suggestionsAt(
+export function getSuggestions(
   lines: Lines,
-  number: number,
+  lineNumber: number,
   column: number,
-  known: KnownSchema,
+  getSchema: SchemaLookup,
 ): Suggestions | null {
-  const before = lines.line(number).slice(0, column)
+  const before = lines.line(lineNumber).slice(0, column)
   if (/(?:^|\s)#/.test(before) || /[{[]/.test(before)) return null
   const valueMatch = /^( *(?:- +)*)([^\s:#'"]+):\s+(["']?)([^\s"']*)$/.exec(before)
   if (valueMatch !== null) {
-    const [, lead = '', key = '', quote = '', word = ''] = valueMatch
-    const place = placeAt(lines, number, lead.length, known, key)
-    const options = place === null ? [] : valuesOf(place, quote !== '')
+    const [, prefix = '', key = '', quote = '', word = ''] = valueMatch
+    const node = findSchemaNode(lines, lineNumber, prefix.length, getSchema, key)
+    const options = node === null ? [] : suggestValues(node, quote !== '')
     return options.length === 0 ? null : { from: column - word.length, options }
   }
   const keyMatch = /^( *(?:- +)*)([\w./-]*)$/.exec(before)
   if (keyMatch === null) return null
-  const [, lead = '', word = ''] = keyMatch
-  return { from: column - word.length, options: fieldsAt(lines, number, lead.length, known) }
+  const [, prefix = '', word = ''] = keyMatch
+  return { from: column - word.length, options: suggestFields(lines, lineNumber, prefix.length, getSchema) }
 }
 
-function fieldsAt(lines: Lines, number: number, column: number, known: KnownSchema): readonly Suggestion[] {
-  const { path, siblings, apiVersion, kind } = placeOfLine(lines, number, column)
-  const schema = known(apiVersion, kind)
-  const place = schema === null ? null : schemaAt(schema, stepsOf(path))
-  if (place === null)
-    return path.length === 0 ? firstFields.filter(({ label }) => !siblings.includes(label)) : []
-  return place.names.filter(name => !siblings.includes(name)).map(name => fieldOf(name, place, column))
+function suggestFields(
+  lines: Lines,
+  lineNumber: number,
+  column: number,
+  getSchema: SchemaLookup,
+): readonly Suggestion[] {
+  const { path, siblings, apiVersion, kind } = getLineContext(lines, lineNumber, column)
+  const schema = getSchema(apiVersion, kind)
+  const node = schema === null ? null : schemaAt(schema, toSchemaPath(path))
+  if (node === null)
+    return path.length === 0 ? topLevelFields.filter(({ label }) => !siblings.includes(label)) : []
+  return node.names
+    .filter(name => !siblings.includes(name))
+    .map(name => toFieldSuggestion(name, node, column))
 }
 
 /** Offered when no schema is available. */
-const firstFields = ['apiVersion', 'kind', 'metadata', 'spec'].map(
+const topLevelFields = ['apiVersion', 'kind', 'metadata', 'spec'].map(
   (label, index): Suggestion => ({ label, text: `${label}: `, detail: '', info: '', rank: 10 - index }),
 )
 
-function fieldOf(name: string, parent: SchemaPlace, column: number): Suggestion {
-  const place = parent.field(name)
+function toFieldSuggestion(name: string, parent: FieldSchema, column: number): Suggestion {
+  const node = parent.field(name)
   const isRequired = parent.required.includes(name)
-  const type = place === null ? '' : typeText(place)
+  const type = node === null ? '' : formatType(node)
   const indent = ' '.repeat(column)
-  const opening = place?.type === 'array' ? `${name}:\n${indent}- ` : `${name}:\n${indent}  `
+  const blockText = node?.type === 'array' ? `${name}:\n${indent}- ` : `${name}:\n${indent}  `
   const isBlock =
-    place !== null && (place.type === 'array' || (place.type === 'object' && place.names.length > 0))
+    node !== null && (node.type === 'array' || (node.type === 'object' && node.names.length > 0))
   return {
     label: name,
-    text: isBlock ? opening : `${name}: `,
+    text: isBlock ? blockText : `${name}: `,
     detail: isRequired ? `${type}, required` : type,
-    info: place?.description.slice(0, longestInfo) ?? '',
+    info: node?.description.slice(0, maxInfoLength) ?? '',
     rank: isRequired ? 2 : name === 'status' ? -1 : 0,
   }
 }
 
-const longestInfo = 600
+const maxInfoLength = 600
 
-function valuesOf(place: SchemaPlace, isQuoted: boolean): readonly Suggestion[] {
-  const choices = place.choices ?? (place.type === 'boolean' ? [true, false] : [])
+function suggestValues(node: FieldSchema, isQuoted: boolean): readonly Suggestion[] {
+  const choices = node.choices ?? (node.type === 'boolean' ? [true, false] : [])
   return choices.map(choice => {
-    const text =
+    const needsQuotes =
       typeof choice === 'string' && (choice === '' || !/^[A-Za-z][\w./-]*$/.test(choice)) && !isQuoted
     return {
       label: String(choice) || '""',
-      text: text ? JSON.stringify(choice) : String(choice),
-      detail: choice === place.defaultValue ? 'default' : '',
+      text: needsQuotes ? JSON.stringify(choice) : String(choice),
+      detail: choice === node.defaultValue ? 'default' : '',
       info: '',
-      rank: choice === place.defaultValue ? 1 : 0,
+      rank: choice === node.defaultValue ? 1 : 0,
     }
   })
 }
 
-function placeAt(
+function findSchemaNode(
   lines: Lines,
-  number: number,
+  lineNumber: number,
   column: number,
-  known: KnownSchema,
+  getSchema: SchemaLookup,
   key: string,
-): SchemaPlace | null {
-  const { path, apiVersion, kind } = placeOfLine(lines, number, column)
-  const schema = known(apiVersion, kind)
-  return schema === null ? null : schemaAt(schema, stepsOf([...path, key]))
+): FieldSchema | null {
+  const { path, apiVersion, kind } = getLineContext(lines, lineNumber, column)
+  const schema = getSchema(apiVersion, kind)
+  return schema === null ? null : schemaAt(schema, toSchemaPath([...path, key]))
 }
 
-const stepsOf = (path: readonly string[]): readonly (string | number)[] =>
+const toSchemaPath = (path: readonly string[]): readonly (string | number)[] =>
   path.map(step => (step === '[]' ? 0 : step))
 
 /** For example `list of string` or `integer (int32)`. */
-export function typeText(place: SchemaPlace): string {
-  if (place.isIntOrString) return 'integer or string'
-  if (place.type === 'array') {
-    const item = place.item()
-    return `list of ${item === null ? 'any' : typeText(item) || 'any'}`
+export function formatType(node: FieldSchema): string {
+  if (node.isIntOrString) return 'integer or string'
+  if (node.type === 'array') {
+    const item = node.item()
+    return `list of ${item === null ? 'any' : formatType(item) || 'any'}`
   }
-  return place.format === '' ? place.type : `${place.type} (${place.format})`
+  return node.format === '' ? node.type : `${node.type} (${node.format})`
 }
 
 export interface FieldHint {
@@ -126,20 +133,25 @@ export interface FieldHint {
 }
 
 /** Returns the schema documentation for the key at a position. */
-export function hintAt(lines: Lines, number: number, column: number, known: KnownSchema): FieldHint | null {
-  const read = readLine(lines.line(number))
-  if (read.key === null || column < read.column || column > read.column + read.key.length) return null
-  const { path, apiVersion, kind } = placeOfLine(lines, number, read.column)
-  const schema = known(apiVersion, kind)
-  const place = schema === null ? null : schemaAt(schema, stepsOf([...path, read.key]))
-  if (place === null) return null
-  const choices = place.choices === null ? '' : `\nOne of: ${place.choices.map(String).join(', ')}`
-  const normal = place.defaultValue === undefined ? '' : `\nDefault: ${JSON.stringify(place.defaultValue)}`
+export function getFieldHint(
+  lines: Lines,
+  lineNumber: number,
+  column: number,
+  getSchema: SchemaLookup,
+): FieldHint | null {
+  const parsed = parseLine(lines.line(lineNumber))
+  if (parsed.key === null || column < parsed.column || column > parsed.column + parsed.key.length) return null
+  const { path, apiVersion, kind } = getLineContext(lines, lineNumber, parsed.column)
+  const schema = getSchema(apiVersion, kind)
+  const node = schema === null ? null : schemaAt(schema, toSchemaPath([...path, parsed.key]))
+  if (node === null) return null
+  const choices = node.choices === null ? '' : `\nOne of: ${node.choices.map(String).join(', ')}`
+  const defaultText = node.defaultValue === undefined ? '' : `\nDefault: ${JSON.stringify(node.defaultValue)}`
   return {
-    title: [...path, read.key].join('.').replaceAll('.[]', '[]'),
-    type: typeText(place),
-    text: `${place.description}${choices}${normal}`.trim(),
-    from: read.column,
-    to: read.column + read.key.length,
+    title: [...path, parsed.key].join('.').replaceAll('.[]', '[]'),
+    type: formatType(node),
+    text: `${node.description}${choices}${defaultText}`.trim(),
+    from: parsed.column,
+    to: parsed.column + parsed.key.length,
   }
 }

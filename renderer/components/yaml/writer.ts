@@ -4,10 +4,10 @@ import { searchKeymap } from '@codemirror/search'
 import { EditorState, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView, keymap, placeholder } from '@codemirror/view'
 import { TextEditor } from './textEditor.ts'
-import { writing } from './writing.ts'
-import { yamlLook } from './yamlLook.ts'
+import { editingExtensions } from './writing.ts'
+import { baseYamlExtensions } from './yamlLook.ts'
 
-export interface WriterSources {
+export interface YamlTextEditorOptions {
   readonly label: string
   readonly text: string
   readonly placeholder: string
@@ -22,13 +22,16 @@ interface LineProblem {
 }
 
 /** A YAML editor that highlights the line of a parse error. */
-export class YamlWriter extends TextEditor {
-  constructor(parent: HTMLElement, { label, text, placeholder: hint, isReadOnly, onChange }: WriterSources) {
+export class YamlTextEditor extends TextEditor {
+  constructor(
+    parent: HTMLElement,
+    { label, text, placeholder: hint, isReadOnly, onChange }: YamlTextEditorOptions,
+  ) {
     const extensions = [
-      yamlLook,
+      baseYamlExtensions,
       EditorState.readOnly.of(isReadOnly),
       EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
-      writing,
+      editingExtensions,
       placeholder(hint),
       problemField,
       keymap.of([...historyKeymap, ...searchKeymap, ...foldKeymap, ...defaultKeymap]),

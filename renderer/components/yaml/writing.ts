@@ -5,7 +5,7 @@ import type { Extension } from '@codemirror/state'
 import { drawSelection, highlightActiveLine, highlightActiveLineGutter, lineNumbers } from '@codemirror/view'
 
 /** Extensions shared by all editable YAML editors. */
-export const writing: Extension = [
+export const editingExtensions: Extension = [
   lineNumbers(),
   foldGutter({ openText: '▾', closedText: '▸' }),
   history(),

@@ -8,7 +8,7 @@ import { hiddenCharacters, hiddenMark } from '#shared/kube/index.ts'
 import { theme } from './theme.ts'
 
 /** Matches the search panel's labels to the app's wording and capitalization. */
-const findWords = EditorState.phrases.of({
+const searchPhrases = EditorState.phrases.of({
   next: 'Next',
   previous: 'Previous',
   all: 'Select all',
@@ -38,10 +38,10 @@ const highlighting = HighlightStyle.define([
 ])
 
 /** Extensions shared by all YAML editors and viewers. */
-export const yamlLook: Extension = [
+export const baseYamlExtensions: Extension = [
   EditorView.cspNonce.of(pageNonce()),
   hiddenMarks,
-  findWords,
+  searchPhrases,
   yaml(),
   syntaxHighlighting(highlighting),
   theme,

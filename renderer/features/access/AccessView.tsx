@@ -4,15 +4,15 @@ import { Pending } from '#renderer/components/view/Pending.tsx'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
 import { default as viewStyles } from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
-import { type AccessPlace, addressOf, navigate } from '#renderer/routing/index.ts'
-import type { AccessAnswer, AccessQuery } from '#shared/ipc/index.ts'
+import { type AccessParams, addressOf, navigate } from '#renderer/routing/index.ts'
+import type { AccessQuery, AccessResult } from '#shared/ipc/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import styles from './Access.module.css'
 import { Check } from './Check.tsx'
 import { FlowControl } from './FlowControl.tsx'
 import { Permissions } from './Permissions.tsx'
 import { readVerbs, type TabProps } from './parts.tsx'
-import { QuestionBar } from './QuestionBar.tsx'
+import { QueryBar } from './QuestionBar.tsx'
 import { Risks } from './Risks.tsx'
 import { WhoCan } from './WhoCan.tsx'
 
@@ -25,7 +25,7 @@ const tabs: readonly { readonly id: AccessQuery['type']; readonly title: string 
 ]
 const noSubjects = [] as const
 
-function queryOf({ tab, verb, resource, name, namespace, subject }: AccessPlace): AccessQuery {
+function toQuery({ tab, verb, resource, name, namespace, subject }: AccessParams): AccessQuery {
   const type = tabs.find(({ id }) => id === tab)?.id ?? 'whoCan'
   const verbs = verb || readVerbs
   return {
@@ -43,32 +43,35 @@ export function AccessView({
   place,
 }: {
   readonly context: ContextId
-  readonly place: AccessPlace
+  readonly place: AccessParams
 }): ReactNode {
-  const query = queryOf(place)
+  const query = toQuery(place)
   const { value, error } = useStream('access.view', { context, query }, { updateWith: 'query' })
   const isCurrent =
     value !== null &&
     Object.entries(query).every(([key, field]) => value.query[key as keyof AccessQuery] === field)
-  const change = (changes: Partial<AccessPlace>): void =>
+  const onChange = (changes: Partial<AccessParams>): void =>
     navigate(addressOf.access(context, { ...place, ...changes }), { replace: changes.tab === undefined })
   const sources = value?.sources ?? []
   const malformed = query.type === 'flow' ? [] : (value?.malformed ?? [])
   const isIncomplete = error !== null || malformed.length > 0 || sources.some(({ state }) => state !== 'live')
-  const answer = isCurrent ? value.answer : null
+  const result = isCurrent ? value.result : null
   // The user's own permissions come from the API server, so unreadable roles do not matter.
-  const isFromReview = typeof answer === 'object' && answer?.type === 'permissions' && answer.isFromReview
+  const isFromReview = typeof result === 'object' && result?.type === 'permissions' && result.isFromReview
   return (
-    <div className={viewStyles.view} aria-busy={answer === null}>
+    <div className={viewStyles.view} aria-busy={result === null}>
       <Tabs
         label="Access"
         items={tabs}
         selected={query.type}
-        onSelect={tab => change({ tab: tab === 'whoCan' ? '' : tab })}
+        onSelect={tab => onChange({ tab: tab === 'whoCan' ? '' : tab })}
       >
         <div className={styles.panel}>
           {query.type !== 'risks' && (
-            <QuestionBar {...{ context, place, query, change }} subjects={value?.subjects ?? noSubjects} />
+            <QueryBar
+              {...{ context, params: place, query, onChange }}
+              subjects={value?.subjects ?? noSubjects}
+            />
           )}
           {value !== null && (
             <SourceBanners context={context} sources={isFromReview ? [] : sources} error={error} />
@@ -78,12 +81,12 @@ export function AccessView({
               Results are incomplete. {visibleText(malformed.slice(0, 3).join(' '))}
             </Banner>
           )}
-          {answer === null ? (
-            <Pending what="permissions" loadingTitle="Loading…" error={error} />
-          ) : typeof answer === 'string' ? (
-            <EmptyState title={answer} />
+          {result === null ? (
+            <Pending subject="permissions" loadingTitle="Loading…" error={error} />
+          ) : typeof result === 'string' ? (
+            <EmptyState title={result} />
           ) : (
-            <Answer {...{ context, place, change, answer, isIncomplete, query }} />
+            <TabContent {...{ context, params: place, onChange, result, isIncomplete, query }} />
           )}
         </div>
       </Tabs>
@@ -91,21 +94,21 @@ export function AccessView({
   )
 }
 
-function Answer({
-  answer,
+function TabContent({
+  result,
   query,
   ...props
-}: TabProps<AccessAnswer> & { readonly query: AccessQuery }): ReactNode {
-  switch (answer.type) {
+}: TabProps<AccessResult> & { readonly query: AccessQuery }): ReactNode {
+  switch (result.type) {
     case 'whoCan':
-      return <WhoCan {...props} answer={answer} query={query} />
+      return <WhoCan {...props} result={result} query={query} />
     case 'permissions':
-      return <Permissions {...props} answer={answer} query={query} />
+      return <Permissions {...props} result={result} query={query} />
     case 'check':
-      return <Check {...props} answer={answer} />
+      return <Check {...props} result={result} />
     case 'risks':
-      return <Risks {...props} answer={answer} />
+      return <Risks {...props} result={result} />
     case 'flow':
-      return <FlowControl {...props} answer={answer} />
+      return <FlowControl {...props} result={result} />
   }
 }

@@ -6,18 +6,18 @@ import {
   CodeBlock,
   copyText,
   type Meaning,
-  MeaningMark,
+  StatusIcon,
 } from '#renderer/components/ui/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
-import type { RequestAnswer } from '#shared/ipc/index.ts'
+import type { AccessCheckResult } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import type { NearGrant } from '#shared/rbac/permissions.ts'
 import { requestText } from '#shared/rbac/subjects.ts'
 import styles from './Access.module.css'
 import { GrantLinks, ruleTargets, ruleVerbs, type TabProps } from './parts.tsx'
 
-const differences: Readonly<Record<NearGrant['differs'], string>> = {
+const differenceLabels: Readonly<Record<NearGrant['differs'], string>> = {
   verb: 'Other verbs',
   namespace: 'Another namespace',
   name: 'Other objects',
@@ -26,8 +26,8 @@ const differences: Readonly<Record<NearGrant['differs'], string>> = {
 }
 
 /** The API server's access review takes precedence over the local RBAC result. */
-function verdictOf(
-  { isAllowed, review }: RequestAnswer,
+function getVerdict(
+  { isAllowed, review }: AccessCheckResult,
   isIncomplete: boolean,
 ): { readonly title: string; readonly meaning: Meaning; readonly note: string } {
   if (review.state === 'pending') return { title: 'Checking', meaning: 'unknown', note: '' }
@@ -62,9 +62,9 @@ function verdictOf(
 /**
  * Shows whether a subject can make a request and, if not, the nearest grants and a role that would allow it.
  */
-export function Check({ context, answer, change, isIncomplete }: TabProps<RequestAnswer>): ReactNode {
-  const { identity, request, isAllowed, grant, review, nearest, draft } = answer
-  const { title, meaning, note } = verdictOf(answer, isIncomplete)
+export function Check({ context, result, onChange, isIncomplete }: TabProps<AccessCheckResult>): ReactNode {
+  const { identity, request, isAllowed, grant, review, nearest, draft } = result
+  const { title, meaning, note } = getVerdict(result, isIncomplete)
   const isSnapshot = useContextEntry(context)?.origin === 'snapshot'
   const openDraft = (): void => {
     const choices = { name: 'create', fieldValidation: 'Strict', namespace: request.namespace } as const
@@ -76,7 +76,7 @@ export function Check({ context, answer, change, isIncomplete }: TabProps<Reques
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region needs the keyboard focus
     <section className={styles.page} aria-label="Answer" tabIndex={0}>
       <h2 className={styles.verdict} aria-live="polite">
-        <MeaningMark meaning={meaning} />
+        <StatusIcon meaning={meaning} />
         {visibleText(`${title}: ${requestText(request)}`)}
       </h2>
       <p className={styles.note}>
@@ -84,7 +84,7 @@ export function Check({ context, answer, change, isIncomplete }: TabProps<Reques
           `As ${identity.username || 'any member'}, with groups ${identity.groups.join(', ')}. ${note}`,
         )}
       </p>
-      {answer.note !== '' && <p className={styles.note}>{visibleText(answer.note)}</p>}
+      {result.note !== '' && <p className={styles.note}>{visibleText(result.note)}</p>}
       {meaning === 'bad' && identity.username !== '' && identity.groups.join() === 'system:authenticated' && (
         <p>
           The user may belong to other groups, which Gatehouse cannot see. A binding to one of them could
@@ -105,13 +105,13 @@ export function Check({ context, answer, change, isIncomplete }: TabProps<Reques
             </p>
           )}
           <ul className={styles.list}>
-            {nearest.map(each => (
-              <li key={JSON.stringify(each)}>
+            {nearest.map(nearGrant => (
+              <li key={JSON.stringify(nearGrant)}>
                 {visibleText(
-                  `${differences[each.differs]}: ${ruleVerbs(each.rule)} on ${ruleTargets(each.rule)}`,
+                  `${differenceLabels[nearGrant.differs]}: ${ruleVerbs(nearGrant.rule)} on ${ruleTargets(nearGrant.rule)}`,
                 )}
                 <div className={styles.note}>
-                  <GrantLinks context={context} grant={each} />
+                  <GrantLinks context={context} grant={nearGrant} />
                 </div>
               </li>
             ))}
@@ -119,12 +119,12 @@ export function Check({ context, answer, change, isIncomplete }: TabProps<Reques
           <h3>Minimal role and binding</h3>
           <div className={styles.actions}>
             {!isSnapshot && (
-              <Button look="primary" onPress={openDraft}>
+              <Button variant="primary" onPress={openDraft}>
                 Open as draft
               </Button>
             )}
             <Button onPress={() => void copyText(draft, 'the YAML')}>Copy YAML</Button>
-            <Button onPress={() => change({ tab: '', verb: request.verb })}>Show who can</Button>
+            <Button onPress={() => onChange({ tab: '', verb: request.verb })}>Show who can</Button>
           </div>
           <CodeBlock label="Role and binding">{draft}</CodeBlock>
         </>

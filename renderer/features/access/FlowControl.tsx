@@ -2,7 +2,7 @@ import { type ReactNode, useMemo } from 'react'
 import { type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { EmptyState } from '#renderer/components/ui/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
-import type { FlowAnswer } from '#shared/ipc/index.ts'
+import type { FlowResult } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from './Access.module.css'
 import { column, type TabProps } from './parts.tsx'
@@ -12,10 +12,10 @@ const resource = { group: 'flowcontrol.apiserver.k8s.io', version: 'v1', resourc
 
 export function FlowControl({
   context,
-  place,
-  answer: { schemas, match },
+  params,
+  result: { schemas, match },
   isIncomplete,
-}: TabProps<FlowAnswer>): ReactNode {
+}: TabProps<FlowResult>): ReactNode {
   const rows = useMemo(
     () =>
       schemas.map(
@@ -24,13 +24,13 @@ export function FlowControl({
           namespace: '',
           name,
           cells: [name, precedence, priorityLevel, limit],
-          figures: {},
+          metrics: {},
         }),
       ),
     [schemas],
   )
   const matched = typeof match === 'object' ? schemas.find(({ name }) => name === match?.name) : undefined
-  const throttled = schemas.find(({ uid }) => uid !== '' && uid === place.schema)
+  const throttled = schemas.find(({ uid }) => uid !== '' && uid === params.schema)
   const key = (throttled ?? matched)?.name
   const reveal = useMemo(() => (key === undefined ? undefined : { key }), [key])
   if (schemas.length === 0)
@@ -57,7 +57,7 @@ export function FlowControl({
       <LocalTable
         label="FlowSchemas"
         {...{ context, columns, rows, reveal }}
-        firstSort={{ column: 'Precedence', descending: false }}
+        initialSort={{ column: 'Precedence', descending: false }}
         onOpen={({ name }) => navigate(addressOf.object(context, { resource, namespace: '', name }))}
       />
       <p className={styles.footnote}>The matching FlowSchema with the lowest precedence number applies.</p>

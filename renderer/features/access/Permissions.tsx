@@ -4,12 +4,12 @@ import { MatrixFooter } from '#renderer/components/matrix/MatrixFooter.tsx'
 import { Banner, Button, Checkbox, EmptyState } from '#renderer/components/ui/index.ts'
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import { useContextEntry, useDiscovery, useStream } from '#renderer/platform/live/index.ts'
-import type { AccessQuery, PermissionsAnswer } from '#shared/ipc/index.ts'
+import type { AccessQuery, PermissionsResult } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { parseSubject, rbacLabel, requestText, resourceText } from '#shared/rbac/subjects.ts'
 import styles from './Access.module.css'
 import { GrantLinks, type TabProps } from './parts.tsx'
-import { allowingRules, type PermissionRow, permissionGrid } from './permissionGrid.ts'
+import { buildPermissionGrid, findAllowingRules, type PermissionRow } from './permissionGrid.ts'
 
 type State = 'both' | 'first' | 'second' | 'neither' | 'unknown'
 
@@ -21,11 +21,11 @@ const marks: Readonly<Record<State, Mark>> = {
   unknown: 'diamond',
 }
 
-export function Permissions(props: TabProps<PermissionsAnswer> & { readonly query: AccessQuery }): ReactNode {
-  const { context, place, query, answer } = props
-  const isComparing = place.other + place.cluster !== ''
-  const otherContext = place.cluster || context
-  const subject = place.other || place.subject
+export function Permissions(props: TabProps<PermissionsResult> & { readonly query: AccessQuery }): ReactNode {
+  const { context, params, query, result } = props
+  const isComparing = params.other + params.cluster !== ''
+  const otherContext = params.cluster || context
+  const subject = params.other || params.subject
   const { value, error } = useStream(
     'access.view',
     isComparing ? { context: otherContext, query: { ...query, subject } } : null,
@@ -39,18 +39,19 @@ export function Permissions(props: TabProps<PermissionsAnswer> & { readonly quer
         labels={{ both: 'Allowed', neither: 'Not allowed', unknown: 'Unknown' }}
       />
     )
-  const other = error?.message ?? value?.answer ?? 'Loading…'
+  const other = error?.message ?? value?.result ?? 'Loading…'
   if (typeof other === 'string') return <EmptyState title={other} />
   if (other.type !== 'permissions') return null
-  const [one, two] = [parseSubject(place.subject), parseSubject(subject)]
-  const isAmbiguous = one.name === two.name && rbacLabel(one) !== rbacLabel(two)
+  const [firstSubject, secondSubject] = [parseSubject(params.subject), parseSubject(subject)]
+  const isAmbiguous =
+    firstSubject.name === secondSubject.name && rbacLabel(firstSubject) !== rbacLabel(secondSubject)
   const nameOf = (id: string): string =>
     id === '' ? 'you' : isAmbiguous ? rbacLabel(parseSubject(id)) : parseSubject(id).name
-  const where = (name: string): string => (place.cluster === '' ? '' : ` in ${name}`)
+  const clusterSuffix = (name: string): string => (params.cluster === '' ? '' : ` in ${name}`)
   const labels = {
     both: 'Both',
-    first: `Only ${nameOf(place.subject)}${where('this cluster')}`,
-    second: `Only ${nameOf(subject)}${where(clusterName)}`,
+    first: `Only ${nameOf(params.subject)}${clusterSuffix('this cluster')}`,
+    second: `Only ${nameOf(subject)}${clusterSuffix(clusterName)}`,
     neither: 'Neither',
     unknown: 'Unknown',
   }
@@ -61,32 +62,32 @@ export function Permissions(props: TabProps<PermissionsAnswer> & { readonly quer
       )}
       {other.note !== '' && (
         <Banner meaning="unknown">
-          {visibleText(place.cluster === '' ? other.note : `${clusterName}: ${other.note}`)}
+          {visibleText(params.cluster === '' ? other.note : `${clusterName}: ${other.note}`)}
         </Banner>
       )}
-      <PermissionMatrix {...props} answer={answer} other={other} labels={labels} />
+      <PermissionMatrix {...props} result={result} other={other} labels={labels} />
     </>
   )
 }
 
-interface PermissionMatrixProps extends TabProps<PermissionsAnswer> {
-  readonly other: PermissionsAnswer | null
+interface PermissionMatrixProps extends TabProps<PermissionsResult> {
+  readonly other: PermissionsResult | null
   readonly labels: Readonly<Partial<Record<State, string>>>
 }
 
-function stateOf(
-  answer: PermissionsAnswer,
-  other: PermissionsAnswer | null,
+function getCellState(
+  result: PermissionsResult,
+  other: PermissionsResult | null,
   row: PermissionRow,
   verb: string,
 ): State {
   // A rules review covers only one namespace.
-  const covers = ({ isFromReview, rules }: PermissionsAnswer): boolean =>
+  const covers = ({ isFromReview, rules }: PermissionsResult): boolean =>
     !isFromReview || rules.some(({ namespace }) => namespace === row.target.namespace)
-  const holds = (side: PermissionsAnswer): boolean | null =>
-    allowingRules(side, row, verb).length > 0 || (side.isComplete && covers(side) ? false : null)
-  const first = holds(answer)
-  const second = other === null ? first : holds(other)
+  const isAllowed = (side: PermissionsResult): boolean | null =>
+    findAllowingRules(side, row, verb).length > 0 || (side.isComplete && covers(side) ? false : null)
+  const first = isAllowed(result)
+  const second = other === null ? first : isAllowed(other)
   if (first === null || second === null) return 'unknown'
   return first ? (second ? 'both' : 'first') : second ? 'second' : 'neither'
 }
@@ -98,37 +99,37 @@ function cellText(state: State, label: string, isComparing: boolean, request: st
   return state === 'neither' ? `Neither subject can ${request}.` : `${label} can ${request}.`
 }
 
-function PermissionMatrix({ context, answer, other, labels, change }: PermissionMatrixProps): ReactNode {
+function PermissionMatrix({ context, result, other, labels, onChange }: PermissionMatrixProps): ReactNode {
   const [filter, setFilter] = useState('')
   const [onlyDifferences, setOnlyDifferences] = useState(true)
-  const [chosen, setActive] = useState<MatrixCell>({ row: 0, column: 0 })
+  const [selectedCell, setActive] = useState<MatrixCell>({ row: 0, column: 0 })
   const resources = useDiscovery(context)?.resources
-  const { rows: all, verbs } = useMemo(
-    () => permissionGrid(other ? [answer, other] : [answer], resources ?? []),
-    [answer, other, resources],
+  const { rows: allRows, verbs } = useMemo(
+    () => buildPermissionGrid(other ? [result, other] : [result], resources ?? []),
+    [result, other, resources],
   )
   const rows = useMemo(() => {
     const differs = (row: PermissionRow): boolean =>
-      verbs.some(verb => !['both', 'neither'].includes(stateOf(answer, other, row, verb)))
-    return all.filter(
+      verbs.some(verb => !['both', 'neither'].includes(getCellState(result, other, row, verb)))
+    return allRows.filter(
       row =>
         `${row.title} ${row.detail}`.includes(filter.trim()) &&
         (other === null || !onlyDifferences || differs(row)),
     )
-  }, [all, verbs, answer, other, filter, onlyDifferences])
+  }, [allRows, verbs, result, other, filter, onlyDifferences])
   const active = {
-    row: Math.max(0, Math.min(chosen.row, rows.length - 1)),
-    column: Math.min(chosen.column, verbs.length - 1),
+    row: Math.max(0, Math.min(selectedCell.row, rows.length - 1)),
+    column: Math.min(selectedCell.column, verbs.length - 1),
   }
   const cellAt = (cell: MatrixCell) => {
     const row = rows[cell.row]
-    const state = row === undefined ? 'unknown' : stateOf(answer, other, row, verbs[cell.column] ?? '')
+    const state = row === undefined ? 'unknown' : getCellState(result, other, row, verbs[cell.column] ?? '')
     return { mark: marks[state], label: labels[state] ?? '', detail: '' }
   }
   const open = (cell: MatrixCell): void => {
     const target = rows[cell.row]?.target
     if (target !== undefined)
-      change({
+      onChange({
         tab: 'check',
         verb: verbs[cell.column] ?? '',
         resource: target.path === '*' ? '/*' : resourceText(target),
@@ -137,11 +138,11 @@ function PermissionMatrix({ context, answer, other, labels, change }: Permission
       })
   }
   const [row, verb = ''] = [rows[active.row], verbs[active.column]]
-  const state = row === undefined ? 'unknown' : stateOf(answer, other, row, verb)
-  const grant = row && allowingRules(answer, row, verb).find(each => each.grant !== null)?.grant
+  const state = row === undefined ? 'unknown' : getCellState(result, other, row, verb)
+  const grant = row && findAllowingRules(result, row, verb).find(rule => rule.grant !== null)?.grant
   return (
     <>
-      {answer.note !== '' && <Banner meaning="unknown">{visibleText(answer.note)}</Banner>}
+      {result.note !== '' && <Banner meaning="unknown">{visibleText(result.note)}</Banner>}
       <div className={styles.summary}>
         <FilterText label="Filter resources" value={filter} onChange={setFilter} />
         {other !== null && (
@@ -151,7 +152,7 @@ function PermissionMatrix({ context, answer, other, labels, change }: Permission
         )}
         <span className={styles.note}>
           {visibleText(
-            `${answer.identity.username || 'Any member'}, with groups ${answer.identity.groups.join(', ')}`,
+            `${result.identity.username || 'Any member'}, with groups ${result.identity.groups.join(', ')}`,
           )}
         </span>
       </div>

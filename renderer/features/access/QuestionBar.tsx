@@ -8,28 +8,28 @@ import { parseSubject, type RbacSubject, resourceText, subjectId } from '#shared
 import styles from './Access.module.css'
 import { readVerbs, type TabProps } from './parts.tsx'
 
-interface QuestionBarProps extends Pick<TabProps<null>, 'context' | 'place' | 'change'> {
+interface QueryBarProps extends Pick<TabProps<null>, 'context' | 'params' | 'onChange'> {
   readonly query: AccessQuery
   readonly subjects: readonly RbacSubject[]
 }
 
-const plain = (id: string): SearchOption => ({ id, label: id })
+const toOption = (id: string): SearchOption => ({ id, label: id })
 const subjectOption = (subject: RbacSubject): SearchOption => ({
   id: subjectId(subject),
   label: [subject.namespace, subject.name].filter(Boolean).join('/'),
   detail: subject.kind,
-  words: [subject.name],
+  aliases: [subject.name],
 })
 const describeSubject = (id: string): SearchOption => subjectOption(parseSubject(id))
-const verbs = [...apiVerbs, 'bind', 'escalate', 'impersonate', 'approve', '*'].map(plain)
+const verbs = [...apiVerbs, 'bind', 'escalate', 'impersonate', 'approve', '*'].map(toOption)
 const whoCanVerbs = [
   { id: readVerbs, label: 'read', detail: 'get, list or watch' },
   { id: 'create,update,patch,delete,deletecollection', label: 'write', detail: 'create, change or delete' },
   ...verbs,
 ]
 
-export function QuestionBar(props: QuestionBarProps): ReactNode {
-  const { context, place, query, subjects, change } = props
+export function QueryBar(props: QueryBarProps): ReactNode {
+  const { context, params, query, subjects, onChange } = props
   const { names } = useNamespaces([context])
   const subjectOptions = useMemo(
     () =>
@@ -46,7 +46,7 @@ export function QuestionBar(props: QuestionBarProps): ReactNode {
   const namespaces = [
     ...(allowsAny ? [{ id: '', label: 'any' }] : []),
     { id: '*', label: 'cluster-wide' },
-    ...names.map(plain),
+    ...names.map(toOption),
   ]
   return (
     <div className={viewStyles.toolbar}>
@@ -54,12 +54,12 @@ export function QuestionBar(props: QuestionBarProps): ReactNode {
         <SearchSelect
           label="Subject:"
           options={[{ id: '', label: 'you' }, ...subjectOptions]}
-          value={place.subject}
-          onChange={subject => change({ subject })}
-          noneText="you"
+          value={params.subject}
+          onChange={subject => onChange({ subject })}
+          placeholder="you"
           describeValue={describeSubject}
           note="Or type a user name, or Group:NAME."
-          allowsOthers
+          allowsCustomValue
         />
       )}
       {query.type !== 'permissions' && <RequestFields {...props} />}
@@ -67,10 +67,10 @@ export function QuestionBar(props: QuestionBarProps): ReactNode {
         <SearchSelect
           label="Namespace:"
           options={namespaces}
-          value={place.namespace || (allowsAny ? '' : '*')}
-          onChange={namespace => change({ namespace })}
-          noneText="any"
-          allowsOthers
+          value={params.namespace || (allowsAny ? '' : '*')}
+          onChange={namespace => onChange({ namespace })}
+          placeholder="any"
+          allowsCustomValue
         />
       )}
       {(query.type === 'whoCan' || query.type === 'check') && !query.resource.startsWith('/') && (
@@ -79,8 +79,8 @@ export function QuestionBar(props: QuestionBarProps): ReactNode {
             label="Object name"
             isLabelHidden
             placeholder="Object name"
-            value={place.name}
-            onChange={name => change({ name: name.trim().slice(0, 253) })}
+            value={params.name}
+            onChange={name => onChange({ name: name.trim().slice(0, 253) })}
           />
         </div>
       )}
@@ -89,33 +89,33 @@ export function QuestionBar(props: QuestionBarProps): ReactNode {
   )
 }
 
-function RequestFields({ context, query, change }: QuestionBarProps): ReactNode {
-  const served = useDiscovery(context)?.resources
+function RequestFields({ context, query, onChange }: QueryBarProps): ReactNode {
+  const apiResources = useDiscovery(context)?.resources
   const resources = useMemo(() => {
-    const options = (served ?? []).flatMap(({ group, resource, kind, shortNames, subresources }) => [
-      { ...plain(resourceText({ group, resource })), words: [kind, kind.toLowerCase(), ...shortNames] },
-      ...subresources.map(({ name }) => plain(resourceText({ group, resource, subresource: name }))),
+    const options = (apiResources ?? []).flatMap(({ group, resource, kind, shortNames, subresources }) => [
+      { ...toOption(resourceText({ group, resource })), aliases: [kind, kind.toLowerCase(), ...shortNames] },
+      ...subresources.map(({ name }) => toOption(resourceText({ group, resource, subresource: name }))),
     ])
     return [...new Map(options.map(option => [option.id, option])).values()]
-  }, [served])
+  }, [apiResources])
   return (
     <>
       <SearchSelect
         label="Verb:"
         options={query.type === 'whoCan' ? whoCanVerbs : verbs}
         value={query.verb}
-        onChange={verb => change({ verb })}
-        noneText="verb"
-        allowsOthers
+        onChange={verb => onChange({ verb })}
+        placeholder="verb"
+        allowsCustomValue
       />
       <SearchSelect
         label="Resource:"
         options={resources}
         value={query.resource}
-        onChange={resource => change({ resource, name: '' })}
-        noneText="resource or URL"
+        onChange={resource => onChange({ resource, name: '' })}
+        placeholder="resource or URL"
         note="Or type RESOURCE.GROUP, or a URL such as /metrics."
-        allowsOthers
+        allowsCustomValue
       />
     </>
   )
@@ -123,34 +123,34 @@ function RequestFields({ context, query, change }: QuestionBarProps): ReactNode 
 
 function CompareFields({
   context,
-  place,
-  change,
+  params,
+  onChange,
   options,
-}: QuestionBarProps & { readonly options: readonly SearchOption[] }): ReactNode {
-  const open = (useSessions() ?? []).filter(
+}: QueryBarProps & { readonly options: readonly SearchOption[] }): ReactNode {
+  const openSessions = (useSessions() ?? []).filter(
     session => session.phase === 'ready' && session.context !== context,
   )
   const clusters = (useContextList()?.contexts ?? [])
-    .filter(({ id }) => open.some(session => session.context === id))
-    .map(({ id, label, name }) => ({ id, label, words: [name.toLowerCase()] }))
+    .filter(({ id }) => openSessions.some(session => session.context === id))
+    .map(({ id, label, name }) => ({ id, label, aliases: [name.toLowerCase()] }))
   return (
     <>
       <SearchSelect
         label="Compare with:"
         options={[{ id: '', label: 'none' }, ...options]}
-        value={place.other}
-        onChange={other => change({ other })}
-        noneText="none"
+        value={params.other}
+        onChange={other => onChange({ other })}
+        placeholder="none"
         describeValue={describeSubject}
-        allowsOthers
+        allowsCustomValue
       />
-      {(clusters.length > 0 || place.cluster !== '') && (
+      {(clusters.length > 0 || params.cluster !== '') && (
         <SearchSelect
           label="In:"
           options={[{ id: '', label: 'this cluster' }, ...clusters]}
-          value={place.cluster}
-          onChange={cluster => change({ cluster })}
-          noneText="this cluster"
+          value={params.cluster}
+          onChange={cluster => onChange({ cluster })}
+          placeholder="this cluster"
         />
       )}
     </>

@@ -2,26 +2,26 @@ import { type ReactNode, useState } from 'react'
 import { Checkbox, EmptyState } from '#renderer/components/ui/index.ts'
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import { addressOf } from '#renderer/routing/index.ts'
-import type { RisksAnswer } from '#shared/ipc/index.ts'
+import type { RisksResult } from '#shared/ipc/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import type { EscalationPath, EscalationStep } from '#shared/rbac/escalation.ts'
 import { rbacLabel, resourceText, subjectId, subjectKey } from '#shared/rbac/subjects.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from './Access.module.css'
 import { RbacLink, type TabProps } from './parts.tsx'
 
 const maxItems = 100
 
-export function Risks({ context, answer, isIncomplete }: TabProps<RisksAnswer>): ReactNode {
+export function Risks({ context, result, isIncomplete }: TabProps<RisksResult>): ReactNode {
   const [showsDefaults, setShowsDefaults] = useState(false)
   const [filter, setFilter] = useState('')
   const isShown = (isDefault: boolean, text: string): boolean =>
     (showsDefaults || !isDefault) && text.toLowerCase().includes(filter.trim().toLowerCase())
-  const paths = answer.paths.filter(({ isDefault, subject }) => isShown(isDefault, rbacLabel(subject)))
-  const problems = answer.problems.filter(({ isDefault, ref, message }) =>
+  const paths = result.paths.filter(({ isDefault, subject }) => isShown(isDefault, rbacLabel(subject)))
+  const problems = result.problems.filter(({ isDefault, ref, message }) =>
     isShown(isDefault, `${rbacLabel(ref)} ${message}`),
   )
-  const defaults = [...answer.paths, ...answer.problems].filter(({ isDefault }) => isDefault).length
+  const defaults = [...result.paths, ...result.problems].filter(({ isDefault }) => isDefault).length
   const pathItem = (path: EscalationPath): ReactNode => (
     <PathItem key={subjectKey(path.subject)} context={context} path={path} />
   )
@@ -32,7 +32,7 @@ export function Risks({ context, answer, isIncomplete }: TabProps<RisksAnswer>):
         <Checkbox
           isChecked={showsDefaults}
           onChange={setShowsDefaults}
-        >{`Show ${counted(defaults, 'Kubernetes default')}`}</Checkbox>
+        >{`Show ${pluralize(defaults, 'Kubernetes default')}`}</Checkbox>
       </div>
       {paths.length + problems.length === 0 ? (
         <EmptyState

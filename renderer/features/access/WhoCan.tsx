@@ -3,22 +3,15 @@ import { type ReactNode, useCallback, useMemo, useState } from 'react'
 import { GraphView } from '#renderer/components/graph/GraphView.tsx'
 import type { GraphEdge, GraphGroup, GraphNode } from '#renderer/components/graph/model.ts'
 import { type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
-import {
-  Banner,
-  Button,
-  Checkbox,
-  EmptyState,
-  MeaningMark,
-  SplitPane,
-} from '#renderer/components/ui/index.ts'
+import { Banner, Button, Checkbox, EmptyState, SplitPane, StatusIcon } from '#renderer/components/ui/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
-import type { AccessQuery, AccessReview, AllowedSubject, WhoCanAnswer } from '#shared/ipc/index.ts'
+import type { AccessQuery, AccessReview, AllowedSubject, WhoCanResult } from '#shared/ipc/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import type { RbacRef } from '#shared/rbac/model.ts'
 import { rbacLabel, requestText, subjectId, subjectKey } from '#shared/rbac/subjects.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from './Access.module.css'
-import { column, objectRefOf, readVerbs, ruleTargets, ruleVerbs, type TabProps } from './parts.tsx'
+import { column, readVerbs, ruleTargets, ruleVerbs, type TabProps, toRbacObjectRef } from './parts.tsx'
 
 const columns = ['Name', 'Kind', 'Verbs', 'Where', 'Access review', 'Role'].map(name => column(name))
 const reviewLabels: Readonly<Record<AccessReview['state'], string>> = {
@@ -30,69 +23,69 @@ const reviewLabels: Readonly<Record<AccessReview['state'], string>> = {
 }
 const icons = { User, Group: Users, ServiceAccount: Bot }
 const maxGrants = 12
-const ignore = (): void => undefined
+const noop = (): void => undefined
 
-function someOf(values: readonly string[]): string {
+function summarizeList(values: readonly string[]): string {
   const unique = [...new Set(values)]
   return unique.slice(0, 2).join(', ') + (unique.length > 2 ? ` +${unique.length - 2}` : '')
 }
 
 /** Returns one row per scope. */
-function rowsOf(subject: AllowedSubject): readonly LocalRow[] {
+function toRows(subject: AllowedSubject): readonly LocalRow[] {
   const { kind, namespace, scopes } = subject
   const name = namespace === '' ? subject.name : `${namespace}/${subject.name}`
   return scopes.map(({ verbs, namespaces, roles, review }, index) => {
-    const where = someOf(namespaces) || 'cluster-wide'
+    const scopeLabel = summarizeList(namespaces) || 'cluster-wide'
     const cells = [
       name,
       kind,
       verbs.join(', '),
-      where,
+      scopeLabel,
       reviewLabels[review.state],
-      someOf(roles) || 'built in',
+      summarizeList(roles) || 'built in',
     ]
-    return { key: `${index} ${subjectKey(subject)}`, namespace: '', name, cells, figures: {} }
+    return { key: `${index} ${subjectKey(subject)}`, namespace: '', name, cells, metrics: {} }
   })
 }
 
 export function WhoCan({
   context,
-  answer,
+  result,
   query,
-  change,
+  onChange,
   isIncomplete,
-}: TabProps<WhoCanAnswer> & { readonly query: AccessQuery }): ReactNode {
-  const { request, subjects, disagreements, notes, isUnknownResource } = answer
+}: TabProps<WhoCanResult> & { readonly query: AccessQuery }): ReactNode {
+  const { request, subjects, disagreements, notes, isUnknownResource } = result
   const warnings = [
     ...(isUnknownResource
       ? [`Resource ${query.resource} was not found in this context. It is used as typed: RESOURCE.GROUP.`]
       : []),
-    ...answer.warnings,
+    ...result.warnings,
   ]
   const [showsDefaults, setShowsDefaults] = useState(false)
   const [activeKey, setActiveKey] = useState<string | null>(null)
   const onActive = useCallback((row: LocalRow | null) => setActiveKey(row?.key ?? null), [])
-  const defaults = subjects.filter(({ isDefault }) => isDefault).length
-  const isUnfolded = showsDefaults || defaults === subjects.length
-  const shown = useMemo(
-    () => subjects.filter(({ isDefault }) => isUnfolded || !isDefault),
-    [subjects, isUnfolded],
+  const defaultCount = subjects.filter(({ isDefault }) => isDefault).length
+  const includesDefaults = showsDefaults || defaultCount === subjects.length
+  const visibleSubjects = useMemo(
+    () => subjects.filter(({ isDefault }) => includesDefaults || !isDefault),
+    [subjects, includesDefaults],
   )
-  const rows = useMemo(() => shown.flatMap(rowsOf), [shown])
+  const rows = useMemo(() => visibleSubjects.flatMap(toRows), [visibleSubjects])
   const [reveal] = useState(() => ({
     key: rows.toSorted((a, b) => a.name.localeCompare(b.name))[0]?.key ?? '',
   }))
-  const subjectOf = (key: string | null): AllowedSubject | undefined =>
-    shown.find(each => subjectKey(each) === key?.replace(/^\d+ /, ''))
-  const active = subjectOf(activeKey) ?? subjectOf(reveal.key) ?? shown[0]
-  const allowed = subjects.filter(({ review }) => review.state !== 'denied').length
+  const findSubject = (key: string | null): AllowedSubject | undefined =>
+    visibleSubjects.find(candidate => subjectKey(candidate) === key?.replace(/^\d+ /, ''))
+  const active = findSubject(activeKey) ?? findSubject(reveal.key) ?? visibleSubjects[0]
+  const allowedCount = subjects.filter(({ review }) => review.state !== 'denied').length
   const isUncertain = isIncomplete || disagreements.length > 0
   const action = requestText({
     ...request,
     verb: query.verb === readVerbs ? 'read' : query.verb.replaceAll(',', ' or '),
   })
   const showPermissions = (subject: AllowedSubject | undefined): void => {
-    if (subject !== undefined) change({ tab: 'permissions', subject: subjectId(subject) })
+    if (subject !== undefined) onChange({ tab: 'permissions', subject: subjectId(subject) })
   }
   return (
     <>
@@ -103,31 +96,31 @@ export function WhoCan({
       ))}
       <div className={styles.summary}>
         <h2 className={styles.verdict} aria-live="polite">
-          {isUncertain && <MeaningMark meaning="unknown" />}
+          {isUncertain && <StatusIcon meaning="unknown" />}
           {visibleText(
-            `${isUncertain ? 'Incomplete: ' : ''}${counted(allowed, isUncertain ? 'known subject' : 'subject')} can ${action}`,
+            `${isUncertain ? 'Incomplete: ' : ''}${pluralize(allowedCount, isUncertain ? 'known subject' : 'subject')} can ${action}`,
           )}
         </h2>
-        {defaults < subjects.length && (
+        {defaultCount < subjects.length && (
           <Checkbox
             isChecked={showsDefaults}
             onChange={setShowsDefaults}
-          >{`Show ${counted(defaults, 'Kubernetes default')}`}</Checkbox>
+          >{`Show ${pluralize(defaultCount, 'Kubernetes default')}`}</Checkbox>
         )}
         {isIncomplete && (
-          <Button onPress={() => change({ tab: 'permissions', subject: '' })}>Show your permissions</Button>
+          <Button onPress={() => onChange({ tab: 'permissions', subject: '' })}>Show your permissions</Button>
         )}
       </div>
       <SplitPane
         direction="rows"
         label="Size of the graph"
-        share={45}
+        initialPercent={45}
         first={
           <LocalTable
             label="Subjects"
-            {...{ context, columns, rows, reveal, onActive }}
-            firstSort={{ column: 'Name', descending: false }}
-            onOpen={({ key }) => showPermissions(subjectOf(key))}
+            {...{ context, columns, rows, reveal, onActiveChange: onActive }}
+            initialSort={{ column: 'Name', descending: false }}
+            onOpen={({ key }) => showPermissions(findSubject(key))}
           />
         }
         second={
@@ -156,13 +149,13 @@ interface GrantGraphProps {
 
 function GrantGraph({ context, subject, onOpenSubject }: GrantGraphProps): ReactNode {
   const [selected, setSelected] = useState<string | null>(null)
-  const groups = useMemo(() => [groupOf(subject)], [subject])
+  const groups = useMemo(() => [buildGraphGroup(subject)], [subject])
   const open = (id: string): void => {
     const ref = subject.grants
       .flatMap(({ binding, role }) => [binding, role])
-      .find(each => rbacLabel(each) === id.split('\n')[0])
+      .find(candidate => rbacLabel(candidate) === id.split('\n')[0])
     if (ref === undefined) onOpenSubject()
-    else navigate(addressOf.object(context, objectRefOf(ref)))
+    else navigate(addressOf.object(context, toRbacObjectRef(ref)))
   }
   return (
     <GraphView
@@ -178,14 +171,14 @@ function GrantGraph({ context, subject, onOpenSubject }: GrantGraphProps): React
       details={null}
       onSelect={setSelected}
       onOpen={open}
-      onToggle={ignore}
-      onMenu={ignore}
+      onToggle={noop}
+      onMenu={noop}
     />
   )
 }
 
 /** Builds the graph: subject → binding → role → rule. */
-function groupOf(subject: AllowedSubject): GraphGroup {
+function buildGraphGroup(subject: AllowedSubject): GraphGroup {
   const { kind, name, namespace, grants } = subject
   const node = (
     id: string,

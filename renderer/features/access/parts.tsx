@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
-import type { AccessPlace } from '#renderer/routing/index.ts'
+import type { AccessParams } from '#renderer/routing/index.ts'
 import type { Column } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import type { Grant, RbacRef } from '#shared/rbac/model.ts'
 import type { RoleRule } from '#shared/rbac/roleRule.ts'
 
-export interface TabProps<Answer> {
+export interface TabProps<Result> {
   readonly context: ContextId
-  readonly place: AccessPlace
-  readonly change: (changes: Partial<AccessPlace>) => void
-  readonly answer: Answer
+  readonly params: AccessParams
+  readonly onChange: (changes: Partial<AccessParams>) => void
+  readonly result: Result
   /** True if any data that the result depends on is unreadable, stale or malformed. */
   readonly isIncomplete: boolean
 }
@@ -24,7 +24,7 @@ export const column = (name: string, type: Column['type'] = 'string'): Column =>
   priority: 0,
 })
 
-export function objectRefOf({ kind, namespace, name }: RbacRef): ObjectRef {
+export function toRbacObjectRef({ kind, namespace, name }: RbacRef): ObjectRef {
   return {
     resource: { group: 'rbac.authorization.k8s.io', version: 'v1', resource: `${kind.toLowerCase()}s` },
     namespace,
@@ -41,7 +41,7 @@ export function RbacLink({
 }): ReactNode {
   return (
     <>
-      {target.kind} <ObjectLink context={context} target={objectRefOf(target)} />
+      {target.kind} <ObjectLink context={context} target={toRbacObjectRef(target)} />
     </>
   )
 }
@@ -64,9 +64,9 @@ export function GrantLinks({
 
 /** Formats a rule's resources or non-resource URLs. */
 export function ruleTargets({ apiGroups, resources, resourceNames, nonResourceURLs }: RoleRule): string {
-  const isObvious =
+  const omitsGroups =
     apiGroups.includes('*') || (!resources.includes('*') && apiGroups.every(group => group === ''))
-  const groups = isObvious ? '' : ` (${apiGroups.map(group => group || 'core').join(', ')})`
+  const groups = omitsGroups ? '' : ` (${apiGroups.map(group => group || 'core').join(', ')})`
   const names = resourceNames.length === 0 ? '' : ` named ${resourceNames.join(', ')}`
   return (
     [...(resources.includes('*') ? ['all resources'] : resources), ...nonResourceURLs].join(', ') +

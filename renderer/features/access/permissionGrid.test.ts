@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import type { PermissionsAnswer } from '#shared/ipc/index.ts'
+import type { PermissionsResult } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
-import { allowingRules, permissionGrid } from './permissionGrid.ts'
+import { buildPermissionGrid, findAllowingRules } from './permissionGrid.ts'
 
-const answerWith = (...grants: readonly (readonly [string, string, string])[]): PermissionsAnswer => ({
+const createResult = (...grants: readonly (readonly [string, string, string])[]): PermissionsResult => ({
   type: 'permissions',
   identity: { username: 'ada', groups: [] },
   rules: grants.map(([namespace, verb, resource]) => ({
@@ -17,13 +17,13 @@ const answerWith = (...grants: readonly (readonly [string, string, string])[]): 
 })
 
 it('compares two subjects on the rows of both, counting wildcards and cluster-wide rules', () => {
-  const answers = [
-    answerWith(['shop', 'get', 'pods'], ['shop', 'get', 'secrets']),
-    answerWith(['', '*', 'pods']),
+  const results = [
+    createResult(['shop', 'get', 'pods'], ['shop', 'get', 'secrets']),
+    createResult(['', '*', 'pods']),
   ]
-  const cells = permissionGrid(answers, []).rows.map(row => [
+  const cells = buildPermissionGrid(results, []).rows.map(row => [
     `${row.title} ${row.detail}`,
-    ...answers.map(answer => allowingRules(answer, row, 'get').length > 0),
+    ...results.map(result => findAllowingRules(result, row, 'get').length > 0),
   ])
   expect(cells).toEqual([
     ['pods shop', true, true],
@@ -33,14 +33,14 @@ it('compares two subjects on the rows of both, counting wildcards and cluster-wi
 })
 
 it('shows only the verbs that a RoleBinding can allow on a cluster-scoped resource', () => {
-  const answer = answerWith(
+  const result = createResult(
     ['shop', '*', 'namespaces'],
     ['shop', '*', 'nodes'],
     ['shop', 'impersonate', 'users'],
   )
   const served = ['namespaces', 'nodes'].map(resource => ({ group: '', resource, namespaced: false }))
-  const { rows, verbs } = permissionGrid([answer], served as ResourceInfo[])
+  const { rows, verbs } = buildPermissionGrid([result], served as ResourceInfo[])
   expect(
-    rows.map(row => [row.title, verbs.filter(verb => allowingRules(answer, row, verb).length > 0)]),
+    rows.map(row => [row.title, verbs.filter(verb => findAllowingRules(result, row, verb).length > 0)]),
   ).toEqual([['namespaces', ['get', 'update', 'patch', 'delete']]])
 })

@@ -1,8 +1,8 @@
 import type { MatrixHeader } from '#renderer/components/matrix/Matrix.tsx'
-import type { PermissionsAnswer } from '#shared/ipc/index.ts'
+import type { PermissionsResult } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import { ruleCovers } from '#shared/rbac/heldRules.ts'
-import { type Permission, permissionsOf, type ScopedRule } from '#shared/rbac/permissions.ts'
+import { expandPermissions, type Permission, type ScopedRule } from '#shared/rbac/permissions.ts'
 import { apiVerbs, scopeOf } from '#shared/rbac/scope.ts'
 import { resourceText } from '#shared/rbac/subjects.ts'
 
@@ -21,32 +21,34 @@ function needsClusterBinding(
 }
 
 /** Returns the union of the rows and verbs in all results. */
-export function permissionGrid(
-  answers: readonly PermissionsAnswer[],
+export function buildPermissionGrid(
+  results: readonly PermissionsResult[],
   resources: readonly ResourceInfo[],
 ): { readonly rows: readonly PermissionRow[]; readonly verbs: readonly string[] } {
-  const served = new Map(resources.map(each => [resourceText(each), each]))
-  const infoOf = ({ group, resource }: PermissionRow['target']): ResourceInfo | undefined =>
-    served.get(resourceText({ group, resource: resource.split('/')[0] ?? '' }))
+  const resourcesByName = new Map(resources.map(info => [resourceText(info), info]))
+  const findInfo = ({ group, resource }: PermissionRow['target']): ResourceInfo | undefined =>
+    resourcesByName.get(resourceText({ group, resource: resource.split('/')[0] ?? '' }))
   // The `*` verb includes `get` on a Namespace and `bind` on a ClusterRole.
   const isEffective = (target: Permission): boolean =>
     target.namespace === '' ||
     (target.verb === '*' && ['namespaces', 'clusterroles'].includes(target.resource)) ||
-    !needsClusterBinding({ target, info: infoOf(target) }, target.verb)
-  const permissions = answers.flatMap(({ rules }) => permissionsOf(rules)).filter(isEffective)
+    !needsClusterBinding({ target, info: findInfo(target) }, target.verb)
+  const permissions = results.flatMap(({ rules }) => expandPermissions(rules)).filter(isEffective)
   const rows = new Map<string, PermissionRow>()
   for (const { verb: _verb, grants: _grants, ...target } of permissions) {
     const { namespace, name, path } = target
     const text = resourceText(target)
-    const all = target.group === '*' ? 'All resources' : `All resources in ${target.group || 'core'}`
+    const wildcardTitle =
+      target.group === '*' ? 'All resources' : `All resources in ${target.group || 'core'}`
     const title =
-      (target.resource === '*' ? all : path === '*' ? 'All URLs' : text) + (name === '' ? '' : ` "${name}"`)
+      (target.resource === '*' ? wildcardTitle : path === '*' ? 'All URLs' : text) +
+      (name === '' ? '' : ` "${name}"`)
     // Namespaces first, then cluster-wide resources, then URLs.
     const id = [path !== '' ? 2 : namespace === '' ? 1 : 0, namespace, text, name].join('\n')
     rows.set(id, {
       id,
       title,
-      info: infoOf(target),
+      info: findInfo(target),
       detail: path === '' ? namespace || 'cluster-wide' : 'URL',
       target,
     })
@@ -58,14 +60,14 @@ export function permissionGrid(
 }
 
 /** The rules that allow a verb on a row, including wildcards and cluster-wide rules. */
-export function allowingRules(
-  { rules }: PermissionsAnswer,
+export function findAllowingRules(
+  { rules }: PermissionsResult,
   row: PermissionRow,
   verb: string,
 ): readonly ScopedRule[] {
   const { namespace, group, resource, name, path } = row.target
   const scope = needsClusterBinding(row, verb) ? '' : namespace
-  const part = {
+  const requestedRule = {
     verbs: [verb],
     apiGroups: path === '' ? [group] : [],
     resources: path === '' ? [resource] : [],
@@ -73,6 +75,7 @@ export function allowingRules(
     nonResourceURLs: path === '' ? [] : [path],
   }
   return rules.filter(
-    each => (each.namespace === '' || each.namespace === scope) && ruleCovers(each.rule, part),
+    scoped =>
+      (scoped.namespace === '' || scoped.namespace === scope) && ruleCovers(scoped.rule, requestedRule),
   )
 }

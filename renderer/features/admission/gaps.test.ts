@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import { gapLines, isGapOf } from './gaps.ts'
+import { formatGaps, mentionsResource } from './gaps.ts'
 
-const forbidden = (resource: string, where = 'at the cluster scope'): AppErrorBody => ({
+const forbidden = (resource: string, scope = 'at the cluster scope'): AppErrorBody => ({
   kind: 'denied',
-  message: `${resource}.admissionregistration.k8s.io is forbidden: User "viewer" cannot list resource "${resource}" in API group "admissionregistration.k8s.io" ${where}`,
+  message: `${resource}.admissionregistration.k8s.io is forbidden: User "viewer" cannot list resource "${resource}" in API group "admissionregistration.k8s.io" ${scope}`,
 })
 
 it('merges Forbidden errors with the same verb, group and scope', () => {
@@ -19,7 +19,7 @@ it('merges Forbidden errors with the same verb, group and scope', () => {
     },
     { kind: 'unreachable', message: 'The server is shutting down.' },
   ] as const
-  expect(gapLines(gaps)).toEqual([
+  expect(formatGaps(gaps)).toEqual([
     'list mutatingadmissionpolicies and mutatingadmissionpolicybindings in API group admissionregistration.k8s.io, cluster scope',
     'get pods, namespace shop',
     'The server is shutting down.',
@@ -28,8 +28,12 @@ it('merges Forbidden errors with the same verb, group and scope', () => {
 
 it('matches whole resource names only', () => {
   const gap = forbidden('mutatingadmissionpolicybindings')
-  expect(isGapOf(gap, ['mutatingadmissionpolicybindings'])).toBe(true)
-  expect(isGapOf(gap, ['mutatingadmissionpolicies'])).toBe(false)
-  const asked = { kind: 'denied', message: 'No.', resource: 'list mutatingadmissionpolicies' } as const
-  expect(isGapOf(asked, ['mutatingadmissionpolicies'])).toBe(true)
+  expect(mentionsResource(gap, ['mutatingadmissionpolicybindings'])).toBe(true)
+  expect(mentionsResource(gap, ['mutatingadmissionpolicies'])).toBe(false)
+  const gapWithResource = {
+    kind: 'denied',
+    message: 'No.',
+    resource: 'list mutatingadmissionpolicies',
+  } as const
+  expect(mentionsResource(gapWithResource, ['mutatingadmissionpolicies'])).toBe(true)
 })

@@ -4,7 +4,7 @@ import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 /** False for a snapshot or a read-only context, and if the API server denies all the verbs. */
 export function useCanWrite(context: ContextId, ref: ObjectRef | null, verbs: readonly string[]): boolean {
   const entry = useContextEntry(context)
-  const target = ref !== null && entry?.origin !== 'snapshot' && !entry?.isProtected ? ref : null
+  const target = ref !== null && entry?.origin !== 'snapshot' && !entry?.isReadOnly ? ref : null
   const checks =
     target &&
     verbs.map(verb => ({

@@ -3,7 +3,7 @@ import { navigate } from '#renderer/routing/index.ts'
 
 interface Selection<Filter> {
   readonly filter: Filter
-  readonly chosen: string | null
+  readonly selectedKey: string | null
 }
 
 /**
@@ -14,14 +14,14 @@ interface Selection<Filter> {
 export function useLinkedSelection<Filter>(
   linked: string | null | undefined,
   noFilter: Filter,
-  plainAddress: string,
+  baseUrl: string,
 ): readonly [Selection<Filter>, (change: Partial<Selection<Filter>>) => void] {
-  const [own, setOwn] = useState<Selection<Filter>>({ filter: noFilter, chosen: null })
-  const current = linked === undefined ? own : { filter: noFilter, chosen: linked }
-  const change = (part: Partial<Selection<Filter>>): void => {
-    if (linked !== undefined && part.chosen === linked) return
-    setOwn(last => ({ ...(linked === undefined ? last : current), ...part }))
-    if (linked !== undefined) navigate(plainAddress, { replace: true })
+  const [local, setLocal] = useState<Selection<Filter>>({ filter: noFilter, selectedKey: null })
+  const current = linked === undefined ? local : { filter: noFilter, selectedKey: linked }
+  const change = (patch: Partial<Selection<Filter>>): void => {
+    if (linked !== undefined && patch.selectedKey === linked) return
+    setLocal(previous => ({ ...(linked === undefined ? previous : current), ...patch }))
+    if (linked !== undefined) navigate(baseUrl, { replace: true })
   }
   return [current, change]
 }

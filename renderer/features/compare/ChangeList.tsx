@@ -9,7 +9,7 @@ const columns = ['Path', 'Before', 'After', 'Managed by']
 /** Renders the result of `changeRows`. Long paths wrap, because they often differ only at the end. */
 export function ChangeList({ rows }: { readonly rows: readonly (readonly string[])[] }) {
   const head = (
-    <div role="row" className={styles.changeHead}>
+    <div role="row" className={styles.changeHeader}>
       {columns.map(name => (
         <span key={name} role="columnheader">
           {name}
@@ -18,12 +18,12 @@ export function ChangeList({ rows }: { readonly rows: readonly (readonly string[
     </div>
   )
   return (
-    <LineTable label="Changes by path" count={rows.length} changes={[...rows.keys()]} head={head}>
+    <LineTable label="Changes by path" count={rows.length} changes={[...rows.keys()]} header={head}>
       {index => (
         <span className={styles.change} role="presentation">
-          {columns.map((name, at) => (
+          {columns.map((name, columnIndex) => (
             <span key={name} role="cell">
-              {rows[index]?.[at]}
+              {rows[index]?.[columnIndex]}
             </span>
           ))}
         </span>

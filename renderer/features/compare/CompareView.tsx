@@ -1,5 +1,5 @@
 import { Tabs } from '#renderer/components/ui/index.ts'
-import { addressOf, type ComparePlace, navigate } from '#renderer/routing/index.ts'
+import { addressOf, type CompareParams, navigate } from '#renderer/routing/index.ts'
 import styles from './Compare.module.css'
 import { KindTab } from './KindTab.tsx'
 import { ManifestsTab } from './ManifestsTab.tsx'
@@ -12,21 +12,21 @@ const tabs = [
   { id: 'manifests', title: 'Manifests' },
 ] as const
 
-export function CompareView({ context, place }: Omit<CompareTabProps, 'onChange'>) {
-  const onChange = (part: Partial<ComparePlace>) =>
-    navigate(addressOf.compare(context, { ...place, ...part }), { replace: true })
-  const props = { context, place, onChange }
+export function CompareView({ context, params }: Omit<CompareTabProps, 'onChange'>) {
+  const onChange = (patch: Partial<CompareParams>) =>
+    navigate(addressOf.compare(context, { ...params, ...patch }), { replace: true })
+  const props = { context, params, onChange }
   return (
     <div className={styles.view}>
       <Tabs
         label="Comparison type"
         items={tabs}
-        selected={place.tab}
+        selected={params.tab}
         onSelect={id => onChange({ tab: tabs.find(tab => tab.id === id)?.id ?? 'objects' })}
       >
-        {place.tab === 'objects' && <ObjectsTab {...props} />}
-        {place.tab === 'kind' && <KindTab {...props} />}
-        {place.tab === 'manifests' && <ManifestsTab {...props} />}
+        {params.tab === 'objects' && <ObjectsTab {...props} />}
+        {params.tab === 'kind' && <KindTab {...props} />}
+        {params.tab === 'manifests' && <ManifestsTab {...props} />}
       </Tabs>
     </div>
   )

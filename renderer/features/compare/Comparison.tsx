@@ -5,14 +5,20 @@ import { unifiedPatch } from '#renderer/components/diff/patch.ts'
 import { UnifiedDiff } from '#renderer/components/diff/UnifiedDiff.tsx'
 import { Button, copyText, Menu, Select } from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
-import { changesOf, compareObjects, diffLines, type Overlooked, shapeOfSchema } from '#shared/diff/index.ts'
+import {
+  compareObjects,
+  diffLines,
+  type IgnoreOptions,
+  listChanges,
+  shapeFromSchema,
+} from '#shared/diff/index.ts'
 import { type ContextId, formatPath, type KubeObject, ownValue, parseApiVersion } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { ChangeList } from './ChangeList.tsx'
 import styles from './Compare.module.css'
 import { changeRows } from './changeRows.ts'
-import { save } from './OverlookedBar.tsx'
-import { setPaths, useOverlooked, useRules } from './overlooked.ts'
+import { reportSaveErrors } from './OverlookedBar.tsx'
+import { setIgnoredPaths, useIgnoreOptions, useIgnoreRules } from './overlooked.ts'
 
 export interface ComparisonProps {
   /** The context whose schema is used to match list items. */
@@ -27,13 +33,13 @@ export interface ComparisonProps {
   readonly children?: ReactNode
 }
 
-const forms = [
+const layouts = [
   { id: 'sides', label: 'Side by side' },
   { id: 'unified', label: 'Unified' },
   { id: 'paths', label: 'By path' },
 ]
 /** The selected layout is shared across comparisons. */
-const useForm = create(() => ({ form: 'sides' }))
+const useLayout = create(() => ({ layout: 'sides' }))
 
 /** Compares two objects side by side, as a unified diff or as a list of changed paths. */
 export function Comparison({
@@ -45,28 +51,28 @@ export function Comparison({
   afterLabel,
   children,
 }: ComparisonProps) {
-  const overlooked = useOverlooked(kind)
-  const { rows, changes } = useDifference(context, before, after, overlooked)
-  const paths = ownValue(useRules().paths, kind) ?? []
-  const { form } = useForm()
-  const listed = useMemo(
-    () => (form === 'paths' ? changeRows(changes, [before, after]) : []),
-    [form, changes, before, after],
+  const ignoreOptions = useIgnoreOptions(kind)
+  const { rows, changes } = useDiff(context, before, after, ignoreOptions)
+  const paths = ownValue(useIgnoreRules().paths, kind) ?? []
+  const { layout } = useLayout()
+  const pathRows = useMemo(
+    () => (layout === 'paths' ? changeRows(changes, [before, after]) : []),
+    [layout, changes, before, after],
   )
-  const Diff = form === 'unified' ? UnifiedDiff : DiffView
+  const Diff = layout === 'unified' ? UnifiedDiff : DiffView
   return (
     <section className={styles.filled} aria-label="Comparison">
       <div className={styles.toolbar}>
         <span className="hint-text">
-          {changes.length === 0 ? 'No differences' : counted(changes.length, 'difference')}
+          {changes.length === 0 ? 'No differences' : pluralize(changes.length, 'difference')}
         </span>
         {changes.length > 0 && (
           <>
             <Select
               label="View"
-              options={forms}
-              value={form}
-              onChange={id => useForm.setState({ form: id })}
+              options={layouts}
+              value={layout}
+              onChange={id => useLayout.setState({ layout: id })}
             />
             <Button
               onPress={() =>
@@ -79,12 +85,12 @@ export function Comparison({
               label="Ignore a field in all comparisons"
               trigger={<Button>Ignore field</Button>}
               entries={changes
-                .slice(0, mostFields)
+                .slice(0, maxMenuFields)
                 .map(({ path }) => formatPath(path))
                 .map(field => ({
                   id: field,
                   label: field,
-                  run: () => save(setPaths(kind, [...paths, field])),
+                  run: () => reportSaveErrors(setIgnoredPaths(kind, [...paths, field])),
                 }))}
             />
           </>
@@ -92,31 +98,31 @@ export function Comparison({
         <span className="spacer" />
         {children}
       </div>
-      {listed.length > 0 ? (
-        <ChangeList rows={listed} />
+      {pathRows.length > 0 ? (
+        <ChangeList rows={pathRows} />
       ) : (
         <Diff
           key={`${beforeLabel} ${afterLabel}`}
           rows={rows}
           beforeLabel={beforeLabel}
           afterLabel={afterLabel}
-          sameDetail="The compared fields are equal. Hidden or ignored fields may differ."
+          emptyDetail="The compared fields are equal. Hidden or ignored fields may differ."
         />
       )}
     </section>
   )
 }
 
-const mostFields = 100
+const maxMenuFields = 100
 
-function useDifference(context: ContextId, before: KubeObject, after: KubeObject, overlooked: Overlooked) {
+function useDiff(context: ContextId, before: KubeObject, after: KubeObject, ignoreOptions: IgnoreOptions) {
   const { apiVersion, kind } = after
   const { group, version } = parseApiVersion(apiVersion)
   // Without a schema, list items are matched by name.
   const schema = useCall('resources.schema', { context, group, version, kind }).value
   return useMemo(() => {
-    const shape = schema === null ? undefined : shapeOfSchema(schema)
-    const node = compareObjects(before, after, overlooked, shape)
-    return { rows: diffLines(node), changes: changesOf(node) }
-  }, [before, after, overlooked, schema])
+    const shape = schema === null ? undefined : shapeFromSchema(schema)
+    const node = compareObjects(before, after, ignoreOptions, shape)
+    return { rows: diffLines(node), changes: listChanges(node) }
+  }, [before, after, ignoreOptions, schema])
 }

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { savingInFolder } from '#renderer/components/panels/saving.ts'
+import { createSaveProps } from '#renderer/components/panels/saving.ts'
 import { announceError, Button, copyText, Icon, Menu, SaveInFolder } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 
@@ -11,7 +11,7 @@ const formats = [
 type Format = (typeof formats)[number]['id']
 
 /** A menu that saves the comparison to a file or copies it to the clipboard. */
-export function DriftSave({ id }: { readonly id: string }) {
+export function DriftSaveMenu({ id }: { readonly id: string }) {
   const [saving, setSaving] = useState<Format | null>(null)
   const copy = async () => {
     try {
@@ -39,7 +39,7 @@ export function DriftSave({ id }: { readonly id: string }) {
       {saving !== null && (
         <SaveInFolder
           title="Save comparison"
-          {...savingInFolder(folder => engine.call('compare.saveDrift', { id, format: saving, folder }))}
+          {...createSaveProps(folder => engine.call('compare.saveDrift', { id, format: saving, folder }))}
           onClose={() => setSaving(null)}
         />
       )}

@@ -6,59 +6,59 @@ import {
   EmptyState,
   FilterField,
   MultiSelect,
-  useLater,
+  useDelay,
 } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useDiscovery, useNamespaces, useStream } from '#renderer/platform/live/index.ts'
 import { kindKey } from '#shared/diff/index.ts'
 import type { KindComparison, KindDifference } from '#shared/ipc/index.ts'
 import type { ContextId, Resource } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from './Compare.module.css'
-import { OverlookedBar } from './OverlookedBar.tsx'
-import { useOverlooked } from './overlooked.ts'
+import { IgnoreOptionsBar } from './OverlookedBar.tsx'
+import { useIgnoreOptions } from './overlooked.ts'
 import { RowComparison } from './RowComparison.tsx'
 import { RowsAndDetail } from './RowsAndDetail.tsx'
-import { ContextChoice, KindChoice, resourceId } from './SideChoice.tsx'
+import { ContextPicker, KindPicker, resourceId } from './SideChoice.tsx'
 import type { CompareTabProps } from './tab.ts'
 
 /** Compares all objects of a kind between two contexts. The result updates only on Refresh. */
-export function KindTab({ context, place, onChange }: CompareTabProps) {
-  const resource = resourceOf(place.kind)
-  const [round, setRound] = useState(0)
+export function KindTab({ context, params, onChange }: CompareTabProps) {
+  const resource = parseResourceId(params.kind)
+  const [refreshCount, setRefreshCount] = useState(0)
   const [namespaces, setNamespaces] = useState<readonly string[]>([])
-  const { names } = useNamespaces([context, place.other])
+  const { names } = useNamespaces([context, params.other])
   const isNamespaced = useDiscovery(context)?.resources.some(
-    info => info.namespaced && resourceId(info) === place.kind,
+    info => info.namespaced && resourceId(info) === params.kind,
   )
-  const isReady = resource !== null && place.other !== ''
+  const isReady = resource !== null && params.other !== ''
   return (
     <div className={styles.filled}>
       <div className={styles.toolbar}>
-        <KindChoice
+        <KindPicker
           context={context}
           value={resource}
-          onChange={chosen => onChange({ kind: resourceId(chosen) })}
+          onChange={selected => onChange({ kind: resourceId(selected) })}
         />
-        <ContextChoice label="Compare with" value={place.other} onChange={other => onChange({ other })} />
+        <ContextPicker label="Compare with" value={params.other} onChange={other => onChange({ other })} />
         {isNamespaced && (
           <MultiSelect
             label="Namespaces"
             options={names.map(name => ({ id: name, label: name }))}
             selected={namespaces}
             onChange={setNamespaces}
-            noneText="all"
-            allowsOthers
+            placeholder="all"
+            allowsCustomValue
           />
         )}
-        {isReady && <Button onPress={() => setRound(round + 1)}>Refresh</Button>}
+        {isReady && <Button onPress={() => setRefreshCount(refreshCount + 1)}>Refresh</Button>}
         <span className="spacer" />
-        <OverlookedBar kind={resource === null ? '' : kindKey(resource)} />
+        <IgnoreOptionsBar kind={resource === null ? '' : kindKey(resource)} />
       </div>
       {isReady ? (
         <Result
-          key={`${place.kind} ${place.other} ${round}`}
+          key={`${params.kind} ${params.other} ${refreshCount}`}
           before={context}
-          after={place.other}
+          after={params.other}
           resource={resource}
           namespaces={isNamespaced ? namespaces : []}
         />
@@ -72,7 +72,7 @@ export function KindTab({ context, place, onChange }: CompareTabProps) {
   )
 }
 
-function resourceOf(text: string): Resource | null {
+function parseResourceId(text: string): Resource | null {
   const [group = '', version = '', resource = ''] = text.split('/')
   return version === '' || resource === '' ? null : { group, version, resource }
 }
@@ -89,25 +89,25 @@ function Result({
   resource,
   namespaces,
 }: ResultProps & { readonly namespaces: readonly string[] }) {
-  const overlooked = useOverlooked(kindKey(resource))
-  const asked = {
+  const ignoreOptions = useIgnoreOptions(kindKey(resource))
+  const request = {
     before,
     after,
     resource,
     namespaces: [...namespaces],
-    overlooked: { ...overlooked, paths: [...overlooked.paths] },
+    ignore: { ...ignoreOptions, paths: [...ignoreOptions.paths] },
   }
-  const { value, error } = useStream('compare.kind', asked)
-  const isPatient = useLater(200)
+  const { value, error } = useStream('compare.kind', request)
+  const isSlow = useDelay(200)
   if (error !== null) return <EmptyState meaning="bad" title="Comparison failed" detail={error.message} />
   if (value === null || value.phase === 'reading')
-    return isPatient ? <EmptyState title="Loading…" detail={readSoFar(value)} /> : null
+    return isSlow ? <EmptyState title="Loading…" detail={formatProgress(value)} /> : null
   if (value.phase === 'failed')
     return <EmptyState meaning="bad" title="Comparison failed" detail={value.error?.message ?? ''} />
   return <Differences comparison={value} before={before} after={after} resource={resource} />
 }
 
-function readSoFar(value: KindComparison | null): string {
+function formatProgress(value: KindComparison | null): string {
   return value === null
     ? ''
     : `Loaded ${value.read.before.toLocaleString('en')} objects from the first context and ${value.read.after.toLocaleString('en')} from the second`
@@ -129,7 +129,7 @@ function Differences({ comparison, before, after, resource }: DifferencesProps) 
   const [filter, setFilter] = useState('')
   const names = [useContextEntry(before)?.label ?? before, useContextEntry(after)?.label ?? after] as const
   const rows = useMemo(
-    () => comparison.rows.map(row => rowOf(row, names[0], names[1])),
+    () => comparison.rows.map(row => toRow(row, names[0], names[1])),
     [comparison, names[0], names[1]],
   )
   const { counts } = comparison
@@ -138,7 +138,7 @@ function Differences({ comparison, before, after, resource }: DifferencesProps) 
     return (
       <EmptyState
         title="No differences"
-        detail={`Compared ${counted(counts.same, 'object')}. Hidden or ignored fields may differ.`}
+        detail={`Compared ${pluralize(counts.same, 'object')}. Hidden or ignored fields may differ.`}
       />
     )
   return (
@@ -152,7 +152,7 @@ function Differences({ comparison, before, after, resource }: DifferencesProps) 
         </span>
       </div>
       {total > rows.length && (
-        <Banner meaning="unknown">{`Showing ${rows.length.toLocaleString('en')} of ${counted(total, 'difference')}.`}</Banner>
+        <Banner meaning="unknown">{`Showing ${rows.length.toLocaleString('en')} of ${pluralize(total, 'difference')}.`}</Banner>
       )}
       <RowsAndDetail
         label="Differences"
@@ -160,14 +160,14 @@ function Differences({ comparison, before, after, resource }: DifferencesProps) 
         columns={columns}
         rows={rows}
         filter={filter}
-        detail={chosen => {
-          const shown = comparison.rows.find(row => keyOf(row) === chosen)
-          if (shown === undefined)
+        renderDetail={selectedKey => {
+          const difference = comparison.rows.find(row => keyOf(row) === selectedKey)
+          if (difference === undefined)
             return <EmptyState title="Select a row" detail="The two objects are shown side by side." />
-          const { namespace, name, state } = shown
+          const { namespace, name, state } = difference
           return (
             <RowComparison
-              key={chosen}
+              key={selectedKey}
               before={before}
               after={after}
               objectRef={{ resource, namespace, name }}
@@ -182,9 +182,10 @@ function Differences({ comparison, before, after, resource }: DifferencesProps) 
 
 const keyOf = ({ namespace, name }: KindDifference): string => `${namespace}|${name}`
 
-function rowOf(row: KindDifference, before: string, after: string): LocalRow {
+function toRow(row: KindDifference, before: string, after: string): LocalRow {
   const { namespace, name, state, changes, fields } = row
-  const word = state === 'different' ? 'different' : `only in ${state === 'onlyBefore' ? before : after}`
-  const cells = [namespace, name, word, state === 'different' ? changes : null, fields.join(', ')]
-  return { key: keyOf(row), namespace, name, cells, figures: {} }
+  const stateLabel =
+    state === 'different' ? 'different' : `only in ${state === 'onlyBefore' ? before : after}`
+  const cells = [namespace, name, stateLabel, state === 'different' ? changes : null, fields.join(', ')]
+  return { key: keyOf(row), namespace, name, cells, metrics: {} }
 }

@@ -6,35 +6,35 @@ import {
   EmptyState,
   FilterField,
   PathField,
-  useLater,
+  useDelay,
 } from '#renderer/components/ui/index.ts'
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
 import { useCall, useContextEntry, usePathCompletions, useStream } from '#renderer/platform/live/index.ts'
 import { kindKey } from '#shared/diff/index.ts'
 import type { Drift, DriftRow } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from './Compare.module.css'
 import { Comparison } from './Comparison.tsx'
-import { DriftSave } from './DriftSave.tsx'
-import { OverlookedBar } from './OverlookedBar.tsx'
-import { useRules } from './overlooked.ts'
+import { DriftSaveMenu } from './DriftSave.tsx'
+import { IgnoreOptionsBar } from './OverlookedBar.tsx'
+import { useIgnoreRules } from './overlooked.ts'
 import { RowsAndDetail } from './RowsAndDetail.tsx'
 import type { CompareTabProps } from './tab.ts'
 
 /** Uses a server-side dry run to show what applying a folder of manifests would change. */
-export function ManifestsTab({ context, place, onChange }: CompareTabProps) {
-  const [typed, setTyped] = useState(place.path)
-  const [round, setRound] = useState(0)
-  const completions = usePathCompletions(typed)
-  const go = () => {
-    onChange({ path: typed.trim() })
-    setRound(round + 1)
+export function ManifestsTab({ context, params, onChange }: CompareTabProps) {
+  const [pathInput, setPathInput] = useState(params.path)
+  const [refreshCount, setRefreshCount] = useState(0)
+  const completions = usePathCompletions(pathInput)
+  const submit = () => {
+    onChange({ path: pathInput.trim() })
+    setRefreshCount(refreshCount + 1)
   }
-  const choose = async () => {
+  const browse = async () => {
     try {
-      const paths = await engine.call('host.pickPaths', { title: 'Manifests to compare', what: 'folder' })
-      if (paths?.[0] !== undefined) setTyped(paths[0])
+      const paths = await engine.call('host.pickPaths', { title: 'Manifests to compare', mode: 'folder' })
+      if (paths?.[0] !== undefined) setPathInput(paths[0])
     } catch (error) {
       announceError(error)
     }
@@ -45,45 +45,50 @@ export function ManifestsTab({ context, place, onChange }: CompareTabProps) {
         <div className={styles.path}>
           <PathField
             label="File or folder"
-            value={typed}
+            value={pathInput}
             completions={completions}
             placeholder="~/manifests"
             hint=""
             isCompact
-            onChange={setTyped}
-            onSubmit={go}
+            onChange={setPathInput}
+            onSubmit={submit}
           />
         </div>
-        {isDesktop() && <Button onPress={() => void choose()}>Browse…</Button>}
-        <Button look="primary" isDisabled={typed.trim() === ''} onPress={go}>
+        {isDesktop() && <Button onPress={() => void browse()}>Browse…</Button>}
+        <Button variant="primary" isDisabled={pathInput.trim() === ''} onPress={submit}>
           Compare
         </Button>
         <span className="spacer" />
-        <OverlookedBar kind="" />
+        <IgnoreOptionsBar kind="" />
       </div>
-      {place.path === '' ? (
+      {params.path === '' ? (
         <EmptyState
           title="Select a file or folder"
           detail="Gatehouse compares YAML and JSON manifests, including those in subfolders, with the cluster. It uses a server-side dry run and changes nothing."
         />
       ) : (
-        <Result key={`${place.path} ${round}`} context={context} path={place.path} />
+        <Result key={`${params.path} ${refreshCount}`} context={context} path={params.path} />
       )}
     </div>
   )
 }
 
 function Result({ context, path }: { readonly context: ContextId; readonly path: string }) {
-  const { value, error } = useStream('compare.drift', { context, path, namespace: '', rules: useRules() })
-  const isPatient = useLater(200)
+  const { value, error } = useStream('compare.drift', {
+    context,
+    path,
+    namespace: '',
+    rules: useIgnoreRules(),
+  })
+  const isSlow = useDelay(200)
   const failure = error ?? value?.error
   if (failure !== undefined)
     return <EmptyState meaning="bad" title="Comparison failed" detail={failure.message} />
   if (value === null || value.phase !== 'done')
-    return isPatient ? (
+    return isSlow ? (
       <EmptyState
         title={value?.phase === 'asking' ? 'Running dry run…' : 'Loading manifests…'}
-        detail={value === null || value.files === 0 ? '' : counted(value.files, 'file')}
+        detail={value === null || value.files === 0 ? '' : pluralize(value.files, 'file')}
       />
     ) : null
   if (value.rows.length === 0)
@@ -95,7 +100,7 @@ const columns = [
   ...[column('Name'), column('Kind'), column('Namespace'), column('State')],
   ...[column('Differences', 'integer'), column('File'), column('Details')],
 ]
-const words = {
+const stateLabels = {
   same: 'equal',
   different: 'different',
   missing: 'not in cluster',
@@ -109,7 +114,7 @@ function Rows({ context, drift }: { readonly context: ContextId; readonly drift:
   const { counts } = drift
   const isEqual = counts.same === drift.rows.length
   const rows = useMemo(
-    () => drift.rows.filter(({ state }) => isEqual || !onlyDrifted || state !== 'same').map(rowOf),
+    () => drift.rows.filter(({ state }) => isEqual || !onlyDrifted || state !== 'same').map(toRow),
     [drift, onlyDrifted, isEqual],
   )
   return (
@@ -124,13 +129,13 @@ function Rows({ context, drift }: { readonly context: ContextId; readonly drift:
           </Button>
         )}
         <span className="hint-text">
-          {(Object.keys(words) as DriftRow['state'][])
+          {(Object.keys(stateLabels) as DriftRow['state'][])
             .filter(state => counts[state] > 0)
-            .map(state => `${counts[state]} ${words[state]}`)
+            .map(state => `${counts[state]} ${stateLabels[state]}`)
             .join(' · ')}
         </span>
         <span className="spacer" />
-        <DriftSave id={drift.id} />
+        <DriftSaveMenu id={drift.id} />
       </div>
       <RowsAndDetail
         label="Manifests"
@@ -138,15 +143,15 @@ function Rows({ context, drift }: { readonly context: ContextId; readonly drift:
         columns={columns}
         rows={rows}
         filter={filter}
-        detail={chosen => {
-          const shown = drift.rows.find(({ index }) => String(index) === chosen)
-          return shown === undefined ? (
+        renderDetail={selectedKey => {
+          const row = drift.rows.find(({ index }) => String(index) === selectedKey)
+          return row === undefined ? (
             <EmptyState
               title="Select a manifest"
               detail="The live object and the dry run result are shown side by side."
             />
           ) : (
-            <Document key={chosen} context={context} id={drift.id} row={shown} />
+            <Document key={selectedKey} context={context} id={drift.id} row={row} />
           )
         }}
       />
@@ -154,19 +159,19 @@ function Rows({ context, drift }: { readonly context: ContextId; readonly drift:
   )
 }
 
-function rowOf({ index, kind, ref, title, state, changes, fields, file, line, message }: DriftRow): LocalRow {
+function toRow({ index, kind, ref, title, state, changes, fields, file, line, message }: DriftRow): LocalRow {
   const [name, namespace] = [ref?.name ?? title, ref?.namespace ?? '']
-  const where = message === '' ? fields.join(', ') : message
+  const details = message === '' ? fields.join(', ') : message
   const cells = [
     name,
     kind,
     namespace,
-    words[state],
+    stateLabels[state],
     state === 'different' ? changes : null,
     `${file}:${line}`,
-    where,
+    details,
   ]
-  return { key: String(index), namespace, name, cells, figures: {} }
+  return { key: String(index), namespace, name, cells, metrics: {} }
 }
 
 interface DocumentProps {
@@ -178,7 +183,7 @@ interface DocumentProps {
 function Document({ context, id, row }: DocumentProps) {
   const { value, error } = useCall('compare.driftRow', { id, index: row.index })
   const name = useContextEntry(context)?.label ?? context
-  const isPatient = useLater(300)
+  const isSlow = useDelay(300)
   if (error !== null)
     return <EmptyState meaning="bad" title="Could not load the comparison" detail={error.message} />
   if (row.state === 'refused' || row.state === 'unread')
@@ -189,7 +194,7 @@ function Document({ context, id, row }: DocumentProps) {
         detail={`${row.file}, line ${row.line}, column ${row.column}: ${row.message}`}
       />
     )
-  if (value === null) return isPatient ? <EmptyState title="Loading…" /> : null
+  if (value === null) return isSlow ? <EmptyState title="Loading…" /> : null
   if (value.live === null || value.result === null)
     return <EmptyState title="Not found in the cluster" detail={`Applying ${row.file} would create it.`} />
   return (

@@ -1,39 +1,39 @@
-import { Button, EmptyState, useLater } from '#renderer/components/ui/index.ts'
+import { Button, EmptyState, useDelay } from '#renderer/components/ui/index.ts'
 import { kindKey } from '#shared/diff/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Compare.module.css'
 import { Comparison } from './Comparison.tsx'
-import { OverlookedBar } from './OverlookedBar.tsx'
-import { SideChoice } from './SideChoice.tsx'
+import { IgnoreOptionsBar } from './OverlookedBar.tsx'
+import { SidePicker } from './SideChoice.tsx'
 import type { CompareTabProps } from './tab.ts'
 import { type Side, useSide } from './useSide.ts'
 
 /** Compares two objects. Each can be a live object, a revision or pasted YAML. */
-export function ObjectsTab({ context, place, onChange }: CompareTabProps) {
-  const before = useSide(context, place.before, 'before')
-  const after = useSide(context, place.after, 'after')
+export function ObjectsTab({ context, params, onChange }: CompareTabProps) {
+  const before = useSide(context, params.before, 'before')
+  const after = useSide(context, params.after, 'after')
   const swap = () => {
-    onChange({ before: place.after, after: place.before })
+    onChange({ before: params.after, after: params.before })
     before.swapWith(after)
   }
   return (
     <div className={styles.filled}>
       <div className={styles.sides}>
-        <SideChoice
+        <SidePicker
           label="Before"
           context={context}
           side={before}
-          other={place.after}
+          other={params.after}
           onChange={side => onChange({ before: side })}
         />
-        <Button look="quiet" label="Swap sides" onPress={swap}>
+        <Button variant="quiet" label="Swap sides" onPress={swap}>
           ⇄
         </Button>
-        <SideChoice
+        <SidePicker
           label="After"
           context={context}
           side={after}
-          other={place.before}
+          other={params.before}
           onChange={side => onChange({ after: side })}
         />
       </div>
@@ -49,7 +49,7 @@ interface SidesProps {
 }
 
 function Sides({ context, before, after }: SidesProps) {
-  const isPatient = useLater(300)
+  const isSlow = useDelay(300)
   for (const side of [before, after]) {
     if (side.problem !== '')
       return (
@@ -67,8 +67,7 @@ function Sides({ context, before, after }: SidesProps) {
         detail="Each side can be a live object, an earlier revision, a file or pasted YAML."
       />
     )
-  if (before.object === null || after.object === null)
-    return isPatient ? <EmptyState title="Loading…" /> : null
+  if (before.object === null || after.object === null) return isSlow ? <EmptyState title="Loading…" /> : null
   const ref = after.ref ?? before.ref
   const kind = ref === null || (before.text !== null && after.text !== null) ? '' : kindKey(ref.resource)
   return (
@@ -80,7 +79,7 @@ function Sides({ context, before, after }: SidesProps) {
       beforeLabel={before.label}
       afterLabel={after.label}
     >
-      <OverlookedBar kind={kind} />
+      <IgnoreOptionsBar kind={kind} />
     </Comparison>
   )
 }

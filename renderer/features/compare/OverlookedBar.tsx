@@ -1,20 +1,26 @@
 import { useState } from 'react'
 import { announceError, Button, Dialog, TextField } from '#renderer/components/ui/index.ts'
-import { parseIgnored } from '#shared/diff/index.ts'
+import { parseIgnorePath } from '#shared/diff/index.ts'
 import { ownValue } from '#shared/kube/index.ts'
 import styles from './Compare.module.css'
-import { choose, setPaths, useOverlooked, useRules } from './overlooked.ts'
+import { setIgnoredPaths, setIgnoreToggles, useIgnoreOptions, useIgnoreRules } from './overlooked.ts'
 
 /** Controls which fields a comparison ignores. */
-export function OverlookedBar({ kind }: { readonly kind: string }) {
-  const { serverFields, defaults, paths } = useOverlooked(kind)
+export function IgnoreOptionsBar({ kind }: { readonly kind: string }) {
+  const { serverFields, defaults, paths } = useIgnoreOptions(kind)
   const [isOpen, setIsOpen] = useState(false)
   return (
     <div className={styles.choices}>
-      <Button isPressed={serverFields} onPress={() => save(choose({ serverFields: !serverFields }))}>
+      <Button
+        isPressed={serverFields}
+        onPress={() => reportSaveErrors(setIgnoreToggles({ serverFields: !serverFields }))}
+      >
         Hide server-set fields
       </Button>
-      <Button isPressed={defaults} onPress={() => save(choose({ defaults: !defaults }))}>
+      <Button
+        isPressed={defaults}
+        onPress={() => reportSaveErrors(setIgnoreToggles({ defaults: !defaults }))}
+      >
         Hide defaults
       </Button>
       <Button onPress={() => setIsOpen(true)}>
@@ -25,7 +31,7 @@ export function OverlookedBar({ kind }: { readonly kind: string }) {
   )
 }
 
-export function save(saving: Promise<unknown>): void {
+export function reportSaveErrors(saving: Promise<unknown>): void {
   saving.catch(announceError)
 }
 
@@ -35,20 +41,20 @@ interface PathsDialogProps {
 }
 
 function PathsDialog({ kind, onClose }: PathsDialogProps) {
-  const { paths } = useRules()
+  const { paths } = useIgnoreRules()
   return (
     <Dialog title="Ignored fields" onClose={onClose} primary={{ text: 'Close', onPress: onClose }}>
       <p className="hint-text">
         These fields are ignored in all comparisons. Examples: spec.replicas, metadata.annotations["a/b"],
         spec.containers[*].image.
       </p>
-      {(kind === '' ? [...new Set(['', ...Object.keys(paths)])] : [kind, '']).map(each => (
+      {(kind === '' ? [...new Set(['', ...Object.keys(paths)])] : [kind, '']).map(ruleKind => (
         <Paths
-          key={each}
-          kind={each}
-          title={`Ignore for ${each || 'all kinds'}`}
-          paths={ownValue(paths, each) ?? []}
-          autoFocus={each === kind}
+          key={ruleKind}
+          kind={ruleKind}
+          title={`Ignore for ${ruleKind || 'all kinds'}`}
+          paths={ownValue(paths, ruleKind) ?? []}
+          autoFocus={ruleKind === kind}
         />
       ))}
     </Dialog>
@@ -64,10 +70,10 @@ interface PathsProps {
 
 function Paths({ kind, title, paths, autoFocus }: PathsProps) {
   const [text, setText] = useState('')
-  const isPath = parseIgnored(text) !== null
+  const isValidPath = parseIgnorePath(text) !== null
   const add = () => {
-    if (!isPath) return
-    save(setPaths(kind, [...paths, text.trim()]))
+    if (!isValidPath) return
+    reportSaveErrors(setIgnoredPaths(kind, [...paths, text.trim()]))
     setText('')
   }
   return (
@@ -79,14 +85,14 @@ function Paths({ kind, title, paths, autoFocus }: PathsProps) {
         onSubmit={add}
         placeholder="spec.replicas"
         error={
-          text === '' || isPath
+          text === '' || isValidPath
             ? undefined
             : 'Invalid field path. Use dots between field names and brackets for list items.'
         }
         isMono
         autoFocus={autoFocus}
         after={
-          <Button isDisabled={!isPath} onPress={add}>
+          <Button isDisabled={!isValidPath} onPress={add}>
             Add
           </Button>
         }
@@ -97,11 +103,11 @@ function Paths({ kind, title, paths, autoFocus }: PathsProps) {
             <li key={path}>
               <code>{path}</code>
               <Button
-                look="quiet"
+                variant="quiet"
                 label={`Stop ignoring ${path}`}
                 onPress={() =>
-                  save(
-                    setPaths(
+                  reportSaveErrors(
+                    setIgnoredPaths(
                       kind,
                       paths.filter(other => other !== path),
                     ),

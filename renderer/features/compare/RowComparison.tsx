@@ -5,7 +5,7 @@ import { kindKey } from '#shared/diff/index.ts'
 import type { KindDifference } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { Comparison } from './Comparison.tsx'
-import { problemOf } from './useSide.ts'
+import { getWatchError } from './useSide.ts'
 
 export interface RowComparisonProps {
   readonly before: ContextId
@@ -20,11 +20,11 @@ export function RowComparison({ before, after, objectRef, state }: RowComparison
   const left = useStream('objects.watch', state === 'onlyAfter' ? null : { context: before, ref: objectRef })
   const right = useStream('objects.watch', state === 'onlyBefore' ? null : { context: after, ref: objectRef })
   if (state !== 'different') {
-    const [has, lacks] = state === 'onlyBefore' ? names : [names[1], names[0]]
+    const [presentIn, missingIn] = state === 'onlyBefore' ? names : [names[1], names[0]]
     return (
       <EmptyState
-        title={`Exists only in ${has}`}
-        detail={`${objectRef.resource.resource} “${objectRef.name}” was not found in ${lacks}.`}
+        title={`Exists only in ${presentIn}`}
+        detail={`${objectRef.resource.resource} “${objectRef.name}” was not found in ${missingIn}.`}
         actions={
           <Button
             onPress={() => navigate(addressOf.object(state === 'onlyBefore' ? before : after, objectRef))}
@@ -35,16 +35,16 @@ export function RowComparison({ before, after, objectRef, state }: RowComparison
       />
     )
   }
-  const problem = problemOf(left) || problemOf(right)
+  const problem = getWatchError(left) || getWatchError(right)
   if (problem !== '') return <EmptyState meaning="bad" title="Could not load the object" detail={problem} />
-  const [old, now] = [left.value?.object ?? null, right.value?.object ?? null]
-  if (old === null || now === null) return null
+  const [beforeObject, afterObject] = [left.value?.object ?? null, right.value?.object ?? null]
+  if (beforeObject === null || afterObject === null) return null
   return (
     <Comparison
       context={after}
       kind={kindKey(objectRef.resource)}
-      before={old}
-      after={now}
+      before={beforeObject}
+      after={afterObject}
       beforeLabel={names[0]}
       afterLabel={names[1]}
     />

@@ -8,7 +8,7 @@ import { decodeText } from '#shared/manifest/encoding.ts'
 import styles from './Compare.module.css'
 import type { Side } from './useSide.ts'
 
-export interface SideChoiceProps {
+export interface SidePickerProps {
   readonly label: string
   /** The view's context. */
   readonly context: ContextId
@@ -24,11 +24,11 @@ const sources = [
 ] as const
 
 /** Selects one side of a comparison: a live object, one of its revisions, or YAML text. */
-export function SideChoice(props: SideChoiceProps) {
+export function SidePicker(props: SidePickerProps) {
   const { label, side } = props
   const change = (next: ComparedObject) => {
     // Reset the revision, because it belongs to the previous object.
-    side.choose('')
+    side.select('')
     props.onChange(next)
   }
   return (
@@ -40,14 +40,14 @@ export function SideChoice(props: SideChoiceProps) {
           value={side.text === null ? 'object' : 'text'}
           onChange={id => side.setText(id === 'text' ? '' : null)}
         />
-        {side.text === null && <ObjectChoice {...props} onChange={change} />}
+        {side.text === null && <ObjectPicker {...props} onChange={change} />}
         {side.text !== null && <FileButton onText={side.setText} />}
         {side.choices.length > 1 && (
           <Select
             label={side.text === null ? 'Revision' : 'Object'}
             options={side.choices}
-            value={side.choices.some(({ id }) => id === side.chosen) ? side.chosen : ''}
-            onChange={side.choose}
+            value={side.choices.some(({ id }) => id === side.selectedId) ? side.selectedId : ''}
+            onChange={side.select}
           />
         )}
       </div>
@@ -65,53 +65,53 @@ export function SideChoice(props: SideChoiceProps) {
   )
 }
 
-function ObjectChoice({ context, side, other, onChange }: SideChoiceProps) {
+function ObjectPicker({ context, side, other, onChange }: SidePickerProps) {
   const resource = side.ref?.resource ?? other.ref?.resource ?? null
-  const [chosen, setChosen] = useState<Resource | null>(null)
-  const kind = chosen ?? resource
-  const inContext = side.context === context ? '' : side.context
-  const choose = (to: ContextId) => {
-    const next = to === context ? '' : to
+  const [selectedKind, setSelectedKind] = useState<Resource | null>(null)
+  const kind = selectedKind ?? resource
+  const contextOverride = side.context === context ? '' : side.context
+  const selectContext = (target: ContextId) => {
+    const next = target === context ? '' : target
     // Keep the object selected, because users usually compare the same object across contexts.
     onChange({ context: next, ref: side.ref ?? other.ref })
   }
   return (
     <>
-      <ContextChoice value={side.context} onChange={choose} />
-      <KindChoice context={side.context} value={kind} onChange={setChosen} />
-      <NameChoice
+      <ContextPicker value={side.context} onChange={selectContext} />
+      <KindPicker context={side.context} value={kind} onChange={setSelectedKind} />
+      <NamePicker
         key={kind === null ? '' : kind.resource}
         context={side.context}
         resource={kind}
         value={side.ref === null ? '' : nameId(side.ref.namespace, side.ref.name)}
         onChange={(namespace, name) => {
-          if (kind !== null) onChange({ context: inContext, ref: { resource: kind, namespace, name } })
-          setChosen(null)
+          if (kind !== null) onChange({ context: contextOverride, ref: { resource: kind, namespace, name } })
+          setSelectedKind(null)
         }}
       />
     </>
   )
 }
 
-interface ContextChoiceProps {
+interface ContextPickerProps {
   readonly label?: string
   readonly value: ContextId
   readonly onChange: (context: ContextId) => void
 }
 
 /** Lists only open contexts, so that selecting one never starts a new connection. */
-export function ContextChoice({ label = 'Context', value, onChange }: ContextChoiceProps) {
+export function ContextPicker({ label = 'Context', value, onChange }: ContextPickerProps) {
   const entries = useContextList()?.contexts ?? []
-  const open = new Set(
+  const openIds = new Set(
     (useSessions() ?? []).filter(({ phase }) => phase !== 'closed').map(({ context }) => context),
   )
   const options = entries
-    .filter(({ id }) => open.has(id))
+    .filter(({ id }) => openIds.has(id))
     .map(entry => ({
       id: entry.id,
       label: entry.label,
       content: <ContextName entry={entry} />,
-      words: [entry.name.toLowerCase()],
+      aliases: [entry.name.toLowerCase()],
     }))
   return (
     <SearchSelect
@@ -119,20 +119,20 @@ export function ContextChoice({ label = 'Context', value, onChange }: ContextCho
       options={options}
       value={value}
       onChange={onChange}
-      noneText="not selected"
+      placeholder="not selected"
       note="Only open contexts are listed. To compare with another context, open it first."
     />
   )
 }
 
-export interface KindChoiceProps {
+export interface KindPickerProps {
   readonly context: ContextId
   readonly value: Resource | null
   readonly onChange: (resource: Resource) => void
 }
 
-export function KindChoice({ context, value, onChange }: KindChoiceProps) {
-  const kinds = (useDiscovery(context)?.resources ?? []).filter(isListed)
+export function KindPicker({ context, value, onChange }: KindPickerProps) {
+  const kinds = (useDiscovery(context)?.resources ?? []).filter(isListable)
   return (
     <SearchSelect
       label="Kind"
@@ -140,10 +140,10 @@ export function KindChoice({ context, value, onChange }: KindChoiceProps) {
         id: resourceId(info),
         label: info.kind,
         detail: info.group,
-        words: [info.resource, ...info.shortNames],
+        aliases: [info.resource, ...info.shortNames],
       }))}
       value={value === null ? '' : resourceId(value)}
-      noneText="not selected"
+      placeholder="not selected"
       onChange={id => {
         const found = kinds.find(info => resourceId(info) === id)
         if (found !== undefined)
@@ -153,13 +153,13 @@ export function KindChoice({ context, value, onChange }: KindChoiceProps) {
   )
 }
 
-const isListed = ({ preferred, verbs }: ResourceInfo): boolean => preferred && verbs.includes('list')
+const isListable = ({ preferred, verbs }: ResourceInfo): boolean => preferred && verbs.includes('list')
 
 export function resourceId({ group, version, resource }: Resource): string {
   return [group, version, resource].join('/')
 }
 
-interface NameChoiceProps {
+interface NamePickerProps {
   readonly context: ContextId
   readonly resource: Resource | null
   readonly value: string
@@ -167,9 +167,9 @@ interface NameChoiceProps {
 }
 
 /** The number of names listed at a time. Typing filters the list. */
-const mostNames = 100
+const maxNames = 100
 
-function NameChoice({ context, resource, value, onChange }: NameChoiceProps) {
+function NamePicker({ context, resource, value, onChange }: NamePickerProps) {
   const [text, setText] = useState('')
   const { value: frame } = useStream(
     'tables.view',
@@ -178,7 +178,7 @@ function NameChoice({ context, resource, value, onChange }: NameChoiceProps) {
       : {
           sources: [{ context, resource, namespaces: [] }],
           ...{ labelSelector: '', fieldSelector: '', filter: text.slice(0, 250) },
-          ...{ sort: { column: 'Name', descending: false }, window: { start: 0, count: mostNames } },
+          ...{ sort: { column: 'Name', descending: false }, window: { start: 0, count: maxNames } },
         },
   )
   return (
@@ -188,11 +188,11 @@ function NameChoice({ context, resource, value, onChange }: NameChoiceProps) {
         id: nameId(namespace, name),
         label: name,
         detail: namespace,
-        words: [text],
+        aliases: [text],
       }))}
       value={value}
-      noneText={resource === null ? 'select a kind first' : 'not selected'}
-      onText={setText}
+      placeholder={resource === null ? 'select a kind first' : 'not selected'}
+      onInputChange={setText}
       onChange={id => {
         const [namespace = '', ...name] = id.split('|')
         onChange(namespace, name.join('|'))
@@ -205,7 +205,7 @@ const nameId = (namespace: string, name: string): string => `${namespace}|${name
 
 /** Reads a local file in the renderer. */
 function FileButton({ onText }: { readonly onText: (text: string) => void }) {
-  const choose = () => {
+  const openFile = () => {
     const input = document.createElement('input')
     input.type = 'file'
     input.accept = '.yaml,.yml,.json'
@@ -215,5 +215,5 @@ function FileButton({ onText }: { readonly onText: (text: string) => void }) {
     }
     input.click()
   }
-  return <Button onPress={choose}>Open file…</Button>
+  return <Button onPress={openFile}>Open file…</Button>
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { changesOf, compareObjects } from '#shared/diff/index.ts'
+import { compareObjects, listChanges } from '#shared/diff/index.ts'
 import { changeRows } from './changeRows.ts'
 
 it('attributes each changed webhook field to its manager', () => {
@@ -12,19 +12,21 @@ it('attributes each changed webhook field to its manager', () => {
     entry('injector', { 'f:clientConfig': { 'f:caBundle': {} } }),
     entry('enforcer', { 'f:namespaceSelector': {} }),
   ]
-  const wanted = {
+  const desired = {
     apiVersion: 'v1',
     kind: 'A',
     metadata: { name: 'a' },
     webhooks: [{ name: 'a', namespaceSelector: { a: 1 } }],
   }
   const live = {
-    ...wanted,
+    ...desired,
     metadata: { name: 'a', managedFields },
     webhooks: [{ name: 'a', namespaceSelector: { a: 2 }, clientConfig: { caBundle: 'x' } }],
   }
-  const changes = changesOf(compareObjects(wanted, live, { serverFields: true, defaults: true, paths: [] }))
-  expect(changeRows(changes, [wanted, live])).toEqual([
+  const changes = listChanges(
+    compareObjects(desired, live, { serverFields: true, defaults: true, paths: [] }),
+  )
+  expect(changeRows(changes, [desired, live])).toEqual([
     ['webhooks[name=a].clientConfig', 'absent', '{"caBundle":"x"}', 'injector'],
     ['webhooks[name=a].namespaceSelector.a', '1', '2', 'enforcer'],
   ])

@@ -1,29 +1,29 @@
 import { useMemo } from 'react'
 import { changeSettings, currentSettings, useSettings } from '#renderer/platform/live/index.ts'
-import { type Overlooked, overlookedIn } from '#shared/diff/index.ts'
+import { getIgnoreOptions, type IgnoreOptions } from '#shared/diff/index.ts'
 import { defaultSettings } from '#shared/ipc/index.ts'
 
-export const useRules = () => useSettings()?.compare ?? defaultSettings.compare
+export const useIgnoreRules = () => useSettings()?.compare ?? defaultSettings.compare
 
 /** Returns the ignore options for a kind. An empty kind returns those that apply to all kinds. */
-export function useOverlooked(kind: string): Overlooked {
-  const rules = useRules()
-  return useMemo(() => overlookedIn(rules, kind), [rules, kind])
+export function useIgnoreOptions(kind: string): IgnoreOptions {
+  const rules = useIgnoreRules()
+  return useMemo(() => getIgnoreOptions(rules, kind), [rules, kind])
 }
 
-type Choices = Pick<Overlooked, 'serverFields' | 'defaults'>
+type IgnoreToggles = Pick<IgnoreOptions, 'serverFields' | 'defaults'>
 
 /** @throws AppError when the settings cannot be written */
-export function choose(part: Partial<Choices>): Promise<unknown> {
-  const present = currentSettings()?.compare ?? defaultSettings.compare
-  return changeSettings({ compare: { ...present, ...part } })
+export function setIgnoreToggles(patch: Partial<IgnoreToggles>): Promise<unknown> {
+  const current = currentSettings()?.compare ?? defaultSettings.compare
+  return changeSettings({ compare: { ...current, ...patch } })
 }
 
 /** @throws AppError when the settings cannot be written */
-export function setPaths(kind: string, paths: readonly string[]): Promise<unknown> {
-  const present = currentSettings()?.compare ?? defaultSettings.compare
-  const { [kind]: _old, ...others } = present.paths
+export function setIgnoredPaths(kind: string, paths: readonly string[]): Promise<unknown> {
+  const current = currentSettings()?.compare ?? defaultSettings.compare
+  const { [kind]: _old, ...others } = current.paths
   return changeSettings({
-    compare: { ...present, paths: paths.length === 0 ? others : { ...others, [kind]: [...new Set(paths)] } },
+    compare: { ...current, paths: paths.length === 0 ? others : { ...others, [kind]: [...new Set(paths)] } },
   })
 }

@@ -1,8 +1,8 @@
-import type { ComparePlace } from '#renderer/routing/index.ts'
+import type { CompareParams } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
 export interface CompareTabProps {
   readonly context: ContextId
-  readonly place: ComparePlace
-  readonly onChange: (part: Partial<ComparePlace>) => void
+  readonly params: CompareParams
+  readonly onChange: (patch: Partial<CompareParams>) => void
 }

@@ -16,8 +16,8 @@ export interface Side {
   readonly setText: (text: string | null) => void
   /** The object's revisions, or the objects in the text. The first has an empty ID. */
   readonly choices: readonly { readonly id: string; readonly label: string }[]
-  readonly chosen: string
-  readonly choose: (id: string) => void
+  readonly selectedId: string
+  readonly select: (id: string) => void
   readonly object: KubeObject | null
   readonly label: string
   /** An error message if the object could not be loaded. */
@@ -30,36 +30,39 @@ export interface Side {
 /** Pasted text may be sensitive, so it is kept in memory and never put in the URL. */
 const texts = new Map<string, string>()
 
-export function useSide(view: ContextId, compared: ComparedObject, name: 'before' | 'after'): Side {
+export function useSide(viewContext: ContextId, compared: ComparedObject, name: 'before' | 'after'): Side {
   const { ref } = compared
-  const context = compared.context || view
-  const [text, keepText] = useState(texts.get(`${view} ${name}`) ?? null)
-  const [chosen, choose] = useState('')
+  const context = compared.context || viewContext
+  const [text, setTextState] = useState(texts.get(`${viewContext} ${name}`) ?? null)
+  const [selectedId, select] = useState('')
   const setText = (next: string | null) => {
-    keepText(next)
-    if (next === null || text === null) choose('')
-    if (next === null) texts.delete(`${view} ${name}`)
-    else texts.set(`${view} ${name}`, next)
+    setTextState(next)
+    if (next === null || text === null) select('')
+    if (next === null) texts.delete(`${viewContext} ${name}`)
+    else texts.set(`${viewContext} ${name}`, next)
   }
   const entry = useContextEntry(context)
   const isObject = text === null && ref !== null
   const { value, error } = useStream('objects.watch', isObject ? { context, ref } : null)
-  const asked = useCall('objects.revision', isObject && chosen !== '' ? { context, ref, id: chosen } : null)
-  const written = useWritten(useDeferredValue(text ?? ''), chosen)
-  const found = chosen === '' ? (value?.object ?? null) : asked.value
-  const shown = value?.revisions.find(({ id }) => id === chosen)
-  const called =
+  const revisionCall = useCall(
+    'objects.revision',
+    isObject && selectedId !== '' ? { context, ref, id: selectedId } : null,
+  )
+  const parsed = useParsedText(useDeferredValue(text ?? ''), selectedId)
+  const object = selectedId === '' ? (value?.object ?? null) : revisionCall.value
+  const revision = value?.revisions.find(({ id }) => id === selectedId)
+  const objectLabel =
     ref === null
       ? ''
       : `${ref.namespace === '' ? '' : `${ref.namespace}/`}${ref.name} in ${entry?.label ?? context}`
   return {
-    ...{ context, ref, text, setText, chosen, choose },
+    ...{ context, ref, text, setText, selectedId, select },
     ...(text !== null
-      ? written
+      ? parsed
       : {
-          object: found,
-          label: shown === undefined ? called : `${called} · ${shown.label}`,
-          problem: problemOf({ value, error: error ?? asked.error }),
+          object,
+          label: revision === undefined ? objectLabel : `${objectLabel} · ${revision.label}`,
+          problem: getWatchError({ value, error: error ?? revisionCall.error }),
           choices: [
             { id: '', label: 'Current' },
             ...(value?.revisions ?? []).slice(1).map(({ id, label }) => ({ id, label })),
@@ -69,14 +72,14 @@ export function useSide(view: ContextId, compared: ComparedObject, name: 'before
     swapWith: other => {
       setText(other.text)
       other.setText(text)
-      choose(other.chosen)
-      other.choose(chosen)
+      select(other.selectedId)
+      other.select(selectedId)
     },
   }
 }
 
 /** Returns the error message for a watched object, or an empty string if it is loaded or loading. */
-export function problemOf({
+export function getWatchError({
   value,
   error,
 }: {
@@ -88,27 +91,30 @@ export function problemOf({
 }
 
 /** Parses the text and returns the selected object, masked if it is a Secret. */
-function useWritten(text: string, chosen: string) {
-  const { objects, problem } = useMemo(() => objectsOf(text), [text])
-  const object = objects[Number(chosen)] ?? objects[0] ?? null
+function useParsedText(text: string, selectedId: string) {
+  const { objects, problem } = useMemo(() => parseObjects(text), [text])
+  const object = objects[Number(selectedId)] ?? objects[0] ?? null
   const isSecret = object?.kind === 'Secret' && object.apiVersion === 'v1'
   const masked = useCall('compare.maskSecret', isSecret ? { secret: object } : null)
   return {
     object: isSecret ? masked.value : object,
     label: object === null ? '' : `${titleOf(object)} (YAML)`,
     problem: masked.error?.message ?? problem,
-    choices: objects.map((each, index) => ({ id: index === 0 ? '' : String(index), label: titleOf(each) })),
+    choices: objects.map((item, index) => ({ id: index === 0 ? '' : String(index), label: titleOf(item) })),
   }
 }
 
 const titleOf = ({ kind, metadata: { name } }: KubeObject): string =>
   typeof name === 'string' ? `${kind} ${name}` : kind
 
-function objectsOf(text: string): { readonly objects: readonly KubeObject[]; readonly problem: string } {
+function parseObjects(text: string): { readonly objects: readonly KubeObject[]; readonly problem: string } {
   const { documents, problems } = parseManifest(text)
-  const worst = problems.find(({ severity }) => severity === 'error')
-  if (worst !== undefined)
-    return { objects: [], problem: `Line ${worst.line}, column ${worst.column}: ${worst.message}` }
+  const firstError = problems.find(({ severity }) => severity === 'error')
+  if (firstError !== undefined)
+    return {
+      objects: [],
+      problem: `Line ${firstError.line}, column ${firstError.column}: ${firstError.message}`,
+    }
   const objects = expandLists(documents).map(({ object }) => object)
   return {
     objects,

@@ -13,14 +13,14 @@ export function AddPathDialog({ onClose }: DialogProps) {
   const [path, setPath] = useState('')
   const [error, setError] = useState<string>()
   const add = async () => {
-    const wanted = path.trim()
-    if (wanted === '') return setError('Enter a file or folder path.')
+    const trimmedPath = path.trim()
+    if (trimmedPath === '') return setError('Enter a file or folder path.')
     try {
-      await engine.call('contexts.addPath', { path: wanted })
-      announce(`Added ${wanted}`)
+      await engine.call('contexts.addPath', { path: trimmedPath })
+      announce(`Added ${trimmedPath}`)
       onClose()
-    } catch (problem) {
-      setError(errorBody(problem).message)
+    } catch (cause) {
+      setError(errorBody(cause).message)
     }
   }
   return (
@@ -58,8 +58,8 @@ export function PasteDialog({ onClose }: DialogProps) {
       await engine.call('contexts.paste', { text })
       announce('Added the pasted kubeconfig')
       onClose()
-    } catch (problem) {
-      setError(errorBody(problem).message)
+    } catch (cause) {
+      setError(errorBody(cause).message)
     }
   }
   return (

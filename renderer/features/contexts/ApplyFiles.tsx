@@ -33,6 +33,6 @@ export function ApplyFiles({ isDisabled, onApply }: ApplyFilesProps) {
 function useOpenContexts() {
   const list = useContextList()
   const sessions = useSessions()
-  const open = new Set(sessions?.filter(({ phase }) => phase !== 'closed').map(({ context }) => context))
-  return list?.contexts.filter(({ id, origin }) => origin !== 'snapshot' && open.has(id)) ?? []
+  const openIds = new Set(sessions?.filter(({ phase }) => phase !== 'closed').map(({ context }) => context))
+  return list?.contexts.filter(({ id, origin }) => origin !== 'snapshot' && openIds.has(id)) ?? []
 }

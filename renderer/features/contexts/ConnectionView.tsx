@@ -1,9 +1,9 @@
-import { Age, Banner, Button, EmptyState, useLater } from '#renderer/components/ui/index.ts'
+import { Age, Banner, Button, EmptyState, useDelay } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useSnapshot, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
-import type { ContextEntry, SessionState, SessionTrouble } from '#shared/ipc/index.ts'
-import { DumpBanner } from './DumpProblems.tsx'
+import type { ContextEntry, SessionDegradation, SessionState } from '#shared/ipc/index.ts'
+import { SnapshotBanner } from './DumpProblems.tsx'
 import { EntryBanner } from './EntryBanner.tsx'
 import { OpenDialog, useOpenContext } from './opening.tsx'
 import { SnapshotView } from './SnapshotView.tsx'
@@ -15,20 +15,20 @@ export interface ConnectionViewProps {
 
 /** Shown instead of a context's views while it is not connected. */
 export function ConnectionView({ entry, session }: ConnectionViewProps) {
-  const opening = useOpenContext()
+  const opener = useOpenContext()
   const snapshot = useSnapshot(entry.id)
-  const again = () => void engine.call('contexts.retry', { context: entry.id })
-  const isReading = snapshot?.status.phase === 'reading' || snapshot?.status.phase === 'failed'
-  if (snapshot !== null && (isReading || session === null || session.phase === 'closed'))
+  const reconnect = () => void engine.call('contexts.retry', { context: entry.id })
+  const isLoadingOrFailed = snapshot?.status.phase === 'reading' || snapshot?.status.phase === 'failed'
+  if (snapshot !== null && (isLoadingOrFailed || session === null || session.phase === 'closed'))
     return (
       <SnapshotView
         entry={entry}
         snapshot={snapshot}
-        onOpen={session === null ? () => opening.open(entry) : again}
+        onOpen={session === null ? () => opener.open(entry) : reconnect}
       />
     )
-  const retry = (
-    <Button look="primary" autoFocus onPress={again}>
+  const retryButton = (
+    <Button variant="primary" autoFocus onPress={reconnect}>
       Retry
     </Button>
   )
@@ -42,14 +42,14 @@ export function ConnectionView({ entry, session }: ConnectionViewProps) {
             detail={`${entry.origin === 'kubeconfig' ? `Gatehouse is not connected to ${entry.server || 'the API server'}. ` : ''}Open the context to connect.`}
             actions={
               <>
-                <Button look="primary" autoFocus onPress={() => opening.open(entry)}>
+                <Button variant="primary" autoFocus onPress={() => opener.open(entry)}>
                   Open
                 </Button>
                 <Button onPress={() => navigate(addressOf.contexts())}>All contexts</Button>
               </>
             }
           />
-          <OpenDialog opening={opening} />
+          <OpenDialog opener={opener} />
         </>
       )
     case 'connecting':
@@ -61,7 +61,7 @@ export function ConnectionView({ entry, session }: ConnectionViewProps) {
           title={`Sign in to ${entry.label}`}
           detail={session.reason?.message}
           causes={session.reason?.causes}
-          actions={retry}
+          actions={retryButton}
         />
       )
     case 'unreachable':
@@ -71,7 +71,7 @@ export function ConnectionView({ entry, session }: ConnectionViewProps) {
           title={`Cannot connect to ${entry.label}`}
           detail={session.reason?.message}
           causes={session.reason?.causes}
-          actions={retry}
+          actions={retryButton}
         />
       )
     case 'ready':
@@ -81,8 +81,8 @@ export function ConnectionView({ entry, session }: ConnectionViewProps) {
 
 function Connecting({ entry, session }: { readonly entry: ContextEntry; readonly session: SessionState }) {
   // Most connections finish within 200 ms, so wait that long to avoid flicker.
-  const isPatient = useLater(200)
-  if (!isPatient) return null
+  const isSlow = useDelay(200)
+  if (!isSlow) return null
   return (
     <EmptyState
       title={`Connecting to ${entry.label}`}
@@ -107,14 +107,14 @@ export function ConnectionBanner(props: ConnectionViewProps) {
     <>
       <PhaseBanner {...props} />
       <EntryBanner {...props} />
-      {snapshot !== null && <DumpBanner snapshot={snapshot} />}
+      {snapshot !== null && <SnapshotBanner snapshot={snapshot} />}
     </>
   )
 }
 
 function PhaseBanner({ entry, session }: ConnectionViewProps) {
-  if (session?.phase === 'ready' && session.trouble !== undefined) {
-    return <TroubleBanner entry={entry} trouble={session.trouble} />
+  if (session?.phase === 'ready' && session.degradation !== undefined) {
+    return <DegradedBanner entry={entry} degradation={session.degradation} />
   }
   if (session === null || session.phase === 'ready') return null
   const text: Record<Exclude<SessionState['phase'], 'ready'>, string> = {
@@ -130,27 +130,27 @@ function PhaseBanner({ entry, session }: ConnectionViewProps) {
         <Button onPress={() => void engine.call('contexts.retry', { context: entry.id })}>Retry now</Button>
       }
     >
-      <strong>{text[session.phase]}</strong> {ended(session.reason?.message ?? '')} Live updates stopped{' '}
-      <Age since={session.lostAt ?? session.since} /> ago.
+      <strong>{text[session.phase]}</strong> {ensurePeriod(session.reason?.message ?? '')} Live updates
+      stopped <Age since={session.lostAt ?? session.since} /> ago.
     </Banner>
   )
 }
 
 /** Server messages do not always end with punctuation. */
-function ended(message: string): string {
+function ensurePeriod(message: string): string {
   return message === '' || /[.!?]$/.test(message) ? message : `${message}.`
 }
 
 /** Shown when the API server is reachable but is throttling requests or returning errors. */
-function TroubleBanner({
+function DegradedBanner({
   entry,
-  trouble,
+  degradation,
 }: {
   readonly entry: ContextEntry
-  readonly trouble: SessionTrouble
+  readonly degradation: SessionDegradation
 }) {
-  const isThrottled = trouble.reason.kind === 'throttled'
-  const uid = trouble.reason.flowSchema
+  const isThrottled = degradation.reason.kind === 'throttled'
+  const uid = degradation.reason.flowSchema
   const name = useStream('access.flowSchemaName', uid === undefined ? null : { context: entry.id, uid }).value
   const showSchema = () => navigate(addressOf.access(entry.id, { tab: 'flow', schema: uid ?? '' }))
   return (
@@ -161,7 +161,8 @@ function TroubleBanner({
           ? `The API server of ${entry.label} is throttling requests.`
           : `The API server of ${entry.label} is returning errors.`}{' '}
       </strong>{' '}
-      {ended(trouble.reason.message)} Started <Age since={trouble.since} /> ago. Retrying automatically.
+      {ensurePeriod(degradation.reason.message)} Started <Age since={degradation.since} /> ago. Retrying
+      automatically.
       {name && ` The requests match FlowSchema ${name}.`}
     </Banner>
   )

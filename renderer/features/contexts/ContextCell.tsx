@@ -1,4 +1,4 @@
-import { CellContent, type ShownColumn } from '#renderer/components/table/index.ts'
+import { CellContent, type DisplayColumn } from '#renderer/components/table/index.ts'
 import { Chip, Icon } from '#renderer/components/ui/index.ts'
 import { useSession } from '#renderer/platform/live/index.ts'
 import type { ContextEntry, Row } from '#shared/ipc/index.ts'
@@ -9,7 +9,7 @@ import { shortPath, statusChips } from './rows.ts'
 export interface ContextCellProps {
   readonly entry: ContextEntry
   readonly row: Row
-  readonly column: ShownColumn
+  readonly column: DisplayColumn
 }
 
 export function ContextCell({ entry, row, column }: ContextCellProps) {
@@ -19,7 +19,7 @@ export function ContextCell({ entry, row, column }: ContextCellProps) {
     case 'File':
       return <span title={entry.source}>{visibleText(shortPath(String(cell)))}</span>
     case 'Read-only':
-      return entry.isProtected ? <Lock /> : null
+      return entry.isReadOnly ? <Lock /> : null
     case 'Status':
       return <StatusCell entry={entry} />
     default:
@@ -30,7 +30,7 @@ export function ContextCell({ entry, row, column }: ContextCellProps) {
 function NameCell({ entry }: { readonly entry: ContextEntry }) {
   return (
     <>
-      <span className={styles.dot} data-context-colour={entry.colour} />
+      <span className={styles.dot} data-context-colour={entry.color} />
       <span className={styles.name} title={entry.name}>
         {entry.label}
       </span>

@@ -40,12 +40,12 @@ export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextD
   const state = statusOf(entry, session)
   const origin = originText(entry)
   return (
-    <aside className={styles.details} aria-label="Context details" data-context-colour={entry.colour}>
-      <div className={styles.head}>
+    <aside className={styles.details} aria-label="Context details" data-context-colour={entry.color}>
+      <div className={styles.header}>
         <h2 className={styles.title}>{entry.label}</h2>
         <div className={styles.chips}>
           {origin !== null && <Chip>{origin}</Chip>}
-          {entry.isProtected && (
+          {entry.isReadOnly && (
             <Chip>
               <Icon name="lock" /> read-only
             </Chip>
@@ -55,7 +55,7 @@ export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextD
         </div>
       </div>
       <div className={styles.actions}>
-        <Button look="primary" keys="↵" onPress={() => onOpen(entry)}>
+        <Button variant="primary" keys="↵" onPress={() => onOpen(entry)}>
           {isOpen ? 'Switch to context' : entry.problem === undefined ? 'Open' : 'Show error'}
         </Button>
         {isOpen && <Button onPress={() => requestClose(entry.id)}>Close</Button>}
@@ -71,17 +71,17 @@ export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextD
         />
       </div>
       {entry.problem !== undefined && <p className={styles.problem}>{visibleText(entry.problem.message)}</p>}
-      <DefinitionList items={factsOf(entry)} />
-      {entry.borrowed.length > 0 && (
+      <DefinitionList items={getDetails(entry)} />
+      {entry.mergeNotes.length > 0 && (
         <Section title="Entries from other kubeconfig files">
           <ul className={styles.lines}>
-            {entry.borrowed.map(line => (
+            {entry.mergeNotes.map(line => (
               <li key={line}>{visibleText(line)}</li>
             ))}
           </ul>
         </Section>
       )}
-      {entry.origin === 'snapshot' && <DumpFacts entry={entry} isOpen={isOpen} />}
+      {entry.origin === 'snapshot' && <SnapshotDetails entry={entry} isOpen={isOpen} />}
       <Section title="Context settings">
         <ContextOptions entry={entry} />
       </Section>
@@ -89,22 +89,22 @@ export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextD
   )
 }
 
-function factsOf(entry: ContextEntry): readonly Definition[] {
+function getDetails(entry: ContextEntry): readonly Definition[] {
   const isKubeconfig = entry.origin === 'kubeconfig'
-  const facts: readonly (Definition | null)[] = [
+  const items: readonly (Definition | null)[] = [
     entry.name === entry.label
       ? null
-      : { term: 'Full name', description: <Copied text={entry.name} what="context name" /> },
+      : { term: 'Full name', description: <CopyableValue text={entry.name} label="context name" /> },
     entry.server === ''
       ? null
-      : { term: 'API server', description: <Copied text={entry.server} what="API server URL" /> },
+      : { term: 'API server', description: <CopyableValue text={entry.server} label="API server URL" /> },
     isKubeconfig ? { term: 'Cluster', description: <code>{visibleText(entry.cluster)}</code> } : null,
     isKubeconfig ? { term: 'User', description: <code>{visibleText(entry.user)}</code> } : null,
     isKubeconfig ? { term: 'Authentication', description: signInText(entry) } : null,
     entry.namespace === '' ? null : { term: 'Namespace', description: <code>{entry.namespace}</code> },
-    isKubeconfig ? { term: 'File', description: <Copied text={entry.source} what="path" /> } : null,
-    entry.needsConsent && entry.consentQuestion !== undefined
-      ? { term: 'Needs confirmation', description: entry.consentQuestion }
+    isKubeconfig ? { term: 'File', description: <CopyableValue text={entry.source} label="path" /> } : null,
+    entry.needsConsent && entry.consentPrompt !== undefined
+      ? { term: 'Needs confirmation', description: entry.consentPrompt }
       : null,
     {
       term: 'Last opened',
@@ -118,10 +118,10 @@ function factsOf(entry: ContextEntry): readonly Definition[] {
         ),
     },
   ]
-  return facts.filter(fact => fact !== null)
+  return items.filter(item => item !== null)
 }
 
-function DumpFacts({ entry, isOpen }: { readonly entry: ContextEntry; readonly isOpen: boolean }) {
+function SnapshotDetails({ entry, isOpen }: { readonly entry: ContextEntry; readonly isOpen: boolean }) {
   const snapshot = useSnapshot(entry.id)
   if (snapshot === null) return null
   return (
@@ -143,11 +143,11 @@ function DumpFacts({ entry, isOpen }: { readonly entry: ContextEntry; readonly i
 }
 
 /** A monospace value with a copy button. */
-function Copied({ text, what }: { readonly text: string; readonly what: string }): ReactNode {
+function CopyableValue({ text, label }: { readonly text: string; readonly label: string }): ReactNode {
   return (
-    <span className={styles.copied}>
+    <span className={styles.copyable}>
       <code>{visibleText(text)}</code>
-      <Button look="quiet" label={`Copy ${what}`} onPress={() => void copyText(text, what)}>
+      <Button variant="quiet" label={`Copy ${label}`} onPress={() => void copyText(text, label)}>
         <Icon name="copy" />
       </Button>
     </span>

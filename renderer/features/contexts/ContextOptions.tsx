@@ -1,33 +1,39 @@
 import { type ReactNode, useId, useState } from 'react'
 import { Button, Checkbox, Dialog, Icon, MultiSelect, TextField } from '#renderer/components/ui/index.ts'
 import { useContextList, useSession, useSettings, useStream } from '#renderer/platform/live/index.ts'
-import { addressOf, defaultNamespacesOf } from '#renderer/routing/index.ts'
-import { type ContextEntry, idsOfContext } from '#shared/ipc/index.ts'
+import { addressOf, getDefaultNamespaces } from '#renderer/routing/index.ts'
+import { type ContextEntry, getContextIds } from '#shared/ipc/index.ts'
 import { matchesContextName, ownValue, visibleText } from '#shared/kube/index.ts'
 import styles from './ContextOptions.module.css'
-import { chooseAlias, chooseColour, chooseNamespaces, forgetConsent, protect } from './contextActions.ts'
+import {
+  revokeConsent,
+  setContextAlias,
+  setContextColor,
+  setContextReadOnly,
+  setDefaultNamespaces,
+} from './contextActions.ts'
 
-const colours = Array.from({ length: 12 }, (_, index) => index)
+const colors = Array.from({ length: 12 }, (_, index) => index)
 
 /** The settings of one context. Changes take effect immediately. */
 export function ContextOptions({ entry }: { readonly entry: ContextEntry }) {
   const settings = useSettings()
   if (settings === null) return null
-  const pattern = settings.protectedContexts.find(one => matchesContextName(one, entry.name))
+  const pattern = settings.protectedContexts.find(candidate => matchesContextName(candidate, entry.name))
   return (
     <div className={styles.options}>
       <AliasField key={entry.id} entry={entry} alias={ownValue(settings.contextAliases, entry.id) ?? ''} />
-      <ColourChoice entry={entry} chosen={ownValue(settings.colours, entry.id) ?? null} />
-      {entry.origin === 'kubeconfig' && <Protection entry={entry} pattern={pattern} />}
+      <ColorPicker entry={entry} selected={ownValue(settings.colours, entry.id) ?? null} />
+      {entry.origin === 'kubeconfig' && <ReadOnlyOption entry={entry} pattern={pattern} />}
       <DefaultNamespaces entry={entry} />
       {settings.consents.includes(entry.id) && (
         <div className={styles.option}>
           <span className={styles.label}>Confirmation</span>
           <p className={styles.note}>
-            {visibleText(entry.consentQuestion ?? '')} You have already approved this context.
+            {visibleText(entry.consentPrompt ?? '')} You have already approved this context.
           </p>
           <div>
-            <Button onPress={() => forgetConsent(entry.id)}>Revoke confirmation</Button>
+            <Button onPress={() => revokeConsent(entry.id)}>Revoke confirmation</Button>
           </div>
         </div>
       )}
@@ -37,14 +43,15 @@ export function ContextOptions({ entry }: { readonly entry: ContextEntry }) {
 
 function AliasField({ entry, alias }: { readonly entry: ContextEntry; readonly alias: string }): ReactNode {
   const [draft, setDraft] = useState<string | null>(null)
-  const wanted = draft?.trim().toLowerCase()
+  const normalizedAlias = draft?.trim().toLowerCase()
   const isTaken = useContextList()?.contexts.some(
     ({ id, name, label, shortName }) =>
-      id !== entry.id && [name, label, shortName].some(each => each && each.toLowerCase() === wanted),
+      id !== entry.id &&
+      [name, label, shortName].some(value => value && value.toLowerCase() === normalizedAlias),
   )
   const save = (): void => {
     if (isTaken) return
-    if (draft !== null) chooseAlias(entry.id, draft.trim())
+    if (draft !== null) setContextAlias(entry.id, draft.trim())
     setDraft(null)
   }
   return (
@@ -60,61 +67,62 @@ function AliasField({ entry, alias }: { readonly entry: ContextEntry; readonly a
   )
 }
 
-interface ColourChoiceProps {
+interface ColorPickerProps {
   readonly entry: ContextEntry
   /** Null if the color is derived from the name. */
-  readonly chosen: number | null
+  readonly selected: number | null
 }
 
-function ColourChoice({ entry, chosen }: ColourChoiceProps) {
+function ColorPicker({ entry, selected }: ColorPickerProps) {
   const name = useId()
   return (
     <fieldset className={styles.option}>
       <legend className={styles.label}>Color</legend>
       <div className={styles.swatches}>
-        {colours.map(colour => (
-          <label key={colour} className={styles.swatch} data-context-colour={colour}>
+        {colors.map(color => (
+          <label key={color} className={styles.swatch} data-context-colour={color}>
             <input
               type="radio"
               name={name}
               className={styles.radio}
-              checked={chosen === colour}
-              aria-label={`Color ${colour + 1}`}
-              onChange={() => chooseColour(entry.id, colour)}
+              checked={selected === color}
+              aria-label={`Color ${color + 1}`}
+              onChange={() => setContextColor(entry.id, color)}
             />
-            <span className={styles.paint}>{chosen === colour && <Icon name="check" />}</span>
+            <span className={styles.swatchColor}>{selected === color && <Icon name="check" />}</span>
           </label>
         ))}
-        <label className={styles.derived}>
+        <label className={styles.automatic}>
           <input
             type="radio"
             name={name}
             className={styles.radio}
-            checked={chosen === null}
-            onChange={() => chooseColour(entry.id, null)}
+            checked={selected === null}
+            onChange={() => setContextColor(entry.id, null)}
           />
-          <span className={styles.derivedText}>Automatic</span>
+          <span className={styles.automaticLabel}>Automatic</span>
         </label>
       </div>
     </fieldset>
   )
 }
 
-interface ProtectionProps {
+interface ReadOnlyOptionProps {
   readonly entry: ContextEntry
   /** The pattern in the settings that makes this context read-only, if any. */
   readonly pattern: string | undefined
 }
 
-function Protection({ entry, pattern }: ProtectionProps) {
-  const isAlone = useSettings()?.protectedIds.some(id => idsOfContext(entry).includes(id)) ?? false
+function ReadOnlyOption({ entry, pattern }: ReadOnlyOptionProps) {
+  const isMarkedIndividually =
+    useSettings()?.protectedIds.some(id => getContextIds(entry).includes(id)) ?? false
   return (
     <div className={styles.option}>
       <span className={styles.label}>Writes</span>
       <Checkbox
-        isChecked={entry.isProtected}
+        isChecked={entry.isReadOnly}
         isDisabled={pattern !== undefined || entry.writeBlock !== undefined}
-        onChange={isProtected => protect(entry, isProtected)}
+        onChange={isReadOnly => setContextReadOnly(entry, isReadOnly)}
       >
         Read-only
       </Checkbox>
@@ -124,7 +132,7 @@ function Protection({ entry, pattern }: ProtectionProps) {
       {pattern !== undefined && (
         <p className={styles.note}>
           The context name matches the read-only pattern <code>{visibleText(pattern)}</code>.{' '}
-          {isAlone && 'The context is also marked read-only individually. '}{' '}
+          {isMarkedIndividually && 'The context is also marked read-only individually. '}{' '}
           <a href={addressOf.settings('contexts')}>Edit patterns</a>
         </p>
       )}
@@ -136,21 +144,21 @@ function DefaultNamespaces({ entry }: { readonly entry: ContextEntry }) {
   const settings = useSettings()
   const isReady = useSession(entry.id)?.phase === 'ready'
   const { value } = useStream('resources.namespaces', isReady ? { context: entry.id } : null)
-  const named = ownValue(settings?.namespaces, entry.id) ?? []
-  const used = ownValue(settings?.usedNamespaces, entry.id) ?? []
-  const own = entry.namespace === '' ? [] : [entry.namespace]
-  const known = [...new Set([...own, ...named, ...used, ...(value?.names ?? [])])].sort()
+  const configured = ownValue(settings?.namespaces, entry.id) ?? []
+  const recent = ownValue(settings?.usedNamespaces, entry.id) ?? []
+  const fromKubeconfig = entry.namespace === '' ? [] : [entry.namespace]
+  const names = [...new Set([...fromKubeconfig, ...configured, ...recent, ...(value?.names ?? [])])].sort()
   return (
     <div className={styles.option}>
       <span className={styles.label}>Default namespaces</span>
       <div>
         <MultiSelect
           label="Namespaces"
-          noneText="all"
-          options={known.map(id => ({ id, label: id }))}
-          selected={defaultNamespacesOf(entry.id)}
-          onChange={namespaces => chooseNamespaces(entry.id, namespaces)}
-          allowsOthers
+          placeholder="all"
+          options={names.map(id => ({ id, label: id }))}
+          selected={getDefaultNamespaces(entry.id)}
+          onChange={namespaces => setDefaultNamespaces(entry.id, namespaces)}
+          allowsCustomValue
           note={isReady ? undefined : 'Open the context to list its namespaces, or enter a namespace name.'}
         />
       </div>

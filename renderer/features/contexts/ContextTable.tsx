@@ -1,12 +1,12 @@
 import { useCallback, useMemo, useState } from 'react'
 import {
+  type DisplayColumn,
   focusRows,
-  type MenuAsked,
-  type ShownColumn,
+  type RowMenuRequest,
   type Sort,
   VirtualTable,
 } from '#renderer/components/table/index.ts'
-import { Button, EmptyState, PointMenu, SplitPane } from '#renderer/components/ui/index.ts'
+import { Button, EmptyState, PopupMenu, SplitPane } from '#renderer/components/ui/index.ts'
 import { actionOf } from '#renderer/platform/keys/keymap.ts'
 import { useSessions, useSettings } from '#renderer/platform/live/index.ts'
 import type { ContextEntry, ContextList, Row } from '#shared/ipc/index.ts'
@@ -14,20 +14,20 @@ import { ContextCell } from './ContextCell.tsx'
 import { ContextDetails } from './ContextDetails.tsx'
 import { ContextOptionsDialog } from './ContextOptions.tsx'
 import styles from './Contexts.module.css'
-import { type ContextActionSources, contextActions } from './contextActions.ts'
-import type { PartProps } from './parts.ts'
-import { contextColumns, contextRows, withOpenOnes } from './rows.ts'
+import { type ContextActionOptions, contextActions } from './contextActions.ts'
+import type { ContextListProps } from './parts.ts'
+import { contextColumns, contextRows, withRemovedOpenContexts } from './rows.ts'
 
-const nothing = () => undefined
+const noop = () => undefined
 
-interface MenuPlace {
+interface MenuState {
   readonly entry: ContextEntry
   readonly at: { readonly x: number; readonly y: number }
 }
 
-interface ContextTableProps extends PartProps {
+interface ContextTableProps extends ContextListProps {
   /** Called when a row is selected or the selection is cleared. */
-  readonly onRow: (isThere: boolean) => void
+  readonly onSelectionChange: (hasSelection: boolean) => void
 }
 
 /** The filtered table of contexts, with a details pane and a context menu. */
@@ -36,41 +36,41 @@ export function ContextTable({
   filter,
   onFilter,
   hasDetails,
-  onDetails,
-  onRow,
-  opening,
+  onToggleDetails,
+  onSelectionChange,
+  opener,
 }: ContextTableProps) {
   const sessions = useSessions()
   const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
   const [sort, setSort] = useState<Sort>({ column: 'Name', descending: false })
   const [key, setKey] = useState<string>()
-  const [menu, setMenu] = useState<MenuPlace | null>(null)
-  const [configured, setConfigured] = useState<string | null>(null)
+  const [menu, setMenu] = useState<MenuState | null>(null)
+  const [settingsId, setSettingsId] = useState<string | null>(null)
   const { snapshot, entries } = useRows(list, filter, sort)
   const renderCell = useCallback(
-    (row: Row, column: ShownColumn) => cellOf(entries.get(row.key), row, column),
+    (row: Row, column: DisplayColumn) => renderContextCell(entries.get(row.key), row, column),
     [entries],
   )
-  const sessionOf = (entry: ContextEntry | undefined) =>
+  const findSession = (entry: ContextEntry | undefined) =>
     sessions?.find(session => session.context === entry?.id)
   const open = (row: Row) => {
     const entry = entries.get(row.key)
-    if (entry !== undefined) opening.open(entry)
+    if (entry !== undefined) opener.open(entry)
   }
-  const showMenu = ({ row, at }: MenuAsked) => {
+  const showMenu = ({ row, position }: RowMenuRequest) => {
     const entry = entries.get(row.key)
-    if (entry !== undefined) setMenu({ entry, at })
+    if (entry !== undefined) setMenu({ entry, at: position })
   }
   if (snapshot.matching === 0) return <NoContexts hasFilter={filter !== ''} onClear={() => onFilter('')} />
-  const chosen = entries.get(key ?? '')
-  const configuring = entries.get(configured ?? '')
-  const configure = (entry: ContextEntry) => setConfigured(entry.id)
+  const selected = entries.get(key ?? '')
+  const settingsEntry = entries.get(settingsId ?? '')
+  const configure = (entry: ContextEntry) => setSettingsId(entry.id)
   return (
     <>
       <SplitPane
         direction="columns"
         label="Resize details pane"
-        share={25}
+        initialPercent={25}
         first={
           <div className={styles.table}>
             <VirtualTable
@@ -79,21 +79,21 @@ export function ContextTable({
               columns={contextColumns}
               sort={sort}
               rowHeight={rowHeight}
-              setWindow={nothing}
+              setWindow={noop}
               onSort={setSort}
               onOpen={open}
-              onCursor={({ row }) => {
+              onCursorChange={({ row }) => {
                 setKey(row?.key)
-                onRow(row !== undefined)
+                onSelectionChange(row !== undefined)
               }}
               onMenu={showMenu}
               onKey={event => {
                 if (actionOf(event) !== 'details') return
-                onDetails()
+                onToggleDetails()
                 event.preventDefault()
               }}
               contextName={row => row.name}
-              contextColour={row => entries.get(row.key)?.colour ?? 0}
+              contextColor={row => entries.get(row.key)?.color ?? 0}
               renderCell={renderCell}
             />
           </div>
@@ -101,9 +101,9 @@ export function ContextTable({
         second={
           hasDetails ? (
             <ContextDetails
-              entry={chosen}
-              session={sessionOf(chosen)}
-              onOpen={opening.open}
+              entry={selected}
+              session={findSession(selected)}
+              onOpen={opener.open}
               onConfigure={configure}
             />
           ) : null
@@ -112,14 +112,14 @@ export function ContextTable({
       {menu !== null && (
         <RowMenu
           {...menu}
-          session={sessionOf(menu.entry)}
-          open={opening.open}
+          session={findSession(menu.entry)}
+          open={opener.open}
           configure={configure}
           onClose={() => setMenu(null)}
         />
       )}
-      {configuring !== undefined && (
-        <ContextOptionsDialog entry={configuring} onClose={() => setConfigured(null)} />
+      {settingsEntry !== undefined && (
+        <ContextOptionsDialog entry={settingsEntry} onClose={() => setSettingsId(null)} />
       )}
     </>
   )
@@ -128,26 +128,26 @@ export function ContextTable({
 /** Returns the table rows and the context entries by ID. */
 function useRows(list: ContextList, filter: string, sort: Sort) {
   const sessions = useSessions()
-  const all = useMemo(() => withOpenOnes(list.contexts, sessions ?? []), [list, sessions])
+  const contexts = useMemo(() => withRemovedOpenContexts(list.contexts, sessions ?? []), [list, sessions])
   const snapshot = useMemo(
-    () => contextRows(all, sessions ?? [], filter, sort),
-    [all, sessions, filter, sort],
+    () => contextRows(contexts, sessions ?? [], filter, sort),
+    [contexts, sessions, filter, sort],
   )
-  const entries = useMemo(() => new Map(all.map(entry => [entry.id, entry])), [all])
+  const entries = useMemo(() => new Map(contexts.map(entry => [entry.id, entry])), [contexts])
   return { snapshot, entries }
 }
 
-interface RowMenuProps extends MenuPlace, ContextActionSources {
+interface RowMenuProps extends MenuState, ContextActionOptions {
   readonly onClose: () => void
 }
 
-function RowMenu({ at, onClose, ...sources }: RowMenuProps) {
+function RowMenu({ at, onClose, ...options }: RowMenuProps) {
   const close = () => {
     onClose()
     focusRows()
   }
-  const label = `Actions for ${sources.entry.label}`
-  return <PointMenu label={label} at={at} entries={contextActions(sources)} onClose={close} />
+  const label = `Actions for ${options.entry.label}`
+  return <PopupMenu label={label} position={at} entries={contextActions(options)} onClose={close} />
 }
 
 function NoContexts({ hasFilter, onClear }: { readonly hasFilter: boolean; readonly onClear: () => void }) {
@@ -168,6 +168,6 @@ function NoContexts({ hasFilter, onClear }: { readonly hasFilter: boolean; reado
   )
 }
 
-function cellOf(entry: ContextEntry | undefined, row: Row, column: ShownColumn) {
+function renderContextCell(entry: ContextEntry | undefined, row: Row, column: DisplayColumn) {
   return entry === undefined ? undefined : <ContextCell entry={entry} row={row} column={column} />
 }

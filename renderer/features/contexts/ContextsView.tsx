@@ -1,42 +1,42 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { focusRows } from '#renderer/components/table/index.ts'
-import { Banner, Button, FilterField, Icon, useIsWider } from '#renderer/components/ui/index.ts'
+import { Banner, Button, FilterField, Icon, useMinWidth } from '#renderer/components/ui/index.ts'
 import { useContextList } from '#renderer/platform/live/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from './Contexts.module.css'
 import { ContextTable } from './ContextTable.tsx'
-import { showDoor } from './doors.ts'
+import { showAddDialog } from './doors.ts'
 import { FileDrop } from './FileDrop.tsx'
 import { FileProblems } from './FileProblems.tsx'
 import { OpenDialog, useOpenContext } from './opening.tsx'
-import type { PartProps } from './parts.ts'
+import type { ContextListProps } from './parts.ts'
 
 /** The minimum window width, in pixels, for showing the details beside the table. */
-const roomForDetails = 1180
+const minDetailsWidth = 1180
 
 /** The start page, which lists all contexts. No cluster is contacted until its context is opened. */
 export function ContextsView() {
   const list = useContextList()
   const [filter, setFilter] = useState('')
-  const [wish, setWish] = useState<boolean | null>(null)
-  const { hasRow, onRow } = useSettledRow()
-  const isRoomy = useIsWider(roomForDetails)
+  const [detailsOverride, setDetailsOverride] = useState<boolean | null>(null)
+  const { hasSelection, onSelectionChange } = useDelayedSelection()
+  const isWide = useMinWidth(minDetailsWidth)
   // Unless the user has toggled the details pane, show it only when a row is selected.
-  const hasDetails = wish ?? (hasRow && isRoomy)
-  const opening = useOpenContext()
+  const hasDetails = detailsOverride ?? (hasSelection && isWide)
+  const opener = useOpenContext()
   if (list === null) return null
-  const parts = {
+  const sharedProps = {
     list,
     filter,
     onFilter: setFilter,
     hasDetails,
-    onDetails: () => setWish(!hasDetails),
-    opening,
+    onToggleDetails: () => setDetailsOverride(!hasDetails),
+    opener,
   }
   return (
     <FileDrop>
       <div className={styles.view}>
-        <Head {...parts} />
+        <Header {...sharedProps} />
         {list.hasShellFailed && (
           <Banner meaning="warning">
             <strong>Contexts may be missing.</strong> Your login shell failed or timed out, so Gatehouse could
@@ -45,44 +45,44 @@ export function ContextsView() {
           </Banner>
         )}
         <FileProblems files={list.files} />
-        <ContextTable {...parts} onRow={onRow} />
-        <OpenDialog opening={opening} />
+        <ContextTable {...sharedProps} onSelectionChange={onSelectionChange} />
+        <OpenDialog opener={opener} />
       </div>
     </FileDrop>
   )
 }
 
-const doubleClick = 500
+const doubleClickMs = 500
 
 /**
  * Reports a selection only after the double-click interval, so that the details pane does not intercept the
  * second click.
  */
-function useSettledRow() {
-  const [hasRow, setHasRow] = useState(false)
+function useDelayedSelection() {
+  const [hasSelection, setHasSelection] = useState(false)
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
   useEffect(() => () => clearTimeout(timer.current), [])
-  const onRow = useCallback((isThere: boolean) => {
+  const onSelectionChange = useCallback((isSelected: boolean) => {
     clearTimeout(timer.current)
-    if (isThere) timer.current = setTimeout(() => setHasRow(true), doubleClick)
-    else setHasRow(false)
+    if (isSelected) timer.current = setTimeout(() => setHasSelection(true), doubleClickMs)
+    else setHasSelection(false)
   }, [])
-  return { hasRow, onRow }
+  return { hasSelection, onSelectionChange }
 }
 
-function Head({ list, filter, onFilter, hasDetails, onDetails, opening }: PartProps) {
+function Header({ list, filter, onFilter, hasDetails, onToggleDetails, opener }: ContextListProps) {
   const sample = list.contexts.find(({ origin }) => origin === 'sample')
-  const own = list.contexts.filter(({ origin }) => origin === 'kubeconfig').length
-  const dumps = list.contexts.filter(({ origin }) => origin === 'snapshot').length
+  const contextCount = list.contexts.filter(({ origin }) => origin === 'kubeconfig').length
+  const snapshotCount = list.contexts.filter(({ origin }) => origin === 'snapshot').length
   const counts = [
-    ...(own > 0 || dumps === 0
-      ? [`${counted(own, 'context')} in ${counted(list.files.length, 'file')}`]
+    ...(contextCount > 0 || snapshotCount === 0
+      ? [`${pluralize(contextCount, 'context')} in ${pluralize(list.files.length, 'file')}`]
       : []),
-    ...(dumps > 0 ? [counted(dumps, 'snapshot')] : []),
+    ...(snapshotCount > 0 ? [pluralize(snapshotCount, 'snapshot')] : []),
     ...(sample === undefined ? [] : ['the sample cluster']),
   ]
   return (
-    <header className={styles.head}>
+    <header className={styles.header}>
       <div className={styles.titles}>
         <h1 className={styles.title}>Contexts</h1>
         <p className="hint-text">
@@ -90,13 +90,13 @@ function Head({ list, filter, onFilter, hasDetails, onDetails, opening }: PartPr
         </p>
       </div>
       <div className={styles.actions}>
-        <Button onPress={() => showDoor('path')}>
+        <Button onPress={() => showAddDialog('path')}>
           <Icon name="plus" /> Add kubeconfig
         </Button>
-        <Button onPress={() => showDoor('paste')}>Paste kubeconfig</Button>
-        <Button onPress={() => showDoor('dump')}>Open snapshot…</Button>
+        <Button onPress={() => showAddDialog('paste')}>Paste kubeconfig</Button>
+        <Button onPress={() => showAddDialog('dump')}>Open snapshot…</Button>
         {sample !== undefined && (
-          <Button look={own === 0 ? 'primary' : 'plain'} onPress={() => opening.open(sample)}>
+          <Button variant={contextCount === 0 ? 'primary' : 'plain'} onPress={() => opener.open(sample)}>
             Sample cluster
           </Button>
         )}
@@ -106,7 +106,7 @@ function Head({ list, filter, onFilter, hasDetails, onDetails, opening }: PartPr
           <FilterField label="Filter contexts" value={filter} onChange={onFilter} onSubmit={focusRows} />
         </div>
         <span className="spacer" />
-        <Button isPressed={hasDetails} onPress={onDetails} keys="i">
+        <Button isPressed={hasDetails} onPress={onToggleDetails} keys="i">
           Details
         </Button>
       </div>

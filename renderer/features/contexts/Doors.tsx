@@ -1,18 +1,18 @@
 import { AddPathDialog, PasteDialog } from './AddDialogs.tsx'
-import { DumpDialog } from './DumpDialog.tsx'
-import { closeDoor, useDoor } from './doors.ts'
+import { SnapshotDialog } from './DumpDialog.tsx'
+import { closeAddDialog, useAddDialog } from './doors.ts'
 
 /** Renders the open dialog for adding a context. Mounted once, in the app shell. */
-export function Doors() {
-  const { door, paths } = useDoor()
-  switch (door) {
+export function AddContextDialogs() {
+  const { dialog, paths } = useAddDialog()
+  switch (dialog) {
     case null:
       return null
     case 'path':
-      return <AddPathDialog onClose={closeDoor} />
+      return <AddPathDialog onClose={closeAddDialog} />
     case 'paste':
-      return <PasteDialog onClose={closeDoor} />
+      return <PasteDialog onClose={closeAddDialog} />
     case 'dump':
-      return <DumpDialog key={paths.join('\n')} paths={paths} onClose={closeDoor} />
+      return <SnapshotDialog key={paths.join('\n')} paths={paths} onClose={closeAddDialog} />
   }
 }

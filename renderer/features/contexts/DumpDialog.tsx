@@ -2,45 +2,45 @@ import { type KeyboardEvent, useState } from 'react'
 import { openFilesToApply } from '#renderer/components/panels/review.ts'
 import { announce, Button, ConfirmDialog, Icon, PathField } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { usePathCompletions, whenListed } from '#renderer/platform/live/index.ts'
+import { usePathCompletions, waitForContext } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { ApplyFiles } from './ApplyFiles.tsx'
 import styles from './Dump.module.css'
 
-export interface DumpDialogProps {
+export interface SnapshotDialogProps {
   readonly paths: readonly string[]
   readonly onClose: () => void
 }
 
 /** Collects the files, folders and archives to open as one snapshot context. */
-export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
-  const [paths, setPaths] = useState(first)
-  const [typed, setTyped] = useState('')
+export function SnapshotDialog({ paths: initialPaths, onClose }: SnapshotDialogProps) {
+  const [paths, setPaths] = useState(initialPaths)
+  const [input, setInput] = useState('')
   const [error, setError] = useState<string>()
   const [isBusy, setIsBusy] = useState(false)
-  const completions = usePathCompletions(typed)
-  const all = withPath(paths, typed)
+  const completions = usePathCompletions(input)
+  const allPaths = withPath(paths, input)
   const add = () => {
-    setPaths(all)
-    setTyped('')
+    setPaths(allPaths)
+    setInput('')
     setError(undefined)
   }
-  const go = async (how: (paths: readonly string[]) => Promise<void>) => {
-    if (all.length === 0) return setError('Enter the path of a file, folder or archive.')
+  const runAction = async (action: (paths: readonly string[]) => Promise<void>) => {
+    if (allPaths.length === 0) return setError('Enter the path of a file, folder or archive.')
     setIsBusy(true)
     try {
-      await how(all)
+      await action(allPaths)
       onClose()
-    } catch (problem) {
-      setError(errorBody(problem).message)
+    } catch (cause) {
+      setError(errorBody(cause).message)
     }
     setIsBusy(false)
   }
-  const open = () => go(openDump)
+  const open = () => runAction(openSnapshot)
   // Pressing Enter in the empty field opens the paths added so far.
-  const submit = () => (typed.trim() === '' ? void open() : add())
+  const submit = () => (input.trim() === '' ? void open() : add())
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
     event.preventDefault()
@@ -54,13 +54,13 @@ export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
       actions={
         <ApplyFiles
           isDisabled={isBusy}
-          onApply={context => void go(chosen => openFilesToApply(context, chosen))}
+          onApply={context => void runAction(files => openFilesToApply(context, files))}
         />
       }
       primary={{
-        text: all.length > 1 ? `Open ${all.length} files and folders` : 'Open',
+        text: allPaths.length > 1 ? `Open ${allPaths.length} files and folders` : 'Open',
         keys: 'Mod ↵',
-        isDisabled: isBusy || all.length === 0,
+        isDisabled: isBusy || allPaths.length === 0,
         onPress: () => void open(),
       }}
     >
@@ -78,7 +78,7 @@ export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
               <li key={path} className={styles.path}>
                 <code>{visibleText(path)}</code>
                 <Button
-                  look="quiet"
+                  variant="quiet"
                   label={`Remove ${path}`}
                   onPress={() => setPaths(paths.filter(other => other !== path))}
                 >
@@ -91,7 +91,7 @@ export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
         <div className={styles.entry}>
           <PathField
             label={paths.length === 0 ? 'Path' : 'Additional path'}
-            value={typed}
+            value={input}
             completions={completions}
             placeholder="~/Downloads/must-gather.tar.gz"
             hint={
@@ -103,12 +103,12 @@ export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
             error={error}
             autoFocus
             onChange={value => {
-              setTyped(value)
+              setInput(value)
               setError(undefined)
             }}
             onSubmit={submit}
           />
-          <Button isDisabled={typed.trim() === ''} onPress={add}>
+          <Button isDisabled={input.trim() === ''} onPress={add}>
             <Icon name="plus" />
             Add
           </Button>
@@ -118,8 +118,8 @@ export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
   )
 }
 
-function withPath(paths: readonly string[], typed: string): readonly string[] {
-  const path = typed.trim()
+function withPath(paths: readonly string[], input: string): readonly string[] {
+  const path = input.trim()
   return path === '' || paths.includes(path) ? paths : [...paths, path]
 }
 
@@ -127,9 +127,9 @@ function withPath(paths: readonly string[], typed: string): readonly string[] {
  * Adds the paths as a snapshot context, navigates to it and starts loading.
  * @throws AppError if a path does not exist
  */
-export async function openDump(paths: readonly string[]): Promise<void> {
+export async function openSnapshot(paths: readonly string[]): Promise<void> {
   const { context } = await engine.call('snapshots.add', { paths: [...paths] })
-  await whenListed(context)
+  await waitForContext(context)
   navigate(addressOf.context(context))
   // The context's view shows loading progress and errors. Only report a failure to start.
   engine.call('contexts.open', { context }).catch((error: unknown) => {

@@ -9,7 +9,7 @@ import { entryChangeText } from './entryChangeText.ts'
 import { OpenDialog, useOpenContext } from './opening.tsx'
 
 /** The changes that the user has dismissed, keyed by context and time. */
-const put = create<{ readonly away: ReadonlySet<string> }>()(() => ({ away: new Set() }))
+const useDismissed = create<{ readonly dismissed: ReadonlySet<string> }>()(() => ({ dismissed: new Set() }))
 
 export interface EntryBannerProps {
   readonly entry: ContextEntry
@@ -20,12 +20,15 @@ export interface EntryBannerProps {
 export function EntryBanner({ entry, session }: EntryBannerProps) {
   const change = session?.entryChange
   const key = `${entry.id} ${change?.since}`
-  const isAway = put(state => state.away.has(key))
-  if (change === undefined || isAway) return null
+  const isDismissed = useDismissed(state => state.dismissed.has(key))
+  if (change === undefined || isDismissed) return null
   // Do not report the new credentials as a success until the connection is ready.
   if (change.type === 'taken' && session?.phase !== 'ready') return null
-  const hide = (
-    <Button look="quiet" onPress={() => put.setState(({ away }) => ({ away: new Set(away).add(key) }))}>
+  const hideButton = (
+    <Button
+      variant="quiet"
+      onPress={() => useDismissed.setState(({ dismissed }) => ({ dismissed: new Set(dismissed).add(key) }))}
+    >
       Hide
     </Button>
   )
@@ -36,7 +39,7 @@ export function EntryBanner({ entry, session }: EntryBannerProps) {
       actions={
         <>
           <ChangeActions entry={entry} change={change} />
-          {hide}
+          {hideButton}
         </>
       }
     >
@@ -61,11 +64,11 @@ function ChangeActions({ entry, change }: { readonly entry: ContextEntry; readon
 
 /** Closes the context and reopens it with the current kubeconfig entry. */
 function Reconnect({ entry }: { readonly entry: ContextEntry }) {
-  const opening = useOpenContext()
+  const opener = useOpenContext()
   const reconnect = async () => {
     try {
       await engine.call('contexts.close', { context: entry.id })
-      opening.open(entry)
+      opener.open(entry)
     } catch (error) {
       announceError(error)
     }
@@ -73,13 +76,13 @@ function Reconnect({ entry }: { readonly entry: ContextEntry }) {
   return (
     <>
       <Button onPress={() => void reconnect()}>Reconnect</Button>
-      <OpenDialog opening={opening} />
+      <OpenDialog opener={opener} />
     </>
   )
 }
 
 function OpenRenamed({ context }: { readonly context: string }) {
-  const opening = useOpenContext()
+  const opener = useOpenContext()
   const entry = useContextEntry(context)
   if (entry === null) return null
   return (
@@ -87,12 +90,12 @@ function OpenRenamed({ context }: { readonly context: string }) {
       <Button
         onPress={() => {
           navigate(addressOf.contexts())
-          opening.open(entry)
+          opener.open(entry)
         }}
       >
         {`Open ${entry.label}`}
       </Button>
-      <OpenDialog opening={opening} />
+      <OpenDialog opener={opener} />
     </>
   )
 }

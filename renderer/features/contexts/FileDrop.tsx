@@ -1,8 +1,8 @@
 import { type DragEvent, type ReactNode, useState } from 'react'
 import { announce } from '#renderer/components/ui/index.ts'
-import { pathOfFile } from '#renderer/platform/bridge/index.ts'
-import { showDoor } from './doors.ts'
-import { droppedPaths } from './droppedPaths.ts'
+import { getFilePath } from '#renderer/platform/bridge/index.ts'
+import { showAddDialog } from './doors.ts'
+import { getDroppedPaths } from './droppedPaths.ts'
 import styles from './FileDrop.module.css'
 
 /** A drop zone that opens dropped files as a snapshot, if their paths are available. */
@@ -20,16 +20,16 @@ export function FileDrop({ children }: { readonly children: ReactNode }) {
   const onDrop = (event: DragEvent) => {
     event.preventDefault()
     setIsOver(false)
-    const paths = droppedPaths(event.dataTransfer, pathOfFile)
-    if (paths.length > 0) showDoor('dump', paths)
+    const paths = getDroppedPaths(event.dataTransfer, getFilePath)
+    if (paths.length > 0) showAddDialog('dump', paths)
     else announce('The browser does not provide the paths of dropped files. Enter the path instead.')
   }
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the Open snapshot button is the accessible alternative
-    <div className={styles.place} onDragOver={onDragOver} onDragLeave={onDragLeave} onDrop={onDrop}>
+    <div className={styles.dropZone} onDragOver={onDragOver} onDragLeave={onDragLeave} onDrop={onDrop}>
       {children}
       {isOver && (
-        <div className={styles.sign}>
+        <div className={styles.overlay}>
           Drop YAML files, a folder or an archive to open as a snapshot or apply to a cluster
         </div>
       )}

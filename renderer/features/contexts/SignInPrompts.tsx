@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
-import { Button, TextField, useLater } from '#renderer/components/ui/index.ts'
+import { Button, TextField, useDelay } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry, useSignIns } from '#renderer/platform/live/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
@@ -27,7 +27,7 @@ export function SignInPrompts() {
 }
 
 function DelayedPrompt({ signIn }: { readonly signIn: RunningSignIn }) {
-  const isDue = useLater(signIn.output.length > 0 ? outputDelayMs : silentDelayMs)
+  const isDue = useDelay(signIn.output.length > 0 ? outputDelayMs : silentDelayMs)
   return isDue ? <Prompt signIn={signIn} /> : null
 }
 
@@ -68,7 +68,7 @@ function Prompt({
       <div className={styles.actions}>
         <Button onPress={cancel}>Cancel</Button>
         {isInteractive && (
-          <Button look="primary" onPress={send}>
+          <Button variant="primary" onPress={send}>
             Send
           </Button>
         )}

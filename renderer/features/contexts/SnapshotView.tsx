@@ -1,11 +1,11 @@
-import { Button, EmptyState, useLater } from '#renderer/components/ui/index.ts'
+import { Button, EmptyState, useDelay } from '#renderer/components/ui/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { ContextEntry, Snapshot, SnapshotPhase } from '#shared/ipc/index.ts'
-import { counted } from '#shared/text/index.ts'
-import { closeContext, removeDump } from './contextActions.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { closeContext, removeSnapshot } from './contextActions.ts'
 import styles from './Dump.module.css'
-import { DumpProblemsButton } from './DumpProblems.tsx'
-import { megabytes } from './dumpText.ts'
+import { SnapshotProblemsButton } from './DumpProblems.tsx'
+import { formatFileSize } from './dumpText.ts'
 
 export interface SnapshotViewProps {
   readonly entry: ContextEntry
@@ -18,7 +18,7 @@ export function SnapshotView({ entry, snapshot, onOpen }: SnapshotViewProps) {
   const { status } = snapshot
   switch (status.phase) {
     case 'reading':
-      return <Reading entry={entry} status={status} />
+      return <LoadingProgress entry={entry} status={status} />
     case 'failed':
       return (
         <EmptyState
@@ -28,14 +28,14 @@ export function SnapshotView({ entry, snapshot, onOpen }: SnapshotViewProps) {
           causes={status.error.causes ?? snapshot.paths}
           actions={
             <>
-              <Button look="primary" onPress={onOpen}>
+              <Button variant="primary" onPress={onOpen}>
                 Retry
               </Button>
-              <DumpProblemsButton snapshot={snapshot} />
+              <SnapshotProblemsButton snapshot={snapshot} />
               <Button onPress={() => navigate(addressOf.contexts())}>All contexts</Button>
               <Button
                 onPress={() => {
-                  removeDump(entry)
+                  removeSnapshot(entry)
                   navigate(addressOf.contexts())
                 }}
               >
@@ -54,7 +54,7 @@ export function SnapshotView({ entry, snapshot, onOpen }: SnapshotViewProps) {
           causes={snapshot.paths}
           actions={
             <>
-              <Button look="primary" onPress={onOpen}>
+              <Button variant="primary" onPress={onOpen}>
                 Open
               </Button>
               <Button onPress={() => navigate(addressOf.contexts())}>All contexts</Button>
@@ -65,17 +65,18 @@ export function SnapshotView({ entry, snapshot, onOpen }: SnapshotViewProps) {
   }
 }
 
-interface ReadingProps {
+interface LoadingProgressProps {
   readonly entry: ContextEntry
   readonly status: Extract<SnapshotPhase, { readonly phase: 'reading' }>
 }
 
-function Reading({ entry, status }: ReadingProps) {
+function LoadingProgress({ entry, status }: LoadingProgressProps) {
   // Small snapshots load within 200 ms, so wait that long to avoid flicker.
-  const isPatient = useLater(200)
-  if (!isPatient) return null
+  const isSlow = useDelay(200)
+  if (!isSlow) return null
   const { files, objects, bytes, bytesTotal } = status
-  const size = bytesTotal === null ? megabytes(bytes) : `${megabytes(bytes)} of ${megabytes(bytesTotal)}`
+  const size =
+    bytesTotal === null ? formatFileSize(bytes) : `${formatFileSize(bytes)} of ${formatFileSize(bytesTotal)}`
   return (
     <EmptyState
       title={`Loading ${entry.label}`}
@@ -87,7 +88,7 @@ function Reading({ entry, status }: ReadingProps) {
             max={1}
             {...(bytesTotal === null || bytesTotal === 0 ? {} : { value: Math.min(1, bytes / bytesTotal) })}
           />
-          <span>{`${counted(files, 'file')} · ${counted(objects, 'object')} · ${size}`}</span>
+          <span>{`${pluralize(files, 'file')} · ${pluralize(objects, 'object')} · ${size}`}</span>
         </div>
       }
       actions={<Button onPress={() => closeContext(entry.id)}>Cancel</Button>}

@@ -4,10 +4,10 @@ import { announce, announceError, copyText, type MenuEntry } from '#renderer/com
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { changeSettings, currentSettings } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
-import { type ContextEntry, type SessionState, type Settings, withProtection } from '#shared/ipc/index.ts'
+import { type ContextEntry, type SessionState, type Settings, withReadOnly } from '#shared/ipc/index.ts'
 import { type ContextId, matchesContextName } from '#shared/kube/index.ts'
 
-export interface ContextActionSources {
+export interface ContextActionOptions {
   readonly entry: ContextEntry
   readonly session: SessionState | undefined
   readonly open: (entry: ContextEntry) => void
@@ -16,30 +16,31 @@ export interface ContextActionSources {
 }
 
 /** Returns the menu entries for a context. */
-export function contextActions(sources: ContextActionSources): readonly MenuEntry[] {
-  const { entry, session, open, configure } = sources
+export function contextActions(options: ContextActionOptions): readonly MenuEntry[] {
+  const { entry, session, open, configure } = options
   const settings = currentSettings()
   const isOpen = session !== undefined && session.phase !== 'closed'
   const hasConsent = settings?.consents.includes(entry.id) ?? false
-  const canProtect = entry.origin === 'kubeconfig'
-  const byName = settings?.protectedContexts.some(pattern => matchesContextName(pattern, entry.name)) ?? false
+  const canBeReadOnly = entry.origin === 'kubeconfig'
+  const matchesPattern =
+    settings?.protectedContexts.some(pattern => matchesContextName(pattern, entry.name)) ?? false
   return [
     { id: 'open', label: isOpen ? 'Switch to context' : 'Open', keys: '↵', run: () => open(entry) },
     { id: 'close', label: 'Close context', isDisabled: !isOpen, run: () => requestClose(entry.id) },
     { id: 'configure', label: 'Context settings…', run: () => configure(entry) },
-    ...(canProtect
+    ...(canBeReadOnly
       ? [
           {
             id: 'protect',
-            label: entry.isProtected ? 'Allow writes' : 'Make read-only',
+            label: entry.isReadOnly ? 'Allow writes' : 'Make read-only',
             // A pattern can match other contexts too, so it can only be changed in Settings.
-            isDisabled: byName || entry.writeBlock !== undefined,
-            run: () => protect(entry, !entry.isProtected),
+            isDisabled: matchesPattern || entry.writeBlock !== undefined,
+            run: () => setContextReadOnly(entry, !entry.isReadOnly),
           },
         ]
       : []),
     ...(hasConsent
-      ? [{ id: 'forget', label: 'Revoke confirmation', run: () => forgetConsent(entry.id) }]
+      ? [{ id: 'forget', label: 'Revoke confirmation', run: () => revokeConsent(entry.id) }]
       : []),
     {
       id: 'address',
@@ -62,7 +63,7 @@ export function contextActions(sources: ContextActionSources): readonly MenuEntr
         ]
       : []),
     ...(entry.origin === 'snapshot'
-      ? [{ id: 'remove', label: 'Remove snapshot', run: () => removeDump(entry) }]
+      ? [{ id: 'remove', label: 'Remove snapshot', run: () => removeSnapshot(entry) }]
       : []),
   ]
 }
@@ -71,7 +72,7 @@ export function closeContext(context: ContextId): void {
   engine.call('contexts.close', { context }).catch(announceError)
 }
 
-export function removeDump(entry: ContextEntry): void {
+export function removeSnapshot(entry: ContextEntry): void {
   engine
     .call('snapshots.remove', { context: entry.id })
     .then(() => announce(`Removed ${entry.label} from the list. Its files were not deleted.`), announceError)
@@ -85,32 +86,32 @@ export function assumeComplete(context: ContextId, isComplete: boolean, isOpen: 
     .catch(announceError)
 }
 
-export function protect(entry: ContextEntry, isProtected: boolean): void {
-  save({ protectedIds: withProtection(currentSettings()?.protectedIds ?? [], entry, isProtected) })
-  announce(isProtected ? `${entry.label} is read-only` : `Writes to ${entry.label} are allowed`)
+export function setContextReadOnly(entry: ContextEntry, isReadOnly: boolean): void {
+  saveSettings({ protectedIds: withReadOnly(currentSettings()?.protectedIds ?? [], entry, isReadOnly) })
+  announce(isReadOnly ? `${entry.label} is read-only` : `Writes to ${entry.label} are allowed`)
 }
 
-export function forgetConsent(context: ContextId): void {
-  save({ consents: (currentSettings()?.consents ?? []).filter(id => id !== context) })
+export function revokeConsent(context: ContextId): void {
+  saveSettings({ consents: (currentSettings()?.consents ?? []).filter(id => id !== context) })
   announce('Confirmation revoked. Gatehouse will ask for confirmation the next time you open this context.')
 }
 
-export function chooseAlias(context: ContextId, alias: string): void {
+export function setContextAlias(context: ContextId, alias: string): void {
   const { [context]: _before, ...others } = currentSettings()?.contextAliases ?? {}
-  save({ contextAliases: alias === '' ? others : { ...others, [context]: alias } })
+  saveSettings({ contextAliases: alias === '' ? others : { ...others, [context]: alias } })
 }
 
 /** @param color null derives the color from the context name */
-export function chooseColour(context: ContextId, colour: number | null): void {
+export function setContextColor(context: ContextId, color: number | null): void {
   const { [context]: _before, ...others } = currentSettings()?.colours ?? {}
-  save({ colours: colour === null ? others : { ...others, [context]: colour } })
+  saveSettings({ colours: color === null ? others : { ...others, [context]: color } })
 }
 
 /** An empty list is stored too: it overrides the kubeconfig's namespace with all namespaces. */
-export function chooseNamespaces(context: ContextId, namespaces: readonly string[]): void {
-  save({ defaultNamespaces: { ...currentSettings()?.defaultNamespaces, [context]: [...namespaces] } })
+export function setDefaultNamespaces(context: ContextId, namespaces: readonly string[]): void {
+  saveSettings({ defaultNamespaces: { ...currentSettings()?.defaultNamespaces, [context]: [...namespaces] } })
 }
 
-export function save(change: Partial<Settings>): void {
+export function saveSettings(change: Partial<Settings>): void {
   changeSettings(change).catch(announceError)
 }

@@ -3,41 +3,41 @@ import { announceError } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 
 /** The dialogs that add a context: from a kubeconfig path, a pasted kubeconfig or a snapshot. */
-export type Door = 'path' | 'paste' | 'dump'
+export type AddDialogType = 'path' | 'paste' | 'dump'
 
-interface OpenDoor {
-  readonly door: Door | null
+interface AddDialogState {
+  readonly dialog: AddDialogType | null
   /** The initial paths for the snapshot dialog. */
   readonly paths: readonly string[]
 }
 
-const openDoor = create<OpenDoor>()(() => ({ door: null, paths: [] }))
+const useDialogStore = create<AddDialogState>()(() => ({ dialog: null, paths: [] }))
 
-export function useDoor(): OpenDoor {
-  return openDoor()
+export function useAddDialog(): AddDialogState {
+  return useDialogStore()
 }
 
-export function closeDoor(): void {
-  openDoor.setState({ door: null, paths: [] })
+export function closeAddDialog(): void {
+  useDialogStore.setState({ dialog: null, paths: [] })
 }
 
 /** Opens a dialog. For a snapshot, the desktop app first shows the native file picker. */
-export function showDoor(door: Door, paths: readonly string[] = []): void {
-  if (door === 'dump' && paths.length === 0) void chooseDump()
-  else openDoor.setState({ door, paths })
+export function showAddDialog(dialog: AddDialogType, paths: readonly string[] = []): void {
+  if (dialog === 'dump' && paths.length === 0) void pickSnapshotFiles()
+  else useDialogStore.setState({ dialog, paths })
 }
 
-async function chooseDump(): Promise<void> {
+async function pickSnapshotFiles(): Promise<void> {
   try {
     const { host } = await engine.call('diagnostics.info', {})
     if (host === 'serve') {
-      openDoor.setState({ door: 'dump', paths: [] })
+      useDialogStore.setState({ dialog: 'dump', paths: [] })
       return
     }
     const title = 'Open snapshot or YAML'
-    const paths = await engine.call('host.pickPaths', { title, what: 'filesOrFolders' })
+    const paths = await engine.call('host.pickPaths', { title, mode: 'filesOrFolders' })
     // Show the selection in the dialog, so that the user can add more paths.
-    if (paths !== null && paths.length > 0) openDoor.setState({ door: 'dump', paths })
+    if (paths !== null && paths.length > 0) useDialogStore.setState({ dialog: 'dump', paths })
   } catch (error) {
     announceError(error)
   }

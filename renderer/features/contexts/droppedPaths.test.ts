@@ -1,11 +1,11 @@
 import { expect, it, test } from 'vitest'
-import { droppedPaths } from './droppedPaths.ts'
+import { getDroppedPaths } from './droppedPaths.ts'
 
 const drop = (uris: string, files: readonly string[] = []) => ({
   files: files.map(name => ({ name }) as File),
   getData: (type: string) => (type === 'text/uri-list' ? uris : ''),
 })
-const nowhere = () => ''
+const noPath = () => ''
 
 it.each([
   ['file:///home/me/a%20b.yaml', ['/home/me/a b.yaml']],
@@ -15,9 +15,9 @@ it.each([
   ['https://example.com/x.yaml', []],
   ['file:///%E0%A4%A', []],
   ['', []],
-])('parses %j as %j', (uris, paths) => expect(droppedPaths(drop(uris), nowhere)).toEqual(paths))
+])('parses %j as %j', (uris, paths) => expect(getDroppedPaths(drop(uris), noPath)).toEqual(paths))
 
 test('returns file paths on the desktop but not in a browser', () => {
-  expect(droppedPaths(drop('', ['x.yaml']), file => `/dumps/${file.name}`)).toEqual(['/dumps/x.yaml'])
-  expect(droppedPaths(drop('', ['x.yaml']), nowhere)).toEqual([])
+  expect(getDroppedPaths(drop('', ['x.yaml']), file => `/dumps/${file.name}`)).toEqual(['/dumps/x.yaml'])
+  expect(getDroppedPaths(drop('', ['x.yaml']), noPath)).toEqual([])
 })

@@ -1,16 +1,16 @@
-interface Dropped {
+interface DropData {
   readonly files: Iterable<File>
   getData(type: string): string
 }
 
 /** Returns the absolute paths of dropped files, omitting any that the host does not expose. */
-export function droppedPaths(dropped: Dropped, pathOf: (file: File) => string): readonly string[] {
-  const uris = dropped.getData('text/uri-list').split(/\r?\n/).map(pathOfUri)
-  return [...new Set([...[...dropped.files].map(pathOf), ...uris])].filter(path => path !== '')
+export function getDroppedPaths(data: DropData, getPath: (file: File) => string): readonly string[] {
+  const uris = data.getData('text/uri-list').split(/\r?\n/).map(fileUriToPath)
+  return [...new Set([...[...data.files].map(getPath), ...uris])].filter(path => path !== '')
 }
 
 /** Some applications provide `file:` URIs when dragging, which works in any browser. */
-function pathOfUri(line: string): string {
+function fileUriToPath(line: string): string {
   if (!line.startsWith('file:')) return ''
   try {
     const { pathname, host } = new URL(line)

@@ -1,7 +1,7 @@
 import { assertNever } from '#shared/errors/index.ts'
 import type { ContextEntry, EntryChange } from '#shared/ipc/index.ts'
 
-const list = new Intl.ListFormat('en', { type: 'conjunction' })
+const listFormat = new Intl.ListFormat('en', { type: 'conjunction' })
 
 /** Describes a change to an open context's kubeconfig entry and its effect on the connection. */
 export function entryChangeText(
@@ -11,12 +11,12 @@ export function entryChangeText(
   switch (change.type) {
     case 'taken':
       return {
-        title: `The ${list.format(change.parts)} of ${entry.name} changed in the kubeconfig.`,
+        title: `The ${listFormat.format(change.parts)} of ${entry.name} changed in the kubeconfig.`,
         detail: 'The connection already uses the new values.',
       }
     case 'changed':
       return {
-        title: `Context ${entry.name} changed in the kubeconfig (${list.format(change.parts)}).`,
+        title: `Context ${entry.name} changed in the kubeconfig (${listFormat.format(change.parts)}).`,
         detail: 'The connection still uses the old values. Reconnect to use the new ones.',
       }
     case 'gone':

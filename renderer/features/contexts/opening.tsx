@@ -7,10 +7,10 @@ import type { ContextEntry } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from './Contexts.module.css'
 
-export interface Opening {
+export interface ContextOpener {
   /** Opens a context, or first shows a dialog if it is invalid or needs confirmation. */
   readonly open: (entry: ContextEntry) => void
-  readonly asked: ContextEntry | null
+  readonly pendingEntry: ContextEntry | null
   readonly consent: () => void
   readonly cancel: () => void
 }
@@ -19,66 +19,74 @@ export interface Opening {
  * Opens contexts, handling invalid entries and confirmation prompts. Navigates to the opened context unless
  * `skipNavigation` is set.
  */
-export function useOpenContext({ stays = false }: { readonly stays?: boolean } = {}): Opening {
-  const [asked, setAsked] = useState<ContextEntry | null>(null)
+export function useOpenContext({
+  skipNavigation = false,
+}: {
+  readonly skipNavigation?: boolean
+} = {}): ContextOpener {
+  const [pendingEntry, setPendingEntry] = useState<ContextEntry | null>(null)
   const start = async (entry: ContextEntry, hasConsent: boolean) => {
     try {
       if (hasConsent) await engine.call('contexts.consent', { context: entry.id })
       const opened = engine.call('contexts.open', { context: entry.id })
       // A snapshot can be slow to load, so navigate first to show its progress.
-      if (entry.origin === 'snapshot' && !stays) navigate(addressOf.context(entry.id))
+      if (entry.origin === 'snapshot' && !skipNavigation) navigate(addressOf.context(entry.id))
       await opened
-      if (!stays) navigate(addressOf.context(entry.id))
+      if (!skipNavigation) navigate(addressOf.context(entry.id))
     } catch (error) {
       const body = errorBody(error)
       if (body.kind !== 'cancelled') announce(body.message)
     }
   }
   return {
-    asked,
+    pendingEntry,
     open: entry => {
-      if (entry.problem !== undefined || entry.needsConsent) setAsked(entry)
+      if (entry.problem !== undefined || entry.needsConsent) setPendingEntry(entry)
       else void start(entry, false)
     },
     consent: () => {
-      if (asked !== null) void start(asked, true)
-      setAsked(null)
+      if (pendingEntry !== null) void start(pendingEntry, true)
+      setPendingEntry(null)
     },
-    cancel: () => setAsked(null),
+    cancel: () => setPendingEntry(null),
   }
 }
 
-export function OpenDialog({ opening }: { readonly opening: Opening }) {
-  const { asked, cancel, consent } = opening
-  if (asked === null) return null
-  if (asked.problem !== undefined)
-    return <ProblemDialog entry={asked} problem={asked.problem} onClose={cancel} />
-  return <ConsentDialog entry={asked} onCancel={cancel} onAgree={consent} />
+export function OpenDialog({ opener }: { readonly opener: ContextOpener }) {
+  const { pendingEntry, cancel, consent } = opener
+  if (pendingEntry === null) return null
+  if (pendingEntry.problem !== undefined)
+    return <ProblemDialog entry={pendingEntry} problem={pendingEntry.problem} onClose={cancel} />
+  return <ConsentDialog entry={pendingEntry} onCancel={cancel} onConfirm={consent} />
 }
 
 interface ConsentProps {
   readonly entry: ContextEntry
   readonly onCancel: () => void
-  readonly onAgree: () => void
+  readonly onConfirm: () => void
 }
 
 /** Asks for one-time consent to use credentials from another file or to run a credential plugin. */
-function ConsentDialog({ entry, onCancel, onAgree }: ConsentProps) {
-  const mixes = entry.borrowed.length > 0
+function ConsentDialog({ entry, onCancel, onConfirm }: ConsentProps) {
+  const usesOtherFiles = entry.mergeNotes.length > 0
   return (
     <ConfirmDialog
-      title={mixes ? 'Use credentials from another file?' : 'Run the credential plugin in this kubeconfig?'}
+      title={
+        usesOtherFiles
+          ? 'Use credentials from another file?'
+          : 'Run the credential plugin in this kubeconfig?'
+      }
       onClose={onCancel}
-      primary={{ text: 'Allow and open', onPress: onAgree }}
+      primary={{ text: 'Allow and open', onPress: onConfirm }}
     >
       <p>
         Context <strong>{visibleText(entry.name)}</strong> is defined in{' '}
-        <code>{visibleText(entry.source)}</code>. {mixes && 'It uses entries from another file. '}{' '}
-        {visibleText(entry.consentQuestion ?? '')}
+        <code>{visibleText(entry.source)}</code>. {usesOtherFiles && 'It uses entries from another file. '}{' '}
+        {visibleText(entry.consentPrompt ?? '')}
       </p>
-      {mixes && (
+      {usesOtherFiles && (
         <ul className={styles.lines}>
-          {entry.borrowed.map(line => (
+          {entry.mergeNotes.map(line => (
             <li key={line}>{visibleText(line)}</li>
           ))}
         </ul>

@@ -1,12 +1,12 @@
 import type { ContextList } from '#shared/ipc/index.ts'
-import type { Opening } from './opening.tsx'
+import type { ContextOpener } from './opening.tsx'
 
 /** Props shared by the start page's header and table. */
-export interface PartProps {
+export interface ContextListProps {
   readonly list: ContextList
   readonly filter: string
   readonly onFilter: (filter: string) => void
   readonly hasDetails: boolean
-  readonly onDetails: () => void
-  readonly opening: Opening
+  readonly onToggleDetails: () => void
+  readonly opener: ContextOpener
 }

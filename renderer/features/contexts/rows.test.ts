@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
-import { contextRows, shortPath, signInText, statusOf, withOpenOnes } from './rows.ts'
+import { contextRows, shortPath, signInText, statusOf, withRemovedOpenContexts } from './rows.ts'
 
-const entry = (name: string, more: Partial<ContextEntry> = {}): ContextEntry => ({
+const entry = (name: string, overrides: Partial<ContextEntry> = {}): ContextEntry => ({
   id: `/home/me/config#${name}`,
   name,
   label: name,
@@ -14,11 +14,11 @@ const entry = (name: string, more: Partial<ContextEntry> = {}): ContextEntry => 
   signIn: { type: 'exec', command: 'aws' },
   namespace: '',
   isCurrent: false,
-  isProtected: false,
-  colour: 0,
-  borrowed: [],
+  isReadOnly: false,
+  color: 0,
+  mergeNotes: [],
   needsConsent: false,
-  ...more,
+  ...overrides,
 })
 const byName = { column: 'Name', descending: false }
 
@@ -32,7 +32,7 @@ describe('context rows', () => {
       entryChange: { type: 'gone', entry: gone, since: 0 },
     })
     const names = (entries: readonly ContextEntry[], phase: SessionState['phase']) =>
-      withOpenOnes(entries, [session(phase)]).map(({ name }) => name)
+      withRemovedOpenContexts(entries, [session(phase)]).map(({ name }) => name)
     expect(names([entry('other')], 'ready')).toEqual(['other', 'gone'])
     expect(names([entry('other')], 'closed')).toEqual(['other'])
     expect(names([entry('gone')], 'ready')).toEqual(['gone'])
@@ -66,14 +66,14 @@ describe('context rows', () => {
 
 it('filters by status label', () => {
   const entries = [
-    entry('a', { isProtected: true }),
+    entry('a', { isReadOnly: true }),
     entry('b', { isCurrent: true }),
     entry('c', { origin: 'snapshot' }),
   ]
-  const found = (filter: string) => contextRows(entries, [], filter, byName).rows.map(row => row?.name)
-  expect(found('read-only')).toEqual(['a', 'c'])
-  expect(found('current')).toEqual(['b'])
-  expect(found('snapshot')).toEqual(['c'])
+  const search = (filter: string) => contextRows(entries, [], filter, byName).rows.map(row => row?.name)
+  expect(search('read-only')).toEqual(['a', 'c'])
+  expect(search('current')).toEqual(['b'])
+  expect(search('snapshot')).toEqual(['c'])
 })
 
 it('filters 500 contexts from 20 files', () => {

@@ -1,9 +1,9 @@
-import type { ShownColumn, Sort, TableSnapshot } from '#renderer/components/table/index.ts'
+import type { DisplayColumn, Sort, TableSnapshot } from '#renderer/components/table/index.ts'
 import type { Meaning } from '#renderer/components/ui/index.ts'
 import type { ContextEntry, Row, SessionState } from '#shared/ipc/index.ts'
-import { filterWords } from '#shared/text/index.ts'
+import { splitFilterTerms } from '#shared/text/index.ts'
 
-const cells: readonly (readonly [name: string, widest: number])[] = [
+const columnWidths: readonly (readonly [name: string, maxWidth: number])[] = [
   ['Read-only', 9],
   ['Status', 22],
   ['API server', 32],
@@ -13,20 +13,20 @@ const cells: readonly (readonly [name: string, widest: number])[] = [
   ['File', 26],
   ['Last opened', 12],
 ]
-const names = cells.map(([name]) => name)
+const columnNames = columnWidths.map(([name]) => name)
 
-export const contextColumns: readonly ShownColumn[] = [
+export const contextColumns: readonly DisplayColumn[] = [
   {
     type: 'name',
     name: 'Name',
     description: 'Alias or short name of the context',
-    widest: 74,
-    isMarked: true,
+    maxChars: 74,
+    hasIcon: true,
     keepsWidth: true,
   },
-  ...cells.map(
-    ([name, widest], index) =>
-      ({ type: 'cell', name, description: '', index, isNumber: false, widest }) as const,
+  ...columnWidths.map(
+    ([name, maxWidth], index) =>
+      ({ type: 'cell', name, description: '', index, isNumber: false, maxChars: maxWidth }) as const,
   ),
 ]
 
@@ -63,11 +63,11 @@ export function originText({ origin }: ContextEntry): string | null {
 }
 
 /** Truncates a path from the start: `…/teams/shop/config`. */
-export function shortPath(path: string, longest = 26): string {
-  if (path.length <= longest) return path
+export function shortPath(path: string, maxLength = 26): string {
+  if (path.length <= maxLength) return path
   const parts = path.split(/(?<=[/\\])/)
   let tail = parts.pop() ?? ''
-  while (parts.length > 0 && (parts.at(-1)?.length ?? 0) + tail.length < longest - 1)
+  while (parts.length > 0 && (parts.at(-1)?.length ?? 0) + tail.length < maxLength - 1)
     tail = `${parts.pop()}${tail}`
   return `…/${tail}`
 }
@@ -100,14 +100,14 @@ export function statusOf(entry: ContextEntry, session: SessionState | undefined)
 }
 
 /** Adds the contexts that were removed from their kubeconfig but are still connected. */
-export function withOpenOnes(
+export function withRemovedOpenContexts(
   entries: readonly ContextEntry[],
   sessions: readonly SessionState[],
 ): readonly ContextEntry[] {
-  const left = sessions.flatMap(({ phase, entryChange }) =>
+  const removed = sessions.flatMap(({ phase, entryChange }) =>
     phase !== 'closed' && entryChange?.type === 'gone' ? [entryChange.entry] : [],
   )
-  return [...entries, ...left.filter(({ id }) => entries.every(entry => entry.id !== id))]
+  return [...entries, ...removed.filter(({ id }) => entries.every(entry => entry.id !== id))]
 }
 
 /** Returns the sorted table rows that contain every filter term. The sample cluster is always last. */
@@ -117,28 +117,28 @@ export function contextRows(
   filter: string,
   sort: Sort,
 ): TableSnapshot {
-  const words = filterWords(filter)
-  const sessionOf = new Map(sessions.map(session => [session.context, session]))
+  const terms = splitFilterTerms(filter)
+  const sessionsById = new Map(sessions.map(session => [session.context, session]))
   const rows = entries.flatMap(entry => {
-    const row = rowOf(entry, sessionOf.get(entry.id))
-    const text = searchedText(entry, row)
-    return words.every(word => text.includes(word)) ? [row] : []
+    const row = toRow(entry, sessionsById.get(entry.id))
+    const text = getSearchText(entry, row)
+    return terms.every(term => text.includes(term)) ? [row] : []
   })
-  const place = names.indexOf(sort.column)
-  const order = new Intl.Collator(undefined, { numeric: true })
+  const columnIndex = columnNames.indexOf(sort.column)
+  const collator = new Intl.Collator(undefined, { numeric: true })
   const compare = (a: Row, b: Row) =>
-    place < 0
-      ? order.compare(a.name, b.name)
+    columnIndex < 0
+      ? collator.compare(a.name, b.name)
       : sort.column === 'Last opened'
         ? a.created - b.created
-        : order.compare(String(a.cells[place] ?? ''), String(b.cells[place] ?? ''))
+        : collator.compare(String(a.cells[columnIndex] ?? ''), String(b.cells[columnIndex] ?? ''))
   const samples = new Set(entries.filter(({ origin }) => origin === 'sample').map(({ id }) => id))
   const isSample = (row: Row) => Number(samples.has(row.key))
   rows.sort(
     (a, b) =>
       isSample(a) - isSample(b) ||
       (sort.descending ? compare(b, a) : compare(a, b)) ||
-      order.compare(a.name, b.name),
+      collator.compare(a.name, b.name),
   )
   return {
     columns: [],
@@ -149,12 +149,12 @@ export function contextRows(
     sources: [],
     changesPerSecond: 0,
     error: null,
-    isKnown: true,
+    isLoaded: true,
   }
 }
 
 /** Returns the text that the filter searches: the row's cells, and the context and cluster names. */
-function searchedText(entry: ContextEntry, row: Row): string {
+function getSearchText(entry: ContextEntry, row: Row): string {
   const cells = row.cells.filter(cell => typeof cell === 'string')
   return [row.name, entry.name, entry.cluster, ...cells].join(' ').toLowerCase()
 }
@@ -168,8 +168,8 @@ export function statusChips(
     statusOf(entry, session),
     entry.origin === 'snapshot' ? { text: 'snapshot, read-only' } : null,
     entry.isCurrent ? { text: 'current' } : null,
-    entry.borrowed.length > 0
-      ? { text: 'uses multiple kubeconfig files', tooltip: entry.borrowed.join('\n') }
+    entry.mergeNotes.length > 0
+      ? { text: 'uses multiple kubeconfig files', tooltip: entry.mergeNotes.join('\n') }
       : null,
   ].filter(chip => chip !== null)
 }
@@ -186,7 +186,7 @@ function sourceText({ origin, source }: ContextEntry): string {
   }
 }
 
-function rowOf(entry: ContextEntry, session: SessionState | undefined): Row {
+function toRow(entry: ContextEntry, session: SessionState | undefined): Row {
   const opened = entry.lastOpened ?? 0
   return {
     key: entry.id,
@@ -195,7 +195,7 @@ function rowOf(entry: ContextEntry, session: SessionState | undefined): Row {
     name: entry.label,
     uid: '',
     cells: [
-      entry.isProtected ? 'read-only' : '',
+      entry.isReadOnly ? 'read-only' : '',
       statusChips(entry, session)
         .map(({ text }) => text)
         .join('\u2003'),

@@ -6,48 +6,49 @@ import {
   EmptyState,
   FilterField,
   type Meaning,
-  MeaningMark,
   Select,
+  StatusIcon,
 } from '#renderer/components/ui/index.ts'
 import { useCall, useContextLabels } from '#renderer/platform/live/index.ts'
 import type { LogLevel, LogLine } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from './Diagnostics.module.css'
-import { fitting, type KnownLog, type LogFilter, plainLine } from './logLines.ts'
+import { filterLogLines, formatLogLine, type LogFilter, type LogState } from './logLines.ts'
 import { useLog } from './useLog.ts'
 
 /** Older lines can be reached by filtering. */
-const mostShown = 600
+const maxVisibleLines = 600
 
 /** A live view of the application log. */
 export function LogTab({ isOpen }: { readonly isOpen: boolean }) {
   const live = useLog(isOpen)
-  const [held, setHeld] = useState<KnownLog | null>(null)
+  const [paused, setPaused] = useState<LogState | null>(null)
   const [filter, setFilter] = useState<LogFilter>({ text: '', level: 'debug', context: '' })
-  const { lines, missed } = held ?? live
-  const fits = fitting(lines, useDeferredValue(filter))
-  const shown = fits.slice(-mostShown)
-  const waiting = held === null ? 0 : live.lines.filter(({ id }) => id > (held.lines.at(-1)?.id ?? 0)).length
+  const { lines, missed } = paused ?? live
+  const matching = filterLogLines(lines, useDeferredValue(filter))
+  const visible = matching.slice(-maxVisibleLines)
+  const newLineCount =
+    paused === null ? 0 : live.lines.filter(({ id }) => id > (paused.lines.at(-1)?.id ?? 0)).length
   return (
     <div className={styles.tab}>
       <LogToolbar
         lines={live.lines}
         filter={filter}
         onFilter={setFilter}
-        waiting={held === null ? null : waiting}
-        onHold={() => setHeld(held === null ? live : null)}
-        onCopy={() => void copyText(fits.map(plainLine).join('\n'), `${fits.length} lines`)}
+        newLineCount={paused === null ? null : newLineCount}
+        onTogglePause={() => setPaused(paused === null ? live : null)}
+        onCopy={() => void copyText(matching.map(formatLogLine).join('\n'), `${matching.length} lines`)}
       />
       {live.error !== null && <Banner meaning="bad">{live.error.message}</Banner>}
       {missed > 0 && (
         <Banner meaning="unknown">{`${missed} lines arrived too fast to display. They are in the log file.`}</Banner>
       )}
-      {shown.length === 0 ? (
+      {visible.length === 0 ? (
         <NoLines hasLines={lines.length > 0} />
       ) : (
-        <LogList lines={shown} isFollowing={held === null} omitted={fits.length - shown.length} />
+        <LogList lines={visible} isFollowing={paused === null} omitted={matching.length - visible.length} />
       )}
-      <LogPlace />
+      <LogFileFooter />
     </div>
   )
 }
@@ -57,8 +58,8 @@ interface LogToolbarProps {
   readonly filter: LogFilter
   readonly onFilter: (filter: LogFilter) => void
   /** The number of lines received since pausing. Null if not paused. */
-  readonly waiting: number | null
-  readonly onHold: () => void
+  readonly newLineCount: number | null
+  readonly onTogglePause: () => void
   readonly onCopy: () => void
 }
 
@@ -69,8 +70,8 @@ const levelOptions = [
   { id: 'error', label: 'Errors' },
 ]
 
-function LogToolbar({ lines, filter, onFilter, waiting, onHold, onCopy }: LogToolbarProps) {
-  const nameOf = useContextLabels()
+function LogToolbar({ lines, filter, onFilter, newLineCount, onTogglePause, onCopy }: LogToolbarProps) {
+  const getContextName = useContextLabels()
   const contexts = [...new Set(lines.flatMap(({ context }) => (context === '' ? [] : [context])))]
   return (
     <div className={styles.toolbar}>
@@ -89,13 +90,16 @@ function LogToolbar({ lines, filter, onFilter, waiting, onHold, onCopy }: LogToo
       />
       <Select
         label="Context"
-        options={[{ id: '', label: 'All contexts' }, ...contexts.map(id => ({ id, label: nameOf(id) }))]}
+        options={[
+          { id: '', label: 'All contexts' },
+          ...contexts.map(id => ({ id, label: getContextName(id) })),
+        ]}
         value={filter.context}
         onChange={context => onFilter({ ...filter, context })}
       />
       <span className="spacer" />
-      <Button isPressed={waiting !== null} onPress={onHold}>
-        {waiting === null ? 'Pause' : waiting === 0 ? 'Resume' : `Resume (${waiting} new)`}
+      <Button isPressed={newLineCount !== null} onPress={onTogglePause}>
+        {newLineCount === null ? 'Pause' : newLineCount === 0 ? 'Resume' : `Resume (${newLineCount} new)`}
       </Button>
       <Button onPress={onCopy}>Copy</Button>
     </div>
@@ -110,23 +114,23 @@ interface LogListProps {
 
 /** Scrolls to new lines unless the user has scrolled up. */
 function LogList({ lines, isFollowing, omitted }: LogListProps) {
-  const place = useRef<HTMLElement>(null)
+  const container = useRef<HTMLElement>(null)
   const isAtEnd = useRef(true)
-  const nameOf = useContextLabels()
-  const last = lines.at(-1)?.id
+  const getContextName = useContextLabels()
+  const lastId = lines.at(-1)?.id
   // biome-ignore lint/correctness/useExhaustiveDependencies: the effect must run when a line is appended
   useEffect(() => {
-    const list = place.current
+    const list = container.current
     if (list !== null && isFollowing && isAtEnd.current) list.scrollTop = list.scrollHeight
-  }, [last, isFollowing])
+  }, [lastId, isFollowing])
   const onScroll = () => {
-    const list = place.current
+    const list = container.current
     if (list !== null) isAtEnd.current = list.scrollTop + list.clientHeight >= list.scrollHeight - 30
   }
   return (
     <section
       className={styles.log}
-      ref={place}
+      ref={container}
       onScroll={onScroll}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
       tabIndex={0}
@@ -139,7 +143,11 @@ function LogList({ lines, isFollowing, omitted }: LogListProps) {
       )}
       <ol>
         {lines.map(line => (
-          <Line key={line.id} line={line} contextName={line.context === '' ? '' : nameOf(line.context)} />
+          <Line
+            key={line.id}
+            line={line}
+            contextName={line.context === '' ? '' : getContextName(line.context)}
+          />
         ))}
       </ol>
     </section>
@@ -174,10 +182,10 @@ const Line = memo(function Line({
         {timeFormat.format(line.time)}
       </time>
       <span className={styles.level}>
-        {meaning !== null && <MeaningMark meaning={meaning} />}
+        {meaning !== null && <StatusIcon meaning={meaning} />}
         {line.level}
       </span>
-      <span className={styles.words}>
+      <span className={styles.message}>
         <strong>{visibleText(line.message)}</strong>
         {contextName !== '' && <span className={styles.context}>{contextName}</span>}
         {line.fields !== '' && <span className={styles.fields}>{visibleText(line.fields)}</span>}
@@ -197,14 +205,14 @@ function NoLines({ hasLines }: { readonly hasLines: boolean }) {
   )
 }
 
-function LogPlace() {
+function LogFileFooter() {
   const { value } = useCall('diagnostics.info', {})
   return (
-    <p className={styles.foot}>
+    <p className={styles.footer}>
       {value !== null && (
         <>
           Log file: <code>{value.logFile}</code>{' '}
-          <Button look="quiet" onPress={() => void copyText(value.logFile, 'the log path')}>
+          <Button variant="quiet" onPress={() => void copyText(value.logFile, 'the log path')}>
             Copy path
           </Button>
         </>

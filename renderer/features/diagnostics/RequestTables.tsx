@@ -1,17 +1,17 @@
 import { type ReactNode, useState } from 'react'
-import { Age, Button, Checkbox, MeaningMark } from '#renderer/components/ui/index.ts'
+import { Age, Button, Checkbox, StatusIcon } from '#renderer/components/ui/index.ts'
 import type { OperationSummary, RequestTiming } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { bytesText } from '#shared/text/index.ts'
+import { formatBytes } from '#shared/text/index.ts'
 import styles from './Diagnostics.module.css'
-import { countText, millisText, outcomeOf } from './figures.ts'
+import { formatCount, formatMs, getRequestOutcome } from './figures.ts'
 
-const operationsAtFirst = 12
+const initialOperationCount = 12
 
 /** Shows latency percentiles by request type, slowest first. */
 export function Operations({ operations }: { readonly operations: readonly OperationSummary[] }) {
-  const [isWhole, setIsWhole] = useState(false)
-  const shown = isWhole ? operations : operations.slice(0, operationsAtFirst)
+  const [isExpanded, setIsExpanded] = useState(false)
+  const visible = isExpanded ? operations : operations.slice(0, initialOperationCount)
   if (operations.length === 0) return <p className="hint-text">No completed requests yet.</p>
   return (
     <>
@@ -19,26 +19,26 @@ export function Operations({ operations }: { readonly operations: readonly Opera
         label="Requests by type"
         columns={['Request', 'Count', 'Failed', 'p50', 'p95', 'Slowest', 'Bytes']}
       >
-        {shown.map(({ operation, count, failed, p50, p95, slowest, bytes }) => (
+        {visible.map(({ operation, count, failed, p50, p95, slowest, bytes }) => (
           <tr key={operation}>
             <th scope="row">{visibleText(operation)}</th>
-            <td>{countText(count)}</td>
+            <td>{formatCount(count)}</td>
             <td>
-              {failed > 0 && <MeaningMark meaning="bad" />} {countText(failed)}
+              {failed > 0 && <StatusIcon meaning="bad" />} {formatCount(failed)}
             </td>
-            <td>{millisText(p50)}</td>
-            <td>{millisText(p95)}</td>
-            <td>{millisText(slowest)}</td>
-            <td>{bytesText(bytes)}</td>
+            <td>{formatMs(p50)}</td>
+            <td>{formatMs(p95)}</td>
+            <td>{formatMs(slowest)}</td>
+            <td>{formatBytes(bytes)}</td>
           </tr>
         ))}
       </Table>
-      {shown.length < operations.length && (
+      {visible.length < operations.length && (
         <div>
           <Button
-            look="quiet"
-            onPress={() => setIsWhole(true)}
-          >{`Show all ${countText(operations.length)}`}</Button>
+            variant="quiet"
+            onPress={() => setIsExpanded(true)}
+          >{`Show all ${formatCount(operations.length)}`}</Button>
         </div>
       )}
     </>
@@ -67,28 +67,28 @@ export function Streams({ streams }: { readonly streams: readonly RequestTiming[
               </>
             )}
           </td>
-          <td>{bytesText(stream.bytes)}</td>
-          <td>{countText(stream.retries)}</td>
+          <td>{formatBytes(stream.bytes)}</td>
+          <td>{formatCount(stream.retries)}</td>
         </tr>
       ))}
     </Table>
   )
 }
 
-const shownAtFirst = 40
+const initialRequestCount = 40
 
 export function Requests({ requests }: { readonly requests: readonly RequestTiming[] }) {
   const [isFailedOnly, setIsFailedOnly] = useState(false)
-  const [isWhole, setIsWhole] = useState(false)
-  const isFailed = (request: RequestTiming) => outcomeOf(request).meaning === 'bad'
-  const fits = isFailedOnly ? requests.filter(isFailed) : requests
-  const shown = isWhole ? fits : fits.slice(0, shownAtFirst)
+  const [isExpanded, setIsExpanded] = useState(false)
+  const isFailed = (request: RequestTiming) => getRequestOutcome(request).meaning === 'bad'
+  const matching = isFailedOnly ? requests.filter(isFailed) : requests
+  const visible = isExpanded ? matching : matching.slice(0, initialRequestCount)
   return (
     <>
       <Checkbox isChecked={isFailedOnly} onChange={setIsFailedOnly}>
         Failed only
       </Checkbox>
-      {shown.length === 0 ? (
+      {visible.length === 0 ? (
         <p className="hint-text">No failed requests.</p>
       ) : (
         <Table
@@ -104,17 +104,17 @@ export function Requests({ requests }: { readonly requests: readonly RequestTimi
             'Time',
           ]}
         >
-          {shown.map(request => (
+          {visible.map(request => (
             <RequestLine key={request.id} request={request} />
           ))}
         </Table>
       )}
-      {shown.length < fits.length && (
+      {visible.length < matching.length && (
         <div>
           <Button
-            look="quiet"
-            onPress={() => setIsWhole(true)}
-          >{`Show all ${countText(fits.length)}`}</Button>
+            variant="quiet"
+            onPress={() => setIsExpanded(true)}
+          >{`Show all ${formatCount(matching.length)}`}</Button>
         </div>
       )}
     </>
@@ -122,8 +122,8 @@ export function Requests({ requests }: { readonly requests: readonly RequestTimi
 }
 
 function RequestLine({ request }: { readonly request: RequestTiming }) {
-  const { method, path, auditId, headMillis, totalMillis, bytes, retries, warnings, startedAt } = request
-  const { text, meaning } = outcomeOf(request)
+  const { method, path, auditId, headersMs, totalMs, bytes, retries, warnings, startedAt } = request
+  const { text, meaning } = getRequestOutcome(request)
   const title = `${path}${auditId === '' ? '' : `\nAudit ID: ${auditId}`}`
   return (
     <tr title={visibleText(title)}>
@@ -132,13 +132,13 @@ function RequestLine({ request }: { readonly request: RequestTiming }) {
         {auditId !== '' && <span className={styles.audit}>{visibleText(auditId)}</span>}
       </th>
       <td>
-        {meaning !== null && <MeaningMark meaning={meaning} />} {text}
+        {meaning !== null && <StatusIcon meaning={meaning} />} {text}
       </td>
-      <td>{headMillis === null ? '' : millisText(headMillis)}</td>
-      <td>{totalMillis === null ? 'pending' : millisText(totalMillis)}</td>
-      <td>{bytesText(bytes)}</td>
-      <td>{countText(retries)}</td>
-      <td>{countText(warnings)}</td>
+      <td>{headersMs === null ? '' : formatMs(headersMs)}</td>
+      <td>{totalMs === null ? 'pending' : formatMs(totalMs)}</td>
+      <td>{formatBytes(bytes)}</td>
+      <td>{formatCount(retries)}</td>
+      <td>{formatCount(warnings)}</td>
       <td>
         <Age since={startedAt} />
       </td>

@@ -1,31 +1,31 @@
 import { useState } from 'react'
 import { Banner, EmptyState, formatDuration, Section, Select } from '#renderer/components/ui/index.ts'
 import { useContextLabels, useStream } from '#renderer/platform/live/index.ts'
-import type { ContextTimings, ProcessFigures, Timings } from '#shared/ipc/index.ts'
-import { bytesText } from '#shared/text/index.ts'
+import type { ContextTimings, ProcessStats, Timings } from '#shared/ipc/index.ts'
+import { formatBytes } from '#shared/text/index.ts'
 import styles from './Diagnostics.module.css'
-import { countText, millisText } from './figures.ts'
+import { formatCount, formatMs } from './figures.ts'
 import { Operations, Requests, Streams } from './RequestTables.tsx'
 
 /** Shows process statistics and the request timings of a context. */
 export function RequestsTab({ isOpen }: { readonly isOpen: boolean }) {
-  const [chosen, setChosen] = useState<string | null>(null)
-  const list = useStream('diagnostics.timings', isOpen ? { context: chosen } : null)
-  const latest = useLatest(list.value)
+  const [selected, setSelected] = useState<string | null>(null)
+  const stream = useStream('diagnostics.timings', isOpen ? { context: selected } : null)
+  const latest = useLatest(stream.value)
   if (latest === null) return null
   const { contexts } = latest
-  const context = chosen ?? (contexts.findLast(({ isOpen }) => isOpen) ?? contexts.at(-1))?.context ?? null
+  const context = selected ?? (contexts.findLast(({ isOpen }) => isOpen) ?? contexts.at(-1))?.context ?? null
   // The first response lists the contexts. Select the most recent one to load its details.
-  if (chosen === null && context !== null) setChosen(context)
+  if (selected === null && context !== null) setSelected(context)
   return (
     <div className={styles.tab}>
-      {list.error !== null && <Banner meaning="bad">{list.error.message}</Banner>}
+      {stream.error !== null && <Banner meaning="bad">{stream.error.message}</Banner>}
       <div className={styles.scroll}>
-        <ProcessLine figures={latest.process} />
+        <ProcessSummary stats={latest.process} />
         {context === null ? (
           <EmptyState title="No requests yet" detail="Open a context to see its API requests." />
         ) : (
-          <Detail timings={latest} context={context} onChoose={setChosen} />
+          <Detail timings={latest} context={context} onSelect={setSelected} />
         )}
       </div>
     </div>
@@ -39,21 +39,21 @@ function useLatest(value: Timings | null): Timings | null {
   return value ?? latest
 }
 
-function ProcessLine({ figures }: { readonly figures: ProcessFigures }) {
-  const facts = [
-    ['Memory', bytesText(figures.residentBytes)],
-    ['Heap used', `${bytesText(figures.heapUsedBytes)} of ${bytesText(figures.heapTotalBytes)}`],
-    ['External memory', bytesText(figures.externalBytes)],
+function ProcessSummary({ stats }: { readonly stats: ProcessStats }) {
+  const items = [
+    ['Memory', formatBytes(stats.residentBytes)],
+    ['Heap used', `${formatBytes(stats.heapUsedBytes)} of ${formatBytes(stats.heapTotalBytes)}`],
+    ['External memory', formatBytes(stats.externalBytes)],
     [
       'Event loop delay',
-      `p50 ${millisText(figures.loopDelayP50)}, p99 ${millisText(figures.loopDelayP99)}, max ${millisText(figures.loopDelayMaximum)}`,
+      `p50 ${formatMs(stats.loopDelayP50)}, p99 ${formatMs(stats.loopDelayP99)}, max ${formatMs(stats.loopDelayMax)}`,
     ],
-    ['Open watches', countText(figures.openWatches)],
-    ['Uptime', formatDuration(figures.uptime * 1000)],
+    ['Open watches', formatCount(stats.openWatches)],
+    ['Uptime', formatDuration(stats.uptime * 1000)],
   ] as const
   return (
-    <dl className={styles.strip}>
-      {facts.map(([term, text]) => (
+    <dl className={styles.stats}>
+      {items.map(([term, text]) => (
         <div key={term}>
           <dt>{term}</dt>
           <dd>{text}</dd>
@@ -66,28 +66,28 @@ function ProcessLine({ figures }: { readonly figures: ProcessFigures }) {
 interface DetailProps {
   readonly timings: Timings
   readonly context: string
-  readonly onChoose: (context: string) => void
+  readonly onSelect: (context: string) => void
 }
 
-function Detail({ timings, context, onChoose }: DetailProps) {
-  const nameOf = useContextLabels()
+function Detail({ timings, context, onSelect }: DetailProps) {
+  const getContextName = useContextLabels()
   const { detail } = timings
-  const options = timings.contexts.map(each => ({
-    id: each.context,
-    label: `${nameOf(each.context)}${each.isOpen ? '' : ', closed'}`,
+  const options = timings.contexts.map(entry => ({
+    id: entry.context,
+    label: `${getContextName(entry.context)}${entry.isOpen ? '' : ', closed'}`,
   }))
   return (
     <>
-      <div className={styles.choice}>
-        <Select label="Context" options={options} value={context} onChange={onChoose} />
-        {detail !== null && <span className="hint-text">{totalsInWords(detail)}</span>}
+      <div className={styles.contextPicker}>
+        <Select label="Context" options={options} value={context} onChange={onSelect} />
+        {detail !== null && <span className="hint-text">{formatTotals(detail)}</span>}
       </div>
       {detail !== null && detail.context === context && (
         <>
-          <Section title="By request type" aside={`last ${countText(detail.requests.length)} requests`}>
+          <Section title="By request type" aside={`last ${formatCount(detail.requests.length)} requests`}>
             <Operations operations={detail.operations} />
           </Section>
-          <Section title="Open streams" aside={countText(detail.streams.length)}>
+          <Section title="Open streams" aside={formatCount(detail.streams.length)}>
             <Streams streams={detail.streams} />
           </Section>
           <Section title="Recent requests">
@@ -99,7 +99,7 @@ function Detail({ timings, context, onChoose }: DetailProps) {
   )
 }
 
-function totalsInWords({ total, failed }: ContextTimings): string {
-  const requests = `${countText(total)} ${total === 1 ? 'request' : 'requests'}`
-  return `${requests}, ${failed === 0 ? 'none failed' : `${countText(failed)} failed`}`
+function formatTotals({ total, failed }: ContextTimings): string {
+  const requests = `${formatCount(total)} ${total === 1 ? 'request' : 'requests'}`
+  return `${requests}, ${failed === 0 ? 'none failed' : `${formatCount(failed)} failed`}`
 }

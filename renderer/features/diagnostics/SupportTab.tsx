@@ -13,7 +13,7 @@ import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
 import type { BundlePreview } from '#shared/ipc/index.ts'
-import { bytesText } from '#shared/text/index.ts'
+import { formatBytes } from '#shared/text/index.ts'
 import styles from './Diagnostics.module.css'
 
 /** Previews and saves a support bundle. */
@@ -26,7 +26,7 @@ export function SupportTab() {
         meaning="bad"
         title="Cannot create the support bundle"
         detail={prepared.error.message}
-        actions={<Button onPress={prepared.again}>Retry</Button>}
+        actions={<Button onPress={prepared.refetch}>Retry</Button>}
       />
     )
   }
@@ -44,7 +44,7 @@ export function SupportTab() {
       </div>
       {value !== null && value.hidesNames === hidesNames && (
         <>
-          <Writing key={`write ${value.id}`} preview={value} again={prepared.again} />
+          <SaveForm key={`write ${value.id}`} preview={value} onRefresh={prepared.refetch} />
           <Contents key={value.id} preview={value} />
         </>
       )}
@@ -56,7 +56,13 @@ type Outcome =
   | { readonly type: 'written'; readonly path: string }
   | { readonly type: 'failed'; readonly message: string }
 
-function Writing({ preview, again }: { readonly preview: BundlePreview; readonly again: () => void }) {
+function SaveForm({
+  preview,
+  onRefresh,
+}: {
+  readonly preview: BundlePreview
+  readonly onRefresh: () => void
+}) {
   const [folder, setFolder] = useState(preview.folder)
   const [isWriting, setIsWriting] = useState(false)
   const [outcome, setOutcome] = useState<Outcome | null>(null)
@@ -73,7 +79,7 @@ function Writing({ preview, again }: { readonly preview: BundlePreview; readonly
   }
   return (
     <>
-      <div className={styles.writing}>
+      <div className={styles.saveForm}>
         <div className={styles.folder}>
           <TextField
             label="Folder"
@@ -84,18 +90,18 @@ function Writing({ preview, again }: { readonly preview: BundlePreview; readonly
             description={`File name: ${preview.fileName}`}
           />
         </div>
-        {isDesktop() && <Button onPress={() => void choose(setFolder)}>Choose…</Button>}
-        <Button look="primary" isDisabled={isWriting || folder.trim() === ''} onPress={() => void write()}>
+        {isDesktop() && <Button onPress={() => void pickFolder(setFolder)}>Choose…</Button>}
+        <Button variant="primary" isDisabled={isWriting || folder.trim() === ''} onPress={() => void write()}>
           Save bundle
         </Button>
-        <Button onPress={again}>Refresh</Button>
+        <Button onPress={onRefresh}>Refresh</Button>
       </div>
       {outcome?.type === 'failed' && <Banner meaning="bad">{outcome.message}</Banner>}
       {outcome?.type === 'written' && (
         <Banner
           meaning="good"
           actions={
-            <Button look="quiet" onPress={() => void copyText(outcome.path, 'the bundle path')}>
+            <Button variant="quiet" onPress={() => void copyText(outcome.path, 'the bundle path')}>
               Copy path
             </Button>
           }
@@ -107,36 +113,36 @@ function Writing({ preview, again }: { readonly preview: BundlePreview; readonly
   )
 }
 
-async function choose(set: (folder: string) => void): Promise<void> {
+async function pickFolder(onPick: (folder: string) => void): Promise<void> {
   try {
-    const paths = await engine.call('host.pickPaths', { title: 'Save support bundle', what: 'folder' })
+    const paths = await engine.call('host.pickPaths', { title: 'Save support bundle', mode: 'folder' })
     const [first] = paths ?? []
-    if (first !== undefined) set(first)
+    if (first !== undefined) onPick(first)
   } catch (error) {
     announceError(error)
   }
 }
 
 function Contents({ preview }: { readonly preview: BundlePreview }) {
-  const [chosen, setChosen] = useState(preview.files[0]?.name ?? '')
-  const file = preview.files.find(({ name }) => name === chosen)
-  const text = useCall('diagnostics.bundleFile', { id: preview.id, name: chosen })
+  const [selected, setSelected] = useState(preview.files[0]?.name ?? '')
+  const file = preview.files.find(({ name }) => name === selected)
+  const text = useCall('diagnostics.bundleFile', { id: preview.id, name: selected })
   return (
     <div className={styles.contents}>
       <ul className={styles.files} aria-label="Bundle files">
-        {preview.files.map(({ name, what, bytes }) => (
+        {preview.files.map(({ name, description, bytes }) => (
           <li key={name}>
             <button
               type="button"
               className={styles.file}
-              aria-pressed={name === chosen}
-              onClick={() => setChosen(name)}
+              aria-pressed={name === selected}
+              onClick={() => setSelected(name)}
             >
               <span className={styles.fileName}>
                 <code>{name}</code>
-                <span className="hint-text">{bytesText(bytes)}</span>
+                <span className="hint-text">{formatBytes(bytes)}</span>
               </span>
-              <span className="hint-text">{what}</span>
+              <span className="hint-text">{description}</span>
             </button>
           </li>
         ))}
@@ -155,18 +161,20 @@ function Contents({ preview }: { readonly preview: BundlePreview }) {
 }
 
 /** Long text is slow to lay out, so the rest is rendered on demand. */
-const drawnAtFirst = 60_000
+const initialPreviewLength = 60_000
 
 function PreviewText({ text }: { readonly text: string }) {
-  const [isWhole, setIsWhole] = useState(false)
-  const isCut = !isWhole && text.length > drawnAtFirst
+  const [isExpanded, setIsExpanded] = useState(false)
+  const isTruncated = !isExpanded && text.length > initialPreviewLength
   return (
     <>
-      <pre>{isCut ? text.slice(0, drawnAtFirst) : text === '' ? 'This file is empty.' : text}</pre>
-      {isCut && (
+      <pre>
+        {isTruncated ? text.slice(0, initialPreviewLength) : text === '' ? 'This file is empty.' : text}
+      </pre>
+      {isTruncated && (
         <Button
-          onPress={() => setIsWhole(true)}
-        >{`Show ${bytesText(text.length - drawnAtFirst)} more`}</Button>
+          onPress={() => setIsExpanded(true)}
+        >{`Show ${formatBytes(text.length - initialPreviewLength)} more`}</Button>
       )}
     </>
   )

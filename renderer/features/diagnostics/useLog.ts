@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import { joined, type KnownLog, nothingKnown } from './logLines.ts'
+import { appendFrame, emptyLog, type LogState } from './logLines.ts'
 
 /** Streams the application log. Frames are incremental, so none may be skipped. */
-export function useLog(isOpen: boolean): KnownLog & { readonly error: AppErrorBody | null } {
-  const [known, setKnown] = useState(nothingKnown)
+export function useLog(isOpen: boolean): LogState & { readonly error: AppErrorBody | null } {
+  const [log, setLog] = useState(emptyLog)
   const [error, setError] = useState<AppErrorBody | null>(null)
   useEffect(() => {
     if (!isOpen) return
@@ -15,13 +15,13 @@ export function useLog(isOpen: boolean): KnownLog & { readonly error: AppErrorBo
       {
         value: frame => {
           setError(null)
-          setKnown(last => joined(last, frame))
+          setLog(previous => appendFrame(previous, frame))
         },
         end: failure => setError(failure ?? null),
-        reopened: () => setKnown(nothingKnown),
+        reopened: () => setLog(emptyLog),
       },
     )
     return () => stream.close()
   }, [isOpen])
-  return { ...known, error }
+  return { ...log, error }
 }

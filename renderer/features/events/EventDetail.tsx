@@ -1,5 +1,5 @@
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
-import { Age, Chip, DefinitionList, momentText } from '#renderer/components/ui/index.ts'
+import { Age, Chip, DefinitionList, formatTimestamp } from '#renderer/components/ui/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { EventGroup } from '#shared/ipc/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
@@ -15,7 +15,7 @@ export function EventDetail({ context, group }: EventDetailProps) {
   const { type, reason, kind, namespace, name, subject, message, source, events, count, first, last } = group
   return (
     <aside className={styles.detail} aria-label="Event details">
-      <div className={styles.head}>
+      <div className={styles.header}>
         <h2 className={styles.reason}>{visibleText(reason)}</h2>
         <Chip meaning={type === 'Warning' ? 'warning' : type === 'Normal' ? undefined : 'unknown'}>
           {type}
@@ -38,8 +38,8 @@ export function EventDetail({ context, group }: EventDetailProps) {
               ),
           },
           ...(namespace === '' ? [] : [{ term: 'Namespace', description: visibleText(namespace) }]),
-          { term: 'Last seen', description: <Moment at={last} /> },
-          { term: 'First seen', description: <Moment at={first} /> },
+          { term: 'Last seen', description: <Timestamp time={last} /> },
+          { term: 'First seen', description: <Timestamp time={first} /> },
           { term: 'Count', description: count.toLocaleString() },
           ...(events > 1
             ? [{ term: 'Events', description: `${events.toLocaleString()} similar events` }]
@@ -51,10 +51,10 @@ export function EventDetail({ context, group }: EventDetailProps) {
   )
 }
 
-function Moment({ at }: { readonly at: number }) {
+function Timestamp({ time }: { readonly time: number }) {
   return (
     <span>
-      <Age since={at} /> ago, {momentText(at)}
+      <Age since={time} /> ago, {formatTimestamp(time)}
     </span>
   )
 }

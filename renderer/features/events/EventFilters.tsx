@@ -8,14 +8,14 @@ export const noFilter: EventFilter = { types: [], reasons: [], kinds: [], namesp
 export interface EventFiltersProps {
   readonly events: EventGroups
   readonly filter: EventFilter
-  readonly onFilter: (filter: EventFilter) => void
+  readonly onFilterChange: (filter: EventFilter) => void
 }
 
 /** Filters events by type, reason, kind, namespace and text. */
-export function EventFilters({ events, filter, onFilter }: EventFiltersProps) {
-  const warnings = events.types.find(({ value }) => value === 'Warning')?.groups ?? 0
-  const isWarnings = filter.types.length === 1 && filter.types[0] === 'Warning'
-  const choices = [
+export function EventFilters({ events, filter, onFilterChange }: EventFiltersProps) {
+  const warningCount = events.types.find(({ value }) => value === 'Warning')?.groups ?? 0
+  const isWarningsOnly = filter.types.length === 1 && filter.types[0] === 'Warning'
+  const facetFields = [
     ['Type', 'types'],
     ['Reason', 'reasons'],
     ['Kind', 'kinds'],
@@ -24,36 +24,36 @@ export function EventFilters({ events, filter, onFilter }: EventFiltersProps) {
   return (
     <div className={styles.toolbar} role="toolbar" aria-label="Events toolbar">
       <Button
-        isPressed={isWarnings}
-        onPress={() => onFilter({ ...filter, types: isWarnings ? [] : ['Warning'] })}
+        isPressed={isWarningsOnly}
+        onPress={() => onFilterChange({ ...filter, types: isWarningsOnly ? [] : ['Warning'] })}
       >
-        {`Warnings ${warnings.toLocaleString()}`}
+        {`Warnings ${warningCount.toLocaleString()}`}
       </Button>
-      {choices.map(([label, field]) => (
+      {facetFields.map(([label, field]) => (
         <MultiSelect
           key={field}
           label={label}
-          noneText="all"
-          options={optionsOf(events[field])}
+          placeholder="all"
+          options={toOptions(events[field])}
           selected={filter[field]}
-          onChange={ids => onFilter({ ...filter, [field]: [...ids] })}
+          onChange={ids => onFilterChange({ ...filter, [field]: [...ids] })}
         />
       ))}
       <div className={styles.filter}>
         <FilterField
           label="Filter events"
           value={filter.text}
-          onChange={text => onFilter({ ...filter, text: text.slice(0, 500) })}
+          onChange={text => onFilterChange({ ...filter, text: text.slice(0, 500) })}
         />
       </div>
-      <p className={styles.quiet} role="status">
+      <p className={styles.muted} role="status">
         {`Showing ${events.matching.toLocaleString()} of ${events.total.toLocaleString()} rows (grouped from ${events.events.toLocaleString()} events)`}
       </p>
     </div>
   )
 }
 
-function optionsOf(facets: readonly EventFacet[]) {
+function toOptions(facets: readonly EventFacet[]) {
   return facets
     .filter(({ value }) => value !== '')
     .map(({ value, groups }) => ({ id: value, label: `${visibleText(value)} · ${groups.toLocaleString()}` }))

@@ -1,11 +1,11 @@
 import { useMemo, useState } from 'react'
 import { column, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
-import { Banner, Chip, EmptyState, SplitPane, useIsWider, useLater } from '#renderer/components/ui/index.ts'
+import { Banner, Chip, EmptyState, SplitPane, useDelay, useMinWidth } from '#renderer/components/ui/index.ts'
 import { SourceNotes } from '#renderer/components/view/SourceNotes.tsx'
 import styles from '#renderer/components/view/SourceView.module.css'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
-import { isNotInDump } from '#shared/errors/index.ts'
+import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { EventFilter, EventGroup, EventGroups } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { EventDetail } from './EventDetail.tsx'
@@ -27,22 +27,22 @@ const columns = [
 const narrowColumns = columns.slice(0, 5)
 const newestFirst = { column: 'Last seen', descending: false }
 /** The minimum window width, in pixels, at which the details fit beside the list. */
-const roomy = 1150
+const wideLayoutWidth = 1150
 
 /** A live list of cluster events, with similar events grouped into one row. */
 export function EventsView({ context }: { readonly context: ContextId }) {
   const [filter, setFilter] = useState<EventFilter>(noFilter)
   const { value, error } = useEventGroups(context, filter)
-  const isPatient = useLater(200)
+  const showLoading = useDelay(200)
   if (value === null) {
     if (error !== null)
       return <EmptyState meaning="bad" title="Could not load events" detail={error.message} />
-    return isPatient ? <EmptyState title="Loading events…" /> : null
+    return showLoading ? <EmptyState title="Loading events…" /> : null
   }
   return (
     <>
       {error !== null && <Banner meaning="bad">{error.message} This data may be out of date.</Banner>}
-      <Page context={context} events={value} filter={filter} onFilter={setFilter} />
+      <Page context={context} events={value} filter={filter} onFilterChange={setFilter} />
     </>
   )
 }
@@ -51,25 +51,25 @@ interface PageProps {
   readonly context: ContextId
   readonly events: EventGroups
   readonly filter: EventFilter
-  readonly onFilter: (filter: EventFilter) => void
+  readonly onFilterChange: (filter: EventFilter) => void
 }
 
-function Page({ context, events, filter, onFilter }: PageProps) {
+function Page({ context, events, filter, onFilterChange }: PageProps) {
   const name = useContextEntry(context)?.label ?? context
   const [active, setActive] = useState<string | null>(null)
-  const isRoomy = useIsWider(roomy)
+  const isWide = useMinWidth(wideLayoutWidth)
   const group = events.groups.find(({ id }) => id === active) ?? null
   const detail = group === null ? null : <EventDetail context={context} group={group} />
   return (
     <div className={styles.view}>
       <h1 className="visually-hidden">{`Events of ${name}`}</h1>
-      <EventFilters events={events} filter={filter} onFilter={onFilter} />
+      <EventFilters events={events} filter={filter} onFilterChange={onFilterChange} />
       <EventNotes events={events} />
       <SplitPane
-        direction={isRoomy ? 'columns' : 'rows'}
+        direction={isWide ? 'columns' : 'rows'}
         label="Resize details pane"
-        share={isRoomy ? 26 : 30}
-        first={<EventTable context={context} events={events} onActive={setActive} />}
+        initialPercent={isWide ? 26 : 30}
+        first={<EventTable context={context} events={events} onActiveChange={setActive} />}
         second={detail}
       />
     </div>
@@ -77,12 +77,12 @@ function Page({ context, events, filter, onFilter }: PageProps) {
 }
 
 function EventNotes({ events: { source, groups, matching, omitted } }: Pick<PageProps, 'events'>) {
-  const isCut = matching > groups.length
-  if (source.state === 'live' && source.error === null && !isCut && omitted === 0) return null
+  const isTruncated = matching > groups.length
+  if (source.state === 'live' && source.error === null && !isTruncated && omitted === 0) return null
   return (
     <div className={styles.notes}>
       <SourceNotes sources={[source]} />
-      {isCut && (
+      {isTruncated && (
         <p className={styles.note}>
           {`Showing the newest ${groups.length.toLocaleString()} of ${matching.toLocaleString()} rows. Use a filter to find the others.`}
         </p>
@@ -98,42 +98,42 @@ function EventNotes({ events: { source, groups, matching, omitted } }: Pick<Page
 }
 
 interface EventTableProps extends Pick<PageProps, 'context' | 'events'> {
-  readonly onActive: (id: string | null) => void
+  readonly onActiveChange: (id: string | null) => void
 }
 
-function EventTable({ context, events, onActive }: EventTableProps) {
-  const rows = useMemo(() => events.groups.map(rowOf), [events.groups])
-  const isRoomy = useIsWider(1400)
+function EventTable({ context, events, onActiveChange }: EventTableProps) {
+  const rows = useMemo(() => events.groups.map(toRow), [events.groups])
+  const isWide = useMinWidth(1400)
   const open = ({ key }: LocalRow) => {
     const subject = events.groups.find(({ id }) => id === key)?.subject ?? null
     if (subject !== null) navigate(addressOf.object(context, subject, 'events'))
   }
-  if (rows.length === 0) return <EmptyState {...emptyOf(events)} />
+  if (rows.length === 0) return <EmptyState {...getEmptyState(events)} />
   return (
     <LocalTable
       label="Events"
       context={context}
-      columns={isRoomy ? columns : narrowColumns}
+      columns={isWide ? columns : narrowColumns}
       rows={rows}
-      firstSort={newestFirst}
+      initialSort={newestFirst}
       onOpen={open}
-      onActive={row => onActive(row?.key ?? null)}
+      onActiveChange={row => onActiveChange(row?.key ?? null)}
     />
   )
 }
 
-function rowOf(group: EventGroup): LocalRow {
+function toRow(group: EventGroup): LocalRow {
   const { id, last, type, count, reason, namespace, kind, name, message, first } = group
   return {
     key: id,
     namespace,
     name,
     cells: [last, type, reason, name, message, count, kind, namespace, first],
-    figures: {},
+    metrics: {},
   }
 }
 
-function emptyOf({ source, total }: EventGroups) {
+function getEmptyState({ source, total }: EventGroups) {
   if (total > 0) return { title: 'No events match the filter', detail: 'Change or clear the filter.' }
   switch (source.state) {
     case 'loading':
@@ -141,7 +141,7 @@ function emptyOf({ source, total }: EventGroups) {
     case 'unreadable':
       return {
         meaning: 'unknown' as const,
-        title: isNotInDump(source.error) ? 'The snapshot contains no events' : 'Could not list events',
+        title: isNotInSnapshot(source.error) ? 'The snapshot contains no events' : 'Could not list events',
         detail: source.error?.message,
       }
     case 'notServed':

@@ -1,29 +1,29 @@
 import { useEffect, useRef, useState } from 'react'
-import { useIsLooked } from '#renderer/components/charts/useLooked.ts'
+import { useIsRecentlyVisible } from '#renderer/components/charts/useLooked.ts'
 import { engine, type OpenedStream } from '#renderer/platform/bridge/index.ts'
 import { useIsViewActive } from '#renderer/platform/live/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { EventFilter, EventGroups } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-interface Groups {
+interface EventGroupsState {
   readonly value: EventGroups | null
   readonly error: AppErrorBody | null
 }
 
 /** Streams the event groups that match a filter. Filter changes update the open stream. */
-export function useEventGroups(context: ContextId, filter: EventFilter): Groups {
-  const [state, setState] = useState<Groups & { readonly context: ContextId }>({
+export function useEventGroups(context: ContextId, filter: EventFilter): EventGroupsState {
+  const [state, setState] = useState<EventGroupsState & { readonly context: ContextId }>({
     context,
     value: null,
     error: null,
   })
-  const opened = useRef<OpenedStream<EventFilter> | null>(null)
+  const streamRef = useRef<OpenedStream<EventFilter> | null>(null)
   const latest = useRef(filter)
-  const isLooked = useIsLooked()
+  const isVisible = useIsRecentlyVisible()
   const isActive = useIsViewActive()
   useEffect(() => {
-    if (!isLooked) return
+    if (!isVisible) return
     const stream = engine.openStream(
       'events.groups',
       { context, filter: latest.current },
@@ -31,22 +31,22 @@ export function useEventGroups(context: ContextId, filter: EventFilter): Groups 
         value: (value, isOutdated) => {
           if (!isOutdated) setState({ context, value, error: null })
         },
-        end: error => setState(last => ({ ...last, error: error ?? null })),
+        end: error => setState(previous => ({ ...previous, error: error ?? null })),
       },
     )
-    opened.current = stream
+    streamRef.current = stream
     return () => {
-      opened.current = null
+      streamRef.current = null
       stream.close()
     }
-  }, [context, isLooked])
-  useEffect(() => opened.current?.setBackground(!isActive))
-  const text = JSON.stringify(filter)
+  }, [context, isVisible])
+  useEffect(() => streamRef.current?.setBackground(!isActive))
+  const filterKey = JSON.stringify(filter)
   // biome-ignore lint/correctness/useExhaustiveDependencies: filterKey compares the filter by value
   useEffect(() => {
-    if (JSON.stringify(latest.current) === text) return
+    if (JSON.stringify(latest.current) === filterKey) return
     latest.current = filter
-    opened.current?.update(filter)
-  }, [text])
+    streamRef.current?.update(filter)
+  }, [filterKey])
   return state.context === context ? state : { value: null, error: null }
 }

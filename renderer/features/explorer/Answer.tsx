@@ -10,42 +10,48 @@ import {
   Tabs,
 } from '#renderer/components/ui/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
-import type { ApiAnswer, ApiOperation } from '#shared/ipc/index.ts'
-import { bytesText } from '#shared/text/index.ts'
-import { Headers, Refused, StatusChip } from './AnswerParts.tsx'
-import { drawn, jsonOf, tableOf, yamlOf } from './answerText.ts'
-import { ChannelAnswer } from './ChannelAnswer.tsx'
+import type { ApiCallResponse, ApiOperation } from '#shared/ipc/index.ts'
+import { formatBytes } from '#shared/text/index.ts'
+import { Headers, RequestError, StatusChip } from './AnswerParts.tsx'
+import { jsonToYaml, parseTable, prettyPrintJson, truncateForDisplay } from './answerText.ts'
+import { ChannelResponse } from './ChannelAnswer.tsx'
 import styles from './Explorer.module.css'
-import { FollowAnswer } from './FollowAnswer.tsx'
-import type { Sending } from './useSending.ts'
+import { StreamResponse } from './FollowAnswer.tsx'
+import type { RequestSender } from './useSending.ts'
 
 /** Shows the server's response, or the state of the pending request. */
-export function Answer({
+export function ResponsePane({
   operation,
-  sending,
+  sender,
 }: {
   readonly operation: ApiOperation
-  readonly sending: Sending
+  readonly sender: RequestSender
 }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
-    <div className={styles.answer} tabIndex={0}>
-      <Content operation={operation} sending={sending} />
+    <div className={styles.response} tabIndex={0}>
+      <Content operation={operation} sender={sender} />
     </div>
   )
 }
 
-function Content({ operation, sending }: { readonly operation: ApiOperation; readonly sending: Sending }) {
-  const { received } = sending
-  switch (received.type) {
+function Content({
+  operation,
+  sender,
+}: {
+  readonly operation: ApiOperation
+  readonly sender: RequestSender
+}) {
+  const { state } = sender
+  switch (state.type) {
     case 'nothing':
       return (
         <EmptyState title="No response yet" detail="Send the request to see its status, headers and body." />
       )
     case 'waiting':
-      return <EmptyState title={received.route === 'plan' ? 'Preparing review…' : 'Waiting for response…'} />
+      return <EmptyState title={state.route === 'plan' ? 'Preparing review…' : 'Waiting for response…'} />
     case 'failed':
-      return <Refused error={received.error} />
+      return <RequestError error={state.error} />
     case 'planned':
       return (
         <EmptyState
@@ -54,38 +60,38 @@ function Content({ operation, sending }: { readonly operation: ApiOperation; rea
         />
       )
     case 'answer':
-      return <ReadAnswer answer={received.answer} />
+      return <HttpResponse response={state.response} />
     case 'stream':
-      return <FollowAnswer operation={operation} frame={received.frame} entries={received.entries} />
+      return <StreamResponse operation={operation} frame={state.frame} entries={state.entries} />
     case 'channel':
-      return <ChannelAnswer frame={received.frame} messages={received.messages} input={received.input} />
+      return <ChannelResponse frame={state.frame} messages={state.messages} onInput={state.input} />
     default:
-      return assertNever(received)
+      return assertNever(state)
   }
 }
 
-function ReadAnswer({ answer }: { readonly answer: ApiAnswer }) {
+function HttpResponse({ response }: { readonly response: ApiCallResponse }) {
   return (
     <Section
       title="Response"
-      aside={<StatusChip status={answer.status} reason={answer.error?.reason} />}
+      aside={<StatusChip status={response.status} reason={response.error?.reason} />}
       actions={
-        answer.body === '' ? undefined : (
-          <Button look="quiet" onPress={() => void copyText(answer.body, 'the response body')}>
+        response.body === '' ? undefined : (
+          <Button variant="quiet" onPress={() => void copyText(response.body, 'the response body')}>
             Copy body
           </Button>
         )
       }
     >
-      <Facts answer={answer} />
-      {answer.error !== undefined && <Refused error={answer.error} />}
-      {answer.error === undefined && <Body answer={answer} />}
+      <ResponseDetails response={response} />
+      {response.error !== undefined && <RequestError error={response.error} />}
+      {response.error === undefined && <Body response={response} />}
     </Section>
   )
 }
 
-function Facts({ answer }: { readonly answer: ApiAnswer }) {
-  const { warnings, auditId, headers, headMillis, millis, bytes, contentType } = answer
+function ResponseDetails({ response }: { readonly response: ApiCallResponse }) {
+  const { warnings, auditId, headers, headersMs, totalMs, bytes, contentType } = response
   return (
     <>
       {warnings.map(warning => (
@@ -97,13 +103,13 @@ function Facts({ answer }: { readonly answer: ApiAnswer }) {
         items={[
           {
             term: 'Time',
-            description: `${Math.round(millis)} ms (headers in ${Math.round(headMillis)} ms)`,
+            description: `${Math.round(totalMs)} ms (headers in ${Math.round(headersMs)} ms)`,
           },
-          ...(answer.error === undefined
+          ...(response.error === undefined
             ? [
                 {
                   term: 'Size',
-                  description: `${bytesText(bytes)}${contentType === '' ? '' : `, ${contentType}`}`,
+                  description: `${formatBytes(bytes)}${contentType === '' ? '' : `, ${contentType}`}`,
                 },
               ]
             : []),
@@ -118,37 +124,37 @@ function Facts({ answer }: { readonly answer: ApiAnswer }) {
   )
 }
 
-function Body({ answer }: { readonly answer: ApiAnswer }) {
-  const [form, setForm] = useState('')
-  const table = useMemo(() => (answer.form === 'json' ? tableOf(answer.body) : null), [answer])
-  const text = useMemo(() => bodyText(answer, form), [answer, form])
-  const forms = [
+function Body({ response }: { readonly response: ApiCallResponse }) {
+  const [format, setFormat] = useState('')
+  const table = useMemo(() => (response.format === 'json' ? parseTable(response.body) : null), [response])
+  const text = useMemo(() => bodyText(response, format), [response, format])
+  const formats = [
     ...(table === null ? [] : [{ id: 'table', title: 'Table' }]),
-    ...(answer.form === 'json'
+    ...(response.format === 'json'
       ? [
           { id: 'yaml', title: 'YAML' },
           { id: 'json', title: 'JSON' },
         ]
       : []),
   ]
-  const selected = form || (forms[0]?.id ?? '')
-  const { text: shown, isCut } = drawn(text)
+  const selected = format || (formats[0]?.id ?? '')
+  const { text: preview, isTruncated } = truncateForDisplay(text)
   const notes = [
-    answer.isMasked && answer.body === ''
+    response.isMasked && response.body === ''
       ? 'The body is hidden because Secret values cannot be masked in this format.'
       : '',
-    answer.isMasked && answer.body !== '' ? 'Secret values are masked.' : '',
-    answer.isCut ? 'The response was truncated at 8 MB.' : '',
-    isCut ? 'Only the start of the response body is shown. Select “Copy body” to get the rest.' : '',
-    answer.form === 'binary' ? 'The start of the binary response is shown in hexadecimal.' : '',
+    response.isMasked && response.body !== '' ? 'Secret values are masked.' : '',
+    response.isTruncated ? 'The response was truncated at 8 MB.' : '',
+    isTruncated ? 'Only the start of the response body is shown. Select “Copy body” to get the rest.' : '',
+    response.format === 'binary' ? 'The start of the binary response is shown in hexadecimal.' : '',
   ].filter(note => note !== '')
   const content =
     selected === 'table' && table !== null ? (
-      <TableText table={table} />
-    ) : shown === '' ? (
+      <ResponseTable table={table} />
+    ) : preview === '' ? (
       <p className={styles.faint}>The body is empty.</p>
     ) : (
-      <CodeBlock label="Response body">{shown}</CodeBlock>
+      <CodeBlock label="Response body">{preview}</CodeBlock>
     )
   return (
     <>
@@ -157,10 +163,10 @@ function Body({ answer }: { readonly answer: ApiAnswer }) {
           {note}
         </p>
       ))}
-      {forms.length === 0 ? (
+      {formats.length === 0 ? (
         content
       ) : (
-        <Tabs label="Body format" items={forms} selected={selected} onSelect={setForm}>
+        <Tabs label="Body format" items={formats} selected={selected} onSelect={setFormat}>
           <div className={styles.body}>{content}</div>
         </Tabs>
       )}
@@ -168,17 +174,17 @@ function Body({ answer }: { readonly answer: ApiAnswer }) {
   )
 }
 
-function bodyText(answer: ApiAnswer, form: string): string {
-  if (answer.form !== 'json') return answer.body
-  return form === 'json' ? jsonOf(answer.body) : (yamlOf(answer.body) ?? answer.body)
+function bodyText(response: ApiCallResponse, format: string): string {
+  if (response.format !== 'json') return response.body
+  return format === 'json' ? prettyPrintJson(response.body) : (jsonToYaml(response.body) ?? response.body)
 }
 
-const mostRows = 500
+const maxRows = 500
 
-function TableText({ table }: { readonly table: NonNullable<ReturnType<typeof tableOf>> }) {
+function ResponseTable({ table }: { readonly table: NonNullable<ReturnType<typeof parseTable>> }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
-    <section className={styles.tablePlace} aria-label="Response table" tabIndex={0}>
+    <section className={styles.tableContainer} aria-label="Response table" tabIndex={0}>
       <table className={styles.table}>
         <thead>
           <tr>
@@ -190,7 +196,7 @@ function TableText({ table }: { readonly table: NonNullable<ReturnType<typeof ta
           </tr>
         </thead>
         <tbody>
-          {table.rows.slice(0, mostRows).map((cells, row) => (
+          {table.rows.slice(0, maxRows).map((cells, row) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: the rows of a response are never reordered
             <tr key={row}>
               {cells.map((cell, column) => (
@@ -201,10 +207,10 @@ function TableText({ table }: { readonly table: NonNullable<ReturnType<typeof ta
           ))}
         </tbody>
       </table>
-      {table.rows.length > mostRows && (
+      {table.rows.length > maxRows && (
         <p
           className={styles.faint}
-        >{`${table.rows.length - mostRows} more rows. See the YAML or JSON tab.`}</p>
+        >{`${table.rows.length - maxRows} more rows. See the YAML or JSON tab.`}</p>
       )}
     </section>
   )

@@ -1,11 +1,11 @@
 import { Chip, CodeBlock, EmptyState } from '#renderer/components/ui/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { ApiAnswer } from '#shared/ipc/index.ts'
-import { counted } from '#shared/text/index.ts'
+import type { ApiCallResponse } from '#shared/ipc/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from './Explorer.module.css'
 
 /** Shows a connection error or an error response. */
-export function Refused({ error }: { readonly error: AppErrorBody }) {
+export function RequestError({ error }: { readonly error: AppErrorBody }) {
   return <EmptyState meaning="bad" title="Request failed" detail={error.message} causes={error.causes} />
 }
 
@@ -26,11 +26,11 @@ export function StatusChip({
 }
 
 /** Lists response headers, collapsed by default. */
-export function Headers({ headers }: { readonly headers: ApiAnswer['headers'] }) {
+export function Headers({ headers }: { readonly headers: ApiCallResponse['headers'] }) {
   if (headers.length === 0) return null
   return (
     <details className={styles.headers}>
-      <summary>{counted(headers.length, 'header')}</summary>
+      <summary>{pluralize(headers.length, 'header')}</summary>
       <CodeBlock label="Headers">{headers.map(([name, value]) => `${name}: ${value}`).join('\n')}</CodeBlock>
     </details>
   )

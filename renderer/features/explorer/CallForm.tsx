@@ -3,7 +3,7 @@ import { announceError, Button, Section, Select } from '#renderer/components/ui/
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { ApiOperation, ApiParameter } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from './Explorer.module.css'
 import { ParameterField } from './ParameterField.tsx'
 import { RequestText } from './RequestText.tsx'
@@ -21,13 +21,13 @@ interface CallFormProps {
 
 /** The form for an operation's path parameters, query parameters, response format and body. */
 export function CallForm({ context, operation, draft }: CallFormProps) {
-  const inPath = operation.parameters.filter(parameter => parameter.in === 'path')
-  const inQuery = operation.parameters.filter(parameter => parameter.in === 'query')
+  const pathParams = operation.parameters.filter(parameter => parameter.in === 'path')
+  const queryParams = operation.parameters.filter(parameter => parameter.in === 'query')
   return (
     <>
-      {inPath.length > 0 && (
+      {pathParams.length > 0 && (
         <Section title="Path">
-          <Parameters parameters={inPath} draft={draft} />
+          <Parameters parameters={pathParams} draft={draft} />
         </Section>
       )}
       {operation.body !== null && <Body context={context} operation={operation} draft={draft} />}
@@ -35,14 +35,14 @@ export function CallForm({ context, operation, draft }: CallFormProps) {
         <div className={styles.choices}>
           <Select
             label="Response format"
-            options={operation.accepts.map(id => ({ id, label: formText(id), detail: id }))}
+            options={operation.accepts.map(id => ({ id, label: getContentTypeLabel(id), detail: id }))}
             value={draft.call.accept || (operation.accepts[0] ?? '')}
             onChange={accept => draft.change({ accept })}
           />
         </div>
       )}
       <RequestText preview={draft.preview} error={draft.error} />
-      {inQuery.length > 0 && <Query parameters={inQuery} draft={draft} />}
+      {queryParams.length > 0 && <Query parameters={queryParams} draft={draft} />}
     </>
   )
 }
@@ -61,7 +61,7 @@ function Parameters({
           key={`${parameter.in} ${parameter.name}`}
           parameter={parameter}
           values={draft.values(parameter.name)}
-          problem={problemOf(parameter, draft)}
+          problem={getFieldError(parameter, draft)}
           onChange={values => draft.set(parameter.name, values)}
         />
       ))}
@@ -70,7 +70,7 @@ function Parameters({
 }
 
 /** Only invalid values get a field error. Missing values are reported in the request preview. */
-function problemOf({ name }: ApiParameter, draft: DraftCall): string | undefined {
+function getFieldError({ name }: ApiParameter, draft: DraftCall): string | undefined {
   if (draft.values(name).every(value => value === '')) return undefined
   return draft.preview?.problems.find(({ parameter }) => parameter === name)?.message
 }
@@ -83,14 +83,16 @@ function Query({
   readonly parameters: readonly ApiParameter[]
   readonly draft: DraftCall
 }) {
-  const given = parameters.filter(({ name }) => draft.values(name).some(value => value !== '')).length
+  const setCount = parameters.filter(({ name }) => draft.values(name).some(value => value !== '')).length
   const [isOpen, setIsOpen] = useState(true)
   return (
     <Section
       title="Query"
-      aside={given === 0 ? counted(parameters.length, 'parameter') : `${given} of ${parameters.length} set`}
+      aside={
+        setCount === 0 ? pluralize(parameters.length, 'parameter') : `${setCount} of ${parameters.length} set`
+      }
       actions={
-        <Button look="quiet" isPressed={isOpen} onPress={() => setIsOpen(!isOpen)}>
+        <Button variant="quiet" isPressed={isOpen} onPress={() => setIsOpen(!isOpen)}>
           {isOpen ? 'Hide' : 'Show'}
         </Button>
       }
@@ -103,25 +105,27 @@ function Query({
 function Body({ context, operation, draft }: CallFormProps) {
   const { body } = operation
   if (body === null) return null
-  const begin = () => {
+  const insertTemplate = () => {
     engine
       .call('explorer.template', { context, operation: operation.id })
       .then(text => draft.change({ body: text, contentType: 'application/yaml' }), announceError)
   }
-  const canBegin = body.kind !== '' && operation.method !== 'DELETE' && operation.method !== 'PATCH'
+  const hasTemplate = body.kind !== '' && operation.method !== 'DELETE' && operation.method !== 'PATCH'
   const kind = body.kind !== '' ? body.kind : operation.method === 'PATCH' ? 'patch' : 'any content type'
   return (
     <Section
       title="Body"
       aside={body.isRequired ? kind : `${kind}, optional`}
       actions={
-        canBegin && draft.call.body === '' ? <Button onPress={begin}>Insert template</Button> : undefined
+        hasTemplate && draft.call.body === '' ? (
+          <Button onPress={insertTemplate}>Insert template</Button>
+        ) : undefined
       }
     >
       <div className={styles.choices}>
         <Select
           label="Content type"
-          options={body.contentTypes.map(id => ({ id, label: formText(id), detail: id }))}
+          options={body.contentTypes.map(id => ({ id, label: getContentTypeLabel(id), detail: id }))}
           value={draft.call.contentType || (body.contentTypes[0] ?? '')}
           onChange={contentType => draft.change({ contentType })}
         />
@@ -132,7 +136,7 @@ function Body({ context, operation, draft }: CallFormProps) {
             label="Body"
             text={draft.call.body}
             onChange={text => draft.change({ body: text })}
-            placeholder={placeholderOf(draft.call.contentType || (body.contentTypes[0] ?? ''))}
+            placeholder={getPlaceholder(draft.call.contentType || (body.contentTypes[0] ?? ''))}
           />
         </Suspense>
       </div>
@@ -140,14 +144,14 @@ function Body({ context, operation, draft }: CallFormProps) {
   )
 }
 
-function placeholderOf(contentType: string): string {
+function getPlaceholder(contentType: string): string {
   if (contentType.includes('json-patch')) return '[{"op": "replace", "path": "/spec/replicas", "value": 2}]'
   if (/protobuf|cbor/.test(contentType)) return 'Base64-encoded body'
   if (contentType.includes('merge')) return '{"metadata": {"labels": {"a": "b"}}}'
   return contentType.includes('json') ? 'JSON' : 'YAML'
 }
 
-const names: readonly (readonly [RegExp, string])[] = [
+const contentTypeLabels: readonly (readonly [RegExp, string])[] = [
   [/as=Table/, 'Table'],
   [/as=PartialObjectMetadata/, 'Metadata only'],
   [/apply-patch/, 'Server-side apply'],
@@ -163,6 +167,6 @@ const names: readonly (readonly [RegExp, string])[] = [
 ]
 
 /** Returns a short label for a content type. */
-function formText(type: string): string {
-  return names.find(([form]) => form.test(type))?.[1] ?? type
+function getContentTypeLabel(type: string): string {
+  return contentTypeLabels.find(([pattern]) => pattern.test(type))?.[1] ?? type
 }

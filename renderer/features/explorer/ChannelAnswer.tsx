@@ -1,23 +1,23 @@
 import { useState } from 'react'
 import { Button, Chip, CodeBlock, EmptyState, Section, TextField } from '#renderer/components/ui/index.ts'
 import type { ChannelFrame } from '#shared/ipc/index.ts'
-import { counted } from '#shared/text/index.ts'
-import { Refused } from './AnswerParts.tsx'
+import { pluralize } from '#shared/text/index.ts'
+import { RequestError } from './AnswerParts.tsx'
 import styles from './Explorer.module.css'
 
-interface ChannelAnswerProps {
+interface ChannelResponseProps {
   readonly frame: Omit<ChannelFrame, 'messages'>
   readonly messages: ChannelFrame['messages']
-  readonly input: (text: string) => void
+  readonly onInput: (text: string) => void
 }
 
 /** Shows the messages of a WebSocket connection to a Pod, labeled by channel. */
-export function ChannelAnswer({ frame, messages, input }: ChannelAnswerProps) {
+export function ChannelResponse({ frame, messages, onInput }: ChannelResponseProps) {
   const { phase, protocol, total, skipped, code, error } = frame
   const [text, setText] = useState('')
   const send = () => {
     if (text === '') return
-    input(`${text}\n`)
+    onInput(`${text}\n`)
     setText('')
   }
   const isOpen = phase === 'open'
@@ -29,14 +29,14 @@ export function ChannelAnswer({ frame, messages, input }: ChannelAnswerProps) {
       <p className={styles.faint} role="note">
         {[
           protocol === '' ? '' : `protocol ${protocol}`,
-          counted(total, 'message'),
+          pluralize(total, 'message'),
           skipped > 0 ? `${skipped} ${skipped === 1 ? 'message' : 'messages'} dropped` : '',
           code === undefined ? '' : `closed with code ${code}`,
         ]
           .filter(part => part !== '')
           .join(' · ')}
       </p>
-      {error !== undefined && <Refused error={error} />}
+      {error !== undefined && <RequestError error={error} />}
       {isOpen && (
         <div className={styles.inputLine}>
           <TextField label="Input" value={text} isMono onChange={setText} onSubmit={send} />

@@ -1,5 +1,5 @@
 import { Tabs } from '#renderer/components/ui/index.ts'
-import { addressOf, type ExplorerPlace, navigate } from '#renderer/routing/index.ts'
+import { addressOf, type ExplorerParams, navigate } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Explorer.module.css'
 import { OperationsTab } from './OperationsTab.tsx'
@@ -7,12 +7,12 @@ import { SchemaTab } from './SchemaTab.tsx'
 
 export interface ExplorerProps {
   readonly context: ContextId
-  readonly place: ExplorerPlace
+  readonly place: ExplorerParams
 }
 
 /** Browses the API server's operations and schemas. */
 export function ExplorerView({ context, place }: ExplorerProps) {
-  const go = (change: Partial<ExplorerPlace>) =>
+  const updateParams = (change: Partial<ExplorerParams>) =>
     navigate(addressOf.explorer(context, { ...place, ...change }))
   return (
     <div className={styles.view}>
@@ -24,12 +24,23 @@ export function ExplorerView({ context, place }: ExplorerProps) {
           { id: 'schema', title: 'Schema' },
         ]}
         selected={place.tab}
-        onSelect={tab => go({ tab: tab === 'schema' ? 'schema' : 'operations' })}
+        onSelect={tab => updateParams({ tab: tab === 'schema' ? 'schema' : 'operations' })}
       >
         {place.tab === 'schema' ? (
-          <SchemaTab key={context} context={context} kind={place.kind} path={place.path} onGo={go} />
+          <SchemaTab
+            key={context}
+            context={context}
+            kind={place.kind}
+            path={place.path}
+            onNavigate={updateParams}
+          />
         ) : (
-          <OperationsTab key={context} context={context} operation={place.operation} onGo={go} />
+          <OperationsTab
+            key={context}
+            context={context}
+            operation={place.operation}
+            onNavigate={updateParams}
+          />
         )}
       </Tabs>
     </div>

@@ -12,27 +12,33 @@ import {
 import { useCall } from '#renderer/platform/live/index.ts'
 import type { FieldVersion, SchemaField } from '#shared/ipc/index.ts'
 import styles from './Explorer.module.css'
-import { pathText } from './FieldSummary.tsx'
+import { formatSchemaPath } from './FieldSummary.tsx'
 import { fieldPath } from './fieldKey.ts'
-import type { KindPlace } from './kindPlace.ts'
+import type { ContextKindRef } from './kindPlace.ts'
 
 /** Shows the schema of a field, or of the kind itself if the path is empty. */
-export function FieldDetail({ place, path: key }: { readonly place: KindPlace; readonly path: string }) {
-  const { context, group, version, kind } = place
+export function FieldDetail({
+  kindRef,
+  path: key,
+}: {
+  readonly kindRef: ContextKindRef
+  readonly path: string
+}) {
+  const { context, group, version, kind } = kindRef
   const path = [...fieldPath(key)]
   const { value, error } = useCall('explorer.fields', { context, group, version, kind, path })
   const versions = useCall('explorer.fieldVersions', { context, group, kind, path }).value
   if (error !== null) return <EmptyState meaning="warning" title="Field not found" detail={error.message} />
   if (value === null) return null
   const { field } = value
-  const title = path.length === 0 ? kind : pathText(field.path)
+  const title = path.length === 0 ? kind : formatSchemaPath(field.path)
   return (
-    <section className={styles.fieldPlace} aria-label={title}>
-      <div className={styles.headLine}>
+    <section className={styles.fieldDetail} aria-label={title}>
+      <div className={styles.headerRow}>
         <h2 className={styles.title}>
           <code>{title}</code>
         </h2>
-        <Button look="quiet" label="Copy path" onPress={() => void copyText(title, 'the field path')}>
+        <Button variant="quiet" label="Copy path" onPress={() => void copyText(title, 'the field path')}>
           <Icon name="copy" />
         </Button>
       </div>
@@ -41,23 +47,23 @@ export function FieldDetail({ place, path: key }: { readonly place: KindPlace; r
       ) : (
         <p className={styles.text}>{field.documentation}</p>
       )}
-      <DefinitionList items={[...factsOf(field), ...versionFacts(versions)]} />
+      <DefinitionList items={[...getFieldDetails(field), ...getVersionDetails(versions)]} />
       {field.rules.length > 0 && <Rules field={field} />}
     </section>
   )
 }
 
-function factsOf(field: SchemaField): readonly Definition[] {
-  const facts: (readonly [string, ReactNode])[] = [
+function getFieldDetails(field: SchemaField): readonly Definition[] {
+  const items: (readonly [string, ReactNode])[] = [
     ['Type', field.type],
     ['Presence', field.isRequired ? 'required' : field.isNullable ? 'optional, nullable' : 'optional'],
     ['Default', field.defaultValue === '' ? '' : <code key="default">{field.defaultValue}</code>],
     ['Allowed values', field.choices.length === 0 ? '' : <Choices key="choices" choices={field.choices} />],
     ['Constraints', field.constraints.join(', ')],
-    ['List type', listText(field)],
+    ['List type', describeListType(field)],
     ['Structure', field.isRecursive ? 'recursive' : ''],
   ]
-  return facts
+  return items
     .filter(([, description]) => description !== '')
     .map(([term, description]) => ({ term, description }))
 }
@@ -72,14 +78,14 @@ function Choices({ choices }: { readonly choices: readonly string[] }) {
   )
 }
 
-function listText({ listType, listKeys }: SchemaField): string {
+function describeListType({ listType, listKeys }: SchemaField): string {
   if (listType === 'map' || (listType === 'merge' && listKeys.length > 0))
     return `map, merged by ${listKeys.join(' and ')}`
   if (listType === 'set' || listType === 'merge') return 'set (merged by value)'
   return listType === 'atomic' ? 'atomic, replaced as a whole' : ''
 }
 
-function versionFacts(versions: readonly FieldVersion[] | null): readonly Definition[] {
+function getVersionDetails(versions: readonly FieldVersion[] | null): readonly Definition[] {
   if (versions === null || versions.length < 2) return []
   const description = (
     <span className={styles.chips}>

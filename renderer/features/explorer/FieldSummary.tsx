@@ -4,15 +4,15 @@ import styles from './Explorer.module.css'
 interface FieldSummaryProps {
   readonly field: SchemaField
   /** Shows the full path instead of only the name, as in search results. */
-  readonly isWhole?: boolean
+  readonly showsPath?: boolean
 }
 
 /** A one-line summary of a field: its name, type and flags. */
-export function FieldSummary({ field, isWhole = false }: FieldSummaryProps) {
+export function FieldSummary({ field, showsPath = false }: FieldSummaryProps) {
   return (
     <>
-      <code className={isWhole ? styles.pathText : styles.fieldName}>
-        {isWhole ? pathText(field.path) : field.name}
+      <code className={showsPath ? styles.pathText : styles.fieldName}>
+        {showsPath ? formatSchemaPath(field.path) : field.name}
       </code>
       <span className={styles.fieldType}>{field.type}</span>
       {field.isRequired && <span className={styles.required}>required</span>}
@@ -22,6 +22,6 @@ export function FieldSummary({ field, isWhole = false }: FieldSummaryProps) {
 }
 
 /** Formats a path such as `spec.containers[].image`. */
-export function pathText(path: readonly string[]): string {
+export function formatSchemaPath(path: readonly string[]): string {
   return path.join('.').replaceAll('.[]', '[]').replaceAll('.{}', '{}')
 }

@@ -8,28 +8,28 @@ import {
   type Meaning,
   Section,
 } from '#renderer/components/ui/index.ts'
-import type { ApiOperation, FollowEntry, FollowFrame } from '#shared/ipc/index.ts'
-import { bytesText } from '#shared/text/index.ts'
-import { Headers, Refused, StatusChip } from './AnswerParts.tsx'
-import { drawn, yamlOf } from './answerText.ts'
+import type { ApiOperation, ApiStreamEntry, ApiStreamFrame } from '#shared/ipc/index.ts'
+import { formatBytes } from '#shared/text/index.ts'
+import { Headers, RequestError, StatusChip } from './AnswerParts.tsx'
+import { jsonToYaml, truncateForDisplay } from './answerText.ts'
 import styles from './Explorer.module.css'
-import { mostKept } from './useSending.ts'
+import { maxBufferedEntries } from './useSending.ts'
 
-interface FollowAnswerProps {
+interface StreamResponseProps {
   readonly operation: ApiOperation
-  readonly frame: Omit<FollowFrame, 'entries'>
-  readonly entries: readonly FollowEntry[]
+  readonly frame: Omit<ApiStreamFrame, 'entries'>
+  readonly entries: readonly ApiStreamEntry[]
 }
 
 /** The number of entries rendered while live. Pausing shows all buffered entries. */
-const mostShown = 200
+const maxLiveEntries = 200
 
 /** Lists a stream's entries, newest first. Pausing freezes the list. */
-export function FollowAnswer({ frame, entries }: FollowAnswerProps) {
-  const [paused, setPaused] = useState<readonly FollowEntry[] | null>(null)
-  const [chosen, setChosen] = useState<FollowEntry | null>(null)
-  const shown = paused ?? entries
-  const missed = paused === null ? 0 : frame.total - (paused.at(-1)?.seq ?? -1) - 1
+export function StreamResponse({ frame, entries }: StreamResponseProps) {
+  const [paused, setPaused] = useState<readonly ApiStreamEntry[] | null>(null)
+  const [expanded, setExpanded] = useState<ApiStreamEntry | null>(null)
+  const visible = paused ?? entries
+  const newCount = paused === null ? 0 : frame.total - (paused.at(-1)?.seq ?? -1) - 1
   const { phase, total, skipped, status, error } = frame
   return (
     <Section
@@ -37,11 +37,11 @@ export function FollowAnswer({ frame, entries }: FollowAnswerProps) {
       aside={<StatusChip status={status} reason={phase} />}
       actions={
         <Button
-          look="quiet"
+          variant="quiet"
           isPressed={paused !== null}
           onPress={() => setPaused(paused === null ? entries : null)}
         >
-          {paused === null ? 'Pause' : missed > 0 ? `Resume (${missed} new)` : 'Resume'}
+          {paused === null ? 'Pause' : newCount > 0 ? `Resume (${newCount} new)` : 'Resume'}
         </Button>
       }
     >
@@ -52,8 +52,8 @@ export function FollowAnswer({ frame, entries }: FollowAnswerProps) {
       ))}
       <p className={styles.faint} role="note">
         {[
-          `${total} received, ${bytesText(frame.bytes)}`,
-          total > mostKept ? `showing the latest ${mostKept}` : '',
+          `${total} received, ${formatBytes(frame.bytes)}`,
+          total > maxBufferedEntries ? `showing the latest ${maxBufferedEntries}` : '',
           skipped > 0 ? `${skipped} ${skipped === 1 ? 'entry' : 'entries'} dropped` : '',
           frame.auditId === '' ? '' : `audit ID ${frame.auditId}`,
           frame.isMasked ? 'Secret values are masked' : '',
@@ -62,18 +62,18 @@ export function FollowAnswer({ frame, entries }: FollowAnswerProps) {
           .join(' · ')}
       </p>
       <Headers headers={frame.headers} />
-      {error !== undefined && <Refused error={error} />}
+      {error !== undefined && <RequestError error={error} />}
       {total === 0 && phase === 'open' && <EmptyState title="No data yet" />}
       <ol className={styles.entries} aria-label="Stream entries, newest first">
-        {shown
-          .slice(paused === null ? -mostShown : 0)
+        {visible
+          .slice(paused === null ? -maxLiveEntries : 0)
           .toReversed()
           .map(entry => (
             <li key={entry.seq}>
               <Entry
                 entry={entry}
-                isChosen={chosen?.seq === entry.seq}
-                onChoose={() => setChosen(chosen?.seq === entry.seq ? null : entry)}
+                isExpanded={expanded?.seq === entry.seq}
+                onToggle={() => setExpanded(expanded?.seq === entry.seq ? null : entry)}
               />
             </li>
           ))}
@@ -85,24 +85,24 @@ export function FollowAnswer({ frame, entries }: FollowAnswerProps) {
 const meanings: Readonly<Record<string, Meaning>> = { ADDED: 'good', DELETED: 'bad', ERROR: 'bad' }
 
 interface EntryProps {
-  readonly entry: FollowEntry
-  readonly isChosen: boolean
-  readonly onChoose: () => void
+  readonly entry: ApiStreamEntry
+  readonly isExpanded: boolean
+  readonly onToggle: () => void
 }
 
-function Entry({ entry, isChosen, onChoose }: EntryProps) {
+function Entry({ entry, isExpanded, onToggle }: EntryProps) {
   if (entry.type === 'LINE') return <code className={styles.lineEntry}>{entry.text}</code>
   return (
     <>
-      <button type="button" className={styles.entry} aria-expanded={isChosen} onClick={onChoose}>
+      <button type="button" className={styles.entry} aria-expanded={isExpanded} onClick={onToggle}>
         <time className={styles.faint}>{new Date(entry.at).toLocaleTimeString()}</time>
         <Chip meaning={meanings[entry.type]}>{entry.type}</Chip>
         <span className={styles.entryTitle}>{entry.title}</span>
         <span className={styles.faint}>{entry.resourceVersion}</span>
       </button>
-      {isChosen && (
+      {isExpanded && (
         <CodeBlock label={`Content of ${entry.title}`}>
-          {drawn(yamlOf(entry.text) ?? entry.text).text}
+          {truncateForDisplay(jsonToYaml(entry.text) ?? entry.text).text}
         </CodeBlock>
       )}
     </>

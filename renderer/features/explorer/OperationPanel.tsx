@@ -1,13 +1,13 @@
 import { type KeyboardEvent, useState } from 'react'
-import { Button, EmptyState, useIsWider, useLater } from '#renderer/components/ui/index.ts'
+import { Button, EmptyState, useDelay, useMinWidth } from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { Answer } from './Answer.tsx'
+import { ResponsePane } from './Answer.tsx'
 import { CallForm } from './CallForm.tsx'
 import styles from './Explorer.module.css'
-import { RequestHead } from './RequestText.tsx'
+import { RequestHeader } from './RequestText.tsx'
 import { useDraftCall } from './useDraftCall.ts'
-import { useSending } from './useSending.ts'
+import { useRequestSender } from './useSending.ts'
 
 interface OperationPanelProps {
   readonly context: ContextId
@@ -17,26 +17,26 @@ interface OperationPanelProps {
 
 /** Shows an operation's form, request preview and response. */
 export function OperationPanel({ context, operation: id }: OperationPanelProps) {
-  const { value: operation, error, again } = useCall('explorer.operation', { context, operation: id })
+  const { value: operation, error, refetch } = useCall('explorer.operation', { context, operation: id })
   const draft = useDraftCall(context, id)
-  const sending = useSending(draft.call)
+  const sender = useRequestSender(draft.call)
   const [reveal, setReveal] = useState(false)
-  const isWide = useIsWider(1500)
-  const isLate = useLater(300)
+  const isWide = useMinWidth(1500)
+  const isSlow = useDelay(300)
   if (error !== null)
     return (
       <EmptyState
         meaning="warning"
         title="Operation not found"
         detail={error.message}
-        actions={<Button onPress={again}>Retry</Button>}
+        actions={<Button onPress={refetch}>Retry</Button>}
       />
     )
-  if (operation === null) return isLate ? <EmptyState title="Loading…" /> : null
+  if (operation === null) return isSlow ? <EmptyState title="Loading…" /> : null
   const { preview } = draft
   const send =
-    preview === null || preview.problems.length > 0 ? null : () => sending.send(preview.route, reveal)
-  const sendByKey = (event: KeyboardEvent) => {
+    preview === null || preview.problems.length > 0 ? null : () => sender.send(preview.route, reveal)
+  const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
     event.preventDefault()
     event.stopPropagation()
@@ -46,13 +46,13 @@ export function OperationPanel({ context, operation: id }: OperationPanelProps) 
     <article
       className={`${styles.panel} ${isWide ? styles.panelWide : ''}`}
       aria-label={id}
-      onKeyDownCapture={sendByKey}
+      onKeyDownCapture={onKeyDown}
     >
       <div className={styles.form}>
-        <RequestHead
+        <RequestHeader
           operation={operation}
           preview={preview}
-          sending={sending}
+          sender={sender}
           onSend={send}
           reveal={reveal}
           onReveal={setReveal}
@@ -60,7 +60,7 @@ export function OperationPanel({ context, operation: id }: OperationPanelProps) 
         {operation.documentation !== '' && <p className={styles.text}>{operation.documentation}</p>}
         <CallForm context={context} operation={operation} draft={draft} />
       </div>
-      {(isWide || sending.received.type !== 'nothing') && <Answer operation={operation} sending={sending} />}
+      {(isWide || sender.state.type !== 'nothing') && <ResponsePane operation={operation} sender={sender} />}
     </article>
   )
 }

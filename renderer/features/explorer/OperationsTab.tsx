@@ -6,18 +6,24 @@ import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Explorer.module.css'
 import { MethodMark } from './MethodMark.tsx'
 import { OperationPanel } from './OperationPanel.tsx'
-import { actionText, branchesOf, matchingOperations, mostFound, operationRows } from './operationTree.ts'
+import {
+  actionText,
+  getAncestorIds,
+  matchingOperations,
+  maxSearchResults,
+  operationRows,
+} from './operationTree.ts'
 import { Tree, type TreeRow } from './Tree.tsx'
 
 export interface OperationsTabProps {
   readonly context: ContextId
   /** The ID of the selected operation, or empty if there is none. */
   readonly operation: string
-  readonly onGo: (place: { readonly operation: string }) => void
+  readonly onNavigate: (params: { readonly operation: string }) => void
 }
 
 /** A tree of all operations, with the selected operation beside it. */
-export function OperationsTab({ context, operation, onGo }: OperationsTabProps) {
+export function OperationsTab({ context, operation, onNavigate }: OperationsTabProps) {
   const { value: catalog, error } = useStream('explorer.catalog', { context })
   if (error !== null)
     return (
@@ -32,8 +38,10 @@ export function OperationsTab({ context, operation, onGo }: OperationsTabProps) 
     <SplitPane
       direction="columns"
       label="Resize API operation pane"
-      share={68}
-      first={<Operations catalog={catalog} chosen={operation} onChoose={id => onGo({ operation: id })} />}
+      initialPercent={68}
+      first={
+        <Operations catalog={catalog} selectedId={operation} onSelect={id => onNavigate({ operation: id })} />
+      }
       second={
         operation === '' ? (
           <EmptyState
@@ -50,30 +58,30 @@ export function OperationsTab({ context, operation, onGo }: OperationsTabProps) 
 
 interface OperationsProps {
   readonly catalog: ApiCatalog | null
-  readonly chosen: string
-  readonly onChoose: (id: string) => void
+  readonly selectedId: string
+  readonly onSelect: (id: string) => void
 }
 
 const noOperations: readonly ApiOperationSummary[] = []
 
-function Operations({ catalog, chosen, onChoose }: OperationsProps) {
+function Operations({ catalog, selectedId, onSelect }: OperationsProps) {
   const operations = catalog?.operations ?? noOperations
   const [filter, setFilter] = useState('')
   const [toggled, setToggled] = useState<ReadonlyMap<string, boolean>>(new Map())
-  const found = useMemo(() => matchingOperations(operations, filter), [operations, filter])
+  const matches = useMemo(() => matchingOperations(operations, filter), [operations, filter])
   const expanded = useMemo(() => {
-    const selected = operations.find(({ id }) => id === chosen)
-    const open = new Set(selected === undefined ? [] : branchesOf(selected))
+    const selected = operations.find(({ id }) => id === selectedId)
+    const open = new Set(selected === undefined ? [] : getAncestorIds(selected))
     for (const [id, isOpen] of toggled) {
       if (isOpen) open.add(id)
       else open.delete(id)
     }
     return open
-  }, [operations, chosen, toggled])
+  }, [operations, selectedId, toggled])
   const isSearch = filter.trim() !== ''
   const rows = useMemo(
-    () => (isSearch ? foundRows(found, chosen) : treeRows(operations, expanded, chosen)),
-    [isSearch, found, operations, expanded, chosen],
+    () => (isSearch ? searchRows(matches, selectedId) : treeRows(operations, expanded, selectedId)),
+    [isSearch, matches, operations, expanded, selectedId],
   )
   const toggle = (id: string) => setToggled(new Map([...toggled, [id, !expanded.has(id)]]))
   return (
@@ -83,17 +91,17 @@ function Operations({ catalog, chosen, onChoose }: OperationsProps) {
           label="Filter operations"
           value={filter}
           onChange={setFilter}
-          onSubmit={() => found[0] && onChoose(found[0].id)}
+          onSubmit={() => matches[0] && onSelect(matches[0].id)}
         />
       </div>
-      <Notes catalog={catalog} found={isSearch ? found.length : null} />
+      <Notes catalog={catalog} matchCount={isSearch ? matches.length : null} />
       {rows.length > 0 && (
         <Tree
           label="Operations"
           rows={rows}
           onToggle={toggle}
           onSelect={id => {
-            if (operations.some(each => each.id === id)) onChoose(id)
+            if (operations.some(operation => operation.id === id)) onSelect(id)
           }}
         />
       )}
@@ -101,17 +109,23 @@ function Operations({ catalog, chosen, onChoose }: OperationsProps) {
   )
 }
 
-function Notes({ catalog, found }: { readonly catalog: ApiCatalog | null; readonly found: number | null }) {
+function Notes({
+  catalog,
+  matchCount,
+}: {
+  readonly catalog: ApiCatalog | null
+  readonly matchCount: number | null
+}) {
   const { operations = noOperations, pending = 1, failures = [] } = catalog ?? {}
-  const words =
-    found === null
+  const summary =
+    matchCount === null
       ? `${operations.length} operations`
-      : found > mostFound
-        ? `${found} of ${operations.length} operations, showing the first ${mostFound}`
-        : `${found} of ${operations.length} operations`
+      : matchCount > maxSearchResults
+        ? `${matchCount} of ${operations.length} operations, showing the first ${maxSearchResults}`
+        : `${matchCount} of ${operations.length} operations`
   return (
     <div className={styles.notes}>
-      <span role="status">{pending > 0 ? `${words}, loading OpenAPI documents…` : words}</span>
+      <span role="status">{pending > 0 ? `${summary}, loading OpenAPI documents…` : summary}</span>
       {failures.map(({ document, error }) => (
         <span key={document} className={styles.problem}>
           {document}: {error.message}
@@ -124,7 +138,7 @@ function Notes({ catalog, found }: { readonly catalog: ApiCatalog | null; readon
 function treeRows(
   operations: readonly ApiOperationSummary[],
   expanded: ReadonlySet<string>,
-  chosen: string,
+  selectedId: string,
 ): readonly TreeRow[] {
   return operationRows(operations, expanded).map(node =>
     node.type === 'group'
@@ -138,13 +152,13 @@ function treeRows(
             </>
           ),
         }
-      : rowOf(node.operation, node.level, chosen),
+      : toRow(node.operation, node.level, selectedId),
   )
 }
 
-function foundRows(found: readonly ApiOperationSummary[], chosen: string): readonly TreeRow[] {
-  return found.slice(0, mostFound).map(operation => ({
-    ...rowOf(operation, 1, chosen),
+function searchRows(matches: readonly ApiOperationSummary[], selectedId: string): readonly TreeRow[] {
+  return matches.slice(0, maxSearchResults).map(operation => ({
+    ...toRow(operation, 1, selectedId),
     content: (
       <>
         <MethodMark method={operation.method} />
@@ -154,9 +168,9 @@ function foundRows(found: readonly ApiOperationSummary[], chosen: string): reado
   }))
 }
 
-function rowOf(operation: ApiOperationSummary, level: number, chosen: string): TreeRow {
+function toRow(operation: ApiOperationSummary, level: number, selectedId: string): TreeRow {
   return {
-    ...{ id: operation.id, level, isSelected: operation.id === chosen },
+    ...{ id: operation.id, level, isSelected: operation.id === selectedId },
     content: (
       <>
         <MethodMark method={operation.method} />

@@ -11,13 +11,13 @@ interface ParameterFieldProps {
 }
 
 /** Longer documentation is truncated until the user expands it. */
-const shortText = 160
+const previewLength = 160
 
 /** A parameter's input and its documentation. */
 export function ParameterField({ parameter, values, problem, onChange }: ParameterFieldProps) {
   const { documentation } = parameter
-  const [isWhole, setIsWhole] = useState(false)
-  const isLong = documentation.length > shortText + 40
+  const [isExpanded, setIsExpanded] = useState(false)
+  const isLong = documentation.length > previewLength + 40
   return (
     <div className={styles.parameter}>
       <div className={styles.parameterField}>
@@ -26,15 +26,15 @@ export function ParameterField({ parameter, values, problem, onChange }: Paramet
       <div className={styles.parameterText}>
         <span className={styles.parameterType}>{typeText(parameter)}</span>
         <span className={styles.documentation}>
-          {isLong && !isWhole ? `${documentation.slice(0, shortText).trimEnd()}…` : documentation}
+          {isLong && !isExpanded ? `${documentation.slice(0, previewLength).trimEnd()}…` : documentation}
         </span>
         {isLong && (
           <Button
-            look="quiet"
-            label={`Show ${isWhole ? 'less' : 'more'} about ${parameter.name}`}
-            onPress={() => setIsWhole(!isWhole)}
+            variant="quiet"
+            label={`Show ${isExpanded ? 'less' : 'more'} about ${parameter.name}`}
+            onPress={() => setIsExpanded(!isExpanded)}
           >
-            {isWhole ? 'Less' : 'More'}
+            {isExpanded ? 'Less' : 'More'}
           </Button>
         )}
       </div>

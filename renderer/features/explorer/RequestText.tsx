@@ -12,12 +12,12 @@ import { type AppErrorBody, assertNever } from '#shared/errors/index.ts'
 import type { ApiOperation, RequestPreview } from '#shared/ipc/index.ts'
 import styles from './Explorer.module.css'
 import { MethodMark } from './MethodMark.tsx'
-import type { Sending } from './useSending.ts'
+import type { RequestSender } from './useSending.ts'
 
 interface RequestProps {
   readonly operation: ApiOperation
   readonly preview: RequestPreview | null
-  readonly sending: Sending
+  readonly sender: RequestSender
   /** Null while the request is incomplete or invalid. */
   readonly onSend: (() => void) | null
   readonly reveal: boolean
@@ -25,26 +25,26 @@ interface RequestProps {
 }
 
 /** A sticky header with the method, the path and the send button. */
-export function RequestHead({ operation, preview, sending, onSend, reveal, onReveal }: RequestProps) {
+export function RequestHeader({ operation, preview, sender, onSend, reveal, onReveal }: RequestProps) {
   const isSecret = operation.group === '' && operation.resource === 'secrets'
   const route = preview?.route ?? 'read'
   return (
-    <header className={styles.head}>
-      <div className={styles.headLine}>
+    <header className={styles.header}>
+      <div className={styles.headerRow}>
         <h2 className={styles.title}>
           <MethodMark method={operation.method} />
           <code>{operation.path}</code>
           {operation.isDeprecated && <Chip meaning="warning">deprecated</Chip>}
         </h2>
-        {sending.isBusy ? (
-          <Button onPress={sending.stop}>Stop</Button>
+        {sender.isBusy ? (
+          <Button onPress={sender.stop}>Stop</Button>
         ) : (
-          <Button look="primary" isDisabled={onSend === null} onPress={() => onSend?.()}>
-            {sendText(route)} <KeyHint keys="Mod ↵" />
+          <Button variant="primary" isDisabled={onSend === null} onPress={() => onSend?.()}>
+            {getSendLabel(route)} <KeyHint keys="Mod ↵" />
           </Button>
         )}
       </div>
-      <p className={styles.faint}>{routeText(operation, route)}</p>
+      <p className={styles.faint}>{describeRoute(operation, route)}</p>
       {isSecret && (
         <Checkbox isChecked={reveal} onChange={onReveal}>
           Show Secret values
@@ -71,7 +71,7 @@ export function RequestText({
           <Line
             title="kubectl"
             text={preview.kubectl}
-            none={
+            emptyText={
               problems.length > 0
                 ? 'Fix the request errors to see this command.'
                 : 'kubectl has no equivalent command.'
@@ -92,7 +92,7 @@ export function RequestText({
   )
 }
 
-function sendText(route: RequestPreview['route']): string {
+function getSendLabel(route: RequestPreview['route']): string {
   switch (route) {
     case 'read':
       return 'Send'
@@ -107,7 +107,7 @@ function sendText(route: RequestPreview['route']): string {
   }
 }
 
-function routeText({ method }: ApiOperation, route: RequestPreview['route']): string {
+function describeRoute({ method }: ApiOperation, route: RequestPreview['route']): string {
   switch (route) {
     case 'read':
       return method === 'GET' ? 'Read-only request.' : 'This request does not change the cluster.'
@@ -127,24 +127,24 @@ function routeText({ method }: ApiOperation, route: RequestPreview['route']): st
 function Line({
   title,
   text,
-  none = '',
+  emptyText = '',
 }: {
   readonly title: string
   readonly text: string
-  readonly none?: string
+  readonly emptyText?: string
 }) {
   return (
     <div className={styles.line}>
       <span className={styles.lineTitle}>{title}</span>
       {text === '' ? (
-        <span className={styles.faint}>{none}</span>
+        <span className={styles.faint}>{emptyText}</span>
       ) : (
         <>
           <div className={styles.lineText}>
             <CodeBlock label={title}>{text}</CodeBlock>
           </div>
           <Button
-            look="quiet"
+            variant="quiet"
             label={`Copy ${title}`}
             onPress={() => void copyText(text, `the ${title} request`)}
           >

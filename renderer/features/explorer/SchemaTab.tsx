@@ -1,14 +1,14 @@
 import { useMemo, useState } from 'react'
 import { EmptyState, FilterField, SearchSelect, Select, SplitPane } from '#renderer/components/ui/index.ts'
 import { useCall, useDiscovery } from '#renderer/platform/live/index.ts'
-import type { ExplorerPlace } from '#renderer/routing/index.ts'
+import type { ExplorerParams } from '#renderer/routing/index.ts'
 import type { SchemaField } from '#shared/ipc/index.ts'
 import { apiVersionOf, type ContextId, parseApiVersion, type ResourceInfo } from '#shared/kube/index.ts'
 import styles from './Explorer.module.css'
 import { FieldDetail } from './FieldDetail.tsx'
 import { FieldSummary } from './FieldSummary.tsx'
 import { fieldKey } from './fieldKey.ts'
-import type { KindPlace } from './kindPlace.ts'
+import type { ContextKindRef } from './kindPlace.ts'
 import { Tree, type TreeRow } from './Tree.tsx'
 import { useFieldTree } from './useFieldTree.ts'
 import { VersionDifferences } from './VersionDifferences.tsx'
@@ -18,49 +18,55 @@ interface SchemaTabProps {
   /** For example `apps/v1/Deployment`. Empty if no kind is selected. */
   readonly kind: string
   readonly path: string
-  readonly onGo: (place: Partial<ExplorerPlace>) => void
+  readonly onNavigate: (kindRef: Partial<ExplorerParams>) => void
 }
 
 /** Browses the OpenAPI schema of any kind. */
-export function SchemaTab({ context, kind, path, onGo }: SchemaTabProps) {
+export function SchemaTab({ context, kind, path, onNavigate }: SchemaTabProps) {
   const discovery = useDiscovery(context)
   const resources = discovery?.resources ?? noResources
-  const place = useMemo(() => placeOf(context, kind), [context, kind])
+  const kindRef = useMemo(() => parseKindId(context, kind), [context, kind])
   const options = useMemo(() => kindOptions(resources), [resources])
   const versions = useMemo(
     () =>
       resources
-        .filter(info => info.group === place?.group && info.kind === place.kind)
+        .filter(info => info.group === kindRef?.group && info.kind === kindRef.kind)
         .map(({ version }) => version),
-    [resources, place],
+    [resources, kindRef],
   )
-  const choose = (id: string) => onGo({ kind: id, path: '' })
+  const selectKind = (id: string) => onNavigate({ kind: id, path: '' })
   return (
     <div className={styles.view}>
       <div className={styles.bar}>
         <SearchSelect
           label="Kind"
           options={options}
-          value={place === null ? '' : kind}
-          onChange={choose}
-          noneText="select a kind"
+          value={kindRef === null ? '' : kind}
+          onChange={selectKind}
+          placeholder="select a kind"
         />
-        {place !== null && versions.length > 1 && (
+        {kindRef !== null && versions.length > 1 && (
           <Select
             label="Version"
             options={versions.map(id => ({ id, label: id }))}
-            value={place.version}
-            onChange={version => choose(kindId({ ...place, version }))}
+            value={kindRef.version}
+            onChange={version => selectKind(kindId({ ...kindRef, version }))}
           />
         )}
       </div>
-      {place === null ? (
+      {kindRef === null ? (
         <EmptyState
           title="Select a kind"
           detail="Browse the fields of a kind, with descriptions, types, defaults and validation rules."
         />
       ) : (
-        <Kind key={kind} place={place} versions={versions} path={path} onGo={onGo} />
+        <KindSchemaView
+          key={kind}
+          kindRef={kindRef}
+          versions={versions}
+          path={path}
+          onNavigate={onNavigate}
+        />
       )}
     </div>
   )
@@ -68,18 +74,18 @@ export function SchemaTab({ context, kind, path, onGo }: SchemaTabProps) {
 
 const noResources: readonly ResourceInfo[] = []
 
-interface KindProps {
-  readonly place: KindPlace
+interface KindSchemaViewProps {
+  readonly kindRef: ContextKindRef
   readonly versions: readonly string[]
   readonly path: string
-  readonly onGo: SchemaTabProps['onGo']
+  readonly onNavigate: SchemaTabProps['onNavigate']
 }
 
-function Kind({ place, versions, path, onGo }: KindProps) {
+function KindSchemaView({ kindRef, versions, path, onNavigate }: KindSchemaViewProps) {
   const [search, setSearch] = useState('')
-  const tree = useFieldTree(place, path)
-  const { context, group, version, kind } = place
-  const found = useCall(
+  const tree = useFieldTree(kindRef, path)
+  const { context, group, version, kind } = kindRef
+  const results = useCall(
     'explorer.searchFields',
     search.trim() === '' ? null : { context, group, version, kind, text: search.trim().slice(0, 200) },
   )
@@ -93,12 +99,12 @@ function Kind({ place, versions, path, onGo }: KindProps) {
       />
     )
   const isSearch = search.trim() !== ''
-  const rows = isSearch ? foundRows(found.value ?? [], path) : tree.rows
+  const rows = isSearch ? searchRows(results.value ?? [], path) : tree.rows
   return (
     <SplitPane
       direction="columns"
       label="Resize field details pane"
-      share={50}
+      initialPercent={50}
       first={
         <section className={styles.side} aria-label="Fields">
           <div className={styles.filter}>
@@ -106,7 +112,7 @@ function Kind({ place, versions, path, onGo }: KindProps) {
           </div>
           {isSearch && (
             <div className={styles.notes} role="status">
-              {found.isLoading ? 'Searching…' : foundText(found.value?.length ?? 0)}
+              {results.isLoading ? 'Searching…' : formatResultCount(results.value?.length ?? 0)}
             </div>
           )}
           {rows.length > 0 && (
@@ -114,15 +120,15 @@ function Kind({ place, versions, path, onGo }: KindProps) {
               label={`Fields of ${kind}`}
               rows={rows}
               onToggle={tree.toggle}
-              onSelect={id => onGo({ path: id === rootKey ? '' : id })}
+              onSelect={id => onNavigate({ path: id === rootKey ? '' : id })}
             />
           )}
         </section>
       }
       second={
         <div className={styles.detail}>
-          <FieldDetail place={place} path={path} />
-          {versions.length > 1 && <VersionDifferences place={place} versions={versions} />}
+          <FieldDetail kindRef={kindRef} path={path} />
+          {versions.length > 1 && <VersionDifferences kindRef={kindRef} versions={versions} />}
         </div>
       }
     />
@@ -132,17 +138,17 @@ function Kind({ place, versions, path, onGo }: KindProps) {
 /** The key that `useFieldTree` uses for the kind itself. */
 const rootKey = fieldKey([])
 
-function foundText(count: number): string {
+function formatResultCount(count: number): string {
   if (count === 0) return 'No matching fields.'
   return count >= 300 ? 'Showing the first 300 fields. Refine your search.' : `${count} fields`
 }
 
-function foundRows(fields: readonly SchemaField[], path: string): readonly TreeRow[] {
+function searchRows(fields: readonly SchemaField[], path: string): readonly TreeRow[] {
   return fields.map(field => {
     const id = fieldKey(field.path)
     return {
       ...{ id, level: 1, isSelected: id === path },
-      content: <FieldSummary field={field} isWhole />,
+      content: <FieldSummary field={field} showsPath />,
     }
   })
 }
@@ -156,17 +162,21 @@ function kindOptions(resources: readonly ResourceInfo[]) {
       if (seen.has(id)) return []
       seen.add(id)
       return [
-        { id, label: info.kind, detail: apiVersionOf(info), words: [info.resource, ...info.shortNames] },
+        { id, label: info.kind, detail: apiVersionOf(info), aliases: [info.resource, ...info.shortNames] },
       ]
     })
     .sort((a, b) => (a.label < b.label ? -1 : 1))
 }
 
-function kindId(place: { readonly group: string; readonly version: string; readonly kind: string }): string {
-  return `${apiVersionOf(place)}/${place.kind}`
+function kindId(kindRef: {
+  readonly group: string
+  readonly version: string
+  readonly kind: string
+}): string {
+  return `${apiVersionOf(kindRef)}/${kindRef.kind}`
 }
 
-function placeOf(context: ContextId, kind: string): KindPlace | null {
+function parseKindId(context: ContextId, kind: string): ContextKindRef | null {
   const slash = kind.lastIndexOf('/')
   return slash <= 0
     ? null

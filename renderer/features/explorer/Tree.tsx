@@ -22,29 +22,29 @@ export interface TreeProps {
 
 /** A tree with a roving tabindex that follows the ARIA Authoring Practices keyboard pattern. */
 export function Tree({ label, rows, onToggle, onSelect }: TreeProps) {
-  const place = useRef<HTMLDivElement>(null)
+  const container = useRef<HTMLDivElement>(null)
   const [focused, setFocused] = useState('')
-  const mayFocus = useRef(false)
-  const at = Math.max(0, indexOf(rows, focused))
-  const current = rows[at]
+  const shouldFocus = useRef(false)
+  const activeIndex = Math.max(0, findActiveIndex(rows, focused))
+  const current = rows[activeIndex]
   useEffect(() => {
-    if (!mayFocus.current) return
-    mayFocus.current = false
-    place.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus()
+    if (!shouldFocus.current) return
+    shouldFocus.current = false
+    container.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus()
   })
   const focus = (row: TreeRow | undefined) => {
     if (row === undefined) return
-    mayFocus.current = true
+    shouldFocus.current = true
     setFocused(row.id)
   }
   const onKeyDown = (event: KeyboardEvent) => {
     if (current === undefined || event.ctrlKey || event.metaKey || event.altKey) return
     switch (event.key) {
       case 'ArrowDown':
-        focus(rows[at + 1])
+        focus(rows[activeIndex + 1])
         break
       case 'ArrowUp':
-        focus(rows[at - 1])
+        focus(rows[activeIndex - 1])
         break
       case 'Home':
         focus(rows[0])
@@ -54,27 +54,27 @@ export function Tree({ label, rows, onToggle, onSelect }: TreeProps) {
         break
       case 'ArrowRight':
         if (current.isExpanded === false) onToggle(current.id)
-        else if (current.isExpanded === true) focus(rows[at + 1])
+        else if (current.isExpanded === true) focus(rows[activeIndex + 1])
         break
       case 'ArrowLeft':
         if (current.isExpanded === true) onToggle(current.id)
-        else focus(rows.slice(0, at).findLast(row => row.level < current.level))
+        else focus(rows.slice(0, activeIndex).findLast(row => row.level < current.level))
         break
       case 'Enter':
       case ' ':
-        act(current)
+        activate(current)
         break
       default:
         return
     }
     event.preventDefault()
   }
-  const act = (row: TreeRow) => {
+  const activate = (row: TreeRow) => {
     onSelect(row.id)
     if (row.isExpanded !== undefined) onToggle(row.id)
   }
   return (
-    <div ref={place} role="tree" aria-label={label} className={styles.tree} onKeyDown={onKeyDown}>
+    <div ref={container} role="tree" aria-label={label} className={styles.tree} onKeyDown={onKeyDown}>
       {rows.map((row, index) => (
         // biome-ignore lint/a11y/useKeyWithClickEvents: the parent tree handles keyboard events
         <div
@@ -83,11 +83,11 @@ export function Tree({ label, rows, onToggle, onSelect }: TreeProps) {
           aria-level={row.level}
           aria-selected={row.isSelected}
           aria-expanded={row.isExpanded}
-          tabIndex={index === at ? 0 : -1}
+          tabIndex={index === activeIndex ? 0 : -1}
           className={`${styles.row} ${row.isSelected ? styles.selected : ''}`}
           style={{ paddingInlineStart: `calc(var(--space-2) + ${(row.level - 1) * 14}px)` }}
           onFocus={() => setFocused(row.id)}
-          onClick={() => act(row)}
+          onClick={() => activate(row)}
         >
           <span className={styles.mark} aria-hidden="true">
             {row.isExpanded !== undefined && <Icon name={row.isExpanded ? 'chevronDown' : 'chevronRight'} />}
@@ -99,7 +99,7 @@ export function Tree({ label, rows, onToggle, onSelect }: TreeProps) {
   )
 }
 
-function indexOf(rows: readonly TreeRow[], id: string): number {
-  const known = rows.findIndex(row => row.id === id)
-  return known >= 0 ? known : rows.findIndex(row => row.isSelected)
+function findActiveIndex(rows: readonly TreeRow[], id: string): number {
+  const index = rows.findIndex(row => row.id === id)
+  return index >= 0 ? index : rows.findIndex(row => row.isSelected)
 }

@@ -2,22 +2,22 @@ import { useState } from 'react'
 import { Chip, Section, Select } from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
 import styles from './Explorer.module.css'
-import { pathText } from './FieldSummary.tsx'
-import type { KindPlace } from './kindPlace.ts'
+import { formatSchemaPath } from './FieldSummary.tsx'
+import type { ContextKindRef } from './kindPlace.ts'
 
 interface VersionDifferencesProps {
-  readonly place: KindPlace
+  readonly kindRef: ContextKindRef
   readonly versions: readonly string[]
 }
 
 const meanings = { added: 'good', removed: 'bad', changed: 'warning' } as const
 
 /** Lists the fields that were added, removed or changed between two versions of a kind. */
-export function VersionDifferences({ place, versions }: VersionDifferencesProps) {
-  const { context, group, version, kind } = place
-  const others = versions.filter(each => each !== version)
-  const [chosen, setChosen] = useState('')
-  const other = others.includes(chosen) ? chosen : ''
+export function VersionDifferences({ kindRef, versions }: VersionDifferencesProps) {
+  const { context, group, version, kind } = kindRef
+  const others = versions.filter(candidate => candidate !== version)
+  const [selected, setSelected] = useState('')
+  const other = others.includes(selected) ? selected : ''
   const { value, error, isLoading } = useCall(
     'explorer.compareVersions',
     other === '' ? null : { context, group, kind, from: other, to: version },
@@ -30,7 +30,7 @@ export function VersionDifferences({ place, versions }: VersionDifferencesProps)
           label="Version"
           options={[{ id: '', label: 'none' }, ...others.map(id => ({ id, label: id }))]}
           value={other}
-          onChange={setChosen}
+          onChange={setSelected}
         />
       }
     >
@@ -44,7 +44,7 @@ export function VersionDifferences({ place, versions }: VersionDifferencesProps)
           {value.map(({ path, change, detail }) => (
             <li key={`${change} ${path.join('.')}`}>
               <Chip meaning={meanings[change]}>{change}</Chip>
-              <code>{pathText(path)}</code>
+              <code>{formatSchemaPath(path)}</code>
               {detail !== '' && <span className={styles.faint}>{detail}</span>}
             </li>
           ))}

@@ -1,11 +1,18 @@
 import { expect, it } from 'vitest'
 import type { ApiOperationSummary } from '#shared/ipc/index.ts'
-import { branchesOf, matchingOperations, operationRows } from './operationTree.ts'
+import { getAncestorIds, matchingOperations, operationRows } from './operationTree.ts'
 
-const operation = (id: string, place: Partial<ApiOperationSummary> = {}): ApiOperationSummary => {
+const operation = (id: string, overrides: Partial<ApiOperationSummary> = {}): ApiOperationSummary => {
   const [method = 'GET', path = '/'] = id.split(' ')
-  const plain = { group: '', version: '', resource: '', subresource: '', kind: '', action: 'read' } as const
-  return { id, method: method as 'GET', path, ...plain, ...place }
+  const defaults = {
+    group: '',
+    version: '',
+    resource: '',
+    subresource: '',
+    kind: '',
+    action: 'read',
+  } as const
+  return { id, method: method as 'GET', path, ...defaults, ...overrides }
 }
 
 const health = operation('GET /healthz')
@@ -13,27 +20,27 @@ const pods = operation('GET /api/v1/pods', { version: 'v1', resource: 'pods', ki
 const log = operation('GET /api/v1/namespaces/{namespace}/pods/{name}/log', {
   ...{ version: 'v1', resource: 'pods', subresource: 'log', kind: 'Pod', action: 'get' },
 })
-const roll = operation('PATCH /apis/apps/v1/x', {
+const patchDeployment = operation('PATCH /apis/apps/v1/x', {
   ...{ group: 'apps', version: 'v1', resource: 'deployments', kind: 'Deployment', action: 'patch' },
 })
-const all = [roll, log, pods, health]
+const all = [patchDeployment, log, pods, health]
 
 it('lists collapsed groups with Server first and the core group second', () => {
   expect(operationRows(all, new Set()).map(({ id }) => id)).toEqual(['Server', 'core/v1', 'apps/v1'])
 })
 
 it('shows an operation when its ancestors are expanded', () => {
-  for (const one of all) {
-    const rows = operationRows(all, new Set(branchesOf(one)))
-    expect(rows.map(({ id }) => id)).toContain(one.id)
+  for (const target of all) {
+    const rows = operationRows(all, new Set(getAncestorIds(target)))
+    expect(rows.map(({ id }) => id)).toContain(target.id)
   }
 })
 
 it.each([
   ['pods get', [log, pods]],
-  ['patch deployment', [roll]],
-  ['apps/v1', [roll]],
+  ['patch deployment', [patchDeployment]],
+  ['apps/v1', [patchDeployment]],
   ['nothing of it', []],
-])('matches every term of “%s”', (filter, found) => {
-  expect(matchingOperations(all, filter)).toEqual(found)
+])('matches every term of “%s”', (filter, expected) => {
+  expect(matchingOperations(all, filter)).toEqual(expected)
 })

@@ -1,7 +1,7 @@
 import type { ApiOperationSummary } from '#shared/ipc/index.ts'
-import { filterWords } from '#shared/text/index.ts'
+import { splitFilterTerms } from '#shared/text/index.ts'
 
-export const mostFound = 300
+export const maxSearchResults = 300
 
 export type OperationNode =
   | {
@@ -33,18 +33,18 @@ export function operationRows(
   operations: readonly ApiOperationSummary[],
   expanded: ReadonlySet<string>,
 ): readonly OperationNode[] {
-  const root = branch('', '', '')
+  const root = createBranch('', '', '')
   for (const operation of operations) {
-    const place = titleOf(operation)
-    const group = inside(root, place.title, place.title, place.detail)
+    const heading = getGroupHeading(operation)
+    const group = getOrCreateChild(root, heading.title, heading.title, heading.detail)
     const resource =
       operation.resource === ''
         ? group
-        : inside(group, `${place.title} ${operation.resource}`, operation.resource, '')
+        : getOrCreateChild(group, `${heading.title} ${operation.resource}`, operation.resource, '')
     const leaf =
       operation.subresource === ''
         ? resource
-        : inside(
+        : getOrCreateChild(
             resource,
             `${resource.id}/${operation.subresource}`,
             `${operation.resource}/${operation.subresource}`,
@@ -52,27 +52,30 @@ export function operationRows(
           )
     leaf.operations.push(operation)
   }
-  return [...root.branches.values()].sort(byTitle).flatMap(each => rowsOf(each, 1, expanded))
+  return [...root.branches.values()].sort(byTitle).flatMap(node => flattenBranch(node, 1, expanded))
 }
 
 const serverTitle = 'Server'
 
 /** Non-resource endpoints, such as health and discovery, are grouped under "Server". */
-function titleOf({ group, version, resource }: ApiOperationSummary): { title: string; detail: string } {
+function getGroupHeading({ group, version, resource }: ApiOperationSummary): {
+  title: string
+  detail: string
+} {
   if (version === '' || resource === '') return { title: serverTitle, detail: 'health, discovery' }
   return { title: group === '' ? `core/${version}` : `${group}/${version}`, detail: '' }
 }
 
-function branch(id: string, title: string, detail: string): Branch {
+function createBranch(id: string, title: string, detail: string): Branch {
   return { id, title, detail, branches: new Map(), operations: [] }
 }
 
-function inside(parent: Branch, id: string, title: string, detail: string): Branch {
-  const known = parent.branches.get(id)
-  if (known !== undefined) return known
-  const made = branch(id, title, detail)
-  parent.branches.set(id, made)
-  return made
+function getOrCreateChild(parent: Branch, id: string, title: string, detail: string): Branch {
+  const existing = parent.branches.get(id)
+  if (existing !== undefined) return existing
+  const child = createBranch(id, title, detail)
+  parent.branches.set(id, child)
+  return child
 }
 
 function byTitle(a: Branch, b: Branch): number {
@@ -80,29 +83,40 @@ function byTitle(a: Branch, b: Branch): number {
   return rank(a) - rank(b) || (a.title < b.title ? -1 : 1)
 }
 
-function rowsOf(each: Branch, level: number, expanded: ReadonlySet<string>): readonly OperationNode[] {
-  const isExpanded = expanded.has(each.id)
-  const { id, title, detail } = each
-  const head: OperationNode = { type: 'group', id, level, title, detail, count: countOf(each), isExpanded }
+function flattenBranch(node: Branch, level: number, expanded: ReadonlySet<string>): readonly OperationNode[] {
+  const isExpanded = expanded.has(node.id)
+  const { id, title, detail } = node
+  const head: OperationNode = {
+    type: 'group',
+    id,
+    level,
+    title,
+    detail,
+    count: countOperations(node),
+    isExpanded,
+  }
   if (!isExpanded) return [head]
   return [
     head,
-    ...each.operations.map(
+    ...node.operations.map(
       (operation): OperationNode => ({ type: 'operation', id: operation.id, level: level + 1, operation }),
     ),
-    ...[...each.branches.values()]
+    ...[...node.branches.values()]
       .sort((a, b) => (a.title < b.title ? -1 : 1))
-      .flatMap(inner => rowsOf(inner, level + 1, expanded)),
+      .flatMap(child => flattenBranch(child, level + 1, expanded)),
   ]
 }
 
-function countOf(each: Branch): number {
-  return [...each.branches.values()].reduce((sum, inner) => sum + countOf(inner), each.operations.length)
+function countOperations(node: Branch): number {
+  return [...node.branches.values()].reduce(
+    (sum, child) => sum + countOperations(child),
+    node.operations.length,
+  )
 }
 
 /** Returns the IDs of an operation's ancestor branches. */
-export function branchesOf(operation: ApiOperationSummary): readonly string[] {
-  const { title } = titleOf(operation)
+export function getAncestorIds(operation: ApiOperationSummary): readonly string[] {
+  const { title } = getGroupHeading(operation)
   if (operation.resource === '') return [title]
   const resource = `${title} ${operation.resource}`
   return operation.subresource === ''
@@ -115,10 +129,10 @@ export function matchingOperations(
   operations: readonly ApiOperationSummary[],
   filter: string,
 ): readonly ApiOperationSummary[] {
-  const words = filterWords(filter)
+  const terms = splitFilterTerms(filter)
   return operations.filter(({ id, kind, action, group, version }) => {
     const text = `${id} ${kind} ${action} ${group}/${version}`.toLowerCase()
-    return words.every(word => text.includes(word))
+    return terms.every(term => text.includes(term))
   })
 }
 

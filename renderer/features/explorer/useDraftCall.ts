@@ -23,26 +23,26 @@ export function useDraftCall(context: ContextId, operation: string): DraftCall {
   const call = useMemo(() => ({ context, operation, ...fields }), [context, operation, fields])
   const { value, error } = useCall('explorer.preview', call)
   // Keep the previous preview while the next one loads, to avoid flicker on each keystroke.
-  const last = useRef<RequestPreview | null>(null)
-  if (value !== null) last.current = value
+  const lastPreview = useRef<RequestPreview | null>(null)
+  if (value !== null) lastPreview.current = value
   const set = useCallback(
     (name: string, values: readonly string[]) =>
-      setFields(before => ({
-        ...before,
+      setFields(previous => ({
+        ...previous,
         values: [
-          ...before.values.filter(([other]) => other !== name),
-          ...values.map((each): [string, string] => [name, each]),
+          ...previous.values.filter(([key]) => key !== name),
+          ...values.map((item): [string, string] => [name, item]),
         ],
       })),
     [],
   )
   const change = useCallback<DraftCall['change']>(
-    changed => setFields(before => ({ ...before, ...changed })),
+    patch => setFields(previous => ({ ...previous, ...patch })),
     [],
   )
   return {
     ...{ call, error, set, change },
-    preview: last.current,
-    values: name => call.values.filter(([other]) => other === name).map(([, each]) => each),
+    preview: lastPreview.current,
+    values: name => call.values.filter(([key]) => key === name).map(([, item]) => item),
   }
 }

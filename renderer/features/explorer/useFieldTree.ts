@@ -2,10 +2,10 @@ import { createElement, useEffect, useMemo, useState } from 'react'
 import { announce } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { type AppErrorBody, errorBody } from '#shared/errors/index.ts'
-import type { SchemaField, SchemaPlace } from '#shared/ipc/index.ts'
+import type { SchemaField, SchemaFieldDetails } from '#shared/ipc/index.ts'
 import { FieldSummary } from './FieldSummary.tsx'
 import { fieldKey, fieldPath } from './fieldKey.ts'
-import type { KindPlace } from './kindPlace.ts'
+import type { ContextKindRef } from './kindPlace.ts'
 import type { TreeRow } from './Tree.tsx'
 
 export interface FieldTree {
@@ -15,15 +15,23 @@ export interface FieldTree {
 }
 
 /** Loads fields lazily as they are expanded. The selected field's ancestors start expanded. */
-export function useFieldTree({ context, group, version, kind }: KindPlace, chosen: string): FieldTree {
-  const [known, setKnown] = useState<ReadonlyMap<string, SchemaPlace>>(new Map())
-  const [open, setOpen] = useState<ReadonlySet<string>>(() => new Set([fieldKey([]), ...around(chosen)]))
+export function useFieldTree(
+  { context, group, version, kind }: ContextKindRef,
+  selectedKey: string,
+): FieldTree {
+  const [loaded, setLoaded] = useState<ReadonlyMap<string, SchemaFieldDetails>>(new Map())
+  const [expanded, setExpanded] = useState<ReadonlySet<string>>(
+    () => new Set([fieldKey([]), ...getAncestorKeys(selectedKey)]),
+  )
   const [error, setError] = useState<AppErrorBody | null>(null)
-  const wanted = useMemo(() => [...open].filter(key => !known.has(key)).join('\n'), [open, known])
+  const pendingKeys = useMemo(
+    () => [...expanded].filter(key => !loaded.has(key)).join('\n'),
+    [expanded, loaded],
+  )
   useEffect(() => {
-    if (wanted === '') return
+    if (pendingKeys === '') return
     const controller = new AbortController()
-    const places = wanted.split('\n').map(async key => {
+    const requests = pendingKeys.split('\n').map(async key => {
       const path = [...fieldPath(key)]
       const value = await engine.call(
         'explorer.fields',
@@ -32,62 +40,63 @@ export function useFieldTree({ context, group, version, kind }: KindPlace, chose
       )
       return [key, value] as const
     })
-    Promise.allSettled(places).then(settled => {
+    Promise.allSettled(requests).then(settled => {
       if (controller.signal.aborted) return
-      const found = settled.flatMap(each => (each.status === 'fulfilled' ? [each.value] : []))
-      const failed = settled.find(each => each.status === 'rejected')
-      setKnown(before => new Map([...before, ...found]))
+      const succeeded = settled.flatMap(result => (result.status === 'fulfilled' ? [result.value] : []))
+      const failed = settled.find(result => result.status === 'rejected')
+      setLoaded(previous => new Map([...previous, ...succeeded]))
       if (failed === undefined) return
       // Collapse fields that failed to load, so that they are not requested repeatedly.
-      setOpen(
-        before =>
+      setExpanded(
+        previous =>
           new Set(
-            [...before].filter(
-              key => !wanted.split('\n').includes(key) || found.some(([one]) => one === key),
+            [...previous].filter(
+              key =>
+                !pendingKeys.split('\n').includes(key) || succeeded.some(([loadedKey]) => loadedKey === key),
             ),
           ),
       )
-      if (wanted.split('\n').includes('(kind)')) setError(errorBody(failed.reason))
+      if (pendingKeys.split('\n').includes('(kind)')) setError(errorBody(failed.reason))
       else announce(errorBody(failed.reason).message)
     })
     return () => controller.abort()
-  }, [context, group, version, kind, wanted])
-  const rows = useMemo(() => rowsOf(known, open, chosen), [known, open, chosen])
-  const toggle = (id: string) => setOpen(before => toggled(before, id))
+  }, [context, group, version, kind, pendingKeys])
+  const rows = useMemo(() => buildRows(loaded, expanded, selectedKey), [loaded, expanded, selectedKey])
+  const toggle = (id: string) => setExpanded(previous => toggleKey(previous, id))
   return { rows, error, toggle }
 }
 
-function toggled(open: ReadonlySet<string>, id: string): ReadonlySet<string> {
-  const next = new Set(open)
+function toggleKey(expanded: ReadonlySet<string>, id: string): ReadonlySet<string> {
+  const next = new Set(expanded)
   if (!next.delete(id)) next.add(id)
   return next
 }
 
-function around(chosen: string): readonly string[] {
-  const path = fieldPath(chosen)
+function getAncestorKeys(selectedKey: string): readonly string[] {
+  const path = fieldPath(selectedKey)
   return path
     .map((_step, index) => fieldKey(path.slice(0, index)))
     .filter(key => !/(?:^|\.)(?:\[\]|\{\})$/.test(key))
 }
 
-function rowsOf(
-  known: ReadonlyMap<string, SchemaPlace>,
-  open: ReadonlySet<string>,
-  chosen: string,
+function buildRows(
+  loaded: ReadonlyMap<string, SchemaFieldDetails>,
+  expanded: ReadonlySet<string>,
+  selectedKey: string,
 ): readonly TreeRow[] {
-  const root = known.get('(kind)')
+  const root = loaded.get('(kind)')
   if (root === undefined) return []
   const rows: TreeRow[] = []
   const add = (field: SchemaField, level: number): void => {
     const id = fieldKey(field.path)
-    const isExpanded = open.has(id)
+    const isExpanded = expanded.has(id)
     rows.push({
-      ...{ id, level, isSelected: id === (chosen || '(kind)') },
+      ...{ id, level, isSelected: id === (selectedKey || '(kind)') },
       ...(field.hasFields ? { isExpanded } : {}),
       content: createElement(FieldSummary, { field }),
     })
     if (!isExpanded) return
-    for (const inner of known.get(id)?.fields ?? []) add(inner, level + 1)
+    for (const child of loaded.get(id)?.fields ?? []) add(child, level + 1)
   }
   for (const field of root.fields) add(field, 1)
   return rows

@@ -3,26 +3,26 @@ import { openReview } from '#renderer/components/panels/review.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { type AppErrorBody, assertNever, errorBody, isCancelled } from '#shared/errors/index.ts'
 import type {
-  ApiAnswer,
   ApiCall,
+  ApiCallResponse,
+  ApiStreamEntry,
+  ApiStreamFrame,
   CallRoute,
   ChannelFrame,
-  FollowEntry,
-  FollowFrame,
 } from '#shared/ipc/index.ts'
 
 /** Older stream entries are discarded. */
-export const mostKept = 1000
+export const maxBufferedEntries = 1000
 
-export type Received =
+export type ResponseState =
   | { readonly type: 'nothing' }
   | { readonly type: 'waiting'; readonly route: CallRoute }
   | { readonly type: 'failed'; readonly error: AppErrorBody }
-  | { readonly type: 'answer'; readonly answer: ApiAnswer }
+  | { readonly type: 'answer'; readonly response: ApiCallResponse }
   | {
       readonly type: 'stream'
-      readonly frame: Omit<FollowFrame, 'entries'>
-      readonly entries: readonly FollowEntry[]
+      readonly frame: Omit<ApiStreamFrame, 'entries'>
+      readonly entries: readonly ApiStreamEntry[]
     }
   | {
       readonly type: 'channel'
@@ -32,8 +32,8 @@ export type Received =
     }
   | { readonly type: 'planned' }
 
-export interface Sending {
-  readonly received: Received
+export interface RequestSender {
+  readonly state: ResponseState
   /** True while a request is pending or a stream is open. */
   readonly isBusy: boolean
   send(route: CallRoute, reveal: boolean): void
@@ -41,119 +41,125 @@ export interface Sending {
 }
 
 /** Sends one API call at a time and cancels it on unmount. */
-export function useSending(call: ApiCall): Sending {
-  const [received, setReceived] = useState<Received>({ type: 'nothing' })
-  const running = useRef<(() => void) | null>(null)
+export function useRequestSender(call: ApiCall): RequestSender {
+  const [state, setState] = useState<ResponseState>({ type: 'nothing' })
+  const cancelRef = useRef<(() => void) | null>(null)
   const [isBusy, setIsBusy] = useState(false)
-  useEffect(() => () => running.current?.(), [])
-  const over = () => {
-    running.current = null
+  useEffect(() => () => cancelRef.current?.(), [])
+  const onDone = () => {
+    cancelRef.current = null
     setIsBusy(false)
   }
   const stop = () => {
-    running.current?.()
-    over()
-    setReceived(stopped)
+    cancelRef.current?.()
+    onDone()
+    setState(toStoppedState)
   }
   const send = (route: CallRoute, reveal: boolean) => {
-    running.current?.()
+    cancelRef.current?.()
     setIsBusy(true)
-    setReceived({ type: 'waiting', route })
-    running.current = begin(route, call, reveal, setReceived, over)
+    setState({ type: 'waiting', route })
+    cancelRef.current = startCall(route, call, reveal, setState, onDone)
   }
-  return { received, isBusy, send, stop }
+  return { state, isBusy, send, stop }
 }
 
-function stopped(now: Received): Received {
-  if (now.type === 'stream') return { ...now, frame: { ...now.frame, phase: 'ended' } }
-  if (now.type === 'channel') return { ...now, frame: { ...now.frame, phase: 'ended' } }
-  return now.type === 'waiting' ? { type: 'nothing' } : now
+function toStoppedState(state: ResponseState): ResponseState {
+  if (state.type === 'stream') return { ...state, frame: { ...state.frame, phase: 'ended' } }
+  if (state.type === 'channel') return { ...state, frame: { ...state.frame, phase: 'ended' } }
+  return state.type === 'waiting' ? { type: 'nothing' } : state
 }
 
-type Take = (received: Received) => void
+type StateListener = (state: ResponseState) => void
 
 /** @returns a function that cancels the call */
-function begin(route: CallRoute, call: ApiCall, reveal: boolean, take: Take, over: () => void): () => void {
+function startCall(
+  route: CallRoute,
+  call: ApiCall,
+  reveal: boolean,
+  onState: StateListener,
+  onDone: () => void,
+): () => void {
   switch (route) {
     case 'read':
-      return once(
+      return sendOnce(
         signal => engine.call('explorer.call', { ...call, reveal }, signal),
-        answer => take({ type: 'answer', answer }),
-        take,
-        over,
+        response => onState({ type: 'answer', response }),
+        onState,
+        onDone,
       )
     case 'plan':
-      return once(
+      return sendOnce(
         signal => engine.call('explorer.plan', call, signal),
         plan => {
-          take({ type: 'planned' })
+          onState({ type: 'planned' })
           openReview(plan)
         },
-        take,
-        over,
+        onState,
+        onDone,
       )
     case 'stream':
-      return follow(call, reveal, take, over)
+      return openStream(call, reveal, onState, onDone)
     case 'channel':
-      return connect(call, take, over)
+      return openChannel(call, onState, onDone)
     default:
       return assertNever(route)
   }
 }
 
-function once<T>(
-  ask: (signal: AbortSignal) => Promise<T>,
-  done: (value: T) => void,
-  take: Take,
-  over: () => void,
+function sendOnce<T>(
+  request: (signal: AbortSignal) => Promise<T>,
+  onSuccess: (value: T) => void,
+  onState: StateListener,
+  onDone: () => void,
 ): () => void {
   const controller = new AbortController()
-  ask(controller.signal).then(
+  request(controller.signal).then(
     value => {
       if (controller.signal.aborted) return
-      done(value)
-      over()
+      onSuccess(value)
+      onDone()
     },
     (error: unknown) => {
       if (controller.signal.aborted || isCancelled(error)) return
-      take({ type: 'failed', error: errorBody(error) })
-      over()
+      onState({ type: 'failed', error: errorBody(error) })
+      onDone()
     },
   )
   return () => controller.abort()
 }
 
-function follow(call: ApiCall, reveal: boolean, take: Take, over: () => void): () => void {
-  let kept: readonly FollowEntry[] = []
+function openStream(call: ApiCall, reveal: boolean, onState: StateListener, onDone: () => void): () => void {
+  let buffer: readonly ApiStreamEntry[] = []
   const stream = engine.openStream(
     'explorer.follow',
     { ...call, reveal },
     {
       value: ({ entries, ...frame }) => {
-        kept = [...kept, ...entries].slice(-mostKept)
-        take({ type: 'stream', frame, entries: kept })
-        if (frame.phase === 'ended' || frame.phase === 'failed') over()
+        buffer = [...buffer, ...entries].slice(-maxBufferedEntries)
+        onState({ type: 'stream', frame, entries: buffer })
+        if (frame.phase === 'ended' || frame.phase === 'failed') onDone()
       },
       end: error => {
-        if (error !== undefined) take({ type: 'failed', error })
-        over()
+        if (error !== undefined) onState({ type: 'failed', error })
+        onDone()
       },
     },
   )
   return () => stream.close()
 }
 
-function connect(call: ApiCall, take: Take, over: () => void): () => void {
-  let kept: ChannelFrame['messages'] = []
+function openChannel(call: ApiCall, onState: StateListener, onDone: () => void): () => void {
+  let buffer: ChannelFrame['messages'] = []
   const stream = engine.openStream('explorer.channel', call, {
     value: ({ messages, ...frame }) => {
-      kept = [...kept, ...messages].slice(-mostKept)
-      take({ type: 'channel', frame, messages: kept, input: text => stream.update({ input: text }) })
-      if (frame.phase === 'ended' || frame.phase === 'failed') over()
+      buffer = [...buffer, ...messages].slice(-maxBufferedEntries)
+      onState({ type: 'channel', frame, messages: buffer, input: text => stream.update({ input: text }) })
+      if (frame.phase === 'ended' || frame.phase === 'failed') onDone()
     },
     end: error => {
-      if (error !== undefined) take({ type: 'failed', error })
-      over()
+      if (error !== undefined) onState({ type: 'failed', error })
+      onDone()
     },
   })
   return () => stream.close()

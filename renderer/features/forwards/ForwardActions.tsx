@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { announce, announceError, Button, copyText } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { Forward } from '#shared/ipc/index.ts'
-import { hostOf, mayStop, pageOf } from './words.ts'
+import { canStop, getBrowserUrl, getConnectAddress } from './words.ts'
 
 export interface ForwardActionsProps {
   readonly forward: Forward
@@ -12,43 +12,48 @@ export interface ForwardActionsProps {
 export function ForwardActions({ forward }: ForwardActionsProps) {
   const { id, ref, address, ports } = forward
   /** Starting can take minutes and can be stopped, so only stopping or removing disables the buttons. */
-  const [isEnding, setIsEnding] = useState(false)
-  const run = async (method: 'forwards.stop' | 'forwards.restart' | 'forwards.forget', done: string) => {
-    setIsEnding(method !== 'forwards.restart')
+  const [isStopping, setIsStopping] = useState(false)
+  const run = async (
+    method: 'forwards.stop' | 'forwards.restart' | 'forwards.forget',
+    successText: string,
+  ) => {
+    setIsStopping(method !== 'forwards.restart')
     try {
       await engine.call(method, { id })
-      announce(done)
+      announce(successText)
     } catch (error) {
       announceError(error)
     } finally {
-      if (method !== 'forwards.restart') setIsEnding(false)
+      if (method !== 'forwards.restart') setIsStopping(false)
     }
   }
-  const [verb, method, done] = mayStop(forward)
+  const [verb, method, successText] = canStop(forward)
     ? (['Stop', 'forwards.stop', 'Stopped'] as const)
     : (['Start', 'forwards.restart', 'Started'] as const)
-  const addresses = ports.map(port => pageOf(address, port) ?? hostOf(address, port)).join('\n')
+  const addresses = ports
+    .map(port => getBrowserUrl(address, port) ?? getConnectAddress(address, port))
+    .join('\n')
   return (
     <>
       <Button
-        look="quiet"
+        variant="quiet"
         label={`${verb} port forward to ${ref.name}`}
-        isDisabled={isEnding}
-        onPress={() => void run(method, `${done} port forward to ${ref.name}`)}
+        isDisabled={isStopping}
+        onPress={() => void run(method, `${successText} port forward to ${ref.name}`)}
       >
         {verb}
       </Button>
       <Button
-        look="quiet"
+        variant="quiet"
         label={`Copy address of port forward to ${ref.name}`}
         onPress={() => void copyText(addresses, ports.length === 1 ? 'the address' : 'the addresses')}
       >
         Copy
       </Button>
       <Button
-        look="quiet"
+        variant="quiet"
         label={`Remove port forward to ${ref.name}`}
-        isDisabled={isEnding}
+        isDisabled={isStopping}
         onPress={() => void run('forwards.forget', `Removed port forward to ${ref.name}`)}
       >
         Remove

@@ -15,7 +15,7 @@ import { useCall, useContextEntry } from '#renderer/platform/live/index.ts'
 import { type AppErrorBody, errorBody } from '#shared/errors/index.ts'
 import type { ForwardChoices } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, visibleText } from '#shared/kube/index.ts'
-import { initialDraft, isReady, problemsOf, wantedPorts } from './draft.ts'
+import { initialDraft, isDraftValid, toPortRequests, validateDraft } from './draft.ts'
 import styles from './Forwards.module.css'
 import { PortFields } from './PortFields.tsx'
 
@@ -69,22 +69,22 @@ function Form({ context, objectRef, choices, title, onClose }: FormProps) {
   const [address, setAddress] = useState<Address>('127.0.0.1')
   const [failure, setFailure] = useState<AppErrorBody | null>(null)
   const [isStarting, setIsStarting] = useState(false)
-  const problems = problemsOf(draft)
-  const mayStart = isReady(problems) && !isStarting
+  const problems = validateDraft(draft)
+  const canStart = isDraftValid(problems) && !isStarting
   const start = async () => {
-    if (!mayStart) return
+    if (!canStart) return
     setIsStarting(true)
     setFailure(null)
     try {
-      const ports = wantedPorts(draft)
+      const ports = toPortRequests(draft)
       const forward = await engine.call('forwards.start', { context, ref: objectRef, ports, address })
       announce(
         `Forwarding local port ${forward.ports.map(({ local }) => local).join(', ')} to ${objectRef.name}`,
       )
       onClose()
       openInDock({ kind: 'forwards' })
-    } catch (problem) {
-      setFailure(errorBody(problem))
+    } catch (error) {
+      setFailure(errorBody(error))
       setIsStarting(false)
     }
   }
@@ -92,14 +92,14 @@ function Form({ context, objectRef, choices, title, onClose }: FormProps) {
     <ConfirmDialog
       title={title}
       onClose={onClose}
-      primary={{ text: 'Forward', isDisabled: !mayStart, onPress: () => void start() }}
+      primary={{ text: 'Forward', isDisabled: !canStart, onPress: () => void start() }}
     >
-      <Where context={context} namespace={objectRef.namespace} choices={choices} />
+      <TargetSummary context={context} namespace={objectRef.namespace} choices={choices} />
       <PortFields
         choices={choices}
         draft={draft}
         problems={problems}
-        mayTypeOther={objectRef.resource.resource !== 'services'}
+        allowsCustomPort={objectRef.resource.resource !== 'services'}
         onChange={next => {
           setDraft(next)
           setFailure(null)
@@ -111,7 +111,7 @@ function Form({ context, objectRef, choices, title, onClose }: FormProps) {
           label="Address"
           options={addresses}
           value={address}
-          onChange={id => setAddress(addresses.find(one => one.id === id)?.id ?? '127.0.0.1')}
+          onChange={id => setAddress(addresses.find(option => option.id === id)?.id ?? '127.0.0.1')}
         />
       </div>
       {address === '0.0.0.0' && (
@@ -132,18 +132,18 @@ function Form({ context, objectRef, choices, title, onClose }: FormProps) {
   )
 }
 
-interface WhereProps {
+interface TargetSummaryProps {
   readonly context: ContextId
   readonly namespace: string
   readonly choices: ForwardChoices
 }
 
 /** Shows the context, the namespace and the first Pod that would receive connections. */
-function Where({ context, namespace, choices }: WhereProps) {
+function TargetSummary({ context, namespace, choices }: TargetSummaryProps) {
   const entry = useContextEntry(context)
   const [first, ...others] = choices.pods
   return (
-    <p className={styles.where}>
+    <p className={styles.targetSummary}>
       <ContextName entry={entry} />
       <span>
         namespace {visibleText(namespace)}.{' '}

@@ -1,12 +1,12 @@
-import { Age, Chip, ContextName, MeaningMark } from '#renderer/components/ui/index.ts'
+import { Age, Chip, ContextName, StatusIcon } from '#renderer/components/ui/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { Forward, ForwardedPort } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { bytesText, counted } from '#shared/text/index.ts'
+import { formatBytes, pluralize } from '#shared/text/index.ts'
 import { ForwardActions } from './ForwardActions.tsx'
 import styles from './Forwards.module.css'
-import { isListening, pageOf, remoteText, shownHost, stateOf } from './words.ts'
+import { formatHostPort, formatRemotePort, getBrowserUrl, getForwardStatus, isListening } from './words.ts'
 
 export interface ForwardRowsProps {
   readonly forward: Forward
@@ -14,8 +14,8 @@ export interface ForwardRowsProps {
 
 /** A port forward's table row, followed by a row for its errors if there are any. */
 export function ForwardRows({ forward }: ForwardRowsProps) {
-  const { ref, kind, context, address, ports, pod, moves, connections, bytes } = forward
-  const { meaning, text } = stateOf(forward)
+  const { ref, kind, context, address, ports, pod, podChanges, connections, bytes } = forward
+  const { meaning, text } = getForwardStatus(forward)
   const entry = useContextEntry(context)
   return (
     <tbody className={styles.rows}>
@@ -31,7 +31,7 @@ export function ForwardRows({ forward }: ForwardRowsProps) {
         </td>
         <td>
           {ports.map(port => (
-            <Place key={port.asked} address={address} port={port} isOpen={isListening(forward)} />
+            <PortMapping key={port.asked} address={address} port={port} isOpen={isListening(forward)} />
           ))}
         </td>
         <td>
@@ -39,13 +39,13 @@ export function ForwardRows({ forward }: ForwardRowsProps) {
         </td>
         <td className={`${styles.pod} ${styles.mono}`} title={pod}>
           {visibleText(pod)}
-          {moves > 0 && <span className="secondary-text">{counted(moves, 'failover')}</span>}
+          {podChanges > 0 && <span className="secondary-text">{pluralize(podChanges, 'failover')}</span>}
         </td>
         <td className={styles.number}>
           {connections.open} open, {connections.total} total
         </td>
         <td className={styles.number}>
-          {bytesText(bytes.sent)}, {bytesText(bytes.received)}
+          {formatBytes(bytes.sent)}, {formatBytes(bytes.received)}
         </td>
         <td className={styles.actions}>
           <ForwardActions forward={forward} />
@@ -56,27 +56,27 @@ export function ForwardRows({ forward }: ForwardRowsProps) {
   )
 }
 
-interface PlaceProps {
+interface PortMappingProps {
   readonly address: string
   readonly port: ForwardedPort
   readonly isOpen: boolean
 }
 
 /** Shows the local address and the remote port. The address is a link for web ports. */
-function Place({ address, port, isOpen }: PlaceProps) {
-  const page = isOpen ? pageOf(address, port) : null
-  const shown = shownHost(address, port)
+function PortMapping({ address, port, isOpen }: PortMappingProps) {
+  const url = isOpen ? getBrowserUrl(address, port) : null
+  const host = formatHostPort(address, port)
   return (
-    <div className={styles.place}>
-      {page === null ? (
-        <span className={styles.mono}>{shown}</span>
+    <div className={styles.portMapping}>
+      {url === null ? (
+        <span className={styles.mono}>{host}</span>
       ) : (
-        <a className={styles.mono} href={page} target="_blank" rel="noreferrer">
-          {shown}
+        <a className={styles.mono} href={url} target="_blank" rel="noreferrer">
+          {host}
           <span className="visually-hidden"> opens in the browser</span>
         </a>
       )}
-      <span className="secondary-text">→ {visibleText(remoteText(port))}</span>
+      <span className="secondary-text">→ {visibleText(formatRemotePort(port))}</span>
     </div>
   )
 }
@@ -89,13 +89,13 @@ function Notes({ forward }: ForwardRowsProps) {
       <td colSpan={8}>
         {reason !== undefined && (
           <p>
-            <MeaningMark meaning={phase === 'failed' ? 'bad' : phase === 'stopped' ? 'unknown' : 'warning'} />{' '}
+            <StatusIcon meaning={phase === 'failed' ? 'bad' : phase === 'stopped' ? 'unknown' : 'warning'} />{' '}
             {visibleText(reason.message)}
           </p>
         )}
         {lastFailure !== undefined && (
           <p>
-            <MeaningMark meaning="warning" /> {counted(connections.failed, 'connection')} failed, most
+            <StatusIcon meaning="warning" /> {pluralize(connections.failed, 'connection')} failed, most
             recently <Age since={lastFailure.at} /> ago: {visibleText(lastFailure.error.message)}{' '}
             {lastFailure.error.causes?.map(cause => (
               <span key={cause} className={styles.cause}>

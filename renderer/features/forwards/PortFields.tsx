@@ -9,37 +9,48 @@ export interface PortFieldsProps {
   readonly draft: Draft
   readonly problems: DraftProblems
   /** False for a Service. Unlike a Service, a container can listen on ports that it does not declare. */
-  readonly mayTypeOther: boolean
+  readonly allowsCustomPort: boolean
   readonly onChange: (draft: Draft) => void
   readonly onSubmit: () => void
 }
 
 /** Lists a target's ports, each with an input for the local port. */
-export function PortFields({ choices, draft, problems, mayTypeOther, onChange, onSubmit }: PortFieldsProps) {
-  const change = (index: number, part: Partial<PortDraft>) =>
-    onChange({ ...draft, ports: draft.ports.map((port, at) => (at === index ? { ...port, ...part } : port)) })
-  const typed = (part: Partial<Draft['other']>) => onChange({ ...draft, other: { ...draft.other, ...part } })
-  const chosen = draft.ports.findIndex(({ isChosen }) => isChosen)
+export function PortFields({
+  choices,
+  draft,
+  problems,
+  allowsCustomPort,
+  onChange,
+  onSubmit,
+}: PortFieldsProps) {
+  const updatePort = (index: number, patch: Partial<PortDraft>) =>
+    onChange({
+      ...draft,
+      ports: draft.ports.map((port, portIndex) => (portIndex === index ? { ...port, ...patch } : port)),
+    })
+  const updateCustomPort = (patch: Partial<Draft['custom']>) =>
+    onChange({ ...draft, custom: { ...draft.custom, ...patch } })
+  const firstSelected = draft.ports.findIndex(({ isSelected }) => isSelected)
   return (
     <fieldset className={styles.ports}>
       <legend className="visually-hidden">Ports</legend>
       <div className={styles.port} aria-hidden="true">
-        <span className="secondary-text">{mayTypeOther ? 'Pod port' : 'Service port'}</span>
+        <span className="secondary-text">{allowsCustomPort ? 'Pod port' : 'Service port'}</span>
         <span className="secondary-text">Local port</span>
       </div>
       {choices.ports.length === 0 && <p className="secondary-text">The containers declare no ports.</p>}
       {choices.ports.map((port, index) => {
-        const { isChosen = false, local = '' } = draft.ports[index] ?? {}
+        const { isSelected = false, local = '' } = draft.ports[index] ?? {}
         const name = portName(port)
         return (
           <div key={`${port.container} ${port.protocol} ${port.asked}`} className={styles.port}>
             <Checkbox
-              isChecked={isChosen}
+              isChecked={isSelected}
               isDisabled={port.protocol !== 'TCP'}
-              onChange={next => change(index, { isChosen: next })}
+              onChange={next => updatePort(index, { isSelected: next })}
             >
               <span className={styles.mono}>{visibleText(name)}</span>{' '}
-              <span className="secondary-text">{visibleText(detailOf(port))}</span>
+              <span className="secondary-text">{visibleText(describePort(port))}</span>
             </Checkbox>
             {port.protocol === 'TCP' && (
               <TextField
@@ -47,26 +58,26 @@ export function PortFields({ choices, draft, problems, mayTypeOther, onChange, o
                 isLabelHidden
                 placeholder="any free port"
                 value={local}
-                onChange={next => change(index, { local: next, isChosen: true })}
+                onChange={next => updatePort(index, { local: next, isSelected: true })}
                 onSubmit={onSubmit}
                 error={problems.locals.get(index)}
-                autoFocus={index === chosen}
+                autoFocus={index === firstSelected}
                 isMono
               />
             )}
           </div>
         )
       })}
-      {mayTypeOther && (
+      {allowsCustomPort && (
         <div className={styles.port}>
           <TextField
             label="Other Pod port"
             isLabelHidden
             placeholder={choices.ports.length === 0 ? 'a port' : 'port number'}
-            value={draft.other.remote}
-            onChange={remote => typed({ remote })}
+            value={draft.custom.remote}
+            onChange={remote => updateCustomPort({ remote })}
             onSubmit={onSubmit}
-            error={problems.otherRemote}
+            error={problems.customRemote}
             autoFocus={choices.ports.length === 0}
             isMono
           />
@@ -74,10 +85,10 @@ export function PortFields({ choices, draft, problems, mayTypeOther, onChange, o
             label="Local port for the Pod port that you entered"
             isLabelHidden
             placeholder="any free port"
-            value={draft.other.local}
-            onChange={local => typed({ local })}
+            value={draft.custom.local}
+            onChange={local => updateCustomPort({ local })}
             onSubmit={onSubmit}
-            error={problems.otherLocal}
+            error={problems.customLocal}
             isMono
           />
         </div>
@@ -93,8 +104,8 @@ function portName({ asked, name, remote }: Port): string {
   return name === '' || remote === 0 ? asked : `${remote} ${name}`
 }
 
-function detailOf({ protocol, container, remote, asked, name }: Port): string {
+function describePort({ protocol, container, remote, asked, name }: Port): string {
   if (protocol !== 'TCP') return `${protocol} cannot be forwarded`
-  const leads = remote !== 0 && String(remote) !== asked && name !== asked ? `target port ${remote}` : ''
-  return [leads, container === '' ? '' : `in ${container}`].filter(part => part !== '').join(', ')
+  const targetPort = remote !== 0 && String(remote) !== asked && name !== asked ? `target port ${remote}` : ''
+  return [targetPort, container === '' ? '' : `in ${container}`].filter(patch => patch !== '').join(', ')
 }

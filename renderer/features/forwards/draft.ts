@@ -3,8 +3,8 @@ import type { ForwardChoices } from '#shared/ipc/index.ts'
 /** The form state of one port. */
 export interface PortDraft {
   /** The remote port's number or name. */
-  readonly asked: string
-  readonly isChosen: boolean
+  readonly requested: string
+  readonly isSelected: boolean
   /** The local port as entered. Empty means any free port. */
   readonly local: string
 }
@@ -12,7 +12,7 @@ export interface PortDraft {
 export interface Draft {
   readonly ports: readonly PortDraft[]
   /** A port that no container declares. `remote` is empty if none was entered. */
-  readonly other: { readonly remote: string; readonly local: string }
+  readonly custom: { readonly remote: string; readonly local: string }
 }
 
 /** Preselects the first TCP port, so that the user only has to press Enter. */
@@ -20,64 +20,64 @@ export function initialDraft({ ports }: Pick<ForwardChoices, 'ports'>): Draft {
   const first = ports.findIndex(({ protocol }) => protocol === 'TCP')
   return {
     ports: ports.map(({ asked, local }, index) => ({
-      asked,
-      isChosen: index === first,
+      requested: asked,
+      isSelected: index === first,
       local: local === 0 ? '' : String(local),
     })),
-    other: { remote: '', local: '' },
+    custom: { remote: '', local: '' },
   }
 }
 
 export interface DraftProblems {
   /** Local port errors, keyed by the port's index. */
   readonly locals: ReadonlyMap<number, string>
-  readonly otherRemote?: string
-  readonly otherLocal?: string
+  readonly customRemote?: string
+  readonly customLocal?: string
   /** True if no port is selected. */
-  readonly isNothing: boolean
+  readonly isEmpty: boolean
 }
 
-export function problemsOf({ ports, other }: Draft): DraftProblems {
+export function validateDraft({ ports, custom }: Draft): DraftProblems {
   const locals = new Map<number, string>()
   const seen = new Set<string>()
-  const problemOf = (local: string): string | undefined => {
+  const validateLocalPort = (local: string): string | undefined => {
     const text = local.trim()
     if (text === '') return undefined
-    if (portOf(text) === null) return notAPort
+    if (parsePort(text) === null) return invalidPortMessage
     if (seen.has(text)) return `Port ${text} is used twice.`
     seen.add(text)
     return undefined
   }
   for (const [index, port] of ports.entries()) {
-    const problem = port.isChosen ? problemOf(port.local) : undefined
+    const problem = port.isSelected ? validateLocalPort(port.local) : undefined
     if (problem !== undefined) locals.set(index, problem)
   }
-  const hasOther = other.remote.trim() !== ''
-  const otherLocal = hasOther ? problemOf(other.local) : undefined
+  const hasCustom = custom.remote.trim() !== ''
+  const customLocal = hasCustom ? validateLocalPort(custom.local) : undefined
   return {
     locals,
-    ...(hasOther && portOf(other.remote.trim()) === null ? { otherRemote: notAPort } : {}),
-    ...(otherLocal === undefined ? {} : { otherLocal }),
-    isNothing: !hasOther && ports.every(({ isChosen }) => !isChosen),
+    ...(hasCustom && parsePort(custom.remote.trim()) === null ? { customRemote: invalidPortMessage } : {}),
+    ...(customLocal === undefined ? {} : { customLocal }),
+    isEmpty: !hasCustom && ports.every(({ isSelected }) => !isSelected),
   }
 }
 
-export function isReady({ locals, otherRemote, otherLocal, isNothing }: DraftProblems): boolean {
-  return locals.size === 0 && otherRemote === undefined && otherLocal === undefined && !isNothing
+export function isDraftValid({ locals, customRemote, customLocal, isEmpty }: DraftProblems): boolean {
+  return locals.size === 0 && customRemote === undefined && customLocal === undefined && !isEmpty
 }
 
 /** Converts the draft to the request format. Local port 0 means any free port. */
-export function wantedPorts({ ports, other }: Draft): { asked: string; local: number }[] {
-  const chosen = ports.filter(({ isChosen }) => isChosen)
-  const remote = other.remote.trim()
-  return [...chosen, ...(remote === '' ? [] : [{ asked: remote, local: other.local }])].map(
-    ({ asked, local }) => ({ asked, local: portOf(local.trim()) ?? 0 }),
+export function toPortRequests({ ports, custom }: Draft): { asked: string; local: number }[] {
+  const selected = ports.filter(({ isSelected }) => isSelected)
+  const remote = custom.remote.trim()
+  return [...selected, ...(remote === '' ? [] : [{ requested: remote, local: custom.local }])].map(
+    ({ requested, local }) => ({ asked: requested, local: parsePort(local.trim()) ?? 0 }),
   )
 }
 
-const notAPort = 'Enter a port from 1 to 65535.'
+const invalidPortMessage = 'Enter a port from 1 to 65535.'
 
-function portOf(text: string): number | null {
+function parsePort(text: string): number | null {
   const port = Number(text)
   return /^\d{1,5}$/.test(text) && port >= 1 && port <= 65_535 ? port : null
 }

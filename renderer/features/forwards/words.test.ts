@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest'
-import { hostOf, isListening, mayStop, pageOf, remoteText } from './words.ts'
+import { canStop, formatRemotePort, getBrowserUrl, getConnectAddress, isListening } from './words.ts'
 
 it.each([
   ['127.0.0.1', '127.0.0.1:8080'],
   ['::1', '[::1]:8080'],
   ['0.0.0.0', '127.0.0.1:8080'],
 ])('maps the listen address %s to %s', (address, expected) => {
-  expect(hostOf(address, { local: 8080 })).toBe(expected)
+  expect(getConnectAddress(address, { local: 8080 })).toBe(expected)
 })
 
 it('returns a browser URL only for web ports', () => {
-  expect(pageOf('::1', { local: 8443, scheme: 'https' })).toBe('https://[::1]:8443/')
-  expect(pageOf('127.0.0.1', { local: 5432, scheme: '' })).toBeNull()
+  expect(getBrowserUrl('::1', { local: 8443, scheme: 'https' })).toBe('https://[::1]:8443/')
+  expect(getBrowserUrl('127.0.0.1', { local: 5432, scheme: '' })).toBeNull()
 })
 
 it.each([
@@ -19,8 +19,8 @@ it.each([
   ['http', 8080, 'http (8080)'],
   ['8080', 8080, '8080'],
   ['http', 0, 'http'],
-])('formats port %s with target %s as %s', (asked, remote, expected) => {
-  expect(remoteText({ asked, remote })).toBe(expected)
+])('formats port %s with target %s as %s', (requested, remote, expected) => {
+  expect(formatRemotePort({ asked: requested, remote })).toBe(expected)
 })
 
 it.each([
@@ -33,7 +33,10 @@ it.each([
   ['stopped', 1, false, false],
 ] as const)(
   'phase %s with startedAt %d: canStop is %s, isListening is %s',
-  (phase, startedAt, stops, reached) => {
-    expect([mayStop({ phase, startedAt }), isListening({ phase, startedAt })]).toEqual([stops, reached])
+  (phase, startedAt, expectedCanStop, expectedListening) => {
+    expect([canStop({ phase, startedAt }), isListening({ phase, startedAt })]).toEqual([
+      expectedCanStop,
+      expectedListening,
+    ])
   },
 )

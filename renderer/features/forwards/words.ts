@@ -2,7 +2,7 @@ import type { Meaning } from '#renderer/components/ui/index.ts'
 import type { Forward, ForwardedPort } from '#shared/ipc/index.ts'
 
 /** Returns a port forward's status label and severity. */
-export function stateOf({ phase, reason }: Pick<Forward, 'phase' | 'reason'>): {
+export function getForwardStatus({ phase, reason }: Pick<Forward, 'phase' | 'reason'>): {
   readonly meaning: Meaning | undefined
   readonly text: string
 } {
@@ -28,26 +28,26 @@ export function isListening({ phase, startedAt }: Pick<Forward, 'phase' | 'start
 }
 
 /** Returns true if the forward is starting or still has its local ports open. */
-export function mayStop({ phase, startedAt }: Pick<Forward, 'phase' | 'startedAt'>): boolean {
+export function canStop({ phase, startedAt }: Pick<Forward, 'phase' | 'startedAt'>): boolean {
   return phase !== 'stopped' && (phase !== 'failed' || startedAt > 0)
 }
 
 /** Returns the `host:port` to connect to, replacing the wildcard address with the loopback address. */
-export function hostOf(address: string, port: Pick<ForwardedPort, 'local'>): string {
-  return shownHost(address === '0.0.0.0' ? '127.0.0.1' : address, port)
+export function getConnectAddress(address: string, port: Pick<ForwardedPort, 'local'>): string {
+  return formatHostPort(address === '0.0.0.0' ? '127.0.0.1' : address, port)
 }
 
 /** Formats `host:port`, with brackets around an IPv6 address. */
-export function shownHost(address: string, { local }: Pick<ForwardedPort, 'local'>): string {
+export function formatHostPort(address: string, { local }: Pick<ForwardedPort, 'local'>): string {
   return address.includes(':') ? `[${address}]:${local}` : `${address}:${local}`
 }
 
 /** Returns the URL to open in a browser, or null if the port does not appear to serve HTTP. */
-export function pageOf(address: string, port: Pick<ForwardedPort, 'local' | 'scheme'>): string | null {
-  return port.scheme === '' ? null : `${port.scheme}://${hostOf(address, port)}/`
+export function getBrowserUrl(address: string, port: Pick<ForwardedPort, 'local' | 'scheme'>): string | null {
+  return port.scheme === '' ? null : `${port.scheme}://${getConnectAddress(address, port)}/`
 }
 
 /** Formats the remote port, e.g. `80` or `http (8080)`. */
-export function remoteText({ asked, remote }: Pick<ForwardedPort, 'asked' | 'remote'>): string {
+export function formatRemotePort({ asked, remote }: Pick<ForwardedPort, 'asked' | 'remote'>): string {
   return remote === 0 || String(remote) === asked ? asked : `${asked} (${remote})`
 }

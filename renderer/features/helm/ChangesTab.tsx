@@ -3,7 +3,7 @@ import { Chip, EmptyState } from '#renderer/components/ui/index.ts'
 import { Pending } from '#renderer/components/view/Pending.tsx'
 import { useCall } from '#renderer/platform/live/index.ts'
 import type { HelmDiff, HelmRevision } from '#shared/ipc/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { DiffList } from './DiffList.tsx'
 import styles from './Helm.module.css'
 import { InvalidDocuments, type RevisionProps, RevisionSelect, statusText } from './parts.tsx'
@@ -14,11 +14,12 @@ interface ChangesTabProps extends RevisionProps {
 
 /** The diff between a revision and another one, by default the previous. */
 export function ChangesTab({ context, revision, reveal, revisions }: ChangesTabProps): ReactNode {
-  const [chosen, setChosen] = useState<number | null>(null)
-  const others = revisions.filter(each => each.revision !== revision.revision)
+  const [selected, setSelected] = useState<number | null>(null)
+  const others = revisions.filter(candidate => candidate.revision !== revision.revision)
   const base =
-    others.find(each => (chosen === null ? each.revision < revision.revision : each.revision === chosen)) ??
-    null
+    others.find(candidate =>
+      selected === null ? candidate.revision < revision.revision : candidate.revision === selected,
+    ) ?? null
   const { value, error } = useCall('helm.diff', {
     context,
     before: base?.storage ?? null,
@@ -32,17 +33,17 @@ export function ChangesTab({ context, revision, reveal, revisions }: ChangesTabP
           label="Compare with"
           revisions={others}
           value={base}
-          onChange={setChosen}
+          onChange={setSelected}
           isOptional
         />
         {value !== null && (
           <span className={styles.note}>
-            {`${counted(value.changes.length, 'change')}, ${counted(value.unchangedObjects, 'unchanged object')}`}
+            {`${pluralize(value.changes.length, 'change')}, ${pluralize(value.unchangedObjects, 'unchanged object')}`}
           </span>
         )}
       </div>
       {value === null ? (
-        <Pending what="changes" error={error} />
+        <Pending subject="changes" error={error} />
       ) : (
         <Changes diff={value} beforeLabel={labelOf(base)} afterLabel={labelOf(revision)} />
       )}

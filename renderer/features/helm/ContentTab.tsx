@@ -22,7 +22,7 @@ interface ContentTabProps extends RevisionProps {
 export function ContentTab({ context, revision, reveal, tab, onReveal }: ContentTabProps): ReactNode {
   const { value, error } = useCall('helm.content', { context, storage: revision.storage, reveal })
   const [withDefaults, setWithDefaults] = useState(false)
-  if (value === null) return <Pending what={`the ${tab}`} error={error} />
+  if (value === null) return <Pending subject={`the ${tab}`} error={error} />
   const text = value[tab === 'values' && withDefaults ? 'computedValues' : tab]
   if (text === null)
     return (
@@ -32,7 +32,7 @@ export function ContentTab({ context, revision, reveal, tab, onReveal }: Content
         actions={<Button onPress={onReveal}>Reveal notes</Button>}
       />
     )
-  const what = tab === 'values' && !withDefaults ? 'user-supplied values' : tab
+  const contentName = tab === 'values' && !withDefaults ? 'user-supplied values' : tab
   return (
     <>
       <div className={styles.toolbar}>
@@ -50,7 +50,7 @@ export function ContentTab({ context, revision, reveal, tab, onReveal }: Content
           Copy
         </Button>
       </div>
-      {text === '' ? <EmptyState title={`No ${what}`} /> : <Text label={labels[tab]} text={text} />}
+      {text === '' ? <EmptyState title={`No ${contentName}`} /> : <Text label={labels[tab]} text={text} />}
     </>
   )
 }

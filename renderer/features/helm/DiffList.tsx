@@ -34,7 +34,7 @@ export function DiffList({ entries, ...labels }: DiffListProps): ReactNode {
             <span className={styles.note}>{note}</span>
           </div>
           {rows !== null && (
-            <DiffView rows={rows} {...labels} sameDetail="Reveal values to see the difference." />
+            <DiffView rows={rows} {...labels} emptyDetail="Reveal values to see the difference." />
           )}
         </article>
       ))}

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
-import { Age, Button, MeaningMark } from '#renderer/components/ui/index.ts'
+import { Age, Button, StatusIcon } from '#renderer/components/ui/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { HelmRevision } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -36,7 +36,7 @@ export function HistoryTab({ context, revisions, onChanges }: HistoryTabProps): 
             <td>{chart}</td>
             <td>{appVersion}</td>
             <td className={styles.message}>
-              {error !== null && <MeaningMark meaning="bad" />}{' '}
+              {error !== null && <StatusIcon meaning="bad" />}{' '}
               {error?.message ?? (
                 <LinkedMessage context={context} namespace={storage.namespace} text={description} />
               )}
@@ -48,7 +48,7 @@ export function HistoryTab({ context, revisions, onChanges }: HistoryTabProps): 
             </td>
             <td>
               <Button
-                look="quiet"
+                variant="quiet"
                 label={`Show diff of revision ${revision}`}
                 onPress={() => onChanges(revision)}
               >

@@ -1,18 +1,12 @@
 import { type ReactNode, useMemo, useState } from 'react'
-import {
-  column,
-  filteredRows,
-  focusRows,
-  type LocalRow,
-  LocalTable,
-} from '#renderer/components/table/index.ts'
-import { Banner, Button, EmptyState, FilterField, useIsWider } from '#renderer/components/ui/index.ts'
+import { column, filterRows, focusRows, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
+import { Banner, Button, EmptyState, FilterField, useMinWidth } from '#renderer/components/ui/index.ts'
 import { Pending } from '#renderer/components/view/Pending.tsx'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { HelmRevision, HelmRevisions } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from './Helm.module.css'
 import { gapText, StaleBanner, statusText } from './parts.tsx'
 
@@ -27,11 +21,11 @@ const columns = [
   column('Message'),
 ]
 /** In a narrow window, drop columns to make room for the message. The release page shows them. */
-const narrowed = <Cell,>(cells: readonly Cell[]): readonly Cell[] => cells.toSpliced(3, 4)
-const narrowColumns = narrowed(columns)
+const dropOptionalColumns = <Cell,>(cells: readonly Cell[]): readonly Cell[] => cells.toSpliced(3, 4)
+const narrowColumns = dropOptionalColumns(columns)
 const byName = { column: 'Name', descending: false }
 
-function rowOf(release: HelmRevision): LocalRow {
+function toRow(release: HelmRevision): LocalRow {
   const { namespace, name, status, revision, chart, appVersion, updated, description, error } = release
   const state =
     release.failure?.code === 'releasePending'
@@ -53,22 +47,25 @@ function rowOf(release: HelmRevision): LocalRow {
       updated || null,
       error?.message ?? (release.upgradeBlocker || description),
     ],
-    figures: {},
+    metrics: {},
   }
 }
 
 export function ReleaseList({ context }: { readonly context: ContextId }): ReactNode {
   const { value, error } = useStream('helm.releases', { context })
   const [filter, setFilter] = useState('')
-  const all = useMemo(() => value?.revisions.map(rowOf) ?? [], [value])
-  const isWide = useIsWider(1200)
+  const allRows = useMemo(() => value?.revisions.map(toRow) ?? [], [value])
+  const isWide = useMinWidth(1200)
   const rows = useMemo(
-    () => filteredRows(all, filter).map(row => (isWide ? row : { ...row, cells: narrowed(row.cells) })),
-    [all, filter, isWide],
+    () =>
+      filterRows(allRows, filter).map(row =>
+        isWide ? row : { ...row, cells: dropOptionalColumns(row.cells) },
+      ),
+    [allRows, filter, isWide],
   )
-  if (value === null || (value.isLoading && all.length === 0))
-    return <Pending what="Helm releases" error={error} />
-  const total = counted(all.length, 'release')
+  if (value === null || (value.isLoading && allRows.length === 0))
+    return <Pending subject="Helm releases" error={error} />
+  const total = pluralize(allRows.length, 'release')
   return (
     <div className={styles.page}>
       <div className={styles.toolbar}>
@@ -76,14 +73,14 @@ export function ReleaseList({ context }: { readonly context: ContextId }): React
         <div className={styles.filter}>
           <FilterField label="Filter releases" value={filter} onChange={setFilter} onSubmit={focusRows} />
         </div>
-        {all.length > 0 && (
+        {allRows.length > 0 && (
           <span className={styles.note}>
-            {rows.length === all.length ? total : `${rows.length} of ${total}`}
+            {rows.length === allRows.length ? total : `${rows.length} of ${total}`}
           </span>
         )}
       </div>
       <StaleBanner value={value} error={error} />
-      {value.gap !== null && all.length > 0 && (
+      {value.gap !== null && allRows.length > 0 && (
         <Banner meaning="unknown">
           {value.gap.kind === 'denied'
             ? 'Showing only releases whose Secrets or ConfigMaps you can list.'
@@ -98,7 +95,7 @@ export function ReleaseList({ context }: { readonly context: ContextId }): React
           context={context}
           columns={isWide ? columns : narrowColumns}
           rows={rows}
-          firstSort={byName}
+          initialSort={byName}
           onOpen={({ namespace, name }) => navigate(addressOf.helm(context, namespace, name))}
         />
       )}

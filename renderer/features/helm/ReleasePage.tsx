@@ -6,7 +6,7 @@ import { Age, Banner, Button, Chip, EmptyState, Tabs } from '#renderer/component
 import { Pending } from '#renderer/components/view/Pending.tsx'
 import { useContextEntry, useIsViewActive, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
-import { type HelmResource, type HelmRevision, problemsOf } from '#shared/ipc/index.ts'
+import { findProblemsForObject, type HelmResource, type HelmRevision } from '#shared/ipc/index.ts'
 import { applicationGroupId } from '#shared/kinds/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { ChangesTab } from './ChangesTab.tsx'
@@ -29,7 +29,7 @@ export function ReleasePage(props: ReleasePageProps): ReactNode {
   const { context, namespace, name } = props
   const { value, error } = useStream('helm.history', { context, namespace, name })
   const latest = value?.revisions[0]
-  if (value === null || value.isLoading) return <Pending what="the release" error={error} />
+  if (value === null || value.isLoading) return <Pending subject="the release" error={error} />
   if (latest === undefined)
     return (
       <EmptyState
@@ -61,9 +61,10 @@ function Release({ context, namespace, name, tab, latest, revisions }: ReleasePr
   // Leaving the page hides the values again.
   if (!useIsViewActive() && reveal) setReveal(false)
   /** Null follows the latest revision. */
-  const [chosen, setChosen] = useState<number | null>(null)
-  const revision = revisions.find(each => each.revision === chosen) ?? latest
-  const choose = (number: number): void => setChosen(number === latest.revision ? null : number)
+  const [pinnedRevision, setPinnedRevision] = useState<number | null>(null)
+  const revision = revisions.find(candidate => candidate.revision === pinnedRevision) ?? latest
+  const selectRevision = (number: number): void =>
+    setPinnedRevision(number === latest.revision ? null : number)
   const resources = useStream('helm.resources', { context, storage: revision.storage, reveal })
   const items = tabTitles.map(title => ({
     id: title.toLowerCase(),
@@ -74,18 +75,18 @@ function Release({ context, namespace, name, tab, latest, revisions }: ReleasePr
   const select = (id: string): void =>
     navigate(addressOf.helm(context, namespace, name, id), { replace: true })
   // The header already shows a failure that has no further cause.
-  const cause = problemsOf(useProblems(context), { kind: 'HelmRelease', namespace, name }).find(
+  const cause = findProblemsForObject(useProblems(context), { kind: 'HelmRelease', namespace, name }).find(
     ({ responsible }) => responsible.kind !== 'HelmRelease',
   )
-  const shown = { context, revision, reveal }
+  const tabProps = { context, revision, reveal }
   const showChanges = (number: number): void => {
-    choose(number)
+    selectRevision(number)
     select('changes')
   }
   return (
     <>
       <Header context={context} latest={latest}>
-        <RevisionSelect label="Revision" revisions={revisions} value={revision} onChange={choose} />
+        <RevisionSelect label="Revision" revisions={revisions} value={revision} onChange={selectRevision} />
         <Button onPress={() => setReveal(!reveal)}>{reveal ? 'Hide values' : 'Reveal values'}</Button>
       </Header>
       {cause && (
@@ -97,20 +98,25 @@ function Release({ context, namespace, name, tab, latest, revisions }: ReleasePr
         <Banner meaning={latest.failure ? 'bad' : 'warning'}>{latest.upgradeBlocker}</Banner>
       )}
       {revision !== latest && (
-        <Banner meaning="unknown" actions={<Button onPress={() => setChosen(null)}>Show latest</Button>}>
+        <Banner
+          meaning="unknown"
+          actions={<Button onPress={() => setPinnedRevision(null)}>Show latest</Button>}
+        >
           {`Showing revision ${revision.revision}. The latest revision is ${latest.revision}.`}
         </Banner>
       )}
       <Tabs label="Release" items={items} selected={selected} onSelect={select}>
-        {selected === 'changes' && <ChangesTab key={revision.revision} {...shown} revisions={revisions} />}
+        {selected === 'changes' && <ChangesTab key={revision.revision} {...tabProps} revisions={revisions} />}
         {selected === 'resources' && (
-          <ResourcesTab {...shown} {...resources} onDrift={() => select('drift')} />
+          <ResourcesTab {...tabProps} {...resources} onDrift={() => select('drift')} />
         )}
-        {selected === 'drift' && <DriftTab {...shown} {...resources} />}
+        {selected === 'drift' && <DriftTab {...tabProps} {...resources} />}
         {selected === 'history' && (
           <HistoryTab context={context} revisions={revisions} onChanges={showChanges} />
         )}
-        {isContentTab(selected) && <ContentTab {...shown} tab={selected} onReveal={() => setReveal(true)} />}
+        {isContentTab(selected) && (
+          <ContentTab {...tabProps} tab={selected} onReveal={() => setReveal(true)} />
+        )}
       </Tabs>
     </>
   )
@@ -135,7 +141,7 @@ function Header({ context, latest, children }: HeaderProps): ReactNode {
   const namespaces = { group: '', version: 'v1', resource: 'namespaces' }
   const message = <LinkedMessage context={context} namespace={namespace} text={description} />
   return (
-    <header className={styles.header} data-context-colour={useContextEntry(context)?.colour ?? 0}>
+    <header className={styles.header} data-context-colour={useContextEntry(context)?.color ?? 0}>
       <p className={styles.facts}>
         <a href={addressOf.helm(context)}>Helm release</a>
         <a href={addressOf.object(context, { resource: namespaces, namespace: '', name: namespace })}>

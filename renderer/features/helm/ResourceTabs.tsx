@@ -6,7 +6,7 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { HelmDrift, HelmResource, HelmResources } from '#shared/ipc/index.ts'
 import { healthLabel, healthMeaning } from '#shared/kinds/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { type DiffEntry, DiffList } from './DiffList.tsx'
 import styles from './Helm.module.css'
 import { InvalidDocuments, type RevisionProps, statusText } from './parts.tsx'
@@ -49,7 +49,8 @@ function HealthChip({ health }: Pick<HelmResource, 'health'>): ReactNode {
 export function ResourcesTab(props: ResourcesProps & { readonly onDrift: () => void }): ReactNode {
   const { context, value, onDrift } = props
   const error = props.error ?? value?.error ?? null
-  if (value === null || value.isLoading || error !== null) return <Pending what="resources" error={error} />
+  if (value === null || value.isLoading || error !== null)
+    return <Pending subject="resources" error={error} />
   if (value.resources.length + value.invalidDocuments === 0)
     return <EmptyState title="No resources" detail="The manifest of this revision is empty." />
   return (
@@ -76,7 +77,7 @@ export function ResourcesTab(props: ResourcesProps & { readonly onDrift: () => v
               <td>
                 <DriftChip drift={resource.drift} />{' '}
                 {['drifted', 'unknown'].includes(resource.drift.state) && (
-                  <Button look="quiet" onPress={onDrift}>
+                  <Button variant="quiet" onPress={onDrift}>
                     Details
                   </Button>
                 )}
@@ -102,12 +103,12 @@ function driftEntry(context: ContextId, resource: HelmResource): DiffEntry {
 
 export function DriftTab({ context, revision, value, ...stream }: ResourcesProps): ReactNode {
   const error = stream.error ?? value?.error ?? null
-  if (value === null || value.isLoading || error !== null) return <Pending what="drift" error={error} />
+  if (value === null || value.isLoading || error !== null) return <Pending subject="drift" error={error} />
   const { resources, invalidDocuments } = value
   const others = resources.filter(({ drift }) => drift.state !== 'inSync')
-  const total = counted(resources.length, 'object')
+  const total = pluralize(resources.length, 'object')
   if (others.length > 0 && others.every(({ drift }) => drift.state === 'loading'))
-    return <Pending what="drift" error={null} />
+    return <Pending subject="drift" error={null} />
   if (others.length + invalidDocuments === 0)
     return (
       <EmptyState

@@ -1,10 +1,10 @@
 /** Small components that the Helm views share. */
 import type { ReactNode } from 'react'
 import { Banner, Chip, type Meaning, Select } from '#renderer/components/ui/index.ts'
-import { type AppErrorBody, isNotInDump } from '#shared/errors/index.ts'
+import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { HelmRevision, HelmRevisions } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 
 /** The revision that a tab shows. */
 export interface RevisionProps {
@@ -28,7 +28,7 @@ export function StatusChip({ status, isFailing }: { status: string; isFailing?: 
 }
 
 export function gapText(gap: AppErrorBody): string {
-  if (isNotInDump(gap))
+  if (isNotInSnapshot(gap))
     return 'Helm stores releases in Secrets or ConfigMaps, and this snapshot does not include both kinds. Export them with their data to see all releases.'
   if (gap.kind === 'denied')
     return `Reading releases requires permission to list and get Secrets, or ConfigMaps if Helm uses that storage driver. ${gap.message}`
@@ -51,7 +51,7 @@ export function StaleBanner({
 
 export function InvalidDocuments({ count }: { readonly count: number }): ReactNode {
   if (count === 0) return null
-  const text = `Skipped ${counted(count, 'invalid manifest document')}. Reveal values and check the Manifest tab.`
+  const text = `Skipped ${pluralize(count, 'invalid manifest document')}. Reveal values and check the Manifest tab.`
   return <Banner meaning="unknown">{text}</Banner>
 }
 

@@ -1,14 +1,14 @@
 import { useEffect, useState } from 'react'
 import { Age, Banner } from '#renderer/components/ui/index.ts'
 import type { LogSource } from '#shared/ipc/index.ts'
-import type { LogFacts } from './feed/LogFeed.ts'
+import type { LogStats } from './feed/LogFeed.ts'
 
 /** Banners for a lost connection and for containers whose logs could not be read. */
-export function LogNotices({ facts }: { readonly facts: LogFacts | null }) {
-  const since = useLostSince(facts?.sources ?? [])
-  if (facts === null || facts.total === 0) return null
-  const [problem, ...others] = facts.problems
-  const reason = facts.sources.find(({ phase }) => phase === 'retrying')?.reason
+export function LogNotices({ stats }: { readonly stats: LogStats | null }) {
+  const since = useLostSince(stats?.sources ?? [])
+  if (stats === null || stats.total === 0) return null
+  const [problem, ...others] = stats.problems
+  const reason = stats.sources.find(({ phase }) => phase === 'retrying')?.reason
   return (
     <>
       {since !== null && (

@@ -1,23 +1,23 @@
-import { Button, EmptyState, useLater } from '#renderer/components/ui/index.ts'
+import { Button, EmptyState, useDelay } from '#renderer/components/ui/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
-import { emptyState } from './emptyState.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { getEmptyState } from './emptyState.ts'
 import styles from './Logs.module.css'
-import type { LogParts } from './parts.ts'
+import type { LogViewerProps } from './parts.ts'
 
-interface LogStatesProps extends LogParts {
+interface LogStatesProps extends LogViewerProps {
   readonly context: ContextId
 }
 
 /** The empty state of the log view. */
-export function LogStates({ context, place, words, logs, actions }: LogStatesProps) {
-  const { facts, error } = logs
-  const isLate = useLater(200)
-  const isDump = useContextEntry(context)?.origin === 'snapshot'
-  const state = emptyState({ place, words, facts, error, isDump })
+export function LogStates({ context, params, targetLabel, logs, actions }: LogStatesProps) {
+  const { stats, error } = logs
+  const isSlow = useDelay(200)
+  const isSnapshot = useContextEntry(context)?.origin === 'snapshot'
+  const state = getEmptyState({ params, targetLabel, stats, error, isSnapshot })
   // Delay transient states by 200 ms to avoid flicker.
-  if (state.isPassing && !isLate) return null
+  if (state.isTransient && !isSlow) return null
   return (
     <div className={styles.state}>
       <EmptyState
@@ -27,7 +27,9 @@ export function LogStates({ context, place, words, logs, actions }: LogStatesPro
         causes={state.causes}
         actions={
           state.canClear ? (
-            <Button onPress={actions.clearFilter}>{`Show all ${counted(facts?.held ?? 0, 'line')}`}</Button>
+            <Button
+              onPress={actions.clearFilter}
+            >{`Show all ${pluralize(stats?.buffered ?? 0, 'line')}`}</Button>
           ) : undefined
         }
       />

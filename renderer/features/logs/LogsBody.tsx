@@ -1,97 +1,108 @@
 import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 'react'
 import { SplitPane } from '#renderer/components/ui/index.ts'
 import { useSettings, useStable } from '#renderer/platform/live/index.ts'
-import type { LogPlace } from '#renderer/routing/index.ts'
+import type { LogParams } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { LineDetail } from './detail/LineDetail.tsx'
 import { LogNotices } from './LogNotices.tsx'
 import { LogStates } from './LogStates.tsx'
 import styles from './Logs.module.css'
-import type { Reading } from './lines/follow.ts'
-import type { LogGrid, ShownCursor } from './lines/LogGrid.ts'
+import type { FollowMode } from './lines/follow.ts'
+import type { CursorState, LogGrid } from './lines/LogGrid.ts'
 import { LogLines } from './lines/LogLines.tsx'
-import type { LogParts } from './parts.ts'
+import type { LogViewerProps } from './parts.ts'
 import { ResumeButton } from './ResumeButton.tsx'
 import { SaveDialog } from './SaveDialog.tsx'
 import { StatusStrip } from './StatusStrip.tsx'
-import { LineMenu, type MenuPoint } from './toolbar/LineMenu.tsx'
+import { LineMenu, type MenuTarget } from './toolbar/LineMenu.tsx'
 import { LogToolbar } from './toolbar/LogToolbar.tsx'
-import { ShownBar } from './toolbar/ShownBar.tsx'
+import { FilterBar } from './toolbar/ShownBar.tsx'
 import { useLogActions } from './useLogActions.ts'
-import { useLogReading } from './useLogReading.ts'
-import { useTargetWords } from './useTargetWords.ts'
+import { useLogSession } from './useLogReading.ts'
+import { useTargetLabel } from './useTargetWords.ts'
 
 export interface LogsBodyProps {
   readonly context: ContextId
-  readonly place: LogPlace
+  readonly params: LogParams
   readonly isActive: boolean
-  readonly change: (part: Partial<Omit<LogPlace, 'target'>>) => void
+  readonly onChange: (patch: Partial<Omit<LogParams, 'target'>>) => void
   /** Opens the same logs in a tab or in the dock. */
-  readonly elsewhere: { readonly label: string; readonly open: () => void }
+  readonly moveAction: { readonly label: string; readonly open: () => void }
 }
 
-const nothingHidden: readonly number[] = []
+const noHiddenSources: readonly number[] = []
 
 /** The log viewer with its toolbars, details pane and status bar. */
-export function LogsBody({ context, place, isActive, change, elsewhere }: LogsBodyProps) {
-  const words = useTargetWords(context, place.target)
-  const [hidden, setHidden] = useState(nothingHidden)
-  const [reading, setReading] = useState<Reading>('following')
-  const [cursor, setCursor] = useState<ShownCursor>({ entry: undefined, selected: 0 })
-  const [isDetailed, setIsDetailed] = useState(false)
+export function LogsBody({ context, params, isActive, onChange, moveAction }: LogsBodyProps) {
+  const targetLabel = useTargetLabel(context, params.target)
+  const [hidden, setHidden] = useState(noHiddenSources)
+  const [mode, setMode] = useState<FollowMode>('following')
+  const [cursor, setCursor] = useState<CursorState>({ entry: undefined, selected: 0 })
+  const [isDetailOpen, setIsDetailOpen] = useState(false)
   const [isSaving, setIsSaving] = useState(false)
-  const [menu, setMenu] = useState<MenuPoint | null>(null)
+  const [menu, setMenu] = useState<MenuTarget | null>(null)
   const grid = useRef<LogGrid>(null)
   const root = useRef<HTMLDivElement>(null)
-  const logs = useLogReading(context, place, isActive, hidden)
+  const logs = useLogSession(context, params, isActive, hidden)
   const { feed, tags } = logs
   // Source IDs are specific to a feed, so reset the hidden sources when the feed changes.
-  useEffect(() => (feed === null ? undefined : setHidden(nothingHidden)), [feed])
-  const given = {
+  useEffect(() => (feed === null ? undefined : setHidden(noHiddenSources)), [feed])
+  const actionContext = {
     feed,
     grid,
-    change,
-    place,
+    onChange,
+    params,
     hidden,
     setHidden,
     setIsSaving,
-    isDetailed,
-    setIsDetailed,
+    isDetailOpen,
+    setIsDetailOpen,
   }
-  const actions = useLogActions(given)
+  const actions = useLogActions(actionContext)
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.defaultPrevented || !actions.key(event, root.current)) return
+    if (event.defaultPrevented || !actions.handleKey(event, root.current)) return
     event.preventDefault()
     event.stopPropagation()
   }
-  const shared = { words, place, logs, hidden, cursor, reading, isDetailed, elsewhere, change, actions }
+  const sharedProps = {
+    targetLabel,
+    params,
+    logs,
+    hidden,
+    cursor,
+    mode,
+    isDetailOpen,
+    moveAction,
+    onChange,
+    actions,
+  }
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: handles shortcuts that bubble up from any child
     <div ref={root} className={styles.logs} onKeyDown={onKeyDown}>
-      <LogToolbar {...shared} />
-      <ShownBar {...shared} />
-      <LogNotices facts={logs.facts} />
+      <LogToolbar {...sharedProps} />
+      <FilterBar {...sharedProps} />
+      <LogNotices stats={logs.stats} />
       <SplitPane
         direction="columns"
         label="Resize details pane"
-        share={34}
+        initialPercent={34}
         first={
           <Lines
-            {...shared}
+            {...sharedProps}
             context={context}
             grid={grid}
             onCursor={setCursor}
-            onReading={setReading}
+            onModeChange={setMode}
             onMenu={setMenu}
           />
         }
-        second={isDetailed ? <LineDetail {...shared} /> : null}
+        second={isDetailOpen ? <LineDetail {...sharedProps} /> : null}
       />
-      <StatusStrip {...shared} />
+      <StatusStrip {...sharedProps} />
       {menu !== null && (
         <LineMenu
-          point={menu}
-          columns={place.looks.columns}
+          target={menu}
+          columns={params.looks.columns}
           tags={tags}
           actions={actions}
           onClose={() => setMenu(null)}
@@ -109,29 +120,29 @@ export function LogsBody({ context, place, isActive, change, elsewhere }: LogsBo
   )
 }
 
-interface LinesProps extends LogParts {
+interface LinesProps extends LogViewerProps {
   readonly context: ContextId
   readonly grid: RefObject<LogGrid | null>
-  readonly onCursor: (cursor: ShownCursor) => void
-  readonly onReading: (reading: Reading) => void
-  readonly onMenu: (point: MenuPoint) => void
+  readonly onCursor: (cursor: CursorState) => void
+  readonly onModeChange: (mode: FollowMode) => void
+  readonly onMenu: (point: MenuTarget) => void
 }
 
 /** Line heights in pixels. */
 const lineHeights = { compact: 20, comfortable: 24 } as const
 
 function Lines(props: LinesProps) {
-  const { context, words, place, logs, reading, actions } = props
-  const { looks } = place
-  const { facts, feed, tags, hitsOf } = logs
+  const { context, targetLabel, params, logs, mode, actions } = props
+  const { looks } = params
+  const { stats, feed, tags, findMatches } = logs
   const columns = useStable(JSON.stringify(looks.columns), looks.columns)
   const [isEmpty, setIsEmpty] = useState(true)
   const density = useSettings()?.density ?? 'compact'
   return (
-    <div className={styles.lines} role="log" aria-live="off" aria-label={`Log lines of ${words}`}>
+    <div className={styles.lines} role="log" aria-live="off" aria-label={`Log lines of ${targetLabel}`}>
       <LogLines
         grid={props.grid}
-        label={`Log of ${words}`}
+        label={`Log of ${targetLabel}`}
         feed={feed}
         lineHeight={lineHeights[density]}
         time={looks.time}
@@ -139,16 +150,16 @@ function Lines(props: LinesProps) {
         columns={columns}
         tags={tags}
         hasSources={tags.size > 1}
-        hitsOf={hitsOf}
+        findMatches={findMatches}
         onCursor={props.onCursor}
-        onReading={props.onReading}
+        onModeChange={props.onModeChange}
         onEmpty={setIsEmpty}
         onOpen={actions.openDetail}
         onMenu={props.onMenu}
-        onColumn={(column, at) => props.onMenu({ column, at })}
+        onColumnMenu={(column, at) => props.onMenu({ column, at })}
       />
       {isEmpty && <LogStates {...props} context={context} />}
-      <ResumeButton reading={reading} behind={facts?.behind ?? 0} onPress={actions.toEnd} />
+      <ResumeButton mode={mode} newLineCount={stats?.behind ?? 0} onPress={actions.toEnd} />
     </div>
   )
 }

@@ -2,7 +2,7 @@ import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { LogTarget } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { LogsBody } from './LogsBody.tsx'
-import { keepPanelPlace, usePanelPlace } from './panelPlaces.ts'
+import { savePanelParams, usePanelParams } from './panelPlaces.ts'
 
 export interface LogsPanelProps {
   readonly context: ContextId
@@ -13,16 +13,16 @@ export interface LogsPanelProps {
 
 /** An embedded log viewer. Its options are kept in memory until the page is reloaded. */
 export function LogsPanel({ context, target, isActive }: LogsPanelProps) {
-  const place = usePanelPlace(context, target)
+  const params = usePanelParams(context, target)
   return (
     <LogsBody
       context={context}
-      place={place}
+      params={params}
       isActive={isActive}
-      change={part => keepPanelPlace(context, { ...place, ...part })}
-      elsewhere={{
+      onChange={patch => savePanelParams(context, { ...params, ...patch })}
+      moveAction={{
         label: 'Open in tab',
-        open: () => navigate(addressOf.logs(context, target, place)),
+        open: () => navigate(addressOf.logs(context, target, params)),
       }}
     />
   )

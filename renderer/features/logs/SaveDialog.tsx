@@ -10,7 +10,7 @@ import {
 } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { type AppErrorBody, errorBody } from '#shared/errors/index.ts'
-import { bytesText, counted } from '#shared/text/index.ts'
+import { formatBytes, pluralize } from '#shared/text/index.ts'
 
 export interface SaveDialogProps {
   readonly session: string
@@ -19,7 +19,7 @@ export interface SaveDialogProps {
   readonly onClose: () => void
 }
 
-interface Saved {
+interface SaveResult {
   readonly path: string
   readonly lines: number
   readonly bytes: number
@@ -33,21 +33,23 @@ export function SaveDialog(props: SaveDialogProps) {
   const [hasSources, setHasSources] = useState(props.hasSources)
   const [path, setPath] = useState('')
   const [isBusy, setIsBusy] = useState(false)
-  const [saved, setSaved] = useState<Saved | null>(null)
+  const [saved, setSaved] = useState<SaveResult | null>(null)
   const [error, setError] = useState<AppErrorBody | null>(null)
   const save = async () => {
     setIsBusy(true)
     setError(null)
     try {
-      const wanted = path.trim() === '' ? null : path.trim()
-      setSaved(await engine.call('logs.save', { session, isFiltered, hasTimes, hasSources, path: wanted }))
+      const targetPath = path.trim() === '' ? null : path.trim()
+      setSaved(
+        await engine.call('logs.save', { session, isFiltered, hasTimes, hasSources, path: targetPath }),
+      )
     } catch (failure) {
       setError(errorBody(failure))
     } finally {
       setIsBusy(false)
     }
   }
-  if (saved !== null) return <Done saved={saved} onClose={onClose} />
+  if (saved !== null) return <SavedDialog saved={saved} onClose={onClose} />
   return (
     <ConfirmDialog
       title="Save logs"
@@ -82,7 +84,7 @@ export function SaveDialog(props: SaveDialogProps) {
   )
 }
 
-function Done({ saved, onClose }: { readonly saved: Saved; readonly onClose: () => void }) {
+function SavedDialog({ saved, onClose }: { readonly saved: SaveResult; readonly onClose: () => void }) {
   const { path, lines, bytes } = saved
   return (
     <Dialog
@@ -91,7 +93,7 @@ function Done({ saved, onClose }: { readonly saved: Saved; readonly onClose: () 
       actions={<Button onPress={() => void copyText(path, 'the path')}>Copy path</Button>}
       primary={{ text: 'Close', autoFocus: true, onPress: onClose }}
     >
-      <p>{`Saved ${counted(lines, 'line')} (${bytesText(bytes)}) to`}</p>
+      <p>{`Saved ${pluralize(lines, 'line')} (${formatBytes(bytes)}) to`}</p>
       <code>{path}</code>
     </Dialog>
   )

@@ -1,49 +1,49 @@
 import { Dialog, DialogTrigger, Popover } from 'react-aria-components'
-import { Button, type Meaning, MeaningMark, overlayPlace } from '#renderer/components/ui/index.ts'
+import { Button, getPortalProps, type Meaning, StatusIcon } from '#renderer/components/ui/index.ts'
 import type { LogSource } from '#shared/ipc/index.ts'
-import { bytesText, counted } from '#shared/text/index.ts'
-import type { LogFacts } from './feed/LogFeed.ts'
+import { formatBytes, pluralize } from '#shared/text/index.ts'
+import type { LogStats } from './feed/LogFeed.ts'
 import styles from './Logs.module.css'
 import type { SourceTag } from './lines/sources.ts'
-import type { LogParts } from './parts.ts'
+import type { LogViewerProps } from './parts.ts'
 import type { LogActions } from './useLogActions.ts'
 
 type Phase = LogSource['phase']
 
-const phases: readonly { readonly phase: Phase; readonly word: string; readonly meaning: Meaning | null }[] =
+const phases: readonly { readonly phase: Phase; readonly label: string; readonly meaning: Meaning | null }[] =
   [
-    { phase: 'live', word: 'live', meaning: 'good' },
-    { phase: 'connecting', word: 'connecting', meaning: null },
-    { phase: 'waiting', word: 'waiting to start', meaning: 'unknown' },
-    { phase: 'retrying', word: 'reconnecting', meaning: 'warning' },
-    { phase: 'failed', word: 'failed', meaning: 'bad' },
-    { phase: 'ended', word: 'ended', meaning: null },
+    { phase: 'live', label: 'live', meaning: 'good' },
+    { phase: 'connecting', label: 'connecting', meaning: null },
+    { phase: 'waiting', label: 'waiting to start', meaning: 'unknown' },
+    { phase: 'retrying', label: 'reconnecting', meaning: 'warning' },
+    { phase: 'failed', label: 'failed', meaning: 'bad' },
+    { phase: 'ended', label: 'ended', meaning: null },
   ]
 
 /** Shows the source status, line rate and buffer usage. */
-export function StatusStrip(props: LogParts) {
-  const { facts, error } = props.logs
+export function StatusStrip(props: LogViewerProps) {
+  const { stats, error } = props.logs
   const { selected } = props.cursor
-  if (facts === null)
+  if (stats === null)
     return <div className={styles.strip}>{error === null ? 'loading…' : 'disconnected'}</div>
-  const { rate, total, held, pending, dropped, bytes, behind } = facts
+  const { rate, total, buffered, pending, dropped, bytes, behind } = stats
   return (
     <fieldset className={styles.strip} aria-label="Log status">
-      {error === null ? <Sources {...props} facts={facts} /> : <Stopped />}
+      {error === null ? <Sources {...props} stats={stats} /> : <Stopped />}
       <span>{`${rate.toLocaleString('en')} ${rate === 1 ? 'line' : 'lines'}/s`}</span>
       <span>
-        {total >= held
-          ? `${counted(held, 'line')}`
-          : `${total.toLocaleString('en')} of ${counted(held, 'line')}`}
+        {total >= buffered
+          ? `${pluralize(buffered, 'line')}`
+          : `${total.toLocaleString('en')} of ${pluralize(buffered, 'line')}`}
       </span>
       {pending !== undefined && <span>{`filtering, ${pending.toLocaleString('en')} lines left`}</span>}
       {dropped > 0 && (
-        <span className={styles.warned}>
-          <MeaningMark meaning="warning" />
+        <span className={styles.statusItem}>
+          <StatusIcon meaning="warning" />
           {`${dropped.toLocaleString('en')} dropped (buffer full)`}
         </span>
       )}
-      <span>{bytesText(bytes)}</span>
+      <span>{formatBytes(bytes)}</span>
       {behind > 0 && <span>{`${behind.toLocaleString('en')} new`}</span>}
       <span className={styles.gap} />
       {selected > 1 && <span>{`${selected.toLocaleString('en')} selected`}</span>}
@@ -53,34 +53,34 @@ export function StatusStrip(props: LogParts) {
 
 function Stopped() {
   return (
-    <span className={styles.warned}>
-      <MeaningMark meaning="warning" /> disconnected
+    <span className={styles.statusItem}>
+      <StatusIcon meaning="warning" /> disconnected
     </span>
   )
 }
 
 /** Shows source counts by phase, with a popover that lists the sources. */
-function Sources({ facts, logs, hidden, actions }: LogParts & { readonly facts: LogFacts }) {
-  const { sources } = facts
-  const counts = phases.flatMap(({ phase, word, meaning }) => {
+function Sources({ stats, logs, hidden, actions }: LogViewerProps & { readonly stats: LogStats }) {
+  const { sources } = stats
+  const counts = phases.flatMap(({ phase, label, meaning }) => {
     const count = sources.filter(source => source.phase === phase).length
-    return count === 0 ? [] : [{ count, word, meaning }]
+    return count === 0 ? [] : [{ count, label, meaning }]
   })
   if (counts.length === 0) return <span>no log sources</span>
   return (
     <DialogTrigger>
       <Button
-        look="quiet"
-        label={`Sources: ${counts.map(({ count, word }) => `${count} ${word}`).join(', ')}`}
+        variant="quiet"
+        label={`Sources: ${counts.map(({ count, label }) => `${count} ${label}`).join(', ')}`}
       >
-        {counts.map(({ count, word, meaning }) => (
-          <span key={word} className={styles.warned}>
-            {meaning !== null && <MeaningMark meaning={meaning} />}
-            {`${count} ${word}`}
+        {counts.map(({ count, label, meaning }) => (
+          <span key={label} className={styles.statusItem}>
+            {meaning !== null && <StatusIcon meaning={meaning} />}
+            {`${count} ${label}`}
           </span>
         ))}
       </Button>
-      <Popover {...overlayPlace()} className={styles.popover ?? ''} offset={4} placement="top start">
+      <Popover {...getPortalProps()} className={styles.popover ?? ''} offset={4} placement="top start">
         <Dialog aria-label="Sources" className={styles.sources ?? ''}>
           <ul>
             {sources.map(source => (
@@ -108,16 +108,16 @@ interface SourceLineProps {
 
 function SourceLine({ source, tag, isHidden, actions }: SourceLineProps) {
   const { phase, reason, lines, id } = source
-  const told = phases.find(one => one.phase === phase)
+  const display = phases.find(entry => entry.phase === phase)
   return (
     <li className={styles.sourceLine}>
       <span className={styles.sourceName}>{tag?.title ?? ''}</span>
-      <span className={styles.warned}>
-        {told?.meaning != null && <MeaningMark meaning={told.meaning} />}
-        {told?.word}
+      <span className={styles.statusItem}>
+        {display?.meaning != null && <StatusIcon meaning={display.meaning} />}
+        {display?.label}
       </span>
-      <span>{counted(lines, 'line')}</span>
-      <Button look="quiet" onPress={() => (isHidden ? actions.showAllSources() : actions.hideSource(id))}>
+      <span>{pluralize(lines, 'line')}</span>
+      <Button variant="quiet" onPress={() => (isHidden ? actions.showAllSources() : actions.hideSource(id))}>
         {isHidden ? 'Show' : 'Hide'}
       </Button>
       {reason !== undefined && <p className={styles.sourceReason}>{reason.message}</p>}

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest'
-import { plainLogFilter, plainLogLooks, plainLogOptions } from '#renderer/routing/index.ts'
+import { defaultLogDisplay, defaultLogFilter, defaultLogOptions } from '#renderer/routing/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { LogSource } from '#shared/ipc/index.ts'
-import { type EmptyLogs, emptyState } from './emptyState.ts'
-import type { LogFacts } from './feed/LogFeed.ts'
+import { type EmptyLogsInput, getEmptyState } from './emptyState.ts'
+import type { LogStats } from './feed/LogFeed.ts'
 
-const facts: LogFacts = {
+const stats: LogStats = {
   sources: [],
   problems: [],
   total: 0,
-  held: 0,
+  buffered: 0,
   dropped: 0,
   bytes: 0,
   rate: 0,
@@ -28,26 +28,26 @@ const source = (phase: LogSource['phase'], reason?: AppErrorBody): LogSource => 
   lines: 0,
   ...(reason === undefined ? {} : { reason }),
 })
-const logs = (change: Partial<EmptyLogs>): EmptyLogs => ({
-  place: {
+const createInput = (overrides: Partial<EmptyLogsInput>): EmptyLogsInput => ({
+  params: {
     target: { type: 'selector', namespace: 'shop', labelSelector: 'app=web' },
-    options: plainLogOptions,
-    filter: plainLogFilter,
-    looks: plainLogLooks,
+    options: defaultLogOptions,
+    filter: defaultLogFilter,
+    looks: defaultLogDisplay,
   },
-  words: 'Deployment web',
-  facts,
+  targetLabel: 'Deployment web',
+  stats,
   error: null,
-  isDump: false,
-  ...change,
+  isSnapshot: false,
+  ...overrides,
 })
 const denied: AppErrorBody = { kind: 'denied', message: 'You may not get pods/log in namespace shop.' }
-const previous = { ...logs({}).place, options: { ...plainLogOptions, previous: true } }
+const previous = { ...createInput({}).params, options: { ...defaultLogOptions, previous: true } }
 
-it.each<[string, Partial<EmptyLogs>, string, RegExp]>([
-  ['the logs are loading', { facts: null }, 'Loading logs', /Deployment web/],
+it.each<[string, Partial<EmptyLogsInput>, string, RegExp]>([
+  ['the logs are loading', { stats: null }, 'Loading logs', /Deployment web/],
   ['no Pod matches', {}, 'No containers yet', /when a Pod starts/],
-  ['the snapshot has no matching Pod', { isDump: true }, 'No containers yet', /snapshot has no Pods/],
+  ['the snapshot has no matching Pod', { isSnapshot: true }, 'No containers yet', /snapshot has no Pods/],
   [
     'the snapshot contains no logs',
     { error: { kind: 'gone', reason: 'NotInDump', message: 'It holds none.' } },
@@ -56,13 +56,13 @@ it.each<[string, Partial<EmptyLogs>, string, RegExp]>([
   ],
   [
     'access is forbidden',
-    { facts: { ...facts, problems: [denied] } },
+    { stats: { ...stats, problems: [denied] } },
     'No permission to read logs',
     /pods\/log/,
   ],
   [
     'access to every container is forbidden',
-    { facts: { ...facts, sources: [source('failed', denied)] } },
+    { stats: { ...stats, sources: [source('failed', denied)] } },
     'No permission to read logs',
     /shop/,
   ],
@@ -74,35 +74,35 @@ it.each<[string, Partial<EmptyLogs>, string, RegExp]>([
   ],
   [
     'no container has started',
-    { facts: { ...facts, sources: [source('waiting')] } },
+    { stats: { ...stats, sources: [source('waiting')] } },
     'Waiting to start',
     /not|No/,
   ],
-  ['the connection is lost', { facts: { ...facts, sources: [source('retrying')] } }, 'Connection lost', /./],
+  ['the connection is lost', { stats: { ...stats, sources: [source('retrying')] } }, 'Connection lost', /./],
   [
     'the containers exited without output',
-    { facts: { ...facts, sources: [source('ended')] } },
+    { stats: { ...stats, sources: [source('ended')] } },
     'No logs',
     /exited/,
   ],
   [
     'running containers have no output yet',
-    { facts: { ...facts, sources: [source('live')] } },
+    { stats: { ...stats, sources: [source('live')] } },
     'No logs yet',
     /appear/,
   ],
   [
     'there is no previous container',
     {
-      place: previous,
-      facts: { ...facts, sources: [source('failed', { kind: 'gone', message: 'It was not restarted.' })] },
+      params: previous,
+      stats: { ...stats, sources: [source('failed', { kind: 'gone', message: 'It was not restarted.' })] },
     },
     'No previous logs',
     /restarted/,
   ],
-  ['no line matches the filter', { facts: { ...facts, held: 1234 } }, 'No matching lines', / 1,234 /],
-])('explains the empty state when %s', (_case, change, title, detail) => {
-  const state = emptyState(logs(change))
+  ['no line matches the filter', { stats: { ...stats, buffered: 1234 } }, 'No matching lines', / 1,234 /],
+])('explains the empty state when %s', (_case, overrides, title, detail) => {
+  const state = getEmptyState(createInput(overrides))
   expect(state.title).toBe(title)
   expect(state.detail).toMatch(detail)
 })

@@ -1,115 +1,116 @@
 import type { Meaning } from '#renderer/components/ui/index.ts'
-import type { LogPlace } from '#renderer/routing/index.ts'
-import { type AppErrorBody, isNotInDump } from '#shared/errors/index.ts'
+import type { LogParams } from '#renderer/routing/index.ts'
+import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { LogSource } from '#shared/ipc/index.ts'
-import type { LogFacts } from './feed/LogFeed.ts'
+import type { LogStats } from './feed/LogFeed.ts'
 
-export interface EmptyLogs {
-  readonly place: LogPlace
+export interface EmptyLogsInput {
+  readonly params: LogParams
   /** For example `Deployment web`. */
-  readonly words: string
-  readonly facts: LogFacts | null
+  readonly targetLabel: string
+  readonly stats: LogStats | null
   readonly error: AppErrorBody | null
-  readonly isDump: boolean
+  readonly isSnapshot: boolean
 }
 
-export interface EmptyWords {
+export interface EmptyLogsState {
   readonly title: string
   readonly detail: string
   readonly meaning?: Meaning | undefined
   readonly causes?: readonly string[] | undefined
   /** True for loading states. */
-  readonly isPassing: boolean
+  readonly isTransient: boolean
   /** True if there are lines, but the filter hides all of them. */
   readonly canClear: boolean
 }
 
 /** Explains why there are no lines to show. */
-export function emptyState(logs: EmptyLogs): EmptyWords {
-  const { facts, error, words } = logs
-  const fails = (failed: AppErrorBody, more: readonly AppErrorBody[] = []) => failure(logs, failed, more)
-  if (error !== null) return fails(error)
-  if (facts === null) return passing('Loading logs', `Source: ${words}.`)
-  if (facts.pending !== undefined)
-    return passing('Filtering', `${facts.pending.toLocaleString('en')} lines left to check.`)
-  if (facts.held > 0)
+export function getEmptyState(input: EmptyLogsInput): EmptyLogsState {
+  const { stats, error, targetLabel } = input
+  const toErrorState = (cause: AppErrorBody, otherErrors: readonly AppErrorBody[] = []) =>
+    errorState(input, cause, otherErrors)
+  if (error !== null) return toErrorState(error)
+  if (stats === null) return transientState('Loading logs', `Source: ${targetLabel}.`)
+  if (stats.pending !== undefined)
+    return transientState('Filtering', `${stats.pending.toLocaleString('en')} lines left to check.`)
+  if (stats.buffered > 0)
     return {
       title: 'No matching lines',
-      detail: `None of the ${facts.held.toLocaleString('en')} buffered lines match the filter. New matches will appear here.`,
-      isPassing: false,
+      detail: `None of the ${stats.buffered.toLocaleString('en')} buffered lines match the filter. New matches will appear here.`,
+      isTransient: false,
       canClear: true,
     }
-  const [problem, ...problems] = facts.problems
-  if (facts.sources.length === 0 && problem !== undefined) return fails(problem, problems)
-  return withoutLines(logs, facts.sources)
+  const [problem, ...problems] = stats.problems
+  if (stats.sources.length === 0 && problem !== undefined) return toErrorState(problem, problems)
+  return describeSources(input, stats.sources)
 }
 
-function withoutLines(logs: EmptyLogs, sources: readonly LogSource[]): EmptyWords {
-  const { place, words, isDump } = logs
-  const { options } = place
+function describeSources(input: EmptyLogsInput, sources: readonly LogSource[]): EmptyLogsState {
+  const { params, targetLabel, isSnapshot } = input
+  const { options } = params
   const [reason] = sources.flatMap(source => source.reason ?? [])
-  const are = (phase: LogSource['phase']): boolean => sources.every(source => source.phase === phase)
+  const allInPhase = (phase: LogSource['phase']): boolean => sources.every(source => source.phase === phase)
   if (sources.length === 0)
-    return lasting(
+    return steadyState(
       'No containers yet',
-      isDump
-        ? `The snapshot has no Pods for ${words}.`
-        : `No Pods found for ${words}. Logs will appear when a Pod starts.`,
+      isSnapshot
+        ? `The snapshot has no Pods for ${targetLabel}.`
+        : `No Pods found for ${targetLabel}. Logs will appear when a Pod starts.`,
     )
-  if (options.previous && (are('failed') || are('ended')))
-    return lasting(
+  if (options.previous && (allInPhase('failed') || allInPhase('ended')))
+    return steadyState(
       'No previous logs',
       reason?.message ?? 'No container has restarted, or the node removed the previous logs.',
     )
-  if (are('failed') && reason !== undefined) return failure(logs, reason)
-  if (are('waiting'))
-    return lasting(
+  if (allInPhase('failed') && reason !== undefined) return errorState(input, reason)
+  if (allInPhase('waiting'))
+    return steadyState(
       'Waiting to start',
       reason?.message ?? 'No container has started yet. Logs will appear when one does.',
     )
-  if (are('connecting')) return passing('Loading logs', `Source: ${words}.`)
-  if (are('retrying'))
+  if (allInPhase('connecting')) return transientState('Loading logs', `Source: ${targetLabel}.`)
+  if (allInPhase('retrying'))
     return {
-      ...lasting('Connection lost', reason?.message ?? 'Reconnecting.'),
+      ...steadyState('Connection lost', reason?.message ?? 'Reconnecting.'),
       meaning: 'warning',
     }
   const since = options.sinceSeconds === null ? '' : ' in the selected time range'
-  if (are('ended')) return lasting('No logs', `The containers exited and logged nothing${since}.`)
-  return lasting('No logs yet', `Nothing was logged${since}. New lines will appear here.`)
+  if (allInPhase('ended')) return steadyState('No logs', `The containers exited and logged nothing${since}.`)
+  return steadyState('No logs yet', `Nothing was logged${since}. New lines will appear here.`)
 }
 
-function failure(
-  { place, words }: EmptyLogs,
+function errorState(
+  { params, targetLabel }: EmptyLogsInput,
   error: AppErrorBody,
-  more: readonly AppErrorBody[] = [],
-): EmptyWords {
-  if (isNotInDump(error)) return lasting('No logs in this snapshot', error.message)
-  const others = [...(error.causes ?? []), ...more.map(({ message }) => message)]
+  otherErrors: readonly AppErrorBody[] = [],
+): EmptyLogsState {
+  if (isNotInSnapshot(error)) return steadyState('No logs in this snapshot', error.message)
+  const causes = [...(error.causes ?? []), ...otherErrors.map(({ message }) => message)]
   if (error.kind === 'denied')
     return {
-      ...lasting(
+      ...steadyState(
         'No permission to read logs',
-        `You need permission to list pods and get pods/log in ${scopeOf(place)}. Ask your cluster administrator.`,
+        `You need permission to list pods and get pods/log in ${describeScope(params)}. Ask your cluster administrator.`,
       ),
       meaning: 'unknown',
-      causes: [error.message, ...others],
+      causes: [error.message, ...causes],
     }
   return {
-    ...lasting(error.kind === 'gone' ? `Not found: ${words}` : 'Cannot load logs', error.message),
+    ...steadyState(error.kind === 'gone' ? `Not found: ${targetLabel}` : 'Cannot load logs', error.message),
     meaning: error.kind === 'gone' ? 'warning' : 'bad',
-    causes: others.length === 0 ? undefined : others,
+    causes: causes.length === 0 ? undefined : causes,
   }
 }
 
-function scopeOf({ target }: LogPlace): string {
+function describeScope({ target }: LogParams): string {
   const namespace = target.type === 'object' ? target.ref.namespace : target.namespace
   return namespace === '' ? 'all namespaces' : `namespace ${namespace}`
 }
 
-function lasting(title: string, detail: string): EmptyWords {
-  return { title, detail, isPassing: false, canClear: false }
+function steadyState(title: string, detail: string): EmptyLogsState {
+  return { title, detail, isTransient: false, canClear: false }
 }
 
-function passing(title: string, detail: string): EmptyWords {
-  return { title, detail, isPassing: true, canClear: false }
+function transientState(title: string, detail: string): EmptyLogsState {
+  return { title, detail, isTransient: true, canClear: false }
 }

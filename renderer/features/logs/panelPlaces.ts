@@ -1,42 +1,42 @@
 import { create } from 'zustand'
 import { useStable } from '#renderer/platform/live/index.ts'
 import {
-  type LogLooks,
-  type LogPlace,
+  defaultLogDisplay,
+  defaultLogFilter,
+  defaultLogOptions,
+  type LogDisplayOptions,
+  type LogParams,
   logTargetKey,
-  plainLogFilter,
-  plainLogLooks,
-  plainLogOptions,
 } from '#renderer/routing/index.ts'
 import type { LogTarget } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-interface PanelPlaces {
-  readonly byTarget: ReadonlyMap<string, LogPlace>
+interface PanelParamsState {
+  readonly byTarget: ReadonlyMap<string, LogParams>
   /** The most recent display options, used as defaults for new panels. */
-  readonly looks: LogLooks
+  readonly display: LogDisplayOptions
 }
 
-const places = create<PanelPlaces>()(() => ({ byTarget: new Map(), looks: plainLogLooks }))
+const usePanelStore = create<PanelParamsState>()(() => ({ byTarget: new Map(), display: defaultLogDisplay }))
 
 /** Returns the saved panel options for a target, or the defaults. */
-export function usePanelPlace(context: ContextId, target: LogTarget): LogPlace {
+export function usePanelParams(context: ContextId, target: LogTarget): LogParams {
   const key = keyOf(context, target)
-  const kept = places(state => state.byTarget.get(key))
-  const { time, isWrapped } = places(state => state.looks)
-  const first = useStable(key, {
+  const saved = usePanelStore(state => state.byTarget.get(key))
+  const { time, isWrapped } = usePanelStore(state => state.display)
+  const defaults = useStable(key, {
     target,
-    options: plainLogOptions,
-    filter: plainLogFilter,
-    looks: { ...plainLogLooks, time, isWrapped },
+    options: defaultLogOptions,
+    filter: defaultLogFilter,
+    looks: { ...defaultLogDisplay, time, isWrapped },
   })
-  return kept ?? first
+  return saved ?? defaults
 }
 
-export function keepPanelPlace(context: ContextId, place: LogPlace): void {
-  places.setState(({ byTarget }) => ({
-    byTarget: new Map(byTarget).set(keyOf(context, place.target), place),
-    looks: place.looks,
+export function savePanelParams(context: ContextId, params: LogParams): void {
+  usePanelStore.setState(({ byTarget }) => ({
+    byTarget: new Map(byTarget).set(keyOf(context, params.target), params),
+    display: params.looks,
   }))
 }
 

@@ -1,20 +1,20 @@
-import type { LogPlace } from '#renderer/routing/index.ts'
-import type { Reading } from './lines/follow.ts'
-import type { ShownCursor } from './lines/LogGrid.ts'
+import type { LogParams } from '#renderer/routing/index.ts'
+import type { FollowMode } from './lines/follow.ts'
+import type { CursorState } from './lines/LogGrid.ts'
 import type { LogActions } from './useLogActions.ts'
-import type { LogReading } from './useLogReading.ts'
+import type { LogSessionState } from './useLogReading.ts'
 
 /** Props shared by the log viewer's components. */
-export interface LogParts {
+export interface LogViewerProps {
   /** For example `Deployment web`. */
-  readonly words: string
-  readonly place: LogPlace
-  readonly logs: LogReading
+  readonly targetLabel: string
+  readonly params: LogParams
+  readonly logs: LogSessionState
   readonly hidden: readonly number[]
-  readonly cursor: ShownCursor
-  readonly reading: Reading
-  readonly isDetailed: boolean
-  readonly elsewhere: { readonly label: string; readonly open: () => void }
-  readonly change: (part: Partial<Omit<LogPlace, 'target'>>) => void
+  readonly cursor: CursorState
+  readonly mode: FollowMode
+  readonly isDetailOpen: boolean
+  readonly moveAction: { readonly label: string; readonly open: () => void }
+  readonly onChange: (patch: Partial<Omit<LogParams, 'target'>>) => void
   readonly actions: LogActions
 }

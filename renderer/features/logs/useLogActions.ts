@@ -3,19 +3,19 @@ import { announce, announceError, copyText } from '#renderer/components/ui/index
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
-import { type LogPlace, type LogPlaceFilter, logTimes } from '#renderer/routing/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { type LogFilterParams, type LogParams, logTimeFormats } from '#renderer/routing/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import type { LogFeed } from './feed/LogFeed.ts'
 import type { LogGrid } from './lines/LogGrid.ts'
 
-export type FieldTerm = LogPlaceFilter['fields'][number]
+export type FieldTerm = LogFilterParams['fields'][number]
 
 /** The log viewer's commands, shared by shortcuts, buttons and menus. */
 export interface LogActions {
   /** Returns true if the key was handled. */
-  key(event: KeyboardEvent, root: HTMLElement | null): boolean
+  handleKey(event: KeyboardEvent, root: HTMLElement | null): boolean
   find(isBackward: boolean): void
-  toBegin(): void
+  toStart(): void
   toEnd(): void
   toggleFollow(isFollowing: boolean): void
   togglePause(): void
@@ -25,7 +25,7 @@ export interface LogActions {
   openDetail(): void
   closeDetail(): void
   hideSource(id: number): void
-  showOnlySource(id: number, all: readonly number[]): void
+  showOnlySource(id: number, allIds: readonly number[]): void
   showAllSources(): void
   addTerm(term: FieldTerm): void
   setTerms(terms: readonly FieldTerm[]): void
@@ -36,88 +36,88 @@ export interface LogActions {
   focusLines(): void
 }
 
-export interface ActionParts {
+export interface LogActionContext {
   readonly feed: LogFeed
   readonly grid: RefObject<LogGrid | null>
-  readonly change: (part: Partial<Omit<LogPlace, 'target'>>) => void
-  readonly place: LogPlace
+  readonly onChange: (patch: Partial<Omit<LogParams, 'target'>>) => void
+  readonly params: LogParams
   readonly hidden: readonly number[]
   readonly setHidden: (hidden: readonly number[]) => void
   readonly setIsSaving: (isSaving: boolean) => void
-  readonly isDetailed: boolean
-  readonly setIsDetailed: (isDetailed: boolean) => void
+  readonly isDetailOpen: boolean
+  readonly setIsDetailOpen: (isDetailOpen: boolean) => void
 }
 
 /** Returns a stable object whose actions always use the latest props. */
-export function useLogActions(parts: ActionParts): LogActions {
-  const latest = useRef(parts)
-  latest.current = parts
-  return useMemo(() => actionsOn(() => latest.current), [])
+export function useLogActions(context: LogActionContext): LogActions {
+  const latest = useRef(context)
+  latest.current = context
+  return useMemo(() => createActions(() => latest.current), [])
 }
 
-function actionsOn(parts: () => ActionParts): LogActions {
-  const focusLines = (): void => parts().grid.current?.focus()
-  const setFilter = (filter: Partial<LogPlaceFilter>): void => {
-    const { place, change } = parts()
-    change({ filter: { ...place.filter, ...filter } })
+function createActions(getContext: () => LogActionContext): LogActions {
+  const focusLines = (): void => getContext().grid.current?.focus()
+  const setFilter = (filter: Partial<LogFilterParams>): void => {
+    const { params, onChange } = getContext()
+    onChange({ filter: { ...params.filter, ...filter } })
   }
-  const setLooks = (looks: Partial<LogPlace['looks']>): void => {
-    const { place, change } = parts()
-    change({ looks: { ...place.looks, ...looks } })
+  const setDisplay = (display: Partial<LogParams['looks']>): void => {
+    const { params, onChange } = getContext()
+    onChange({ looks: { ...params.looks, ...display } })
   }
   const actions: LogActions = {
-    key: (event, root) => {
+    handleKey: (event, root) => {
       const run = keyAction(event, root, actions, {
-        setLooks,
-        looks: parts().place.looks,
-        isDetailed: parts().isDetailed,
+        setDisplay,
+        display: getContext().params.looks,
+        isDetailOpen: getContext().isDetailOpen,
       })
       run?.()
       return run !== null
     },
-    find: isBackward => void find(parts(), isBackward),
-    toBegin: () => parts().grid.current?.toBegin(),
-    toEnd: () => parts().grid.current?.toEnd(),
+    find: isBackward => void find(getContext(), isBackward),
+    toStart: () => getContext().grid.current?.toStart(),
+    toEnd: () => getContext().grid.current?.toEnd(),
     toggleFollow: isFollowing =>
-      isFollowing ? parts().grid.current?.leave() : parts().grid.current?.toEnd(),
-    togglePause: () => parts().grid.current?.togglePause(),
-    clear: () => parts().grid.current?.clear(),
-    copySelected: () => void copySelected(parts()),
-    save: () => parts().setIsSaving(true),
-    openDetail: () => parts().setIsDetailed(true),
+      isFollowing ? getContext().grid.current?.stopFollowing() : getContext().grid.current?.toEnd(),
+    togglePause: () => getContext().grid.current?.togglePause(),
+    clear: () => getContext().grid.current?.clear(),
+    copySelected: () => void copySelected(getContext()),
+    save: () => getContext().setIsSaving(true),
+    openDetail: () => getContext().setIsDetailOpen(true),
     closeDetail: () => {
-      parts().setIsDetailed(false)
+      getContext().setIsDetailOpen(false)
       focusLines()
     },
-    hideSource: id => parts().setHidden([...new Set([...parts().hidden, id])]),
-    showOnlySource: (id, all) => parts().setHidden(all.filter(other => other !== id)),
-    showAllSources: () => parts().setHidden([]),
+    hideSource: id => getContext().setHidden([...new Set([...getContext().hidden, id])]),
+    showOnlySource: (id, allIds) => getContext().setHidden(allIds.filter(other => other !== id)),
+    showAllSources: () => getContext().setHidden([]),
     addTerm: term => {
-      const others = parts().place.filter.fields.filter(
+      const others = getContext().params.filter.fields.filter(
         other => other.key !== term.key || other.how !== term.how || other.value !== term.value,
       )
       setFilter({ fields: [...others, term] })
     },
     setTerms: fields => setFilter({ fields: [...fields] }),
-    setColumns: columns => setLooks({ columns }),
-    addColumn: column => setLooks({ columns: [...parts().place.looks.columns, column] }),
+    setColumns: columns => setDisplay({ columns }),
+    addColumn: column => setDisplay({ columns: [...getContext().params.looks.columns, column] }),
     clearFilter: () => {
       setFilter({ text: '', levels: [], fields: [] })
-      parts().setHidden([])
+      getContext().setHidden([])
     },
     togglePrevious: () => {
-      const { place, change } = parts()
-      change({ options: { ...place.options, previous: !place.options.previous } })
+      const { params, onChange } = getContext()
+      onChange({ options: { ...params.options, previous: !params.options.previous } })
     },
     focusLines,
   }
   return actions
 }
 
-interface LookKeys {
-  readonly looks: LogPlace['looks']
-  readonly setLooks: (looks: Partial<LogPlace['looks']>) => void
-  readonly isDetailed: boolean
+interface KeyActionOptions {
+  readonly display: LogParams['looks']
+  readonly setDisplay: (display: Partial<LogParams['looks']>) => void
+  readonly isDetailOpen: boolean
 }
 
 /** Returns the action for a shortcut. Keys pressed in inputs, menus and dialogs are ignored. */
@@ -125,7 +125,7 @@ function keyAction(
   event: KeyboardEvent,
   root: HTMLElement | null,
   actions: LogActions,
-  { looks, setLooks, isDetailed }: LookKeys,
+  { display, setDisplay, isDetailOpen }: KeyActionOptions,
 ): (() => void) | null {
   const { target } = event
   const command = commandOf(event)
@@ -133,16 +133,16 @@ function keyAction(
   // React bubbles events from portals, so check that the target is inside the root element.
   if (root?.contains(target) !== true || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName)) return null
   if (command === '' && !event.altKey) {
-    const hasOwn = getSelection()?.isCollapsed === false
-    return shortcutKey(event) === 'c' && !hasOwn ? actions.copySelected : null
+    const hasTextSelection = getSelection()?.isCollapsed === false
+    return shortcutKey(event) === 'c' && !hasTextSelection ? actions.copySelected : null
   }
-  const field = (name: string) => () =>
+  const focusField = (name: string) => () =>
     root.querySelector<HTMLElement>(`[data-log-field="${name}"] input`)?.focus()
   switch (command) {
     case 'filter':
-      return field('search')
+      return focusField('search')
     case 'filterLines':
-      return field('filter')
+      return focusField('filter')
     case 'nextHit':
       return () => actions.find(false)
     case 'previousHit':
@@ -154,19 +154,21 @@ function keyAction(
     case 'previousRun':
       return actions.togglePrevious
     case 'wrapLines':
-      return () => setLooks({ isWrapped: !looks.isWrapped })
+      return () => setDisplay({ isWrapped: !display.isWrapped })
     case 'lineTimes':
       return () =>
-        setLooks({ time: logTimes[(logTimes.indexOf(looks.time) + 1) % logTimes.length] ?? 'time' })
+        setDisplay({
+          time: logTimeFormats[(logTimeFormats.indexOf(display.time) + 1) % logTimeFormats.length] ?? 'time',
+        })
     case 'Escape':
-      return isDetailed ? actions.closeDetail : null
+      return isDetailOpen ? actions.closeDetail : null
     default:
       return null
   }
 }
 
-async function find({ grid, place }: ActionParts, isBackward: boolean): Promise<void> {
-  const { text } = place.looks.search
+async function find({ grid, params }: LogActionContext, isBackward: boolean): Promise<void> {
+  const { text } = params.looks.search
   if (text === '') {
     announce('No search text. Press / to search the logs')
     return
@@ -179,7 +181,7 @@ async function find({ grid, place }: ActionParts, isBackward: boolean): Promise<
   }
 }
 
-async function copySelected({ feed, grid }: ActionParts): Promise<void> {
+async function copySelected({ feed, grid }: LogActionContext): Promise<void> {
   const selection = grid.current?.selection
   if (selection == null) {
     announce('No lines selected. Click a line, then Shift-click to extend the selection')
@@ -187,8 +189,8 @@ async function copySelected({ feed, grid }: ActionParts): Promise<void> {
   }
   try {
     const text =
-      grid.current?.strandedText ?? (await engine.call('logs.copy', { session: feed.session, ...selection }))
-    await copyText(text, counted(selection.count, 'line'))
+      grid.current?.detachedText ?? (await engine.call('logs.copy', { session: feed.session, ...selection }))
+    await copyText(text, pluralize(selection.count, 'line'))
   } catch (error) {
     announceError(error)
   }

@@ -3,17 +3,17 @@ import type { LogTarget } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
 /** Describes a log target, such as `Deployment web` or `Pods matching app=web in shop`. */
-export function useTargetWords(context: ContextId, target: LogTarget): string {
+export function useTargetLabel(context: ContextId, target: LogTarget): string {
   const discovery = useDiscovery(context)
   if (target.type === 'selector') {
-    const where = target.namespace === '' ? 'all namespaces' : target.namespace
+    const scope = target.namespace === '' ? 'all namespaces' : target.namespace
     return target.labelSelector === ''
-      ? `all Pods in ${where}`
-      : `Pods matching ${target.labelSelector} in ${where}`
+      ? `all Pods in ${scope}`
+      : `Pods matching ${target.labelSelector} in ${scope}`
   }
   const { resource, name } = target.ref
   const kind = discovery?.resources.find(
-    one => one.group === resource.group && one.resource === resource.resource,
+    info => info.group === resource.group && info.resource === resource.resource,
   )?.kind
   return `${kind ?? resource.resource} ${name}`
 }

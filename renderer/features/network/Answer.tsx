@@ -1,20 +1,20 @@
 import { Fragment, type ReactNode } from 'react'
-import { type Meaning, MeaningMark } from '#renderer/components/ui/index.ts'
+import { type Meaning, StatusIcon } from '#renderer/components/ui/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import { formatPorts } from '#shared/network/ports.ts'
 import {
   type Decision,
   describeDecision,
-  type NetworkAnswer,
   type NetworkPath,
   type NetworkVerdict,
+  type ReachabilityResult,
 } from '#shared/network/question.ts'
 import styles from './Network.module.css'
 import { RefLink } from './RefLink.tsx'
 
-interface AnswerProps {
+interface ConnectionResultProps {
   readonly context: ContextId
-  readonly answer: NetworkAnswer | string
+  readonly result: ReachabilityResult | string
   readonly isIncomplete: boolean
 }
 
@@ -27,17 +27,19 @@ const verdicts: Readonly<Record<NetworkVerdict, { readonly title: string; readon
 
 const maxPaths = 20
 
-export function Answer({ context, answer, isIncomplete }: AnswerProps): ReactNode {
-  if (typeof answer === 'string') return <p>{visibleText(answer)}</p>
-  const { verdict, paths } = answer
+export function ConnectionResult({ context, result, isIncomplete }: ConnectionResultProps): ReactNode {
+  if (typeof result === 'string') return <p>{visibleText(result)}</p>
+  const { verdict, paths } = result
   const { title, meaning } = verdicts[verdict]
-  const [only] = paths.length === 1 ? paths : []
+  const [singlePath] = paths.length === 1 ? paths : []
   const headline =
-    verdict === 'partial' && only?.ports.length ? `Allowed only on ${formatPorts(only.ports)}` : title
+    verdict === 'partial' && singlePath?.ports.length
+      ? `Allowed only on ${formatPorts(singlePath.ports)}`
+      : title
   return (
     <>
       <h2 className={styles.verdict}>
-        <MeaningMark meaning={isIncomplete ? 'unknown' : meaning} />
+        <StatusIcon meaning={isIncomplete ? 'unknown' : meaning} />
         {isIncomplete ? 'Unknown: not all policies could be evaluated' : headline}
       </h2>
       {paths.slice(0, maxPaths).map(path => (
@@ -45,7 +47,7 @@ export function Answer({ context, answer, isIncomplete }: AnswerProps): ReactNod
           key={JSON.stringify(path)}
           context={context}
           path={path}
-          showsVerdict={only === undefined && !isIncomplete}
+          showsVerdict={singlePath === undefined && !isIncomplete}
           isIncomplete={isIncomplete}
         />
       ))}

@@ -12,11 +12,11 @@ import { default as viewStyles } from '#renderer/components/view/View.module.css
 import type { NetworkResult } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import type { Reach } from '#shared/network/connections.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from './Network.module.css'
-import type { ViewParts } from './QuestionBar.tsx'
+import type { NetworkTabProps } from './QuestionBar.tsx'
 
-interface NetworkMatrixProps extends ViewParts {
+interface NetworkMatrixProps extends NetworkTabProps {
   /** The two namespaces whose workloads are shown, or null for all namespaces. */
   readonly cell: { readonly from: string; readonly to: string } | null
   readonly isIncomplete: boolean
@@ -54,7 +54,7 @@ function namespaceGrid({ namespaces, cells }: NonNullable<NetworkResult['matrix'
       const reach =
         reaches.length === 1
           ? reaches[0]
-          : reaches.some(each => each === 'all' || each === 'some')
+          : reaches.some(value => value === 'all' || value === 'some')
             ? 'some'
             : 'unknown'
       return {
@@ -62,7 +62,7 @@ function namespaceGrid({ namespaces, cells }: NonNullable<NetworkResult['matrix'
         detail:
           counts.length === 1
             ? ''
-            : counts.map(([each, count]) => `${marks[each].label}: ${counted(count, 'pair')}.`).join(' '),
+            : counts.map(([value, count]) => `${marks[value].label}: ${pluralize(count, 'pair')}.`).join(' '),
       }
     },
   }
@@ -86,19 +86,19 @@ function workloadGrid({ from, to, cells, outcomes }: NonNullable<NetworkResult['
 /** Sources as rows and destinations as columns. A cell of two namespaces opens to their workloads. */
 export function NetworkMatrix({
   result,
-  change,
+  onChange,
   cell,
   isIncomplete,
   isLoading,
 }: NetworkMatrixProps): ReactNode {
-  const [chosen, setActive] = useState<MatrixCell>({ row: 0, column: 0 })
+  const [selectedCell, setActive] = useState<MatrixCell>({ row: 0, column: 0 })
   const grid =
     cell === null ? result.matrix && namespaceGrid(result.matrix) : result.cell && workloadGrid(result.cell)
   if (grid === undefined || isLoading) return <EmptyState title="Computing connections…" />
-  const back = cell && <Button onPress={() => change({ cell: '' })}>All namespaces</Button>
+  const back = cell && <Button onPress={() => onChange({ cell: '' })}>All namespaces</Button>
   const active = {
-    row: Math.min(chosen.row, grid.rows.length - 1),
-    column: Math.min(chosen.column, grid.columns.length - 1),
+    row: Math.min(selectedCell.row, grid.rows.length - 1),
+    column: Math.min(selectedCell.column, grid.columns.length - 1),
   }
   const [source, target] = [grid.rows[active.row], grid.columns[active.column]]
   if (result.workloads.length === 0 || source === undefined || target === undefined)
@@ -111,8 +111,8 @@ export function NetworkMatrix({
     )
   const open = ({ row, column }: MatrixCell): void => {
     const [from = '', to = ''] = [grid.rows[row]?.id, grid.columns[column]?.id]
-    if (cell !== null) change({ from, to, port: '' })
-    else if (from + to !== '') change({ cell: `${from}/${to}` })
+    if (cell !== null) onChange({ from, to, port: '' })
+    else if (from + to !== '') onChange({ cell: `${from}/${to}` })
   }
   const { reach, detail } = grid.at(active)
   return (

@@ -4,46 +4,50 @@ import { Pending } from '#renderer/components/view/Pending.tsx'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
 import { default as viewStyles } from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
-import { formatAddress, type NetworkPlace, navigate } from '#renderer/routing/index.ts'
+import { formatAddress, type NetworkParams, navigate } from '#renderer/routing/index.ts'
 import type { NetworkQuery, NetworkResult } from '#shared/ipc/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
-import { Answer } from './Answer.tsx'
+import { ConnectionResult } from './Answer.tsx'
 import styles from './Network.module.css'
 import { NetworkMatrix } from './NetworkMatrix.tsx'
 import { PeerGraph } from './PeerGraph.tsx'
 import { Problems } from './Problems.tsx'
-import { QuestionBar } from './QuestionBar.tsx'
+import { QueryBar } from './QuestionBar.tsx'
 
 interface NetworkViewProps {
   readonly context: ContextId
-  readonly place: NetworkPlace
+  readonly place: NetworkParams
 }
 
-function queryOf({ from, to, port, tab, cell, focus }: NetworkPlace): NetworkQuery {
+function toQuery({ from, to, port, tab, cell, focus }: NetworkParams): NetworkQuery {
   const [source = '', target] = cell.split('/')
   return {
-    ...(from && to ? { question: { from, to, port } } : {}),
+    ...(from && to ? { check: { from, to, port } } : {}),
     ...(tab === 'peers' ? { peersOf: focus || from || to } : {}),
     ...(tab !== '' ? {} : target === undefined ? { matrix: true } : { cell: { from: source, to: target } }),
   }
 }
 
 export function NetworkView({ context, place }: NetworkViewProps): ReactNode {
-  const query = queryOf(place)
-  const { value, params, error } = useStream('network.view', { context, query }, { updateWith: 'query' })
+  const query = toQuery(place)
+  const {
+    value,
+    params: streamParams,
+    error,
+  } = useStream('network.view', { context, query }, { updateWith: 'query' })
   // Keep showing the previous result while the next one is computed, except for the connection check.
   const latest = useRef<NetworkResult | null>(null)
   latest.current = value?.result ?? latest.current
   const result = latest.current
   // Another cell's grid must not stay on screen under the new cell's title.
   const shownCell = useRef('')
-  const isCurrent = value?.result != null && JSON.stringify(params?.query) === JSON.stringify(query)
+  const isCurrent = value?.result != null && JSON.stringify(streamParams?.query) === JSON.stringify(query)
   if (isCurrent) shownCell.current = place.cell
-  const change = (changes: Partial<NetworkPlace>): void =>
+  const change = (changes: Partial<NetworkParams>): void =>
     navigate(formatAddress({ view: 'network', context, place: { ...place, ...changes } }), {
       replace: changes.cell === undefined,
     })
-  if (result === null) return <Pending what="network policies" error={error} />
+  if (result === null) return <Pending subject="network policies" error={error} />
   const sources = value?.sources ?? []
   const isIncomplete = error !== null || !result.isComplete || sources.some(({ state }) => state !== 'live')
   const tabs = [
@@ -63,11 +67,11 @@ export function NetworkView({ context, place }: NetworkViewProps): ReactNode {
           Results are incomplete. {visibleText(result.incomplete.slice(0, 3).join(' '))}
         </Banner>
       )}
-      <QuestionBar {...{ context, place, result, change }} />
-      {query.question && (
-        <section className={styles.answer} aria-label="Answer" aria-live="polite">
-          {isCurrent && result.answer !== undefined ? (
-            <Answer context={context} answer={result.answer} isIncomplete={isIncomplete} />
+      <QueryBar {...{ context, params: place, result, onChange: change }} />
+      {query.check && (
+        <section className={styles.result} aria-label="Answer" aria-live="polite">
+          {isCurrent && result.check !== undefined ? (
+            <ConnectionResult context={context} result={result.check} isIncomplete={isIncomplete} />
           ) : (
             'Checking…'
           )}
@@ -80,13 +84,17 @@ export function NetworkView({ context, place }: NetworkViewProps): ReactNode {
         onSelect={tab => change({ tab: tab === 'matrix' ? '' : tab })}
       >
         {place.tab === 'peers' ? (
-          <PeerGraph {...{ context, result, change }} focus={query.peersOf ?? ''} isLoading={!isCurrent} />
+          <PeerGraph
+            {...{ context, result, onChange: change }}
+            focus={query.peersOf ?? ''}
+            isLoading={!isCurrent}
+          />
         ) : place.tab === 'problems' ? (
           <Problems context={context} problems={result.problems} isIncomplete={isIncomplete} />
         ) : (
           <NetworkMatrix
             key={place.cell}
-            {...{ result, change, isIncomplete }}
+            {...{ result, onChange: change, isIncomplete }}
             isLoading={shownCell.current !== place.cell}
             cell={query.cell ?? null}
           />

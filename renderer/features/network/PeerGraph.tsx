@@ -5,11 +5,11 @@ import type { GraphGroup, GraphNode } from '#renderer/components/graph/model.ts'
 import { EmptyState, SearchSelect } from '#renderer/components/ui/index.ts'
 import type { NetworkPeers, PeerGroup } from '#shared/ipc/index.ts'
 import { refId } from '#shared/network/refs.ts'
-import { counted } from '#shared/text/index.ts'
-import { optionsOf, type ViewParts } from './QuestionBar.tsx'
+import { pluralize } from '#shared/text/index.ts'
+import { type NetworkTabProps, toSearchOptions } from './QuestionBar.tsx'
 import { refLabel } from './RefLink.tsx'
 
-interface PeerGraphProps extends ViewParts {
+interface PeerGraphProps extends NetworkTabProps {
   readonly focus: string
   readonly isLoading: boolean
 }
@@ -21,17 +21,19 @@ const icons: Readonly<Record<PeerGroup['type'], LucideIcon>> = {
   addresses: Globe,
 }
 const maxPeers = 40
-const ignore = (): void => undefined
+const noop = (): void => undefined
 
 /** The allowed sources on the left, the workload or policy in the middle, and the allowed destinations on the right. */
-export function PeerGraph({ result, change, focus, isLoading }: PeerGraphProps): ReactNode {
-  const [chosen, setChosen] = useState<{ readonly focus: string; readonly id: string | null } | null>(null)
+export function PeerGraph({ result, onChange, focus, isLoading }: PeerGraphProps): ReactNode {
+  const [selection, setSelection] = useState<{ readonly focus: string; readonly id: string | null } | null>(
+    null,
+  )
   // The graph keeps the selection in view, so a tall graph starts with its subject visible.
-  const selected = chosen?.focus === focus ? chosen.id : 'subject'
+  const selected = selection?.focus === focus ? selection.id : 'subject'
   const peers = isLoading ? undefined : result.peers
-  const groups = useMemo(() => (typeof peers === 'object' ? [groupOf(peers)] : []), [peers])
+  const groups = useMemo(() => (typeof peers === 'object' ? [buildGraphGroup(peers)] : []), [peers])
   const options = useMemo(
-    () => optionsOf([...result.workloads, ...result.policies]),
+    () => toSearchOptions([...result.workloads, ...result.policies]),
     [result.workloads, result.policies],
   )
   const explain = (id: string): void => {
@@ -39,7 +41,7 @@ export function PeerGraph({ result, change, focus, isLoading }: PeerGraphProps):
     if (typeof peers !== 'object' || (side !== 'sources' && side !== 'targets')) return
     const [peer, subject] = [peers[side][Number(index)]?.example, peers.subjects.map(refId)[0]]
     if (peer === undefined || subject === undefined) return
-    change({
+    onChange({
       focus,
       port: '',
       ...(side === 'sources' ? { from: peer, to: subject } : { from: subject, to: peer }),
@@ -63,23 +65,23 @@ export function PeerGraph({ result, change, focus, isLoading }: PeerGraphProps):
           label="Peers of:"
           options={options}
           value={focus}
-          onChange={id => change({ focus: id })}
-          noneText="workload or policy"
+          onChange={id => onChange({ focus: id })}
+          placeholder="workload or policy"
         />
       }
       banners={null}
       placeholder={<EmptyState title={placeholder} />}
       details={null}
       selected={selected}
-      onSelect={id => setChosen({ focus, id })}
+      onSelect={id => setSelection({ focus, id })}
       onOpen={explain}
-      onToggle={ignore}
-      onMenu={ignore}
+      onToggle={noop}
+      onMenu={noop}
     />
   )
 }
 
-function groupOf(peers: NetworkPeers): GraphGroup {
+function buildGraphGroup(peers: NetworkPeers): GraphGroup {
   const { subjects, sources, targets } = peers
   const side = (name: 'sources' | 'targets'): readonly GraphNode[] => [
     ...peers[name].slice(0, maxPeers).map(
@@ -99,7 +101,7 @@ function groupOf(peers: NetworkPeers): GraphGroup {
             id: `${name} rest`,
             icon: Boxes,
             caption: 'Not shown',
-            title: counted(peers[name].length - maxPeers, 'more peer'),
+            title: pluralize(peers[name].length - maxPeers, 'more peer'),
             status: { text: 'See the matrix', meaning: null },
           },
         ]
@@ -109,7 +111,7 @@ function groupOf(peers: NetworkPeers): GraphGroup {
   const subject: GraphNode = {
     id: 'subject',
     icon: subjects.length > 1 ? Boxes : Box,
-    caption: subjects.length > 1 ? counted(subjects.length, 'selected workload') : (first?.kind ?? ''),
+    caption: subjects.length > 1 ? pluralize(subjects.length, 'selected workload') : (first?.kind ?? ''),
     title:
       subjects.length > 1
         ? subjects

@@ -1,5 +1,5 @@
 import { Fragment, type ReactNode } from 'react'
-import { EmptyState, MeaningMark } from '#renderer/components/ui/index.ts'
+import { EmptyState, StatusIcon } from '#renderer/components/ui/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import type { NetworkProblem } from '#shared/network/checks.ts'
 import { refId } from '#shared/network/refs.ts'
@@ -29,7 +29,7 @@ export function Problems({ context, problems, isIncomplete }: ProblemsProps): Re
         .toSorted((a, b) => isMinor(a) - isMinor(b))
         .map(({ policy, message, workloads }) => (
           <li key={`${refId(policy)} ${message}`}>
-            <MeaningMark meaning="warning" />
+            <StatusIcon meaning="warning" />
             <div>
               {policy.kind} <RefLink context={context} target={policy} />: {visibleText(message)}
               {workloads.length > 0 && (

@@ -3,20 +3,20 @@ import { createObject } from '#renderer/components/panels/create.ts'
 import { Button, type SearchOption, SearchSelect, TextField } from '#renderer/components/ui/index.ts'
 import { default as viewStyles } from '#renderer/components/view/View.module.css'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
-import type { NetworkPlace } from '#renderer/routing/index.ts'
+import type { NetworkParams } from '#renderer/routing/index.ts'
 import type { NetworkResult } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { type NetworkRef, refId } from '#shared/network/refs.ts'
 import styles from './Network.module.css'
 import { refLabel } from './RefLink.tsx'
 
-export interface ViewParts {
+export interface NetworkTabProps {
   readonly result: NetworkResult
-  readonly change: (changes: Partial<NetworkPlace>) => void
+  readonly onChange: (changes: Partial<NetworkParams>) => void
 }
 
-export function optionsOf(refs: readonly NetworkRef[]): readonly SearchOption[] {
-  return refs.map(ref => ({ id: refId(ref), label: refLabel(ref), detail: ref.kind, words: [ref.name] }))
+export function toSearchOptions(refs: readonly NetworkRef[]): readonly SearchOption[] {
+  return refs.map(ref => ({ id: refId(ref), label: refLabel(ref), detail: ref.kind, aliases: [ref.name] }))
 }
 
 /** A Service often has the name of its workload, but different ports. */
@@ -30,34 +30,34 @@ function describeTarget(
 
 const policyKind = { group: 'networking.k8s.io', version: 'v1', kind: 'NetworkPolicy', namespaced: true }
 
-export function QuestionBar({
+export function QueryBar({
   context,
-  place,
+  params,
   result,
-  change,
-}: ViewParts & { readonly context: ContextId; readonly place: NetworkPlace }): ReactNode {
+  onChange,
+}: NetworkTabProps & { readonly context: ContextId; readonly params: NetworkParams }): ReactNode {
   const isSnapshot = useContextEntry(context)?.origin === 'snapshot'
-  const { from, to, port } = place
-  const sources = useMemo(() => optionsOf(result.workloads), [result.workloads])
-  const targets = useMemo(() => [...sources, ...optionsOf(result.services)], [sources, result.services])
+  const { from, to, port } = params
+  const sources = useMemo(() => toSearchOptions(result.workloads), [result.workloads])
+  const targets = useMemo(() => [...sources, ...toSearchOptions(result.services)], [sources, result.services])
   return (
     <div className={viewStyles.toolbar}>
       <SearchSelect
         label="From:"
         options={sources}
         value={from}
-        onChange={id => change({ from: id })}
-        noneText="workload or address"
-        allowsOthers
+        onChange={id => onChange({ from: id })}
+        placeholder="workload or address"
+        allowsCustomValue
       />
       <SearchSelect
         label="To:"
         options={targets}
         value={to}
-        onChange={id => change({ to: id })}
+        onChange={id => onChange({ to: id })}
         describeValue={id => describeTarget(targets, id)}
-        noneText="workload, Service or address"
-        allowsOthers
+        placeholder="workload, Service or address"
+        allowsCustomValue
       />
       <div className={styles.port}>
         <TextField
@@ -65,15 +65,15 @@ export function QuestionBar({
           isLabelHidden
           placeholder="Any port, 443 or 53/UDP"
           value={port}
-          onChange={text => change({ port: text.slice(0, 20) })}
+          onChange={text => onChange({ port: text.slice(0, 20) })}
         />
       </div>
       {from + to !== '' && (
         <>
-          <Button look="quiet" onPress={() => change({ from: to, to: from })}>
+          <Button variant="quiet" onPress={() => onChange({ from: to, to: from })}>
             Swap
           </Button>
-          <Button look="quiet" onPress={() => change({ from: '', to: '', port: '' })}>
+          <Button variant="quiet" onPress={() => onChange({ from: '', to: '', port: '' })}>
             Clear
           </Button>
         </>

@@ -19,7 +19,7 @@ export function RefLink({
   const resources = useDiscovery(context)?.resources
   if ('cidr' in target) return visibleText(target.cidr)
   const { group } = parseApiVersion(target.apiVersion)
-  const resource = resources?.find(each => each.group === group && each.kind === target.kind)
+  const resource = resources?.find(info => info.group === group && info.kind === target.kind)
   if (resource === undefined) return visibleText(refLabel(target))
   return (
     <ObjectLink context={context} target={{ resource, namespace: target.namespace, name: target.name }} />

@@ -6,7 +6,7 @@ import { EnvironmentFields } from './EnvironmentFields.tsx'
 import type { FormProps } from './form.ts'
 import styles from './Operations.module.css'
 
-const names = ['cpu', 'memory'] as const
+const resourceNames = ['cpu', 'memory'] as const
 const sides = ['requests', 'limits'] as const
 
 /** Edits each container's image, environment and resources, in a Pod template or a running Pod. */
@@ -14,18 +14,18 @@ export function ContainersForm(props: FormProps<'resize' | 'containers'>) {
   const { object, operation } = props
   const pod = object === null ? null : podSpecOf(object)
   const containers = listAt(pod, 'containers')
-  const first = listAt(pod, 'initContainers').filter(
+  const initContainers = listAt(pod, 'initContainers').filter(
     // Only sidecar init containers keep running, so only they can be resized.
     container => operation.type === 'containers' || textAt(container, 'restartPolicy') === 'Always',
   )
   if (containers.length === 0) return <EmptyState title="No containers found" />
   return (
     <>
-      {containers.map(each => (
-        <ContainerFields key={textAt(each, 'name')} {...props} container={each} isFirst={false} />
+      {containers.map(container => (
+        <ContainerFields key={textAt(container, 'name')} {...props} container={container} isInit={false} />
       ))}
-      {first.map(each => (
-        <ContainerFields key={textAt(each, 'name')} {...props} container={each} isFirst />
+      {initContainers.map(container => (
+        <ContainerFields key={textAt(container, 'name')} {...props} container={container} isInit />
       ))}
     </>
   )
@@ -33,14 +33,14 @@ export function ContainersForm(props: FormProps<'resize' | 'containers'>) {
 
 interface ContainerFieldsProps extends FormProps<'resize' | 'containers'> {
   readonly container: unknown
-  readonly isFirst: boolean
+  readonly isInit: boolean
 }
 
 function ContainerFields({
   object,
   operation,
   container,
-  isFirst,
+  isInit,
   onChange,
   onSubmit,
   onProblem,
@@ -61,7 +61,7 @@ function ContainerFields({
   }
   return (
     <fieldset className={styles.form}>
-      <legend>{visibleText(isFirst ? `${name} (init container)` : name)}</legend>
+      <legend>{visibleText(isInit ? `${name} (init container)` : name)}</legend>
       {operation.type === 'containers' && (
         <TextField
           label="Image"
@@ -74,7 +74,7 @@ function ContainerFields({
       {(operation.type === 'resize' || !isPod) && (
         <div className={styles.row}>
           {sides.flatMap(side =>
-            names.map(resource => (
+            resourceNames.map(resource => (
               <TextField
                 key={`${resource} ${side}`}
                 label={`${resource} ${side}`}
@@ -105,7 +105,7 @@ type ContainerChange = Containers['containers'][string]
 
 /** Drops an empty change, so that it does not enable the review. */
 function withContainer(operation: Containers, name: string, change: ContainerChange): Containers {
-  const others = Object.fromEntries(Object.entries(operation.containers).filter(([each]) => each !== name))
+  const others = Object.fromEntries(Object.entries(operation.containers).filter(([key]) => key !== name))
   const isEmpty = Object.keys(change).length === 0
   return { ...operation, containers: isEmpty ? others : { ...others, [name]: change } }
 }

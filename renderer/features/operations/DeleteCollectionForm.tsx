@@ -5,13 +5,13 @@ import { propagations } from './propagations.ts'
 
 /** Sets the selectors and options of a deletecollection request. */
 export function DeleteCollectionForm({
-  asked,
+  request,
   operation,
   onChange,
   onProblem,
   onSubmit,
 }: FormProps<'deleteCollection'>) {
-  const isNamespaced = asked.targets[0]?.namespace !== ''
+  const isNamespaced = request.targets[0]?.namespace !== ''
   const isAll = operation.labelSelector === '' && operation.fieldSelector === ''
   return (
     <>
@@ -43,7 +43,7 @@ export function DeleteCollectionForm({
       />
       {isAll && (
         <Banner meaning="warning">
-          {`Without a selector, all ${asked.targets[0]?.resource.resource ?? 'objects'}${isNamespaced ? ' in the namespace' : ''} will be deleted. The list's text filter does not apply.`}
+          {`Without a selector, all ${request.targets[0]?.resource.resource ?? 'objects'}${isNamespaced ? ' in the namespace' : ''} will be deleted. The list's text filter does not apply.`}
         </Banner>
       )}
       <Select
@@ -51,15 +51,15 @@ export function DeleteCollectionForm({
         options={propagations}
         value={operation.propagation ?? 'Background'}
         onChange={id =>
-          onChange({ ...operation, propagation: propagations.find(each => each.id === id)?.id ?? null })
+          onChange({ ...operation, propagation: propagations.find(option => option.id === id)?.id ?? null })
         }
       />
       <NumberField
         label="Grace period (seconds)"
         value={operation.grace}
-        least={-1}
-        most={86_400}
-        unset="object default"
+        min={-1}
+        max={86_400}
+        unsetLabel="object default"
         onChange={grace => onChange({ ...operation, grace })}
         {...{ onProblem, onSubmit }}
       />

@@ -13,7 +13,7 @@ const preconditions = [
 ] as const
 
 /** Sets the deletion options and previews the dependents that will be deleted. */
-export function DeleteForm({ asked, operation, onChange, onProblem, onSubmit }: FormProps<'delete'>) {
+export function DeleteForm({ request, operation, onChange, onProblem, onSubmit }: FormProps<'delete'>) {
   return (
     <>
       <div className={styles.row}>
@@ -22,7 +22,7 @@ export function DeleteForm({ asked, operation, onChange, onProblem, onSubmit }: 
           options={propagations}
           value={operation.propagation ?? 'Background'}
           onChange={id =>
-            onChange({ ...operation, propagation: propagations.find(each => each.id === id)?.id ?? null })
+            onChange({ ...operation, propagation: propagations.find(option => option.id === id)?.id ?? null })
           }
         />
         <Select
@@ -30,34 +30,37 @@ export function DeleteForm({ asked, operation, onChange, onProblem, onSubmit }: 
           options={preconditions}
           value={operation.preconditions}
           onChange={id =>
-            onChange({ ...operation, preconditions: preconditions.find(each => each.id === id)?.id ?? 'uid' })
+            onChange({
+              ...operation,
+              preconditions: preconditions.find(option => option.id === id)?.id ?? 'uid',
+            })
           }
         />
         <NumberField
           label="Grace period (seconds)"
           value={operation.grace}
-          least={-1}
-          most={86_400}
+          min={-1}
+          max={86_400}
           autoFocus
-          unset="object default"
+          unsetLabel="object default"
           onChange={grace => onChange({ ...operation, grace })}
           {...{ onProblem, onSubmit }}
         />
       </div>
-      <Dependents asked={asked} operation={operation} />
+      <Dependents request={request} operation={operation} />
     </>
   )
 }
 
-function Dependents({ asked, operation }: Pick<FormProps<'delete'>, 'asked' | 'operation'>) {
-  const { value, error, again } = useCall('operations.deletionPreview', {
-    context: asked.context,
-    targets: asked.targets.slice(0, 1000),
+function Dependents({ request, operation }: Pick<FormProps<'delete'>, 'request' | 'operation'>) {
+  const { value, error, refetch } = useCall('operations.deletionPreview', {
+    context: request.context,
+    targets: request.targets.slice(0, 1000),
     propagation: operation.propagation,
   })
   if (error !== null)
     return (
-      <Banner meaning="unknown" actions={<Button onPress={again}>Retry</Button>}>
+      <Banner meaning="unknown" actions={<Button onPress={refetch}>Retry</Button>}>
         Could not check dependents. {visibleText(error.message)}
       </Banner>
     )
@@ -69,7 +72,7 @@ function Dependents({ asked, operation }: Pick<FormProps<'delete'>, 'asked' | 'o
     )
   return (
     <>
-      {asked.targets.length > 1000 && (
+      {request.targets.length > 1000 && (
         <Banner meaning="warning">
           Gatehouse checked only the first 1,000 selected objects for dependents.
         </Banner>

@@ -29,9 +29,9 @@ export function DrainForm({ operation, onChange, onProblem, onSubmit }: FormProp
         <NumberField
           label="Grace period (seconds)"
           value={operation.grace}
-          least={-1}
-          most={86_400}
-          unset="Pod default"
+          min={-1}
+          max={86_400}
+          unsetLabel="Pod default"
           autoFocus
           onChange={grace => onChange({ ...operation, grace })}
           {...{ onProblem, onSubmit }}
@@ -39,9 +39,9 @@ export function DrainForm({ operation, onChange, onProblem, onSubmit }: FormProp
         <NumberField
           label="Timeout (seconds)"
           value={operation.timeout}
-          least={0}
-          most={86_400}
-          unset="no limit"
+          min={0}
+          max={86_400}
+          unsetLabel="no limit"
           onChange={timeout => onChange({ ...operation, timeout })}
           {...{ onProblem, onSubmit }}
         />

@@ -1,7 +1,7 @@
 import { Button, TextField } from '#renderer/components/ui/index.ts'
 import { at, isMapping, listAt, textAt, visibleText } from '#shared/kube/index.ts'
 import type { FormProps } from './form.ts'
-import { keepLineEnds, plainLineEnds } from './lineEnds.ts'
+import { normalizeLineEndings, restoreLineEndings } from './lineEnds.ts'
 import styles from './Operations.module.css'
 import { emptyPair, usePair } from './PairFields.tsx'
 
@@ -16,37 +16,37 @@ export interface EnvironmentFieldsProps extends Pick<FormProps, 'onProblem'> {
 
 /** Edits a container's environment variables. `valueFrom` references are shown and preserved. */
 export function EnvironmentFields({ container, changes, onChange, onProblem }: EnvironmentFieldsProps) {
-  const there = listAt(container, 'env')
-  const known = there.map(each => textAt(each, 'name'))
-  const added = Object.keys(changes).filter(name => !known.includes(name))
+  const existing = listAt(container, 'env')
+  const existingNames = existing.map(entry => textAt(entry, 'name'))
+  const added = Object.keys(changes).filter(name => !existingNames.includes(name))
   const set = (name: string, value: string | null) => onChange({ ...changes, [name]: value })
-  const takeBack = (name: string) =>
-    onChange(Object.fromEntries(Object.entries(changes).filter(([each]) => each !== name)))
-  const setValue = (name: string, value: string, before: string | null) =>
-    value === before ? takeBack(name) : set(name, value)
-  const from = listAt(container, 'envFrom').map(sourceOfAll)
+  const revert = (name: string) =>
+    onChange(Object.fromEntries(Object.entries(changes).filter(([entry]) => entry !== name)))
+  const setValue = (name: string, value: string, original: string | null) =>
+    value === original ? revert(name) : set(name, value)
+  const envSources = listAt(container, 'envFrom').map(describeEnvFrom)
   return (
-    <details open={there.length > 0 && there.length <= 10}>
-      <summary>{`Environment (${known.length + added.length})`}</summary>
+    <details open={existing.length > 0 && existing.length <= 10}>
+      <summary>{`Environment (${existingNames.length + added.length})`}</summary>
       <div className={styles.form}>
-        {from.length > 0 && (
-          <p className="hint-text">{`Also imports all keys from ${visibleText(from.join(', '))}.`}</p>
+        {envSources.length > 0 && (
+          <p className="hint-text">{`Also imports all keys from ${visibleText(envSources.join(', '))}.`}</p>
         )}
-        {[...new Set(known), ...added].map(name => (
+        {[...new Set(existingNames), ...added].map(name => (
           <Variable
             key={name}
             name={name}
-            variable={there.find(each => textAt(each, 'name') === name)}
-            changed={Object.hasOwn(changes, name) ? (changes[name] ?? null) : undefined}
-            onSet={(value, before) => setValue(name, value, before)}
-            onRemove={() => (known.includes(name) ? set(name, null) : takeBack(name))}
-            onTakeBack={() => takeBack(name)}
+            variable={existing.find(entry => textAt(entry, 'name') === name)}
+            newValue={Object.hasOwn(changes, name) ? (changes[name] ?? null) : undefined}
+            onSet={(value, original) => setValue(name, value, original)}
+            onRemove={() => (existingNames.includes(name) ? set(name, null) : revert(name))}
+            onRevert={() => revert(name)}
           />
         ))}
         <AddVariable
           container={textAt(container, 'name')}
           onProblem={onProblem}
-          taken={[...known, ...added]}
+          usedNames={[...existingNames, ...added]}
           onAdd={(name, value) => set(name, value)}
         />
       </div>
@@ -59,54 +59,54 @@ interface VariableProps {
   /** The existing `env` entry, or undefined for a new variable. */
   readonly variable: unknown
   /** The new value. Null removes the variable, and undefined leaves it unchanged. */
-  readonly changed: string | null | undefined
-  readonly onSet: (value: string, before: string | null) => void
+  readonly newValue: string | null | undefined
+  readonly onSet: (value: string, original: string | null) => void
   readonly onRemove: () => void
-  readonly onTakeBack: () => void
+  readonly onRevert: () => void
 }
 
-function Variable({ name, variable, changed, onSet, onRemove, onTakeBack }: VariableProps) {
-  const source = isMapping(at(variable, 'valueFrom')) ? sourceOf(at(variable, 'valueFrom')) : null
-  const before = variable === undefined || source !== null ? null : textAt(variable, 'value')
-  const isSource = source !== null && changed === undefined
+function Variable({ name, variable, newValue, onSet, onRemove, onRevert }: VariableProps) {
+  const source = isMapping(at(variable, 'valueFrom')) ? describeValueFrom(at(variable, 'valueFrom')) : null
+  const original = variable === undefined || source !== null ? null : textAt(variable, 'value')
+  const isSource = source !== null && newValue === undefined
   return (
     <div className={styles.row}>
-      {changed === null ? (
-        <span className={`${styles.name} ${styles.gone}`}>{visibleText(name)}</span>
+      {newValue === null ? (
+        <span className={`${styles.name} ${styles.removed}`}>{visibleText(name)}</span>
       ) : isSource ? (
         <span className={styles.name}>
           {visibleText(name)} <span className="hint-text">{visibleText(source)}</span>
         </span>
-      ) : before !== null && /[\r\n]/.test(before) ? (
+      ) : original !== null && /[\r\n]/.test(original) ? (
         // A single-line input would drop the line breaks.
         <label className={styles.name}>
           {name}
           <textarea
             className={styles.text}
             spellCheck={false}
-            value={plainLineEnds(changed ?? before)}
-            onChange={({ target }) => onSet(keepLineEnds(changed ?? before, target.value), before)}
+            value={normalizeLineEndings(newValue ?? original)}
+            onChange={({ target }) => onSet(restoreLineEndings(newValue ?? original, target.value), original)}
           />
         </label>
       ) : (
         <TextField
           label={visibleText(name)}
-          value={changed ?? before ?? ''}
+          value={newValue ?? original ?? ''}
           isMono
-          onChange={value => onSet(value, before)}
+          onChange={value => onSet(value, original)}
         />
       )}
       {isSource && (
-        <Button look="quiet" label={`Set value of ${name}`} onPress={() => onSet('', before)}>
+        <Button variant="quiet" label={`Set value of ${name}`} onPress={() => onSet('', original)}>
           Set value
         </Button>
       )}
-      {changed !== undefined && variable !== undefined ? (
-        <Button look="quiet" label={`Revert ${name}`} onPress={onTakeBack}>
+      {newValue !== undefined && variable !== undefined ? (
+        <Button variant="quiet" label={`Revert ${name}`} onPress={onRevert}>
           Revert
         </Button>
       ) : (
-        <Button look="quiet" label={`Remove ${name}`} onPress={onRemove}>
+        <Button variant="quiet" label={`Remove ${name}`} onPress={onRemove}>
           Remove
         </Button>
       )}
@@ -116,13 +116,13 @@ function Variable({ name, variable, changed, onSet, onRemove, onTakeBack }: Vari
 
 interface AddVariableProps extends Pick<FormProps, 'onProblem'> {
   readonly container: string
-  readonly taken: readonly string[]
+  readonly usedNames: readonly string[]
   readonly onAdd: (name: string, value: string) => void
 }
 
-function AddVariable({ container, taken, onAdd, onProblem }: AddVariableProps) {
+function AddVariable({ container, usedNames, onAdd, onProblem }: AddVariableProps) {
   const [{ key: name, value }, setPair] = usePair(container, onProblem)
-  const problem = taken.includes(name) ? 'This variable already exists.' : nameProblem(name)
+  const problem = usedNames.includes(name) ? 'This variable already exists.' : validateName(name)
   const add = () => {
     if (problem !== null) return
     onAdd(name, value)
@@ -153,26 +153,27 @@ function AddVariable({ container, taken, onAdd, onProblem }: AddVariableProps) {
 }
 
 /** Printable ASCII without `=`. Source: kubernetes, apimachinery, IsRelaxedEnvVarName. */
-function nameProblem(name: string): string | null {
+function validateName(name: string): string | null {
   return /^[ -<>-~]+$/.test(name)
     ? null
     : 'The name must contain only printable ASCII characters other than “=”.'
 }
 
-function sourceOf(from: unknown): string {
+function describeValueFrom(valueFrom: unknown): string {
   for (const [field, kind] of [
     ['secretKeyRef', 'Secret'],
     ['configMapKeyRef', 'ConfigMap'],
   ] as const)
-    if (isMapping(at(from, field)))
-      return `from ${kind} ${textAt(from, field, 'name')}, key ${textAt(from, field, 'key')}`
-  if (isMapping(at(from, 'fieldRef'))) return `from Pod field ${textAt(from, 'fieldRef', 'fieldPath')}`
-  if (isMapping(at(from, 'resourceFieldRef')))
-    return `from container resource ${textAt(from, 'resourceFieldRef', 'resource')}`
+    if (isMapping(at(valueFrom, field)))
+      return `from ${kind} ${textAt(valueFrom, field, 'name')}, key ${textAt(valueFrom, field, 'key')}`
+  if (isMapping(at(valueFrom, 'fieldRef')))
+    return `from Pod field ${textAt(valueFrom, 'fieldRef', 'fieldPath')}`
+  if (isMapping(at(valueFrom, 'resourceFieldRef')))
+    return `from container resource ${textAt(valueFrom, 'resourceFieldRef', 'resource')}`
   return 'from another source'
 }
 
-function sourceOfAll(each: unknown): string {
-  const isSecret = isMapping(at(each, 'secretRef'))
-  return `${isSecret ? 'Secret' : 'ConfigMap'} ${textAt(each, isSecret ? 'secretRef' : 'configMapRef', 'name')}`
+function describeEnvFrom(entry: unknown): string {
+  const isSecret = isMapping(at(entry, 'secretRef'))
+  return `${isSecret ? 'Secret' : 'ConfigMap'} ${textAt(entry, isSecret ? 'secretRef' : 'configMapRef', 'name')}`
 }

@@ -1,6 +1,6 @@
 import { type ReactNode, useRef } from 'react'
 import { Button } from '#renderer/components/ui/index.ts'
-import { type KeyBytes, mostBytes } from './keyBytes.ts'
+import { type KeyBytes, maxDataBytes } from './keyBytes.ts'
 
 export interface FileButtonProps {
   /** The accessible name of the hidden file input. */
@@ -15,7 +15,7 @@ export function FileButton({ label, children, onFile, onFailure }: FileButtonPro
   const field = useRef<HTMLInputElement>(null)
   const read = async (file: File) => {
     onFailure(null)
-    if (file.size > mostBytes) {
+    if (file.size > maxDataBytes) {
       onFailure(
         `${file.name} is too large (${file.size.toLocaleString()} bytes). The limit is 1,048,576 bytes.`,
       )

@@ -3,73 +3,73 @@ import { announce, Button, copyText, TextField } from '#renderer/components/ui/i
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { decodeUtf8, hexDump } from '#shared/text/index.ts'
+import { decodeUtf8, formatHex } from '#shared/text/index.ts'
 import { FileButton } from './FileButton.tsx'
-import { type KeyPlace, KeySave } from './KeySave.tsx'
+import { type DataKeyRef, SaveKeyForm } from './KeySave.tsx'
 import keyStyles from './Keys.module.css'
 import type { KeyBytes } from './keyBytes.ts'
 import type { KeyLine } from './keyEdits.ts'
-import { keepLineEnds, plainLineEnds } from './lineEnds.ts'
+import { normalizeLineEndings, restoreLineEndings } from './lineEnds.ts'
 import styles from './Operations.module.css'
 
 export interface KeyPanelProps {
-  readonly place: KeyPlace
+  readonly keyRef: DataKeyRef
   readonly line: KeyLine
   /** The pending value. Null if the key is unchanged or removed. */
-  readonly own: KeyBytes | null
-  readonly nameProblem: (key: string) => string | null
+  readonly pendingValue: KeyBytes | null
+  readonly validateName: (key: string) => string | null
   readonly onSet: (bytes: KeyBytes | null) => void
   /** Called when the key's current value has been loaded from the server. */
   readonly onRead: (bytes: KeyBytes) => void
-  readonly onTakeBack: () => void
+  readonly onRevert: () => void
   readonly onRename: (to: string, bytes: KeyBytes) => void
 }
 
 /** The editor and actions for one key. The value is loaded only on demand. */
 export function KeyPanel({
-  place,
+  keyRef,
   line,
-  own,
-  nameProblem,
+  pendingValue,
+  validateName,
   onSet,
   onRead,
-  onTakeBack,
+  onRevert,
   onRename,
 }: KeyPanelProps) {
-  const { key } = place
-  const [read, setRead] = useState<KeyBytes | null>(null)
-  const [isShown, setIsShown] = useState(line.state === 'added' && line.bytes === 0)
+  const { key } = keyRef
+  const [loadedValue, setLoadedValue] = useState<KeyBytes | null>(null)
+  const [isRevealed, setIsRevealed] = useState(line.state === 'added' && line.bytes === 0)
   const [isSaving, setIsSaving] = useState(false)
   const [name, setName] = useState(key)
   const [failure, setFailure] = useState<string | null>(null)
-  const bytes = own ?? read
-  const reading = async (): Promise<KeyBytes | null> => {
+  const bytes = pendingValue ?? loadedValue
+  const loadValue = async (): Promise<KeyBytes | null> => {
     setFailure(null)
     try {
-      const found = own ?? new Uint8Array(await engine.call('operations.keyValue', place))
-      if (own === null) onRead(found)
-      setRead(found)
-      return found
+      const value = pendingValue ?? new Uint8Array(await engine.call('operations.keyValue', keyRef))
+      if (pendingValue === null) onRead(value)
+      setLoadedValue(value)
+      return value
     } catch (problem) {
       setFailure(errorBody(problem).message)
       return null
     }
   }
-  const show = async () => setIsShown((await reading()) !== null)
+  const show = async () => setIsRevealed((await loadValue()) !== null)
   const copy = async () => {
-    const found = await reading()
-    const text = found === null ? null : decodeUtf8(found)
+    const value = await loadValue()
+    const text = value === null ? null : decodeUtf8(value)
     if (text !== null) await copyText(text, 'the value')
-    else if (found !== null) announce('Cannot copy a binary value. Save it as a file instead.')
+    else if (value !== null) announce('Cannot copy a binary value. Save it as a file instead.')
   }
   const rename = async () => {
-    if (name === key || nameProblem(name) !== null) return
-    const found = await reading()
-    if (found !== null) onRename(name, found)
+    if (name === key || validateName(name) !== null) return
+    const value = await loadValue()
+    if (value !== null) onRename(name, value)
   }
-  const back = () => {
-    setIsShown(false)
-    onTakeBack()
+  const revert = () => {
+    setIsRevealed(false)
+    onRevert()
   }
   if (line.state === 'removed')
     return (
@@ -77,28 +77,28 @@ export function KeyPanel({
         <legend>{visibleText(key)}</legend>
         <p className="hint-text">This key will be removed.</p>
         <div className={styles.row}>
-          <Button label={`Revert ${key}`} onPress={back}>
+          <Button label={`Revert ${key}`} onPress={revert}>
             Revert
           </Button>
         </div>
       </fieldset>
     )
-  const problem = name === key || name === '' ? null : nameProblem(name)
+  const problem = name === key || name === '' ? null : validateName(name)
   return (
     <fieldset className={styles.form}>
       <legend>{visibleText(key)}</legend>
       <div className={styles.row}>
-        {!isShown && <Button onPress={() => void show()}>Reveal and edit</Button>}
+        {!isRevealed && <Button onPress={() => void show()}>Reveal and edit</Button>}
         <FileButton label={`Load file for key ${key}`} onFile={onSet} onFailure={setFailure}>
           Load file…
         </FileButton>
         <Button onPress={() => void copy()}>Copy</Button>
         {line.state === 'kept' && <Button onPress={() => setIsSaving(true)}>Save as file…</Button>}
-        <Button label={`Remove ${key}`} onPress={() => (line.state === 'added' ? back() : onSet(null))}>
+        <Button label={`Remove ${key}`} onPress={() => (line.state === 'added' ? revert() : onSet(null))}>
           Remove
         </Button>
         {line.state === 'changed' && (
-          <Button label={`Revert ${key}`} onPress={back}>
+          <Button label={`Revert ${key}`} onPress={revert}>
             Revert
           </Button>
         )}
@@ -108,8 +108,8 @@ export function KeyPanel({
           {visibleText(failure)}
         </p>
       )}
-      {isShown && bytes !== null && <KeyText {...{ name: key, bytes, onSet }} />}
-      {isSaving && <KeySave place={place} onClose={() => setIsSaving(false)} />}
+      {isRevealed && bytes !== null && <KeyText {...{ name: key, bytes, onSet }} />}
+      {isSaving && <SaveKeyForm keyRef={keyRef} onClose={() => setIsSaving(false)} />}
       <div className={styles.row}>
         <TextField
           label="Name"
@@ -119,7 +119,7 @@ export function KeyPanel({
           onSubmit={() => void rename()}
           error={problem ?? undefined}
         />
-        <Button isDisabled={name === key || nameProblem(name) !== null} onPress={() => void rename()}>
+        <Button isDisabled={name === key || validateName(name) !== null} onPress={() => void rename()}>
           Rename
         </Button>
       </div>
@@ -127,7 +127,7 @@ export function KeyPanel({
   )
 }
 
-const mostHex = 4096
+const maxHexBytes = 4096
 
 interface KeyTextProps {
   readonly name: string
@@ -142,28 +142,28 @@ function KeyText({ name, bytes, onSet }: KeyTextProps) {
       <>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable */}
         <pre className={keyStyles.hex} tabIndex={0}>
-          {hexDump(bytes.subarray(0, mostHex))}
+          {formatHex(bytes.subarray(0, maxHexBytes))}
         </pre>
-        {bytes.length > mostHex && (
+        {bytes.length > maxHexBytes && (
           <p className="hint-text">
-            {`Showing the first ${mostHex.toLocaleString()} of ${bytes.length.toLocaleString()} bytes. Save the value as a file to see the rest.`}
+            {`Showing the first ${maxHexBytes.toLocaleString()} of ${bytes.length.toLocaleString()} bytes. Save the value as a file to see the rest.`}
           </p>
         )}
       </>
     )
-  const kinds = new Set(text.match(/\r\n|\r|\n/g))
+  const lineEndings = new Set(text.match(/\r\n|\r|\n/g))
   return (
     <label className={styles.form}>
       {`Value of ${visibleText(name)}`}
       <textarea
         className={styles.text}
-        value={plainLineEnds(text)}
+        value={normalizeLineEndings(text)}
         spellCheck={false}
         // biome-ignore lint/a11y/noAutofocus: the user has just opened this editor
         autoFocus
-        onChange={({ target }) => onSet(new TextEncoder().encode(keepLineEnds(text, target.value)))}
+        onChange={({ target }) => onSet(new TextEncoder().encode(restoreLineEndings(text, target.value)))}
       />
-      {kinds.size > 1 && (
+      {lineEndings.size > 1 && (
         <span className="hint-text">
           This value has mixed line endings. Unedited lines keep their endings.
         </span>

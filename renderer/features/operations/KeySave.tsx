@@ -8,21 +8,27 @@ import styles from './Operations.module.css'
 /** Remembered until the page is reloaded. */
 let lastFolder = '~/'
 
-export interface KeyPlace {
+export interface DataKeyRef {
   readonly context: ContextId
   readonly ref: ObjectRef
   readonly key: string
 }
 
 /** Saves a key's stored value to a file, byte for byte. */
-export function KeySave({ place, onClose }: { readonly place: KeyPlace; readonly onClose: () => void }) {
+export function SaveKeyForm({
+  keyRef,
+  onClose,
+}: {
+  readonly keyRef: DataKeyRef
+  readonly onClose: () => void
+}) {
   const [folder, setFolder] = useState(lastFolder)
   const [saved, setSaved] = useState('')
   const [failure, setFailure] = useState<string | undefined>()
   const save = async () => {
     setFailure(undefined)
     try {
-      const { path } = await engine.call('operations.saveKey', { ...place, folder })
+      const { path } = await engine.call('operations.saveKey', { ...keyRef, folder })
       lastFolder = folder
       setSaved(path)
     } catch (error) {

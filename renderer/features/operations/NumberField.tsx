@@ -4,10 +4,10 @@ import { TextField } from '#renderer/components/ui/index.ts'
 export interface NumberFieldProps {
   readonly label: string
   readonly value: number
-  readonly least: number
-  readonly most: number
+  readonly min: number
+  readonly max: number
   /** If set, `min` means "unset" and is shown as an empty field with this placeholder. */
-  readonly unset?: string
+  readonly unsetLabel?: string
   readonly description?: string
   readonly autoFocus?: boolean
   readonly onChange: (value: number) => void
@@ -16,30 +16,30 @@ export interface NumberFieldProps {
 }
 
 /** An integer input with bounds. It keeps the text as typed and calls `onChange` only with valid values. */
-export function NumberField({ value, least, most, unset, onChange, onProblem, ...rest }: NumberFieldProps) {
-  const [text, setText] = useState(unset !== undefined && value === least ? '' : String(value))
+export function NumberField({ value, min, max, unsetLabel, onChange, onProblem, ...rest }: NumberFieldProps) {
+  const [text, setText] = useState(unsetLabel !== undefined && value === min ? '' : String(value))
   const field = useRef<HTMLInputElement>(null)
   // Select the initial value, so that typing replaces it.
   useEffect(() => field.current?.setSelectionRange(0, field.current.value.length), [])
-  const meant = (typed: string) => typed.trim() || (unset === undefined ? '' : String(least))
-  const problemOf = (typed: string) =>
-    /^-?\d+$/.test(typed) && Number(typed) >= least && Number(typed) <= most
+  const normalize = (input: string) => input.trim() || (unsetLabel === undefined ? '' : String(min))
+  const validate = (input: string) =>
+    /^-?\d+$/.test(input) && Number(input) >= min && Number(input) <= max
       ? null
-      : `Enter an integer from ${Math.max(0, least)} to ${most}.`
-  const type = (typed: string) => {
-    setText(typed)
-    const problem = problemOf(meant(typed))
+      : `Enter an integer from ${Math.max(0, min)} to ${max}.`
+  const handleChange = (input: string) => {
+    setText(input)
+    const problem = validate(normalize(input))
     onProblem(rest.label, problem)
-    if (problem === null) onChange(Number(meant(typed)))
+    if (problem === null) onChange(Number(normalize(input)))
   }
   return (
     <TextField
       {...rest}
       ref={field}
-      placeholder={unset ?? ''}
+      placeholder={unsetLabel ?? ''}
       value={text}
-      onChange={type}
-      error={problemOf(meant(text)) ?? undefined}
+      onChange={handleChange}
+      error={validate(normalize(text)) ?? undefined}
     />
   )
 }

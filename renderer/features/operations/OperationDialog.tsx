@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useCallback, useEffect, useRef, useState } from 'react'
-import type { OperationQuestion } from '#renderer/components/panels/operationQuestion.ts'
-import { openReview, useFollowedRun, useReview } from '#renderer/components/panels/review.ts'
+import type { OperationDialogRequest } from '#renderer/components/panels/operationQuestion.ts'
+import { openReview, useReview, useSelectedRun } from '#renderer/components/panels/review.ts'
 import {
   Banner,
   Button,
@@ -14,26 +14,26 @@ import { useCall, useContextEntry, useStream } from '#renderer/platform/live/ind
 import { type AppErrorBody, errorBody, isCancelled } from '#shared/errors/index.ts'
 import type { Operation } from '#shared/ipc/index.ts'
 import { type KubeObject, visibleText } from '#shared/kube/index.ts'
-import { initialOperation, missingOf, plainTypes } from './draft.ts'
+import { describeMissingInput, formlessTypes, initialOperation } from './draft.ts'
 import { OperationForm } from './OperationForm.tsx'
 import styles from './Operations.module.css'
-import { titleOf } from './words.ts'
+import { getOperationTitle } from './words.ts'
 
 export interface OperationDialogProps {
-  readonly asked: OperationQuestion
+  readonly request: OperationDialogRequest
   readonly onClose: () => void
 }
 
 /** Collects an operation's options and opens the resulting plan for review. */
-export function OperationDialog({ asked, onClose }: OperationDialogProps) {
-  const [first] = asked.targets
+export function OperationDialog({ request, onClose }: OperationDialogProps) {
+  const [first] = request.targets
   const { value, error } = useStream(
     'objects.watch',
-    first === undefined || plainTypes.has(asked.type) ? null : { context: asked.context, ref: first },
+    first === undefined || formlessTypes.has(request.type) ? null : { context: request.context, ref: first },
   )
-  const title = titleOf(asked)
-  if (plainTypes.has(asked.type))
-    return <PlanDialog {...{ asked, title, onClose }} object={null} isReadable isPlain />
+  const title = getOperationTitle(request)
+  if (formlessTypes.has(request.type))
+    return <PlanDialog {...{ request, title, onClose }} object={null} isReadable skipsForm />
   const failure =
     error ?? (value?.status.phase === 'failed' || value?.status.phase === 'deleted' ? value.status : null)
   const object = value?.object ?? null
@@ -43,7 +43,9 @@ export function OperationDialog({ asked, onClose }: OperationDialogProps) {
         <EmptyState title="Loading…" />
       </ConfirmDialog>
     )
-  return <PlanDialog {...{ asked, title, onClose, object }} isReadable={failure === null} isPlain={false} />
+  return (
+    <PlanDialog {...{ request, title, onClose, object }} isReadable={failure === null} skipsForm={false} />
+  )
 }
 
 const wideTypes: ReadonlySet<Operation['type']> = new Set([
@@ -64,48 +66,48 @@ interface PlanDialogProps extends OperationDialogProps {
   readonly title: string
   readonly object: KubeObject | null
   readonly isReadable: boolean
-  readonly isPlain: boolean
+  readonly skipsForm: boolean
 }
 
-function PlanDialog({ asked, title, object, isReadable, isPlain, onClose }: PlanDialogProps) {
+function PlanDialog({ request, title, object, isReadable, skipsForm, onClose }: PlanDialogProps) {
   const [operation, setOperation] = useState<Operation>(
-    () => asked.initial ?? initialOperation(asked.type, object),
+    () => request.initial ?? initialOperation(request.type, object),
   )
   const [problems, setProblems] = useState<Readonly<Record<string, string | null>>>({})
-  const problem = Object.values(problems).find(each => each !== null) ?? null
-  const { plan, isPlanning, isAway, failure } = usePlanning(asked, onClose)
+  const problem = Object.values(problems).find(message => message !== null) ?? null
+  const { plan, isPlanning, isHidden, failure } = usePlanning(request, onClose)
   const denial = useCall(
     'operations.denial',
-    isPlain ? null : { context: asked.context, type: asked.type, targets: [...asked.targets] },
+    skipsForm ? null : { context: request.context, type: request.type, targets: [...request.targets] },
   ).value
   useEffect(() => {
-    if (isPlain) plan(initialOperation(asked.type, null))
-  }, [isPlain, asked.type, plan])
-  const missing = problem ?? missingOf(operation)
-  const mayPlan = missing === null && !isPlanning
-  const submit = () => mayPlan && plan(operation)
+    if (skipsForm) plan(initialOperation(request.type, null))
+  }, [skipsForm, request.type, plan])
+  const missing = problem ?? describeMissingInput(operation)
+  const canPlan = missing === null && !isPlanning
+  const submit = () => canPlan && plan(operation)
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey) || !mayPlan) return
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey) || !canPlan) return
     event.preventDefault()
     event.stopPropagation()
     submit()
   }
-  const { isAsking, dismiss } = useDismissal(operation, onClose)
-  if (isAway) return null
+  const { showsDiscardWarning, dismiss } = useDismissal(operation, onClose)
+  if (isHidden) return null
   return (
     <Dialog
       title={title}
-      isWide={wideTypes.has(asked.type)}
+      isWide={wideTypes.has(request.type)}
       onClose={dismiss}
       actions={
         <>
-          {missing !== null && !isPlain && <span className={styles.missing}>{missing}</span>}
+          {missing !== null && !skipsForm && <span className={styles.missing}>{missing}</span>}
           <Button onPress={onClose}>Cancel</Button>
         </>
       }
       primary={{
         text: failure === null ? 'Review' : 'Retry',
-        isDisabled: !mayPlan,
+        isDisabled: !canPlan,
         keys: 'Mod ↵',
         onPress: submit,
       }}
@@ -116,23 +118,23 @@ function PlanDialog({ asked, title, object, isReadable, isPlain, onClose }: Plan
         tabIndex={-1}
         onKeyDownCapture={onKeyDown}
       >
-        <Where asked={asked} />
+        <TargetSummary request={request} />
         {denial !== null && <Banner meaning="bad">{denial}</Banner>}
         {!isReadable && (
           <Banner meaning="unknown">
-            Could not load {visibleText(asked.targets[0]?.name ?? '')}. Its current values are not shown.
+            Could not load {visibleText(request.targets[0]?.name ?? '')}. Its current values are not shown.
           </Banner>
         )}
-        {!isPlain && (
+        {!skipsForm && (
           <OperationForm
-            {...{ asked, object, operation }}
+            {...{ request, object, operation }}
             onChange={setOperation}
-            onProblem={(field, found) => setProblems(last => ({ ...last, [field]: found }))}
+            onProblem={(field, message) => setProblems(previous => ({ ...previous, [field]: message }))}
             onSubmit={submit}
           />
         )}
       </div>
-      {isAsking && (
+      {showsDiscardWarning && (
         <Banner meaning="warning">You have unapplied changes. Select Cancel to discard them.</Banner>
       )}
       {isPlanning && (
@@ -146,55 +148,59 @@ function PlanDialog({ asked, title, object, isReadable, isPlain, onClose }: Plan
 }
 
 /** Forms whose input would be tedious to enter again. */
-const laborious: ReadonlySet<Operation['type']> = new Set(['keys', 'containers', 'annotations'])
+const guardedTypes: ReadonlySet<Operation['type']> = new Set(['keys', 'containers', 'annotations'])
 
 /** Guards against losing edits through an accidental Escape or outside click. */
 function useDismissal(operation: Operation, onClose: () => void) {
-  const first = useRef(operation).current
-  const [askedAt, setAskedAt] = useState<Operation | null>(null)
-  const holdsWork = () => laborious.has(operation.type) && JSON.stringify(operation) !== JSON.stringify(first)
-  return { isAsking: askedAt === operation, dismiss: () => (holdsWork() ? setAskedAt(operation) : onClose()) }
+  const initial = useRef(operation).current
+  const [warnedOperation, setWarnedOperation] = useState<Operation | null>(null)
+  const isDirty = () =>
+    guardedTypes.has(operation.type) && JSON.stringify(operation) !== JSON.stringify(initial)
+  return {
+    showsDiscardWarning: warnedOperation === operation,
+    dismiss: () => (isDirty() ? setWarnedOperation(operation) : onClose()),
+  }
 }
 
 /**
  * Requests a plan and opens it for review. Closing the dialog aborts the request. Canceling the review
  * returns to the form with its input intact.
  */
-function usePlanning(asked: OperationQuestion, onClose: () => void) {
+function usePlanning(request: OperationDialogRequest, onClose: () => void) {
   const [isPlanning, setIsPlanning] = useState(false)
   const [failure, setFailure] = useState<AppErrorBody | null>(null)
-  const asking = useRef<AbortController | null>(null)
+  const controllerRef = useRef<AbortController | null>(null)
   const close = useRef(onClose)
   close.current = onClose
-  useEffect(() => () => asking.current?.abort(), [])
-  const run = useFollowedRun()
+  useEffect(() => () => controllerRef.current?.abort(), [])
+  const run = useSelectedRun()
   const isSent = useRef(run).current !== run
-  const isAway = useReview() !== null || isSent
+  const isHidden = useReview() !== null || isSent
   useEffect(() => {
     if (isSent) close.current()
   }, [isSent])
   useEffect(() => {
-    if (!isAway) return
+    if (!isHidden) return
     // The same shortcut opens and submits the review, so ignore key repeats.
-    const hold = (event: globalThis.KeyboardEvent) =>
+    const blockRepeat = (event: globalThis.KeyboardEvent) =>
       event.repeat && event.key === 'Enter' && event.stopPropagation()
-    window.addEventListener('keydown', hold, true)
-    return () => window.removeEventListener('keydown', hold, true)
-  }, [isAway])
+    window.addEventListener('keydown', blockRepeat, true)
+    return () => window.removeEventListener('keydown', blockRepeat, true)
+  }, [isHidden])
   const plan = useCallback(
     (operation: Operation) => {
-      asking.current?.abort()
+      controllerRef.current?.abort()
       const controller = new AbortController()
-      asking.current = controller
+      controllerRef.current = controller
       setIsPlanning(true)
       setFailure(null)
-      const { context, targets } = asked
+      const { context, targets } = request
       engine.call('operations.plan', { context, targets: [...targets], operation }, controller.signal).then(
-        made => {
+        result => {
           if (controller.signal.aborted) return
-          if (plainTypes.has(asked.type)) close.current()
+          if (formlessTypes.has(request.type)) close.current()
           setIsPlanning(false)
-          openReview(made)
+          openReview(result)
         },
         (problem: unknown) => {
           if (isCancelled(problem) || controller.signal.aborted) return
@@ -203,23 +209,27 @@ function usePlanning(asked: OperationQuestion, onClose: () => void) {
         },
       )
     },
-    [asked],
+    [request],
   )
-  return { plan, isPlanning, isAway, failure }
+  return { plan, isPlanning, isHidden, failure }
 }
 
-function Where({ asked: { type, context, targets } }: { readonly asked: OperationQuestion }) {
+function TargetSummary({
+  request: { type, context, targets },
+}: {
+  readonly request: OperationDialogRequest
+}) {
   const entry = useContextEntry(context)
   const names = targets
     .slice(0, 5)
     .map(({ namespace, name }) => (namespace === '' ? name : `${namespace}/${name}`))
-  const others = targets.length - names.length
+  const remaining = targets.length - names.length
   return (
-    <p className={styles.where}>
+    <p className={styles.targetSummary}>
       <ContextName entry={entry} />
       <span>
         {type === 'deleteCollection' ? 'All matching objects' : visibleText(names.join(', '))}
-        {others > 0 && ` and ${others} more`}
+        {remaining > 0 && ` and ${remaining} more`}
       </span>
     </p>
   )

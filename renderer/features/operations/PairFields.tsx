@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react'
 import { TextField } from '#renderer/components/ui/index.ts'
-import { labelValueProblem, pairKeyProblem } from './draft.ts'
+import { validateLabelValue, validatePairKey } from './draft.ts'
 import type { FormProps } from './form.ts'
 
 export interface Pair {
@@ -21,24 +21,24 @@ export function usePair(field: string, onProblem: FormProps['onProblem']) {
 }
 
 /** Validates a pair. Set `allowsAnyValue` for annotations. */
-export function pairProblems({ key, value }: Pair, isFreeValue = false) {
-  return { key: pairKeyProblem(key), value: isFreeValue ? null : labelValueProblem(value) }
+export function validatePair({ key, value }: Pair, allowsAnyValue = false) {
+  return { key: validatePairKey(key), value: allowsAnyValue ? null : validateLabelValue(value) }
 }
 
 export interface PairFieldsProps {
   readonly pair: Pair
-  readonly problems: ReturnType<typeof pairProblems>
+  readonly problems: ReturnType<typeof validatePair>
   readonly onChange: (pair: Pair) => void
   readonly onSubmit: () => void
 }
 
 /** Key and value of a label, an annotation or a taint. */
 export function PairFields({ pair, problems, onChange, onSubmit }: PairFieldsProps) {
-  const first = useRef<HTMLInputElement>(null)
+  const keyInput = useRef<HTMLInputElement>(null)
   return (
     <>
       <TextField
-        ref={first}
+        ref={keyInput}
         label="Key"
         value={pair.key}
         isMono
@@ -53,7 +53,7 @@ export function PairFields({ pair, problems, onChange, onSubmit }: PairFieldsPro
         isMono
         onChange={value => onChange({ ...pair, value })}
         onSubmit={() => {
-          if (problems.value === null) first.current?.focus()
+          if (problems.value === null) keyInput.current?.focus()
           onSubmit()
         }}
         error={problems.value ?? undefined}

@@ -2,32 +2,32 @@ import { Button } from '#renderer/components/ui/index.ts'
 import { textsAt, visibleText } from '#shared/kube/index.ts'
 import type { FormProps } from './form.ts'
 import styles from './Operations.module.css'
-import { emptyPair, PairFields, pairProblems, usePair } from './PairFields.tsx'
+import { emptyPair, PairFields, usePair, validatePair } from './PairFields.tsx'
 
 /** Edits labels or annotations. For multiple objects, only the pending changes are listed. */
 export function PairsForm({
   object,
-  asked,
+  request,
   operation,
   onChange,
   onProblem,
 }: FormProps<'labels' | 'annotations'>) {
   const { changes } = operation
-  const isBulk = asked.targets.length > 1
-  const present = isBulk ? {} : (textsAt(object, 'metadata', operation.type) ?? {})
-  const names = [...new Set([...Object.keys(present), ...Object.keys(changes)])].sort()
+  const isBulk = request.targets.length > 1
+  const current = isBulk ? {} : (textsAt(object, 'metadata', operation.type) ?? {})
+  const names = [...new Set([...Object.keys(current), ...Object.keys(changes)])].sort()
   const change = (key: string, value: string | null) =>
     onChange({ ...operation, changes: { ...changes, [key]: value } })
-  const takeBack = (key: string) =>
+  const revert = (key: string) =>
     onChange({
       ...operation,
-      changes: Object.fromEntries(Object.entries(changes).filter(([each]) => each !== key)),
+      changes: Object.fromEntries(Object.entries(changes).filter(([name]) => name !== key)),
     })
   return (
     <>
       {isBulk && (
         <p className="hint-text">
-          Changes apply to all {asked.targets.length} objects. The next step shows their current values.
+          Changes apply to all {request.targets.length} objects. The next step shows their current values.
         </p>
       )}
       <AddPair
@@ -40,18 +40,18 @@ export function PairsForm({
         <ul className={styles.entries} aria-label={operation.type}>
           {names.map(key => {
             const isChanged = Object.hasOwn(changes, key)
-            const value = isChanged ? changes[key] : present[key]
+            const value = isChanged ? changes[key] : current[key]
             return (
               <li key={key} className={styles.entry}>
-                <span className={`${styles.name} ${value === null ? styles.gone : ''}`}>
+                <span className={`${styles.name} ${value === null ? styles.removed : ''}`}>
                   {visibleText(value === null ? key : `${key}=${value}`)}
                 </span>
                 {isChanged ? (
-                  <Button look="quiet" label={`Revert ${key}`} onPress={() => takeBack(key)}>
+                  <Button variant="quiet" label={`Revert ${key}`} onPress={() => revert(key)}>
                     Revert
                   </Button>
                 ) : (
-                  <Button look="quiet" label={`Remove ${key}`} onPress={() => change(key, null)}>
+                  <Button variant="quiet" label={`Remove ${key}`} onPress={() => change(key, null)}>
                     Remove
                   </Button>
                 )}
@@ -72,13 +72,13 @@ interface AddPairProps extends Pick<FormProps, 'onProblem'> {
 
 function AddPair({ isLabel, isBulk, onChange, onProblem }: AddPairProps) {
   const [pair, setPair] = usePair('pair', onProblem)
-  const problems = pairProblems(pair, !isLabel)
+  const problems = validatePair(pair, !isLabel)
   const isReady = problems.key === null && problems.value === null
-  const put = (next: string | null) => {
+  const commit = (next: string | null) => {
     onChange(pair.key, next)
     setPair(emptyPair)
   }
-  const add = () => isReady && put(pair.value)
+  const add = () => isReady && commit(pair.value)
   return (
     <div className={styles.row}>
       <PairFields pair={pair} problems={problems} onChange={setPair} onSubmit={add} />
@@ -86,7 +86,7 @@ function AddPair({ isLabel, isBulk, onChange, onProblem }: AddPairProps) {
         Set
       </Button>
       {isBulk && (
-        <Button isDisabled={problems.key !== null} onPress={() => put(null)}>
+        <Button isDisabled={problems.key !== null} onPress={() => commit(null)}>
           Remove
         </Button>
       )}

@@ -8,11 +8,11 @@ import type { FormProps } from './form.ts'
 import styles from './Operations.module.css'
 
 /** Selects the revision to roll back to. */
-export function RevisionsForm({ asked, object, operation, onChange }: FormProps<'rollBack'>) {
-  const [ref] = asked.targets
-  const { value, error, again } = useCall(
+export function RevisionsForm({ request, object, operation, onChange }: FormProps<'rollBack'>) {
+  const [ref] = request.targets
+  const { value, error, refetch } = useCall(
     'operations.revisions',
-    ref === undefined ? null : { context: asked.context, ref },
+    ref === undefined ? null : { context: request.context, ref },
   )
   if (error !== null)
     return (
@@ -21,13 +21,13 @@ export function RevisionsForm({ asked, object, operation, onChange }: FormProps<
         title="Could not load revisions"
         detail={visibleText(error.message)}
         causes={error.causes}
-        actions={<Button onPress={again}>Retry</Button>}
+        actions={<Button onPress={refetch}>Retry</Button>}
       />
     )
   if (value === null) return <EmptyState title="Loading…" />
-  const chosen =
+  const selectedNumber =
     operation.revision === 0 ? value.find(({ isCurrent }) => !isCurrent)?.revision : operation.revision
-  const found = value.find(({ revision }) => revision === chosen)
+  const selected = value.find(({ revision }) => revision === selectedNumber)
   return (
     <>
       <fieldset className={styles.entries}>
@@ -38,7 +38,7 @@ export function RevisionsForm({ asked, object, operation, onChange }: FormProps<
               type="radio"
               name="revision"
               disabled={isCurrent}
-              checked={revision === chosen}
+              checked={revision === selectedNumber}
               onChange={() => onChange({ ...operation, revision })}
             />
             <span>{revision}</span>
@@ -49,22 +49,22 @@ export function RevisionsForm({ asked, object, operation, onChange }: FormProps<
           </label>
         ))}
       </fieldset>
-      {found !== undefined && <TemplateDifference object={object} revision={found} />}
+      {selected !== undefined && <TemplateDiff object={object} revision={selected} />}
     </>
   )
 }
 
-interface TemplateDifferenceProps {
+interface TemplateDiffProps {
   readonly object: KubeObject | null
   readonly revision: { readonly revision: number; readonly template: Readonly<Record<string, unknown>> }
 }
 
 /** Shows how the rollback changes the Pod template. */
-function TemplateDifference({ object, revision: { revision, template } }: TemplateDifferenceProps) {
-  const present = object === null ? undefined : at(object, 'spec', 'template')
+function TemplateDiff({ object, revision: { revision, template } }: TemplateDiffProps) {
+  const current = object === null ? undefined : at(object, 'spec', 'template')
   const rows = useMemo(
-    () => (isMapping(present) ? diffLines(compare(present, template)) : null),
-    [present, template],
+    () => (isMapping(current) ? diffLines(compare(current, template)) : null),
+    [current, template],
   )
   if (rows === null) return null
   return (
@@ -74,7 +74,7 @@ function TemplateDifference({ object, revision: { revision, template } }: Templa
         rows={rows}
         beforeLabel="Current Pod template"
         afterLabel={`Revision ${revision}`}
-        sameDetail="This revision has the same Pod template as the current one."
+        emptyDetail="This revision has the same Pod template as the current one."
       />
     </div>
   )

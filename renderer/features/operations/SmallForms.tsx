@@ -4,18 +4,18 @@ import { listAt, numberAt, textAt, visibleText } from '#shared/kube/index.ts'
 import type { FormProps } from './form.ts'
 import { NumberField } from './NumberField.tsx'
 
-export function ScaleForm({ object, asked, operation, onChange, onProblem, onSubmit }: FormProps<'scale'>) {
+export function ScaleForm({ object, request, operation, onChange, onProblem, onSubmit }: FormProps<'scale'>) {
   const current = numberAt(object, 'spec', 'replicas')
   return (
     <NumberField
       label="Replicas"
       value={operation.replicas}
-      least={0}
-      most={1_000_000}
+      min={0}
+      max={1_000_000}
       autoFocus
       description={
-        asked.targets.length > 1
-          ? `Applies to each of the ${asked.targets.length} objects.`
+        request.targets.length > 1
+          ? `Applies to each of the ${request.targets.length} objects.`
           : current === null
             ? 'The next step shows the current replica count.'
             : `Current replicas: ${current}.`
@@ -31,10 +31,10 @@ export function EvictForm({ operation, onChange, onProblem, onSubmit }: FormProp
     <NumberField
       label="Grace period (seconds)"
       value={operation.grace}
-      least={-1}
-      most={86_400}
+      min={-1}
+      max={86_400}
       autoFocus
-      unset="Pod default"
+      unsetLabel="Pod default"
       description="A PodDisruptionBudget can block the eviction."
       onChange={grace => onChange({ ...operation, grace })}
       {...{ onProblem, onSubmit }}
@@ -84,9 +84,9 @@ export function TokenForm({ operation, onChange, onProblem, onSubmit }: FormProp
       <NumberField
         label="Duration (seconds)"
         value={operation.seconds}
-        least={0}
-        most={1_000_000_000}
-        unset="API server default"
+        min={0}
+        max={1_000_000_000}
+        unsetLabel="API server default"
         description="Minimum 600 seconds."
         onChange={seconds => onChange({ ...operation, seconds })}
         {...{ onProblem, onSubmit }}
@@ -104,7 +104,7 @@ export function TokenForm({ operation, onChange, onProblem, onSubmit }: FormProp
 }
 
 export function DecisionForm({
-  asked,
+  request,
   object,
   operation,
   onChange,
@@ -112,7 +112,7 @@ export function DecisionForm({
 }: FormProps<'approve' | 'deny'>) {
   return (
     <>
-      {asked.targets.length === 1 && (
+      {request.targets.length === 1 && (
         <DefinitionList
           items={[
             {
@@ -155,12 +155,12 @@ export function FinalizersForm({ object, operation, onChange }: FormProps<'remov
         <Checkbox
           key={name}
           isChecked={operation.finalizers.includes(name)}
-          onChange={isChosen =>
+          onChange={isChecked =>
             onChange({
               ...operation,
-              finalizers: isChosen
+              finalizers: isChecked
                 ? [...operation.finalizers, name]
-                : operation.finalizers.filter(each => each !== name),
+                : operation.finalizers.filter(finalizer => finalizer !== name),
             })
           }
         >

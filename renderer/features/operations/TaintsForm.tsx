@@ -3,19 +3,19 @@ import { Button, Select } from '#renderer/components/ui/index.ts'
 import { listAt, textAt, visibleText } from '#shared/kube/index.ts'
 import type { FormProps } from './form.ts'
 import styles from './Operations.module.css'
-import { emptyPair, PairFields, pairProblems, usePair } from './PairFields.tsx'
+import { emptyPair, PairFields, usePair, validatePair } from './PairFields.tsx'
 
 const effects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'] as const
 type Effect = (typeof effects)[number]
-const effectOf = (text: string): Effect => effects.find(each => each === text) ?? 'NoSchedule'
+const parseEffect = (text: string): Effect => effects.find(candidate => candidate === text) ?? 'NoSchedule'
 
 /** Edits node taints. For multiple nodes, only the pending changes are listed. */
-export function TaintsForm({ object, asked, operation, onChange, onProblem }: FormProps<'taints'>) {
+export function TaintsForm({ object, request, operation, onChange, onProblem }: FormProps<'taints'>) {
   const { set, remove } = operation
-  const isBulk = asked.targets.length > 1
-  const present = isBulk ? remove : listAt(object, 'spec', 'taints')
-  const isSame = (key: string, effect: string) => (each: { key: string; effect: string }) =>
-    each.key === key && each.effect === effect
+  const isBulk = request.targets.length > 1
+  const listed = isBulk ? remove : listAt(object, 'spec', 'taints')
+  const matchesTaint = (key: string, effect: string) => (candidate: { key: string; effect: string }) =>
+    candidate.key === key && candidate.effect === effect
   return (
     <>
       <AddTaint
@@ -25,30 +25,33 @@ export function TaintsForm({ object, asked, operation, onChange, onProblem }: Fo
             ? taint =>
                 onChange({
                   ...operation,
-                  remove: [...remove.filter(each => !isSame(taint.key, taint.effect)(each)), taint],
+                  remove: [
+                    ...remove.filter(candidate => !matchesTaint(taint.key, taint.effect)(candidate)),
+                    taint,
+                  ],
                 })
             : null
         }
         onAdd={taint =>
           onChange({
             ...operation,
-            set: [...set.filter(each => !isSame(taint.key, taint.effect)(each)), taint],
+            set: [...set.filter(candidate => !matchesTaint(taint.key, taint.effect)(candidate)), taint],
           })
         }
       />
       <ul className={styles.entries} aria-label="Taints">
-        {present.map(taint => {
+        {listed.map(taint => {
           const key = textAt(taint, 'key')
-          const effect = effectOf(textAt(taint, 'effect'))
-          const isRemoved = remove.some(isSame(key, effect))
-          const others = remove.filter(each => !isSame(key, effect)(each))
+          const effect = parseEffect(textAt(taint, 'effect'))
+          const isRemoved = remove.some(matchesTaint(key, effect))
+          const others = remove.filter(candidate => !matchesTaint(key, effect)(candidate))
           return (
             <li key={`${key} ${effect}`} className={styles.entry}>
-              <span className={`${styles.name} ${isRemoved ? styles.gone : ''}`}>
+              <span className={`${styles.name} ${isRemoved ? styles.removed : ''}`}>
                 {visibleText(`${key}=${textAt(taint, 'value')}:${effect}`)}
               </span>
               <Button
-                look="quiet"
+                variant="quiet"
                 label={`${isRemoved ? 'Keep' : 'Remove'} ${key}`}
                 onPress={() =>
                   onChange({ ...operation, remove: isRemoved ? others : [...others, { key, effect }] })
@@ -63,15 +66,15 @@ export function TaintsForm({ object, asked, operation, onChange, onProblem }: Fo
           <li key={`set ${taint.key} ${taint.effect}`} className={styles.entry}>
             <span className={styles.name}>{visibleText(`${taint.key}=${taint.value}:${taint.effect}`)}</span>
             <Button
-              look="quiet"
+              variant="quiet"
               label={`Revert ${taint.key}`}
-              onPress={() => onChange({ ...operation, set: set.filter(each => each !== taint) })}
+              onPress={() => onChange({ ...operation, set: set.filter(candidate => candidate !== taint) })}
             >
               Revert
             </Button>
           </li>
         ))}
-        {present.length + set.length === 0 && (
+        {listed.length + set.length === 0 && (
           <li className={styles.entry}>{isBulk ? 'No changes yet.' : 'No taints.'}</li>
         )}
       </ul>
@@ -88,7 +91,7 @@ interface AddTaintProps extends Pick<FormProps, 'onProblem'> {
 function AddTaint({ onAdd, onRemove, onProblem }: AddTaintProps) {
   const [pair, setPair] = usePair('taint', onProblem)
   const [effect, setEffect] = useState<Effect>('NoSchedule')
-  const problems = pairProblems(pair)
+  const problems = validatePair(pair)
   const isReady = problems.key === null && problems.value === null
   const add = () => {
     if (!isReady) return
@@ -102,7 +105,7 @@ function AddTaint({ onAdd, onRemove, onProblem }: AddTaintProps) {
         label="Effect"
         options={effects.map(id => ({ id, label: id }))}
         value={effect}
-        onChange={id => setEffect(effectOf(id))}
+        onChange={id => setEffect(parseEffect(id))}
       />
       <Button isDisabled={!isReady} onPress={add}>
         Set

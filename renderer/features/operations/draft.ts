@@ -2,7 +2,7 @@ import type { Operation, OperationType } from '#shared/ipc/index.ts'
 import { type KubeObject, numberAt } from '#shared/kube/index.ts'
 
 /** Operations without options, which go straight to the review. */
-export const plainTypes: ReadonlySet<OperationType> = new Set([
+export const formlessTypes: ReadonlySet<OperationType> = new Set([
   'restart',
   'pause',
   'resume',
@@ -40,7 +40,7 @@ export function initialOperation(type: OperationType, object: KubeObject | null)
     case 'bind':
       return { type, node: '' }
     case 'trigger':
-      return { type, jobName: jobNameOf(object?.metadata.name ?? 'job') }
+      return { type, jobName: generateJobName(object?.metadata.name ?? 'job') }
     case 'keys':
       return { type, set: {} }
     case 'delete':
@@ -62,43 +62,43 @@ export function initialOperation(type: OperationType, object: KubeObject | null)
 }
 
 /** A Job's name has at most 63 characters, because it becomes a label of its pods. */
-function jobNameOf(name: string): string {
+function generateJobName(name: string): string {
   return `${name.slice(0, 48).replace(/\.$/, '')}-${Date.now().toString(36)}`
 }
 
-const qualified = /^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)$/
-const labelValue = /^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$/
-const prefix = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/
-const dataKey = /^[-._a-zA-Z0-9]{1,253}$/
+const qualifiedNamePattern = /^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)$/
+const labelValuePattern = /^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$/
+const dnsPrefixPattern = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/
+const dataKeyPattern = /^[-._a-zA-Z0-9]{1,253}$/
 
 /** Validates a label, annotation or taint key (IsQualifiedName). Returns an error message or null. */
-export function pairKeyProblem(key: string): string | null {
-  const [name = '', domain, ...more] = key.split('/').reverse()
-  const isGood =
-    more.length === 0 &&
-    qualified.test(name) &&
-    (domain === undefined || (domain.length <= 253 && prefix.test(domain)))
-  return isGood
+export function validatePairKey(key: string): string | null {
+  const [name = '', domain, ...extra] = key.split('/').reverse()
+  const isValid =
+    extra.length === 0 &&
+    qualifiedNamePattern.test(name) &&
+    (domain === undefined || (domain.length <= 253 && dnsPrefixPattern.test(domain)))
+  return isValid
     ? null
     : 'A key can have up to 63 letters, digits, “-”, “_” or “.”. It must start and end with a letter or digit. It can have a DNS prefix, such as example.com/.'
 }
 
 /** Validates a label value (IsValidLabelValue). Returns an error message or null. */
-export function labelValueProblem(value: string): string | null {
-  return labelValue.test(value)
+export function validateLabelValue(value: string): string | null {
+  return labelValuePattern.test(value)
     ? null
     : 'A value can have up to 63 letters, digits, “-”, “_” or “.”. Unless it is empty, it must start and end with a letter or digit.'
 }
 
 /** Validates a ConfigMap or Secret key (IsConfigMapKey). Returns an error message or null. */
-export function dataKeyProblem(key: string): string | null {
-  return dataKey.test(key) && key !== '.' && !key.startsWith('..')
+export function validateDataKey(key: string): string | null {
+  return dataKeyPattern.test(key) && key !== '.' && !key.startsWith('..')
     ? null
     : 'A key can have up to 253 letters, digits, “-”, “_” or “.”. It must not be “.” or start with “..”.'
 }
 
 /** Describes the input that is still required, or returns null if the operation is complete. */
-export function missingOf(operation: Operation): string | null {
+export function describeMissingInput(operation: Operation): string | null {
   switch (operation.type) {
     case 'labels':
     case 'annotations':

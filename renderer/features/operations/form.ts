@@ -1,10 +1,10 @@
-import type { OperationQuestion } from '#renderer/components/panels/operationQuestion.ts'
+import type { OperationDialogRequest } from '#renderer/components/panels/operationQuestion.ts'
 import type { Operation } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 
 /** Props shared by all operation forms. */
 export interface FormProps<Type extends Operation['type'] = Operation['type']> {
-  readonly asked: OperationQuestion
+  readonly request: OperationDialogRequest
   /** The current state of the first target, or null if it could not be loaded. */
   readonly object: KubeObject | null
   readonly operation: Extract<Operation, { readonly type: Type }>

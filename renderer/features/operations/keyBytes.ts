@@ -1,4 +1,4 @@
 export type KeyBytes = Uint8Array<ArrayBuffer>
 
 /** The maximum total size of an object's values. Source: kubernetes, pkg/apis/core, MaxSecretSize. */
-export const mostBytes = 1024 * 1024
+export const maxDataBytes = 1024 * 1024

@@ -10,14 +10,14 @@ export interface KeyLine {
   readonly bytes: number
   /** `kept` means unchanged. */
   readonly state: 'kept' | 'changed' | 'added' | 'removed'
-  readonly form: KeyValue['form'] | null
+  readonly form: KeyValue['format'] | null
 }
 
 /** Merges the existing keys with the pending changes, sorted by key. */
-export function keyLines(there: readonly KeyValue[], changes: KeyChanges): readonly KeyLine[] {
-  const known = new Map(there.map(each => [each.key, each]))
-  return [...new Set([...known.keys(), ...Object.keys(changes)])].sort().map(key => {
-    const before = known.get(key)
+export function keyLines(existing: readonly KeyValue[], changes: KeyChanges): readonly KeyLine[] {
+  const byKey = new Map(existing.map(entry => [entry.key, entry]))
+  return [...new Set([...byKey.keys(), ...Object.keys(changes)])].sort().map(key => {
+    const before = byKey.get(key)
     const isChanged = Object.hasOwn(changes, key)
     const after = isChanged ? changes[key] : null
     const state = !isChanged ? 'kept' : after == null ? 'removed' : before === undefined ? 'added' : 'changed'
@@ -25,7 +25,7 @@ export function keyLines(there: readonly KeyValue[], changes: KeyChanges): reado
       key,
       state,
       bytes: after?.length ?? before?.bytes ?? 0,
-      form: isChanged ? null : (before?.form ?? null),
+      form: isChanged ? null : (before?.format ?? null),
     }
   })
 }
@@ -37,14 +37,14 @@ export function withChange(changes: KeyChanges, key: string, bytes: KeyBytes | n
 
 /** Discards a key's pending change. */
 export function withoutChange(changes: KeyChanges, key: string): KeyChanges {
-  return Object.fromEntries(Object.entries(changes).filter(([each]) => each !== key))
+  return Object.fromEntries(Object.entries(changes).filter(([name]) => name !== key))
 }
 
 /** Moves a value to a new key. If the old key exists on the server, it is marked for removal. */
-export function renamed(
+export function renameKey(
   changes: KeyChanges,
-  { from, to, bytes, isThere }: { from: string; to: string; bytes: KeyBytes; isThere: boolean },
+  { from, to, bytes, existsOnServer }: { from: string; to: string; bytes: KeyBytes; existsOnServer: boolean },
 ): KeyChanges {
-  const rest = isThere ? withChange(changes, from, null) : withoutChange(changes, from)
+  const rest = existsOnServer ? withChange(changes, from, null) : withoutChange(changes, from)
   return withChange(rest, to, bytes)
 }

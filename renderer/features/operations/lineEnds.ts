@@ -1,37 +1,45 @@
-const lineEnd = /\r\n|\r|\n/g
+const lineEndingPattern = /\r\n|\r|\n/g
 
 /** Converts all line endings to LF, as a textarea does. */
-export function plainLineEnds(text: string): string {
-  return text.replace(lineEnd, '\n')
+export function normalizeLineEndings(text: string): string {
+  return text.replace(lineEndingPattern, '\n')
 }
 
 /**
  * Restores line endings after a textarea edit. Endings outside the edited range are preserved, and new lines
  * use the most common ending.
  */
-export function keepLineEnds(before: string, edited: string): string {
-  const ends = before.match(lineEnd) ?? []
-  const plain = plainLineEnds(before)
-  const most = Math.min(plain.length, edited.length)
+export function restoreLineEndings(original: string, edited: string): string {
+  const endings = original.match(lineEndingPattern) ?? []
+  const normalized = normalizeLineEndings(original)
+  const maxCommon = Math.min(normalized.length, edited.length)
   let start = 0
-  while (start < most && plain[start] === edited[start]) start++
-  let tail = 0
-  while (tail < most - start && plain.at(-1 - tail) === edited.at(-1 - tail)) tail++
-  const middleEnd = edited.length - tail
-  const usual = usualOf(ends)
-  let seen = 0
-  const left = countEnds(edited.slice(middleEnd))
-  const head = edited.slice(0, start).replace(lineEnd, () => ends[seen++] ?? usual)
-  let after = ends.length - left
-  const foot = edited.slice(middleEnd).replace(lineEnd, () => ends[after++] ?? usual)
-  return head + edited.slice(start, middleEnd).replace(lineEnd, usual) + foot
+  while (start < maxCommon && normalized[start] === edited[start]) start++
+  let suffixLength = 0
+  while (
+    suffixLength < maxCommon - start &&
+    normalized.at(-1 - suffixLength) === edited.at(-1 - suffixLength)
+  )
+    suffixLength++
+  const middleEnd = edited.length - suffixLength
+  const defaultEnding = findDominantEnding(endings)
+  let prefixIndex = 0
+  const suffixCount = countEndings(edited.slice(middleEnd))
+  const prefix = edited
+    .slice(0, start)
+    .replace(lineEndingPattern, () => endings[prefixIndex++] ?? defaultEnding)
+  let suffixIndex = endings.length - suffixCount
+  const suffix = edited
+    .slice(middleEnd)
+    .replace(lineEndingPattern, () => endings[suffixIndex++] ?? defaultEnding)
+  return prefix + edited.slice(start, middleEnd).replace(lineEndingPattern, defaultEnding) + suffix
 }
 
-function countEnds(text: string): number {
-  return text.match(lineEnd)?.length ?? 0
+function countEndings(text: string): number {
+  return text.match(lineEndingPattern)?.length ?? 0
 }
 
-function usualOf(ends: readonly string[]): string {
-  const count = (end: string) => ends.filter(each => each === end).length
-  return ['\n', '\r\n', '\r'].reduce((best, each) => (count(each) > count(best) ? each : best))
+function findDominantEnding(endings: readonly string[]): string {
+  const count = (end: string) => endings.filter(ending => ending === end).length
+  return ['\n', '\r\n', '\r'].reduce((best, ending) => (count(ending) > count(best) ? ending : best))
 }

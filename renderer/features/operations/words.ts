@@ -1,4 +1,4 @@
-import type { OperationQuestion } from '#renderer/components/panels/operationQuestion.ts'
+import type { OperationDialogRequest } from '#renderer/components/panels/operationQuestion.ts'
 import type { OperationType } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 
@@ -31,13 +31,13 @@ const verbs: Readonly<Record<OperationType, string>> = {
 }
 
 /** Returns a dialog title such as `Scale web` or `Delete 3 pods`. */
-export function titleOf({ type, targets }: OperationQuestion): string {
+export function getOperationTitle({ type, targets }: OperationDialogRequest): string {
   const [first] = targets
   if (type === 'deleteCollection')
     return `Delete matching ${visibleText(first?.resource.resource ?? 'objects')}`
-  const what =
+  const subject =
     targets.length === 1 && first !== undefined
       ? first.name
       : `${targets.length} ${first?.resource.resource ?? 'objects'}`
-  return `${verbs[type]} ${visibleText(what)}`
+  return `${verbs[type]} ${visibleText(subject)}`
 }

@@ -1,12 +1,12 @@
 import { useState } from 'react'
-import { Button, MeaningMark, momentText } from '#renderer/components/ui/index.ts'
+import { Button, formatTimestamp, StatusIcon } from '#renderer/components/ui/index.ts'
 import { useCall, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
-import { commonName, spanInWords } from '#shared/admission/model/certificates.ts'
-import type { CertificatePlace, ControlPlane, TlsSecretCertificates } from '#shared/ipc/index.ts'
+import { commonName, formatTimeUntil } from '#shared/admission/model/certificates.ts'
+import type { ClusterCertificate, ControlPlane, TlsSecretCertificates } from '#shared/ipc/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
-import { authorityCertificates, meaningOf, placeWords } from './certificates.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { getCertificateLabel, getExpiryMeaning, getWebhookCaCertificates } from './certificates.ts'
 import styles from './Overview.module.css'
 import { AppLink, Card, Remark } from './parts.tsx'
 
@@ -17,21 +17,23 @@ export interface CertificatesCardProps {
 
 /** All certificates by expiry date, collapsed at first. TLS Secrets are read only on request. */
 export function CertificatesCard({ context, certificates }: CertificatesCardProps) {
-  const [isAsked, setIsAsked] = useState(false)
+  const [checksSecrets, setChecksSecrets] = useState(false)
   const [isExpanded, setIsExpanded] = useState(false)
-  const asked = useCall('overview.tlsSecrets', isAsked ? { context } : null)
+  const secrets = useCall('overview.tlsSecrets', checksSecrets ? { context } : null)
   const webhooks = useStream('admission.webhooks', { context }).value
-  const all = [...certificates.items, ...authorityCertificates(webhooks), ...(asked.value?.items ?? [])].sort(
-    (a, b) => a.notAfter - b.notAfter,
-  )
+  const allCertificates = [
+    ...certificates.items,
+    ...getWebhookCaCertificates(webhooks),
+    ...(secrets.value?.items ?? []),
+  ].sort((a, b) => a.notAfter - b.notAfter)
   const checkSecrets = () => {
     setIsExpanded(true)
-    if (isAsked) asked.again()
-    else setIsAsked(true)
+    if (checksSecrets) secrets.refetch()
+    else setChecksSecrets(true)
   }
   return (
     <Card title="Certificates" sources={certificates.sources}>
-      {isExpanded && all.length > 0 && (
+      {isExpanded && allCertificates.length > 0 && (
         <table className={styles.table}>
           <caption className="visually-hidden">Certificates by expiry date</caption>
           <thead className="visually-hidden">
@@ -41,10 +43,10 @@ export function CertificatesCard({ context, certificates }: CertificatesCardProp
             </tr>
           </thead>
           <tbody>
-            {all.map((certificate, index) => (
+            {allCertificates.map((certificate, index) => (
               <CertificateLine
                 // biome-ignore lint/suspicious/noArrayIndexKey: an object can contain duplicate certificates
-                key={`${certificate.place} ${certificate.name} ${certificate.ref?.namespace} ${index}`}
+                key={`${certificate.location} ${certificate.name} ${certificate.ref?.namespace} ${index}`}
                 context={context}
                 certificate={certificate}
               />
@@ -56,19 +58,23 @@ export function CertificatesCard({ context, certificates }: CertificatesCardProp
       {certificates.undecodable.length > 0 && (
         <Remark meaning="warning">{`No valid certificate in the CA bundle of ${certificates.undecodable.join(', ')}.`}</Remark>
       )}
-      {asked.error !== null && <Remark meaning="unknown">{asked.error.message}</Remark>}
-      {asked.value !== null && <Secrets asked={asked.value} />}
+      {secrets.error !== null && <Remark meaning="unknown">{secrets.error.message}</Remark>}
+      {secrets.value !== null && <SecretsSummary result={secrets.value} />}
       <div className={styles.wrap}>
-        {all.length > 0 && (
+        {allCertificates.length > 0 && (
           <Button onPress={() => setIsExpanded(!isExpanded)}>
-            {isExpanded ? 'Hide certificates' : `Show ${counted(all.length, 'certificate')}`}
+            {isExpanded ? 'Hide certificates' : `Show ${pluralize(allCertificates.length, 'certificate')}`}
           </Button>
         )}
-        <Button isDisabled={asked.isLoading} onPress={checkSecrets}>
-          {asked.isLoading ? 'Checking TLS Secrets…' : isAsked ? 'Recheck TLS Secrets' : 'Check TLS Secrets'}
+        <Button isDisabled={secrets.isLoading} onPress={checkSecrets}>
+          {secrets.isLoading
+            ? 'Checking TLS Secrets…'
+            : checksSecrets
+              ? 'Recheck TLS Secrets'
+              : 'Check TLS Secrets'}
         </Button>
       </div>
-      {isExpanded && !isAsked && (
+      {isExpanded && !checksSecrets && (
         <p className={styles.hint}>
           TLS Secrets are not loaded automatically. “Check TLS Secrets” uses only the <code>tls.crt</code> key
           of each Secret.
@@ -83,29 +89,29 @@ function CertificateLine({
   certificate,
 }: {
   readonly context: ContextId
-  readonly certificate: CertificatePlace
+  readonly certificate: ClusterCertificate
 }) {
   const { ref, name, subject, issuer, notAfter, notBefore } = certificate
   const now = Date.now()
-  const span = spanInWords(notAfter, now)
-  const ends = notBefore > now ? 'not yet valid' : notAfter <= now ? `expired ${span}` : `in ${span}`
-  const where = ref !== null && ref.namespace !== '' ? `${ref.namespace}/${name}` : name
-  const title = `${subject}\nIssuer: ${issuer}\nExpires: ${momentText(notAfter)}`
+  const span = formatTimeUntil(notAfter, now)
+  const expiry = notBefore > now ? 'not yet valid' : notAfter <= now ? `expired ${span}` : `in ${span}`
+  const qualifiedName = ref !== null && ref.namespace !== '' ? `${ref.namespace}/${name}` : name
+  const title = `${subject}\nIssuer: ${issuer}\nExpires: ${formatTimestamp(notAfter)}`
   return (
     <tr title={title}>
-      <td className={styles.ends}>
+      <td className={styles.expiry}>
         <span className={styles.line}>
-          <MeaningMark meaning={meaningOf(certificate, now)} />
-          {ends}
+          <StatusIcon meaning={getExpiryMeaning(certificate, now)} />
+          {expiry}
         </span>
       </td>
       <td className={styles.clipped}>
         {ref === null ? (
           visibleText(commonName(subject))
         ) : (
-          <AppLink to={addressOf.object(context, ref)}>{visibleText(where)}</AppLink>
+          <AppLink to={addressOf.object(context, ref)}>{visibleText(qualifiedName)}</AppLink>
         )}
-        <div className={styles.quiet}>{placeWords(certificate)}</div>
+        <div className={styles.muted}>{getCertificateLabel(certificate)}</div>
       </td>
     </tr>
   )
@@ -131,10 +137,12 @@ function ConnectionRemark({
   }
 }
 
-function Secrets({ asked }: { readonly asked: TlsSecretCertificates }) {
-  const { read, undecodable, isComplete } = asked
-  const count = `Checked ${counted(read, 'TLS Secret')}`
-  const bad =
+function SecretsSummary({ result }: { readonly result: TlsSecretCertificates }) {
+  const { read, undecodable, isComplete } = result
+  const count = `Checked ${pluralize(read, 'TLS Secret')}`
+  const invalidText =
     undecodable.length === 0 ? '' : `. No valid certificate in ${undecodable.map(visibleText).join(', ')}`
-  return <Remark>{`${count}${bad}${isComplete ? '' : '. Some TLS Secrets were not checked'}.`}</Remark>
+  return (
+    <Remark>{`${count}${invalidText}${isComplete ? '' : '. Some TLS Secrets were not checked'}.`}</Remark>
+  )
 }

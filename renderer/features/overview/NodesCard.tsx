@@ -2,7 +2,16 @@ import type { ReactNode } from 'react'
 import type { Overview } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Overview.module.css'
-import { Absent, AppLink, Card, isAbsent, listOf, numberText, Remark, TallyTag } from './parts.tsx'
+import {
+  AppLink,
+  Card,
+  formatNumber,
+  getListUrl,
+  isUnavailable,
+  Remark,
+  TallyTag,
+  UnavailableNotice,
+} from './parts.tsx'
 
 /** Nodes by state, role, version and pressure. */
 export function NodesCard({
@@ -18,25 +27,29 @@ export function NodesCard({
     { label: 'Role', tallies: roles },
     { label: 'Version', tallies: versions },
   ]
-  const to = listOf(context, source)
+  const href = getListUrl(context, source)
   return (
     <Card
       title="Nodes"
       sources={[source]}
-      aside={to !== null && !isAbsent(source) ? <AppLink to={to}>{numberText(total)}</AppLink> : undefined}
+      aside={
+        href !== null && !isUnavailable(source) ? (
+          <AppLink to={href}>{formatNumber(total)}</AppLink>
+        ) : undefined
+      }
     >
-      {isAbsent(source) ? (
-        <Absent source={source} what="nodes" />
+      {isUnavailable(source) ? (
+        <UnavailableNotice source={source} plural="nodes" />
       ) : total === 0 && source.state !== 'loading' ? (
         <Remark>No nodes.</Remark>
       ) : (
-        <dl className={styles.facts}>
+        <dl className={styles.details}>
           {parts.map(({ label, tallies }) => (
             <NodeLine key={label} label={label}>
               {tallies.map(tally => {
-                const address =
-                  tally.filter === null ? null : listOf(context, source, { filter: tally.filter })
-                return <TallyTag key={tally.state} to={address} tally={tally} />
+                const url =
+                  tally.filter === null ? null : getListUrl(context, source, { filter: tally.filter })
+                return <TallyTag key={tally.state} to={url} tally={tally} />
               })}
             </NodeLine>
           ))}
@@ -45,7 +58,7 @@ export function NodesCard({
               {pressures.map(({ condition, nodes, filter }) => (
                 <TallyTag
                   key={condition}
-                  to={filter === null ? null : listOf(context, source, { filter })}
+                  to={filter === null ? null : getListUrl(context, source, { filter })}
                   tally={{ state: condition, count: nodes.length, meaning: 'bad' }}
                 />
               ))}

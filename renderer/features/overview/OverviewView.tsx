@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { CapacityTotals } from '#renderer/components/charts/CapacityTotals.tsx'
-import { useIsLooked, useLooked } from '#renderer/components/charts/useLooked.ts'
+import { useIsRecentlyVisible, useVisibleStream } from '#renderer/components/charts/useLooked.ts'
 import { useForegroundProblems, useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
 import { ClockSkewNotice } from '#renderer/components/table/index.ts'
 import { Age, Banner } from '#renderer/components/ui/index.ts'
@@ -19,11 +19,11 @@ const maxPodsForCapacity = 5000
 
 /** The landing page of a context: problems first, then capacity and inventory. */
 export function OverviewView({ context }: { readonly context: ContextId }): ReactNode {
-  useForegroundProblems(context, useIsLooked())
+  useForegroundProblems(context, useIsRecentlyVisible())
   const report = useProblems(context)
-  const { value: overview, error } = useLooked('overview.view', { context })
-  const controlPlane = useLooked('overview.controlPlane', { context }).value
-  const usage = useLooked(
+  const { value: overview, error } = useVisibleStream('overview.view', { context })
+  const controlPlane = useVisibleStream('overview.controlPlane', { context }).value
+  const usage = useVisibleStream(
     'usage.cluster',
     overview !== null && hasCapacity(overview) ? { context } : null,
   ).value

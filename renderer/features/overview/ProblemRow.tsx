@@ -1,14 +1,14 @@
 import { memo, type ReactNode, useState } from 'react'
 import { ObjectName, objectKey } from '#renderer/components/problems/CauseNotice.tsx'
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
-import { Age, Icon, MeaningMark } from '#renderer/components/ui/index.ts'
+import { Age, Icon, StatusIcon } from '#renderer/components/ui/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { ClusterProblem } from '#shared/ipc/index.ts'
 import { healthMeaning } from '#shared/kinds/index.ts'
 import { type ContextId, isEqual } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from './Problems.module.css'
-import { AppLink, numberText } from './parts.tsx'
+import { AppLink, formatNumber } from './parts.tsx'
 
 interface ProblemRowProps {
   readonly context: ContextId
@@ -37,7 +37,7 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
         onClick={() => setIsExpanded(!isExpanded)}
       >
         <Icon name={isExpanded ? 'chevronDown' : 'chevronRight'} />
-        <MeaningMark meaning={healthMeaning(state) ?? 'unknown'} />
+        <StatusIcon meaning={healthMeaning(state) ?? 'unknown'} />
         <span className="visually-hidden">{`${stateLabels[state]}: `}</span>
         <strong>{title}</strong>
       </button>
@@ -98,14 +98,14 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
 
 function Affected({ context, problem, limit }: ProblemRowProps & { readonly limit: number }): ReactNode {
   const { responsible, chain, affected, affectedCount, podCount } = problem
-  const others = affected.filter(object => !chain.some(each => objectKey(each) === objectKey(object)))
-  const shown = others.slice(0, limit)
-  const more = affectedCount - (affected.length - others.length) - shown.length
+  const others = affected.filter(object => !chain.some(link => objectKey(link) === objectKey(object)))
+  const visible = others.slice(0, limit)
+  const hiddenCount = affectedCount - (affected.length - others.length) - visible.length
   return (
     <>
-      {shown.length > 0 && (
+      {visible.length > 0 && (
         <span>
-          {shown.map((object, index) => (
+          {visible.map((object, index) => (
             <span key={objectKey(object)}>
               {index === 0 ? 'Affects ' : ', '}
               <ObjectName context={context} object={object} />
@@ -114,10 +114,10 @@ function Affected({ context, problem, limit }: ProblemRowProps & { readonly limi
                 ` in ${object.namespace}`}
             </span>
           ))}
-          {more > 0 && ` and ${numberText(more)} more`}
+          {hiddenCount > 0 && ` and ${formatNumber(hiddenCount)} more`}
         </span>
       )}
-      {podCount > (responsible.kind === 'Pod' ? 1 : 0) && <span>{counted(podCount, 'Pod')}</span>}
+      {podCount > (responsible.kind === 'Pod' ? 1 : 0) && <span>{pluralize(podCount, 'Pod')}</span>}
     </>
   )
 }

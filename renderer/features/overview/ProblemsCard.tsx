@@ -1,16 +1,16 @@
 import { type KeyboardEvent, type ReactNode, useState } from 'react'
-import { takesRowKeys, targetOf } from '#renderer/components/table/index.ts'
-import { Button, Chip, MeaningMark } from '#renderer/components/ui/index.ts'
+import { getTargetIndex, rowKeyTargetProps } from '#renderer/components/table/index.ts'
+import { Button, Chip, StatusIcon } from '#renderer/components/ui/index.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { addressOf } from '#renderer/routing/index.ts'
-import { namesInWords } from '#shared/admission/model/words.ts'
-import { isNotInDump } from '#shared/errors/index.ts'
+import { formatNameList } from '#shared/admission/model/words.ts'
+import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ClusterProblems, Coverage } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { ProblemRow } from './ProblemRow.tsx'
 import styles from './Problems.module.css'
-import { AppLink, Card, numberText } from './parts.tsx'
+import { AppLink, Card, formatNumber } from './parts.tsx'
 import { ViolationsRow } from './ViolationsRow.tsx'
 
 interface ProblemsCardProps {
@@ -26,11 +26,11 @@ const initialRows = 10
 export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps): ReactNode {
   const [showsAll, setShowsAll] = useState(false)
   const { problems = [], total: count = 0, risks = 0, unreadable: gaps = [] } = report ?? {}
-  const shown = showsAll ? problems : problems.slice(0, initialRows)
+  const visible = showsAll ? problems : problems.slice(0, initialRows)
   return (
     <Card
       title="Problems"
-      aside={count > 0 ? numberText(count) : undefined}
+      aside={count > 0 ? formatNumber(count) : undefined}
       status={count > 0 && !report?.complete && <Chip>checking…</Chip>}
     >
       {count === 0 ? (
@@ -41,9 +41,9 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
           aria-label="Problems"
           tabIndex={-1}
           onKeyDown={moveFocus}
-          {...takesRowKeys}
+          {...rowKeyTargetProps}
         >
-          {shown.map(problem => (
+          {visible.map(problem => (
             <ProblemRow key={problem.id} context={context} problem={problem} />
           ))}
         </ol>
@@ -51,8 +51,8 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
       {problems.length > initialRows && (
         <div className={styles.footer}>
           <Button onPress={() => setShowsAll(!showsAll)}>{showsAll ? 'Show fewer' : 'Show all'}</Button>
-          {`Showing ${numberText(shown.length)} of ${numberText(count)}.`}
-          {showsAll && count > shown.length && (
+          {`Showing ${formatNumber(visible.length)} of ${formatNumber(count)}.`}
+          {showsAll && count > visible.length && (
             <AppLink to={addressOf.map(context)}>See the rest on the map</AppLink>
           )}
         </div>
@@ -61,7 +61,7 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
         <p className={styles.footer}>
           <AppLink
             to={addressOf.findings(context)}
-          >{`${counted(risks, 'risk')} in the admission configuration`}</AppLink>
+          >{`${pluralize(risks, 'risk')} in the admission configuration`}</AppLink>
         </p>
       )}
       <ViolationsRow context={context} />
@@ -73,7 +73,7 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
 function moveFocus(event: KeyboardEvent): void {
   const rows = [...event.currentTarget.children]
   const index = rows.findIndex(row => row.contains(document.activeElement))
-  const row = rows[targetOf(commandOf(event), index, initialRows, rows.length) ?? -1]
+  const row = rows[getTargetIndex(commandOf(event), index, initialRows, rows.length) ?? -1]
   if (row === undefined) return
   event.preventDefault()
   row.querySelector('button')?.focus()
@@ -84,7 +84,7 @@ function NoProblems({ report }: { readonly report: ClusterProblems | null }): Re
   const isChecked = report.unreadable.length === 0 && report.staleSince === null
   return (
     <p className={styles.verdict} data-meaning={isChecked ? 'good' : 'unknown'}>
-      <MeaningMark meaning={isChecked ? 'good' : 'unknown'} />
+      <StatusIcon meaning={isChecked ? 'good' : 'unknown'} />
       {isChecked ? 'No problems found' : 'No problems in the objects that could be checked'}
     </p>
   )
@@ -95,16 +95,16 @@ function Gaps({
   namespaces,
 }: Pick<ProblemsCardProps, 'namespaces'> & { readonly gaps: Coverage['unreadable'] }): ReactNode {
   const groups = Map.groupBy(gaps, ({ error }) =>
-    isNotInDump(error) ? 'Not in the snapshot' : error.kind === 'denied' ? 'Forbidden' : error.message,
+    isNotInSnapshot(error) ? 'Not in the snapshot' : error.kind === 'denied' ? 'Forbidden' : error.message,
   )
   const namesOf = (group: Coverage['unreadable']): readonly string[] => group.map(({ kind }) => kind)
   // Failures are unexpected, so they are named even when access is limited.
-  const named = namespaces.length === 0 ? gaps : gaps.filter(({ error }) => error.kind !== 'denied')
+  const listedGaps = namespaces.length === 0 ? gaps : gaps.filter(({ error }) => error.kind !== 'denied')
   return (
     <details className={styles.gaps}>
       <summary>
-        {namespaces.length > 0 && `Your access is limited to ${namesInWords(namespaces, 6)}. `}
-        {named.length > 0 && `Not fully checked: ${namesInWords(namesOf(named), 4)}`}
+        {namespaces.length > 0 && `Your access is limited to ${formatNameList(namespaces, 6)}. `}
+        {listedGaps.length > 0 && `Not fully checked: ${formatNameList(namesOf(listedGaps), 4)}`}
       </summary>
       <ul>
         {[...groups].map(([reason, group]) => (

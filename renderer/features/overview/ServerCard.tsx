@@ -1,16 +1,16 @@
-import { Age, MeaningMark, momentText } from '#renderer/components/ui/index.ts'
+import { Age, formatTimestamp, StatusIcon } from '#renderer/components/ui/index.ts'
 import type { ControlPlane, HealthReport } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from './Overview.module.css'
-import { Card, numberText } from './parts.tsx'
+import { Card, formatNumber } from './parts.tsx'
 
 /** The API server's version and health. The problem list names the checks that fail. */
 export function ServerCard({ controlPlane }: { readonly controlPlane: ControlPlane }) {
   const { server, health, takenAt } = controlPlane
-  if (takenAt !== null) return <DumpCard server={server} takenAt={takenAt} />
+  if (takenAt !== null) return <SnapshotCard server={server} takenAt={takenAt} />
   return (
     <Card title="API server" aside={`${server.version || 'version unknown'} ${server.platform}`}>
-      <dl className={styles.facts}>
+      <dl className={styles.details}>
         {health.map(report => (
           <HealthLine key={report.path} report={report} />
         ))}
@@ -20,7 +20,7 @@ export function ServerCard({ controlPlane }: { readonly controlPlane: ControlPla
 }
 
 /** A snapshot has no API server, so show its approximate capture time instead. */
-function DumpCard({
+function SnapshotCard({
   server,
   takenAt,
 }: {
@@ -29,15 +29,15 @@ function DumpCard({
 }) {
   return (
     <Card title="Snapshot">
-      <dl className={styles.facts}>
+      <dl className={styles.details}>
         <dt>Newest object timestamp</dt>
         <dd>
           {takenAt === 0 ? (
             'unknown'
           ) : (
             <>
-              {momentText(takenAt)}
-              <span className={styles.quiet}>
+              {formatTimestamp(takenAt)}
+              <span className={styles.muted}>
                 <Age since={takenAt} /> ago
               </span>
             </>
@@ -61,26 +61,26 @@ function HealthLine({ report }: { readonly report: HealthReport }) {
   return (
     <>
       <dt>
-        {name} <code className={styles.quiet}>{report.path}</code>
+        {name} <code className={styles.muted}>{report.path}</code>
       </dt>
       <dd>
-        <HealthWords report={report} />
+        <HealthStatus report={report} />
       </dd>
     </>
   )
 }
 
-function HealthWords({ report }: { readonly report: HealthReport }) {
+function HealthStatus({ report }: { readonly report: HealthReport }) {
   const { state, checks, checkedAt } = report
   switch (state) {
     case 'loading':
-      return <span className={styles.quiet}>Checking…</span>
+      return <span className={styles.muted}>Checking…</span>
     case 'good':
       return (
         <span className={styles.line}>
-          <MeaningMark meaning="good" />
-          {checks.length === 0 ? 'ok' : `all ${numberText(checks.length)} checks pass`}
-          <span className={styles.quiet}>
+          <StatusIcon meaning="good" />
+          {checks.length === 0 ? 'ok' : `all ${formatNumber(checks.length)} checks pass`}
+          <span className={styles.muted}>
             <Age since={checkedAt} /> ago
           </span>
         </span>
@@ -88,14 +88,14 @@ function HealthWords({ report }: { readonly report: HealthReport }) {
     case 'bad':
       return (
         <span className={styles.line}>
-          <MeaningMark meaning="bad" />
+          <StatusIcon meaning="bad" />
           {`failed (${report.error?.status ?? 'error'})`}
         </span>
       )
     case 'unreadable':
       return (
         <span className={styles.line}>
-          <MeaningMark meaning="unknown" />
+          <StatusIcon meaning="unknown" />
           {report.error?.kind === 'denied' ? 'forbidden' : 'unknown'}
         </span>
       )

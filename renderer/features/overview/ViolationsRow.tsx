@@ -1,22 +1,22 @@
 import type { ReactNode } from 'react'
-import { useLooked } from '#renderer/components/charts/useLooked.ts'
+import { useVisibleStream } from '#renderer/components/charts/useLooked.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from './Problems.module.css'
 import { AppLink } from './parts.tsx'
 
 /** The violations from reports, constraint status and the last audit. Renders nothing without any. */
 export function ViolationsRow({ context }: { readonly context: ContextId }): ReactNode {
-  const summary = useLooked('violations.summary', { context }).value
+  const summary = useVisibleStream('violations.summary', { context }).value
   const counts = summary?.counts.filter(({ count }) => count > 0) ?? []
   if (summary === null || counts.length === 0) return null
-  const violations = counted(
+  const violations = pluralize(
     counts.reduce((sum, { count }) => sum + count, 0),
     'violation',
   )
   const policies = new Set(counts.map(({ kind, namespace, policy }) => `${kind}/${namespace}/${policy}`)).size
-  const text = `${violations} of ${counted(policies, 'policy', 'policies')}`
+  const text = `${violations} of ${pluralize(policies, 'policy', 'policies')}`
   return (
     <p className={styles.footer}>
       <AppLink to={addressOf.audit(context)}>

@@ -1,9 +1,17 @@
 import { memo } from 'react'
-import { isNotInDump } from '#shared/errors/index.ts'
+import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { KindTallies, Overview } from '#shared/ipc/index.ts'
 import { type ContextId, isEqual } from '#shared/kube/index.ts'
 import styles from './Overview.module.css'
-import { Absent, AppLink, Card, isAbsent, listOf, numberText, Tallies } from './parts.tsx'
+import {
+  AppLink,
+  Card,
+  formatNumber,
+  getListUrl,
+  isUnavailable,
+  Tallies,
+  UnavailableNotice,
+} from './parts.tsx'
 
 /** Shows workload counts by state, with one row per kind. */
 export function WorkloadsCard({
@@ -42,22 +50,23 @@ const KindLine = memo(function KindLine({
   readonly kind: KindTallies
 }) {
   const { source, total, tallies } = kind
-  const what = `${source.kind}s`
-  const to = listOf(context, source)
-  const count = isAbsent(source) || (source.state === 'loading' && total === 0) ? '–' : numberText(total)
+  const plural = `${source.kind}s`
+  const href = getListUrl(context, source)
+  const count =
+    isUnavailable(source) || (source.state === 'loading' && total === 0) ? '–' : formatNumber(total)
   return (
     <tr>
-      <th scope="row">{to === null ? what : <AppLink to={to}>{what}</AppLink>}</th>
+      <th scope="row">{href === null ? plural : <AppLink to={href}>{plural}</AppLink>}</th>
       <td className={styles.number}>{count}</td>
       <td>
         {tallies.length > 0 ? (
-          <Tallies context={context} source={source} tallies={tallies} label={`${what} by health`} />
-        ) : isNotInDump(source.error) ? (
-          <span className={styles.quiet}>not in snapshot</span>
-        ) : isAbsent(source) || source.state === 'loading' ? (
-          <Absent source={source} what={what} />
+          <Tallies context={context} source={source} tallies={tallies} label={`${plural} by health`} />
+        ) : isNotInSnapshot(source.error) ? (
+          <span className={styles.muted}>not in snapshot</span>
+        ) : isUnavailable(source) || source.state === 'loading' ? (
+          <UnavailableNotice source={source} plural={plural} />
         ) : (
-          <span className={styles.quiet}>none</span>
+          <span className={styles.muted}>none</span>
         )}
       </td>
     </tr>

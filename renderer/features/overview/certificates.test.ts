@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import type { CertificatePlace, WebhookInventory } from '#shared/ipc/index.ts'
-import { authorityCertificates, meaningOf } from './certificates.ts'
+import type { ClusterCertificate, WebhookInventory } from '#shared/ipc/index.ts'
+import { getExpiryMeaning, getWebhookCaCertificates } from './certificates.ts'
 
-const day = 86_400_000
-const certificate = (days: number, more: Partial<CertificatePlace> = {}): CertificatePlace => ({
-  place: 'server',
+const dayMs = 86_400_000
+const certificate = (days: number, overrides: Partial<ClusterCertificate> = {}): ClusterCertificate => ({
+  location: 'server',
   ref: null,
   name: `in ${days}`,
   subject: 'CN=a',
   issuer: 'CN=b',
   notBefore: 0,
-  notAfter: days * day,
-  ...more,
+  notAfter: days * dayMs,
+  ...overrides,
 })
 
 test.each([
@@ -20,11 +20,11 @@ test.each([
   [20, 'warning'],
   [60, 'good'],
 ] as const)('rates a certificate that expires in %i days as %s', (days, meaning) => {
-  expect(meaningOf(certificate(days), 0)).toBe(meaning)
+  expect(getExpiryMeaning(certificate(days), 0)).toBe(meaning)
 })
 
 test('rates a certificate that is not yet valid as bad', () => {
-  expect(meaningOf(certificate(60, { notBefore: day }), 0)).toBe('bad')
+  expect(getExpiryMeaning(certificate(60, { notBefore: dayMs }), 0)).toBe('bad')
 })
 
 const ref = { resource: { group: 'a', version: 'v1', resource: 'webhooks' }, namespace: '', name: 'conf' }
@@ -39,6 +39,8 @@ const webhooks = {
 } as unknown as WebhookInventory
 
 test('lists a CA bundle shared by several webhooks once', () => {
-  expect(authorityCertificates(webhooks)).toMatchObject([{ place: 'authority', name: 'conf', notAfter: 5 }])
-  expect(authorityCertificates(null)).toEqual([])
+  expect(getWebhookCaCertificates(webhooks)).toMatchObject([
+    { location: 'authority', name: 'conf', notAfter: 5 },
+  ])
+  expect(getWebhookCaCertificates(null)).toEqual([])
 })

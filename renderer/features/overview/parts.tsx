@@ -1,15 +1,15 @@
 import { type ReactNode, useId } from 'react'
-import { Age, Chip, type Meaning, MeaningMark } from '#renderer/components/ui/index.ts'
+import { Age, Chip, type Meaning, StatusIcon } from '#renderer/components/ui/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
-import { isNotInDump } from '#shared/errors/index.ts'
+import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { OverviewSource, Tally } from '#shared/ipc/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import styles from './Overview.module.css'
 
-const numbers = new Intl.NumberFormat()
+const numberFormat = new Intl.NumberFormat()
 
-export function numberText(value: number): string {
-  return numbers.format(value)
+export function formatNumber(value: number): string {
+  return numberFormat.format(value)
 }
 
 export interface CardProps {
@@ -28,7 +28,7 @@ export function Card({ title, aside, sources = [], status, children }: CardProps
   const id = useId()
   return (
     <section className={styles.card} aria-labelledby={id}>
-      <div className={styles.head}>
+      <div className={styles.header}>
         <h2 id={id} className={styles.title}>
           {title}
         </h2>
@@ -73,8 +73,8 @@ function progressText(loading: readonly OverviewSource[]): string {
   const expected = loading.reduce((sum, source) => sum + (source.expected ?? 0), 0)
   if (received === 0) return 'loading…'
   return expected > 0
-    ? `${numberText(received)} of ${numberText(expected)}`
-    : `${numberText(received)} loaded`
+    ? `${formatNumber(received)} of ${formatNumber(expected)}`
+    : `${formatNumber(received)} loaded`
 }
 
 /** An in-app link. Clicks with a modifier key use the browser's default behavior. */
@@ -103,7 +103,7 @@ export function AppLink({
 }
 
 /** Returns the URL of the list of objects behind a count, or null if the kind has no list. */
-export function listOf(
+export function getListUrl(
   context: ContextId,
   { resource, namespaces }: OverviewSource,
   query: { readonly filter?: string } = {},
@@ -121,7 +121,7 @@ export function TallyLink({
   readonly source: OverviewSource
   readonly tally: Tally
 }) {
-  const to = tally.filter === null ? null : listOf(context, source, { filter: tally.filter })
+  const to = tally.filter === null ? null : getListUrl(context, source, { filter: tally.filter })
   return (
     <li className={styles.tallyItem}>
       <TallyTag to={to} tally={tally} />
@@ -140,8 +140,8 @@ export function TallyTag({
   const className = `${styles.tally} ${tally.meaning === null ? styles.plain : styles[tally.meaning]}`
   const content = (
     <>
-      {tally.meaning !== null && <MeaningMark meaning={tally.meaning} />}
-      <strong className={styles.count}>{numberText(tally.count)}</strong>{' '}
+      {tally.meaning !== null && <StatusIcon meaning={tally.meaning} />}
+      <strong className={styles.count}>{formatNumber(tally.count)}</strong>{' '}
       <span className={styles.state}>{tally.state === '' ? 'no status' : visibleText(tally.state)}</span>
     </>
   )
@@ -174,29 +174,35 @@ export function Tallies({
 }
 
 /** Explains why a source has no data: it is forbidden, not served or still loading. */
-export function Absent({ source, what }: { readonly source: OverviewSource; readonly what: string }) {
+export function UnavailableNotice({
+  source,
+  plural,
+}: {
+  readonly source: OverviewSource
+  readonly plural: string
+}) {
   switch (source.state) {
     case 'unreadable':
       return (
         <Remark meaning="unknown">
-          {isNotInDump(source.error)
-            ? `The snapshot contains no ${what}.`
+          {isNotInSnapshot(source.error)
+            ? `The snapshot contains no ${plural}.`
             : source.error?.kind === 'denied'
-              ? `No permission to list ${what}.`
-              : `Could not load ${what}.`}
+              ? `No permission to list ${plural}.`
+              : `Could not load ${plural}.`}
         </Remark>
       )
     case 'notServed':
-      return <Remark>{`This cluster does not serve ${what}.`}</Remark>
+      return <Remark>{`This cluster does not serve ${plural}.`}</Remark>
     case 'loading':
-      return <Remark>{`Loading ${what}…`}</Remark>
+      return <Remark>{`Loading ${plural}…`}</Remark>
     case 'live':
     case 'stale':
       return null
   }
 }
 
-export function isAbsent({ state }: OverviewSource): boolean {
+export function isUnavailable({ state }: OverviewSource): boolean {
   return state === 'unreadable' || state === 'notServed'
 }
 
@@ -209,7 +215,7 @@ export function Remark({
 }) {
   return (
     <p className={styles.remark}>
-      {meaning !== undefined && <MeaningMark meaning={meaning} />}
+      {meaning !== undefined && <StatusIcon meaning={meaning} />}
       <span>{children}</span>
     </p>
   )

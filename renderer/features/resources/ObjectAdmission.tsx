@@ -5,15 +5,15 @@ import { useDiscovery, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import { podTemplatePath } from '#shared/apiserver/request/podTemplates.ts'
 import type { Violation, ViolationsView } from '#shared/ipc/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { type AdmissionProps, AdmissionSlot } from './admissionSlot.ts'
 import styles from './object/Object.module.css'
 
 const query = { start: 0, count: 200 }
-const maxUnfolded = 2
+const maxVisibleRows = 2
 
 /** Why the list may be incomplete. */
-function notesOf({ rows, gaps, total }: ViolationsView): readonly string[] {
+function getNotes({ rows, gaps, total }: ViolationsView): readonly string[] {
   const isUnaudited = total > 0 && rows.every(({ source }) => source !== undefined)
   return [
     ...(isUnaudited ? ['Only reported results are listed. The Admission tab shows all matching rules.'] : []),
@@ -31,7 +31,7 @@ export function ObjectAdmission({ context, objectRef }: AdmissionProps): ReactNo
   const { namespace, name } = objectRef
   const { group, resource } = objectRef.resource
   const kind = useDiscovery(context)?.resources.find(
-    each => each.group === group && each.resource === resource,
+    info => info.group === group && info.resource === resource,
   )?.kind
   const view = useStream(
     'violations.view',
@@ -42,25 +42,25 @@ export function ObjectAdmission({ context, objectRef }: AdmissionProps): ReactNo
   const { known = [], unknown = [] } = Object.groupBy(view?.rows ?? [], ({ effect }) =>
     effect === 'unknown' ? 'unknown' : 'known',
   )
-  const line = (row: Violation): ReactNode => (
+  const renderRow = (row: Violation): ReactNode => (
     <ViolationLine key={JSON.stringify(row)} context={context} violation={row} omit="object" />
   )
-  const fold = (title: string, rows: readonly Violation[]): ReactNode =>
+  const renderCollapsed = (title: string, rows: readonly Violation[]): ReactNode =>
     rows.length > 0 && (
       <details>
         <summary className={styles.hint}>{title}</summary>
-        {rows.map(line)}
+        {rows.map(renderRow)}
       </details>
     )
-  const address = addressOf.audit(context, { namespaces: namespace === '' ? [] : [namespace] })
+  const auditUrl = addressOf.audit(context, { namespaces: namespace === '' ? [] : [namespace] })
   return (
-    <Section title="Admission" actions={<a href={address}>All violations</a>}>
-      {known.length > 0 && <div>{known.slice(0, maxUnfolded).map(line)}</div>}
-      {fold(counted(known.length - maxUnfolded, 'more result'), known.slice(maxUnfolded))}
+    <Section title="Admission" actions={<a href={auditUrl}>All violations</a>}>
+      {known.length > 0 && <div>{known.slice(0, maxVisibleRows).map(renderRow)}</div>}
+      {renderCollapsed(pluralize(known.length - maxVisibleRows, 'more result'), known.slice(maxVisibleRows))}
       {isWorkload && <PodAdmission context={context} objectRef={objectRef} />}
-      {fold(`${counted(unknown.length, 'rule')} not evaluated`, unknown)}
+      {renderCollapsed(`${pluralize(unknown.length, 'rule')} not evaluated`, unknown)}
       {view &&
-        notesOf(view).map(note => (
+        getNotes(view).map(note => (
           <p key={note} className={styles.hint}>
             {note}
           </p>

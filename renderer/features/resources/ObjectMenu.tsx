@@ -1,6 +1,6 @@
 import { type ReactNode, useRef, useState } from 'react'
 import { editObject } from '#renderer/components/panels/review.ts'
-import { copyText, type MenuEntry, PointMenu, useLater } from '#renderer/components/ui/index.ts'
+import { copyText, type MenuEntry, PopupMenu, useDelay } from '#renderer/components/ui/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { resourceInfo } from '#shared/kinds/index.ts'
@@ -14,7 +14,7 @@ interface ObjectMenuProps {
   readonly context: ContextId
   readonly objectRef: ObjectRef
   /** In window coordinates. */
-  readonly at: { readonly x: number; readonly y: number }
+  readonly position: { readonly x: number; readonly y: number }
   /** Set if the menu is for several objects, for example `3 selected rows`. */
   readonly selection?: string | undefined
   readonly operations: readonly OperationAction[]
@@ -28,20 +28,20 @@ const rarePodActions = new Set(['attach', 'debug', 'files', 'resize', 'container
 
 /** The context menu of list rows and map nodes. It leaves out actions that the user has no permission for. */
 export function ObjectMenu(props: ObjectMenuProps): ReactNode {
-  const { context, objectRef: ref, at, selection, operations, inapplicable, onClose } = props
+  const { context, objectRef: ref, position, selection, operations, inapplicable, onClose } = props
   const [isExpanded, setIsExpanded] = useState(false)
   const staysOpen = useRef(false)
   const entry = useContextEntry(context)
   const isSingle = selection === undefined
-  const what = selection ?? ref.name
+  const subject = selection ?? ref.name
   const open = (tab?: string) => navigate(addressOf.object(context, ref, tab))
   const edit = { id: 'edit', label: 'Edit', keys: 'e', run: () => editObject(context, ref) } as const
   const streams = offeredActions(streamActions(context, ref, entry), entry)
   const direct = isSingle ? [edit, ...streams].filter(({ id }) => !inapplicable.has(id)) : []
   const { allows, isLoading } = usePermissions(context, ref, [...direct, ...operations])
   // Wait briefly for the access reviews, so that entries do not move under the pointer.
-  const isOverdue = useLater(150)
-  if (isLoading && !isOverdue) return null
+  const hasTimedOut = useDelay(150)
+  if (isLoading && !hasTimedOut) return null
   const entries: readonly MenuEntry[] = [
     ...(isSingle
       ? [
@@ -50,12 +50,12 @@ export function ObjectMenu(props: ObjectMenuProps): ReactNode {
           { id: 'name', label: 'Copy name', run: () => void copyText(ref.name, 'the name') },
           { id: 'access', label: 'Who can access…', run: () => navigate(addressOf.whoCan(context, ref)) },
         ]
-      : [{ id: 'what', label: what, isDisabled: true, run: onClose }]),
+      : [{ id: 'what', label: subject, isDisabled: true, run: onClose }]),
     ...direct.filter(allows),
     ...operationEntries(operations.filter(allows)),
   ]
   const isFolded = isSingle && !isExpanded && resourceInfo(ref.resource)?.kind === 'Pod'
-  const shown = isFolded ? entries.filter(({ id }) => !rarePodActions.has(id)) : entries
+  const visibleEntries = isFolded ? entries.filter(({ id }) => !rarePodActions.has(id)) : entries
   const expand = () => {
     staysOpen.current = true
     setIsExpanded(true)
@@ -65,12 +65,14 @@ export function ObjectMenu(props: ObjectMenuProps): ReactNode {
     staysOpen.current = false
   }
   return (
-    <PointMenu
+    <PopupMenu
       key={String(isExpanded)}
-      label={`Actions for ${what}`}
-      at={at}
+      label={`Actions for ${subject}`}
+      position={position}
       entries={
-        shown.length < entries.length ? [...shown, { id: 'more', label: 'More…', run: expand }] : shown
+        visibleEntries.length < entries.length
+          ? [...visibleEntries, { id: 'more', label: 'More…', run: expand }]
+          : visibleEntries
       }
       onClose={close}
     />

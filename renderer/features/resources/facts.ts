@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import type { Liveness } from '#renderer/components/table/index.ts'
 
 /** The statistics that an open list publishes to the app shell. */
-export interface ListFacts {
+export interface ListStats {
   readonly matching: number
   readonly total: number
   readonly changesPerSecond: number
@@ -11,21 +11,21 @@ export interface ListFacts {
   readonly liveness: Liveness
 }
 
-const facts = create<{ readonly lists: Readonly<Record<string, ListFacts>> }>()(() => ({ lists: {} }))
+const store = create<{ readonly lists: Readonly<Record<string, ListStats>> }>()(() => ({ lists: {} }))
 
 /** Identifies a list by context and unversioned kind. */
 export function listKey(context: string, kind: string): string {
   return `${context}\n${kind}`
 }
 
-export function tellListFacts(key: string, value: ListFacts | null): void {
-  facts.setState(({ lists }) => {
+export function publishListStats(key: string, value: ListStats | null): void {
+  store.setState(({ lists }) => {
     const { [key]: _, ...others } = lists
     return { lists: value === null ? others : { ...others, [key]: value } }
   })
 }
 
 /** Returns a list's statistics, or null if the list is not open. */
-export function useListFacts(key: string): ListFacts | null {
-  return facts(state => (Object.hasOwn(state.lists, key) ? (state.lists[key] ?? null) : null))
+export function useListStats(key: string): ListStats | null {
+  return store(state => (Object.hasOwn(state.lists, key) ? (state.lists[key] ?? null) : null))
 }

@@ -3,7 +3,7 @@
  * loaded lazily and is not exported here.
  */
 export { AdmissionSlot } from './admissionSlot.ts'
-export { type ListFacts, listKey, useListFacts } from './facts.ts'
+export { type ListStats, listKey, useListStats } from './facts.ts'
 export { groupKinds, type KindGroup, kindKey, kindMatches, preferredKinds } from './kinds.ts'
 export { listActions } from './list/listActions.ts'
 export { ResourceListView } from './list/ResourceListView.tsx'

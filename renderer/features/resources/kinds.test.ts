@@ -7,7 +7,7 @@ const kind = (
   version: string,
   resource: string,
   name: string,
-  more: Partial<ResourceInfo> = {},
+  overrides: Partial<ResourceInfo> = {},
 ) => ({
   group,
   version,
@@ -20,7 +20,7 @@ const kind = (
   verbs: ['list', 'watch'],
   preferred: true,
   subresources: [],
-  ...more,
+  ...overrides,
 })
 
 describe('kind grouping', () => {

@@ -19,16 +19,16 @@ function isListable(kind: ResourceInfo): boolean {
 /** Listable kinds in their preferred version, grouped for the navigation. */
 export function groupKinds(resources: readonly ResourceInfo[]): readonly KindGroup[] {
   const groups = new Map<string, ResourceInfo[]>(navGroups.map(title => [title, []]))
-  const customs = new Map<string, ResourceInfo[]>()
+  const customGroups = new Map<string, ResourceInfo[]>()
   for (const kind of preferredKinds(resources)) {
     const title = kindInfo(kind).navGroup
-    const list = title === undefined ? customs.get(kind.group) : groups.get(title)
-    if (list === undefined) customs.set(kind.group, [kind])
+    const list = title === undefined ? customGroups.get(kind.group) : groups.get(title)
+    if (list === undefined) customGroups.set(kind.group, [kind])
     else list.push(kind)
   }
-  const custom = [...customs].sort(([a], [b]) => (a < b ? -1 : 1))
+  const custom = [...customGroups].sort(([a], [b]) => (a < b ? -1 : 1))
   return [...groups, ...custom]
-    .map(([title, kinds]) => ({ title, kinds: kinds.sort(byPlace) }))
+    .map(([title, kinds]) => ({ title, kinds: kinds.sort(byNavOrder) }))
     .filter(({ kinds }) => kinds.length > 0)
 }
 
@@ -37,24 +37,24 @@ export function preferredKinds(resources: readonly ResourceInfo[]): readonly Res
   const kinds = new Map<string, ResourceInfo>()
   for (const kind of resources) {
     if (!isListable(kind)) continue
-    const other = kinds.get(kindKey(kind))
-    if (other === undefined || (kind.preferred && !other.preferred)) kinds.set(kindKey(kind), kind)
+    const existing = kinds.get(kindKey(kind))
+    if (existing === undefined || (kind.preferred && !existing.preferred)) kinds.set(kindKey(kind), kind)
   }
   return [...kinds.values()]
 }
 
-function byPlace(a: ResourceInfo, b: ResourceInfo): number {
+function byNavOrder(a: ResourceInfo, b: ResourceInfo): number {
   return kindInfo(a).navOrder - kindInfo(b).navOrder || (a.kind < b.kind ? -1 : 1)
 }
 
 /** Matches a search text against a kind's plural, name, group and short names. */
 export function kindMatches(kind: ResourceInfo, text: string): boolean {
-  const wanted = text.trim().toLowerCase()
+  const query = text.trim().toLowerCase()
   return (
-    wanted === '' ||
-    kind.resource.includes(wanted) ||
-    kind.kind.toLowerCase().includes(wanted) ||
-    kind.group.includes(wanted) ||
-    kind.shortNames.includes(wanted)
+    query === '' ||
+    kind.resource.includes(query) ||
+    kind.kind.toLowerCase().includes(query) ||
+    kind.group.includes(query) ||
+    kind.shortNames.includes(query)
   )
 }

@@ -20,13 +20,13 @@ export interface OperationAction {
   readonly aliases: readonly string[]
   readonly keys?: string
   /** Why the operation is unavailable in this context, or null. */
-  readonly refusal: string | null
+  readonly disabledReason: string | null
   /** Opens the dialog, or announces why the operation is unavailable. */
   readonly run: () => void
 }
 
 /** Operations on a subresource, which the server may not serve. */
-const subresourceOf: Partial<Record<OperationType, string>> = {
+const requiredSubresources: Partial<Record<OperationType, string>> = {
   evict: 'eviction',
   resize: 'resize',
   bind: 'binding',
@@ -35,7 +35,7 @@ const subresourceOf: Partial<Record<OperationType, string>> = {
   deny: 'approval',
 }
 
-const oneAtATime: ReadonlySet<OperationType> = new Set([
+const singleTargetTypes: ReadonlySet<OperationType> = new Set([
   'rollBack',
   'keys',
   'token',
@@ -54,37 +54,39 @@ export function operationActions(
   inapplicable: ReadonlySet<string> = new Set(),
 ): readonly OperationAction[] {
   if (kind === null || targets.length === 0) return []
-  const refusal = writeRefusal(entry)
-  return idsOf(kind)
-    .filter(id => !inapplicable.has(id) && (targets.length === 1 || !oneAtATime.has(id)))
+  const disabledReason = getWriteDisabledReason(entry)
+  return getOperationTypes(kind)
+    .filter(id => !inapplicable.has(id) && (targets.length === 1 || !singleTargetTypes.has(id)))
     .map(id => ({
       id,
-      ...words[id],
-      refusal,
-      run: () => (refusal === null ? openOperation({ type: id, context, targets }) : announce(refusal)),
+      ...actionLabels[id],
+      disabledReason,
+      run: () =>
+        disabledReason === null ? openOperation({ type: id, context, targets }) : announce(disabledReason),
     }))
 }
 
 /** The actions that do not apply to an object in its current state. */
 export function inapplicableTo(object: KubeObject): ReadonlySet<ActionId> {
-  const is = (field: string) => at(object, 'spec', field) === true
+  const isSpecTrue = (field: string) => at(object, 'spec', field) === true
   const conditions = listAt(object, 'status', 'conditions')
   const hasNoPods = at(object, 'spec', 'replicas') === 0 && !at(object, 'status', 'replicas')
   const revision = object.metadata.annotations?.['deployment.kubernetes.io/revision']
-  const has = (...types: readonly string[]) =>
+  const hasCondition = (...types: readonly string[]) =>
     conditions.some(
-      each => types.includes(textAt(each, 'type')) && (textAt(each, 'status') || 'True') === 'True',
+      condition =>
+        types.includes(textAt(condition, 'type')) && (textAt(condition, 'status') || 'True') === 'True',
     )
   return new Set<ActionId>([
-    is('paused') ? 'pause' : 'resume',
-    is('unschedulable') ? 'cordon' : 'uncordon',
-    is('suspend') ? 'suspend' : 'unsuspend',
-    ...(object.kind === 'Job' && has('Complete', 'Failed')
+    isSpecTrue('paused') ? 'pause' : 'resume',
+    isSpecTrue('unschedulable') ? 'cordon' : 'uncordon',
+    isSpecTrue('suspend') ? 'suspend' : 'unsuspend',
+    ...(object.kind === 'Job' && hasCondition('Complete', 'Failed')
       ? (['suspend', 'unsuspend', 'shell'] as const)
       : []),
     ...(hasNoPods ? (['shell', 'forward'] as const) : []),
     ...(revision === '1' ? (['rollBack'] as const) : []),
-    ...(has('Approved', 'Denied') ? (['approve', 'deny'] as const) : []),
+    ...(hasCondition('Approved', 'Denied') ? (['approve', 'deny'] as const) : []),
     ...(object.kind === 'Pod'
       ? inapplicableToPod(textAt(object, 'spec', 'nodeName') !== '', summarizePod(object).status)
       : []),
@@ -92,44 +94,44 @@ export function inapplicableTo(object: KubeObject): ReadonlySet<ActionId> {
 }
 
 /** Finds a resource in discovery. Returns null if it is not served or discovery has not loaded. */
-export function kindOf(
+export function findKind(
   resources: readonly ResourceInfo[] | undefined,
   { group, version, resource }: Resource,
 ): ResourceInfo | null {
   return (
-    resources?.find(each => each.group === group && each.version === version && each.resource === resource) ??
+    resources?.find(info => info.group === group && info.version === version && info.resource === resource) ??
     null
   )
 }
 
 /** Returns why a context cannot be modified, or null if it can. */
-export function writeRefusal(entry: ContextEntry | null): string | null {
+export function getWriteDisabledReason(entry: ContextEntry | null): string | null {
   if (entry === null) return 'The context no longer exists.'
   if (entry.origin === 'snapshot') return 'Snapshots are read-only.'
   if (entry.writeBlock !== undefined) return entry.writeBlock
-  return entry.isProtected
+  return entry.isReadOnly
     ? `${entry.label} is read-only. To make changes, turn off read-only mode in the context settings.`
     : null
 }
 
-function idsOf(kind: ResourceInfo): readonly OperationType[] {
-  const serves = (name: string) => kind.subresources.some(each => each.name === name)
-  const special = (resourceInfo(kind)?.operations ?? []).filter(id => {
-    const subresource = subresourceOf[id]
+function getOperationTypes(kind: ResourceInfo): readonly OperationType[] {
+  const serves = (name: string) => kind.subresources.some(entry => entry.name === name)
+  const kindSpecific = (resourceInfo(kind)?.operations ?? []).filter(id => {
+    const subresource = requiredSubresources[id]
     return subresource === undefined ? kind.verbs.includes('patch') : serves(subresource)
   })
   const isPatchable = kind.verbs.includes('patch')
   return [
     ...(serves('scale') ? (['scale'] as const) : []),
-    ...special,
+    ...kindSpecific,
     ...(isPatchable ? (['labels', 'annotations'] as const) : []),
     ...(kind.verbs.includes('delete') ? (['delete'] as const) : []),
   ]
 }
 
-type Words = Pick<OperationAction, 'label' | 'aliases' | 'keys'>
+type ActionLabels = Pick<OperationAction, 'label' | 'aliases' | 'keys'>
 
-const words: Readonly<Record<OperationType, Words>> = {
+const actionLabels: Readonly<Record<OperationType, ActionLabels>> = {
   scale: { label: 'Scale…', aliases: ['scale', 'replicas'] },
   restart: { label: 'Restart', aliases: ['restart', 'rollout restart'] },
   pause: { label: 'Pause rollout', aliases: ['pause'] },

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { resourceInfo } from '#shared/kinds/index.ts'
 import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import { inapplicableTo } from './operationActions.ts'
-import { checksFor } from './permissions.ts'
+import { getAccessChecks } from './permissions.ts'
 
 const ref = (group: string, resource: string): ObjectRef => ({
   resource: { group, version: 'v1', resource },
@@ -21,7 +21,7 @@ it.each([
   ['trigger', ref('batch', 'cronjobs'), ['create batch/jobs/ ']],
   ['evict', ref('', 'pods'), ['create /pods/eviction web']],
 ] as const)('%s checks the permissions that it uses', (id, target, expected) => {
-  const checks = checksFor(id, target)
+  const checks = getAccessChecks(id, target)
   expect(
     checks.map(
       ({ verb, group, resource, subresource, name }) => `${verb} ${group}/${resource}/${subresource} ${name}`,

@@ -15,51 +15,51 @@ export interface AccessCheck {
 }
 
 /** The permissions that an action can use. It needs at least one of them. */
-export function checksFor(
+export function getAccessChecks(
   id: GuardedAction,
   { resource, namespace, name }: ObjectRef,
 ): readonly AccessCheck[] {
-  const own = { group: resource.group, resource: resource.resource, subresource: '', namespace, name }
+  const base = { group: resource.group, resource: resource.resource, subresource: '', namespace, name }
   const pods = { group: '', resource: 'pods', name: resource.resource === 'pods' ? name : '' }
-  const any = (verbs: readonly string[], target: Partial<AccessCheck> = {}) =>
-    verbs.map(verb => ({ ...own, verb, ...target }))
+  const anyOf = (verbs: readonly string[], target: Partial<AccessCheck> = {}) =>
+    verbs.map(verb => ({ ...base, verb, ...target }))
   const modify = ['patch', 'update']
   const connect = ['create', 'get']
   switch (id) {
     case 'logs':
-      return any(['get'], { ...pods, subresource: 'log' })
+      return anyOf(['get'], { ...pods, subresource: 'log' })
     case 'shell':
     case 'files':
-      return any(connect, { ...pods, subresource: 'exec' })
+      return anyOf(connect, { ...pods, subresource: 'exec' })
     case 'attach':
-      return any(connect, { ...pods, subresource: 'attach' })
+      return anyOf(connect, { ...pods, subresource: 'attach' })
     case 'forward':
-      return any(connect, { ...pods, subresource: 'portforward' })
+      return anyOf(connect, { ...pods, subresource: 'portforward' })
     case 'debug':
       // The namespace of a node's debug Pod is chosen later, in the dialog.
       return namespace === ''
         ? []
-        : [...any(['patch'], { subresource: 'ephemeralcontainers' }), ...any(['create'], { name: '' })]
+        : [...anyOf(['patch'], { subresource: 'ephemeralcontainers' }), ...anyOf(['create'], { name: '' })]
     case 'scale':
     case 'resize':
-      return any(modify, { subresource: id })
+      return anyOf(modify, { subresource: id })
     case 'approve':
     case 'deny':
-      return any(modify, { subresource: 'approval' })
+      return anyOf(modify, { subresource: 'approval' })
     case 'evict':
-      return any(['create'], { subresource: 'eviction' })
+      return anyOf(['create'], { subresource: 'eviction' })
     case 'bind':
-      return any(['create'], { subresource: 'binding' })
+      return anyOf(['create'], { subresource: 'binding' })
     case 'token':
-      return any(['create'], { subresource: 'token' })
+      return anyOf(['create'], { subresource: 'token' })
     case 'trigger':
-      return any(['create'], { resource: 'jobs', name: '' })
+      return anyOf(['create'], { resource: 'jobs', name: '' })
     case 'delete':
-      return any(['delete'])
+      return anyOf(['delete'])
     case 'deleteCollection':
-      return any(['deletecollection'], { name: '' })
+      return anyOf(['deletecollection'], { name: '' })
     default:
-      return any(modify)
+      return anyOf(modify)
   }
 }
 
@@ -75,9 +75,9 @@ export function usePermissions(
   ref: ObjectRef | null,
   actions: readonly { readonly id: GuardedAction }[],
 ): Permissions {
-  const checksOf = (id: GuardedAction) => (ref === null ? [] : checksFor(id, ref))
+  const getChecks = (id: GuardedAction) => (ref === null ? [] : getAccessChecks(id, ref))
   const unique = new Map(
-    actions.flatMap(({ id }) => checksOf(id)).map(check => [JSON.stringify(check), check]),
+    actions.flatMap(({ id }) => getChecks(id)).map(check => [JSON.stringify(check), check]),
   )
   const checks = [...unique.values()]
   const { value, isLoading } = useCall('tables.access', checks.length === 0 ? null : { context, checks })
@@ -85,7 +85,7 @@ export function usePermissions(
   return {
     isLoading,
     allows: ({ id }) => {
-      const needed = checksOf(id)
+      const needed = getChecks(id)
       return needed.length === 0 || needed.some(check => !denied.has(JSON.stringify(check)))
     },
   }

@@ -3,14 +3,14 @@ import type { ContextEntry } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { hasLogs, offeredActions, streamActions } from './streamActions.ts'
 
-const entry = { label: 'prod', origin: 'kubeconfig', isProtected: false } as ContextEntry
+const entry = { label: 'prod', origin: 'kubeconfig', isReadOnly: false } as ContextEntry
 const ref = (group: string, resource: string): ObjectRef => ({
   resource: { group, version: 'v1', resource },
   namespace: 'shop',
   name: 'web',
 })
-const ids = (group: string, resource: string, of: ContextEntry = entry) =>
-  offeredActions(streamActions('c', ref(group, resource), of), of).map(({ id }) => id)
+const ids = (group: string, resource: string, contextEntry: ContextEntry = entry) =>
+  offeredActions(streamActions('c', ref(group, resource), contextEntry), contextEntry).map(({ id }) => id)
 
 it.each([
   ['', 'pods', ['logs', 'shell', 'attach', 'debug', 'forward', 'files']],
@@ -31,9 +31,11 @@ it('offers only logs for snapshots and the sample cluster', () => {
 })
 
 it('keeps actions visible in a read-only context and explains why they are disabled', () => {
-  const guarded = { ...entry, isProtected: true }
-  const actions = streamActions('c', ref('', 'pods'), guarded)
-  expect(offeredActions(actions, guarded)).toHaveLength(6)
-  expect(actions.filter(({ refusal }) => refusal === null).map(({ id }) => id)).toEqual(['logs'])
-  expect(actions[1]?.refusal).toContain('prod is read-only')
+  const readOnlyEntry = { ...entry, isReadOnly: true }
+  const actions = streamActions('c', ref('', 'pods'), readOnlyEntry)
+  expect(offeredActions(actions, readOnlyEntry)).toHaveLength(6)
+  expect(actions.filter(({ disabledReason }) => disabledReason === null).map(({ id }) => id)).toEqual([
+    'logs',
+  ])
+  expect(actions[1]?.disabledReason).toContain('prod is read-only')
 })

@@ -1,4 +1,4 @@
-import { streamRefusal } from '#renderer/components/panels/streamAccess.ts'
+import { getStreamDisabledReason } from '#renderer/components/panels/streamAccess.ts'
 import {
   openAttach,
   openDebug,
@@ -24,7 +24,7 @@ export interface StreamAction {
   readonly keys?: string
   readonly action?: ActionId
   /** Why the action is unavailable in this context, or null. */
-  readonly refusal: string | null
+  readonly disabledReason: string | null
   readonly isDisabled: boolean
   /** Runs the action, or announces why it is unavailable. */
   readonly run: () => void
@@ -32,7 +32,7 @@ export interface StreamAction {
 
 /** Whether the kind has pods whose logs can be read. */
 export function hasLogs(resource: Resource): boolean {
-  return idsOf(resource).includes('logs')
+  return getActionIds(resource).includes('logs')
 }
 
 /** Returns the actions for an object, most common first. Most kinds have none. */
@@ -42,21 +42,21 @@ export function streamActions(
   entry: ContextEntry | null,
 ): readonly StreamAction[] {
   const isNode = ref.resource.resource === 'nodes'
-  return idsOf(ref.resource).map(id => {
-    const { label, title, aliases, keys, action, run } = words[id]
+  return getActionIds(ref.resource).map(id => {
+    const { label, title, aliases, keys, action, run } = definitions[id]
     // Logs are read-only, and are also available in snapshots and the sample cluster.
-    const refusal = id === 'logs' ? null : streamRefusal(entry)
-    const isData = entry !== null && entry.origin !== 'kubeconfig'
+    const disabledReason = id === 'logs' ? null : getStreamDisabledReason(entry)
+    const isOffline = entry !== null && entry.origin !== 'kubeconfig'
     return {
       id,
       label: isNode ? 'Debug shell…' : label,
       title: isNode ? `Debug shell on ${ref.name}` : title(ref.name),
       aliases,
       ...(keys === undefined || action === undefined ? {} : { keys, action }),
-      refusal,
-      isDisabled: refusal !== null,
+      disabledReason,
+      isDisabled: disabledReason !== null,
       // For a read-only context, the dialog itself shows the reason.
-      run: () => (refusal !== null && isData ? announce(refusal) : run(context, ref)),
+      run: () => (disabledReason !== null && isOffline ? announce(disabledReason) : run(context, ref)),
     }
   })
 }
@@ -66,14 +66,16 @@ export function offeredActions(
   actions: readonly StreamAction[],
   entry: ContextEntry | null,
 ): readonly StreamAction[] {
-  return entry?.origin === 'kubeconfig' ? actions : actions.filter(({ refusal }) => refusal === null)
+  return entry?.origin === 'kubeconfig'
+    ? actions
+    : actions.filter(({ disabledReason }) => disabledReason === null)
 }
 
-function idsOf(resource: Resource): readonly StreamActionId[] {
+function getActionIds(resource: Resource): readonly StreamActionId[] {
   return resourceInfo(resource)?.streams ?? []
 }
 
-interface ActionWords {
+interface ActionDefinition {
   readonly label: string
   readonly title: (name: string) => string
   readonly aliases: readonly string[]
@@ -82,7 +84,7 @@ interface ActionWords {
   readonly run: (context: ContextId, ref: ObjectRef) => void
 }
 
-const words: Readonly<Record<StreamActionId, ActionWords>> = {
+const definitions: Readonly<Record<StreamActionId, ActionDefinition>> = {
   logs: {
     label: 'Logs',
     title: name => `Logs of ${name}`,

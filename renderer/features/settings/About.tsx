@@ -11,22 +11,22 @@ export function About() {
   if (error !== null) return <p role="alert">{error.message}</p>
   if (value === null) return null
   const host = value.host === 'electron' ? 'Desktop app' : 'Browser (local server)'
-  const facts = [
+  const details = [
     { term: 'Version', description: `Gatehouse ${value.version}` },
     { term: 'Mode', description: host },
     { term: 'Node.js', description: value.node },
     { term: 'Platform', description: value.platform },
     { term: 'Browser', description: navigator.userAgent },
   ]
-  const text = facts.map(({ term, description }) => `${term}: ${description}`).join('\n')
+  const text = details.map(({ term, description }) => `${term}: ${description}`).join('\n')
   return (
     <Section title="About Gatehouse">
-      <DefinitionList items={facts} />
+      <DefinitionList items={details} />
       <div className={styles.buttons}>
         <Button onPress={() => void copyText(`${text}\n`, 'version details')}>Copy</Button>
         <Button onPress={() => navigate(addressOf.diagnostics())}>Open diagnostics</Button>
       </div>
-      <Licences />
+      <Licenses />
       <Note>
         Gatehouse connects only to the contexts you open and to services specified in their kubeconfigs. It
         sends no telemetry and checks for updates only when you ask.
@@ -36,7 +36,7 @@ export function About() {
 }
 
 /** The license text is large, so it is loaded on demand. */
-function Licences() {
+function Licenses() {
   const [isShown, setIsShown] = useState(false)
   const { value, error, isLoading } = useCall('settings.licences', isShown ? {} : null)
   return (
@@ -51,7 +51,7 @@ function Licences() {
         <Note>Gatehouse is running from source. See node_modules for the licenses.</Note>
       )}
       {value !== null && (
-        <div className={styles.long}>
+        <div className={styles.longText}>
           <CodeBlock label="Licenses">{value}</CodeBlock>
         </div>
       )}

@@ -1,7 +1,7 @@
 import { Section } from '#renderer/components/ui/index.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
-import { Choice } from './Choice.tsx'
+import { RadioGroup } from './Choice.tsx'
 import { save } from './save.ts'
 
 const themes = [
@@ -22,7 +22,7 @@ export function Appearance() {
   return (
     <>
       <Section title="Theme">
-        <Choice
+        <RadioGroup
           label="Theme"
           options={themes}
           value={settings.theme}
@@ -30,7 +30,7 @@ export function Appearance() {
         />
       </Section>
       <Section title="Density">
-        <Choice
+        <RadioGroup
           label="Density"
           options={densities}
           value={settings.density}

@@ -1,17 +1,17 @@
 import { useId } from 'react'
 import styles from './SettingsView.module.css'
 
-export interface ChoiceProps {
+export interface RadioGroupProps {
   readonly label: string
   readonly options: readonly { readonly id: string; readonly label: string; readonly detail: string }[]
   readonly value: string
   readonly onChange: (id: string) => void
 }
 
-export function Choice({ label, options, value, onChange }: ChoiceProps) {
+export function RadioGroup({ label, options, value, onChange }: RadioGroupProps) {
   const name = useId()
   return (
-    <div role="radiogroup" aria-label={label} className={styles.choice}>
+    <div role="radiogroup" aria-label={label} className={styles.radioGroup}>
       {options.map(option => (
         <label key={option.id} className={styles.radio}>
           <input

@@ -6,12 +6,12 @@ import { Note } from './parts.tsx'
 import styles from './SettingsView.module.css'
 import { save } from './save.ts'
 
-const sizes = [10, 11, 12, 13, 14, 16, 18, 20, 24]
+const fontSizes = [10, 11, 12, 13, 14, 16, 18, 20, 24]
 
-export function EditorChoices() {
+export function EditorSection() {
   const editor = useSettings()?.editor
   if (editor === undefined) return null
-  const choose = (change: Partial<EditorSettings>) => save({ editor: { ...editor, ...change } })
+  const update = (change: Partial<EditorSettings>) => save({ editor: { ...editor, ...change } })
   return (
     <Section title="YAML editor">
       <Note>These settings apply to all YAML views, including open ones.</Note>
@@ -19,21 +19,21 @@ export function EditorChoices() {
         <Select
           label="Font size"
           value={String(editor.fontSize)}
-          options={[...new Set([...sizes, editor.fontSize])]
+          options={[...new Set([...fontSizes, editor.fontSize])]
             .sort((a, b) => a - b)
             .map(size => ({ id: String(size), label: `${size} px` }))}
-          onChange={size => choose({ fontSize: Number(size) })}
+          onChange={size => update({ fontSize: Number(size) })}
         />
       </div>
-      <Checkbox isChecked={editor.wraps} onChange={wraps => choose({ wraps })}>
+      <Checkbox isChecked={editor.wraps} onChange={wraps => update({ wraps })}>
         Wrap long lines
       </Checkbox>
-      <Checkbox isChecked={editor.indentGuides} onChange={indentGuides => choose({ indentGuides })}>
+      <Checkbox isChecked={editor.indentGuides} onChange={indentGuides => update({ indentGuides })}>
         Show indentation guides
       </Checkbox>
       <Checkbox
         isChecked={editor.showsManagedFields}
-        onChange={showsManagedFields => choose({ showsManagedFields })}
+        onChange={showsManagedFields => update({ showsManagedFields })}
         description="Applies to objects that you open from now on. You can also show or hide these fields in each YAML view."
       >
         Show managedFields and the last-applied-configuration annotation

@@ -2,7 +2,7 @@
 import type { EditorSettings } from '#shared/ipc/index.ts'
 import styles from './EditorPreview.module.css'
 
-const lines = [
+const sampleLines = [
   'spec:',
   '  replicas: 3',
   '  template:',
@@ -13,22 +13,31 @@ const lines = [
   '      containers:',
   '        - name: web',
 ]
-const managed = ['metadata:', '  managedFields:', '    - manager: kubectl', '      operation: Apply']
+const managedFieldLines = [
+  'metadata:',
+  '  managedFields:',
+  '    - manager: kubectl',
+  '      operation: Apply',
+]
 
 /** Renders sample YAML with the given editor settings. */
 export function EditorPreview({ editor }: { readonly editor: EditorSettings }) {
-  const shown = editor.showsManagedFields ? [...managed, ...lines] : lines
-  const look = [styles.preview, editor.wraps ? styles.wraps : '', editor.indentGuides ? styles.guides : '']
+  const visibleLines = editor.showsManagedFields ? [...managedFieldLines, ...sampleLines] : sampleLines
+  const classNames = [
+    styles.preview,
+    editor.wraps ? styles.wraps : '',
+    editor.indentGuides ? styles.guides : '',
+  ]
   return (
     // biome-ignore lint/a11y/useSemanticElements: this is a scroll container, not a fieldset
     <div
       role="group"
-      className={look.join(' ')}
+      className={classNames.join(' ')}
       style={{ fontSize: editor.fontSize }}
       aria-label="Editor preview"
       tabIndex={0}
     >
-      {shown.map(line => (
+      {visibleLines.map(line => (
         <div
           key={line}
           className={styles.line}

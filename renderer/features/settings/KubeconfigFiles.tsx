@@ -3,12 +3,12 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextList, useSettings } from '#renderer/platform/live/index.ts'
 import type { KubeconfigFile } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { Line, Lines, Note } from './parts.tsx'
+import { Note, SettingsList, SettingsRow } from './parts.tsx'
 import styles from './SettingsView.module.css'
 
-export type AddDoor = 'path' | 'paste'
+export type KubeconfigDialogKind = 'path' | 'paste'
 
-const from = {
+const sourceLabels = {
   KUBECONFIG: 'from KUBECONFIG',
   default: 'default location',
   added: 'added',
@@ -16,36 +16,40 @@ const from = {
 } as const
 
 /** Lists the loaded kubeconfig files and the paths that the user added. */
-export function KubeconfigFiles({ onDoor }: { readonly onDoor: (door: AddDoor) => void }) {
+export function KubeconfigFiles({
+  onOpenDialog,
+}: {
+  readonly onOpenDialog: (dialog: KubeconfigDialogKind) => void
+}) {
   const files = useContextList()?.files ?? []
-  const added = useSettings()?.kubeconfigPaths ?? []
+  const addedPaths = useSettings()?.kubeconfigPaths ?? []
   return (
     <>
       <div className={styles.buttons}>
-        <Button onPress={() => onDoor('path')}>
+        <Button onPress={() => onOpenDialog('path')}>
           <Icon name="plus" /> Add kubeconfig
         </Button>
-        <Button onPress={() => onDoor('paste')}>Paste kubeconfig</Button>
+        <Button onPress={() => onOpenDialog('paste')}>Paste kubeconfig</Button>
       </div>
       <Section title="Loaded files" aside={String(files.length)}>
         <Note>
           Gatehouse watches these files for changes. It writes to them only to save refreshed OIDC tokens.
         </Note>
-        <Lines label="Loaded files">
+        <SettingsList label="Loaded files">
           {files.map(file => (
-            <FileLine key={file.path} file={file} />
+            <FileRow key={file.path} file={file} />
           ))}
-        </Lines>
+        </SettingsList>
       </Section>
-      <Section title="Added paths" aside={String(added.length)}>
+      <Section title="Added paths" aside={String(addedPaths.length)}>
         <Note>
-          {added.length === 0
+          {addedPaths.length === 0
             ? 'No paths added. Gatehouse always loads the files listed in KUBECONFIG, or ~/.kube/config if KUBECONFIG is not set.'
             : 'These paths are loaded in addition to KUBECONFIG. If a path is a folder, every kubeconfig in it is loaded.'}
         </Note>
-        <Lines label="Added paths">
-          {added.map(path => (
-            <Line
+        <SettingsList label="Added paths">
+          {addedPaths.map(path => (
+            <SettingsRow
               key={path}
               action={
                 <Button label={`Remove ${path}`} onPress={() => remove(path)}>
@@ -54,9 +58,9 @@ export function KubeconfigFiles({ onDoor }: { readonly onDoor: (door: AddDoor) =
               }
             >
               <code>{visibleText(path)}</code>
-            </Line>
+            </SettingsRow>
           ))}
-        </Lines>
+        </SettingsList>
       </Section>
     </>
   )
@@ -66,12 +70,16 @@ function remove(path: string): void {
   engine.call('contexts.removePath', { path }).catch(announceError)
 }
 
-function FileLine({ file }: { readonly file: KubeconfigFile }) {
+function FileRow({ file }: { readonly file: KubeconfigFile }) {
   return (
-    <Line
+    <SettingsRow
       action={
         <>
-          <Button look="quiet" label={`Copy ${file.path}`} onPress={() => void copyText(file.path, 'path')}>
+          <Button
+            variant="quiet"
+            label={`Copy ${file.path}`}
+            onPress={() => void copyText(file.path, 'path')}
+          >
             <Icon name="copy" />
           </Button>
           {file.from === 'pasted' && (
@@ -83,9 +91,9 @@ function FileLine({ file }: { readonly file: KubeconfigFile }) {
       }
     >
       <code>{visibleText(file.path)}</code>
-      <Chip>{from[file.from]}</Chip>
+      <Chip>{sourceLabels[file.from]}</Chip>
       <FileState file={file} />
-    </Line>
+    </SettingsRow>
   )
 }
 

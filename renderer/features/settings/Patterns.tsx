@@ -2,8 +2,8 @@ import { type ReactNode, useState } from 'react'
 import { Button, Section, TextField } from '#renderer/components/ui/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { Line, Lines, Note } from './parts.tsx'
-import { matchText, namesMatching } from './patternMatches.ts'
+import { Note, SettingsList, SettingsRow } from './parts.tsx'
+import { findMatchingNames, formatMatches } from './patternMatches.ts'
 import styles from './SettingsView.module.css'
 
 interface PatternsProps {
@@ -21,36 +21,40 @@ interface PatternsProps {
 export function Patterns({ title, children, labels, patterns, contexts, onChange }: PatternsProps) {
   const [text, setText] = useState('')
   const pattern = text.trim()
-  const isKnown = patterns.includes(pattern)
+  const isDuplicate = patterns.includes(pattern)
   const add = () => {
-    if (pattern === '' || isKnown) return
+    if (pattern === '' || isDuplicate) return
     onChange([...patterns, pattern])
     setText('')
   }
-  const preview = isKnown ? 'This pattern already exists.' : matchText(namesMatching(pattern, contexts))
+  const preview = isDuplicate
+    ? 'This pattern already exists.'
+    : formatMatches(findMatchingNames(pattern, contexts))
   return (
     <Section title={title} aside={String(patterns.length)}>
       <Note>
         {children} <code>*</code> matches any text and <code>?</code> matches one character.
       </Note>
-      <Lines label={labels.list}>
-        {patterns.map(one => (
-          <Line
-            key={one}
+      <SettingsList label={labels.list}>
+        {patterns.map(item => (
+          <SettingsRow
+            key={item}
             action={
               <Button
-                label={`Remove ${one} from ${title}`}
-                onPress={() => onChange(patterns.filter(other => other !== one))}
+                label={`Remove ${item} from ${title}`}
+                onPress={() => onChange(patterns.filter(other => other !== item))}
               >
                 Remove
               </Button>
             }
           >
-            <code>{visibleText(one)}</code>
-            <span className={styles.note}>{visibleText(matchText(namesMatching(one, contexts)))}</span>
-          </Line>
+            <code>{visibleText(item)}</code>
+            <span className={styles.note}>
+              {visibleText(formatMatches(findMatchingNames(item, contexts)))}
+            </span>
+          </SettingsRow>
         ))}
-      </Lines>
+      </SettingsList>
       <div className={styles.entry}>
         <TextField
           label={labels.field}
@@ -61,7 +65,7 @@ export function Patterns({ title, children, labels, patterns, contexts, onChange
           onChange={setText}
           onSubmit={add}
         />
-        <Button label={`Add pattern to ${title}`} onPress={add} isDisabled={pattern === '' || isKnown}>
+        <Button label={`Add pattern to ${title}`} onPress={add} isDisabled={pattern === '' || isDuplicate}>
           Add pattern
         </Button>
       </div>

@@ -3,10 +3,10 @@ import { useSettings } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { About } from './About.tsx'
 import { Appearance } from './Appearance.tsx'
-import { CompareChoices } from './CompareChoices.tsx'
-import { ContextChoices } from './ContextChoices.tsx'
-import { EditorChoices } from './EditorChoices.tsx'
-import { type AddDoor, KubeconfigFiles } from './KubeconfigFiles.tsx'
+import { CompareSection } from './CompareChoices.tsx'
+import { ContextsSection } from './ContextChoices.tsx'
+import { EditorSection } from './EditorChoices.tsx'
+import { type KubeconfigDialogKind, KubeconfigFiles } from './KubeconfigFiles.tsx'
 import { PolicyEngines } from './PolicyEngines.tsx'
 import styles from './SettingsView.module.css'
 import { Shortcuts } from './Shortcuts.tsx'
@@ -29,11 +29,11 @@ export interface SettingsViewProps {
   /** The section ID from the URL. Defaults to the first section. */
   readonly section: string | undefined
   /** Opens a dialog for adding a kubeconfig. */
-  readonly onDoor: (door: AddDoor) => void
+  readonly onOpenDialog: (dialog: KubeconfigDialogKind) => void
 }
 
 /** The settings page. Each section has its own URL, and changes apply immediately. */
-export function SettingsView({ section, onDoor }: SettingsViewProps) {
+export function SettingsView({ section, onOpenDialog }: SettingsViewProps) {
   const settings = useSettings()
   if (settings === null) return null
   const current = sections.find(({ id }) => id === section) ?? sections[0]
@@ -48,7 +48,7 @@ export function SettingsView({ section, onDoor }: SettingsViewProps) {
                 className={styles.navLink}
                 href={addressOf.settings(id)}
                 aria-current={id === current.id ? 'page' : undefined}
-                onClick={event => follow(event, addressOf.settings(id))}
+                onClick={event => handleLinkClick(event, addressOf.settings(id))}
               >
                 {title}
               </a>
@@ -59,31 +59,37 @@ export function SettingsView({ section, onDoor }: SettingsViewProps) {
       <div className={styles.scroller} key={current.id}>
         <div className={styles.page}>
           <h2 className={styles.title}>{current.title}</h2>
-          <Content id={current.id} onDoor={onDoor} />
+          <Content id={current.id} onOpenDialog={onOpenDialog} />
         </div>
       </div>
     </div>
   )
 }
 
-function follow(event: MouseEvent, address: string): void {
+function handleLinkClick(event: MouseEvent, url: string): void {
   if (event.ctrlKey || event.metaKey || event.shiftKey) return
   event.preventDefault()
-  navigate(address)
+  navigate(url)
 }
 
-function Content({ id, onDoor }: { readonly id: SectionId; readonly onDoor: (door: AddDoor) => void }) {
+function Content({
+  id,
+  onOpenDialog,
+}: {
+  readonly id: SectionId
+  readonly onOpenDialog: (dialog: KubeconfigDialogKind) => void
+}) {
   switch (id) {
     case 'appearance':
       return <Appearance />
     case 'kubeconfig':
-      return <KubeconfigFiles onDoor={onDoor} />
+      return <KubeconfigFiles onOpenDialog={onOpenDialog} />
     case 'contexts':
-      return <ContextChoices />
+      return <ContextsSection />
     case 'editor':
-      return <EditorChoices />
+      return <EditorSection />
     case 'compare':
-      return <CompareChoices />
+      return <CompareSection />
     case 'engines':
       return <PolicyEngines />
     case 'shortcuts':

@@ -1,25 +1,31 @@
 import { type KeyboardEvent, useRef, useState } from 'react'
 import { Button, KeyHint, keyLabel, Section } from '#renderer/components/ui/index.ts'
-import { type ChosenKeys, chordOf, holderOf, isReserved, keysOf } from '#renderer/platform/keys/keymap.ts'
+import {
+  chordOf,
+  findConflict,
+  getBoundKeys,
+  isReserved,
+  type KeyOverrides,
+} from '#renderer/platform/keys/keymap.ts'
 import { type Chord, type Shortcut, shortcutGroups } from '#renderer/platform/keys/shortcuts.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import { Note } from './parts.tsx'
 import styles from './Shortcuts.module.css'
-import { save, without } from './save.ts'
+import { omitKeys, save } from './save.ts'
 
 /** Lists all shortcuts and lets the user rebind the configurable ones. */
 export function Shortcuts() {
-  const chosen = useSettings()?.shortcuts
+  const overrides = useSettings()?.shortcuts
   const [recording, setRecording] = useState<Recording | null>(null)
-  if (chosen === undefined) return null
-  const changed = Object.keys(chosen).length
+  if (overrides === undefined) return null
+  const overrideCount = Object.keys(overrides).length
   return (
     <>
-      <div className={styles.head}>
+      <div className={styles.header}>
         <Note>
           Select Change, then press the new shortcut. If the shortcut is already in use, you can reassign it.
         </Note>
-        <Button isDisabled={changed === 0} onPress={() => save({ shortcuts: {} })}>
+        <Button isDisabled={overrideCount === 0} onPress={() => save({ shortcuts: {} })}>
           Reset all
         </Button>
       </div>
@@ -27,10 +33,10 @@ export function Shortcuts() {
         <Section key={title} title={title}>
           <ul className={styles.list} aria-label={title}>
             {shortcuts.map(shortcut => (
-              <ShortcutLine
-                key={shortcut.what}
+              <ShortcutRow
+                key={shortcut.description}
                 shortcut={shortcut}
-                chosen={chosen}
+                overrides={overrides}
                 attempt={recording !== null && recording.id === shortcut.id ? recording.attempt : null}
                 onRecord={id =>
                   setRecording(id === null ? null : { id, attempt: (recording?.attempt ?? 0) + 1 })
@@ -50,22 +56,22 @@ interface Recording {
   readonly attempt: number
 }
 
-interface ShortcutLineProps {
+interface ShortcutRowProps {
   readonly shortcut: Shortcut
-  readonly chosen: ChosenKeys
+  readonly overrides: KeyOverrides
   /** Incremented on each press of Change. Null if not recording. */
   readonly attempt: number | null
   readonly onRecord: (id: string | null) => void
 }
 
-function ShortcutLine({ shortcut, chosen, attempt, onRecord }: ShortcutLineProps) {
-  const change = useRef<HTMLButtonElement>(null)
-  const { id, what } = shortcut
-  const keys = keysOf(shortcut, chosen)
-  const isChanged = id !== null && Object.hasOwn(chosen, id)
+function ShortcutRow({ shortcut, overrides, attempt, onRecord }: ShortcutRowProps) {
+  const changeButtonRef = useRef<HTMLButtonElement>(null)
+  const { id, description } = shortcut
+  const keys = getBoundKeys(shortcut, overrides)
+  const isChanged = id !== null && Object.hasOwn(overrides, id)
   return (
     <li className={styles.line}>
-      <span>{what}</span>
+      <span>{description}</span>
       <span className={styles.keys}>
         {keys.length === 0 && <span className="secondary-text">Unassigned</span>}
         <span className="visually-hidden">{keys.map(keyLabel).join(' or ')}</span>
@@ -79,8 +85,8 @@ function ShortcutLine({ shortcut, chosen, attempt, onRecord }: ShortcutLineProps
         ) : (
           <>
             <Button
-              ref={change}
-              label={`Change shortcut: ${what}`}
+              ref={changeButtonRef}
+              label={`Change shortcut: ${description}`}
               isPressed={attempt !== null}
               onPress={() => onRecord(id)}
             >
@@ -88,8 +94,8 @@ function ShortcutLine({ shortcut, chosen, attempt, onRecord }: ShortcutLineProps
             </Button>
             {isChanged && (
               <Button
-                label={`Reset shortcut: ${what}`}
-                onPress={() => save({ shortcuts: lists(without(chosen, id)) })}
+                label={`Reset shortcut: ${description}`}
+                onPress={() => save({ shortcuts: toMutable(omitKeys(overrides, id)) })}
               >
                 Reset
               </Button>
@@ -101,11 +107,11 @@ function ShortcutLine({ shortcut, chosen, attempt, onRecord }: ShortcutLineProps
         <Recorder
           key={attempt}
           id={id}
-          what={what}
-          chosen={chosen}
+          description={description}
+          overrides={overrides}
           onDone={() => {
             onRecord(null)
-            change.current?.focus()
+            changeButtonRef.current?.focus()
           }}
         />
       )}
@@ -115,22 +121,22 @@ function ShortcutLine({ shortcut, chosen, attempt, onRecord }: ShortcutLineProps
 
 interface RecorderProps {
   readonly id: string
-  readonly what: string
-  readonly chosen: ChosenKeys
+  readonly description: string
+  readonly overrides: KeyOverrides
   readonly onDone: () => void
 }
 
 /** Records the next key press as the shortcut. On a conflict, offers to reassign the key. */
-function Recorder({ id, what, chosen, onDone }: RecorderProps) {
-  const [refused, setRefused] = useState<{ readonly chord: Chord; readonly holder: Shortcut | null } | null>(
+function Recorder({ id, description, overrides, onDone }: RecorderProps) {
+  const [conflict, setConflict] = useState<{ readonly chord: Chord; readonly owner: Shortcut | null } | null>(
     null,
   )
-  const take = (chord: Chord, from?: Shortcut) => {
+  const assign = (chord: Chord, previousOwner?: Shortcut) => {
     const others =
-      from === undefined || from.id === null
+      previousOwner === undefined || previousOwner.id === null
         ? {}
-        : { [from.id]: keysOf(from, chosen).filter(key => key !== chord) }
-    save({ shortcuts: lists({ ...chosen, ...others, [id]: [chord] }) })
+        : { [previousOwner.id]: getBoundKeys(previousOwner, overrides).filter(key => key !== chord) }
+    save({ shortcuts: toMutable({ ...overrides, ...others, [id]: [chord] }) })
     onDone()
   }
   const onKeyDown = (event: KeyboardEvent) => {
@@ -139,11 +145,11 @@ function Recorder({ id, what, chosen, onDone }: RecorderProps) {
     event.stopPropagation()
     const chord = chordOf(event.nativeEvent)
     if (chord === null) return
-    const holder = holderOf(chord, id, chosen)
-    if (isReserved(chord) || holder !== null) setRefused({ chord, holder })
-    else take(chord)
+    const owner = findConflict(chord, id, overrides)
+    if (isReserved(chord) || owner !== null) setConflict({ chord, owner })
+    else assign(chord)
   }
-  const holder = refused?.holder ?? null
+  const owner = conflict?.owner ?? null
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: handles Esc bubbling from the buttons inside
     <div
@@ -159,19 +165,19 @@ function Recorder({ id, what, chosen, onDone }: RecorderProps) {
         className={styles.field}
         // biome-ignore lint/a11y/noAutofocus: the user just pressed Change
         autoFocus
-        aria-label={`New shortcut: ${what}`}
+        aria-label={`New shortcut: ${description}`}
         onKeyDown={onKeyDown}
       >
         Press the new shortcut, or Esc to cancel
       </button>
       <Button onPress={onDone}>Cancel</Button>
-      {refused !== null && (
+      {conflict !== null && (
         <p className={styles.conflict} role="alert">
-          {holder === null
-            ? `${keyLabel(refused.chord)} is reserved by the browser or operating system.`
-            : `${keyLabel(refused.chord)} is already assigned to “${holder.what}”. Press another key.`}{' '}
-          {holder !== null && holder.id !== null && (
-            <Button onPress={() => take(refused.chord, holder)}>Reassign</Button>
+          {owner === null
+            ? `${keyLabel(conflict.chord)} is reserved by the browser or operating system.`
+            : `${keyLabel(conflict.chord)} is already assigned to “${owner.description}”. Press another key.`}{' '}
+          {owner !== null && owner.id !== null && (
+            <Button onPress={() => assign(conflict.chord, owner)}>Reassign</Button>
           )}
         </p>
       )}
@@ -180,6 +186,6 @@ function Recorder({ id, what, chosen, onDone }: RecorderProps) {
 }
 
 /** Copies the overrides into the mutable form that settings use. */
-function lists(chosen: ChosenKeys): Record<string, string[]> {
-  return Object.fromEntries(Object.entries(chosen).map(([id, keys]) => [id, [...keys]]))
+function toMutable(overrides: KeyOverrides): Record<string, string[]> {
+  return Object.fromEntries(Object.entries(overrides).map(([id, keys]) => [id, [...keys]]))
 }

@@ -3,11 +3,11 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { useSettings, useSnapshots } from '#renderer/platform/live/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { Line, Lines, Note } from './parts.tsx'
+import { Note, SettingsList, SettingsRow } from './parts.tsx'
 import styles from './SettingsView.module.css'
 import { StoredFiles } from './StoredFiles.tsx'
 import { save } from './save.ts'
-import { Transfer } from './Transfer.tsx'
+import { ImportExport } from './Transfer.tsx'
 
 /** Shows the data stored on this machine and lets the user delete it. */
 export function Storage() {
@@ -20,24 +20,26 @@ export function Storage() {
         values. The Gatehouse log contains no credentials. Only you can read these files.
       </Note>
       <StoredFiles />
-      <Dumps />
-      <Remembered settings={settings} />
-      <Transfer settings={settings} />
+      <Snapshots />
+      <SavedData settings={settings} />
+      <ImportExport settings={settings} />
     </>
   )
 }
 
-function Dumps() {
-  const dumps = useSnapshots() ?? []
+function Snapshots() {
+  const snapshots = useSnapshots() ?? []
   const remove = (context: string) => engine.call('snapshots.remove', { context })
   return (
     <Section
       title="Snapshots"
-      aside={String(dumps.length)}
+      aside={String(snapshots.length)}
       actions={
-        dumps.length > 1 ? (
+        snapshots.length > 1 ? (
           <Button
-            onPress={() => void Promise.all(dumps.map(({ context }) => remove(context))).catch(announceError)}
+            onPress={() =>
+              void Promise.all(snapshots.map(({ context }) => remove(context))).catch(announceError)
+            }
           >
             Remove all
           </Button>
@@ -45,9 +47,9 @@ function Dumps() {
       }
     >
       <Note>Gatehouse saves only the paths of snapshots. It never copies or changes the snapshot files.</Note>
-      <Lines label="Snapshots">
-        {dumps.map(({ context, name, paths }) => (
-          <Line
+      <SettingsList label="Snapshots">
+        {snapshots.map(({ context, name, paths }) => (
+          <SettingsRow
             key={context}
             action={
               <Button label={`Remove ${name}`} onPress={() => void remove(context).catch(announceError)}>
@@ -57,40 +59,40 @@ function Dumps() {
           >
             <strong className={styles.term}>{visibleText(name)}</strong>
             <code>{visibleText(paths.join(', '))}</code>
-          </Line>
+          </SettingsRow>
         ))}
-      </Lines>
+      </SettingsList>
     </Section>
   )
 }
 
 /** Lists the state that is saved alongside the preferences. */
-function Remembered({ settings }: { readonly settings: Settings }) {
-  const kept: readonly {
+function SavedData({ settings }: { readonly settings: Settings }) {
+  const categories: readonly {
     readonly title: string
     readonly count: number
     readonly empty: Partial<Settings>
   }[] = [
-    { title: 'Last opened times', count: count(settings.lastOpened), empty: { lastOpened: {} } },
+    { title: 'Last opened times', count: countKeys(settings.lastOpened), empty: { lastOpened: {} } },
     {
       title: 'Recently used namespaces',
-      count: count(settings.usedNamespaces),
+      count: countKeys(settings.usedNamespaces),
       empty: { usedNamespaces: {} },
     },
-    { title: 'Manually added namespaces', count: count(settings.namespaces), empty: { namespaces: {} } },
+    { title: 'Manually added namespaces', count: countKeys(settings.namespaces), empty: { namespaces: {} } },
     { title: 'Context confirmations', count: settings.consents.length, empty: { consents: [] } },
     { title: 'Pinned kinds', count: settings.pinned.length, empty: { pinned: [] } },
   ]
   return (
     <Section title="Other saved data">
-      <Lines label="Other saved data">
-        {kept.map(({ title, count: many, empty }) => (
-          <Line
+      <SettingsList label="Other saved data">
+        {categories.map(({ title, count: itemCount, empty }) => (
+          <SettingsRow
             key={title}
             action={
               <Button
                 label={`Clear: ${title}`}
-                isDisabled={many === 0}
+                isDisabled={itemCount === 0}
                 onPress={() => {
                   save(empty)
                   announce(`${title}: cleared`)
@@ -101,14 +103,14 @@ function Remembered({ settings }: { readonly settings: Settings }) {
             }
           >
             {title}
-            <span className={styles.note}>{many}</span>
-          </Line>
+            <span className={styles.note}>{itemCount}</span>
+          </SettingsRow>
         ))}
-      </Lines>
+      </SettingsList>
     </Section>
   )
 }
 
-function count(record: Readonly<Record<string, unknown>>): number {
+function countKeys(record: Readonly<Record<string, unknown>>): number {
   return Object.keys(record).length
 }

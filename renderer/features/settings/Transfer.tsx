@@ -5,10 +5,10 @@ import { errorBody } from '#shared/errors/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 import { Note } from './parts.tsx'
 import styles from './SettingsView.module.css'
-import { exportedText, parseImport } from './transferText.ts'
+import { exportSettings, parseImport } from './transferText.ts'
 
 /** Exports and imports settings as JSON. */
-export function Transfer({ settings }: { readonly settings: Settings }) {
+export function ImportExport({ settings }: { readonly settings: Settings }) {
   const [isImporting, setIsImporting] = useState(false)
   return (
     <Section title="Export and import">
@@ -17,7 +17,7 @@ export function Transfer({ settings }: { readonly settings: Settings }) {
         recently used items.
       </Note>
       <div className={styles.buttons}>
-        <Button onPress={() => void copyText(exportedText(settings), 'settings')}>Copy as JSON</Button>
+        <Button onPress={() => void copyText(exportSettings(settings), 'settings')}>Copy as JSON</Button>
         <Button onPress={() => setIsImporting(true)}>Import settings…</Button>
       </div>
       {isImporting && <ImportDialog onClose={() => setIsImporting(false)} />}
@@ -29,15 +29,15 @@ function ImportDialog({ onClose }: { readonly onClose: () => void }) {
   const id = useId()
   const [text, setText] = useState('')
   const [error, setError] = useState<string>()
-  const take = async () => {
+  const importSettings = async () => {
     const parsed = parseImport(text)
     if (typeof parsed === 'string') return setError(parsed)
     try {
       await changeSettings(parsed)
       announce('Settings imported')
       onClose()
-    } catch (problem) {
-      setError(errorBody(problem).message)
+    } catch (cause) {
+      setError(errorBody(cause).message)
     }
   }
   return (
@@ -45,7 +45,7 @@ function ImportDialog({ onClose }: { readonly onClose: () => void }) {
       title="Import settings"
       isWide
       onClose={onClose}
-      primary={{ text: 'Import', onPress: () => void take() }}
+      primary={{ text: 'Import', onPress: () => void importSettings() }}
     >
       <label htmlFor={id} className={styles.note}>
         Paste the settings as JSON. Settings that are not included keep their current values.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { leftOutPaths, withoutPath } from './leftOut.ts'
+import { listIgnoredPaths, withoutPath } from './leftOut.ts'
 
 const paths = {
   'apps/deployments': ['spec.replicas', 'spec.paused'],
@@ -8,7 +8,7 @@ const paths = {
 }
 
 test('lists global paths first, then paths by kind', () => {
-  expect(leftOutPaths(paths).map(({ kind, path }) => `${kind} ${path}`)).toEqual([
+  expect(listIgnoredPaths(paths).map(({ kind, path }) => `${kind} ${path}`)).toEqual([
     ' metadata.labels',
     'apps/deployments spec.replicas',
     'apps/deployments spec.paused',

@@ -1,24 +1,24 @@
 import type { Settings } from '#shared/ipc/index.ts'
-import { without } from './save.ts'
+import { omitKeys } from './save.ts'
 
 type Paths = Settings['compare']['paths']
 
 /** A field path that comparisons ignore. */
-export interface LeftOut {
+export interface IgnoredPath {
   /** For example `apps/deployments`. Empty means all kinds. */
   readonly kind: string
   readonly path: string
 }
 
 /** Returns global paths first, then paths grouped by kind, each in insertion order. */
-export function leftOutPaths(paths: Paths): readonly LeftOut[] {
+export function listIgnoredPaths(paths: Paths): readonly IgnoredPath[] {
   return Object.keys(paths)
     .sort()
     .flatMap(kind => (paths[kind] ?? []).map(path => ({ kind, path })))
 }
 
 /** Removes a path, and removes its kind if no paths remain. */
-export function withoutPath(paths: Paths, { kind, path }: LeftOut): Paths {
+export function withoutPath(paths: Paths, { kind, path }: IgnoredPath): Paths {
   const rest = (paths[kind] ?? []).filter(other => other !== path)
-  return rest.length === 0 ? without(paths, kind) : { ...paths, [kind]: rest }
+  return rest.length === 0 ? omitKeys(paths, kind) : { ...paths, [kind]: rest }
 }

@@ -2,7 +2,13 @@ import type { ReactNode } from 'react'
 import styles from './SettingsView.module.css'
 
 /** A row of a settings list, with an optional trailing action. */
-export function Line({ children, action }: { readonly children: ReactNode; readonly action?: ReactNode }) {
+export function SettingsRow({
+  children,
+  action,
+}: {
+  readonly children: ReactNode
+  readonly action?: ReactNode
+}) {
   return (
     <li className={styles.item}>
       <span className={styles.itemText}>{children}</span>
@@ -11,7 +17,7 @@ export function Line({ children, action }: { readonly children: ReactNode; reado
   )
 }
 
-export function Lines({ label, children }: { readonly label: string; readonly children: ReactNode }) {
+export function SettingsList({ label, children }: { readonly label: string; readonly children: ReactNode }) {
   return (
     <ul className={styles.list} aria-label={label}>
       {children}

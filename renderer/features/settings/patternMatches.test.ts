@@ -1,6 +1,6 @@
 import { expect, it, test } from 'vitest'
 import type { ContextEntry } from '#shared/ipc/index.ts'
-import { matchText, namesMatching } from './patternMatches.ts'
+import { findMatchingNames, formatMatches } from './patternMatches.ts'
 
 const contexts = ['prod-10', 'prod-9', 'dev', 'prod-9'].map(name => ({ name })) as unknown as ContextEntry[]
 
@@ -10,10 +10,10 @@ it.each([
   ['', []],
   ['  ', []],
   ['x', []],
-])('%j matches %j', (pattern, names) => expect(namesMatching(pattern, contexts)).toEqual(names))
+])('%j matches %j', (pattern, names) => expect(findMatchingNames(pattern, contexts)).toEqual(names))
 
 test('truncates long lists of names', () => {
-  expect(matchText(['a', 'b', 'c'], 2)).toBe('3 contexts: a, b and 1 more')
-  expect(matchText(['a'])).toBe('1 context: a')
-  expect(matchText([])).toBe('No contexts match.')
+  expect(formatMatches(['a', 'b', 'c'], 2)).toBe('3 contexts: a, b and 1 more')
+  expect(formatMatches(['a'])).toBe('1 context: a')
+  expect(formatMatches([])).toBe('No contexts match.')
 })

@@ -1,42 +1,42 @@
 import { assertNever } from '#shared/errors/index.ts'
 import type { StoredItem } from '#shared/ipc/index.ts'
-import { bytesText } from '#shared/text/index.ts'
+import { formatBytes } from '#shared/text/index.ts'
 
 /** Numbers of stored items. */
-export interface Counts {
+export interface StorageCounts {
   readonly pasted: number
   readonly drafts: number
   /** Secret drafts, which are never written to disk. */
   readonly draftsInMemory: number
-  readonly entries: number
+  readonly historyEntries: number
 }
 
 /** `2.1 KB in 3 drafts, 1 in memory only` */
-export function storedText(item: StoredItem, counts: Counts): string {
-  const size = item.bytes === 0 ? 'empty' : bytesText(item.bytes)
-  const inWhat = countText(item, counts)
-  const kept = inWhat === '' || item.bytes === 0 ? size : `${size} in ${inWhat}`
-  if (item.what !== 'drafts' || counts.draftsInMemory === 0) return kept
-  return `${kept}, ${counts.draftsInMemory} in memory only`
+export function formatStorageUsage(item: StoredItem, counts: StorageCounts): string {
+  const size = item.bytes === 0 ? 'empty' : formatBytes(item.bytes)
+  const contents = formatContents(item, counts)
+  const summary = contents === '' || item.bytes === 0 ? size : `${size} in ${contents}`
+  if (item.category !== 'drafts' || counts.draftsInMemory === 0) return summary
+  return `${summary}, ${counts.draftsInMemory} in memory only`
 }
 
-function countText({ what, files }: StoredItem, counts: Counts): string {
-  switch (what) {
+function formatContents({ category, files }: StoredItem, counts: StorageCounts): string {
+  switch (category) {
     case 'pasted':
-      return counted(counts.pasted, 'kubeconfig', 'kubeconfigs')
+      return formatCount(counts.pasted, 'kubeconfig', 'kubeconfigs')
     case 'drafts':
-      return counted(counts.drafts, 'draft', 'drafts')
+      return formatCount(counts.drafts, 'draft', 'drafts')
     case 'journal':
-      return counted(counts.entries, 'entry', 'entries')
+      return formatCount(counts.historyEntries, 'entry', 'entries')
     case 'settings':
     case 'log':
       return files > 1 ? `${files} files` : ''
     default:
-      return assertNever(what)
+      return assertNever(category)
   }
 }
 
 /** Returns an empty string for zero, since any remaining files were not written by the app. */
-function counted(count: number, one: string, many: string): string {
-  return count === 0 ? '' : `${count} ${count === 1 ? one : many}`
+function formatCount(count: number, singular: string, plural: string): string {
+  return count === 0 ? '' : `${count} ${count === 1 ? singular : plural}`
 }

@@ -1,9 +1,9 @@
 import { expect, it, test } from 'vitest'
 import { defaultSettings } from '#shared/ipc/index.ts'
-import { exportedText, natures, parseImport } from './transferText.ts'
+import { exportSettings, parseImport, settingCategories } from './transferText.ts'
 
 test('exports preferences but not local state', () => {
-  const text = exportedText({ ...defaultSettings, theme: 'dark', consents: ['a'], lastOpened: { a: 1 } })
+  const text = exportSettings({ ...defaultSettings, theme: 'dark', consents: ['a'], lastOpened: { a: 1 } })
   expect(parseImport(text)).toMatchObject({ theme: 'dark', editor: defaultSettings.editor })
   expect(text).not.toMatch(/consents|lastOpened|tabs/)
 })
@@ -15,22 +15,22 @@ it.each([
   ['{"consents": ["x"]}', /consents/],
 ])('rejects %j with a reason', (text, reason) => expect(parseImport(text)).toMatch(reason))
 
-const given = { consents: ['shop'], prometheus: { shop: 'monitoring/http:prometheus:9090' } }
+const consentSettings = { consents: ['shop'], prometheus: { shop: 'monitoring/http:prometheus:9090' } }
 
 test('covers every consent setting', () => {
-  const agreements = Object.entries(natures).filter(([, nature]) => nature === 'agreement')
-  expect(agreements.map(([key]) => key)).toEqual(Object.keys(given))
+  const consentEntries = Object.entries(settingCategories).filter(([, category]) => category === 'agreement')
+  expect(consentEntries.map(([key]) => key)).toEqual(Object.keys(consentSettings))
 })
 
-it.each(Object.entries(given))('does not export or import the consent setting %s', (key, value) => {
-  expect(exportedText({ ...defaultSettings, ...given })).not.toMatch(`"${key}"`)
+it.each(Object.entries(consentSettings))('does not export or import the consent setting %s', (key, value) => {
+  expect(exportSettings({ ...defaultSettings, ...consentSettings })).not.toMatch(`"${key}"`)
   expect(parseImport(JSON.stringify({ [key]: value }))).toMatch(key)
 })
 
 it.each(['dock', 'forwards', 'snapshots', 'rail', 'usedNamespaces'] as const)(
   'does not export or import the local setting %s',
   key => {
-    expect(exportedText(defaultSettings)).not.toMatch(`"${key}"`)
+    expect(exportSettings(defaultSettings)).not.toMatch(`"${key}"`)
     expect(parseImport(JSON.stringify({ [key]: defaultSettings[key] }))).toMatch(key)
   },
 )

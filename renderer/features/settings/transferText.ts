@@ -2,10 +2,10 @@ import { errorMessage } from '#shared/errors/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 
 /** Only preferences are exported. Consents and machine- or session-specific state are not. */
-type Nature = 'preference' | 'agreement' | 'local'
+type SettingCategory = 'preference' | 'agreement' | 'local'
 
 /** Exhaustive, so that every new setting must be classified. */
-export const natures: Readonly<Record<keyof Settings, Nature>> = {
+export const settingCategories: Readonly<Record<keyof Settings, SettingCategory>> = {
   theme: 'preference',
   density: 'preference',
   kubeconfigPaths: 'preference',
@@ -36,9 +36,9 @@ export const natures: Readonly<Record<keyof Settings, Nature>> = {
 }
 
 /** Returns the preferences as JSON. Consent must be given again on each machine. */
-export function exportedText(settings: Settings): string {
-  const taken = Object.entries(settings).filter(([key]) => !stays(key))
-  return `${JSON.stringify(Object.fromEntries(taken), null, 2)}\n`
+export function exportSettings(settings: Settings): string {
+  const entries = Object.entries(settings).filter(([key]) => !isExcluded(key))
+  return `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`
 }
 
 /** Returns the parsed settings or an error message. The main process validates the values. */
@@ -51,11 +51,11 @@ export function parseImport(text: string): Partial<Settings> | string {
   }
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     return 'The settings must be a JSON object.'
-  const refused = Object.keys(value).filter(stays)
-  if (refused.length > 0) return `These settings cannot be imported: ${refused.join(', ')}.`
+  const rejectedKeys = Object.keys(value).filter(isExcluded)
+  if (rejectedKeys.length > 0) return `These settings cannot be imported: ${rejectedKeys.join(', ')}.`
   return value
 }
 
-function stays(key: string): boolean {
-  return Object.hasOwn(natures, key) && natures[key as keyof Settings] !== 'preference'
+function isExcluded(key: string): boolean {
+  return Object.hasOwn(settingCategories, key) && settingCategories[key as keyof Settings] !== 'preference'
 }

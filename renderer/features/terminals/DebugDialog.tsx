@@ -1,10 +1,10 @@
 import { useState } from 'react'
-import { streamRefusal } from '#renderer/components/panels/streamAccess.ts'
+import { getStreamDisabledReason } from '#renderer/components/panels/streamAccess.ts'
 import { announceError, Banner, Button, ConfirmDialog } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import {
   changeSettings,
-  containersOf,
+  getPodContainers,
   useContextEntry,
   useSettings,
   useStream,
@@ -12,10 +12,10 @@ import {
 import { errorBody } from '#shared/errors/index.ts'
 import { type DebugPlan, type DebugTarget, defaultSettings } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, visibleText } from '#shared/kube/index.ts'
-import { DebugFields, type DebugWish } from './DebugFields.tsx'
+import { DebugFields, type DebugOptions } from './DebugFields.tsx'
 import { DebugPlanView } from './DebugPlanView.tsx'
-import { LeftPods } from './LeftPods.tsx'
-import { openPlanned } from './opening.ts'
+import { LeftoverPods } from './LeftPods.tsx'
+import { openDebugTerminal } from './opening.ts'
 import styles from './Terminal.module.css'
 
 export interface DebugDialogProps {
@@ -28,44 +28,50 @@ export interface DebugDialogProps {
 /** Configures, previews and creates a debug container in a Pod or a debug Pod on a node. */
 export function DebugDialog({ context, objectRef, onClose }: DebugDialogProps) {
   const entry = useContextEntry(context)
-  const refusal = streamRefusal(entry)
+  const blockedReason = getStreamDisabledReason(entry)
   const isNode = objectRef.resource.resource === 'nodes'
-  const kept = useSettings()?.debug ?? defaultSettings.debug
-  const pod = useStream('objects.watch', isNode || refusal !== null ? null : { context, ref: objectRef })
+  const savedOptions = useSettings()?.debug ?? defaultSettings.debug
+  const pod = useStream(
+    'objects.watch',
+    isNode || blockedReason !== null ? null : { context, ref: objectRef },
+  )
   const object = pod.value?.object ?? null
-  const containers = object === null ? [] : containersOf(object).filter(({ kind }) => kind === 'container')
-  const [changed, setChanged] = useState<Partial<DebugWish>>({})
-  const wish: DebugWish = {
-    ...kept,
+  const containers =
+    object === null ? [] : getPodContainers(object).filter(({ kind }) => kind === 'container')
+  const [overrides, setOverrides] = useState<Partial<DebugOptions>>({})
+  const options: DebugOptions = {
+    ...savedOptions,
     target: containers[0]?.name ?? '',
     namespace: 'default',
     command: '',
-    ...changed,
+    ...overrides,
   }
   const [plan, setPlan] = useState<DebugPlan | null>(null)
-  const [problem, setProblem] = useState<string | null>(null)
+  const [errorText, setErrorText] = useState<string | null>(null)
   const [isBusy, setIsBusy] = useState(false)
-  const run = async (work: () => Promise<void>) => {
+  const run = async (task: () => Promise<void>) => {
     if (isBusy) return
     setIsBusy(true)
-    setProblem(null)
+    setErrorText(null)
     try {
-      await work()
+      await task()
     } catch (error) {
       const { message, causes = [] } = errorBody(error)
-      setProblem([message, ...causes].join(' '))
+      setErrorText([message, ...causes].join(' '))
     }
     setIsBusy(false)
   }
-  const makePlan = () =>
+  const preview = () =>
     run(async () => {
-      const { image, profile } = wish
+      const { image, profile } = options
       changeSettings({ debug: { image, profile } }).catch(announceError)
-      setPlan(await engine.call('terminals.planDebug', { context, target: targetOf(objectRef, wish) }))
+      setPlan(
+        await engine.call('terminals.planDebug', { context, target: toDebugTarget(objectRef, options) }),
+      )
     })
-  const carryOut = (made: DebugPlan) =>
+  const applyPlan = (debugPlan: DebugPlan) =>
     run(async () => {
-      await openPlanned(made)
+      await openDebugTerminal(debugPlan)
       onClose()
     })
   const name = entry?.label ?? context
@@ -83,31 +89,35 @@ export function DebugDialog({ context, objectRef, onClose }: DebugDialogProps) {
             </Button>
           )}
           {plan === null ? (
-            <Button look="primary" isDisabled={refusal !== null || wish.image === ''} onPress={makePlan}>
+            <Button
+              variant="primary"
+              isDisabled={blockedReason !== null || options.image === ''}
+              onPress={preview}
+            >
               Preview
             </Button>
           ) : (
-            <Button look="primary" isDisabled={!canWrite} onPress={() => carryOut(plan)}>
+            <Button variant="primary" isDisabled={!canWrite} onPress={() => applyPlan(plan)}>
               {`Create in ${visibleText(name)}`}
             </Button>
           )}
         </>
       }
     >
-      <div className={styles.body} data-context-colour={entry?.colour ?? 0}>
-        {refusal !== null && <Banner meaning="warning">{refusal}</Banner>}
-        {problem !== null && (
+      <div className={styles.body} data-context-colour={entry?.color ?? 0}>
+        {blockedReason !== null && <Banner meaning="warning">{blockedReason}</Banner>}
+        {errorText !== null && (
           <div role="alert">
-            <Banner meaning="bad">{problem}</Banner>
+            <Banner meaning="bad">{errorText}</Banner>
           </div>
         )}
-        {isNode && plan === null && <LeftPods context={context} node={objectRef.name} />}
-        {refusal === null && plan === null && (
+        {isNode && plan === null && <LeftoverPods context={context} node={objectRef.name} />}
+        {blockedReason === null && plan === null && (
           <DebugFields
-            wish={wish}
+            options={options}
             containers={isNode ? null : containers}
-            onChange={part => setChanged({ ...changed, ...part })}
-            onSubmit={makePlan}
+            onChange={patch => setOverrides({ ...overrides, ...patch })}
+            onSubmit={preview}
           />
         )}
         {plan !== null && <DebugPlanView plan={plan} />}
@@ -116,10 +126,10 @@ export function DebugDialog({ context, objectRef, onClose }: DebugDialogProps) {
   )
 }
 
-function targetOf({ resource, namespace, name }: ObjectRef, wish: DebugWish): DebugTarget {
-  const { image, profile } = wish
-  const command = wish.command.split(/\s+/).filter(word => word !== '')
+function toDebugTarget({ resource, namespace, name }: ObjectRef, options: DebugOptions): DebugTarget {
+  const { image, profile } = options
+  const command = options.command.split(/\s+/).filter(word => word !== '')
   return resource.resource === 'nodes'
-    ? { kind: 'node', node: name, namespace: wish.namespace, image, profile, command }
-    : { kind: 'container', namespace, pod: name, target: wish.target, image, profile, command }
+    ? { kind: 'node', node: name, namespace: options.namespace, image, profile, command }
+    : { kind: 'container', namespace, pod: name, target: options.target, image, profile, command }
 }

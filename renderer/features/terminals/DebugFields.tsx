@@ -4,7 +4,7 @@ import type { DebugTarget } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from './Terminal.module.css'
 
-export interface DebugWish {
+export interface DebugOptions {
   readonly image: string
   readonly profile: DebugTarget['profile']
   /** The container whose process namespace to share. Empty for none. */
@@ -16,14 +16,14 @@ export interface DebugWish {
 }
 
 export interface DebugFieldsProps {
-  readonly wish: DebugWish
+  readonly options: DebugOptions
   /** Null for a node. */
   readonly containers: readonly PodContainer[] | null
-  readonly onChange: (part: Partial<DebugWish>) => void
+  readonly onChange: (patch: Partial<DebugOptions>) => void
   readonly onSubmit: () => void
 }
 
-const profiles: Readonly<Record<DebugTarget['profile'], string>> = {
+const profileDescriptions: Readonly<Record<DebugTarget['profile'], string>> = {
   general:
     'Can trace processes (SYS_PTRACE). When debugging a node, can also access host processes and files.',
   baseline: 'Complies with the baseline Pod Security Standard.',
@@ -32,12 +32,12 @@ const profiles: Readonly<Record<DebugTarget['profile'], string>> = {
   sysadmin: 'Privileged, with full access to the node.',
 }
 
-export function DebugFields({ wish, containers, onChange, onSubmit }: DebugFieldsProps) {
+export function DebugFields({ options, containers, onChange, onSubmit }: DebugFieldsProps) {
   return (
     <div className={styles.fields}>
       <TextField
         label="Image"
-        value={wish.image}
+        value={options.image}
         isMono
         autoFocus
         description="An image with your debugging tools. Gatehouse remembers your choice."
@@ -47,16 +47,16 @@ export function DebugFields({ wish, containers, onChange, onSubmit }: DebugField
       <div>
         <Select
           label="Profile"
-          options={Object.entries(profiles).map(([id, detail]) => ({ id, label: id, detail }))}
-          value={wish.profile}
-          onChange={id => onChange({ profile: id as DebugWish['profile'] })}
+          options={Object.entries(profileDescriptions).map(([id, detail]) => ({ id, label: id, detail }))}
+          value={options.profile}
+          onChange={id => onChange({ profile: id as DebugOptions['profile'] })}
         />
-        <p className={styles.quiet}>{profiles[wish.profile]}</p>
+        <p className={styles.hint}>{profileDescriptions[options.profile]}</p>
       </div>
       {containers === null ? (
         <TextField
           label="Pod namespace"
-          value={wish.namespace}
+          value={options.namespace}
           isMono
           onChange={namespace => onChange({ namespace })}
           onSubmit={onSubmit}
@@ -71,16 +71,16 @@ export function DebugFields({ wish, containers, onChange, onSubmit }: DebugField
                 label: visibleText(name),
                 detail: visibleText(image),
               })),
-              { id: none, label: 'none' },
+              { id: noTargetId, label: 'none' },
             ]}
-            value={wish.target === '' ? none : wish.target}
-            onChange={id => onChange({ target: id === none ? '' : id })}
+            value={options.target === '' ? noTargetId : options.target}
+            onChange={id => onChange({ target: id === noTargetId ? '' : id })}
           />
         </div>
       )}
       <TextField
         label="Command"
-        value={wish.command}
+        value={options.command}
         isMono
         placeholder="default command of the image"
         onChange={command => onChange({ command })}
@@ -91,4 +91,4 @@ export function DebugFields({ wish, containers, onChange, onSubmit }: DebugField
 }
 
 /** A sentinel that is not a valid container name. */
-const none = '/none'
+const noTargetId = '/none'

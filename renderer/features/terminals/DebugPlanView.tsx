@@ -22,10 +22,10 @@ export function DebugPlanView({ plan }: { readonly plan: DebugPlan }) {
         </Banner>
       ))}
       <Section title="Request">
-        <p className={styles.quiet}>
+        <p className={styles.hint}>
           <code>{`${plan.method} ${plan.path}`}</code>
         </p>
-        <div className={styles.written}>
+        <div className={styles.requestBody}>
           <CodeBlock label="Request body">{printYaml(plan.object)}</CodeBlock>
         </div>
       </Section>
@@ -36,7 +36,7 @@ export function DebugPlanView({ plan }: { readonly plan: DebugPlan }) {
               rows={rows}
               beforeLabel="request"
               afterLabel="dry run result"
-              sameDetail="The API server would store the submitted object unchanged."
+              emptyDetail="The API server would store the submitted object unchanged."
             />
           </div>
         </Section>

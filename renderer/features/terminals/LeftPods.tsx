@@ -1,29 +1,29 @@
 import { useState } from 'react'
 import { announce, announceError, Banner, Button } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { useLeftPods } from '#renderer/platform/live/index.ts'
-import type { LeftPod } from '#shared/ipc/index.ts'
+import { useLeftoverPods } from '#renderer/platform/live/index.ts'
+import type { LeftoverPod } from '#shared/ipc/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 
-export interface LeftPodsProps {
+export interface LeftoverPodsProps {
   readonly context: ContextId
   readonly node: string
 }
 
 /** Lists debug Pods left on a node by earlier terminals, each with a Delete button. */
-export function LeftPods({ context, node }: LeftPodsProps) {
-  const left = useLeftPods().filter(one => one.context === context && one.node === node)
-  return left.map(one => <Left key={one.id} left={one} />)
+export function LeftoverPods({ context, node }: LeftoverPodsProps) {
+  const pods = useLeftoverPods().filter(pod => pod.context === context && pod.node === node)
+  return pods.map(pod => <LeftoverPodBanner key={pod.id} leftover={pod} />)
 }
 
-function Left({ left }: { readonly left: LeftPod }) {
+function LeftoverPodBanner({ leftover }: { readonly leftover: LeftoverPod }) {
   const [isRemoving, setIsRemoving] = useState(false)
-  const place = visibleText(`${left.namespace}/${left.pod}`)
+  const podName = visibleText(`${leftover.namespace}/${leftover.pod}`)
   const remove = async () => {
     setIsRemoving(true)
     try {
-      await engine.call('terminals.removeLeft', { id: left.id })
-      announce(`Deleted Pod ${place}`)
+      await engine.call('terminals.removeLeft', { id: leftover.id })
+      announce(`Deleted Pod ${podName}`)
     } catch (error) {
       announceError(error)
       setIsRemoving(false)
@@ -33,14 +33,14 @@ function Left({ left }: { readonly left: LeftPod }) {
     <Banner
       meaning="warning"
       actions={
-        <Button isDisabled={isRemoving} label={`Delete Pod ${place}`} onPress={() => void remove()}>
+        <Button isDisabled={isRemoving} label={`Delete Pod ${podName}`} onPress={() => void remove()}>
           Delete Pod
         </Button>
       }
     >
-      {left.isCertain
-        ? `The debug Pod ${place} from an earlier terminal session was not deleted.`
-        : `The request to create the debug Pod ${place} got no response. The Pod may have been created. Delete it if you do not need it.`}
+      {leftover.isCertain
+        ? `The debug Pod ${podName} from an earlier terminal session was not deleted.`
+        : `The request to create the debug Pod ${podName} got no response. The Pod may have been created. Delete it if you do not need it.`}
     </Banner>
   )
 }

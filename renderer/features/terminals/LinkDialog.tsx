@@ -2,18 +2,18 @@ import { Button, CodeBlock, ConfirmDialog, copyText } from '#renderer/components
 import styles from './Terminal.module.css'
 
 export interface LinkDialogProps {
-  readonly address: string
+  readonly url: string
   readonly onClose: () => void
 }
 
 /** Confirms a terminal link in a browser. The desktop app uses a native dialog instead. */
-export function LinkDialog({ address, onClose }: LinkDialogProps) {
+export function LinkDialog({ url, onClose }: LinkDialogProps) {
   const copy = () => {
-    void copyText(address, 'the address')
+    void copyText(url, 'the address')
     onClose()
   }
   const open = () => {
-    window.open(address, '_blank', 'noopener,noreferrer')
+    window.open(url, '_blank', 'noopener,noreferrer')
     onClose()
   }
   return (
@@ -29,7 +29,7 @@ export function LinkDialog({ address, onClose }: LinkDialogProps) {
           This link comes from a process in the cluster. The URL may differ from the link text in the
           terminal. Check the URL before you open it.
         </p>
-        <CodeBlock label="URL">{address}</CodeBlock>
+        <CodeBlock label="URL">{url}</CodeBlock>
       </div>
     </ConfirmDialog>
   )

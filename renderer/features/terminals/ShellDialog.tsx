@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import { streamRefusal } from '#renderer/components/panels/streamAccess.ts'
+import { getStreamDisabledReason } from '#renderer/components/panels/streamAccess.ts'
 import {
   announce,
   announceError,
@@ -7,10 +7,10 @@ import {
   ConfirmDialog,
   Dialog,
   Select,
-  useLater,
+  useDelay,
 } from '#renderer/components/ui/index.ts'
 import {
-  containersOf,
+  getPodContainers,
   type PodContainer,
   useCall,
   useContextEntry,
@@ -30,38 +30,50 @@ export interface ShellDialogProps {
   readonly onClose: () => void
 }
 
-const verbs = { shell: 'Open a shell', attach: 'Attach to process' } as const
+const actionLabels = { shell: 'Open a shell', attach: 'Attach to process' } as const
 
 /** Prompts for a Pod and container, or opens the terminal immediately if there is only one option. */
 export function ShellDialog(props: ShellDialogProps) {
   const { kind, context, objectRef, onClose } = props
   const entry = useContextEntry(context)
-  const refusal = streamRefusal(entry)
+  const blockedReason = getStreamDisabledReason(entry)
   const isPod = objectRef.resource.group === '' && objectRef.resource.resource === 'pods'
-  const choices = useCall('forwards.choices', isPod || refusal !== null ? null : { context, ref: objectRef })
+  const choices = useCall(
+    'forwards.choices',
+    isPod || blockedReason !== null ? null : { context, ref: objectRef },
+  )
   const pods = isPod ? [{ name: objectRef.name, isReady: true }] : (choices.value?.pods ?? [])
-  const [chosen, choose] = useState('')
-  const pod = pods.find(({ name }) => name === chosen) ?? pods[0]
-  const problem =
-    refusal ??
+  const [selectedName, setSelectedName] = useState('')
+  const pod = pods.find(({ name }) => name === selectedName) ?? pods[0]
+  const errorText =
+    blockedReason ??
     choices.error?.message ??
     (choices.value !== null && pods.length === 0 ? `${objectRef.name} has no Pods.` : null)
-  const title = `${verbs[kind]} in ${objectRef.name}`
-  if (problem !== null) return <Refused title={title} problem={problem} onClose={onClose} />
-  if (pod === undefined) return <Reading title={title} onClose={onClose} />
-  return <InPod {...props} title={title} pod={pod.name} pods={pods} isChosen={chosen !== ''} onPod={choose} />
+  const title = `${actionLabels[kind]} in ${objectRef.name}`
+  if (errorText !== null) return <ErrorDialog title={title} message={errorText} onClose={onClose} />
+  if (pod === undefined) return <LoadingDialog title={title} onClose={onClose} />
+  return (
+    <ContainerPicker
+      {...props}
+      title={title}
+      pod={pod.name}
+      pods={pods}
+      hasUserSelection={selectedName !== ''}
+      onPodChange={setSelectedName}
+    />
+  )
 }
 
-interface InPodProps extends ShellDialogProps {
+interface ContainerPickerProps extends ShellDialogProps {
   readonly title: string
   readonly pod: string
   readonly pods: readonly { readonly name: string; readonly isReady: boolean }[]
   /** The user has selected a Pod, so the terminal must not open automatically. */
-  readonly isChosen: boolean
-  readonly onPod: (name: string) => void
+  readonly hasUserSelection: boolean
+  readonly onPodChange: (name: string) => void
 }
 
-function InPod({
+function ContainerPicker({
   kind,
   context,
   objectRef,
@@ -69,53 +81,58 @@ function InPod({
   title,
   pod,
   pods,
-  isChosen,
-  onPod,
+  hasUserSelection,
+  onPodChange,
   onClose,
-}: InPodProps) {
+}: ContainerPickerProps) {
   const { namespace } = objectRef
   const ref = { resource: { group: '', version: 'v1', resource: 'pods' }, namespace, name: pod }
   const entry = useContextEntry(context)
   const { value, error } = useStream('objects.watch', { context, ref })
-  const [chosen, choose] = useState(container)
+  const [selectedName, setSelectedName] = useState(container)
   const isDone = useRef(false)
   const object = value?.object ?? null
-  const containers = object === null ? null : containersOf(object).filter(one => isUsable(one, kind))
-  const one = containers?.find(({ name }) => name === chosen) ?? containers?.[0]
-  const open = (to: PodContainer) => {
+  const containers =
+    object === null ? null : getPodContainers(object).filter(option => isUsable(option, kind))
+  const option = containers?.find(({ name }) => name === selectedName) ?? containers?.[0]
+  const open = (podContainer: PodContainer) => {
     if (isDone.current) return
     isDone.current = true
     onClose()
-    const target = { namespace, pod, container: to.name }
+    const target = { namespace, pod, container: podContainer.name }
     openTerminal(
       context,
       kind === 'shell' ? { kind, ...target, command: [] } : { kind, ...target },
-      kind === 'shell' || to.isTty,
+      kind === 'shell' || podContainer.isTty,
     ).then(
-      () => announce(`${kind === 'shell' ? 'Opened a shell in' : 'Attached to'} ${pod}, ${to.name}`),
+      () =>
+        announce(`${kind === 'shell' ? 'Opened a shell in' : 'Attached to'} ${pod}, ${podContainer.name}`),
       announceError,
     )
   }
-  const isClear =
-    !isChosen && pods.length === 1 && one !== undefined && (container !== '' || containers?.length === 1)
+  const isUnambiguous =
+    !hasUserSelection &&
+    pods.length === 1 &&
+    option !== undefined &&
+    (container !== '' || containers?.length === 1)
   // biome-ignore lint/correctness/useExhaustiveDependencies: open once, as soon as the target is unambiguous
   useEffect(() => {
-    if (isClear) open(one)
-  }, [isClear])
-  if (isClear) return null
+    if (isUnambiguous) open(option)
+  }, [isUnambiguous])
+  if (isUnambiguous) return null
   const failure = error ?? (value?.status.phase === 'failed' ? value.status.error : null)
-  if (failure !== null) return <Refused title={title} problem={failure.message} onClose={onClose} />
-  if (containers === null) return <Reading title={title} onClose={onClose} />
-  if (one === undefined)
-    return <Refused title={title} problem={`No container in ${pod} is running.`} onClose={onClose} />
+  if (failure !== null) return <ErrorDialog title={title} message={failure.message} onClose={onClose} />
+  if (containers === null) return <LoadingDialog title={title} onClose={onClose} />
+  if (option === undefined)
+    return <ErrorDialog title={title} message={`No container in ${pod} is running.`} onClose={onClose} />
   return (
     <ConfirmDialog
       title={title}
       onClose={onClose}
-      primary={{ text: verbs[kind], autoFocus: true, onPress: () => open(one) }}
+      primary={{ text: actionLabels[kind], autoFocus: true, onPress: () => open(option) }}
     >
       <div className={styles.body}>
-        <p className={styles.where} data-context-colour={entry?.colour ?? 0}>
+        <p className={styles.location} data-context-colour={entry?.color ?? 0}>
           {visibleText(`In ${entry?.label ?? context}, namespace ${namespace}.`)}
         </p>
         {pods.length > 1 && (
@@ -127,7 +144,7 @@ function InPod({
               ...(isReady ? {} : { detail: 'not ready' }),
             }))}
             value={pod}
-            onChange={onPod}
+            onChange={onPodChange}
           />
         )}
         <Select
@@ -137,12 +154,12 @@ function InPod({
             label: visibleText(name),
             detail: `${visibleText(image)}${isRunning ? '' : ', not running'}`,
           }))}
-          value={one.name}
-          onChange={choose}
+          value={option.name}
+          onChange={setSelectedName}
         />
-        {!one.isRunning && <Chip meaning="warning">not running</Chip>}
-        {kind === 'attach' && !one.hasInput && (
-          <p className={styles.quiet}>
+        {!option.isRunning && <Chip meaning="warning">not running</Chip>}
+        {kind === 'attach' && !option.hasInput && (
+          <p className={styles.hint}>
             This container does not have stdin: true, so you can only view its output.
           </p>
         )}
@@ -152,17 +169,17 @@ function InPod({
 }
 
 /** Init containers have usually exited, so they are offered only while running. */
-function isUsable({ kind, isRunning }: PodContainer, how: 'shell' | 'attach'): boolean {
-  return isRunning || (kind === 'container' && how === 'shell')
+function isUsable({ kind, isRunning }: PodContainer, mode: 'shell' | 'attach'): boolean {
+  return isRunning || (kind === 'container' && mode === 'shell')
 }
 
-function Refused({
+function ErrorDialog({
   title,
-  problem,
+  message,
   onClose,
 }: {
   readonly title: string
-  readonly problem: string
+  readonly message: string
   readonly onClose: () => void
 }) {
   return (
@@ -171,14 +188,14 @@ function Refused({
       onClose={onClose}
       primary={{ text: 'Close', autoFocus: true, onPress: onClose }}
     >
-      <p>{visibleText(problem)}</p>
+      <p>{visibleText(message)}</p>
     </Dialog>
   )
 }
 
-function Reading({ title, onClose }: { readonly title: string; readonly onClose: () => void }) {
-  const isLate = useLater(200)
-  if (!isLate) return null
+function LoadingDialog({ title, onClose }: { readonly title: string; readonly onClose: () => void }) {
+  const showLoading = useDelay(200)
+  if (!showLoading) return null
   return (
     <ConfirmDialog title={visibleText(title)} onClose={onClose}>
       <p>Loading Pod…</p>

@@ -2,8 +2,8 @@ import { useEffect, useRef } from 'react'
 import { announceError, Button } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { Terminal } from '#shared/ipc/index.ts'
-import { bytesText } from '#shared/text/index.ts'
-import { EndBar } from './EndBar.tsx'
+import { formatBytes } from '#shared/text/index.ts'
+import { ExitBar } from './EndBar.tsx'
 import { LinkDialog } from './LinkDialog.tsx'
 import { PasteDialog } from './PasteDialog.tsx'
 import { SearchBar } from './SearchBar.tsx'
@@ -19,80 +19,80 @@ export interface TerminalPanelProps {
 }
 
 /** Pastes larger than this show their progress. */
-const shownProgress = 64 * 1024
+const progressThresholdBytes = 64 * 1024
 
 /** A terminal's screen, title bar and exit status. */
 export function TerminalPanel({ terminal, isActive, onClose }: TerminalPanelProps) {
-  const place = useRef<HTMLDivElement>(null)
-  const handle = useTerminalScreen(place, terminal, isActive)
-  const { state, change } = handle
-  const panel = useRef<HTMLDivElement>(null)
-  const isOver = terminal.phase !== 'open' && terminal.phase !== 'connecting'
+  const screenRef = useRef<HTMLDivElement>(null)
+  const handle = useTerminalScreen(screenRef, terminal, isActive)
+  const { state, update } = handle
+  const panelRef = useRef<HTMLDivElement>(null)
+  const hasEnded = terminal.phase !== 'open' && terminal.phase !== 'connecting'
   const reopen = () => {
     handle.focus()
     engine.call('terminals.reopen', { id: terminal.id, ...state.size }).catch(announceError)
   }
-  const back = (part: Parameters<ScreenHandle['change']>[0]) => {
-    change(part)
+  const updateAndFocus = (patch: Parameters<ScreenHandle['update']>[0]) => {
+    update(patch)
     handle.focus()
   }
-  useFocusAtEnd(panel, isOver)
+  useFocusReconnect(panelRef, hasEnded)
   return (
-    <div className={styles.panel} ref={panel}>
+    <div className={styles.panel} ref={panelRef}>
       <TerminalTitle
         terminal={terminal}
         size={state.size}
         hasOutput={state.hasOutput}
-        onFind={() => change({ isFinding: true })}
+        onFind={() => update({ isSearchOpen: true })}
         onReopen={reopen}
         onClose={onClose}
       />
-      {state.isFinding && (
+      {state.isSearchOpen && (
         <SearchBar
-          found={state.found}
-          find={handle.find}
+          matches={state.matches}
+          onFind={handle.find}
           onClose={() => {
             handle.find('', false, false)
-            back({ isFinding: false })
+            updateAndFocus({ isSearchOpen: false })
           }}
         />
       )}
-      <div className={styles.screen} ref={place} data-terminal="" />
-      {state.progress.total > shownProgress && <Progress handle={handle} />}
-      <EndBar terminal={terminal} onReopen={reopen} onClose={onClose} />
+      <div className={styles.screen} ref={screenRef} data-terminal="" />
+      {state.progress.total > progressThresholdBytes && <Progress handle={handle} />}
+      <ExitBar terminal={terminal} onReopen={reopen} onClose={onClose} />
       {state.paste !== null && (
         <PasteDialog
-          question={state.paste}
+          warning={state.paste}
           terminal={terminal}
           onPaste={isOneLine => {
             if (state.paste !== null) handle.paste(state.paste.text, { isOneLine })
-            back({ paste: null })
+            updateAndFocus({ paste: null })
           }}
-          onClose={() => back({ paste: null })}
+          onClose={() => updateAndFocus({ paste: null })}
         />
       )}
-      {state.link !== null && <LinkDialog address={state.link} onClose={() => back({ link: null })} />}
+      {state.link !== null && <LinkDialog url={state.link} onClose={() => updateAndFocus({ link: null })} />}
     </div>
   )
 }
 
 /** Focuses Reconnect when a focused terminal ends, so that Enter reconnects. */
-function useFocusAtEnd(panel: React.RefObject<HTMLElement | null>, isOver: boolean): void {
-  const wasOver = useRef(isOver)
+function useFocusReconnect(panelRef: React.RefObject<HTMLElement | null>, hasEnded: boolean): void {
+  const hadEnded = useRef(hasEnded)
   useEffect(() => {
-    const justEnded = isOver && !wasOver.current
-    wasOver.current = isOver
-    if (justEnded && panel.current?.querySelector('[data-terminal]')?.contains(document.activeElement))
-      panel.current.querySelector<HTMLElement>('[data-reopen] button')?.focus()
-  }, [panel, isOver])
+    const justEnded = hasEnded && !hadEnded.current
+    hadEnded.current = hasEnded
+    if (justEnded && panelRef.current?.querySelector('[data-terminal]')?.contains(document.activeElement))
+      panelRef.current.querySelector<HTMLElement>('[data-reopen] button')?.focus()
+  }, [panelRef, hasEnded])
 }
 
 function Progress({ handle }: { readonly handle: ScreenHandle }) {
   const { sent, total } = handle.state.progress
   return (
     <div className={styles.progress} role="status">
-      <span>{`Pasted ${bytesText(sent)} of ${bytesText(total)}`}</span>
-      <Button look="quiet" onPress={handle.stopPaste}>
+      <span>{`Pasted ${formatBytes(sent)} of ${formatBytes(total)}`}</span>
+      <Button variant="quiet" onPress={handle.stopPaste}>
         Stop
       </Button>
     </div>

@@ -14,7 +14,12 @@ export interface TerminalTitleProps {
   readonly onClose: () => void
 }
 
-const kinds = { shell: 'Shell', attach: 'Attached', debug: 'Debug container', node: 'Debug shell' } as const
+const kindLabels = {
+  shell: 'Shell',
+  attach: 'Attached',
+  debug: 'Debug container',
+  node: 'Debug shell',
+} as const
 
 /** Shows a terminal's context, container and command. */
 export function TerminalTitle({ terminal, size, hasOutput, onFind, onReopen, onClose }: TerminalTitleProps) {
@@ -22,17 +27,17 @@ export function TerminalTitle({ terminal, size, hasOutput, onFind, onReopen, onC
   const { kind, namespace, pod, container, node, command, isTty, phase } = terminal
   const endInput = () => engine.call('terminals.endInput', { id: terminal.id }).catch(announceError)
   return (
-    <header className={styles.title} data-context-colour={entry?.colour ?? 0}>
+    <header className={styles.title} data-context-colour={entry?.color ?? 0}>
       <span className={styles.context} title={entry?.name}>
         {visibleText(entry?.label ?? terminal.context)}
-        {entry?.isProtected === true && (
+        {entry?.isReadOnly === true && (
           <span className={styles.lock}>
             <Icon name="lock" /> read-only
           </span>
         )}
       </span>
-      <span className={styles.kind}>{kinds[kind]}</span>
-      <strong className={styles.place}>{visibleText(kind === 'node' ? node : `${namespace}/${pod}`)}</strong>
+      <span className={styles.kind}>{kindLabels[kind]}</span>
+      <strong className={styles.target}>{visibleText(kind === 'node' ? node : `${namespace}/${pod}`)}</strong>
       {kind !== 'node' && <span className={styles.container}>{visibleText(container)}</span>}
       {command.length > 0 && (
         <code className={styles.command} title={visibleText(command.join(' '))}>
@@ -44,24 +49,24 @@ export function TerminalTitle({ terminal, size, hasOutput, onFind, onReopen, onC
         <span role="status">If you don't see a prompt, press Enter.</span>
       )}
       <span className="spacer" />
-      <span className={styles.leave}>
+      <span className={styles.leaveHint}>
         <KeyHint keys="Mod Shift ↑" /> to leave terminal
       </span>
       {isTty && <span className={styles.size}>{`${size.columns} × ${size.rows}`}</span>}
-      <Button look="quiet" label="Find in terminal" onPress={onFind}>
+      <Button variant="quiet" label="Find in terminal" onPress={onFind}>
         <Icon name="search" />
       </Button>
       {!isTty && phase === 'open' && (
-        <Button look="quiet" onPress={() => void endInput()}>
+        <Button variant="quiet" onPress={() => void endInput()}>
           Close stdin
         </Button>
       )}
       {terminal.canReopen && phase !== 'open' && phase !== 'connecting' && (
-        <Button look="quiet" onPress={onReopen}>
+        <Button variant="quiet" onPress={onReopen}>
           Reconnect
         </Button>
       )}
-      <Button look="quiet" label="Close terminal" onPress={onClose}>
+      <Button variant="quiet" label="Close terminal" onPress={onClose}>
         <Icon name="close" />
       </Button>
     </header>

@@ -1,10 +1,10 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { TerminalControl } from './control.ts'
 
-function screen(name: string, isHeld: boolean, sizesSent: string[]): TerminalControl {
-  const control: TerminalControl = new TerminalControl('terminal-1', isHeld, () => {
+function createControl(name: string, isOwner: boolean, sizesSent: string[]): TerminalControl {
+  const control: TerminalControl = new TerminalControl('terminal-1', isOwner, () => {
     sizesSent.push(name)
-    control.resized()
+    control.notifyResized()
   })
   onTestFinished(() => control.close())
   return control
@@ -12,13 +12,13 @@ function screen(name: string, isHeld: boolean, sizesSent: string[]): TerminalCon
 
 it('transfers ownership to the window in which the user typed last', async () => {
   const sizesSent: string[] = []
-  const first = screen('first', true, sizesSent)
-  const second = screen('second', false, sizesSent)
-  second.resized()
-  second.take()
-  await expect.poll(() => [first.isHeld, second.isHeld]).toEqual([false, true])
-  first.take()
-  first.take()
-  await expect.poll(() => [first.isHeld, second.isHeld]).toEqual([true, false])
+  const first = createControl('first', true, sizesSent)
+  const second = createControl('second', false, sizesSent)
+  second.notifyResized()
+  second.acquire()
+  await expect.poll(() => [first.isOwner, second.isOwner]).toEqual([false, true])
+  first.acquire()
+  first.acquire()
+  await expect.poll(() => [first.isOwner, second.isOwner]).toEqual([true, false])
   expect(sizesSent).toEqual(['first'])
 })

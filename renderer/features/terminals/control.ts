@@ -5,34 +5,34 @@
 export class TerminalControl {
   readonly #channel: BroadcastChannel
   readonly #sendSize: () => void
-  #isHeld: boolean
+  #isOwner: boolean
   #isSizeStale = false
 
   /** @param isOwner False for a terminal opened elsewhere, whose earlier queries were already answered. */
-  constructor(terminal: string, isHeld: boolean, sendSize: () => void) {
-    this.#isHeld = isHeld
+  constructor(terminal: string, isOwner: boolean, sendSize: () => void) {
+    this.#isOwner = isOwner
     this.#sendSize = sendSize
     this.#channel = new BroadcastChannel(`terminal ${terminal}`)
     this.#channel.onmessage = ({ data }) => {
-      if (data === 'taken') this.#isHeld = false
+      if (data === 'taken') this.#isOwner = false
       else this.#isSizeStale = true
     }
   }
 
   /** Whether this window responds to the process's queries. */
-  get isHeld(): boolean {
-    return this.#isHeld
+  get isOwner(): boolean {
+    return this.#isOwner
   }
 
   /** Call before sending the user's input. */
-  take(): void {
+  acquire(): void {
     if (this.#isSizeStale) this.#sendSize()
-    if (!this.#isHeld) this.#channel.postMessage('taken')
-    this.#isHeld = true
+    if (!this.#isOwner) this.#channel.postMessage('taken')
+    this.#isOwner = true
   }
 
   /** Call after sending this window's size. */
-  resized(): void {
+  notifyResized(): void {
     this.#isSizeStale = false
     this.#channel.postMessage('resized')
   }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Terminal } from '#shared/ipc/index.ts'
-import { canConnectAgain, endWords } from './endWords.ts'
+import { canReconnect, describeExit } from './endWords.ts'
 
 const terminal: Terminal = {
   id: '1',
@@ -18,8 +18,8 @@ const terminal: Terminal = {
 }
 
 it('returns null while the terminal is running', () => {
-  expect(endWords(terminal)).toBeNull()
-  expect(endWords({ ...terminal, phase: 'connecting' })).toBeNull()
+  expect(describeExit(terminal)).toBeNull()
+  expect(describeExit({ ...terminal, phase: 'connecting' })).toBeNull()
 })
 
 it.each([
@@ -34,7 +34,7 @@ it.each([
   [139, 'warning', 'Terminated by signal 11.'],
   [255, 'warning', ''],
 ])('describes exit code %i', (exitCode, meaning, detail) => {
-  expect(endWords({ ...terminal, phase: 'ended', exitCode })).toEqual({
+  expect(describeExit({ ...terminal, phase: 'ended', exitCode })).toEqual({
     meaning,
     title: `Exited with code ${exitCode}.`,
     detail,
@@ -42,8 +42,8 @@ it.each([
 })
 
 it('does not report an exit for a lost connection', () => {
-  expect(endWords({ ...terminal, phase: 'lost' })?.detail).toBe('The process may still be running.')
-  expect(endWords({ ...terminal, phase: 'ended' })?.title).toContain('unknown code')
+  expect(describeExit({ ...terminal, phase: 'lost' })?.detail).toBe('The process may still be running.')
+  expect(describeExit({ ...terminal, phase: 'ended' })?.title).toContain('unknown code')
 })
 
 it('reports a terminal closed by read-only mode and disallows reconnecting', () => {
@@ -53,7 +53,7 @@ it('reports a terminal closed by read-only mode and disallows reconnecting', () 
     message: 'The context is now read-only.',
   } as const
   const ended = { ...terminal, phase: 'lost', canReopen: true, reason } as const
-  expect(endWords(ended)?.title).toBe('Gatehouse closed the terminal.')
-  expect(canConnectAgain(ended)).toBe(false)
-  expect(canConnectAgain({ ...ended, reason: { kind: 'unreachable', message: 'x' } })).toBe(true)
+  expect(describeExit(ended)?.title).toBe('Gatehouse closed the terminal.')
+  expect(canReconnect(ended)).toBe(false)
+  expect(canReconnect({ ...ended, reason: { kind: 'unreachable', message: 'x' } })).toBe(true)
 })

@@ -1,24 +1,23 @@
 import type { Meaning, Terminal } from '#shared/ipc/index.ts'
 
 /** Describes why a terminal ended. */
-export interface EndWords {
+export interface ExitStatus {
   readonly meaning: Meaning
   readonly title: string
   readonly detail: string
 }
 
 /** Returns null while the terminal is running. */
-export function endWords(terminal: Terminal): EndWords | null {
+export function describeExit(terminal: Terminal): ExitStatus | null {
   const detail = terminal.reason?.message ?? ''
   switch (terminal.phase) {
     case 'connecting':
     case 'open':
       return null
     case 'ended':
-      return { ...exitWords(terminal.exitCode), ...(detail === '' ? {} : { detail }) }
+      return { ...describeExitCode(terminal.exitCode), ...(detail === '' ? {} : { detail }) }
     case 'lost':
-      if (isProtected(terminal))
-        return { meaning: 'warning', title: 'Gatehouse closed the terminal.', detail }
+      if (isReadOnly(terminal)) return { meaning: 'warning', title: 'Gatehouse closed the terminal.', detail }
       return {
         meaning: 'bad',
         title: 'Connection lost.',
@@ -30,26 +29,26 @@ export function endWords(terminal: Terminal): EndWords | null {
 }
 
 /** Reconnecting is not possible if the context has become read-only. */
-export function canConnectAgain(terminal: Terminal): boolean {
-  return terminal.canReopen && !isProtected(terminal)
+export function canReconnect(terminal: Terminal): boolean {
+  return terminal.canReopen && !isReadOnly(terminal)
 }
 
-function isProtected({ reason }: Terminal): boolean {
+function isReadOnly({ reason }: Terminal): boolean {
   return reason?.reason === 'ProtectedContext'
 }
 
 /** By shell convention, codes above 128 indicate a signal. */
-function exitWords(code: number | undefined): EndWords {
+function describeExitCode(code: number | undefined): ExitStatus {
   if (code === undefined) return { meaning: 'unknown', title: 'Exited with an unknown code.', detail: '' }
   if (code === 0) return { meaning: 'good', title: 'Exited with code 0.', detail: '' }
   return {
     meaning: 'warning',
     title: `Exited with code ${code}.`,
-    detail: codes[code] ?? signalWords(code),
+    detail: exitCodeHints[code] ?? describeSignal(code),
   }
 }
 
-const codes: Readonly<Record<number, string>> = {
+const exitCodeHints: Readonly<Record<number, string>> = {
   126: 'The command is not executable.',
   127: 'The command was not found.',
   130: 'Interrupted (SIGINT), for example by Ctrl+C.',
@@ -57,6 +56,6 @@ const codes: Readonly<Record<number, string>> = {
   143: 'Terminated (SIGTERM), for example because the Pod was deleted.',
 }
 
-function signalWords(code: number): string {
+function describeSignal(code: number): string {
   return code > 128 && code < 193 ? `Terminated by signal ${code - 128}.` : ''
 }

@@ -6,27 +6,27 @@ import type { IFunctionIdentifier, Terminal } from '@xterm/xterm'
  * the two queries that shells and line editors wait for: cursor position and terminal type (VT100). See
  * ECMA-48, and xterm's ctlseqs for the private sequences.
  */
-export function makeInert(terminal: Terminal, answer: (text: string) => void): void {
-  for (const code of swallowedOsc) terminal.parser.registerOscHandler(code, () => true)
-  for (const id of swallowedCsi) terminal.parser.registerCsiHandler(id, () => true)
-  for (const id of swallowedDcs) terminal.parser.registerDcsHandler(id, () => true)
+export function blockUnsafeSequences(terminal: Terminal, reply: (text: string) => void): void {
+  for (const code of blockedOsc) terminal.parser.registerOscHandler(code, () => true)
+  for (const id of blockedCsi) terminal.parser.registerCsiHandler(id, () => true)
+  for (const id of blockedDcs) terminal.parser.registerDcsHandler(id, () => true)
   terminal.parser.registerCsiHandler({ final: 'c' }, ([first]) => {
-    if (first === 0 || first === undefined) answer('\u001b[?1;2c')
+    if (first === 0 || first === undefined) reply('\u001b[?1;2c')
     return true
   })
-  const position = (prefix: string) => (params: (number | number[])[]) => {
+  const createPositionHandler = (prefix: string) => (params: (number | number[])[]) => {
     const { cursorX, cursorY } = terminal.buffer.active
-    if (params[0] === 6) answer(`\u001b[${prefix}${cursorY + 1};${Math.min(cursorX + 1, terminal.cols)}R`)
+    if (params[0] === 6) reply(`\u001b[${prefix}${cursorY + 1};${Math.min(cursorX + 1, terminal.cols)}R`)
     return true
   }
-  terminal.parser.registerCsiHandler({ final: 'n' }, position(''))
-  terminal.parser.registerCsiHandler({ prefix: '?', final: 'n' }, position('?'))
+  terminal.parser.registerCsiHandler({ final: 'n' }, createPositionHandler(''))
+  terminal.parser.registerCsiHandler({ prefix: '?', final: 'n' }, createPositionHandler('?'))
 }
 
 /** Titles, icon names, color changes and queries, and the clipboard. Hyperlinks (OSC 8) are allowed. */
-const swallowedOsc = [0, 1, 2, 4, 5, 10, 11, 12, 13, 14, 17, 19, 52, 104, 105, 110, 111, 112] as const
+const blockedOsc = [0, 1, 2, 4, 5, 10, 11, 12, 13, 14, 17, 19, 52, 104, 105, 110, 111, 112] as const
 
-const swallowedCsi: readonly IFunctionIdentifier[] = [
+const blockedCsi: readonly IFunctionIdentifier[] = [
   // Secondary and tertiary device attributes, and the version.
   { prefix: '>', final: 'c' },
   { prefix: '=', final: 'c' },
@@ -39,7 +39,7 @@ const swallowedCsi: readonly IFunctionIdentifier[] = [
 ]
 
 /** Setting queries (DECRQSS) and capability queries (XTGETTCAP). */
-const swallowedDcs: readonly IFunctionIdentifier[] = [
+const blockedDcs: readonly IFunctionIdentifier[] = [
   { intermediates: '$', final: 'q' },
   { intermediates: '+', final: 'q' },
 ]

@@ -1,30 +1,30 @@
 import { expect, it } from 'vitest'
 import { InputQueue } from './inputQueue.ts'
 
-function queueOn(send: (bytes: Uint8Array) => Promise<unknown>) {
+function createQueue(send: (bytes: Uint8Array) => Promise<unknown>) {
   const failures: unknown[] = []
   const progress: { sent: number; total: number }[] = []
   const queue = new InputQueue({
     send,
-    onFailed: error => failures.push(error),
-    onProgress: one => progress.push(one),
+    onError: error => failures.push(error),
+    onProgress: update => progress.push(update),
   })
   return { queue, failures, progress }
 }
 
 it('sends input in order, one bounded chunk at a time', async () => {
   const sent: Uint8Array[] = []
-  const taken: (() => void)[] = []
-  const { queue } = queueOn(bytes => {
+  const resolvers: (() => void)[] = []
+  const { queue } = createQueue(bytes => {
     sent.push(bytes)
-    return new Promise<void>(resolve => taken.push(resolve))
+    return new Promise<void>(resolve => resolvers.push(resolve))
   })
   queue.push('a')
   queue.push('b')
   queue.push('c'.repeat(40_000))
   expect(sent.length).toBe(1)
   for (let round = 0; round < 10; round++) {
-    taken.shift()?.()
+    resolvers.shift()?.()
     await Promise.resolve()
     await Promise.resolve()
   }
@@ -36,16 +36,16 @@ it('sends input in order, one bounded chunk at a time', async () => {
 
 it('discards cleared input and sends later input', async () => {
   const sent: string[] = []
-  const taken: (() => void)[] = []
-  const { queue, progress } = queueOn(bytes => {
+  const resolvers: (() => void)[] = []
+  const { queue, progress } = createQueue(bytes => {
     sent.push(new TextDecoder().decode(bytes))
-    return new Promise<void>(resolve => taken.push(resolve))
+    return new Promise<void>(resolve => resolvers.push(resolve))
   })
   queue.push('x'.repeat(100_000))
   queue.clear()
   queue.push('after')
   for (let round = 0; round < 5; round++) {
-    taken.shift()?.()
+    resolvers.shift()?.()
     await Promise.resolve()
     await Promise.resolve()
   }
@@ -55,7 +55,7 @@ it('discards cleared input and sends later input', async () => {
 
 it('reports a failure once and discards pending input', async () => {
   let count = 0
-  const { queue, failures } = queueOn(() => {
+  const { queue, failures } = createQueue(() => {
     count++
     return Promise.reject(new Error('gone'))
   })

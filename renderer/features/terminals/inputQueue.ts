@@ -1,5 +1,5 @@
 /** Small enough that one message does not noticeably delay keystrokes. */
-const pieceBytes = 16 * 1024
+const maxChunkBytes = 16 * 1024
 
 export interface InputProgress {
   readonly sent: number
@@ -9,7 +9,7 @@ export interface InputProgress {
 export interface InputQueueOptions {
   /** Resolves when the connection has accepted the bytes. */
   readonly send: (bytes: Uint8Array<ArrayBuffer>) => Promise<unknown>
-  readonly onFailed: (error: unknown) => void
+  readonly onError: (error: unknown) => void
   /** Counts bytes since the queue was last empty. */
   readonly onProgress: (progress: InputProgress) => void
 }
@@ -18,7 +18,7 @@ export interface InputQueueOptions {
 export class InputQueue {
   readonly #options: InputQueueOptions
   readonly #encoder = new TextEncoder()
-  #waiting: Uint8Array[] = []
+  #pending: Uint8Array[] = []
   #isSending = false
   #sent = 0
   #total = 0
@@ -30,58 +30,58 @@ export class InputQueue {
   push(input: string | Uint8Array): void {
     const bytes = typeof input === 'string' ? this.#encoder.encode(input) : input
     if (bytes.length === 0) return
-    this.#waiting.push(bytes)
+    this.#pending.push(bytes)
     this.#total += bytes.length
-    if (!this.#isSending) void this.#run()
+    if (!this.#isSending) void this.#drain()
   }
 
   /** Discards unsent input. */
   clear(): void {
-    this.#waiting = []
+    this.#pending = []
     this.#total = this.#sent
   }
 
-  async #run(): Promise<void> {
+  async #drain(): Promise<void> {
     this.#isSending = true
     try {
-      for (let piece = this.#next(); piece !== null; piece = this.#next()) {
-        await this.#options.send(piece)
-        this.#sent += piece.length
+      for (let chunk = this.#nextChunk(); chunk !== null; chunk = this.#nextChunk()) {
+        await this.#options.send(chunk)
+        this.#sent += chunk.length
         this.#options.onProgress({ sent: this.#sent, total: this.#total })
       }
     } catch (error) {
       this.clear()
-      this.#options.onFailed(error)
+      this.#options.onError(error)
     }
     this.#isSending = false
     this.#sent = 0
     this.#total = 0
     this.#options.onProgress({ sent: 0, total: 0 })
-    if (this.#waiting.length > 0) void this.#run()
+    if (this.#pending.length > 0) void this.#drain()
   }
 
   /** Combines small inputs and splits large ones. */
-  #next(): Uint8Array<ArrayBuffer> | null {
-    const first = this.#waiting.shift()
+  #nextChunk(): Uint8Array<ArrayBuffer> | null {
+    const first = this.#pending.shift()
     if (first === undefined) return null
-    if (first.length > pieceBytes) {
-      this.#waiting.unshift(first.subarray(pieceBytes))
-      return new Uint8Array(first.subarray(0, pieceBytes))
+    if (first.length > maxChunkBytes) {
+      this.#pending.unshift(first.subarray(maxChunkBytes))
+      return new Uint8Array(first.subarray(0, maxChunkBytes))
     }
     const parts = [first]
     let size = first.length
-    for (let next = this.#waiting[0]; next !== undefined && size + next.length <= pieceBytes; ) {
+    for (let next = this.#pending[0]; next !== undefined && size + next.length <= maxChunkBytes; ) {
       parts.push(next)
       size += next.length
-      this.#waiting.shift()
-      next = this.#waiting[0]
+      this.#pending.shift()
+      next = this.#pending[0]
     }
-    const piece = new Uint8Array(size)
-    let place = 0
+    const chunk = new Uint8Array(size)
+    let offset = 0
     for (const part of parts) {
-      piece.set(part, place)
-      place += part.length
+      chunk.set(part, offset)
+      offset += part.length
     }
-    return piece
+    return chunk
   }
 }

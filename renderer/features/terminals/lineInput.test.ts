@@ -12,10 +12,10 @@ it.each([
   const steps = keys.map(key => line.type(key))
   expect(steps.map(step => step.input).join('')).toBe(input)
   expect(steps.map(step => step.echo).join('')).toBe(echo)
-  expect(steps.some(step => step.isEnd)).toBe(false)
+  expect(steps.some(step => step.isEof)).toBe(false)
 })
 
 it('Ctrl+D on an empty line signals EOF', () => {
   const line = new LineInput()
-  expect(line.type('a\r\u0004')).toEqual({ echo: 'a\r\n', input: 'a\n', isEnd: true })
+  expect(line.type('a\r\u0004')).toEqual({ echo: 'a\r\n', input: 'a\n', isEof: true })
 })

@@ -1,17 +1,17 @@
-export interface LineStep {
+export interface LineEditResult {
   /** Text to write to the screen. */
   readonly echo: string
   /** Text to send to the process. */
   readonly input: string
   /** True after Ctrl+D on an empty line. */
-  readonly isEnd: boolean
+  readonly isEof: boolean
 }
 
 /** A minimal line editor for processes without a TTY. Buffers input until Enter. */
 export class LineInput {
   #line = ''
 
-  type(keys: string): LineStep {
+  type(keys: string): LineEditResult {
     let echo = ''
     let input = ''
     for (const key of keys) {
@@ -28,17 +28,17 @@ export class LineInput {
         echo += '\b \b'.repeat([...this.#line].length)
         this.#line = ''
       } else if (key === '\u0004') {
-        if (this.#line === '') return { echo, input, isEnd: true }
+        if (this.#line === '') return { echo, input, isEof: true }
         input += this.#line
         this.#line = ''
       } else if (key === '\u001b') {
         // Ignore escape sequences, such as arrow keys.
-        return { echo, input, isEnd: false }
+        return { echo, input, isEof: false }
       } else if (key >= ' ' || key === '\t') {
         this.#line += key
         echo += key
       }
     }
-    return { echo, input, isEnd: false }
+    return { echo, input, isEof: false }
   }
 }

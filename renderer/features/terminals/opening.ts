@@ -9,17 +9,17 @@ interface TerminalSize {
 }
 
 /** New terminals start at the size of the most recent one. */
-let size: TerminalSize = { columns: 80, rows: 24 }
+let lastSize: TerminalSize = { columns: 80, rows: 24 }
 
-export function rememberSize(last: TerminalSize): void {
-  size = last
+export function rememberSize(newSize: TerminalSize): void {
+  lastSize = newSize
 }
 
 /** IDs of the terminals that this page opened, whose output it has received live from the start. */
-const opened = new Set<string>()
+const localTerminalIds = new Set<string>()
 
-export function openedHere(id: string): boolean {
-  return opened.has(id)
+export function isLocalTerminal(id: string): boolean {
+  return localTerminalIds.has(id)
 }
 
 /** Opens a terminal and shows it in the dock. */
@@ -28,15 +28,15 @@ export async function openTerminal(
   target: TerminalTarget,
   isTty: boolean,
 ): Promise<void> {
-  show(await engine.call('terminals.open', { context, target, isTty, ...size }))
+  show(await engine.call('terminals.open', { context, target, isTty, ...lastSize }))
 }
 
 /** Applies a debug plan and shows its terminal in the dock. */
-export async function openPlanned(plan: DebugPlan): Promise<void> {
-  show(await engine.call('terminals.openDebug', { plan: plan.id, ...size }))
+export async function openDebugTerminal(plan: DebugPlan): Promise<void> {
+  show(await engine.call('terminals.openDebug', { plan: plan.id, ...lastSize }))
 }
 
 function show({ id }: { readonly id: string }): void {
-  opened.add(id)
-  openInDock({ kind: 'terminal', terminal: id })
+  localTerminalIds.add(id)
+  openInDock({ kind: 'terminal', getTerminal: id })
 }

@@ -1,23 +1,23 @@
 import type { TerminalOutput } from '#shared/ipc/index.ts'
-import { bytesText } from '#shared/text/index.ts'
-import { OutputText } from './outputText.ts'
+import { formatBytes } from '#shared/text/index.ts'
+import { OutputDecoder } from './outputText.ts'
 
 /** The stream is throttled while more characters than this are waiting to be rendered. */
-const mostWaiting = 256 * 1024
+const maxPendingChars = 256 * 1024
 
 export interface FlowOptions {
   readonly write: (text: string, done: () => void) => void
   /** A throttled stream sends once per second. The main process buffers the rest, up to a limit. */
-  readonly setSlow: (isSlow: boolean) => void
+  readonly setThrottled: (isThrottled: boolean) => void
 }
 
 /** Writes terminal output to the screen, with backpressure. */
 export class OutputFlow {
   readonly #options: FlowOptions
-  readonly #text = new OutputText()
+  readonly #decoder = new OutputDecoder()
   /** Offset of the next byte that is not on the screen yet. */
   #offset = 0
-  #waiting = 0
+  #pendingChars = 0
   #isHidden = false
 
   constructor(options: FlowOptions) {
@@ -25,41 +25,41 @@ export class OutputFlow {
   }
 
   /** Returns true if there was new output. */
-  take({ from, bytes }: TerminalOutput): boolean {
+  push({ from, bytes }: TerminalOutput): boolean {
     const gap = from - this.#offset
     // A reopened stream replays from the start, so skip the bytes that were already written.
-    const fresh = gap < 0 ? bytes.subarray(-gap) : bytes
+    const newBytes = gap < 0 ? bytes.subarray(-gap) : bytes
     if (gap > 0) {
-      this.#text.restart()
-      this.#write(gapText(gap))
+      this.#decoder.reset()
+      this.#write(formatGapNotice(gap))
     }
-    if (fresh.length === 0 && gap <= 0) return false
+    if (newBytes.length === 0 && gap <= 0) return false
     this.#offset = Math.max(this.#offset, from + bytes.length)
-    this.#write(this.#text.read(fresh))
+    this.#write(this.#decoder.decode(newBytes))
     return true
   }
 
   setHidden(isHidden: boolean): void {
     this.#isHidden = isHidden
-    this.#pace()
+    this.#updateThrottle()
   }
 
   #write(text: string): void {
     if (text === '') return
-    this.#waiting += text.length
+    this.#pendingChars += text.length
     this.#options.write(text, () => {
-      this.#waiting -= text.length
-      this.#pace()
+      this.#pendingChars -= text.length
+      this.#updateThrottle()
     })
-    this.#pace()
+    this.#updateThrottle()
   }
 
-  #pace(): void {
-    this.#options.setSlow(this.#isHidden || this.#waiting > mostWaiting)
+  #updateThrottle(): void {
+    this.#options.setThrottled(this.#isHidden || this.#pendingChars > maxPendingChars)
   }
 }
 
 /** Starts with CAN to cancel any escape sequence that the gap interrupted. */
-function gapText(bytes: number): string {
-  return `\u0018\u001b[0m\r\n… ${bytesText(bytes)} of output omitted …\r\n`
+function formatGapNotice(bytes: number): string {
+  return `\u0018\u001b[0m\r\n… ${formatBytes(bytes)} of output omitted …\r\n`
 }

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest'
-import { OutputText } from './outputText.ts'
+import { OutputDecoder } from './outputText.ts'
 
-const bytesOf = (text: string) => new TextEncoder().encode(text)
+const encode = (text: string) => new TextEncoder().encode(text)
 
 /** Chunk boundaries may fall inside a character. */
-function read(text: string, size: number): string {
-  const output = new OutputText()
-  const bytes = bytesOf(text)
-  let all = ''
-  for (let place = 0; place < bytes.length; place += size)
-    all += output.read(bytes.subarray(place, place + size))
-  return all
+function decodeInChunks(text: string, size: number): string {
+  const decoder = new OutputDecoder()
+  const bytes = encode(text)
+  let result = ''
+  for (let offset = 0; offset < bytes.length; offset += size)
+    result += decoder.decode(bytes.subarray(offset, offset + size))
+  return result
 }
 
 it.each([
@@ -28,13 +28,13 @@ it.each([
   ['strips zero-width characters', 'pay\u200bload\ufeff\u2060!', 'payload!'],
   ['limits combining marks per cell', `a${'\u0301'.repeat(1000)}b`, `a${'\u0301'.repeat(8)}b`],
 ])('%s', (_rule, text, expected) => {
-  for (const size of [1, 2, 3, 7, 100_000]) expect(read(text, size)).toBe(expected)
+  for (const size of [1, 2, 3, 7, 100_000]) expect(decodeInChunks(text, size)).toBe(expected)
 })
 
 it('discards a partial character on reset', () => {
-  const output = new OutputText()
-  const [first = 0] = bytesOf('ü')
-  expect(output.read(Uint8Array.of(first))).toBe('')
-  output.restart()
-  expect(output.read(bytesOf('a'))).toBe('a')
+  const decoder = new OutputDecoder()
+  const [first = 0] = encode('ü')
+  expect(decoder.decode(Uint8Array.of(first))).toBe('')
+  decoder.reset()
+  expect(decoder.decode(encode('a'))).toBe('a')
 })

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import { pastedText, pasteQuestion } from './paste.ts'
+import { getPasteWarning, preparePaste } from './paste.ts'
 
 it.each(['kubectl get pods', 'a\tb', 'ü 한글 👩‍👩‍👧'])(
   'does not warn about a single plain line: %j',
   text => {
-    expect(pasteQuestion(text)).toBeNull()
+    expect(getPasteWarning(text)).toBeNull()
   },
 )
 
@@ -15,17 +15,17 @@ it.each([
   ['a\u202eb\u200b', 1, 2],
   ['a\u0003', 1, 1],
 ])('warns about %j', (text, lines, hidden) => {
-  expect(pasteQuestion(text)).toEqual({ text, lines, hasBreak: /[\r\n]/.test(text), hidden })
+  expect(getPasteWarning(text)).toEqual({ text, lines, hasNewline: /[\r\n]/.test(text), hiddenCount: hidden })
 })
 
 it('converts newlines to carriage returns and strips control characters', () => {
   const text = 'a\r\nb\u001b[201~;rm\n\u0003'
-  expect(pastedText(text, { isBracketed: true, isOneLine: false })).toBe(
+  expect(preparePaste(text, { isBracketed: true, isOneLine: false })).toBe(
     '\u001b[200~a\rb[201~;rm\r\u001b[201~',
   )
-  expect(pastedText(text, { isBracketed: false, isOneLine: false })).toBe('a\rb[201~;rm\r')
+  expect(preparePaste(text, { isBracketed: false, isOneLine: false })).toBe('a\rb[201~;rm\r')
 })
 
 it('removes all newlines when pasting as one line', () => {
-  expect(pastedText('  a \\\n\n   b\r\n', { isBracketed: false, isOneLine: true })).toBe('a \\ b')
+  expect(preparePaste('  a \\\n\n   b\r\n', { isBracketed: false, isOneLine: true })).toBe('a \\ b')
 })

@@ -2,21 +2,21 @@ import type { Terminal } from '@xterm/xterm'
 import { pageNonce } from '#renderer/components/ui/index.ts'
 
 /** Opens a terminal, patching xterm.js so that its styles comply with the Content Security Policy. */
-export function openWithinPolicy(terminal: Terminal, place: HTMLElement): void {
+export function openWithCsp(terminal: Terminal, container: HTMLElement): void {
   const create = document.createElement
-  document.createElement = ((...call: Parameters<typeof create>) => {
-    const element = create.apply(document, call)
+  document.createElement = ((...args: Parameters<typeof create>) => {
+    const element = create.apply(document, args)
     if (element instanceof HTMLStyleElement) element.nonce = pageNonce()
     return element
   }) as typeof create
   try {
-    terminal.open(place)
+    terminal.open(container)
   } finally {
     Reflect.deleteProperty(document, 'createElement')
   }
   // xterm.js sets non-palette colors through style attributes. The CSP blocks those, but allows CSSOM.
-  const rows = (terminal as unknown as Internals)._core._renderService._renderer.value._rowFactory
-  rows._addStyle = (element, style) => {
+  const rowFactory = (terminal as unknown as Internals)._core._renderService._renderer.value._rowFactory
+  rowFactory._addStyle = (element, style) => {
     element.style.cssText += style
   }
 }

@@ -31,35 +31,38 @@ const tokens = {
 } as const satisfies Partial<Record<keyof ITheme, string>>
 
 /** Resolves the current theme's colors within a container. */
-export function terminalColours(place: HTMLElement): ITheme {
+export function getTerminalTheme(container: HTMLElement): ITheme {
   const probe = document.createElement('span')
-  place.append(probe)
+  container.append(probe)
   const theme = Object.fromEntries(
-    Object.entries(tokens).map(([name, token]) => [name, colourOf(probe, `var(--${token})`)]),
+    Object.entries(tokens).map(([name, token]) => [name, resolveColor(probe, `var(--${token})`)]),
   )
   probe.remove()
   return theme
 }
 
 /** Returns the highlight colors for search matches. */
-export function searchColours(place: HTMLElement): {
-  readonly found: string
-  readonly current: string
+export function getSearchColors(container: HTMLElement): {
+  readonly match: string
+  readonly activeMatch: string
 } {
   const probe = document.createElement('span')
-  place.append(probe)
-  const colours = { found: hexOf(probe, 'var(--warning-wash)'), current: hexOf(probe, 'var(--warning)') }
+  container.append(probe)
+  const colors = {
+    match: resolveHexColor(probe, 'var(--warning-wash)'),
+    activeMatch: resolveHexColor(probe, 'var(--warning)'),
+  }
   probe.remove()
-  return colours
+  return colors
 }
 
 /** A token contains both light and dark values, so it must be resolved through an element's style. */
-function colourOf(probe: HTMLElement, value: string): string {
+function resolveColor(probe: HTMLElement, value: string): string {
   probe.style.color = value
   return getComputedStyle(probe).color
 }
 
-function hexOf(probe: HTMLElement, value: string): string {
-  const [red = 0, green = 0, blue = 0] = (colourOf(probe, value).match(/[\d.]+/g) ?? []).map(Number)
+function resolveHexColor(probe: HTMLElement, value: string): string {
+  const [red = 0, green = 0, blue = 0] = (resolveColor(probe, value).match(/[\d.]+/g) ?? []).map(Number)
   return `#${[red, green, blue].map(part => Math.round(part).toString(16).padStart(2, '0')).join('')}`
 }

@@ -6,27 +6,27 @@ import { Terminal } from '@xterm/xterm'
 import '@xterm/xterm/css/xterm.css'
 import { onThemeChange } from '#renderer/components/charts/colours.ts'
 import { hasMod, shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
-import { isHeardInTerminals } from '#renderer/platform/keys/terminalKeys.ts'
-import { makeInert } from './inertParser.ts'
-import { openWithinPolicy } from './policyStyles.ts'
-import { searchColours, terminalColours } from './terminalColours.ts'
+import { shouldBypassTerminal } from '#renderer/platform/keys/terminalKeys.ts'
+import { blockUnsafeSequences } from './inertParser.ts'
+import { openWithCsp } from './policyStyles.ts'
+import { getSearchColors, getTerminalTheme } from './terminalColours.ts'
 
 export interface ScreenListener {
   /** Keyboard input, or mouse reports if the program has enabled them. */
-  input(input: string | Uint8Array): void
+  onInput(input: string | Uint8Array): void
   /** The terminal's reply to a query in the output. */
-  answer(text: string): void
+  onReply(text: string): void
   /** Text was pasted or dropped, and has not been sent to the process. */
-  paste(text: string): void
-  copy(text: string): void
-  resized(columns: number, rows: number): void
-  link(address: string): void
-  find(): void
+  onPaste(text: string): void
+  onCopy(text: string): void
+  onResize(columns: number, rows: number): void
+  onLink(url: string): void
+  onFind(): void
   /** After the process ends, Enter reconnects and Tab moves focus out of the terminal. */
-  isOver(): boolean
-  again(): void
+  hasEnded(): boolean
+  onReconnect(): void
   /** `index` is the zero-based index of the active match, or -1 if there is none. */
-  found(place: number, count: number): void
+  onSearchResults(index: number, count: number): void
 }
 
 export interface ScreenOptions {
@@ -37,55 +37,55 @@ export interface ScreenOptions {
 }
 
 /** Disables mouse tracking, focus reports and bracketed paste, shows the cursor, and resets styles. */
-const plainModes = '\u001b[!p\u001b[?1000;1002;1003;1004;1006;2004l\u001b[?25h\u001b[0m'
+const resetSequence = '\u001b[!p\u001b[?1000;1002;1003;1004;1006;2004l\u001b[?25h\u001b[0m'
 
-const scrollback = 10_000
+const scrollbackLines = 10_000
 
 /** Wraps an xterm.js terminal and reports user input to a listener. */
 export class TerminalScreen {
-  readonly #place: HTMLElement
+  readonly #container: HTMLElement
   readonly #listener: ScreenListener
   readonly #terminal: Terminal
   readonly #fit = new FitAddon()
   readonly #search = new SearchAddon()
   readonly #observer = new ResizeObserver(() => this.fit())
-  readonly #unfollow: () => void
+  readonly #unsubscribeTheme: () => void
 
-  constructor(place: HTMLElement, { isTty, fontSize, label }: ScreenOptions, listener: ScreenListener) {
-    this.#place = place
+  constructor(container: HTMLElement, { isTty, fontSize, label }: ScreenOptions, listener: ScreenListener) {
+    this.#container = container
     this.#listener = listener
     this.#terminal = new Terminal({
       allowProposedApi: true,
       convertEol: !isTty,
       cursorBlink: false,
-      fontFamily: getComputedStyle(place).fontFamily,
+      fontFamily: getComputedStyle(container).fontFamily,
       fontSize,
       lineHeight: 1.2,
       linkHandler: {
-        activate: (event, address) => this.#follow(event, address),
+        activate: (event, url) => this.#openLink(event, url),
         allowNonHttpProtocols: false,
       },
       // Keeps text readable regardless of the program's colors.
       minimumContrastRatio: 4.5,
-      scrollback,
-      theme: terminalColours(place),
+      scrollback: scrollbackLines,
+      theme: getTerminalTheme(container),
     })
-    this.#load()
-    makeInert(this.#terminal, text => listener.answer(text))
-    openWithinPolicy(this.#terminal, place)
+    this.#loadAddons()
+    blockUnsafeSequences(this.#terminal, text => listener.onReply(text))
+    openWithCsp(this.#terminal, container)
     this.#listen(label)
-    this.#observer.observe(place)
-    this.#unfollow = onThemeChange(() => {
-      this.#terminal.options.theme = terminalColours(place)
+    this.#observer.observe(container)
+    this.#unsubscribeTheme = onThemeChange(() => {
+      this.#terminal.options.theme = getTerminalTheme(container)
     })
-    void this.#measureAgain()
+    void this.#remeasureAfterFontLoad()
   }
 
   get size(): { readonly columns: number; readonly rows: number } {
     return { columns: this.#terminal.cols, rows: this.#terminal.rows }
   }
 
-  get isBracketed(): boolean {
+  get isBracketedPaste(): boolean {
     return this.#terminal.modes.bracketedPasteMode
   }
 
@@ -95,7 +95,7 @@ export class TerminalScreen {
 
   dispose(): void {
     this.#observer.disconnect()
-    this.#unfollow()
+    this.#unsubscribeTheme()
     this.#terminal.dispose()
   }
 
@@ -105,11 +105,11 @@ export class TerminalScreen {
   }
 
   /** Resets modes that a program left enabled: the alternate screen, mouse tracking and a hidden cursor. */
-  settle(): void {
+  resetModes(): void {
     // The callback runs after all pending output.
     this.#terminal.write('\u0018', () => {
-      const isOwnScreen = this.#terminal.buffer.active.type === 'alternate'
-      this.#terminal.write(`${isOwnScreen ? '\u001b[?1049l' : ''}${plainModes}`)
+      const isAlternateScreen = this.#terminal.buffer.active.type === 'alternate'
+      this.#terminal.write(`${isAlternateScreen ? '\u001b[?1049l' : ''}${resetSequence}`)
     })
   }
 
@@ -124,98 +124,98 @@ export class TerminalScreen {
 
   /** Resizes the terminal to fill its container. Does nothing while hidden. */
   fit(): void {
-    if (this.#place.clientHeight === 0) return
+    if (this.#container.clientHeight === 0) return
     this.#fit.fit()
   }
 
   find(text: string, isBackward: boolean, isIncremental: boolean): void {
     if (text === '') {
       this.#search.clearDecorations()
-      this.#listener.found(-1, 0)
+      this.#listener.onSearchResults(-1, 0)
       return
     }
-    const { found, current } = searchColours(this.#place)
+    const { match, activeMatch } = getSearchColors(this.#container)
     const decorations = {
-      matchBackground: found,
-      matchBorder: current,
-      matchOverviewRuler: found,
-      activeMatchBackground: current,
-      activeMatchColorOverviewRuler: current,
+      matchBackground: match,
+      matchBorder: activeMatch,
+      matchOverviewRuler: match,
+      activeMatchBackground: activeMatch,
+      activeMatchColorOverviewRuler: activeMatch,
     }
     if (isBackward) this.#search.findPrevious(text, { decorations })
     else this.#search.findNext(text, { decorations, incremental: isIncremental })
   }
 
-  #load(): void {
+  #loadAddons(): void {
     const terminal = this.#terminal
     terminal.loadAddon(this.#fit)
     terminal.loadAddon(this.#search)
     terminal.loadAddon(new Unicode11Addon())
     terminal.unicode.activeVersion = '11'
-    terminal.loadAddon(new WebLinksAddon((event, address) => this.#follow(event, address)))
+    terminal.loadAddon(new WebLinksAddon((event, url) => this.#openLink(event, url)))
   }
 
   #listen(label: string): void {
     const terminal = this.#terminal
-    terminal.onData(text => this.#listener.input(text))
+    terminal.onData(text => this.#listener.onInput(text))
     terminal.onBinary(text =>
-      this.#listener.input(Uint8Array.from(text, character => character.charCodeAt(0))),
+      this.#listener.onInput(Uint8Array.from(text, character => character.charCodeAt(0))),
     )
-    terminal.onResize(({ cols, rows }) => this.#listener.resized(cols, rows))
+    terminal.onResize(({ cols, rows }) => this.#listener.onResize(cols, rows))
     this.#search.onDidChangeResults(({ resultIndex, resultCount }) =>
-      this.#listener.found(resultIndex, resultCount),
+      this.#listener.onSearchResults(resultIndex, resultCount),
     )
-    terminal.attachCustomKeyEventHandler(event => this.#isForProgram(event))
+    terminal.attachCustomKeyEventHandler(event => this.#shouldForwardKey(event))
     terminal.textarea?.setAttribute('aria-label', label)
     terminal.textarea?.setAttribute('data-dock-focus', '')
     // Capture the event before xterm.js, which would send the paste immediately.
-    this.#place.addEventListener('paste', this.#onPaste, { capture: true })
+    this.#container.addEventListener('paste', this.#onPaste, { capture: true })
   }
 
   readonly #onPaste = (event: ClipboardEvent): void => {
     event.preventDefault()
     event.stopPropagation()
     const text = event.clipboardData?.getData('text/plain') ?? ''
-    if (text !== '') this.#listener.paste(text)
+    if (text !== '') this.#listener.onPaste(text)
   }
 
   /** Returns false for keys that the app, the browser or this method handles. */
-  #isForProgram(event: KeyboardEvent): boolean {
+  #shouldForwardKey(event: KeyboardEvent): boolean {
     if (event.type !== 'keydown') return true
     const isCommand = hasMod(event)
     const key = shortcutKey(event).toLowerCase()
-    if (this.#listener.isOver() && (key === 'tab' || (key === 'enter' && !isCommand && !event.altKey))) {
+    if (this.#listener.hasEnded() && (key === 'tab' || (key === 'enter' && !isCommand && !event.altKey))) {
       if (key === 'enter') {
         event.preventDefault()
-        this.#listener.again()
+        this.#listener.onReconnect()
       }
       return false
     }
     if (isCommand && !event.altKey && key === 'f' && !event.shiftKey) {
       event.preventDefault()
-      this.#listener.find()
+      this.#listener.onFind()
       return false
     }
     // On macOS, an unhandled ⌘⇧C would reach the menu and leave the view. ⌘C is the system's own Copy.
     if ((event.ctrlKey || isCommand) && event.shiftKey && key === 'c') {
       event.preventDefault()
-      if (this.selection !== '') this.#listener.copy(this.selection)
+      if (this.selection !== '') this.#listener.onCopy(this.selection)
       return false
     }
     // Let the browser fire its paste event.
     if (event.ctrlKey && event.shiftKey && key === 'v') return false
-    return !isHeardInTerminals(event)
+    return !shouldBypassTerminal(event)
   }
 
-  #follow(event: MouseEvent, address: string): void {
-    if ((event.ctrlKey || event.metaKey) && /^https?:\/\//i.test(address)) this.#listener.link(address)
+  #openLink(event: MouseEvent, url: string): void {
+    if ((event.ctrlKey || event.metaKey) && /^https?:\/\//i.test(url)) this.#listener.onLink(url)
   }
 
   /** xterm.js measures cells on open, so they must be remeasured if the font loads later. */
-  async #measureAgain(): Promise<void> {
+  async #remeasureAfterFontLoad(): Promise<void> {
     const { fontFamily = 'monospace', fontSize = 12 } = this.#terminal.options
     await document.fonts.load(`${fontSize}px ${fontFamily}`).catch(() => [])
-    if (!this.#place.isConnected) return
+    if (!this.#container.isConnected) return
     this.#terminal.options.fontFamily = 'monospace'
     this.#terminal.options.fontFamily = fontFamily
     this.fit()

@@ -1,198 +1,205 @@
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
-import { noteNews } from '#renderer/components/panels/dock.ts'
+import { markUnread } from '#renderer/components/panels/dock.ts'
 import { dockKey } from '#renderer/components/panels/dockItems.ts'
 import { announceError, copyText } from '#renderer/components/ui/index.ts'
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import { defaultSettings, type Terminal } from '#shared/ipc/index.ts'
 import { TerminalControl } from './control.ts'
-import { canConnectAgain } from './endWords.ts'
+import { canReconnect } from './endWords.ts'
 import { type InputProgress, InputQueue } from './inputQueue.ts'
 import { LineInput } from './lineInput.ts'
-import { openedHere, rememberSize } from './opening.ts'
+import { isLocalTerminal, rememberSize } from './opening.ts'
 import { OutputFlow } from './outputFlow.ts'
-import { type PasteQuestion, type PasteWay, pastedText, pasteQuestion } from './paste.ts'
+import { getPasteWarning, type PasteOptions, type PasteWarning, preparePaste } from './paste.ts'
 import { TerminalScreen } from './terminalScreen.ts'
 
 export interface ScreenState {
   readonly size: { readonly columns: number; readonly rows: number }
-  readonly paste: PasteQuestion | null
+  readonly paste: PasteWarning | null
   readonly link: string | null
   readonly progress: InputProgress
-  readonly isFinding: boolean
+  readonly isSearchOpen: boolean
   readonly hasOutput: boolean
-  readonly found: { readonly place: number; readonly count: number }
+  readonly matches: { readonly index: number; readonly count: number }
 }
 
 export interface ScreenHandle {
   readonly state: ScreenState
-  readonly change: (part: Partial<ScreenState>) => void
+  readonly update: (patch: Partial<ScreenState>) => void
   readonly focus: () => void
   readonly find: (text: string, isBackward: boolean, isIncremental: boolean) => void
-  readonly paste: (text: string, way: Omit<PasteWay, 'isBracketed'>) => void
+  readonly paste: (text: string, options: Omit<PasteOptions, 'isBracketed'>) => void
   /** Discards pasted input that has not been sent yet. */
   readonly stopPaste: () => void
 }
 
-const nothingYet: ScreenState = {
+const initialState: ScreenState = {
   size: { columns: 80, rows: 24 },
   paste: null,
   link: null,
   progress: { sent: 0, total: 0 },
-  isFinding: false,
+  isSearchOpen: false,
   hasOutput: false,
-  found: { place: -1, count: 0 },
+  matches: { index: -1, count: 0 },
 }
 
 /** Attaches a terminal screen to a container while the component is mounted. */
 export function useTerminalScreen(
-  place: RefObject<HTMLElement | null>,
+  containerRef: RefObject<HTMLElement | null>,
   terminal: Terminal,
   isActive: boolean,
 ): ScreenHandle {
-  const [state, setState] = useState(nothingYet)
-  const made = useRef<MadeScreen | null>(null)
+  const [state, setState] = useState(initialState)
+  const session = useRef<ScreenSession | null>(null)
   const latest = useRef(terminal)
   latest.current = terminal
   const fontSize = useSettings()?.editor.fontSize ?? defaultSettings.editor.fontSize
   const { id, isTty } = terminal
-  const change = useMemo(
-    () => (part: Partial<ScreenState>) =>
-      setState(last => (isSame(last, part) ? last : { ...last, ...part })),
+  const update = useMemo(
+    () => (patch: Partial<ScreenState>) =>
+      setState(previous => (isUnchanged(previous, patch) ? previous : { ...previous, ...patch })),
     [],
   )
   // biome-ignore lint/correctness/useExhaustiveDependencies: font size changes must not recreate the screen
   useEffect(() => {
-    if (place.current === null) return
-    const screen = makeScreen(place.current, { fontSize, terminal: () => latest.current, change })
-    made.current = screen
+    if (containerRef.current === null) return
+    const screen = createScreenSession(containerRef.current, {
+      fontSize,
+      getTerminal: () => latest.current,
+      update,
+    })
+    session.current = screen
     return () => {
-      made.current = null
+      session.current = null
       screen.close()
     }
-  }, [place, id, isTty, change])
-  useEffect(() => made.current?.screen.setFontSize(fontSize), [fontSize])
-  useEffect(() => made.current?.setActive(isActive), [isActive])
-  const isOver = terminal.phase !== 'open' && terminal.phase !== 'connecting'
+  }, [containerRef, id, isTty, update])
+  useEffect(() => session.current?.screen.setFontSize(fontSize), [fontSize])
+  useEffect(() => session.current?.setActive(isActive), [isActive])
+  const hasEnded = terminal.phase !== 'open' && terminal.phase !== 'connecting'
   useEffect(() => {
-    if (isOver) made.current?.over()
-    else made.current?.began()
-  }, [isOver])
+    if (hasEnded) session.current?.onEnd()
+    else session.current?.onStart()
+  }, [hasEnded])
   return {
     state,
-    change,
-    focus: () => made.current?.screen.focus(),
-    find: (text, isBackward, isIncremental) => made.current?.screen.find(text, isBackward, isIncremental),
-    paste: (text, way) => made.current?.paste(text, way),
-    stopPaste: () => made.current?.queue.clear(),
+    update,
+    focus: () => session.current?.screen.focus(),
+    find: (text, isBackward, isIncremental) => session.current?.screen.find(text, isBackward, isIncremental),
+    paste: (text, options) => session.current?.paste(text, options),
+    stopPaste: () => session.current?.queue.clear(),
   }
 }
 
-function isSame(state: ScreenState, part: Partial<ScreenState>): boolean {
-  return Object.entries(part).every(([name, value]) => state[name as keyof ScreenState] === value)
+function isUnchanged(state: ScreenState, patch: Partial<ScreenState>): boolean {
+  return Object.entries(patch).every(([name, value]) => state[name as keyof ScreenState] === value)
 }
 
-interface MadeScreen {
+interface ScreenSession {
   readonly screen: TerminalScreen
   readonly queue: InputQueue
-  paste(text: string, way: Omit<PasteWay, 'isBracketed'>): void
+  paste(text: string, options: Omit<PasteOptions, 'isBracketed'>): void
   setActive(isActive: boolean): void
-  over(): void
-  began(): void
+  onEnd(): void
+  onStart(): void
   close(): void
 }
 
-interface MakeOptions {
+interface ScreenSessionOptions {
   readonly fontSize: number
-  readonly terminal: () => Terminal
-  readonly change: (part: Partial<ScreenState>) => void
+  readonly getTerminal: () => Terminal
+  readonly update: (patch: Partial<ScreenState>) => void
 }
 
 /** Creates a screen and connects its output, input and size to the terminal session. */
-function makeScreen(place: HTMLElement, { fontSize, terminal, change }: MakeOptions): MadeScreen {
-  const { id, isTty } = terminal()
+function createScreenSession(
+  container: HTMLElement,
+  { fontSize, getTerminal, update }: ScreenSessionOptions,
+): ScreenSession {
+  const { id, isTty } = getTerminal()
   const queue = new InputQueue({
     send: bytes => engine.call('terminals.input', { id, bytes }),
-    onFailed: announceError,
-    onProgress: progress => change({ progress }),
+    onError: announceError,
+    onProgress: progress => update({ progress }),
   })
   const line = isTty ? null : new LineInput()
   const sendSize = () => {
     // A hidden screen has no real size, and another window may be showing the terminal.
-    if (isOpen() && place.clientHeight > 0) {
+    if (isOpen() && container.clientHeight > 0) {
       engine.call('terminals.resize', { id, ...screen.size }).catch(announceError)
-      control.resized()
+      control.notifyResized()
     }
   }
-  const control = new TerminalControl(id, openedHere(id), sendSize)
+  const control = new TerminalControl(id, isLocalTerminal(id), sendSize)
   let isActive = true
   // The main process buffers input while connecting.
-  const isOpen = () => terminal().phase === 'open' || terminal().phase === 'connecting'
+  const isOpen = () => getTerminal().phase === 'open' || getTerminal().phase === 'connecting'
   const send = (input: string | Uint8Array) => {
-    control.take()
+    control.acquire()
     if (!isOpen()) return
     if (line === null || typeof input !== 'string') queue.push(input)
     else {
-      const { echo, input: text, isEnd } = line.type(input)
+      const { echo, input: text, isEof } = line.type(input)
       if (echo !== '') screen.write(echo)
       queue.push(text)
-      if (isEnd) engine.call('terminals.endInput', { id }).catch(announceError)
+      if (isEof) engine.call('terminals.endInput', { id }).catch(announceError)
     }
   }
-  const paste = (text: string, way: Omit<PasteWay, 'isBracketed'>) =>
-    send(pastedText(text, { ...way, isBracketed: screen.isBracketed }))
+  const paste = (text: string, options: Omit<PasteOptions, 'isBracketed'>) =>
+    send(preparePaste(text, { ...options, isBracketed: screen.isBracketedPaste }))
   const screen = new TerminalScreen(
-    place,
-    { isTty, fontSize, label: labelOf(terminal()) },
+    container,
+    { isTty, fontSize, label: labelOf(getTerminal()) },
     {
-      input: send,
-      answer: text => {
-        if (control.isHeld && isOpen()) queue.push(text)
+      onInput: send,
+      onReply: text => {
+        if (control.isOwner && isOpen()) queue.push(text)
       },
-      paste: text => {
+      onPaste: text => {
         if (!isOpen()) return
-        const question = pasteQuestion(text)
-        if (question === null) paste(text, { isOneLine: false })
-        else change({ paste: question })
+        const warning = getPasteWarning(text)
+        if (warning === null) paste(text, { isOneLine: false })
+        else update({ paste: warning })
       },
-      copy: text => void copyText(text, 'the selection'),
-      resized: (columns, rows) => {
-        change({ size: { columns, rows } })
+      onCopy: text => void copyText(text, 'the selection'),
+      onResize: (columns, rows) => {
+        update({ size: { columns, rows } })
         rememberSize({ columns, rows })
         sendSize()
       },
-      link: url =>
-        isDesktop() ? engine.call('host.openLink', { url }).catch(announceError) : change({ link: url }),
-      find: () => change({ isFinding: true }),
-      isOver: () => !isOpen(),
-      again: () => {
-        if (canConnectAgain(terminal()))
+      onLink: url =>
+        isDesktop() ? engine.call('host.openLink', { url }).catch(announceError) : update({ link: url }),
+      onFind: () => update({ isSearchOpen: true }),
+      hasEnded: () => !isOpen(),
+      onReconnect: () => {
+        if (canReconnect(getTerminal()))
           engine.call('terminals.reopen', { id, ...screen.size }).catch(announceError)
       },
-      found: (at, count) => change({ found: { place: at, count } }),
+      onSearchResults: (index, count) => update({ matches: { index, count } }),
     },
   )
   const flow = new OutputFlow({
     write: (text, done) => screen.write(text, done),
-    setSlow: isSlow => stream.setBackground(isSlow),
+    setThrottled: isThrottled => stream.setBackground(isThrottled),
   })
   const stream = engine.openStream(
     'terminals.output',
     { id, from: 0 },
     {
       value: output => {
-        if (flow.take(output)) {
-          change({ hasOutput: true })
-          if (!isActive) noteNews(dockKey({ kind: 'terminal', terminal: id }))
+        if (flow.push(output)) {
+          update({ hasOutput: true })
+          if (!isActive) markUnread(dockKey({ kind: 'terminal', getTerminal: id }))
         }
-        if (output.isOver) screen.settle()
+        if (output.isEnded) screen.resetModes()
       },
       end: error => {
         if (error !== undefined) announceError(error)
       },
     },
   )
-  change({ size: screen.size })
+  update({ size: screen.size })
   return {
     screen,
     queue,
@@ -202,10 +209,10 @@ function makeScreen(place: HTMLElement, { fontSize, terminal, change }: MakeOpti
       flow.setHidden(!active)
       if (active) screen.fit()
       // The panel was focused before the screen existed.
-      if (active && document.activeElement === place.closest('[data-dock-front]')) screen.focus()
+      if (active && document.activeElement === container.closest('[data-dock-front]')) screen.focus()
     },
-    over: () => queue.clear(),
-    began: sendSize,
+    onEnd: () => queue.clear(),
+    onStart: sendSize,
     close: () => {
       control.close()
       stream.close()

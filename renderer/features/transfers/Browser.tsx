@@ -1,76 +1,76 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
-import { Button, EmptyState, Icon, TextField, useLater } from '#renderer/components/ui/index.ts'
+import { Button, EmptyState, Icon, TextField, useDelay } from '#renderer/components/ui/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { FileList } from './FileList.tsx'
 import styles from './Transfers.module.css'
-import type { OpenFolder } from './useFolder.ts'
+import type { FolderBrowser } from './useFolder.ts'
 
 export interface BrowserProps {
-  readonly open: OpenFolder
+  readonly browser: FolderBrowser
   readonly onDebug: () => void
 }
 
 /** Browses a container's file system, one folder at a time. */
-export function Browser({ open, onDebug }: BrowserProps) {
-  const { folder, files, error, up } = open
+export function Browser({ browser, onDebug }: BrowserProps) {
+  const { folder, files, error, goUp } = browser
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Backspace') return
     event.preventDefault()
-    up()
+    goUp()
   }
   return (
     <div className={styles.browser}>
-      <Address key={folder} open={open} />
+      <PathBar key={folder} browser={browser} />
       {/* biome-ignore lint/a11y/noStaticElementInteractions: handles keys bubbling from the list or its placeholder */}
       <div className={styles.listing} onKeyDown={onKeyDown}>
         {files !== null ? (
-          <FileList key={folder} open={open} files={files} />
+          <FileList key={folder} browser={browser} files={files} />
         ) : error !== null ? (
-          <Unlisted key={folder} error={error} onDebug={onDebug} />
+          <ListingError key={folder} error={error} onDebug={onDebug} />
         ) : (
-          <Reading key={folder} />
+          <LoadingFolder key={folder} />
         )}
       </div>
     </div>
   )
 }
 
-function Address({ open }: { readonly open: OpenFolder }) {
-  const { folder, up, go, again } = open
-  const [typed, setTyped] = useState(folder)
+function PathBar({ browser }: { readonly browser: FolderBrowser }) {
+  const { folder, goUp, navigate, refresh } = browser
+  const [input, setInput] = useState(folder)
   return (
-    <div className={styles.address}>
-      <Button label="Parent folder" isDisabled={folder === '/'} onPress={up}>
+    <div className={styles.pathBar}>
+      <Button label="Parent folder" isDisabled={folder === '/'} onPress={goUp}>
         <Icon name="arrowUp" />
       </Button>
-      <div className={styles.addressField}>
+      <div className={styles.pathField}>
         <TextField
           label="Container path"
           isLabelHidden
           isMono
-          value={typed}
-          onChange={setTyped}
-          onSubmit={() => (typed === folder ? again() : go(typed))}
+          value={input}
+          onChange={setInput}
+          onSubmit={() => (input === folder ? refresh() : navigate(input))}
         />
       </div>
-      <Button look="quiet" onPress={again}>
+      <Button variant="quiet" onPress={refresh}>
         Refresh
       </Button>
     </div>
   )
 }
 
-function Reading() {
-  return useLater(200) ? <EmptyState title="Loading folder…" /> : null
+function LoadingFolder() {
+  return useDelay(200) ? <EmptyState title="Loading folder…" /> : null
 }
 
 /** Receives focus in place of the list, so that Backspace keeps working. */
-function Unlisted({ error, onDebug }: { readonly error: AppErrorBody; readonly onDebug: () => void }) {
+function ListingError({ error, onDebug }: { readonly error: AppErrorBody; readonly onDebug: () => void }) {
   const region = useRef<HTMLDivElement>(null)
   useEffect(() => region.current?.focus(), [])
   return (
-    <div ref={region} className={styles.unlisted} tabIndex={-1}>
+    <div ref={region} className={styles.listingError} tabIndex={-1}>
       <EmptyState
         meaning={error.kind === 'denied' ? 'warning' : 'bad'}
         title="Cannot list the folder"

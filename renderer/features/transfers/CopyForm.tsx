@@ -1,8 +1,8 @@
-import { Button, MeaningMark, PathField } from '#renderer/components/ui/index.ts'
+import { Button, PathField, StatusIcon } from '#renderer/components/ui/index.ts'
 import { usePathCompletions } from '#renderer/platform/live/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from './Transfers.module.css'
-import type { Starting } from './useStart.ts'
+import type { TransferStarter } from './useStart.ts'
 
 export interface CopyFormProps {
   readonly direction: 'fromContainer' | 'toContainer'
@@ -10,74 +10,74 @@ export interface CopyFormProps {
   readonly folder: string
   /** The path of the selected entry, or empty. */
   readonly source: string
-  readonly local: string
-  readonly starting: Starting
-  readonly onLocal: (path: string) => void
-  readonly onStart: (mayOverwrite: boolean) => void
+  readonly localPath: string
+  readonly starter: TransferStarter
+  readonly onLocalPathChange: (path: string) => void
+  readonly onStart: (overwrite: boolean) => void
   readonly onDebug: () => void
 }
 
 /** Shows a transfer's source and destination, and any error from starting it. */
 export function CopyForm(props: CopyFormProps) {
-  const { direction, folder, source, local, starting, onLocal, onStart, onDebug } = props
-  const completions = usePathCompletions(local)
-  const isFrom = direction === 'fromContainer'
-  const path = (
+  const { direction, folder, source, localPath, starter, onLocalPathChange, onStart, onDebug } = props
+  const completions = usePathCompletions(localPath)
+  const isDownload = direction === 'fromContainer'
+  const localField = (
     <PathField
       // Remount when the direction changes, so that the field is focused for uploads.
-      key={isFrom ? 'to' : 'from'}
-      autoFocus={!isFrom}
-      label={isFrom ? 'Local destination' : 'Local file or folder'}
-      value={local}
+      key={isDownload ? 'to' : 'from'}
+      autoFocus={!isDownload}
+      label={isDownload ? 'Local destination' : 'Local file or folder'}
+      value={localPath}
       completions={completions}
-      placeholder={isFrom ? '~/Downloads/' : '~/app.conf'}
+      placeholder={isDownload ? '~/Downloads/' : '~/app.conf'}
       hint={
-        isFrom
+        isDownload
           ? 'Enter an existing folder or a new path. Press Tab to complete the path.'
           : 'Uploads to the folder in “Destination in container”. Press Tab to complete the path.'
       }
       isCompact
-      onChange={onLocal}
+      onChange={onLocalPathChange}
       onSubmit={() => onStart(false)}
     />
   )
-  const inContainer = (
-    <div className={styles.fact}>
-      <span className={styles.label}>{isFrom ? 'Source in container' : 'Destination in container'}</span>
-      {isFrom && source === '' ? (
-        <span className={styles.quiet}>Select a file or folder in the list.</span>
+  const containerField = (
+    <div className={styles.field}>
+      <span className={styles.label}>{isDownload ? 'Source in container' : 'Destination in container'}</span>
+      {isDownload && source === '' ? (
+        <span className={styles.muted}>Select a file or folder in the list.</span>
       ) : (
-        <code className={styles.path}>{visibleText(isFrom ? source : folder)}</code>
+        <code className={styles.path}>{visibleText(isDownload ? source : folder)}</code>
       )}
     </div>
   )
   return (
     <div className={styles.form}>
-      {isFrom ? inContainer : path}
-      {isFrom ? path : inContainer}
-      {starting.failure !== null && (
-        <Failure failure={starting.failure} onOverwrite={() => onStart(true)} onDebug={onDebug} />
+      {isDownload ? containerField : localField}
+      {isDownload ? localField : containerField}
+      {starter.failure !== null && (
+        <Failure failure={starter.failure} onOverwrite={() => onStart(true)} onDebug={onDebug} />
       )}
     </div>
   )
 }
 
 interface FailureProps {
-  readonly failure: NonNullable<Starting['failure']>
+  readonly failure: NonNullable<TransferStarter['failure']>
   readonly onOverwrite: () => void
   readonly onDebug: () => void
 }
 
 function Failure({ failure, onOverwrite, onDebug }: FailureProps) {
   const { message, causes = [], reason } = failure
-  const isThere = reason === 'AlreadyExists'
+  const alreadyExists = reason === 'AlreadyExists'
   return (
     <div className={styles.failure} role="alert">
-      <MeaningMark meaning={isThere ? 'warning' : 'bad'} />
+      <StatusIcon meaning={alreadyExists ? 'warning' : 'bad'} />
       <div className={styles.failureText}>
         <p>{visibleText(message)}</p>
-        {isThere && (
-          <p className={styles.quiet}>
+        {alreadyExists && (
+          <p className={styles.muted}>
             Overwriting replaces files with the same name. Other files in the folder are kept.
           </p>
         )}
@@ -87,7 +87,7 @@ function Failure({ failure, onOverwrite, onDebug }: FailureProps) {
           </p>
         ))}
       </div>
-      {isThere && (
+      {alreadyExists && (
         <Button autoFocus onPress={onOverwrite}>
           Overwrite
         </Button>

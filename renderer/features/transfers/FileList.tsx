@@ -2,32 +2,32 @@ import { type KeyboardEvent, useEffect, useId, useRef } from 'react'
 import { EmptyState } from '#renderer/components/ui/index.ts'
 import type { ContainerFile } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { bytesText, counted } from '#shared/text/index.ts'
+import { formatBytes, pluralize } from '#shared/text/index.ts'
 import { isFolder } from './paths.ts'
 import styles from './Transfers.module.css'
-import type { OpenFolder } from './useFolder.ts'
+import type { FolderBrowser } from './useFolder.ts'
 
 export interface FileListProps {
-  readonly open: OpenFolder
+  readonly browser: FolderBrowser
   readonly files: readonly ContainerFile[]
 }
 
 /** The number of rows that Page Up and Page Down move. */
-const page = 8
+const pageSize = 8
 
 /** Lists a folder's entries. Enter or a double-click opens the active one. */
-export function FileList({ open, files }: FileListProps) {
-  const { at, file, isCut, move } = open
+export function FileList({ browser, files }: FileListProps) {
+  const { activeIndex, file, isTruncated, select } = browser
   const id = useId()
   const list = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    document.getElementById(`${id}${at}`)?.scrollIntoView({ block: 'nearest' })
-  }, [at, id])
+    document.getElementById(`${id}${activeIndex}`)?.scrollIntoView({ block: 'nearest' })
+  }, [activeIndex, id])
   useEffect(() => list.current?.focus(), [])
   const onKeyDown = (event: KeyboardEvent) => {
-    const to = goal(event.key, at, files.length)
-    if (to !== null) move(to)
-    else if (event.key === 'Enter' && file !== null && !event.ctrlKey && !event.metaKey) open.open(file)
+    const targetIndex = getTargetIndex(event.key, activeIndex, files.length)
+    if (targetIndex !== null) select(targetIndex)
+    else if (event.key === 'Enter' && file !== null && !event.ctrlKey && !event.metaKey) browser.open(file)
     else return
     event.preventDefault()
   }
@@ -38,46 +38,46 @@ export function FileList({ open, files }: FileListProps) {
         className={styles.list}
         role="listbox"
         aria-label="Folder contents"
-        aria-activedescendant={file === null ? undefined : `${id}${at}`}
+        aria-activedescendant={file === null ? undefined : `${id}${activeIndex}`}
         tabIndex={0}
         onKeyDown={onKeyDown}
       >
-        {files.map((each, index) => (
+        {files.map((entry, index) => (
           <Row
-            key={each.name}
+            key={entry.name}
             id={`${id}${index}`}
-            file={each}
-            isActive={index === at}
+            file={entry}
+            isActive={index === activeIndex}
             onPress={() => {
-              move(index)
+              select(index)
               list.current?.focus()
             }}
-            onOpen={() => open.open(each)}
+            onOpen={() => browser.open(entry)}
           />
         ))}
         {files.length === 0 && <EmptyState title="This folder is empty" />}
       </div>
       <p className={styles.count}>
-        {isCut
-          ? `Showing the first ${counted(files.length, 'entry', 'entries')}. To open an entry that is not shown, type its path.`
-          : counted(files.length, 'entry', 'entries')}{' '}
+        {isTruncated
+          ? `Showing the first ${pluralize(files.length, 'entry', 'entries')}. To open an entry that is not shown, type its path.`
+          : pluralize(files.length, 'entry', 'entries')}{' '}
         <span className="spacer" /> Enter: open, Backspace: parent folder
       </p>
     </>
   )
 }
 
-function goal(key: string, at: number, length: number): number | null {
-  const goals: Readonly<Record<string, number>> = {
-    ArrowDown: at + 1,
-    ArrowUp: at - 1,
-    PageDown: at + page,
-    PageUp: at - page,
+function getTargetIndex(key: string, index: number, length: number): number | null {
+  const targets: Readonly<Record<string, number>> = {
+    ArrowDown: index + 1,
+    ArrowUp: index - 1,
+    PageDown: index + pageSize,
+    PageUp: index - pageSize,
     Home: 0,
     End: length - 1,
   }
-  const to = Object.hasOwn(goals, key) ? goals[key] : undefined
-  return to === undefined ? null : Math.max(0, Math.min(to, length - 1))
+  const targetIndex = Object.hasOwn(targets, key) ? targets[key] : undefined
+  return targetIndex === undefined ? null : Math.max(0, Math.min(targetIndex, length - 1))
 }
 
 interface RowProps {
@@ -88,7 +88,7 @@ interface RowProps {
   readonly onOpen: () => void
 }
 
-const dates = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' })
+const dateFormat = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' })
 
 function Row({ id, file, isActive, onPress, onOpen }: RowProps) {
   const { name, type, size, mode, modified, target } = file
@@ -107,21 +107,21 @@ function Row({ id, file, isActive, onPress, onOpen }: RowProps) {
     >
       <span className={styles.name}>
         <span className={isOpenable ? styles.folder : undefined}>
-          {visibleText(inOneLine(name))}
+          {visibleText(escapeWhitespace(name))}
           {isOpenable && '/'}
         </span>
         {type === 'link' && target !== '' && (
-          <span className={styles.quiet}> → {visibleText(inOneLine(target))}</span>
+          <span className={styles.muted}> → {visibleText(escapeWhitespace(target))}</span>
         )}
       </span>
-      <span className={styles.number}>{type === 'file' && mode !== '' ? bytesText(size) : ''}</span>
-      <span className={styles.number}>{modified === null ? '' : dates.format(modified)}</span>
+      <span className={styles.number}>{type === 'file' && mode !== '' ? formatBytes(size) : ''}</span>
+      <span className={styles.number}>{modified === null ? '' : dateFormat.format(modified)}</span>
       <span className={styles.mono}>{mode}</span>
     </div>
   )
 }
 
 /** File names may contain newlines and tabs, which would break the layout. */
-function inOneLine(text: string): string {
-  return text.replace(/[\n\r\t]/g, mark => ({ '\n': '⟨U+000A⟩', '\r': '⟨U+000D⟩' })[mark] ?? '⟨U+0009⟩')
+function escapeWhitespace(text: string): string {
+  return text.replace(/[\n\r\t]/g, char => ({ '\n': '⟨U+000A⟩', '\r': '⟨U+000D⟩' })[char] ?? '⟨U+0009⟩')
 }

@@ -4,15 +4,15 @@ import { Button, Icon } from '#renderer/components/ui/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { Browser } from './Browser.tsx'
 import { CopyForm } from './CopyForm.tsx'
-import { within } from './paths.ts'
-import type { FilesPlace } from './place.ts'
+import { joinPath } from './paths.ts'
+import type { ContainerTarget } from './place.ts'
 import styles from './Transfers.module.css'
 import { useFolder } from './useFolder.ts'
-import { useStart } from './useStart.ts'
+import { useStartTransfer } from './useStart.ts'
 
 export interface FilesProps {
-  readonly place: FilesPlace
-  readonly firstFolder: string
+  readonly target: ContainerTarget
+  readonly initialFolder: string
   readonly objectRef: ObjectRef
   readonly onClose: () => void
 }
@@ -25,25 +25,25 @@ const directions = [
 ] as const
 
 /** A container file browser with a download and upload form. */
-export function Files({ place, firstFolder, objectRef, onClose }: FilesProps) {
-  const browsed = useFolder(place, firstFolder)
-  const { folder, file } = browsed
+export function Files({ target, initialFolder, objectRef, onClose }: FilesProps) {
+  const browser = useFolder(target, initialFolder)
+  const { folder, file } = browser
   const [direction, setDirection] = useState<Direction>('fromContainer')
-  const [local, setLocal] = useState('~/')
-  const starting = useStart(place, onClose)
+  const [localPath, setLocalPath] = useState('~/')
+  const starter = useStartTransfer(target, onClose)
   const debug = () => {
     onClose()
-    openDebug(place.context, objectRef)
+    openDebug(target.context, objectRef)
   }
-  const source = file === null ? '' : within(folder, file.name)
-  const isReady = local.trim() !== '' && (direction === 'toContainer' || source !== '')
-  const start = (mayOverwrite = false) => {
-    if (!isReady || starting.isChecking) return
+  const source = file === null ? '' : joinPath(folder, file.name)
+  const isReady = localPath.trim() !== '' && (direction === 'toContainer' || source !== '')
+  const start = (overwrite = false) => {
+    if (!isReady || starter.isChecking) return
     const paths =
       direction === 'fromContainer'
-        ? { source, destination: local }
-        : { source: local, destination: within(folder, '') }
-    void starting.start({ direction, ...paths, mayOverwrite })
+        ? { source, destination: localPath }
+        : { source: localPath, destination: joinPath(folder, '') }
+    void starter.start({ direction, ...paths, overwrite })
   }
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
@@ -53,17 +53,17 @@ export function Files({ place, firstFolder, objectRef, onClose }: FilesProps) {
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: only handles the Copy button's shortcut
     <div className={styles.files} onKeyDown={onKeyDown}>
-      <Browser open={browsed} onDebug={debug} />
+      <Browser browser={browser} onDebug={debug} />
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be laid out as a row */}
       <div className={styles.directions} role="group" aria-label="Direction">
         {directions.map(({ id, title }) => (
           <Button
             key={id}
-            look={id === direction ? 'plain' : 'quiet'}
+            variant={id === direction ? 'plain' : 'quiet'}
             isPressed={id === direction}
             onPress={() => {
               setDirection(id)
-              starting.clear()
+              starter.clear()
             }}
           >
             <Icon name={id === 'fromContainer' ? 'arrowDown' : 'arrowUp'} />
@@ -75,11 +75,11 @@ export function Files({ place, firstFolder, objectRef, onClose }: FilesProps) {
         direction={direction}
         folder={folder}
         source={source}
-        local={local}
-        starting={starting}
-        onLocal={value => {
-          setLocal(value)
-          starting.clear()
+        localPath={localPath}
+        starter={starter}
+        onLocalPathChange={value => {
+          setLocalPath(value)
+          starter.clear()
         }}
         onStart={start}
         onDebug={debug}
@@ -87,12 +87,12 @@ export function Files({ place, firstFolder, objectRef, onClose }: FilesProps) {
       <div className={styles.actions}>
         <Button onPress={onClose}>Close</Button>
         <Button
-          look="primary"
+          variant="primary"
           keys="Mod ↵"
-          isDisabled={!isReady || starting.isChecking}
+          isDisabled={!isReady || starter.isChecking}
           onPress={() => start()}
         >
-          {starting.isChecking ? 'Checking paths…' : 'Copy'}
+          {starter.isChecking ? 'Checking paths…' : 'Copy'}
         </Button>
       </div>
     </div>

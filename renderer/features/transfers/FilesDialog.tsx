@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { streamRefusal } from '#renderer/components/panels/streamAccess.ts'
+import { getStreamDisabledReason } from '#renderer/components/panels/streamAccess.ts'
 import {
   Button,
   Chip,
@@ -7,9 +7,14 @@ import {
   Dialog,
   EmptyState,
   Select,
-  useLater,
+  useDelay,
 } from '#renderer/components/ui/index.ts'
-import { containersOf, type PodContainer, useContextEntry, useStream } from '#renderer/platform/live/index.ts'
+import {
+  getPodContainers,
+  type PodContainer,
+  useContextEntry,
+  useStream,
+} from '#renderer/platform/live/index.ts'
 import { type ContextId, type ObjectRef, visibleText } from '#shared/kube/index.ts'
 import { Files } from './Files.tsx'
 import styles from './Transfers.module.css'
@@ -25,39 +30,48 @@ export interface FilesDialogProps {
 
 /** Browses the files of a pod's containers, and copies them from and to this machine. */
 export function FilesDialog({ context, objectRef, container, onClose }: FilesDialogProps) {
-  const refusal = streamRefusal(useContextEntry(context))
-  const { value, error } = useStream('objects.watch', refusal === null ? { context, ref: objectRef } : null)
+  const blockedReason = getStreamDisabledReason(useContextEntry(context))
+  const { value, error } = useStream(
+    'objects.watch',
+    blockedReason === null ? { context, ref: objectRef } : null,
+  )
   const failure = error ?? (value?.status.phase === 'failed' ? value.status.error : null)
   const title = `Files in ${objectRef.name}`
   const pod = value?.object ?? null
-  if (pod !== null && refusal === null)
+  if (pod !== null && blockedReason === null)
     return (
       <Dialog title={title} isWide onClose={onClose}>
-        <InPod
+        <PodFiles
           {...{ context, objectRef, container, onClose }}
-          containers={containersOf(pod).filter(hasFiles)}
-          isGone={value?.status.phase === 'deleted'}
+          containers={getPodContainers(pod).filter(hasFiles)}
+          isDeleted={value?.status.phase === 'deleted'}
         />
       </Dialog>
     )
   return (
     <Dialog title={title} onClose={onClose} actions={<Button onPress={onClose}>Close</Button>}>
-      <Reading problem={refusal ?? failure?.message ?? null} isRefused={refusal !== null} />
+      <Placeholder errorText={blockedReason ?? failure?.message ?? null} isBlocked={blockedReason !== null} />
     </Dialog>
   )
 }
 
-function Reading({ problem, isRefused }: { readonly problem: string | null; readonly isRefused: boolean }) {
-  const isLate = useLater(200)
-  if (problem !== null)
+function Placeholder({
+  errorText,
+  isBlocked,
+}: {
+  readonly errorText: string | null
+  readonly isBlocked: boolean
+}) {
+  const showLoading = useDelay(200)
+  if (errorText !== null)
     return (
       <EmptyState
-        meaning={isRefused ? 'unknown' : 'bad'}
-        title={isRefused ? 'Files unavailable' : 'Cannot load the Pod'}
-        detail={visibleText(problem)}
+        meaning={isBlocked ? 'unknown' : 'bad'}
+        title={isBlocked ? 'Files unavailable' : 'Cannot load the Pod'}
+        detail={visibleText(errorText)}
       />
     )
-  return isLate ? <EmptyState title="Loading Pod…" /> : null
+  return showLoading ? <EmptyState title="Loading Pod…" /> : null
 }
 
 /** Init containers have usually exited, so they are offered only while running. */
@@ -65,25 +79,25 @@ function hasFiles({ kind, isRunning }: PodContainer): boolean {
   return isRunning || kind === 'container'
 }
 
-interface InPodProps extends FilesDialogProps {
+interface PodFilesProps extends FilesDialogProps {
   readonly containers: readonly PodContainer[]
-  readonly isGone: boolean
+  readonly isDeleted: boolean
 }
 
-function InPod({ context, objectRef, container, containers, isGone, onClose }: InPodProps) {
-  const [chosen, choose] = useState(container)
-  const one =
-    containers.find(({ name }) => name === chosen) ??
+function PodFiles({ context, objectRef, container, containers, isDeleted, onClose }: PodFilesProps) {
+  const [selectedName, setSelectedName] = useState(container)
+  const selected =
+    containers.find(({ name }) => name === selectedName) ??
     containers.find(({ isRunning }) => isRunning) ??
     containers[0]
   const entry = useContextEntry(context)
-  if (one === undefined) return <EmptyState title="This Pod has no containers" />
+  if (selected === undefined) return <EmptyState title="This Pod has no containers" />
   const { namespace, name: pod } = objectRef
   return (
     <>
-      <div className={styles.where}>
+      <div className={styles.header}>
         <ContextName entry={entry} />
-        <span className={styles.quiet}>namespace {visibleText(namespace)}</span>
+        <span className={styles.muted}>namespace {visibleText(namespace)}</span>
         <span className="spacer" />
         <Select
           label="Container"
@@ -92,23 +106,23 @@ function InPod({ context, objectRef, container, containers, isGone, onClose }: I
             label: visibleText(name),
             ...(isRunning ? {} : { detail: 'not running' }),
           }))}
-          value={one.name}
-          onChange={choose}
+          value={selected.name}
+          onChange={setSelectedName}
         />
-        {isGone && <Chip meaning="bad">Pod deleted</Chip>}
+        {isDeleted && <Chip meaning="bad">Pod deleted</Chip>}
       </div>
-      {one.isRunning ? (
+      {selected.isRunning ? (
         <Files
-          key={one.name}
-          place={{ context, namespace, pod, container: one.name }}
-          firstFolder={one.folder}
+          key={selected.name}
+          target={{ context, namespace, pod, container: selected.name }}
+          initialFolder={selected.folder}
           objectRef={objectRef}
           onClose={onClose}
         />
       ) : (
         <EmptyState
           meaning="unknown"
-          title={`${one.name} is not running`}
+          title={`${selected.name} is not running`}
           detail="Files are available only while a container is running. Choose another container, or try again later."
         />
       )}

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { announce, announceError, Button, copyText } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { Transfer } from '#shared/ipc/index.ts'
-import { nameOf } from './paths.ts'
+import { basename } from './paths.ts'
 
 export interface TransferActionsProps {
   readonly transfer: Transfer
@@ -12,12 +12,12 @@ export interface TransferActionsProps {
 export function TransferActions({ transfer }: TransferActionsProps) {
   const { id, phase, source, destination, reason } = transfer
   const [isBusy, setIsBusy] = useState(false)
-  const name = nameOf(source) || source
-  const run = async (work: () => Promise<unknown>, done: string) => {
+  const name = basename(source) || source
+  const run = async (task: () => Promise<unknown>, successMessage: string) => {
     setIsBusy(true)
     try {
-      await work()
-      announce(done)
+      await task()
+      announce(successMessage)
     } catch (error) {
       announceError(error)
     } finally {
@@ -27,7 +27,7 @@ export function TransferActions({ transfer }: TransferActionsProps) {
   if (phase === 'running')
     return (
       <Button
-        look="quiet"
+        variant="quiet"
         label={`Cancel transfer of ${name}`}
         isDisabled={isBusy}
         onPress={() =>
@@ -37,14 +37,14 @@ export function TransferActions({ transfer }: TransferActionsProps) {
         Cancel
       </Button>
     )
-  const isThere = reason?.reason === 'AlreadyExists'
-  const again = async () => {
+  const alreadyExists = reason?.reason === 'AlreadyExists'
+  const retry = async () => {
     const { context, namespace, pod, container, direction } = transfer
     const paths = { source, destination }
     await engine.call('transfers.start', {
       ...{ context, namespace, pod, container, direction },
       ...paths,
-      mayOverwrite: isThere,
+      overwrite: alreadyExists,
     })
     await engine.call('transfers.forget', { id })
   }
@@ -52,23 +52,23 @@ export function TransferActions({ transfer }: TransferActionsProps) {
     <>
       {phase !== 'done' && (
         <Button
-          look="quiet"
-          label={isThere ? `Overwrite ${destination}` : `Copy ${name} again`}
+          variant="quiet"
+          label={alreadyExists ? `Overwrite ${destination}` : `Copy ${name} again`}
           isDisabled={isBusy}
-          onPress={() => void run(again, `Copying ${name}`)}
+          onPress={() => void run(retry, `Copying ${name}`)}
         >
-          {isThere ? 'Overwrite' : 'Copy again'}
+          {alreadyExists ? 'Overwrite' : 'Copy again'}
         </Button>
       )}
       <Button
-        look="quiet"
+        variant="quiet"
         label={`Copy path ${destination}`}
         onPress={() => void copyText(destination, 'the path')}
       >
         Copy path
       </Button>
       <Button
-        look="quiet"
+        variant="quiet"
         label={`Remove transfer of ${name}`}
         isDisabled={isBusy}
         onPress={() => void run(() => engine.call('transfers.forget', { id }), `Removed transfer of ${name}`)}

@@ -1,12 +1,12 @@
 import { useState } from 'react'
-import { Button, Chip, ContextName, Icon, MeaningMark } from '#renderer/components/ui/index.ts'
+import { Button, Chip, ContextName, Icon, StatusIcon } from '#renderer/components/ui/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import type { Transfer } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { TransferActions } from './TransferActions.tsx'
 import styles from './Transfers.module.css'
-import { amountText, paceText, stateOf } from './words.ts'
+import { formatRate, formatTransferred, getTransferStatus } from './words.ts'
 
 export interface TransferRowsProps {
   readonly transfer: Transfer
@@ -15,16 +15,16 @@ export interface TransferRowsProps {
 /** A transfer's row, followed by rows for its error and skipped entries. */
 export function TransferRows({ transfer }: TransferRowsProps) {
   const [isOpen, setIsOpen] = useState(false)
-  const { direction, source, destination, refusedCount } = transfer
-  const { text, meaning } = stateOf(transfer)
-  const isFrom = direction === 'fromContainer'
+  const { direction, source, destination, skippedCount } = transfer
+  const { text, meaning } = getTransferStatus(transfer)
+  const isDownload = direction === 'fromContainer'
   return (
     <tbody>
       <tr>
         <th scope="row" className={styles.paths}>
-          <span className={styles.quiet}>
-            <Icon name={isFrom ? 'arrowDown' : 'arrowUp'} />
-            {isFrom ? 'download' : 'upload'}
+          <span className={styles.muted}>
+            <Icon name={isDownload ? 'arrowDown' : 'arrowUp'} />
+            {isDownload ? 'download' : 'upload'}
           </span>
           <span className={styles.path} title={source}>
             {visibleText(source)}
@@ -33,31 +33,34 @@ export function TransferRows({ transfer }: TransferRowsProps) {
             → {visibleText(destination)}
           </span>
         </th>
-        <td className={styles.place} title={`${transfer.namespace}/${transfer.pod}, ${transfer.container}`}>
-          <Where transfer={transfer} />
+        <td
+          className={styles.location}
+          title={`${transfer.namespace}/${transfer.pod}, ${transfer.container}`}
+        >
+          <ContainerCell transfer={transfer} />
         </td>
         <td className={styles.progress}>
           <div className={styles.state}>
             <Chip meaning={meaning}>{text}</Chip>
-            {refusedCount > 0 && (
-              <Button look="quiet" isPressed={isOpen} onPress={() => setIsOpen(!isOpen)}>
-                {isOpen ? 'Hide' : 'Show'} {counted(refusedCount, 'skipped entry', 'skipped entries')}
+            {skippedCount > 0 && (
+              <Button variant="quiet" isPressed={isOpen} onPress={() => setIsOpen(!isOpen)}>
+                {isOpen ? 'Hide' : 'Show'} {pluralize(skippedCount, 'skipped entry', 'skipped entries')}
               </Button>
             )}
           </div>
-          <Amount transfer={transfer} />
+          <TransferProgress transfer={transfer} />
         </td>
         <td className={styles.rowActions}>
           <TransferActions transfer={transfer} />
         </td>
       </tr>
-      <Reason transfer={transfer} />
-      {isOpen && <Refused transfer={transfer} />}
+      <ErrorRow transfer={transfer} />
+      {isOpen && <SkippedEntries transfer={transfer} />}
     </tbody>
   )
 }
 
-function Where({ transfer }: TransferRowsProps) {
+function ContainerCell({ transfer }: TransferRowsProps) {
   const { context, namespace, pod, container } = transfer
   const entry = useContextEntry(context)
   return (
@@ -71,7 +74,7 @@ function Where({ transfer }: TransferRowsProps) {
   )
 }
 
-function Amount({ transfer }: TransferRowsProps) {
+function TransferProgress({ transfer }: TransferRowsProps) {
   const { phase, bytes, totalBytes, source } = transfer
   return (
     <>
@@ -83,20 +86,20 @@ function Amount({ transfer }: TransferRowsProps) {
           {...(totalBytes === null ? {} : { value: bytes })}
         />
       )}
-      <span className={styles.line}>{amountText(transfer)}</span>
-      <span className={styles.line}>{paceText(transfer, Date.now())}</span>
+      <span className={styles.line}>{formatTransferred(transfer)}</span>
+      <span className={styles.line}>{formatRate(transfer, Date.now())}</span>
     </>
   )
 }
 
-function Reason({ transfer }: TransferRowsProps) {
+function ErrorRow({ transfer }: TransferRowsProps) {
   const { reason, phase } = transfer
   if (reason === undefined) return null
   return (
     <tr>
       <td colSpan={4}>
         <p>
-          <MeaningMark meaning={phase === 'failed' ? 'bad' : 'unknown'} /> {visibleText(reason.message)}
+          <StatusIcon meaning={phase === 'failed' ? 'bad' : 'unknown'} /> {visibleText(reason.message)}
         </p>
         {reason.causes?.map(cause => (
           <p key={cause} className={styles.mono}>
@@ -108,22 +111,22 @@ function Reason({ transfer }: TransferRowsProps) {
   )
 }
 
-function Refused({ transfer }: TransferRowsProps) {
-  const { refused, refusedCount } = transfer
-  const more = refusedCount - refused.length
+function SkippedEntries({ transfer }: TransferRowsProps) {
+  const { skipped, skippedCount } = transfer
+  const hiddenCount = skippedCount - skipped.length
   return (
     <tr>
       <td colSpan={4}>
-        <ul className={styles.refused} aria-label="Skipped entries">
-          {refused.map(({ path, why }, index) => (
+        <ul className={styles.skipped} aria-label="Skipped entries">
+          {skipped.map(({ path, reason }, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: paths may repeat, and the list is append-only
             <li key={index}>
               <code>{visibleText(path === '' ? '(unnamed)' : path)}</code>
-              <span>{visibleText(why)}</span>
+              <span>{visibleText(reason)}</span>
             </li>
           ))}
         </ul>
-        {more > 0 && <p>and {counted(more, 'more entry', 'more entries')}</p>}
+        {hiddenCount > 0 && <p>and {pluralize(hiddenCount, 'more entry', 'more entries')}</p>}
       </td>
     </tr>
   )

@@ -1,6 +1,6 @@
 import type { ContextId } from '#shared/kube/index.ts'
 
-export interface FilesPlace {
+export interface ContainerTarget {
   readonly context: ContextId
   readonly namespace: string
   readonly pod: string

@@ -2,50 +2,50 @@ import { useMemo, useState } from 'react'
 import { useCall } from '#renderer/platform/live/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ContainerFile } from '#shared/ipc/index.ts'
-import { inOrder, isFolder, nameOf, parentOf, within } from './paths.ts'
-import type { FilesPlace } from './place.ts'
+import { basename, dirname, isFolder, joinPath, sortFiles } from './paths.ts'
+import type { ContainerTarget } from './place.ts'
 
 /** The current folder in a container, and its active entry. */
-export interface OpenFolder {
+export interface FolderBrowser {
   readonly folder: string
   /** Null while loading or after an error. */
   readonly files: readonly ContainerFile[] | null
-  readonly isCut: boolean
+  readonly isTruncated: boolean
   readonly error: AppErrorBody | null
   /** -1 if there are no entries. */
-  readonly at: number
+  readonly activeIndex: number
   /** The active entry. */
   readonly file: ContainerFile | null
-  readonly move: (at: number) => void
-  readonly go: (folder: string) => void
-  readonly up: () => void
+  readonly select: (activeIndex: number) => void
+  readonly navigate: (folder: string) => void
+  readonly goUp: () => void
   /** Opens a folder or a symlink to a folder. */
   readonly open: (file: ContainerFile) => void
-  readonly again: () => void
+  readonly refresh: () => void
 }
 
-export function useFolder(place: FilesPlace, first: string): OpenFolder {
-  const [{ folder, cursor }, setPlace] = useState({ folder: first, cursor: '' })
-  const { value, error, again } = useCall('transfers.folder', { ...place, path: folder })
-  const files = useMemo(() => (value === null ? null : inOrder(value.files)), [value])
-  const found = files?.findIndex(({ name }) => name === cursor) ?? -1
-  const at = found < 0 && files !== null && files.length > 0 ? 0 : found
+export function useFolder(target: ContainerTarget, initialFolder: string): FolderBrowser {
+  const [{ folder, cursor }, setLocation] = useState({ folder: initialFolder, cursor: '' })
+  const { value, error, refetch } = useCall('transfers.folder', { ...target, path: folder })
+  const files = useMemo(() => (value === null ? null : sortFiles(value.files)), [value])
+  const cursorIndex = files?.findIndex(({ name }) => name === cursor) ?? -1
+  const activeIndex = cursorIndex < 0 && files !== null && files.length > 0 ? 0 : cursorIndex
   return {
     folder,
     files,
-    isCut: value?.isCut ?? false,
+    isTruncated: value?.isTruncated ?? false,
     error,
-    at,
-    file: files?.[at] ?? null,
-    move: to => setPlace({ folder, cursor: files?.[to]?.name ?? '' }),
-    go: to => setPlace({ folder: to, cursor: '' }),
+    activeIndex,
+    file: files?.[activeIndex] ?? null,
+    select: index => setLocation({ folder, cursor: files?.[index]?.name ?? '' }),
+    navigate: path => setLocation({ folder: path, cursor: '' }),
     // Select the folder that the user came from.
-    up: () => {
-      if (folder !== '/') setPlace({ folder: parentOf(folder), cursor: nameOf(folder) })
+    goUp: () => {
+      if (folder !== '/') setLocation({ folder: dirname(folder), cursor: basename(folder) })
     },
     open: file => {
-      if (isFolder(file)) setPlace({ folder: within(folder, file.name), cursor: '' })
+      if (isFolder(file)) setLocation({ folder: joinPath(folder, file.name), cursor: '' })
     },
-    again,
+    refresh: refetch,
   }
 }

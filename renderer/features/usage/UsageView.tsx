@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'react'
 import { CapacityTotals } from '#renderer/components/charts/CapacityTotals.tsx'
 import { MetricsNote } from '#renderer/components/charts/MetricsNote.tsx'
-import { useLooked } from '#renderer/components/charts/useLooked.ts'
-import { filteredRows, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
-import { Banner, Chip, EmptyState, FilterField, Tabs, useLater } from '#renderer/components/ui/index.ts'
+import { useVisibleStream } from '#renderer/components/charts/useLooked.ts'
+import { filterRows, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
+import { Banner, Chip, EmptyState, FilterField, Tabs, useDelay } from '#renderer/components/ui/index.ts'
 import { SourceNotes } from '#renderer/components/view/SourceNotes.tsx'
 import styles from '#renderer/components/view/SourceView.module.css'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
@@ -11,19 +11,19 @@ import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { ClusterUsage, OverviewSource } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import {
-  allFigures,
+  allMetricColumns,
   namespaceColumns,
   namespaceRows,
   nodeColumns,
   nodeRows,
   podColumns,
   podRows,
-  useFigures,
+  usageColumns,
 } from './rows.ts'
 
 type Tab = 'nodes' | 'namespaces' | 'incomplete'
 
-const places = {
+const resourcesByTab = {
   nodes: { group: '', version: 'v1', resource: 'nodes' },
   namespaces: { group: '', version: 'v1', resource: 'namespaces' },
   incomplete: { group: '', version: 'v1', resource: 'pods' },
@@ -31,12 +31,12 @@ const places = {
 
 /** Live requests, limits and usage by node and namespace. */
 export function UsageView({ context }: { readonly context: ContextId }) {
-  const { value, error } = useLooked('usage.cluster', { context })
-  const isPatient = useLater(200)
+  const { value, error } = useVisibleStream('usage.cluster', { context })
+  const showLoading = useDelay(200)
   if (value === null) {
     if (error !== null)
       return <EmptyState meaning="bad" title="Could not load usage" detail={error.message} />
-    return isPatient ? <EmptyState title="Loading usage…" /> : null
+    return showLoading ? <EmptyState title="Loading usage…" /> : null
   }
   return (
     <>
@@ -90,29 +90,29 @@ function Page({ context, usage }: PageProps) {
 
 function UsageTable({ context, usage, tab }: PageProps & { readonly tab: Tab }) {
   const [filter, setFilter] = useState('')
-  const rows = useMemo(() => rowsOf(usage, tab), [usage, tab])
-  const shown = useMemo(() => filteredRows(rows, filter), [rows, filter])
+  const rows = useMemo(() => getRows(usage, tab), [usage, tab])
+  const visibleRows = useMemo(() => filterRows(rows, filter), [rows, filter])
   const open = ({ namespace, name }: LocalRow) =>
-    navigate(addressOf.object(context, { resource: places[tab], namespace, name }))
+    navigate(addressOf.object(context, { resource: resourcesByTab[tab], namespace, name }))
   const table = tables[tab]
   return (
-    <div className={styles.part}>
+    <div className={styles.section}>
       <div className={styles.toolbar}>
         <div className={styles.filter}>
           <FilterField label={`Filter ${table.label}`} value={filter} onChange={setFilter} />
         </div>
-        <p className={styles.quiet}>{table.hint}</p>
+        <p className={styles.muted}>{table.hint}</p>
       </div>
-      {shown.length === 0 ? (
-        <EmptyState {...emptyOf(tab, rows.length, usage)} />
+      {visibleRows.length === 0 ? (
+        <EmptyState {...getEmptyState(tab, rows.length, usage)} />
       ) : (
         <LocalTable
           label={table.title}
           context={context}
           columns={table.columns}
-          figures={table.figures}
-          rows={shown}
-          firstSort={table.sort}
+          metricColumns={table.metricColumns}
+          rows={visibleRows}
+          initialSort={table.sort}
           onOpen={open}
         />
       )}
@@ -124,22 +124,38 @@ const byName = { column: 'Name', descending: false }
 
 const tables = {
   nodes: {
-    ...{ title: 'Nodes', label: 'nodes', columns: nodeColumns, figures: allFigures, sort: byName },
+    ...{
+      title: 'Nodes',
+      label: 'nodes',
+      columns: nodeColumns,
+      metricColumns: allMetricColumns,
+      sort: byName,
+    },
     hint: "Bars are relative to each node's allocatable resources. Limits can exceed 100%.",
   },
   namespaces: {
-    ...{ title: 'Namespaces', label: 'namespaces', columns: namespaceColumns, figures: allFigures },
+    ...{
+      title: 'Namespaces',
+      label: 'namespaces',
+      columns: namespaceColumns,
+      metricColumns: allMetricColumns,
+    },
     sort: { column: 'Memory requests', descending: true },
     hint: 'Request and limit bars are relative to the ResourceQuota of the namespace, if it has one.',
   },
   incomplete: {
-    ...{ title: 'Pods without requests or limits', label: 'Pods', columns: podColumns, figures: useFigures },
+    ...{
+      title: 'Pods without requests or limits',
+      label: 'Pods',
+      columns: podColumns,
+      metricColumns: usageColumns,
+    },
     sort: { column: 'Memory', descending: true },
     hint: 'These Pods have a container without a CPU request, a memory request or a memory limit.',
   },
 } as const
 
-function rowsOf(usage: ClusterUsage, tab: Tab): readonly LocalRow[] {
+function getRows(usage: ClusterUsage, tab: Tab): readonly LocalRow[] {
   switch (tab) {
     case 'nodes':
       return nodeRows(usage.nodes)
@@ -150,18 +166,18 @@ function rowsOf(usage: ClusterUsage, tab: Tab): readonly LocalRow[] {
   }
 }
 
-function emptyOf(tab: Tab, all: number, { sources }: ClusterUsage) {
-  if (all > 0) return { title: 'No rows match the filter', detail: 'Change or clear the filter.' }
+function getEmptyState(tab: Tab, totalRows: number, { sources }: ClusterUsage) {
+  if (totalRows > 0) return { title: 'No rows match the filter', detail: 'Change or clear the filter.' }
   const source = sources.find(({ kind }) => kind === (tab === 'nodes' ? 'Node' : 'Pod'))
   if (source?.state === 'loading') return { title: 'Loading…' }
   if (source?.state === 'unreadable')
     return { title: 'Could not load this list', detail: source.error?.message, meaning: 'unknown' as const }
-  if (tab === 'incomplete') return completeness(source)
+  if (tab === 'incomplete') return getPodsEmptyState(source)
   return { title: tab === 'nodes' ? 'No nodes' : 'No namespace has Pods or a ResourceQuota' }
 }
 
 /** Reports success only if the Pod list is both complete and current. */
-function completeness(source: OverviewSource | undefined) {
+function getPodsEmptyState(source: OverviewSource | undefined) {
   if (source === undefined || source.state === 'notServed')
     return { title: 'This cluster does not serve Pods', meaning: 'unknown' as const }
   const detail = 'Every container has CPU and memory requests and a memory limit.'

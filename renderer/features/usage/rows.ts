@@ -1,7 +1,7 @@
-import { amountText, shareText, type Unit } from '#renderer/components/charts/amounts.ts'
-import { type BoundWord, drawnFigure } from '#renderer/components/charts/figure.ts'
-import { type CellFigure, column, type LocalRow } from '#renderer/components/table/index.ts'
-import type { Figures, NamespaceUsage, NodeUsage, PodUsage, QuotaLine } from '#shared/ipc/index.ts'
+import { formatShare, formatUsage, type Unit } from '#renderer/components/charts/amounts.ts'
+import { type BoundLabel, toUsageDisplay } from '#renderer/components/charts/figure.ts'
+import { type CellMetric, column, type LocalRow } from '#renderer/components/table/index.ts'
+import type { ComputeUsage, NamespaceUsage, NodeUsage, PodUsage, QuotaEntry } from '#shared/ipc/index.ts'
 
 export const nodeColumns = [
   column('Name'),
@@ -32,65 +32,65 @@ const units: readonly (readonly [Unit, string])[] = [
 ]
 
 /** Metric columns for nodes and namespaces: usage, requests and limits of each resource. */
-export const allFigures = units.flatMap(([, name]) => [
+export const allMetricColumns = units.flatMap(([, name]) => [
   { name, description: `${name} usage` },
   { name: `${name} requests`, description: `Sum of the Pods' ${name} requests` },
   { name: `${name} limits`, description: `Sum of the Pods' ${name} limits` },
 ])
-export const useFigures = units.map(([, name]) => ({ name, description: `${name} usage` }))
+export const usageColumns = units.map(([, name]) => ({ name, description: `${name} usage` }))
 
-type RowFigures = LocalRow['figures']
+type MetricCells = LocalRow['metrics']
 
 /** Builds the usage, request and limit cells, each relative to its bound. */
-function figuresAgainst(
-  figures: Figures,
-  word: BoundWord,
-  boundOf: (
+function buildMetricCells(
+  usage: ComputeUsage,
+  boundLabel: BoundLabel,
+  getBound: (
     unit: Unit,
-    part: 'requests' | 'limits',
+    field: 'requests' | 'limits',
   ) => { readonly value: number; readonly name: string } | null,
-): RowFigures {
+): MetricCells {
   return Object.fromEntries(
     units.flatMap(([unit, name]) => {
-      const { used, requests, limits } = figures[unit]
-      const most = boundOf(unit, 'requests')
+      const { used, requests, limits } = usage[unit]
+      const bound = getBound(unit, 'requests')
       return [
         [
           name,
           {
             order: used,
             cell: {
-              ...drawnFigure(unit, { used, requests, limits: most?.value ?? null }, word),
-              text: against(unit, used, most).text,
+              ...toUsageDisplay(unit, { used, requests, limits: bound?.value ?? null }, boundLabel),
+              text: toMetricCell(unit, used, bound).text,
               path: '',
             },
           },
         ],
-        [`${name} requests`, { order: requests, cell: against(unit, requests, most) }],
-        [`${name} limits`, { order: limits, cell: against(unit, limits, boundOf(unit, 'limits')) }],
+        [`${name} requests`, { order: requests, cell: toMetricCell(unit, requests, bound) }],
+        [`${name} limits`, { order: limits, cell: toMetricCell(unit, limits, getBound(unit, 'limits')) }],
       ]
     }),
-  ) as RowFigures
+  ) as MetricCells
 }
 
 /** Warns if the value exceeds the bound, since overcommitted Pods may be unschedulable or killed. */
-function against(
+function toMetricCell(
   unit: Unit,
   value: number | null,
   bound: { readonly value: number; readonly name: string } | null,
-): CellFigure {
+): CellMetric {
   const share = value === null || bound === null || bound.value === 0 ? null : value / bound.value
-  const of =
+  const boundSuffix =
     bound === null || value === null
       ? ''
-      : ` of ${amountText(unit, bound.value)} ${bound.name} (${shareText(value, bound.value)})`
-  const percent = !value || bound === null ? '' : ` · ${shareText(value, bound.value)}`
+      : ` of ${formatUsage(unit, bound.value)} ${bound.name} (${formatShare(value, bound.value)})`
+  const percent = !value || bound === null ? '' : ` · ${formatShare(value, bound.value)}`
   return {
-    text: value === null ? '' : `${amountText(unit, value)}${percent}`,
+    text: value === null ? '' : `${formatUsage(unit, value)}${percent}`,
     share: share === null ? null : Math.min(1, share),
     mark: null,
     level: share !== null && share > 1 ? 'warning' : 'plain',
-    words: value === null ? 'none' : `${amountText(unit, value)}${of}`,
+    description: value === null ? 'none' : `${formatUsage(unit, value)}${boundSuffix}`,
     path: '',
   }
 }
@@ -101,7 +101,7 @@ export function nodeRows(nodes: readonly NodeUsage[]): readonly LocalRow[] {
     namespace: '',
     name: node.name,
     cells: [node.name, node.status, node.pods, node.allocatable.pods],
-    figures: figuresAgainst(node, 'allocatable', unit => {
+    metrics: buildMetricCells(node, 'allocatable', unit => {
       const value = node.allocatable[unit]
       return value === null ? null : { value, name: 'allocatable' }
     }),
@@ -109,12 +109,12 @@ export function nodeRows(nodes: readonly NodeUsage[]): readonly LocalRow[] {
 }
 
 export function namespaceRows(namespaces: readonly NamespaceUsage[]): readonly LocalRow[] {
-  return namespaces.map(space => ({
-    key: space.name,
+  return namespaces.map(namespace => ({
+    key: namespace.name,
     namespace: '',
-    name: space.name,
-    cells: [space.name, space.pods, space.incomplete, quotaText(space.quotas)],
-    figures: figuresAgainst(space, 'quota', (unit, part) => quotaOf(space.quotas, unit, part)),
+    name: namespace.name,
+    cells: [namespace.name, namespace.pods, namespace.incomplete, formatQuotaUsage(namespace.quotas)],
+    metrics: buildMetricCells(namespace, 'quota', (unit, field) => findQuota(namespace.quotas, unit, field)),
   }))
 }
 
@@ -124,30 +124,30 @@ export function podRows(pods: readonly PodUsage[]): readonly LocalRow[] {
     namespace: pod.namespace,
     name: pod.name,
     cells: [pod.namespace, pod.name, pod.node, pod.missing.join(', ')],
-    figures: Object.fromEntries(
+    metrics: Object.fromEntries(
       units.map(([unit, name]) => [
         name,
-        { order: pod[unit].used, cell: { ...drawnFigure(unit, pod[unit]), path: '' } },
+        { order: pod[unit].used, cell: { ...toUsageDisplay(unit, pod[unit]), path: '' } },
       ]),
     ),
   }))
 }
 
 /** Returns the strictest quota for a resource. */
-function quotaOf(quotas: readonly QuotaLine[], unit: Unit, part: 'requests' | 'limits') {
-  const names = part === 'requests' ? [unit, `requests.${unit}`] : [`limits.${unit}`]
-  const fitting = quotas.filter(({ resource }) => names.includes(resource))
-  const tightest = fitting.reduce<QuotaLine | null>(
-    (least, line) => (least === null || line.hard < least.hard ? line : least),
+function findQuota(quotas: readonly QuotaEntry[], unit: Unit, field: 'requests' | 'limits') {
+  const names = field === 'requests' ? [unit, `requests.${unit}`] : [`limits.${unit}`]
+  const matching = quotas.filter(({ resource }) => names.includes(resource))
+  const tightest = matching.reduce<QuotaEntry | null>(
+    (min, line) => (min === null || line.hard < min.hard ? line : min),
     null,
   )
   return tightest === null ? null : { value: tightest.hard, name: `in quota ${tightest.quota}` }
 }
 
-function quotaText(quotas: readonly QuotaLine[]): string {
-  const fullest = quotas.reduce<QuotaLine | null>(
-    (most, line) => (most === null || line.used / line.hard > most.used / most.hard ? line : most),
+function formatQuotaUsage(quotas: readonly QuotaEntry[]): string {
+  const fullest = quotas.reduce<QuotaEntry | null>(
+    (max, line) => (max === null || line.used / line.hard > max.used / max.hard ? line : max),
     null,
   )
-  return fullest === null ? '' : `${fullest.resource} ${shareText(fullest.used, fullest.hard) || '0%'}`
+  return fullest === null ? '' : `${fullest.resource} ${formatShare(fullest.used, fullest.hard) || '0%'}`
 }

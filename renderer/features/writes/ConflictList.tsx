@@ -1,32 +1,32 @@
 import type { Ref } from 'react'
 import { Button, Chip } from '#renderer/components/ui/index.ts'
-import { counted } from '#shared/text/index.ts'
-import type { Contested, Decision } from './contested.ts'
+import { pluralize } from '#shared/text/index.ts'
+import type { Decision, OwnershipConflict } from './contested.ts'
 import styles from './Writes.module.css'
-import { sideText } from './words.ts'
+import { formatConflictValue } from './words.ts'
 
 export interface ConflictListProps {
-  readonly contested: readonly Contested[]
+  readonly conflicts: readonly OwnershipConflict[]
   /** Shows each conflict's object, for drafts that contain several. */
-  readonly namesObjects: boolean
-  readonly onDecide: (those: readonly Contested[], decision: Decision) => void
+  readonly showObjectNames: boolean
+  readonly onDecide: (conflicts: readonly OwnershipConflict[], decision: Decision) => void
   readonly ref: Ref<HTMLElement>
 }
 
-const words = {
+const decisionLabels = {
   take: { button: 'Take ownership', state: 'override' },
   leave: { button: 'Keep live value', state: 'keep live value' },
   release: { button: 'Release ownership', state: 'release' },
 } as const
 
 /** Above this limit, unresolved conflicts are listed first. */
-const mostRows = 100
+const maxRows = 100
 
 /** Lists field ownership conflicts and lets the user resolve them. */
-export function ConflictList({ contested, namesObjects, onDecide, ref }: ConflictListProps) {
-  const open = contested.filter(({ decision }) => decision === null)
+export function ConflictList({ conflicts, showObjectNames, onDecide, ref }: ConflictListProps) {
+  const unresolved = conflicts.filter(({ decision }) => decision === null)
   const rows =
-    contested.length > mostRows ? [...new Set([...open, ...contested])].slice(0, mostRows) : contested
+    conflicts.length > maxRows ? [...new Set([...unresolved, ...conflicts])].slice(0, maxRows) : conflicts
   return (
     <section
       ref={ref}
@@ -36,32 +36,32 @@ export function ConflictList({ contested, namesObjects, onDecide, ref }: Conflic
       hidden={rows.length === 0}
     >
       <div className={styles.conflict}>
-        <span className={styles.words} role="status">
+        <span className={styles.text} role="status">
           <strong>
-            {open.length > 0
-              ? `${counted(open.length, 'unresolved conflict')}. `
+            {unresolved.length > 0
+              ? `${pluralize(unresolved.length, 'unresolved conflict')}. `
               : 'All conflicts resolved. '}
           </strong>
-          <span className={styles.quiet}>
+          <span className={styles.muted}>
             If you take ownership of a field, the other field manager may overwrite it later.
           </span>
         </span>
-        {contested.length > 1 && (
+        {conflicts.length > 1 && (
           <>
-            <Button look="quiet" onPress={() => onDecide(contested, 'take')}>
+            <Button variant="quiet" onPress={() => onDecide(conflicts, 'take')}>
               Take all fields
             </Button>
-            <Button look="quiet" onPress={() => onDecide(contested, 'leave')}>
+            <Button variant="quiet" onPress={() => onDecide(conflicts, 'leave')}>
               Keep live values
             </Button>
           </>
         )}
       </div>
       <ul className={styles.conflictList}>
-        {rows.map(one => {
-          const { key, field, managers, mine, theirs, decision } = one
-          const where = namesObjects
-            ? ` of ${one.kind} ${[one.ref.namespace, one.ref.name].filter(Boolean).join('/')}`
+        {rows.map(conflict => {
+          const { key, field, managers, mine, theirs, decision } = conflict
+          const objectSuffix = showObjectNames
+            ? ` of ${conflict.kind} ${[conflict.ref.namespace, conflict.ref.name].filter(Boolean).join('/')}`
             : ''
           return (
             <li key={key} className={styles.conflict}>
@@ -69,22 +69,22 @@ export function ConflictList({ contested, namesObjects, onDecide, ref }: Conflic
                 {decision === null ? (
                   <Chip meaning="warning">conflict</Chip>
                 ) : (
-                  <Chip>{words[decision].state}</Chip>
+                  <Chip>{decisionLabels[decision].state}</Chip>
                 )}
               </span>
-              <span className={styles.words}>
+              <span className={styles.text}>
                 <code>{field}</code>
-                {where} is managed by <strong>{managers.join(', ')}</strong>.
-                {` Live: ${sideText(theirs)}. Draft: ${sideText(mine)}.`}
+                {objectSuffix} is managed by <strong>{managers.join(', ')}</strong>.
+                {` Live: ${formatConflictValue(theirs)}. Draft: ${formatConflictValue(mine)}.`}
               </span>
-              {(['take', 'leave', 'release'] as const).map(each => (
+              {(['take', 'leave', 'release'] as const).map(option => (
                 <Button
-                  key={each}
-                  label={`${words[each].button} ${field}${where}`}
-                  isPressed={decision === each}
-                  onPress={() => onDecide([one], each)}
+                  key={option}
+                  label={`${decisionLabels[option].button} ${field}${objectSuffix}`}
+                  isPressed={decision === option}
+                  onPress={() => onDecide([conflict], option)}
                 >
-                  {words[each].button}
+                  {decisionLabels[option].button}
                 </Button>
               ))}
             </li>

@@ -11,18 +11,18 @@ export interface DiscardButtonProps {
 
 /** Discards a draft, with a confirmation if it has edits. */
 export function DiscardButton({ draft: { id, title }, isUntouched = false }: DiscardButtonProps) {
-  const [isAsking, setIsAsking] = useState(false)
-  const close = () => setIsAsking(false)
+  const [isConfirming, setIsConfirming] = useState(false)
+  const close = () => setIsConfirming(false)
   const discard = () => {
     close()
     engine.call('writes.discardDraft', { id }).catch(announceError)
   }
   return (
     <>
-      <Button label={`Discard ${title}`} onPress={isUntouched ? discard : () => setIsAsking(true)}>
+      <Button label={`Discard ${title}`} onPress={isUntouched ? discard : () => setIsConfirming(true)}>
         {isUntouched ? 'Discard' : 'Discard…'}
       </Button>
-      {isAsking && (
+      {isConfirming && (
         <ConfirmDialog
           title={`Discard ${title}?`}
           onClose={close}

@@ -1,4 +1,4 @@
-import { editPlaceOf, openEditor } from '#renderer/components/panels/review.ts'
+import { getDraftUrl, openEditor } from '#renderer/components/panels/review.ts'
 import { Age, announceError, Button, Chip, DockTable, EmptyState } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -14,16 +14,16 @@ export function DraftsView({ context }: { readonly context: ContextId }) {
       <EmptyState meaning="bad" title="Could not load drafts" detail={error.message} />
     )
   const drafts = value.filter(draft => draft.context === context)
-  const begin = () => {
+  const createDraft = () => {
     openEditor({ context, ref: null, text: '', title: 'Apply YAML' }).catch(announceError)
   }
   return (
     <div className={styles.view}>
       <h1 className="visually-hidden">Drafts</h1>
       <div className={styles.bar}>
-        <span className={styles.quiet}>{`Unapplied edits for ${name}`}</span>
+        <span className={styles.muted}>{`Unapplied edits for ${name}`}</span>
         <span className="spacer" />
-        <Button onPress={begin}>Apply YAML…</Button>
+        <Button onPress={createDraft}>Apply YAML…</Button>
       </div>
       {drafts.length === 0 ? (
         <EmptyState
@@ -36,7 +36,7 @@ export function DraftsView({ context }: { readonly context: ContextId }) {
             <tbody key={draft.id}>
               <tr>
                 <td>
-                  <a href={editPlaceOf(context, draft.id)}>{draft.title}</a>
+                  <a href={getDraftUrl(context, draft.id)}>{draft.title}</a>
                 </td>
                 <td>{draft.kind}</td>
                 <td>{draft.isOnDisk ? 'Disk' : 'Memory only (contains Secret values)'}</td>

@@ -7,13 +7,13 @@ import { parseManifest } from '#shared/manifest/parse.ts'
 import { ImpactSection } from './ImpactSection.tsx'
 import { PatchMenu } from './PatchMenu.tsx'
 import { Steps } from './StepTable.tsx'
-import { listedSteps, mainStepOf, sendableOf } from './sendable.ts'
-import type { OpenDraft } from './useDraft.ts'
+import { getMainStep, getSendableSteps, listedSteps } from './sendable.ts'
+import type { DraftState } from './useDraft.ts'
 import styles from './Writes.module.css'
-import { stepState } from './words.ts'
+import { getStepStatus } from './words.ts'
 
 export interface EditDiffProps {
-  readonly open: OpenDraft
+  readonly draftState: DraftState
   /** The dry run plan for the current text. Null until a dry run completes. */
   readonly plan: Plan | null
   /** The text is a patch rather than a full object. */
@@ -26,19 +26,26 @@ export interface EditDiffProps {
 }
 
 /** Shows the user's edits as a diff, or the dry run result once there is one. */
-export function EditDiff({ open, plan, isPatch, isReviewing, onRecreate, onUpdateStatus }: EditDiffProps) {
+export function EditDiff({
+  draftState,
+  plan,
+  isPatch,
+  isReviewing,
+  onRecreate,
+  onUpdateStatus,
+}: EditDiffProps) {
   return (
     <section className={styles.side} aria-label="Preview">
       {plan !== null && (
-        <Planned
+        <DryRunResult
           key={plan.id}
           plan={plan}
           isReviewing={isReviewing}
-          onRecreate={open.draft?.ref === null ? null : onRecreate}
+          onRecreate={draftState.draft?.ref === null ? null : onRecreate}
           onUpdateStatus={onUpdateStatus}
         />
       )}
-      {plan === null && !isPatch && <Typed open={open} />}
+      {plan === null && !isPatch && <LocalDiff draftState={draftState} />}
       {plan === null && isPatch && (
         <EmptyState
           title="Patch mode"
@@ -49,67 +56,67 @@ export function EditDiff({ open, plan, isPatch, isReviewing, onRecreate, onUpdat
   )
 }
 
-interface PlannedProps extends Pick<EditDiffProps, 'onUpdateStatus' | 'isReviewing'> {
+interface DryRunResultProps extends Pick<EditDiffProps, 'onUpdateStatus' | 'isReviewing'> {
   readonly plan: Plan
   readonly onRecreate: (() => void) | null
 }
 
-function Planned({ plan, isReviewing, onRecreate, onUpdateStatus }: PlannedProps) {
-  const main = mainStepOf(plan.steps)
+function DryRunResult({ plan, isReviewing, onRecreate, onUpdateStatus }: DryRunResultProps) {
+  const mainStep = getMainStep(plan.steps)
   const states = Map.groupBy(
-    listedSteps(plan.steps).map(step => stepState(step)),
+    listedSteps(plan.steps).map(step => getStepStatus(step)),
     ({ text }) => text,
   )
   return (
     <>
-      <div className={styles.sideHead}>
+      <div className={styles.sideHeader}>
         <span>Dry run result</span>
         <span className="spacer" />
-        {[...states].map(([text, all]) => (
-          <Chip key={text} meaning={all[0]?.meaning}>
-            {main === null ? `${text}: ${all.length}` : text}
+        {[...states].map(([text, group]) => (
+          <Chip key={text} meaning={group[0]?.meaning}>
+            {mainStep === null ? `${text}: ${group.length}` : text}
           </Chip>
         ))}
-        {plan.steps.some(step => step.isStatusIgnored) && !plan.isProtected && (
+        {plan.steps.some(step => step.isStatusIgnored) && !plan.isReadOnly && (
           <Button onPress={onUpdateStatus}>Update status…</Button>
         )}
-        {onRecreate !== null && (main?.immutable.length ?? 0) > 0 && !plan.isProtected && (
+        {onRecreate !== null && (mainStep?.immutable.length ?? 0) > 0 && !plan.isReadOnly && (
           <Button onPress={onRecreate}>Delete and recreate…</Button>
         )}
       </div>
       <div className={styles.sideBody}>
-        {!isReviewing && <ImpactSection plan={plan} steps={sendableOf(plan.steps)} />}
+        {!isReviewing && <ImpactSection plan={plan} steps={getSendableSteps(plan.steps)} />}
         {plan.canSend && <Consequences consequences={plan.consequences} />}
-        <Steps steps={plan.steps} links={{ context: plan.context }} choice={null} />
+        <Steps steps={plan.steps} links={{ context: plan.context }} selection={null} />
       </div>
     </>
   )
 }
 
 /** Debounced so that diffing a long text does not slow down typing. */
-const comparePause = 150
+const diffDebounceMs = 150
 
-function Typed({ open: { draft, text, opened: base } }: { readonly open: OpenDraft }) {
-  const [{ opened, typed }, setCompared] = useState({ opened: base, typed: text })
+function LocalDiff({ draftState: { draft, text, baseText: base } }: { readonly draftState: DraftState }) {
+  const [{ original, edited }, setCompared] = useState({ original: base, edited: text })
   useEffect(() => {
-    const timer = setTimeout(() => setCompared({ opened: base, typed: text }), comparePause)
+    const timer = setTimeout(() => setCompared({ original: base, edited: text }), diffDebounceMs)
     return () => clearTimeout(timer)
   }, [base, text])
-  const rows = useMemo(() => (typed === opened ? [] : diffTexts(opened, typed)), [opened, typed])
+  const rows = useMemo(() => (edited === original ? [] : diffTexts(original, edited)), [original, edited])
   if (draft?.ref === null && rows.length === 0)
     return (
       <EmptyState title="No preview yet" detail="Run a dry run to preview the result from the API server." />
     )
   return (
     <>
-      <div className={styles.sideHead}>
+      <div className={styles.sideHeader}>
         <span>Your changes</span>
         <span className="spacer" />
         {rows.length > 0 && (
           <PatchMenu
             rows={rows}
             file={draft?.file ?? ''}
-            versions={draft?.ref === null ? null : () => [opened, typed].map(objectIn)}
+            getVersions={draft?.ref === null ? null : () => [original, edited].map(parseFirstObject)}
           />
         )}
       </div>
@@ -117,10 +124,11 @@ function Typed({ open: { draft, text, opened: base } }: { readonly open: OpenDra
         rows={rows}
         beforeLabel="original"
         afterLabel="draft"
-        sameDetail="Your edits appear here. Run a dry run to preview the result from the API server."
+        emptyDetail="Your edits appear here. Run a dry run to preview the result from the API server."
       />
     </>
   )
 }
 
-const objectIn = (text: string) => parseManifest(text).documents.find(({ isEmpty }) => !isEmpty)?.object
+const parseFirstObject = (text: string) =>
+  parseManifest(text).documents.find(({ isEmpty }) => !isEmpty)?.object

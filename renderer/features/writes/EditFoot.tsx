@@ -1,50 +1,55 @@
 import { useState } from 'react'
-import { savingInFolder } from '#renderer/components/panels/saving.ts'
+import { createSaveProps } from '#renderer/components/panels/saving.ts'
 import { Button, ContextName, SaveInFolder } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { DiscardButton } from './DiscardButton.tsx'
-import type { OpenDraft } from './useDraft.ts'
-import type { Planning } from './usePlanning.ts'
+import type { DraftState } from './useDraft.ts'
+import type { Planner } from './usePlanning.ts'
 import styles from './Writes.module.css'
 
-export interface EditFootProps {
+export interface EditFooterProps {
   readonly context: ContextId
-  readonly open: OpenDraft
-  readonly planning: Planning
+  readonly draftState: DraftState
+  readonly planner: Planner
   readonly onReview: () => void
 }
 
 /** Shows a draft's target context and actions. */
-export function EditFoot({ context, open: { draft, text, opened }, planning, onReview }: EditFootProps) {
+export function EditFooter({
+  context,
+  draftState: { draft, text, baseText },
+  planner,
+  onReview,
+}: EditFooterProps) {
   const entry = useContextEntry(context)
   const [isSaving, setIsSaving] = useState(false)
   if (draft === null) return null
-  const { isBusy } = planning
+  const { isBusy } = planner
   const isDisabled = draft.isSending || text.trim() === ''
   return (
-    <footer className={styles.foot} data-context-colour={entry?.colour ?? 11}>
+    <footer className={styles.footer} data-context-colour={entry?.color ?? 11}>
       <span className={styles.stripe} />
       <span>
         Context: <ContextName entry={entry} />
       </span>
       <span className="spacer" />
-      <Button look="quiet" onPress={() => setIsSaving(true)}>
+      <Button variant="quiet" onPress={() => setIsSaving(true)}>
         Save as file…
       </Button>
-      <DiscardButton draft={draft} isUntouched={draft.ref === null ? text === '' : text === opened} />
+      <DiscardButton draft={draft} isUntouched={draft.ref === null ? text === '' : text === baseText} />
       <Button
         keys={isBusy ? undefined : 'Mod ↵'}
         isDisabled={isDisabled}
-        onPress={isBusy ? planning.cancel : planning.ask}
+        onPress={isBusy ? planner.cancel : planner.dryRun}
       >
         {isBusy ? 'Cancel dry run' : 'Dry run'}
       </Button>
       <Button
-        look="primary"
+        variant="primary"
         keys="Mod S"
-        isDisabled={isDisabled || entry?.isProtected === true}
+        isDisabled={isDisabled || entry?.isReadOnly === true}
         onPress={onReview}
       >
         Review…
@@ -52,7 +57,7 @@ export function EditFoot({ context, open: { draft, text, opened }, planning, onR
       {isSaving && (
         <SaveInFolder
           title={`Save ${draft.file}`}
-          {...savingInFolder(folder => engine.call('writes.saveFile', { id: draft.id, text, folder }))}
+          {...createSaveProps(folder => engine.call('writes.saveFile', { id: draft.id, text, folder }))}
           onClose={() => setIsSaving(false)}
         />
       )}

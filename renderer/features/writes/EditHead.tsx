@@ -1,29 +1,29 @@
 import { Chip, Select, TextField } from '#renderer/components/ui/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { type MethodName, methodOptions } from './methods.ts'
-import type { OpenDraft } from './useDraft.ts'
-import type { Planning, Validation } from './usePlanning.ts'
+import type { DraftState } from './useDraft.ts'
+import type { Planner, Validation } from './usePlanning.ts'
 import styles from './Writes.module.css'
 
-export interface EditHeadProps {
-  readonly open: OpenDraft
-  readonly planning: Planning
+export interface EditHeaderProps {
+  readonly draftState: DraftState
+  readonly planner: Planner
 }
 
 /** Shows a draft's title, save status and apply options. */
-export function EditHead({ open, planning }: EditHeadProps) {
-  const { draft } = open
-  const { choices, choose } = planning
+export function EditHeader({ draftState, planner }: EditHeaderProps) {
+  const { draft } = draftState
+  const { choices, updateChoices } = planner
   return (
     <div className={styles.bar}>
       <h1 className={styles.title}>{visibleText(draft?.title ?? 'Draft')}</h1>
-      <Kept open={open} />
+      <SaveStatus draftState={draftState} />
       <span className="spacer" />
       <Select
         label="Method"
         value={choices.name}
         options={methodOptions(draft?.ref !== null)}
-        onChange={name => choose({ name: name as MethodName })}
+        onChange={name => updateChoices({ name: name as MethodName })}
       />
       <Select
         label="Unknown fields"
@@ -33,7 +33,7 @@ export function EditHead({ open, planning }: EditHeadProps) {
           { id: 'Warn', label: 'warn' },
           { id: 'Ignore', label: 'ignore' },
         ]}
-        onChange={value => choose({ fieldValidation: value as Validation })}
+        onChange={value => updateChoices({ fieldValidation: value as Validation })}
       />
       {draft?.ref === null && (
         <div className={styles.namespace} title="Used for objects without metadata.namespace">
@@ -43,7 +43,7 @@ export function EditHead({ open, planning }: EditHeadProps) {
             before={<span aria-hidden="true">Namespace</span>}
             placeholder="from context"
             value={choices.namespace}
-            onChange={namespace => choose({ namespace })}
+            onChange={namespace => updateChoices({ namespace })}
           />
         </div>
       )}
@@ -51,7 +51,7 @@ export function EditHead({ open, planning }: EditHeadProps) {
   )
 }
 
-function Kept({ open: { draft, isSaved, saveError } }: Pick<EditHeadProps, 'open'>) {
+function SaveStatus({ draftState: { draft, isSaved, saveError } }: Pick<EditHeaderProps, 'draftState'>) {
   if (saveError !== null) return <Chip meaning="bad">{`Draft not saved: ${saveError}`}</Chip>
   if (draft?.isSending === true) return <Chip>Applying…</Chip>
   if (!isSaved) return <Chip>Saving…</Chip>

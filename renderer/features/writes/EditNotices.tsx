@@ -1,23 +1,23 @@
 import { Banner, Button } from '#renderer/components/ui/index.ts'
 import type { Draft, FieldConflict } from '#shared/ipc/index.ts'
-import { counted } from '#shared/text/index.ts'
-import type { Merging } from './useMerging.ts'
+import { pluralize } from '#shared/text/index.ts'
+import type { LiveMerge } from './useMerging.ts'
 import styles from './Writes.module.css'
-import { sideText } from './words.ts'
+import { formatConflictValue } from './words.ts'
 
 export interface EditNoticesProps {
   readonly draft: Draft | null
-  readonly merging: Merging
+  readonly liveMerge: LiveMerge
   /** The error from the dry run request. */
   readonly error: string | null
-  readonly isProtected: boolean
+  readonly isReadOnly: boolean
 }
 
 /** Banners for the draft's status, merged live changes and merge conflicts. */
-export function EditNotices({ draft, merging, error, isProtected }: EditNoticesProps) {
+export function EditNotices({ draft, liveMerge, error, isReadOnly }: EditNoticesProps) {
   return (
     <>
-      {isProtected && (
+      {isReadOnly && (
         <Banner meaning="warning">
           This context is read-only. You can edit and save the draft, but not apply it.
         </Banner>
@@ -37,18 +37,18 @@ export function EditNotices({ draft, merging, error, isProtected }: EditNoticesP
         <Banner meaning="bad">{`Could not load the live object: ${draft.liveError?.message ?? ''}`}</Banner>
       )}
       {error !== null && <Banner meaning="bad">{error}</Banner>}
-      {merging.error !== null && (
-        <Banner meaning="bad">{`Could not merge live changes: ${merging.error}`}</Banner>
+      {liveMerge.error !== null && (
+        <Banner meaning="bad">{`Could not merge live changes: ${liveMerge.error}`}</Banner>
       )}
-      {merging.taken.length > 0 && (
+      {liveMerge.mergedChanges.length > 0 && (
         <p className={styles.note} role="status">
-          {`Merged ${counted(merging.taken.length, 'live change')} into the draft: ${merging.taken.slice(0, 3).join('; ')}${merging.taken.length > 3 ? '; …' : '.'}`}
+          {`Merged ${pluralize(liveMerge.mergedChanges.length, 'live change')} into the draft: ${liveMerge.mergedChanges.slice(0, 3).join('; ')}${liveMerge.mergedChanges.length > 3 ? '; …' : '.'}`}
         </p>
       )}
-      {merging.conflicts.length > 0 && (
-        <section className={styles.questions} aria-label="Merge conflicts">
-          {merging.conflicts.map(conflict => (
-            <Question key={conflict.field} conflict={conflict} merging={merging} />
+      {liveMerge.conflicts.length > 0 && (
+        <section className={styles.mergeConflicts} aria-label="Merge conflicts">
+          {liveMerge.conflicts.map(conflict => (
+            <MergeConflict key={conflict.field} conflict={conflict} liveMerge={liveMerge} />
           ))}
         </section>
       )}
@@ -56,25 +56,31 @@ export function EditNotices({ draft, merging, error, isProtected }: EditNoticesP
   )
 }
 
-function Question({ conflict, merging }: { readonly conflict: FieldConflict; readonly merging: Merging }) {
+function MergeConflict({
+  conflict,
+  liveMerge,
+}: {
+  readonly conflict: FieldConflict
+  readonly liveMerge: LiveMerge
+}) {
   const { field, managers, mine, theirs } = conflict
-  const who = managers.filter(name => name !== '').join(', ') || 'another client'
+  const author = managers.filter(name => name !== '').join(', ') || 'another client'
   return (
     <Banner
       meaning="warning"
       actions={
         <>
-          <Button label={`Keep draft value: ${field}`} onPress={() => merging.decide(conflict, 'mine')}>
+          <Button label={`Keep draft value: ${field}`} onPress={() => liveMerge.resolve(conflict, 'mine')}>
             Keep draft value
           </Button>
-          <Button label={`Use live value: ${field}`} onPress={() => merging.decide(conflict, 'theirs')}>
+          <Button label={`Use live value: ${field}`} onPress={() => liveMerge.resolve(conflict, 'theirs')}>
             Use live value
           </Button>
         </>
       }
     >
       <code>{field}</code>
-      {` was also changed by ${who}. Live: ${sideText(theirs)}. Draft: ${sideText(mine)}.`}
+      {` was also changed by ${author}. Live: ${formatConflictValue(theirs)}. Draft: ${formatConflictValue(mine)}.`}
     </Banner>
   )
 }

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
-import { type Meaning, MeaningMark } from '#renderer/components/ui/index.ts'
+import { type Meaning, StatusIcon } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { Impact, ImpactCause, ImpactEffect, ImpactObject, Plan } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from './ImpactSection.module.css'
 
 interface ImpactSectionProps {
@@ -21,14 +21,14 @@ interface Links {
 }
 
 const meanings = { danger: 'bad', warning: 'warning', unknown: 'unknown', info: null } as const
-const shownCauses = 3
-const shownLines = 4
-const shownExamples = 4
+const maxVisibleCauses = 3
+const maxVisibleLines = 4
+const maxVisibleExamples = 4
 
 /** What a plan would do to the rest of the cluster. Renders nothing for an unrelated change. */
 export function ImpactSection({ plan, steps, onLeave }: ImpactSectionProps): ReactNode {
   // Snapshots and read-only contexts reject every step, but the impact can still be predicted.
-  const isReadOnly = useContextEntry(plan.context)?.origin === 'snapshot' || plan.isProtected
+  const isReadOnly = useContextEntry(plan.context)?.origin === 'snapshot' || plan.isReadOnly
   const indexes = isReadOnly ? plan.steps.map(({ index }) => index) : [...steps]
   const { value, error } = useStream(
     'impact.ofPlan',
@@ -71,7 +71,7 @@ export function ImpactSection({ plan, steps, onLeave }: ImpactSectionProps): Rea
       </div>
       {state === 'done' && assumptions.length > 0 && (
         <details className={styles.assumptions}>
-          <summary>{`Checked ${counted(value.checked, 'existing object')} · Assumptions`}</summary>
+          <summary>{`Checked ${pluralize(value.checked, 'existing object')} · Assumptions`}</summary>
           <Lines lines={assumptions} />
         </details>
       )}
@@ -85,7 +85,7 @@ function Progress({ impact: { checked, total } }: { readonly impact: Impact }): 
       {total > 0 && (
         <div className={styles.progress} aria-live="off">
           <progress aria-label="Objects checked" value={checked} max={total} />
-          {`${checked.toLocaleString('en-US')} of ${counted(total, 'object')}`}
+          {`${checked.toLocaleString('en-US')} of ${pluralize(total, 'object')}`}
         </div>
       )}
     </Row>
@@ -101,7 +101,7 @@ interface RowProps {
 function Row({ meaning, headline, children }: RowProps): ReactNode {
   return (
     <div className={styles.row} data-meaning={meaning}>
-      <span className={styles.mark}>{meaning === null ? '–' : <MeaningMark meaning={meaning} />}</span>
+      <span className={styles.mark}>{meaning === null ? '–' : <StatusIcon meaning={meaning} />}</span>
       <div>
         <p className={styles.headline}>{headline}</p>
         {children}
@@ -111,7 +111,7 @@ function Row({ meaning, headline, children }: RowProps): ReactNode {
 }
 
 function Lines({ lines }: { readonly lines: readonly string[] }): ReactNode {
-  const [shown, folded] = [lines.slice(0, shownLines), lines.slice(shownLines)].map(part =>
+  const [visible, collapsed] = [lines.slice(0, maxVisibleLines), lines.slice(maxVisibleLines)].map(part =>
     part.map(line => (
       <p key={line} className={styles.cause}>
         {line}
@@ -120,13 +120,13 @@ function Lines({ lines }: { readonly lines: readonly string[] }): ReactNode {
   )
   return (
     <>
-      {shown}
-      <More count={lines.length - shownLines}>{folded}</More>
+      {visible}
+      <ShowMore count={lines.length - maxVisibleLines}>{collapsed}</ShowMore>
     </>
   )
 }
 
-function More({
+function ShowMore({
   count,
   noun,
   children,
@@ -139,7 +139,7 @@ function More({
   return (
     <details aria-live="off">
       <summary>
-        {noun === undefined ? `${count.toLocaleString('en-US')} more` : counted(count, `more ${noun}`)}
+        {noun === undefined ? `${count.toLocaleString('en-US')} more` : pluralize(count, `more ${noun}`)}
       </summary>
       {children}
     </details>
@@ -154,11 +154,11 @@ function Effect({ effect, links }: { readonly effect: ImpactEffect; readonly lin
   return (
     <Row meaning={meanings[severity]} headline={headline}>
       <div aria-live="off">
-        {rows.slice(0, shownCauses)}
-        <More count={causes.length + omittedCauses - shownCauses} noun="cause">
-          {rows.slice(shownCauses)}
+        {rows.slice(0, maxVisibleCauses)}
+        <ShowMore count={causes.length + omittedCauses - maxVisibleCauses} noun="cause">
+          {rows.slice(maxVisibleCauses)}
           {omittedCauses > 0 && <p>{`and ${omittedCauses.toLocaleString('en-US')} more`}</p>}
-        </More>
+        </ShowMore>
       </div>
     </Row>
   )
@@ -171,21 +171,25 @@ function Cause({ cause, links }: { readonly cause: ImpactCause; readonly links: 
       <p>
         <span className={styles.source}>{source}:</span> {message}
       </p>
-      <Examples objects={examples.slice(0, shownExamples)} unlisted={0} links={links} />
-      <More count={count - shownExamples}>
-        <Examples objects={examples.slice(shownExamples)} unlisted={count - examples.length} links={links} />
-      </More>
+      <Examples objects={examples.slice(0, maxVisibleExamples)} omittedCount={0} links={links} />
+      <ShowMore count={count - maxVisibleExamples}>
+        <Examples
+          objects={examples.slice(maxVisibleExamples)}
+          omittedCount={count - examples.length}
+          links={links}
+        />
+      </ShowMore>
     </div>
   )
 }
 
 interface ExamplesProps {
   readonly objects: readonly ImpactObject[]
-  readonly unlisted: number
+  readonly omittedCount: number
   readonly links: Links
 }
 
-function Examples({ objects, unlisted, links }: ExamplesProps): ReactNode {
+function Examples({ objects, omittedCount, links }: ExamplesProps): ReactNode {
   if (objects.length === 0) return null
   return (
     <ul className={styles.examples}>
@@ -200,7 +204,7 @@ function Examples({ objects, unlisted, links }: ExamplesProps): ReactNode {
           </li>
         )
       })}
-      {unlisted > 0 && <li>{`and ${unlisted.toLocaleString('en-US')} more`}</li>}
+      {omittedCount > 0 && <li>{`and ${omittedCount.toLocaleString('en-US')} more`}</li>}
     </ul>
   )
 }

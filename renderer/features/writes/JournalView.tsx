@@ -10,7 +10,7 @@ import {
 } from '#renderer/components/ui/index.ts'
 import { useCall, useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
-import type { JournalEntry } from '#shared/ipc/index.ts'
+import type { WriteHistoryEntry } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { undo } from './RunResult.tsx'
 import styles from './Writes.module.css'
@@ -19,15 +19,15 @@ const pageSize = 100
 const outcomes = { done: 'good', failed: 'bad', unknown: 'unknown' } as const
 
 /** Lists the changes that Gatehouse applied, newest first, with Undo where available. */
-export function JournalView({ context }: { readonly context: ContextId }) {
+export function HistoryView({ context }: { readonly context: ContextId }) {
   const [search, setSearch] = useState('')
-  const [isEverywhere, setIsEverywhere] = useState(false)
+  const [showAllContexts, setShowAllContexts] = useState(false)
   const [from, setFrom] = useState(0)
   const version = useStream('writes.journalVersion', {}).value
-  const asked = { search, context: isEverywhere ? '' : context, from, count: pageSize }
-  const { value, error, again } = useCall('writes.journal', asked)
+  const query = { search, context: showAllContexts ? '' : context, from, count: pageSize }
+  const { value, error, refetch } = useCall('writes.journal', query)
   // biome-ignore lint/correctness/useExhaustiveDependencies: refetch when the history version changes
-  useEffect(again, [version, again])
+  useEffect(refetch, [version, refetch])
   const total = value?.total ?? 0
   return (
     <div className={styles.view}>
@@ -43,11 +43,11 @@ export function JournalView({ context }: { readonly context: ContextId }) {
             }}
           />
         </div>
-        <Checkbox isChecked={isEverywhere} onChange={setIsEverywhere}>
+        <Checkbox isChecked={showAllContexts} onChange={setShowAllContexts}>
           All contexts
         </Checkbox>
         <span className="spacer" />
-        <Pages from={from} total={total} onGo={setFrom} />
+        <Pagination from={from} total={total} onChange={setFrom} />
       </div>
       {error !== null && (
         <EmptyState meaning="bad" title="Could not load the change history" detail={error.message} />
@@ -61,7 +61,7 @@ export function JournalView({ context }: { readonly context: ContextId }) {
       {value !== null && value.entries.length > 0 && (
         <DockTable label="History" columns={['Age', 'Change', 'Context', 'Result', 'Fields']}>
           {value.entries.map(entry => (
-            <Entry key={entry.id} entry={entry} />
+            <HistoryRow key={entry.id} entry={entry} />
           ))}
         </DockTable>
       )}
@@ -69,32 +69,32 @@ export function JournalView({ context }: { readonly context: ContextId }) {
   )
 }
 
-function Pages({
+function Pagination({
   from,
   total,
-  onGo,
+  onChange,
 }: {
   readonly from: number
   readonly total: number
-  readonly onGo: (from: number) => void
+  readonly onChange: (from: number) => void
 }) {
   if (total <= pageSize)
-    return <span className={styles.quiet}>{`${total} ${total === 1 ? 'entry' : 'entries'}`}</span>
+    return <span className={styles.muted}>{`${total} ${total === 1 ? 'entry' : 'entries'}`}</span>
   const end = Math.min(total, from + pageSize)
   return (
     <>
-      <Button isDisabled={from === 0} onPress={() => onGo(Math.max(0, from - pageSize))}>
+      <Button isDisabled={from === 0} onPress={() => onChange(Math.max(0, from - pageSize))}>
         Newer
       </Button>
-      <span className={styles.quiet}>{`${from + 1} to ${end} of ${total}`}</span>
-      <Button isDisabled={end >= total} onPress={() => onGo(from + pageSize)}>
+      <span className={styles.muted}>{`${from + 1} to ${end} of ${total}`}</span>
+      <Button isDisabled={end >= total} onPress={() => onChange(from + pageSize)}>
         Older
       </Button>
     </>
   )
 }
 
-function Entry({ entry }: { readonly entry: JournalEntry }) {
+function HistoryRow({ entry }: { readonly entry: WriteHistoryEntry }) {
   const { fields, ref } = entry
   const label = useContextEntry(entry.context)?.label ?? entry.contextName
   return (
@@ -110,13 +110,13 @@ function Entry({ entry }: { readonly entry: JournalEntry }) {
         <td>
           <Chip meaning={outcomes[entry.outcome]}>{entry.outcome}</Chip>
         </td>
-        <td className={styles.words}>
+        <td className={styles.text}>
           {fields.slice(0, 3).join(', ')}
           {fields.length > 3 && ` and ${fields.length - 3} more`}
         </td>
         <td>
           {entry.canUndo && (
-            <Button look="quiet" label={`Undo ${entry.title}`} onPress={() => void undo([entry.id])}>
+            <Button variant="quiet" label={`Undo ${entry.title}`} onPress={() => void undo([entry.id])}>
               Undo…
             </Button>
           )}

@@ -7,13 +7,13 @@ export interface PatchMenuProps {
   /** Name of the file in the patch. */
   readonly file: string
   /** Returns the old and new objects for a merge patch. Null if a merge patch is unavailable. */
-  readonly versions: (() => readonly unknown[]) | null
+  readonly getVersions: (() => readonly unknown[]) | null
 }
 
 /** Copies differences as a patch. */
-export function PatchMenu({ rows, file, versions }: PatchMenuProps) {
+export function PatchMenu({ rows, file, getVersions }: PatchMenuProps) {
   const copyMergePatch = () => {
-    const [before, after] = versions?.() ?? []
+    const [before, after] = getVersions?.() ?? []
     if (before && after) void copyText(JSON.stringify(mergePatch(before, after)), 'the merge patch')
     else announce('Cannot create a patch. Fix the YAML errors first.')
   }
@@ -21,7 +21,7 @@ export function PatchMenu({ rows, file, versions }: PatchMenuProps) {
     <Menu
       label="Copy as patch"
       trigger={
-        <Button look="quiet">
+        <Button variant="quiet">
           Copy as patch <Icon name="chevronDown" />
         </Button>
       }
@@ -34,7 +34,7 @@ export function PatchMenu({ rows, file, versions }: PatchMenuProps) {
         {
           id: 'merge',
           label: 'Merge patch (kubectl patch)',
-          isDisabled: versions === null,
+          isDisabled: getVersions === null,
           run: copyMergePatch,
         },
       ]}

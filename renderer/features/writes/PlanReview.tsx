@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
-import { followRun } from '#renderer/components/panels/review.ts'
+import { showRun } from '#renderer/components/panels/review.ts'
 import {
   Banner,
   Button,
@@ -14,7 +14,7 @@ import { errorBody } from '#shared/errors/index.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import { ImpactSection } from './ImpactSection.tsx'
 import { Steps } from './StepTable.tsx'
-import { sendableOf, sentOf } from './sendable.ts'
+import { getRunSteps, getSendableSteps } from './sendable.ts'
 import styles from './Writes.module.css'
 
 export interface PlanReviewProps {
@@ -27,24 +27,24 @@ export interface PlanReviewProps {
 /** Shows a plan's dry run results for confirmation. This is the only place that sends a plan. */
 export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
   const entry = useContextEntry(plan.context)
-  const [typed, setTyped] = useState('')
-  const [chosen, setChosen] = useState<ReadonlySet<number>>(() => new Set(sendableOf(plan.steps)))
-  const { send, error, isBusy } = useSend(plan, typed, chosen, run => {
-    followRun(run)
+  const [confirmation, setConfirmation] = useState('')
+  const [selected, setSelected] = useState<ReadonlySet<number>>(() => new Set(getSendableSteps(plan.steps)))
+  const { send, error, isBusy } = useSend(plan, confirmation, selected, run => {
+    showRun(run)
     onSent?.(run)
     onClose()
   })
   const name = entry?.label ?? plan.context
   const isDeletion = plan.steps.every(({ method }) => method === 'DELETE')
-  const isTyped = plan.typed === null || typed === plan.typed.text
+  const isConfirmed = plan.confirmation === null || confirmation === plan.confirmation.text
   // The context can become read-only while the review is open.
-  const isReadOnly = plan.isProtected || entry?.isProtected === true
-  const isReady = plan.canSend && !isReadOnly && isTyped && chosen.size > 0 && !isBusy
+  const isReadOnly = plan.isReadOnly || entry?.isReadOnly === true
+  const isReady = plan.canSend && !isReadOnly && isConfirmed && selected.size > 0 && !isBusy
   const content = useRef<HTMLDivElement>(null)
   // Focus the content rather than a button, so that a stray key press cannot apply the plan.
   useEffect(() => {
-    if (plan.typed === null) content.current?.focus()
-  }, [plan.typed])
+    if (plan.confirmation === null) content.current?.focus()
+  }, [plan.confirmation])
   // Handle Mod+Enter anywhere in the dialog, but ignore key repeats from the previous dialog.
   useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
@@ -63,7 +63,7 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
       onClose={onClose}
       actions={
         <>
-          <span className={styles.place} data-context-colour={entry?.colour ?? 11}>
+          <span className={styles.target} data-context-colour={entry?.color ?? 11}>
             <span className={styles.stripe} />
             Context: <ContextName entry={entry} />
           </span>
@@ -85,40 +85,49 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
           </Banner>
         )}
         {error !== null && <Banner meaning="bad">{error}</Banner>}
-        <ImpactSection plan={plan} steps={chosen} onLeave={onClose} />
+        <ImpactSection plan={plan} steps={selected} onLeave={onClose} />
         <Consequences consequences={plan.consequences} />
         <Steps
           steps={plan.steps}
-          links={{ context: plan.context, onLeave: onClose }}
-          choice={{ chosen, onChoose: setChosen }}
+          links={{ context: plan.context, onNavigate: onClose }}
+          selection={{ selected, onChange: setSelected }}
         />
       </div>
-      {plan.typed !== null && !isReadOnly && (
+      {plan.confirmation !== null && !isReadOnly && (
         <TextField
-          label={`Type ${plan.typed.text} to confirm`}
-          description={plan.typed.why}
-          value={typed}
+          label={`Type ${plan.confirmation.text} to confirm`}
+          description={plan.confirmation.reason}
+          value={confirmation}
           isMono
           autoFocus
-          onChange={setTyped}
+          onChange={setConfirmation}
         />
       )}
     </Dialog>
   )
 }
 
-function useSend(plan: Plan, typed: string, chosen: ReadonlySet<number>, onRun: (run: string) => void) {
+function useSend(
+  plan: Plan,
+  confirmation: string,
+  selected: ReadonlySet<number>,
+  onRun: (run: string) => void,
+) {
   const [error, setError] = useState<string | null>(null)
   const [isBusy, setIsBusy] = useState(false)
   const send = async () => {
     setIsBusy(true)
     setError(null)
     try {
-      const only = sentOf(plan.steps, chosen)
-      const { run } = await engine.call('writes.send', { plan: plan.id, typed, only: [...only] })
+      const stepIndexes = getRunSteps(plan.steps, selected)
+      const { run } = await engine.call('writes.send', {
+        plan: plan.id,
+        typed: confirmation,
+        only: [...stepIndexes],
+      })
       onRun(run)
-    } catch (problem) {
-      setError(errorBody(problem).message)
+    } catch (cause) {
+      setError(errorBody(cause).message)
     }
     setIsBusy(false)
   }

@@ -6,13 +6,13 @@ import { errorBody } from '#shared/errors/index.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { PlanReview } from './PlanReview.tsx'
-import type { OpenDraft } from './useDraft.ts'
+import type { DraftState } from './useDraft.ts'
 import styles from './Writes.module.css'
 
-export interface RecreationProps {
+export interface RecreateDialogProps {
   readonly context: ContextId
   readonly plan: Plan
-  readonly open: OpenDraft
+  readonly draftState: DraftState
   /** Starts the dry run and review for creating the new object. */
   readonly onCreate: () => void
   /** Called when the user cancels, or once the old object is deleted. */
@@ -23,18 +23,18 @@ export interface RecreationProps {
  * Guides the user through deleting and recreating an object to change an immutable field. The deletion and
  * the creation are each reviewed and confirmed separately.
  */
-export function Recreation({ context, plan, open, onCreate, onClose }: RecreationProps) {
+export function RecreateDialog({ context, plan, draftState, onCreate, onClose }: RecreateDialogProps) {
   const [deletion, setDeletion] = useState<Plan | null>(null)
   const [isSent, setIsSent] = useState(false)
   const [error, setError] = useState<string | null>(null)
-  const { isPossible, doubt } = useCreation(context, open)
-  const isGone = open.draft?.liveState === 'gone'
+  const { canCreate, warning } = useCreateDryRun(context, draftState)
+  const isDeleted = draftState.draft?.liveState === 'gone'
   const step = plan.steps.find(({ immutable }) => immutable.length > 0)
   useEffect(() => {
-    if (!isSent || !isGone) return
+    if (!isSent || !isDeleted) return
     onCreate()
     onClose()
-  }, [isSent, isGone, onCreate, onClose])
+  }, [isSent, isDeleted, onCreate, onClose])
   if (isSent)
     return (
       <Banner meaning="unknown" actions={<Button onPress={onClose}>Stop waiting</Button>}>
@@ -57,15 +57,15 @@ export function Recreation({ context, plan, open, onCreate, onClose }: Recreatio
       onClose={onClose}
       primary={{
         text: 'Review deletion',
-        isDisabled: ref === null || !isPossible,
+        isDisabled: ref === null || !canCreate,
         onPress: () => {
           if (ref !== null)
-            deletionOf(context, ref).then(setDeletion, problem => setError(errorBody(problem).message))
+            planDeletion(context, ref).then(setDeletion, problem => setError(errorBody(problem).message))
         },
       }}
     >
       <div className={styles.detail}>
-        {doubt !== null && <Banner meaning="bad">{doubt}</Banner>}
+        {warning !== null && <Banner meaning="bad">{warning}</Banner>}
         {error !== null && <Banner meaning="bad">{error}</Banner>}
         <p>
           {`To change immutable fields (${(step?.immutable ?? []).map(({ field }) => field).join(', ')}), you must recreate the object:`}
@@ -84,25 +84,25 @@ export function Recreation({ context, plan, open, onCreate, onClose }: Recreatio
  * Dry-runs the creation before anything is deleted. The API server runs validation and admission before it
  * detects a name conflict, so `AlreadyExists` means success.
  */
-function useCreation(context: ContextId, open: OpenDraft) {
-  const [text] = useState(open.text)
+function useCreateDryRun(context: ContextId, draftState: DraftState) {
+  const [text] = useState(draftState.text)
   const { value, error } = useCall('writes.plan', {
-    ...{ context, text, draft: open.draft?.id ?? null, namespace: '', leave: [] },
+    ...{ context, text, draft: draftState.draft?.id ?? null, namespace: '', leave: [] },
     method: { type: 'create' },
     fieldValidation: 'Strict',
   })
   const problem = error ?? value?.steps[0]?.problem
   if (problem === undefined || problem.reason === 'AlreadyExists')
-    return { isPossible: value !== null, doubt: null }
+    return { canCreate: value !== null, warning: null }
   // The old object may itself be using the IP address, port or quota.
-  const isPossible = /already allocated|exceeded quota/.test(problem.message)
-  const words = isPossible
+  const canCreate = /already allocated|exceeded quota/.test(problem.message)
+  const prefix = canCreate
     ? 'The new object may be accepted after the old object is deleted, but its dry run failed'
     : 'Fix the draft before deleting the object. The dry run of the new object failed'
-  return { isPossible, doubt: `${words}: ${problem.message}` }
+  return { canCreate, warning: `${prefix}: ${problem.message}` }
 }
 
-function deletionOf(context: ContextId, ref: ObjectRef): Promise<Plan> {
+function planDeletion(context: ContextId, ref: ObjectRef): Promise<Plan> {
   return engine.call('operations.plan', {
     context,
     targets: [ref],

@@ -5,23 +5,23 @@ import type { RunStep } from '#shared/ipc/index.ts'
 import styles from './Writes.module.css'
 
 /** Reveals the unmasked response on request. The main process discards it after one read. */
-export function RunAnswer({ run, step }: { readonly run: string; readonly step: RunStep }) {
+export function RunResponse({ run, step }: { readonly run: string; readonly step: RunStep }) {
   const [text, setText] = useState<string | null>(null)
   const show = () => {
     engine
       .call('writes.answer', { run, step: step.index })
-      .then(answer => setText(tokenOf(answer) ?? JSON.stringify(answer, null, 2)), announceError)
+      .then(response => setText(extractToken(response) ?? JSON.stringify(response, null, 2)), announceError)
   }
   if (text === null)
-    return step.hasAnswer ? (
+    return step.hasResponse ? (
       <p className={styles.bar}>
         <Button onPress={show}>Show response</Button>
-        <span className={styles.quiet}>The response can be viewed only once.</span>
+        <span className={styles.muted}>The response can be viewed only once.</span>
       </p>
     ) : null
   return (
     <>
-      <div className={styles.answer}>
+      <div className={styles.response}>
         <CodeBlock label="Response">{text}</CodeBlock>
       </div>
       <p className={styles.bar}>
@@ -34,7 +34,7 @@ export function RunAnswer({ run, step }: { readonly run: string; readonly step: 
   )
 }
 
-function tokenOf(answer: unknown): string | null {
-  const status = (answer as { readonly status?: { readonly token?: unknown } } | null)?.status
+function extractToken(response: unknown): string | null {
+  const status = (response as { readonly status?: { readonly token?: unknown } } | null)?.status
   return typeof status?.token === 'string' ? status.token : null
 }

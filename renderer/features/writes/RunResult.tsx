@@ -4,13 +4,13 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { Plan, Run, RunStep } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { RunAnswer } from './RunAnswer.tsx'
+import { RunResponse } from './RunAnswer.tsx'
 import styles from './Writes.module.css'
-import { phaseWords, problemText } from './words.ts'
+import { formatProblem, stepPhaseLabels } from './words.ts'
 
 /** Shows the result of one request, with an Undo button. */
 export function RunResult({ run, step }: { readonly run: Run; readonly step: RunStep }) {
-  const { text, meaning } = phaseWords[step.phase]
+  const { text, meaning } = stepPhaseLabels[step.phase]
   const { entry, ref } = step
   return (
     <li className={styles.result}>
@@ -21,15 +21,15 @@ export function RunResult({ run, step }: { readonly run: Run; readonly step: Run
         ) : (
           <a href={addressOf.object(run.context, ref)}>{visibleText(step.title)}</a>
         )}
-        {step.note !== undefined && <p className={styles.quiet}>{visibleText(step.note)}</p>}
-        {step.error !== undefined && <p className={styles.bad}>{visibleText(problemText(step.error))}</p>}
+        {step.note !== undefined && <p className={styles.muted}>{visibleText(step.note)}</p>}
+        {step.error !== undefined && <p className={styles.bad}>{visibleText(formatProblem(step.error))}</p>}
         {step.warnings.map(warning => (
-          <p key={warning} className={styles.quiet}>{`Warning: ${visibleText(warning)}`}</p>
+          <p key={warning} className={styles.muted}>{`Warning: ${visibleText(warning)}`}</p>
         ))}
-        <RunAnswer run={run.id} step={step} />
+        <RunResponse run={run.id} step={step} />
       </div>
       {entry !== undefined && step.phase === 'done' && (
-        <Button look="quiet" label={`Undo ${step.title}`} onPress={() => void undo([entry])}>
+        <Button variant="quiet" label={`Undo ${step.title}`} onPress={() => void undo([entry])}>
           Undo…
         </Button>
       )}

@@ -1,4 +1,4 @@
-import { followRun, useFollowedRun } from '#renderer/components/panels/review.ts'
+import { showRun, useSelectedRun } from '#renderer/components/panels/review.ts'
 import { announceError, Button, ContextName, EmptyState, Select } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
@@ -10,10 +10,10 @@ import styles from './Writes.module.css'
 /** Shows the progress of applied changes and the result of each request. */
 export function RunsPanel() {
   const runs = useStream('writes.runs', {}).value
-  const followed = useFollowedRun()
+  const selectedId = useSelectedRun()
   if (runs === null) return null
-  const shown = runs.find(({ id }) => id === followed) ?? runs.at(-1)
-  if (shown === undefined)
+  const current = runs.find(({ id }) => id === selectedId) ?? runs.at(-1)
+  if (current === undefined)
     return (
       <EmptyState
         title="No recent changes"
@@ -22,15 +22,20 @@ export function RunsPanel() {
     )
   return (
     <section className={styles.runs} aria-label="Change results">
-      <RunDetail key={shown.id} summary={shown} runs={runs} />
+      <RunDetail key={current.id} summary={current} runs={runs} />
     </section>
   )
 }
 
 /** Steps that need attention are sorted first, so they are the last to be cut off. */
-const mostSteps = 500
-const runPhases = { running: 'running', done: 'done', failed: 'incomplete', cancelled: 'canceled' } as const
-const urgent: ReadonlySet<string> = new Set(['failed', 'unknown', 'held'])
+const maxSteps = 500
+const runPhaseLabels = {
+  running: 'running',
+  done: 'done',
+  failed: 'incomplete',
+  cancelled: 'canceled',
+} as const
+const attentionPhases: ReadonlySet<string> = new Set(['failed', 'unknown', 'held'])
 
 function RunDetail({
   summary,
@@ -42,22 +47,27 @@ function RunDetail({
   const run = useStream('writes.run', { id: summary.id }).value
   const entry = useContextEntry(summary.context)
   if (run === null) return null
-  const left = run.counts.waiting + run.counts.sending + run.counts.held
-  const ended = run.steps.length - left
+  const remaining = run.counts.waiting + run.counts.sending + run.counts.held
+  const finished = run.steps.length - remaining
   const steps = run.steps.toSorted(
-    (one, other) => Number(urgent.has(other.phase)) - Number(urgent.has(one.phase)),
+    (a, b) => Number(attentionPhases.has(b.phase)) - Number(attentionPhases.has(a.phase)),
   )
   return (
     <>
       <div className={styles.bar}>
         <strong>{visibleText(run.title)}</strong>
         <ContextName entry={entry} />
-        <span role="status" className={styles.quiet}>
-          {`${runPhases[run.phase]}: ${run.counts.done + run.counts.unchanged} of ${run.steps.length}`}
+        <span role="status" className={styles.muted}>
+          {`${runPhaseLabels[run.phase]}: ${run.counts.done + run.counts.unchanged} of ${run.steps.length}`}
           {run.counts.failed > 0 && `, ${run.counts.failed} failed`}
         </span>
         {run.phase === 'running' && (
-          <progress className={styles.progress} aria-label="Progress" max={run.steps.length} value={ended} />
+          <progress
+            className={styles.progress}
+            aria-label="Progress"
+            max={run.steps.length}
+            value={finished}
+          />
         )}
         <span className="spacer" />
         <RunActions run={run} />
@@ -65,32 +75,33 @@ function RunDetail({
           <Select
             label="Recent changes"
             value={run.id}
-            options={runs.map(({ id, title, phase }, at) => ({
+            options={runs.map(({ id, title, phase }, index) => ({
               id,
-              label: at === runs.length - 1 ? 'Latest' : `#${at + 1}`,
-              detail: `${visibleText(title)} (${runPhases[phase]})`,
+              label: index === runs.length - 1 ? 'Latest' : `#${index + 1}`,
+              detail: `${visibleText(title)} (${runPhaseLabels[phase]})`,
             }))}
-            onChange={followRun}
+            onChange={showRun}
           />
         )}
       </div>
       <ul className={styles.results} aria-label="Results">
-        {steps.slice(0, mostSteps).map(step => (
+        {steps.slice(0, maxSteps).map(step => (
           <RunResult key={step.index} run={run} step={step} />
         ))}
-        {steps.length > mostSteps && <li className={styles.quiet}>{`${steps.length - mostSteps} more`}</li>}
+        {steps.length > maxSteps && <li className={styles.muted}>{`${steps.length - maxSteps} more`}</li>}
       </ul>
     </>
   )
 }
 
 function RunActions({ run: { id, phase, canResume, counts, steps } }: { readonly run: Run }) {
-  if (phase === 'running') return <Button onPress={() => ask('writes.cancelRun', { id })}>Cancel</Button>
+  if (phase === 'running')
+    return <Button onPress={() => callRunMethod('writes.cancelRun', { id })}>Cancel</Button>
   const entries = steps.flatMap(({ entry }) => entry ?? [])
   return (
     <>
       {canResume && counts.waiting + counts.held > 0 && (
-        <Button onPress={() => ask('writes.resumeRun', { id })}>Resume</Button>
+        <Button onPress={() => callRunMethod('writes.resumeRun', { id })}>Resume</Button>
       )}
       {counts.failed > 0 && (
         <Button onPress={() => void review(engine.call('writes.planRetry', { run: id }))}>
@@ -100,15 +111,15 @@ function RunActions({ run: { id, phase, canResume, counts, steps } }: { readonly
       {entries.length > 1 && (
         <Button onPress={() => void undo(entries)}>{`Undo all ${entries.length}…`}</Button>
       )}
-      <Button look="quiet" onPress={() => ask('writes.forgetRun', { id })}>
+      <Button variant="quiet" onPress={() => callRunMethod('writes.forgetRun', { id })}>
         Dismiss
       </Button>
     </>
   )
 }
 
-function ask(
-  ...call: Parameters<typeof engine.call<'writes.cancelRun' | 'writes.resumeRun' | 'writes.forgetRun'>>
+function callRunMethod(
+  ...args: Parameters<typeof engine.call<'writes.cancelRun' | 'writes.resumeRun' | 'writes.forgetRun'>>
 ): void {
-  engine.call(...call).catch(announceError)
+  engine.call(...args).catch(announceError)
 }

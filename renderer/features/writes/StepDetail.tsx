@@ -9,20 +9,20 @@ import {
   diffLines,
   diffTexts,
   printYaml,
-  withoutBookkeeping,
   withoutServerFields,
+  withoutServerMetadata,
 } from '#shared/diff/index.ts'
 import type { AttributedChange, PlanStep } from '#shared/ipc/index.ts'
 import type { ContextId, KubeObject } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { PatchMenu } from './PatchMenu.tsx'
 import styles from './Writes.module.css'
-import { causeText, excerpt, problemText } from './words.ts'
+import { excerpt, formatCause, formatProblem } from './words.ts'
 
 export interface StepLinks {
   readonly context: ContextId
   /** Called when the user follows a link to the rule that denied a request. */
-  readonly onLeave?: () => void
+  readonly onNavigate?: () => void
 }
 
 export interface StepDetailProps {
@@ -31,17 +31,17 @@ export interface StepDetailProps {
   /** All requests for the object, in order, if some only change field ownership. */
   readonly requests?: readonly PlanStep[]
   /** True next to the editor, where space is limited and conflicts are listed separately. */
-  readonly isBeside?: boolean
+  readonly isSidePane?: boolean
 }
 
 /** Previews one request: changed fields and their causes, server messages, the diff and the body. */
-export function StepDetail({ step, links, requests = [step], isBeside = false }: StepDetailProps) {
+export function StepDetail({ step, links, requests = [step], isSidePane = false }: StepDetailProps) {
   return (
     <div className={styles.detail}>
-      <StepNotes step={step} links={links} isBeside={isBeside} />
+      <StepNotes step={step} links={links} isSidePane={isSidePane} />
       <ChangeList changes={step.changes} />
-      <StepDiff step={step} isBeside={isBeside} />
-      {requests.map(each => each.path !== '/' && <Request key={each.index} step={each} />)}
+      <StepDiff step={step} isSidePane={isSidePane} />
+      {requests.map(request => request.path !== '/' && <Request key={request.index} step={request} />)}
     </div>
   )
 }
@@ -65,22 +65,22 @@ function Request({
 }
 
 /** Shows errors, immutable fields and server warnings. */
-function StepNotes({ step, links, isBeside }: StepDetailProps) {
+function StepNotes({ step, links, isSidePane }: StepDetailProps) {
   const namespace = step.ref?.namespace ?? ''
-  const { problem, immutable, conflicts, warnings, isPreviewed, at, pods } = step
+  const { problem, immutable, conflicts, warnings, isPreviewed, position, pods } = step
   return (
     <>
       {problem !== undefined && (
         <Banner meaning="bad">
-          {at === undefined ? '' : `Line ${at.line}: `}
-          <LinkedMessage {...links} namespace={namespace} text={problemText(problem)} />
+          {position === undefined ? '' : `Line ${position.line}: `}
+          <LinkedMessage {...links} namespace={namespace} text={formatProblem(problem)} />
         </Banner>
       )}
       {problem === undefined &&
-        !isBeside &&
-        [...Map.groupBy(conflicts, ({ managers }) => managers.join(', '))].map(([managers, all]) => (
+        !isSidePane &&
+        [...Map.groupBy(conflicts, ({ managers }) => managers.join(', '))].map(([managers, group]) => (
           <Banner key={managers} meaning="warning">
-            {`Takes ownership of ${all.map(({ field }) => field).join(', ')} from ${managers}.`}
+            {`Takes ownership of ${group.map(({ field }) => field).join(', ')} from ${managers}.`}
           </Banner>
         ))}
       {pods !== undefined && pods.outlook !== 'allowed' && (
@@ -88,9 +88,9 @@ function StepNotes({ step, links, isBeside }: StepDetailProps) {
           {`${podResults[pods.outlook].sentence} ${pods.cause}`}
         </Banner>
       )}
-      {immutable.map(({ field, before, after }) => (
+      {immutable.map(({ field, before, dependsOn }) => (
         <div key={field} className={styles.change}>
-          <Values field={field} before={before} after={after} />
+          <Values field={field} before={before} after={dependsOn} />
           <Chip meaning="bad">immutable</Chip>
         </div>
       ))}
@@ -106,7 +106,7 @@ function StepNotes({ step, links, isBeside }: StepDetailProps) {
           {warning}
         </Banner>
       ))}
-      {!isPreviewed && !step.isDryRunRejected && problem === undefined && step.after.length === 0 && (
+      {!isPreviewed && !step.isDryRunRejected && problem === undefined && step.dependsOn.length === 0 && (
         <Banner meaning="unknown">
           This request does not support dry run, so its result cannot be previewed.
         </Banner>
@@ -118,20 +118,20 @@ function StepNotes({ step, links, isBeside }: StepDetailProps) {
 function ChangeList({ changes }: { readonly changes: readonly AttributedChange[] }) {
   if (changes.length === 0) return null
   return (
-    <Section title="Changes" aside={counted(changes.length, 'field')}>
+    <Section title="Changes" aside={pluralize(changes.length, 'field')}>
       <ul className={styles.changes}>
-        {changes.slice(0, mostChanges).map(change => (
+        {changes.slice(0, maxChanges).map(change => (
           <li key={`${change.kind} ${change.field}`} className={styles.change}>
             <Values {...change} />
-            <Chip meaning={causeMeanings[change.cause.by]} title={causeText(change.cause)}>
-              {causeText(change.cause)}
+            <Chip meaning={causeMeanings[change.cause.by]} title={formatCause(change.cause)}>
+              {formatCause(change.cause)}
             </Chip>
           </li>
         ))}
-        {changes.length > mostChanges && (
+        {changes.length > maxChanges && (
           <li
-            className={styles.quiet}
-          >{`${counted(changes.length - mostChanges, 'more field')} in the diff`}</li>
+            className={styles.muted}
+          >{`${pluralize(changes.length - maxChanges, 'more field')} in the diff`}</li>
         )}
       </ul>
     </Section>
@@ -157,11 +157,11 @@ function Values({ field, before, after }: Pick<AttributedChange, 'field' | 'befo
 }
 
 /** Limits only the list. The diff shows every change. */
-const mostChanges = 200
+const maxChanges = 200
 
-function StepDiff({ step, isBeside = false }: Omit<StepDetailProps, 'links'>) {
-  const [isUnified, setIsUnified] = useState(isBeside || step.live === null || step.result === null)
-  const rows = useRows(step.live, step.result)
+function StepDiff({ step, isSidePane = false }: Omit<StepDetailProps, 'links'>) {
+  const [isUnified, setIsUnified] = useState(isSidePane || step.live === null || step.result === null)
+  const rows = useDiffRows(step.live, step.result)
   // A rejected or unpreviewed request has no result, which must not be shown as a deletion.
   const isRemoval = step.method === 'DELETE'
   if (rows === null || step.problem !== undefined || (step.result === null && !isRemoval)) return null
@@ -174,10 +174,10 @@ function StepDiff({ step, isBeside = false }: Omit<StepDetailProps, 'links'>) {
       title={isRemoval ? 'Object to delete' : step.live === null ? 'Object to create' : 'Diff'}
       actions={
         <>
-          <Button look="quiet" isPressed={isUnified} onPress={() => setIsUnified(!isUnified)}>
+          <Button variant="quiet" isPressed={isUnified} onPress={() => setIsUnified(!isUnified)}>
             Unified
           </Button>
-          <PatchMenu rows={rows} file={fileOf(step)} versions={versionsOf(step)} />
+          <PatchMenu rows={rows} file={getFileName(step)} getVersions={getPatchVersions(step)} />
         </>
       }
     >
@@ -186,31 +186,31 @@ function StepDiff({ step, isBeside = false }: Omit<StepDetailProps, 'links'>) {
           rows={rows}
           beforeLabel="live"
           afterLabel="dry run result"
-          sameDetail="This request does not change any values."
+          emptyDetail="This request does not change any values."
         />
       </div>
     </Section>
   )
 }
 
-const fileOf = ({ kind, ref }: PlanStep): string => `${kind.toLowerCase()}-${ref?.name ?? 'new'}.yaml`
+const getFileName = ({ kind, ref }: PlanStep): string => `${kind.toLowerCase()}-${ref?.name ?? 'new'}.yaml`
 
 /** Omits server-set fields, which would cause the patch to be rejected. */
-function versionsOf({ live, result, kind }: PlanStep) {
+function getPatchVersions({ live, result, kind }: PlanStep) {
   // A Secret's patch would overwrite the real values with masked ones.
   return live === null || result === null || kind === 'Secret'
     ? null
     : () => [live, result].map(withoutServerFields)
 }
 
-function useRows(live: KubeObject | null, result: KubeObject | null) {
+function useDiffRows(live: KubeObject | null, result: KubeObject | null) {
   return useMemo(() => {
     if (live === null && result === null) return null
     if (live !== null && result !== null)
-      return diffLines(compare(withoutBookkeeping(live), withoutBookkeeping(result)))
-    return diffTexts(textOf(live), textOf(result))
+      return diffLines(compare(withoutServerMetadata(live), withoutServerMetadata(result)))
+    return diffTexts(toYaml(live), toYaml(result))
   }, [live, result])
 }
 
-const textOf = (object: KubeObject | null): string =>
-  object === null ? '' : printYaml(withoutBookkeeping(object))
+const toYaml = (object: KubeObject | null): string =>
+  object === null ? '' : printYaml(withoutServerMetadata(object))

@@ -3,50 +3,50 @@ import { useMemo, useRef, useState } from 'react'
 import { Button, Checkbox, Chip, FilterField } from '#renderer/components/ui/index.ts'
 import type { PlanStep } from '#shared/ipc/index.ts'
 import { refKey, visibleText } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { StepDetail, type StepLinks } from './StepDetail.tsx'
-import { heldBy, listedSteps, mainStepOf, sendableOf } from './sendable.ts'
+import { findBlockers, getMainStep, getSendableSteps, listedSteps } from './sendable.ts'
 import styles from './Writes.module.css'
-import { stepState } from './words.ts'
+import { getStepStatus } from './words.ts'
 
-interface Choice {
+interface StepSelection {
   /** Indices of the steps that will be sent. */
-  readonly chosen: ReadonlySet<number>
-  readonly onChoose: (chosen: ReadonlySet<number>) => void
+  readonly selected: ReadonlySet<number>
+  readonly onChange: (selected: ReadonlySet<number>) => void
 }
 
 export interface StepsProps {
   readonly links: StepLinks
   readonly steps: readonly PlanStep[]
   /** Null in the editor's read-only preview. */
-  readonly choice: Choice | null
+  readonly selection: StepSelection | null
 }
 
 /** Previews a plan: in detail for a single object, or as a list for several. */
-export function Steps({ steps, links, choice }: StepsProps) {
-  const main = mainStepOf(steps)
+export function Steps({ steps, links, selection }: StepsProps) {
+  const mainStep = getMainStep(steps)
   if (steps.length === 0) return <p>No changes to apply.</p>
-  if (main === null) return <StepTable steps={steps} links={links} choice={choice} />
-  return <StepDetail step={main} links={links} requests={steps} isBeside={choice === null} />
+  if (mainStep === null) return <StepTable steps={steps} links={links} selection={selection} />
+  return <StepDetail step={mainStep} links={links} requests={steps} isSidePane={selection === null} />
 }
 
 /** A filterable list of requests, with selection, dry run results and a detail view. */
-function StepTable({ steps, links, choice }: StepsProps) {
+function StepTable({ steps, links, selection }: StepsProps) {
   const [filter, setFilter] = useState('')
-  const [shown, setShown] = useState<number | null>(null)
-  const words = filter.toLowerCase()
-  const sendable = useMemo(() => new Set(sendableOf(steps)), [steps])
-  const held = useMemo(() => heldBy(steps), [steps])
+  const [detailIndex, setDetailIndex] = useState<number | null>(null)
+  const query = filter.toLowerCase()
+  const sendable = useMemo(() => new Set(getSendableSteps(steps)), [steps])
+  const blockers = useMemo(() => findBlockers(steps), [steps])
   const listed = listedSteps(steps)
   const rows = listed.filter(step =>
-    `${step.title} ${stepState(step, held).text}`.toLowerCase().includes(words),
+    `${step.title} ${getStepStatus(step, blockers).text}`.toLowerCase().includes(query),
   )
-  const detail = steps.find(step => step.index === shown)
+  const detail = steps.find(step => step.index === detailIndex)
   if (detail !== undefined)
     return (
       <>
         <p className={styles.tools}>
-          <Button autoFocus onPress={() => setShown(null)}>
+          <Button autoFocus onPress={() => setDetailIndex(null)}>
             All requests
           </Button>
           <strong>{visibleText(detail.title)}</strong>
@@ -54,8 +54,8 @@ function StepTable({ steps, links, choice }: StepsProps) {
         <StepDetail
           step={detail}
           links={links}
-          requests={steps.filter(step => step === detail || isOwnershipOf(step, detail))}
-          isBeside={choice === null}
+          requests={steps.filter(step => step === detail || isOwnershipStepFor(step, detail))}
+          isSidePane={selection === null}
         />
       </>
     )
@@ -63,17 +63,19 @@ function StepTable({ steps, links, choice }: StepsProps) {
     <>
       <div className={styles.tools}>
         <div className={styles.search}>
-          <FilterField label="Filter requests" value={filter} onChange={setFilter} takesSlash={false} />
+          <FilterField label="Filter requests" value={filter} onChange={setFilter} hasShortcut={false} />
         </div>
         <span className="spacer" />
-        {choice !== null && (
+        {selection !== null && (
           <>
             <span
-              className={styles.quiet}
-            >{`${choice.chosen.size} of ${counted(listed.length, 'request')} selected`}</span>
+              className={styles.muted}
+            >{`${selection.selected.size} of ${pluralize(listed.length, 'request')} selected`}</span>
             <Button
               onPress={() =>
-                choice.onChoose(new Set(rows.map(({ index }) => index).filter(index => sendable.has(index))))
+                selection.onChange(
+                  new Set(rows.map(({ index }) => index).filter(index => sendable.has(index))),
+                )
               }
             >
               Select visible
@@ -81,24 +83,24 @@ function StepTable({ steps, links, choice }: StepsProps) {
           </>
         )}
       </div>
-      <StepRows {...{ rows, choice, sendable, held }} onShow={setShown} />
+      <StepRows {...{ rows, selection, sendable, blockers }} onShow={setDetailIndex} />
     </>
   )
 }
 
-function isOwnershipOf({ isOwnershipOnly, ref }: PlanStep, write: PlanStep): boolean {
+function isOwnershipStepFor({ isOwnershipOnly, ref }: PlanStep, write: PlanStep): boolean {
   return isOwnershipOnly === true && ref !== null && write.ref !== null && refKey(ref) === refKey(write.ref)
 }
 
 interface StepRowsProps {
   readonly rows: readonly PlanStep[]
-  readonly choice: Choice | null
+  readonly selection: StepSelection | null
   readonly onShow: (index: number) => void
   readonly sendable: ReadonlySet<number>
-  readonly held: ReadonlyMap<number, PlanStep>
+  readonly blockers: ReadonlyMap<number, PlanStep>
 }
 
-function StepRows({ rows, choice, onShow, sendable, held }: StepRowsProps) {
+function StepRows({ rows, selection, onShow, sendable, blockers }: StepRowsProps) {
   const scroller = useRef<HTMLDivElement>(null)
   const virtualizer = useVirtualizer({
     count: rows.length,
@@ -106,16 +108,16 @@ function StepRows({ rows, choice, onShow, sendable, held }: StepRowsProps) {
     estimateSize: () => 30,
     overscan: 20,
   })
-  const toggle = (index: number, isChosen: boolean) => {
-    const next = new Set(choice?.chosen)
-    if (isChosen) next.add(index)
+  const toggle = (index: number, isSelected: boolean) => {
+    const next = new Set(selection?.selected)
+    if (isSelected) next.add(index)
     else next.delete(index)
-    choice?.onChoose(next)
+    selection?.onChange(next)
   }
   return (
     <div ref={scroller} className={styles.steps}>
       <ul
-        aria-label={choice === null ? 'Documents' : 'Requests'}
+        aria-label={selection === null ? 'Documents' : 'Requests'}
         className={styles.stepList}
         style={{ height: virtualizer.getTotalSize() }}
       >
@@ -123,30 +125,33 @@ function StepRows({ rows, choice, onShow, sendable, held }: StepRowsProps) {
           const step = rows[index]
           if (step === undefined) return null
           const removals = step.changes.filter(({ kind }) => kind === 'removed').length
-          const state = stepState(step, held)
+          const state = getStepStatus(step, blockers)
           return (
             <li key={step.index} className={styles.step} style={{ transform: `translateY(${start}px)` }}>
               <span className={styles.stepTitle}>
-                {choice === null ? (
+                {selection === null ? (
                   step.title
                 ) : (
                   <Checkbox
-                    isChecked={choice.chosen.has(step.index)}
+                    isChecked={selection.selected.has(step.index)}
                     isDisabled={!sendable.has(step.index)}
-                    onChange={isChosen => toggle(step.index, isChosen)}
+                    onChange={isSelected => toggle(step.index, isSelected)}
                   >
                     {visibleText(step.title)}
                   </Checkbox>
                 )}
               </span>
               {step.changes.length > 0 && (
-                <span className={styles.quiet}>{counted(step.changes.length, 'change')}</span>
+                <span className={styles.muted}>{pluralize(step.changes.length, 'change')}</span>
               )}
-              {removals > 0 && <Chip meaning="warning">{counted(removals, 'removal')}</Chip>}
-              <Chip meaning={state.meaning} title={step.problem?.message ?? heldText(held.get(step.index))}>
+              {removals > 0 && <Chip meaning="warning">{pluralize(removals, 'removal')}</Chip>}
+              <Chip
+                meaning={state.meaning}
+                title={step.problem?.message ?? describeBlocker(blockers.get(step.index))}
+              >
                 {state.text}
               </Chip>
-              <Button look="quiet" label={`Details of ${step.title}`} onPress={() => onShow(step.index)}>
+              <Button variant="quiet" label={`Details of ${step.title}`} onPress={() => onShow(step.index)}>
                 Details
               </Button>
             </li>
@@ -157,6 +162,6 @@ function StepRows({ rows, choice, onShow, sendable, held }: StepRowsProps) {
   )
 }
 
-function heldText(by: PlanStep | undefined): string | undefined {
-  return by === undefined ? undefined : `Depends on a rejected request: ${visibleText(by.title)}`
+function describeBlocker(blocker: PlanStep | undefined): string | undefined {
+  return blocker === undefined ? undefined : `Depends on a rejected request: ${visibleText(blocker.title)}`
 }

@@ -5,7 +5,7 @@ import { type ObjectRef, refKey } from '#shared/kube/index.ts'
 export type Decision = 'take' | 'leave' | 'release'
 
 /** A field owned by another field manager, and the user's resolution. */
-export interface Contested extends FieldConflict {
+export interface OwnershipConflict extends FieldConflict {
   readonly key: string
   readonly kind: string
   readonly ref: ObjectRef
@@ -13,9 +13,12 @@ export interface Contested extends FieldConflict {
 }
 
 /** Returns the plan's conflicts, plus those already left or released, so that the user can change them. */
-export function contestedIn({ steps }: Plan, known: readonly Contested[]): readonly Contested[] {
-  const decisions = new Map(known.map(({ key, decision }) => [key, decision]))
-  const met = steps.flatMap(({ ref, kind, conflicts }) =>
+export function collectConflicts(
+  { steps }: Plan,
+  previous: readonly OwnershipConflict[],
+): readonly OwnershipConflict[] {
+  const decisions = new Map(previous.map(({ key, decision }) => [key, decision]))
+  const reported = steps.flatMap(({ ref, kind, conflicts }) =>
     conflicts.flatMap(conflict => {
       if (ref === null) return []
       const key = `${refKey(ref)} ${conflict.field}`
@@ -24,7 +27,9 @@ export function contestedIn({ steps }: Plan, known: readonly Contested[]): reado
       return [{ ...conflict, key, kind, ref, decision }]
     }),
   )
-  const left = known.filter(({ decision }) => decision === 'leave' || decision === 'release')
-  const all = new Map<string, Contested>([...left, ...met].map(one => [one.key, one]))
-  return [...all.values()].sort((a, b) => (a.key < b.key ? -1 : 1))
+  const excluded = previous.filter(({ decision }) => decision === 'leave' || decision === 'release')
+  const byKey = new Map<string, OwnershipConflict>(
+    [...excluded, ...reported].map(conflict => [conflict.key, conflict]),
+  )
+  return [...byKey.values()].sort((a, b) => (a.key < b.key ? -1 : 1))
 }

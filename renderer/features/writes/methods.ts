@@ -8,7 +8,7 @@ type Option = ComponentProps<typeof Select>['options'][number]
 
 export type MethodName = DraftChoices['name']
 
-const whole: readonly Option[] = [
+const objectMethods: readonly Option[] = [
   {
     id: 'apply',
     label: 'server-side apply',
@@ -17,7 +17,7 @@ const whole: readonly Option[] = [
   { id: 'create', label: 'create', detail: 'Fails if the object already exists.' },
   { id: 'replace', label: 'replace', detail: 'Replaces the whole object, ignoring field ownership.' },
 ]
-const patches: readonly Option[] = [
+const patchMethods: readonly Option[] = [
   {
     id: 'merge',
     label: 'merge patch',
@@ -32,7 +32,7 @@ const patches: readonly Option[] = [
 ]
 
 /** Returns the form of manifest that a write method expects. */
-export function formOf(name: MethodName, hasObject: boolean): TextForm {
+export function getTextForm(name: MethodName, hasObject: boolean): TextForm {
   // When editing an existing object, fields missing from the text are removed.
   if (name === 'apply') return hasObject ? 'whole' : 'partial'
   return name === 'create' || name === 'replace' ? 'whole' : 'patch'
@@ -40,13 +40,13 @@ export function formOf(name: MethodName, hasObject: boolean): TextForm {
 
 /** Patch methods require an existing object. */
 export function methodOptions(hasObject: boolean): readonly Option[] {
-  return hasObject ? [...whole, ...patches] : whole
+  return hasObject ? [...objectMethods, ...patchMethods] : objectMethods
 }
 
 /**
  * Applies are planned with `force` so that a preview is available. Review waits until conflicts are resolved.
  */
-export function methodOf(name: MethodName): WriteMethod {
+export function toWriteMethod(name: MethodName): WriteMethod {
   switch (name) {
     case 'apply':
       return { type: 'apply', manager: 'gatehouse', force: true }
@@ -56,7 +56,7 @@ export function methodOf(name: MethodName): WriteMethod {
     case 'json':
     case 'merge':
     case 'strategic':
-      return { type: 'patch', form: name }
+      return { type: 'patch', patchType: name }
     default:
       return assertNever(name)
   }

@@ -1,12 +1,20 @@
 import { expect, it } from 'vitest'
 import type { PlanStep } from '#shared/ipc/index.ts'
-import { heldBy, sendableOf, sentOf } from './sendable.ts'
+import { findBlockers, getRunSteps, getSendableSteps } from './sendable.ts'
 
-const step = (index: number, after: readonly number[], more: Partial<PlanStep> = {}): PlanStep => ({
-  ...{ index, after, context: 'c', ref: null, kind: 'ConfigMap', title: `step ${index}`, method: 'PATCH' },
+const step = (index: number, after: readonly number[], overrides: Partial<PlanStep> = {}): PlanStep => ({
+  ...{
+    index,
+    dependsOn: after,
+    context: 'c',
+    ref: null,
+    kind: 'ConfigMap',
+    title: `step ${index}`,
+    method: 'PATCH',
+  },
   ...{ path: '/', body: '', live: null, result: null, changes: [], conflicts: [], immutable: [] },
   ...{ warnings: [], isPreviewed: true, isUnchanged: false },
-  ...more,
+  ...overrides,
 })
 const steps = [
   step(0, [], { problem: { kind: 'invalid', message: 'no' } }),
@@ -17,14 +25,14 @@ const steps = [
 ]
 
 it('blocks steps that depend on a rejected step, including transitively', () => {
-  expect([...heldBy(steps)].map(([index, by]) => [index, by.index])).toEqual([
+  expect([...findBlockers(steps)].map(([index, blocker]) => [index, blocker.index])).toEqual([
     [1, 0],
     [2, 0],
   ])
-  expect(sendableOf(steps)).toEqual([3])
+  expect(getSendableSteps(steps)).toEqual([3])
 })
 
 it('excludes only deselected sendable steps from the run', () => {
-  expect(sentOf(steps, new Set([3]))).toEqual([0, 1, 2, 3, 4])
-  expect(sentOf(steps, new Set())).toEqual([0, 1, 2, 4])
+  expect(getRunSteps(steps, new Set([3]))).toEqual([0, 1, 2, 3, 4])
+  expect(getRunSteps(steps, new Set())).toEqual([0, 1, 2, 4])
 })

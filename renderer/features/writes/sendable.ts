@@ -6,34 +6,38 @@ export function listedSteps(steps: readonly PlanStep[]): readonly PlanStep[] {
 }
 
 /** The only step of a plan that changes values, or null if there are several. */
-export function mainStepOf(steps: readonly PlanStep[]): PlanStep | null {
+export function getMainStep(steps: readonly PlanStep[]): PlanStep | null {
   const [first = null, ...rest] = listedSteps(steps)
   return rest.length === 0 ? first : null
 }
 
 /** Maps each blocked step to the first rejected step that it depends on, directly or transitively. */
-export function heldBy(steps: readonly PlanStep[]): ReadonlyMap<number, PlanStep> {
-  const refused = new Map(steps.filter(step => step.problem !== undefined).map(step => [step.index, step]))
-  const held = new Map<number, PlanStep>()
+export function findBlockers(steps: readonly PlanStep[]): ReadonlyMap<number, PlanStep> {
+  const rejected = new Map(steps.filter(step => step.problem !== undefined).map(step => [step.index, step]))
+  const blockers = new Map<number, PlanStep>()
   // Steps are ordered after their dependencies.
-  for (const { index, after, problem } of steps) {
+  for (const { index, dependsOn, problem } of steps) {
     if (problem !== undefined) continue
-    const by = after.map(each => refused.get(each) ?? held.get(each)).find(each => each !== undefined)
-    if (by !== undefined) held.set(index, by)
+    const blocker = dependsOn
+      .map(dependency => rejected.get(dependency) ?? blockers.get(dependency))
+      .find(dependency => dependency !== undefined)
+    if (blocker !== undefined) blockers.set(index, blocker)
   }
-  return held
+  return blockers
 }
 
 /** Returns the indexes of steps that were accepted, are not blocked and change something. */
-export function sendableOf(steps: readonly PlanStep[]): readonly number[] {
-  const held = heldBy(steps)
+export function getSendableSteps(steps: readonly PlanStep[]): readonly number[] {
+  const blockers = findBlockers(steps)
   return listedSteps(steps)
-    .filter(({ index, problem, isUnchanged }) => problem === undefined && !isUnchanged && !held.has(index))
+    .filter(
+      ({ index, problem, isUnchanged }) => problem === undefined && !isUnchanged && !blockers.has(index),
+    )
     .map(({ index }) => index)
 }
 
 /** Includes unsendable steps as well as the selected ones, so that the run can report and retry them. */
-export function sentOf(steps: readonly PlanStep[], chosen: ReadonlySet<number>): readonly number[] {
-  const sendable = new Set(sendableOf(steps))
-  return steps.map(({ index }) => index).filter(index => chosen.has(index) || !sendable.has(index))
+export function getRunSteps(steps: readonly PlanStep[], selected: ReadonlySet<number>): readonly number[] {
+  const sendable = new Set(getSendableSteps(steps))
+  return steps.map(({ index }) => index).filter(index => selected.has(index) || !sendable.has(index))
 }

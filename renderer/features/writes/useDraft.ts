@@ -6,90 +6,90 @@ import type { Draft } from '#shared/ipc/index.ts'
 import type { FieldPath } from '#shared/kube/index.ts'
 
 /** Edits are saved after this delay, even if typing continues. */
-const saveDelay = 300
+const saveDelayMs = 300
 /** Calls wait indefinitely while the engine is disconnected, so warn the user after this long. */
-const answerMillis = 3000
+const saveTimeoutMs = 3000
 
-export interface OpenDraft {
+export interface DraftState {
   readonly draft: Draft | null
   readonly error: AppErrorBody | null
   readonly text: string
   /** The original text, updated with merged live changes. */
-  readonly opened: string
+  readonly baseText: string
   readonly isSaved: boolean
   readonly saveError: string | null
   /** Counts user edits, excluding merges. */
-  readonly typings: number
+  readonly editCount: number
   readonly change: (text: string) => void
   /** Sets the merged text and rebases the draft onto the given resource version. */
-  readonly merged: (
+  readonly applyMerge: (
     text: string,
     rebased: { resourceVersion: string; undecided: FieldPath[] },
   ) => Promise<void>
   /** Returns the current text, which may not have rendered yet. */
-  readonly latest: () => string
+  readonly getLatestText: () => string
   /** Resolves once all edits are saved. */
   readonly save: () => Promise<void>
 }
 
 /** Watches a draft and autosaves its text. */
-export function useDraft(id: string): OpenDraft {
+export function useDraft(id: string): DraftState {
   const { value, error } = useStream('writes.draft', { id })
   const [text, setText] = useState<string | null>(null)
   const [isSaved, setIsSaved] = useState(true)
   const [saveError, setSaveError] = useState<string | null>(null)
-  const [typings, setTypings] = useState(0)
+  const [editCount, setEditCount] = useState(0)
   const latest = useRef<string | null>(null)
-  const own = useRef(0)
+  const knownVersion = useRef(0)
   const pending = useRef<string | null>(null)
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
   const save = useCallback(async () => {
     clearTimeout(timer.current)
     timer.current = undefined
-    const kept = pending.current
-    if (kept === null) return
-    const late = setTimeout(
+    const textToSave = pending.current
+    if (textToSave === null) return
+    const timeout = setTimeout(
       () => setSaveError('Gatehouse is not responding. Copy your YAML before you leave this page.'),
-      answerMillis,
+      saveTimeoutMs,
     )
     try {
-      const { version } = await engine.call('writes.saveDraft', { id, text: kept })
-      own.current = Math.max(own.current, version)
-      if (pending.current === kept) pending.current = null
+      const { version } = await engine.call('writes.saveDraft', { id, text: textToSave })
+      knownVersion.current = Math.max(knownVersion.current, version)
+      if (pending.current === textToSave) pending.current = null
       setIsSaved(pending.current === null)
       setSaveError(null)
-    } catch (problem) {
-      setSaveError(errorBody(problem).message)
-      throw problem
+    } catch (cause) {
+      setSaveError(errorBody(cause).message)
+      throw cause
     } finally {
-      clearTimeout(late)
+      clearTimeout(timeout)
     }
   }, [id])
   const change = useCallback(
     (next: string) => {
       setText(next)
-      setTypings(count => count + 1)
+      setEditCount(count => count + 1)
       latest.current = next
       pending.current = next
       setIsSaved(false)
-      timer.current ??= setTimeout(() => save().catch(alreadySaid), saveDelay)
+      timer.current ??= setTimeout(() => save().catch(ignoreError), saveDelayMs)
     },
     [save],
   )
   useEffect(() => {
-    const saveNow = () => void save().catch(alreadySaid)
+    const saveNow = () => void save().catch(ignoreError)
     window.addEventListener('pagehide', saveNow)
     return () => {
       window.removeEventListener('pagehide', saveNow)
       saveNow()
     }
   }, [save])
-  useQuestionOnLeaving(saveError !== null)
+  useConfirmUnload(saveError !== null)
   // Adopt text saved by another window, so that this window does not overwrite it.
   useEffect(() => {
-    if (value === null || pending.current !== null || value.version <= own.current) return
-    own.current = value.version
-    if (value.text !== latest.current) setTypings(count => count + 1)
+    if (value === null || pending.current !== null || value.version <= knownVersion.current) return
+    knownVersion.current = value.version
+    if (value.text !== latest.current) setEditCount(count => count + 1)
     latest.current = value.text
     setText(value.text)
   }, [value])
@@ -97,37 +97,37 @@ export function useDraft(id: string): OpenDraft {
     draft: value,
     error,
     text: text ?? value?.text ?? '',
-    opened: value?.opened ?? value?.text ?? '',
+    baseText: value?.originalText ?? value?.text ?? '',
     isSaved,
     saveError,
-    typings,
+    editCount,
     change,
-    merged: async (next, rebased) => {
+    applyMerge: async (next, rebased) => {
       setText(next)
       latest.current = next
       pending.current = next
-      timer.current ??= setTimeout(() => save().catch(alreadySaid), saveDelay)
+      timer.current ??= setTimeout(() => save().catch(ignoreError), saveDelayMs)
       const { version } = await engine.call('writes.rebased', { id, text: next, ...rebased })
-      own.current = Math.max(own.current, version)
+      knownVersion.current = Math.max(knownVersion.current, version)
       if (pending.current === next) pending.current = null
       setIsSaved(pending.current === null)
     },
-    latest: () => latest.current ?? value?.text ?? '',
+    getLatestText: () => latest.current ?? value?.text ?? '',
     save,
   }
 }
 
 /** Browser only, because Electron would silently refuse to close the window. */
-function useQuestionOnLeaving(isAsked: boolean): void {
+function useConfirmUnload(isEnabled: boolean): void {
   useEffect(() => {
-    if (!isAsked || isDesktop()) return
-    const ask = (event: Event) => event.preventDefault()
-    window.addEventListener('beforeunload', ask)
-    return () => window.removeEventListener('beforeunload', ask)
-  }, [isAsked])
+    if (!isEnabled || isDesktop()) return
+    const onBeforeUnload = (event: Event) => event.preventDefault()
+    window.addEventListener('beforeunload', onBeforeUnload)
+    return () => window.removeEventListener('beforeunload', onBeforeUnload)
+  }, [isEnabled])
 }
 
 /** The error is already reported through `saveError`. */
-function alreadySaid(): null {
+function ignoreError(): null {
   return null
 }

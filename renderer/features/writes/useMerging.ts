@@ -5,75 +5,77 @@ import { errorBody } from '#shared/errors/index.ts'
 import type { FieldConflict } from '#shared/ipc/index.ts'
 import type { FieldPath } from '#shared/kube/index.ts'
 import { applyEdits } from '#shared/manifest/applyEdits.ts'
-import type { OpenDraft } from './useDraft.ts'
+import type { DraftState } from './useDraft.ts'
 
 /** Throttles merges, because an object may change faster than the user can read. */
-const mergeDelay = 250
+const mergeIntervalMs = 250
 
-export interface Merging {
+export interface LiveMerge {
   /** Descriptions of the changes that were merged automatically. */
-  readonly taken: readonly string[]
+  readonly mergedChanges: readonly string[]
   /** Unresolved fields that changed in both the draft and the live object. */
   readonly conflicts: readonly FieldConflict[]
   readonly error: string | null
-  readonly decide: (conflict: FieldConflict, side: Side) => void
+  readonly resolve: (conflict: FieldConflict, side: Side) => void
 }
 
 type Side = 'mine' | 'theirs'
-type Decided = readonly { readonly conflict: FieldConflict; readonly side: Side }[]
+type Resolutions = readonly { readonly conflict: FieldConflict; readonly side: Side }[]
 
 /**
  * Merges live changes into the draft. Conflicts remain until the user resolves them, even after a reload.
  * @param isPaused True while the draft is being reviewed or sent, or if it is a patch.
  */
-export function useMerging(
-  open: OpenDraft,
+export function useLiveMerge(
+  draftState: DraftState,
   editor: RefObject<ManifestEditorHandle | null>,
   isPaused: boolean,
-): Merging {
-  const [taken, setTaken] = useState<readonly string[]>([])
+): LiveMerge {
+  const [mergedChanges, setMergedChanges] = useState<readonly string[]>([])
   const [conflicts, setConflicts] = useState<readonly FieldConflict[]>([])
-  const [decided, setDecided] = useState<Decided>([])
+  const [resolutions, setResolutions] = useState<Resolutions>([])
   const [error, setError] = useState<string | null>(null)
-  const id = open.draft?.id ?? ''
-  const isChanged = open.draft?.liveState === 'changed'
+  const id = draftState.draft?.id ?? ''
+  const isChanged = draftState.draft?.liveState === 'changed'
   const merge = async (signal: AbortSignal): Promise<void> => {
-    const before = open.latest()
-    const theirs = decided.flatMap(({ conflict, side }): FieldPath[] =>
+    const before = draftState.getLatestText()
+    const theirs = resolutions.flatMap(({ conflict, side }): FieldPath[] =>
       side === 'theirs' ? [conflict.path] : [],
     )
-    const found = await engine.call('writes.rebase', { id, text: before, theirs }, signal)
+    const result = await engine.call('writes.rebase', { id, text: before, theirs }, signal)
     // The user typed in the meantime. The next run merges into the new text.
-    if (signal.aborted || open.latest() !== before) return
-    const text = applyEdits(before, found.edits)
-    editor.current?.merge(found.edits)
+    if (signal.aborted || draftState.getLatestText() !== before) return
+    const text = applyEdits(before, result.edits)
+    editor.current?.merge(result.edits)
     // A resolution applies to one live value. A different live value is a new conflict.
-    const asked = found.conflicts.filter(
+    const unresolved = result.conflicts.filter(
       ({ field, theirs }) =>
-        !decided.some(({ conflict }) => conflict.field === field && conflict.theirs === theirs),
+        !resolutions.some(({ conflict }) => conflict.field === field && conflict.theirs === theirs),
     )
-    const came = found.taken.filter(one => !found.conflicts.some(({ field }) => field === one.field))
-    const undecided = asked.map(({ path }) => path)
-    await open.merged(text, { resourceVersion: found.resourceVersion, undecided })
-    setTaken(old => [...new Set([...old, ...came.map(one => one.text)])])
-    setConflicts(asked)
-    setDecided(old => old.filter(one => !decided.includes(one)))
+    const incoming = result.incoming.filter(
+      item => !result.conflicts.some(({ field }) => field === item.field),
+    )
+    const undecided = unresolved.map(({ path }) => path)
+    await draftState.applyMerge(text, { resourceVersion: result.resourceVersion, undecided })
+    setMergedChanges(old => [...new Set([...old, ...incoming.map(item => item.text)])])
+    setConflicts(unresolved)
+    setResolutions(old => old.filter(item => !resolutions.includes(item)))
     setError(null)
   }
-  const occasion = `${open.draft?.liveVersion} ${open.typings} ${decided.map(({ conflict }) => conflict.field)}`
-  useInTurns(isChanged && !isPaused, occasion, signal =>
-    merge(signal).catch((problem: unknown) => {
-      const { reason, message } = errorBody(problem)
+  const key = `${draftState.draft?.liveVersion} ${draftState.editCount} ${resolutions.map(({ conflict }) => conflict.field)}`
+  useSerialTask(isChanged && !isPaused, key, signal =>
+    merge(signal).catch((cause: unknown) => {
+      const { reason, message } = errorBody(cause)
       // The YAML is often temporarily invalid while the user is typing.
       if (!signal.aborted && reason !== 'UnreadableText') setError(message)
     }),
   )
   return {
-    taken,
+    mergedChanges,
     conflicts: isChanged ? conflicts : [],
     error: isChanged ? error : null,
-    decide: (conflict, side) => {
-      setDecided(old => [...old, { conflict, side }])
+    resolve: (conflict, side) => {
+      setResolutions(old => [...old, { conflict, side }])
       // The focused button is about to be removed.
       editor.current?.focus()
     },
@@ -81,21 +83,21 @@ export function useMerging(
 }
 
 /** While enabled, runs `task` whenever `key` changes. Each run finishes before the next starts. */
-function useInTurns(isOn: boolean, occasion: string, work: (signal: AbortSignal) => Promise<void>): void {
-  const latest = useRef({ occasion, work })
-  latest.current = { occasion, work }
+function useSerialTask(isEnabled: boolean, key: string, task: (signal: AbortSignal) => Promise<void>): void {
+  const latest = useRef({ key, task })
+  latest.current = { key, task }
   useEffect(() => {
-    if (!isOn) return
+    if (!isEnabled) return
     const controller = new AbortController()
-    let done: string | null = null
-    const turn = async (): Promise<void> => {
+    let lastKey: string | null = null
+    const poll = async (): Promise<void> => {
       if (controller.signal.aborted) return
-      const { occasion, work } = latest.current
-      if (occasion !== done) await work(controller.signal)
-      done = occasion
-      setTimeout(turn, mergeDelay)
+      const { key, task } = latest.current
+      if (key !== lastKey) await task(controller.signal)
+      lastKey = key
+      setTimeout(poll, mergeIntervalMs)
     }
-    setTimeout(turn, mergeDelay)
+    setTimeout(poll, mergeIntervalMs)
     return () => controller.abort()
-  }, [isOn])
+  }, [isEnabled])
 }

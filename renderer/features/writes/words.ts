@@ -4,7 +4,7 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ChangeCause, PlanStep, StepPhase } from '#shared/ipc/index.ts'
 
 /** Returns a label for the author of a change. */
-export function causeText({ by, text }: ChangeCause): string {
+export function formatCause({ by, text }: ChangeCause): string {
   if (by === 'mine') return 'you'
   return by === 'other' ? `other field manager: ${text}` : text
 }
@@ -12,21 +12,21 @@ export function causeText({ by, text }: ChangeCause): string {
 /** The start of a value, with its line breaks and indentation. The diff shows the whole value. */
 export function excerpt(value: string): string {
   const lines = value.trimEnd().split('\n')
-  const shown = lines.slice(0, 8).map(line => (line.length > 80 ? `${line.slice(0, 80)}…` : line))
-  return [...shown, ...(lines.length > 8 ? ['…'] : [])].join('\n') || '""'
+  const truncated = lines.slice(0, 8).map(line => (line.length > 80 ? `${line.slice(0, 80)}…` : line))
+  return [...truncated, ...(lines.length > 8 ? ['…'] : [])].join('\n') || '""'
 }
 
 /** Shortens a value to one line for use in a sentence. */
-function briefly(value: string): string {
+function toSingleLine(value: string): string {
   const line = value.trim().replaceAll(/\s+/g, ' ')
   return line.length > 80 ? `${line.slice(0, 80)}…` : line || '""'
 }
 
-export function sideText(value: string | undefined): string {
-  return value === undefined ? 'not set' : briefly(value)
+export function formatConflictValue(value: string | undefined): string {
+  return value === undefined ? 'not set' : toSingleLine(value)
 }
 
-export const phaseWords: Readonly<
+export const stepPhaseLabels: Readonly<
   Record<StepPhase, { readonly text: string; readonly meaning: Meaning | undefined }>
 > = {
   waiting: { text: 'pending', meaning: undefined },
@@ -40,22 +40,22 @@ export const phaseWords: Readonly<
 }
 
 /** Appends any causes that the message does not already contain. */
-export function problemText({ message, causes = [] }: AppErrorBody): string {
+export function formatProblem({ message, causes = [] }: AppErrorBody): string {
   return [message, ...causes.filter(cause => !message.includes(cause))].join(' ')
 }
 
 /** Returns a short status label for a step's dry run result. */
-export function stepState(
+export function getStepStatus(
   step: PlanStep,
-  held: ReadonlyMap<number, PlanStep> = new Map(),
+  blockers: ReadonlyMap<number, PlanStep> = new Map(),
 ): { readonly text: string; readonly meaning: Meaning | undefined } {
   if (step.immutable.length > 0) return { text: 'immutable field', meaning: 'bad' }
   if (step.problem !== undefined) return { text: 'rejected', meaning: 'bad' }
-  if (held.has(step.index)) return { text: 'blocked', meaning: 'warning' }
+  if (blockers.has(step.index)) return { text: 'blocked', meaning: 'warning' }
   const outlook = step.pods?.outlook ?? 'allowed'
   if (outlook === 'denied') return { text: podResults.denied.label, meaning: 'bad' }
   if (step.conflicts.length > 0) return { text: 'takes ownership', meaning: 'warning' }
-  if (!step.isPreviewed && step.after.length > 0) return { text: 'has dependencies', meaning: undefined }
+  if (!step.isPreviewed && step.dependsOn.length > 0) return { text: 'has dependencies', meaning: undefined }
   if (!step.isPreviewed) return { text: 'no dry run', meaning: 'unknown' }
   if (step.isStatusIgnored) return { text: 'status ignored', meaning: 'warning' }
   if (step.isUnchanged) return { text: 'unchanged', meaning: undefined }

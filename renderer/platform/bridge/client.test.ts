@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { encode, FrameDecoder, type Reply, type Request } from '#shared/ipc/index.ts'
 import { EngineClient } from './client.ts'
-import type { Painter } from './paint.ts'
+import type { PaintScheduler } from './paint.ts'
 import type { Transport, TransportEvents } from './transport.ts'
 
 /** Creates a client with a fake transport, paint scheduler and clock. */
@@ -10,8 +10,8 @@ function setUp() {
   const decoder = new FrameDecoder()
   let events: TransportEvents | undefined
   const transport: Transport = {
-    start: given => {
-      events = given
+    start: handlers => {
+      events = handlers
     },
     send: frame => {
       const message = decoder.push(frame)
@@ -20,7 +20,10 @@ function setUp() {
   }
   const frames: (() => void)[] = []
   const painted: (() => void)[] = []
-  const painter: Painter = { beforePaint: run => frames.push(run), afterPaint: run => painted.push(run) }
+  const scheduler: PaintScheduler = {
+    beforePaint: run => frames.push(run),
+    afterPaint: run => painted.push(run),
+  }
   const timers = new Set<() => void>()
   const clock = {
     now: () => 5000,
@@ -33,14 +36,14 @@ function setUp() {
   const drain = (list: (() => void)[]) => {
     for (const run of list.splice(0)) run()
   }
-  const client = new EngineClient(() => transport, painter, clock)
+  const client = new EngineClient(() => transport, scheduler, clock)
   client.start()
   return {
     client,
     requests,
     events: () => events as TransportEvents,
     ready: () => events?.ready(),
-    answer: (reply: Reply) => {
+    reply: (reply: Reply) => {
       for (const frame of encode(reply)) events?.frame(frame)
     },
     frame: () => drain(frames),
@@ -50,13 +53,13 @@ function setUp() {
   }
 }
 
-const listener = () => {
-  const seen: unknown[] = []
+const createRecorder = () => {
+  const received: unknown[] = []
   return {
-    seen,
-    value: (value: unknown, isOutdated: boolean) => seen.push(isOutdated ? ['old', value] : value),
-    end: (error?: unknown) => seen.push(['end', error]),
-    reopened: () => seen.push('reopened'),
+    received,
+    value: (value: unknown, isOutdated: boolean) => received.push(isOutdated ? ['old', value] : value),
+    end: (error?: unknown) => received.push(['end', error]),
+    reopened: () => received.push('reopened'),
   }
 }
 
@@ -66,16 +69,16 @@ describe('calls', () => {
     const call = engine.client.call('contexts.open', { context: 'c' })
     expect(engine.requests).toEqual([])
     engine.ready()
-    engine.answer({ type: 'result', id: engine.requests[0]!.id, value: null })
+    engine.reply({ type: 'result', id: engine.requests[0]!.id, value: null })
     await expect(call).resolves.toBeNull()
-    expect(engine.client.open).toBe(0)
+    expect(engine.client.activeCount).toBe(0)
   })
 
   it('rejects with the error from the main process', async () => {
     const engine = setUp()
     engine.ready()
     const call = engine.client.call('contexts.open', { context: 'c' })
-    engine.answer({ type: 'error', id: engine.requests[0]!.id, error: { kind: 'denied', message: 'no' } })
+    engine.reply({ type: 'error', id: engine.requests[0]!.id, error: { kind: 'denied', message: 'no' } })
     await expect(call).rejects.toMatchObject({ body: { kind: 'denied' } })
   })
 
@@ -100,7 +103,7 @@ describe('calls', () => {
 
   it('fails immediately if the connection was rejected', async () => {
     const engine = setUp()
-    engine.events().refused()
+    engine.events().rejected()
     await expect(engine.client.call('contexts.open', { context: 'c' })).rejects.toMatchObject({
       body: { kind: 'unreachable' },
     })
@@ -111,13 +114,13 @@ describe('streams', () => {
   it('applies a value before paint and acknowledges it afterward', () => {
     const engine = setUp()
     engine.ready()
-    const heard = listener()
-    engine.client.openStream('settings.get', {}, heard)
+    const recorder = createRecorder()
+    engine.client.openStream('settings.get', {}, recorder)
     const id = engine.requests[0]!.id
-    engine.answer({ type: 'next', id, seq: 0, revision: 1, value: 'a' })
-    expect(heard.seen).toEqual([])
+    engine.reply({ type: 'next', id, seq: 0, revision: 1, value: 'a' })
+    expect(recorder.received).toEqual([])
     engine.frame()
-    expect(heard.seen).toEqual(['a'])
+    expect(recorder.received).toEqual(['a'])
     expect(engine.types()).toEqual(['open'])
     engine.paint()
     expect(engine.requests).toEqual([{ type: 'ack', id, revision: 1 }])
@@ -126,20 +129,20 @@ describe('streams', () => {
   it('marks values that predate the latest update as outdated', () => {
     const engine = setUp()
     engine.ready()
-    const heard = listener()
-    const stream = engine.client.openStream('settings.get', {}, heard)
+    const recorder = createRecorder()
+    const stream = engine.client.openStream('settings.get', {}, recorder)
     const id = engine.requests[0]!.id
     stream.update({})
-    engine.answer({ type: 'next', id, seq: 0, revision: 1, value: 'a' })
-    engine.answer({ type: 'next', id, seq: 1, revision: 2, value: 'b' })
+    engine.reply({ type: 'next', id, seq: 0, revision: 1, value: 'a' })
+    engine.reply({ type: 'next', id, seq: 1, revision: 2, value: 'b' })
     engine.frame()
-    expect(heard.seen).toEqual([['old', 'a'], 'b'])
+    expect(recorder.received).toEqual([['old', 'a'], 'b'])
   })
 
   it('reopens with the updated params after a reconnect', () => {
     const engine = setUp()
     engine.ready()
-    const heard = listener()
+    const recorder = createRecorder()
     const params = {
       sources: [],
       labelSelector: '',
@@ -148,7 +151,7 @@ describe('streams', () => {
       sort: { column: 'Name', descending: false },
       window: { start: 0, count: 50 },
     }
-    const stream = engine.client.openStream('tables.view', params, heard)
+    const stream = engine.client.openStream('tables.view', params, recorder)
     stream.update({ filter: 'web' })
     engine.requests.length = 0
     engine.events().lost()
@@ -156,7 +159,7 @@ describe('streams', () => {
     expect(engine.requests).toEqual([
       { type: 'open', id: expect.any(Number), stream: 'tables.view', params: { ...params, filter: 'web' } },
     ])
-    expect(heard.seen).toEqual(['reopened'])
+    expect(recorder.received).toEqual(['reopened'])
   })
 
   it('reopens with changedParams if an update provides them', () => {
@@ -172,7 +175,7 @@ describe('streams', () => {
     }
     const params = { context: 'c', scope: { type: 'namespace' as const, namespace: '' }, options }
     const changed = { ...options, find: 'web' }
-    engine.client.openStream('graph.map', params, listener()).update(changed, { options: changed })
+    engine.client.openStream('graph.map', params, createRecorder()).update(changed, { options: changed })
     expect(engine.requests.at(-1)).toMatchObject({ type: 'update', params: changed })
     engine.requests.length = 0
     engine.events().lost()
@@ -185,10 +188,10 @@ describe('streams', () => {
   it('delays acknowledgments in the background and flushes them in the foreground', () => {
     const engine = setUp()
     engine.ready()
-    const stream = engine.client.openStream('settings.get', {}, listener())
+    const stream = engine.client.openStream('settings.get', {}, createRecorder())
     stream.setBackground(true)
     const id = engine.requests[0]!.id
-    engine.answer({ type: 'next', id, seq: 0, revision: 1, value: 'a' })
+    engine.reply({ type: 'next', id, seq: 0, revision: 1, value: 'a' })
     engine.frame()
     engine.paint()
     expect(engine.types()).toEqual(['open'])
@@ -201,20 +204,20 @@ describe('streams', () => {
   it('delivers queued values before ending', () => {
     const engine = setUp()
     engine.ready()
-    const heard = listener()
-    engine.client.openStream('settings.get', {}, heard)
+    const recorder = createRecorder()
+    engine.client.openStream('settings.get', {}, recorder)
     const id = engine.requests[0]!.id
-    engine.answer({ type: 'next', id, seq: 0, revision: 1, value: 'a' })
-    engine.answer({ type: 'end', id, error: { kind: 'gone', message: 'gone' } })
-    expect(heard.seen).toEqual(['a', ['end', { kind: 'gone', message: 'gone' }]])
-    expect(engine.client.open).toBe(0)
+    engine.reply({ type: 'next', id, seq: 0, revision: 1, value: 'a' })
+    engine.reply({ type: 'end', id, error: { kind: 'gone', message: 'gone' } })
+    expect(recorder.received).toEqual(['a', ['end', { kind: 'gone', message: 'gone' }]])
+    expect(engine.client.activeCount).toBe(0)
   })
 
   it('releases a stream when it is closed', () => {
     const engine = setUp()
     engine.ready()
-    engine.client.openStream('settings.get', {}, listener()).close()
+    engine.client.openStream('settings.get', {}, createRecorder()).close()
     expect(engine.types()).toEqual(['open', 'close'])
-    expect(engine.client.open).toBe(0)
+    expect(engine.client.activeCount).toBe(0)
   })
 })

@@ -13,7 +13,7 @@ import {
   type UpdateOf,
   type ValueOf,
 } from '#shared/ipc/index.ts'
-import type { Painter } from './paint.ts'
+import type { PaintScheduler } from './paint.ts'
 import type { Transport } from './transport.ts'
 
 export type EngineConnection =
@@ -54,7 +54,7 @@ interface StreamRecord {
   seq: number
   isBackground: boolean
   /** The revision whose acknowledgment is delayed because the stream is in the background. */
-  held: number | null
+  pendingAck: number | null
   timer: Timer | null
   readonly listener: StreamListener<unknown>
 }
@@ -67,24 +67,24 @@ interface CallRecord {
   reject(error: unknown): void
 }
 
-const backgroundPace = 1000
+const backgroundIntervalMs = 1000
 
 /** A typed client for the IPC contract. */
 export class EngineClient {
-  readonly #transportOf: () => Transport
+  readonly #createTransport: () => Transport
   #transport: Transport | null = null
-  readonly #painter: Painter
+  readonly #scheduler: PaintScheduler
   readonly #clock: Clock
   readonly #connection = new Observable<EngineConnection>({ status: 'connecting' })
   readonly #streams = new Map<number, StreamRecord>()
   readonly #calls = new Map<number, CallRecord>()
   #decoder = new FrameDecoder()
-  #arrived: Extract<Reply, { type: 'next' }>[] = []
+  #queuedValues: Extract<Reply, { type: 'next' }>[] = []
   #nextId = 1
 
-  constructor(transportOf: () => Transport, painter: Painter, clock: Clock) {
-    this.#transportOf = transportOf
-    this.#painter = painter
+  constructor(createTransport: () => Transport, scheduler: PaintScheduler, clock: Clock) {
+    this.#createTransport = createTransport
+    this.#scheduler = scheduler
     this.#clock = clock
   }
 
@@ -93,12 +93,12 @@ export class EngineClient {
   }
 
   start(): void {
-    this.#transport = this.#transportOf()
+    this.#transport = this.#createTransport()
     this.#transport.start({
-      ready: () => this.#ready(),
-      frame: text => this.#frame(text),
-      lost: () => this.#lost(),
-      refused: () => {
+      ready: () => this.#onReady(),
+      frame: text => this.#onFrame(text),
+      lost: () => this.#onLost(),
+      rejected: () => {
         this.#connection.set({ status: 'refused' })
         this.#failCalls(true)
       },
@@ -106,7 +106,7 @@ export class EngineClient {
   }
 
   /** The number of open streams and pending calls, for leak checks. */
-  get open(): number {
+  get activeCount(): number {
     return this.#streams.size + this.#calls.size
   }
 
@@ -118,25 +118,25 @@ export class EngineClient {
     const id = this.#nextId++
     return new Promise((resolve, reject) => {
       if (signal?.aborted) {
-        reject(cancelled())
+        reject(createCanceledError())
         return
       }
       const onAbort = () => {
         if (!this.#calls.delete(id)) return
         this.#send({ type: 'cancel', id })
-        reject(cancelled())
+        reject(createCanceledError())
       }
-      const settle = () => signal?.removeEventListener('abort', onAbort)
+      const cleanUp = () => signal?.removeEventListener('abort', onAbort)
       const record: CallRecord = {
         id,
         request: { type: 'call', id, method, params },
         sent: false,
         resolve: value => {
-          settle()
+          cleanUp()
           resolve(value as ResultOf<Contract[M]>)
         },
         reject: error => {
-          settle()
+          cleanUp()
           reject(error)
         },
       }
@@ -158,7 +158,7 @@ export class EngineClient {
       params: params as object,
       seq: 0,
       isBackground: false,
-      held: null,
+      pendingAck: null,
       timer: null,
       listener: listener as StreamListener<unknown>,
     }
@@ -168,7 +168,7 @@ export class EngineClient {
       update: (update, changedParams) => this.#update(record, update as object, changedParams),
       setBackground: isBackground => {
         record.isBackground = isBackground
-        if (!isBackground) this.#release(record)
+        if (!isBackground) this.#flushAck(record)
       },
       close: () => {
         record.timer?.cancel()
@@ -188,21 +188,21 @@ export class EngineClient {
     this.#send({ type: 'update', id: record.id, seq: record.seq, params: update })
   }
 
-  #ready(): void {
-    const isAgain = this.#connection.get().status === 'lost'
+  #onReady(): void {
+    const isReconnect = this.#connection.get().status === 'lost'
     this.#connection.set({ status: 'ready' })
     for (const call of this.#calls.values()) if (!call.sent) this.#sendCall(call)
     for (const stream of this.#streams.values()) {
       stream.seq = 0
-      stream.held = null
-      if (isAgain) stream.listener.reopened?.()
+      stream.pendingAck = null
+      if (isReconnect) stream.listener.reopened?.()
       this.#send({ type: 'open', id: stream.id, stream: stream.name, params: stream.params })
     }
   }
 
-  #lost(): void {
+  #onLost(): void {
     this.#decoder = new FrameDecoder()
-    this.#arrived = []
+    this.#queuedValues = []
     if (this.#connection.get().status === 'lost') return
     const isFirst = this.#connection.get().status === 'connecting'
     if (!isFirst) this.#failCalls(false)
@@ -210,9 +210,9 @@ export class EngineClient {
   }
 
   /** @param includeUnsent also fails calls that are still waiting for a connection */
-  #failCalls(all: boolean): void {
+  #failCalls(includeUnsent: boolean): void {
     for (const call of [...this.#calls.values()]) {
-      if (!all && !call.sent) continue
+      if (!includeUnsent && !call.sent) continue
       this.#calls.delete(call.id)
       call.reject(
         new AppError({
@@ -234,34 +234,34 @@ export class EngineClient {
     for (const frame of encode(request)) this.#transport?.send(frame)
   }
 
-  #frame(text: string): void {
+  #onFrame(text: string): void {
     const reply = this.#decoder.push(text) as Reply | null
     if (reply === null) return
     switch (reply.type) {
       case 'result':
-        this.#settle(reply.id)?.resolve(reply.value)
+        this.#removeCall(reply.id)?.resolve(reply.value)
         return
       case 'error':
-        this.#settle(reply.id)?.reject(new AppError(reply.error))
+        this.#removeCall(reply.id)?.reject(new AppError(reply.error))
         return
       case 'next':
-        this.#arrived.push(reply)
-        if (this.#arrived.length === 1) this.#painter.beforePaint(() => this.#apply())
+        this.#queuedValues.push(reply)
+        if (this.#queuedValues.length === 1) this.#scheduler.beforePaint(() => this.#flushValues())
         return
       case 'end':
-        this.#end(reply)
+        this.#onEnd(reply)
     }
   }
 
-  #settle(id: number): CallRecord | undefined {
+  #removeCall(id: number): CallRecord | undefined {
     const call = this.#calls.get(id)
     this.#calls.delete(id)
     return call
   }
 
-  #end({ id, error }: Extract<Reply, { type: 'end' }>): void {
+  #onEnd({ id, error }: Extract<Reply, { type: 'end' }>): void {
     // Deliver queued values before ending the stream.
-    if (this.#arrived.some(reply => reply.id === id)) this.#apply()
+    if (this.#queuedValues.some(reply => reply.id === id)) this.#flushValues()
     const stream = this.#streams.get(id)
     this.#streams.delete(id)
     stream?.timer?.cancel()
@@ -269,15 +269,15 @@ export class EngineClient {
   }
 
   /** Delivers all queued values in one batch, so that React renders once per frame. */
-  #apply(): void {
-    const arrived = this.#arrived
-    this.#arrived = []
-    for (const { id, seq, value } of arrived) {
+  #flushValues(): void {
+    const queued = this.#queuedValues
+    this.#queuedValues = []
+    for (const { id, seq, value } of queued) {
       const stream = this.#streams.get(id)
       stream?.listener.value(value, seq < stream.seq)
     }
-    this.#painter.afterPaint(() => {
-      for (const { id, revision } of arrived) this.#acknowledge(id, revision)
+    this.#scheduler.afterPaint(() => {
+      for (const { id, revision } of queued) this.#acknowledge(id, revision)
     })
   }
 
@@ -288,21 +288,21 @@ export class EngineClient {
       this.#send({ type: 'ack', id, revision })
       return
     }
-    stream.held = revision
+    stream.pendingAck = revision
     stream.timer?.cancel()
-    stream.timer = this.#clock.after(backgroundPace, () => this.#release(stream))
+    stream.timer = this.#clock.after(backgroundIntervalMs, () => this.#flushAck(stream))
   }
 
-  #release(stream: StreamRecord): void {
+  #flushAck(stream: StreamRecord): void {
     stream.timer?.cancel()
     stream.timer = null
-    if (stream.held === null) return
-    const revision = stream.held
-    stream.held = null
+    if (stream.pendingAck === null) return
+    const revision = stream.pendingAck
+    stream.pendingAck = null
     this.#send({ type: 'ack', id: stream.id, revision })
   }
 }
 
-function cancelled(): AppError {
+function createCanceledError(): AppError {
   return new AppError({ kind: 'cancelled', message: 'Canceled' })
 }

@@ -1,6 +1,6 @@
 import { systemClock } from '#shared/async/index.ts'
 import { EngineClient } from './client.ts'
-import { browserPainter } from './paint.ts'
+import { browserPaintScheduler } from './paint.ts'
 import { type PreloadBridge, preloadTransport } from './preload.ts'
 import { type KeyStore, type SocketLike, socketTransport } from './socket.ts'
 import type { Transport } from './transport.ts'
@@ -20,17 +20,17 @@ const sessionKey: KeyStore = {
  * The page's backend client. `engine.start()` connects through the preload script if there is one, and
  * otherwise over a WebSocket.
  */
-export const engine: EngineClient = new EngineClient(transportOfPage, browserPainter, systemClock)
+export const engine: EngineClient = new EngineClient(createTransport, browserPaintScheduler, systemClock)
 
 /** Returns the path of a dropped file. Empty in a browser, which does not expose paths. */
-export function pathOfFile(file: File): string {
+export function getFilePath(file: File): string {
   return window.gatehouse?.pathOf?.(file) ?? ''
 }
 
-function transportOfPage(): Transport {
+function createTransport(): Transport {
   if (window.gatehouse !== undefined) return preloadTransport(window.gatehouse)
-  const token = takeToken()
-  followNewLinks()
+  const token = consumeToken()
+  reloadOnNewToken()
   return socketTransport({
     connect: () => new WebSocket(`${location.origin.replace(/^http/, 'ws')}/ws`) as SocketLike,
     token,
@@ -46,16 +46,16 @@ export function isDesktop(): boolean {
 }
 
 /** Reads the one-time token and removes it from the URL, to keep it out of history and bookmarks. */
-function takeToken(): string | null {
-  const token = tokenIn(location.hash)
+function consumeToken(): string | null {
+  const token = parseToken(location.hash)
   // The rest of the fragment is the route to open.
-  const [place = ''] = /\/.*$/.exec(location.hash) ?? []
+  const [route = ''] = /\/.*$/.exec(location.hash) ?? []
   if (token !== null)
-    history.replaceState(null, '', `${location.pathname}${location.search}${place && `#${place}`}`)
+    history.replaceState(null, '', `${location.pathname}${location.search}${route && `#${route}`}`)
   return token
 }
 
-function tokenIn(hash: string): string | null {
+function parseToken(hash: string): string | null {
   return /^#token=([\w-]+)(?:\/|$)/.exec(hash)?.[1] ?? null
 }
 
@@ -63,8 +63,8 @@ function tokenIn(hash: string): string | null {
  * Pasting a new link with the same port changes only the fragment, so the browser does not reload. The link
  * belongs to a new backend, so reload explicitly.
  */
-function followNewLinks(): void {
+function reloadOnNewToken(): void {
   window.addEventListener('hashchange', () => {
-    if (tokenIn(location.hash) !== null) location.reload()
+    if (parseToken(location.hash) !== null) location.reload()
   })
 }

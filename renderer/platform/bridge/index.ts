@@ -4,4 +4,4 @@
  * the socket.
  */
 export type { EngineConnection, OpenedStream } from './client.ts'
-export { engine, isDesktop, pathOfFile } from './engine.ts'
+export { engine, getFilePath, isDesktop } from './engine.ts'

@@ -1,5 +1,5 @@
 /** Schedules callbacks around the browser's next paint. */
-export interface Painter {
+export interface PaintScheduler {
   /** Runs a callback before the next paint, or after a short delay if the page is hidden. */
   beforePaint(run: () => void): void
   /** Call from within `beforePaint`. Runs a callback after that frame has been painted. */
@@ -7,9 +7,9 @@ export interface Painter {
 }
 
 /** A hidden page gets no animation frames, so a timer is the fallback. */
-const hiddenDelay = 200
+const hiddenDelayMs = 200
 
-export const browserPainter: Painter = {
+export const browserPaintScheduler: PaintScheduler = {
   beforePaint: run => {
     let done = false
     const once = () => {
@@ -20,7 +20,7 @@ export const browserPainter: Painter = {
       run()
     }
     const frame = requestAnimationFrame(once)
-    const timer = setTimeout(once, hiddenDelay)
+    const timer = setTimeout(once, hiddenDelayMs)
   },
   // A message posted from an animation frame is delivered after that frame was drawn.
   afterPaint: run => {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { type SocketLike, socketTransport } from './socket.ts'
 
-function setUp(token: string | null, kept: string | null) {
+function setUp(token: string | null, storedKey: string | null) {
   const sockets: (SocketLike & { sent: string[] })[] = []
-  const told: string[] = []
-  const waits: number[] = []
+  const events: string[] = []
+  const delays: number[] = []
   const timers: (() => void)[] = []
-  let key = kept
+  let key = storedKey
   const transport = socketTransport({
     connect: () => {
       const sent: string[] = []
@@ -32,7 +32,7 @@ function setUp(token: string | null, kept: string | null) {
       now: () => 0,
       elapsed: () => 0,
       after: (milliseconds, run) => {
-        waits.push(milliseconds)
+        delays.push(milliseconds)
         timers.push(run)
         return { cancel: () => undefined }
       },
@@ -40,12 +40,12 @@ function setUp(token: string | null, kept: string | null) {
     random: () => 1,
   })
   transport.start({
-    ready: () => told.push('ready'),
-    frame: text => told.push(`frame ${text}`),
-    lost: () => told.push('lost'),
-    refused: () => told.push('refused'),
+    ready: () => events.push('ready'),
+    frame: text => events.push(`frame ${text}`),
+    lost: () => events.push('lost'),
+    rejected: () => events.push('refused'),
   })
-  return { transport, sockets, told, waits, next: () => timers.shift()?.(), key: () => key }
+  return { transport, sockets, events, delays, next: () => timers.shift()?.(), key: () => key }
 }
 
 describe('socketTransport', () => {
@@ -55,7 +55,7 @@ describe('socketTransport', () => {
     expect(page.sockets[0]!.sent).toEqual(['{"token":"t0k"}'])
     page.sockets[0]!.onmessage?.({ data: '{"session":"key"}' })
     page.sockets[0]!.onmessage?.({ data: 'x' })
-    expect(page.told).toEqual(['ready', 'frame x'])
+    expect(page.events).toEqual(['ready', 'frame x'])
     page.sockets[0]!.onclose?.({ code: 1006 })
     page.next()
     page.sockets[1]!.onopen?.()
@@ -74,18 +74,18 @@ describe('socketTransport', () => {
       page.sockets.at(-1)?.onclose?.({ code: 1006 })
       page.next()
     }
-    expect(page.waits[0]).toBe(250)
-    expect(page.waits[2]).toBeGreaterThan(page.waits[1]!)
+    expect(page.delays[0]).toBe(250)
+    expect(page.delays[2]).toBeGreaterThan(page.delays[1]!)
     page.sockets.at(-1)?.onmessage?.({ data: '{"session":"key"}' })
     page.sockets.at(-1)?.onclose?.({ code: 1006 })
-    expect(page.waits.at(-1)).toBe(250)
+    expect(page.delays.at(-1)).toBe(250)
   })
 
   it('does not retry after an authentication failure', () => {
     const page = setUp('used', null)
     page.sockets[0]!.onclose?.({ code: 4401 })
-    expect(page.told).toEqual(['refused'])
-    expect(page.waits).toEqual([])
+    expect(page.events).toEqual(['refused'])
+    expect(page.delays).toEqual([])
   })
 
   it('falls back to the stored session key if the token was already used', () => {
@@ -97,7 +97,7 @@ describe('socketTransport', () => {
 
   it('does not connect without a token or session key', () => {
     const page = setUp(null, null)
-    expect(page.told).toEqual(['refused'])
+    expect(page.events).toEqual(['refused'])
     expect(page.sockets).toEqual([])
   })
 })

@@ -26,7 +26,7 @@ export interface SocketOptions {
 }
 
 /** The server closes with this code if it does not recognize the token or session key. */
-const notAdmitted = 4401
+const unauthorizedCloseCode = 4401
 const backoff: Backoff = { initial: 250, factor: 1.7, maximum: 5000, jitter: 0.4 }
 
 /**
@@ -40,7 +40,7 @@ export function socketTransport(options: SocketOptions): Transport {
 class SocketTransport implements Transport {
   readonly #options: SocketOptions
   #socket: SocketLike | null = null
-  #admitted = false
+  #isAuthenticated = false
   #token: string | null
   #delays: Iterator<number>
 
@@ -51,53 +51,53 @@ class SocketTransport implements Transport {
   }
 
   start(events: TransportEvents): void {
-    const first = this.#firstMessage()
-    if (first === null) {
-      events.refused()
+    const authMessage = this.#createAuthMessage()
+    if (authMessage === null) {
+      events.rejected()
       return
     }
     const socket = this.#options.connect()
     this.#socket = socket
-    socket.onopen = () => socket.send(first)
+    socket.onopen = () => socket.send(authMessage)
     socket.onmessage = ({ data }) => {
       if (typeof data !== 'string') return
-      if (this.#admitted) events.frame(data)
-      else this.#admit(data, events)
+      if (this.#isAuthenticated) events.frame(data)
+      else this.#onAuthResponse(data, events)
     }
-    socket.onclose = ({ code }) => this.#closed(code, events)
+    socket.onclose = ({ code }) => this.#onClose(code, events)
   }
 
   send(frame: string): void {
-    if (this.#admitted) this.#socket?.send(frame)
+    if (this.#isAuthenticated) this.#socket?.send(frame)
   }
 
-  #firstMessage(): string | null {
+  #createAuthMessage(): string | null {
     if (this.#token !== null) return JSON.stringify({ token: this.#token })
     const session = this.#options.session.read()
     return session === null ? null : JSON.stringify({ session })
   }
 
-  #admit(data: string, events: TransportEvents): void {
-    const answer: unknown = JSON.parse(data)
-    if (typeof answer !== 'object' || answer === null || !('session' in answer)) return
+  #onAuthResponse(data: string, events: TransportEvents): void {
+    const response: unknown = JSON.parse(data)
+    if (typeof response !== 'object' || response === null || !('session' in response)) return
     this.#token = null
-    this.#options.session.write(String(answer.session))
-    this.#admitted = true
+    this.#options.session.write(String(response.session))
+    this.#isAuthenticated = true
     this.#delays = backoffDelays(backoff, this.#options.random)
     events.ready()
   }
 
-  #closed(code: number, events: TransportEvents): void {
+  #onClose(code: number, events: TransportEvents): void {
     this.#socket = null
-    this.#admitted = false
+    this.#isAuthenticated = false
     // If the token was already used, retry with the session key from an earlier connection.
-    if (code === notAdmitted && this.#token !== null && this.#options.session.read() !== null) {
+    if (code === unauthorizedCloseCode && this.#token !== null && this.#options.session.read() !== null) {
       this.#token = null
       this.start(events)
       return
     }
-    if (code === notAdmitted) {
-      events.refused()
+    if (code === unauthorizedCloseCode) {
+      events.rejected()
       return
     }
     events.lost()

@@ -6,7 +6,7 @@ export interface TransportEvents {
   /** The connection was lost. The transport reconnects automatically. */
   lost(): void
   /** The backend rejected the page's credentials. The transport does not retry. */
-  refused(): void
+  rejected(): void
 }
 
 /** Carries text frames between this page and the engine. */

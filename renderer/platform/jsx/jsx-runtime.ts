@@ -4,9 +4,9 @@
  * layout cannot freeze the page.
  */
 import { Fragment, type JSX, jsx as reactJsx, jsxs as reactJsxs } from 'react/jsx-runtime'
-import { visibleProps } from './visibleProps.ts'
+import { sanitizeProps } from './visibleProps.ts'
 
 export { Fragment, type JSX }
 
-export const jsx: typeof reactJsx = (type, props, key) => reactJsx(type, visibleProps(props), key)
-export const jsxs: typeof reactJsxs = (type, props, key) => reactJsxs(type, visibleProps(props), key)
+export const jsx: typeof reactJsx = (type, props, key) => reactJsx(type, sanitizeProps(props), key)
+export const jsxs: typeof reactJsxs = (type, props, key) => reactJsxs(type, sanitizeProps(props), key)

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { jsx, jsxs } from './jsx-runtime.ts'
-import { visibleProps } from './visibleProps.ts'
+import { sanitizeProps } from './visibleProps.ts'
 
 const reversed = 'invoice\u202Egnp.exe'
 const marked = 'invoice⟨U+202E⟩gnp.exe'
@@ -17,25 +17,25 @@ it.each([
     { placeholder: 'a⟨U+200B⟩b', textValue: marked },
   ],
 ])('marks invisible characters in %j', (props, expected) => {
-  expect(visibleProps(props)).toEqual(expected)
+  expect(sanitizeProps(props)).toEqual(expected)
 })
 
 it('leaves input values, URLs and non-text props unchanged', () => {
   const children = { an: 'element' }
   const props = { value: reversed, href: reversed, id: reversed, children, key: 1 }
-  expect(visibleProps(props)).toBe(props)
-  expect(visibleProps(null)).toBe(null)
+  expect(sanitizeProps(props)).toBe(props)
+  expect(sanitizeProps(null)).toBe(null)
 })
 
 it('returns the same props if there are no invisible characters, allowing joiners', () => {
   const props = { title: 'plain', children: ['a', ['b'], '👩‍💻 क्‍ष'] }
-  expect(visibleProps(props)).toBe(props)
+  expect(sanitizeProps(props)).toBe(props)
 })
 
 const Component = ({ children }: { readonly children?: unknown }) => children as never
 
 it('truncates long text and reports the omitted length', () => {
-  const { children, title } = visibleProps({ children: 'a'.repeat(1_000_000), title: 'b'.repeat(3000) }) as {
+  const { children, title } = sanitizeProps({ children: 'a'.repeat(1_000_000), title: 'b'.repeat(3000) }) as {
     readonly children: string
     readonly title: string
   }

@@ -1,7 +1,7 @@
-import { hasHidden, visibleText } from '#shared/kube/index.ts'
+import { hasHiddenCharacters, visibleText } from '#shared/kube/index.ts'
 
 /** Props that are displayed or read by screen readers. `value` is excluded to preserve user input. */
-const shown = [
+const textProps = [
   'title',
   'aria-label',
   'aria-description',
@@ -16,50 +16,50 @@ const shown = [
  * Laying out a megabyte of unbroken text freezes the page for half a minute. The YAML view is virtualized, so
  * it still shows the full text.
  */
-const mostText = 50_000
+const maxTextLength = 50_000
 /** The limit for tooltips and screen reader text. */
-const mostShown = 2000
+const maxAttributeLength = 2000
 
-function drawn(text: string, most: number): string {
-  if (text.length <= most) return hasHidden(text) ? visibleText(text) : text
-  const rest = (text.length - most).toLocaleString('en')
-  return `${visibleText(text.slice(0, most))}⟨${rest} more characters⟩`
+function sanitizeText(text: string, maxLength: number): string {
+  if (text.length <= maxLength) return hasHiddenCharacters(text) ? visibleText(text) : text
+  const rest = (text.length - maxLength).toLocaleString('en')
+  return `${visibleText(text.slice(0, maxLength))}⟨${rest} more characters⟩`
 }
 
 /**
  * Marks invisible characters and truncates long text in props. Returns the same object if nothing changes.
  */
-export function visibleProps(props: unknown): unknown {
+export function sanitizeProps(props: unknown): unknown {
   if (typeof props !== 'object' || props === null) return props
-  const given = props as Readonly<Record<string, unknown>>
+  const original = props as Readonly<Record<string, unknown>>
   let changed: Record<string, unknown> | null = null
-  for (const name of shown) {
-    const value = given[name]
+  for (const name of textProps) {
+    const value = original[name]
     if (typeof value !== 'string') continue
-    const text = drawn(value, mostShown)
+    const text = sanitizeText(value, maxAttributeLength)
     if (text === value) continue
-    changed ??= { ...given }
+    changed ??= { ...original }
     changed[name] = text
   }
-  const children = visibleChildren(given.children)
-  if (children !== given.children) {
-    changed ??= { ...given }
+  const children = sanitizeChildren(original.children)
+  if (children !== original.children) {
+    changed ??= { ...original }
     changed.children = children
   }
   return changed ?? props
 }
 
 /** Sanitizes string children. Child elements were already sanitized when they were created. */
-function visibleChildren(children: unknown): unknown {
-  if (typeof children === 'string') return drawn(children, mostText)
+function sanitizeChildren(children: unknown): unknown {
+  if (typeof children === 'string') return sanitizeText(children, maxTextLength)
   if (!Array.isArray(children)) return children
   let changed: unknown[] | null = null
   for (const [index, child] of children.entries()) {
     if (typeof child !== 'string' && !Array.isArray(child)) continue
-    const visible = visibleChildren(child)
-    if (visible === child) continue
+    const sanitized = sanitizeChildren(child)
+    if (sanitized === child) continue
     changed ??= [...children]
-    changed[index] = visible
+    changed[index] = sanitized
   }
   return changed ?? children
 }

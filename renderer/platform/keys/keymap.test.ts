@@ -1,11 +1,11 @@
 import { describe, expect, it, test, vi } from 'vitest'
-import { actionOf, chordOf, holderOf, isReserved, keysOf, shownKeysOf } from './keymap.ts'
+import { actionOf, chordOf, findConflict, getBoundKeys, getKeyHintOverrides, isReserved } from './keymap.ts'
 import { shortcutGroups } from './shortcuts.ts'
 
 vi.stubGlobal('navigator', { platform: 'Linux x86_64' })
 
-const plain = { code: '', ctrlKey: false, metaKey: false, altKey: false, shiftKey: false }
-const all = shortcutGroups.flatMap(group => group.shortcuts)
+const baseEvent = { code: '', ctrlKey: false, metaKey: false, altKey: false, shiftKey: false }
+const allShortcuts = shortcutGroups.flatMap(group => group.shortcuts)
 
 describe('chordOf', () => {
   it.each([
@@ -19,11 +19,11 @@ describe('chordOf', () => {
     [{ key: ' ' }, 'Space'],
     [{ key: 'ArrowDown', shiftKey: true }, 'Shift ↓'],
     [{ key: 'Control', ctrlKey: true }, null],
-  ])('converts %j to %s', (event, expected) => expect(chordOf({ ...plain, ...event })).toBe(expected))
+  ])('converts %j to %s', (event, expected) => expect(chordOf({ ...baseEvent, ...event })).toBe(expected))
 })
 
 test('has no duplicate default keys', () => {
-  const keys = all.flatMap(({ keys: own }) => own)
+  const keys = allShortcuts.flatMap(({ keys: shortcutKeys }) => shortcutKeys)
   expect(keys.length).toBe(new Set(keys).size)
 })
 
@@ -40,34 +40,34 @@ test.each([
 ])('%j is bound to %s by default', (event, action) => expect(actionOf(event, {})).toBe(action))
 
 test('a rebound action responds to its new keys only', () => {
-  const chosen = { yaml: ['v', 'Mod Y'], palette: [':'] }
-  expect(actionOf({ key: 'v' }, chosen)).toBe('yaml')
-  expect(actionOf({ key: 'y', code: 'KeyY', ctrlKey: true }, chosen)).toBe('yaml')
-  expect(actionOf({ key: 'y' }, chosen)).toBeNull()
-  expect(actionOf({ key: 'k', code: 'KeyK', ctrlKey: true }, chosen)).toBeNull()
-  expect(actionOf({ key: ':' }, chosen)).toBe('palette')
+  const overrides = { yaml: ['v', 'Mod Y'], palette: [':'] }
+  expect(actionOf({ key: 'v' }, overrides)).toBe('yaml')
+  expect(actionOf({ key: 'y', code: 'KeyY', ctrlKey: true }, overrides)).toBe('yaml')
+  expect(actionOf({ key: 'y' }, overrides)).toBeNull()
+  expect(actionOf({ key: 'k', code: 'KeyK', ctrlKey: true }, overrides)).toBeNull()
+  expect(actionOf({ key: ':' }, overrides)).toBe('palette')
 })
 
 test("an action can be rebound to another action's key", () => {
-  const chosen = { tree: ['y'], yaml: [] }
-  expect(actionOf({ key: 'y' }, chosen)).toBe('tree')
-  expect(actionOf({ key: 't' }, chosen)).toBeNull()
+  const overrides = { tree: ['y'], yaml: [] }
+  expect(actionOf({ key: 'y' }, overrides)).toBe('tree')
+  expect(actionOf({ key: 't' }, overrides)).toBeNull()
 })
 
 test('hints show the overridden keys', () => {
-  expect([...shownKeysOf({ yaml: ['v'], tree: [] })]).toEqual([
+  expect([...getKeyHintOverrides({ yaml: ['v'], tree: [] })]).toEqual([
     ['y', 'v'],
     ['t', ''],
   ])
 })
 
 test('finds conflicting shortcuts, including ranges', () => {
-  expect(holderOf('t', 'yaml', {})?.id).toBe('tree')
-  expect(holderOf('t', 'yaml', { tree: ['x'] })).toBeNull()
-  expect(holderOf('Mod 3', 'yaml', {})?.what).toBe('Switch to an open context')
-  expect(holderOf('4', 'yaml', {})?.id).toBeNull()
-  expect(holderOf('9', 'yaml', {})).toBeNull()
-  expect(holderOf('y', 'yaml', {})).toBeNull()
+  expect(findConflict('t', 'yaml', {})?.id).toBe('tree')
+  expect(findConflict('t', 'yaml', { tree: ['x'] })).toBeNull()
+  expect(findConflict('Mod 3', 'yaml', {})?.description).toBe('Switch to an open context')
+  expect(findConflict('4', 'yaml', {})?.id).toBeNull()
+  expect(findConflict('9', 'yaml', {})).toBeNull()
+  expect(findConflict('y', 'yaml', {})).toBeNull()
 })
 
 test('recognizes chords that browsers reserve', () => {
@@ -76,5 +76,5 @@ test('recognizes chords that browsers reserve', () => {
 })
 
 test('ignores Object.prototype properties in the overrides', () => {
-  expect(keysOf({ id: 'constructor', keys: ['a'], what: '' }, {})).toEqual(['a'])
+  expect(getBoundKeys({ id: 'constructor', keys: ['a'], description: '' }, {})).toEqual(['a'])
 })

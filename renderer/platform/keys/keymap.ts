@@ -3,31 +3,33 @@ import { hasMod, type KeyPress, shortcutKey } from './keyEvents.ts'
 import { type ActionId, type Chord, type Shortcut, shortcutGroups } from './shortcuts.ts'
 
 /** The user's key overrides by action ID, as stored in the settings. */
-export type ChosenKeys = Readonly<Record<string, readonly Chord[]>>
+export type KeyOverrides = Readonly<Record<string, readonly Chord[]>>
 
-const all = shortcutGroups.flatMap(group => group.shortcuts)
+const allShortcuts = shortcutGroups.flatMap(group => group.shortcuts)
 
 /** Returns an action's keys with overrides applied. */
-export function keysOf({ id, keys }: Shortcut, chosen: ChosenKeys): readonly Chord[] {
-  return id !== null && Object.hasOwn(chosen, id) ? (chosen[id] ?? keys) : keys
+export function getBoundKeys({ id, keys }: Shortcut, overrides: KeyOverrides): readonly Chord[] {
+  return id !== null && Object.hasOwn(overrides, id) ? (overrides[id] ?? keys) : keys
 }
 
 /** The action that a key press is bound to, with the user's overrides applied. */
 export function actionOf(
   event: Partial<KeyPress>,
-  chosen: ChosenKeys = currentSettings()?.shortcuts ?? {},
+  overrides: KeyOverrides = currentSettings()?.shortcuts ?? {},
 ): ActionId | null {
   const recorded = chordOf(event)
   if (recorded === null) return null
   // Overrides are recorded by physical key. Defaults follow the layout, so Mod K is the K key on Dvorak.
   const typed = recorded.replace(/(?<=^Mod (Shift )?).$/, () => shortcutKey(event).toUpperCase())
-  const bound = (isDefault: boolean, chord: Chord) =>
-    all.find(
+  const findBinding = (isDefault: boolean, chord: Chord) =>
+    allShortcuts.find(
       shortcut =>
         shortcut.id !== null &&
-        keysOf(shortcut, chosen).some(key => key === chord && shortcut.keys.includes(key) === isDefault),
+        getBoundKeys(shortcut, overrides).some(
+          key => key === chord && shortcut.keys.includes(key) === isDefault,
+        ),
     )
-  return ((bound(false, recorded) ?? bound(true, typed))?.id ?? null) as ActionId | null
+  return ((findBinding(false, recorded) ?? findBinding(true, typed))?.id ?? null) as ActionId | null
 }
 
 /**
@@ -39,19 +41,25 @@ export function commandOf(event: Partial<KeyPress>): string {
 }
 
 /** Maps each overridden default key to the key that hints show instead; empty for none. */
-export function shownKeysOf(chosen: ChosenKeys): ReadonlyMap<Chord, Chord> {
-  const moved = all.filter(({ id }) => id !== null && Object.hasOwn(chosen, id))
+export function getKeyHintOverrides(overrides: KeyOverrides): ReadonlyMap<Chord, Chord> {
+  const overridden = allShortcuts.filter(({ id }) => id !== null && Object.hasOwn(overrides, id))
   return new Map(
-    moved.flatMap(shortcut => {
-      const present = keysOf(shortcut, chosen)
-      return shortcut.keys.filter(key => !present.includes(key)).map(key => [key, present[0] ?? ''] as const)
+    overridden.flatMap(shortcut => {
+      const currentKeys = getBoundKeys(shortcut, overrides)
+      return shortcut.keys
+        .filter(key => !currentKeys.includes(key))
+        .map(key => [key, currentKeys[0] ?? ''] as const)
     }),
   )
 }
 
 /** Returns the other shortcut that already uses a chord, or null if the chord is available. */
-export function holderOf(chord: Chord, id: string, chosen: ChosenKeys): Shortcut | null {
-  return all.find(other => other.id !== id && keysOf(other, chosen).some(key => covers(key, chord))) ?? null
+export function findConflict(chord: Chord, id: string, overrides: KeyOverrides): Shortcut | null {
+  return (
+    allShortcuts.find(
+      other => other.id !== id && getBoundKeys(other, overrides).some(key => covers(key, chord)),
+    ) ?? null
+  )
 }
 
 /** `Mod 1 … 9` covers nine chords. */
@@ -68,7 +76,7 @@ export function isReserved(chord: Chord): boolean {
   return /^Mod (Shift )?[TNWQ]$|^(Mod )?F\d+$|^(Shift )?Tab$/.test(chord)
 }
 
-const named: Readonly<Record<string, string>> = {
+const keyLabels: Readonly<Record<string, string>> = {
   Escape: 'Esc',
   ' ': 'Space',
   ArrowDown: '↓',
@@ -87,7 +95,11 @@ export function chordOf(event: Partial<KeyPress>): Chord | null {
   const isPlain = key.length === 1 && key !== ' '
   // On macOS, Alt changes the typed character, so use the physical key.
   const letter = /^Key([A-Z])$/.exec(code)?.[1]
-  const text = isPlain ? (isMod || event.altKey ? (letter ?? key.toUpperCase()) : key) : (named[key] ?? key)
+  const text = isPlain
+    ? isMod || event.altKey
+      ? (letter ?? key.toUpperCase())
+      : key
+    : (keyLabels[key] ?? key)
   const hasShift = event.shiftKey && (!isPlain || isMod || event.altKey)
   return [isMod && 'Mod', event.altKey && 'Alt', hasShift && 'Shift', text].filter(Boolean).join(' ')
 }

@@ -1,10 +1,10 @@
 import { expect, it, test, vi } from 'vitest'
 import { shortcutGroups } from './shortcuts.ts'
-import { isHeardInTerminals, keysInTerminals } from './terminalKeys.ts'
+import { keysInTerminals, shouldBypassTerminal } from './terminalKeys.ts'
 
 vi.stubGlobal('navigator', { platform: 'Linux x86_64' })
 
-const event = (part: Partial<KeyboardEvent>) =>
+const event = (overrides: Partial<KeyboardEvent>) =>
   ({
     code: '',
     ctrlKey: false,
@@ -12,7 +12,7 @@ const event = (part: Partial<KeyboardEvent>) =>
     altKey: false,
     shiftKey: false,
     isTrusted: true,
-    ...part,
+    ...overrides,
   }) as KeyboardEvent
 
 it.each([
@@ -26,10 +26,10 @@ it.each([
   ['Ctrl+Shift+K opens the palette', { key: 'K', code: 'KeyK', ctrlKey: true, shiftKey: true }, true],
   ['Ctrl+3 switches context', { key: '3', ctrlKey: true }, true],
   ['⌘ chords go to the app', { key: 'k', code: 'KeyK', metaKey: true }, true],
-])('in a terminal: %s', (_what, key, isHeard) => expect(isHeardInTerminals(event(key))).toBe(isHeard))
+])('in a terminal: %s', (_label, key, expected) => expect(shouldBypassTerminal(event(key))).toBe(expected))
 
 test('lists every key that bypasses the terminal in the shortcut reference', () => {
-  const shown = shortcutGroups.flatMap(({ shortcuts }) => shortcuts.flatMap(({ keys }) => keys))
+  const listedKeys = shortcutGroups.flatMap(({ shortcuts }) => shortcuts.flatMap(({ keys }) => keys))
   for (const key of keysInTerminals)
-    expect(/^Mod \d$/.test(key) ? shown.includes('Mod 1 … 9') : shown.includes(key)).toBe(true)
+    expect(/^Mod \d$/.test(key) ? listedKeys.includes('Mod 1 … 9') : listedKeys.includes(key)).toBe(true)
 })

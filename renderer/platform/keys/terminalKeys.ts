@@ -16,7 +16,7 @@ export const keysInTerminals: ReadonlySet<Chord> = new Set([
  * Returns whether a key pressed in a terminal should be handled by the app. On macOS, all ⌘ chords are,
  * because terminal programs cannot receive them.
  */
-export function isHeardInTerminals(event: KeyboardEvent): boolean {
+export function shouldBypassTerminal(event: KeyboardEvent): boolean {
   if (event.metaKey) return true
   const action = event.ctrlKey || (event.altKey && !isMac()) ? actionOf(event) : null
   if (action === 'dock' || action === 'maximiseDock') return true

@@ -9,7 +9,7 @@ export interface CallState<Value> {
   readonly error: AppErrorBody | null
   readonly isLoading: boolean
   /** Repeats the call, keeping the current value until the response arrives. */
-  readonly again: () => void
+  readonly refetch: () => void
 }
 
 /**
@@ -21,31 +21,31 @@ export function useCall<M extends MethodName>(
   params: ParamsOf<Contract[M]> | null,
 ): CallState<ResultOf<Contract[M]>> {
   const key = params === null ? null : `${method} ${JSON.stringify(params)}`
-  const stable = useStable(key, params)
-  const [round, setRound] = useState(0)
+  const stableParams = useStable(key, params)
+  const [attempt, setAttempt] = useState(0)
   const [state, setState] = useState<{
     readonly key: string | null
-    readonly round: number
+    readonly attempt: number
     readonly value: ResultOf<Contract[M]> | null
     readonly error: AppErrorBody | null
-  }>({ key: null, round: -1, value: null, error: null })
+  }>({ key: null, attempt: -1, value: null, error: null })
   useEffect(() => {
-    if (key === null || stable === null) return
+    if (key === null || stableParams === null) return
     const controller = new AbortController()
-    engine.call(method, stable, controller.signal).then(
-      value => setState({ key, round, value, error: null }),
+    engine.call(method, stableParams, controller.signal).then(
+      value => setState({ key, attempt, value, error: null }),
       (error: unknown) => {
-        if (!isCancelled(error)) setState({ key, round, value: null, error: errorBody(error) })
+        if (!isCancelled(error)) setState({ key, attempt, value: null, error: errorBody(error) })
       },
     )
     return () => controller.abort()
-  }, [method, key, stable, round])
-  const again = useCallback(() => setRound(last => last + 1), [])
+  }, [method, key, stableParams, attempt])
+  const refetch = useCallback(() => setAttempt(count => count + 1), [])
   const isCurrent = state.key === key
   return {
     value: isCurrent ? state.value : null,
     error: isCurrent ? state.error : null,
-    isLoading: key !== null && (!isCurrent || state.round !== round),
-    again,
+    isLoading: key !== null && (!isCurrent || state.attempt !== attempt),
+    refetch,
   }
 }

@@ -4,20 +4,25 @@ export { useCall } from './call.ts'
 export { useContextLabels } from './contextLabels.ts'
 export { useNamespaces } from './namespaces.ts'
 export { usePathCompletions } from './pathCompletions.ts'
-export { containersOf, type PodContainer } from './podContainers.ts'
-export { askServersForFindings, readSecretsForFindings, useDiscovery, useFindings } from './sharedStreams.ts'
+export { getPodContainers, type PodContainer } from './podContainers.ts'
+export {
+  probeServersForFindings,
+  readSecretsForFindings,
+  useDiscovery,
+  useFindings,
+} from './sharedStreams.ts'
 export {
   changeSettings,
   currentContexts,
   currentSettings,
   startStores,
-  useConnectionFigures,
+  useConnectionStats,
   useContextEntry,
   useContextList,
   useEngineConnection,
   useForwards,
   useIsDisconnected,
-  useLeftPods,
+  useLeftoverPods,
   useRuns,
   useSession,
   useSessions,
@@ -28,6 +33,6 @@ export {
   useSnapshots,
   useTerminals,
   useTransfers,
-  whenListed,
+  waitForContext,
 } from './stores.ts'
 export { useIsViewActive, useStable, useStream, ViewActiveContext } from './stream.ts'

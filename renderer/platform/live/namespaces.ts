@@ -14,29 +14,29 @@ export interface KnownNamespaces {
 /** Watches the namespaces of the given contexts. Closed contexts are skipped. */
 export function useNamespaces(contexts: readonly ContextId[]): KnownNamespaces {
   const sessions = useSessions()
-  const open = contexts.filter(context =>
+  const openContexts = contexts.filter(context =>
     sessions?.some(session => session.context === context && session.phase !== 'closed'),
   )
-  const key = JSON.stringify(open)
+  const key = JSON.stringify(openContexts)
   const [lists, setLists] = useState<ReadonlyMap<ContextId, NamespaceList>>(new Map())
   useEffect(() => {
-    const followed = JSON.parse(key) as readonly ContextId[]
-    const streams = followed.map(context =>
+    const watched = JSON.parse(key) as readonly ContextId[]
+    const streams = watched.map(context =>
       engine.openStream(
         'resources.namespaces',
         { context },
         // Keep the last names if the stream ends. The session state already reports the error.
-        { value: value => setLists(last => new Map(last).set(context, value)), end: () => undefined },
+        { value: value => setLists(previous => new Map(previous).set(context, value)), end: () => undefined },
       ),
     )
     return () => {
       for (const stream of streams) stream.close()
     }
   }, [key])
-  return useMemo(() => joined(JSON.parse(key) as readonly ContextId[], lists), [key, lists])
+  return useMemo(() => mergeLists(JSON.parse(key) as readonly ContextId[], lists), [key, lists])
 }
 
-function joined(
+function mergeLists(
   contexts: readonly ContextId[],
   lists: ReadonlyMap<ContextId, NamespaceList>,
 ): KnownNamespaces {

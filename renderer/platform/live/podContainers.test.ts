@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { containersOf } from './podContainers.ts'
+import { getPodContainers } from './podContainers.ts'
 
 const pod: KubeObject = {
   apiVersion: 'v1',
@@ -24,7 +24,7 @@ const pod: KubeObject = {
   },
 }
 
-const names = (object: KubeObject) => containersOf(object).map(({ name }) => name)
+const names = (object: KubeObject) => getPodContainers(object).map(({ name }) => name)
 
 it('lists the first container, then the running ones', () => {
   expect(names(pod)).toEqual(['proxy', 'web', 'debugger', 'migrate'])
@@ -40,9 +40,11 @@ it('honors the default-container annotation only if it names a regular container
 })
 
 it('reads tty, stdin and workingDir, and tolerates malformed fields', () => {
-  expect(containersOf(pod).find(({ name }) => name === 'web')).toMatchObject({
+  expect(getPodContainers(pod).find(({ name }) => name === 'web')).toMatchObject({
     ...{ isTty: true, hasInput: true, folder: '/srv' },
   })
-  expect(containersOf(pod).find(({ name }) => name === 'proxy')?.folder).toBe('/')
-  expect(containersOf({ ...pod, spec: { containers: 'x' }, status: 4 } as unknown as KubeObject)).toEqual([])
+  expect(getPodContainers(pod).find(({ name }) => name === 'proxy')?.folder).toBe('/')
+  expect(getPodContainers({ ...pod, spec: { containers: 'x' }, status: 4 } as unknown as KubeObject)).toEqual(
+    [],
+  )
 })

@@ -15,7 +15,7 @@ export interface PodContainer {
 const defaultAnnotation = 'kubectl.kubernetes.io/default-container'
 
 /** Returns a Pod's containers: kubectl's default container first, then running ones, then the rest. */
-export function containersOf(pod: KubeObject): readonly PodContainer[] {
+export function getPodContainers(pod: KubeObject): readonly PodContainer[] {
   const running = new Set(
     ['containerStatuses', 'initContainerStatuses', 'ephemeralContainerStatuses'].flatMap(field =>
       objectsAt(pod.status, field)
@@ -23,7 +23,7 @@ export function containersOf(pod: KubeObject): readonly PodContainer[] {
         .map(({ name }) => String(name)),
     ),
   )
-  const named = (field: string, kind: PodContainer['kind']) =>
+  const readContainers = (field: string, kind: PodContainer['kind']) =>
     objectsAt(pod.spec, field).map(
       ({ name, image, tty, stdin, workingDir }): PodContainer => ({
         name: String(name),
@@ -35,15 +35,16 @@ export function containersOf(pod: KubeObject): readonly PodContainer[] {
         folder: typeof workingDir === 'string' && workingDir.startsWith('/') ? workingDir : '/',
       }),
     )
-  const all = [
-    ...named('containers', 'container'),
-    ...named('ephemeralContainers', 'ephemeral'),
-    ...named('initContainers', 'init'),
+  const containers = [
+    ...readContainers('containers', 'container'),
+    ...readContainers('ephemeralContainers', 'ephemeral'),
+    ...readContainers('initContainers', 'init'),
   ]
-  const chosen = pod.metadata.annotations?.[defaultAnnotation]
-  const first = all.find(({ name, kind }) => kind === 'container' && name === chosen) ?? all[0]
-  const rank = (one: PodContainer) => (one === first ? 0 : one.isRunning ? 1 : 2)
-  return [...all].sort((a, b) => rank(a) - rank(b))
+  const defaultName = pod.metadata.annotations?.[defaultAnnotation]
+  const defaultContainer =
+    containers.find(({ name, kind }) => kind === 'container' && name === defaultName) ?? containers[0]
+  const rank = (container: PodContainer) => (container === defaultContainer ? 0 : container.isRunning ? 1 : 2)
+  return [...containers].sort((a, b) => rank(a) - rank(b))
 }
 
 function objectsAt(parent: unknown, field: string): readonly Record<string, unknown>[] {

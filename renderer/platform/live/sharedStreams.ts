@@ -8,15 +8,15 @@ import type { StreamState } from './stream.ts'
 
 type SharedName = 'resources.discovery' | 'admission.findings'
 
-interface Share {
+interface SharedStream {
   state: StreamState<unknown>
   /** Null after the stream ends. The next subscriber opens it again. */
   stream: OpenedStream<UpdateOf<Contract[SharedName]>> | null
   readonly listeners: Set<() => void>
 }
 
-const shares = new Map<string, Share>()
-const nothingYet = { value: null, error: null }
+const sharedStreams = new Map<string, SharedStream>()
+const initialState = { value: null, error: null }
 /** A view that replaces another one reuses its stream. */
 const lingerMs = 2000
 
@@ -31,12 +31,12 @@ export function useFindings(context: ContextId | null): StreamState<FindingsView
 
 /** Reads serving certificates from Secrets until the context is closed. */
 export function readSecretsForFindings(context: ContextId): void {
-  shares.get(`admission.findings ${context}`)?.stream?.update({ readsSecrets: true })
+  sharedStreams.get(`admission.findings ${context}`)?.stream?.update({ readsSecrets: true })
 }
 
 /** Checks serving certificates with TLS handshakes until the context is closed. */
-export function askServersForFindings(context: ContextId): void {
-  shares.get(`admission.findings ${context}`)?.stream?.update({ asksServers: true })
+export function probeServersForFindings(context: ContextId): void {
+  sharedStreams.get(`admission.findings ${context}`)?.stream?.update({ probesServers: true })
 }
 
 function useShared<Name extends SharedName>(
@@ -44,37 +44,46 @@ function useShared<Name extends SharedName>(
   context: ContextId | null,
 ): StreamState<ValueOf<Contract[Name]>> {
   const session = useSession(context ?? '')
-  const wanted = session === null || session.phase === 'closed' ? null : context
-  const follow = useCallback(
-    (listener: () => void) => (wanted === null ? () => undefined : subscribe(name, wanted, listener)),
-    [name, wanted],
+  const openContext = session === null || session.phase === 'closed' ? null : context
+  const subscribeToStore = useCallback(
+    (listener: () => void) =>
+      openContext === null ? () => undefined : subscribe(name, openContext, listener),
+    [name, openContext],
   )
-  const state = useSyncExternalStore(follow, () => shares.get(`${name} ${wanted}`)?.state ?? nothingYet)
+  const state = useSyncExternalStore(
+    subscribeToStore,
+    () => sharedStreams.get(`${name} ${openContext}`)?.state ?? initialState,
+  )
   return state as StreamState<ValueOf<Contract[Name]>>
 }
 
 function subscribe(name: SharedName, context: ContextId, listener: () => void): () => void {
   const key = `${name} ${context}`
-  const share: Share = shares.get(key) ?? { state: nothingYet, stream: null, listeners: new Set() }
+  const shared: SharedStream = sharedStreams.get(key) ?? {
+    state: initialState,
+    stream: null,
+    listeners: new Set(),
+  }
   const publish = (state: StreamState<unknown>): void => {
-    share.state = state
-    for (const each of [...share.listeners]) each()
+    shared.state = state
+    for (const notify of [...shared.listeners]) notify()
   }
   const end = (error: StreamState<unknown>['error'] = null): void => {
-    share.stream = null
+    shared.stream = null
     publish({ value: null, error })
   }
-  shares.set(key, share)
-  share.listeners.add(listener)
-  share.stream ??= engine.openStream(
+  sharedStreams.set(key, shared)
+  shared.listeners.add(listener)
+  shared.stream ??= engine.openStream(
     name,
     { context },
     { value: value => publish({ value, error: null }), end },
   )
   return () => {
-    share.listeners.delete(listener)
+    shared.listeners.delete(listener)
     setTimeout(() => {
-      if (share.listeners.size === 0 && shares.get(key) === share && shares.delete(key)) share.stream?.close()
+      if (shared.listeners.size === 0 && sharedStreams.get(key) === shared && sharedStreams.delete(key))
+        shared.stream?.close()
     }, lingerMs)
   }
 }

@@ -2,12 +2,12 @@ import { create, type StoreApi, type UseBoundStore } from 'zustand'
 import { type EngineConnection, engine } from '#renderer/platform/bridge/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type {
-  ConnectionFigures,
+  ConnectionStats,
   ContextEntry,
   ContextList,
   Contract,
   ForwardList,
-  LeftPod,
+  LeftoverPod,
   RunningSignIn,
   RunSummary,
   SessionState,
@@ -23,21 +23,21 @@ import type { StreamState } from './stream.ts'
 
 type Store<Value> = UseBoundStore<StoreApi<StreamState<Value>>>
 
-function lasting<S extends StreamName>(): Store<ValueOf<Contract[S]>> {
+function createStreamStore<S extends StreamName>(): Store<ValueOf<Contract[S]>> {
   return create<StreamState<ValueOf<Contract[S]>>>()(() => ({ value: null, error: null }))
 }
 
-const contextList: Store<ContextList> = lasting<'contexts.list'>()
-const sessions: Store<readonly SessionState[]> = lasting<'contexts.sessions'>()
-const signIns: Store<readonly RunningSignIn[]> = lasting<'signIns.running'>()
-const settings: Store<Settings> = lasting<'settings.get'>()
-const settingsProblem: Store<AppErrorBody | null> = lasting<'settings.problem'>()
-const figures: Store<readonly ConnectionFigures[]> = lasting<'diagnostics.figures'>()
-const snapshots: Store<readonly Snapshot[]> = lasting<'snapshots.list'>()
-const terminals: Store<TerminalList> = lasting<'terminals.list'>()
-const forwards: Store<ForwardList> = lasting<'forwards.list'>()
-const transfers: Store<{ readonly transfers: readonly Transfer[] }> = lasting<'transfers.list'>()
-const runs: Store<readonly RunSummary[]> = lasting<'writes.runs'>()
+const contextList: Store<ContextList> = createStreamStore<'contexts.list'>()
+const sessions: Store<readonly SessionState[]> = createStreamStore<'contexts.sessions'>()
+const signIns: Store<readonly RunningSignIn[]> = createStreamStore<'signIns.running'>()
+const settings: Store<Settings> = createStreamStore<'settings.get'>()
+const settingsProblem: Store<AppErrorBody | null> = createStreamStore<'settings.problem'>()
+const connectionStats: Store<readonly ConnectionStats[]> = createStreamStore<'diagnostics.figures'>()
+const snapshots: Store<readonly Snapshot[]> = createStreamStore<'snapshots.list'>()
+const terminals: Store<TerminalList> = createStreamStore<'terminals.list'>()
+const forwards: Store<ForwardList> = createStreamStore<'forwards.list'>()
+const transfers: Store<{ readonly transfers: readonly Transfer[] }> = createStreamStore<'transfers.list'>()
+const runs: Store<readonly RunSummary[]> = createStreamStore<'writes.runs'>()
 const connection = create<{ readonly value: EngineConnection }>()(() => ({ value: { status: 'connecting' } }))
 
 /** Opens the streams that stay open for the lifetime of the page. Call once at startup. */
@@ -45,20 +45,20 @@ export function startStores(): void {
   engine.connection.subscribe(value => connection.setState({ value }))
   engine.start()
   connection.setState({ value: engine.connection.get() })
-  follow('contexts.list', contextList)
-  follow('contexts.sessions', sessions)
-  follow('signIns.running', signIns)
-  follow('settings.get', settings)
-  follow('settings.problem', settingsProblem)
-  follow('diagnostics.figures', figures)
-  follow('snapshots.list', snapshots)
-  follow('terminals.list', terminals)
-  follow('forwards.list', forwards)
-  follow('transfers.list', transfers)
-  follow('writes.runs', runs)
+  connectStore('contexts.list', contextList)
+  connectStore('contexts.sessions', sessions)
+  connectStore('signIns.running', signIns)
+  connectStore('settings.get', settings)
+  connectStore('settings.problem', settingsProblem)
+  connectStore('diagnostics.figures', connectionStats)
+  connectStore('snapshots.list', snapshots)
+  connectStore('terminals.list', terminals)
+  connectStore('forwards.list', forwards)
+  connectStore('transfers.list', transfers)
+  connectStore('writes.runs', runs)
 }
 
-function follow<
+function connectStore<
   S extends
     | 'contexts.list'
     | 'contexts.sessions'
@@ -104,22 +104,22 @@ export function useContextEntry(context: ContextId): ContextEntry | null {
 }
 
 /** Resolves with the entry once it appears in the list, or with null after a timeout. */
-export function whenListed(context: ContextId): Promise<ContextEntry | null> {
+export function waitForContext(context: ContextId): Promise<ContextEntry | null> {
   const { promise, resolve } = Promise.withResolvers<ContextEntry | null>()
-  const look = (): void => {
+  const check = (): void => {
     const found = contextList.getState().value?.contexts.find(({ id }) => id === context)
     if (found !== undefined) resolve(found)
   }
-  const unsubscribe = contextList.subscribe(look)
-  const timer = setTimeout(() => resolve(null), listingMillis)
-  look()
+  const unsubscribe = contextList.subscribe(check)
+  const timer = setTimeout(() => resolve(null), contextWaitTimeoutMs)
+  check()
   return promise.finally(() => {
     clearTimeout(timer)
     unsubscribe()
   })
 }
 
-const listingMillis = 3000
+const contextWaitTimeoutMs = 3000
 
 /** All registered snapshots. Null until loaded. */
 export function useSnapshots(): readonly Snapshot[] | null {
@@ -132,10 +132,10 @@ export function useTerminals(): TerminalList['terminals'] | null {
 }
 
 /** Node debug Pods that still exist after their terminals were closed. */
-export function useLeftPods(): readonly LeftPod[] {
-  return terminals(state => state.value?.left) ?? noPods
+export function useLeftoverPods(): readonly LeftoverPod[] {
+  return terminals(state => state.value?.leftoverPods) ?? noPods
 }
-const noPods: readonly LeftPod[] = []
+const noPods: readonly LeftoverPod[] = []
 
 /** The port forwards of all contexts, including stopped ones. Null until loaded. */
 export function useForwards(): ForwardList['forwards'] | null {
@@ -153,7 +153,7 @@ export function useRuns(): readonly RunSummary[] | null {
 }
 
 export function useSnapshot(context: ContextId): Snapshot | null {
-  return snapshots(state => state.value?.find(one => one.context === context) ?? null)
+  return snapshots(state => state.value?.find(entry => entry.context === context) ?? null)
 }
 
 /** The sessions that are not closed, in the order they were opened. Null until loaded. */
@@ -201,6 +201,6 @@ export async function changeSettings(change: Partial<Settings>): Promise<null> {
   }
 }
 
-export function useConnectionFigures(context: ContextId): ConnectionFigures | null {
-  return figures(state => state.value?.find(one => one.context === context) ?? null)
+export function useConnectionStats(context: ContextId): ConnectionStats | null {
+  return connectionStats(state => state.value?.find(entry => entry.context === context) ?? null)
 }

@@ -10,7 +10,7 @@ export interface StreamState<Value> {
   readonly error: AppErrorBody | null
 }
 
-const nothingYet = { value: null, params: null, error: null }
+const initialState = { value: null, params: null, error: null }
 
 /** Whether the enclosing view is visible. Streams in background views update once per second. */
 export const ViewActiveContext = createContext(true)
@@ -33,42 +33,43 @@ export function useStream<S extends StreamName>(
   { updateWith }: { readonly updateWith?: keyof ParamsOf<Contract[S]> & string } = {},
 ): StreamState<ValueOf<Contract[S]>> & { readonly params: ParamsOf<Contract[S]> | null } {
   const json = JSON.stringify(params)
-  const fixed =
+  const fixedJson =
     updateWith === undefined ? json : JSON.stringify({ ...(params as object), [updateWith]: null })
-  const key = params === null ? null : `${name} ${fixed}`
-  const stable = useStable(json, params)
+  const key = params === null ? null : `${name} ${fixedJson}`
+  const stableParams = useStable(json, params)
   const isActive = useIsViewActive()
-  const opened = useRef<OpenedStream<UpdateOf<Contract[S]>> | null>(null)
-  const sent = useRef(stable)
+  const streamRef = useRef<OpenedStream<UpdateOf<Contract[S]>> | null>(null)
+  const sentParams = useRef(stableParams)
   const [state, setState] = useState<
     StreamState<ValueOf<Contract[S]>> & { readonly key: string | null; readonly params: typeof params }
-  >({ key, ...nothingYet })
+  >({ key, ...initialState })
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key covers the params that reopen the stream
   useEffect(() => {
-    if (key === null || stable === null) return
-    sent.current = stable
-    const stream = engine.openStream(name, stable, {
+    if (key === null || stableParams === null) return
+    sentParams.current = stableParams
+    const stream = engine.openStream(name, stableParams, {
       value: (value, isOutdated) => {
-        if (!isOutdated) setState({ key, value, params: sent.current, error: null })
+        if (!isOutdated) setState({ key, value, params: sentParams.current, error: null })
       },
       end: error => {
-        if (error !== undefined) setState(last => ({ ...(last.key === key ? last : nothingYet), key, error }))
+        if (error !== undefined)
+          setState(previous => ({ ...(previous.key === key ? previous : initialState), key, error }))
       },
     })
-    opened.current = stream
+    streamRef.current = stream
     return () => {
-      opened.current = null
+      streamRef.current = null
       stream.close()
     }
   }, [name, key])
   useEffect(() => {
-    if (updateWith === undefined || stable === null || sent.current === stable) return
-    sent.current = stable
-    const update = stable[updateWith] as UpdateOf<Contract[S]>
-    opened.current?.update(update, { [updateWith]: update })
-  }, [stable, updateWith])
-  useEffect(() => opened.current?.setBackground(!isActive))
-  return state.key === key ? state : nothingYet
+    if (updateWith === undefined || stableParams === null || sentParams.current === stableParams) return
+    sentParams.current = stableParams
+    const update = stableParams[updateWith] as UpdateOf<Contract[S]>
+    streamRef.current?.update(update, { [updateWith]: update })
+  }, [stableParams, updateWith])
+  useEffect(() => streamRef.current?.setBackground(!isActive))
+  return state.key === key ? state : initialState
 }
 
 /** Returns the same reference while the key is unchanged, for use in dependency arrays. */

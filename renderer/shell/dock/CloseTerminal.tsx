@@ -16,75 +16,75 @@ export interface CloseTerminalProps {
 /** Closes a terminal. Asks for confirmation if it is still running or has a debug Pod to clean up. */
 export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
   const name = useContextEntry(terminal.context)?.label ?? terminal.context
-  const { id, leftBehind } = terminal
-  const runs = terminal.phase === 'open' || terminal.phase === 'connecting'
-  const isOver = !runs && leftBehind === undefined
+  const { id, leftover } = terminal
+  const isRunning = terminal.phase === 'open' || terminal.phase === 'connecting'
+  const isFinished = !isRunning && leftover === undefined
   const isClosed = useRef(false)
   const [isRemoving, setIsRemoving] = useState(false)
-  const [problem, setProblem] = useState('')
+  const [errorText, setErrorText] = useState('')
   const close = () => {
     if (isClosed.current) return
     isClosed.current = true
     onDone()
-    closeInDock(dockKey({ kind: 'terminal', terminal: id }))
+    closeInDock(dockKey({ kind: 'terminal', getTerminal: id }))
     engine.call('terminals.close', { id }).catch(announceError)
   }
   const closeAndDelete = async () => {
     setIsRemoving(true)
-    setProblem('')
+    setErrorText('')
     try {
       await engine.call('terminals.removeLeft', { id })
       close()
     } catch (error) {
-      setProblem(errorBody(error).message)
+      setErrorText(errorBody(error).message)
       setIsRemoving(false)
     }
   }
   // biome-ignore lint/correctness/useExhaustiveDependencies: close as soon as the terminal finishes, even during the prompt
   useEffect(() => {
-    if (isOver) close()
-  }, [isOver])
-  if (isOver) return null
+    if (isFinished) close()
+  }, [isFinished])
+  if (isFinished) return null
   return (
     <ConfirmDialog
-      title={runs ? 'Close this running terminal?' : 'Close this terminal?'}
+      title={isRunning ? 'Close this running terminal?' : 'Close this terminal?'}
       onClose={onDone}
       focusCancel
       actions={
         <>
           <Button
-            look={leftBehind === undefined ? 'primary' : 'plain'}
+            variant={leftover === undefined ? 'primary' : 'plain'}
             isDisabled={isRemoving}
             onPress={close}
           >
-            {leftBehind === undefined ? 'Close terminal' : 'Keep Pod'}
+            {leftover === undefined ? 'Close terminal' : 'Keep Pod'}
           </Button>
-          {leftBehind !== undefined && (
-            <Button look="primary" isDisabled={isRemoving} onPress={() => void closeAndDelete()}>
+          {leftover !== undefined && (
+            <Button variant="primary" isDisabled={isRemoving} onPress={() => void closeAndDelete()}>
               Delete Pod
             </Button>
           )}
         </>
       }
     >
-      {problem !== '' && (
+      {errorText !== '' && (
         <div role="alert">
-          <Banner meaning="bad">{problem}</Banner>
+          <Banner meaning="bad">{errorText}</Banner>
         </div>
       )}
-      {runs && (
+      {isRunning && (
         <p>
           {visibleText(
             `${terminal.command[0] ?? 'A process'} is running in ${terminal.pod}/${terminal.container} in ${name}. Closing the terminal disconnects it and may stop the process.`,
           )}
         </p>
       )}
-      {leftBehind !== undefined && <p>{visibleText(leftWords(leftBehind, terminal.node, name))}</p>}
+      {leftover !== undefined && <p>{visibleText(formatDebugPodWarning(leftover, terminal.node, name))}</p>}
     </ConfirmDialog>
   )
 }
 
 /** @param pod For example `Pod debug/node-debugger-x`. */
-function leftWords(left: string, node: string, context: string): string {
-  return `${left} was created for this terminal in ${context}. Until it is deleted, the Pod has access to node ${node}. To delete the Pod later, open “Debug shell…” on that node before you quit Gatehouse. You can also find the Pod by its label app.kubernetes.io/managed-by=gatehouse.`
+function formatDebugPodWarning(pod: string, node: string, context: string): string {
+  return `${pod} was created for this terminal in ${context}. Until it is deleted, the Pod has access to node ${node}. To delete the Pod later, open “Debug shell…” on that node before you quit Gatehouse. You can also find the Pod by its label app.kubernetes.io/managed-by=gatehouse.`
 }

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from 'react'
-import { changeDock, clearNews, closeInDock, useDock } from '#renderer/components/panels/dock.ts'
+import { changeDock, closeInDock, markRead, useDock } from '#renderer/components/panels/dock.ts'
 import { dockKey } from '#renderer/components/panels/dockItems.ts'
 import { Button, EmptyState, Icon } from '#renderer/components/ui/index.ts'
 import { useForwards, useTerminals, useTransfers } from '#renderer/platform/live/index.ts'
@@ -7,42 +7,47 @@ import { CloseTerminal } from './CloseTerminal.tsx'
 import styles from './Dock.module.css'
 import { DockPanel } from './DockPanel.tsx'
 import { type DockTab, DockTabs } from './DockTabs.tsx'
-import { focusFront, hideDock, leaveView, maximiseDock } from './dockFocus.ts'
-import { dockTitle, runningForwards, runningTransfers } from './dockTitles.ts'
+import { focusActivePanel, hideDock, saveViewFocus, toggleDockMaximized } from './dockFocus.ts'
+import { countActiveForwards, countActiveTransfers, getDockTitle } from './dockTitles.ts'
 
-const leastHeight = 80
+const minHeightPx = 80
 /** Space for the view, top bar and status bar. Must match the dock's maximum height in the CSS. */
-const leastView = 344
-const keyStep = 24
+const reservedHeightPx = 344
+const keyStepPx = 24
 
 /** Logs, terminals, forwards and transfers below the views. */
 export function Dock() {
-  const { items, front, isOpen, isMaximised, height, calls } = useDock(state => state)
-  const place = useRef<HTMLElement>(null)
-  const [closing, setClosing] = useState<string | null>(null)
+  const { items, activeKey, isOpen, isMaximized, height, focusRequests } = useDock(state => state)
+  const dockRef = useRef<HTMLElement>(null)
+  const [closingId, setClosingId] = useState<string | null>(null)
   const tabs = useDockTabs()
-  const shown = useShownKeys(front)
+  const visitedKeys = useVisitedKeys(activeKey)
   useEffect(() => {
-    if (calls === 0 || place.current === null) return
-    leaveView()
-    return focusFront(place.current)
-  }, [calls])
+    if (focusRequests === 0 || dockRef.current === null) return
+    saveViewFocus()
+    return focusActivePanel(dockRef.current)
+  }, [focusRequests])
   useEffect(() => {
-    if (isOpen) clearNews(front)
-  }, [front, isOpen])
+    if (isOpen) markRead(activeKey)
+  }, [activeKey, isOpen])
   const terminals = useTerminals()
   const close = (key: string) => {
-    const item = items.find(one => dockKey(one) === key)
-    if (item?.kind === 'terminal') setClosing(item.terminal)
+    const item = items.find(candidate => dockKey(candidate) === key)
+    if (item?.kind === 'terminal') setClosingId(item.getTerminal)
     else closeInDock(key)
   }
-  const closed = terminals?.find(({ id }) => id === closing)
+  const closingTerminal = terminals?.find(({ id }) => id === closingId)
   return (
-    <section ref={place} className={styles.dock} aria-label="Dock" data-dock="">
-      {!isMaximised && <Edge height={height} />}
+    <section ref={dockRef} className={styles.dock} aria-label="Dock" data-dock="">
+      {!isMaximized && <ResizeHandle height={height} />}
       <div className={styles.bar}>
-        <DockTabs tabs={tabs} front={front} onSelect={key => changeDock({ front: key })} onClose={close} />
-        <Buttons isMaximised={isMaximised} />
+        <DockTabs
+          tabs={tabs}
+          activeKey={activeKey}
+          onSelect={key => changeDock({ activeKey: key })}
+          onClose={close}
+        />
+        <Buttons isMaximized={isMaximized} />
       </div>
       {items.length === 0 && (
         <EmptyState
@@ -51,50 +56,59 @@ export function Dock() {
         />
       )}
       {items
-        .filter(item => shown.has(dockKey(item)))
+        .filter(item => visitedKeys.has(dockKey(item)))
         .map(item => (
-          <DockPanel key={dockKey(item)} item={item} isFront={dockKey(item) === front} onClose={close} />
+          <DockPanel
+            key={dockKey(item)}
+            item={item}
+            isSelected={dockKey(item) === activeKey}
+            onClose={close}
+          />
         ))}
-      {closed !== undefined && (
-        <CloseTerminal key={closed.id} terminal={closed} onDone={() => setClosing(null)} />
+      {closingTerminal !== undefined && (
+        <CloseTerminal
+          key={closingTerminal.id}
+          terminal={closingTerminal}
+          onDone={() => setClosingId(null)}
+        />
       )}
     </section>
   )
 }
 
 /** Returns the keys of tabs that have been active. Those stay mounted; the rest are not loaded yet. */
-function useShownKeys(front: string): ReadonlySet<string> {
-  const shown = useRef(new Set<string>())
-  if (front !== '') shown.current.add(front)
-  return shown.current
+function useVisitedKeys(activeKey: string): ReadonlySet<string> {
+  const visitedKeys = useRef(new Set<string>())
+  if (activeKey !== '') visitedKeys.current.add(activeKey)
+  return visitedKeys.current
 }
 
 function useDockTabs(): readonly DockTab[] {
   const items = useDock(state => state.items)
-  const news = useDock(state => state.news)
+  const unread = useDock(state => state.unread)
   const terminals = useTerminals()
   const running = {
-    forwards: runningForwards(useForwards()),
-    transfers: runningTransfers(useTransfers()),
+    forwards: countActiveForwards(useForwards()),
+    transfers: countActiveTransfers(useTransfers()),
   }
   return items.map(item => {
     const key = dockKey(item)
-    return { ...dockTitle(item, terminals, running), key, hasNews: news.has(key) }
+    return { ...getDockTitle(item, terminals, running), key, hasUnread: unread.has(key) }
   })
 }
 
-function Buttons({ isMaximised }: { readonly isMaximised: boolean }) {
+function Buttons({ isMaximized }: { readonly isMaximized: boolean }) {
   return (
     <div className={styles.buttons}>
       <Button
-        look="quiet"
-        label={isMaximised ? 'Restore dock' : 'Maximize dock'}
-        isPressed={isMaximised}
-        onPress={maximiseDock}
+        variant="quiet"
+        label={isMaximized ? 'Restore dock' : 'Maximize dock'}
+        isPressed={isMaximized}
+        onPress={toggleDockMaximized}
       >
-        <Icon name={isMaximised ? 'chevronDown' : 'chevronUp'} />
+        <Icon name={isMaximized ? 'chevronDown' : 'chevronUp'} />
       </Button>
-      <Button look="quiet" label="Hide dock" onPress={hideDock}>
+      <Button variant="quiet" label="Hide dock" onPress={hideDock}>
         <Icon name="close" />
       </Button>
     </div>
@@ -102,32 +116,33 @@ function Buttons({ isMaximised }: { readonly isMaximised: boolean }) {
 }
 
 /** Resizes the dock by dragging or with the arrow keys. */
-function Edge({ height }: { readonly height: number }) {
-  const most = () => Math.max(Math.round(window.innerHeight / 2), window.innerHeight - leastView)
-  const set = (wanted: number) =>
-    changeDock({ height: Math.round(Math.min(most(), Math.max(leastHeight, wanted))) })
+function ResizeHandle({ height }: { readonly height: number }) {
+  const getMaxHeight = () =>
+    Math.max(Math.round(window.innerHeight / 2), window.innerHeight - reservedHeightPx)
+  const setHeight = (requestedHeight: number) =>
+    changeDock({ height: Math.round(Math.min(getMaxHeight(), Math.max(minHeightPx, requestedHeight))) })
   const onPointerMove = (event: PointerEvent) => {
     if (!event.currentTarget.hasPointerCapture(event.pointerId)) return
     const bottom = event.currentTarget.parentElement?.getBoundingClientRect().bottom
-    if (bottom !== undefined) set(bottom - event.clientY)
+    if (bottom !== undefined) setHeight(bottom - event.clientY)
   }
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return
-    if (event.key === 'ArrowUp') set(height + keyStep)
-    else if (event.key === 'ArrowDown') set(height - keyStep)
+    if (event.key === 'ArrowUp') setHeight(height + keyStepPx)
+    else if (event.key === 'ArrowDown') setHeight(height - keyStepPx)
     else return
     event.preventDefault()
   }
   return (
     // biome-ignore lint/a11y/useSemanticElements: a movable separator cannot be an <hr>
     <div
-      className={styles.edge}
+      className={styles.resizeHandle}
       role="separator"
       aria-label="Resize dock"
       aria-orientation="horizontal"
       aria-valuenow={height}
-      aria-valuemin={leastHeight}
-      aria-valuemax={most()}
+      aria-valuemin={minHeightPx}
+      aria-valuemax={getMaxHeight()}
       tabIndex={0}
       onPointerDown={event => event.currentTarget.setPointerCapture(event.pointerId)}
       onPointerMove={onPointerMove}

@@ -10,7 +10,7 @@ import {
 } from '#renderer/platform/live/index.ts'
 import { useContextOpener } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { Fault } from '../Fault.tsx'
+import { ErrorBoundary } from '../Fault.tsx'
 import { Loading } from '../lazyView.tsx'
 import styles from './Dock.module.css'
 import { panelId, tabId } from './DockTabs.tsx'
@@ -33,14 +33,14 @@ const TerminalPanel = lazy(async () => ({
 
 export interface DockPanelProps {
   readonly item: DockItem
-  readonly isFront: boolean
+  readonly isSelected: boolean
   readonly onClose: (key: string) => void
 }
 
 /** The content of a dock tab. It stays mounted while hidden, with its streams throttled. */
-export const DockPanel = memo(function DockPanel({ item, isFront, onClose }: DockPanelProps) {
+export const DockPanel = memo(function DockPanel({ item, isSelected, onClose }: DockPanelProps) {
   const isOpen = useDock(state => state.isOpen)
-  const isActive = isFront && isOpen
+  const isActive = isSelected && isOpen
   const key = dockKey(item)
   return (
     <div
@@ -49,15 +49,15 @@ export const DockPanel = memo(function DockPanel({ item, isFront, onClose }: Doc
       id={panelId(key)}
       aria-labelledby={tabId(key)}
       tabIndex={-1}
-      hidden={!isFront}
-      data-dock-front={isFront ? '' : undefined}
+      hidden={!isSelected}
+      data-dock-front={isSelected ? '' : undefined}
     >
       <ViewActiveContext value={isActive}>
-        <Fault>
+        <ErrorBoundary>
           <Suspense fallback={<Loading />}>
             <Content item={item} isActive={isActive} onClose={() => onClose(key)} />
           </Suspense>
-        </Fault>
+        </ErrorBoundary>
       </ViewActiveContext>
     </div>
   )
@@ -72,7 +72,7 @@ interface ContentProps {
 function Content({ item, isActive, onClose }: ContentProps) {
   switch (item.kind) {
     case 'terminal':
-      return <OneTerminal id={item.terminal} isActive={isActive} onClose={onClose} />
+      return <TerminalById id={item.getTerminal} isActive={isActive} onClose={onClose} />
     case 'logs':
       return (
         <WhenConnected context={item.context}>
@@ -88,7 +88,7 @@ function Content({ item, isActive, onClose }: ContentProps) {
   }
 }
 
-function OneTerminal({
+function TerminalById({
   id,
   isActive,
   onClose,
@@ -97,7 +97,7 @@ function OneTerminal({
   readonly isActive: boolean
   readonly onClose: () => void
 }) {
-  const terminal = useTerminals()?.find(one => one.id === id)
+  const terminal = useTerminals()?.find(candidate => candidate.id === id)
   return terminal === undefined ? (
     <Loading />
   ) : (

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useEffect, useRef } from 'react'
-import { Icon, MeaningMark } from '#renderer/components/ui/index.ts'
+import { Icon, StatusIcon } from '#renderer/components/ui/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from './Dock.module.css'
@@ -7,32 +7,32 @@ import type { DockTitle } from './dockTitles.ts'
 
 export interface DockTab extends DockTitle {
   readonly key: string
-  readonly hasNews: boolean
+  readonly hasUnread: boolean
 }
 
 export interface DockTabsProps {
   readonly tabs: readonly DockTab[]
-  readonly front: string
+  readonly activeKey: string
   readonly onSelect: (key: string) => void
   readonly onClose: (key: string) => void
 }
 
 /** Follows the ARIA APG tabs pattern: arrow keys switch tabs and Delete closes one. */
-export function DockTabs({ tabs, front, onSelect, onClose }: DockTabsProps) {
+export function DockTabs({ tabs, activeKey, onSelect, onClose }: DockTabsProps) {
   const list = useRef<HTMLDivElement>(null)
-  const words = tabs.map(({ title, detail }) => `${title} ${detail}`).join()
+  const titlesKey = tabs.map(({ title, detail }) => `${title} ${detail}`).join()
   // biome-ignore lint/correctness/useExhaustiveDependencies: reveal the active tab when it or any title changes
   useEffect(() => {
     list.current
       ?.querySelector('[aria-selected=true]')
       ?.parentElement?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
-  }, [front, words])
+  }, [activeKey, titlesKey])
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return
-    const place = tabs.findIndex(({ key }) => key === front)
-    const to = placeAfter(event.key, place, tabs.length)
-    if (event.key === 'Delete') onClose(front)
-    else if (to !== null) onSelect(tabs[to]?.key ?? front)
+    const index = tabs.findIndex(({ key }) => key === activeKey)
+    const nextIndex = getNextIndex(event.key, index, tabs.length)
+    if (event.key === 'Delete') onClose(activeKey)
+    else if (nextIndex !== null) onSelect(tabs[nextIndex]?.key ?? activeKey)
     else return
     event.preventDefault()
     event.stopPropagation()
@@ -41,48 +41,54 @@ export function DockTabs({ tabs, front, onSelect, onClose }: DockTabsProps) {
   return (
     <div className={styles.tabs} role="tablist" aria-label="Dock" ref={list} onKeyDown={onKeyDown}>
       {tabs.map(tab => (
-        <Tab key={tab.key} tab={tab} isFront={tab.key === front} onSelect={onSelect} onClose={onClose} />
+        <Tab
+          key={tab.key}
+          tab={tab}
+          isSelected={tab.key === activeKey}
+          onSelect={onSelect}
+          onClose={onClose}
+        />
       ))}
     </div>
   )
 }
 
 /** Returns the tab index that an arrow, Home or End key selects. Null for other keys. */
-function placeAfter(key: string, place: number, count: number): number | null {
-  if (key === 'ArrowRight') return (place + 1) % count
-  if (key === 'ArrowLeft') return (place - 1 + count) % count
+function getNextIndex(key: string, index: number, count: number): number | null {
+  if (key === 'ArrowRight') return (index + 1) % count
+  if (key === 'ArrowLeft') return (index - 1 + count) % count
   if (key === 'Home') return 0
   return key === 'End' ? count - 1 : null
 }
 
 interface TabProps extends Pick<DockTabsProps, 'onSelect' | 'onClose'> {
   readonly tab: DockTab
-  readonly isFront: boolean
+  readonly isSelected: boolean
 }
 
-function Tab({ tab, isFront, onSelect, onClose }: TabProps) {
+function Tab({ tab, isSelected, onSelect, onClose }: TabProps) {
   const entry = useContextEntry(tab.context ?? '')
   const name = tab.context === null ? '' : (entry?.label ?? tab.context)
-  const words = [tab.title, tab.detail, name, tab.mark?.words ?? '', tab.hasNews ? 'new activity' : '']
-    .filter(word => word !== '')
+  const label = [tab.title, tab.detail, name, tab.status?.label ?? '', tab.hasUnread ? 'new activity' : '']
+    .filter(part => part !== '')
     .join(', ')
   return (
     <div
-      className={`${styles.tab} ${isFront ? styles.front : ''}`}
+      className={`${styles.tab} ${isSelected ? styles.active : ''}`}
       role="presentation"
-      data-context-colour={tab.context === null ? undefined : (entry?.colour ?? 0)}
+      data-context-colour={tab.context === null ? undefined : (entry?.color ?? 0)}
     >
       <button
         type="button"
         role="tab"
         id={tabId(tab.key)}
         className={styles.tabButton}
-        aria-selected={isFront}
-        aria-controls={isFront ? panelId(tab.key) : undefined}
-        aria-label={words}
+        aria-selected={isSelected}
+        aria-controls={isSelected ? panelId(tab.key) : undefined}
+        aria-label={label}
         aria-keyshortcuts="Delete"
-        tabIndex={isFront ? 0 : -1}
-        title={words}
+        tabIndex={isSelected ? 0 : -1}
+        title={label}
         onClick={() => onSelect(tab.key)}
         onAuxClick={event => {
           if (event.button === 1) onClose(tab.key)
@@ -96,8 +102,8 @@ function Tab({ tab, isFront, onSelect, onClose }: TabProps) {
             {name}
           </span>
         )}
-        {tab.mark !== undefined && <MeaningMark meaning={tab.mark.meaning} />}
-        {tab.hasNews && <span className={styles.news} />}
+        {tab.status !== undefined && <StatusIcon meaning={tab.status.meaning} />}
+        {tab.hasUnread && <span className={styles.activityDot} />}
       </button>
       <button
         type="button"

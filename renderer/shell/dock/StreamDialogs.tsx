@@ -1,8 +1,8 @@
 import { lazy, Suspense } from 'react'
 import {
-  closeStreamQuestion,
-  type StreamQuestion,
-  useStreamQuestion,
+  closeStreamDialog,
+  type StreamDialogRequest,
+  useStreamDialog,
 } from '#renderer/components/panels/streams.ts'
 
 const FilesDialog = lazy(async () => ({
@@ -20,27 +20,27 @@ const DebugDialog = lazy(async () => ({
 
 /** Shows the options dialog for a requested shell, debug session, port forward or file browser. */
 export function StreamDialogs() {
-  const asked = useStreamQuestion()
-  if (asked === null) return null
+  const request = useStreamDialog()
+  if (request === null) return null
   return (
     <Suspense fallback={null}>
-      <StreamDialog asked={asked} />
+      <StreamDialog request={request} />
     </Suspense>
   )
 }
 
-function StreamDialog({ asked }: { readonly asked: StreamQuestion }) {
-  const { about, context, objectRef, container } = asked
-  const place = { context, objectRef, onClose: closeStreamQuestion }
-  switch (about) {
+function StreamDialog({ request }: { readonly request: StreamDialogRequest }) {
+  const { type, context, objectRef, container } = request
+  const commonProps = { context, objectRef, onClose: closeStreamDialog }
+  switch (type) {
     case 'shell':
     case 'attach':
-      return <ShellDialog {...place} kind={about} container={container} />
+      return <ShellDialog {...commonProps} kind={type} container={container} />
     case 'debug':
-      return <DebugDialog {...place} />
+      return <DebugDialog {...commonProps} />
     case 'forward':
-      return <ForwardDialog {...place} />
+      return <ForwardDialog {...commonProps} />
     case 'files':
-      return <FilesDialog {...place} container={container} />
+      return <FilesDialog {...commonProps} container={container} />
   }
 }

@@ -1,34 +1,34 @@
 import { changeDock, currentDock, focusDock } from '#renderer/components/panels/dock.ts'
 import { dockKey } from '#renderer/components/panels/dockItems.ts'
-import { activeRows } from '#renderer/components/table/index.ts'
+import { findActiveRowContainer } from '#renderer/components/table/index.ts'
 
 /** The element that was focused before the dock. */
-let left: HTMLElement | null = null
+let previousFocus: HTMLElement | null = null
 
 export function isInDock(target: EventTarget | null): boolean {
   return target instanceof Element && target.closest('[data-dock]') !== null
 }
 
-export function leaveView(): void {
+export function saveViewFocus(): void {
   const { activeElement } = document
   if (activeElement instanceof HTMLElement && activeElement !== document.body && !isInDock(activeElement))
-    left = activeElement
+    previousFocus = activeElement
 }
 
 /** Restores focus to the view's previously focused element, or to the view itself. */
 export function focusView(): void {
-  changeDock({ isMaximised: false })
+  changeDock({ isMaximized: false })
   // Wait a frame, because a maximized dock hides the view.
   requestAnimationFrame(() => {
     const view = document.querySelector<HTMLElement>('[data-view-active]')
-    const isThere = left?.isConnected === true && left.closest('[hidden]') === null
-    const to = isThere ? left : (activeRows() ?? view)
-    to?.focus({ preventScroll: true })
+    const isVisible = previousFocus?.isConnected === true && previousFocus.closest('[hidden]') === null
+    const target = isVisible ? previousFocus : (findActiveRowContainer() ?? view)
+    target?.focus({ preventScroll: true })
   })
 }
 
 /** Moves focus between the view and the dock. */
-export function switchPart(from: EventTarget | null): void {
+export function toggleDockFocus(from: EventTarget | null): void {
   if (isInDock(from)) focusView()
   else focusDock()
 }
@@ -40,54 +40,54 @@ export function toggleDock(): void {
 
 export function hideDock(): void {
   const hadFocus = isInDock(document.activeElement)
-  changeDock({ isOpen: false, isMaximised: false })
+  changeDock({ isOpen: false, isMaximized: false })
   if (hadFocus) focusView()
 }
 
-export function maximiseDock(): void {
-  const { isOpen, isMaximised } = currentDock()
-  changeDock({ isOpen: true, isMaximised: !(isOpen && isMaximised) })
+export function toggleDockMaximized(): void {
+  const { isOpen, isMaximized } = currentDock()
+  changeDock({ isOpen: true, isMaximized: !(isOpen && isMaximized) })
   focusDock()
 }
 
 /** Activates the next or previous dock tab. */
-export function stepDockTab(step: 1 | -1): void {
-  const { items, front, isOpen } = currentDock()
+export function cycleDockTab(step: 1 | -1): void {
+  const { items, activeKey, isOpen } = currentDock()
   if (!isOpen || items.length === 0) return
-  const place = items.findIndex(item => dockKey(item) === front)
-  const next = items[(place + step + items.length) % items.length]
-  if (next !== undefined) changeDock({ front: dockKey(next) })
+  const index = items.findIndex(item => dockKey(item) === activeKey)
+  const next = items[(index + step + items.length) % items.length]
+  if (next !== undefined) changeDock({ activeKey: dockKey(next) })
   focusDock()
 }
 
 /** How many frames a closing dialog may keep interfering with focus. */
-const mostFrames = 60
+const maxFrames = 60
 
 /**
  * Focuses the active dock panel. A closing dialog traps focus and then drops it, so this retries for
  * `maxFrames` frames or until a key is pressed. Returns a function that cancels the retries.
  */
-export function focusFront(dock: HTMLElement): () => void {
+export function focusActivePanel(dock: HTMLElement): () => void {
   let frame = 0
-  let left = mostFrames
-  const end = () => {
+  let remainingFrames = maxFrames
+  const cancel = () => {
     cancelAnimationFrame(frame)
-    document.removeEventListener('keydown', end, true)
+    document.removeEventListener('keydown', cancel, true)
   }
-  const give = () => {
+  const tryFocus = () => {
     const { activeElement } = document
     const panel = dock.querySelector<HTMLElement>('[data-dock-front]')
     // The panel itself has focus only until its content loads.
-    const isFree = activeElement === null || activeElement === panel || activeElement === document.body
-    if (left === mostFrames || isFree) {
-      const to = panel?.querySelector<HTMLElement>('[data-dock-focus]') ?? panel
-      to?.focus({ preventScroll: true })
+    const isFocusLost = activeElement === null || activeElement === panel || activeElement === document.body
+    if (remainingFrames === maxFrames || isFocusLost) {
+      const target = panel?.querySelector<HTMLElement>('[data-dock-focus]') ?? panel
+      target?.focus({ preventScroll: true })
     }
-    left--
-    if (left > 0) frame = requestAnimationFrame(give)
-    else end()
+    remainingFrames--
+    if (remainingFrames > 0) frame = requestAnimationFrame(tryFocus)
+    else cancel()
   }
-  document.addEventListener('keydown', end, true)
-  give()
-  return end
+  document.addEventListener('keydown', cancel, true)
+  tryFocus()
+  return cancel
 }

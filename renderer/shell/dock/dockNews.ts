@@ -8,12 +8,12 @@ export interface DockStreams {
 }
 
 /** Returns the keys of tabs whose work ended or failed since `previous`. The initial load is ignored. */
-export function dockNews(before: DockStreams, now: DockStreams): readonly string[] {
-  const terminals = changed(before.terminals, now.terminals, ({ phase }) => isOver(phase)).map(({ id }) =>
-    dockKey({ kind: 'terminal', terminal: id }),
-  )
-  const forwards = changed(before.forwards, now.forwards, ({ phase }) => phase === 'failed')
-  const transfers = changed(before.transfers, now.transfers, ({ phase }) => phase !== 'running')
+export function findTabsWithActivity(previous: DockStreams, current: DockStreams): readonly string[] {
+  const terminals = findNewMatches(previous.terminals, current.terminals, ({ phase }) =>
+    isFinished(phase),
+  ).map(({ id }) => dockKey({ kind: 'terminal', getTerminal: id }))
+  const forwards = findNewMatches(previous.forwards, current.forwards, ({ phase }) => phase === 'failed')
+  const transfers = findNewMatches(previous.transfers, current.transfers, ({ phase }) => phase !== 'running')
   return [
     ...terminals,
     ...(forwards.length > 0 ? [dockKey({ kind: 'forwards' })] : []),
@@ -21,16 +21,16 @@ export function dockNews(before: DockStreams, now: DockStreams): readonly string
   ]
 }
 
-function isOver(phase: Terminal['phase']): boolean {
+function isFinished(phase: Terminal['phase']): boolean {
   return phase === 'ended' || phase === 'lost' || phase === 'failed'
 }
 
-function changed<One extends { readonly id: string }>(
-  before: readonly One[] | null,
-  now: readonly One[] | null,
-  isSo: (one: One) => boolean,
-): readonly One[] {
-  if (before === null || now === null) return []
-  const were = new Set(before.filter(isSo).map(({ id }) => id))
-  return now.filter(one => isSo(one) && !were.has(one.id))
+function findNewMatches<T extends { readonly id: string }>(
+  previous: readonly T[] | null,
+  current: readonly T[] | null,
+  predicate: (item: T) => boolean,
+): readonly T[] {
+  if (previous === null || current === null) return []
+  const previousIds = new Set(previous.filter(predicate).map(({ id }) => id))
+  return current.filter(item => predicate(item) && !previousIds.has(item.id))
 }

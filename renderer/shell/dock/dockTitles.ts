@@ -10,10 +10,10 @@ export interface DockTitle {
   /** Null for tabs that span all contexts. */
   readonly context: ContextId | null
   /** A terminal's exit status. Absent while it is running. */
-  readonly mark?: { readonly meaning: Meaning; readonly words: string }
+  readonly status?: { readonly meaning: Meaning; readonly label: string }
 }
 
-export function dockTitle(
+export function getDockTitle(
   item: DockItem,
   terminals: readonly Terminal[] | null,
   running: { readonly forwards: number; readonly transfers: number },
@@ -22,56 +22,56 @@ export function dockTitle(
     case 'logs':
       return { icon: 'lines', title: item.title, detail: 'logs', context: item.context }
     case 'forwards':
-      return { icon: 'port', title: 'Port forwards', detail: countText(running.forwards), context: null }
+      return { icon: 'port', title: 'Port forwards', detail: formatCount(running.forwards), context: null }
     case 'transfers':
-      return { icon: 'transfer', title: 'Files', detail: countText(running.transfers), context: null }
+      return { icon: 'transfer', title: 'Files', detail: formatCount(running.transfers), context: null }
     case 'runs':
       return { icon: 'transfer', title: 'Changes', detail: '', context: null }
     case 'terminal': {
-      const terminal = terminals?.find(({ id }) => id === item.terminal)
+      const terminal = terminals?.find(({ id }) => id === item.getTerminal)
       if (terminal === undefined) return { icon: 'terminal', title: 'Terminal', detail: '', context: null }
-      const mark = markOf(terminal)
+      const status = getExitStatus(terminal)
       return {
         icon: 'terminal',
         title: terminal.kind === 'node' ? terminal.node : terminal.pod,
         detail: terminal.kind === 'node' ? 'node' : terminal.container,
         context: terminal.context,
-        ...(mark === null ? {} : { mark }),
+        ...(status === null ? {} : { status }),
       }
     }
   }
 }
 
-function markOf({ phase, exitCode = 0 }: Terminal): NonNullable<DockTitle['mark']> | null {
+function getExitStatus({ phase, exitCode = 0 }: Terminal): NonNullable<DockTitle['status']> | null {
   switch (phase) {
     case 'connecting':
     case 'open':
       return null
     case 'ended':
       return exitCode === 0
-        ? { meaning: 'good', words: 'exited' }
-        : { meaning: 'warning', words: `exited with code ${exitCode}` }
+        ? { meaning: 'good', label: 'exited' }
+        : { meaning: 'warning', label: `exited with code ${exitCode}` }
     case 'lost':
-      return { meaning: 'bad', words: 'connection lost' }
+      return { meaning: 'bad', label: 'connection lost' }
     case 'failed':
-      return { meaning: 'bad', words: 'failed' }
+      return { meaning: 'bad', label: 'failed' }
   }
 }
 
-function countText(count: number): string {
+function formatCount(count: number): string {
   return count === 0 ? '' : String(count)
 }
 
-export function runningForwards(forwards: readonly { readonly phase: string }[] | null): number {
+export function countActiveForwards(forwards: readonly { readonly phase: string }[] | null): number {
   return (forwards ?? []).filter(
     ({ phase }) => phase === 'open' || phase === 'waiting' || phase === 'starting',
   ).length
 }
 
-export function runningTransfers(transfers: readonly Transfer[] | null): number {
+export function countActiveTransfers(transfers: readonly Transfer[] | null): number {
   return (transfers ?? []).filter(({ phase }) => phase === 'running').length
 }
 
-export function runningTerminals(terminals: readonly Terminal[] | null): number {
+export function countActiveTerminals(terminals: readonly Terminal[] | null): number {
   return (terminals ?? []).filter(({ phase }) => phase === 'open' || phase === 'connecting').length
 }

@@ -3,102 +3,102 @@ import {
   changeDock,
   currentDock,
   type DockState,
-  followDock,
-  noteNews,
+  markUnread,
   openInDock,
   restoreDock,
-  showTerminals,
+  subscribeToDock,
+  syncTerminalTabs,
 } from '#renderer/components/panels/dock.ts'
 import { type DockItem, dockKey } from '#renderer/components/panels/dockItems.ts'
 import { useForwards, useTerminals, useTransfers } from '#renderer/platform/live/index.ts'
 import { addressOf, parseAddress } from '#renderer/routing/index.ts'
 import type { WindowLayout } from '#shared/ipc/index.ts'
 import { onLayoutRepaired, saveLayout, useSavedLayout } from '../windowLayout.ts'
-import { type DockStreams, dockNews } from './dockNews.ts'
+import { type DockStreams, findTabsWithActivity } from './dockNews.ts'
 
-const saveDelay = 800
+const saveDebounceMs = 800
 
 /** Syncs the dock with the main process's sessions and with the saved layout. */
-export function useDockKeeping(): void {
+export function useDockSync(): void {
   const terminals = useTerminals()
   const forwards = useForwards()
   const transfers = useTransfers()
   useEffect(() => {
-    if (terminals !== null) showTerminals(terminals.map(({ id }) => id))
+    if (terminals !== null) syncTerminalTabs(terminals.map(({ id }) => id))
   }, [terminals])
-  const before = useRef<DockStreams>({ terminals: null, forwards: null, transfers: null })
+  const previous = useRef<DockStreams>({ terminals: null, forwards: null, transfers: null })
   useEffect(() => {
-    const now = { terminals, forwards, transfers }
-    for (const key of dockNews(before.current, now)) noteNews(key)
-    before.current = now
+    const current = { terminals, forwards, transfers }
+    for (const key of findTabsWithActivity(previous.current, current)) markUnread(key)
+    previous.current = current
   }, [terminals, forwards, transfers])
-  useWrittenDock()
+  usePersistDock()
 }
 
-function useWrittenDock(): void {
-  const kept = useSavedLayout()?.dock
-  const isKept = useRef(false)
-  const isThere = kept !== undefined
+function usePersistDock(): void {
+  const saved = useSavedLayout()?.dock
+  const isRestored = useRef(false)
+  const isLoaded = saved !== undefined
   useEffect(() => {
-    if (kept === undefined || isKept.current) return
-    isKept.current = true
-    addSavedDock(kept, false)
-  }, [kept])
+    if (saved === undefined || isRestored.current) return
+    isRestored.current = true
+    addSavedDock(saved, false)
+  }, [saved])
   const hasTerminals = (useTerminals()?.length ?? 0) > 0
   const wasOpen = useRef<boolean | null>(null)
-  if (kept !== undefined) wasOpen.current ??= kept.isOpen
+  if (saved !== undefined) wasOpen.current ??= saved.isOpen
   useEffect(() => {
     // Reopen the dock after a page reload if its terminals are still running.
-    if (isThere && hasTerminals && wasOpen.current === true) changeDock({ isOpen: true })
-    if (isThere && hasTerminals) wasOpen.current = false
-  }, [isThere, hasTerminals])
+    if (isLoaded && hasTerminals && wasOpen.current === true) changeDock({ isOpen: true })
+    if (isLoaded && hasTerminals) wasOpen.current = false
+  }, [isLoaded, hasTerminals])
   useEffect(() => {
-    if (!isThere) return
+    if (!isLoaded) return
     let timer: ReturnType<typeof setTimeout> | undefined
-    let written = JSON.stringify(writable(currentDock()))
+    let lastSaved = JSON.stringify(toSavedDock(currentDock()))
     const save = () => {
       timer = undefined
-      const dock = writable(currentDock())
+      const dock = toSavedDock(currentDock())
       const text = JSON.stringify(dock)
-      if (text === written) return
-      written = text
+      if (text === lastSaved) return
+      lastSaved = text
       saveLayout({ dock })
     }
     const saveNow = () => {
       clearTimeout(timer)
       if (timer !== undefined) save()
     }
-    const unfollow = followDock(() => {
+    const unsubscribeDock = subscribeToDock(() => {
       clearTimeout(timer)
-      timer = setTimeout(save, saveDelay)
+      timer = setTimeout(save, saveDebounceMs)
     })
-    const unsubscribe = onLayoutRepaired(({ dock }) => {
-      written = JSON.stringify(dock)
+    const unsubscribeRepair = onLayoutRepaired(({ dock }) => {
+      lastSaved = JSON.stringify(dock)
       addSavedDock(dock, currentDock().isOpen)
     })
     window.addEventListener('pagehide', saveNow)
     return () => {
       clearTimeout(timer)
-      unfollow()
-      unsubscribe()
+      unsubscribeDock()
+      unsubscribeRepair()
       window.removeEventListener('pagehide', saveNow)
     }
-  }, [isThere])
+  }, [isLoaded])
 }
 
-function addSavedDock(saved: WindowLayout['dock'], staysOpen: boolean): void {
-  const items = saved.logs.flatMap(({ address, title }) => logsAt(address, title))
-  restoreDock({ items, isOpen: staysOpen || (saved.isOpen && items.length > 0), height: saved.height })
+function addSavedDock(saved: WindowLayout['dock'], keepOpen: boolean): void {
+  const items = saved.logs.flatMap(({ address, title }) => parseLogItem(address, title))
+  restoreDock({ items, isOpen: keepOpen || (saved.isOpen && items.length > 0), height: saved.height })
 }
 
-function writable({ items, isOpen, height }: DockState) {
+function toSavedDock({ items, isOpen, height }: DockState) {
   const logs = items.flatMap(item =>
     item.kind === 'logs' ? [{ address: addressOf.logs(item.context, item.target), title: item.title }] : [],
   )
   return { isOpen, height: Math.round(height), logs }
 }
 
-function logsAt(text: string, title: string): readonly DockItem[] {
+function parseLogItem(text: string, title: string): readonly DockItem[] {
   const address = parseAddress(text)
   return address?.view === 'logs'
     ? [{ kind: 'logs', context: address.context, target: address.place.target, title }]
@@ -111,8 +111,8 @@ export function showInDock(kind: 'forwards' | 'transfers' | 'runs' | 'terminal')
     openInDock({ kind })
     return
   }
-  const { items, front } = currentDock()
+  const { items, activeKey } = currentDock()
   const terminals = items.filter(item => item.kind === 'terminal')
-  const item = terminals.find(one => dockKey(one) === front) ?? terminals.at(-1)
+  const item = terminals.find(terminal => dockKey(terminal) === activeKey) ?? terminals.at(-1)
   if (item !== undefined) openInDock(item)
 }

@@ -2,10 +2,10 @@
 
 import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
-import type { Served } from '#shared/apiserver/request/served.ts'
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { ServedResources } from '#shared/apiserver/request/served.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { once } from '#shared/async/index.ts'
-import { compareNames, gapOf, identityOf, itemsOf, type ResourceInfo } from '#shared/kube/index.ts'
+import { compareNames, getListError, identityOf, itemsOf, type ResourceInfo } from '#shared/kube/index.ts'
 import { gatekeeper } from './gatekeeper/engine.ts'
 import { kyverno } from './kyverno/engine.ts'
 import { rolesOf } from './kyverno/roles.ts'
@@ -25,12 +25,12 @@ import type {
   PolicyEngine,
   RegoQuery,
 } from './model.ts'
-import { outcomeOf } from './outcomes.ts'
+import { mismatchToOutcome } from './outcomes.ts'
 
 export const policyEngines: Readonly<Record<EngineId, PolicyEngine>> = { kyverno, gatekeeper }
 
 /** Returns the served policy, constraint and exception resources, one version each. */
-export function engineResources({ resources }: Served): readonly ResourceInfo[] {
+export function engineResources({ resources }: ServedResources): readonly ResourceInfo[] {
   const engines = Object.values(policyEngines)
   const owned = resources.filter(info => engines.some(engine => engine.owns(info)))
   return [...Map.groupBy(owned, ({ group, kind }) => `${group}/${kind}`).values()].flatMap(
@@ -49,19 +49,17 @@ export function readEngines(source: EngineObjects, isOffline = false): EngineSta
     const owned = resources.filter(engine.owns)
     for (const group of source.served.failedGroups)
       if (group.includes(`${engine.id}.`))
-        gaps.push({ engine: engine.id, kind: group, why: `API discovery failed for ${group}.` })
+        gaps.push({ engine: engine.id, kind: group, reason: `API discovery failed for ${group}.` })
     const objects = owned.flatMap(({ group, version, resource, kind }): readonly EngineResource[] => {
-      const known = source.objects({ group, version, kind, namespace: '', name: '' })
-      const why = known.state === 'loading' ? `Loading ${kind} objects.` : gapOf(known)?.message
-      if (why !== undefined) gaps.push({ engine: engine.id, kind, why })
-      return itemsOf(known).map(object => {
+      const result = source.objects({ group, version, kind, namespace: '', name: '' })
+      const reason = result.state === 'loading' ? `Loading ${kind} objects.` : getListError(result)?.message
+      if (reason !== undefined) gaps.push({ engine: engine.id, kind, reason })
+      return itemsOf(result).map(object => {
         const { namespace, name } = identityOf(object)
         return { kind, object, ref: { resource: { group, version, resource }, namespace, name } }
       })
     })
-    objects.sort(
-      (one, other) => compareNames(one.kind, other.kind) || compareNames(one.ref.name, other.ref.name),
-    )
+    objects.sort((a, b) => compareNames(a.kind, b.kind) || compareNames(a.ref.name, b.ref.name))
     return owned.length === 0 ? [] : [engine.read(objects, source, isOffline)]
   })
   return {
@@ -73,7 +71,7 @@ export function readEngines(source: EngineObjects, isOffline = false): EngineSta
 }
 
 /** The engine that sends policy decisions through this webhook. */
-export function engineOfWebhook(webhook: Webhook): EngineId | null {
+export function findWebhookEngine(webhook: Webhook): EngineId | null {
   return Object.values(policyEngines).find(engine => engine.ownsWebhook(webhook))?.id ?? null
 }
 
@@ -83,7 +81,7 @@ export function webhookPath({ client }: Webhook): string {
 }
 
 /** For a manifest that omits the path. */
-function usualPath({ name, phase }: Webhook): string {
+function getDefaultPath({ name, phase }: Webhook): string {
   if (name.endsWith('.gatekeeper.sh')) return phase === 'mutating' ? '/v1/mutate' : '/v1/admit'
   const [, type, failurePolicy] = /^(validate|mutate)\.kyverno\.svc-(fail|ignore)$/.exec(name) ?? []
   return type === undefined ? '' : `/${type}/${failurePolicy}`
@@ -93,7 +91,7 @@ function usualPath({ name, phase }: Webhook): string {
 export function isServedBy(policy: EnginePolicy, check: EngineCheck, webhook: Webhook): boolean {
   if (check.webhook?.phase !== webhook.phase || !policyEngines[policy.engine].ownsWebhook(webhook))
     return false
-  const actual = webhookPath(webhook) || usualPath(webhook)
+  const actual = webhookPath(webhook) || getDefaultPath(webhook)
   const { path } = check.webhook
   if (actual === path || (/^\/(validate|mutate)$/.test(actual) && path.startsWith(actual))) return true
   // Kyverno's CEL policies share a webhook, whose path lists all their names.
@@ -125,13 +123,13 @@ export interface EvaluateOptions extends EngineOptions {
 export function evaluateEngines(
   state: EngineState,
   original: TraceRequest,
-  world: World,
+  cluster: ClusterState,
   { select = () => true, point = 'admission', ...options }: EvaluateOptions = {},
 ): readonly EngineResult[] {
-  const roles = once(() => options.roles ?? rolesOf(original.user, world))
+  const roles = once(() => options.roles ?? rolesOf(original.user, cluster))
   const results: EngineResult[] = []
   let request = original
-  let subject = requestSubject(request, world, roles)
+  let subject = requestSubject(request, cluster, roles)
   for (const installation of state.installations)
     for (const policy of [
       ...installation.policies,
@@ -139,12 +137,12 @@ export function evaluateEngines(
     ])
       for (const check of policy.checks) {
         if (!select(policy, check)) continue
-        const context = { ...options, point, request, world, policy, installation, subject }
+        const context = { ...options, point, request, cluster, policy, installation, subject }
         for (const outcome of evaluateCheck(check, context)) {
           results.push({ actions: check.actions, ...outcome, policy, check })
           if (outcome.object === undefined || point === 'audit') continue
           request = { ...request, object: outcome.object }
-          subject = requestSubject(request, world, roles)
+          subject = requestSubject(request, cluster, roles)
         }
       }
   return results
@@ -163,12 +161,13 @@ function evaluateCheck(check: EngineCheck, context: EngineContext): readonly Out
     return [{ outcome: 'skip', field: 'status', reason: `The generated ${kind} ${name} applies instead.` }]
   }
   const filtered = installation.filter(check, point)(subject)
-  if (filtered?.type === 'no') return [outcomeOf(filtered)]
+  if (filtered?.type === 'no') return [mismatchToOutcome(filtered)]
   const isNotReady =
-    point === 'admission' && [policy, check.binding].some(each => each?.readiness.state === 'notReady')
-  const doubt =
+    point === 'admission' &&
+    [policy, check.binding].some(resource => resource?.readiness.state === 'notReady')
+  const uncertainty =
     filtered?.reason ?? (isNotReady ? 'The policy is not ready, so the engine may not enforce it.' : null)
-  return doubt === null ? outcomes : outcomes.map(outcome => ({ ...outcome, doubt }))
+  return uncertainty === null ? outcomes : outcomes.map(outcome => ({ ...outcome, uncertainty }))
 }
 
 /** Predicts a webhook's response from the results of the checks that it serves. */
@@ -182,30 +181,30 @@ export function engineResponse(
   const response = respond(results, request)
   const gaps = state.gaps.filter(gap => gap.engine === engine)
   if (response.denial !== null) {
-    const certain = respond(
-      results.filter(({ doubt }) => doubt === undefined),
+    const certainResponse = respond(
+      results.filter(({ uncertainty }) => uncertainty === undefined),
       request,
     )
-    const mayBeExempt = gaps.some(({ kind }) => kind === 'PolicyException')
-    return { ...response, verdict: certain.denial === null || mayBeExempt ? 'unknown' : 'denied' }
+    const couldBeExempt = gaps.some(({ kind }) => kind === 'PolicyException')
+    return { ...response, verdict: certainResponse.denial === null || couldBeExempt ? 'unknown' : 'denied' }
   }
-  const isOpen = results.some(
-    ({ outcome, actions, doubt, object }) =>
+  const isUndetermined = results.some(
+    ({ outcome, actions, uncertainty, object }) =>
       (outcome === 'notEvaluated' && actions.some(action => action === 'Deny' || action === 'Mutate')) ||
       (outcome === 'error' && actions.includes('Mutate')) ||
-      (doubt !== undefined && object !== undefined),
+      (uncertainty !== undefined && object !== undefined),
   )
-  return { ...response, verdict: isOpen || gaps.length > 0 ? 'unknown' : 'allowed' }
+  return { ...response, verdict: isUndetermined || gaps.length > 0 ? 'unknown' : 'allowed' }
 }
 
 /** Wraps a `rego` option so that it adds each query without a result to `queries`. */
-export function collectingQueries(
-  answerOf: NonNullable<EngineOptions['rego']>,
+export function collectPendingQueries(
+  getResult: NonNullable<EngineOptions['rego']>,
   queries: RegoQuery[],
 ): NonNullable<EngineOptions['rego']> {
   return query => {
-    const answer = answerOf(query)
-    if (answer === undefined) queries.push(query)
-    return answer
+    const result = getResult(query)
+    if (result === undefined) queries.push(query)
+    return result
   }
 }

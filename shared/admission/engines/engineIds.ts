@@ -1,10 +1,10 @@
-interface Named {
+interface NamedObject {
   readonly kind: string
   readonly ref: { readonly namespace: string; readonly name: string }
 }
 
 /** For example `ValidatingPolicy/require-owner` or `Policy/shop/require-owner`. */
-export function engineObjectId({ kind, ref }: Named): string {
+export function engineObjectId({ kind, ref }: NamedObject): string {
   return [kind, ref.namespace, ref.name].filter(Boolean).join('/')
 }
 
@@ -17,9 +17,9 @@ export function engineRuleId(field: string): string {
  * Returns the route parameters that select an engine's policy in the Policies view.
  * @param field the field of an `EngineRule` or an `EngineExpression`
  */
-export function enginePolicyAddress(
-  policy: Named,
-  constraint: Named | null = null,
+export function enginePolicyParams(
+  policy: NamedObject,
+  constraint: NamedObject | null = null,
   field = '',
 ): { readonly policy: string; readonly binding?: string; readonly rule?: string } {
   const rule = engineRuleId(field)

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { runSteps } from '#shared/async/index.ts'
-import type { Known, KubeObject, ResourceInfo } from '#shared/kube/index.ts'
+import type { KubeObject, ObjectListState, ResourceInfo } from '#shared/kube/index.ts'
 import { resourceOfKind } from '#shared/kube/index.ts'
 import { denied, known, served, webhooks } from '#test/support/admission/cluster.ts'
-import { enginesOf } from './engines.ts'
+import { detectEngines } from './engines.ts'
 import { signatures } from './signatures.ts'
 
 function kind(group: string, name: string): ResourceInfo {
@@ -15,68 +15,81 @@ function kind(group: string, name: string): ResourceInfo {
 const kyverno = kind('kyverno.io', 'ClusterPolicy')
 const constraint = kind('constraints.gatekeeper.sh', 'K8sRequiredLabels')
 
-function named(name: string, over: object = {}, webhook: object = {}): KubeObject {
+function configuration(name: string, metadata: object = {}, webhook: object = {}): KubeObject {
   const object = webhooks('Validating', name, { name: 'x.y.z', ...webhook })
-  return { ...object, metadata: { name, ...over } } as KubeObject
+  return { ...object, metadata: { name, ...metadata } } as KubeObject
 }
 
-function engines(objects: readonly KubeObject[], read: (info: ResourceInfo) => Known = () => known()) {
+function detect(
+  objects: readonly KubeObject[],
+  read: (info: ResourceInfo) => ObjectListState = () => known(),
+) {
   return runSteps(
-    enginesOf({ objects, served: { resources: [kyverno, constraint], failedGroups: new Set() }, read }),
+    detectEngines({ objects, served: { resources: [kyverno, constraint], failedGroups: new Set() }, read }),
   )
 }
 
 it.each([
   [
-    named('kyverno-resource-validating-webhook-cfg'),
+    configuration('kyverno-resource-validating-webhook-cfg'),
     'kyverno',
     'name kyverno-resource-validating-webhook-cfg',
   ],
-  [named('x', {}, { name: 'validate.kyverno.svc-fail' }), 'kyverno', 'webhook validate.kyverno.svc-fail'],
   [
-    named('x', { labels: { 'gatekeeper.sh/system': 'yes' } }),
+    configuration('x', {}, { name: 'validate.kyverno.svc-fail' }),
+    'kyverno',
+    'webhook validate.kyverno.svc-fail',
+  ],
+  [
+    configuration('x', { labels: { 'gatekeeper.sh/system': 'yes' } }),
     'gatekeeper',
     'label gatekeeper.sh/system: yes',
   ],
   [
-    named('x', {}, { clientConfig: { service: { namespace: 'i', name: 'istiod-canary' } } }),
+    configuration('x', {}, { clientConfig: { service: { namespace: 'i', name: 'istiod-canary' } } }),
     'istio',
     'Service istiod-canary',
   ],
-  [named('x', {}, { name: 'webhook.cert-manager.io' }), 'cert-manager', 'webhook webhook.cert-manager.io'],
   [
-    named('x', {}, { name: 'linkerd-proxy-injector.linkerd.io' }),
+    configuration('x', {}, { name: 'webhook.cert-manager.io' }),
+    'cert-manager',
+    'webhook webhook.cert-manager.io',
+  ],
+  [
+    configuration('x', {}, { name: 'linkerd-proxy-injector.linkerd.io' }),
     'linkerd',
     'webhook linkerd-proxy-injector.linkerd.io',
   ],
-  [named('x', {}, { name: 'vault.hashicorp.com' }), 'vault', 'webhook vault.hashicorp.com'],
+  [configuration('x', {}, { name: 'vault.hashicorp.com' }), 'vault', 'webhook vault.hashicorp.com'],
   [
-    named('clusterwide-privileged', { labels: { kubewarden: 'true' } }),
+    configuration('clusterwide-privileged', { labels: { kubewarden: 'true' } }),
     'kubewarden',
     'label kubewarden: true',
   ],
   [
-    named('x', { ownerReferences: [{ apiVersion: 'kyverno.io/v1', kind: 'ClusterPolicy', name: 'p' }] }),
+    configuration('x', {
+      ownerReferences: [{ apiVersion: 'kyverno.io/v1', kind: 'ClusterPolicy', name: 'p' }],
+    }),
     'kyverno',
     'owner in API group kyverno.io',
   ],
-])('detects an engine by its most specific signature', (object, id, by) => {
-  expect(engines([object]).map(each => [each.id, each.recognisedBy])).toEqual([[id, by]])
+])('detects an engine by its most specific signature', (object, id, evidence) => {
+  expect(detect([object]).map(engine => [engine.id, engine.recognizedBy])).toEqual([[id, evidence]])
 })
 
 it('ignores unrecognized configurations', () => {
   expect(
-    engines([named('mine', { labels: { 'gatekeeper.sh/system': 'no' } }), { kind: 'X' } as never]),
+    detect([configuration('mine', { labels: { 'gatekeeper.sh/system': 'no' } }), { kind: 'X' } as never]),
   ).toEqual([])
 })
 
 it('links a configuration to its owner and lists the source kinds', () => {
-  const object = named('x', {
+  const object = configuration('x', {
     ownerReferences: [{ apiVersion: 'kyverno.io/v1', kind: 'ClusterPolicy', name: 'p' }],
   })
   const policy = { apiVersion: 'kyverno.io/v1', kind: 'ClusterPolicy', metadata: { name: 'p' } }
-  const [engine] = engines([object], info => (info === kyverno ? known(policy as never) : known()))
-  expect(engine?.objects[0]?.madeOf).toMatchObject({
+  const [engine] = detect([object], info => (info === kyverno ? known(policy as never) : known()))
+  expect(engine?.objects[0]?.generatedFrom).toMatchObject({
     kind: 'ClusterPolicy',
     ref: { name: 'p', resource: { resource: 'clusterpolicies' } },
   })
@@ -86,7 +99,7 @@ it('links a configuration to its owner and lists the source kinds', () => {
 })
 
 it('reports a null count for an unreadable kind', () => {
-  const [engine] = engines([named('gatekeeper-validating-webhook-configuration')], () => denied)
+  const [engine] = detect([configuration('gatekeeper-validating-webhook-configuration')], () => denied)
   expect(engine?.sources).toMatchObject([{ kind: 'K8sRequiredLabels', count: null, objects: [] }])
 })
 

@@ -1,14 +1,14 @@
 import type { FindingObject } from '#shared/admission/findings/types.ts'
-import type { Served } from '#shared/apiserver/request/served.ts'
+import type { ServedResources } from '#shared/apiserver/request/served.ts'
 import type { Steps } from '#shared/async/index.ts'
 import {
   fieldsOf,
-  gapOf,
+  getListError,
   identityOf,
   itemsOf,
-  type Known,
   type KubeObject,
   listOf,
+  type ObjectListState,
   parseApiVersion,
   type ResourceInfo,
   resourceOfKind,
@@ -17,96 +17,96 @@ import {
 import { type Signature, signatures } from './signatures.ts'
 import type { Engine, EngineObject, EngineSource } from './types.ts'
 
-const listed = 100
-const mostKinds = 40
+const maxObjectsPerKind = 100
+const maxKindsPerEngine = 40
 
 export interface EngineInput {
   /** Webhook configurations, policies and bindings. */
   readonly objects: readonly KubeObject[]
-  readonly served: Served
+  readonly served: ServedResources
   /** Lists the objects of a kind. Metadata is sufficient. */
-  readonly read: (info: ResourceInfo) => Known
+  readonly read: (info: ResourceInfo) => ObjectListState
 }
 
-const signs = new WeakMap<KubeObject, Sign | null>()
+const matchCache = new WeakMap<KubeObject, SignatureMatch | null>()
 
 /** Detects the products that own admission objects. Returns them sorted by name, with their objects. */
-export function* enginesOf({ objects, served, read }: EngineInput): Steps<readonly Engine[]> {
-  const found = new Map<Signature, { recognisedBy: string; objects: EngineObject[] }>()
+export function* detectEngines({ objects, served, read }: EngineInput): Steps<readonly Engine[]> {
+  const bySignature = new Map<Signature, { recognizedBy: string; objects: EngineObject[] }>()
   for (const object of objects) {
-    if (!signs.has(object)) yield void signs.set(object, signOf(object))
-    const sign = signs.get(object)
-    if (!sign) continue
-    const known = found.get(sign.signature) ?? { recognisedBy: sign.by, objects: [] }
-    known.objects.push(referenceTo(object, served))
-    found.set(sign.signature, known)
+    if (!matchCache.has(object)) yield void matchCache.set(object, matchSignature(object))
+    const match = matchCache.get(object)
+    if (!match) continue
+    const entry = bySignature.get(match.signature) ?? { recognizedBy: match.evidence, objects: [] }
+    entry.objects.push(toEngineObject(object, served))
+    bySignature.set(match.signature, entry)
   }
-  return [...found]
-    .map(([signature, { recognisedBy, objects: own }]) => ({
+  return [...bySignature]
+    .map(([signature, { recognizedBy, objects: engineObjects }]) => ({
       id: signature.id,
       name: signature.name,
       purpose: signature.purpose,
-      recognisedBy,
-      objects: own,
-      sources: sourcesOf(signature, served, read),
+      recognizedBy,
+      objects: engineObjects,
+      sources: listSources(signature, served, read),
     }))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
 }
 
-interface Sign {
+interface SignatureMatch {
   readonly signature: Signature
-  readonly by: string
+  readonly evidence: string
 }
 
 /** Matches an object against the known product signatures. Returns null if none matches. */
-function signOf(object: KubeObject): Sign | null {
+function matchSignature(object: KubeObject): SignatureMatch | null {
   const { name, labels } = identityOf(object)
   const webhooks = listOf(object.webhooks).map(fieldsOf)
   const owner = stringOf(fieldsOf(listOf(fieldsOf(object.metadata).ownerReferences)[0]).apiVersion)
   const tests: readonly ((signature: Signature) => string)[] = [
     ({ sources = [] }) => {
       const { group } = parseApiVersion(owner)
-      return owner !== '' && sources.some(each => each.group === group) ? `owner in API group ${group}` : ''
+      return owner !== '' && sources.some(item => item.group === group) ? `owner in API group ${group}` : ''
     },
     ({ webhook }) => {
-      const hit = webhooks.map(each => stringOf(each.name)).find(each => webhook?.test(each))
+      const hit = webhooks.map(item => stringOf(item.name)).find(item => webhook?.test(item))
       return hit === undefined ? '' : `webhook ${hit}`
     },
-    ({ labels: wanted = {} }) => {
-      const hit = Object.entries(wanted).find(
+    ({ labels: labelPatterns = {} }) => {
+      const hit = Object.entries(labelPatterns).find(
         ([key, pattern]) => Object.hasOwn(labels, key) && pattern.test(labels[key] ?? ''),
       )
       return hit === undefined ? '' : `label ${hit[0]}: ${labels[hit[0]]}`
     },
     ({ service }) => {
-      const names = webhooks.map(each => stringOf(fieldsOf(fieldsOf(each.clientConfig).service).name))
-      const hit = names.find(each => each !== '' && service?.test(each))
+      const names = webhooks.map(item => stringOf(fieldsOf(fieldsOf(item.clientConfig).service).name))
+      const hit = names.find(item => item !== '' && service?.test(item))
       return hit === undefined ? '' : `Service ${hit}`
     },
-    ({ object: named }) => (named?.test(name) ? `name ${name}` : ''),
+    ({ object: namePattern }) => (namePattern?.test(name) ? `name ${name}` : ''),
   ]
   for (const test of tests) {
     for (const signature of signatures) {
-      const by = test(signature)
-      if (by !== '') return { signature, by }
+      const evidence = test(signature)
+      if (evidence !== '') return { signature, evidence }
     }
   }
   return null
 }
 
-function referenceTo(object: KubeObject, served: Served): EngineObject {
+function toEngineObject(object: KubeObject, served: ServedResources): EngineObject {
   const { group, version } = parseApiVersion(stringOf(object.apiVersion))
   const resource = { group, version, resource: resourceOfKind(object.kind) }
   const reference = { kind: object.kind, ref: { resource, namespace: '', name: identityOf(object).name } }
   const owner = fieldsOf(listOf(fieldsOf(object.metadata).ownerReferences)[0])
   if (stringOf(owner.kind) === '') return reference
-  return { ...reference, madeOf: ownerObject(owner, served) }
+  return { ...reference, generatedFrom: ownerObject(owner, served) }
 }
 
-function ownerObject(owner: Readonly<Record<string, unknown>>, served: Served): FindingObject {
+function ownerObject(owner: Readonly<Record<string, unknown>>, served: ServedResources): FindingObject {
   const { group, version } = parseApiVersion(stringOf(owner.apiVersion))
   const kind = stringOf(owner.kind)
-  const info = served.resources.find(each => each.group === group && each.kind === kind)
+  const info = served.resources.find(item => item.group === group && item.kind === kind)
   return {
     kind,
     ref: {
@@ -117,9 +117,9 @@ function ownerObject(owner: Readonly<Record<string, unknown>>, served: Served): 
   }
 }
 
-function sourcesOf(
+function listSources(
   { sources = [] }: Signature,
-  served: Served,
+  served: ServedResources,
   read: EngineInput['read'],
 ): readonly EngineSource[] {
   const kinds = new Map<string, ResourceInfo>()
@@ -130,17 +130,22 @@ function sourcesOf(
       if (!kinds.has(key) || info.preferred) kinds.set(key, info)
     }
   }
-  return [...kinds.values()].slice(0, mostKinds).map(info => sourceOf(info, read(info)))
+  return [...kinds.values()].slice(0, maxKindsPerEngine).map(info => toSource(info, read(info)))
 }
 
-function sourceOf(info: ResourceInfo, known: Known): EngineSource {
+function toSource(info: ResourceInfo, result: ObjectListState): EngineSource {
   const { group, version, resource, kind } = info
-  const objects = itemsOf(known)
+  const objects = itemsOf(result)
     .map(object => {
       const { namespace, name } = identityOf(object)
       return { kind, ref: { resource: { group, version, resource }, namespace, name } }
     })
     .sort((a, b) => (`${a.ref.namespace}/${a.ref.name}` < `${b.ref.namespace}/${b.ref.name}` ? -1 : 1))
-  const isWhole = known.state === 'known' && gapOf(known) === null
-  return { group, kind, objects: objects.slice(0, listed), count: isWhole ? objects.length : null }
+  const isComplete = result.state === 'known' && getListError(result) === null
+  return {
+    group,
+    kind,
+    objects: objects.slice(0, maxObjectsPerKind),
+    count: isComplete ? objects.length : null,
+  }
 }

@@ -1,6 +1,6 @@
 /** Three-valued match criteria that report the deciding field. */
 
-import { namespaceOf } from '#shared/admission/matching/namespace.ts'
+import { findNamespace } from '#shared/admission/matching/namespace.ts'
 import {
   describeRequirement,
   type LabelSelector,
@@ -8,7 +8,7 @@ import {
   selectorMatches,
   unmetRequirement,
 } from '#shared/admission/model/selectors.ts'
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { once } from '#shared/async/index.ts'
 import { type JsonObject, matchesName, type ObjectRef, textsAt } from '#shared/kube/index.ts'
 
@@ -44,7 +44,7 @@ export type Matcher = (subject: Subject) => Mismatch | null
 
 export const always: Matcher = () => null
 
-export const no = (field: string, reason: string): Mismatch => ({ type: 'no', field, reason })
+export const noMatch = (field: string, reason: string): Mismatch => ({ type: 'no', field, reason })
 
 export const unknown = (field: string, input: string): Mismatch => ({
   type: 'unknown',
@@ -86,7 +86,7 @@ export function excluding(field: string, matcher: Matcher): Matcher {
   return subject => {
     const mismatch = matcher(subject)
     if (mismatch !== null) return mismatch.type === 'no' ? null : mismatch
-    return no(field, `${field} excludes the request.`)
+    return noMatch(field, `${field} excludes the request.`)
   }
 }
 
@@ -96,7 +96,7 @@ export const onObject =
     object === null ? unknown(field, 'the object') : test(object)
 
 export const notListed = (field: string, values: readonly string[], value: string): Mismatch =>
-  no(field, `${field} (${values.join(', ')}) does not include ${value}.`)
+  noMatch(field, `${field} (${values.join(', ')}) does not include ${value}.`)
 
 /** Kyverno's wildcards, `*` and `?`. */
 export function matchesWildcard(pattern: string, text: string): boolean {
@@ -116,18 +116,22 @@ export function testSelector(
   const matches = selectorMatches(selector, labels)
   if (matches === null) return { type: 'unknown', field, reason: `${field} is invalid.` }
   const unmet = matches ? null : unmetRequirement(selector, labels)
-  return unmet && no(field, `${field} (${describeRequirement(unmet)}) does not match ${owner}.`)
+  return unmet && noMatch(field, `${field} (${describeRequirement(unmet)}) does not match ${owner}.`)
 }
 
-export function requestSubject(request: TraceRequest, world: World, roles: Subject['roles']): Subject {
+export function requestSubject(
+  request: TraceRequest,
+  cluster: ClusterState,
+  roles: Subject['roles'],
+): Subject {
   const object = request.isObjectKnown ? (request.object ?? request.oldObject) : null
   const isNamespace = request.kind.group === '' && request.kind.kind === 'Namespace'
   const namespace = isNamespace ? request.name : request.namespace
   const namespaceLabels = once(() => {
     if (isNamespace) return object && labelsOf(object)
     if (namespace === '') return {}
-    const found = namespaceOf(namespace, world)
-    return found.type === 'found' ? labelsOf(found.namespace) : null
+    const lookup = findNamespace(namespace, cluster)
+    return lookup.type === 'found' ? labelsOf(lookup.namespace) : null
   })
   return { request, object, namespace, isNamespace, namespaceLabels, roles }
 }

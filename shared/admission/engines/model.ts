@@ -4,11 +4,11 @@ import type { Rule } from '#shared/admission/model/rules.ts'
 import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
 import type { Webhook, WebhookPhase } from '#shared/admission/model/webhooks.ts'
 import type {
+  ClusterState,
   Evidence,
   ExpressionTrace,
   TraceRequest,
   TraceStatus,
-  World,
 } from '#shared/apiserver/request/types.ts'
 import type { JsonObject, KubeObject, ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
 import type { Matcher, Subject, UserRoles } from './matcher.ts'
@@ -18,7 +18,7 @@ export type EngineId = 'kyverno' | 'gatekeeper'
 export type EngineAction = 'Deny' | 'Warn' | 'Audit' | 'Mutate' | 'Generate' | 'Delete'
 
 /** The subset of `ClusterState` needed to read policies. */
-export type EngineObjects = Pick<World, 'objects' | 'served'>
+export type EngineObjects = Pick<ClusterState, 'objects' | 'served'>
 
 /** A Kubernetes object that belongs to an engine. */
 export interface EngineResource {
@@ -122,7 +122,7 @@ export interface EngineState {
   /** The engines that have resources in the cluster. */
   readonly installations: readonly Installation[]
   /** Why policies or exceptions may be missing: still loading, or forbidden. */
-  readonly gaps: readonly { readonly engine: EngineId; readonly kind: string; readonly why: string }[]
+  readonly gaps: readonly { readonly engine: EngineId; readonly kind: string; readonly reason: string }[]
 }
 
 export interface Installation {
@@ -138,7 +138,7 @@ export interface Installation {
   /** Gatekeeper's ExpansionTemplates. */
   readonly expansions: readonly KubeObject[]
   /** Gatekeeper's `data.inventory` as JSON, or why it is unknown. */
-  inventory(): { readonly json: string; readonly hasSecrets: boolean } | { readonly why: string }
+  inventory(): { readonly json: string; readonly hasSecrets: boolean } | { readonly reason: string }
 }
 
 export interface PolicyEngine {
@@ -163,7 +163,7 @@ export interface EngineOptions {
   /** The default is `admission`. */
   readonly point?: EnforcementPoint
   /** Returns undefined for a query that has not run yet. The result then carries the query. */
-  readonly rego?: (query: RegoQuery) => RegoAnswer | undefined
+  readonly rego?: (query: RegoQuery) => RegoResult | undefined
   /** Omits sub-expression values, for evaluating many objects. */
   readonly isBrief?: boolean
   readonly isCancelled?: () => boolean
@@ -178,7 +178,7 @@ export interface EngineOptions {
 export interface EngineContext extends EngineOptions {
   readonly point: EnforcementPoint
   readonly request: TraceRequest
-  readonly world: World
+  readonly cluster: ClusterState
   readonly policy: EnginePolicy
   readonly installation: Installation
   readonly subject: Subject
@@ -209,7 +209,7 @@ export interface Outcome {
   /** For `notEvaluated`: it is also unknown whether the rule matches. */
   readonly isMatchUnknown?: boolean
   /** Why the engine may skip the request despite this outcome, such as an unreadable configuration. */
-  readonly doubt?: string
+  readonly uncertainty?: string
 }
 
 export interface EngineResult extends Outcome {
@@ -248,9 +248,9 @@ export interface RegoQuery {
   readonly inventory: string
 }
 
-export type RegoAnswer =
+export type RegoResult =
   | { readonly type: 'violations'; readonly messages: readonly string[] }
   /** The Rego does not compile, or fails at run time. */
   | { readonly type: 'error'; readonly message: string }
   /** opa is missing, reached a limit, or the template needs a disabled built-in. */
-  | { readonly type: 'unavailable'; readonly why: string; readonly isOpaMissing?: boolean }
+  | { readonly type: 'unavailable'; readonly reason: string; readonly isOpaMissing?: boolean }

@@ -3,7 +3,7 @@ import type { PolicyOrigin } from '#shared/apiserver/request/types.ts'
 import type { EngineCheck, EnginePolicy, EngineState } from './model.ts'
 
 /** @param field an expression of the check's rule; any other field selects the whole rule */
-export function originOf(
+export function toPolicyOrigin(
   { engine, kind, ref }: EnginePolicy,
   { rule, binding }: EngineCheck,
   field = '',
@@ -15,12 +15,12 @@ export function originOf(
     name: ref.name,
     ...(binding !== null && { constraint: { kind: binding.kind, name: binding.ref.name } }),
     ...(rule.name !== '' && { rule: rule.name }),
-    field: rule.expressions.some(each => each.field === field) ? field : rule.field,
+    field: rule.expressions.some(item => item.field === field) ? field : rule.field,
   }
 }
 
 /** Whether an engine may have generated a native policy with this name. */
-export const mayBeGenerated = (name: string): boolean => /^(cpol|vpol|mpol|gatekeeper)-/.test(name)
+export const hasGeneratedPrefix = (name: string): boolean => /^(cpol|vpol|mpol|gatekeeper)-/.test(name)
 
 export interface NativeRule {
   readonly kind: string
@@ -31,15 +31,15 @@ export interface NativeRule {
 }
 
 /** The rule that a native policy was generated from, or null. */
-export function generatedOrigin(state: EngineState, native: NativeRule): PolicyOrigin | null {
+export function findGeneratedOrigin(state: EngineState, native: NativeRule): PolicyOrigin | null {
   const { kind, name, binding = '', field = '' } = native
   const policy = state.policies.find(({ generated }) => generated?.kind === kind && generated.name === name)
-  const check = policy?.checks.find(each => each.binding?.generatedNames.includes(binding) ?? true)
+  const check = policy?.checks.find(item => item.binding?.generatedNames.includes(binding) ?? true)
   if (policy === undefined || check === undefined) return null
   const [, role, index] = /^spec\.(validation|mutation)s\[(\d+)\]/.exec(field) ?? []
-  return originOf(
+  return toPolicyOrigin(
     policy,
     check,
-    check.rule.expressions.filter(each => each.role === role)[Number(index)]?.field,
+    check.rule.expressions.filter(item => item.role === role)[Number(index)]?.field,
   )
 }

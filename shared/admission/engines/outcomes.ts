@@ -2,9 +2,13 @@
 
 import { LRUCache } from 'lru-cache'
 import { CompiledPolicies, type CompiledPolicy } from '#shared/admission/evaluation/compiled.ts'
-import { type Decided, decideValidations } from '#shared/admission/evaluation/decisions.ts'
-import type { Surroundings } from '#shared/admission/evaluation/evaluate.ts'
-import { requestNamespace, surroundingsOf, withNamespace } from '#shared/admission/evaluation/surroundings.ts'
+import { evaluateValidatingPolicy, type PolicyDecision } from '#shared/admission/evaluation/decisions.ts'
+import type { EvaluationContext } from '#shared/admission/evaluation/evaluate.ts'
+import {
+  createEvaluationContext,
+  requestNamespace,
+  withNamespace,
+} from '#shared/admission/evaluation/surroundings.ts'
 import type { LabelSelector, NamespaceCondition } from '#shared/admission/model/selectors.ts'
 import { goJson } from '#shared/apiserver/go/index.ts'
 import { type Fields, type JsonObject, type KubeObject, listOf, textAt } from '#shared/kube/index.ts'
@@ -14,12 +18,12 @@ import type { EngineContext, EngineExpression, Outcome } from './model.ts'
 /** An engine brings its own CEL libraries, so the cluster's version does not limit them. */
 export const engineMinor = 36
 
-export function notEvaluated(why: string, field: string): Outcome {
+export function notEvaluated(reason: string, field: string): Outcome {
   return {
     outcome: 'notEvaluated',
     field,
     remedy: 'dryRun',
-    reason: `${why} A server dry run gives the result.`,
+    reason: `${reason} A server dry run gives the result.`,
   }
 }
 
@@ -31,15 +35,15 @@ export const needsObject = (field: string): Outcome => ({
 })
 
 /** The outcome of an expression with unknown input. `reason` is a clause from the CEL trace. */
-export const unknownInput = (why: string, field: string, { request }: EngineContext): Outcome =>
-  request.isObjectKnown ? notEvaluated(`Result unknown: ${why}.`, field) : needsObject(field)
+export const unknownInput = (reason: string, field: string, { request }: EngineContext): Outcome =>
+  request.isObjectKnown ? notEvaluated(`Result unknown: ${reason}.`, field) : needsObject(field)
 
-export function outcomeOf({ type, ...mismatch }: Mismatch): Outcome {
+export function mismatchToOutcome({ type, ...mismatch }: Mismatch): Outcome {
   if (type === 'no') return { outcome: 'notMatched', ...mismatch }
   return { ...mismatch, ...notEvaluated(mismatch.reason, mismatch.field), isMatchUnknown: true }
 }
 
-export function expressionsAt(
+export function readExpressions(
   role: EngineExpression['role'],
   field: string,
   entries: unknown,
@@ -78,14 +82,14 @@ export function compileAsNative(spec: Fields): CompiledPolicy {
 
 export function celInput(
   context: EngineContext,
-  variables: Surroundings['variables'],
+  variables: EvaluationContext['variables'],
   params: JsonObject | null = null,
-): Surroundings {
-  const { request, world, isCancelled, isBrief = false } = context
-  const base = surroundingsOf({ request, world, isCancelled }, request, variables, params)
-  const found = requestNamespace(request, world)
+): EvaluationContext {
+  const { request, cluster, isCancelled, isBrief = false } = context
+  const base = createEvaluationContext({ request, cluster, isCancelled }, request, variables, params)
+  const lookup = requestNamespace(request, cluster)
   const namespace =
-    found.type === 'missing' ? ({ type: 'unknown', reason: found.status.message } as const) : found
+    lookup.type === 'missing' ? ({ type: 'unknown', reason: lookup.status.message } as const) : lookup
   return { ...withNamespace(base, namespace), isBrief }
 }
 
@@ -96,26 +100,29 @@ export function evaluateAsNative(
   locate: (field: string) => string,
   context: EngineContext,
 ): Outcome {
-  const decided = decideValidations(program, celInput(context, program.expressions().variables, params))
-  const outcome = nativeOutcome(decided, context)
-  const expressions = decided.expressions.map(each => ({ ...each, field: locate(each.field) }))
-  const evidence = (decided.evidence ?? []).map(each => ({ ...each, field: locate(each.field) }))
+  const result = evaluateValidatingPolicy(program, celInput(context, program.expressions().variables, params))
+  const outcome = nativeOutcome(result, context)
+  const expressions = result.expressions.map(item => ({ ...item, field: locate(item.field) }))
+  const evidence = (result.evidence ?? []).map(item => ({ ...item, field: locate(item.field) }))
   return { ...outcome, field: locate(outcome.field), expressions, ...(evidence.length > 0 && { evidence }) }
 }
 
-function nativeOutcome({ conditions, refusals, ignored, unknown }: Decided, context: EngineContext): Outcome {
+function nativeOutcome(
+  { conditions, failures, ignored, unknown }: PolicyDecision,
+  context: EngineContext,
+): Outcome {
   if (conditions.type === 'false' || conditions.type === 'unknown') {
     const field = `spec.matchConditions[${conditions.index}].expression`
-    if (conditions.type === 'unknown') return unknownInput(conditions.why, field, context)
+    if (conditions.type === 'unknown') return unknownInput(conditions.reason, field, context)
     return { outcome: 'skip', field, reason: `Match condition ${conditions.name} is false.` }
   }
-  const [first] = refusals
+  const [first] = failures
   if (first !== undefined)
     return {
       outcome: 'fail',
       field: first.field,
       reason: first.message,
-      messages: refusals.map(each => each.message),
+      messages: failures.map(item => item.message),
     }
   if (unknown !== null) return unknownInput(unknown, 'spec.validations', context)
   const [error] = ignored

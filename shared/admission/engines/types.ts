@@ -9,7 +9,7 @@ export interface Engine {
   /** A one-sentence description of what its webhooks do. */
   readonly purpose: string
   /** The evidence for the match, such as `label app.kubernetes.io/part-of: kyverno`. */
-  readonly recognisedBy: string
+  readonly recognizedBy: string
   /** The product's webhook configurations, policies and bindings. */
   readonly objects: readonly EngineObject[]
   /** The served kinds from which the product generates `objects`. */
@@ -19,7 +19,7 @@ export interface Engine {
 /** An object installed by an engine. */
 export interface EngineObject extends FindingObject {
   /** The object's owner reference, if it has one. */
-  readonly madeOf?: FindingObject
+  readonly generatedFrom?: FindingObject
 }
 
 /** A kind from which an engine generates webhooks, rules or policies. */

@@ -1,6 +1,6 @@
 import { LRUCache } from 'lru-cache'
 import { type Binding, type Policy, readBinding, readPolicy } from '#shared/admission/model/policies.ts'
-import { byteOrder, readWebhooks, type Webhook } from '#shared/admission/model/webhooks.ts'
+import { compareUtf8, readWebhooks, type Webhook } from '#shared/admission/model/webhooks.ts'
 import { once } from '#shared/async/index.ts'
 import type { Compiled } from '#shared/cel/index.ts'
 import { type DeclaredVariables, PolicyCompiler } from '#shared/cel/kubernetes/index.ts'
@@ -27,23 +27,23 @@ export interface CompiledWebhook {
   readonly matchConditions: () => readonly Compiled[]
 }
 
-const kept = 12_000
+const maxCacheEntries = 12_000
 
 /**
  * Caches parsed and compiled policies, bindings and webhooks across traces. Entries are keyed by UID and
  * resource version, or by object identity if those are missing.
  */
 export class CompiledPolicies {
-  readonly #policies = new Kept<CompiledPolicy>()
+  readonly #policies = new ObjectCache<CompiledPolicy>()
   readonly #sorted = new WeakMap<
     readonly KubeObject[],
     { readonly minor: number; readonly policies: readonly CompiledPolicy[] }
   >()
   readonly #grouped = new WeakMap<readonly KubeObject[], ReadonlyMap<string, readonly Binding[]>>()
-  readonly #bindings = new Kept<Binding>()
-  readonly #webhooks = new Kept<readonly CompiledWebhook[]>()
+  readonly #bindings = new ObjectCache<Binding>()
+  readonly #webhooks = new ObjectCache<readonly CompiledWebhook[]>()
   /** Keyed by minor version and source, because many webhooks use identical match conditions. */
-  readonly #conditions = new LRUCache<string, Compiled>({ max: kept })
+  readonly #conditions = new LRUCache<string, Compiled>({ max: maxCacheEntries })
   readonly #compilers = new Map<number, PolicyCompiler>()
 
   policy(object: KubeObject, minor: number): CompiledPolicy {
@@ -55,22 +55,22 @@ export class CompiledPolicies {
 
   /** Returns policies in evaluation order, which is by name. */
   policies(objects: readonly KubeObject[], minor: number): readonly CompiledPolicy[] {
-    const known = this.#sorted.get(objects)
-    if (known !== undefined && known.minor === minor) return known.policies
+    const cached = this.#sorted.get(objects)
+    if (cached !== undefined && cached.minor === minor) return cached.policies
     const policies = objects
       .map(object => this.policy(object, minor))
-      .sort((one, other) => byteOrder(one.policy.name, other.policy.name))
+      .sort((a, b) => compareUtf8(a.policy.name, b.policy.name))
     this.#sorted.set(objects, { minor, policies })
     return policies
   }
 
   /** Groups bindings by policy name. Each group is sorted by binding name. */
   bindings(objects: readonly KubeObject[]): ReadonlyMap<string, readonly Binding[]> {
-    const known = this.#grouped.get(objects)
-    if (known !== undefined) return known
+    const cached = this.#grouped.get(objects)
+    if (cached !== undefined) return cached
     const bindings = objects
       .map(object => this.#bindings.get(object, 0, () => readBinding(object)))
-      .sort((one, other) => byteOrder(one.name, other.name))
+      .sort((a, b) => compareUtf8(a.name, b.name))
     const grouped = Map.groupBy(bindings, ({ policyName }) => policyName)
     this.#grouped.set(objects, grouped)
     return grouped
@@ -81,15 +81,15 @@ export class CompiledPolicies {
       readWebhooks(object).map(webhook => ({
         webhook,
         matchConditions: once(() =>
-          webhook.matchConditions.map(each => this.#condition(each.expression, minor)),
+          webhook.matchConditions.map(item => this.#compileCondition(item.expression, minor)),
         ),
       })),
     )
   }
 
-  #condition(expression: string, minor: number): Compiled {
-    return from(this.#conditions, `${minor} ${expression}`, () =>
-      from(this.#compilers, minor, () => new PolicyCompiler({ minor, hasParams: false })).compile(
+  #compileCondition(expression: string, minor: number): Compiled {
+    return getOrCreate(this.#conditions, `${minor} ${expression}`, () =>
+      getOrCreate(this.#compilers, minor, () => new PolicyCompiler({ minor, hasParams: false })).compile(
         'webhookMatchCondition',
         expression,
       ),
@@ -97,31 +97,31 @@ export class CompiledPolicies {
   }
 }
 
-class Kept<Made extends object> {
-  readonly #byVersion = new LRUCache<string, Made>({ max: kept })
+class ObjectCache<Value extends object> {
+  readonly #byVersion = new LRUCache<string, Value>({ max: maxCacheEntries })
   /** Fast path for audits, which look up every policy once per audited object. */
-  readonly #byObject = new WeakMap<KubeObject, { readonly minor: number; readonly made: Made }>()
+  readonly #byObject = new WeakMap<KubeObject, { readonly minor: number; readonly value: Value }>()
 
-  get(object: KubeObject, minor: number, make: () => Made): Made {
+  get(object: KubeObject, minor: number, create: () => Value): Value {
     const last = this.#byObject.get(object)
-    if (last !== undefined && last.minor === minor) return last.made
+    if (last !== undefined && last.minor === minor) return last.value
     const key = versionKey(object)
-    const made = key === null ? make() : from(this.#byVersion, `${minor} ${key}`, make)
-    this.#byObject.set(object, { minor, made })
-    return made
+    const value = key === null ? create() : getOrCreate(this.#byVersion, `${minor} ${key}`, create)
+    this.#byObject.set(object, { minor, value })
+    return value
   }
 }
 
-function from<Key extends string | number, Made extends object>(
-  known: Map<Key, Made> | LRUCache<Key, Made>,
+function getOrCreate<Key extends string | number, Value extends object>(
+  cache: Map<Key, Value> | LRUCache<Key, Value>,
   key: Key,
-  make: () => Made,
-): Made {
-  const found = known.get(key)
-  if (found !== undefined) return found
-  const made = make()
-  known.set(key, made)
-  return made
+  create: () => Value,
+): Value {
+  const cached = cache.get(key)
+  if (cached !== undefined) return cached
+  const value = create()
+  cache.set(key, value)
+  return value
 }
 
 function versionKey(object: KubeObject): string | null {
@@ -135,15 +135,15 @@ function compilePolicy(policy: Policy, minor: number): PolicyExpressions {
   for (const { name, expression } of policy.variables) compiler.addVariable(name, expression)
   return {
     variables: compiler.variables,
-    matchConditions: policy.matchConditions.map(each =>
-      compiler.compile('policyMatchCondition', each.expression),
+    matchConditions: policy.matchConditions.map(item =>
+      compiler.compile('policyMatchCondition', item.expression),
     ),
-    validations: policy.validations.map(each => compiler.compile('validation', each.expression)),
+    validations: policy.validations.map(item => compiler.compile('validation', item.expression)),
     messages: policy.validations.map(({ messageExpression }) =>
       messageExpression === '' ? null : compiler.compile('messageExpression', messageExpression),
     ),
-    auditAnnotations: policy.auditAnnotations.map(each =>
-      compiler.compile('auditAnnotation', each.valueExpression),
+    auditAnnotations: policy.auditAnnotations.map(item =>
+      compiler.compile('auditAnnotation', item.valueExpression),
     ),
     mutations: policy.mutations.map(({ patchType, expression }) =>
       compiler.compile(patchType === 'JSONPatch' ? 'jsonPatch' : 'applyConfiguration', expression),

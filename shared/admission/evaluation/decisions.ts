@@ -4,15 +4,15 @@ import { budgets } from '#shared/cel/kubernetes/index.ts'
 import type { CompiledPolicy, PolicyExpressions } from './compiled.ts'
 import {
   type ConditionsOutcome,
-  type Evaluated,
+  type EvaluationContext,
+  type ExpressionResult,
   evaluateConditions,
-  type Surroundings,
   TracedGroup,
 } from './evaluate.ts'
 import { hiddenText } from './secrecy.ts'
 import { forConditions } from './surroundings.ts'
 
-export interface Refusal {
+export interface ValidationFailure {
   /** The validation's index, or 0 if the whole policy failed. */
   readonly index: number
   readonly message: string
@@ -29,11 +29,11 @@ export type AnnotationOutcome =
   | { readonly type: 'failed'; readonly message: string; readonly field: string }
 
 /** The result of a policy for one binding and parameter. */
-export interface Decided {
+export interface PolicyDecision {
   readonly conditions: ConditionsOutcome
-  readonly refusals: readonly Refusal[]
+  readonly failures: readonly ValidationFailure[]
   /** Errors suppressed by `failurePolicy: Ignore`. */
-  readonly ignored: readonly Refusal[]
+  readonly ignored: readonly ValidationFailure[]
   readonly annotations: readonly AnnotationOutcome[]
   /** Why a validation's result is unknown, or null if all results are known. */
   readonly unknown: string | null
@@ -42,9 +42,9 @@ export interface Decided {
 }
 
 /** Longer `messageExpression` results are discarded. Source: apis/cel/config.go. */
-const longestMessage = 5120
+const maxMessageBytes = 5120
 /** Longer audit annotation values are truncated. */
-const longestAnnotation = 10 * 1024
+const maxAnnotationBytes = 10 * 1024
 
 const encoder = new TextEncoder()
 
@@ -53,42 +53,45 @@ const encoder = new TextEncoder()
  * use the validations' remaining cost budget, and annotations have their own. Source: apiserver,
  * policy/validating/validator.go.
  */
-export function decideValidations(compiled: CompiledPolicy, surroundings: Surroundings): Decided {
+export function evaluateValidatingPolicy(
+  compiled: CompiledPolicy,
+  context: EvaluationContext,
+): PolicyDecision {
   const { policy } = compiled
   const expressions = compiled.expressions()
   const conditions = evaluateConditions(
     policy.matchConditions,
     expressions.matchConditions,
-    policy.matchConditions.length === 0 ? surroundings : forConditions(surroundings),
+    policy.matchConditions.length === 0 ? context : forConditions(context),
     'spec.matchConditions',
   )
-  const none = { conditions, annotations: [], unknown: null, expressions: conditions.expressions }
+  const base = { conditions, annotations: [], unknown: null, expressions: conditions.expressions }
   if (conditions.type === 'error') {
     const field = `spec.matchConditions[${conditions.index}].expression`
-    return { ...none, ...governed(policy, [errorAt(0, conditions.message, field)]) }
+    return { ...base, ...applyFailurePolicy(policy, [evaluationError(0, conditions.message, field)]) }
   }
-  if (conditions.type !== 'true') return { ...none, refusals: [], ignored: [] }
-  const validated = validate(policy, expressions, surroundings)
-  const annotated = annotate(policy, expressions, surroundings)
-  if (annotated.failure !== null) {
-    const traces = [...conditions.expressions, ...validated.traces, ...annotated.traces]
+  if (conditions.type !== 'true') return { ...base, failures: [], ignored: [] }
+  const validationResult = validate(policy, expressions, context)
+  const annotationResult = annotate(policy, expressions, context)
+  if (annotationResult.failure !== null) {
+    const traces = [...conditions.expressions, ...validationResult.traces, ...annotationResult.traces]
     return {
-      ...none,
-      ...governed(policy, [errorAt(0, annotated.failure, 'spec.auditAnnotations')]),
+      ...base,
+      ...applyFailurePolicy(policy, [evaluationError(0, annotationResult.failure, 'spec.auditAnnotations')]),
       expressions: traces,
     }
   }
   return {
     conditions,
-    ...governed(policy, validated.refusals),
-    annotations: annotated.annotations,
-    evidence: validated.evidence ?? [],
-    unknown: validated.unknown ?? annotated.unknown,
-    expressions: [...conditions.expressions, ...validated.traces, ...annotated.traces],
+    ...applyFailurePolicy(policy, validationResult.failures),
+    annotations: annotationResult.annotations,
+    evidence: validationResult.evidence ?? [],
+    unknown: validationResult.unknown ?? annotationResult.unknown,
+    expressions: [...conditions.expressions, ...validationResult.traces, ...annotationResult.traces],
   }
 }
 
-const errorAt = (index: number, message: string, field: string): Refusal => ({
+const evaluationError = (index: number, message: string, field: string): ValidationFailure => ({
   index,
   message,
   reason: 'Invalid',
@@ -97,42 +100,52 @@ const errorAt = (index: number, message: string, field: string): Refusal => ({
 })
 
 /** Evaluation errors deny the request only under `failurePolicy: Fail`. */
-function governed(policy: Policy, refusals: readonly Refusal[]): Pick<Decided, 'refusals' | 'ignored'> {
-  if (policy.failurePolicy.value !== 'Ignore') return { refusals, ignored: [] }
-  return { refusals: refusals.filter(each => !each.isError), ignored: refusals.filter(each => each.isError) }
+function applyFailurePolicy(
+  policy: Policy,
+  failures: readonly ValidationFailure[],
+): Pick<PolicyDecision, 'failures' | 'ignored'> {
+  if (policy.failurePolicy.value !== 'Ignore') return { failures, ignored: [] }
+  return {
+    failures: failures.filter(failure => !failure.isError),
+    ignored: failures.filter(failure => failure.isError),
+  }
 }
 
-interface Validated {
+interface ValidationResults {
   readonly evidence?: readonly Evidence[]
-  readonly refusals: readonly Refusal[]
+  readonly failures: readonly ValidationFailure[]
   readonly unknown: string | null
   readonly traces: readonly ExpressionTrace[]
 }
 
-function validate(policy: Policy, expressions: PolicyExpressions, surroundings: Surroundings): Validated {
-  const group = new TracedGroup(surroundings, budgets.validations)
+function validate(
+  policy: Policy,
+  expressions: PolicyExpressions,
+  context: EvaluationContext,
+): ValidationResults {
+  const group = new TracedGroup(context, budgets.validations)
   const traces: ExpressionTrace[] = []
-  const results: Evaluated[] = []
+  const results: ExpressionResult[] = []
   for (const [index, compiled] of expressions.validations.entries()) {
     const field = `spec.validations[${index}].expression`
     const result = group.evaluate(compiled, field)
     traces.push(result.trace)
     if (result.type === 'outOfBudget')
-      return { refusals: [errorAt(0, result.message, field)], unknown: null, traces }
+      return { failures: [evaluationError(0, result.message, field)], unknown: null, traces }
     results.push(result)
   }
-  const messages = evaluateMessages(expressions, surroundings, group.remaining)
+  const messages = evaluateMessages(expressions, context, group.remaining)
   traces.push(...messages.traces)
-  const refusals = results
-    .map((result, index) => refusalOf(policy, { result, index, messages }))
-    .filter(refusal => refusal !== null)
+  const failures = results
+    .map((result, index) => toFailure(policy, { result, index, messages }))
+    .filter(failure => failure !== null)
   const unknown = results.find(result => result.type === 'unknown')
   const evidence = results.flatMap(result => result.evidence ?? [])
-  return { refusals, unknown: unknown?.type === 'unknown' ? unknown.why : null, traces, evidence }
+  return { failures, unknown: unknown?.type === 'unknown' ? unknown.reason : null, traces, evidence }
 }
 
 interface Messages {
-  readonly results: readonly (Evaluated | null)[]
+  readonly results: readonly (ExpressionResult | null)[]
   /** The error that invalidated all messages, or empty. */
   readonly failure: string
   readonly traces: readonly ExpressionTrace[]
@@ -141,13 +154,13 @@ interface Messages {
 // Message expressions have no authorizer, so variables that use it fail here.
 function evaluateMessages(
   expressions: PolicyExpressions,
-  surroundings: Surroundings,
+  context: EvaluationContext,
   budget: number,
 ): Messages {
-  if (expressions.messages.every(each => each === null)) return { results: [], failure: '', traces: [] }
-  const input = { ...surroundings.input, authorize: null }
-  const group = new TracedGroup({ ...surroundings, input }, budget)
-  const results: (Evaluated | null)[] = []
+  if (expressions.messages.every(message => message === null)) return { results: [], failure: '', traces: [] }
+  const input = { ...context.input, authorize: null }
+  const group = new TracedGroup({ ...context, input }, budget)
+  const results: (ExpressionResult | null)[] = []
   const traces: ExpressionTrace[] = []
   for (const [index, compiled] of expressions.messages.entries()) {
     const field = `spec.validations[${index}].messageExpression`
@@ -160,34 +173,35 @@ function evaluateMessages(
   return { results, failure: '', traces }
 }
 
-interface OneResult {
-  readonly result: Evaluated
+interface FailureInput {
+  readonly result: ExpressionResult
   readonly index: number
   readonly messages: Messages
 }
 
-function refusalOf(policy: Policy, { result, index, messages }: OneResult): Refusal | null {
+function toFailure(policy: Policy, { result, index, messages }: FailureInput): ValidationFailure | null {
   const field = `spec.validations[${index}].expression`
-  if (result.type === 'error') return errorAt(index, result.message, field)
-  if (messages.failure !== '') return errorAt(index, `failed messageExpression: ${messages.failure}`, field)
+  if (result.type === 'error') return evaluationError(index, result.message, field)
+  if (messages.failure !== '')
+    return evaluationError(index, `failed messageExpression: ${messages.failure}`, field)
   if (result.type !== 'value' || result.value === true) return null
   const validation = policy.validations[index]
   const message =
-    messageFrom(messages.results[index] ?? null) ||
+    toMessage(messages.results[index] ?? null) ||
     (validation?.message ?? '').trim() ||
     `failed expression: ${(validation?.expression ?? '').trim()}`
   return { index, message, reason: validation?.reason.value ?? 'Invalid', field, isError: false }
 }
 
 /** Returns an empty string if the result is not a valid message. */
-function messageFrom(result: Evaluated | null): string {
+function toMessage(result: ExpressionResult | null): string {
   if (result?.type !== 'value' || typeof result.value !== 'string') return ''
   const message = result.value.trim()
-  if (encoder.encode(message).length > longestMessage || message.includes('\n')) return ''
+  if (encoder.encode(message).length > maxMessageBytes || message.includes('\n')) return ''
   return result.isHidden && message !== '' ? hiddenText : message
 }
 
-interface Annotated {
+interface AnnotationResults {
   readonly annotations: readonly AnnotationOutcome[]
   /** Set if the cost budget ran out, which fails the whole policy. */
   readonly failure: string | null
@@ -195,11 +209,15 @@ interface Annotated {
   readonly traces: readonly ExpressionTrace[]
 }
 
-function annotate(policy: Policy, expressions: PolicyExpressions, surroundings: Surroundings): Annotated {
+function annotate(
+  policy: Policy,
+  expressions: PolicyExpressions,
+  context: EvaluationContext,
+): AnnotationResults {
   if (expressions.auditAnnotations.length === 0)
     return { annotations: [], failure: null, unknown: null, traces: [] }
-  const input = { ...surroundings.input, authorize: null }
-  const group = new TracedGroup({ ...surroundings, input }, budgets.auditAnnotations)
+  const input = { ...context.input, authorize: null }
+  const group = new TracedGroup({ ...context, input }, budgets.auditAnnotations)
   const annotations: AnnotationOutcome[] = []
   const traces: ExpressionTrace[] = []
   let unknown: string | null = null
@@ -208,20 +226,20 @@ function annotate(policy: Policy, expressions: PolicyExpressions, surroundings: 
     const result = group.evaluate(compiled, field)
     traces.push(result.trace)
     if (result.type === 'outOfBudget') return { annotations: [], failure: result.message, unknown, traces }
-    if (result.type === 'unknown') unknown ??= result.why
+    if (result.type === 'unknown') unknown ??= result.reason
     else if (result.type === 'error') annotations.push({ type: 'failed', message: result.message, field })
     else if (typeof result.value === 'string' && result.value.trim() !== '') {
       const key = policy.auditAnnotations[index]?.key ?? ''
-      const value = result.isHidden ? hiddenText : cut(result.value.trim())
+      const value = result.isHidden ? hiddenText : truncateAnnotation(result.value.trim())
       annotations.push({ type: 'published', key, value })
     }
   }
   return { annotations, failure: null, unknown, traces }
 }
 
-function cut(value: string): string {
+function truncateAnnotation(value: string): string {
   const bytes = encoder.encode(value)
-  return bytes.length <= longestAnnotation
+  return bytes.length <= maxAnnotationBytes
     ? value
-    : new TextDecoder().decode(bytes.slice(0, longestAnnotation))
+    : new TextDecoder().decode(bytes.slice(0, maxAnnotationBytes))
 }

@@ -1,5 +1,5 @@
 import type { MatchCondition } from '#shared/admission/model/conditions.ts'
-import { joined } from '#shared/admission/model/statuses.ts'
+import { joinErrors } from '#shared/admission/model/statuses.ts'
 import type { Evidence, ExpressionTrace } from '#shared/apiserver/request/types.ts'
 import {
   type Compiled,
@@ -17,9 +17,9 @@ import {
   type Outcome,
 } from '#shared/cel/kubernetes/index.ts'
 import { accessedFields } from './evidence.ts'
-import { type Telling, tellingOf } from './secrecy.ts'
+import { createValueFormatter, type ValueFormatter } from './secrecy.ts'
 
-export interface Surroundings {
+export interface EvaluationContext {
   readonly input: AdmissionInput
   /** Maps each unavailable variable, such as `object`, to the reason. */
   readonly unknowns: ReadonlyMap<string, string>
@@ -29,7 +29,7 @@ export interface Surroundings {
   readonly isBrief?: boolean
 }
 
-export type Evaluated = { readonly evidence?: Evidence } & (
+export type ExpressionResult = { readonly evidence?: Evidence } & (
   | {
       readonly type: 'value'
       readonly value: Value
@@ -39,20 +39,20 @@ export type Evaluated = { readonly evidence?: Evidence } & (
     }
   | { readonly type: 'error'; readonly message: string; readonly trace: ExpressionTrace }
   | { readonly type: 'outOfBudget'; readonly message: string; readonly trace: ExpressionTrace }
-  | { readonly type: 'unknown'; readonly why: string; readonly trace: ExpressionTrace }
+  | { readonly type: 'unknown'; readonly reason: string; readonly trace: ExpressionTrace }
 )
 
 export const noVariables = new DeclaredVariables()
 
 /** Evaluates and traces expressions that share a cost budget. */
 export class TracedGroup {
-  readonly #surroundings: Surroundings
+  readonly #context: EvaluationContext
   readonly #budget: number
   /** Created lazily, because many policies have no conditions or annotations. */
   #group: EvaluationGroup | null = null
 
-  constructor(surroundings: Surroundings, budget: number) {
-    this.#surroundings = surroundings
+  constructor(context: EvaluationContext, budget: number) {
+    this.#context = context
     this.#budget = budget
   }
 
@@ -61,7 +61,7 @@ export class TracedGroup {
   }
 
   get #evaluations(): EvaluationGroup {
-    const { input, variables, isCancelled, isBrief = false } = this.#surroundings
+    const { input, variables, isCancelled, isBrief = false } = this.#context
     this.#group ??= new EvaluationGroup({
       input,
       variables,
@@ -73,28 +73,28 @@ export class TracedGroup {
   }
 
   /** @param field The expression's path, such as `spec.validations[0].expression`. */
-  evaluate(compiled: Compiled, field: string): Evaluated {
+  evaluate(compiled: Compiled, field: string): ExpressionResult {
     const { source } = compiled
-    const why = whyUnknown(compiled, this.#surroundings)
-    if (why !== null)
-      return { type: 'unknown', why, trace: { field, source, result: { type: 'unknown', why } } }
+    const reason = findUnknownReason(compiled, this.#context)
+    if (reason !== null)
+      return { type: 'unknown', reason, trace: { field, source, result: { type: 'unknown', why: reason } } }
     const outcome = this.#evaluations.evaluate(compiled)
-    const telling = tellingOf(this.#surroundings.input, compiled)
-    if (this.#surroundings.isBrief === true && outcome.kind === 'value') {
+    const formatter = createValueFormatter(this.#context.input, compiled)
+    if (this.#context.isBrief === true && outcome.kind === 'value') {
       const result = { type: 'value', text: '' } as const
-      const { isHidden } = telling
+      const { isHidden } = formatter
       return { type: 'value', value: outcome.value, isHidden, trace: { field, source, result } }
     }
-    const result = evaluated(outcome, compiled, telling, field)
+    const result = toExpressionResult(outcome, compiled, formatter, field)
     const isFailure = outcome.kind === 'error' || (outcome.kind === 'value' && outcome.value === false)
     if (!isFailure || compiled.expr === undefined || outcome.trace.size === 0) return result
     const { trace } = outcome
-    const { input, variables } = this.#surroundings
+    const { input, variables } = this.#context
     const { parts } = explain(source, compiled.expr, trace, () => '')
     const operands = parts.map(({ start, end, value, expr }) => ({
       start,
       end,
-      value: telling.value(value, expr),
+      value: formatter.value(value, expr),
     }))
     const paths = accessedFields(
       compiled.expr,
@@ -105,24 +105,29 @@ export class TracedGroup {
   }
 }
 
-function evaluated(outcome: Outcome, compiled: Compiled, telling: Telling, field: string): Evaluated {
+function toExpressionResult(
+  outcome: Outcome,
+  compiled: Compiled,
+  formatter: ValueFormatter,
+  field: string,
+): ExpressionResult {
   const { source } = compiled
   switch (outcome.kind) {
     case 'value': {
       const { value, cost } = outcome
-      const result = { type: 'value', text: telling.result(value) } as const
-      const explanation = explained(compiled, outcome.trace, telling)
-      const { isHidden } = telling
+      const result = { type: 'value', text: formatter.result(value) } as const
+      const explanation = buildExplanation(compiled, outcome.trace, formatter)
+      const { isHidden } = formatter
       return { type: 'value', value, isHidden, trace: { field, source, result, cost, ...explanation } }
     }
     case 'error': {
       const { cost } = outcome
-      const message = telling.message(outcome.message)
+      const message = formatter.message(outcome.message)
       const result = { type: 'error', message } as const
       return {
         type: 'error',
         message,
-        trace: { field, source, result, cost, ...explained(compiled, outcome.trace, telling) },
+        trace: { field, source, result, cost, ...buildExplanation(compiled, outcome.trace, formatter) },
       }
     }
     case 'outOfBudget': {
@@ -130,32 +135,33 @@ function evaluated(outcome: Outcome, compiled: Compiled, telling: Telling, field
       return { type: 'outOfBudget', message, trace: { field, source, result: { type: 'error', message } } }
     }
     default: {
-      if (telling.isHidden) {
-        const why = 'an authorizer check has no result (details hidden because they may come from a Secret)'
-        return { type: 'unknown', why, trace: { field, source, result: { type: 'unknown', why } } }
+      if (formatter.isHidden) {
+        const reason =
+          'an authorizer check has no result (details hidden because they may come from a Secret)'
+        return { type: 'unknown', reason, trace: { field, source, result: { type: 'unknown', why: reason } } }
       }
-      const { question } = outcome
-      const about = question.kind === 'path' ? question.path : question.resource.resource
-      const why = `cannot determine whether ${question.subject.username} can ${question.verb} ${about}`
-      return { type: 'unknown', why, trace: { field, source, result: { type: 'unknown', why } } }
+      const { query } = outcome
+      const target = query.kind === 'path' ? query.path : query.resource.resource
+      const reason = `cannot determine whether ${query.subject.username} can ${query.verb} ${target}`
+      return { type: 'unknown', reason, trace: { field, source, result: { type: 'unknown', why: reason } } }
     }
   }
 }
 
-function explained(
+function buildExplanation(
   compiled: Compiled,
   trace: ReadonlyMap<number, Observed>,
-  telling: Telling,
+  formatter: ValueFormatter,
 ): Pick<ExpressionTrace, 'explanation' | 'comparison'> {
   if (compiled.expr === undefined || trace.size === 0) return {}
   const { expr, source } = compiled
-  const { text, parts } = explain(source, expr, trace, telling.value)
+  const { text, parts } = explain(source, expr, trace, formatter.value)
   if (text === source) return {}
   const operator = expr.kind === 'call' ? comparisonOperators.get(expr.name) : undefined
   if (operator === undefined || trace.get(expr.id)?.last !== false) return { explanation: text }
   const [left, right] = childrenOf(expr).map((operand, index) => {
-    const part = parts.find(each => each.expr === operand)
-    if (part !== undefined && isFieldPath(operand)) return telling.value(part.value, operand)
+    const part = parts.find(candidate => candidate.expr === operand)
+    if (part !== undefined && isFieldPath(operand)) return formatter.value(part.value, operand)
     return index === 1 && operand.kind === 'literal' ? source.slice(operand.start, operand.end) : undefined
   })
   if (left === undefined || right === undefined) return { explanation: text }
@@ -167,40 +173,40 @@ const comparisonOperators = new Map(['<', '<=', '>', '>=', '==', '!='].map(symbo
 const isFieldPath = (expr: Expr): boolean =>
   expr.kind === 'ident' || (expr.kind === 'select' && !expr.testOnly && isFieldPath(expr.operand))
 
-const usedVariables = new WeakMap<Compiled, ReadonlySet<string>>()
+const identifierCache = new WeakMap<Compiled, ReadonlySet<string>>()
 
 /** Returns every identifier in the source. Words in string literals are safe false positives. */
-function namesIn(compiled: Compiled): ReadonlySet<string> {
-  const known = usedVariables.get(compiled)
-  if (known !== undefined) return known
+function findIdentifiers(compiled: Compiled): ReadonlySet<string> {
+  const cached = identifierCache.get(compiled)
+  if (cached !== undefined) return cached
   const names = new Set(compiled.source.match(/[A-Za-z_][A-Za-z0-9_]*/g) ?? [])
-  usedVariables.set(compiled, names)
+  identifierCache.set(compiled, names)
   return names
 }
 
 /** Whether an expression uses any of the names, directly or through policy variables. */
 export function usesAny(
   compiled: Compiled,
-  wanted: readonly string[],
+  targets: readonly string[],
   variables: DeclaredVariables,
 ): boolean {
   const seen = new Set<string>()
-  const look = (each: Compiled): boolean => {
-    const names = namesIn(each)
-    if (wanted.some(name => names.has(name))) return true
+  const visit = (expression: Compiled): boolean => {
+    const names = findIdentifiers(expression)
+    if (targets.some(name => names.has(name))) return true
     if (!names.has('variables')) return false
     return variables.names.some(name => {
       const variable = variables.find(name)
       if (variable === undefined || seen.has(name) || !names.has(name)) return false
       seen.add(name)
-      return look(variable)
+      return visit(variable)
     })
   }
-  return look(compiled)
+  return visit(compiled)
 }
 
-function whyUnknown(compiled: Compiled, { unknowns, variables }: Surroundings): string | null {
-  for (const [name, why] of unknowns) if (usesAny(compiled, [name], variables)) return why
+function findUnknownReason(compiled: Compiled, { unknowns, variables }: EvaluationContext): string | null {
+  for (const [name, reason] of unknowns) if (usesAny(compiled, [name], variables)) return reason
   return null
 }
 
@@ -208,7 +214,7 @@ export type ConditionsOutcome = (
   | { readonly type: 'true' }
   | { readonly type: 'false'; readonly name: string; readonly index: number }
   | { readonly type: 'error'; readonly message: string; readonly index: number }
-  | { readonly type: 'unknown'; readonly why: string; readonly index: number }
+  | { readonly type: 'unknown'; readonly reason: string; readonly index: number }
 ) & { readonly expressions: readonly ExpressionTrace[] }
 
 /**
@@ -218,27 +224,32 @@ export type ConditionsOutcome = (
 export function evaluateConditions(
   conditions: readonly MatchCondition[],
   compiled: readonly Compiled[],
-  surroundings: Surroundings,
+  context: EvaluationContext,
   field: string,
 ): ConditionsOutcome {
   if (compiled.length === 0) return { type: 'true', expressions: [] }
-  const group = new TracedGroup(surroundings, budgets.matchConditions)
+  const group = new TracedGroup(context, budgets.matchConditions)
   const expressions: ExpressionTrace[] = []
   const errors: { readonly message: string; readonly index: number }[] = []
-  let refused: number | null = null
-  let unknown: { readonly why: string; readonly index: number } | null = null
-  for (const [index, each] of compiled.entries()) {
-    const outcome = group.evaluate(each, `${field}[${index}].expression`)
+  let falseIndex: number | null = null
+  let unknown: { readonly reason: string; readonly index: number } | null = null
+  for (const [index, item] of compiled.entries()) {
+    const outcome = group.evaluate(item, `${field}[${index}].expression`)
     expressions.push(outcome.trace)
     if (outcome.type === 'outOfBudget') return { type: 'error', message: outcome.message, index, expressions }
     if (outcome.type === 'error') errors.push({ message: outcome.message, index })
-    else if (outcome.type === 'unknown') unknown ??= { why: outcome.why, index }
-    else if (outcome.value === false) refused ??= index
+    else if (outcome.type === 'unknown') unknown ??= { reason: outcome.reason, index }
+    else if (outcome.value === false) falseIndex ??= index
   }
-  if (refused !== null)
-    return { type: 'false', name: conditions[refused]?.name ?? '', index: refused, expressions }
+  if (falseIndex !== null)
+    return { type: 'false', name: conditions[falseIndex]?.name ?? '', index: falseIndex, expressions }
   if (unknown !== null) return { type: 'unknown', ...unknown, expressions }
   const [first] = errors
   if (first === undefined) return { type: 'true', expressions }
-  return { type: 'error', message: joined(errors.map(each => each.message)), index: first.index, expressions }
+  return {
+    type: 'error',
+    message: joinErrors(errors.map(item => item.message)),
+    index: first.index,
+    expressions,
+  }
 }

@@ -2,12 +2,12 @@ import { expect, it } from 'vitest'
 import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
 import {
   binding,
+  createClusterState,
+  createRequest,
   json,
   namespaceNamed,
   policy,
-  requestOf,
   rule,
-  worldOf,
 } from '#test/support/admission/traceCluster.ts'
 
 const pod = {
@@ -27,7 +27,7 @@ const variables = [
   { name: 'hasTeam', expression: "'team' in object.metadata.labels" },
 ]
 
-function evidenceOf(expression: string, object: { readonly kind: string } = pod) {
+function traceEvidence(expression: string, object: { readonly kind: string } = pod) {
   const { kind } = object
   const resource = `${kind.toLowerCase()}s`
   const matchConstraints = { resourceRules: [rule({ resources: [resource] })] }
@@ -38,12 +38,12 @@ function evidenceOf(expression: string, object: { readonly kind: string } = pod)
   }
   const rules = policy('p', { matchConstraints, variables, validations: [{ expression }] })
   const { steps } = traceRequest(
-    requestOf({
+    createRequest({
       resource: { group: '', version: 'v1', resource },
       kind: { group: '', version: 'v1', kind },
       object: json(object),
     }),
-    worldOf({ objects: [namespaceNamed('shop'), account, rules, binding('p')] }),
+    createClusterState({ objects: [namespaceNamed('shop'), account, rules, binding('p')] }),
   )
   return steps.find(step => step.phase === 'validatingPolicy')?.evidence?.[0]
 }
@@ -65,19 +65,21 @@ it.each([
   ['size(object.spec.containers) < 2', ['spec.containers']],
   ["request.namespace == 'other'", []],
 ])('finds the fields that make %s fail', (expression, fields) => {
-  expect(evidenceOf(expression)?.paths.map(path => path.join('.'))).toEqual(fields)
+  expect(traceEvidence(expression)?.paths.map(path => path.join('.'))).toEqual(fields)
 })
 
 it('gives the operands of a failed validation, and nothing for one that passes', () => {
-  expect(evidenceOf("object.metadata.name == 'b'")?.operands).toEqual([{ start: 0, end: 20, value: '"a"' }])
-  expect(evidenceOf("object.metadata.name == 'a'")).toBeUndefined()
+  expect(traceEvidence("object.metadata.name == 'b'")?.operands).toEqual([
+    { start: 0, end: 20, value: '"a"' },
+  ])
+  expect(traceEvidence("object.metadata.name == 'a'")).toBeUndefined()
 })
 
 it.each(["object.data.key == ''", "object.metadata.labels[object.data.key] == ''"])(
   'keeps Secret values out of the evidence for %s',
   expression => {
     const secret = { apiVersion: 'v1', kind: 'Secret', metadata: pod.metadata, data: { key: 'aHVudGVyMg==' } }
-    const evidence = evidenceOf(expression, secret)
+    const evidence = traceEvidence(expression, secret)
     expect(evidence).toBeDefined()
     expect(JSON.stringify(evidence)).not.toContain('aHVudGVyMg')
   },

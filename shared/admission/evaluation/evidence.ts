@@ -54,8 +54,8 @@ class FieldFinder {
 
   /** Every field that an expression reads. */
   #accesses(expr: Expr, scope: Scope): readonly Path[] {
-    const own = this.#paths(expr, scope)
-    if (own.length > 0 || this.#visits > maxVisits) return own
+    const directPaths = this.#paths(expr, scope)
+    if (directPaths.length > 0 || this.#visits > maxVisits) return directPaths
     const variable = this.#variable(expr)
     if (variable !== undefined) return this.#accesses(variable, topScope)
     const children = expr.kind === 'comprehension' ? [expr.range] : childrenOf(expr)
@@ -67,28 +67,28 @@ class FieldFinder {
     if (++this.#visits > maxVisits) return []
     const variable = this.#variable(expr)
     if (variable !== undefined) return this.#paths(variable, topScope)
-    const of = (...operands: readonly (Expr | null | undefined)[]): readonly Path[] =>
+    const collectPaths = (...operands: readonly (Expr | null | undefined)[]): readonly Path[] =>
       operands.flatMap(operand => (operand ? this.#paths(operand, scope) : [])).slice(0, maxPaths)
     if (expr.kind === 'ident') return scope.get(expr.name) ?? []
-    if (expr.kind === 'select') return of(expr.operand).map(path => [...path, expr.field])
-    if (expr.kind === 'comprehension') return expr.macro === 'filter' ? of(expr.range) : []
+    if (expr.kind === 'select') return collectPaths(expr.operand).map(path => [...path, expr.field])
+    if (expr.kind === 'comprehension') return expr.macro === 'filter' ? collectPaths(expr.range) : []
     if (expr.kind !== 'call') return []
     const [first, second, third] = expr.args
     switch (expr.name) {
       case '_[_]':
       case '_[?_]':
       case '_?._':
-        return of(first).map(path => [
+        return collectPaths(first).map(path => [
           ...path,
-          second?.kind === 'ident' ? loopKey(path, of(second)) : literalKey(second),
+          second?.kind === 'ident' ? loopKey(path, collectPaths(second)) : literalKey(second),
         ])
       case '_+_':
-        return of(first, second)
+        return collectPaths(first, second)
       case '_?_:_':
-        return of(second, third)
+        return collectPaths(second, third)
       case 'orValue':
       case 'value':
-        return of(expr.target)
+        return collectPaths(expr.target)
       default:
         return []
     }

@@ -3,14 +3,14 @@ import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { evaluateExpression } from '#shared/policy/playground/index.ts'
-import { info, served, worldOf } from '#test/support/admission/traceCluster.ts'
+import { createClusterState, resourceInfo, served } from '#test/support/admission/traceCluster.ts'
 
-const planted = {
+const secretValues = {
   short: 'Pl4nted-sh0rt',
   long: `Pl4nted${'-l0ng-Secr3t'.repeat(12)}`,
   'Pl4nted-k3y': 'x1y2z3w4',
 }
-const encoded = Object.fromEntries(Object.entries(planted).map(([key, value]) => [key, btoa(value)]))
+const encoded = Object.fromEntries(Object.entries(secretValues).map(([key, value]) => [key, btoa(value)]))
 const secret = {
   apiVersion: 'v1',
   kind: 'Secret',
@@ -47,14 +47,19 @@ const configMap: TraceRequest = {
 }
 
 /** Finds any 8-character fragment of a secret value, even if encoded, reversed or in another case. */
-function leaksIn(value: unknown, source: string): readonly string[] {
+function findLeaks(value: unknown, source: string): readonly string[] {
   const text = JSON.stringify(value).replaceAll(JSON.stringify(source).slice(1, -1), '')
-  const found: string[] = []
-  for (const each of [...Object.values(planted), ...Object.values(encoded)])
-    for (const spelled of [each, each.toUpperCase(), each.toLowerCase(), [...each].reverse().join('')])
-      for (let at = 0; at + 8 <= spelled.length; at++)
-        if (text.includes(spelled.slice(at, at + 8))) found.push(spelled.slice(at, at + 8))
-  return found
+  const leaks: string[] = []
+  for (const secretValue of [...Object.values(secretValues), ...Object.values(encoded)])
+    for (const variant of [
+      secretValue,
+      secretValue.toUpperCase(),
+      secretValue.toLowerCase(),
+      [...secretValue].reverse().join(''),
+    ])
+      for (let offset = 0; offset + 8 <= variant.length; offset++)
+        if (text.includes(variant.slice(offset, offset + 8))) leaks.push(variant.slice(offset, offset + 8))
+  return leaks
 }
 
 const sources = [
@@ -81,22 +86,22 @@ const sources = [
 ]
 
 it.each(sources)('does not leak Secret data through %s', source => {
-  const { expressions } = evaluateExpression(source, request, worldOf())
+  const { expressions } = evaluateExpression(source, request, createClusterState())
   expect(expressions[0]?.issues).toEqual([])
-  expect(leaksIn(expressions, source)).toEqual([])
+  expect(findLeaks(expressions, source)).toEqual([])
 })
 
 it('shows Secret metadata, booleans, sizes and safe errors', () => {
-  const told = (source: string) => evaluateExpression(source, request, worldOf()).expressions[0]
-  expect(told('object.metadata.name')?.result).toEqual({ type: 'value', text: '"s"' })
-  expect(told("object.metadata.labels['app'] + request.namespace")?.result).toEqual({
+  const traced = (source: string) => evaluateExpression(source, request, createClusterState()).expressions[0]
+  expect(traced('object.metadata.name')?.result).toEqual({ type: 'value', text: '"s"' })
+  expect(traced("object.metadata.labels['app'] + request.namespace")?.result).toEqual({
     type: 'value',
     text: '"webshop"',
   })
-  expect(told('size(object.data.short) > 3')?.result).toEqual({ type: 'value', text: 'true' })
-  expect(told('size(object.data.short)')?.result).toEqual({ type: 'value', text: '20' })
-  expect(told("object.data.long == 'x'")?.explanation).toBe("object.data.long (hidden) == 'x'")
-  expect(told('object.data.none')?.result).toMatchObject({
+  expect(traced('size(object.data.short) > 3')?.result).toEqual({ type: 'value', text: 'true' })
+  expect(traced('size(object.data.short)')?.result).toEqual({ type: 'value', text: '20' })
+  expect(traced("object.data.long == 'x'")?.explanation).toBe("object.data.long (hidden) == 'x'")
+  expect(traced('object.data.none')?.result).toMatchObject({
     message: expect.stringContaining('no such key: none'),
   })
 })
@@ -135,17 +140,24 @@ const policies = (root: string): readonly KubeObject[] => [
 it.each([
   ['the object', 'object', request],
   ['the parameter', 'params', configMap],
-] as const)('redacts policy messages, annotations and errors if the Secret is %s', (_name, root, asked) => {
-  const world = worldOf({
-    objects: [...policies(root), secret, { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } }],
-    served: [...served, info('v1', 'secrets', 'Secret')],
-  })
-  const { objects, ...told } = traceRequest(asked, world)
-  expect(objects.length).toBeGreaterThan(0)
-  const step = told.steps.find(({ name }) => name === 'p')
-  expect([step?.outcome, told.status]).toEqual(['denied', expect.objectContaining({ code: 422 })])
-  expect(step?.expressions?.length).toBeGreaterThan(2)
-  const compared = step?.expressions?.find(({ source }) => source === "variables.v == 'x'")
-  expect(compared?.comparison).toEqual({ left: 'hidden', operator: '==', right: "'x'" })
-  expect(leaksIn(told, '')).toEqual([])
-})
+] as const)(
+  'redacts policy messages, annotations and errors if the Secret is %s',
+  (_name, root, traceInput) => {
+    const cluster = createClusterState({
+      objects: [
+        ...policies(root),
+        secret,
+        { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } },
+      ],
+      served: [...served, resourceInfo('v1', 'secrets', 'Secret')],
+    })
+    const { objects, ...traced } = traceRequest(traceInput, cluster)
+    expect(objects.length).toBeGreaterThan(0)
+    const step = traced.steps.find(({ name }) => name === 'p')
+    expect([step?.outcome, traced.status]).toEqual(['denied', expect.objectContaining({ code: 422 })])
+    expect(step?.expressions?.length).toBeGreaterThan(2)
+    const comparisonTrace = step?.expressions?.find(({ source }) => source === "variables.v == 'x'")
+    expect(comparisonTrace?.comparison).toEqual({ left: 'hidden', operator: '==', right: "'x'" })
+    expect(findLeaks(traced, '')).toEqual([])
+  },
+)

@@ -12,7 +12,7 @@ import type { AdmissionInput } from '#shared/cel/kubernetes/index.ts'
 import { fieldsOf } from '#shared/kube/index.ts'
 
 /** Formats an expression's values, redacting anything derived from a Secret. */
-export interface Telling {
+export interface ValueFormatter {
   /** Formats the value of a subexpression. */
   value(value: Result, expr: Expr): string
   /** Formats the value of the whole expression. */
@@ -28,14 +28,14 @@ const hidden = 'hidden'
 /** Replaces text derived from a Secret. */
 export const hiddenText = '(hidden: may contain a Secret value)'
 /** Numbers this short are shown, which covers every possible Secret size. */
-const mostDigits = 7
+const maxVisibleDigits = 7
 
 const contentRoots = ['object', 'oldObject', 'params'] as const
 /** Variables that cannot contain Secret data. */
-const openRoots = ['request', 'authorizer', 'namespaceObject']
+const publicRoots = ['request', 'authorizer', 'namespaceObject']
 /** Secret fields that are safe to show. */
-const openFields = new Set(['apiVersion', 'immutable', 'kind', 'type'])
-const openMetadata = new Set([
+const publicFields = new Set(['apiVersion', 'immutable', 'kind', 'type'])
+const publicMetadata = new Set([
   'creationTimestamp',
   'deletionTimestamp',
   'finalizers',
@@ -53,25 +53,25 @@ const openMetadata = new Set([
  * If an expression reads a Secret's sensitive fields, the formatter hides every value that could leak them,
  * even in transformed form. Booleans and small numbers stay visible.
  */
-export function tellingOf(input: AdmissionInput, compiled: Compiled): Telling {
+export function createValueFormatter(input: AdmissionInput, compiled: Compiled): ValueFormatter {
   const { expr, source } = compiled
   const secrets = contentRoots.filter(root => isSecretRoot(root, input))
-  if (secrets.length === 0 || expr === undefined) return openly
-  const open = new Set([...openRoots, ...contentRoots.filter(root => !secrets.includes(root))])
-  for (const name of namesBoundIn(expr)) open.delete(name)
-  const isHidden = readsClosed(expr, open, new Set(secrets))
+  if (secrets.length === 0 || expr === undefined) return plainFormatter
+  const publicNames = new Set([...publicRoots, ...contentRoots.filter(root => !secrets.includes(root))])
+  for (const name of findBoundNames(expr)) publicNames.delete(name)
+  const isHidden = readsSensitiveData(expr, publicNames, new Set(secrets))
   return {
     isHidden,
     value: (value, part) => {
-      if (!readsClosed(part, open, new Set(secrets))) return openly.value(value, part)
-      return isError(value) ? openMessage(value.message, source) : (plain(value) ?? hidden)
+      if (!readsSensitiveData(part, publicNames, new Set(secrets))) return plainFormatter.value(value, part)
+      return isError(value) ? redactMessage(value.message, source) : (formatSafeValue(value) ?? hidden)
     },
-    result: value => (isHidden ? (plain(value) ?? `(${hidden})`) : describeValue(value)),
-    message: message => (isHidden ? openMessage(message, source) : message),
+    result: value => (isHidden ? (formatSafeValue(value) ?? `(${hidden})`) : describeValue(value)),
+    message: message => (isHidden ? redactMessage(message, source) : message),
   }
 }
 
-const openly: Telling = {
+const plainFormatter: ValueFormatter = {
   isHidden: false,
   value: value => (isError(value) ? value.message : describeValue(value)),
   result: describeValue,
@@ -79,72 +79,76 @@ const openly: Telling = {
 }
 
 function isSecretRoot(root: (typeof contentRoots)[number], input: AdmissionInput): boolean {
-  const held = input[root]
-  if (held === null) return false
-  const { kind, apiVersion } = fieldsOf(held)
+  const object = input[root]
+  if (object === null) return false
+  const { kind, apiVersion } = fieldsOf(object)
   if (kind === 'Secret' && (apiVersion === 'v1' || apiVersion === undefined)) return true
-  const asked = input.request.kind
-  return root !== 'params' && asked.group === '' && asked.kind === 'Secret'
+  const requestKind = input.request.kind
+  return root !== 'params' && requestKind.group === '' && requestKind.kind === 'Secret'
 }
 
 /** Macro variables can shadow a public variable of the same name. */
-function namesBoundIn(expr: Expr): readonly string[] {
+function findBoundNames(expr: Expr): readonly string[] {
   const names: string[] = []
-  const waiting = [expr]
-  for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
+  const stack = [expr]
+  for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
     if (next.kind === 'comprehension') names.push(next.variable, next.second ?? '', next.accumulator)
-    waiting.push(...childrenOf(next))
+    stack.push(...childrenOf(next))
   }
   return names
 }
 
-function readsClosed(root: Expr, open: ReadonlySet<string>, secrets: ReadonlySet<string>): boolean {
-  const waiting = [root]
-  for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
+function readsSensitiveData(
+  root: Expr,
+  publicNames: ReadonlySet<string>,
+  secrets: ReadonlySet<string>,
+): boolean {
+  const stack = [root]
+  for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
     if (next.kind === 'ident') {
-      if (!open.has(next.name)) return true
-    } else if (!isOpenPath(next, secrets)) waiting.push(...childrenOf(next))
+      if (!publicNames.has(next.name)) return true
+    } else if (!isPublicPath(next, secrets)) stack.push(...childrenOf(next))
   }
   return false
 }
 
 /** Whether the expression selects a safe Secret field, such as `object.metadata.name`. */
-function isOpenPath(expr: Expr, secrets: ReadonlySet<string>): boolean {
+function isPublicPath(expr: Expr, secrets: ReadonlySet<string>): boolean {
   const fields: string[] = []
-  let at = expr
-  for (; at.kind === 'select'; at = at.operand) fields.unshift(at.field)
-  if (at.kind !== 'ident' || !secrets.has(at.name)) return false
+  let node = expr
+  for (; node.kind === 'select'; node = node.operand) fields.unshift(node.field)
+  if (node.kind !== 'ident' || !secrets.has(node.name)) return false
   const [first = '', second = ''] = fields
-  return first === 'metadata' ? openMetadata.has(second) : fields.length === 1 && openFields.has(first)
+  return first === 'metadata' ? publicMetadata.has(second) : fields.length === 1 && publicFields.has(first)
 }
 
 /** Formats null, booleans and small numbers. Returns null for any other value. */
-function plain(value: Value): string | null {
+function formatSafeValue(value: Value): string | null {
   if (value === null || typeof value === 'boolean') return describeValue(value)
   if (typeof value !== 'number' && typeof value !== 'bigint' && !(value instanceof UintValue)) return null
   const text = describeValue(value)
-  return (text.match(/\d/g) ?? []).length <= mostDigits ? text : null
+  return (text.match(/\d/g) ?? []).length <= maxVisibleDigits ? text : null
 }
 
 /** Error messages that cannot contain evaluated data. */
-const openErrors =
+const safeErrorPattern =
   /^(?:no such overload(?:: [^'"]*)?|(?:division|modulus) by zero|(?:unsigned )?integer overflow|index out of range: -?\d{1,7}|index -?\d{1,7} out of range|invalid substring range\. start: -?\d{1,7}, end: -?\d{1,7}|type conversion error from '[\w.]+' to '[\w.]+'|optional\.none\(\) dereference|operation cancelled: actual cost limit exceeded|unable to parse numeric part of quantity|quantities must match the regular expression '\S+')$/
 
-function openMessage(message: string, source: string): string {
+function redactMessage(message: string, source: string): string {
   let rest = message
-  let told = ''
+  let prefixes = ''
   for (;;) {
-    const begin = prefixOf(rest, source)
-    if (begin === '') break
-    told += begin
-    rest = rest.slice(begin.length)
+    const prefix = findSafePrefix(rest, source)
+    if (prefix === '') break
+    prefixes += prefix
+    rest = rest.slice(prefix.length)
   }
   const key = /^no such key: (.+)$/s.exec(rest)?.[1]
-  const isOpen = openErrors.test(rest) || (key !== undefined && isWritten(key, source))
-  return told + (isOpen ? rest : hiddenText)
+  const isSafe = safeErrorPattern.test(rest) || (key !== undefined && appearsInSource(key, source))
+  return prefixes + (isSafe ? rest : hiddenText)
 }
 
-function prefixOf(message: string, source: string): string {
+function findSafePrefix(message: string, source: string): string {
   const expression = `expression '${source}' resulted in error: `
   if (message.startsWith(expression)) return expression
   return (
@@ -152,5 +156,5 @@ function prefixOf(message: string, source: string): string {
   )
 }
 
-const isWritten = (key: string, source: string): boolean =>
+const appearsInSource = (key: string, source: string): boolean =>
   source.includes(`.${key}`) || source.includes(`'${key}'`) || source.includes(`"${key}"`)

@@ -1,5 +1,5 @@
-import { namespaceOf } from '#shared/admission/matching/namespace.ts'
-import type { TraceRequest, TraceStatus, World } from '#shared/apiserver/request/types.ts'
+import { findNamespace } from '#shared/admission/matching/namespace.ts'
+import type { ClusterState, TraceRequest, TraceStatus } from '#shared/apiserver/request/types.ts'
 import type {
   AdmissionInput,
   DeclaredVariables,
@@ -8,10 +8,10 @@ import type {
 } from '#shared/cel/kubernetes/index.ts'
 import type { GroupVersionKind, JsonObject, KubeObject } from '#shared/kube/index.ts'
 import { decideByRbac } from '#shared/rbac/authorize.ts'
-import type { Surroundings } from './evaluate.ts'
-import { convertedTo } from './versions.ts'
+import type { EvaluationContext } from './evaluate.ts'
+import { convertObject } from './versions.ts'
 
-export interface HandedOver {
+export interface MatchedTarget {
   readonly kind: GroupVersionKind
   readonly resource: GroupVersionResource
 }
@@ -20,82 +20,82 @@ export interface HandedOver {
  * Builds the CEL inputs for a webhook or policy, and records which of them are unknown.
  * @param converted The object in the matched version, if it is already converted.
  */
-export function surroundingsOf(
+export function createEvaluationContext(
   run: {
     readonly request: TraceRequest
-    readonly world: World
+    readonly cluster: ClusterState
     readonly isCancelled: (() => boolean) | undefined
   },
-  as: HandedOver,
+  target: MatchedTarget,
   variables: DeclaredVariables,
   params: JsonObject | null = null,
   converted?: JsonObject,
-): Surroundings {
-  const { request, world } = run
+): EvaluationContext {
+  const { request, cluster } = run
   const unknowns = new Map<string, string>()
-  const object = converted ?? handedOver('object', request.object, as, request, world, unknowns)
-  const oldObject = handedOver('oldObject', request.oldObject, as, request, world, unknowns)
+  const object = converted ?? convertVariable('object', request.object, target, request, cluster, unknowns)
+  const oldObject = convertVariable('oldObject', request.oldObject, target, request, cluster, unknowns)
   if (!request.isObjectKnown) {
-    const why = 'no object was provided'
-    unknowns.set('object', why).set('oldObject', why)
+    const reason = 'no object was provided'
+    unknowns.set('object', reason).set('oldObject', reason)
   }
   const input: AdmissionInput = {
     object,
     oldObject,
     params,
-    request: attributesOf(request, as),
+    request: toRequestAttributes(request, target),
     namespaceObject: null,
     // A snapshot cannot run access reviews, but a complete one has all roles and bindings.
-    authorize: world.served.isComplete ? question => decideByRbac(world, question).answer : world.authorize,
+    authorize: cluster.served.isComplete ? query => decideByRbac(cluster, query).result : cluster.authorize,
   }
   const { isCancelled } = run
   return { input, unknowns, variables, ...(isCancelled === undefined ? {} : { isCancelled }) }
 }
 
-function handedOver(
+function convertVariable(
   name: string,
   object: JsonObject | null,
-  as: HandedOver,
+  target: MatchedTarget,
   request: TraceRequest,
-  world: World,
+  cluster: ClusterState,
   unknowns: Map<string, string>,
 ): JsonObject | null {
-  const converted = convertedTo(object, as.kind, request, world)
+  const converted = convertObject(object, target.kind, request, cluster)
   if (converted.type === 'converted') return converted.object
-  unknowns.set(name, converted.why)
+  unknowns.set(name, converted.reason)
   return null
 }
 
 /** Match conditions see the originally requested resource and no `namespaceObject`. */
-export function forConditions(surroundings: Surroundings): Surroundings {
-  const { input } = surroundings
+export function forConditions(context: EvaluationContext): EvaluationContext {
+  const { input } = context
   const request = { ...input.request, resource: input.request.requestResource }
-  return { ...surroundings, input: { ...input, request, namespaceObject: null } }
+  return { ...context, input: { ...input, request, namespaceObject: null } }
 }
 
 /** A missing namespace fails the request regardless of `failurePolicy`. */
-export type NamespaceOfRequest =
+export type RequestNamespace =
   | { readonly type: 'none' }
   | { readonly type: 'found'; readonly namespace: KubeObject }
   | { readonly type: 'missing'; readonly status: TraceStatus }
   | { readonly type: 'unknown'; readonly reason: string }
 
-export function requestNamespace({ kind, namespace }: TraceRequest, world: World): NamespaceOfRequest {
+export function requestNamespace({ kind, namespace }: TraceRequest, cluster: ClusterState): RequestNamespace {
   const isNamespace = kind.group === '' && kind.version === 'v1' && kind.kind === 'Namespace'
   if (isNamespace || namespace === '') return { type: 'none' }
-  return namespaceOf(namespace, world)
+  return findNamespace(namespace, cluster)
 }
 
-export function withNamespace(surroundings: Surroundings, found: NamespaceOfRequest): Surroundings {
-  if (found.type === 'found')
-    return { ...surroundings, input: { ...surroundings.input, namespaceObject: found.namespace } }
-  if (found.type !== 'unknown') return surroundings
-  const unknowns = new Map(surroundings.unknowns).set('namespaceObject', found.reason)
-  return { ...surroundings, unknowns }
+export function withNamespace(context: EvaluationContext, lookup: RequestNamespace): EvaluationContext {
+  if (lookup.type === 'found')
+    return { ...context, input: { ...context.input, namespaceObject: lookup.namespace } }
+  if (lookup.type !== 'unknown') return context
+  const unknowns = new Map(context.unknowns).set('namespaceObject', lookup.reason)
+  return { ...context, unknowns }
 }
 
 /** Builds the CEL `request` variable for the matched kind and resource. */
-export function attributesOf(
+export function toRequestAttributes(
   request: TraceRequest,
   matched: { readonly kind: TraceRequest['kind']; readonly resource: TraceRequest['resource'] },
 ): RequestAttributes {

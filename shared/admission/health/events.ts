@@ -16,15 +16,15 @@ const maxEvents = 10
 export type EventIndex = ReadonlyMap<string, readonly HealthEvent[]>
 
 export function indexEvents(events: readonly KubeObject[]): EventIndex {
-  const all = events.map(readEvent).sort((a, b) => b.at - a.at)
+  const sorted = events.map(readEvent).sort((a, b) => b.at - a.at)
   return new Map([
-    ...Map.groupBy(all, ({ message }) => /webhook "([^"]+)"/.exec(message)?.[1] ?? '/'),
-    ...Map.groupBy(all, ({ about: { kind, ref } }) => `${kind}/${ref.namespace}/${ref.name}`),
+    ...Map.groupBy(sorted, ({ message }) => /webhook "([^"]+)"/.exec(message)?.[1] ?? '/'),
+    ...Map.groupBy(sorted, ({ involvedObject: { kind, ref } }) => `${kind}/${ref.namespace}/${ref.name}`),
   ])
 }
 
 /** Events that name a webhook or are about its Service or Pods, newest first. */
-export function eventsOf(
+export function findWebhookEvents(
   { webhook, path: { service } }: WebhookEntry,
   index: EventIndex,
 ): readonly HealthEvent[] {
@@ -43,26 +43,26 @@ function messageOf(event: KubeObject): string {
 }
 
 function readEvent(event: KubeObject): HealthEvent {
-  const about = fieldsOf(event.involvedObject ?? event.regarding)
-  const { group, version } = parseApiVersion(stringOf(about.apiVersion))
-  const kind = stringOf(about.kind)
+  const involvedObject = fieldsOf(event.involvedObject ?? event.regarding)
+  const { group, version } = parseApiVersion(stringOf(involvedObject.apiVersion))
+  const kind = stringOf(involvedObject.kind)
   const series = fieldsOf(event.series)
   const times = [series.lastObservedTime, event.lastTimestamp, event.deprecatedLastTimestamp, event.eventTime]
-  const at =
-    times.map(stringOf).find(each => each !== '') ?? stringOf(fieldsOf(event.metadata).creationTimestamp)
+  const timestamp =
+    times.map(stringOf).find(time => time !== '') ?? stringOf(fieldsOf(event.metadata).creationTimestamp)
   return {
-    about: {
+    involvedObject: {
       kind,
       ref: {
         resource: { group, version, resource: resourceOfKind(kind) },
-        namespace: stringOf(about.namespace) || identityOf(event).namespace,
-        name: stringOf(about.name),
+        namespace: stringOf(involvedObject.namespace) || identityOf(event).namespace,
+        name: stringOf(involvedObject.name),
       },
     },
     type: stringOf(event.type),
     reason: stringOf(event.reason),
     message: messageOf(event).slice(0, 1000),
     count: numberOf(series.count) ?? numberOf(event.count) ?? numberOf(event.deprecatedCount) ?? 1,
-    at: Date.parse(at) || 0,
+    at: Date.parse(timestamp) || 0,
   }
 }

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { webhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
+import { buildWebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
 import { known, namespace, served, service, slice, webhooks } from '#test/support/admission/cluster.ts'
-import { eventsOf, indexEvents } from './events.ts'
+import { findWebhookEvents, indexEvents } from './events.ts'
 import { webhookHealth } from './health.ts'
 import { AdmissionMetrics, formatLatency, quantile } from './metrics.ts'
-import { isNameFor, servingFaults } from './serving.ts'
+import { checkServingCertificate, matchesHostname } from './serving.ts'
 import type { CallEvidence, Observation, ServingCertificate } from './types.ts'
 
-const text = `
+const metricsText = `
 # HELP apiserver_admission_webhook_admission_duration_seconds [STABLE] Admission webhook latency histogram
 apiserver_admission_webhook_admission_duration_seconds_bucket{name="a.acme.io",operation="CREATE",rejected="false",type="admit",le="0.005"} 60
 apiserver_admission_webhook_admission_duration_seconds_bucket{name="a.acme.io",operation="CREATE",rejected="false",type="admit",le="0.1"} 98
@@ -39,7 +39,7 @@ function read(lines: string): AdmissionMetrics {
 }
 
 describe('AdmissionMetrics', () => {
-  const { series } = read(text)
+  const { series } = read(metricsText)
 
   it('separates failed calls from denials', () => {
     expect(series.get('mutating/a.acme.io')).toMatchObject({ calls: 100, failed: 10, denied: 2 })
@@ -52,8 +52,8 @@ describe('AdmissionMetrics', () => {
     ['mutating/a.acme.io', 0.99, '0.1–1 s'],
     ['validating/slow.acme.io', 0.5, '> 1 s'],
     ['policy/validating/p', 0.5, '0.0005–1 ms'],
-  ])('reports the latency of %s at quantile %d as %s', (key, share, expected) => {
-    const range = quantile(series.get(key) ?? {}, share)
+  ])('reports the latency of %s at quantile %d as %s', (key, fraction, expected) => {
+    const range = quantile(series.get(key) ?? {}, fraction)
     expect(range && formatLatency(range)).toBe(expected)
   })
 
@@ -100,20 +100,20 @@ describe('serving certificates', () => {
     ['*.svc', 'hook.acme.svc', false],
     ['acme.svc', 'hook.acme.svc', false],
   ])('pattern %s matches %s: %s', (pattern, name, expected) => {
-    expect(isNameFor(pattern, name)).toBe(expected)
+    expect(matchesHostname(pattern, name)).toBe(expected)
   })
 
   it.each([
     ['hook.acme.svc', true, []],
     ['hook.acme.svc', false, ['untrusted']],
     ['other.acme.svc', false, ['untrusted', 'name']],
-  ] as const)('checks hostname %s with trusted=%s and reports %j', (name, isTrusted, faults) => {
-    expect(servingFaults(certificate, name, isTrusted).map(({ type }) => type)).toEqual(faults)
+  ] as const)('checks hostname %s with trusted=%s and reports %j', (name, isTrusted, errors) => {
+    expect(checkServingCertificate(certificate, name, isTrusted).map(({ type }) => type)).toEqual(errors)
   })
 })
 
 function entryWith(ready: readonly boolean[]) {
-  const inventory = webhookInventory({
+  const inventory = buildWebhookInventory({
     configurations: {
       mutating: known(),
       validating: known(webhooks('Validating', 'c', { name: 'a.acme.io' })),
@@ -170,7 +170,7 @@ describe('webhook status', () => {
       serving: () => serving as ServingCertificate,
       calls: {
         events: new Map(),
-        of: () => ({ observations: [], changedAt: 0, isChangeObserved: false, ...evidence }),
+        getEvidence: () => ({ observations: [], changedAt: 0, isChangeObserved: false, ...evidence }),
       },
     })
     return `${health.status}: ${health.reason}`
@@ -208,10 +208,10 @@ describe('webhook status', () => {
   })
 
   it('attributes errors by address and ignores metrics if webhooks share a name', () => {
-    const twin = { ...entry, path: { ...entry.path, address: 'https://other.acme.svc:443' } }
+    const duplicate = { ...entry, path: { ...entry.path, address: 'https://other.acme.svc:443' } }
     const observations = [interval(90, 3, 3), error(80)]
-    expect(status({ observations }, entry, [entry, twin])).toMatch(/^failing/)
-    expect(status({ observations }, twin, [entry, twin])).toMatch(/^notVerified.*same name/)
+    expect(status({ observations }, entry, [entry, duplicate])).toMatch(/^failing/)
+    expect(status({ observations }, duplicate, [entry, duplicate])).toMatch(/^notVerified.*same name/)
   })
 
   it('is failing if the configuration cannot work', () => {
@@ -225,22 +225,22 @@ describe('webhook status', () => {
 })
 
 describe('findWebhookEvents', () => {
-  const event = (over: object) =>
+  const event = (overrides: object) =>
     ({
       apiVersion: 'v1',
       kind: 'Event',
       metadata: { name: 'e', namespace: 'acme' },
       type: 'Warning',
-      ...over,
+      ...overrides,
     }) as never
-  const about = (kind: string, name: string, over: object = {}) =>
-    event({ involvedObject: { kind, namespace: 'acme', name, apiVersion: 'v1' }, ...over })
+  const eventFor = (kind: string, name: string, overrides: object = {}) =>
+    event({ involvedObject: { kind, namespace: 'acme', name, apiVersion: 'v1' }, ...overrides })
 
   it('returns events about the webhook, its Service and its Pods, newest first', () => {
     const events = [
-      about('Pod', 'hook-0', { reason: 'BackOff', lastTimestamp: '2026-01-01T00:00:00Z' }),
-      about('Pod', 'other', { reason: 'BackOff' }),
-      about('ReplicaSet', 'web', {
+      eventFor('Pod', 'hook-0', { reason: 'BackOff', lastTimestamp: '2026-01-01T00:00:00Z' }),
+      eventFor('Pod', 'other', { reason: 'BackOff' }),
+      eventFor('ReplicaSet', 'web', {
         reason: 'FailedCreate',
         message: 'failed calling webhook "a.acme.io": refused',
         lastTimestamp: '2026-01-02T00:00:00Z',
@@ -254,10 +254,10 @@ describe('findWebhookEvents', () => {
       event({}),
     ]
     expect(
-      eventsOf(entryWith([true]), indexEvents(events)).map(each => [
-        each.about.kind,
-        each.reason,
-        each.count,
+      findWebhookEvents(entryWith([true]), indexEvents(events)).map(item => [
+        item.involvedObject.kind,
+        item.reason,
+        item.count,
       ]),
     ).toEqual([
       ['ReplicaSet', 'FailedCreate', 4],

@@ -1,18 +1,18 @@
 import type { CallPath, ServiceSources } from '#shared/admission/inventory/callPath.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
-import { endpointsOfSlice, slicesOfService } from '#shared/kinds/index.ts'
-import { itemsOf, type Writer, writersOf } from '#shared/kube/index.ts'
-import { type EventIndex, eventsOf } from './events.ts'
+import { findServiceSlices, getSliceEndpoints } from '#shared/kinds/index.ts'
+import { getWriters, itemsOf, type Writer } from '#shared/kube/index.ts'
+import { type EventIndex, findWebhookEvents } from './events.ts'
 import { addCounts } from './metrics.ts'
 import type { CallEvidence, CallTarget, CallVerdict, ServingCertificate, WebhookHealth } from './types.ts'
-import { callVerdict, describeCalls, notVerified, recentMs } from './verdict.ts'
+import { describeCalls, getCallVerdict, notVerified, recentMs } from './verdict.ts'
 
 export interface HealthSources extends ServiceSources {
   readonly now: number
   readonly serving: (entry: WebhookEntry) => ServingCertificate
   /** Absent if only the configuration is checked. */
-  readonly calls?: { readonly events: EventIndex; of(target: CallTarget): CallEvidence } | undefined
+  readonly calls?: { readonly events: EventIndex; getEvidence(target: CallTarget): CallEvidence } | undefined
 }
 
 const noEvidence: CallEvidence = { observations: [], changedAt: 0, isChangeObserved: false }
@@ -20,37 +20,39 @@ const noEvidence: CallEvidence = { observations: [], changedAt: 0, isChangeObser
 /** The single source of truth for a webhook's status. */
 export function webhookHealth(
   entry: WebhookEntry,
-  all: readonly WebhookEntry[],
+  allEntries: readonly WebhookEntry[],
   sources: HealthSources,
 ): WebhookHealth {
   const { webhook, path } = entry
   const { calls, now } = sources
-  const revision = revisionOf([webhook.caBundle, webhook.timeoutSeconds], webhook.writers, path, sources)
-  const evidence = calls?.of({ ...callNames(webhook), ...revision }) ?? noEvidence
+  const revision = computeRevision([webhook.caBundle, webhook.timeoutSeconds], webhook.writers, path, sources)
+  const evidence = calls?.getEvidence({ ...getCallIdentifiers(webhook), ...revision }) ?? noEvidence
   const serving = sources.serving(entry)
-  const fault = failureReason(entry) ?? servingFault(serving, now)
+  const failure = failureReason(entry) ?? getCertificateFailure(serving, now)
   const intervals = evidence.observations.filter(({ source }) => source === 'metrics')
   const totals =
-    intervals.length > 0 ? undefined : evidence.observations.find(each => each.source === 'totals')
+    intervals.length > 0
+      ? undefined
+      : evidence.observations.find(observation => observation.source === 'totals')
   const recent = intervals.filter(({ at }) => at > Math.max(now - recentMs, evidence.changedAt))
   return {
     id: entry.id,
-    ...(fault === undefined
-      ? attributedVerdict(entry, namesakesOf(entry, all), evidence, now)
-      : { status: 'failing', reason: fault, observedAt: 0 }),
+    ...(failure === undefined
+      ? attributedVerdict(entry, findSameNamedWebhooks(entry, allEntries), evidence, now)
+      : { status: 'failing', reason: failure, observedAt: 0 }),
     serving,
     counts: totals?.counts ?? recent.reduce((sum, { counts }) => addCounts(sum, counts), {}),
     isTotal: totals !== undefined,
-    events: calls === undefined ? [] : eventsOf(entry, calls.events),
+    events: calls === undefined ? [] : findWebhookEvents(entry, calls.events),
   }
 }
 
 /** Returns why a webhook is failing, if it is. Falls back to configuration problems. */
 export function failureReason({ problems }: WebhookEntry, health?: WebhookHealth): string | undefined {
-  return health?.status === 'failing' ? health.reason : problems.find(each => each.failure)?.failure
+  return health?.status === 'failing' ? health.reason : problems.find(problem => problem.failure)?.failure
 }
 
-export function callNames({
+export function getCallIdentifiers({
   phase,
   configuration,
   name,
@@ -59,8 +61,11 @@ export function callNames({
 }
 
 /** Webhooks with the same name that can fail independently. Metrics and errors omit the configuration. */
-function namesakesOf({ webhook, path }: WebhookEntry, all: readonly WebhookEntry[]): readonly WebhookEntry[] {
-  return all.filter(
+function findSameNamedWebhooks(
+  { webhook, path }: WebhookEntry,
+  allEntries: readonly WebhookEntry[],
+): readonly WebhookEntry[] {
+  return allEntries.filter(
     other =>
       other.webhook.name === webhook.name &&
       (other.path.address !== path.address || other.webhook.caBundle !== webhook.caBundle),
@@ -69,46 +74,49 @@ function namesakesOf({ webhook, path }: WebhookEntry, all: readonly WebhookEntry
 
 function attributedVerdict(
   { webhook, path }: WebhookEntry,
-  namesakes: readonly WebhookEntry[],
+  sameNamed: readonly WebhookEntry[],
   evidence: CallEvidence,
   now: number,
 ): CallVerdict {
-  const twin = namesakes.find(other => other.webhook.phase === webhook.phase)
-  const hasOwnAddress = namesakes.every(other => other.path.address !== path.address)
+  const duplicate = sameNamed.find(other => other.webhook.phase === webhook.phase)
+  const hasOwnAddress = sameNamed.every(other => other.path.address !== path.address)
   const observations = evidence.observations.filter(({ source, error }) => {
-    if (source === 'test' || namesakes.length === 0) return true
-    if (error === undefined) return twin === undefined
+    if (source === 'test' || sameNamed.length === 0) return true
+    if (error === undefined) return duplicate === undefined
     return hasOwnAddress && /Post "([^"?]*?)\/?[?"]/.exec(error)?.[1] === path.address.replace(/\/$/, '')
   })
-  const verdict = callVerdict({ ...evidence, observations }, webhook.timeoutSeconds.value, now)
+  const verdict = getCallVerdict({ ...evidence, observations }, webhook.timeoutSeconds.value, now)
   const shared = evidence.observations.findLast(({ source }) => source === 'metrics' || source === 'totals')
-  if (twin === undefined || shared === undefined || shared.from < verdict.observedAt) return verdict
+  if (duplicate === undefined || shared === undefined || shared.from < verdict.observedAt) return verdict
   // Newer shared metrics cannot set a status, but they make it unverified if they contradict it.
   if (verdict.status === (shared.counts.failed ? 'failing' : 'working')) return verdict
-  return notVerified(`${describeCalls(shared)}, but a webhook in ${twin.ref.name} has the same name`)
+  return notVerified(`${describeCalls(shared)}, but a webhook in ${duplicate.ref.name} has the same name`)
 }
 
 /** @param settings the fields besides the address that affect whether a call succeeds */
-export function revisionOf(
+export function computeRevision(
   settings: unknown,
   writers: readonly Writer[],
   { address, service }: CallPath,
   sources: ServiceSources,
 ): Pick<CallTarget, 'fingerprint' | 'modifiedAt'> {
   const { namespace = '', name = '' } = service?.ref ?? {}
-  const named = { group: '', kind: 'Service', namespace, name }
-  const slices = service === null ? [] : slicesOfService(named, itemsOf(sources.slices(namespace)))
-  const endpoints = slices.map(slice => [slice.ports, endpointsOfSlice(slice).filter(each => each.isReady)])
+  const serviceRef = { group: '', kind: 'Service', namespace, name }
+  const slices = service === null ? [] : findServiceSlices(serviceRef, itemsOf(sources.slices(namespace)))
+  const endpoints = slices.map(slice => [
+    slice.ports,
+    getSliceEndpoints(slice).filter(endpoint => endpoint.isReady),
+  ])
   const parts = [settings, address, service?.servicePort, service?.externalName, endpoints]
   return {
     fingerprint: [service?.state, service?.slicesState].includes('loading') ? null : JSON.stringify(parts),
-    modifiedAt: Math.max(0, ...[...writers, ...slices.flatMap(writersOf)].map(({ at }) => at)),
+    modifiedAt: Math.max(0, ...[...writers, ...slices.flatMap(getWriters)].map(({ at }) => at)),
   }
 }
 
-function servingFault(serving: ServingCertificate, now: number): string | undefined {
+function getCertificateFailure(serving: ServingCertificate, now: number): string | undefined {
   if (serving.state !== 'known') return undefined
-  const type = serving.faults[0]?.type
+  const type = serving.errors[0]?.type
   if (type === 'name') return 'the serving certificate has the wrong DNS name'
   if (type === 'untrusted') return 'certificate signed by unknown authority'
   return serving.certificate.notAfter <= now ? 'the serving certificate has expired' : undefined

@@ -1,6 +1,6 @@
 import type { Counts, LatencyRange } from './types.ts'
 
-const family =
+const metricPrefixPattern =
   /^apiserver_(admission_webhook|(?:validating|mutating)_admission_policy|crd_conversion_webhook)_/
 const maxSeries = 20_000
 
@@ -14,23 +14,23 @@ export class AdmissionMetrics {
   addLine(line: string): void {
     if (line.startsWith('process_start_time_seconds '))
       this.startedAt = Number(line.split(' ')[1]) * 1000 || 0
-    const sample = family.test(line) ? readSample(line) : null
+    const sample = metricPrefixPattern.test(line) ? parseSample(line) : null
     if (sample === null) return
-    const key = seriesOf(sample)
+    const key = getSeriesKey(sample)
     if (!this.series.has(key) && this.series.size >= maxSeries) return
     const counts: Record<string, number> = this.series.get(key) ?? Object.create(null)
     this.series.set(key, counts)
-    for (const counter of countersOf(sample)) counts[counter] = (counts[counter] ?? 0) + sample.value
+    for (const counter of getCounterNames(sample)) counts[counter] = (counts[counter] ?? 0) + sample.value
   }
 }
 
-function seriesOf({ name, labels }: Sample): string {
+function getSeriesKey({ name, labels }: Sample): string {
   if (labels.has('crd_name')) return `conversion/${labels.get('crd_name')}`
   if (labels.has('policy')) return `policy/${name.split('_')[1]}/${labels.get('policy')}`
   return `${labels.get('type') === 'admit' ? 'mutating' : 'validating'}/${labels.get('name')}`
 }
 
-function countersOf({ name, labels }: Sample): readonly string[] {
+function getCounterNames({ name, labels }: Sample): readonly string[] {
   const isError = (labels.get('error_type') ?? 'no_error') !== 'no_error'
   if (name.endsWith('_bucket')) return [`le${labels.get('le')}`]
   if (name.endsWith('_seconds_count'))
@@ -50,7 +50,7 @@ export function addCounts(left: Counts, right: Counts, sign: 1 | -1 = 1): Counts
 }
 
 /** The histogram bucket that contains a quantile, or null without calls. */
-export function quantile(counts: Counts, share: number): LatencyRange | null {
+export function quantile(counts: Counts, fraction: number): LatencyRange | null {
   const total = counts['le+Inf'] ?? 0
   if (total === 0) return null
   let min = 0
@@ -58,7 +58,7 @@ export function quantile(counts: Counts, share: number): LatencyRange | null {
   for (const [key, count] of Object.entries(counts)) {
     const bound = Number(key.slice(2))
     if (Number.isNaN(bound)) continue
-    if (count < total * share) min = Math.max(min, bound)
+    if (count < total * fraction) min = Math.max(min, bound)
     else max = Math.min(max ?? bound, bound)
   }
   return { min, max }
@@ -76,9 +76,9 @@ interface Sample {
   readonly value: number
 }
 
-const label = /([a-zA-Z_][a-zA-Z0-9_]*)="((?:[^"\\]|\\.)*)"/g
+const labelPattern = /([a-zA-Z_][a-zA-Z0-9_]*)="((?:[^"\\]|\\.)*)"/g
 
-function readSample(line: string): Sample | null {
+function parseSample(line: string): Sample | null {
   const open = line.indexOf('{')
   const close = line.lastIndexOf('}')
   if (open < 0 || close < open) return null
@@ -89,7 +89,7 @@ function readSample(line: string): Sample | null {
   const value = Number(text)
   if (text === '' || Number.isNaN(value) || value < 0) return null
   const labels = new Map<string, string>()
-  for (const [, key = '', quoted = ''] of line.slice(open + 1, close).matchAll(label))
+  for (const [, key = '', quoted = ''] of line.slice(open + 1, close).matchAll(labelPattern))
     labels.set(
       key,
       quoted.replaceAll(/\\(.)/g, (_, character: string) => (character === 'n' ? '\n' : character)),

@@ -12,13 +12,13 @@ export type ServingCertificate =
       /** User-facing description of how the certificate was found. */
       readonly foundBy: string
       /** Excludes expiry, which callers must check against the current time. */
-      readonly faults: readonly ServingFault[]
+      readonly errors: readonly ServingCertificateError[]
     }
-  | { readonly state: 'unknown'; readonly why: string }
+  | { readonly state: 'unknown'; readonly reason: string }
   /** Secrets are read and servers are contacted only on demand. */
   | { readonly state: 'notAsked' }
 
-export interface ServingFault {
+export interface ServingCertificateError {
   /** Not signed by a CA in the bundle, or not valid for the webhook's hostname. */
   readonly type: 'untrusted' | 'name'
   readonly text: string
@@ -76,7 +76,7 @@ export interface CallVerdict {
 }
 
 export interface HealthEvent {
-  readonly about: FindingObject
+  readonly involvedObject: FindingObject
   readonly type: string
   readonly reason: string
   readonly message: string
@@ -105,8 +105,8 @@ export interface PolicyHealth {
 }
 
 /** The state of the last API server metrics scrape. */
-export type MeasuresNote =
-  | { readonly state: 'notRead'; readonly why: string }
+export type MetricsStatus =
+  | { readonly state: 'notRead'; readonly reason: string }
   | { readonly state: 'unreadable'; readonly error: AppErrorBody }
   | { readonly state: 'read'; readonly at: number }
 
@@ -116,5 +116,5 @@ export interface WebhookTest {
   readonly message: string
   /** Absent if no request could be built. */
   readonly request?: string
-  readonly tookMs?: number
+  readonly durationMs?: number
 }

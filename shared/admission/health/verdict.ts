@@ -1,4 +1,4 @@
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { formatLatency, quantile } from './metrics.ts'
 import type { CallEvidence, CallVerdict, Observation } from './types.ts'
 
@@ -13,7 +13,7 @@ export function notVerified(reason: string): CallVerdict {
 }
 
 /** Derives a status from the most recent calls since the webhook last changed. */
-export function callVerdict(evidence: CallEvidence, timeoutSeconds: number, now: number): CallVerdict {
+export function getCallVerdict(evidence: CallEvidence, timeoutSeconds: number, now: number): CallVerdict {
   const current = sinceChange(evidence).toSorted((a, b) => a.from - b.from)
   const newest = current.at(-1)
   if (newest === undefined)
@@ -24,14 +24,16 @@ export function callVerdict(evidence: CallEvidence, timeoutSeconds: number, now:
   const { calls = 0, failed = 0 } = newest.counts
   if (failed > 0) {
     const lastSuccess = current.findLastIndex(({ counts }) => !counts.failed)
-    const error = current.slice(lastSuccess + 1).findLast(each => each.error !== undefined)?.error
+    const error = current
+      .slice(lastSuccess + 1)
+      .findLast(observation => observation.error !== undefined)?.error
     if (source === 'totals' ? failed <= calls / 2 : failed < calls / 10)
       return notVerified(describeCalls(newest))
-    return { status: 'failing', reason: error ? callError(error) : describeCalls(newest), observedAt }
+    return { status: 'failing', reason: error ? parseCallError(error) : describeCalls(newest), observedAt }
   }
   if (now - observedAt > successExpiryMs) return notVerified('no calls observed in the last hour')
   // The duration of a test includes the rest of the request, so only metrics give a latency.
-  const counts = current.findLast(each => each.source !== 'test')?.counts ?? {}
+  const counts = current.findLast(observation => observation.source !== 'test')?.counts ?? {}
   const hasP99 = (counts.calls ?? 0) >= minCallsForP99
   const latency = counts.failed ? null : quantile(counts, hasP99 ? 0.99 : 0.5)
   if (latency === null || latency.min < Math.min(timeoutSeconds / 4, 2.5))
@@ -53,7 +55,7 @@ function sinceChange({ observations, changedAt, isChangeObserved }: CallEvidence
 
 export function describeCalls({ source, counts: { calls = 0, failed = 0 } }: Observation): string {
   if (source === 'test') return 'a test call succeeded'
-  const total = counted(
+  const total = pluralize(
     Math.max(calls, failed),
     source === 'totals' ? 'call' : failed > 0 ? 'recent call' : 'latest call',
   )
@@ -62,12 +64,12 @@ export function describeCalls({ source, counts: { calls = 0, failed = 0 } }: Obs
 }
 
 /** The name in a `failed calling webhook` error. A denial that quotes such an error does not count. */
-export function failedWebhook(message: string): string | undefined {
+export function parseFailedWebhookName(message: string): string | undefined {
   return /denied (?:the )?request|failed calling webhook "([^"]+)"/.exec(message)?.[1]
 }
 
 /** The cause in a `failed calling webhook` error, without the wrappers that Go adds. */
-export function callError(message: string): string {
+export function parseCallError(message: string): string {
   return message
     .replace(/^.*?failed calling webhook "[^"]*": (failed to call webhook: )?(Post "[^"]*": )?/s, '')
     .replace(/^(tls: failed to verify certificate: )?x509: | \(possibly because of .*|\.$/gs, '')

@@ -9,8 +9,8 @@ import {
   type SourceNote,
   stringOf,
 } from '#shared/kube/index.ts'
-import { callPathOf } from './callPath.ts'
-import { type Callee, problemsOfBundle, problemsOfPath } from './webhookFindings.ts'
+import { resolveCallPath } from './callPath.ts'
+import { checkCaBundle, checkCallPath, type WebhookTarget } from './webhookFindings.ts'
 import {
   certificateVerdict,
   endpointVerdict,
@@ -38,37 +38,37 @@ export interface BackendHealth {
 }
 
 /** Checks the configuration and the endpoints. It does not call the backend. */
-export function backendHealth(
+export function checkBackendHealth(
   { clientConfig, skipsVerification, isInjected, isManifest }: Backend,
   sources: Omit<WebhookSnapshot, 'configurations' | 'namespaces'>,
 ): BackendHealth {
-  const callee: Callee = {
+  const target: WebhookTarget = {
     client: readClient(clientConfig),
     caInjector: isInjected ? 'cert-manager' : '',
-    failurePolicy: { value: 'Fail', given: true },
-    reviewVersions: { value: ['v1'], given: true },
+    failurePolicy: { value: 'Fail', isExplicit: true },
+    reviewVersions: { value: ['v1'], isExplicit: true },
     consequence: 'Requests that need it fail.',
   }
   const caBundle = stringOf(clientConfig.caBundle).trim()
   const bundle = caBundle === '' ? null : sources.decode(caBundle)
-  const canBeFilled = sources.served.isPartial === true && isManifest
-  const path = callPathOf(callee, sources)
+  const canBeInjectedLater = sources.served.isPartial === true && isManifest
+  const path = resolveCallPath(target, sources)
   return {
     address: path.address,
     endpoint: endpointVerdict(path),
     certificate: skipsVerification
       ? { meaning: 'warning', label: 'not verified' }
-      : certificateVerdict(callee, bundle, sources.now, canBeFilled),
+      : certificateVerdict(target, bundle, sources.now, canBeInjectedLater),
     certificates: bundle?.certificates ?? [],
     problems: [
-      ...problemsOfPath(callee, path),
-      ...(skipsVerification ? [] : problemsOfBundle(callee, bundle, sources.now, canBeFilled)),
+      ...checkCallPath(target, path),
+      ...(skipsVerification ? [] : checkCaBundle(target, bundle, sources.now, canBeInjectedLater)),
     ],
   }
 }
 
 /** @param client a webhook's `clientConfig`, or the spec of an APIService */
-export function backendOf({ metadata }: KubeObject, client: Fields): Backend {
+export function toBackend({ metadata }: KubeObject, client: Fields): Backend {
   const { service = null, url = null, caBundle = null } = client
   return {
     clientConfig: { service, url, caBundle },

@@ -1,28 +1,33 @@
-import { callAddress, type ServiceTarget, serviceOf, type Webhook } from '#shared/admission/model/webhooks.ts'
+import {
+  getWebhookUrl,
+  type ServiceTarget,
+  serviceOf,
+  type Webhook,
+} from '#shared/admission/model/webhooks.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import { endpointsOfSlice, isNamed, portsOfService, slicesOfService } from '#shared/kinds/index.ts'
+import { findServiceSlices, getServicePorts, getSliceEndpoints, matchesName } from '#shared/kinds/index.ts'
 import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import {
   fieldsOf,
-  gapOf,
+  getListError,
   identityOf,
   itemsOf,
-  type Known,
   listAt,
+  type ObjectListState,
   stringOf,
   textAt,
 } from '#shared/kube/index.ts'
 
 /** The state of one hop between the API server and a webhook. */
-type StationState = 'exists' | 'missing' | 'unreadable' | 'loading'
+type HopState = 'exists' | 'missing' | 'unreadable' | 'loading'
 
-interface SliceStation {
+interface SliceSummary {
   readonly ref: ObjectRef
   readonly ready: number
   readonly total: number
 }
 
-interface PodStation {
+interface PodSummary {
   readonly ref: ObjectRef
   readonly isReady: boolean
   readonly isTerminating: boolean
@@ -31,19 +36,19 @@ interface PodStation {
 /** The route from a Service to its Pods. */
 export interface ServicePath {
   readonly ref: ObjectRef
-  readonly state: StationState
+  readonly state: HopState
   readonly error: AppErrorBody | null
   readonly port: number
   /** False if the port was omitted and defaults to 443. */
-  readonly portGiven: boolean
+  readonly isPortExplicit: boolean
   /** Null if the Service has no such port or could not be read. */
   readonly servicePort: { readonly name: string; readonly target: string } | null
   /** Set for an ExternalName Service, which has no endpoints. */
   readonly externalName: string
-  readonly slicesState: StationState
+  readonly slicesState: HopState
   readonly slicesError: AppErrorBody | null
-  readonly slices: readonly SliceStation[]
-  readonly pods: readonly PodStation[]
+  readonly slices: readonly SliceSummary[]
+  readonly pods: readonly PodSummary[]
   readonly ready: number
   readonly total: number
   /** The Service's Pod selector. */
@@ -60,103 +65,110 @@ export interface CallPath {
 
 /** Looks up a namespace's Services and EndpointSlices. */
 export interface ServiceSources {
-  readonly services: (namespace: string) => Known
-  readonly slices: (namespace: string) => Known
+  readonly services: (namespace: string) => ObjectListState
+  readonly slices: (namespace: string) => ObjectListState
 }
 
-export function callPathOf(webhook: Pick<Webhook, 'client'>, sources: ServiceSources): CallPath {
+export function resolveCallPath(webhook: Pick<Webhook, 'client'>, sources: ServiceSources): CallPath {
   const target = serviceOf(webhook)
-  const address = callAddress(webhook)
+  const address = getWebhookUrl(webhook)
   const usesService = webhook.client.type === 'service'
   return {
     address,
-    serverName: usesService && target !== null ? `${target.name}.${target.namespace}.svc` : hostOf(address),
-    service: target === null ? null : servicePathOf(target, sources),
+    serverName:
+      usesService && target !== null ? `${target.name}.${target.namespace}.svc` : parseHost(address),
+    service: target === null ? null : resolveServicePath(target, sources),
   }
 }
 
-function hostOf(address: string): string {
+function parseHost(address: string): string {
   return /^https?:\/\/(\[[^\]]*\]|[^/:?#]*)/.exec(address)?.[1] ?? ''
 }
 
-function servicePathOf(target: ServiceTarget, sources: ServiceSources): ServicePath {
-  const named = { group: '', kind: 'Service', namespace: target.namespace, name: target.name }
-  const known = sources.services(target.namespace)
-  const service = itemsOf(known).find(object => isNamed(object, named)) ?? null
-  const knownSlices = sources.slices(target.namespace)
-  const slices = slicesOfService(named, itemsOf(knownSlices))
+function resolveServicePath(target: ServiceTarget, sources: ServiceSources): ServicePath {
+  const serviceKey = { group: '', kind: 'Service', namespace: target.namespace, name: target.name }
+  const result = sources.services(target.namespace)
+  const service = itemsOf(result).find(object => matchesName(object, serviceKey)) ?? null
+  const slicesResult = sources.slices(target.namespace)
+  const slices = findServiceSlices(serviceKey, itemsOf(slicesResult))
   const port =
-    service === null ? undefined : portsOfService(service).find(each => each.port === target.port.value)
+    service === null ? undefined : getServicePorts(service).find(item => item.port === target.port.value)
   // If the Pods lack the named targetPort, their slice omits the port.
   const hasPort = (slice: KubeObject): boolean =>
     port === undefined ||
     !Number.isNaN(Number(port.targetPort)) ||
-    listAt(slice, 'ports').some(each => textAt(each, 'name') === port.name)
-  const endpoints = slices.filter(hasPort).flatMap(slice => endpointsOfSlice(slice))
+    listAt(slice, 'ports').some(item => textAt(item, 'name') === port.name)
+  const endpoints = slices.filter(hasPort).flatMap(slice => getSliceEndpoints(slice))
   const spec = fieldsOf(service?.spec)
   return {
-    ref: refOf('', 'v1', 'services', target.namespace, target.name),
-    state: service === null ? absence(known) : 'exists',
-    error: gapOf(known),
+    ref: createRef('', 'v1', 'services', target.namespace, target.name),
+    state: service === null ? getMissingState(result) : 'exists',
+    error: getListError(result),
     port: target.port.value,
-    portGiven: target.port.given,
+    isPortExplicit: target.port.isExplicit,
     servicePort: port === undefined ? null : { name: port.name, target: port.targetPort },
     externalName: spec.type === 'ExternalName' ? stringOf(spec.externalName) : '',
     // Without the EndpointSlice API, nothing is known about the endpoints.
     slicesState:
-      knownSlices.state === 'notServed'
+      slicesResult.state === 'notServed'
         ? 'unreadable'
         : slices.length === 0
-          ? absence(knownSlices)
+          ? getMissingState(slicesResult)
           : 'exists',
-    slicesError: gapOf(knownSlices),
-    slices: slices.map(sliceStation),
-    pods: podsOf(slices),
-    ready: endpoints.filter(each => each.isReady).length,
+    slicesError: getListError(slicesResult),
+    slices: slices.map(summarizeSlice),
+    pods: collectPods(slices),
+    ready: endpoints.filter(item => item.isReady).length,
     total: endpoints.length,
-    podLabels: labelsOf(spec.selector),
+    podLabels: parseLabels(spec.selector),
   }
 }
 
-function absence(known: Known): StationState {
-  if (gapOf(known) !== null) return 'unreadable'
-  if (known.state === 'known' || known.state === 'notServed') return 'missing'
-  return known.state
+function getMissingState(result: ObjectListState): HopState {
+  if (getListError(result) !== null) return 'unreadable'
+  if (result.state === 'known' || result.state === 'notServed') return 'missing'
+  return result.state
 }
 
-function sliceStation(slice: KubeObject): SliceStation {
+function summarizeSlice(slice: KubeObject): SliceSummary {
   const { namespace, name } = identityOf(slice)
-  const endpoints = endpointsOfSlice(slice)
+  const endpoints = getSliceEndpoints(slice)
   return {
-    ref: refOf('discovery.k8s.io', 'v1', 'endpointslices', namespace, name),
-    ready: endpoints.filter(each => each.isReady).length,
+    ref: createRef('discovery.k8s.io', 'v1', 'endpointslices', namespace, name),
+    ready: endpoints.filter(item => item.isReady).length,
     total: endpoints.length,
   }
 }
 
 // Deduplicates Pods, because a dual-stack Pod appears in two slices.
-function podsOf(slices: readonly KubeObject[]): readonly PodStation[] {
-  const pods = new Map<string, PodStation>()
-  for (const endpoint of slices.flatMap(slice => endpointsOfSlice(slice))) {
+function collectPods(slices: readonly KubeObject[]): readonly PodSummary[] {
+  const pods = new Map<string, PodSummary>()
+  for (const endpoint of slices.flatMap(slice => getSliceEndpoints(slice))) {
     if (endpoint.pod === null) continue
     const { namespace, name } = endpoint.pod
-    const earlier = pods.get(`${namespace}/${name}`)
+    const existing = pods.get(`${namespace}/${name}`)
     pods.set(`${namespace}/${name}`, {
-      ref: refOf('', 'v1', 'pods', namespace, name),
-      isReady: endpoint.isReady && earlier?.isReady !== false,
+      ref: createRef('', 'v1', 'pods', namespace, name),
+      isReady: endpoint.isReady && existing?.isReady !== false,
       isTerminating: endpoint.isTerminating,
     })
   }
   return [...pods.values()]
 }
 
-function labelsOf(value: unknown): Readonly<Record<string, string>> {
+function parseLabels(value: unknown): Readonly<Record<string, string>> {
   const labels: Record<string, string> = Object.create(null)
   for (const [key, label] of Object.entries(fieldsOf(value)))
     if (typeof label === 'string') labels[key] = label
   return labels
 }
 
-function refOf(group: string, version: string, resource: string, namespace: string, name: string): ObjectRef {
+function createRef(
+  group: string,
+  version: string,
+  resource: string,
+  namespace: string,
+  name: string,
+): ObjectRef {
   return { resource: { group, version, resource }, namespace, name }
 }

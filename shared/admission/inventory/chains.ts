@@ -20,7 +20,7 @@ export interface SlowChain {
 }
 
 /** Whether a webhook's rules match a request. Versions are ignored with matchPolicy `Equivalent`. */
-export function actsOn(webhook: Webhook, request: RequestShape): boolean {
+export function webhookMatches(webhook: Webhook, request: RequestShape): boolean {
   const shape = webhook.matchPolicy.value === 'Exact' ? request : { ...request, version: '' }
   return webhook.rules.some(rule => ruleMatches(rule, shape))
 }
@@ -30,43 +30,43 @@ export function actsOn(webhook: Webhook, request: RequestShape): boolean {
  * exclusive selectors are detected by trying label combinations. Match conditions are assumed to be true.
  * @param namespaces The labels of existing namespaces. Empty if unknown.
  */
-export function slowChains(
+export function findSlowChains(
   webhooks: readonly Webhook[],
   namespaces: readonly Labels[],
 ): ReadonlyMap<Webhook, SlowChain> {
-  const mutating = webhooks.filter(each => each.phase === 'mutating')
+  const mutating = webhooks.filter(item => item.phase === 'mutating')
   const worst = new Map<Webhook, SlowChain>()
   const seen = new Set<string>()
-  for (const request of requestsOf(mutating)) {
-    const taking = mutating.filter(each => actsOn(each, request))
-    const key = taking.map(each => mutating.indexOf(each)).join()
-    if (secondsOf(taking) <= requestLimitSeconds || seen.has(key)) continue
+  for (const request of enumerateRequests(mutating)) {
+    const matching = mutating.filter(item => webhookMatches(item, request))
+    const key = matching.map(item => mutating.indexOf(item)).join()
+    if (sumTimeouts(matching) <= requestLimitSeconds || seen.has(key)) continue
     seen.add(key)
-    const chain = worstTogether(taking, request.namespaced ? namespaces : [])
-    const seconds = secondsOf(chain)
+    const chain = findSlowestChain(matching, request.namespaced ? namespaces : [])
+    const seconds = sumTimeouts(chain)
     if (seconds <= requestLimitSeconds) continue
-    const found = { webhooks: chain, seconds, request: requestInWords(request) }
+    const slowChain = { webhooks: chain, seconds, request: formatRequest(request) }
     for (const webhook of chain) {
-      if ((worst.get(webhook)?.seconds ?? 0) < seconds) worst.set(webhook, found)
+      if ((worst.get(webhook)?.seconds ?? 0) < seconds) worst.set(webhook, slowChain)
     }
   }
   return worst
 }
 
-export function secondsOf(webhooks: readonly Webhook[]): number {
-  return webhooks.reduce((sum, each) => sum + each.timeoutSeconds.value, 0)
+export function sumTimeouts(webhooks: readonly Webhook[]): number {
+  return webhooks.reduce((sum, item) => sum + item.timeoutSeconds.value, 0)
 }
 
-function requestInWords(request: RequestShape): string {
+function formatRequest(request: RequestShape): string {
   const sub = request.subresource === '' ? '' : `/${request.subresource}`
   return `${request.operation.toLowerCase()} ${request.resource === '*' ? 'any resource' : request.resource}${sub}`
 }
 
 // Returns one request per operation and resource that the rules name. Other requests cannot match a different
 // set of webhooks.
-function requestsOf(webhooks: readonly Webhook[]): readonly RequestShape[] {
+function enumerateRequests(webhooks: readonly Webhook[]): readonly RequestShape[] {
   const requests = new Map<string, RequestShape>()
-  for (const rule of webhooks.flatMap(each => each.rules)) {
+  for (const rule of webhooks.flatMap(item => item.rules)) {
     const verbs = rule.operations.includes('*') ? ['CREATE', 'UPDATE', 'DELETE'] : rule.operations
     for (const group of rule.apiGroups) {
       for (const pattern of rule.resources) {
@@ -89,54 +89,56 @@ function requestsOf(webhooks: readonly Webhook[]): readonly RequestShape[] {
 }
 
 /** Limits the number of label combinations to try. */
-const triedAssignments = 512
+const maxCombinations = 512
 
-function worstTogether(webhooks: readonly Webhook[], namespaces: readonly Labels[]): readonly Webhook[] {
-  const objects = assignments(webhooks.map(each => each.objectSelector))
-  const spaces = distinct(
-    namespaces.length > 0 ? namespaces : assignments(webhooks.map(each => each.namespaceSelector)),
+function findSlowestChain(webhooks: readonly Webhook[], namespaces: readonly Labels[]): readonly Webhook[] {
+  const objectLabelSets = labelCombinations(webhooks.map(item => item.objectSelector))
+  const namespaceLabelSets = distinctNamespaces(
+    namespaces.length > 0 ? namespaces : labelCombinations(webhooks.map(item => item.namespaceSelector)),
     webhooks,
   )
   let worst: readonly Webhook[] = []
-  for (const space of spaces) {
-    const inSpace = webhooks.filter(each => selectorMatches(each.namespaceSelector, space) !== false)
-    if (secondsOf(inSpace) <= Math.max(secondsOf(worst), requestLimitSeconds)) continue
-    for (const labels of objects) {
-      const chain = inSpace.filter(each => selectorMatches(each.objectSelector, labels) !== false)
-      if (secondsOf(chain) > secondsOf(worst)) worst = chain
+  for (const namespaceLabels of namespaceLabelSets) {
+    const inNamespace = webhooks.filter(
+      item => selectorMatches(item.namespaceSelector, namespaceLabels) !== false,
+    )
+    if (sumTimeouts(inNamespace) <= Math.max(sumTimeouts(worst), requestLimitSeconds)) continue
+    for (const labels of objectLabelSets) {
+      const chain = inNamespace.filter(item => selectorMatches(item.objectSelector, labels) !== false)
+      if (sumTimeouts(chain) > sumTimeouts(worst)) worst = chain
     }
   }
   return worst
 }
 
 // Keeps one namespace from each group that the selectors treat identically.
-function distinct(namespaces: readonly Labels[], webhooks: readonly Webhook[]): readonly Labels[] {
+function distinctNamespaces(namespaces: readonly Labels[], webhooks: readonly Webhook[]): readonly Labels[] {
   const selectors = new Map(
-    webhooks.map(each => [JSON.stringify(each.namespaceSelector), each.namespaceSelector]),
+    webhooks.map(item => [JSON.stringify(item.namespaceSelector), item.namespaceSelector]),
   )
-  const kinds = new Map<string, Labels>()
+  const bySignature = new Map<string, Labels>()
   for (const labels of namespaces) {
-    kinds.set([...selectors.values()].map(each => selectorMatches(each, labels)).join(), labels)
+    bySignature.set([...selectors.values()].map(item => selectorMatches(item, labels)).join(), labels)
   }
-  return [...kinds.values()]
+  return [...bySignature.values()]
 }
 
 /** Combines, for each key, every value that a selector mentions, one other value, and no value. */
-function assignments(selectors: readonly LabelSelector[]): readonly Labels[] {
+function labelCombinations(selectors: readonly LabelSelector[]): readonly Labels[] {
   const values = new Map<string, Set<string | null>>()
-  for (const { requirements } of selectors.filter(each => !isEmptySelector(each))) {
-    for (const { key, values: named } of requirements) {
-      const known = values.get(key) ?? new Set<string | null>([null, ''])
-      for (const value of named) known.add(value)
-      values.set(key, known)
+  for (const { requirements } of selectors.filter(item => !isEmptySelector(item))) {
+    for (const { key, values: selectorValues } of requirements) {
+      const candidates = values.get(key) ?? new Set<string | null>([null, ''])
+      for (const value of selectorValues) candidates.add(value)
+      values.set(key, candidates)
     }
   }
-  let tried: Labels[] = [{}]
+  let combinations: Labels[] = [{}]
   for (const [key, options] of values) {
-    if (tried.length * options.size > triedAssignments) continue
-    tried = tried.flatMap(labels =>
+    if (combinations.length * options.size > maxCombinations) continue
+    combinations = combinations.flatMap(labels =>
       [...options].map(value => (value === null ? labels : { ...labels, [key]: value })),
     )
   }
-  return tried
+  return combinations
 }

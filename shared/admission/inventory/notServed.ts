@@ -1,8 +1,8 @@
 import { entryFinding } from '#shared/admission/findings/entryFinding.ts'
 import type { EntryFinding } from '#shared/admission/findings/types.ts'
 import { type Rule, resourceMatches } from '#shared/admission/model/rules.ts'
-import { namesInWords } from '#shared/admission/model/words.ts'
-import { isCustomGroup, type Served } from '#shared/apiserver/request/served.ts'
+import { formatNameList } from '#shared/admission/model/words.ts'
+import { isCustomGroup, type ServedResources } from '#shared/apiserver/request/served.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 
 /**
@@ -10,32 +10,33 @@ import type { ResourceInfo } from '#shared/kube/index.ts'
  * `Equivalent`, an unserved version still matches if the CRD lists it, so custom resource versions are
  * checked only with `Exact`.
  */
-export function notServedProblem(
+export function checkRulesServed(
   rules: readonly Rule[],
   matchPolicy: string,
-  served: Served,
+  served: ServedResources,
 ): EntryFinding | null {
   if (served.resources.length === 0 || served.isPartial) return null
   const missing = new Set<string>()
   // Uninstalled groups are common, so they are reported only if no rule can match.
-  const absent = new Set<string>()
-  let live = 0
+  const missingGroups = new Set<string>()
+  let servedCount = 0
   for (const rule of rules) {
     for (const group of rule.apiGroups) {
       for (const resource of rule.resources) {
-        const dead = deadVersions(rule, group, resource, matchPolicy, served)
-        if (dead.length < rule.apiVersions.length) live += 1
-        if (dead.length > 0 && !servesGroup(group, served)) absent.add(group)
+        const unserved = findUnservedVersions(rule, group, resource, matchPolicy, served)
+        if (unserved.length < rule.apiVersions.length) servedCount += 1
+        if (unserved.length > 0 && !servesGroup(group, served)) missingGroups.add(group)
         else
-          for (const version of dead)
+          for (const version of unserved)
             missing.add(`${group === '' ? version : `${group}/${version}`} ${resource}`)
       }
     }
   }
-  if (live === 0 && absent.size > 0) for (const group of absent) missing.add(`API group ${group}`)
+  if (servedCount === 0 && missingGroups.size > 0)
+    for (const group of missingGroups) missing.add(`API group ${group}`)
   if (missing.size === 0) return null
-  const names = namesInWords([...missing])
-  return live === 0
+  const names = formatNameList([...missing])
+  return servedCount === 0
     ? entryFinding(
         'rules-not-served',
         'never matches',
@@ -50,21 +51,21 @@ export function notServedProblem(
       )
 }
 
-function servesGroup(group: string, served: Served): boolean {
+function servesGroup(group: string, served: ServedResources): boolean {
   return served.resources.some(kind => kind.group === group)
 }
 
-function deadVersions(
+function findUnservedVersions(
   rule: Rule,
   group: string,
   resource: string,
   matchPolicy: string,
-  served: Served,
+  served: ServedResources,
 ): readonly string[] {
   if (group === '*' || served.failedGroups.has(group)) return []
   const [main = '', sub = ''] = resource.split('/')
   const kinds = served.resources.filter(
-    kind => kind.group === group && resourceMatches(main, kind.resource, '') && offersSubresource(kind, sub),
+    kind => kind.group === group && resourceMatches(main, kind.resource, '') && servesSubresource(kind, sub),
   )
   if (kinds.length === 0) return rule.apiVersions
   if (matchPolicy !== 'Exact' && isCustomGroup(group)) return []
@@ -72,11 +73,11 @@ function deadVersions(
 }
 
 // Discovery may omit the subresources of aggregated and custom kinds, so an empty list matches any.
-function offersSubresource(kind: ResourceInfo, sub: string): boolean {
+function servesSubresource(kind: ResourceInfo, sub: string): boolean {
   return (
     sub === '' ||
     sub === '*' ||
     kind.subresources.length === 0 ||
-    kind.subresources.some(each => each.name === sub)
+    kind.subresources.some(subresource => subresource.name === sub)
   )
 }

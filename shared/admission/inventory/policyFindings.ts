@@ -5,12 +5,12 @@ import { readsObjectUnguarded } from '#shared/admission/model/celTokens.ts'
 import type { ParamResolution } from '#shared/admission/model/params.ts'
 import type { Binding, Policy } from '#shared/admission/model/policies.ts'
 import { selectorQuery } from '#shared/admission/model/selectors.ts'
-import { namesInWords } from '#shared/admission/model/words.ts'
-import { type AppErrorBody, isNotInDump } from '#shared/errors/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { formatNameList } from '#shared/admission/model/words.ts'
+import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 
 /** Returns the problems that do not depend on a policy's bindings. */
-export function problemsOfPolicy(policy: Policy): readonly EntryFinding[] {
+export function checkPolicy(policy: Policy): readonly EntryFinding[] {
   const problems: EntryFinding[] = []
   if (policy.match.rules.length === 0) {
     problems.push(
@@ -26,25 +26,25 @@ export function problemsOfPolicy(policy: Policy): readonly EntryFinding[] {
     problems.push(
       entryFinding(
         'type-warnings',
-        counted(count, 'type-check warning'),
+        pluralize(count, 'type-check warning'),
         `The API server accepted the policy, but an expression has a type error for at least one matched kind. The expression may fail at run time unless a guard, such as a check of object.kind, skips that part. If the expression fails, ${policy.failurePolicy.value === 'Ignore' ? 'the request is allowed.' : 'the binding’s validationActions apply.'}`,
-        { title: `Policy has ${counted(count, 'type-check warning')}` },
+        { title: `Policy has ${pluralize(count, 'type-check warning')}` },
       ),
     )
   }
-  const deleteProblem = objectOnDelete(policy)
+  const deleteProblem = checkObjectOnDelete(policy)
   return deleteProblem === null ? problems : [...problems, deleteProblem]
 }
 
-function objectOnDelete(policy: Policy): EntryFinding | null {
-  if (policy.flavour === 'mutating') return null
-  const deletes = policy.match.rules.some(
+function checkObjectOnDelete(policy: Policy): EntryFinding | null {
+  if (policy.flavor === 'mutating') return null
+  const matchesDelete = policy.match.rules.some(
     rule => rule.operations.includes('DELETE') || rule.operations.includes('*'),
   )
-  if (!deletes || policy.matchConditions.some(each => /operation/.test(each.expression))) return null
+  if (!matchesDelete || policy.matchConditions.some(item => /operation/.test(item.expression))) return null
   const expressions = [
-    ...policy.matchConditions.map(each => each.expression),
-    ...policy.validations.map(each => each.expression),
+    ...policy.matchConditions.map(item => item.expression),
+    ...policy.validations.map(item => item.expression),
   ]
   if (!expressions.some(readsObjectUnguarded)) return null
   const outcome =
@@ -62,40 +62,40 @@ export const notBound = (): EntryFinding =>
   entryFinding('policy-not-bound', 'not bound', 'A policy without a binding has no effect.')
 
 /** @param readError Why the bindings could not be fully listed, if known. */
-export function bindingsUnreadable(gap: AppErrorBody | null): EntryFinding {
-  const away = isNotInDump(gap)
+export function bindingsUnreadable(readError: AppErrorBody | null): EntryFinding {
+  const isMissingFromSnapshot = isNotInSnapshot(readError)
   return unchecked(
-    away ? 'bindings not in snapshot' : 'bindings unknown',
+    isMissingFromSnapshot ? 'bindings not in snapshot' : 'bindings unknown',
     'Bindings are unknown',
-    away
+    isMissingFromSnapshot
       ? 'The snapshot has no binding for this policy. The policy may still be enforced in the cluster.'
       : 'No permission to list bindings. The policy may still be enforced.',
   )
 }
 
-export function bindsNothing(binding: Binding): EntryFinding {
-  const named =
+export function policyMissing(binding: Binding): EntryFinding {
+  const reason =
     binding.policyName === ''
       ? 'The binding has no policyName.'
       : `Policy ${binding.policyName} does not exist.`
   return entryFinding(
     'binding-without-policy',
     'policy missing',
-    `${named} A binding without a policy has no effect.`,
+    `${reason} A binding without a policy has no effect.`,
     { severity: 'high' },
   )
 }
 
-export function policyUnreadable(gap: AppErrorBody): EntryFinding {
-  const away = isNotInDump(gap)
+export function policyUnreadable(readError: AppErrorBody): EntryFinding {
+  const isMissingFromSnapshot = isNotInSnapshot(readError)
   return unchecked(
-    away ? 'policy not in snapshot' : 'policy unknown',
+    isMissingFromSnapshot ? 'policy not in snapshot' : 'policy unknown',
     'Cannot check that the policy exists',
-    away ? 'The policy is not in the snapshot.' : 'No permission to list policies.',
+    isMissingFromSnapshot ? 'The policy is not in the snapshot.' : 'No permission to list policies.',
   )
 }
 
-export const reachesNothing = (): EntryFinding =>
+export const noMatchingNamespace = (): EntryFinding =>
   entryFinding(
     'reaches-nothing',
     'no matching namespace',
@@ -103,12 +103,12 @@ export const reachesNothing = (): EntryFinding =>
   )
 
 /** Returns the problems with a binding's parameters. */
-export function problemsOfParams(
+export function checkParams(
   policy: Policy,
   binding: Binding,
   params: ParamResolution,
 ): readonly EntryFinding[] {
-  const unset = actionUnset(binding, params)
+  const unset = checkNotFoundAction(binding, params)
   const problem = paramProblem(policy, binding, params)
   return [...(problem === null ? [] : [problem]), ...(unset === null ? [] : [unset])]
 }
@@ -146,11 +146,11 @@ function paramProblem(policy: Policy, binding: Binding, params: ParamResolution)
         params.error.message,
       )
     case 'resolved':
-      return missingProblem(policy, binding, params)
+      return checkParamsExist(policy, binding, params)
   }
 }
 
-function missingProblem(
+function checkParamsExist(
   policy: Policy,
   binding: Binding,
   params: Extract<ParamResolution, { type: 'resolved' }>,
@@ -158,15 +158,15 @@ function missingProblem(
   const missingIn = params.missingIn ?? []
   const isMissing = params.missingIn === null ? params.found.length === 0 : missingIn.length > 0
   if (!isMissing) return null
-  const where = params.lookup.perNamespace
+  const location = params.lookup.perNamespace
     ? missingIn.length > 0
-      ? ` in ${missingIn.length === 1 ? 'namespace' : 'namespaces'} ${namesInWords(missingIn)}`
+      ? ` in ${missingIn.length === 1 ? 'namespace' : 'namespaces'} ${formatNameList(missingIn)}`
       : ' in any namespace'
     : params.lookup.namespace === ''
       ? ''
       : ` in namespace ${params.lookup.namespace}`
-  const what = `${params.lookup.resource.kind} ${params.lookup.name || selectedInWords(params.lookup.selector)}`
-  const text = `${what} was not found${where}.`
+  const subject = `${params.lookup.resource.kind} ${params.lookup.name || describeSelector(params.lookup.selector)}`
+  const text = `${subject} was not found${location}.`
   if (binding.paramRef?.notFoundAction === 'Deny') {
     return configurationError(
       policy,
@@ -187,7 +187,7 @@ function missingProblem(
   )
 }
 
-function selectedInWords(selector: Parameters<typeof selectorQuery>[0] | null): string {
+function describeSelector(selector: Parameters<typeof selectorQuery>[0] | null): string {
   const query = selector === null ? '' : selectorQuery(selector)
   return query === '' || query === null ? 'with any labels' : `with ${query}`
 }
@@ -197,18 +197,18 @@ function configurationError(
   policy: Policy,
   id: FindingId,
   label: string,
-  what: string,
-  because = '',
+  message: string,
+  reason = '',
 ): EntryFinding {
   const isIgnored = policy.failurePolicy.value === 'Ignore'
-  const softened = policy.flavour === 'validating' ? ', regardless of validationActions' : ''
+  const actionsNote = policy.flavor === 'validating' ? ', regardless of validationActions' : ''
   const effect = isIgnored
     ? 'With failurePolicy Ignore, the policy is skipped and nothing is checked.'
-    : `With failurePolicy Fail, every matching request is denied${softened}.`
-  return entryFinding(id, label, `${what} ${because}${effect}`, { severity: isIgnored ? 'medium' : 'high' })
+    : `With failurePolicy Fail, every matching request is denied${actionsNote}.`
+  return entryFinding(id, label, `${message} ${reason}${effect}`, { severity: isIgnored ? 'medium' : 'high' })
 }
 
-function actionUnset(binding: Binding, params: ParamResolution): EntryFinding | null {
+function checkNotFoundAction(binding: Binding, params: ParamResolution): EntryFinding | null {
   if (binding.paramRef === null || binding.paramRef.notFoundAction !== '' || params.type === 'ignored')
     return null
   return entryFinding(

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { binding, denied, known, namespace, policy, served } from '#test/support/admission/cluster.ts'
-import { type PolicySnapshot, policyInventory } from './policyInventory.ts'
+import { buildPolicyInventory, type PolicySnapshot } from './policyInventory.ts'
 
 const configMap = (ns: string, name: string): KubeObject => ({
   apiVersion: 'v1',
@@ -9,11 +9,13 @@ const configMap = (ns: string, name: string): KubeObject => ({
   metadata: { name, namespace: ns },
 })
 
-function inventory(over: Partial<PolicySnapshot> & { list?: KubeObject[]; bound?: KubeObject[] }) {
-  const { list = [], bound = [], ...rest } = over
-  return policyInventory({
-    policies: { validating: known(...list), mutating: known() },
-    bindings: { validating: known(...bound), mutating: known() },
+function inventory(
+  overrides: Partial<PolicySnapshot> & { policyObjects?: KubeObject[]; bindingObjects?: KubeObject[] },
+) {
+  const { policyObjects = [], bindingObjects = [], ...rest } = overrides
+  return buildPolicyInventory({
+    policies: { validating: known(...policyObjects), mutating: known() },
+    bindings: { validating: known(...bindingObjects), mutating: known() },
     namespaces: known(
       namespace('shop', { team: 'shop' }),
       namespace('pay', { team: 'pay' }),
@@ -24,25 +26,25 @@ function inventory(over: Partial<PolicySnapshot> & { list?: KubeObject[]; bound?
     ...rest,
   })
 }
-const codes = (problems: readonly { id: string }[] | undefined) => problems?.map(each => each.id)
+const problemIds = (problems: readonly { id: string }[] | undefined) => problems?.map(item => item.id)
 const team = (...values: string[]) => ({ matchExpressions: [{ key: 'team', operator: 'In', values }] })
 const paramKind = { apiVersion: 'v1', kind: 'ConfigMap' }
 
 describe('bindings of a policy', () => {
   it('are joined by exact name', () => {
     const { policies, bindings } = inventory({
-      list: [policy('p'), policy('p2')],
-      bound: [binding('a', 'p'), binding('b', 'p')],
+      policyObjects: [policy('p'), policy('p2')],
+      bindingObjects: [binding('a', 'p'), binding('b', 'p')],
     })
     expect(policies[0]?.bindings).toEqual(['validating/a', 'validating/b'])
     expect(bindings[0]?.policy).toBe('validating/p')
-    expect(codes(policies[1]?.problems)).toEqual(['policy-not-bound'])
+    expect(problemIds(policies[1]?.problems)).toEqual(['policy-not-bound'])
   })
 
   it('do not narrow a policy whose parameter kind is not served', () => {
     const { bindings } = inventory({
-      list: [policy('p', { paramKind: { apiVersion: 'gone.example.com/v1', kind: 'Gone' } })],
-      bound: [
+      policyObjects: [policy('p', { paramKind: { apiVersion: 'gone.example.com/v1', kind: 'Gone' } })],
+      bindingObjects: [
         binding('a', 'p', { paramRef: { name: 'a' }, matchResources: { namespaceSelector: team('shop') } }),
       ],
     })
@@ -51,38 +53,38 @@ describe('bindings of a policy', () => {
 
   it('do not mark the policy as unbound if they are unreadable', () => {
     const { policies, sources } = inventory({
-      list: [policy('p')],
+      policyObjects: [policy('p')],
       bindings: { validating: denied, mutating: known() },
     })
-    expect(codes(policies[0]?.problems)).toEqual(['unchecked'])
-    expect(sources.find(each => each.kind === 'ValidatingAdmissionPolicyBinding')).toMatchObject({
+    expect(problemIds(policies[0]?.problems)).toEqual(['unchecked'])
+    expect(sources.find(item => item.kind === 'ValidatingAdmissionPolicyBinding')).toMatchObject({
       state: 'unreadable',
     })
   })
 
   it('report no problems while loading', () => {
     const { policies } = inventory({
-      list: [policy('p')],
+      policyObjects: [policy('p')],
       bindings: { validating: { state: 'loading' }, mutating: known() },
     })
     expect(policies[0]?.problems).toEqual([])
   })
 
   it('report a missing policy, unless policies are unreadable', () => {
-    expect(codes(inventory({ bound: [binding('a', 'gone')] }).bindings[0]?.problems)).toEqual([
+    expect(problemIds(inventory({ bindingObjects: [binding('a', 'gone')] }).bindings[0]?.problems)).toEqual([
       'binding-without-policy',
     ])
-    const unread = inventory({
-      bound: [binding('a', 'gone')],
+    const unreadable = inventory({
+      bindingObjects: [binding('a', 'gone')],
       policies: { validating: denied, mutating: known() },
     })
-    expect(codes(unread.bindings[0]?.problems)).toEqual(['unchecked'])
+    expect(problemIds(unreadable.bindings[0]?.problems)).toEqual(['unchecked'])
   })
 
   it('do not match a mutating policy from a validating binding', () => {
     const mutating = { ...policy('p'), kind: 'MutatingAdmissionPolicy' }
     const { bindings } = inventory({
-      bound: [binding('a', 'p')],
+      bindingObjects: [binding('a', 'p')],
       policies: { validating: known(), mutating: known(mutating) },
     })
     expect(bindings[0]?.policy).toBeNull()
@@ -98,8 +100,8 @@ describe('reach', () => {
       },
     })
     const { bindings } = inventory({
-      list: [constrained],
-      bound: [
+      policyObjects: [constrained],
+      bindingObjects: [
         binding('a', 'p', { matchResources: { namespaceSelector: team('pay', 'x') } }),
         binding('b', 'p'),
       ],
@@ -107,20 +109,20 @@ describe('reach', () => {
     expect(bindings[0]?.reach).toMatchObject({
       namespaces: ['pay'],
       everyNamespace: false,
-      where: 'namespaces with team in (shop, pay), limited to namespaces with team in (pay, x)',
-      today: '1 namespace',
+      scopeSummary: 'namespaces with team in (shop, pay), limited to namespaces with team in (pay, x)',
+      currentSummary: '1 namespace',
     })
     expect(bindings[1]?.reach?.namespaces).toEqual(['pay', 'shop'])
-    expect(bindings[0]?.where).toBe('namespaces with team in (pay, x)')
-    expect(bindings[1]?.where).toBe('everything the policy matches')
+    expect(bindings[0]?.scopeSummary).toBe('namespaces with team in (pay, x)')
+    expect(bindings[1]?.scopeSummary).toBe('everything the policy matches')
   })
 
   it('is reported as a problem if no namespace matches', () => {
     const { bindings } = inventory({
-      list: [policy('p')],
-      bound: [binding('a', 'p', { matchResources: { namespaceSelector: team('nobody') } })],
+      policyObjects: [policy('p')],
+      bindingObjects: [binding('a', 'p', { matchResources: { namespaceSelector: team('nobody') } })],
     })
-    expect(codes(bindings[0]?.problems)).toEqual(['reaches-nothing'])
+    expect(problemIds(bindings[0]?.problems)).toEqual(['reaches-nothing'])
   })
 
   it('has no namespaces for cluster-scoped kinds', () => {
@@ -137,59 +139,61 @@ describe('reach', () => {
       },
     })
     const { bindings } = inventory({
-      list: [roles],
-      bound: [binding('a', 'p', { matchResources: { namespaceSelector: team('shop') } })],
+      policyObjects: [roles],
+      bindingObjects: [binding('a', 'p', { matchResources: { namespaceSelector: team('shop') } })],
     })
-    expect(bindings[0]?.reach).toMatchObject({ namespaces: null, today: 'cluster-scoped objects' })
+    expect(bindings[0]?.reach).toMatchObject({ namespaces: null, currentSummary: 'cluster-scoped objects' })
     expect(bindings[0]?.problems).toEqual([])
   })
 
   it('is unknown if namespaces are unreadable', () => {
     const { bindings, namespaces } = inventory({
-      list: [policy('p')],
-      bound: [binding('a', 'p')],
+      policyObjects: [policy('p')],
+      bindingObjects: [binding('a', 'p')],
       namespaces: denied,
     })
-    expect(bindings[0]?.reach?.today).toBe('namespaces unknown')
+    expect(bindings[0]?.reach?.currentSummary).toBe('namespaces unknown')
     expect(namespaces).toBeNull()
   })
 })
 
 describe('parameters', () => {
-  const one = (spec: object, ref: object, parameters: PolicySnapshot['parameters'] = () => known()) => {
-    const all = inventory({
-      list: [policy('p', { paramKind, ...spec })],
-      bound: [binding('a', 'p', { paramRef: { parameterNotFoundAction: 'Deny', ...ref } })],
+  const resolve = (spec: object, ref: object, parameters: PolicySnapshot['parameters'] = () => known()) => {
+    const result = inventory({
+      policyObjects: [policy('p', { paramKind, ...spec })],
+      bindingObjects: [binding('a', 'p', { paramRef: { parameterNotFoundAction: 'Deny', ...ref } })],
       parameters,
     })
-    return { entry: all.bindings[0], params: all.bindings[0]?.params }
+    return { entry: result.bindings[0], params: result.bindings[0]?.params }
   }
 
   it.each([
     ['Deny and Fail', {}, {}, 'high', 'denied, regardless of validationActions'],
     ['Deny and Ignore', { failurePolicy: 'Ignore' }, {}, 'medium', 'skipped'],
     ['Allow and Fail', {}, { parameterNotFoundAction: 'Allow' }, 'medium', 'allowed unchecked'],
-  ])('are reported as missing with %s', (_name, spec, ref, severity, words) => {
-    const { entry, params } = one(spec, { name: 'limits', namespace: 'shop', ...ref })
+  ])('are reported as missing with %s', (_name, spec, ref, severity, detail) => {
+    const { entry, params } = resolve(spec, { name: 'limits', namespace: 'shop', ...ref })
     expect(entry?.problems[0]).toMatchObject({ id: 'parameter-missing', severity })
     expect(entry?.problems[0]?.detail).toContain('ConfigMap limits was not found in namespace shop.')
-    expect(entry?.problems[0]?.detail).toContain(words)
+    expect(entry?.problems[0]?.detail).toContain(detail)
     expect(params).toMatchObject({ found: [], lookup: { namespace: 'shop', name: 'limits' } })
   })
 
   it('do not match an object with the same name in another namespace', () => {
-    const { entry } = one({}, { name: 'limits', namespace: 'shop' }, () => known(configMap('pay', 'limits')))
-    expect(codes(entry?.problems)).toEqual(['parameter-missing'])
+    const { entry } = resolve({}, { name: 'limits', namespace: 'shop' }, () =>
+      known(configMap('pay', 'limits')),
+    )
+    expect(problemIds(entry?.problems)).toEqual(['parameter-missing'])
   })
 
   it('are unknown rather than missing if unreadable', () => {
-    const { entry, params } = one({}, { name: 'limits', namespace: 'shop' }, () => denied)
+    const { entry, params } = resolve({}, { name: 'limits', namespace: 'shop' }, () => denied)
     expect(entry?.problems).toMatchObject([{ id: 'unchecked', severity: 'info' }])
     expect(params?.type).toBe('unreadable')
   })
 
   it('are found by name', () => {
-    const { entry, params } = one({}, { name: 'limits', namespace: 'shop' }, () =>
+    const { entry, params } = resolve({}, { name: 'limits', namespace: 'shop' }, () =>
       known(configMap('shop', 'limits')),
     )
     expect(entry?.problems).toEqual([])
@@ -198,12 +202,12 @@ describe('parameters', () => {
 
   it('include every object that matches the selector', () => {
     const found = known(configMap('shop', 'x'), configMap('shop', 'y'))
-    const { params } = one({}, { selector: {}, namespace: 'shop' }, () => found)
+    const { params } = resolve({}, { selector: {}, namespace: 'shop' }, () => found)
     expect(params).toMatchObject({ found: [{ name: 'x' }, { name: 'y' }] })
   })
 
   it('are looked up per request namespace if paramRef has no namespace', () => {
-    const { entry } = one({}, { name: 'limits' }, () => known(configMap('shop', 'limits')))
+    const { entry } = resolve({}, { name: 'limits' }, () => known(configMap('shop', 'limits')))
     expect(entry?.params).toMatchObject({ type: 'resolved', missingIn: ['kube-system', 'pay'] })
     expect(entry?.problems[0]?.detail).toContain('not found in namespaces kube-system and pay')
   })
@@ -231,21 +235,24 @@ describe('parameters', () => {
     ],
     ['reference without paramKind', { paramKind: undefined }, { name: 'a' }, 'parameter-ignored'],
   ])('%s', (_name, spec, ref, code) => {
-    expect(codes(one(spec, ref).entry?.problems)).toEqual([code])
+    expect(problemIds(resolve(spec, ref).entry?.problems)).toEqual([code])
   })
 
   it('are null if the binding has no paramRef', () => {
-    const { bindings } = inventory({ list: [policy('p', { paramKind })], bound: [binding('a', 'p')] })
-    expect(codes(bindings[0]?.problems)).toEqual(['parameter-null'])
+    const { bindings } = inventory({
+      policyObjects: [policy('p', { paramKind })],
+      bindingObjects: [binding('a', 'p')],
+    })
+    expect(problemIds(bindings[0]?.problems)).toEqual(['parameter-null'])
   })
 
   it('report an unset parameterNotFoundAction', () => {
     const { bindings } = inventory({
-      list: [policy('p', { paramKind })],
-      bound: [binding('a', 'p', { paramRef: { name: 'limits', namespace: 'shop' } })],
+      policyObjects: [policy('p', { paramKind })],
+      bindingObjects: [binding('a', 'p', { paramRef: { name: 'limits', namespace: 'shop' } })],
       parameters: () => known(configMap('shop', 'limits')),
     })
-    expect(codes(bindings[0]?.problems)).toEqual(['parameter-action-unset'])
+    expect(problemIds(bindings[0]?.problems)).toEqual(['parameter-action-unset'])
   })
 })
 
@@ -256,17 +263,19 @@ describe('expressions', () => {
     ['UPDATE', []],
   ])('are checked for null object access when the operation is %s', (operation, expected) => {
     const rules = [{ operations: [operation], apiGroups: [''], apiVersions: ['v1'], resources: ['pods'] }]
-    const given = policy('p', {
+    const testPolicy = policy('p', {
       matchConstraints: { resourceRules: rules },
       validations: [{ expression: 'object.spec.x' }],
     })
-    expect(codes(inventory({ list: [given], bound: [binding('a', 'p')] }).policies[0]?.problems)).toEqual(
-      expected,
-    )
+    expect(
+      problemIds(
+        inventory({ policyObjects: [testPolicy], bindingObjects: [binding('a', 'p')] }).policies[0]?.problems,
+      ),
+    ).toEqual(expected)
   })
 })
 
 it('reports unserved kinds without failing', () => {
   const { sources } = inventory({ policies: { validating: known(), mutating: { state: 'notServed' } } })
-  expect(sources.map(each => each.state)).toEqual(['live', 'live', 'notServed', 'live', 'live'])
+  expect(sources.map(item => item.state)).toEqual(['live', 'live', 'notServed', 'live', 'live'])
 })

@@ -1,35 +1,46 @@
 import { bySeverity, type EntryFinding } from '#shared/admission/findings/types.ts'
 import {
+  buildParamQuery,
   type ParamLookup,
   type ParamResolution,
-  paramQuery,
   resolveParams,
 } from '#shared/admission/model/params.ts'
 import {
   type Binding,
   type MatchResources,
   type Policy,
-  type PolicyFlavour,
+  type PolicyFlavor,
   readBinding,
   readPolicy,
 } from '#shared/admission/model/policies.ts'
 import { expandRule, type Rule } from '#shared/admission/model/rules.ts'
-import { isEmptySelector, namespacesInWords, objectsInWords } from '#shared/admission/model/selectors.ts'
-import { resourcesInWords, rulesInWords } from '#shared/admission/model/words.ts'
-import type { Served } from '#shared/apiserver/request/served.ts'
+import {
+  describeNamespaceSelector,
+  describeObjectSelector,
+  isEmptySelector,
+} from '#shared/admission/model/selectors.ts'
+import { describeResources, describeRules } from '#shared/admission/model/words.ts'
+import type { ServedResources } from '#shared/apiserver/request/served.ts'
 import { mapSteps, runSteps, type Steps } from '#shared/async/index.ts'
-import { gapOf, itemsOf, type Known, noteOf, type ObjectRef, type SourceNote } from '#shared/kube/index.ts'
-import { notServedProblem } from './notServed.ts'
+import {
+  getListError,
+  itemsOf,
+  type ObjectListState,
+  type ObjectRef,
+  type SourceNote,
+  toSourceNote,
+} from '#shared/kube/index.ts'
+import { checkRulesServed } from './notServed.ts'
 import {
   bindingsUnreadable,
-  bindsNothing,
+  checkParams,
+  checkPolicy,
+  noMatchingNamespace,
   notBound,
+  policyMissing,
   policyUnreadable,
-  problemsOfParams,
-  problemsOfPolicy,
-  reachesNothing,
 } from './policyFindings.ts'
-import { type Reach, reachOf, type Surroundings, surroundingsOf } from './reach.ts'
+import { computeReach, createReachContext, type Reach, type ReachContext } from './reach.ts'
 
 export interface PolicyEntry {
   readonly id: string
@@ -50,7 +61,7 @@ export interface BindingEntry {
   /** The policy's ID. Null if the policy is missing or unreadable. */
   readonly policy: string | null
   /** A one-line summary of matchResources. */
-  readonly where: string
+  readonly scopeSummary: string
   readonly params: ParamResolution
   /** `null` without a policy. */
   readonly reach: Reach | null
@@ -66,68 +77,68 @@ export interface PolicyInventory {
 }
 
 export interface PolicySnapshot {
-  readonly policies: Readonly<Record<PolicyFlavour, Known>>
-  readonly bindings: Readonly<Record<PolicyFlavour, Known>>
-  readonly namespaces: Known
-  readonly served: Served
-  readonly parameters: (lookup: ParamLookup) => Known
+  readonly policies: Readonly<Record<PolicyFlavor, ObjectListState>>
+  readonly bindings: Readonly<Record<PolicyFlavor, ObjectListState>>
+  readonly namespaces: ObjectListState
+  readonly served: ServedResources
+  readonly parameters: (lookup: ParamLookup) => ObjectListState
 }
 
-const flavours: readonly PolicyFlavour[] = ['validating', 'mutating']
+const flavors: readonly PolicyFlavor[] = ['validating', 'mutating']
 const plurals = {
   policy: { validating: 'validatingadmissionpolicies', mutating: 'mutatingadmissionpolicies' },
   binding: { validating: 'validatingadmissionpolicybindings', mutating: 'mutatingadmissionpolicybindings' },
 } as const
 
 /** Joins policies with their bindings, parameters and problems. Never throws. */
-export function policyInventory(snapshot: PolicySnapshot): PolicyInventory {
+export function buildPolicyInventory(snapshot: PolicySnapshot): PolicyInventory {
   return runSteps(policySteps(snapshot))
 }
 
 export function* policySteps(snapshot: PolicySnapshot): Steps<PolicyInventory> {
   const policies = new Map<string, Policy>()
   const bindings = new Map<string, Binding>()
-  for (const flavour of flavours) {
-    for (const object of itemsOf(snapshot.policies[flavour])) policies.set(...identified(readPolicy(object)))
-    for (const object of itemsOf(snapshot.bindings[flavour])) bindings.set(...identified(readBinding(object)))
+  for (const flavor of flavors) {
+    for (const object of itemsOf(snapshot.policies[flavor])) policies.set(...withId(readPolicy(object)))
+    for (const object of itemsOf(snapshot.bindings[flavor])) bindings.set(...withId(readBinding(object)))
   }
-  const cluster = surroundingsOf(snapshot.namespaces, snapshot.served)
+  const cluster = createReachContext(snapshot.namespaces, snapshot.served)
   const bindingEntries = yield* mapSteps(bindings, ([id, binding]) =>
     bindingEntry(
       id,
       binding,
-      policies.get(`${binding.flavour}/${binding.policyName}`) ?? null,
+      policies.get(`${binding.flavor}/${binding.policyName}`) ?? null,
       snapshot,
       cluster,
     ),
   )
-  const boundBy = Map.groupBy(bindingEntries, entry => entry.policy)
+  const bindingsByPolicy = Map.groupBy(bindingEntries, entry => entry.policy)
   return {
-    sources: flavours
-      .flatMap(flavour => [
-        noteOf(kindOf(flavour, ''), snapshot.policies[flavour]),
-        noteOf(kindOf(flavour, 'Binding'), snapshot.bindings[flavour]),
+    sources: flavors
+      .flatMap(flavor => [
+        toSourceNote(getKindName(flavor, ''), snapshot.policies[flavor]),
+        toSourceNote(getKindName(flavor, 'Binding'), snapshot.bindings[flavor]),
       ])
-      .concat(noteOf('Namespace', snapshot.namespaces)),
+      .concat(toSourceNote('Namespace', snapshot.namespaces)),
     policies: yield* mapSteps(policies, ([id, policy]) =>
-      policyEntry(id, policy, boundBy.get(id) ?? [], snapshot),
+      policyEntry(id, policy, bindingsByPolicy.get(id) ?? [], snapshot),
     ),
     bindings: bindingEntries,
-    namespaces: cluster.namespaces?.map(each => each.name).sort() ?? null,
+    namespaces: cluster.namespaces?.map(item => item.name).sort() ?? null,
   }
 }
 
-function identified<T extends Policy | Binding>(entry: T): [string, T] {
-  return [`${entry.flavour}/${entry.name}`, entry]
+function withId<T extends Policy | Binding>(entry: T): [string, T] {
+  return [`${entry.flavor}/${entry.name}`, entry]
 }
 
-function kindOf(flavour: PolicyFlavour, suffix: string): string {
-  return `${flavour === 'mutating' ? 'Mutating' : 'Validating'}AdmissionPolicy${suffix}`
+function getKindName(flavor: PolicyFlavor, suffix: string): string {
+  return `${flavor === 'mutating' ? 'Mutating' : 'Validating'}AdmissionPolicy${suffix}`
 }
 
-function refOf(entry: Policy | Binding, plural: 'policy' | 'binding'): ObjectRef {
+function toRef(entry: Policy | Binding, plural: 'policy' | 'binding'): ObjectRef {
   const version = entry.apiVersion.split('/')[1] ?? 'v1'
-  const resource = plurals[plural][entry.flavour]
+  const resource = plurals[plural][entry.flavor]
   return {
     resource: { group: 'admissionregistration.k8s.io', version, resource },
     namespace: '',
@@ -141,30 +152,32 @@ function policyEntry(
   bindings: readonly BindingEntry[],
   snapshot: PolicySnapshot,
 ): PolicyEntry {
-  const known = snapshot.bindings[policy.flavour]
+  const result = snapshot.bindings[policy.flavor]
   const unbound =
-    bindings.length > 0 || known.state === 'loading'
+    bindings.length > 0 || result.state === 'loading'
       ? null
-      : known.state === 'known' && known.partial === undefined
+      : result.state === 'known' && result.partial === undefined
         ? notBound()
-        : bindingsUnreadable(gapOf(known))
-  const unserved = notServedProblem(policy.match.rules, policy.match.matchPolicy.value, snapshot.served)
-  const problems = [unbound, unserved].filter(each => each !== null)
+        : bindingsUnreadable(getListError(result))
+  const unserved = checkRulesServed(policy.match.rules, policy.match.matchPolicy.value, snapshot.served)
+  const problems = [unbound, unserved].filter(item => item !== null)
   return {
     id,
-    ref: refOf(policy, 'policy'),
+    ref: toRef(policy, 'policy'),
     policy,
-    matches: rulesInWords(policy.match.rules),
-    covers: coversOf(policy.match.rules, snapshot.served),
-    bindings: bindings.map(each => each.id),
-    problems: bySeverity([...problems, ...problemsOfPolicy(policy)]),
+    matches: describeRules(policy.match.rules),
+    covers: expandWildcards(policy.match.rules, snapshot.served),
+    bindings: bindings.map(item => item.id),
+    problems: bySeverity([...problems, ...checkPolicy(policy)]),
   }
 }
 
 /** Expands the rules' wildcards to served resources. */
-export function coversOf(rules: readonly Rule[], served: Served): readonly string[] {
-  const wild = rules.filter(rule => rule.resources.some(each => each.includes('*') && each !== '*/*'))
-  return [...new Set(wild.flatMap(rule => expandRule(rule, served.resources)))]
+export function expandWildcards(rules: readonly Rule[], served: ServedResources): readonly string[] {
+  const wildcardRules = rules.filter(rule =>
+    rule.resources.some(item => item.includes('*') && item !== '*/*'),
+  )
+  return [...new Set(wildcardRules.flatMap(rule => expandRule(rule, served.resources)))]
 }
 
 function bindingEntry(
@@ -172,18 +185,23 @@ function bindingEntry(
   binding: Binding,
   policy: Policy | null,
   snapshot: PolicySnapshot,
-  cluster: Surroundings,
+  cluster: ReachContext,
 ): BindingEntry {
-  const entry = { id, ref: refOf(binding, 'binding'), binding, where: narrowingInWords(binding.match) }
+  const entry = {
+    id,
+    ref: toRef(binding, 'binding'),
+    binding,
+    scopeSummary: describeMatchResources(binding.match),
+  }
   if (policy === null) {
-    const known = snapshot.policies[binding.flavour]
-    const gap = gapOf(known)
-    const problem = gap === null ? bindsNothing(binding) : policyUnreadable(gap)
-    const problems = known.state === 'loading' ? [] : [problem]
+    const result = snapshot.policies[binding.flavor]
+    const readError = getListError(result)
+    const problem = readError === null ? policyMissing(binding) : policyUnreadable(readError)
+    const problems = result.state === 'loading' ? [] : [problem]
     return { ...entry, policy: null, params: { type: 'none' }, reach: null, problems }
   }
-  const reach = reachOf(binding.match === null ? [policy.match] : [policy.match, binding.match], cluster)
-  const query = paramQuery(policy, binding, snapshot.served.resources)
+  const reach = computeReach(binding.match === null ? [policy.match] : [policy.match, binding.match], cluster)
+  const query = buildParamQuery(policy, binding, snapshot.served.resources)
   // Do not report an unserved kind if discovery is pending or failed, or the snapshot is partial.
   const { resources, isPartial, failedGroups } = snapshot.served
   const params: ParamResolution =
@@ -192,28 +210,30 @@ function bindingEntry(
       (isPartial || failedGroups.has(query.kind.apiVersion.split('/')[0] ?? '')))
       ? { type: 'none' }
       : resolveParams(query, snapshot.parameters, reach.namespaces)
-  const paramProblems = problemsOfParams(policy, binding, params)
+  const paramProblems = checkParams(policy, binding, params)
   const unserved =
     binding.match === null
       ? null
-      : notServedProblem(binding.match.rules, binding.match.matchPolicy.value, snapshot.served)
-  const empty = reach.namespaces?.length === 0 && !reach.clusterScopedKinds ? [reachesNothing()] : []
+      : checkRulesServed(binding.match.rules, binding.match.matchPolicy.value, snapshot.served)
+  const noMatchProblems =
+    reach.namespaces?.length === 0 && !reach.clusterScopedKinds ? [noMatchingNamespace()] : []
   return {
     ...entry,
-    policy: `${policy.flavour}/${policy.name}`,
+    policy: `${policy.flavor}/${policy.name}`,
     params,
     // The API server resolves paramKind before it matches any binding.
-    reach: params.type === 'kindNotServed' ? reachOf([policy.match], cluster) : reach,
-    problems: bySeverity([...paramProblems, ...(unserved === null ? [] : [unserved]), ...empty]),
+    reach: params.type === 'kindNotServed' ? computeReach([policy.match], cluster) : reach,
+    problems: bySeverity([...paramProblems, ...(unserved === null ? [] : [unserved]), ...noMatchProblems]),
   }
 }
 
-function narrowingInWords(match: MatchResources | null): string {
+function describeMatchResources(match: MatchResources | null): string {
   if (match === null) return 'everything the policy matches'
   const parts: string[] = []
-  if (match.rules.length > 0) parts.push(resourcesInWords(match.rules))
-  if (match.excludeRules.length > 0) parts.push(`except ${resourcesInWords(match.excludeRules)}`)
-  if (!isEmptySelector(match.namespaceSelector)) parts.push(namespacesInWords(match.namespaceSelector))
-  if (!isEmptySelector(match.objectSelector)) parts.push(objectsInWords(match.objectSelector))
+  if (match.rules.length > 0) parts.push(describeResources(match.rules))
+  if (match.excludeRules.length > 0) parts.push(`except ${describeResources(match.excludeRules)}`)
+  if (!isEmptySelector(match.namespaceSelector))
+    parts.push(describeNamespaceSelector(match.namespaceSelector))
+  if (!isEmptySelector(match.objectSelector)) parts.push(describeObjectSelector(match.objectSelector))
   return parts.length === 0 ? 'everything the policy matches' : parts.join('; ')
 }

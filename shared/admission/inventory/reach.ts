@@ -1,30 +1,30 @@
-import { namesNamespaces, type Rule, resourceMatches } from '#shared/admission/model/rules.ts'
+import { matchesNamespaceKind, type Rule, resourceMatches } from '#shared/admission/model/rules.ts'
 import {
+  describeNamespaceSelector,
+  describeObjectSelector,
   isEmptySelector,
   isValidSelector,
   type LabelSelector,
-  namespacesInWords,
-  objectsInWords,
   selectorMatches,
 } from '#shared/admission/model/selectors.ts'
-import { resourcesInWords } from '#shared/admission/model/words.ts'
-import type { Served } from '#shared/apiserver/request/served.ts'
-import { isNotInDump } from '#shared/errors/index.ts'
+import { describeResources } from '#shared/admission/model/words.ts'
+import type { ServedResources } from '#shared/apiserver/request/served.ts'
+import { isNotInSnapshot } from '#shared/errors/index.ts'
 import {
-  gapOf,
+  getListError,
   identityOf,
   itemsOf,
-  type Known,
   type ObjectIdentity,
+  type ObjectListState,
   type ResourceInfo,
 } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 
 /** The requests that a bound policy or a webhook applies to. */
 export interface Reach {
   /** For example `namespaces with team=shop; objects with app=web`. */
-  readonly where: string
-  readonly what: string
+  readonly scopeSummary: string
+  readonly resourceSummary: string
   /** Matching existing namespaces, sorted. Null if unknown or if only cluster-scoped kinds match. */
   readonly namespaces: readonly string[] | null
   /** True if every existing namespace matches. */
@@ -34,39 +34,44 @@ export interface Reach {
   readonly namespacedKinds: boolean
   readonly clusterScopedKinds: boolean
   /** A one-line summary of what currently matches. */
-  readonly today: string
+  readonly currentSummary: string
 }
 
 /** Cluster data shared by all calls to `computeReach`. */
-export interface Surroundings {
+export interface ReachContext {
   /** Null if unknown. */
   readonly namespaces: readonly ObjectIdentity[] | null
   /** Shown when `namespaces` is null. */
-  readonly namespacesAway: string
-  readonly served: Served
+  readonly unknownNamespacesLabel: string
+  readonly served: ServedResources
   /** Returns the names of matching namespaces. Cached, because many webhooks share selectors. */
-  readonly selected: (selector: LabelSelector) => ReadonlySet<string>
+  readonly selectNamespaces: (selector: LabelSelector) => ReadonlySet<string>
 }
 
-export function surroundingsOf(namespaces: Known, served: Served): Surroundings {
+export function createReachContext(namespaces: ObjectListState, served: ServedResources): ReachContext {
   const identities = namespaces.state === 'known' ? itemsOf(namespaces).map(identityOf) : null
-  const known = new Map<string, ReadonlySet<string>>()
+  const cache = new Map<string, ReadonlySet<string>>()
   return {
     namespaces: identities,
-    namespacesAway: isNotInDump(gapOf(namespaces)) ? 'namespaces not in snapshot' : 'namespaces unknown',
+    unknownNamespacesLabel: isNotInSnapshot(getListError(namespaces))
+      ? 'namespaces not in snapshot'
+      : 'namespaces unknown',
     served,
-    selected: selector => {
+    selectNamespaces: selector => {
       const key = JSON.stringify(selector)
-      const found = known.get(key) ?? namesSelected(selector, identities ?? [])
-      known.set(key, found)
-      return found
+      const names = cache.get(key) ?? findMatchingNames(selector, identities ?? [])
+      cache.set(key, names)
+      return names
     },
   }
 }
 
-function namesSelected(selector: LabelSelector, namespaces: readonly ObjectIdentity[]): ReadonlySet<string> {
+function findMatchingNames(
+  selector: LabelSelector,
+  namespaces: readonly ObjectIdentity[],
+): ReadonlySet<string> {
   return new Set(
-    namespaces.filter(each => selectorMatches(selector, each.labels) === true).map(each => each.name),
+    namespaces.filter(item => selectorMatches(selector, item.labels) === true).map(item => item.name),
   )
 }
 
@@ -78,69 +83,69 @@ export interface Matcher {
 }
 
 /** Returns the intersection of the matchers. A matcher without rules does not restrict resources. */
-export function reachOf(matchers: readonly Matcher[], cluster: Surroundings): Reach {
-  const scopes = matchers.map(each => kindScopes(each.rules, cluster.served.resources))
-  const namespacedKinds = scopes.every(each => each.namespaced)
-  const clusterScopedKinds = scopes.every(each => each.cluster)
+export function computeReach(matchers: readonly Matcher[], cluster: ReachContext): Reach {
+  const scopes = matchers.map(item => kindScopes(item.rules, cluster.served.resources))
+  const namespacedKinds = scopes.every(item => item.namespaced)
+  const clusterScopedKinds = scopes.every(item => item.cluster)
   const identities = cluster.namespaces ?? []
   // The API server fails a request on an invalid selector. It does not skip the webhook or policy.
-  const isValid = matchers.every(each => isValidSelector(each.namespaceSelector))
+  const isValid = matchers.every(item => isValidSelector(item.namespaceSelector))
   const isKnown = cluster.namespaces !== null && namespacedKinds && isValid
-  const selected = matchers.map(each => cluster.selected(each.namespaceSelector))
-  const reached = identities.filter(each => selected.every(names => names.has(each.name)))
-  const namespaces = isKnown ? reached.map(each => each.name).sort() : null
-  const everyNamespace = isKnown && reached.length === identities.length
-  const rules = matchers.map(each => each.rules).filter(each => each.length > 0)
+  const selected = matchers.map(item => cluster.selectNamespaces(item.namespaceSelector))
+  const matching = identities.filter(item => selected.every(names => names.has(item.name)))
+  const namespaces = isKnown ? matching.map(item => item.name).sort() : null
+  const everyNamespace = isKnown && matching.length === identities.length
+  const rules = matchers.map(item => item.rules).filter(item => item.length > 0)
   const reach = {
-    where: whereInWords(matchers, namespacedKinds),
-    what: rules.length === 0 ? 'nothing' : rules.map(resourcesInWords).join(', limited to '),
+    scopeSummary: describeSelectors(matchers, namespacedKinds),
+    resourceSummary: rules.length === 0 ? 'nothing' : rules.map(describeResources).join(', limited to '),
     namespaces,
     everyNamespace,
-    isNarrowed: matchers.some(each => !isEmptySelector(each.objectSelector) || each.matchConditions?.length),
+    isNarrowed: matchers.some(item => !isEmptySelector(item.objectSelector) || item.matchConditions?.length),
     namespacedKinds,
     clusterScopedKinds,
   }
   const isServed =
     cluster.served.resources.length === 0 ||
     cluster.served.isPartial === true ||
-    matchers.every(each => servesAny(each.rules, cluster.served.resources))
+    matchers.every(item => servesAny(item.rules, cluster.served.resources))
   return {
     ...reach,
-    today: isServed
+    currentSummary: isServed
       ? describeCurrentReach(
           reach,
-          isValid ? cluster.namespacesAway : 'unknown namespaces (invalid namespaceSelector)',
+          isValid ? cluster.unknownNamespacesLabel : 'unknown namespaces (invalid namespaceSelector)',
         )
       : 'no served resources',
   }
 }
 
 // Cluster-scoped requests pass every namespaceSelector.
-function whereInWords(matchers: readonly Matcher[], namespacedKinds: boolean): string {
-  const narrowing = matchers.map(each => each.namespaceSelector).filter(each => !isEmptySelector(each))
-  const selectors = [...new Set(narrowing.map(namespacesInWords))]
+function describeSelectors(matchers: readonly Matcher[], namespacedKinds: boolean): string {
+  const nonEmpty = matchers.map(item => item.namespaceSelector).filter(item => !isEmptySelector(item))
+  const selectors = [...new Set(nonEmpty.map(describeNamespaceSelector))]
   const namespaces = !namespacedKinds
     ? 'cluster-scoped objects'
     : selectors.length === 0
       ? 'all namespaces'
       : selectors.join(', limited to ')
-  const objects = matchers.map(each => each.objectSelector).filter(each => !isEmptySelector(each))
-  return [namespaces, ...new Set(objects.map(objectsInWords))].join('; ')
+  const objects = matchers.map(item => item.objectSelector).filter(item => !isEmptySelector(item))
+  return [namespaces, ...new Set(objects.map(describeObjectSelector))].join('; ')
 }
 
-function describeCurrentReach(reach: Omit<Reach, 'today'>, namespacesAway: string): string {
+function describeCurrentReach(reach: Omit<Reach, 'currentSummary'>, unknownNamespacesLabel: string): string {
   if (!reach.namespacedKinds) return 'cluster-scoped objects'
-  const also = reach.clusterScopedKinds ? ' and cluster-scoped objects' : ''
-  if (reach.namespaces === null) return `${namespacesAway}${also}`
+  const suffix = reach.clusterScopedKinds ? ' and cluster-scoped objects' : ''
+  if (reach.namespaces === null) return `${unknownNamespacesLabel}${suffix}`
   const count = reach.namespaces.length
   if (count === 0) return reach.clusterScopedKinds ? 'cluster-scoped objects only' : 'no matching namespace'
-  return `${reach.everyNamespace ? 'all ' : ''}${counted(count, 'namespace')}${also}`
+  return `${reach.everyNamespace ? 'all ' : ''}${pluralize(count, 'namespace')}${suffix}`
 }
 
 function servesAny(rules: readonly Rule[], served: readonly ResourceInfo[]): boolean {
   return (
     rules.length === 0 ||
-    rules.some(rule => rule.resources.some(pattern => servedFor(rule, pattern, served).length > 0))
+    rules.some(rule => rule.resources.some(pattern => findServedKinds(rule, pattern, served).length > 0))
   )
 }
 
@@ -152,27 +157,31 @@ interface KindScopes {
 /** Returns the scopes that the rules can match. An unserved kind may have either scope. */
 function kindScopes(rules: readonly Rule[], served: readonly ResourceInfo[]): KindScopes {
   if (rules.length === 0) return { namespaced: true, cluster: true }
-  const scopes = rules.map(rule => scopesOfRule(rule, served))
-  return { namespaced: scopes.some(each => each.namespaced), cluster: scopes.some(each => each.cluster) }
+  const scopes = rules.map(rule => getRuleScopes(rule, served))
+  return { namespaced: scopes.some(item => item.namespaced), cluster: scopes.some(item => item.cluster) }
 }
 
-function scopesOfRule(rule: Rule, served: readonly ResourceInfo[]): KindScopes {
+function getRuleScopes(rule: Rule, served: readonly ResourceInfo[]): KindScopes {
   if (rule.scope === 'Namespaced') return { namespaced: true, cluster: false }
-  if (rule.scope === 'Cluster') return { namespaced: namesNamespaces(rule), cluster: true }
-  const kinds = rule.resources.flatMap(pattern => servedFor(rule, pattern, served))
+  if (rule.scope === 'Cluster') return { namespaced: matchesNamespaceKind(rule), cluster: true }
+  const kinds = rule.resources.flatMap(pattern => findServedKinds(rule, pattern, served))
   if (kinds.length === 0) return { namespaced: true, cluster: true }
   return {
-    namespaced: namesNamespaces(rule) || kinds.some(kind => kind.namespaced),
+    namespaced: matchesNamespaceKind(rule) || kinds.some(kind => kind.namespaced),
     cluster: kinds.some(kind => !kind.namespaced),
   }
 }
 
-function servedFor(rule: Rule, pattern: string, served: readonly ResourceInfo[]): readonly ResourceInfo[] {
+function findServedKinds(
+  rule: Rule,
+  pattern: string,
+  served: readonly ResourceInfo[],
+): readonly ResourceInfo[] {
   const slash = pattern.indexOf('/')
-  const main = slash < 0 ? pattern : pattern.slice(0, slash)
+  const resource = slash < 0 ? pattern : pattern.slice(0, slash)
   return served.filter(
     kind =>
       (rule.apiGroups.includes('*') || rule.apiGroups.includes(kind.group)) &&
-      resourceMatches(main, kind.resource, ''),
+      resourceMatches(resource, kind.resource, ''),
   )
 }

@@ -2,125 +2,142 @@ import { entryFinding, unchecked } from '#shared/admission/findings/entryFinding
 import type { FindingId } from '#shared/admission/findings/ids.ts'
 import type { EntryFinding } from '#shared/admission/findings/types.ts'
 import {
-  bundleEnd,
-  bundleState,
   type CertificateBundle,
   commonName,
-  spanInWords,
+  formatTimeUntil,
+  getBundleExpiry,
+  getBundleState,
 } from '#shared/admission/model/certificates.ts'
 import { isEmptySelector, type Labels, selectorMatches } from '#shared/admission/model/selectors.ts'
 import { serviceOf, type Webhook } from '#shared/admission/model/webhooks.ts'
-import { namesInWords } from '#shared/admission/model/words.ts'
-import { isNotInDump } from '#shared/errors/index.ts'
+import { formatNameList } from '#shared/admission/model/words.ts'
+import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { CallPath, ServicePath } from './callPath.ts'
-import { actsOn, requestLimitSeconds, type SlowChain } from './chains.ts'
+import { requestLimitSeconds, type SlowChain, webhookMatches } from './chains.ts'
 
 /** An admission webhook, or another backend that the API server calls the same way. */
-export interface Callee extends Pick<Webhook, 'client' | 'caInjector' | 'failurePolicy' | 'reviewVersions'> {
+export interface WebhookTarget
+  extends Pick<Webhook, 'client' | 'caInjector' | 'failurePolicy' | 'reviewVersions'> {
   /** Describes the effect of a failed call, for backends without a failurePolicy. */
   readonly consequence?: string
 }
 
-function whenCallsFail(webhook: Callee): string {
+function describeFailureEffect(webhook: WebhookTarget): string {
   if (webhook.consequence !== undefined) return webhook.consequence
   return webhook.failurePolicy.value === 'Ignore'
     ? 'With failurePolicy Ignore, requests skip the webhook.'
     : 'With failurePolicy Fail, every matching request is denied.'
 }
 
-function failing(webhook: Callee, id: FindingId, label: string, what: string): EntryFinding {
+function callFailureFinding(
+  webhook: WebhookTarget,
+  id: FindingId,
+  label: string,
+  message: string,
+): EntryFinding {
   const severity = webhook.failurePolicy.value === 'Ignore' ? 'medium' : 'high'
-  const finding = entryFinding(id, label, `${what} ${whenCallsFail(webhook)}`, { severity })
+  const finding = entryFinding(id, label, `${message} ${describeFailureEffect(webhook)}`, { severity })
   return { ...finding, failure: finding.title.replace(/^(Webhook|No) /, word => word.toLowerCase()) }
 }
 
 /** Checks the webhook's Service and endpoints. */
-export function problemsOfPath(webhook: Callee, path: CallPath): readonly EntryFinding[] {
+export function checkCallPath(webhook: WebhookTarget, path: CallPath): readonly EntryFinding[] {
   if (webhook.client.type === 'neither') {
-    return [failing(webhook, 'no-target', 'no Service or URL', 'clientConfig has neither service nor url.')]
+    return [
+      callFailureFinding(
+        webhook,
+        'no-target',
+        'no Service or URL',
+        'clientConfig has neither service nor url.',
+      ),
+    ]
   }
-  return path.service === null ? [] : problemsOfService(webhook, path.service)
+  return path.service === null ? [] : checkService(webhook, path.service)
 }
 
-function problemsOfService(webhook: Callee, service: ServicePath): readonly EntryFinding[] {
+function checkService(webhook: WebhookTarget, service: ServicePath): readonly EntryFinding[] {
   const name = `${service.ref.namespace}/${service.ref.name}`
   if (service.state === 'unreadable') {
     const detail = service.error?.message ?? ''
     return [
       unchecked(
-        isNotInDump(service.error) ? 'not in snapshot' : 'Service unknown',
+        isNotInSnapshot(service.error) ? 'not in snapshot' : 'Service unknown',
         'Cannot check that the Service exists',
         detail,
       ),
     ]
   }
   if (service.state === 'missing') {
-    return [failing(webhook, 'service-missing', 'no Service', `Service ${name} does not exist.`)]
+    return [callFailureFinding(webhook, 'service-missing', 'no Service', `Service ${name} does not exist.`)]
   }
   if (service.state === 'loading') return []
   const port =
     service.servicePort === null
       ? [
-          failing(
+          callFailureFinding(
             webhook,
             'service-port-missing',
             'port not found',
-            `Service ${name} does not expose port ${service.port}${service.portGiven ? '' : ' (the default)'}.`,
+            `Service ${name} does not expose port ${service.port}${service.isPortExplicit ? '' : ' (the default)'}.`,
           ),
         ]
       : []
-  return [...port, ...problemsOfEndpoints(webhook, service, name)]
+  return [...port, ...checkEndpoints(webhook, service, name)]
 }
 
-function problemsOfEndpoints(webhook: Callee, service: ServicePath, name: string): readonly EntryFinding[] {
+function checkEndpoints(webhook: WebhookTarget, service: ServicePath, name: string): readonly EntryFinding[] {
   if (service.externalName !== '') return []
   if (service.slicesState === 'missing') {
-    const what = `Service ${service.ref.name} has no EndpointSlice in namespace ${service.ref.namespace}.`
-    return [failing(webhook, 'service-no-endpoints', 'no endpoints', what)]
+    const message = `Service ${service.ref.name} has no EndpointSlice in namespace ${service.ref.namespace}.`
+    return [callFailureFinding(webhook, 'service-no-endpoints', 'no endpoints', message)]
   }
   if (service.slicesState !== 'exists' || service.ready > 0) return []
   if (service.total === 0 && service.pods.length > 0) {
     const failure = `targetPort ${service.servicePort?.target} of Service ${name} is not a port of its Pods`
-    return [{ ...failing(webhook, 'service-not-ready', 'unknown targetPort', `${failure}.`), failure }]
+    return [
+      { ...callFailureFinding(webhook, 'service-not-ready', 'unknown targetPort', `${failure}.`), failure },
+    ]
   }
-  const what =
+  const message =
     service.total === 0
       ? `Service ${name} has no endpoints.`
       : `Service ${name} has 0 of ${service.total} endpoints ready.`
-  return [failing(webhook, 'service-not-ready', 'no ready endpoints', what)]
+  return [callFailureFinding(webhook, 'service-not-ready', 'no ready endpoints', message)]
 }
 
 /**
  * @param now Milliseconds since the epoch.
  * @param canBeInjectedLater True for a manifest in a snapshot, whose bundle may be set in the cluster.
  */
-export function problemsOfBundle(
-  webhook: Callee,
+export function checkCaBundle(
+  webhook: WebhookTarget,
   bundle: CertificateBundle | null,
   now: number,
-  canBeFilled = false,
+  canBeInjectedLater = false,
 ): readonly EntryFinding[] {
-  const end = bundleEnd(bundle)
-  const subject = commonName(bundle?.certificates.find(each => each.notAfter === end)?.subject ?? '')
-  switch (bundleState(bundle, now)) {
+  const expiry = getBundleExpiry(bundle)
+  const subject = commonName(bundle?.certificates.find(item => item.notAfter === expiry)?.subject ?? '')
+  switch (getBundleState(bundle, now)) {
     case 'valid':
       return []
     case 'missing':
-      return missingBundle(webhook, canBeFilled)
+      return missingBundle(webhook, canBeInjectedLater)
     case 'undecodable':
-      return [failing(webhook, 'ca-bundle-unreadable', 'CA invalid', undecodable(bundle))]
+      return [
+        callFailureFinding(webhook, 'ca-bundle-unreadable', 'CA invalid', describeDecodeFailure(bundle)),
+      ]
     case 'expired':
       return [
-        failing(
+        callFailureFinding(
           webhook,
           'ca-bundle-expired',
           'CA expired',
-          `${subject} expired ${spanInWords(end, now)}. Certificates that it signed are no longer trusted.`,
+          `${subject} expired ${formatTimeUntil(expiry, now)}. Certificates that it signed are no longer trusted.`,
         ),
       ]
     case 'notYetValid':
       return [
-        failing(
+        callFailureFinding(
           webhook,
           'ca-bundle-not-yet-valid',
           'CA not yet valid',
@@ -137,11 +154,11 @@ export function problemsOfBundle(
       ]
     case 'expiresWithinWeek':
     case 'expiresWithinMonth':
-      return [expiring(webhook, subject, end, now)]
+      return [expiryFinding(webhook, subject, expiry, now)]
   }
 }
 
-function undecodable(bundle: CertificateBundle | null): string {
+function describeDecodeFailure(bundle: CertificateBundle | null): string {
   switch (bundle?.failure) {
     case 'notBase64':
       return 'caBundle is not valid base64.'
@@ -152,32 +169,32 @@ function undecodable(bundle: CertificateBundle | null): string {
   }
 }
 
-function expiring(webhook: Callee, subject: string, end: number, now: number): EntryFinding {
-  const isSoon = end - now < 7 * 86_400_000
+function expiryFinding(webhook: WebhookTarget, subject: string, expiry: number, now: number): EntryFinding {
+  const isSoon = expiry - now < 7 * 86_400_000
   return entryFinding(
     'ca-bundle-expires',
-    `expires in ${spanInWords(end, now)}`,
-    `${subject} expires in ${spanInWords(end, now)}. After that, calls to the webhook will fail. ${whenCallsFail(webhook)}`,
+    `expires in ${formatTimeUntil(expiry, now)}`,
+    `${subject} expires in ${formatTimeUntil(expiry, now)}. After that, calls to the webhook will fail. ${describeFailureEffect(webhook)}`,
     { severity: isSoon && webhook.failurePolicy.value !== 'Ignore' ? 'high' : 'medium' },
   )
 }
 
-function missingBundle(webhook: Callee, canBeFilled: boolean): readonly EntryFinding[] {
-  if (canBeFilled && webhook.client.type === 'service') {
+function missingBundle(webhook: WebhookTarget, canBeInjectedLater: boolean): readonly EntryFinding[] {
+  if (canBeInjectedLater && webhook.client.type === 'service') {
     const detail =
       'The manifest has no caBundle. A controller may inject the CA bundle after the manifest is applied.'
     return [unchecked('CA not in snapshot', 'CA bundle is unknown', detail)]
   }
   // A URL can have a certificate from a public CA, but a Service name cannot.
   if (webhook.client.type !== 'service') return []
-  const awaited =
+  const injectorNote =
     webhook.caInjector === '' ? '' : ` ${webhook.caInjector} has not injected the CA bundle yet.`
-  const what = `caBundle is not set, and public CAs do not issue certificates for Service names.${awaited}`
-  return [failing(webhook, 'ca-bundle-missing', 'no CA', what)]
+  const message = `caBundle is not set, and public CAs do not issue certificates for Service names.${injectorNote}`
+  return [callFailureFinding(webhook, 'ca-bundle-missing', 'no CA', message)]
 }
 
 /** Checks the webhook's rules, side effects and review versions. */
-export function problemsOfDeclaration(webhook: Webhook): readonly EntryFinding[] {
+export function checkWebhookSpec(webhook: Webhook): readonly EntryFinding[] {
   const problems: EntryFinding[] = []
   if (webhook.rules.length === 0) {
     problems.push(
@@ -185,27 +202,30 @@ export function problemsOfDeclaration(webhook: Webhook): readonly EntryFinding[]
     )
   }
   if (webhook.sideEffects.value !== 'None' && webhook.sideEffects.value !== 'NoneOnDryRun') {
-    const said = webhook.sideEffects.value === '' ? 'not set' : webhook.sideEffects.value
+    const sideEffects = webhook.sideEffects.value === '' ? 'not set' : webhook.sideEffects.value
     problems.push(
       entryFinding(
         'blocks-dry-run',
         'blocks dry runs',
-        `sideEffects is ${said}. The API server rejects every matching dry run regardless of failurePolicy.`,
+        `sideEffects is ${sideEffects}. The API server rejects every matching dry run regardless of failurePolicy.`,
       ),
     )
   }
-  return [...problems, ...problemsOfVersions(webhook)]
+  return [...problems, ...checkReviewVersions(webhook)]
 }
 
 /** @param reviewKind The kind that the API server sends. */
-export function problemsOfVersions(webhook: Callee, reviews = 'AdmissionReview'): readonly EntryFinding[] {
+export function checkReviewVersions(
+  webhook: WebhookTarget,
+  reviewKind = 'AdmissionReview',
+): readonly EntryFinding[] {
   const versions = webhook.reviewVersions.value
   if (versions.includes('v1') || versions.includes('v1beta1')) return []
-  const what = `The API server sends ${reviews} v1 or v1beta1, but the webhook accepts ${versions.join(', ') || 'no version'}.`
+  const message = `The API server sends ${reviewKind} v1 or v1beta1, but the webhook accepts ${versions.join(', ') || 'no version'}.`
   return [
     {
-      ...failing(webhook, 'review-versions', 'unsupported version', what),
-      title: `No supported ${reviews} version`,
+      ...callFailureFinding(webhook, 'review-versions', 'unsupported version', message),
+      title: `No supported ${reviewKind} version`,
     },
   ]
 }
@@ -214,10 +234,10 @@ export function problemsOfVersions(webhook: Callee, reviews = 'AdmissionReview')
  * Detects a webhook that must admit its own Pods, and so cannot recover if none is ready.
  * @param getLabels Returns a namespace's labels, or null if they are unknown.
  */
-export function selfBlocking(
+export function checkDeadlock(
   webhook: Webhook,
   path: CallPath,
-  labelsOf: (namespace: string) => Labels | null,
+  getLabels: (namespace: string) => Labels | null,
 ): EntryFinding | null {
   const service = serviceOf(webhook)
   if (service === null || path.service === null || webhook.failurePolicy.value === 'Ignore') return null
@@ -229,8 +249,8 @@ export function selfBlocking(
     subresource: '',
     namespaced: true,
   }
-  if (!actsOn(webhook, pods)) return null
-  const labels = labelsOf(service.namespace)
+  if (!webhookMatches(webhook, pods)) return null
+  const labels = getLabels(service.namespace)
   if (labels === null || selectorMatches(webhook.namespaceSelector, labels) !== true) return null
   if (
     !isEmptySelector(webhook.objectSelector) &&
@@ -257,16 +277,16 @@ export function selfBlocking(
   )
 }
 
-const writtenOut = 20
+const maxListedTimeouts = 20
 
 export function slowChainProblem(chain: SlowChain): EntryFinding {
-  const summed = chain.webhooks.slice(0, writtenOut).map(each => each.timeoutSeconds.value)
-  const sum = [...summed, ...(chain.webhooks.length > writtenOut ? ['…'] : [])].join(' + ')
+  const timeouts = chain.webhooks.slice(0, maxListedTimeouts).map(item => item.timeoutSeconds.value)
+  const sum = [...timeouts, ...(chain.webhooks.length > maxListedTimeouts ? ['…'] : [])].join(' + ')
   return entryFinding(
     'slow-chain',
     `up to ${chain.seconds} s`,
-    `The API server calls ${chain.webhooks.length} webhooks in sequence to ${chain.request}. Their timeouts add up to ${chain.seconds} s (${sum}), but the request times out after ${requestLimitSeconds} s regardless of failurePolicy. Call order: ${namesInWords(
-      chain.webhooks.map(each => each.name),
+    `The API server calls ${chain.webhooks.length} webhooks in sequence to ${chain.request}. Their timeouts add up to ${chain.seconds} s (${sum}), but the request times out after ${requestLimitSeconds} s regardless of failurePolicy. Call order: ${formatNameList(
+      chain.webhooks.map(item => item.name),
       6,
     )}.`,
     { title: `Requests can wait up to ${chain.seconds} s` },

@@ -10,52 +10,52 @@ import {
   slice,
   webhooks,
 } from '#test/support/admission/cluster.ts'
-import { type WebhookSnapshot, webhookInventory } from './webhookInventory.ts'
+import { buildWebhookInventory, type WebhookSnapshot } from './webhookInventory.ts'
 
 const day = 86_400_000
 const now = 1_800_000_000_000
 
-function bundle(days: number, over: object = {}, begun = -30): CertificateBundle {
+function bundle(days: number, overrides: object = {}, startDay = -30): CertificateBundle {
   const certificate = {
     subject: 'CN=acme-ca, O=Acme',
     issuer: 'CN=root',
-    notBefore: now + begun * day,
+    notBefore: now + startDay * day,
     notAfter: now + days * day,
     isCertificateAuthority: true,
     names: [],
     serial: '1',
     fingerprint: 'AA',
-    ...over,
+    ...overrides,
   }
   return { certificates: [certificate], rejected: 0, failure: '' }
 }
 
-function inventory(configurations: KubeObject[], over: Partial<WebhookSnapshot> = {}) {
-  const of = (kind: string) => known(...configurations.filter(each => each.kind.startsWith(kind)))
-  return webhookInventory({
-    configurations: { mutating: of('Mutating'), validating: of('Validating') },
+function inventory(configurations: KubeObject[], overrides: Partial<WebhookSnapshot> = {}) {
+  const byKind = (kind: string) => known(...configurations.filter(item => item.kind.startsWith(kind)))
+  return buildWebhookInventory({
+    configurations: { mutating: byKind('Mutating'), validating: byKind('Validating') },
     namespaces: known(namespace('acme'), namespace('shop', { team: 'shop' })),
     served,
     services: ns => known(service(ns, 'hook')),
     slices: ns => known(slice(ns, 'hook', [true, true])),
     decode: () => bundle(300),
     now,
-    ...over,
+    ...overrides,
   })
 }
-const outside = { namespaceSelector: { matchLabels: { team: 'shop' } } }
-const one = (entry: object, over: Partial<WebhookSnapshot> = {}) =>
-  inventory([webhooks('Validating', 'v', { name: 'w', ...outside, ...entry })], over).webhooks[0]
-const codes = (entry: ReturnType<typeof one>) => entry?.problems.map(each => each.id)
+const shopOnly = { namespaceSelector: { matchLabels: { team: 'shop' } } }
+const inspectWebhook = (entry: object, overrides: Partial<WebhookSnapshot> = {}) =>
+  inventory([webhooks('Validating', 'v', { name: 'w', ...shopOnly, ...entry })], overrides).webhooks[0]
+const problemIds = (entry: ReturnType<typeof inspectWebhook>) => entry?.problems.map(item => item.id)
 
 it('reports the endpoints of a healthy webhook and no problems', () => {
-  const entry = one({})
+  const entry = inspectWebhook({})
   expect(entry).toMatchObject({
     problems: [],
     certificate: { meaning: 'good', label: '300 d' },
     endpoint: { meaning: 'good', label: '2/2 hook' },
-    actsOn: 'create pods',
-    where: 'namespaces with team=shop',
+    ruleSummary: 'create pods',
+    scopeSummary: 'namespaces with team=shop',
     path: { address: 'https://hook.acme.svc:443', serverName: 'hook.acme.svc' },
   })
   expect(entry?.path.service).toMatchObject({
@@ -63,18 +63,18 @@ it('reports the endpoints of a healthy webhook and no problems', () => {
     ready: 2,
     total: 2,
   })
-  expect(entry?.path.service?.pods.map(each => each.ref.name)).toEqual(['hook-0', 'hook-1'])
+  expect(entry?.path.service?.pods.map(item => item.ref.name)).toEqual(['hook-0', 'hook-1'])
 })
 
 describe('Service', () => {
   it('ignores a Service with the same name in another namespace', () => {
     const decoy = [service('shop', 'hook'), service('acme', 'hook-2')]
-    const entry = one(
+    const entry = inspectWebhook(
       {},
       { services: () => known(...decoy), slices: () => known(slice('shop', 'hook', [true])) },
     )
     expect(entry?.path.service).toMatchObject({ state: 'missing', total: 0 })
-    expect(codes(entry)).toEqual(['service-missing'])
+    expect(problemIds(entry)).toEqual(['service-missing'])
   })
 
   it.each([
@@ -107,14 +107,16 @@ describe('Service', () => {
       },
       [],
     ],
-  ])('%s', (_name, over, expected) => {
-    expect(codes(one({}, over))).toEqual(expected)
+  ])('%s', (_name, overrides, expected) => {
+    expect(problemIds(inspectWebhook({}, overrides))).toEqual(expected)
   })
 
   it('reports a missing Service as high severity with Fail and medium with Ignore', () => {
     const missing = { services: () => known() }
-    expect(one({}, missing)?.problems[0]).toMatchObject({ severity: 'high' })
-    expect(one({ failurePolicy: 'Ignore' }, missing)?.problems[0]).toMatchObject({ severity: 'medium' })
+    expect(inspectWebhook({}, missing)?.problems[0]).toMatchObject({ severity: 'high' })
+    expect(inspectWebhook({ failurePolicy: 'Ignore' }, missing)?.problems[0]).toMatchObject({
+      severity: 'medium',
+    })
   })
 })
 
@@ -154,15 +156,15 @@ describe('CA bundle', () => {
       '90 d',
     ],
   ])('%s', (_name, decoded, expected, meaning, label) => {
-    const entry = one({}, { decode: () => decoded })
-    expect(codes(entry)).toEqual(expected)
+    const entry = inspectWebhook({}, { decode: () => decoded })
+    expect(problemIds(entry)).toEqual(expected)
     expect(entry?.certificate).toEqual({ meaning, label })
   })
 
   it('is needed for a Service, not for a URL', () => {
     const target = { namespace: 'acme', name: 'hook' }
-    expect(codes(one({ clientConfig: { service: target } }))).toEqual(['ca-bundle-missing'])
-    expect(codes(one({ clientConfig: { url: 'https://x.test' } }))).toEqual([])
+    expect(problemIds(inspectWebhook({ clientConfig: { service: target } }))).toEqual(['ca-bundle-missing'])
+    expect(problemIds(inspectWebhook({ clientConfig: { url: 'https://x.test' } }))).toEqual([])
   })
 })
 
@@ -172,7 +174,7 @@ describe('webhook-deadlock', () => {
     ['Fail, every namespace, nothing ready', {}, down, ['webhook-deadlock', 'service-not-ready']],
     ['Fail, every namespace, ready', {}, {}, ['blocks-own-namespace']],
     ['Ignore', { failurePolicy: 'Ignore' }, down, ['service-not-ready']],
-    ['own namespace excluded', outside, down, ['service-not-ready']],
+    ['own namespace excluded', shopOnly, down, ['service-not-ready']],
     [
       'no Pods in the rules',
       { rules: [{ operations: ['CREATE'], apiGroups: ['apps'], apiVersions: ['v1'], resources: ['*'] }] },
@@ -192,9 +194,9 @@ describe('webhook-deadlock', () => {
       ['webhook-deadlock', 'service-not-ready'],
     ],
     ['namespaces not readable', {}, { ...down, namespaces: denied }, ['service-not-ready']],
-  ])('%s', (_name, entry, over, expected) => {
-    const [found] = inventory([webhooks('Validating', 'v', { name: 'w', ...entry })], over).webhooks
-    expect(codes(found)).toEqual(expected)
+  ])('%s', (_name, entry, overrides, expected) => {
+    const [result] = inventory([webhooks('Validating', 'v', { name: 'w', ...entry })], overrides).webhooks
+    expect(problemIds(result)).toEqual(expected)
   })
 })
 
@@ -259,35 +261,39 @@ describe('webhook spec', () => {
       ['rules-not-served'],
     ],
   ])('%s', (_name, entry, expected) => {
-    expect(codes(one(entry))).toEqual(expected)
+    expect(problemIds(inspectWebhook(entry))).toEqual(expected)
   })
 })
 
 describe('chained timeouts', () => {
-  const hook = (name: string, over: object = {}) =>
-    webhooks('Mutating', name, { name, timeoutSeconds: 15, ...outside, ...over })
-  const chainOf = (...list: KubeObject[]) =>
+  const hook = (name: string, overrides: object = {}) =>
+    webhooks('Mutating', name, { name, timeoutSeconds: 15, ...shopOnly, ...overrides })
+  const getChainLabels = (...list: KubeObject[]) =>
     inventory(list).webhooks.map(
-      each => each.problems.find(problem => problem.id === 'slow-chain')?.label ?? '',
+      item => item.problems.find(problem => problem.id === 'slow-chain')?.label ?? '',
     )
 
   it('are summed for webhooks that match the same request', () => {
-    expect(chainOf(hook('a'), hook('b'), hook('c'))).toEqual(['up to 45 s', 'up to 45 s', 'up to 45 s'])
-    expect(chainOf(hook('a'), hook('b'))).toEqual(['', ''])
+    expect(getChainLabels(hook('a'), hook('b'), hook('c'))).toEqual([
+      'up to 45 s',
+      'up to 45 s',
+      'up to 45 s',
+    ])
+    expect(getChainLabels(hook('a'), hook('b'))).toEqual(['', ''])
   })
 
   it('are not summed over different resources', () => {
     const other = {
       rules: [{ operations: ['CREATE'], apiGroups: [''], apiVersions: ['v1'], resources: ['configmaps'] }],
     }
-    expect(chainOf(hook('a'), hook('b'), hook('c', other))).toEqual(['', '', ''])
+    expect(getChainLabels(hook('a'), hook('b'), hook('c', other))).toEqual(['', '', ''])
   })
 
   it('include a wildcard webhook in every chain', () => {
     const everything = {
       rules: [{ operations: ['*'], apiGroups: ['*'], apiVersions: ['*'], resources: ['*'] }],
     }
-    expect(chainOf(hook('a'), hook('b'), hook('c', everything))).toEqual([
+    expect(getChainLabels(hook('a'), hook('b'), hook('c', everything))).toEqual([
       'up to 45 s',
       'up to 45 s',
       'up to 45 s',
@@ -296,13 +302,13 @@ describe('chained timeouts', () => {
 
   it('are not summed over selectors that exclude each other', () => {
     const inject = (value: string) => ({ objectSelector: { matchLabels: { inject: value } } })
-    expect(chainOf(hook('a', inject('x')), hook('b', inject('y')), hook('c', inject('z')))).toEqual([
+    expect(getChainLabels(hook('a', inject('x')), hook('b', inject('y')), hook('c', inject('z')))).toEqual([
       '',
       '',
       '',
     ])
-    const apart = { namespaceSelector: { matchLabels: { team: 'other' } } }
-    expect(chainOf(hook('a'), hook('b'), hook('c', apart))).toEqual(['', '', ''])
+    const otherNamespace = { namespaceSelector: { matchLabels: { team: 'other' } } }
+    expect(getChainLabels(hook('a'), hook('b'), hook('c', otherNamespace))).toEqual(['', '', ''])
   })
 })
 
@@ -312,7 +318,7 @@ it('counts positions by phase and keeps calling order', () => {
     webhooks('Mutating', 'b', { name: 'm2' }),
     webhooks('Mutating', 'a', { name: 'm1' }),
   ]).webhooks
-  expect(entries.map(each => [each.webhook.name, each.position])).toEqual([
+  expect(entries.map(item => [item.webhook.name, item.position])).toEqual([
     ['m1', 1],
     ['m2', 2],
     ['v1', 1],

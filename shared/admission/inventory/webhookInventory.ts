@@ -1,40 +1,40 @@
 import { bySeverity, type EntryFinding } from '#shared/admission/findings/types.ts'
 import {
   type BundleState,
-  bundleEnd,
-  bundleState,
   type CertificateBundle,
-  spanInWords,
+  formatTimeUntil,
+  getBundleExpiry,
+  getBundleState,
 } from '#shared/admission/model/certificates.ts'
 import { isEmptySelector, type Labels } from '#shared/admission/model/selectors.ts'
 import {
-  inCallingOrder,
   readWebhooks,
+  sortByCallOrder,
   type Webhook,
   type WebhookPhase,
 } from '#shared/admission/model/webhooks.ts'
-import { rulesInWords } from '#shared/admission/model/words.ts'
-import type { Served } from '#shared/apiserver/request/served.ts'
+import { describeRules } from '#shared/admission/model/words.ts'
+import type { ServedResources } from '#shared/apiserver/request/served.ts'
 import { mapSteps, runSteps, type Steps } from '#shared/async/index.ts'
-import { isNotInDump } from '#shared/errors/index.ts'
+import { isNotInSnapshot } from '#shared/errors/index.ts'
 import {
   itemsOf,
-  type Known,
-  noteOf,
+  type ObjectListState,
   type ObjectRef,
   parseApiVersion,
   type SourceNote,
+  toSourceNote,
 } from '#shared/kube/index.ts'
-import { type CallPath, callPathOf, type ServiceSources } from './callPath.ts'
-import { slowChains } from './chains.ts'
-import { notServedProblem } from './notServed.ts'
-import { coversOf } from './policyInventory.ts'
-import { type Reach, reachOf, type Surroundings, surroundingsOf } from './reach.ts'
+import { type CallPath, resolveCallPath, type ServiceSources } from './callPath.ts'
+import { findSlowChains } from './chains.ts'
+import { checkRulesServed } from './notServed.ts'
+import { expandWildcards } from './policyInventory.ts'
+import { computeReach, createReachContext, type Reach, type ReachContext } from './reach.ts'
 import {
-  problemsOfBundle,
-  problemsOfDeclaration,
-  problemsOfPath,
-  selfBlocking,
+  checkCaBundle,
+  checkCallPath,
+  checkDeadlock,
+  checkWebhookSpec,
   slowChainProblem,
 } from './webhookFindings.ts'
 
@@ -51,8 +51,8 @@ export interface WebhookEntry {
   readonly webhook: Webhook
   /** The 1-based call order within the webhook's phase. */
   readonly position: number
-  readonly actsOn: string
-  readonly where: string
+  readonly ruleSummary: string
+  readonly scopeSummary: string
   /** The served resources that the rules' wildcards expand to. */
   readonly covers: readonly string[]
   readonly reach: Reach
@@ -74,9 +74,9 @@ export interface WebhookInventory {
 }
 
 export interface WebhookSnapshot extends ServiceSources {
-  readonly configurations: Readonly<Record<WebhookPhase, Known>>
-  readonly namespaces: Known
-  readonly served: Served
+  readonly configurations: Readonly<Record<WebhookPhase, ObjectListState>>
+  readonly namespaces: ObjectListState
+  readonly served: ServedResources
   /** Decodes a caBundle (base64). */
   readonly decode: (caBundle: string) => CertificateBundle
   /** Milliseconds since the epoch. */
@@ -84,43 +84,43 @@ export interface WebhookSnapshot extends ServiceSources {
 }
 
 /** Lists all webhooks in call order, with their endpoints and problems. Never throws. */
-export function webhookInventory(snapshot: WebhookSnapshot): WebhookInventory {
+export function buildWebhookInventory(snapshot: WebhookSnapshot): WebhookInventory {
   return runSteps(webhookSteps(snapshot))
 }
 
 export function* webhookSteps(snapshot: WebhookSnapshot): Steps<WebhookInventory> {
   const { mutating, validating } = snapshot.configurations
   const configurations = [...itemsOf(mutating), ...itemsOf(validating)]
-  const ordered = inCallingOrder(configurations.flatMap(readWebhooks))
-  const cluster = surroundingsOf(snapshot.namespaces, snapshot.served)
-  const labels = new Map<string, Labels>(cluster.namespaces?.map(each => [each.name, each.labels]))
+  const ordered = sortByCallOrder(configurations.flatMap(readWebhooks))
+  const cluster = createReachContext(snapshot.namespaces, snapshot.served)
+  const labels = new Map<string, Labels>(cluster.namespaces?.map(item => [item.name, item.labels]))
   yield
-  const chains = slowChains(ordered, [...labels.values()])
+  const chains = findSlowChains(ordered, [...labels.values()])
   yield
-  const firstValidating = ordered.filter(each => each.phase === 'mutating').length
+  const firstValidating = ordered.filter(item => item.phase === 'mutating').length
   // Webhooks in the same chain share one finding.
-  const slow = new Map([...new Set(chains.values())].map(chain => [chain, slowChainProblem(chain)]))
-  const webhooks = yield* mapSteps(ordered, (webhook, at) => {
+  const chainFindings = new Map([...new Set(chains.values())].map(chain => [chain, slowChainProblem(chain)]))
+  const webhooks = yield* mapSteps(ordered, (webhook, index) => {
     const chain = chains.get(webhook)
-    const position = webhook.phase === 'mutating' ? at + 1 : at + 1 - firstValidating
+    const position = webhook.phase === 'mutating' ? index + 1 : index + 1 - firstValidating
     return webhookEntry(
       webhook,
       position,
       snapshot,
       cluster,
       labels,
-      chain === undefined ? null : (slow.get(chain) ?? null),
+      chain === undefined ? null : (chainFindings.get(chain) ?? null),
     )
   })
   return {
     sources: [
-      noteOf('MutatingWebhookConfiguration', mutating),
-      noteOf('ValidatingWebhookConfiguration', validating),
-      noteOf('Namespace', snapshot.namespaces),
+      toSourceNote('MutatingWebhookConfiguration', mutating),
+      toSourceNote('ValidatingWebhookConfiguration', validating),
+      toSourceNote('Namespace', snapshot.namespaces),
     ],
     webhooks,
     configurations: configurations.length,
-    namespaces: cluster.namespaces?.map(each => each.name).sort() ?? null,
+    namespaces: cluster.namespaces?.map(item => item.name).sort() ?? null,
   }
 }
 
@@ -128,52 +128,52 @@ function webhookEntry(
   webhook: Webhook,
   position: number,
   snapshot: WebhookSnapshot,
-  cluster: Surroundings,
+  cluster: ReachContext,
   labels: ReadonlyMap<string, Labels>,
-  slow: EntryFinding | null,
+  chainFinding: EntryFinding | null,
 ): WebhookEntry {
-  const reach = reachOf([webhook], cluster)
-  const canBeFilled = snapshot.served.isPartial === true && webhook.isManifest
+  const reach = computeReach([webhook], cluster)
+  const canBeInjectedLater = snapshot.served.isPartial === true && webhook.isManifest
   const bundle = webhook.caBundle === '' ? null : snapshot.decode(webhook.caBundle)
-  const path = callPathOf(webhook, snapshot)
-  const blocking = selfBlocking(webhook, path, namespace => labels.get(namespace) ?? null)
-  const unserved = notServedProblem(webhook.rules, webhook.matchPolicy.value, snapshot.served)
+  const path = resolveCallPath(webhook, snapshot)
+  const deadlock = checkDeadlock(webhook, path, namespace => labels.get(namespace) ?? null)
+  const unserved = checkRulesServed(webhook.rules, webhook.matchPolicy.value, snapshot.served)
   const problems = [
-    ...(blocking === null ? [] : [blocking]),
-    ...problemsOfPath(webhook, path),
-    ...problemsOfBundle(webhook, bundle, snapshot.now, canBeFilled),
-    ...problemsOfDeclaration(webhook),
+    ...(deadlock === null ? [] : [deadlock]),
+    ...checkCallPath(webhook, path),
+    ...checkCaBundle(webhook, bundle, snapshot.now, canBeInjectedLater),
+    ...checkWebhookSpec(webhook),
     ...(unserved === null ? [] : [unserved]),
-    ...(slow === null ? [] : [slow]),
+    ...(chainFinding === null ? [] : [chainFinding]),
   ]
-  const actsOnNothing = webhook.rules.length === 0 || unserved?.matchesNothing === true
-  const found = actsOnNothing ? problems.map(harmless) : problems
+  const matchesNothing = webhook.rules.length === 0 || unserved?.matchesNothing === true
+  const findings = matchesNothing ? problems.map(downgradeSeverity) : problems
   return {
     id: `${webhook.phase}/${webhook.configuration}/${webhook.index}`,
     ref: refOf(webhook),
     webhook,
     position,
-    actsOn: rulesInWords(webhook.rules) || 'nothing (no rules)',
-    where: whereInWords(webhook, reach, blocking),
-    covers: coversOf(webhook.rules, snapshot.served),
+    ruleSummary: describeRules(webhook.rules) || 'nothing (no rules)',
+    scopeSummary: describeScope(webhook, reach, deadlock),
+    covers: expandWildcards(webhook.rules, snapshot.served),
     reach,
     bundle,
-    bundleState: bundleState(bundle, snapshot.now),
-    certificate: asGrave(certificateVerdict(webhook, bundle, snapshot.now, canBeFilled), found),
+    bundleState: getBundleState(bundle, snapshot.now),
+    certificate: capVerdict(certificateVerdict(webhook, bundle, snapshot.now, canBeInjectedLater), findings),
     path,
-    endpoint: asGrave(endpointVerdict(path), found),
-    problems: bySeverity(found),
+    endpoint: capVerdict(endpointVerdict(path), findings),
+    problems: bySeverity(findings),
   }
 }
 
 // Downgrades an error to a warning if no problem has high severity, as with failurePolicy Ignore.
-function asGrave(verdict: Verdict, problems: readonly EntryFinding[]): Verdict {
-  const isGrave = verdict.meaning !== 'bad' || problems.some(({ severity }) => severity === 'high')
-  return isGrave ? verdict : { ...verdict, meaning: 'warning' }
+function capVerdict(verdict: Verdict, problems: readonly EntryFinding[]): Verdict {
+  const shouldKeep = verdict.meaning !== 'bad' || problems.some(({ severity }) => severity === 'high')
+  return shouldKeep ? verdict : { ...verdict, meaning: 'warning' }
 }
 
 // A webhook that matches no requests cannot cause a high-severity problem.
-function harmless(problem: EntryFinding): EntryFinding {
+function downgradeSeverity(problem: EntryFinding): EntryFinding {
   return problem.severity === 'high' ? { ...problem, severity: 'medium' } : problem
 }
 
@@ -183,42 +183,43 @@ function refOf(webhook: Webhook): ObjectRef {
   return { resource: { group, version, resource }, namespace: '', name: webhook.configuration }
 }
 
-function whereInWords(webhook: Webhook, reach: Reach, blocking: EntryFinding | null): string {
+function describeScope(webhook: Webhook, reach: Reach, deadlock: EntryFinding | null): string {
   const { rules, namespaceSelector, objectSelector } = webhook
   const isEverywhere = reach.namespacedKinds && [namespaceSelector, objectSelector].every(isEmptySelector)
-  const where = blocking !== null && isEverywhere ? 'all namespaces, including its own' : reach.where
+  const scopeText =
+    deadlock !== null && isEverywhere ? 'all namespaces, including its own' : reach.scopeSummary
   const isNamespacedOnly = rules.length > 0 && rules.every(({ scope }) => scope === 'Namespaced')
-  return isNamespacedOnly ? `${where}; namespaced only` : where
+  return isNamespacedOnly ? `${scopeText}; namespaced only` : scopeText
 }
 
 export function certificateVerdict(
   webhook: Pick<Webhook, 'client' | 'caInjector'>,
   bundle: CertificateBundle | null,
   now: number,
-  canBeFilled: boolean,
+  canBeInjectedLater: boolean,
 ): Verdict {
-  const end = bundleEnd(bundle)
-  switch (bundleState(bundle, now)) {
+  const expiry = getBundleExpiry(bundle)
+  switch (getBundleState(bundle, now)) {
     case 'missing':
       if (webhook.client.type === 'url') return { meaning: 'unknown', label: 'system CAs' }
-      if (canBeFilled) return { meaning: 'unknown', label: 'not in snapshot' }
+      if (canBeInjectedLater) return { meaning: 'unknown', label: 'not in snapshot' }
       return webhook.caInjector === ''
         ? { meaning: 'bad', label: 'no CA' }
         : { meaning: 'warning', label: `waiting for ${webhook.caInjector}` }
     case 'undecodable':
       return { meaning: 'bad', label: 'invalid' }
     case 'expired':
-      return { meaning: 'bad', label: `expired ${spanInWords(now, end)}` }
+      return { meaning: 'bad', label: `expired ${formatTimeUntil(now, expiry)}` }
     case 'notYetValid':
       return { meaning: 'bad', label: 'not yet valid' }
     case 'notAuthority':
-      return { meaning: 'warning', label: `not a CA · ${spanInWords(end, now)}` }
+      return { meaning: 'warning', label: `not a CA · ${formatTimeUntil(expiry, now)}` }
     case 'expiresWithinWeek':
-      return { meaning: 'bad', label: spanInWords(end, now) }
+      return { meaning: 'bad', label: formatTimeUntil(expiry, now) }
     case 'expiresWithinMonth':
-      return { meaning: 'warning', label: spanInWords(end, now) }
+      return { meaning: 'warning', label: formatTimeUntil(expiry, now) }
     case 'valid':
-      return { meaning: 'good', label: spanInWords(end, now) }
+      return { meaning: 'good', label: formatTimeUntil(expiry, now) }
   }
 }
 
@@ -232,7 +233,7 @@ export function endpointVerdict(path: CallPath): Verdict {
   const { name } = service.ref
   if (service.state === 'loading') return { meaning: 'unknown', label: `${name} …` }
   if (service.state === 'unreadable')
-    return { meaning: 'unknown', label: isNotInDump(service.error) ? 'not in snapshot' : 'unknown' }
+    return { meaning: 'unknown', label: isNotInSnapshot(service.error) ? 'not in snapshot' : 'unknown' }
   if (service.state === 'missing') return { meaning: 'bad', label: 'no Service' }
   if (service.servicePort === null) return { meaning: 'bad', label: `no port ${service.port}` }
   if (service.externalName !== '') return { meaning: 'unknown', label: service.externalName }

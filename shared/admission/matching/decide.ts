@@ -1,7 +1,7 @@
 import type { LabelSelector } from '#shared/admission/model/selectors.ts'
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
-import type { Match, Passing } from './result.ts'
-import { passesNamespaceSelector, passesObjectSelector } from './selector.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
+import type { Match, SelectorResult } from './result.ts'
+import { matchNamespaceSelector, matchObjectSelector } from './selector.ts'
 
 interface Selectors {
   readonly namespaceSelector: LabelSelector
@@ -12,22 +12,23 @@ interface Selectors {
  * Combines a rule match with the selectors. A mismatch takes precedence over an unknown result. Unlike
  * upstream, rules are checked first, which gives the same result with fewer reads.
  */
-export function decide(
+export function applySelectors(
   match: Match,
   { namespaceSelector, objectSelector }: Selectors,
   request: TraceRequest,
-  world: World,
+  cluster: ClusterState,
 ): Match {
   if (match.type === 'notMatched' || match.type === 'error') return match
-  const byObject = passesObjectSelector(objectSelector, request)
-  if (byObject.type === 'notMatched') return byObject
-  const byNamespace = passesNamespaceSelector(namespaceSelector, request, world)
-  if (byNamespace.type === 'notMatched') return byNamespace
-  for (const passing of [byNamespace, byObject]) if (passing.type === 'unknown') return passing
+  const objectResult = matchObjectSelector(objectSelector, request)
+  if (objectResult.type === 'notMatched') return objectResult
+  const namespaceResult = matchNamespaceSelector(namespaceSelector, request, cluster)
+  if (namespaceResult.type === 'notMatched') return namespaceResult
+  for (const result of [namespaceResult, objectResult]) if (result.type === 'unknown') return result
   if (match.type === 'unknown') return match
-  for (const passing of [byNamespace, byObject]) if (passing.type === 'error') return passing
-  const dependsOnContent = [byNamespace, byObject].some(isByContent)
+  for (const result of [namespaceResult, objectResult]) if (result.type === 'error') return result
+  const dependsOnContent = [namespaceResult, objectResult].some(isContentDependent)
   return { ...match, dependsOnContent: match.dependsOnContent || dependsOnContent }
 }
 
-const isByContent = (passing: Passing): boolean => passing.type === 'passes' && passing.dependsOnContent
+const isContentDependent = (result: SelectorResult): boolean =>
+  result.type === 'passes' && result.dependsOnContent

@@ -1,7 +1,7 @@
-import { customDefinition } from '#shared/apiserver/request/customDefinition.ts'
+import { findCrd } from '#shared/apiserver/request/customDefinition.ts'
 import { isCustomGroup } from '#shared/apiserver/request/served.ts'
 import { subresourceKind } from '#shared/apiserver/request/subresources.ts'
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { GroupVersionResource } from '#shared/cel/kubernetes/index.ts'
 import {
   fieldsOf,
@@ -20,66 +20,74 @@ interface Equivalent {
 
 /** Resources that the API server treats as equivalent to the requested one. */
 export interface Equivalents {
-  readonly others: readonly Equivalent[]
+  readonly resources: readonly Equivalent[]
   /** Empty if the list is complete. */
-  readonly why: string
+  readonly incompleteReason: string
 }
 
 /** Resources in different groups that share storage. */
-const storedTogether: readonly (readonly string[])[] = [['/events', 'events.k8s.io/events']]
+const sharedStorageGroups: readonly (readonly string[])[] = [['/events', 'events.k8s.io/events']]
 
 /** Returns the resource's own kind if `subresource` is empty, or null if it does not exist. */
-export function kindOfSubresource(info: ResourceInfo, subresource: string): GroupVersionKind | null {
-  const own = { group: info.group, version: info.version, kind: info.kind }
-  if (subresource === '') return own
-  const found = info.subresources.find(each => each.name === subresource)
-  return found === undefined ? null : subresourceKind(own, found.kind)
+export function findSubresourceKind(info: ResourceInfo, subresource: string): GroupVersionKind | null {
+  const ownKind = { group: info.group, version: info.version, kind: info.kind }
+  if (subresource === '') return ownKind
+  const found = info.subresources.find(item => item.name === subresource)
+  return found === undefined ? null : subresourceKind(ownKind, found.kind)
 }
 
 /**
  * Finds other versions of the requested resource. For built-in kinds, these are the served versions and
  * groups that share storage. For custom resources, they are all CRD versions, served or not.
  */
-export function equivalentsOf(request: TraceRequest, world: World): Equivalents {
+export function findEquivalents(request: TraceRequest, cluster: ClusterState): Equivalents {
   const { resource, subresource } = request
-  if (!isCustomGroup(resource.group)) return { others: servedEquivalents(request, world), why: '' }
-  const { definition, why } = customDefinition(resource, world)
-  if (definition !== undefined)
-    return { others: definedEquivalents(definition, resource, subresource), why: '' }
-  const others = servedEquivalents(request, world)
-  return { others, why: why === '' ? '' : `${why}, so its equivalent versions are unknown` }
-}
-
-function servedEquivalents({ resource, subresource }: TraceRequest, world: World): readonly Equivalent[] {
-  const own = `${resource.group}/${resource.resource}`
-  const together = storedTogether.find(each => each.includes(own)) ?? [own]
-  const found: Equivalent[] = []
-  for (const info of world.served.resources) {
-    if (!together.includes(`${info.group}/${info.resource}`)) continue
-    if (info.group === resource.group && info.version === resource.version) continue
-    const kind = kindOfSubresource(info, subresource)
-    const { group, version } = info
-    if (kind !== null) found.push({ resource: { group, version, resource: info.resource }, kind })
+  if (!isCustomGroup(resource.group))
+    return { resources: servedEquivalents(request, cluster), incompleteReason: '' }
+  const { crd, reason } = findCrd(resource, cluster)
+  if (crd !== undefined)
+    return { resources: crdEquivalents(crd, resource, subresource), incompleteReason: '' }
+  const resources = servedEquivalents(request, cluster)
+  return {
+    resources,
+    incompleteReason: reason === '' ? '' : `${reason}, so its equivalent versions are unknown`,
   }
-  return found
 }
 
-function definedEquivalents(
-  definition: KubeObject,
+function servedEquivalents(
+  { resource, subresource }: TraceRequest,
+  cluster: ClusterState,
+): readonly Equivalent[] {
+  const key = `${resource.group}/${resource.resource}`
+  const equivalentKeys = sharedStorageGroups.find(keys => keys.includes(key)) ?? [key]
+  const equivalents: Equivalent[] = []
+  for (const info of cluster.served.resources) {
+    if (!equivalentKeys.includes(`${info.group}/${info.resource}`)) continue
+    if (info.group === resource.group && info.version === resource.version) continue
+    const kind = findSubresourceKind(info, subresource)
+    const { group, version } = info
+    if (kind !== null) equivalents.push({ resource: { group, version, resource: info.resource }, kind })
+  }
+  return equivalents
+}
+
+function crdEquivalents(
+  crd: KubeObject,
   resource: GroupVersionResource,
   subresource: string,
 ): readonly Equivalent[] {
-  const spec = fieldsOf(definition.spec)
+  const spec = fieldsOf(crd.spec)
   const kind = stringOf(fieldsOf(spec.names).kind)
-  const found: Equivalent[] = []
-  for (const each of listOf(spec.versions)) {
-    const version = stringOf(fieldsOf(each).name)
+  const equivalents: Equivalent[] = []
+  for (const crdVersion of listOf(spec.versions)) {
+    const version = stringOf(fieldsOf(crdVersion).name)
     if (version === '' || version === resource.version) continue
-    const subresources = fieldsOf(fieldsOf(each).subresources)
+    const subresources = fieldsOf(fieldsOf(crdVersion).subresources)
     if (subresource !== '' && !isMapping(subresources[subresource])) continue
-    const own = { group: resource.group, version, kind }
-    const taken = subresource === 'scale' ? { group: 'autoscaling', version: 'v1', kind: 'Scale' } : own
-    found.push({ resource: { ...resource, version }, kind: taken })
+    const ownKind = { group: resource.group, version, kind }
+    const requestKind =
+      subresource === 'scale' ? { group: 'autoscaling', version: 'v1', kind: 'Scale' } : ownKind
+    equivalents.push({ resource: { ...resource, version }, kind: requestKind })
   }
-  return found
+  return equivalents
 }

@@ -13,7 +13,7 @@ const mutatingPoliciesSince = 32
  * Returns why the request is exempt from webhooks, or null. Source: apiserver,
  * admission/plugin/webhook/predicates/rules.
  */
-export function exemptFromWebhooks({ kind }: TraceRequest, minor: number): string | null {
+export function getWebhookExemption({ kind }: TraceRequest, minor: number): string | null {
   if (kind.group !== 'admissionregistration.k8s.io') return null
   const isExempt =
     configurationKinds.has(kind.kind) ||
@@ -39,7 +39,7 @@ const reviewResources = new Set([
  * Returns why the request is exempt from policies, or null. Webhook configurations are not exempt. Source:
  * apiserver, admission/plugin/policy/generic, and kubernetes, pkg/kubeapiserver/admission/exclusion.
  */
-export function exemptFromPolicies({ resource }: TraceRequest): string | null {
+export function getPolicyExemption({ resource }: TraceRequest): string | null {
   const isExempt =
     (resource.group === 'admissionregistration.k8s.io' && policyResources.has(resource.resource)) ||
     reviewResources.has(`${resource.group}/${resource.resource}`)

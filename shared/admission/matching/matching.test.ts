@@ -5,30 +5,38 @@ import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import {
   binding,
-  info,
+  type ClusterOptions,
+  createClusterState,
+  createRequest,
   json,
   namespaceNamed,
-  type Parts,
   policy,
-  requestOf,
+  resourceInfo,
   rule,
   webhooks,
-  worldOf,
 } from '#test/support/admission/traceCluster.ts'
 import { matchBinding, matchPolicy } from './policy.ts'
 import { matchWebhook } from './webhook.ts'
 
-const inShop = [namespaceNamed('shop', { team: 'web' })]
+const shopObjects = [namespaceNamed('shop', { team: 'web' })]
 
-function match(hook: object, request: Partial<TraceRequest> = {}, parts: Parts = {}) {
+function match(hook: object, request: Partial<TraceRequest> = {}, clusterOptions: ClusterOptions = {}) {
   const [webhook] = readWebhooks(webhooks('Validating', 'w', hook))
   if (webhook === undefined) throw new Error('no webhook')
-  return matchWebhook(webhook, requestOf(request), worldOf({ objects: inShop, ...parts }))
+  return matchWebhook(
+    webhook,
+    createRequest(request),
+    createClusterState({ objects: shopObjects, ...clusterOptions }),
+  )
 }
 
-const reasonOf = (hook: object, request: Partial<TraceRequest> = {}, parts: Parts = {}): string => {
-  const found = match(hook, request, parts)
-  return `${found.type} ${found.reason}`
+const describeMatch = (
+  hook: object,
+  request: Partial<TraceRequest> = {},
+  clusterOptions: ClusterOptions = {},
+): string => {
+  const result = match(hook, request, clusterOptions)
+  return `${result.type} ${result.reason}`
 }
 
 const deployment = {
@@ -119,12 +127,12 @@ describe('rules', () => {
     ],
     [{ rules: [] }, {}, 'notMatched No rules are defined.'],
   ] as const)('names the mismatched field of %j', (hook, request, reason) => {
-    expect(reasonOf(hook, request)).toBe(reason)
+    expect(describeMatch(hook, request)).toBe(reason)
   })
 
   it('reports the closest rule', () => {
     const rules = [rule({ apiGroups: ['apps'] }), rule({ operations: ['DELETE'] })]
-    expect(reasonOf({ rules })).toBe('notMatched rules[1].operations (DELETE) does not include CREATE.')
+    expect(describeMatch({ rules })).toBe('notMatched rules[1].operations (DELETE) does not include CREATE.')
   })
 })
 
@@ -135,7 +143,7 @@ const hpa = {
 const hpaRule = (version: string): object =>
   rule({ apiGroups: ['autoscaling'], apiVersions: [version], resources: ['horizontalpodautoscalers'] })
 
-const definition = (versions: readonly object[]): KubeObject => ({
+const createCrd = (versions: readonly object[]): KubeObject => ({
   apiVersion: 'apiextensions.k8s.io/v1',
   kind: 'CustomResourceDefinition',
   metadata: { name: 'things.example.com' },
@@ -178,27 +186,27 @@ describe('equivalent versions', () => {
   })
 
   it('include unserved CRD versions', () => {
-    const unserved = definition([
+    const unserved = createCrd([
       { name: 'v1', served: false },
       { name: 'v2', served: true },
     ])
-    expect(match(thingRule, thing, { objects: [...inShop, unserved] }).type).toBe('matched')
+    expect(match(thingRule, thing, { objects: [...shopObjects, unserved] }).type).toBe('matched')
     expect(
-      match(thingRule, thing, { objects: [...inShop, definition([{ name: 'v2', served: true }])] }).type,
+      match(thingRule, thing, { objects: [...shopObjects, createCrd([{ name: 'v2', served: true }])] }).type,
     ).toBe('notMatched')
   })
 
   it('are unknown while the CRD is loading', () => {
     const known = { CustomResourceDefinition: { state: 'loading' } } as const
-    expect(reasonOf(thingRule, thing, { known })).toBe(
+    expect(describeMatch(thingRule, thing, { lists: known })).toBe(
       'unknown Cannot evaluate rules: CRD things.example.com is still loading, so its equivalent versions are unknown.',
     )
   })
 
   it('need a subresource of the same name', () => {
     const served = [
-      info('apps/v1', 'deployments', 'Deployment'),
-      info('apps/v2', 'deployments', 'Deployment', { subresources: [['scale', 'Scale']] }),
+      resourceInfo('apps/v1', 'deployments', 'Deployment'),
+      resourceInfo('apps/v2', 'deployments', 'Deployment', { subresources: [['scale', 'Scale']] }),
     ]
     const hook = { rules: [rule({ apiGroups: ['apps'], apiVersions: ['v2'], resources: ['*/*'] })] }
     expect(match(hook, status, { served }).type).toBe('notMatched')
@@ -212,7 +220,7 @@ const teamSelector = (team: string): object => ({ namespaceSelector: { matchLabe
 
 describe('namespace selectors', () => {
   it('report the unmet requirement', () => {
-    expect(reasonOf(teamSelector('db'))).toBe(
+    expect(describeMatch(teamSelector('db'))).toBe(
       'notMatched namespaceSelector (team=db) does not match namespace shop.',
     )
     expect(match(teamSelector('web')).type).toBe('matched')
@@ -283,27 +291,27 @@ describe('namespace selectors', () => {
 
   it('are unknown while the namespace is loading', () => {
     const known = { Namespace: { state: 'loading' } } as const
-    expect(reasonOf(teamSelector('web'), {}, { known })).toBe(
+    expect(describeMatch(teamSelector('web'), {}, { lists: known })).toBe(
       'unknown Cannot evaluate namespaceSelector: namespace shop is still loading.',
     )
   })
 })
 
 const appX = { objectSelector: { matchLabels: { app: 'x' } } }
-const labelled = (labels: object) => json({ metadata: { labels } })
+const labeled = (labels: object) => json({ metadata: { labels } })
 
 describe('object selectors', () => {
   it.each([
-    ['the new object', { object: labelled({ app: 'x' }) }, 'matched'],
+    ['the new object', { object: labeled({ app: 'x' }) }, 'matched'],
     [
       'the old object',
-      { operation: 'UPDATE', object: labelled({}), oldObject: labelled({ app: 'x' }) },
+      { operation: 'UPDATE', object: labeled({}), oldObject: labeled({ app: 'x' }) },
       'matched',
     ],
-    ['neither', { operation: 'UPDATE', object: labelled({}), oldObject: labelled({}) }, 'notMatched'],
+    ['neither', { operation: 'UPDATE', object: labeled({}), oldObject: labeled({}) }, 'notMatched'],
     [
       'the old object of a delete',
-      { operation: 'DELETE', object: null, oldObject: labelled({ app: 'x' }) },
+      { operation: 'DELETE', object: null, oldObject: labeled({ app: 'x' }) },
       'matched',
     ],
   ] as const)('match by %s', (_by, request, expected) => {
@@ -312,14 +320,14 @@ describe('object selectors', () => {
 
   it('never match CONNECT, even with NotIn', () => {
     const objectSelector = { matchExpressions: [{ key: 'run', operator: 'NotIn', values: ['1'] }] }
-    expect(match({ objectSelector }, { object: labelled({}) }).type).toBe('matched')
+    expect(match({ objectSelector }, { object: labeled({}) }).type).toBe('matched')
     expect(
       match({ objectSelector }, { operation: 'CONNECT', object: json({ kind: 'PodExecOptions' }) }).type,
     ).toBe('notMatched')
   })
 
   it('are unknown without an object', () => {
-    expect(reasonOf(appX, { isObjectKnown: false })).toBe(
+    expect(describeMatch(appX, { isObjectKnown: false })).toBe(
       'unknown The result of objectSelector depends on the object’s labels.',
     )
     expect(match({}, { isObjectKnown: false }).type).toBe('matched')
@@ -332,13 +340,13 @@ describe('object selectors', () => {
 })
 
 describe('exemptions', () => {
-  const written = (kind: string, resource: string): Partial<TraceRequest> => ({
+  const writeRequest = (kind: string, resource: string): Partial<TraceRequest> => ({
     resource: { group: 'admissionregistration.k8s.io', version: 'v1', resource },
     kind: { group: 'admissionregistration.k8s.io', version: 'v1', kind },
     namespace: '',
   })
-  const all = [rule({ apiGroups: ['*'], apiVersions: ['*'], resources: ['*/*'] })]
-  const everything = policy('p', { matchConstraints: { resourceRules: all } })
+  const wildcardRules = [rule({ apiGroups: ['*'], apiVersions: ['*'], resources: ['*/*'] })]
+  const wildcardPolicy = policy('p', { matchConstraints: { resourceRules: wildcardRules } })
 
   it.each([
     'ValidatingWebhookConfiguration',
@@ -348,7 +356,7 @@ describe('exemptions', () => {
     'MutatingAdmissionPolicy',
     'MutatingAdmissionPolicyBinding',
   ])('skips webhooks for a %s', kind => {
-    expect(reasonOf({ rules: all }, written(kind, 'x'))).toBe(
+    expect(describeMatch({ rules: wildcardRules }, writeRequest(kind, 'x'))).toBe(
       `notMatched Webhooks are never called for a ${kind}.`,
     )
   })
@@ -357,9 +365,13 @@ describe('exemptions', () => {
     ['validatingadmissionpolicybindings', 'notMatched'],
     ['validatingwebhookconfigurations', 'matched'],
   ])('reports a wildcard policy on %s as %s', (resource, expected) => {
-    expect(matchPolicy(readPolicy(everything), requestOf(written('X', resource)), worldOf()).type).toBe(
-      expected,
-    )
+    expect(
+      matchPolicy(
+        readPolicy(wildcardPolicy),
+        createRequest(writeRequest('X', resource)),
+        createClusterState(),
+      ).type,
+    ).toBe(expected)
   })
 
   it('exempts reviews from policies but not webhooks', () => {
@@ -367,35 +379,43 @@ describe('exemptions', () => {
       resource: { group: 'authorization.k8s.io', version: 'v1', resource: 'selfsubjectaccessreviews' },
       namespace: '',
     }
-    expect(match({ rules: all }, review).type).toBe('matched')
-    expect(matchPolicy(readPolicy(everything), requestOf(review), worldOf()).type).toBe('notMatched')
+    expect(match({ rules: wildcardRules }, review).type).toBe('matched')
+    expect(matchPolicy(readPolicy(wildcardPolicy), createRequest(review), createClusterState()).type).toBe(
+      'notMatched',
+    )
   })
 
   it('skips mutating policies for deletes', () => {
-    const deleting = { ...everything, kind: 'MutatingAdmissionPolicy' }
-    expect(matchPolicy(readPolicy(deleting), requestOf({ operation: 'DELETE' }), worldOf()).reason).toBe(
-      'Mutating policies are not evaluated for DELETE.',
-    )
+    const mutatingPolicy = { ...wildcardPolicy, kind: 'MutatingAdmissionPolicy' }
+    expect(
+      matchPolicy(readPolicy(mutatingPolicy), createRequest({ operation: 'DELETE' }), createClusterState())
+        .reason,
+    ).toBe('Mutating policies are not evaluated for DELETE.')
   })
 })
 
 describe('policies', () => {
-  const constrained = (matchConstraints: object, request: Partial<TraceRequest> = {}) =>
+  const matchWithConstraints = (matchConstraints: object, request: Partial<TraceRequest> = {}) =>
     matchPolicy(
       readPolicy(policy('p', { matchConstraints })),
-      requestOf(request),
-      worldOf({ objects: inShop }),
+      createRequest(request),
+      createClusterState({ objects: shopObjects }),
     )
 
   it('apply exclusions to equivalent versions', () => {
     const resourceRules = [rule({ apiGroups: ['*'], apiVersions: ['*'], resources: ['*'] })]
-    expect(constrained({ resourceRules, excludeResourceRules: [hpaRule('v1')] }, hpa)).toMatchObject({
-      type: 'notMatched',
-      field: 'excludeResourceRules[0]',
-      reason: 'excludeResourceRules[0] excludes horizontalpodautoscalers.',
-    })
+    expect(matchWithConstraints({ resourceRules, excludeResourceRules: [hpaRule('v1')] }, hpa)).toMatchObject(
+      {
+        type: 'notMatched',
+        field: 'excludeResourceRules[0]',
+        reason: 'excludeResourceRules[0] excludes horizontalpodautoscalers.',
+      },
+    )
     expect(
-      constrained({ resourceRules, excludeResourceRules: [hpaRule('v1')], matchPolicy: 'Exact' }, hpa).type,
+      matchWithConstraints(
+        { resourceRules, excludeResourceRules: [hpaRule('v1')], matchPolicy: 'Exact' },
+        hpa,
+      ).type,
     ).toBe('matched')
   })
 
@@ -404,22 +424,28 @@ describe('policies', () => {
     ['b', 'notMatched'],
     ['', 'notMatched'],
   ])('resourceNames [a] and name "%s": %s', (name, expected) => {
-    expect(constrained({ resourceRules: [rule({ resourceNames: ['a'] })] }, { name }).type).toBe(expected)
+    expect(matchWithConstraints({ resourceRules: [rule({ resourceNames: ['a'] })] }, { name }).type).toBe(
+      expected,
+    )
   })
 
   it('explain that resourceNames cannot match an unnamed request', () => {
     const resourceRules = [rule({ resourceNames: ['a'] })]
-    expect(constrained({ resourceRules }, { name: '', operation: 'DELETE' }).reason).toBe(
+    expect(matchWithConstraints({ resourceRules }, { name: '', operation: 'DELETE' }).reason).toBe(
       'resourceRules[0].resourceNames (a) does not include a request without a name.',
     )
   })
 
   it('are narrowed by bindings, which match everything by default', () => {
-    const bound = (spec: object) =>
-      matchBinding(readBinding(binding('p', spec)), requestOf(), worldOf({ objects: inShop }))
-    expect(bound({}).type).toBe('matched')
-    expect(bound({ matchResources: {} }).type).toBe('matched')
-    expect(bound({ matchResources: teamSelector('db') }).reason).toBe(
+    const matchWithBinding = (spec: object) =>
+      matchBinding(
+        readBinding(binding('p', spec)),
+        createRequest(),
+        createClusterState({ objects: shopObjects }),
+      )
+    expect(matchWithBinding({}).type).toBe('matched')
+    expect(matchWithBinding({ matchResources: {} }).type).toBe('matched')
+    expect(matchWithBinding({ matchResources: teamSelector('db') }).reason).toBe(
       'namespaceSelector (team=db) does not match namespace shop.',
     )
   })

@@ -40,7 +40,7 @@ export type Match =
   | { readonly type: 'unknown'; readonly reason: string; readonly field: string }
   | MatchError
 
-export type Passing =
+export type SelectorResult =
   | { readonly type: 'passes'; readonly dependsOnContent: boolean }
   | NotMatched
   | { readonly type: 'unknown'; readonly reason: string; readonly field: string }

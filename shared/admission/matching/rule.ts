@@ -1,8 +1,8 @@
 import { type RequestShape, type Rule, resourceMatches, ruleMatches } from '#shared/admission/model/rules.ts'
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { GroupVersionResource } from '#shared/cel/kubernetes/index.ts'
 import { apiVersionOf, type GroupVersionKind } from '#shared/kube/index.ts'
-import { equivalentsOf } from './equivalents.ts'
+import { findEquivalents } from './equivalents.ts'
 import type { NotMatched } from './result.ts'
 
 export type RuleMatch =
@@ -30,105 +30,107 @@ export interface RuleSet {
 export function matchRules(
   { rules, field, matchPolicy }: RuleSet,
   request: TraceRequest,
-  world: World,
+  cluster: ClusterState,
 ): RuleMatch {
-  const shape = shapeOf(request)
-  const direct = rules.findIndex(rule => ruleMatches(rule, shape) && isNamed(rule, request))
+  const shape = toRequestShape(request)
+  const exactIndex = rules.findIndex(rule => ruleMatches(rule, shape) && matchesName(rule, request))
   const { resource, kind } = request
-  if (direct >= 0) return { type: 'matched', index: direct, resource, kind, isEquivalent: false }
+  if (exactIndex >= 0) return { type: 'matched', index: exactIndex, resource, kind, isEquivalent: false }
   if (matchPolicy !== 'Equivalent' || !rules.some(rule => couldBeEquivalent(rule, shape, request)))
-    return whyNot(rules, field, request)
-  const { others, why } = equivalentsOf(request, world)
+    return explainMismatch(rules, field, request)
+  const { resources, incompleteReason } = findEquivalents(request, cluster)
   for (const [index, rule] of rules.entries()) {
-    const other = others.find(
-      each => ruleMatches(rule, { ...shape, ...each.resource }) && isNamed(rule, request),
+    const equivalent = resources.find(
+      candidate => ruleMatches(rule, { ...shape, ...candidate.resource }) && matchesName(rule, request),
     )
-    if (other !== undefined) return { type: 'matched', index, ...other, isEquivalent: true }
+    if (equivalent !== undefined) return { type: 'matched', index, ...equivalent, isEquivalent: true }
   }
-  return why === ''
-    ? whyNot(rules, field, request)
-    : { type: 'unknown', field, reason: `Cannot evaluate ${field}: ${why}.` }
+  return incompleteReason === ''
+    ? explainMismatch(rules, field, request)
+    : { type: 'unknown', field, reason: `Cannot evaluate ${field}: ${incompleteReason}.` }
 }
 
 // Events are the only resource with an equivalent in another group.
 function couldBeEquivalent(rule: Rule, shape: RequestShape, request: TraceRequest): boolean {
   const groups = request.resource.resource === 'events' ? ['', 'events.k8s.io'] : [shape.group]
-  return groups.some(group => ruleMatches(rule, { ...shape, group, version: '' })) && isNamed(rule, request)
+  return (
+    groups.some(group => ruleMatches(rule, { ...shape, group, version: '' })) && matchesName(rule, request)
+  )
 }
 
-function shapeOf({ operation, resource, subresource, namespace }: TraceRequest): RequestShape {
+function toRequestShape({ operation, resource, subresource, namespace }: TraceRequest): RequestShape {
   return { operation, ...resource, subresource, namespaced: namespace !== '' }
 }
 
-function isNamed(rule: Rule, { name }: TraceRequest): boolean {
+function matchesName(rule: Rule, { name }: TraceRequest): boolean {
   return rule.resourceNames.length === 0 || rule.resourceNames.includes(name)
 }
 
 /** Reports the first mismatched field of the rule that is closest to matching. */
-function whyNot(rules: readonly Rule[], field: string, request: TraceRequest): NotMatched {
+function explainMismatch(rules: readonly Rule[], field: string, request: TraceRequest): NotMatched {
   let nearest: { readonly depth: number; readonly index: number } | null = null
   for (const [index, rule] of rules.entries()) {
-    const depth = parts.findIndex(part => !part.fits(rule, request))
+    const depth = fieldChecks.findIndex(check => !check.matches(rule, request))
     if (depth >= 0 && (nearest === null || nearest.depth < depth)) nearest = { depth, index }
   }
   const rule = nearest === null ? undefined : rules[nearest.index]
-  const part = nearest === null ? undefined : parts[nearest.depth]
-  if (nearest === null || rule === undefined || part === undefined)
+  const check = nearest === null ? undefined : fieldChecks[nearest.depth]
+  if (nearest === null || rule === undefined || check === undefined)
     return { type: 'notMatched', field, reason: `No ${field} are defined.` }
-  const at = `${field}[${nearest.index}].${part.name}`
-  const values = part.name === 'scope' ? [rule.scope] : rule[part.name]
-  const listed = values.length === 0 ? 'empty' : values.map(value => value || '""').join(', ')
+  const path = `${field}[${nearest.index}].${check.name}`
+  const values = check.name === 'scope' ? [rule.scope] : rule[check.name]
+  const valuesText = values.length === 0 ? 'empty' : values.map(value => value || '""').join(', ')
   return {
     type: 'notMatched',
-    field: at,
-    reason: `${at} (${listed}) does not include ${part.value(request)}.`,
+    field: path,
+    reason: `${path} (${valuesText}) does not include ${check.describe(request)}.`,
   }
 }
 
-interface Part {
+interface RuleFieldCheck {
   readonly name: keyof Rule
-  readonly fits: (rule: Rule, request: TraceRequest) => boolean
-  readonly value: (request: TraceRequest) => string
+  readonly matches: (rule: Rule, request: TraceRequest) => boolean
+  readonly describe: (request: TraceRequest) => string
 }
 
 const covers = (values: readonly string[], value: string): boolean =>
   values.includes('*') || values.includes(value)
 
-const target = ({ resource, subresource }: TraceRequest): string =>
+const formatResource = ({ resource, subresource }: TraceRequest): string =>
   subresource === '' ? resource.resource : `${resource.resource}/${subresource}`
 
 /** In evaluation order. */
-const parts: readonly Part[] = [
+const fieldChecks: readonly RuleFieldCheck[] = [
   {
     name: 'apiGroups',
-    fits: (rule, { resource }) => covers(rule.apiGroups, resource.group),
-    value: ({ resource }) => `group ${resource.group || '""'}`,
+    matches: (rule, { resource }) => covers(rule.apiGroups, resource.group),
+    describe: ({ resource }) => `group ${resource.group || '""'}`,
   },
   {
     name: 'resources',
-    fits: (rule, { resource, subresource }) =>
-      rule.resources.some(each => resourceMatches(each, resource.resource, subresource)),
-    value: target,
+    matches: (rule, { resource, subresource }) =>
+      rule.resources.some(candidate => resourceMatches(candidate, resource.resource, subresource)),
+    describe: formatResource,
   },
   {
     name: 'apiVersions',
-    fits: (rule, { resource }) => covers(rule.apiVersions, resource.version),
-    value: ({ resource }) => apiVersionOf(resource),
+    matches: (rule, { resource }) => covers(rule.apiVersions, resource.version),
+    describe: ({ resource }) => apiVersionOf(resource),
   },
   {
     name: 'operations',
-    fits: (rule, { operation }) => covers(rule.operations, operation),
-    value: ({ operation }) => operation,
+    matches: (rule, { operation }) => covers(rule.operations, operation),
+    describe: ({ operation }) => operation,
   },
   {
     name: 'scope',
-    fits: (rule, request) => ruleMatches(rule, shapeOf(request)),
-    value: request =>
-      `${target(request)}${request.namespace === '' ? '' : ` in namespace ${request.namespace}`}`,
+    matches: (rule, request) => ruleMatches(rule, toRequestShape(request)),
+    describe: request =>
+      `${formatResource(request)}${request.namespace === '' ? '' : ` in namespace ${request.namespace}`}`,
   },
   {
     name: 'resourceNames',
-    fits: isNamed,
-    value: ({ name }) => (name === '' ? 'a request without a name' : name),
+    matches: matchesName,
+    describe: ({ name }) => (name === '' ? 'a request without a name' : name),
   },
 ]

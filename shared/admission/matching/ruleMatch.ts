@@ -1,6 +1,6 @@
 /** Finds the rule of a policy that produced a denial message. */
 
-import { celTokens } from '#shared/admission/model/celTokens.ts'
+import { tokenizeCel } from '#shared/admission/model/celTokens.ts'
 import { compactText } from '#shared/admission/model/errorText.ts'
 import { type Policy, readPolicy } from '#shared/admission/model/policies.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
@@ -27,7 +27,7 @@ export function matchRules(object: KubeObject, message: string): readonly Policy
   const text = compact(message)
   if (text.startsWith('failedtoconfigure')) return []
   const rules = scoreRules(readPolicy(object), text)
-  const best = rules.reduce((most, { score }) => Math.max(most, score), anyMessage)
+  const best = rules.reduce((max, { score }) => Math.max(max, score), anyMessage)
   return rules.filter(({ score }) => score === best).map(({ path, title }) => ({ path, title }))
 }
 
@@ -38,7 +38,7 @@ function scoreRules(policy: Policy, text: string): readonly ScoredRule[] {
     return text.includes(error) ? text.length + 1 : prefixScore(`expression${error}`, text)
   }
   // A message expression is often only a reference to a variable.
-  const inlined = (expression: string): string =>
+  const inlineVariable = (expression: string): string =>
     variables.find(({ name }) => expression.trim() === `variables.${name}`)?.expression ?? expression
   // A patch that cannot be applied is reported without its expression.
   const patchType = text.startsWith('JSONPatch') ? 'JSONPatch' : ''
@@ -54,7 +54,7 @@ function scoreRules(policy: Policy, text: string): readonly ScoredRule[] {
       score: Math.max(
         errorScore(expression),
         prefixScore(compact(message || `failed expression: ${expression}`), text),
-        messageExpression === '' ? 0 : templateScore(inlined(messageExpression), text),
+        messageExpression === '' ? 0 : templateScore(inlineVariable(messageExpression), text),
       ),
     })),
     ...mutations.map((mutation, index) => ({
@@ -79,7 +79,7 @@ function prefixScore(expected: string, text: string): number {
 
 /** Compares the text with the string literals that a `messageExpression` joins or formats. */
 function templateScore(expression: string, text: string): number {
-  const tokens = celTokens(expression).filter(({ type }) => type !== 'space' && type !== 'comment')
+  const tokens = tokenizeCel(expression).filter(({ type }) => type !== 'space' && type !== 'comment')
   const parts: string[] = []
   let depth = 0
   let isConditional = false
@@ -97,9 +97,9 @@ function templateScore(expression: string, text: string): number {
   if (tokens[0]?.type === 'string' && !text.startsWith(parts[0] ?? '')) return 0
   let position = 0
   for (const part of parts) {
-    const found = text.indexOf(part, position)
-    if (found < 0) return 0
-    position = found + part.length
+    const offset = text.indexOf(part, position)
+    if (offset < 0) return 0
+    position = offset + part.length
   }
   return parts.join('').length || anyMessage
 }

@@ -7,26 +7,26 @@ import {
   unmetRequirement,
 } from '#shared/admission/model/selectors.ts'
 import { internalError } from '#shared/admission/model/statuses.ts'
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { fieldsOf, identityOf, type JsonObject } from '#shared/kube/index.ts'
-import { namespaceOf } from './namespace.ts'
-import type { MatchError, Passing } from './result.ts'
+import { findNamespace } from './namespace.ts'
+import type { MatchError, SelectorResult } from './result.ts'
 import { selectorError } from './selectorError.ts'
 
-const passes: Passing = { type: 'passes', dependsOnContent: false }
-const passesByContent: Passing = { type: 'passes', dependsOnContent: true }
+const matched: SelectorResult = { type: 'passes', dependsOnContent: false }
+const matchedByContent: SelectorResult = { type: 'passes', dependsOnContent: true }
 
 /** Returns the object's labels, ignoring malformed values. */
 function labelsOf(object: JsonObject | null): Labels {
   const labels: Record<string, string> = Object.create(null)
-  const { labels: own } = fieldsOf(fieldsOf(object).metadata)
-  for (const [key, value] of Object.entries(fieldsOf(own))) {
+  const { labels: rawLabels } = fieldsOf(fieldsOf(object).metadata)
+  for (const [key, value] of Object.entries(fieldsOf(rawLabels))) {
     if (typeof value === 'string') labels[key] = value
   }
   return labels
 }
 
-function brokenSelector(selector: LabelSelector, field: string): MatchError | null {
+function validateSelector(selector: LabelSelector, field: string): MatchError | null {
   const message = selectorError(selector)
   if (message === null) return null
   return { type: 'error', status: internalError(message), reason: `Invalid ${field}: ${message}.`, field }
@@ -37,19 +37,19 @@ function brokenSelector(selector: LabelSelector, field: string): MatchError | nu
  * other requests against the stored Namespace. Source: apiserver,
  * admission/plugin/webhook/predicates/namespace.
  */
-export function passesNamespaceSelector(
+export function matchNamespaceSelector(
   selector: LabelSelector,
   request: TraceRequest,
-  world: World,
-): Passing {
+  cluster: ClusterState,
+): SelectorResult {
   const field = 'namespaceSelector'
   const { namespace, resource } = request
-  if (namespace === '' && resource.resource !== 'namespaces') return passes
-  const broken = brokenSelector(selector, field)
-  if (broken !== null) return broken
-  if (isEmptySelector(selector)) return passes
-  if (isWriteOfNamespace(request)) return passesByNewNamespace(selector, request)
-  const found = namespaceOf(namespace, world)
+  if (namespace === '' && resource.resource !== 'namespaces') return matched
+  const error = validateSelector(selector, field)
+  if (error !== null) return error
+  if (isEmptySelector(selector)) return matched
+  if (isNamespaceWrite(request)) return matchNewNamespace(selector, request)
+  const found = findNamespace(namespace, cluster)
   switch (found.type) {
     case 'missing':
       return {
@@ -61,20 +61,20 @@ export function passesNamespaceSelector(
     case 'unknown':
       return { type: 'unknown', field, reason: `Cannot evaluate ${field}: ${found.reason}.` }
     default:
-      return judge(selector, identityOf(found.namespace).labels, {
+      return evaluateSelector(selector, identityOf(found.namespace).labels, {
         field,
-        on: `namespace ${namespace}`,
+        subject: `namespace ${namespace}`,
         dependsOnContent: false,
       })
   }
 }
 
-function isWriteOfNamespace({ resource, subresource, operation }: TraceRequest): boolean {
+function isNamespaceWrite({ resource, subresource, operation }: TraceRequest): boolean {
   const isWrite = operation === 'CREATE' || operation === 'UPDATE'
   return resource.resource === 'namespaces' && subresource === '' && isWrite
 }
 
-function passesByNewNamespace(selector: LabelSelector, request: TraceRequest): Passing {
+function matchNewNamespace(selector: LabelSelector, request: TraceRequest): SelectorResult {
   const field = 'namespaceSelector'
   if (!request.isObjectKnown)
     return {
@@ -82,23 +82,27 @@ function passesByNewNamespace(selector: LabelSelector, request: TraceRequest): P
       field,
       reason: `The result of ${field} depends on the labels of the submitted Namespace.`,
     }
-  const on = 'the submitted Namespace'
-  return judge(selector, labelsOf(request.object), { field, on, dependsOnContent: true })
+  const subject = 'the submitted Namespace'
+  return evaluateSelector(selector, labelsOf(request.object), { field, subject, dependsOnContent: true })
 }
 
-interface Judged {
+interface SelectorContext {
   readonly field: string
-  readonly on: string
+  readonly subject: string
   readonly dependsOnContent: boolean
 }
 
-function judge(selector: LabelSelector, labels: Labels, { field, on, dependsOnContent }: Judged): Passing {
-  if (selectorMatches(selector, labels) === true) return dependsOnContent ? passesByContent : passes
+function evaluateSelector(
+  selector: LabelSelector,
+  labels: Labels,
+  { field, subject, dependsOnContent }: SelectorContext,
+): SelectorResult {
+  if (selectorMatches(selector, labels) === true) return dependsOnContent ? matchedByContent : matched
   const unmet = unmetRequirement(selector, labels)
   return {
     type: 'notMatched',
     field,
-    reason: `${field}${unmet === null ? '' : ` (${describeRequirement(unmet)})`} does not match ${on}.`,
+    reason: `${field}${unmet === null ? '' : ` (${describeRequirement(unmet)})`} does not match ${subject}.`,
     ...(dependsOnContent ? { dependsOnContent } : {}),
   }
 }
@@ -107,11 +111,11 @@ function judge(selector: LabelSelector, labels: Labels, { field, on, dependsOnCo
  * Matches if the new or old object does. Objects without metadata match only the empty selector. Source:
  * apiserver, admission/plugin/webhook/predicates/object.
  */
-export function passesObjectSelector(selector: LabelSelector, request: TraceRequest): Passing {
+export function matchObjectSelector(selector: LabelSelector, request: TraceRequest): SelectorResult {
   const field = 'objectSelector'
-  const broken = brokenSelector(selector, field)
-  if (broken !== null) return broken
-  if (isEmptySelector(selector)) return passes
+  const error = validateSelector(selector, field)
+  if (error !== null) return error
+  if (isEmptySelector(selector)) return matched
   if (request.operation === 'CONNECT')
     return {
       type: 'notMatched',
@@ -121,16 +125,16 @@ export function passesObjectSelector(selector: LabelSelector, request: TraceRequ
   if (!request.isObjectKnown)
     return { type: 'unknown', field, reason: `The result of ${field} depends on the object’s labels.` }
   const objects = [request.object, request.oldObject].filter(object => object !== null)
-  if (objects.some(object => selectorMatches(selector, labelsOf(object)) === true)) return passesByContent
+  if (objects.some(object => selectorMatches(selector, labelsOf(object)) === true)) return matchedByContent
   const [first] = objects
   if (first === undefined)
     return { type: 'notMatched', field, reason: `${field} does not match because the request has no object.` }
   const unmet = unmetRequirement(selector, labelsOf(first))
-  const on = objects.length > 1 ? 'the new or the old object' : 'the object'
+  const subject = objects.length > 1 ? 'the new or the old object' : 'the object'
   return {
     type: 'notMatched',
     field,
-    reason: `${field}${unmet === null ? '' : ` (${describeRequirement(unmet)})`} does not match ${on}.`,
+    reason: `${field}${unmet === null ? '' : ` (${describeRequirement(unmet)})`} does not match ${subject}.`,
     // A delete has only the old object, which admission cannot mutate.
     ...(request.object === null ? {} : { dependsOnContent: true }),
   }

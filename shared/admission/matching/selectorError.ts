@@ -1,7 +1,7 @@
 import type { LabelRequirement, LabelSelector } from '#shared/admission/model/selectors.ts'
-import { joined } from '#shared/admission/model/statuses.ts'
+import { joinErrors } from '#shared/admission/model/statuses.ts'
 import { invalid } from '#shared/apiserver/schema/problem.ts'
-import { requirementFaults } from '#shared/kube/index.ts'
+import { requirementErrors } from '#shared/kube/index.ts'
 
 const errors = new WeakMap<LabelSelector, string | null>()
 
@@ -18,8 +18,8 @@ export function selectorError(selector: LabelSelector): string | null {
 function requirementError({ key, operator, values }: LabelRequirement): string | null {
   if (!['=', 'In', 'NotIn', 'Exists', 'DoesNotExist'].includes(operator))
     return `"${operator}" is not a valid label selector operator`
-  const messages = requirementFaults(key, operator, values).map(
+  const messages = requirementErrors(key, operator, values).map(
     ({ field, value, message }) => invalid(field, value, message).message,
   )
-  return messages.length === 0 ? null : joined(messages)
+  return messages.length === 0 ? null : joinErrors(messages)
 }

@@ -1,8 +1,8 @@
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { apiVersionOf } from '#shared/kube/index.ts'
-import { decide } from './decide.ts'
-import { exemptFromWebhooks } from './exempt.ts'
+import { applySelectors } from './decide.ts'
+import { getWebhookExemption } from './exempt.ts'
 import type { Match } from './result.ts'
 import { matchRules, type RuleMatch } from './rule.ts'
 
@@ -11,19 +11,23 @@ import { matchRules, type RuleMatch } from './rule.ts'
  * admission/plugin/webhook/generic.
  * @param request Includes mutations from earlier webhooks.
  */
-export function matchWebhook(webhook: Webhook, request: TraceRequest, world: World): Match {
-  const exempt = exemptFromWebhooks(request, world.minor)
-  if (exempt !== null) return { type: 'notMatched', field: '', reason: exempt }
+export function matchWebhook(webhook: Webhook, request: TraceRequest, cluster: ClusterState): Match {
+  const exemption = getWebhookExemption(request, cluster.minor)
+  if (exemption !== null) return { type: 'notMatched', field: '', reason: exemption }
   const { rules } = webhook
-  const ruled = matchRules({ rules, field: 'rules', matchPolicy: webhook.matchPolicy.value }, request, world)
-  return decide(matchOf(ruled, 'rules'), webhook, request, world)
+  const ruleMatch = matchRules(
+    { rules, field: 'rules', matchPolicy: webhook.matchPolicy.value },
+    request,
+    cluster,
+  )
+  return applySelectors(toMatch(ruleMatch, 'rules'), webhook, request, cluster)
 }
 
-export function matchOf(ruled: RuleMatch, list: string): Match {
-  if (ruled.type !== 'matched') return ruled
-  const { index, resource, kind, isEquivalent } = ruled
-  const field = `${list}[${index}]`
-  const as = isEquivalent ? `, converted to ${apiVersionOf(resource)}` : ''
+export function toMatch(ruleMatch: RuleMatch, rulesField: string): Match {
+  if (ruleMatch.type !== 'matched') return ruleMatch
+  const { index, resource, kind, isEquivalent } = ruleMatch
+  const field = `${rulesField}[${index}]`
+  const conversionNote = isEquivalent ? `, converted to ${apiVersionOf(resource)}` : ''
   return {
     type: 'matched',
     resource,
@@ -31,6 +35,6 @@ export function matchOf(ruled: RuleMatch, list: string): Match {
     isEquivalent,
     dependsOnContent: false,
     field,
-    reason: `Matches ${field} (${resource.resource}${as}).`,
+    reason: `Matches ${field} (${resource.resource}${conversionNote}).`,
   }
 }

@@ -53,28 +53,30 @@ const pattern = new RegExp(
   'gy',
 )
 
-export function celTokens(expression: string): readonly Token[] {
+export function tokenizeCel(expression: string): readonly Token[] {
   const tokens: Token[] = []
-  let before = ''
+  let previous = ''
   for (const match of expression.matchAll(pattern)) {
     const text = match[0]
     const groups = match.groups ?? {}
     const next = expression.slice(match.index + text.length).trimStart()[0] ?? ''
-    const type = groups.name === undefined ? plainType(groups) : nameType(text, before === '.', next === '(')
+    const type =
+      groups.name === undefined ? classifyToken(groups) : classifyName(text, previous === '.', next === '(')
     tokens.push({ type, text })
-    if (type !== 'space' && type !== 'comment') before = text.at(-1) === '?' && before === '.' ? '.' : text
+    if (type !== 'space' && type !== 'comment')
+      previous = text.at(-1) === '?' && previous === '.' ? '.' : text
   }
   return tokens
 }
 
-function plainType(groups: Readonly<Record<string, string | undefined>>): TokenType {
+function classifyToken(groups: Readonly<Record<string, string | undefined>>): TokenType {
   if (groups.space !== undefined) return 'space'
   if (groups.comment !== undefined) return 'comment'
   if (groups.string !== undefined) return 'string'
   return groups.number === undefined ? 'operator' : 'number'
 }
 
-function nameType(text: string, isMember: boolean, isCall: boolean): TokenType {
+function classifyName(text: string, isMember: boolean, isCall: boolean): TokenType {
   if (isCall) return macros.has(text) ? 'macro' : 'call'
   if (isMember) return 'member'
   if (keywords.has(text)) return 'keyword'
@@ -86,13 +88,13 @@ function nameType(text: string, isMember: boolean, isCall: boolean): TokenType {
  * DELETE, where `object` is null.
  */
 export function readsObjectUnguarded(expression: string): boolean {
-  const words = celTokens(expression).filter(token => token.type !== 'space' && token.type !== 'comment')
-  const reads = words.some(
-    (token, at) =>
-      token.type === 'root' && token.text === 'object' && ['.', '['].includes(words[at + 1]?.text ?? ''),
+  const tokens = tokenizeCel(expression).filter(token => token.type !== 'space' && token.type !== 'comment')
+  const readsObject = tokens.some(
+    (token, i) =>
+      token.type === 'root' && token.text === 'object' && ['.', '['].includes(tokens[i + 1]?.text ?? ''),
   )
-  const guarded =
-    words.some((token, at) => token.text === 'object' && ['==', '!='].includes(words[at + 1]?.text ?? '')) ||
-    words.some((token, at) => token.text === 'operation' && words[at - 2]?.text === 'request')
-  return reads && !guarded
+  const isGuarded =
+    tokens.some((token, i) => token.text === 'object' && ['==', '!='].includes(tokens[i + 1]?.text ?? '')) ||
+    tokens.some((token, i) => token.text === 'operation' && tokens[i - 2]?.text === 'request')
+  return readsObject && !isGuarded
 }

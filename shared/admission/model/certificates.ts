@@ -32,45 +32,45 @@ export type BundleState =
   | 'expiresWithinMonth'
   | 'valid'
 
-const day = 86_400_000
+const dayMs = 86_400_000
 
 /**
  * The API server accepts a serving certificate signed by any CA in the bundle, so the bundle is valid until
  * the last one expires.
  * @param now Milliseconds since the epoch.
  */
-export function bundleState(bundle: CertificateBundle | null, now: number): BundleState {
+export function getBundleState(bundle: CertificateBundle | null, now: number): BundleState {
   if (bundle === null) return 'missing'
   const { certificates } = bundle
   if (certificates.length === 0) return 'undecodable'
-  const begun = certificates.filter(each => each.notBefore <= now)
-  const current = begun.filter(each => each.notAfter > now)
-  if (current.length === 0) return begun.length < certificates.length ? 'notYetValid' : 'expired'
+  const started = certificates.filter(cert => cert.notBefore <= now)
+  const current = started.filter(cert => cert.notAfter > now)
+  if (current.length === 0) return started.length < certificates.length ? 'notYetValid' : 'expired'
   // Only a CA or a self-signed certificate can be a trust anchor.
-  const anchors = current.filter(each => each.isCertificateAuthority || each.subject === each.issuer)
+  const anchors = current.filter(cert => cert.isCertificateAuthority || cert.subject === cert.issuer)
   if (anchors.length === 0) return 'notAuthority'
-  const left = Math.max(...anchors.map(each => each.notAfter)) - now
-  if (left < 7 * day) return 'expiresWithinWeek'
-  return left < 30 * day ? 'expiresWithinMonth' : 'valid'
+  const remainingMs = Math.max(...anchors.map(cert => cert.notAfter)) - now
+  if (remainingMs < 7 * dayMs) return 'expiresWithinWeek'
+  return remainingMs < 30 * dayMs ? 'expiresWithinMonth' : 'valid'
 }
 
 /** Returns the latest expiry in milliseconds since the epoch, or 0 if there are no certificates. */
-export function bundleEnd(bundle: CertificateBundle | null): number {
-  return Math.max(0, ...(bundle?.certificates.map(each => each.notAfter) ?? []))
+export function getBundleExpiry(bundle: CertificateBundle | null): number {
+  return Math.max(0, ...(bundle?.certificates.map(cert => cert.notAfter) ?? []))
 }
 
 /** For example `5 h`, `61 d`, `20 y` or `2 d ago`. */
-export function spanInWords(until: number, now: number): string {
-  const distance = Math.abs(until - now)
-  const amount = amountInWords(distance)
-  return until >= now ? amount : `${amount} ago`
+export function formatTimeUntil(until: number, now: number): string {
+  const durationMs = Math.abs(until - now)
+  const duration = formatSpan(durationMs)
+  return until >= now ? duration : `${duration} ago`
 }
 
-function amountInWords(distance: number): string {
-  if (distance < 2 * day) return `${Math.floor(distance / 3_600_000)} h`
-  return distance < 730 * day
-    ? `${Math.floor(distance / day)} d`
-    : `${Math.round(distance / (365.25 * day))} y`
+function formatSpan(durationMs: number): string {
+  if (durationMs < 2 * dayMs) return `${Math.floor(durationMs / 3_600_000)} h`
+  return durationMs < 730 * dayMs
+    ? `${Math.floor(durationMs / dayMs)} d`
+    : `${Math.round(durationMs / (365.25 * dayMs))} y`
 }
 
 /** Returns the CN of a distinguished name, or the whole name if it has none. */

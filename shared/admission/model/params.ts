@@ -1,10 +1,10 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import {
   apiVersionOf,
-  gapOf,
+  getListError,
   identityOf,
   itemsOf,
-  type Known,
+  type ObjectListState,
   type ObjectRef,
   type ResourceInfo,
 } from '#shared/kube/index.ts'
@@ -36,16 +36,20 @@ export type ParamQuery =
   | ParamLookup
 
 /** Upstream: apiserver, policy/generic CollectParams. */
-export function paramQuery(policy: Policy, binding: Binding, served: readonly ResourceInfo[]): ParamQuery {
+export function buildParamQuery(
+  policy: Policy,
+  binding: Binding,
+  served: readonly ResourceInfo[],
+): ParamQuery {
   const { paramKind } = policy
   const { paramRef } = binding
   if (paramKind === null) return { type: paramRef === null ? 'none' : 'ignored' }
-  const resource = servedKind(paramKind, served)
+  const resource = findServedKind(paramKind, served)
   if (resource === null) return { type: 'kindNotServed', kind: paramKind }
   if (paramRef === null) return { type: 'null' }
   if ((paramRef.name === '') === (paramRef.selector === null)) {
-    const what = paramRef.name === '' ? 'neither a name nor a selector' : 'both a name and a selector'
-    return { type: 'invalid', reason: `paramRef has ${what}; exactly one is required.` }
+    const problem = paramRef.name === '' ? 'neither a name nor a selector' : 'both a name and a selector'
+    return { type: 'invalid', reason: `paramRef has ${problem}; exactly one is required.` }
   }
   if (!resource.namespaced && paramRef.namespace !== '') {
     const reason = `${paramKind.kind} is cluster-scoped, but paramRef specifies namespace ${paramRef.namespace}.`
@@ -64,8 +68,11 @@ export function paramQuery(policy: Policy, binding: Binding, served: readonly Re
   }
 }
 
-function servedKind({ apiVersion, kind }: ParamKind, served: readonly ResourceInfo[]): ResourceInfo | null {
-  return served.find(each => each.kind === kind && apiVersionOf(each) === apiVersion) ?? null
+function findServedKind(
+  { apiVersion, kind }: ParamKind,
+  served: readonly ResourceInfo[],
+): ResourceInfo | null {
+  return served.find(info => info.kind === kind && apiVersionOf(info) === apiVersion) ?? null
 }
 
 export type ParamResolution =
@@ -86,37 +93,37 @@ export type ParamResolution =
 /** @param matchedNamespaces Existing namespaces that the binding matches. Null if unknown. */
 export function resolveParams(
   query: ParamQuery,
-  look: (lookup: ParamLookup) => Known,
-  reached: readonly string[] | null,
+  findObjects: (lookup: ParamLookup) => ObjectListState,
+  matchedNamespaces: readonly string[] | null,
 ): ParamResolution {
   if (query.type !== 'lookup') return query
-  const known = look(query)
-  if (known.state === 'loading') return { type: 'loading', lookup: query }
-  if (known.state === 'unreadable') return { type: 'unreadable', lookup: query, error: known.error }
-  const gap = gapOf(known)
-  const found = itemsOf(known)
+  const result = findObjects(query)
+  if (result.state === 'loading') return { type: 'loading', lookup: query }
+  if (result.state === 'unreadable') return { type: 'unreadable', lookup: query, error: result.error }
+  const readError = getListError(result)
+  const found = itemsOf(result)
     .map(object => identityOf(object))
-    .filter(({ name, namespace }) => inLookup(query, name, namespace))
-    .map(({ name, namespace }) => ({ resource: resourceOnly(query.resource), namespace, name }))
-  if (found.length === 0 && gap !== null) return { type: 'unreadable', lookup: query, error: gap }
-  if (!query.perNamespace || reached === null || gap !== null) {
+    .filter(({ name, namespace }) => matchesLookup(query, name, namespace))
+    .map(({ name, namespace }) => ({ resource: toResource(query.resource), namespace, name }))
+  if (found.length === 0 && readError !== null) return { type: 'unreadable', lookup: query, error: readError }
+  if (!query.perNamespace || matchedNamespaces === null || readError !== null) {
     return { type: 'resolved', lookup: query, found, missingIn: null }
   }
-  const having = new Set(found.map(ref => ref.namespace))
+  const namespacesWithParams = new Set(found.map(ref => ref.namespace))
   return {
     type: 'resolved',
     lookup: query,
-    found: found.filter(ref => reached.includes(ref.namespace)),
-    missingIn: reached.filter(namespace => !having.has(namespace)),
+    found: found.filter(ref => matchedNamespaces.includes(ref.namespace)),
+    missingIn: matchedNamespaces.filter(namespace => !namespacesWithParams.has(namespace)),
   }
 }
 
 // An object with the same name in another namespace does not match.
-function inLookup(lookup: ParamLookup, name: string, namespace: string): boolean {
+function matchesLookup(lookup: ParamLookup, name: string, namespace: string): boolean {
   if (lookup.name !== '' && name !== lookup.name) return false
   return lookup.perNamespace || namespace === lookup.namespace
 }
 
-function resourceOnly({ group, version, resource }: ResourceInfo): ObjectRef['resource'] {
+function toResource({ group, version, resource }: ResourceInfo): ObjectRef['resource'] {
   return { group, version, resource }
 }

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest'
-import { celTokens, readsObjectUnguarded } from './celTokens.ts'
+import { readsObjectUnguarded, tokenizeCel } from './celTokens.ts'
 import { readBinding, readPolicy } from './policies.ts'
-import { complaintsOf } from './typeChecking.ts'
+import { parseTypeWarning } from './typeChecking.ts'
 
-const policy = (over: object, kind = 'ValidatingAdmissionPolicy') => ({
+const policy = (overrides: object, kind = 'ValidatingAdmissionPolicy') => ({
   apiVersion: 'admissionregistration.k8s.io/v1',
   kind,
   metadata: { name: 'p', generation: 2 },
-  ...over,
+  ...overrides,
 })
-const rule = (over: object = {}) => ({
+const rule = (overrides: object = {}) => ({
   operations: ['CREATE'],
   apiGroups: ['apps'],
   apiVersions: ['v1'],
   resources: ['deployments'],
-  ...over,
+  ...overrides,
 })
 const withRules = (...resourceRules: object[]) => ({ spec: { matchConstraints: { resourceRules } } })
 const warnings = [
@@ -86,13 +86,13 @@ describe('type checking', () => {
       { ...withRules(rule({ resources: [...'abcdefghijk'] })), status: { observedGeneration: 2 } },
       { state: 'checked', gaps: 'only the first 10 kinds of a rule are type-checked' },
     ],
-  ])('%s', (_name, over, expected) => {
-    expect(readPolicy(policy(over)).typeChecking).toMatchObject(expected)
+  ])('%s', (_name, overrides, expected) => {
+    expect(readPolicy(policy(overrides)).typeChecking).toMatchObject(expected)
   })
 
   it('is skipped for mutating policies', () => {
-    const read = readPolicy(policy({ status: { observedGeneration: 2 } }, 'MutatingAdmissionPolicy'))
-    expect(read.typeChecking.state).toBe('notChecked')
+    const parsed = readPolicy(policy({ status: { observedGeneration: 2 } }, 'MutatingAdmissionPolicy'))
+    expect(parsed.typeChecking.state).toBe('notChecked')
   })
 })
 
@@ -108,7 +108,7 @@ describe('parseTypeWarning', () => {
     'something else',
   ].join('\n')
   it('deduplicates errors and keeps their position and kinds', () => {
-    expect(complaintsOf({ fieldRef: '', text })).toEqual([
+    expect(parseTypeWarning({ fieldRef: '', text })).toEqual([
       {
         message: "undefined field 'replicas'",
         line: 1,
@@ -123,7 +123,7 @@ describe('parseTypeWarning', () => {
 
 describe('readPolicy', () => {
   it('parses the spec and flags defaulted fields', () => {
-    const read = readPolicy(
+    const parsed = readPolicy(
       policy({
         spec: {
           paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
@@ -138,20 +138,20 @@ describe('readPolicy', () => {
         },
       }),
     )
-    expect(read).toMatchObject({
-      failurePolicy: { value: 'Fail', given: false },
+    expect(parsed).toMatchObject({
+      failurePolicy: { value: 'Fail', isExplicit: false },
       paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
       variables: [{ name: 'v', expression: '1' }],
       reinvocationPolicy: null,
     })
-    expect(read.validations.map(each => each.reason)).toEqual([
-      { value: 'Invalid', given: false },
-      { value: 'Forbidden', given: true },
+    expect(parsed.validations.map(validation => validation.reason)).toEqual([
+      { value: 'Invalid', isExplicit: false },
+      { value: 'Forbidden', isExplicit: true },
     ])
   })
 
   it('parses both patch types and the legacy mutation format', () => {
-    const read = readPolicy(
+    const parsed = readPolicy(
       policy(
         {
           spec: {
@@ -165,15 +165,15 @@ describe('readPolicy', () => {
         'MutatingAdmissionPolicy',
       ),
     )
-    expect(read.mutations.map(each => each.expression)).toEqual(['a', 'b', 'c'])
-    expect(read.reinvocationPolicy).toEqual({ value: 'Never', given: false })
+    expect(parsed.mutations.map(validation => validation.expression)).toEqual(['a', 'b', 'c'])
+    expect(parsed.reinvocationPolicy).toEqual({ value: 'Never', isExplicit: false })
   })
 
   it('reads paramKind of v1alpha1 as group and version', () => {
-    const read = readPolicy(
+    const parsed = readPolicy(
       policy({ spec: { paramKind: { group: 'rules.example.com', version: 'v1', kind: 'Limit' } } }),
     )
-    expect(read.paramKind).toEqual({ apiVersion: 'rules.example.com/v1', kind: 'Limit' })
+    expect(parsed.paramKind).toEqual({ apiVersion: 'rules.example.com/v1', kind: 'Limit' })
   })
 
   it.each([
@@ -199,15 +199,15 @@ describe('CEL tokenizer', () => {
     '',
   ])('tokenizes %j losslessly', expression => {
     expect(
-      celTokens(expression)
+      tokenizeCel(expression)
         .map(token => token.text)
         .join(''),
     ).toBe(expression)
   })
 
   it('classifies tokens', () => {
-    const words = celTokens("object.a.all(c, c in ['x'])").map(token => `${token.type}:${token.text}`)
-    expect(words).toEqual([
+    const tokens = tokenizeCel("object.a.all(c, c in ['x'])").map(token => `${token.type}:${token.text}`)
+    expect(tokens).toEqual([
       'root:object',
       'operator:.',
       'member:a',
@@ -236,7 +236,7 @@ describe('CEL tokenizer', () => {
     ["request.operation == 'DELETE' || object.spec.x", false],
     ["'object.spec'", false],
     ['x.object.spec', false],
-  ])('detects an unguarded object access in %s: %s', (expression, reads) => {
-    expect(readsObjectUnguarded(expression)).toBe(reads)
+  ])('detects an unguarded object access in %s: %s', (expression, expected) => {
+    expect(readsObjectUnguarded(expression)).toBe(expected)
   })
 })

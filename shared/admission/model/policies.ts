@@ -1,6 +1,7 @@
 import {
   type Fields,
   fieldsOf,
+  getWriters,
   identityOf,
   isMapping,
   type KubeObject,
@@ -8,7 +9,6 @@ import {
   stringOf,
   stringsOf,
   type Writer,
-  writersOf,
 } from '#shared/kube/index.ts'
 import { type MatchCondition, readMatchConditions } from './conditions.ts'
 import { type Rule, readRules } from './rules.ts'
@@ -16,7 +16,7 @@ import { type LabelSelector, readSelector } from './selectors.ts'
 import { type Setting, textSetting } from './setting.ts'
 import { readTypeChecking, type TypeChecking } from './typeChecking.ts'
 
-export type PolicyFlavour = 'validating' | 'mutating'
+export type PolicyFlavor = 'validating' | 'mutating'
 
 /** matchConstraints of a policy or matchResources of a binding. */
 export interface MatchResources {
@@ -58,7 +58,7 @@ interface Mutation {
 
 /** A ValidatingAdmissionPolicy or MutatingAdmissionPolicy, with server defaults applied and flagged. */
 export interface Policy {
-  readonly flavour: PolicyFlavour
+  readonly flavor: PolicyFlavor
   readonly name: string
   readonly apiVersion: string
   readonly failurePolicy: Setting<string>
@@ -86,7 +86,7 @@ interface ParamRef {
 }
 
 export interface Binding {
-  readonly flavour: PolicyFlavour
+  readonly flavor: PolicyFlavor
   readonly name: string
   readonly apiVersion: string
   readonly policyName: string
@@ -99,11 +99,11 @@ export interface Binding {
 }
 
 export function readPolicy(object: KubeObject): Policy {
-  const flavour = flavourOf(object)
+  const flavor = getFlavor(object)
   const spec = fieldsOf(object.spec)
   const match = readMatch(spec.matchConstraints)
   return {
-    flavour,
+    flavor,
     name: identityOf(object).name,
     apiVersion: stringOf(object.apiVersion),
     failurePolicy: textSetting(spec.failurePolicy, 'Fail'),
@@ -114,27 +114,27 @@ export function readPolicy(object: KubeObject): Policy {
     validations: listOf(spec.validations).map(readValidation),
     auditAnnotations: listOf(spec.auditAnnotations).map(readAuditAnnotation),
     mutations: listOf(spec.mutations).map(readMutation),
-    reinvocationPolicy: flavour === 'mutating' ? textSetting(spec.reinvocationPolicy, 'Never') : null,
-    typeChecking: readTypeChecking(object, flavour === 'validating', match.rules),
-    writers: writersOf(object),
+    reinvocationPolicy: flavor === 'mutating' ? textSetting(spec.reinvocationPolicy, 'Never') : null,
+    typeChecking: readTypeChecking(object, flavor === 'validating', match.rules),
+    writers: getWriters(object),
   }
 }
 
 export function readBinding(object: KubeObject): Binding {
   const spec = fieldsOf(object.spec)
   return {
-    flavour: flavourOf(object),
+    flavor: getFlavor(object),
     name: identityOf(object).name,
     apiVersion: stringOf(object.apiVersion),
     policyName: stringOf(spec.policyName),
     paramRef: isMapping(spec.paramRef) ? readParamRef(spec.paramRef) : null,
     match: isMapping(spec.matchResources) ? readMatch(spec.matchResources) : null,
     validationActions: stringsOf(spec.validationActions),
-    writers: writersOf(object),
+    writers: getWriters(object),
   }
 }
 
-function flavourOf(object: KubeObject): PolicyFlavour {
+function getFlavor(object: KubeObject): PolicyFlavor {
   return stringOf(object.kind).startsWith('Mutating') ? 'mutating' : 'validating'
 }
 
@@ -152,8 +152,10 @@ function readMatch(value: unknown): MatchResources {
 // Before v1beta1 the kind was written as group and version.
 function readParamKind(value: unknown): ParamKind | null {
   if (!isMapping(value)) return null
-  const old = [stringOf(value.group), stringOf(value.version)].filter(part => part !== '').join('/')
-  return { apiVersion: stringOf(value.apiVersion) || old, kind: stringOf(value.kind) }
+  const legacyApiVersion = [stringOf(value.group), stringOf(value.version)]
+    .filter(part => part !== '')
+    .join('/')
+  return { apiVersion: stringOf(value.apiVersion) || legacyApiVersion, kind: stringOf(value.kind) }
 }
 
 function readParamRef(fields: Fields): ParamRef {

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest'
-import { expandRule, patternInWords, type Rule, readRules, resourceMatches, ruleMatches } from './rules.ts'
-import { resourcesInWords, ruleMatrix, rulesInWords } from './words.ts'
+import { describePattern, expandRule, type Rule, readRules, resourceMatches, ruleMatches } from './rules.ts'
+import { describeResources, describeRules, ruleMatrix } from './words.ts'
 
-const rule = (resources: string[], over: Partial<Rule> = {}): Rule => ({
+const rule = (resources: string[], overrides: Partial<Rule> = {}): Rule => ({
   operations: ['CREATE'],
   apiGroups: [''],
   apiVersions: ['v1'],
   resources,
   resourceNames: [],
   scope: '*',
-  ...over,
+  ...overrides,
 })
 
 describe('resource patterns', () => {
@@ -32,7 +32,7 @@ describe('resource patterns', () => {
   })
 
   it('describes wildcard patterns', () => {
-    expect(['pods', 'pods/*', '*', '*/*', '*/scale', 'pods/exec'].map(patternInWords)).toEqual([
+    expect(['pods', 'pods/*', '*', '*/*', '*/scale', 'pods/exec'].map(describePattern)).toEqual([
       '',
       'pods and all its subresources',
       'all resources, no subresources',
@@ -69,8 +69,8 @@ describe('rule matching', () => {
     ],
     ['namespaces are cluster-scoped', rule(['*'], { scope: 'Cluster' }), { resource: 'namespaces' }, true],
     ['unknown scope', rule(['*'], { scope: 'scopeValue' }), {}, false],
-  ])('%s', (_name, given, over, matches) => {
-    expect(ruleMatches(given, { ...request, ...over })).toBe(matches)
+  ])('%s', (_name, testRule, overrides, matches) => {
+    expect(ruleMatches(testRule, { ...request, ...overrides })).toBe(matches)
   })
 })
 
@@ -95,12 +95,12 @@ describe('describeRules', () => {
     [[rule(['pods'], { operations: ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'] })], 'any operation on pods'],
     [[], ''],
     [[rule(['pods'], { operations: ['operationsValue'] })], 'operationsValue pods'],
-  ])('%#', (rules, words) => {
-    expect(rulesInWords(rules)).toBe(words)
+  ])('%#', (rules, expected) => {
+    expect(describeRules(rules)).toBe(expected)
   })
 
   it('lists each resource once', () => {
-    expect(resourcesInWords([rule(['pods']), rule(['pods'])])).toBe('pods')
+    expect(describeResources([rule(['pods']), rule(['pods'])])).toBe('pods')
   })
 })
 
@@ -131,10 +131,10 @@ it('expands patterns to served resources', () => {
     preferred: true,
     subresources: subresources.map(name => ({ name, kind: '', verbs: [] })),
   })
-  const offered = [served('pods', 'exec', 'status'), served('services', 'status')]
-  expect(expandRule(rule(['pods/*']), offered)).toEqual(['pods', 'pods/exec', 'pods/status'])
-  expect(expandRule(rule(['*']), offered)).toEqual(['pods', 'services'])
-  expect(expandRule(rule(['*/status']), offered)).toEqual(['pods/status', 'services/status'])
+  const resources = [served('pods', 'exec', 'status'), served('services', 'status')]
+  expect(expandRule(rule(['pods/*']), resources)).toEqual(['pods', 'pods/exec', 'pods/status'])
+  expect(expandRule(rule(['*']), resources)).toEqual(['pods', 'services'])
+  expect(expandRule(rule(['*/status']), resources)).toEqual(['pods/status', 'services/status'])
 })
 
 it.each([null, 'x', 7, [null], [7], [{ operations: 'CREATE', resources: [1, 'pods'] }]])(

@@ -45,15 +45,15 @@ export function readRules(value: unknown): readonly Rule[] {
 /** Ignores resourceNames. Upstream: apiserver, admission/plugin/webhook/predicates/rules. */
 export function ruleMatches(rule: Rule, request: RequestShape): boolean {
   return (
-    holds(rule.operations, request.operation) &&
-    holds(rule.apiGroups, request.group) &&
-    (request.version === '' || holds(rule.apiVersions, request.version)) &&
+    exactOrWildcard(rule.operations, request.operation) &&
+    exactOrWildcard(rule.apiGroups, request.group) &&
+    (request.version === '' || exactOrWildcard(rule.apiVersions, request.version)) &&
     scopeMatches(rule.scope, request) &&
     rule.resources.some(pattern => resourceMatches(pattern, request.resource, request.subresource))
   )
 }
 
-function holds(list: readonly string[], value: string): boolean {
+function exactOrWildcard(list: readonly string[], value: string): boolean {
   return list.includes('*') || list.includes(value)
 }
 
@@ -74,7 +74,7 @@ export function resourceMatches(pattern: string, resource: string, subresource: 
 }
 
 /** Describes a wildcard pattern. Returns an empty string for a plain name. */
-export function patternInWords(pattern: string): string {
+export function describePattern(pattern: string): string {
   if (pattern === '*/*') return 'all resources and subresources'
   if (pattern === '*') return 'all resources, no subresources'
   const slash = pattern.indexOf('/')
@@ -87,10 +87,10 @@ export function patternInWords(pattern: string): string {
 
 /** Returns the served resources and subresources that a rule matches, sorted and deduplicated. */
 export function expandRule(rule: Rule, served: readonly ResourceInfo[]): readonly string[] {
-  const found = new Set<string>()
+  const names = new Set<string>()
   for (const info of served) {
-    if (!holds(rule.apiGroups, info.group)) continue
-    for (const subresource of ['', ...info.subresources.map(each => each.name)]) {
+    if (!exactOrWildcard(rule.apiGroups, info.group)) continue
+    for (const subresource of ['', ...info.subresources.map(item => item.name)]) {
       const shape = {
         operation: rule.operations[0] ?? '',
         group: info.group,
@@ -100,18 +100,18 @@ export function expandRule(rule: Rule, served: readonly ResourceInfo[]): readonl
         namespaced: info.namespaced,
       }
       if (ruleMatches(rule, shape)) {
-        found.add(subresource === '' ? info.resource : `${info.resource}/${subresource}`)
+        names.add(subresource === '' ? info.resource : `${info.resource}/${subresource}`)
       }
     }
   }
-  return [...found].sort()
+  return [...names].sort()
 }
 
 /** A Namespace request carries its own name as namespace, so namespace selectors apply to it. */
-export function namesNamespaces({ apiGroups, resources, scope }: Rule): boolean {
+export function matchesNamespaceKind({ apiGroups, resources, scope }: Rule): boolean {
   return (
     scope !== 'Namespaced' &&
     resources.includes('namespaces') &&
-    apiGroups.some(each => each === '' || each === '*')
+    apiGroups.some(item => item === '' || item === '*')
   )
 }

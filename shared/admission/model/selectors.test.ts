@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { reachOf, surroundingsOf } from '#shared/admission/inventory/reach.ts'
+import { computeReach, createReachContext } from '#shared/admission/inventory/reach.ts'
 import { selectorError } from '#shared/admission/matching/selectorError.ts'
-import { labelSelectorOf } from '#shared/kube/index.ts'
+import { toLabelSelector } from '#shared/kube/index.ts'
 import {
-  namespacesInWords,
-  objectsInWords,
+  describeNamespaceSelector,
+  describeObjectSelector,
   readSelector,
   selectorMatches,
   selectorQuery,
@@ -32,7 +32,7 @@ describe('selector descriptions', () => {
     [
       {
         matchExpressions: ['kube-system', 'kyverno'].flatMap(
-          each => expression(name, 'NotIn', each).matchExpressions,
+          namespace => expression(name, 'NotIn', namespace).matchExpressions,
         ),
       },
       'all namespaces except kube-system, kyverno',
@@ -46,13 +46,13 @@ describe('selector descriptions', () => {
       'namespaces with team=web and without label skip',
     ],
     [expression('team', 'Near', 'a'), 'namespaces with team Near a'],
-  ])('describes %j as %s', (selector, words) => {
-    expect(namespacesInWords(readSelector(selector))).toBe(words)
+  ])('describes %j as %s', (selector, expected) => {
+    expect(describeNamespaceSelector(readSelector(selector))).toBe(expected)
   })
 
   it('describes object selectors', () => {
-    expect(objectsInWords(readSelector({}))).toBe('all objects')
-    expect(objectsInWords(readSelector({ matchLabels: { app: 'web' } }))).toBe('objects with app=web')
+    expect(describeObjectSelector(readSelector({}))).toBe('all objects')
+    expect(describeObjectSelector(readSelector({ matchLabels: { app: 'web' } }))).toBe('objects with app=web')
   })
 })
 
@@ -97,16 +97,16 @@ it.each([
   { matchLabels: { a: '-' } },
 ])('treats %j as invalid everywhere', object => {
   const selector = readSelector(object)
-  expect(labelSelectorOf(object).ok).toBe(false)
+  expect(toLabelSelector(object).ok).toBe(false)
   expect(selectorMatches(selector, { a: '1' })).toBeNull()
   expect(selectorQuery(selector)).toBeNull()
   expect(selectorError(selector)).toMatch(/Invalid value|not a valid label selector operator/)
-  const cluster = { ...surroundingsOf({ state: 'loading' }, { resources: [] }), namespaces: [] }
+  const cluster = { ...createReachContext({ state: 'loading' }, { resources: [] }), namespaces: [] }
   expect(
-    reachOf([{ namespaceSelector: selector, objectSelector: readSelector({}), rules: [] }], cluster),
+    computeReach([{ namespaceSelector: selector, objectSelector: readSelector({}), rules: [] }], cluster),
   ).toMatchObject({
     namespaces: null,
     everyNamespace: false,
-    today: expect.stringContaining('invalid namespaceSelector'),
+    currentSummary: expect.stringContaining('invalid namespaceSelector'),
   })
 })

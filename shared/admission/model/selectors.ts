@@ -2,12 +2,12 @@ import {
   type Fields,
   fieldsOf,
   isMapping,
-  labelSelectorOf,
   listOf,
   matchesLabels,
   type LabelSelector as Requirements,
   stringOf,
   stringsOf,
+  toLabelSelector,
 } from '#shared/kube/index.ts'
 
 export interface LabelRequirement {
@@ -24,10 +24,10 @@ export interface LabelSelector {
 
 export type Labels = Readonly<Record<string, string>>
 
-const selectsEverything: LabelSelector = { requirements: [] }
+const emptySelector: LabelSelector = { requirements: [] }
 
 export function readSelector(value: unknown): LabelSelector {
-  if (!isMapping(value)) return selectsEverything
+  if (!isMapping(value)) return emptySelector
   const labels = Object.entries(fieldsOf(value.matchLabels)).map(([key, label]) => ({
     key,
     operator: '=',
@@ -45,19 +45,19 @@ export function isEmptySelector(selector: LabelSelector): boolean {
   return selector.requirements.length === 0
 }
 
-const converted = new WeakMap<LabelSelector, Requirements | null>()
+const requirementsCache = new WeakMap<LabelSelector, Requirements | null>()
 
 /** The requirements for `matchesLabels`, in the same order. Null if the selector is invalid. */
 function convert(selector: LabelSelector): Requirements | null {
-  const cached = converted.get(selector)
+  const cached = requirementsCache.get(selector)
   if (cached !== undefined) return cached
-  const parsed = labelSelectorOf({
-    matchExpressions: selector.requirements.map(each =>
-      each.operator === '=' ? { ...each, operator: 'In' } : each,
+  const parsed = toLabelSelector({
+    matchExpressions: selector.requirements.map(requirement =>
+      requirement.operator === '=' ? { ...requirement, operator: 'In' } : requirement,
     ),
   })
   const requirements = parsed.ok ? parsed.selector : null
-  converted.set(selector, requirements)
+  requirementsCache.set(selector, requirements)
   return requirements
 }
 
@@ -73,18 +73,19 @@ export function selectorMatches(selector: LabelSelector, labels: Labels): boolea
 
 /** The first requirement that the labels do not meet. Null if they meet all, or if the selector is invalid. */
 export function unmetRequirement(selector: LabelSelector, labels: Labels): LabelRequirement | null {
-  const index = convert(selector)?.findIndex(each => !matchesLabels([each], labels)) ?? -1
+  const index = convert(selector)?.findIndex(requirement => !matchesLabels([requirement], labels)) ?? -1
   return selector.requirements[index] ?? null
 }
 
 /** A requirement as it is written on a command line: `team=web`, `team in (a, b)`, `!team`. */
 export function describeRequirement({ key, operator, values }: LabelRequirement): string {
-  const listed = values.join(', ')
-  if (operator === '=') return `${key}=${listed}`
-  if (operator === 'In') return values.length === 1 ? `${key}=${listed}` : `${key} in (${listed})`
-  if (operator === 'NotIn') return values.length === 1 ? `${key}!=${listed}` : `${key} notin (${listed})`
+  const valueList = values.join(', ')
+  if (operator === '=') return `${key}=${valueList}`
+  if (operator === 'In') return values.length === 1 ? `${key}=${valueList}` : `${key} in (${valueList})`
+  if (operator === 'NotIn')
+    return values.length === 1 ? `${key}!=${valueList}` : `${key} notin (${valueList})`
   if (operator === 'Exists') return key
-  return operator === 'DoesNotExist' ? `!${key}` : `${key} ${operator} ${listed}`.trimEnd()
+  return operator === 'DoesNotExist' ? `!${key}` : `${key} ${operator} ${valueList}`.trimEnd()
 }
 
 /** Formats the selector as a `labelSelector` query parameter. Null if it is invalid. */
@@ -105,28 +106,28 @@ export function selectorQuery(selector: LabelSelector): string | null {
 const nameLabel = 'kubernetes.io/metadata.name'
 
 /** For example `all namespaces except kube-system`, or `namespaces with team in (shop, payments)`. */
-export function namespacesInWords({ requirements }: LabelSelector): string {
+export function describeNamespaceSelector({ requirements }: LabelSelector): string {
   const exclusions = requirements.filter(
     ({ key, operator, values }) => key === nameLabel && operator === 'NotIn' && values.length > 0,
   )
-  const others = requirements.filter(each => !exclusions.includes(each))
+  const others = requirements.filter(requirement => !exclusions.includes(requirement))
   const names = [...new Set(exclusions.flatMap(({ values }) => values))].join(', ')
-  const [only] = others
-  if (only === undefined) return names === '' ? 'all namespaces' : `all namespaces except ${names}`
+  const [first] = others
+  if (first === undefined) return names === '' ? 'all namespaces' : `all namespaces except ${names}`
   const selected =
-    others.length === 1 && only.key === nameLabel && ['In', '='].includes(only.operator)
-      ? `${only.values.length === 1 ? 'namespace' : 'namespaces'} ${only.values.join(', ')}`
-      : `namespaces ${others.map(requirementInWords).join(' and ')}`
+    others.length === 1 && first.key === nameLabel && ['In', '='].includes(first.operator)
+      ? `${first.values.length === 1 ? 'namespace' : 'namespaces'} ${first.values.join(', ')}`
+      : `namespaces ${others.map(toPhrase).join(' and ')}`
   return names === '' ? selected : `${selected}, except ${names}`
 }
 
 /** For example `all objects`, or `objects with app=web and without label skip`. */
-export function objectsInWords(selector: LabelSelector): string {
+export function describeObjectSelector(selector: LabelSelector): string {
   if (isEmptySelector(selector)) return 'all objects'
-  return `objects ${selector.requirements.map(requirementInWords).join(' and ')}`
+  return `objects ${selector.requirements.map(toPhrase).join(' and ')}`
 }
 
-function requirementInWords({ key, operator, values }: LabelRequirement): string {
+function toPhrase({ key, operator, values }: LabelRequirement): string {
   const label = values.length === 1 ? `${key}=${values[0] || '""'}` : `${key} in (${values.join(', ')})`
   switch (operator) {
     case '=':

@@ -6,16 +6,16 @@ import { numberOf } from '#shared/kube/index.ts'
  */
 export interface Setting<T> {
   readonly value: T
-  readonly given: boolean
+  readonly isExplicit: boolean
 }
 
-export function textSetting(value: unknown, byDefault: string): Setting<string> {
+export function textSetting(value: unknown, defaultValue: string): Setting<string> {
   return typeof value === 'string' && value !== ''
-    ? { value, given: true }
-    : { value: byDefault, given: false }
+    ? { value, isExplicit: true }
+    : { value: defaultValue, isExplicit: false }
 }
 
-export function numberSetting(value: unknown, byDefault: number): Setting<number> {
+export function numberSetting(value: unknown, defaultValue: number): Setting<number> {
   const number = numberOf(value)
-  return number === null ? { value: byDefault, given: false } : { value: number, given: true }
+  return number === null ? { value: defaultValue, isExplicit: false } : { value: number, isExplicit: true }
 }

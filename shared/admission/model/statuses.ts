@@ -10,37 +10,39 @@ export const internalError = (message: string): TraceStatus => ({
 })
 
 /** The API server panicked and closed the connection without a status. */
-export const connectionDropped = (why: string): TraceStatus => ({ code: 0, reason: '', message: why })
+export const connectionDropped = (detail: string): TraceStatus => ({ code: 0, reason: '', message: detail })
 
 export const badRequest = (message: string): TraceStatus => ({ code: 400, reason: 'BadRequest', message })
 
 /** A 403 that uses the request's name, or no name if it is empty. */
-export function forbiddenNamed({ resource, name }: TraceRequest, why: string): TraceStatus {
-  return forbiddenStatus(resource, name, why)
+export function forbiddenNamed({ resource, name }: TraceRequest, detail: string): TraceStatus {
+  return forbiddenStatus(resource, name, detail)
 }
 
 /**
  * An admission plugin's 403. Falls back to the object's `name`, then its `generateName`. Source: apiserver,
  * pkg/admission/errors.go.
  */
-export function forbidden(request: TraceRequest, object: JsonObject | null, why: string): TraceStatus {
-  if (request.name !== '') return forbiddenNamed(request, why)
+export function forbidden(request: TraceRequest, object: JsonObject | null, detail: string): TraceStatus {
+  if (request.name !== '') return forbiddenNamed(request, detail)
   const metadata = fieldsOf(fieldsOf(object).metadata)
   const name = stringOf(metadata.name) || stringOf(metadata.generateName) || 'Unknown'
-  return forbiddenNamed({ ...request, name }, why)
+  return forbiddenNamed({ ...request, name }, detail)
 }
 
 /** Joins errors in the API server's aggregate format, removing duplicates. */
-export function joined(messages: readonly string[]): string {
+export function joinErrors(messages: readonly string[]): string {
   const distinct = [...new Set(messages)]
   return distinct.length === 1 ? (distinct[0] ?? '') : `[${distinct.join(', ')}]`
 }
 
 /** Formats a kind as `apps/v1, Kind=Deployment`, or `/v1, Kind=Pod` for the core group. */
-export const kindText = (kind: GroupVersionKind): string => `${kind.group}/${kind.version}, Kind=${kind.kind}`
+export const formatGvk = (kind: GroupVersionKind): string =>
+  `${kind.group}/${kind.version}, Kind=${kind.kind}`
 
 /** Serializes like a Go struct: fields keep their order and HTML characters are escaped. */
 export function structJson(value: unknown): string {
-  const unicode = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
-  return (JSON.stringify(value) ?? 'null').replace(/[<>&\u2028\u2029]/g, unicode)
+  const escapeCharacter = (character: string): string =>
+    `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
+  return (JSON.stringify(value) ?? 'null').replace(/[<>&\u2028\u2029]/g, escapeCharacter)
 }

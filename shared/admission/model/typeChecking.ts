@@ -17,7 +17,7 @@ export type TypeChecking =
   | { readonly state: 'notChecked'; readonly reason: string }
 
 /** The checker stops once a rule yields this many kinds. */
-const checkedKinds = 10
+const maxCheckedKinds = 10
 
 /** Upstream: kube-controller-manager, validatingadmissionpolicystatus. */
 export function readTypeChecking(
@@ -42,9 +42,9 @@ export function readTypeChecking(
   }
   if (observed !== generation) return { state: 'stale', observed, generation }
   const warnings = isMapping(status.typeChecking) ? readWarnings(status.typeChecking.expressionWarnings) : []
-  const gaps = gapsOf(rules)
+  const gaps = findGaps(rules)
   if (warnings.length > 0) return { state: 'warnings', warnings, gaps: gaps.text }
-  if (gaps.everything) return { state: 'notChecked', reason: gaps.text }
+  if (gaps.isAllSkipped) return { state: 'notChecked', reason: gaps.text }
   return { state: 'checked', gaps: gaps.text }
 }
 
@@ -57,33 +57,33 @@ function readWarnings(value: unknown): readonly TypeWarning[] {
 
 interface Gaps {
   /** True if the checker skips every kind in the rules. */
-  readonly everything: boolean
+  readonly isAllSkipped: boolean
   readonly text: string
 }
 
-function gapsOf(rules: readonly Rule[]): Gaps {
-  const wild = rules.filter(rule => rule.apiGroups.includes('*') || rule.apiVersions.includes('*'))
-  const named = rules.filter(rule => !wild.includes(rule))
-  const resources = named.flatMap(rule => rule.resources)
+function findGaps(rules: readonly Rule[]): Gaps {
+  const wildcardRules = rules.filter(rule => rule.apiGroups.includes('*') || rule.apiVersions.includes('*'))
+  const explicitRules = rules.filter(rule => !wildcardRules.includes(rule))
+  const resources = explicitRules.flatMap(rule => rule.resources)
   const skipped = resources.filter(resource => resource.includes('*') || resource.includes('/'))
-  const overflowing = named.some(rule => kindsOf(rule) > checkedKinds)
-  const everything = resources.length === skipped.length
+  const exceedsLimit = explicitRules.some(rule => countKinds(rule) > maxCheckedKinds)
+  const isAllSkipped = resources.length === skipped.length
   const reasons = [
-    ...(wild.length > 0 ? ['rules with * in apiGroups or apiVersions are not type-checked'] : []),
+    ...(wildcardRules.length > 0 ? ['rules with * in apiGroups or apiVersions are not type-checked'] : []),
     ...(skipped.length > 0 ? [`not checked: ${[...new Set(skipped)].join(', ')}`] : []),
-    ...(overflowing ? [`only the first ${checkedKinds} kinds of a rule are type-checked`] : []),
+    ...(exceedsLimit ? [`only the first ${maxCheckedKinds} kinds of a rule are type-checked`] : []),
   ]
   const text = reasons.join('; ')
-  return { everything, text: everything && text === '' ? 'the policy lists no resources' : text }
+  return { isAllSkipped, text: isAllSkipped && text === '' ? 'the policy lists no resources' : text }
 }
 
-function kindsOf(rule: Rule): number {
+function countKinds(rule: Rule): number {
   const plain = rule.resources.filter(resource => !resource.includes('*') && !resource.includes('/'))
   return rule.apiGroups.length * rule.apiVersions.length * plain.length
 }
 
 /** One error from the type checker, with its position. */
-export interface TypeComplaint {
+export interface TypeDiagnostic {
   readonly message: string
   /** 1-based position in the expression, or 0 if the message has none. */
   readonly line: number
@@ -96,22 +96,25 @@ export interface TypeComplaint {
  * Parses lines of the form `group/version, Kind=K: ERROR: <input>:1:8: message`. Unrecognized lines are
  * returned unchanged as messages.
  */
-export function complaintsOf(warning: TypeWarning): readonly TypeComplaint[] {
-  const found = new Map<string, TypeComplaint>()
+export function parseTypeWarning(warning: TypeWarning): readonly TypeDiagnostic[] {
+  const diagnostics = new Map<string, TypeDiagnostic>()
   let kind = ''
   for (const line of warning.text.split('\n')) {
     // Skip the source snippet and caret lines.
     if (/^\s*\|/.test(line) || line.trim() === '') continue
-    const place = /^(?:(.+?), Kind=([^:]+): )?ERROR: <input>:(\d+):(\d+): (.*)$/.exec(line.trim())
-    if (place?.[2] !== undefined) kind = `${place[1]} ${place[2]}`
-    const complaint = {
-      message: place?.[5] ?? line.trim(),
-      line: Number(place?.[3] ?? 0),
-      column: Number(place?.[4] ?? 0),
+    const match = /^(?:(.+?), Kind=([^:]+): )?ERROR: <input>:(\d+):(\d+): (.*)$/.exec(line.trim())
+    if (match?.[2] !== undefined) kind = `${match[1]} ${match[2]}`
+    const diagnostic = {
+      message: match?.[5] ?? line.trim(),
+      line: Number(match?.[3] ?? 0),
+      column: Number(match?.[4] ?? 0),
     }
-    const key = `${complaint.line}:${complaint.column}:${complaint.message}`
-    const kinds = found.get(key)?.kinds ?? []
-    found.set(key, { ...complaint, kinds: kind === '' || kinds.includes(kind) ? kinds : [...kinds, kind] })
+    const key = `${diagnostic.line}:${diagnostic.column}:${diagnostic.message}`
+    const kinds = diagnostics.get(key)?.kinds ?? []
+    diagnostics.set(key, {
+      ...diagnostic,
+      kinds: kind === '' || kinds.includes(kind) ? kinds : [...kinds, kind],
+    })
   }
-  return [...found.values()]
+  return [...diagnostics.values()]
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { byteOrder, callAddress, inCallingOrder, readWebhooks } from './webhooks.ts'
+import { compareUtf8, getWebhookUrl, readWebhooks, sortByCallOrder } from './webhooks.ts'
 
 const configuration = (
   kind: string,
@@ -19,21 +19,21 @@ const validating = (name: string, ...webhooks: unknown[]) =>
 
 describe('calling order', () => {
   it('sorts by phase, configuration name and list position', () => {
-    const given = [
+    const webhooks = [
       validating('a', { name: 'v' }),
       mutating('b', { name: '1' }, { name: '0' }),
       mutating('B', { name: 'upper' }),
       mutating('a-b', { name: 'dash' }),
       mutating('a.b', { name: 'dot' }),
     ].flatMap(readWebhooks)
-    const ordered = inCallingOrder(given).map(each => each.name)
+    const ordered = sortByCallOrder(webhooks).map(webhook => webhook.name)
     expect(ordered).toEqual(['upper', 'dash', 'dot', '1', '0', 'v'])
   })
 
   it('compares by code point, which matches UTF-8 byte order', () => {
-    expect(byteOrder('\u{1F600}', '\uFFFD')).toBeGreaterThan(0)
-    expect(byteOrder('a', 'ab')).toBeLessThan(0)
-    expect(byteOrder('a', 'a')).toBe(0)
+    expect(compareUtf8('\u{1F600}', '\uFFFD')).toBeGreaterThan(0)
+    expect(compareUtf8('a', 'ab')).toBeLessThan(0)
+    expect(compareUtf8('a', 'a')).toBe(0)
   })
 })
 
@@ -43,12 +43,12 @@ describe('defaults', () => {
       mutating('m', { name: 'w', clientConfig: { service: { name: 's', namespace: 'n' } } }),
     )
     expect(webhook).toMatchObject({
-      failurePolicy: { value: 'Fail', given: false },
-      matchPolicy: { value: 'Equivalent', given: false },
-      timeoutSeconds: { value: 10, given: false },
-      reinvocationPolicy: { value: 'Never', given: false },
-      sideEffects: { value: '', given: false },
-      client: { type: 'service', service: { port: { value: 443, given: false } } },
+      failurePolicy: { value: 'Fail', isExplicit: false },
+      matchPolicy: { value: 'Equivalent', isExplicit: false },
+      timeoutSeconds: { value: 10, isExplicit: false },
+      reinvocationPolicy: { value: 'Never', isExplicit: false },
+      sideEffects: { value: '', isExplicit: false },
+      client: { type: 'service', service: { port: { value: 443, isExplicit: false } } },
     })
   })
 
@@ -62,7 +62,7 @@ describe('defaults', () => {
       ),
     )
     expect(webhook).toMatchObject({
-      failurePolicy: { value: 'Ignore', given: false },
+      failurePolicy: { value: 'Ignore', isExplicit: false },
       matchPolicy: { value: 'Exact' },
       timeoutSeconds: { value: 30 },
       sideEffects: { value: 'Unknown' },
@@ -74,8 +74,8 @@ describe('defaults', () => {
   it('do not override explicit values', () => {
     const [webhook] = readWebhooks(mutating('m', { failurePolicy: 'Fail', timeoutSeconds: 7 }))
     expect(webhook).toMatchObject({
-      failurePolicy: { value: 'Fail', given: true },
-      timeoutSeconds: { value: 7, given: true },
+      failurePolicy: { value: 'Fail', isExplicit: true },
+      timeoutSeconds: { value: 7, isExplicit: true },
     })
   })
 })
@@ -94,7 +94,7 @@ describe('clientConfig', () => {
   ])('%j is %s', (clientConfig, type, address) => {
     const [webhook] = readWebhooks(mutating('m', { clientConfig }))
     expect(webhook?.client.type).toBe(type)
-    expect(webhook === undefined ? '' : callAddress(webhook)).toBe(address)
+    expect(webhook === undefined ? '' : getWebhookUrl(webhook)).toBe(address)
   })
 })
 

@@ -1,6 +1,7 @@
 import {
   type Fields,
   fieldsOf,
+  getWriters,
   identityOf,
   isMapping,
   type KubeObject,
@@ -9,7 +10,6 @@ import {
   stringOf,
   stringsOf,
   type Writer,
-  writersOf,
 } from '#shared/kube/index.ts'
 import { type MatchCondition, readMatchConditions } from './conditions.ts'
 import { type Rule, readRules } from './rules.ts'
@@ -71,7 +71,7 @@ interface Defaults {
 
 // Upstream: api/admissionregistration/{v1,v1beta1}/types.go. In v1, sideEffects and admissionReviewVersions
 // are required and have no default.
-const defaultsOf: Readonly<Record<'v1' | 'v1beta1', Defaults>> = {
+const defaultsByVersion: Readonly<Record<'v1' | 'v1beta1', Defaults>> = {
   v1: {
     failurePolicy: 'Fail',
     matchPolicy: 'Equivalent',
@@ -91,9 +91,9 @@ const defaultsOf: Readonly<Record<'v1' | 'v1beta1', Defaults>> = {
 /** The webhooks of a Mutating- or ValidatingWebhookConfiguration, in its order. */
 export function readWebhooks(object: KubeObject): readonly Webhook[] {
   const phase = object.kind === 'MutatingWebhookConfiguration' ? 'mutating' : 'validating'
-  const defaults = defaultsOf[stringOf(object.apiVersion).endsWith('/v1beta1') ? 'v1beta1' : 'v1']
-  const writers = writersOf(object)
-  const caInjector = injectorOf(object)
+  const defaults = defaultsByVersion[stringOf(object.apiVersion).endsWith('/v1beta1') ? 'v1beta1' : 'v1']
+  const writers = getWriters(object)
+  const caInjector = findCaInjector(object)
   return listOf(object.webhooks).map((entry, index) => {
     const fields = fieldsOf(entry)
     const client = fieldsOf(fields.clientConfig)
@@ -125,8 +125,8 @@ export function readWebhooks(object: KubeObject): readonly Webhook[] {
 function readReviewVersions(value: unknown, defaults: Defaults): Setting<readonly string[]> {
   const versions = stringsOf(value)
   return versions.length > 0
-    ? { value: versions, given: true }
-    : { value: defaults.reviewVersions, given: false }
+    ? { value: versions, isExplicit: true }
+    : { value: defaults.reviewVersions, isExplicit: false }
 }
 
 /** Parses the clientConfig of an admission or conversion webhook. */
@@ -142,7 +142,7 @@ export function readClient(client: Fields): ClientConfig {
   return url === '' ? { type: 'service', service } : { type: 'both', url, service }
 }
 
-function injectorOf(object: KubeObject): string {
+function findCaInjector(object: KubeObject): string {
   const annotations = fieldsOf(fieldsOf(object.metadata).annotations)
   const keys = Object.keys(annotations)
   if (keys.some(key => key.startsWith('cert-manager.io/inject-'))) return 'cert-manager'
@@ -155,7 +155,7 @@ export function serviceOf(webhook: Pick<Webhook, 'client'>): ServiceTarget | nul
 }
 
 /** Returns the URL that the API server calls. */
-export function callAddress(webhook: Pick<Webhook, 'client'>): string {
+export function getWebhookUrl(webhook: Pick<Webhook, 'client'>): string {
   const { client } = webhook
   if (client.type === 'url' || client.type === 'both') return client.url
   if (client.type === 'neither') return ''
@@ -168,20 +168,20 @@ export function callAddress(webhook: Pick<Webhook, 'client'>): string {
  * Calling order: name of the configuration in byte order, then position in its list.
  * Mutating webhooks come first; they are called one after another, validating ones in parallel.
  */
-export function inCallingOrder(webhooks: readonly Webhook[]): readonly Webhook[] {
+export function sortByCallOrder(webhooks: readonly Webhook[]): readonly Webhook[] {
   return [...webhooks].sort(
     (a, b) =>
       (a.phase === b.phase ? 0 : a.phase === 'mutating' ? -1 : 1) ||
-      byteOrder(a.configuration, b.configuration) ||
+      compareUtf8(a.configuration, b.configuration) ||
       a.index - b.index,
   )
 }
 
 /** Compares as Go does: by bytes of UTF-8, which is by code point. */
-export function byteOrder(a: string, b: string): number {
+export function compareUtf8(a: string, b: string): number {
   const [left, right] = [[...a], [...b]]
-  for (let at = 0; at < Math.min(left.length, right.length); at++) {
-    const difference = (left[at]?.codePointAt(0) ?? 0) - (right[at]?.codePointAt(0) ?? 0)
+  for (let i = 0; i < Math.min(left.length, right.length); i++) {
+    const difference = (left[i]?.codePointAt(0) ?? 0) - (right[i]?.codePointAt(0) ?? 0)
     if (difference !== 0) return difference
   }
   return left.length - right.length

@@ -1,49 +1,50 @@
 import { operations, type Rule } from './rules.ts'
 
-const namedResources = 3
+const maxListedResources = 3
 const anyOperation = 'any operation'
 const everything = 'everything'
 
 /**
  * Summarizes rules on one line, grouped by operations: `create, update pods` or `create pods, services +4`.
  */
-export function rulesInWords(rules: readonly Rule[]): string {
+export function describeRules(rules: readonly Rule[]): string {
   const byOperations = new Map<string, Set<string>>()
   for (const rule of rules) {
-    const verbs = operationsInWords(rule.operations)
-    const things = byOperations.get(verbs) ?? new Set<string>()
-    for (const thing of thingsOf(rule)) things.add(thing)
-    byOperations.set(verbs, things)
+    const verbs = describeOperations(rule.operations)
+    const resources = byOperations.get(verbs) ?? new Set<string>()
+    for (const resource of getResourceLabels(rule)) resources.add(resource)
+    byOperations.set(verbs, resources)
   }
-  return [...byOperations].map(([verbs, things]) => sentence(verbs, [...things])).join('; ')
+  return [...byOperations].map(([verbs, resources]) => formatClause(verbs, [...resources])).join('; ')
 }
 
 /** The resources of rules without their operations: `pods, deployments`. */
-export function resourcesInWords(rules: readonly Rule[]): string {
-  return shortened([...new Set(rules.flatMap(thingsOf))])
+export function describeResources(rules: readonly Rule[]): string {
+  return truncateList([...new Set(rules.flatMap(getResourceLabels))])
 }
 
-function sentence(verbs: string, things: readonly string[]): string {
-  const named = shortened(things)
-  if (verbs === '') return named
-  if (verbs === anyOperation) return named === everything ? named : `any operation on ${named}`
-  return `${verbs} ${named}`
+function formatClause(verbs: string, resources: readonly string[]): string {
+  const resourceText = truncateList(resources)
+  if (verbs === '') return resourceText
+  if (verbs === anyOperation)
+    return resourceText === everything ? resourceText : `any operation on ${resourceText}`
+  return `${verbs} ${resourceText}`
 }
 
-function shortened(things: readonly string[]): string {
-  if (things.includes(everything)) return everything
-  const shown = things.slice(0, namedResources).join(', ')
-  return things.length > namedResources ? `${shown} +${things.length - namedResources}` : shown
+function truncateList(resources: readonly string[]): string {
+  if (resources.includes(everything)) return everything
+  const text = resources.slice(0, maxListedResources).join(', ')
+  return resources.length > maxListedResources ? `${text} +${resources.length - maxListedResources}` : text
 }
 
-function operationsInWords(list: readonly string[]): string {
-  if (list.includes('*') || operations.every(each => list.includes(each))) return anyOperation
-  const known = operations.filter(each => list.includes(each)) as readonly string[]
-  const others = list.filter(each => !known.includes(each))
-  return [...known.map(each => each.toLowerCase()), ...others].join(', ')
+function describeOperations(list: readonly string[]): string {
+  if (list.includes('*') || operations.every(operation => list.includes(operation))) return anyOperation
+  const known = operations.filter(operation => list.includes(operation)) as readonly string[]
+  const others = list.filter(operation => !known.includes(operation))
+  return [...known.map(operation => operation.toLowerCase()), ...others].join(', ')
 }
 
-function thingsOf(rule: Rule): readonly string[] {
+function getResourceLabels(rule: Rule): readonly string[] {
   const everyGroup = rule.apiGroups.includes('*')
   const [first = '', ...others] = rule.apiGroups
   const groups = `${first || 'the core group'}${others.length > 0 ? ` +${others.length}` : ''}`
@@ -76,11 +77,13 @@ export interface MatrixRow {
  * Builds a table of resources by operation, merging duplicate resources.
  * @param excluded Operations that never match, such as DELETE for mutating policies.
  */
-export function ruleMatrix(rules: readonly Rule[], never: readonly string[] = []): readonly MatrixRow[] {
+export function ruleMatrix(rules: readonly Rule[], excluded: readonly string[] = []): readonly MatrixRow[] {
   const rows = new Map<string, MatrixRow>()
   for (const rule of rules) {
     const matches = operations.map(
-      each => !never.includes(each) && (rule.operations.includes('*') || rule.operations.includes(each)),
+      operation =>
+        !excluded.includes(operation) &&
+        (rule.operations.includes('*') || rule.operations.includes(operation)),
     )
     for (const resource of rule.resources) {
       const row = {
@@ -92,16 +95,16 @@ export function ruleMatrix(rules: readonly Rule[], never: readonly string[] = []
         matches,
       }
       const key = [row.resource, row.groups, row.versions, row.scope, row.names].join('|')
-      const earlier = rows.get(key)
-      const joined = earlier?.matches.map((match, at) => match || matches[at] === true) ?? matches
-      rows.set(key, { ...row, matches: joined })
+      const existing = rows.get(key)
+      const merged = existing?.matches.map((match, i) => match || matches[i] === true) ?? matches
+      rows.set(key, { ...row, matches: merged })
     }
   }
   return [...rows.values()]
 }
 
 /** `a`, `a and b`, `a, b and 3 more`. */
-export function namesInWords(names: readonly string[], limit = 4): string {
+export function formatNameList(names: readonly string[], limit = 4): string {
   if (names.length <= 1) return names[0] ?? ''
   if (names.length > limit) return `${names.slice(0, limit).join(', ')} and ${names.length - limit} more`
   return `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`

@@ -43,7 +43,7 @@ const mutatingPolicy = (name: string, binding?: string): Attribution => ({
   ...(binding === undefined ? {} : { binding }),
 })
 
-export type MessagePattern = readonly [RegExp, (found: readonly string[]) => Attribution]
+export type MessagePattern = readonly [RegExp, (match: readonly string[]) => Attribution]
 
 /**
  * The API server's denial messages. `findDenials` also matches them with all spaces removed, so every
@@ -120,39 +120,42 @@ export const warningPatterns: readonly MessagePattern[] = [
 ]
 
 function firstMatch(patterns: readonly MessagePattern[], message: string): Attribution | null {
-  for (const [pattern, attribution] of patterns) {
-    const found = pattern.exec(message)
-    if (found !== null) return attribution(found.slice(1))
+  for (const [pattern, toAttribution] of patterns) {
+    const match = pattern.exec(message)
+    if (match !== null) return toAttribution(match.slice(1))
   }
   return null
 }
 
 /** Returns null if the message does not identify its source. */
-export function whoRefused(message: string, code: number): Attribution | null {
-  const who = firstMatch(denialPatterns, message)
-  if (who !== null) return who
+export function attributeDenial(message: string, code: number): Attribution | null {
+  const attribution = firstMatch(denialPatterns, message)
+  if (attribution !== null) return attribution
   if (code === 500 && message.includes('conversion webhook for ')) return builtIn('ConversionWebhook')
   // Remaining errors with these codes come from object validation.
-  const isObject =
+  const isValidationError =
     code === 422 || (code === 400 && /strict decoding|cannot be handled as|cannot unmarshal/.test(message))
-  return isObject ? { phase: 'schema', kind: '', name: '' } : null
+  return isValidationError ? { phase: 'schema', kind: '', name: '' } : null
 }
 
 /** Returns null unless the warning comes from a policy or PodSecurity. */
-export function whoWarned(warning: string): Attribution | null {
+export function attributeWarning(warning: string): Attribution | null {
   return firstMatch(warningPatterns, warning)
 }
 
-export function isBy(step: TraceStep, who: Attribution): boolean {
-  if (who.webhook !== undefined)
+export function matchesAttribution(step: TraceStep, attribution: Attribution): boolean {
+  if (attribution.webhook !== undefined)
     return (
-      (step.phase === 'mutatingWebhook' || step.phase === 'validatingWebhook') && step.webhook === who.webhook
+      (step.phase === 'mutatingWebhook' || step.phase === 'validatingWebhook') &&
+      step.webhook === attribution.webhook
     )
-  if (step.phase !== who.phase) return false
-  if (who.phase === 'authorization' || who.phase === 'schema') return true
-  if (step.kind !== who.kind) return false
-  if (who.name !== '' && step.name !== '' && step.name !== who.name) return false
-  return who.binding === undefined || step.binding === undefined || step.binding === who.binding
+  if (step.phase !== attribution.phase) return false
+  if (attribution.phase === 'authorization' || attribution.phase === 'schema') return true
+  if (step.kind !== attribution.kind) return false
+  if (attribution.name !== '' && step.name !== '' && step.name !== attribution.name) return false
+  return (
+    attribution.binding === undefined || step.binding === undefined || step.binding === attribution.binding
+  )
 }
 
 export function attributionOf({ phase, kind, name, webhook: hook, binding }: TraceStep): Attribution {
@@ -165,7 +168,7 @@ export function attributionOf({ phase, kind, name, webhook: hook, binding }: Tra
   }
 }
 
-export function inWords({ phase, kind, name, webhook: hook, binding }: Attribution): string {
+export function formatAttribution({ phase, kind, name, webhook: hook, binding }: Attribution): string {
   if (hook !== undefined) return `webhook ${hook}`
   if (phase === 'authorization') return 'authorization'
   if (phase === 'schema') return 'schema validation'

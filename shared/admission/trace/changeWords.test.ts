@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { JsonObject } from '#shared/kube/index.ts'
-import { changeWords } from './changeWords.ts'
+import { describeMutation } from './changeWords.ts'
 
 const web: JsonObject = {
   metadata: { name: 'web', labels: { app: 'web' } },
@@ -25,7 +25,7 @@ it.each([
     'Changes the object.',
   ],
 ])('describes a mutation: %s', (_name, after, sentence) => {
-  expect(changeWords(web, after as JsonObject)).toBe(sentence)
+  expect(describeMutation(web, after as JsonObject)).toBe(sentence)
 })
 
 it('reports a very deeply nested change at the depth limit', () => {
@@ -34,5 +34,5 @@ it('reports a very deeply nested change at the depth limit', () => {
     for (let level = 0; level < 9000; level++) value = { a: value }
     return { spec: value } as JsonObject
   }
-  expect(changeWords(nest(1), nest(2))).toMatch(/^Changes spec(\.a)+\.$/)
+  expect(describeMutation(nest(1), nest(2))).toMatch(/^Changes spec(\.a)+\.$/)
 })

@@ -1,5 +1,5 @@
 /** Helpers for child steps, which represent Kyverno and Gatekeeper rules. */
-import { enginePolicyAddress } from '#shared/admission/engines/engineIds.ts'
+import { enginePolicyParams } from '#shared/admission/engines/engineIds.ts'
 import type { PolicyOrigin, StepOutcome, TraceStep } from '#shared/apiserver/request/types.ts'
 
 /** The name under which the engine reports a rule: the constraint, `policy/rule`, or the policy. */
@@ -22,7 +22,7 @@ export function originSelection({ kind, namespace, name, constraint, field }: Po
     policy,
     binding = '',
     rule,
-  } = enginePolicyAddress(
+  } = enginePolicyParams(
     { kind, ref: { namespace, name } },
     constraint && { kind: constraint.kind, ref: { namespace: '', name: constraint.name } },
     field,
@@ -36,7 +36,7 @@ const effects: readonly StepOutcome[] = ['denied', 'warned', 'audited']
 export function decidingStep(children: readonly TraceStep[]): TraceStep | undefined {
   const steps = effects
     .map(effect => children.filter(({ outcome }) => outcome === effect))
-    .find(own => own.length > 0)
+    .find(group => group.length > 0)
   return steps?.find(({ certainty }) => certainty === 'observed') ?? steps?.[0]
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { namespaceNamed, requestOf, worldOf } from '#test/support/admission/traceCluster.ts'
+import { createClusterState, createRequest, namespaceNamed } from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
 
 const backend = [
@@ -32,14 +32,14 @@ function createV2(storageVersion: string, clientConfig: object) {
       conversion: { strategy: 'Webhook', webhook: { clientConfig } },
     },
   }
-  const request = requestOf({
+  const request = createRequest({
     resource: { group: 'example.com', version: 'v2', resource: 'things' },
     kind: { group: 'example.com', version: 'v2', kind: 'Thing' },
     object: { apiVersion: 'example.com/v2', kind: 'Thing', metadata: { name: 'a', namespace: 'shop' } },
   })
   const { verdict, steps } = traceRequest(
     request,
-    worldOf({ objects: [namespaceNamed('shop'), crd, ...backend] }),
+    createClusterState({ objects: [namespaceNamed('shop'), crd, ...backend] }),
   )
   return { verdict, steps: steps.filter(({ kind }) => kind === 'ConversionWebhook') }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { matchRules } from '#shared/admission/matching/ruleMatch.ts'
 import { looksLikeError, maxErrorLength } from '#shared/admission/model/errorText.ts'
-import { whoRefused } from './attribution.ts'
+import { attributeDenial } from './attribution.ts'
 import { findDenials } from './denials.ts'
 
 // Messages in the API server's format. test/live/pastedErrors.test.ts gets them from a real server.
@@ -61,19 +61,24 @@ const policy = policyWith({
     { expression: 'h', messageExpression: `object.big ? 'too large' : 'too small'` },
   ],
 })
-const rulesOf = (message: string): readonly string[] => matchRules(policy, message).map(({ path }) => path)
+const matchedPaths = (message: string): readonly string[] =>
+  matchRules(policy, message).map(({ path }) => path)
 
 describe('findDenials', () => {
   it.each(Object.entries(wrappers))('agrees with attributeDenial after wrapping by %s', (_, wrapper) => {
     for (const message of messages)
-      expect(findDenials(wrapper(message)).map(({ who }) => who)).toEqual([whoRefused(message, 403)])
-    expect(rulesOf(findDenials(wrapper(policyDenial))[0]?.message ?? '')).toEqual(['validations[1]'])
+      expect(findDenials(wrapper(message)).map(({ attribution }) => attribution)).toEqual([
+        attributeDenial(message, 403),
+      ])
+    expect(matchedPaths(findDenials(wrapper(policyDenial))[0]?.message ?? '')).toEqual(['validations[1]'])
   })
 
   it('finds several errors and warnings in order', () => {
     const warning = `Warning: Validation failed for ValidatingAdmissionPolicy 'w' with binding 'b': careful`
-    const found = findDenials([warning, policyDenial, quotaDenial, webhookDenial].join('\n'))
-    expect(found.map(({ who, isWarning }) => [who.webhook ?? who.name, isWarning])).toEqual([
+    const denials = findDenials([warning, policyDenial, quotaDenial, webhookDenial].join('\n'))
+    expect(
+      denials.map(({ attribution, isWarning }) => [attribution.webhook ?? attribution.name, isWarning]),
+    ).toEqual([
       ['w', true],
       ['limits', false],
       ['compute', false],
@@ -84,7 +89,7 @@ describe('findDenials', () => {
   it('ignores built-in phrases in the message of a webhook or policy', () => {
     expect(findDenials(`${webhookDenial}. It violates PodSecurity "baseline:latest"`)).toHaveLength(1)
     const text = `serviceaccounts "a" is forbidden: ValidatingAdmissionPolicy 'p' denied request: this is not allowed`
-    expect(findDenials(text).map(({ who }) => who.name)).toEqual(['p'])
+    expect(findDenials(text).map(({ attribution }) => attribution.name)).toEqual(['p'])
   })
 
   it('locates the names in the original text', () => {
@@ -105,15 +110,15 @@ describe('findDenials', () => {
   })
 
   it('does not strip a prefix that similar errors share', () => {
-    const found = findDenials(flux(quotaDenial) + flux(quotaDenial))
-    expect(found.map(({ namespace }) => namespace)).toEqual(['shop', 'shop'])
+    const denials = findDenials(flux(quotaDenial) + flux(quotaDenial))
+    expect(denials.map(({ namespace }) => namespace)).toEqual(['shop', 'shop'])
     expect(findDenials(`${webhookDenial}\n[c1] a\n[c2] b`)[0]?.message).toBe('no [c1] a [c2] b')
   })
 
   it('finds every group in a discovery failure', () => {
     const text =
       'Discovery failed for some groups, 2 failing: unable to retrieve the complete list of server APIs: a.io/v1: stale GroupVersion discovery: a.io/v1, b.io/v1beta1: the server is currently unable to handle the request'
-    expect(findDenials(text).map(({ who }) => who.failure)).toEqual([
+    expect(findDenials(text).map(({ attribution }) => attribution.failure)).toEqual([
       { type: 'discovery', group: 'a.io', version: 'v1' },
       { type: 'discovery', group: 'b.io', version: 'v1beta1' },
     ])
@@ -127,20 +132,20 @@ describe('findDenials', () => {
 
   it('never throws, and returns ordered spans inside the text', () => {
     let seed = 19
-    const below = (limit: number): number => {
+    const randomInt = (limit: number): number => {
       seed = (seed * 48_271) % 2_147_483_647
       return seed % limit
     }
     const pieces = [...messages, '\\', '\\u00', '\\u0022', "'", '"', '\n', '\x1b[', '\ud800', '\0', '(', '😀']
     for (let run = 0; run < 2000; run++) {
-      const text = Array.from({ length: below(12) }, () => {
-        const piece = pieces[below(pieces.length)] ?? ''
-        return below(2) === 0 ? piece : piece.slice(below(piece.length), below(piece.length * 2))
+      const text = Array.from({ length: randomInt(12) }, () => {
+        const piece = pieces[randomInt(pieces.length)] ?? ''
+        return randomInt(2) === 0 ? piece : piece.slice(randomInt(piece.length), randomInt(piece.length * 2))
       }).join('')
-      const found = findDenials(text)
+      const denials = findDenials(text)
       const bounds = [
         0,
-        ...found.flatMap(({ spans }) => spans.flatMap(({ start, end }) => [start, end])),
+        ...denials.flatMap(({ spans }) => spans.flatMap(({ start, end }) => [start, end])),
         text.length,
       ]
       expect(bounds, text).toEqual(bounds.toSorted((a, b) => a - b))
@@ -166,7 +171,7 @@ describe('matchRules', () => {
     ['too small', ['validations[8]']],
     ['failed to configure binding: no params found', []],
   ])('%s', (message, expected) => {
-    expect(rulesOf(message)).toEqual(expected)
+    expect(matchedPaths(message)).toEqual(expected)
   })
 
   it('does not guess when the message has changed', () => {

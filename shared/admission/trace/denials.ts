@@ -23,7 +23,7 @@ interface Span {
 }
 
 export interface Denial {
-  readonly who: Attribution
+  readonly attribution: Attribution
   /** The request was allowed with a warning. */
   readonly isWarning: boolean
   /** The words that identify the denial, without whitespace. */
@@ -41,7 +41,7 @@ export interface Denial {
 }
 
 interface Match extends Span {
-  readonly who: Attribution
+  readonly attribution: Attribution
   readonly isWarning: boolean
   readonly spans: readonly Span[]
 }
@@ -59,15 +59,15 @@ export function findDenials(original: string): readonly Denial[] {
   if (original.length > maxErrorLength) return []
   const plain = parse(original)
   const stripped = withoutLinePrefix(original)
-  const found = stripped === original ? plain : parse(stripped)
+  const unprefixed = stripped === original ? plain : parse(stripped)
   // Similar errors on consecutive lines also start alike. Removing that start loses information.
   const score = (denials: readonly Denial[]): number =>
-    denials.length + denials.filter(each => each.namespace).length
-  return score(found) >= score(plain) ? found : plain
+    denials.length + denials.filter(denial => denial.namespace).length
+  return score(unprefixed) >= score(plain) ? unprefixed : plain
 }
 
 /** Whether something is broken, as opposed to a rule that denies as intended. */
-export function isMalfunction({ who: { failure, kind }, phrase, message }: Denial): boolean {
+export function isMalfunction({ attribution: { failure, kind }, phrase, message }: Denial): boolean {
   return failure
     ? !['storedVersions', 'helmRemovedApi'].includes(failure.type)
     : phrase.startsWith('failedcalling') ||
@@ -77,10 +77,10 @@ export function isMalfunction({ who: { failure, kind }, phrase, message }: Denia
 
 function parse(original: string): readonly Denial[] {
   const compact = compactText(original)
-  const errors = matchesOf(compact.text, [...pastedPatterns, ...failurePatterns], false)
-  const matches = outermost(compact.text, [
-    ...matchesOf(compact.text, [...warningPatterns, ...engineWarningPatterns], true),
-    ...(errors.length > 0 ? errors : matchesOf(compact.text, [helmPattern], false)),
+  const errors = findMatches(compact.text, [...pastedPatterns, ...failurePatterns], false)
+  const matches = dropNestedMatches(compact.text, [
+    ...findMatches(compact.text, [...warningPatterns, ...engineWarningPatterns], true),
+    ...(errors.length > 0 ? errors : findMatches(compact.text, [helmPattern], false)),
   ])
   let commandNamespace = ''
   return matches.slice(0, maxDenials).map((match, index) => {
@@ -90,7 +90,7 @@ function parse(original: string): readonly Denial[] {
     const after = original.slice(end, next && originalSpan(compact, next).start).slice(0, maxMessageLength)
     commandNamespace = lastCapture(before, namespaceFlag) || commandNamespace
     return {
-      who: match.who,
+      attribution: match.attribution,
       isWarning: match.isWarning,
       phrase: compact.text.slice(match.start, match.end),
       message: readableText(after).replace(/^: ?/, ''),
@@ -98,23 +98,29 @@ function parse(original: string): readonly Denial[] {
       name:
         objectName.exec(compact.text.slice(Math.max(0, match.start - maxPhraseLength), match.start))?.[1] ??
         '',
-      user: userIn(original.slice(start, end)),
+      user: parseUser(original.slice(start, end)),
       spans: match.spans.map(span => originalSpan(compact, span)),
     }
   })
 }
 
-function matchesOf(text: string, patterns: readonly MessagePattern[], isWarning: boolean): readonly Match[] {
+function findMatches(
+  text: string,
+  patterns: readonly MessagePattern[],
+  isWarning: boolean,
+): readonly Match[] {
   return patterns.flatMap(([{ source }, attribution]) => {
     const unanchored = new RegExp(source.replace(/^\^|\$$| /g, ''), 'dg')
     return [...text.matchAll(unanchored)]
-      .filter(found => found[0].length <= maxPhraseLength)
-      .map(found => {
-        const whole = { start: found.index, end: found.index + found[0].length }
-        const names = (found.indices ?? []).slice(1).flatMap(at => (at ? [{ start: at[0], end: at[1] }] : []))
+      .filter(match => match[0].length <= maxPhraseLength)
+      .map(match => {
+        const whole = { start: match.index, end: match.index + match[0].length }
+        const names = (match.indices ?? [])
+          .slice(1)
+          .flatMap(range => (range ? [{ start: range[0], end: range[1] }] : []))
         return {
           ...whole,
-          who: attribution(found.slice(1)),
+          attribution: attribution(match.slice(1)),
           isWarning,
           spans: names.length ? names : [whole],
         }
@@ -123,20 +129,20 @@ function matchesOf(text: string, patterns: readonly MessagePattern[], isWarning:
 }
 
 /** Drops overlapping matches, and phrases of built-in plugins that a policy or webhook only quotes. */
-function outermost(text: string, matches: readonly Match[]): readonly Match[] {
-  const kept: Match[] = []
+function dropNestedMatches(text: string, matches: readonly Match[]): readonly Match[] {
+  const result: Match[] = []
   for (const match of matches.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
-    const last = kept.at(-1)
+    const last = result.at(-1)
     if (last !== undefined && match.start < last.end) continue
     const isQuoted =
       last !== undefined &&
-      /Policy|Webhook/.test(last.who.phase) &&
-      match.who.phase === 'builtIn' &&
-      match.who.failure === undefined &&
+      /Policy|Webhook/.test(last.attribution.phase) &&
+      match.attribution.phase === 'builtIn' &&
+      match.attribution.failure === undefined &&
       !/(?:forbidden|Warning):\[?[\w./-]*$/.test(text.slice(Math.max(0, match.start - 64), match.start))
-    if (!isQuoted) kept.push(match)
+    if (!isQuoted) result.push(match)
   }
-  return kept
+  return result
 }
 
 function originalSpan({ offsets }: CompactText, { start, end }: Span): Span {
@@ -144,7 +150,7 @@ function originalSpan({ offsets }: CompactText, { start, end }: Span): Span {
 }
 
 /** In wrapped text, a space in the name cannot be distinguished from indentation. */
-function userIn(phrase: string): string {
+function parseUser(phrase: string): string {
   return /\n|\\n|"system:/.test(phrase)
     ? ''
     : (/^User "([^"]*)" cannot /.exec(readableText(phrase))?.[1] ?? '')

@@ -1,51 +1,57 @@
 import { describe, expect, it } from 'vitest'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
-import type { Known, KubeObject } from '#shared/kube/index.ts'
+import type { KubeObject, ObjectListState } from '#shared/kube/index.ts'
 import {
   binding,
+  createClusterState,
+  createRequest,
   namespaceNamed,
   policy,
-  requestOf,
   rule,
   webhooks,
-  worldOf,
 } from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
 
 const shop = namespaceNamed('shop')
-const open = webhooks('Mutating', 'open', {})
-const denying = policy('limits', { validations: [{ expression: 'object.data.a == "2"', message: 'no' }] })
-const named = ({ steps }: Trace, name: string): TraceStep | undefined =>
+const unknownMutator = webhooks('Mutating', 'open', {})
+const denyingPolicy = policy('limits', {
+  validations: [{ expression: 'object.data.a == "2"', message: 'no' }],
+})
+const findStep = ({ steps }: Trace, name: string): TraceStep | undefined =>
   steps.find(step => step.name === name || step.webhook === name)
 
-const trace = (objects: readonly KubeObject[], known: Readonly<Record<string, Known>> = {}): Trace =>
-  traceRequest(requestOf(), worldOf({ objects: [shop, ...objects], known }))
+const trace = (
+  objects: readonly KubeObject[],
+  lists: Readonly<Record<string, ObjectListState>> = {},
+): Trace => traceRequest(createRequest(), createClusterState({ objects: [shop, ...objects], lists }))
 
 describe('uncertain denials', () => {
   const later = webhooks('Validating', 'later', {})
 
   it('still traces later steps', () => {
-    const told = trace([open, denying, binding('limits'), later])
-    expect(named(told, 'limits')).toMatchObject({ outcome: 'denied', certainty: 'unknown' })
-    expect(named(told, 'later')).toMatchObject({ outcome: 'called' })
-    expect(told.steps.some(step => step.isNotReached === true)).toBe(false)
-    expect(told).toMatchObject({ verdict: 'unknown', status: null })
+    const result = trace([unknownMutator, denyingPolicy, binding('limits'), later])
+    expect(findStep(result, 'limits')).toMatchObject({ outcome: 'denied', certainty: 'unknown' })
+    expect(findStep(result, 'later')).toMatchObject({ outcome: 'called' })
+    expect(result.steps.some(step => step.isNotReached === true)).toBe(false)
+    expect(result).toMatchObject({ verdict: 'unknown', status: null })
   })
 
   it('reports a later certain denial without a status', () => {
-    const takesNoDryRun = webhooks('Validating', 'later', { sideEffects: 'Some' })
-    const told = traceRequest(
-      requestOf({ dryRun: true }),
-      worldOf({ objects: [shop, open, denying, binding('limits'), takesNoDryRun] }),
+    const withSideEffects = webhooks('Validating', 'later', { sideEffects: 'Some' })
+    const result = traceRequest(
+      createRequest({ dryRun: true }),
+      createClusterState({
+        objects: [shop, unknownMutator, denyingPolicy, binding('limits'), withSideEffects],
+      }),
     )
-    expect(named(told, 'later')).toMatchObject({ outcome: 'denied', certainty: 'predicted' })
-    expect(told).toMatchObject({ verdict: 'denied', status: null })
+    expect(findStep(result, 'later')).toMatchObject({ outcome: 'denied', certainty: 'predicted' })
+    expect(result).toMatchObject({ verdict: 'denied', status: null })
   })
 
   it('stops the request if the denial is certain', () => {
-    const told = trace([denying, binding('limits'), later])
-    expect(named(told, 'later')).toMatchObject({ isNotReached: true })
-    expect(told).toMatchObject({ verdict: 'denied', status: { code: 422 } })
+    const result = trace([denyingPolicy, binding('limits'), later])
+    expect(findStep(result, 'later')).toMatchObject({ isNotReached: true })
+    expect(result).toMatchObject({ verdict: 'denied', status: { code: 422 } })
   })
 })
 
@@ -75,8 +81,8 @@ describe('mismatches after an unknown mutation', () => {
       [policy('later'), binding('later', { matchResources: { objectSelector: selector } })],
     ],
   ])('is uncertain for %s', (_name, objects) => {
-    expect(named(trace(objects), 'later')?.certainty).toBe('predicted')
-    const step = named(trace([open, ...objects]), 'later')
+    expect(findStep(trace(objects), 'later')?.certainty).toBe('predicted')
+    const step = findStep(trace([unknownMutator, ...objects]), 'later')
     expect(step?.certainty).toBe('unknown')
     expect(step?.outcome).toMatch(/notMatched|skipped/)
     expect(step?.reason).toMatch(
@@ -85,8 +91,8 @@ describe('mismatches after an unknown mutation', () => {
   })
 
   it('is certain if it does not depend on the object', () => {
-    const elsewhere = webhooks('Validating', 'later', { namespaceSelector: selector })
-    expect(named(trace([open, elsewhere]), 'later')).toMatchObject({
+    const otherNamespaceHook = webhooks('Validating', 'later', { namespaceSelector: selector })
+    expect(findStep(trace([unknownMutator, otherNamespaceHook]), 'later')).toMatchObject({
       outcome: 'notMatched',
       certainty: 'predicted',
     })
@@ -96,7 +102,7 @@ describe('mismatches after an unknown mutation', () => {
 describe('a policy with no known binding', () => {
   const error = { kind: 'denied' as const, message: 'bindings may not be listed' }
 
-  it.each<[string, Known, TraceStep['outcome'], RegExp]>([
+  it.each<[string, ObjectListState, TraceStep['outcome'], RegExp]>([
     ['known', { state: 'known', items: [], staleSince: null }, 'notMatched', /has no binding/],
     ['loading', { state: 'loading' }, 'unknown', /still loading/],
     ['unreadable', { state: 'unreadable', error }, 'unknown', /bindings may not be listed/],
@@ -107,21 +113,23 @@ describe('a policy with no known binding', () => {
       /some bindings could not be loaded/,
     ],
   ])('handles bindings that are %s', (_name, bindings, outcome, reason) => {
-    const step = named(trace([denying], { ValidatingAdmissionPolicyBinding: bindings }), 'limits')
+    const step = findStep(trace([denyingPolicy], { ValidatingAdmissionPolicyBinding: bindings }), 'limits')
     expect(step).toMatchObject({ outcome, certainty: outcome === 'unknown' ? 'unknown' : 'predicted' })
     expect(step?.reason).toMatch(reason)
   })
 
   it('does not match if its constraints exclude the request', () => {
-    const other = policy('limits', { matchConstraints: { resourceRules: [rule({ resources: ['pods'] })] } })
-    const told = trace([other], { ValidatingAdmissionPolicyBinding: { state: 'loading' } })
-    expect(named(told, 'limits')).toMatchObject({ outcome: 'notMatched', certainty: 'predicted' })
+    const podPolicy = policy('limits', {
+      matchConstraints: { resourceRules: [rule({ resources: ['pods'] })] },
+    })
+    const result = trace([podPolicy], { ValidatingAdmissionPolicyBinding: { state: 'loading' } })
+    expect(findStep(result, 'limits')).toMatchObject({ outcome: 'notMatched', certainty: 'predicted' })
   })
 })
 
 it('ends the validation message with a period before the Warn explanation', () => {
-  const told = trace([denying, binding('limits', { validationActions: ['Warn'] })])
-  expect(named(told, 'limits')?.reason).toBe(
+  const result = trace([denyingPolicy, binding('limits', { validationActions: ['Warn'] })])
+  expect(findStep(result, 'limits')?.reason).toBe(
     'no. The request is still allowed because the binding’s validationActions (Warn) do not include Deny.',
   )
 })

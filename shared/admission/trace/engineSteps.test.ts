@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import type { Trace, World } from '#shared/apiserver/request/types.ts'
-import type { Known, KubeObject } from '#shared/kube/index.ts'
-import { clusterOf, forbidden, objectNamed } from '#test/support/admission/engines.ts'
-import { binding, policy, requestOf, rule, webhooks } from '#test/support/admission/traceCluster.ts'
+import type { ClusterState, Trace } from '#shared/apiserver/request/types.ts'
+import type { KubeObject, ObjectListState } from '#shared/kube/index.ts'
+import { createEngineTestCluster, createObject, forbidden } from '#test/support/admission/engines.ts'
+import { binding, createRequest, policy, rule, webhooks } from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
 
-const validating = (name: string, expression: string, spec: object = {}): KubeObject =>
-  objectNamed('policies.kyverno.io/v1', 'ValidatingPolicy', name, {
+const validatingPolicy = (name: string, expression: string, spec: object = {}): KubeObject =>
+  createObject('policies.kyverno.io/v1', 'ValidatingPolicy', name, {
     spec: {
       matchConstraints: { resourceRules: [rule()] },
       validations: [{ expression, message: 'No.' }],
@@ -19,16 +19,18 @@ const webhook = (
   clientConfig: object = { url: `https://kyverno.example.com${path}` },
 ): KubeObject => webhooks('Validating', 'kyverno-resource-validating-webhook-cfg', { clientConfig })
 
-const trace = (objects: readonly KubeObject[], known: Readonly<Record<string, Known>> = {}): Trace =>
-  traceRequest(requestOf(), clusterOf(objects, known))
+const trace = (
+  objects: readonly KubeObject[],
+  lists: Readonly<Record<string, ObjectListState>> = {},
+): Trace => traceRequest(createRequest(), createEngineTestCluster(objects, lists))
 
 const webhookStep = ({ steps }: Trace) => steps.find(step => step.webhook !== undefined)
 
 test('names the policy and the field behind a denial', () => {
   const result = trace([
     webhook('/vpol/a/b'),
-    validating('a', "object.data.a == '2'"),
-    validating('b', 'true'),
+    validatingPolicy('a', "object.data.a == '2'"),
+    validatingPolicy('b', 'true'),
   ])
   expect(result.verdict).toBe('denied')
   expect(result.status?.message).toMatch(/denied the request: Policy a failed: No\.$/)
@@ -43,52 +45,58 @@ test('names the policy and the field behind a denial', () => {
 })
 
 test('keeps the response unknown unless every policy is loaded and evaluated', () => {
-  const passing = validating('a', 'true')
+  const passing = validatingPolicy('a', 'true')
   expect(trace([webhook('/vpol/a'), passing]).verdict).toBe('allowed')
   expect(trace([webhook('/vpol/a/missing'), passing]).verdict).toBe('unknown')
   expect(trace([webhook('/validate/fail'), passing]).verdict).toBe('unknown')
   expect(trace([webhook('/vpol/a'), passing], { ValidatingPolicy: forbidden }).verdict).toBe('unknown')
-  const remote = trace([webhook('/vpol/a'), validating('a', "http.Get('https://example.com').ok")])
+  const remote = trace([webhook('/vpol/a'), validatingPolicy('a', "http.Get('https://example.com').ok")])
   expect(remote.verdict).toBe('unknown')
   expect(webhookStep(remote)?.children?.[0]?.reason).toContain('dry run')
 })
 
 test('does not count an unevaluated warning rule as checked', () => {
-  const remote = validating('a', "http.Get('https://example.com').ok", { validationActions: ['Warn'] })
+  const remote = validatingPolicy('a', "http.Get('https://example.com').ok", { validationActions: ['Warn'] })
   const result = trace([webhook('/vpol/a'), remote])
   expect(result.verdict).toBe('allowed')
   expect(webhookStep(result)?.reason).toContain('did not evaluate 1 rule')
 })
 
 test('prefers a prediction to an assumed response', () => {
-  const world = clusterOf([webhook('/vpol/a'), validating('a', 'false')])
-  const assuming: World = { ...world, webhookAnswer: () => ({ type: 'answered', allowed: true }) }
-  expect(traceRequest(requestOf(), assuming).verdict).toBe('denied')
+  const cluster = createEngineTestCluster([webhook('/vpol/a'), validatingPolicy('a', 'false')])
+  const withAssumedResponse: ClusterState = {
+    ...cluster,
+    webhookResponse: () => ({ type: 'answered', allowed: true }),
+  }
+  expect(traceRequest(createRequest(), withAssumedResponse).verdict).toBe('denied')
 })
 
 test('fails the call if the backend is down', () => {
   const service = { namespace: 'kyverno', name: 'kyverno-svc', path: '/vpol/a' }
-  const result = trace([webhook('', { service }), validating('a', 'true')])
+  const result = trace([webhook('', { service }), validatingPolicy('a', 'true')])
   expect(result.status).toMatchObject({ code: 500, message: expect.stringContaining('not found') })
   expect(webhookStep(result)?.children).toBeUndefined()
 })
 
 test('links a generated native policy to its source', () => {
   const generated = [policy('vpol-a', { validations: [{ expression: 'false' }] }), binding('vpol-a')]
-  const { steps } = trace([...generated, validating('a', 'false')])
+  const { steps } = trace([...generated, validatingPolicy('a', 'false')])
   expect(steps.filter(({ origin }) => origin !== undefined)).toMatchObject([
     { name: 'vpol-a', outcome: 'denied', origin: { name: 'a', field: 'spec.validations[0].expression' } },
   ])
 })
 
 test('reads no engine objects unless an engine is involved in the request', () => {
-  const world = clusterOf([webhooks('Validating', 'other', {}), validating('a', 'false')])
+  const cluster = createEngineTestCluster([
+    webhooks('Validating', 'other', {}),
+    validatingPolicy('a', 'false'),
+  ])
   const kinds: string[] = []
-  traceRequest(requestOf(), {
-    ...world,
-    objects: wanted => {
-      kinds.push(wanted.kind)
-      return world.objects(wanted)
+  traceRequest(createRequest(), {
+    ...cluster,
+    objects: query => {
+      kinds.push(query.kind)
+      return cluster.objects(query)
     },
   })
   expect(kinds).not.toContain('ValidatingPolicy')
@@ -100,8 +108,8 @@ test('names the rules of a snapshot that lacks webhook paths and templates', () 
   const result = trace([
     hook('gatekeeper', 'validation.gatekeeper.sh'),
     hook('kyverno-resource-validating-webhook-cfg', 'validate.kyverno.svc-fail'),
-    objectNamed('constraints.gatekeeper.sh/v1beta1', 'NeedsTeam', 'needs-team-too'),
-    objectNamed('kyverno.io/v1', 'ClusterPolicy', 'needs-team', {
+    createObject('constraints.gatekeeper.sh/v1beta1', 'NeedsTeam', 'needs-team-too'),
+    createObject('kyverno.io/v1', 'ClusterPolicy', 'needs-team', {
       spec: {
         rules: [{ name: 'team', match: { resources: { kinds: ['ConfigMap'] } }, validate: { pattern: {} } }],
       },

@@ -1,9 +1,9 @@
 /** Predicts the response of a Kyverno or Gatekeeper webhook from the policies that it serves. */
 
 import {
-  engineOfWebhook,
   engineResponse,
   evaluateEngines,
+  findWebhookEngine,
   isServedBy,
   policyEngines,
   readEngines,
@@ -16,18 +16,18 @@ import type {
   EngineResult,
   EngineState,
 } from '#shared/admission/engines/model.ts'
-import { generatedOrigin, mayBeGenerated, originOf } from '#shared/admission/engines/origins.ts'
+import { findGeneratedOrigin, hasGeneratedPrefix, toPolicyOrigin } from '#shared/admission/engines/origins.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
-import type { StepOutcome, Trace, TraceStep, WebhookAnswer } from '#shared/apiserver/request/types.ts'
+import type { StepOutcome, Trace, TraceStep, WebhookResponse } from '#shared/apiserver/request/types.ts'
 import { at, formatPointer, isEqual, type JsonObject } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { decidingStep, originTitle } from './children.ts'
 import type { Run } from './run.ts'
 
 export interface Prediction {
   /** Null if the policies do not determine the response. */
-  readonly answer:
-    | (Extract<WebhookAnswer, { type: 'answered' }> & { readonly patch?: readonly unknown[] })
+  readonly response:
+    | (Extract<WebhookResponse, { type: 'answered' }> & { readonly patch?: readonly unknown[] })
     | null
   /** The result, or why the response is unknown. */
   readonly reason: string
@@ -37,51 +37,55 @@ export interface Prediction {
 const states = new WeakMap<Run, EngineState>()
 
 /** Read on first use, so that other clusters load nothing. Unreadable policies make only their webhooks unknown. */
-function stateOf(run: Run): EngineState {
-  const state = states.get(run) ?? run.engines.offline ?? readEngines(run.quietWorld)
+function getEngineState(run: Run): EngineState {
+  const state = states.get(run) ?? run.engines.offline ?? readEngines(run.untrackedCluster)
   states.set(run, state)
   return state
 }
 
 /** Null for a webhook of another product, and if the cluster has none of the engine's resources. */
 export function predictWebhook(webhook: Webhook, run: Run): Prediction | null {
-  if (run.engines.isAnswered) return null
+  if (run.engines.hasRealResponses) return null
   if (webhook.name === 'check-ignore-label.gatekeeper.sh') return predictLabelCheck(run)
-  const engine = engineOfWebhook(webhook)
+  const engine = findWebhookEngine(webhook)
   if (engine === null) return null
-  const state = stateOf(run)
-  if (!state.installations.some(each => each.engine === engine)) return null
-  const { request, quietWorld, isCancelled } = run
+  const state = getEngineState(run)
+  if (!state.installations.some(item => item.engine === engine)) return null
+  const { request, untrackedCluster, isCancelled } = run
   const { offline, rego } = run.engines
   const select = (policy: EnginePolicy, check: EngineCheck): boolean =>
     policy.engine === engine &&
     (offline ? check.webhook?.phase === webhook.phase : isServedBy(policy, check, webhook))
-  const results = evaluateEngines(state, request, quietWorld, {
+  const results = evaluateEngines(state, request, untrackedCluster, {
     select,
     ...(rego && { rego }),
     ...(isCancelled && { isCancelled }),
   })
-  const children = results.map(result => childStep(result, webhook, run))
+  const children = results.map(result => createChildStep(result, webhook, run))
   const { verdict, denial, warnings } = engineResponse(state, engine, results, request)
-  const missing = offline ? null : whyIncomplete(webhook, engine, results, run)
+  const incompleteReason = offline ? null : explainIncomplete(webhook, engine, results, run)
   // Without a path, the rules are only those that a webhook of this name usually runs.
   if (!offline && webhookPath(webhook) === '')
-    return { answer: null, children, reason: whyUnknown(state, engine, children, 'The webhook has no path.') }
-  if (verdict === 'unknown' || (missing !== null && denial === null))
-    return { answer: null, children, reason: whyUnknown(state, engine, children, missing) }
+    return {
+      response: null,
+      children,
+      reason: explainUnknown(state, engine, children, 'The webhook has no path.'),
+    }
+  if (verdict === 'unknown' || (incompleteReason !== null && denial === null))
+    return { response: null, children, reason: explainUnknown(state, engine, children, incompleteReason) }
   const { name } = policyEngines[engine]
   run.assume(
     `${name}’s responses are predicted from its policies. Its webhooks are assumed to respond in time.`,
   )
-  const object = results.findLast(each => each.object !== undefined)?.object
-  const answer = {
+  const object = results.findLast(item => item.object !== undefined)?.object
+  const response = {
     type: 'answered',
     allowed: denial === null,
     warnings,
     ...(denial !== null && { status: denial }),
     ...(object !== undefined && { patch: patchBetween(request.object ?? {}, object) }),
   } as const
-  return { answer, children, reason: summary(name, children) }
+  return { response, children, reason: summarize(name, children) }
 }
 
 const ignoreLabel = 'admission.gatekeeper.sh/ignore'
@@ -90,48 +94,52 @@ const ignoreLabel = 'admission.gatekeeper.sh/ignore'
 function predictLabelCheck(run: Run): Prediction | null {
   const { isObjectKnown, object } = run.request
   if (!isObjectKnown || at(object, 'metadata', 'labels', ignoreLabel) !== undefined) return null
-  if (!stateOf(run).installations.some(({ engine }) => engine === 'gatekeeper')) return null
+  if (!getEngineState(run).installations.some(({ engine }) => engine === 'gatekeeper')) return null
   const reason = `Gatekeeper allows the request, because the object has no ${ignoreLabel} label.`
-  return { answer: { type: 'answered', allowed: true }, children: [], reason }
+  return { response: { type: 'answered', allowed: true }, children: [], reason }
 }
 
 /** Why the webhook may do more than the loaded policies show, or null. */
-function whyIncomplete(
+function explainIncomplete(
   webhook: Webhook,
   engine: EngineId,
   results: readonly EngineResult[],
-  { request, world: { served } }: Run,
+  { request, cluster: { served } }: Run,
 ): string | null {
   const { name } = policyEngines[engine]
-  const ownGroup = engine === 'kyverno' ? /(^|\.)kyverno\.io(\/|$)/ : /\.gatekeeper\.sh(\/|$)/
-  if ((served.isPartial && !served.isComplete) || [...served.failedGroups].some(each => ownGroup.test(each)))
+  const engineGroupPattern = engine === 'kyverno' ? /(^|\.)kyverno\.io(\/|$)/ : /\.gatekeeper\.sh(\/|$)/
+  if (
+    (served.isPartial && !served.isComplete) ||
+    [...served.failedGroups].some(item => engineGroupPattern.test(item))
+  )
     return `Some of ${name}’s policy kinds may be missing.`
   if (engine === 'gatekeeper')
-    return ownGroup.test(request.kind.group) ? 'Gatekeeper also validates its own resources.' : null
-  const listed = /^\/n?(?:[vmg]pol|ivpol\/\w+)\/(.+)/.exec(webhookPath(webhook))?.[1]?.split('/') ?? []
-  const found = new Set(results.map(({ policy }) => policy.ref.name))
-  return results.length === 0 || listed.some(each => !found.has(each))
+    return engineGroupPattern.test(request.kind.group) ? 'Gatekeeper also validates its own resources.' : null
+  const expectedNames = /^\/n?(?:[vmg]pol|ivpol\/\w+)\/(.+)/.exec(webhookPath(webhook))?.[1]?.split('/') ?? []
+  const loadedNames = new Set(results.map(({ policy }) => policy.ref.name))
+  return results.length === 0 || expectedNames.some(item => !loadedNames.has(item))
     ? 'Gatehouse did not find all policies behind this webhook.'
     : null
 }
 
-function whyUnknown(
+function explainUnknown(
   { gaps }: EngineState,
   engine: EngineId,
   children: readonly TraceStep[],
-  missing: string | null,
+  incompleteReason: string | null,
 ): string {
-  const open = children.filter(({ outcome }) => outcome === 'unknown')
-  const [first] = open.length > 0 ? open : children.filter(({ certainty }) => certainty === 'unknown')
-  const gap = gaps.find(each => each.engine === engine)
+  const unknownSteps = children.filter(({ outcome }) => outcome === 'unknown')
+  const [first] =
+    unknownSteps.length > 0 ? unknownSteps : children.filter(({ certainty }) => certainty === 'unknown')
+  const gap = gaps.find(item => item.engine === engine)
   const cause =
     gap === undefined
-      ? (missing ?? (first?.origin && `The result of ${originTitle(first.origin)} is unknown.`))
+      ? (incompleteReason ?? (first?.origin && `The result of ${originTitle(first.origin)} is unknown.`))
       : `Could not load all ${gap.kind} objects.`
   return `${cause ?? 'A mutation failed.'} Run a dry run to see the webhook’s response.`
 }
 
-function summary(engine: string, children: readonly TraceStep[]): string {
+function summarize(engine: string, children: readonly TraceStep[]): string {
   const denying = children.filter(({ outcome }) => outcome === 'denied')
   const names = denying.slice(0, 3).flatMap(({ origin }) => (origin ? originTitle(origin) : []))
   const rest = denying.length > 3 ? ` and ${denying.length - 3} more` : ''
@@ -139,10 +147,10 @@ function summary(engine: string, children: readonly TraceStep[]): string {
   const matching = children.filter(({ outcome }) => outcome !== 'notMatched' && outcome !== 'skipped').length
   const unknown = children.filter(({ outcome }) => outcome === 'unknown').length
   if (unknown > 0)
-    return `${engine} allows the request. Gatehouse did not evaluate ${counted(unknown, 'rule')} that cannot deny it.`
+    return `${engine} allows the request. Gatehouse did not evaluate ${pluralize(unknown, 'rule')} that cannot deny it.`
   return matching === 0
     ? `${engine} allows the request, because no rule applies.`
-    : `${engine} allows the request after checking ${counted(matching, 'rule')}.`
+    : `${engine} allows the request after checking ${pluralize(matching, 'rule')}.`
 }
 
 /** Replaces whole top-level fields. The engine's own patch is finer, but has the same result. */
@@ -158,12 +166,12 @@ function patchBetween(before: JsonObject, after: JsonObject): readonly unknown[]
 
 function outcomeOf(
   { outcome, actions, object, policy, check }: EngineResult,
-  { object: sent }: Run,
+  { object: submitted }: Run,
 ): StepOutcome {
   if (outcome === 'notMatched') return outcome
   if (outcome === 'skip') return 'skipped'
   if (outcome === 'notEvaluated') return 'unknown'
-  if (outcome === 'pass') return object === undefined || isEqual(object, sent) ? 'passed' : 'mutated'
+  if (outcome === 'pass') return object === undefined || isEqual(object, submitted) ? 'passed' : 'mutated'
   if (actions.includes('Mutate')) return 'unknown'
   // Gatekeeper's CEL reports an error only if failurePolicy ignores it.
   if (outcome === 'error' && policy.engine === 'gatekeeper' && check.rule.language === 'cel') return 'error'
@@ -171,11 +179,13 @@ function outcomeOf(
   return actions.includes('Warn') ? 'warned' : 'audited'
 }
 
-function childStep(result: EngineResult, { phase }: Webhook, run: Run): TraceStep {
-  const { policy, check, field, actions, doubt, messages = [], expressions = [], evidence } = result
+function createChildStep(result: EngineResult, { phase }: Webhook, run: Run): TraceStep {
+  const { policy, check, field, actions, uncertainty, messages = [], expressions = [], evidence } = result
   const outcome = outcomeOf(result, run)
   const isCertain =
-    outcome !== 'unknown' && doubt === undefined && (run.contentDoubt === null || outcome === 'notMatched')
+    outcome !== 'unknown' &&
+    uncertainty === undefined &&
+    (run.contentUncertainty === null || outcome === 'notMatched')
   const reason = result.outcome === 'fail' && messages.length > 1 ? messages.join('\n') : result.reason
   return {
     phase: `${phase}Policy`,
@@ -185,12 +195,12 @@ function childStep(result: EngineResult, { phase }: Webhook, run: Run): TraceSte
     round: 0,
     outcome,
     certainty: isCertain ? 'predicted' : 'unknown',
-    reason: doubt === undefined ? reason : `${reason} ${doubt}`,
+    reason: uncertainty === undefined ? reason : `${reason} ${uncertainty}`,
     ...(field !== '' && { field }),
     actions,
     ...(expressions.length > 0 && { expressions }),
     ...(evidence && { evidence }),
-    origin: originOf(policy, check, field),
+    origin: toPolicyOrigin(policy, check, field),
   }
 }
 
@@ -203,13 +213,13 @@ export function allowedOutcome(children: readonly TraceStep[]): StepOutcome {
 /** Finishes a run, and links each generated native policy to the engine's policy. */
 export function finishWithOrigins(run: Run): Trace {
   const isCandidate = ({ kind, name }: TraceStep): boolean =>
-    kind.endsWith('AdmissionPolicy') && mayBeGenerated(name)
+    kind.endsWith('AdmissionPolicy') && hasGeneratedPrefix(name)
   // The policies are read first, so that the trace lists them as dependencies.
-  const state = !run.engines.isAnswered && run.hasStep(isCandidate) ? stateOf(run) : null
+  const state = !run.engines.hasRealResponses && run.hasStep(isCandidate) ? getEngineState(run) : null
   const trace = run.finish()
   if (state === null) return trace
   const steps = trace.steps.map(step => {
-    const origin = isCandidate(step) ? generatedOrigin(state, step) : null
+    const origin = isCandidate(step) ? findGeneratedOrigin(state, step) : null
     return origin === null ? step : { ...step, origin }
   })
   return { ...trace, steps }

@@ -1,5 +1,5 @@
 import type { Trace, Verdict } from '#shared/apiserver/request/types.ts'
-import { openRefusal } from './refusal.ts'
+import { findPossibleDenial } from './refusal.ts'
 
 /** The kind whose validation rules were neither modeled nor observed in a dry run, or null. */
 export function unmodeledKind({ steps }: Pick<Trace, 'steps'>): string | null {
@@ -11,7 +11,7 @@ export type PodOutlook = 'allowed' | 'denied' | 'mayBeDenied' | 'unknown'
 /** `mayBeDenied`: a step denies the Pod unless an earlier webhook changes it. */
 export function podOutlook(pods: Trace): PodOutlook {
   if (pods.verdict === 'allowed' || pods.verdict === 'denied') return pods.verdict
-  return openRefusal(pods) === null && pods.status === null ? 'unknown' : 'mayBeDenied'
+  return findPossibleDenial(pods) === null && pods.status === null ? 'unknown' : 'mayBeDenied'
 }
 
 /** The result for a workload and its Pods in one sentence. */
@@ -45,17 +45,20 @@ export function podCause(pods: Trace): string {
   const denials = reached.filter(step => step.outcome === 'denied')
   const denial = denials.find(step => step.certainty !== 'unknown') ?? denials[0]
   const message = denial?.status?.message ?? denial?.reason
-  const refusal = openRefusal(pods)
-  if (refusal !== null) return `Unless ${refusal.unless.join(' or ')} changes the Pod: ${message}`
+  const possibleDenial = findPossibleDenial(pods)
+  if (possibleDenial !== null)
+    return `Unless ${possibleDenial.mutators.join(' or ')} changes the Pod: ${message}`
   if (message !== undefined) return message
-  const open = reached.filter(({ outcome }) => outcome === 'called' || outcome === 'unknown')
+  const unresolved = reached.filter(({ outcome }) => outcome === 'called' || outcome === 'unknown')
   const names = [
     ...new Set(
-      open.flatMap(step => step.webhook ?? (step.phase === 'schema' && step.name !== '' ? step.name : [])),
+      unresolved.flatMap(
+        step => step.webhook ?? (step.phase === 'schema' && step.name !== '' ? step.name : []),
+      ),
     ),
   ]
   if (names.length > 0) return `Depends on ${names.join(', ')}.`
-  return pods.gaps[0]?.message ?? open[0]?.reason ?? ''
+  return pods.gaps[0]?.message ?? unresolved[0]?.reason ?? ''
 }
 
 /** The result for the Pods of a workload, in a word or two and as a sentence. */

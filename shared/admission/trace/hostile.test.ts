@@ -3,18 +3,30 @@ import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import {
-  anything,
   binding,
+  createClusterState,
+  createRequest,
   json,
   namespaceNamed,
+  permissiveSchema,
   policy,
-  requestOf,
   webhooks,
-  worldOf,
 } from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
 
-const odd: readonly unknown[] = [null, undefined, 0, '', 'x', [], [null], {}, { a: null }, true, [[{}]]]
+const malformedValues: readonly unknown[] = [
+  null,
+  undefined,
+  0,
+  '',
+  'x',
+  [],
+  [null],
+  {},
+  { a: null },
+  true,
+  [[{}]],
+]
 const asObject = (value: unknown): KubeObject => value as KubeObject
 
 const kinds = [
@@ -28,9 +40,9 @@ const kinds = [
 
 describe('malformed input', () => {
   it.each(kinds)('tolerates a malformed %s', kind => {
-    for (const value of odd) {
+    for (const value of malformedValues) {
       const object = asObject({ kind, metadata: value, spec: value, webhooks: value })
-      const deeper = asObject({
+      const nestedObject = asObject({
         kind,
         metadata: { name: 'p', labels: value },
         webhooks: [value, { rules: value, matchConditions: value, clientConfig: value, name: value }],
@@ -44,21 +56,21 @@ describe('malformed input', () => {
           paramKind: value,
         },
       })
-      const objects = [object, deeper, policy('p'), binding('p'), namespaceNamed('shop')]
-      expect(traceRequest(requestOf(), worldOf({ objects })).steps.length).toBeGreaterThan(0)
+      const objects = [object, nestedObject, policy('p'), binding('p'), namespaceNamed('shop')]
+      expect(traceRequest(createRequest(), createClusterState({ objects })).steps.length).toBeGreaterThan(0)
     }
   })
 
   it('tolerates malformed list items', () => {
-    for (const value of odd) {
+    for (const value of malformedValues) {
       const items = [asObject(value)]
-      const known = Object.fromEntries(
+      const lists = Object.fromEntries(
         [...kinds, 'Namespace', 'CustomResourceDefinition'].map(kind => [
           kind,
           { state: 'known', items, staleSince: null } as const,
         ]),
       )
-      expect(traceRequest(requestOf(), worldOf({ known })).verdict).toMatch(
+      expect(traceRequest(createRequest(), createClusterState({ lists })).verdict).toMatch(
         /allowed|denied|unknown|incomplete/,
       )
     }
@@ -70,7 +82,7 @@ describe('malformed input', () => {
       binding('p'),
       webhooks('Mutating', 'w', { objectSelector: { matchLabels: { a: 'b' } } }),
     ]
-    for (const value of odd) {
+    for (const value of malformedValues) {
       const object = json({ metadata: value, data: value })
       for (const operation of ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'] as const) {
         const request: Partial<TraceRequest> = {
@@ -79,7 +91,7 @@ describe('malformed input', () => {
           oldObject: operation === 'CREATE' ? null : object,
           options: json(value),
         }
-        expect(traceRequest(requestOf(request), worldOf({ objects })).verdict).toMatch(
+        expect(traceRequest(createRequest(request), createClusterState({ objects })).verdict).toMatch(
           /allowed|denied|unknown/,
         )
       }
@@ -87,8 +99,8 @@ describe('malformed input', () => {
   })
 
   it('tolerates a malformed webhook response', () => {
-    for (const value of odd) {
-      const answer = {
+    for (const value of malformedValues) {
+      const response = {
         type: 'answered',
         allowed: true,
         patch: value,
@@ -96,9 +108,9 @@ describe('malformed input', () => {
         auditAnnotations: {},
       } as never
       const objects = [namespaceNamed('shop'), webhooks('Mutating', 'w', { name: 'a' })]
-      expect(traceRequest(requestOf(), worldOf({ objects, answers: { a: answer } })).verdict).toMatch(
-        /allowed|denied/,
-      )
+      expect(
+        traceRequest(createRequest(), createClusterState({ objects, responses: { a: response } })).verdict,
+      ).toMatch(/allowed|denied/)
     }
   })
 
@@ -108,8 +120,11 @@ describe('malformed input', () => {
       policy(name, { auditAnnotations: [{ key: name, valueExpression: "'v'" }] }),
       binding(name),
     ])
-    const found = traceRequest(requestOf(), worldOf({ objects: [namespaceNamed('shop'), ...objects] }))
-    expect(Object.keys(found.auditAnnotations).sort()).toEqual(names.map(name => `${name}/${name}`).sort())
+    const result = traceRequest(
+      createRequest(),
+      createClusterState({ objects: [namespaceNamed('shop'), ...objects] }),
+    )
+    expect(Object.keys(result.auditAnnotations).sort()).toEqual(names.map(name => `${name}/${name}`).sort())
   })
 })
 
@@ -136,13 +151,13 @@ describe('CompiledPolicies', () => {
 
   it('gives the same trace with a warm cache', () => {
     const compiled = new CompiledPolicies()
-    const world = worldOf({
+    const cluster = createClusterState({
       objects: [versioned('1', 'object.data.a == "2"'), binding('p'), namespaceNamed('shop')],
-      schema: () => anything,
+      schema: () => permissiveSchema,
     })
     const [first, second] = [
-      traceRequest(requestOf(), world, { compiled }),
-      traceRequest(requestOf(), world, { compiled }),
+      traceRequest(createRequest(), cluster, { compiled }),
+      traceRequest(createRequest(), cluster, { compiled }),
     ]
     expect(second).toEqual(first)
     expect(first.verdict).toBe('denied')

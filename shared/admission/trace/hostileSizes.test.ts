@@ -1,45 +1,48 @@
 import { describe, expect, it } from 'vitest'
-import type { SchemaKnown, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
+import type { SchemaLookup, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import {
-  anything,
   binding,
+  type ClusterOptions,
+  createClusterState,
+  createRequest,
   json,
   mutatingBinding,
   mutatingPolicy,
   namespaceNamed,
-  type Parts,
+  permissiveSchema,
   policy,
-  requestOf,
   rule,
   webhooks,
-  worldOf,
 } from '#test/support/admission/traceCluster.ts'
 import { reportBudget } from '#test/support/budget.ts'
 import { traceRequest } from './traceRequest.ts'
 
 const shop = namespaceNamed('shop', { team: 'a' })
 
-function traced(
+function timedTrace(
   name: string,
   objects: readonly unknown[],
-  over: Partial<TraceRequest> = {},
-  more: Parts = {},
+  overrides: Partial<TraceRequest> = {},
+  clusterOptions: ClusterOptions = {},
 ) {
-  const world = worldOf({ ...more, objects: [shop, ...(objects as readonly KubeObject[])] })
-  const began = performance.now()
-  const trace = traceRequest(requestOf(over), world)
-  const took = performance.now() - began
-  reportBudget(`trace.large.${name}`, took, 'ms', 5000)
+  const cluster = createClusterState({
+    ...clusterOptions,
+    objects: [shop, ...(objects as readonly KubeObject[])],
+  })
+  const start = performance.now()
+  const trace = traceRequest(createRequest(overrides), cluster)
+  const elapsedMs = performance.now() - start
+  reportBudget(`trace.large.${name}`, elapsedMs, 'ms', 5000)
   return trace
 }
 
-const many = <T>(count: number, make: (at: number) => T): readonly T[] =>
-  Array.from({ length: count }, (_, at) => make(at))
+const times = <T>(count: number, create: (index: number) => T): readonly T[] =>
+  Array.from({ length: count }, (_, index) => create(index))
 
-const nested = (levels: number, around: (inside: unknown) => unknown): unknown => {
+const nested = (levels: number, wrap: (inner: unknown) => unknown): unknown => {
   let value: unknown = 'x'
-  for (let level = 0; level < levels; level++) value = around(value)
+  for (let level = 0; level < levels; level++) value = wrap(value)
   return value
 }
 
@@ -52,7 +55,7 @@ const withData = (data: unknown, metadata: object = {}): Partial<TraceRequest> =
   }),
 })
 
-const denying = (expression: string, spec: object = {}): readonly KubeObject[] => [
+const denyPolicy = (expression: string, spec: object = {}): readonly KubeObject[] => [
   policy('p', { validations: [{ expression }], ...spec }),
   binding('p'),
 ]
@@ -65,26 +68,26 @@ const errorsOf = ({ steps }: Trace): readonly string[] =>
 describe('very large input', () => {
   it('traces 10,000 webhooks', () => {
     const conditions = [{ name: 'c', expression: 'object.metadata.name != "b"' }]
-    const objects = many(100, at =>
+    const objects = times(100, index =>
       webhooks(
-        at % 2 === 0 ? 'Mutating' : 'Validating',
-        `w${at}`,
-        ...many(100, () => ({
+        index % 2 === 0 ? 'Mutating' : 'Validating',
+        `w${index}`,
+        ...times(100, () => ({
           matchConditions: conditions,
           namespaceSelector: { matchLabels: { team: 'a' } },
         })),
       ),
     )
-    const { steps } = traced('10,000 webhooks', objects)
+    const { steps } = timedTrace('10,000 webhooks', objects)
     expect(steps.filter(({ webhook }) => webhook !== undefined)).toHaveLength(10_000)
   })
 
   it('traces 5,000 policies with distinct expressions and bindings', () => {
-    const objects = many(5000, at => [
-      policy(`p${at}`, { validations: [{ expression: `object.metadata.name != "x${at}"` }] }),
-      binding(`p${at}`),
+    const objects = times(5000, index => [
+      policy(`p${index}`, { validations: [{ expression: `object.metadata.name != "x${index}"` }] }),
+      binding(`p${index}`),
     ]).flat()
-    const { steps, verdict } = traced('5,000 policies', objects)
+    const { steps, verdict } = timedTrace('5,000 policies', objects)
     expect([steps.filter(({ phase }) => phase === 'validatingPolicy').length, verdict]).toEqual([
       5000,
       'allowed',
@@ -92,22 +95,22 @@ describe('very large input', () => {
   })
 
   it('iterates over a 3 MB object', () => {
-    const data = Object.fromEntries(many(30_000, at => [`k${at}`, 'v'.repeat(90)]))
-    const found = traced(
+    const data = Object.fromEntries(times(30_000, index => [`k${index}`, 'v'.repeat(90)]))
+    const result = timedTrace(
       '3 MB',
-      denying('object.data.all(k, object.data[k].size() < 100 && !object.data[k].matches("(a+)+b"))'),
+      denyPolicy('object.data.all(k, object.data[k].size() < 100 && !object.data[k].matches("(a+)+b"))'),
       withData(data),
     )
-    expect(found.verdict).toMatch(/allowed|denied/)
+    expect(result.verdict).toMatch(/allowed|denied/)
   })
 
   it('matches selectors with thousands of expressions', () => {
-    const matchExpressions = many(20_000, at => ({
-      key: `k${at}`,
+    const matchExpressions = times(20_000, index => ({
+      key: `k${index}`,
       operator: 'NotIn',
-      values: [`${at}`, 'x'],
+      values: [`${index}`, 'x'],
     }))
-    const labels = Object.fromEntries(many(5000, at => [`k${at}`, 'y']))
+    const labels = Object.fromEntries(times(5000, index => [`k${index}`, 'y']))
     const objects = [
       webhooks('Validating', 'w', {
         objectSelector: { matchExpressions },
@@ -119,95 +122,98 @@ describe('very large input', () => {
       }),
       binding('p', { matchResources: { namespaceSelector: { matchExpressions } } }),
     ]
-    const { steps } = traced('selectors', objects, withData({}, { labels }))
+    const { steps } = timedTrace('selectors', objects, withData({}, { labels }))
     expect(steps.find(({ webhook }) => webhook !== undefined)?.outcome).toBe('called')
   })
 
   it.each([
     [
       'variables that double',
-      many(40, at => ({
-        name: `v${at}`,
-        expression: at === 0 ? '[1,2,3]' : `variables.v${at - 1} + variables.v${at - 1}`,
+      times(40, index => ({
+        name: `v${index}`,
+        expression: index === 0 ? '[1,2,3]' : `variables.v${index - 1} + variables.v${index - 1}`,
       })),
       'variables.v39.size() > 0',
     ],
     [
       'texts that double',
-      many(40, at => ({
-        name: `v${at}`,
-        expression: at === 0 ? "'abc'" : `variables.v${at - 1} + variables.v${at - 1}`,
+      times(40, index => ({
+        name: `v${index}`,
+        expression: index === 0 ? "'abc'" : `variables.v${index - 1} + variables.v${index - 1}`,
       })),
       'variables.v39.size() > 0',
     ],
     [
       'variables in loops',
       [{ name: 'v', expression: '[1, 2, 3, 4, 5, 6, 7, 8, 9]' }],
-      `${many(9, at => `variables.v.all(x${at}, `).join('')}true${')'.repeat(9)}`,
+      `${times(9, index => `variables.v.all(x${index}, `).join('')}true${')'.repeat(9)}`,
     ],
   ])('stops evaluating %s and attributes the error to the policy', (name, variables, expression) => {
-    const found = traced(name, denying(expression, { variables }))
-    expect(found.verdict).toBe('denied')
-    expect(errorsOf(found).join()).toMatch(/cost|budget|exceeds the Gatehouse limit/)
-    expect(found.steps.find(({ outcome }) => outcome === 'denied')).toMatchObject({ name: 'p' })
+    const result = timedTrace(name, denyPolicy(expression, { variables }))
+    expect(result.verdict).toBe('denied')
+    expect(errorsOf(result).join()).toMatch(/cost|budget|exceeds the Gatehouse limit/)
+    expect(result.steps.find(({ outcome }) => outcome === 'denied')).toMatchObject({ name: 'p' })
   })
 
   it('matches a backtracking-prone pattern in time', () => {
-    const found = traced(
+    const result = timedTrace(
       'pattern',
-      denying('!object.data.a.matches("^(([a-z])+.)+[A-Z]([a-z])+$")'),
+      denyPolicy('!object.data.a.matches("^(([a-z])+.)+[A-Z]([a-z])+$")'),
       withData({ a: 'a'.repeat(200_000) }),
     )
-    expect(found.verdict).toMatch(/allowed|denied/)
+    expect(result.verdict).toMatch(/allowed|denied/)
   })
 
   it('rejects a 1 MB expression', () => {
     for (const expression of [
       '1 + '.repeat(260_000),
-      many(100_000, () => 'true').join(' && '),
+      times(100_000, () => 'true').join(' && '),
       `"${'x'.repeat(1_000_000)}" == ""`,
     ]) {
-      const found = traced('a megabyte', denying(expression))
-      expect(found.verdict).toBe('denied')
-      expect(errorsOf(found).join().length + (found.status?.message.length ?? 0)).toBeGreaterThan(10)
+      const result = timedTrace('a megabyte', denyPolicy(expression))
+      expect(result.verdict).toBe('denied')
+      expect(errorsOf(result).join().length + (result.status?.message.length ?? 0)).toBeGreaterThan(10)
     }
   })
 })
 
 describe('deeply nested input', () => {
-  const deep = 10_000
+  const depth = 10_000
 
   it.each([
-    ['brackets', `${'('.repeat(deep)}true${')'.repeat(deep)}`],
-    ['lists', `${'['.repeat(deep)}1${']'.repeat(deep)} == []`],
-    ['nots', `${'!'.repeat(deep)}true`],
-    ['choices', `${'true ? '.repeat(deep)}true${' : true'.repeat(deep)}`],
-    ['calls', `${'size(['.repeat(deep)}${'])'.repeat(deep)} == 1`],
-    ['fields', `object${'.a'.repeat(deep)} == 1`],
+    ['brackets', `${'('.repeat(depth)}true${')'.repeat(depth)}`],
+    ['lists', `${'['.repeat(depth)}1${']'.repeat(depth)} == []`],
+    ['nots', `${'!'.repeat(depth)}true`],
+    ['choices', `${'true ? '.repeat(depth)}true${' : true'.repeat(depth)}`],
+    ['calls', `${'size(['.repeat(depth)}${'])'.repeat(depth)} == 1`],
+    ['fields', `object${'.a'.repeat(depth)} == 1`],
   ])('handles an expression with nested %s', (name, expression) => {
-    const found = traced(name, denying(expression))
-    expect(found.verdict).toMatch(/denied|allowed/)
-    expect(found.steps.some(step => step.name === 'p' && step.reason !== '')).toBe(true)
+    const result = timedTrace(name, denyPolicy(expression))
+    expect(result.verdict).toMatch(/denied|allowed/)
+    expect(result.steps.some(step => step.name === 'p' && step.reason !== '')).toBe(true)
   })
 
   it.each([
-    ['of objects', nested(deep, a => ({ a }))],
-    ['of lists', nested(deep, a => [a])],
+    ['of objects', nested(depth, a => ({ a }))],
+    ['of lists', nested(depth, a => [a])],
   ])('handles data made %s', (name, data) => {
     const objects = [
-      ...denying('object == oldObject || object.data != dyn([])'),
+      ...denyPolicy('object == oldObject || object.data != dyn([])'),
       mutatingPolicy('m', '[JSONPatch{op: "add", path: "/data/z", value: object.data}]'),
       mutatingBinding('m'),
     ]
-    const found = traced(name, objects, withData(data))
-    expect(found.steps.every(({ reason }) => reason !== '')).toBe(true)
+    const result = timedTrace(name, objects, withData(data))
+    expect(result.steps.every(({ reason }) => reason !== '')).toBe(true)
   })
 
   it.each([
-    ['a value', [{ op: 'add', path: '/data/z', value: nested(deep, a => ({ a })) }]],
-    ['a path', [{ op: 'add', path: '/a'.repeat(deep), value: 1 }]],
-    ['many copies', many(60, () => ({ op: 'copy', from: '/data', path: '/data/z' }))],
-    ['many operations', many(50_000, at => ({ op: 'add', path: `/data/k${at % 100}`, value: `${at}` }))],
+    ['a value', [{ op: 'add', path: '/data/z', value: nested(depth, a => ({ a })) }]],
+    ['a path', [{ op: 'add', path: '/a'.repeat(depth), value: 1 }]],
+    ['many copies', times(60, () => ({ op: 'copy', from: '/data', path: '/data/z' }))],
+    [
+      'many operations',
+      times(50_000, index => ({ op: 'add', path: `/data/k${index % 100}`, value: `${index}` })),
+    ],
     [
       'places far away',
       [
@@ -217,7 +223,7 @@ describe('deeply nested input', () => {
     ],
     [
       'operations of no kind',
-      many(1000, at => [null, 1, 'x', [], {}, { op: '__proto__', path: '/__proto__/x' }][at % 6]),
+      times(1000, index => [null, 1, 'x', [], {}, { op: '__proto__', path: '/__proto__/x' }][index % 6]),
     ],
     [
       'our own names',
@@ -227,15 +233,15 @@ describe('deeply nested input', () => {
       ],
     ],
   ])('handles an extreme webhook patch: %s', (name, patch) => {
-    const found = traced(
+    const result = timedTrace(
       `patch of ${name}`,
       [webhooks('Mutating', 'w', { name: 'h' })],
       {},
       {
-        answers: { h: { type: 'answered', allowed: true, patch } },
+        responses: { h: { type: 'answered', allowed: true, patch } },
       },
     )
-    expect(found.verdict).toMatch(/allowed|denied|unknown/)
+    expect(result.verdict).toMatch(/allowed|denied|unknown/)
     expect(({} as { polluted?: string }).polluted).toBeUndefined()
   })
 })
@@ -253,11 +259,11 @@ describe('circular references', () => {
       }),
       binding('p', { paramRef: { name: 'p', parameterNotFoundAction: 'Deny' } }, 'p'),
     ]
-    expect(traced('references', objects).verdict).toMatch(/denied|unknown/)
+    expect(timedTrace('references', objects).verdict).toMatch(/denied|unknown/)
   })
 
   it('handles a recursive schema', () => {
-    const self: SchemaKnown = {
+    const recursiveSchema: SchemaLookup = {
       state: 'known',
       root: 'a',
       schemas: {
@@ -270,15 +276,16 @@ describe('circular references', () => {
       },
     }
     expect(
-      traced('schema', denying('true'), withData(nested(300, data => ({ data }))), { schema: () => self })
-        .verdict,
+      timedTrace('schema', denyPolicy('true'), withData(nested(300, data => ({ data }))), {
+        schema: () => recursiveSchema,
+      }).verdict,
     ).toMatch(/allowed|denied/)
   })
 })
 
 describe('special names and characters', () => {
   const names = ['__proto__', 'constructor', 'prototype', 'toString', 'hasOwnProperty', 'valueOf']
-  const texts = [
+  const specialStrings = [
     'a\u0000b',
     '\ud800',
     '\udfff\ud800',
@@ -290,11 +297,11 @@ describe('special names and characters', () => {
     '{{a}}',
     '\u001b[31m',
   ]
-  const own = (value: unknown): object =>
+  const withSpecialKeys = (value: unknown): object =>
     JSON.parse(`{${names.map(name => `${JSON.stringify(name)}:${JSON.stringify(value)}`).join()}}`) as object
 
   it.each(names)('%s as label, field, parameter, variable and key', name => {
-    const labels = own('x')
+    const labels = withSpecialKeys('x')
     // `__proto__` is not a valid label key, so a selector with it makes the request fail.
     const matchLabels = Object.fromEntries(Object.entries(labels).filter(([key]) => key !== '__proto__'))
     const objects = [
@@ -312,19 +319,23 @@ describe('special names and characters', () => {
       // A mutating webhook runs before validation, which would reject these labels.
       webhooks('Mutating', name, { name, objectSelector: { matchLabels } }),
     ]
-    const found = traced(name, objects, withData(own('y'), { labels, annotations: own('z') }))
-    expect(found.steps.find(({ webhook }) => webhook === name)?.outcome).toBe('called')
+    const result = timedTrace(
+      name,
+      objects,
+      withData(withSpecialKeys('y'), { labels, annotations: withSpecialKeys('z') }),
+    )
+    expect(result.steps.find(({ webhook }) => webhook === name)?.outcome).toBe('called')
     // Inherited properties must not count as labels.
-    const without = traced(name, objects, withData({}))
-    expect(without.steps.find(({ webhook }) => webhook === name)?.outcome).toBe('notMatched')
+    const unlabeled = timedTrace(name, objects, withData({}))
+    expect(unlabeled.steps.find(({ webhook }) => webhook === name)?.outcome).toBe('notMatched')
     const invalid = [webhooks('Mutating', name, { name, objectSelector: { matchLabels: labels } })]
-    expect(traced(name, invalid, withData({}, { labels })).status?.message).toContain(
+    expect(timedTrace(name, invalid, withData({}, { labels })).status?.message).toContain(
       'Invalid value: "__proto__"',
     )
     expect(Object.prototype).not.toHaveProperty('x')
   })
 
-  it.each(texts)('handles %j in every field', text => {
+  it.each(specialStrings)('handles %j in every field', text => {
     const objects = [
       policy(text, {
         validations: [{ expression: `object.metadata.name == ${JSON.stringify(text)}`, message: text }],
@@ -337,15 +348,17 @@ describe('special names and characters', () => {
       binding('fine'),
       webhooks('Mutating', text, { name: text, matchConditions: [{ name: text, expression: text }] }),
     ]
-    const found = traced(text, objects, {
+    const result = timedTrace(text, objects, {
       ...withData({ a: text, [text]: text }, { labels: { [text]: text }, annotations: { [text]: text } }),
       name: text,
     })
-    expect(found.verdict).toBe('denied')
+    expect(result.verdict).toBe('denied')
   })
 })
 
 it('traces an object that is nested beyond the schema depth limit', () => {
-  const found = traced('deep', [], withData(nested(10_000, a => ({ a }))), { schema: () => anything })
-  expect(found.steps.length).toBeGreaterThan(0)
+  const result = timedTrace('deep', [], withData(nested(10_000, a => ({ a }))), {
+    schema: () => permissiveSchema,
+  })
+  expect(result.steps.length).toBeGreaterThan(0)
 })

@@ -1,12 +1,12 @@
 import type { CompiledPolicy } from '#shared/admission/evaluation/compiled.ts'
 import { matchBinding, matchPolicy } from '#shared/admission/matching/policy.ts'
 import type { Match } from '#shared/admission/matching/result.ts'
-import type { Binding, Policy, PolicyFlavour } from '#shared/admission/model/policies.ts'
+import type { Binding, Policy, PolicyFlavor } from '#shared/admission/model/policies.ts'
 import type { Phase, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { GroupVersionResource } from '#shared/cel/kubernetes/index.ts'
-import { type GroupVersionKind, gapOf, itemsOf, type Known } from '#shared/kube/index.ts'
-import { type Param, paramAssumption, paramKindOf, paramsOf } from './params.ts'
-import { type Run, unlessChanged } from './run.ts'
+import { type GroupVersionKind, getListError, itemsOf, type ObjectListState } from '#shared/kube/index.ts'
+import { collectParams, type Param, paramAssumption, resolveParamKind } from './params.ts'
+import { qualifyMismatch, type Run } from './run.ts'
 
 /** A policy to be evaluated for one binding and parameter. */
 export interface Invocation {
@@ -30,17 +30,17 @@ export interface ConfigurationError {
   readonly dependsOnContent: boolean
 }
 
-export type Item =
+export type PolicyMatchItem =
   | { readonly type: 'step'; readonly step: TraceStep }
   | { readonly type: 'invocation'; readonly invocation: Invocation }
   | { readonly type: 'error'; readonly error: ConfigurationError }
 
-interface Words {
+interface StepLabels {
   readonly phase: Phase
   readonly kind: string
 }
 
-export const wordsOf: Readonly<Record<PolicyFlavour, Words>> = {
+export const policyStepLabels: Readonly<Record<PolicyFlavor, StepLabels>> = {
   mutating: { phase: 'mutatingPolicy', kind: 'MutatingAdmissionPolicy' },
   validating: { phase: 'validatingPolicy', kind: 'ValidatingAdmissionPolicy' },
 }
@@ -48,18 +48,18 @@ export const wordsOf: Readonly<Record<PolicyFlavour, Words>> = {
 export function policyStep(
   policy: Policy,
   binding: Binding | null,
-  rest: Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>,
+  details: Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>,
 ): TraceStep {
-  const certainty = rest.outcome === 'unknown' ? 'unknown' : 'predicted'
+  const certainty = details.outcome === 'unknown' ? 'unknown' : 'predicted'
   return {
-    ...wordsOf[policy.flavour],
+    ...policyStepLabels[policy.flavor],
     name: policy.name,
     ...(binding === null ? {} : { binding: binding.name }),
     round: 0,
     certainty,
     failurePolicy: policy.failurePolicy.value,
-    ...(binding === null || policy.flavour === 'mutating' ? {} : { actions: binding.validationActions }),
-    ...rest,
+    ...(binding === null || policy.flavor === 'mutating' ? {} : { actions: binding.validationActions }),
+    ...details,
   }
 }
 
@@ -67,10 +67,10 @@ export function policyStep(
  * Matches all policies before evaluating any, so one policy's mutation cannot make another match. The API
  * server's order is unspecified, so this sorts by name.
  */
-export function matchPolicies(flavour: PolicyFlavour, run: Run): readonly Item[] {
-  const { kind } = wordsOf[flavour]
-  const read = (name: string): Known =>
-    run.world.objects({
+export function matchPolicies(flavor: PolicyFlavor, run: Run): readonly PolicyMatchItem[] {
+  const { kind } = policyStepLabels[flavor]
+  const read = (name: string): ObjectListState =>
+    run.cluster.objects({
       group: 'admissionregistration.k8s.io',
       version: '',
       kind: name,
@@ -78,63 +78,72 @@ export function matchPolicies(flavour: PolicyFlavour, run: Run): readonly Item[]
       name: '',
     })
   const knownBindings = read(`${kind}Binding`)
-  const missing = missingOf(knownBindings)
+  const incompleteReason = explainMissingBindings(knownBindings)
   const bindings = run.compiled.bindings(itemsOf(knownBindings))
   return run.compiled
-    .policies(itemsOf(read(kind)), run.world.minor)
-    .flatMap(policy => matchOne(policy, { bindings: bindings.get(policy.policy.name) ?? [], missing }, run))
+    .policies(itemsOf(read(kind)), run.cluster.minor)
+    .flatMap(policy =>
+      matchOnePolicy(policy, { bindings: bindings.get(policy.policy.name) ?? [], incompleteReason }, run),
+    )
 }
 
 /** Returns why the list of bindings may be incomplete, or null. */
-function missingOf(known: Known): string | null {
-  if (known.state === 'loading') return 'the bindings are still loading'
-  const gap = gapOf(known)
+function explainMissingBindings(list: ObjectListState): string | null {
+  if (list.state === 'loading') return 'the bindings are still loading'
+  const gap = getListError(list)
   return gap === null ? null : `some bindings could not be loaded (${gap.message})`
 }
 
 interface Bindings {
   readonly bindings: readonly Binding[]
-  readonly missing: string | null
+  readonly incompleteReason: string | null
 }
 
-function matchOne(compiled: CompiledPolicy, { bindings, missing }: Bindings, run: Run): readonly Item[] {
+function matchOnePolicy(
+  compiled: CompiledPolicy,
+  { bindings, incompleteReason }: Bindings,
+  run: Run,
+): readonly PolicyMatchItem[] {
   const { policy } = compiled
-  const { world, request } = run
-  if (bindings.length === 0 && missing === null) {
+  const { cluster, request } = run
+  if (bindings.length === 0 && incompleteReason === null) {
     const reason = 'The policy has no binding, so it has no effect.'
     return [{ type: 'step', step: policyStep(policy, null, { outcome: 'notMatched', reason }) }]
   }
-  const match = matchPolicy(policy, request, world)
-  if (match.type !== 'matched') return [unmatched(policy, null, match, run)]
+  const match = matchPolicy(policy, request, cluster)
+  if (match.type !== 'matched') return [toUnmatchedItem(policy, null, match, run)]
   if (bindings.length === 0) {
-    const reason = `Cannot determine whether the policy has a binding: ${missing ?? 'none was found'}.`
+    const reason = `Cannot determine whether the policy has a binding: ${incompleteReason ?? 'none was found'}.`
     return [{ type: 'step', step: policyStep(policy, null, { outcome: 'unknown', reason }) }]
   }
-  const kind = paramKindOf(policy, world)
-  if (kind.type === 'error') return [configured(policy, null, kind.message, match.dependsOnContent)]
+  const kind = resolveParamKind(policy, cluster)
+  if (kind.type === 'error') return [toErrorItem(policy, null, kind.message, match.dependsOnContent)]
   return bindings.flatMap(binding => matchOneBinding({ compiled, binding, match, kind }, run))
 }
 
-interface Bound {
+interface BindingMatchInput {
   readonly compiled: CompiledPolicy
   readonly binding: Binding
   readonly match: Extract<Match, { type: 'matched' }>
-  readonly kind: Exclude<ReturnType<typeof paramKindOf>, { type: 'error' }>
+  readonly kind: Exclude<ReturnType<typeof resolveParamKind>, { type: 'error' }>
 }
 
-function matchOneBinding({ compiled, binding, match, kind }: Bound, run: Run): readonly Item[] {
+function matchOneBinding(
+  { compiled, binding, match, kind }: BindingMatchInput,
+  run: Run,
+): readonly PolicyMatchItem[] {
   const { policy } = compiled
-  const { request, world } = run
-  const bound = matchBinding(binding, request, world)
-  if (bound.type !== 'matched') return [unmatched(policy, binding, bound, run)]
-  const dependsOnContent = match.dependsOnContent || bound.dependsOnContent
-  const found = paramsOf(kind, binding, request, world)
-  if (binding.paramRef !== null) assumeOfParams(kind, run)
-  switch (found.type) {
+  const { request, cluster } = run
+  const bindingMatch = matchBinding(binding, request, cluster)
+  if (bindingMatch.type !== 'matched') return [toUnmatchedItem(policy, binding, bindingMatch, run)]
+  const dependsOnContent = match.dependsOnContent || bindingMatch.dependsOnContent
+  const lookup = collectParams(kind, binding, request, cluster)
+  if (binding.paramRef !== null) addParamAssumption(kind, run)
+  switch (lookup.type) {
     case 'error':
-      return [configured(policy, binding, found.message, dependsOnContent)]
+      return [toErrorItem(policy, binding, lookup.message, dependsOnContent)]
     case 'unknown': {
-      const reason = `Result unknown: ${found.why}.`
+      const reason = `Result unknown: ${lookup.reason}.`
       return [
         {
           type: 'step',
@@ -143,7 +152,7 @@ function matchOneBinding({ compiled, binding, match, kind }: Bound, run: Run): r
       ]
     }
     default: {
-      if (found.params.length === 0) {
+      if (lookup.params.length === 0) {
         const reason =
           'No parameter object was found. The request is allowed because parameterNotFoundAction is not Deny.'
         return [
@@ -153,27 +162,35 @@ function matchOneBinding({ compiled, binding, match, kind }: Bound, run: Run): r
           },
         ]
       }
-      const { resource, kind: as, isEquivalent } = match
-      return found.params.map(param => ({
+      const { resource, kind: matchedKind, isEquivalent } = match
+      return lookup.params.map(param => ({
         type: 'invocation',
-        invocation: { policy: compiled, binding, param, resource, kind: as, isEquivalent, dependsOnContent },
+        invocation: {
+          policy: compiled,
+          binding,
+          param,
+          resource,
+          kind: matchedKind,
+          isEquivalent,
+          dependsOnContent,
+        },
       }))
     }
   }
 }
 
-function assumeOfParams(kind: Bound['kind'], run: Run): void {
+function addParamAssumption(kind: BindingMatchInput['kind'], run: Run): void {
   const assumption = paramAssumption(kind)
   if (assumption !== null) run.assume(assumption)
 }
 
-function unmatched(
+function toUnmatchedItem(
   policy: Policy,
   binding: Binding | null,
   match: Exclude<Match, { type: 'matched' }>,
   run: Run,
-): Item {
-  if (match.type === 'error') return configured(policy, binding, match.status.message, true)
+): PolicyMatchItem {
+  if (match.type === 'error') return toErrorItem(policy, binding, match.status.message, true)
   const list = binding === null ? 'spec.matchConstraints' : 'spec.matchResources'
   const field = match.field === '' ? {} : { field: `${list}.${match.field}` }
   if (match.type === 'unknown')
@@ -181,20 +198,20 @@ function unmatched(
       type: 'step',
       step: policyStep(policy, binding, { outcome: 'unknown', reason: match.reason, ...field }),
     }
-  const rest = unlessChanged(match.reason, match.dependsOnContent === true, run)
-  return { type: 'step', step: policyStep(policy, binding, { outcome: 'notMatched', ...rest, ...field }) }
+  const details = qualifyMismatch(match.reason, match.dependsOnContent === true, run)
+  return { type: 'step', step: policyStep(policy, binding, { outcome: 'notMatched', ...details, ...field }) }
 }
 
-function configured(
+function toErrorItem(
   policy: Policy,
   binding: Binding | null,
   message: string,
   dependsOnContent: boolean,
-): Item {
+): PolicyMatchItem {
   return { type: 'error', error: { policy, binding, message, dependsOnContent } }
 }
 
 /** Formats the error as the API server does. */
-export function configurationText({ binding, message }: ConfigurationError): string {
+export function formatConfigurationError({ binding, message }: ConfigurationError): string {
   return `failed to configure ${binding === null ? 'policy' : 'binding'}: ${message}`
 }

@@ -20,39 +20,39 @@ interface Mark<Rule> {
   readonly end: number
 }
 
-type Named = { readonly origin?: PolicyOrigin }
+type HasOrigin = { readonly origin?: PolicyOrigin }
 
 const maxOccurrences = 50
-const squeezed = (text: string): string => compactText(text).text
+const stripWhitespace = (text: string): string => compactText(text).text
 
-function positions(text: string, phrase: string): readonly number[] {
-  const found: number[] = []
+function findOffsets(text: string, phrase: string): readonly number[] {
+  const offsets: number[] = []
   for (
-    let at = text.indexOf(phrase);
-    at >= 0 && found.length < maxOccurrences;
-    at = text.indexOf(phrase, at + 1)
+    let offset = text.indexOf(phrase);
+    offset >= 0 && offsets.length < maxOccurrences;
+    offset = text.indexOf(phrase, offset + 1)
   )
-    found.push(at)
-  return found
+    offsets.push(offset)
+  return offsets
 }
 
 const ruleNames = (rule: string): readonly string[] =>
-  ['', 'autogen-', 'autogen-cronjob-'].map(prefix => `${squeezed(`${prefix}${rule}`.slice(0, 63))}:`)
+  ['', 'autogen-', 'autogen-cronjob-'].map(prefix => `${stripWhitespace(`${prefix}${rule}`.slice(0, 63))}:`)
 
-function phrasesOf({ engine, name, rule, constraint }: PolicyOrigin): readonly string[] {
+function getSearchPhrases({ engine, name, rule, constraint }: PolicyOrigin): readonly string[] {
   if (engine === 'gatekeeper') return constraint === undefined ? [] : [`[${constraint.name}]`]
   if (rule === undefined) return [`Policy${name}failed:`, `Policy${name}error:`]
-  return ruleNames(rule).map(each => `policy${name}.${each}`)
+  return ruleNames(rule).map(ruleName => `policy${name}.${ruleName}`)
 }
 
 /** The denial of a ClusterPolicy or Policy is a map from policy to rule to message. */
-function yamlMarks<Rule extends Named>(
+function yamlMarks<Rule extends HasOrigin>(
   { text, offsets }: CompactText,
   rules: readonly Rule[],
 ): readonly Mark<Rule>[] {
   if (!text.includes('wasblockedduetothefollowingpolicies')) return []
   const keys = (key: string): readonly number[] =>
-    positions(text, key).filter(at => (offsets[at] ?? 0) - (offsets[at - 1] ?? 0) > 1)
+    findOffsets(text, key).filter(offset => (offsets[offset] ?? 0) - (offsets[offset - 1] ?? 0) > 1)
   const legacy = rules.flatMap(rule => {
     const { name = '', rule: ruleName } = rule.origin ?? {}
     return ruleName === undefined ? [] : [{ rule, policy: `${name}:`, names: ruleNames(ruleName) }]
@@ -61,16 +61,16 @@ function yamlMarks<Rule extends Named>(
   const headers = legacy
     .flatMap(({ policy, names }) =>
       keys(policy)
-        .filter(at => names.some(name => text.startsWith(name, at + policy.length)))
+        .filter(offset => names.some(name => text.startsWith(name, offset + policy.length)))
         .map(start => ({ rule: null, policy, start, end: start + policy.length })),
     )
-    .sort((one, other) => one.start - other.start)
+    .sort((left, right) => left.start - right.start)
   const marks = legacy.flatMap(({ rule, policy, names }) =>
     names.flatMap(name =>
       keys(name)
-        .filter(at => {
-          const header = headers.findLast(({ start }) => start <= at)
-          return header?.policy === policy && header.end <= at
+        .filter(offset => {
+          const header = headers.findLast(({ start }) => start <= offset)
+          return header?.policy === policy && header.end <= offset
         })
         .map(start => ({ rule, start, end: start + name.length })),
     ),
@@ -79,24 +79,24 @@ function yamlMarks<Rule extends Named>(
 }
 
 /** The rules that a message names, in order. */
-export function findMentions<Rule extends Named>(
+export function findMentions<Rule extends HasOrigin>(
   message: string,
   rules: readonly Rule[],
 ): readonly Mention<Rule>[] {
   const readable = readableText(message)
   const compact = compactText(readable)
   const plain = rules.flatMap(rule =>
-    (rule.origin === undefined ? [] : phrasesOf(rule.origin)).flatMap(phrase =>
-      positions(compact.text, phrase).map(start => ({ rule, start, end: start + phrase.length })),
+    (rule.origin === undefined ? [] : getSearchPhrases(rule.origin)).flatMap(phrase =>
+      findOffsets(compact.text, phrase).map(start => ({ rule, start, end: start + phrase.length })),
     ),
   )
-  const marks = [...plain, ...yamlMarks(compact, rules)].sort((one, other) => one.start - other.start)
+  const marks = [...plain, ...yamlMarks(compact, rules)].sort((mark, other) => mark.start - other.start)
   return marks.flatMap(({ rule, start, end }) => {
     if (rule === null) return []
     const next = marks.find(other => other.start >= end)
-    const own = readable
+    const ruleMessage = readable
       .slice((compact.offsets[end - 1] ?? 0) + 1, next && compact.offsets[next.start])
       .trim()
-    return [{ rule, start, message: own.replace(/;$/, '').replace(/^(['"])(.*)\1$/, '$2') }]
+    return [{ rule, start, message: ruleMessage.replace(/;$/, '').replace(/^(['"])(.*)\1$/, '$2') }]
   })
 }

@@ -1,46 +1,53 @@
 import { describe, expect, it } from 'vitest'
-import type { SchemaKnown, TraceRequest } from '#shared/apiserver/request/types.ts'
+import type { SchemaLookup, TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import {
+  type ClusterOptions,
+  createClusterState,
+  createRequest,
   json,
   mutatingBinding,
   mutatingPolicy,
   namespaceNamed,
   outcomes,
-  type Parts,
-  requestOf,
   rule,
   webhooks,
-  worldOf,
 } from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
 
 const shop = namespaceNamed('shop')
 
-function trace(objects: readonly KubeObject[], request: Partial<TraceRequest> = {}, parts: Parts = {}) {
+function trace(
+  objects: readonly KubeObject[],
+  request: Partial<TraceRequest> = {},
+  clusterOptions: ClusterOptions = {},
+) {
   const bindings = objects
-    .filter(each => each.kind === 'MutatingAdmissionPolicy')
-    .map(each => mutatingBinding(each.metadata.name))
-  return traceRequest(requestOf(request), worldOf({ objects: [shop, ...objects, ...bindings], ...parts }))
+    .filter(item => item.kind === 'MutatingAdmissionPolicy')
+    .map(item => mutatingBinding(item.metadata.name))
+  return traceRequest(
+    createRequest(request),
+    createClusterState({ objects: [shop, ...objects, ...bindings], ...clusterOptions }),
+  )
 }
 
 const patch = (op: string, path: string, value: string): string =>
   `[JSONPatch{op: '${op}', path: '${path}', value: ${value}}]`
 const addLabel = (name: string, value = "'1'"): string => patch('add', `/metadata/labels/${name}`, value)
-const labelsOf = (found: ReturnType<typeof trace>) =>
-  (found.objects.at(-1)?.metadata as { labels?: object } | undefined)?.labels
-const failing = addLabel('b', 'string(object.metadata.annotations.none)')
+const labelsOf = (result: ReturnType<typeof trace>) =>
+  (result.objects.at(-1)?.metadata as { labels?: object } | undefined)?.labels
+const failingExpression = addLabel('b', 'string(object.metadata.annotations.none)')
 const failure = (name = 'p'): string =>
-  `policy '${name}' with binding '${name}-b' denied request: expression '${failing}' resulted in error: no such key: annotations`
+  `policy '${name}' with binding '${name}-b' denied request: expression '${failingExpression}' resulted in error: no such key: annotations`
 
 describe('mutations', () => {
   it('changes the object and records both versions', () => {
-    const found = trace([mutatingPolicy('p', addLabel('x'))])
-    expect(labelsOf(found)).toEqual({ app: 'x', x: '1' })
-    const [step] = found.steps.filter(each => each.phase === 'mutatingPolicy')
+    const result = trace([mutatingPolicy('p', addLabel('x'))])
+    expect(labelsOf(result)).toEqual({ app: 'x', x: '1' })
+    const [step] = result.steps.filter(item => item.phase === 'mutatingPolicy')
     expect(step).toMatchObject({ outcome: 'mutated', binding: 'p-b', round: 0 })
-    expect(found.objects[step?.change?.after ?? 0]).toMatchObject({ metadata: { labels: { x: '1' } } })
-    expect(found.objects[step?.change?.before ?? 9]).toMatchObject({ metadata: { labels: { app: 'x' } } })
+    expect(result.objects[step?.change?.after ?? 0]).toMatchObject({ metadata: { labels: { x: '1' } } })
+    expect(result.objects[step?.change?.before ?? 9]).toMatchObject({ metadata: { labels: { app: 'x' } } })
   })
 
   it('sees the result of earlier mutations in the policy', () => {
@@ -53,12 +60,12 @@ describe('mutations', () => {
 
   it('treats a failed test operation as a no-op', () => {
     const expression = `[JSONPatch{op: 'test', path: '/data/a', value: '9'}, JSONPatch{op: 'add', path: '/data/b', value: '1'}]`
-    const found = trace([mutatingPolicy('p', expression)])
-    expect([found.verdict, outcomes(found.steps, 'mutatingPolicy')]).toEqual(['allowed', ['p passed']])
+    const result = trace([mutatingPolicy('p', expression)])
+    expect([result.verdict, outcomes(result.steps, 'mutatingPolicy')]).toEqual(['allowed', ['p passed']])
   })
 
   it('keeps successful mutations under Ignore and fails with 403 under Fail', () => {
-    const mutations = [failing, addLabel('ok')].map(expression => ({
+    const mutations = [failingExpression, addLabel('ok')].map(expression => ({
       patchType: 'JSONPatch',
       jsonPatch: { expression },
     }))
@@ -105,41 +112,41 @@ describe('mutations', () => {
   })
 
   it('skips a request without an object', () => {
-    const found = trace([mutatingPolicy('p', addLabel('x'))], { operation: 'CONNECT', object: null })
-    expect(outcomes(found.steps, 'mutatingPolicy')).toEqual(['p skipped'])
+    const result = trace([mutatingPolicy('p', addLabel('x'))], { operation: 'CONNECT', object: null })
+    expect(outcomes(result.steps, 'mutatingPolicy')).toEqual(['p skipped'])
   })
 
   it.each([
     ['none', 'denied', 503, 'Resource kind /v1, Kind=ConfigMap not found.'],
     ['loading', 'unknown', undefined, undefined],
   ] as const)('without a schema (%s): %s', (state, verdict, code, message) => {
-    const schema = (): SchemaKnown => ({ state })
+    const schema = (): SchemaLookup => ({ state })
     const apply = {
       patchType: 'ApplyConfiguration',
       applyConfiguration: { expression: "Object{data: {'b': '1'}}" },
     }
-    const found = trace(
+    const result = trace(
       [mutatingPolicy('p', '', { mutations: [apply], failurePolicy: 'Ignore' })],
       {},
       { schema },
     )
-    expect([found.verdict, found.status?.code]).toEqual([verdict, code])
-    expect(found.status?.message.slice(0, message?.length)).toBe(message)
+    expect([result.verdict, result.status?.code]).toEqual([verdict, code])
+    expect(result.status?.message.slice(0, message?.length)).toBe(message)
   })
 
   it('is unknown if no object is provided', () => {
-    const found = trace([mutatingPolicy('p', addLabel('x'))], { isObjectKnown: false, object: json({}) })
-    expect([found.verdict, outcomes(found.steps, 'mutatingPolicy')]).toEqual(['unknown', ['p unknown']])
+    const result = trace([mutatingPolicy('p', addLabel('x'))], { isObjectKnown: false, object: json({}) })
+    expect([result.verdict, outcomes(result.steps, 'mutatingPolicy')]).toEqual(['unknown', ['p unknown']])
   })
 
   it('does not run for a delete', () => {
-    const found = trace([mutatingPolicy('p', addLabel('x'))], {
+    const result = trace([mutatingPolicy('p', addLabel('x'))], {
       operation: 'DELETE',
       verb: 'delete',
       object: null,
-      oldObject: requestOf().object,
+      oldObject: createRequest().object,
     })
-    expect(outcomes(found.steps, 'mutatingPolicy')).toEqual(['p notMatched'])
+    expect(outcomes(result.steps, 'mutatingPolicy')).toEqual(['p notMatched'])
   })
 })
 
@@ -159,23 +166,23 @@ describe('multiple policies', () => {
   })
 
   it('reports that the order of policies is not guaranteed', () => {
-    const found = trace([
+    const result = trace([
       mutatingPolicy('b', addLabel('x', "'b'")),
       mutatingPolicy('a', addLabel('x', "'a'")),
     ])
-    expect(labelsOf(found)).toMatchObject({ x: 'b' })
-    expect(found.assumptions.join()).toContain('does not guarantee an order')
+    expect(labelsOf(result)).toMatchObject({ x: 'b' })
+    expect(result.assumptions.join()).toContain('does not guarantee an order')
   })
 
   it('runs all policies and reports the first failure', () => {
-    const found = trace([mutatingPolicy('a', failing), mutatingPolicy('b', addLabel('x'))])
-    expect(outcomes(found.steps, 'mutatingPolicy')).toEqual(['a denied', 'b mutated'])
-    expect(found.status?.message).toBe(failure('a'))
+    const result = trace([mutatingPolicy('a', failingExpression), mutatingPolicy('b', addLabel('x'))])
+    expect(outcomes(result.steps, 'mutatingPolicy')).toEqual(['a denied', 'b mutated'])
+    expect(result.status?.message).toBe(failure('a'))
   })
 
   it('skips webhooks after a policy denies the request', () => {
-    const found = trace([mutatingPolicy('p', failing), webhooks('Mutating', 'w', { name: 'h' })])
-    expect(outcomes(found.steps, 'mutatingWebhook')).toEqual(['h skipped'])
+    const result = trace([mutatingPolicy('p', failingExpression), webhooks('Mutating', 'w', { name: 'h' })])
+    expect(outcomes(result.steps, 'mutatingWebhook')).toEqual(['h skipped'])
   })
 })
 
@@ -209,8 +216,8 @@ describe('reinvocation', () => {
   })
 
   it('reinvokes after a no-op mutation', () => {
-    const found = trace([mutatingPolicy('p', addLabel('app', "'x'"), { reinvocationPolicy: 'IfNeeded' })])
-    expect(found.steps.filter(each => each.phase === 'mutatingPolicy').map(each => each.round)).toEqual([
+    const result = trace([mutatingPolicy('p', addLabel('app', "'x'"), { reinvocationPolicy: 'IfNeeded' })])
+    expect(result.steps.filter(item => item.phase === 'mutatingPolicy').map(item => item.round)).toEqual([
       0, 1,
     ])
   })
@@ -219,13 +226,13 @@ describe('reinvocation', () => {
     const policy = mutatingPolicy('p', append, { reinvocationPolicy: 'IfNeeded' })
     const hook = webhooks('Mutating', 'w', { name: 'h', reinvocationPolicy: 'IfNeeded' })
     const calls: { readonly round: number }[] = []
-    const found = trace(
+    const result = trace(
       [policy, hook],
       {},
-      { calls: calls as never, answers: { h: { type: 'answered', allowed: true } } },
+      { calls: calls as never, responses: { h: { type: 'answered', allowed: true } } },
     )
-    expect(labelsOf(found)).toEqual({ app: 'xxx' })
-    expect(calls.map(each => each.round)).toEqual([0, 1])
+    expect(labelsOf(result)).toEqual({ app: 'xxx' })
+    expect(calls.map(item => item.round)).toEqual([0, 1])
   })
 })
 
@@ -246,16 +253,16 @@ describe('an equivalent version', () => {
     const matchConstraints = {
       resourceRules: [rule({ apiGroups: ['autoscaling'], resources: ['horizontalpodautoscalers'] })],
     }
-    const found = trace([mutatingPolicy('p', addLabel('x'), { matchConstraints })], request)
-    expect(found.status?.code ?? found.steps.filter(each => each.outcome === 'unknown')).toBe(403)
-    expect(found.status?.message).toContain(
+    const result = trace([mutatingPolicy('p', addLabel('x'), { matchConstraints })], request)
+    expect(result.status?.code ?? result.steps.filter(item => item.outcome === 'unknown')).toBe(403)
+    expect(result.status?.message).toContain(
       'converting (v1.HorizontalPodAutoscaler) to (v2.HorizontalPodAutoscaler): unknown conversion',
     )
   })
 })
 
 describe('versions of a custom resource', () => {
-  const definition: KubeObject = {
+  const crd: KubeObject = {
     apiVersion: 'apiextensions.k8s.io/v1',
     kind: 'CustomResourceDefinition',
     metadata: { name: 'things.example.com' },
@@ -280,25 +287,27 @@ describe('versions of a custom resource', () => {
       metadata: { name: 'a', namespace: 'shop', labels: { z: '1' } },
     }),
   }
-  const through = (version: string): object => ({
+  const matchVersion = (version: string): object => ({
     matchConstraints: {
       resourceRules: [rule({ apiGroups: ['example.com'], apiVersions: [version], resources: ['things'] })],
     },
   })
 
   it('mutates an equivalent version and converts the result back', () => {
-    const found = trace([definition, mutatingPolicy('p', addLabel('x'), through('v1'))], request)
-    expect(found.objects.at(-1)).toMatchObject({
+    const result = trace([crd, mutatingPolicy('p', addLabel('x'), matchVersion('v1'))], request)
+    expect(result.objects.at(-1)).toMatchObject({
       apiVersion: 'example.com/v2',
       metadata: { labels: { x: '1' } },
     })
-    expect(found.steps.find(each => each.phase === 'mutatingPolicy')?.matchedAs).toBe('example.com/v1 things')
+    expect(result.steps.find(item => item.phase === 'mutatingPolicy')?.matchedAs).toBe(
+      'example.com/v1 things',
+    )
   })
 
   it('drops the first change and reports it if policies match different versions', () => {
-    const first = mutatingPolicy('a', addLabel('first'), through('v1'))
-    const found = trace([definition, first, mutatingPolicy('b', addLabel('second'), through('v2'))], request)
-    expect(labelsOf(found)).toEqual({ z: '1', second: '1' })
-    expect(found.assumptions.join()).toContain('keeps only the mutations made in the API version')
+    const first = mutatingPolicy('a', addLabel('first'), matchVersion('v1'))
+    const result = trace([crd, first, mutatingPolicy('b', addLabel('second'), matchVersion('v2'))], request)
+    expect(labelsOf(result)).toEqual({ z: '1', second: '1' })
+    expect(result.assumptions.join()).toContain('keeps only the mutations made in the API version')
   })
 })

@@ -1,5 +1,5 @@
 import type { CompiledWebhook } from '#shared/admission/evaluation/compiled.ts'
-import { kindOf, redecoded } from '#shared/admission/evaluation/versions.ts'
+import { decodeMutated, resolveRequestKind } from '#shared/admission/evaluation/versions.ts'
 import type { Match } from '#shared/admission/matching/result.ts'
 import { internalError, structJson } from '#shared/admission/model/statuses.ts'
 import { convertBuiltIn } from '#shared/apiserver/defaults/convert.ts'
@@ -7,19 +7,19 @@ import { sameJson } from '#shared/apiserver/go/index.ts'
 import { applyJsonPatch, decodePatch } from '#shared/apiserver/patch/jsonPatch.ts'
 import type { Certainty, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
 import { isJsonObject, type JsonObject } from '#shared/kube/index.ts'
-import { changeWords } from './changeWords.ts'
+import { describeMutation } from './changeWords.ts'
 import type { Passes } from './reinvocation.ts'
 import type { Run } from './run.ts'
-import { branchesOf, type Called, call, unknownResponse } from './webhookCall.ts'
-import { asOf, select, webhookStep, webhooksOf, wordsOf } from './webhookSteps.ts'
+import { type CallResult, callWebhook, getWebhookBranches, unknownResponse } from './webhookCall.ts'
+import { listWebhooks, matchedAsField, selectWebhook, webhookLabel, webhookStep } from './webhookSteps.ts'
 
 /** Calls the mutating webhooks in order. Source: apiserver, webhook/mutating/dispatcher.go. */
 export function runMutatingWebhooks(run: Run, passes: Passes, round: 0 | 1): void {
   const { webhooks } = passes
   if (round === 1 && run.ended === null && webhooks.isChanged(run.object)) webhooks.requireAll()
-  for (const [position, hook] of webhooksOf('mutating', run).entries())
-    new Turn(hook, { run, passes, round, position }).take()
-  webhooks.leave(run.object)
+  for (const [position, hook] of listWebhooks('mutating', run).entries())
+    new WebhookInvocation(hook, { run, passes, round, position }).execute()
+  webhooks.setLastOutput(run.object)
 }
 
 interface Pass {
@@ -31,14 +31,14 @@ interface Pass {
 }
 
 type Matched = Extract<Match, { type: 'matched' }>
-type Rest = Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>
+type StepDetails = Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>
 
-class Turn {
+class WebhookInvocation {
   readonly #hook: CompiledWebhook
   readonly #pass: Pass
   /** Fields shared by all of this webhook's steps. */
   #common: Partial<TraceStep> = {}
-  #predicted: Called['predicted']
+  #predicted: CallResult['predicted']
   #isCertain = true
 
   constructor(hook: CompiledWebhook, pass: Pass) {
@@ -46,23 +46,23 @@ class Turn {
     this.#pass = pass
   }
 
-  take(): void {
+  execute(): void {
     const { run, round, passes } = this.#pass
     if (run.ended !== null && round === 1) return
-    const selection = select(this.#hook, run)
+    const selection = selectWebhook(this.#hook, run)
     if (selection.type === 'step') {
       if (round === 1) return
-      this.#note(selection.step)
-      if (selection.step.outcome === 'unknown') this.#doubt()
+      this.#addStep(selection.step)
+      if (selection.step.outcome === 'unknown') this.#markUncertain()
       return
     }
     if (run.ended !== null) {
-      this.#note(webhookStep(this.#hook, { outcome: 'skipped', reason: run.notReached() }))
+      this.#addStep(webhookStep(this.#hook, { outcome: 'skipped', reason: run.notReachedReason() }))
       return
     }
     if (selection.type === 'ended') {
-      this.#note(selection.step)
-      run.end(selection.status, wordsOf(this.#hook), selection.isCertain)
+      this.#addStep(selection.step)
+      run.end(selection.status, webhookLabel(this.#hook), selection.isCertain)
       return
     }
     const key = JSON.stringify([
@@ -70,76 +70,81 @@ class Turn {
       this.#hook.webhook.index,
       this.#hook.webhook.name,
     ])
-    if (round === 1 && !passes.webhooks.isDue(key)) return
+    if (round === 1 && !passes.webhooks.shouldReinvoke(key)) return
     this.#isCertain = selection.isCertain
     const { expressions } = selection
-    this.#common = { ...asOf(selection.match), ...(expressions.length === 0 ? {} : { expressions }) }
+    this.#common = {
+      ...matchedAsField(selection.match),
+      ...(expressions.length === 0 ? {} : { expressions }),
+    }
     const isChanged = this.#call(selection.match)
     if (isChanged) {
       passes.webhooks.requireAll()
-      passes.isDue = true
+      passes.needsSecondPass = true
     }
     if (this.#hook.webhook.reinvocationPolicy?.value === 'IfNeeded') passes.webhooks.add(key)
   }
 
-  #note(step: TraceStep): void {
+  #addStep(step: TraceStep): void {
     this.#pass.run.add({ ...step, round: this.#pass.round })
   }
 
-  #tell(rest: Rest): void {
-    this.#note(webhookStep(this.#hook, { ...this.#common, ...rest, ...this.#predicted }))
+  #report(details: StepDetails): void {
+    this.#addStep(webhookStep(this.#hook, { ...this.#common, ...details, ...this.#predicted }))
   }
 
-  #doubt(): void {
+  #markUncertain(): void {
     const { run } = this.#pass
     if (run.object !== null && run.request.operation !== 'DELETE')
-      run.doubtContent(`${wordsOf(this.#hook)} may have changed the object`)
+      run.markContentUncertain(`${webhookLabel(this.#hook)} may have changed the object`)
   }
 
   /** Returns true if the webhook changed the object. */
   #call(match: Matched): boolean {
     const { run, round } = this.#pass
     const { webhook } = this.#hook
-    const called = call(webhook, match, round, run)
-    this.#predicted = called.predicted
-    switch (called.type) {
+    const callResult = callWebhook(webhook, match, round, run)
+    this.#predicted = callResult.predicted
+    switch (callResult.type) {
       case 'unknown': {
-        const reasons = unknownResponse(match, this.#isCertain, called.why)
-        this.#tell({ outcome: 'called', ...reasons, branches: branchesOf(webhook, run) })
-        run.wait(webhook.timeoutSeconds.value)
-        this.#doubt()
+        const reasons = unknownResponse(match, this.#isCertain, callResult.reason)
+        this.#report({ outcome: 'called', ...reasons, branches: getWebhookBranches(webhook, run) })
+        run.addWait(webhook.timeoutSeconds.value)
+        this.#markUncertain()
         run.assume(
-          `Later steps assume that ${wordsOf(this.#hook)} allows the request without changing the object.`,
+          `Later steps assume that ${webhookLabel(this.#hook)} allows the request without changing the object.`,
         )
         return false
       }
       case 'rejected':
-        this.#end(called.status, called.reason, called.isAnswered)
+        this.#deny(callResult.status, callResult.reason, callResult.hasResponse)
         return false
       case 'failed':
-        return this.#failed(called.message, called.isAnswered)
+        return this.#handleCallError(callResult.message, callResult.hasResponse)
       default:
-        return this.#allowed(called, match)
+        return this.#handleAllowed(callResult, match)
     }
   }
 
-  #certainty(isAnswered: boolean): Certainty {
-    return this.#isCertain && !(isAnswered && this.#pass.run.contentDoubt !== null) ? 'predicted' : 'unknown'
+  #certainty(hasResponse: boolean): Certainty {
+    return this.#isCertain && !(hasResponse && this.#pass.run.contentUncertainty !== null)
+      ? 'predicted'
+      : 'unknown'
   }
 
-  #end(status: TraceStatus, reason: string, isAnswered: boolean): void {
-    const certainty = this.#certainty(isAnswered)
-    this.#tell({ outcome: 'denied', reason, status, certainty })
-    this.#pass.run.end(status, wordsOf(this.#hook), certainty === 'predicted')
+  #deny(status: TraceStatus, reason: string, hasResponse: boolean): void {
+    const certainty = this.#certainty(hasResponse)
+    this.#report({ outcome: 'denied', reason, status, certainty })
+    this.#pass.run.end(status, webhookLabel(this.#hook), certainty === 'predicted')
   }
 
   /** A call error denies the request unless `failurePolicy` is Ignore. */
-  #failed(message: string, isAnswered: boolean): boolean {
+  #handleCallError(message: string, hasResponse: boolean): boolean {
     const { run, round, position } = this.#pass
     const { webhook } = this.#hook
     const text = `failed calling webhook ${JSON.stringify(webhook.name)}: ${message}`
     if (webhook.failurePolicy.value !== 'Ignore') {
-      this.#end(internalError(text), text, isAnswered)
+      this.#deny(internalError(text), text, hasResponse)
       return false
     }
     run.annotate(
@@ -147,31 +152,31 @@ class Turn {
       webhook.name,
     )
     const reason = `The call fails, but failurePolicy is Ignore: ${text}`
-    this.#tell({ outcome: 'error', reason, certainty: this.#certainty(isAnswered) })
+    this.#report({ outcome: 'error', reason, certainty: this.#certainty(hasResponse) })
     return false
   }
 
-  #allowed(called: Extract<Called, { type: 'allowed' }>, match: Matched): boolean {
-    const patch = decodePatch(called.answer.patch ?? [])
+  #handleAllowed(callResult: Extract<CallResult, { type: 'allowed' }>, match: Matched): boolean {
+    const patch = decodePatch(callResult.response.patch ?? [])
     if (typeof patch === 'string')
-      return this.#failed(`received undecodable patch in webhook response: ${patch}`, true)
-    if (patch.length === 0) return this.#passed(false)
-    if (called.object === null) {
+      return this.#handleCallError(`received undecodable patch in webhook response: ${patch}`, true)
+    if (patch.length === 0) return this.#recordPass(false)
+    if (callResult.object === null) {
       const name = JSON.stringify(this.#hook.webhook.name)
       const text = `admission webhook ${name} attempted to modify the object, which is not supported for this operation`
-      this.#end(internalError(text), text, true)
+      this.#deny(internalError(text), text, true)
       return false
     }
-    return this.#patched(called.object, patch, match)
+    return this.#applyPatch(callResult.object, patch, match)
   }
 
-  #patched(object: JsonObject, patch: readonly unknown[], match: Matched): boolean {
+  #applyPatch(object: JsonObject, patch: readonly unknown[], match: Matched): boolean {
     const { run } = this.#pass
     const result = applyJsonPatch(object, patch)
     if (result.type === 'undecodable')
-      return this.#failed(`received undecodable patch in webhook response: ${result.message}`, true)
+      return this.#handleCallError(`received undecodable patch in webhook response: ${result.message}`, true)
     if (result.type === 'failed') {
-      this.#end(
+      this.#deny(
         internalError(result.message),
         `The webhook’s patch cannot be applied, so the request fails regardless of failurePolicy: ${result.message}`,
         true,
@@ -181,12 +186,12 @@ class Turn {
     const { document } = result
     if (!isJsonObject(document)) {
       const text = 'the patched document is not an object'
-      this.#end(internalError(text), text, true)
+      this.#deny(internalError(text), text, true)
       return false
     }
-    const decoded = redecoded(document, { ...run.request, kind: match.kind }, run.world)
+    const decoded = decodeMutated(document, { ...run.request, kind: match.kind }, run.cluster)
     if (decoded.type === 'failed') {
-      this.#end(
+      this.#deny(
         internalError(decoded.message),
         `The patched object cannot be decoded: ${decoded.message}`,
         true,
@@ -194,29 +199,29 @@ class Turn {
       return false
     }
     // The webhook may have patched an equivalent version, so convert back to the requested one.
-    const back = match.isEquivalent ? backFrom(decoded.object, run) : decoded.object
-    if (back === null) {
-      this.#tell({
+    const converted = match.isEquivalent ? toRequestVersion(decoded.object, run) : decoded.object
+    if (converted === null) {
+      this.#report({
         outcome: 'unknown',
         reason:
           'The webhook’s changes are unknown because the webhook received the object in a different API version than the request uses.',
       })
-      this.#doubt()
+      this.#markUncertain()
       return false
     }
     // Only the result of an engine's patch is predicted, not its operations.
     if (this.#predicted === undefined) this.#annotate('patch', { patch, patchType: 'JSONPatch' })
-    if (sameJson(run.object, back)) return this.#passed(false)
-    this.#changed(back)
+    if (sameJson(run.object, converted)) return this.#recordPass(false)
+    this.#recordMutation(converted)
     return true
   }
 
-  #changed(object: JsonObject): void {
+  #recordMutation(object: JsonObject): void {
     this.#annotate('mutation', { mutated: true })
     const { run } = this.#pass
-    const reason = changeWords(run.object ?? {}, object)
+    const reason = describeMutation(run.object ?? {}, object)
     const change = run.change(object)
-    this.#tell({
+    this.#report({
       outcome: 'mutated',
       reason,
       change,
@@ -224,9 +229,9 @@ class Turn {
     })
   }
 
-  #passed(mutated: boolean): boolean {
+  #recordPass(mutated: boolean): boolean {
     this.#annotate('mutation', { mutated })
-    this.#tell({
+    this.#report({
       outcome: 'passed',
       reason: 'The webhook allows the request.',
       certainty: this.#certainty(true),
@@ -243,9 +248,9 @@ class Turn {
 }
 
 /** Returns null if the conversion is unknown. */
-function backFrom(document: JsonObject, { request, world }: Run): JsonObject | null {
+function toRequestVersion(document: JsonObject, { request, cluster }: Run): JsonObject | null {
   const { kind } = request
-  const known = kindOf(request, world)
-  if (known.type === 'custom') return { ...document, apiVersion: `${kind.group}/${kind.version}` }
-  return known.type === 'builtIn' ? convertBuiltIn(document, kind) : null
+  const kindInfo = resolveRequestKind(request, cluster)
+  if (kindInfo.type === 'custom') return { ...document, apiVersion: `${kind.group}/${kind.version}` }
+  return kindInfo.type === 'builtIn' ? convertBuiltIn(document, kind) : null
 }

@@ -1,12 +1,12 @@
 import { selectorError } from '#shared/admission/matching/selectorError.ts'
 import type { Binding, ParamKind, Policy } from '#shared/admission/model/policies.ts'
 import { isEmptySelector, selectorMatches } from '#shared/admission/model/selectors.ts'
-import { kindText } from '#shared/admission/model/statuses.ts'
+import { formatGvk } from '#shared/admission/model/statuses.ts'
 import { isCustomGroup } from '#shared/apiserver/request/served.ts'
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
   apiVersionOf,
-  gapOf,
+  getListError,
   identityOf,
   itemsOf,
   type JsonObject,
@@ -22,47 +22,50 @@ export interface Param {
   readonly name: string
 }
 
-export type ParamsFound =
+export type ParamsLookup =
   /** An empty list means that the binding allows the request without evaluating the policy. */
   | { readonly type: 'params'; readonly params: readonly Param[] }
   /** A configuration error. */
   | { readonly type: 'error'; readonly message: string }
-  | { readonly type: 'unknown'; readonly why: string }
+  | { readonly type: 'unknown'; readonly reason: string }
 
-export type ParamKindFound =
+export type ParamKindLookup =
   | { readonly type: 'none' }
   | { readonly type: 'served'; readonly resource: ResourceInfo }
   | { readonly type: 'error'; readonly message: string }
-  | { readonly type: 'unknown'; readonly why: string }
+  | { readonly type: 'unknown'; readonly reason: string }
 
 /** Resolves `paramKind`. A missing kind is an error of the policy, not of its bindings. */
-export function paramKindOf({ paramKind }: Policy, world: World): ParamKindFound {
+export function resolveParamKind({ paramKind }: Policy, cluster: ClusterState): ParamKindLookup {
   if (paramKind === null) return { type: 'none' }
-  const { resources, failedGroups, isPartial } = world.served
+  const { resources, failedGroups, isPartial } = cluster.served
   const resource = resources.find(
-    each => each.kind === paramKind.kind && apiVersionOf(each) === paramKind.apiVersion,
+    candidate => candidate.kind === paramKind.kind && apiVersionOf(candidate) === paramKind.apiVersion,
   )
   if (resource !== undefined) return { type: 'served', resource }
   const { group, version } = parseApiVersion(paramKind.apiVersion)
   if (failedGroups.has(group) || isPartial === true)
-    return { type: 'unknown', why: `cannot determine whether the API server serves ${kindWords(paramKind)}` }
-  const kind = kindText({ group, version, kind: paramKind.kind })
+    return {
+      type: 'unknown',
+      reason: `cannot determine whether the API server serves ${formatParamKind(paramKind)}`,
+    }
+  const kind = formatGvk({ group, version, kind: paramKind.kind })
   return { type: 'error', message: `failed to find resource referenced by paramKind: '${kind}'` }
 }
 
-const kindWords = ({ apiVersion, kind }: ParamKind): string => `${kind} (${apiVersion})`
+const formatParamKind = ({ apiVersion, kind }: ParamKind): string => `${kind} (${apiVersion})`
 
-const onlyNull: ParamsFound = { type: 'params', params: [{ object: null, name: '' }] }
+const nullParams: ParamsLookup = { type: 'params', params: [{ object: null, name: '' }] }
 
 /** The policy is evaluated once per parameter. Source: apiserver, policy/generic CollectParams. */
-export function paramsOf(
-  kind: Exclude<ParamKindFound, { type: 'error' }>,
+export function collectParams(
+  kind: Exclude<ParamKindLookup, { type: 'error' }>,
   { paramRef }: Binding,
   request: TraceRequest,
-  world: World,
-): ParamsFound {
-  if (kind.type === 'none') return onlyNull
-  if (paramRef === null) return onlyNull
+  cluster: ClusterState,
+): ParamsLookup {
+  if (kind.type === 'none') return nullParams
+  if (paramRef === null) return nullParams
   if (kind.type === 'unknown') return kind
   const { resource } = kind
   const namespace = resource.namespaced ? paramRef.namespace || request.namespace : ''
@@ -79,7 +82,7 @@ export function paramsOf(
     return { type: 'error', message: 'paramRef.name and paramRef.selector are mutually exclusive' }
   if (paramRef.name === '' && paramRef.selector === null)
     return { type: 'error', message: 'one of name or selector must be provided' }
-  return lookedUp(resource, { paramRef, namespace }, world)
+  return findParams(resource, { paramRef, namespace }, cluster)
 }
 
 interface Lookup {
@@ -87,40 +90,44 @@ interface Lookup {
   readonly namespace: string
 }
 
-function lookedUp(resource: ResourceInfo, { paramRef, namespace }: Lookup, world: World): ParamsFound {
+function findParams(
+  resource: ResourceInfo,
+  { paramRef, namespace }: Lookup,
+  cluster: ClusterState,
+): ParamsLookup {
   const { group, version, kind } = resource
   const { name, selector } = paramRef
   const message = selector === null ? null : selectorError(selector)
   if (message !== null) return { type: 'error', message }
-  const known = world.objects({ group, version, kind, namespace, name })
-  if (known.state === 'loading') return { type: 'unknown', why: `the ${kind} parameters are still loading` }
-  const found = itemsOf(known).filter(item => {
+  const list = cluster.objects({ group, version, kind, namespace, name })
+  if (list.state === 'loading') return { type: 'unknown', reason: `the ${kind} parameters are still loading` }
+  const matches = itemsOf(list).filter(item => {
     const identity = identityOf(item)
     if (identity.namespace !== namespace) return false
     if (selector === null) return identity.name === name
     return isEmptySelector(selector) || selectorMatches(selector, identity.labels) === true
   })
-  const isWhole = known.state === 'notServed' || gapOf(known) === null || (name !== '' && found.length > 0)
-  if (!isWhole) return { type: 'unknown', why: `the ${kind} parameters could not be loaded` }
-  if (found.length === 0 && paramRef.notFoundAction === 'Deny')
+  const isComplete =
+    list.state === 'notServed' || getListError(list) === null || (name !== '' && matches.length > 0)
+  if (!isComplete) return { type: 'unknown', reason: `the ${kind} parameters could not be loaded` }
+  if (matches.length === 0 && paramRef.notFoundAction === 'Deny')
     return {
       type: 'error',
       message: 'no params found for policy binding with `Deny` parameterNotFoundAction',
     }
-  return { type: 'params', params: found.map(item => paramFrom(item, resource)).sort(byName) }
+  return { type: 'params', params: matches.map(item => toParam(item, resource)).sort(byName) }
 }
 
-function paramFrom(item: KubeObject, resource: ResourceInfo): Param {
+function toParam(item: KubeObject, resource: ResourceInfo): Param {
   const { name, namespace } = identityOf(item)
   const object = { ...item, apiVersion: apiVersionOf(resource), kind: resource.kind } as unknown as JsonObject
   return { object, name: namespace === '' ? name : `${namespace}/${name}` }
 }
 
-const byName = (one: Param, other: Param): number =>
-  one.name < other.name ? -1 : one.name > other.name ? 1 : 0
+const byName = (a: Param, b: Param): number => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0)
 
 /** Returns the cache assumption for a built-in parameter kind, or null for other kinds. */
-export function paramAssumption(kind: ParamKindFound): string | null {
+export function paramAssumption(kind: ParamKindLookup): string | null {
   if (kind.type !== 'served' || isCustomGroup(kind.resource.group)) return null
   return `The trace assumes that the API server’s cache of ${kind.resource.kind} parameters is up to date. If the last binding that uses a built-in parameter kind is removed, the cache stops updating until the API server restarts.`
 }

@@ -3,15 +3,15 @@ import type { Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import {
   binding,
+  createClusterState,
+  createRequest,
   json,
   mutatingBinding,
   mutatingPolicy,
   namespaceNamed,
   policy,
-  requestOf,
   rule,
   webhooks,
-  worldOf,
 } from '#test/support/admission/traceCluster.ts'
 import { podCause, podHeadline, unmodeledKind } from './headline.ts'
 import { traceWithPods } from './podTrace.ts'
@@ -36,16 +36,16 @@ const podPolicy = (expression: string): readonly KubeObject[] => [
 ]
 const needsTeam = podPolicy("'team' in object.metadata.labels")
 
-function trace(objects: readonly KubeObject[], over: Partial<TraceRequest> = {}): Trace {
-  const request = requestOf({
+function trace(objects: readonly KubeObject[], overrides: Partial<TraceRequest> = {}): Trace {
+  const request = createRequest({
     resource: { group: 'apps', version: 'v1', resource: 'deployments' },
     kind: { group: 'apps', version: 'v1', kind: 'Deployment' },
     object: deployment,
-    ...over,
+    ...overrides,
   })
   return traceWithPods(
     request,
-    worldOf({ objects: [namespaceNamed('shop'), defaultServiceAccount('shop'), ...objects] }),
+    createClusterState({ objects: [namespaceNamed('shop'), defaultServiceAccount('shop'), ...objects] }),
   )
 }
 
@@ -76,11 +76,11 @@ it('has no definite Pod verdict while a webhook may change a new template', () =
 })
 
 it('traces no Pod for a denied workload, a deletion or a subresource', () => {
-  const denies = policy('no', {
+  const denyingPolicy = policy('no', {
     matchConstraints: { resourceRules: onDeployments },
     validations: [{ expression: 'false' }],
   })
-  expect(trace([denies, binding('no')]).pods).toBeUndefined()
+  expect(trace([denyingPolicy, binding('no')]).pods).toBeUndefined()
   expect(trace([], { operation: 'DELETE', object: null, oldObject: deployment }).pods).toBeUndefined()
   expect(
     trace([], { operation: 'UPDATE', subresource: 'status', oldObject: deployment }).pods,

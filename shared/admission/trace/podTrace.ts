@@ -1,8 +1,8 @@
-import type { Trace, TraceRequest, TraceStep, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, Trace, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
 import { isEqual, type JsonObject } from '#shared/kube/index.ts'
 import { templateStepKind, unknownMutators } from './refusal.ts'
 import { type TraceOptions, traceRequest } from './traceRequest.ts'
-import { podRequestOf, workloadTemplate } from './workloadPod.ts'
+import { createPodRequest, workloadTemplate } from './workloadPod.ts'
 
 const podAssumptions: readonly string[] = [
   'One new Pod is traced. Quotas are checked for that Pod on top of the current usage, not for all replicas.',
@@ -10,15 +10,19 @@ const podAssumptions: readonly string[] = [
 ]
 
 /** Traces a request and, if it writes a workload and is not denied, also the workload's Pod. */
-export function traceWithPods(request: TraceRequest, world: World, options: TraceOptions = {}): Trace {
-  const trace = traceRequest(request, world, options)
+export function traceWithPods(
+  request: TraceRequest,
+  cluster: ClusterState,
+  options: TraceOptions = {},
+): Trace {
+  const trace = traceRequest(request, cluster, options)
   const { operation, subresource, isObjectKnown, namespace, oldObject } = request
   const isWrite = (operation === 'CREATE' || operation === 'UPDATE') && subresource === '' && isObjectKnown
   if (!isWrite || trace.verdict === 'denied' || trace.status !== null) return trace
   const workload = trace.objects.at(-1) ?? null
   // A stored template has already been through the workload's mutating webhooks.
   const isStored = isEqual(workloadTemplate(workload), workloadTemplate(oldObject))
-  const pods = tracePod(workload, namespace, world, options, isStored ? [] : unknownMutators(trace.steps))
+  const pods = tracePod(workload, namespace, cluster, options, isStored ? [] : unknownMutators(trace.steps))
   return pods === null ? trace : { ...trace, pods }
 }
 
@@ -29,11 +33,11 @@ export function traceWithPods(request: TraceRequest, world: World, options: Trac
 export function tracePod(
   workload: JsonObject | null,
   namespace: string,
-  world: World,
+  cluster: ClusterState,
   options: TraceOptions,
   mutators: readonly string[] = [],
 ): Trace | null {
-  const request = podRequestOf(workload, namespace)
+  const request = createPodRequest(workload, namespace)
   if (request === null) return null
   const user = request.user.username
   const authorization: TraceStep = {
@@ -56,13 +60,13 @@ export function tracePod(
     certainty: 'unknown',
     reason: `May change the workload's Pod template. Run a dry run to see the result.`,
   }
-  const trace = traceRequest(request, world, {
+  const trace = traceRequest(request, cluster, {
     ...options,
     authorize: run => {
       run.add(authorization)
       if (mutators.length === 0) return
       run.add(template)
-      run.doubtContent(`${name} may have changed the Pod template`)
+      run.markContentUncertain(`${name} may have changed the Pod template`)
     },
   })
   return { ...trace, assumptions: [...podAssumptions, ...trace.assumptions] }

@@ -1,4 +1,4 @@
-import { kindOf } from '#shared/admission/evaluation/versions.ts'
+import { resolveRequestKind } from '#shared/admission/evaluation/versions.ts'
 import { badRequest } from '#shared/admission/model/statuses.ts'
 import { sameJson } from '#shared/apiserver/go/index.ts'
 import { fieldsOf, type Json, type JsonObject, stringOf } from '#shared/kube/index.ts'
@@ -15,7 +15,7 @@ export function prepareObject(run: Run): void {
   const { operation, subresource } = request
   if (run.ended !== null || object === null || !request.isObjectKnown) return
   if (operation !== 'CREATE' && operation !== 'UPDATE') return
-  const named = operation === 'CREATE' && subresource === '' ? withName(object, run) : object
+  const named = operation === 'CREATE' && subresource === '' ? withGeneratedName(object, run) : object
   const prepared = prepare(named, run)
   if (sameJson(object, prepared)) return
   const change = run.change(prepared)
@@ -35,7 +35,7 @@ export function checkMutatedMetadata(run: Run, before: JsonObject | null): void 
     const status = badRequest(
       'the namespace of the provided object does not match the namespace sent on the request',
     )
-    const certainty = run.contentDoubt === null ? 'predicted' : 'unknown'
+    const certainty = run.contentUncertainty === null ? 'predicted' : 'unknown'
     const reason = `A mutation changed the namespace to ${namespace}.`
     run.add({ ...common, field: 'metadata.namespace', outcome: 'denied', reason, status, certainty })
     run.end(status, 'the namespace check', certainty === 'predicted')
@@ -58,12 +58,12 @@ export function checkMutatedMetadata(run: Run, before: JsonObject | null): void 
 
 /** Prunes a custom resource on storage, which happens after validating admission. */
 export function storeObject(run: Run): void {
-  const { request, object, world } = run
+  const { request, object, cluster } = run
   if (run.ended !== null || object === null || !request.isObjectKnown) return
   if (request.operation !== 'CREATE' && request.operation !== 'UPDATE') return
-  const known = kindOf(request, world)
-  if (known.type !== 'custom') return
-  const { object: stored, problem } = known.custom.stored(object)
+  const kindInfo = resolveRequestKind(request, cluster)
+  if (kindInfo.type !== 'custom') return
+  const { object: stored, problem } = kindInfo.custom.roundTrip(object)
   const common = { ...schemaStep, kind: request.kind.kind }
   if (problem !== undefined) {
     const status = { code: 500, reason: '', message: problem.message }
@@ -78,34 +78,35 @@ export function storeObject(run: Run): void {
 
 const schemaStep = { phase: 'schema', name: '', round: 0, certainty: 'predicted' } as const
 
-function prepare(object: JsonObject, { request, world }: Run): JsonObject {
-  const known = kindOf(request, world)
-  switch (known.type) {
+function prepare(object: JsonObject, { request, cluster }: Run): JsonObject {
+  const kindInfo = resolveRequestKind(request, cluster)
+  switch (kindInfo.type) {
     case 'custom':
-      return known.custom.prepare(object, request.oldObject, request.subresource)
+      return kindInfo.custom.prepare(object, request.oldObject, request.subresource)
     case 'builtIn':
-      return prepareBuiltIn(object, request, world)
+      return prepareBuiltIn(object, request, cluster)
     case 'unknown':
       return object
   }
 }
 
-const keptPods =
+const orphanedPodsWarning =
   'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning'
 
 /**
  * Warns if a Job is deleted without a propagation policy. This happens before admission. Source: kubernetes,
  * pkg/registry/batch/job/storage.
  */
-export function warnOfDelete(run: Run): void {
+export function warnOnJobDelete(run: Run): void {
   const { operation, resource, subresource, options } = run.request
   const isJob = resource.group === 'batch' && resource.version === 'v1' && resource.resource === 'jobs'
   if (run.ended !== null || operation !== 'DELETE' || !isJob || subresource !== '') return
   const { propagationPolicy, orphanDependents } = fieldsOf(options)
-  if ((propagationPolicy ?? null) === null && (orphanDependents ?? null) === null) run.warn(keptPods)
+  if ((propagationPolicy ?? null) === null && (orphanDependents ?? null) === null)
+    run.warn(orphanedPodsWarning)
 }
 
-function withName(object: JsonObject, run: Run): JsonObject {
+function withGeneratedName(object: JsonObject, run: Run): JsonObject {
   const metadata = fieldsOf(object.metadata)
   const prefix = stringOf(metadata.generateName)
   if (prefix === '' || stringOf(metadata.name) !== '') return object

@@ -1,18 +1,18 @@
 import { expect, it } from 'vitest'
-import { json, requestOf } from '#test/support/admission/traceCluster.ts'
-import { received } from './received.ts'
+import { createRequest, json } from '#test/support/admission/traceCluster.ts'
+import { normalizeRequestObject } from './received.ts'
 
-const of = (metadata: object, namespace = 'shop') =>
-  received(json({ kind: 'Thing', metadata }), requestOf({ namespace })).metadata
+const normalizeMetadata = (metadata: object, namespace = 'shop') =>
+  normalizeRequestObject(json({ kind: 'Thing', metadata }), createRequest({ namespace })).metadata
 
 it('drops the namespace of a cluster-scoped object', () => {
-  expect(of({ name: 'a', namespace: 'shop' }, '')).toEqual({ name: 'a' })
-  expect(of({ name: 'a', namespace: 'shop' })).toEqual({ name: 'a', namespace: 'shop' })
+  expect(normalizeMetadata({ name: 'a', namespace: 'shop' }, '')).toEqual({ name: 'a' })
+  expect(normalizeMetadata({ name: 'a', namespace: 'shop' })).toEqual({ name: 'a', namespace: 'shop' })
 })
 
 it('drops managedFields only if they are invalid', () => {
   const entry = { manager: 'm', operation: 'Update', fieldsType: 'FieldsV1', fieldsV1: {} }
-  expect(of({ managedFields: [entry] })).toEqual({ managedFields: [entry] })
-  expect(of({ managedFields: [entry, { ...entry, operation: 'Guess' }] })).toEqual({})
-  expect(of({ managedFields: [null] })).toEqual({})
+  expect(normalizeMetadata({ managedFields: [entry] })).toEqual({ managedFields: [entry] })
+  expect(normalizeMetadata({ managedFields: [entry, { ...entry, operation: 'Guess' }] })).toEqual({})
+  expect(normalizeMetadata({ managedFields: [null] })).toEqual({})
 })

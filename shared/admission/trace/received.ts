@@ -5,16 +5,19 @@ import { fieldsOf, type JsonObject, listOf, stringOf } from '#shared/kube/index.
  * Drops the namespace of a cluster-scoped object and undecodable `managedFields`, as the API server does
  * before admission. Source: apiserver, registry/rest/meta.go, and apimachinery, util/managedfields.
  */
-export function received(object: JsonObject, { namespace, resource }: TraceRequest): JsonObject {
+export function normalizeRequestObject(
+  object: JsonObject,
+  { namespace, resource }: TraceRequest,
+): JsonObject {
   const metadata = fieldsOf(object.metadata)
-  const isInNone = namespace === '' || (resource.group === '' && resource.resource === 'namespaces')
-  const left = new Set([
-    ...(isInNone && stringOf(metadata.namespace) !== '' ? ['namespace'] : []),
+  const isClusterScoped = namespace === '' || (resource.group === '' && resource.resource === 'namespaces')
+  const droppedFields = new Set([
+    ...(isClusterScoped && stringOf(metadata.namespace) !== '' ? ['namespace'] : []),
     ...(managedFieldsError(object) === null ? [] : ['managedFields']),
   ])
-  if (left.size === 0) return object
-  const kept = Object.entries(metadata).filter(([name]) => !left.has(name))
-  return { ...object, metadata: Object.fromEntries(kept) as JsonObject }
+  if (droppedFields.size === 0) return object
+  const entries = Object.entries(metadata).filter(([name]) => !droppedFields.has(name))
+  return { ...object, metadata: Object.fromEntries(entries) as JsonObject }
 }
 
 /** Why the API server cannot decode the object's `managedFields`, or null if it can. */

@@ -1,87 +1,100 @@
-import type { Dependency, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, Dependency } from '#shared/apiserver/request/types.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import { fieldsOf, gapOf, isMapping, type Known, type WantedObjects } from '#shared/kube/index.ts'
+import {
+  fieldsOf,
+  getListError,
+  isMapping,
+  type ObjectListState,
+  type ObjectQuery,
+} from '#shared/kube/index.ts'
 
 /** A cluster state that records which requested data was unavailable. */
-export interface RecordingWorld {
-  readonly world: World
+export interface ClusterRecorder {
+  readonly cluster: ClusterState
   /** Requested data that is still loading, without duplicates. */
-  readonly wishes: () => readonly Dependency[]
+  readonly dependencies: () => readonly Dependency[]
   /** Read errors, without duplicates. */
   readonly gaps: () => readonly AppErrorBody[]
   /** Maps each stale kind to the time it became stale, in milliseconds since the epoch. */
   readonly stale: () => ReadonlyMap<string, number>
 }
 
-export function recordingWorld(known: World): RecordingWorld {
-  const wishes = new Map<string, Dependency>()
+export function createClusterRecorder(source: ClusterState): ClusterRecorder {
+  const dependencies = new Map<string, Dependency>()
   const gaps = new Map<string, AppErrorBody>()
   const stale = new Map<string, number>()
-  const wish = (each: Dependency): void => {
-    wishes.set(JSON.stringify(each, plainly), each)
+  const addDependency = (dependency: Dependency): void => {
+    dependencies.set(JSON.stringify(dependency, mapReplacer), dependency)
   }
-  const gap = (error: AppErrorBody): void => {
+  const addGap = (error: AppErrorBody): void => {
     gaps.set(JSON.stringify(error), error)
   }
-  const answered: Answered[] = []
-  const world: World = {
-    minor: known.minor,
-    served: known.served,
-    now: known.now,
-    webhookAnswer: call => known.webhookAnswer(call),
-    objects: wanted => {
-      const before = answered.find(each => isSame(each.wanted, wanted))
-      if (before !== undefined) return before.found
-      const found = withoutOdd(known.objects(wanted))
-      if (answered.length >= mostAnswered) answered.shift()
-      answered.push({ wanted, found })
-      if (found.state === 'loading') wish({ type: 'objects', wanted })
-      if (found.state === 'known' && found.staleSince !== null)
-        stale.set(wanted.kind, Math.min(found.staleSince, stale.get(wanted.kind) ?? found.staleSince))
-      const error = gapOf(found)
-      if (error !== null && !hasNamed(found, wanted.name)) gap(error)
-      return found
+  const cache: CachedLookup[] = []
+  const cluster: ClusterState = {
+    minor: source.minor,
+    served: source.served,
+    now: source.now,
+    webhookResponse: call => source.webhookResponse(call),
+    objects: query => {
+      const cached = cache.find(entry => isSameQuery(entry.query, query))
+      if (cached !== undefined) return cached.result
+      const result = dropMalformed(source.objects(query))
+      if (cache.length >= maxCachedLookups) cache.shift()
+      cache.push({ query, result })
+      if (result.state === 'loading') addDependency({ type: 'objects', query })
+      if (result.state === 'known' && result.staleSince !== null)
+        stale.set(query.kind, Math.min(result.staleSince, stale.get(query.kind) ?? result.staleSince))
+      const error = getListError(result)
+      if (error !== null && !containsName(result, query.name)) addGap(error)
+      return result
     },
     schema: kind => {
-      const found = known.schema(kind)
-      if (found.state === 'loading') wish({ type: 'schema', kind })
-      if (found.state === 'unreadable') gap(found.error)
-      return found
+      const result = source.schema(kind)
+      if (result.state === 'loading') addDependency({ type: 'schema', kind })
+      if (result.state === 'unreadable') addGap(result.error)
+      return result
     },
-    authorize: question => {
-      const answer = known.authorize(question)
-      if (answer === undefined) wish({ type: 'authorization', question })
-      return answer
+    authorize: query => {
+      const decision = source.authorize(query)
+      if (decision === undefined) addDependency({ type: 'authorization', query })
+      return decision
     },
   }
-  return { world, wishes: () => [...wishes.values()], gaps: () => [...gaps.values()], stale: () => stale }
+  return {
+    cluster,
+    dependencies: () => [...dependencies.values()],
+    gaps: () => [...gaps.values()],
+    stale: () => stale,
+  }
 }
 
 /** Recent lookups are cached because consecutive policies usually repeat them. */
-interface Answered {
-  readonly wanted: WantedObjects
-  readonly found: Known
+interface CachedLookup {
+  readonly query: ObjectQuery
+  readonly result: ObjectListState
 }
-const mostAnswered = 8
+const maxCachedLookups = 8
 
-const isSame = (one: WantedObjects, other: WantedObjects): boolean =>
-  one.name === other.name &&
-  one.kind === other.kind &&
-  one.namespace === other.namespace &&
-  one.version === other.version &&
-  one.group === other.group
+const isSameQuery = (a: ObjectQuery, b: ObjectQuery): boolean =>
+  a.name === b.name &&
+  a.kind === b.kind &&
+  a.namespace === b.namespace &&
+  a.version === b.version &&
+  a.group === b.group
 
 /** Filters out non-object items so that callers do not have to. */
-function withoutOdd(found: Known): Known {
-  if (found.state !== 'known' || found.items.every(isMapping)) return found
-  return { ...found, items: found.items.filter(isMapping) }
+function dropMalformed(result: ObjectListState): ObjectListState {
+  if (result.state !== 'known' || result.items.every(isMapping)) return result
+  return { ...result, items: result.items.filter(isMapping) }
 }
 
-const plainly = (_key: string, value: unknown): unknown => (value instanceof Map ? [...value] : value)
+const mapReplacer = (_key: string, value: unknown): unknown => (value instanceof Map ? [...value] : value)
 
 /** A partial list is not a gap if it contains the requested object. */
-function hasNamed(found: Known, name: string): boolean {
+function containsName(result: ObjectListState, name: string): boolean {
   return (
-    name !== '' && found.state === 'known' && found.items.some(item => fieldsOf(item.metadata).name === name)
+    name !== '' &&
+    result.state === 'known' &&
+    result.items.some(item => fieldsOf(item.metadata).name === name)
   )
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { ExpressionTrace, TraceStep } from '#shared/apiserver/request/types.ts'
-import { openRefusal } from './refusal.ts'
+import { findPossibleDenial } from './refusal.ts'
 
-const step = (part: Partial<TraceStep>): TraceStep => ({
+const step = (overrides: Partial<TraceStep>): TraceStep => ({
   phase: 'validatingPolicy',
   kind: 'ValidatingAdmissionPolicy',
   name: 'limits',
@@ -10,11 +10,11 @@ const step = (part: Partial<TraceStep>): TraceStep => ({
   outcome: 'passed',
   certainty: 'predicted',
   reason: '',
-  ...part,
+  ...overrides,
 })
 const webhook = step({ phase: 'mutatingWebhook', webhook: 'w.x', outcome: 'called', certainty: 'unknown' })
 const field = 'spec.validations[0].expression'
-const refusal = (comparison?: ExpressionTrace['comparison']): TraceStep =>
+const denial = (comparison?: ExpressionTrace['comparison']): TraceStep =>
   step({
     outcome: 'denied',
     certainty: 'unknown',
@@ -23,7 +23,7 @@ const refusal = (comparison?: ExpressionTrace['comparison']): TraceStep =>
       { field, source: '', result: { type: 'value', text: 'false' }, ...(comparison && { comparison }) },
     ],
   })
-const of = (...steps: readonly TraceStep[]) => openRefusal({ verdict: 'unknown', steps })
+const findDenial = (...steps: readonly TraceStep[]) => findPossibleDenial({ verdict: 'unknown', steps })
 
 describe('findPossibleDenial', () => {
   it.each([
@@ -33,20 +33,20 @@ describe('findPossibleDenial', () => {
     [{ left: '1'.repeat(25), operator: '<', right: '2' }, null],
     [undefined, null],
   ])('shows the values of %j', (comparison, values) => {
-    expect(of(webhook, refusal(comparison))).toMatchObject({ values, unless: ['w.x'] })
+    expect(findDenial(webhook, denial(comparison))).toMatchObject({ values, mutators: ['w.x'] })
   })
 
   it('lists each possible mutator once', () => {
     const policy = step({ phase: 'mutatingPolicy', name: 'p', outcome: 'unknown', certainty: 'unknown' })
-    expect(of(policy, webhook, { ...webhook, round: 1 }, refusal())?.unless).toEqual(['p', 'w.x'])
+    expect(findDenial(policy, webhook, { ...webhook, round: 1 }, denial())?.mutators).toEqual(['p', 'w.x'])
   })
 })
 
 it.each<[string, readonly TraceStep[]]>([
-  ['no earlier mutation is unknown', [step({}), refusal()]],
-  ['the unknown mutation comes later', [refusal(), webhook]],
+  ['no earlier mutation is unknown', [step({}), denial()]],
+  ['the unknown mutation comes later', [denial(), webhook]],
   ['no step denies', [webhook, step({})]],
-  ['the denial is certain', [webhook, { ...refusal(), certainty: 'predicted' }]],
+  ['the denial is certain', [webhook, { ...denial(), certainty: 'predicted' }]],
 ])('returns null if %s', (_name, steps) => {
-  expect(of(...steps)).toBeNull()
+  expect(findDenial(...steps)).toBeNull()
 })

@@ -1,22 +1,25 @@
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 
 /** A predicted denial that an earlier, unknown mutation could prevent. */
-export interface OpenRefusal {
+export interface PossibleDenial {
   readonly step: TraceStep
   /** The failed comparison, such as `70 > 12`. Null unless it is a simple comparison. */
   readonly values: string | null
   /** The webhooks and policies that may change the object first, in order. */
-  readonly unless: readonly string[]
+  readonly mutators: readonly string[]
 }
 
 /** Returns the first uncertain denial, if an earlier step may still change the object. */
-export function openRefusal({ verdict, steps }: Pick<Trace, 'verdict' | 'steps'>): OpenRefusal | null {
+export function findPossibleDenial({
+  verdict,
+  steps,
+}: Pick<Trace, 'verdict' | 'steps'>): PossibleDenial | null {
   if (verdict !== 'unknown') return null
-  const at = steps.findIndex(isOpenDenial)
-  const step = steps[at]
+  const index = steps.findIndex(isUncertainDenial)
+  const step = steps[index]
   if (step === undefined) return null
-  const unless = unknownMutators(steps.slice(0, at))
-  return unless.length === 0 ? null : { step, values: decidingValues(step), unless }
+  const mutators = unknownMutators(steps.slice(0, index))
+  return mutators.length === 0 ? null : { step, values: formatFailedComparison(step), mutators }
 }
 
 /** Kind of the step in a Pod's trace that stands for unknown changes to the workload's Pod template. */
@@ -24,13 +27,13 @@ export const templateStepKind = 'PodTemplate'
 
 /** Names of the webhooks and policies whose changes to the object are unknown. */
 export function unknownMutators(steps: readonly TraceStep[]): readonly string[] {
-  return [...new Set(steps.filter(mayChange).map(nameOf))]
+  return [...new Set(steps.filter(isUnknownMutation).map(nameOf))]
 }
 
-const isOpenDenial = ({ outcome, certainty, isNotReached }: TraceStep): boolean =>
+const isUncertainDenial = ({ outcome, certainty, isNotReached }: TraceStep): boolean =>
   outcome === 'denied' && certainty === 'unknown' && isNotReached !== true
 
-function mayChange({ phase, kind, name, outcome, isNotReached }: TraceStep): boolean {
+function isUnknownMutation({ phase, kind, name, outcome, isNotReached }: TraceStep): boolean {
   const isTemplate = kind === templateStepKind && name !== ''
   const isMutating = phase === 'mutatingPolicy' || phase === 'mutatingWebhook' || isTemplate
   return isMutating && isNotReached !== true && (outcome === 'called' || outcome === 'unknown')
@@ -38,7 +41,7 @@ function mayChange({ phase, kind, name, outcome, isNotReached }: TraceStep): boo
 
 const nameOf = ({ webhook, name }: TraceStep): string => webhook ?? name
 
-const opposites: Readonly<Record<string, string>> = {
+const negatedOperators: Readonly<Record<string, string>> = {
   '<=': '>',
   '>=': '<',
   '<': '>=',
@@ -50,11 +53,11 @@ const opposites: Readonly<Record<string, string>> = {
 const maxValueLength = 24
 
 /** A failed comparison with its operator negated, e.g. `70 > 12`. Null if a value is too long to show. */
-function decidingValues({ expressions = [], field }: TraceStep): string | null {
-  const comparison = expressions.find(each => each.field === field)?.comparison
+function formatFailedComparison({ expressions = [], field }: TraceStep): string | null {
+  const comparison = expressions.find(expression => expression.field === field)?.comparison
   if (comparison === undefined) return null
   const { left, operator, right } = comparison
   return Math.max(left.length, right.length) > maxValueLength
     ? null
-    : `${left} ${opposites[operator]} ${right}`
+    : `${left} ${negatedOperators[operator]} ${right}`
 }

@@ -6,32 +6,32 @@ import type { JsonObject } from '#shared/kube/index.ts'
  * webhook/mutating/reinvocationcontext.go and policy/mutating/reinvocationcontext.go.
  */
 export class Reinvocation {
-  readonly #ran = new Set<string>()
-  readonly #due = new Set<string>()
-  #last: JsonObject | null = null
+  readonly #invoked = new Set<string>()
+  readonly #pending = new Set<string>()
+  #lastOutput: JsonObject | null = null
 
   /** Schedules everything invoked so far for reinvocation. */
   requireAll(): void {
-    for (const key of this.#ran) this.#due.add(key)
-    this.#ran.clear()
+    for (const key of this.#invoked) this.#pending.add(key)
+    this.#invoked.clear()
   }
 
   /** Records an invocation that is eligible for reinvocation. */
   add(key: string): void {
-    this.#ran.add(key)
+    this.#invoked.add(key)
   }
 
-  isDue(key: string): boolean {
-    return this.#due.has(key)
+  shouldReinvoke(key: string): boolean {
+    return this.#pending.has(key)
   }
 
   /** Whether the object has changed since `setLastOutput`. */
   isChanged(object: JsonObject | null): boolean {
-    return !sameJson(this.#last, object)
+    return !sameJson(this.#lastOutput, object)
   }
 
-  leave(object: JsonObject | null): void {
-    this.#last = object
+  setLastOutput(object: JsonObject | null): void {
+    this.#lastOutput = object
   }
 }
 
@@ -39,11 +39,11 @@ export class Reinvocation {
 export interface Passes {
   readonly policies: Reinvocation
   readonly webhooks: Reinvocation
-  isDue: boolean
+  needsSecondPass: boolean
 }
 
-export const newPasses = (): Passes => ({
+export const createPasses = (): Passes => ({
   policies: new Reinvocation(),
   webhooks: new Reinvocation(),
-  isDue: false,
+  needsSecondPass: false,
 })

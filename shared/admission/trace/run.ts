@@ -2,30 +2,30 @@ import type { EngineOptions, EngineState } from '#shared/admission/engines/model
 import type { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
 import type {
   Branch,
+  ClusterState,
   Trace,
   TraceRequest,
   TraceStatus,
   TraceStep,
   Verdict,
-  World,
 } from '#shared/apiserver/request/types.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
-import { type RecordingWorld, recordingWorld } from './recording.ts'
-import { staleText } from './stale.ts'
+import { type ClusterRecorder, createClusterRecorder } from './recording.ts'
+import { formatStaleWarning } from './stale.ts'
 import { Warnings } from './warnings.ts'
 
-interface Ended {
+interface Termination {
   readonly status: TraceStatus
   /** The step that denied the request, such as `ValidatingAdmissionPolicy limits`. */
-  readonly by: string
+  readonly source: string
   /** False if unreadable or loading data could have changed the result. */
-  readonly isWhole: boolean
+  readonly isComplete: boolean
 }
 
 export interface EngineSetup {
   /** The cluster state supplies the real responses of engine webhooks, so none are predicted. */
-  readonly isAnswered?: boolean
+  readonly hasRealResponses?: boolean
   /** The caller runs the Rego queries that have no result yet, then traces again. */
   readonly rego?: EngineOptions['rego']
   /** Policies from test files. Each of an engine's webhooks then runs all its rules of that phase. */
@@ -43,12 +43,12 @@ export class Run {
   readonly compiled: CompiledPolicies
   readonly isCancelled: (() => boolean) | undefined
   readonly engines: EngineSetup
-  readonly world: World
+  readonly cluster: ClusterState
   /** Like `cluster`, but does not record gaps. For callers that report gaps themselves. */
-  readonly quietWorld: World
+  readonly untrackedCluster: ClusterState
   readonly #request: TraceRequest
-  readonly #recording: RecordingWorld
-  readonly #quiet: RecordingWorld
+  readonly #recorder: ClusterRecorder
+  readonly #untrackedRecorder: ClusterRecorder
   readonly #steps: TraceStep[] = []
   readonly #warnings = new Warnings()
   readonly #auditAnnotations: Record<string, string> = Object.create(null)
@@ -59,22 +59,22 @@ export class Run {
   #name: string
   /** Cached value of `request`. Reset when the object or name changes. */
   #current: TraceRequest | null = null
-  #ended: Ended | null = null
-  #isUnsure = false
+  #ended: Termination | null = null
+  #isUncertain = false
   /** Set if an uncertain step may have denied the request. */
-  #mayHaveEnded = false
-  #contentDoubt: string | null = null
-  #waited = 0
+  #hasPossibleDenial = false
+  #contentUncertainty: string | null = null
+  #maxWaitSeconds = 0
 
-  constructor(request: TraceRequest, world: World, options: RunOptions) {
+  constructor(request: TraceRequest, cluster: ClusterState, options: RunOptions) {
     this.compiled = options.compiled
     this.isCancelled = options.isCancelled
     this.engines = options.engines ?? {}
     this.#request = request
-    this.#recording = recordingWorld(world)
-    this.#quiet = recordingWorld(world)
-    this.world = this.#recording.world
-    this.quietWorld = this.#quiet.world
+    this.#recorder = createClusterRecorder(cluster)
+    this.#untrackedRecorder = createClusterRecorder(cluster)
+    this.cluster = this.#recorder.cluster
+    this.untrackedCluster = this.#untrackedRecorder.cluster
     this.#object = request.object
     this.#objects = [request.object]
     this.#name = request.name
@@ -90,33 +90,33 @@ export class Run {
     return this.#object
   }
 
-  get ended(): Ended | null {
+  get ended(): Termination | null {
     return this.#ended
   }
 
   /** Why the real object may differ from the traced one, or null. */
-  get contentDoubt(): string | null {
-    return this.#contentDoubt
+  get contentUncertainty(): string | null {
+    return this.#contentUncertainty
   }
 
-  doubtContent(why: string): void {
-    this.#contentDoubt ??= why
+  markContentUncertain(reason: string): void {
+    this.#contentUncertainty ??= reason
   }
 
   /** The sum of the timeouts of webhooks whose response is unknown. */
-  get waited(): number {
-    return this.#waited
+  get maxWaitSeconds(): number {
+    return this.#maxWaitSeconds
   }
 
-  wait(seconds: number): void {
-    this.#waited += seconds
+  addWait(seconds: number): void {
+    this.#maxWaitSeconds += seconds
   }
 
   add(step: TraceStep): void {
     this.#steps.push(this.#ended === null ? step : { ...step, isNotReached: true })
     if (this.#ended !== null) return
     if (step.outcome === 'unknown' || (step.outcome === 'called' && step.certainty === 'unknown'))
-      this.#isUnsure = true
+      this.#isUncertain = true
   }
 
   hasStep(test: (step: TraceStep) => boolean): boolean {
@@ -137,10 +137,10 @@ export class Run {
   }
 
   /** Denies the request. The first certain denial wins, and tracing continues after uncertain ones. */
-  end(status: TraceStatus, by: string, isCertain = true): void {
+  end(status: TraceStatus, source: string, isCertain = true): void {
     if (this.#ended !== null) return
-    if (isCertain) this.#ended = { status, by, isWhole: this.#isWhole() }
-    else this.#mayHaveEnded = true
+    if (isCertain) this.#ended = { status, source, isComplete: this.#isComplete() }
+    else this.#hasPossibleDenial = true
   }
 
   warn(text: string): void {
@@ -167,17 +167,17 @@ export class Run {
   }
 
   /** The reason shown for steps after a denial. */
-  notReached(): string {
-    return `Not reached: the request was stopped by ${this.#ended?.by ?? 'an earlier step'}.`
+  notReachedReason(): string {
+    return `Not reached: the request was stopped by ${this.#ended?.source ?? 'an earlier step'}.`
   }
 
   finish(): Trace {
-    const stale = new Map([...this.#quiet.stale(), ...this.#recording.stale()])
-    if (stale.size > 0) this.assume(staleText(stale))
+    const stale = new Map([...this.#untrackedRecorder.stale(), ...this.#recorder.stale()])
+    if (stale.size > 0) this.assume(formatStaleWarning(stale))
     return {
       verdict: this.#verdict(),
       // An earlier, uncertain denial could have returned a different status.
-      status: this.#mayHaveEnded ? null : (this.#ended?.status ?? null),
+      status: this.#hasPossibleDenial ? null : (this.#ended?.status ?? null),
       steps: this.#steps,
       warnings: this.#warnings.sent,
       auditAnnotations: { ...this.#auditAnnotations },
@@ -185,40 +185,46 @@ export class Run {
       assumptions: [...this.#assumptions],
       gaps: this.#allGaps(),
       ...(stale.size === 0 ? {} : { staleSince: Math.min(...stale.values()) }),
-      wishes: merged([...this.#recording.wishes(), ...this.#quiet.wishes()]),
+      dependencies: deduplicate([
+        ...this.#recorder.dependencies(),
+        ...this.#untrackedRecorder.dependencies(),
+      ]),
     }
   }
 
   #verdict(): Verdict {
     const ended = this.#ended
-    if (ended !== null) return ended.isWhole ? 'denied' : 'incomplete'
-    if (this.#isUnsure || this.#mayHaveEnded) return 'unknown'
-    return this.#isWhole() ? 'allowed' : 'incomplete'
+    if (ended !== null) return ended.isComplete ? 'denied' : 'incomplete'
+    if (this.#isUncertain || this.#hasPossibleDenial) return 'unknown'
+    return this.#isComplete() ? 'allowed' : 'incomplete'
   }
 
-  #isWhole(): boolean {
-    return this.#allGaps().length === 0 && this.#recording.wishes().length === 0
+  #isComplete(): boolean {
+    return this.#allGaps().length === 0 && this.#recorder.dependencies().length === 0
   }
 
   #allGaps(): readonly AppErrorBody[] {
-    return merged([...this.#recording.gaps(), ...this.#gaps])
+    return deduplicate([...this.#recorder.gaps(), ...this.#gaps])
   }
 }
 
-function merged<Each>(values: readonly Each[]): readonly Each[] {
-  const plainly = (_key: string, value: unknown): unknown => (value instanceof Map ? [...value] : value)
-  return [...new Map(values.map(value => [JSON.stringify(value, plainly), value])).values()]
+function deduplicate<T>(values: readonly T[]): readonly T[] {
+  const mapReplacer = (_key: string, value: unknown): unknown => (value instanceof Map ? [...value] : value)
+  return [...new Map(values.map(value => [JSON.stringify(value, mapReplacer), value])).values()]
 }
 
 /** Marks a mismatch as uncertain if it depends on content that an earlier step may have changed. */
-export function unlessChanged(
+export function qualifyMismatch(
   reason: string,
   dependsOnContent: boolean,
-  { contentDoubt }: Pick<Run, 'contentDoubt'>,
+  { contentUncertainty }: Pick<Run, 'contentUncertainty'>,
 ): Pick<TraceStep, 'reason'> & Partial<Pick<TraceStep, 'certainty'>> {
-  if (!dependsOnContent || contentDoubt === null) return { reason }
+  if (!dependsOnContent || contentUncertainty === null) return { reason }
   const sentence = reason.endsWith('.') ? reason : `${reason}.`
-  return { reason: `${sentence} The result could differ because ${contentDoubt}.`, certainty: 'unknown' }
+  return {
+    reason: `${sentence} The result could differ because ${contentUncertainty}.`,
+    certainty: 'unknown',
+  }
 }
 
 /** A possible outcome of a webhook whose response is unknown. */
@@ -227,6 +233,6 @@ export const branch = (when: string, then: string): Branch => ({ when, then })
 /** A denial by a policy or webhook. The API server reports the first one. */
 export interface Rejection {
   readonly status: TraceStatus
-  readonly by: string
+  readonly source: string
   readonly isCertain: boolean
 }

@@ -1,60 +1,64 @@
-import { kindOf } from '#shared/admission/evaluation/versions.ts'
+import { resolveRequestKind } from '#shared/admission/evaluation/versions.ts'
 import { badRequest } from '#shared/admission/model/statuses.ts'
-import { registrationProblems } from '#shared/admission/validation/problems.ts'
-import { definitionProblems } from '#shared/apiserver/crd/problems.ts'
+import { validateAdmissionConfig } from '#shared/admission/validation/problems.ts'
+import { validateCrd } from '#shared/apiserver/crd/problems.ts'
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
 import { defaultsVersion } from '#shared/apiserver/defaults/table.ts'
 import { sameJson } from '#shared/apiserver/go/index.ts'
-import type { SchemaKnown, TraceStep } from '#shared/apiserver/request/types.ts'
-import { type ValidateOptions, validateAgainst } from '#shared/apiserver/schema/builtIn.ts'
+import type { SchemaLookup, TraceStep } from '#shared/apiserver/request/types.ts'
+import { type ValidateOptions, validateBuiltInSchema } from '#shared/apiserver/schema/builtIn.ts'
 import type { CustomKind } from '#shared/apiserver/schema/customKind.ts'
-import { builtInMetadataProblems } from '#shared/apiserver/schema/metadata.ts'
+import { validateBuiltInMetadata } from '#shared/apiserver/schema/metadata.ts'
 import {
   type FieldProblem,
   type FieldValidation,
-  statusOf,
-  warningsOf,
+  getUnknownFieldWarnings,
+  toErrorStatus,
 } from '#shared/apiserver/schema/problem.ts'
 import { validateKind } from '#shared/apiserver/validation/kinds.ts'
 import { podWarnings } from '#shared/apiserver/warnings/kinds.ts'
 import { fieldsOf, type JsonObject, stringOf } from '#shared/kube/index.ts'
-import { received } from './received.ts'
+import { normalizeRequestObject } from './received.ts'
 import type { Run } from './run.ts'
 
-function isWritten(run: Run): boolean {
+function isObjectWrite(run: Run): boolean {
   const { operation, object } = run.request
   return object !== null && (operation === 'CREATE' || operation === 'UPDATE')
 }
 
-function stepOf(run: Run, rest: Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>): TraceStep {
-  const certainty = rest.outcome === 'unknown' ? 'unknown' : 'predicted'
-  return { phase: 'schema', kind: run.request.kind.kind, name: '', round: 0, certainty, ...rest }
+function createStep(
+  run: Run,
+  details: Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>,
+): TraceStep {
+  const certainty = details.outcome === 'unknown' ? 'unknown' : 'predicted'
+  return { phase: 'schema', kind: run.request.kind.kind, name: '', round: 0, certainty, ...details }
 }
 
 /** Defaults to Warn, as the API server does. */
 function fieldValidationOf(run: Run): FieldValidation {
-  const given = stringOf(fieldsOf(run.request.options).fieldValidation)
-  return given === 'Strict' || given === 'Ignore' ? given : 'Warn'
+  const requested = stringOf(fieldsOf(run.request.options).fieldValidation)
+  return requested === 'Strict' || requested === 'Ignore' ? requested : 'Warn'
 }
 
 /** Every request for a deprecated CRD version gets a warning. */
-export function warnOfVersion(run: Run): void {
+export function warnIfDeprecated(run: Run): void {
   if (run.ended !== null) return
-  const known = kindOf(run.request, run.world)
-  if (known.type === 'custom' && known.custom.deprecation !== null) run.warn(known.custom.deprecation)
+  const kindInfo = resolveRequestKind(run.request, run.cluster)
+  if (kindInfo.type === 'custom' && kindInfo.custom.deprecation !== null)
+    run.warn(kindInfo.custom.deprecation)
 }
 
 /** Applies defaults and handles unknown fields, before admission. */
 export function decodeObject(run: Run): void {
-  const { request, object: sent } = run
-  if (run.ended !== null || sent === null || !isWritten(run) || !request.isObjectKnown) return
-  const object = received(sent, request)
-  const known = kindOf(request, run.world)
-  if (known.type === 'custom') decodeCustom(known.custom, object, run)
-  else if (known.type === 'builtIn') decodeBuiltIn(object, run)
+  const { request, object: submitted } = run
+  if (run.ended !== null || submitted === null || !isObjectWrite(run) || !request.isObjectKnown) return
+  const object = normalizeRequestObject(submitted, request)
+  const kindInfo = resolveRequestKind(request, run.cluster)
+  if (kindInfo.type === 'custom') decodeCustom(kindInfo.custom, object, run)
+  else if (kindInfo.type === 'builtIn') decodeBuiltIn(object, run)
   else {
-    run.assume(`Defaults for ${request.kind.kind} are not applied: ${known.why}.`)
-    if (known.isAggregated)
+    run.assume(`Defaults for ${request.kind.kind} are not applied: ${kindInfo.reason}.`)
+    if (kindInfo.isAggregated)
       run.assume(
         `${request.kind.kind} is served by an aggregated API server, which is assumed to use the same admission configuration.`,
       )
@@ -63,47 +67,49 @@ export function decodeObject(run: Run): void {
 
 function decodeCustom(custom: CustomKind, object: JsonObject, run: Run): void {
   const { object: pruned, problems } = custom.pruneAndDefault(object)
-  if (refuse(problems, run)) return
-  decoded(pruned, run)
+  if (reportProblems(problems, run)) return
+  recordDecoded(pruned, run)
 }
 
 function decodeBuiltIn(object: JsonObject, run: Run): void {
-  const { request, world } = run
-  const schema = world.schema(request.kind)
+  const { request, cluster } = run
+  const schema = cluster.schema(request.kind)
   if (schema.state === 'known') {
-    const problems = validateAgainst(schema, object, optionsOf(run))
+    const problems = validateBuiltInSchema(schema, object, getValidateOptions(run))
     if (
-      refuse(
-        problems.filter(each => each.stage !== 'validation'),
+      reportProblems(
+        problems.filter(error => error.stage !== 'validation'),
         run,
       )
     )
       return
   }
-  const { object: filled, assumptions, problem } = withDefaults(request.kind, object)
+  const { object: defaulted, assumptions, problem } = withDefaults(request.kind, object)
   for (const assumption of assumptions) run.assume(assumption)
   if (problem !== undefined) {
     const { kind, version } = request.kind
     const status = badRequest(
       `${kind} in version ${JSON.stringify(version)} cannot be handled as a ${kind}: ${problem}`,
     )
-    run.add(stepOf(run, { outcome: 'denied', reason: `The object cannot be decoded: ${problem}`, status }))
+    run.add(
+      createStep(run, { outcome: 'denied', reason: `The object cannot be decoded: ${problem}`, status }),
+    )
     run.end(status, 'decoding')
     return
   }
-  decoded(filled, run)
+  recordDecoded(defaulted, run)
 }
 
-function optionsOf({ request, world }: Run): ValidateOptions {
+function getValidateOptions({ request, cluster }: Run): ValidateOptions {
   const { operation, oldObject, subresource } = request
-  return { isUpdate: operation === 'UPDATE', old: oldObject, subresource, minor: world.minor }
+  return { isUpdate: operation === 'UPDATE', old: oldObject, subresource, minor: cluster.minor }
 }
 
-function decoded(object: JsonObject, run: Run): void {
+function recordDecoded(object: JsonObject, run: Run): void {
   if (sameJson(run.object, object)) return
   const change = run.change(object)
   run.add(
-    stepOf(run, {
+    createStep(run, {
       outcome: 'mutated',
       reason: 'Defaults are applied and unknown fields are dropped.',
       change,
@@ -112,10 +118,10 @@ function decoded(object: JsonObject, run: Run): void {
 }
 
 /** Returns true if the problems deny the request. Otherwise they become warnings. */
-function refuse(problems: readonly FieldProblem[], run: Run): boolean {
+function reportProblems(problems: readonly FieldProblem[], run: Run): boolean {
   const { kind, name } = run.request
   const fieldValidation = fieldValidationOf(run)
-  const unknownFields = warningsOf(problems, fieldValidation)
+  const unknownFields = getUnknownFieldWarnings(problems, fieldValidation)
   for (const warning of unknownFields) run.warn(warning)
   const isNew = run.request.operation === 'CREATE' && run.request.subresource === ''
   const subject = {
@@ -123,17 +129,23 @@ function refuse(problems: readonly FieldProblem[], run: Run): boolean {
     kind: stringOf(run.object?.kind) || kind.kind,
     name: nameOf(run) || (isNew ? '' : name),
   }
-  const status = statusOf(problems, subject, fieldValidation)
+  const status = toErrorStatus(problems, subject, fieldValidation)
   if (status === null) {
     if (unknownFields.length > 0)
-      run.add(stepOf(run, { outcome: 'warned', reason: strictReason(unknownFields) }))
+      run.add(createStep(run, { outcome: 'warned', reason: strictReason(unknownFields) }))
     return false
   }
   const [first] = problems
   const field = first === undefined || first.field === '' ? {} : { field: first.field }
-  const certainty = run.contentDoubt === null ? 'predicted' : 'unknown'
+  const certainty = run.contentUncertainty === null ? 'predicted' : 'unknown'
   run.add(
-    stepOf(run, { outcome: 'denied', reason: first?.message ?? status.message, status, certainty, ...field }),
+    createStep(run, {
+      outcome: 'denied',
+      reason: first?.message ?? status.message,
+      status,
+      certainty,
+      ...field,
+    }),
   )
   run.end(status, `the ${kind.kind} schema`, certainty === 'predicted')
   return true
@@ -146,37 +158,40 @@ const nameOf = (run: Run): string => stringOf(fieldsOf(fieldsOf(run.object).meta
 
 /** Validates the mutated object, before validating admission. */
 export function validateObject(run: Run): void {
-  if (run.ended !== null || !isWritten(run)) return
+  if (run.ended !== null || !isObjectWrite(run)) return
   const { request, object } = run
   if (!request.isObjectKnown) {
     run.add(
-      stepOf(run, {
+      createStep(run, {
         outcome: 'unknown',
         reason: 'Provide an object to validate it against the schema.',
       }),
     )
     return
   }
-  const known = kindOf(request, run.world)
+  const kindInfo = resolveRequestKind(request, run.cluster)
   if (object === null) return
-  if (known.type === 'custom') validateCustom(known.custom, object, run)
-  else if (known.type === 'builtIn') validateBuiltIn(object, run)
-  else run.add(stepOf(run, { outcome: 'unknown', reason: `Cannot validate the object: ${known.why}.` }))
+  if (kindInfo.type === 'custom') validateCustom(kindInfo.custom, object, run)
+  else if (kindInfo.type === 'builtIn') validateBuiltIn(object, run)
+  else
+    run.add(
+      createStep(run, { outcome: 'unknown', reason: `Cannot validate the object: ${kindInfo.reason}.` }),
+    )
 }
 
 function validateCustom(custom: CustomKind, object: JsonObject, run: Run): void {
   const { oldObject, subresource } = run.request
   const { errors, warnings } = custom.validateAll(object, oldObject, subresource)
   for (const warning of warnings) run.warn(warning)
-  if (refuse(errors, run)) return
+  if (reportProblems(errors, run)) return
   const reason = 'The object passes the CRD’s schema and validation rules.'
-  run.add(stepOf(run, { outcome: 'passed', reason }))
+  run.add(createStep(run, { outcome: 'passed', reason }))
 }
 
 function validateBuiltIn(object: JsonObject, run: Run): void {
-  const { request, world } = run
-  if (request.subresource === '' && refuse(ownProblems(object, run), run)) return
-  const schema = world.schema(request.kind)
+  const { request, cluster } = run
+  if (request.subresource === '' && reportProblems(validateSpecialKinds(object, run), run)) return
+  const schema = cluster.schema(request.kind)
   switch (schema.state) {
     case 'known':
       validateWithSchema(schema, object, run)
@@ -184,15 +199,15 @@ function validateBuiltIn(object: JsonObject, run: Run): void {
     case 'none': {
       const reason = `The API server publishes no schema for ${request.kind.kind}, so the object is assumed to be valid.`
       run.assume(reason)
-      run.add(stepOf(run, { outcome: 'passed', reason, isUnmodeled: true }))
+      run.add(createStep(run, { outcome: 'passed', reason, isUnmodeled: true }))
       return
     }
     default: {
-      const why = schema.state === 'loading' ? 'is still loading' : 'could not be loaded'
+      const detail = schema.state === 'loading' ? 'is still loading' : 'could not be loaded'
       run.add(
-        stepOf(run, {
+        createStep(run, {
           outcome: 'unknown',
-          reason: `Cannot validate the object: the ${request.kind.kind} schema ${why}.`,
+          reason: `Cannot validate the object: the ${request.kind.kind} schema ${detail}.`,
         }),
       )
     }
@@ -201,17 +216,17 @@ function validateBuiltIn(object: JsonObject, run: Run): void {
 
 const builtInAssumption = `Built-in kinds are checked for field types, metadata and common mistakes, using the rules of Kubernetes ${defaultsVersion}. Rarely used fields are not checked. A server dry run checks every rule.`
 
-const definitionAssumption =
+const crdAssumption =
   'Only the name, field types and CEL rules of a CRD are checked. The structure of its schema is not checked.'
 
 function validateWithSchema(
-  schema: Extract<SchemaKnown, { state: 'known' }>,
+  schema: Extract<SchemaLookup, { state: 'known' }>,
   object: JsonObject,
   run: Run,
 ): void {
   const { kind, operation, oldObject, subresource, dryRun, verb } = run.request
   const old = operation === 'UPDATE' ? oldObject : null
-  const { minor } = run.world
+  const { minor } = run.cluster
   const rules = validateKind({
     kind,
     schemaName: schema.root,
@@ -223,20 +238,21 @@ function validateWithSchema(
     isPatch: verb === 'patch',
   })
   // Where rules exist, they replace the schema's required fields and enums, which are less exact.
-  const general = rules.isModeled
-    ? builtInMetadataProblems(object, old)
-    : validateAgainst(schema, object, optionsOf(run)).filter(each => each.stage === 'validation')
-  const isDefinition = kind.kind === 'CustomResourceDefinition'
-  const isModeled =
-    rules.isModeled || (subresource === '' && (isDefinition || kind.group === registrationGroup))
-  if (isModeled) run.assume(isDefinition ? definitionAssumption : builtInAssumption)
+  const schemaErrors = rules.isModeled
+    ? validateBuiltInMetadata(object, old)
+    : validateBuiltInSchema(schema, object, getValidateOptions(run)).filter(
+        error => error.stage === 'validation',
+      )
+  const isCrd = kind.kind === 'CustomResourceDefinition'
+  const isModeled = rules.isModeled || (subresource === '' && (isCrd || kind.group === admissionConfigGroup))
+  if (isModeled) run.assume(isCrd ? crdAssumption : builtInAssumption)
   for (const assumption of rules.assumptions) run.assume(assumption)
-  if (refuse([...general, ...rules.problems], run)) return
-  warnOfName(object, run)
-  warnOfPods(object, run)
+  if (reportProblems([...schemaErrors, ...rules.problems], run)) return
+  warnIfReservedName(object, run)
+  addPodWarnings(object, run)
   if (isModeled) {
     run.add(
-      stepOf(run, {
+      createStep(run, {
         outcome: 'passed',
         reason: 'The object passes the schema and the validation rules that Gatehouse checks.',
       }),
@@ -245,40 +261,40 @@ function validateWithSchema(
   }
   const subject = subresource === '' ? kind.kind : `the ${subresource} subresource`
   const reason = `The object passes the OpenAPI schema. The API server’s other validation rules for ${subject} are not checked. Run a dry run to check them.`
-  run.add(stepOf(run, { outcome: 'passed', reason, isUnmodeled: true }))
+  run.add(createStep(run, { outcome: 'passed', reason, isUnmodeled: true }))
 }
 
-const registrationGroup = 'admissionregistration.k8s.io'
+const admissionConfigGroup = 'admissionregistration.k8s.io'
 
 /** Validates admission configurations and CRDs, which have dedicated validators. */
-function ownProblems(object: JsonObject, { request, world }: Run): readonly FieldProblem[] {
+function validateSpecialKinds(object: JsonObject, { request, cluster }: Run): readonly FieldProblem[] {
   const { group, kind } = request.kind
-  const { minor } = world
+  const { minor } = cluster
   const old = request.oldObject
-  if (group === registrationGroup)
-    return [...builtInMetadataProblems(object, old), ...registrationProblems(kind, { object, old, minor })]
+  if (group === admissionConfigGroup)
+    return [...validateBuiltInMetadata(object, old), ...validateAdmissionConfig(kind, { object, old, minor })]
   if (group === 'apiextensions.k8s.io' && kind === 'CustomResourceDefinition')
-    return [...builtInMetadataProblems(object, old), ...definitionProblems(object, minor, old)]
+    return [...validateBuiltInMetadata(object, old), ...validateCrd(object, minor, old)]
   return []
 }
 
 /** Subresource writes have different warning rules, so they are skipped. */
-function warnOfPods(object: JsonObject, run: Run): void {
+function addPodWarnings(object: JsonObject, run: Run): void {
   const { kind, oldObject, operation, subresource } = run.request
   if (subresource !== '') return
   const old = operation === 'UPDATE' ? oldObject : null
-  const written = { kind: `${kind.group}/${kind.kind}`, object, old, minor: run.world.minor }
-  for (const warning of podWarnings(written)) run.warn(warning)
+  const input = { kind: `${kind.group}/${kind.kind}`, object, old, minor: run.cluster.minor }
+  for (const warning of podWarnings(input)) run.warn(warning)
 }
 
 /** The minor version that added manifest-based configurations and reserved their name suffix. */
-const firstWithFiles = 36
+const staticManifestsSince = 36
 
-function warnOfName(object: JsonObject, run: Run): void {
-  const { request, world } = run
-  if (request.kind.group !== registrationGroup || request.operation !== 'CREATE') return
+function warnIfReservedName(object: JsonObject, run: Run): void {
+  const { request, cluster } = run
+  if (request.kind.group !== admissionConfigGroup || request.operation !== 'CREATE') return
   const name = stringOf(fieldsOf(object.metadata).name)
-  if (world.minor >= firstWithFiles && name.endsWith('.static.k8s.io'))
+  if (cluster.minor >= staticManifestsSince && name.endsWith('.static.k8s.io'))
     run.warn(
       'metadata.name: names ending with ".static.k8s.io" are reserved for static manifest-based configurations and cannot be managed via the API',
     )

@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import type { Trace } from '#shared/apiserver/request/types.ts'
-import type { Known, KubeObject } from '#shared/kube/index.ts'
-import { namespaceNamed, requestOf, webhooks, worldOf } from '#test/support/admission/traceCluster.ts'
+import type { KubeObject, ObjectListState } from '#shared/kube/index.ts'
+import {
+  createClusterState,
+  createRequest,
+  namespaceNamed,
+  webhooks,
+} from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
 
 const service = (spec: object = { ports: [{ port: 443 }] }): KubeObject =>
@@ -15,18 +20,18 @@ const slice = (ready: boolean): KubeObject =>
   }) as KubeObject
 const error = { kind: 'denied' as const, message: 'no' }
 
-interface Given {
+interface Scenario {
   readonly objects: readonly KubeObject[]
-  readonly known?: Readonly<Record<string, Known>>
+  readonly lists?: Readonly<Record<string, ObjectListState>>
   readonly hook?: object
 }
 
-function trace({ objects, known = {}, hook = {} }: Given): Trace {
+function trace({ objects, lists = {}, hook = {} }: Scenario): Trace {
   const client = { clientConfig: { service: { namespace: 'ops', name: 's', path: '/v' } }, ...hook }
-  const all = [namespaceNamed('shop'), webhooks('Validating', 'w', client), ...objects]
-  return traceRequest(requestOf(), worldOf({ objects: all, known }))
+  const allObjects = [namespaceNamed('shop'), webhooks('Validating', 'w', client), ...objects]
+  return traceRequest(createRequest(), createClusterState({ objects: allObjects, lists }))
 }
-const stepOf = (told: Trace) => told.steps.find(({ webhook }) => webhook !== undefined)
+const findWebhookStep = (result: Trace) => result.steps.find(({ webhook }) => webhook !== undefined)
 
 describe('a webhook backed by a Service', () => {
   it.each<[string, readonly KubeObject[], string]>([
@@ -34,21 +39,21 @@ describe('a webhook backed by a Service', () => {
     ['without the port', [service({ ports: [{ port: 8443 }] })], 'no service port 443 found for service "s"'],
     ['without slices', [service()], 'no endpoints available for service "s"'],
     ['without a ready endpoint', [service(), slice(false)], 'no endpoints available for service "s"'],
-  ])('predicts a failure for a Service %s', (_name, objects, why) => {
-    const told = trace({ objects })
-    const text = `failed calling webhook "h0.w.example.com": failed to call webhook: Post "https://s.ops.svc:443/v?timeout=10s": ${why}`
-    expect(stepOf(told)).toMatchObject({ outcome: 'denied', certainty: 'predicted', reason: text })
-    expect(told).toMatchObject({ verdict: 'denied', status: { code: 500 } })
-    expect(told.assumptions.join(' ')).toMatch(/fail while Service ops\/s /)
+  ])('predicts a failure for a Service %s', (_name, objects, detail) => {
+    const result = trace({ objects })
+    const text = `failed calling webhook "h0.w.example.com": failed to call webhook: Post "https://s.ops.svc:443/v?timeout=10s": ${detail}`
+    expect(findWebhookStep(result)).toMatchObject({ outcome: 'denied', certainty: 'predicted', reason: text })
+    expect(result).toMatchObject({ verdict: 'denied', status: { code: 500 } })
+    expect(result.assumptions.join(' ')).toMatch(/fail while Service ops\/s /)
   })
 
   it('predicts an ignored failure under failurePolicy Ignore', () => {
-    const told = trace({ objects: [service()], hook: { failurePolicy: 'Ignore' } })
-    expect(stepOf(told)).toMatchObject({ outcome: 'error', certainty: 'predicted' })
-    expect(told.verdict).toBe('allowed')
+    const result = trace({ objects: [service()], hook: { failurePolicy: 'Ignore' } })
+    expect(findWebhookStep(result)).toMatchObject({ outcome: 'error', certainty: 'predicted' })
+    expect(result.verdict).toBe('allowed')
   })
 
-  it.each<[string, Given]>([
+  it.each<[string, Scenario]>([
     ['an endpoint is ready', { objects: [service(), slice(true)] }],
     [
       'the Service is an ExternalName',
@@ -56,21 +61,21 @@ describe('a webhook backed by a Service', () => {
     ],
     [
       'slices are unreadable',
-      { objects: [service()], known: { EndpointSlice: { state: 'unreadable', error } } },
+      { objects: [service()], lists: { EndpointSlice: { state: 'unreadable', error } } },
     ],
-    ['slices are loading', { objects: [service()], known: { EndpointSlice: { state: 'loading' } } }],
-    ['slices are not served', { objects: [service()], known: { EndpointSlice: { state: 'notServed' } } }],
+    ['slices are loading', { objects: [service()], lists: { EndpointSlice: { state: 'loading' } } }],
+    ['slices are not served', { objects: [service()], lists: { EndpointSlice: { state: 'notServed' } } }],
     [
       'slices are partially loaded',
       {
         objects: [service()],
-        known: { EndpointSlice: { state: 'known', items: [], staleSince: null, partial: error } },
+        lists: { EndpointSlice: { state: 'known', items: [], staleSince: null, partial: error } },
       },
     ],
-    ['Services are unreadable', { objects: [], known: { Service: { state: 'unreadable', error } } }],
-  ])('is unknown if %s', (_name, given) => {
-    const told = trace(given)
-    expect(stepOf(told)).toMatchObject({ outcome: 'called', certainty: 'unknown' })
-    expect(told.gaps).toEqual([])
+    ['Services are unreadable', { objects: [], lists: { Service: { state: 'unreadable', error } } }],
+  ])('is unknown if %s', (_name, scenario) => {
+    const result = trace(scenario)
+    expect(findWebhookStep(result)).toMatchObject({ outcome: 'called', certainty: 'unknown' })
+    expect(result.gaps).toEqual([])
   })
 })

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { worldOf } from '#test/support/admission/traceCluster.ts'
-import { staleText } from './stale.ts'
+import { createClusterState } from '#test/support/admission/traceCluster.ts'
+import { formatStaleWarning } from './stale.ts'
 import { traceRequest } from './traceRequest.ts'
 
 const since = Date.UTC(2026, 2, 1, 17, 3, 22)
@@ -22,7 +22,7 @@ const request = {
 
 it('reports which kinds are stale and since when', () => {
   const stale = { state: 'known', items: [], staleSince: since } as const
-  const trace = traceRequest(request, worldOf({ known: { ValidatingAdmissionPolicy: stale } }))
+  const trace = traceRequest(request, createClusterState({ lists: { ValidatingAdmissionPolicy: stale } }))
   expect(trace.staleSince).toBe(since)
   expect(trace.assumptions).toContain(
     'Connection lost. Data for ValidatingAdmissionPolicy is from 2026-03-01 17:03:22 UTC and may be out of date.',
@@ -30,14 +30,14 @@ it('reports which kinds are stale and since when', () => {
 })
 
 it('omits the warning for current data', () => {
-  const trace = traceRequest(request, worldOf())
+  const trace = traceRequest(request, createClusterState())
   expect('staleSince' in trace).toBe(false)
   expect(trace.assumptions.join(' ')).not.toContain('connection')
 })
 
 it('lists the first few kinds and the earliest time', () => {
-  const kinds = new Map(['A', 'B', 'C', 'D', 'E', 'F'].map((kind, at) => [kind, since + at * 1000]))
-  expect(staleText(kinds)).toBe(
+  const kinds = new Map(['A', 'B', 'C', 'D', 'E', 'F'].map((kind, index) => [kind, since + index * 1000]))
+  expect(formatStaleWarning(kinds)).toBe(
     'Connection lost. Data for A, B, C, D and 2 more kinds is from 2026-03-01 17:03:22 UTC and may be out of date.',
   )
 })

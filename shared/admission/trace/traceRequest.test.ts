@@ -4,52 +4,61 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import {
   binding,
-  info,
+  type ClusterOptions,
+  createClusterState,
+  createRequest,
   json,
   namespaceNamed,
-  type Parts,
   policy,
-  requestOf,
+  resourceInfo,
   rule,
   served,
   webhooks,
-  worldOf,
 } from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
 
 const shop = namespaceNamed('shop')
-const trace = (objects: readonly KubeObject[], request: Partial<TraceRequest> = {}, parts: Parts = {}) =>
-  traceRequest(requestOf(request), worldOf({ objects: [shop, ...objects], ...parts }))
+const trace = (
+  objects: readonly KubeObject[],
+  request: Partial<TraceRequest> = {},
+  clusterOptions: ClusterOptions = {},
+) =>
+  traceRequest(createRequest(request), createClusterState({ objects: [shop, ...objects], ...clusterOptions }))
 
 const error: AppErrorBody = { kind: 'denied', message: 'You may not list webhook configurations.' }
 
 describe('the verdict', () => {
   it('is allowed if no step denies the request', () => {
-    const found = trace([])
-    expect([found.verdict, found.status, found.gaps, found.wishes]).toEqual(['allowed', null, [], []])
+    const result = trace([])
+    expect([result.verdict, result.status, result.gaps, result.dependencies]).toEqual([
+      'allowed',
+      null,
+      [],
+      [],
+    ])
   })
 
   it('is incomplete if relevant objects are unreadable', () => {
-    const known = { MutatingWebhookConfiguration: { state: 'unreadable', error } } as const
-    expect(trace([], {}, { known })).toMatchObject({ verdict: 'incomplete', gaps: [error] })
-    const denying = [policy('p', { validations: [{ expression: 'false' }] }), binding('p')]
-    expect(trace(denying, {}, { known }).verdict).toBe('incomplete')
+    const lists = { MutatingWebhookConfiguration: { state: 'unreadable', error } } as const
+    expect(trace([], {}, { lists })).toMatchObject({ verdict: 'incomplete', gaps: [error] })
+    const denyingPolicy = [policy('p', { validations: [{ expression: 'false' }] }), binding('p')]
+    expect(trace(denyingPolicy, {}, { lists }).verdict).toBe('incomplete')
   })
 
   it('is denied if the gap comes after the denial', () => {
-    const known = { ValidatingWebhookConfiguration: { state: 'unreadable', error } } as const
-    const denying = [policy('p', { validations: [{ expression: 'false' }] }), binding('p')]
-    expect(trace(denying, {}, { known }).verdict).toBe('denied')
+    const lists = { ValidatingWebhookConfiguration: { state: 'unreadable', error } } as const
+    const denyingPolicy = [policy('p', { validations: [{ expression: 'false' }] }), binding('p')]
+    expect(trace(denyingPolicy, {}, { lists }).verdict).toBe('denied')
   })
 
   it('is incomplete while objects are loading', () => {
-    const found = trace([], {}, { known: { ValidatingAdmissionPolicy: { state: 'loading' } } })
-    expect([found.verdict, found.wishes]).toEqual([
+    const result = trace([], {}, { lists: { ValidatingAdmissionPolicy: { state: 'loading' } } })
+    expect([result.verdict, result.dependencies]).toEqual([
       'incomplete',
       [
         {
           type: 'objects',
-          wanted: {
+          query: {
             group: 'admissionregistration.k8s.io',
             version: '',
             kind: 'ValidatingAdmissionPolicy',
@@ -62,9 +71,9 @@ describe('the verdict', () => {
   })
 
   it('is unknown while the schema is loading and lists it as a dependency', () => {
-    const found = trace([], {}, { schema: () => ({ state: 'loading' }) })
-    expect(found.verdict).toBe('unknown')
-    expect(found.wishes).toContainEqual({
+    const result = trace([], {}, { schema: () => ({ state: 'loading' }) })
+    expect(result.verdict).toBe('unknown')
+    expect(result.dependencies).toContainEqual({
       type: 'schema',
       kind: { group: '', version: 'v1', kind: 'ConfigMap' },
     })
@@ -79,12 +88,12 @@ const namespaces = {
 describe('between the mutating and the validating chain', () => {
   it('adds the finalizer and name label to a new Namespace', () => {
     const object = json({ apiVersion: 'v1', kind: 'Namespace', metadata: { generateName: 'gen-' } })
-    const found = trace([], { ...namespaces, name: '', namespace: '', object })
-    expect(found.objects.at(-1)).toMatchObject({
+    const result = trace([], { ...namespaces, name: '', namespace: '', object })
+    expect(result.objects.at(-1)).toMatchObject({
       metadata: { name: 'gen-xxxxx', labels: { 'kubernetes.io/metadata.name': 'gen-xxxxx' } },
       spec: { finalizers: ['kubernetes'] },
     })
-    expect(found.assumptions.join()).toContain('the last five characters')
+    expect(result.assumptions.join()).toContain('the last five characters')
   })
 
   it('keeps the finalizers of an updated Namespace', () => {
@@ -96,8 +105,8 @@ describe('between the mutating and the validating chain', () => {
       spec: { finalizers: ['kubernetes', 'x/y'] },
     })
     const object = json({ apiVersion: 'v1', kind: 'Namespace', metadata })
-    const found = trace([], { ...namespaces, operation: 'UPDATE', name: 'shop', object, oldObject })
-    expect(found.objects.at(-1)).toMatchObject({ spec: { finalizers: ['kubernetes', 'x/y'] } })
+    const result = trace([], { ...namespaces, operation: 'UPDATE', name: 'shop', object, oldObject })
+    expect(result.objects.at(-1)).toMatchObject({ spec: { finalizers: ['kubernetes', 'x/y'] } })
   })
 
   it('warns about deleting a Job without a propagation policy', () => {
@@ -110,14 +119,14 @@ describe('between the mutating and the validating chain', () => {
       operation: 'DELETE',
       verb: 'delete',
       object: null,
-      oldObject: requestOf().object,
+      oldObject: createRequest().object,
     } as const
     expect(trace([], request).warnings.join()).toContain('child pods are preserved by default')
     const rules = [rule({ apiGroups: ['batch'], resources: ['jobs'] })]
-    const refused = trace([webhooks('Mutating', 'm', { rules })], request, {
-      answers: { 'h0.m.example.com': { type: 'answered', allowed: false } },
+    const denied = trace([webhooks('Mutating', 'm', { rules })], request, {
+      responses: { 'h0.m.example.com': { type: 'answered', allowed: false } },
     })
-    expect(refused).toMatchObject({
+    expect(denied).toMatchObject({
       verdict: 'denied',
       warnings: [expect.stringContaining('child pods are preserved by default')],
     })
@@ -132,22 +141,22 @@ describe('kinds', () => {
   }
 
   it('reports that aggregated kinds are not validated', () => {
-    const found = trace([], metrics, {
-      served: [...served, info('metrics.example.com/v1', 'samples', 'Sample')],
+    const result = trace([], metrics, {
+      served: [...served, resourceInfo('metrics.example.com/v1', 'samples', 'Sample')],
     })
-    expect(found.verdict).toBe('unknown')
-    expect(found.assumptions.join()).toContain('Sample is served by an aggregated API server')
+    expect(result.verdict).toBe('unknown')
+    expect(result.assumptions.join()).toContain('Sample is served by an aggregated API server')
   })
 
   it('validates webhook configurations', () => {
     const configuration = webhooks('Validating', 'w', { name: 'foo' })
     const group = { group: 'admissionregistration.k8s.io', version: 'v1' }
-    const found = trace([], {
+    const result = trace([], {
       resource: { ...group, resource: 'validatingwebhookconfigurations' },
       kind: { ...group, kind: configuration.kind },
       ...{ namespace: '', name: 'w', object: json(configuration) },
     })
-    expect(found.status).toMatchObject({
+    expect(result.status).toMatchObject({
       code: 422,
       reason: 'Invalid',
       message:
@@ -171,17 +180,17 @@ describe('kinds', () => {
       name: 'h',
       rules: [rule({ apiGroups: ['example.com'], apiVersions: ['v2'], resources: ['*/scale'] })],
     })
-    const found = trace(
+    const result = trace(
       [hook],
       { ...scale, oldObject: scale.object },
-      { answers: { h: { type: 'answered', allowed: true } } },
+      { responses: { h: { type: 'answered', allowed: true } } },
     )
-    expect(found.verdict).toBe('allowed')
+    expect(result.verdict).toBe('allowed')
   })
 })
 
 describe('writing a webhook configuration', () => {
-  const written = (name: string) => {
+  const traceWrite = (name: string) => {
     const { webhooks: _, ...object } = webhooks('Validating', name)
     return trace([], {
       resource: {
@@ -197,25 +206,25 @@ describe('writing a webhook configuration', () => {
   }
 
   it('drops the namespace', () => {
-    const found = written('w')
-    expect([found.verdict, found.objects.at(-1)?.metadata]).toEqual(['allowed', { name: 'w' }])
+    const result = traceWrite('w')
+    expect([result.verdict, result.objects.at(-1)?.metadata]).toEqual(['allowed', { name: 'w' }])
   })
 
   it('warns about a name reserved for static manifests', () => {
-    expect(written('w').warnings).toEqual([])
-    expect(written('w.static.k8s.io').warnings).toEqual([
+    expect(traceWrite('w').warnings).toEqual([])
+    expect(traceWrite('w.static.k8s.io').warnings).toEqual([
       expect.stringContaining('reserved for static manifest-based configurations'),
     ])
   })
 
   it('requires a valid name', () => {
-    expect(written('').status?.message).toContain('metadata.name: Required value')
-    expect(written('Upper').status?.message).toContain('metadata.name: Invalid value: "Upper"')
+    expect(traceWrite('').status?.message).toContain('metadata.name: Required value')
+    expect(traceWrite('Upper').status?.message).toContain('metadata.name: Invalid value: "Upper"')
   })
 })
 
 it('warns about a deprecated version', () => {
-  const definition: KubeObject = {
+  const crd: KubeObject = {
     apiVersion: 'apiextensions.k8s.io/v1',
     kind: 'CustomResourceDefinition',
     metadata: { name: 'things.example.com' },
@@ -226,10 +235,10 @@ it('warns about a deprecated version', () => {
       versions: [{ name: 'v2', served: true, storage: true, deprecated: true, schema: {} }],
     },
   }
-  const found = trace([definition], {
+  const result = trace([crd], {
     resource: { group: 'example.com', version: 'v2', resource: 'things' },
     kind: { group: 'example.com', version: 'v2', kind: 'Thing' },
     object: json({ apiVersion: 'example.com/v2', kind: 'Thing', metadata: { name: 'a', namespace: 'shop' } }),
   })
-  expect(found.warnings).toEqual(['example.com/v2 Thing is deprecated'])
+  expect(result.warnings).toEqual(['example.com/v2 Thing is deprecated'])
 })

@@ -1,16 +1,16 @@
 import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
 import { lastGates, mutatingGates, validatingGates } from '#shared/apiserver/plugins/chain.ts'
-import { assumedPlugins } from '#shared/apiserver/plugins/otherPlugins.ts'
-import type { Trace, TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import { getPluginAssumptions } from '#shared/apiserver/plugins/otherPlugins.ts'
+import type { ClusterState, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { runConversion } from './conversionStep.ts'
 import { finishWithOrigins } from './engineSteps.ts'
-import { runAuthorization, runGates } from './gateSteps.ts'
+import { runAuthorization, runPlugins } from './gateSteps.ts'
 import { runMutatingPolicies } from './mutatingPolicies.ts'
 import { runMutatingWebhooks } from './mutatingWebhooks.ts'
-import { checkMutatedMetadata, prepareObject, storeObject, warnOfDelete } from './prepare.ts'
-import { newPasses } from './reinvocation.ts'
+import { checkMutatedMetadata, prepareObject, storeObject, warnOnJobDelete } from './prepare.ts'
+import { createPasses } from './reinvocation.ts'
 import { type EngineSetup, Run } from './run.ts'
-import { decodeObject, validateObject, warnOfVersion } from './schemaSteps.ts'
+import { decodeObject, validateObject, warnIfDeprecated } from './schemaSteps.ts'
 import { runValidatingPolicies } from './validatingPolicies.ts'
 import { runValidatingWebhooks } from './validatingWebhooks.ts'
 
@@ -29,26 +29,30 @@ export interface TraceOptions {
  * admission. Never throws on malformed objects. Data that is still needed is listed in the trace's
  * `dependencies`.
  */
-export function traceRequest(request: TraceRequest, world: World, options: TraceOptions = {}): Trace {
+export function traceRequest(
+  request: TraceRequest,
+  cluster: ClusterState,
+  options: TraceOptions = {},
+): Trace {
   const { compiled = new CompiledPolicies(), authorize = runAuthorization } = options
-  const run = new Run(request, world, { ...options, compiled })
+  const run = new Run(request, cluster, { ...options, compiled })
   authorize(run)
-  warnOfVersion(run)
-  if (refusesConnection(run)) return run.finish()
+  warnIfDeprecated(run)
+  if (rejectDryRunConnect(run)) return run.finish()
   decodeObject(run)
-  warnOfDelete(run)
+  warnOnJobDelete(run)
   const decoded = run.object
   runMutatingChain(run)
   checkMutatedMetadata(run, decoded)
   prepareObject(run)
   validateObject(run)
-  runGates(validatingGates, run, 0)
+  runPlugins(validatingGates, run, 0)
   runValidatingPolicies(run)
   runValidatingWebhooks(run)
-  runGates(lastGates, run, 0)
+  runPlugins(lastGates, run, 0)
   runConversion(run)
   storeObject(run)
-  for (const assumption of assumedPlugins(request)) run.assume(assumption)
+  for (const assumption of getPluginAssumptions(request)) run.assume(assumption)
   run.assume(
     'The trace assumes that the API server has loaded the latest admission configuration. Policy changes take about a second to take effect. Webhook changes take less time.',
   )
@@ -56,7 +60,7 @@ export function traceRequest(request: TraceRequest, world: World, options: Trace
 }
 
 // The API server rejects a dry-run CONNECT before admission.
-function refusesConnection(run: Run): boolean {
+function rejectDryRunConnect(run: Run): boolean {
   const { operation, dryRun } = run.request
   if (operation !== 'CONNECT' || !dryRun || run.ended !== null) return false
   const status = { code: 400, reason: 'BadRequest', message: 'dryRun is not supported' }
@@ -77,12 +81,12 @@ function refusesConnection(run: Run): boolean {
 
 /** If a webhook or policy changes the object, the whole chain runs exactly once more. */
 function runMutatingChain(run: Run): void {
-  const passes = newPasses()
-  runGates(mutatingGates, run, 0, true)
+  const passes = createPasses()
+  runPlugins(mutatingGates, run, 0, true)
   runMutatingPolicies(run, passes, 0)
   runMutatingWebhooks(run, passes, 0)
-  if (!passes.isDue || run.ended !== null) return
-  runGates(mutatingGates, run, 1, true)
+  if (!passes.needsSecondPass || run.ended !== null) return
+  runPlugins(mutatingGates, run, 1, true)
   if (run.ended === null) runMutatingPolicies(run, passes, 1)
   if (run.ended === null) runMutatingWebhooks(run, passes, 1)
 }

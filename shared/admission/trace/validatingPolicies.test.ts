@@ -3,24 +3,31 @@ import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import {
   binding,
+  type ClusterOptions,
+  createClusterState,
+  createRequest,
   json,
   namespaceNamed,
   outcomes,
-  type Parts,
   policy,
-  requestOf,
   rule,
-  worldOf,
 } from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
 
 const shop = namespaceNamed('shop')
 
-function trace(objects: readonly KubeObject[], request: Partial<TraceRequest> = {}, parts: Parts = {}) {
-  return traceRequest(requestOf(request), worldOf({ objects: [shop, ...objects], ...parts }))
+function trace(
+  objects: readonly KubeObject[],
+  request: Partial<TraceRequest> = {},
+  clusterOptions: ClusterOptions = {},
+) {
+  return traceRequest(
+    createRequest(request),
+    createClusterState({ objects: [shop, ...objects], ...clusterOptions }),
+  )
 }
 
-const validating = (validation: object | string, spec: object = {}): object => ({
+const validationSpec = (validation: object | string, spec: object = {}): object => ({
   validations: [typeof validation === 'string' ? { expression: validation } : validation],
   ...spec,
 })
@@ -31,24 +38,24 @@ const denied = (message: string): string =>
 /** Traces one policy and binding. Returns the verdict, status code, and message or warnings. */
 function outcome(
   spec: object,
-  bound: object = {},
+  bindingConfig: object = {},
   request: Partial<TraceRequest> = {},
-  others: readonly KubeObject[] = [],
+  extraObjects: readonly KubeObject[] = [],
 ) {
-  const found = trace([policy('p', spec), binding('p', bound), ...others], request)
-  return [found.verdict, found.status?.code ?? 0, found.status?.message ?? found.warnings.join('|')]
+  const result = trace([policy('p', spec), binding('p', bindingConfig), ...extraObjects], request)
+  return [result.verdict, result.status?.code ?? 0, result.status?.message ?? result.warnings.join('|')]
 }
 
 describe('validation results', () => {
   it('denies with the API server’s code, reason and message', () => {
-    const found = trace([policy('p', validating('size(object.data) > 1')), binding('p')])
-    expect(found.verdict).toBe('denied')
-    expect(found.status).toMatchObject({
+    const result = trace([policy('p', validationSpec('size(object.data) > 1')), binding('p')])
+    expect(result.verdict).toBe('denied')
+    expect(result.status).toMatchObject({
       code: 422,
       reason: 'Invalid',
       message: denied('failed expression: size(object.data) > 1'),
     })
-    const [step] = found.steps.filter(each => each.phase === 'validatingPolicy')
+    const [step] = result.steps.filter(item => item.phase === 'validatingPolicy')
     expect(step).toMatchObject({
       outcome: 'denied',
       certainty: 'predicted',
@@ -69,7 +76,7 @@ describe('validation results', () => {
     ['RequestEntityTooLarge', 413],
     ['Invalid', 422],
   ])('reason %s has code %i', (reason, code) => {
-    expect(outcome(validating({ expression: 'false', reason }))).toEqual([
+    expect(outcome(validationSpec({ expression: 'false', reason }))).toEqual([
       'denied',
       code,
       denied('failed expression: false'),
@@ -85,7 +92,7 @@ describe('validation results', () => {
     [`'${'x'.repeat(5121)}'`, 'm'],
     ["string(authorizer.path('/x').check('get').allowed())", 'm'],
   ])('messageExpression %s', (messageExpression, message) => {
-    expect(outcome(validating({ expression: 'false', message: ' m ', messageExpression }))[2]).toBe(
+    expect(outcome(validationSpec({ expression: 'false', message: ' m ', messageExpression }))[2]).toBe(
       denied(message),
     )
   })
@@ -93,14 +100,14 @@ describe('validation results', () => {
   it('falls back to the static message if a message variable uses the authorizer', () => {
     const spec = {
       variables: [{ name: 'may', expression: "authorizer.path('/x').check('get').allowed()" }],
-      ...validating({ expression: 'false', message: 'm', messageExpression: 'string(variables.may)' }),
+      ...validationSpec({ expression: 'false', message: 'm', messageExpression: 'string(variables.may)' }),
     }
     expect(outcome(spec)[2]).toBe(denied('m'))
   })
 })
 
 const error = 'expression \'object.data.none == "x"\' resulted in error: no such key: none'
-const failing = 'object.data.none == "x"'
+const failingExpression = 'object.data.none == "x"'
 
 describe('failurePolicy and actions', () => {
   it.each([
@@ -112,17 +119,22 @@ describe('failurePolicy and actions', () => {
     ],
     ['Ignore', ['Deny'], ['allowed', 0, '']],
   ])('an error under %s with %j', (failurePolicy, validationActions, expected) => {
-    expect(outcome(validating(failing, { failurePolicy }), { validationActions })).toEqual(expected)
+    expect(outcome(validationSpec(failingExpression, { failurePolicy }), { validationActions })).toEqual(
+      expected,
+    )
   })
 
   it('records the failure in an audit annotation', () => {
-    const objects = [policy('p', validating('false')), binding('p', { validationActions: ['Warn', 'Audit'] })]
-    const found = trace(objects)
-    expect(found.auditAnnotations).toEqual({
+    const objects = [
+      policy('p', validationSpec('false')),
+      binding('p', { validationActions: ['Warn', 'Audit'] }),
+    ]
+    const result = trace(objects)
+    expect(result.auditAnnotations).toEqual({
       'validation.policy.admission.k8s.io/validation_failure':
         '[{"message":"failed expression: false","policy":"p","binding":"p-b","expressionIndex":0,"validationActions":["Warn","Audit"]}]',
     })
-    expect(outcomes(found.steps, 'validatingPolicy')).toEqual(['p warned'])
+    expect(outcomes(result.steps, 'validatingPolicy')).toEqual(['p warned'])
   })
 
   it('distinguishes passed, audited and ignored results', () => {
@@ -131,38 +143,40 @@ describe('failurePolicy and actions', () => {
         trace([policy('p', spec), binding('p', { validationActions: actions })]).steps,
         'validatingPolicy',
       )
-    expect(steps(validating('true'), ['Deny'])).toEqual(['p passed'])
-    expect(steps(validating('false'), ['Audit'])).toEqual(['p audited'])
-    expect(steps(validating(failing, { failurePolicy: 'Ignore' }), ['Deny'])).toEqual(['p error'])
+    expect(steps(validationSpec('true'), ['Deny'])).toEqual(['p passed'])
+    expect(steps(validationSpec('false'), ['Audit'])).toEqual(['p audited'])
+    expect(steps(validationSpec(failingExpression, { failurePolicy: 'Ignore' }), ['Deny'])).toEqual([
+      'p error',
+    ])
   })
 
   it('reports the first denial by name and notes that the order is unspecified', () => {
-    const found = trace([
-      policy('b', validating('false')),
+    const result = trace([
+      policy('b', validationSpec('false')),
       binding('b'),
-      policy('a', validating('false')),
+      policy('a', validationSpec('false')),
       binding('a'),
     ])
-    expect(found.status?.message).toContain("Policy 'a'")
-    expect(outcomes(found.steps, 'validatingPolicy')).toEqual(['a denied', 'b denied'])
-    expect(found.assumptions.join()).toContain('may report any of the denials')
+    expect(result.status?.message).toContain("Policy 'a'")
+    expect(outcomes(result.steps, 'validatingPolicy')).toEqual(['a denied', 'b denied'])
+    expect(result.assumptions.join()).toContain('may report any of the denials')
   })
 })
 
 describe('match conditions', () => {
   it.each([
     [['true', 'false'], 'Fail', 'allowed'],
-    [[failing], 'Fail', 'denied'],
-    [[failing], 'Ignore', 'allowed'],
-    [[failing, 'false'], 'Fail', 'allowed'],
+    [[failingExpression], 'Fail', 'denied'],
+    [[failingExpression], 'Ignore', 'allowed'],
+    [[failingExpression, 'false'], 'Fail', 'allowed'],
     [['namespaceObject == null'], 'Fail', 'denied'],
   ])('%j under %s: %s', (expressions, failurePolicy, verdict) => {
     const matchConditions = expressions.map((expression, index) => ({ name: `c${index}`, expression }))
-    expect(outcome(validating('false', { matchConditions, failurePolicy }))[0]).toBe(verdict)
+    expect(outcome(validationSpec('false', { matchConditions, failurePolicy }))[0]).toBe(verdict)
   })
 
   it('applies validationActions to a condition error', () => {
-    const spec = validating('true', { matchConditions: [{ name: 'c', expression: failing }] })
+    const spec = validationSpec('true', { matchConditions: [{ name: 'c', expression: failingExpression }] })
     expect(outcome(spec, { validationActions: ['Warn'] })).toEqual([
       'allowed',
       0,
@@ -172,9 +186,10 @@ describe('match conditions', () => {
 
   it('names the false condition', () => {
     const matchConditions = [{ name: 'only-web', expression: 'object.metadata.labels.app == "web"' }]
-    const [step] = trace([policy('p', validating('false', { matchConditions })), binding('p')]).steps.filter(
-      each => each.phase === 'validatingPolicy',
-    )
+    const [step] = trace([
+      policy('p', validationSpec('false', { matchConditions })),
+      binding('p'),
+    ]).steps.filter(item => item.phase === 'validatingPolicy')
     expect(step).toMatchObject({
       outcome: 'skipped',
       reason: 'Match condition only-web is false.',
@@ -191,7 +206,7 @@ const configMap = (name: string, namespace: string, labels: object = {}, data: o
   metadata: { name, namespace, labels: labels as Record<string, string> },
   data,
 })
-const takesParams = { paramKind: { apiVersion: 'v1', kind: 'ConfigMap' } }
+const withParamKind = { paramKind: { apiVersion: 'v1', kind: 'ConfigMap' } }
 const paramRef = (ref: object): object => ({ paramRef: { parameterNotFoundAction: 'Deny', ...ref } })
 const notFound = denied(
   'failed to configure binding: no params found for policy binding with `Deny` parameterNotFoundAction',
@@ -207,45 +222,45 @@ const anyRule = {
 
 describe('parameters', () => {
   it.each([
-    ['without paramKind a reference is ignored', validating('true'), paramRef({ name: 'x' }), 'allowed'],
-    ['params is null without a paramRef', validating('params == null', takesParams), {}, 'allowed'],
+    ['without paramKind a reference is ignored', validationSpec('true'), paramRef({ name: 'x' }), 'allowed'],
+    ['params is null without a paramRef', validationSpec('params == null', withParamKind), {}, 'allowed'],
     [
       'defaults to the request namespace',
-      validating("params.data.x == '1'", takesParams),
+      validationSpec("params.data.x == '1'", withParamKind),
       paramRef({ name: 'one' }),
       'allowed',
     ],
     [
       'uses an explicit namespace',
-      validating("params.data.x == '2'", takesParams),
+      validationSpec("params.data.x == '2'", withParamKind),
       paramRef({ name: 'one', namespace: 'other' }),
       'allowed',
     ],
     [
       'requires every selected parameter to pass',
-      validating("params.data.x == '1'", takesParams),
+      validationSpec("params.data.x == '1'", withParamKind),
       paramRef({ selector: {} }),
       'denied',
     ],
     [
       'filters by selector',
-      validating("params.data.x == '1'", takesParams),
+      validationSpec("params.data.x == '1'", withParamKind),
       paramRef({ selector: { matchLabels: { only: 'one' } } }),
       'allowed',
     ],
     [
       'allows missing parameters under Allow',
-      validating('false', takesParams),
+      validationSpec('false', withParamKind),
       { paramRef: { name: 'none', parameterNotFoundAction: 'Allow' } },
       'allowed',
     ],
-  ])('%s', (_rule, spec, bound, verdict) => {
+  ])('%s', (_rule, spec, bindingConfig, verdict) => {
     const params = [
       configMap('one', 'shop', { only: 'one' }, { x: '1' }),
       configMap('two', 'shop', {}, { x: '2' }),
       configMap('one', 'other', {}, { x: '2' }),
     ]
-    expect(outcome(spec, bound, {}, params)[0]).toBe(verdict)
+    expect(outcome(spec, bindingConfig, {}, params)[0]).toBe(verdict)
   })
 
   it.each([
@@ -253,7 +268,7 @@ describe('parameters', () => {
     ['Ignore', ['allowed', 0, '']],
   ])('handles missing parameters under %s regardless of validationActions', (failurePolicy, expected) => {
     expect(
-      outcome(validating('true', { ...takesParams, failurePolicy }), {
+      outcome(validationSpec('true', { ...withParamKind, failurePolicy }), {
         ...paramRef({ name: 'none' }),
         validationActions: ['Warn'],
       }),
@@ -275,20 +290,20 @@ describe('parameters', () => {
     ],
     [
       'a name and a selector',
-      takesParams,
+      withParamKind,
       paramRef({ name: 'x', selector: {} }),
       'paramRef.name and paramRef.selector are mutually exclusive',
     ],
-    ['an empty paramRef', takesParams, paramRef({}), 'one of name or selector must be provided'],
-  ])('reports %s as a configuration error', (_rule, kind, bound, message) => {
-    const [verdict, code, text] = outcome(validating('true', kind), bound)
+    ['an empty paramRef', withParamKind, paramRef({}), 'one of name or selector must be provided'],
+  ])('reports %s as a configuration error', (_rule, kind, bindingConfig, message) => {
+    const [verdict, code, text] = outcome(validationSpec('true', kind), bindingConfig)
     expect([verdict, code]).toEqual(['denied', 422])
     expect(text).toContain(message)
   })
 
   it('requires a namespace for a namespaced kind', () => {
     const [, , message] = outcome(
-      validating('true', { ...takesParams, ...anyRule }),
+      validationSpec('true', { ...withParamKind, ...anyRule }),
       paramRef({ name: 'x' }),
       clusterRole,
     )
@@ -298,26 +313,26 @@ describe('parameters', () => {
   })
 
   it('is unknown if discovery failed for the kind’s group', () => {
-    const spec = validating('true', { paramKind: { apiVersion: 'broken.example.com/v1', kind: 'X' } })
+    const spec = validationSpec('true', { paramKind: { apiVersion: 'broken.example.com/v1', kind: 'X' } })
     expect(outcome(spec, paramRef({ name: 'x' }))[0]).toBe('unknown')
   })
 
   it('lists loading parameters as a dependency', () => {
     const objects = [
-      policy('p', validating('true', { paramKind: { apiVersion: 'example.com/v1', kind: 'Limit' } })),
+      policy('p', validationSpec('true', { paramKind: { apiVersion: 'example.com/v1', kind: 'Limit' } })),
       binding('p', paramRef({ name: 'x' })),
     ]
-    const found = trace(objects, {}, { known: { Limit: { state: 'loading' } } })
-    expect(found.verdict).toBe('unknown')
-    expect(found.wishes).toContainEqual({
+    const result = trace(objects, {}, { lists: { Limit: { state: 'loading' } } })
+    expect(result.verdict).toBe('unknown')
+    expect(result.dependencies).toContainEqual({
       type: 'objects',
-      wanted: { group: 'example.com', version: 'v1', kind: 'Limit', namespace: '', name: 'x' },
+      query: { group: 'example.com', version: 'v1', kind: 'Limit', namespace: '', name: 'x' },
     })
   })
 })
 
 describe('audit annotations', () => {
-  const annotating = (valueExpression: string, spec: object = {}): object => ({
+  const annotationSpec = (valueExpression: string, spec: object = {}): object => ({
     auditAnnotations: [{ key: 'k', valueExpression }],
     ...spec,
   })
@@ -328,19 +343,19 @@ describe('audit annotations', () => {
     ['null', undefined],
     [`'${'x'.repeat(10_300)}'`, 'x'.repeat(10_240)],
   ])('%.20s', (expression, value) => {
-    expect(trace([policy('p', annotating(expression)), binding('p')]).auditAnnotations['p/k']).toBe(value)
+    expect(trace([policy('p', annotationSpec(expression)), binding('p')]).auditAnnotations['p/k']).toBe(value)
   })
 
   it('distinct values of bindings are joined', () => {
-    const spec = annotating('params.data.x', takesParams)
-    const bound = binding('p', paramRef({ selector: {} }))
+    const spec = annotationSpec('params.data.x', withParamKind)
+    const bindingConfig = binding('p', paramRef({ selector: {} }))
     const params = [
       configMap('one', 'shop', {}, { x: '1' }),
       configMap('two', 'shop', {}, { x: '2' }),
       configMap('three', 'shop', {}, { x: '1' }),
     ]
-    const valued = { ...spec, auditAnnotations: [{ key: 'k', valueExpression: 'string(params.data.x)' }] }
-    expect(trace([policy('p', valued), bound, ...params]).auditAnnotations['p/k']).toBe('1, 2')
+    const stringSpec = { ...spec, auditAnnotations: [{ key: 'k', valueExpression: 'string(params.data.x)' }] }
+    expect(trace([policy('p', stringSpec), bindingConfig, ...params]).auditAnnotations['p/k']).toBe('1, 2')
   })
 
   it.each([
@@ -348,7 +363,9 @@ describe('audit annotations', () => {
     ['Ignore', 'allowed'],
   ])('an error under %s is %s regardless of validationActions', (failurePolicy, verdict) => {
     expect(
-      outcome(annotating('string(object.data.none)', { failurePolicy }), { validationActions: ['Audit'] })[0],
+      outcome(annotationSpec('string(object.data.none)', { failurePolicy }), {
+        validationActions: ['Audit'],
+      })[0],
     ).toBe(verdict)
   })
 })
@@ -356,16 +373,18 @@ describe('audit annotations', () => {
 describe('evaluation context', () => {
   it('ignores unbound policies and orphaned bindings', () => {
     expect(
-      outcomes(trace([policy('p', validating('false')), binding('other')]).steps, 'validatingPolicy'),
+      outcomes(trace([policy('p', validationSpec('false')), binding('other')]).steps, 'validatingPolicy'),
     ).toEqual(['p notMatched'])
   })
 
   it('fails with 404 for a missing namespace regardless of failurePolicy', () => {
-    const found = traceRequest(
-      requestOf({ namespace: 'gone', user: { username: 'x', groups: [] } }),
-      worldOf({ objects: [policy('p', validating('true', { failurePolicy: 'Ignore' })), binding('p')] }),
+    const result = traceRequest(
+      createRequest({ namespace: 'gone', user: { username: 'x', groups: [] } }),
+      createClusterState({
+        objects: [policy('p', validationSpec('true', { failurePolicy: 'Ignore' })), binding('p')],
+      }),
     )
-    expect(found.status).toMatchObject({ code: 404, message: 'namespaces "gone" not found' })
+    expect(result.status).toMatchObject({ code: 404, message: 'namespaces "gone" not found' })
   })
 
   it('sets namespaceObject to null for a Namespace', () => {
@@ -376,35 +395,38 @@ describe('evaluation context', () => {
       name: 'new',
       object: json({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'new' } }),
     }
-    expect(outcome(validating('namespaceObject == null', anyRule), {}, request)[0]).toBe('allowed')
+    expect(outcome(validationSpec('namespaceObject == null', anyRule), {}, request)[0]).toBe('allowed')
   })
 
   it('provides namespaceObject to validations', () => {
-    expect(outcome(validating("namespaceObject.metadata.name == 'shop'"))[0]).toBe('allowed')
+    expect(outcome(validationSpec("namespaceObject.metadata.name == 'shop'"))[0]).toBe('allowed')
   })
 
   it('lists a pending authorizer check as a dependency', () => {
     const objects = [
-      policy('p', validating("authorizer.group('apps').resource('deployments').check('delete').allowed()")),
+      policy(
+        'p',
+        validationSpec("authorizer.group('apps').resource('deployments').check('delete').allowed()"),
+      ),
       binding('p'),
     ]
-    const found = trace(
+    const result = trace(
       objects,
       {},
       {
-        authorize: question =>
-          question.kind === 'resource' && question.verb === 'delete'
+        authorize: query =>
+          query.kind === 'resource' && query.verb === 'delete'
             ? undefined
             : { decision: 'allow', reason: '' },
       },
     )
-    expect(found.verdict).toBe('unknown')
-    expect(found.wishes).toContainEqual(expect.objectContaining({ type: 'authorization' }))
+    expect(result.verdict).toBe('unknown')
+    expect(result.dependencies).toContainEqual(expect.objectContaining({ type: 'authorization' }))
   })
 
   it('exceeds the cost limit with three authorizer checks', () => {
     const check = "authorizer.group('apps').resource('deployments').check('get').allowed()"
-    const [, code, message] = outcome(validating(`[${check}, ${check}, ${check}].all(x, x)`))
+    const [, code, message] = outcome(validationSpec(`[${check}, ${check}, ${check}].all(x, x)`))
     expect(code).toBe(422)
     expect(message).toContain('actual cost limit exceeded')
   })
@@ -415,9 +437,9 @@ describe('evaluation context', () => {
       verb: 'deletecollection',
       name: '',
       object: null,
-      oldObject: requestOf().object,
+      oldObject: createRequest().object,
     }
-    expect(outcome(validating('false'), {}, request)[2]).toBe(
+    expect(outcome(validationSpec('false'), {}, request)[2]).toBe(
       denied('failed expression: false').replace('"a"', '"Unknown"'),
     )
   })
@@ -430,7 +452,7 @@ describe('evaluation context', () => {
     })
     expect(
       outcome(
-        validating("request.name.startsWith('gen-') && object.metadata.name == request.name"),
+        validationSpec("request.name.startsWith('gen-') && object.metadata.name == request.name"),
         {},
         { name: '', object },
       )[0],
@@ -440,24 +462,27 @@ describe('evaluation context', () => {
   it('marks only object-dependent validations unknown without an object', () => {
     const unknown = { isObjectKnown: false, object: json({}) }
     const steps = (expression: string) =>
-      outcomes(trace([policy('p', validating(expression)), binding('p')], unknown).steps, 'validatingPolicy')
+      outcomes(
+        trace([policy('p', validationSpec(expression)), binding('p')], unknown).steps,
+        'validatingPolicy',
+      )
     expect(steps('object.data.x == "1"')).toEqual(['p unknown'])
     expect(steps("request.operation == 'DELETE'")).toEqual(['p denied'])
   })
 
   it('is incomplete if policies are unreadable', () => {
     const error = { kind: 'denied', message: 'No permission to list policies.' } as const
-    const found = trace([], {}, { known: { ValidatingAdmissionPolicy: { state: 'unreadable', error } } })
-    expect([found.verdict, found.gaps]).toEqual(['incomplete', [error]])
+    const result = trace([], {}, { lists: { ValidatingAdmissionPolicy: { state: 'unreadable', error } } })
+    expect([result.verdict, result.gaps]).toEqual(['incomplete', [error]])
   })
 
   it('tolerates a malformed policy', () => {
-    const odd = {
+    const malformed = {
       apiVersion: 'x',
       kind: 'ValidatingAdmissionPolicy',
       metadata: null,
       spec: { validations: 5, matchConstraints: [] },
     } as unknown as KubeObject
-    expect(trace([odd, binding('')]).verdict).toBe('allowed')
+    expect(trace([malformed, binding('')]).verdict).toBe('allowed')
   })
 })

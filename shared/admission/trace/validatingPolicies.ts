@@ -1,19 +1,27 @@
-import { type Decided, decideValidations, type Refusal } from '#shared/admission/evaluation/decisions.ts'
+import {
+  evaluateValidatingPolicy,
+  type PolicyDecision,
+  type ValidationFailure,
+} from '#shared/admission/evaluation/decisions.ts'
 import { usesAny } from '#shared/admission/evaluation/evaluate.ts'
-import { requestNamespace, surroundingsOf, withNamespace } from '#shared/admission/evaluation/surroundings.ts'
+import {
+  createEvaluationContext,
+  requestNamespace,
+  withNamespace,
+} from '#shared/admission/evaluation/surroundings.ts'
 import type { Policy } from '#shared/admission/model/policies.ts'
 import { forbidden, structJson } from '#shared/admission/model/statuses.ts'
 import type { Certainty, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
 import {
   type ConfigurationError,
-  configurationText,
+  formatConfigurationError,
   type Invocation,
   matchPolicies,
   policyStep,
 } from './invocations.ts'
 import type { Rejection, Run } from './run.ts'
 
-const codes: ReadonlyMap<string, number> = new Map([
+const statusCodes: ReadonlyMap<string, number> = new Map([
   ['Forbidden', 403],
   ['Unauthorized', 401],
   ['RequestEntityTooLarge', 413],
@@ -34,7 +42,7 @@ export function runValidatingPolicies(run: Run): void {
         item.type === 'error'
           ? [item.error.policy, item.error.binding]
           : [item.invocation.policy.policy, item.invocation.binding]
-      run.add(policyStep(policy, binding, { outcome: 'skipped', reason: run.notReached() }))
+      run.add(policyStep(policy, binding, { outcome: 'skipped', reason: run.notReachedReason() }))
     } else if (item.type === 'error') {
       const denial = configurationDenial(item.error, run)
       if (denial !== null) denials.push(denial)
@@ -42,35 +50,35 @@ export function runValidatingPolicies(run: Run): void {
   }
   for (const [policy, keys] of annotations)
     for (const [key, values] of keys) run.annotate(`${policy}/${key}`, [...values].join(', '))
-  end(denials, run)
+  denyRequest(denials, run)
 }
 
-function end(denials: readonly Rejection[], run: Run): void {
+function denyRequest(denials: readonly Rejection[], run: Run): void {
   const [first] = denials
   if (first === undefined || run.ended !== null) return
-  const messages = new Set(denials.map(each => each.status.message))
+  const messages = new Set(denials.map(denial => denial.status.message))
   if (messages.size > 1)
     run.assume(
       'Several policies deny the request. The trace shows the denial from the first policy in alphabetical order, but the API server may report any of the denials.',
     )
-  const certain = denials.find(each => each.isCertain)
-  const shown = certain ?? first
-  run.end(shown.status, shown.by, certain !== undefined)
+  const certainDenial = denials.find(denial => denial.isCertain)
+  const reported = certainDenial ?? first
+  run.end(reported.status, reported.source, certainDenial !== undefined)
 }
 
-const byPolicy = (policy: Policy): string => `ValidatingAdmissionPolicy ${policy.name}`
+const policyLabel = (policy: Policy): string => `ValidatingAdmissionPolicy ${policy.name}`
 
 function configurationDenial(error: ConfigurationError, run: Run): Rejection | null {
   const { policy, binding } = error
-  const text = configurationText(error)
+  const text = formatConfigurationError(error)
   const field = binding === null ? 'spec.paramKind' : 'spec.paramRef'
   if (policy.failurePolicy.value === 'Ignore') {
     const reason = `The policy is misconfigured (${text}), but failurePolicy is Ignore.`
     run.add(policyStep(policy, binding, { outcome: 'error', reason, field }))
     return null
   }
-  const status = statusOf(policy, binding?.name ?? null, { message: text, reason: 'Invalid' }, run)
-  const isCertain = run.contentDoubt === null || !error.dependsOnContent
+  const status = createDenialStatus(policy, binding?.name ?? null, { message: text, reason: 'Invalid' }, run)
+  const isCertain = run.contentUncertainty === null || !error.dependsOnContent
   const reason = `The policy is misconfigured, so the request is denied regardless of validationActions: ${text}.`
   run.add(
     policyStep(policy, binding, {
@@ -81,19 +89,19 @@ function configurationDenial(error: ConfigurationError, run: Run): Rejection | n
       certainty: isCertain ? 'predicted' : 'unknown',
     }),
   )
-  return { status, by: byPolicy(policy), isCertain }
+  return { status, source: policyLabel(policy), isCertain }
 }
 
-function statusOf(
+function createDenialStatus(
   policy: Policy,
   binding: string | null,
-  { message, reason }: Pick<Refusal, 'message' | 'reason'>,
+  { message, reason }: Pick<ValidationFailure, 'message' | 'reason'>,
   run: Run,
 ): TraceStatus {
-  const bound = binding === null ? '' : ` with binding '${binding}'`
-  const why = `ValidatingAdmissionPolicy '${policy.name}'${bound} denied request: ${message}`
-  const status = forbidden(run.request, run.object, why)
-  return { ...status, reason, code: codes.get(reason) ?? 422, causes: [{ message: why }] }
+  const bindingSuffix = binding === null ? '' : ` with binding '${binding}'`
+  const detail = `ValidatingAdmissionPolicy '${policy.name}'${bindingSuffix} denied request: ${message}`
+  const status = forbidden(run.request, run.object, detail)
+  return { ...status, reason, code: statusCodes.get(reason) ?? 422, causes: [{ message: detail }] }
 }
 
 function evaluateInvocation(
@@ -103,134 +111,146 @@ function evaluateInvocation(
 ): readonly Rejection[] {
   const { policy: compiled, binding, param } = invocation
   const { policy } = compiled
-  const found = requestNamespace(run.request, run.world)
-  const param_ = param.name === '' ? {} : { param: param.name }
-  if (found.type === 'missing') {
+  const namespace = requestNamespace(run.request, run.cluster)
+  const paramField = param.name === '' ? {} : { param: param.name }
+  if (namespace.type === 'missing') {
     const reason = 'The request’s namespace does not exist, so the request fails regardless of failurePolicy.'
-    run.add(policyStep(policy, binding, { outcome: 'denied', reason, status: found.status, ...param_ }))
-    run.end(found.status, byPolicy(policy))
+    run.add(
+      policyStep(policy, binding, { outcome: 'denied', reason, status: namespace.status, ...paramField }),
+    )
+    run.end(namespace.status, policyLabel(policy))
     return []
   }
   const { variables } = compiled.expressions()
-  const surroundings = surroundingsOf(run, invocation, variables, param.object)
-  const decided = decideValidations(compiled, withNamespace(surroundings, found))
-  publish(policy, decided, annotations)
+  const context = createEvaluationContext(run, invocation, variables, param.object)
+  const decision = evaluateValidatingPolicy(compiled, withNamespace(context, namespace))
+  collectAnnotations(policy, decision, annotations)
   const certainty = certaintyOf(invocation, run)
-  const { step, denials } = judged(invocation, decided, run)
-  run.add({ ...step, ...param_, certainty: step.outcome === 'unknown' ? 'unknown' : certainty })
-  return denials.map(status => ({ status, by: byPolicy(policy), isCertain: certainty === 'predicted' }))
+  const { step, denials } = applyDecision(invocation, decision, run)
+  run.add({ ...step, ...paramField, certainty: step.outcome === 'unknown' ? 'unknown' : certainty })
+  return denials.map(status => ({
+    status,
+    source: policyLabel(policy),
+    isCertain: certainty === 'predicted',
+  }))
 }
 
 /** Unknown if the result depends on content that an earlier step may have changed. */
 function certaintyOf({ policy, dependsOnContent }: Invocation, run: Run): Certainty {
-  if (run.contentDoubt === null) return 'predicted'
+  if (run.contentUncertainty === null) return 'predicted'
   const { variables, matchConditions, validations } = policy.expressions()
-  const reads = [...matchConditions, ...validations].some(each => usesAny(each, ['object'], variables))
-  return reads || dependsOnContent ? 'unknown' : 'predicted'
+  const readsObject = [...matchConditions, ...validations].some(expression =>
+    usesAny(expression, ['object'], variables),
+  )
+  return readsObject || dependsOnContent ? 'unknown' : 'predicted'
 }
 
-function publish(policy: Policy, decided: Decided, annotations: Map<string, Map<string, Set<string>>>): void {
-  for (const each of decided.annotations) {
-    if (each.type !== 'published') continue
+function collectAnnotations(
+  policy: Policy,
+  decision: PolicyDecision,
+  annotations: Map<string, Map<string, Set<string>>>,
+): void {
+  for (const annotation of decision.annotations) {
+    if (annotation.type !== 'published') continue
     const keys = annotations.get(policy.name) ?? new Map<string, Set<string>>()
     annotations.set(policy.name, keys)
-    const values = keys.get(each.key) ?? new Set<string>()
-    keys.set(each.key, values.add(each.value))
+    const values = keys.get(annotation.key) ?? new Set<string>()
+    keys.set(annotation.key, values.add(annotation.value))
   }
 }
 
-interface Judged {
+interface InvocationResult {
   readonly step: TraceStep
   readonly denials: readonly TraceStatus[]
 }
 
-function judged(
+function applyDecision(
   { policy: { policy }, binding, isEquivalent, resource }: Invocation,
-  decided: Decided,
+  decision: PolicyDecision,
   run: Run,
-): Judged {
-  const { conditions, expressions, refusals, ignored, evidence = [] } = decided
+): InvocationResult {
+  const { conditions, expressions, failures, ignored, evidence = [] } = decision
   const matchedAs = isEquivalent
     ? { matchedAs: `${resource.group}/${resource.version} ${resource.resource}` }
     : {}
-  const stepOf = (rest: Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>): TraceStep =>
+  const createStep = (details: Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>): TraceStep =>
     policyStep(policy, binding, {
       expressions,
       ...(evidence.length > 0 ? { evidence } : {}),
       ...matchedAs,
-      ...rest,
+      ...details,
     })
   if (conditions.type === 'false') {
     const reason = `Match condition ${conditions.name} is false.`
     const field = `spec.matchConditions[${conditions.index}].expression`
-    return { step: stepOf({ outcome: 'skipped', reason, field }), denials: [] }
+    return { step: createStep({ outcome: 'skipped', reason, field }), denials: [] }
   }
   if (conditions.type === 'unknown') {
     const field = `spec.matchConditions[${conditions.index}].expression`
     return {
-      step: stepOf({
+      step: createStep({
         outcome: 'unknown',
-        reason: `Cannot determine whether the policy applies: ${conditions.why}.`,
+        reason: `Cannot determine whether the policy applies: ${conditions.reason}.`,
         field,
       }),
       denials: [],
     }
   }
-  const denials = denialsOf(policy, binding.name, decided, binding.validationActions, run)
+  const denials = applyActions(policy, binding.name, decision, binding.validationActions, run)
   const [first] = denials
   if (first !== undefined) {
     const { status, reason, field } = first
     return {
-      step: stepOf({ outcome: 'denied', reason, field, status }),
-      denials: denials.map(each => each.status),
+      step: createStep({ outcome: 'denied', reason, field, status }),
+      denials: denials.map(denial => denial.status),
     }
   }
-  if (decided.unknown !== null)
+  if (decision.unknown !== null)
     return {
-      step: stepOf({ outcome: 'unknown', reason: `Result unknown: ${decided.unknown}.` }),
+      step: createStep({ outcome: 'unknown', reason: `Result unknown: ${decision.unknown}.` }),
       denials: [],
     }
-  const [refusal] = refusals
-  if (refusal !== undefined) {
+  const [firstFailure] = failures
+  if (firstFailure !== undefined) {
     const outcome = binding.validationActions.includes('Warn') ? 'warned' : 'audited'
-    const reason = `${sentenceOf(refusal.message)} The request is still allowed because the binding’s validationActions (${binding.validationActions.join(', ')}) do not include Deny.`
-    return { step: stepOf({ outcome, reason, field: refusal.field }), denials: [] }
+    const reason = `${endSentence(firstFailure.message)} The request is still allowed because the binding’s validationActions (${binding.validationActions.join(', ')}) do not include Deny.`
+    return { step: createStep({ outcome, reason, field: firstFailure.field }), denials: [] }
   }
   const [error] = ignored
   if (error !== undefined) {
     const reason = `Evaluation failed, but failurePolicy is Ignore: ${error.message}`
-    return { step: stepOf({ outcome: 'error', reason, field: error.field }), denials: [] }
+    return { step: createStep({ outcome: 'error', reason, field: error.field }), denials: [] }
   }
-  return { step: stepOf({ outcome: 'passed', reason: passedReason(policy) }), denials: [] }
+  return { step: createStep({ outcome: 'passed', reason: passedReason(policy) }), denials: [] }
 }
 
-const sentenceOf = (text: string): string => (/[.!?…:]$/.test(text) ? text : `${text}.`)
+const endSentence = (text: string): string => (/[.!?…:]$/.test(text) ? text : `${text}.`)
 
 function passedReason({ validations }: Policy): string {
   if (validations.length === 0) return 'The policy has no validations.'
   return validations.length === 1 ? 'The validation passes.' : `All ${validations.length} validations pass.`
 }
 
-interface OneDenial {
+interface PolicyDenial {
   readonly status: TraceStatus
   readonly reason: string
   readonly field: string
 }
 
 /** Applies the binding's `validationActions` and returns the denials. */
-function denialsOf(
+function applyActions(
   policy: Policy,
   binding: string,
-  { refusals, annotations }: Decided,
+  { failures, annotations }: PolicyDecision,
   actions: readonly string[],
   run: Run,
-): readonly OneDenial[] {
-  const denials: OneDenial[] = []
-  for (const refusal of refusals) {
-    const { message, field } = refusal
+): readonly PolicyDenial[] {
+  const denials: PolicyDenial[] = []
+  for (const failure of failures) {
+    const { message, field } = failure
     for (const action of actions) {
       if (action === 'Deny')
-        denials.push({ status: statusOf(policy, binding, refusal, run), reason: message, field })
+        denials.push({ status: createDenialStatus(policy, binding, failure, run), reason: message, field })
       if (action === 'Warn')
         run.warn(
           `Validation failed for ValidatingAdmissionPolicy '${policy.name}' with binding '${binding}': ${message}`,
@@ -238,16 +258,16 @@ function denialsOf(
       if (action === 'Audit')
         run.annotate(
           'validation.policy.admission.k8s.io/validation_failure',
-          failureAnnotation(policy, binding, refusal, actions),
+          failureAnnotation(policy, binding, failure, actions),
         )
     }
   }
   // An audit annotation error denies the request regardless of `validationActions`.
-  for (const each of policy.failurePolicy.value === 'Ignore' ? [] : annotations) {
-    if (each.type !== 'failed') continue
-    const { message, field } = each
+  for (const annotation of policy.failurePolicy.value === 'Ignore' ? [] : annotations) {
+    if (annotation.type !== 'failed') continue
+    const { message, field } = annotation
     denials.push({
-      status: statusOf(policy, binding, { message, reason: 'Invalid' }, run),
+      status: createDenialStatus(policy, binding, { message, reason: 'Invalid' }, run),
       reason: message,
       field,
     })
@@ -258,7 +278,7 @@ function denialsOf(
 function failureAnnotation(
   policy: Policy,
   binding: string,
-  { message, index }: Refusal,
+  { message, index }: ValidationFailure,
   actions: readonly string[],
 ): string {
   const failure = {

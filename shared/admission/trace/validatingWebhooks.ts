@@ -2,32 +2,40 @@ import type { CompiledWebhook } from '#shared/admission/evaluation/compiled.ts'
 import { internalError } from '#shared/admission/model/statuses.ts'
 import type { Certainty, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { Rejection, Run } from './run.ts'
-import { branchesOf, call, unknownResponse } from './webhookCall.ts'
-import { asOf, type Selection, select, webhookStep, webhooksOf, wordsOf } from './webhookSteps.ts'
+import { callWebhook, getWebhookBranches, unknownResponse } from './webhookCall.ts'
+import {
+  listWebhooks,
+  matchedAsField,
+  type Selection,
+  selectWebhook,
+  webhookLabel,
+  webhookStep,
+} from './webhookSteps.ts'
 
-type Chosen = Extract<Selection, { type: 'call' }>
+type CallSelection = Extract<Selection, { type: 'call' }>
 
 /**
  * The API server selects all validating webhooks first, then calls them in parallel. Which of several
  * failures it reports is unspecified. Source: apiserver, webhook/validating/dispatcher.go.
  */
 export function runValidatingWebhooks(run: Run): void {
-  const hooks = webhooksOf('validating', run)
-  const chosen: { readonly hook: CompiledWebhook; readonly selection: Chosen }[] = []
+  const hooks = listWebhooks('validating', run)
+  const selected: { readonly hook: CompiledWebhook; readonly selection: CallSelection }[] = []
   for (const hook of hooks) {
-    const selection = select(hook, run)
+    const selection = selectWebhook(hook, run)
     if (selection.type === 'step') run.add(selection.step)
-    else if (run.ended !== null) run.add(webhookStep(hook, { outcome: 'skipped', reason: run.notReached() }))
+    else if (run.ended !== null)
+      run.add(webhookStep(hook, { outcome: 'skipped', reason: run.notReachedReason() }))
     else if (selection.type === 'ended') {
       run.add(selection.step)
-      run.end(selection.status, wordsOf(hook), selection.isCertain)
-    } else chosen.push({ hook, selection })
+      run.end(selection.status, webhookLabel(hook), selection.isCertain)
+    } else selected.push({ hook, selection })
   }
   const isStopped = run.ended !== null
   const rejections: Rejection[] = []
-  for (const [position, { hook, selection }] of chosen.entries()) {
-    if (isStopped) run.add(webhookStep(hook, { outcome: 'skipped', reason: run.notReached() }))
-    else rejections.push(...callOne(hook, selection, position, run))
+  for (const [position, { hook, selection }] of selected.entries()) {
+    if (isStopped) run.add(webhookStep(hook, { outcome: 'skipped', reason: run.notReachedReason() }))
+    else rejections.push(...invokeWebhook(hook, selection, position, run))
   }
   const [first] = rejections
   if (first === undefined) return
@@ -35,45 +43,50 @@ export function runValidatingWebhooks(run: Run): void {
     run.assume(
       'Several validating webhooks deny the request. The trace shows the denial from the first webhook listed, but the API server reports the denial that arrives first.',
     )
-  const certain = rejections.find(each => each.isCertain)
-  const shown = certain ?? first
-  run.end(shown.status, shown.by, certain !== undefined)
+  const certainRejection = rejections.find(rejection => rejection.isCertain)
+  const reported = certainRejection ?? first
+  run.end(reported.status, reported.source, certainRejection !== undefined)
 }
 
-function callOne(hook: CompiledWebhook, selection: Chosen, position: number, run: Run): readonly Rejection[] {
+function invokeWebhook(
+  hook: CompiledWebhook,
+  selection: CallSelection,
+  position: number,
+  run: Run,
+): readonly Rejection[] {
   const { webhook } = hook
   const { match, expressions } = selection
-  const called = call(webhook, match, 0, run)
-  const certaintyOf = (isAnswered: boolean): Certainty =>
-    selection.isCertain && !(isAnswered && run.contentDoubt !== null) ? 'predicted' : 'unknown'
-  const tell = (rest: Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>): void => {
+  const result = callWebhook(webhook, match, 0, run)
+  const certaintyOf = (hasResponse: boolean): Certainty =>
+    selection.isCertain && !(hasResponse && run.contentUncertainty !== null) ? 'predicted' : 'unknown'
+  const addStep = (details: Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>): void => {
     const traces = expressions.length === 0 ? {} : { expressions }
-    run.add(webhookStep(hook, { ...asOf(match), ...traces, ...rest, ...called.predicted }))
+    run.add(webhookStep(hook, { ...matchedAsField(match), ...traces, ...details, ...result.predicted }))
   }
-  const reject = (status: TraceStatus, reason: string, isAnswered: boolean): readonly Rejection[] => {
-    const certainty = certaintyOf(isAnswered)
-    tell({ outcome: 'denied', reason, status, certainty })
-    return [{ status, by: wordsOf(hook), isCertain: certainty === 'predicted' }]
+  const reject = (status: TraceStatus, reason: string, hasResponse: boolean): readonly Rejection[] => {
+    const certainty = certaintyOf(hasResponse)
+    addStep({ outcome: 'denied', reason, status, certainty })
+    return [{ status, source: webhookLabel(hook), isCertain: certainty === 'predicted' }]
   }
-  switch (called.type) {
+  switch (result.type) {
     case 'unknown': {
-      const reasons = unknownResponse(match, selection.isCertain, called.why)
-      tell({ outcome: 'called', ...reasons, branches: branchesOf(webhook, run) })
+      const reasons = unknownResponse(match, selection.isCertain, result.reason)
+      addStep({ outcome: 'called', ...reasons, branches: getWebhookBranches(webhook, run) })
       return []
     }
     case 'rejected':
-      return reject(called.status, called.reason, called.isAnswered)
+      return reject(result.status, result.reason, result.hasResponse)
     case 'failed': {
-      const text = `failed calling webhook ${JSON.stringify(webhook.name)}: ${called.message}`
+      const text = `failed calling webhook ${JSON.stringify(webhook.name)}: ${result.message}`
       if (webhook.failurePolicy.value !== 'Ignore')
-        return reject(internalError(text), text, called.isAnswered)
+        return reject(internalError(text), text, result.hasResponse)
       run.annotate(`failed-open.validating.webhook.admission.k8s.io/round_0_index_${position}`, webhook.name)
       const reason = `The call fails, but failurePolicy is Ignore: ${text}`
-      tell({ outcome: 'error', reason, certainty: certaintyOf(called.isAnswered) })
+      addStep({ outcome: 'error', reason, certainty: certaintyOf(result.hasResponse) })
       return []
     }
     default:
-      tell({ outcome: 'passed', reason: 'The webhook allows the request.', certainty: certaintyOf(true) })
+      addStep({ outcome: 'passed', reason: 'The webhook allows the request.', certainty: certaintyOf(true) })
       return []
   }
 }

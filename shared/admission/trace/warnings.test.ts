@@ -1,28 +1,30 @@
 import { expect, it } from 'vitest'
 import { Warnings } from './warnings.ts'
 
-const sent = (...texts: readonly string[]): readonly string[] => {
+const collect = (...texts: readonly string[]): readonly string[] => {
   const warnings = new Warnings()
   for (const text of texts) warnings.add(text)
   return warnings.sent
 }
 
 it('drops duplicate and empty warnings', () => {
-  expect(sent('a', 'b', 'a', '')).toEqual(['a', 'b'])
+  expect(collect('a', 'b', 'a', '')).toEqual(['a', 'b'])
 })
 
 it('drops a warning with a line break', () => {
-  expect(sent('a\nb', 'c')).toEqual(['c'])
+  expect(collect('a\nb', 'c')).toEqual(['c'])
 })
 
 it('truncates all warnings once the total limit is exceeded', () => {
   const long = (letter: string): string => letter.repeat(3000)
-  expect(sent(long('a'), long('b'), long('c'))).toEqual(['a', 'b', 'c'].map(letter => letter.repeat(256)))
-  const many = Array.from({ length: 30 }, (_, at) => String.fromCharCode(97 + (at % 26)).repeat(300 + at))
-  expect(sent(...many)).toHaveLength(16)
+  expect(collect(long('a'), long('b'), long('c'))).toEqual(['a', 'b', 'c'].map(letter => letter.repeat(256)))
+  const many = Array.from({ length: 30 }, (_, index) =>
+    String.fromCharCode(97 + (index % 26)).repeat(300 + index),
+  )
+  expect(collect(...many)).toHaveLength(16)
 })
 
 it('counts code points instead of UTF-16 units', () => {
-  expect(sent('😀'.repeat(4096))).toHaveLength(1)
-  expect(sent('😀'.repeat(4097))).toEqual(['😀'.repeat(256)])
+  expect(collect('😀'.repeat(4096))).toHaveLength(1)
+  expect(collect('😀'.repeat(4097))).toEqual(['😀'.repeat(256)])
 })

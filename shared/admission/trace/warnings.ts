@@ -1,37 +1,42 @@
 /** Once the total length exceeds the first limit, every warning is truncated to the second. */
-const mostInAll = 4096
-const mostOfEach = 256
+const maxTotalLength = 4096
+const maxTruncatedLength = 256
 
 /**
  * Collects `Warning` headers like the API server. Drops duplicates and any warning with a control character,
  * which includes multiline compile errors. Source: apiserver, pkg/endpoints/filters/warning.go.
  */
 export class Warnings {
-  readonly #given: string[] = []
+  readonly #recorded: string[] = []
   #sent: string[] = []
   #length = 0
-  #isCut = false
+  #isTruncating = false
 
   get sent(): readonly string[] {
     return this.#sent
   }
 
   add(text: string): void {
-    if (text === '' || this.#given.includes(text) || (this.#isCut && this.#length >= mostInAll)) return
-    this.#given.push(text)
-    if (this.#isCut) {
-      this.#send(cut(text))
+    if (
+      text === '' ||
+      this.#recorded.includes(text) ||
+      (this.#isTruncating && this.#length >= maxTotalLength)
+    )
+      return
+    this.#recorded.push(text)
+    if (this.#isTruncating) {
+      this.#send(truncate(text))
       return
     }
     if (!isSendable(text)) return
-    if (this.#length + [...text].length <= mostInAll) {
+    if (this.#length + [...text].length <= maxTotalLength) {
       this.#send(text)
       return
     }
-    this.#isCut = true
+    this.#isTruncating = true
     this.#length = 0
     this.#sent = []
-    for (const each of this.#given) this.#send(cut(each))
+    for (const warning of this.#recorded) this.#send(truncate(warning))
   }
 
   #send(text: string): void {
@@ -43,7 +48,7 @@ export class Warnings {
 
 const isSendable = (text: string): boolean => !/\p{Cc}/u.test(text)
 
-function cut(text: string): string {
+function truncate(text: string): string {
   const characters = [...text]
-  return characters.length > mostOfEach ? characters.slice(0, mostOfEach).join('') : text
+  return characters.length > maxTruncatedLength ? characters.slice(0, maxTruncatedLength).join('') : text
 }

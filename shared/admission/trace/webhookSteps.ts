@@ -5,14 +5,14 @@ import {
   noVariables,
   usesAny,
 } from '#shared/admission/evaluation/evaluate.ts'
-import { forConditions, surroundingsOf } from '#shared/admission/evaluation/surroundings.ts'
+import { createEvaluationContext, forConditions } from '#shared/admission/evaluation/surroundings.ts'
 import type { Match } from '#shared/admission/matching/result.ts'
 import { matchWebhook } from '#shared/admission/matching/webhook.ts'
 import { forbiddenNamed } from '#shared/admission/model/statuses.ts'
-import { byteOrder, type WebhookPhase } from '#shared/admission/model/webhooks.ts'
+import { compareUtf8, type WebhookPhase } from '#shared/admission/model/webhooks.ts'
 import type { ExpressionTrace, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
 import { itemsOf } from '#shared/kube/index.ts'
-import { type Run, unlessChanged } from './run.ts'
+import { qualifyMismatch, type Run } from './run.ts'
 
 const kinds: Readonly<Record<WebhookPhase, string>> = {
   mutating: 'MutatingWebhookConfiguration',
@@ -20,17 +20,17 @@ const kinds: Readonly<Record<WebhookPhase, string>> = {
 }
 
 /** All webhooks of a phase in calling order: by name of the configuration, then by position. */
-export function webhooksOf(phase: WebhookPhase, run: Run): readonly CompiledWebhook[] {
-  const known = run.world.objects({
+export function listWebhooks(phase: WebhookPhase, run: Run): readonly CompiledWebhook[] {
+  const list = run.cluster.objects({
     group: 'admissionregistration.k8s.io',
     version: '',
     kind: kinds[phase],
     namespace: '',
     name: '',
   })
-  return [...itemsOf(known)]
-    .map(object => run.compiled.webhooks(object, run.world.minor))
-    .sort((one, other) => byteOrder(nameOf(one), nameOf(other)))
+  return [...itemsOf(list)]
+    .map(object => run.compiled.webhooks(object, run.cluster.minor))
+    .sort((a, b) => compareUtf8(nameOf(a), nameOf(b)))
     .flat()
 }
 
@@ -38,10 +38,10 @@ const nameOf = ([first]: readonly CompiledWebhook[]): string => first?.webhook.c
 
 export function webhookStep(
   { webhook }: CompiledWebhook,
-  rest: Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>,
+  details: Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>,
 ): TraceStep {
   const { phase, configuration, name, failurePolicy, timeoutSeconds } = webhook
-  const isUnknown = rest.outcome === 'unknown' || rest.outcome === 'called'
+  const isUnknown = details.outcome === 'unknown' || details.outcome === 'called'
   return {
     phase: phase === 'mutating' ? 'mutatingWebhook' : 'validatingWebhook',
     kind: kinds[phase],
@@ -51,11 +51,11 @@ export function webhookStep(
     certainty: isUnknown ? 'unknown' : 'predicted',
     failurePolicy: failurePolicy.value,
     timeoutSeconds: timeoutSeconds.value,
-    ...rest,
+    ...details,
   }
 }
 
-export const wordsOf = ({ webhook }: CompiledWebhook): string =>
+export const webhookLabel = ({ webhook }: CompiledWebhook): string =>
   `webhook ${webhook.name} in ${webhook.configuration}`
 
 type Matched = Extract<Match, { type: 'matched' }>
@@ -79,14 +79,14 @@ export type Selection =
     }
 
 /** Evaluates a webhook's rules, selectors and match conditions against the current request. */
-export function select(hook: CompiledWebhook, run: Run): Selection {
+export function selectWebhook(hook: CompiledWebhook, run: Run): Selection {
   const { webhook } = hook
-  const match = matchWebhook(webhook, run.request, run.world)
-  const at = `webhooks[${webhook.index}]`
-  const field = 'field' in match && match.field !== '' ? { field: `${at}.${match.field}` } : {}
+  const match = matchWebhook(webhook, run.request, run.cluster)
+  const path = `webhooks[${webhook.index}]`
+  const field = 'field' in match && match.field !== '' ? { field: `${path}.${match.field}` } : {}
   if (match.type === 'notMatched') {
-    const rest = unlessChanged(match.reason, match.dependsOnContent === true, run)
-    return { type: 'step', step: webhookStep(hook, { outcome: 'notMatched', ...rest, ...field }) }
+    const details = qualifyMismatch(match.reason, match.dependsOnContent === true, run)
+    return { type: 'step', step: webhookStep(hook, { outcome: 'notMatched', ...details, ...field }) }
   }
   if (match.type === 'unknown')
     return { type: 'step', step: webhookStep(hook, { outcome: 'unknown', reason: match.reason, ...field }) }
@@ -100,66 +100,67 @@ export function select(hook: CompiledWebhook, run: Run): Selection {
       step: webhookStep(hook, { outcome: 'denied', reason, status, ...field }),
     }
   }
-  const matchedAs = asOf(match)
+  const matchedAs = matchedAsField(match)
   if (webhook.matchConditions.length === 0)
     return {
       type: 'call',
       match,
       expressions: [],
-      isCertain: run.contentDoubt === null || !match.dependsOnContent,
+      isCertain: run.contentUncertainty === null || !match.dependsOnContent,
     }
   const conditions = evaluateConditions(
     webhook.matchConditions,
     hook.matchConditions(),
-    forConditions(surroundingsOf(run, match, noVariables)),
-    `${at}.matchConditions`,
+    forConditions(createEvaluationContext(run, match, noVariables)),
+    `${path}.matchConditions`,
   )
-  const isCertain = run.contentDoubt === null || !(match.dependsOnContent || readsContent(hook))
-  return byConditions(hook, { match, conditions, isCertain, matchedAs }, run)
+  const isCertain = run.contentUncertainty === null || !(match.dependsOnContent || readsContent(hook))
+  return selectByConditions(hook, { match, conditions, isCertain, matchedAs }, run)
 }
 
 const readsContent = (hook: CompiledWebhook): boolean =>
-  hook.matchConditions().some(each => usesAny(each, ['object'], noVariables))
+  hook.matchConditions().some(condition => usesAny(condition, ['object'], noVariables))
 
-interface Conditioned {
+interface ConditionsInput {
   readonly match: Matched
   readonly conditions: ConditionsOutcome
   readonly isCertain: boolean
   readonly matchedAs: { readonly matchedAs?: string }
 }
 
-function byConditions(
+function selectByConditions(
   hook: CompiledWebhook,
-  { match, conditions, isCertain, matchedAs }: Conditioned,
+  { match, conditions, isCertain, matchedAs }: ConditionsInput,
   run: Run,
 ): Selection {
   const { webhook } = hook
   const { expressions } = conditions
-  const sure = isCertain ? {} : ({ certainty: 'unknown' } as const)
-  const told = (reason: string) => unlessChanged(reason, !isCertain, run)
-  const at = (index: number): string => `webhooks[${webhook.index}].matchConditions[${index}].expression`
+  const certaintyOverride = isCertain ? {} : ({ certainty: 'unknown' } as const)
+  const qualify = (reason: string) => qualifyMismatch(reason, !isCertain, run)
+  const conditionPath = (index: number): string =>
+    `webhooks[${webhook.index}].matchConditions[${index}].expression`
   switch (conditions.type) {
     case 'true':
       return { type: 'call', match, expressions, isCertain }
     case 'false': {
-      const rest = { field: at(conditions.index), expressions, ...matchedAs }
-      const reason = told(`Match condition ${conditions.name} is false.`)
-      return { type: 'step', step: webhookStep(hook, { outcome: 'skipped', ...rest, ...reason }) }
+      const details = { field: conditionPath(conditions.index), expressions, ...matchedAs }
+      const reason = qualify(`Match condition ${conditions.name} is false.`)
+      return { type: 'step', step: webhookStep(hook, { outcome: 'skipped', ...details, ...reason }) }
     }
     case 'unknown': {
-      const reason = `Cannot determine whether the webhook is called: ${conditions.why}.`
-      const field = at(conditions.index)
+      const reason = `Cannot determine whether the webhook is called: ${conditions.reason}.`
+      const field = conditionPath(conditions.index)
       return {
         type: 'step',
         step: webhookStep(hook, { outcome: 'unknown', reason, field, expressions, ...matchedAs }),
       }
     }
     default: {
-      const field = at(conditions.index)
-      const rest = { field, expressions, ...matchedAs, ...sure }
+      const field = conditionPath(conditions.index)
+      const details = { field, expressions, ...matchedAs, ...certaintyOverride }
       if (webhook.failurePolicy.value === 'Ignore') {
         const reason = `Skipped because a match condition failed to evaluate and failurePolicy is Ignore: ${conditions.message}`
-        return { type: 'step', step: webhookStep(hook, { outcome: 'skipped', reason, ...rest }) }
+        return { type: 'step', step: webhookStep(hook, { outcome: 'skipped', reason, ...details }) }
       }
       const status = forbiddenNamed(run.request, conditions.message)
       const reason = `Failed to evaluate a match condition: ${conditions.message}`
@@ -167,14 +168,14 @@ function byConditions(
         type: 'ended',
         status,
         isCertain,
-        step: webhookStep(hook, { outcome: 'denied', reason, status, ...rest }),
+        step: webhookStep(hook, { outcome: 'denied', reason, status, ...details }),
       }
     }
   }
 }
 
 /** Sets `matchedAs` if the webhook matched an equivalent version. */
-export function asOf({ isEquivalent, resource }: Matched): { readonly matchedAs?: string } {
+export function matchedAsField({ isEquivalent, resource }: Matched): { readonly matchedAs?: string } {
   const version = resource.group === '' ? resource.version : `${resource.group}/${resource.version}`
   return isEquivalent ? { matchedAs: `${version} ${resource.resource}` } : {}
 }

@@ -82,7 +82,7 @@ export function workloadTemplate(object: unknown): JsonObject | undefined {
 }
 
 /** The request with which a workload's controller creates its first Pod. Null for other objects. */
-export function podRequestOf(object: JsonObject | null, namespace: string): TraceRequest | null {
+export function createPodRequest(object: JsonObject | null, namespace: string): TraceRequest | null {
   const controller = controllerOf(object)
   const template = workloadTemplate(object)
   if (object === null || controller === undefined || template === undefined) return null
@@ -93,7 +93,7 @@ export function podRequestOf(object: JsonObject | null, namespace: string): Trac
     uid: textAt(object, 'metadata', 'uid') || placeholderUid,
   }
   const spec = objectOf(at(object, ...(controller.specPath ?? ['spec'])))
-  const pod = podOf(template, namespace, controller.additions(workload, spec, object))
+  const pod = createPod(template, namespace, controller.additions(workload, spec, object))
   return {
     operation: 'CREATE',
     verb: 'create',
@@ -111,23 +111,23 @@ export function podRequestOf(object: JsonObject | null, namespace: string): Trac
   }
 }
 
-function podOf(template: JsonObject, namespace: string, added: Additions): JsonObject {
-  const own = objectOf(template.metadata)
-  const labels = { ...objectOf(own.labels), ...added.labels }
-  const annotations = { ...objectOf(own.annotations), ...added.annotations }
+function createPod(template: JsonObject, namespace: string, additions: Additions): JsonObject {
+  const templateMetadata = objectOf(template.metadata)
+  const labels = { ...objectOf(templateMetadata.labels), ...additions.labels }
+  const annotations = { ...objectOf(templateMetadata.annotations), ...additions.annotations }
   return {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: {
-      generateName: `${added.owner.name}-`,
+      generateName: `${additions.owner.name}-`,
       namespace,
       ...(Object.keys(labels).length === 0 ? {} : { labels }),
       ...(Object.keys(annotations).length === 0 ? {} : { annotations }),
-      ...(Array.isArray(own.finalizers) ? { finalizers: own.finalizers } : {}),
-      ownerReferences: [{ ...added.owner, controller: true, blockOwnerDeletion: true }],
-      ...added.metadata,
+      ...(Array.isArray(templateMetadata.finalizers) ? { finalizers: templateMetadata.finalizers } : {}),
+      ownerReferences: [{ ...additions.owner, controller: true, blockOwnerDeletion: true }],
+      ...additions.metadata,
     },
-    spec: { ...objectOf(template.spec), ...added.spec },
+    spec: { ...objectOf(template.spec), ...additions.spec },
   }
 }
 
@@ -167,8 +167,11 @@ function daemonSetAdditions(owner: Owner, spec: JsonObject, object: JsonObject):
     ...tolerate('NoSchedule', ['disk-pressure', 'memory-pressure', 'pid-pressure', 'unschedulable']),
     ...tolerate('NoSchedule', pod.hostNetwork === true ? ['network-unavailable'] : []),
   ]
-  const kept = objectsAt(pod, 'tolerations').filter(
-    own => !added.some(each => ['key', 'operator', 'effect'].every(field => own[field] === each[field])),
+  const userTolerations = objectsAt(pod, 'tolerations').filter(
+    existing =>
+      !added.some(toleration =>
+        ['key', 'operator', 'effect'].every(field => existing[field] === toleration[field]),
+      ),
   )
   const affinity = objectOf(pod.affinity)
   const nodeAffinity = {
@@ -181,7 +184,7 @@ function daemonSetAdditions(owner: Owner, spec: JsonObject, object: JsonObject):
   return {
     owner,
     labels: { 'controller-revision-hash': hash, 'pod-template-generation': generation || '1' },
-    spec: { tolerations: [...kept, ...added], affinity: { ...affinity, nodeAffinity } },
+    spec: { tolerations: [...userTolerations, ...added], affinity: { ...affinity, nodeAffinity } },
   }
 }
 
@@ -199,8 +202,13 @@ function jobAdditions(owner: Owner, spec: JsonObject): Additions {
           'controller-uid': uid,
           'job-name': name,
         }
-  const own = objectOf(template.metadata).finalizers
-  const finalizers = [...new Set([...(Array.isArray(own) ? own : []), 'batch.kubernetes.io/job-tracking'])]
+  const templateFinalizers = objectOf(template.metadata).finalizers
+  const finalizers = [
+    ...new Set([
+      ...(Array.isArray(templateFinalizers) ? templateFinalizers : []),
+      'batch.kubernetes.io/job-tracking',
+    ]),
+  ]
   if (spec.completionMode !== 'Indexed') return { owner, labels, metadata: { finalizers } }
   const lists = ['initContainers', 'containers'].flatMap(list => {
     const containers = objectsAt(template, 'spec', list)

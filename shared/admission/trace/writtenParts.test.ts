@@ -2,29 +2,29 @@ import { expect, it } from 'vitest'
 import type { Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import {
-  info,
+  type ClusterOptions,
+  createClusterState,
+  createRequest,
   json,
   mutatingBinding,
   mutatingPolicy,
   namespaceNamed,
-  type Parts,
-  requestOf,
+  resourceInfo,
   rule,
   served,
   webhooks,
-  worldOf,
 } from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
 
-const number = { type: 'integer' }
-const schemaOf = (depth: object): object => ({
+const integerSchema = { type: 'integer' }
+const createSchema = (depth: object): object => ({
   type: 'object',
   properties: {
-    spec: { type: 'object', properties: { size: number, depth: { ...number, ...depth } } },
+    spec: { type: 'object', properties: { size: integerSchema, depth: { ...integerSchema, ...depth } } },
     status: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
   },
 })
-const definition: KubeObject = {
+const crd: KubeObject = {
   apiVersion: 'apiextensions.k8s.io/v1',
   kind: 'CustomResourceDefinition',
   metadata: { name: 'things.example.com' },
@@ -37,7 +37,7 @@ const definition: KubeObject = {
       ['v2', { default: 4 }],
     ].map(([name, depth]) => ({
       ...{ name, served: true, storage: name === 'v1', subresources: { status: {} } },
-      schema: { openAPIV3Schema: schemaOf(depth as object) },
+      schema: { openAPIV3Schema: createSchema(depth as object) },
     })),
   },
 }
@@ -52,39 +52,49 @@ const request: Partial<TraceRequest> = {
   kind: { group: 'example.com', version: 'v1', kind: 'Thing' },
   object: thing(),
 }
-const parts: Parts = {
-  served: [...served, info('example.com/v1', 'things', 'Thing', { subresources: [['status', 'Thing']] })],
+const baseOptions: ClusterOptions = {
+  served: [
+    ...served,
+    resourceInfo('example.com/v1', 'things', 'Thing', { subresources: [['status', 'Thing']] }),
+  ],
 }
-const matchedBy = (group: string, version: string, ...resources: readonly string[]): object =>
+const ruleFor = (group: string, version: string, ...resources: readonly string[]): object =>
   rule({ apiGroups: [group], apiVersions: [version], resources })
 
-function trace(objects: readonly KubeObject[], over: Partial<TraceRequest>, more: Parts = {}): Trace {
-  const all = [namespaceNamed('shop'), definition, ...objects]
-  return traceRequest(requestOf({ ...request, ...over }), worldOf({ ...parts, ...more, objects: all }))
+function trace(
+  objects: readonly KubeObject[],
+  overrides: Partial<TraceRequest>,
+  clusterOptions: ClusterOptions = {},
+): Trace {
+  const allObjects = [namespaceNamed('shop'), crd, ...objects]
+  return traceRequest(
+    createRequest({ ...request, ...overrides }),
+    createClusterState({ ...baseOptions, ...clusterOptions, objects: allObjects }),
+  )
 }
 
 it('applies only the defaults of the webhook’s matched version after a patch', () => {
-  const patched = (path: string, op = 'add'): Parts => ({
-    answers: {
+  const patched = (path: string, op = 'add'): ClusterOptions => ({
+    responses: {
       'h0.m.example.com': { type: 'answered', allowed: true, patch: [{ op, path, value: { hooked: '1' } }] },
     },
   })
   const hook = (version: string): KubeObject =>
-    webhooks('Mutating', 'm', { rules: [matchedBy('example.com', version, 'things')] })
+    webhooks('Mutating', 'm', { rules: [ruleFor('example.com', version, 'things')] })
   const specOf = ({ objects }: Trace): unknown => objects.at(-1)?.spec
   expect(specOf(trace([hook('v2')], {}, patched('/metadata/labels')))).toEqual({ size: 1, depth: 4 })
   expect(specOf(trace([hook('v1')], {}, patched('/metadata/labels')))).toEqual({ size: 1 })
-  const found = trace([hook('v2')], {}, patched('/unknown'))
-  expect(found.objects.at(-1)).toMatchObject({ apiVersion: 'example.com/v1' })
-  expect(found.objects.at(-1)).not.toHaveProperty('unknown')
+  const result = trace([hook('v2')], {}, patched('/unknown'))
+  expect(result.objects.at(-1)).toMatchObject({ apiVersion: 'example.com/v1' })
+  expect(result.objects.at(-1)).not.toHaveProperty('unknown')
 })
 
 it('shows submitted labels to a status mutation but does not store them', () => {
   const expression = "[JSONPatch{op: 'add', path: '/status/by', value: object.metadata.labels.tier}]"
-  const found = trace(
+  const result = trace(
     [
       mutatingPolicy('p', expression, {
-        matchConstraints: { resourceRules: [matchedBy('example.com', 'v1', 'things/status')] },
+        matchConstraints: { resourceRules: [ruleFor('example.com', 'v1', 'things/status')] },
       }),
       mutatingBinding('p'),
     ],
@@ -96,9 +106,9 @@ it('shows submitted labels to a status mutation but does not store them', () => 
       }),
     },
   )
-  expect(found.verdict).toBe('allowed')
-  expect(found.objects.at(-1)).toMatchObject({ spec: { size: 1 }, status: { by: 'db' } })
-  expect(found.objects.at(-1)?.metadata).not.toHaveProperty('labels')
+  expect(result.verdict).toBe('allowed')
+  expect(result.objects.at(-1)).toMatchObject({ spec: { size: 1 }, status: { by: 'db' } })
+  expect(result.objects.at(-1)?.metadata).not.toHaveProperty('labels')
 })
 
 it('accepts a JSON patch but not an apply configuration for a Scale', () => {
@@ -109,8 +119,8 @@ it('accepts a JSON patch but not an apply configuration for a Scale', () => {
     object: json({ apiVersion: 'autoscaling/v1', kind: 'Scale', spec: { replicas: 5 } }),
     oldObject: json({ apiVersion: 'autoscaling/v1', kind: 'Scale', spec: { replicas: 1 } }),
   }
-  const matchConstraints = { resourceRules: [matchedBy('apps', 'v1', 'deployments/scale')] }
-  const applied = mutatingPolicy('p', '', {
+  const matchConstraints = { resourceRules: [ruleFor('apps', 'v1', 'deployments/scale')] }
+  const applyPolicy = mutatingPolicy('p', '', {
     matchConstraints,
     mutations: [
       {
@@ -119,7 +129,7 @@ it('accepts a JSON patch but not an apply configuration for a Scale', () => {
       },
     ],
   })
-  expect(trace([applied, mutatingBinding('p')], scale).status).toMatchObject({
+  expect(trace([applyPolicy, mutatingBinding('p')], scale).status).toMatchObject({
     code: 403,
     reason: 'Invalid',
     message:
@@ -138,8 +148,8 @@ it('reports invalid base64 from a policy with the decoder’s message', () => {
     kind: { group: '', version: 'v1', kind: 'Secret' },
     object: json({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'a', namespace: 'shop' } }),
   }
-  const made = mutatingPolicy('p', '', {
-    matchConstraints: { resourceRules: [matchedBy('', 'v1', 'secrets')] },
+  const invalidDataPolicy = mutatingPolicy('p', '', {
+    matchConstraints: { resourceRules: [ruleFor('', 'v1', 'secrets')] },
     mutations: [
       {
         patchType: 'ApplyConfiguration',
@@ -147,7 +157,7 @@ it('reports invalid base64 from a policy with the decoder’s message', () => {
       },
     ],
   })
-  expect(trace([made, mutatingBinding('p')], secret).status?.message).toContain(
+  expect(trace([invalidDataPolicy, mutatingBinding('p')], secret).status?.message).toContain(
     'unable to convert unstructured object to /v1, Kind=Secret: error decoding from json: illegal base64 data at input byte 0',
   )
   expect(trace([], { ...secret, object: json({ ...secret.object, data: { a: '!' } }) }).status).toEqual({

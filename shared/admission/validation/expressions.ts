@@ -8,10 +8,10 @@ import {
 } from '#shared/apiserver/schema/problem.ts'
 import type { Compiled } from '#shared/cel/index.ts'
 import { PolicyCompiler, usableMinor } from '#shared/cel/kubernetes/index.ts'
-import { fieldsOf, listOf, qualifiedNameFaults, stringOf } from '#shared/kube/index.ts'
+import { fieldsOf, listOf, qualifiedNameErrors, stringOf } from '#shared/kube/index.ts'
 
 /** New expressions may use only CEL features that the previous server release supports. */
-export interface Writing {
+export interface ExpressionContext {
   /** The API server's minor version. */
   readonly minor: number
   readonly hasParams: boolean
@@ -21,10 +21,10 @@ export interface Writing {
   readonly stored: ReadonlySet<string>
 }
 
-const mostConditions = 64
+const maxConditions = 64
 
-export const compilerOf = (
-  { minor, hasParams, hasVariables = true, stored }: Writing,
+export const createCompiler = (
+  { minor, hasParams, hasVariables = true, stored }: ExpressionContext,
   expression: string,
 ): PolicyCompiler =>
   new PolicyCompiler({
@@ -33,7 +33,7 @@ export const compilerOf = (
     hasVariables,
   })
 
-export function compiledProblems(
+export function toCompileErrors(
   compiled: Compiled,
   expression: string,
   field: string,
@@ -46,26 +46,29 @@ export function compiledProblems(
 }
 
 /** Validates the count, names and expressions of match conditions, which cannot use `variables`. */
-export function conditionProblems(
+export function validateMatchConditions(
   conditions: unknown,
-  writing: Writing,
+  context: ExpressionContext,
   field: string,
 ): readonly FieldProblem[] {
-  const given = listOf(conditions).map(fieldsOf)
-  const found: FieldProblem[] =
-    given.length > mostConditions ? [tooMany(field, given.length, mostConditions)] : []
+  const items = listOf(conditions).map(fieldsOf)
+  const errors: FieldProblem[] =
+    items.length > maxConditions ? [tooMany(field, items.length, maxConditions)] : []
   const names = new Set<string>()
-  for (const [at, { name: named, expression: written }] of given.entries()) {
-    const [name, expression] = [stringOf(named), stringOf(written).trim()]
-    if (expression === '') found.push(required(`${field}[${at}].expression`))
+  for (const [index, { name: rawName, expression: rawExpression }] of items.entries()) {
+    const [name, expression] = [stringOf(rawName), stringOf(rawExpression).trim()]
+    if (expression === '') errors.push(required(`${field}[${index}].expression`))
     else {
-      const compiled = compilerOf(writing, expression).compile('newPolicyMatchCondition', expression)
-      found.push(...compiledProblems(compiled, expression, `${field}[${at}].expression`))
+      const compiled = createCompiler(context, expression).compile('newPolicyMatchCondition', expression)
+      errors.push(...toCompileErrors(compiled, expression, `${field}[${index}].expression`))
     }
-    if (name === '') found.push(required(`${field}[${at}].name`))
-    else found.push(...qualifiedNameFaults(name).map(fault => invalid(`${field}[${at}].name`, name, fault)))
-    if (names.has(name)) found.push(duplicate(`${field}[${at}].name`, name))
+    if (name === '') errors.push(required(`${field}[${index}].name`))
+    else
+      errors.push(
+        ...qualifiedNameErrors(name).map(message => invalid(`${field}[${index}].name`, name, message)),
+      )
+    if (names.has(name)) errors.push(duplicate(`${field}[${index}].name`, name))
     else if (name !== '') names.add(name)
   }
-  return found
+  return errors
 }

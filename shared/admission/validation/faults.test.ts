@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { registrationProblems } from './problems.ts'
+import { validateAdmissionConfig } from './problems.ts'
 
 const rule = { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] }
 const hook = {
@@ -9,13 +9,17 @@ const hook = {
   clientConfig: { url: 'https://hooks.example.com/a' },
   rules: [rule],
 }
-const configured = (change: object) => ({ webhooks: [{ ...hook, ...change }] })
-const texts = (kind: string, object: object, old: object | null = null) =>
-  registrationProblems(kind, { object: object as never, old: old as never, minor: 36 }).map(
-    one => one.message,
+const createConfiguration = (overrides: object) => ({ webhooks: [{ ...hook, ...overrides }] })
+const validate = (kind: string, object: object, old: object | null = null) =>
+  validateAdmissionConfig(kind, { object: object as never, old: old as never, minor: 36 }).map(
+    error => error.message,
   )
-const ofHook = (change: object, old: object | null = null) =>
-  texts('ValidatingWebhookConfiguration', configured(change), old === null ? null : configured(old))
+const validateHook = (overrides: object, old: object | null = null) =>
+  validate(
+    'ValidatingWebhookConfiguration',
+    createConfiguration(overrides),
+    old === null ? null : createConfiguration(old),
+  )
 
 describe('webhook validation', () => {
   it.each([
@@ -31,7 +35,7 @@ describe('webhook validation', () => {
       'url: Invalid value: "": host must be specified; desired format: https://host[/path]',
     ],
   ])('rejects clientConfig %j with the API server’s message', (clientConfig, text) => {
-    expect(ofHook({ clientConfig })).toEqual([`webhooks[0].clientConfig.${text}`])
+    expect(validateHook({ clientConfig })).toEqual([`webhooks[0].clientConfig.${text}`])
   })
 
   it.each([
@@ -48,27 +52,27 @@ describe('webhook validation', () => {
       'matchExpressions[0].operator: Invalid value: "Near": not a valid selector operator',
     ],
   ])('rejects the selector %j', (objectSelector, text) => {
-    expect(ofHook({ objectSelector })).toEqual([`webhooks[0].objectSelector.${text}`])
+    expect(validateHook({ objectSelector })).toEqual([`webhooks[0].objectSelector.${text}`])
   })
 
   it('allows invalid side effects, review versions and names that are already stored', () => {
     const sideEffects = { sideEffects: 'Some' }
-    expect(ofHook(sideEffects)).toHaveLength(1)
-    expect(ofHook(sideEffects, sideEffects)).toEqual([])
+    expect(validateHook(sideEffects)).toHaveLength(1)
+    expect(validateHook(sideEffects, sideEffects)).toEqual([])
     const reviews = { admissionReviewVersions: ['v9'] }
-    expect(ofHook(reviews)).toHaveLength(1)
-    expect(ofHook(reviews, reviews)).toEqual([])
-    const twice = { webhooks: [hook, hook] }
-    expect(texts('MutatingWebhookConfiguration', twice)).toEqual([
+    expect(validateHook(reviews)).toHaveLength(1)
+    expect(validateHook(reviews, reviews)).toEqual([])
+    const duplicates = { webhooks: [hook, hook] }
+    expect(validate('MutatingWebhookConfiguration', duplicates)).toEqual([
       'webhooks[1].name: Duplicate value: "a.example.com"',
     ])
-    expect(texts('MutatingWebhookConfiguration', twice, twice)).toEqual([])
+    expect(validate('MutatingWebhookConfiguration', duplicates, duplicates)).toEqual([])
   })
 
   it('skips unchanged match conditions', () => {
     const conditions = { matchConditions: [{ name: 'a', expression: 'nope' }] }
-    expect(ofHook(conditions)).toHaveLength(1)
-    expect(ofHook(conditions, conditions)).toEqual([])
+    expect(validateHook(conditions)).toHaveLength(1)
+    expect(validateHook(conditions, conditions)).toEqual([])
   })
 })
 
@@ -98,13 +102,13 @@ describe('policy validation', () => {
     ],
   ])('rejects %j', (spec, text) => {
     expect(
-      texts('ValidatingAdmissionPolicy', { metadata: { name: 'p' }, spec: { ...constraints, ...spec } }),
+      validate('ValidatingAdmissionPolicy', { metadata: { name: 'p' }, spec: { ...constraints, ...spec } }),
     ).toEqual([text])
   })
 
   it('rejects duplicate resourceNames', () => {
     const matchConstraints = { resourceRules: [{ ...rule, resourceNames: ['a', 'a'] }] }
-    expect(texts('ValidatingAdmissionPolicy', { spec: { matchConstraints, validations } })).toEqual([
+    expect(validate('ValidatingAdmissionPolicy', { spec: { matchConstraints, validations } })).toEqual([
       'spec.matchConstraints.resourceRules[0].resourceNames[1]: Duplicate value: "a"',
     ])
   })
@@ -114,13 +118,13 @@ it.each(['ValidatingWebhookConfiguration', 'MutatingAdmissionPolicy', 'Validatin
   'does not throw on a malformed %s',
   kind => {
     for (const object of [{}, { spec: 1, webhooks: [null] }, { spec: { mutations: [[]], variables: [1] } }])
-      expect(() => texts(kind, object, object)).not.toThrow()
+      expect(() => validate(kind, object, object)).not.toThrow()
   },
 )
 
 it('reports a program instantiation failure as an internal error', () => {
   const matchConditions = [{ name: 'a', expression: "'abc'.find('\\\\1') == ''" }]
-  expect(ofHook({ matchConditions })).toEqual([
+  expect(validateHook({ matchConditions })).toEqual([
     'webhooks[0].matchConditions[0].expression: Internal error: program instantiation failed: error parsing regexp: invalid escape sequence: `\\1`',
   ])
 })

@@ -1,10 +1,10 @@
 import { dns1035Message } from '#shared/kube/index.ts'
 
 /** Validates an RFC 1035 label, the format of version and kind names. */
-export function identifierFaults(text: string): readonly string[] {
-  const faults = text.length > 63 ? ['must be no more than 63 bytes'] : []
-  if (!/^[a-z]([-a-z0-9]*[a-z0-9])?$/.test(text)) faults.push(dns1035Message)
-  return faults
+export function validateDns1035Label(text: string): readonly string[] {
+  const errors = text.length > 63 ? ['must be no more than 63 bytes'] : []
+  if (!/^[a-z]([-a-z0-9]*[a-z0-9])?$/.test(text)) errors.push(dns1035Message)
+  return errors
 }
 
 /** CEL keywords and reserved words. */
@@ -13,5 +13,5 @@ const reserved: ReadonlySet<string> = new Set([
   ...['import', 'let', 'loop', 'package', 'namespace', 'return', 'var', 'void', 'while'],
 ])
 
-export const isIdentifier = (text: string): boolean =>
+export const isCelIdentifier = (text: string): boolean =>
   /^[_a-zA-Z][_a-zA-Z0-9]*$/.test(text) && !reserved.has(text)

@@ -1,30 +1,32 @@
 import { describe, expect, it } from 'vitest'
 import { json, mutatingPolicy, policy, rule } from '#test/support/admission/traceCluster.ts'
-import { registrationProblems } from './problems.ts'
+import { validateAdmissionConfig } from './problems.ts'
 
-const hook = (over: object = {}): object => ({
+const hook = (overrides: object = {}): object => ({
   name: 'h.example.com',
   rules: [rule()],
   sideEffects: 'None',
   admissionReviewVersions: ['v1'],
   clientConfig: { url: 'https://x.example.com/' },
-  ...over,
+  ...overrides,
 })
 
-const problems = (kind: string, object: unknown, old: unknown = null): readonly string[] =>
-  registrationProblems(kind, { object: json(object), old: old === null ? null : json(old), minor: 36 }).map(
-    each => each.message,
-  )
+const validate = (kind: string, object: unknown, old: unknown = null): readonly string[] =>
+  validateAdmissionConfig(kind, {
+    object: json(object),
+    old: old === null ? null : json(old),
+    minor: 36,
+  }).map(error => error.message)
 
-const ofHooks = (...webhooks: readonly object[]): readonly string[] =>
-  problems('ValidatingWebhookConfiguration', { webhooks })
+const validateHooks = (...webhooks: readonly object[]): readonly string[] =>
+  validate('ValidatingWebhookConfiguration', { webhooks })
 
 const resources = (...names: readonly string[]): object => ({ rules: [rule({ resources: names })] })
 
 describe('webhooks', () => {
   it('accepts a valid webhook', () => {
-    expect(ofHooks(hook())).toEqual([])
-    expect(ofHooks(hook(resources('*', 'pods/status')))).toEqual([])
+    expect(validateHooks(hook())).toEqual([])
+    expect(validateHooks(hook(resources('*', 'pods/status')))).toEqual([])
   })
 
   it.each([
@@ -88,25 +90,25 @@ describe('webhooks', () => {
       { matchConditions: [{ name: 'c', expression: 'variables.x' }] },
       `webhooks[0].matchConditions[0].expression: Invalid value: "variables.x": compilation failed: ERROR: <input>:1:1: undeclared reference to 'variables' (in container '')\n | variables.x\n | ^`,
     ],
-  ])('rejects %j', (over, message) => {
-    expect(ofHooks(hook(over))).toEqual([message])
+  ])('rejects %j', (overrides, message) => {
+    expect(validateHooks(hook(overrides))).toEqual([message])
   })
 
   it('rejects duplicate names and more than 64 conditions', () => {
-    expect(ofHooks(hook(), hook())).toEqual(['webhooks[1].name: Duplicate value: "h.example.com"'])
+    expect(validateHooks(hook(), hook())).toEqual(['webhooks[1].name: Duplicate value: "h.example.com"'])
     const matchConditions = Array.from({ length: 65 }, (_, index) => ({
       name: `c${index}`,
       expression: 'true',
     }))
-    expect(ofHooks(hook({ matchConditions }))).toEqual([
+    expect(validateHooks(hook({ matchConditions }))).toEqual([
       'webhooks[0].matchConditions: Too many: 65: must have at most 64 items',
     ])
   })
 })
 
 describe('policies', () => {
-  const written = (spec: object): readonly string[] =>
-    problems('ValidatingAdmissionPolicy', policy('p', spec))
+  const validateSpec = (spec: object): readonly string[] =>
+    validate('ValidatingAdmissionPolicy', policy('p', spec))
 
   it.each([
     [
@@ -126,7 +128,7 @@ describe('policies', () => {
       'spec.validations[0].reason: Unsupported value: "Unauthorized": supported values: "Forbidden", "Invalid", "RequestEntityTooLarge"',
     ],
   ])('rejects %j', (spec, message) => {
-    expect(written(spec)).toEqual([message])
+    expect(validateSpec(spec)).toEqual([message])
   })
 
   it('rejects variables in a new match condition', () => {
@@ -135,15 +137,15 @@ describe('policies', () => {
       variables: [{ name: 'v', expression: 'true' }],
       matchConditions: [{ name: 'c', expression: 'variables.v' }],
     }
-    expect(written(spec)[0]).toContain("undeclared reference to 'variables'")
+    expect(validateSpec(spec)[0]).toContain("undeclared reference to 'variables'")
   })
 
   it('checks the result type of mutations', () => {
-    expect(problems('MutatingAdmissionPolicy', mutatingPolicy('p', '[1]'))).toEqual([
+    expect(validate('MutatingAdmissionPolicy', mutatingPolicy('p', '[1]'))).toEqual([
       'spec.mutations[0].jsonPatch.expression: Invalid value: "[1]": must evaluate to list(JSONPatch) but got list(int)',
     ])
     expect(
-      problems('MutatingAdmissionPolicy', mutatingPolicy('p', "[JSONPatch{op: 'remove', path: '/x'}]")),
+      validate('MutatingAdmissionPolicy', mutatingPolicy('p', "[JSONPatch{op: 'remove', path: '/x'}]")),
     ).toEqual([])
   })
 })
@@ -151,15 +153,15 @@ describe('policies', () => {
 describe('bindings', () => {
   it('rejects Deny combined with Warn', () => {
     const spec = { policyName: 'p', validationActions: ['Deny', 'Warn'] }
-    expect(problems('ValidatingAdmissionPolicyBinding', { spec })[0]).toContain(
+    expect(validate('ValidatingAdmissionPolicyBinding', { spec })[0]).toContain(
       'must not contain both Deny and Warn',
     )
     expect(
-      problems('ValidatingAdmissionPolicyBinding', { spec: { ...spec, validationActions: ['Deny'] } }),
+      validate('ValidatingAdmissionPolicyBinding', { spec: { ...spec, validationActions: ['Deny'] } }),
     ).toEqual([])
   })
 })
 
 it('ignores other kinds', () => {
-  expect(problems('Secret', { spec: 5 })).toEqual([])
+  expect(validate('Secret', { spec: 5 })).toEqual([])
 })

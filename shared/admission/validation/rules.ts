@@ -5,85 +5,89 @@ import {
   notSupported,
   required,
 } from '#shared/apiserver/schema/problem.ts'
-import { type Fields, fieldsOf, listOf, pathSegmentFaults, stringOf, stringsOf } from '#shared/kube/index.ts'
+import { type Fields, fieldsOf, listOf, pathSegmentErrors, stringOf, stringsOf } from '#shared/kube/index.ts'
 
 const operations: readonly string[] = ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE']
 const scopes: readonly string[] = ['*', 'Cluster', 'Namespaced']
 
 /** Accepts an absent value. Callers check whether the field is required. */
-export function oneOf(value: unknown, known: readonly string[], field: string): readonly FieldProblem[] {
+export function validateEnum(
+  value: unknown,
+  allowed: readonly string[],
+  field: string,
+): readonly FieldProblem[] {
   if (value === undefined || value === null) return []
-  return known.includes(stringOf(value)) ? [] : [notSupported(field, value, known)]
+  return allowed.includes(stringOf(value)) ? [] : [notSupported(field, value, allowed)]
 }
 
-export function ruleProblems(rule: Fields, field: string): readonly FieldProblem[] {
-  const asked = stringsOf(rule.operations)
-  const found: FieldProblem[] = []
-  if (asked.length === 0) found.push(required(`${field}.operations`))
-  found.push(...aloneProblems(asked, `${field}.operations`, 'operations'))
-  for (const [at, operation] of asked.entries())
-    found.push(...oneOf(operation, operations, `${field}.operations[${at}]`))
+export function validateRule(rule: Fields, field: string): readonly FieldProblem[] {
+  const ruleOperations = stringsOf(rule.operations)
+  const errors: FieldProblem[] = []
+  if (ruleOperations.length === 0) errors.push(required(`${field}.operations`))
+  errors.push(...validateWildcard(ruleOperations, `${field}.operations`, 'operations'))
+  for (const [index, operation] of ruleOperations.entries())
+    errors.push(...validateEnum(operation, operations, `${field}.operations[${index}]`))
   const groups = stringsOf(rule.apiGroups)
-  if (groups.length === 0) found.push(required(`${field}.apiGroups`))
-  found.push(...aloneProblems(groups, `${field}.apiGroups`, 'API groups'))
+  if (groups.length === 0) errors.push(required(`${field}.apiGroups`))
+  errors.push(...validateWildcard(groups, `${field}.apiGroups`, 'API groups'))
   const versions = stringsOf(rule.apiVersions)
-  if (versions.length === 0) found.push(required(`${field}.apiVersions`))
-  found.push(...aloneProblems(versions, `${field}.apiVersions`, 'API versions'))
-  for (const [at, version] of versions.entries())
-    if (version === '') found.push(required(`${field}.apiVersions[${at}]`))
+  if (versions.length === 0) errors.push(required(`${field}.apiVersions`))
+  errors.push(...validateWildcard(versions, `${field}.apiVersions`, 'API versions'))
+  for (const [index, version] of versions.entries())
+    if (version === '') errors.push(required(`${field}.apiVersions[${index}]`))
   return [
-    ...found,
-    ...resourceProblems(stringsOf(rule.resources), `${field}.resources`),
-    ...oneOf(rule.scope, scopes, `${field}.scope`),
+    ...errors,
+    ...validateResources(stringsOf(rule.resources), `${field}.resources`),
+    ...validateEnum(rule.scope, scopes, `${field}.scope`),
   ]
 }
 
 /** `*` cannot be combined with other values. */
-function aloneProblems(values: readonly string[], field: string, what: string): readonly FieldProblem[] {
+function validateWildcard(values: readonly string[], field: string, label: string): readonly FieldProblem[] {
   return values.length > 1 && values.includes('*')
-    ? [invalid(field, values, `if '*' is present, must not specify other ${what}`)]
+    ? [invalid(field, values, `if '*' is present, must not specify other ${label}`)]
     : []
 }
 
-function resourceProblems(resources: readonly string[], field: string): readonly FieldProblem[] {
-  const found: FieldProblem[] = resources.length === 0 ? [required(field)] : []
-  const ofAllParts = new Set<string>()
-  const partsOfAll = new Set<string>()
+function validateResources(resources: readonly string[], field: string): readonly FieldProblem[] {
+  const errors: FieldProblem[] = resources.length === 0 ? [required(field)] : []
+  const resourcesWithWildcard = new Set<string>()
+  const subresourcesWithWildcard = new Set<string>()
   // As upstream, only the last resource without a subresource sets this flag.
   let hasPlain = false
-  for (const [at, resource] of resources.entries()) {
+  for (const [index, resource] of resources.entries()) {
     const slash = resource.indexOf('/')
-    if (resource === '') found.push(required(`${field}[${at}]`))
+    if (resource === '') errors.push(required(`${field}[${index}]`))
     else if (slash < 0) hasPlain = resource !== '*'
     else {
-      const [main, part] = [resource.slice(0, slash), resource.slice(slash + 1)]
-      const beside = (wildcard: string): FieldProblem =>
-        invalid(`${field}[${at}]`, resource, `if '${wildcard}' is present, must not specify ${resource}`)
-      if (ofAllParts.has(main)) found.push(beside(`${main}/*`))
-      if (partsOfAll.has(part)) found.push(beside(`*/${part}`))
-      if (part === '*') ofAllParts.add(main)
-      if (main === '*') partsOfAll.add(part)
+      const [parent, subresource] = [resource.slice(0, slash), resource.slice(slash + 1)]
+      const conflictError = (wildcard: string): FieldProblem =>
+        invalid(`${field}[${index}]`, resource, `if '${wildcard}' is present, must not specify ${resource}`)
+      if (resourcesWithWildcard.has(parent)) errors.push(conflictError(`${parent}/*`))
+      if (subresourcesWithWildcard.has(subresource)) errors.push(conflictError(`*/${subresource}`))
+      if (subresource === '*') resourcesWithWildcard.add(parent)
+      if (parent === '*') subresourcesWithWildcard.add(subresource)
     }
   }
   if (resources.length > 1 && resources.includes('*/*'))
-    found.push(invalid(field, resources, "if '*/*' is present, must not specify other resources"))
+    errors.push(invalid(field, resources, "if '*/*' is present, must not specify other resources"))
   if (hasPlain && resources.includes('*')) {
     const text = "if '*' is present, must not specify other resources without subresources"
-    found.push(invalid(field, resources, text))
+    errors.push(invalid(field, resources, text))
   }
-  return found
+  return errors
 }
 
 /** Policy and binding rules can also have `resourceNames`. */
-export function namedRuleProblems(rules: unknown, field: string): readonly FieldProblem[] {
-  return listOf(rules).flatMap((each, at) => {
-    const rule = fieldsOf(each)
+export function validateNamedRules(rules: unknown, field: string): readonly FieldProblem[] {
+  return listOf(rules).flatMap((item, ruleIndex) => {
+    const rule = fieldsOf(item)
     const names = stringsOf(rule.resourceNames)
-    const ofNames = names.flatMap((name, index) => {
-      const where = `${field}[${at}].resourceNames[${index}]`
-      const faults = pathSegmentFaults(name).map(fault => invalid(where, name, fault))
-      return names.indexOf(name) < index ? [...faults, duplicate(where, name)] : faults
+    const nameErrors = names.flatMap((name, index) => {
+      const path = `${field}[${ruleIndex}].resourceNames[${index}]`
+      const errors = pathSegmentErrors(name).map(message => invalid(path, name, message))
+      return names.indexOf(name) < index ? [...errors, duplicate(path, name)] : errors
     })
-    return [...ofNames, ...ruleProblems(rule, `${field}[${at}]`)]
+    return [...nameErrors, ...validateRule(rule, `${field}[${ruleIndex}]`)]
   })
 }

@@ -1,171 +1,182 @@
 import { sameJson } from '#shared/apiserver/go/index.ts'
 import { duplicate, type FieldProblem, invalid, required } from '#shared/apiserver/schema/problem.ts'
-import { selectorProblems } from '#shared/apiserver/validation/selectors.ts'
-import { type Fields, fieldsOf, listOf, stringOf, stringsOf, subdomainFaults } from '#shared/kube/index.ts'
-import { conditionProblems } from './expressions.ts'
-import { identifierFaults } from './identifiers.ts'
-import { oneOf, ruleProblems } from './rules.ts'
+import { validateLabelSelector } from '#shared/apiserver/validation/selectors.ts'
+import { dnsSubdomainErrors, type Fields, fieldsOf, listOf, stringOf, stringsOf } from '#shared/kube/index.ts'
+import { validateMatchConditions } from './expressions.ts'
+import { validateDns1035Label } from './identifiers.ts'
+import { validateEnum, validateRule } from './rules.ts'
 
 /** Updates skip the checks that the stored object already violates. */
-interface Leniency {
+interface ValidationOptions {
   readonly minor: number
-  readonly checksConditions: boolean
+  readonly checkConditions: boolean
   readonly stored: ReadonlySet<string>
-  readonly needsNoSideEffects: boolean
-  readonly needsKnownReview: boolean
-  readonly needsUniqueNames: boolean
+  readonly requireNoSideEffects: boolean
+  readonly requireKnownReviewVersion: boolean
+  readonly requireUniqueNames: boolean
 }
 
-const withoutEffects: readonly string[] = ['None', 'NoneOnDryRun']
-const allEffects: readonly string[] = ['None', 'NoneOnDryRun', 'Some', 'Unknown']
-const knownReviews: readonly string[] = ['v1', 'v1beta1']
+const noSideEffectClasses: readonly string[] = ['None', 'NoneOnDryRun']
+const sideEffectClasses: readonly string[] = ['None', 'NoneOnDryRun', 'Some', 'Unknown']
+const knownReviewVersions: readonly string[] = ['v1', 'v1beta1']
 
-export function configurationProblems(
+export function validateWebhookConfiguration(
   object: Fields,
   old: Fields | null,
   minor: number,
 ): readonly FieldProblem[] {
   const hooks = listOf(object.webhooks).map(fieldsOf)
-  const lenient = leniencyOf(hooks, old === null ? null : listOf(old.webhooks).map(fieldsOf), minor)
+  const options = getValidationOptions(hooks, old === null ? null : listOf(old.webhooks).map(fieldsOf), minor)
   const names = new Set<string>()
-  return hooks.flatMap((hook, at) => {
-    const field = `webhooks[${at}]`
+  return hooks.flatMap((hook, index) => {
+    const field = `webhooks[${index}]`
     const name = stringOf(hook.name)
-    const isTwice = lenient.needsUniqueNames && name !== '' && names.has(name)
+    const isDuplicate = options.requireUniqueNames && name !== '' && names.has(name)
     names.add(name)
     return [
-      ...webhookProblems(hook, field, lenient),
-      ...reviewProblems(stringsOf(hook.admissionReviewVersions), `${field}.admissionReviewVersions`, lenient),
-      ...(isTwice ? [duplicate(`${field}.name`, name)] : []),
+      ...validateWebhook(hook, field, options),
+      ...validateReviewVersions(
+        stringsOf(hook.admissionReviewVersions),
+        `${field}.admissionReviewVersions`,
+        options,
+      ),
+      ...(isDuplicate ? [duplicate(`${field}.name`, name)] : []),
     ]
   })
 }
 
-function leniencyOf(hooks: readonly Fields[], old: readonly Fields[] | null, minor: number): Leniency {
+function getValidationOptions(
+  hooks: readonly Fields[],
+  old: readonly Fields[] | null,
+  minor: number,
+): ValidationOptions {
   if (old === null)
     return {
-      ...{ minor, checksConditions: true, stored: new Set(), needsNoSideEffects: true },
-      ...{ needsKnownReview: true, needsUniqueNames: true },
+      ...{ minor, checkConditions: true, stored: new Set(), requireNoSideEffects: true },
+      ...{ requireKnownReviewVersion: true, requireUniqueNames: true },
     }
   const names = old.map(({ name }) => stringOf(name))
-  const conditions = (of: readonly Fields[]) => of.map(({ matchConditions }) => listOf(matchConditions))
+  const conditions = (webhooks: readonly Fields[]) =>
+    webhooks.map(({ matchConditions }) => listOf(matchConditions))
   return {
     minor,
-    checksConditions: !sameJson(conditions(hooks), conditions(old)),
-    stored: new Set(conditions(old).flatMap(each => each.map(one => stringOf(fieldsOf(one).expression)))),
-    needsNoSideEffects: old.every(({ sideEffects }) => withoutEffects.includes(stringOf(sideEffects))),
-    needsKnownReview: old.every(({ admissionReviewVersions }) => {
+    checkConditions: !sameJson(conditions(hooks), conditions(old)),
+    stored: new Set(
+      conditions(old).flatMap(list => list.map(condition => stringOf(fieldsOf(condition).expression))),
+    ),
+    requireNoSideEffects: old.every(({ sideEffects }) => noSideEffectClasses.includes(stringOf(sideEffects))),
+    requireKnownReviewVersion: old.every(({ admissionReviewVersions }) => {
       const versions = stringsOf(admissionReviewVersions)
-      return versions.length === 0 || versions.some(version => knownReviews.includes(version))
+      return versions.length === 0 || versions.some(version => knownReviewVersions.includes(version))
     }),
-    needsUniqueNames: new Set(names).size === names.length,
+    requireUniqueNames: new Set(names).size === names.length,
   }
 }
 
-function webhookProblems(hook: Fields, field: string, lenient: Leniency): readonly FieldProblem[] {
-  const allowedEffects = lenient.needsNoSideEffects ? withoutEffects : allEffects
+function validateWebhook(hook: Fields, field: string, options: ValidationOptions): readonly FieldProblem[] {
+  const allowedEffects = options.requireNoSideEffects ? noSideEffectClasses : sideEffectClasses
   const { timeoutSeconds: timeout, sideEffects } = hook
-  const isTimeoutOff = typeof timeout === 'number' && (timeout > 30 || timeout < 1)
-  const writing = { minor: lenient.minor, hasParams: false, stored: lenient.stored }
+  const isTimeoutInvalid = typeof timeout === 'number' && (timeout > 30 || timeout < 1)
+  const context = { minor: options.minor, hasParams: false, stored: options.stored }
   return [
-    ...nameProblems(stringOf(hook.name), `${field}.name`),
-    ...listOf(hook.rules).flatMap((rule, at) => ruleProblems(fieldsOf(rule), `${field}.rules[${at}]`)),
-    ...oneOf(hook.failurePolicy, ['Fail', 'Ignore'], `${field}.failurePolicy`),
-    ...oneOf(hook.matchPolicy, ['Equivalent', 'Exact'], `${field}.matchPolicy`),
+    ...validateName(stringOf(hook.name), `${field}.name`),
+    ...listOf(hook.rules).flatMap((rule, index) => validateRule(fieldsOf(rule), `${field}.rules[${index}]`)),
+    ...validateEnum(hook.failurePolicy, ['Fail', 'Ignore'], `${field}.failurePolicy`),
+    ...validateEnum(hook.matchPolicy, ['Equivalent', 'Exact'], `${field}.matchPolicy`),
     ...(sideEffects === undefined || sideEffects === null
       ? [required(`${field}.sideEffects`, `must specify one of ${allowedEffects.join(', ')}`)]
-      : oneOf(sideEffects, allowedEffects, `${field}.sideEffects`)),
-    ...(isTimeoutOff
+      : validateEnum(sideEffects, allowedEffects, `${field}.sideEffects`)),
+    ...(isTimeoutInvalid
       ? [invalid(`${field}.timeoutSeconds`, timeout, 'the timeout value must be between 1 and 30 seconds')]
       : []),
-    ...selectorProblems(hook.namespaceSelector, `${field}.namespaceSelector`),
-    ...selectorProblems(hook.objectSelector, `${field}.objectSelector`),
-    ...oneOf(hook.reinvocationPolicy, ['IfNeeded', 'Never'], `${field}.reinvocationPolicy`),
-    ...clientProblems(fieldsOf(hook.clientConfig), `${field}.clientConfig`),
-    ...(lenient.checksConditions
-      ? conditionProblems(hook.matchConditions, writing, `${field}.matchConditions`)
+    ...validateLabelSelector(hook.namespaceSelector, `${field}.namespaceSelector`),
+    ...validateLabelSelector(hook.objectSelector, `${field}.objectSelector`),
+    ...validateEnum(hook.reinvocationPolicy, ['IfNeeded', 'Never'], `${field}.reinvocationPolicy`),
+    ...validateClientConfig(fieldsOf(hook.clientConfig), `${field}.clientConfig`),
+    ...(options.checkConditions
+      ? validateMatchConditions(hook.matchConditions, context, `${field}.matchConditions`)
       : []),
   ]
 }
 
-function nameProblems(name: string, field: string): readonly FieldProblem[] {
+function validateName(name: string, field: string): readonly FieldProblem[] {
   if (name === '') return [required(field)]
-  const faults = subdomainFaults(name)
-  if (faults.length > 0) return [invalid(field, name, faults.join(','))]
+  const errors = dnsSubdomainErrors(name)
+  if (errors.length > 0) return [invalid(field, name, errors.join(','))]
   return name.split('.').length < 3
     ? [invalid(field, name, 'should be a domain with at least three segments separated by dots')]
     : []
 }
 
-function reviewProblems(
+function validateReviewVersions(
   versions: readonly string[],
   field: string,
-  { needsKnownReview }: Leniency,
+  { requireKnownReviewVersion }: ValidationOptions,
 ): readonly FieldProblem[] {
-  if (versions.length === 0) return [required(field, `must specify one of ${knownReviews.join(', ')}`)]
-  const found = versions.flatMap((version, at) =>
-    versions.indexOf(version) < at
-      ? [invalid(`${field}[${at}]`, version, 'duplicate version')]
-      : identifierFaults(version).map(fault => invalid(`${field}[${at}]`, version, fault)),
+  if (versions.length === 0) return [required(field, `must specify one of ${knownReviewVersions.join(', ')}`)]
+  const errors = versions.flatMap((version, index) =>
+    versions.indexOf(version) < index
+      ? [invalid(`${field}[${index}]`, version, 'duplicate version')]
+      : validateDns1035Label(version).map(message => invalid(`${field}[${index}]`, version, message)),
   )
-  const isKnown = versions.some(version => knownReviews.includes(version))
-  return needsKnownReview && !isKnown
-    ? [...found, invalid(field, versions, `must include at least one of ${knownReviews.join(', ')}`)]
-    : found
+  const isKnown = versions.some(version => knownReviewVersions.includes(version))
+  return requireKnownReviewVersion && !isKnown
+    ? [...errors, invalid(field, versions, `must include at least one of ${knownReviewVersions.join(', ')}`)]
+    : errors
 }
 
-function clientProblems({ url, service }: Fields, field: string): readonly FieldProblem[] {
+function validateClientConfig({ url, service }: Fields, field: string): readonly FieldProblem[] {
   const hasUrl = url !== undefined && url !== null
   const hasService = service !== undefined && service !== null
   if (hasUrl === hasService) return [required(field, 'exactly one of url or service is required')]
   return hasUrl
-    ? urlProblems(stringOf(url), `${field}.url`)
-    : serviceProblems(fieldsOf(service), `${field}.service`)
+    ? validateUrl(stringOf(url), `${field}.url`)
+    : validateService(fieldsOf(service), `${field}.service`)
 }
 
-const desired = '; desired format: https://host[/path]'
+const formatHint = '; desired format: https://host[/path]'
 
 /** Captures scheme, userinfo, host, query and fragment. Based on RFC 3986, appendix B. */
-const partsOfUrl =
+const urlPattern =
   /^(?:([A-Za-z][A-Za-z0-9+.-]*):)?(?:\/\/(?:([^/?#@]*)@)?([^/?#]*))?[^?#]*(?:\?([^#]*))?(?:#(.*))?$/s
 
-function urlProblems(url: string, field: string): readonly FieldProblem[] {
-  const [, scheme = '', user, host = '', query = '', fragment = ''] = partsOfUrl.exec(url) ?? []
+function validateUrl(url: string, field: string): readonly FieldProblem[] {
+  const [, scheme = '', user, host = '', query = '', fragment = ''] = urlPattern.exec(url) ?? []
   return [
     ...(scheme.toLowerCase() === 'https'
       ? []
-      : [invalid(field, scheme, `'https' is the only allowed URL scheme${desired}`)]),
-    ...(host === '' ? [invalid(field, host, `host must be specified${desired}`)] : []),
+      : [invalid(field, scheme, `'https' is the only allowed URL scheme${formatHint}`)]),
+    ...(host === '' ? [invalid(field, host, `host must be specified${formatHint}`)] : []),
     ...(user === undefined ? [] : [invalid(field, user, 'user information is not permitted in the URL')]),
     ...(fragment === '' ? [] : [invalid(field, fragment, 'fragments are not permitted in the URL')]),
     ...(query === '' ? [] : [invalid(field, query, 'query parameters are not permitted in the URL')]),
   ]
 }
 
-function serviceProblems({ name, namespace, path, port }: Fields, field: string): readonly FieldProblem[] {
-  const isPortOff = typeof port === 'number' && (port < 1 || port > 65_535)
+function validateService({ name, namespace, path, port }: Fields, field: string): readonly FieldProblem[] {
+  const isPortInvalid = typeof port === 'number' && (port < 1 || port > 65_535)
   // The API server swaps `name` and `namespace` in these errors.
   return [
     ...(stringOf(namespace) === '' ? [required(`${field}.name`)] : []),
     ...(stringOf(name) === '' ? [required(`${field}.namespace`)] : []),
-    ...(isPortOff
+    ...(isPortInvalid
       ? [invalid(`${field}.port`, port, 'port is not valid: must be between 1 and 65535, inclusive')]
       : []),
-    ...pathProblems(stringOf(path), `${field}.path`),
+    ...validatePath(stringOf(path), `${field}.path`),
   ]
 }
 
-function pathProblems(path: string, field: string): readonly FieldProblem[] {
+function validatePath(path: string, field: string): readonly FieldProblem[] {
   if (path === '' || path === '/') return []
   if (path === '//') return [invalid(field, path, 'segment[0] may not be empty')]
-  const found = path.startsWith('/') ? [] : [invalid(field, path, "must start with a '/'")]
-  const steps = path.slice(1).replace(/\/$/, '').split('/')
+  const errors = path.startsWith('/') ? [] : [invalid(field, path, "must start with a '/'")]
+  const segments = path.slice(1).replace(/\/$/, '').split('/')
   return [
-    ...found,
-    ...steps.flatMap((step, at) =>
-      step === ''
-        ? [invalid(field, path, `segment[${at}] may not be empty`)]
-        : subdomainFaults(step).map(fault => invalid(field, path, `segment[${at}]: ${fault}`)),
+    ...errors,
+    ...segments.flatMap((segment, index) =>
+      segment === ''
+        ? [invalid(field, path, `segment[${index}] may not be empty`)]
+        : dnsSubdomainErrors(segment).map(message => invalid(field, path, `segment[${index}]: ${message}`)),
     ),
   ]
 }

@@ -1,6 +1,6 @@
 import type { JsonObject } from '#shared/kube/index.ts'
 
-export interface Written {
+export interface ValidationInput {
   readonly object: JsonObject
   /** The stored object, or null for a create. */
   readonly old: JsonObject | null

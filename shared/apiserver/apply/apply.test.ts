@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
-import { type Shape, shapeOfSchema } from '#shared/diff/index.ts'
+import { type Shape, shapeFromSchema } from '#shared/diff/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { configurationFor, conflictsOfUpdate } from './configuration.ts'
+import { buildApplyConfiguration, findUpdateConflicts } from './configuration.ts'
 import { migrateToServerSide } from './kubectl.ts'
-import { managersOf, released } from './owners.ts'
+import { createManagerLookup, releaseFields } from './owners.ts'
 import { predictApply, predictUpdate } from './predict.ts'
 
-const shape: Shape = shapeOfSchema({
+const shape: Shape = shapeFromSchema({
   root: 'root',
   schemas: {
     root: {
@@ -53,8 +53,8 @@ it('conflicts with another manager unless forced', () => {
     object: live,
     conflicts: [{ path: ['data', 'a'], managers: ['other'] }],
   })
-  const taken = apply(live, { a: '2' }, 'me', true).object
-  expect(managersOf(taken)(['data', 'a'])).toEqual(['me'])
+  const forced = apply(live, { a: '2' }, 'me', true).object
+  expect(createManagerLookup(forced)(['data', 'a'])).toEqual(['me'])
 })
 
 it('leaves the object and timestamp unchanged on a repeated apply', () => {
@@ -71,7 +71,7 @@ it('takes ownership of the fields that an update changes', () => {
     shape,
     now: later,
   })
-  expect(['a', 'b'].flatMap(key => managersOf(updated)(['data', key]))).toEqual(['me', 'other'])
+  expect(['a', 'b'].flatMap(key => createManagerLookup(updated)(['data', key]))).toEqual(['me', 'other'])
 })
 
 it('removes a dropped field after migration from client-side apply', () => {
@@ -88,16 +88,25 @@ it('removes a dropped field after migration from client-side apply', () => {
 })
 
 it('keeps a released field when it is omitted', () => {
-  const live = released(apply(null, { a: '1', b: '2' }).object, 'me', [['data', 'b']])
+  const live = releaseFields(apply(null, { a: '1', b: '2' }).object, 'me', [['data', 'b']])
   expect(apply(live, { a: '1' }).object.data).toEqual({ a: '1', b: '2' })
-  expect(released(live, 'me', [['data', 'b']])).toBe(live)
+  expect(releaseFields(live, 'me', [['data', 'b']])).toBe(live)
 })
 
 it('builds a minimal apply configuration unless another manager’s field is removed', () => {
   const live = apply(apply(null, { a: '1', b: '2' }, 'other').object, { c: '3' }).object
-  const wish = (data: Record<string, string>) => ({ live, wanted: configMap(data), manager: 'me', shape })
-  expect(configurationFor(wish({ a: '9', b: '2', c: '3' }))).toEqual(configMap({ a: '9', c: '3' }))
-  expect(configurationFor(wish({ a: '1', b: '2', d: '4' }))).toEqual(configMap({ d: '4' }))
-  expect(configurationFor(wish({ a: '1', c: '3' }))).toBeNull()
-  expect(conflictsOfUpdate(wish({ a: '1', c: '9' }))).toEqual([{ path: ['data', 'b'], managers: ['other'] }])
+  const editRequest = (data: Record<string, string>) => ({
+    live,
+    desired: configMap(data),
+    manager: 'me',
+    shape,
+  })
+  expect(buildApplyConfiguration(editRequest({ a: '9', b: '2', c: '3' }))).toEqual(
+    configMap({ a: '9', c: '3' }),
+  )
+  expect(buildApplyConfiguration(editRequest({ a: '1', b: '2', d: '4' }))).toEqual(configMap({ d: '4' }))
+  expect(buildApplyConfiguration(editRequest({ a: '1', c: '3' }))).toBeNull()
+  expect(findUpdateConflicts(editRequest({ a: '1', c: '9' }))).toEqual([
+    { path: ['data', 'b'], managers: ['other'] },
+  ])
 })

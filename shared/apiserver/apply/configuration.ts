@@ -1,14 +1,14 @@
 import type { Shape } from '#shared/diff/index.ts'
 import { isEqual, type KubeObject, withoutManagedFields } from '#shared/kube/index.ts'
 import { type FieldSet, readFieldSet } from './fieldSet.ts'
-import { isAppliedBy, managersOf } from './owners.ts'
+import { createManagerLookup, isAppliedBy } from './owners.ts'
 import { type ApplyConflict, predictApply } from './predict.ts'
-import { differenceOf, isGranularMap, itemsOf } from './walk.ts'
+import { diffFields, indexListItems, isGranularMap } from './walk.ts'
 
-interface Wish {
+interface EditRequest {
   readonly live: KubeObject
   /** The complete desired object. */
-  readonly wanted: KubeObject
+  readonly desired: KubeObject
   readonly manager: string
   readonly shape: Shape
 }
@@ -18,12 +18,14 @@ interface Wish {
  * manager already owns. Returns null if apply cannot express the edit, because it cannot remove co-owned
  * fields or insert between items that it omits.
  */
-export function configurationFor({ live, wanted, manager, shape }: Wish): KubeObject | null {
-  const { added, modified } = differenceOf(withoutManagedFields(live), withoutManagedFields(wanted), shape)
-  const own = readFieldSet(live.metadata.managedFields?.find(entry => isAppliedBy(entry, manager))?.fieldsV1)
-  const { metadata, ...fields } = extracted(
-    wanted,
-    own.union(added).union(modified),
+export function buildApplyConfiguration({ live, desired, manager, shape }: EditRequest): KubeObject | null {
+  const { added, modified } = diffFields(withoutManagedFields(live), withoutManagedFields(desired), shape)
+  const ownedFields = readFieldSet(
+    live.metadata.managedFields?.find(entry => isAppliedBy(entry, manager))?.fieldsV1,
+  )
+  const { metadata, ...fields } = extractFields(
+    desired,
+    ownedFields.union(added).union(modified),
     shape,
   ) as Partial<KubeObject>
   const { name, namespace } = live.metadata
@@ -34,36 +36,41 @@ export function configurationFor({ live, wanted, manager, shape }: Wish): KubeOb
     ...fields,
   }
   const { object } = predictApply({ live, applied, manager, shape, force: true, now: '' })
-  return isEqual(withoutManagedFields(object), withoutManagedFields(wanted)) ? applied : null
+  return isEqual(withoutManagedFields(object), withoutManagedFields(desired)) ? applied : null
 }
 
 /** Finds other managers' fields that an update to `desired` would change or remove. */
-export function conflictsOfUpdate({ live, wanted, manager, shape }: Wish): readonly ApplyConflict[] {
-  const { modified, removed } = differenceOf(withoutManagedFields(live), withoutManagedFields(wanted), shape)
+export function findUpdateConflicts({
+  live,
+  desired,
+  manager,
+  shape,
+}: EditRequest): readonly ApplyConflict[] {
+  const { modified, removed } = diffFields(withoutManagedFields(live), withoutManagedFields(desired), shape)
   const touched = modified.union(removed)
-  const managersAt = managersOf(live)
+  const managersAt = createManagerLookup(live)
   return touched
     .paths()
     .filter(path => !touched.has(path.slice(0, -1)))
-    .map(path => ({ path, managers: managersAt(path).filter(each => each !== manager) }))
+    .map(path => ({ path, managers: managersAt(path).filter(owner => owner !== manager) }))
     .filter(({ managers }) => managers.length > 0)
 }
 
 /** Extracts the fields in `set`. List items keep their order and key fields. */
-function extracted(value: unknown, set: FieldSet, shape: Shape, keys: readonly string[] = []): unknown {
-  const items = Array.isArray(value) ? itemsOf(value, shape) : null
+function extractFields(value: unknown, set: FieldSet, shape: Shape, keys: readonly string[] = []): unknown {
+  const items = Array.isArray(value) ? indexListItems(value, shape) : null
   if (items !== null) {
     const pairing = shape.appliedPairing()
     return [...items.values()].flatMap(item => {
-      const below = set.child(item.element)?.below
-      if (below === undefined) return []
-      return [extracted(item.value, below, shape.item(), pairing.type === 'map' ? pairing.keys : [])]
+      const children = set.child(item.element)?.children
+      if (children === undefined) return []
+      return [extractFields(item.value, children, shape.item(), pairing.type === 'map' ? pairing.keys : [])]
     })
   }
   if (!isGranularMap(value, shape)) return value
   const fields = Object.entries(value).flatMap(([name, field]) => {
-    const below = set.child(name)?.below
-    if (below !== undefined) return [[name, extracted(field, below, shape.field(name))]]
+    const children = set.child(name)?.children
+    if (children !== undefined) return [[name, extractFields(field, children, shape.field(name))]]
     return keys.includes(name) ? [[name, field]] : []
   })
   return Object.fromEntries(fields)

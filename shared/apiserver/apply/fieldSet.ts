@@ -12,7 +12,7 @@ interface Node {
   readonly element: PathElement
   /** Whether the path to this node is in the set. */
   readonly isMember: boolean
-  readonly below: FieldSet
+  readonly children: FieldSet
 }
 
 /**
@@ -36,119 +36,129 @@ export class FieldSet {
 
   has([element, ...rest]: FieldPath): boolean {
     const node = element === undefined ? undefined : this.child(element)
-    return node !== undefined && (rest.length === 0 ? node.isMember : node.below.has(rest))
+    return node !== undefined && (rest.length === 0 ? node.isMember : node.children.has(rest))
   }
 
   union(other: FieldSet): FieldSet {
     if (other.isEmpty) return this
     const nodes = new Map(this.nodes)
     for (const [key, node] of other.nodes) {
-      const own = nodes.get(key)
+      const existing = nodes.get(key)
       nodes.set(
         key,
-        own === undefined
+        existing === undefined
           ? node
-          : { ...node, isMember: node.isMember || own.isMember, below: own.below.union(node.below) },
+          : {
+              ...node,
+              isMember: node.isMember || existing.isMember,
+              children: existing.children.union(node.children),
+            },
       )
     }
     return new FieldSet(nodes)
   }
 
   intersection(other: FieldSet): FieldSet {
-    return this.#joined(
+    return this.#combine(
       other,
-      (own, its) => own && its,
-      (below, its) => below.intersection(its),
+      (left, right) => left && right,
+      (children, right) => children.intersection(right),
     )
   }
 
   difference(other: FieldSet): FieldSet {
-    return this.#joined(
+    return this.#combine(
       other,
-      (own, its) => own && !its,
-      (below, its) => below.difference(its),
+      (left, right) => left && !right,
+      (children, right) => children.difference(right),
     )
   }
 
   /** Removes the other set's paths and all their descendants. */
-  withoutBelow(other: FieldSet): FieldSet {
+  recursiveDifference(other: FieldSet): FieldSet {
     const nodes = new Map<string, Node>()
     for (const [key, node] of this.nodes) {
-      const its = other.nodes.get(key)
-      if (its?.isMember === true) continue
-      add(nodes, key, its === undefined ? node : { ...node, below: node.below.withoutBelow(its.below) })
+      const otherNode = other.nodes.get(key)
+      if (otherNode?.isMember === true) continue
+      add(
+        nodes,
+        key,
+        otherNode === undefined
+          ? node
+          : { ...node, children: node.children.recursiveDifference(otherNode.children) },
+      )
     }
     return new FieldSet(nodes)
   }
 
   /** Returns all members, parents first. */
   paths(): readonly FieldPath[] {
-    const found: FieldPath[] = []
-    collect(this, [], found)
-    return found
+    const paths: FieldPath[] = []
+    collect(this, [], paths)
+    return paths
   }
 
-  #joined(
+  #combine(
     other: FieldSet,
-    isMember: (own: boolean, its: boolean) => boolean,
-    join: (own: FieldSet, its: FieldSet) => FieldSet,
+    isMember: (left: boolean, right: boolean) => boolean,
+    join: (left: FieldSet, right: FieldSet) => FieldSet,
   ): FieldSet {
     const nodes = new Map<string, Node>()
     for (const [key, node] of this.nodes) {
-      const its = other.nodes.get(key)
+      const right = other.nodes.get(key)
       add(nodes, key, {
         element: node.element,
-        isMember: isMember(node.isMember, its?.isMember ?? false),
-        below: join(node.below, its?.below ?? none),
+        isMember: isMember(node.isMember, right?.isMember ?? false),
+        children: join(node.children, right?.children ?? emptySet),
       })
     }
     return new FieldSet(nodes)
   }
 }
 
-const none = new FieldSet()
+const emptySet = new FieldSet()
 
 function add(nodes: Map<string, Node>, key: string, node: Node): void {
-  if (node.isMember || !node.below.isEmpty) nodes.set(key, node)
+  if (node.isMember || !node.children.isEmpty) nodes.set(key, node)
 }
 
-function collect(set: FieldSet, path: FieldPath, into: FieldPath[]): void {
-  for (const { element, isMember, below } of set.nodes.values()) {
-    const here = [...path, element]
-    if (isMember) into.push(here)
-    collect(below, here, into)
+function collect(set: FieldSet, path: FieldPath, paths: FieldPath[]): void {
+  for (const { element, isMember, children } of set.nodes.values()) {
+    const childPath = [...path, element]
+    if (isMember) paths.push(childPath)
+    collect(children, childPath, paths)
   }
 }
 
 export class FieldSetBuilder {
-  readonly #nodes = new Map<string, { element: PathElement; isMember: boolean; below: FieldSetBuilder }>()
+  readonly #nodes = new Map<string, { element: PathElement; isMember: boolean; children: FieldSetBuilder }>()
 
   add([element, ...rest]: FieldPath): void {
     if (element === undefined) return
-    const node = this.below(element)
+    const node = this.children(element)
     if (rest.length === 0) node.isMember = true
-    else node.below.add(rest)
+    else node.children.add(rest)
   }
 
   /** Returns the child node, creating it if needed. */
-  below(element: PathElement): { isMember: boolean; readonly below: FieldSetBuilder } {
+  children(element: PathElement): { isMember: boolean; readonly children: FieldSetBuilder } {
     const key = elementKey(element)
-    const known = this.#nodes.get(key)
-    if (known !== undefined) return known
-    const made = { element, isMember: false, below: new FieldSetBuilder() }
-    this.#nodes.set(key, made)
-    return made
+    const existing = this.#nodes.get(key)
+    if (existing !== undefined) return existing
+    const node = { element, isMember: false, children: new FieldSetBuilder() }
+    this.#nodes.set(key, node)
+    return node
   }
 
   build(): FieldSet {
     const nodes = new Map<string, Node>()
-    for (const [key, { element, isMember, below }] of this.#nodes)
-      add(nodes, key, { element, isMember, below: below.build() })
+    for (const [key, { element, isMember, children }] of this.#nodes)
+      add(nodes, key, { element, isMember, children: children.build() })
     return new FieldSet(nodes)
   }
 }
 
-export function setOf(paths: readonly FieldPath[]): FieldSet {
+export function fieldSetFromPaths(paths: readonly FieldPath[]): FieldSet {
   const builder = new FieldSetBuilder()
   for (const path of paths) builder.add(path)
   return builder.build()
@@ -157,7 +167,7 @@ export function setOf(paths: readonly FieldPath[]): FieldSet {
 /** Parses `fieldsV1`, ignoring malformed keys. */
 export function readFieldSet(fields: unknown): FieldSet {
   const nodes = new Map<string, Node>()
-  if (!isMapping(fields)) return none
+  if (!isMapping(fields)) return emptySet
   for (const [name, inner] of Object.entries(fields)) {
     const element = parseElement(name)
     if (element === null || !isMapping(inner)) continue
@@ -165,7 +175,7 @@ export function readFieldSet(fields: unknown): FieldSet {
     add(nodes, elementKey(element), {
       element,
       isMember: names.length === 0 || names.includes('.'),
-      below: readFieldSet(inner),
+      children: readFieldSet(inner),
     })
   }
   return new FieldSet(nodes)
@@ -189,10 +199,12 @@ function parseElement(name: string): PathElement | null {
 
 /** Serializes to `fieldsV1`, with keys in the API server's order. */
 export function printFieldSet(set: FieldSet): Readonly<Record<string, unknown>> {
-  const fields = [...set.nodes.values()].map(({ element, isMember, below }): readonly [string, unknown] => {
-    const inner = printFieldSet(below)
-    return [printElement(element), isMember && !below.isEmpty ? { '.': {}, ...inner } : inner]
-  })
+  const fields = [...set.nodes.values()].map(
+    ({ element, isMember, children }): readonly [string, unknown] => {
+      const inner = printFieldSet(children)
+      return [printElement(element), isMember && !children.isEmpty ? { '.': {}, ...inner } : inner]
+    },
+  )
   return Object.fromEntries(fields.sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 

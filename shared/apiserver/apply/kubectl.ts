@@ -1,8 +1,8 @@
 import type { Shape } from '#shared/diff/index.ts'
 import { isMapping, type KubeObject, type ManagedFieldsEntry, parseExact } from '#shared/kube/index.ts'
-import { FieldSet, readFieldSet, setOf } from './fieldSet.ts'
-import { fieldsOf, isAppliedBy, withFields, withManagedFields } from './owners.ts'
-import { differenceOf, fieldSetOf } from './walk.ts'
+import { FieldSet, fieldSetFromPaths, readFieldSet } from './fieldSet.ts'
+import { isAppliedBy, unionFields, withFields, withManagedFields } from './owners.ts'
+import { diffFields, toFieldSet } from './walk.ts'
 
 /** The manager of `kubectl apply --server-side`. The API server updates the last-applied annotation only for it. */
 export const kubectlManager = 'kubectl'
@@ -12,10 +12,10 @@ const annotationManager = 'kubectl-last-applied'
 
 const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration'
 export const lastAppliedPath = ['metadata', 'annotations', lastAppliedKey] as const
-const annotationField = setOf([lastAppliedPath])
+const annotationField = fieldSetFromPaths([lastAppliedPath])
 
 /** The manifest in the last-applied annotation, or null if it is missing or malformed. */
-export function lastAppliedOf({ metadata }: KubeObject): Readonly<Record<string, unknown>> | null {
+export function parseLastApplied({ metadata }: KubeObject): Readonly<Record<string, unknown>> | null {
   try {
     const manifest = parseExact(metadata.annotations?.[lastAppliedKey] ?? 'null')
     return isMapping(manifest) ? manifest : null
@@ -27,7 +27,7 @@ export function lastAppliedOf({ metadata }: KubeObject): Readonly<Record<string,
 /** Whether `kubectl apply` has been used on the object, client-side or server-side. */
 export function isAppliedByKubectl(object: KubeObject): boolean {
   return (
-    lastAppliedOf(object) !== null ||
+    parseLastApplied(object) !== null ||
     (object.metadata.managedFields ?? []).some(
       entry => isAppliedBy(entry, kubectlManager) || entry.manager === clientSideManager,
     )
@@ -58,14 +58,16 @@ export function migrateToServerSide(
   if (sources.length === 0) return object
   const targets = entries.filter(entry => isAppliedBy(entry, manager))
   const others = entries.filter(entry => !sources.includes(entry) && !targets.includes(entry))
-  const declared = declaredFields(object, shape).intersection(fieldsOf(others.filter(isUpdate)))
-  const fields = fieldsOf([...sources, ...targets]).union(declared)
+  const declared = declaredFields(object, shape).intersection(unionFields(others.filter(isUpdate)))
+  const fields = unionFields([...sources, ...targets]).union(declared)
   const applier: ManagedFieldsEntry = { ...(targets[0] ?? sources[0]), manager, operation: 'Apply' }
-  const needsKeeper =
-    isKubectl && lastAppliedOf(object) !== null && !others.some(entry => entry.manager === annotationManager)
+  const needsAnnotationOwner =
+    isKubectl &&
+    parseLastApplied(object) !== null &&
+    !others.some(entry => entry.manager === annotationManager)
   return withManagedFields(object, [
     ...withFields(applier, isKubectl ? fields.difference(annotationField) : fields),
-    ...(needsKeeper ? withFields({ ...applier, manager: annotationManager }, annotationField) : []),
+    ...(needsAnnotationOwner ? withFields({ ...applier, manager: annotationManager }, annotationField) : []),
     ...others.flatMap(entry =>
       isUpdate(entry) ? withFields(entry, readFieldSet(entry.fieldsV1).difference(declared)) : entry,
     ),
@@ -86,7 +88,7 @@ export function isClientSide(entry: ManagedFieldsEntry): boolean {
 
 /** Fields whose live value matches the last-applied manifest, including those that `kubectl create` owns. */
 function declaredFields(object: KubeObject, shape: Shape): FieldSet {
-  const manifest = lastAppliedOf(object)
+  const manifest = parseLastApplied(object)
   if (manifest?.apiVersion !== object.apiVersion) return new FieldSet()
-  return fieldSetOf(manifest, shape).difference(differenceOf(manifest, object, shape).modified)
+  return toFieldSet(manifest, shape).difference(diffFields(manifest, object, shape).modified)
 }

@@ -1,17 +1,17 @@
 import type { Shape } from '#shared/diff/index.ts'
 import type { FieldPath, KubeObject, ManagedFieldsEntry } from '#shared/kube/index.ts'
-import { FieldSet, printFieldSet, readFieldSet, setOf } from './fieldSet.ts'
+import { FieldSet, fieldSetFromPaths, printFieldSet, readFieldSet } from './fieldSet.ts'
 import type { ApplyConflict } from './predict.ts'
-import { fieldSetOf } from './walk.ts'
+import { toFieldSet } from './walk.ts'
 
 /** Returns a function that lists the managers of a path or its descendants. */
-export function managersOf({ metadata }: KubeObject): (path: FieldPath) => readonly string[] {
+export function createManagerLookup({ metadata }: KubeObject): (path: FieldPath) => readonly string[] {
   const entries = (metadata.managedFields ?? []).map(({ manager = '', fieldsV1 }) => ({
     manager,
     set: readFieldSet(fieldsV1),
   }))
   const has = (set: FieldSet | undefined, path: FieldPath): boolean =>
-    path.reduce((inner, element) => inner?.child(element)?.below, set) !== undefined
+    path.reduce((inner, element) => inner?.child(element)?.children, set) !== undefined
   return path => [...new Set(entries.filter(({ set }) => has(set, path)).map(({ manager }) => manager))]
 }
 
@@ -21,7 +21,7 @@ export function isAppliedBy(entry: ManagedFieldsEntry, manager: string): boolean
 }
 
 /** Returns the union of the entries' fields. */
-export function fieldsOf(entries: readonly ManagedFieldsEntry[]): FieldSet {
+export function unionFields(entries: readonly ManagedFieldsEntry[]): FieldSet {
   return entries.reduce((union, { fieldsV1 }) => union.union(readFieldSet(fieldsV1)), new FieldSet())
 }
 
@@ -38,10 +38,12 @@ export function withManagedFields(
 }
 
 /** Removes fields from a manager. Returns the same object if the manager owns none of them. */
-export function released(object: KubeObject, manager: string, paths: readonly FieldPath[]): KubeObject {
-  if (!paths.some(path => managersOf(object)(path).includes(manager))) return object
+export function releaseFields(object: KubeObject, manager: string, paths: readonly FieldPath[]): KubeObject {
+  if (!paths.some(path => createManagerLookup(object)(path).includes(manager))) return object
   const entries = (object.metadata.managedFields ?? []).flatMap(entry =>
-    entry.manager === manager ? withFields(entry, fieldsOf([entry]).withoutBelow(setOf(paths))) : entry,
+    entry.manager === manager
+      ? withFields(entry, unionFields([entry]).recursiveDifference(fieldSetFromPaths(paths)))
+      : entry,
   )
   return withManagedFields(object, entries)
 }
@@ -49,10 +51,10 @@ export function released(object: KubeObject, manager: string, paths: readonly Fi
 /** The values that a manager owns through server-side apply, without the maps, items and item keys around them. */
 export function appliedFields({ metadata }: KubeObject, manager: string): readonly FieldPath[] {
   const entries = metadata.managedFields ?? []
-  const all = fieldsOf(entries)
+  const all = unionFields(entries)
   const isLeaf = (path: FieldPath): boolean =>
-    path.reduce<FieldSet | undefined>((set, element) => set?.child(element)?.below, all)?.isEmpty === true
-  return fieldsOf(entries.filter(entry => isAppliedBy(entry, manager)))
+    path.reduce<FieldSet | undefined>((set, element) => set?.child(element)?.children, all)?.isEmpty === true
+  return unionFields(entries.filter(entry => isAppliedBy(entry, manager)))
     .paths()
     .filter(path => isLeaf(path) && !isItemKey(path))
 }
@@ -69,11 +71,11 @@ export function retainedFields(
   manager: string,
   shape: Shape,
 ): readonly ApplyConflict[] {
-  const managersAt = managersOf(live)
+  const managersAt = createManagerLookup(live)
   const shared = appliedFields(live, manager)
     .map(path => ({ path, managers: managersAt(path).filter(other => other !== manager) }))
     .filter(({ managers }) => managers.length > 0)
   if (shared.length === 0) return []
-  const declared = fieldSetOf(manifest, shape)
+  const declared = toFieldSet(manifest, shape)
   return shared.filter(({ path }) => !declared.has(path))
 }

@@ -5,22 +5,22 @@ import type { FieldPath, PathElement, Scalar } from '#shared/kube/index.ts'
  * Formats a path as in apply conflicts: `.spec.ports[port=80,protocol="TCP"].name`. Source:
  * fieldpath/path.go.
  */
-export function serverPath(path: FieldPath): string {
-  return path.map(printed).join('')
+export function formatServerPath(path: FieldPath): string {
+  return path.map(formatElement).join('')
 }
 
-function printed(element: PathElement): string {
+function formatElement(element: PathElement): string {
   switch (typeof element) {
     case 'string':
       return `.${element}`
     case 'number':
       return `[${element}]`
     case 'object':
-      if ('value' in element) return `[=${valueText(element.value)}]`
-      return `[${element.key.map(([name, value]) => `${name}=${valueText(value)}`).join(',')}]`
+      if ('value' in element) return `[=${formatValue(element.value)}]`
+      return `[${element.key.map(([name, value]) => `${name}=${formatValue(value)}`).join(',')}]`
     default:
       return assertNever(element)
   }
 }
 
-const valueText = (value: Scalar): string => JSON.stringify(value)
+const formatValue = (value: Scalar): string => JSON.stringify(value)

@@ -6,9 +6,9 @@ import {
   type ManagedFieldsEntry,
   withoutManagedFields,
 } from '#shared/kube/index.ts'
-import { FieldSet, printFieldSet, readFieldSet, setOf } from './fieldSet.ts'
-import { prunedOf } from './prune.ts'
-import { differenceOf, fieldSetOf, mergedWith } from './walk.ts'
+import { FieldSet, fieldSetFromPaths, printFieldSet, readFieldSet } from './fieldSet.ts'
+import { pruneUnowned } from './prune.ts'
+import { diffFields, mergeApplied, toFieldSet } from './walk.ts'
 
 interface Request {
   /** Null if the object does not exist. */
@@ -49,34 +49,34 @@ export function predictApply(request: ApplyRequest): {
   readonly conflicts: readonly ApplyConflict[]
 } {
   const { live, applied, manager, shape, now, force } = request
-  const before = withoutManagedFields(live ?? emptyOf(applied))
+  const before = withoutManagedFields(live ?? createEmptyObject(applied))
   const config = withoutManagedFields(applied)
-  const owners = ownersOf(live)
-  const self = {
+  const owners = readOwners(live)
+  const identity = {
     manager,
     operation: 'Apply',
     apiVersion: applied.apiVersion,
     subresource: request.subresource ?? '',
   } as const
-  const last = owners.find(owner => isSelf(owner, self))
-  const others = owners.filter(owner => !isSelf(owner, self))
-  const written = ignoring(fieldSetOf(config, shape), request)
-  const set = written.difference(unowned)
-  const merged = mergedWith(before, config, shape)
-  const sets = [...others.map(owner => owner.set), written]
-  const content = last === undefined ? merged : prunedOf(merged, last.set, sets, shape)
-  const difference = differenceOf(before, content, shape)
-  const changed = ignoring(difference.modified.union(difference.added), request)
-  const conflicts = conflictsOf(others, changed)
+  const previous = owners.find(owner => isSameOwner(owner, identity))
+  const others = owners.filter(owner => !isSameOwner(owner, identity))
+  const appliedFields = omitResetFields(toFieldSet(config, shape), request)
+  const set = appliedFields.difference(unowned)
+  const merged = mergeApplied(before, config, shape)
+  const sets = [...others.map(owner => owner.set), appliedFields]
+  const content = previous === undefined ? merged : pruneUnowned(merged, previous.set, sets, shape)
+  const difference = diffFields(before, content, shape)
+  const changed = omitResetFields(difference.modified.union(difference.added), request)
+  const conflicts = findConflicts(others, changed)
   if (conflicts.length > 0 && !force) return { object: live ?? applied, conflicts }
-  const left = others.map(owner => ({
+  const remainingOwners = others.map(owner => ({
     ...owner,
-    set: owner.set.difference(changed).difference(ignoring(difference.removed, request)),
+    set: owner.set.difference(changed).difference(omitResetFields(difference.removed, request)),
   }))
   // An ownership-only change keeps the previous time. A new applier gets none.
   const isUnchanged = live !== null && isEqual(before, content)
-  const mine = { ...self, set, time: isUnchanged ? (last?.time ?? '') : now }
-  const all = [...left, mine]
+  const currentOwner = { ...identity, set, time: isUnchanged ? (previous?.time ?? '') : now }
+  const all = [...remainingOwners, currentOwner]
   return { object: withOwners(content as KubeObject, all), conflicts: [] }
 }
 
@@ -86,26 +86,29 @@ export function predictApply(request: ApplyRequest): {
  */
 export function predictUpdate(request: UpdateRequest): KubeObject {
   const { live, updated, manager, shape, now } = request
-  const before = withoutManagedFields(live ?? emptyOf(updated))
+  const before = withoutManagedFields(live ?? createEmptyObject(updated))
   const content = withoutManagedFields(updated)
-  const { added, modified, removed } = differenceOf(before, content, shape)
-  const changed = ignoring(modified.union(added), request)
-  const gone = ignoring(removed, request)
-  const owners = ownersOf(live)
-  const self = {
+  const { added, modified, removed } = diffFields(before, content, shape)
+  const changed = omitResetFields(modified.union(added), request)
+  const removedFields = omitResetFields(removed, request)
+  const owners = readOwners(live)
+  const identity = {
     manager,
     operation: 'Update',
     apiVersion: updated.apiVersion,
     subresource: request.subresource ?? '',
   } as const
-  const own = owners.find(owner => isSelf(owner, self))
-  const set = ownable((own?.set ?? new FieldSet()).difference(gone).union(changed), request)
+  const previous = owners.find(owner => isSameOwner(owner, identity))
+  const set = filterOwnable(
+    (previous?.set ?? new FieldSet()).difference(removedFields).union(changed),
+    request,
+  )
   const others = owners
-    .filter(owner => owner !== own)
-    .map(owner => ({ ...owner, set: owner.set.difference(changed).difference(gone) }))
-  const isUntouched = own !== undefined && ownable(changed, request).isEmpty
-  const mine = { ...self, set, time: isUntouched ? own.time : now }
-  return withOwners(content as unknown as KubeObject, [...others, mine])
+    .filter(owner => owner !== previous)
+    .map(owner => ({ ...owner, set: owner.set.difference(changed).difference(removedFields) }))
+  const isUntouched = previous !== undefined && filterOwnable(changed, request).isEmpty
+  const currentOwner = { ...identity, set, time: isUntouched ? previous.time : now }
+  return withOwners(content as unknown as KubeObject, [...others, currentOwner])
 }
 
 interface Owner {
@@ -117,19 +120,19 @@ interface Owner {
   readonly set: FieldSet
 }
 
-type Self = Omit<Owner, 'time' | 'set'>
+type OwnerIdentity = Omit<Owner, 'time' | 'set'>
 
-function isSelf(owner: Owner, self: Self): boolean {
+function isSameOwner(owner: Owner, identity: OwnerIdentity): boolean {
   return (
-    owner.manager === self.manager &&
-    owner.operation === self.operation &&
-    owner.subresource === self.subresource &&
+    owner.manager === identity.manager &&
+    owner.operation === identity.operation &&
+    owner.subresource === identity.subresource &&
     // Apply entries span API versions, while Update entries are per version.
-    (self.operation === 'Apply' || owner.apiVersion === self.apiVersion)
+    (identity.operation === 'Apply' || owner.apiVersion === identity.apiVersion)
   )
 }
 
-function ownersOf(object: KubeObject | null): readonly Owner[] {
+function readOwners(object: KubeObject | null): readonly Owner[] {
   return (object?.metadata.managedFields ?? []).map(
     ({ manager, operation, apiVersion, subresource, time, fieldsV1 }) => ({
       manager: manager ?? '',
@@ -141,7 +144,7 @@ function ownersOf(object: KubeObject | null): readonly Owner[] {
 }
 
 /** The baseline that a create is compared with. */
-function emptyOf({ apiVersion, kind }: KubeObject): KubeObject {
+function createEmptyObject({ apiVersion, kind }: KubeObject): KubeObject {
   return { apiVersion, kind, metadata: {} as KubeObject['metadata'] }
 }
 
@@ -151,11 +154,11 @@ function withOwners(content: KubeObject, owners: readonly Owner[]): KubeObject {
     .filter(({ set }) => !set.isEmpty)
     .sort(
       (a, b) =>
-        compared(a.operation, b.operation) ||
-        compared(a.time, b.time) ||
-        compared(a.manager, b.manager) ||
-        compared(a.apiVersion, b.apiVersion) ||
-        compared(a.subresource, b.subresource),
+        compareStrings(a.operation, b.operation) ||
+        compareStrings(a.time, b.time) ||
+        compareStrings(a.manager, b.manager) ||
+        compareStrings(a.apiVersion, b.apiVersion) ||
+        compareStrings(a.subresource, b.subresource),
     )
     .map(
       ({ set, subresource, time, ...rest }): ManagedFieldsEntry => ({
@@ -169,22 +172,22 @@ function withOwners(content: KubeObject, owners: readonly Owner[]): KubeObject {
   return { ...content, metadata: { ...content.metadata, managedFields: entries } }
 }
 
-const compared = (a: string, b: string): number => (a === b ? 0 : a < b ? -1 : 1)
+const compareStrings = (a: string, b: string): number => (a === b ? 0 : a < b ? -1 : 1)
 
-function conflictsOf(others: readonly Owner[], changed: FieldSet): readonly ApplyConflict[] {
-  const found = new Map<string, { path: FieldPath; managers: string[] }>()
+function findConflicts(others: readonly Owner[], changed: FieldSet): readonly ApplyConflict[] {
+  const conflicts = new Map<string, { path: FieldPath; managers: string[] }>()
   for (const { manager, set } of others)
     for (const path of set.intersection(changed).paths()) {
       const key = JSON.stringify(path)
-      const known = found.get(key)
-      if (known === undefined) found.set(key, { path, managers: [manager] })
-      else if (!known.managers.includes(manager)) known.managers.push(manager)
+      const existing = conflicts.get(key)
+      if (existing === undefined) conflicts.set(key, { path, managers: [manager] })
+      else if (!existing.managers.includes(manager)) existing.managers.push(manager)
     }
-  return [...found.values()]
+  return [...conflicts.values()]
 }
 
 /** Fields that never have a manager. Source: apimachinery, pkg/util/managedfields/internal/stripmeta.go. */
-const unowned = setOf([
+const unowned = fieldSetFromPaths([
   ['apiVersion'],
   ['kind'],
   ['metadata'],
@@ -201,10 +204,10 @@ const unowned = setOf([
   ].map(name => ['metadata', name]),
 ])
 
-function ownable(set: FieldSet, request: Request): FieldSet {
-  return ignoring(set, request).difference(unowned)
+function filterOwnable(set: FieldSet, request: Request): FieldSet {
+  return omitResetFields(set, request).difference(unowned)
 }
 
-function ignoring(set: FieldSet, { resets, subresource = '' }: Request): FieldSet {
-  return set.withoutBelow(setOf(resets ?? (subresource === '' ? [['status']] : [])))
+function omitResetFields(set: FieldSet, { resets, subresource = '' }: Request): FieldSet {
+  return set.recursiveDifference(fieldSetFromPaths(resets ?? (subresource === '' ? [['status']] : [])))
 }

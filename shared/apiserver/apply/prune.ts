@@ -1,6 +1,6 @@
 import type { Shape } from '#shared/diff/index.ts'
 import { FieldSet } from './fieldSet.ts'
-import { fieldSetOf, withoutFields } from './walk.ts'
+import { toFieldSet, withoutFields } from './walk.ts'
 
 /**
  * Removes fields that the applier set previously and no manager owns now. Source: structured-merge-diff,
@@ -8,31 +8,36 @@ import { fieldSetOf, withoutFields } from './walk.ts'
  * @param last The applier's previous fields.
  * @param owned Every manager's fields after this apply, including the applier's.
  */
-export function prunedOf(merged: unknown, last: FieldSet, owned: readonly FieldSet[], shape: Shape): unknown {
+export function pruneUnowned(
+  merged: unknown,
+  last: FieldSet,
+  owned: readonly FieldSet[],
+  shape: Shape,
+): unknown {
   if (last.isEmpty) return merged
-  const named = (set: FieldSet): FieldSet => withNamedFields(set, shape)
-  const all = named(fieldSetOf(merged, shape))
-  const kept = owned.reduce((union, set) => union.union(set), new FieldSet())
-  let pruned = withoutFields(merged, named(last), shape)
+  const expand = (set: FieldSet): FieldSet => withNamedFields(set, shape)
+  const allFields = expand(toFieldSet(merged, shape))
+  const stillOwned = owned.reduce((union, set) => union.union(set), new FieldSet())
+  let pruned = withoutFields(merged, expand(last), shape)
   // Add back fields that are still owned.
-  const removed = all.difference(named(fieldSetOf(pruned, shape))).difference(named(kept))
+  const removed = allFields.difference(expand(toFieldSet(pruned, shape))).difference(expand(stillOwned))
   pruned = withoutFields(merged, removed, shape)
   // Add back unowned fields too. The applier can remove only fields that it owned.
-  const gone = all.difference(named(fieldSetOf(pruned, shape))).intersection(named(last))
-  return withoutFields(merged, gone, shape)
+  const toRemove = allFields.difference(expand(toFieldSet(pruned, shape))).intersection(expand(last))
+  return withoutFields(merged, toRemove, shape)
 }
 
 /** Adds each member's schema-declared ancestors to the set. Source: fieldpath/set.go. */
 function withNamedFields(set: FieldSet, shape: Shape): FieldSet {
   const nodes = new Map(
     [...set.nodes].map(([key, node]) => {
-      const { element, below } = node
+      const { element, children } = node
       const isField = typeof element === 'string'
       const inner = isField ? shape.field(element) : shape.item()
       const isNamed = isField && shape.hasField(element)
       return [
         key,
-        { ...node, isMember: node.isMember || isNamed, below: withNamedFields(below, inner) },
+        { ...node, isMember: node.isMember || isNamed, children: withNamedFields(children, inner) },
       ] as const
     }),
   )

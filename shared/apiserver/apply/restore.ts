@@ -1,7 +1,7 @@
 import type { Shape } from '#shared/diff/index.ts'
 import { type KubeObject, type ManagedFieldsEntry, withoutManagedFields } from '#shared/kube/index.ts'
-import { fieldsOf, withFields, withManagedFields } from './owners.ts'
-import { differenceOf } from './walk.ts'
+import { unionFields, withFields, withManagedFields } from './owners.ts'
+import { diffFields } from './walk.ts'
 
 /**
  * Gives fields that `manager` acquired since `original` back to their previous managers, if their values are
@@ -16,23 +16,19 @@ export function restoreManagers(
   const entries = object.metadata.managedFields ?? []
   const originals = (original.metadata.managedFields ?? []).filter(entry => entry.subresource !== 'status')
   const isOwn = (entry: ManagedFieldsEntry): boolean => entry.manager === manager
-  const { added, modified } = differenceOf(
-    withoutManagedFields(original),
-    withoutManagedFields(object),
-    shape,
-  )
-  const taken = fieldsOf(entries.filter(isOwn))
-    .difference(fieldsOf(originals.filter(isOwn)))
+  const { added, modified } = diffFields(withoutManagedFields(original), withoutManagedFields(object), shape)
+  const acquired = unionFields(entries.filter(isOwn))
+    .difference(unionFields(originals.filter(isOwn)))
     .difference(added.union(modified))
-  const returned = originals.flatMap(entry => withFields(entry, fieldsOf([entry]).intersection(taken)))
-  if (returned.length === 0) return object
-  const kept = entries.flatMap(entry =>
-    isOwn(entry) ? withFields(entry, fieldsOf([entry]).difference(taken)) : entry,
+  const restored = originals.flatMap(entry => withFields(entry, unionFields([entry]).intersection(acquired)))
+  if (restored.length === 0) return object
+  const remaining = entries.flatMap(entry =>
+    isOwn(entry) ? withFields(entry, unionFields([entry]).difference(acquired)) : entry,
   )
-  const groups = [...Map.groupBy([...kept, ...returned], identityOf).values()]
+  const groups = [...Map.groupBy([...remaining, ...restored], identityOf).values()]
   return withManagedFields(
     object,
-    groups.flatMap(group => withFields(group[0] ?? {}, fieldsOf(group))),
+    groups.flatMap(group => withFields(group[0] ?? {}, unionFields(group))),
   )
 }
 

@@ -3,10 +3,10 @@ import {
   elementKey,
   type FieldPath,
   type Fields,
+  getItemKey,
   isEqual,
   isMapping,
   isScalar,
-  keyOfItem,
   type PathElement,
 } from '#shared/kube/index.ts'
 import { type FieldSet, FieldSetBuilder } from './fieldSet.ts'
@@ -17,20 +17,20 @@ export function isGranularMap(value: unknown, shape: Shape): value is Fields {
 }
 
 /** Indexes list items by key, keeping the first duplicate. Returns null for an atomic list. */
-export function itemsOf(list: readonly unknown[], shape: Shape): ReadonlyMap<string, Item> | null {
+export function indexListItems(list: readonly unknown[], shape: Shape): ReadonlyMap<string, Item> | null {
   const pairing = shape.appliedPairing()
   if (pairing.type === 'atomic') return null
   const items = new Map<string, Item>()
   for (const value of list) {
-    const found =
+    const element =
       pairing.type === 'set'
         ? isScalar(value)
           ? { value }
           : null
-        : keyOfItem(value, [...pairing.keys].sort(), pairing.defaults)
-    if (found === null) return null
-    const key = elementKey(found)
-    if (!items.has(key)) items.set(key, { element: found, value })
+        : getItemKey(value, [...pairing.keys].sort(), pairing.defaults)
+    if (element === null) return null
+    const key = elementKey(element)
+    if (!items.has(key)) items.set(key, { element, value })
   }
   return items
 }
@@ -41,29 +41,29 @@ export interface Item {
 }
 
 /** Returns the fields that a value sets. Source: structured-merge-diff, typed/tofieldset.go. */
-export function fieldSetOf(value: unknown, shape: Shape): FieldSet {
+export function toFieldSet(value: unknown, shape: Shape): FieldSet {
   const builder = new FieldSetBuilder()
   collect(value, shape, builder)
   return builder.build()
 }
 
 /** Returns true if the value is a leaf or atomic. */
-function collect(value: unknown, shape: Shape, into: FieldSetBuilder): boolean {
+function collect(value: unknown, shape: Shape, builder: FieldSetBuilder): boolean {
   if (Array.isArray(value)) {
-    const items = itemsOf(value, shape)
+    const items = indexListItems(value, shape)
     if (items === null) return true
     for (const item of items.values()) {
-      const node = into.below(item.element)
+      const node = builder.children(item.element)
       node.isMember = true
-      collect(item.value, shape.item(), node.below)
+      collect(item.value, shape.item(), node.children)
     }
     return false
   }
   if (!isGranularMap(value, shape)) return true
   for (const [name, field] of Object.entries(value)) {
     if (field === undefined) continue
-    const node = into.below(name)
-    const isLeaf = collect(field, shape.field(name), node.below)
+    const node = builder.children(name)
+    const isLeaf = collect(field, shape.field(name), node.children)
     const isEmpty = isMapping(field) && Object.keys(field).length === 0
     if (isLeaf || isEmpty || field === null || !shape.hasField(name)) node.isMember = true
   }
@@ -83,7 +83,7 @@ interface Builders {
 }
 
 /** Source: structured-merge-diff, typed/compare.go. */
-export function differenceOf(before: unknown, after: unknown, shape: Shape): Difference {
+export function diffFields(before: unknown, after: unknown, shape: Shape): Difference {
   const builders = {
     added: new FieldSetBuilder(),
     modified: new FieldSetBuilder(),
@@ -97,55 +97,55 @@ export function differenceOf(before: unknown, after: unknown, shape: Shape): Dif
   }
 }
 
-function compareAt(before: unknown, after: unknown, shape: Shape, path: FieldPath, into: Builders): void {
+function compareAt(before: unknown, after: unknown, shape: Shape, path: FieldPath, builders: Builders): void {
   if (before === undefined && after === undefined) return
-  const isWhole = compareInside(before, after, shape, path, into)
-  if (before === undefined) into.added.add(path)
-  else if (after === undefined) into.removed.add(path)
-  else if (isWhole && !isEqual(before, after)) into.modified.add(path)
+  const isAtomic = compareChildren(before, after, shape, path, builders)
+  if (before === undefined) builders.added.add(path)
+  else if (after === undefined) builders.removed.add(path)
+  else if (isAtomic && !isEqual(before, after)) builders.modified.add(path)
 }
 
 /** Returns true if the values are atomic and the caller must compare them. */
-function compareInside(
+function compareChildren(
   before: unknown,
   after: unknown,
   shape: Shape,
   path: FieldPath,
-  into: Builders,
+  builders: Builders,
 ): boolean {
   const [left, right] = [before ?? undefined, after ?? undefined]
   const sample = right ?? left
   if (Array.isArray(sample) && (left === undefined || Array.isArray(left))) {
-    const items = [left ?? [], right ?? []].map(list => itemsOf(list as readonly unknown[], shape))
-    const [old, now] = items
-    if (old == null || now == null) return true
-    for (const key of new Set([...old.keys(), ...now.keys()])) {
-      const item = now.get(key) ?? old.get(key)
+    const items = [left ?? [], right ?? []].map(list => indexListItems(list as readonly unknown[], shape))
+    const [old, current] = items
+    if (old == null || current == null) return true
+    for (const key of new Set([...old.keys(), ...current.keys()])) {
+      const item = current.get(key) ?? old.get(key)
       if (item === undefined) continue
-      compareAt(old.get(key)?.value, now.get(key)?.value, shape.item(), [...path, item.element], into)
+      compareAt(old.get(key)?.value, current.get(key)?.value, shape.item(), [...path, item.element], builders)
     }
     return false
   }
   if (!isGranularMap(sample, shape) || (left !== undefined && !isMapping(left))) return true
-  const [old, now] = [(left ?? {}) as Fields, (right ?? {}) as Fields]
-  for (const name of new Set([...Object.keys(old), ...Object.keys(now)])) {
-    const of = (fields: Fields): unknown => (Object.hasOwn(fields, name) ? fields[name] : undefined)
-    compareAt(of(old), of(now), shape.field(name), [...path, name], into)
+  const [old, current] = [(left ?? {}) as Fields, (right ?? {}) as Fields]
+  for (const name of new Set([...Object.keys(old), ...Object.keys(current)])) {
+    const getField = (fields: Fields): unknown => (Object.hasOwn(fields, name) ? fields[name] : undefined)
+    compareAt(getField(old), getField(current), shape.field(name), [...path, name], builders)
   }
   return false
 }
 
 /** Merges the applied value over the live one. Source: structured-merge-diff, typed/merge.go. */
-export function mergedWith(live: unknown, applied: unknown, shape: Shape): unknown {
+export function mergeApplied(live: unknown, applied: unknown, shape: Shape): unknown {
   if (Array.isArray(live) && Array.isArray(applied)) {
-    const [old, now] = [itemsOf(live, shape), itemsOf(applied, shape)]
-    if (old === null || now === null) return applied
-    return mergedItems(old, now, shape)
+    const [old, current] = [indexListItems(live, shape), indexListItems(applied, shape)]
+    if (old === null || current === null) return applied
+    return mergeItems(old, current, shape)
   }
   if (!isGranularMap(live, shape) || !isGranularMap(applied, shape)) return applied
   const fields = new Map(Object.entries(live))
   for (const [name, value] of Object.entries(applied))
-    fields.set(name, Object.hasOwn(live, name) ? mergedWith(live[name], value, shape.field(name)) : value)
+    fields.set(name, Object.hasOwn(live, name) ? mergeApplied(live[name], value, shape.field(name)) : value)
   return Object.fromEntries(fields)
 }
 
@@ -155,35 +155,36 @@ type Items = ReadonlyMap<string, Item>
  * Uses the applied order. Live-only items stay ahead of the item that they preceded. Source:
  * structured-merge-diff, typed/merge.go, visitListItems.
  */
-function mergedItems(live: Items, applied: Items, shape: Shape): readonly unknown[] {
+function mergeItems(live: Items, applied: Items, shape: Shape): readonly unknown[] {
   const order: string[] = []
   const [left, right] = [[...live.keys()], [...applied.keys()]]
   const shared = right.filter(key => live.has(key))
   const seen = new Set<string>()
-  let [from, to, next] = [0, 0, 0]
-  while (from < left.length || to < right.length) {
-    const [old, now] = [left[from], right[to]]
+  let [liveIndex, appliedIndex, sharedIndex] = [0, 0, 0]
+  while (liveIndex < left.length || appliedIndex < right.length) {
+    const [old, current] = [left[liveIndex], right[appliedIndex]]
     const isOldShared = old !== undefined && applied.has(old)
     // A shared item that comes later in the applied order.
-    const isElsewhere = isOldShared && now !== undefined && next < shared.length && shared[next] !== old
+    const isOutOfOrder =
+      isOldShared && current !== undefined && sharedIndex < shared.length && shared[sharedIndex] !== old
     if (old !== undefined && !isOldShared) {
       order.push(old)
-      from++
-    } else if (old !== now && isElsewhere) from++
+      liveIndex++
+    } else if (old !== current && isOutOfOrder) liveIndex++
     else {
-      if (old !== undefined && (old === now || seen.has(old))) from++
-      if (now === undefined) continue
-      order.push(now)
-      seen.add(now)
-      to++
-      if (shared[next] === now) next++
+      if (old !== undefined && (old === current || seen.has(old))) liveIndex++
+      if (current === undefined) continue
+      order.push(current)
+      seen.add(current)
+      appliedIndex++
+      if (shared[sharedIndex] === current) sharedIndex++
     }
   }
   return order.map(key => {
-    const [old, now] = [live.get(key), applied.get(key)]
-    return old !== undefined && now !== undefined
-      ? mergedWith(old.value, now.value, shape.item())
-      : (now ?? old)?.value
+    const [old, current] = [live.get(key), applied.get(key)]
+    return old !== undefined && current !== undefined
+      ? mergeApplied(old.value, current.value, shape.item())
+      : (current ?? old)?.value
   })
 }
 
@@ -191,20 +192,20 @@ function mergedItems(live: Items, applied: Items, shape: Shape): readonly unknow
 export function withoutFields(value: unknown, set: FieldSet, shape: Shape): unknown {
   if (set.isEmpty) return value
   if (Array.isArray(value)) {
-    const items = itemsOf(value, shape)
+    const items = indexListItems(value, shape)
     if (items === null) return value
-    const kept = [...items.values()].flatMap(({ element, value: item }) => {
+    const remaining = [...items.values()].flatMap(({ element, value: item }) => {
       const node = set.child(element)
       if (node?.isMember === true) return []
-      return [node === undefined ? item : withoutFields(item, node.below, shape.item())]
+      return [node === undefined ? item : withoutFields(item, node.children, shape.item())]
     })
-    return kept.length === 0 ? null : kept
+    return remaining.length === 0 ? null : remaining
   }
   if (!isGranularMap(value, shape)) return value
-  const kept = Object.entries(value).flatMap(([name, field]): [string, unknown][] => {
+  const remaining = Object.entries(value).flatMap(([name, field]): [string, unknown][] => {
     const node = set.child(name)
     if (node?.isMember === true) return []
-    return [[name, node === undefined ? field : withoutFields(field, node.below, shape.field(name))]]
+    return [[name, node === undefined ? field : withoutFields(field, node.children, shape.field(name))]]
   })
-  return kept.length === 0 ? null : Object.fromEntries(kept)
+  return remaining.length === 0 ? null : Object.fromEntries(remaining)
 }

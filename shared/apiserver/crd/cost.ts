@@ -31,11 +31,11 @@ export const maxOccurrences = (schema: Fields): number => Math.floor(maxRequestB
 
 /** The largest length of a list, map or string. */
 function maxSize(schema: Fields): number {
-  const fitting = (element: unknown, overhead: number): number =>
+  const maxElements = (element: unknown, overhead: number): number =>
     Math.floor((maxRequestBytes - 2) / (minBytes(fieldsOf(element)) + overhead))
-  if (schema.type === 'array') return numberOf(schema.maxItems) ?? fitting(schema.items, 1)
+  if (schema.type === 'array') return numberOf(schema.maxItems) ?? maxElements(schema.items, 1)
   if (isMapping(schema.additionalProperties))
-    return numberOf(schema.maxProperties) ?? fitting(schema.additionalProperties, 6)
+    return numberOf(schema.maxProperties) ?? maxElements(schema.additionalProperties, 6)
   if ((schema.type !== 'string' && !isIntOrString(schema)) || at(minFormatBytes, String(schema.format)))
     return 0
   const length = numberOf(schema.maxLength)
@@ -55,11 +55,11 @@ interface Estimate {
 
 type Scope = ReadonlyMap<string, unknown>
 
-const sized = (cost: number, schema: unknown): Estimate =>
+const toEstimate = (cost: number, schema: unknown): Estimate =>
   isMapping(schema) ? { cost, size: maxSize(schema), schema } : { cost, size: 0 }
 
 const totalCost = (parts: readonly Estimate[]): number => parts.reduce((sum, { cost }) => sum + cost, 0)
-const scan = (size: number): number => Math.ceil(size * 0.1)
+const scanCost = (size: number): number => Math.ceil(size * 0.1)
 
 /** The cost of a call without its operands, and the size of its result. */
 function callCost(
@@ -70,16 +70,17 @@ function callCost(
   const [first = 0, second = 0] = sizes
   const isText = kinds[0] === 'string' || kinds[0] === 'bytes'
   if (/^_(&&|\|\|)_$/.test(name)) return [0]
-  if (/^_[=!]=_$/.test(name) || (isText && /^_[<>]=?_$/.test(name))) return [scan(Math.min(first, second))]
+  if (/^_[=!]=_$/.test(name) || (isText && /^_[<>]=?_$/.test(name)))
+    return [scanCost(Math.min(first, second))]
   if (name === '_+_' && (isText || kinds[0] === 'list'))
-    return [isText ? scan(first + second) : 1, first + second]
+    return [isText ? scanCost(first + second) : 1, first + second]
   if (name === '@in') return [kinds[1] === 'list' ? second : kinds[1] === 'map' ? 1 : 0]
-  if (/^\.(matches|find|findAll)$/.test(name)) return [scan(first + 1) * Math.ceil(second * 0.25)]
-  if (/^\.(startsWith|endsWith)$/.test(name)) return [scan(second)]
-  if (name === '.contains' && isText) return [scan(first) * scan(second)]
-  if (/^\.(lowerAscii|upperAscii|substring|trim)$/.test(name)) return [scan(first), first]
+  if (/^\.(matches|find|findAll)$/.test(name)) return [scanCost(first + 1) * Math.ceil(second * 0.25)]
+  if (/^\.(startsWith|endsWith)$/.test(name)) return [scanCost(second)]
+  if (name === '.contains' && isText) return [scanCost(first) * scanCost(second)]
+  if (/^\.(lowerAscii|upperAscii|substring|trim)$/.test(name)) return [scanCost(first), first]
   if (name === '.split') return [Math.ceil(first * 0.2), sizes.length === 2 ? first : 0]
-  if (/^(url|ip|cidr|isIP|isCIDR|quantity|isQuantity)$/.test(name)) return [scan(first)]
+  if (/^(url|ip|cidr|isIP|isCIDR|quantity|isQuantity)$/.test(name)) return [scanCost(first)]
   return [/^[_!@-]|^\.?size$/.test(name) ? 1 : 0]
 }
 
@@ -94,7 +95,7 @@ export function estimateCost({ checked }: Compiled, schema: Fields): number {
     if (expr.name === '_?_:_' && first && second && third)
       return { cost: first.cost + Math.max(second.cost, third.cost), size: Math.max(second.size, third.size) }
     if (expr.name === '_[_]')
-      return sized(totalCost(parts) + 1, first?.schema?.items ?? first?.schema?.additionalProperties)
+      return toEstimate(totalCost(parts) + 1, first?.schema?.items ?? first?.schema?.additionalProperties)
     const name = expr.target === null ? expr.name : `.${expr.name}`
     const [cost, size] = callCost(
       name,
@@ -110,9 +111,9 @@ export function estimateCost({ checked }: Compiled, schema: Fields): number {
     const inner = new Map(outer).set(expr.variable, expr.second === null ? range.schema?.items : null)
     if (expr.second !== null)
       inner.set(expr.second, range.schema?.items ?? range.schema?.additionalProperties)
-    const once = totalCost([range, estimate(expr.initial, scope), estimate(expr.result, outer)])
+    const fixedCost = totalCost([range, estimate(expr.initial, scope), estimate(expr.result, outer)])
     const step = totalCost([estimate(expr.condition, inner), estimate(expr.step, inner)])
-    return { cost: once + range.size * step, size: expr.initial.kind === 'list' ? range.size : 0 }
+    return { cost: fixedCost + range.size * step, size: expr.initial.kind === 'list' ? range.size : 0 }
   }
 
   function estimate(expr: Expr, scope: Scope): Estimate {
@@ -120,12 +121,15 @@ export function estimateCost({ checked }: Compiled, schema: Fields): number {
       case 'literal':
         return { cost: 0, size: expr.literal.type === 'string' ? [...expr.literal.value].length : 1 }
       case 'ident':
-        return sized(Number(scope.has(expr.name)), scope.get(expr.name))
+        return toEstimate(Number(scope.has(expr.name)), scope.get(expr.name))
       case 'select': {
         const { cost, schema: parent } = estimate(expr.operand, scope)
         if (expr.testOnly) return { cost, size: 1 }
         const isField = ['struct', 'map'].includes(kindOf(expr.operand))
-        return sized(cost + Number(isField), at(parent?.properties, unescapeName(expr.field) ?? expr.field))
+        return toEstimate(
+          cost + Number(isField),
+          at(parent?.properties, unescapeName(expr.field) ?? expr.field),
+        )
       }
       case 'call':
         return call(expr, scope)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { definitionProblems } from './problems.ts'
+import { validateCrd } from './problems.ts'
 
 const schemaWith = (rule: object, type: object = { type: 'integer' }) => ({
   type: 'object',
@@ -7,33 +7,35 @@ const schemaWith = (rule: object, type: object = { type: 'integer' }) => ({
     spec: { type: 'object', properties: { x: { ...type, 'x-kubernetes-validations': [rule] } } },
   },
 })
-const definition = (...schemas: readonly object[]) => ({
-  spec: { versions: schemas.map((schema, at) => ({ name: `v${at}`, schema: { openAPIV3Schema: schema } })) },
+const crd = (...schemas: readonly object[]) => ({
+  spec: {
+    versions: schemas.map((schema, index) => ({ name: `v${index}`, schema: { openAPIV3Schema: schema } })),
+  },
 })
-const fieldsOf = (object: Readonly<Record<string, unknown>>) =>
-  definitionProblems(object, 36).map(({ field }) => field)
+const invalidFields = (object: Readonly<Record<string, unknown>>) =>
+  validateCrd(object, 36).map(({ field }) => field)
 
 describe('CRD validation rules', () => {
   it('accepts rules that compile', () => {
-    expect(definitionProblems(definition(schemaWith({ rule: 'self > 1' })), 36)).toEqual([])
+    expect(validateCrd(crd(schemaWith({ rule: 'self > 1' })), 36)).toEqual([])
   })
 
   it("rejects rules that do not compile with the API server's message", () => {
-    const [problem] = definitionProblems(definition(schemaWith({ rule: 'self == null' })), 36)
+    const [problem] = validateCrd(crd(schemaWith({ rule: 'self == null' })), 36)
     expect(problem?.message).toBe(
       'spec.validation.openAPIV3Schema.properties[spec].properties[x].x-kubernetes-validations[0].rule: Invalid value: {"Rule":"self == null","Message":"","MessageExpression":"","Reason":null,"FieldPath":"","OptionalOldSelf":null}: compilation failed: ERROR: <input>:1:6: found no matching overload for \'_==_\' applied to \'(int, null)\'\n | self == null\n | .....^',
     )
   })
 
   it('includes the version in the field path if schemas differ', () => {
-    const twice = definition(schemaWith({ rule: 'self > 1' }), schemaWith({ rule: 'self.y' }))
-    expect(fieldsOf(twice)).toEqual([
+    const twoVersions = crd(schemaWith({ rule: 'self > 1' }), schemaWith({ rule: 'self.y' }))
+    expect(invalidFields(twoVersions)).toEqual([
       'spec.versions[1].schema.openAPIV3Schema.properties[spec].properties[x].x-kubernetes-validations[0].rule',
     ])
   })
 
   it('rejects a non-string messageExpression', () => {
-    const [field] = fieldsOf(definition(schemaWith({ rule: 'self > 1', messageExpression: 'self' })))
+    const [field] = invalidFields(crd(schemaWith({ rule: 'self > 1', messageExpression: 'self' })))
     expect(field).toMatch(/messageExpression$/)
   })
 
@@ -46,28 +48,28 @@ describe('CRD validation rules', () => {
         map: { type: 'object', additionalProperties: { type: 'string', ...rules } },
       },
     }
-    expect(fieldsOf(definition(schema))).toHaveLength(2)
+    expect(invalidFields(crd(schema))).toHaveLength(2)
   })
 
   it.each([{}, { spec: null }, { spec: { versions: [null, 1, { schema: [] }] } }])(
     'does not throw on the malformed CRD %j',
-    object => expect(definitionProblems(object, 36)).toEqual([]),
+    object => expect(validateCrd(object, 36)).toEqual([]),
   )
 })
 
 it('requires the CRD name to be plural.group', () => {
   const spec = { group: 'example.com', names: { plural: 'things' } }
-  const told = (name: string) =>
-    definitionProblems({ metadata: { name }, spec }, 36).map(({ message }) => message)
-  expect(told('things.example.com')).toEqual([])
-  expect(told('other.example.com')).toEqual([
+  const getMessages = (name: string) =>
+    validateCrd({ metadata: { name }, spec }, 36).map(({ message }) => message)
+  expect(getMessages('things.example.com')).toEqual([])
+  expect(getMessages('other.example.com')).toEqual([
     'metadata.name: Invalid value: "other.example.com": must be spec.names.plural+"."+spec.group',
   ])
 })
 
 it('rejects an unsupported reason', () => {
-  const wrong = definition(schemaWith({ rule: 'self > 1', reason: 'Because' }))
-  expect(definitionProblems(wrong, 36).map(({ message }) => message)).toEqual([
+  const invalid = crd(schemaWith({ rule: 'self > 1', reason: 'Because' }))
+  expect(validateCrd(invalid, 36).map(({ message }) => message)).toEqual([
     'spec.validation.openAPIV3Schema.properties[spec].properties[x].x-kubernetes-validations[0].reason: Unsupported value: "Because": supported values: "FieldValueDuplicate", "FieldValueForbidden", "FieldValueInvalid", "FieldValueRequired"',
   ])
 })

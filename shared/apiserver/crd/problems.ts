@@ -1,4 +1,4 @@
-import { deepest, goJson, sameJson } from '#shared/apiserver/go/index.ts'
+import { goJson, maxJsonDepth, sameJson } from '#shared/apiserver/go/index.ts'
 import {
   type FieldProblem,
   forbidden,
@@ -14,7 +14,7 @@ const ruleCostLimit = 10_000_000
 const schemaCostLimit = 100_000_000
 
 /** Problems with a CRD's name and its CEL validation rules. `old` is the stored CRD, for an update. */
-export function definitionProblems(
+export function validateCrd(
   object: Fields,
   minor: number,
   old: Fields | null = null,
@@ -25,18 +25,16 @@ export function definitionProblems(
 /** A CRD's name must be `<plural>.<group>`. */
 function nameProblems({ metadata, spec }: Fields): readonly FieldProblem[] {
   const { names, group } = fieldsOf(spec)
-  const wanted = `${stringOf(fieldsOf(names).plural)}.${stringOf(group)}`
+  const expected = `${stringOf(fieldsOf(names).plural)}.${stringOf(group)}`
   return ['generateName', 'name'].flatMap(part => {
-    const given = stringOf(fieldsOf(metadata)[part])
-    const isFine = given === '' || given === wanted
-    return isFine ? [] : [invalid(`metadata.${part}`, given, 'must be spec.names.plural+"."+spec.group')]
+    const actual = stringOf(fieldsOf(metadata)[part])
+    const isValid = actual === '' || actual === expected
+    return isValid ? [] : [invalid(`metadata.${part}`, actual, 'must be spec.names.plural+"."+spec.group')]
   })
 }
 
-const schemasOf = (definition: Fields | null): readonly unknown[] =>
-  listOf(fieldsOf(definition?.spec).versions).map(
-    version => fieldsOf(fieldsOf(version).schema).openAPIV3Schema,
-  )
+const schemasOf = (crd: Fields | null): readonly unknown[] =>
+  listOf(fieldsOf(crd?.spec).versions).map(version => fieldsOf(fieldsOf(version).schema).openAPIV3Schema)
 
 /** A schema node and its position in the CRD. */
 interface SchemaNode {
@@ -71,7 +69,7 @@ function schemaProblems(object: Fields, minor: number, old: Fields | null): read
 
 function* nodeProblems(node: SchemaNode, minor: number, costs: Cost[]): Generator<FieldProblem> {
   const { schema, path } = node
-  if (node.depth > deepest || !isMapping(schema)) return
+  if (node.depth > maxJsonDepth || !isMapping(schema)) return
   for (const [index, rule] of listOf(schema['x-kubernetes-validations']).entries())
     yield* ruleProblems(fieldsOf(rule), `${path}.x-kubernetes-validations[${index}]`, node, minor, costs)
   const child = { ...node, depth: node.depth + 1 }
@@ -110,8 +108,8 @@ function* ruleProblems(
     const [source, field] = [stringOf(rule[name]), `${path}.${name}`]
     if (source.trim() === '') continue
     const compiled = name === 'rule' ? compiler.rule(source) : compiler.message(source)
-    if (compiled?.fault) yield faulty(field, shown(rule), compiled.fault)
-    if (compiled?.fault !== null) continue
+    if (compiled?.error) yield compileProblem(field, formatRule(rule), compiled.error)
+    if (compiled?.error !== null) continue
     const runs = name === 'rule' ? (node.occurrences ?? maxOccurrences(schema)) : 1
     costs.push({ field, name, cost: estimateCost(compiled.compiled, schema) * runs })
     if (name !== 'rule') continue
@@ -154,15 +152,22 @@ function* costProblems(costs: readonly Cost[], path: string): Generator<FieldPro
 
 const reasons = ['FieldValueDuplicate', 'FieldValueForbidden', 'FieldValueInvalid', 'FieldValueRequired']
 
-const faulty = (field: string, value: string, fault: string): FieldProblem => ({
+const compileProblem = (field: string, value: string, error: string): FieldProblem => ({
   stage: 'validation',
   reason: 'FieldValueInvalid',
   field,
-  message: `${field}: Invalid value: ${value}: ${fault}`,
+  message: `${field}: Invalid value: ${value}: ${error}`,
 })
 
 /** Formats a rule as the API server prints it, with Go field names. */
-function shown({ rule, message, messageExpression, reason, fieldPath, optionalOldSelf }: Fields): string {
+function formatRule({
+  rule,
+  message,
+  messageExpression,
+  reason,
+  fieldPath,
+  optionalOldSelf,
+}: Fields): string {
   const fields: readonly (readonly [string, unknown])[] = [
     ['Rule', stringOf(rule)],
     ['Message', stringOf(message)],

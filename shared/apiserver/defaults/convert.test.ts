@@ -2,12 +2,12 @@ import { expect, it } from 'vitest'
 import type { JsonObject } from '#shared/kube/index.ts'
 import { convertBuiltIn } from './convert.ts'
 
-const to = (group: string, version: string, kind: string) => ({ group, version, kind })
-const converted = (object: object, ...target: Parameters<typeof to>) =>
-  JSON.parse(JSON.stringify(convertBuiltIn(object as JsonObject, to(...target))))
+const gvk = (group: string, version: string, kind: string) => ({ group, version, kind })
+const convert = (object: object, ...target: Parameters<typeof gvk>) =>
+  JSON.parse(JSON.stringify(convertBuiltIn(object as JsonObject, gvk(...target))))
 
 const scaleTargetRef = { kind: 'Deployment', name: 'web', apiVersion: 'apps/v1' }
-const one = {
+const hpaV1 = {
   apiVersion: 'autoscaling/v1',
   kind: 'HorizontalPodAutoscaler',
   metadata: { name: 'web' },
@@ -20,7 +20,7 @@ const cpu = {
 }
 
 it("converts a v1 HPA's CPU target to a v2 metric", () => {
-  expect(converted(one, 'autoscaling', 'v2', 'HorizontalPodAutoscaler')).toEqual({
+  expect(convert(hpaV1, 'autoscaling', 'v2', 'HorizontalPodAutoscaler')).toEqual({
     kind: 'HorizontalPodAutoscaler',
     apiVersion: 'autoscaling/v2',
     metadata: { name: 'web' },
@@ -34,7 +34,7 @@ it('round-trips v2-only HPA fields through v1 annotations', () => {
     type: 'Resource',
     resource: { name: 'memory', target: { type: 'AverageValue', averageValue: '1Gi' } },
   }
-  const two = {
+  const hpaV2 = {
     apiVersion: 'autoscaling/v2',
     kind: 'HorizontalPodAutoscaler',
     metadata: { name: 'web', annotations: { a: 'b' } },
@@ -46,16 +46,16 @@ it('round-trips v2-only HPA fields through v1 annotations', () => {
     },
     status: { desiredReplicas: 2, currentMetrics: null },
   }
-  const old = converted(two, 'autoscaling', 'v1', 'HorizontalPodAutoscaler')
-  expect(old.spec).toEqual({ scaleTargetRef, maxReplicas: 5, targetCPUUtilizationPercentage: 70 })
-  expect(old.metadata.annotations).toEqual({
+  const asV1 = convert(hpaV2, 'autoscaling', 'v1', 'HorizontalPodAutoscaler')
+  expect(asV1.spec).toEqual({ scaleTargetRef, maxReplicas: 5, targetCPUUtilizationPercentage: 70 })
+  expect(asV1.metadata.annotations).toEqual({
     a: 'b',
     'autoscaling.alpha.kubernetes.io/metrics':
       '[{"type":"Resource","resource":{"name":"memory","targetAverageValue":"1Gi"}}]',
     'autoscaling.alpha.kubernetes.io/behavior':
       '{"ScaleUp":null,"ScaleDown":{"StabilizationWindowSeconds":5,"SelectPolicy":null,"Policies":null,"Tolerance":null}}',
   })
-  expect(converted(old, 'autoscaling', 'v2', 'HorizontalPodAutoscaler')).toEqual(two)
+  expect(convert(asV1, 'autoscaling', 'v2', 'HorizontalPodAutoscaler')).toEqual(hpaV2)
 })
 
 it('converts Events between API groups by renaming fields', () => {
@@ -75,8 +75,8 @@ it('converts Events between API groups by renaming fields', () => {
     reportingComponent: 'kubelet',
     reportingInstance: '',
   }
-  const other = converted(event, 'events.k8s.io', 'v1', 'Event')
-  expect(other).toMatchObject({
+  const result = convert(event, 'events.k8s.io', 'v1', 'Event')
+  expect(result).toMatchObject({
     apiVersion: 'events.k8s.io/v1',
     regarding: { kind: 'Pod', name: 'web' },
     note: 'it runs',
@@ -84,8 +84,8 @@ it('converts Events between API groups by renaming fields', () => {
     deprecatedCount: 2,
     deprecatedSource: { component: 'kubelet' },
   })
-  expect(other).not.toHaveProperty('involvedObject')
-  expect(converted(other, '', 'v1', 'Event')).toEqual(event)
+  expect(result).not.toHaveProperty('involvedObject')
+  expect(convert(result, '', 'v1', 'Event')).toEqual(event)
 })
 
 it('changes only apiVersion if the fields are identical', () => {
@@ -96,24 +96,24 @@ it('changes only apiVersion if the fields are identical', () => {
     spec: { failurePolicy: 'Ignore' },
   }
   const apiVersion = 'admissionregistration.k8s.io/v1'
-  expect(converted(policy, 'admissionregistration.k8s.io', 'v1', 'MutatingAdmissionPolicy')).toMatchObject({
+  expect(convert(policy, 'admissionregistration.k8s.io', 'v1', 'MutatingAdmissionPolicy')).toMatchObject({
     ...policy,
     apiVersion,
   })
 })
 
 it.each([
-  [{ apiVersion: 'v1', kind: 'Pod' }, to('apps', 'v1', 'Deployment')],
-  [{ apiVersion: 'example.com/v1', kind: 'Widget' }, to('example.com', 'v2', 'Widget')],
+  [{ apiVersion: 'v1', kind: 'Pod' }, gvk('apps', 'v1', 'Deployment')],
+  [{ apiVersion: 'example.com/v1', kind: 'Widget' }, gvk('example.com', 'v2', 'Widget')],
   [
     { apiVersion: 'resource.k8s.io/v1beta1', kind: 'ResourceClaim' },
-    to('resource.k8s.io', 'v1', 'ResourceClaim'),
+    gvk('resource.k8s.io', 'v1', 'ResourceClaim'),
   ],
   [
     { apiVersion: 'autoscaling/v1', kind: 'HorizontalPodAutoscaler', spec: 1 },
-    to('autoscaling', 'v2', 'HorizontalPodAutoscaler'),
+    gvk('autoscaling', 'v2', 'HorizontalPodAutoscaler'),
   ],
-  [{}, to('', 'v1', 'Pod')],
+  [{}, gvk('', 'v1', 'Pod')],
 ])('returns null for an unsupported conversion: %j', (object, target) => {
   expect(convertBuiltIn(object as JsonObject, target)).toBeNull()
 })

@@ -1,8 +1,8 @@
 import type { GroupVersionKind, JsonObject } from '#shared/kube/index.ts'
 import { apiVersionOf } from './decode.ts'
-import { type Fields, readStruct, Undecodable } from './read.ts'
-import { toVersion1, toVersion2 } from './rules/index.ts'
-import { type GoType, structNameOf, structOf } from './table.ts'
+import { DecodeError, type Fields, readStruct } from './read.ts'
+import { convertHpaToV1, convertHpaToV2 } from './rules/index.ts'
+import { findStructName, type GoType, getStruct } from './table.ts'
 import { writeJson, writeStruct } from './write.ts'
 
 type Convert = (fields: Fields) => void
@@ -31,32 +31,40 @@ const renameAll =
 
 /** Keyed by source and target struct name. */
 const conversions: ReadonlyMap<string, Convert> = new Map<string, Convert>([
-  ['HorizontalPodAutoscaler@autoscaling/v1 HorizontalPodAutoscaler@autoscaling/v2', toVersion2],
+  ['HorizontalPodAutoscaler@autoscaling/v1 HorizontalPodAutoscaler@autoscaling/v2', convertHpaToV2],
   [
     'HorizontalPodAutoscaler@autoscaling/v2 HorizontalPodAutoscaler@autoscaling/v1',
-    fields => toVersion1(fields, writeJson),
+    fields => convertHpaToV1(fields, writeJson),
   ],
   ['Event@core/v1 Event@events/v1', renameAll(eventFields)],
-  ['Event@events/v1 Event@core/v1', renameAll(eventFields.map(([old, now]) => [now, old]))],
+  [
+    'Event@events/v1 Event@core/v1',
+    renameAll(eventFields.map(([coreName, eventsName]) => [eventsName, coreName])),
+  ],
 ])
 
 const innermost = (type: GoType): GoType => ('element' in type ? innermost(type.element) : type)
-const withoutNames = (type: GoType): string =>
-  'element' in type ? `${type.of} ${withoutNames(type.element)}` : type.of
+const typeSignature = (type: GoType): string =>
+  'element' in type ? `${type.kind} ${typeSignature(type.element)}` : type.kind
 
 /** Whether two structs have the same fields recursively, ignoring defaults. */
-function isSameShape(one: string, other: string, above: ReadonlySet<string> = new Set()): boolean {
-  if (one === other || above.has(one)) return true
-  const [left, right] = [structOf(one).fields, structOf(other).fields]
-  const within = new Set([...above, one])
+function isSameShape(
+  leftName: string,
+  rightName: string,
+  ancestors: ReadonlySet<string> = new Set(),
+): boolean {
+  if (leftName === rightName || ancestors.has(leftName)) return true
+  const [left, right] = [getStruct(leftName).fields, getStruct(rightName).fields]
+  const visited = new Set([...ancestors, leftName])
   return (
     left.length === right.length &&
-    left.every((field, at) => {
-      const beside = right[at]
-      if (beside?.name !== field.name || withoutNames(field.type) !== withoutNames(beside.type)) return false
-      const [inner, innerBeside] = [innermost(field.type), innermost(beside.type)]
-      if (inner.of !== 'struct' || innerBeside.of !== 'struct') return true
-      return isSameShape(inner.name, innerBeside.name, within)
+    left.every((field, i) => {
+      const rightField = right[i]
+      if (rightField?.name !== field.name || typeSignature(field.type) !== typeSignature(rightField.type))
+        return false
+      const [leftType, rightType] = [innermost(field.type), innermost(rightField.type)]
+      if (leftType.kind !== 'struct' || rightType.kind !== 'struct') return true
+      return isSameShape(leftType.name, rightType.name, visited)
     })
   )
 }
@@ -71,18 +79,18 @@ const groupOf = (apiVersion: string): string =>
 export function convertBuiltIn(object: JsonObject, to: GroupVersionKind): JsonObject | null {
   const { apiVersion, kind } = object
   if (typeof apiVersion !== 'string' || typeof kind !== 'string' || kind !== to.kind) return null
-  const from = structNameOf(apiVersion, kind)
-  const target = structNameOf(apiVersionOf(to), to.kind)
+  const from = findStructName(apiVersion, kind)
+  const target = findStructName(apiVersionOf(to), to.kind)
   if (from === undefined || target === undefined) return null
   const convert = conversions.get(`${from} ${target}`)
   if (convert === undefined && (groupOf(apiVersion) !== to.group || !isSameShape(from, target))) return null
   try {
-    const fields = readStruct(object, structOf(from))
+    const fields = readStruct(object, getStruct(from))
     if (from !== target) convert?.(fields)
     fields.apiVersion = apiVersionOf(to)
-    return writeStruct(fields, structOf(target), { withDefaults: false, assumptions: new Set() })
+    return writeStruct(fields, getStruct(target), { withDefaults: false, assumptions: new Set() })
   } catch (error) {
-    if (error instanceof Undecodable || error instanceof RangeError) return null
+    if (error instanceof DecodeError || error instanceof RangeError) return null
     throw error
   }
 }

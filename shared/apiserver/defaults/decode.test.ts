@@ -2,19 +2,19 @@ import { describe, expect, it } from 'vitest'
 import type { JsonObject } from '#shared/kube/index.ts'
 import { isBuiltIn, withDefaults } from './decode.ts'
 import { rules } from './rules/index.ts'
-import { defaultsVersion, structOf, variedFields } from './table.ts'
+import { defaultsVersion, getStruct, variedFields } from './table.ts'
 
 const kind = (group: string, version: string, name: string) => ({ group, version, kind: name })
 const pod = kind('', 'v1', 'Pod')
 const deployment = kind('apps', 'v1', 'Deployment')
 // Round-trips through JSON because decoded objects have a null prototype.
-const decoded = (of: ReturnType<typeof kind>, object: object) =>
-  JSON.parse(JSON.stringify(withDefaults(of, object as JsonObject).object))
+const decode = (gvk: ReturnType<typeof kind>, object: object) =>
+  JSON.parse(JSON.stringify(withDefaults(gvk, object as JsonObject).object))
 
 describe('withDefaults', () => {
   it('applies defaults and emits non-pointer structs', () => {
     const spec = { selector: {}, template: { spec: { containers: [{ name: 'a', image: 'nginx' }] } } }
-    expect(decoded(deployment, { metadata: { name: 'web' }, spec })).toEqual({
+    expect(decode(deployment, { metadata: { name: 'web' }, spec })).toEqual({
       kind: 'Deployment',
       apiVersion: 'apps/v1',
       metadata: { name: 'web' },
@@ -50,7 +50,7 @@ describe('withDefaults', () => {
   })
 
   it('drops unknown fields, nulls and empty values, but keeps explicit zeros', () => {
-    const { spec, metadata } = decoded(deployment, {
+    const { spec, metadata } = decode(deployment, {
       metadata: { labels: {}, creationTimestamp: null, generateName: '' },
       spec: { replicas: 0, paused: false, nothing: 1, strategy: { type: 'Recreate' } },
     })
@@ -62,12 +62,12 @@ describe('withDefaults', () => {
 
   it('canonicalizes quantities, times and bytes', () => {
     const resources = { limits: { cpu: '1000m', memory: '1.5Gi' }, requests: { cpu: 0.5 } }
-    const { spec } = decoded(pod, { spec: { containers: [{ name: 'a', resources }] } })
+    const { spec } = decode(pod, { spec: { containers: [{ name: 'a', resources }] } })
     expect(spec.containers[0].resources).toEqual({
       limits: { cpu: '1', memory: '1536Mi' },
       requests: { cpu: '500m', memory: '1536Mi' },
     })
-    const secret = decoded(kind('', 'v1', 'Secret'), {
+    const secret = decode(kind('', 'v1', 'Secret'), {
       metadata: { deletionTimestamp: '2026-01-02T03:04:05+01:00' },
       data: { a: 'YR==' },
       stringData: { b: 'ä' },
@@ -81,7 +81,7 @@ describe('withDefaults', () => {
   })
 
   it('is idempotent', () => {
-    const once = decoded(kind('', 'v1', 'Service'), {
+    const once = decode(kind('', 'v1', 'Service'), {
       spec: { type: 'LoadBalancer', ports: [{ port: 80 }, { port: 443, targetPort: 'https' }] },
     })
     expect(once.spec).toEqual({
@@ -95,7 +95,7 @@ describe('withDefaults', () => {
       allocateLoadBalancerNodePorts: true,
       internalTrafficPolicy: 'Cluster',
     })
-    expect(decoded(kind('', 'v1', 'Service'), once)).toEqual(once)
+    expect(decode(kind('', 'v1', 'Service'), once)).toEqual(once)
   })
 
   it('does not mutate its input', () => {
@@ -122,8 +122,8 @@ describe('invalid or unusual input', () => {
       /number into Go struct field ObjectMeta\.metadata\.labels of type string$/,
     ],
   ])("returns %j unchanged with the API server's error", (object, message) => {
-    const { object: same, problem } = withDefaults(deployment, object as JsonObject)
-    expect(same).toBe(object)
+    const { object: result, problem } = withDefaults(deployment, object as JsonObject)
+    expect(result).toBe(object)
     if (typeof message === 'string') expect(problem).toBe(message)
     else expect(problem).toMatch(message)
   })
@@ -132,11 +132,8 @@ describe('invalid or unusual input', () => {
     let schema: object = {}
     for (let depth = 0; depth < 50_000; depth++) schema = { not: schema }
     const versions = [{ name: 'v1', schema: { openAPIV3Schema: schema } }]
-    const definition = { spec: { names: {}, versions } } as unknown as JsonObject
-    const { problem } = withDefaults(
-      kind('apiextensions.k8s.io', 'v1', 'CustomResourceDefinition'),
-      definition,
-    )
+    const crd = { spec: { names: {}, versions } } as unknown as JsonObject
+    const { problem } = withDefaults(kind('apiextensions.k8s.io', 'v1', 'CustomResourceDefinition'), crd)
     expect(problem).toMatch(/exceeded max depth$/)
   })
 
@@ -170,12 +167,14 @@ it('returns a custom resource unchanged', () => {
 })
 
 it('reports assumptions for unset fields whose defaults depend on the clock or a feature gate', () => {
-  const set = (rollingUpdate: object) =>
+  const getAssumptions = (rollingUpdate: object) =>
     withDefaults(kind('apps', 'v1', 'StatefulSet'), {
       spec: { updateStrategy: { rollingUpdate } },
     } as JsonObject).assumptions
-  expect(set({})).toEqual([expect.stringMatching(/maxUnavailable .* feature gate MaxUnavailableStatefulSet/)])
-  expect(set({ maxUnavailable: 1 })).toEqual([])
+  expect(getAssumptions({})).toEqual([
+    expect.stringMatching(/maxUnavailable .* feature gate MaxUnavailableStatefulSet/),
+  ])
+  expect(getAssumptions({ maxUnavailable: 1 })).toEqual([])
   const taint = { spec: { taint: { key: 'a', effect: 'NoExecute' } } }
   expect(withDefaults(kind('resource.k8s.io', 'v1alpha3', 'DeviceTaintRule'), taint).assumptions).toEqual([
     expect.stringMatching(/timeAdded .* time of the request/),
@@ -184,9 +183,9 @@ it('reports assumptions for unset fields whose defaults depend on the clock or a
 
 describe('rules', () => {
   it('refer only to existing structs and fields', () => {
-    for (const [name, { decides = [] }] of rules) {
-      const fields = structOf(name).fields.map(field => field.name)
-      expect(fields).toEqual(expect.arrayContaining([...decides]))
+    for (const [name, { overrides = [] }] of rules) {
+      const fields = getStruct(name).fields.map(field => field.name)
+      expect(fields).toEqual(expect.arrayContaining([...overrides]))
     }
   })
 

@@ -1,10 +1,10 @@
 import type { GroupVersionKind, JsonObject } from '#shared/kube/index.ts'
-import { readStruct, Undecodable } from './read.ts'
-import { structNameOf, structOf } from './table.ts'
+import { DecodeError, readStruct } from './read.ts'
+import { findStructName, getStruct } from './table.ts'
 import { writeStruct } from './write.ts'
 
 /** An object as admission sees it. */
-export interface Defaulted {
+export interface DefaultingResult {
   readonly object: JsonObject
   /** Notes on defaults that depend on the clock or on feature gates. */
   readonly assumptions: readonly string[]
@@ -17,11 +17,11 @@ export const apiVersionOf = ({ group, version }: GroupVersionKind): string =>
 
 /** Whether the API server decodes objects of the kind into a Go type, with defaults. */
 export const isBuiltIn = (kind: GroupVersionKind): boolean =>
-  structNameOf(apiVersionOf(kind), kind.kind) !== undefined
+  findStructName(apiVersionOf(kind), kind.kind) !== undefined
 
 /** Returns the API server's message for a decoding error, or undefined for any other error. */
-function messageOf(error: unknown): string | undefined {
-  if (error instanceof Undecodable) return error.message
+function toDecodeMessage(error: unknown): string | undefined {
+  if (error instanceof DecodeError) return error.message
   // A stack overflow approximates the API server's limit of 10,000 nesting levels.
   return error instanceof RangeError ? 'json: exceeded max depth' : undefined
 }
@@ -30,12 +30,12 @@ function messageOf(error: unknown): string | undefined {
  * Decodes an object like the API server: applies defaults, drops unknown fields, and canonicalizes quantities
  * and times. Custom resources are returned unchanged. Invalid input does not throw.
  */
-export function withDefaults(kind: GroupVersionKind, object: JsonObject): Defaulted {
-  const name = structNameOf(apiVersionOf(kind), kind.kind)
+export function withDefaults(kind: GroupVersionKind, object: JsonObject): DefaultingResult {
+  const name = findStructName(apiVersionOf(kind), kind.kind)
   if (name === undefined) return { object, assumptions: [] }
   const assumptions = new Set<string>()
   try {
-    const struct = structOf(name)
+    const struct = getStruct(name)
     const fields = readStruct(object, struct)
     fields.apiVersion = apiVersionOf(kind)
     fields.kind = kind.kind
@@ -44,7 +44,7 @@ export function withDefaults(kind: GroupVersionKind, object: JsonObject): Defaul
       assumptions: [...assumptions],
     }
   } catch (error) {
-    const problem = messageOf(error)
+    const problem = toDecodeMessage(error)
     if (problem === undefined) throw error
     return { object, assumptions: [], problem }
   }

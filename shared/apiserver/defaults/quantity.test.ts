@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseQuantity, roundedToMilli } from '#shared/quantity/parse.ts'
+import { parseQuantity, roundToMilli } from '#shared/quantity/parse.ts'
 import {
   type Amount,
   addAmounts,
@@ -8,11 +8,11 @@ import {
 } from '#shared/quantity/quantity.ts'
 import { reportBudget } from '#test/support/budget.ts'
 
-const printed = (text: string) => {
+const canonicalize = (text: string) => {
   const quantity = parseQuantity(text)
   return quantity === null ? null : printAmount(quantity)
 }
-const of = (text: string) => parseQuantity(text)!
+const parse = (text: string) => parseQuantity(text)!
 
 it.each([
   ['1000m', '1'],
@@ -35,35 +35,35 @@ it.each([
   ['1ki', null],
   ['abc', null],
   ['1e', null],
-])('canonicalizes %s', (text, wanted) => {
-  expect(printed(text)).toBe(wanted)
+])('canonicalizes %s', (text, expected) => {
+  expect(canonicalize(text)).toBe(expected)
 })
 
 it.each(['1.500', '+5', '05', '100k'])('preserves the nearly canonical form %s', text => {
-  expect(printed(text)).toBe(text)
+  expect(canonicalize(text)).toBe(text)
 })
 
 it('rounds up to 1n and caps binary quantities at the int64 maximum', () => {
-  expect(printed('0.0000000001')).toBe('1n')
-  expect(printed('16Ei')).toBe('9223372036854775807')
+  expect(canonicalize('0.0000000001')).toBe('1n')
+  expect(canonicalize('16Ei')).toBe('9223372036854775807')
 })
 
 it('rounds resource list values up to milli units', () => {
-  expect(printAmount(roundedToMilli(of('1500u')))).toBe('2m')
-  expect(printAmount(roundedToMilli(of('-100u')))).toBe('-1m')
-  expect(printAmount(roundedToMilli(of('1.500')))).toBe('1.500')
+  expect(printAmount(roundToMilli(parse('1500u')))).toBe('2m')
+  expect(printAmount(roundToMilli(parse('-100u')))).toBe('-1m')
+  expect(printAmount(roundToMilli(parse('1.500')))).toBe('1.500')
 })
 
 it('adds and compares quantities with different suffixes', () => {
-  expect(printAmount(addAmounts(of('1Gi'), of('512Mi')) as Amount)).toBe('1536Mi')
-  expect(compareAmounts(of('1'), of('1000m'))).toBe(0)
-  expect(compareAmounts(of('1Ki'), of('1k'))).toBe(1)
+  expect(printAmount(addAmounts(parse('1Gi'), parse('512Mi')) as Amount)).toBe('1536Mi')
+  expect(compareAmounts(parse('1'), parse('1000m'))).toBe(0)
+  expect(compareAmounts(parse('1Ki'), parse('1k'))).toBe(1)
 })
 
 it('rejects a million digits, and keeps a large exponent', () => {
   const digits = [`1${'0'.repeat(1_000_000)}`, '9'.repeat(1_000_000), `0.${'1'.repeat(1_000_000)}`]
-  const began = performance.now()
-  const results = [...digits, '1e999', '1e9999'].map(printed)
-  reportBudget('defaults.long-quantity', performance.now() - began, 'ms', 100)
+  const startTime = performance.now()
+  const results = [...digits, '1e999', '1e9999'].map(canonicalize)
+  reportBudget('defaults.long-quantity', performance.now() - startTime, 'ms', 100)
   expect(results).toEqual([null, null, null, '1e999', '1e9999'])
 })

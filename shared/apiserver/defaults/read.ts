@@ -1,8 +1,8 @@
-import { base64Fault } from '#shared/apiserver/go/index.ts'
+import { getBase64Error } from '#shared/apiserver/go/index.ts'
 import type { Json, JsonObject } from '#shared/kube/index.ts'
-import { parseQuantity, roundedToMilli } from '#shared/quantity/parse.ts'
+import { parseQuantity, roundToMilli } from '#shared/quantity/parse.ts'
 import { printAmount } from '#shared/quantity/quantity.ts'
-import { type GoType, type Struct, structOf } from './table.ts'
+import { type GoType, getStruct, type Struct } from './table.ts'
 import { canonicalTime } from './time.ts'
 
 /**
@@ -17,7 +17,7 @@ export interface Fields {
 export type Value = null | boolean | number | bigint | string | readonly Value[] | Fields | Json
 
 /** A decoding failure, for which the API server returns 400. */
-export class Undecodable extends Error {}
+export class DecodeError extends Error {}
 
 export const emptyFields = (): Fields => ({ __proto__: null }) as unknown as Fields
 
@@ -25,12 +25,12 @@ export const isObject = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** The struct name and field path, for error messages. */
-interface Place {
+interface FieldLocation {
   readonly struct: string
   readonly path: string
 }
 
-const nowhere: Place = { struct: '', path: '' }
+const rootLocation: FieldLocation = { struct: '', path: '' }
 
 const goNames: Readonly<Record<string, string>> = {
   float: 'float64',
@@ -40,14 +40,14 @@ const goNames: Readonly<Record<string, string>> = {
 function goName(type: GoType): string {
   if ('element' in type) {
     const inner = goName(type.element)
-    return type.of === 'pointer' ? inner : type.of === 'list' ? `[]${inner}` : `map[string]${inner}`
+    return type.kind === 'pointer' ? inner : type.kind === 'list' ? `[]${inner}` : `map[string]${inner}`
   }
-  if (type.of === 'resources') return 'v1.ResourceList'
-  if (type.of === 'struct') return `${versionOf(type.name)}.${goNameOfStruct(type.name)}`
-  if (type.of === 'string' && type.named !== undefined) {
+  if (type.kind === 'resources') return 'v1.ResourceList'
+  if (type.kind === 'struct') return `${versionOf(type.name)}.${goNameOfStruct(type.name)}`
+  if (type.kind === 'string' && type.named !== undefined) {
     return type.named.includes('.') ? type.named : `v1.${type.named}`
   }
-  return goNames[type.of] ?? type.of
+  return goNames[type.kind] ?? type.kind
 }
 
 /** Most types are in a Go package named v1. */
@@ -61,11 +61,11 @@ const jsonName = (value: Json): string => {
   return typeof value === 'number' || typeof value === 'bigint' ? 'number' : typeof value
 }
 
-function refuse(value: Json, type: GoType, { struct, path }: Place): never {
+function throwTypeError(value: Json, type: GoType, { struct, path }: FieldLocation): never {
   const number = typeof value === 'number' || typeof value === 'bigint' ? ` ${value}` : ''
-  const shown = number !== '' && type.of.startsWith('int') ? `number${number}` : jsonName(value)
-  const place = struct === '' ? 'Go value' : `Go struct field ${goNameOfStruct(struct)}.${path}`
-  throw new Undecodable(`json: cannot unmarshal ${shown} into ${place} of type ${goName(type)}`)
+  const jsonType = number !== '' && type.kind.startsWith('int') ? `number${number}` : jsonName(value)
+  const target = struct === '' ? 'Go value' : `Go struct field ${goNameOfStruct(struct)}.${path}`
+  throw new DecodeError(`json: cannot unmarshal ${jsonType} into ${target} of type ${goName(type)}`)
 }
 
 const bounds: Readonly<Record<string, readonly [bigint, bigint]>> = {
@@ -74,31 +74,33 @@ const bounds: Readonly<Record<string, readonly [bigint, bigint]>> = {
   uint8: [0n, 255n],
 }
 
-function readInteger(value: Json, type: GoType, place: Place): number | bigint {
-  const [least = 0n, most = 0n] = bounds[type.of] ?? []
-  const isWhole = typeof value === 'bigint' || (typeof value === 'number' && Number.isInteger(value))
-  if (!isWhole || value < least || value > most) return refuse(value, type, place)
+function readInteger(value: Json, type: GoType, location: FieldLocation): number | bigint {
+  const [min = 0n, max = 0n] = bounds[type.kind] ?? []
+  const isInteger = typeof value === 'bigint' || (typeof value === 'number' && Number.isInteger(value))
+  if (!isInteger || value < min || value > max) return throwTypeError(value, type, location)
   return typeof value === 'bigint' && Number.isSafeInteger(Number(value)) ? Number(value) : value
 }
 
 /** Returns padded base64 as Go would re-encode it. */
 function canonicalBytes(text: string): string {
-  const bare = text.replaceAll(/[\r\n]/g, '')
+  const stripped = text.replaceAll(/[\r\n]/g, '')
   const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
-  const padding = bare.endsWith('==') ? 2 : bare.endsWith('=') ? 1 : 0
-  if (padding === 0) return bare
+  const padding = stripped.endsWith('==') ? 2 : stripped.endsWith('=') ? 1 : 0
+  if (padding === 0) return stripped
   // Re-encoding clears the unused bits after the last byte.
-  const last = alphabet.indexOf(bare.charAt(bare.length - padding - 1))
+  const last = alphabet.indexOf(stripped.charAt(stripped.length - padding - 1))
   const clean = alphabet.charAt(last & (padding === 2 ? 0b110000 : 0b111100))
-  return `${bare.slice(0, -padding - 1)}${clean}${'='.repeat(padding)}`
+  return `${stripped.slice(0, -padding - 1)}${clean}${'='.repeat(padding)}`
 }
 
-function readTime(value: Json, micro: boolean, type: GoType, place: Place): string | null {
+function readTime(value: Json, micro: boolean, type: GoType, location: FieldLocation): string | null {
   if (value === null) return null
-  if (typeof value !== 'string') return refuse(value, { of: 'string' }, place)
+  if (typeof value !== 'string') return throwTypeError(value, { kind: 'string' }, location)
   const time = canonicalTime(value, micro)
   if (time === undefined)
-    throw new Undecodable(`parsing time ${JSON.stringify(value)}: it is no ${goName(type)} (${place.path})`)
+    throw new DecodeError(
+      `parsing time ${JSON.stringify(value)}: it is no ${goName(type)} (${location.path})`,
+    )
   return time
 }
 
@@ -107,16 +109,16 @@ function readQuantity(value: Json, inMilli = false): string {
   const text = typeof value === 'number' || typeof value === 'bigint' ? `${value}` : value
   const quantity = typeof text === 'string' ? parseQuantity(text) : null
   if (quantity === null) {
-    throw new Undecodable(
+    throw new DecodeError(
       "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'",
     )
   }
-  return printAmount(inMilli ? roundedToMilli(quantity) : quantity)
+  return printAmount(inMilli ? roundToMilli(quantity) : quantity)
 }
 
-function readMap(value: JsonObject, element: GoType, place: Place): Fields {
+function readMap(value: JsonObject, element: GoType, location: FieldLocation): Fields {
   const map = emptyFields()
-  for (const key of Object.keys(value)) map[key] = readValue(value[key] ?? null, element, place)
+  for (const key of Object.keys(value)) map[key] = readValue(value[key] ?? null, element, location)
   return map
 }
 
@@ -138,77 +140,83 @@ const zeros: Readonly<Record<string, Value>> = {
 }
 
 /** Returns Go's zero value for a type. */
-export const zeroOf = (type: GoType): Value =>
-  type.of === 'struct' ? emptyFields() : (zeros[type.of] ?? null)
+export const zeroValue = (type: GoType): Value =>
+  type.kind === 'struct' ? emptyFields() : (zeros[type.kind] ?? null)
 
 /** Decodes one value. Unlike `readStruct`, it preserves zero values. */
-export function readValue(value: Json, type: GoType, place: Place): Value {
-  if (value === null) return zeroOf(type)
-  switch (type.of) {
+export function readValue(value: Json, type: GoType, location: FieldLocation): Value {
+  if (value === null) return zeroValue(type)
+  switch (type.kind) {
     case 'string':
-      return typeof value === 'string' ? value : refuse(value, type, place)
+      return typeof value === 'string' ? value : throwTypeError(value, type, location)
     case 'bool':
-      return typeof value === 'boolean' ? value : refuse(value, type, place)
+      return typeof value === 'boolean' ? value : throwTypeError(value, type, location)
     case 'int32':
     case 'int64':
     case 'uint8':
-      return readInteger(value, type, place)
+      return readInteger(value, type, location)
     case 'float':
       return typeof value === 'number' || typeof value === 'bigint'
         ? Number(value)
-        : refuse(value, type, place)
+        : throwTypeError(value, type, location)
     case 'bytes':
-      return readBytes(value, type, place)
+      return readBytes(value, type, location)
     case 'time':
     case 'microTime':
-      return readTime(value, type.of === 'microTime', type, place)
+      return readTime(value, type.kind === 'microTime', type, location)
     case 'quantity':
       return readQuantity(value)
     case 'intOrString':
-      return typeof value === 'string' ? value : readInteger(value, { of: 'int32' }, place)
+      return typeof value === 'string' ? value : readInteger(value, { kind: 'int32' }, location)
     case 'raw':
       return value
     case 'schemaOrList':
     case 'schemaOrBool':
     case 'schemaOrTexts':
-      return readSchemaOr(value, type.of, place)
+      return readSchemaOr(value, type.kind, location)
     case 'pointer':
-      return readValue(value, type.element, place)
+      return readValue(value, type.element, location)
     case 'list':
       return Array.isArray(value)
-        ? (value as readonly Json[]).map(item => readValue(item, type.element, place))
-        : refuse(value, type, place)
+        ? (value as readonly Json[]).map(item => readValue(item, type.element, location))
+        : throwTypeError(value, type, location)
     case 'map':
-      return isObject(value) ? readMap(value as JsonObject, type.element, place) : refuse(value, type, place)
+      return isObject(value)
+        ? readMap(value as JsonObject, type.element, location)
+        : throwTypeError(value, type, location)
     case 'resources':
-      return isObject(value) ? readResources(value as JsonObject) : refuse(value, type, place)
+      return isObject(value) ? readResources(value as JsonObject) : throwTypeError(value, type, location)
     case 'struct':
-      return readStruct(value, structOf(type.name), place)
+      return readStruct(value, getStruct(type.name), location)
   }
 }
 
-function readBytes(value: Json, type: GoType, place: Place): string {
-  if (typeof value !== 'string') return refuse(value, type, place)
-  const fault = base64Fault(value)
-  if (fault !== null) throw new Undecodable(fault)
+function readBytes(value: Json, type: GoType, location: FieldLocation): string {
+  if (typeof value !== 'string') return throwTypeError(value, type, location)
+  const error = getBase64Error(value)
+  if (error !== null) throw new DecodeError(error)
   return canonicalBytes(value)
 }
 
-const schema: GoType = { of: 'struct', name: 'JSONSchemaProps' }
+const schema: GoType = { kind: 'struct', name: 'JSONSchemaProps' }
 
 /** Decodes a JSON schema union. For the list variants, other input decodes to null. */
 function readSchemaOr(
   value: Json,
-  of: 'schemaOrList' | 'schemaOrBool' | 'schemaOrTexts',
-  place: Place,
+  variant: 'schemaOrList' | 'schemaOrBool' | 'schemaOrTexts',
+  location: FieldLocation,
 ): Value {
-  if (isObject(value)) return readValue(value as Json, schema, { ...place, struct: '' })
-  if (of === 'schemaOrBool') {
+  if (isObject(value)) return readValue(value as Json, schema, { ...location, struct: '' })
+  if (variant === 'schemaOrBool') {
     if (typeof value === 'boolean') return value
-    throw new Undecodable('boolean or JSON schema expected')
+    throw new DecodeError('boolean or JSON schema expected')
   }
   if (!Array.isArray(value) || value.length === 0) return null
-  return readValue(value, { of: 'list', element: of === 'schemaOrList' ? schema : { of: 'string' } }, place)
+  return readValue(
+    value,
+    { kind: 'list', element: variant === 'schemaOrList' ? schema : { kind: 'string' } },
+    location,
+  )
 }
 
 export function isZero(value: Value): boolean {
@@ -216,22 +224,22 @@ export function isZero(value: Value): boolean {
 }
 
 /** Types whose zero value is equivalent to an absent field. */
-const dropsZero = new Set(['string', 'bool', 'int32', 'int64', 'uint8', 'float', 'time', 'microTime'])
+const omitZeroTypes = new Set(['string', 'bool', 'int32', 'int64', 'uint8', 'float', 'time', 'microTime'])
 
 /** Decodes a struct and drops unknown fields. */
-export function readStruct(value: Json, struct: Struct, place: Place = nowhere): Fields {
-  if (!isObject(value)) return refuse(value, { of: 'struct', name: struct.name }, place)
-  const read = emptyFields()
-  const under = place.path === '' ? '' : `${place.path}.`
+export function readStruct(value: Json, struct: Struct, location: FieldLocation = rootLocation): Fields {
+  if (!isObject(value)) return throwTypeError(value, { kind: 'struct', name: struct.name }, location)
+  const fields = emptyFields()
+  const prefix = location.path === '' ? '' : `${location.path}.`
   // Iterate in input order, because the API server reports the first error.
   for (const name of Object.keys(value)) {
     const field = struct.byName.get(name)
-    const given = value[name] as Json | undefined
-    if (field === undefined || given === undefined || given === null) continue
+    const rawValue = value[name] as Json | undefined
+    if (field === undefined || rawValue === undefined || rawValue === null) continue
     const { type, path } = field
-    const found = readValue(given, type, { struct: struct.name, path: under + path })
-    if (dropsZero.has(type.of) && isZero(found)) continue
-    read[name] = found
+    const decoded = readValue(rawValue, type, { struct: struct.name, path: prefix + path })
+    if (omitZeroTypes.has(type.kind) && isZero(decoded)) continue
+    fields[name] = decoded
   }
-  return read
+  return fields
 }

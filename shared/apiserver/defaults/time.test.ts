@@ -6,8 +6,8 @@ it.each([
   ['2026-01-02T03:04:05.678Z', false, '2026-01-02T03:04:05Z'],
   ['2026-01-02T01:04:05+02:00', false, '2026-01-01T23:04:05Z'],
   ['2026-01-02T03:04:05.000006-07:00', true, '2026-01-02T10:04:05.000006Z'],
-])('converts %s to UTC', (text, micro, wanted) => {
-  expect(canonicalTime(text, micro)).toBe(wanted)
+])('converts %s to UTC', (text, micro, expected) => {
+  expect(canonicalTime(text, micro)).toBe(expected)
 })
 
 it('the zero time is null', () => {

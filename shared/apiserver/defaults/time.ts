@@ -1,13 +1,14 @@
 /** Times as k8s.io/apimachinery/pkg/apis/meta/v1 reads and writes them. */
 
-const form = /^(\d{4})-(\d{2})-(\d{2})T(\d{1,2}):(\d{2}):(\d{2})(?:[.,](\d+))?(?:Z|([+-])(\d{2}):(\d{2}))$/
+const rfc3339Pattern =
+  /^(\d{4})-(\d{2})-(\d{2})T(\d{1,2}):(\d{2}):(\d{2})(?:[.,](\d+))?(?:Z|([+-])(\d{2}):(\d{2}))$/
 
 /**
  * Normalizes an RFC 3339 time to UTC, with second precision, or microseconds if `micro` is true. Returns null
  * for Go's zero time and undefined for invalid input.
  */
 export function canonicalTime(text: string, micro: boolean): string | null | undefined {
-  const match = form.exec(text)
+  const match = rfc3339Pattern.exec(text)
   if (match === null) return undefined
   const [
     ,
@@ -19,20 +20,20 @@ export function canonicalTime(text: string, micro: boolean): string | null | und
     second = '',
     fraction,
     sign,
-    ahead,
-    past,
+    offsetHours,
+    offsetMinutes,
   ] = match
   if (micro && fraction?.length !== 6) return undefined
   if (Number(hour) > 23 || Number(minute) > 59 || Number(second) > 59) return undefined
-  if (Number(ahead ?? 0) > 24 || Number(past ?? 0) > 60) return undefined
+  if (Number(offsetHours ?? 0) > 24 || Number(offsetMinutes ?? 0) > 60) return undefined
   const local = new Date(0)
   local.setUTCFullYear(Number(year), Number(month) - 1, Number(day))
   if (local.getUTCMonth() !== Number(month) - 1 || local.getUTCDate() !== Number(day)) return undefined
-  const offset = (Number(ahead ?? 0) * 60 + Number(past ?? 0)) * (sign === '-' ? -1 : 1)
+  const offset = (Number(offsetHours ?? 0) * 60 + Number(offsetMinutes ?? 0)) * (sign === '-' ? -1 : 1)
   local.setUTCHours(Number(hour), Number(minute) - offset, Number(second))
-  const whole = local.toISOString().replace(/\.000Z$/, '')
-  if (/^[+-]/.test(whole)) return undefined
-  const parts = micro ? `.${fraction}` : ''
-  const isZero = whole === '0001-01-01T00:00:00' && Number(fraction ?? 0) === 0
-  return isZero ? null : `${whole}${parts}Z`
+  const dateTime = local.toISOString().replace(/\.000Z$/, '')
+  if (/^[+-]/.test(dateTime)) return undefined
+  const fractionSuffix = micro ? `.${fraction}` : ''
+  const isZero = dateTime === '0001-01-01T00:00:00' && Number(fraction ?? 0) === 0
+  return isZero ? null : `${dateTime}${fractionSuffix}Z`
 }

@@ -1,43 +1,44 @@
 import type { Json, JsonObject } from '#shared/kube/index.ts'
-import { emptyFields, type Fields, isObject, readValue, type Value, zeroOf } from './read.ts'
+import { emptyFields, type Fields, isObject, readValue, type Value, zeroValue } from './read.ts'
 import { rules } from './rules/index.ts'
-import { type Field, type GoType, type Struct, structOf } from './table.ts'
+import { type Field, type GoType, getStruct, type Struct } from './table.ts'
 
-export interface Writing {
+export interface WriteOptions {
   /** Applies defaults and the side effects of conversion to the server's internal types. */
   readonly withDefaults: boolean
   /** Collects notes on assumed defaults. */
   readonly assumptions: Set<string>
   /** Sorts map keys like encoding/json. Needed if the result is serialized. */
-  readonly isSorted?: boolean
+  readonly sortKeys?: boolean
 }
 
-const nowhere = { struct: '', path: '' }
+const rootLocation = { struct: '', path: '' }
 
 /** Empty lists and maps count as absent for defaulting. */
 function isAbsent(value: Value | undefined, type: GoType): boolean {
   if (value === undefined) return true
-  if (type.of === 'list') return Array.isArray(value) && value.length === 0
-  if (type.of === 'map' || type.of === 'resources') return isObject(value) && Object.keys(value).length === 0
-  return type.of === 'bytes' && value === ''
+  if (type.kind === 'list') return Array.isArray(value) && value.length === 0
+  if (type.kind === 'map' || type.kind === 'resources')
+    return isObject(value) && Object.keys(value).length === 0
+  return type.kind === 'bytes' && value === ''
 }
 
 /** Caches each struct's defaults, excluding fields that a rule handles. */
 const staticDefaults = new Map<Struct, Struct['defaults']>()
 
-function staticOf(struct: Struct): Struct['defaults'] {
-  const known = staticDefaults.get(struct)
-  if (known !== undefined) return known
-  const decided = rules.get(struct.name)?.decides ?? []
-  const left = struct.defaults.filter(([field]) => !decided.includes(field.name))
-  staticDefaults.set(struct, left)
-  return left
+function getStaticDefaults(struct: Struct): Struct['defaults'] {
+  const cached = staticDefaults.get(struct)
+  if (cached !== undefined) return cached
+  const ruleFields = rules.get(struct.name)?.overrides ?? []
+  const defaults = struct.defaults.filter(([field]) => !ruleFields.includes(field.name))
+  staticDefaults.set(struct, defaults)
+  return defaults
 }
 
 /** A value as encoding/json writes it, without defaults. */
 export function writeJson(value: Value, type: GoType): string {
   const json = JSON.stringify(
-    writeValue(value, type, { withDefaults: false, assumptions: new Set(), isSorted: true }),
+    writeValue(value, type, { withDefaults: false, assumptions: new Set(), sortKeys: true }),
   )
   return json.replaceAll(
     /[<>&\u2028\u2029]/g,
@@ -45,12 +46,12 @@ export function writeJson(value: Value, type: GoType): string {
   )
 }
 
-function complete(fields: Fields, struct: Struct, writing: Writing): void {
-  for (const [field, sentence] of struct.unsure) {
-    if (fields[field] === undefined) writing.assumptions.add(sentence)
+function applyDefaults(fields: Fields, struct: Struct, options: WriteOptions): void {
+  for (const [field, note] of struct.assumptions) {
+    if (fields[field] === undefined) options.assumptions.add(note)
   }
-  for (const [{ name, type }, value] of staticOf(struct)) {
-    if (isAbsent(fields[name], type)) fields[name] = readValue(value, type, nowhere)
+  for (const [{ name, type }, value] of getStaticDefaults(struct)) {
+    if (isAbsent(fields[name], type)) fields[name] = readValue(value, type, rootLocation)
   }
   rules.get(struct.name)?.apply(fields, writeJson)
 }
@@ -59,58 +60,62 @@ function complete(fields: Fields, struct: Struct, writing: Writing): void {
  * Encodes a struct, mutating `fields`. Like the API server, it applies defaults from the outside in, so a
  * rule sees its own struct defaulted but not nested structs.
  */
-export function writeStruct(fields: Fields, struct: Struct, writing: Writing): JsonObject {
-  if (writing.withDefaults) complete(fields, struct, writing)
-  const written = emptyFields()
+export function writeStruct(fields: Fields, struct: Struct, options: WriteOptions): JsonObject {
+  if (options.withDefaults) applyDefaults(fields, struct, options)
+  const json = emptyFields()
   for (const field of struct.fields) {
-    const value = writeField(fields[field.name], field, writing)
-    if (value !== undefined) written[field.name] = value
+    const value = writeField(fields[field.name], field, options)
+    if (value !== undefined) json[field.name] = value
   }
-  return written as JsonObject
+  return json as JsonObject
 }
 
 /** Returns undefined if the field is omitted. */
-function writeField(value: Value | undefined, { omitted, type }: Field, writing: Writing): Json | undefined {
+function writeField(
+  value: Value | undefined,
+  { omitted, type }: Field,
+  options: WriteOptions,
+): Json | undefined {
   if (value !== undefined) {
-    return omitted === 'empty' && isAbsent(value, type) ? undefined : writeValue(value, type, writing)
+    return omitted === 'empty' && isAbsent(value, type) ? undefined : writeValue(value, type, options)
   }
   if (omitted === 'zero') return undefined
   if (omitted === 'empty' && !isStructInGo(type)) return undefined
-  return writeValue(zeroOf(type), type, writing)
+  return writeValue(zeroValue(type), type, options)
 }
 
 const structsInGo = new Set(['struct', 'time', 'microTime', 'quantity', 'intOrString', 'raw'])
 /** encoding/json never treats a struct as empty. */
-const isStructInGo = (type: GoType): boolean => structsInGo.has(type.of)
+const isStructInGo = (type: GoType): boolean => structsInGo.has(type.kind)
 
-function writeValue(value: Value, type: GoType, writing: Writing): Json {
+function writeValue(value: Value, type: GoType, options: WriteOptions): Json {
   if (value === null) return null
-  switch (type.of) {
+  switch (type.kind) {
     case 'pointer':
-      return writeValue(value, type.element, writing)
+      return writeValue(value, type.element, options)
     case 'list':
-      return Array.isArray(value) ? value.map(item => writeValue(item, type.element, writing)) : null
+      return Array.isArray(value) ? value.map(item => writeValue(item, type.element, options)) : null
     case 'map': {
       if (!isObject(value)) return null
       const map = emptyFields()
       const keys = Object.keys(value)
-      for (const key of writing.isSorted ? keys.sort() : keys)
-        map[key] = writeValue(value[key] ?? null, type.element, writing)
+      for (const key of options.sortKeys ? keys.sort() : keys)
+        map[key] = writeValue(value[key] ?? null, type.element, options)
       return map as JsonObject
     }
     case 'struct':
-      return isObject(value) ? writeStruct(value, structOf(type.name), writing) : null
+      return isObject(value) ? writeStruct(value, getStruct(type.name), options) : null
     case 'schemaOrList':
     case 'schemaOrBool':
     case 'schemaOrTexts':
-      return writeSchemas(value, writing)
+      return writeSchemas(value, options)
     default:
       return value as Json
   }
 }
 
-function writeSchemas(value: Value, writing: Writing): Json {
+function writeSchemas(value: Value, options: WriteOptions): Json {
   if (Array.isArray(value))
-    return value.map(item => (isObject(item) ? writeSchemas(item, writing) : (item as Json)))
-  return isObject(value) ? writeStruct(value, structOf('JSONSchemaProps'), writing) : (value as Json)
+    return value.map(item => (isObject(item) ? writeSchemas(item, options) : (item as Json)))
+  return isObject(value) ? writeStruct(value, getStruct('JSONSchemaProps'), options) : (value as Json)
 }

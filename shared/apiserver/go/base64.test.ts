@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { base64Fault } from './index.ts'
+import { getBase64Error } from './index.ts'
 
 describe('base64', () => {
   it.each(['', 'YQ==', 'YWI=', 'YWJj', 'YW\nJj\r\n', 'YQ=\n=\n', 'YR=='])('accepts %j', text => {
-    expect(base64Fault(text)).toBeNull()
+    expect(getBase64Error(text)).toBeNull()
   })
 
   it.each([
@@ -18,7 +18,7 @@ describe('base64', () => {
     ['YWJj!', 4],
     ['YWI=YQ==', 4],
     ['Y\n!', 2],
-  ])('rejects %j at offset %d, as Go does', (text, at) => {
-    expect(base64Fault(text)).toBe(`illegal base64 data at input byte ${at}`)
+  ])('rejects %j at offset %d, as Go does', (text, offset) => {
+    expect(getBase64Error(text)).toBe(`illegal base64 data at input byte ${offset}`)
   })
 })

@@ -1,36 +1,36 @@
 const digit = /[A-Za-z0-9+/]/
 
-function past(text: string, at: number): number {
-  let next = at
+function skipNewlines(text: string, offset: number): number {
+  let next = offset
   while (text[next] === '\n' || text[next] === '\r') next++
   return next
 }
 
 /** Returns the error offset that Go's `encoding/base64` reports, or null if the text is valid. */
-function faultAt(text: string): number | null {
-  let at = 0
+function findErrorOffset(text: string): number | null {
+  let offset = 0
   for (;;) {
     for (let digits = 0; digits < 4; digits++) {
-      at = past(text, at)
-      const character = text[at]
-      if (character === undefined) return digits === 0 ? null : at - digits
-      at++
+      offset = skipNewlines(text, offset)
+      const character = text[offset]
+      if (character === undefined) return digits === 0 ? null : offset - digits
+      offset++
       if (digit.test(character)) continue
-      if (character !== '=' || digits < 2) return at - 1
+      if (character !== '=' || digits < 2) return offset - 1
       if (digits === 2) {
-        at = past(text, at)
-        if (text[at] === undefined) return text.length
-        if (text[at] !== '=') return at - 1
-        at++
+        offset = skipNewlines(text, offset)
+        if (text[offset] === undefined) return text.length
+        if (text[offset] !== '=') return offset - 1
+        offset++
       }
-      at = past(text, at)
-      return at < text.length ? at : null
+      offset = skipNewlines(text, offset)
+      return offset < text.length ? offset : null
     }
   }
 }
 
 /** Returns the API server's error message, or null if the text is valid base64. */
-export function base64Fault(text: string): string | null {
-  const at = faultAt(text)
-  return at === null ? null : `illegal base64 data at input byte ${at}`
+export function getBase64Error(text: string): string | null {
+  const offset = findErrorOffset(text)
+  return offset === null ? null : `illegal base64 data at input byte ${offset}`
 }

@@ -1,27 +1,25 @@
 import { isMapping, ownValue } from '#shared/kube/index.ts'
-import { deepest } from './json.ts'
+import { maxJsonDepth } from './json.ts'
 
 /** Deep equality that ignores key order and compares numbers and bigints by value. */
-export function sameJson(one: unknown, other: unknown, depth = 0): boolean {
-  if (one === other) return true
-  if (depth > deepest) return false
-  if (typeof one === 'bigint' || typeof other === 'bigint')
+export function sameJson(a: unknown, b: unknown, depth = 0): boolean {
+  if (a === b) return true
+  if (depth > maxJsonDepth) return false
+  if (typeof a === 'bigint' || typeof b === 'bigint')
     // biome-ignore lint/suspicious/noDoubleEquals: it compares a bigint with a number by value
-    return isNumber(one) && isNumber(other) && one == other
-  if (Array.isArray(one) || Array.isArray(other))
+    return isNumber(a) && isNumber(b) && a == b
+  if (Array.isArray(a) || Array.isArray(b))
     return (
-      Array.isArray(one) &&
-      Array.isArray(other) &&
-      one.length === other.length &&
-      one.every((element, index) => sameJson(element, other[index], depth + 1))
+      Array.isArray(a) &&
+      Array.isArray(b) &&
+      a.length === b.length &&
+      a.every((element, index) => sameJson(element, b[index], depth + 1))
     )
-  if (!isMapping(one) || !isMapping(other)) return false
-  const names = Object.keys(one)
+  if (!isMapping(a) || !isMapping(b)) return false
+  const names = Object.keys(a)
   return (
-    names.length === Object.keys(other).length &&
-    names.every(
-      name => Object.hasOwn(other, name) && sameJson(ownValue(one, name), ownValue(other, name), depth + 1),
-    )
+    names.length === Object.keys(b).length &&
+    names.every(name => Object.hasOwn(b, name) && sameJson(ownValue(a, name), ownValue(b, name), depth + 1))
   )
 }
 

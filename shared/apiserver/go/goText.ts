@@ -1,12 +1,12 @@
 import { ForeignValue } from '#shared/cel/kubernetes/index.ts'
 import { isMapping, ownValue } from '#shared/kube/index.ts'
 import { quoteGo as quote } from '#shared/text/index.ts'
-import { deepest } from './json.ts'
+import { maxJsonDepth } from './json.ts'
 
 /** Formats values as Go does, to reproduce the API server's messages. */
 
 /** Like `%v`: uses scientific notation if the exponent is below -4 or at least 21. */
-export function numberText(value: number | bigint): string {
+export function formatGoNumber(value: number | bigint): string {
   if (typeof value === 'bigint' || isInt64(value)) return String(value)
   if (!Number.isFinite(value)) return Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf'
   const [, sign = '', first = '', rest = '', exponent = '0'] =
@@ -21,30 +21,31 @@ export function numberText(value: number | bigint): string {
 export const isInt64 = (value: number): boolean => Number.isInteger(value) && Math.abs(value) < 2 ** 63
 
 /** Formats like Go's `%v`. */
-export function plain(value: unknown, depth = 0): string {
-  if (depth > deepest) return '…'
+export function formatGoValue(value: unknown, depth = 0): string {
+  if (depth > maxJsonDepth) return '…'
   if (value === null || value === undefined) return '<nil>'
-  if (typeof value === 'number' || typeof value === 'bigint') return numberText(value)
-  if (Array.isArray(value)) return `[${value.map(one => plain(one, depth + 1)).join(' ')}]`
+  if (typeof value === 'number' || typeof value === 'bigint') return formatGoNumber(value)
+  if (Array.isArray(value)) return `[${value.map(item => formatGoValue(item, depth + 1)).join(' ')}]`
   if (!isMapping(value) || value instanceof ForeignValue) return String(value)
-  const fields = Object.keys(value).sort(byBytes)
-  return `map[${fields.map(name => `${name}:${plain(ownValue(value, name), depth + 1)}`).join(' ')}]`
+  const fields = Object.keys(value).sort(compareUtf8)
+  return `map[${fields.map(name => `${name}:${formatGoValue(ownValue(value, name), depth + 1)}`).join(' ')}]`
 }
 
 /** Formats like Go's `%#v`. */
-export function literal(value: unknown, depth = 0): string {
-  if (depth > deepest) return '…'
+export function formatGoLiteral(value: unknown, depth = 0): string {
+  if (depth > maxJsonDepth) return '…'
   if (value === null || value === undefined) return 'interface {}(nil)'
   if (typeof value === 'string') return quote(value)
-  if (Array.isArray(value)) return `[]interface {}{${value.map(one => literal(one, depth + 1)).join(', ')}}`
+  if (Array.isArray(value))
+    return `[]interface {}{${value.map(item => formatGoLiteral(item, depth + 1)).join(', ')}}`
   if (value instanceof ForeignValue) return value.literal
-  if (!isMapping(value)) return plain(value)
-  const fields = Object.keys(value).sort(byBytes)
-  return `map[string]interface {}{${fields.map(name => `${quote(name)}:${literal(ownValue(value, name), depth + 1)}`).join(', ')}}`
+  if (!isMapping(value)) return formatGoValue(value)
+  const fields = Object.keys(value).sort(compareUtf8)
+  return `map[string]interface {}{${fields.map(name => `${quote(name)}:${formatGoLiteral(ownValue(value, name), depth + 1)}`).join(', ')}}`
 }
 
 /** Formats like Go's `%T`. */
-export function typeName(value: unknown): string {
+export function formatGoType(value: unknown): string {
   if (value === null || value === undefined) return '<nil>'
   if (typeof value === 'string') return 'string'
   if (value instanceof ForeignValue) return value.type
@@ -56,8 +57,8 @@ export function typeName(value: unknown): string {
 }
 
 /** Compares strings in UTF-8 byte order, which equals code point order. */
-export function byBytes(one: string, other: string): number {
-  const [left, right] = [[...one], [...other]]
+export function compareUtf8(a: string, b: string): number {
+  const [left, right] = [[...a], [...b]]
   for (let index = 0; index < left.length && index < right.length; index += 1) {
     const difference = (left[index]?.codePointAt(0) ?? 0) - (right[index]?.codePointAt(0) ?? 0)
     if (difference !== 0) return difference
@@ -67,18 +68,18 @@ export function byBytes(one: string, other: string): number {
 
 /** Serializes like `encoding/json`, with sorted keys and escaped HTML characters. */
 export function goJson(value: unknown, depth = 0): string {
-  if (depth > deepest) return 'null'
+  if (depth > maxJsonDepth) return 'null'
   if (value === undefined || value === null) return 'null'
-  if (typeof value === 'string') return jsonText(value)
+  if (typeof value === 'string') return jsonString(value)
   if (typeof value === 'bigint') return String(value)
   if (typeof value === 'number') return jsonNumber(value)
-  if (Array.isArray(value)) return `[${value.map(one => goJson(one, depth + 1)).join(',')}]`
+  if (Array.isArray(value)) return `[${value.map(item => goJson(item, depth + 1)).join(',')}]`
   if (!isMapping(value)) return String(value)
-  const fields = Object.keys(value).sort(byBytes)
-  return `{${fields.map(name => `${jsonText(name)}:${goJson(ownValue(value, name), depth + 1)}`).join(',')}}`
+  const fields = Object.keys(value).sort(compareUtf8)
+  return `{${fields.map(name => `${jsonString(name)}:${goJson(ownValue(value, name), depth + 1)}`).join(',')}}`
 }
 
-const jsonText = (text: string): string =>
+const jsonString = (text: string): string =>
   JSON.stringify(text).replace(
     /[<>&\u2028\u2029]/g,
     character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,

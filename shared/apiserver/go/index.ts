@@ -1,5 +1,13 @@
 /** JSON helpers that reproduce how the API server compares, formats and decodes values. */
-export { base64Fault } from './base64.ts'
+export { getBase64Error } from './base64.ts'
 export { sameJson } from './deepEqual.ts'
-export { byBytes, goJson, isInt64, literal, numberText, plain, typeName } from './goText.ts'
-export { deepest, sizeOf } from './json.ts'
+export {
+  compareUtf8,
+  formatGoLiteral,
+  formatGoNumber,
+  formatGoType,
+  formatGoValue,
+  goJson,
+  isInt64,
+} from './goText.ts'
+export { jsonByteSize, maxJsonDepth } from './json.ts'

@@ -1,19 +1,22 @@
 import type { Json } from '#shared/kube/index.ts'
 
 /** Recursion limit, far beyond any real object. Deeper values are skipped, or copied as null. */
-export const deepest = 1000
+export const maxJsonDepth = 1000
 
 /** Returns the size in bytes of the value as compact JSON, encoded as Go does. */
-export function sizeOf(value: Json): number {
+export function jsonByteSize(value: Json): number {
   if (value === null) return 4
   if (typeof value === 'boolean') return value ? 4 : 5
-  if (typeof value === 'string') return textSize(value)
+  if (typeof value === 'string') return stringSize(value)
   if (typeof value === 'number' || typeof value === 'bigint') return String(value).length
   if (Array.isArray(value))
-    return value.reduce((sum: number, element: Json) => sum + sizeOf(element) + 1, value.length === 0 ? 2 : 1)
+    return value.reduce(
+      (sum: number, element: Json) => sum + jsonByteSize(element) + 1,
+      value.length === 0 ? 2 : 1,
+    )
   const entries = Object.entries(value)
   return entries.reduce(
-    (sum, [name, field]) => sum + textSize(name) + sizeOf(field) + 2,
+    (sum, [name, field]) => sum + stringSize(name) + jsonByteSize(field) + 2,
     entries.length === 0 ? 2 : 1,
   )
 }
@@ -22,7 +25,7 @@ export function sizeOf(value: Json): number {
 const longEscapes: ReadonlySet<number> = new Set([0x3c, 0x3e, 0x26, 0x2028, 0x2029])
 const shortEscapes: ReadonlySet<number> = new Set([0x22, 0x5c, 8, 9, 10, 12, 13])
 
-function textSize(text: string): number {
+function stringSize(text: string): number {
   let size = 2
   for (let index = 0; index < text.length; index += 1) size += unitSize(text.charCodeAt(index))
   return size

@@ -3,7 +3,7 @@ import { sameJson } from '#shared/apiserver/go/index.ts'
 import { mergeApplyConfiguration } from './apply.ts'
 import { applyJsonPatch } from './jsonPatch.ts'
 
-const to = (name: string) => ({ allOf: [{ $ref: `#/components/schemas/${name}` }] })
+const ref = (name: string) => ({ allOf: [{ $ref: `#/components/schemas/${name}` }] })
 const byName = { 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['name'] }
 
 const schemas = {
@@ -12,8 +12,8 @@ const schemas = {
     properties: {
       apiVersion: { type: 'string' },
       kind: { type: 'string' },
-      metadata: to('Meta'),
-      spec: to('Spec'),
+      metadata: ref('Meta'),
+      spec: ref('Spec'),
     },
   },
   Meta: {
@@ -24,11 +24,11 @@ const schemas = {
     type: 'object',
     properties: {
       replicas: { type: 'integer' },
-      selector: to('Selector'),
-      volumes: { type: 'array', items: to('Volume'), ...byName },
+      selector: ref('Selector'),
+      volumes: { type: 'array', items: ref('Volume'), ...byName },
       ports: {
         type: 'array',
-        items: to('Port'),
+        items: ref('Port'),
         'x-kubernetes-list-type': 'map',
         'x-kubernetes-list-map-keys': ['port', 'protocol'],
       },
@@ -60,10 +60,10 @@ const schemas = {
   },
 }
 
-const head = { apiVersion: 'apps/v1', kind: 'Deployment' }
+const typeMeta = { apiVersion: 'apps/v1', kind: 'Deployment' }
 
-function merged(live: object, configuration: object): unknown {
-  const result = mergeApplyConfiguration({ ...head, ...live } as never, configuration as never, {
+function merge(live: object, configuration: object): unknown {
+  const result = mergeApplyConfiguration({ ...typeMeta, ...live } as never, configuration as never, {
     root: 'Deployment',
     schemas,
   })
@@ -116,12 +116,12 @@ describe('mergeApplyConfiguration', () => {
       { volumes: [{ name: 'x', hostPath: { path: 'a' } }] },
     ],
   ])('merges %s', (_, live, configuration, spec) => {
-    expect(merged({ spec: live }, { spec: configuration })).toEqual({ ...head, spec })
+    expect(merge({ spec: live }, { spec: configuration })).toEqual({ ...typeMeta, spec })
   })
 
   it('merges labels into an object that has none', () => {
-    expect(merged({}, { metadata: { labels: { b: '1' } } })).toEqual({
-      ...head,
+    expect(merge({}, { metadata: { labels: { b: '1' } } })).toEqual({
+      ...typeMeta,
       metadata: { labels: { b: '1' } },
     })
   })
@@ -152,11 +152,11 @@ describe('mergeApplyConfiguration', () => {
       'error applying patch: failed to convert patch object to typed object: .spec.volumes: duplicate entries for key [name="x"]',
     ],
   ])('rejects %j with the API server’s message', (spec, message) => {
-    expect(merged({ spec: { replicas: 1 } }, { spec })).toBe(message)
+    expect(merge({ spec: { replicas: 1 } }, { spec })).toBe(message)
   })
 
   it('fails for an unknown kind', () => {
-    const result = mergeApplyConfiguration(head as never, {}, { root: 'Nothing', schemas: {} })
+    const result = mergeApplyConfiguration(typeMeta as never, {}, { root: 'Nothing', schemas: {} })
     expect(result).toMatchObject({
       type: 'failed',
       message: expect.stringContaining('no corresponding type for apps/v1, Kind=Deployment'),
@@ -164,14 +164,14 @@ describe('mergeApplyConfiguration', () => {
   })
 
   it('handles circular schemas and __proto__ keys', () => {
-    const circle = {
-      A: { type: 'object', properties: { a: to('A'), spec: to('B') } },
+    const circularSchemas = {
+      A: { type: 'object', properties: { a: ref('A'), spec: ref('B') } },
       B: { $ref: '#/components/schemas/A' },
     }
     const live = JSON.parse('{"a":{"a":{}},"__proto__":{"a":{}}}')
     const result = mergeApplyConfiguration(live, JSON.parse('{"a":{"__proto__":{}}}'), {
       root: 'A',
-      schemas: circle,
+      schemas: circularSchemas,
     })
     expect(result.type).toBe('failed')
     expect(({} as { a?: unknown }).a).toBeUndefined()
@@ -183,7 +183,7 @@ describe('deeply nested objects', () => {
   for (let level = 0; level < 20_000; level += 1) deep = { a: deep }
 
   it('do not overflow the stack', () => {
-    const live = { ...head, metadata: deep, spec: { free: deep } } as never
+    const live = { ...typeMeta, metadata: deep, spec: { free: deep } } as never
     expect(applyJsonPatch(live, [{ op: 'copy', from: '/spec', path: '/copied' }]).type).toBe('patched')
     const schema = { root: 'Deployment', schemas }
     expect(mergeApplyConfiguration(live, { spec: { free: deep } } as never, schema)).toBeDefined()
@@ -199,7 +199,7 @@ describe('JSON equality', () => {
     [{ a: undefined }, {}, false],
     [{ toString: 1 }, {}, false],
     [null, {}, false],
-  ])('%j and %j: %s', (one, other, isSame) => {
-    expect(sameJson(one, other)).toBe(isSame)
+  ])('%j and %j: %s', (a, b, isSame) => {
+    expect(sameJson(a, b)).toBe(isSame)
   })
 })

@@ -1,14 +1,14 @@
-import { deepest } from '#shared/apiserver/go/index.ts'
+import { maxJsonDepth } from '#shared/apiserver/go/index.ts'
 import type { GoFields, GoValue } from '#shared/cel/kubernetes/index.ts'
 import type { SchemaSet } from '#shared/diff/index.ts'
 import { isMapping, type JsonObject, ownValue } from '#shared/kube/index.ts'
-import { conform, problemText } from './conform.ts'
-import { merged } from './merge.ts'
+import { formatShapeErrors, validateShape } from './conform.ts'
+import { mergeValues } from './merge.ts'
 import type { MergeResult } from './result.ts'
 import { type Shape, Shapes } from './shapes.ts'
 
 /** Parsing a schema costs more than a merge, and schema objects are stable across traces. */
-const known = new WeakMap<Readonly<Record<string, unknown>>, Shapes>()
+const shapeCache = new WeakMap<Readonly<Record<string, unknown>>, Shapes>()
 
 /**
  * Merges a mutating policy's `Object{…}` into an object, keeping its kind and version. Non-JSON values fail
@@ -19,29 +19,30 @@ export function mergeApplyConfiguration(
   configuration: GoFields,
   { root, schemas }: SchemaSet,
 ): MergeResult {
-  const shapes = known.get(schemas) ?? new Shapes(schemas)
-  known.set(schemas, shapes)
-  const shape = shapes.named(root)
+  const shapes = shapeCache.get(schemas) ?? new Shapes(schemas)
+  shapeCache.set(schemas, shapes)
+  const shape = shapes.get(root)
   if (shape === null)
     return failed(
-      `failed to convert patch object to typed object: no corresponding type for ${kindText(live)}`,
+      `failed to convert patch object to typed object: no corresponding type for ${formatGvk(live)}`,
     )
   const patch: Record<string, GoValue> = Object.assign(Object.create(null), configuration)
   for (const name of ['apiVersion', 'kind']) {
     const value = ownValue(live, name)
     if (typeof value === 'string') patch[name] = value
   }
-  const wrong = conform(shape, patch, { allowDuplicates: false })
-  if (wrong.length > 0) return failed(`failed to convert patch object to typed object: ${problemText(wrong)}`)
-  const atomics = atomicPaths(shape, patch)
+  const patchErrors = validateShape(shape, patch, { allowDuplicates: false })
+  if (patchErrors.length > 0)
+    return failed(`failed to convert patch object to typed object: ${formatShapeErrors(patchErrors)}`)
+  const atomics = findAtomicPaths(shape, patch)
   if (atomics.length > 0)
     return failed(
       `invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: ${atomics.join(', ')}`,
     )
-  const wrongLive = conform(shape, live, { allowDuplicates: true })
-  if (wrongLive.length > 0)
-    return failed(`failed to convert original object to typed object: ${problemText(wrongLive)}`)
-  const document = merged(shape, live, patch as JsonObject)
+  const liveErrors = validateShape(shape, live, { allowDuplicates: true })
+  if (liveErrors.length > 0)
+    return failed(`failed to convert original object to typed object: ${formatShapeErrors(liveErrors)}`)
+  const document = mergeValues(shape, live, patch as JsonObject)
   return isMapping(document)
     ? { type: 'merged', document: document as JsonObject }
     : { type: 'merged', document: live }
@@ -52,7 +53,7 @@ const failed = (message: string): MergeResult => ({
   message: `error applying patch: ${message}`,
 })
 
-function kindText(object: JsonObject): string {
+function formatGvk(object: JsonObject): string {
   const [apiVersion, kind] = [ownValue(object, 'apiVersion'), ownValue(object, 'kind')]
   const version = typeof apiVersion === 'string' ? apiVersion : ''
   // Go prints the core group as an empty string before the slash.
@@ -60,22 +61,22 @@ function kindText(object: JsonObject): string {
 }
 
 /** Finds the atomic lists, maps and structs that the configuration sets. */
-function atomicPaths(shape: Shape | null, value: unknown, path = '', depth = 0): readonly string[] {
-  if (shape === null || depth > deepest) return []
-  const found: string[] = []
+function findAtomicPaths(shape: Shape | null, value: unknown, path = '', depth = 0): readonly string[] {
+  if (shape === null || depth > maxJsonDepth) return []
+  const paths: string[] = []
   if (isMapping(value) && shape.map !== null) {
-    if (shape.map.isAtomic) found.push(path)
+    if (shape.map.isAtomic) paths.push(path)
     // The API server checks only declared fields.
     for (const [name, field] of Object.entries(value)) {
       const member = shape.map.field(name)
       if (member !== undefined)
-        found.push(...atomicPaths(member.shape(), field, `${path}.${name}`, depth + 1))
+        paths.push(...findAtomicPaths(member.shape(), field, `${path}.${name}`, depth + 1))
     }
   }
   if (Array.isArray(value) && shape.list !== null) {
-    if (shape.list.isAtomic) found.push(path)
+    if (shape.list.isAtomic) paths.push(path)
     for (const [index, element] of value.entries())
-      found.push(...atomicPaths(shape.list.element(), element, `${path}[${index}]`, depth + 1))
+      paths.push(...findAtomicPaths(shape.list.element(), element, `${path}[${index}]`, depth + 1))
   }
-  return found
+  return paths
 }

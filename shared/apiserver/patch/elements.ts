@@ -1,11 +1,11 @@
-import { byBytes, deepest, goJson, numberText } from '#shared/apiserver/go/index.ts'
+import { compareUtf8, formatGoNumber, goJson, maxJsonDepth } from '#shared/apiserver/go/index.ts'
 import { ForeignValue } from '#shared/cel/kubernetes/index.ts'
 import { isMapping, ownValue } from '#shared/kube/index.ts'
 import { quoteGo as quote } from '#shared/text/index.ts'
 import type { ListShape } from './shapes.ts'
 
 /** Identifies an element of an associative list. */
-export interface ElementName {
+export interface ElementKey {
   /** Canonical form, used for equality checks. */
   readonly identity: string
   /** The path segment in API server messages, such as `[name="a"]`. */
@@ -13,11 +13,11 @@ export interface ElementName {
 }
 
 /** Returns the element's key, or the API server's error message if it has none. */
-export function elementName(list: ListShape, element: unknown): ElementName | string {
-  return list.keys.length > 0 ? keyed(list, element) : member(element)
+export function getElementKey(list: ListShape, element: unknown): ElementKey | string {
+  return list.keys.length > 0 ? getMapListKey(list, element) : getSetKey(element)
 }
 
-function keyed(list: ListShape, element: unknown): ElementName | string {
+function getMapListKey(list: ListShape, element: unknown): ElementKey | string {
   if (element === null || element === undefined)
     return 'associative list with keys may not have a null element'
   if (!isMapping(element) || element instanceof ForeignValue)
@@ -36,34 +36,34 @@ function keyed(list: ListShape, element: unknown): ElementName | string {
   }
   if (values.length === 0)
     return `associative list with keys has an element that omits all key fields [${list.keys.map(quote).join(' ')}] (and doesn't have default values for any key fields)`
-  values.sort(([one], [other]) => byBytes(one, other))
+  values.sort(([a], [b]) => compareUtf8(a, b))
   return {
     identity: JSON.stringify(values.map(([name, value]) => [name, goJson(value)])),
-    text: `[${values.map(([name, value]) => `${name}=${shown(value)}`).join(',')}]`,
+    text: `[${values.map(([name, value]) => `${name}=${formatValue(value)}`).join(',')}]`,
   }
 }
 
 /** All non-JSON values share this key. */
 const undefinedText = '{{undefined}}'
 
-function member(element: unknown): ElementName | string {
+function getSetKey(element: unknown): ElementKey | string {
   if (element === null || element === undefined)
     return "associative list without keys has an element that's an explicit null"
   if (element instanceof ForeignValue) return { identity: undefinedText, text: `[=${undefinedText}]` }
   if (Array.isArray(element)) return 'not supported: associative list with lists as elements'
   if (isMapping(element)) return "associative list without keys has an element that's a map type"
-  return { identity: goJson(element), text: `[=${shown(element)}]` }
+  return { identity: goJson(element), text: `[=${formatValue(element)}]` }
 }
 
-function shown(value: unknown, depth = 0): string {
-  if (depth > deepest) return '…'
+function formatValue(value: unknown, depth = 0): string {
+  if (depth > maxJsonDepth) return '…'
   if (value === null || value === undefined) return 'null'
   if (typeof value === 'string') return quote(value)
-  if (typeof value === 'number' || typeof value === 'bigint') return numberText(value)
-  if (Array.isArray(value)) return `[${value.map(one => shown(one, depth + 1)).join(',')}]`
+  if (typeof value === 'number' || typeof value === 'bigint') return formatGoNumber(value)
+  if (Array.isArray(value)) return `[${value.map(item => formatValue(item, depth + 1)).join(',')}]`
   if (!isMapping(value)) return String(value)
   return Object.keys(value)
-    .sort(byBytes)
-    .map(name => `${name}=${shown(ownValue(value, name), depth + 1)}`)
+    .sort(compareUtf8)
+    .map(name => `${name}=${formatValue(ownValue(value, name), depth + 1)}`)
     .join('')
 }

@@ -7,8 +7,8 @@ const document = {
 }
 
 /** Returns the patched document or the error message. */
-function patched(patch: readonly unknown[], of: unknown = document): unknown {
-  const result = applyJsonPatch(of as never, patch)
+function applyPatch(patch: readonly unknown[], target: unknown = document): unknown {
+  const result = applyJsonPatch(target as never, patch)
   return result.type === 'patched' ? result.document : result.message
 }
 
@@ -41,8 +41,8 @@ describe('applyJsonPatch', () => {
       {},
     ],
   ])('%s', (_, operation, labels) => {
-    expect(patched([operation])).toMatchObject({ metadata: { labels } })
-    expect((patched([operation]) as typeof document).metadata.labels).toEqual(labels)
+    expect(applyPatch([operation])).toMatchObject({ metadata: { labels } })
+    expect((applyPatch([operation]) as typeof document).metadata.labels).toEqual(labels)
   })
 
   it.each([
@@ -64,7 +64,7 @@ describe('applyJsonPatch', () => {
       [{ name: 'b' }, { name: 'a' }],
     ],
   ])('in lists %s', (_, operation, containers) => {
-    expect((patched([operation]) as typeof document).spec.containers).toEqual(containers)
+    expect((applyPatch([operation]) as typeof document).spec.containers).toEqual(containers)
   })
 
   it.each([
@@ -98,13 +98,13 @@ describe('applyJsonPatch', () => {
     [null, 'Unexpected kind: unknown'],
     ['x', 'json: cannot unmarshal string into Go value of type jsonpatch.Operation'],
   ])('rejects %j with the API server’s message', (operation, message) => {
-    expect(patched([operation])).toBe(message)
+    expect(applyPatch([operation])).toBe(message)
   })
 
   it('enforces the copy size limit', () => {
     const big = { a: 'x'.repeat(1024 * 1024) }
     const copies = [1, 2, 3].map(number => ({ op: 'copy', from: '/a', path: `/b${number}` }))
-    expect(patched(copies, big)).toMatch(
+    expect(applyPatch(copies, big)).toMatch(
       /^Unable to complete the copy, the accumulated size increase of copy is \d+, exceeding the limit 3145728$/,
     )
   })
@@ -114,7 +114,7 @@ describe('applyJsonPatch', () => {
       { op: 'replace', path: '/spec/replicas', value: 3 },
       { op: 'test', path: '/spec/replicas', value: 100 },
     ]
-    expect(applyJsonPatch(document, patch, { testFailureIsNoError: true })).toEqual({
+    expect(applyJsonPatch(document, patch, { ignoreTestFailure: true })).toEqual({
       type: 'patched',
       document,
     })
@@ -127,7 +127,7 @@ describe('applyJsonPatch', () => {
       { op: 'add', path: '/done', value: true },
     ]
     expect(applyJsonPatch(document, patch)).toMatchObject({ document: { done: true } })
-    expect(applyJsonPatch(document, patch, { testFailureIsNoError: true })).toEqual({
+    expect(applyJsonPatch(document, patch, { ignoreTestFailure: true })).toEqual({
       type: 'patched',
       document,
     })
@@ -143,7 +143,7 @@ describe('applyJsonPatch', () => {
     expect(result.type).toBe('patched')
     expect(JSON.stringify(document)).toBe(before)
     expect(({} as { polluted?: unknown }).polluted).toBeUndefined()
-    expect(patched([{ op: 'add', path: '/constructor/prototype/x', value: 1 }])).toContain(
+    expect(applyPatch([{ op: 'add', path: '/constructor/prototype/x', value: 1 }])).toContain(
       'doc is missing path',
     )
   })

@@ -1,10 +1,17 @@
-import { sameJson, sizeOf } from '#shared/apiserver/go/index.ts'
+import { jsonByteSize, sameJson } from '#shared/apiserver/go/index.ts'
 import { type Json, textAt } from '#shared/kube/index.ts'
-import { copyOf, isPatchError, type Node, PatchError, type Place, placeAt } from './place.ts'
+import {
+  cloneNode,
+  isPatchError,
+  type JsonNode,
+  PatchError,
+  type PatchLocation,
+  resolvePointer,
+} from './place.ts'
 import type { PatchOptions, PatchResult } from './result.ts'
 
 /** The API server's default limit on the total size of `copy` operations in one patch. */
-const copyLimit = 3 * 1024 * 1024
+const maxCopyBytes = 3 * 1024 * 1024
 
 /**
  * Applies a JSON patch like evanphx/json-patch v4, which the API server uses: `replace` adds a missing key,
@@ -14,7 +21,7 @@ const copyLimit = 3 * 1024 * 1024
 export function applyJsonPatch(
   document: Json,
   patch: readonly unknown[],
-  { testFailureIsNoError = false }: PatchOptions = {},
+  { ignoreTestFailure = false }: PatchOptions = {},
 ): PatchResult {
   const operations: Operation[] = []
   for (const element of patch) {
@@ -22,15 +29,15 @@ export function applyJsonPatch(
     if (typeof operation === 'string') return { type: 'undecodable', message: operation }
     operations.push(operation)
   }
-  const run = new Run(document, testFailureIsNoError)
+  const patcher = new Patcher(document, ignoreTestFailure)
   try {
-    for (const operation of operations) run.apply(operation)
+    for (const operation of operations) patcher.apply(operation)
   } catch (error) {
     if (!isPatchError(error)) throw error
-    if (error.isTest && testFailureIsNoError) return { type: 'patched', document }
+    if (error.isTest && ignoreTestFailure) return { type: 'patched', document }
     return { type: 'failed', message: error.message }
   }
-  return { type: 'patched', document: run.document }
+  return { type: 'patched', document: patcher.document }
 }
 
 /** Returns the patch's operations, or an error message like that of Go's JSON decoder. */
@@ -64,16 +71,16 @@ function jsonType(value: unknown): string {
   return typeof value === 'string' ? 'string' : typeof value === 'object' ? 'object' : 'number'
 }
 
-const missing = 'missing value'
+const missingValue = 'missing value'
 
-class Run {
+class Patcher {
   /** Policies treat null in a patch as a value. Webhooks treat it as absent. */
   readonly #nullIsValue: boolean
-  #document: Node
-  #copied = 0
+  #document: JsonNode
+  #copiedBytes = 0
 
   constructor(document: Json, nullIsValue: boolean) {
-    this.#document = copyOf(document)
+    this.#document = cloneNode(document)
     this.#nullIsValue = nullIsValue
   }
 
@@ -93,126 +100,132 @@ class Run {
   }
 
   #add(operation: Operation): void {
-    const path = pointer(operation, 'path', `add operation failed to decode path: ${missing}`)
-    const place = this.#place(
+    const path = readPointer(operation, 'path', `add operation failed to decode path: ${missingValue}`)
+    const location = this.#resolve(
       path,
-      `add operation does not apply: doc is missing path: "${path}": ${missing}`,
+      `add operation does not apply: doc is missing path: "${path}": ${missingValue}`,
     )
-    within(`error in add for path: '${path}'`, () => place.add(givenValue(operation)))
+    withErrorPrefix(`error in add for path: '${path}'`, () => location.add(readValue(operation)))
   }
 
   #remove(operation: Operation): void {
-    const path = pointer(operation, 'path', `remove operation failed to decode path: ${missing}`)
-    const place = this.#place(
+    const path = readPointer(operation, 'path', `remove operation failed to decode path: ${missingValue}`)
+    const location = this.#resolve(
       path,
-      `remove operation does not apply: doc is missing path: "${path}": ${missing}`,
+      `remove operation does not apply: doc is missing path: "${path}": ${missingValue}`,
     )
-    within(`error in remove for path: '${path}'`, () => place.remove())
+    withErrorPrefix(`error in remove for path: '${path}'`, () => location.remove())
   }
 
   #replace(operation: Operation): void {
-    const path = pointer(operation, 'path', 'replace operation failed to decode path: ')
+    const path = readPointer(operation, 'path', 'replace operation failed to decode path: ')
     if (path === '') {
-      this.#replaceAll(operation)
+      this.#replaceRoot(operation)
       return
     }
-    const place = this.#place(
+    const location = this.#resolve(
       path,
-      `replace operation does not apply: doc is missing path: ${path}: ${missing}`,
+      `replace operation does not apply: doc is missing path: ${path}: ${missingValue}`,
     )
-    if (place.missing() !== null)
-      throw new PatchError(`replace operation does not apply: doc is missing key: ${path}: ${missing}`)
-    place.set(givenValue(operation))
+    if (location.getIndexError() !== null)
+      throw new PatchError(`replace operation does not apply: doc is missing key: ${path}: ${missingValue}`)
+    location.set(readValue(operation))
   }
 
-  #replaceAll(operation: Operation): void {
+  #replaceRoot(operation: Operation): void {
     const value = operation.get('value')
     if (value === undefined)
       throw new PatchError('runtime error: invalid memory address or nil pointer dereference')
     if (typeof value !== 'object' || (value === null && !this.#nullIsValue))
       throw new PatchError('replace operation value must be object or array: %!w(<nil>)')
-    this.#document = givenValue(operation)
+    this.#document = readValue(operation)
   }
 
   #move(operation: Operation): void {
-    const from = pointer(operation, 'from', 'move operation failed to decode from: ')
-    const source = this.#place(
+    const from = readPointer(operation, 'from', 'move operation failed to decode from: ')
+    const source = this.#resolve(
       from,
-      `move operation does not apply: doc is missing from path: ${from}: ${missing}`,
+      `move operation does not apply: doc is missing from path: ${from}: ${missingValue}`,
     )
-    const value = within(`error in move for path: '${source.key}'`, () => {
+    const value = withErrorPrefix(`error in move for path: '${source.key}'`, () => {
       const moved = source.get()
       source.remove()
       return moved
     })
-    const path = pointer(operation, 'path', 'move operation failed to decode path: ')
-    const place = this.#place(
+    const path = readPointer(operation, 'path', 'move operation failed to decode path: ')
+    const location = this.#resolve(
       path,
-      `move operation does not apply: doc is missing destination path: ${path}: ${missing}`,
+      `move operation does not apply: doc is missing destination path: ${path}: ${missingValue}`,
     )
-    within(`error in move for path: '${path}'`, () => place.add(value ?? null))
+    withErrorPrefix(`error in move for path: '${path}'`, () => location.add(value ?? null))
   }
 
   #copy(operation: Operation): void {
-    const from = pointer(operation, 'from', 'copy operation failed to decode from: ')
-    const source = this.#place(
+    const from = readPointer(operation, 'from', 'copy operation failed to decode from: ')
+    const source = this.#resolve(
       from,
-      `copy operation does not apply: doc is missing from path: ${from}: ${missing}`,
+      `copy operation does not apply: doc is missing from path: ${from}: ${missingValue}`,
     )
-    const value = within(`error in copy for from: '${from}'`, () => source.get()) ?? null
-    const path = pointer(operation, 'path', `copy operation failed to decode path: ${missing}`)
-    const place = this.#place(
+    const value = withErrorPrefix(`error in copy for from: '${from}'`, () => source.get()) ?? null
+    const path = readPointer(operation, 'path', `copy operation failed to decode path: ${missingValue}`)
+    const location = this.#resolve(
       path,
-      `copy operation does not apply: doc is missing destination path: ${path}: ${missing}`,
+      `copy operation does not apply: doc is missing destination path: ${path}: ${missingValue}`,
     )
-    if (value !== null) this.#copied += sizeOf(value)
-    if (this.#copied > copyLimit)
+    if (value !== null) this.#copiedBytes += jsonByteSize(value)
+    if (this.#copiedBytes > maxCopyBytes)
       throw new PatchError(
-        `Unable to complete the copy, the accumulated size increase of copy is ${this.#copied}, exceeding the limit ${copyLimit}`,
+        `Unable to complete the copy, the accumulated size increase of copy is ${this.#copiedBytes}, exceeding the limit ${maxCopyBytes}`,
       )
-    within('error while adding value during copy', () => place.add(copyOf(value)))
+    withErrorPrefix('error while adding value during copy', () => location.add(cloneNode(value)))
   }
 
   #test(operation: Operation): void {
-    const path = pointer(operation, 'path', 'test operation failed to decode path: ')
-    const failed = new PatchError(`testing value ${path} failed: test failed`, true)
-    const wanted = operation.get('value')
+    const path = readPointer(operation, 'path', 'test operation failed to decode path: ')
+    const testError = new PatchError(`testing value ${path} failed: test failed`, true)
+    const expected = operation.get('value')
     if (path === '') {
-      if (!sameJson(this.#document, wanted)) throw failed
+      if (!sameJson(this.#document, expected)) throw testError
       return
     }
-    const place = this.#place(path, `test operation does not apply: is missing path: ${path}: ${missing}`)
-    const found = within(`error in test for path: '${path}'`, () => place.get())
+    const location = this.#resolve(
+      path,
+      `test operation does not apply: is missing path: ${path}: ${missingValue}`,
+    )
+    const actual = withErrorPrefix(`error in test for path: '${path}'`, () => location.get())
     // A policy's null never equals a null or missing field, while a webhook's null does.
-    const isNone = wanted === undefined || (wanted === null && !this.#nullIsValue)
-    if (found === undefined || found === null ? !isNone : isNone || !sameJson(found, wanted)) throw failed
+    const expectsAbsent = expected === undefined || (expected === null && !this.#nullIsValue)
+    if (
+      actual === undefined || actual === null ? !expectsAbsent : expectsAbsent || !sameJson(actual, expected)
+    )
+      throw testError
   }
 
-  #place(path: string, otherwise: string): Place {
-    const place = placeAt(this.#document, path)
-    if (place === null) throw new PatchError(otherwise)
-    return place
+  #resolve(path: string, errorMessage: string): PatchLocation {
+    const location = resolvePointer(this.#document, path)
+    if (location === null) throw new PatchError(errorMessage)
+    return location
   }
 }
 
 /** @param errorMessage If it ends with a space, the decoding error is appended. */
-function pointer(operation: Operation, name: 'path' | 'from', otherwise: string): string {
+function readPointer(operation: Operation, name: 'path' | 'from', errorMessage: string): string {
   const value = operation.get(name)
   if (typeof value === 'string') return value
   const comma = name === 'from' ? ',' : ''
   const reason =
     value === undefined || value === null
-      ? `operation${comma} missing ${name} field: ${missing}`
+      ? `operation${comma} missing ${name} field: ${missingValue}`
       : `json: cannot unmarshal ${jsonType(value)} into Go value of type string`
-  throw new PatchError(otherwise.endsWith(' ') ? otherwise + reason : otherwise)
+  throw new PatchError(errorMessage.endsWith(' ') ? errorMessage + reason : errorMessage)
 }
 
-function within<Found>(prefix: string, run: () => Found): Found {
+function withErrorPrefix<T>(prefix: string, action: () => T): T {
   try {
-    return run()
+    return action()
   } catch (error) {
     throw isPatchError(error) ? new PatchError(`${prefix}: ${error.message}`) : error
   }
 }
 
-const givenValue = (operation: Operation): Node => copyOf(operation.get('value'))
+const readValue = (operation: Operation): JsonNode => cloneNode(operation.get('value'))

@@ -1,4 +1,4 @@
-import { deepest } from '#shared/apiserver/go/index.ts'
+import { maxJsonDepth } from '#shared/apiserver/go/index.ts'
 import { isMapping } from '#shared/kube/index.ts'
 
 export class PatchError extends Error {
@@ -14,18 +14,19 @@ export class PatchError extends Error {
 export const isPatchError = (error: unknown): error is PatchError => error instanceof PatchError
 
 /** Mutable JSON. Objects have no prototype. */
-export type Node = null | boolean | number | bigint | string | Node[] | Members
-interface Members {
-  [name: string]: Node
+export type JsonNode = null | boolean | number | bigint | string | JsonNode[] | ObjectNode
+interface ObjectNode {
+  [name: string]: JsonNode
 }
 
 /** Deep-copies a value, converting non-JSON values to null. */
-export function copyOf(value: unknown, depth = 0): Node {
-  if (Array.isArray(value)) return depth > deepest ? null : value.map(element => copyOf(element, depth + 1))
+export function cloneNode(value: unknown, depth = 0): JsonNode {
+  if (Array.isArray(value))
+    return depth > maxJsonDepth ? null : value.map(element => cloneNode(element, depth + 1))
   if (isMapping(value)) {
-    const copy: Members = Object.create(null)
-    if (depth > deepest) return copy
-    for (const [name, field] of Object.entries(value)) copy[name] = copyOf(field, depth + 1)
+    const copy: ObjectNode = Object.create(null)
+    if (depth > maxJsonDepth) return copy
+    for (const [name, field] of Object.entries(value)) copy[name] = cloneNode(field, depth + 1)
     return copy
   }
   switch (typeof value) {
@@ -40,35 +41,35 @@ export function copyOf(value: unknown, depth = 0): Node {
 }
 
 /** An object key or array index that a JSON pointer refers to. */
-export class Place {
-  readonly #container: Node[] | Members
+export class PatchLocation {
+  readonly #container: JsonNode[] | ObjectNode
   readonly key: string
 
-  constructor(container: Node[] | Members, key: string) {
+  constructor(container: JsonNode[] | ObjectNode, key: string) {
     this.#container = container
     this.key = key
   }
 
   /** Returns the error for an invalid array index, or null. A missing object key is not an error. */
-  missing(): string | null {
-    return Array.isArray(this.#container) ? existing(this.key, this.#container.length).why : null
+  getIndexError(): string | null {
+    return Array.isArray(this.#container) ? resolveIndex(this.key, this.#container.length).error : null
   }
 
   /** Undefined for a key that is not set. */
-  get(): Node | undefined {
+  get(): JsonNode | undefined {
     const container = this.#container
     if (!Array.isArray(container)) return Object.hasOwn(container, this.key) ? container[this.key] : undefined
     return container[this.#index(container)]
   }
 
   /** Overwrites an array element or sets an object key. */
-  set(value: Node): void {
+  set(value: JsonNode): void {
     if (Array.isArray(this.#container)) this.#container[this.#index(this.#container)] = value
     else this.#container[this.key] = value
   }
 
   /** Inserts an array element or sets an object key. */
-  add(value: Node): void {
+  add(value: JsonNode): void {
     const container = this.#container
     if (!Array.isArray(container)) {
       container[this.key] = value
@@ -78,12 +79,12 @@ export class Place {
       container.push(value)
       return
     }
-    const index = wholeNumber(this.key)
+    const index = atoi(this.key)
     if (typeof index === 'string')
       throw new PatchError(`value was not a proper array index: '${this.key}': ${index}`)
-    const places = container.length + 1
-    if (index >= places || index < -places) throw new PatchError(outside(index))
-    container.splice(index < 0 ? index + places : index, 0, value)
+    const slotCount = container.length + 1
+    if (index >= slotCount || index < -slotCount) throw new PatchError(invalidIndexMessage(index))
+    container.splice(index < 0 ? index + slotCount : index, 0, value)
   }
 
   remove(): void {
@@ -97,25 +98,28 @@ export class Place {
     delete container[this.key]
   }
 
-  #index(list: readonly Node[]): number {
-    const { index, why } = existing(this.key, list.length)
-    if (why !== null) throw new PatchError(why)
+  #index(list: readonly JsonNode[]): number {
+    const { index, error } = resolveIndex(this.key, list.length)
+    if (error !== null) throw new PatchError(error)
     return index
   }
 }
 
-const outside = (index: number): string =>
+const invalidIndexMessage = (index: number): string =>
   `Unable to access invalid index: ${index}: invalid index referenced`
 
-function existing(key: string, length: number): { readonly index: number; readonly why: string | null } {
-  const index = wholeNumber(key)
-  if (typeof index === 'string') return { index: 0, why: index }
-  if (index >= length || index < -length) return { index: 0, why: outside(index) }
-  return { index: index < 0 ? index + length : index, why: null }
+function resolveIndex(
+  key: string,
+  length: number,
+): { readonly index: number; readonly error: string | null } {
+  const index = atoi(key)
+  if (typeof index === 'string') return { index: 0, error: index }
+  if (index >= length || index < -length) return { index: 0, error: invalidIndexMessage(index) }
+  return { index: index < 0 ? index + length : index, error: null }
 }
 
 /** Parses like Go's `strconv.Atoi`. Returns the error message on failure. */
-function wholeNumber(text: string): number | string {
+function atoi(text: string): number | string {
   if (!/^[+-]?[0-9]+$/.test(text)) return `strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`
   const value = text.length > 20 ? null : BigInt(text.replace(/^\+/, ''))
   if (value === null || value !== BigInt.asIntN(64, value))
@@ -124,20 +128,20 @@ function wholeNumber(text: string): number | string {
 }
 
 /** Returns null if a parent is missing. Text before the first `/` is ignored. */
-export function placeAt(document: Node, path: string): Place | null {
+export function resolvePointer(document: JsonNode, path: string): PatchLocation | null {
   const parts = path.split('/')
   if (parts.length < 2) return null
-  let at = container(document)
+  let parent = asContainer(document)
   for (const part of parts.slice(1, -1)) {
-    if (at === null) return null
-    const place = new Place(at, decodeKey(part))
-    if (place.missing() !== null) return null
-    at = container(place.get())
+    if (parent === null) return null
+    const location = new PatchLocation(parent, decodeKey(part))
+    if (location.getIndexError() !== null) return null
+    parent = asContainer(location.get())
   }
-  return at === null ? null : new Place(at, decodeKey(parts.at(-1) ?? ''))
+  return parent === null ? null : new PatchLocation(parent, decodeKey(parts.at(-1) ?? ''))
 }
 
-const container = (node: Node | undefined): Node[] | Members | null =>
+const asContainer = (node: JsonNode | undefined): JsonNode[] | ObjectNode | null =>
   typeof node === 'object' && node !== null ? node : null
 
 /** `~1` is `/` and `~0` is `~`, read from left to right. */

@@ -9,7 +9,7 @@ export type PatchResult =
 
 export interface PatchOptions {
   /** Set for mutating policies, where a failed `test` leaves the document unchanged. */
-  readonly testFailureIsNoError?: boolean
+  readonly ignoreTestFailure?: boolean
 }
 
 export type MergeResult =

@@ -45,7 +45,7 @@ const deduced: Shape = {
   map: { isAtomic: false, field: () => undefined, rest: () => deduced },
 }
 
-const wholeNames: ReadonlyMap<string, Shape> = new Map([
+const specialShapes: ReadonlyMap<string, Shape> = new Map([
   ['io.k8s.apimachinery.pkg.api.resource.Quantity', { scalar: 'untyped', list: null, map: null }],
   ['io.k8s.apimachinery.pkg.runtime.RawExtension', untyped],
 ])
@@ -56,37 +56,42 @@ const wholeNames: ReadonlyMap<string, Shape> = new Map([
  */
 export class Shapes {
   readonly #schemas: Fields
-  readonly #named = new Map<string, Shape | null>()
+  readonly #cache = new Map<string, Shape | null>()
 
   constructor(schemas: Fields) {
     this.#schemas = schemas
   }
 
   /** Returns null if the schema does not exist or is only a `$ref`. */
-  named(name: string): Shape | null {
-    const whole = wholeNames.get(name)
-    if (whole !== undefined) return whole
-    const known = this.#named.get(name)
-    if (known !== undefined) return known
+  get(name: string): Shape | null {
+    const special = specialShapes.get(name)
+    if (special !== undefined) return special
+    const cached = this.#cache.get(name)
+    if (cached !== undefined) return cached
     const schema = ownValue(this.#schemas, name)
     const shape =
       !isMapping(schema) || typeof ownValue(schema, '$ref') === 'string' ? null : this.#read(schema, false)
-    this.#named.set(name, shape)
+    this.#cache.set(name, shape)
     return shape
   }
 
-  #read(schema: Fields, preservesAround: boolean): Shape {
-    const preserves = preservesAround || ownValue(schema, 'x-kubernetes-preserve-unknown-fields') === true
+  #read(schema: Fields, parentPreservesUnknown: boolean): Shape {
+    const preserveUnknown =
+      parentPreservesUnknown || ownValue(schema, 'x-kubernetes-preserve-unknown-fields') === true
     const declared = ownValue(schema, 'type')
     const type = Array.isArray(declared) ? declared[0] : declared
     switch (type) {
       case undefined:
       case '':
-        return { scalar: 'untyped', list: this.#list(schema, preserves), map: this.#map(schema, preserves) }
+        return {
+          scalar: 'untyped',
+          list: this.#readList(schema, preserveUnknown),
+          map: this.#readMap(schema, preserveUnknown),
+        }
       case 'object':
-        return { scalar: null, list: null, map: this.#map(schema, preserves) }
+        return { scalar: null, list: null, map: this.#readMap(schema, preserveUnknown) }
       case 'array':
-        return { scalar: null, list: this.#list(schema, preserves), map: null }
+        return { scalar: null, list: this.#readList(schema, preserveUnknown), map: null }
       case 'integer':
       case 'number':
         return { scalar: 'numeric', list: null, map: null }
@@ -102,47 +107,51 @@ export class Shapes {
     }
   }
 
-  #list(schema: Fields, preserves: boolean): ListShape {
+  #readList(schema: Fields, preserveUnknown: boolean): ListShape {
     const items = ownValue(schema, 'items')
     return {
       ...listRelationship(schema),
-      element: isMapping(items) ? once(() => this.#reference(items, preserves)) : () => untyped,
+      element: isMapping(items) ? once(() => this.#resolve(items, preserveUnknown)) : () => untyped,
     }
   }
 
-  #map(schema: Fields, preserves: boolean): MapShape {
+  #readMap(schema: Fields, preserveUnknown: boolean): MapShape {
     const properties = ownValue(schema, 'properties')
     const declared = isMapping(properties) ? properties : {}
-    const known = new Map<string, FieldShape | undefined>()
+    const fieldCache = new Map<string, FieldShape | undefined>()
     const read = (name: string): FieldShape | undefined => {
       const member = ownValue(declared, name)
       return isMapping(member)
-        ? { shape: once(() => this.#reference(member, preserves)), default: ownValue(member, 'default') }
+        ? { shape: once(() => this.#resolve(member, preserveUnknown)), default: ownValue(member, 'default') }
         : undefined
     }
     return {
       isAtomic: ownValue(schema, 'x-kubernetes-map-type') === 'atomic',
       field: name => {
-        if (!known.has(name)) known.set(name, read(name))
-        return known.get(name)
+        if (!fieldCache.has(name)) fieldCache.set(name, read(name))
+        return fieldCache.get(name)
       },
-      rest: this.#rest(schema, preserves, Object.keys(declared).length === 0),
+      rest: this.#readAdditional(schema, preserveUnknown, Object.keys(declared).length === 0),
     }
   }
 
-  #rest(schema: Fields, preserves: boolean, isFree: boolean): (() => Shape | null) | undefined {
+  #readAdditional(
+    schema: Fields,
+    preserveUnknown: boolean,
+    hasNoProperties: boolean,
+  ): (() => Shape | null) | undefined {
     const additional = ownValue(schema, 'additionalProperties')
-    if (isMapping(additional)) return once(() => this.#reference(additional, preserves))
+    if (isMapping(additional)) return once(() => this.#resolve(additional, preserveUnknown))
     if (additional === true) return () => deduced
     if (additional === false) return undefined
-    return preserves || isFree ? () => deduced : undefined
+    return preserveUnknown || hasNoProperties ? () => deduced : undefined
   }
 
   /** Resolves a reference, applying the referring schema's `x-kubernetes-map-type` override. */
-  #reference(schema: Fields, preserves: boolean): Shape | null {
-    const name = referenceOf(schema)
-    if (name === null) return this.#read(schema, preserves)
-    const shape = this.named(name)
+  #resolve(schema: Fields, preserveUnknown: boolean): Shape | null {
+    const name = getReferenceName(schema)
+    if (name === null) return this.#read(schema, preserveUnknown)
+    const shape = this.get(name)
     const relationship = ownValue(schema, 'x-kubernetes-map-type')
     if (shape === null || (relationship !== 'atomic' && relationship !== 'granular')) return shape
     const isAtomic = relationship === 'atomic'
@@ -152,10 +161,11 @@ export class Shapes {
 }
 
 /** Returns the schema name in `$ref`, or in a single-element `allOf`. */
-function referenceOf(schema: Fields): string | null {
-  const all = ownValue(schema, 'allOf')
-  const [only] = Array.isArray(all) && all.length === 1 ? all : []
-  const reference = ownValue(schema, '$ref') ?? (isMapping(only) ? ownValue(only, '$ref') : undefined)
+function getReferenceName(schema: Fields): string | null {
+  const allOf = ownValue(schema, 'allOf')
+  const [soleSchema] = Array.isArray(allOf) && allOf.length === 1 ? allOf : []
+  const reference =
+    ownValue(schema, '$ref') ?? (isMapping(soleSchema) ? ownValue(soleSchema, '$ref') : undefined)
   if (typeof reference !== 'string') return null
   const name = reference.slice(reference.lastIndexOf('/') + 1)
   return name === '' ? null : name

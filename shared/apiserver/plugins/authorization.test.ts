@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
-import { requestOf, unreadable, worldOf } from '#test/support/admission/pluginCluster.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
+import { createClusterState, createRequest, unreadable } from '#test/support/admission/pluginCluster.ts'
 import { authorizationQuestions, authorizationStep, authorize } from './authorization.ts'
 
-const deployment = (changes: Partial<TraceRequest> = {}): TraceRequest =>
-  requestOf(
+const deployment = (overrides: Partial<TraceRequest> = {}): TraceRequest =>
+  createRequest(
     { metadata: { name: 'x' } },
     {
       resource: { group: 'apps', version: 'v1', resource: 'deployments' },
       kind: { group: 'apps', version: 'v1', kind: 'Deployment' },
       name: 'x',
-      ...changes,
+      ...overrides,
     },
   )
 const namespace: Partial<TraceRequest> = {
@@ -47,18 +47,16 @@ describe('authorization checks for a request', () => {
       [['delete', 'x', 'x']],
     ],
   ])('%s', (_, request, expected) => {
-    const asked = authorizationQuestions(request).map(question =>
-      question.kind === 'resource'
-        ? [question.verb, question.resource.name, question.resource.namespace]
-        : [],
+    const checks = authorizationQuestions(request).map(query =>
+      query.kind === 'resource' ? [query.verb, query.resource.name, query.resource.namespace] : [],
     )
-    expect(asked).toEqual(expected)
+    expect(checks).toEqual(expected)
   })
 })
 
 describe('authorize', () => {
-  const answering = (decision: 'allow' | 'deny' | 'noOpinion', reason = ''): World => ({
-    ...worldOf(),
+  const clusterWithReview = (decision: 'allow' | 'deny' | 'noOpinion', reason = ''): ClusterState => ({
+    ...createClusterState(),
     authorize: () => ({ decision, reason }),
   })
 
@@ -89,40 +87,44 @@ describe('authorize', () => {
       'deployments.apps is forbidden: User "a&lt;b&gt;&amp;" cannot create resource "deployments" in API group "apps" in the namespace "shop"',
     ],
   ])('returns the API server’s denial message for %s', (_, request, message) => {
-    const step = authorizationStep(request, worldOf())
+    const step = authorizationStep(request, createClusterState())
     expect(step).toMatchObject({ outcome: 'denied', certainty: 'predicted', kind: 'RBAC' })
     expect(step.status).toEqual({ code: 403, reason: 'Forbidden', message })
   })
 
   it('prefers an access review over RBAC and reports the source', () => {
-    expect(authorizationStep(deployment(), answering('allow', 'RBAC: allowed by …'))).toMatchObject({
+    expect(authorizationStep(deployment(), clusterWithReview('allow', 'RBAC: allowed by …'))).toMatchObject({
       kind: 'SubjectAccessReview',
       outcome: 'passed',
       certainty: 'observed',
     })
-    const refused = authorize(deployment(), answering('noOpinion', 'RBAC: role "r" not found'))
-    expect(refused.denied?.message).toMatch(/in the namespace "shop": RBAC: role "r" not found$/)
-    expect(refused.assumptions).toEqual([])
+    const result = authorize(deployment(), clusterWithReview('noOpinion', 'RBAC: role "r" not found'))
+    expect(result.denied?.message).toMatch(/in the namespace "shop": RBAC: role "r" not found$/)
+    expect(result.assumptions).toEqual([])
   })
 
   it('describes what the user can or cannot do', () => {
     const action = 'create deployments.apps in namespace shop'
-    const reasonFor = (world: World) => authorizationStep(deployment(), world).reason
-    expect(reasonFor(answering('allow', ''))).toContain(` can ${action}. Allowed by an access review.`)
-    expect(reasonFor(answering('noOpinion', ''))).toContain(` cannot ${action}. Denied by an access review.`)
+    const reasonFor = (cluster: ClusterState) => authorizationStep(deployment(), cluster).reason
+    expect(reasonFor(clusterWithReview('allow', ''))).toContain(
+      ` can ${action}. Allowed by an access review.`,
+    )
+    expect(reasonFor(clusterWithReview('noOpinion', ''))).toContain(
+      ` cannot ${action}. Denied by an access review.`,
+    )
   })
 
   it('is unknown for an unidentified user without an access review', () => {
     const request = deployment({ user: { username: '', groups: ['system:authenticated'] } })
-    const step = authorizationStep(request, worldOf())
+    const step = authorizationStep(request, createClusterState())
     expect(step).toMatchObject({ outcome: 'unknown', certainty: 'unknown', access: { user: 'current user' } })
     expect(step.reason).toMatch(/did not identify the user/)
-    expect(authorizationStep(request, answering('allow', ''))).toMatchObject({ outcome: 'passed' })
+    expect(authorizationStep(request, clusterWithReview('allow', ''))).toMatchObject({ outcome: 'passed' })
   })
 
   it('is unknown if roles are unreadable', () => {
-    const world = worldOf(['ClusterRoleBinding', unreadable('clusterrolebindings')])
-    const result = authorize(deployment(), world)
+    const cluster = createClusterState(['ClusterRoleBinding', unreadable('clusterrolebindings')])
+    const result = authorize(deployment(), cluster)
     expect(result.denied).toBeUndefined()
     expect(result.steps).toMatchObject([{ outcome: 'unknown', certainty: 'unknown' }])
     expect(result.gaps).toMatchObject([{ resource: 'clusterrolebindings' }])
@@ -130,15 +132,15 @@ describe('authorize', () => {
 
   it('does not deny a kubelet based on RBAC alone', () => {
     const kubelet = { username: 'system:node:n1', groups: ['system:nodes'] }
-    expect(authorizationStep(deployment({ user: kubelet }), worldOf()).outcome).toBe('unknown')
+    expect(authorizationStep(deployment({ user: kubelet }), createClusterState()).outcome).toBe('unknown')
   })
 
   it('denies an apply if the user can patch but not create', () => {
-    const world: World = {
-      ...worldOf(),
+    const cluster: ClusterState = {
+      ...createClusterState(),
       authorize: ({ verb }) => ({ decision: verb === 'patch' ? 'allow' : 'noOpinion', reason: '' }),
     }
-    const { steps, denied } = authorize(deployment({ verb: 'patch' }), world)
+    const { steps, denied } = authorize(deployment({ verb: 'patch' }), cluster)
     expect(steps.map(step => step.outcome)).toEqual(['passed', 'denied'])
     expect(denied?.message).toMatch(/^deployments.apps "x" is forbidden: User "ada" cannot create/)
   })

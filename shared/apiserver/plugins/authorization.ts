@@ -1,14 +1,14 @@
 import type {
   Certainty,
+  ClusterState,
   TraceRequest,
   TraceStatus,
   TraceStep,
-  World,
 } from '#shared/apiserver/request/types.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { decideByRbac, type RbacDecision } from '#shared/rbac/authorize.ts'
 import type { AuthorizationAnswer, AuthorizationQuestion } from '#shared/rbac/request.ts'
-import type { GateResult } from './gate.ts'
+import type { PluginResult } from './gate.ts'
 import { forbidden } from './statuses.ts'
 
 /**
@@ -28,13 +28,13 @@ function isStream({ operation, resource, subresource }: TraceRequest): boolean {
 }
 
 /** Which verb a stream is opened with depends on the client: what is taken, and what of the other one. */
-function streamText(request: TraceRequest, world: World): string {
+function streamText(request: TraceRequest, world: ClusterState): string {
   const other = request.verb === 'get' ? 'create' : 'get'
-  const { answer } = decide(questionOf(request, other, request.name), world)
+  const { result } = decide(questionOf(request, other, request.name), world)
   const right =
-    answer === undefined
+    result === undefined
       ? `Cannot determine whether the user has the "${other}" permission.`
-      : `The user ${answer.decision === 'allow' ? 'has' : 'does not have'} the "${other}" permission.`
+      : `The user ${result.decision === 'allow' ? 'has' : 'does not have'} the "${other}" permission.`
   if (other === 'get')
     return `The trace assumes that the client connects with HTTP POST, like kubectl before 1.31. Clients that connect with HTTP GET need the "get" permission. ${right}`
   const verbs =
@@ -85,7 +85,7 @@ function questionOf(request: TraceRequest, verb: string, name: string): Authoriz
  * Whether the user may make the request: by the answer of a review where there is one, else by the roles
  * and bindings of the cluster. A write that creates (apply, PUT) is asked for `create` too.
  */
-export function authorize(request: TraceRequest, world: World): GateResult {
+export function authorize(request: TraceRequest, world: ClusterState): PluginResult {
   const steps: TraceStep[] = []
   const gaps: AppErrorBody[] = []
   const assumptions = new Set<string>()
@@ -104,7 +104,7 @@ export function authorize(request: TraceRequest, world: World): GateResult {
 }
 
 /** The step that decides of `authorize`. */
-export function authorizationStep(request: TraceRequest, world: World): TraceStep {
+export function authorizationStep(request: TraceRequest, world: ClusterState): TraceStep {
   const { steps } = authorize(request, world)
   const decisive = steps.find(step => step.outcome !== 'passed') ?? steps[0]
   if (decisive === undefined) throw new Error('A request needs at least one authorization check.')
@@ -112,54 +112,54 @@ export function authorizationStep(request: TraceRequest, world: World): TraceSte
 }
 
 interface Decided {
-  readonly answer: AuthorizationAnswer | undefined
+  readonly result: AuthorizationAnswer | undefined
   readonly isLocal: boolean
   readonly decidedBy?: RbacDecision['decidedBy']
   readonly gaps: readonly AppErrorBody[]
-  readonly why: string
+  readonly unknownReason: string
 }
 
-function decide(question: AuthorizationQuestion, world: World): Decided {
+function decide(question: AuthorizationQuestion, world: ClusterState): Decided {
   const review = world.authorize(question)
-  if (review !== undefined) return { answer: review, isLocal: false, gaps: [], why: '' }
+  if (review !== undefined) return { result: review, isLocal: false, gaps: [], unknownReason: '' }
   const local = decideByRbac(world, question)
   const { username, groups } = question.subject
   if (username === '') {
     const why = 'The API server did not identify the user, and the access review returned no result.'
-    return { answer: undefined, isLocal: true, gaps: [], why }
+    return { result: undefined, isLocal: true, gaps: [], unknownReason: why }
   }
   const isNode = username.startsWith('system:node:') && groups.includes('system:nodes')
-  if (isNode && local.answer?.decision === 'noOpinion') {
+  if (isNode && local.result?.decision === 'noOpinion') {
     const why = 'No RBAC role allows this action, and the Node authorizer’s decision cannot be predicted.'
-    return { answer: undefined, isLocal: true, gaps: [], why }
+    return { result: undefined, isLocal: true, gaps: [], unknownReason: why }
   }
   return { ...local, isLocal: true }
 }
 
 function stepOf(question: AuthorizationQuestion, decided: Decided): TraceStep {
-  const { answer, isLocal } = decided
+  const { result, isLocal } = decided
   const kind = isLocal ? (decided.decidedBy?.kind ?? 'RBAC') : 'SubjectAccessReview'
   const base = {
     phase: 'authorization' as const,
     kind,
     name: decided.decidedBy?.name ?? '',
     round: 0,
-    certainty: certaintyOf(answer, isLocal),
+    certainty: certaintyOf(result, isLocal),
     access: { user: nameOf(question) },
     ...(decided.decidedBy?.field ? { field: decided.decidedBy.field } : {}),
   }
   const user = nameOf(question)
   const action = `${question.verb} ${targetOf(question)}`
-  if (answer === undefined)
+  if (result === undefined)
     return {
       ...base,
       outcome: 'unknown',
-      reason: `Cannot determine whether ${user} can ${action}. ${decided.why}`,
+      reason: `Cannot determine whether ${user} can ${action}. ${decided.unknownReason}`,
     }
-  if (answer.decision === 'allow')
-    return { ...base, outcome: 'passed', reason: `${user} can ${action}. ${allowedReason(answer, isLocal)}` }
+  if (result.decision === 'allow')
+    return { ...base, outcome: 'passed', reason: `${user} can ${action}. ${allowedReason(result, isLocal)}` }
   const why = isLocal ? 'No role bound to the user allows this action.' : 'Denied by an access review.'
-  const status = forbiddenAccess(question, answer)
+  const status = forbiddenAccess(question, result)
   return { ...base, outcome: 'denied', reason: `${user} cannot ${action}. ${why}`, status }
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { requestOf, worldOf } from '#test/support/admission/pluginCluster.ts'
+import { createClusterState, createRequest } from '#test/support/admission/pluginCluster.ts'
 import { lastGates, mutatingGates, validatingGates } from './chain.ts'
-import { assumedPlugins } from './otherPlugins.ts'
+import { getPluginAssumptions } from './otherPlugins.ts'
 
 const order = [
   'RBAC',
@@ -15,10 +15,10 @@ describe('admission plugin chain', () => {
     ['mutating', mutatingGates],
     ['validating', validatingGates],
     ['final', lastGates],
-  ])('runs %s plugins in API server order', (_, gates) => {
-    const places = gates.map(gate => order.indexOf(gate.plugin))
-    expect(places).not.toContain(-1)
-    expect(places).toEqual(places.toSorted((one, other) => one - other))
+  ])('runs %s plugins in API server order', (_, plugins) => {
+    const positions = plugins.map(plugin => order.indexOf(plugin.name))
+    expect(positions).not.toContain(-1)
+    expect(positions).toEqual(positions.toSorted((a, b) => a - b))
   })
 
   it.each([
@@ -41,26 +41,26 @@ describe('admission plugin chain', () => {
       ['scheduling.k8s.io', 'priorityclasses'],
       ['batch', 'cronjobs'],
     ] as const
-    const odd = [null, {}, { metadata: 7, spec: [], status: 'x' }]
-    const world = worldOf(
+    const malformed = [null, {}, { metadata: 7, spec: [], status: 'x' }]
+    const cluster = createClusterState(
       ...['LimitRange', 'ResourceQuota', 'PriorityClass', 'StorageClass', 'Namespace', 'ServiceAccount'].map(
-        kind => [kind, odd] as const,
+        kind => [kind, malformed] as const,
       ),
     )
     for (const [group, resource] of resources) {
       for (const operation of ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'] as const) {
-        const request = requestOf(
+        const request = createRequest(
           {},
           { operation, resource: { group, version: 'v1', resource }, object, oldObject: object },
         )
-        for (const gate of all) expect(gate.run(request, object, world).steps).toBeInstanceOf(Array)
+        for (const plugin of all) expect(plugin.run(request, object, cluster).steps).toBeInstanceOf(Array)
       }
     }
   })
 
   it('reports assumptions about plugins that are not simulated', () => {
-    expect(assumedPlugins(requestOf({}))).toHaveLength(2)
-    const kubelet = requestOf({}, { user: { username: 'system:node:n', groups: ['system:nodes'] } })
-    expect(assumedPlugins(kubelet).join()).toContain('NodeRestriction')
+    expect(getPluginAssumptions(createRequest({}))).toHaveLength(2)
+    const kubelet = createRequest({}, { user: { username: 'system:node:n', groups: ['system:nodes'] } })
+    expect(getPluginAssumptions(kubelet).join()).toContain('NodeRestriction')
   })
 })

@@ -1,5 +1,5 @@
 import { escalation } from './escalation.ts'
-import type { Gate } from './gate.ts'
+import type { AdmissionPlugin } from './gate.ts'
 import { defaultIngressClass, defaultStorageClass } from './plugins/defaultClasses.ts'
 import { limitBounds, limitDefaults } from './plugins/limitRanger.ts'
 import { namespaceLifecycle } from './plugins/namespaceLifecycle.ts'
@@ -15,7 +15,7 @@ import { resourceQuota } from './quota/gate.ts'
  * Plugins that change objects, all before mutating policies and webhooks, in the order of the server. Source:
  * kubernetes, pkg/kubeapiserver/options/plugins.go.
  */
-export const mutatingGates: readonly Gate[] = [
+export const mutatingGates: readonly AdmissionPlugin[] = [
   namespaceLifecycle,
   limitDefaults,
   serviceAccount,
@@ -32,7 +32,7 @@ export const mutatingGates: readonly Gate[] = [
  * Plugins that validate before validating policies and webhooks do, in the order of the server; the storage of
  * roles and bindings, which is no plugin, asks before all of them.
  */
-export const validatingGates: readonly Gate[] = [
+export const validatingGates: readonly AdmissionPlugin[] = [
   escalation,
   limitBounds,
   serviceAccountSecrets,
@@ -43,4 +43,4 @@ export const validatingGates: readonly Gate[] = [
 ]
 
 /** Plugins that validate after validating policies and webhooks. */
-export const lastGates: readonly Gate[] = [resourceQuota]
+export const lastGates: readonly AdmissionPlugin[] = [resourceQuota]

@@ -1,31 +1,35 @@
 import { describe, expect, it } from 'vitest'
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
-import { requestOf, unreadable, worldOf } from '#test/support/admission/pluginCluster.ts'
+import { createClusterState, createRequest, unreadable } from '#test/support/admission/pluginCluster.ts'
 import { escalation } from './escalation.ts'
 
 const group = 'rbac.authorization.k8s.io'
-const write = (resource: string, object: JsonObject, changes: Partial<TraceRequest> = {}) =>
-  requestOf(
+const writeRequest = (resource: string, object: JsonObject, overrides: Partial<TraceRequest> = {}) =>
+  createRequest(
     { metadata: { name: 'new' }, ...object },
     {
       resource: { group, version: 'v1', resource },
       name: 'new',
       namespace: resource.startsWith('cluster') ? '' : 'shop',
-      ...changes,
+      ...overrides,
     },
   )
-const role = (rules: readonly JsonObject[], changes: Partial<TraceRequest> = {}) =>
-  write('roles', { rules }, changes)
-const rule = (verbs: readonly string[], resources: readonly string[], more: JsonObject = {}): JsonObject => ({
+const role = (rules: readonly JsonObject[], overrides: Partial<TraceRequest> = {}) =>
+  writeRequest('roles', { rules }, overrides)
+const rule = (
+  verbs: readonly string[],
+  resources: readonly string[],
+  overrides: JsonObject = {},
+): JsonObject => ({
   verbs,
   apiGroups: [''],
   resources,
-  ...more,
+  ...overrides,
 })
 /** Creates a cluster that grants these rules to user ada in namespace shop. */
-const holding = (...rules: readonly JsonObject[]) =>
-  worldOf(
+const clusterGranting = (...rules: readonly JsonObject[]) =>
+  createClusterState(
     ['Role', [{ metadata: { name: 'own', namespace: 'shop' }, rules }]],
     ['ClusterRole', [{ metadata: { name: 'view' }, rules: [rule(['get'], ['pods'])] }]],
     [
@@ -39,9 +43,9 @@ const holding = (...rules: readonly JsonObject[]) =>
       ],
     ],
   )
-const run = (request: TraceRequest, world = holding(rule(['get'], ['pods']))) =>
-  escalation.run(request, request.object, world)
-const lacking = (text: string) =>
+const run = (request: TraceRequest, cluster = clusterGranting(rule(['get'], ['pods']))) =>
+  escalation.run(request, request.object, cluster)
+const escalationMessage = (text: string) =>
   `roles.rbac.authorization.k8s.io "new" is forbidden: user "ada" (groups=["devs" "system:authenticated"]) is attempting to grant RBAC permissions not currently held:\n${text}`
 
 describe('privilege escalation prevention', () => {
@@ -84,21 +88,21 @@ describe('privilege escalation prevention', () => {
       undefined,
     ],
     ['allows an empty role', [], [], undefined],
-  ])('%s', (_, held, given, expected) => {
-    expect(run(role(given), holding(...held)).denied?.message).toBe(
-      expected === undefined ? undefined : lacking(expected),
+  ])('%s', (_, userRules, grantedRules, expected) => {
+    expect(run(role(grantedRules), clusterGranting(...userRules)).denied?.message).toBe(
+      expected === undefined ? undefined : escalationMessage(expected),
     )
   })
 
   it('checks the role of a binding unless the user has the bind verb', () => {
     const bind = (kind: string, name: string) =>
-      write('rolebindings', { roleRef: { apiGroup: group, kind, name } })
+      writeRequest('rolebindings', { roleRef: { apiGroup: group, kind, name } })
     expect(run(bind('ClusterRole', 'view')).denied).toBeUndefined()
-    expect(run(bind('ClusterRole', 'view'), holding()).denied?.message).toMatch(
+    expect(run(bind('ClusterRole', 'view'), clusterGranting()).denied?.message).toMatch(
       /^rolebindings.*Verbs:\["get"\]\}$/s,
     )
-    const binder = rule(['bind'], ['clusterroles'], { apiGroups: [group], resourceNames: ['view'] })
-    expect(run(bind('ClusterRole', 'view'), holding(binder)).denied).toBeUndefined()
+    const bindRule = rule(['bind'], ['clusterroles'], { apiGroups: [group], resourceNames: ['view'] })
+    expect(run(bind('ClusterRole', 'view'), clusterGranting(bindRule)).denied).toBeUndefined()
     expect(run(bind('Role', 'gone')).denied).toEqual({
       code: 404,
       reason: 'NotFound',
@@ -107,7 +111,7 @@ describe('privilege escalation prevention', () => {
   })
 
   it('requires cluster-admin for an aggregationRule', () => {
-    const request = write('clusterroles', { rules: [], aggregationRule: {} })
+    const request = writeRequest('clusterroles', { rules: [], aggregationRule: {} })
     expect(run(request).denied?.message).toBe(
       'clusterroles.rbac.authorization.k8s.io "new" is forbidden: must have cluster-admin privileges to use the aggregationRule',
     )
@@ -126,14 +130,14 @@ describe('privilege escalation prevention', () => {
         oldObject: { metadata: { name: 'new', finalizers: ['x'] }, rules: [rule(['*'], ['*'])] },
       }),
     ],
-    ['another kind', write('pods', {})],
+    ['another kind', writeRequest('pods', {})],
   ])('skips the check for %s', (_, request) => {
     expect(run(request).steps).toEqual([])
   })
 
   it('is unknown if roles are unreadable', () => {
-    const world = worldOf(['ClusterRoleBinding', unreadable('clusterrolebindings')])
-    expect(run(role([rule(['get'], ['pods'])]), world)).toMatchObject({
+    const cluster = createClusterState(['ClusterRoleBinding', unreadable('clusterrolebindings')])
+    expect(run(role([rule(['get'], ['pods'])]), cluster)).toMatchObject({
       steps: [{ outcome: 'unknown' }],
       gaps: [{ resource: 'clusterrolebindings' }],
     })

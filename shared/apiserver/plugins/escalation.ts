@@ -1,24 +1,31 @@
 import { sameJson } from '#shared/apiserver/go/index.ts'
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { fieldsOf, isSet, type JsonObject, objectOf, ownValue, stringOf, textAt } from '#shared/kube/index.ts'
 import {
-  answerOf,
-  type HeldRules,
-  heldRules,
-  notHeld,
+  authorizeRequest,
+  findUncoveredRules,
   quotedList,
   referencedRules,
+  resolveUserRules,
+  type UserRules,
 } from '#shared/rbac/heldRules.ts'
 import type { AuthorizationQuestion } from '#shared/rbac/request.ts'
 import { type RoleRule, readRoleRules } from '#shared/rbac/roleRule.ts'
-import type { Gate, GateResult } from './gate.ts'
-import { changed } from './json.ts'
-import { deniedBy, dependsOnContent, endedBy, notKnown, passed, unconcerned } from './plugin.ts'
-import { groupResource } from './statuses.ts'
+import type { AdmissionPlugin, PluginResult } from './gate.ts'
+import { updateField } from './json.ts'
+import {
+  denyForbidden,
+  denyWithStatus,
+  dependsOnContent,
+  notApplicable,
+  passed,
+  unknownResult,
+} from './plugin.ts'
+import { formatGroupResource } from './statuses.ts'
 
 const plugin = 'RBAC'
 const group = 'rbac.authorization.k8s.io'
-const everything: readonly RoleRule[] = readRoleRules([
+const fullAccessRules: readonly RoleRule[] = readRoleRules([
   { verbs: ['*'], apiGroups: ['*'], resources: ['*'] },
   { verbs: ['*'], nonResourceURLs: ['*'] },
 ])
@@ -27,131 +34,141 @@ const everything: readonly RoleRule[] = readRoleRules([
  * Prevents users from granting permissions they do not have, unless they can `escalate` or `bind` the role.
  * The RBAC storage layer runs this check before validation. Source: kubernetes, pkg/registry/rbac.
  */
-export const escalation: Gate = {
-  plugin,
-  run: (request, object, world) => {
+export const escalation: AdmissionPlugin = {
+  name: plugin,
+  run: (request, object, cluster) => {
     const { operation, resource, subresource } = request
     const isWrite = operation === 'CREATE' || operation === 'UPDATE'
     const isRole = resource.resource === 'roles' || resource.resource === 'clusterroles'
     const isBinding = resource.resource === 'rolebindings' || resource.resource === 'clusterrolebindings'
     if (!isWrite || resource.group !== group || subresource !== '' || !(isRole || isBinding))
-      return unconcerned(object)
-    if (object === null || request.user.groups.includes('system:masters')) return unconcerned(object)
-    if (operation === 'UPDATE' && onlyOwnersChange(object, objectOf(request.oldObject)))
-      return unconcerned(object)
+      return notApplicable(object)
+    if (object === null || request.user.groups.includes('system:masters')) return notApplicable(object)
+    if (operation === 'UPDATE' && isOnlyMutatingGcFields(object, objectOf(request.oldObject)))
+      return notApplicable(object)
     if (!request.isObjectKnown)
       return dependsOnContent(
         plugin,
         object,
         'The result depends on the permissions that the role or binding grants',
       )
-    return isRole ? writeRole(request, object, world) : writeBinding(request, object, world)
+    return isRole ? checkRole(request, object, cluster) : checkBinding(request, object, cluster)
   },
 }
 
 /** Updates that change only garbage collection metadata are exempt. */
-function onlyOwnersChange(object: JsonObject, old: JsonObject): boolean {
-  const without = (each: JsonObject): JsonObject =>
-    changed(each, 'metadata', metadata => {
-      const kept = Object.entries(metadata).filter(
+function isOnlyMutatingGcFields(object: JsonObject, old: JsonObject): boolean {
+  const omitGcFields = (value: JsonObject): JsonObject =>
+    updateField(value, 'metadata', metadata => {
+      const entries = Object.entries(metadata).filter(
         ([name]) => !['ownerReferences', 'finalizers', 'managedFields'].includes(name),
       )
-      return Object.fromEntries(kept)
+      return Object.fromEntries(entries)
     })
-  return sameJson(without(object), without(old))
+  return sameJson(omitGcFields(object), omitGcFields(old))
 }
 
-function writeRole(request: TraceRequest, object: JsonObject, world: World): GateResult {
-  const asked = questionOf(request, 'escalate', {
+function checkRole(request: TraceRequest, object: JsonObject, cluster: ClusterState): PluginResult {
+  const query = createAuthorizationQuery(request, 'escalate', {
     group,
     resource: request.resource.resource,
     name: request.operation === 'CREATE' && request.verb === 'create' ? '' : request.name,
   })
-  const answer = answerOf(world, asked)
-  if (answer?.decision === 'allow')
-    return passed(plugin, object, `${asked.subject.username} has the "escalate" permission for this role.`)
-  const held = heldRules(world, request.user, request.namespace, groupResource(request.resource))
-  const refused = confirm(
+  const authorization = authorizeRequest(cluster, query)
+  if (authorization?.decision === 'allow')
+    return passed(plugin, object, `${query.subject.username} has the "escalate" permission for this role.`)
+  const userRules = resolveUserRules(
+    cluster,
+    request.user,
+    request.namespace,
+    formatGroupResource(request.resource),
+  )
+  const denial = confirmNoEscalation(
     request,
     object,
-    held,
+    userRules,
     readRoleRules(ownValue(object, 'rules')),
-    answer === undefined,
+    authorization === undefined,
   )
-  if (refused !== null) return refused
-  const aggregates = [object, objectOf(request.oldObject)].some(each => isSet(each, 'aggregationRule'))
+  if (denial !== null) return denial
+  const isAggregated = [object, objectOf(request.oldObject)].some(value => isSet(value, 'aggregationRule'))
   if (
     request.resource.resource === 'clusterroles' &&
-    aggregates &&
-    notHeld(held.rules, everything).length > 0
+    isAggregated &&
+    findUncoveredRules(userRules.rules, fullAccessRules).length > 0
   ) {
-    if (held.missing !== null) return notKnown(plugin, object, held.missing)
-    const why = 'must have cluster-admin privileges to use the aggregationRule'
-    return deniedBy(plugin, request, object, why, { field: 'aggregationRule' })
+    if (userRules.missing !== null) return unknownResult(plugin, object, userRules.missing)
+    const message = 'must have cluster-admin privileges to use the aggregationRule'
+    return denyForbidden(plugin, request, object, message, { field: 'aggregationRule' })
   }
   return passed(plugin, object, `${request.user.username} already has all permissions that the role grants.`)
 }
 
-function writeBinding(request: TraceRequest, object: JsonObject, world: World): GateResult {
+function checkBinding(request: TraceRequest, object: JsonObject, cluster: ClusterState): PluginResult {
   const reference = fieldsOf(ownValue(object, 'roleRef'))
-  const isCluster = stringOf(reference.kind) === 'ClusterRole'
-  const asked = questionOf(request, 'bind', {
+  const isClusterRole = stringOf(reference.kind) === 'ClusterRole'
+  const query = createAuthorizationQuery(request, 'bind', {
     group: stringOf(reference.apiGroup),
-    resource: isCluster ? 'clusterroles' : 'roles',
+    resource: isClusterRole ? 'clusterroles' : 'roles',
     name: stringOf(reference.name),
   })
-  const answer = answerOf(world, asked)
+  const authorization = authorizeRequest(cluster, query)
   const name = stringOf(reference.name)
-  if (answer?.decision === 'allow')
+  if (authorization?.decision === 'allow')
     return passed(plugin, object, `${request.user.username} has the "bind" permission for role ${name}.`, {
       name,
     })
-  const given = referencedRules(world, reference, request.namespace, groupResource(request.resource))
-  if (given.state === 'unknown') return notKnown(plugin, object, given, { name })
-  if (given.state === 'absent') {
-    const denied = { code: 404, reason: 'NotFound', message: given.message }
-    return endedBy(plugin, object, denied, `Role ${name} does not exist.`, { name, field: 'roleRef' })
+  const role = referencedRules(cluster, reference, request.namespace, formatGroupResource(request.resource))
+  if (role.state === 'unknown') return unknownResult(plugin, object, role, { name })
+  if (role.state === 'absent') {
+    const denied = { code: 404, reason: 'NotFound', message: role.message }
+    return denyWithStatus(plugin, object, denied, `Role ${name} does not exist.`, { name, field: 'roleRef' })
   }
-  const held = heldRules(world, request.user, request.namespace, groupResource(request.resource))
+  const userRules = resolveUserRules(
+    cluster,
+    request.user,
+    request.namespace,
+    formatGroupResource(request.resource),
+  )
   return (
-    confirm(request, object, held, given.rules, answer === undefined) ??
+    confirmNoEscalation(request, object, userRules, role.rules, authorization === undefined) ??
     passed(plugin, object, `${request.user.username} already has all permissions that ${name} grants.`, {
       name,
     })
   )
 }
 
-function questionOf(
+function createAuthorizationQuery(
   request: TraceRequest,
   verb: string,
-  on: { readonly group: string; readonly resource: string; readonly name: string },
+  target: { readonly group: string; readonly resource: string; readonly name: string },
 ): AuthorizationQuestion {
   const rest = { subresource: '', namespace: request.namespace, fieldSelector: '', labelSelector: '' }
-  return { kind: 'resource', subject: request.user, verb, resource: { ...on, ...rest } }
+  return { kind: 'resource', subject: request.user, verb, resource: { ...target, ...rest } }
 }
 
 /** Denies rules that exceed the user's permissions. Returns null if the user has them all. */
-function confirm(
+function confirmNoEscalation(
   request: TraceRequest,
   object: JsonObject,
-  held: HeldRules,
-  given: readonly RoleRule[],
-  isDoubtful: boolean,
-): GateResult | null {
-  const lacking = notHeld(held.rules, given)
-  if (lacking.length === 0) return null
-  if (held.missing !== null) return notKnown(plugin, object, held.missing)
-  if (isDoubtful)
-    return notKnown(plugin, object, {
+  userRules: UserRules,
+  grantedRules: readonly RoleRule[],
+  isUncertain: boolean,
+): PluginResult | null {
+  const missingRules = findUncoveredRules(userRules.rules, grantedRules)
+  if (missingRules.length === 0) return null
+  if (userRules.missing !== null) return unknownResult(plugin, object, userRules.missing)
+  if (isUncertain)
+    return unknownResult(plugin, object, {
       state: 'unknown',
-      why: 'Cannot determine whether the user may grant these permissions.',
+      reason: 'Cannot determine whether the user may grant these permissions.',
     })
   const { username, groups } = request.user
-  const errors = held.errors.length > 1 ? `[${held.errors.join(', ')}]` : held.errors[0]
-  const lost = errors === undefined ? '' : `; resolution errors: [${errors}]`
-  const who = `user ${JSON.stringify(username)} (groups=${quotedList(groups)})`
-  const why = `${who} is attempting to grant RBAC permissions not currently held:\n${lacking.join('\n')}${lost}`
+  const errors = userRules.errors.length > 1 ? `[${userRules.errors.join(', ')}]` : userRules.errors[0]
+  const errorSuffix = errors === undefined ? '' : `; resolution errors: [${errors}]`
+  const userLabel = `user ${JSON.stringify(username)} (groups=${quotedList(groups)})`
+  const message = `${userLabel} is attempting to grant RBAC permissions not currently held:\n${missingRules.join('\n')}${errorSuffix}`
   // For this error, the API server reads the name from the object instead of the request.
-  const named = { ...request, name: textAt(objectOf(ownValue(object, 'metadata')), 'name') }
-  return deniedBy(plugin, named, object, why, { field: 'rules' })
+  const namedRequest = { ...request, name: textAt(objectOf(ownValue(object, 'metadata')), 'name') }
+  return denyForbidden(plugin, namedRequest, object, message, { field: 'rules' })
 }

@@ -1,8 +1,8 @@
-import type { TraceRequest, TraceStatus, TraceStep, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, TraceRequest, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
 
-export interface GateResult {
+export interface PluginResult {
   readonly steps: readonly TraceStep[]
   /** The resulting object. Same reference as the input if the plugin changed nothing. */
   readonly object: JsonObject | null
@@ -18,9 +18,9 @@ export interface GateResult {
 }
 
 /** A built-in admission plugin, simulated from the cluster's objects. */
-export interface Gate {
+export interface AdmissionPlugin {
   /** Name of the plugin, as in `--enable-admission-plugins`. */
-  readonly plugin: string
+  readonly name: string
   /** @param object The object after earlier mutations, or null for a delete. */
-  readonly run: (request: TraceRequest, object: JsonObject | null, world: World) => GateResult
+  readonly run: (request: TraceRequest, object: JsonObject | null, cluster: ClusterState) => PluginResult
 }

@@ -9,14 +9,14 @@ export function withField(object: JsonObject, name: string, value: Json): JsonOb
 }
 
 /** Immutably updates a nested object, which may be absent. Returns the input if unchanged. */
-export function changed(
+export function updateField(
   object: JsonObject,
-  part: string,
-  change: (before: JsonObject) => JsonObject,
+  field: string,
+  update: (before: JsonObject) => JsonObject,
 ): JsonObject {
-  const before = objectOf(ownValue(object, part))
-  const after = change(before)
-  return after === before ? object : withField(object, part, after)
+  const before = objectOf(ownValue(object, field))
+  const after = update(before)
+  return after === before ? object : withField(object, field, after)
 }
 
 export function booleanAt(object: JsonObject, name: string): boolean | undefined {

@@ -1,79 +1,102 @@
 import type { StepOutcome, TraceRequest, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
-import type { JsonObject, NotKnown } from '#shared/kube/index.ts'
-import type { GateResult } from './gate.ts'
-import { refused } from './statuses.ts'
+import type { JsonObject, UnknownLookup } from '#shared/kube/index.ts'
+import type { PluginResult } from './gate.ts'
+import { admissionForbidden } from './statuses.ts'
 
-type Extras = Partial<Pick<TraceStep, 'name' | 'field' | 'status' | 'param'>>
+type StepDetails = Partial<Pick<TraceStep, 'name' | 'field' | 'status' | 'param'>>
 
-export function stepOf(plugin: string, outcome: StepOutcome, reason: string, extras: Extras = {}): TraceStep {
+export function createPluginStep(
+  plugin: string,
+  outcome: StepOutcome,
+  reason: string,
+  details: StepDetails = {},
+): TraceStep {
   const certainty = outcome === 'unknown' ? 'unknown' : 'predicted'
-  return { phase: 'builtIn', kind: plugin, name: '', round: 0, outcome, certainty, reason, ...extras }
+  return { phase: 'builtIn', kind: plugin, name: '', round: 0, outcome, certainty, reason, ...details }
 }
 
 /** The result for a request that the plugin does not handle. */
-export const unconcerned = (object: JsonObject | null): GateResult => ({ steps: [], object })
+export const notApplicable = (object: JsonObject | null): PluginResult => ({ steps: [], object })
 
 export function passed(
   plugin: string,
   object: JsonObject | null,
   reason: string,
-  extras: Extras = {},
-): GateResult {
-  return { steps: [stepOf(plugin, 'passed', reason, extras)], object }
+  details: StepDetails = {},
+): PluginResult {
+  return { steps: [createPluginStep(plugin, 'passed', reason, details)], object }
 }
 
-export function mutated(plugin: string, object: JsonObject, reason: string, extras: Extras = {}): GateResult {
-  return { steps: [stepOf(plugin, 'mutated', reason, extras)], object }
+export function mutated(
+  plugin: string,
+  object: JsonObject,
+  reason: string,
+  details: StepDetails = {},
+): PluginResult {
+  return { steps: [createPluginStep(plugin, 'mutated', reason, details)], object }
 }
 
 /** Denies the request with a custom status. */
-export function endedBy(
+export function denyWithStatus(
   plugin: string,
   object: JsonObject | null,
   denied: TraceStatus,
   reason: string,
-  extras: Extras = {},
-): GateResult {
-  return { steps: [stepOf(plugin, 'denied', reason, { ...extras, status: denied })], object, denied }
+  details: StepDetails = {},
+): PluginResult {
+  return {
+    steps: [createPluginStep(plugin, 'denied', reason, { ...details, status: denied })],
+    object,
+    denied,
+  }
 }
 
 /** Denies the request with the API server's standard 403 response. */
-export function deniedBy(
+export function denyForbidden(
   plugin: string,
   request: TraceRequest,
   object: JsonObject | null,
-  why: string,
-  extras: Extras = {},
-): GateResult {
-  return endedBy(plugin, object, refused(request, object, why), sentence(why), extras)
+  message: string,
+  details: StepDetails = {},
+): PluginResult {
+  return denyWithStatus(
+    plugin,
+    object,
+    admissionForbidden(request, object, message),
+    toSentence(message),
+    details,
+  )
 }
 
 /** The result when required objects are still loading or cannot be read. */
-export function notKnown(
+export function unknownResult(
   plugin: string,
   object: JsonObject | null,
-  missing: NotKnown,
-  extras: Extras = {},
-): GateResult {
+  missing: UnknownLookup,
+  details: StepDetails = {},
+): PluginResult {
   return {
-    steps: [stepOf(plugin, 'unknown', missing.why, extras)],
+    steps: [createPluginStep(plugin, 'unknown', missing.reason, details)],
     object,
     ...(missing.gap === undefined ? {} : { gaps: [missing.gap] }),
   }
 }
 
 /** The result when the plugin needs the object's content but the trace has no object. */
-export function dependsOnContent(plugin: string, object: JsonObject | null, what: string): GateResult {
-  return { steps: [stepOf(plugin, 'unknown', `${what}. Provide an object to evaluate this step.`)], object }
+export function dependsOnContent(plugin: string, object: JsonObject | null, reason: string): PluginResult {
+  return {
+    steps: [createPluginStep(plugin, 'unknown', `${reason}. Provide an object to evaluate this step.`)],
+    object,
+  }
 }
 
-const sentence = (text: string): string => {
-  const upper = text.charAt(0).toUpperCase() + text.slice(1)
-  return /[.!?]$/.test(upper) ? upper : `${upper}.`
+const toSentence = (text: string): string => {
+  const capitalized = text.charAt(0).toUpperCase() + text.slice(1)
+  return /[.!?]$/.test(capitalized) ? capitalized : `${capitalized}.`
 }
 
 /** To match a subresource, pass `resource/subresource`. */
-export function isRequestOn(request: TraceRequest, group: string, resource: string): boolean {
+export function isRequestFor(request: TraceRequest, group: string, resource: string): boolean {
   const combined =
     request.subresource === ''
       ? request.resource.resource

@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest'
 import { authorizerFromRbac, decideByRbac, ruleAllows } from '#shared/rbac/authorize.ts'
 import type { AuthorizationQuestion, ResourceAttributes } from '#shared/rbac/request.ts'
-import { loading, unreadable, worldOf } from '#test/support/admission/pluginCluster.ts'
+import { createClusterState, loading, unreadable } from '#test/support/admission/pluginCluster.ts'
 
 const ada = { username: 'ada', groups: ['devs'] }
 
-function ask(verb: string, changes: Partial<ResourceAttributes> = {}): AuthorizationQuestion {
+function resourceQuery(verb: string, overrides: Partial<ResourceAttributes> = {}): AuthorizationQuestion {
   const resource = { group: '', resource: 'pods', subresource: '', namespace: 'shop', name: '' }
   return {
     kind: 'resource',
     subject: ada,
     verb,
-    resource: { ...resource, fieldSelector: '', labelSelector: '', ...changes },
+    resource: { ...resource, fieldSelector: '', labelSelector: '', ...overrides },
   }
 }
 
-const path = (text: string): AuthorizationQuestion => ({
+const pathQuery = (text: string): AuthorizationQuestion => ({
   kind: 'path',
   subject: ada,
   verb: 'get',
@@ -23,111 +23,126 @@ const path = (text: string): AuthorizationQuestion => ({
 })
 
 describe('ruleAllows', () => {
-  const rule = (resources: readonly string[], more: object = {}) => ({
+  const rule = (resources: readonly string[], overrides: object = {}) => ({
     verbs: ['get', 'create', 'list'],
     apiGroups: [''],
     resources,
-    ...more,
+    ...overrides,
   })
   it.each([
-    ['pods', rule(['pods']), ask('get'), true],
-    ['another verb', rule(['pods']), ask('delete'), false],
-    ['verb *', rule(['pods'], { verbs: ['*'] }), ask('delete'), true],
-    ['another group', rule(['pods'], { apiGroups: ['apps'] }), ask('get'), false],
-    ['group *', rule(['pods'], { apiGroups: ['*'] }), ask('get'), true],
-    ['* matches subresources', rule(['*']), ask('get', { subresource: 'log' }), true],
-    ['pods does not match subresources', rule(['pods']), ask('get', { subresource: 'log' }), false],
-    ['pods/log', rule(['pods/log']), ask('get', { subresource: 'log' }), true],
-    ['pods/* is not a wildcard', rule(['pods/*']), ask('get', { subresource: 'log' }), false],
-    ['*/log', rule(['*/log']), ask('get', { subresource: 'log' }), true],
-    ['*/log does not match the main resource', rule(['*/log']), ask('get'), false],
-    ['a name', rule(['pods'], { resourceNames: ['a'] }), ask('get', { name: 'a' }), true],
-    ['another name', rule(['pods'], { resourceNames: ['a'] }), ask('get', { name: 'b' }), false],
+    ['pods', rule(['pods']), resourceQuery('get'), true],
+    ['another verb', rule(['pods']), resourceQuery('delete'), false],
+    ['verb *', rule(['pods'], { verbs: ['*'] }), resourceQuery('delete'), true],
+    ['another group', rule(['pods'], { apiGroups: ['apps'] }), resourceQuery('get'), false],
+    ['group *', rule(['pods'], { apiGroups: ['*'] }), resourceQuery('get'), true],
+    ['* matches subresources', rule(['*']), resourceQuery('get', { subresource: 'log' }), true],
+    ['pods does not match subresources', rule(['pods']), resourceQuery('get', { subresource: 'log' }), false],
+    ['pods/log', rule(['pods/log']), resourceQuery('get', { subresource: 'log' }), true],
+    ['pods/* is not a wildcard', rule(['pods/*']), resourceQuery('get', { subresource: 'log' }), false],
+    ['*/log', rule(['*/log']), resourceQuery('get', { subresource: 'log' }), true],
+    ['*/log does not match the main resource', rule(['*/log']), resourceQuery('get'), false],
+    ['a name', rule(['pods'], { resourceNames: ['a'] }), resourceQuery('get', { name: 'a' }), true],
+    ['another name', rule(['pods'], { resourceNames: ['a'] }), resourceQuery('get', { name: 'b' }), false],
     [
       'resourceNames does not match an unnamed request',
       rule(['pods'], { resourceNames: ['a'] }),
-      ask('create'),
+      resourceQuery('create'),
       false,
     ],
-    ['a path rule does not match resources', { verbs: ['get'], nonResourceURLs: ['*'] }, ask('get'), false],
-    ['a resource rule does not match paths', rule(['*']), path('/healthz'), false],
-    ['any path', { verbs: ['get'], nonResourceURLs: ['*'] }, path('/healthz'), true],
-    ['a path prefix', { verbs: ['get'], nonResourceURLs: ['/api/*'] }, path('/api/v1'), true],
-    ['/api/* does not match /api', { verbs: ['get'], nonResourceURLs: ['/api/*'] }, path('/api'), false],
-    ['a malformed rule', { verbs: 'get', apiGroups: [1], resources: null }, ask('get'), false],
-  ])('%s', (_, given, question, allowed) => {
-    expect(ruleAllows(given, question)).toBe(allowed)
+    [
+      'a path rule does not match resources',
+      { verbs: ['get'], nonResourceURLs: ['*'] },
+      resourceQuery('get'),
+      false,
+    ],
+    ['a resource rule does not match paths', rule(['*']), pathQuery('/healthz'), false],
+    ['any path', { verbs: ['get'], nonResourceURLs: ['*'] }, pathQuery('/healthz'), true],
+    ['a path prefix', { verbs: ['get'], nonResourceURLs: ['/api/*'] }, pathQuery('/api/v1'), true],
+    ['/api/* does not match /api', { verbs: ['get'], nonResourceURLs: ['/api/*'] }, pathQuery('/api'), false],
+    ['a malformed rule', { verbs: 'get', apiGroups: [1], resources: null }, resourceQuery('get'), false],
+  ])('%s', (_, policyRule, query, allowed) => {
+    expect(ruleAllows(policyRule, query)).toBe(allowed)
   })
 })
 
-const anything = { verbs: ['*'], apiGroups: ['*'], resources: ['*'] }
-const pods = { verbs: ['get'], apiGroups: [''], resources: ['pods'] }
+const wildcardRule = { verbs: ['*'], apiGroups: ['*'], resources: ['*'] }
+const getPodsRule = { verbs: ['get'], apiGroups: [''], resources: ['pods'] }
 const role = (name: string, rule: object, namespace?: string) => ({
   metadata: { name, ...(namespace === undefined ? {} : { namespace }) },
   rules: [rule],
 })
-const binding = (name: string, kind: string, to: string, subject: object, namespace?: string) => ({
+const binding = (name: string, kind: string, roleName: string, subject: object, namespace?: string) => ({
   metadata: { name, ...(namespace === undefined ? {} : { namespace }) },
-  roleRef: { kind, name: to },
+  roleRef: { kind, name: roleName },
   subjects: [{ kind: 'Group', name: 'others' }, subject],
 })
 const user = { kind: 'User', name: 'ada' }
 
 describe('roles and bindings', () => {
   it('reports the first allowing binding, checking ClusterRoleBindings first', () => {
-    const world = worldOf(
-      ['ClusterRole', [role('view', pods)]],
-      ['Role', [role('r', pods, 'shop')]],
+    const cluster = createClusterState(
+      ['ClusterRole', [role('view', getPodsRule)]],
+      ['Role', [role('r', getPodsRule, 'shop')]],
       ['ClusterRoleBinding', [binding('everywhere', 'ClusterRole', 'view', { kind: 'Group', name: 'devs' })]],
       ['RoleBinding', [binding('x', 'Role', 'r', user, 'shop')]],
     )
-    expect(decideByRbac(world, ask('get'))).toMatchObject({
-      answer: {
+    expect(decideByRbac(cluster, resourceQuery('get'))).toMatchObject({
+      result: {
         decision: 'allow',
         reason: 'RBAC: allowed by ClusterRoleBinding "everywhere" of ClusterRole "view" to Group "devs"',
       },
       decidedBy: { kind: 'ClusterRoleBinding', name: 'everywhere', field: 'subjects[1]' },
     })
-    const onlyRole = worldOf(
-      ['Role', [role('r', pods, 'shop')]],
+    const onlyRole = createClusterState(
+      ['Role', [role('r', getPodsRule, 'shop')]],
       ['RoleBinding', [binding('x', 'Role', 'r', user, 'shop')]],
     )
-    expect(authorizerFromRbac(onlyRole)(ask('get'))).toEqual({
+    expect(authorizerFromRbac(onlyRole)(resourceQuery('get'))).toEqual({
       decision: 'allow',
       reason: 'RBAC: allowed by RoleBinding "x/shop" of Role "r" to User "ada"',
     })
-    expect(authorizerFromRbac(onlyRole)(ask('delete'))).toEqual({ decision: 'noOpinion', reason: '' })
-    expect(authorizerFromRbac(onlyRole)(ask('get', { namespace: 'other' }))?.decision).toBe('noOpinion')
-    expect(authorizerFromRbac(onlyRole)(ask('get', { namespace: '' }))?.decision).toBe('noOpinion')
+    expect(authorizerFromRbac(onlyRole)(resourceQuery('delete'))).toEqual({
+      decision: 'noOpinion',
+      reason: '',
+    })
+    expect(authorizerFromRbac(onlyRole)(resourceQuery('get', { namespace: 'other' }))?.decision).toBe(
+      'noOpinion',
+    )
+    expect(authorizerFromRbac(onlyRole)(resourceQuery('get', { namespace: '' }))?.decision).toBe('noOpinion')
   })
 
   it.each([
     ['its own namespace', { kind: 'ServiceAccount', name: 'web', namespace: 'b' }, 'b', 'web/b'],
     ['the namespace of the binding', { kind: 'ServiceAccount', name: 'web' }, 'shop', 'web/shop'],
-  ])('resolves a service account in %s', (_, subject, namespace, shown) => {
-    const world = worldOf(
-      ['Role', [role('r', pods, 'shop')]],
+  ])('resolves a service account in %s', (_, subject, namespace, expectedName) => {
+    const cluster = createClusterState(
+      ['Role', [role('r', getPodsRule, 'shop')]],
       ['RoleBinding', [binding('x', 'Role', 'r', subject, 'shop')]],
     )
     const account = { username: `system:serviceaccount:${namespace}:web`, groups: [] }
-    expect(authorizerFromRbac(world)({ ...ask('get'), subject: account })?.reason).toBe(
-      `RBAC: allowed by RoleBinding "x/shop" of Role "r" to ServiceAccount "${shown}"`,
+    expect(authorizerFromRbac(cluster)({ ...resourceQuery('get'), subject: account })?.reason).toBe(
+      `RBAC: allowed by RoleBinding "x/shop" of Role "r" to ServiceAccount "${expectedName}"`,
     )
   })
 
   it('ignores a ClusterRoleBinding service account without a namespace', () => {
-    const world = worldOf(
-      ['ClusterRole', [role('view', pods)]],
+    const cluster = createClusterState(
+      ['ClusterRole', [role('view', getPodsRule)]],
       ['ClusterRoleBinding', [binding('c', 'ClusterRole', 'view', { kind: 'ServiceAccount', name: 'web' })]],
     )
     const account = { username: 'system:serviceaccount::web', groups: [] }
-    expect(authorizerFromRbac(world)({ ...ask('get'), subject: account })?.decision).toBe('noOpinion')
+    expect(authorizerFromRbac(cluster)({ ...resourceQuery('get'), subject: account })?.decision).toBe(
+      'noOpinion',
+    )
   })
 
   it('allows everything for system:masters', () => {
     const root = { username: 'root', groups: ['system:masters'] }
     expect(
-      authorizerFromRbac(worldOf(['ClusterRoleBinding', loading]))({ ...ask('get'), subject: root }),
+      authorizerFromRbac(createClusterState(['ClusterRoleBinding', loading]))({
+        ...resourceQuery('get'),
+        subject: root,
+      }),
     ).toEqual({
       decision: 'allow',
       reason: '',
@@ -136,19 +151,19 @@ describe('roles and bindings', () => {
 
   it('uses only the stored rules of an aggregated role', () => {
     const aggregated = { metadata: { name: 'view' }, aggregationRule: { clusterRoleSelectors: [{}] } }
-    const world = worldOf(
-      ['ClusterRole', [aggregated, role('part', anything)]],
+    const cluster = createClusterState(
+      ['ClusterRole', [aggregated, role('part', wildcardRule)]],
       ['ClusterRoleBinding', [binding('c', 'ClusterRole', 'view', user)]],
     )
-    expect(authorizerFromRbac(world)(ask('get'))?.decision).toBe('noOpinion')
+    expect(authorizerFromRbac(cluster)(resourceQuery('get'))?.decision).toBe('noOpinion')
   })
 
   it('reports missing roles in the reason', () => {
-    const world = worldOf(
+    const cluster = createClusterState(
       ['ClusterRoleBinding', [binding('c', 'ClusterRole', 'gone', user)]],
       ['RoleBinding', [binding('x', 'Role', 'lost', user, 'shop')]],
     )
-    expect(authorizerFromRbac(world)(ask('get'))).toEqual({
+    expect(authorizerFromRbac(cluster)(resourceQuery('get'))).toEqual({
       decision: 'noOpinion',
       reason:
         'RBAC: [clusterrole.rbac.authorization.k8s.io "gone" not found, role.rbac.authorization.k8s.io "lost" not found]',
@@ -156,32 +171,32 @@ describe('roles and bindings', () => {
   })
 
   it('returns no decision if bindings are unreadable or loading', () => {
-    const world = worldOf(['ClusterRoleBinding', unreadable('clusterrolebindings')])
-    expect(decideByRbac(world, ask('get'))).toMatchObject({
-      answer: undefined,
-      why: 'No permission to list clusterrolebindings.',
+    const cluster = createClusterState(['ClusterRoleBinding', unreadable('clusterrolebindings')])
+    expect(decideByRbac(cluster, resourceQuery('get'))).toMatchObject({
+      result: undefined,
+      unknownReason: 'No permission to list clusterrolebindings.',
       gaps: [{ resource: 'clusterrolebindings' }],
     })
-    expect(decideByRbac(worldOf(['RoleBinding', loading]), ask('get'))).toMatchObject({
-      answer: undefined,
+    expect(decideByRbac(createClusterState(['RoleBinding', loading]), resourceQuery('get'))).toMatchObject({
+      result: undefined,
       gaps: [],
     })
   })
 
   it('allows through a readable binding when others are unreadable', () => {
-    const world = worldOf(
+    const cluster = createClusterState(
       ['ClusterRoleBinding', unreadable('clusterrolebindings')],
-      ['Role', [role('r', pods, 'shop')]],
+      ['Role', [role('r', getPodsRule, 'shop')]],
       ['RoleBinding', [binding('x', 'Role', 'r', user, 'shop')]],
     )
-    expect(authorizerFromRbac(world)(ask('get'))?.decision).toBe('allow')
+    expect(authorizerFromRbac(cluster)(resourceQuery('get'))?.decision).toBe('allow')
   })
 
   it('tolerates malformed objects', () => {
-    const world = worldOf(
+    const cluster = createClusterState(
       ['ClusterRoleBinding', [null, {}, { metadata: 1, subjects: [null, 'x'], roleRef: 7 }]],
       ['RoleBinding', [{ metadata: { name: 'x', namespace: 'shop' }, subjects: {}, roleRef: null }]],
     )
-    expect(authorizerFromRbac(world)(ask('get'))?.decision).toBe('noOpinion')
+    expect(authorizerFromRbac(cluster)(resourceQuery('get'))?.decision).toBe('noOpinion')
   })
 })

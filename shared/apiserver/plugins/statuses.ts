@@ -2,7 +2,7 @@ import type { TraceRequest, TraceStatus } from '#shared/apiserver/request/types.
 import { fieldsOf, type JsonObject, stringOf } from '#shared/kube/index.ts'
 
 /** `deployments.apps`, or `pods` for the core group. */
-export function groupResource(resource: { readonly group: string; readonly resource: string }): string {
+export function formatGroupResource(resource: { readonly group: string; readonly resource: string }): string {
   return resource.group === '' ? resource.resource : `${resource.resource}.${resource.group}`
 }
 
@@ -10,13 +10,13 @@ export function groupResource(resource: { readonly group: string; readonly resou
 export function forbidden(
   resource: { readonly group: string; readonly resource: string },
   name: string,
-  why: string,
+  detail: string,
 ): TraceStatus {
-  const named = name === '' ? '' : ` ${JSON.stringify(name)}`
+  const quotedName = name === '' ? '' : ` ${JSON.stringify(name)}`
   return {
     code: 403,
     reason: 'Forbidden',
-    message: `${groupResource(resource)}${named} is forbidden: ${why}`,
+    message: `${formatGroupResource(resource)}${quotedName} is forbidden: ${detail}`,
   }
 }
 
@@ -24,8 +24,12 @@ export function forbidden(
  * Builds an admission plugin's 403. The name falls back to the object's metadata because a generated name is
  * not assigned yet. Source: apiserver, pkg/admission/errors.go.
  */
-export function refused(request: TraceRequest, object: JsonObject | null, why: string): TraceStatus {
-  return forbidden(request.resource, nameOf(request, object), why)
+export function admissionForbidden(
+  request: TraceRequest,
+  object: JsonObject | null,
+  detail: string,
+): TraceStatus {
+  return forbidden(request.resource, nameOf(request, object), detail)
 }
 
 function nameOf(request: TraceRequest, object: JsonObject | null): string {
@@ -41,6 +45,6 @@ export function notFound(
   return {
     code: 404,
     reason: 'NotFound',
-    message: `${groupResource(resource)} ${JSON.stringify(name)} not found`,
+    message: `${formatGroupResource(resource)} ${JSON.stringify(name)} not found`,
   }
 }

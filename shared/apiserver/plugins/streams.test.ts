@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import type { World } from '#shared/apiserver/request/types.ts'
-import { requestOf, worldOf } from '#test/support/admission/pluginCluster.ts'
+import type { ClusterState } from '#shared/apiserver/request/types.ts'
+import { createClusterState, createRequest } from '#test/support/admission/pluginCluster.ts'
 import { authorize } from './authorization.ts'
 
 const exec = (verb: string) =>
-  requestOf(
+  createRequest(
     {},
     {
       operation: 'CONNECT',
@@ -15,10 +15,10 @@ const exec = (verb: string) =>
       name: 'x',
     },
   )
-const world = (minor: number, rights: readonly string[]): World => ({
-  ...worldOf(),
+const createCluster = (minor: number, allowedVerbs: readonly string[]): ClusterState => ({
+  ...createClusterState(),
   minor,
-  authorize: ({ verb }) => ({ decision: rights.includes(verb) ? 'allow' : 'noOpinion', reason: '' }),
+  authorize: ({ verb }) => ({ decision: allowedVerbs.includes(verb) ? 'allow' : 'noOpinion', reason: '' }),
 })
 
 it.each([
@@ -41,9 +41,12 @@ it.each([
     'like kubectl before 1.31',
     'need the "get" permission. The user does not have',
   ],
-])('authorizes a %s stream on 1.%i with verbs %j (missing: %s)', (verb, minor, rights, lacks, ...said) => {
-  const { denied, assumptions = [] } = authorize(exec(verb), world(minor, rights))
-  if (lacks === null) expect(denied).toBeUndefined()
-  else expect(denied?.message).toContain(`cannot ${lacks} resource "pods/exec"`)
-  for (const text of said) expect(assumptions.join(' ')).toContain(text)
-})
+])(
+  'authorizes a %s stream on 1.%i with verbs %j (missing: %s)',
+  (verb, minor, allowedVerbs, missingVerb, ...expectedAssumptions) => {
+    const { denied, assumptions = [] } = authorize(exec(verb), createCluster(minor, allowedVerbs))
+    if (missingVerb === null) expect(denied).toBeUndefined()
+    else expect(denied?.message).toContain(`cannot ${missingVerb} resource "pods/exec"`)
+    for (const text of expectedAssumptions) expect(assumptions.join(' ')).toContain(text)
+  },
+)

@@ -6,7 +6,7 @@ const workloadGroups = ['', 'apps', 'batch']
 /** The path to the Pod template of a built-in resource, in any workload group by default. Empty for Pods. */
 export function podTemplatePath(resource: string, group?: string): readonly string[] | undefined {
   return workloadGroups
-    .filter(each => each === (group ?? each))
-    .map(each => resourceInfo({ group: each, resource })?.podTemplate)
+    .filter(candidate => candidate === (group ?? candidate))
+    .map(candidate => resourceInfo({ group: candidate, resource })?.podTemplate)
     .find(path => path !== undefined)
 }

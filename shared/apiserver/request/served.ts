@@ -1,7 +1,7 @@
 import type { ResourceInfo } from '#shared/kube/index.ts'
 
 /** The result of API discovery. */
-export interface Served {
+export interface ServedResources {
   readonly resources: readonly ResourceInfo[]
   /** Groups whose discovery failed, so their kinds are unknown. */
   readonly failedGroups: ReadonlySet<string>

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest'
-import { createsOnUpdate, scaleOf, subresourceKind } from './subresources.ts'
+import { createsOnUpdate, subresourceKind, toScale } from './subresources.ts'
 
-const own = { group: 'apps', version: 'v1', kind: 'Deployment' }
+const deployment = { group: 'apps', version: 'v1', kind: 'Deployment' }
 
 it.each([
-  ['', own],
-  ['Deployment', own],
+  ['', deployment],
+  ['Deployment', deployment],
   ['Scale', { group: 'autoscaling', version: 'v1', kind: 'Scale' }],
   ['Odd', { group: 'apps', version: 'v1', kind: 'Odd' }],
   ['__proto__', { group: 'apps', version: 'v1', kind: '__proto__' }],
 ])('resolves the group and version of subresource kind %j', (kind, expected) => {
-  expect(subresourceKind(own, kind)).toEqual(expected)
+  expect(subresourceKind(deployment, kind)).toEqual(expected)
 })
 
 it.each([
@@ -18,8 +18,8 @@ it.each([
   ['rbac.authorization.k8s.io', 'roles', true],
   ['', 'pods', false],
   ['apps', 'services', false],
-])('PUT creates a missing %s/%s: %s', (group, resource, makes) => {
-  expect(createsOnUpdate({ group, resource })).toBe(makes)
+])('PUT creates a missing %s/%s: %s', (group, resource, expected) => {
+  expect(createsOnUpdate({ group, resource })).toBe(expected)
 })
 
 it.each([
@@ -30,8 +30,14 @@ it.each([
   ],
   [{ replicas: 'x', selector: 7 }, null, { spec: { replicas: 0 }, status: { replicas: 0 } }],
 ])('builds a Scale from %j', (spec, status, expected) => {
-  const object = { ...own, apiVersion: 'apps/v1', metadata: { name: 'a', namespace: 'b' }, spec, status }
-  expect(scaleOf(object as never)).toEqual({
+  const object = {
+    ...deployment,
+    apiVersion: 'apps/v1',
+    metadata: { name: 'a', namespace: 'b' },
+    spec,
+    status,
+  }
+  expect(toScale(object as never)).toEqual({
     apiVersion: 'autoscaling/v1',
     kind: 'Scale',
     metadata: { name: 'a', namespace: 'b' },

@@ -1,8 +1,8 @@
 import type { GroupVersionResource } from '#shared/cel/kubernetes/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { GroupVersionKind, JsonObject, Known, WantedObjects } from '#shared/kube/index.ts'
+import type { GroupVersionKind, JsonObject, ObjectListState, ObjectQuery } from '#shared/kube/index.ts'
 import type { AuthorizationLookup, AuthorizationQuestion, Subject } from '#shared/rbac/request.ts'
-import type { Served } from './served.ts'
+import type { ServedResources } from './served.ts'
 
 /** An API request to trace through admission. */
 export interface TraceRequest {
@@ -30,7 +30,7 @@ export interface TraceRequest {
 }
 
 /** `none` means that the API server publishes no schema for the kind. */
-export type SchemaKnown =
+export type SchemaLookup =
   | { readonly state: 'known'; readonly root: string; readonly schemas: Readonly<Record<string, unknown>> }
   | { readonly state: 'loading' }
   | { readonly state: 'unreadable'; readonly error: AppErrorBody }
@@ -40,26 +40,26 @@ export type SchemaKnown =
  * Synchronous access to cluster data. Data that is not loaded yet is reported as `loading` or `undefined`,
  * and the caller fetches it and traces again.
  */
-export interface World {
+export interface ClusterState {
   /** The API server's minor version, such as 36. */
   readonly minor: number
-  readonly served: Served
+  readonly served: ServedResources
   /** Milliseconds since the epoch. */
   readonly now: number
-  objects(wanted: WantedObjects): Known
+  objects(query: ObjectQuery): ObjectListState
   /** The kind's OpenAPI v3 schema. `root` is its key in `schemas`. */
-  schema(kind: GroupVersionKind): SchemaKnown
+  schema(kind: GroupVersionKind): SchemaLookup
   /** Each decision's reason names its source. */
   readonly authorize: AuthorizationLookup
   /** Returns null if the response is unknown. */
-  readonly webhookAnswer: (call: WebhookCall) => WebhookAnswer | null
+  readonly webhookResponse: (call: WebhookCall) => WebhookResponse | null
 }
 
 /** Data that must be loaded to complete a trace. */
 export type Dependency =
-  | { readonly type: 'objects'; readonly wanted: WantedObjects }
+  | { readonly type: 'objects'; readonly query: ObjectQuery }
   | { readonly type: 'schema'; readonly kind: GroupVersionKind }
-  | { readonly type: 'authorization'; readonly question: AuthorizationQuestion }
+  | { readonly type: 'authorization'; readonly query: AuthorizationQuestion }
 
 export interface WebhookCall {
   readonly phase: 'mutating' | 'validating'
@@ -76,7 +76,7 @@ export interface WebhookCall {
   readonly oldObject: JsonObject | null
 }
 
-export type WebhookAnswer =
+export type WebhookResponse =
   | {
       readonly type: 'answered'
       readonly allowed: boolean
@@ -258,7 +258,7 @@ export interface Trace {
   /** When the input data became stale, in milliseconds since the epoch. Absent if it is current. */
   readonly staleSince?: number
   /** Data that is still loading. The trace is final when this is empty. */
-  readonly wishes: readonly Dependency[]
+  readonly dependencies: readonly Dependency[]
   /** For a workload that is not denied: the trace of the Pod that its controller would create. */
   readonly pods?: Trace
 }

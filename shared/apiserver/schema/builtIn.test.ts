@@ -1,36 +1,36 @@
 import { describe, expect, it } from 'vitest'
-import { validateAgainst } from './builtIn.ts'
-import { builtInMetadataProblems } from './metadata.ts'
-import { statusOf, warningsOf } from './problem.ts'
+import { validateBuiltInSchema } from './builtIn.ts'
+import { validateBuiltInMetadata } from './metadata.ts'
+import { getUnknownFieldWarnings, toErrorStatus } from './problem.ts'
 
-const to = (name: string) => ({ allOf: [{ $ref: `#/components/schemas/${name}` }], default: {} })
+const ref = (name: string) => ({ allOf: [{ $ref: `#/components/schemas/${name}` }], default: {} })
 const core = 'io.k8s.api.core.v1'
-const text = { type: 'string' }
+const stringSchema = { type: 'string' }
 
 const schemas = {
   'io.k8s.api.apps.v1.Deployment': {
     type: 'object',
     properties: {
-      apiVersion: text,
-      kind: text,
-      metadata: to('io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta'),
-      spec: to('io.k8s.api.apps.v1.DeploymentSpec'),
-      status: { type: 'object', required: ['x'], properties: { x: text } },
+      apiVersion: stringSchema,
+      kind: stringSchema,
+      metadata: ref('io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta'),
+      spec: ref('io.k8s.api.apps.v1.DeploymentSpec'),
+      status: { type: 'object', required: ['x'], properties: { x: stringSchema } },
     },
   },
   'io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta': {
     type: 'object',
     properties: {
-      name: text,
-      namespace: text,
-      uid: text,
-      labels: { type: 'object', additionalProperties: text },
-      creationTimestamp: to('io.k8s.apimachinery.pkg.apis.meta.v1.Time'),
+      name: stringSchema,
+      namespace: stringSchema,
+      uid: stringSchema,
+      labels: { type: 'object', additionalProperties: stringSchema },
+      creationTimestamp: ref('io.k8s.apimachinery.pkg.apis.meta.v1.Time'),
     },
   },
   'io.k8s.apimachinery.pkg.apis.meta.v1.LabelSelector': {
     type: 'object',
-    properties: { matchLabels: { type: 'object', additionalProperties: text } },
+    properties: { matchLabels: { type: 'object', additionalProperties: stringSchema } },
   },
   'io.k8s.apimachinery.pkg.apis.meta.v1.Time': { type: 'string', format: 'date-time' },
   'io.k8s.apimachinery.pkg.api.resource.Quantity': { oneOf: [{ type: 'string' }, { type: 'number' }] },
@@ -44,15 +44,15 @@ const schemas = {
     properties: {
       replicas: { type: 'integer', format: 'int32' },
       paused: { type: 'boolean' },
-      selector: to('io.k8s.apimachinery.pkg.apis.meta.v1.LabelSelector'),
+      selector: ref('io.k8s.apimachinery.pkg.apis.meta.v1.LabelSelector'),
       template: {
         type: 'object',
         properties: {
           metadata: {
             type: 'object',
-            properties: { labels: { type: 'object', additionalProperties: text } },
+            properties: { labels: { type: 'object', additionalProperties: stringSchema } },
           },
-          spec: to(`${core}.PodSpec`),
+          spec: ref(`${core}.PodSpec`),
         },
       },
     },
@@ -61,20 +61,20 @@ const schemas = {
     type: 'object',
     required: ['containers'],
     properties: {
-      containers: { type: 'array', items: to(`${core}.Container`) },
+      containers: { type: 'array', items: ref(`${core}.Container`) },
     },
   },
   [`${core}.Container`]: {
     type: 'object',
     required: ['name'],
     properties: {
-      name: text,
-      image: text,
-      imagePullPolicy: { ...text, enum: ['Never', 'Always', ''] },
-      cpu: to('io.k8s.apimachinery.pkg.api.resource.Quantity'),
-      port: to('io.k8s.apimachinery.pkg.util.intstr.IntOrString'),
-      args: { type: 'array', items: text },
-      secret: { ...text, format: 'byte' },
+      name: stringSchema,
+      image: stringSchema,
+      imagePullPolicy: { ...stringSchema, enum: ['Never', 'Always', ''] },
+      cpu: ref('io.k8s.apimachinery.pkg.api.resource.Quantity'),
+      port: ref('io.k8s.apimachinery.pkg.util.intstr.IntOrString'),
+      args: { type: 'array', items: stringSchema },
+      secret: { ...stringSchema, format: 'byte' },
     },
   },
 }
@@ -90,11 +90,11 @@ const deployment = (spec: unknown, pod: unknown = { containers: [{ name: 'a', im
   },
 })
 
-const found = (object: unknown, root = 'io.k8s.api.apps.v1.Deployment') =>
-  validateAgainst({ root, schemas }, object as never, { isUpdate: false })
+const validate = (object: unknown, root = 'io.k8s.api.apps.v1.Deployment') =>
+  validateBuiltInSchema({ root, schemas }, object as never, { isUpdate: false })
 
 const messages = (object: unknown, root?: string): readonly string[] =>
-  found(object, root).map(({ message }) => message)
+  validate(object, root).map(({ message }) => message)
 
 describe('validateBuiltInSchema', () => {
   it('accepts a valid object', () => {
@@ -120,9 +120,9 @@ describe('validateBuiltInSchema', () => {
     ],
   ])('fails to decode spec %j', (spec, message) => {
     expect(
-      found(deployment(spec))
+      validate(deployment(spec))
         .filter(({ stage }) => stage === 'decode')
-        .map(one => one.message),
+        .map(problem => problem.message),
     ).toEqual([message])
   })
 
@@ -167,10 +167,10 @@ describe('validateBuiltInSchema', () => {
     ['Warn', null, ['unknown field "spec.foo"', 'unknown field "spec.template.spec.containers[0].bar"']],
     ['Ignore', null, []],
   ] as const)('handles unknown fields under %s', (validation, code, warnings) => {
-    const problems = found(
+    const problems = validate(
       deployment({ foo: 1 }, { containers: [{ name: 'a', image: 'i', bar: 2 }] }),
-    ).toSorted((one, other) => one.field.localeCompare(other.field))
-    const status = statusOf(
+    ).toSorted((problem, otherProblem) => problem.field.localeCompare(otherProblem.field))
+    const status = toErrorStatus(
       problems,
       { group: 'apps', version: 'v1', kind: 'Deployment', name: 'd' },
       validation,
@@ -180,13 +180,13 @@ describe('validateBuiltInSchema', () => {
       expect(status.message).toBe(
         'Deployment in version "v1" cannot be handled as a Deployment: strict decoding error: unknown field "spec.foo", unknown field "spec.template.spec.containers[0].bar"',
       )
-    expect(warningsOf(problems, validation)).toEqual(warnings)
+    expect(getUnknownFieldWarnings(problems, validation)).toEqual(warnings)
   })
 
   it('does not throw on malformed objects or schemas', () => {
-    const circle = {
+    const circularSchemas = {
       A: { allOf: [{ $ref: '#/components/schemas/A' }] },
-      B: { type: 'object', properties: { b: to('B'), __proto__: 5 } },
+      B: { type: 'object', properties: { b: ref('B'), __proto__: 5 } },
     }
     for (const root of ['A', 'B', 'none', '__proto__', 'constructor'])
       for (const object of [
@@ -196,24 +196,27 @@ describe('validateBuiltInSchema', () => {
         JSON.parse('{"__proto__":{"a":1},"b":{"b":[1]}}'),
       ])
         expect(
-          validateAgainst({ root, schemas: circle }, object as never, { isUpdate: true, old: null }),
+          validateBuiltInSchema({ root, schemas: circularSchemas }, object as never, {
+            isUpdate: true,
+            old: null,
+          }),
         ).toBeInstanceOf(Array)
   })
 })
 
 describe('finalizers', () => {
-  const finalized = (apiVersion: string, finalizers: readonly string[]) =>
-    builtInMetadataProblems({ apiVersion, kind: 'X', metadata: { name: 'a', finalizers } }, null).map(
+  const validateFinalizers = (apiVersion: string, finalizers: readonly string[]) =>
+    validateBuiltInMetadata({ apiVersion, kind: 'X', metadata: { name: 'a', finalizers } }, null).map(
       ({ message }) => message,
     )
 
   it('must be standard or domain-qualified on built-in kinds', () => {
-    expect(finalized('v1', ['orphan', 'kubernetes', 'example.com/a', 'own'])).toEqual([
+    expect(validateFinalizers('v1', ['orphan', 'kubernetes', 'example.com/a', 'own'])).toEqual([
       'metadata.finalizers[3]: Invalid value: "own": name is neither a standard finalizer name nor is it fully qualified',
     ])
   })
 
   it('may be unqualified on admission configurations', () => {
-    expect(finalized('admissionregistration.k8s.io/v1', ['own'])).toEqual([])
+    expect(validateFinalizers('admissionregistration.k8s.io/v1', ['own'])).toEqual([])
   })
 })

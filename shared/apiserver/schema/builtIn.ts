@@ -1,10 +1,10 @@
-import { deepest } from '#shared/apiserver/go/index.ts'
+import { maxJsonDepth } from '#shared/apiserver/go/index.ts'
 import type { SchemaSet } from '#shared/diff/index.ts'
 import { type Fields, isMapping, type JsonObject, ownValue } from '#shared/kube/index.ts'
 import { Correlation } from './correlation.ts'
-import { decodeProblems } from './decode.ts'
+import { findDecodeErrors } from './decode.ts'
 import { childPath } from './fieldPath.ts'
-import { builtInMetadataProblems } from './metadata.ts'
+import { validateBuiltInMetadata } from './metadata.ts'
 import { type FieldProblem, notSupported, required } from './problem.ts'
 import { evaluateRules } from './rules.ts'
 import { hasRules, RuleTree } from './ruleTree.ts'
@@ -24,61 +24,69 @@ export interface ValidateOptions {
  * Checks an object against the OpenAPI schema of a built-in kind: field types and unknown fields, and, if the
  * object can be decoded, its metadata, required fields and enums.
  */
-export function validateAgainst(
+export function validateBuiltInSchema(
   { root, schemas }: SchemaSet,
   object: JsonObject,
   { isUpdate, old = null, subresource = '', minor = 36 }: ValidateOptions,
 ): readonly FieldProblem[] {
-  const decoded = decodeProblems(schemas, root, object)
-  if (decoded.some(({ stage }) => stage === 'decode')) return decoded
-  const { schema, rules } = readPublished({ root, schemas }, minor)
+  const decodeErrors = findDecodeErrors(schemas, root, object)
+  if (decodeErrors.some(({ stage }) => stage === 'decode')) return decodeErrors
+  const { schema, rules } = compileSchema({ root, schemas }, minor)
   return [
-    ...decoded,
-    ...builtInMetadataProblems(object, isUpdate ? old : null),
-    ...fieldProblems(schema, object, subresource === 'status' ? 'spec' : 'status'),
-    ...(rules === null ? [] : ruleProblems(rules, schema, object, isUpdate ? old : null)),
+    ...decodeErrors,
+    ...validateBuiltInMetadata(object, isUpdate ? old : null),
+    ...validateFields(schema, object, subresource === 'status' ? 'spec' : 'status'),
+    ...(rules === null ? [] : validateRules(rules, schema, object, isUpdate ? old : null)),
   ]
 }
 
 /** @param ignoredField The top-level field that this write cannot change. */
-function fieldProblems(schema: Structural, object: JsonObject, untouched: string): readonly FieldProblem[] {
+function validateFields(
+  schema: Structural,
+  object: JsonObject,
+  ignoredField: string,
+): readonly FieldProblem[] {
   const rest = Object.fromEntries(
-    Object.entries(object).filter(([name]) => name !== 'metadata' && name !== untouched),
+    Object.entries(object).filter(([name]) => name !== 'metadata' && name !== ignoredField),
   )
-  return [...problemsOf(schema, rest, '', 0)].filter(({ field }) => field !== untouched)
+  return [...validateValue(schema, rest, '', 0)].filter(({ field }) => field !== ignoredField)
 }
 
-function* problemsOf(
+function* validateValue(
   schema: Structural,
   value: unknown,
   path: string,
   depth: number,
 ): Generator<FieldProblem> {
-  if (depth > deepest) return
+  if (depth > maxJsonDepth) return
   if (Array.isArray(value)) {
     const { items } = schema
     if (items !== null)
       for (const [index, element] of value.entries())
-        yield* problemsOf(items, element, `${path}[${index}]`, depth + 1)
+        yield* validateValue(items, element, `${path}[${index}]`, depth + 1)
     return
   }
   if (!isMapping(value)) {
     const values = ownValue(schema.json, 'enum')
     // An empty string counts as unset.
     if (!Array.isArray(values) || typeof value !== 'string' || value === '' || values.includes(value)) return
-    yield notSupported(path, value, values.filter(one => typeof one === 'string' && one !== '').sort())
+    yield notSupported(
+      path,
+      value,
+      values.filter(option => typeof option === 'string' && option !== '').sort(),
+    )
     return
   }
   yield* missingFields(schema.json, value, path)
   for (const [name, field] of Object.entries(value)) {
-    const inside = schema.properties.get(name)
-    if (inside !== undefined) yield* problemsOf(inside, field, childPath(path, name), depth + 1)
-    else if (schema.additional) yield* problemsOf(schema.additional, field, `${path}[${name}]`, depth + 1)
+    const childSchema = schema.properties.get(name)
+    if (childSchema !== undefined) yield* validateValue(childSchema, field, childPath(path, name), depth + 1)
+    else if (schema.additional) yield* validateValue(schema.additional, field, `${path}[${name}]`, depth + 1)
   }
 }
 
 /** Fields that schemas mark as required only because they are always serialized, even if empty. */
-const written: ReadonlySet<string> = new Set([
+const alwaysSerializedFields: ReadonlySet<string> = new Set([
   ...['apiVersion', 'kind', 'metadata', 'serviceName', 'endpoints', 'rules', 'podSelector', 'template'],
   ...['podManagementPolicy', 'revision', 'value', 'current', 'message', 'lastTransitionTime', 'spec'],
 ])
@@ -87,7 +95,7 @@ function* missingFields(schema: Fields, value: Fields, path: string): Generator<
   const names = ownValue(schema, 'required')
   const properties = ownValue(schema, 'properties')
   for (const name of Array.isArray(names) ? names : []) {
-    if (typeof name !== 'string' || written.has(name)) continue
+    if (typeof name !== 'string' || alwaysSerializedFields.has(name)) continue
     const member = isMapping(properties) ? ownValue(properties, name) : undefined
     const type = isMapping(member) ? ownValue(member, 'type') : undefined
     // A missing number or boolean decodes to zero or false, which may be valid.
@@ -99,7 +107,7 @@ function* missingFields(schema: Fields, value: Fields, path: string): Generator<
   }
 }
 
-function ruleProblems(
+function validateRules(
   rules: RuleTree,
   schema: Structural,
   object: JsonObject,
@@ -109,27 +117,27 @@ function ruleProblems(
   return evaluateRules(rules, object, old ?? undefined, correlation).errors
 }
 
-interface Published {
+interface CompiledSchema {
   readonly schema: Structural
   /** Null if the schema has no validation rules. */
   readonly rules: RuleTree | null
 }
 
 /** Schema objects are stable across traces, so they can be cache keys. */
-const known = new WeakMap<object, Map<string, Published>>()
+const schemaCache = new WeakMap<object, Map<string, CompiledSchema>>()
 
-function readPublished({ root, schemas }: SchemaSet, minor: number): Published {
-  const roots = known.get(schemas) ?? new Map<string, Published>()
-  known.set(schemas, roots)
+function compileSchema({ root, schemas }: SchemaSet, minor: number): CompiledSchema {
+  const roots = schemaCache.get(schemas) ?? new Map<string, CompiledSchema>()
+  schemaCache.set(schemas, roots)
   const key = `${minor}/${root}`
-  const before = roots.get(key)
-  if (before !== undefined) return before
+  const cached = roots.get(key)
+  if (cached !== undefined) return cached
   const resolve = (reference: string): unknown =>
     ownValue(schemas, reference.slice(reference.lastIndexOf('/') + 1))
   // Load through a `$ref` so that the schema keeps its name.
   const schema = readStructural({ $ref: `#/components/schemas/${root}` }, resolve)
   const rules = hasRules(schema) ? new RuleTree(schema, schema, true, { minor, resolve }) : null
-  const read = { schema, rules }
-  roots.set(key, read)
-  return read
+  const compiled = { schema, rules }
+  roots.set(key, compiled)
+  return compiled
 }

@@ -1,21 +1,21 @@
-import { deepest, isInt64, sameJson } from '#shared/apiserver/go/index.ts'
+import { isInt64, maxJsonDepth, sameJson } from '#shared/apiserver/go/index.ts'
 import { type Fields, isMapping, ownValue } from '#shared/kube/index.ts'
 import { checkCombinations } from './combinations.ts'
 import type { Correlation } from './correlation.ts'
 import {
+  customFailure,
   enumFailure,
   type Failure,
-  Findings,
   invalidFailure,
-  otherFailure,
   requiredFailure,
+  SchemaResult,
   tooLongFailure,
   tooManyFailure,
   typeFailure,
 } from './failures.ts'
-import { isOfFormat, knownFormat } from './formats.ts'
-import { checkNumber, isAlmostWhole } from './numbers.ts'
-import { matches, patternFault } from './patterns.ts'
+import { getEffectiveFormat, matchesFormat } from './formats.ts'
+import { checkNumber, isNearInteger } from './numbers.ts'
+import { getPatternError, matchesPattern } from './patterns.ts'
 
 /** The minor version that added range checks for numeric formats. */
 const rangesSince = 36
@@ -29,19 +29,19 @@ export interface CheckOptions {
  * Validates a value like kube-openapi's `validation/validate`.
  * @param correlation Links to the old value, so that errors in unchanged values are ratcheted.
  */
-export function check(
+export function checkSchema(
   schema: Fields,
   value: unknown,
   path: string,
   options: CheckOptions,
   correlation: Correlation | null = null,
   depth = 0,
-): Findings {
-  const found = new Check(schema, value, path, options, correlation, depth).run()
-  return !found.isValid && correlation?.isSame === true ? found.forgiven() : found
+): SchemaResult {
+  const result = new SchemaValidator(schema, value, path, options, correlation, depth).run()
+  return !result.isValid && correlation?.isSame === true ? result.withoutFailures() : result
 }
 
-class Check {
+class SchemaValidator {
   readonly #schema: Fields
   readonly #value: unknown
   readonly #path: string
@@ -50,7 +50,7 @@ class Check {
   readonly #depth: number
   readonly #types: readonly string[]
   readonly #format: string
-  readonly #found = new Findings()
+  readonly #result = new SchemaResult()
 
   constructor(
     schema: Fields,
@@ -67,51 +67,51 @@ class Check {
     this.#correlation = correlation
     this.#depth = depth
     this.#types = typesOf(schema)
-    this.#format = knownFormat(this.#types, ownValue(schema, 'format'), options.minor)
+    this.#format = getEffectiveFormat(this.#types, ownValue(schema, 'format'), options.minor)
   }
 
-  run(): Findings {
-    const found = this.#found
+  run(): SchemaResult {
+    const result = this.#result
     const value = this.#value
-    if (this.#depth > deepest) return found
+    if (this.#depth > maxJsonDepth) return result
     if (value === null || value === undefined) {
-      this.#step(this.#nullFailure(), 1)
-      this.#step(this.#enumFailure(), 0)
-      return found
+      this.#record(this.#nullFailure(), 1)
+      this.#record(this.#enumFailure(), 0)
+      return result
     }
     // Each applicable validator adds to the match count, whether or not it passes.
-    if (this.#types.length > 0 || this.#format !== '') this.#step(this.#typeFailure(), 2, 1)
-    found.merge(checkCombinations(this.#schema, this.#path, branch => this.#branch(branch)))
-    found.held += 1
+    if (this.#types.length > 0 || this.#format !== '') this.#record(this.#typeFailure(), 2, 1)
+    result.merge(checkCombinations(this.#schema, this.#path, branch => this.#checkBranch(branch)))
+    result.matchCount += 1
     if (typeof value === 'string') {
-      this.#step(this.#textFailure(value), 1, 1)
-      if (this.#format !== '' && isOfFormat(this.#format, value) !== null)
-        this.#step(
-          isOfFormat(this.#format, value) === false ? typeFailure(this.#path, this.#format, value) : null,
+      this.#record(this.#stringFailure(value), 1, 1)
+      if (this.#format !== '' && matchesFormat(this.#format, value) !== null)
+        this.#record(
+          matchesFormat(this.#format, value) === false ? typeFailure(this.#path, this.#format, value) : null,
           1,
           1,
         )
     }
     if (typeof value === 'number' || typeof value === 'bigint') {
       const types = this.#options.minor >= rangesSince ? this.#types : []
-      found.merge(checkNumber(this.#schema, value, this.#path, types, this.#format))
-      found.held += 1
+      result.merge(checkNumber(this.#schema, value, this.#path, types, this.#format))
+      result.matchCount += 1
     }
-    if (Array.isArray(value)) this.#list(value)
-    this.#step(this.#enumFailure(), 1, 1)
-    if (isMapping(value)) this.#object(value)
-    found.held += 1
-    return found
+    if (Array.isArray(value)) this.#checkList(value)
+    this.#record(this.#enumFailure(), 1, 1)
+    if (isMapping(value)) this.#checkObject(value)
+    result.matchCount += 1
+    return result
   }
 
-  #step(failure: Failure | null, heldIfGood: number, heldIfBad = 0): void {
-    if (failure !== null) this.#found.add(failure)
-    this.#found.held += failure === null ? heldIfGood : heldIfBad
+  #record(failure: Failure | null, matchesOnPass: number, matchesOnFail = 0): void {
+    if (failure !== null) this.#result.add(failure)
+    this.#result.matchCount += failure === null ? matchesOnPass : matchesOnFail
   }
 
   /** Ratcheting does not apply inside `anyOf`, `oneOf`, `allOf` and `not`. */
-  #branch(schema: Fields): Findings {
-    return check(schema, this.#value, this.#path, this.#options, null, this.#depth + 1)
+  #checkBranch(schema: Fields): SchemaResult {
+    return checkSchema(schema, this.#value, this.#path, this.#options, null, this.#depth + 1)
   }
 
   #nullFailure(): Failure | null {
@@ -124,102 +124,104 @@ class Check {
     const [type, format] = typeOf(value)
     const has = (name: string): boolean => this.#types.includes(name)
     const isNumber = typeof value === 'number' || typeof value === 'bigint'
-    const isFine =
+    const matchesType =
       has(type) ||
-      (isNumber && type === 'number' && isAlmostWhole(Number(value)) && has('integer')) ||
+      (isNumber && type === 'number' && isNearInteger(Number(value)) && has('integer')) ||
       (type === 'integer' && has('number'))
-    const isTextOrList = typeof value === 'string' || Array.isArray(value)
-    if (!isTextOrList && this.#format !== '' && !isFine && format !== this.#format)
+    const isStringOrList = typeof value === 'string' || Array.isArray(value)
+    if (!isStringOrList && this.#format !== '' && !matchesType && format !== this.#format)
       return typeFailure(this.#path, this.#format, format)
     // kube-openapi accepts a list for a string with a format, because it treats both as bytes.
-    if (!has('number') && !has('integer') && this.#format !== '' && isTextOrList) return null
-    return isFine ? null : typeFailure(this.#path, this.#types.join(','), type)
+    if (!has('number') && !has('integer') && this.#format !== '' && isStringOrList) return null
+    return matchesType ? null : typeFailure(this.#path, this.#types.join(','), type)
   }
 
-  #textFailure(text: string): Failure | null {
+  #stringFailure(text: string): Failure | null {
     const length = [...text].length
-    const [longest, shortest] = [this.#number('maxLength'), this.#number('minLength')]
+    const [maxLength, minLength] = [this.#getNumber('maxLength'), this.#getNumber('minLength')]
     const pattern = ownValue(this.#schema, 'pattern')
-    if (longest !== null && length > longest) return tooLongFailure(this.#path, longest)
-    if (shortest !== null && length < shortest)
-      return invalidFailure(this.#path, text, `should be at least ${shortest} chars long`)
+    if (maxLength !== null && length > maxLength) return tooLongFailure(this.#path, maxLength)
+    if (minLength !== null && length < minLength)
+      return invalidFailure(this.#path, text, `should be at least ${minLength} chars long`)
     if (typeof pattern !== 'string' || pattern === '') return null
-    const fault = patternFault(pattern)
-    if (fault !== null)
-      return invalidFailure(this.#path, text, `should match '${pattern}, but pattern is invalid: ${fault}'`)
-    return matches(pattern, text) ? null : invalidFailure(this.#path, text, `should match '${pattern}'`)
+    const error = getPatternError(pattern)
+    if (error !== null)
+      return invalidFailure(this.#path, text, `should match '${pattern}, but pattern is invalid: ${error}'`)
+    return matchesPattern(pattern, text)
+      ? null
+      : invalidFailure(this.#path, text, `should match '${pattern}'`)
   }
 
   #enumFailure(): Failure | null {
     const values = ownValue(this.#schema, 'enum')
     if (!Array.isArray(values) || values.length === 0) return null
-    return values.some(one => isEnumValue(this.#value, one))
+    return values.some(option => isEnumValue(this.#value, option))
       ? null
       : enumFailure(this.#path, this.#value, values)
   }
 
-  #list(list: readonly unknown[]): void {
+  #checkList(list: readonly unknown[]): void {
     const items = ownValue(this.#schema, 'items')
     if (isMapping(items))
       for (const [index, element] of list.entries())
-        this.#inside(items, element, `${this.#path}[${index}]`, this.#correlation?.index(index) ?? null)
-    const [fewest, most] = [this.#number('minItems'), this.#number('maxItems')]
-    if (fewest !== null && list.length < fewest)
-      this.#found.add(invalidFailure(this.#path, list.length, `should have at least ${fewest} items`))
-    if (most !== null && list.length > most)
-      this.#found.add(tooManyFailure(this.#path, 'items', list.length, most))
-    const isUnique = ownValue(this.#schema, 'uniqueItems') !== true || !hasRepeated(list)
-    if (!isUnique) this.#found.add(invalidFailure(this.#path, '', "shouldn't contain duplicates"))
-    this.#found.held += 2
+        this.#checkChild(items, element, `${this.#path}[${index}]`, this.#correlation?.index(index) ?? null)
+    const [min, max] = [this.#getNumber('minItems'), this.#getNumber('maxItems')]
+    if (min !== null && list.length < min)
+      this.#result.add(invalidFailure(this.#path, list.length, `should have at least ${min} items`))
+    if (max !== null && list.length > max)
+      this.#result.add(tooManyFailure(this.#path, 'items', list.length, max))
+    const isUnique = ownValue(this.#schema, 'uniqueItems') !== true || !hasDuplicates(list)
+    if (!isUnique) this.#result.add(invalidFailure(this.#path, '', "shouldn't contain duplicates"))
+    this.#result.matchCount += 2
   }
 
-  #object(object: Fields): void {
+  #checkObject(object: Fields): void {
     const count = Object.keys(object).length
-    const [fewest, most] = [this.#number('minProperties'), this.#number('maxProperties')]
-    if (fewest !== null && count < fewest)
-      this.#found.add(invalidFailure(this.#path, count, `should have at least ${fewest} properties`))
-    if (most !== null && count > most) this.#found.add(tooManyFailure(this.#path, 'properties', count, most))
+    const [min, max] = [this.#getNumber('minProperties'), this.#getNumber('maxProperties')]
+    if (min !== null && count < min)
+      this.#result.add(invalidFailure(this.#path, count, `should have at least ${min} properties`))
+    if (max !== null && count > max) this.#result.add(tooManyFailure(this.#path, 'properties', count, max))
     const declared = ownValue(this.#schema, 'properties')
     const properties = isMapping(declared) ? declared : {}
-    this.#additional(object, properties)
+    this.#checkAdditional(object, properties)
     for (const [name, property] of Object.entries(properties))
       if (Object.hasOwn(object, name) && isMapping(property))
-        this.#inside(
+        this.#checkChild(
           property,
           ownValue(object, name),
           this.#path === '' ? name : `${this.#path}.${name}`,
-          this.#correlated(name),
+          this.#getCorrelation(name),
         )
     const required = ownValue(this.#schema, 'required')
     for (const name of Array.isArray(required) ? required : [])
       if (typeof name === 'string' && !Object.hasOwn(object, name))
-        this.#found.add(requiredFailure(`${this.#path}.${name}`))
-    this.#found.held += 1
+        this.#result.add(requiredFailure(`${this.#path}.${name}`))
+    this.#result.matchCount += 1
   }
 
-  #additional(object: Fields, properties: Fields): void {
+  #checkAdditional(object: Fields, properties: Fields): void {
     const additional = ownValue(this.#schema, 'additionalProperties')
     if (additional !== false && !isMapping(additional)) return
     for (const [name, field] of Object.entries(object)) {
       if (Object.hasOwn(properties, name)) continue
       const path = `${this.#path}.${name}`
       if (additional === false) {
-        this.#found.add(otherFailure(this.#path, name, `${path} in body is a forbidden property`))
-      } else this.#inside(additional, field, path, this.#correlated(name))
+        this.#result.add(customFailure(this.#path, name, `${path} in body is a forbidden property`))
+      } else this.#checkChild(additional, field, path, this.#getCorrelation(name))
     }
   }
 
   /** The root `kind` and `apiVersion` are never ratcheted. */
-  #correlated(name: string): Correlation | null {
+  #getCorrelation(name: string): Correlation | null {
     if (this.#path === '' && (name === 'kind' || name === 'apiVersion')) return null
     return this.#correlation?.key(name) ?? null
   }
 
-  #inside(schema: Fields, value: unknown, path: string, correlation: Correlation | null): void {
-    this.#found.merge(check(schema, value, path, this.#options, correlation, this.#depth + 1))
+  #checkChild(schema: Fields, value: unknown, path: string, correlation: Correlation | null): void {
+    this.#result.merge(checkSchema(schema, value, path, this.#options, correlation, this.#depth + 1))
   }
 
-  #number(name: string): number | null {
+  #getNumber(name: string): number | null {
     const value = ownValue(this.#schema, name)
     return typeof value === 'number' ? value : null
   }
@@ -241,15 +243,15 @@ function typeOf(value: unknown): readonly [type: string, format: string] {
 }
 
 /** Mimics Go's conversions: floats truncate to integers, and integers convert to characters. */
-function isEnumValue(value: unknown, one: unknown): boolean {
-  if (one === null || value === null || value === undefined) return false
-  if (typeof value === 'number' && typeof one === 'number')
-    return isInt64(one) ? Math.trunc(value) === one : value === one
-  if (typeof value === 'number' && typeof one === 'string')
-    return isInt64(value) && value >= 0 && value <= 0x10ffff && String.fromCodePoint(value) === one
-  return sameJson(value, one)
+function isEnumValue(value: unknown, option: unknown): boolean {
+  if (option === null || value === null || value === undefined) return false
+  if (typeof value === 'number' && typeof option === 'number')
+    return isInt64(option) ? Math.trunc(value) === option : value === option
+  if (typeof value === 'number' && typeof option === 'string')
+    return isInt64(value) && value >= 0 && value <= 0x10ffff && String.fromCodePoint(value) === option
+  return sameJson(value, option)
 }
 
-function hasRepeated(list: readonly unknown[]): boolean {
-  return list.some((element, index) => list.slice(0, index).some(before => sameJson(before, element)))
+function hasDuplicates(list: readonly unknown[]): boolean {
+  return list.some((element, index) => list.slice(0, index).some(previous => sameJson(previous, element)))
 }

@@ -1,58 +1,58 @@
-import { deepest } from '#shared/apiserver/go/index.ts'
+import { maxJsonDepth } from '#shared/apiserver/go/index.ts'
 import { isMapping, type Json, ownValue } from '#shared/kube/index.ts'
 import { childPath } from './fieldPath.ts'
-import { decodeMetadata, readMetadata } from './objectMeta.ts'
+import { decodeMetadata, normalizeMetadata } from './objectMeta.ts'
 import { type FieldProblem, invalid, undecodable, unknownField } from './problem.ts'
 import type { Structural } from './structural.ts'
 
-export interface Coerced {
+export interface CoerceResult {
   readonly value: Json
   readonly problems: readonly FieldProblem[]
 }
 
 /** Coerces the metadata of embedded resources. Source: `schema/objectmeta/algorithm.go`. */
-export function coerceEmbedded(object: Json, schema: Structural): Coerced {
+export function coerceEmbedded(object: Json, schema: Structural): CoerceResult {
   const problems: FieldProblem[] = []
-  const value = coerced(object, schema, '', problems, 0)
+  const value = coerceValue(object, schema, '', problems, 0)
   return { value, problems }
 }
 
-function coerced(
+function coerceValue(
   value: Json,
   schema: Structural | null | undefined,
   path: string,
   problems: FieldProblem[],
   depth: number,
 ): Json {
-  if (!schema || depth > deepest) return value
+  if (!schema || depth > maxJsonDepth) return value
   if (Array.isArray(value))
     return value.map((element: Json, index) =>
-      coerced(element, schema.items, `${path}[${index}]`, problems, depth + 1),
+      coerceValue(element, schema.items, `${path}[${index}]`, problems, depth + 1),
     )
   if (!isMapping(value)) return value
   const result: Record<string, Json> = Object.create(null)
   for (const [name, field] of Object.entries(value) as [string, Json][]) {
     const property = schema.properties.get(name)
-    const inside = property === undefined ? `${path}[${name}]` : childPath(path, name)
-    result[name] = coerced(field, property ?? schema.additional, inside, problems, depth + 1)
+    const fieldPath = property === undefined ? `${path}[${name}]` : childPath(path, name)
+    result[name] = coerceValue(field, property ?? schema.additional, fieldPath, problems, depth + 1)
   }
-  if (schema.isEmbeddedResource) ofResource(result, path, problems)
+  if (schema.isEmbeddedResource) coerceResource(result, path, problems)
   return result
 }
 
-function ofResource(resource: Record<string, Json>, path: string, problems: FieldProblem[]): void {
+function coerceResource(resource: Record<string, Json>, path: string, problems: FieldProblem[]): void {
   for (const name of ['apiVersion', 'kind']) {
     const value = ownValue(resource, name)
     if (value === undefined || typeof value === 'string') continue
-    const wrong = invalid(childPath(path, name), value, 'must be a string')
-    problems.push(undecodable(wrong.field, wrong.message))
+    const error = invalid(childPath(path, name), value, 'must be a string')
+    problems.push(undecodable(error.field, error.message))
   }
   const metadata = resource.metadata
   if (metadata === undefined) return
-  const at = childPath(path, 'metadata')
+  const metadataPath = childPath(path, 'metadata')
   for (const problem of decodeMetadata(metadata)) {
     if (problem.stage === 'strict') problems.push(unknownField(childPath(path, problem.field)))
-    else problems.push(undecodable(at, invalid(at, metadata, problem.message).message))
+    else problems.push(undecodable(metadataPath, invalid(metadataPath, metadata, problem.message).message))
   }
-  resource.metadata = readMetadata(metadata)
+  resource.metadata = normalizeMetadata(metadata)
 }

@@ -1,79 +1,79 @@
 import { type Fields, isMapping, ownValue } from '#shared/kube/index.ts'
 import { quoteGo as quote } from '#shared/text/index.ts'
-import { Findings, wholeFailure } from './failures.ts'
+import { rootFailure, SchemaResult } from './failures.ts'
 
 /** Checks `anyOf`, `oneOf`, `allOf` and `not`. */
 export function checkCombinations(
   schema: Fields,
   path: string,
-  check: (branch: Fields) => Findings,
-): Findings {
-  const found = new Findings()
+  check: (branch: Fields) => SchemaResult,
+): SchemaResult {
+  const combined = new SchemaResult()
   anyOf(
-    branches(schema, 'anyOf').map(branch => () => check(branch)),
+    getBranches(schema, 'anyOf').map(branch => () => check(branch)),
     path,
-    found,
+    combined,
   )
-  oneOf(branches(schema, 'oneOf').map(check), path, found)
-  allOf(branches(schema, 'allOf').map(check), path, found)
+  oneOf(getBranches(schema, 'oneOf').map(check), path, combined)
+  allOf(getBranches(schema, 'allOf').map(check), path, combined)
   const not = ownValue(schema, 'not')
   if (isMapping(not) && check(not).isValid)
-    found.add(wholeFailure(`${quote(path)} must not validate the schema (not)`))
-  found.held += 1
-  return found
+    combined.add(rootFailure(`${quote(path)} must not validate the schema (not)`))
+  combined.matchCount += 1
+  return combined
 }
 
-function branches(schema: Fields, name: string): readonly Fields[] {
-  const listed = ownValue(schema, name)
-  return Array.isArray(listed) ? listed.filter(isMapping) : []
+function getBranches(schema: Fields, name: string): readonly Fields[] {
+  const value = ownValue(schema, name)
+  return Array.isArray(value) ? value.filter(isMapping) : []
 }
 
 /** Returns the result with the highest match count. The first one wins a tie. */
-function closest(results: readonly Findings[]): Findings | null {
-  return results.reduce<Findings | null>(
-    (best, result) => (best === null || result.held > best.held ? result : best),
+function findBestMatch(results: readonly SchemaResult[]): SchemaResult | null {
+  return results.reduce<SchemaResult | null>(
+    (best, result) => (best === null || result.matchCount > best.matchCount ? result : best),
     null,
   )
 }
 
-function anyOf(checks: readonly (() => Findings)[], path: string, found: Findings): void {
+function anyOf(checks: readonly (() => SchemaResult)[], path: string, combined: SchemaResult): void {
   if (checks.length === 0) return
-  const failed: Findings[] = []
+  const failed: SchemaResult[] = []
   for (const run of checks) {
     const result = run()
     if (result.isValid) {
-      found.merge(result)
+      combined.merge(result)
       return
     }
     failed.push(result)
   }
-  found.add(wholeFailure(`${quote(path)} must validate at least one schema (anyOf)`))
-  const best = closest(failed)
-  if (best !== null) found.merge(best)
+  combined.add(rootFailure(`${quote(path)} must validate at least one schema (anyOf)`))
+  const best = findBestMatch(failed)
+  if (best !== null) combined.merge(best)
 }
 
-function oneOf(results: readonly Findings[], path: string, found: Findings): void {
+function oneOf(results: readonly SchemaResult[], path: string, combined: SchemaResult): void {
   if (results.length === 0) return
   const valid = results.filter(({ isValid }) => isValid)
   const [first] = valid
   if (valid.length === 1 && first !== undefined) {
-    found.merge(first)
+    combined.merge(first)
     return
   }
-  const says = valid.length === 0 ? 'Found none valid' : `Found ${valid.length} valid alternatives`
-  found.add(wholeFailure(`${quote(path)} must validate one and only one schema (oneOf). ${says}`))
+  const detail = valid.length === 0 ? 'Found none valid' : `Found ${valid.length} valid alternatives`
+  combined.add(rootFailure(`${quote(path)} must validate one and only one schema (oneOf). ${detail}`))
   // If several branches are valid, errors from the other branches are not reported.
-  const best = valid.length === 0 ? closest(results) : null
-  if (best !== null) found.merge(best)
+  const best = valid.length === 0 ? findBestMatch(results) : null
+  if (best !== null) combined.merge(best)
 }
 
-function allOf(results: readonly Findings[], path: string, found: Findings): void {
+function allOf(results: readonly SchemaResult[], path: string, combined: SchemaResult): void {
   if (results.length === 0) return
-  for (const result of results) found.merge(result)
+  for (const result of results) combined.merge(result)
   const valid = results.filter(({ isValid }) => isValid).length
   if (valid === results.length) return
-  found.add(
-    wholeFailure(
+  combined.add(
+    rootFailure(
       `${quote(path)} must validate all the schemas (allOf)${valid === 0 ? '. None validated' : ''}`,
     ),
   )

@@ -1,4 +1,4 @@
-import { deepest, isInt64, sameJson } from '#shared/apiserver/go/index.ts'
+import { isInt64, maxJsonDepth, sameJson } from '#shared/apiserver/go/index.ts'
 import { isMapping, ownValue } from '#shared/kube/index.ts'
 import type { Structural } from './structural.ts'
 
@@ -29,7 +29,7 @@ export class Correlation {
     const { value, old } = this
     if (value === null || value === undefined || old === null || old === undefined)
       return (value ?? null) === (old ?? null)
-    if (this.#depth > deepest) return false
+    if (this.#depth > maxJsonDepth) return false
     if (Array.isArray(value) && Array.isArray(old)) {
       if (value.length !== old.length) return false
       if (this.#schema.listType !== 'map') return sameJson(value, old)
@@ -59,7 +59,7 @@ export class Correlation {
     return this.#child(index, () => {
       if (!Array.isArray(this.value) || !Array.isArray(this.old) || this.#schema.items === null) return null
       if (this.#schema.listType !== 'map') return null
-      this.#oldByKey ??= byKey(this.old, this.#schema.listKeys)
+      this.#oldByKey ??= indexByKey(this.old, this.#schema.listKeys)
       const key = keyOf(this.value[index], this.#schema.listKeys)
       const old = key === null ? undefined : this.#oldByKey.get(key)
       return old === undefined
@@ -68,23 +68,23 @@ export class Correlation {
     })
   }
 
-  #child(at: string | number, make: () => Correlation | null): Correlation | null {
-    const known = this.#children.get(at)
-    if (known !== undefined) return known
-    const made = make()
-    this.#children.set(at, made)
-    return made
+  #child(key: string | number, create: () => Correlation | null): Correlation | null {
+    const cached = this.#children.get(key)
+    if (cached !== undefined) return cached
+    const child = create()
+    this.#children.set(key, child)
+    return child
   }
 }
 
 /** The first element wins if keys are duplicated. */
-export function byKey(list: readonly unknown[], keys: readonly string[]): ReadonlyMap<string, unknown> {
-  const found = new Map<string, unknown>()
+export function indexByKey(list: readonly unknown[], keys: readonly string[]): ReadonlyMap<string, unknown> {
+  const elements = new Map<string, unknown>()
   for (const element of list) {
     const key = keyOf(element, keys)
-    if (key !== null && !found.has(key)) found.set(key, element)
+    if (key !== null && !elements.has(key)) elements.set(key, element)
   }
-  return found
+  return elements
 }
 
 /** Returns null unless the element is an object with a scalar in every key field. */

@@ -5,7 +5,7 @@ import type { RuleOutcome } from './rules.ts'
 /** The CRD's conversion strategy. */
 export type Conversion = 'None' | 'Webhook'
 
-export interface Stored {
+export interface RoundTripResult {
   readonly object: JsonObject
   readonly problem?: FieldProblem
 }
@@ -31,7 +31,7 @@ export interface CustomKind {
    * Simulates writing to and reading from storage, which drops malformed metadata and fields that the storage
    * version lacks. Reports a problem if conversion fails.
    */
-  stored(object: JsonObject): Stored
+  roundTrip(object: JsonObject): RoundTripResult
   /**
    * Restores server-managed metadata from the old object. A status write changes only the status, and any
    * other write preserves it.

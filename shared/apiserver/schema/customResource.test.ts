@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { ofSpec, thing, thingDefinition } from '#test/support/admission/customKind.ts'
-import { convertible, readDefinition } from './definition.ts'
-import { statusOf } from './problem.ts'
+import { createThing, createThingCrd, createThingKind } from '#test/support/admission/customKind.ts'
+import { convertCustomResource, readCustomKind } from './definition.ts'
+import { toErrorStatus } from './problem.ts'
 
 const messages = (outcome: { readonly errors: readonly { readonly message: string }[] }): readonly string[] =>
   outcome.errors.map(({ message }) => message)
 
 describe('decoding a custom resource', () => {
-  const custom = thing({
+  const custom = createThingKind({
     known: { type: 'string', default: 'd' },
     nested: { type: 'object', default: {}, properties: { deep: { type: 'integer', default: 1 } } },
     nullable: { type: 'string', nullable: true, default: 'd' },
@@ -42,13 +42,13 @@ describe('decoding a custom resource', () => {
       { free: { b: 1, a: { c: 1 } } },
       { known: 'd', nested: { deep: 1 }, nullable: 'd', free: { b: 1, a: {} } },
     ],
-  ])('%s', (_, spec, read) => {
-    expect(custom.pruneAndDefault(ofSpec(spec)).object.spec).toEqual(read)
+  ])('%s', (_, spec, expected) => {
+    expect(custom.pruneAndDefault(createThing(spec)).object.spec).toEqual(expected)
   })
 
   it('drops unknown fields and names them in order', () => {
     const { object, problems } = custom.pruneAndDefault(
-      ofSpec(
+      createThing(
         {
           list: [{ a: 'x' }, { b: 1 }],
           foo: 1,
@@ -71,36 +71,38 @@ describe('decoding a custom resource', () => {
   })
 
   it('applies defaults after a mutation but prunes only on storage', () => {
-    const left = ofSpec({ plain: null, foo: 1, known: null }, { labels: {}, foo: 1 })
-    const filled = custom.withDefaults(left)
-    expect(filled.spec).toEqual({ plain: null, foo: 1, known: 'd', nested: { deep: 1 }, nullable: 'd' })
-    expect(filled.metadata).toEqual(left.metadata)
-    const { object, problem } = custom.stored(filled)
+    const mutated = createThing({ plain: null, foo: 1, known: null }, { labels: {}, foo: 1 })
+    const defaulted = custom.withDefaults(mutated)
+    expect(defaulted.spec).toEqual({ plain: null, foo: 1, known: 'd', nested: { deep: 1 }, nullable: 'd' })
+    expect(defaulted.metadata).toEqual(mutated.metadata)
+    const { object, problem } = custom.roundTrip(defaulted)
     expect(problem).toBeUndefined()
     expect(object.spec).toEqual({ known: 'd', nested: { deep: 1 }, nullable: 'd' })
     expect(object.metadata).toEqual({ name: 't', namespace: 'n' })
   })
 
   it('prunes with the storage version schema and reports unconvertible metadata', () => {
-    const free = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true }
-    const narrow = { type: 'object', properties: { spec: { type: 'object', properties: { a: {} } } } }
+    const openSchema = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true }
+    const narrowSchema = { type: 'object', properties: { spec: { type: 'object', properties: { a: {} } } } }
     const versions = [
-      { name: 'v1', schema: { openAPIV3Schema: free } },
-      { name: 'v2', storage: true, schema: { openAPIV3Schema: narrow } },
+      { name: 'v1', schema: { openAPIV3Schema: openSchema } },
+      { name: 'v2', storage: true, schema: { openAPIV3Schema: narrowSchema } },
     ]
-    const wrong = ofSpec({ a: 1, b: 1 }, { labels: { a: 1, b: 'x' }, annotations: { c: 'd' } })
-    const kept = { name: 't', namespace: 'n', annotations: { c: 'd' } }
-    expect(custom.stored(wrong).object.metadata).toEqual(kept)
-    const other = readDefinition(thingDefinition(free, { versions }), 'v1')
-    expect(other?.stored(ofSpec({ a: 1, b: 1 })).object.spec).toEqual({ a: 1 })
-    expect(other?.stored(wrong).problem?.message).toBe(
+    const malformed = createThing({ a: 1, b: 1 }, { labels: { a: 1, b: 'x' }, annotations: { c: 'd' } })
+    const expectedMetadata = { name: 't', namespace: 'n', annotations: { c: 'd' } }
+    expect(custom.roundTrip(malformed).object.metadata).toEqual(expectedMetadata)
+    const other = readCustomKind(createThingCrd(openSchema, { versions }), 'v1')
+    expect(other?.roundTrip(createThing({ a: 1, b: 1 })).object.spec).toEqual({ a: 1 })
+    expect(other?.roundTrip(malformed).problem?.message).toBe(
       'json: cannot unmarshal number into Go struct field ObjectMeta.labels of type string',
     )
   })
 
   it('rejects mistyped metadata as a bad request', () => {
-    const { problems } = custom.pruneAndDefault(ofSpec({}, { labels: { a: 1 } }))
-    expect(statusOf(problems, { group: 'example.com', version: 'v1', kind: 'Thing', name: 't' })).toEqual({
+    const { problems } = custom.pruneAndDefault(createThing({}, { labels: { a: 1 } }))
+    expect(
+      toErrorStatus(problems, { group: 'example.com', version: 'v1', kind: 'Thing', name: 't' }),
+    ).toEqual({
       code: 400,
       reason: 'BadRequest',
       message:
@@ -199,7 +201,9 @@ describe('checking a custom resource against its schema', () => {
       '<nil>: Invalid value: "": "spec.a" must validate one and only one schema (oneOf). Found 2 valid alternatives',
     ],
   ])('%j rejects %j', (schema, value, message) => {
-    expect(messages(thing({ a: schema }).validate(ofSpec({ a: value }), null))).toEqual([message])
+    expect(messages(createThingKind({ a: schema }).validate(createThing({ a: value }), null))).toEqual([
+      message,
+    ])
   })
 
   it.each([
@@ -216,22 +220,24 @@ describe('checking a custom resource against its schema', () => {
       /^metadata\.ownerReferences\.uid: Invalid value: "": must not be empty$/,
     ],
   ])('rejects metadata %j', (metadata, message) => {
-    expect(messages(thing({}).validate(ofSpec({}, metadata), null))).toEqual([expect.stringMatching(message)])
+    expect(messages(createThingKind({}).validate(createThing({}, metadata), null))).toEqual([
+      expect.stringMatching(message),
+    ])
   })
 
   it('accepts an invalid value that is unchanged', () => {
-    const custom = thing({ a: { type: 'integer', maximum: 5 }, b: { type: 'string' } })
-    const old = ofSpec({ a: 9, b: 'x' })
-    expect(messages(custom.validate(ofSpec({ a: 9, b: 'y' }), old))).toEqual([])
-    expect(messages(custom.validate(ofSpec({ a: 8, b: 'x' }), old))).toHaveLength(1)
+    const custom = createThingKind({ a: { type: 'integer', maximum: 5 }, b: { type: 'string' } })
+    const old = createThing({ a: 9, b: 'x' })
+    expect(messages(custom.validate(createThing({ a: 9, b: 'y' }), old))).toEqual([])
+    expect(messages(custom.validate(createThing({ a: 8, b: 'x' }), old))).toHaveLength(1)
   })
 
   it('combines all errors into one status', () => {
-    const { errors } = thing({ a: { type: 'integer' } }, { required: ['b'] }).validate(
-      ofSpec({ a: 'x' }),
+    const { errors } = createThingKind({ a: { type: 'integer' } }, { required: ['b'] }).validate(
+      createThing({ a: 'x' }),
       null,
     )
-    expect(statusOf(errors, { group: 'example.com', version: 'v1', kind: 'Thing', name: 't' })).toEqual({
+    expect(toErrorStatus(errors, { group: 'example.com', version: 'v1', kind: 'Thing', name: 't' })).toEqual({
       code: 422,
       reason: 'Invalid',
       message:
@@ -249,45 +255,45 @@ describe('checking a custom resource against its schema', () => {
 })
 
 describe('CEL validation rules', () => {
-  const rule = (rule: string, more: object = {}): object => ({
-    'x-kubernetes-validations': [{ rule, ...more }],
+  const rule = (rule: string, overrides: object = {}): object => ({
+    'x-kubernetes-validations': [{ rule, ...overrides }],
   })
   const set = { type: 'array', 'x-kubernetes-list-type': 'set', items: { type: 'string' } }
 
   it.each([
     [
       'sets are equal in any order',
-      thing({ a: set, b: set }, rule('self.a == self.b')),
+      createThingKind({ a: set, b: set }, rule('self.a == self.b')),
       { a: ['x', 'y'], b: ['y', 'x'] },
       [],
     ],
     [
       'sets with different elements are not equal',
-      thing({ a: set, b: set }, rule('self.a == self.b')),
+      createThingKind({ a: set, b: set }, rule('self.a == self.b')),
       { a: ['x', 'y'], b: ['x', 'z'] },
       ['spec: Invalid value: failed rule: self.a == self.b'],
     ],
     [
       'has() is false for null',
-      thing({ s: { type: 'string', nullable: true } }, rule('!has(self.s)')),
+      createThingKind({ s: { type: 'string', nullable: true } }, rule('!has(self.s)')),
       { s: null },
       [],
     ],
     [
       'has() is true for a string',
-      thing({ s: { type: 'string', nullable: true } }, rule('!has(self.s)')),
+      createThingKind({ s: { type: 'string', nullable: true } }, rule('!has(self.s)')),
       { s: 'x' },
       ['spec: Invalid value: failed rule: !has(self.s)'],
     ],
     [
       'includes a scalar value in the message',
-      thing({ x: { type: 'integer', ...rule('self < 5') } }),
+      createThingKind({ x: { type: 'integer', ...rule('self < 5') } }),
       { x: 8 },
       ['spec.x: Invalid value: 8: failed rule: self < 5'],
     ],
     [
       'uses messageExpression, reason and fieldPath',
-      thing(
+      createThingKind(
         { x: { type: 'integer' } },
         rule('self.x < 5', {
           message: 'm',
@@ -301,50 +307,53 @@ describe('CEL validation rules', () => {
     ],
     [
       'a message with a line break is not used',
-      thing({ x: { type: 'integer' } }, rule('self.x < 5', { message: 'm', messageExpression: '"a\\nb"' })),
+      createThingKind(
+        { x: { type: 'integer' } },
+        rule('self.x < 5', { message: 'm', messageExpression: '"a\\nb"' }),
+      ),
       { x: 8 },
       ['spec: Invalid value: m'],
     ],
     [
       'reports evaluation errors',
-      thing({ x: { type: 'array', items: { type: 'integer' } } }, rule('self.x[3] == 1')),
+      createThingKind({ x: { type: 'array', items: { type: 'integer' } } }, rule('self.x[3] == 1')),
       { x: [1] },
       ['spec: Invalid value: "object": index out of bounds: 3 evaluating rule: self.x[3] == 1'],
     ],
   ])('%s', (_, custom, spec, errors) => {
-    expect(messages(custom.validateRules(ofSpec(spec), null))).toEqual(errors)
+    expect(messages(custom.validateRules(createThing(spec), null))).toEqual(errors)
   })
 
   it('runs oldSelf rules only on update', () => {
-    const custom = thing({ v: { type: 'integer' } }, rule('self.v >= oldSelf.v'))
-    const old = ofSpec({ v: 5 })
-    expect(messages(custom.validateRules(ofSpec({ v: 1 }), null))).toEqual([])
-    expect(messages(custom.validateRules(ofSpec({ v: 4 }), old))).toHaveLength(1)
-    expect(messages(custom.validateRules(ofSpec({ v: 5 }), old))).toEqual([])
+    const custom = createThingKind({ v: { type: 'integer' } }, rule('self.v >= oldSelf.v'))
+    const old = createThing({ v: 5 })
+    expect(messages(custom.validateRules(createThing({ v: 1 }), null))).toEqual([])
+    expect(messages(custom.validateRules(createThing({ v: 4 }), old))).toHaveLength(1)
+    expect(messages(custom.validateRules(createThing({ v: 5 }), old))).toEqual([])
   })
 
   it('runs optionalOldSelf rules on create too', () => {
-    const custom = thing(
+    const custom = createThingKind(
       { v: { type: 'integer' } },
       rule('oldSelf.hasValue() || self.v == 1', { optionalOldSelf: true }),
     )
-    expect(messages(custom.validateRules(ofSpec({ v: 2 }), null))).toHaveLength(1)
-    expect(messages(custom.validateRules(ofSpec({ v: 2 }), ofSpec({ v: 5 })))).toEqual([])
+    expect(messages(custom.validateRules(createThing({ v: 2 }), null))).toHaveLength(1)
+    expect(messages(custom.validateRules(createThing({ v: 2 }), createThing({ v: 5 })))).toEqual([])
   })
 
   it('downgrades failures in unchanged values to warnings', () => {
-    const onField = thing({ x: { type: 'integer', ...rule('self < 5') }, o: { type: 'string' } })
-    const onSpec = thing({ x: { type: 'integer' }, o: { type: 'string' } }, rule('self.x < 5'))
-    const old = ofSpec({ x: 9, o: 'a' })
-    const other = ofSpec({ x: 9, o: 'b' })
-    const labelled = ofSpec({ x: 9, o: 'a' }, { labels: { a: 'b' } })
+    const onField = createThingKind({ x: { type: 'integer', ...rule('self < 5') }, o: { type: 'string' } })
+    const onSpec = createThingKind({ x: { type: 'integer' }, o: { type: 'string' } }, rule('self.x < 5'))
+    const old = createThing({ x: 9, o: 'a' })
+    const other = createThing({ x: 9, o: 'b' })
+    const labeled = createThing({ x: 9, o: 'a' }, { labels: { a: 'b' } })
     expect(onField.validateRules(other, old)).toEqual({
       errors: [],
       warnings: ['spec.x: Invalid value: 9: failed rule: self < 5'],
     })
-    expect(messages(onField.validateRules(ofSpec({ x: 8, o: 'b' }), old))).toHaveLength(1)
+    expect(messages(onField.validateRules(createThing({ x: 8, o: 'b' }), old))).toHaveLength(1)
     expect(messages(onSpec.validateRules(other, old))).toHaveLength(1)
-    expect(onSpec.validateRules(labelled, old)).toEqual({
+    expect(onSpec.validateRules(labeled, old)).toEqual({
       errors: [],
       warnings: ['spec: Invalid value: failed rule: self.x < 5'],
     })
@@ -356,8 +365,8 @@ describe('CEL validation rules', () => {
   ])('uses the message format of 1.%d', (minor, message) => {
     const properties = { x: { type: 'integer', ...rule('self < 5') } }
     const schema = { type: 'object', properties: { spec: { type: 'object', properties } } }
-    const custom = readDefinition(thingDefinition(schema), 'v1', { minor })
-    expect(messages(custom?.validateRules(ofSpec({ x: 8 }), null) ?? { errors: [] })).toEqual([message])
+    const custom = readCustomKind(createThingCrd(schema), 'v1', { minor })
+    expect(messages(custom?.validateRules(createThing({ x: 8 }), null) ?? { errors: [] })).toEqual([message])
   })
 
   it('never ratchets root rules', () => {
@@ -366,8 +375,11 @@ describe('CEL validation rules', () => {
       properties: { spec: { type: 'object', properties: { x: { type: 'integer' } } } },
       ...rule('self.spec.x < 5'),
     }
-    const custom = readDefinition(thingDefinition(schema), 'v1')
-    const outcome = custom?.validateRules(ofSpec({ x: 9 }, { labels: { a: 'b' } }), ofSpec({ x: 9 }))
+    const custom = readCustomKind(createThingCrd(schema), 'v1')
+    const outcome = custom?.validateRules(
+      createThing({ x: 9 }, { labels: { a: 'b' } }),
+      createThing({ x: 9 }),
+    )
     expect(outcome?.errors.map(({ message }) => message)).toEqual([
       '<nil>: Invalid value: failed rule: self.spec.x < 5',
     ])
@@ -376,31 +388,31 @@ describe('CEL validation rules', () => {
   it('stops when the cost budget is exhausted', () => {
     const text = { type: 'string', maxLength: 8000 }
     const rules = Array.from({ length: 30 }, () => ({ rule: 'self.s.contains(self.s + "y")' }))
-    const custom = thing({ s: text }, { 'x-kubernetes-validations': rules })
-    const found = messages(custom.validateRules(ofSpec({ s: 'x'.repeat(8000) }), null))
-    expect(found.at(-1)).toBe(
+    const custom = createThingKind({ s: text }, { 'x-kubernetes-validations': rules })
+    const errors = messages(custom.validateRules(createThing({ s: 'x'.repeat(8000) }), null))
+    expect(errors.at(-1)).toBe(
       'spec: Invalid value: "object": validation failed due to running out of cost budget, no further validation rules will be run',
     )
-    expect(found.length).toBeLessThan(30)
+    expect(errors.length).toBeLessThan(30)
   })
 
   it('skips rules if the object has schema errors', () => {
-    const custom = thing({ a: { type: 'integer' } }, rule('self.a < 5'))
-    expect(messages(custom.validateAll(ofSpec({ a: 'x' }), null)).at(-1)).toBe(
+    const custom = createThingKind({ a: { type: 'integer' } }, rule('self.a < 5'))
+    expect(messages(custom.validateAll(createThing({ a: 'x' }), null)).at(-1)).toBe(
       '<nil>: Invalid value: null: some validation rules were not checked because the object was invalid; correct the existing errors to complete validation',
     )
   })
 })
 
 describe('preparing a write', () => {
-  const custom = thing({ a: { type: 'integer' } })
+  const custom = createThingKind({ a: { type: 'integer' } })
   const old = {
-    ...ofSpec({ a: 1 }, { uid: 'u', generation: 4, creationTimestamp: '2026-01-01T00:00:00Z' }),
+    ...createThing({ a: 1 }, { uid: 'u', generation: 4, creationTimestamp: '2026-01-01T00:00:00Z' }),
     status: { ready: true },
   }
 
   it('preserves the status on an object update', () => {
-    const prepared = custom.prepare({ ...ofSpec({ a: 2 }), status: { ready: false } }, old, '')
+    const prepared = custom.prepare({ ...createThing({ a: 2 }), status: { ready: false } }, old, '')
     expect(prepared).toMatchObject({
       spec: { a: 2 },
       status: { ready: true },
@@ -410,7 +422,7 @@ describe('preparing a write', () => {
 
   it('changes only the status on a status update', () => {
     const prepared = custom.prepare(
-      { ...ofSpec({ a: 2 }, { labels: { x: 'y' } }), status: { ready: false } },
+      { ...createThing({ a: 2 }, { labels: { x: 'y' } }), status: { ready: false } },
       old,
       'status',
     )
@@ -418,23 +430,26 @@ describe('preparing a write', () => {
   })
 
   it('clears the status and sets generation 1 on create', () => {
-    const prepared = custom.prepare({ ...ofSpec({ a: 2 }), status: { ready: true } }, null, '')
+    const prepared = custom.prepare({ ...createThing({ a: 2 }), status: { ready: true } }, null, '')
     expect(prepared).not.toHaveProperty('status')
     expect(prepared.metadata).toMatchObject({ generation: 1 })
   })
 })
 
 describe('version conversion', () => {
-  const two = (strategy: string): object =>
-    thingDefinition({}, { versions: [{ name: 'v1' }, { name: 'v2' }], conversion: { strategy } })
+  const createTwoVersionCrd = (strategy: string): object =>
+    createThingCrd({}, { versions: [{ name: 'v1' }, { name: 'v2' }], conversion: { strategy } })
 
   it('changes only apiVersion unless a webhook is required', () => {
-    const none = readDefinition(two('None'), 'v1')
-    const webhook = readDefinition(two('Webhook'), 'v1')
+    const none = readCustomKind(createTwoVersionCrd('None'), 'v1')
+    const webhook = readCustomKind(createTwoVersionCrd('Webhook'), 'v1')
     if (none === null || webhook === null) throw new Error('CRD has no version v1')
-    expect(convertible(none, ofSpec({}), 'v2')).toMatchObject({ apiVersion: 'example.com/v2', kind: 'Thing' })
-    expect(convertible(webhook, ofSpec({}), 'v2')).toBeNull()
-    expect(convertible(none, ofSpec({}), 'v3')).toBeNull()
+    expect(convertCustomResource(none, createThing({}), 'v2')).toMatchObject({
+      apiVersion: 'example.com/v2',
+      kind: 'Thing',
+    })
+    expect(convertCustomResource(webhook, createThing({}), 'v2')).toBeNull()
+    expect(convertCustomResource(none, createThing({}), 'v3')).toBeNull()
   })
 
   it.each([
@@ -442,8 +457,8 @@ describe('version conversion', () => {
     [{ spec: null }],
     [{ spec: { versions: 'x' } }],
     [{ spec: { versions: [null, { name: 5 }] } }],
-    [two('None')],
-  ])('returns null for a version that is missing from %j', definition => {
-    expect(readDefinition(definition, 'v9')).toBeNull()
+    [createTwoVersionCrd('None')],
+  ])('returns null for a version that is missing from %j', crd => {
+    expect(readCustomKind(crd, 'v9')).toBeNull()
   })
 })

@@ -1,18 +1,18 @@
 import { type GroupVersionKind, isMapping, type Json, type JsonObject, ownValue } from '#shared/kube/index.ts'
-import { check } from './check.ts'
+import { checkSchema } from './check.ts'
 import { coerceEmbedded } from './coerce.ts'
 import { Correlation } from './correlation.ts'
-import type { Conversion, CustomKind, Stored } from './customKind.ts'
+import type { Conversion, CustomKind, RoundTripResult } from './customKind.ts'
 import { withoutNulls, withSchemaDefaults } from './defaults.ts'
-import { embeddedProblems } from './embedded.ts'
-import { listProblems } from './listTypes.ts'
-import { finalizerWarnings, metadataProblems, metadataUpdateProblems } from './metadata.ts'
-import { decodeMetadata, readMetadata, wellFormed } from './objectMeta.ts'
+import { validateEmbeddedResources } from './embedded.ts'
+import { validateListTypes } from './listTypes.ts'
+import { finalizerWarnings, validateMetadata, validateMetadataUpdate } from './metadata.ts'
+import { decodeMetadata, dropMalformedMetadata, normalizeMetadata } from './objectMeta.ts'
 import { type FieldProblem, invalid, unknownField } from './problem.ts'
 import { prune } from './prune.ts'
 import { evaluateRules, type RuleOutcome } from './rules.ts'
 import { hasRules, RuleTree } from './ruleTree.ts'
-import { type ScalePaths, scaleProblems } from './scale.ts'
+import { type ScalePaths, validateScalePaths } from './scale.ts'
 import { prepareWrite } from './strategy.ts'
 import type { Structural } from './structural.ts'
 
@@ -33,7 +33,7 @@ export interface CustomResourceOptions {
 }
 
 /** Error types that make the API server skip CEL rules. */
-const blocking: ReadonlySet<FieldProblem['reason']> = new Set([
+const blockingReasons: ReadonlySet<FieldProblem['reason']> = new Set([
   'FieldValueNotSupported',
   'FieldValueRequired',
   'FieldValueTooLong',
@@ -41,7 +41,7 @@ const blocking: ReadonlySet<FieldProblem['reason']> = new Set([
   'FieldValueTypeInvalid',
 ])
 
-const notAsked =
+const rulesSkippedMessage =
   'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation'
 
 /** Decodes, prepares and validates custom resources. Source: `registry/customresource`. */
@@ -52,8 +52,8 @@ export class CustomResource implements CustomKind {
   constructor(options: CustomResourceOptions) {
     this.#options = options
     const { schema, minor } = options
-    const tree = { minor, resolve: () => undefined }
-    this.#rules = hasRules(schema) ? new RuleTree(schema, schema, true, tree) : null
+    const treeOptions = { minor, resolve: () => undefined }
+    this.#rules = hasRules(schema) ? new RuleTree(schema, schema, true, treeOptions) : null
   }
 
   get kind(): GroupVersionKind {
@@ -85,16 +85,16 @@ export class CustomResource implements CustomKind {
     readonly problems: readonly FieldProblem[]
   } {
     const metadata = ownValue(object, 'metadata') as Json | undefined
-    const { value, problems } = this.#read(object, this.#options.schema)
-    const filled = this.withDefaults(fieldsOf(value))
-    if (metadata === undefined) return { object: filled, problems }
+    const { value, problems } = this.#prune(object, this.#options.schema)
+    const defaulted = this.withDefaults(fieldsOf(value))
+    if (metadata === undefined) return { object: defaulted, problems }
     return {
-      object: { ...filled, metadata: readMetadata(metadata) },
+      object: { ...defaulted, metadata: normalizeMetadata(metadata) },
       problems: [...decodeMetadata(metadata), ...problems],
     }
   }
 
-  #read(
+  #prune(
     object: Json,
     schema: Structural,
   ): { readonly value: Json; readonly problems: readonly FieldProblem[] } {
@@ -108,16 +108,19 @@ export class CustomResource implements CustomKind {
     return fieldsOf(withSchemaDefaults(object, this.#options.schema))
   }
 
-  stored(object: JsonObject): Stored {
+  roundTrip(object: JsonObject): RoundTripResult {
     const { schema, storage } = this.#options
     const metadata = ownValue(object, 'metadata') as Json | undefined
     const malformed = metadata === undefined ? undefined : decodeMetadata(metadata).find(isMalformed)
     // Without conversion, malformed metadata is stored and then dropped on read.
     if (malformed !== undefined && storage !== null) return { object, problem: malformed }
-    const kept = withSchemaDefaults(this.#read(object, storage ?? schema).value, storage ?? schema)
-    const back = fieldsOf(storage === null ? kept : this.#read(kept, schema).value)
+    const persisted = withSchemaDefaults(this.#prune(object, storage ?? schema).value, storage ?? schema)
+    const restored = fieldsOf(storage === null ? persisted : this.#prune(persisted, schema).value)
     return {
-      object: metadata === undefined ? back : { ...back, metadata: readMetadata(wellFormed(metadata)) },
+      object:
+        metadata === undefined
+          ? restored
+          : { ...restored, metadata: normalizeMetadata(dropMalformedMetadata(metadata)) },
     }
   }
 
@@ -127,61 +130,66 @@ export class CustomResource implements CustomKind {
 
   validate(object: JsonObject, old: JsonObject | null, subresource = ''): RuleOutcome {
     const { schema, isNamespaced, scale } = this.#options
-    const wrongType = this.#typeProblems(object)
-    if (wrongType.length > 0) return { errors: wrongType, warnings: [] }
+    const typeErrors = this.#validateTypeMeta(object)
+    if (typeErrors.length > 0) return { errors: typeErrors, warnings: [] }
     if (subresource === 'status' && old !== null)
-      return { errors: this.#statusProblems(object, old), warnings: [] }
-    const rules = { isNamespaced, names: 'subdomain' } as const
+      return { errors: this.#validateStatus(object, old), warnings: [] }
+    const rules = { isNamespaced, nameFormat: 'subdomain' } as const
     const errors = [
-      ...(old === null ? metadataProblems(object, rules) : metadataUpdateProblems(object, old)),
-      ...this.#checked(schema, object, old === null ? null : new Correlation(object, old, schema), ''),
-      ...(scale === null ? [] : scaleProblems(scale, object, true)),
-      ...embeddedProblems(object, schema),
-      ...this.#listProblems(object, old),
+      ...(old === null ? validateMetadata(object, rules) : validateMetadataUpdate(object, old)),
+      ...this.#validateSchema(schema, object, old === null ? null : new Correlation(object, old, schema), ''),
+      ...(scale === null ? [] : validateScalePaths(scale, object, true)),
+      ...validateEmbeddedResources(object, schema),
+      ...this.#validateLists(object, old),
     ]
     return { errors, warnings: finalizerWarnings(object, old) }
   }
 
-  #statusProblems(object: JsonObject, old: JsonObject): readonly FieldProblem[] {
+  #validateStatus(object: JsonObject, old: JsonObject): readonly FieldProblem[] {
     const { schema, scale } = this.#options
     const status = schema.properties.get('status')
     const value = ownValue(object, 'status')
     const isChecked = status !== undefined && value !== undefined
     return [
-      ...metadataUpdateProblems(object, old),
+      ...validateMetadataUpdate(object, old),
       ...(isChecked
-        ? this.#checked(status, value, new Correlation(value, ownValue(old, 'status'), status), 'status')
+        ? this.#validateSchema(
+            status,
+            value,
+            new Correlation(value, ownValue(old, 'status'), status),
+            'status',
+          )
         : []),
-      ...(scale === null ? [] : scaleProblems(scale, object, false)),
-      ...this.#listProblems(object, old),
+      ...(scale === null ? [] : validateScalePaths(scale, object, false)),
+      ...this.#validateLists(object, old),
     ]
   }
 
   /** List errors are ignored if the old object already had any. */
-  #listProblems(object: JsonObject, old: JsonObject | null): readonly FieldProblem[] {
+  #validateLists(object: JsonObject, old: JsonObject | null): readonly FieldProblem[] {
     const { schema } = this.#options
-    return old !== null && listProblems(old, schema).length > 0 ? [] : listProblems(object, schema)
+    return old !== null && validateListTypes(old, schema).length > 0 ? [] : validateListTypes(object, schema)
   }
 
-  #checked(
+  #validateSchema(
     schema: Structural,
     value: unknown,
     correlation: Correlation | null,
     root: string,
   ): readonly FieldProblem[] {
-    const { failures } = check(schema.json, value, '', { minor: this.#options.minor }, correlation)
-    return failures.map(({ problem }) => problem(root))
+    const { failures } = checkSchema(schema.json, value, '', { minor: this.#options.minor }, correlation)
+    return failures.map(({ toProblem }) => toProblem(root))
   }
 
-  #typeProblems(object: JsonObject): readonly FieldProblem[] {
+  #validateTypeMeta(object: JsonObject): readonly FieldProblem[] {
     const { group, version, kind } = this.#options.kind
-    const wanted: readonly (readonly [name: string, value: string])[] = [
+    const expected: readonly (readonly [name: string, value: string])[] = [
       ['kind', kind],
       ['apiVersion', `${group}/${version}`],
     ]
-    return wanted.flatMap(([name, value]) => {
-      const given = ownValue(object, name) ?? ''
-      return given === value ? [] : [invalid(name, given, `must be ${value}`)]
+    return expected.flatMap(([name, value]) => {
+      const actual = ownValue(object, name) ?? ''
+      return actual === value ? [] : [invalid(name, actual, `must be ${value}`)]
     })
   }
 
@@ -194,8 +202,8 @@ export class CustomResource implements CustomKind {
   validateAll(object: JsonObject, old: JsonObject | null, subresource = ''): RuleOutcome {
     const { errors, warnings } = this.validate(object, old, subresource)
     if (this.#rules === null) return { errors, warnings }
-    if (errors.some(({ reason }) => blocking.has(reason)))
-      return { errors: [...errors, invalid('', null, notAsked)], warnings }
+    if (errors.some(({ reason }) => blockingReasons.has(reason)))
+      return { errors: [...errors, invalid('', null, rulesSkippedMessage)], warnings }
     const rules = this.validateRules(object, old)
     return { errors: [...errors, ...rules.errors], warnings: [...rules.warnings, ...warnings] }
   }

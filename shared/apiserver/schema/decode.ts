@@ -1,4 +1,4 @@
-import { base64Fault, deepest, isInt64 } from '#shared/apiserver/go/index.ts'
+import { getBase64Error, isInt64, maxJsonDepth } from '#shared/apiserver/go/index.ts'
 import { type Fields, isMapping, ownValue } from '#shared/kube/index.ts'
 import { type GoKind, goKind, goName, jsonKind } from './goTypes.ts'
 import { type FieldProblem, undecodable, unknownField } from './problem.ts'
@@ -8,7 +8,7 @@ import { referenceOf } from './structural.ts'
  * Simulates decoding a built-in kind, reporting the first type error and all unknown fields. Go type names
  * are derived from schema names, so named string and map types appear as their underlying type.
  */
-export function decodeProblems(
+export function findDecodeErrors(
   schemas: Fields,
   root: string,
   object: unknown,
@@ -25,7 +25,7 @@ export function decodeProblems(
   return [...(failure === null ? [] : [failure]), ...unknown.map(unknownField)]
 }
 
-interface At {
+interface DecodeContext {
   /** Includes list indexes. */
   readonly path: string
   /** Field names only. */
@@ -45,53 +45,60 @@ class Decoder {
   }
 
   /** Null is valid for every type. */
-  decode(given: unknown, givenName: string, value: unknown, at: At): void {
-    if (value === null || value === undefined || at.depth > deepest) return
-    const { schema, name } = this.#resolve(given, givenName)
+  decode(rawSchema: unknown, schemaName: string, value: unknown, context: DecodeContext): void {
+    if (value === null || value === undefined || context.depth > maxJsonDepth) return
+    const { schema, name } = this.#resolve(rawSchema, schemaName)
     if (schema === null) return
-    const kind = goKind(schema, name, item => this.#typeOf(item))
+    const kind = goKind(schema, name, item => this.#getGoType(item))
     if (kind.kind === 'anything') return
-    if (kind.kind === 'own') this.#told(kind.decode(value), at)
-    else if (!isOfKind(kind, value)) this.#wrong(kind.type, value, at)
-    else if (kind.kind === 'bytes') this.#told(base64Fault(String(value)), at)
-    else if (Array.isArray(value)) this.#list(schema, value, at)
-    else if (isMapping(value) && kind.kind === 'struct') this.#struct(schema, kind.name, value, at)
-    else if (isMapping(value)) this.#map(schema, value, at)
+    if (kind.kind === 'own') this.#fail(kind.decode(value), context)
+    else if (!isOfKind(kind, value)) this.#failTypeMismatch(kind.type, value, context)
+    else if (kind.kind === 'bytes') this.#fail(getBase64Error(String(value)), context)
+    else if (Array.isArray(value)) this.#decodeList(schema, value, context)
+    else if (isMapping(value) && kind.kind === 'struct') this.#decodeStruct(schema, kind.name, value, context)
+    else if (isMapping(value)) this.#decodeMap(schema, value, context)
   }
 
-  #struct(schema: Fields, struct: string, value: Fields, at: At): void {
+  #decodeStruct(schema: Fields, struct: string, value: Fields, context: DecodeContext): void {
     const declared = ownValue(schema, 'properties')
     const properties = isMapping(declared) ? declared : {}
     for (const [name, field] of Object.entries(value)) {
-      const inside = {
-        path: at.path === '' ? name : `${at.path}.${name}`,
-        names: [...at.names, name],
+      const child = {
+        path: context.path === '' ? name : `${context.path}.${name}`,
+        names: [...context.names, name],
         struct,
-        depth: at.depth + 1,
+        depth: context.depth + 1,
       }
-      if (Object.hasOwn(properties, name)) this.decode(properties[name], '', field, inside)
-      else if (isMapping(declared)) this.unknown.push(inside.path)
+      if (Object.hasOwn(properties, name)) this.decode(properties[name], '', field, child)
+      else if (isMapping(declared)) this.unknown.push(child.path)
     }
   }
 
-  #map(schema: Fields, value: Fields, at: At): void {
+  #decodeMap(schema: Fields, value: Fields, context: DecodeContext): void {
     const additional = ownValue(schema, 'additionalProperties')
     for (const [name, field] of Object.entries(value))
-      this.decode(additional, '', field, { ...at, path: `${at.path}.${name}`, depth: at.depth + 1 })
+      this.decode(additional, '', field, {
+        ...context,
+        path: `${context.path}.${name}`,
+        depth: context.depth + 1,
+      })
   }
 
-  #list(schema: Fields, value: readonly unknown[], at: At): void {
+  #decodeList(schema: Fields, value: readonly unknown[], context: DecodeContext): void {
     for (const [index, element] of value.entries())
       this.decode(ownValue(schema, 'items'), '', element, {
-        ...at,
-        path: `${at.path}[${index}]`,
-        depth: at.depth + 1,
+        ...context,
+        path: `${context.path}[${index}]`,
+        depth: context.depth + 1,
       })
   }
 
   /** Follows a chain of references. */
-  #resolve(given: unknown, givenName: string): { readonly schema: Fields | null; readonly name: string } {
-    let [schema, name] = [given, givenName]
+  #resolve(
+    rawSchema: unknown,
+    schemaName: string,
+  ): { readonly schema: Fields | null; readonly name: string } {
+    let [schema, name] = [rawSchema, schemaName]
     for (let steps = 0; steps < 10; steps += 1) {
       if (!isMapping(schema)) return { schema: null, name }
       const reference = referencedName(schema)
@@ -102,25 +109,25 @@ class Decoder {
     return { schema: null, name }
   }
 
-  #typeOf(given: Fields): string {
-    const { schema, name } = this.#resolve(given, '')
+  #getGoType(rawSchema: Fields): string {
+    const { schema, name } = this.#resolve(rawSchema, '')
     if (schema === null) return 'interface {}'
-    const kind = goKind(schema, name, item => this.#typeOf(item))
+    const kind = goKind(schema, name, item => this.#getGoType(item))
     return kind.kind === 'own' ? goName(name) : kind.kind === 'anything' ? 'interface {}' : kind.type
   }
 
-  #wrong(type: string, value: unknown, at: At): void {
-    const isUnfitNumber = typeof value === 'number' && /^u?int/.test(type)
-    const found = isUnfitNumber ? `number ${value}` : jsonKind(value)
-    const place =
-      at.struct === ''
+  #failTypeMismatch(type: string, value: unknown, context: DecodeContext): void {
+    const isInvalidInteger = typeof value === 'number' && /^u?int/.test(type)
+    const actual = isInvalidInteger ? `number ${value}` : jsonKind(value)
+    const target =
+      context.struct === ''
         ? `Go value of type ${type}`
-        : `Go struct field ${at.struct}.${at.names.join('.')} of type ${type}`
-    this.#told(`json: cannot unmarshal ${found} into ${place}`, at)
+        : `Go struct field ${context.struct}.${context.names.join('.')} of type ${type}`
+    this.#fail(`json: cannot unmarshal ${actual} into ${target}`, context)
   }
 
-  #told(message: string | null, at: At): void {
-    if (message !== null) this.failure ??= undecodable(at.path, message)
+  #fail(message: string | null, context: DecodeContext): void {
+    if (message !== null) this.failure ??= undecodable(context.path, message)
   }
 }
 

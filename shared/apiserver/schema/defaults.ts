@@ -1,16 +1,16 @@
-import { deepest } from '#shared/apiserver/go/index.ts'
+import { maxJsonDepth } from '#shared/apiserver/go/index.ts'
 import { isMapping, type Json } from '#shared/kube/index.ts'
 import type { Structural } from './structural.ts'
 
 /** Recursively defaults absent fields and disallowed nulls. Source: `schema/defaulting/algorithm.go`. */
 export function withSchemaDefaults(value: Json, schema: Structural | null, depth = 0): Json {
-  if (schema === null || depth > deepest) return value
+  if (schema === null || depth > maxJsonDepth) return value
   if (Array.isArray(value)) {
     const { items } = schema
     return value.map((element: Json) => {
-      const filled =
+      const defaulted =
         element === null && items !== null && !items.isNullable ? (items.default ?? null) : element
-      return withSchemaDefaults(filled, items, depth + 1)
+      return withSchemaDefaults(defaulted, items, depth + 1)
     })
   }
   if (!isMapping(value)) return value
@@ -24,28 +24,29 @@ export function withSchemaDefaults(value: Json, schema: Structural | null, depth
   }
   for (const name of Object.keys(result)) {
     const property = schema.properties.get(name)
-    const inside = property ?? schema.additional ?? null
+    const childSchema = property ?? schema.additional ?? null
     const field = result[name] ?? null
-    const filled =
-      property === undefined && field === null && inside !== null && !inside.isNullable
-        ? (inside.default ?? null)
+    const defaulted =
+      property === undefined && field === null && childSchema !== null && !childSchema.isNullable
+        ? (childSchema.default ?? null)
         : field
-    result[name] = withSchemaDefaults(filled, inside, depth + 1)
+    result[name] = withSchemaDefaults(defaulted, childSchema, depth + 1)
   }
   return result
 }
 
 /** Drops disallowed nulls that have no default. Source: `schema/defaulting/prunenulls.go`. */
 export function withoutNulls(value: Json, schema: Structural | null, depth = 0): Json {
-  if (depth > deepest) return value
+  if (depth > maxJsonDepth) return value
   if (Array.isArray(value))
     return value.map((element: Json) => withoutNulls(element, schema?.items ?? null, depth + 1))
   if (!isMapping(value)) return value
   const result: Record<string, Json> = Object.create(null)
   for (const [name, field] of Object.entries(value) as [string, Json][]) {
-    const inside = schema?.properties.get(name) ?? schema?.additional ?? null
-    const isDropped = field === null && inside !== null && !inside.isNullable && inside.default === undefined
-    if (!isDropped) result[name] = withoutNulls(field, inside, depth + 1)
+    const childSchema = schema?.properties.get(name) ?? schema?.additional ?? null
+    const isDropped =
+      field === null && childSchema !== null && !childSchema.isNullable && childSchema.default === undefined
+    if (!isDropped) result[name] = withoutNulls(field, childSchema, depth + 1)
   }
   return result
 }

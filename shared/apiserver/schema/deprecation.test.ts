@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest'
-import { readDefinition } from './definition.ts'
+import { readCustomKind } from './definition.ts'
 
-const definition = (...versions: readonly object[]) => ({
+const createCrd = (...versions: readonly object[]) => ({
   spec: { group: 'g.example.com', names: { kind: 'Thing' }, versions },
 })
-const version = (name: string, over: object = {}) => ({ name, served: true, ...over })
-const deprecated = (over: object = {}) => version('v1beta1', { deprecated: true, ...over })
+const version = (name: string, overrides: object = {}) => ({ name, served: true, ...overrides })
+const deprecated = (overrides: object = {}) => version('v1beta1', { deprecated: true, ...overrides })
 const warning = (...versions: readonly object[]) =>
-  readDefinition(definition(...versions), 'v1beta1')?.deprecation
+  readCustomKind(createCrd(...versions), 'v1beta1')?.deprecation
 
 it.each([
   ['not deprecated', [version('v1beta1')], null],

@@ -4,26 +4,26 @@ import { type Fields, ownValue } from '#shared/kube/index.ts'
  * Returns the warning for a deprecated CRD version, or null. Source: apiextensions-apiserver,
  * pkg/apiserver/customresource_handler.go.
  */
-export function deprecationOf({
+export function getDeprecationWarning({
   group,
   kind,
-  wanted,
+  crdVersion,
   versions,
 }: {
   readonly group: string
   readonly kind: string
-  readonly wanted: Fields
+  readonly crdVersion: Fields
   readonly versions: readonly Fields[]
 }): string | null {
-  if (ownValue(wanted, 'deprecated') !== true) return null
-  const given = ownValue(wanted, 'deprecationWarning')
-  if (typeof given === 'string') return given
-  const name = nameOf(wanted)
+  if (ownValue(crdVersion, 'deprecated') !== true) return null
+  const customWarning = ownValue(crdVersion, 'deprecationWarning')
+  if (typeof customWarning === 'string') return customWarning
+  const name = nameOf(crdVersion)
   const [best] = versions
-    .filter(each => ownValue(each, 'served') === true && ownValue(each, 'deprecated') !== true)
+    .filter(version => ownValue(version, 'served') === true && ownValue(version, 'deprecated') !== true)
     .map(nameOf)
-    .filter(each => compareVersions(name, each) < 0)
-    .sort((one, other) => compareVersions(other, one))
+    .filter(version => compareVersions(name, version) < 0)
+    .sort((left, right) => compareVersions(right, left))
   const advice = best === undefined ? '' : `; use ${group}/${best} ${kind}`
   return `${group}/${name} ${kind} is deprecated${advice}`
 }
@@ -36,17 +36,17 @@ function nameOf(version: Fields): string {
 const stages = ['alpha', 'beta', '']
 
 /** Compares by stability, then major, then minor: `v1` > `v2beta1` > `v1beta9`. */
-function compareVersions(one: string, other: string): number {
-  const [a, b] = [placeOf(one), placeOf(other)]
+function compareVersions(left: string, right: string): number {
+  const [a, b] = [parseVersion(left), parseVersion(right)]
   if (a === null || b === null) {
     // Nonstandard version names rank lowest, in reverse alphabetical order.
-    if (a === null && b === null) return one < other ? 1 : one > other ? -1 : 0
+    if (a === null && b === null) return left < right ? 1 : left > right ? -1 : 0
     return a === null ? -1 : 1
   }
-  return a.map((part, at) => part - (b[at] ?? 0)).find(difference => difference !== 0) ?? 0
+  return a.map((part, index) => part - (b[index] ?? 0)).find(difference => difference !== 0) ?? 0
 }
 
-function placeOf(version: string): readonly number[] | null {
+function parseVersion(version: string): readonly number[] | null {
   const [, major, stage = '', minor = '0'] = /^v(\d+)(?:(alpha|beta)(\d+))?$/.exec(version) ?? []
   return major === undefined ? null : [stages.indexOf(stage), Number(major), Number(minor)]
 }

@@ -7,13 +7,13 @@ export interface Failure {
   /** Also used to deduplicate failures. */
   readonly message: string
   /** @param root The path of the validated value, or empty for the whole object. */
-  readonly problem: (root: string) => FieldProblem
+  readonly toProblem: (root: string) => FieldProblem
 }
 
 /** `matchCount` is used to report the `anyOf` branch that is closest to valid. */
-export class Findings {
+export class SchemaResult {
   readonly failures: Failure[] = []
-  held = 0
+  matchCount = 0
 
   get isValid(): boolean {
     return this.failures.length === 0
@@ -23,72 +23,72 @@ export class Findings {
     if (!this.failures.some(({ message }) => message === failure.message)) this.failures.push(failure)
   }
 
-  merge(other: Findings): void {
+  merge(other: SchemaResult): void {
     for (const failure of other.failures) this.add(failure)
-    this.held += other.held
+    this.matchCount += other.matchCount
   }
 
   /** Drops the failures but keeps the match count. Used for ratcheting. */
-  forgiven(): Findings {
-    const forgiven = new Findings()
-    forgiven.held = this.held
-    return forgiven
+  withoutFailures(): SchemaResult {
+    const result = new SchemaResult()
+    result.matchCount = this.matchCount
+    return result
   }
 }
 
 /** Validators sometimes report top-level fields with a leading dot. */
-function fieldOf(root: string, path: string): string {
-  const bare = path.startsWith('.') ? path.slice(1) : path
-  if (bare === '') return root
-  return root === '' ? bare : `${root}.${bare}`
+function joinPath(root: string, path: string): string {
+  const relativePath = path.startsWith('.') ? path.slice(1) : path
+  if (relativePath === '') return root
+  return root === '' ? relativePath : `${root}.${relativePath}`
 }
 
-export function typeFailure(path: string, wanted: string, found: string): Failure {
-  const message = `${path} in body must be of type ${wanted}: ${quote(found)}`
+export function typeFailure(path: string, expected: string, actual: string): Failure {
+  const message = `${path} in body must be of type ${expected}: ${quote(actual)}`
   return {
     message,
-    problem: root => problem('FieldValueTypeInvalid', fieldOf(root, path), found, message),
+    toProblem: root => problem('FieldValueTypeInvalid', joinPath(root, path), actual, message),
   }
 }
 
 export const requiredFailure = (path: string): Failure => ({
   message: `${path} in body is required`,
-  problem: root => required(fieldOf(root, path)),
+  toProblem: root => required(joinPath(root, path)),
 })
 
 export const enumFailure = (path: string, value: unknown, values: readonly unknown[]): Failure => ({
   message: `${path} in body should be one of ${goJson(values)}`,
-  problem: root =>
+  toProblem: root =>
     notSupported(
-      fieldOf(root, path),
+      joinPath(root, path),
       value,
-      values.map(one => (typeof one === 'string' ? one : goJson(one))),
+      values.map(option => (typeof option === 'string' ? option : goJson(option))),
     ),
 })
 
-export const tooLongFailure = (path: string, longest: number): Failure => ({
-  message: `${path} in body should be at most ${longest} chars long`,
-  problem: root => tooLong(fieldOf(root, path), longest),
+export const tooLongFailure = (path: string, maxLength: number): Failure => ({
+  message: `${path} in body should be at most ${maxLength} chars long`,
+  toProblem: root => tooLong(joinPath(root, path), maxLength),
 })
 
-export const tooManyFailure = (path: string, what: string, count: number, most: number): Failure => ({
-  message: `${path} in body should have at most ${most} ${what}`,
-  problem: root => tooMany(fieldOf(root, path), count, most),
+export const tooManyFailure = (path: string, unit: string, count: number, max: number): Failure => ({
+  message: `${path} in body should have at most ${max} ${unit}`,
+  toProblem: root => tooMany(joinPath(root, path), count, max),
 })
 
-export function invalidFailure(path: string, value: unknown, says: string): Failure {
-  const message = `${path} in body ${says}`
-  return { message, problem: root => invalid(fieldOf(root, path), value ?? '', message) }
+export function invalidFailure(path: string, value: unknown, detail: string): Failure {
+  const message = `${path} in body ${detail}`
+  return { message, toProblem: root => invalid(joinPath(root, path), value ?? '', message) }
 }
 
 /** For messages that do not start with the path. */
-export const otherFailure = (path: string, value: unknown, message: string): Failure => ({
+export const customFailure = (path: string, value: unknown, message: string): Failure => ({
   message,
-  problem: root => invalid(fieldOf(root, path), value, message),
+  toProblem: root => invalid(joinPath(root, path), value, message),
 })
 
 /** A failure that the API server does not attribute to a field. */
-export const wholeFailure = (message: string): Failure => ({
+export const rootFailure = (message: string): Failure => ({
   message,
-  problem: root => invalid(root, '', message),
+  toProblem: root => invalid(root, '', message),
 })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { isOfFormat, knownFormat } from './formats.ts'
+import { getEffectiveFormat, matchesFormat } from './formats.ts'
 
 describe('string formats', () => {
   it.each([
@@ -22,9 +22,9 @@ describe('string formats', () => {
     ['isbn', ['978-0321751041', '0321751043'], ['0321751044']],
     ['creditcard', ['4111 1111 1111 1111'], ['4111 1111 1111 1112']],
     ['rgbcolor', ['rgb(1, 2,3)'], ['rgb(1,2)']],
-  ])('%s', (format, good, bad) => {
-    expect(good.filter(text => isOfFormat(format, text) !== true)).toEqual([])
-    expect(bad.filter(text => isOfFormat(format, text) !== false)).toEqual([])
+  ])('%s', (format, valid, invalid) => {
+    expect(valid.filter(text => matchesFormat(format, text) !== true)).toEqual([])
+    expect(invalid.filter(text => matchesFormat(format, text) !== false)).toEqual([])
   })
 
   it.each([
@@ -35,7 +35,7 @@ describe('string formats', () => {
     [['integer'], 'date', 36, ''],
     [['object'], 'date', 36, ''],
     [['integer', 'string'], 'date', 36, 'date'],
-  ])('resolves types %j with format %s on 1.%d to %j', (types, format, minor, known) => {
-    expect(knownFormat(types, format, minor)).toBe(known)
+  ])('resolves types %j with format %s on 1.%d to %j', (types, format, minor, expected) => {
+    expect(getEffectiveFormat(types, format, minor)).toBe(expected)
   })
 })

@@ -1,16 +1,16 @@
 import { byteLength } from '#shared/kube/index.ts'
-import { isAddress, isHardwareAddress, isNetwork } from './addresses.ts'
-import { matches } from './patterns.ts'
+import { isCidr, isHardwareAddress, isIpAddress } from './addresses.ts'
+import { matchesPattern } from './patterns.ts'
 
 /** Keyed by format name without dashes. Source: kube-openapi, `strfmt`. */
-const texts: ReadonlyMap<string, (text: string) => boolean> = new Map([
+const stringFormats: ReadonlyMap<string, (text: string) => boolean> = new Map([
   ['bsonobjectid', text => /^[0-9a-fA-F]{24}$/.test(text)],
   ['uri', isRequestUri],
   ['email', isEmail],
   ['hostname', isHostname],
-  ['ipv4', text => isAddress(text, true) && text.includes('.')],
-  ['ipv6', text => isAddress(text, false) && text.includes(':')],
-  ['cidr', isNetwork],
+  ['ipv4', text => isIpAddress(text, true) && text.includes('.')],
+  ['ipv6', text => isIpAddress(text, false) && text.includes(':')],
+  ['cidr', isCidr],
   ['mac', isHardwareAddress],
   ['uuid', text => isUuid(text, '[0-9a-f]', '[0-9a-f]')],
   ['uuid3', text => isUuid(text, '3', '[0-9a-f]')],
@@ -33,25 +33,27 @@ const texts: ReadonlyMap<string, (text: string) => boolean> = new Map([
 ])
 
 /** The Kubernetes-specific formats were added in 1.34 and take effect in 1.35. */
-const newer: ReadonlySet<string> = new Set(['k8sshortname', 'k8slongname'])
-const newerSince = 35
+const kubernetesFormats: ReadonlySet<string> = new Set(['k8sshortname', 'k8slongname'])
+const kubernetesFormatsSince = 35
 
-const bare = (format: string): string => format.replaceAll('-', '')
+const stripDashes = (format: string): string => format.replaceAll('-', '')
 
 /** Returns an empty string if the format is unset or the API server ignores it for these types. */
-export function knownFormat(types: readonly string[], format: unknown, minor: number): string {
+export function getEffectiveFormat(types: readonly string[], format: unknown, minor: number): string {
   if (typeof format !== 'string') return ''
   const type = types.length === 1 ? types[0] : ''
   if (type === 'integer') return format === 'int32' || format === 'int64' ? format : ''
   if (type === 'number') return format === 'float' || format === 'double' ? format : ''
   if (type !== '' && type !== 'string') return ''
-  const name = bare(format)
-  return texts.has(name) && (!newer.has(name) || minor >= newerSince) ? format : ''
+  const name = stripDashes(format)
+  return stringFormats.has(name) && (!kubernetesFormats.has(name) || minor >= kubernetesFormatsSince)
+    ? format
+    : ''
 }
 
 /** Returns null if `format` is not a string format. */
-export function isOfFormat(format: string, text: string): boolean | null {
-  return texts.get(bare(format))?.(text) ?? null
+export function matchesFormat(format: string, text: string): boolean | null {
+  return stringFormats.get(stripDashes(format))?.(text) ?? null
 }
 
 function isUuid(text: string, version: string, variant: string): boolean {
@@ -59,17 +61,17 @@ function isUuid(text: string, version: string, variant: string): boolean {
   return new RegExp(pattern, 'i').test(text)
 }
 
-function isDnsName(text: string, hasDots: boolean): boolean {
-  const parts = hasDots ? text.split('.') : [text]
+function isDnsName(text: string, allowDots: boolean): boolean {
+  const parts = allowDots ? text.split('.') : [text]
   return parts.every(part => /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/.test(part))
 }
 
-const hostname =
+const hostnamePattern =
   '^([a-zA-Z0-9\\p{S}\\p{L}]((-?[a-zA-Z0-9\\p{S}\\p{L}]{0,62})?)|([a-zA-Z0-9\\p{S}\\p{L}](([a-zA-Z0-9-\\p{S}\\p{L}]{0,61}[a-zA-Z0-9\\p{S}\\p{L}])?)(\\.)){1,}([a-zA-Z\\p{L}]){2,63})$'
 
 function isHostname(text: string): boolean {
   return (
-    matches(hostname, text) &&
+    matchesPattern(hostnamePattern, text) &&
     byteLength(text) <= 255 &&
     text.split('.').every(part => byteLength(part) <= 63)
   )
@@ -90,43 +92,44 @@ function isRequestUri(text: string): boolean {
   if (text.startsWith(':')) return false
   if (!rest.startsWith('/')) return scheme !== undefined
   const [beforeQuery = ''] = rest.split('?')
-  const authority = beforeQuery.startsWith('//') && (scheme !== undefined || !beforeQuery.startsWith('///'))
-  const [, host = '', path = beforeQuery] = authority ? (/^\/\/([^/]*)(.*)$/.exec(beforeQuery) ?? []) : []
+  const hasAuthority =
+    beforeQuery.startsWith('//') && (scheme !== undefined || !beforeQuery.startsWith('///'))
+  const [, host = '', path = beforeQuery] = hasAuthority ? (/^\/\/([^/]*)(.*)$/.exec(beforeQuery) ?? []) : []
   if (/%(?![0-9a-fA-F]{2})/.test(path)) return false
-  const afterUser = host.slice(host.lastIndexOf('@') + 1)
-  return /^(\[[0-9a-fA-F:.]+(%25[^\]]*)?\]|[^\s<>"`{}|\\^[\]:]*)(:\d*)?$/.test(afterUser)
+  const hostAndPort = host.slice(host.lastIndexOf('@') + 1)
+  return /^(\[[0-9a-fA-F:.]+(%25[^\]]*)?\]|[^\s<>"`{}|\\^[\]:]*)(:\d*)?$/.test(hostAndPort)
 }
 
 const digitsOf = (text: string): number[] => [...text].map(Number)
 
 function isIsbn10(text: string): boolean {
-  const bareText = text.replace(/[\s-]+/g, '')
-  if (!/^(?:[0-9]{9}X|[0-9]{10})$/.test(bareText)) return false
-  const sum = digitsOf(bareText.slice(0, 9)).reduce((all, digit, index) => all + (index + 1) * digit, 0)
-  const last = bareText.endsWith('X') ? 10 : Number(bareText[9])
+  const normalized = text.replace(/[\s-]+/g, '')
+  if (!/^(?:[0-9]{9}X|[0-9]{10})$/.test(normalized)) return false
+  const sum = digitsOf(normalized.slice(0, 9)).reduce((total, digit, index) => total + (index + 1) * digit, 0)
+  const last = normalized.endsWith('X') ? 10 : Number(normalized[9])
   return (sum + 10 * last) % 11 === 0
 }
 
 function isIsbn13(text: string): boolean {
-  const bareText = text.replace(/[\s-]+/g, '')
-  if (!/^[0-9]{13}$/.test(bareText)) return false
-  const sum = digitsOf(bareText.slice(0, 12)).reduce(
-    (all, digit, index) => all + (index % 2 === 0 ? 1 : 3) * digit,
+  const normalized = text.replace(/[\s-]+/g, '')
+  if (!/^[0-9]{13}$/.test(normalized)) return false
+  const sum = digitsOf(normalized.slice(0, 12)).reduce(
+    (total, digit, index) => total + (index % 2 === 0 ? 1 : 3) * digit,
     0,
   )
-  return Number(bareText[12]) === (10 - (sum % 10)) % 10
+  return Number(normalized[12]) === (10 - (sum % 10)) % 10
 }
 
 function isCreditCard(text: string): boolean {
   const digits = text.replace(/[^0-9]+/g, '')
-  const known =
+  const cardPattern =
     /^(?:4[0-9]{12}(?:[0-9]{3})?|5[1-5][0-9]{14}|6(?:011|5[0-9][0-9])[0-9]{12}|3[47][0-9]{13}|3(?:0[0-5]|[68][0-9])[0-9]{11}|(?:2131|1800|35\d{3})\d{11})$/
-  if (!known.test(digits)) return false
+  if (!cardPattern.test(digits)) return false
   const sum = digitsOf(digits)
     .reverse()
-    .reduce((all, digit, index) => {
+    .reduce((total, digit, index) => {
       const doubled = index % 2 === 1 ? digit * 2 : digit
-      return all + (doubled >= 10 ? (doubled % 10) + 1 : doubled)
+      return total + (doubled >= 10 ? (doubled % 10) + 1 : doubled)
     }, 0)
   return sum % 10 === 0
 }
@@ -166,9 +169,9 @@ const units: readonly (readonly string[])[] = [
 /** Accepts a Go duration or text such as `2 days`. A unit's longest name matches as a prefix. */
 function isDuration(text: string): boolean {
   if (/^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$/.test(text)) return true
-  const found = [...text.matchAll(/(?<!\d)(\d+)\s*([A-Za-zµ]+)/g)]
-  if (found.some(([, number = '']) => number.length > 19 || BigInt(number) >= 2n ** 63n)) return false
-  return found.some(([, , word = '']) => {
+  const components = [...text.matchAll(/(?<!\d)(\d+)\s*([A-Za-zµ]+)/g)]
+  if (components.some(([, number = '']) => number.length > 19 || BigInt(number) >= 2n ** 63n)) return false
+  return components.some(([, , word = '']) => {
     const unit = word.toLowerCase()
     return units.some(names => names.includes(unit) || unit.startsWith(names.at(-1) ?? ''))
   })

@@ -15,7 +15,7 @@ export type GoKind =
   | { readonly kind: 'anything' }
 
 /** Keyed by the last two segments of the schema name. */
-const ownDecoders: ReadonlyMap<string, (value: unknown) => string | null> = new Map([
+const customDecoders: ReadonlyMap<string, (value: unknown) => string | null> = new Map([
   ['resource.Quantity', decodeQuantity],
   ['intstr.IntOrString', decodeIntOrString],
   ['v1.Time', decodeTime],
@@ -35,7 +35,7 @@ export const goName = (schemaName: string): string => schemaName.split('.').slic
 /** @param schemaName The referenced schema's name, or empty for an inline schema. */
 export function goKind(schema: Fields, schemaName: string, itemType: (schema: Fields) => string): GoKind {
   const name = goName(schemaName)
-  const decode = schemaName === '' ? undefined : ownDecoders.get(name)
+  const decode = schemaName === '' ? undefined : customDecoders.get(name)
   if (decode !== undefined) return { kind: 'own', decode }
   const [type, format] = [ownValue(schema, 'type'), ownValue(schema, 'format')]
   switch (type) {
@@ -79,46 +79,46 @@ export function jsonKind(value: unknown): string {
   return typeof value === 'object' ? 'object' : 'number'
 }
 
-const wrongValue = (value: unknown, type: string): string =>
+const unmarshalError = (value: unknown, type: string): string =>
   `json: cannot unmarshal ${jsonKind(value)} into Go value of type ${type}`
 
 function decodeIntOrString(value: unknown): string | null {
   if (typeof value === 'string') return null
-  if (typeof value !== 'number') return wrongValue(value, 'int32')
-  const isFine = isInt64(value) && value >= -(2 ** 31) && value < 2 ** 31
-  return isFine ? null : `json: cannot unmarshal number ${value} into Go value of type int32`
+  if (typeof value !== 'number') return unmarshalError(value, 'int32')
+  const isValid = isInt64(value) && value >= -(2 ** 31) && value < 2 ** 31
+  return isValid ? null : `json: cannot unmarshal number ${value} into Go value of type int32`
 }
 
-const badQuantity =
+const invalidQuantityMessage =
   "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
 
 function decodeQuantity(value: unknown): string | null {
   if (typeof value === 'number' || typeof value === 'bigint' || value === '') return null
-  if (typeof value !== 'string') return badQuantity
-  const isFine = /^[+-]?(\d+(\.\d*)?|\.\d+)(m|n|u|k|M|G|T|P|E|[KMGTPE]i|[eE][+-]?\d+)?$/.test(value)
+  if (typeof value !== 'string') return invalidQuantityMessage
+  const isValid = /^[+-]?(\d+(\.\d*)?|\.\d+)(m|n|u|k|M|G|T|P|E|[KMGTPE]i|[eE][+-]?\d+)?$/.test(value)
   // The API server also trims spaces, and reads a suffix without a number as zero.
-  if (isFine || parseQuantity(value) !== null) return null
+  if (isValid || parseQuantity(value) !== null) return null
   // A well-formed quantity with an unknown suffix has a different error message.
   return /^[+-]?[0-9.]+([eEinumkKMGTP]+[-+]?[0-9]*|[-+][0-9]*)?$/.test(value) &&
     /^[+-]?(\d+(\.\d*)?|\.\d+)/.test(value)
     ? "unable to parse quantity's suffix"
-    : badQuantity
+    : invalidQuantityMessage
 }
 
 function decodeTime(value: unknown): string | null {
-  if (typeof value !== 'string') return wrongValue(value, 'string')
+  if (typeof value !== 'string') return unmarshalError(value, 'string')
   const [, date = '', hours = '', minutes = '', seconds = ''] =
     /^(\d{4}-\d{2}-\d{2})T(\d{2}):(\d{2}):(\d{2})(?:[.,]\d+)?(?:Z|[+-]\d{2}:\d{2})$/.exec(value) ?? []
   if (isDate(date) && hours <= '23' && minutes <= '59' && seconds <= '59') return null
   const layout = '2006-01-02T15:04:05Z07:00'
-  const rest = /^\d{4}/.test(value) ? null : '2006'
-  return rest === null
+  const failedElement = /^\d{4}/.test(value) ? null : '2006'
+  return failedElement === null
     ? `parsing time "${value}" as "${layout}": it is no time of that form`
     : `parsing time "${value}" as "${layout}": cannot parse "${value}" as "2006"`
 }
 
 function decodeDuration(value: unknown): string | null {
-  if (typeof value !== 'string') return wrongValue(value, 'string')
-  const isFine = /^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$/.test(value)
-  return isFine ? null : `time: invalid duration "${value}"`
+  if (typeof value !== 'string') return unmarshalError(value, 'string')
+  const isValid = /^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$/.test(value)
+  return isValid ? null : `time: invalid duration "${value}"`
 }

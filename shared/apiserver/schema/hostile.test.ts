@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { JsonObject } from '#shared/kube/index.ts'
-import { ofSpec, thing, thingDefinition } from '#test/support/admission/customKind.ts'
+import { createThing, createThingCrd, createThingKind } from '#test/support/admission/customKind.ts'
 import { reportBudget } from '#test/support/budget.ts'
-import { validateAgainst } from './builtIn.ts'
-import { readDefinition } from './definition.ts'
-import { isOfFormat } from './formats.ts'
+import { validateBuiltInSchema } from './builtIn.ts'
+import { readCustomKind } from './definition.ts'
+import { matchesFormat } from './formats.ts'
 
 const nested = (levels: number, leaf: unknown): unknown => {
   let value = leaf
@@ -13,7 +13,7 @@ const nested = (levels: number, leaf: unknown): unknown => {
 }
 
 describe('untrusted cluster data', () => {
-  const oddSchemas: readonly unknown[] = [
+  const malformedSchemas: readonly unknown[] = [
     null,
     'x',
     [],
@@ -57,7 +57,7 @@ describe('untrusted cluster data', () => {
       'x-kubernetes-list-map-keys': [1, {}],
     },
   ]
-  const oddObjects: readonly unknown[] = [
+  const malformedObjects: readonly unknown[] = [
     {},
     { metadata: 'x', spec: 'x' },
     {
@@ -77,16 +77,16 @@ describe('untrusted cluster data', () => {
     { spec: nested(5000, 'x'), status: nested(5000, null) },
   ]
 
-  it.each(oddSchemas.map((schema, index) => [index, schema] as const))(
+  it.each(malformedSchemas.map((schema, index) => [index, schema] as const))(
     'does not throw on malformed CRD schema %d',
     (_, schema) => {
-      const custom = readDefinition(thingDefinition(schema), 'v1')
-      for (const object of oddObjects as readonly JsonObject[])
-        for (const old of [null, ...(oddObjects as readonly JsonObject[])]) {
-          const read = custom?.pruneAndDefault(object)
-          if (custom !== null) expect(custom.stored(custom.withDefaults(object))).toBeDefined()
+      const custom = readCustomKind(createThingCrd(schema), 'v1')
+      for (const object of malformedObjects as readonly JsonObject[])
+        for (const old of [null, ...(malformedObjects as readonly JsonObject[])]) {
+          const decoded = custom?.pruneAndDefault(object)
+          if (custom !== null) expect(custom.roundTrip(custom.withDefaults(object))).toBeDefined()
           for (const subresource of ['', 'status']) {
-            const prepared = custom?.prepare(read?.object ?? object, old, subresource)
+            const prepared = custom?.prepare(decoded?.object ?? object, old, subresource)
             expect(
               custom?.validateAll(
                 { ...prepared, apiVersion: 'example.com/v1', kind: 'Thing' },
@@ -98,7 +98,7 @@ describe('untrusted cluster data', () => {
         }
       expect(({} as { polluted?: unknown }).polluted).toBeUndefined()
       expect(
-        validateAgainst({ root: 'a', schemas: { a: schema } }, oddObjects[4] as JsonObject, {
+        validateBuiltInSchema({ root: 'a', schemas: { a: schema } }, malformedObjects[4] as JsonObject, {
           isUpdate: false,
         }),
       ).toBeInstanceOf(Array)
@@ -119,18 +119,18 @@ describe('untrusted cluster data', () => {
     'mac',
     'rgbcolor',
   ])('checks a long text against format %s without overflowing the stack', format => {
-    const began = performance.now()
+    const start = performance.now()
     for (const part of ['1', '1 ', 'a', 'a.', ':', '/', '-', '1:', 'rgb(1,'])
-      expect(() => isOfFormat(format, `${part.repeat(100_000)}!`)).not.toThrow()
-    reportBudget('schema.long-text', performance.now() - began, 'ms', 5000)
+      expect(() => matchesFormat(format, `${part.repeat(100_000)}!`)).not.toThrow()
+    reportBudget('schema.long-text', performance.now() - start, 'ms', 5000)
   })
 
   it('validates long names quickly', () => {
     const name = `${'a.'.repeat(100_000)}!`
-    const began = performance.now()
+    const start = performance.now()
     expect(
-      thing({}).validate(ofSpec({}, { name, labels: { [name]: name } }), null).errors.length,
+      createThingKind({}).validate(createThing({}, { name, labels: { [name]: name } }), null).errors.length,
     ).toBeGreaterThan(3)
-    reportBudget('schema.long-name', performance.now() - began, 'ms', 3000)
+    reportBudget('schema.long-name', performance.now() - start, 'ms', 3000)
   })
 })

@@ -1,75 +1,78 @@
-import { byBytes, sameJson } from '#shared/apiserver/go/index.ts'
+import { compareUtf8, sameJson } from '#shared/apiserver/go/index.ts'
 import {
-  asPrefix,
   byteLength,
+  dnsLabelErrors,
+  dnsSubdomainErrors,
   type Fields,
   isMapping,
-  labelFaults,
-  labelValueFaults,
+  labelValueErrors,
+  maskTrailingDash,
   ownValue,
-  pathSegmentFaults,
-  qualifiedNameFaults,
-  subdomainFaults,
+  pathSegmentErrors,
+  qualifiedNameErrors,
 } from '#shared/kube/index.ts'
 import { metadataOf } from './objectMeta.ts'
 import { type FieldProblem, forbidden, invalid, required, tooLong } from './problem.ts'
 
 export interface MetadataRules {
   readonly isNamespaced: boolean
-  readonly names: 'subdomain' | 'pathSegment'
+  readonly nameFormat: 'subdomain' | 'pathSegment'
 }
 
-const text = (fields: Fields, name: string): string => {
+const getString = (fields: Fields, name: string): string => {
   const value = ownValue(fields, name)
   return typeof value === 'string' ? value : ''
 }
 
 /** Validates metadata on create. Source: apimachinery, `api/validation/objectmeta.go`. */
-export function metadataProblems(
+export function validateMetadata(
   object: unknown,
-  { isNamespaced, names }: MetadataRules,
+  { isNamespaced, nameFormat }: MetadataRules,
 ): readonly FieldProblem[] {
-  return [...newProblems(metadataOf(object), isNamespaced, names, 'metadata')]
+  return [...validateCreate(metadataOf(object), isNamespaced, nameFormat, 'metadata')]
 }
 
-function* newProblems(
+function* validateCreate(
   metadata: Fields,
   isNamespaced: boolean,
-  names: MetadataRules['names'],
+  nameFormat: MetadataRules['nameFormat'],
   path: string,
 ): Generator<FieldProblem> {
-  const faults = names === 'subdomain' ? subdomainFaults : pathSegmentFaults
-  const [name, generateName, namespace] = ['name', 'generateName', 'namespace'].map(one =>
-    text(metadata, one),
+  const validateName = nameFormat === 'subdomain' ? dnsSubdomainErrors : pathSegmentErrors
+  const [name, generateName, namespace] = ['name', 'generateName', 'namespace'].map(item =>
+    getString(metadata, item),
   )
   if (generateName !== undefined && generateName !== '')
-    for (const fault of faults(names === 'subdomain' ? asPrefix(generateName) : generateName))
-      yield invalid(`${path}.generateName`, generateName, fault)
+    for (const message of validateName(
+      nameFormat === 'subdomain' ? maskTrailingDash(generateName) : generateName,
+    ))
+      yield invalid(`${path}.generateName`, generateName, message)
   // With `generateName`, the name is generated before validation.
   if (name === undefined || name === '') {
     if (generateName === '') yield required(`${path}.name`, 'name or generateName is required')
   } else
-    for (const fault of faults(name))
-      yield invalid(`${path}.name`, name, fault.replace(/ bytes$/, ' characters'))
+    for (const message of validateName(name))
+      yield invalid(`${path}.name`, name, message.replace(/ bytes$/, ' characters'))
   if (isNamespaced) {
     if (namespace === undefined || namespace === '') yield required(`${path}.namespace`)
-    else for (const fault of labelFaults(namespace)) yield invalid(`${path}.namespace`, namespace, fault)
+    else
+      for (const message of dnsLabelErrors(namespace)) yield invalid(`${path}.namespace`, namespace, message)
   } else if (namespace !== undefined && namespace !== '')
     yield forbidden(`${path}.namespace`, 'not allowed on this type')
   const generation = ownValue(metadata, 'generation')
   if (typeof generation === 'number' && generation < 0)
     yield invalid(`${path}.generation`, generation, 'must be greater than or equal to 0')
-  yield* commonProblems(metadata, path)
-  yield* finalizerProblems(metadata, `${path}.finalizers`)
-  yield* managerProblems(metadata, `${path}.managedFields`)
+  yield* validateCommonFields(metadata, path)
+  yield* validateFinalizers(metadata, `${path}.finalizers`)
+  yield* validateManagedFields(metadata, `${path}.managedFields`)
 }
 
 /** Assumes that the resource version is current. */
-export function metadataUpdateProblems(object: unknown, old: unknown): readonly FieldProblem[] {
-  return [...updateProblems(metadataOf(object), metadataOf(old))]
+export function validateMetadataUpdate(object: unknown, old: unknown): readonly FieldProblem[] {
+  return [...validateUpdate(metadataOf(object), metadataOf(old))]
 }
 
-const fixedFields = [
+const immutableFields = [
   'name',
   'namespace',
   'uid',
@@ -78,53 +81,57 @@ const fixedFields = [
   'deletionGracePeriodSeconds',
 ]
 
-function* updateProblems(metadata: Fields, old: Fields): Generator<FieldProblem> {
-  if (text(old, 'deletionTimestamp') !== '') {
-    const before = new Set(textsOf(old, 'finalizers'))
-    const added = [...new Set(textsOf(metadata, 'finalizers'))].filter(one => !before.has(one)).sort(byBytes)
+function* validateUpdate(metadata: Fields, old: Fields): Generator<FieldProblem> {
+  if (getString(old, 'deletionTimestamp') !== '') {
+    const previous = new Set(getStrings(old, 'finalizers'))
+    const added = [...new Set(getStrings(metadata, 'finalizers'))]
+      .filter(item => !previous.has(item))
+      .sort(compareUtf8)
     if (added.length > 0)
       yield forbidden(
         'metadata.finalizers',
-        `no new finalizers can be added if the object is being deleted, found new finalizers []string{${added.map(one => JSON.stringify(one)).join(', ')}}`,
+        `no new finalizers can be added if the object is being deleted, found new finalizers []string{${added.map(item => JSON.stringify(item)).join(', ')}}`,
       )
   }
-  for (const name of fixedFields) {
-    const [value, before] = [ownValue(metadata, name) ?? null, ownValue(old, name) ?? null]
-    if (!sameJson(value, before)) yield invalid(`metadata.${name}`, value ?? '', 'field is immutable')
+  for (const name of immutableFields) {
+    const [value, previous] = [ownValue(metadata, name) ?? null, ownValue(old, name) ?? null]
+    if (!sameJson(value, previous)) yield invalid(`metadata.${name}`, value ?? '', 'field is immutable')
   }
-  yield* commonProblems(metadata, 'metadata')
-  yield* managerProblems(metadata, 'metadata.managedFields')
+  yield* validateCommonFields(metadata, 'metadata')
+  yield* validateManagedFields(metadata, 'metadata.managedFields')
 }
 
-function* commonProblems(metadata: Fields, path: string): Generator<FieldProblem> {
-  yield* labelProblems(ownValue(metadata, 'labels'), `${path}.labels`)
-  yield* annotationProblems(ownValue(metadata, 'annotations'), `${path}.annotations`)
-  yield* ownerProblems(metadata, `${path}.ownerReferences`)
+function* validateCommonFields(metadata: Fields, path: string): Generator<FieldProblem> {
+  yield* validateLabels(ownValue(metadata, 'labels'), `${path}.labels`)
+  yield* validateAnnotations(ownValue(metadata, 'annotations'), `${path}.annotations`)
+  yield* validateOwnerReferences(metadata, `${path}.ownerReferences`)
 }
 
-export function* labelProblems(labels: unknown, path: string): Generator<FieldProblem> {
-  for (const [key, value] of textEntries(labels)) {
-    for (const fault of qualifiedNameFaults(key)) yield invalid(path, key, fault)
-    for (const fault of labelValueFaults(value)) yield invalid(path, value, fault)
+export function* validateLabels(labels: unknown, path: string): Generator<FieldProblem> {
+  for (const [key, value] of sortedStringEntries(labels)) {
+    for (const message of qualifiedNameErrors(key)) yield invalid(path, key, message)
+    for (const message of labelValueErrors(value)) yield invalid(path, value, message)
   }
 }
 
-export function* annotationProblems(annotations: unknown, path: string): Generator<FieldProblem> {
-  const entries = textEntries(annotations)
+export function* validateAnnotations(annotations: unknown, path: string): Generator<FieldProblem> {
+  const entries = sortedStringEntries(annotations)
   for (const [key] of entries)
-    for (const fault of qualifiedNameFaults(key.toLowerCase())) yield invalid(path, key, fault)
+    for (const message of qualifiedNameErrors(key.toLowerCase())) yield invalid(path, key, message)
   const size = entries.reduce((sum, [key, value]) => sum + byteLength(key) + byteLength(value), 0)
-  if (size > annotationsLimit) yield tooLong(path, annotationsLimit)
+  if (size > maxAnnotationBytes) yield tooLong(path, maxAnnotationBytes)
 }
 
-const annotationsLimit = 256 * 1024
+const maxAnnotationBytes = 256 * 1024
 
-function* ownerProblems(metadata: Fields, path: string): Generator<FieldProblem> {
-  const listed = ownValue(metadata, 'ownerReferences')
+function* validateOwnerReferences(metadata: Fields, path: string): Generator<FieldProblem> {
+  const entries = ownValue(metadata, 'ownerReferences')
   let controller = ''
-  for (const owner of Array.isArray(listed) ? listed : []) {
+  for (const owner of Array.isArray(entries) ? entries : []) {
     if (!isMapping(owner)) continue
-    const [apiVersion, kind, name, uid] = ['apiVersion', 'kind', 'name', 'uid'].map(one => text(owner, one))
+    const [apiVersion, kind, name, uid] = ['apiVersion', 'kind', 'name', 'uid'].map(item =>
+      getString(owner, item),
+    )
     const hasVersion = apiVersion !== '' && /^[^/]*(\/[^/]*)?$/.test(apiVersion ?? '')
     if (!hasVersion) yield invalid(`${path}.apiVersion`, apiVersion, 'version must not be empty')
     if (kind === '') yield invalid(`${path}.kind`, kind, 'must not be empty')
@@ -138,25 +145,25 @@ function* ownerProblems(metadata: Fields, path: string): Generator<FieldProblem>
     else
       yield invalid(
         path,
-        listed,
+        entries,
         `Only one reference can have Controller set to true. Found "true" in references for ${controller} and ${current}`,
       )
   }
 }
 
-function* finalizerProblems(metadata: Fields, path: string): Generator<FieldProblem> {
-  const finalizers = textsOf(metadata, 'finalizers')
+function* validateFinalizers(metadata: Fields, path: string): Generator<FieldProblem> {
+  const finalizers = getStrings(metadata, 'finalizers')
   for (const finalizer of finalizers)
-    for (const fault of qualifiedNameFaults(finalizer)) yield invalid(path, finalizer, fault)
+    for (const message of qualifiedNameErrors(finalizer)) yield invalid(path, finalizer, message)
   if (finalizers.includes('orphan') && finalizers.includes('foregroundDeletion'))
     yield invalid(path, finalizers, 'finalizer orphan and foregroundDeletion cannot be both set')
 }
 
-function* managerProblems(metadata: Fields, path: string): Generator<FieldProblem> {
-  const listed = ownValue(metadata, 'managedFields')
-  for (const [index, entry] of (Array.isArray(listed) ? listed : []).entries()) {
+function* validateManagedFields(metadata: Fields, path: string): Generator<FieldProblem> {
+  const entries = ownValue(metadata, 'managedFields')
+  for (const [index, entry] of (Array.isArray(entries) ? entries : []).entries()) {
     if (!isMapping(entry)) continue
-    const [operation, fieldsType] = [text(entry, 'operation'), text(entry, 'fieldsType')]
+    const [operation, fieldsType] = [getString(entry, 'operation'), getString(entry, 'fieldsType')]
     if (operation !== 'Apply' && operation !== 'Update')
       yield invalid(`${path}[${index}].operation`, operation, 'must be `Apply` or `Update`')
     if (fieldsType !== '' && fieldsType !== 'FieldsV1')
@@ -165,36 +172,36 @@ function* managerProblems(metadata: Fields, path: string): Generator<FieldProble
 }
 
 export function finalizerWarnings(object: unknown, old: unknown): readonly string[] {
-  const before = new Set(textsOf(metadataOf(old), 'finalizers'))
-  const added = [...new Set(textsOf(metadataOf(object), 'finalizers'))].filter(one => !before.has(one))
-  return added.sort(byBytes).flatMap(finalizer => {
-    const at = `metadata.finalizers: ${JSON.stringify(finalizer)}: `
-    const warnings = qualifiedNameFaults(finalizer).map(fault => at + fault)
+  const previous = new Set(getStrings(metadataOf(old), 'finalizers'))
+  const added = [...new Set(getStrings(metadataOf(object), 'finalizers'))].filter(item => !previous.has(item))
+  return added.sort(compareUtf8).flatMap(finalizer => {
+    const prefix = `metadata.finalizers: ${JSON.stringify(finalizer)}: `
+    const warnings = qualifiedNameErrors(finalizer).map(message => prefix + message)
     if (finalizer.includes('/') || standardFinalizers.has(finalizer)) return warnings
     const path = finalizer.includes('.') ? ' including a path (/)' : ''
     return [
       ...warnings,
-      `${at}prefer a domain-qualified finalizer name${path} to avoid accidental conflicts with other finalizer writers`,
+      `${prefix}prefer a domain-qualified finalizer name${path} to avoid accidental conflicts with other finalizer writers`,
     ]
   })
 }
 
 const standardFinalizers: ReadonlySet<string> = new Set(['orphan', 'foregroundDeletion', 'kubernetes'])
 
-function textsOf(fields: Fields, name: string): readonly string[] {
+function getStrings(fields: Fields, name: string): readonly string[] {
   const value = ownValue(fields, name)
-  return Array.isArray(value) ? value.filter(one => typeof one === 'string') : []
+  return Array.isArray(value) ? value.filter(item => typeof item === 'string') : []
 }
 
-function textEntries(value: unknown): readonly (readonly [string, string])[] {
+function sortedStringEntries(value: unknown): readonly (readonly [string, string])[] {
   if (!isMapping(value)) return []
   return Object.entries(value)
     .map(([key, entry]) => [key, typeof entry === 'string' ? entry : ''] as const)
-    .sort(([one], [other]) => byBytes(one, other))
+    .sort(([a], [b]) => compareUtf8(a, b))
 }
 
 /** Kinds whose names are path segments or follow kind-specific rules. */
-const otherNames: ReadonlySet<string> = new Set([
+const customNameKinds: ReadonlySet<string> = new Set([
   ...[
     'Role',
     'RoleBinding',
@@ -216,44 +223,47 @@ const otherNames: ReadonlySet<string> = new Set([
 const subresourceKinds: ReadonlySet<string> = new Set(['TokenRequest', 'Scale', 'Eviction', 'Binding'])
 
 /** Does not check whether the kind is namespaced. */
-export function builtInMetadataProblems(object: unknown, old: unknown): readonly FieldProblem[] {
+export function validateBuiltInMetadata(object: unknown, old: unknown): readonly FieldProblem[] {
   if (isMapping(old))
-    return [...metadataUpdateProblems(withStored(object, old), old), ...unqualifiedFinalizers(object)]
+    return [
+      ...validateMetadataUpdate(withStoredMetadata(object, old), old),
+      ...validateFinalizerNames(object),
+    ]
   const kind = isMapping(object) ? ownValue(object, 'kind') : ''
   if (typeof kind !== 'string' || kind.endsWith('Review')) return []
-  const namespace = text(metadataOf(object), 'namespace')
+  const namespace = getString(metadataOf(object), 'namespace')
   // The API server generates a name for a LimitRange that has none.
-  const isNamedByServer = kind === 'LimitRange' && text(metadataOf(object), 'name') === ''
-  const found = [
-    ...metadataProblems(object, { isNamespaced: namespace !== '', names: 'subdomain' }),
-    ...unqualifiedFinalizers(object),
+  const isNamedByServer = kind === 'LimitRange' && getString(metadataOf(object), 'name') === ''
+  const errors = [
+    ...validateMetadata(object, { isNamespaced: namespace !== '', nameFormat: 'subdomain' }),
+    ...validateFinalizerNames(object),
   ]
-  const isName = ({ field }: FieldProblem): boolean =>
+  const isNameError = ({ field }: FieldProblem): boolean =>
     field === 'metadata.name' || field === 'metadata.generateName'
   // These kinds have their own name format, but still need a name. Subresource bodies need none.
-  const isKept = (problem: FieldProblem): boolean =>
-    !isName(problem) || (problem.reason === 'FieldValueRequired' && !subresourceKinds.has(kind))
-  if (isNamedByServer) return found.filter(problem => !isName(problem))
-  return otherNames.has(kind) || subresourceKinds.has(kind) ? found.filter(isKept) : found
+  const shouldReport = (problem: FieldProblem): boolean =>
+    !isNameError(problem) || (problem.reason === 'FieldValueRequired' && !subresourceKinds.has(kind))
+  if (isNamedByServer) return errors.filter(problem => !isNameError(problem))
+  return customNameKinds.has(kind) || subresourceKinds.has(kind) ? errors.filter(shouldReport) : errors
 }
 
 /** These groups accept unqualified finalizer names. */
-const libraryGroups: ReadonlySet<string> = new Set([
+const lenientFinalizerGroups: ReadonlySet<string> = new Set([
   'admissionregistration.k8s.io',
   'apiextensions.k8s.io',
   'apiregistration.k8s.io',
 ])
 
 /** Source: kubernetes, pkg/apis/core/validation, `ValidateFinalizerName`. */
-function unqualifiedFinalizers(object: unknown): readonly FieldProblem[] {
-  const apiVersion = isMapping(object) ? text(object, 'apiVersion') : ''
-  if (libraryGroups.has(apiVersion.split('/')[0] ?? '')) return []
-  return textsOf(metadataOf(object), 'finalizers').flatMap((finalizer, at) =>
+function validateFinalizerNames(object: unknown): readonly FieldProblem[] {
+  const apiVersion = isMapping(object) ? getString(object, 'apiVersion') : ''
+  if (lenientFinalizerGroups.has(apiVersion.split('/')[0] ?? '')) return []
+  return getStrings(metadataOf(object), 'finalizers').flatMap((finalizer, index) =>
     finalizer.includes('/') || standardFinalizers.has(finalizer)
       ? []
       : [
           invalid(
-            `metadata.finalizers[${at}]`,
+            `metadata.finalizers[${index}]`,
             finalizer,
             'name is neither a standard finalizer name nor is it fully qualified',
           ),
@@ -262,11 +272,11 @@ function unqualifiedFinalizers(object: unknown): readonly FieldProblem[] {
 }
 
 /** Fills in the server-managed fields that a client may omit. */
-function withStored(object: unknown, old: unknown): unknown {
-  const [metadata, before] = [metadataOf(object), metadataOf(old)]
+function withStoredMetadata(object: unknown, old: unknown): unknown {
+  const [metadata, previous] = [metadataOf(object), metadataOf(old)]
   const stored = Object.fromEntries(
     ['uid', 'creationTimestamp', 'deletionTimestamp', 'deletionGracePeriodSeconds'].flatMap(name => {
-      const value = ownValue(before, name)
+      const value = ownValue(previous, name)
       return value === undefined ? [] : [[name, name === 'uid' ? (ownValue(metadata, name) ?? value) : value]]
     }),
   )

@@ -1,6 +1,6 @@
-import { isInt64, numberText } from '#shared/apiserver/go/index.ts'
+import { formatGoNumber, isInt64 } from '#shared/apiserver/go/index.ts'
 import { type Fields, ownValue } from '#shared/kube/index.ts'
-import { type Failure, Findings, invalidFailure, otherFailure, wholeFailure } from './failures.ts'
+import { customFailure, type Failure, invalidFailure, rootFailure, SchemaResult } from './failures.ts'
 
 /** Checks bounds and `multipleOf`. As in kube-openapi, limits are truncated for integer values. */
 export function checkNumber(
@@ -8,43 +8,45 @@ export function checkNumber(
   value: number | bigint,
   path: string,
   types: readonly string[],
-  givenFormat: string,
-): Findings {
-  const found = new Findings()
-  const [only] = types.length === 1 ? types : []
-  const type = only === 'integer' || only === 'number' ? only : ''
-  const format = type === '' ? '' : givenFormat
+  schemaFormat: string,
+): SchemaResult {
+  const result = new SchemaResult()
+  const [soleType] = types.length === 1 ? types : []
+  const type = soleType === 'integer' || soleType === 'number' ? soleType : ''
+  const format = type === '' ? '' : schemaFormat
   const range = { type, format, path }
-  const outside = rangeFailure(value, 'Checked', range)
-  if (outside !== null) found.add(outside)
-  const bound = (
+  const valueFailure = rangeFailure(value, 'Checked', range)
+  if (valueFailure !== null) result.add(valueFailure)
+  const checkBound = (
     name: string,
     prefix: string,
-    compare: (bound: number, isWhole: boolean) => Failure | null,
+    compare: (checkBound: number, isInteger: boolean) => Failure | null,
   ): void => {
     const limit = ownValue(schema, name)
     if (typeof limit !== 'number') return
-    const unfit = rangeFailure(limit, prefix, range)
-    if (unfit !== null) found.add(unfit)
-    const isWhole = unfit === null && isWholeNumber(value)
-    const failure = compare(isWhole ? Math.trunc(limit) : limit, isWhole)
-    if (failure !== null) found.add(failure)
+    const limitFailure = rangeFailure(limit, prefix, range)
+    if (limitFailure !== null) result.add(limitFailure)
+    const isInteger = limitFailure === null && isWholeNumber(value)
+    const failure = compare(isInteger ? Math.trunc(limit) : limit, isInteger)
+    if (failure !== null) result.add(failure)
   }
-  bound('multipleOf', 'MultipleOf', (factor, isWhole) => multipleFailure(value, factor, isWhole, path))
-  bound('minimum', 'Minimum boundary', minimum => {
+  checkBound('multipleOf', 'MultipleOf', (factor, isInteger) =>
+    multipleFailure(value, factor, isInteger, path),
+  )
+  checkBound('minimum', 'Minimum boundary', minimum => {
     const isExclusive = ownValue(schema, 'exclusiveMinimum') === true
-    const isGood = isExclusive ? value > minimum : value >= minimum
-    const says = isExclusive ? 'should be greater than' : 'should be greater than or equal to'
-    return isGood ? null : invalidFailure(path, value, `${says} ${numberText(minimum)}`)
+    const isValid = isExclusive ? value > minimum : value >= minimum
+    const detail = isExclusive ? 'should be greater than' : 'should be greater than or equal to'
+    return isValid ? null : invalidFailure(path, value, `${detail} ${formatGoNumber(minimum)}`)
   })
-  bound('maximum', 'Maximum boundary', maximum => {
+  checkBound('maximum', 'Maximum boundary', maximum => {
     const isExclusive = ownValue(schema, 'exclusiveMaximum') === true
-    const isGood = isExclusive ? value < maximum : value <= maximum
-    const says = isExclusive ? 'should be less than' : 'should be less than or equal to'
-    return isGood ? null : invalidFailure(path, value, `${says} ${numberText(maximum)}`)
+    const isValid = isExclusive ? value < maximum : value <= maximum
+    const detail = isExclusive ? 'should be less than' : 'should be less than or equal to'
+    return isValid ? null : invalidFailure(path, value, `${detail} ${formatGoNumber(maximum)}`)
   })
-  found.held += 1
-  return found
+  result.matchCount += 1
+  return result
 }
 
 const isWholeNumber = (value: number | bigint): boolean => typeof value === 'bigint' || isInt64(value)
@@ -52,21 +54,21 @@ const isWholeNumber = (value: number | bigint): boolean => typeof value === 'big
 function multipleFailure(
   value: number | bigint,
   factor: number,
-  isWhole: boolean,
+  isInteger: boolean,
   path: string,
 ): Failure | null {
   if (factor <= 0) {
-    return otherFailure(
+    return customFailure(
       path,
       factor,
-      `factor MultipleOf declared for ${path} must be positive: ${numberText(factor)}`,
+      `factor MultipleOf declared for ${path} must be positive: ${formatGoNumber(factor)}`,
     )
   }
   const number = Number(value)
-  const isMultiple = isWhole
+  const isMultiple = isInteger
     ? number % factor === 0
-    : isAlmostWhole(factor < 1 ? (1 / factor) * number : number / factor)
-  return isMultiple ? null : invalidFailure(path, value, `should be a multiple of ${numberText(factor)}`)
+    : isNearInteger(factor < 1 ? (1 / factor) * number : number / factor)
+  return isMultiple ? null : invalidFailure(path, value, `should be a multiple of ${formatGoNumber(factor)}`)
 }
 
 interface Range {
@@ -77,22 +79,22 @@ interface Range {
 
 function rangeFailure(value: number | bigint, prefix: string, { type, format, path }: Range): Failure | null {
   if (type !== 'integer') {
-    const isFine = format !== 'float' || Number.isFinite(Math.fround(Number(value)))
-    return isFine
+    const isValid = format !== 'float' || Number.isFinite(Math.fround(Number(value)))
+    return isValid
       ? null
-      : wholeFailure(`${prefix} value must be of type ${type} with format ${format} in ${path}`)
+      : rootFailure(`${prefix} value must be of type ${type} with format ${format} in ${path}`)
   }
-  const isFine = isWholeNumber(value) && (format !== 'int32' || (value >= -(2 ** 31) && value < 2 ** 31))
-  if (isFine) return null
+  const isValid = isWholeNumber(value) && (format !== 'int32' || (value >= -(2 ** 31) && value < 2 ** 31))
+  if (isValid) return null
   const kind = format === '' ? '(default format)' : `with format ${format}`
-  return wholeFailure(`${prefix} value must be of type integer ${kind} in ${path}`)
+  return rootFailure(`${prefix} value must be of type integer ${kind} in ${path}`)
 }
 
 /** Whether a number is an integer within floating-point error. */
-export function isAlmostWhole(value: number): boolean {
+export function isNearInteger(value: number): boolean {
   if (!Number.isFinite(value) || Math.abs(value) > Number.MAX_SAFE_INTEGER) return false
-  const cut = Math.trunc(value)
-  if (value === cut) return true
+  const truncated = Math.trunc(value)
+  if (value === truncated) return true
   if (value < 0) return false
-  return cut !== 0 && Math.abs(value - cut) / (value + cut) < 1e-9
+  return truncated !== 0 && Math.abs(value - truncated) / (value + truncated) < 1e-9
 }

@@ -1,14 +1,14 @@
 import { at, type Fields, fieldsOf, isMapping, type Json } from '#shared/kube/index.ts'
-import { decodeProblems } from './decode.ts'
+import { findDecodeErrors } from './decode.ts'
 import type { FieldProblem } from './problem.ts'
 
 const prefix = 'io.k8s.apimachinery.pkg.apis.meta.v1'
-const text = { type: 'string' }
-const yes = { type: 'boolean' }
+const stringSchema = { type: 'string' }
+const booleanSchema = { type: 'boolean' }
 const time = { $ref: `#/components/schemas/${prefix}.Time` }
-const texts = { type: 'object', additionalProperties: text }
+const stringMapSchema = { type: 'object', additionalProperties: stringSchema }
 const uid = { $ref: '#/components/schemas/io.k8s.apimachinery.pkg.types.UID' }
-const whole = { type: 'integer', format: 'int64' }
+const int64Schema = { type: 'integer', format: 'int64' }
 const list = (name: string) => ({
   type: 'array',
   items: { $ref: `#/components/schemas/${prefix}.${name}` },
@@ -16,50 +16,50 @@ const list = (name: string) => ({
 
 /** The ObjectMeta schema, which CRDs do not include. Source: apimachinery, `meta/v1/types.go`. */
 const schemas: Fields = {
-  'io.k8s.apimachinery.pkg.types.UID': text,
-  [`${prefix}.ManagedFieldsOperationType`]: text,
+  'io.k8s.apimachinery.pkg.types.UID': stringSchema,
+  [`${prefix}.ManagedFieldsOperationType`]: stringSchema,
   [`${prefix}.Time`]: { type: 'string', format: 'date-time' },
   [`${prefix}.FieldsV1`]: { type: 'object' },
   [`${prefix}.OwnerReference`]: {
     type: 'object',
     properties: {
-      apiVersion: text,
-      kind: text,
-      name: text,
+      apiVersion: stringSchema,
+      kind: stringSchema,
+      name: stringSchema,
       uid,
-      controller: yes,
-      blockOwnerDeletion: yes,
+      controller: booleanSchema,
+      blockOwnerDeletion: booleanSchema,
     },
   },
   [`${prefix}.ManagedFieldsEntry`]: {
     type: 'object',
     properties: {
-      manager: text,
+      manager: stringSchema,
       operation: { $ref: `#/components/schemas/${prefix}.ManagedFieldsOperationType` },
-      apiVersion: text,
+      apiVersion: stringSchema,
       time,
-      fieldsType: text,
+      fieldsType: stringSchema,
       fieldsV1: { $ref: `#/components/schemas/${prefix}.FieldsV1` },
-      subresource: text,
+      subresource: stringSchema,
     },
   },
   [`${prefix}.ObjectMeta`]: {
     type: 'object',
     properties: {
-      name: text,
-      generateName: text,
-      namespace: text,
-      selfLink: text,
+      name: stringSchema,
+      generateName: stringSchema,
+      namespace: stringSchema,
+      selfLink: stringSchema,
       uid,
-      resourceVersion: text,
-      generation: whole,
+      resourceVersion: stringSchema,
+      generation: int64Schema,
       creationTimestamp: time,
       deletionTimestamp: time,
-      deletionGracePeriodSeconds: whole,
-      labels: texts,
-      annotations: texts,
+      deletionGracePeriodSeconds: int64Schema,
+      labels: stringMapSchema,
+      annotations: stringMapSchema,
       ownerReferences: list('OwnerReference'),
-      finalizers: { type: 'array', items: text },
+      finalizers: { type: 'array', items: stringSchema },
       managedFields: list('ManagedFieldsEntry'),
     },
   },
@@ -68,8 +68,8 @@ const schemas: Fields = {
 /** Returns the decoding errors in an object's metadata. */
 export function decodeMetadata(metadata: unknown): readonly FieldProblem[] {
   // The decoder sees only the metadata, so its paths lack the `metadata.` prefix.
-  const found = decodeProblems(schemas, `${prefix}.ObjectMeta`, metadata)
-  return found.map(problem =>
+  const errors = findDecodeErrors(schemas, `${prefix}.ObjectMeta`, metadata)
+  return errors.map(problem =>
     problem.stage === 'strict'
       ? {
           ...problem,
@@ -80,24 +80,24 @@ export function decodeMetadata(metadata: unknown): readonly FieldProblem[] {
   )
 }
 
-export function wellFormed(metadata: Json): Json {
+export function dropMalformedMetadata(metadata: Json): Json {
   if (!isMapping(metadata)) return metadata
-  const isTaken = ([name, value]: [string, Json]): boolean =>
+  const isDecodable = ([name, value]: [string, Json]): boolean =>
     decodeMetadata({ [name]: value }).every(({ stage }) => stage !== 'decode')
-  return Object.fromEntries((Object.entries(metadata) as [string, Json][]).filter(isTaken))
+  return Object.fromEntries((Object.entries(metadata) as [string, Json][]).filter(isDecodable))
 }
 
-const known: ReadonlySet<string> = new Set(
+const knownFields: ReadonlySet<string> = new Set(
   Object.keys((schemas[`${prefix}.ObjectMeta`] as { readonly properties: object }).properties),
 )
 
 /** Drops unknown and empty fields, as re-encoding in Go does. */
-export function readMetadata(metadata: Json): Json {
+export function normalizeMetadata(metadata: Json): Json {
   if (!isMapping(metadata)) return metadata
-  const read: Record<string, Json> = Object.create(null)
+  const result: Record<string, Json> = Object.create(null)
   for (const [name, value] of Object.entries(metadata) as [string, Json][])
-    if (known.has(name) && !isEmpty(value)) read[name] = value
-  return read
+    if (knownFields.has(name) && !isEmpty(value)) result[name] = value
+  return result
 }
 
 function isEmpty(value: Json): boolean {

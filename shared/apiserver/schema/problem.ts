@@ -1,4 +1,4 @@
-import { goJson, numberText } from '#shared/apiserver/go/index.ts'
+import { formatGoNumber, goJson } from '#shared/apiserver/go/index.ts'
 import type { StatusCause, TraceStatus } from '#shared/apiserver/request/types.ts'
 import { quoteGo as quote } from '#shared/text/index.ts'
 
@@ -35,7 +35,7 @@ export interface FieldProblem {
 /** Pass as the value to leave it out of the message. */
 export const omitted: unique symbol = Symbol('omitted')
 
-const words: Readonly<Record<ProblemReason, string>> = {
+const reasonLabels: Readonly<Record<ProblemReason, string>> = {
   FieldValueRequired: 'Required value',
   FieldValueInvalid: 'Invalid value',
   FieldValueTypeInvalid: 'Invalid value',
@@ -56,14 +56,15 @@ export function problem(reason: ProblemReason, field: string, value: unknown, de
     reason !== 'FieldValueTooLong' &&
     reason !== 'InternalError' &&
     value !== omitted
-  const body = words[reason] + (hasValue ? `: ${shown(value)}` : '') + (detail === '' ? '' : `: ${detail}`)
-  const at = field === '' ? '<nil>' : field
-  return { stage: 'validation', reason, field: at, message: `${at}: ${body}` }
+  const body =
+    reasonLabels[reason] + (hasValue ? `: ${formatValue(value)}` : '') + (detail === '' ? '' : `: ${detail}`)
+  const path = field === '' ? '<nil>' : field
+  return { stage: 'validation', reason, field: path, message: `${path}: ${body}` }
 }
 
-function shown(value: unknown): string {
+function formatValue(value: unknown): string {
   if (typeof value === 'string') return quote(value)
-  if (typeof value === 'number' || typeof value === 'bigint') return numberText(value)
+  if (typeof value === 'number' || typeof value === 'bigint') return formatGoNumber(value)
   return goJson(value)
 }
 
@@ -90,21 +91,21 @@ export function notSupported(field: string, value: unknown, supported: readonly 
   return problem('FieldValueNotSupported', field, value, detail)
 }
 
-export function tooLong(field: string, longest: number): FieldProblem {
+export function tooLong(field: string, maxBytes: number): FieldProblem {
   return problem(
     'FieldValueTooLong',
     field,
     '',
-    `may not be more than ${longest} ${longest === 1 ? 'byte' : 'bytes'}`,
+    `may not be more than ${maxBytes} ${maxBytes === 1 ? 'byte' : 'bytes'}`,
   )
 }
 
-export function tooMany(field: string, count: number, most: number): FieldProblem {
+export function tooMany(field: string, count: number, max: number): FieldProblem {
   return problem(
     'FieldValueTooMany',
     field,
     count,
-    `must have at most ${most} ${most === 1 ? 'item' : 'items'}`,
+    `must have at most ${max} ${max === 1 ? 'item' : 'items'}`,
   )
 }
 
@@ -131,45 +132,45 @@ export interface Subject {
 }
 
 /** Builds the API server's error status. Returns null if the object is accepted. */
-export function statusOf(
+export function toErrorStatus(
   problems: readonly FieldProblem[],
   { group, version, kind, name }: Subject,
   fieldValidation: FieldValidation = 'Warn',
 ): TraceStatus | null {
-  const unreadable = (text: string): TraceStatus => ({
+  const badRequest = (text: string): TraceStatus => ({
     code: 400,
     reason: 'BadRequest',
     message: `${kind} in version "${version}" cannot be handled as a ${kind}: ${text}`,
   })
-  const decode = problems.find(({ stage }) => stage === 'decode')
-  if (decode !== undefined) return unreadable(decode.message)
-  const strict = problems.filter(({ stage }) => stage === 'strict')
-  if (fieldValidation === 'Strict' && strict.length > 0)
-    return unreadable(`strict decoding error: ${strict.map(({ message }) => message).join(', ')}`)
-  const invalid = problems.filter(({ stage }) => stage === 'validation')
-  const texts = [...new Set(invalid.map(one => one.message))]
-  if (texts.length === 0) return null
+  const decodeError = problems.find(({ stage }) => stage === 'decode')
+  if (decodeError !== undefined) return badRequest(decodeError.message)
+  const strictErrors = problems.filter(({ stage }) => stage === 'strict')
+  if (fieldValidation === 'Strict' && strictErrors.length > 0)
+    return badRequest(`strict decoding error: ${strictErrors.map(({ message }) => message).join(', ')}`)
+  const validationErrors = problems.filter(({ stage }) => stage === 'validation')
+  const messages = [...new Set(validationErrors.map(error => error.message))]
+  if (messages.length === 0) return null
   const qualified = group === '' ? kind : `${kind}.${group}`
   return {
     code: 422,
     reason: 'Invalid',
-    message: `${qualified} ${quote(name)} is invalid: ${texts.length === 1 ? texts[0] : `[${texts.join(', ')}]`}`,
-    causes: invalid.map(causeOf),
+    message: `${qualified} ${quote(name)} is invalid: ${messages.length === 1 ? messages[0] : `[${messages.join(', ')}]`}`,
+    causes: validationErrors.map(toStatusCause),
   }
 }
 
 /** A cause has a separate `field`, so the prefix is removed from the message. */
-function causeOf({ reason, field, message }: FieldProblem): StatusCause {
-  const begin = `${field}: `
+function toStatusCause({ reason, field, message }: FieldProblem): StatusCause {
+  const prefix = `${field}: `
   return {
     ...(reason === null ? {} : { reason }),
-    message: message.startsWith(begin) ? message.slice(begin.length) : message,
+    message: message.startsWith(prefix) ? message.slice(prefix.length) : message,
     field,
   }
 }
 
 /** Returns the response warnings for unknown fields. */
-export function warningsOf(
+export function getUnknownFieldWarnings(
   problems: readonly FieldProblem[],
   fieldValidation: FieldValidation = 'Warn',
 ): readonly string[] {

@@ -55,21 +55,21 @@ export class RuleTree {
   }
 
   get items(): RuleTree | null {
-    this.#items ??= { value: this.#below(this.#validation.items, this.schema.items) }
+    this.#items ??= { value: this.#createChild(this.#validation.items, this.schema.items) }
     return this.#items.value
   }
 
   get additional(): RuleTree | null {
-    this.#additional ??= { value: this.#below(this.#validation.additional, this.schema.additional) }
+    this.#additional ??= { value: this.#createChild(this.#validation.additional, this.schema.additional) }
     return this.#additional.value
   }
 
   property(name: string): RuleTree | null {
-    const known = this.#properties.get(name)
-    if (known !== undefined) return known
-    const below = this.#below(this.#validation.properties.get(name), this.schema.properties.get(name))
-    this.#properties.set(name, below)
-    return below
+    const cached = this.#properties.get(name)
+    if (cached !== undefined) return cached
+    const child = this.#createChild(this.#validation.properties.get(name), this.schema.properties.get(name))
+    this.#properties.set(name, child)
+    return child
   }
 
   get allOf(): readonly RuleTree[] {
@@ -79,7 +79,10 @@ export class RuleTree {
     return this.#allOf
   }
 
-  #below(validation: Structural | null | undefined, schema: Structural | null | undefined): RuleTree | null {
+  #createChild(
+    validation: Structural | null | undefined,
+    schema: Structural | null | undefined,
+  ): RuleTree | null {
     if (!validation || !schema) return null
     return new RuleTree(validation, schema, schema.isEmbeddedResource, this.#options)
   }
@@ -87,8 +90,8 @@ export class RuleTree {
   #compile(): readonly CompiledRule[] {
     const { minor, resolve } = this.#options
     const compilers = new Map<boolean, RuleCompiler>()
-    const compilerOf = (hasOptionalOldSelf: boolean): RuleCompiler => {
-      const known =
+    const getCompiler = (hasOptionalOldSelf: boolean): RuleCompiler => {
+      const compiler =
         compilers.get(hasOptionalOldSelf) ??
         new RuleCompiler({
           minor,
@@ -97,17 +100,17 @@ export class RuleTree {
           hasOptionalOldSelf,
           resolve,
         })
-      compilers.set(hasOptionalOldSelf, known)
-      return known
+      compilers.set(hasOptionalOldSelf, compiler)
+      return compiler
     }
     return this.#validation.rules.flatMap(declared => {
       if (declared.rule.trim() === '') return []
-      const compiler = compilerOf(declared.hasOptionalOldSelf)
+      const compiler = getCompiler(declared.hasOptionalOldSelf)
       const rule = compiler.rule(declared.rule)
       if (rule === null) return []
       const message = declared.messageExpression === '' ? null : compiler.message(declared.messageExpression)
-      const usable = message !== null && message.fault === null ? message : null
-      return [{ declared, compiler, rule, message: usable, messageCompiler: compilerOf(false) }]
+      const validMessage = message !== null && message.error === null ? message : null
+      return [{ declared, compiler, rule, message: validMessage, messageCompiler: getCompiler(false) }]
     })
   }
 }

@@ -18,29 +18,29 @@ export function prepareWrite(
   old: JsonObject | null,
   { subresource, hasStatus }: WriteOptions,
 ): JsonObject {
-  if (subresource === 'status' && old !== null) return preparedStatus(object, old)
+  if (subresource === 'status' && old !== null) return prepareStatusWrite(object, old)
   const prepared: Record<string, Json> = Object.assign(Object.create(null), object)
   if (hasStatus) {
     delete prepared.status
     if (old !== null && Object.hasOwn(old, 'status')) prepared.status = old.status ?? null
   }
-  prepared.metadata = old === null ? newMetadata(object) : updatedMetadata(prepared, old)
+  prepared.metadata = old === null ? prepareCreateMetadata(object) : prepareUpdateMetadata(prepared, old)
   return prepared
 }
 
-function preparedStatus(object: JsonObject, old: JsonObject): JsonObject {
+function prepareStatusWrite(object: JsonObject, old: JsonObject): JsonObject {
   const prepared: Record<string, Json> = Object.assign(Object.create(null), old)
   delete prepared.status
   if (Object.hasOwn(object, 'status')) prepared.status = object.status ?? null
   const metadata: Record<string, Json> = Object.assign(Object.create(null), metadataOf(old))
-  const managed = ownValue(metadataOf(object), 'managedFields')
+  const managedFields = ownValue(metadataOf(object), 'managedFields')
   delete metadata.managedFields
-  if (managed !== undefined) metadata.managedFields = managed as Json
+  if (managedFields !== undefined) metadata.managedFields = managedFields as Json
   return { ...prepared, metadata }
 }
 
 /** Resets the metadata fields that a client cannot set on create. */
-function newMetadata(object: JsonObject): JsonObject {
+function prepareCreateMetadata(object: JsonObject): JsonObject {
   const metadata: Record<string, Json> = Object.assign(Object.create(null), metadataOf(object))
   for (const name of ['deletionTimestamp', 'deletionGracePeriodSeconds', 'selfLink']) delete metadata[name]
   metadata.generation = 1
@@ -48,20 +48,20 @@ function newMetadata(object: JsonObject): JsonObject {
 }
 
 /** Restores server-managed fields and increments the generation if anything but metadata changed. */
-function updatedMetadata(object: JsonObject, old: JsonObject): JsonObject {
+function prepareUpdateMetadata(object: JsonObject, old: JsonObject): JsonObject {
   const metadata: Record<string, Json> = Object.assign(Object.create(null), metadataOf(object))
-  const before = metadataOf(old)
-  if (ownValue(metadata, 'uid') === undefined && ownValue(before, 'uid') !== undefined)
-    metadata.uid = ownValue(before, 'uid') as Json
+  const oldMetadata = metadataOf(old)
+  if (ownValue(metadata, 'uid') === undefined && ownValue(oldMetadata, 'uid') !== undefined)
+    metadata.uid = ownValue(oldMetadata, 'uid') as Json
   for (const name of ['creationTimestamp', 'deletionTimestamp', 'deletionGracePeriodSeconds']) {
-    const value = ownValue(before, name)
+    const value = ownValue(oldMetadata, name)
     if (value !== undefined) metadata[name] = value as Json
     else if (name === 'creationTimestamp') delete metadata[name]
   }
-  const rest = (whole: JsonObject): JsonObject => ({ ...whole, metadata: null })
-  const generation = ownValue(before, 'generation')
+  const withoutMetadata = (value: JsonObject): JsonObject => ({ ...value, metadata: null })
+  const generation = ownValue(oldMetadata, 'generation')
   const current = typeof generation === 'number' ? generation : 0
-  metadata.generation = sameJson(rest(object), rest(old)) ? current : current + 1
+  metadata.generation = sameJson(withoutMetadata(object), withoutMetadata(old)) ? current : current + 1
   if (metadata.generation === 0) delete metadata.generation
   return metadata
 }

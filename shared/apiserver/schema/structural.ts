@@ -15,7 +15,7 @@ export interface Structural {
   readonly mapType: string
   /** A null default counts as no default. */
   readonly default: Json | undefined
-  readonly properties: Members
+  readonly properties: PropertySchemas
   /** Undefined if `additionalProperties` is unset, and null if it is a boolean. */
   readonly additional: Structural | null | undefined
   readonly items: Structural | null
@@ -23,7 +23,7 @@ export interface Structural {
   readonly allOf: readonly Structural[]
 }
 
-export interface Members {
+export interface PropertySchemas {
   readonly names: readonly string[]
   get(name: string): Structural | undefined
 }
@@ -41,29 +41,33 @@ export type Resolve = (reference: string) => unknown
 
 /** Parses a CRD schema, or an OpenAPI schema if `resolve` is given. Tolerates malformed input. */
 export function readStructural(json: unknown, resolve: Resolve = () => undefined): Structural {
-  const { fields, name } = resolved(isMapping(json) ? json : {}, resolve)
+  const { fields, name } = followReferences(isMapping(json) ? json : {}, resolve)
   return new Node(fields, name, resolve)
 }
 
 /** Follows a chain of references to the final schema. */
-function resolved(json: Fields, resolve: Resolve): { readonly fields: Fields; readonly name: string } {
+function followReferences(
+  json: Fields,
+  resolve: Resolve,
+): { readonly fields: Fields; readonly name: string } {
   let fields = json
   let name = ''
   for (let steps = 0; steps < 10; steps += 1) {
     const reference = referenceOf(fields)
     if (reference === null) return { fields, name }
-    const found = resolve(reference)
-    if (!isMapping(found)) return { fields: {}, name }
-    fields = found
+    const target = resolve(reference)
+    if (!isMapping(target)) return { fields: {}, name }
+    fields = target
     name = reference.slice(reference.lastIndexOf('/') + 1)
   }
   return { fields, name }
 }
 
 export function referenceOf(json: Fields): string | null {
-  const all = ownValue(json, 'allOf')
-  const [only] = Array.isArray(all) && all.length === 1 ? all : []
-  const reference = ownValue(json, '$ref') ?? (isMapping(only) ? ownValue(only, '$ref') : undefined)
+  const allOf = ownValue(json, 'allOf')
+  const [soleSchema] = Array.isArray(allOf) && allOf.length === 1 ? allOf : []
+  const reference =
+    ownValue(json, '$ref') ?? (isMapping(soleSchema) ? ownValue(soleSchema, '$ref') : undefined)
   return typeof reference === 'string' ? reference : null
 }
 
@@ -71,7 +75,7 @@ class Node implements Structural {
   readonly json: Fields
   readonly name: string
   readonly #resolve: Resolve
-  #properties: Members | undefined
+  #properties: PropertySchemas | undefined
   #additional: { readonly value: Structural | null | undefined } | undefined
   #items: { readonly value: Structural | null } | undefined
   #rules: readonly ValidationRule[] | undefined
@@ -83,7 +87,7 @@ class Node implements Structural {
     this.#resolve = resolve
   }
 
-  #text(name: string): string {
+  #getString(name: string): string {
     const value = ownValue(this.json, name)
     return typeof value === 'string' ? value : ''
   }
@@ -97,7 +101,7 @@ class Node implements Structural {
   }
 
   get type(): string {
-    return this.#text('type')
+    return this.#getString('type')
   }
 
   get isNullable(): boolean {
@@ -117,7 +121,7 @@ class Node implements Structural {
   }
 
   get listType(): string {
-    return this.#text('x-kubernetes-list-type')
+    return this.#getString('x-kubernetes-list-type')
   }
 
   get listKeys(): readonly string[] {
@@ -126,22 +130,22 @@ class Node implements Structural {
   }
 
   get mapType(): string {
-    return this.#text('x-kubernetes-map-type')
+    return this.#getString('x-kubernetes-map-type')
   }
 
   get default(): Json | undefined {
     return (ownValue(this.json, 'default') ?? undefined) as Json | undefined
   }
 
-  get properties(): Members {
-    this.#properties ??= this.#members()
+  get properties(): PropertySchemas {
+    this.#properties ??= this.#readProperties()
     return this.#properties
   }
 
-  #members(): Members {
+  #readProperties(): PropertySchemas {
     const properties = ownValue(this.json, 'properties')
     const declared = isMapping(properties) ? properties : {}
-    const known = new Map<string, Structural | undefined>()
+    const cache = new Map<string, Structural | undefined>()
     const read = (name: string): Structural | undefined => {
       const json = ownValue(declared, name)
       return isMapping(json) ? this.#read(json) : undefined
@@ -149,8 +153,8 @@ class Node implements Structural {
     return {
       names: Object.keys(declared),
       get: name => {
-        if (!known.has(name)) known.set(name, read(name))
-        return known.get(name)
+        if (!cache.has(name)) cache.set(name, read(name))
+        return cache.get(name)
       },
     }
   }
@@ -173,32 +177,32 @@ class Node implements Structural {
   }
 
   get rules(): readonly ValidationRule[] {
-    this.#rules ??= rulesOf(ownValue(this.json, 'x-kubernetes-validations'))
+    this.#rules ??= readRules(ownValue(this.json, 'x-kubernetes-validations'))
     return this.#rules
   }
 
   get allOf(): readonly Structural[] {
     if (this.#allOf === undefined) {
-      const all = ownValue(this.json, 'allOf')
-      this.#allOf = Array.isArray(all) ? all.filter(isMapping).map(json => this.#read(json)) : []
+      const allOf = ownValue(this.json, 'allOf')
+      this.#allOf = Array.isArray(allOf) ? allOf.filter(isMapping).map(json => this.#read(json)) : []
     }
     return this.#allOf
   }
 }
 
-function rulesOf(json: unknown): readonly ValidationRule[] {
+function readRules(json: unknown): readonly ValidationRule[] {
   if (!Array.isArray(json)) return []
   return json.filter(isMapping).map(fields => {
-    const text = (name: string): string => {
+    const getString = (name: string): string => {
       const value = ownValue(fields, name)
       return typeof value === 'string' ? value : ''
     }
     return {
-      rule: text('rule'),
-      message: text('message'),
-      messageExpression: text('messageExpression'),
-      reason: text('reason'),
-      fieldPath: text('fieldPath'),
+      rule: getString('rule'),
+      message: getString('message'),
+      messageExpression: getString('messageExpression'),
+      reason: getString('reason'),
+      fieldPath: getString('fieldPath'),
       hasOptionalOldSelf: ownValue(fields, 'optionalOldSelf') === true,
     }
   })

@@ -6,17 +6,21 @@ const keyOf = (item: unknown): unknown => at(item, 'mountPath') ?? at(item, 'nam
  * Approximates the result of applying a manifest to a stored object: whatever the manifest omits keeps its
  * stored value. `name` is the name of the field that holds the two values.
  */
-export function applied(manifest: unknown, stored: unknown, name = ''): unknown {
+export function simulateApply(manifest: unknown, stored: unknown, name = ''): unknown {
   if (isMapping(manifest)) {
-    const merged = Object.entries(manifest).map(([key, value]) => [key, applied(value, at(stored, key), key)])
+    const merged = Object.entries(manifest).map(([key, value]) => [
+      key,
+      simulateApply(value, at(stored, key), key),
+    ])
     return { ...fieldsOf(stored), ...Object.fromEntries(merged) }
   }
   if (!Array.isArray(manifest) || !Array.isArray(stored)) return manifest ?? stored
   if (name === 'tolerations') return [...stored, ...manifest]
-  if (manifest.length >= stored.length) return manifest.map((item, index) => applied(item, stored[index]))
+  if (manifest.length >= stored.length)
+    return manifest.map((item, index) => simulateApply(item, stored[index]))
   // Admission added items, such as a sidecar or the service account token volume.
   const byKey = new Map(manifest.map(item => [keyOf(item), item]))
   const storedKeys = new Set(stored.map(keyOf))
   if (byKey.has(undefined) || ![...byKey.keys()].every(key => storedKeys.has(key))) return manifest
-  return stored.map(item => applied(byKey.get(keyOf(item)), item))
+  return stored.map(item => simulateApply(byKey.get(keyOf(item)), item))
 }

@@ -1,5 +1,5 @@
 import { notFound } from '#shared/apiserver/schema/problem.ts'
-import { asPrefix, subdomainFaults } from '#shared/kube/index.ts'
+import { dnsSubdomainErrors, maskTrailingDash } from '#shared/kube/index.ts'
 import { envFieldRef, resourceFieldRef } from './downwardApi.ts'
 import type { Field } from './field.ts'
 import {
@@ -20,13 +20,13 @@ import {
   type Check,
   each,
   fields,
+  findDuplicates,
   forbidden,
   invalidIf,
   nonNegative,
   oneOf,
   type Result,
   type Rule,
-  repeated,
   reportedAt,
   required,
   unique,
@@ -42,7 +42,7 @@ const envName = matching(
   "a valid environment variable name must consist only of printable ASCII characters other than '='",
 )
 
-const moreThanOne = 'may not have more than one field specified at a time'
+const multipleFieldsMessage = 'may not have more than one field specified at a time'
 
 function valueSource(source: Field): Result {
   if (source.isEmpty)
@@ -52,7 +52,7 @@ function valueSource(source: Field): Result {
     )
   if (!source.parent.get('value').isEmpty)
     return source.invalid('may not be specified when `value` is not empty', '')
-  return source.keys.length > 1 && source.invalid(moreThanOne, '')
+  return source.keys.length > 1 && source.invalid(multipleFieldsMessage, '')
 }
 
 const env = each({
@@ -73,12 +73,14 @@ const env = each({
 const envFrom = each([
   {
     prefix: envName,
-    ...fields('configMapRef secretRef', { name: required(format(name => subdomainFaults(asPrefix(name)))) }),
+    ...fields('configMapRef secretRef', {
+      name: required(format(name => dnsSubdomainErrors(maskTrailingDash(name)))),
+    }),
   },
   source =>
     source.has('configMapRef') === source.has('secretRef') &&
     source.parent.invalid(
-      source.has('secretRef') ? moreThanOne : 'must specify one of: `configMapRef` or `secretRef`',
+      source.has('secretRef') ? multipleFieldsMessage : 'must specify one of: `configMapRef` or `secretRef`',
       '',
     ),
 ])
@@ -142,9 +144,9 @@ const actions: Readonly<Record<string, Rule>> = {
 }
 
 const handler: Check = field => {
-  const given = Object.entries(actions).filter(([name]) => field.has(name))
-  if (given.length === 0) return field.required('must specify a handler type')
-  return given.map(([name, rule], index) =>
+  const specified = Object.entries(actions).filter(([name]) => field.has(name))
+  if (specified.length === 0) return field.required('must specify a handler type')
+  return specified.map(([name, rule], index) =>
     index === 0
       ? validate(rule, field.get(name))
       : field.get(name).forbidden('may not specify more than 1 handler type'),
@@ -191,7 +193,9 @@ export const commonContainer: Rule = {
   volumeMounts: [
     each(volumeMount),
     mounts =>
-      repeated(mounts.items.map(mount => mount.get('mountPath'))).map(path => path.invalid('must be unique')),
+      findDuplicates(mounts.items.map(mount => mount.get('mountPath'))).map(path =>
+        path.invalid('must be unique'),
+      ),
   ],
   imagePullPolicy: oneOf('Always', 'IfNotPresent', 'Never'),
   resources: resourceRequirements,

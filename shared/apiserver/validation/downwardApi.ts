@@ -13,8 +13,8 @@ const fieldRef =
   (supported: readonly string[]): Check =>
   ref => {
     const [version, path] = [ref.get('apiVersion'), ref.get('fieldPath')]
-    const unconvertible = (why: string): ReturnType<Check> =>
-      path.invalid(`error converting fieldPath: ${why}`)
+    const unconvertible = (detail: string): ReturnType<Check> =>
+      path.invalid(`error converting fieldPath: ${detail}`)
     if (path.isEmpty) return path.required()
     if (version.isSet && !version.is('v1')) return unconvertible(`unsupported pod version: ${version.text}`)
     const [, map, key = ''] = /^metadata\.(labels|annotations)\['(.*)'\]$/s.exec(path.text) ?? []

@@ -7,7 +7,7 @@ import {
 } from '#shared/apiserver/schema/problem.ts'
 import { at, fieldsOf, isMapping, listOf, stringOf } from '#shared/kube/index.ts'
 import type { Amount } from '#shared/quantity/quantity.ts'
-import { amountOf } from '#shared/quantity/resourceList.ts'
+import { toQuantity } from '#shared/quantity/resourceList.ts'
 
 /** What the rules know about the request besides the object. */
 export interface Context {
@@ -60,8 +60,8 @@ export class Field {
     return typeof this.value === 'number' || typeof this.value === 'bigint' ? Number(this.value) : Number.NaN
   }
 
-  get amount(): Amount | null {
-    return amountOf(this.value)
+  get quantity(): Amount | null {
+    return toQuantity(this.value)
   }
 
   get items(): readonly Field[] {
@@ -102,8 +102,8 @@ export class Field {
     return new Field(this.value, this.old, path, this.context, this.parent)
   }
 
-  invalid(detail: string, shown: unknown = this.value): FieldProblem {
-    return invalid(this.path, shown, detail)
+  invalid(detail: string, displayValue: unknown = this.value): FieldProblem {
+    return invalid(this.path, displayValue, detail)
   }
 
   required(detail = ''): FieldProblem {
@@ -114,8 +114,8 @@ export class Field {
     return forbidden(this.path, detail)
   }
 
-  duplicate(shown: unknown = this.value): FieldProblem {
-    return duplicate(this.path, shown)
+  duplicate(displayValue: unknown = this.value): FieldProblem {
+    return duplicate(this.path, displayValue)
   }
 
   #child(value: unknown, old: unknown, path: string): Field {

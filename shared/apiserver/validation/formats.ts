@@ -1,14 +1,14 @@
-import { isAddress, isNetwork } from '#shared/apiserver/schema/addresses.ts'
-import { annotationProblems, labelProblems } from '#shared/apiserver/schema/metadata.ts'
+import { isCidr, isIpAddress } from '#shared/apiserver/schema/addresses.ts'
+import { validateAnnotations, validateLabels } from '#shared/apiserver/schema/metadata.ts'
 import { parseAddress } from '#shared/ip/address.ts'
 import {
+  configKeyErrors,
   dns1035Message,
-  fileNameFaults,
-  labelFaults,
-  labelValueFaults,
-  pathSegmentFaults,
-  qualifiedNameFaults,
-  subdomainFaults,
+  dnsLabelErrors,
+  dnsSubdomainErrors,
+  labelValueErrors,
+  pathSegmentErrors,
+  qualifiedNameErrors,
 } from '#shared/kube/index.ts'
 import type { Field } from './field.ts'
 import {
@@ -23,31 +23,31 @@ import {
   since,
   when,
 } from './rules.ts'
-import { selectorProblems } from './selectors.ts'
+import { validateLabelSelector } from './selectors.ts'
 
 /** Creates a check from a function that returns a string's error messages. */
 export const format =
-  (faults: (text: string) => readonly (string | false)[]): Check =>
+  (getErrors: (text: string) => readonly (string | false)[]): Check =>
   field =>
-    faults(field.text).map(fault => fault !== false && field.invalid(fault))
+    getErrors(field.text).map(message => message !== false && field.invalid(message))
 
 export const matching = (pattern: RegExp, detail: string): Check =>
   invalidIf(field => !pattern.test(field.text), detail)
 
 /** Built-in kinds report these length limits in characters, not bytes. */
-const inCharacters = (faults: (text: string) => readonly string[]): Check =>
-  format(text => faults(text).map(fault => fault.replace(/ bytes$/, ' characters')))
+const inCharacters = (getErrors: (text: string) => readonly string[]): Check =>
+  format(text => getErrors(text).map(message => message.replace(/ bytes$/, ' characters')))
 
-export const dnsLabel: Check = inCharacters(labelFaults)
-export const dnsSubdomain: Check = inCharacters(subdomainFaults)
-export const qualifiedName: Check = format(qualifiedNameFaults)
-export const labelValue: Check = format(labelValueFaults)
-export const pathSegment: Check = format(pathSegmentFaults)
-export const configKey: Check = format(fileNameFaults)
+export const dnsLabel: Check = inCharacters(dnsLabelErrors)
+export const dnsSubdomain: Check = inCharacters(dnsSubdomainErrors)
+export const qualifiedName: Check = format(qualifiedNameErrors)
+export const labelValue: Check = format(labelValueErrors)
+export const pathSegment: Check = format(pathSegmentErrors)
+export const configKey: Check = format(configKeyErrors)
 
-export const labels: Check = field => [...labelProblems(field.value, field.path)]
-export const annotations: Check = field => [...annotationProblems(field.value, field.path)]
-export const labelSelector: Check = field => selectorProblems(field.value, field.path)
+export const labels: Check = field => [...validateLabels(field.value, field.path)]
+export const annotations: Check = field => [...validateAnnotations(field.value, field.path)]
+export const labelSelector: Check = field => validateLabelSelector(field.value, field.path)
 
 export const serviceName: Check = since(36, dnsLabel, [
   assuming(
@@ -68,11 +68,11 @@ export const portName: Check = format(name => [
   /^-|-$/.test(name) && 'must not begin or end with a hyphen',
 ])
 
-export const isText = (field: Field): boolean => typeof field.value === 'string'
-export const portNumberOrName: Check = when(isText, portName, portNumber)
+export const isString = (field: Field): boolean => typeof field.value === 'string'
+export const portNumberOrName: Check = when(isString, portName, portNumber)
 
 export const countOrPercent: Check = when(
-  isText,
+  isString,
   matching(
     /^\d+%$/,
     "a valid percent string must be a numeric string followed by an ending '%' (e.g. '1%',  or '93%', regex used for validation is '[0-9]+%')",
@@ -80,7 +80,7 @@ export const countOrPercent: Check = when(
   nonNegative,
 )
 
-export const atMost100Percent: Check = invalidIf(
+export const max100Percent: Check = invalidIf(
   ({ text }) => /^\d+%$/.test(text) && Number.parseInt(text, 10) > 100,
   'must not be greater than 100%',
 )
@@ -99,7 +99,7 @@ export const relativePath: Rule = [
 ]
 
 export const ipAddress: Check = invalidIf(
-  ({ text }) => !isAddress(text, true),
+  ({ text }) => !isIpAddress(text, true),
   'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)',
 )
 
@@ -112,7 +112,7 @@ export interface Cidr {
 /** Null for a malformed CIDR, and for one with leading zeros. */
 export function parseCidr(text: string): Cidr | null {
   const [host = '', length] = text.split('/')
-  const address = isNetwork(text) ? parseAddress(host) : ''
+  const address = isCidr(text) ? parseAddress(host) : ''
   if (typeof address === 'string') return null
   return {
     bits: [...address.bytes].map(byte => byte.toString(2).padStart(8, '0')).join(''),
@@ -126,10 +126,7 @@ function hasHostBits({ text }: Field): boolean {
 }
 
 export const cidr: Rule = [
-  invalidIf(
-    ({ text }) => !isNetwork(text),
-    'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)',
-  ),
+  invalidIf(({ text }) => !isCidr(text), 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)'),
   since(
     36,
     assuming(

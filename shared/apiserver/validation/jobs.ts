@@ -7,6 +7,7 @@ import {
   type Check,
   each,
   fields,
+  findDuplicates,
   ifChanged,
   immutable,
   invalidIf,
@@ -16,12 +17,11 @@ import {
   onUpdate,
   type Result,
   type Rule,
-  repeated,
   required,
   validate,
   when,
 } from './rules.ts'
-import { scheduleFault } from './schedule.ts'
+import { getScheduleError } from './schedule.ts'
 import { selectsTemplate } from './workloads.ts'
 
 const isIndexed = (spec: Field): boolean => spec.get('completionMode').is('Indexed')
@@ -41,7 +41,7 @@ function exitCodes(requirement: Field): Result {
     values.isEmpty && values.invalid('at least one value is required'),
     requirement.get('operator').is('In') &&
       codes.map(code => code.is(0) && code.invalid('must not be 0 for the In operator')),
-    repeated(codes).map(code => code.duplicate()),
+    findDuplicates(codes).map(code => code.duplicate()),
     codes.some((code, index) => code.number > (codes[index + 1]?.number ?? code.number)) &&
       values.invalid('must be ordered'),
   ]
@@ -158,7 +158,7 @@ export const job: Rule = {
   ],
 }
 
-function timeZoneFault(name: string): string | false {
+function getTimeZoneError(name: string): string | false {
   if (name === '') return 'timeZone must be nil or non-empty string'
   if (name.toLowerCase() === 'local')
     return 'timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones'
@@ -173,14 +173,14 @@ function timeZoneFault(name: string): string | false {
 export const cronJob: Rule = {
   spec: {
     schedule: required([
-      format(text => [scheduleFault(text) ?? false]),
+      format(text => [getScheduleError(text) ?? false]),
       invalidIf(
         ({ text, old }) => text.includes('TZ') && !stringOf(old).includes('TZ'),
         'cannot use TZ or CRON_TZ in schedule, use timeZone field instead',
       ),
     ]),
     startingDeadlineSeconds: nonNegative,
-    timeZone: format(name => [timeZoneFault(name)]),
+    timeZone: format(name => [getTimeZoneError(name)]),
     concurrencyPolicy: oneOf('Allow', 'Forbid', 'Replace'),
     'jobTemplate.spec': [jobSpec, { selector: field => field.invalid('`selector` will be auto-generated') }],
     ...fields('successfulJobsHistoryLimit failedJobsHistoryLimit', nonNegative),

@@ -25,33 +25,33 @@ const problems = (...args: Parameters<typeof run>): readonly string[] =>
 const fields = (...args: Parameters<typeof run>): readonly string[] =>
   run(...args).problems.map(({ field }) => field)
 
-const form =
+const keyFormatMessage =
   "a valid config key must consist of alphanumeric characters, '-', '_' or '.' (e.g. 'key.name',  or 'KEY_NAME',  or 'key-name', regex used for validation is '[-._a-zA-Z0-9]+')"
 
 it.each([
   ['.a-B_1.txt', []],
-  ['a/b~c', [form]],
-  ['', [form]],
+  ['a/b~c', [keyFormatMessage]],
+  ['', [keyFormatMessage]],
   ['..', ["must not be '..'"]],
   ['.', ["must not be '.'"]],
   ['..a', ["must not start with '..'"]],
-  ['../a', [form, "must not start with '..'"]],
+  ['../a', [keyFormatMessage, "must not start with '..'"]],
   ['k'.repeat(254), ['must be no more than 253 characters']],
-])('validates the ConfigMap or Secret key %j as a file name', (key, faults) => {
+])('validates the ConfigMap or Secret key %j as a file name', (key, errors) => {
   for (const kind of ['ConfigMap', 'Secret'])
     expect(problems(kind, { data: { [key]: 'eA==' } })).toEqual(
-      faults.map(fault => `data[${key}]: Invalid value: ${JSON.stringify(key)}: ${fault}`),
+      errors.map(error => `data[${key}]: Invalid value: ${JSON.stringify(key)}: ${error}`),
     )
 })
 
 it('rejects a key that is in both data and binaryData', () => {
   expect(problems('ConfigMap', { data: { a: 'x' }, binaryData: { a: 'eA==', 'b ': '' } })).toEqual([
     'data[a]: Invalid value: "a": duplicate of key present in binaryData',
-    `binaryData[b ]: Invalid value: "b ": ${form}`,
+    `binaryData[b ]: Invalid value: "b ": ${keyFormatMessage}`,
   ])
 })
 
-const isFixed = 'Forbidden: field is immutable when `immutable` is set'
+const immutableMessage = 'Forbidden: field is immutable when `immutable` is set'
 
 it.each([
   ['ConfigMap', { data: { a: '2' } }, { data: { a: '1' } }, []],
@@ -60,18 +60,23 @@ it.each([
     'ConfigMap',
     { immutable: true, data: { a: '2' } },
     { immutable: true, data: { a: '1' } },
-    [`data: ${isFixed}`],
+    [`data: ${immutableMessage}`],
   ],
   [
     'ConfigMap',
     { binaryData: { a: '' } },
     { immutable: true },
-    [`immutable: ${isFixed}`, `binaryData: ${isFixed}`],
+    [`immutable: ${immutableMessage}`, `binaryData: ${immutableMessage}`],
   ],
-  ['Secret', { data: { a: 'eA==' } }, { immutable: true }, [`immutable: ${isFixed}`, `data: ${isFixed}`]],
+  [
+    'Secret',
+    { data: { a: 'eA==' } },
+    { immutable: true },
+    [`immutable: ${immutableMessage}`, `data: ${immutableMessage}`],
+  ],
   ['Secret', { type: 'b' }, { type: 'a' }, ['type: Invalid value: "b": field is immutable']],
-] as const)('validates an update of a %s to %j from %j', (kind, now, old, expected) => {
-  expect(problems(kind, now, old)).toEqual(expected)
+] as const)('validates an update of a %s to %j from %j', (kind, updated, old, expected) => {
+  expect(problems(kind, updated, old)).toEqual(expected)
 })
 
 const container = { name: 'a', image: 'i' }

@@ -2,7 +2,7 @@ import { convertBuiltIn } from '#shared/apiserver/defaults/convert.ts'
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
 import type { FieldProblem } from '#shared/apiserver/schema/problem.ts'
 import { type GroupVersionKind, type JsonObject, objectOf, ownValue } from '#shared/kube/index.ts'
-import { applied } from './applied.ts'
+import { simulateApply } from './applied.ts'
 import { configMap, secret } from './config.ts'
 import { Field } from './field.ts'
 import { dnsLabel } from './formats.ts'
@@ -83,9 +83,9 @@ export function validateKind(request: ValidationRequest): Validation {
   const rule = ownValue(rulesBySchema, schemaName.replace('io.k8s.api.', ''))
   if (rule !== undefined && (subresource === '' || kind.kind === 'Scale'))
     return { isModeled: true, ...apply(rule, request) }
-  const written = rule === pod ? ownValue(podSubresources, subresource) : undefined
-  const problems = written
-    ? apply(podContent, request).problems.filter(({ field }) => written.test(field))
+  const writableFields = rule === pod ? ownValue(podSubresources, subresource) : undefined
+  const problems = writableFields
+    ? apply(podContent, request).problems.filter(({ field }) => writableFields.test(field))
     : []
   return { isModeled: false, problems, assumptions: [] }
 }
@@ -114,12 +114,12 @@ function apply(rule: Rule, request: ValidationRequest): Omit<Validation, 'isMode
   if (old !== null && problems.length > 0) {
     if (request.isPatch && completedByCluster.includes(rule)) {
       // Omitting a field is not a change. Keep the manifest's own problems, and add those of the changes.
-      const own = messagesOf(check(object, null))
-      const merged = objectOf(applied(object, old))
-      const mergedOwn = messagesOf(check(merged, null))
+      const manifestMessages = messagesOf(check(object, null))
+      const merged = objectOf(simulateApply(object, old))
+      const mergedMessages = messagesOf(check(merged, null))
       problems = [
-        ...problems.filter(({ message }) => own.has(message)),
-        ...check(merged, old).filter(({ message }) => !mergedOwn.has(message)),
+        ...problems.filter(({ message }) => manifestMessages.has(message)),
+        ...check(merged, old).filter(({ message }) => !mergedMessages.has(message)),
       ]
     }
     // Ratcheting: the API server accepted the stored object, so its problems do not block an update.

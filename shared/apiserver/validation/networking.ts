@@ -1,11 +1,11 @@
-import { isAddress } from '#shared/apiserver/schema/addresses.ts'
-import { subdomainFaults } from '#shared/kube/index.ts'
+import { isIpAddress } from '#shared/apiserver/schema/addresses.ts'
+import { dnsSubdomainErrors } from '#shared/kube/index.ts'
 import type { Field } from './field.ts'
 import {
   cidr,
   dnsSubdomain,
   format,
-  isText,
+  isString,
   labelSelector,
   parseCidr,
   pathSegment,
@@ -30,7 +30,7 @@ import {
 const host = when(
   ({ text }) => text.includes('*'),
   invalidIf(
-    ({ text }) => !text.startsWith('*.') || subdomainFaults(text.slice(2)).length > 0,
+    ({ text }) => !text.startsWith('*.') || dnsSubdomainErrors(text.slice(2)).length > 0,
     "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character (e.g. '*.example.com', regex used for validation is '\\*\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')",
   ),
   dnsSubdomain,
@@ -95,7 +95,10 @@ export const ingress: Rule = {
     {
       defaultBackend: backend,
       rules: each({
-        host: [invalidIf(({ text }) => isAddress(text, true), 'must be a DNS name, not an IP address'), host],
+        host: [
+          invalidIf(({ text }) => isIpAddress(text, true), 'must be a DNS name, not an IP address'),
+          host,
+        ],
         http: { paths: required(each(ingressPath)) },
       }),
       tls: each({ hosts: each(host), secretName: dnsSubdomain }),
@@ -107,7 +110,7 @@ export const ingress: Rule = {
 function endPort(end: Field): Result {
   const port = end.parent.get('port')
   if (!port.isSet) return end.invalid('may not be specified when `port` is not specified')
-  if (isText(port)) return end.invalid('may not be specified when `port` is non-numeric')
+  if (isString(port)) return end.invalid('may not be specified when `port` is non-numeric')
   return [
     end.number < port.number && end.invalid('must be greater than or equal to `port`', port.value),
     portNumber(end),

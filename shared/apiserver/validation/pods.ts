@@ -8,6 +8,7 @@ import {
   type Check,
   each,
   fields,
+  findDuplicates,
   forbidden,
   invalidIf,
   isSame,
@@ -16,7 +17,6 @@ import {
   optional,
   type Result,
   type Rule,
-  repeated,
   reportedAt,
   required,
   unique,
@@ -34,9 +34,9 @@ const containersOf = (spec: Field, lists: readonly string[]): readonly Field[] =
   lists.flatMap(name => spec.get(name).items)
 
 const uniqueContainerNames: Check = spec =>
-  repeated(containersOf(spec, [...containerLists, 'ephemeralContainers']).map(item => item.get('name'))).map(
-    name => name.duplicate(),
-  )
+  findDuplicates(
+    containersOf(spec, [...containerLists, 'ephemeralContainers']).map(item => item.get('name')),
+  ).map(name => name.duplicate())
 
 function hostPorts(spec: Field): Result {
   const ports = spec
@@ -46,7 +46,7 @@ function hostPorts(spec: Field): Result {
   const keyOf = (port: Field): string =>
     ['protocol', 'hostIP', 'hostPort'].map(name => port.get(name).value).join('/')
   return [
-    repeated(ports, keyOf).map(port => port.get('hostPort').duplicate(keyOf(port))),
+    findDuplicates(ports, keyOf).map(port => port.get('hostPort').duplicate(keyOf(port))),
     spec.get('hostNetwork').is(true) &&
       ports.map(
         port =>
@@ -102,9 +102,9 @@ const podSpec: Rule = [
     readinessGates: each({ conditionType: qualifiedName }),
     schedulingGates: [
       each({ name: reportedAt(name => name.parent.path, qualifiedName) }),
-      gates =>
-        repeated(gates.items, gate => gate.get('name').value).map(gate =>
-          gate.duplicate(gate.get('name').value),
+      schedulingGates =>
+        findDuplicates(schedulingGates.items, schedulingGate => schedulingGate.get('name').value).map(
+          schedulingGate => schedulingGate.duplicate(schedulingGate.get('name').value),
         ),
     ],
     topologySpreadConstraints,
@@ -152,22 +152,24 @@ function podUpdate(spec: Field): Result {
   const lists = containerLists.map(name => spec.get(name))
   const resized = lists.find(list => list.items.length !== listOf(list.old).length)
   if (resized !== undefined) return resized.forbidden('pod updates may not add or remove containers')
-  const [tolerated, gates] = [spec.get('tolerations'), spec.get('schedulingGates')]
-  const kept = new Set(listOf(tolerated.value).map(tolerationKey))
-  const oldGates = new Set(listOf(gates.old).map(gate => fieldsOf(gate).name))
+  const [tolerationsField, schedulingGates] = [spec.get('tolerations'), spec.get('schedulingGates')]
+  const tolerationKeys = new Set(listOf(tolerationsField.value).map(tolerationKey))
+  const oldSchedulingGates = new Set(
+    listOf(schedulingGates.old).map(schedulingGate => fieldsOf(schedulingGate).name),
+  )
   const mutable = [
     ...[...containerLists, 'activeDeadlineSeconds', 'tolerations', 'schedulingGates'],
     // The Priority admission plugin restores these fields from the stored Pod.
     ...['priority', 'preemptionPolicy'].filter(name => !spec.has(name)),
-    ...(oldGates.size > 0 ? ['nodeSelector', 'affinity'] : []),
+    ...(oldSchedulingGates.size > 0 ? ['nodeSelector', 'affinity'] : []),
   ]
   return [
     deadlineUpdate(spec.get('activeDeadlineSeconds')),
-    listOf(tolerated.old).some(toleration => !kept.has(tolerationKey(toleration))) &&
-      tolerated.forbidden('existing toleration can not be modified except its tolerationSeconds'),
-    gates.items
-      .map(gate => gate.get('name'))
-      .filter(name => !oldGates.has(name.value))
+    listOf(tolerationsField.old).some(toleration => !tolerationKeys.has(tolerationKey(toleration))) &&
+      tolerationsField.forbidden('existing toleration can not be modified except its tolerationSeconds'),
+    schedulingGates.items
+      .map(schedulingGate => schedulingGate.get('name'))
+      .filter(name => !oldSchedulingGates.has(name.value))
       .map(name => name.forbidden(`only deletion is allowed, but found new scheduling gate '${name.text}'`)),
     !(
       isSame(spec.value, spec.old, mutable) && lists.every(list => isSame(list.value, list.old, ['image']))

@@ -141,13 +141,13 @@ const limitFields = 'max min default defaultRequest maxLimitRequestRatio'
 
 function limitValues(limit: Field, name: string): Result {
   const entry = (field: string): Field => limit.get(field).key(name)
-  const [ratio, request, byDefault] = [
+  const [ratio, request, defaultLimit] = [
     entry('maxLimitRequestRatio'),
     entry('defaultRequest'),
     entry('default'),
   ]
-  const asNumber = ({ amount }: Field): number =>
-    amount === null ? Number.NaN : Number(amount.unscaled) * 10 ** amount.exponent
+  const asNumber = ({ quantity }: Field): number =>
+    quantity === null ? Number.NaN : Number(quantity.unscaled) * 10 ** quantity.exponent
   const spread = asNumber(entry('max')) / asNumber(entry('min'))
   return [
     limitOrder.map(
@@ -163,9 +163,9 @@ function limitValues(limit: Field, name: string): Result {
     asNumber(ratio) - spread > 1e-9 &&
       ratio.invalid(`ratio ${ratio.text} is greater than max/min = ${spread.toFixed(6)}`),
     !allowsOvercommit(name) &&
-      Math.abs(compareQuantities(request.value, byDefault.value)) > 0 &&
+      Math.abs(compareQuantities(request.value, defaultLimit.value)) > 0 &&
       request.invalid(
-        `default value ${byDefault.text} must equal to defaultRequest value ${request.text} in ${name}`,
+        `default value ${defaultLimit.text} must equal to defaultRequest value ${request.text} in ${name}`,
       ),
   ]
 }

@@ -1,4 +1,4 @@
-import { qualifiedNameFaults } from '#shared/kube/index.ts'
+import { qualifiedNameErrors } from '#shared/kube/index.ts'
 import { milliValue } from '#shared/quantity/resourceList.ts'
 import type { Field } from './field.ts'
 import { type Check, compareQuantities, entries, fields, invalidIf, type Rule } from './rules.ts'
@@ -21,8 +21,8 @@ export const allowsOvercommit = (name: string): boolean => !isExtended(name) && 
 export const resourceName =
   (name: string): Check =>
   field => {
-    const faults = qualifiedNameFaults(name)
-    if (faults.length > 0) return faults.map(fault => field.invalid(fault, name))
+    const errors = qualifiedNameErrors(name)
+    if (errors.length > 0) return errors.map(message => field.invalid(message, name))
     const isKnown = name.includes('/') || name === 'storage' || isQuotaResource(name)
     return !isKnown && field.invalid('must be a standard resource type or fully qualified', name)
   }
@@ -38,11 +38,11 @@ export const containerResourceName = (name: string): Rule => [
 export const resourceQuantity = (name: string): Rule => [
   invalidIf(field => compareQuantities(field.value, 0) < 0, 'must be greater than or equal to 0'),
   invalidIf(
-    ({ amount }) =>
+    ({ quantity }) =>
       (objectCounts.test(name) || (isExtended(name) && !name.startsWith('requests.'))) &&
-      amount !== null &&
-      Number.isSafeInteger(milliValue(amount)) &&
-      milliValue(amount) % 1000 !== 0,
+      quantity !== null &&
+      Number.isSafeInteger(milliValue(quantity)) &&
+      milliValue(quantity) % 1000 !== 0,
     'must be an integer',
   ),
 ]

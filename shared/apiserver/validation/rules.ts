@@ -1,7 +1,7 @@
 import { type FieldProblem, notSupported } from '#shared/apiserver/schema/problem.ts'
 import { fieldsOf, isMapping } from '#shared/kube/index.ts'
 import { compareScaled as compareAmounts } from '#shared/quantity/quantity.ts'
-import { amountOf } from '#shared/quantity/resourceList.ts'
+import { toQuantity } from '#shared/quantity/resourceList.ts'
 import { type Field, isEmpty } from './field.ts'
 
 /** Nested lists are flattened and `false` is dropped, so a check can return `condition && problem`. */
@@ -25,10 +25,10 @@ export function validate(rule: Rule, field: Field): FieldProblem[] {
     if ('message' in result) problems.push(result)
     else result.forEach(add)
   }
-  const visit = (part: Rule, at: Field): void => {
-    if (typeof part === 'function') add((at.isSet || part.runsIfAbsent === true) && part(at))
-    else if (Array.isArray(part)) for (const inner of part) visit(inner, at)
-    else if (at.isSet) for (const [path, inner] of Object.entries(part)) visit(inner, at.get(path))
+  const visit = (part: Rule, current: Field): void => {
+    if (typeof part === 'function') add((current.isSet || part.runsIfAbsent === true) && part(current))
+    else if (Array.isArray(part)) for (const inner of part) visit(inner, current)
+    else if (current.isSet) for (const [path, inner] of Object.entries(part)) visit(inner, current.get(path))
   }
   visit(rule, field)
   return problems
@@ -115,7 +115,7 @@ export const atLeast = (min: number, detail = `must be greater than or equal to 
 export const nonNegative: Check = atLeast(0)
 
 /** The fields whose key already appeared earlier in the list. Empty keys are ignored. */
-export function repeated(
+export function findDuplicates(
   list: readonly Field[],
   keyOf: (field: Field) => unknown = field => field.value,
 ): readonly Field[] {
@@ -130,11 +130,11 @@ export function repeated(
 export const unique =
   (name: string): Check =>
   field =>
-    repeated(field.items.map(item => item.get(name))).map(value => value.duplicate())
+    findDuplicates(field.items.map(item => item.get(name))).map(value => value.duplicate())
 
 /** NaN if either value is not a quantity. */
-export function compareQuantities(one: unknown, other: unknown): number {
-  const [left, right] = [amountOf(one), amountOf(other)]
+export function compareQuantities(a: unknown, b: unknown): number {
+  const [left, right] = [toQuantity(a), toQuantity(b)]
   return left === null || right === null ? Number.NaN : compareAmounts(left, right)
 }
 
@@ -142,17 +142,12 @@ export function compareQuantities(one: unknown, other: unknown): number {
 const quantityFields = ['limits', 'requests', 'overhead', 'sizeLimit', 'divisor']
 
 /** Equality as the API server defines it for updates: empty equals absent, and the quantity 1Gi equals 1024Mi. */
-export function isSame(
-  one: unknown,
-  other: unknown,
-  ignored: readonly string[] = [],
-  isQuantity = false,
-): boolean {
-  if (one === other) return true
-  if (Array.isArray(one) && Array.isArray(other))
-    return one.length === other.length && one.every((item, index) => isSame(item, other[index], ignored))
-  if (isMapping(one) || isMapping(other)) {
-    const [left, right] = [new Map(Object.entries(fieldsOf(one))), new Map(Object.entries(fieldsOf(other)))]
+export function isSame(a: unknown, b: unknown, ignored: readonly string[] = [], isQuantity = false): boolean {
+  if (a === b) return true
+  if (Array.isArray(a) && Array.isArray(b))
+    return a.length === b.length && a.every((item, index) => isSame(item, b[index], ignored))
+  if (isMapping(a) || isMapping(b)) {
+    const [left, right] = [new Map(Object.entries(fieldsOf(a))), new Map(Object.entries(fieldsOf(b)))]
     return [...new Set([...left.keys(), ...right.keys()])].every(
       name =>
         ignored.includes(name) ||
@@ -160,8 +155,8 @@ export function isSame(
     )
   }
   // An integer can be a number or a bigint.
-  const isByValue = isQuantity || (typeof one !== 'string' && typeof other !== 'string')
-  return (isEmpty(one) && isEmpty(other)) || (isByValue && compareQuantities(one, other) === 0)
+  const isByValue = isQuantity || (typeof a !== 'string' && typeof b !== 'string')
+  return (isEmpty(a) && isEmpty(b)) || (isByValue && compareQuantities(a, b) === 0)
 }
 
 /** Applies on updates that change the field, apart from its `ignored` fields. */

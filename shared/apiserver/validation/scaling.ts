@@ -1,9 +1,9 @@
 import type { Field } from './field.ts'
 import {
-  atMost100Percent,
   countOrPercent,
   dnsLabel,
   labelSelector,
+  max100Percent,
   pathSegment,
   positiveQuantity,
 } from './formats.ts'
@@ -102,18 +102,18 @@ const metricSources: Readonly<Record<string, Rule>> = {
 
 function metricSpec(spec: Field): Result {
   const type = spec.get('type')
-  const given = Object.keys(metricSources).filter(name => spec.has(name))
+  const specified = Object.keys(metricSources).filter(name => spec.has(name))
   const expected = type.text.charAt(0).toLowerCase() + type.text.slice(1)
   const typeProblems = validate(oneOf('ContainerResource', 'External', 'Object', 'Pods', 'Resource'), type)
   return [
     validate(required([], 'must specify a metric source type'), type),
     typeProblems,
-    given.slice(0, 1).map(name => validate(metricSources[name] ?? [], spec.get(name))),
+    specified.slice(0, 1).map(name => validate(metricSources[name] ?? [], spec.get(name))),
     typeProblems.length === 0 &&
       !spec.has(expected) &&
       spec.get(expected).required('must populate information for the given metric source'),
-    given.length > 1 &&
-      given.map(
+    specified.length > 1 &&
+      specified.map(
         name => name !== expected && spec.get(name).forbidden('must populate the given metric source only'),
       ),
   ]
@@ -165,7 +165,7 @@ export const podDisruptionBudget: Rule = {
       'minAvailable and maxUnavailable cannot be both set',
     ),
     {
-      ...fields('minAvailable maxUnavailable', [countOrPercent, atMost100Percent]),
+      ...fields('minAvailable maxUnavailable', [countOrPercent, max100Percent]),
       selector: labelSelector,
       unhealthyPodEvictionPolicy: oneOf('AlwaysAllow', 'IfHealthyBudget'),
     },

@@ -24,7 +24,7 @@ function parseValue(text: string, { min, names = [] }: Bounds): number | string 
   return Number(text) < 0 ? `negative number (${Number(text)}) not allowed: ${text}` : Number(text)
 }
 
-function rangeFault(text: string, limits: Bounds): string | null {
+function getRangeError(text: string, limits: Bounds): string | null {
   const [range = '', stepText, ...slashes] = text.split('/')
   const [low = '', high, ...hyphens] = range.split('-')
   const isAll = low === '*' || low === '?'
@@ -44,7 +44,7 @@ function rangeFault(text: string, limits: Bounds): string | null {
 }
 
 /** Null for a valid schedule. A time zone prefix and the duration of `@every` are not checked. */
-export function scheduleFault(text: string): string | null {
+export function getScheduleError(text: string): string | null {
   const schedule = text.replace(/^(CRON_)?TZ=\S* +/, '')
   if (schedule.startsWith('@'))
     return /^@(yearly|annually|monthly|weekly|daily|midnight|hourly|every .+)$/.test(schedule)
@@ -53,8 +53,8 @@ export function scheduleFault(text: string): string | null {
   const parts = schedule.match(/\S+/g) ?? []
   if (parts.length !== bounds.length)
     return `expected exactly 5 fields, found ${parts.length}: [${parts.join(' ')}]`
-  const faults = bounds.flatMap((limits, index) =>
-    (parts[index]?.match(/[^,]+/g) ?? []).map(range => rangeFault(range, limits)),
+  const errors = bounds.flatMap((limits, index) =>
+    (parts[index]?.match(/[^,]+/g) ?? []).map(range => getRangeError(range, limits)),
   )
-  return faults.find(fault => fault !== null) ?? null
+  return errors.find(error => error !== null) ?? null
 }

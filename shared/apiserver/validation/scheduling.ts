@@ -1,4 +1,4 @@
-import { labelValueFaults } from '#shared/kube/index.ts'
+import { labelValueErrors } from '#shared/kube/index.ts'
 import type { Field } from './field.ts'
 import { dnsLabel, labelSelector, labelValue, qualifiedName } from './formats.ts'
 import {
@@ -7,10 +7,10 @@ import {
   type Check,
   each,
   fields,
+  findDuplicates,
   oneOf,
   type Result,
   type Rule,
-  repeated,
   reportedAt,
   required,
   since,
@@ -65,7 +65,7 @@ export const affinity: Rule = {
 
 function toleration(field: Field): Result {
   const [operator, effect, value] = [field.get('operator'), field.get('effect'), field.get('value').text]
-  const faults = operator.is('Equal', undefined) ? labelValueFaults(value) : []
+  const errors = operator.is('Equal', undefined) ? labelValueErrors(value) : []
   return [
     validate(qualifiedName, field.get('key')),
     !field.has('key') &&
@@ -77,7 +77,7 @@ function toleration(field: Field): Result {
     field.has('tolerationSeconds') &&
       !effect.is('NoExecute') &&
       effect.invalid("effect must be 'NoExecute' when `tolerationSeconds` is set", effect.text),
-    faults.length > 0 && operator.invalid(faults.join(';'), value),
+    errors.length > 0 && operator.invalid(errors.join(';'), value),
     operator.is('Exists') &&
       value !== '' &&
       operator.invalid("value must be empty when `operator` is 'Exists'", value),
@@ -113,7 +113,7 @@ export const topologySpreadConstraints: Rule = [
   }),
   // The API server reports the earlier of two equal constraints.
   list =>
-    repeated(list.items.toReversed(), spreadKey).map(item =>
+    findDuplicates(list.items.toReversed(), spreadKey).map(item =>
       item.get('{topologyKey, whenUnsatisfiable}').duplicate(spreadKey(item)),
     ),
 ]

@@ -1,42 +1,44 @@
 import { type FieldProblem, forbidden, invalid, required } from '#shared/apiserver/schema/problem.ts'
 import {
   fieldsOf,
-  labelValueFaults,
+  labelValueErrors,
   listOf,
-  qualifiedNameFaults,
+  qualifiedNameErrors,
   stringOf,
   stringsOf,
 } from '#shared/kube/index.ts'
 
 /** An absent selector is valid. */
-export function selectorProblems(selector: unknown, field: string): readonly FieldProblem[] {
+export function validateLabelSelector(selector: unknown, field: string): readonly FieldProblem[] {
   const { matchLabels, matchExpressions } = fieldsOf(selector)
-  const ofLabels = Object.entries(fieldsOf(matchLabels)).flatMap(([key, value]) => [
-    ...qualifiedNameFaults(key).map(fault => invalid(`${field}.matchLabels`, key, fault)),
-    ...labelValueFaults(stringOf(value)).map(fault => invalid(`${field}.matchLabels`, value, fault)),
+  const labelErrors = Object.entries(fieldsOf(matchLabels)).flatMap(([key, value]) => [
+    ...qualifiedNameErrors(key).map(message => invalid(`${field}.matchLabels`, key, message)),
+    ...labelValueErrors(stringOf(value)).map(message => invalid(`${field}.matchLabels`, value, message)),
   ])
-  const ofExpressions = listOf(matchExpressions).flatMap((each, at) =>
-    requirementProblems(each, `${field}.matchExpressions[${at}]`),
+  const expressionErrors = listOf(matchExpressions).flatMap((requirement, index) =>
+    validateRequirement(requirement, `${field}.matchExpressions[${index}]`),
   )
-  return [...ofLabels, ...ofExpressions]
+  return [...labelErrors, ...expressionErrors]
 }
 
-function requirementProblems(requirement: unknown, field: string): readonly FieldProblem[] {
+function validateRequirement(requirement: unknown, field: string): readonly FieldProblem[] {
   const { key, operator, values } = fieldsOf(requirement)
-  const given = stringsOf(values)
-  const found: FieldProblem[] = []
+  const valueList = stringsOf(values)
+  const errors: FieldProblem[] = []
   if (operator === 'In' || operator === 'NotIn') {
-    if (given.length === 0)
-      found.push(required(`${field}.values`, "must be specified when `operator` is 'In' or 'NotIn'"))
+    if (valueList.length === 0)
+      errors.push(required(`${field}.values`, "must be specified when `operator` is 'In' or 'NotIn'"))
   } else if (operator === 'Exists' || operator === 'DoesNotExist') {
-    if (given.length > 0)
-      found.push(
+    if (valueList.length > 0)
+      errors.push(
         forbidden(`${field}.values`, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'"),
       )
-  } else found.push(invalid(`${field}.operator`, stringOf(operator), 'not a valid selector operator'))
+  } else errors.push(invalid(`${field}.operator`, stringOf(operator), 'not a valid selector operator'))
   const name = stringOf(key)
-  found.push(...qualifiedNameFaults(name).map(fault => invalid(`${field}.key`, name, fault)))
-  for (const [at, value] of given.entries())
-    found.push(...labelValueFaults(value).map(fault => invalid(`${field}.values[${at}]`, value, fault)))
-  return found
+  errors.push(...qualifiedNameErrors(name).map(message => invalid(`${field}.key`, name, message)))
+  for (const [index, value] of valueList.entries())
+    errors.push(
+      ...labelValueErrors(value).map(message => invalid(`${field}.values[${index}]`, value, message)),
+    )
+  return errors
 }

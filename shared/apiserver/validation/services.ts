@@ -18,6 +18,7 @@ import {
   type Check,
   each,
   fields,
+  findDuplicates,
   forbidden,
   ifChanged,
   invalidIf,
@@ -26,7 +27,6 @@ import {
   oneOf,
   type Result,
   type Rule,
-  repeated,
   reportedAt,
   required,
   unique,
@@ -67,13 +67,13 @@ const nodePort = when(
 )
 
 function duplicatePorts(list: Field): Result {
-  const by = (name: string): readonly Field[] =>
-    repeated(list.items, port =>
+  const duplicatesBy = (name: string): readonly Field[] =>
+    findDuplicates(list.items, port =>
       port.has(name) ? `${port.get('protocol').text}/${port.get(name).value}` : '',
     )
   return [
-    by('nodePort').map(port => port.get('nodePort').duplicate()),
-    by('port').map(port => port.duplicate()),
+    duplicatesBy('nodePort').map(port => port.get('nodePort').duplicate()),
+    duplicatesBy('port').map(port => port.duplicate()),
   ]
 }
 
@@ -111,7 +111,7 @@ function clusterIp(spec: Field): Result {
         ? !ips.items[0]?.is(ip.value) && ips.invalid('first value must match `clusterIP`')
         : ip.old === undefined && ips.invalid('must be empty when `clusterIP` is not specified')),
     hasOwnList &&
-      repeated(ips.items).length > 0 &&
+      findDuplicates(ips.items).length > 0 &&
       ips.invalid('may specify no more than one IP for each IP family'),
   ]
 }
@@ -135,7 +135,7 @@ export const service: Rule = {
       {
         ipFamilies: [
           each(oneOf('IPv4', 'IPv6')),
-          list => repeated(list.items).map(family => family.duplicate()),
+          list => findDuplicates(list.items).map(family => family.duplicate()),
         ],
         ipFamilyPolicy: oneOf('PreferDualStack', 'RequireDualStack', 'SingleStack'),
       },

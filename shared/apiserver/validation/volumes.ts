@@ -7,11 +7,11 @@ import {
   compareQuantities,
   each,
   fields,
+  findDuplicates,
   invalidIf,
   oneOf,
   type Result,
   type Rule,
-  repeated,
   reportedAt,
   required,
   validate,
@@ -67,7 +67,7 @@ function conflictingPaths(projected: Field): Result {
     .items.flatMap(source =>
       ['secret', 'configMap', 'downwardAPI'].flatMap(name => source.get(name).get('items').items),
     )
-  return repeated(files, file => file.get('path').value).map(file =>
+  return findDuplicates(files, file => file.get('path').value).map(file =>
     projected.invalid(
       'conflicting duplicate paths',
       file.parent.parent.get('name').value ?? file.get('path').value,

@@ -2,12 +2,12 @@ import { notSupported } from '#shared/apiserver/schema/problem.ts'
 import {
   fieldsOf,
   type LabelSelectorObject,
-  labelSelectorOf,
   matchesLabels,
   textsAt,
+  toLabelSelector,
 } from '#shared/kube/index.ts'
 import type { Field } from './field.ts'
-import { atMost100Percent, countOrPercent, dnsLabel, labelSelector } from './formats.ts'
+import { countOrPercent, dnsLabel, labelSelector, max100Percent } from './formats.ts'
 import { podTemplate, templateMetadata } from './pods.ts'
 import {
   type Check,
@@ -38,7 +38,7 @@ const hasValidSelector = (spec: Field): boolean => validate(labelSelector, spec.
 /** The selector must match the labels of the Pod template. A missing selector matches nothing. */
 export const selectsTemplate: Check = when(hasValidSelector, spec => {
   if (!spec.has('selector')) return labelMismatch(spec)
-  const parsed = labelSelectorOf(spec.get('selector').value as LabelSelectorObject)
+  const parsed = toLabelSelector(spec.get('selector').value as LabelSelectorObject)
   const labels = textsAt(spec.value, 'template', 'metadata', 'labels') ?? {}
   return parsed.ok && !matchesLabels(parsed.selector, labels) && labelMismatch(spec)
 })
@@ -92,7 +92,7 @@ const deploymentStrategy: Rule = [
           field => isZero(field) && isZero(field.parent.get('maxSurge')),
           'may not be 0 when `maxSurge` is 0',
         ),
-        atMost100Percent,
+        max100Percent,
       ],
       maxSurge: countOrPercent,
     },
@@ -158,7 +158,7 @@ export const daemonSet: Rule = {
         strategyType('RollingUpdate', 'OnDelete'),
         when(isType('RollingUpdate'), {
           rollingUpdate: [
-            fields('maxUnavailable maxSurge', [countOrPercent, atMost100Percent]),
+            fields('maxUnavailable maxSurge', [countOrPercent, max100Percent]),
             surgeOrUnavailable,
           ],
         }),

@@ -5,13 +5,13 @@ import { isFourInSix, parseAddress, printAddress } from '#shared/ip/address.ts'
  * apimachinery, pkg/util/validation/ip.go.
  */
 export function addressWarnings(text: string, path: string): readonly string[] {
-  const plain = /^\d+(?:\.\d+){3}$/.test(text) ? text.split('.').map(Number).join('.') : text
-  const address = parseAddress(plain)
+  const normalized = /^\d+(?:\.\d+){3}$/.test(text) ? text.split('.').map(Number).join('.') : text
+  const address = parseAddress(normalized)
   if (typeof address === 'string') return []
-  if (plain !== text || isFourInSix(address)) {
-    const used = isFourInSix(address) ? address.bytes.slice(-4).join('.') : plain
+  if (normalized !== text || isFourInSix(address)) {
+    const suggestion = isFourInSix(address) ? address.bytes.slice(-4).join('.') : normalized
     return [
-      `${path}: non-standard IP address ${JSON.stringify(text)} is invalid: use ${JSON.stringify(used)}`,
+      `${path}: non-standard IP address ${JSON.stringify(text)} is invalid: use ${JSON.stringify(suggestion)}`,
     ]
   }
   const canonical = printAddress(address)

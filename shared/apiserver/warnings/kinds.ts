@@ -1,11 +1,11 @@
 import { sameJson } from '#shared/apiserver/go/index.ts'
 import { kindInfo } from '#shared/kinds/index.ts'
-import { fieldsOf, type JsonObject, labelFaults, numberOf, stringOf } from '#shared/kube/index.ts'
+import { dnsLabelErrors, fieldsOf, type JsonObject, numberOf, stringOf } from '#shared/kube/index.ts'
 import { storageWarnings } from './quantities.ts'
 import { specWarnings } from './spec.ts'
 
 /** A write that has passed validation. */
-export interface Written {
+export interface PodWarningInput {
   /** `group/Kind`, such as `apps/Deployment` or `/Pod`. */
   readonly kind: string
   readonly object: JsonObject
@@ -31,9 +31,9 @@ const namesPods: Readonly<Record<string, boolean>> = {
 }
 
 /** Returns no warnings unless the kind is Pod or has a Pod template. */
-export function podWarnings(written: Written): readonly string[] {
-  const { kind, object, old, minor } = written
-  if (kind === '/Pod') return old === null ? warningsOfPod(object, minor) : []
+export function podWarnings(input: PodWarningInput): readonly string[] {
+  const { kind, object, old, minor } = input
+  if (kind === '/Pod') return old === null ? newPodWarnings(object, minor) : []
   const [group = '', name = ''] = kind.split('/')
   const path = kindInfo({ group, kind: name }).podTemplate
   if (path === undefined || !Object.hasOwn(namesPods, kind)) return []
@@ -41,28 +41,31 @@ export function podWarnings(written: Written): readonly string[] {
     ...(old === null && namesPods[kind]
       ? nameWarnings(object, 'this is used in Pod names and hostnames')
       : []),
-    ...(old === null || isNewGeneration(written) ? templateWarnings(written, path) : []),
+    ...(old === null || isNewGeneration(input) ? templateWarnings(input, path) : []),
     ...(old !== null && kind === 'batch/CronJob' ? scheduleWarnings(object) : []),
   ]
 }
 
-function warningsOfPod(pod: JsonObject, minor: number): readonly string[] {
+function newPodWarnings(pod: JsonObject, minor: number): readonly string[] {
   return [
     ...nameWarnings(pod, "this is used in the Pod's hostname"),
     ...specWarnings({ template: pod, path: '', minor }),
   ]
 }
 
-function nameWarnings({ metadata }: JsonObject, use: string): readonly string[] {
-  const faults = labelFaults(stringOf(fieldsOf(metadata).name))
-  return faults.length === 0
+function nameWarnings({ metadata }: JsonObject, usage: string): readonly string[] {
+  const errors = dnsLabelErrors(stringOf(fieldsOf(metadata).name))
+  return errors.length === 0
     ? []
     : [
-        `metadata.name: ${use}, which can result in surprising behavior; a DNS label is recommended: [${faults.join(' ')}]`,
+        `metadata.name: ${usage}, which can result in surprising behavior; a DNS label is recommended: [${errors.join(' ')}]`,
       ]
 }
 
-function templateWarnings({ kind, object, old, minor }: Written, path: readonly string[]): readonly string[] {
+function templateWarnings(
+  { kind, object, old, minor }: PodWarningInput,
+  path: readonly string[],
+): readonly string[] {
   // On a ReplicationController update, the API server checks the old template.
   const source = kind === '/ReplicationController' && old !== null ? old : object
   const template = path.reduce<unknown>((value, name) => fieldsOf(value)[name], source)
@@ -74,20 +77,22 @@ function templateWarnings({ kind, object, old, minor }: Written, path: readonly 
 }
 
 /** The generation increases when the spec changes, or a Deployment's annotations. */
-function isNewGeneration({ kind, object, old }: Written): boolean {
-  const annotations = (one: JsonObject | null): unknown => fieldsOf(fieldsOf(one).metadata).annotations ?? {}
-  const part = kind === '/PodTemplate' ? 'template' : 'spec'
-  if (!sameJson(object[part] ?? null, old?.[part] ?? null)) return true
+function isNewGeneration({ kind, object, old }: PodWarningInput): boolean {
+  const annotations = (value: JsonObject | null): unknown =>
+    fieldsOf(fieldsOf(value).metadata).annotations ?? {}
+  const field = kind === '/PodTemplate' ? 'template' : 'spec'
+  if (!sameJson(object[field] ?? null, old?.[field] ?? null)) return true
   return kind === 'apps/Deployment' && !sameJson(annotations(object), annotations(old))
 }
 
-const mostIndexes = 100_000
-const mostAtOnce = 10_000
+const maxCompletions = 100_000
+const maxParallelism = 10_000
 
 function jobWarnings(object: JsonObject, path: readonly string[]): readonly string[] {
   const spec = fieldsOf(path.reduce<unknown>((value, name) => fieldsOf(value)[name], object))
   const { completionMode, completions, parallelism } = spec
-  const isLarge = (numberOf(completions) ?? 0) > mostIndexes && (numberOf(parallelism) ?? 0) > mostAtOnce
+  const isLarge =
+    (numberOf(completions) ?? 0) > maxCompletions && (numberOf(parallelism) ?? 0) > maxParallelism
   return completionMode === 'Indexed' && isLarge
     ? [
         `${path.join('.')}: In Indexed Jobs with a number of completions higher than 10^5 and a parallelism higher than 10^4, Kubernetes might not be able to track completedIndexes when a big number of indexes fail`,
@@ -104,10 +109,10 @@ function scheduleWarnings({ spec }: JsonObject): readonly string[] {
 }
 
 /** @param suffix The API server appends `.Spec` to the path on updates. */
-function claimWarnings({ spec }: JsonObject, part: string): readonly string[] {
+function claimWarnings({ spec }: JsonObject, suffix: string): readonly string[] {
   const { volumeClaimTemplates } = fieldsOf(spec)
   const claims = Array.isArray(volumeClaimTemplates) ? volumeClaimTemplates : []
   return claims.flatMap((claim, index) =>
-    storageWarnings(fieldsOf(fieldsOf(claim).spec), `spec.volumeClaimTemplates[${index}]${part}`),
+    storageWarnings(fieldsOf(fieldsOf(claim).spec), `spec.volumeClaimTemplates[${index}]${suffix}`),
   )
 }

@@ -1,7 +1,7 @@
 import {
   type Fields,
   fieldsOf,
-  labelValueFaults,
+  labelValueErrors,
   listOf,
   ownValue,
   stringOf,
@@ -9,7 +9,7 @@ import {
 } from '#shared/kube/index.ts'
 
 /** Source: kubernetes, pkg/api/node/util.go. */
-const deprecated: Readonly<Record<string, string>> = {
+const deprecatedLabels: Readonly<Record<string, string>> = {
   'beta.kubernetes.io/arch': 'deprecated since v1.14; use "kubernetes.io/arch" instead',
   'beta.kubernetes.io/os': 'deprecated since v1.14; use "kubernetes.io/os" instead',
   'failure-domain.beta.kubernetes.io/region':
@@ -24,21 +24,21 @@ const deprecated: Readonly<Record<string, string>> = {
   'node-role.kubernetes.io/master': 'use "node-role.kubernetes.io/control-plane" instead',
 }
 
-const messageOf = (label: string): string => stringOf(ownValue(deprecated, label))
+const messageOf = (label: string): string => stringOf(ownValue(deprecatedLabels, label))
 
 /** Warns about deprecated labels in the node selector and node affinity. */
-export function nodeWarnings(spec: Fields, at: (path: string) => string): readonly string[] {
-  const chosen = Object.keys(fieldsOf(spec.nodeSelector)).filter(label => messageOf(label) !== '')
+export function nodeWarnings(spec: Fields, specPath: (path: string) => string): readonly string[] {
+  const labels = Object.keys(fieldsOf(spec.nodeSelector)).filter(label => messageOf(label) !== '')
   return [
-    ...chosen.map(label => `${at(`nodeSelector[${label}]`)}: ${messageOf(label)}`),
-    ...affinityWarnings(fieldsOf(fieldsOf(spec.affinity).nodeAffinity), at),
+    ...labels.map(label => `${specPath(`nodeSelector[${label}]`)}: ${messageOf(label)}`),
+    ...affinityWarnings(fieldsOf(fieldsOf(spec.affinity).nodeAffinity), specPath),
   ]
 }
 
-function affinityWarnings(affinity: Fields, at: (path: string) => string): readonly string[] {
+function affinityWarnings(affinity: Fields, specPath: (path: string) => string): readonly string[] {
   const { requiredDuringSchedulingIgnoredDuringExecution: required } = affinity
   const { preferredDuringSchedulingIgnoredDuringExecution: preferred } = affinity
-  const path = at('affinity.nodeAffinity')
+  const path = specPath('affinity.nodeAffinity')
   return [
     ...listOf(fieldsOf(required).nodeSelectorTerms).flatMap((term, index) =>
       termWarnings(
@@ -48,21 +48,23 @@ function affinityWarnings(affinity: Fields, at: (path: string) => string): reado
     ),
     ...listOf(preferred).flatMap((term, index) => {
       const { preference } = fieldsOf(term)
-      const place = `${path}.preferredDuringSchedulingIgnoredDuringExecution[${index}].preference`
-      return [...termWarnings(preference, place, true)]
+      const fieldPath = `${path}.preferredDuringSchedulingIgnoredDuringExecution[${index}].preference`
+      return [...termWarnings(preference, fieldPath, true)]
     }),
   ]
 }
 
 /** @param isPreferred In preferred terms, invalid label values are warnings instead of errors. */
 function termWarnings(term: unknown, path: string, isPreferred = false): readonly string[] {
-  return listOf(fieldsOf(term).matchExpressions).flatMap((each, index) => {
-    const { key, values } = fieldsOf(each)
-    const place = `${path}.matchExpressions[${index}]`
+  return listOf(fieldsOf(term).matchExpressions).flatMap((expression, index) => {
+    const { key, values } = fieldsOf(expression)
+    const fieldPath = `${path}.matchExpressions[${index}]`
     return [
-      ...topologyWarnings(stringOf(key), `${place}.key`),
-      ...(isPreferred ? stringsOf(values) : []).flatMap((value, at) =>
-        labelValueFaults(value).map(fault => `${place}.values[${at}]: ${value} is invalid, ${fault}`),
+      ...topologyWarnings(stringOf(key), `${fieldPath}.key`),
+      ...(isPreferred ? stringsOf(values) : []).flatMap((value, valueIndex) =>
+        labelValueErrors(value).map(
+          error => `${fieldPath}.values[${valueIndex}]: ${value} is invalid, ${error}`,
+        ),
       ),
     ]
   })

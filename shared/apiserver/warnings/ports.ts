@@ -1,6 +1,6 @@
 import { type Fields, fieldsOf, listOf, numberOf, stringOf } from '#shared/kube/index.ts'
 
-export interface PlacedContainer {
+export interface ContainerWithPath {
   readonly container: Fields
   readonly path: string
 }
@@ -15,14 +15,14 @@ interface Port {
 }
 
 /** Warns about conflicting ports and duplicate port names across all containers. */
-export function portWarnings(containers: readonly PlacedContainer[]): readonly string[] {
+export function portWarnings(containers: readonly ContainerWithPath[]): readonly string[] {
   const ports = containers.flatMap(({ container, path }) =>
-    listOf(container.ports).map((each, index) => portOf(fieldsOf(each), `${path}.ports[${index}]`)),
+    listOf(container.ports).map((port, index) => readPort(fieldsOf(port), `${path}.ports[${index}]`)),
   )
-  return [...clashWarnings(ports), ...nameWarnings(ports)]
+  return [...conflictWarnings(ports), ...nameWarnings(ports)]
 }
 
-function portOf(port: Fields, path: string): Port {
+function readPort(port: Fields, path: string): Port {
   return {
     path,
     name: stringOf(port.name),
@@ -33,39 +33,39 @@ function portOf(port: Fields, path: string): Port {
   }
 }
 
-function clashWarnings(ports: readonly Port[]): readonly string[] {
-  const earlier = new Map<string, Port[]>()
+function conflictWarnings(ports: readonly Port[]): readonly string[] {
+  const portsByKey = new Map<string, Port[]>()
   return ports.flatMap(port => {
     const key = `${port.containerPort}/${port.protocol}`
-    const others = earlier.get(key) ?? []
-    earlier.set(key, [...others, port])
-    return [...boundWarnings(port), ...others.flatMap(other => clashOf(port, other))]
+    const others = portsByKey.get(key) ?? []
+    portsByKey.set(key, [...others, port])
+    return [...hostIpWarnings(port), ...others.flatMap(other => checkConflict(port, other))]
   })
 }
 
-function boundWarnings({ path, name, hostPort, containerPort, protocol, hostIp }: Port): readonly string[] {
+function hostIpWarnings({ path, name, hostPort, containerPort, protocol, hostIp }: Port): readonly string[] {
   if (hostIp === '' || hostPort !== 0) return []
-  const written = `{Name:${name} HostPort:0 ContainerPort:${containerPort} Protocol:${protocol} HostIP:${hostIp}}`
-  return [`${path}: hostIP set without hostPort: ${written}`]
+  const portText = `{Name:${name} HostPort:0 ContainerPort:${containerPort} Protocol:${protocol} HostIP:${hostIp}}`
+  return [`${path}: hostIP set without hostPort: ${portText}`]
 }
 
-function clashOf(port: Port, other: Port): readonly string[] {
-  const clash = (how: string): readonly string[] => [
-    `${port.path}: ${how} port definition with ${other.path}`,
+function checkConflict(port: Port, other: Port): readonly string[] {
+  const warn = (conflictType: string): readonly string[] => [
+    `${port.path}: ${conflictType} port definition with ${other.path}`,
   ]
-  if (port.hostIp === other.hostIp && port.hostPort === other.hostPort) return clash('duplicate')
-  if (port.hostPort === 0 || other.hostPort === 0) return clash('overlapping')
-  const isOneOpen = (port.hostIp === '') !== (other.hostIp === '')
-  return port.hostPort === other.hostPort && isOneOpen ? clash('dangerously ambiguous') : []
+  if (port.hostIp === other.hostIp && port.hostPort === other.hostPort) return warn('duplicate')
+  if (port.hostPort === 0 || other.hostPort === 0) return warn('overlapping')
+  const hasOneWildcardIp = (port.hostIp === '') !== (other.hostIp === '')
+  return port.hostPort === other.hostPort && hasOneWildcardIp ? warn('dangerously ambiguous') : []
 }
 
 function nameWarnings(ports: readonly Port[]): readonly string[] {
-  const first = new Map<string, string>()
+  const firstPathByName = new Map<string, string>()
   return ports.flatMap(({ path, name }) => {
     if (name === '') return []
-    const other = first.get(name)
+    const other = firstPathByName.get(name)
     if (other === undefined) {
-      first.set(name, path)
+      firstPathByName.set(name, path)
       return []
     }
     return [

@@ -5,15 +5,15 @@ import { type Amount, parseAmount, printAmount, roundedUp } from '#shared/quanti
 export function fractionWarnings(list: unknown, resource: string, path: string): readonly string[] {
   const value = ownValue(fieldsOf(list), resource)
   if (typeof value !== 'string' && typeof value !== 'number') return []
-  const amount = parseAmount(String(value))
-  if (typeof amount === 'string' || isWhole(amount)) return []
-  const text = JSON.stringify(printAmount(amount))
+  const quantity = parseAmount(String(value))
+  if (typeof quantity === 'string' || isInteger(quantity)) return []
+  const text = JSON.stringify(printAmount(quantity))
   return [`${path}[${resource}]: fractional byte value ${text} is invalid, must be an integer`]
 }
 
 /** Rounds up to milli-units first. */
-function isWhole(amount: Amount): boolean {
-  const { unscaled, exponent } = roundedUp(amount, -3)
+function isInteger(quantity: Amount): boolean {
+  const { unscaled, exponent } = roundedUp(quantity, -3)
   return exponent >= 0 || unscaled % 10n ** BigInt(-exponent) === 0n
 }
 

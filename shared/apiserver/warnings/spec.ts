@@ -17,85 +17,88 @@ export interface Template {
 export function specWarnings({ template, path, minor }: Template): readonly string[] {
   const spec = fieldsOf(template.spec)
   const annotations = fieldsOf(fieldsOf(template.metadata).annotations)
-  const under = path === '' ? '' : `${path}.`
-  const at = (field: string): string => `${under}spec.${field}`
-  const annotationAt = (key: string): string => `${under}metadata.annotations[${key}]`
+  const prefix = path === '' ? '' : `${path}.`
+  const pathTo = (field: string): string => `${prefix}spec.${field}`
+  const annotationPath = (key: string): string => `${prefix}metadata.annotations[${key}]`
   return [
-    ...nodeWarnings(spec, at),
-    ...spreadWarnings(spec, at),
-    ...annotationWarnings(annotations, annotationAt),
-    ...volumeWarnings(spec, at, minor),
-    ...repeatedWarnings(spec, at),
-    ...['memory', 'ephemeral-storage'].flatMap(each => fractionWarnings(spec.overhead, each, at('overhead'))),
-    ...seccompWarnings(spec, annotations, annotationAt),
-    ...containerWarnings({ spec, annotations, at, annotationAt }),
-    ...graceWarnings(spec, at),
-    ...podAffinityWarnings(spec, at),
-    ...stringsOf(fieldsOf(spec.dnsConfig).nameservers).flatMap((each, index) =>
-      addressWarnings(each, at(`dnsConfig.nameservers[${index}]`)),
+    ...nodeWarnings(spec, pathTo),
+    ...spreadWarnings(spec, pathTo),
+    ...annotationWarnings(annotations, annotationPath),
+    ...volumeWarnings(spec, pathTo, minor),
+    ...duplicateWarnings(spec, pathTo),
+    ...['memory', 'ephemeral-storage'].flatMap(item =>
+      fractionWarnings(spec.overhead, item, pathTo('overhead')),
     ),
-    ...listOf(spec.hostAliases).flatMap((each, index) =>
-      addressWarnings(stringOf(fieldsOf(each).ip), at(`hostAliases[${index}].ip`)),
+    ...seccompWarnings(spec, annotations, annotationPath),
+    ...containerWarnings({ spec, annotations, specPath: pathTo, annotationPath }),
+    ...graceWarnings(spec, pathTo),
+    ...podAffinityWarnings(spec, pathTo),
+    ...stringsOf(fieldsOf(spec.dnsConfig).nameservers).flatMap((item, index) =>
+      addressWarnings(item, pathTo(`dnsConfig.nameservers[${index}]`)),
+    ),
+    ...listOf(spec.hostAliases).flatMap((item, index) =>
+      addressWarnings(stringOf(fieldsOf(item).ip), pathTo(`hostAliases[${index}].ip`)),
     ),
   ]
 }
 
-type At = (field: string) => string
+type PathBuilder = (field: string) => string
 
-const noSelector = (path: string): string => `${path}: a null labelSelector results in matching no pod`
+const nullSelectorWarning = (path: string): string =>
+  `${path}: a null labelSelector results in matching no pod`
 
-function spreadWarnings(spec: Fields, at: At): readonly string[] {
-  return listOf(spec.topologySpreadConstraints).flatMap((each, index) => {
-    const { topologyKey, labelSelector } = fieldsOf(each)
-    const path = at(`topologySpreadConstraints[${index}]`)
+function spreadWarnings(spec: Fields, pathTo: PathBuilder): readonly string[] {
+  return listOf(spec.topologySpreadConstraints).flatMap((item, index) => {
+    const { topologyKey, labelSelector } = fieldsOf(item)
+    const path = pathTo(`topologySpreadConstraints[${index}]`)
     return [
       ...topologyWarnings(stringOf(topologyKey), `${path}.topologyKey`),
-      ...((labelSelector ?? null) === null ? [noSelector(`${path}.labelSelector`)] : []),
+      ...((labelSelector ?? null) === null ? [nullSelectorWarning(`${path}.labelSelector`)] : []),
     ]
   })
 }
 
-function podAffinityWarnings(spec: Fields, at: At): readonly string[] {
+function podAffinityWarnings(spec: Fields, pathTo: PathBuilder): readonly string[] {
   return ['podAffinity', 'podAntiAffinity'].flatMap(name => {
     const affinity = fieldsOf(fieldsOf(spec.affinity)[name])
-    const of = (kind: 'required' | 'preferred', inside: string): readonly string[] => {
+    const checkTerms = (kind: 'required' | 'preferred', suffix: string): readonly string[] => {
       const field = `${kind}DuringSchedulingIgnoredDuringExecution`
-      return listOf(affinity[field]).flatMap((each, index) => {
-        const term = inside === '' ? fieldsOf(each) : fieldsOf(fieldsOf(each).podAffinityTerm)
-        const path = at(`affinity.${name}.${field}[${index}]${inside}.labelSelector`)
-        return (term.labelSelector ?? null) === null ? [noSelector(path)] : []
+      return listOf(affinity[field]).flatMap((item, index) => {
+        const term = suffix === '' ? fieldsOf(item) : fieldsOf(fieldsOf(item).podAffinityTerm)
+        const path = pathTo(`affinity.${name}.${field}[${index}]${suffix}.labelSelector`)
+        return (term.labelSelector ?? null) === null ? [nullSelectorWarning(path)] : []
       })
     }
-    return [...of('required', ''), ...of('preferred', '.podAffinityTerm')]
+    return [...checkTerms('required', ''), ...checkTerms('preferred', '.podAffinityTerm')]
   })
 }
 
-const sysctls = 'non-functional in v1.11+; use the "sysctls" field instead'
+const sysctlsMessage = 'non-functional in v1.11+; use the "sysctls" field instead'
 const deprecatedAnnotations: Readonly<Record<string, string>> = {
   'scheduler.alpha.kubernetes.io/critical-pod':
     'non-functional in v1.16+; use the "priorityClassName" field instead',
-  'security.alpha.kubernetes.io/sysctls': sysctls,
-  'security.alpha.kubernetes.io/unsafe-sysctls': sysctls,
+  'security.alpha.kubernetes.io/sysctls': sysctlsMessage,
+  'security.alpha.kubernetes.io/unsafe-sysctls': sysctlsMessage,
 }
 
-function annotationWarnings(annotations: Fields, at: At): readonly string[] {
+function annotationWarnings(annotations: Fields, pathTo: PathBuilder): readonly string[] {
   return Object.entries(deprecatedAnnotations).flatMap(([key, message]) =>
-    Object.hasOwn(annotations, key) ? [`${at(key)}: ${message}`] : [],
+    Object.hasOwn(annotations, key) ? [`${pathTo(key)}: ${message}`] : [],
   )
 }
 
-function seccompWarnings(spec: Fields, annotations: Fields, at: At): readonly string[] {
+function seccompWarnings(spec: Fields, annotations: Fields, pathTo: PathBuilder): readonly string[] {
   const key = 'seccomp.security.alpha.kubernetes.io/pod'
   const profile = fieldsOf(spec.securityContext).seccompProfile ?? null
   return profile === null && Object.hasOwn(annotations, key)
-    ? [`${at(key)}: non-functional in v1.27+; use the "seccompProfile" field instead`]
+    ? [`${pathTo(key)}: non-functional in v1.27+; use the "seccompProfile" field instead`]
     : []
 }
 
 /** Warns about duplicate host alias IPs and duplicate or empty pull secret names. */
-function repeatedWarnings(spec: Fields, at: At): readonly string[] {
+function duplicateWarnings(spec: Fields, pathTo: PathBuilder): readonly string[] {
   const values = (list: unknown, name: string): readonly string[] =>
-    listOf(list).map(each => stringOf(fieldsOf(each)[name]))
+    listOf(list).map(item => stringOf(fieldsOf(item)[name]))
   const addresses = values(spec.hostAliases, 'ip')
   const secrets = values(spec.imagePullSecrets, 'name')
   const isRepeated = (value: string, index: number, all: readonly string[]): boolean =>
@@ -103,24 +106,27 @@ function repeatedWarnings(spec: Fields, at: At): readonly string[] {
   return [
     ...addresses.flatMap((ip, index) =>
       isRepeated(ip, index, addresses)
-        ? [`${at(`hostAliases[${index}].ip`)}: duplicate ip ${JSON.stringify(ip)}`]
+        ? [`${pathTo(`hostAliases[${index}].ip`)}: duplicate ip ${JSON.stringify(ip)}`]
         : [],
     ),
     ...secrets.flatMap((name, index) =>
       isRepeated(name, index, secrets)
-        ? [`${at(`imagePullSecrets[${index}].name`)}: duplicate name ${JSON.stringify(name)}`]
+        ? [`${pathTo(`imagePullSecrets[${index}].name`)}: duplicate name ${JSON.stringify(name)}`]
         : [],
     ),
     ...secrets.flatMap((name, index) =>
-      name === '' ? [`${at(`imagePullSecrets[${index}].name`)}: invalid empty name ""`] : [],
+      name === '' ? [`${pathTo(`imagePullSecrets[${index}].name`)}: invalid empty name ""`] : [],
     ),
   ]
 }
 
-function graceWarnings({ terminationGracePeriodSeconds: seconds }: Fields, at: At): readonly string[] {
+function graceWarnings(
+  { terminationGracePeriodSeconds: seconds }: Fields,
+  pathTo: PathBuilder,
+): readonly string[] {
   return typeof seconds === 'number' && seconds < 0
     ? [
-        `${at('terminationGracePeriodSeconds')}: must be >= 0; negative values are invalid and will be treated as 1`,
+        `${pathTo('terminationGracePeriodSeconds')}: must be >= 0; negative values are invalid and will be treated as 1`,
       ]
     : []
 }

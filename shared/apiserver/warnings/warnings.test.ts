@@ -5,8 +5,8 @@ import { podWarnings } from './kinds.ts'
 
 const json = (value: object): JsonObject => value as unknown as JsonObject
 const spec = { topologySpreadConstraints: [{ topologyKey: 'zone' }] }
-const deployment = (more: object = {}): JsonObject =>
-  json({ metadata: { name: 'd' }, spec: { template: { spec }, ...more } })
+const deployment = (overrides: object = {}): JsonObject =>
+  json({ metadata: { name: 'd' }, spec: { template: { spec }, ...overrides } })
 const noSelector =
   '.topologySpreadConstraints[0].labelSelector: a null labelSelector results in matching no pod'
 
@@ -33,9 +33,11 @@ describe('podWarnings', () => {
       { kind: 'constructor', object: json({}), old: null },
       [],
     ],
-  ])('%s', (_what, written, expected) => {
-    const found = podWarnings({ ...written, minor: 36 }).filter(each => !each.startsWith('metadata.name'))
-    expect(found).toEqual(expected)
+  ])('%s', (_name, input, expected) => {
+    const warnings = podWarnings({ ...input, minor: 36 }).filter(
+      warning => !warning.startsWith('metadata.name'),
+    )
+    expect(warnings).toEqual(expected)
   })
 })
 

@@ -5,7 +5,6 @@ import {
   assign,
   assignAll,
   formatType,
-  insideOptional,
   isDynamic,
   isSameType,
   moreGeneral,
@@ -13,6 +12,7 @@ import {
   Substitutions,
   type Type,
   types,
+  unwrapOptionalType,
 } from './types.ts'
 
 export interface CheckOptions {
@@ -46,9 +46,9 @@ class Checker {
   readonly #types = new Map<number, Type>()
   readonly #references = new Map<number, Reference>()
   readonly #issues: Issue[] = []
-  #known = new Substitutions()
+  #substitutions = new Substitutions()
   #scope: Scope | null = null
-  #free = 0
+  #nextTypeVariable = 0
 
   constructor(declarations: Declarations, options: CheckOptions) {
     this.#declarations = declarations
@@ -57,14 +57,14 @@ class Checker {
 
   run(expr: Expr): Checked {
     this.#check(expr)
-    const settled = new Map<number, Type>()
-    for (const [id, type] of this.#types) settled.set(id, this.#known.apply(type, true))
+    const resolved = new Map<number, Type>()
+    for (const [id, type] of this.#types) resolved.set(id, this.#substitutions.apply(type, true))
     return {
       expr,
-      types: settled,
+      types: resolved,
       references: this.#references,
       issues: this.#issues,
-      type: settled.get(expr.id) ?? types.error,
+      type: resolved.get(expr.id) ?? types.error,
     }
   }
 
@@ -79,7 +79,7 @@ class Checker {
       case 'literal':
         return types[expr.literal.type]
       case 'ident':
-        return this.#named(expr, expr.name) ?? this.#undeclared(expr.at, expr.name)
+        return this.#resolveName(expr, expr.name) ?? this.#undeclared(expr.at, expr.name)
       case 'select':
         return this.#select(expr)
       case 'call':
@@ -96,17 +96,17 @@ class Checker {
   }
 
   /** Resolves a variable or type name. Returns null if it is undeclared. */
-  #named(expr: Expr, written: string): Type | null {
-    const name = written.startsWith('.') ? written.slice(1) : written
+  #resolveName(expr: Expr, rawName: string): Type | null {
+    const name = rawName.startsWith('.') ? rawName.slice(1) : rawName
     const variable = this.#variable(name)
     if (variable !== undefined) {
       this.#references.set(expr.id, { type: 'variable', name })
       return variable
     }
-    const named = this.#declarations.provider.findStruct(name) ?? this.#declarations.typeNamed(name)
-    if (named === undefined) return null
-    this.#references.set(expr.id, { type: 'typeName', of: named })
-    return types.type(named)
+    const namedType = this.#declarations.provider.findStruct(name) ?? this.#declarations.typeNamed(name)
+    if (namedType === undefined) return null
+    this.#references.set(expr.id, { type: 'typeName', of: namedType })
+    return types.type(namedType)
   }
 
   #variable(name: string): Type | undefined {
@@ -119,18 +119,18 @@ class Checker {
 
   #select(expr: Expr & { kind: 'select' }): Type {
     const qualified = expr.testOnly ? null : qualifiedName(expr)
-    const named = qualified === null ? null : this.#named(expr, qualified)
-    if (named !== null) return named
+    const namedType = qualified === null ? null : this.#resolveName(expr, qualified)
+    if (namedType !== null) return namedType
     const field = this.#field(expr, expr.operand, expr.field, false)
-    return expr.testOnly ? types.bool : this.#known.apply(field)
+    return expr.testOnly ? types.bool : this.#substitutions.apply(field)
   }
 
   #field(expr: Expr, operand: Expr, field: string, optional: boolean): Type {
     const checked = this.#check(operand)
-    const operandType = this.#known.apply(checked)
-    const inside = insideOptional(operandType)
-    const found = this.#fieldOf(expr.at, inside ?? operandType, field)
-    return inside !== null || optional ? types.optional(found) : found
+    const operandType = this.#substitutions.apply(checked)
+    const inner = unwrapOptionalType(operandType)
+    const fieldType = this.#fieldOf(expr.at, inner ?? operandType, field)
+    return inner !== null || optional ? types.optional(fieldType) : fieldType
   }
 
   #fieldOf(at: number, type: Type, field: string): Type {
@@ -138,18 +138,21 @@ class Checker {
       case 'map':
         return type.value
       case 'struct': {
-        const found = this.#declarations.provider.findField(type.name, field)
-        if (found === undefined && this.#declarations.provider.findStruct(type.name) === undefined)
-          return this.#fault(at, `unexpected failed resolution of '${type.name}'`)
-        return found ?? this.#fault(at, `undefined field '${field}'`)
+        const fieldType = this.#declarations.provider.findField(type.name, field)
+        if (fieldType === undefined && this.#declarations.provider.findStruct(type.name) === undefined)
+          return this.#reportError(at, `unexpected failed resolution of '${type.name}'`)
+        return fieldType ?? this.#reportError(at, `undefined field '${field}'`)
       }
       case 'param':
         // Bind the unresolved type parameter to `dyn`.
-        this.#fits(types.dyn, type)
+        this.#isAssignable(types.dyn, type)
         return types.dyn
       default:
         if (!isDynamic(type))
-          this.#fault(at, `type '${formatType(this.#known.apply(type))}' does not support field selection`)
+          this.#reportError(
+            at,
+            `type '${formatType(this.#substitutions.apply(type))}' does not support field selection`,
+          )
         return types.dyn
     }
   }
@@ -162,8 +165,8 @@ class Checker {
     // `sets.contains(a, b)` is a namespaced function if one exists, otherwise a method call.
     const prefix = qualifiedName(expr.target)
     if (prefix !== null) {
-      const whole = `${prefix.replace(/^\./, '')}.${name}`
-      if (this.#declarations.signatures(whole) !== undefined) return this.#function(expr, whole, null)
+      const qualified = `${prefix.replace(/^\./, '')}.${name}`
+      if (this.#declarations.signatures(qualified) !== undefined) return this.#function(expr, qualified, null)
     }
     this.#check(expr.target)
     return this.#function(expr, name, expr.target)
@@ -173,62 +176,66 @@ class Checker {
     const signatures = this.#declarations.signatures(name)
     if (signatures === undefined) return this.#undeclared(expr.at, name)
     const operands = target === null ? expr.args : [target, ...expr.args]
-    const given = operands.map(operand => this.#types.get(operand.id) ?? types.error)
+    const argTypes = operands.map(operand => this.#types.get(operand.id) ?? types.error)
     const isLogical = name === operators.and || name === operators.or
-    const found = isLogical
-      ? this.#logical(operands, given, signatures)
-      : this.#resolve(signatures, given, target !== null)
-    if (found === null) {
-      if (!isLogical) this.#noOverload(expr.at, name, given, target !== null)
+    const resolution = isLogical
+      ? this.#logical(operands, argTypes, signatures)
+      : this.#resolve(signatures, argTypes, target !== null)
+    if (resolution === null) {
+      if (!isLogical) this.#noOverload(expr.at, name, argTypes, target !== null)
       return types.error
     }
-    const { overloads, result } = found
+    const { overloads, result } = resolution
     this.#references.set(expr.id, { type: 'function', name, overloads, member: target !== null })
     return result
   }
 
   #logical(
     operands: readonly Expr[],
-    given: readonly Type[],
+    argTypes: readonly Type[],
     [signature]: readonly Signature[],
   ): Resolution | null {
-    let isSound = true
-    for (const [index, type] of given.entries()) {
-      if (this.#fits(types.bool, type)) continue
+    let isValid = true
+    for (const [index, type] of argTypes.entries()) {
+      if (this.#isAssignable(types.bool, type)) continue
       this.#mismatch(operands[index]?.at ?? -1, types.bool, type)
-      isSound = false
+      isValid = false
     }
-    return isSound ? { overloads: signature === undefined ? [] : [signature.id], result: types.bool } : null
+    return isValid ? { overloads: signature === undefined ? [] : [signature.id], result: types.bool } : null
   }
 
-  #resolve(signatures: readonly Signature[], given: readonly Type[], isMember: boolean): Resolution | null {
+  #resolve(
+    signatures: readonly Signature[],
+    argTypes: readonly Type[],
+    isMember: boolean,
+  ): Resolution | null {
     const overloads: string[] = []
     let result: Type | null = null
     for (const signature of signatures) {
       if (signature.member !== isMember) continue
-      const fresh = this.#instantiated(signature)
-      const known = assignAll(this.#known, given, fresh.args)
-      if (known === null) continue
-      this.#known = known
+      const fresh = this.#instantiate(signature)
+      const substitutions = assignAll(this.#substitutions, argTypes, fresh.args)
+      if (substitutions === null) continue
+      this.#substitutions = substitutions
       overloads.push(signature.id)
-      const mine = known.apply(fresh.result)
-      if (result === null) result = mine
-      else if (result.kind !== 'dyn' && !isSameType(mine, result)) result = types.dyn
+      const candidate = substitutions.apply(fresh.result)
+      if (result === null) result = candidate
+      else if (result.kind !== 'dyn' && !isSameType(candidate, result)) result = types.dyn
     }
     return result === null ? null : { overloads, result }
   }
 
   /** Replaces the signature's type parameters with fresh type variables. */
-  #instantiated({ args, result }: Signature): { readonly args: readonly Type[]; readonly result: Type } {
-    const own = new Map<string, Type>()
+  #instantiate({ args, result }: Signature): { readonly args: readonly Type[]; readonly result: Type } {
+    const variables = new Map<string, Type>()
     const collect = (type: Type): void => {
       if (type.kind === 'param') {
-        if (!own.has(type.name)) own.set(type.name, this.#variableType())
-      } else for (const inside of parametersOf(type)) collect(inside)
+        if (!variables.has(type.name)) variables.set(type.name, this.#newTypeVariable())
+      } else for (const inner of parametersOf(type)) collect(inner)
     }
     for (const type of [result, ...args]) collect(type)
-    if (own.size === 0) return { args, result }
-    const substitutions = new Substitutions(own)
+    if (variables.size === 0) return { args, result }
+    const substitutions = new Substitutions(variables)
     return {
       args: args.map(type => substitutions.apply(type)),
       result: substitutions.apply(result),
@@ -238,7 +245,7 @@ class Checker {
   #optionalSelect(expr: Expr & { kind: 'call' }): Type {
     const [operand, name] = expr.args
     if (operand === undefined || name?.kind !== 'literal' || name.literal.type !== 'string')
-      return this.#fault(expr.at, 'unsupported optional field selection')
+      return this.#reportError(expr.at, 'unsupported optional field selection')
     const result = this.#field(expr, operand, name.literal.value, true)
     this.#types.set(name.id, types.string)
     this.#references.set(expr.id, {
@@ -247,17 +254,17 @@ class Checker {
       overloads: ['select_optional_field'],
       member: false,
     })
-    return this.#known.apply(result)
+    return this.#substitutions.apply(result)
   }
 
   #list({ elements, optional }: Expr & { kind: 'list' }): Type {
     let joined: Type | null = null
     for (const [index, element] of elements.entries()) {
       const type = this.#check(element)
-      const given = optional.includes(index) ? this.#unwrapped(element, type) : type
-      joined = this.#join(element, joined, given)
+      const elementType = optional.includes(index) ? this.#unwrapOptional(element, type) : type
+      joined = this.#join(element, joined, elementType)
     }
-    return types.list(joined ?? this.#variableType())
+    return types.list(joined ?? this.#newTypeVariable())
   }
 
   #map({ entries }: Expr & { kind: 'map' }): Type {
@@ -266,22 +273,22 @@ class Checker {
     for (const entry of entries) {
       key = this.#join(entry.key, key, this.#check(entry.key))
       const type = this.#check(entry.value)
-      const given = entry.optional ? this.#unwrapped(entry.value, type) : type
-      value = this.#join(entry.value, value, given)
+      const valueType = entry.optional ? this.#unwrapOptional(entry.value, type) : type
+      value = this.#join(entry.value, value, valueType)
     }
-    return types.map(key ?? this.#variableType(), value ?? this.#variableType())
+    return types.map(key ?? this.#newTypeVariable(), value ?? this.#newTypeVariable())
   }
 
   /** Returns the element type of an optional entry. */
-  #unwrapped(expr: Expr, type: Type): Type {
-    const inside = insideOptional(type)
-    if (inside === null && type.kind !== 'dyn') this.#mismatch(expr.at, types.optional(type), type)
-    return inside ?? type
+  #unwrapOptional(expr: Expr, type: Type): Type {
+    const inner = unwrapOptionalType(type)
+    if (inner === null && type.kind !== 'dyn') this.#mismatch(expr.at, types.optional(type), type)
+    return inner ?? type
   }
 
   #join(expr: Expr, previous: Type | null, current: Type): Type {
     if (previous === null) return current
-    if (this.#fits(previous, current)) return moreGeneral(previous, current)
+    if (this.#isAssignable(previous, current)) return moreGeneral(previous, current)
     if (!this.#options.homogeneousLiterals) return types.dyn
     this.#mismatch(expr.at, previous, current)
     return types.error
@@ -291,44 +298,44 @@ class Checker {
     const name = expr.typeName.startsWith('.') ? expr.typeName.slice(1) : expr.typeName
     const type = this.#declarations.provider.findStruct(name)
     if (type === undefined) {
-      const other = this.#named(expr, name)
+      const other = this.#resolveName(expr, name)
       if (other === null) return this.#undeclared(expr.at, expr.typeName)
-      return this.#fault(
+      return this.#reportError(
         expr.at,
         `'${formatType(other.kind === 'type' ? (other.of ?? other) : other)}' is not a message type`,
       )
     }
     this.#references.set(expr.id, { type: 'typeName', of: type })
     for (const field of expr.fields) {
-      const given = this.#check(field.value)
-      const value = field.optional ? this.#unwrapped(field.value, given) : given
-      const wanted =
+      const actual = this.#check(field.value)
+      const value = field.optional ? this.#unwrapOptional(field.value, actual) : actual
+      const expected =
         this.#declarations.provider.findField(name, field.field) ??
-        this.#fault(field.at, `undefined field '${field.field}'`)
-      if (!this.#fits(wanted, value))
-        this.#fault(
+        this.#reportError(field.at, `undefined field '${field.field}'`)
+      if (!this.#isAssignable(expected, value))
+        this.#reportError(
           field.at,
-          `expected type of field '${field.field}' is '${formatType(wanted)}' but provided type is '${formatType(value)}'`,
+          `expected type of field '${field.field}' is '${formatType(expected)}' but provided type is '${formatType(value)}'`,
         )
     }
     return type
   }
 
   #comprehension(expr: Comprehension): Type {
-    const over = this.#check(expr.range)
-    const range = this.#known.apply(over)
-    const gathered = this.#check(expr.initial)
-    this.#scope = { parent: this.#scope, variables: new Map([[expr.accumulator, gathered]]) }
+    const rawRangeType = this.#check(expr.range)
+    const range = this.#substitutions.apply(rawRangeType)
+    const accumulatorType = this.#check(expr.initial)
+    this.#scope = { parent: this.#scope, variables: new Map([[expr.accumulator, accumulatorType]]) }
     const [first, second] = this.#elementTypes(expr, range)
-    const own = new Map([[expr.variable, first]])
-    if (expr.second !== null) own.set(expr.second, second)
-    this.#scope = { parent: this.#scope, variables: own }
+    const variables = new Map([[expr.variable, first]])
+    if (expr.second !== null) variables.set(expr.second, second)
+    this.#scope = { parent: this.#scope, variables }
     this.#expect(expr.condition, types.bool)
-    this.#expect(expr.step, gathered)
+    this.#expect(expr.step, accumulatorType)
     this.#leaveScope()
     const result = this.#check(expr.result)
     this.#leaveScope()
-    return this.#known.apply(result)
+    return this.#substitutions.apply(result)
   }
 
   #leaveScope(): void {
@@ -345,49 +352,51 @@ class Checker {
       case 'dyn':
       case 'error':
       case 'param':
-        this.#fits(types.dyn, type)
+        this.#isAssignable(types.dyn, type)
         return [types.dyn, types.dyn]
       default:
-        this.#fault(
+        this.#reportError(
           range.at,
-          `expression of type '${formatType(this.#known.apply(type))}' cannot be range of a comprehension (must be list, map, or dynamic)`,
+          `expression of type '${formatType(this.#substitutions.apply(type))}' cannot be range of a comprehension (must be list, map, or dynamic)`,
         )
         return [types.error, types.error]
     }
   }
 
-  #expect(expr: Expr, wanted: Type): void {
+  #expect(expr: Expr, expected: Type): void {
     const type = this.#check(expr)
-    if (!this.#fits(wanted, type)) this.#mismatch(expr.at, wanted, type)
+    if (!this.#isAssignable(expected, type)) this.#mismatch(expr.at, expected, type)
   }
 
   /** On success, also records the new type variable bindings. */
-  #fits(wanted: Type, given: Type): boolean {
-    const known = assign(this.#known, wanted, given)
-    if (known === null) return false
-    this.#known = known
+  #isAssignable(expected: Type, actual: Type): boolean {
+    const substitutions = assign(this.#substitutions, expected, actual)
+    if (substitutions === null) return false
+    this.#substitutions = substitutions
     return true
   }
 
-  #variableType(): Type {
-    return types.param(`_var${this.#free++}`)
+  #newTypeVariable(): Type {
+    return types.param(`_var${this.#nextTypeVariable++}`)
   }
 
-  #noOverload(at: number, name: string, given: readonly Type[], isMember: boolean): void {
-    const shown = given.map(type => formatType(this.#known.apply(type, true)))
-    const signature = isMember ? `${shown[0]}.(${shown.slice(1).join(', ')})` : `(${shown.join(', ')})`
-    this.#fault(at, `found no matching overload for '${name}' applied to '${signature}'`)
+  #noOverload(at: number, name: string, argTypes: readonly Type[], isMember: boolean): void {
+    const typeNames = argTypes.map(type => formatType(this.#substitutions.apply(type, true)))
+    const signature = isMember
+      ? `${typeNames[0]}.(${typeNames.slice(1).join(', ')})`
+      : `(${typeNames.join(', ')})`
+    this.#reportError(at, `found no matching overload for '${name}' applied to '${signature}'`)
   }
 
-  #mismatch(at: number, wanted: Type, given: Type): void {
-    this.#fault(at, `expected type '${formatType(wanted)}' but found '${formatType(given)}'`)
+  #mismatch(at: number, expected: Type, actual: Type): void {
+    this.#reportError(at, `expected type '${formatType(expected)}' but found '${formatType(actual)}'`)
   }
 
   #undeclared(at: number, name: string): Type {
-    return this.#fault(at, `undeclared reference to '${name}' (in container '')`)
+    return this.#reportError(at, `undeclared reference to '${name}' (in container '')`)
   }
 
-  #fault(at: number, message: string): Type {
+  #reportError(at: number, message: string): Type {
     this.#issues.push({ message, at })
     return types.error
   }

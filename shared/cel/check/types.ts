@@ -74,7 +74,7 @@ export function formatType(type: Type): string {
 }
 
 /** Runtime type names do not include type parameters. */
-export function typeNameOfType(type: Type): string {
+export function runtimeTypeName(type: Type): string {
   switch (type.kind) {
     case 'list':
     case 'map':
@@ -97,18 +97,18 @@ export function typeNameOfType(type: Type): string {
 
 /** Formats a type with runtime names and parameters, as in result type errors. */
 export function typeText(type: Type): string {
-  const inside = parametersOf(type)
-  const name = typeNameOfType(type)
-  return inside.length === 0 ? name : `${name}(${inside.map(typeText).join(', ')})`
+  const parameters = parametersOf(type)
+  const name = runtimeTypeName(type)
+  return parameters.length === 0 ? name : `${name}(${parameters.map(typeText).join(', ')})`
 }
 
-export const isSameType = (one: Type, other: Type): boolean =>
-  one === other || (one.kind === other.kind && formatType(one) === formatType(other))
+export const isSameType = (a: Type, b: Type): boolean =>
+  a === b || (a.kind === b.kind && formatType(a) === formatType(b))
 
 export const isDynamic = ({ kind }: Type): boolean => kind === 'dyn' || kind === 'error'
 
 /** Returns null if the type is not optional. */
-export function insideOptional(type: Type): Type | null {
+export function unwrapOptionalType(type: Type): Type | null {
   return type.kind === 'opaque' && type.name === 'optional_type' ? (type.parameters[0] ?? null) : null
 }
 
@@ -144,7 +144,7 @@ export class Substitutions {
     this.#bound = bound
   }
 
-  of(type: Type): Type | undefined {
+  find(type: Type): Type | undefined {
     return type.kind === 'param' ? this.#bound.get(type.name) : undefined
   }
 
@@ -154,7 +154,7 @@ export class Substitutions {
 
   /** Substitutes bound parameters. Unbound ones are kept, or become `dyn` with `unknownToDyn`. */
   apply(type: Type, unknownToDyn = false): Type {
-    const bound = this.of(type)
+    const bound = this.find(type)
     if (bound !== undefined) return this.apply(bound, unknownToDyn)
     if (type.kind === 'param') return unknownToDyn ? types.dyn : type
     const parameters = parametersOf(type)
@@ -167,33 +167,33 @@ export class Substitutions {
 }
 
 /** Returns the substitutions that make `source` assignable to `target`, or null. */
-export function assign(known: Substitutions, wanted: Type, given: Type): Substitutions | null {
-  if (given.kind === 'param') {
-    const found = bind(known, wanted, given.name)
-    if (found !== null) return found
-    if (known.of(given) !== undefined) return null
+export function assign(substitutions: Substitutions, target: Type, source: Type): Substitutions | null {
+  if (source.kind === 'param') {
+    const result = bind(substitutions, target, source.name)
+    if (result !== null) return result
+    if (substitutions.find(source) !== undefined) return null
   }
-  if (wanted.kind === 'param') return bind(known, given, wanted.name)
-  if (isDynamic(wanted) || isDynamic(given)) return known
-  if (wanted.kind === 'null' || given.kind === 'null')
-    return isNullable(wanted.kind === 'null' ? given : wanted) ? known : null
-  if (wanted.kind !== given.kind) return null
-  if (wanted.kind === 'type') return known
-  if ('name' in wanted && 'name' in given && wanted.name !== given.name) return null
-  return assignAll(known, parametersOf(wanted), parametersOf(given))
+  if (target.kind === 'param') return bind(substitutions, source, target.name)
+  if (isDynamic(target) || isDynamic(source)) return substitutions
+  if (target.kind === 'null' || source.kind === 'null')
+    return isNullable(target.kind === 'null' ? source : target) ? substitutions : null
+  if (target.kind !== source.kind) return null
+  if (target.kind === 'type') return substitutions
+  if ('name' in target && 'name' in source && target.name !== source.name) return null
+  return assignAll(substitutions, parametersOf(target), parametersOf(source))
 }
 
 export function assignAll(
-  known: Substitutions,
-  wanted: readonly Type[],
-  given: readonly Type[],
+  substitutions: Substitutions,
+  target: readonly Type[],
+  source: readonly Type[],
 ): Substitutions | null {
-  if (wanted.length !== given.length) return null
-  let current: Substitutions | null = known
-  for (const [index, type] of wanted.entries()) {
-    const other = given[index]
-    if (current === null || other === undefined) return null
-    current = assign(current, type, other)
+  if (target.length !== source.length) return null
+  let current: Substitutions | null = substitutions
+  for (const [index, type] of target.entries()) {
+    const sourceType = source[index]
+    if (current === null || sourceType === undefined) return null
+    current = assign(current, type, sourceType)
   }
   return current
 }
@@ -202,41 +202,41 @@ const isNullable = ({ kind }: Type): boolean =>
   kind === 'null' || kind === 'opaque' || kind === 'struct' || kind === 'timestamp' || kind === 'duration'
 
 /** Binds the parameter to `type`, or unifies `type` with its existing binding. */
-function bind(known: Substitutions, type: Type, name: string): Substitutions | null {
-  if (type.kind === 'param' && type.name === name) return known
-  const bound = known.of(types.param(name))
-  if (bound === undefined) return occurs(known, name, type) ? null : known.with(name, type)
-  if (isSameType(type, bound)) return known
-  const assigned = assign(known, type, bound)
+function bind(substitutions: Substitutions, type: Type, name: string): Substitutions | null {
+  if (type.kind === 'param' && type.name === name) return substitutions
+  const bound = substitutions.find(types.param(name))
+  if (bound === undefined) return occurs(substitutions, name, type) ? null : substitutions.with(name, type)
+  if (isSameType(type, bound)) return substitutions
+  const assigned = assign(substitutions, type, bound)
   if (assigned === null) return null
   const general = moreGeneral(type, bound)
   return occurs(assigned, name, general) ? assigned : assigned.with(name, general)
 }
 
 /** The occurs check: a parameter cannot be bound to a type that contains it. */
-function occurs(known: Substitutions, name: string, type: Type): boolean {
+function occurs(substitutions: Substitutions, name: string, type: Type): boolean {
   if (type.kind === 'param') {
     if (type.name === name) return true
-    const bound = known.of(type)
-    return bound !== undefined && occurs(known, name, bound)
+    const bound = substitutions.find(type)
+    return bound !== undefined && occurs(substitutions, name, bound)
   }
-  return parametersOf(type).some(parameter => occurs(known, name, parameter))
+  return parametersOf(type).some(parameter => occurs(substitutions, name, parameter))
 }
 
 /** Returns the less specific of two compatible types. */
-export function moreGeneral(one: Type, other: Type): Type {
-  return isLessSpecific(one, other) ? one : other
+export function moreGeneral(a: Type, b: Type): Type {
+  return isLessSpecific(a, b) ? a : b
 }
 
-function isLessSpecific(one: Type, other: Type): boolean {
-  if (one.kind === 'dyn' || one.kind === 'param') return true
-  if (other.kind === 'dyn' || other.kind === 'param' || one.kind !== other.kind) return false
-  if (one.kind === 'type') return true
-  const [mine, others] = [parametersOf(one), parametersOf(other)]
-  if (mine.length === 0) return isSameType(one, other)
-  if (one.kind === 'opaque' && other.kind === 'opaque' && one.name !== other.name) return false
+function isLessSpecific(a: Type, b: Type): boolean {
+  if (a.kind === 'dyn' || a.kind === 'param') return true
+  if (b.kind === 'dyn' || b.kind === 'param' || a.kind !== b.kind) return false
+  if (a.kind === 'type') return true
+  const [aParams, bParams] = [parametersOf(a), parametersOf(b)]
+  if (aParams.length === 0) return isSameType(a, b)
+  if (a.kind === 'opaque' && b.kind === 'opaque' && a.name !== b.name) return false
   return (
-    mine.length === others.length &&
-    mine.every((parameter, index) => isLessSpecific(parameter, others[index] ?? types.dyn))
+    aParams.length === bParams.length &&
+    aParams.every((parameter, index) => isLessSpecific(parameter, bParams[index] ?? types.dyn))
   )
 }

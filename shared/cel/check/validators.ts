@@ -3,7 +3,7 @@ import type { Issue } from '../syntax/issue.ts'
 import { compilePattern } from '../values/patterns.ts'
 import { parseDuration, parseTimestamp } from '../values/time.ts'
 import { CelError, ServerPanic } from '../values/value.ts'
-import { formatType, insideOptional, isSameType, type Type, types } from './types.ts'
+import { formatType, isSameType, type Type, types, unwrapOptionalType } from './types.ts'
 
 export interface ValidateOptions {
   /** Validates duration, timestamp and regex literals, as Kubernetes does since 1.29. */
@@ -17,20 +17,20 @@ export interface ValidateOptions {
 export function validate(
   expr: Expr,
   typeOf: ReadonlyMap<number, Type>,
-  { literals: readsLiterals }: ValidateOptions,
+  { literals: checkLiterals }: ValidateOptions,
 ): readonly Issue[] {
-  const found: Found = { calls: [], lists: [], maps: [] }
-  collect(expr, false, found)
-  const given = (of: Expr): Type => typeOf.get(of.id) ?? types.error
-  const written = [
-    ...literals(found.calls, 'duration', isDuration),
-    ...literals(found.calls, 'timestamp', isTimestamp),
-    ...literals(found.calls, 'matches', isPattern),
+  const nodes: CollectedNodes = { calls: [], lists: [], maps: [] }
+  collect(expr, false, nodes)
+  const getType = (node: Expr): Type => typeOf.get(node.id) ?? types.error
+  const literalIssues = [
+    ...checkLiteralArguments(nodes.calls, 'duration', isDuration),
+    ...checkLiteralArguments(nodes.calls, 'timestamp', isTimestamp),
+    ...checkLiteralArguments(nodes.calls, 'matches', isPattern),
   ]
   return [
-    ...(readsLiterals ? written : []),
-    ...found.lists.flatMap(list => listIssues(list, given)),
-    ...found.maps.flatMap(map => mapIssues(map, given)),
+    ...(checkLiterals ? literalIssues : []),
+    ...nodes.lists.flatMap(list => listIssues(list, getType)),
+    ...nodes.maps.flatMap(map => mapIssues(map, getType)),
   ]
 }
 
@@ -38,27 +38,27 @@ type Call = Expr & { readonly kind: 'call' }
 type List = Expr & { readonly kind: 'list' }
 type MapLiteral = Expr & { readonly kind: 'map' }
 
-interface Found {
+interface CollectedNodes {
   readonly calls: Call[]
   readonly lists: List[]
   readonly maps: MapLiteral[]
 }
 
-function collect(expr: Expr, isExempt: boolean, found: Found): void {
-  if (expr.kind === 'call') found.calls.push(expr)
-  if (expr.kind === 'list' && !isExempt) found.lists.push(expr)
-  if (expr.kind === 'map' && !isExempt) found.maps.push(expr)
-  const inside = isExempt || (expr.kind === 'call' && expr.name === 'format')
-  for (const child of childrenOf(expr)) collect(child, inside, found)
+function collect(expr: Expr, isExempt: boolean, nodes: CollectedNodes): void {
+  if (expr.kind === 'call') nodes.calls.push(expr)
+  if (expr.kind === 'list' && !isExempt) nodes.lists.push(expr)
+  if (expr.kind === 'map' && !isExempt) nodes.maps.push(expr)
+  const areChildrenExempt = isExempt || (expr.kind === 'call' && expr.name === 'format')
+  for (const child of childrenOf(expr)) collect(child, areChildrenExempt, nodes)
 }
 
-function literals(
+function checkLiteralArguments(
   calls: readonly Call[],
   name: string,
   isValid: (literal: Expr & { kind: 'literal' }) => boolean,
 ): readonly Issue[] {
-  return calls.flatMap(({ name: called, args: [argument] }) =>
-    called === name && argument?.kind === 'literal' && !isValid(argument)
+  return calls.flatMap(({ name: callee, args: [argument] }) =>
+    callee === name && argument?.kind === 'literal' && !isValid(argument)
       ? [{ message: `invalid ${name} argument`, at: argument.at }]
       : [],
   )
@@ -80,23 +80,23 @@ function isTimestamp({ literal }: Literal): boolean {
 const isPattern = ({ literal }: Literal): boolean =>
   literal.type !== 'string' || !(compilePattern(literal.value) instanceof CelError)
 
-function listIssues({ elements, optional }: List, given: (of: Expr) => Type): readonly Issue[] {
+function listIssues({ elements, optional }: List, getType: (node: Expr) => Type): readonly Issue[] {
   let expected: Type | null = null
   for (const [index, element] of elements.entries()) {
-    const type = given(element)
-    const actual: Type = optional.includes(index) ? inside(type) : type
+    const type = getType(element)
+    const actual: Type = optional.includes(index) ? unwrapOptional(type) : type
     if (expected === null) expected = actual
     else if (!isSameType(expected, actual)) return [mismatch(element.at, expected, actual)]
   }
   return []
 }
 
-function mapIssues({ entries }: MapLiteral, given: (of: Expr) => Type): readonly Issue[] {
+function mapIssues({ entries }: MapLiteral, getType: (node: Expr) => Type): readonly Issue[] {
   let expected: readonly [key: Type, value: Type] | null = null
   const issues: Issue[] = []
   for (const { key, value, optional } of entries) {
-    const type = given(value)
-    const actual = [given(key), optional ? inside(type) : type] as const
+    const type = getType(value)
+    const actual = [getType(key), optional ? unwrapOptional(type) : type] as const
     if (expected === null) {
       expected = actual
       continue
@@ -108,10 +108,10 @@ function mapIssues({ entries }: MapLiteral, given: (of: Expr) => Type): readonly
 }
 
 /** @throws ServerPanic if the type is not known to be optional, as the API server panics too. */
-function inside(type: Type): Type {
-  const found = insideOptional(type)
-  if (found === null) throw new ServerPanic('runtime error: index out of range [0] with length 0')
-  return found
+function unwrapOptional(type: Type): Type {
+  const inner = unwrapOptionalType(type)
+  if (inner === null) throw new ServerPanic('runtime error: index out of range [0] with length 0')
+  return inner
 }
 
 const mismatch = (at: number, expected: Type, actual: Type): Issue => ({

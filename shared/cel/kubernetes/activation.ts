@@ -38,7 +38,7 @@ const record = (entries: Iterable<readonly [string, unknown]>): JsonFields => {
 }
 
 /** Mimics Go's `omitempty`. */
-const filled = (fields: JsonFields): JsonFields =>
+const omitEmpty = (fields: JsonFields): JsonFields =>
   record(Object.entries(fields).filter(([, value]) => !isEmpty(value)))
 
 function isEmpty(value: unknown): boolean {
@@ -50,7 +50,7 @@ function isEmpty(value: unknown): boolean {
 export function requestJson(request: RequestAttributes): JsonFields {
   const { user, subResource } = request
   const extra = user.extra === undefined || user.extra.size === 0 ? undefined : record(user.extra)
-  const userInfo = filled({ username: user.username, uid: user.uid, groups: user.groups, extra })
+  const userInfo = omitEmpty({ username: user.username, uid: user.uid, groups: user.groups, extra })
   return record(
     Object.entries({
       uid: '',
@@ -64,7 +64,7 @@ export function requestJson(request: RequestAttributes): JsonFields {
       oldObject: null,
       dryRun: request.dryRun,
       options: request.options ?? null,
-      ...filled({
+      ...omitEmpty({
         subResource,
         requestSubResource: subResource,
         name: request.name,
@@ -82,12 +82,12 @@ const namespaceMetadata = [
 /** The value of `namespaceObject`, limited to the metadata fields that policies can see. */
 export function namespaceJson(namespace: unknown): JsonFields {
   const { metadata, spec, status } = fieldsOf(namespace)
-  const own = fieldsOf(metadata)
-  const given = filled(record(namespaceMetadata.map(name => [name, own[name]] as const)))
+  const allMetadata = fieldsOf(metadata)
+  const visibleMetadata = omitEmpty(record(namespaceMetadata.map(name => [name, allMetadata[name]] as const)))
   // The API server serializes this field even if it is unset.
-  const created = ['creationTimestamp', own.creationTimestamp ?? null] as const
+  const created = ['creationTimestamp', allMetadata.creationTimestamp ?? null] as const
   return record([
-    ['metadata', record([...Object.entries(given), created])],
+    ['metadata', record([...Object.entries(visibleMetadata), created])],
     ['spec', fieldsOf(spec)],
     ['status', fieldsOf(status)],
   ])
@@ -114,20 +114,20 @@ export interface AdmissionInput {
 
 /** Resolves variables lazily and caches them, except for `variables` itself. */
 export function admissionActivation(input: AdmissionInput, variables: () => Value): Activation {
-  const made = new Map<string, Result | undefined>()
+  const cache = new Map<string, Result | undefined>()
   return {
     resolve: name => {
       if (name === 'variables') return variables()
-      const known = made.get(name)
-      if (known !== undefined) return known
-      const value = variableOf(name, input)
-      made.set(name, value)
+      const cached = cache.get(name)
+      if (cached !== undefined) return cached
+      const value = resolveVariable(name, input)
+      cache.set(name, value)
       return value
     },
   }
 }
 
-function variableOf(name: string, input: AdmissionInput): Result | undefined {
+function resolveVariable(name: string, input: AdmissionInput): Result | undefined {
   const { request, authorize, namespaceObject } = input
   switch (name) {
     case 'object':
@@ -143,13 +143,15 @@ function variableOf(name: string, input: AdmissionInput): Result | undefined {
     case 'authorizer':
       return authorize === null ? undefined : authorizerOf(request.user, authorize)
     case 'authorizer.requestResource':
-      return authorize === null ? undefined : resourceCheckOf(request.user, authorize, resourceOf(request))
+      return authorize === null
+        ? undefined
+        : resourceCheckOf(request.user, authorize, toResourceAttributes(request))
     default:
       return input.extras?.get(name)
   }
 }
 
-function resourceOf({
+function toResourceAttributes({
   requestResource,
   subResource,
   namespace,

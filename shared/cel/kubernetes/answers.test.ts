@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { AuthorizationQuestion } from '#shared/rbac/request.ts'
-import { KnownAnswers, reviewSpec } from './index.ts'
+import { AuthorizationCache, toAccessReviewSpec } from './index.ts'
 
 const ada = { username: 'ada', groups: ['devs'], extra: new Map([['scopes', ['a']]]) }
 const path: AuthorizationQuestion = { kind: 'path', subject: ada, verb: 'get', path: '/healthz' }
@@ -21,7 +21,7 @@ const resource: AuthorizationQuestion = {
 
 describe('answers', () => {
   it('are found for the same question alone', () => {
-    const answers = new KnownAnswers()
+    const answers = new AuthorizationCache()
     const answer = { decision: 'allow', reason: 'it may' } as const
     answers.add(path, answer)
     expect(answers.lookUp({ ...path, subject: { ...ada } })).toBe(answer)
@@ -33,7 +33,7 @@ describe('answers', () => {
 
 describe('reviews', () => {
   it('ask for a path', () => {
-    expect(reviewSpec(path)).toEqual({
+    expect(toAccessReviewSpec(path)).toEqual({
       user: 'ada',
       groups: ['devs'],
       extra: { scopes: ['a'] },
@@ -42,7 +42,7 @@ describe('reviews', () => {
   })
 
   it('ask for a resource without what was not said', () => {
-    expect(reviewSpec(resource)).toEqual({
+    expect(toAccessReviewSpec(resource)).toEqual({
       user: 'ada',
       uid: '7',
       groups: [],

@@ -9,17 +9,17 @@ import type {
  * Caches authorizer decisions, as the API server does for the duration of a request. If an evaluation needs a
  * missing decision, resolve it with a SubjectAccessReview or RBAC, `add` it and evaluate again.
  */
-export class KnownAnswers {
-  readonly #answers = new Map<string, AuthorizationAnswer>()
+export class AuthorizationCache {
+  readonly #decisions = new Map<string, AuthorizationAnswer>()
 
-  readonly lookUp: AuthorizationLookup = question => this.#answers.get(keyOf(question))
+  readonly lookUp: AuthorizationLookup = query => this.#decisions.get(keyOf(query))
 
-  add(question: AuthorizationQuestion, answer: AuthorizationAnswer): void {
-    this.#answers.set(keyOf(question), answer)
+  add(query: AuthorizationQuestion, decision: AuthorizationAnswer): void {
+    this.#decisions.set(keyOf(query), decision)
   }
 
-  remove(question: AuthorizationQuestion): void {
-    this.#answers.delete(keyOf(question))
+  remove(query: AuthorizationQuestion): void {
+    this.#decisions.delete(keyOf(query))
   }
 }
 
@@ -28,24 +28,23 @@ const attributeNames = [
   ...(['fieldSelector', 'labelSelector'] as const),
 ]
 
-function keyOf(question: AuthorizationQuestion): string {
-  const { username, uid, groups, extra } = question.subject
-  const about =
-    question.kind === 'path' ? [question.path] : attributeNames.map(name => question.resource[name])
-  return JSON.stringify([question.kind, question.verb, about, username, uid, groups, [...(extra ?? [])]])
+function keyOf(query: AuthorizationQuestion): string {
+  const { username, uid, groups, extra } = query.subject
+  const target = query.kind === 'path' ? [query.path] : attributeNames.map(name => query.resource[name])
+  return JSON.stringify([query.kind, query.verb, target, username, uid, groups, [...(extra ?? [])]])
 }
 
 /** Builds the equivalent SubjectAccessReview spec. */
-export function reviewSpec(question: AuthorizationQuestion): Readonly<Record<string, unknown>> {
-  const { username, uid, groups, extra } = question.subject
+export function toAccessReviewSpec(query: AuthorizationQuestion): Readonly<Record<string, unknown>> {
+  const { username, uid, groups, extra } = query.subject
   return {
     user: username,
     groups,
     ...(uid === undefined ? {} : { uid }),
     ...(extra === undefined ? {} : { extra: Object.fromEntries(extra) }),
-    ...(question.kind === 'path'
-      ? { nonResourceAttributes: { path: question.path, verb: question.verb } }
-      : { resourceAttributes: resourceAttributes(question.verb, question.resource) }),
+    ...(query.kind === 'path'
+      ? { nonResourceAttributes: { path: query.path, verb: query.verb } }
+      : { resourceAttributes: resourceAttributes(query.verb, query.resource) }),
   }
 }
 
@@ -53,11 +52,11 @@ function resourceAttributes(
   verb: string,
   { fieldSelector, labelSelector, ...resource }: ResourceAttributes,
 ): Readonly<Record<string, unknown>> {
-  const named = Object.entries(resource).filter(([, value]) => value !== '')
+  const setFields = Object.entries(resource).filter(([, value]) => value !== '')
   return {
     verb,
     version: '*',
-    ...Object.fromEntries(named),
+    ...Object.fromEntries(setFields),
     // Like the CEL library, the API server applies a raw selector only if it can parse it.
     ...(fieldSelector === '' ? {} : { fieldSelector: { rawSelector: fieldSelector } }),
     ...(labelSelector === '' ? {} : { labelSelector: { rawSelector: labelSelector } }),

@@ -16,7 +16,7 @@ export const budgets = {
   mutation: 10_000_000,
 } as const
 
-const exhausted =
+const outOfBudgetMessage =
   'validation failed due to running out of cost budget, no further validation rules will be run'
 
 export type Outcome =
@@ -37,7 +37,7 @@ export type Outcome =
   /** No further expressions in the group are evaluated. */
   | { readonly kind: 'outOfBudget'; readonly message: string }
   /** An authorizer decision is missing. Resolve it and evaluate the group again. */
-  | { readonly kind: 'unanswered'; readonly question: AuthorizationQuestion }
+  | { readonly kind: 'unanswered'; readonly query: AuthorizationQuestion }
 
 export interface GroupOptions {
   readonly input: AdmissionInput
@@ -72,24 +72,24 @@ export class EvaluationGroup {
   }
 
   evaluate(compiled: Compiled): Outcome {
-    if (this.#remaining < 0) return { kind: 'outOfBudget', message: exhausted }
-    const none: ReadonlyMap<number, Observed> = new Map()
+    if (this.#remaining < 0) return { kind: 'outOfBudget', message: outOfBudgetMessage }
+    const emptyTrace: ReadonlyMap<number, Observed> = new Map()
     if (compiled.issues.length > 0)
-      return { kind: 'error', message: `compilation error: ${compiled.message}`, cost: 0, trace: none }
+      return { kind: 'error', message: `compilation error: ${compiled.message}`, cost: 0, trace: emptyTrace }
     try {
-      return this.#evaluated(compiled)
+      return this.#run(compiled)
     } catch (error) {
-      if (error instanceof UnansweredQuestion) return { kind: 'unanswered', question: error.question }
+      if (error instanceof UnansweredQuestion) return { kind: 'unanswered', query: error.question }
       throw error
     }
   }
 
-  #evaluated(compiled: Compiled): Outcome {
+  #run(compiled: Compiled): Outcome {
     const trace = this.#options.trace === true
     const evaluation = compiled.evaluate({ activation: this.#activation, trace, ...this.#limits() })
     const cost = evaluation.cost + this.#variables.takeCost()
     this.#remaining = cost > this.#remaining ? -1 : this.#remaining - cost
-    if (this.#remaining < 0) return { kind: 'outOfBudget', message: exhausted }
+    if (this.#remaining < 0) return { kind: 'outOfBudget', message: outOfBudgetMessage }
     const { result } = evaluation
     if (!(result instanceof CelError)) return { kind: 'value', value: result, cost, trace: evaluation.trace }
     const message = `expression '${compiled.source}' resulted in error: ${result.message}`

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { functionsOf } from './functions.ts'
+import { listFunctions } from './functions.ts'
 
-const find = (minor: number, name: string) => functionsOf(minor).find(one => one.name === name)
+const find = (minor: number, name: string) => listFunctions(minor).find(one => one.name === name)
 
 describe('functions of a release', () => {
   it.each([
@@ -25,7 +25,7 @@ describe('functions of a release', () => {
   })
 
   it('leave out operators, and each stands once as member and once as function', () => {
-    const keys = functionsOf(36).map(({ name, isMember }) => `${name} ${isMember}`)
+    const keys = listFunctions(36).map(({ name, isMember }) => `${name} ${isMember}`)
     expect(new Set(keys).size).toBe(keys.length)
     expect(keys.every(key => /^[a-z]/i.test(key))).toBe(true)
   })

@@ -42,18 +42,18 @@ const macros: readonly Macro[] = [
 ]
 
 /** Lists the functions and macros of a Kubernetes version, sorted by name. Excludes operators. */
-export function functionsOf(minor: number): readonly KnownFunction[] {
+export function listFunctions(minor: number): readonly KnownFunction[] {
   const libraries = [optionalLibrary, comprehensionLibrary, ...kubernetesLibraries].filter(
     ({ since, until = Number.POSITIVE_INFINITY }) => since <= minor && minor < until,
   )
   const definitions = [...standardFunctions, ...libraries.flatMap(({ functions = [] }) => functions)]
-  const named = definitions.filter(({ name }) => /^[a-z][\w.]*$/i.test(name))
-  const groups = Map.groupBy(named, ({ name, member }) => `${name} ${member}`)
-  const known = [...groups.values()].flatMap((group): readonly KnownFunction[] => {
+  const callable = definitions.filter(({ name }) => /^[a-z][\w.]*$/i.test(name))
+  const groups = Map.groupBy(callable, ({ name, member }) => `${name} ${member}`)
+  const entries = [...groups.values()].flatMap((group): readonly KnownFunction[] => {
     const [first] = group
     if (first === undefined) return []
     const { name, member, args, result } = first
-    const shown = (member ? args.slice(1) : args).map(typeText).join(', ')
+    const parameters = (member ? args.slice(1) : args).map(typeText).join(', ')
     const receivers = member
       ? [
           ...new Set(
@@ -61,11 +61,11 @@ export function functionsOf(minor: number): readonly KnownFunction[] {
           ),
         ]
       : []
-    return [{ name, isMember: member, receivers, signature: `(${shown}) -> ${typeText(result)}` }]
+    return [{ name, isMember: member, receivers, signature: `(${parameters}) -> ${typeText(result)}` }]
   })
-  const own = macros.filter(({ since }) => since <= minor)
-  const isMacro = new Set(own.map(({ name }) => name))
-  return [...own, ...known.filter(({ name }) => !isMacro.has(name))].sort((one, other) =>
-    one.name < other.name ? -1 : 1,
+  const availableMacros = macros.filter(({ since }) => since <= minor)
+  const macroNames = new Set(availableMacros.map(({ name }) => name))
+  return [...availableMacros, ...entries.filter(({ name }) => !macroNames.has(name))].sort((a, b) =>
+    a.name < b.name ? -1 : 1,
   )
 }

@@ -1,6 +1,6 @@
 import { quoteGo } from '#shared/text/index.ts'
-import { isWrittenList, JoinedList, StringList } from '../values/containers.ts'
-import { goLiteral, goPlain, goQuoted, pointer } from '../values/goText.ts'
+import { ConcatList, isLiteralList, StringList } from '../values/containers.ts'
+import { goLiteral, goPlain, goPointer, goQuoted } from '../values/goText.ts'
 import { goTypeName } from '../values/goTypes.ts'
 import {
   CelError,
@@ -12,8 +12,8 @@ import {
   TypeValue,
   typeNameOf,
   UintValue,
+  unwrapOptional,
   type Value,
-  withoutOptional,
 } from '../values/value.ts'
 import { ObjectValue } from './patchTypes.ts'
 
@@ -33,22 +33,22 @@ export class ForeignValue {
   /** Go's `%T`, such as `time.Duration`. */
   readonly type: string
   /** An error if the value could not be converted. */
-  readonly held: Value | CelError
+  readonly value: Value | CelError
 
-  constructor(type: string, held: Value | CelError) {
+  constructor(type: string, value: Value | CelError) {
     this.type = type
-    this.held = held
+    this.value = value
   }
 
   /** Formats like Go's `%v`. */
   toString(): string {
-    return this.held instanceof CelError ? this.held.message : goPlain(this.held)
+    return this.value instanceof CelError ? this.value.message : goPlain(this.value)
   }
 
   /** Formats like Go's `%#v`. */
   get literal(): string {
-    const { type, held } = this
-    return held instanceof CelError || type.startsWith('*') ? pointer(type) : goLiteral(held)
+    const { type, value } = this
+    return value instanceof CelError || type.startsWith('*') ? goPointer(type) : goLiteral(value)
   }
 }
 
@@ -62,75 +62,75 @@ const opaqueTypes: ReadonlyMap<string, string> = new Map([
   ['JSONPatch', '*mutation.JSONPatchVal'],
 ])
 
-const failed = (error: CelError): ForeignValue => new ForeignValue('*types.Err', error)
+const errorValue = (error: CelError): ForeignValue => new ForeignValue('*types.Err', error)
 
-export function goValueOf(value: Value): GoValue {
+export function toGoValue(value: Value): GoValue {
   if (typeof value === 'string' || typeof value === 'boolean' || typeof value === 'number') return value
-  if (typeof value === 'bigint') return wholeOf(value)
+  if (typeof value === 'bigint') return narrowInteger(value)
   if (value === null) return new ForeignValue('structpb.NullValue', null)
   if (value instanceof UintValue) return new ForeignValue('uint64', value)
   if (value instanceof Uint8Array) return new ForeignValue('[]uint8', value)
   if (value instanceof TimestampValue) return new ForeignValue('time.Time', value)
   if (value instanceof DurationValue) return new ForeignValue('time.Duration', value)
   if (value instanceof TypeValue) return value.name
-  if (value instanceof OptionalValue) return value.value === undefined ? null : goValueOf(value.value)
-  if (value instanceof ListValue) return listOf(value)
+  if (value instanceof OptionalValue) return value.value === undefined ? null : toGoValue(value.value)
+  if (value instanceof ListValue) return convertList(value)
   if (value instanceof MapValue)
-    return value.isNative ? nativeOf(value) : new ForeignValue('map[ref.Val]ref.Val', value)
+    return value.isNative ? convertNative(value) : new ForeignValue('map[ref.Val]ref.Val', value)
   if (value instanceof ObjectValue) {
-    const fields = goFieldsOf(value)
-    return fields instanceof CelError ? failed(fields) : fields
+    const fields = toGoFields(value)
+    return fields instanceof CelError ? errorValue(fields) : fields
   }
   const type = opaqueTypes.get(typeNameOf(value))
   // Authorizer values and the `variables` map have no Go representation.
-  return type === undefined ? failed(new CelError('no such overload')) : new ForeignValue(type, value)
+  return type === undefined ? errorValue(new CelError('no such overload')) : new ForeignValue(type, value)
 }
 
-const wholeOf = (value: bigint): number | bigint =>
+const narrowInteger = (value: bigint): number | bigint =>
   Number.isSafeInteger(Number(value)) ? Number(value) : value
 
-function listOf(list: ListValue): GoValue {
-  if (list instanceof JoinedList) return Array.from(list, goValueOf)
-  if (list.isNative) return nativeOf(list)
+function convertList(list: ListValue): GoValue {
+  if (list instanceof ConcatList) return Array.from(list, toGoValue)
+  if (list.isNative) return convertNative(list)
   return new ForeignValue(list instanceof StringList ? '[]string' : '[]ref.Val', list)
 }
 
 /** Recursion limit, far beyond any real object. Deeper values become null. */
-const deepest = 1000
+const maxDepth = 1000
 
 /** Converts JSON that passed through an expression unchanged. */
-function nativeOf(value: Value, depth = 0): GoValue {
-  if (depth > deepest) return null
-  if (value instanceof ListValue) return Array.from(value, each => nativeOf(each, depth + 1))
-  if (!(value instanceof MapValue)) return value === null ? null : goValueOf(value)
+function convertNative(value: Value, depth = 0): GoValue {
+  if (depth > maxDepth) return null
+  if (value instanceof ListValue) return Array.from(value, item => convertNative(item, depth + 1))
+  if (!(value instanceof MapValue)) return value === null ? null : toGoValue(value)
   const fields: Record<string, GoValue> = Object.create(null)
   for (const key of value.keys())
-    if (typeof key === 'string') fields[key] = nativeOf(value.get(key) ?? null, depth + 1)
+    if (typeof key === 'string') fields[key] = convertNative(value.get(key) ?? null, depth + 1)
   return fields
 }
 
 /** Converts list and map literals that are direct field values, but not nested ones. */
-export function goFieldsOf({ fields }: ObjectValue): GoFields | CelError {
+export function toGoFields({ fields }: ObjectValue): GoFields | CelError {
   const converted: Record<string, GoValue> = Object.create(null)
   for (const [name, value] of fields) {
-    const held = fieldOf(value)
-    if (held instanceof CelError)
-      return new CelError(`fail to convert field ${quoteGo(name)}: ${held.message}`)
-    converted[name] = held
+    const goValue = convertField(value)
+    if (goValue instanceof CelError)
+      return new CelError(`fail to convert field ${quoteGo(name)}: ${goValue.message}`)
+    converted[name] = goValue
   }
   return converted
 }
 
-function fieldOf(value: Value): GoValue | CelError {
-  const bare = withoutOptional(value)
-  if (isWrittenList(bare)) return Array.from(bare, goValueOf)
-  if (!(bare instanceof MapValue) || bare.isNative) return goValueOf(value)
+function convertField(value: Value): GoValue | CelError {
+  const unwrapped = unwrapOptional(value)
+  if (isLiteralList(unwrapped)) return Array.from(unwrapped, toGoValue)
+  if (!(unwrapped instanceof MapValue) || unwrapped.isNative) return toGoValue(value)
   const entries: Record<string, GoValue> = Object.create(null)
-  for (const key of bare.keys()) {
-    const name = goValueOf(key)
+  for (const key of unwrapped.keys()) {
+    const name = toGoValue(key)
     if (typeof name !== 'string')
       return new CelError(`map key ${goQuoted(key)} is of type ${goTypeName(key)}, not string`)
-    entries[name] = goValueOf(bare.get(key) ?? null)
+    entries[name] = toGoValue(unwrapped.get(key) ?? null)
   }
   return entries
 }

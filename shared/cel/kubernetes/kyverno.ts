@@ -3,7 +3,7 @@ import { type Type, types } from '../check/types.ts'
 import { global, type Library, member } from '../libraries/define.ts'
 import { kubernetesLibraries, patchLibrary } from '../libraries/index.ts'
 import { fromJson } from '../values/json.ts'
-import { timestampOf } from '../values/time.ts'
+import { createTimestamp } from '../values/time.ts'
 import { CelError, OpaqueValue, OptionalValue, type Result, type Value } from '../values/value.ts'
 import type { Dialect } from './policy.ts'
 
@@ -140,7 +140,7 @@ const library: Library = {
       ({ host }: HostValue, image: string) => fromJson(host.imageMetadata(image)),
     ),
     member('now', 'time_now', [timeType], types.timestamp, ({ host }: HostValue) =>
-      timestampOf(BigInt(Math.trunc(host.now)) * 1_000_000n),
+      createTimestamp(BigInt(Math.trunc(host.now)) * 1_000_000n),
     ),
   ],
 }

@@ -1,8 +1,8 @@
 import type { TypeProvider } from '../check/declarations.ts'
 import { type Type, types } from '../check/types.ts'
-import { isWrittenList } from '../values/containers.ts'
+import { isLiteralList } from '../values/containers.ts'
 import { equal } from '../values/equality.ts'
-import { CelError, MapValue, OpaqueValue, type Result, type Value, withoutOptional } from '../values/value.ts'
+import { CelError, MapValue, OpaqueValue, type Result, unwrapOptional, type Value } from '../values/value.ts'
 
 /**
  * The `Object` and `JSONPatch` types of mutating policies. Any `Object` field compiles, and type names are
@@ -115,11 +115,11 @@ export class JsonPatchValue extends OpaqueValue {
   }
 }
 
-function hasSameFields(one: ReadonlyMap<string, Value>, other: ReadonlyMap<string, Value>): boolean {
-  if (one.size !== other.size) return false
-  for (const [name, value] of one) {
-    const against = other.get(name)
-    if (against === undefined || !equal(value, against)) return false
+function hasSameFields(a: ReadonlyMap<string, Value>, b: ReadonlyMap<string, Value>): boolean {
+  if (a.size !== b.size) return false
+  for (const [name, value] of a) {
+    const otherValue = b.get(name)
+    if (otherValue === undefined || !equal(value, otherValue)) return false
   }
   return true
 }
@@ -148,23 +148,23 @@ function goType(value: Value): string {
  * Returns an error for each type name that does not match its field path. For example, `Object.spec{…}` is
  * valid only under `spec`. Like the API server, skips objects inside optionals and concatenated lists.
  */
-export function misplacedTypes(value: ObjectValue): readonly string[] {
-  const faults: string[] = []
-  look(value, value.typeName, faults)
-  return faults
+export function findTypeNameErrors(value: ObjectValue): readonly string[] {
+  const errors: string[] = []
+  checkTypeNames(value, value.typeName, errors)
+  return errors
 }
 
-function look(value: Value, path: string, faults: string[]): void {
+function checkTypeNames(value: Value, path: string, errors: string[]): void {
   if (value instanceof ObjectValue) {
     if (value.typeName !== path)
-      faults.push(
+      errors.push(
         `unexpected type name "${value.typeName}", expected "${path}", which matches field name path from root Object type`,
       )
-    for (const [name, field] of value.fields) look(field, `${path}.${name}`, faults)
+    for (const [name, field] of value.fields) checkTypeNames(field, `${path}.${name}`, errors)
     return
   }
-  const held = withoutOptional(value)
-  if (isWrittenList(held)) for (const element of held) look(element, path, faults)
-  else if (held instanceof MapValue && !held.isNative)
-    for (const key of held.keys()) look(held.get(key) ?? null, path, faults)
+  const unwrapped = unwrapOptional(value)
+  if (isLiteralList(unwrapped)) for (const element of unwrapped) checkTypeNames(element, path, errors)
+  else if (unwrapped instanceof MapValue && !unwrapped.isNative)
+    for (const key of unwrapped.keys()) checkTypeNames(unwrapped.get(key) ?? null, path, errors)
 }

@@ -6,13 +6,13 @@ import {
   type AdmissionInput,
   budgets,
   EvaluationGroup,
-  goFieldsOf,
+  findTypeNameErrors,
   JsonPatchValue,
-  misplacedTypes,
   ObjectValue,
   PolicyCompiler,
   patchJson,
   providerOf,
+  toGoFields,
   usableMinor,
 } from './index.ts'
 
@@ -159,7 +159,7 @@ describe('a group', () => {
     const compiled = policy.compile('validation', expression)
     const outcome = group(policy).evaluate(compiled)
     if (outcome.kind !== 'unanswered') return expect.unreachable()
-    expect(outcome.question).toMatchObject({
+    expect(outcome.query).toMatchObject({
       kind: 'resource',
       verb: 'get',
       subject: { username: 'ada' },
@@ -200,7 +200,7 @@ describe('patches', () => {
       "Object{spec: Object.spec{replicas: object.spec.replicas + 1, names: ['a'], big: 9007199254740993, ?gone: optional.none()}}",
     )
     if (!(value instanceof ObjectValue)) return expect.unreachable()
-    expect(goFieldsOf(value)).toEqual({
+    expect(toGoFields(value)).toEqual({
       spec: { replicas: 8, names: ['a'], big: 9007199254740993n },
     })
     expect(patchJson(value)).toEqual({ spec: { replicas: 8, names: ['a'], big: 9007199254740992 } })
@@ -209,7 +209,7 @@ describe('patches', () => {
   it('tell which types stand in fields of other names', () => {
     const value = patch('applyConfiguration', 'Object{spec: Object.spec{a: [Object.spec.b{}]}}')
     if (!(value instanceof ObjectValue)) return expect.unreachable()
-    expect(misplacedTypes(value)).toEqual([
+    expect(findTypeNameErrors(value)).toEqual([
       'unexpected type name "Object.spec.b", expected "Object.spec.a", which matches field name path from root Object type',
     ])
   })

@@ -10,7 +10,7 @@ import { admissionStructs, firstOf, namespaceType, providerOf, requestType } fro
 import { DeclaredVariables, variablesType } from './variables.ts'
 
 /** An expression's role determines its available variables and required result type. */
-export type ExpressionPlace =
+export type ExpressionRole =
   | 'webhookMatchCondition'
   | 'policyMatchCondition'
   /** A match condition in a policy that is being written, which cannot use `variables`. */
@@ -22,7 +22,7 @@ export type ExpressionPlace =
   | 'applyConfiguration'
   | 'jsonPatch'
 
-interface PlaceRules {
+interface RoleRules {
   readonly returns: readonly Type[]
   readonly hasAuthorizer: boolean
   readonly hasVariables: boolean
@@ -33,7 +33,7 @@ interface PlaceRules {
 
 const common = { hasAuthorizer: true, hasVariables: true, hasParams: true, hasPatchTypes: false } as const
 
-const places: Readonly<Record<ExpressionPlace, PlaceRules>> = {
+const rulesByRole: Readonly<Record<ExpressionRole, RoleRules>> = {
   webhookMatchCondition: { ...common, returns: [types.bool], hasVariables: false, hasParams: false },
   policyMatchCondition: { ...common, returns: [types.bool] },
   newPolicyMatchCondition: { ...common, returns: [types.bool], hasVariables: false },
@@ -97,9 +97,9 @@ export class PolicyCompiler {
     return compiled
   }
 
-  compile(place: ExpressionPlace, expression: string): Compiled {
-    const { returns, ...rules } = places[place]
-    return this.#environment(rules).compile(expression, { returns })
+  compile(role: ExpressionRole, expression: string): Compiled {
+    const { returns, ...rules } = rulesByRole[role]
+    return this.#getEnvironment(rules).compile(expression, { returns })
   }
 
   get variables(): DeclaredVariables {
@@ -107,10 +107,10 @@ export class PolicyCompiler {
   }
 
   /** Roles with the same rules share an environment, which sees variables as they are added. */
-  #environment(rules: Omit<PlaceRules, 'returns'>): Environment {
+  #getEnvironment(rules: Omit<RoleRules, 'returns'>): Environment {
     const key = JSON.stringify(rules)
-    const known = this.#environments.get(key)
-    if (known !== undefined) return known
+    const cached = this.#environments.get(key)
+    if (cached !== undefined) return cached
     const { minor, hasParams, hasVariables = true, typed, dialect } = this.#options
     const object = typed?.object ?? types.dyn
     const variables = new Map<string, Type>([
@@ -134,7 +134,7 @@ export class PolicyCompiler {
       provider: firstOf(
         ...(rules.hasPatchTypes ? [patchTypes] : []),
         this.#variables,
-        admission,
+        admissionTypes,
         ...(typed === undefined ? [] : [typed.provider]),
       ),
       construct: (type, fields) =>
@@ -147,5 +147,5 @@ export class PolicyCompiler {
   }
 }
 
-const admission = providerOf(admissionStructs)
+const admissionTypes = providerOf(admissionStructs)
 const patchLibraries = [...kubernetesLibraries, patchLibrary]

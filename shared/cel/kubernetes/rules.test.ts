@@ -30,7 +30,7 @@ function rulesOf(schema: unknown, hasOptionalOldSelf = false): RuleCompiler {
 
 function evaluate(rules: RuleCompiler, expression: string, input: { self: unknown; oldSelf?: unknown }) {
   const rule = rules.rule(expression)
-  expect(rule?.fault).toBeNull()
+  expect(rule?.error).toBeNull()
   return rule === null ? null : rules.evaluate(rule, input).result
 }
 
@@ -39,9 +39,9 @@ const number = { type: 'object', properties: { i: { type: 'integer' } } }
 describe('rules', () => {
   it('must be bools, and their messages strings', () => {
     const rules = rulesOf(number)
-    expect(rules.rule('self.i')?.fault).toBe('cel expression must evaluate to a bool')
-    expect(rules.message('self.i')?.fault).toBe('messageExpression must evaluate to a string')
-    expect(rules.message('self.nope')?.fault).toMatch(/^messageExpression compilation failed: /)
+    expect(rules.rule('self.i')?.error).toBe('cel expression must evaluate to a bool')
+    expect(rules.message('self.i')?.error).toBe('messageExpression must evaluate to a string')
+    expect(rules.message('self.nope')?.error).toMatch(/^messageExpression compilation failed: /)
   })
 
   it('tell whether they look at the old value', () => {

@@ -27,7 +27,7 @@ export interface RuleOptions {
 export interface Rule {
   readonly compiled: Compiled
   /** The API server's compile error, or null. */
-  readonly fault: string | null
+  readonly error: string | null
   /** A rule that uses `oldSelf` runs only if there is an old value. */
   readonly usesOldSelf: boolean
 }
@@ -49,10 +49,10 @@ export class RuleCompiler {
   readonly #environment: Environment | null
 
   constructor({ minor, schema, isRoot, hasOptionalOldSelf, resolve }: RuleOptions) {
-    const read = readSchema(schema, resolve)
-    this.#schema = isRoot ? withResourceFields(read) : read
+    const parsed = readSchema(schema, resolve)
+    this.#schema = isRoot ? withResourceFields(parsed) : parsed
     this.#hasOptionalOldSelf = hasOptionalOldSelf
-    const declared = declareSchema(read, 'selfType', isRoot)
+    const declared = declareSchema(parsed, 'selfType', isRoot)
     this.#environment = declared === null ? null : ruleEnvironment(minor, declared, hasOptionalOldSelf)
   }
 
@@ -62,20 +62,20 @@ export class RuleCompiler {
   }
 
   message(expression: string): Rule | null {
-    const wrong = 'messageExpression must evaluate to a string'
-    return this.#compile(expression, types.string, wrong, 'messageExpression ')
+    const typeError = 'messageExpression must evaluate to a string'
+    return this.#compile(expression, types.string, typeError, 'messageExpression ')
   }
 
-  #compile(expression: string, wanted: Type, wrongType: string, prefix: string): Rule | null {
+  #compile(expression: string, expected: Type, typeError: string, prefix: string): Rule | null {
     if (this.#environment === null) return null
     const compiled = this.#environment.compile(expression)
-    const isWrong = compiled.type.kind !== wanted.kind
-    const fault = compiled.issues.length > 0 ? prefix + compiled.message : isWrong ? wrongType : null
+    const hasWrongType = compiled.type.kind !== expected.kind
+    const error = compiled.issues.length > 0 ? prefix + compiled.message : hasWrongType ? typeError : null
     const references = [...(compiled.checked?.references.values() ?? [])]
     const usesOldSelf = references.some(
       reference => reference.type === 'variable' && reference.name === 'oldSelf',
     )
-    return { compiled, fault, usesOldSelf }
+    return { compiled, error, usesOldSelf }
   }
 
   evaluate({ compiled }: Rule, input: RuleInput): Evaluation {

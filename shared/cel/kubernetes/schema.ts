@@ -20,7 +20,7 @@ export interface Schema {
 /** Resolves a `$ref`. Returns undefined if the target does not exist. */
 export type ResolveReference = (reference: string) => unknown
 
-const plain: Schema = {
+const emptySchema: Schema = {
   type: '',
   format: '',
   properties: null,
@@ -35,7 +35,7 @@ const plain: Schema = {
 }
 
 /** Schemas nested deeper than this become empty objects. */
-const deepest = 100
+const maxDepth = 100
 
 /** Parses a schema, tolerating malformed input. A circular reference becomes an empty object. */
 export function readSchema(json: unknown, resolve: ResolveReference = () => undefined): Schema {
@@ -50,22 +50,22 @@ class Reader {
     this.#resolve = resolve
   }
 
-  read(json: unknown, within: readonly string[]): Schema {
+  read(json: unknown, ancestorRefs: readonly string[]): Schema {
     const fields = fieldsOf(json)
     const reference = referenceOf(fields)
-    if (reference !== null && within.includes(reference)) return { ...plain, type: 'object' }
-    if (this.#depth >= deepest) return { ...plain, type: 'object' }
+    if (reference !== null && ancestorRefs.includes(reference)) return { ...emptySchema, type: 'object' }
+    if (this.#depth >= maxDepth) return { ...emptySchema, type: 'object' }
     this.#depth += 1
-    const read =
+    const schema =
       reference === null
-        ? this.#own(fields, within)
-        : this.#own(fieldsOf(this.#resolve(reference)), [...within, reference])
+        ? this.#readFields(fields, ancestorRefs)
+        : this.#readFields(fieldsOf(this.#resolve(reference)), [...ancestorRefs, reference])
     this.#depth -= 1
-    return read
+    return schema
   }
 
-  #own(fields: Fields, within: readonly string[]): Schema {
-    const text = (name: string): string => {
+  #readFields(fields: Fields, ancestorRefs: readonly string[]): Schema {
+    const getString = (name: string): string => {
       const value = ownValue(fields, name)
       return typeof value === 'string' ? value : ''
     }
@@ -73,39 +73,39 @@ class Reader {
     const nested = (name: string): Schema | null => {
       const value = ownValue(fields, name)
       return typeof value === 'object' && value !== null && !Array.isArray(value)
-        ? this.read(value, within)
+        ? this.read(value, ancestorRefs)
         : null
     }
     const properties = ownValue(fields, 'properties')
     const keys = ownValue(fields, 'x-kubernetes-list-map-keys')
     return {
       type: typeOf(fields),
-      format: text('format'),
-      properties: properties === undefined ? null : this.#properties(fieldsOf(properties), within),
+      format: getString('format'),
+      properties: properties === undefined ? null : this.#properties(fieldsOf(properties), ancestorRefs),
       additional: nested('additionalProperties'),
       items: nested('items'),
       isNullable: isSet('nullable'),
-      isIntOrString: isSet('x-kubernetes-int-or-string') || text('format') === 'int-or-string',
+      isIntOrString: isSet('x-kubernetes-int-or-string') || getString('format') === 'int-or-string',
       isEmbeddedResource: isSet('x-kubernetes-embedded-resource'),
       preservesUnknown: isSet('x-kubernetes-preserve-unknown-fields'),
-      listType: text('x-kubernetes-list-type'),
+      listType: getString('x-kubernetes-list-type'),
       listKeys: Array.isArray(keys) ? keys.filter(key => typeof key === 'string') : [],
     }
   }
 
-  #properties(properties: Fields, within: readonly string[]): ReadonlyMap<string, Schema> {
-    return new Map(Object.entries(properties).map(([name, json]) => [name, this.read(json, within)]))
+  #properties(properties: Fields, ancestorRefs: readonly string[]): ReadonlyMap<string, Schema> {
+    return new Map(Object.entries(properties).map(([name, json]) => [name, this.read(json, ancestorRefs)]))
   }
 }
 
 /** Returns the `$ref` of the schema or of its single-element `allOf`. */
 function referenceOf(fields: Fields): string | null {
-  const own = ownValue(fields, '$ref')
-  if (typeof own === 'string') return own
-  const all = ownValue(fields, 'allOf')
-  if (!Array.isArray(all) || all.length !== 1) return null
-  const inside = ownValue(fieldsOf(all[0]), '$ref')
-  return typeof inside === 'string' ? inside : null
+  const reference = ownValue(fields, '$ref')
+  if (typeof reference === 'string') return reference
+  const allOf = ownValue(fields, 'allOf')
+  if (!Array.isArray(allOf) || allOf.length !== 1) return null
+  const nestedReference = ownValue(fieldsOf(allOf[0]), '$ref')
+  return typeof nestedReference === 'string' ? nestedReference : null
 }
 
 /** Uses the first of several types. A `oneOf` of string and number, as in Quantity, is a string. */
@@ -114,36 +114,36 @@ function typeOf(fields: Fields): string {
   if (typeof type === 'string') return type
   if (Array.isArray(type)) return typeof type[0] === 'string' ? type[0] : ''
   const choices = ownValue(fields, 'oneOf')
-  const named = Array.isArray(choices) ? choices.map(choice => ownValue(fieldsOf(choice), 'type')) : []
-  return named.includes('string') && named.includes('number') ? 'string' : ''
+  const choiceTypes = Array.isArray(choices) ? choices.map(choice => ownValue(fieldsOf(choice), 'type')) : []
+  return choiceTypes.includes('string') && choiceTypes.includes('number') ? 'string' : ''
 }
 
-const text: Schema = { ...plain, type: 'string' }
+const stringSchema: Schema = { ...emptySchema, type: 'string' }
 
 /** Adds `apiVersion`, `kind` and `metadata`, unless the schema already declares all of them. */
 export function withResourceFields(schema: Schema): Schema {
   const properties = schema.properties ?? new Map<string, Schema>()
   const metadata = properties.get('metadata')
-  const isText = (one: Schema | undefined): boolean => one?.type === 'string'
+  const isString = (field: Schema | undefined): boolean => field?.type === 'string'
   if (
-    isText(properties.get('kind')) &&
-    isText(properties.get('apiVersion')) &&
+    isString(properties.get('kind')) &&
+    isString(properties.get('apiVersion')) &&
     metadata?.type === 'object' &&
-    isText(metadata.properties?.get('name')) &&
-    isText(metadata.properties?.get('generateName'))
+    isString(metadata.properties?.get('name')) &&
+    isString(metadata.properties?.get('generateName'))
   )
     return schema
   const names = new Map([
-    ['name', text],
-    ['generateName', text],
+    ['name', stringSchema],
+    ['generateName', stringSchema],
   ])
   return {
     ...schema,
     properties: new Map([
       ...properties,
-      ['kind', text],
-      ['apiVersion', text],
-      ['metadata', { ...plain, type: 'object', properties: names }],
+      ['kind', stringSchema],
+      ['apiVersion', stringSchema],
+      ['metadata', { ...emptySchema, type: 'object', properties: names }],
     ]),
   }
 }

@@ -3,11 +3,11 @@ import { CelError, ListValue, ServerPanic, type Value } from '../values/value.ts
 import {
   EvaluationGroup,
   ForeignValue,
-  goFieldsOf,
   JsonPatchValue,
   ObjectValue,
   PolicyCompiler,
   patchJson,
+  toGoFields,
 } from './index.ts'
 
 // What is expected is what an API server of Kubernetes 1.36 answered.
@@ -162,7 +162,7 @@ describe('a field of an apply configuration', () => {
   const held = (expression: string): unknown => {
     const value = evaluated(`Object{a: ${expression}}`)
     if (!(value instanceof ObjectValue)) return expect.unreachable()
-    const fields = goFieldsOf(value)
+    const fields = toGoFields(value)
     return fields instanceof CelError ? fields.message : fields.a
   }
 

@@ -1,5 +1,5 @@
 import type { Json, JsonObject } from '#shared/kube/index.ts'
-import { JoinedList } from '../values/containers.ts'
+import { ConcatList } from '../values/containers.ts'
 import { showValue } from '../values/show.ts'
 import { printDuration, printTimestamp } from '../values/time.ts'
 import {
@@ -13,10 +13,10 @@ import {
   TypeValue,
   typeNameOf,
   UintValue,
+  unwrapOptional,
   type Value,
-  withoutOptional,
 } from '../values/value.ts'
-import { ForeignValue, type GoFields, type GoValue, goFieldsOf, goValueOf } from './goValue.ts'
+import { ForeignValue, type GoFields, type GoValue, toGoFields, toGoValue } from './goValue.ts'
 import { JsonPatchValue, ObjectValue } from './patchTypes.ts'
 
 /**
@@ -30,7 +30,7 @@ export function patchJson(value: Value): Json | Fault {
   if (isFault(json)) return json
   const odd = notFinite(json)
   if (odd === null) return json
-  const type = withoutOptional(value) instanceof ObjectValue ? 'Struct' : 'Value'
+  const type = unwrapOptional(value) instanceof ObjectValue ? 'Struct' : 'Value'
   return new CelError(
     `json: error calling MarshalJSON for type *structpb.${type}: proto: google.protobuf.Value.number_value: invalid ${odd} value`,
   )
@@ -63,11 +63,11 @@ function converted(value: Value): Json | Fault {
   if (value instanceof TimestampValue) return printTimestamp(value)
   if (value instanceof DurationValue) return printDuration(value)
   if (value instanceof ListValue)
-    return value.isNative || value instanceof JoinedList ? again(goValueOf(value)) : listed(value, item)
-  if (value instanceof MapValue) return value.isNative ? again(goValueOf(value)) : entries(value)
+    return value.isNative || value instanceof ConcatList ? again(toGoValue(value)) : listed(value, item)
+  if (value instanceof MapValue) return value.isNative ? again(toGoValue(value)) : entries(value)
   if (value instanceof OptionalValue && value.value !== undefined) return converted(value.value)
   if (!(value instanceof ObjectValue)) return new CelError(faultOf(value, target))
-  const fields = goFieldsOf(value)
+  const fields = toGoFields(value)
   return fields instanceof CelError ? fields : named(fields, part)
 }
 
@@ -101,7 +101,7 @@ function named(fields: GoFields, convert: (value: GoValue) => Json | Fault): Jso
 /** Of a part that has no form in JSON that is said; only then the server falls over its own value. */
 function item(value: Value): Json | Fault {
   const json = converted(value)
-  return !isFault(json) && withoutOptional(value) instanceof ObjectValue
+  return !isFault(json) && unwrapOptional(value) instanceof ObjectValue
     ? new ServerPanic('reflect.Set: value of type *structpb.Struct is not assignable to type *structpb.Value')
     : json
 }
@@ -109,7 +109,7 @@ function item(value: Value): Json | Fault {
 function entries(map: MapValue): Json | Fault {
   const fields: Record<string, Json> = Object.create(null)
   for (const key of map.keys()) {
-    const bare = withoutOptional(key)
+    const bare = unwrapOptional(key)
     if (typeof bare !== 'string') return new CelError(faultOf(bare, 'string'))
     const json = item(map.get(key) ?? null)
     if (isFault(json)) return json
@@ -123,7 +123,7 @@ function part(value: GoValue): Json | Fault {
   if (typeof value === 'bigint') return Number(value)
   if (typeof value !== 'object' || value === null) return value
   if (value instanceof ForeignValue) {
-    const { held } = value
+    const { value: held } = value
     if (held instanceof Uint8Array) return base64(held)
     return held instanceof UintValue ? Number(held.value) : new CelError(`proto: invalid type: ${value.type}`)
   }
@@ -140,11 +140,11 @@ function again(value: GoValue): Json | Fault {
   return isList(value) ? listed(value, again) : named(value, again)
 }
 
-function foreign({ type, held }: ForeignValue): Json | Fault {
-  if (held instanceof CelError) return held
-  return shortNames.has(typeNameOf(held)) && type !== 'cel.Format'
-    ? new CelError(`unsupported conversion to ref.Val: (${type})${showValue(held)}`)
-    : converted(held)
+function foreign({ type, value }: ForeignValue): Json | Fault {
+  if (value instanceof CelError) return value
+  return shortNames.has(typeNameOf(value)) && type !== 'cel.Format'
+    ? new CelError(`unsupported conversion to ref.Val: (${type})${showValue(value)}`)
+    : converted(value)
 }
 
 /** Names that values of libraries give themselves when they are converted. */

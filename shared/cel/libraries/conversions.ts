@@ -3,7 +3,13 @@ import { types } from '../check/types.ts'
 import type { Cost, FunctionDefinition } from '../run/functions.ts'
 import { codePoints, sizeOf, traversalFactor } from '../run/sizes.ts'
 import { printDouble } from '../values/numbers.ts'
-import { parseDuration, parseTimestamp, printDuration, printTimestamp, timestampOf } from '../values/time.ts'
+import {
+  createTimestamp,
+  parseDuration,
+  parseTimestamp,
+  printDuration,
+  printTimestamp,
+} from '../values/time.ts'
 import {
   CelError,
   type DurationValue,
@@ -141,7 +147,7 @@ export const conversionLibrary: readonly FunctionDefinition[] = [
   global('string', 'uint64_to_string', [uint], string, ({ value }: UintValue) => String(value)),
   global('timestamp', 'timestamp_to_timestamp', [timestamp], timestamp, same),
   global('timestamp', 'int64_to_timestamp', [int], timestamp, (value: bigint) =>
-    timestampOf(value * 1_000_000_000n),
+    createTimestamp(value * 1_000_000_000n),
   ),
   global(
     'timestamp',

@@ -1,4 +1,4 @@
-import { type Type, typeNameOfType, types } from '../check/types.ts'
+import { runtimeTypeName, type Type, types } from '../check/types.ts'
 import { childrenOf, type Expr } from '../syntax/ast.ts'
 import type { Issue } from '../syntax/issue.ts'
 import { CelError } from '../values/value.ts'
@@ -30,7 +30,7 @@ function callIssue(template: string, elements: readonly Expr[], at: number, type
     const element = elements[part.index]
     const misfit = element === undefined ? null : misfitIn(part.clause, element, typeOf)
     if (misfit === null) continue
-    const given = typeNameOfType(typeOf.get(misfit.id) ?? types.error)
+    const given = runtimeTypeName(typeOf.get(misfit.id) ?? types.error)
     return {
       message: `error during formatting: ${clauseFaults[part.clause.verb]}, was given ${given}`,
       at: misfit.at,

@@ -1,6 +1,6 @@
 import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
-import { type CalendarTime, inZone } from '../values/time.ts'
+import { type CalendarTime, toCalendarTime } from '../values/time.ts'
 import { CelError, type DurationValue, type Result, type TimestampValue } from '../values/value.ts'
 import { member } from './define.ts'
 
@@ -24,7 +24,7 @@ const withZone = (id: string): string => (id === 'timestamp_to_seconds' ? `${id}
 
 const ofMoments: readonly FunctionDefinition[] = parts.flatMap(([name, id, read]) => {
   const call = (time: TimestampValue, zone: string): Result => {
-    const local = inZone(time, zone)
+    const local = toCalendarTime(time, zone)
     return local instanceof CelError ? local : BigInt(read(local))
   }
   return [

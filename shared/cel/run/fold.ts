@@ -1,5 +1,5 @@
 import type { Comprehension } from '../syntax/ast.ts'
-import { GatheredList, GatheredMap } from '../values/containers.ts'
+import { MutableList, MutableMap } from '../values/containers.ts'
 import { goTypeName } from '../values/goTypes.ts'
 import { CelError, isError, ListValue, MapValue, type Result, type Value } from '../values/value.ts'
 import { Cancelled, type Frame, type Step } from './frame.ts'
@@ -49,8 +49,8 @@ export function planComprehension(planner: Planning, expr: Comprehension): Plann
 function starting({ run }: Planned): Step {
   return frame => {
     const value = run(frame)
-    if (value instanceof ListValue && value.size === 0) return new GatheredList()
-    return value instanceof MapValue && value.size === 0 ? new GatheredMap() : value
+    if (value instanceof ListValue && value.size === 0) return new MutableList()
+    return value instanceof MapValue && value.size === 0 ? new MutableMap() : value
   }
 }
 
@@ -72,7 +72,7 @@ function folded(frame: Frame, fold: Fold): Result {
     return new CelError(fault, fold.second === null ? null : fold.id)
   }
   const result = fold.result(frame)
-  return result instanceof GatheredList || result instanceof GatheredMap ? result.finished() : result
+  return result instanceof MutableList || result instanceof MutableMap ? result.build() : result
 }
 
 function overList(frame: Frame, fold: Fold, list: ListValue): void {

@@ -74,7 +74,7 @@ export function planMap(planner: Planning, { entries, id }: Expr & { kind: 'map'
   if (keys !== null && values !== null)
     return constant(EntriesMap.of(keys.map((key, at) => [key, values[at] ?? null])))
   return charged(baseCost.map, frame => {
-    const made = EntriesMap.building()
+    const made = EntriesMap.builder()
     for (const step of steps) {
       const key = step.key.run(frame)
       if (isError(key)) return key
@@ -85,7 +85,7 @@ export function planMap(planner: Planning, { entries, id }: Expr & { kind: 'map'
       else if (isError(given)) return given
       else made.set(key, given)
     }
-    return made.finished()
+    return made.build()
   })
 }
 

@@ -1,4 +1,4 @@
-import { isError, type ListValue, UintValue, unhashable, type Value } from '../values/value.ts'
+import { isError, type ListValue, UintValue, unhashablePanic, type Value } from '../values/value.ts'
 import type { Step } from './frame.ts'
 import { constant, type Planned } from './planned.ts'
 
@@ -17,7 +17,7 @@ export function setMembership(operand: Step, list: ListValue): Planned | null {
   const run: Step = frame => {
     const value = operand(frame)
     if (isError(value)) return value
-    if (value instanceof Uint8Array) throw unhashable()
+    if (value instanceof Uint8Array) throw unhashablePanic()
     const key = ownKey(value)
     return key !== null && known.has(key)
   }

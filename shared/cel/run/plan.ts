@@ -1,4 +1,4 @@
-import { typeNameOfType } from '../check/types.ts'
+import { runtimeTypeName } from '../check/types.ts'
 import { type Expr, operators } from '../syntax/ast.ts'
 import { goTypeName } from '../values/goTypes.ts'
 import { CelError, OptionalValue, TypeValue, UintValue, type Value } from '../values/value.ts'
@@ -71,7 +71,7 @@ class Planner implements Planning {
       return this.#variable(reference.name, expr.id)
     }
     if (reference?.type === 'typeName' && expr.kind !== 'struct')
-      return constant(new TypeValue(typeNameOfType(reference.of)))
+      return constant(new TypeValue(runtimeTypeName(reference.of)))
     switch (expr.kind) {
       case 'literal':
         return constant(literalValue(expr))

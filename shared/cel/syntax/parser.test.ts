@@ -6,7 +6,7 @@ import { parse } from './parser.ts'
 
 const macros = new Set<MacroFamily>(['standard', 'optional', 'twoVariables'])
 
-const fault = (source: string): string => {
+const getParseError = (source: string): string => {
   try {
     parse(source, { macros, optionalSyntax: true })
     return ''
@@ -17,7 +17,7 @@ const fault = (source: string): string => {
 }
 
 /** Formats an expression as an S-expression. */
-function shown(expr: Expr): string {
+function formatExpr(expr: Expr): string {
   switch (expr.kind) {
     case 'literal':
       return expr.literal.type === 'null' ? 'null' : String(expr.literal.value)
@@ -25,20 +25,20 @@ function shown(expr: Expr): string {
       return expr.name
     case 'select':
       return expr.testOnly
-        ? `has(${shown(expr.operand)}.${expr.field})`
-        : `${shown(expr.operand)}.${expr.field}`
+        ? `has(${formatExpr(expr.operand)}.${expr.field})`
+        : `${formatExpr(expr.operand)}.${expr.field}`
     case 'call':
-      return `(${[expr.name, ...(expr.target === null ? [] : [expr.target]), ...expr.args].map(part => (typeof part === 'string' ? part : shown(part))).join(' ')})`
+      return `(${[expr.name, ...(expr.target === null ? [] : [expr.target]), ...expr.args].map(part => (typeof part === 'string' ? part : formatExpr(part))).join(' ')})`
     case 'list':
-      return `[${expr.elements.map(shown).join(' ')}]`
+      return `[${expr.elements.map(formatExpr).join(' ')}]`
     case 'comprehension':
-      return `${expr.macro}<${shown(expr.range)}>`
+      return `${expr.macro}<${formatExpr(expr.range)}>`
     default:
       return expr.kind
   }
 }
 
-const tree = (source: string): string => shown(parse(source, { macros, optionalSyntax: true }))
+const parseAndFormat = (source: string): string => formatExpr(parse(source, { macros, optionalSyntax: true }))
 
 describe('precedence and associativity', () => {
   it.each([
@@ -61,7 +61,7 @@ describe('precedence and associativity', () => {
     ['1 // a remark', '1'],
     [String.raw`'\u00e9\x41\101'`, 'éAA'],
   ])('%s', (source, expected) => {
-    expect(tree(source)).toBe(expected)
+    expect(parseAndFormat(source)).toBe(expected)
   })
 })
 
@@ -81,11 +81,11 @@ describe('syntax errors match the API server', () => {
     ['', '1:0: Syntax error: mismatched input'],
     ["'é' + é", "1:7: Syntax error: token recognition error at: 'é'"],
   ])('%s', (source, part) => {
-    expect(fault(source)).toContain(part)
+    expect(getParseError(source)).toContain(part)
   })
 
   it('positions the caret by code point', () => {
-    expect(fault("'😀' + ;").split('\n').slice(0, 3)).toEqual([
+    expect(getParseError("'😀' + ;").split('\n').slice(0, 3)).toEqual([
       "ERROR: <input>:1:7: Syntax error: token recognition error at: ';'",
       " | '😀' + ;",
       ' | .．....^',

@@ -40,7 +40,7 @@ export function parse(source: string, options: SyntaxOptions): Expr {
     throw new CelSyntaxError([{ message, at: -1 }])
   }
   const { tokens, issues } = tokenize(source)
-  return new Parser(tokens, issues, options).whole()
+  return new Parser(tokens, issues, options).parse()
 }
 
 class Parser extends TokenReader {
@@ -53,11 +53,11 @@ class Parser extends TokenReader {
     this.#options = options
   }
 
-  whole(): Expr {
+  parse(): Expr {
     try {
       const expr = this.#expression()
       if (this.token.kind !== 'end')
-        throw this.unexpected('<EOF>', this.ahead(1).kind === 'end' ? 'extraneous' : 'mismatched')
+        throw this.unexpected('<EOF>', this.peek(1).kind === 'end' ? 'extraneous' : 'mismatched')
       if (this.issues.length === 0) return expr
     } catch (error) {
       if (!(error instanceof CelSyntaxError)) throw error
@@ -67,16 +67,16 @@ class Parser extends TokenReader {
   }
 
   /** @param expected the tokens the grammar allows here, for error messages */
-  #expression(start = operandStart): Expr {
+  #expression(expected = operandStart): Expr {
     this.#depth += 1
     if (this.#depth > deepest) throw tooDeep()
-    this.needOperand(start)
+    this.expectOperand(expected)
     const condition = this.#logical(operators.or)
     if (!this.isNext('?')) {
       this.#depth -= 1
       return condition
     }
-    const at = this.take().start
+    const at = this.consume().start
     const whenTrue = this.#logical(operators.or)
     this.expect(':')
     const whenFalse = this.#expression()
@@ -94,24 +94,24 @@ class Parser extends TokenReader {
       operator === operators.or ? this.#logical(operators.and) : this.#binary(relations, () => this.#sum())
     const symbol = operator === operators.or ? '||' : '&&'
     const terms = [next()]
-    const places: number[] = []
+    const offsets: number[] = []
     while (this.isNext(symbol)) {
-      places.push(this.take().start)
+      offsets.push(this.consume().start)
       terms.push(next())
     }
-    return this.#balanced(operator, terms, places)
+    return this.#balanced(operator, terms, offsets)
   }
 
-  #balanced(operator: string, terms: readonly Expr[], places: readonly number[]): Expr {
-    const middle = Math.floor(places.length / 2)
-    const at = places[middle]
+  #balanced(operator: string, terms: readonly Expr[], offsets: readonly number[]): Expr {
+    const middle = Math.floor(offsets.length / 2)
+    const at = offsets[middle]
     const [only] = terms
     if (at === undefined) {
       if (only === undefined) throw this.unexpected(operandStart)
       return only
     }
-    const left = this.#balanced(operator, terms.slice(0, middle + 1), places.slice(0, middle))
-    const right = this.#balanced(operator, terms.slice(middle + 1), places.slice(middle + 1))
+    const left = this.#balanced(operator, terms.slice(0, middle + 1), offsets.slice(0, middle))
+    const right = this.#balanced(operator, terms.slice(middle + 1), offsets.slice(middle + 1))
     return this.#build.call(spanning(left, right, at), operator, [left, right])
   }
 
@@ -125,23 +125,23 @@ class Parser extends TokenReader {
       const { kind, text } = this.token
       const operator = kind === 'symbol' || kind === 'keyword' ? symbols.get(text) : undefined
       if (operator === undefined) return left
-      const at = this.take().start
+      const at = this.consume().start
       const right = operand()
       left = this.#build.call(spanning(left, right, at), operator, [left, right])
     }
   }
 
   #unary(): Expr {
-    this.needOperand(operandStart)
+    this.expectOperand(operandStart)
     const { text, start } = this.token
     if ((!this.isNext('!') && !this.isNext('-')) || this.#isNegativeNumber())
       return this.#member(this.#primary())
     let count = 0
     while (this.isNext(text)) {
-      this.take()
+      this.consume()
       count += 1
     }
-    if (!this.#isNegativeNumber()) this.#needMember(text)
+    if (!this.#isNegativeNumber()) this.#expectMember(text)
     const operand = this.#member(this.#primary())
     if (count % 2 === 0) return operand
     const operator = text === '!' ? operators.not : operators.negate
@@ -150,16 +150,16 @@ class Parser extends TokenReader {
 
   /** A minus sign directly before a number is part of the literal. */
   #isNegativeNumber(): boolean {
-    return this.isNext('-') && isNumber(this.ahead(1).kind)
+    return this.isNext('-') && isNumber(this.peek(1).kind)
   }
 
   /** Throws if the next token cannot follow the unary operator. */
-  #needMember(sign: string): void {
+  #expectMember(sign: string): void {
     const token = this.token
     if (startsOperand(token) && token.text !== '-' && token.text !== '!') return
     if (sign === '-') {
-      const fault = this.unexpected('', 'no viable alternative', '-')
-      throw token.kind === 'end' ? joined(fault, this.unexpected(operandStart)) : fault
+      const error = this.unexpected('', 'no viable alternative', '-')
+      throw token.kind === 'end' ? joined(error, this.unexpected(operandStart)) : error
     }
     throw this.unexpected(operandStart, token.kind === 'end' ? 'extraneous' : 'mismatched')
   }
@@ -167,20 +167,20 @@ class Parser extends TokenReader {
   #member(first: Expr): Expr {
     let operand = first
     for (;;) {
-      if (this.isNext('.')) operand = this.#afterDot(operand)
-      else if (this.isNext('[')) operand = this.#afterBracket(operand)
+      if (this.isNext('.')) operand = this.#selectOrCall(operand)
+      else if (this.isNext('[')) operand = this.#index(operand)
       else return operand
     }
   }
 
-  #afterDot(operand: Expr): Expr {
-    const at = this.take().start
+  #selectOrCall(operand: Expr): Expr {
+    const at = this.consume().start
     if (this.isNext('?')) {
-      const question = this.take()
+      const question = this.consume()
       if (!this.#options.optionalSyntax) throw fault("unsupported syntax '.?'", at)
-      if (this.token.kind !== 'ident' && this.ahead(1).kind === 'ident') {
+      if (this.token.kind !== 'ident' && this.peek(1).kind === 'ident') {
         this.issues.push(...this.unexpected('{IDENTIFIER, ESC_IDENTIFIER}', 'extraneous').issues)
-        this.take()
+        this.consume()
       }
       const field = this.#fieldName(question)
       const name = this.#build.literal(spanOf(field), { type: 'string', value: field.text })
@@ -199,11 +199,11 @@ class Parser extends TokenReader {
   #fieldName(before: Token): Token {
     const token = this.token
     if (token.kind === 'escaped') throw fault("unsupported syntax: '`'", before.start)
-    if (token.kind === 'ident') return this.take()
+    if (token.kind === 'ident') return this.consume()
     const isLiteral = token.kind === 'keyword' && token.text !== 'in'
-    const found = this.unexpected('IDENTIFIER', isLiteral ? 'mismatched' : 'no viable alternative')
-    const next = this.ahead(1)
-    throw token.text === 'in' && next.kind === 'end' ? joined(found, unexpectedEnd(next)) : found
+    const error = this.unexpected('IDENTIFIER', isLiteral ? 'mismatched' : 'no viable alternative')
+    const next = this.peek(1)
+    throw token.text === 'in' && next.kind === 'end' ? joined(error, unexpectedEnd(next)) : error
   }
 
   #arguments(): { readonly open: number; readonly args: readonly Expr[]; readonly end: number } {
@@ -212,10 +212,10 @@ class Parser extends TokenReader {
     return { open, args, end: this.expect(')').end }
   }
 
-  #afterBracket(operand: Expr): Expr {
+  #index(operand: Expr): Expr {
     const at = this.enter(']').start
     const isOptional = this.isNext('?')
-    if (isOptional) this.take()
+    if (isOptional) this.consume()
     if (isOptional && !this.#options.optionalSyntax) throw fault("unsupported syntax '[?'", at)
     const index = this.#expression(isOptional ? operandStart : indexStart)
     const end = this.expect(']').end
@@ -252,7 +252,7 @@ class Parser extends TokenReader {
   #keyword(): Expr {
     const { text } = this.token
     if (text === 'in') throw this.unexpected(operandStart)
-    const token = this.take()
+    const token = this.consume()
     const literal: LiteralValue =
       text === 'null' ? { type: 'null' } : { type: 'bool', value: text === 'true' }
     return this.#build.literal(spanOf(token), literal)
@@ -260,7 +260,7 @@ class Parser extends TokenReader {
 
   #bracketed(): Expr {
     if (this.isNext('.')) {
-      this.take()
+      this.consume()
       if (this.token.kind !== 'ident') throw this.unexpected('IDENTIFIER', 'no viable alternative')
       return this.#identifier('.')
     }
@@ -278,7 +278,7 @@ class Parser extends TokenReader {
     const open = this.enter(']').start
     const optional: number[] = []
     const elements = this.#list(']', index => {
-      if (this.#takeOptional()) optional.push(index)
+      if (this.#consumeOptional()) optional.push(index)
       return this.#expression()
     })
     const end = this.#closeLiteral(']').end
@@ -288,7 +288,7 @@ class Parser extends TokenReader {
   #mapLiteral(): Expr {
     const open = this.enter('}').start
     const entries = this.#list('}', (): MapEntry => {
-      const optional = this.#takeOptional()
+      const optional = this.#consumeOptional()
       const key = this.#expression()
       const at = this.expect(':').start
       return { id: this.#build.id(), at, key, value: this.#expression(), optional }
@@ -303,7 +303,7 @@ class Parser extends TokenReader {
     if (first.kind !== 'ident') throw this.unexpected('IDENTIFIER')
     const message = this.#messageName()
     if (message !== null) return this.#messageLiteral(leadingDot + message, first)
-    this.take()
+    this.consume()
     const name = leadingDot + first.text
     const isCall = this.isNext('(')
     if (reserved.has(first.text) && !isCall)
@@ -319,10 +319,10 @@ class Parser extends TokenReader {
   #messageName(): string | null {
     const names: string[] = []
     for (let ahead = 0; ; ahead += 2) {
-      const token = this.ahead(ahead)
+      const token = this.peek(ahead)
       if (token.kind !== 'ident') return null
       names.push(token.text)
-      const { kind, text } = this.ahead(ahead + 1)
+      const { kind, text } = this.peek(ahead + 1)
       if (kind !== 'symbol' || (text !== '.' && text !== '{')) return null
       if (text === '.') continue
       this.position += ahead + 1
@@ -333,7 +333,7 @@ class Parser extends TokenReader {
   #messageLiteral(typeName: string, first: Token): Expr {
     const at = this.enter('}').start
     const fields = this.#list('}', (index): Entry & { readonly field: string } => {
-      const optional = this.#takeOptional()
+      const optional = this.#consumeOptional()
       const { kind } = this.token
       if (index === 0 && kind !== 'ident' && kind !== 'escaped')
         throw this.unexpected("{'}', ',', '?', IDENTIFIER, ESC_IDENTIFIER}")
@@ -345,54 +345,54 @@ class Parser extends TokenReader {
     return this.#build.struct({ at, start: first.start, end }, typeName, fields)
   }
 
-  #takeOptional(): boolean {
+  #consumeOptional(): boolean {
     if (!this.isNext('?')) return false
-    const { start } = this.take()
+    const { start } = this.consume()
     if (!this.#options.optionalSyntax) throw fault("unsupported syntax '?'", start)
     return true
   }
 
   /** Parses items up to, but not including, the closing bracket. */
-  #list<T>(closing: ')' | ']' | '}', item: (index: number) => T): readonly T[] {
+  #list<T>(closing: ')' | ']' | '}', parseItem: (index: number) => T): readonly T[] {
     const items: T[] = []
     if (this.isNext(closing)) return items
     // `[,]` and `{,}` are valid empty literals.
     if (closing !== ')' && this.isNext(',')) {
-      this.take()
-      this.#isAfterComma = true
+      this.consume()
+      this.#hasTrailingComma = true
       return items
     }
     for (;;) {
-      items.push(item(items.length))
+      items.push(parseItem(items.length))
       if (!this.isNext(',')) return items
-      this.take()
+      this.consume()
       if (closing === ')') continue
       // Literals allow a trailing comma; calls do not.
-      this.#isAfterComma = true
+      this.#hasTrailingComma = true
       if (this.isNext(closing) || !(startsOperand(this.token) || this.isNext('?'))) return items
-      this.#isAfterComma = false
+      this.#hasTrailingComma = false
     }
   }
 
-  #isAfterComma = false
+  #hasTrailingComma = false
 
   #closeLiteral(closing: ']' | '}'): Token {
-    const isAfterComma = this.#isAfterComma
-    this.#isAfterComma = false
-    if (this.isNext(closing) || isAfterComma) return this.expect(closing)
+    const hasTrailingComma = this.#hasTrailingComma
+    this.#hasTrailingComma = false
+    if (this.isNext(closing) || hasTrailingComma) return this.expect(closing)
     const expected = `{'${closing}', ','}`
-    const { text } = this.ahead(1)
+    const { text } = this.peek(1)
     if (text !== closing && text !== ',') throw this.unexpected(expected)
     this.issues.push(...this.unexpected(expected, 'extraneous').issues)
-    this.take()
+    this.consume()
     return this.expect(closing)
   }
 
   #number(): Expr {
     const { start } = this.token
     const isNegative = this.isNext('-')
-    if (isNegative) this.take()
-    const token = this.take()
+    if (isNegative) this.consume()
+    const token = this.consume()
     const span = { at: start, start, end: token.end }
     const sign = isNegative ? '-' : ''
     if (token.kind === 'double') {
@@ -411,7 +411,7 @@ class Parser extends TokenReader {
   }
 
   #quoted(): Expr {
-    const token = this.take()
+    const token = this.consume()
     const span = spanOf(token)
     if (token.kind === 'string') {
       const value = unquoteString(token.text)

@@ -11,7 +11,7 @@ export class TokenReader {
   /** Syntax errors that the parser recovered from. */
   readonly issues: Issue[]
   /** The closing symbols of the open brackets, innermost last. */
-  readonly open: string[] = []
+  readonly openBrackets: string[] = []
   position = 0
 
   constructor(tokens: readonly Token[], issues: readonly Issue[]) {
@@ -20,25 +20,25 @@ export class TokenReader {
   }
 
   /** Requires an operand, skipping one extraneous token if necessary. */
-  needOperand(start: string): void {
+  expectOperand(expected: string): void {
     if (startsOperand(this.token)) return
-    const next = this.ahead(1)
-    if (start === argumentStart && next.text === ')') throw this.unexpected(start, 'extraneous')
+    const next = this.peek(1)
+    if (expected === argumentStart && next.text === ')') throw this.unexpected(expected, 'extraneous')
     if (!startsOperand(next)) {
-      const found = this.unexpected(start)
+      const error = this.unexpected(expected)
       const isOperator = binaryOperators.has(this.token.text)
-      throw isOperator && next.kind === 'end' ? joined(found, unexpectedEnd(next)) : found
+      throw isOperator && next.kind === 'end' ? joined(error, unexpectedEnd(next)) : error
     }
-    this.issues.push(...this.unexpected(start, 'extraneous').issues)
+    this.issues.push(...this.unexpected(expected, 'extraneous').issues)
     this.position += 1
   }
 
   get token(): Token {
-    return this.ahead(0)
+    return this.peek(0)
   }
 
   /** Returns the EOF token when peeking past the end. */
-  ahead(count: number): Token {
+  peek(count: number): Token {
     const token = this.tokens[this.position + count] ?? this.tokens.at(-1)
     if (token === undefined) throw fault('there is nothing to read', 0)
     return token
@@ -49,7 +49,7 @@ export class TokenReader {
     return kind === 'symbol' && text === symbol
   }
 
-  take(): Token {
+  consume(): Token {
     const token = this.token
     this.position += 1
     return token
@@ -57,34 +57,34 @@ export class TokenReader {
 
   /** Consumes an opening bracket. */
   enter(closing: string): Token {
-    this.open.push(closing)
-    return this.take()
+    this.openBrackets.push(closing)
+    return this.consume()
   }
 
   /** Consumes `symbol`, recovering if it is missing or preceded by one extraneous token. */
   expect(symbol: string): Token {
-    const isBracket = this.open.at(-1) === symbol
+    const isBracket = this.openBrackets.at(-1) === symbol
     if (!this.isNext(symbol)) {
-      if (this.ahead(1).kind === 'symbol' && this.ahead(1).text === symbol) {
+      if (this.peek(1).kind === 'symbol' && this.peek(1).text === symbol) {
         this.issues.push(...this.unexpected(`'${symbol}'`, 'extraneous').issues)
-        this.take()
-      } else if (this.mayFollow(symbol)) {
+        this.consume()
+      } else if (this.canFollow(symbol)) {
         const { text, start } = this.token
         this.issues.push({ message: `Syntax error: missing '${symbol}' at '${text}'`, at: start })
-        if (isBracket) this.open.pop()
+        if (isBracket) this.openBrackets.pop()
         return this.token
       } else throw this.unexpected(`'${symbol}'`)
     }
-    if (isBracket) this.open.pop()
-    return this.take()
+    if (isBracket) this.openBrackets.pop()
+    return this.consume()
   }
 
   /** Whether the next token would be valid after the missing `symbol`. */
-  mayFollow(symbol: string): boolean {
+  canFollow(symbol: string): boolean {
     const token = this.token
-    if (symbol === ':') return this.open.at(-1) === '}' && startsOperand(token)
-    if (this.open.at(-1) !== symbol) return false
-    const enclosing = this.open.at(-2)
+    if (symbol === ':') return this.openBrackets.at(-1) === '}' && startsOperand(token)
+    if (this.openBrackets.at(-1) !== symbol) return false
+    const enclosing = this.openBrackets.at(-2)
     return enclosing === undefined
       ? token.kind === 'end'
       : token.kind === 'symbol' && token.text === enclosing
@@ -92,14 +92,14 @@ export class TokenReader {
 
   unexpected(
     expected: string,
-    how: 'mismatched' | 'extraneous' | 'no viable alternative' = 'mismatched',
+    reason: 'mismatched' | 'extraneous' | 'no viable alternative' = 'mismatched',
     before = '.',
   ): CelSyntaxError {
     const { text, start, kind } = this.token
     const message =
-      how === 'no viable alternative'
+      reason === 'no viable alternative'
         ? `Syntax error: no viable alternative at input '${before}${kind === 'end' ? '' : text}'`
-        : `Syntax error: ${how} input '${text}' expecting ${expected}`
+        : `Syntax error: ${reason} input '${text}' expecting ${expected}`
     return fault(message, start)
   }
 }

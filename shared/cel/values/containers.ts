@@ -1,11 +1,11 @@
 import { showValue } from './show.ts'
-import { CelError, ListValue, MapValue, UintValue, unhashable, type Value } from './value.ts'
+import { CelError, ListValue, MapValue, UintValue, unhashablePanic, type Value } from './value.ts'
 
 /**
  * Maximum size of a concatenated list. Concatenation does not copy, so a few additions can produce a list too
  * large for memory. Realistic lists are far smaller.
  */
-const longest = 2 ** 22
+const maxListSize = 2 ** 22
 
 export class ArrayList extends ListValue {
   readonly #elements: readonly Value[]
@@ -23,40 +23,40 @@ export class ArrayList extends ListValue {
     return this.#elements[index] ?? null
   }
 
-  equals(other: ListValue, equalElements: (one: Value, other: Value) => boolean): boolean {
+  equals(other: ListValue, equalElements: (left: Value, other: Value) => boolean): boolean {
     return equalInOrder(this, other, equalElements)
   }
 
   plus(other: ListValue): ListValue | CelError {
-    return joined(this, other)
+    return concatLists(this, other)
   }
 }
 
 /** A library function result that the API server stores as `[]string` rather than CEL values. */
 export class StringList extends ArrayList {
-  constructor(texts: readonly string[]) {
-    super(texts)
+  constructor(strings: readonly string[]) {
+    super(strings)
   }
 }
 
 /** Whether the value is a list created by a literal or a comprehension. */
-export const isWrittenList = (value: Value): value is ListValue =>
+export const isLiteralList = (value: Value): value is ListValue =>
   value instanceof ListValue &&
   !value.isNative &&
-  !(value instanceof JoinedList) &&
+  !(value instanceof ConcatList) &&
   !(value instanceof StringList)
 
 /** Implements `+` for plain lists. */
-export function joined(one: ListValue, other: ListValue): ListValue | CelError {
-  if (one.size === 0) return other
-  if (other.size === 0) return one
-  if (one.size + other.size > longest)
-    return new CelError(`list exceeds the Gatehouse limit of ${longest} elements`)
-  return new JoinedList(one, other)
+export function concatLists(left: ListValue, right: ListValue): ListValue | CelError {
+  if (left.size === 0) return right
+  if (right.size === 0) return left
+  if (left.size + right.size > maxListSize)
+    return new CelError(`list exceeds the Gatehouse limit of ${maxListSize} elements`)
+  return new ConcatList(left, right)
 }
 
 /** A lazy concatenation, which makes appending to a long list cheap. */
-export class JoinedList extends ListValue {
+export class ConcatList extends ListValue {
   readonly #first: ListValue
   readonly #second: ListValue
   readonly size: number
@@ -70,38 +70,38 @@ export class JoinedList extends ListValue {
 
   at(index: number): Value {
     let list: ListValue = this
-    let inside = index
-    while (list instanceof JoinedList) {
-      const before: number = list.#first.size
-      const isFirst = inside < before
-      if (!isFirst) inside -= before
+    let offset = index
+    while (list instanceof ConcatList) {
+      const firstSize: number = list.#first.size
+      const isFirst = offset < firstSize
+      if (!isFirst) offset -= firstSize
       list = isFirst ? list.#first : list.#second
     }
-    return list.at(inside)
+    return list.at(offset)
   }
 
-  equals(other: ListValue, equalElements: (one: Value, other: Value) => boolean): boolean {
+  equals(other: ListValue, equalElements: (left: Value, other: Value) => boolean): boolean {
     return equalInOrder(this, other, equalElements)
   }
 
   plus(other: ListValue): ListValue | CelError {
-    return joined(this, other)
+    return concatLists(this, other)
   }
 }
 
 export function equalInOrder(
-  one: ListValue,
-  other: ListValue,
-  equalElements: (one: Value, other: Value) => boolean,
+  left: ListValue,
+  right: ListValue,
+  equalElements: (left: Value, right: Value) => boolean,
 ): boolean {
-  if (one.size !== other.size) return false
-  for (let index = 0; index < one.size; index++)
-    if (!equalElements(one.at(index), other.at(index))) return false
+  if (left.size !== right.size) return false
+  for (let index = 0; index < left.size; index++)
+    if (!equalElements(left.at(index), right.at(index))) return false
   return true
 }
 
 /** A comprehension's list accumulator. Only the macro can access it, so `plus` mutates in place. */
-export class GatheredList extends ListValue {
+export class MutableList extends ListValue {
   readonly #elements: Value[] = []
 
   get size(): number {
@@ -112,19 +112,19 @@ export class GatheredList extends ListValue {
     return this.#elements[index] ?? null
   }
 
-  equals(other: ListValue, equalElements: (one: Value, other: Value) => boolean): boolean {
+  equals(other: ListValue, equalElements: (left: Value, other: Value) => boolean): boolean {
     return equalInOrder(this, other, equalElements)
   }
 
   plus(other: ListValue): ListValue | CelError {
     const size = other.size
-    if (this.#elements.length + size > longest)
-      return new CelError(`list exceeds the Gatehouse limit of ${longest} elements`)
+    if (this.#elements.length + size > maxListSize)
+      return new CelError(`list exceeds the Gatehouse limit of ${maxListSize} elements`)
     for (let index = 0; index < size; index++) this.#elements.push(other.at(index))
     return this
   }
 
-  finished(): ListValue {
+  build(): ListValue {
     return new ArrayList(this.#elements)
   }
 }
@@ -148,8 +148,8 @@ function entryKey(value: Value): string | null {
 }
 
 /** Returns the int and uint keys to try when a number has no entry under its own type. */
-function otherKeys(value: Value): readonly string[] {
-  const whole =
+function numericFallbackKeys(value: Value): readonly string[] {
+  const integer =
     typeof value === 'bigint'
       ? value
       : value instanceof UintValue
@@ -157,27 +157,27 @@ function otherKeys(value: Value): readonly string[] {
         : typeof value === 'number' && Number.isInteger(value)
           ? BigInt(value)
           : null
-  return whole === null ? [] : [`i${whole}`, `u${whole}`]
+  return integer === null ? [] : [`i${integer}`, `u${integer}`]
 }
 
 type Entries = Map<string, readonly [key: Value, value: Value]>
 
 function find(entries: Entries, key: Value): Value | undefined {
-  const own = entryKey(key)
-  if (own === null) return findSame(entries, key)
-  const found = entries.get(own)
+  const hashKey = entryKey(key)
+  if (hashKey === null) return findByIdentity(entries, key)
+  const found = entries.get(hashKey)
   if (found !== undefined || typeof key === 'string') return found?.[1]
-  for (const other of otherKeys(key)) {
-    const entry = entries.get(other)
+  for (const fallbackKey of numericFallbackKeys(key)) {
+    const entry = entries.get(fallbackKey)
     if (entry !== undefined) return entry[1]
   }
   return undefined
 }
 
 /** Unhashable keys are compared by identity. */
-function findSame(entries: Entries, key: Value): Value | undefined {
-  if (key instanceof Uint8Array && entries.size > 0) throw unhashable()
-  for (const [known, value] of entries.values()) if (known === key) return value
+function findByIdentity(entries: Entries, key: Value): Value | undefined {
+  if (key instanceof Uint8Array && entries.size > 0) throw unhashablePanic()
+  for (const [existingKey, value] of entries.values()) if (existingKey === key) return value
   return undefined
 }
 
@@ -191,12 +191,12 @@ export class EntriesMap extends MapValue {
 
   /** The last duplicate key wins. Unhashable keys can only be looked up by identity. */
   static of(entries: Iterable<readonly [key: Value, value: Value]>): EntriesMap {
-    const building = EntriesMap.building()
-    for (const [key, value] of entries) building.set(key, value)
-    return building.finished()
+    const builder = EntriesMap.builder()
+    for (const [key, value] of entries) builder.set(key, value)
+    return builder.build()
   }
 
-  static building(): MapBuilder {
+  static builder(): MapBuilder {
     return new MapBuilder()
   }
 
@@ -218,24 +218,24 @@ class MapBuilder {
 
   /** @throws ServerPanic for a bytes key, which the API server cannot hash */
   set(key: Value, value: Value): void {
-    if (key instanceof Uint8Array) throw unhashable()
+    if (key instanceof Uint8Array) throw unhashablePanic()
     // Each unhashable key gets its own entry, like a Go pointer.
     this.#entries.set(entryKey(key) ?? `?${this.#entries.size}`, [key, value])
   }
 
   remove(key: Value): void {
-    if (key instanceof Uint8Array) throw unhashable()
-    const own = entryKey(key)
-    if (own !== null) this.#entries.delete(own)
+    if (key instanceof Uint8Array) throw unhashablePanic()
+    const hashKey = entryKey(key)
+    if (hashKey !== null) this.#entries.delete(hashKey)
   }
 
-  finished(): EntriesMap {
+  build(): EntriesMap {
     return new EntriesMap(this.#entries)
   }
 }
 
 /** A comprehension's map accumulator. */
-export class GatheredMap extends MapValue {
+export class MutableMap extends MapValue {
   readonly #entries: Entries = new Map()
 
   get size(): number {
@@ -251,11 +251,11 @@ export class GatheredMap extends MapValue {
   }
 
   insert(key: Value, value: Value): void {
-    if (key instanceof Uint8Array) throw unhashable()
+    if (key instanceof Uint8Array) throw unhashablePanic()
     this.#entries.set(entryKey(key) ?? `?${this.#entries.size}`, [key, value])
   }
 
-  finished(): MapValue {
+  build(): MapValue {
     return new EntriesMap(this.#entries)
   }
 }
@@ -263,10 +263,10 @@ export class GatheredMap extends MapValue {
 /** Returns the map with the entry added, or an error if the key already exists. */
 export function insertEntry(map: MapValue, key: Value, value: Value): MapValue | CelError {
   if (map.has(key)) return new CelError(`insert failed: key ${showValue(key)} already exists`)
-  if (map instanceof GatheredMap) {
+  if (map instanceof MutableMap) {
     map.insert(key, value)
     return map
   }
-  const entries = [...map.keys()].map(known => [known, map.get(known) ?? null] as const)
+  const entries = [...map.keys()].map(existingKey => [existingKey, map.get(existingKey) ?? null] as const)
   return EntriesMap.of([...entries, [key, value]])
 }

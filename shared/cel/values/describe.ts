@@ -12,55 +12,57 @@ import {
 } from './value.ts'
 
 /** Longer descriptions are truncated. */
-const longest = 60
+const maxLength = 60
 
 /** Returns a short preview of a value for display next to an expression. Strings are quoted. */
 export function describeValue(value: Value): string {
-  const text = described(value, 0)
+  const text = formatValue(value, 0)
   const characters = [...text]
-  return characters.length <= longest ? text : `${characters.slice(0, longest - 1).join('')}…`
+  return characters.length <= maxLength ? text : `${characters.slice(0, maxLength - 1).join('')}…`
 }
 
 /** Maximum number of list elements or map entries to show. */
-const shownParts = 5
-const deepest = 3
+const maxItems = 5
+const maxDepth = 3
 
-function described(value: Value, depth: number): string {
-  if (typeof value === 'string') return JSON.stringify(value.slice(0, 2 * longest))
+function formatValue(value: Value, depth: number): string {
+  if (typeof value === 'string') return JSON.stringify(value.slice(0, 2 * maxLength))
   if (typeof value === 'number') return printDouble(value)
   if (value instanceof UintValue) return `${value.value}u`
   if (value instanceof TimestampValue) return printTimestamp(value)
   if (value instanceof DurationValue) return printDuration(value)
   if (value instanceof OptionalValue)
-    return value.value === undefined ? 'nothing' : described(value.value, depth)
+    return value.value === undefined ? 'nothing' : formatValue(value.value, depth)
   if (value instanceof Uint8Array) return `${value.length} bytes`
-  if (value instanceof ListValue) return parts('[', ']', value.size, depth, () => elements(value, depth))
-  if (value instanceof MapValue) return parts('{', '}', value.size, depth, () => entries(value, depth))
+  if (value instanceof ListValue)
+    return formatCollection('[', ']', value.size, depth, () => formatElements(value, depth))
+  if (value instanceof MapValue)
+    return formatCollection('{', '}', value.size, depth, () => formatEntries(value, depth))
   return showValue(value)
 }
 
-function parts(
+function formatCollection(
   open: string,
   close: string,
   size: number,
   depth: number,
-  shown: () => readonly string[],
+  formatItems: () => readonly string[],
 ): string {
   if (size === 0) return open + close
-  if (depth >= deepest) return `${open}…${close}`
-  return `${open}${shown().join(', ')}${size > shownParts ? `, … ${size} in all` : ''}${close}`
+  if (depth >= maxDepth) return `${open}…${close}`
+  return `${open}${formatItems().join(', ')}${size > maxItems ? `, … ${size} in all` : ''}${close}`
 }
 
-function elements(list: ListValue, depth: number): readonly string[] {
-  const count = Math.min(list.size, shownParts)
-  return Array.from({ length: count }, (_, at) => described(list.at(at), depth + 1))
+function formatElements(list: ListValue, depth: number): readonly string[] {
+  const count = Math.min(list.size, maxItems)
+  return Array.from({ length: count }, (_, index) => formatValue(list.at(index), depth + 1))
 }
 
-function entries(map: MapValue, depth: number): readonly string[] {
-  const found: string[] = []
+function formatEntries(map: MapValue, depth: number): readonly string[] {
+  const items: string[] = []
   for (const key of map.keys()) {
-    if (found.length === shownParts) break
-    found.push(`${described(key, depth + 1)}: ${described(map.get(key) ?? null, depth + 1)}`)
+    if (items.length === maxItems) break
+    items.push(`${formatValue(key, depth + 1)}: ${formatValue(map.get(key) ?? null, depth + 1)}`)
   }
-  return found
+  return items
 }

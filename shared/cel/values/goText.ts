@@ -1,5 +1,5 @@
 import { quoteGo } from '#shared/text/index.ts'
-import { isWrittenList, StringList } from './containers.ts'
+import { isLiteralList, StringList } from './containers.ts'
 import { goTypeName } from './goTypes.ts'
 import { showValue } from './show.ts'
 import { DurationValue, ListValue, MapValue, TimestampValue, UintValue, type Value } from './value.ts'
@@ -7,21 +7,22 @@ import { DurationValue, ListValue, MapValue, TimestampValue, UintValue, type Val
 /** Formats values like Go's `fmt` package, to reproduce API server messages. */
 
 /** Real addresses vary between runs, so this uses a fixed one. */
-export const pointer = (type: string): string => `(${type})(0xc000000000)`
+export const goPointer = (type: string): string => `(${type})(0xc000000000)`
 
 /** Formats like `%v`. */
 export function goPlain(value: Value): string {
   if (value === null) return 'NULL_VALUE'
-  if (value instanceof StringList || isWrittenList(value)) return `[${Array.from(value, element).join(' ')}]`
+  if (value instanceof StringList || isLiteralList(value))
+    return `[${Array.from(value, formatElement).join(' ')}]`
   if (!(value instanceof MapValue)) return showValue(value)
-  return `map[${entries(value, element).join(' ')}]`
+  return `map[${formatEntries(value, formatElement).join(' ')}]`
 }
 
 // cel-go's null is a numeric type, so it prints as 0 inside a collection.
-const element = (value: Value): string => (value === null ? '0' : showValue(value))
+const formatElement = (value: Value): string => (value === null ? '0' : showValue(value))
 
-const entries = (map: MapValue, text: (value: Value) => string): readonly string[] =>
-  Array.from(map.keys(), key => `${text(key)}:${text(map.get(key) ?? null)}`).sort()
+const formatEntries = (map: MapValue, format: (value: Value) => string): readonly string[] =>
+  Array.from(map.keys(), key => `${format(key)}:${format(map.get(key) ?? null)}`).sort()
 
 /** Formats like `%#v`. */
 export function goLiteral(value: Value): string {
@@ -33,7 +34,8 @@ export function goLiteral(value: Value): string {
   if (value instanceof TimestampValue) return dateLiteral(value)
   if (value instanceof StringList) return `[]string{${Array.from(value, elementLiteral).join(', ')}}`
   if (value instanceof ListValue) return `[]ref.Val{${Array.from(value, elementLiteral).join(', ')}}`
-  if (value instanceof MapValue) return `map[ref.Val]ref.Val{${entries(value, elementLiteral).join(', ')}}`
+  if (value instanceof MapValue)
+    return `map[ref.Val]ref.Val{${formatEntries(value, elementLiteral).join(', ')}}`
   return elementLiteral(value)
 }
 
@@ -42,20 +44,20 @@ const hex = (value: bigint): string => `0x${value.toString(16)}`
 function elementLiteral(value: Value): string {
   if (typeof value === 'string') return quoteGo(value)
   if (value === null || typeof value !== 'object' || value instanceof UintValue)
-    return value instanceof UintValue ? hex(value.value) : element(value)
+    return value instanceof UintValue ? hex(value.value) : formatElement(value)
   return value instanceof DurationValue
     ? `types.Duration{Duration:${value.nanoseconds}}`
-    : pointer(goTypeName(value))
+    : goPointer(goTypeName(value))
 }
 
 function dateLiteral({ nanoseconds, offsetMinutes }: TimestampValue): string {
   const milliseconds = nanoseconds / 1_000_000n - (nanoseconds % 1_000_000n < 0n ? 1n : 0n)
   const date = new Date(Number(milliseconds) + offsetMinutes * 60_000)
   const month = date.toLocaleString('en', { month: 'long', timeZone: 'UTC' })
-  const clock = [date.getUTCHours(), date.getUTCMinutes(), date.getUTCSeconds()].join(', ')
+  const time = [date.getUTCHours(), date.getUTCMinutes(), date.getUTCSeconds()].join(', ')
   const fraction = ((nanoseconds % 1_000_000_000n) + 1_000_000_000n) % 1_000_000_000n
   const zone = offsetMinutes === 0 ? 'time.UTC' : 'time.Location("")'
-  return `time.Date(${date.getUTCFullYear()}, time.${month}, ${date.getUTCDate()}, ${clock}, ${fraction}, ${zone})`
+  return `time.Date(${date.getUTCFullYear()}, time.${month}, ${date.getUTCDate()}, ${time}, ${fraction}, ${zone})`
 }
 
 /** Formats like `%q`, including the `%!q(…)` output for unsupported types. */

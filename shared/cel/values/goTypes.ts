@@ -1,4 +1,4 @@
-import { JoinedList } from './containers.ts'
+import { ConcatList } from './containers.ts'
 import {
   DurationValue,
   ListValue,
@@ -20,7 +20,7 @@ export function goTypeName(value: Value): string {
     if (value instanceof DurationValue) return 'types.Duration'
     if (value instanceof TypeValue) return '*types.Type'
     if (value instanceof OptionalValue) return '*types.Optional'
-    if (value instanceof JoinedList) return '*types.concatList'
+    if (value instanceof ConcatList) return '*types.concatList'
     return value instanceof ListValue ? '*types.baseList' : '*types.baseMap'
   }
   const names = { boolean: 'Bool', bigint: 'Int', number: 'Double', string: 'String' } as const

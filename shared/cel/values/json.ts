@@ -1,4 +1,4 @@
-import { equalInOrder, joined } from './containers.ts'
+import { concatLists, equalInOrder } from './containers.ts'
 import { type CelError, ListValue, MapValue, type Value } from './value.ts'
 
 /**
@@ -42,12 +42,12 @@ class JsonList extends ListValue {
     return fromJson(this.#json[index])
   }
 
-  equals(other: ListValue, equal: (one: Value, other: Value) => boolean): boolean {
+  equals(other: ListValue, equal: (left: Value, other: Value) => boolean): boolean {
     return equalInOrder(this, other, equal)
   }
 
   plus(other: ListValue): ListValue | CelError {
-    return joined(this, other)
+    return concatLists(this, other)
   }
 }
 

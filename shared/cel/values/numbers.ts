@@ -7,6 +7,6 @@ export function printDouble(value: number): string {
   // At shortest precision, Go uses an exponent for magnitudes >= 1e6 or < 1e-4.
   if (exponent < 6 && exponent >= -4) return value.toString()
   const [digits = '', power = ''] = value.toExponential().split('e')
-  const size = power.replace(/^[+-]/, '').padStart(2, '0')
-  return `${digits}e${power.startsWith('-') ? '-' : '+'}${size}`
+  const paddedExponent = power.replace(/^[+-]/, '').padStart(2, '0')
+  return `${digits}e${power.startsWith('-') ? '-' : '+'}${paddedExponent}`
 }

@@ -26,7 +26,7 @@ export function showValue(value: Value): string {
   if (value instanceof DurationValue) return showDuration(value)
   if (value instanceof TypeValue) return value.name
   if (value instanceof ListValue)
-    return `[${Array.from({ length: value.size }, (_, at) => showResult(value.find(at))).join(', ')}]`
+    return `[${Array.from({ length: value.size }, (_, index) => showResult(value.find(index))).join(', ')}]`
   if (value instanceof MapValue) {
     const entries = [...value.keys()].map(key => `${showValue(key)}: ${showResult(value.find(key) ?? null)}`)
     return `{${entries.join(', ')}}`

@@ -2,12 +2,12 @@ import { CelError, DurationValue, TimestampValue } from './value.ts'
 
 const second = 1_000_000_000n
 /** The start of year 1 and the end of year 9999, in seconds since the epoch. */
-const [earliest, latest] = [-62_135_596_800n, 253_402_300_799n]
+const [minSeconds, maxSeconds] = [-62_135_596_800n, 253_402_300_799n]
 
 /** Returns an error if the time is outside the years 1 to 9999. */
-export function timestampOf(nanoseconds: bigint, offsetMinutes = 0): TimestampValue | CelError {
-  const seconds = secondsOf(nanoseconds)
-  return seconds < earliest || seconds > latest
+export function createTimestamp(nanoseconds: bigint, offsetMinutes = 0): TimestampValue | CelError {
+  const seconds = floorSeconds(nanoseconds)
+  return seconds < minSeconds || seconds > maxSeconds
     ? new CelError('timestamp overflow')
     : new TimestampValue(nanoseconds, offsetMinutes)
 }
@@ -21,13 +21,13 @@ export function checkDuration(nanoseconds: bigint): DurationValue | CelError {
 
 export const addTime = (
   { nanoseconds, offsetMinutes }: TimestampValue,
-  by: bigint,
-): TimestampValue | CelError => timestampOf(nanoseconds + by, offsetMinutes)
+  delta: bigint,
+): TimestampValue | CelError => createTimestamp(nanoseconds + delta, offsetMinutes)
 
-export const subtractTimes = (one: TimestampValue, other: TimestampValue): DurationValue | CelError =>
-  checkDuration(one.nanoseconds - other.nanoseconds)
+export const subtractTimes = (a: TimestampValue, b: TimestampValue): DurationValue | CelError =>
+  checkDuration(a.nanoseconds - b.nanoseconds)
 
-function secondsOf(nanoseconds: bigint): bigint {
+function floorSeconds(nanoseconds: bigint): bigint {
   return (nanoseconds - fractionOf(nanoseconds)) / second
 }
 
@@ -44,7 +44,7 @@ function wallTime(
   nanoseconds: bigint,
   offsetMinutes: number,
 ): { readonly date: string; readonly clock: string } {
-  const local = new Date((Number(secondsOf(nanoseconds)) + offsetMinutes * 60) * 1000)
+  const local = new Date((Number(floorSeconds(nanoseconds)) + offsetMinutes * 60) * 1000)
   const text = local.toISOString()
   const year = local.getUTCFullYear()
   // An offset can push the year past 9999, where `toISOString` adds a sign.
@@ -54,9 +54,9 @@ function wallTime(
 }
 
 function printOffset(minutes: number, separator: ':' | ''): string {
-  const length = Math.abs(minutes)
-  const two = (value: number): string => String(value).padStart(2, '0')
-  return `${minutes < 0 ? '-' : '+'}${two(Math.floor(length / 60))}${separator}${two(length % 60)}`
+  const magnitude = Math.abs(minutes)
+  const pad = (value: number): string => String(value).padStart(2, '0')
+  return `${minutes < 0 ? '-' : '+'}${pad(Math.floor(magnitude / 60))}${separator}${pad(magnitude % 60)}`
 }
 
 /** Formats as in API server messages: `2026-01-02 03:04:05 +0000 UTC`. */
@@ -70,18 +70,18 @@ export function showTimestamp({ nanoseconds, offsetMinutes }: TimestampValue): s
 export function showDuration({ nanoseconds }: DurationValue): string {
   if (nanoseconds === 0n) return '0s'
   const sign = nanoseconds < 0n ? '-' : ''
-  const length = nanoseconds < 0n ? -nanoseconds : nanoseconds
-  if (length < second) {
+  const magnitude = nanoseconds < 0n ? -nanoseconds : nanoseconds
+  if (magnitude < second) {
     const [unit, digits, name] =
-      length < 1000n ? [1n, 0, 'ns'] : length < 1_000_000n ? [1000n, 3, 'µs'] : [1_000_000n, 6, 'ms']
-    const fraction = String(length % (unit as bigint))
+      magnitude < 1000n ? [1n, 0, 'ns'] : magnitude < 1_000_000n ? [1000n, 3, 'µs'] : [1_000_000n, 6, 'ms']
+    const fraction = String(magnitude % (unit as bigint))
       .padStart(digits as number, '0')
       .replace(/0+$/, '')
-    return `${sign}${length / (unit as bigint)}${digits !== 0 && fraction !== '' ? `.${fraction}` : ''}${name}`
+    return `${sign}${magnitude / (unit as bigint)}${digits !== 0 && fraction !== '' ? `.${fraction}` : ''}${name}`
   }
-  const seconds = length / second
+  const seconds = magnitude / second
   const [h, m, s] = [seconds / 3600n, (seconds / 60n) % 60n, seconds % 60n]
-  const tail = `${s}${printFraction(length % second)}s`
+  const tail = `${s}${printFraction(magnitude % second)}s`
   return `${sign}${h > 0n ? `${h}h${m}m` : m > 0n ? `${m}m` : ''}${tail}`
 }
 
@@ -97,9 +97,9 @@ function plainDecimal(value: number): string {
   const text = String(value)
   const [digits = '', power] = text.split('e')
   if (power === undefined) return text
-  const places = -Number(power)
+  const decimals = -Number(power)
   const sign = digits.startsWith('-') ? '-' : ''
-  return `${sign}0.${'0'.repeat(places - 1)}${digits.replace(/[-.]/g, '')}`
+  return `${sign}0.${'0'.repeat(decimals - 1)}${digits.replace(/[-.]/g, '')}`
 }
 
 function printFraction(nanoseconds: bigint): string {
@@ -111,22 +111,22 @@ const rfc3339 = /^(\d{4})-(\d{2})-(\d{2})T(\d{2}):(\d{2}):(\d{2})(?:[.,](\d+))?(
 
 /** Parses an RFC 3339 timestamp. Returns null if malformed, or an error if out of range. */
 export function parseTimestamp(text: string): TimestampValue | CelError | null {
-  const found = rfc3339.exec(text)
-  if (found === null) return null
-  const [year = 0, month = 0, day = 0, hour = 0, minute = 0, seconds = 0] = found.slice(1, 7).map(Number)
-  const moment = new Date(0)
-  moment.setUTCFullYear(year, month - 1, day)
-  moment.setUTCHours(hour, minute, seconds, 0)
-  const isReal = moment.getUTCMonth() === month - 1 && moment.getUTCDate() === day
-  if (!isReal || month < 1 || hour > 23 || minute > 59 || seconds > 59) return null
-  const offset = offsetMinutes(found[8] ?? 'Z')
+  const match = rfc3339.exec(text)
+  if (match === null) return null
+  const [year = 0, month = 0, day = 0, hour = 0, minute = 0, seconds = 0] = match.slice(1, 7).map(Number)
+  const date = new Date(0)
+  date.setUTCFullYear(year, month - 1, day)
+  date.setUTCHours(hour, minute, seconds, 0)
+  const isValidDate = date.getUTCMonth() === month - 1 && date.getUTCDate() === day
+  if (!isValidDate || month < 1 || hour > 23 || minute > 59 || seconds > 59) return null
+  const offset = parseRfc3339Offset(match[8] ?? 'Z')
   if (offset === null) return null
-  const fraction = BigInt((found[7] ?? '').padEnd(9, '0').slice(0, 9))
-  const epochSeconds = BigInt(moment.getTime() / 1000) - BigInt(offset * 60)
-  return timestampOf(epochSeconds * second + fraction, offset)
+  const fraction = BigInt((match[7] ?? '').padEnd(9, '0').slice(0, 9))
+  const epochSeconds = BigInt(date.getTime() / 1000) - BigInt(offset * 60)
+  return createTimestamp(epochSeconds * second + fraction, offset)
 }
 
-function offsetMinutes(zone: string): number | null {
+function parseRfc3339Offset(zone: string): number | null {
   if (zone === 'Z') return 0
   const [hours = 0, minutes = 0] = zone.slice(1).split(':').map(Number)
   // The API server accepts offsets of 24 hours and 60 minutes.
@@ -145,15 +145,15 @@ const units: ReadonlyMap<string, bigint> = new Map([
   ['h', 3600n * second],
 ])
 
-const durationText = /^[+-]?(?:(?:\d+\.?\d*|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+$/
-const durationPart = /(\d*)(?:\.(\d*))?(ns|us|µs|μs|ms|s|m|h)/g
+const durationPattern = /^[+-]?(?:(?:\d+\.?\d*|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+$/
+const durationPartPattern = /(\d*)(?:\.(\d*))?(ns|us|µs|μs|ms|s|m|h)/g
 
 /** Parses a Go duration such as `1h30m` or `-1.5s`. Returns null if invalid. */
 export function parseDuration(text: string): DurationValue | null {
   if (text === '0' || text === '+0' || text === '-0') return new DurationValue(0n)
-  if (!durationText.test(text)) return null
+  if (!durationPattern.test(text)) return null
   let total = 0n
-  for (const [, whole = '', fraction = '', name = ''] of text.matchAll(durationPart)) {
+  for (const [, whole = '', fraction = '', name = ''] of text.matchAll(durationPartPattern)) {
     const unit = units.get(name) ?? 0n
     total += BigInt(whole || '0') * unit
     // Digits below a nanosecond are dropped.
@@ -177,17 +177,17 @@ export interface CalendarTime {
 }
 
 /** `zone` is a name such as `America/New_York` or an offset such as `-02:00`. */
-export function inZone(time: TimestampValue, zone: string): CalendarTime | CelError {
-  const minutes = zone.includes(':') ? givenOffset(zone) : namedOffset(time, zone)
+export function toCalendarTime(time: TimestampValue, zone: string): CalendarTime | CelError {
+  const minutes = zone.includes(':') ? parseZoneOffset(zone) : getZoneOffset(time, zone)
   if (minutes instanceof CelError) return minutes
-  const local = new Date(Number(secondsOf(time.nanoseconds)) * 1000 + minutes * 60_000)
-  const newYear = new Date(local)
-  newYear.setUTCMonth(0, 1)
+  const local = new Date(Number(floorSeconds(time.nanoseconds)) * 1000 + minutes * 60_000)
+  const startOfYear = new Date(local)
+  startOfYear.setUTCMonth(0, 1)
   return {
     year: local.getUTCFullYear(),
     month: local.getUTCMonth() + 1,
     day: local.getUTCDate(),
-    dayOfYear: Math.round((local.getTime() - newYear.getTime()) / 86_400_000) + 1,
+    dayOfYear: Math.round((local.getTime() - startOfYear.getTime()) / 86_400_000) + 1,
     dayOfWeek: local.getUTCDay(),
     hours: local.getUTCHours(),
     minutes: local.getUTCMinutes(),
@@ -196,7 +196,7 @@ export function inZone(time: TimestampValue, zone: string): CalendarTime | CelEr
   }
 }
 
-function givenOffset(zone: string): number | CelError {
+function parseZoneOffset(zone: string): number | CelError {
   const [hours = '', minutes = ''] = [zone.slice(0, zone.indexOf(':')), zone.slice(zone.indexOf(':') + 1)]
   for (const part of [hours, minutes])
     if (!/^[+-]?\d+$/.test(part)) return new CelError(`strconv.Atoi: parsing "${part}": invalid syntax`)
@@ -205,10 +205,10 @@ function givenOffset(zone: string): number | CelError {
 }
 
 /** Returns the zone's UTC offset in minutes at the given time. */
-function namedOffset(time: TimestampValue, zone: string): number | CelError {
+function getZoneOffset(time: TimestampValue, zone: string): number | CelError {
   // Assume the API server runs in UTC.
   if (zone === '' || zone === 'UTC' || zone === 'Local') return 0
-  const moment = Number(secondsOf(time.nanoseconds)) * 1000
+  const epochMs = Number(floorSeconds(time.nanoseconds)) * 1000
   try {
     const parts = new Intl.DateTimeFormat('en-US', {
       timeZone: zone,
@@ -220,15 +220,15 @@ function namedOffset(time: TimestampValue, zone: string): number | CelError {
       hour: 'numeric',
       minute: 'numeric',
       second: 'numeric',
-    }).formatToParts(moment)
-    const text = (type: string): string => parts.find(part => part.type === type)?.value ?? '0'
-    const read = (type: string): number => Number(text(type))
+    }).formatToParts(epochMs)
+    const getPart = (type: string): string => parts.find(part => part.type === type)?.value ?? '0'
+    const getNumber = (type: string): number => Number(getPart(type))
     const local = new Date(0)
     // Intl formats year 0 as 1 BC.
-    const year = text('era').startsWith('B') ? 1 - read('year') : read('year')
-    local.setUTCFullYear(year, read('month') - 1, read('day'))
-    local.setUTCHours(read('hour'), read('minute'), read('second'))
-    return (local.getTime() - moment) / 60_000
+    const year = getPart('era').startsWith('B') ? 1 - getNumber('year') : getNumber('year')
+    local.setUTCFullYear(year, getNumber('month') - 1, getNumber('day'))
+    local.setUTCHours(getNumber('hour'), getNumber('minute'), getNumber('second'))
+    return (local.getTime() - epochMs) / 60_000
   } catch {
     return new CelError(`unknown time zone ${zone}`)
   }

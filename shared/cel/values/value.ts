@@ -2,7 +2,7 @@
  * A CEL value. `int` is a bigint and `double` a number, to distinguish `1` from `1.0`. Types with no
  * JavaScript equivalent are classes.
  */
-import { type Type, typeNameOfType, types } from '../check/types.ts'
+import { runtimeTypeName, type Type, types } from '../check/types.ts'
 
 export type Value =
   | null
@@ -37,16 +37,16 @@ export class CelError {
 
 /** Models a Go panic in the API server. Aborts evaluation, and no cost is reported. */
 export class ServerPanic extends Error {
-  readonly fault: string
+  readonly reason: string
 
-  constructor(fault: string) {
-    super(`internal error: ${fault}`)
+  constructor(reason: string) {
+    super(`internal error: ${reason}`)
     this.name = 'ServerPanic'
-    this.fault = fault
+    this.reason = reason
   }
 }
 
-export const unhashable = (): ServerPanic =>
+export const unhashablePanic = (): ServerPanic =>
   new ServerPanic('runtime error: hash of unhashable type types.Bytes')
 
 export const isError = (result: Result): result is CelError => result instanceof CelError
@@ -103,10 +103,10 @@ export class OptionalValue {
 }
 
 /** Unwraps nested optionals. An empty optional is returned as is. */
-export function withoutOptional(value: Value): Value {
-  let bare = value
-  while (bare instanceof OptionalValue && bare.value !== undefined) bare = bare.value
-  return bare
+export function unwrapOptional(value: Value): Value {
+  let inner = value
+  while (inner instanceof OptionalValue && inner.value !== undefined) inner = inner.value
+  return inner
 }
 
 /** Thrown to abort evaluation when iteration reaches an element that violates its schema. */
@@ -135,7 +135,7 @@ export abstract class ListValue implements Iterable<Value> {
   }
 
   /** Abstract because schema-typed lists have their own equality rules. */
-  abstract equals(other: ListValue, equal: (one: Value, other: Value) => boolean): boolean
+  abstract equals(other: ListValue, equal: (left: Value, other: Value) => boolean): boolean
   /** True if the list wraps raw JSON. */
   get isNative(): boolean {
     return false
@@ -199,7 +199,7 @@ export abstract class OpaqueValue {
 }
 
 /** Returns the runtime type name used in error messages. */
-export const typeNameOf = (value: Value): string => typeNameOfType(runtimeType(value))
+export const typeNameOf = (value: Value): string => runtimeTypeName(runtimeType(value))
 
 /** Returns the value's runtime type. Container elements are typed as `dyn`. */
 export function runtimeType(value: Value): Type {
@@ -248,8 +248,8 @@ export function matchesType(type: Type, value: Value): boolean {
     }
     case 'opaque': {
       if (type.name === 'optional_type') return value instanceof OptionalValue
-      const own = value instanceof OpaqueValue ? value.type : null
-      return own?.kind === 'opaque' && own.name === type.name
+      const actual = value instanceof OpaqueValue ? value.type : null
+      return actual?.kind === 'opaque' && actual.name === type.name
     }
     case 'struct':
       return value instanceof OpaqueValue && value.type.kind === 'struct' && value.type.name === type.name

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { GatheredList, insertEntry, JoinedList } from './containers.ts'
+import { ConcatList, insertEntry, MutableList } from './containers.ts'
 import { describeValue } from './describe.ts'
 import { compareStrings, equal } from './equality.ts'
 import { fromJson } from './json.ts'
@@ -17,8 +17,8 @@ describe('equality', () => {
     [9223372036854775807n, 2 ** 63, true],
     ['1', 1n, false],
     [null, false, false],
-  ])('%s and %s: %s', (one, other, expected) => {
-    expect(equal(one, other)).toBe(expected)
+  ])('%s and %s: %s', (value, other, expected) => {
+    expect(equal(value, other)).toBe(expected)
   })
 
   it('compares lists and maps deeply', () => {
@@ -62,14 +62,14 @@ describe('number and time formatting', () => {
     ['0000-12-31T23:59:59Z', 'timestamp overflow'],
   ])('parses timestamp %s: %s', (text, expected) => {
     const parsed = parseTimestamp(text)
-    const told =
+    const actual =
       parsed === null ? 'refused' : parsed instanceof CelError ? parsed.message : printTimestamp(parsed)
-    expect(told).toBe(expected)
+    expect(actual).toBe(expected)
   })
 
   it('formats values like API server messages', () => {
-    const moment = new TimestampValue(1_767_323_045_000_000_000n)
-    expect(showValue(moment)).toBe('2026-01-02 03:04:05 +0000 UTC')
+    const timestamp = new TimestampValue(1_767_323_045_000_000_000n)
+    expect(showValue(timestamp)).toBe('2026-01-02 03:04:05 +0000 UTC')
     expect(showValue(new Uint8Array([97, 98]))).toBe('[97 98]')
   })
 })
@@ -82,7 +82,7 @@ describe('lists and maps', () => {
   }
 
   it('concatenates lists without copying', () => {
-    const joined = new JoinedList(new JoinedList(list([1, 2]), list([3])), list([4]))
+    const joined = new ConcatList(new ConcatList(list([1, 2]), list([3])), list([4]))
     expect([...joined]).toEqual([1n, 2n, 3n, 4n])
   })
 
@@ -93,19 +93,19 @@ describe('lists and maps', () => {
   })
 
   it('appends to a mutable list in place', () => {
-    const gathered = new GatheredList()
-    expect(gathered.plus(list([1]))).toBe(gathered)
-    expect(gathered.size).toBe(1)
+    const mutable = new MutableList()
+    expect(mutable.plus(list([1]))).toBe(mutable)
+    expect(mutable.size).toBe(1)
   })
 
   it('looks up numeric keys across types', () => {
     const map = fromJson({})
     if (!(map instanceof MapValue)) throw new Error('expected a map')
-    const one = insertEntry(map, 1n, 'int')
-    if (one instanceof CelError) throw new Error(one.message)
-    expect(one.get(1)).toBe('int')
-    expect(one.get(new UintValue(1n))).toBe('int')
-    expect(insertEntry(one, 1, 'again')).toMatchObject({ message: 'insert failed: key 1 already exists' })
+    const value = insertEntry(map, 1n, 'int')
+    if (value instanceof CelError) throw new Error(value.message)
+    expect(value.get(1)).toBe('int')
+    expect(value.get(new UintValue(1n))).toBe('int')
+    expect(insertEntry(value, 1, 'again')).toMatchObject({ message: 'insert failed: key 1 already exists' })
   })
 
   it('truncates long value previews', () => {

@@ -1,4 +1,4 @@
-import { tooDeep } from '../limits.ts'
+import { tooDeepMessage } from '../limits.ts'
 import type { LineIndex } from '../lines.ts'
 import type { ManifestProblem, ProblemList, TextEdit } from '../problems.ts'
 
@@ -33,7 +33,7 @@ export const syntaxMessages = {
   noBreakSpace: 'This line contains a no-break space (U+00A0). Replace it with a regular space.',
   fence: 'This is a Markdown code fence. Remove the ``` lines.',
   slashComment: 'Syntax error: a comment begins with #, not with //.',
-  tooDeep,
+  tooDeep: tooDeepMessage,
 } as const
 
 export type SyntaxCode = keyof typeof syntaxMessages
@@ -80,9 +80,9 @@ function likelyCause(
   documentStart: number,
   lines: LineIndex,
 ): Pick<YamlSyntaxError, 'code' | 'offset'> | null {
-  const current = lines.startOf(offset)
-  for (const start of current > documentStart ? [current, lines.startOf(current - 1)] : [current]) {
-    const line = lines.textOf(start)
+  const current = lines.lineStart(offset)
+  for (const start of current > documentStart ? [current, lines.lineStart(current - 1)] : [current]) {
+    const line = lines.lineText(start)
     if (template.test(line)) return { code: 'template', offset: start + line.indexOf('{{') }
     if (line.startsWith('```')) return { code: 'fence', offset: start }
     if (line.includes('\u00a0')) return { code: 'noBreakSpace', offset: start + line.indexOf('\u00a0') }

@@ -1,8 +1,8 @@
 import { type Budget, manifestLimits } from '../limits.ts'
 import { countLineFeeds } from '../lines.ts'
 import type { ProblemList } from '../problems.ts'
-import { keyName, plainScalar } from '../scalars.ts'
-import { standardTagPrefix, taggedScalar } from '../tags.ts'
+import { keyName, resolvePlainScalar } from '../scalars.ts'
+import { resolveTaggedScalar, standardTagPrefix } from '../tags.ts'
 import type { ListItem, MapEntry, ScalarStyle, TreeNode } from '../tree.ts'
 import type { Cursor } from './cursor.ts'
 
@@ -43,23 +43,24 @@ export class NodeFactory {
   /** Reads an anchor and a tag, and moves to the next token. Outside brackets, stops at the end of the line. */
   properties(isFlow: boolean): Properties | null {
     const cursor = this.#cursor
-    let found: Properties | null = null
+    let properties: Properties | null = null
     while (cursor.char === '&' || cursor.char === '!') {
       const { offset: from, char } = cursor
-      found ??= { from, to: from, anchor: null, tag: null }
-      const [existing, pattern] = char === '&' ? [found.anchor, anchorPattern] : [found.tag, tagPattern]
+      properties ??= { from, to: from, anchor: null, tag: null }
+      const [existing, pattern] =
+        char === '&' ? [properties.anchor, anchorPattern] : [properties.tag, tagPattern]
       if (existing !== null || !cursor.advance(pattern)) throw cursor.error('property')
       const source = cursor.text.slice(from, cursor.offset)
       if (char === '&') {
         this.#budget.addNode()
-        found.anchor = { name: source.slice(1), node: null }
-        this.#anchors.set(found.anchor.name, found.anchor)
-      } else found.tag = source.replace(/^!<(.*)>$/, '$1').replace(/^!!/, standardTagPrefix)
-      found.to = cursor.offset
+        properties.anchor = { name: source.slice(1), node: null }
+        this.#anchors.set(properties.anchor.name, properties.anchor)
+      } else properties.tag = source.replace(/^!<(.*)>$/, '$1').replace(/^!!/, standardTagPrefix)
+      properties.to = cursor.offset
       cursor.skip()
       if (cursor.isFirstOnLine && !isFlow) break
     }
-    return found
+    return properties
   }
 
   /** Applies properties to a node. Without a node, they belong to an empty scalar. */
@@ -73,7 +74,7 @@ export class NodeFactory {
       throw this.#cursor.error('property', from)
     Object.assign(node, { from, anchor: anchor?.name ?? node.anchor, tag: tag ?? node.tag })
     if (tag !== null && node.type === 'scalar') {
-      const value = taggedScalar(node.text, tag, message => this.#problems.add('error', message, node))
+      const value = resolveTaggedScalar(node.text, tag, message => this.#problems.add('error', message, node))
       Object.assign(node, { value })
     }
     if (anchor !== null) anchor.node = node
@@ -92,7 +93,7 @@ export class NodeFactory {
 
   scalar(style: ScalarStyle, text: string, from: number, to: number = this.#cursor.offset): TreeNode {
     this.#budget.addLines(countLineFeeds(text))
-    const value = style === 'plain' ? plainScalar(text) : text
+    const value = style === 'plain' ? resolvePlainScalar(text) : text
     return { type: 'scalar', style, text, value, from, start: from, to, anchor: null, tag: null }
   }
 

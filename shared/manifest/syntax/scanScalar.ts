@@ -26,7 +26,7 @@ function skipEmptyLines(cursor: Cursor): void {
 }
 
 /** The normalized line breaks in a run of whitespace. */
-function breaksIn(whitespace: string): string {
+function extractBreaks(whitespace: string): string {
   if (whitespace === '') return ''
   const breaks = new TextBuffer()
   for (const char of whitespace) if (!' \t\r'.includes(char)) breaks.add(char === '\u0085' ? '\n' : char)
@@ -44,13 +44,13 @@ const flowIndicators: ReadonlySet<number> = new Set([...',?[]{}'].map(char => ch
 function scanPlainLine(cursor: Cursor, isFlow: boolean): string {
   const { text, offset: start } = cursor
   let end = start
-  for (let at = start; at < text.length; at++) {
-    const code = text.charCodeAt(at)
+  for (let index = start; index < text.length; index++) {
+    const code = text.charCodeAt(index)
     if (isBlank(code)) continue
-    const isComment = code === 0x23 && (at === start || at > end)
-    const isColon = code === 0x3a && cursor.isSeparator(at + 1)
+    const isComment = code === 0x23 && (index === start || index > end)
+    const isColon = code === 0x3a && cursor.isSeparator(index + 1)
     if (isComment || isColon || isBreak(code) || (isFlow && flowIndicators.has(code))) break
-    end = at + 1
+    end = index + 1
   }
   cursor.offset = end
   return text.slice(start, end)
@@ -75,7 +75,7 @@ export function scanPlain(cursor: Cursor, indent: number, isFlow: boolean): stri
     const tab = cursor.text.slice(cursor.lineStart, next).indexOf('\t')
     if (tab >= 0 && tab <= indent) throw cursor.error('tab', cursor.lineStart + tab)
     rest ??= new TextBuffer()
-    rest.add(fold(breaksIn(cursor.text.slice(offset, next))) + line)
+    rest.add(fold(extractBreaks(cursor.text.slice(offset, next))) + line)
   }
 }
 
@@ -103,7 +103,7 @@ export function scanQuoted(cursor: Cursor, style: keyof typeof quotedRuns): stri
     else {
       while (end > start && isBlank(text.charCodeAt(end - 1))) end--
       skipEmptyLines(cursor)
-      value.add(text.slice(start, end) + fold(breaksIn(text.slice(end, cursor.offset))))
+      value.add(text.slice(start, end) + fold(extractBreaks(text.slice(end, cursor.offset))))
     }
   }
 }
@@ -116,7 +116,7 @@ function scanEscape(cursor: Cursor): string {
   const start = ++cursor.offset
   if (isBreak(cursor.codeAt(start))) {
     skipEmptyLines(cursor)
-    return breaksIn(cursor.text.slice(start, cursor.offset)).slice(1)
+    return extractBreaks(cursor.text.slice(start, cursor.offset)).slice(1)
   }
   if (cursor.advance(hexEscape))
     return String.fromCodePoint(Number.parseInt(cursor.text.slice(start + 1, cursor.offset), 16))
@@ -163,11 +163,11 @@ function isFoldable(line: string | null): boolean {
 /** The widest indentation up to and including the first line with content. */
 function detectIndent(cursor: Cursor, parentIndent: number): number {
   let indent = Math.max(parentIndent + 1, 1)
-  for (let at = cursor.offset, column = 0; at < cursor.text.length; at++) {
-    const code = cursor.codeAt(at)
+  for (let index = cursor.offset, column = 0; index < cursor.text.length; index++) {
+    const code = cursor.codeAt(index)
     if (code === 0x20) indent = Math.max(indent, ++column)
     else if (isBreak(code)) column = 0
-    else if (code === 0x09) throw cursor.error('tab', at)
+    else if (code === 0x09) throw cursor.error('tab', index)
     else break
   }
   return indent

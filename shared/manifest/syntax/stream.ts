@@ -125,6 +125,6 @@ const invalidInYaml =
 function checkCharacters(cursor: Cursor, from: number, to: number, invalid: RegExp): void {
   const text = cursor.text.slice(from, to)
   if (!text.isWellFormed()) throw cursor.error('encoding', from + text.search(/\p{Surrogate}/u))
-  const at = text.search(invalid)
-  if (at >= 0) throw cursor.error(text[at] === '\r' ? 'carriageReturn' : 'control', from + at)
+  const index = text.search(invalid)
+  if (index >= 0) throw cursor.error(text[index] === '\r' ? 'carriageReturn' : 'control', from + index)
 }

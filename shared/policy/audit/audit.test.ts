@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest'
 import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
-import type { World } from '#shared/apiserver/request/types.ts'
-import type { Known, KubeObject, ResourceInfo } from '#shared/kube/index.ts'
+import type { ClusterState } from '#shared/apiserver/request/types.ts'
+import type { KubeObject, ObjectListState, ResourceInfo } from '#shared/kube/index.ts'
 import { Auditor } from './auditor.ts'
 import { compareFindings } from './compare.ts'
-import { type AuditReport, auditCsv, auditJson, auditSarif } from './files.ts'
+import { type AuditReport, formatAuditCsv, formatAuditJson, formatAuditSarif } from './files.ts'
 import { withDraft } from './overlay.ts'
-import { resourcesOf } from './scope.ts'
+import { getAuditResources } from './scope.ts'
 import { AuditTally } from './tally.ts'
 import type { AuditFinding } from './types.ts'
 
 const group = 'admissionregistration.k8s.io'
-const info = (resource: string, kind: string, over: Partial<ResourceInfo> = {}): ResourceInfo => ({
+const info = (resource: string, kind: string, overrides: Partial<ResourceInfo> = {}): ResourceInfo => ({
   group: 'apps',
   version: 'v1',
   resource,
@@ -23,7 +23,7 @@ const info = (resource: string, kind: string, over: Partial<ResourceInfo> = {}):
   verbs: ['list'],
   preferred: true,
   subresources: [],
-  ...over,
+  ...overrides,
 })
 const deployments = info('deployments', 'Deployment')
 const deployment = (name: string, replicas: number): KubeObject => ({
@@ -50,26 +50,29 @@ const binding = (name: string, actions: readonly string[]): KubeObject => ({
   spec: { policyName: name, validationActions: actions },
 })
 
-function worldOf(objects: readonly KubeObject[], resources: readonly ResourceInfo[] = [deployments]): World {
-  const made = new Map<string, Known>()
+function createCluster(
+  objects: readonly KubeObject[],
+  resources: readonly ResourceInfo[] = [deployments],
+): ClusterState {
+  const cache = new Map<string, ObjectListState>()
   return {
     minor: 36,
     now: 0,
     served: { resources, failedGroups: new Set() },
     objects: ({ kind }) => {
-      const known = made.get(kind) ?? {
+      const result = cache.get(kind) ?? {
         state: 'known' as const,
         staleSince: null,
         items: [...objects, { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'a' } }].filter(
           object => object.kind === kind,
         ),
       }
-      made.set(kind, known)
-      return known
+      cache.set(kind, result)
+      return result
     },
     schema: () => ({ state: 'none' }),
     authorize: () => undefined,
-    webhookAnswer: () => null,
+    webhookResponse: () => null,
   }
 }
 
@@ -78,16 +81,17 @@ const options = {
   user: { username: 'u', groups: [] },
   webhooks: new Set<string>(),
 }
-const audit = (world: World, object: KubeObject) => new Auditor(world, options).audit(object, deployments)
+const audit = (cluster: ClusterState, object: KubeObject) =>
+  new Auditor(cluster, options).audit(object, deployments)
 
 it.each([
   [['Deny'], 'denied'],
   [['Warn', 'Audit'], 'warned'],
   [['Audit'], 'audited'],
 ] as const)('maps validationActions %s to an effect', (actions, effect) => {
-  const world = worldOf([policy('few', 'object.spec.replicas < 3'), binding('few', actions)])
-  expect(audit(world, deployment('x', 2)).findings).toEqual([])
-  expect(audit(world, deployment('x', 3))).toMatchObject({
+  const cluster = createCluster([policy('few', 'object.spec.replicas < 3'), binding('few', actions)])
+  expect(audit(cluster, deployment('x', 2)).findings).toEqual([])
+  expect(audit(cluster, deployment('x', 3))).toMatchObject({
     evaluations: 1,
     findings: [
       {
@@ -102,7 +106,7 @@ it.each([
 })
 
 it('evaluates update-only policies with a no-op UPDATE', () => {
-  const world = worldOf([
+  const cluster = createCluster([
     policy('same', 'object == oldObject && request.operation == "UPDATE"', ['UPDATE']),
     binding('same', ['Deny']),
     policy('new', 'oldObject == null'),
@@ -110,7 +114,7 @@ it('evaluates update-only policies with a no-op UPDATE', () => {
     policy('gone', 'false', ['DELETE']),
     binding('gone', ['Deny']),
   ])
-  expect(audit(world, deployment('x', 1))).toEqual({
+  expect(audit(cluster, deployment('x', 1))).toEqual({
     evaluations: 2,
     findings: [],
     coverage: [
@@ -127,20 +131,20 @@ it('reports an evaluation error as denied with Fail and as an error with Ignore'
     [broken, 'denied'],
     [ignored, 'error'],
   ] as const)
-    expect(audit(worldOf([object, binding('broken', ['Deny'])]), deployment('x', 1)).findings).toMatchObject([
-      { effect, message: expect.stringContaining('no such key: nothing') },
-    ])
+    expect(
+      audit(createCluster([object, binding('broken', ['Deny'])]), deployment('x', 1)).findings,
+    ).toMatchObject([{ effect, message: expect.stringContaining('no such key: nothing') }])
 })
 
 it("replaces objects of the same name with a draft's, and adds the rest", () => {
-  const world = worldOf([policy('few', 'true'), binding('few', ['Deny'])])
-  const drafted = withDraft(world, [
+  const cluster = createCluster([policy('few', 'true'), binding('few', ['Deny'])])
+  const draftCluster = withDraft(cluster, [
     policy('few', 'false'),
     policy('more', 'false'),
     binding('more', ['Warn']),
   ])
-  const before = audit(world, deployment('x', 1)).findings
-  const after = audit(drafted, deployment('x', 1)).findings
+  const before = audit(cluster, deployment('x', 1)).findings
+  const after = audit(draftCluster, deployment('x', 1)).findings
   expect(
     compareFindings(before, after).map(({ policy: name, effect, change }) => [name, effect, change]),
   ).toEqual([
@@ -166,19 +170,19 @@ it("reports the objects for which a draft's webhooks would be called", () => {
       },
     ],
   })
-  const world = withDraft(worldOf([hook('other')]), [hook('mine')])
-  const auditor = new Auditor(world, { ...options, webhooks: new Set(['mine']) })
-  const labelled = { ...deployment('x', 1), metadata: { name: 'x', namespace: 'a', labels: { a: 'b' } } }
-  expect(auditor.audit(labelled, deployments).findings).toMatchObject([
+  const cluster = withDraft(createCluster([hook('other')]), [hook('mine')])
+  const auditor = new Auditor(cluster, { ...options, webhooks: new Set(['mine']) })
+  const labeled = { ...deployment('x', 1), metadata: { name: 'x', namespace: 'a', labels: { a: 'b' } } }
+  expect(auditor.audit(labeled, deployments).findings).toMatchObject([
     { policy: 'mine', webhook: 'mine.example.com', effect: 'called' },
   ])
   expect(auditor.audit(deployment('y', 1), deployments).findings).toEqual([])
 })
 
 it('audits one version of each matched resource and skips high-churn resources', () => {
-  const all = policy('all', 'true')
-  const everything = {
-    ...all,
+  const deploymentPolicy = policy('all', 'true')
+  const wildcardPolicy = {
+    ...deploymentPolicy,
     spec: {
       matchConstraints: {
         resourceRules: [{ apiGroups: ['*'], apiVersions: ['*'], operations: ['*'], resources: ['*'] }],
@@ -192,20 +196,20 @@ it('audits one version of each matched resource and skips high-churn resources',
     info('reviews', 'Review', { verbs: ['create'] }),
     info('pods', 'Pod', { group: '' }),
   ]
-  const names = (world: World) =>
-    resourcesOf(world, new Set()).map(each => `${each.version} ${each.resource}`)
-  expect(names(worldOf([all], resources))).toEqual(['v1 deployments'])
-  expect(names(worldOf([everything], resources))).toEqual(['v1 deployments', 'v1 pods'])
+  const names = (cluster: ClusterState) =>
+    getAuditResources(cluster, new Set()).map(resource => `${resource.version} ${resource.resource}`)
+  expect(names(createCluster([deploymentPolicy], resources))).toEqual(['v1 deployments'])
+  expect(names(createCluster([wildcardPolicy], resources))).toEqual(['v1 deployments', 'v1 pods'])
 })
 
-const finding = (over: Partial<AuditFinding> = {}): AuditFinding => ({
+const finding = (overrides: Partial<AuditFinding> = {}): AuditFinding => ({
   kind: 'ValidatingAdmissionPolicy',
   policy: 'p',
   binding: 'b',
   effect: 'denied',
   message: 'no',
   object: { apiVersion: 'v1', kind: 'Pod', namespace: 'a', name: 'x' },
-  ...over,
+  ...overrides,
 })
 
 it('groups similar findings with their namespaces and examples', () => {
@@ -238,7 +242,7 @@ it('groups similar findings with their namespaces and examples', () => {
   })
 })
 
-const reportOf = (...findings: readonly AuditFinding[]): AuditReport => ({
+const createReport = (...findings: readonly AuditFinding[]): AuditReport => ({
   findings,
   totals: new AuditTally().totals,
   gaps: [],
@@ -246,7 +250,7 @@ const reportOf = (...findings: readonly AuditFinding[]): AuditReport => ({
 })
 
 it('appends gaps after the findings in CSV', () => {
-  const text = auditCsv({ ...reportOf(finding({ message: 'no' })), gaps: ['pods: not read.'] })
+  const text = formatAuditCsv({ ...createReport(finding({ message: 'no' })), gaps: ['pods: not read.'] })
   expect(text.split('\r\n').slice(1)).toEqual([
     ',denied,ValidatingAdmissionPolicy,p,b,,,no,,v1,Pod,a,x',
     ',incomplete,,,,,,pods: not read.,,,,,',
@@ -255,7 +259,7 @@ it('appends gaps after the findings in CSV', () => {
 })
 
 it('quotes CSV cells and escapes formulas', () => {
-  const text = auditCsv(reportOf(finding({ message: '=1+1, "so"\nit is' })))
+  const text = formatAuditCsv(createReport(finding({ message: '=1+1, "so"\nit is' })))
   expect(text).toBe(
     'change,effect,kind,policy,binding,param,webhook,message,field,apiVersion,objectKind,namespace,name\r\n' +
       `,denied,ValidatingAdmissionPolicy,p,b,,,"'=1+1, ""so""\nit is",,v1,Pod,a,x\r\n`,
@@ -265,7 +269,9 @@ it('quotes CSV cells and escapes formulas', () => {
 it.each(['=1', '+1', '-1', '@a', '＝1', '＋1', '－1', '＠a', '\t=1', '\r=1', '\n=1'])(
   'escapes a CSV cell that starts like a formula: %j',
   message =>
-    expect(auditCsv(reportOf(finding({ message })))).toMatch(/denied,ValidatingAdmissionPolicy,p,b,,,"?'/),
+    expect(formatAuditCsv(createReport(finding({ message })))).toMatch(
+      /denied,ValidatingAdmissionPolicy,p,b,,,"?'/,
+    ),
 )
 
 it('counts findings beyond the limits and reports the truncation in JSON and SARIF', () => {
@@ -280,17 +286,17 @@ it('counts findings beyond the limits and reports the truncation in JSON and SAR
     gaps: ['pods: not read.'],
     assumptions: ['By somebody.'],
   }
-  const left = 'Exports include only the first 2 findings. 2 more are counted but not listed.'
-  expect(JSON.parse(auditJson(report))).toMatchObject({
-    gaps: ['pods: not read.', left],
+  const truncationNote = 'Exports include only the first 2 findings. 2 more are counted but not listed.'
+  expect(JSON.parse(formatAuditJson(report))).toMatchObject({
+    gaps: ['pods: not read.', truncationNote],
     assumptions: ['By somebody.'],
   })
-  expect(JSON.parse(auditSarif(report, '1.0')).runs[0].invocations).toEqual([
+  expect(JSON.parse(formatAuditSarif(report, '1.0')).runs[0].invocations).toEqual([
     {
       executionSuccessful: false,
       toolExecutionNotifications: [
         { level: 'warning', message: { text: 'pods: not read.' } },
-        { level: 'warning', message: { text: left } },
+        { level: 'warning', message: { text: truncationNote } },
         { level: 'note', message: { text: 'By somebody.' } },
       ],
     },
@@ -302,8 +308,8 @@ it('includes a version in JSON, and rules and levels in SARIF', () => {
   const tally = new AuditTally()
   tally.add(findings, 1, 1)
   const report = { findings, totals: tally.totals, gaps: [], assumptions: [] }
-  expect(JSON.parse(auditJson(report))).toMatchObject({ version: 1, totals: { findings: 3 } })
-  expect(JSON.parse(auditSarif(report, '1.0'))).toMatchObject({
+  expect(JSON.parse(formatAuditJson(report))).toMatchObject({ version: 1, totals: { findings: 3 } })
+  expect(JSON.parse(formatAuditSarif(report, '1.0'))).toMatchObject({
     version: '2.1.0',
     runs: [
       {

@@ -1,20 +1,24 @@
 import type { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
-import { decideValidations } from '#shared/admission/evaluation/decisions.ts'
-import { requestNamespace, surroundingsOf, withNamespace } from '#shared/admission/evaluation/surroundings.ts'
-import { redecoded } from '#shared/admission/evaluation/versions.ts'
-import { type Policy, type PolicyFlavour, readPolicy } from '#shared/admission/model/policies.ts'
+import { evaluateValidatingPolicy } from '#shared/admission/evaluation/decisions.ts'
 import {
-  configurationText,
+  createEvaluationContext,
+  requestNamespace,
+  withNamespace,
+} from '#shared/admission/evaluation/surroundings.ts'
+import { decodeMutated } from '#shared/admission/evaluation/versions.ts'
+import { type Policy, type PolicyFlavor, readPolicy } from '#shared/admission/model/policies.ts'
+import {
+  formatConfigurationError,
   type Invocation,
-  type Item,
   matchPolicies,
-  wordsOf,
+  type PolicyMatchItem,
+  policyStepLabels,
 } from '#shared/admission/trace/invocations.ts'
 import { runMutatingPolicies } from '#shared/admission/trace/mutatingPolicies.ts'
-import { newPasses } from '#shared/admission/trace/reinvocation.ts'
+import { createPasses } from '#shared/admission/trace/reinvocation.ts'
 import { Run } from '#shared/admission/trace/run.ts'
-import type { TraceRequest, TraceStep, World } from '#shared/apiserver/request/types.ts'
-import { changesOf, compare } from '#shared/diff/index.ts'
+import type { ClusterState, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
+import { compare, listChanges } from '#shared/diff/index.ts'
 import {
   formatPath,
   itemsOf,
@@ -39,7 +43,7 @@ export interface AuditorOptions {
   readonly isCancelled?: () => boolean
 }
 
-export interface AuditedAnswer {
+export interface ObjectAuditResult {
   readonly findings: readonly AuditFinding[]
   readonly coverage: readonly Coverage[]
   /** Pairs of object and policy that were evaluated. */
@@ -54,66 +58,67 @@ interface Results {
 
 type Operation = 'CREATE' | 'UPDATE'
 
-const mostFields = 6
+const maxListedFields = 6
 
 /**
  * Evaluates policies against existing objects by simulating a CREATE, or a no-op UPDATE for policies that
  * match only updates.
  */
 export class Auditor {
-  readonly #worlds: readonly (readonly [Operation, World])[]
+  readonly #clusterByOperation: readonly (readonly [Operation, ClusterState])[]
   readonly #options: AuditorOptions
 
-  constructor(world: World, options: AuditorOptions) {
+  constructor(cluster: ClusterState, options: AuditorOptions) {
     this.#options = options
-    const takes = (operation: string) => (object: KubeObject) => takesOperation(policyOf(object), operation)
-    const isRepeated = (object: KubeObject) => options.isExhaustive !== true && takes('CREATE')(object)
-    this.#worlds = [
-      ['CREATE', withPolicies(world, takes('CREATE'))],
-      ['UPDATE', withPolicies(world, object => !isRepeated(object) && takes('UPDATE')(object))],
+    const matches = (operation: string) => (object: KubeObject) =>
+      matchesOperation(getParsedPolicy(object), operation)
+    const isRepeated = (object: KubeObject) => options.isExhaustive !== true && matches('CREATE')(object)
+    this.#clusterByOperation = [
+      ['CREATE', withPolicies(cluster, matches('CREATE'))],
+      ['UPDATE', withPolicies(cluster, object => !isRepeated(object) && matches('UPDATE')(object))],
     ]
   }
 
-  audit(object: KubeObject, info: ResourceInfo): AuditedAnswer {
+  audit(object: KubeObject, info: ResourceInfo): ObjectAuditResult {
     const { user, webhooks, isExhaustive = false } = this.#options
-    const into: Results = { findings: [], coverage: [], evaluations: 0 }
-    const requests = this.#worlds.map(([operation, world]) => ({
-      request: requestOf(object, info, operation, user),
-      world,
+    const results: Results = { findings: [], coverage: [], evaluations: 0 }
+    const requests = this.#clusterByOperation.map(([operation, cluster]) => ({
+      request: createAuditRequest(object, info, operation, user),
+      cluster,
     }))
-    for (const { request, world } of requests) {
-      this.#validate(request, world, object, into)
-      this.#mutate(request, world, object, into)
+    for (const { request, cluster } of requests) {
+      this.#validate(request, cluster, object, results)
+      this.#mutate(request, cluster, object, results)
     }
-    if (webhooks.size === 0) return into
-    for (const { request, world } of isExhaustive ? requests : requests.slice(0, 1))
-      this.#call(request, world, object, into)
-    return into
+    if (webhooks.size === 0) return results
+    for (const { request, cluster } of isExhaustive ? requests : requests.slice(0, 1))
+      this.#matchWebhooks(request, cluster, object, results)
+    return results
   }
 
-  #validate(request: TraceRequest, world: World, object: KubeObject, into: Results): void {
-    const run = new Run(request, world, this.#options)
+  #validate(request: TraceRequest, cluster: ClusterState, object: KubeObject, results: Results): void {
+    const run = new Run(request, cluster, this.#options)
     for (const item of matchPolicies('validating', run)) {
       if (item.type === 'invocation') {
-        into.evaluations++
-        into.findings.push(...validated(item.invocation, run, object, into.coverage))
-      } else into.findings.push(...unevaluated(item, 'validating', object))
+        results.evaluations++
+        results.findings.push(...getValidationFindings(item.invocation, run, object, results.coverage))
+      } else results.findings.push(...getMatchFindings(item, 'validating', object))
     }
   }
 
-  #mutate(request: TraceRequest, world: World, object: KubeObject, into: Results): void {
-    if (itemsOf(world.objects(allOf('MutatingAdmissionPolicy'))).length === 0) return
+  #mutate(request: TraceRequest, cluster: ClusterState, object: KubeObject, results: Results): void {
+    if (itemsOf(cluster.objects(admissionKindQuery('MutatingAdmissionPolicy'))).length === 0) return
     // Apply current defaults first, so that they are not attributed to a policy. Objects stored by an older
     // server may be missing them.
-    const decoded = request.object === null ? null : redecoded(request.object, request, world)
-    const sent = decoded?.type === 'decoded' ? { ...request, object: decoded.object } : request
-    const run = new Run(sent, world, this.#options)
-    runMutatingPolicies(run, newPasses(), 0)
+    const decoded = request.object === null ? null : decodeMutated(request.object, request, cluster)
+    const defaultedRequest = decoded?.type === 'decoded' ? { ...request, object: decoded.object } : request
+    const run = new Run(defaultedRequest, cluster, this.#options)
+    runMutatingPolicies(run, createPasses(), 0)
     const { steps, objects } = run.finish()
     for (const step of steps.filter(({ outcome }) => outcome !== 'notMatched')) {
-      into.evaluations++
-      into.findings.push(...mutated(step, objects, object))
-      into.coverage.push({
+      results.evaluations++
+      results.findings.push(...getMutationFindings(step, objects, object))
+      results.coverage.push({
         kind: step.kind,
         policy: step.name,
         operation: request.operation,
@@ -122,19 +127,19 @@ export class Auditor {
     }
   }
 
-  #call(request: TraceRequest, world: World, object: KubeObject, into: Results): void {
-    const run = new Run(request, world, this.#options)
+  #matchWebhooks(request: TraceRequest, cluster: ClusterState, object: KubeObject, results: Results): void {
+    const run = new Run(request, cluster, this.#options)
     for (const kind of ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration']) {
-      for (const configuration of itemsOf(world.objects(allOf(kind)))) {
+      for (const configuration of itemsOf(cluster.objects(admissionKindQuery(kind)))) {
         if (!this.#options.webhooks.has(configuration.metadata.name)) continue
-        for (const hook of this.#options.compiled.webhooks(configuration, world.minor)) {
-          into.evaluations++
+        for (const hook of this.#options.compiled.webhooks(configuration, cluster.minor)) {
+          results.evaluations++
           const result = webhookResult(hook, run)
           if (result === null) continue
           const source = { kind, policy: configuration.metadata.name, webhook: hook.webhook.name }
-          into.findings.push({ ...source, ...result, object: named(object) })
+          results.findings.push({ ...source, ...result, object: toAuditedObject(object) })
           if (result.effect === 'called')
-            into.coverage.push({ ...source, operation: request.operation, isEnforced: true })
+            results.coverage.push({ ...source, operation: request.operation, isEnforced: true })
         }
       }
     }
@@ -142,26 +147,26 @@ export class Auditor {
 }
 
 /** Returns a query for all objects of an admission kind. */
-export function allOf(kind: string) {
+export function admissionKindQuery(kind: string) {
   return { group: admissionGroup, version: '', kind, namespace: '', name: '' } as const
 }
 
-const policies = new WeakMap<KubeObject, Policy>()
+const policyCache = new WeakMap<KubeObject, Policy>()
 
 /** Parses a policy, with caching. */
-export function policyOf(object: KubeObject): Policy {
-  const known = policies.get(object)
-  if (known !== undefined) return known
+export function getParsedPolicy(object: KubeObject): Policy {
+  const cached = policyCache.get(object)
+  if (cached !== undefined) return cached
   const policy = readPolicy(object)
-  policies.set(object, policy)
+  policyCache.set(object, policy)
   return policy
 }
 
-function takesOperation({ match }: Policy, operation: string): boolean {
+function matchesOperation({ match }: Policy, operation: string): boolean {
   return match.rules.some(({ operations }) => operations.includes('*') || operations.includes(operation))
 }
 
-export function requestOf(
+export function createAuditRequest(
   object: KubeObject,
   info: ResourceInfo,
   operation: Operation,
@@ -188,17 +193,17 @@ export function requestOf(
   }
 }
 
-export function named({ apiVersion, kind, metadata }: KubeObject): AuditFinding['object'] {
+export function toAuditedObject({ apiVersion, kind, metadata }: KubeObject): AuditFinding['object'] {
   return { apiVersion, kind, namespace: metadata.namespace ?? '', name: metadata.name }
 }
 
 /** Returns findings for configuration errors and unknown matches. */
-function unevaluated(
-  item: Exclude<Item, { type: 'invocation' }>,
-  flavour: PolicyFlavour,
+function getMatchFindings(
+  item: Exclude<PolicyMatchItem, { type: 'invocation' }>,
+  flavor: PolicyFlavor,
   object: KubeObject,
 ): readonly AuditFinding[] {
-  const { kind } = wordsOf[flavour]
+  const { kind } = policyStepLabels[flavor]
   if (item.type === 'step') {
     const { outcome, name, binding, reason, field } = item.step
     if (outcome !== 'unknown') return []
@@ -210,7 +215,7 @@ function unevaluated(
         effect: 'unknown',
         message: reason,
         ...(field === undefined ? {} : { field }),
-        object: named(object),
+        object: toAuditedObject(object),
       },
     ]
   }
@@ -221,100 +226,105 @@ function unevaluated(
       policy: policy.name,
       ...(binding === null ? {} : { binding: binding.name }),
       effect: policy.failurePolicy.value === 'Ignore' ? 'error' : 'denied',
-      message: configurationText(item.error),
+      message: formatConfigurationError(item.error),
       field: binding === null ? 'spec.paramKind' : 'spec.paramRef',
-      object: named(object),
+      object: toAuditedObject(object),
     },
   ]
 }
 
-function validated(
+function getValidationFindings(
   invocation: Invocation,
   run: Run,
   object: KubeObject,
   coverage: Coverage[],
 ): readonly AuditFinding[] {
   const { policy: compiled, binding, param } = invocation
-  const about = {
-    kind: wordsOf.validating.kind,
+  const base = {
+    kind: policyStepLabels.validating.kind,
     policy: compiled.policy.name,
     binding: binding.name,
     ...(param.name === '' ? {} : { param: param.name }),
-    object: named(object),
+    object: toAuditedObject(object),
   }
-  const found = requestNamespace(run.request, run.world)
-  if (found.type === 'missing')
-    return [{ ...about, effect: 'unknown', message: 'The object’s namespace does not exist.' }]
+  const namespace = requestNamespace(run.request, run.cluster)
+  if (namespace.type === 'missing')
+    return [{ ...base, effect: 'unknown', message: 'The object’s namespace does not exist.' }]
   const { variables } = compiled.expressions()
-  const known = withNamespace(surroundingsOf(run, invocation, variables, param.object), found)
-  const surroundings = { ...known, isBrief: true }
-  const { refusals, ignored, unknown, conditions } = decideValidations(compiled, surroundings)
-  const effect = effectOf(binding.validationActions)
+  const baseContext = withNamespace(
+    createEvaluationContext(run, invocation, variables, param.object),
+    namespace,
+  )
+  const evalContext = { ...baseContext, isBrief: true }
+  const { failures, ignored, unknown, conditions } = evaluateValidatingPolicy(compiled, evalContext)
+  const effect = toEffect(binding.validationActions)
   if (conditions.type !== 'false')
     coverage.push({
-      kind: about.kind,
-      policy: about.policy,
+      kind: base.kind,
+      policy: base.policy,
       operation: run.request.operation,
       isEnforced: effect === 'denied',
     })
-  const why = conditions.type === 'unknown' ? conditions.why : unknown
+  const unknownReason = conditions.type === 'unknown' ? conditions.reason : unknown
   return [
-    ...refusals.map(({ message, field }) => ({ ...about, effect, message, field })),
-    ...ignored.map(({ message, field }) => ({ ...about, effect: 'error' as const, message, field })),
-    ...(why === null ? [] : [{ ...about, effect: 'unknown' as const, message: `Result unknown: ${why}.` }]),
+    ...failures.map(({ message, field }) => ({ ...base, effect, message, field })),
+    ...ignored.map(({ message, field }) => ({ ...base, effect: 'error' as const, message, field })),
+    ...(unknownReason === null
+      ? []
+      : [{ ...base, effect: 'unknown' as const, message: `Result unknown: ${unknownReason}.` }]),
   ]
 }
 
-function effectOf(actions: readonly string[]): AuditEffect {
+function toEffect(actions: readonly string[]): AuditEffect {
   if (actions.includes('Deny') || actions.length === 0) return 'denied'
   return actions.includes('Warn') ? 'warned' : 'audited'
 }
 
-function mutated(
+function getMutationFindings(
   step: TraceStep,
   objects: readonly (JsonObject | null)[],
   object: KubeObject,
 ): readonly AuditFinding[] {
   const { outcome, name, binding, param, reason, field, status, change } = step
-  const about = {
+  const base = {
     kind: step.kind,
     policy: name,
     ...(binding === undefined ? {} : { binding }),
     ...(param === undefined ? {} : { param }),
     ...(field === undefined ? {} : { field }),
-    object: named(object),
+    object: toAuditedObject(object),
   }
   switch (outcome) {
     case 'mutated': {
       const fields =
         change === undefined
           ? []
-          : fieldsBetween(objects[change.before] ?? null, objects[change.after] ?? null)
+          : getChangedFields(objects[change.before] ?? null, objects[change.after] ?? null)
       return fields.length === 0
         ? []
-        : [{ ...about, effect: 'mutated', message: `Changes ${listed(fields)}.` }]
+        : [{ ...base, effect: 'mutated', message: `Changes ${formatFields(fields)}.` }]
     }
     case 'denied':
-      return [{ ...about, effect: 'denied', message: afterColon(status?.message ?? reason) }]
+      return [{ ...base, effect: 'denied', message: stripDenialPrefix(status?.message ?? reason) }]
     case 'error':
     case 'unknown':
-      return [{ ...about, effect: outcome, message: reason }]
+      return [{ ...base, effect: outcome, message: reason }]
     default:
       return []
   }
 }
 
-function fieldsBetween(before: JsonObject | null, after: JsonObject | null): readonly string[] {
-  return changesOf(compare(before, after)).map(({ path }) => formatPath(path))
+function getChangedFields(before: JsonObject | null, after: JsonObject | null): readonly string[] {
+  return listChanges(compare(before, after)).map(({ path }) => formatPath(path))
 }
 
-function listed(fields: readonly string[]): string {
-  const more = fields.length - mostFields
-  const shown = fields.slice(0, mostFields).join(', ')
-  return more > 0 ? `${shown} and ${more} more fields` : shown
+function formatFields(fields: readonly string[]): string {
+  const omittedCount = fields.length - maxListedFields
+  const text = fields.slice(0, maxListedFields).join(', ')
+  return omittedCount > 0 ? `${text} and ${omittedCount} more fields` : text
 }
 
 /** Removes the prefix that names the object, so that identical denials can be grouped. */
-function afterColon(message: string): string {
+function stripDenialPrefix(message: string): string {
   return message.replace(/^.*? denied request: /s, '')
 }

@@ -2,23 +2,23 @@ import type { AuditFinding } from './types.ts'
 
 /** Compares an object's findings before and after a draft, and tags each as new, unchanged or removed. */
 export function compareFindings(
-  without: readonly AuditFinding[],
+  baseline: readonly AuditFinding[],
   withDraft: readonly AuditFinding[],
 ): readonly AuditFinding[] {
-  const before = counted(without)
-  const after = counted(withDraft)
+  const before = toKeySet(baseline)
+  const after = toKeySet(withDraft)
   return [
     ...withDraft.map(finding => ({
       ...finding,
       change: before.has(keyOf(finding)) ? ('same' as const) : ('new' as const),
     })),
-    ...without
+    ...baseline
       .filter(finding => !after.has(keyOf(finding)))
       .map(finding => ({ ...finding, change: 'gone' as const })),
   ]
 }
 
-function counted(findings: readonly AuditFinding[]): ReadonlySet<string> {
+function toKeySet(findings: readonly AuditFinding[]): ReadonlySet<string> {
   return new Set(findings.map(keyOf))
 }
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { clusterOf, objectNamed, pod } from '#test/support/admission/engines.ts'
-import { info } from '#test/support/admission/traceCluster.ts'
-import type { AuditedAnswer } from './auditor.ts'
+import { createEngineTestCluster, createObject, pod } from '#test/support/admission/engines.ts'
+import { resourceInfo } from '#test/support/admission/traceCluster.ts'
+import type { ObjectAuditResult } from './auditor.ts'
 import { type EngineAuditOptions, EngineAuditor } from './engines.ts'
-import { auditJson, auditSarif } from './files.ts'
+import { formatAuditJson, formatAuditSarif } from './files.ts'
 import { compareResults } from './impact.ts'
 import { AuditTally } from './tally.ts'
 import type { AuditFinding } from './types.ts'
@@ -12,7 +12,7 @@ import type { AuditFinding } from './types.ts'
 const user = { username: 'admin', groups: ['system:masters'] } as EngineAuditOptions['user']
 const pods = { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE', 'UPDATE'], resources: ['pods'] }
 const celPolicy = (spec: object = {}): KubeObject =>
-  objectNamed('policies.kyverno.io/v1', 'ValidatingPolicy', 'never', {
+  createObject('policies.kyverno.io/v1', 'ValidatingPolicy', 'never', {
     spec: {
       matchConstraints: { resourceRules: [pods] },
       validations: [{ expression: 'false', message: 'no' }],
@@ -20,7 +20,7 @@ const celPolicy = (spec: object = {}): KubeObject =>
     },
   })
 const pattern = (kinds: readonly string[], failureAction = 'Enforce'): KubeObject =>
-  objectNamed('kyverno.io/v1', 'ClusterPolicy', 'labels', {
+  createObject('kyverno.io/v1', 'ClusterPolicy', 'labels', {
     spec: {
       rules: [
         {
@@ -32,10 +32,10 @@ const pattern = (kinds: readonly string[], failureAction = 'Enforce'): KubeObjec
     },
   })
 
-const auditorOf = (objects: readonly KubeObject[], isComparison = false): EngineAuditor =>
-  new EngineAuditor(clusterOf(objects), { user, isComparison, isChosen: () => true })
-const audit = (objects: readonly KubeObject[], isComparison = false): AuditedAnswer =>
-  auditorOf(objects, isComparison).audit(pod(), info('v1', 'pods', 'Pod'))
+const createAuditor = (objects: readonly KubeObject[], isComparison = false): EngineAuditor =>
+  new EngineAuditor(createEngineTestCluster(objects), { user, isComparison, isSelected: () => true })
+const audit = (objects: readonly KubeObject[], isComparison = false): ObjectAuditResult =>
+  createAuditor(objects, isComparison).audit(pod(), resourceInfo('v1', 'pods', 'Pod'))
 
 it.each([
   ['Deny', {}, 'denied'],
@@ -58,12 +58,12 @@ it('never passes a rule that it cannot evaluate', () => {
 
 it('defers to a generated native policy only if that policy is bound', () => {
   const source = { ...celPolicy(), status: { generated: true } }
-  const native = objectNamed('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy', 'vpol-never')
-  const binding = objectNamed(native.apiVersion, `${native.kind}Binding`, 'vpol-never-binding')
+  const native = createObject('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy', 'vpol-never')
+  const binding = createObject(native.apiVersion, `${native.kind}Binding`, 'vpol-never-binding')
   expect(audit([source, native]).findings).toHaveLength(1)
   expect(audit([source, native, binding]).findings).toEqual([])
   const finding = { kind: native.kind, policy: 'vpol-never', binding: 'vpol-never-binding' } as AuditFinding
-  expect(auditorOf([source, native, binding]).withSource(finding).generatedFrom).toMatchObject({
+  expect(createAuditor([source, native, binding]).withSource(finding).generatedFrom).toMatchObject({
     policy: 'never',
   })
 })
@@ -86,13 +86,13 @@ it('keeps engine results out of the released JSON fields and SARIF levels', () =
     findings: audit([celPolicy()]).findings,
   }
   const report = { findings: [], totals, gaps: [], assumptions: [], engines }
-  expect(JSON.parse(auditJson(report))).toMatchObject({
+  expect(JSON.parse(formatAuditJson(report))).toMatchObject({
     findings: [],
     gaps: [],
     engines: { gaps: ['Forbidden.'], findings: [{}] },
   })
   const sarif = (countsEngines: boolean): unknown =>
-    JSON.parse(auditSarif({ ...report, countsEngines }, '1')).runs[0]
+    JSON.parse(formatAuditSarif({ ...report, countsEngines }, '1')).runs[0]
   expect(sarif(false)).toMatchObject({
     results: [{ level: 'note' }],
     invocations: [{ executionSuccessful: true }],

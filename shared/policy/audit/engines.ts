@@ -9,7 +9,7 @@ import type {
   EngineState,
 } from '#shared/admission/engines/model.ts'
 import type { Rule } from '#shared/admission/model/rules.ts'
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
   itemsOf,
   type KubeObject,
@@ -20,21 +20,21 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
-import { type AuditedAnswer, allOf, named, requestOf } from './auditor.ts'
+import { admissionKindQuery, createAuditRequest, type ObjectAuditResult, toAuditedObject } from './auditor.ts'
 import type { AuditFinding, Coverage, EngineRuleId } from './types.ts'
 
 export interface EngineAuditOptions extends Pick<EngineOptions, 'rego' | 'isCancelled'> {
   readonly user: Subject
   /** Filters policies and constraints by name. */
-  readonly isChosen: (name: string) => boolean
+  readonly isSelected: (name: string) => boolean
   /** A draft or review predicts admission. A plain audit reproduces the engine's background scan. */
   readonly isComparison: boolean
 }
 
 /** The fields that turn a rule off for one enforcement point, such as the background scan. */
-const switches = ['spec.background', 'spec.evaluation.background', 'spec.scopedEnforcementActions']
+const toggleFields = ['spec.background', 'spec.evaluation.background', 'spec.scopedEnforcementActions']
 
-function resourceInfoOf({ apiVersion, kind, metadata }: KubeObject): ResourceInfo {
+function inferResourceInfo({ apiVersion, kind, metadata }: KubeObject): ResourceInfo {
   return {
     ...parseApiVersion(apiVersion),
     ...{ kind, resource: resourceOfKind(kind), namespaced: Boolean(metadata.namespace), preferred: true },
@@ -44,7 +44,7 @@ function resourceInfoOf({ apiVersion, kind, metadata }: KubeObject): ResourceInf
 
 /** Whether the object is an engine's policy, constraint or exception. */
 export function isEngineObject(object: KubeObject): boolean {
-  const info = resourceInfoOf(object)
+  const info = inferResourceInfo(object)
   return Object.values(policyEngines).some(engine => engine.owns(info))
 }
 
@@ -53,30 +53,30 @@ export function affectedNames(object: KubeObject): readonly string[] {
   if (object.kind !== 'PolicyException') return [object.metadata.name]
   return [
     ...listAt(object, 'spec', 'policyRefs').map(ref => textAt(ref, 'name')),
-    ...listAt(object, 'spec', 'exceptions').map(each => textAt(each, 'policyName')),
+    ...listAt(object, 'spec', 'exceptions').map(item => textAt(item, 'policyName')),
   ].map(name => name.replace(/^.*\//, ''))
 }
 
 /** Adds the kinds of these engine objects to discovery, such as a new template's constraint kind. */
-export function withEngineKinds(world: World, objects: readonly KubeObject[]): World {
-  const { resources } = world.served
+export function withEngineKinds(cluster: ClusterState, objects: readonly KubeObject[]): ClusterState {
+  const { resources } = cluster.served
   const added = objects
     .filter(isEngineObject)
-    .map(resourceInfoOf)
+    .map(inferResourceInfo)
     .filter(({ group, kind }) => !resources.some(info => info.group === group && info.kind === kind))
-  return { ...world, served: { ...world.served, resources: [...resources, ...added] } }
+  return { ...cluster, served: { ...cluster.served, resources: [...resources, ...added] } }
 }
 
 /** `Kind/name` of the native policies that the engines generate. */
-export function generatedPolicies(world: World): ReadonlySet<string> {
+export function generatedPolicies(cluster: ClusterState): ReadonlySet<string> {
   return new Set(
-    readEngines(world).policies.flatMap(({ generated }) =>
+    readEngines(cluster).policies.flatMap(({ generated }) =>
       generated === null ? [] : `${generated.kind}/${generated.name}`,
     ),
   )
 }
 
-function ruleIdOf(policy: EnginePolicy, check: EngineCheck, rule = check.rule.name): EngineRuleId {
+function toRuleId(policy: EnginePolicy, check: EngineCheck, rule = check.rule.name): EngineRuleId {
   return {
     engine: policyEngines[policy.engine].name,
     kind: policy.kind,
@@ -86,36 +86,38 @@ function ruleIdOf(policy: EnginePolicy, check: EngineCheck, rule = check.rule.na
   }
 }
 
-const takes = ({ resources }: EngineCheck, operation: string): boolean =>
+const matchesOperation = ({ resources }: EngineCheck, operation: string): boolean =>
   resources.some(({ operations }) => operations.includes('*') || operations.includes(operation))
 
-function switchedOff(results: readonly EngineResult[]): ReadonlySet<EngineCheck> {
-  const off = results.filter(({ outcome, field }) => outcome === 'notMatched' && switches.includes(field))
-  return new Set(off.map(({ check }) => check))
+function findDisabledChecks(results: readonly EngineResult[]): ReadonlySet<EngineCheck> {
+  const disabled = results.filter(
+    ({ outcome, field }) => outcome === 'notMatched' && toggleFields.includes(field),
+  )
+  return new Set(disabled.map(({ check }) => check))
 }
 
 export class EngineAuditor {
-  readonly #world: World
+  readonly #cluster: ClusterState
   readonly #options: EngineAuditOptions
   readonly #state: EngineState
   readonly #checks = new Set<EngineCheck>()
   /** The engine rule behind each generated native binding. */
   readonly #sources = new Map<string, EngineRuleId>()
-  readonly #doubts = new Set<string>()
+  readonly #uncertainties = new Set<string>()
 
   /** Skips a rule if the cluster has its generated native policy and binding. */
-  constructor(world: World, options: EngineAuditOptions) {
-    this.#world = world
+  constructor(cluster: ClusterState, options: EngineAuditOptions) {
+    this.#cluster = cluster
     this.#options = options
-    const state = readEngines(world)
+    const state = readEngines(cluster)
     const types = ['validate', 'verifyImages', ...(options.isComparison ? ['mutate'] : [])]
     for (const policy of state.policies)
       for (const check of policy.checks) {
         const names = [policy.ref.name, check.binding?.ref.name ?? policy.ref.name]
-        if (this.#addGenerated(policy, check) || !names.some(options.isChosen)) continue
+        if (this.#addGenerated(policy, check) || !names.some(options.isSelected)) continue
         if (types.includes(check.rule.type)) this.#checks.add(check)
         else if (options.isComparison)
-          this.#doubts.add(
+          this.#uncertainties.add(
             `${policy.kind} ${policy.ref.name} has a ${check.rule.type} rule, which is not evaluated.`,
           )
       }
@@ -147,7 +149,7 @@ export class EngineAuditor {
 
   /** Why the results so far may be incomplete or wrong. */
   get gaps(): readonly string[] {
-    return [...this.#state.gaps.map(({ why }) => why), ...this.#doubts]
+    return [...this.#state.gaps.map(({ reason }) => reason), ...this.#uncertainties]
   }
 
   /** Links the finding of a generated native policy to its source. */
@@ -156,17 +158,17 @@ export class EngineAuditor {
     return generatedFrom === undefined ? finding : { ...finding, generatedFrom }
   }
 
-  audit(object: KubeObject, info: ResourceInfo): AuditedAnswer {
+  audit(object: KubeObject, info: ResourceInfo): ObjectAuditResult {
     const findings: AuditFinding[] = []
     const coverage: Coverage[] = []
     let evaluations = 0
     for (const operation of this.#checks.size === 0 ? [] : (['CREATE', 'UPDATE'] as const)) {
-      const request = requestOf(object, info, operation, this.#options.user)
+      const request = createAuditRequest(object, info, operation, this.#options.user)
       for (const result of this.#evaluate(request)) {
-        const { outcome, policy, check, ruleName, actions, doubt, field } = result
+        const { outcome, policy, check, ruleName, actions, uncertainty, field } = result
         if (outcome === 'notMatched' || outcome === 'skip') continue
-        const id = ruleIdOf(policy, check, policy.isDeprecated ? ruleName : '')
-        if (doubt !== undefined) this.#doubts.add(doubt)
+        const id = toRuleId(policy, check, policy.isDeprecated ? ruleName : '')
+        if (uncertainty !== undefined) this.#uncertainties.add(uncertainty)
         if (outcome !== 'notEvaluated') evaluations++
         if (result.isMatchUnknown !== true)
           coverage.push({
@@ -174,25 +176,25 @@ export class EngineAuditor {
             operation,
             isEnforced: actions.includes('Deny') || actions.includes('Mutate'),
           })
-        for (const each of effectsOf(result, request))
-          findings.push({ ...id, ...each, field, object: named(object) })
+        for (const item of getEffects(result, request))
+          findings.push({ ...id, ...item, field, object: toAuditedObject(object) })
       }
     }
     // CREATE and UPDATE usually give the same result.
     return {
-      findings: [...new Map(findings.map(each => [JSON.stringify(each), each])).values()],
+      findings: [...new Map(findings.map(item => [JSON.stringify(item), item])).values()],
       coverage,
       evaluations,
     }
   }
 
   #evaluate(request: TraceRequest): readonly EngineResult[] {
-    const { isComparison, isChosen: _isChosen, user: _user, ...options } = this.#options
+    const { isComparison, isSelected: _isSelected, user: _user, ...options } = this.#options
     const evaluate = (
       point: 'admission' | 'audit',
       select: (check: EngineCheck) => boolean,
     ): readonly EngineResult[] =>
-      evaluateEngines(this.#state, request, this.#world, {
+      evaluateEngines(this.#state, request, this.#cluster, {
         ...options,
         point,
         isBrief: true,
@@ -203,13 +205,13 @@ export class EngineAuditor {
           ...evaluate('admission', ({ webhook }) => webhook !== null),
           ...evaluate('audit', ({ webhook }) => webhook === null),
         ]
-      : evaluate('audit', check => takes(check, 'CREATE') === (request.operation === 'CREATE'))
-    const unscanned = switchedOff(results)
+      : evaluate('audit', check => matchesOperation(check, 'CREATE') === (request.operation === 'CREATE'))
+    const unscanned = findDisabledChecks(results)
     if (unscanned.size === 0) return results
     const retried = evaluate('admission', check => unscanned.has(check))
-    for (const { binding } of switchedOff(retried))
+    for (const { binding } of findDisabledChecks(retried))
       if (binding !== null)
-        this.#doubts.add(
+        this.#uncertainties.add(
           `Constraint ${binding.ref.name} has no action for Gatekeeper’s webhook and was not evaluated.`,
         )
     return isComparison ? results : [...results, ...retried]
@@ -218,18 +220,20 @@ export class EngineAuditor {
   #addGenerated(policy: EnginePolicy, check: EngineCheck): boolean {
     if (policy.generated === null || check.rule.language !== 'cel') return false
     const { kind, name } = policy.generated
-    const has = (wanted: string, own: string): boolean =>
-      itemsOf(this.#world.objects(allOf(wanted))).some(({ metadata }) => metadata.name === own)
-    if (!has(kind, name)) return false
-    const binding = (check.binding?.generatedNames ?? [`${name}-binding`]).find(each =>
-      has(`${kind}Binding`, each),
+    const exists = (objectKind: string, objectName: string): boolean =>
+      itemsOf(this.#cluster.objects(admissionKindQuery(objectKind))).some(
+        ({ metadata }) => metadata.name === objectName,
+      )
+    if (!exists(kind, name)) return false
+    const binding = (check.binding?.generatedNames ?? [`${name}-binding`]).find(item =>
+      exists(`${kind}Binding`, item),
     )
-    if (binding !== undefined) this.#sources.set(`${kind}/${name}/${binding}`, ruleIdOf(policy, check))
+    if (binding !== undefined) this.#sources.set(`${kind}/${name}/${binding}`, toRuleId(policy, check))
     return binding !== undefined
   }
 }
 
-function effectsOf(
+function getEffects(
   result: EngineResult,
   request: TraceRequest,
 ): readonly Pick<AuditFinding, 'effect' | 'message'>[] {
@@ -240,6 +244,6 @@ function effectsOf(
     return isChanged ? [{ effect: 'mutated', message: 'The policy changes the object.' }] : []
   }
   const isDenied = policyEngines[policy.engine].respond([result], request).denial !== null
-  const otherwise = outcome === 'error' ? 'error' : actions.includes('Warn') ? 'warned' : 'audited'
-  return messages.map(message => ({ effect: isDenied ? 'denied' : otherwise, message }))
+  const fallbackEffect = outcome === 'error' ? 'error' : actions.includes('Warn') ? 'warned' : 'audited'
+  return messages.map(message => ({ effect: isDenied ? 'denied' : fallbackEffect, message }))
 }

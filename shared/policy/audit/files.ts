@@ -1,11 +1,11 @@
 import { csvLine } from '#shared/printing/csv.ts'
-import { counted } from '#shared/text/index.ts'
-import { omittedWords } from './omitted.ts'
-import { sarifLog, sarifText } from './sarif.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { describeOmittedFindings } from './omitted.ts'
+import { escapeSarifText, formatSarif } from './sarif.ts'
 import type {
+  AuditCaveats,
   AuditEffect,
   AuditFinding,
-  AuditRemarks,
   AuditTotals,
   EngineAudit,
   NotEvaluated,
@@ -36,7 +36,7 @@ const sourceColumns = ['engine', 'rule', 'source', 'time']
  * Formats findings as CSV (RFC 4180). Gaps are appended as rows with the effect `incomplete`, so that they
  * stay with the file when it is shared.
  */
-export function auditCsv(report: AuditReport, hasSources = false): string {
+export function formatAuditCsv(report: AuditReport, hasSources = false): string {
   const header = [...columns, ...(hasSources ? sourceColumns : [])]
   const row = (fields: Readonly<Record<string, unknown>>): string =>
     csvLine(header.map(column => String(fields[column] ?? '')))
@@ -48,52 +48,63 @@ export function auditCsv(report: AuditReport, hasSources = false): string {
       namespace: object.namespace,
       name: object.name,
       source: finding.source ?? 'audit',
-      time: timeText(finding),
+      time: formatTime(finding),
     }
     return row(fields)
   })
-  const gaps = [...gapsOf(report), ...engineGaps(report.engines)].map(message =>
+  const gaps = [...collectGaps(report), ...engineGaps(report.engines)].map(message =>
     row({ effect: 'incomplete', message }),
   )
   return [csvLine(header), ...lines, ...gaps].join('')
 }
 
 /** An audit's results. `findings` may be truncated; see `totals.omitted`. */
-export interface AuditReport extends AuditRemarks {
+export interface AuditReport extends AuditCaveats {
   readonly findings: readonly AuditFinding[]
   readonly totals: AuditTotals
 }
 
-function gapsOf({ gaps, totals }: AuditReport): readonly string[] {
-  return [...gaps, ...omittedWords(totals)]
+function collectGaps({ gaps, totals }: AuditReport): readonly string[] {
+  return [...gaps, ...describeOmittedFindings(totals)]
 }
 
 function allFindings({ findings, engines }: AuditReport): readonly AuditFinding[] {
   return [...findings, ...(engines?.findings ?? [])]
 }
 
-const timeText = ({ time }: Pick<AuditFinding, 'time'>): string | undefined =>
+const formatTime = ({ time }: Pick<AuditFinding, 'time'>): string | undefined =>
   time ? new Date(time).toISOString() : undefined
 
-function notEvaluatedText({ kind, policy, binding, rule, objects, reason }: NotEvaluated): string {
+function formatNotEvaluated({ kind, policy, binding, rule, objects, reason }: NotEvaluated): string {
   const name = [policy, binding, rule].filter(Boolean).join('/')
-  return `${kind} ${name} was not evaluated for ${counted(objects, 'object')}. ${reason}`
+  return `${kind} ${name} was not evaluated for ${pluralize(objects, 'object')}. ${reason}`
 }
 
 /** Every reason why the engine results are incomplete. */
 export function engineGaps(engines: EngineAudit | undefined): readonly string[] {
   if (engines === undefined) return []
-  return [...engines.gaps, ...engines.notEvaluated.map(notEvaluatedText), ...omittedWords(engines.totals)]
+  return [
+    ...engines.gaps,
+    ...engines.notEvaluated.map(formatNotEvaluated),
+    ...describeOmittedFindings(engines.totals),
+  ]
 }
 
-export function auditJson(report: AuditReport): string {
+export function formatAuditJson(report: AuditReport): string {
   const { totals, assumptions, findings } = report
   const engines = report.engines && {
     ...report.engines,
     gaps: engineGaps(report.engines),
-    findings: report.engines.findings.map(finding => ({ ...finding, time: timeText(finding) })),
+    findings: report.engines.findings.map(finding => ({ ...finding, time: formatTime(finding) })),
   }
-  const file = { version: auditJsonVersion, totals, gaps: gapsOf(report), assumptions, findings, engines }
+  const file = {
+    version: auditJsonVersion,
+    totals,
+    gaps: collectGaps(report),
+    assumptions,
+    findings,
+    engines,
+  }
   return `${JSON.stringify(file, null, 2)}\n`
 }
 
@@ -110,12 +121,12 @@ const levels: Readonly<Record<AuditEffect, Level>> = {
   reported: 'error',
 }
 
-export function levelOf(effect: AuditEffect): Level {
+export function toSarifLevel(effect: AuditEffect): Level {
   return levels[effect]
 }
 
 /** Formats findings as SARIF 2.1.0. */
-export function auditSarif(report: AuditReport, toolVersion: string): string {
+export function formatAuditSarif(report: AuditReport, toolVersion: string): string {
   const { assumptions, engines, countsEngines = false } = report
   const rules = new Map<string, number>()
   const results = allFindings(report).map(finding => {
@@ -129,18 +140,18 @@ export function auditSarif(report: AuditReport, toolVersion: string): string {
     return {
       ruleId,
       ruleIndex,
-      level: engine === undefined || countsEngines ? levelOf(effect) : 'note',
-      message: { text: sarifText(message) },
+      level: engine === undefined || countsEngines ? toSarifLevel(effect) : 'note',
+      message: { text: escapeSarifText(message) },
       ...(change === undefined ? {} : { baselineState: baselineStates[change] }),
       locations: [{ logicalLocations: [{ name: object.name, fullyQualifiedName: name, kind: 'resource' }] }],
       properties: { effect, binding, engine, rule, source },
     }
   })
-  return sarifLog({
+  return formatSarif({
     toolVersion,
     rules: [...rules.keys()].map(id => ({ id, name: id })),
     results,
-    gaps: [...gapsOf(report), ...(countsEngines ? engineGaps(engines) : [])],
+    gaps: [...collectGaps(report), ...(countsEngines ? engineGaps(engines) : [])],
     notes: [...assumptions, ...(countsEngines ? [] : engineGaps(engines))],
   })
 }

@@ -1,5 +1,5 @@
 import type { ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
-import type { AuditedAnswer } from './auditor.ts'
+import type { ObjectAuditResult } from './auditor.ts'
 import { objectKey } from './owners.ts'
 import type { AuditEffect, AuditedObject, AuditFinding, Coverage } from './types.ts'
 
@@ -41,51 +41,57 @@ export interface ImpactGroup {
   readonly omittedCauses: number
 }
 
-function sourceOf({ engine, kind, policy, binding, rule, webhook }: AuditFinding | Coverage): string {
+function formatSource({ engine, kind, policy, binding, rule, webhook }: AuditFinding | Coverage): string {
   if (engine !== undefined && binding !== undefined) return `Constraint ${binding} of ${policy}`
   if (engine !== undefined) return `${kind} ${policy}${rule === undefined ? '' : `, rule ${rule}`}`
   if (webhook !== undefined) return `Webhook ${webhook} in ${policy}`
   return `${kind.startsWith('Mutating') ? 'Mutating policy' : 'Policy'} ${policy}`
 }
 
-const keyOf = (result: AuditFinding | Coverage): string => `${result.kind} ${sourceOf(result)}`
+const keyOf = (result: AuditFinding | Coverage): string => `${result.kind} ${formatSource(result)}`
 
 /** The differences for one object. Rewording a message or renaming a binding makes no difference. */
-export function compareResults(before: AuditedAnswer, after: AuditedAnswer): readonly ImpactItem[] {
+export function compareResults(before: ObjectAuditResult, after: ObjectAuditResult): readonly ImpactItem[] {
   const unknown = [...after.findings.filter(({ effect }) => effect === 'unknown'), ...undecided(before)]
   const unknownKeys = new Set(unknown.map(keyOf))
   const undecidedKeys = new Set([...undecided(before), ...undecided(after)].map(keyOf))
   const isDecided = (coverage: Coverage): boolean => !undecidedKeys.has(keyOf(coverage))
   const isKnown = (result: AuditFinding | Coverage): boolean => !unknownKeys.has(keyOf(result))
-  const added = onlyIn(after.findings, before.findings, findingKey).filter(
+  const added = differenceBy(after.findings, before.findings, findingKey).filter(
     ({ effect }) => effect !== 'unknown' && effect !== 'called',
   )
-  const allowed = onlyIn(before.findings, after.findings, findingKey).filter(
+  const allowed = differenceBy(before.findings, after.findings, findingKey).filter(
     finding => finding.effect === 'denied' && isKnown(finding),
   )
-  const [was, is] = [before.coverage.filter(isDecided), after.coverage.filter(isDecided)]
-  const lost = onlyIn(was, is, coverageKey)
-  const enforced = (all: readonly Coverage[]) => all.filter(({ isEnforced }) => isEnforced)
-  const weakened = onlyIn(onlyIn(enforced(was), enforced(is), coverageKey), lost, coverageKey)
+  const [oldCoverage, newCoverage] = [before.coverage.filter(isDecided), after.coverage.filter(isDecided)]
+  const lost = differenceBy(oldCoverage, newCoverage, coverageKey)
+  const enforced = (entries: readonly Coverage[]) => entries.filter(({ isEnforced }) => isEnforced)
+  const weakened = differenceBy(
+    differenceBy(enforced(oldCoverage), enforced(newCoverage), coverageKey),
+    lost,
+    coverageKey,
+  )
   const addedKeys = new Set(added.map(keyOf))
-  const gained = onlyIn(is, was, coverageKey).filter(each => isKnown(each) && !addedKeys.has(keyOf(each)))
+  const gained = differenceBy(newCoverage, oldCoverage, coverageKey).filter(
+    entry => isKnown(entry) && !addedKeys.has(keyOf(entry)),
+  )
   const isWebhook = ({ webhook }: Coverage): boolean => webhook !== undefined
   return [
     ...[...added, ...unknown].flatMap(finding =>
-      finding.effect === 'reported' ? [] : itemOf(finding.effect, finding),
+      finding.effect === 'reported' ? [] : toImpactItem(finding.effect, finding),
     ),
-    ...allowed.map(finding => itemOf('allowed', finding)),
-    ...bySource(lost, each => (isWebhook(each) ? 'uncalled' : 'uncovered')),
+    ...allowed.map(finding => toImpactItem('allowed', finding)),
+    ...bySource(lost, entry => (isWebhook(entry) ? 'uncalled' : 'uncovered')),
     ...bySource(weakened, () => 'unenforced'),
-    ...bySource(gained, each => (isWebhook(each) ? 'called' : 'covered')),
+    ...bySource(gained, entry => (isWebhook(entry) ? 'called' : 'covered')),
   ]
 }
 
 /** Unknown results, except those of engine rules that are known to match. */
-function undecided({ findings, coverage }: AuditedAnswer): readonly AuditFinding[] {
+function undecided({ findings, coverage }: ObjectAuditResult): readonly AuditFinding[] {
   const matched = coverage.filter(({ engine }) => engine !== undefined)
   const unknown = findings.filter(({ effect }) => effect === 'unknown')
-  return onlyIn<AuditFinding | Coverage, AuditFinding>(unknown, matched, keyOf)
+  return differenceBy<AuditFinding | Coverage, AuditFinding>(unknown, matched, keyOf)
 }
 
 const findingKey = (finding: AuditFinding): string =>
@@ -93,7 +99,7 @@ const findingKey = (finding: AuditFinding): string =>
 
 const coverageKey = (coverage: Coverage): string => `${keyOf(coverage)} ${coverage.operation}`
 
-function onlyIn<Key, T extends Key>(
+function differenceBy<Key, T extends Key>(
   items: readonly T[],
   others: readonly Key[],
   key: (item: Key) => string,
@@ -102,19 +108,22 @@ function onlyIn<Key, T extends Key>(
   return items.filter(item => !keys.has(key(item)))
 }
 
-function itemOf(type: ImpactType, finding: AuditFinding): ImpactItem {
-  return { type, source: sourceOf(finding), message: finding.message }
+function toImpactItem(type: ImpactType, finding: AuditFinding): ImpactItem {
+  return { type, source: formatSource(finding), message: finding.message }
 }
 
-function bySource(all: readonly Coverage[], typeOf: (each: Coverage) => ImpactType): readonly ImpactItem[] {
-  return [...Map.groupBy(all, keyOf).values()].flatMap(group => {
+function bySource(
+  entries: readonly Coverage[],
+  typeOf: (entry: Coverage) => ImpactType,
+): readonly ImpactItem[] {
+  return [...Map.groupBy(entries, keyOf).values()].flatMap(group => {
     const message = `${[...new Set(group.map(({ operation }) => operation))].join(' and ')} requests`
-    return group.slice(0, 1).map(first => ({ type: typeOf(first), source: sourceOf(first), message }))
+    return group.slice(0, 1).map(first => ({ type: typeOf(first), source: formatSource(first), message }))
   })
 }
 
 const maxExamples = 20
-const maxShownCauses = 20
+const maxListedCauses = 20
 /** Messages can differ for every object. */
 const maxCauses = 20_000
 
@@ -139,7 +148,7 @@ export class ImpactTally {
   ): void {
     const { kind, namespace, name } = owner
     const ref = { resource: { group, version, resource }, namespace, name }
-    for (const [type, all] of Map.groupBy(items, item => item.type)) {
+    for (const [type, entries] of Map.groupBy(items, item => item.type)) {
       const tally: Tally = this.#byType.get(type) ?? {
         kinds: new Map(),
         causes: new Map(),
@@ -149,14 +158,14 @@ export class ImpactTally {
       }
       this.#byType.set(type, tally)
       const sources = tally.owners.get(objectKey(owner)) ?? []
-      const own = all.filter(({ source }) => !sources.includes(source))
-      tally.owners.set(objectKey(owner), [...sources, ...own.map(({ source }) => source)])
+      const newItems = entries.filter(({ source }) => !sources.includes(source))
+      tally.owners.set(objectKey(owner), [...sources, ...newItems.map(({ source }) => source)])
       tally.memberKinds.add(memberKind)
       if (sources.length === 0) {
         tally.kinds.set(kind, { kind, resource, count: (tally.kinds.get(kind)?.count ?? 0) + 1 })
         tally.isIndirect ||= memberKind !== kind
       }
-      for (const [key, { source, message }] of new Map(own.map(item => [JSON.stringify(item), item]))) {
+      for (const [key, { source, message }] of new Map(newItems.map(item => [JSON.stringify(item), item]))) {
         const cause = tally.causes.get(key) ?? { source, message, count: 0, examples: [] }
         if (tally.causes.size < maxCauses) tally.causes.set(key, cause)
         cause.count++
@@ -166,14 +175,14 @@ export class ImpactTally {
   }
 
   groups(): readonly ImpactGroup[] {
-    const byCount = (one: { count: number }, other: { count: number }): number => other.count - one.count
+    const byCount = (a: { count: number }, b: { count: number }): number => b.count - a.count
     return [...this.#byType].map(([type, { kinds, causes, memberKinds, isIndirect }]) => ({
       type,
       isIndirect,
       memberKinds: [...memberKinds],
       kinds: [...kinds.values()].sort(byCount),
-      causes: [...causes.values()].sort(byCount).slice(0, maxShownCauses),
-      omittedCauses: Math.max(0, causes.size - maxShownCauses),
+      causes: [...causes.values()].sort(byCount).slice(0, maxListedCauses),
+      omittedCauses: Math.max(0, causes.size - maxListedCauses),
     }))
   }
 }

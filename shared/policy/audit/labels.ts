@@ -1,5 +1,5 @@
 /** How findings are named and counted in the app and the CLI. */
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import type { AuditFinding, EngineRuleId } from './types.ts'
 
 const violationEffects: readonly string[] = ['denied', 'warned', 'audited', 'reported']
@@ -18,7 +18,9 @@ export function ruleLabel(finding: AuditFinding): string {
   return rule === undefined ? policy : `${policy}/${rule}`
 }
 
-export function capText(cap: Readonly<{ binding: string; listed: number; total: number }>): string {
+export function formatViolationCap(
+  cap: Readonly<{ binding: string; listed: number; total: number }>,
+): string {
   const { binding, listed, total } = cap
-  return `Gatekeeper found ${counted(total, 'violation')} of ${binding}, but lists only ${listed.toLocaleString('en-US')}.`
+  return `Gatekeeper found ${pluralize(total, 'violation')} of ${binding}, but lists only ${listed.toLocaleString('en-US')}.`
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { omittedWords } from './omitted.ts'
+import { describeOmittedFindings } from './omitted.ts'
 
 it.each([
   [{ findings: 5, omitted: 0 }, []],
@@ -7,4 +7,6 @@ it.each([
     { findings: 201_000, omitted: 1000 },
     ['Exports include only the first 200,000 findings. 1,000 more are counted but not listed.'],
   ],
-])('describes omitted findings for %j', (totals, words) => expect(omittedWords(totals)).toEqual(words))
+])('describes omitted findings for %j', (totals, expected) =>
+  expect(describeOmittedFindings(totals)).toEqual(expected),
+)

@@ -1,10 +1,10 @@
 /** Returns a note if exports omit some findings; otherwise an empty array. */
-export function omittedWords(totals: {
+export function describeOmittedFindings(totals: {
   readonly findings: number
   readonly omitted: number
 }): readonly string[] {
   const { findings, omitted } = totals
   if (omitted === 0) return []
-  const [kept, left] = [findings - omitted, omitted].map(each => each.toLocaleString('en'))
-  return [`Exports include only the first ${kept} findings. ${left} more are counted but not listed.`]
+  const [included, excluded] = [findings - omitted, omitted].map(count => count.toLocaleString('en'))
+  return [`Exports include only the first ${included} findings. ${excluded} more are counted but not listed.`]
 }

@@ -1,10 +1,10 @@
-import type { World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import {
   itemsOf,
-  type Known,
   type KubeObject,
+  type ObjectListState,
+  type ObjectQuery,
   parseApiVersion,
-  type WantedObjects,
 } from '#shared/kube/index.ts'
 import type { ObjectChange } from './types.ts'
 
@@ -12,7 +12,7 @@ export const admissionGroup = 'admissionregistration.k8s.io'
 
 const identity = ({ metadata }: KubeObject): string => `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`
 
-function isWanted(object: KubeObject, { group, kind, namespace, name }: WantedObjects): boolean {
+function matchesQuery(object: KubeObject, { group, kind, namespace, name }: ObjectQuery): boolean {
   return (
     object.kind === kind &&
     parseApiVersion(object.apiVersion).group === group &&
@@ -22,62 +22,68 @@ function isWanted(object: KubeObject, { group, kind, namespace, name }: WantedOb
 }
 
 /** Wraps a cluster state and transforms its query results. Memoized per underlying result. */
-function changedWorld(world: World, change: (wanted: WantedObjects, known: Known) => Known): World {
-  const made = new Map<string, { readonly from: Known; readonly to: Known }>()
+function mapClusterObjects(
+  cluster: ClusterState,
+  transform: (query: ObjectQuery, result: ObjectListState) => ObjectListState,
+): ClusterState {
+  const cache = new Map<string, { readonly from: ObjectListState; readonly to: ObjectListState }>()
   return {
-    ...world,
-    objects: wanted => {
-      const from = world.objects(wanted)
-      const { group, version, kind, namespace, name } = wanted
+    ...cluster,
+    objects: query => {
+      const from = cluster.objects(query)
+      const { group, version, kind, namespace, name } = query
       const key = `${group}/${version}/${kind}/${namespace}/${name}`
-      const before = made.get(key)
-      if (before?.from === from) return before.to
-      const to = change(wanted, from)
-      made.set(key, { from, to })
+      const cached = cache.get(key)
+      if (cached?.from === from) return cached.to
+      const to = transform(query, from)
+      cache.set(key, { from, to })
       return to
     },
   }
 }
 
 /** The cluster after a draft is applied. */
-export function withDraft(world: World, draft: readonly KubeObject[]): World {
+export function withDraft(cluster: ClusterState, draft: readonly KubeObject[]): ClusterState {
   const changes = draft.map(after => ({ before: null, after }))
-  return changedWorld(world, (wanted, known) =>
-    known.state === 'unreadable' ? known : applyChanges(known, changes, wanted),
+  return mapClusterObjects(cluster, (query, result) =>
+    result.state === 'unreadable' ? result : applyChanges(result, changes, query),
   )
 }
 
 /** The cluster after objects are created, replaced and deleted. */
-export function withChanges(world: World, changes: readonly ObjectChange[]): World {
-  return changedWorld(world, (wanted, known) => applyChanges(known, changes, wanted))
+export function withChanges(cluster: ClusterState, changes: readonly ObjectChange[]): ClusterState {
+  return mapClusterObjects(cluster, (query, result) => applyChanges(result, changes, query))
 }
 
 /** A query's result after the changes. A kind that is not served counts as served if a change has an object of it. */
 export function applyChanges(
-  known: Known,
+  result: ObjectListState,
   changes: readonly ObjectChange[],
-  wanted: WantedObjects,
+  query: ObjectQuery,
   isSelected: (object: KubeObject) => boolean = () => true,
-): Known {
+): ObjectListState {
   const changed = changes
     .flatMap(({ before, after }) => after ?? before ?? [])
-    .filter(object => isWanted(object, wanted))
-  if (changed.length === 0 || known.state === 'loading') return known
+    .filter(object => matchesQuery(object, query))
+  if (changed.length === 0 || result.state === 'loading') return result
   const replaced = new Set(changed.map(identity))
-  const kept = itemsOf(known).filter(object => !replaced.has(identity(object)))
+  const unchanged = itemsOf(result).filter(object => !replaced.has(identity(object)))
   const added = changes
     .flatMap(({ after }) => after ?? [])
-    .filter(object => isWanted(object, wanted) && isSelected(object))
-  if (known.state === 'unreadable')
-    return { state: 'known', staleSince: null, items: added, partial: known.error }
-  return { staleSince: null, ...known, state: 'known', items: [...kept, ...added] }
+    .filter(object => matchesQuery(object, query) && isSelected(object))
+  if (result.state === 'unreadable')
+    return { state: 'known', staleSince: null, items: added, partial: result.error }
+  return { staleSince: null, ...result, state: 'known', items: [...unchanged, ...added] }
 }
 
 /** Returns the cluster with only the admission policies that pass the predicate. */
-export function withPolicies(world: World, claim: (policy: KubeObject) => boolean): World {
-  return changedWorld(world, ({ group, kind }, known) =>
-    known.state === 'known' && group === admissionGroup && /^(?:Valid|Mut)atingAdmissionPolicy$/.test(kind)
-      ? { ...known, items: known.items.filter(claim) }
-      : known,
+export function withPolicies(
+  cluster: ClusterState,
+  predicate: (policy: KubeObject) => boolean,
+): ClusterState {
+  return mapClusterObjects(cluster, ({ group, kind }, result) =>
+    result.state === 'known' && group === admissionGroup && /^(?:Valid|Mut)atingAdmissionPolicy$/.test(kind)
+      ? { ...result, items: result.items.filter(predicate) }
+      : result,
   )
 }

@@ -3,7 +3,7 @@ import { parseApiVersion } from '#shared/kube/index.ts'
 import { sourceRule } from './labels.ts'
 import type { AuditedObject, AuditFinding } from './types.ts'
 
-export type OwnerOf = (object: AuditedObject) => AuditedObject
+export type OwnerResolver = (object: AuditedObject) => AuditedObject
 
 export interface OwnerRow extends AuditFinding {
   /** The grouped results, owners first. Absent if the row is a single result for `object` itself. */
@@ -22,7 +22,7 @@ export const objectKey = ({ apiVersion, kind, namespace, name }: AuditedObject):
   `${isWorkloadKind(kind) ? '' : parseApiVersion(apiVersion).group}/${kind}/${namespace}/${name}`
 
 /** One row for each owner, rule and result. Messages are not compared, because they name objects and field paths. */
-export function foldByOwner(findings: readonly AuditFinding[], ownerOf: OwnerOf): readonly OwnerRow[] {
+export function groupByOwner(findings: readonly AuditFinding[], ownerOf: OwnerResolver): readonly OwnerRow[] {
   const groups = Map.groupBy(findings, finding => {
     const { object, effect, change, webhook } = finding
     if (object.name === '') return finding

@@ -1,9 +1,9 @@
 import {
   at,
-  gapOf,
+  getListError,
   itemsOf,
-  type Known,
   type KubeObject,
+  type ObjectListState,
   parseApiVersion,
   textAt,
 } from '#shared/kube/index.ts'
@@ -13,18 +13,22 @@ export const versionsOf = ({ before, after }: ObjectChange): readonly KubeObject
   [before ?? [], after ?? []].flat()
 
 export function hasParamKind(policy: KubeObject, change: ObjectChange): boolean {
-  const wanted = at(policy, 'spec', 'paramKind')
-  const wantedGroup = parseApiVersion(textAt(wanted, 'apiVersion')).group
+  const paramKind = at(policy, 'spec', 'paramKind')
+  const paramGroup = parseApiVersion(textAt(paramKind, 'apiVersion')).group
   return versionsOf(change).some(
     ({ apiVersion, kind }) =>
-      kind === textAt(wanted, 'kind') && parseApiVersion(apiVersion).group === wantedGroup,
+      kind === textAt(paramKind, 'kind') && parseApiVersion(apiVersion).group === paramGroup,
   )
 }
 
 /** Conservatively returns true for selectors and unreadable bindings. Evaluation gives the exact result. */
-export function usesParameter(policy: KubeObject, change: ObjectChange, bindings: Known[]): boolean {
+export function usesParameter(
+  policy: KubeObject,
+  change: ObjectChange,
+  bindings: ObjectListState[],
+): boolean {
   if (!hasParamKind(policy, change)) return false
-  if (bindings.some(known => gapOf(known) !== null)) return true
+  if (bindings.some(result => getListError(result) !== null)) return true
   return bindings.flatMap(itemsOf).some(binding => {
     const ref = at(binding, 'spec', 'paramRef')
     if (ref == null || textAt(binding, 'spec', 'policyName') !== policy.metadata.name) return false

@@ -1,15 +1,15 @@
 import { workloadTemplate } from '#shared/admission/trace/workloadPod.ts'
-import { violations } from '#shared/apiserver/plugins/podSecurity/evaluate.ts'
+import { findViolations } from '#shared/apiserver/plugins/podSecurity/evaluate.ts'
 import {
   compareLevels,
+  formatLevel,
+  isSameLevel,
   type LevelVersion,
-  levelText,
   type PodSecurityPolicy,
   readPolicy,
-  sameLevel,
 } from '#shared/apiserver/plugins/podSecurity/levels.ts'
-import { checkedPod } from '#shared/apiserver/plugins/podSecurity/pod.ts'
-import type { World } from '#shared/apiserver/request/types.ts'
+import { toCheckedPod } from '#shared/apiserver/plugins/podSecurity/pod.ts'
+import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { type KubeObject, objectOf, type ResourceInfo } from '#shared/kube/index.ts'
 import type { ImpactItem } from './impact.ts'
 import type { ObjectChange } from './types.ts'
@@ -24,13 +24,13 @@ export interface LevelChange {
 }
 
 /** Returns null unless the change modifies an existing Namespace's Pod Security levels. */
-export function levelChangeOf(change: ObjectChange): LevelChange | null {
+export function getLevelChange(change: ObjectChange): LevelChange | null {
   if (change.before?.kind !== 'Namespace' || change.after?.apiVersion !== 'v1') return null
   const before = readPolicy(objectOf(change.before.metadata.labels))
   const after = readPolicy(objectOf(change.after.metadata.labels))
   const modes = (['enforce', 'warn', 'audit'] as const)
-    .filter(mode => !sameLevel(before[mode], after[mode]))
-    .map(mode => `${mode} from ${levelText(before[mode])} to ${levelText(after[mode])}`)
+    .filter(mode => !isSameLevel(before[mode], after[mode]))
+    .map(mode => `${mode} from ${formatLevel(before[mode])} to ${formatLevel(after[mode])}`)
   const isRelaxed = compareLevels(after.enforce.level, before.enforce.level) < 0
   return modes.length === 0
     ? null
@@ -43,7 +43,7 @@ const resources = new Set([
 ])
 
 /** Pods and the workloads that create them. ReplicaSets would only repeat their Deployments. */
-export function podSecurityResources({ served }: World): readonly ResourceInfo[] {
+export function podSecurityResources({ served }: ClusterState): readonly ResourceInfo[] {
   return served.resources.filter(
     info => info.version === 'v1' && resources.has(`${info.group}/${info.resource}`),
   )
@@ -60,14 +60,14 @@ export function podSecurityImpact(
   const isPod = object.apiVersion === 'v1' && object.kind === 'Pod'
   const template = isPod ? object : workloadTemplate(object)
   if (template === undefined) return []
-  const pod = checkedPod(objectOf(template.metadata), objectOf(template.spec))
+  const pod = toCheckedPod(objectOf(template.metadata), objectOf(template.spec))
   const reasons = (level: LevelVersion): string =>
-    violations(level, pod, minor)
+    findViolations(level, pod, minor)
       .map(({ reason }) => reason)
       .join(', ')
   const item = (type: ImpactItem['type'], level: LevelVersion, message = reasons(level)): ImpactItem => ({
     type,
-    source: `Pod Security ${levelText(level)}`,
+    source: `Pod Security ${formatLevel(level)}`,
     message,
   })
   const { before, after, isRelaxed } = change

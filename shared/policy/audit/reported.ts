@@ -3,7 +3,7 @@ import { at, type KubeObject, listAt, textAt, timeAt } from '#shared/kube/index.
 import type { AuditEffect, AuditedObject, AuditFinding, EngineRuleId } from './types.ts'
 
 /** The findings extracted from one report or constraint. */
-export interface Reported {
+export interface ReportedFindings {
   readonly findings: readonly AuditFinding[]
   /** Set if Gatekeeper found more violations than the constraint's status lists. */
   readonly cap?: EngineRuleId & { readonly total: number }
@@ -15,8 +15,8 @@ const sharedStrings = new Map<string, string>()
 
 /** Returns one copy of equal strings. Policy names and messages repeat in thousands of results. */
 function intern(text: string): string {
-  const known = sharedStrings.get(text)
-  if (known !== undefined) return known
+  const cached = sharedStrings.get(text)
+  if (cached !== undefined) return cached
   if (sharedStrings.size >= maxSharedStrings) sharedStrings.clear()
   sharedStrings.set(text, text)
   return text
@@ -58,13 +58,13 @@ function reportedRule(source: string, name: string, rule: string): EngineRuleId 
       kind: isNamespaced ? kind.replace(/^(Namespaced)?/, 'Namespaced') : kind,
       policy,
     }
-  const own = rule === '' ? {} : { rule: intern(rule) }
+  const ruleField = rule === '' ? {} : { rule: intern(rule) }
   return source.toLowerCase() === 'kyverno'
-    ? { engine: 'Kyverno', kind: isNamespaced ? 'Policy' : 'ClusterPolicy', policy, ...own }
-    : { engine: intern(source || 'Unknown'), kind: source, policy: name, ...own }
+    ? { engine: 'Kyverno', kind: isNamespaced ? 'Policy' : 'ClusterPolicy', policy, ...ruleField }
+    : { engine: intern(source || 'Unknown'), kind: source, policy: name, ...ruleField }
 }
 
-function objectOf(reference: unknown, apiVersion = textAt(reference, 'apiVersion')): AuditedObject {
+function parseObjectRef(reference: unknown, apiVersion = textAt(reference, 'apiVersion')): AuditedObject {
   const [kind, namespace, name] = [
     textAt(reference, 'kind'),
     textAt(reference, 'namespace'),
@@ -74,7 +74,7 @@ function objectOf(reference: unknown, apiVersion = textAt(reference, 'apiVersion
 }
 
 /** The results of a PolicyReport or Report that are not `pass` or `skip`. Null if there are none. */
-export function readReport(report: KubeObject): Reported | null {
+export function readReport(report: KubeObject): ReportedFindings | null {
   const { apiVersion, kind, metadata } = report
   // A result that names no object is listed under its report.
   const scope = report.scope ?? { apiVersion, kind, namespace: metadata.namespace, name: metadata.name }
@@ -87,8 +87,8 @@ export function readReport(report: KubeObject): Reported | null {
     const time = seconds > 0 && seconds < 1e11 ? seconds * 1000 : timeAt(metadata.creationTimestamp)
     const resources = listAt(result, 'resources')
     const message = textAt(result, 'message')
-    return (resources.length > 0 ? resources : [scope]).map(each =>
-      compact({ ...id, effect, message, object: objectOf(each), source: 'report', time }),
+    return (resources.length > 0 ? resources : [scope]).map(resource =>
+      compact({ ...id, effect, message, object: parseObjectRef(resource), source: 'report', time }),
     )
   })
   return findings.length === 0 ? null : { findings }
@@ -100,7 +100,7 @@ const constraintEffects = new Map<unknown, AuditEffect>([
 ])
 
 /** The violations in the status of a Gatekeeper constraint. Null if there are none. */
-export function readConstraint(constraint: KubeObject): Reported | null {
+export function readConstraint(constraint: KubeObject): ReportedFindings | null {
   // Gatekeeper requires a template's name to be its constraint kind in lower case.
   const policy = constraint.kind.toLowerCase()
   const id = { engine: 'Gatekeeper', kind: 'ConstraintTemplate', policy, binding: constraint.metadata.name }
@@ -114,7 +114,7 @@ export function readConstraint(constraint: KubeObject): Reported | null {
       ...id,
       effect,
       message,
-      object: objectOf(entry, apiVersion),
+      object: parseObjectRef(entry, apiVersion),
       source: 'constraint',
       time,
     })
@@ -134,23 +134,23 @@ function keyOf({ kind, policy, binding, rule }: Omit<EngineRuleId, 'engine'>, ob
  * Returns the reported findings that the audit did not find, deduplicated. Findings are compared by rule and
  * object, because controllers shorten and reword messages.
  */
-export function onlyReported(
+export function excludeAudited(
   audited: readonly AuditFinding[],
   reported: readonly AuditFinding[],
 ): readonly AuditFinding[] {
   if (reported.length === 0) return reported
-  const known = new Set<string>()
+  const auditedKeys = new Set<string>()
   for (const finding of audited) {
     if (finding.effect === 'unknown') continue
-    known.add(keyOf(finding, finding.object))
-    if (finding.generatedFrom !== undefined) known.add(keyOf(finding.generatedFrom, finding.object))
+    auditedKeys.add(keyOf(finding, finding.object))
+    if (finding.generatedFrom !== undefined) auditedKeys.add(keyOf(finding.generatedFrom, finding.object))
   }
   const newest = new Map<string, AuditFinding>()
   for (const finding of reported) {
     const key = keyOf(finding, finding.object)
-    if (known.has(key)) continue
-    const full = `${key}\n${finding.message}`
-    if ((newest.get(full)?.time ?? -1) < (finding.time ?? 0)) newest.set(full, finding)
+    if (auditedKeys.has(key)) continue
+    const fullKey = `${key}\n${finding.message}`
+    if ((newest.get(fullKey)?.time ?? -1) < (finding.time ?? 0)) newest.set(fullKey, finding)
   }
   return [...newest.values()]
 }

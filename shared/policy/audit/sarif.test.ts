@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest'
-import { sarifLog, sarifText } from './sarif.ts'
+import { escapeSarifText, formatSarif } from './sarif.ts'
 
 it.each([
   ['plain, with [brackets] (and others)', 'plain, with [brackets] (and others)'],
   ['[click](https://example.com)', '[click\\](https://example.com)'],
   ['[a](1) [b](2)', '[a\\](1) [b\\](2)'],
-])('escapes links in %j', (text, expected) => expect(sarifText(text)).toBe(expected))
+])('escapes links in %j', (text, expected) => expect(escapeSarifText(text)).toBe(expected))
 
 it('marks a run with gaps as unsuccessful and lists them', () => {
   const setup = { toolVersion: '1', rules: [], results: [], notes: ['n'] }
-  const run = (gaps: readonly string[]) => JSON.parse(sarifLog({ ...setup, gaps })).runs[0].invocations[0]
+  const run = (gaps: readonly string[]) => JSON.parse(formatSarif({ ...setup, gaps })).runs[0].invocations[0]
   expect(run([]).executionSuccessful).toBe(true)
   expect(run(['[x](y)'])).toEqual({
     executionSuccessful: false,

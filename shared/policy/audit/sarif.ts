@@ -10,9 +10,9 @@ export interface SarifRun {
 }
 
 /** Formats one run as a SARIF 2.1.0 log. */
-export function sarifLog({ toolVersion, rules, results, gaps, notes }: SarifRun): string {
-  const told = (level: 'warning' | 'note', texts: readonly string[]) =>
-    texts.map(text => ({ level, message: { text: sarifText(text) } }))
+export function formatSarif({ toolVersion, rules, results, gaps, notes }: SarifRun): string {
+  const toNotifications = (level: 'warning' | 'note', texts: readonly string[]) =>
+    texts.map(text => ({ level, message: { text: escapeSarifText(text) } }))
   const log = {
     $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
     version: '2.1.0',
@@ -22,7 +22,10 @@ export function sarifLog({ toolVersion, rules, results, gaps, notes }: SarifRun)
         invocations: [
           {
             executionSuccessful: gaps.length === 0,
-            toolExecutionNotifications: [...told('warning', gaps), ...told('note', notes)],
+            toolExecutionNotifications: [
+              ...toNotifications('warning', gaps),
+              ...toNotifications('note', notes),
+            ],
           },
         ],
         results,
@@ -36,6 +39,6 @@ export function sarifLog({ toolVersion, rules, results, gaps, notes }: SarifRun)
  * Escapes `[text](url)`, which SARIF viewers render as a link (SARIF 2.1.0, section 3.11.6). Messages contain
  * untrusted cluster data.
  */
-export function sarifText(text: string): string {
+export function escapeSarifText(text: string): string {
   return text.replaceAll('](', '\\](')
 }

@@ -1,64 +1,68 @@
 import { type Rule, resourceMatches } from '#shared/admission/model/rules.ts'
 import { readWebhooks } from '#shared/admission/model/webhooks.ts'
-import type { World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { itemsOf, type ResourceInfo, resourceOfKind } from '#shared/kube/index.ts'
-import { allOf, policyOf } from './auditor.ts'
+import { admissionKindQuery, getParsedPolicy } from './auditor.ts'
 
 /** High-churn, machine-written resources that audits skip. */
-const passing = new Set(['/events', 'events.k8s.io/events', 'coordination.k8s.io/leases'])
+const skippedResources = new Set(['/events', 'events.k8s.io/events', 'coordination.k8s.io/leases'])
 
 /** Returns the resources that the policies and selected webhooks match, one version each. */
-export function resourcesOf(world: World, webhooks: ReadonlySet<string>): readonly ResourceInfo[] {
-  return matchedResources(world, rulesOf(world, webhooks), isNamed)
+export function getAuditResources(
+  cluster: ClusterState,
+  webhooks: ReadonlySet<string>,
+): readonly ResourceInfo[] {
+  return matchedResources(cluster, collectRules(cluster, webhooks), matchesResource)
 }
 
 /** The resources that engine rules match. Engines name kinds, so a rule may have only a guess of the plural. */
-export function engineRuleResources(world: World, rules: readonly Rule[]): readonly ResourceInfo[] {
+export function engineRuleResources(cluster: ClusterState, rules: readonly Rule[]): readonly ResourceInfo[] {
   return matchedResources(
-    world,
+    cluster,
     rules,
-    (rule, info) => isNamed(rule, info) || isNamed(rule, { ...info, resource: resourceOfKind(info.kind) }),
+    (rule, info) =>
+      matchesResource(rule, info) || matchesResource(rule, { ...info, resource: resourceOfKind(info.kind) }),
   )
 }
 
 function matchedResources(
-  world: World,
+  cluster: ClusterState,
   rules: readonly Rule[],
-  matches: typeof isNamed,
+  matches: typeof matchesResource,
 ): readonly ResourceInfo[] {
-  const chosen = new Map<string, ResourceInfo>()
-  for (const info of world.served.resources) {
+  const selected = new Map<string, ResourceInfo>()
+  for (const info of cluster.served.resources) {
     const key = `${info.group}/${info.resource}`
-    if (!info.verbs.includes('list') || passing.has(key)) continue
-    const fitting = rules.filter(rule => matches(rule, info))
-    if (fitting.length === 0) continue
-    const before = chosen.get(key)
+    if (!info.verbs.includes('list') || skippedResources.has(key)) continue
+    const matchingRules = rules.filter(rule => matches(rule, info))
+    if (matchingRules.length === 0) continue
+    const current = selected.get(key)
     if (
-      before === undefined ||
-      rankOf(info, fitting) <
-        rankOf(
-          before,
-          rules.filter(rule => matches(rule, before)),
+      current === undefined ||
+      rankVersion(info, matchingRules) <
+        rankVersion(
+          current,
+          rules.filter(rule => matches(rule, current)),
         )
     )
-      chosen.set(key, info)
+      selected.set(key, info)
   }
-  return [...chosen.values()]
+  return [...selected.values()]
 }
 
-function rulesOf(world: World, webhooks: ReadonlySet<string>): readonly Rule[] {
-  const policies = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy']
-    .flatMap(kind => itemsOf(world.objects(allOf(kind))))
-    .flatMap(object => policyOf(object).match.rules)
-  const called = ['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration']
-    .flatMap(kind => (webhooks.size === 0 ? [] : itemsOf(world.objects(allOf(kind)))))
+function collectRules(cluster: ClusterState, webhooks: ReadonlySet<string>): readonly Rule[] {
+  const policyRules = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy']
+    .flatMap(kind => itemsOf(cluster.objects(admissionKindQuery(kind))))
+    .flatMap(object => getParsedPolicy(object).match.rules)
+  const webhookRules = ['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration']
+    .flatMap(kind => (webhooks.size === 0 ? [] : itemsOf(cluster.objects(admissionKindQuery(kind)))))
     .filter(({ metadata }) => webhooks.has(metadata.name))
     .flatMap(object => readWebhooks(object).flatMap(({ rules }) => rules))
-  return [...policies, ...called]
+  return [...policyRules, ...webhookRules]
 }
 
 /** Ignores the version, because equivalent versions also match. */
-function isNamed({ apiGroups, resources, operations }: Rule, info: ResourceInfo): boolean {
+function matchesResource({ apiGroups, resources, operations }: Rule, info: ResourceInfo): boolean {
   return (
     operations.some(operation => operation === '*' || operation === 'CREATE' || operation === 'UPDATE') &&
     (apiGroups.includes('*') || apiGroups.includes(info.group)) &&
@@ -67,9 +71,9 @@ function isNamed({ apiGroups, resources, operations }: Rule, info: ResourceInfo)
 }
 
 /** Ranks versions listed in a rule first, then the server's preferred version. */
-function rankOf(info: ResourceInfo, rules: readonly Rule[]): number {
-  const isVersion = rules.some(
+function rankVersion(info: ResourceInfo, rules: readonly Rule[]): number {
+  const isListedVersion = rules.some(
     ({ apiVersions }) => apiVersions.includes('*') || apiVersions.includes(info.version),
   )
-  return (isVersion ? 0 : 2) + (info.preferred ? 0 : 1)
+  return (isListedVersion ? 0 : 2) + (info.preferred ? 0 : 1)
 }

@@ -7,9 +7,9 @@ export interface TallyLimits {
   readonly groups: number
 }
 
-const usualLimits: TallyLimits = { findings: 200_000, groups: 20_000 }
-const mostNamespaces = 12
-const mostExamples = 10
+const defaultLimits: TallyLimits = { findings: 200_000, groups: 20_000 }
+const maxNamespaces = 12
+const maxExamples = 10
 
 interface Tally {
   readonly first: AuditFinding
@@ -31,7 +31,7 @@ export class AuditTally {
   #count = 0
   #ungrouped = 0
 
-  constructor(limits: TallyLimits = usualLimits) {
+  constructor(limits: TallyLimits = defaultLimits) {
     this.#limits = limits
   }
 
@@ -72,11 +72,11 @@ export class AuditTally {
   }
 
   /** Returns the largest groups, with those changed by a draft first. */
-  groups(most: number): { readonly groups: readonly AuditGroup[]; readonly others: number } {
+  groups(limit: number): { readonly groups: readonly AuditGroup[]; readonly others: number } {
     const sorted = [...this.#groups.values()].sort(
-      (one, other) => rankOf(one.first) - rankOf(other.first) || other.count - one.count,
+      (left, right) => rankOf(left.first) - rankOf(right.first) || right.count - left.count,
     )
-    return { groups: sorted.slice(0, most).map(groupOf), others: Math.max(0, sorted.length - most) }
+    return { groups: sorted.slice(0, limit).map(toGroup), others: Math.max(0, sorted.length - limit) }
   }
 
   #group(finding: AuditFinding): void {
@@ -93,7 +93,7 @@ export class AuditTally {
     }
     tally.count++
     tally.namespaces.set(object.namespace, (tally.namespaces.get(object.namespace) ?? 0) + 1)
-    if (tally.examples.length < mostExamples) tally.examples.push(object)
+    if (tally.examples.length < maxExamples) tally.examples.push(object)
   }
 }
 
@@ -101,9 +101,9 @@ function rankOf({ change }: AuditFinding): number {
   return change === 'new' ? 0 : change === 'gone' ? 1 : 2
 }
 
-function groupOf({ first, count, namespaces, examples }: Tally): AuditGroup {
+function toGroup({ first, count, namespaces, examples }: Tally): AuditGroup {
   const { kind, policy, binding, rule, source, webhook, effect, message, change } = first
-  const byCount = [...namespaces].sort(([, one], [, other]) => other - one)
+  const byCount = [...namespaces].sort(([, left], [, right]) => right - left)
   return {
     kind,
     policy,
@@ -115,13 +115,13 @@ function groupOf({ first, count, namespaces, examples }: Tally): AuditGroup {
     message,
     ...(change === undefined ? {} : { change }),
     count,
-    namespaces: byCount.slice(0, mostNamespaces).map(([namespace, of]) => ({ namespace, count: of })),
-    otherNamespaces: Math.max(0, byCount.length - mostNamespaces),
+    namespaces: byCount.slice(0, maxNamespaces).map(([namespace, total]) => ({ namespace, count: total })),
+    otherNamespaces: Math.max(0, byCount.length - maxNamespaces),
     examples,
   }
 }
 
-export function sumTotals(one: AuditTotals, other: AuditTotals): AuditTotals {
+export function sumTotals(left: AuditTotals, right: AuditTotals): AuditTotals {
   const sum = <Key extends string>(
     a: Partial<Record<Key, number>>,
     b: Partial<Record<Key, number>>,
@@ -131,13 +131,13 @@ export function sumTotals(one: AuditTotals, other: AuditTotals): AuditTotals {
     return result
   }
   return {
-    objects: Math.max(one.objects, other.objects),
-    evaluations: one.evaluations + other.evaluations,
-    findings: one.findings + other.findings,
-    omitted: one.omitted + other.omitted,
-    ungrouped: one.ungrouped + other.ungrouped,
-    byEffect: sum(one.byEffect, other.byEffect),
-    byChange: sum(one.byChange, other.byChange),
-    newByEffect: sum(one.newByEffect, other.newByEffect),
+    objects: Math.max(left.objects, right.objects),
+    evaluations: left.evaluations + right.evaluations,
+    findings: left.findings + right.findings,
+    omitted: left.omitted + right.omitted,
+    ungrouped: left.ungrouped + right.ungrouped,
+    byEffect: sum(left.byEffect, right.byEffect),
+    byChange: sum(left.byChange, right.byChange),
+    newByEffect: sum(left.newByEffect, right.newByEffect),
   }
 }

@@ -117,7 +117,7 @@ export interface AuditGroup extends Pick<AuditFinding, 'rule' | 'source'> {
 }
 
 /** Human-readable gaps and assumptions of an audit. */
-export interface AuditRemarks {
+export interface AuditCaveats {
   readonly gaps: readonly string[]
   readonly assumptions: readonly string[]
   /** Absent if the cluster has no policy engine and no reports. */

@@ -1,6 +1,6 @@
 import type { CompiledWebhook } from '#shared/admission/evaluation/compiled.ts'
 import { evaluateConditions } from '#shared/admission/evaluation/evaluate.ts'
-import { forConditions, surroundingsOf } from '#shared/admission/evaluation/surroundings.ts'
+import { createEvaluationContext, forConditions } from '#shared/admission/evaluation/surroundings.ts'
 import { matchWebhook } from '#shared/admission/matching/webhook.ts'
 import type { Run } from '#shared/admission/trace/run.ts'
 import { DeclaredVariables } from '#shared/cel/kubernetes/index.ts'
@@ -13,24 +13,24 @@ export function webhookResult(
   { webhook, matchConditions }: CompiledWebhook,
   run: Run,
 ): Pick<AuditFinding, 'effect' | 'message' | 'field'> | null {
-  const match = matchWebhook(webhook, run.request, run.world)
+  const match = matchWebhook(webhook, run.request, run.cluster)
   if (match.type === 'notMatched') return null
   const { field } = match
   if (match.type !== 'matched') return { effect: 'unknown', message: match.reason, field }
   const called = { effect: 'called', message: 'The webhook would be called.', field } as const
   if (webhook.matchConditions.length === 0) return called
-  const surroundings = { ...forConditions(surroundingsOf(run, match, noVariables)), isBrief: true }
+  const evalContext = { ...forConditions(createEvaluationContext(run, match, noVariables)), isBrief: true }
   const outcome = evaluateConditions(
     webhook.matchConditions,
     matchConditions(),
-    surroundings,
+    evalContext,
     'matchConditions',
   )
   if (outcome.type === 'true') return called
   if (outcome.type === 'false') return null
   const condition = `matchConditions[${outcome.index}].expression`
   if (outcome.type === 'unknown')
-    return { effect: 'unknown', message: `Result unknown: ${outcome.why}.`, field: condition }
+    return { effect: 'unknown', message: `Result unknown: ${outcome.reason}.`, field: condition }
   const effect = webhook.failurePolicy.value === 'Ignore' ? 'error' : 'denied'
   return { effect, message: outcome.message, field: condition }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { webhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
+import { buildWebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
 import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
-import type { Known, KubeObject } from '#shared/kube/index.ts'
+import type { KubeObject, ObjectListState } from '#shared/kube/index.ts'
 import {
   binding,
   denied,
@@ -14,10 +14,10 @@ import {
   webhooks,
 } from '#test/support/admission/cluster.ts'
 import { sourcesOf } from '#test/support/findings/builders.ts'
-import { actionsOf, catalogNamespace, policyCatalog, statusOf } from './catalog.ts'
-import { coverageOf, namespaceSelection } from './coverage.ts'
+import { actionsOf, buildPolicyCatalog, catalogNamespace, getPolicyStatus } from './catalog.ts'
+import { computeCoverage, createNamespaceResolver } from './coverage.ts'
 import { nativePolicies } from './native.ts'
-import { podSecurityIn } from './podSecurity.ts'
+import { getNamespacePodSecurity } from './podSecurity.ts'
 import type { CatalogPolicy } from './types.ts'
 import { webhookAsPolicy } from './webhooks.ts'
 
@@ -30,7 +30,11 @@ const objects = [
 const namespaces = objects.map(catalogNamespace)
 const tier = (value: string) => ({ matchResources: { namespaceSelector: { matchLabels: { tier: value } } } })
 
-function catalog(policies: Known, bindings: Known, parameters: Known = known()) {
+function catalog(
+  policies: ObjectListState,
+  bindings: ObjectListState,
+  parameters: ObjectListState = known(),
+) {
   const snapshot = {
     policies: { validating: policies, mutating: known() },
     bindings: { validating: bindings, mutating: known() },
@@ -38,37 +42,41 @@ function catalog(policies: Known, bindings: Known, parameters: Known = known()) 
     served,
     parameters: () => parameters,
   }
-  return policyCatalog(snapshot.namespaces, [nativePolicies(snapshot)])
+  return buildPolicyCatalog(snapshot.namespaces, [nativePolicies(snapshot)])
 }
 
-function first(spec: object, bindings: readonly KubeObject[], parameters?: Known): CatalogPolicy {
+function firstPolicy(
+  spec: object,
+  bindings: readonly KubeObject[],
+  parameters?: ObjectListState,
+): CatalogPolicy {
   return catalog(known(policy('p', spec)), known(...bindings), parameters).policies[0] as CatalogPolicy
 }
 
-const states = (row: CatalogPolicy): string[] => namespaces.map(each => coverageOf(row, each).state)
-const reasons = (row: CatalogPolicy) => namespaces.map(each => coverageOf(row, each).results[0]?.reason)
+const states = (row: CatalogPolicy): string[] => namespaces.map(item => computeCoverage(row, item).state)
+const reasons = (row: CatalogPolicy) => namespaces.map(item => computeCoverage(row, item).results[0]?.reason)
 
 describe('native policies', () => {
   it('reports the strongest action in each namespace, with the selector', () => {
-    const row = first({}, [
+    const row = firstPolicy({}, [
       binding('a', 'p', tier('prod')),
       binding('b', 'p', { ...tier('dev'), validationActions: ['Audit', 'Warn'] }),
     ])
     expect(actionsOf(row)).toEqual(['Deny', 'Warn', 'Audit'])
-    expect(statusOf(row)).toEqual({ meaning: 'good', label: 'Active' })
+    expect(getPolicyStatus(row)).toEqual({ meaning: 'good', label: 'Active' })
     expect(states(row)).toEqual(['warned', 'exempt', 'enforced'])
     expect(reasons(row).slice(1)).toEqual([
       'The binding’s namespaceSelector requires tier=prod. The namespace has no label tier.',
       'The binding’s namespaceSelector matches: tier=prod.',
     ])
-    expect(row.bindings.map(namespaceSelection(namespaces))).toEqual([['shop'], ['ci']])
-    expect(coverageOf(row, { name: 'shop', labels: null }).state).toBe('unknown')
+    expect(row.bindings.map(createNamespaceResolver(namespaces))).toEqual([['shop'], ['ci']])
+    expect(computeCoverage(row, { name: 'shop', labels: null }).state).toBe('unknown')
   })
 
   it('distinguishes a policy without bindings from unreadable bindings', () => {
-    expect(states(first({}, []))).toEqual(['inactive', 'inactive', 'inactive'])
+    expect(states(firstPolicy({}, []))).toEqual(['inactive', 'inactive', 'inactive'])
     const [row] = catalog(known(policy('p')), denied).policies
-    expect(row && [statusOf(row).meaning, ...states(row)]).toEqual(Array(4).fill('unknown'))
+    expect(row && [getPolicyStatus(row).meaning, ...states(row)]).toEqual(Array(4).fill('unknown'))
   })
 
   it.each([
@@ -77,7 +85,7 @@ describe('native policies', () => {
   ])('lists a binding whose policy is not available', (policies, meaning, state) => {
     const row = catalog(policies, known(binding('a', 'gone'))).policies[0] as CatalogPolicy
     expect(row).toMatchObject({ name: 'gone', ref: null, bindings: [{ id: 'validating/a' }] })
-    expect([statusOf(row).meaning, states(row)[0]]).toEqual([meaning, state])
+    expect([getPolicyStatus(row).meaning, states(row)[0]]).toEqual([meaning, state])
   })
 
   const limits = known({
@@ -90,17 +98,20 @@ describe('native policies', () => {
     ['Deny', 'Ignore', limits, ['exempt', 'exempt', 'warned']],
     ['Deny', 'Fail', limits, ['failing', 'failing', 'warned']],
     ['Deny', 'Fail', denied, ['unknown', 'unknown', 'unknown']],
-  ])('applies parameterNotFoundAction %s with failurePolicy %s', (action, failurePolicy, found, expected) => {
-    const paramRef = { name: 'limits', parameterNotFoundAction: action }
-    const spec = { failurePolicy, paramKind: { apiVersion: 'v1', kind: 'ConfigMap' } }
-    expect(
-      states(first(spec, [binding('a', 'p', { paramRef, validationActions: ['Warn'] })], found)),
-    ).toEqual(expected)
-  })
+  ])(
+    'applies parameterNotFoundAction %s with failurePolicy %s',
+    (action, failurePolicy, parameters, expected) => {
+      const paramRef = { name: 'limits', parameterNotFoundAction: action }
+      const spec = { failurePolicy, paramKind: { apiVersion: 'v1', kind: 'ConfigMap' } }
+      expect(
+        states(firstPolicy(spec, [binding('a', 'p', { paramRef, validationActions: ['Warn'] })], parameters)),
+      ).toEqual(expected)
+    },
+  )
 
   it('does not report an invalid selector as exempt', () => {
     const namespaceSelector = { matchExpressions: [{ key: 'tier', operator: 'In', values: [] }] }
-    const row = first({}, [binding('a', 'p', { matchResources: { namespaceSelector } })])
+    const row = firstPolicy({}, [binding('a', 'p', { matchResources: { namespaceSelector } })])
     expect(states(row)).toEqual(['unknown', 'unknown', 'unknown'])
   })
 
@@ -115,9 +126,9 @@ describe('native policies', () => {
 })
 
 it('evaluates name patterns, exclusions and alternatives', () => {
-  const row = first({}, [binding('a', 'p')])
+  const row = firstPolicy({}, [binding('a', 'p')])
   const scoped = (...conditions: NamespaceCondition[]) =>
-    states({ ...row, bindings: row.bindings.map(each => ({ ...each, namespaces: conditions })) })
+    states({ ...row, bindings: row.bindings.map(item => ({ ...item, namespaces: conditions })) })
   const names = (...list: string[]) => ({ type: 'names', field: 'namespaces', names: list }) as const
   expect(scoped({ ...names('k*-*m'), excludes: true })).toEqual(['enforced', 'exempt', 'enforced'])
   expect(
@@ -130,8 +141,8 @@ it('lists the Pod Security levels in use, and treats an unlabeled namespace as u
     ['baseline:latest', ['Warn'], ['warned', 'exempt', 'exempt']],
     ['restricted:latest', ['Deny', 'Warn'], ['exempt', 'exempt', 'enforced']],
   ])
-  const all = [...namespaces, catalogNamespace(namespace('plain'))]
-  expect(all.map(each => coverageOf(podSecurityIn(each), each).state)).toEqual([
+  const allNamespaces = [...namespaces, catalogNamespace(namespace('plain'))]
+  expect(allNamespaces.map(item => computeCoverage(getNamespacePodSecurity(item), item).state)).toEqual([
     'warned',
     'exempt',
     'enforced',
@@ -146,7 +157,7 @@ it.each([
 ])('covers a webhook with ready=%s and failurePolicy %s', (isReady, failurePolicy, state) => {
   const clientConfig = { service: { namespace: 'acme', name: 'hook', port: 443 }, caBundle: 'good' }
   const hook = { name: 'a.example.com', failurePolicy, clientConfig, ...tier('prod').matchResources }
-  const inventory = webhookInventory({
+  const inventory = buildWebhookInventory({
     configurations: { mutating: known(), validating: known(webhooks('Validating', 'acme', hook)) },
     namespaces: known(...objects),
     served,
@@ -155,9 +166,9 @@ it.each([
     decode: sourcesOf('').decode,
     now: sourcesOf('').now,
   })
-  expect(inventory.webhooks.map(each => states(webhookAsPolicy(each)))).toEqual([['exempt', 'exempt', state]])
-  const failing = inventory.webhooks.map(each =>
-    webhookAsPolicy(each, { status: 'failing', reason: 'EOF' } as never),
+  expect(inventory.webhooks.map(item => states(webhookAsPolicy(item)))).toEqual([['exempt', 'exempt', state]])
+  const failing = inventory.webhooks.map(item =>
+    webhookAsPolicy(item, { status: 'failing', reason: 'EOF' } as never),
   )
   expect(failing.map(states)).toEqual([['exempt', 'exempt', 'failing']])
 })

@@ -1,5 +1,5 @@
 import { bySeverity, type EntryFinding, meaningOfFinding } from '#shared/admission/findings/types.ts'
-import { identityOf, type Known, type KubeObject, noteOf } from '#shared/kube/index.ts'
+import { identityOf, type KubeObject, type ObjectListState, toSourceNote } from '#shared/kube/index.ts'
 import { podSecurityLevels } from './podSecurity.ts'
 import type {
   CatalogBinding,
@@ -12,12 +12,15 @@ import type {
 } from './types.ts'
 
 /** Joins the policies of all engines, and adds the Pod Security levels that the namespaces use. */
-export function policyCatalog(known: Known, engines: readonly CatalogSource[]): PolicyCatalog {
+export function buildPolicyCatalog(
+  namespaceResult: ObjectListState,
+  engines: readonly CatalogSource[],
+): PolicyCatalog {
   const namespaces =
-    known.state === 'known'
-      ? known.items.map(catalogNamespace).sort((a, b) => (a.name < b.name ? -1 : 1))
+    namespaceResult.state === 'known'
+      ? namespaceResult.items.map(catalogNamespace).sort((a, b) => (a.name < b.name ? -1 : 1))
       : null
-  const notes = [...engines.flatMap(({ sources }) => sources), noteOf('Namespace', known)]
+  const notes = [...engines.flatMap(({ sources }) => sources), toSourceNote('Namespace', namespaceResult)]
   return {
     sources: [...new Map(notes.map(note => [note.kind, note])).values()],
     policies: [...engines.flatMap(({ policies }) => policies), ...podSecurityLevels(namespaces ?? [])],
@@ -40,7 +43,7 @@ interface PolicyListing {
 }
 
 /** Lists a Gatekeeper template once for each constraint, because errors and violations name the constraint. */
-export function listingsOf(policy: CatalogPolicy): readonly PolicyListing[] {
+export function toListings(policy: CatalogPolicy): readonly PolicyListing[] {
   if (policy.bindings[0]?.role !== 'Constraint') return [{ key: policy.id, name: policy.name, policy }]
   return policy.bindings.map(constraint => {
     const { resourceRules } = constraint.resourceRules.length > 0 ? constraint : policy
@@ -61,12 +64,12 @@ export function actionsOf({ bindings }: CatalogPolicy): readonly PolicyAction[] 
 }
 
 /** The problems of the policy and its bindings, worst first. */
-export function problemsOf({ problems, bindings }: CatalogPolicy): readonly EntryFinding[] {
+export function getPolicyProblems({ problems, bindings }: CatalogPolicy): readonly EntryFinding[] {
   return bySeverity([...problems, ...bindings.flatMap(binding => binding.problems)])
 }
 
-export function statusOf(policy: CatalogPolicy): PolicyStatus {
-  const [worst] = problemsOf(policy)
+export function getPolicyStatus(policy: CatalogPolicy): PolicyStatus {
+  const [worst] = getPolicyProblems(policy)
   if (worst !== undefined)
     return {
       meaning: meaningOfFinding(worst),

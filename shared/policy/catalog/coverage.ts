@@ -7,7 +7,7 @@ import {
   type NamespaceCondition,
   unmetRequirement,
 } from '#shared/admission/model/selectors.ts'
-import { namesInWords } from '#shared/admission/model/words.ts'
+import { formatNameList } from '#shared/admission/model/words.ts'
 import { ownValue } from '#shared/kube/index.ts'
 import type {
   CatalogBinding,
@@ -53,16 +53,16 @@ const actionStates: Readonly<Record<PolicyAction, CoverageState>> = {
 }
 
 /** True if the policy applies or may apply. */
-export function mayApply(state: CoverageState): boolean {
+export function canApply(state: CoverageState): boolean {
   return state !== 'exempt' && state !== 'inactive'
 }
 
-export function coverageOf(policy: CatalogPolicy, namespace: CatalogNamespace): Coverage {
+export function computeCoverage(policy: CatalogPolicy, namespace: CatalogNamespace): Coverage {
   const results: BindingCoverage[] = policy.bindings.map(binding => ({
     ...bindingOutcome(binding, namespace),
     binding,
   }))
-  if (policy.fallback !== undefined && !results.some(({ state }) => mayApply(state)))
+  if (policy.fallback !== undefined && !results.some(({ state }) => canApply(state)))
     results.unshift({ ...policy.fallback, binding: null })
   results.sort((a, b) => coverageStates.indexOf(a.state) - coverageStates.indexOf(b.state))
   return { state: results[0]?.state ?? 'inactive', results }
@@ -72,17 +72,17 @@ function bindingOutcome(binding: CatalogBinding, namespace: CatalogNamespace): O
   const { namespaces, override, actions } = binding
   if (namespaces === null) return { state: 'inactive', reason: 'Matches only cluster-scoped resources.' }
   if (override?.state === 'inactive') return override
-  const { holds, reason } = testAll(namespaces, namespace)
-  if (holds === false) return { state: 'exempt', reason }
-  if (holds === null) return { state: 'unknown', reason }
+  const { matches, reason } = testAll(namespaces, namespace)
+  if (matches === false) return { state: 'exempt', reason }
+  if (matches === null) return { state: 'unknown', reason }
   if (override !== undefined && (override.namespaces?.includes(namespace.name) ?? true))
     return { state: override.state, reason: override.reason }
-  const state = coverageStates.find(each => actions.some(action => actionStates[action] === each))
+  const state = coverageStates.find(candidate => actions.some(action => actionStates[action] === candidate))
   return state === undefined ? { state: 'inactive', reason: 'The binding has no action.' } : { state, reason }
 }
 
 /** Returns a function that lists the namespaces a binding selects, or null if that is unknown. It caches by condition. */
-export function namespaceSelection(
+export function createNamespaceResolver(
   namespaces: readonly CatalogNamespace[] | null,
 ): (binding: CatalogBinding) => readonly string[] | null {
   const cache = new Map<string, readonly string[] | null>()
@@ -91,7 +91,7 @@ export function namespaceSelection(
     if (namespaces === null) return null
     const key = JSON.stringify(conditions)
     if (!cache.has(key)) {
-      const results = namespaces.map(namespace => testAll(conditions, namespace).holds)
+      const results = namespaces.map(namespace => testAll(conditions, namespace).matches)
       const names = namespaces.filter((_, index) => results[index]).map(({ name }) => name)
       cache.set(key, results.includes(null) ? null : names)
     }
@@ -105,8 +105,10 @@ export function describeCondition(condition: NamespaceCondition): string {
     condition.type === 'selector'
       ? describeSelector(condition.selector)
       : condition.type === 'names'
-        ? namesInWords(condition.names)
-        : condition.alternatives.map(all => all.map(describeCondition).join(', ') || 'all').join(' or ')
+        ? formatNameList(condition.names)
+        : condition.alternatives
+            .map(conditions => conditions.map(describeCondition).join(', ') || 'all')
+            .join(' or ')
   return condition.excludes ? `not ${text}` : text
 }
 
@@ -116,22 +118,22 @@ export function describeSelector({ requirements }: LabelSelector): string {
 
 interface TestResult {
   /** Null if unknown. */
-  readonly holds: boolean | null
+  readonly matches: boolean | null
   readonly reason: string
 }
 
 function testAll(conditions: readonly NamespaceCondition[], namespace: CatalogNamespace): TestResult {
-  if (conditions.length === 0) return { holds: true, reason: 'Applies to all namespaces.' }
+  if (conditions.length === 0) return { matches: true, reason: 'Applies to all namespaces.' }
   const results = conditions.map((condition): TestResult => {
-    const { holds, reason } = test(condition, namespace)
-    if (!condition.excludes || holds === null) return { holds, reason }
+    const { matches, reason } = test(condition, namespace)
+    if (!condition.excludes || matches === null) return { matches, reason }
     // An exclusion that does not match explains nothing.
-    return { holds: !holds, reason: holds ? reason : '' }
+    return { matches: !matches, reason: matches ? reason : '' }
   })
   return (
-    results.find(({ holds }) => holds === false) ??
-    results.find(({ holds }) => holds === null) ?? {
-      holds: true,
+    results.find(({ matches }) => matches === false) ??
+    results.find(({ matches }) => matches === null) ?? {
+      matches: true,
       reason: results.flatMap(({ reason }) => reason || []).join(' ') || 'The namespace is not excluded.',
     }
   )
@@ -143,17 +145,17 @@ function test(condition: NamespaceCondition, namespace: CatalogNamespace): TestR
   if (condition.type === 'names') {
     const match = condition.names.find(pattern => wildcardMatches(pattern, namespace.name))
     return match === undefined
-      ? { holds: false, reason: `Namespace ${namespace.name} is not in ${field}.` }
+      ? { matches: false, reason: `Namespace ${namespace.name} is not in ${field}.` }
       : {
-          holds: true,
+          matches: true,
           reason: condition.excludes ? `Excluded by ${match} in ${field}.` : `${field} lists ${match}.`,
         }
   }
-  const results = condition.alternatives.map(all => testAll(all, namespace))
+  const results = condition.alternatives.map(conditions => testAll(conditions, namespace))
   return (
-    results.find(({ holds }) => holds === true) ??
-    results.find(({ holds }) => holds === null) ?? {
-      holds: false,
+    results.find(({ matches }) => matches === true) ??
+    results.find(({ matches }) => matches === null) ?? {
+      matches: false,
       reason: `No entry of ${field} matches ${namespace.name}.`,
     }
   )
@@ -161,18 +163,18 @@ function test(condition: NamespaceCondition, namespace: CatalogNamespace): TestR
 
 function testSelector(field: string, selector: LabelSelector, { labels }: CatalogNamespace): TestResult {
   const error = selectorError(selector)
-  if (error !== null) return { holds: null, reason: `${field} is invalid: ${error}.` }
+  if (error !== null) return { matches: null, reason: `${field} is invalid: ${error}.` }
   if (labels === null)
     return {
-      holds: null,
+      matches: null,
       reason: `${field} cannot be evaluated, because the namespace’s labels are unknown.`,
     }
   const unmet = unmetRequirement(selector, labels)
-  if (unmet === null) return { holds: true, reason: `${field} matches: ${describeSelector(selector)}.` }
+  if (unmet === null) return { matches: true, reason: `${field} matches: ${describeSelector(selector)}.` }
   const value = ownValue(labels, unmet.key)
   const actual = value === undefined ? `no label ${unmet.key}` : `${unmet.key}=${String(value)}`
   return {
-    holds: false,
+    matches: false,
     reason: `${field} requires ${describeRequirement(unmet)}. The namespace has ${actual}.`,
   }
 }

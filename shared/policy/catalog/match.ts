@@ -7,7 +7,7 @@ import {
   type NamespaceCondition,
 } from '#shared/admission/model/selectors.ts'
 import type { Setting } from '#shared/admission/model/setting.ts'
-import { namesInWords } from '#shared/admission/model/words.ts'
+import { formatNameList } from '#shared/admission/model/words.ts'
 import type { Writer } from '#shared/kube/index.ts'
 import { describeSelector } from './coverage.ts'
 import type { Fact } from './types.ts'
@@ -28,7 +28,7 @@ export function matchLimits(
   )
   if (conditions.length > 0)
     limits.push(
-      `Only requests that meet matchConditions ${namesInWords(conditions.map(({ name }) => name))}.`,
+      `Only requests that meet matchConditions ${formatNameList(conditions.map(({ name }) => name))}.`,
     )
   if (failurePolicy.value === 'Ignore') limits.push('Errors are ignored (failurePolicy: Ignore).')
   return limits
@@ -40,9 +40,9 @@ export function fact(term: string, text: string | undefined): Fact[] {
 }
 
 export function settingFact(term: string, setting: Setting<string> | null | undefined): Fact[] {
-  return fact(term, setting ? `${setting.value}${setting.given ? '' : ' (default)'}` : '')
+  return fact(term, setting ? `${setting.value}${setting.isExplicit ? '' : ' (default)'}` : '')
 }
 
 export function managersFact(writers: readonly Writer[]): Fact[] {
-  return fact('Field managers', namesInWords(writers.map(({ manager }) => manager)))
+  return fact('Field managers', formatNameList(writers.map(({ manager }) => manager)))
 }

@@ -2,16 +2,16 @@
 
 import {
   type BindingEntry,
+  buildPolicyInventory,
   type PolicyEntry,
   type PolicySnapshot,
-  policyInventory,
 } from '#shared/admission/inventory/policyInventory.ts'
 import type { Policy } from '#shared/admission/model/policies.ts'
-import { namesInWords, resourcesInWords } from '#shared/admission/model/words.ts'
-import { gapOf } from '#shared/kube/index.ts'
+import { describeResources, formatNameList } from '#shared/admission/model/words.ts'
+import { getListError } from '#shared/kube/index.ts'
 import { describeSelector } from './coverage.ts'
 import { fact, managersFact, matchLimits, selectorCondition, settingFact } from './match.ts'
-import { nativeRules, typeCheckOf } from './nativeRules.ts'
+import { getTypeCheckStatus, nativeRules } from './nativeRules.ts'
 import type { CatalogBinding, CatalogParameter, CatalogPolicy, CatalogSource, Outcome } from './types.ts'
 
 const engine = 'Kubernetes'
@@ -19,17 +19,24 @@ const kinds = { validating: 'ValidatingAdmissionPolicy', mutating: 'MutatingAdmi
 const validationActions = ['Deny', 'Warn', 'Audit'] as const
 
 export function nativePolicies(snapshot: PolicySnapshot): CatalogSource {
-  const { sources, policies, bindings } = policyInventory(snapshot)
-  const byPolicy = Map.groupBy(bindings, ({ binding }) => `${binding.flavour}/${binding.policyName}`)
+  const { sources, policies, bindings } = buildPolicyInventory(snapshot)
+  const byPolicy = Map.groupBy(bindings, ({ binding }) => `${binding.flavor}/${binding.policyName}`)
   const rows = policies.map(entry => {
-    const known = snapshot.bindings[entry.policy.flavour]
-    return policyRow(entry, byPolicy.get(entry.id) ?? [], known.state !== 'loading' && gapOf(known) === null)
+    const result = snapshot.bindings[entry.policy.flavor]
+    return policyRow(
+      entry,
+      byPolicy.get(entry.id) ?? [],
+      result.state !== 'loading' && getListError(result) === null,
+    )
   })
   for (const { id } of policies) byPolicy.delete(id)
   const isLoading = bindings.some(({ params }) => params.type === 'loading')
   return {
     sources: isLoading ? [...sources, { kind: 'Parameter', state: 'loading' }] : sources,
-    policies: [...rows, ...[...byPolicy].flatMap(([id, own]) => missingPolicyRow(id, own))],
+    policies: [
+      ...rows,
+      ...[...byPolicy].flatMap(([id, orphanedBindings]) => missingPolicyRow(id, orphanedBindings)),
+    ],
   }
 }
 
@@ -49,7 +56,7 @@ function policyRow(
   return {
     id,
     engine,
-    kind: kinds[policy.flavour],
+    kind: kinds[policy.flavor],
     name: policy.name,
     ref,
     resourceRules: match.rules,
@@ -57,13 +64,13 @@ function policyRow(
     rules: nativeRules(policy),
     bindings: bindings.map(binding => bindingRow(binding, entry)),
     ...(fallback && { fallback }),
-    ...(policy.flavour === 'validating' && { check: typeCheckOf(policy) }),
+    ...(policy.flavor === 'validating' && { check: getTypeCheckStatus(policy) }),
     facts: [
       ...settingFact('Failure policy', policy.failurePolicy),
       ...settingFact('Match policy', match.matchPolicy),
       ...fact('Namespace selector', describeSelector(match.namespaceSelector)),
       ...fact('Object selector', describeSelector(match.objectSelector)),
-      ...fact('Matching resources', namesInWords(covers, 12)),
+      ...fact('Matching resources', formatNameList(covers, 12)),
       ...fact('Parameter', paramKind ? `${paramKind.kind} (${paramKind.apiVersion})` : ''),
       ...settingFact('Reinvocation', policy.reinvocationPolicy),
       ...fact('API version', policy.apiVersion),
@@ -79,7 +86,7 @@ function missingPolicyRow(id: string, bindings: readonly BindingEntry[]): Catalo
   return bindings.slice(0, 1).map(({ binding }) => ({
     id,
     engine,
-    kind: kinds[binding.flavour],
+    kind: kinds[binding.flavor],
     name: binding.policyName || '(no policyName)',
     ref: null,
     resourceRules: [],
@@ -95,7 +102,7 @@ function missingPolicyRow(id: string, bindings: readonly BindingEntry[]): Catalo
 function bindingRow(entry: BindingEntry, owner: PolicyEntry | null): CatalogBinding {
   const { id, ref, binding, reach, params, problems } = entry
   const { match, paramRef } = binding
-  const override = overrideOf(entry, owner)
+  const override = getOverride(entry, owner)
   const namespaces = [
     ...selectorCondition('The policy’s namespaceSelector', owner?.policy.match.namespaceSelector),
     // The API server reports an unknown paramKind before it matches the binding.
@@ -109,13 +116,13 @@ function bindingRow(entry: BindingEntry, owner: PolicyEntry | null): CatalogBind
     role: 'Binding',
     ref,
     actions:
-      binding.flavour === 'mutating'
+      binding.flavor === 'mutating'
         ? ['Mutate']
         : validationActions.filter(action => binding.validationActions.includes(action)),
     namespaces: reach?.namespacedKinds === false ? null : namespaces,
-    limits: owner === null ? [] : limitsOf(entry, owner.policy),
+    limits: owner === null ? [] : describeLimits(entry, owner.policy),
     ...(override && { override }),
-    parameter: parameterOf(entry),
+    parameter: toParameter(entry),
     resourceRules: match?.rules ?? [],
     excludedRules: match?.excludeRules ?? [],
     facts: [
@@ -128,17 +135,17 @@ function bindingRow(entry: BindingEntry, owner: PolicyEntry | null): CatalogBind
   }
 }
 
-function limitsOf({ binding: { match } }: BindingEntry, policy: Policy): readonly string[] {
+function describeLimits({ binding: { match } }: BindingEntry, policy: Policy): readonly string[] {
   const excluded = [...policy.match.excludeRules, ...(match?.excludeRules ?? [])]
   const selectors = [policy.match.objectSelector, match?.objectSelector]
   return [
-    ...(match?.rules.length ? [`Only ${resourcesInWords(match.rules)}.`] : []),
-    ...(excluded.length > 0 ? [`Except ${resourcesInWords(excluded)}.`] : []),
+    ...(match?.rules.length ? [`Only ${describeResources(match.rules)}.`] : []),
+    ...(excluded.length > 0 ? [`Except ${describeResources(excluded)}.`] : []),
     ...matchLimits(selectors, policy.matchConditions, policy.failurePolicy),
   ]
 }
 
-function parameterOf({ binding: { paramRef }, params }: BindingEntry): CatalogParameter | null {
+function toParameter({ binding: { paramRef }, params }: BindingEntry): CatalogParameter | null {
   if (paramRef === null || params.type === 'ignored') return null
   const name = paramRef.selector === null ? paramRef.name : describeSelector(paramRef.selector) || 'all'
   const kind =
@@ -149,7 +156,7 @@ function parameterOf({ binding: { paramRef }, params }: BindingEntry): CatalogPa
 }
 
 /** The cases in which the binding's actions do not describe its effect. */
-function overrideOf(entry: BindingEntry, owner: PolicyEntry | null): CatalogBinding['override'] {
+function getOverride(entry: BindingEntry, owner: PolicyEntry | null): CatalogBinding['override'] {
   if (owner === null)
     return entry.problems.some(({ id }) => id === 'binding-without-policy')
       ? { state: 'inactive', reason: 'The binding references a policy that does not exist.' }

@@ -1,15 +1,17 @@
 /** The expressions and type check of a Validating- or MutatingAdmissionPolicy. */
 
 import type { Policy } from '#shared/admission/model/policies.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import type { CatalogCode, CatalogPolicy, CatalogRule } from './types.ts'
 
 /** In evaluation order. */
 export function nativeRules(policy: Policy): readonly CatalogRule[] {
-  const unplaced = new Set(policy.typeChecking.state === 'warnings' ? policy.typeChecking.warnings : [])
+  const unmatchedWarnings = new Set(
+    policy.typeChecking.state === 'warnings' ? policy.typeChecking.warnings : [],
+  )
   const code = (field: string, text: string): CatalogCode => {
-    const warnings = [...unplaced].filter(({ fieldRef }) => fieldRef === `spec.${field}`)
-    for (const warning of warnings) unplaced.delete(warning)
+    const warnings = [...unmatchedWarnings].filter(({ fieldRef }) => fieldRef === `spec.${field}`)
+    for (const warning of warnings) unmatchedWarnings.delete(warning)
     return { language: 'cel', text, warnings }
   }
   const rule = (path: string, title: string, text: string): CatalogRule => ({
@@ -32,7 +34,7 @@ export function nativeRules(policy: Policy): readonly CatalogRule[] {
       ...(messageExpression !== '' && {
         messageCode: code(`validations[${index}].messageExpression`, messageExpression),
       }),
-      ...(reason.given && { note: `Reason: ${reason.value}` }),
+      ...(reason.isExplicit && { note: `Reason: ${reason.value}` }),
     })),
     ...mutations.map(({ patchType, expression }, index) => ({
       ...rule(`mutations[${index}]`, `Mutation ${index + 1} of ${mutations.length}`, expression),
@@ -42,24 +44,24 @@ export function nativeRules(policy: Policy): readonly CatalogRule[] {
       rule(`auditAnnotations[${index}]`, `Audit annotation ${key}`, valueExpression),
     ),
   ]
-  const others = [...unplaced].map(({ fieldRef, text }) => ({
+  const warningRules = [...unmatchedWarnings].map(({ fieldRef, text }) => ({
     path: fieldRef,
     title: `Type-check warning for ${fieldRef}`,
     code: null,
     message: '',
     note: text,
   }))
-  return [...rules, ...others]
+  return [...rules, ...warningRules]
 }
 
-export function typeCheckOf({ typeChecking }: Policy): NonNullable<CatalogPolicy['check']> {
+export function getTypeCheckStatus({ typeChecking }: Policy): NonNullable<CatalogPolicy['check']> {
   switch (typeChecking.state) {
     case 'checked': {
       const label = typeChecking.gaps === '' ? 'type-checked' : 'partly type-checked'
       return { meaning: 'good', label, detail: typeChecking.gaps }
     }
     case 'warnings': {
-      const label = counted(typeChecking.warnings.length, 'type-check warning')
+      const label = pluralize(typeChecking.warnings.length, 'type-check warning')
       return { meaning: 'warning', label, detail: typeChecking.gaps }
     }
     case 'stale':

@@ -3,9 +3,9 @@
 import type { Rule } from '#shared/admission/model/rules.ts'
 import type { Labels } from '#shared/admission/model/selectors.ts'
 import {
+  formatLevel,
   type LevelVersion,
   labelPrefix,
-  levelText,
   readPolicy,
 } from '#shared/apiserver/plugins/podSecurity/levels.ts'
 import type { CatalogBinding, CatalogNamespace, CatalogPolicy, Outcome, PolicyAction } from './types.ts'
@@ -49,8 +49,10 @@ const emptyPolicy = {
 
 /** One policy for each level and version in use, with one binding for each mode. */
 export function podSecurityLevels(namespaces: readonly CatalogNamespace[]): readonly CatalogPolicy[] {
-  const uses = namespaces.flatMap(({ name, labels }) => usesOf(labels ?? {}).map(use => ({ ...use, name })))
-  return [...Map.groupBy(uses, ({ level }) => levelText(level))].map(([name, group]) => {
+  const activeModes = namespaces.flatMap(({ name, labels }) =>
+    getActiveModes(labels ?? {}).map(entry => ({ ...entry, name })),
+  )
+  return [...Map.groupBy(activeModes, ({ level }) => formatLevel(level))].map(([name, group]) => {
     const level = group[0]?.level.level === 'baseline' ? 'baseline' : 'restricted'
     return {
       ...emptyPolicy,
@@ -59,7 +61,7 @@ export function podSecurityLevels(namespaces: readonly CatalogNamespace[]): read
       rules: [{ path: 'level', title: `Level ${level}`, code: null, message: '', note: summaries[level] }],
       facts: [{ term: 'Exemptions', text: exemptions }],
       bindings: modeNames.flatMap(mode => {
-        const names = group.filter(use => use.mode === mode).map(use => use.name)
+        const names = group.filter(entry => entry.mode === mode).map(entry => entry.name)
         const namespaces = [{ type: 'names', field: `${labelPrefix}${mode}`, names }] as const
         return names.length === 0 ? [] : [{ ...modeBinding(mode, name), namespaces }]
       }),
@@ -68,24 +70,24 @@ export function podSecurityLevels(namespaces: readonly CatalogNamespace[]): read
 }
 
 /** All of Pod Security as one policy. The result is valid only for this namespace. */
-export function podSecurityIn({ labels }: CatalogNamespace): CatalogPolicy {
-  const bindings = usesOf(labels ?? {}).map(({ mode, level }): CatalogBinding => {
+export function getNamespacePodSecurity({ labels }: CatalogNamespace): CatalogPolicy {
+  const bindings = getActiveModes(labels ?? {}).map(({ mode, level }): CatalogBinding => {
     const state = ({ enforce: 'enforced', warn: 'warned', audit: 'audited' } as const)[mode]
     const source = labels?.[`${labelPrefix}${mode}`] === undefined ? 'enforce' : mode
     const label = `${labelPrefix}${source}`
     const reason = `The namespace has the label ${label}=${labels?.[label]}.`
-    return { ...modeBinding(mode, levelText(level)), override: { state, reason } }
+    return { ...modeBinding(mode, formatLevel(level)), override: { state, reason } }
   })
   return {
     ...emptyPolicy,
     id: 'pod-security',
     name: 'Pod Security',
     bindings,
-    fallback: withoutLevel(labels),
+    fallback: getFallback(labels),
   }
 }
 
-function withoutLevel(labels: Labels | null): Outcome {
+function getFallback(labels: Labels | null): Outcome {
   if (labels === null) return { state: 'unknown', reason: 'The namespace’s labels are unknown.' }
   return labels[`${labelPrefix}enforce`] === 'privileged'
     ? { state: 'exempt', reason: `The namespace has the label ${labelPrefix}enforce=privileged.` }
@@ -95,11 +97,11 @@ function withoutLevel(labels: Labels | null): Outcome {
       }
 }
 
-function usesOf(labels: Labels): readonly { readonly mode: Mode; readonly level: LevelVersion }[] {
+function getActiveModes(labels: Labels): readonly { readonly mode: Mode; readonly level: LevelVersion }[] {
   const policy = readPolicy(labels)
   return modeNames
     .map(mode => ({ mode, level: policy[mode] }))
-    .filter(use => use.level.level !== 'privileged')
+    .filter(entry => entry.level.level !== 'privileged')
 }
 
 function modeBinding(mode: Mode, level: string): CatalogBinding {

@@ -8,7 +8,7 @@ import type { CatalogPolicy, Outcome } from './types.ts'
 export function webhookAsPolicy(entry: WebhookEntry, health?: WebhookHealth): CatalogPolicy {
   const { id, ref, webhook, reach, problems } = entry
   const kind = webhook.phase === 'mutating' ? 'Mutating webhook' : 'Validating webhook'
-  const override = overrideOf(entry, failureReason(entry, health))
+  const override = getOverride(entry, failureReason(entry, health))
   return {
     id: `webhook/${id}`,
     engine: kind,
@@ -43,7 +43,7 @@ export function webhookAsPolicy(entry: WebhookEntry, health?: WebhookHealth): Ca
   }
 }
 
-function overrideOf({ webhook, problems }: WebhookEntry, failure: string | undefined): Outcome | null {
+function getOverride({ webhook, problems }: WebhookEntry, failure: string | undefined): Outcome | null {
   if (webhook.rules.length === 0 || problems.some(({ matchesNothing }) => matchesNothing))
     return { state: 'inactive', reason: 'The webhook’s rules match no served resource.' }
   if (failure === undefined) return null

@@ -2,10 +2,10 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { parseAllDocuments } from 'yaml'
-import { enginesOf } from '#shared/admission/engines/engines.ts'
+import { detectEngines } from '#shared/admission/engines/engines.ts'
 import { findingIds } from '#shared/admission/findings/ids.ts'
 import { runSteps } from '#shared/async/index.ts'
-import type { Known, KubeObject } from '#shared/kube/index.ts'
+import type { KubeObject, ObjectListState } from '#shared/kube/index.ts'
 import { ExpressionCache } from './cache.ts'
 import { findings } from './find.ts'
 
@@ -27,7 +27,7 @@ const files = isThere
   : []
 
 /** A manifest may be part of anything: what it lacks may well be there. */
-const partial: Known = {
+const partial: ObjectListState = {
   state: 'unreadable',
   error: { kind: 'gone', reason: 'NotInDump', message: 'It is not in the dump.' },
 }
@@ -35,7 +35,7 @@ const expressions = new ExpressionCache()
 
 function found(file: string) {
   const objects = objectsOf(file)
-  const of = (kind: string): Known => ({
+  const of = (kind: string): ObjectListState => ({
     state: 'known',
     items: objects.filter(object => object.kind === kind),
     staleSince: null,
@@ -63,7 +63,7 @@ function found(file: string) {
     apiServices: of('APIService'),
     expressions,
     trials: [],
-    serving: () => ({ state: 'unknown', why: '' }),
+    serving: () => ({ state: 'unknown', reason: '' }),
   }).findings
 }
 
@@ -117,7 +117,7 @@ describe.skipIf(!isThere)('findings of manifests of public projects', () => {
       String(apiVersion).startsWith('admissionregistration'),
     )
     const served = { resources: [], failedGroups: new Set<string>() }
-    expect(runSteps(enginesOf({ objects, served, read: () => partial })).map(({ id }) => id)).toEqual(
+    expect(runSteps(detectEngines({ objects, served, read: () => partial })).map(({ id }) => id)).toEqual(
       expected,
     )
   })

@@ -1,7 +1,7 @@
 import type { Policy } from '#shared/admission/model/policies.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
 import { type Compiled, childrenOf, type Expr, perExpressionLimit } from '#shared/cel/index.ts'
-import type { DeclaredVariables, ExpressionPlace, PolicyCompiler } from '#shared/cel/kubernetes/index.ts'
+import type { DeclaredVariables, ExpressionRole, PolicyCompiler } from '#shared/cel/kubernetes/index.ts'
 import type { Probe } from './probedRequest.ts'
 
 /** What checks see of a compiled expression: nothing that runs, so it may come from another thread. */
@@ -9,7 +9,7 @@ export type SeenExpression = Pick<Compiled, 'source' | 'issues' | 'message' | 'e
 
 /** One expression of a policy or webhook, compiled as the server does. */
 export interface PlacedExpression {
-  readonly place: ExpressionPlace
+  readonly place: ExpressionRole
   /** Where it stands: in the policy's object, or in the webhook's entry. */
   readonly field: string
   readonly compiled: SeenExpression
@@ -44,7 +44,7 @@ export interface Expressions {
 const longestExpression = 50_000
 
 export interface ExpressionText {
-  readonly place: ExpressionPlace
+  readonly place: ExpressionRole
   readonly field: string
   readonly source: string
   /** Of variables. */
@@ -83,11 +83,11 @@ export function seen({ expressions, tooLong }: CompiledExpressions): SeenExpress
   }
 }
 
-export function isCondition(place: ExpressionPlace): boolean {
+export function isCondition(place: ExpressionRole): boolean {
   return place === 'webhookMatchCondition' || place === 'policyMatchCondition'
 }
 
-function constantOf(place: ExpressionPlace, compiled: Compiled): boolean | undefined {
+function constantOf(place: ExpressionRole, compiled: Compiled): boolean | undefined {
   if (compiled.issues.length > 0 || (!isCondition(place) && place !== 'validation')) return undefined
   if (rootsOf(compiled.expr).size > 0) return undefined
   const activation = { resolve: () => undefined }
@@ -106,7 +106,7 @@ export function textsOfWebhook(webhook: Webhook): ExpressionTexts {
 
 export function textsOfPolicy(policy: Policy): ExpressionTexts {
   const texts: ExpressionText[] = []
-  const add = (place: ExpressionPlace, field: string, source: string, name?: string): void => {
+  const add = (place: ExpressionRole, field: string, source: string, name?: string): void => {
     if (source !== '')
       texts.push({ place, field: `spec.${field}`, source, ...(name === undefined ? {} : { name }) })
   }

@@ -1,6 +1,6 @@
 import { checkTexts } from '#shared/admission/findings/texts/index.ts'
 import type { FindingObject, FindingSeverity } from '#shared/admission/findings/types.ts'
-import { sarifLog, sarifText } from '#shared/policy/audit/sarif.ts'
+import { escapeSarifText, formatSarif } from '#shared/policy/audit/sarif.ts'
 import type { FindingsView } from './view.ts'
 
 /** Version of the JSON that findings are handed out as; see docs/findings.md. */
@@ -61,7 +61,7 @@ export function findingsSarif(view: FindingsView, toolVersion: string): string {
     ruleId: finding.id,
     ruleIndex: ids.indexOf(finding.id),
     level: levels[finding.severity],
-    message: { text: sarifText(`${finding.title}. ${finding.evidence.join(' ')}`) },
+    message: { text: escapeSarifText(`${finding.title}. ${finding.evidence.join(' ')}`) },
     locations: finding.objects.map(object => ({
       logicalLocations: [{ name: object.ref.name, fullyQualifiedName: qualified(object), kind: 'resource' }],
     })),
@@ -70,7 +70,7 @@ export function findingsSarif(view: FindingsView, toolVersion: string): string {
   }))
   const gaps = gapsOfFindings(view).map(({ message }) => message)
   const left = omitted > 0 ? [`${omitted} more findings of equal or lower severity are omitted.`] : []
-  return sarifLog({ toolVersion, rules, results, gaps, notes: [...left, ...notes] })
+  return formatSarif({ toolVersion, rules, results, gaps, notes: [...left, ...notes] })
 }
 
 function qualified({ kind, ref, field }: FindingObject): string {

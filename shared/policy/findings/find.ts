@@ -54,7 +54,7 @@ export interface Found {
   readonly notes: readonly string[]
   /** The notes about Kyverno and Gatekeeper objects that could not be read. */
   readonly engineGaps: readonly string[]
-  readonly scene: Scene
+  readonly checkInput: Scene
 }
 
 /** Everything that is wrong or risky in a configuration. Pure; never throws on odd objects. */
@@ -76,7 +76,7 @@ export function* checkSteps(sources: FindingSources): Steps<Found> {
     omitted: Math.max(0, sorted.length - mostFindings),
     notes: [...new Set([...notes, ...unknowns(scene), ...notLookedAt(scene), ...unread])],
     engineGaps: unread,
-    scene: whole,
+    checkInput: whole,
   }
 }
 

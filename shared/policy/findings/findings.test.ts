@@ -76,7 +76,7 @@ it('gives an APIService no advice about webhooks', () => {
 })
 
 it('states a note once when two API groups have a kind of the same name', () => {
-  const gap = { engine: 'kyverno', kind: 'PolicyException', why: 'Loading.' } as const
+  const gap = { engine: 'kyverno', kind: 'PolicyException', reason: 'Loading.' } as const
   const sources = sourcesOf('')
   const engines = {
     ...readEngines({ served: sources.served, objects: () => ({ state: 'notServed' }) }),

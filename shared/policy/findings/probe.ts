@@ -1,4 +1,4 @@
-import { actsOn } from '#shared/admission/inventory/chains.ts'
+import { webhookMatches } from '#shared/admission/inventory/chains.ts'
 import { isEmptySelector, type Labels, selectorMatches } from '#shared/admission/model/selectors.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
 import { identityOf, itemsOf } from '#shared/kube/index.ts'
@@ -19,7 +19,7 @@ export function isCalled(sources: FindingSources, webhook: Webhook, probe: Probe
   const { group, version, resource } = probe.resource
   const namespaced = probe.namespace !== ''
   const shape = { operation: probe.operation, group, version, resource, subresource: '', namespaced }
-  if (!actsOn(webhook, shape)) return false
+  if (!webhookMatches(webhook, shape)) return false
   if (!isEmptySelector(webhook.objectSelector) && selectorMatches(webhook.objectSelector, {}) !== true)
     return false
   if (namespaced) {

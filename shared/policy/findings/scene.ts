@@ -22,10 +22,16 @@ import {
   type WebhookSnapshot,
   webhookSteps,
 } from '#shared/admission/inventory/webhookInventory.ts'
-import type { PolicyFlavour } from '#shared/admission/model/policies.ts'
+import type { PolicyFlavor } from '#shared/admission/model/policies.ts'
 import type { WebhookPhase } from '#shared/admission/model/webhooks.ts'
 import { mapSteps, type Steps } from '#shared/async/index.ts'
-import { identityOf, itemsOf, type Known, type KubeObject, type ObjectRef } from '#shared/kube/index.ts'
+import {
+  identityOf,
+  itemsOf,
+  type KubeObject,
+  type ObjectListState,
+  type ObjectRef,
+} from '#shared/kube/index.ts'
 import { creation, diffOf } from './change.ts'
 import type { Expressions } from './expressions.ts'
 import type { Trial } from './trials.ts'
@@ -35,10 +41,10 @@ export interface FindingSources extends WebhookSnapshot, PolicySnapshot, HealthS
   /** Minor of the server's release. */
   readonly minor: number
   /** CustomResourceDefinitions, with their conversions. */
-  readonly definitions: Known
+  readonly definitions: ObjectListState
   /** One whole CRD, if `definitions` omits the schemas. */
-  readonly schemaOf?: (name: string) => Known
-  readonly apiServices: Known
+  readonly schemaOf?: (name: string) => ObjectListState
+  readonly apiServices: ObjectListState
   /** Absent if Kyverno and Gatekeeper are not checked. */
   readonly engines?: EngineState
   readonly expressions: Expressions
@@ -84,7 +90,7 @@ export function* sceneSteps(sources: FindingSources): Steps<Scene> {
   const policies = yield* policySteps(sources)
   const contents = new Map<string, KubeObject>()
   const all = [sources.configurations, sources.policies, sources.bindings]
-  for (const known of all.flatMap(each => Object.values<Known>(each))) {
+  for (const known of all.flatMap(each => Object.values<ObjectListState>(each))) {
     for (const object of itemsOf(known)) contents.set(`${object.kind}/${identityOf(object).name}`, object)
   }
   const byId = new Map(policies.policies.map(entry => [entry.id, entry]))
@@ -140,7 +146,7 @@ export function webhookKind(phase: WebhookPhase): string {
   return phase === 'mutating' ? 'MutatingWebhookConfiguration' : 'ValidatingWebhookConfiguration'
 }
 
-export function policyKind(flavour: PolicyFlavour): string {
+export function policyKind(flavour: PolicyFlavor): string {
   return flavour === 'mutating' ? 'MutatingAdmissionPolicy' : 'ValidatingAdmissionPolicy'
 }
 
@@ -152,11 +158,11 @@ export function objectOfWebhook(entry: WebhookEntry, field = ''): FindingObject 
 }
 
 export function objectOfPolicy(entry: PolicyEntry, field?: string): FindingObject {
-  return withField({ kind: policyKind(entry.policy.flavour), ref: entry.ref }, field)
+  return withField({ kind: policyKind(entry.policy.flavor), ref: entry.ref }, field)
 }
 
 export function objectOfBinding(entry: BindingEntry, field?: string): FindingObject {
-  return withField({ kind: `${policyKind(entry.binding.flavour)}Binding`, ref: entry.ref }, field)
+  return withField({ kind: `${policyKind(entry.binding.flavor)}Binding`, ref: entry.ref }, field)
 }
 
 function withField(object: FindingObject, field: string | undefined): FindingObject {

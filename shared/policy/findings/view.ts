@@ -1,6 +1,6 @@
 import type { Engine } from '#shared/admission/engines/types.ts'
 import type { Finding } from '#shared/admission/findings/types.ts'
-import type { MeasuresNote, PolicyHealth, WebhookHealth } from '#shared/admission/health/types.ts'
+import type { MetricsStatus, PolicyHealth, WebhookHealth } from '#shared/admission/health/types.ts'
 import type { SourceNote } from '#shared/kube/index.ts'
 
 /** What the findings of a context are made of, and what could not be looked at. */
@@ -27,5 +27,5 @@ export interface FindingsView {
   /** Of webhooks, as in `admission.webhooks`. */
   readonly webhooks: readonly WebhookHealth[]
   readonly policies: readonly PolicyHealth[]
-  readonly measures: MeasuresNote
+  readonly measures: MetricsStatus
 }

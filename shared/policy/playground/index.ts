@@ -1,13 +1,13 @@
 /** Evaluates playground expressions against a request, with subexpression values, costs and errors. */
 
 import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
-import { type Telling, tellingOf } from '#shared/admission/evaluation/secrecy.ts'
-import { attributesOf } from '#shared/admission/evaluation/surroundings.ts'
-import { namespaceOf } from '#shared/admission/matching/namespace.ts'
+import { createValueFormatter, type ValueFormatter } from '#shared/admission/evaluation/secrecy.ts'
+import { toRequestAttributes } from '#shared/admission/evaluation/surroundings.ts'
+import { findNamespace } from '#shared/admission/matching/namespace.ts'
 import { type Policy, readPolicy } from '#shared/admission/model/policies.ts'
 import { matchPolicies } from '#shared/admission/trace/invocations.ts'
 import { Run } from '#shared/admission/trace/run.ts'
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
   type Compiled,
   childrenOf,
@@ -21,7 +21,7 @@ import {
   type AdmissionInput,
   budgets,
   EvaluationGroup,
-  type ExpressionPlace,
+  type ExpressionRole,
   type Outcome,
   PolicyCompiler,
 } from '#shared/cel/kubernetes/index.ts'
@@ -50,7 +50,7 @@ export interface EvaluatedExpression {
   readonly result:
     | { readonly type: 'value'; readonly text: string }
     | { readonly type: 'error'; readonly message: string }
-    | { readonly type: 'unknown'; readonly why: string }
+    | { readonly type: 'unknown'; readonly reason: string }
   readonly cost: number
   /** The source, annotated with the values that determined the result. */
   readonly explanation: string
@@ -79,60 +79,64 @@ export interface EvaluateOptions {
 export function evaluateExpression(
   source: string,
   request: TraceRequest,
-  world: World,
+  cluster: ClusterState,
   options: EvaluateOptions = {},
 ): Evaluations {
-  const compiler = new PolicyCompiler({ minor: world.minor, hasParams: false })
-  const group = groupOf(compiler, inputOf(request, world, null), budgets.validations, options)
+  const compiler = new PolicyCompiler({ minor: cluster.minor, hasParams: false })
+  const group = createGroup(compiler, createInput(request, cluster, null), budgets.validations, options)
   const compiled = compiler.compile('variable', source)
-  return { expressions: [evaluated('expression', compiled, group)], assumptions: [] }
+  return { expressions: [evaluateCompiled('expression', compiled, group)], assumptions: [] }
 }
 
 /** Evaluates all of a policy's expressions. `params` is the first matching parameter, or null. */
 export function evaluatePolicy(
   object: KubeObject,
   request: TraceRequest,
-  world: World,
+  cluster: ClusterState,
   options: EvaluateOptions = {},
 ): Evaluations {
   const policy = readPolicy(object)
-  const params = paramsOf(policy, request, world)
-  const compiler = new PolicyCompiler({ minor: world.minor, hasParams: policy.paramKind !== null })
-  const input = inputOf(request, world, params.object)
-  const variables = policy.variables.map(({ name, expression }, at) => ({
-    field: `spec.variables[${at}].expression`,
+  const params = resolveParams(policy, request, cluster)
+  const compiler = new PolicyCompiler({ minor: cluster.minor, hasParams: policy.paramKind !== null })
+  const input = createInput(request, cluster, params.object)
+  const variables = policy.variables.map(({ name, expression }, index) => ({
+    field: `spec.variables[${index}].expression`,
     compiled: compiler.addVariable(name, expression),
   }))
   const evaluateAll = (
-    place: ExpressionPlace,
+    role: ExpressionRole,
     budget: number,
     sources: readonly { readonly field: string; readonly source: string }[],
   ): readonly EvaluatedExpression[] => {
-    const group = groupOf(compiler, input, budget, options)
+    const group = createGroup(compiler, input, budget, options)
     return sources
       .filter(({ source }) => source !== '')
-      .map(({ field, source }) => evaluated(field, compiler.compile(place, source), group))
+      .map(({ field, source }) => evaluateCompiled(field, compiler.compile(role, source), group))
   }
-  const group = groupOf(compiler, input, budgets.validations, options)
+  const group = createGroup(compiler, input, budgets.validations, options)
   const { matchConditions, validations, auditAnnotations, mutations } = policy
   return {
     expressions: [
-      ...variables.map(({ field, compiled }) => evaluated(field, compiled, group)),
+      ...variables.map(({ field, compiled }) => evaluateCompiled(field, compiled, group)),
       ...evaluateAll(
         'policyMatchCondition',
         budgets.matchConditions,
-        at(matchConditions, 'matchConditions', 'expression'),
+        collectSources(matchConditions, 'matchConditions', 'expression'),
       ),
-      ...evaluateAll('validation', budgets.validations, at(validations, 'validations', 'expression')),
+      ...evaluateAll(
+        'validation',
+        budgets.validations,
+        collectSources(validations, 'validations', 'expression'),
+      ),
       ...evaluateAll(
         'messageExpression',
         budgets.validations,
-        at(validations, 'validations', 'messageExpression'),
+        collectSources(validations, 'validations', 'messageExpression'),
       ),
       ...evaluateAll(
         'auditAnnotation',
         budgets.auditAnnotations,
-        at(auditAnnotations, 'auditAnnotations', 'valueExpression'),
+        collectSources(auditAnnotations, 'auditAnnotations', 'valueExpression'),
       ),
       ...mutations.flatMap(({ patchType, expression }, index) =>
         evaluateAll(patchType === 'JSONPatch' ? 'jsonPatch' : 'applyConfiguration', budgets.mutation, [
@@ -147,7 +151,7 @@ export function evaluatePolicy(
   }
 }
 
-function at<Field extends string>(
+function collectSources<Field extends string>(
   items: readonly Readonly<Record<Field, string>>[],
   list: string,
   field: Field,
@@ -158,64 +162,68 @@ function at<Field extends string>(
 /** Expressions that share a cost budget. */
 interface Group {
   readonly evaluations: EvaluationGroup
-  readonly telling: (compiled: Compiled) => Telling
+  readonly getFormatter: (compiled: Compiled) => ValueFormatter
 }
 
-function groupOf(
+function createGroup(
   compiler: PolicyCompiler,
   input: AdmissionInput,
   budget: number,
   { isCancelled }: EvaluateOptions,
 ): Group {
-  const cancelling = isCancelled === undefined ? {} : { isCancelled }
+  const cancelOptions = isCancelled === undefined ? {} : { isCancelled }
   return {
     evaluations: new EvaluationGroup({
       input,
       variables: compiler.variables,
       budget,
       trace: true,
-      ...cancelling,
+      ...cancelOptions,
     }),
-    telling: compiled => tellingOf(input, compiled),
+    getFormatter: compiled => createValueFormatter(input, compiled),
   }
 }
 
-function inputOf(request: TraceRequest, world: World, params: AdmissionInput['params']): AdmissionInput {
+function createInput(
+  request: TraceRequest,
+  cluster: ClusterState,
+  params: AdmissionInput['params'],
+): AdmissionInput {
   const isNamespace = request.kind.group === '' && request.kind.kind === 'Namespace'
-  const found = request.namespace === '' || isNamespace ? null : namespaceOf(request.namespace, world)
+  const found = request.namespace === '' || isNamespace ? null : findNamespace(request.namespace, cluster)
   return {
     object: request.object,
     oldObject: request.oldObject,
     params,
-    request: attributesOf(request, request),
+    request: toRequestAttributes(request, request),
     namespaceObject: found?.type === 'found' ? found.namespace : null,
-    authorize: world.authorize,
+    authorize: cluster.authorize,
   }
 }
 
-function paramsOf(
+function resolveParams(
   policy: Policy,
   request: TraceRequest,
-  world: World,
+  cluster: ClusterState,
 ): { readonly object: AdmissionInput['params']; readonly assumptions: readonly string[] } {
   if (policy.paramKind === null) return { object: null, assumptions: [] }
-  const run = new Run(request, world, { compiled: new CompiledPolicies() })
-  const invocations = matchPolicies(policy.flavour, run).flatMap(item =>
+  const run = new Run(request, cluster, { compiled: new CompiledPolicies() })
+  const invocations = matchPolicies(policy.flavor, run).flatMap(item =>
     item.type === 'invocation' && item.invocation.policy.policy.name === policy.name ? [item.invocation] : [],
   )
   const [first] = invocations
   if (first === undefined)
     return { object: null, assumptions: ['No parameter matches the request, so `params` is null.'] }
-  const named = first.param.name === '' ? 'null' : first.param.name
+  const paramName = first.param.name === '' ? 'null' : first.param.name
   return {
     object: first.param.object,
     assumptions: [
-      `\`params\` is ${named}, from binding ${first.binding.name}${invocations.length > 1 ? ` (the first of ${invocations.length} matching binding and parameter pairs)` : ''}.`,
+      `\`params\` is ${paramName}, from binding ${first.binding.name}${invocations.length > 1 ? ` (the first of ${invocations.length} matching binding and parameter pairs)` : ''}.`,
     ],
   }
 }
 
-function evaluated(field: string, compiled: Compiled, group: Group): EvaluatedExpression {
+function evaluateCompiled(field: string, compiled: Compiled, group: Group): EvaluatedExpression {
   const { source, issues } = compiled
   if (issues.length > 0)
     return {
@@ -233,66 +241,67 @@ function evaluated(field: string, compiled: Compiled, group: Group): EvaluatedEx
       })),
     }
   const outcome = group.evaluations.evaluate(compiled)
-  const telling = group.telling(compiled)
+  const formatter = group.getFormatter(compiled)
   const trace = outcome.kind === 'value' || outcome.kind === 'error' ? outcome.trace : noTrace
   return {
     field,
     source,
     type: typeText(compiled.type),
-    result: resultOf(outcome, telling),
+    result: toResult(outcome, formatter),
     cost: outcome.kind === 'value' || outcome.kind === 'error' ? outcome.cost : 0,
     explanation:
       compiled.expr === undefined || trace.size === 0
         ? source
-        : explain(source, compiled.expr, trace, telling.value).text,
-    parts: compiled.expr === undefined ? [] : partsOf(compiled.expr, trace, telling),
+        : explain(source, compiled.expr, trace, formatter.value).text,
+    parts: compiled.expr === undefined ? [] : collectParts(compiled.expr, trace, formatter),
     issues: [],
   }
 }
 
 const noTrace: ReadonlyMap<number, Observed> = new Map()
 
-function resultOf(outcome: Outcome, telling: Telling): EvaluatedExpression['result'] {
+function toResult(outcome: Outcome, formatter: ValueFormatter): EvaluatedExpression['result'] {
   switch (outcome.kind) {
     case 'value':
-      return { type: 'value', text: telling.result(outcome.value) }
+      return { type: 'value', text: formatter.result(outcome.value) }
     case 'error':
     case 'outOfBudget':
-      return { type: 'error', message: telling.message(outcome.message) }
+      return { type: 'error', message: formatter.message(outcome.message) }
     case 'unanswered': {
-      if (telling.isHidden)
+      if (formatter.isHidden)
         return {
           type: 'unknown',
-          why: 'The result of an authorizer check is unknown. Details are hidden because they may come from a Secret.',
+          reason:
+            'The result of an authorizer check is unknown. Details are hidden because they may come from a Secret.',
         }
-      const { question } = outcome
-      const about = question.kind === 'path' ? question.path : question.resource.resource
+      const { query } = outcome
+      const target = query.kind === 'path' ? query.path : query.resource.resource
       return {
         type: 'unknown',
-        why: `Cannot determine whether ${question.subject.username} can ${question.verb} ${about}.`,
+        reason: `Cannot determine whether ${query.subject.username} can ${query.verb} ${target}.`,
       }
     }
   }
 }
 
-const mostParts = 500
+const maxParts = 500
 
-function partsOf(
+function collectParts(
   root: Expr,
   trace: ReadonlyMap<number, Observed>,
-  telling: Telling,
+  formatter: ValueFormatter,
 ): readonly EvaluatedPart[] {
   const parts = new Map<string, EvaluatedPart>()
-  const waiting: Expr[] = [root]
-  for (let expr = waiting.pop(); expr !== undefined && parts.size < mostParts; expr = waiting.pop()) {
+  const stack: Expr[] = [root]
+  for (let expr = stack.pop(); expr !== undefined && parts.size < maxParts; expr = stack.pop()) {
     const { start, end } = expr
     const observed = trace.get(expr.id)
     const key = `${start} ${end}`
     if (observed !== undefined && end > start && expr.kind !== 'literal' && !parts.has(key)) {
       const { last } = observed
-      parts.set(key, { start, end, text: telling.value(last, expr) })
+      parts.set(key, { start, end, text: formatter.value(last, expr) })
     }
-    waiting.push(...[...childrenOf(expr)].reverse())
+    stack.push(...[...childrenOf(expr)].reverse())
   }
   return [...parts.values()]
 }

@@ -64,30 +64,30 @@ export function checkExpressions(
   { minor, kinds, params }: TypeCheckSetup,
 ): readonly ExpressionIssue[] {
   const options = { minor: usableMinor(minor, 'new'), hasParams }
-  const errors = issuesOf(texts, new PolicyCompiler(options))
-  const broken = new Set(errors.map(({ field }) => field))
-  const paramTypes = params === null ? null : typesOf(params)
+  const errors = findIssues(texts, new PolicyCompiler(options))
+  const failedFields = new Set(errors.map(({ field }) => field))
+  const paramTypes = params === null ? null : getSchemaTypes(params)
   const warnings = new Map<string, ExpressionIssue>()
   for (const { kind, schema } of kinds.length === 0 ? [{ kind: '', schema: null }] : kinds) {
-    const objectTypes = schema === null ? null : typesOf(schema)
+    const objectTypes = schema === null ? null : getSchemaTypes(schema)
     const typed = {
       provider: providerOf(new Map([...(objectTypes?.structs ?? []), ...(paramTypes?.structs ?? [])]), true),
       ...(objectTypes === null ? {} : { object: objectTypes.type }),
       ...(paramTypes === null ? {} : { params: paramTypes.type }),
     }
-    for (const issue of issuesOf(texts, new PolicyCompiler({ ...options, typed }))) {
+    for (const issue of findIssues(texts, new PolicyCompiler({ ...options, typed }))) {
       // The type checker does not declare authorizer.requestResource, although it exists at run time.
       const source = texts.find(({ field }) => field === issue.field)?.source ?? ''
-      if (broken.has(issue.field) || source.startsWith('.requestResource', issue.at)) continue
+      if (failedFields.has(issue.field) || source.startsWith('.requestResource', issue.at)) continue
       const key = `${issue.field} ${issue.at}`
-      const earlier = warnings.get(key)
-      warnings.set(key, { ...(earlier ?? issue), kinds: [...new Set([...(earlier?.kinds ?? []), kind])] })
+      const existing = warnings.get(key)
+      warnings.set(key, { ...(existing ?? issue), kinds: [...new Set([...(existing?.kinds ?? []), kind])] })
     }
   }
   return [...errors, ...warnings.values()]
 }
 
-function issuesOf(texts: readonly ExpressionText[], compiler: PolicyCompiler): readonly ExpressionIssue[] {
+function findIssues(texts: readonly ExpressionText[], compiler: PolicyCompiler): readonly ExpressionIssue[] {
   const compile = ({ place, source, name }: ExpressionText): Compiled =>
     name === undefined
       ? compiler.compile(place === 'policyMatchCondition' ? 'newPolicyMatchCondition' : place, source)
@@ -97,13 +97,13 @@ function issuesOf(texts: readonly ExpressionText[], compiler: PolicyCompiler): r
   )
 }
 
-const declared = new WeakMap<SchemaSet, ReturnType<typeof declareSchema>>()
+const typeCache = new WeakMap<SchemaSet, ReturnType<typeof declareSchema>>()
 
-function typesOf(set: SchemaSet): ReturnType<typeof declareSchema> {
-  if (!declared.has(set)) {
+function getSchemaTypes(set: SchemaSet): ReturnType<typeof declareSchema> {
+  if (!typeCache.has(set)) {
     const resolve = (reference: string): unknown =>
       ownValue(set.schemas, reference.slice(reference.lastIndexOf('/') + 1))
-    declared.set(set, declareSchema(readSchema(resolve(set.root), resolve), set.root, true))
+    typeCache.set(set, declareSchema(readSchema(resolve(set.root), resolve), set.root, true))
   }
-  return declared.get(set) ?? null
+  return typeCache.get(set) ?? null
 }

@@ -1,11 +1,11 @@
 /** A PolicyTest runs Kyverno and Gatekeeper policies behind stub webhooks to keep the chain order. */
 
-import { engineOfWebhook } from '#shared/admission/engines/engine.ts'
+import { findWebhookEngine } from '#shared/admission/engines/engine.ts'
 import type { EngineState } from '#shared/admission/engines/model.ts'
 import { readWebhooks } from '#shared/admission/model/webhooks.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 
-const standIns = {
+const stubWebhooks = {
   kyverno: {
     mutating: ['kyverno-resource-mutating-webhook-cfg', 'mutate.kyverno.svc'],
     validating: ['kyverno-resource-validating-webhook-cfg', 'validate.kyverno.svc'],
@@ -16,27 +16,27 @@ const standIns = {
   },
 } as const
 
-export const isStandIn = (configuration: string): boolean =>
-  Object.values(standIns).some(({ mutating, validating }) =>
+export const isStubWebhook = (configuration: string): boolean =>
+  Object.values(stubWebhooks).some(({ mutating, validating }) =>
     [mutating[0], validating[0]].some(name => name === configuration),
   )
 
 const isEngineConfiguration = (object: KubeObject): boolean =>
   object.kind.endsWith('WebhookConfiguration') &&
-  readWebhooks(object).some(webhook => engineOfWebhook(webhook) !== null)
+  readWebhooks(object).some(webhook => findWebhookEngine(webhook) !== null)
 
 /** Replaces the engines' own webhook configurations. */
-export function withStandIns(objects: readonly KubeObject[], state: EngineState): readonly KubeObject[] {
+export function withStubWebhooks(objects: readonly KubeObject[], state: EngineState): readonly KubeObject[] {
   const configurations = state.installations.flatMap(({ engine, policies }) =>
     (['mutating', 'validating'] as const)
       .filter(phase => policies.some(({ checks }) => checks.some(({ webhook }) => webhook?.phase === phase)))
       .map(phase => ({
         apiVersion: 'admissionregistration.k8s.io/v1',
         kind: `${phase === 'mutating' ? 'Mutating' : 'Validating'}WebhookConfiguration`,
-        metadata: { name: standIns[engine][phase][0] },
+        metadata: { name: stubWebhooks[engine][phase][0] },
         webhooks: [
           {
-            name: standIns[engine][phase][1],
+            name: stubWebhooks[engine][phase][1],
             clientConfig: { url: 'https://policy-test.invalid' },
             sideEffects: 'None',
             admissionReviewVersions: ['v1'],

@@ -6,7 +6,7 @@ import type { Operation, TraceRequest } from '#shared/apiserver/request/types.ts
 import { once } from '#shared/async/index.ts'
 import { CelError, compilePattern } from '#shared/cel/index.ts'
 import { at, isMapping, type KubeObject, objectOf, stringsOf, textAt } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import {
   type CaseResult,
   engineValidations,
@@ -20,7 +20,7 @@ import {
   type TestCase,
   undetermined,
 } from './suite.ts'
-import { type TestWorld, testRequest, testWorld } from './world.ts'
+import { createTestCluster, createTestRequest, type TestCluster } from './world.ts'
 
 export function readGatorSuite(root: Node, source: SuiteSource): Suite {
   const tests = root.rejectTypos('tests', 'skip').get('tests').requiredItems()
@@ -35,8 +35,8 @@ export function readGatorSuite(root: Node, source: SuiteSource): Suite {
 }
 
 function loadOne(file: Node, source: SuiteSource): KubeObject {
-  const [object, other] = file.load(source)
-  if (object === undefined || other !== undefined)
+  const [object, extra] = file.load(source)
+  if (object === undefined || extra !== undefined)
     throw file.error('must name a file with exactly one object')
   return object
 }
@@ -55,15 +55,15 @@ function readTest(test: Node, source: SuiteSource): Suite {
     loadOne(test.get('constraint'), source),
     ...(expansion.text() ? expansion.load(source) : []),
   ]
-  const state = readEngines(testWorld(source, policies, []), true)
+  const state = readEngines(createTestCluster(source, policies, []), true)
   if (state.policies.length === 0) throw test.get('template').error('must name a ConstraintTemplate')
   if (state.policies.every(({ checks }) => checks.length === 0))
     throw test.get('constraint').error('must name a constraint of the template’s kind')
   const cases = test
     .get('cases')
     .requiredItems()
-    .filter(each => each.get('skip').value !== true)
-  const parsed = cases.map(each => readCase(each, policies, source))
+    .filter(caseNode => caseNode.get('skip').value !== true)
+  const parsed = cases.map(caseNode => readCase(caseNode, policies, source))
   const matchesAny = once(() =>
     parsed.some(({ evaluate }) => evaluate(() => undefined).some(({ outcome }) => outcome !== 'notMatched')),
   )
@@ -96,7 +96,7 @@ interface Assertion {
   matches(message: string): boolean
 }
 
-const violationWords = new Map<unknown, Assertion['count']>([
+const violationAliases = new Map<unknown, Assertion['count']>([
   [undefined, 'some'],
   [true, 'some'],
   ['yes', 'some'],
@@ -108,7 +108,7 @@ function readAssertion(node: Node): Assertion {
   const violations = node.allowKeys('violations', 'message').get('violations')
   const { value } = violations
   const count =
-    violationWords.get(value) ??
+    violationAliases.get(value) ??
     (typeof value === 'number' && Number.isInteger(value) && value >= 0 ? value : undefined)
   if (count === undefined) throw violations.error('must be yes, no or a number')
   const pattern = node.get('message').text()
@@ -130,7 +130,7 @@ function readCase(node: Node, policies: readonly KubeObject[], source: SuiteSour
     object.kind === 'AdmissionReview' && object.apiVersion.startsWith('admission.k8s.io/')
       ? (object.request ?? {})
       : null
-  const sent =
+  const requestObject =
     review === null
       ? object
       : node
@@ -140,9 +140,12 @@ function readCase(node: Node, policies: readonly KubeObject[], source: SuiteSour
     node,
     assertions,
     evaluate: rego => {
-      const world = testWorld(source, [...policies, ...inventory], [sent])
-      const request = review === null ? testRequest(world, sent, {}) : reviewRequest(review, sent, world)
-      return evaluateEngines(readEngines(world, true), request, world, {
+      const cluster = createTestCluster(source, [...policies, ...inventory], [requestObject])
+      const request =
+        review === null
+          ? createTestRequest(cluster, requestObject, {})
+          : reviewRequest(review, requestObject, cluster)
+      return evaluateEngines(readEngines(cluster, true), request, cluster, {
         point: 'test',
         rego,
         isBareObject: review === null,
@@ -151,8 +154,8 @@ function readCase(node: Node, policies: readonly KubeObject[], source: SuiteSour
   }
 }
 
-function reviewRequest(review: unknown, sent: KubeObject, world: TestWorld): TraceRequest {
-  const base = testRequest(world, sent, {})
+function reviewRequest(review: unknown, requestObject: KubeObject, cluster: TestCluster): TraceRequest {
+  const base = createTestRequest(cluster, requestObject, {})
   const objectAt = (key: string): TraceRequest['object'] =>
     isMapping(at(review, key)) ? objectOf(at(review, key)) : null
   const operation = textAt(review, 'operation') as Operation
@@ -176,23 +179,23 @@ function compare(
   results: readonly EngineResult[],
   matchesAnyCase: () => boolean,
 ): CaseResult {
-  const withOutcome = (wanted: EngineResult['outcome']): EngineResult | undefined =>
-    results.find(({ outcome }) => outcome === wanted)
-  const open = withOutcome('notEvaluated')
-  if (open !== undefined) return undetermined(open.reason)
+  const withOutcome = (expected: EngineResult['outcome']): EngineResult | undefined =>
+    results.find(({ outcome }) => outcome === expected)
+  const unevaluated = withOutcome('notEvaluated')
+  if (unevaluated !== undefined) return undetermined(unevaluated.reason)
   const error = withOutcome('error')
   if (error?.check.rule.language === 'rego') return failed(error.reason)
   const mismatch = withOutcome('notMatched')
-  const remark = mismatch === undefined ? '' : `The constraint does not match: ${mismatch.reason}`
+  const mismatchNote = mismatch === undefined ? '' : `The constraint does not match: ${mismatch.reason}`
   const messages = results.flatMap(({ outcome, messages = [] }) => (outcome === 'fail' ? messages : []))
   for (const { count, pattern, matches } of assertions) {
     const actual = messages.filter(matches).length
     if (count === 'some' ? actual > 0 : actual === count) continue
-    const wanted = `${count === 'some' ? 'a violation' : counted(count, 'violation')}${pattern === '' ? '' : ` matching ${JSON.stringify(pattern)}`}`
-    return failed(`Expected ${wanted}, but got ${actual}. ${remark || messages.join('; ')}`.trim())
+    const expected = `${count === 'some' ? 'a violation' : pluralize(count, 'violation')}${pattern === '' ? '' : ` matching ${JSON.stringify(pattern)}`}`
+    return failed(`Expected ${expected}, but got ${actual}. ${mismatchNote || messages.join('; ')}`.trim())
   }
   // `violations: no` is gator's only way to test an exemption, so a mismatch passes if another case matches.
   if (mismatch !== undefined && !matchesAnyCase())
     return failed(`The constraint matches no case of this test: ${mismatch.reason}`)
-  return { ...passed, message: remark }
+  return { ...passed, message: mismatchNote }
 }

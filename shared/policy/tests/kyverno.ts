@@ -28,7 +28,7 @@ import {
   type TestCase,
   undetermined,
 } from './suite.ts'
-import { inNamespace, testRequest, testWorld } from './world.ts'
+import { createTestCluster, createTestRequest, withDefaultNamespace } from './world.ts'
 
 /** The fields that Gatehouse reads. */
 const testKeys = [
@@ -82,49 +82,53 @@ function readSetup(root: Node, source: SuiteSource): Setup {
   const [context, userInfo] = [loadOne('context'), loadOne('userinfo')]
   const namespaces = [
     ...listAt(values, 'namespaceSelector'),
-    ...listAt(values, 'namespaces').map(each => at(each, 'metadata')),
+    ...listAt(values, 'namespaces').map(item => at(item, 'metadata')),
   ].map(metadata => root.get('variables').asObject({ apiVersion: 'v1', kind: 'Namespace', metadata }))
-  const stored = [
+  const clusterObjects = [
     ...policies,
     ...['exceptions', 'paramResources', 'crds'].flatMap(loadAll),
-    ...listAt(context, 'spec', 'resources').map(each => root.get('context').asObject(each)),
+    ...listAt(context, 'spec', 'resources').map(item => root.get('context').asObject(item)),
     ...namespaces,
   ]
-  const written = loadAll('resources')
+  const loadedResources = loadAll('resources')
   const isClusterScoped = ({ kind }: KubeObject): boolean =>
-    source.builtIns.resources.some(each => each.kind === kind && !each.namespaced)
-  const resources = written.map(object => (isClusterScoped(object) ? object : inNamespace(object)))
-  const world = testWorld(
+    source.builtIns.resources.some(item => item.kind === kind && !item.namespaced)
+  const resources = loadedResources.map(object =>
+    isClusterScoped(object) ? object : withDefaultNamespace(object),
+  )
+  const cluster = createTestCluster(
     source,
-    [...stored, ...resources.filter(({ kind }) => kind === 'Namespace')],
+    [...clusterObjects, ...resources.filter(({ kind }) => kind === 'Namespace')],
     resources,
   )
-  const state = readEngines(world, true)
+  const state = readEngines(cluster, true)
   const user = {
     username: textAt(userInfo, 'userInfo', 'username'),
     groups: stringsOf(at(userInfo, 'userInfo', 'groups')),
   }
   const options = {
     point: 'test',
-    images: new Map(listAt(context, 'spec', 'images').map(each => [textAt(each, 'image'), imageData(each)])),
+    images: new Map(listAt(context, 'spec', 'images').map(item => [textAt(item, 'image'), imageData(item)])),
     roles: { roles: stringsOf(userInfo.roles), clusterRoles: stringsOf(userInfo.clusterRoles) },
   } as const
   const evaluate = (resource: KubeObject, operation: Operation): readonly EngineResult[] => {
-    const request = testRequest(world, resource, { operation, user })
-    const mutations = evaluateEngines(state, request, world, {
+    const request = createTestRequest(cluster, resource, { operation, user })
+    const mutations = evaluateEngines(state, request, cluster, {
       ...options,
       select: (_, { rule }) => rule.type === 'mutate',
     })
-    const object = mutations.findLast(each => each.object !== undefined)?.object ?? request.object
-    const others = evaluateEngines(state, { ...request, object }, world, {
+    const object = mutations.findLast(item => item.object !== undefined)?.object ?? request.object
+    const otherResults = evaluateEngines(state, { ...request, object }, cluster, {
       ...options,
       select: (_, { rule }) => rule.type !== 'mutate',
     })
-    const isOpen = mutations.some(({ outcome }) => outcome === 'notEvaluated')
+    const hasUnevaluatedMutation = mutations.some(({ outcome }) => outcome === 'notEvaluated')
     const reason = 'A mutation that Gatehouse does not evaluate may change the resource first.'
     return [
       ...mutations,
-      ...others.map(each => (isOpen ? { ...each, outcome: 'notEvaluated' as const, reason } : each)),
+      ...otherResults.map(item =>
+        hasUnevaluatedMutation ? { ...item, outcome: 'notEvaluated' as const, reason } : item,
+      ),
     ]
   }
   return { source, state, policies, resources, values, evaluate }
@@ -170,24 +174,26 @@ function readResult(entry: Node, setup: Setup): readonly TestCase[] {
     patched: patchedFile?.load(setup.source) ?? null,
   }
   const kind = entry.get('kind').text().split('/').at(-1) ?? ''
-  const ofKind = setup.resources.filter(each => kind === '' || each.kind === kind)
-  const named = [...entry.get('resources').items(), entry.get('resource')].filter(({ isSet }) => isSet)
+  const candidates = setup.resources.filter(item => kind === '' || item.kind === kind)
+  const resourceNodes = [...entry.get('resources').items(), entry.get('resource')].filter(
+    ({ isSet }) => isSet,
+  )
   const targets =
-    named.length > 0
-      ? named.map(node => ({ name: node.text(), path: node.path }))
-      : ofKind.map(each => ({ name: identityOf(each).name, path: entry.path }))
+    resourceNodes.length > 0
+      ? resourceNodes.map(node => ({ name: node.text(), path: node.path }))
+      : candidates.map(item => ({ name: identityOf(item).name, path: entry.path }))
   if (targets.length === 0) throw entry.error(`selects no resources`)
   return targets.map(({ name, path }) => ({
     name: `${[expectation.policy, expectation.rule].filter(Boolean).join('/')} ${kind}/${name}`,
     path,
     run: () => {
-      const found = ofKind.filter(each => [identityOf(each).name, qualifiedName(each)].includes(name))
+      const matches = candidates.filter(item => [identityOf(item).name, qualifiedName(item)].includes(name))
       // Like Kyverno, use the first of several resources with the same name.
-      const results = [...Map.groupBy(found, each => `${each.kind}/${qualifiedName(each)}`).values()].flatMap(
-        ([first]) => (first === undefined ? [] : [check(expectation, first, setup)]),
-      )
+      const results = [
+        ...Map.groupBy(matches, item => `${item.kind}/${qualifiedName(item)}`).values(),
+      ].flatMap(([first]) => (first === undefined ? [] : [check(expectation, first, setup)]))
       const worst = ['failed', 'undetermined', 'passed'].flatMap(outcome =>
-        results.filter(each => each.outcome === outcome),
+        results.filter(item => item.outcome === outcome),
       )[0]
       return worst ?? failed(`The resource files contain no ${kind || 'resource'} ${name}.`)
     },
@@ -197,35 +203,40 @@ function readResult(entry: Node, setup: Setup): readonly TestCase[] {
 const qualifiedName = (object: KubeObject): string =>
   `${identityOf(object).namespace}/${identityOf(object).name}`
 
-function operationOf({ values }: Setup, policy: EnginePolicy, resource: KubeObject): Operation {
-  const named = (list: readonly unknown[], name: string): unknown =>
-    list.find(each => textAt(each, 'name') === name)
+function resolveOperation({ values }: Setup, policy: EnginePolicy, resource: KubeObject): Operation {
+  const findByName = (list: readonly unknown[], name: string): unknown =>
+    list.find(item => textAt(item, 'name') === name)
   // Only legacy policy kinds support per-resource values.
   const resources = policy.isDeprecated
-    ? listAt(named(listAt(values, 'policies'), policy.ref.name), 'resources')
+    ? listAt(findByName(listAt(values, 'policies'), policy.ref.name), 'resources')
     : []
-  const chosen =
-    at(named(resources, identityOf(resource).name), 'values', 'request.operation') ??
+  const configured =
+    at(findByName(resources, identityOf(resource).name), 'values', 'request.operation') ??
     at(values, 'globalValues', 'request.operation')
-  return operations.find(each => each === chosen) ?? 'CREATE'
+  return operations.find(item => item === configured) ?? 'CREATE'
 }
 
 function check(expected: Expectation, resource: KubeObject, setup: Setup): CaseResult {
-  const isNamed = (namespace: string, name: string): boolean =>
+  const isExpectedPolicy = (namespace: string, name: string): boolean =>
     [name, `${namespace || 'default'}/${name}`].includes(expected.policy)
-  const policy = setup.state.policies.find(({ ref }) => isNamed(ref.namespace, ref.name))
+  const policy = setup.state.policies.find(({ ref }) => isExpectedPolicy(ref.namespace, ref.name))
   if (policy === undefined) {
-    const other = setup.policies.find(each => isNamed(identityOf(each).namespace, identityOf(each).name))
-    return other === undefined
+    const unsupportedPolicy = setup.policies.find(item =>
+      isExpectedPolicy(identityOf(item).namespace, identityOf(item).name),
+    )
+    return unsupportedPolicy === undefined
       ? failed(`The policy files contain no policy ${expected.policy}.`)
-      : undetermined(`Gatehouse does not run a ${other.kind} from a Kyverno test. Use a PolicyTest.`)
+      : undetermined(
+          `Gatehouse does not run a ${unsupportedPolicy.kind} from a Kyverno test. Use a PolicyTest.`,
+        )
   }
   const ruleNames = [expected.rule, expected.rule.replace(/^autogen-(cronjob-)?/, '')]
   const results = setup
-    .evaluate(resource, expected.operation ?? operationOf(setup, policy, resource))
+    .evaluate(resource, expected.operation ?? resolveOperation(setup, policy, resource))
     .filter(
-      ({ policy: own, check: { rule } }) =>
-        own === policy && (rule.name === '' || expected.rule === '' || ruleNames.includes(rule.name)),
+      ({ policy: resultPolicy, check: { rule } }) =>
+        resultPolicy === policy &&
+        (rule.name === '' || expected.rule === '' || ruleNames.includes(rule.name)),
     )
   const [first] = results
   if (first === undefined) return failed(`Policy ${expected.policy} has no rule ${expected.rule}.`)
@@ -253,12 +264,12 @@ function compare(expected: Expectation, result: EngineResult, resource: KubeObje
   if (expected.patched === null || result.check.rule.type !== 'mutate') return passed
   const { name } = identityOf(resource)
   const candidates = expected.patched.filter(
-    each => each.kind === resource.kind && identityOf(each).name === name,
+    item => item.kind === resource.kind && identityOf(item).name === name,
   )
-  const actual = withoutEmpty(inNamespace((result.object ?? resource) as KubeObject))
+  const actual = withoutEmpty(withDefaultNamespace((result.object ?? resource) as KubeObject))
   const differences = candidates
-    .map(each => withoutEmpty(inNamespace(each)))
-    .map(each => firstDifference(each, actual) ?? firstDifference(actual, each))
+    .map(item => withoutEmpty(withDefaultNamespace(item)))
+    .map(item => firstDifference(item, actual) ?? firstDifference(actual, item))
   if (differences.length === 0) return failed(`patchedResources contains no ${resource.kind} ${name}.`)
   return differences.includes(null) ? passed : failed(`The patched resource differs at ${differences[0]}.`)
 }
@@ -266,12 +277,12 @@ function compare(expected: Expectation, result: EngineResult, resource: KubeObje
 /** Kyverno ignores null and empty fields when it compares resources. */
 function withoutEmpty(value: unknown): unknown {
   if (Array.isArray(value)) {
-    const items = value.map(withoutEmpty).filter(each => each !== null)
+    const items = value.map(withoutEmpty).filter(item => item !== null)
     return items.length === 0 ? null : items
   }
   if (!isMapping(value)) return value ?? null
   const entries = Object.entries(value)
-    .map(([key, each]) => [key, withoutEmpty(each)])
-    .filter(([, each]) => each !== null)
+    .map(([key, item]) => [key, withoutEmpty(item)])
+    .filter(([, item]) => item !== null)
   return entries.length === 0 ? null : Object.fromEntries(entries)
 }

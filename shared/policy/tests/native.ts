@@ -1,14 +1,14 @@
 /** Gatehouse's own format, which runs each request through the whole admission chain. */
 
-import { collectingQueries, readEngines } from '#shared/admission/engines/engine.ts'
+import { collectPendingQueries, readEngines } from '#shared/admission/engines/engine.ts'
 import type { EngineState, RegoQuery } from '#shared/admission/engines/model.ts'
 import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
 import { readPolicy } from '#shared/admission/model/policies.ts'
 import { withChildren } from '#shared/admission/trace/children.ts'
 import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
-import type { Trace, TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { identityOf, isMapping, type KubeObject } from '#shared/kube/index.ts'
-import { isStandIn, withStandIns } from './engineWebhooks.ts'
+import { isStubWebhook, withStubWebhooks } from './engineWebhooks.ts'
 import {
   type CaseResult,
   engineValidations,
@@ -23,17 +23,17 @@ import {
   undetermined,
   type Validation,
 } from './suite.ts'
-import { inNamespace, testRequest, testWorld } from './world.ts'
+import { createTestCluster, createTestRequest, withDefaultNamespace } from './world.ts'
 
 export const nativeApiVersion = 'gatehouse/v1'
 const nativeKind = 'ValidatingAdmissionPolicy'
 
-const objectsOf = (node: Node, source: SuiteSource): readonly KubeObject[] =>
+const loadObjects = (node: Node, source: SuiteSource): readonly KubeObject[] =>
   isMapping(node.value) ? [node.asObject(node.value)] : node.load(source)
 
-function objectOf(node: Node, source: SuiteSource): KubeObject {
-  const [object, other] = objectsOf(node, source)
-  if (object === undefined || other !== undefined) throw node.error('must be exactly one object')
+function loadObject(node: Node, source: SuiteSource): KubeObject {
+  const [object, extra] = loadObjects(node, source)
+  if (object === undefined || extra !== undefined) throw node.error('must be exactly one object')
   return object
 }
 
@@ -51,12 +51,12 @@ export function readNativeSuite(root: Node, source: SuiteSource): Suite {
     .allowKeys('apiVersion', 'kind', 'metadata', 'objects', 'tests')
     .get('apiVersion')
     .choice([nativeApiVersion])
-  const written = root
+  const suiteObjects = root
     .get('objects')
     .items()
-    .flatMap(node => objectsOf(node, source))
-  const state = readEngines(testWorld(source, written, []), true)
-  const native = written
+    .flatMap(node => loadObjects(node, source))
+  const state = readEngines(createTestCluster(source, suiteObjects, []), true)
+  const native = suiteObjects
     .filter(({ kind }) => kind === nativeKind)
     .map(readPolicy)
     .flatMap(({ name, validations }) =>
@@ -69,13 +69,13 @@ export function readNativeSuite(root: Node, source: SuiteSource): Suite {
     )
   const validations = [...native, ...engineValidations(state)]
   const hasPolicies =
-    state.policies.length > 0 || written.some(({ kind }) => kind.endsWith('AdmissionPolicy'))
+    state.policies.length > 0 || suiteObjects.some(({ kind }) => kind.endsWith('AdmissionPolicy'))
   const setup = {
     source,
     state,
     validations,
     hasPolicies,
-    objects: withStandIns(written, state),
+    objects: withStubWebhooks(suiteObjects, state),
     compiled: new CompiledPolicies(),
   }
   return {
@@ -107,7 +107,7 @@ function readExpectation(node: Node): Expectation {
     policy: node.get('policy').text(),
     matched: matched.value as Expectation['matched'],
     message: node.get('message').text(),
-    warnings: warnings.isSet ? warnings.items().map(each => each.text()) : undefined,
+    warnings: warnings.isSet ? warnings.items().map(item => item.text()) : undefined,
     object: object.value,
   }
 }
@@ -115,8 +115,8 @@ function readExpectation(node: Node): Expectation {
 function readCase(test: Node, setup: Setup): TestCase {
   test.allowKeys('name', 'operation', 'object', 'oldObject', 'user', 'assumeWebhooks', 'expect')
   const { source, state, compiled } = setup
-  const object = objectOf(test.get('object'), source)
-  const old = test.get('oldObject').isSet ? objectOf(test.get('oldObject'), source) : undefined
+  const object = loadObject(test.get('object'), source)
+  const old = test.get('oldObject').isSet ? loadObject(test.get('oldObject'), source) : undefined
   const operation = test
     .get('operation')
     .choice(['CREATE', 'UPDATE', 'DELETE'], old === undefined ? 'CREATE' : 'UPDATE')
@@ -129,7 +129,7 @@ function readCase(test: Node, setup: Setup): TestCase {
         groups: userNode
           .get('groups')
           .items()
-          .map(each => each.text()),
+          .map(item => item.text()),
       }
     : { username: 'admin', groups: ['system:masters', 'system:authenticated'] }
   const allowsWebhooks = test.get('assumeWebhooks').choice(['allow', 'unknown'], 'unknown') === 'allow'
@@ -138,26 +138,32 @@ function readCase(test: Node, setup: Setup): TestCase {
     name: test.get('name').required().text(),
     path: test.path,
     run: rego => {
-      const base = testWorld(source, setup.objects, [object])
-      const place = base.resourceOf(object).namespaced ? inNamespace : (each: KubeObject) => each
-      const sent = testRequest(base, place(object), { operation, user, oldObject: old && place(old) })
+      const base = createTestCluster(source, setup.objects, [object])
+      const applyNamespace = base.resourceOf(object).namespaced
+        ? withDefaultNamespace
+        : (item: KubeObject) => item
+      const baseRequest = createTestRequest(base, applyNamespace(object), {
+        operation,
+        user,
+        oldObject: old && applyNamespace(old),
+      })
       const request: TraceRequest =
-        object.kind === 'Namespace' ? { ...sent, namespace: identityOf(object).name } : sent
-      const world: World = {
+        object.kind === 'Namespace' ? { ...baseRequest, namespace: identityOf(object).name } : baseRequest
+      const cluster: ClusterState = {
         ...base,
-        webhookAnswer: ({ configuration }) =>
-          allowsWebhooks && !isStandIn(configuration) ? { type: 'answered', allowed: true } : null,
+        webhookResponse: ({ configuration }) =>
+          allowsWebhooks && !isStubWebhook(configuration) ? { type: 'answered', allowed: true } : null,
       }
       const queries: RegoQuery[] = []
-      const engines = { offline: state, rego: collectingQueries(rego, queries) }
-      const trace = traceRequest(request, world, { compiled, engines, authorize: () => undefined })
+      const engines = { offline: state, rego: collectPendingQueries(rego, queries) }
+      const trace = traceRequest(request, cluster, { compiled, engines, authorize: () => undefined })
       const steps = withChildren(trace.steps)
       const failing = setup.validations.filter(({ kind, policy, field }) =>
         steps.some(
           step =>
             step.kind === kind &&
             step.name === policy &&
-            step.expressions?.some(each => each.field === field && isFalse(each)),
+            step.expressions?.some(item => item.field === field && isFalse(item)),
         ),
       )
       return { ...compare(expectation, trace, setup.hasPolicies), failed: failing, queries }
@@ -175,9 +181,9 @@ interface Participant {
   readonly reason: string
 }
 
-function participantsOf({ steps }: Trace): readonly Participant[] {
+function getParticipants({ steps }: Trace): readonly Participant[] {
   return withChildren(steps)
-    .filter(({ webhook, name }) => webhook === undefined || !isStandIn(name))
+    .filter(({ webhook, name }) => webhook === undefined || !isStubWebhook(name))
     .map(({ phase, kind, name, binding, outcome, reason }) => ({
       names: [name, binding, phase === 'builtIn' ? kind : undefined],
       isPolicy: phase.endsWith('Policy'),
@@ -189,7 +195,7 @@ function participantsOf({ steps }: Trace): readonly Participant[] {
 
 function compare(expected: Expectation, trace: Trace, hasPolicies: boolean): CaseResult {
   const { verdict, status, steps, warnings } = trace
-  const open = steps
+  const unknownReason = steps
     .flatMap(({ children = [] }) => children)
     .find(({ outcome }) => outcome === 'unknown')?.reason
   if (verdict === 'unknown' || verdict === 'incomplete') {
@@ -197,24 +203,24 @@ function compare(expected: Expectation, trace: Trace, hasPolicies: boolean): Cas
     const webhook =
       step?.webhook && `The response of webhook ${step.webhook} is unknown. Set assumeWebhooks: allow.`
     return undetermined(
-      open ?? webhook ?? step?.reason ?? trace.gaps[0]?.message ?? 'The verdict is unknown.',
+      unknownReason ?? webhook ?? step?.reason ?? trace.gaps[0]?.message ?? 'The verdict is unknown.',
     )
   }
-  const all = participantsOf(trace)
-  const named = all.filter(({ names, isPolicy }) =>
+  const participants = getParticipants(trace)
+  const targets = participants.filter(({ names, isPolicy }) =>
     expected.policy === '' ? isPolicy : names.includes(expected.policy),
   )
-  const isMatched = named.some(each => each.isMatched)
-  const cause = status?.message ?? (isMatched ? '' : (named[0]?.reason ?? ''))
+  const isMatched = targets.some(item => item.isMatched)
+  const cause = status?.message ?? (isMatched ? '' : (targets[0]?.reason ?? ''))
   if (verdict !== expected.verdict)
     return failed(`Expected ${expected.verdict}, but the request is ${verdict}. ${cause}`.trim())
-  if (verdict === 'allowed' && open !== undefined) return undetermined(open)
-  if (expected.policy !== '' && named.length === 0)
+  if (verdict === 'allowed' && unknownReason !== undefined) return undetermined(unknownReason)
+  if (expected.policy !== '' && targets.length === 0)
     return failed(`${expected.policy} has no part in the request. ${cause}`.trim())
   const mustMatch = expected.matched ?? (expected.policy !== '' || hasPolicies ? true : undefined)
   if (mustMatch === false && isMatched)
     return failed(`Expected no match, but ${expected.policy || 'a policy'} matches.`)
-  if (mustMatch === true && verdict === 'denied' && !named.some(({ denies }) => denies))
+  if (mustMatch === true && verdict === 'denied' && !targets.some(({ denies }) => denies))
     return failed(`The request is denied, but not by ${expected.policy || 'a policy'}: ${cause}`)
   if (mustMatch === true && !isMatched)
     return failed(`No policy was evaluated. ${cause} If that is intended, set expect.matched to false.`)

@@ -21,7 +21,7 @@ const omit = (fields: unknown, keys: readonly string[]): Fields =>
   Object.fromEntries(Object.entries(fieldsOf(fields)).filter(([key]) => !keys.includes(key)))
 
 /** Removes fields that the API server sets, and empties the values of a Secret. */
-function portable(object: Fields): Fields {
+function sanitize(object: Fields): Fields {
   const metadata = omit(object.metadata, serverFields)
   const annotations =
     metadata.annotations === undefined ? undefined : omit(metadata.annotations, [lastApplied])
@@ -43,12 +43,12 @@ export function writePolicyTest({ request, objects, verdict, policy, message }: 
   const test = {
     name: `${operation.toLowerCase()} ${kind.kind} ${name} is ${verdict}`,
     operation,
-    object: portable(object),
-    oldObject: operation === 'UPDATE' && oldObject !== null ? portable(oldObject) : undefined,
+    object: sanitize(object),
+    oldObject: operation === 'UPDATE' && oldObject !== null ? sanitize(oldObject) : undefined,
     user: user.username === '' ? undefined : { username: user.username, groups: user.groups },
     expect: { verdict, policy, message, matched: policy === undefined ? 'any' : undefined },
   }
   // A quota's usage is part of the test. Other statuses describe the cluster that the objects came from.
-  const stored = objects.map(each => portable(each.kind === 'ResourceQuota' ? each : omit(each, ['status'])))
+  const stored = objects.map(item => sanitize(item.kind === 'ResourceQuota' ? item : omit(item, ['status'])))
   return printYaml({ apiVersion: nativeApiVersion, kind: 'PolicyTest', objects: stored, tests: [test] })
 }

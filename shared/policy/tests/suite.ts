@@ -1,5 +1,5 @@
 import type { EngineOptions, EngineResult, EngineState, RegoQuery } from '#shared/admission/engines/model.ts'
-import type { ExpressionTrace, SchemaKnown, TraceRequest } from '#shared/apiserver/request/types.ts'
+import type { ExpressionTrace, SchemaLookup, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { at, type Fields, isMapping, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
 import { nearestName } from '#shared/text/index.ts'
 
@@ -19,7 +19,7 @@ export class SuiteError extends Error {
 /** Discovery and schemas of the built-in kinds. */
 export interface BuiltIns {
   readonly resources: readonly ResourceInfo[]
-  schema(kind: TraceRequest['kind']): Omit<Extract<SchemaKnown, { state: 'known' }>, 'state'> | null
+  schema(kind: TraceRequest['kind']): Omit<Extract<SchemaLookup, { state: 'known' }>, 'state'> | null
 }
 
 export interface SuiteSource {
@@ -62,7 +62,7 @@ export const passed: CaseResult = { outcome: 'passed', message: '' }
 export const failed = (message: string): CaseResult => ({ outcome: 'failed', message })
 export const undetermined = (message: string): CaseResult => ({ outcome: 'undetermined', message })
 
-const nameOf = (path: Path): string =>
+const formatPath = (path: Path): string =>
   path
     .map(step => (typeof step === 'number' ? `[${step}]` : `.${step}`))
     .join('')
@@ -83,7 +83,7 @@ export class Node {
   }
 
   error(problem: string): SuiteError {
-    return new SuiteError(this.path, `${nameOf(this.path) || 'The suite'} ${problem}.`)
+    return new SuiteError(this.path, `${formatPath(this.path) || 'The suite'} ${problem}.`)
   }
 
   get(key: string): Node {
@@ -98,17 +98,17 @@ export class Node {
 
   /** Rejects other keys, so that a misspelled expectation is not ignored. */
   allowKeys(...keys: readonly string[]): Node {
-    const other = Object.keys(isMapping(this.value) ? this.value : {}).find(key => !keys.includes(key))
-    if (other !== undefined)
-      throw this.get(other).error(`is not a known field. Use one of: ${keys.join(', ')}`)
+    const unknownKey = Object.keys(isMapping(this.value) ? this.value : {}).find(key => !keys.includes(key))
+    if (unknownKey !== undefined)
+      throw this.get(unknownKey).error(`is not a known field. Use one of: ${keys.join(', ')}`)
     return this
   }
 
   /** Rejects only near misses of `keys`, because third-party formats gain fields over time. */
   rejectTypos(...keys: readonly string[]): Node {
     for (const key of Object.keys(isMapping(this.value) ? this.value : {})) {
-      const near = keys.includes(key) ? null : nearestName(key, keys)
-      if (near !== null) throw this.get(key).error(`is not a known field. Change it to ${near}`)
+      const suggestion = keys.includes(key) ? null : nearestName(key, keys)
+      if (suggestion !== null) throw this.get(key).error(`is not a known field. Change it to ${suggestion}`)
     }
     return this
   }
@@ -134,7 +134,7 @@ export class Node {
 
   /** Without a fallback, the value is required. */
   choice<Choice extends string>(choices: readonly Choice[], fallback?: Choice): Choice {
-    const choice = this.isSet ? choices.find(each => each === this.value) : fallback
+    const choice = this.isSet ? choices.find(item => item === this.value) : fallback
     if (choice === undefined) throw this.error(`must be one of: ${choices.join(', ')}`)
     return choice
   }
@@ -168,7 +168,7 @@ export function failedValidations(results: readonly EngineResult[]): readonly Va
   return results.flatMap(({ outcome, policy, check, expressions = [] }) =>
     check.rule.expressions
       .filter(({ role }) => outcome === 'fail' && role === 'validation')
-      .filter(({ field }) => expressions.some(each => each.field === field && isFalse(each)))
+      .filter(({ field }) => expressions.some(item => item.field === field && isFalse(item)))
       .map(({ field, source }) => ({
         kind: policy.kind,
         policy: policy.ref.name,
@@ -188,7 +188,7 @@ export const queriesOf = (results: readonly EngineResult[]): readonly RegoQuery[
 export function firstDifference(expected: unknown, actual: unknown, path: Path = []): string | null {
   const isList = Array.isArray(expected) && Array.isArray(actual) && expected.length === actual.length
   if (!isList && !(isMapping(expected) && isMapping(actual)))
-    return (expected ?? null) === (actual ?? null) ? null : nameOf(path)
+    return (expected ?? null) === (actual ?? null) ? null : formatPath(path)
   for (const [key, value] of Object.entries(expected)) {
     const step = isList ? Number(key) : key
     const difference = firstDifference(value, isList ? actual[Number(key)] : at(actual, key), [...path, step])

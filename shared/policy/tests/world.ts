@@ -1,7 +1,7 @@
 /** A cluster that consists of a test's objects and nothing else. */
 
 import { bareNamespace, defaultServiceAccount, reconciled } from '#shared/admission/trace/reconciled.ts'
-import type { Operation, TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, Operation, TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
   at,
   identityOf,
@@ -16,7 +16,7 @@ import {
 import { decideByRbac } from '#shared/rbac/authorize.ts'
 import type { SuiteSource } from './suite.ts'
 
-export interface TestWorld extends World {
+export interface TestCluster extends ClusterState {
   resourceOf(object: KubeObject): ResourceInfo
 }
 
@@ -29,22 +29,20 @@ const keyOf = ({ group, kind }: Pick<ResourceInfo, 'group' | 'kind'>): string =>
 
 function inferResource(
   object: KubeObject,
-  definitions: readonly KubeObject[],
+  crds: readonly KubeObject[],
   builtIn: ResourceInfo | undefined,
 ): ResourceInfo {
   const type = typeOf(object)
   if (builtIn !== undefined) return { ...builtIn, ...type, preferred: false }
-  const definition = definitions.find(
-    each =>
-      textAt(each, 'spec', 'group') === type.group && textAt(each, 'spec', 'names', 'kind') === type.kind,
+  const crd = crds.find(
+    item =>
+      textAt(item, 'spec', 'group') === type.group && textAt(item, 'spec', 'names', 'kind') === type.kind,
   )
-  const version = listAt(definition, 'spec', 'versions').find(each => textAt(each, 'name') === type.version)
+  const version = listAt(crd, 'spec', 'versions').find(item => textAt(item, 'name') === type.version)
   return {
     ...type,
-    resource: textAt(definition, 'spec', 'names', 'plural') || resourceOfKind(type.kind),
-    namespaced: definition
-      ? textAt(definition, 'spec', 'scope') === 'Namespaced'
-      : identityOf(object).namespace !== '',
+    resource: textAt(crd, 'spec', 'names', 'plural') || resourceOfKind(type.kind),
+    namespaced: crd ? textAt(crd, 'spec', 'scope') === 'Namespaced' : identityOf(object).namespace !== '',
     singular: type.kind.toLowerCase(),
     shortNames: [],
     categories: [],
@@ -57,37 +55,39 @@ function inferResource(
 }
 
 /** @param requested Request objects. They are not stored, but their kinds are served. */
-export function testWorld(
+export function createTestCluster(
   { builtIns, now }: SuiteSource,
   stored: readonly KubeObject[],
   requested: readonly KubeObject[],
-): TestWorld {
+): TestCluster {
   const resources = [...builtIns.resources]
-  const definitions = stored.filter(({ kind }) => kind === 'CustomResourceDefinition')
+  const crds = stored.filter(({ kind }) => kind === 'CustomResourceDefinition')
   const resourceOf = (object: KubeObject): ResourceInfo => {
     const type = typeOf(object)
     const versions = resources.filter(({ group, kind }) => kind === type.kind && group === type.group)
-    const known = versions.find(({ version }) => version === type.version)
-    if (known !== undefined) return known
-    const info = inferResource(object, definitions, versions[0])
+    const existing = versions.find(({ version }) => version === type.version)
+    if (existing !== undefined) return existing
+    const info = inferResource(object, crds, versions[0])
     resources.push(info)
     return info
   }
   for (const object of [...stored, ...requested]) resourceOf(object)
-  const placed = stored.map(object =>
-    reconciled(resourceOf(object).namespaced ? inNamespace(object) : object),
+  const normalized = stored.map(object =>
+    reconciled(resourceOf(object).namespaced ? withDefaultNamespace(object) : object),
   )
-  const byKind = Map.groupBy(placed, object => keyOf(typeOf(object)))
-  const world: TestWorld = {
+  const byKind = Map.groupBy(normalized, object => keyOf(typeOf(object)))
+  const cluster: TestCluster = {
     minor: 36,
     now,
     served: { resources, failedGroups: new Set(), isComplete: true },
     resourceOf,
-    objects: wanted => {
-      const { kind, namespace, name } = wanted
-      const items = (byKind.get(keyOf(wanted)) ?? []).filter(item => {
-        const own = identityOf(item)
-        return (namespace === '' || own.namespace === namespace) && (name === '' || own.name === name)
+    objects: query => {
+      const { kind, namespace, name } = query
+      const items = (byKind.get(keyOf(query)) ?? []).filter(item => {
+        const identity = identityOf(item)
+        return (
+          (namespace === '' || identity.namespace === namespace) && (name === '' || identity.name === name)
+        )
       })
       if (items.length === 0 && kind === 'Namespace' && name !== '') items.push(bareNamespace(name))
       if (items.length === 0 && kind === 'ServiceAccount' && name === 'default')
@@ -100,13 +100,11 @@ export function testWorld(
       )
       const schema = isBuiltIn ? builtIns.schema(kind) : null
       if (schema !== null) return { state: 'known', ...schema }
-      const definition = definitions.find(
-        each =>
-          textAt(each, 'spec', 'group') === kind.group && textAt(each, 'spec', 'names', 'kind') === kind.kind,
+      const crd = crds.find(
+        item =>
+          textAt(item, 'spec', 'group') === kind.group && textAt(item, 'spec', 'names', 'kind') === kind.kind,
       )
-      const version = listAt(definition, 'spec', 'versions').find(
-        each => textAt(each, 'name') === kind.version,
-      )
+      const version = listAt(crd, 'spec', 'versions').find(item => textAt(item, 'name') === kind.version)
       const root = at(version, 'schema', 'openAPIV3Schema')
       if (root === undefined)
         return {
@@ -122,28 +120,32 @@ export function testWorld(
       }
       return { state: 'known', root: 'root', schemas: { root: { ...objectOf(root), properties } } }
     },
-    authorize: question => decideByRbac(world, question).answer,
-    webhookAnswer: () => null,
+    authorize: query => decideByRbac(cluster, query).result,
+    webhookResponse: () => null,
   }
-  return world
+  return cluster
 }
 
-export function inNamespace(object: KubeObject): KubeObject {
+export function withDefaultNamespace(object: KubeObject): KubeObject {
   return identityOf(object).namespace === ''
     ? { ...object, metadata: { ...object.metadata, namespace: 'default' } }
     : object
 }
 
-export interface RequestParts {
+export interface TestRequestOptions {
   readonly operation?: Operation
   readonly oldObject?: KubeObject | undefined
   readonly user?: TraceRequest['user']
 }
 
 /** `oldObject` defaults to `object`. */
-export function testRequest(world: TestWorld, object: KubeObject, parts: RequestParts): TraceRequest {
-  const { operation = 'CREATE', oldObject = object, user = { username: '', groups: [] } } = parts
-  const { group, version, resource, kind } = world.resourceOf(object)
+export function createTestRequest(
+  cluster: TestCluster,
+  object: KubeObject,
+  options: TestRequestOptions,
+): TraceRequest {
+  const { operation = 'CREATE', oldObject = object, user = { username: '', groups: [] } } = options
+  const { group, version, resource, kind } = cluster.resourceOf(object)
   const { namespace, name } = identityOf(object)
   return {
     operation,

@@ -1,10 +1,15 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { WebhookAnswer } from '../../cluster/harness/index.ts'
 import type { CaseRequest } from '../case.ts'
-import { Dice } from './dice.ts'
-import { admissionObjectOf } from './faulty.ts'
-import { customGroup, type FuzzKind, kinds, labelsOf, objectOf } from './kinds.ts'
-import { type Corner, mutatingOf, validatingOf, webhooksOf } from './policies.ts'
+import { Random } from './dice.ts'
+import { generateAdmissionObject } from './faulty.ts'
+import { customGroup, type FuzzKind, generateLabels, generateObject, kinds } from './kinds.ts'
+import {
+  type CellScope,
+  generateMutatingPolicy,
+  generateValidatingPolicy,
+  generateWebhooks,
+} from './policies.ts'
 
 /** An isolated fuzz scenario: random objects, policies and webhooks, and the requests to send. */
 export interface Cell {
@@ -14,7 +19,7 @@ export interface Cell {
   readonly objects: readonly KubeObject[]
   /** Written after the objects. */
   readonly policies: readonly KubeObject[]
-  readonly answers: Readonly<Record<string, WebhookAnswer>>
+  readonly responses: Readonly<Record<string, WebhookAnswer>>
   readonly requests: readonly CellRequest[]
 }
 
@@ -25,70 +30,76 @@ export type CellRequest = Omit<CaseRequest, 'expect'>
 /** A user with limited permissions in each cell. */
 const developer = { user: 'fuzz-developer', groups: ['fuzz:developers'] }
 
-export function cellOf(seed: number, requestCount: number): Cell {
-  const dice = new Dice(seed)
+export function generateCell(seed: number, requestCount: number): Cell {
+  const random = new Random(seed)
   const name = `fz${seed}`
-  const corner = { name, kinds: dice.some(kinds, 3) }
-  const objects = objectsOf(dice, name)
-  const written = policiesOf(dice, corner)
-  const isMutated = written.policies.some(({ kind }) => kind.startsWith('Mutating'))
-  const requests = dice.times(requestCount, at => requestOf(dice, corner, `r${at}`, isMutated))
-  return { seed, name, objects, ...written, requests }
+  const scope = { name, kinds: random.sample(kinds, 3) }
+  const objects = generateObjects(random, name)
+  const admission = generatePolicies(random, scope)
+  const isMutated = admission.policies.some(({ kind }) => kind.startsWith('Mutating'))
+  const requests = random.times(requestCount, index => generateRequest(random, scope, `r${index}`, isMutated))
+  return { seed, name, objects, ...admission, requests }
 }
 
 /** Mostly immutable kinds, whose updates fail for reasons unrelated to admission. */
-const unchangeable: readonly string[] = ['Pod', 'Job', 'PersistentVolumeClaim']
+const immutableKinds: readonly string[] = ['Pod', 'Job', 'PersistentVolumeClaim']
 
-function objectsOf(dice: Dice, cell: string): readonly KubeObject[] {
-  const labels = { 'fuzz-cell': cell, ...dice.perhaps(0.6, () => ({ env: dice.pick(['prod', 'test']) })) }
+function generateObjects(random: Random, cell: string): readonly KubeObject[] {
+  const labels = { 'fuzz-cell': cell, ...random.maybe(0.6, () => ({ env: random.pick(['prod', 'test']) })) }
   const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: cell, labels } }
   const stored = kinds
     .filter(({ kind, version }) => kind !== 'Namespace' && version !== (kind === 'Widget' ? 'v2' : ''))
     .filter(({ group, version }) => group !== 'autoscaling' || version === 'v2')
-    .map(kind => validObject(kind, { name: storedName(kind, cell), namespace: cell }, dice, cell))
-  const paramLabels = { 'param-of': cell, ...dice.perhaps(0.5, () => ({ tier: dice.pick(['web', 'db']) })) }
+    .map(kind => validObject(kind, { name: storedName(kind, cell), namespace: cell }, random, cell))
+  const paramLabels = { 'param-of': cell, ...random.maybe(0.5, () => ({ tier: random.pick(['web', 'db']) })) }
   const params = ['param-a', 'param-b'].flatMap(name => [
     {
       apiVersion: 'v1',
       kind: 'ConfigMap',
       metadata: { name, namespace: cell, labels: paramLabels },
-      data: { max: dice.pick(['1', '4', 'x']), level: dice.pick(['low', 'high']) },
+      data: { max: random.pick(['1', '4', 'x']), level: random.pick(['low', 'high']) },
     },
     {
       apiVersion: `${customGroup}/v1`,
       kind: 'Widget',
       metadata: { name, namespace: cell, labels: paramLabels },
-      spec: { size: dice.pick([1, 5]), names: ['stored', 'new-a'] },
+      spec: { size: random.pick([1, 5]), names: ['stored', 'new-a'] },
     },
   ])
   const limit = {
     apiVersion: `${customGroup}/v1`,
     kind: 'Limit',
     metadata: { name: `${cell}-a`, labels: paramLabels },
-    spec: { size: dice.pick([1, 5]), names: dice.some(['stored', 'new-a']) },
+    spec: { size: random.pick([1, 5]), names: random.sample(['stored', 'new-a']) },
     data: { max: '3' },
   }
-  const gates = gatesOf(dice, cell, labels)
-  return [namespace, ...stored, ...params, limit, ...rightsOf(cell), ...gates]
+  const pluginConfig = generatePluginConfig(random, cell, labels)
+  return [namespace, ...stored, ...params, limit, ...createRbac(cell), ...pluginConfig]
 }
 
 /** Configures the built-in admission plugins. Written last, since they could reject other objects. */
-function gatesOf(dice: Dice, cell: string, labels: Readonly<Record<string, string>>): readonly KubeObject[] {
+function generatePluginConfig(
+  random: Random,
+  cell: string,
+  labels: Readonly<Record<string, string>>,
+): readonly KubeObject[] {
   const namespaced = (name: string) => ({ name, namespace: cell })
-  const found: KubeObject[] = []
-  if (dice.chance(0.2)) {
-    const level = () => dice.pick(['privileged', 'baseline', 'restricted'])
+  const objects: KubeObject[] = []
+  if (random.chance(0.2)) {
+    const level = () => random.pick(['privileged', 'baseline', 'restricted'])
     const security = Object.fromEntries(
-      dice.some(['enforce', 'warn', 'audit']).map(mode => [`pod-security.kubernetes.io/${mode}`, level()]),
+      random
+        .sample(['enforce', 'warn', 'audit'])
+        .map(mode => [`pod-security.kubernetes.io/${mode}`, level()]),
     )
-    found.push({
+    objects.push({
       apiVersion: 'v1',
       kind: 'Namespace',
       metadata: { name: cell, labels: { ...labels, ...security } },
     })
   }
-  if (dice.chance(0.15))
-    found.push({
+  if (random.chance(0.15))
+    objects.push({
       apiVersion: 'v1',
       kind: 'LimitRange',
       metadata: namespaced('limits'),
@@ -96,21 +107,21 @@ function gatesOf(dice: Dice, cell: string, labels: Readonly<Record<string, strin
         limits: [
           {
             type: 'Container',
-            ...dice.perhaps(0.6, () => ({ default: { cpu: '500m', memory: '256Mi' } })),
-            ...dice.perhaps(0.5, () => ({ max: { cpu: dice.pick(['500m', '2']) } })),
-            ...dice.perhaps(0.4, () => ({ min: { memory: dice.pick(['16Mi', '64Mi']) } })),
+            ...random.maybe(0.6, () => ({ default: { cpu: '500m', memory: '256Mi' } })),
+            ...random.maybe(0.5, () => ({ max: { cpu: random.pick(['500m', '2']) } })),
+            ...random.maybe(0.4, () => ({ min: { memory: random.pick(['16Mi', '64Mi']) } })),
           },
-          ...(dice.chance(0.4) ? [{ type: 'PersistentVolumeClaim', max: { storage: '600Mi' } }] : []),
+          ...(random.chance(0.4) ? [{ type: 'PersistentVolumeClaim', max: { storage: '600Mi' } }] : []),
         ],
       },
     })
-  if (dice.chance(0.12))
-    found.push({
+  if (random.chance(0.12))
+    objects.push({
       apiVersion: 'v1',
       kind: 'ResourceQuota',
       metadata: namespaced('quota'),
       spec: {
-        hard: dice.pick<Readonly<Record<string, string>>>([
+        hard: random.pick<Readonly<Record<string, string>>>([
           { pods: '1' },
           { 'requests.cpu': '2' },
           { 'count/configmaps': '4', secrets: '10' },
@@ -119,13 +130,13 @@ function gatesOf(dice: Dice, cell: string, labels: Readonly<Record<string, strin
         ]),
       },
     })
-  return found
+  return objects
 }
 
 /** Generates an object that passes validation, so it can be stored. */
-function validObject(...[kind, metadata, dice, cell]: Parameters<typeof objectOf>): KubeObject {
-  const object = objectOf(kind, metadata, dice, cell)
-  if (kind.kind === 'Widget') return { ...object, spec: { size: 5, colour: dice.pick(['red', 'blue']) } }
+function validObject(...[kind, metadata, random, cell]: Parameters<typeof generateObject>): KubeObject {
+  const object = generateObject(kind, metadata, random, cell)
+  if (kind.kind === 'Widget') return { ...object, spec: { size: 5, colour: random.pick(['red', 'blue']) } }
   if (kind.kind !== 'Pod') return object
   const {
     serviceAccountName: _,
@@ -136,7 +147,7 @@ function validObject(...[kind, metadata, dice, cell]: Parameters<typeof objectOf
   return { ...object, spec }
 }
 
-function rightsOf(cell: string): readonly KubeObject[] {
+function createRbac(cell: string): readonly KubeObject[] {
   const apiVersion = 'rbac.authorization.k8s.io/v1'
   const rules = [
     { apiGroups: [''], resources: ['configmaps'], verbs: ['create', 'update', 'patch'] },
@@ -152,17 +163,23 @@ function rightsOf(cell: string): readonly KubeObject[] {
   ]
 }
 
-function policiesOf(dice: Dice, corner: Corner): Pick<Cell, 'policies' | 'answers'> {
-  const { name } = corner
-  const hasMutating = dice.chance(0.45)
-  const hooked = dice.times(dice.pick([0, 1, 2]), at => webhooksOf(dice, corner, `${name}-w${at}`))
+function generatePolicies(random: Random, scope: CellScope): Pick<Cell, 'policies' | 'responses'> {
+  const { name } = scope
+  const hasMutating = random.chance(0.45)
+  const webhookConfigs = random.times(random.pick([0, 1, 2]), index =>
+    generateWebhooks(random, scope, `${name}-w${index}`),
+  )
   return {
-    answers: Object.fromEntries(hooked.flatMap(({ answers }) => Object.entries(answers))),
+    responses: Object.fromEntries(webhookConfigs.flatMap(({ responses }) => Object.entries(responses))),
     policies: [
-      ...hooked.map(({ object }) => object),
-      ...dice.times(dice.pick([0, 1, 2, 3]), at => validatingOf(dice, corner, `${name}-v${at}`)).flat(),
-      ...(hasMutating ? mutatingOf(dice, corner, `${name}-m0`, false) : []),
-      ...(hasMutating && dice.chance(0.3) ? mutatingOf(dice, corner, `${name}-m1`, true) : []),
+      ...webhookConfigs.map(({ object }) => object),
+      ...random
+        .times(random.pick([0, 1, 2, 3]), index =>
+          generateValidatingPolicy(random, scope, `${name}-v${index}`),
+        )
+        .flat(),
+      ...(hasMutating ? generateMutatingPolicy(random, scope, `${name}-m0`, false) : []),
+      ...(hasMutating && random.chance(0.3) ? generateMutatingPolicy(random, scope, `${name}-m1`, true) : []),
     ],
   }
 }
@@ -170,112 +187,114 @@ function policiesOf(dice: Dice, corner: Corner): Pick<Cell, 'policies' | 'answer
 const storedName = ({ isNamespaced, kind }: FuzzKind, cell: string): string =>
   kind === 'Namespace' ? cell : isNamespaced ? 'stored' : `${cell}-stored`
 
-const newName = ({ isNamespaced }: FuzzKind, cell: string, dice: Dice): string => {
-  const name = dice.pick(['new-a', 'new-b', 'a'])
+const newName = ({ isNamespaced }: FuzzKind, cell: string, random: Random): string => {
+  const name = random.pick(['new-a', 'new-b', 'a'])
   return isNamespaced ? name : `${cell}-${name}`
 }
 
-function requestOf(dice: Dice, corner: Corner, id: string, isMutated: boolean): CellRequest {
-  const { name: cell } = corner
-  if (dice.chance(0.06)) return admissionRequestOf(dice, cell, id)
-  const kind = dice.pick(dice.chance(0.8) ? corner.kinds : kinds)
-  const { group, version, resource, isNamespaced, parts } = kind
-  const part = parts.length > 0 && dice.chance(0.3) ? dice.pick(parts) : ''
-  const frame = {
+function generateRequest(random: Random, scope: CellScope, id: string, isMutated: boolean): CellRequest {
+  const { name: cell } = scope
+  if (random.chance(0.06)) return generateAdmissionRequest(random, cell, id)
+  const kind = random.pick(random.chance(0.8) ? scope.kinds : kinds)
+  const { group, version, resource, isNamespaced, subresources } = kind
+  const subresource = subresources.length > 0 && random.chance(0.3) ? random.pick(subresources) : ''
+  const common = {
     id,
     group,
     version,
     resource,
     ...(isNamespaced ? { namespace: cell } : {}),
     dryRun: true,
-    ...dice.perhaps(0.06, () => ({ as: developer })),
+    ...random.maybe(0.06, () => ({ as: developer })),
   }
   const name = storedName(kind, cell)
-  if (part === 'scale') return { ...frame, ...scaleOf(name, cell, dice) }
-  if (part === 'eviction' || part === 'token') return { ...frame, ...createdPart(part, name, cell) }
-  if (part === 'status')
-    return { ...frame, operation: 'patch', subresource: part, name, patch: statusOf(dice) }
+  if (subresource === 'scale') return { ...common, ...generateScaleRequest(name, cell, random) }
+  if (subresource === 'eviction' || subresource === 'token')
+    return { ...common, ...createSubresourceRequest(subresource, name, cell) }
+  if (subresource === 'status')
+    return { ...common, operation: 'patch', subresource, name, patch: generateStatusPatch(random) }
   const changes =
-    isMutated && unchangeable.includes(kind.kind) ? [] : (['update', 'update', 'patch'] as const)
-  switch (dice.pick(['create', 'create', 'create', 'apply', 'delete', ...changes] as const)) {
+    isMutated && immutableKinds.includes(kind.kind) ? [] : (['update', 'update', 'patch'] as const)
+  switch (random.pick(['create', 'create', 'create', 'apply', 'delete', ...changes] as const)) {
     case 'create': {
-      if (dice.chance(0.03) && isNamespaced) return { ...frame, ...elsewhere(kind, dice, cell) }
-      const isGenerated = dice.chance(0.08)
-      const named = isGenerated ? { generateName: 'generated-' } : { name: newName(kind, cell, dice) }
-      const object = objectOf(kind, { ...named, namespace: cell }, dice, cell)
-      return { ...frame, operation: 'create', ...(isGenerated ? {} : named), object }
+      if (random.chance(0.03) && isNamespaced)
+        return { ...common, ...createInMissingNamespace(kind, random, cell) }
+      const isGenerated = random.chance(0.08)
+      const nameFields = isGenerated ? { generateName: 'generated-' } : { name: newName(kind, cell, random) }
+      const object = generateObject(kind, { ...nameFields, namespace: cell }, random, cell)
+      return { ...common, operation: 'create', ...(isGenerated ? {} : nameFields), object }
     }
     case 'apply': {
-      const fresh = newName(kind, cell, dice)
+      const freshName = newName(kind, cell, random)
       // Apply rejects unknown fields before admission runs.
-      const object = validObject(kind, { name: fresh, namespace: cell }, dice, cell)
-      return { ...frame, operation: 'apply', name: fresh, object }
+      const object = validObject(kind, { name: freshName, namespace: cell }, random, cell)
+      return { ...common, operation: 'apply', name: freshName, object }
     }
     case 'update':
-      return { ...frame, operation: 'update', name, replaceFrom: changeOf(kind, dice, cell) }
+      return { ...common, operation: 'update', name, replaceFrom: generatePatch(kind, random, cell) }
     case 'patch':
-      return { ...frame, operation: 'patch', name, patch: changeOf(kind, dice, cell) }
+      return { ...common, operation: 'patch', name, patch: generatePatch(kind, random, cell) }
     case 'delete':
-      return dice.chance(0.12) && isNamespaced && kind.kind !== 'Namespace'
-        ? { ...frame, operation: 'deletecollection' }
-        : { ...frame, operation: 'delete', name }
+      return random.chance(0.12) && isNamespaced && kind.kind !== 'Namespace'
+        ? { ...common, operation: 'deletecollection' }
+        : { ...common, operation: 'delete', name }
   }
 }
 
-function admissionRequestOf(dice: Dice, cell: string, id: string): CellRequest {
+function generateAdmissionRequest(random: Random, cell: string, id: string): CellRequest {
   const name = `${cell}-asked`
-  const { resource, object } = admissionObjectOf(dice, name)
-  const place = { group: 'admissionregistration.k8s.io', version: 'v1', resource, name }
-  return { id, ...place, operation: 'create', dryRun: true, object }
+  const { resource, object } = generateAdmissionObject(random, name)
+  const location = { group: 'admissionregistration.k8s.io', version: 'v1', resource, name }
+  return { id, ...location, operation: 'create', dryRun: true, object }
 }
 
-function scaleOf(
+function generateScaleRequest(
   name: string,
   namespace: string,
-  dice: Dice,
+  random: Random,
 ): Pick<CellRequest, 'operation' | 'subresource' | 'name' | 'object'> {
   const metadata = { name, namespace }
-  const object = { apiVersion: 'autoscaling/v1', kind: 'Scale', metadata, spec: { replicas: dice.below(5) } }
+  const object = { apiVersion: 'autoscaling/v1', kind: 'Scale', metadata, spec: { replicas: random.int(5) } }
   return { operation: 'update', subresource: 'scale', name, object }
 }
 
-function createdPart(
-  part: 'eviction' | 'token',
+function createSubresourceRequest(
+  subresource: 'eviction' | 'token',
   name: string,
   namespace: string,
 ): Pick<CellRequest, 'operation' | 'subresource' | 'name' | 'object'> {
   const metadata = { name, namespace }
   const object =
-    part === 'eviction'
+    subresource === 'eviction'
       ? { apiVersion: 'policy/v1', kind: 'Eviction', metadata }
       : { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest', metadata, spec: { audiences: ['x'] } }
-  return { operation: 'create', subresource: part, name, object }
+  return { operation: 'create', subresource, name, object }
 }
 
-function elsewhere(kind: FuzzKind, dice: Dice, cell: string) {
+function createInMissingNamespace(kind: FuzzKind, random: Random, cell: string) {
   const namespace = `${cell}-absent`
-  const object = objectOf(kind, { name: 'new-a', namespace }, dice, cell)
+  const object = generateObject(kind, { name: 'new-a', namespace }, random, cell)
   return { operation: 'create', namespace, name: 'new-a', object } as const
 }
 
-const statusOf = (dice: Dice): unknown => ({
-  metadata: { labels: { tier: dice.pick(['web', 'db']) } },
+const generateStatusPatch = (random: Random): unknown => ({
+  metadata: { labels: { tier: random.pick(['web', 'db']) } },
   status: {
-    conditions: [{ type: 'Fuzzed', status: dice.pick(['True', 'False']), message: '', reason: 'Fuzz' }],
+    conditions: [{ type: 'Fuzzed', status: random.pick(['True', 'False']), message: '', reason: 'Fuzz' }],
   },
 })
 
 /** Generates a merge patch that changes labels and sometimes content. */
-function changeOf(kind: FuzzKind, dice: Dice, cell: string): unknown {
-  const labels = dice.chance(0.2)
-    ? { tier: null, 'fuzz-cell': dice.pick([cell, null]) }
-    : { ...labelsOf(dice, cell), 'fuzz-cell': cell }
+function generatePatch(kind: FuzzKind, random: Random, cell: string): unknown {
+  const labels = random.chance(0.2)
+    ? { tier: null, 'fuzz-cell': random.pick([cell, null]) }
+    : { ...generateLabels(random, cell), 'fuzz-cell': cell }
   const canChange = ['ConfigMap', 'Widget', 'HorizontalPodAutoscaler', 'ClusterRole', 'Lease'].includes(
     kind.kind,
   )
-  const more = canChange && dice.chance(0.6) ? kind.content(dice) : replicasOf(kind, dice)
-  return { metadata: { labels }, ...more }
+  const content = canChange && random.chance(0.6) ? kind.content(random) : generateReplicasPatch(kind, random)
+  return { metadata: { labels }, ...content }
 }
 
-const replicasOf = ({ kind }: FuzzKind, dice: Dice): object =>
-  kind === 'Deployment' && dice.chance(0.5) ? { spec: { replicas: dice.pick([0, 2, 9]) } } : {}
+const generateReplicasPatch = ({ kind }: FuzzKind, random: Random): object =>
+  kind === 'Deployment' && random.chance(0.5) ? { spec: { replicas: random.pick([0, 2, 9]) } } : {}

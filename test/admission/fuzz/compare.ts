@@ -1,11 +1,11 @@
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { Observed, ObservedCall } from '../expectation.ts'
 import { fieldsOf } from '../json.ts'
-import { isPassedOver, observedOf, tracesOf, warningsOf } from '../librarySide.ts'
-import type { Base, Recorded } from '../recording.ts'
+import { isIgnoredNotFound, mergeWarnings, toObserved, traceRecorded } from '../librarySide.ts'
+import type { BaseState, RecordedRequest } from '../recording.ts'
 
 /** The valid outcomes of a request, given that evaluation order is nondeterministic. */
-interface Possible {
+interface PossibleOutcomes {
   /** The simulator's primary prediction. */
   readonly first: Observed
   /** Equally valid alternatives. */
@@ -13,30 +13,32 @@ interface Possible {
 }
 
 /** Lists differences between the simulated and actual outcome. Empty if any valid outcome matches. */
-export function disagreement(base: Base, recorded: Recorded): readonly string[] {
-  const ways = [recorded, ...otherOrders(recorded)].map(each => possible(base, each))
-  const found = ways.map(({ first, others }) =>
-    [first, ...others]
-      .map(each => unlike(recorded, each))
-      .reduce((best, each) => (each.length < best.length ? each : best)),
+export function findDisagreements(base: BaseState, recorded: RecordedRequest): readonly string[] {
+  const orderings = [recorded, ...otherOrders(recorded)].map(candidate =>
+    getPossibleOutcomes(base, candidate),
   )
-  return found.some(texts => texts.length === 0) ? [] : (found[0] ?? [])
+  const results = orderings.map(({ first, others }) =>
+    [first, ...others]
+      .map(candidate => compareOutcomes(recorded, candidate))
+      .reduce((best, candidate) => (candidate.length < best.length ? candidate : best)),
+  )
+  return results.some(mismatches => mismatches.length === 0) ? [] : (results[0] ?? [])
 }
 
-function possible(base: Base, recorded: Recorded): Possible {
+function getPossibleOutcomes(base: BaseState, recorded: RecordedRequest): PossibleOutcomes {
   const calls: ObservedCall[] = []
-  const traces = tracesOf(base, recorded, calls)
-  const counted = traces.filter(trace => !isPassedOver(recorded, trace))
-  const warnings = warningsOf(traces)
-  const observed = counted.map(trace => ({ ...observedOf(trace), warnings, calls }))
+  const traces = traceRecorded(base, recorded, calls)
+  const relevant = traces.filter(trace => !isIgnoredNotFound(recorded, trace))
+  const warnings = mergeWarnings(traces)
+  const observed = relevant.map(trace => ({ ...toObserved(trace), warnings, calls }))
   const [first] = observed
-  if (first === undefined) return { first: { ...nothingDone, code: 200, warnings, calls }, others: [] }
+  if (first === undefined) return { first: { ...emptyResult, code: 200, warnings, calls }, others: [] }
   const denied = observed.filter(({ code }) => code >= 400)
-  const others = counted.flatMap(otherDenials).map(each => ({ ...each, warnings, calls }))
+  const others = relevant.flatMap(otherDenials).map(candidate => ({ ...candidate, warnings, calls }))
   return { first: denied[0] ?? first, others: [...denied, ...others] }
 }
 
-const nothingDone: Observed = {
+const emptyResult: Observed = {
   ...{ code: 0, reason: '', message: '', warnings: [], audit: {}, causes: [], object: null, calls: [] },
 }
 
@@ -47,134 +49,149 @@ function otherDenials(trace: Trace): readonly Observed[] {
   if (decisive === undefined) return []
   return trace.steps
     .filter(step => isDenial(step) && step.phase === decisive.phase && step.round === decisive.round)
-    .flatMap(({ status }) => (status === undefined ? [] : [{ ...observedOf(trace), ...status }]))
+    .flatMap(({ status }) => (status === undefined ? [] : [{ ...toObserved(trace), ...status }]))
 }
 
 const isDenial = ({ outcome, status }: TraceStep): boolean => outcome === 'denied' && status !== undefined
 
 /** Returns a variant with two mutating policies reordered, by swapping their names. */
-function otherOrders(recorded: Recorded): readonly Recorded[] {
+function otherOrders(recorded: RecordedRequest): readonly RecordedRequest[] {
   const names = recorded.objects
     .filter(({ kind }) => kind === 'MutatingAdmissionPolicy')
     .map(({ metadata }) => metadata.name)
   if (names.length < 2) return []
-  const [one = '', other = ''] = names
-  const swapped = (text: string): string =>
-    text.replaceAll(one, '\u0000').replaceAll(other, one).replaceAll('\u0000', other)
-  return [JSON.parse(swapped(JSON.stringify(recorded))) as Recorded]
+  const [a = '', b = ''] = names
+  const swapNames = (text: string): string =>
+    text.replaceAll(a, '\u0000').replaceAll(b, a).replaceAll('\u0000', b)
+  return [JSON.parse(swapNames(JSON.stringify(recorded))) as RecordedRequest]
 }
 
-function unlike({ request, seen }: Recorded, own: Observed): readonly string[] {
-  const texts: string[] = []
-  const say = (what: string, theirs: unknown, ours: unknown): void => {
-    const [one, other] = [JSON.stringify(theirs), JSON.stringify(ours)]
-    if (one !== other) texts.push(`${what}: ${one}, but ours: ${other}`)
+function compareOutcomes({ request, seen }: RecordedRequest, simulated: Observed): readonly string[] {
+  const mismatches: string[] = []
+  const check = (label: string, actual: unknown, predicted: unknown): void => {
+    const [a, b] = [JSON.stringify(actual), JSON.stringify(predicted)]
+    if (a !== b) mismatches.push(`${label}: ${a}, but ours: ${b}`)
   }
   const isAllowed = seen.code < 400
-  say('code', isAllowed ? 'allowed' : seen.code, own.code !== 0 && own.code < 400 ? 'allowed' : own.code)
-  say('message', unordered(generic(seen.message)), unordered(generic(shown(own.message, [seen.message]))))
-  say('reason', seen.reason, own.reason)
-  const warnings = own.warnings.map(text => shown(text, seen.warnings))
-  say('warnings', seen.warnings.map(generic).sort(), warnings.map(generic).sort())
-  say('calls', called(seen.calls), called(own.calls))
+  check(
+    'code',
+    isAllowed ? 'allowed' : seen.code,
+    simulated.code !== 0 && simulated.code < 400 ? 'allowed' : simulated.code,
+  )
+  check(
+    'message',
+    sortFieldErrors(maskGeneratedNames(seen.message)),
+    sortFieldErrors(maskGeneratedNames(unmask(simulated.message, [seen.message]))),
+  )
+  check('reason', seen.reason, simulated.reason)
+  const warnings = simulated.warnings.map(text => unmask(text, seen.warnings))
+  check('warnings', seen.warnings.map(maskGeneratedNames).sort(), warnings.map(maskGeneratedNames).sort())
+  check('calls', normalizeCalls(seen.calls), normalizeCalls(simulated.calls))
   const { operation, subresource = '' } = request
   const isNew = operation === 'create'
-  if (isAllowed && own.code === 200 && !operation.startsWith('delete') && subresource === '')
-    texts.push(...objectDifferences(admitted(seen.object, isNew), admitted(own.object, isNew), 'object'))
-  return texts
+  if (isAllowed && simulated.code === 200 && !operation.startsWith('delete') && subresource === '')
+    mismatches.push(
+      ...objectDifferences(
+        normalizeObject(seen.object, isNew),
+        normalizeObject(simulated.object, isNew),
+        'object',
+      ),
+    )
+  return mismatches
 }
 
 /** Field errors are listed in Go map order, which is random. */
-const unordered = (message: string): string =>
-  message.includes('is invalid: [') ? message.replace(/\[(.*)\]$/s, (_, list) => sorted(list)) : message
+const sortFieldErrors = (message: string): string =>
+  message.includes('is invalid: [') ? message.replace(/\[(.*)\]$/s, (_, list) => sortList(list)) : message
 
-const sorted = (list: string): string => `[${list.split(', ').sort().join(', ')}]`
+const sortList = (list: string): string => `[${list.split(', ').sort().join(', ')}]`
 
 /** Returns the server message that matches a simulated message with masked Secret values. */
-function shown(own: string, theirs: readonly string[]): string {
-  const parts = own.split('(hidden: may contain a Secret value)')
-  if (parts.length === 1) return own
-  const form = new RegExp(
+function unmask(masked: string, actual: readonly string[]): string {
+  const parts = masked.split('(hidden: may contain a Secret value)')
+  if (parts.length === 1) return masked
+  const pattern = new RegExp(
     `^${parts.map(part => part.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&')).join('.*')}$`,
     's',
   )
-  return theirs.find(text => form.test(text)) ?? own
+  return actual.find(text => pattern.test(text)) ?? masked
 }
 
 /** Keeps mutating webhooks in order and sorts validating ones, which run in parallel. */
-function called(calls: readonly ObservedCall[]): readonly string[] {
+function normalizeCalls(calls: readonly ObservedCall[]): readonly string[] {
   const hooks = calls.map(({ hook }) => hook)
   const isMutating = (hook: string): boolean => hook.startsWith('m-')
   return [...hooks.filter(isMutating), ...hooks.filter(hook => !isMutating(hook)).sort()]
 }
 
-const generic = (text: string): string => text.replaceAll(/generated-[a-z0-9]{5}\b/g, 'generated-*')
+const maskGeneratedNames = (text: string): string =>
+  text.replaceAll(/generated-[a-z0-9]{5}\b/g, 'generated-*')
 
 const setByServer = ['uid', 'creationTimestamp', 'resourceVersion', 'managedFields', 'generation', 'name']
 
 /** Fields that the registry sets after admission: IP addresses and UID-based labels. */
-const allocated: Readonly<Record<string, readonly string[]>> = {
+const allocatedFields: Readonly<Record<string, readonly string[]>> = {
   Service: ['clusterIPs', 'ipFamilies', 'ipFamilyPolicy'],
   Job: ['selector', 'template'],
 }
 
 /** A Job without labels inherits its Pod template's, including its generated UID. */
-function withoutOwner({ labels, ...metadata }: Readonly<Record<string, unknown>>): object {
-  const own = Object.entries(fieldsOf(labels)).filter(([key]) => !/controller-uid$|job-name$/.test(key))
-  return own.length === 0 ? metadata : { ...metadata, labels: Object.fromEntries(own) }
+function withoutJobLabels({ labels, ...metadata }: Readonly<Record<string, unknown>>): object {
+  const remaining = Object.entries(fieldsOf(labels)).filter(([key]) => !/controller-uid$|job-name$/.test(key))
+  return remaining.length === 0 ? metadata : { ...metadata, labels: Object.fromEntries(remaining) }
 }
 
 /**
  * A weaker check for kinds whose validation is only partly implemented: the status must match, and every
  * simulated error must appear in the server's message.
  */
-export function partialDisagreement(base: Base, recorded: Recorded): readonly string[] {
+export function findPartialDisagreements(base: BaseState, recorded: RecordedRequest): readonly string[] {
   const { seen } = recorded
-  const { first } = possible(base, recorded)
+  const { first } = getPossibleOutcomes(base, recorded)
   if (first.code !== seen.code || first.reason !== seen.reason)
     return [`${seen.code} ${seen.reason}, but ours: ${first.code} ${first.reason}`]
-  return problemsOf(first.message).filter(problem => !seen.message.includes(problem))
+  return splitFieldErrors(first.message).filter(problem => !seen.message.includes(problem))
 }
 
 /** Splits a message at each field path. */
-const problemsOf = (message: string): readonly string[] =>
+const splitFieldErrors = (message: string): readonly string[] =>
   message
     .replace(/^.* is invalid: \[?/s, '')
     .replace(/\]$/, '')
     .split(/, (?=[a-z]+(?:\[\d+\]|\.[A-Za-z]+)[^ ]*: )/)
 
 /** Keeps the fields set by admission and defaulting. Controllers own an existing object's status. */
-function admitted(object: unknown, isNew: boolean): unknown {
+function normalizeObject(object: unknown, isNew: boolean): unknown {
   const { metadata, status, ...spec } = fieldsOf(object)
   const rest: Readonly<Record<string, unknown>> = isNew ? { ...spec, status } : spec
-  const without = (fields: unknown, left: readonly string[]): Readonly<Record<string, unknown>> =>
-    Object.fromEntries(Object.entries(fieldsOf(fields)).filter(([key]) => !left.includes(key)))
-  return withoutRandom({
+  const omit = (fields: unknown, keys: readonly string[]): Readonly<Record<string, unknown>> =>
+    Object.fromEntries(Object.entries(fieldsOf(fields)).filter(([key]) => !keys.includes(key)))
+  return maskRandomSuffixes({
     ...rest,
     metadata:
-      rest.kind === 'Job' ? withoutOwner(without(metadata, setByServer)) : without(metadata, setByServer),
-    ...(rest.spec === undefined ? {} : { spec: without(rest.spec, allocated[String(rest.kind)] ?? []) }),
+      rest.kind === 'Job' ? withoutJobLabels(omit(metadata, setByServer)) : omit(metadata, setByServer),
+    ...(rest.spec === undefined ? {} : { spec: omit(rest.spec, allocatedFields[String(rest.kind)] ?? []) }),
   })
 }
 
 /** Masks the random suffixes of token volumes and `generateName`. */
-const withoutRandom = (object: unknown): unknown =>
+const maskRandomSuffixes = (object: unknown): unknown =>
   JSON.parse(JSON.stringify(object).replaceAll(/(kube-api-access|generated)-[a-z0-9]{5}/g, '$1-*'))
 
-function objectDifferences(theirs: unknown, ours: unknown, path: string): readonly string[] {
-  if (Array.isArray(theirs) && Array.isArray(ours) && theirs.length === ours.length)
-    return theirs.flatMap((item, at) => objectDifferences(item, ours[at], `${path}[${at}]`))
-  const [one, other] = [fieldsOf(theirs), fieldsOf(ours)]
-  const isBoth = isObject(theirs) && isObject(ours)
-  if (isBoth)
-    return [...new Set([...Object.keys(one), ...Object.keys(other)])].flatMap(key =>
-      objectDifferences(one[key], other[key], `${path}.${key}`),
+function objectDifferences(actual: unknown, predicted: unknown, path: string): readonly string[] {
+  if (Array.isArray(actual) && Array.isArray(predicted) && actual.length === predicted.length)
+    return actual.flatMap((item, index) => objectDifferences(item, predicted[index], `${path}[${index}]`))
+  const [a, b] = [fieldsOf(actual), fieldsOf(predicted)]
+  const areObjects = isObject(actual) && isObject(predicted)
+  if (areObjects)
+    return [...new Set([...Object.keys(a), ...Object.keys(b)])].flatMap(key =>
+      objectDifferences(a[key], b[key], `${path}.${key}`),
     )
   // After admission, storage turns an empty list without `omitempty` into null.
-  if (theirs === null && Array.isArray(ours) && ours.length === 0) return []
-  return JSON.stringify(theirs) === JSON.stringify(ours)
+  if (actual === null && Array.isArray(predicted) && predicted.length === 0) return []
+  return JSON.stringify(actual) === JSON.stringify(predicted)
     ? []
-    : [`${path}: ${JSON.stringify(theirs)}, but ours: ${JSON.stringify(ours)}`]
+    : [`${path}: ${JSON.stringify(actual)}, but ours: ${JSON.stringify(predicted)}`]
 }
 
 const isObject = (value: unknown): boolean =>

@@ -1,15 +1,15 @@
-import { randomOf } from '../../live/celRandom.ts'
+import { createRandom } from '../../live/celRandom.ts'
 
 /** A seeded random generator. */
-export class Dice {
+export class Random {
   readonly #random: () => number
 
   constructor(seed: number) {
-    this.#random = randomOf(seed)
+    this.#random = createRandom(seed)
   }
 
   /** Returns an integer in [0, limit). */
-  below(limit: number): number {
+  int(limit: number): number {
     return Math.floor(this.#random() * limit)
   }
 
@@ -17,27 +17,27 @@ export class Dice {
     return this.#random() < probability
   }
 
-  pick<T>(from: readonly T[]): T {
-    const picked = from[this.below(from.length)]
+  pick<T>(items: readonly T[]): T {
+    const picked = items[this.int(items.length)]
     if (picked === undefined) throw new Error('cannot pick from an empty list')
     return picked
   }
 
   /** Returns between 1 and `max` distinct items, in their original order. */
-  some<T>(from: readonly T[], most = from.length): readonly T[] {
-    const wanted = 1 + this.below(Math.min(most, from.length))
-    const left = [...from]
+  sample<T>(items: readonly T[], max = items.length): readonly T[] {
+    const count = 1 + this.int(Math.min(max, items.length))
+    const remaining = [...items]
     const picked = new Set<T>()
-    while (picked.size < wanted) picked.add(left.splice(this.below(left.length), 1)[0] as T)
-    return from.filter(each => picked.has(each))
+    while (picked.size < count) picked.add(remaining.splice(this.int(remaining.length), 1)[0] as T)
+    return items.filter(item => picked.has(item))
   }
 
   /** Returns `fields()` with the given probability, otherwise `{}`. */
-  perhaps<T extends object>(probability: number, fields: () => T): T | Record<never, never> {
+  maybe<T extends object>(probability: number, fields: () => T): T | Record<never, never> {
     return this.chance(probability) ? fields() : {}
   }
 
-  times<T>(count: number, make: (at: number) => T): readonly T[] {
-    return Array.from({ length: count }, (_, at) => make(at))
+  times<T>(count: number, make: (index: number) => T): readonly T[] {
+    return Array.from({ length: count }, (_, index) => make(index))
   }
 }

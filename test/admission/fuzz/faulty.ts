@@ -1,40 +1,41 @@
 import type { KubeObject } from '#shared/kube/index.ts'
-import type { Dice } from './dice.ts'
+import type { Random } from './dice.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 
 const apiVersion = 'admissionregistration.k8s.io/v1'
 
 /** Generates an admission object for a dry run, with zero to two corruptions applied. */
-export function admissionObjectOf(
-  dice: Dice,
+export function generateAdmissionObject(
+  random: Random,
   name: string,
 ): { readonly resource: string; readonly object: KubeObject } {
-  const [resource, kind, make, faults] = dice.pick(forms)
+  const [resource, kind, make, corruptions] = random.pick(templates)
   let fields = make(name)
-  for (let left = dice.pick([0, 1, 1, 1, 2]); left > 0; left--) fields = dice.pick(faults)(fields, dice)
+  for (let remaining = random.pick([0, 1, 1, 1, 2]); remaining > 0; remaining--)
+    fields = random.pick(corruptions)(fields, random)
   return { resource, object: { apiVersion, kind, metadata: { name }, ...fields } }
 }
 
-type Fault = (fields: Fields, dice: Dice) => Fields
+type Corruption = (fields: Fields, random: Random) => Fields
 
 /** Returns a copy with `value` set at `path`. Undefined deletes the field. */
-function changed(fields: Fields, path: readonly (string | number)[], value: unknown): Fields {
+function setIn(fields: Fields, path: readonly (string | number)[], value: unknown): Fields {
   const [first, ...rest] = path
   if (first === undefined) return fields
   const copy = Array.isArray(fields) ? [...fields] : { ...fields }
-  const inside = (copy as Record<string | number, unknown>)[first]
-  const made = rest.length === 0 ? value : changed((inside ?? {}) as Fields, rest, value)
-  if (made === undefined) delete (copy as Record<string | number, unknown>)[first]
-  else (copy as Record<string | number, unknown>)[first] = made
+  const child = (copy as Record<string | number, unknown>)[first]
+  const updated = rest.length === 0 ? value : setIn((child ?? {}) as Fields, rest, value)
+  if (updated === undefined) delete (copy as Record<string | number, unknown>)[first]
+  else (copy as Record<string | number, unknown>)[first] = updated
   return copy as Fields
 }
 
 /** Creates a corruption that sets `path` to one of `values`. */
-const at =
-  (path: readonly (string | number)[], ...values: readonly unknown[]): Fault =>
-  (fields, dice) =>
-    changed(fields, path, dice.pick(values.map(value => ({ value }))).value)
+const setOneOf =
+  (path: readonly (string | number)[], ...values: readonly unknown[]): Corruption =>
+  (fields, random) =>
+    setIn(fields, path, random.pick(values.map(value => ({ value }))).value)
 
 const rule: Fields = {
   apiGroups: [''],
@@ -43,11 +44,11 @@ const rule: Fields = {
   resources: ['configmaps'],
 }
 
-const rulesAt = (path: readonly (string | number)[]): readonly Fault[] => [
-  at([...path, 'operations'], [], ['CREATE', '*'], ['create'], ['CREATE', 'CREATE']),
-  at([...path, 'apiGroups'], [], ['', '*'], ['*', 'apps']),
-  at([...path, 'apiVersions'], [], ['v1', ''], ['*', 'v1']),
-  at(
+const ruleCorruptions = (path: readonly (string | number)[]): readonly Corruption[] => [
+  setOneOf([...path, 'operations'], [], ['CREATE', '*'], ['create'], ['CREATE', 'CREATE']),
+  setOneOf([...path, 'apiGroups'], [], ['', '*'], ['*', 'apps']),
+  setOneOf([...path, 'apiVersions'], [], ['v1', ''], ['*', 'v1']),
+  setOneOf(
     [...path, 'resources'],
     [],
     ['*', 'pods'],
@@ -56,12 +57,12 @@ const rulesAt = (path: readonly (string | number)[]): readonly Fault[] => [
     ['*/*', 'x'],
     [''],
   ),
-  at([...path, 'scope'], 'Everywhere', 'Cluster'),
+  setOneOf([...path, 'scope'], 'Everywhere', 'Cluster'),
 ]
 
-const selectorsAt = (path: readonly (string | number)[]): readonly Fault[] =>
+const selectorCorruptions = (path: readonly (string | number)[]): readonly Corruption[] =>
   ['namespaceSelector', 'objectSelector'].map(name =>
-    at(
+    setOneOf(
       [...path, name],
       { matchLabels: { 'a/b/c': 'x' } },
       { matchLabels: { a: 'not valid!' } },
@@ -72,8 +73,8 @@ const selectorsAt = (path: readonly (string | number)[]): readonly Fault[] =>
     ),
   )
 
-const conditionsAt = (path: readonly (string | number)[]): readonly Fault[] => [
-  at(
+const conditionCorruptions = (path: readonly (string | number)[]): readonly Corruption[] => [
+  setOneOf(
     [...path, 'matchConditions'],
     [{ name: 'a', expression: 'object.x' }],
     [{ name: 'a', expression: 'params.x == 1' }],
@@ -88,18 +89,25 @@ const conditionsAt = (path: readonly (string | number)[]): readonly Fault[] => [
   ),
 ]
 
-const webhookFaults: readonly Fault[] = [
-  ...rulesAt(['webhooks', 0, 'rules', 0]),
-  ...selectorsAt(['webhooks', 0]),
-  ...conditionsAt(['webhooks', 0]),
-  at(['webhooks', 0, 'name'], 'short', 'two.parts', 'Capital.example.com', 'b.example.com', ''),
-  at(['webhooks', 0, 'sideEffects'], 'Some', 'Unknown', 'Many', undefined),
-  at(['webhooks', 0, 'timeoutSeconds'], 0, 31, -1, 30),
-  at(['webhooks', 0, 'failurePolicy'], 'Maybe', 'Ignore'),
-  at(['webhooks', 0, 'matchPolicy'], 'Nearly', 'Exact'),
-  at(['webhooks', 0, 'reinvocationPolicy'], 'Always', 'IfNeeded'),
-  at(['webhooks', 0, 'admissionReviewVersions'], [], ['v2'], ['v1', 'v1'], ['v2', 'v1beta1'], ['1x', 'v1']),
-  at(
+const webhookCorruptions: readonly Corruption[] = [
+  ...ruleCorruptions(['webhooks', 0, 'rules', 0]),
+  ...selectorCorruptions(['webhooks', 0]),
+  ...conditionCorruptions(['webhooks', 0]),
+  setOneOf(['webhooks', 0, 'name'], 'short', 'two.parts', 'Capital.example.com', 'b.example.com', ''),
+  setOneOf(['webhooks', 0, 'sideEffects'], 'Some', 'Unknown', 'Many', undefined),
+  setOneOf(['webhooks', 0, 'timeoutSeconds'], 0, 31, -1, 30),
+  setOneOf(['webhooks', 0, 'failurePolicy'], 'Maybe', 'Ignore'),
+  setOneOf(['webhooks', 0, 'matchPolicy'], 'Nearly', 'Exact'),
+  setOneOf(['webhooks', 0, 'reinvocationPolicy'], 'Always', 'IfNeeded'),
+  setOneOf(
+    ['webhooks', 0, 'admissionReviewVersions'],
+    [],
+    ['v2'],
+    ['v1', 'v1'],
+    ['v2', 'v1beta1'],
+    ['1x', 'v1'],
+  ),
+  setOneOf(
     ['webhooks', 0, 'clientConfig'],
     ...['http://x.example.com', 'https://', 'https://u@x/y', 'https://x/#f', 'https://x/?q=1', 'x'].map(
       url => ({ url }),
@@ -117,8 +125,8 @@ const webhookFaults: readonly Fault[] = [
 ]
 
 const webhooks = (name: string): Fields => ({
-  webhooks: ['a', 'b'].map(each => ({
-    name: `${each}.example.com`,
+  webhooks: ['a', 'b'].map(prefix => ({
+    name: `${prefix}.example.com`,
     admissionReviewVersions: ['v1'],
     sideEffects: 'None',
     clientConfig: { url: 'https://127.0.0.1:1/' },
@@ -127,16 +135,16 @@ const webhooks = (name: string): Fields => ({
   })),
 })
 
-const policyFaults: readonly Fault[] = [
-  ...rulesAt(['spec', 'matchConstraints', 'resourceRules', 0]),
-  ...selectorsAt(['spec', 'matchConstraints']),
-  ...conditionsAt(['spec']),
-  at(['spec', 'matchConstraints', 'resourceRules', 0, 'resourceNames'], ['a', 'a'], ['a/b'], ['..']),
-  at(['spec', 'matchConstraints', 'resourceRules'], [], undefined),
-  at(['spec', 'matchConstraints'], undefined),
-  at(['spec', 'failurePolicy'], 'Perhaps', 'Ignore'),
-  at(['spec', 'matchConstraints', 'matchPolicy'], 'Nearly'),
-  at(
+const policyCorruptions: readonly Corruption[] = [
+  ...ruleCorruptions(['spec', 'matchConstraints', 'resourceRules', 0]),
+  ...selectorCorruptions(['spec', 'matchConstraints']),
+  ...conditionCorruptions(['spec']),
+  setOneOf(['spec', 'matchConstraints', 'resourceRules', 0, 'resourceNames'], ['a', 'a'], ['a/b'], ['..']),
+  setOneOf(['spec', 'matchConstraints', 'resourceRules'], [], undefined),
+  setOneOf(['spec', 'matchConstraints'], undefined),
+  setOneOf(['spec', 'failurePolicy'], 'Perhaps', 'Ignore'),
+  setOneOf(['spec', 'matchConstraints', 'matchPolicy'], 'Nearly'),
+  setOneOf(
     ['spec', 'paramKind'],
     { apiVersion: 'v1', kind: 'ConfigMap' },
     { apiVersion: 'a/b/c', kind: 'X' },
@@ -145,7 +153,7 @@ const policyFaults: readonly Fault[] = [
     { apiVersion: 'x.example.com/', kind: 'X-' },
     { apiVersion: '', kind: '' },
   ),
-  at(
+  setOneOf(
     ['spec', 'variables'],
     [{ name: 'v', expression: 'object.x' }],
     [{ name: 'not-one', expression: 'true' }],
@@ -155,9 +163,9 @@ const policyFaults: readonly Fault[] = [
   ),
 ]
 
-const validatingFaults: readonly Fault[] = [
-  ...policyFaults,
-  at(
+const validatingCorruptions: readonly Corruption[] = [
+  ...policyCorruptions,
+  setOneOf(
     ['spec', 'validations', 0, 'expression'],
     '',
     ' ',
@@ -167,8 +175,8 @@ const validatingFaults: readonly Fault[] = [
     'params.x == 1',
     'variables.v == 1',
   ),
-  at(['spec', 'validations', 0, 'message'], ' ', 'a\nb', 'fine'),
-  at(
+  setOneOf(['spec', 'validations', 0, 'message'], ' ', 'a\nb', 'fine'),
+  setOneOf(
     ['spec', 'validations', 0, 'messageExpression'],
     ' ',
     'object.x',
@@ -177,9 +185,9 @@ const validatingFaults: readonly Fault[] = [
     "'fine'",
     'authorizer.path',
   ),
-  at(['spec', 'validations', 0, 'reason'], 'Unauthorized', 'Teapot', 'Forbidden'),
-  at(['spec', 'validations'], [], undefined),
-  at(
+  setOneOf(['spec', 'validations', 0, 'reason'], 'Unauthorized', 'Teapot', 'Forbidden'),
+  setOneOf(['spec', 'validations'], [], undefined),
+  setOneOf(
     ['spec', 'auditAnnotations'],
     [{ key: 'a', valueExpression: "'x'" }],
     [{ key: 'a b', valueExpression: "'x'" }],
@@ -192,14 +200,19 @@ const validatingFaults: readonly Fault[] = [
   ),
 ]
 
-const mutatingFaults: readonly Fault[] = [
-  ...policyFaults,
-  at(['spec', 'mutations'], [], undefined),
-  at(['spec', 'reinvocationPolicy'], 'Always', 'IfNeeded', undefined),
-  at(['spec', 'matchConstraints', 'resourceRules', 0, 'operations'], ['DELETE'], ['UPDATE', 'DELETE'], ['*']),
-  at(['spec', 'mutations', 0, 'patchType'], 'JSONPatch', 'Merge', undefined),
-  at(['spec', 'mutations', 0, 'jsonPatch'], { expression: '[]' }),
-  at(
+const mutatingCorruptions: readonly Corruption[] = [
+  ...policyCorruptions,
+  setOneOf(['spec', 'mutations'], [], undefined),
+  setOneOf(['spec', 'reinvocationPolicy'], 'Always', 'IfNeeded', undefined),
+  setOneOf(
+    ['spec', 'matchConstraints', 'resourceRules', 0, 'operations'],
+    ['DELETE'],
+    ['UPDATE', 'DELETE'],
+    ['*'],
+  ),
+  setOneOf(['spec', 'mutations', 0, 'patchType'], 'JSONPatch', 'Merge', undefined),
+  setOneOf(['spec', 'mutations', 0, 'jsonPatch'], { expression: '[]' }),
+  setOneOf(
     ['spec', 'mutations', 0, 'applyConfiguration'],
     ...[
       '',
@@ -213,9 +226,9 @@ const mutatingFaults: readonly Fault[] = [
   ),
 ]
 
-const bindingFaults: readonly Fault[] = [
-  at(['spec', 'policyName'], '', 'Not_a_name', undefined),
-  at(
+const bindingCorruptions: readonly Corruption[] = [
+  setOneOf(['spec', 'policyName'], '', 'Not_a_name', undefined),
+  setOneOf(
     ['spec', 'paramRef'],
     {},
     { name: 'a' },
@@ -223,34 +236,34 @@ const bindingFaults: readonly Fault[] = [
     { name: 'a', parameterNotFoundAction: 'Shrug' },
     { selector: { matchLabels: { 'a b': 'x' } }, parameterNotFoundAction: 'Allow' },
   ),
-  at(
+  setOneOf(
     ['spec', 'matchResources'],
     { resourceRules: [{ ...rule, operations: ['DELETE'] }] },
     { resourceRules: [{}] },
   ),
 ]
 
-const actionFaults: readonly Fault[] = [
-  at(['spec', 'validationActions'], [], ['Deny', 'Warn'], ['Deny', 'Deny'], ['Cry'], undefined),
+const actionCorruptions: readonly Corruption[] = [
+  setOneOf(['spec', 'validationActions'], [], ['Deny', 'Warn'], ['Deny', 'Deny'], ['Cry'], undefined),
 ]
 
 const constraints = { matchConstraints: { resourceRules: [rule] } }
 
-type Form = readonly [
+type Template = readonly [
   resource: string,
   kind: string,
   make: (name: string) => Fields,
-  faults: readonly Fault[],
+  corruptions: readonly Corruption[],
 ]
 
-const forms: readonly Form[] = [
-  ['validatingwebhookconfigurations', 'ValidatingWebhookConfiguration', webhooks, webhookFaults],
-  ['mutatingwebhookconfigurations', 'MutatingWebhookConfiguration', webhooks, webhookFaults],
+const templates: readonly Template[] = [
+  ['validatingwebhookconfigurations', 'ValidatingWebhookConfiguration', webhooks, webhookCorruptions],
+  ['mutatingwebhookconfigurations', 'MutatingWebhookConfiguration', webhooks, webhookCorruptions],
   [
     'validatingadmissionpolicies',
     'ValidatingAdmissionPolicy',
     () => ({ spec: { ...constraints, validations: [{ expression: 'true' }] } }),
-    validatingFaults,
+    validatingCorruptions,
   ],
   [
     'mutatingadmissionpolicies',
@@ -262,18 +275,18 @@ const forms: readonly Form[] = [
         mutations: [{ patchType: 'ApplyConfiguration', applyConfiguration: { expression: 'Object{}' } }],
       },
     }),
-    mutatingFaults,
+    mutatingCorruptions,
   ],
   [
     'validatingadmissionpolicybindings',
     'ValidatingAdmissionPolicyBinding',
     () => ({ spec: { policyName: 'none', validationActions: ['Deny'] } }),
-    [...bindingFaults, ...actionFaults],
+    [...bindingCorruptions, ...actionCorruptions],
   ],
   [
     'mutatingadmissionpolicybindings',
     'MutatingAdmissionPolicyBinding',
     () => ({ spec: { policyName: 'none' } }),
-    bindingFaults,
+    bindingCorruptions,
   ],
 ]

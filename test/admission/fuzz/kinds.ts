@@ -1,5 +1,5 @@
 import type { KubeObject } from '#shared/kube/index.ts'
-import type { Dice } from './dice.ts'
+import type { Random } from './dice.ts'
 
 /** A kind that the fuzzer sends requests for. */
 export interface FuzzKind {
@@ -8,9 +8,9 @@ export interface FuzzKind {
   readonly resource: string
   readonly kind: string
   readonly isNamespaced: boolean
-  readonly parts: readonly string[]
+  readonly subresources: readonly string[]
   /** Generates the fields other than `apiVersion`, `kind` and `metadata`. */
-  readonly content: (dice: Dice) => Readonly<Record<string, unknown>>
+  readonly content: (random: Random) => Readonly<Record<string, unknown>>
 }
 
 export const customGroup = 'fuzz.example.com'
@@ -18,29 +18,36 @@ export const customVersions: readonly string[] = [`${customGroup}/v1`, `${custom
 
 export const kinds: readonly FuzzKind[] = [
   {
-    ...{ group: '', version: 'v1', resource: 'configmaps', kind: 'ConfigMap', isNamespaced: true, parts: [] },
-    content: dice => ({
-      ...dice.perhaps(0.85, () => ({ data: dataOf(dice) })),
-      ...dice.perhaps(0.1, () => ({ immutable: false })),
+    ...{
+      group: '',
+      version: 'v1',
+      resource: 'configmaps',
+      kind: 'ConfigMap',
+      isNamespaced: true,
+      subresources: [],
+    },
+    content: random => ({
+      ...random.maybe(0.85, () => ({ data: generateData(random) })),
+      ...random.maybe(0.1, () => ({ immutable: false })),
     }),
   },
   {
     ...{ group: 'apps', version: 'v1', resource: 'deployments', kind: 'Deployment', isNamespaced: true },
-    parts: ['scale', 'status'],
-    content: dice => ({
+    subresources: ['scale', 'status'],
+    content: random => ({
       spec: {
         replicas: 0,
         selector: { matchLabels: { app: 'x' } },
-        template: { metadata: { labels: { app: 'x' } }, spec: podSpec(dice) },
-        ...dice.perhaps(0.2, () => ({ paused: dice.chance(0.5) })),
-        ...dice.perhaps(0.2, () => ({ minReadySeconds: dice.below(9) })),
+        template: { metadata: { labels: { app: 'x' } }, spec: podSpec(random) },
+        ...random.maybe(0.2, () => ({ paused: random.chance(0.5) })),
+        ...random.maybe(0.2, () => ({ minReadySeconds: random.int(9) })),
       },
     }),
   },
   {
     ...{ group: '', version: 'v1', resource: 'pods', kind: 'Pod', isNamespaced: true },
-    parts: ['status', 'eviction'],
-    content: dice => ({ spec: { ...podSpec(dice), nodeSelector: { nowhere: 'x' } } }),
+    subresources: ['status', 'eviction'],
+    content: random => ({ spec: { ...podSpec(random), nodeSelector: { nowhere: 'x' } } }),
   },
   {
     ...{
@@ -49,31 +56,33 @@ export const kinds: readonly FuzzKind[] = [
       resource: 'services',
       kind: 'Service',
       isNamespaced: true,
-      parts: ['status'],
+      subresources: ['status'],
     },
-    content: dice => ({
+    content: random => ({
       spec: {
         clusterIP: 'None',
-        selector: { app: dice.pick(['x', 'y']) },
+        selector: { app: random.pick(['x', 'y']) },
         ports: [
-          { name: 'web', port: dice.pick([80, 443, 8080, 30000]) },
-          ...(dice.chance(0.3) ? [{ name: 'other', port: 9000, targetPort: dice.pick(['http', 9001]) }] : []),
+          { name: 'web', port: random.pick([80, 443, 8080, 30000]) },
+          ...(random.chance(0.3)
+            ? [{ name: 'other', port: 9000, targetPort: random.pick(['http', 9001]) }]
+            : []),
         ],
       },
     }),
   },
   {
     ...{ group: 'autoscaling', version: 'v2', resource: 'horizontalpodautoscalers', isNamespaced: true },
-    ...{ kind: 'HorizontalPodAutoscaler', parts: [] },
-    content: dice => ({
+    ...{ kind: 'HorizontalPodAutoscaler', subresources: [] },
+    content: random => ({
       spec: {
-        ...scaleTarget(dice),
+        ...scaleTarget(random),
         metrics: [
           {
             type: 'Resource',
             resource: {
               name: 'cpu',
-              target: { type: 'Utilization', averageUtilization: 40 + dice.below(50) },
+              target: { type: 'Utilization', averageUtilization: 40 + random.int(50) },
             },
           },
         ],
@@ -82,42 +91,49 @@ export const kinds: readonly FuzzKind[] = [
   },
   {
     ...{ group: 'autoscaling', version: 'v1', resource: 'horizontalpodautoscalers', isNamespaced: true },
-    ...{ kind: 'HorizontalPodAutoscaler', parts: [] },
-    content: dice => ({
+    ...{ kind: 'HorizontalPodAutoscaler', subresources: [] },
+    content: random => ({
       spec: {
-        ...scaleTarget(dice),
-        ...dice.perhaps(0.8, () => ({ targetCPUUtilizationPercentage: 40 + dice.below(50) })),
+        ...scaleTarget(random),
+        ...random.maybe(0.8, () => ({ targetCPUUtilizationPercentage: 40 + random.int(50) })),
       },
     }),
   },
   ...['v1', 'v2'].map(version => ({
     ...{ group: customGroup, version, resource: 'widgets', kind: 'Widget', isNamespaced: true },
-    parts: ['status'],
-    content: (dice: Dice) => ({
+    subresources: ['status'],
+    content: (random: Random) => ({
       spec: {
-        size: dice.pick([1, 3, 5, 8]),
-        ...dice.perhaps(0.5, () => ({ colour: dice.pick(['red', 'blue', 'green']) })),
-        ...dice.perhaps(0.3, () => ({ names: dice.some(['a', 'b', 'c']) })),
-        ...dice.perhaps(0.1, () => ({ unheardOf: 'x' })),
+        size: random.pick([1, 3, 5, 8]),
+        ...random.maybe(0.5, () => ({ colour: random.pick(['red', 'blue', 'green']) })),
+        ...random.maybe(0.3, () => ({ names: random.sample(['a', 'b', 'c']) })),
+        ...random.maybe(0.1, () => ({ unheardOf: 'x' })),
       },
     }),
   })),
   {
-    ...{ group: '', version: 'v1', resource: 'secrets', kind: 'Secret', isNamespaced: true, parts: [] },
-    content: dice => ({
-      ...dice.perhaps(0.4, () => ({ type: dice.pick(['Opaque', 'example.com/own']) })),
-      ...dice.perhaps(0.7, () => ({ data: { k: dice.pick(['YQ==', '']) } })),
-      ...dice.perhaps(0.4, () => ({ stringData: { max: dice.pick(['1', '10']) } })),
+    ...{
+      group: '',
+      version: 'v1',
+      resource: 'secrets',
+      kind: 'Secret',
+      isNamespaced: true,
+      subresources: [],
+    },
+    content: random => ({
+      ...random.maybe(0.4, () => ({ type: random.pick(['Opaque', 'example.com/own']) })),
+      ...random.maybe(0.7, () => ({ data: { k: random.pick(['YQ==', '']) } })),
+      ...random.maybe(0.4, () => ({ stringData: { max: random.pick(['1', '10']) } })),
     }),
   },
   {
-    ...{ group: '', version: 'v1', resource: 'persistentvolumeclaims', isNamespaced: true, parts: [] },
+    ...{ group: '', version: 'v1', resource: 'persistentvolumeclaims', isNamespaced: true, subresources: [] },
     ...{ kind: 'PersistentVolumeClaim' },
-    content: dice => ({
+    content: random => ({
       spec: {
         accessModes: ['ReadWriteOnce'],
-        resources: { requests: { storage: dice.pick(['1Gi', '500Mi', '0.5Gi']) } },
-        ...dice.perhaps(0.4, () => ({ storageClassName: dice.pick(['', 'absent']) })),
+        resources: { requests: { storage: random.pick(['1Gi', '500Mi', '0.5Gi']) } },
+        ...random.maybe(0.4, () => ({ storageClassName: random.pick(['', 'absent']) })),
       },
     }),
   },
@@ -128,110 +144,110 @@ export const kinds: readonly FuzzKind[] = [
       resource: 'jobs',
       kind: 'Job',
       isNamespaced: true,
-      parts: ['status'],
+      subresources: ['status'],
     },
-    content: dice => ({
+    content: random => ({
       spec: {
         suspend: true,
-        ...dice.perhaps(0.5, () => ({ parallelism: dice.below(3) })),
-        template: { spec: { ...podSpec(dice), restartPolicy: dice.pick(['Never', 'OnFailure']) } },
+        ...random.maybe(0.5, () => ({ parallelism: random.int(3) })),
+        template: { spec: { ...podSpec(random), restartPolicy: random.pick(['Never', 'OnFailure']) } },
       },
     }),
   },
   {
     ...{ group: 'coordination.k8s.io', version: 'v1', resource: 'leases', kind: 'Lease', isNamespaced: true },
-    parts: [],
-    content: dice => ({
-      spec: { holderIdentity: dice.pick(['a', 'b']), leaseDurationSeconds: 1 + few(dice) },
+    subresources: [],
+    content: random => ({
+      spec: { holderIdentity: random.pick(['a', 'b']), leaseDurationSeconds: 1 + smallInt(random) },
     }),
   },
   {
     ...{ group: '', version: 'v1', resource: 'serviceaccounts', kind: 'ServiceAccount', isNamespaced: true },
-    parts: ['token'],
-    content: dice => dice.perhaps(0.3, () => ({ automountServiceAccountToken: dice.chance(0.5) })),
+    subresources: ['token'],
+    content: random => random.maybe(0.3, () => ({ automountServiceAccountToken: random.chance(0.5) })),
   },
   {
     ...{ group: 'rbac.authorization.k8s.io', version: 'v1', resource: 'clusterroles', kind: 'ClusterRole' },
-    ...{ isNamespaced: false, parts: [] },
-    content: dice => ({
+    ...{ isNamespaced: false, subresources: [] },
+    content: random => ({
       rules: [
         {
           apiGroups: [''],
-          resources: dice.some(['pods', 'configmaps', 'secrets']),
-          verbs: dice.pick([['get'], ['*'], ['get', 'list']]),
+          resources: random.sample(['pods', 'configmaps', 'secrets']),
+          verbs: random.pick([['get'], ['*'], ['get', 'list']]),
         },
       ],
     }),
   },
   {
     ...{ group: '', version: 'v1', resource: 'namespaces', kind: 'Namespace', isNamespaced: false },
-    parts: ['status'],
+    subresources: ['status'],
     content: () => ({}),
   },
 ]
 
-const few = (dice: Dice): number => dice.below(9)
+const smallInt = (random: Random): number => random.int(9)
 
-function dataOf(dice: Dice): Readonly<Record<string, string>> {
-  const keys = dice.some(['k', 'max', 'level', 'a.b'])
-  return Object.fromEntries(keys.map(key => [key, dice.pick(['1', '2', '10', 'x', 'high', ''])]))
+function generateData(random: Random): Readonly<Record<string, string>> {
+  const keys = random.sample(['k', 'max', 'level', 'a.b'])
+  return Object.fromEntries(keys.map(key => [key, random.pick(['1', '2', '10', 'x', 'high', ''])]))
 }
 
-function podSpec(dice: Dice): Readonly<Record<string, unknown>> {
+function podSpec(random: Random): Readonly<Record<string, unknown>> {
   return {
-    containers: dice.times(1 + dice.below(2), at => ({
-      name: `c${at}`,
-      image: dice.pick(['web', 'web:1', 'registry.example.com/web:latest', 'web@sha256:abc']),
-      ...dice.perhaps(0.4, () => ({
-        resources: { requests: { cpu: dice.pick(['100m', '0.5', '1000m']), memory: '64Mi' } },
+    containers: random.times(1 + random.int(2), index => ({
+      name: `c${index}`,
+      image: random.pick(['web', 'web:1', 'registry.example.com/web:latest', 'web@sha256:abc']),
+      ...random.maybe(0.4, () => ({
+        resources: { requests: { cpu: random.pick(['100m', '0.5', '1000m']), memory: '64Mi' } },
       })),
-      ...dice.perhaps(0.3, () => ({ env: [{ name: 'A', value: dice.pick(['1', 'two']) }] })),
-      ...dice.perhaps(0.2, () => ({ securityContext: { privileged: dice.chance(0.5) } })),
-      ...dice.perhaps(0.2, () => ({ ports: [{ containerPort: dice.pick([80, 8080]) + at }] })),
+      ...random.maybe(0.3, () => ({ env: [{ name: 'A', value: random.pick(['1', 'two']) }] })),
+      ...random.maybe(0.2, () => ({ securityContext: { privileged: random.chance(0.5) } })),
+      ...random.maybe(0.2, () => ({ ports: [{ containerPort: random.pick([80, 8080]) + index }] })),
     })),
-    ...dice.perhaps(0.2, () => ({ volumes: [{ name: 'v', emptyDir: {} }] })),
-    ...dice.perhaps(0.2, () => ({ hostNetwork: dice.chance(0.5) })),
-    ...dice.perhaps(0.06, () => ({ serviceAccountName: dice.pick(['absent', 'default', 'stored']) })),
-    ...dice.perhaps(0.06, () => ({ priorityClassName: dice.pick(['absent', 'system-cluster-critical']) })),
-    ...dice.perhaps(0.03, () => ({ runtimeClassName: 'absent' })),
+    ...random.maybe(0.2, () => ({ volumes: [{ name: 'v', emptyDir: {} }] })),
+    ...random.maybe(0.2, () => ({ hostNetwork: random.chance(0.5) })),
+    ...random.maybe(0.06, () => ({ serviceAccountName: random.pick(['absent', 'default', 'stored']) })),
+    ...random.maybe(0.06, () => ({ priorityClassName: random.pick(['absent', 'system-cluster-critical']) })),
+    ...random.maybe(0.03, () => ({ runtimeClassName: 'absent' })),
   }
 }
 
-function scaleTarget(dice: Dice): Readonly<Record<string, unknown>> {
+function scaleTarget(random: Random): Readonly<Record<string, unknown>> {
   return {
     scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'stored' },
     minReplicas: 1,
-    maxReplicas: 2 + dice.below(8),
+    maxReplicas: 2 + random.int(8),
   }
 }
 
 /** Uses few distinct keys and values, so that selectors often match. */
-export function labelsOf(dice: Dice, cell: string): Readonly<Record<string, string>> {
+export function generateLabels(random: Random, cell: string): Readonly<Record<string, string>> {
   return {
-    ...dice.perhaps(0.85, () => ({ 'fuzz-cell': cell })),
-    ...dice.perhaps(0.5, () => ({ tier: dice.pick(['web', 'db', '']) })),
-    ...dice.perhaps(0.3, () => ({ env: dice.pick(['prod', 'test']) })),
+    ...random.maybe(0.85, () => ({ 'fuzz-cell': cell })),
+    ...random.maybe(0.5, () => ({ tier: random.pick(['web', 'db', '']) })),
+    ...random.maybe(0.3, () => ({ env: random.pick(['prod', 'test']) })),
   }
 }
 
-export function objectOf(
+export function generateObject(
   { group, version, kind, isNamespaced, content }: FuzzKind,
   metadata: { readonly name?: string; readonly generateName?: string; readonly namespace: string },
-  dice: Dice,
+  random: Random,
   cell: string,
 ): KubeObject {
-  const { namespace, ...named } = metadata
-  const labels = labelsOf(dice, cell)
+  const { namespace, ...nameFields } = metadata
+  const labels = generateLabels(random, cell)
   return {
     apiVersion: group === '' ? version : `${group}/${version}`,
     kind,
     metadata: {
-      ...named,
+      ...nameFields,
       ...(isNamespaced ? { namespace } : {}),
       ...(Object.keys(labels).length > 0 ? { labels } : {}),
-      ...dice.perhaps(0.3, () => ({ annotations: { note: dice.pick(['x', 'a b']) } })),
+      ...random.maybe(0.3, () => ({ annotations: { note: random.pick(['x', 'a b']) } })),
     } as KubeObject['metadata'],
-    ...content(dice),
+    ...content(random),
   }
 }
 
@@ -256,7 +272,7 @@ const widgetSchema = (extra: object) => ({
 })
 
 /** A namespaced CRD with two versions, and a cluster-scoped CRD for parameters. */
-export const definitions: readonly KubeObject[] = [
+export const fuzzCrds: readonly KubeObject[] = [
   {
     apiVersion: 'apiextensions.k8s.io/v1',
     kind: 'CustomResourceDefinition',

@@ -1,10 +1,10 @@
-import type { Dice } from './dice.ts'
+import type { Random } from './dice.ts'
 import type { FuzzKind } from './kinds.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 
 /** The operations and kinds that generated rules should usually match. */
-export interface Aim {
+export interface RuleTarget {
   readonly operations: readonly string[]
   readonly kinds: readonly FuzzKind[]
 }
@@ -17,87 +17,94 @@ const resourcesByGroup: readonly (readonly [string, readonly string[]])[] = [
   ['rbac.authorization.k8s.io', ['clusterroles', '*']],
 ]
 
-function aimed({ group, resource, parts }: FuzzKind): readonly [string, readonly string[]] {
+function resourcePatterns({ group, resource, subresources }: FuzzKind): readonly [string, readonly string[]] {
   const main = [resource, resource, resource, '*', '*/*', `${resource}/*`]
-  return [group, [...main, ...parts.flatMap(part => [`${resource}/${part}`, `*/${part}`])]]
+  return [
+    group,
+    [...main, ...subresources.flatMap(subresource => [`${resource}/${subresource}`, `*/${subresource}`])],
+  ]
 }
 
 /** Generates a rule, biased toward the target kinds. */
-function ruleOf(dice: Dice, { operations, kinds }: Aim): Fields {
-  const [group, resources] = dice.chance(0.75) ? aimed(dice.pick(kinds)) : dice.pick(resourcesByGroup)
-  const anyGroup = dice.chance(0.12)
-  const scope = dice.pick(['', '', '*', 'Namespaced', 'Namespaced', 'Cluster'])
+function generateRule(random: Random, { operations, kinds }: RuleTarget): Fields {
+  const [group, resources] = random.chance(0.75)
+    ? resourcePatterns(random.pick(kinds))
+    : random.pick(resourcesByGroup)
+  const anyGroup = random.chance(0.12)
+  const scope = random.pick(['', '', '*', 'Namespaced', 'Namespaced', 'Cluster'])
   return {
     apiGroups: anyGroup
       ? ['*']
-      : [group, ...(dice.chance(0.15) ? ['apps'].filter(other => other !== group) : [])],
-    apiVersions: dice.chance(0.3) ? ['*'] : [versionOf(dice, group)],
-    operations: dice.chance(0.3) ? ['*'] : [...dice.some(operations)],
-    resources: usable(dice.some(anyGroup ? ['configmaps', 'deployments', '*', '*/*'] : resources, 2)),
+      : [group, ...(random.chance(0.15) ? ['apps'].filter(other => other !== group) : [])],
+    apiVersions: random.chance(0.3) ? ['*'] : [pickVersion(random, group)],
+    operations: random.chance(0.3) ? ['*'] : [...random.sample(operations)],
+    resources: collapseWildcard(
+      random.sample(anyGroup ? ['configmaps', 'deployments', '*', '*/*'] : resources, 2),
+    ),
     ...(scope === '' ? {} : { scope }),
   }
 }
 
-const versionOf = (dice: Dice, group: string): string =>
+const pickVersion = (random: Random, group: string): string =>
   group === 'autoscaling' || group === 'fuzz.example.com'
-    ? dice.pick(['v1', 'v2'])
-    : dice.chance(0.95)
+    ? random.pick(['v1', 'v2'])
+    : random.chance(0.95)
       ? 'v1'
       : 'v1beta1'
 
 /** The API server rejects a wildcard combined with resources that it covers. */
-function usable(resources: readonly string[]): readonly string[] {
-  const wildcard = resources.find(each => each.includes('*'))
+function collapseWildcard(resources: readonly string[]): readonly string[] {
+  const wildcard = resources.find(resource => resource.includes('*'))
   return wildcard === undefined ? resources : [wildcard]
 }
 
-export const rulesOf = (dice: Dice, most: number, aim: Aim): readonly Fields[] =>
-  dice.times(1 + dice.below(most), () => ruleOf(dice, aim))
+export const generateRules = (random: Random, max: number, target: RuleTarget): readonly Fields[] =>
+  random.times(1 + random.int(max), () => generateRule(random, target))
 
 /** Like `generateRules`, but sometimes adds `resourceNames`. */
-export const namedRulesOf = (dice: Dice, most: number, aim: Aim): readonly Fields[] =>
-  rulesOf(dice, most, aim).map(rule => ({
+export const generateNamedRules = (random: Random, max: number, target: RuleTarget): readonly Fields[] =>
+  generateRules(random, max, target).map(rule => ({
     ...rule,
-    ...dice.perhaps(0.15, () => ({ resourceNames: [...dice.some(['stored', 'new-a', 'new-b', 'a'])] })),
+    ...random.maybe(0.15, () => ({ resourceNames: [...random.sample(['stored', 'new-a', 'new-b', 'a'])] })),
   }))
 
-function requirement(dice: Dice): Fields {
-  const [key, values] = dice.pick([
+function generateRequirement(random: Random): Fields {
+  const [key, values] = random.pick([
     ['env', ['prod', 'test']],
     ['tier', ['web', 'db', '']],
     ['absent', ['x']],
   ] as const)
-  const operator = dice.pick(['In', 'NotIn', 'Exists', 'DoesNotExist'])
-  return { key, operator, ...(operator.endsWith('In') ? { values: [...dice.some<string>(values)] } : {}) }
+  const operator = random.pick(['In', 'NotIn', 'Exists', 'DoesNotExist'])
+  return { key, operator, ...(operator.endsWith('In') ? { values: [...random.sample<string>(values)] } : {}) }
 }
 
 /** Selects the cell's label, with extra requirements at the given probability. */
-export function selectorOf(dice: Dice, cell: string, probability: number): Fields {
+export function generateCellSelector(random: Random, cell: string, probability: number): Fields {
   return {
     matchLabels: { 'fuzz-cell': cell },
-    ...dice.perhaps(probability, () => ({
-      matchExpressions: dice.times(1 + dice.below(2), () => requirement(dice)),
+    ...random.maybe(probability, () => ({
+      matchExpressions: random.times(1 + random.int(2), () => generateRequirement(random)),
     })),
   }
 }
 
 /** Generates a selector that is not tied to a cell. */
-export const freeSelectorOf = (dice: Dice): Fields =>
-  dice.chance(0.8)
-    ? { matchExpressions: [requirement(dice)] }
-    : { matchLabels: { tier: dice.pick(['web', 'db']) } }
+export const generateSelector = (random: Random): Fields =>
+  random.chance(0.8)
+    ? { matchExpressions: [generateRequirement(random)] }
+    : { matchLabels: { tier: random.pick(['web', 'db']) } }
 
 /**
  * Confines rules to a cell. Cluster-scoped objects match every namespace selector, so they need an object
  * selector too.
  */
-export function narrowed(dice: Dice, cell: string, rules: readonly Fields[]): Fields {
+export function confineToCell(random: Random, cell: string, rules: readonly Fields[]): Fields {
   const isNamespaced = rules.every(({ scope }) => scope === 'Namespaced')
   return {
-    namespaceSelector: selectorOf(dice, cell, 0.2),
+    namespaceSelector: generateCellSelector(random, cell, 0.2),
     ...(isNamespaced
-      ? dice.perhaps(0.25, () => ({ objectSelector: freeSelectorOf(dice) }))
-      : { objectSelector: selectorOf(dice, cell, 0.15) }),
-    ...dice.perhaps(0.5, () => ({ matchPolicy: dice.pick(['Exact', 'Equivalent']) })),
+      ? random.maybe(0.25, () => ({ objectSelector: generateSelector(random) }))
+      : { objectSelector: generateCellSelector(random, cell, 0.15) }),
+    ...random.maybe(0.5, () => ({ matchPolicy: random.pick(['Exact', 'Equivalent']) })),
   }
 }

@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 import { type Cluster, type FaultProxy, startCluster, startProxy } from '../../cluster/harness/index.ts'
 import { reportBudget } from '../../support/budget.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { hiddenTexts } from '../hostile/inert.ts'
+import { findInvisibleCharacters } from '../hostile/inert.ts'
 
 let cluster: Cluster
 let proxy: FaultProxy
@@ -106,7 +106,7 @@ test('hostile lines are text, hidden characters are marked, and a line of 10 MB 
   await expect(log(page).getByText('<img src=x onerror=alert(1)>')).toBeVisible()
   await expect(log(page).getByText(/^link text +end$/)).toBeVisible()
   expect(await log(page).locator('a, img, script').count()).toBe(0)
-  expect(await hiddenTexts(page)).toEqual([])
+  expect(await findInvisibleCharacters(page)).toEqual([])
   await log(page)
     .getByText(/^show all \(10 MB\)$/)
     .click()

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test'
 import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
 import { installTarball } from '../../support/install.ts'
 import { startNginx } from '../../support/nginx.ts'
-import { Authority } from '../../support/session/certificates.ts'
+import { TestCa } from '../../support/session/certificates.ts'
 import { execUser, singleContext } from '../../support/session/kubeconfig.ts'
 import { findTool } from '../../support/tools.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
@@ -123,8 +123,8 @@ test('the installed tarball works through nginx with an intermediate CA and a pr
   open,
 }) => {
   test.skip(findTool('nginx') === undefined, 'nginx is not installed')
-  const root = new Authority('root')
-  const intermediate = new Authority('intermediate', root)
+  const root = new TestCa('root')
+  const intermediate = new TestCa('intermediate', root)
   const nginx = await startNginx({ upstream: cluster.server, tls: intermediate.issue('IP:127.0.0.1') })
   cleanups.push(nginx.stop)
   const { cli, remove } = await installTarball()

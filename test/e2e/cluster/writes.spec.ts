@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
-import { startWriting } from '../../live/writesEngine.ts'
+import { startWriteHarness } from '../../live/writesEngine.ts'
 import { reportBudget } from '../../support/budget.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { runCommand } from '../navigation.ts'
@@ -208,7 +208,7 @@ test('by keyboard: an object that changes every 100 ms is edited, its conflicts 
   open,
 }) => {
   await cluster.apply(configMap('busy', 'first: old, second: old'))
-  const other = await startWriting(cluster.kubeconfig)
+  const other = await startWriteHarness(cluster.kubeconfig)
   const ref = {
     resource: { group: '', version: 'v1', resource: 'configmaps' },
     namespace: 'default',

@@ -14,7 +14,7 @@ test.beforeEach(({ render }) =>
     rows: diffTexts(yaml(3, 'old'), yaml(5, 'new')),
     beforeLabel: 'Before',
     afterLabel: 'After',
-    sameDetail: '',
+    emptyDetail: '',
   }),
 )
 

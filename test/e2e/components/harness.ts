@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { BrowserContext, Page } from '@playwright/test'
-import { pageFile } from '#main/hosts/files.ts'
+import { serveStaticFile } from '#main/hosts/files.ts'
 import { watchFaults } from '../faults.ts'
 import { test as base, expect } from '../fixtures.ts'
 import type { Rendered } from './page.tsx'
@@ -40,7 +40,7 @@ async function openPage(profile: BrowserContext): Promise<{ page: Page; faults: 
   await bundle(folder)
   const server = createServer(async ({ url = '' }, response) => {
     // esbuild does not rewrite the URLs of web workers.
-    const { status, headers, body } = await pageFile(folder, url.replace(/\.ts$/, '.js'), [])
+    const { status, headers, body } = await serveStaticFile(folder, url.replace(/\.ts$/, '.js'), [])
     response.writeHead(status, headers).end(body)
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')

@@ -15,11 +15,11 @@ import { createRoot } from 'react-dom/client'
 import { DiffView } from '#renderer/components/diff/DiffView.tsx'
 import { GraphView } from '#renderer/components/graph/GraphView.tsx'
 import type { GraphEdge, GraphNode } from '#renderer/components/graph/model.ts'
-import { comparedSteps } from '#renderer/features/admission/trace/comparison.ts'
+import { compareSteps } from '#renderer/features/admission/trace/comparison.ts'
 import { StepDetail } from '#renderer/features/admission/trace/StepDetail.tsx'
 import { StepList } from '#renderer/features/admission/trace/StepList.tsx'
 import { groupSteps } from '#renderer/features/admission/trace/stepGroups.ts'
-import { useScrollPlace } from '#renderer/features/resources/list/useScrollPlace.ts'
+import { useScrollPosition } from '#renderer/features/resources/list/useScrollPlace.ts'
 import { type Subject, SubjectProvider } from '#renderer/features/resources/object/subject.ts'
 import { SummaryTab } from '#renderer/features/resources/object/summary/SummaryTab.tsx'
 import { CheatSheet } from '#renderer/shell/CheatSheet.tsx'
@@ -42,7 +42,7 @@ function Summary(subject: Subject): ReactNode {
 
 function Steps({ steps }: { readonly steps: readonly TraceStep[] }): ReactNode {
   const [selected, onSelect] = useState<number | null>(null)
-  const groups = useMemo(() => groupSteps(comparedSteps(steps, null), false), [steps])
+  const groups = useMemo(() => groupSteps(compareSteps(steps, null), false), [steps])
   const links = useMemo(() => ({ context: 'test', discovery: null, namespace: '' }), [])
   return (
     <StepList
@@ -89,7 +89,7 @@ function LoadingList({
   const place = useRef<HTMLDivElement>(null)
   const [step, setStep] = useState(0)
   const matching = counts[step] ?? 0
-  useScrollPlace(place, { row, matching, isWhole: step === counts.length - 1, rowHeight: 10 })
+  useScrollPosition(place, { row, matching, isLoaded: step === counts.length - 1, rowHeight: 10 })
   return (
     <div ref={place}>
       <button type="button" onClick={() => setStep(step + 1)}>

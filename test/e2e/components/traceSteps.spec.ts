@@ -1,12 +1,12 @@
 import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
 import {
   binding,
+  createClusterState,
+  createRequest,
   namespaceNamed,
   policy,
-  requestOf,
   rule,
   webhooks,
-  worldOf,
 } from '../../support/admission/traceCluster.ts'
 import { expect } from '../fixtures.ts'
 import { openFolds } from '../trace.ts'
@@ -29,9 +29,9 @@ const objects = [
 ]
 
 test('folds 200 webhooks and 50 policies, and moves through them by keyboard', async ({ page, render }) => {
-  const { steps } = traceRequest(requestOf(), {
-    ...worldOf({ objects }),
-    webhookAnswer: () => ({ type: 'answered', allowed: true }),
+  const { steps } = traceRequest(createRequest(), {
+    ...createClusterState({ objects }),
+    webhookResponse: () => ({ type: 'answered', allowed: true }),
   })
   await render('Steps', { steps })
   const list = page.getByRole('region', { name: 'Steps' })

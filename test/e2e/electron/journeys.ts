@@ -9,29 +9,29 @@ import { isolatedEnv } from '../../support/cli.ts'
 import { savedSettings } from '../app.ts'
 import { keepTab, openPods } from '../navigation.ts'
 
-const screenshots = join(import.meta.dirname, '../../../test-results/electron')
+const screenshotDir = join(import.meta.dirname, '../../../test-results/electron')
 
-interface Said {
+interface MessageBox {
   readonly message: string
   readonly detail?: string
 }
 
 /** Makes every message box return button index `response`, and records its options. */
-export function answerDialogs(desktop: Desktop, response: number): Promise<void> {
+export function stubMessageBoxes(desktop: Desktop, response: number): Promise<void> {
   return desktop.evaluate(({ dialog }, button) => {
-    const said: unknown[] = []
-    Reflect.set(globalThis, 'messageBoxes', said)
+    const messageBoxes: unknown[] = []
+    Reflect.set(globalThis, 'messageBoxes', messageBoxes)
     dialog.showMessageBox = async (...args: unknown[]) => {
-      said.push(args.at(-1))
+      messageBoxes.push(args.at(-1))
       return { response: button, checkboxChecked: false }
     }
   }, response)
 }
 
-export function saidBy(desktop: Desktop): Promise<readonly Said[]> {
+export function getMessageBoxes(desktop: Desktop): Promise<readonly MessageBox[]> {
   return desktop.evaluate(
     () =>
-      (Reflect.get(globalThis, 'messageBoxes') as Said[]).map(({ message, detail = '' }) => ({
+      (Reflect.get(globalThis, 'messageBoxes') as MessageBox[]).map(({ message, detail = '' }) => ({
         message,
         detail,
       })),
@@ -40,7 +40,7 @@ export function saidBy(desktop: Desktop): Promise<readonly Said[]> {
 }
 
 /** Clicks an application menu item once it is enabled. */
-export async function choose(desktop: Desktop, id: string): Promise<void> {
+export async function clickMenuItem(desktop: Desktop, id: string): Promise<void> {
   await expect.poll(() => isEnabled(desktop, id)).toBe(true)
   await desktop.evaluate(({ Menu }, item) => {
     Menu.getApplicationMenu()?.getMenuItemById(item)?.click()
@@ -56,15 +56,15 @@ function isEnabled(desktop: Desktop, id: string): Promise<boolean> {
 
 const pods = (page: Page) => page.getByRole('grid', { name: 'Pods' }).getByRole('row')
 
-async function sampleIsShown(page: Page): Promise<void> {
+async function expectSampleShown(page: Page): Promise<void> {
   await openPods(page)
   await expect(pods(page).nth(3)).toBeVisible()
 }
 
-export async function quitClean(desktop: Desktop, expected: readonly RegExp[] = []): Promise<void> {
-  const { left, faults } = await desktop.quit()
-  expect(left).toEqual([])
-  expect(faults.filter(fault => !expected.some(pattern => pattern.test(fault)))).toEqual([])
+export async function quitCleanly(desktop: Desktop, expected: readonly RegExp[] = []): Promise<void> {
+  const { leaks, errors } = await desktop.quit()
+  expect(leaks).toEqual([])
+  expect(errors.filter(error => !expected.some(pattern => pattern.test(error)))).toEqual([])
 }
 
 export async function withKubeconfig(context: string, server: string): Promise<DesktopOptions> {
@@ -86,7 +86,11 @@ function kubeconfig(context: string, server: string): string {
 }
 
 /** Starts a server that counts connections and closes them immediately. */
-async function rudeServer(): Promise<{ server: string; connections: () => number; close: () => void }> {
+async function startRejectingServer(): Promise<{
+  server: string
+  connections: () => number
+  close: () => void
+}> {
   let connections = 0
   const listener = createServer(socket => {
     connections += 1
@@ -109,19 +113,19 @@ const openUrl = (desktop: Desktop, url: string): Promise<void> =>
   }, url)
 
 /** Defines the tests that run on both real Electron and the mock. */
-export function desktopJourneys(start: StartDesktop): void {
-  test('shows the sample cluster, handles menu commands and quits cleanly', () => worksByMenu(start))
-  test('asks for confirmation before an external link opens a context', () => asksBeforeLinks(start))
-  test('a second instance passes its files to the first and exits', () => takesFilesOfSecondStart(start))
-  test('restores the window bounds', () => remembersItsWindow(start))
-  test('blocks navigation, new windows, network access and permissions', () => staysAlone(start))
-  test('reports a renderer crash and restores the tabs', () => survivesCrash(start))
+export function defineDesktopTests(start: StartDesktop): void {
+  test('shows the sample cluster, handles menu commands and quits cleanly', () => testMenuCommands(start))
+  test('asks for confirmation before an external link opens a context', () => testExternalLinks(start))
+  test('a second instance passes its files to the first and exits', () => testSecondInstance(start))
+  test('restores the window bounds', () => testWindowRestore(start))
+  test('blocks navigation, new windows, network access and permissions', () => testIsolation(start))
+  test('reports a renderer crash and restores the tabs', () => testCrashRecovery(start))
 }
 
-async function worksByMenu(start: StartDesktop): Promise<void> {
+async function testMenuCommands(start: StartDesktop): Promise<void> {
   const desktop = await start()
   const { page } = desktop
-  await sampleIsShown(page)
+  await expectSampleShown(page)
   expect(
     await page.evaluate(() => [typeof Reflect.get(window, 'require'), typeof Reflect.get(window, 'process')]),
   ).toEqual(['undefined', 'undefined'])
@@ -130,7 +134,7 @@ async function worksByMenu(start: StartDesktop): Promise<void> {
     desktop.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.getTitle(), null)
   await expect.poll(title).toBe('Sample cluster — Gatehouse')
 
-  await choose(desktop, 'palette')
+  await clickMenuItem(desktop, 'palette')
   await expect(page.getByRole('dialog', { name: 'Command palette' })).toBeVisible()
   await page.keyboard.type('deploy')
   await page.keyboard.press('Enter')
@@ -140,28 +144,28 @@ async function worksByMenu(start: StartDesktop): Promise<void> {
   await page.keyboard.press('Enter')
   await expect(page.getByRole('tab', { name: 'YAML' })).toBeVisible()
   for (const theme of ['dark', 'light'] as const) {
-    await choose(desktop, theme === 'dark' ? 'themeDark' : 'themeLight')
+    await clickMenuItem(desktop, theme === 'dark' ? 'themeDark' : 'themeLight')
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme)
     await expect.poll(() => desktop.evaluate(({ nativeTheme }) => nativeTheme.themeSource, null)).toBe(theme)
-    await page.screenshot({ path: join(screenshots, `object-${theme}.png`) })
+    await page.screenshot({ path: join(screenshotDir, `object-${theme}.png`) })
   }
-  for (const [command, place] of [
+  for (const [command, url] of [
     ['previousTab', /v1\/deployments$/],
     ['nextTab', /deployments\/.*\/summary$/],
     ['closeTab', /v1\/deployments$/],
     ['back', /v1\/deployments$/],
     ['forward', /v1\/deployments$/],
   ] as const) {
-    await choose(desktop, command)
-    await expect(page).toHaveURL(place)
+    await clickMenuItem(desktop, command)
+    await expect(page).toHaveURL(url)
   }
-  await choose(desktop, 'settings')
+  await clickMenuItem(desktop, 'settings')
   await expect(page.getByRole('heading', { name: 'Settings' })).toBeVisible()
   await expect.poll(() => isEnabled(desktop, 'closeTab')).toBe(false)
   await expect.poll(title).toBe('Gatehouse')
-  await choose(desktop, 'shortcuts')
+  await clickMenuItem(desktop, 'shortcuts')
   await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible()
-  await choose(desktop, 'contexts')
+  await clickMenuItem(desktop, 'contexts')
   await expect(page.getByRole('grid', { name: 'Contexts' })).toBeVisible()
   await expect(page.getByRole('dialog')).toHaveCount(0)
 
@@ -171,39 +175,39 @@ async function worksByMenu(start: StartDesktop): Promise<void> {
     dialog.showMessageBox = async () => ({ response: 0, checkboxChecked: false })
     dialog.showOpenDialog = async () => ({ canceled: false, filePaths: [path] })
   }, added)
-  await choose(desktop, 'openKubeconfig')
+  await clickMenuItem(desktop, 'openKubeconfig')
   await expect(page.getByRole('row', { name: /other-cluster/ })).toBeVisible()
-  await quitClean(desktop)
+  await quitCleanly(desktop)
 }
 
-async function asksBeforeLinks(start: StartDesktop): Promise<void> {
-  const rude = await rudeServer()
-  const options = await withKubeconfig('payments', rude.server)
+async function testExternalLinks(start: StartDesktop): Promise<void> {
+  const rejecting = await startRejectingServer()
+  const options = await withKubeconfig('payments', rejecting.server)
   const link = 'gatehouse://c/payments/l/apps/v1/deployments?ns=shop'
   const desktop = await start({ ...options, args: [link] })
   const { page } = desktop
   const dialog = page.getByRole('dialog', { name: 'Open context from link?' })
   await expect(dialog).toContainText('payments')
-  await expect(dialog).toContainText(rude.server)
+  await expect(dialog).toContainText(rejecting.server)
   await expect(dialog).toContainText('deployments in shop')
-  await page.screenshot({ path: join(screenshots, 'link.png') })
+  await page.screenshot({ path: join(screenshotDir, 'link.png') })
   await dialog.getByRole('button', { name: 'Cancel' }).click()
   await expect(dialog).toHaveCount(0)
-  expect(rude.connections()).toBe(0)
+  expect(rejecting.connections()).toBe(0)
 
   await openUrl(desktop, 'gatehouse://c/nowhere/policies')
   await expect(page.getByRole('dialog', { name: 'Cannot open link' })).toContainText('nowhere')
   await page.getByRole('button', { name: 'Close' }).click()
 
-  await answerDialogs(desktop, 0)
+  await stubMessageBoxes(desktop, 0)
   await openUrl(desktop, 'gatehouse://evil/<script>')
   await expect
-    .poll(async () => (await saidBy(desktop)).map(({ message }) => message))
+    .poll(async () => (await getMessageBoxes(desktop)).map(({ message }) => message))
     .toEqual(['Cannot open the file or link'])
 
   await openUrl(desktop, link)
   await dialog.getByRole('button', { name: 'Open payments' }).click()
-  await expect.poll(() => rude.connections()).toBeGreaterThan(0)
+  await expect.poll(() => rejecting.connections()).toBeGreaterThan(0)
   await expect(page.getByRole('main')).toContainText('Cannot connect to payments')
   // The context is now open, so the next link needs no confirmation.
   await openUrl(desktop, 'gatehouse://c/payments/webhooks')
@@ -212,39 +216,42 @@ async function asksBeforeLinks(start: StartDesktop): Promise<void> {
 
   await test.step('reconnects immediately on resume, and throttles repeated resume events', async () => {
     // The backoff grows with each retry, so the next connection is caused by the resume event.
-    const attempted = rude.connections()
-    await expect.poll(() => rude.connections()).toBeGreaterThan(attempted)
-    const before = rude.connections()
+    const attempted = rejecting.connections()
+    await expect.poll(() => rejecting.connections()).toBeGreaterThan(attempted)
+    const before = rejecting.connections()
     await desktop.evaluate(({ powerMonitor }) => {
       for (let index = 0; index < 20; index++) powerMonitor.emit('resume')
       powerMonitor.emit('unlock-screen')
     }, null)
-    await expect.poll(() => rude.connections()).toBeGreaterThan(before)
-    expect(rude.connections() - before).toBeLessThan(12)
+    await expect.poll(() => rejecting.connections()).toBeGreaterThan(before)
+    expect(rejecting.connections() - before).toBeLessThan(12)
   })
-  await quitClean(desktop)
-  rude.close()
+  await quitCleanly(desktop)
+  rejecting.close()
 }
 
-async function takesFilesOfSecondStart(start: StartDesktop): Promise<void> {
+async function testSecondInstance(start: StartDesktop): Promise<void> {
   const desktop = await start()
   const { page } = desktop
-  await sampleIsShown(page)
+  await expectSampleShown(page)
   const file = join(desktop.home, 'cluster-b')
   await writeFile(file, kubeconfig('second-hand', 'https://127.0.0.1:1'))
-  await desktop.startAgain(['cluster-b'])
+  await desktop.startSecondInstance(['cluster-b'])
   const dialog = page.getByRole('dialog', { name: 'Add this kubeconfig?' })
   await expect(dialog).toContainText('cluster-b')
-  await page.screenshot({ path: join(screenshots, 'add-kubeconfig.png') })
+  await page.screenshot({ path: join(screenshotDir, 'add-kubeconfig.png') })
   await dialog.getByRole('button', { name: 'Cancel' }).click()
   await expect(dialog).toHaveCount(0)
-  await desktop.startAgain([file])
+  await desktop.startSecondInstance([file])
   await dialog.getByRole('button', { name: 'Add', exact: true }).click()
   await expect(page.getByRole('row', { name: /second-hand/ })).toBeVisible()
 
-  const dump = join(desktop.home, 'dump.yaml')
-  await writeFile(dump, 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: from-a-dump\n  namespace: shop\n')
-  await desktop.startAgain(['dump.yaml'])
+  const snapshotFile = join(desktop.home, 'dump.yaml')
+  await writeFile(
+    snapshotFile,
+    'apiVersion: v1\nkind: Pod\nmetadata:\n  name: from-a-dump\n  namespace: shop\n',
+  )
+  await desktop.startSecondInstance(['dump.yaml'])
   await expect(page.getByRole('heading', { name: 'dump.yaml', exact: true })).toBeVisible()
   await page
     .getByRole('navigation', { name: 'Cluster' })
@@ -252,22 +259,22 @@ async function takesFilesOfSecondStart(start: StartDesktop): Promise<void> {
     .click()
   await expect(page.getByRole('row', { name: /from-a-dump/ })).toBeVisible()
 
-  await answerDialogs(desktop, 0)
-  await desktop.startAgain(['none.yaml'])
+  await stubMessageBoxes(desktop, 0)
+  await desktop.startSecondInstance(['none.yaml'])
   await expect
-    .poll(async () => (await saidBy(desktop)).map(({ detail }) => detail))
+    .poll(async () => (await getMessageBoxes(desktop)).map(({ detail }) => detail))
     .toEqual([expect.stringContaining('file not found')])
-  await quitClean(desktop)
+  await quitCleanly(desktop)
 }
 
-async function remembersItsWindow(start: StartDesktop): Promise<void> {
+async function testWindowRestore(start: StartDesktop): Promise<void> {
   const first = await start()
-  await sampleIsShown(first.page)
+  await expectSampleShown(first.page)
   // A CI machine's screen can be as small as 1024×768.
   const area = await first.evaluate(({ screen }) => screen.getPrimaryDisplay().workArea, null)
   const bounds = { x: area.x + 60, y: area.y + 40, width: area.width - 120, height: area.height - 80 }
   await first.evaluate(
-    ({ BrowserWindow }, place) => BrowserWindow.getAllWindows()[0]?.setBounds(place),
+    ({ BrowserWindow }, windowState) => BrowserWindow.getAllWindows()[0]?.setBounds(windowState),
     bounds,
   )
   // Allow for the window frame.
@@ -275,33 +282,33 @@ async function remembersItsWindow(start: StartDesktop): Promise<void> {
     .poll(() => first.page.evaluate(width => Math.abs(width - innerWidth), bounds.width))
     .toBeLessThan(50)
   // Maximizing has no effect on an X server without a window manager.
-  const isMaximised = await first.evaluate(({ BrowserWindow }) => {
+  const isMaximized = await first.evaluate(({ BrowserWindow }) => {
     const [window] = BrowserWindow.getAllWindows()
     window?.maximize()
     return window?.isMaximized()
   }, null)
-  await quitClean(first)
+  await quitCleanly(first)
   const second = await start({ home: first.home })
-  await sampleIsShown(second.page)
-  const place = () =>
+  await expectSampleShown(second.page)
+  const windowState = () =>
     second.evaluate(({ BrowserWindow }) => {
       const [window] = BrowserWindow.getAllWindows()
-      return { bounds: window?.getNormalBounds(), isMaximised: window?.isMaximized() }
+      return { bounds: window?.getNormalBounds(), isMaximized: window?.isMaximized() }
     }, null)
-  await expect.poll(place).toEqual({ bounds, isMaximised })
-  const other = await second.nextWindow(() => choose(second, 'newWindow'))
-  await sampleIsShown(other)
-  await quitClean(second)
+  await expect.poll(windowState).toEqual({ bounds, isMaximized })
+  const other = await second.nextWindow(() => clickMenuItem(second, 'newWindow'))
+  await expectSampleShown(other)
+  await quitCleanly(second)
 }
 
-async function staysAlone(start: StartDesktop): Promise<void> {
+async function testIsolation(start: StartDesktop): Promise<void> {
   const desktop = await start()
   const { page } = desktop
-  await sampleIsShown(page)
+  await expectSampleShown(page)
   const before = page.url()
-  const other = await rudeServer()
-  const tries = await page.evaluate(async foreign => {
-    const outcome = async (run: () => unknown) => {
+  const other = await startRejectingServer()
+  const results = await page.evaluate(async externalUrl => {
+    const attempt = async (run: () => unknown) => {
       try {
         return String(await run())
       } catch (error) {
@@ -309,16 +316,16 @@ async function staysAlone(start: StartDesktop): Promise<void> {
       }
     }
     // This counts as a user gesture, like a click on a Copy button.
-    const copying = await outcome(() => navigator.clipboard.writeText('text').then(() => 'copied'))
+    const copying = await attempt(() => navigator.clipboard.writeText('text').then(() => 'copied'))
     const permission = (name: string) =>
-      outcome(async () => (await navigator.permissions.query({ name: name as PermissionName })).state)
+      attempt(async () => (await navigator.permissions.query({ name: name as PermissionName })).state)
     const link = document.createElement('a')
-    link.href = foreign
+    link.href = externalUrl
     document.body.append(link)
     link.click()
-    location.href = foreign
+    location.href = externalUrl
     const frame = document.createElement('iframe')
-    frame.src = foreign
+    frame.src = externalUrl
     document.body.append(frame)
     const download = document.createElement('a')
     download.href = URL.createObjectURL(new Blob(['x']))
@@ -326,19 +333,19 @@ async function staysAlone(start: StartDesktop): Promise<void> {
     download.click()
     return {
       copying,
-      opened: await outcome(() => window.open(foreign)),
-      fetched: await outcome(() => fetch(foreign)),
+      opened: await attempt(() => window.open(externalUrl)),
+      fetched: await attempt(() => fetch(externalUrl)),
       // Deferred, because eval is allowed while `page.evaluate` is running.
       evaluated: await new Promise(resolve => {
-        setTimeout(() => resolve(outcome(() => new Function('return 2')())), 0)
+        setTimeout(() => resolve(attempt(() => new Function('return 2')())), 0)
       }),
       geolocation: await permission('geolocation'),
       notifications: await permission('notifications'),
       camera: await permission('camera'),
-      reading: await outcome(() => navigator.clipboard.readText()),
+      reading: await attempt(() => navigator.clipboard.readText()),
     }
   }, `${other.server}/`)
-  expect(tries).toEqual({
+  expect(results).toEqual({
     opened: 'null',
     fetched: 'TypeError',
     evaluated: 'EvalError',
@@ -350,17 +357,17 @@ async function staysAlone(start: StartDesktop): Promise<void> {
   })
   expect(page.url()).toBe(before)
   // This takes several round trips to the main process, which a navigation would not survive.
-  await isStillLive(page)
+  await expectResponsive(page)
   expect(await desktop.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().length, null)).toBe(1)
   other.close()
   // Only the blocked attempts may be logged.
-  await quitClean(desktop, [
+  await quitCleanly(desktop, [
     /Content Security Policy|Refused to|https:\/\/127\.0\.0\.1|ERR_BLOCKED|ERR_ABORTED/,
   ])
 }
 
 /** Asserts that the page's existing subscriptions still work. */
-async function isStillLive(page: Page): Promise<void> {
+async function expectResponsive(page: Page): Promise<void> {
   await expect(pods(page).nth(3)).toBeVisible()
   const filter = page.getByRole('textbox', { name: 'Filter Pods' })
   // Filtering uses the existing stream to the main process.
@@ -370,21 +377,21 @@ async function isStillLive(page: Page): Promise<void> {
   await expect(pods(page).nth(3)).toBeVisible()
 }
 
-async function survivesCrash(start: StartDesktop): Promise<void> {
+async function testCrashRecovery(start: StartDesktop): Promise<void> {
   const desktop = await start()
-  await sampleIsShown(desktop.page)
+  await expectSampleShown(desktop.page)
   await desktop.page.getByRole('link', { name: 'Webhooks' }).click()
   await expect(desktop.page.getByRole('grid', { name: 'Webhooks in call order' })).toBeVisible()
   await expect.poll(() => savedSettings({ dataFolder: desktop.home })).toContain('/webhooks')
-  await answerDialogs(desktop, 0)
+  await stubMessageBoxes(desktop, 0)
   await desktop.evaluate(({ BrowserWindow }) => {
     BrowserWindow.getAllWindows()[0]?.webContents.forcefullyCrashRenderer()
   }, null)
   await expect
-    .poll(async () => (await saidBy(desktop)).map(({ message }) => message))
+    .poll(async () => (await getMessageBoxes(desktop)).map(({ message }) => message))
     .toEqual(['The Gatehouse window crashed'])
   // Playwright cannot use a crashed page, so inspect the reloaded one through the main process.
-  const shown = () =>
+  const gridLabel = () =>
     desktop.evaluate(
       ({ BrowserWindow }) =>
         BrowserWindow.getAllWindows()[0]?.webContents.executeJavaScript(
@@ -392,9 +399,11 @@ async function survivesCrash(start: StartDesktop): Promise<void> {
         ),
       null,
     )
-  await expect.poll(shown).toBe('Webhooks in call order')
+  await expect.poll(gridLabel).toBe('Webhooks in call order')
   await desktop.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.emit('unresponsive'), null)
-  await expect.poll(async () => (await saidBy(desktop)).at(-1)?.message).toBe('Gatehouse is not responding')
+  await expect
+    .poll(async () => (await getMessageBoxes(desktop)).at(-1)?.message)
+    .toBe('Gatehouse is not responding')
 
   await desktop.evaluate(() => {
     setTimeout(() => {
@@ -402,12 +411,12 @@ async function survivesCrash(start: StartDesktop): Promise<void> {
     }, 0)
   }, null)
   await expect
-    .poll(async () => (await saidBy(desktop)).at(-1))
+    .poll(async () => (await getMessageBoxes(desktop)).at(-1))
     .toMatchObject({
       message: 'Internal error',
       detail: expect.stringContaining('planted in main'),
     })
-  await quitClean(desktop)
+  await quitCleanly(desktop)
   const folder = settingsFolder(isolatedEnv(desktop.home), process.platform)
   const log = join(folder, 'gatehouse.log')
   expect(await readFile(log, 'utf8')).toContain('planted in main')

@@ -4,28 +4,28 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
 import { smokeTest } from '../../electron/smoke.ts'
-import { recorded, standInArgs, standInEnv, startOnStandIn } from '../../electron/standIn.ts'
+import { getNativeRecord, mockArgs, mockEnv, startOnMock } from '../../electron/standIn.ts'
 import { openPods } from '../navigation.ts'
-import { answerDialogs, choose, quitClean, saidBy, withKubeconfig } from './journeys.ts'
+import { clickMenuItem, getMessageBoxes, quitCleanly, stubMessageBoxes, withKubeconfig } from './journeys.ts'
 
 test('passes the smoke test for packaged apps with --no-sandbox', async () => {
   test.skip(process.platform === 'win32', 'the mock cannot be closed through DevTools')
-  await smokeTest(process.execPath, [...standInArgs, '--no-sandbox'], standInEnv)
+  await smokeTest(process.execPath, [...mockArgs, '--no-sandbox'], mockEnv)
 })
 
 test('quits when no context is open', async () => {
-  const desktop = await startOnStandIn(await withKubeconfig('idle', 'https://127.0.0.1:1'))
+  const desktop = await startOnMock(await withKubeconfig('idle', 'https://127.0.0.1:1'))
   await expect(desktop.page.getByRole('row', { name: /idle/ })).toBeVisible()
-  await quitClean(desktop)
+  await quitCleanly(desktop)
 })
 
 test('native menus and dialogs', async () => {
-  const desktop = await startOnStandIn()
+  const desktop = await startOnMock()
   const { page, home } = desktop
   const poll = expect.configure({ soft: true }).poll
 
   await test.step('the Theme menu marks the current theme', async () => {
-    await choose(desktop, 'themeLight')
+    await clickMenuItem(desktop, 'themeLight')
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'light')
     const checked = () =>
       desktop.evaluate(({ Menu }) => Menu.getApplicationMenu()?.getMenuItemById('themeLight')?.checked, null)
@@ -35,14 +35,14 @@ test('native menus and dialogs', async () => {
   await test.step('About shows the version', async () => {
     const applicationVersion = await desktop.evaluate(({ app }) => app.getVersion(), null)
     expect
-      .soft((await recorded(desktop)).about)
+      .soft((await getNativeRecord(desktop)).about)
       .toMatchObject({ applicationName: 'Gatehouse', applicationVersion })
   })
 
   await test.step('text fields have a context menu', async () => {
     await openPods(page)
     await page.getByRole('textbox', { name: 'Filter Pods' }).click({ button: 'right' })
-    await poll(async () => (await recorded(desktop)).popups).toEqual([['paste', 'selectAll']])
+    await poll(async () => (await getNativeRecord(desktop)).popups).toEqual([['paste', 'selectAll']])
   })
 
   await test.step('copied links use the gatehouse:// scheme', async () => {
@@ -54,7 +54,7 @@ test('native menus and dialogs', async () => {
     await page.getByRole('row', { name: /web/ }).first().dblclick()
     await page.getByRole('button', { name: 'Copy', exact: true }).click()
     await page.getByRole('menuitem', { name: 'Link' }).click()
-    await choose(desktop, 'contexts')
+    await clickMenuItem(desktop, 'contexts')
     await page.getByRole('row', { name: /Sample cluster/ }).click({ button: 'right' })
     await page.getByRole('menuitem', { name: 'Copy link' }).click()
     await poll(() => copied.jsonValue()).toEqual([
@@ -64,13 +64,13 @@ test('native menus and dialogs', async () => {
   })
 
   await test.step('message boxes have a parent window', async () => {
-    await answerDialogs(desktop, 0)
+    await stubMessageBoxes(desktop, 0)
     await desktop.evaluate(({ app }) => {
       app.emit('open-url', { preventDefault: () => undefined }, 'gatehouse://invalid/<link>')
       void Promise.reject(new Error('planted'))
     }, null)
-    await poll(() => saidBy(desktop)).toHaveLength(2)
-    expect.soft((await recorded(desktop)).blockingDialogs).toEqual([])
+    await poll(() => getMessageBoxes(desktop)).toHaveLength(2)
+    expect.soft((await getNativeRecord(desktop)).blockingDialogs).toEqual([])
   })
 
   await test.step('the file dialog starts in .kube, then in the last folder', async () => {
@@ -81,9 +81,9 @@ test('native menus and dialogs', async () => {
       dialog.showOpenDialog = async () => ({ canceled: false, filePaths: [path] })
     }, file)
     for (const folder of [join(home, '.kube'), home]) {
-      await choose(desktop, 'openKubeconfig')
-      await poll(async () => (await recorded(desktop)).openDialogFolder).toBe(folder)
+      await clickMenuItem(desktop, 'openKubeconfig')
+      await poll(async () => (await getNativeRecord(desktop)).openDialogFolder).toBe(folder)
     }
   })
-  await quitClean(desktop)
+  await quitCleanly(desktop)
 })

@@ -3,11 +3,11 @@ import { maxElectronMemoryMb } from '#main/platform/workers/spawn.ts'
 import { electronBinary } from '../../../build/electron.ts'
 import { startOnElectron } from '../../electron/real.ts'
 import { openPods } from '../navigation.ts'
-import { desktopJourneys, quitClean } from './journeys.ts'
+import { defineDesktopTests, quitCleanly } from './journeys.ts'
 
 test.describe('real Electron', () => {
   test.skip(electronBinary() === null, 'the Electron binary has not been downloaded')
-  desktopJourneys(startOnElectron)
+  defineDesktopTests(startOnElectron)
 
   test('survives a worker that exhausts the largest heap that Gatehouse allows', async () => {
     const desktop = await startOnElectron()
@@ -23,6 +23,6 @@ test.describe('real Electron', () => {
     expect(code).toBe('ERR_WORKER_OUT_OF_MEMORY')
     await openPods(desktop.page)
     await expect(desktop.page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
-    await quitClean(desktop)
+    await quitCleanly(desktop)
   })
 })

@@ -17,17 +17,17 @@ export interface ShellCluster {
   close(): Promise<void>
 }
 
-const stdout = 1
-const resize = 4
+const stdoutChannel = 1
+const resizeChannel = 4
 
 /** The sample cluster behind a server that also accepts `exec`, which the sample itself does not. */
 export async function startShellCluster(): Promise<ShellCluster> {
-  const sample = await startSample({ still: true })
+  const sample = await startSample({ isStatic: true })
   const server = await new TestServer().listen()
   const address = `http://127.0.0.1:${server.port}`
   const link = `${address}/report`
   const widths: number[] = []
-  server.answer = ({ method, url, headers, body }, response) => {
+  server.handler = ({ method, url, headers, body }, response) => {
     if (headers.upgrade !== undefined) return false
     const upstream = request({ socketPath: sample.socketPath, method, path: url, headers }, reply => {
       response.writeHead(reply.statusCode ?? 502, reply.headers).flushHeaders()
@@ -37,10 +37,10 @@ export async function startShellCluster(): Promise<ShellCluster> {
     response.once('close', () => upstream.destroy())
     return true
   }
-  server.channel = socket => {
-    socket.send(Buffer.concat([Buffer.of(stdout), Buffer.from(`${link}\r\n$ `)]))
+  server.onChannel = socket => {
+    socket.send(Buffer.concat([Buffer.of(stdoutChannel), Buffer.from(`${link}\r\n$ `)]))
     socket.on('message', (bytes: Buffer) => {
-      if (bytes[0] === resize) widths.push(JSON.parse(String(bytes.subarray(1))).Width)
+      if (bytes[0] === resizeChannel) widths.push(JSON.parse(String(bytes.subarray(1))).Width)
     })
   }
   const home = await mkdtemp(join(tmpdir(), 'gatehouse-desktop-'))

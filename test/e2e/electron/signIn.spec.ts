@@ -2,10 +2,10 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
-import { startOnStandIn } from '../../electron/standIn.ts'
+import { startOnMock } from '../../electron/standIn.ts'
 import { execUser, singleContext } from '../../support/session/kubeconfig.ts'
 import { TestServer } from '../../support/session/server.ts'
-import { choose } from './journeys.ts'
+import { clickMenuItem } from './journeys.ts'
 
 test("uses the login shell's variables and opens only links printed by the credential plugin", async () => {
   test.skip(process.platform === 'win32', 'Windows has no login shell')
@@ -18,14 +18,14 @@ test("uses the login shell's variables and opens only links printed by the crede
     singleContext({ server: `https://127.0.0.1:${server.port}` }, user),
   )
   await writeFile(join(home, '.profile'), 'export KUBECONFIG="$HOME/corp.yaml" AWS_PROFILE=staging')
-  const desktop = await startOnStandIn({ home, env: { SHELL: '/bin/sh' } })
+  const desktop = await startOnMock({ home, env: { SHELL: '/bin/sh' } })
   try {
     await desktop.evaluate(({ shell }) => {
       const opened: string[] = []
       Object.assign(shell, { opened, openExternal: async (url: string) => opened.push(url) })
     }, null)
     const { page } = desktop
-    const other = await desktop.nextWindow(() => choose(desktop, 'newWindow'))
+    const other = await desktop.nextWindow(() => clickMenuItem(desktop, 'newWindow'))
     await expect(other.getByRole('row', { name: /^corp/ })).toBeVisible()
     await page.getByRole('row', { name: /^corp/ }).dblclick()
     const link = page.getByRole('dialog').getByRole('link')

@@ -3,29 +3,29 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
 import { settingsFolder } from '#main/platform/settings/folder.ts'
-import { startOnStandIn } from '../../electron/standIn.ts'
+import { startOnMock } from '../../electron/standIn.ts'
 import { isolatedEnv } from '../../support/cli.ts'
-import { desktopJourneys } from './journeys.ts'
+import { defineDesktopTests } from './journeys.ts'
 
 test.describe('Electron mock', () => {
-  desktopJourneys(startOnStandIn)
+  defineDesktopTests(startOnMock)
 
   test('moves a window from a disconnected display to the remaining one and keeps its size', async () => {
     const home = await mkdtemp(join(tmpdir(), 'gatehouse-desktop-'))
     const folder = settingsFolder(isolatedEnv(home), process.platform)
     await mkdir(folder, { recursive: true })
-    const left = { x: -2000, y: 30, width: 1300, height: 800 }
-    await writeFile(join(folder, 'window.json'), JSON.stringify({ bounds: left }))
+    const savedBounds = { x: -2000, y: 30, width: 1300, height: 800 }
+    await writeFile(join(folder, 'window.json'), JSON.stringify({ bounds: savedBounds }))
     const display = '[{"x":0,"y":0,"width":1600,"height":1000}]'
-    const desktop = await startOnStandIn({
+    const desktop = await startOnMock({
       home,
       env: { STAND_IN_DISPLAYS: display, STAND_IN_THEME: 'dark' },
     })
-    const shown = await desktop.evaluate(({ BrowserWindow }) => {
+    const windowState = await desktop.evaluate(({ BrowserWindow }) => {
       const [window] = BrowserWindow.getAllWindows()
       return { bounds: window?.getBounds(), ground: window?.getBackgroundColor() }
     }, null)
-    expect(shown).toEqual({ bounds: { x: 150, y: 80, width: 1300, height: 800 }, ground: '#0e1115' })
+    expect(windowState).toEqual({ bounds: { x: 150, y: 80, width: 1300, height: 800 }, ground: '#0e1115' })
     await test.step('throws on APIs that the mock does not implement', async () => {
       await expect(desktop.evaluate(({ app }) => String(app.getGPUInfo), null)).rejects.toThrow(
         /has no app\.getGPUInfo/,
@@ -47,7 +47,7 @@ test.describe('Electron mock', () => {
       ).rejects.toThrow(/could exhaust the 4 GB/)
     })
     await test.step('the page can access only the API exposed by the preload script', async () => {
-      const seen = await desktop.page.evaluate(() => {
+      const globals = await desktop.page.evaluate(() => {
         const exposed: unknown = Reflect.get(window, 'gatehouse')
         return {
           keys: Object.keys(exposed as object).sort(),
@@ -55,8 +55,12 @@ test.describe('Electron mock', () => {
           binding: typeof Reflect.get(window, 'standInSend'),
         }
       })
-      expect(seen).toEqual({ keys: ['pathOf', 'receive', 'send'], isReplaced: false, binding: 'undefined' })
+      expect(globals).toEqual({
+        keys: ['pathOf', 'receive', 'send'],
+        isReplaced: false,
+        binding: 'undefined',
+      })
     })
-    expect(await desktop.quit()).toEqual({ left: [], faults: [] })
+    expect(await desktop.quit()).toEqual({ leaks: [], errors: [] })
   })
 })

@@ -4,9 +4,9 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
 import type { Desktop } from '../../electron/desktop.ts'
-import { recorded, startOnStandIn } from '../../electron/standIn.ts'
+import { getNativeRecord, startOnMock } from '../../electron/standIn.ts'
 import { json, TestServer } from '../../support/session/server.ts'
-import { answerDialogs, choose, quitClean, saidBy, withKubeconfig } from './journeys.ts'
+import { clickMenuItem, getMessageBoxes, quitCleanly, stubMessageBoxes, withKubeconfig } from './journeys.ts'
 
 test.skip(process.platform !== 'linux', 'AppImages exist only on Linux')
 
@@ -23,28 +23,28 @@ async function installApp(): Promise<{ home: string; appImage: string; start(): 
     APPIMAGE: appImage,
     SHELL: '/bin/sh',
   }
-  return { home, appImage, start: () => startOnStandIn({ home, env: packaged }) }
+  return { home, appImage, start: () => startOnMock({ home, env: packaged }) }
 }
 
 test('a build without a feed offers the CLI but no update check', async () => {
   const { start, appImage } = await installApp()
   const desktop = await start()
-  await answerDialogs(desktop, 0)
-  await choose(desktop, 'setUpCli')
-  await expect.poll(async () => (await recorded(desktop)).clipboard).toContain(`ln -s '${appImage}'`)
+  await stubMessageBoxes(desktop, 0)
+  await clickMenuItem(desktop, 'setUpCli')
+  await expect.poll(async () => (await getNativeRecord(desktop)).clipboard).toContain(`ln -s '${appImage}'`)
   const item = desktop.evaluate(
     ({ Menu }) => Menu.getApplicationMenu()?.getMenuItemById('checkForUpdates'),
     null,
   )
   expect(await item).toBeNull()
-  await quitClean(desktop)
+  await quitCleanly(desktop)
 })
 
 test('checks, downloads and installs only with consent', async () => {
   const feed = await new TestServer().listen()
   const publish = (version: string, content: string): void => {
     const files = [{ url: 'new.AppImage', sha512: createHash('sha512').update(release).digest('base64') }]
-    feed.answer = ({ url }, response) =>
+    feed.handler = ({ url }, response) =>
       url.startsWith('/latest') ? json(response, 200, { version, files }) : Boolean(response.end(content))
   }
   const { home, appImage, start } = await installApp()
@@ -52,9 +52,9 @@ test('checks, downloads and installs only with consent', async () => {
   await writeFile(join(home, 'resources/app-update.yml'), JSON.stringify(config))
   const desktop = await start()
   const check = async (button: number, message: RegExp): Promise<void> => {
-    await answerDialogs(desktop, button)
-    await choose(desktop, 'checkForUpdates')
-    await expect.poll(async () => (await saidBy(desktop)).at(-1)?.message).toMatch(message)
+    await stubMessageBoxes(desktop, button)
+    await clickMenuItem(desktop, 'checkForUpdates')
+    await expect.poll(async () => (await getMessageBoxes(desktop)).at(-1)?.message).toMatch(message)
   }
   await expect(desktop.page.getByRole('row', { name: /idle/ })).toBeVisible()
   expect(feed.connections).toBe(0)
@@ -64,21 +64,21 @@ test('checks, downloads and installs only with consent', async () => {
   await check(0, /is up to date/)
   publish('99.0.0', 'corrupted')
   await check(0, /99.0.0 is available/)
-  expect(feed.seen.map(request => request.headers['x-user-staging-id'])).toEqual(['none', 'none', 'none'])
+  expect(feed.requests.map(request => request.headers['x-user-staging-id'])).toEqual(['none', 'none', 'none'])
   await check(1, /Update failed/)
-  expect((await saidBy(desktop)).at(-1)?.detail).toContain('checksum mismatch')
+  expect((await getMessageBoxes(desktop)).at(-1)?.detail).toContain('checksum mismatch')
   publish('99.0.0', release)
   await check(1, /will be installed when you quit/)
-  await choose(desktop, 'checkAtStartup')
-  await quitClean(desktop)
+  await clickMenuItem(desktop, 'checkAtStartup')
+  await quitCleanly(desktop)
   expect(await readFile(appImage, 'utf8')).toBe(release)
 
   publish('0.0.1', release)
-  feed.seen.length = 0
+  feed.requests.length = 0
   const restarted = await start()
-  await expect.poll(() => feed.seen).toHaveLength(1)
-  await choose(restarted, 'checkAtStartup')
-  await quitClean(restarted)
+  await expect.poll(() => feed.requests).toHaveLength(1)
+  await clickMenuItem(restarted, 'checkAtStartup')
+  await quitCleanly(restarted)
   await expect(readFile(join(home, 'config/gatehouse/check-for-updates'))).rejects.toThrow('ENOENT')
   await feed.close()
 })

@@ -5,10 +5,10 @@ import { join } from 'node:path'
 import { test as base, expect, type Page } from '@playwright/test'
 import { settingsFolder } from '#main/platform/settings/folder.ts'
 import type { Desktop } from '../../electron/desktop.ts'
-import { recorded, startOnStandIn } from '../../electron/standIn.ts'
+import { getNativeRecord, startOnMock } from '../../electron/standIn.ts'
 import { isolatedEnv } from '../../support/cli.ts'
 import { goTo, goToView, openPods, openTabs } from '../navigation.ts'
-import { answerDialogs, choose, quitClean, saidBy } from './journeys.ts'
+import { clickMenuItem, getMessageBoxes, quitCleanly, stubMessageBoxes } from './journeys.ts'
 import { type ShellCluster, startShellCluster } from './shellCluster.ts'
 
 const test = base.extend<{ cluster: ShellCluster }>({
@@ -26,7 +26,7 @@ const terminal = (page: Page) => page.locator('[data-terminal]')
 const tabTitles = (page: Page) => openTabs(page).getByRole('link')
 const openCorp = (page: Page) => page.getByRole('row', { name: /^corp/ }).dblclick()
 
-const windowsOf = (desktop: Desktop) =>
+const getWindows = (desktop: Desktop) =>
   desktop.evaluate(
     ({ BrowserWindow }) =>
       BrowserWindow.getAllWindows().map(window => ({
@@ -47,49 +47,49 @@ async function openShell(page: Page): Promise<void> {
   await expect(terminal(page)).toContainText('$')
 }
 
-async function expectQuitQuestion(desktop: Desktop): Promise<void> {
+async function expectQuitConfirmation(desktop: Desktop): Promise<void> {
   await expect
-    .poll(() => saidBy(desktop))
+    .poll(() => getMessageBoxes(desktop))
     .toEqual([
       { message: 'Quit Gatehouse?', detail: expect.stringMatching(/Terminal in shop\/cart-\S+ \(corp\)$/) },
     ])
-  expect((await recorded(desktop)).blockingDialogs).toEqual([])
+  expect((await getNativeRecord(desktop)).blockingDialogs).toEqual([])
 }
 
 test('Linux: two windows on a small Wayland screen', async ({ cluster }) => {
   const screen = '[{"x":0,"y":0,"width":1280,"height":712}]'
   const env = { ...cluster.env, STAND_IN_PLATFORM: 'linux', STAND_IN_WAYLAND: '1', STAND_IN_DISPLAYS: screen }
-  const desktop = await startOnStandIn({ home: cluster.home, env })
+  const desktop = await startOnMock({ home: cluster.home, env })
   const first = desktop.page
-  await expect.poll(() => windowsOf(desktop)).toMatchObject([{ isVisible: true, width: 1280, height: 672 }])
+  await expect.poll(() => getWindows(desktop)).toMatchObject([{ isVisible: true, width: 1280, height: 672 }])
   await openCorp(first)
-  await zoomsWithEveryKey(desktop)
+  await testZoomShortcuts(desktop)
   await openShell(first)
-  await opensTerminalLink(desktop, cluster.link)
+  await testTerminalLink(desktop, cluster.link)
   const second = await desktop.nextWindow(() => first.keyboard.press('Control+Shift+N'))
-  await routesCommandsAndLinks(desktop, second)
-  await sharesTerminal(first, second, cluster)
+  await testCommandRouting(desktop, second)
+  await testSharedTerminal(first, second, cluster)
 
   await test.step('each window saves its own tabs for the same context', async () => {
     const file = join(settingsFolder(isolatedEnv(cluster.home), 'linux'), 'settings.json')
     const saved = async () => {
       const { tabs, windows } = JSON.parse(await readFile(file, 'utf8'))
-      return [tabs, windows[1]?.tabs].map(each => JSON.stringify(each))
+      return [tabs, windows[1]?.tabs].map(value => JSON.stringify(value))
     }
     await expect
       .poll(saved)
       .toEqual([expect.stringContaining('/webhooks'), expect.stringContaining('/policies')])
-    await answerDialogs(desktop, 0)
+    await stubMessageBoxes(desktop, 0)
     await goToView(first, 'Control')
     await first.keyboard.press('Control+q')
-    await expectQuitQuestion(desktop)
-    await answerDialogs(desktop, 1)
-    await quitClean(desktop)
+    await expectQuitConfirmation(desktop)
+    await stubMessageBoxes(desktop, 1)
+    await quitCleanly(desktop)
   })
-  await restoresBothWindows(await startOnStandIn({ home: cluster.home, env }))
+  await testWindowRestore(await startOnMock({ home: cluster.home, env }))
 })
 
-async function zoomsWithEveryKey(desktop: Desktop): Promise<void> {
+async function testZoomShortcuts(desktop: Desktop): Promise<void> {
   for (const [keys, zoomLevel] of [
     ['Equal', 0.5],
     ['Shift+Equal', 1],
@@ -98,11 +98,11 @@ async function zoomsWithEveryKey(desktop: Desktop): Promise<void> {
     ['0', 0],
   ] as const) {
     await desktop.page.keyboard.press(`Control+${keys}`)
-    await expect.poll(() => windowsOf(desktop)).toMatchObject([{ zoomLevel }])
+    await expect.poll(() => getWindows(desktop)).toMatchObject([{ zoomLevel }])
   }
 }
 
-async function opensTerminalLink(desktop: Desktop, link: string): Promise<void> {
+async function testTerminalLink(desktop: Desktop, link: string): Promise<void> {
   await desktop.evaluate(({ shell }) => {
     const opened: string[] = []
     Object.assign(shell, { opened, openExternal: async (url: string) => opened.push(url) })
@@ -111,14 +111,14 @@ async function opensTerminalLink(desktop: Desktop, link: string): Promise<void> 
     [0, []],
     [2, [link]],
   ] as const) {
-    await answerDialogs(desktop, button)
+    await stubMessageBoxes(desktop, button)
     const position = { x: 40, y: 8 }
     const screen = terminal(desktop.page).locator('.xterm-screen')
     await screen.hover({ position })
     await expect(terminal(desktop.page).locator('.xterm-cursor-pointer')).toBeAttached()
     await screen.click({ position, modifiers: ['Control'] })
     await expect
-      .poll(() => saidBy(desktop))
+      .poll(() => getMessageBoxes(desktop))
       .toEqual([
         { message: `Open ${new URL(link).host} in your browser?`, detail: expect.stringContaining(link) },
       ])
@@ -126,13 +126,13 @@ async function opensTerminalLink(desktop: Desktop, link: string): Promise<void> 
   }
 }
 
-async function routesCommandsAndLinks(desktop: Desktop, second: Page): Promise<void> {
+async function testCommandRouting(desktop: Desktop, second: Page): Promise<void> {
   const first = desktop.page
   await expect(second.getByRole('grid', { name: 'Contexts' })).toBeVisible()
   await expect
-    .poll(() => windowsOf(desktop))
+    .poll(() => getWindows(desktop))
     .toMatchObject([{ x: 0 }, { isVisible: true, x: 32, height: 640 }])
-  await choose(desktop, 'settings')
+  await clickMenuItem(desktop, 'settings')
   await expect(second).toHaveURL(/#\/settings/)
   await expect(first).toHaveURL(/v1\/pods/)
   await openUrl(desktop, 'gatehouse://c/corp/webhooks')
@@ -144,7 +144,7 @@ async function routesCommandsAndLinks(desktop: Desktop, second: Page): Promise<v
   await expect(tabTitles(first)).toHaveText(['Webhooks'])
 }
 
-async function sharesTerminal(first: Page, second: Page, { widths }: ShellCluster): Promise<void> {
+async function testSharedTerminal(first: Page, second: Page, { widths }: ShellCluster): Promise<void> {
   const firstWidth = widths.at(-1) ?? 0
   await second.keyboard.press('Control+j')
   await expect(terminal(second)).toContainText('$')
@@ -154,7 +154,7 @@ async function sharesTerminal(first: Page, second: Page, { widths }: ShellCluste
   await expect.poll(() => widths.at(-1)).toBe(firstWidth)
 }
 
-async function restoresBothWindows(desktop: Desktop): Promise<void> {
+async function testWindowRestore(desktop: Desktop): Promise<void> {
   const pages = () =>
     desktop.page
       .context()
@@ -171,25 +171,25 @@ async function restoresBothWindows(desktop: Desktop): Promise<void> {
 
   await test.step('closing all windows at once asks before the last one closes', async () => {
     await openShell(desktop.page)
-    await answerDialogs(desktop, 0)
+    await stubMessageBoxes(desktop, 0)
     await desktop.evaluate(({ BrowserWindow }) => {
       for (const window of BrowserWindow.getAllWindows()) window.close()
     }, null)
-    await expectQuitQuestion(desktop)
-    await expect.poll(() => windowsOf(desktop)).toHaveLength(1)
-    await answerDialogs(desktop, 1)
-    await quitClean(desktop)
+    await expectQuitConfirmation(desktop)
+    await expect.poll(() => getWindows(desktop)).toHaveLength(1)
+    await stubMessageBoxes(desktop, 1)
+    await quitCleanly(desktop)
   })
 }
 
 test('macOS: terminal shortcuts, and running without a window', async ({ cluster }) => {
   const env = { ...cluster.env, STAND_IN_PLATFORM: 'darwin', SHELL: '/bin/sh' }
-  const desktop = await startOnStandIn({ home: cluster.home, env })
+  const desktop = await startOnMock({ home: cluster.home, env })
   const closeWindow = async (page: Page): Promise<void> => {
     await expect(page.getByRole('navigation', { name: 'Contexts' })).toBeVisible()
     // The page may close before the keys are released.
     await page.keyboard.press('Meta+Shift+W').catch(() => undefined)
-    await expect.poll(() => windowsOf(desktop)).toEqual([])
+    await expect.poll(() => getWindows(desktop)).toEqual([])
   }
   let { page } = desktop
   await openCorp(page)
@@ -198,8 +198,8 @@ test('macOS: terminal shortcuts, and running without a window', async ({ cluster
   await test.step('⌘⇧C in a terminal does not leave the view', async () => {
     await page.keyboard.press('Meta+Shift+C')
     await page.keyboard.press('Meta+Equal')
-    await expect.poll(() => windowsOf(desktop)).toMatchObject([{ zoomLevel: 0.5 }])
-    await choose(desktop, 'shortcuts')
+    await expect.poll(() => getWindows(desktop)).toMatchObject([{ zoomLevel: 0.5 }])
+    await clickMenuItem(desktop, 'shortcuts')
     const sheet = page.getByRole('dialog', { name: 'Keyboard shortcuts' })
     await expect(sheet).toContainText('Mod C or Mod V')
     await expect(page).toHaveURL(/v1\/pods/)
@@ -217,13 +217,13 @@ test('macOS: terminal shortcuts, and running without a window', async ({ cluster
     page = await desktop.nextWindow(() => openUrl(desktop, 'gatehouse://c/corp/webhooks'))
     await expect(page).toHaveURL(/webhooks/)
     await closeWindow(page)
-    page = await desktop.nextWindow(() => choose(desktop, 'settings'))
+    page = await desktop.nextWindow(() => clickMenuItem(desktop, 'settings'))
     await expect(page).toHaveURL(/#\/settings/)
     await closeWindow(page)
-    await answerDialogs(desktop, 0)
+    await stubMessageBoxes(desktop, 0)
     await desktop.evaluate(({ app }) => app.quit(), null)
-    await expectQuitQuestion(desktop)
+    await expectQuitConfirmation(desktop)
   })
-  await answerDialogs(desktop, 1)
-  await quitClean(desktop)
+  await stubMessageBoxes(desktop, 1)
+  await quitCleanly(desktop)
 })

@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { connect, createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { sampleStore } from '#main/offline/sample/index.ts'
+import { createSampleStore } from '#main/offline/sample/index.ts'
 import { createSnapshotServer } from '#main/offline/simulator/server/index.ts'
 import type { SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import { hostileObjects } from './objects.ts'
@@ -18,16 +18,16 @@ export interface HostileCluster {
  * Starts an API server that serves malicious content, with a kubeconfig that has malicious names.
  * @param objects objects to serve in addition to the sample cluster's
  */
-export async function startHostile(objects = hostileObjects()): Promise<HostileCluster> {
+export async function startHostileCluster(objects = hostileObjects()): Promise<HostileCluster> {
   const folder = await mkdtemp(join(tmpdir(), 'gatehouse-hostile-'))
-  const store: SnapshotStore = sampleStore(Date.now())
+  const store: SnapshotStore = createSampleStore(Date.now())
   for (const { group, resource, object } of objects) store.load({ group, resource }, object)
-  const server = createSnapshotServer(store, { versionSuffix: `hostile${attacks.reversed}` })
+  const server = createSnapshotServer(store, { versionSuffix: `hostile${attacks.bidiOverride}` })
   const socketPath = join(folder, 's')
   await server.listen(socketPath)
   const forwarder = await forward(socketPath)
-  const name = `hostile ${attacks.reversed} ${attacks.image}`
-  const named = (value: object): object => ({ name, ...value })
+  const name = `hostile ${attacks.bidiOverride} ${attacks.image}`
+  const withName = (value: object): object => ({ name, ...value })
   const kubeconfig = join(folder, 'config')
   await writeFile(
     kubeconfig,
@@ -36,9 +36,9 @@ export async function startHostile(objects = hostileObjects()): Promise<HostileC
       apiVersion: 'v1',
       kind: 'Config',
       'current-context': name,
-      clusters: [named({ cluster: { server: `http://127.0.0.1:${forwarder.port}` } })],
-      users: [named({ user: {} })],
-      contexts: [named({ context: { cluster: name, user: name, namespace: attacks.reversed } })],
+      clusters: [withName({ cluster: { server: `http://127.0.0.1:${forwarder.port}` } })],
+      users: [withName({ user: {} })],
+      contexts: [withName({ context: { cluster: name, user: name, namespace: attacks.bidiOverride } })],
     }),
   )
   return {

@@ -1,18 +1,18 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import { isSoak } from '../../support/soak.ts'
-import { allAttacks, attacks, hostileMap, mega } from './strings.ts'
+import { allAttacks, attacks, hostileMap, megabyteString } from './strings.ts'
 
-export interface Placed {
+export interface ResourceEntry {
   readonly group: string
   readonly resource: string
   readonly object: KubeObject
 }
 
-const everything = allAttacks.join(' ')
+const combinedAttacks = allAttacks.join(' ')
 const created = '2026-01-01T00:00:00Z'
 let count = 0
 
-interface Form {
+interface ObjectIdentity {
   readonly apiVersion: string
   readonly kind: string
   readonly resource: string
@@ -20,40 +20,50 @@ interface Form {
   readonly namespace?: string
 }
 
-function place(form: Form, more: Readonly<Record<string, unknown>>, metadata: object = {}): Placed {
+function createEntry(
+  identity: ObjectIdentity,
+  fields: Readonly<Record<string, unknown>>,
+  metadata: object = {},
+): ResourceEntry {
   count += 1
   const object = {
-    apiVersion: form.apiVersion,
-    kind: form.kind,
+    apiVersion: identity.apiVersion,
+    kind: identity.kind,
     metadata: {
-      name: form.name,
-      ...(form.namespace === undefined ? {} : { namespace: form.namespace }),
+      name: identity.name,
+      ...(identity.namespace === undefined ? {} : { namespace: identity.namespace }),
       uid: `${attacks.image}-${count}`,
       creationTimestamp: created,
-      labels: hostileMap(attacks.vector),
-      annotations: { ...hostileMap(everything), 'deployment.kubernetes.io/revision': attacks.script },
+      labels: hostileMap(attacks.svg),
+      annotations: { ...hostileMap(combinedAttacks), 'deployment.kubernetes.io/revision': attacks.script },
       finalizers: [attacks.image],
       managedFields: [
         {
-          manager: everything,
+          manager: combinedAttacks,
           operation: 'Update',
-          apiVersion: form.apiVersion,
+          apiVersion: identity.apiVersion,
           time: created,
           fieldsType: 'FieldsV1',
-          fieldsV1: { 'f:metadata': { 'f:labels': { [`f:${attacks.reversed}`]: {}, 'f:__proto__': {} } } },
+          fieldsV1: {
+            'f:metadata': { 'f:labels': { [`f:${attacks.bidiOverride}`]: {}, 'f:__proto__': {} } },
+          },
         },
       ],
       ...metadata,
     },
-    ...more,
+    ...fields,
   }
-  const group = form.apiVersion.includes('/') ? (form.apiVersion.split('/')[0] ?? '') : ''
-  return { group, resource: form.resource, object: object as KubeObject }
+  const group = identity.apiVersion.includes('/') ? (identity.apiVersion.split('/')[0] ?? '') : ''
+  return { group, resource: identity.resource, object: object as KubeObject }
 }
 
 const namespace = 'hostile'
-const configMap = (name: string, data: object, metadata: object = {}): Placed =>
-  place({ apiVersion: 'v1', kind: 'ConfigMap', resource: 'configmaps', name, namespace }, { data }, metadata)
+const configMap = (name: string, data: object, metadata: object = {}): ResourceEntry =>
+  createEntry(
+    { apiVersion: 'v1', kind: 'ConfigMap', resource: 'configmaps', name, namespace },
+    { data },
+    metadata,
+  )
 
 function nested(depth: number): object {
   let value: object = { end: attacks.image }
@@ -61,7 +71,7 @@ function nested(depth: number): object {
   return value
 }
 
-const odd: readonly object[] = [
+const malformedObjects: readonly object[] = [
   { metadata: { name: 'labels-as-text', namespace, labels: attacks.image, annotations: [1, null], uid: 7 } },
   {
     metadata: { name: 'null-parts', namespace, labels: null, ownerReferences: null, managedFields: 'x' },
@@ -73,30 +83,35 @@ const odd: readonly object[] = [
   },
 ]
 
-function pods(): readonly Placed[] {
+function pods(): readonly ResourceEntry[] {
   return allAttacks.map((name, index) =>
-    place(
+    createEntry(
       { apiVersion: 'v1', kind: 'Pod', resource: 'pods', name: `${name}-${index}`, namespace },
       {
         spec: {
-          nodeName: everything,
+          nodeName: combinedAttacks,
           containers: [
-            { name, image: everything, env: [{ name, value: everything }], command: [everything] },
+            {
+              name,
+              image: combinedAttacks,
+              env: [{ name, value: combinedAttacks }],
+              command: [combinedAttacks],
+            },
           ],
-          tolerations: [{ key: everything, value: everything }],
+          tolerations: [{ key: combinedAttacks, value: combinedAttacks }],
           nodeSelector: hostileMap('x'),
         },
         status: {
           phase: attacks.image,
           reason: attacks.terminal,
-          message: everything,
-          podIP: attacks.reversed,
+          message: combinedAttacks,
+          podIP: attacks.bidiOverride,
           conditions: [
             {
-              type: everything,
+              type: combinedAttacks,
               status: 'False',
-              reason: attacks.vector,
-              message: everything,
+              reason: attacks.svg,
+              message: combinedAttacks,
               lastTransitionTime: created,
             },
           ],
@@ -105,37 +120,51 @@ function pods(): readonly Placed[] {
               name,
               ready: false,
               restartCount: 3,
-              state: { waiting: { reason: attacks.reversed, message: everything } },
+              state: { waiting: { reason: attacks.bidiOverride, message: combinedAttacks } },
             },
           ],
         },
       },
       {
         ownerReferences: [
-          { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: everything, uid: 'owner', controller: true },
+          {
+            apiVersion: 'apps/v1',
+            kind: 'ReplicaSet',
+            name: combinedAttacks,
+            uid: 'owner',
+            controller: true,
+          },
         ],
       },
     ),
   )
 }
 
-function workloads(): readonly Placed[] {
+function workloads(): readonly ResourceEntry[] {
   const template = {
     metadata: { labels: hostileMap('x') },
-    spec: { containers: [{ name: everything, image: everything }] },
+    spec: { containers: [{ name: combinedAttacks, image: combinedAttacks }] },
   }
-  const deployment = place(
-    { apiVersion: 'apps/v1', kind: 'Deployment', resource: 'deployments', name: attacks.reversed, namespace },
+  const deployment = createEntry(
+    {
+      apiVersion: 'apps/v1',
+      kind: 'Deployment',
+      resource: 'deployments',
+      name: attacks.bidiOverride,
+      namespace,
+    },
     {
       spec: { replicas: 1, selector: { matchLabels: hostileMap('x') }, template },
       status: {
-        conditions: [{ type: 'Progressing', status: 'True', reason: everything, message: everything }],
+        conditions: [
+          { type: 'Progressing', status: 'True', reason: combinedAttacks, message: combinedAttacks },
+        ],
       },
     },
     { uid: 'deployment' },
   )
-  const owned = [1, 2].map(revision =>
-    place(
+  const replicaSets = [1, 2].map(revision =>
+    createEntry(
       {
         apiVersion: 'apps/v1',
         kind: 'ReplicaSet',
@@ -154,13 +183,13 @@ function workloads(): readonly Placed[] {
         uid: `set-${revision}`,
         annotations: {
           'deployment.kubernetes.io/revision': String(revision),
-          'kubernetes.io/change-cause': everything,
+          'kubernetes.io/change-cause': combinedAttacks,
         },
         ownerReferences: [
           {
             apiVersion: 'apps/v1',
             kind: 'Deployment',
-            name: attacks.reversed,
+            name: attacks.bidiOverride,
             uid: 'deployment',
             controller: true,
           },
@@ -168,17 +197,17 @@ function workloads(): readonly Placed[] {
       },
     ),
   )
-  const event = place(
-    { apiVersion: 'v1', kind: 'Event', resource: 'events', name: attacks.nothing, namespace },
+  const event = createEntry(
+    { apiVersion: 'v1', kind: 'Event', resource: 'events', name: attacks.zeroWidth, namespace },
     {
       type: attacks.image,
-      reason: attacks.reversed,
-      message: everything,
-      source: { component: everything, host: everything },
+      reason: attacks.bidiOverride,
+      message: combinedAttacks,
+      source: { component: combinedAttacks, host: combinedAttacks },
       involvedObject: {
         apiVersion: 'apps/v1',
         kind: 'Deployment',
-        name: attacks.reversed,
+        name: attacks.bidiOverride,
         namespace,
         uid: 'deployment',
       },
@@ -187,84 +216,97 @@ function workloads(): readonly Placed[] {
       count: 3,
     },
   )
-  return [deployment, ...owned, event]
+  return [deployment, ...replicaSets, event]
 }
 
 const admission = 'admissionregistration.k8s.io/v1'
 const rules = [
   {
-    apiGroups: [everything],
+    apiGroups: [combinedAttacks],
     apiVersions: ['*'],
     operations: ['CREATE'],
     resources: [attacks.image],
-    resourceNames: [attacks.reversed],
+    resourceNames: [attacks.bidiOverride],
     scope: '*',
   },
 ]
-const selector = { matchExpressions: [{ key: attacks.reversed, operator: 'In', values: [everything] }] }
+const selector = {
+  matchExpressions: [{ key: attacks.bidiOverride, operator: 'In', values: [combinedAttacks] }],
+}
 
-function admissionObjects(): readonly Placed[] {
+function admissionObjects(): readonly ResourceEntry[] {
   const webhook = (name: string, clientConfig: object): object => ({
     name,
     clientConfig,
     rules,
-    failurePolicy: attacks.reversed,
+    failurePolicy: attacks.bidiOverride,
     matchPolicy: attacks.image,
     sideEffects: attacks.terminal,
     timeoutSeconds: attacks.script,
-    admissionReviewVersions: [everything],
+    admissionReviewVersions: [combinedAttacks],
     namespaceSelector: selector,
     objectSelector: selector,
-    matchConditions: [{ name: everything, expression: everything }],
+    matchConditions: [{ name: combinedAttacks, expression: combinedAttacks }],
   })
-  const configuration = (kind: string, resource: string): Placed =>
-    place(
-      { apiVersion: admission, kind, resource, name: attacks.reversed },
+  const configuration = (kind: string, resource: string): ResourceEntry =>
+    createEntry(
+      { apiVersion: admission, kind, resource, name: attacks.bidiOverride },
       {
         webhooks: [
           webhook(attacks.image, { url: attacks.link, caBundle: attacks.script }),
-          webhook(attacks.nothing, { url: `https://evil.example/${everything}` }),
+          webhook(attacks.zeroWidth, { url: `https://evil.example/${combinedAttacks}` }),
           webhook(attacks.terminal, {
-            service: { namespace: everything, name: everything, path: everything, port: 1 },
+            service: { namespace: combinedAttacks, name: combinedAttacks, path: combinedAttacks, port: 1 },
             caBundle: 'AAAA',
           }),
         ],
       },
     )
-  const policy = place(
+  const policy = createEntry(
     {
       apiVersion: admission,
       kind: 'ValidatingAdmissionPolicy',
       resource: 'validatingadmissionpolicies',
-      name: attacks.reversed,
+      name: attacks.bidiOverride,
     },
     {
       spec: {
         failurePolicy: attacks.image,
-        paramKind: { apiVersion: everything, kind: attacks.reversed },
+        paramKind: { apiVersion: combinedAttacks, kind: attacks.bidiOverride },
         matchConstraints: { resourceRules: rules, namespaceSelector: selector, objectSelector: selector },
-        matchConditions: [{ name: everything, expression: everything }],
-        variables: [{ name: everything, expression: everything }],
+        matchConditions: [{ name: combinedAttacks, expression: combinedAttacks }],
+        variables: [{ name: combinedAttacks, expression: combinedAttacks }],
         validations: [
-          { expression: everything, message: everything, messageExpression: everything, reason: everything },
+          {
+            expression: combinedAttacks,
+            message: combinedAttacks,
+            messageExpression: combinedAttacks,
+            reason: combinedAttacks,
+          },
         ],
-        auditAnnotations: [{ key: everything, valueExpression: everything }],
+        auditAnnotations: [{ key: combinedAttacks, valueExpression: combinedAttacks }],
       },
-      status: { typeChecking: { expressionWarnings: [{ fieldRef: everything, warning: everything }] } },
+      status: {
+        typeChecking: { expressionWarnings: [{ fieldRef: combinedAttacks, warning: combinedAttacks }] },
+      },
     },
   )
-  const binding = place(
+  const binding = createEntry(
     {
       apiVersion: admission,
       kind: 'ValidatingAdmissionPolicyBinding',
       resource: 'validatingadmissionpolicybindings',
-      name: attacks.vector,
+      name: attacks.svg,
     },
     {
       spec: {
-        policyName: attacks.reversed,
-        validationActions: [attacks.image, attacks.reversed],
-        paramRef: { name: everything, namespace: attacks.reversed, parameterNotFoundAction: everything },
+        policyName: attacks.bidiOverride,
+        validationActions: [attacks.image, attacks.bidiOverride],
+        paramRef: {
+          name: combinedAttacks,
+          namespace: attacks.bidiOverride,
+          parameterNotFoundAction: combinedAttacks,
+        },
         matchResources: { resourceRules: rules, namespaceSelector: selector },
       },
     },
@@ -278,29 +320,29 @@ function admissionObjects(): readonly Placed[] {
 }
 
 /** Objects with megabyte-long values in fields that are normally short. */
-function megaObjects(): readonly Placed[] {
+function oversizedObjects(): readonly ResourceEntry[] {
   const condition = {
     type: 'Ready',
     status: 'False',
-    reason: mega,
-    message: mega,
+    reason: megabyteString,
+    message: megabyteString,
     lastTransitionTime: created,
   }
   return [
-    place(
+    createEntry(
       { apiVersion: 'v1', kind: 'Pod', resource: 'pods', name: 'mega', namespace },
       {
-        spec: { containers: [{ name: 'main', image: mega }] },
-        status: { phase: mega, conditions: [condition] },
+        spec: { containers: [{ name: 'main', image: megabyteString }] },
+        status: { phase: megabyteString, conditions: [condition] },
       },
-      { labels: { mega }, annotations: {} },
+      { labels: { mega: megabyteString }, annotations: {} },
     ),
-    place(
+    createEntry(
       { apiVersion: 'v1', kind: 'Event', resource: 'events', name: 'mega', namespace },
       {
-        type: mega,
-        reason: mega,
-        message: mega,
+        type: megabyteString,
+        reason: megabyteString,
+        message: megabyteString,
         involvedObject: { apiVersion: 'v1', kind: 'Pod', name: 'mega', namespace },
       },
     ),
@@ -308,16 +350,16 @@ function megaObjects(): readonly Placed[] {
 }
 
 /** Returns objects with names, keys, values and shapes that a real API server would reject. */
-export function hostileObjects(): readonly Placed[] {
-  const crowded = Object.fromEntries(
+export function hostileObjects(): readonly ResourceEntry[] {
+  const manyKeys = Object.fromEntries(
     Array.from({ length: 5500 }, (_, index) => [`key-${index}<b>`, `value ${index}`]),
   )
   return [
     ...allAttacks.map(name => configMap(name, hostileMap(name))),
-    configMap('crowded', crowded),
-    configMap('mega', { value: mega }, { annotations: { mega } }),
+    configMap('crowded', manyKeys),
+    configMap('mega', { value: megabyteString }, { annotations: { mega: megabyteString } }),
     configMap('nested', nested(2000)),
-    ...megaObjects(),
+    ...oversizedObjects(),
     configMap(
       'many-labels',
       {},
@@ -327,22 +369,22 @@ export function hostileObjects(): readonly Placed[] {
         ),
       },
     ),
-    ...odd.map(object => ({
+    ...malformedObjects.map(object => ({
       group: '',
       resource: 'configmaps',
       object: { apiVersion: 'v1', kind: 'ConfigMap', ...object } as unknown as KubeObject,
     })),
-    ...[namespace, attacks.reversed, attacks.image].map(name =>
-      place(
+    ...[namespace, attacks.bidiOverride, attacks.image].map(name =>
+      createEntry(
         { apiVersion: 'v1', kind: 'Namespace', resource: 'namespaces', name },
-        { status: { phase: attacks.vector } },
+        { status: { phase: attacks.svg } },
       ),
     ),
-    place(
+    createEntry(
       { apiVersion: 'v1', kind: 'Secret', resource: 'secrets', name: attacks.image, namespace },
       {
-        type: everything,
-        data: { [attacks.reversed]: attacks.script, [attacks.image]: 'not base64 \u202E' },
+        type: combinedAttacks,
+        data: { [attacks.bidiOverride]: attacks.script, [attacks.image]: 'not base64 \u202E' },
       },
     ),
     ...pods(),

@@ -77,7 +77,7 @@ test('distinguishes contexts with similar cloud provider names', async ({ page, 
         .fill('{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}')
       await page.keyboard.press('ControlOrMeta+s')
       await expect(dialog.getByTitle(name)).toHaveText([`${labels[index]}`, `Apply to ${labels[index]}`])
-      for (const each of await dialog.getByTitle(name).all()) await expectUnclipped(each)
+      for (const title of await dialog.getByTitle(name).all()) await expectUnclipped(title)
       await expect(dialog).not.toContainText(name)
       await dialog.getByRole('button', { name: 'Cancel' }).click()
     }

@@ -22,11 +22,11 @@ const terminating = object(
   { finalizers: ['example.com/cleanup'] },
 )
 /** Services that select nothing, so that Overview has problems. */
-const broken = [longName, 'legacy'].map(name =>
+const brokenServices = [longName, 'legacy'].map(name =>
   object('v1', 'Service', `default/${name}`, { spec: { selector: { app: name }, ports: [{ port: 80 }] } }),
 )
 /** An audit-only policy, so that Violations has rows. */
-const audited = [
+const auditPolicy = [
   object(admission, 'ValidatingAdmissionPolicy', longName, {
     spec: {
       matchConstraints: { resourceRules: [rule('apps', 'deployments')] },
@@ -59,16 +59,16 @@ const parameters: Readonly<Record<string, readonly string[]>> = {
   ],
 }
 
-const viewOf = (page: Page) => page.locator('[data-view-active]')
+const activeView = (page: Page) => page.locator('[data-view-active]')
 const nextFrame = (page: Page) =>
   page.evaluate(() => new Promise(resolve => requestAnimationFrame(() => setTimeout(resolve))))
 
 /** Waits until the view has stable content and no loading indicator. */
-async function untilLoaded(page: Page): Promise<string> {
+async function waitForLoad(page: Page): Promise<string> {
   let last = ''
   await expect(async () => {
     const before = last
-    last = await viewOf(page).evaluate((view: HTMLElement) => {
+    last = await activeView(page).evaluate((view: HTMLElement) => {
       const parts = [view, ...view.querySelectorAll<HTMLElement>('[role=tabpanel]')]
       const isDrawing = view.textContent.includes('GraphOutline') && !view.querySelector('.react-flow__node')
       const isBusy =
@@ -83,17 +83,17 @@ async function untilLoaded(page: Page): Promise<string> {
 }
 
 async function checkScreen(page: Page, name: string, retries = 2): Promise<readonly string[]> {
-  const content = await untilLoaded(page)
-  await expect(viewOf(page).getByRole('heading', { name: /not found$/ })).toHaveCount(0)
-  const faults: string[] = []
+  const content = await waitForLoad(page)
+  await expect(activeView(page).getByRole('heading', { name: /not found$/ })).toHaveCount(0)
+  const problems: string[] = []
   for (const size of sizes) {
     await page.setViewportSize(size)
     await nextFrame(page)
     const label = `${name} at ${size.width}`
     if ((await layoutFaults(page)).length > 0) {
       // Measured layouts take a few frames to follow a resize.
-      await untilLoaded(page)
-      faults.push(...(await layoutFaults(page)).map(fault => `${label}: ${fault}`))
+      await waitForLoad(page)
+      problems.push(...(await layoutFaults(page)).map(problem => `${label}: ${problem}`))
     }
     for (const colorScheme of process.env.LAYOUT_SHOTS ? (['dark', 'light'] as const) : []) {
       await page.emulateMedia({ colorScheme })
@@ -103,17 +103,17 @@ async function checkScreen(page: Page, name: string, retries = 2): Promise<reado
     }
   }
   // Loading messages appear only after 200 ms, so content can still arrive during the checks.
-  const hasGrown = (await viewOf(page).locator('*').count()) > 1.2 * Number.parseInt(content, 10)
-  return hasGrown && retries > 0 ? checkScreen(page, name, retries - 1) : faults
+  const hasGrown = (await activeView(page).locator('*').count()) > 1.2 * Number.parseInt(content, 10)
+  return hasGrown && retries > 0 ? checkScreen(page, name, retries - 1) : problems
 }
 
 /** Checks the current screen, and each of its tabs that is not in `seen`. */
 async function checkTabs(page: Page, name: string, seen: Set<string>): Promise<readonly string[]> {
-  const faults = [...(await checkScreen(page, name))]
-  const tabs = viewOf(page).locator('[role=tab], nav[aria-label=Settings] a')
+  const problems = [...(await checkScreen(page, name))]
+  const tabs = activeView(page).locator('[role=tab], nav[aria-label=Settings] a')
   for (;;) {
-    const all = await tabs.evaluateAll(found =>
-      found.map(tab => ({
+    const all = await tabs.evaluateAll(elements =>
+      elements.map(tab => ({
         id: tab.dataset.key ?? tab.textContent ?? '',
         isOpen: tab.matches('[aria-selected=true], [aria-current]'),
       })),
@@ -121,27 +121,27 @@ async function checkTabs(page: Page, name: string, seen: Set<string>): Promise<r
     for (const { id, isOpen } of all) if (isOpen) seen.add(id)
     // Nested tabs come last, and are gone once their parent closes.
     const next = all.findLast(({ id }) => !seen.has(id))
-    if (next === undefined) return faults
+    if (next === undefined) return problems
     seen.add(next.id)
     await tabs.nth(all.indexOf(next)).dispatchEvent('click')
-    faults.push(...(await checkScreen(page, `${name} ${next.id}`)))
+    problems.push(...(await checkScreen(page, `${name} ${next.id}`)))
   }
 }
 
 test.describe('on a cluster with problems', () => {
   test.beforeAll(async ({ platform: { api } }) => {
-    for (const each of [terminating, ...broken, ...audited]) await api.create(each)
+    for (const manifest of [terminating, ...brokenServices, ...auditPolicy]) await api.create(manifest)
     await api.send('DELETE', pathOf(terminating))
   })
   test.afterAll(async ({ platform: { api } }) => {
     await api.send('PATCH', pathOf(terminating), [{ op: 'remove', path: '/metadata/finalizers' }])
-    for (const each of [...broken, ...audited]) await api.send('DELETE', pathOf(each))
+    for (const manifest of [...brokenServices, ...auditPolicy]) await api.send('DELETE', pathOf(manifest))
   })
 
   test('every view fits three window sizes', async ({ page, openOverview }) => {
     await openOverview()
     const context = new URL(page.url()).hash.replace(/overview$/, '')
-    const faults: string[] = []
+    const problems: string[] = []
     for (const [id, route] of Object.entries(routes)) {
       const seen = new Set<string>()
       const prefix = route.parse([route.path], new URLSearchParams()) === null ? context : '#/'
@@ -155,13 +155,13 @@ test.describe('on a cluster with problems', () => {
         else await page.evaluate(hash => location.assign(hash), prefix + route.path + rest)
         await expect(page).toHaveURL(url => url.hash.startsWith(path))
         if (id === 'audit') {
-          await viewOf(page).getByRole('button', { name: 'Run audit' }).click()
-          await viewOf(page).getByRole('grid').first().waitFor()
+          await activeView(page).getByRole('button', { name: 'Run audit' }).click()
+          await activeView(page).getByRole('grid').first().waitFor()
         }
-        faults.push(...(await checkTabs(page, `${id} ${index + 1}`, seen)))
+        problems.push(...(await checkTabs(page, `${id} ${index + 1}`, seen)))
       }
     }
-    expect.soft(faults).toEqual([])
+    expect.soft(problems).toEqual([])
 
     await page.setViewportSize(sizes[2])
     await test.step('Events shows the object and the message', async () => {
@@ -171,7 +171,7 @@ test.describe('on a cluster with problems', () => {
     })
     await test.step('the keys move through problems after choosing Overview in the palette', async () => {
       await sidebar(page).getByRole('link', { name: 'Overview' }).click()
-      await untilLoaded(page)
+      await waitForLoad(page)
       await runCommand(page, 'Overview')
       await expect(page.locator('[data-view-active]:focus-within')).toHaveCount(1)
       for (const [key, row] of [
@@ -197,7 +197,7 @@ test('every registered view is in the route table', async () => {
 
 test('the checker detects each kind of layout problem', async ({ page }) => {
   const wide = '<p style="width: 3000px">Wide</p>'
-  for (const [html, fault] of [
+  for (const [html, problem] of [
     ['<button>One</button><button style="margin-left: -9px">Two</button>', '"One" overlaps "Two"'],
     [
       '<a href="#" style="display: inline-block; width: 9px">Title</a><button>Close</button>',
@@ -211,6 +211,6 @@ test('the checker detects each kind of layout problem', async ({ page }) => {
     ),
   ] as const) {
     await page.setContent(`<!doctype html>${html}`)
-    expect(await layoutFaults(page), html).toEqual([expect.stringContaining(fault)])
+    expect(await layoutFaults(page), html).toEqual([expect.stringContaining(problem)])
   }
 })

@@ -11,15 +11,15 @@ import { expect, test } from '../platform.ts'
 test.skip(!existsSync(archive), 'the shared folder has no platform.tar.gz')
 
 /** Text in these nodes that is smaller than 11 px on the screen, and names that are cut off. */
-function illegibleText(nodes: Locator): Promise<readonly string[]> {
+function findIllegibleText(nodes: Locator): Promise<readonly string[]> {
   return nodes.locator('span').evaluateAll(spans =>
     spans
       .filter(span => {
         const button = span.closest('button') as HTMLElement
         const zoom = button.getBoundingClientRect().width / button.offsetWidth
         const { fontSize, fontWeight } = getComputedStyle(span)
-        const isCut = fontWeight === '600' && span.scrollWidth > span.clientWidth
-        return span.textContent !== '' && (isCut || Number.parseFloat(fontSize) * zoom < 11)
+        const isTruncated = fontWeight === '600' && span.scrollWidth > span.clientWidth
+        return span.textContent !== '' && (isTruncated || Number.parseFloat(fontSize) * zoom < 11)
       })
       .map(span => span.textContent),
   )
@@ -34,7 +34,7 @@ test('shows all Online Boutique resources within three actions from Overview', a
     await expect(cards).toHaveCount(12)
     await expectMapPainted(page)
     for (const card of await cards.all()) await expect(card).toBeInViewport({ ratio: 0.99 })
-    expect(await illegibleText(cards)).toEqual([])
+    expect(await findIllegibleText(cards)).toEqual([])
   }
   await openOverview()
 
@@ -46,7 +46,7 @@ test('shows all Online Boutique resources within three actions from Overview', a
     expect(titles).toEqual([...new Set(titles)])
     expect(titles).toEqual(expect.arrayContaining(['boutique', 'argocd', 'kube-prometheus (monitoring)']))
     expect(titles.join()).not.toMatch(/\b(k8s|main)\b/)
-    expect(await illegibleText(groups)).toEqual([])
+    expect(await findIllegibleText(groups)).toEqual([])
   })
 
   await test.step('action 2: the group shows its twelve services', async () => {
@@ -65,7 +65,7 @@ test('shows all Online Boutique resources within three actions from Overview', a
   await test.step('Fit keeps the text legible', async () => {
     await page.getByRole('button', { name: 'Fit', exact: true }).click()
     await expect(graph(page).locator('.react-flow__viewport')).not.toHaveAttribute('style', /scale\(1\)/)
-    expect(await illegibleText(cards)).toEqual([])
+    expect(await findIllegibleText(cards)).toEqual([])
     await details(page).getByRole('button', { name: 'Open map' }).click()
     await expect(item(page, /^ReplicaSet/)).toHaveCount(0)
     await page.getByRole('button', { name: 'Fit', exact: true }).click()
@@ -96,7 +96,7 @@ test('a card and the review of a restart show that new Pods are denied', async (
       spec: { policyName: name, validationActions: ['Deny'] },
     }),
   ]
-  for (const each of objects) await api.create(each)
+  for (const manifest of objects) await api.create(manifest)
   try {
     await openOverview()
     await goTo(page, 'map?namespace=tenant')
@@ -109,6 +109,6 @@ test('a card and the review of a restart show that new Pods are denied', async (
     await page.getByRole('menuitem', { name: /^Restart/ }).click()
     await expect(page.getByRole('dialog', { name: /^Restart/ })).toContainText(name)
   } finally {
-    for (const each of objects) await api.send('DELETE', pathOf(each))
+    for (const manifest of objects) await api.send('DELETE', pathOf(manifest))
   }
 })

@@ -7,22 +7,22 @@ import { goTo, openInSidebar } from '../navigation.ts'
 import { expect, test } from '../platform.ts'
 
 /** Runs a task from Overview. An action is a click, a shortcut, or text followed by Enter. */
-async function job(page: Page, ...actions: readonly (() => Promise<void>)[]): Promise<void> {
+async function runTask(page: Page, ...actions: readonly (() => Promise<void>)[]): Promise<void> {
   expect(actions.length).toBeLessThanOrEqual(3)
   await expect(page).toHaveURL(/\/overview$/)
   for (const action of actions) await action()
 }
 
-async function enter(page: Page, text: string, match: RegExp): Promise<void> {
+async function selectCommand(page: Page, text: string, match: RegExp): Promise<void> {
   await expect(page.getByRole('combobox')).toBeFocused()
   await page.keyboard.insertText(text)
   await expect(page.getByRole('option', { selected: true })).toContainText(match)
   await page.keyboard.press('Enter')
 }
 
-const clipped = (elements: Locator): Promise<unknown[]> =>
+const findClippedText = (elements: Locator): Promise<unknown[]> =>
   elements.evaluateAll(all =>
-    all.filter(each => each.scrollWidth > each.clientWidth + 1).map(each => each.textContent),
+    all.filter(element => element.scrollWidth > element.clientWidth + 1).map(element => element.textContent),
   )
 
 const draft = object(admission, 'ValidatingAdmissionPolicy', 'no-frontend', {
@@ -39,10 +39,10 @@ test('policy tasks and views', async ({ page, openOverview }) => {
   const details = page.getByRole('region', { name: 'Policy details' })
 
   await test.step('shows every policy of a namespace within three actions', async () => {
-    await job(
+    await runTask(
       page,
       () => page.keyboard.press('ControlOrMeta+k'),
-      () => enter(page, 'tenant', /Namespace/i),
+      () => selectCommand(page, 'tenant', /Namespace/i),
     )
     const list = page.getByRole('list', { name: 'Policies in tenant' })
     for (const name of ['Pod Security', 'replica-limit', 'port-limit', 'cost-center', 'pods (nohostipc)'])
@@ -51,10 +51,10 @@ test('policy tasks and views', async ({ page, openOverview }) => {
 
   await test.step('shows what a draft would deny within three actions', async () => {
     await goTo(page, 'overview')
-    await job(
+    await runTask(
       page,
       () => page.keyboard.press('ControlOrMeta+k'),
-      () => enter(page, 'draft', /Test a draft policy/),
+      () => selectCommand(page, 'draft', /Test a draft policy/),
       async () => {
         await expect(page.getByRole('textbox', { name: 'Draft YAML' })).toBeFocused()
         await page.keyboard.insertText(stringify(draft))
@@ -85,13 +85,13 @@ test('policy tasks and views', async ({ page, openOverview }) => {
       expect((await shown.boundingBox())?.height).toBeGreaterThan(400)
     }
     await expect(details).toContainText('Object.metadata')
-    expect(await clipped(details.locator('section:has(> pre)'))).toEqual([])
+    expect(await findClippedText(details.locator('section:has(> pre)'))).toEqual([])
     await button('Show both').click()
     await expect(grid.getByRole('row', { name: /cost-center/ })).toBeVisible()
     await openInSidebar(page, 'Webhooks')
     const webhooks = page.getByRole('grid', { name: 'Webhooks in call order' })
     await expect(webhooks).toContainText('check-ignore-label.gatekeeper.sh')
-    expect(await clipped(webhooks.locator('td, td > span'))).toEqual([])
+    expect(await findClippedText(webhooks.locator('td, td > span'))).toEqual([])
   })
 
   await test.step('a read-only context offers no changes', async () => {

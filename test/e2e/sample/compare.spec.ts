@@ -5,21 +5,21 @@ import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, runCommand } from '../navigation.ts'
 
-const active = (page: Page) => page.locator('[data-view-active]')
-const differences = (page: Page) => active(page).getByRole('table', { name: 'Differences' })
+const activeView = (page: Page) => page.locator('[data-view-active]')
+const differences = (page: Page) => activeView(page).getByRole('table', { name: 'Differences' })
 
-async function write(page: Page, text: string): Promise<void> {
-  await active(page).getByRole('group', { name: 'After' }).getByRole('textbox').focus()
+async function setEditorText(page: Page, text: string): Promise<void> {
+  await activeView(page).getByRole('group', { name: 'After' }).getByRole('textbox').focus()
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.press('Delete')
   await page.keyboard.insertText(text)
 }
 
-async function choose(page: Page, side: string, what: RegExp, typed: string): Promise<void> {
-  const group = active(page).getByRole('group', { name: side })
-  await group.getByRole('button', { name: what }).press('Enter')
-  await page.keyboard.type(typed)
-  await expect(page.getByRole('option', { name: new RegExp(`^${typed}`) })).toHaveCount(1)
+async function selectOption(page: Page, side: string, buttonName: RegExp, query: string): Promise<void> {
+  const group = activeView(page).getByRole('group', { name: side })
+  await group.getByRole('button', { name: buttonName }).press('Enter')
+  await page.keyboard.type(query)
+  await expect(page.getByRole('option', { name: new RegExp(`^${query}`) })).toHaveCount(1)
   await page.keyboard.press('ArrowDown')
   await page.keyboard.press('Enter')
 }
@@ -29,27 +29,27 @@ test('compares two objects by keyboard and remembers an ignored field', async ({
   await goTo(page, 'o/apps/v1/deployments/shop/web/summary')
   await expect(page.getByRole('tab', { name: /Summary/ })).toBeVisible()
   await runCommand(page, 'compare')
-  await expect(active(page).getByRole('group', { name: 'Before' })).toContainText('web')
+  await expect(activeView(page).getByRole('group', { name: 'Before' })).toContainText('web')
   await expectAccessible(page)
-  await choose(page, 'After', /^Name/, 'fraud-check')
+  await selectOption(page, 'After', /^Name/, 'fraud-check')
   await expect(differences(page)).toContainText('fraud-check')
-  await expect(active(page).getByText(/^\d+ differences$/)).toBeVisible()
+  await expect(activeView(page).getByText(/^\d+ differences$/)).toBeVisible()
   await expectAccessible(page)
 
   const count = async () =>
     Number.parseInt(
-      (await active(page)
+      (await activeView(page)
         .getByText(/^\d+ differences?$/)
         .textContent()) ?? '',
       10,
     )
   const before = await count()
-  await active(page).getByRole('button', { name: 'Ignore field' }).press('Enter')
+  await activeView(page).getByRole('button', { name: 'Ignore field' }).press('Enter')
   await page.getByRole('menuitem', { name: 'metadata.name', exact: true }).press('Enter')
   await expect.poll(count).toBe(before - 1)
   await page.reload()
-  await expect(active(page).getByRole('button', { name: 'Ignored fields (1)…' })).toBeVisible()
-  await active(page).getByRole('button', { name: 'Ignored fields (1)…' }).press('Enter')
+  await expect(activeView(page).getByRole('button', { name: 'Ignored fields (1)…' })).toBeVisible()
+  await activeView(page).getByRole('button', { name: 'Ignored fields (1)…' }).press('Enter')
   await expectAccessible(page)
   await page.getByRole('button', { name: 'Stop ignoring metadata.name' }).press('Enter')
   await page.keyboard.press('Escape')
@@ -61,24 +61,29 @@ test('comparing manifests with the cluster', async ({ page, open }) => {
 
   await test.step('compares YAML with an object, and shows the line of a syntax error', async () => {
     await goTo(page, 'compare?before=apps|v1|deployments|shop|web')
-    const after = active(page).getByRole('group', { name: 'After' })
+    const after = activeView(page).getByRole('group', { name: 'After' })
     await after.getByRole('button', { name: /Live object/ }).press('Enter')
     await page.getByRole('option', { name: 'YAML or file' }).press('Enter')
-    await write(page, 'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web, name: twice}\n')
-    await expect(active(page).getByText(/^Line 3/)).toBeVisible()
-    await write(page, 'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web, namespace: shop}\n')
+    await setEditorText(page, 'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web, name: twice}\n')
+    await expect(activeView(page).getByText(/^Line 3/)).toBeVisible()
+    await setEditorText(
+      page,
+      'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web, namespace: shop}\n',
+    )
     await expect(differences(page)).toContainText('replicas')
-    await write(
+    await setEditorText(
       page,
       '{apiVersion: v1, kind: Pod}\n---\n{apiVersion: apps/v1, kind: Deployment, spec: {replicas: 9007199254740993}}',
     )
     await after.getByRole('button', { name: /Object/ }).press('Enter')
     await page.getByRole('option', { name: 'Deployment' }).press('Enter')
-    await active(page)
+    await activeView(page)
       .getByRole('button', { name: /Side by side/ })
       .press('Enter')
     await page.getByRole('option', { name: 'By path' }).press('Enter')
-    await expect(active(page).getByRole('row', { name: /spec.replicas/ })).toContainText('9007199254740993')
+    await expect(activeView(page).getByRole('row', { name: /spec.replicas/ })).toContainText(
+      '9007199254740993',
+    )
     await expectAccessible(page)
   })
 
@@ -89,13 +94,13 @@ test('comparing manifests with the cluster', async ({ page, open }) => {
       'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: brand-new, namespace: shop}\ndata: {a: "1"}\n',
     )
     await goTo(page, 'compare?tab=manifests')
-    const field = active(page).getByRole('combobox', { name: 'File or folder' })
+    const field = activeView(page).getByRole('combobox', { name: 'File or folder' })
     await field.fill(folder)
-    await active(page).getByRole('button', { name: 'Compare', exact: true }).press('Enter')
-    const row = active(page).getByRole('row', { name: /brand-new/ })
+    await activeView(page).getByRole('button', { name: 'Compare', exact: true }).press('Enter')
+    const row = activeView(page).getByRole('row', { name: /brand-new/ })
     await expect(row).toContainText('not in cluster')
     await expectAccessible(page)
-    await active(page).getByRole('button', { name: 'Save', exact: true }).press('Enter')
+    await activeView(page).getByRole('button', { name: 'Save', exact: true }).press('Enter')
     await page.getByRole('menuitem', { name: /^CSV/ }).press('Enter')
     await page.getByRole('textbox', { name: 'Folder' }).fill(join(folder, 'out'))
     await page.keyboard.press('Enter')

@@ -7,17 +7,17 @@ import { isolatedEnv } from '../../support/cli.ts'
 import { startApp } from '../app.ts'
 import { expect, test } from '../fixtures.ts'
 
-async function releasedHome(recorded: string) {
+async function createHome(recordedDir: string) {
   const home = test.info().outputPath('home')
-  await cp(recorded, settingsFolder(isolatedEnv(home), process.platform), { recursive: true })
+  await cp(recordedDir, settingsFolder(isolatedEnv(home), process.platform), { recursive: true })
   return home
 }
 
 for (const release of ['release-1', 'release-2']) {
-  const recorded = join(import.meta.dirname, '../../cases', release, 'settings')
+  const recordedDir = join(import.meta.dirname, '../../cases', release, 'settings')
 
   test(`restores the tabs of ${release}`, async ({ open, page }) => {
-    await open({ dataFolder: await releasedHome(recorded) })
+    await open({ dataFolder: await createHome(recordedDir) })
     await page
       .getByRole('navigation', { name: 'Contexts' })
       .getByRole('button', { name: /^Sample cluster/ })
@@ -28,8 +28,8 @@ for (const release of ['release-1', 'release-2']) {
   })
 
   test(`reads the settings, port forward, drafts and history of ${release}`, async () => {
-    const released = JSON.parse(await readFile(join(recorded, 'settings.json'), 'utf8'))
-    const app = await startApp({ dataFolder: await releasedHome(recorded) })
+    const released = JSON.parse(await readFile(join(recordedDir, 'settings.json'), 'utf8'))
+    const app = await startApp({ dataFolder: await createHome(recordedDir) })
     const client = await connectClient(app.address)
     const first = () => true
     try {
@@ -51,7 +51,7 @@ for (const release of ['release-1', 'release-2']) {
         'PATCH done',
       ])
       expect(await client.call('writes.undo', { entries: [entries[0]?.id ?? ''] })).toMatchObject({
-        isProtected: true,
+        isReadOnly: true,
         canSend: false,
         steps: [{ result: { data: { text: 'hello' } } }],
       })

@@ -21,7 +21,7 @@ const kubeconfig = (contexts: readonly { name: string; server: string; namespace
   })
 
 /** Starts a server that counts connections and never responds. */
-async function silentServer({
+async function startSilentServer({
   hangsUp = false,
 } = {}): Promise<{ server: string; connections: () => number; close: () => void }> {
   let connections = 0
@@ -42,8 +42,8 @@ async function silentServer({
 
 test('unreachable contexts', async ({ page, open }) => {
   const file = join(await mkdtemp(join(tmpdir(), 'contexts-')), 'config')
-  const silent = await silentServer()
-  const broken = await silentServer({ hangsUp: true })
+  const silent = await startSilentServer()
+  const broken = await startSilentServer({ hangsUp: true })
   const contexts = Array.from({ length: 60 }, (_, index) => ({
     name: `cluster-${index}`,
     server: silent.server,
@@ -150,8 +150,8 @@ test('filters and navigates 500 contexts from 20 files by keyboard', async ({ pa
 })
 
 /** Starts a server that serves only /version, which is enough for a context to become ready. */
-async function smallServer(): Promise<{ server: string; close: () => void }> {
-  const answers = createHttpServer((request, response) => {
+async function startMinimalServer(): Promise<{ server: string; close: () => void }> {
+  const httpServer = createHttpServer((request, response) => {
     response.setHeader('content-type', 'application/json')
     const { pathname } = new URL(request.url ?? '', 'http://x')
     const isKnown = pathname === '/version'
@@ -159,10 +159,10 @@ async function smallServer(): Promise<{ server: string; close: () => void }> {
     const status = { kind: 'Status', status: 'Failure', code: 404, reason: 'NotFound' }
     response.end(JSON.stringify(isKnown ? { gitVersion: 'v1.36.0' } : status))
   })
-  await new Promise<void>(resolve => answers.listen(0, '127.0.0.1', () => resolve()))
-  const address = answers.address()
+  await new Promise<void>(resolve => httpServer.listen(0, '127.0.0.1', () => resolve()))
+  const address = httpServer.address()
   const port = typeof address === 'object' && address !== null ? address.port : 0
-  return { server: `http://127.0.0.1:${port}`, close: () => answers.close() }
+  return { server: `http://127.0.0.1:${port}`, close: () => httpServer.close() }
 }
 
 test('keeps a context open and shows a notice when its kubeconfig entry changes or is removed', async ({
@@ -171,13 +171,13 @@ test('keeps a context open and shows a notice when its kubeconfig entry changes 
 }) => {
   const folder = await mkdtemp(join(tmpdir(), 'contexts-'))
   const file = join(folder, 'config')
-  const [here, elsewhere] = [await smallServer(), await smallServer()]
-  await writeFile(file, kubeconfig([{ name: 'mine', server: here.server }]))
+  const [oldServer, newServer] = [await startMinimalServer(), await startMinimalServer()]
+  await writeFile(file, kubeconfig([{ name: 'mine', server: oldServer.server }]))
   await open({ kubeconfig: file })
   await page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /^mine/ }).dblclick()
   const banner = page.getByRole('banner')
   await expect(banner).toContainText('v1.36.0')
-  await writeFile(file, kubeconfig([{ name: 'mine', server: elsewhere.server }]))
+  await writeFile(file, kubeconfig([{ name: 'mine', server: newServer.server }]))
   const view = page.getByRole('main').locator('[data-view-active]')
   await expect(view.getByText('Context mine changed in the kubeconfig (server).')).toBeVisible()
   await expect(banner).toContainText('v1.36.0')
@@ -194,8 +194,8 @@ test('keeps a context open and shows a notice when its kubeconfig entry changes 
       .getByRole('grid', { name: 'Contexts' })
       .getByRole('row', { name: /^mine .*open · removed from kubeconfig/ }),
   ).toBeVisible()
-  here.close()
-  elsewhere.close()
+  oldServer.close()
+  newServer.close()
 })
 
 test('a backend session', async ({ page, open, context }) => {
@@ -250,16 +250,16 @@ test('accepts a new token in an open tab', async ({ page }) => {
 
 test('distinguishes contexts with the same name in the rail, the title and lists', async ({ page, open }) => {
   const folder = await mkdtemp(join(tmpdir(), 'contexts-'))
-  const [one, other] = [await smallServer(), await smallServer()]
+  const [serverA, serverB] = [await startMinimalServer(), await startMinimalServer()]
   const files = [join(folder, 'one'), join(folder, 'other')]
-  await writeFile(files[0] ?? '', kubeconfig([{ name: 'team', server: one.server }]))
-  await writeFile(files[1] ?? '', kubeconfig([{ name: 'team', server: other.server }]))
+  await writeFile(files[0] ?? '', kubeconfig([{ name: 'team', server: serverA.server }]))
+  await writeFile(files[1] ?? '', kubeconfig([{ name: 'team', server: serverB.server }]))
   await open({ kubeconfig: files.join(':') })
   const grid = page.getByRole('grid', { name: 'Contexts' })
   const rail = page.getByRole('navigation', { name: 'Contexts' })
   await expect(grid.getByRole('row', { name: /^team/ })).toHaveCount(2)
   const palette = page.getByRole('dialog', { name: 'Command palette' })
-  for (const { server } of [one, other]) {
+  for (const { server } of [serverA, serverB]) {
     await expect(palette).toHaveCount(0)
     await page.keyboard.press('ControlOrMeta+k')
     // Search by server, because the name matches both.
@@ -271,22 +271,22 @@ test('distinguishes contexts with the same name in the rail, the title and lists
   const tiles = rail.getByRole('button', { name: /^team · / })
   await expect(tiles).toHaveCount(2)
   expect((await tiles.allInnerTexts()).sort()).toEqual(['T1', 'T2'])
-  const colours = await tiles.evaluateAll(all => all.map(tile => tile.getAttribute('data-context-colour')))
-  expect(new Set(colours).size).toBe(2)
+  const colors = await tiles.evaluateAll(all => all.map(tile => tile.getAttribute('data-context-colour')))
+  expect(new Set(colors).size).toBe(2)
   await goTo(page, 'l/core/v1/pods')
   await page.getByRole('button', { name: /^Contexts: team/ }).press('Enter')
-  for (const { server } of [one, other])
+  for (const { server } of [serverA, serverB])
     await expect(page.getByRole('option', { name: `team · ${new URL(server).host}` })).toBeVisible()
   await expectAccessible(page)
   await page.keyboard.press('Escape')
   await expect(grid).toBeHidden()
-  one.close()
-  other.close()
+  serverA.close()
+  serverB.close()
 })
 
 test('switches among 300 contexts by keyboard', async ({ page, open }) => {
   const file = join(await mkdtemp(join(tmpdir(), 'contexts-')), 'config')
-  const { server, close } = await smallServer()
+  const { server, close } = await startMinimalServer()
   const names = Array.from({ length: 300 }, (_, index) => `gke_project${index}_us-east1_shop-${index}`)
   await writeFile(file, kubeconfig(names.map(name => ({ name, server }))))
   await open({ kubeconfig: file })

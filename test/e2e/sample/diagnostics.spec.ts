@@ -19,8 +19,8 @@ test('Diagnostics', async ({ page, open }) => {
       .getByRole('button', { name: /^Show all/ })
       .first()
       .click()
-    const kinds = page.getByRole('table', { name: 'Requests by type' })
-    await expect(kinds.getByRole('row', { name: /watch pods/ })).toBeVisible()
+    const requestTypes = page.getByRole('table', { name: 'Requests by type' })
+    await expect(requestTypes.getByRole('row', { name: /watch pods/ })).toBeVisible()
     await expect(
       page
         .getByRole('table', { name: 'Open streams' })
@@ -39,13 +39,13 @@ test('Diagnostics', async ({ page, open }) => {
     await expectAccessible(page)
     await page.getByRole('button', { name: 'Pause' }).click()
     // Renderer errors are logged, so this adds a line while the log is paused.
-    const report = () =>
+    const dispatchError = () =>
       page.evaluate(() => {
         void Promise.reject(new Error('made for the log')).catch(error =>
           window.dispatchEvent(new ErrorEvent('error', { error, message: error.message })),
         )
       })
-    await report()
+    await dispatchError()
     await page.getByRole('textbox', { name: 'Filter the log' }).fill('context ready')
     await expect(log.getByRole('listitem')).toHaveCount(1)
     await page.getByRole('textbox', { name: 'Filter the log' }).fill('no such line')
@@ -60,10 +60,10 @@ test('Diagnostics', async ({ page, open }) => {
     const files = page.getByRole('list', { name: 'Bundle files' })
     await expect(files.getByRole('button')).toHaveCount(7)
     await files.getByRole('button', { name: /contexts.json/ }).click()
-    const shown = page.getByRole('region', { name: 'Content of contexts.json' })
-    await expect(shown).toContainText('"session"')
+    const preview = page.getByRole('region', { name: 'Content of contexts.json' })
+    await expect(preview).toContainText('"session"')
     await expectAccessible(page)
-    const text = (await shown.locator('pre').textContent()) ?? ''
+    const text = (await preview.locator('pre').textContent()) ?? ''
     await page.getByRole('textbox', { name: 'Folder' }).fill(join(app.dataFolder, 'out'))
     await page.getByRole('button', { name: 'Save bundle' }).click()
     const saved = page.getByRole('status').filter({ hasText: 'Saved as' })

@@ -9,7 +9,7 @@ const pod = (name: string) =>
   `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}, namespace: shop}\nspec: {containers: [{name: c, image: x}]}\nstatus: {phase: Running}\n`
 
 /** Writes a kubeconfig with one context, so that the app stays on the start page. */
-async function someKubeconfig(folder: string): Promise<string> {
+async function writeKubeconfig(folder: string): Promise<string> {
   const file = join(folder, 'config')
   const config = {
     apiVersion: 'v1',
@@ -22,7 +22,7 @@ async function someKubeconfig(folder: string): Promise<string> {
   return file
 }
 
-async function openByPalette(page: Page): Promise<void> {
+async function openSnapshotDialog(page: Page): Promise<void> {
   await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('dump')
   await page.getByRole('option', { name: /Open snapshot or YAML/ }).waitFor()
@@ -32,9 +32,9 @@ async function openByPalette(page: Page): Promise<void> {
 test('shows loading progress and can be canceled', async ({ page, open }) => {
   const folder = await mkdtemp(join(tmpdir(), 'dumps-'))
   await mkdir(join(folder, 'large'))
-  const many = Array.from({ length: 20_000 }, (_, index) => pod(`pod-${index}`)).join('---\n')
-  for (let file = 0; file < 12; file++) await writeFile(join(folder, 'large', `${file}.yaml`), many)
-  await open({ kubeconfig: await someKubeconfig(folder) })
+  const podsYaml = Array.from({ length: 20_000 }, (_, index) => pod(`pod-${index}`)).join('---\n')
+  for (let file = 0; file < 12; file++) await writeFile(join(folder, 'large', `${file}.yaml`), podsYaml)
+  await open({ kubeconfig: await writeKubeconfig(folder) })
   await page.getByRole('button', { name: 'Open snapshot…' }).click()
   await page.getByRole('dialog').getByRole('combobox').fill(join(folder, 'large'))
   await page.keyboard.press('Control+Enter')
@@ -49,7 +49,7 @@ test('shows loading progress and can be canceled', async ({ page, open }) => {
 
 test('the Open snapshot dialog', async ({ page, open }) => {
   const folder = await mkdtemp(join(tmpdir(), 'dumps-'))
-  await open({ kubeconfig: await someKubeconfig(folder) })
+  await open({ kubeconfig: await writeKubeconfig(folder) })
 
   await test.step('accepts a dropped path, and explains what to do if the browser hides the path', async () => {
     await page.getByRole('grid', { name: 'Contexts' }).waitFor()
@@ -103,7 +103,7 @@ test('the Open snapshot dialog', async ({ page, open }) => {
     await writeFile(join(folder, 'dump', 'broken.yaml'), 'kind: Pod\n  x: 1\n')
     await writeFile(join(folder, 'single.yaml'), pod('alone'))
     await page.getByRole('grid', { name: 'Contexts' }).waitFor()
-    await openByPalette(page)
+    await openSnapshotDialog(page)
     const dialog = page.getByRole('dialog', { name: 'Open snapshot or YAML' })
     await expect(dialog.getByRole('combobox', { name: 'Path' })).toBeFocused()
     await page.keyboard.type(`${folder}/sin`)
@@ -135,7 +135,7 @@ test('the Open snapshot dialog', async ({ page, open }) => {
   })
 })
 
-const hook = `apiVersion: admissionregistration.k8s.io/v1
+const webhookYaml = `apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata: {name: guard}
 webhooks:
@@ -145,7 +145,7 @@ webhooks:
     sideEffects: None
     admissionReviewVersions: [v1]
 `
-const warning = `apiVersion: v1
+const eventYaml = `apiVersion: v1
 kind: Event
 metadata: {name: w, namespace: shop, creationTimestamp: "2024-03-01T10:00:00Z"}
 involvedObject: {apiVersion: v1, kind: Pod, name: a, namespace: shop}
@@ -161,9 +161,9 @@ test('opens the snapshot passed with --snapshot and marks the kinds that it does
 }) => {
   const folder = await mkdtemp(join(tmpdir(), 'dumps-'))
   await mkdir(join(folder, 'old'))
-  await writeFile(join(folder, 'old', 'all.yaml'), [pod('a'), hook, warning].join('---\n'))
+  await writeFile(join(folder, 'old', 'all.yaml'), [pod('a'), webhookYaml, eventYaml].join('---\n'))
   await open({
-    kubeconfig: await someKubeconfig(folder),
+    kubeconfig: await writeKubeconfig(folder),
     args: ['--snapshot', join(folder, 'old')],
   })
   const main = page.getByRole('main')

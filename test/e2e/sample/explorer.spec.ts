@@ -4,7 +4,7 @@ import { goTo, openInSidebar } from '../navigation.ts'
 
 const openExplorer = (page: Page, query = ''): Promise<void> => goTo(page, `api${query}`)
 
-const get = 'GET /api/v1/namespaces/{namespace}/configmaps'
+const listOperation = 'GET /api/v1/namespaces/{namespace}/configmaps'
 
 test('reading with the API explorer', async ({ page, open }) => {
   await open()
@@ -17,7 +17,7 @@ test('reading with the API explorer', async ({ page, open }) => {
     await expect(tree.getByRole('treeitem')).toHaveCount(1)
     await tree.getByRole('treeitem').first().focus()
     await page.keyboard.press('Enter')
-    const panel = page.getByRole('article', { name: get })
+    const panel = page.getByRole('article', { name: listOperation })
     await expect(panel.getByRole('region', { name: 'Request' })).toContainText(
       'path parameter namespace is required',
     )
@@ -30,11 +30,11 @@ test('reading with the API explorer', async ({ page, open }) => {
     await expect(panel.getByRole('region', { name: 'curl' })).toContainText('"$SERVER"')
     await expectAccessible(page)
     await page.keyboard.press('Control+Enter')
-    const answer = panel.getByRole('region', { name: 'Response', exact: true })
-    await expect(answer).toContainText('200')
-    await expect(answer.getByRole('region', { name: 'Response body' })).toContainText('kind: ConfigMapList')
-    await answer.getByRole('tab', { name: 'JSON' }).click()
-    await expect(answer.getByRole('region', { name: 'Response body' })).toContainText(
+    const response = panel.getByRole('region', { name: 'Response', exact: true })
+    await expect(response).toContainText('200')
+    await expect(response.getByRole('region', { name: 'Response body' })).toContainText('kind: ConfigMapList')
+    await response.getByRole('tab', { name: 'JSON' }).click()
+    await expect(response.getByRole('region', { name: 'Response body' })).toContainText(
       '"kind": "ConfigMapList"',
     )
     await expectAccessible(page)
@@ -53,21 +53,23 @@ test('reading with the API explorer', async ({ page, open }) => {
   })
 
   await test.step('shows a Table response and an error response', async () => {
-    await openExplorer(page, `?op=${encodeURIComponent(get)}`)
-    const panel = page.getByRole('article', { name: get })
+    await openExplorer(page, `?op=${encodeURIComponent(listOperation)}`)
+    const panel = page.getByRole('article', { name: listOperation })
     await panel.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
     await panel.getByRole('button', { name: /Response format/ }).click()
     await page.getByRole('option', { name: /^Table/ }).click()
     await panel.getByRole('button', { name: 'Send' }).click()
     await expect(panel.getByRole('table')).toContainText('Name')
-    const one = 'GET /api/v1/namespaces/{namespace}/configmaps/{name}'
-    await openOperation(page, one)
-    const other = page.getByRole('article', { name: one })
-    await other.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
-    await other.getByRole('textbox', { name: 'name (required)' }).fill('nothing-of-it')
-    await other.getByRole('button', { name: 'Send' }).click()
-    await expect(other.getByRole('region', { name: 'Response', exact: true })).toContainText('404 NotFound')
-    await expect(other).toContainText('"nothing-of-it" not found')
+    const getOperation = 'GET /api/v1/namespaces/{namespace}/configmaps/{name}'
+    await openOperation(page, getOperation)
+    const getPanel = page.getByRole('article', { name: getOperation })
+    await getPanel.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
+    await getPanel.getByRole('textbox', { name: 'name (required)' }).fill('nothing-of-it')
+    await getPanel.getByRole('button', { name: 'Send' }).click()
+    await expect(getPanel.getByRole('region', { name: 'Response', exact: true })).toContainText(
+      '404 NotFound',
+    )
+    await expect(getPanel).toContainText('"nothing-of-it" not found')
   })
 })
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { sidebar } from '../navigation.ts'
 
-const dump = `apiVersion: admissionregistration.k8s.io/v1
+const snapshotYaml = `apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata: {name: no-latest-tag}
 spec:
@@ -25,15 +25,15 @@ spec:
 
 test('compares open contexts side by side and shows the diff for a cell', async ({ page, open }) => {
   const folder = await mkdtemp(join(tmpdir(), 'fleet-'))
-  await writeFile(join(folder, 'policies.yaml'), dump)
+  await writeFile(join(folder, 'policies.yaml'), snapshotYaml)
   await open()
   await expect(sidebar(page)).toBeVisible()
   await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('snapshot')
   await page.getByRole('option', { name: /Open snapshot or YAML/ }).waitFor()
   await page.keyboard.press('Enter')
-  const door = page.getByRole('dialog', { name: 'Open snapshot or YAML' })
-  await door.getByRole('combobox', { name: 'Path' }).fill(join(folder, 'policies.yaml'))
+  const dialog = page.getByRole('dialog', { name: 'Open snapshot or YAML' })
+  await dialog.getByRole('combobox', { name: 'Path' }).fill(join(folder, 'policies.yaml'))
   await page.keyboard.press('Control+Enter')
   await page.getByRole('heading', { name: 'Overview of policies.yaml' }).waitFor()
   await page.evaluate(() => {

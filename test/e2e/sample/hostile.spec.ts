@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { reportBudget } from '../../support/budget.ts'
 import { expect, test } from '../fixtures.ts'
-import { type HostileCluster, startHostile } from '../hostile/cluster.ts'
+import { type HostileCluster, startHostileCluster } from '../hostile/cluster.ts'
 import { expectInert } from '../hostile/inert.ts'
 import { allAttacks, attacks } from '../hostile/strings.ts'
 import { goTo } from '../navigation.ts'
@@ -9,7 +9,7 @@ import { paletteStatus } from '../pasteError.ts'
 import { openFolds, steps, tracePath, view } from '../trace.ts'
 
 /** Budget for the longest main-thread task on an idle machine. */
-const longestTurn = 2000
+const maxTaskMs = 2000
 
 /** Selectors that match once each tab has loaded. */
 const tabContent: Readonly<Record<string, string>> = {
@@ -22,12 +22,12 @@ const tabContent: Readonly<Record<string, string>> = {
 
 let cluster: HostileCluster
 test.beforeAll(async () => {
-  cluster = await startHostile()
+  cluster = await startHostileCluster()
 })
 test.afterAll(() => cluster.stop())
 
 /** Opens the hostile context and returns its route prefix. */
-async function enter(page: Page, open: (options: object) => Promise<unknown>): Promise<string> {
+async function openHostileContext(page: Page, open: (options: object) => Promise<unknown>): Promise<string> {
   await open({ kubeconfig: cluster.kubeconfig })
   const contexts = page.getByRole('grid', { name: 'Contexts' })
   await expect(contexts.getByRole('row', { name: /hostile/ })).toBeVisible()
@@ -39,14 +39,14 @@ async function enter(page: Page, open: (options: object) => Promise<unknown>): P
   return /^#\/c\/[^/]+/.exec(hash)?.[0] ?? ''
 }
 
-async function go(page: Page, address: string): Promise<void> {
+async function navigate(page: Page, route: string): Promise<void> {
   await page.evaluate(hash => {
     location.hash = hash
-  }, address)
+  }, route)
   await page.evaluate(() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))))
 }
 
-const encoded = (name: string): string => encodeURIComponent(name.toWellFormed())
+const encodeName = (name: string): string => encodeURIComponent(name.toWellFormed())
 
 test.beforeEach(async ({ page }) => {
   page.on('dialog', dialog => {
@@ -69,7 +69,7 @@ async function reportLongestTask(page: Page, id: string): Promise<void> {
     state.longest = 0
     return longest
   })
-  reportBudget(`page.longest-task.${id}`, longest, 'ms', longestTurn)
+  reportBudget(`page.longest-task.${id}`, longest, 'ms', maxTaskMs)
 }
 
 /** Opens a tab of the current object, and waits for the parts of it that load separately. */
@@ -82,7 +82,7 @@ async function openTab(page: Page, name: string): Promise<void> {
 }
 
 test('hostile names in lists and in the shell', async ({ page, open }) => {
-  const base = await enter(page, open)
+  const base = await openHostileContext(page, open)
 
   await test.step('lists show hostile names, statuses and messages as text', async () => {
     for (const [path, title] of [
@@ -94,10 +94,10 @@ test('hostile names in lists and in the shell', async ({ page, open }) => {
       ['core/v1/secrets', 'Secrets'],
       ['admissionregistration.k8s.io/v1/validatingadmissionpolicies', 'ValidatingAdmissionPolicies'],
     ] as const) {
-      await go(page, `${base}/l/${path}?filter=${encoded('<')}`)
+      await navigate(page, `${base}/l/${path}?filter=${encodeName('<')}`)
       const grid = page.getByRole('grid', { name: title })
       await expect(grid).toBeVisible()
-      await go(page, `${base}/l/${path}`)
+      await navigate(page, `${base}/l/${path}`)
       await expect(grid.getByRole('row').nth(1)).toBeVisible()
       await page.keyboard.press('g')
       await expectInert(page, title)
@@ -108,9 +108,9 @@ test('hostile names in lists and in the shell', async ({ page, open }) => {
   })
 
   await test.step('the palette, menus, filters and tabs show hostile names as text', async () => {
-    for (const name of [attacks.image, attacks.reversed, attacks.nul])
-      await go(page, `${base}/o/core/v1/configmaps/hostile/${encoded(name)}/summary`)
-    await go(page, `${base}/l/core/v1/configmaps`)
+    for (const name of [attacks.image, attacks.bidiOverride, attacks.nul])
+      await navigate(page, `${base}/o/core/v1/configmaps/hostile/${encodeName(name)}/summary`)
+    await navigate(page, `${base}/l/core/v1/configmaps`)
     await expect(page.getByRole('grid', { name: 'ConfigMaps' }).getByRole('row').nth(1)).toBeVisible()
     await expectInert(page, 'tabs')
     await page.getByRole('button', { name: /^Namespaces/ }).click()
@@ -136,7 +136,7 @@ test('hostile names in lists and in the shell', async ({ page, open }) => {
         '/l/core/v1/pods',
         '/o/core/v1/pods/constructor/__proto__/summary',
       ]) {
-        await go(page, `#/c/${name}${rest}`)
+        await navigate(page, `#/c/${name}${rest}`)
         await expect(page.getByRole('heading', { name: 'Context not found' })).toBeVisible()
         await expect(page.getByRole('navigation', { name: 'Contexts' })).toBeVisible()
       }
@@ -145,32 +145,32 @@ test('hostile names in lists and in the shell', async ({ page, open }) => {
 })
 
 test('renders every tab of a hostile object as plain text', async ({ page, open }) => {
-  const base = await enter(page, open)
+  const base = await openHostileContext(page, open)
   const pod = (name: string): string =>
-    `core/v1/pods/hostile/${encoded(`${name}-${allAttacks.indexOf(name)}`)}`
-  const configMap = (name: string): string => `core/v1/configmaps/hostile/${encoded(name)}`
-  const all = ['Summary', 'YAML', 'Map', 'History', 'Fields', 'Events']
+    `core/v1/pods/hostile/${encodeName(`${name}-${allAttacks.indexOf(name)}`)}`
+  const configMap = (name: string): string => `core/v1/configmaps/hostile/${encodeName(name)}`
+  const allTabs = ['Summary', 'YAML', 'Map', 'History', 'Fields', 'Events']
   const objects: readonly (readonly [string, readonly string[]])[] = [
-    [`apps/v1/deployments/hostile/${encoded(attacks.reversed)}`, all],
-    [pod(attacks.terminal), all],
+    [`apps/v1/deployments/hostile/${encodeName(attacks.bidiOverride)}`, allTabs],
+    [pod(attacks.terminal), allTabs],
     [configMap(attacks.nul), ['Summary', 'YAML']],
     [configMap(attacks.prototype), ['Summary', 'Fields']],
-    [`core/v1/secrets/hostile/${encoded(attacks.image)}`, ['Summary']],
-    [`core/v1/namespaces/_/${encoded(attacks.reversed)}`, ['Summary', 'Map']],
+    [`core/v1/secrets/hostile/${encodeName(attacks.image)}`, ['Summary']],
+    [`core/v1/namespaces/_/${encodeName(attacks.bidiOverride)}`, ['Summary', 'Map']],
     [configMap('labels-as-text'), ['Summary', 'Fields']],
     [configMap('null-parts'), ['Summary', 'History']],
     [configMap('list-data'), ['Summary', 'YAML']],
     [configMap('many-labels'), ['Summary']],
   ]
   for (const [object, tabs] of objects) {
-    await go(page, `${base}/o/${object}/summary`)
+    await navigate(page, `${base}/o/${object}/summary`)
     for (const tab of tabs) {
       await openTab(page, tab)
       await expectInert(page, `${decodeURIComponent(object).slice(0, 60)}, ${tab}`)
     }
   }
   // An invalid name is never requested, because it could cause path traversal.
-  await go(page, `${base}/o/${configMap(attacks.path)}/summary`)
+  await navigate(page, `${base}/o/${configMap(attacks.path)}/summary`)
   await expect(page.getByText(/is not a valid name/)).toBeVisible()
   await expectInert(page, 'a path for a name')
   await reportLongestTask(page, 'objects')
@@ -180,14 +180,14 @@ test('a megabyte, 5,500 keys and 2,000 levels leave the page responsive', { tag:
   page,
   open,
 }) => {
-  const base = await enter(page, open)
+  const base = await openHostileContext(page, open)
   for (const object of [
     'configmaps/hostile/crowded',
     'configmaps/hostile/mega',
     'configmaps/hostile/nested',
     'pods/hostile/mega',
   ]) {
-    await go(page, `${base}/o/core/v1/${object}/summary`)
+    await navigate(page, `${base}/o/core/v1/${object}/summary`)
     const name = object.replace(/.*\//, '')
     await expect(page.getByRole('heading', { level: 1, name })).toBeVisible()
     for (const tab of ['Summary', 'YAML', 'Fields']) {
@@ -199,7 +199,7 @@ test('a megabyte, 5,500 keys and 2,000 levels leave the page responsive', { tag:
     ['pods', 'Pods'],
     ['events', 'Events'],
   ] as const) {
-    await go(page, `${base}/l/core/v1/${kind}?q=mega`)
+    await navigate(page, `${base}/l/core/v1/${kind}?q=mega`)
     await expect(page.getByRole('grid', { name: title }).getByRole('row').nth(1)).toBeVisible()
     await expectInert(page, `${kind}, mega`)
   }
@@ -207,10 +207,10 @@ test('a megabyte, 5,500 keys and 2,000 levels leave the page responsive', { tag:
 })
 
 test('hostile text in the admission views', async ({ page, open }) => {
-  const base = await enter(page, open)
+  const base = await openHostileContext(page, open)
 
   await test.step('lists, details and diagrams show hostile webhooks and policies as text', async () => {
-    await go(page, `${base}/webhooks`)
+    await navigate(page, `${base}/webhooks`)
     const rows = page
       .getByRole('grid', { name: 'Webhooks in call order' })
       .getByRole('row', { name: /U\+202E/ })
@@ -220,23 +220,23 @@ test('hostile text in the admission views', async ({ page, open }) => {
       await rows.nth(index).click()
       await expectInert(page, `webhook ${index}`)
     }
-    await go(page, `${base}/policies`)
+    await navigate(page, `${base}/policies`)
     for (const text of ['gnp', 'svg']) {
       await page.getByLabel('Filter policies').fill(text)
       await expect(page.getByRole('region', { name: 'Policy details' })).toContainText(text)
       await expectInert(page, `policy ${text}`)
     }
-    await go(page, `${base}/coverage`)
+    await navigate(page, `${base}/coverage`)
     await expect(page.getByRole('region', { name: 'Selected cell' })).toBeVisible()
     await expectInert(page, 'coverage')
-    await go(page, `${base}/findings`)
+    await navigate(page, `${base}/findings`)
     await expect(page.getByRole('listbox', { name: 'Findings' }).getByRole('option').first()).toBeVisible()
     await expectInert(page, 'findings')
-    await go(page, `${base}/fleet`)
+    await navigate(page, `${base}/fleet`)
     const cells = page.getByRole('grid', { name: 'Policies and webhooks by context' }).getByRole('gridcell')
     await cells.first().click()
     await expectInert(page, 'fleet')
-    await go(page, `${base}/audit`)
+    await navigate(page, `${base}/audit`)
     await page.getByRole('button', { name: 'Run audit' }).click()
     await expect(page.getByRole('region', { name: 'Result' }).getByText('Done')).toBeVisible()
     await expectInert(page, 'audit')
@@ -248,11 +248,12 @@ test('hostile text in the admission views', async ({ page, open }) => {
     await expect(steps(page)).toBeVisible()
     await openFolds(page)
     await expectInert(page, 'trace of a kind')
-    for (const attack of [attacks.image, attacks.reversed, attacks.stacked, attacks.template]) {
+    for (const attack of [attacks.image, attacks.bidiOverride, attacks.combiningMarks, attacks.template]) {
       const yaml = `apiVersion: v1\nkind: Pod\nmetadata:\n  name: ${JSON.stringify(attack)}\n  annotations: {a: ${JSON.stringify(attack)}}\nspec: {containers: [{name: a, image: ${JSON.stringify(attack)}}]}\n`
       await goTo(page, tracePath(yaml, { as: attack, ns: attack }))
       // A 601-character namespace is rejected. The next request must still be traced.
-      if (attack === attacks.stacked) await expect(view(page)).toContainText('Could not trace the request')
+      if (attack === attacks.combiningMarks)
+        await expect(view(page)).toContainText('Could not trace the request')
       else await expect(view(page).getByRole('table', { name: 'Object changes' })).toBeVisible()
       await expect(view(page).locator('[aria-busy=true]')).toHaveCount(0)
       await expectInert(page, 'trace of an object')

@@ -139,7 +139,7 @@ test('object tabs and admission views', async ({ page, open }) => {
       await goTo(page, path)
       await expect(content).toBeVisible()
       await expectAccessibleInBothThemes(page)
-      expect(await page.evaluate(beyondTheWindow)).toEqual([])
+      expect(await page.evaluate(findOverflowingElements)).toEqual([])
     }
   })
 })
@@ -151,30 +151,34 @@ test("lists the sample cluster's kinds without errors", async ({ page, open }) =
   for (const group of ['Workloads', 'Networking', 'Storage', 'Config', 'RBAC', 'Cluster', 'More']) {
     await nav.getByRole('button', { name: group, exact: true }).click()
   }
-  const addresses = await nav
+  const hrefs = await nav
     .getByRole('link')
     .evaluateAll(links => links.map(link => link.getAttribute('href') ?? ''))
-  const lists = addresses.filter(address => address.includes('/l/'))
+  const lists = hrefs.filter(href => href.includes('/l/'))
   expect(lists.length).toBeGreaterThan(30)
-  for (const address of new Set([
+  for (const href of new Set([
     ...sampled(lists, 4),
     ...lists.filter(list => list.includes('componentstatuses')),
   ])) {
     await page.evaluate(hash => {
       location.hash = hash
-    }, address)
+    }, href)
     // ComponentStatus does not support watch.
     await expect(page.getByRole('contentinfo')).toContainText(
-      address.includes('componentstatuses') ? 'polling' : 'live',
+      href.includes('componentstatuses') ? 'polling' : 'live',
     )
   }
 })
 
 /** Finds elements that extend past the window and are not inside a scroll container. */
-function beyondTheWindow(): string[] {
+function findOverflowingElements(): string[] {
   const isInScrollArea = (element: Element): boolean => {
-    for (let at = element.parentElement; at !== null && at !== document.body; at = at.parentElement) {
-      if (/auto|scroll|hidden|clip/.test(getComputedStyle(at).overflowX)) return true
+    for (
+      let ancestor = element.parentElement;
+      ancestor !== null && ancestor !== document.body;
+      ancestor = ancestor.parentElement
+    ) {
+      if (/auto|scroll|hidden|clip/.test(getComputedStyle(ancestor).overflowX)) return true
     }
     return false
   }

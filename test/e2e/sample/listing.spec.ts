@@ -11,11 +11,11 @@ test('columns, filters and selectors', async ({ page, open }) => {
     await openPods(page)
     const pods = page.getByRole('grid', { name: 'Pods' })
     await expect(pods.getByRole('row').nth(5)).toBeVisible()
-    const head = pods.getByRole('columnheader', { name: /^Status/ })
-    const before = (await head.boundingBox())?.width ?? 0
+    const header = pods.getByRole('columnheader', { name: /^Status/ })
+    const before = (await header.boundingBox())?.width ?? 0
     await pods.getByRole('separator', { name: 'Width of Status' }).focus()
     for (let press = 0; press < 4; press++) await page.keyboard.press('Shift+ArrowRight')
-    await expect.poll(async () => (await head.boundingBox())?.width ?? 0).toBeGreaterThan(before + 100)
+    await expect.poll(async () => (await header.boundingBox())?.width ?? 0).toBeGreaterThan(before + 100)
     await page.getByRole('button', { name: /^Columns/ }).press('Enter')
     await page.keyboard.type('Restarts')
     await page.keyboard.press('Enter')
@@ -25,7 +25,7 @@ test('columns, filters and selectors', async ({ page, open }) => {
     await page.reload()
     await expect(pods.getByRole('row').nth(5)).toBeVisible()
     await expect(pods.getByRole('columnheader', { name: 'Restarts' })).toHaveCount(0)
-    await expect.poll(async () => (await head.boundingBox())?.width ?? 0).toBeGreaterThan(before + 100)
+    await expect.poll(async () => (await header.boundingBox())?.width ?? 0).toBeGreaterThan(before + 100)
   })
 
   await test.step('shows a hint when a filter names an unknown column', async () => {

@@ -3,23 +3,23 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Locator, Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { hiddenTexts } from '../hostile/inert.ts'
+import { findInvisibleCharacters } from '../hostile/inert.ts'
 import { goTo, openPods } from '../navigation.ts'
 import { expectAccessibleInBothThemes } from '../themes.ts'
 
 const log = (page: Page): Locator => page.getByRole('grid', { name: /^Log of/ })
 const lines = (page: Page): Locator => log(page).getByRole('row')
-const strip = (page: Page): Locator => page.getByRole('group', { name: 'Log status' })
+const statusBar = (page: Page): Locator => page.getByRole('group', { name: 'Log status' })
 const field = (page: Page, name: string): Locator => page.getByRole('textbox', { name })
 
 /** Reads the number of buffered lines from the status bar. */
-async function held(page: Page): Promise<number> {
-  const [, count = '0'] = /([\d,]+) lines?(?!s?\/s)/.exec((await strip(page).textContent()) ?? '') ?? []
+async function getLineCount(page: Page): Promise<number> {
+  const [, count = '0'] = /([\d,]+) lines?(?!s?\/s)/.exec((await statusBar(page).textContent()) ?? '') ?? []
   return Number(count.replaceAll(',', ''))
 }
 
-async function openLogs(page: Page, address: string): Promise<void> {
-  await goTo(page, `logs?${address}`)
+async function openLogs(page: Page, query: string): Promise<void> {
+  await goTo(page, `logs?${query}`)
   await expect(lines(page).nth(5)).toBeVisible()
 }
 
@@ -40,8 +40,8 @@ test('opens logs from a list by keyboard, then follows, searches, filters, pause
   await page.keyboard.press('l')
   await expect(lines(page).nth(2)).toBeVisible()
   await expect(log(page)).toBeFocused()
-  const before = await held(page)
-  await expect.poll(() => held(page)).toBeGreaterThan(before)
+  const before = await getLineCount(page)
+  await expect.poll(() => getLineCount(page)).toBeGreaterThan(before)
 
   await page.keyboard.press('/')
   await page.keyboard.type('"GET /')
@@ -50,11 +50,11 @@ test('opens logs from a list by keyboard, then follows, searches, filters, pause
   const active = page.locator('[role=row][aria-selected=true]')
   await expect(active).toHaveCount(1)
   await expect(active.locator('mark')).toHaveText('"GET /')
-  const found = await log(page).getAttribute('aria-activedescendant')
+  const matchId = await log(page).getAttribute('aria-activedescendant')
   await page.keyboard.press('N')
-  await expect(log(page)).not.toHaveAttribute('aria-activedescendant', found ?? '')
+  await expect(log(page)).not.toHaveAttribute('aria-activedescendant', matchId ?? '')
   await page.keyboard.press('n')
-  await expect(log(page)).toHaveAttribute('aria-activedescendant', found ?? '')
+  await expect(log(page)).toHaveAttribute('aria-activedescendant', matchId ?? '')
   await expect(page.getByText('Not following')).toBeVisible()
 
   await page.keyboard.press('&')
@@ -63,7 +63,7 @@ test('opens logs from a list by keyboard, then follows, searches, filters, pause
   await expect
     .poll(async () => (await lines(page).allInnerTexts()).filter(text => !/ (404|499) /.test(text)))
     .toEqual([])
-  await expect(strip(page)).toContainText(/\d+ of [\d,]+ lines/)
+  await expect(statusBar(page)).toContainText(/\d+ of [\d,]+ lines/)
 
   await log(page).focus()
   await page.keyboard.press('G')
@@ -125,7 +125,7 @@ test('log filters and display options', async ({ page, open }) => {
     const shownLevels = () =>
       lines(page)
         .locator('[aria-label]')
-        .evaluateAll(all => all.map(one => one.ariaLabel))
+        .evaluateAll(all => all.map(element => element.ariaLabel))
     await expect.poll(async () => [...new Set(await shownLevels())]).toEqual(['error'])
     await errors.click()
 
@@ -173,17 +173,17 @@ test('renders snapshot logs as plain text and reports missing logs', async ({ pa
   await writeFile(join(logs, 'current.log'), `${hostileLog}\n`)
   await open({ args: ['--snapshot', folder] })
   await expect(page.getByRole('navigation', { name: 'Cluster' })).toBeVisible()
-  const go = (name: string) =>
+  const openPodLogs = (name: string) =>
     page.evaluate(pod => {
       const [, , context] = location.hash.split('/')
       location.hash = `#/c/${context}/logs?kind=/v1/pods&ns=shop&name=${pod}`
     }, name)
-  await go('told')
+  await openPodLogs('told')
   await expect(log(page).getByText('title clipboard end')).toBeVisible()
   await expect(log(page).getByText('reversed ⟨U+202E⟩gnp.exe⟨U+202C⟩ width pay⟨U+200B⟩pal end')).toBeVisible()
   await expect(log(page).getByText('<img src=x onerror=alert(1)> javascript:alert(1) end')).toBeVisible()
   expect(await log(page).locator('a, img, script').count()).toBe(0)
-  expect(await hiddenTexts(page)).toEqual([])
-  await go('silent')
+  expect(await findInvisibleCharacters(page)).toEqual([])
+  await openPodLogs('silent')
   await expect(page.getByRole('heading', { name: 'No logs in this snapshot' })).toBeVisible()
 })

@@ -139,7 +139,7 @@ test('the cluster map', async ({ page, open }) => {
 })
 
 const markup = '<script>alert(1)</script>&'
-const owned = (name: string, owner: string) => ({
+const ownedConfigMap = (name: string, owner: string) => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
   metadata: {
@@ -148,8 +148,8 @@ const owned = (name: string, owner: string) => ({
   },
 })
 const snapshot = [
-  owned('hen', 'egg'),
-  owned('egg', 'hen'),
+  ownedConfigMap('hen', 'egg'),
+  ownedConfigMap('egg', 'hen'),
   { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'other', namespace: 'demo' } },
   {
     apiVersion: 'v1',

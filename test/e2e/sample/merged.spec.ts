@@ -5,12 +5,12 @@ import { type Fleet, startFleet } from '../fleet.ts'
 import { goTo, openPods } from '../navigation.ts'
 import { expectAccessibleInBothThemes } from '../themes.ts'
 
-let fleet: Fleet
+let clusters: Fleet
 
-type Open = (options: AppOptions) => Promise<unknown>
+type OpenApp = (options: AppOptions) => Promise<unknown>
 
 test.beforeAll(async () => {
-  fleet = await startFleet([
+  clusters = await startFleet([
     { name: 'east', pods: 40 },
     { name: 'west', pods: 30 },
     { name: 'asleep', pods: 10 },
@@ -21,7 +21,7 @@ test.beforeAll(async () => {
     { name: 'silent', ailment: 'silent' },
   ])
 })
-test.afterAll(() => fleet.stop())
+test.afterAll(() => clusters.stop())
 
 /** Opens a context from the command palette. */
 async function openByName(page: Page, name: string): Promise<void> {
@@ -34,23 +34,23 @@ async function openByName(page: Page, name: string): Promise<void> {
 }
 
 /** Starts the app and opens the given contexts in order. */
-async function openFleet(page: Page, open: Open, ...names: readonly string[]): Promise<void> {
-  await open({ kubeconfig: fleet.kubeconfig })
+async function openContexts(page: Page, open: OpenApp, ...names: readonly string[]): Promise<void> {
+  await open({ kubeconfig: clusters.kubeconfig })
   await expect(page.getByRole('grid', { name: 'Contexts' }).getByRole('row').nth(5)).toBeVisible()
   for (const name of names) await openByName(page, name)
 }
 
-const strip = (page: Page) => page.getByRole('region', { name: 'Context status' })
+const contextStatus = (page: Page) => page.getByRole('region', { name: 'Context status' })
 const pods = (page: Page) => page.getByRole('grid', { name: 'Pods' })
 
 /** Removes the other contexts and the filter from the list. */
 async function showHomeOnly(page: Page): Promise<void> {
   await goTo(page, 'l/core/v1/pods')
-  await expect(strip(page)).toHaveCount(0)
+  await expect(contextStatus(page)).toHaveCount(0)
 }
 
 test('a merged list with failing contexts', async ({ page, open }) => {
-  await openFleet(page, open, 'east', 'west', 'dead', 'login', 'denied', 'lacking', 'silent')
+  await openContexts(page, open, 'east', 'west', 'dead', 'login', 'denied', 'lacking', 'silent')
 
   await test.step('shows the status of each context while the others stay live', async () => {
     await page.keyboard.press('ControlOrMeta+1')
@@ -64,10 +64,10 @@ test('a merged list with failing contexts', async ({ page, open }) => {
     await page.keyboard.press('Escape')
     await expect(page.getByRole('contentinfo')).toContainText('70 rows')
     await expect(page.getByRole('contentinfo')).toContainText('some data not live')
-    await expect(strip(page)).toContainText('Live updates from 2 of 7 contexts')
-    await strip(page).getByRole('button').first().focus()
+    await expect(contextStatus(page)).toContainText('Live updates from 2 of 7 contexts')
+    await contextStatus(page).getByRole('button').first().focus()
     await page.keyboard.press('Enter')
-    const line = (name: string) => strip(page).getByRole('listitem').filter({ hasText: name })
+    const line = (name: string) => contextStatus(page).getByRole('listitem').filter({ hasText: name })
     await expect(line('dead')).toContainText('unreachable')
     await expect(line('dead')).toContainText('refused')
     await expect(line('login')).toContainText('login required')
@@ -76,7 +76,7 @@ test('a merged list with failing contexts', async ({ page, open }) => {
     await expect(line('silent')).toContainText(/connecting|unreachable/)
     await expect(line('east')).toContainText('live')
     await expectAccessible(page)
-    await strip(page).getByRole('button', { name: 'Remove dead' }).press('Enter')
+    await contextStatus(page).getByRole('button', { name: 'Remove dead' }).press('Enter')
     await expect(line('dead')).toHaveCount(0)
     expect(page.url()).not.toContain('with=dead')
   })
@@ -87,8 +87,8 @@ test('a merged list with failing contexts', async ({ page, open }) => {
     await page.getByRole('button', { name: /^Contexts: east/ }).press('Enter')
     for (const name of ['dead', 'denied']) await page.getByRole('option', { name }).click()
     await page.keyboard.press('Escape')
-    await expect(strip(page)).toContainText('Live updates from 1 of 3 contexts')
-    await expect(strip(page).getByRole('listitem')).toHaveCount(2)
+    await expect(contextStatus(page)).toContainText('Live updates from 1 of 3 contexts')
+    await expect(contextStatus(page).getByRole('listitem')).toHaveCount(2)
     const toolbar = await page.getByRole('toolbar', { name: 'Pods toolbar' }).boundingBox()
     expect(toolbar?.height, 'the toolbar fits on one line').toBeLessThan(50)
     await expectAccessibleInBothThemes(page)
@@ -96,12 +96,12 @@ test('a merged list with failing contexts', async ({ page, open }) => {
 })
 
 test('choosing the contexts of a merged list', async ({ page, open }) => {
-  await openFleet(page, open, 'east', 'west')
+  await openContexts(page, open, 'east', 'west')
 
   await test.step('has a URL, filters by context, and opens an object in its own context', async () => {
     await expect(page).toHaveURL(/#\/c\/.*\/l\/core\/v1\/pods/)
     const west = new URL(page.url()).hash
-    const idOf = (hash: string) => decodeURIComponent(hash.split('/')[2] ?? '')
+    const parseContextId = (hash: string) => decodeURIComponent(hash.split('/')[2] ?? '')
     await page.keyboard.press('ControlOrMeta+1')
     await expect(page.getByRole('heading', { name: 'east', level: 1, exact: true })).toBeVisible()
     const east = new URL(page.url()).hash
@@ -109,7 +109,7 @@ test('choosing the contexts of a merged list', async ({ page, open }) => {
       ([hash, id]) => {
         location.hash = `${hash}?with=${encodeURIComponent(id ?? '')}`
       },
-      [east.split('?')[0], idOf(west)],
+      [east.split('?')[0], parseContextId(west)],
     )
     await expect(page.getByRole('contentinfo')).toContainText('70 rows')
     await expect(pods(page).getByRole('columnheader', { name: 'Context' })).toBeVisible()
@@ -120,7 +120,7 @@ test('choosing the contexts of a merged list', async ({ page, open }) => {
     await page.keyboard.press('j')
     await page.keyboard.press('Enter')
     await expect(page.getByRole('tablist', { name: /^Tabs for Pod/ })).toBeVisible()
-    expect(idOf(new URL(page.url()).hash)).toBe(idOf(west))
+    expect(parseContextId(new URL(page.url()).hash)).toBe(parseContextId(west))
     await page.keyboard.press('[')
     await expect(page.getByRole('textbox', { name: 'Filter Pods' })).toHaveValue('context=west')
     await expect(page.getByRole('contentinfo')).toContainText('30 match')
@@ -152,7 +152,7 @@ test('choosing the contexts of a merged list', async ({ page, open }) => {
     await page.getByRole('button', { name: /^Contexts: west/ }).press('Enter')
     await page.getByRole('button', { name: 'Select open contexts' }).press('Enter')
     await page.keyboard.press('Escape')
-    await expect(strip(page)).toContainText('Live updates from all 2 contexts')
+    await expect(contextStatus(page)).toContainText('Live updates from all 2 contexts')
     const merged = new URL(page.url()).hash
     await page
       .getByRole('navigation', { name: 'Contexts' })
@@ -161,11 +161,11 @@ test('choosing the contexts of a merged list', async ({ page, open }) => {
     await page.evaluate(hash => {
       location.hash = hash
     }, merged)
-    await expect(strip(page)).toContainText('Live updates from 1 of 2 contexts')
+    await expect(contextStatus(page)).toContainText('Live updates from 1 of 2 contexts')
     await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
-    await expect(strip(page)).toContainText('not open')
-    await strip(page).getByRole('button', { name: 'Open west' }).press('Enter')
-    await expect(strip(page)).toContainText('Live updates from all 2 contexts')
+    await expect(contextStatus(page)).toContainText('not open')
+    await contextStatus(page).getByRole('button', { name: 'Open west' }).press('Enter')
+    await expect(contextStatus(page)).toContainText('Live updates from all 2 contexts')
     await expect(page.getByRole('contentinfo')).toContainText('70 rows')
     await page.keyboard.press('ControlOrMeta+1')
     await expect(page.getByRole('heading', { name: 'east', level: 1, exact: true })).toBeVisible()
@@ -181,6 +181,6 @@ test('choosing the contexts of a merged list', async ({ page, open }) => {
     await page.keyboard.press('Escape')
     await expect(rail.getByRole('button', { name: /asleep/ })).toBeVisible()
     await expect(page.getByRole('contentinfo')).toContainText('50 rows')
-    await expect(strip(page)).toContainText('Live updates from all 2 contexts')
+    await expect(contextStatus(page)).toContainText('Live updates from all 2 contexts')
   })
 })

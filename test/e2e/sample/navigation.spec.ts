@@ -136,12 +136,12 @@ test('tabs and the dock', async ({ page, open }) => {
 })
 
 test("lists start in the kubeconfig's namespace unless the user chose otherwise", async ({ page, open }) => {
-  const fleet = await startFleet([{ name: 'team', pods: 20 }])
+  const clusters = await startFleet([{ name: 'team', pods: 20 }])
   try {
-    const config = JSON.parse(await readFile(fleet.kubeconfig, 'utf8'))
+    const config = JSON.parse(await readFile(clusters.kubeconfig, 'utf8'))
     config.contexts[0].context.namespace = 'shop'
-    await writeFile(fleet.kubeconfig, JSON.stringify(config))
-    await open({ kubeconfig: fleet.kubeconfig })
+    await writeFile(clusters.kubeconfig, JSON.stringify(config))
+    await open({ kubeconfig: clusters.kubeconfig })
     const row = page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /^team/ })
     await row.dblclick()
     await openInSidebar(page, 'Pods')
@@ -160,7 +160,7 @@ test("lists start in the kubeconfig's namespace unless the user chose otherwise"
     await openInSidebar(page, 'Deployments')
     await expect(page).toHaveURL(/\/deployments$/)
   } finally {
-    await fleet.stop()
+    await clusters.stop()
   }
 })
 

@@ -14,15 +14,15 @@ test('Deployment dialogs and scaling', async ({ page, open }) => {
     await page.keyboard.press('j')
     await expect(page.getByRole('button', { name: /^(More actions|Actions)$/ })).toBeVisible()
     await page.keyboard.press('Delete')
-    const deletion = page.getByRole('dialog', { name: /^Delete / })
-    const grace = deletion.getByRole('textbox', { name: 'Grace period (seconds)' })
+    const deleteDialog = page.getByRole('dialog', { name: /^Delete / })
+    const grace = deleteDialog.getByRole('textbox', { name: 'Grace period (seconds)' })
     await expect(grace).toBeFocused()
-    await expect(deletion.getByText(/will also be deleted/).first()).toBeVisible()
+    await expect(deleteDialog.getByText(/will also be deleted/).first()).toBeVisible()
     await grace.fill('soon')
-    await expect(deletion.getByRole('button', { name: 'Review' })).toBeDisabled()
+    await expect(deleteDialog.getByRole('button', { name: 'Review' })).toBeDisabled()
     await expectAccessible(page)
     await page.keyboard.press('Escape')
-    await expect(deletion).toBeHidden()
+    await expect(deleteDialog).toBeHidden()
 
     await page.getByRole('button', { name: /^(More actions|Actions)$/ }).press('Enter')
     await page.getByRole('menuitem', { name: 'Labels…' }).press('Enter')
@@ -47,7 +47,7 @@ test('Deployment dialogs and scaling', async ({ page, open }) => {
 
   await test.step('scaling to 0 shows the old and new replica counts', async () => {
     await goTo(page, 'o/apps/v1/deployments/shop/cart/summary')
-    await operate(page, 'Scale…')
+    await runAction(page, 'Scale…')
     await expect(page.getByRole('dialog')).not.toContainText('HorizontalPodAutoscaler')
     await page.getByRole('textbox', { name: 'Replicas' }).fill('0')
     await page.keyboard.press('Enter')
@@ -63,24 +63,24 @@ test('Deployment dialogs and scaling', async ({ page, open }) => {
   })
 
   await test.step('scales a Deployment, undoes the change and restarts it by keyboard', async () => {
-    await operate(page, 'Scale…')
+    await runAction(page, 'Scale…')
     await expect(page.getByRole('textbox', { name: 'Replicas' })).toBeFocused()
     await page.keyboard.type('4')
     await page.keyboard.press('Enter')
     await expect(dialog(page, 'Scale Deployment shop/cart to 4')).toContainText('spec.replicas')
     await expectAccessible(page)
-    await send(page)
-    await expect(wanted(page)).toHaveText('4')
+    await submitReview(page)
+    await expect(desiredReplicas(page)).toHaveText('4')
     expect((await page.getByRole('region', { name: 'Dock' }).boundingBox())?.height).toBeLessThan(150)
     await page.getByRole('button', { name: /^Undo scale Deployment shop\/cart/ }).press('Enter')
     await expect(page.getByRole('dialog')).toContainText('spec.replicas')
-    await send(page)
-    await expect(wanted(page)).toHaveText('2')
+    await submitReview(page)
+    await expect(desiredReplicas(page)).toHaveText('2')
     await expect(page.getByRole('button', { name: /Recent changes/ })).toContainText('Latest')
 
-    await operate(page, 'Restart')
+    await runAction(page, 'Restart')
     await expect(dialog(page, 'Restart Deployment shop/cart')).toContainText('restartedAt')
-    await send(page)
+    await submitReview(page)
     await expect(results(page)).toContainText('restart Deployment shop/cart')
   })
 })
@@ -91,7 +91,7 @@ test('labels two rows at once and deletes one with its dependents, by keyboard',
   const rows = page.getByRole('grid', { name: 'Deployments' })
   // The header and all three rows: keys that are pressed earlier act on a partial list.
   await expect(rows.getByRole('row')).toHaveCount(4)
-  await expect(active(page).locator('[aria-busy=true]')).toHaveCount(0)
+  await expect(activeView(page).locator('[aria-busy=true]')).toHaveCount(0)
   await rows.focus()
   await expect(rows).toHaveAttribute('aria-activedescendant', /./)
   await page.keyboard.press('Space')
@@ -120,7 +120,7 @@ test('labels two rows at once and deletes one with its dependents, by keyboard',
   await page.keyboard.up('Enter')
   await page.keyboard.up('Control')
   await expectAccessible(page)
-  await send(page)
+  await submitReview(page)
   await expect(results(page).getByRole('listitem').filter({ hasText: 'done' })).toHaveCount(2)
 
   await rows.focus()
@@ -129,12 +129,12 @@ test('labels two rows at once and deletes one with its dependents, by keyboard',
   await page.keyboard.press('Home')
   await page.keyboard.press('j')
   await page.keyboard.press('Delete')
-  const deletion = dialog(page, 'Delete catalog')
-  await expect(deletion.getByText(/ReplicaSets? and \d+ Pods? will also be deleted/)).toHaveCount(1)
+  const deleteDialog = dialog(page, 'Delete catalog')
+  await expect(deleteDialog.getByText(/ReplicaSets? and \d+ Pods? will also be deleted/)).toHaveCount(1)
   await page.keyboard.press('Enter')
   await expect(dialog(page, 'Delete Deployment shop/catalog')).toBeVisible()
   await expectAccessible(page)
-  await send(page)
+  await submitReview(page)
   await expect(rows.getByRole('row', { name: /catalog/ })).toHaveCount(0)
   await expect(rows.getByRole('row', { name: /cart/ })).toBeVisible()
 })
@@ -144,27 +144,27 @@ test('node operations by keyboard', async ({ page, open }) => {
 
   await test.step('cordons, drains and uncordons a node, and offers the actions that fit its state', async () => {
     await goTo(page, 'o/core/v1/nodes/_/mill-b1/summary')
-    await expect(active(page).getByRole('button', { name: 'Cordon' })).toBeVisible()
-    await operate(page, 'Cordon')
+    await expect(activeView(page).getByRole('button', { name: 'Cordon' })).toBeVisible()
+    await runAction(page, 'Cordon')
     await expect(dialog(page, 'Cordon Node mill-b1')).toContainText('spec.unschedulable')
-    await send(page)
-    await expect(active(page).getByRole('button', { name: 'Uncordon' })).toBeVisible()
-    await expect(active(page).getByRole('button', { name: 'Cordon', exact: true })).toHaveCount(0)
+    await submitReview(page)
+    await expect(activeView(page).getByRole('button', { name: 'Uncordon' })).toBeVisible()
+    await expect(activeView(page).getByRole('button', { name: 'Cordon', exact: true })).toHaveCount(0)
 
-    await operate(page, 'Drain…')
+    await runAction(page, 'Drain…')
     await expect(dialog(page, 'Drain mill-b1')).toContainText('respecting PodDisruptionBudgets')
     await expectAccessible(page)
     await page.getByRole('textbox', { name: 'Timeout (seconds)' }).fill('20')
     await page.keyboard.press('Enter')
     await expect(dialog(page, 'Drain Node mill-b1')).toContainText('will not be evicted')
-    await send(page)
+    await submitReview(page)
     await expect(results(page)).toContainText(/evict Pod/)
     await expect(results(page).getByRole('listitem').filter({ hasText: 'done' }).nth(1)).toBeVisible()
 
-    await operate(page, 'Uncordon')
+    await runAction(page, 'Uncordon')
     await expect(dialog(page, 'Uncordon Node mill-b1')).toBeVisible()
-    await send(page)
-    await expect(active(page).getByRole('button', { name: 'Cordon', exact: true })).toBeVisible()
+    await submitReview(page)
+    await expect(activeView(page).getByRole('button', { name: 'Cordon', exact: true })).toBeVisible()
   })
 
   await test.step('a drain waits for a PodDisruptionBudget, and can be canceled and resumed', async () => {
@@ -180,7 +180,7 @@ test('node operations by keyboard', async ({ page, open }) => {
     await page.getByRole('menuitem', { name: 'Drain…' }).press('Enter')
     await page.getByLabel('Pod selector').fill('app.kubernetes.io/name=web')
     await page.keyboard.press('Enter')
-    await send(page)
+    await submitReview(page)
     await expect(results(page)).toContainText(
       'PodDisruptionBudget web (minAvailable: 2) requires 2 healthy Pods',
     )
@@ -198,24 +198,24 @@ test('a stuck Namespace links to its blocker, and is deleted when that finalizer
 }) => {
   await open()
   await goTo(page, 'o/core/v1/namespaces/_/payments/summary')
-  await operate(page, 'Delete…')
+  await runAction(page, 'Delete…')
   await expect(dialog(page, 'Delete payments')).toContainText(
     'lanternfish.example/archive blocks deletion of 1 ConfigMap',
   )
   await page.keyboard.press('Enter')
   await page.getByLabel('Type payments to confirm').fill('payments')
-  await send(page)
+  await submitReview(page)
   await expect(results(page)).toContainText('Marked for deletion')
-  const holder = active(page).getByRole('link', { name: 'payments/settlement-calendar' }).first()
-  await expect(holder).toBeVisible()
+  const blockerLink = activeView(page).getByRole('link', { name: 'payments/settlement-calendar' }).first()
+  await expect(blockerLink).toBeVisible()
   await expectAccessible(page)
   // The list of blockers is replaced while the namespace's other objects are deleted.
   await expect(async () => {
-    await holder.press('Enter')
+    await blockerLink.press('Enter')
     await expect(page).toHaveURL(/settlement-calendar/, { timeout: 1000 })
   }).toPass()
-  await expect(active(page)).toContainText('Finalizer lanternfish.example/archive (handled by')
-  await active(page).getByRole('button', { name: 'Remove finalizers…' }).press('Enter')
+  await expect(activeView(page)).toContainText('Finalizer lanternfish.example/archive (handled by')
+  await activeView(page).getByRole('button', { name: 'Remove finalizers…' }).press('Enter')
   await expect(page.getByRole('checkbox', { name: 'lanternfish.example/archive' })).toBeFocused()
   await page.keyboard.press('Space')
   await page.keyboard.press('Control+Enter')
@@ -224,31 +224,31 @@ test('a stuck Namespace links to its blocker, and is deleted when that finalizer
   )
   await expect(page.getByRole('button', { name: /^(Apply to|Delete from)/ })).toBeDisabled()
   await page.keyboard.type('settlement-calendar')
-  await send(page)
+  await submitReview(page)
   await page.goBack()
-  await expect(active(page).locator('header').first()).toContainText(/^Namespace.*deleted/)
+  await expect(activeView(page).locator('header').first()).toContainText(/^Namespace.*deleted/)
 })
 
-const active = (page: Page) => page.locator('[data-view-active]')
+const activeView = (page: Page) => page.locator('[data-view-active]')
 const dialog = (page: Page, name: string) => page.getByRole('dialog', { name })
 const results = (page: Page) => page.getByRole('list', { name: 'Results' })
-const wanted = (page: Page) =>
-  active(page)
+const desiredReplicas = (page: Page) =>
+  activeView(page)
     .locator('dt', { hasText: /^Desired$/ })
     .locator('xpath=following-sibling::dd[1]')
 
 /** Runs an action in the active view, from its button or the Actions menu. */
-async function operate(page: Page, label: string): Promise<void> {
-  const menu = active(page).getByRole('button', { name: /^(More actions|Actions)$/ })
+async function runAction(page: Page, label: string): Promise<void> {
+  const menu = activeView(page).getByRole('button', { name: /^(More actions|Actions)$/ })
   await expect(menu).toBeVisible()
-  const button = active(page).getByRole('button', { name: label, exact: true })
+  const button = activeView(page).getByRole('button', { name: label, exact: true })
   if ((await button.count()) > 0) return button.press('Enter')
   await menu.press('Enter')
   await page.getByRole('menuitem', { name: label }).press('Enter')
 }
 
 /** Submits the review and waits for the write to succeed. */
-async function send(page: Page): Promise<void> {
+async function submitReview(page: Page): Promise<void> {
   await expect(page.getByRole('button', { name: /^(Apply to|Delete from)/ })).toBeEnabled()
   await page.keyboard.press('Control+Enter')
   await expect(page.getByRole('dialog')).toHaveCount(0)

@@ -82,8 +82,8 @@ test('dialogs that edit or delete objects', async ({ page, open }) => {
     await openFirst(page, 'ConfigMaps', 'core/v1/configmaps')
     await page.getByRole('button', { name: 'Edit keys…' }).click()
     const dialog = page.getByRole('dialog', { name: /^Keys of / })
-    const added = dialog.getByRole('textbox', { name: 'New key' })
-    await expect(added).toBeFocused()
+    const newKeyField = dialog.getByRole('textbox', { name: 'New key' })
+    await expect(newKeyField).toBeFocused()
     await page.keyboard.type('mixed.txt')
     await page.keyboard.press('Enter')
     await dialog.getByRole('button', { name: 'Remove mixed.txt' }).waitFor()
@@ -106,19 +106,19 @@ test('dialogs that edit or delete objects', async ({ page, open }) => {
     await expect(dialog.getByRole('option', { name: /^blob2\.bin 4 bytes/ })).toBeVisible()
     await expect(dialog.getByRole('option', { name: /^blob\.bin/ })).toHaveCount(0)
 
-    const there = dialog.getByRole('option').filter({ hasNotText: 'added' }).first()
-    await there.click()
+    const existingKey = dialog.getByRole('option').filter({ hasNotText: 'added' }).first()
+    await existingKey.click()
     await dialog.getByRole('button', { name: 'Save as file…' }).click()
     const folder = await mkdtemp(join(tmpdir(), 'gatehouse-key-'))
     await dialog.getByRole('textbox', { name: 'Folder' }).fill(folder)
     await dialog.getByRole('button', { name: 'Save', exact: true }).click()
-    const saved =
+    const savedPath =
       (await dialog
         .getByText(/^Saved as/)
         .locator('code')
         .textContent()) ?? ''
-    expect(saved.startsWith(folder)).toBe(true)
-    expect((await readFile(saved)).byteLength).toBeGreaterThan(0)
+    expect(savedPath.startsWith(folder)).toBe(true)
+    expect((await readFile(savedPath)).byteLength).toBeGreaterThan(0)
     await expectAccessible(page)
     await dialog.getByRole('button', { name: 'Review' }).click()
     await expect(

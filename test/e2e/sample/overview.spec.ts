@@ -10,7 +10,7 @@ async function openOverview(page: Page): Promise<void> {
 }
 
 /** Follows a link that starts with a number, expects a list with that many rows, and goes back. */
-async function expectRowsBehind(page: Page, grid: string, link: Locator): Promise<void> {
+async function expectLinkedRowCount(page: Page, grid: string, link: Locator): Promise<void> {
   const text = (await link.textContent()) ?? ''
   await link.click()
   // The header is a row too.
@@ -34,7 +34,7 @@ test('the counts on Overview', async ({ page, open }) => {
       const states = page.getByRole('list', { name: `${kind} by health` }).getByRole('link')
       const count = await states.count()
       for (let index = 0; index < count; index++) {
-        await expectRowsBehind(page, kind, states.nth(index))
+        await expectLinkedRowCount(page, kind, states.nth(index))
         checked++
       }
     }
@@ -45,9 +45,9 @@ test('the counts on Overview', async ({ page, open }) => {
     const nodes = page.getByRole('region', { name: 'Nodes' })
     const controlPlane = nodes.getByRole('link', { name: /control-plane/ })
     await expect(controlPlane).toHaveText(/^1\s/)
-    await expectRowsBehind(page, 'Nodes', controlPlane)
+    await expectLinkedRowCount(page, 'Nodes', controlPlane)
     const claims = page.getByRole('list', { name: 'PersistentVolumeClaims by health' })
-    await expectRowsBehind(page, 'PersistentVolumeClaims', claims.getByRole('link', { name: /Bound/ }))
+    await expectLinkedRowCount(page, 'PersistentVolumeClaims', claims.getByRole('link', { name: /Bound/ }))
   })
 
   await test.step('a list filters by is:ready and is:unready', async () => {

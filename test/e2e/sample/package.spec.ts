@@ -2,24 +2,24 @@ import { mkdtemp, rm, symlink } from 'node:fs/promises'
 import { homedir, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { cliArguments } from '#main/hosts/electron/installedCli.ts'
-import { extract, type Packed, readAsar } from '../../../build/package/asar.ts'
-import { archiveBudget, contentFaults } from '../../../build/package/contents.ts'
-import { isDummy, packedPrograms, wrongFuses } from '../../../build/package/fuses.ts'
-import { packOnDummy } from '../../../build/package/unpacked.ts'
+import { type AsarFile, extract, readAsar } from '../../../build/package/asar.ts'
+import { maxArchiveBytes, validateContents } from '../../../build/package/contents.ts'
+import { findExecutables, isDummy, validateFuses } from '../../../build/package/fuses.ts'
+import { packWithDummyRuntime } from '../../../build/package/unpacked.ts'
 import { root } from '../../../build/root.ts'
 import { runCommand } from '../../cluster/harness/command.ts'
-import { standInArgs } from '../../electron/standIn.ts'
+import { mockArgs } from '../../electron/standIn.ts'
 import { isolatedEnv } from '../../support/cli.ts'
 import { expect, test } from '../fixtures.ts'
 import { openPods } from '../navigation.ts'
 
 let folder: string
-let packed: readonly Packed[]
+let packed: readonly AsarFile[]
 
 test.beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'gatehouse-packed-'))
-  const finished = await packOnDummy(folder, { quiet: true })
-  expect(finished.code, finished.output).toBe(0)
+  const result = await packWithDummyRuntime(folder, { quiet: true })
+  expect(result.code, result.output).toBe(0)
   packed = await readAsar(join(folder, 'linux-unpacked/resources/app.asar'))
 })
 test.afterAll(() => rm(folder, { recursive: true, force: true }))
@@ -28,31 +28,31 @@ test('the package contains only the bundles and their licenses', () => {
   for (const { path, content } of packed) console.log(`${String(content.length).padStart(9)} ${path}`)
   const bytes = packed.reduce((sum, { content }) => sum + content.length, 0)
   console.log(`figure package.files ${packed.length} files`)
-  console.log(`figure package.asar-bytes ${bytes} bytes must ${archiveBudget}`)
-  const folders = [root, join(root, '..'), homedir()].filter(place => place.length > 5)
-  expect(contentFaults(packed, { folders })).toEqual([])
-  const licences = packed.find(({ path }) => path === 'dist/licences.txt')?.content.toString('utf8')
+  console.log(`figure package.asar-bytes ${bytes} bytes must ${maxArchiveBytes}`)
+  const folders = [root, join(root, '..'), homedir()].filter(dir => dir.length > 5)
+  expect(validateContents(packed, { folders })).toEqual([])
+  const licenses = packed.find(({ path }) => path === 'dist/licences.txt')?.content.toString('utf8')
   for (const name of ['react ', 'undici ', 'ws ', 'yaml ', 'react-aria-components ', 'Kubernetes '])
-    expect(licences).toContain(name)
+    expect(licenses).toContain(name)
 })
 
 test('electron-builder sets the configured fuses on a dummy executable', async () => {
-  const before = join(folder, 'dummy-electron/electron')
-  expect((await wrongFuses(before)).join()).toMatch(
+  const originalBinary = join(folder, 'dummy-electron/electron')
+  expect((await validateFuses(originalBinary)).join()).toMatch(
     /RunAsNode.*NodeOptions.*NodeCliInspect.*OnlyLoadAppFromAsar/,
   )
-  const programs = await packedPrograms(folder)
+  const programs = await findExecutables(folder)
   expect(programs).toHaveLength(1)
   for (const program of programs) {
-    expect(await wrongFuses(program)).toEqual([])
+    expect(await validateFuses(program)).toEqual([])
     expect(await isDummy(program)).toBe(true)
   }
 })
 
 test('the packaged app runs outside the project and shows the sample cluster', async ({ page, open }) => {
-  const away = join(folder, 'away')
-  await extract(packed, away)
-  await open({ cli: join(away, 'dist/main/cli.js') })
+  const extractDir = join(folder, 'away')
+  await extract(packed, extractDir)
+  await open({ cli: join(extractDir, 'dist/main/cli.js') })
   await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(5)).toBeVisible()
 })
@@ -72,10 +72,8 @@ test('the installed command runs the CLI for subcommands and the app otherwise',
   expect((await runCommand(command, ['pod.yaml'], { env })).stderr).toContain('packed without Electron')
 
   // An AppImage starts in the desktop entry point.
-  const forwarded = await runCommand(
-    process.execPath,
-    [...standInArgs, '--no-sandbox', 'contexts', '--wrong'],
-    { env },
-  )
+  const forwarded = await runCommand(process.execPath, [...mockArgs, '--no-sandbox', 'contexts', '--wrong'], {
+    env,
+  })
   expect(forwarded).toMatchObject({ code: 2, stderr: expect.stringContaining("'--wrong'") })
 })

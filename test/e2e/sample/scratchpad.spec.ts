@@ -10,7 +10,7 @@ spec:
     - {name: web, image: "nginx:1.27"}
 `
 
-async function openScratchpad(page: Page, query = ''): Promise<void> {
+async function openPlayground(page: Page, query = ''): Promise<void> {
   await expect(sidebar(page)).toBeVisible()
   await page.evaluate(text => {
     location.hash = `#/c/sample/scratchpad${text}`
@@ -40,7 +40,7 @@ test('the Playground', async ({ page, open }) => {
   })
 
   await test.step('completes an expression, evaluates it during typing, and marks its errors', async () => {
-    await openScratchpad(page, `?object=yaml&kind=%2Fv1%2Fpods&yaml=${encodeURIComponent(object)}`)
+    await openPlayground(page, `?object=yaml&kind=%2Fv1%2Fpods&yaml=${encodeURIComponent(object)}`)
     const editor = page.getByRole('textbox', { name: 'Expression' })
     await editor.click()
     await page.keyboard.type('object.spec.containers.all(c, c.im')

@@ -1,26 +1,26 @@
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { test as plain, expect as plainExpect } from '@playwright/test'
+import { expect as baseExpect, test as baseTest } from '@playwright/test'
 import { startApp } from '../app.ts'
 import { watchFaults } from '../faults.ts'
 import { expect, test } from '../fixtures.ts'
 import { openPods } from '../navigation.ts'
 
 /** A local server on another origin, which the app must never contact. */
-let foreign: Server
-const asked: string[] = []
-plain.beforeAll(async () => {
-  foreign = createServer((request, response) => {
-    asked.push(request.url ?? '')
+let externalServer: Server
+const requestedUrls: string[] = []
+baseTest.beforeAll(async () => {
+  externalServer = createServer((request, response) => {
+    requestedUrls.push(request.url ?? '')
     response.setHeader('access-control-allow-origin', '*').end('export {}')
   })
-  await new Promise<void>(resolve => foreign.listen(0, '127.0.0.1', resolve))
+  await new Promise<void>(resolve => externalServer.listen(0, '127.0.0.1', resolve))
 })
-plain.afterAll(() => new Promise<void>(resolve => foreign.close(() => resolve())))
-plain.beforeEach(() => {
-  asked.length = 0
+baseTest.afterAll(() => new Promise<void>(resolve => externalServer.close(() => resolve())))
+baseTest.beforeEach(() => {
+  requestedUrls.length = 0
 })
-const elsewhere = (): string => `http://127.0.0.1:${(foreign.address() as AddressInfo).port}`
+const externalOrigin = (): string => `http://127.0.0.1:${(externalServer.address() as AddressInfo).port}`
 
 /**
  * Forbidden operations and the error that the page monitor must report for each. Calls to eval are deferred,
@@ -138,35 +138,35 @@ const attempts: readonly (readonly [string, (origin: string) => unknown, RegExp]
   ['a window', () => void window.open('about:blank'), /window: about:blank/],
 ]
 
-plain('the CSP blocks forbidden operations and the page monitor reports them', async ({ page }) => {
-  const faults = await watchFaults(page)
+baseTest('the CSP blocks forbidden operations and the page monitor reports them', async ({ page }) => {
+  const errors = await watchFaults(page)
   const app = await startApp()
   try {
     await page.goto(app.address)
     await openPods(page)
-    await plainExpect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1)).toBeVisible()
-    plainExpect(faults).toEqual([])
+    await baseExpect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1)).toBeVisible()
+    baseExpect(errors).toEqual([])
     for (const [name, attempt, expected] of attempts) {
-      const before = faults.length
+      const before = errors.length
       // Only some attempts throw, so check the reported errors instead.
-      await page.evaluate(attempt as (origin: string) => unknown, elsewhere()).catch(() => null)
-      await plainExpect.poll(() => faults.slice(before).join('\n'), { message: name }).toMatch(expected)
+      await page.evaluate(attempt as (origin: string) => unknown, externalOrigin()).catch(() => null)
+      await baseExpect.poll(() => errors.slice(before).join('\n'), { message: name }).toMatch(expected)
     }
-    plainExpect(await page.evaluate(() => 'ran' in window)).toBe(false)
-    plainExpect(asked).toEqual([])
+    baseExpect(await page.evaluate(() => 'ran' in window)).toBe(false)
+    baseExpect(requestedUrls).toEqual([])
   } finally {
     await page.close()
     await app.stop()
   }
 })
 
-plain('the page monitor reports a remote request that no CSP blocks', async ({ page }) => {
-  const faults = await watchFaults(page)
+baseTest('the page monitor reports a remote request that no CSP blocks', async ({ page }) => {
+  const errors = await watchFaults(page)
   await page.route('http://127.0.0.1:9/', route =>
-    route.fulfill({ contentType: 'text/html', body: `<img src="${elsewhere()}/seen.png">` }),
+    route.fulfill({ contentType: 'text/html', body: `<img src="${externalOrigin()}/seen.png">` }),
   )
   await page.goto('http://127.0.0.1:9/')
-  await plainExpect.poll(() => faults.join()).toContain(`remote content: ${elsewhere()}/seen.png`)
+  await baseExpect.poll(() => errors.join()).toContain(`remote content: ${externalOrigin()}/seen.png`)
 })
 
 test('the page exposes no Node.js or backend globals, and its URL has no token', async ({ page, open }) => {
@@ -209,7 +209,7 @@ test('the page is granted no permissions', async ({ page, open, context }) => {
 
 test('the page cannot be embedded in a frame', async ({ page, open }) => {
   const app = await open({})
-  const headers = await page.request.get(new URL('/', app.address).href).then(answer => answer.headers())
+  const headers = await page.request.get(new URL('/', app.address).href).then(response => response.headers())
   expect(headers['content-security-policy']).toContain("frame-ancestors 'none'")
   expect(headers['content-security-policy']).not.toMatch(/unsafe|data:|\*/)
 })
@@ -219,20 +219,20 @@ test('another origin cannot fetch files or open a WebSocket', async ({ page, ope
   await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1)).toBeVisible()
   const other = await browser.newPage()
-  await other.goto(elsewhere())
+  await other.goto(externalOrigin())
   const origin = new URL(app.address).origin
-  const got = await other.evaluate(async address => {
+  const result = await other.evaluate(async address => {
     const read = await fetch(address).then(
-      answer => answer.text(),
+      response => response.text(),
       () => 'refused',
     )
     const socket = await new Promise(resolve => {
-      const one = new WebSocket(`${address.replace('http', 'ws')}/ws`)
-      one.onopen = () => resolve('open')
-      one.onerror = () => resolve('refused')
+      const ws = new WebSocket(`${address.replace('http', 'ws')}/ws`)
+      ws.onopen = () => resolve('open')
+      ws.onerror = () => resolve('refused')
     })
     return { read, socket }
   }, origin)
-  expect(got).toEqual({ read: 'refused', socket: 'refused' })
+  expect(result).toEqual({ read: 'refused', socket: 'refused' })
   await other.close()
 })

@@ -7,7 +7,7 @@ import { isolatedEnv } from '../../support/cli.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { openPods, runCommand } from '../navigation.ts'
 
-async function kubeconfigWith(names: readonly string[]): Promise<string> {
+async function writeKubeconfig(names: readonly string[]): Promise<string> {
   const file = join(await mkdtemp(join(tmpdir(), 'settings-')), 'config')
   const config = {
     apiVersion: 'v1',
@@ -35,7 +35,7 @@ async function openYaml(page: Page, key = 'y'): Promise<void> {
 }
 
 test('the Settings sections', async ({ page, open }) => {
-  await open({ kubeconfig: await kubeconfigWith(['eu-prod', 'us-prod', 'dev']) })
+  await open({ kubeconfig: await writeKubeconfig(['eu-prod', 'us-prod', 'dev']) })
 
   await test.step('every section is reachable by keyboard, has a URL and is accessible', async () => {
     await page.getByRole('button', { name: 'Settings' }).press('Enter')
@@ -87,7 +87,7 @@ test('the Settings sections', async ({ page, open }) => {
       for (const section of ['kubeconfig', 'contexts', 'compare', 'shortcuts', 'storage']) {
         await goTo(page, section)
         await page.getByRole('heading', { level: 2 }).first().waitFor()
-        const wide = await page.evaluate(() =>
+        const overflowing = await page.evaluate(() =>
           [...document.querySelectorAll('main *')]
             .filter(
               element =>
@@ -96,7 +96,7 @@ test('the Settings sections', async ({ page, open }) => {
             )
             .map(element => element.className),
         )
-        expect(wide).toEqual([])
+        expect(overflowing).toEqual([])
       }
     }
   })
@@ -111,8 +111,9 @@ test('editor and shortcut settings', async ({ page, open }) => {
     const content = page.locator('.cm-content')
     await expect(content).not.toContainText('managedFields')
     await expect(page.locator('.cm-line.guides').first()).toBeVisible()
-    const sizeOf = () => page.locator('.cm-editor').evaluate(element => getComputedStyle(element).fontSize)
-    expect(await sizeOf()).toBe('12px')
+    const getFontSize = () =>
+      page.locator('.cm-editor').evaluate(element => getComputedStyle(element).fontSize)
+    expect(await getFontSize()).toBe('12px')
     await goTo(page, 'editor')
     await page.getByRole('checkbox', { name: 'Wrap long lines' }).press('Space')
     await page.getByRole('checkbox', { name: 'Show indentation guides' }).press('Space')
@@ -122,7 +123,7 @@ test('editor and shortcut settings', async ({ page, open }) => {
     await page.goBack()
     await expect(page.locator('.cm-lineWrapping')).toBeVisible()
     await expect(page.locator('.cm-line.guides')).toHaveCount(0)
-    expect(await sizeOf()).toBe('16px')
+    expect(await getFontSize()).toBe('16px')
     await page.goBack()
     const pods = page.getByRole('grid', { name: 'Pods' })
     await pods.focus()
@@ -172,10 +173,10 @@ test('editor and shortcut settings', async ({ page, open }) => {
 })
 
 test('shows storage usage, deletes stored files and imports settings', async ({ page, open }) => {
-  const app = await open({ kubeconfig: await kubeconfigWith(['a']) })
+  const app = await open({ kubeconfig: await writeKubeconfig(['a']) })
   await goTo(page, 'kubeconfig')
   await page.getByRole('button', { name: 'Paste kubeconfig' }).click()
-  const pasted = await readFile(await kubeconfigWith(['pasted']), 'utf8')
+  const pasted = await readFile(await writeKubeconfig(['pasted']), 'utf8')
   await page.getByRole('dialog').getByRole('textbox').fill(pasted)
   await page.getByRole('dialog').getByRole('button', { name: 'Add' }).click()
   await expect(page.getByRole('list', { name: 'Loaded files' })).toContainText('pasted')
@@ -195,11 +196,11 @@ test('shows storage usage, deletes stored files and imports settings', async ({ 
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
   // The page applies settings before they are written to disk.
   await expect(async () => {
-    const kept = await readFile(
+    const saved = await readFile(
       join(settingsFolder(isolatedEnv(app.dataFolder), process.platform), 'settings.json'),
       'utf8',
     )
-    expect(JSON.parse(kept)).toMatchObject({ theme: 'dark' })
+    expect(JSON.parse(saved)).toMatchObject({ theme: 'dark' })
   }).toPass()
 })
 
@@ -212,8 +213,8 @@ test('lists and removes confirmation patterns, ignored fields and drafts', async
     /1 context:/,
   )
   await page.keyboard.press('Enter')
-  const typed = page.getByRole('list', { name: 'Patterns that require confirmation' })
-  await expect(typed).toContainText('*')
+  const patterns = page.getByRole('list', { name: 'Patterns that require confirmation' })
+  await expect(patterns).toContainText('*')
   await page.evaluate(() => {
     location.hash = '#/c/sample/journal'
   })
@@ -227,7 +228,7 @@ test('lists and removes confirmation patterns, ignored fields and drafts', async
   await page.keyboard.press('Escape')
   await goTo(page, 'contexts')
   await page.getByRole('button', { name: 'Remove * from Contexts that require typed confirmation' }).click()
-  await expect(typed.getByRole('listitem')).toHaveCount(0)
+  await expect(patterns.getByRole('listitem')).toHaveCount(0)
   await goTo(page, 'storage')
   const files = page.getByRole('list', { name: 'Files', exact: true })
   await expect(files).toContainText(/Drafts.*B in 1 draft/)
@@ -245,10 +246,10 @@ test('lists and removes confirmation patterns, ignored fields and drafts', async
   await page.getByRole('dialog').getByRole('textbox').fill(JSON.stringify({ compare }))
   await page.getByRole('dialog').getByRole('button', { name: 'Import' }).click()
   await goTo(page, 'compare')
-  const leftOut = page.getByRole('list', { name: 'Ignored fields' })
-  await expect(leftOut).toContainText('spec.nodeName')
+  const ignoredFields = page.getByRole('list', { name: 'Ignored fields' })
+  await expect(ignoredFields).toContainText('spec.nodeName')
   await page.getByRole('checkbox', { name: 'Hide defaults' }).press('Space')
   await page.getByRole('button', { name: 'Remove spec.nodeName for pods' }).press('Enter')
-  await expect(leftOut.getByRole('listitem')).toHaveCount(0)
+  await expect(ignoredFields.getByRole('listitem')).toHaveCount(0)
   await expect(page.getByRole('checkbox', { name: 'Hide defaults' })).not.toBeChecked()
 })

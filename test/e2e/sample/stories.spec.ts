@@ -8,7 +8,7 @@ import { catalogPod, linkChecker } from '../stories.ts'
 const view = (page: Page): Locator => page.locator('[data-view-active]')
 const steps = (page: Page): Locator => view(page).getByRole('region', { name: 'Steps' })
 const verdicts = (page: Page): Locator => view(page).getByRole('status', { name: 'Verdict' })
-const chosenStep = (page: Page): Locator => view(page).getByRole('region', { name: 'Selected step' })
+const selectedStep = (page: Page): Locator => view(page).getByRole('region', { name: 'Selected step' })
 
 /** Waits for the element, then presses Tab until it has the focus. */
 async function tabTo(page: Page, target: Locator): Promise<void> {
@@ -39,7 +39,7 @@ async function dryRun(page: Page): Promise<void> {
 }
 
 /** Moves to a step with the row keys. */
-async function choose(page: Page, name: RegExp): Promise<void> {
+async function selectStep(page: Page, name: RegExp): Promise<void> {
   const step = steps(page).getByRole('button', { name })
   await expect(step).toBeVisible()
   await steps(page).press('Home')
@@ -76,8 +76,8 @@ test('diagnoses Pods blocked by an unavailable webhook with failurePolicy Fail',
   ).toBeVisible()
   await dryRun(page)
   await expect(verdicts(page)).toContainText('Dry run: denied (500')
-  await choose(page, /signatures\.images/)
-  await expect(chosenStep(page)).toContainText('no endpoints available for service "image-verifier"')
+  await selectStep(page, /signatures\.images/)
+  await expect(selectedStep(page)).toContainText('no endpoints available for service "image-verifier"')
   await expectAccessible(page)
   await page.keyboard.press('Enter')
   await expect(page).toHaveURL(/webhooks\?webhook=signatures\.images.*image-signatures/)
@@ -87,13 +87,13 @@ test('diagnoses a Deny policy that has no effect because its errors are ignored'
   await traceManifest(page, linkChecker)
   await view(page).getByRole('tab', { name: 'Deployment' }).press('Enter')
   const policy = /^images-from-our-registry: error ignored/
-  await choose(page, policy)
-  await expect(chosenStep(page)).toContainText('no such key: container')
+  await selectStep(page, policy)
+  await expect(selectedStep(page)).toContainText('no such key: container')
   await dryRun(page)
   await expect(verdicts(page)).toContainText('Dry run: allowed')
   await expect(verdicts(page)).not.toContainText('from the prediction')
   await expectAccessible(page)
-  await choose(page, policy)
+  await selectStep(page, policy)
   await page.keyboard.press('Enter')
   await expect(page).toHaveURL(/policies\?policy=validating%2Fimages-from-our-registry/)
 })
@@ -101,14 +101,14 @@ test('diagnoses a Deny policy that has no effect because its errors are ignored'
 test('diagnoses a rollout in which one policy denies the mutation made by another', async ({ page }) => {
   await traceManifest(page, catalogPod)
   await expect(verdicts(page)).toContainText(/The Pod is denied.*no-latest-tag/)
-  await choose(page, /ship-logs/)
+  await selectStep(page, /ship-logs/)
   const object = view(page).getByRole('region', { name: 'Object' })
   await expect(object).toContainText('Changes by ship-logs')
   await expect(object.getByRole('table', { name: 'Object changes' })).toContainText('log-shipper:latest')
   await dryRun(page)
   await expect(verdicts(page)).toContainText('Dry run: denied (422')
   await expect(verdicts(page)).not.toContainText('from the prediction')
-  await choose(page, /^no-latest-tag: denied/)
-  await expect(chosenStep(page)).toContainText('images must have a tag other than latest')
+  await selectStep(page, /^no-latest-tag: denied/)
+  await expect(selectedStep(page)).toContainText('images must have a tag other than latest')
   await expectAccessible(page)
 })

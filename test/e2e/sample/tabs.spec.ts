@@ -7,17 +7,17 @@ import { expect, expectAccessible, test } from '../fixtures.ts'
 import { type Fleet, startFleet } from '../fleet.ts'
 import { keepTab, openPods } from '../navigation.ts'
 
-let fleet: Fleet
+let clusters: Fleet
 
 test.beforeAll(async () => {
-  fleet = await startFleet([
+  clusters = await startFleet([
     { name: 'east', pods: 400 },
     { name: 'west', pods: 300 },
     { name: 'north', pods: 20 },
   ])
 })
-test.afterEach(() => fleet.keep(['east', 'west', 'north']))
-test.afterAll(() => fleet.stop())
+test.afterEach(() => clusters.keep(['east', 'west', 'north']))
+test.afterAll(() => clusters.stop())
 
 async function openByName(page: Page, name: string): Promise<void> {
   await page.keyboard.press('ControlOrMeta+k')
@@ -29,21 +29,21 @@ async function openByName(page: Page, name: string): Promise<void> {
   await openPods(page)
 }
 
-async function go(page: Page, words: string): Promise<void> {
+async function runInPalette(page: Page, query: string): Promise<void> {
   await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type(words)
+  await page.keyboard.type(query)
   await expect(page.getByRole('option').first()).toBeVisible()
   await page.keyboard.press('Enter')
 }
 
-const listed = (page: Page) => page.getByRole('grid', { name: 'Contexts' }).getByRole('row').nth(2)
+const contextRow = (page: Page) => page.getByRole('grid', { name: 'Contexts' }).getByRole('row').nth(2)
 const rail = (page: Page) => page.getByRole('navigation', { name: 'Contexts' })
 const tabs = (page: Page) => page.getByRole('navigation', { name: 'Tabs' })
 const pods = (page: Page) => page.getByRole('grid', { name: 'Pods' })
 const titles = (page: Page) => tabs(page).getByRole('link').allInnerTexts()
 
 /** Returns a table's scroll offset and the name in its active row. */
-function placeIn(grid: Locator): Promise<{ readonly top: number; readonly active: string }> {
+function getScrollState(grid: Locator): Promise<{ readonly top: number; readonly active: string }> {
   return grid.evaluate(element => {
     const row = document.getElementById(element.getAttribute('aria-activedescendant') ?? '')
     return {
@@ -54,8 +54,8 @@ function placeIn(grid: Locator): Promise<{ readonly top: number; readonly active
 }
 
 test('lists keep their state', async ({ page, open }) => {
-  await open({ kubeconfig: fleet.kubeconfig })
-  await expect(listed(page)).toBeVisible()
+  await open({ kubeconfig: clusters.kubeconfig })
+  await expect(contextRow(page)).toBeVisible()
 
   await test.step('restores the filter, scroll position, selection and focus of a context', async () => {
     await openByName(page, 'east')
@@ -66,16 +66,16 @@ test('lists keep their state', async ({ page, open }) => {
     for (let press = 0; press < 6; press++) await page.keyboard.press('PageDown')
     await expect(page).toHaveURL(/row=\d+/)
     // The active row is beyond the first window of rows, and Space cannot select it until it has loaded.
-    await expect.poll(async () => (await placeIn(pods(page))).active).not.toBe('')
+    await expect.poll(async () => (await getScrollState(pods(page))).active).not.toBe('')
     await page.keyboard.press('Space')
     await expect(pods(page).getByRole('row', { selected: true })).toHaveCount(1)
-    const before = await placeIn(pods(page))
+    const before = await getScrollState(pods(page))
     expect(before.top).toBeGreaterThan(500)
     await openByName(page, 'west')
     await expect(page.getByRole('contentinfo')).toContainText('300 rows')
     await page.keyboard.press('ControlOrMeta+1')
     await expect(page.getByRole('textbox', { name: 'Filter Pods' })).toHaveValue('running')
-    const after = await placeIn(pods(page))
+    const after = await getScrollState(pods(page))
     expect(after.top).toBe(before.top)
     expect(after.active).toBe(before.active)
     expect(after.active).not.toBe('')
@@ -98,12 +98,12 @@ test('lists keep their state', async ({ page, open }) => {
     await page.keyboard.press('/')
     await page.keyboard.type('running')
     await expect(page).toHaveURL(/q=running/)
-    const left = new URL(page.url()).hash
-    await go(page, 'svc')
+    const previousHash = new URL(page.url()).hash
+    await runInPalette(page, 'svc')
     await expect(page).toHaveURL(/services/)
-    await go(page, 'pods')
+    await runInPalette(page, 'pods')
     await expect(page.getByRole('textbox', { name: 'Filter Pods' })).toHaveValue('running')
-    expect(new URL(page.url()).hash).toBe(left)
+    expect(new URL(page.url()).hash).toBe(previousHash)
   })
 })
 
@@ -112,9 +112,9 @@ test('moves, closes and reopens tabs by keyboard', async ({ page, open }) => {
   await openPods(page)
   await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
   await keepTab(page)
-  await go(page, 'svc')
-  await go(page, 'keep tab open')
-  await go(page, 'cm')
+  await runInPalette(page, 'svc')
+  await runInPalette(page, 'keep tab open')
+  await runInPalette(page, 'cm')
   await expect(page.getByRole('grid', { name: 'ConfigMaps' })).toBeVisible()
   expect(await titles(page)).toEqual(['Pods', 'Services', 'ConfigMaps'])
   await tabs(page).getByRole('link', { name: 'ConfigMaps' }).focus()
@@ -125,7 +125,7 @@ test('moves, closes and reopens tabs by keyboard', async ({ page, open }) => {
   await expect.poll(() => titles(page)).toEqual(['Pods', 'Services'])
   await page.keyboard.press('Alt+Shift+T')
   await expect(page.getByRole('grid', { name: 'ConfigMaps' })).toBeVisible()
-  await go(page, 'close other tabs')
+  await runInPalette(page, 'close other tabs')
   await expect.poll(() => titles(page)).toEqual(['ConfigMaps'])
   await page.getByRole('button', { name: /^All tabs/ }).press('Enter')
   await expect(page.getByRole('menu', { name: 'All tabs' })).toBeVisible()
@@ -137,10 +137,10 @@ test('restores tabs, their order and scroll position after a restart without con
   page,
 }) => {
   const dataFolder = await mkdtemp(join(tmpdir(), 'gatehouse-tabs-'))
-  const first = await startApp({ kubeconfig: fleet.kubeconfig, dataFolder })
+  const first = await startApp({ kubeconfig: clusters.kubeconfig, dataFolder })
   try {
     await page.goto(first.address)
-    await expect(listed(page)).toBeVisible()
+    await expect(contextRow(page)).toBeVisible()
     await openByName(page, 'east')
     await openByName(page, 'west')
     await expect(page.getByRole('contentinfo')).toContainText('300 rows')
@@ -155,27 +155,27 @@ test('restores tabs, their order and scroll position after a restart without con
     // A pause between two keys puts an earlier row in the URL. Rows are 26 pixels high.
     await expect(page).toHaveURL(new RegExp(`row=${Math.round(top / 26)}\\b`))
     await keepTab(page)
-    await go(page, 'svc')
+    await runInPalette(page, 'svc')
     await page.keyboard.press('{')
     await expect(pods(page)).toBeVisible()
     await expect
       .poll(() => savedSettings(first))
       .toMatch(/row=\d+",\s+"[^"]+\/services[^"]*"\s+\],\s+"active": 0/)
     await first.stop()
-    const second = await startApp({ kubeconfig: fleet.kubeconfig, dataFolder })
+    const second = await startApp({ kubeconfig: clusters.kubeconfig, dataFolder })
     try {
       await page.goto(second.address)
-      await expect(listed(page)).toBeVisible()
+      await expect(contextRow(page)).toBeVisible()
       await expect(rail(page).getByRole('button', { name: 'east, not open' })).toBeVisible()
       await page.keyboard.press('ControlOrMeta+1')
       await expect(page.getByRole('heading', { name: 'east is not open' })).toBeVisible()
       await expectAccessible(page)
       await page.keyboard.press('ControlOrMeta+2')
       expect(await titles(page)).toEqual(['Pods\n2 contexts', 'Services'])
-      const strip = page.getByRole('region', { name: 'Context status' })
-      await expect(strip).toContainText('Live updates from 0 of 2 contexts')
-      await strip.getByRole('button', { name: 'Open west' }).press('Enter')
-      await strip.getByRole('button', { name: 'Open east' }).press('Enter')
+      const contextStatus = page.getByRole('region', { name: 'Context status' })
+      await expect(contextStatus).toContainText('Live updates from 0 of 2 contexts')
+      await contextStatus.getByRole('button', { name: 'Open west' }).press('Enter')
+      await contextStatus.getByRole('button', { name: 'Open east' }).press('Enter')
       await expect(page.getByRole('contentinfo')).toContainText('700 rows')
       await expect.poll(() => pods(page).evaluate(grid => Math.abs(grid.scrollTop))).toBeGreaterThan(top - 40)
     } finally {
@@ -188,23 +188,23 @@ test('restores tabs, their order and scroll position after a restart without con
 })
 
 test('opening, reordering and closing contexts', async ({ page, open }) => {
-  await open({ kubeconfig: fleet.kubeconfig })
-  await expect(listed(page)).toBeVisible()
+  await open({ kubeconfig: clusters.kubeconfig })
+  await expect(contextRow(page)).toBeVisible()
 
   await test.step('the focus follows navigation', async () => {
     const view = page.locator('[data-view-active]')
-    await go(page, 'Create support bundle')
+    await runInPalette(page, 'Create support bundle')
     await expect(page).toHaveURL(/diagnostics/)
     await expect(view).toBeFocused()
-    await go(page, 'All contexts')
+    await runInPalette(page, 'All contexts')
     // A closed context focuses its Open button.
     await openByName(page, 'north')
     await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
-    const address = new URL(page.url()).hash
+    const route = new URL(page.url()).hash
     await rail(page).getByRole('button', { name: 'north' }).press('Delete')
     await page.evaluate(hash => {
       location.hash = hash
-    }, address)
+    }, route)
     await expect(page.getByRole('button', { name: 'Open', exact: true })).toBeFocused()
     await page.keyboard.press('Enter')
     await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
@@ -234,12 +234,12 @@ test('opening, reordering and closing contexts', async ({ page, open }) => {
     await page.keyboard.press('ControlOrMeta+1')
     await expect(page.getByRole('heading', { name: 'north', level: 1, exact: true })).toBeVisible()
     await expect(pods(page).getByRole('row').nth(2)).toBeVisible()
-    const address = new URL(page.url()).hash
+    const route = new URL(page.url()).hash
     await rail(page).getByRole('button', { name: 'north' }).press('Delete')
-    await fleet.keep(['east', 'west'])
+    await clusters.keep(['east', 'west'])
     await page.evaluate(hash => {
       location.hash = hash
-    }, address)
+    }, route)
     await expect(page.getByRole('heading', { name: 'Context not found' })).toBeVisible()
     await page.getByRole('button', { name: 'Close tabs' }).press('Enter')
     await expect(page.getByRole('grid', { name: 'Contexts' })).toBeVisible()

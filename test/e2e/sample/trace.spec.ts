@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 import { reportBudget } from '../../support/budget.ts'
 import { admissionCrowd } from '../crowd.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { startHostile } from '../hostile/cluster.ts'
+import { startHostileCluster } from '../hostile/cluster.ts'
 import { goTo, openTabs, sectionTabs, sidebar } from '../navigation.ts'
 import { expectAccessibleInBothThemes } from '../themes.ts'
 import { openFolds, steps, tracePath, view } from '../trace.ts'
@@ -32,7 +32,7 @@ spec:
 const verdict = (page: Page): Locator => view(page).getByRole('status', { name: 'Verdict' })
 const detail = (page: Page): Locator => view(page).getByRole('region', { name: 'Selected step' })
 
-async function choose(page: Page, menu: RegExp, text: string): Promise<void> {
+async function selectOption(page: Page, menu: RegExp, text: string): Promise<void> {
   await view(page).getByRole('button', { name: menu }).press('Enter')
   await expect(page.getByRole('textbox', { name: /^Search/ })).toBeFocused()
   await page.keyboard.type(text)
@@ -47,8 +47,8 @@ test('traces of a kind and of a stored object', async ({ page, open }) => {
     await expect(verdict(page)).toContainText('can match this Service request')
     await expect(sidebar(page).locator('[aria-current]')).toHaveAttribute('title', 'Trace')
     await expect(sectionTabs(page)).toHaveCount(0)
-    await choose(page, /^Kind /, 'deploy')
-    await choose(page, /^Namespace /, 'shop')
+    await selectOption(page, /^Kind /, 'deploy')
+    await selectOption(page, /^Namespace /, 'shop')
     await expect(page).toHaveURL(/whatif\?kind=apps%2Fv1%2Fdeployments&ns=shop/)
     await expect(openTabs(page).getByText('Trace')).toHaveCount(1)
     await expect(verdict(page)).toContainText('can match this Deployment request')
@@ -160,7 +160,7 @@ test('traces a pasted manifest, marks the offending field and follows edits', as
   await expect(view(page).getByRole('button', { name: 'Dry run' })).toHaveCount(0)
 })
 
-async function openHostile(page: Page): Promise<void> {
+async function openHostileContext(page: Page): Promise<void> {
   await page
     .getByRole('grid', { name: 'Contexts' })
     .getByRole('row', { name: /hostile/ })
@@ -170,7 +170,7 @@ async function openHostile(page: Page): Promise<void> {
 }
 
 test('a read-only context asks before each dry run', async ({ page, open }) => {
-  const cluster = await startHostile(admissionCrowd(10, 10))
+  const cluster = await startHostileCluster(admissionCrowd(10, 10))
   try {
     await open({ kubeconfig: cluster.kubeconfig })
     await page.evaluate(() => {
@@ -180,7 +180,7 @@ test('a read-only context asks before each dry run', async ({ page, open }) => {
     await page.keyboard.press('Enter')
     await expect(page.getByRole('list', { name: 'Read-only patterns' })).toContainText('*')
     await page.getByRole('button', { name: 'All contexts' }).click()
-    await openHostile(page)
+    await openHostileContext(page)
     await goTo(page, tracePath(checkout, { as: 'jane' }))
     await expect(steps(page)).toBeVisible()
     const dialog = page.getByRole('dialog', { name: 'Send a dry-run request to a read-only context?' })
@@ -202,7 +202,7 @@ test('a read-only context asks before each dry run', async ({ page, open }) => {
 })
 
 /** Milliseconds from selecting a kind until its trace is painted. */
-async function timeOfKind(page: Page, kind: string, resource: string): Promise<number> {
+async function measureKindSwitch(page: Page, kind: string, resource: string): Promise<number> {
   return page.evaluate(
     async ({ kind, resource }) => {
       const isShown = () =>
@@ -233,8 +233,8 @@ test('reports the time to switch kinds', { tag: '@soak' }, async ({ page, open }
     ['Service', '/v1/services'],
     ['StatefulSet', 'apps/v1/statefulsets'],
   ] as const)
-    times.push(await timeOfKind(page, kind, resource))
-  const median = times.toSorted((one, other) => one - other)[Math.floor(times.length / 2)] ?? 0
+    times.push(await measureKindSwitch(page, kind, resource))
+  const median = times.toSorted((a, b) => a - b)[Math.floor(times.length / 2)] ?? 0
   reportBudget('trace.another-kind', median, 'ms', 100)
 })
 
@@ -242,10 +242,10 @@ test('reports the time to move through 200 webhooks and 50 policies', { tag: '@s
   page,
   open,
 }) => {
-  const cluster = await startHostile(admissionCrowd(200, 50))
+  const cluster = await startHostileCluster(admissionCrowd(200, 50))
   try {
     await open({ kubeconfig: cluster.kubeconfig })
-    await openHostile(page)
+    await openHostileContext(page)
     await page.evaluate(() => {
       const page = window as { longest?: number }
       new PerformanceObserver(list => {

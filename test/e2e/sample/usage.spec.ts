@@ -2,7 +2,7 @@ import { expect, test } from '../fixtures.ts'
 import { goTo, openPods } from '../navigation.ts'
 import { expectAccessibleInBothThemes } from '../themes.ts'
 
-const amount = /^\d+(\.\d+)?(m|Ki|Mi|Gi)?$/
+const quantityPattern = /^\d+(\.\d+)?(m|Ki|Mi|Gi)?$/
 
 test('usage of Pods, nodes and namespaces', async ({ page, open }) => {
   await open()
@@ -16,7 +16,7 @@ test('usage of Pods, nodes and namespaces', async ({ page, open }) => {
         .getByRole('row', { name: /ledger-0/ })
         .getByRole('gridcell')
         .nth(6),
-    ).toHaveText(amount)
+    ).toHaveText(quantityPattern)
     await pods.getByRole('columnheader', { name: 'Memory' }).getByRole('button', { name: 'Memory' }).click()
     await pods.getByRole('columnheader', { name: 'Memory' }).getByRole('button', { name: 'Memory' }).click()
     await expect(pods.getByRole('row').nth(1)).toContainText(/ledger-\d/)
@@ -37,10 +37,10 @@ test('usage of Pods, nodes and namespaces', async ({ page, open }) => {
     await expect(nodes.getByRole('row', { name: /mill-b1/ })).toContainText('%')
     await expectAccessibleInBothThemes(page)
     await page.getByRole('tab', { name: /Namespaces/ }).click()
-    const spaces = page.getByRole('grid', { name: 'Namespaces' })
-    await expect(spaces.getByRole('row', { name: /^payments/ })).toContainText('Gi')
+    const namespaces = page.getByRole('grid', { name: 'Namespaces' })
+    await expect(namespaces.getByRole('row', { name: /^payments/ })).toContainText('Gi')
     await page.getByRole('textbox', { name: 'Filter namespaces' }).fill('pay')
-    await expect(spaces.getByRole('row')).toHaveCount(2)
+    await expect(namespaces.getByRole('row')).toHaveCount(2)
     await page.getByRole('tab', { name: /Pods without/ }).click()
     await expect(
       page

@@ -6,11 +6,11 @@ import { goTo, openPods, openTabs, runCommand } from '../navigation.ts'
 // The default fixture treats every pop-up as an error.
 const test = base.extend<{ app: App }>({
   app: async ({ page }, use) => {
-    const faults = await watchFaults(page)
+    const errors = await watchFaults(page)
     const app = await startApp()
     await use(app)
     await app.stop()
-    expect(faults).toEqual([expect.stringMatching(/^window: /)])
+    expect(errors).toEqual([expect.stringMatching(/^window: /)])
   },
 })
 

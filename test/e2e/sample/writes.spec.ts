@@ -5,10 +5,10 @@ import { startApp } from '../app.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, runCommand } from '../navigation.ts'
 
-const active = (page: Page) => page.locator('[data-view-active]')
-const manifest = (page: Page) => active(page).getByRole('textbox', { name: 'Manifest' })
+const activeView = (page: Page) => page.locator('[data-view-active]')
+const manifest = (page: Page) => activeView(page).getByRole('textbox', { name: 'Manifest' })
 
-async function write(page: Page, text: string): Promise<void> {
+async function setManifest(page: Page, text: string): Promise<void> {
   await manifest(page).focus()
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.press('Delete')
@@ -21,11 +21,11 @@ test('applying manifests', async ({ page, open }) => {
   await test.step('applies a manifest after a dry run, and undoes it from History, by keyboard', async () => {
     await goTo(page, 'journal')
     await runCommand(page, 'apply yaml')
-    await write(
+    await setManifest(
       page,
       'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: written\n  namespace: shop\ndata:\n  colour: green\n',
     )
-    await expect(active(page).getByText('Draft saved')).toBeVisible()
+    await expect(activeView(page).getByText('Draft saved')).toBeVisible()
     await expectAccessible(page)
     await page.keyboard.press('ControlOrMeta+s')
     const review = page.getByRole('dialog')
@@ -35,12 +35,12 @@ test('applying manifests', async ({ page, open }) => {
     const results = page.getByRole('list', { name: 'Results' })
     await expect(results).toContainText('done')
     await results.getByRole('link', { name: /written/ }).press('Enter')
-    await expect(active(page).getByRole('heading', { name: 'written' })).toBeVisible()
-    await expect(active(page)).toContainText('green')
+    await expect(activeView(page).getByRole('heading', { name: 'written' })).toBeVisible()
+    await expect(activeView(page)).toContainText('green')
     await page.evaluate(() => {
       location.hash = '#/c/sample/journal'
     })
-    const undo = active(page).getByRole('button', { name: /^Undo .*written/ })
+    const undo = activeView(page).getByRole('button', { name: /^Undo .*written/ })
     await expect(undo).toBeVisible()
     await expectAccessible(page)
     await undo.press('Enter')
@@ -51,7 +51,7 @@ test('applying manifests', async ({ page, open }) => {
     await expect(results.getByText('done', { exact: true })).toBeVisible()
     await results.getByRole('link', { name: /delete .*written/ }).press('Enter')
     await expect(
-      active(page)
+      activeView(page)
         .getByText(/deleted|not found|does not exist/i)
         .first(),
     ).toBeVisible()
@@ -60,7 +60,7 @@ test('applying manifests', async ({ page, open }) => {
   await test.step('applies several documents together, with a result for each', async () => {
     await goTo(page, 'journal')
     await runCommand(page, 'apply yaml')
-    await write(
+    await setManifest(
       page,
       'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: first\n  namespace: shop\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: second\n  namespace: shop\n',
     )
@@ -80,7 +80,7 @@ test('tokens and failed requests', async ({ page, open }) => {
 
   await test.step('shows a token once, until it is discarded', async () => {
     await goTo(page, 'o/core/v1/serviceaccounts/shop/default')
-    await active(page).getByRole('button', { name: 'Create token…' }).press('Enter')
+    await activeView(page).getByRole('button', { name: 'Create token…' }).press('Enter')
     await page.getByRole('dialog').getByRole('button', { name: 'Review' }).press('Enter')
     await expect(page.getByRole('dialog').getByRole('button', { name: /^Apply to/ })).toBeEnabled()
     await page.keyboard.press('ControlOrMeta+Enter')
@@ -95,7 +95,7 @@ test('tokens and failed requests', async ({ page, open }) => {
   await test.step('a rejected request blocks its dependents, and the results give both reasons', async () => {
     await goTo(page, 'journal')
     await runCommand(page, 'apply yaml')
-    await write(
+    await setManifest(
       page,
       'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: Not A Name\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: held\n  namespace: Not A Name\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: free\n  namespace: shop\n',
     )
@@ -122,14 +122,14 @@ test('tokens and failed requests', async ({ page, open }) => {
 test('e opens the editor from the YAML tab, and the draft survives a reload', async ({ page, open }) => {
   await open()
   await goTo(page, 'o/apps/v1/deployments/shop/web/yaml')
-  await expect(active(page).getByRole('button', { name: /^Edit/ })).toBeVisible()
+  await expect(activeView(page).getByRole('button', { name: /^Edit/ })).toBeVisible()
   await page.keyboard.press('e')
   await expect(manifest(page)).toContainText('kind: Deployment')
   await manifest(page).focus()
   await page.keyboard.press('ControlOrMeta+Home')
   await page.keyboard.insertText('# a note of mine\n')
-  await expect(active(page).getByText('Draft saved')).toBeVisible()
-  const method = active(page).getByRole('button', { name: /Method/ })
+  await expect(activeView(page).getByText('Draft saved')).toBeVisible()
+  const method = activeView(page).getByRole('button', { name: /Method/ })
   await method.press('Enter')
   await page.getByRole('option', { name: /^merge patch/ }).press('Enter')
   await page.reload()
@@ -144,12 +144,12 @@ test('reports a field manager conflict and takes ownership of only the selected 
   await open()
   await goTo(page, 'journal')
   await runCommand(page, 'apply yaml')
-  await write(
+  await setManifest(
     page,
     'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\n  namespace: shop\nspec:\n  replicas: 7\n',
   )
   await page.keyboard.press('ControlOrMeta+s')
-  const conflicts = active(page).getByRole('region', { name: 'Conflicts' })
+  const conflicts = activeView(page).getByRole('region', { name: 'Conflicts' })
   await expect(conflicts).toContainText('spec.replicas')
   await expect(page.getByRole('dialog')).toHaveCount(0)
   await expectAccessible(page)
@@ -172,15 +172,15 @@ test('opens a file to apply, and preserves its encoding and formatting on save',
     location.hash = '#/'
   })
   await page.getByRole('button', { name: 'Open snapshot…' }).press('Enter')
-  const door = page.getByRole('dialog', { name: 'Open snapshot or YAML' })
-  await door.getByRole('combobox').or(door.getByRole('textbox')).first().fill(file)
-  await door.getByRole('button', { name: 'Apply to Sample cluster…' }).press('Enter')
+  const dialog = page.getByRole('dialog', { name: 'Open snapshot or YAML' })
+  await dialog.getByRole('combobox').or(dialog.getByRole('textbox')).first().fill(file)
+  await dialog.getByRole('button', { name: 'Apply to Sample cluster…' }).press('Enter')
   await expect(manifest(page)).toContainText('from-file')
-  await expect(active(page).getByRole('heading', { name: 'Apply settings.yaml' })).toBeVisible()
+  await expect(activeView(page).getByRole('heading', { name: 'Apply settings.yaml' })).toBeVisible()
   await manifest(page).press('ControlOrMeta+End')
   await page.keyboard.press('ArrowLeft')
   await page.keyboard.type('-too')
-  await active(page).getByRole('button', { name: 'Save as file…' }).press('Enter')
+  await activeView(page).getByRole('button', { name: 'Save as file…' }).press('Enter')
   await page.getByRole('textbox', { name: 'Folder' }).press('Enter')
   await expect(page.getByRole('dialog')).toContainText('settings-2.yaml')
   expect(await readFile(join(dataFolder, 'settings-2.yaml'), 'utf16le')).toBe(
@@ -196,14 +196,17 @@ test('warns that the draft is unsaved after the backend stops, and prompts befor
     await page.goto(app.address)
     await goTo(page, 'journal')
     await runCommand(page, 'apply yaml')
-    await write(page, '# kept')
-    await expect(active(page).getByText('Draft saved')).toBeVisible()
+    await setManifest(page, '# kept')
+    await expect(activeView(page).getByText('Draft saved')).toBeVisible()
   } finally {
     await app.stop()
   }
-  await write(page, '# only here')
-  await expect(active(page).getByText(/^Draft not saved/)).toBeVisible()
-  const [question] = await Promise.all([page.waitForEvent('dialog'), page.close({ runBeforeUnload: true })])
-  await question.dismiss()
+  await setManifest(page, '# only here')
+  await expect(activeView(page).getByText(/^Draft not saved/)).toBeVisible()
+  const [unloadDialog] = await Promise.all([
+    page.waitForEvent('dialog'),
+    page.close({ runBeforeUnload: true }),
+  ])
+  await unloadDialog.dismiss()
   await expect(manifest(page)).toContainText('# only here')
 })

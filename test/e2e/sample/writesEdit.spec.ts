@@ -2,14 +2,14 @@ import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, runCommand } from '../navigation.ts'
 
-const active = (page: Page) => page.locator('[data-view-active]')
-const manifest = (page: Page) => active(page).getByRole('textbox', { name: 'Manifest' })
-const kept = (page: Page) => active(page).getByText('Draft saved')
+const activeView = (page: Page) => page.locator('[data-view-active]')
+const manifest = (page: Page) => activeView(page).getByRole('textbox', { name: 'Manifest' })
+const savedIndicator = (page: Page) => activeView(page).getByText('Draft saved')
 /** Not `web`, which the sample cluster rolls out. */
-const object = 'o/apps/v1/deployments/shop/cart/yaml'
-const shared = '#/c/sample/o/core/v1/configmaps/shop/shared/yaml'
+const deploymentPath = 'o/apps/v1/deployments/shop/cart/yaml'
+const sharedConfigMapUrl = '#/c/sample/o/core/v1/configmaps/shop/shared/yaml'
 
-async function write(page: Page, text: string): Promise<void> {
+async function setManifest(page: Page, text: string): Promise<void> {
   await manifest(page).focus()
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.press('Delete')
@@ -17,7 +17,7 @@ async function write(page: Page, text: string): Promise<void> {
 }
 
 /** Opens a second window on the same backend to make concurrent changes. */
-async function secondWriter(
+async function openSecondWriter(
   page: Page,
 ): Promise<{ other: Page; apply(text: string): Promise<void>; remove(): Promise<void> }> {
   const session = await page.evaluate(() => Object.entries(sessionStorage))
@@ -26,7 +26,7 @@ async function secondWriter(
     for (const [name, value] of entries) sessionStorage.setItem(name, value)
   }, session)
   await other.goto(`${new URL(page.url()).origin}/#/c/sample/journal`)
-  await expect(active(other)).toBeVisible()
+  await expect(activeView(other)).toBeVisible()
   const send = async () => {
     await expect(
       other.getByRole('dialog').getByRole('button', { name: /^(Apply to|Delete from)/ }),
@@ -40,16 +40,16 @@ async function secondWriter(
     apply: async text => {
       await runCommand(other, 'apply yaml')
       await expect(manifest(other)).toBeVisible()
-      await write(other, text)
+      await setManifest(other, text)
       await other.keyboard.press('Control+s')
       await send()
     },
     remove: async () => {
-      await other.evaluate(to => {
-        location.hash = to
-      }, shared)
-      await expect(active(other).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
-      await active(other).getByRole('button', { name: 'More actions' }).press('Enter')
+      await other.evaluate(hash => {
+        location.hash = hash
+      }, sharedConfigMapUrl)
+      await expect(activeView(other).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
+      await activeView(other).getByRole('button', { name: 'More actions' }).press('Enter')
       await other.getByRole('menuitem', { name: /^Delete/ }).press('Enter')
       const dialog = other.getByRole('dialog', { name: /^Delete / })
       await dialog.getByRole('button', { name: 'Review' }).press('Enter')
@@ -58,51 +58,51 @@ async function secondWriter(
   }
 }
 
-const config = (data: string): string =>
+const configMapYaml = (data: string): string =>
   `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: shared\n  namespace: shop\ndata:\n${data}`
 
 /** Opens the shared ConfigMap for editing, changes a value and adds a comment. */
 async function editShared(page: Page): Promise<void> {
-  await page.evaluate(to => {
-    location.hash = to
-  }, shared)
-  await expect(active(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
+  await page.evaluate(hash => {
+    location.hash = hash
+  }, sharedConfigMapUrl)
+  await expect(activeView(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
   await page.keyboard.press('e')
   await expect(manifest(page)).toContainText('colour: green')
-  await write(page, `# mine\n${config('  colour: mine\n  size: small\n')}`)
-  await expect(kept(page)).toBeVisible()
+  await setManifest(page, `# mine\n${configMapYaml('  colour: mine\n  size: small\n')}`)
+  await expect(savedIndicator(page)).toBeVisible()
 }
 
 test('two writers of one object', async ({ page, open }) => {
   await open()
   await goTo(page, 'journal')
-  const { other, apply, remove } = await secondWriter(page)
+  const { other, apply, remove } = await openSecondWriter(page)
 
   await test.step('asks about conflicting changes, also after a reload, and loses no typed text', async () => {
-    await apply(config('  colour: green\n  size: small\n'))
+    await apply(configMapYaml('  colour: green\n  size: small\n'))
     await editShared(page)
-    await apply(config('  colour: blue\n  size: large\n'))
-    const questions = active(page).getByRole('region', { name: 'Merge conflicts' })
-    await expect(questions).toContainText('data.colour')
+    await apply(configMapYaml('  colour: blue\n  size: large\n'))
+    const conflicts = activeView(page).getByRole('region', { name: 'Merge conflicts' })
+    await expect(conflicts).toContainText('data.colour')
     await expect(manifest(page)).toContainText('size: large')
     await expect(manifest(page)).toContainText('colour: mine')
     await expectAccessible(page)
     await manifest(page).focus()
     await page.keyboard.press('Control+s')
-    await expect(active(page).getByRole('region', { name: 'Preview' })).toContainText('Dry run result')
+    await expect(activeView(page).getByRole('region', { name: 'Preview' })).toContainText('Dry run result')
     await expect(page.getByRole('dialog')).toHaveCount(0)
     await page.reload()
     await expect(manifest(page)).toContainText('# mine')
-    await questions.getByRole('button', { name: 'Keep draft value: data.colour' }).press('Enter')
-    await expect(questions).toHaveCount(0)
+    await conflicts.getByRole('button', { name: 'Keep draft value: data.colour' }).press('Enter')
+    await expect(conflicts).toHaveCount(0)
     await expect(manifest(page)).toBeFocused()
     await expect(manifest(page)).toContainText('colour: mine')
-    await apply(config('  colour: red\n  size: large\n'))
-    await questions.getByRole('button', { name: 'Use live value: data.colour' }).press('Enter')
-    await expect(questions).toHaveCount(0)
+    await apply(configMapYaml('  colour: red\n  size: large\n'))
+    await conflicts.getByRole('button', { name: 'Use live value: data.colour' }).press('Enter')
+    await expect(conflicts).toHaveCount(0)
     await expect(manifest(page)).toContainText('colour: red')
     await expect(manifest(page)).toContainText('# mine')
-    await expect(kept(page)).toBeVisible()
+    await expect(savedIndicator(page)).toBeVisible()
   })
 
   await test.step('two windows share a draft, which is kept when the other window deletes the object', async () => {
@@ -112,7 +112,7 @@ test('two writers of one object', async ({ page, open }) => {
     await other.keyboard.insertText('# of the other window')
     await expect(manifest(page)).toContainText('# of the other window')
     await remove()
-    await expect(active(page).getByText('The object was deleted from the cluster')).toBeVisible()
+    await expect(activeView(page).getByText('The object was deleted from the cluster')).toBeVisible()
     await expect(manifest(page)).toContainText('# mine')
   })
 })
@@ -122,23 +122,23 @@ test('editing a Deployment', async ({ page, open, context }) => {
   await open()
 
   await test.step('Escape leaves the editor and then the view, and the draft is kept until it is discarded', async () => {
-    await goTo(page, object)
-    await expect(active(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
+    await goTo(page, deploymentPath)
+    await expect(activeView(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
     await page.keyboard.press('e')
     await expect(manifest(page)).toContainText('kind: Deployment')
     await manifest(page).focus()
     await page.keyboard.press('ControlOrMeta+Home')
     await page.keyboard.insertText('# a note of mine\n')
     // Wait for completion to settle, or it would consume the first Escape.
-    await expect(kept(page)).toBeVisible()
+    await expect(savedIndicator(page)).toBeVisible()
     await page.keyboard.press('Escape')
     await expect(manifest(page)).not.toBeFocused()
     await expect(manifest(page)).toBeVisible()
     await page.keyboard.press('Escape')
-    await expect(active(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
+    await expect(activeView(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
     await page.keyboard.press('e')
     await expect(manifest(page)).toContainText('# a note of mine')
-    await active(page)
+    await activeView(page)
       .getByRole('button', { name: /^Discard/ })
       .press('Enter')
     await expect(page.getByRole('button', { name: 'Cancel' })).toBeFocused()
@@ -147,26 +147,26 @@ test('editing a Deployment', async ({ page, open, context }) => {
   })
 
   await test.step('the preview marks the change, n moves to it, and it can be copied as a patch', async () => {
-    await goTo(page, object)
-    await expect(active(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
+    await goTo(page, deploymentPath)
+    await expect(activeView(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
     await page.keyboard.press('e')
     await expect(manifest(page)).toContainText('replicas: 2')
     await manifest(page).locator('.cm-line', { hasText: 'replicas: 2' }).click()
-    await expect(active(page).locator('.cm-activeLine')).toContainText('replicas: 2')
+    await expect(activeView(page).locator('.cm-activeLine')).toContainText('replicas: 2')
     await page.keyboard.press('End')
     await page.keyboard.press('Backspace')
     await page.keyboard.insertText('5')
-    const differences = active(page).getByRole('table', { name: 'Differences' })
+    const differences = activeView(page).getByRole('table', { name: 'Differences' })
     await expect(differences.locator('mark')).toHaveText(['2', '5'])
     await differences.focus()
     await page.keyboard.press('n')
     await expect(differences.locator('[data-reached]')).toContainText('replicas: 2')
-    await active(page).getByRole('button', { name: 'Copy as patch' }).press('Enter')
+    await activeView(page).getByRole('button', { name: 'Copy as patch' }).press('Enter')
     await page.getByRole('menuitem', { name: /^Merge patch/ }).press('Enter')
     await expect
       .poll(() => page.evaluate(() => navigator.clipboard.readText()))
       .toBe('{"spec":{"replicas":5}}')
-    await active(page).getByRole('button', { name: 'Copy as patch' }).press('Enter')
+    await activeView(page).getByRole('button', { name: 'Copy as patch' }).press('Enter')
     await page.getByRole('menuitem', { name: /^Unified diff/ }).press('Enter')
     await expect
       .poll(() => page.evaluate(() => navigator.clipboard.readText()))
@@ -176,9 +176,9 @@ test('editing a Deployment', async ({ page, open, context }) => {
   await test.step('names a changed immutable field, and deletes nothing if the draft cannot be created', async () => {
     const text = (labels: string): string =>
       `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: cart\n  namespace: shop\nspec:\n  selector:\n    matchLabels:\n      app: ${labels}\n`
-    await write(page, text('other'))
+    await setManifest(page, text('other'))
     await page.keyboard.press('Control+s')
-    const changes = active(page).getByRole('region', { name: 'Preview' })
+    const changes = activeView(page).getByRole('region', { name: 'Preview' })
     const recreate = changes.getByRole('button', { name: 'Delete and recreate…' })
     await expect(recreate).toBeVisible()
     await expect(changes).toContainText('spec.selector')
@@ -200,12 +200,12 @@ test('errors in the editor', async ({ page, open }) => {
   await test.step('shows an API server error without a line number if it names no field', async () => {
     await goTo(page, 'journal')
     await runCommand(page, 'apply yaml')
-    await write(page, config('  colour: green\nnothing: 1\n'))
+    await setManifest(page, configMapYaml('  colour: green\nnothing: 1\n'))
     await page.keyboard.press('Control+s')
-    const preview = active(page).getByRole('region', { name: 'Preview' })
+    const preview = activeView(page).getByRole('region', { name: 'Preview' })
     await expect(preview).toContainText('rejected')
     await expect(preview).not.toContainText('Line 1')
-    await expect(active(page).getByText(/Cannot apply ConfigMap/)).toHaveCount(0)
+    await expect(activeView(page).getByText(/Cannot apply ConfigMap/)).toHaveCount(0)
   })
 
   await test.step('a denial in the review links to its policy', async () => {
@@ -217,7 +217,7 @@ spec:
   replicas: 500
   selector: {matchLabels: ${labels}}
   template: {metadata: {labels: ${labels}}, spec: {containers: [{name: app, image: 'app:1'}]}}`
-    await write(page, `${config('  color: green\n').replace('shared', 'allowed')}---\n${denied}`)
+    await setManifest(page, `${configMapYaml('  color: green\n').replace('shared', 'allowed')}---\n${denied}`)
     await page.keyboard.press('Control+s')
     const dialog = page.getByRole('dialog')
     await dialog.getByRole('button', { name: /^Details of .*Deployment/ }).click()
@@ -226,20 +226,20 @@ spec:
     await expectAccessible(page)
     await link.click()
     await expect(dialog).toHaveCount(0)
-    await expect(active(page).getByRole('heading', { name: 'replica-limits', exact: true })).toBeVisible()
+    await expect(activeView(page).getByRole('heading', { name: 'replica-limits', exact: true })).toBeVisible()
   })
 
   await test.step('Create uses the Namespace field and does not overwrite an object', async () => {
     await goTo(page, 'l/apps/v1/deployments?ns=shop')
-    await active(page).getByRole('button', { name: 'Create', exact: true }).click()
-    const preview = active(page).getByRole('region', { name: 'Preview' })
+    await activeView(page).getByRole('button', { name: 'Create', exact: true }).click()
+    const preview = activeView(page).getByRole('region', { name: 'Preview' })
     await expect(preview).toContainText('No preview yet')
-    await active(page).getByRole('textbox', { name: 'Namespace' }).fill('default')
+    await activeView(page).getByRole('textbox', { name: 'Namespace' }).fill('default')
     await page.keyboard.press('Control+s')
     const review = page.getByRole('dialog', { name: /^Create Deployment default\/my-deployment/ })
     await expect(review.locator('ins', { hasText: 'matchLabels' })).toHaveText(/matchLabels:\n {2}app/)
     await review.getByRole('button', { name: 'Cancel' }).click()
-    await write(page, 'apiVersion: v1\nkind: ServiceAccount\nmetadata:\n  name: default\n')
+    await setManifest(page, 'apiVersion: v1\nkind: ServiceAccount\nmetadata:\n  name: default\n')
     await page.keyboard.press('Control+s')
     await expect(preview).toContainText('already exists')
     await expect(page.getByRole('dialog')).toHaveCount(0)
@@ -247,11 +247,11 @@ spec:
 
   await test.step('explains that status is a subresource and writes it there', async () => {
     await goTo(page, 'o/core/v1/namespaces/_/shop/yaml')
-    await active(page).getByRole('button', { name: 'Edit', exact: true }).click()
+    await activeView(page).getByRole('button', { name: 'Edit', exact: true }).click()
     await manifest(page).press('ControlOrMeta+End')
     await page.keyboard.insertText('status: {conditions: [{type: Checked, status: "True"}]}')
     await page.keyboard.press('Control+s')
-    const preview = active(page).getByRole('region', { name: 'Preview' })
+    const preview = activeView(page).getByRole('region', { name: 'Preview' })
     await expect(preview).toContainText('status is a subresource')
     await expect(preview).not.toContainText('No differences')
     await expectAccessible(page)

@@ -3,10 +3,10 @@ import { dirname, join } from 'node:path'
 import { Chromium } from './chromium.ts'
 import { SingleInstance } from './instance.ts'
 import { setRoleRunner } from './menu.ts'
-import { closeRegistration } from './network.ts'
+import { lockSchemes } from './network.ts'
 import { record } from './record.ts'
-import { eventWith, KnownEvents, strict } from './strict.ts'
-import { allWindows, BrowserWindow, setSurroundings } from './window.ts'
+import { createEvent, StrictEmitter, strict } from './strict.ts'
+import { allWindows, BrowserWindow, setWindowHost } from './window.ts'
 
 const events = [
   'activate',
@@ -23,7 +23,7 @@ const events = [
   'window-all-closed',
 ]
 
-class App extends KnownEvents {
+class App extends StrictEmitter {
   readonly isPackaged = process.env.STAND_IN_RESOURCES !== undefined
   readonly commandLine = strict('app.commandLine', {
     hasSwitch: (name: string) => process.argv.includes(`--${name}`),
@@ -38,7 +38,7 @@ class App extends KnownEvents {
   #isSandboxed = false
   #chromium: Chromium | null = null
   #instance: SingleInstance | null = null
-  readonly #faults: string[] = []
+  readonly #errors: string[] = []
 
   constructor() {
     super('app', events)
@@ -65,16 +65,16 @@ class App extends KnownEvents {
       throw new Error('Exactly one of app.enableSandbox() and --no-sandbox is required.')
     const chromium = await Chromium.launch(this.getPath('userData'))
     this.#chromium = chromium
-    await this.#followTargets(chromium)
-    setSurroundings({
+    await this.#watchDownloads(chromium)
+    setWindowHost({
       chromium,
-      created: contents => {
-        contents.faults = this.#faults
-        this.emit('web-contents-created', eventWith({}), contents)
+      onContentsCreated: contents => {
+        contents.errors = this.#errors
+        this.emit('web-contents-created', createEvent({}), contents)
       },
-      closed: () => this.#windowClosed(),
+      onWindowClosed: () => this.#onWindowClosed(),
     })
-    closeRegistration()
+    lockSchemes()
     this.#isReady = true
     this.emit('ready')
     this.#ready.resolve()
@@ -83,11 +83,11 @@ class App extends KnownEvents {
     process.send?.({ type: 'ready', endpoint: chromium.endpoint, browserPid: chromium.pid })
   }
 
-  async #followTargets(chromium: Chromium): Promise<void> {
+  async #watchDownloads(chromium: Chromium): Promise<void> {
     chromium.listen('', ({ method, params }) => {
       if (method === 'Browser.downloadWillBegin') {
         const { url } = params as { url: string }
-        for (const window of allWindows()) window.webContents.downloadBegan(url)
+        for (const window of allWindows()) window.webContents.handleDownload(url)
       }
     })
     await chromium.send('Browser.setDownloadBehavior', { behavior: 'deny', eventsEnabled: true })
@@ -136,57 +136,57 @@ class App extends KnownEvents {
   }
 
   requestSingleInstanceLock(data: unknown): boolean {
-    this.#instance = new SingleInstance(this.getPath('userData'), other => {
+    this.#instance = new SingleInstance(this.getPath('userData'), launch => {
       void this.whenReady().then(() =>
-        this.emit('second-instance', eventWith({}), other.argv, other.folder, other.data),
+        this.emit('second-instance', createEvent({}), launch.argv, launch.cwd, launch.data),
       )
     })
-    return this.#instance.take({ argv: process.argv, folder: process.cwd(), data })
+    return this.#instance.acquire({ argv: process.argv, cwd: process.cwd(), data })
   }
 
   quit(): void {
     if (this.#isQuitting) return
-    const before = eventWith({})
-    this.emit('before-quit', before)
-    if (before.defaultPrevented) return
+    const event = createEvent({})
+    this.emit('before-quit', event)
+    if (event.defaultPrevented) return
     this.#isQuitting = true
     if (allWindows().length === 0) this.#willQuit()
     for (const window of allWindows()) if (!window.close()) this.#isQuitting = false
   }
 
   #willQuit(): void {
-    const will = eventWith({})
+    const event = createEvent({})
     // Electron runs the handlers' microtasks before it cancels the quit, and ignores quit() until then.
     setImmediate(() => {
-      if (will.defaultPrevented) this.#isQuitting = false
+      if (event.defaultPrevented) this.#isQuitting = false
     })
-    this.emit('will-quit', will)
-    if (!will.defaultPrevented) this.exit(0)
+    this.emit('will-quit', event)
+    if (!event.defaultPrevented) this.exit(0)
   }
 
   exit(code: number): void {
     this.#isExiting = true
     this.#isQuitting = true
     for (const window of allWindows()) window.destroy()
-    this.emit('quit', eventWith({}), code)
-    void this.#end(code)
+    this.emit('quit', createEvent({}), code)
+    void this.#shutdown(code)
   }
 
-  async #end(code: number): Promise<void> {
+  async #shutdown(code: number): Promise<void> {
     await this.#chromium?.close()
     this.#instance?.release()
     // Sockets and workers close asynchronously, and take longer on a busy machine.
-    for (let attempt = 0; attempt < 50 && (attempt === 0 || leftOpen().length > 0); attempt++) {
+    for (let attempt = 0; attempt < 50 && (attempt === 0 || getOpenResources().length > 0); attempt++) {
       await new Promise(resolve => setTimeout(resolve, 60))
       // The timer above counts as open until its turn of the event loop has ended.
       await new Promise(resolve => setImmediate(resolve))
     }
-    if (process.connected) process.send?.({ type: 'quit', left: leftOpen(), faults: this.#faults })
+    if (process.connected) process.send?.({ type: 'quit', left: getOpenResources(), faults: this.#errors })
     // Give the message time to be sent before exiting.
     setTimeout(() => process.exit(code), 20)
   }
 
-  #windowClosed(): void {
+  #onWindowClosed(): void {
     if (allWindows().length > 0 || this.#isExiting) return
     if (this.#isQuitting) this.#willQuit()
     else if (this.listenerCount('window-all-closed') === 0) this.quit()
@@ -206,9 +206,9 @@ function runWindowRole(role: string): void {
 }
 
 /** Lists resources that keep the process alive, such as sockets, workers and timers. */
-function leftOpen(): readonly string[] {
-  const harmless = new Set(['PipeWrap', 'TTYWrap', 'Pipe', 'FSReqCallback', 'SignalWrap', 'Immediate'])
-  return process.getActiveResourcesInfo().filter(name => !harmless.has(name))
+function getOpenResources(): readonly string[] {
+  const ignored = new Set(['PipeWrap', 'TTYWrap', 'Pipe', 'FSReqCallback', 'SignalWrap', 'Immediate'])
+  return process.getActiveResourcesInfo().filter(name => !ignored.has(name))
 }
 
 export const app: App = strict<App>('app', new App())

@@ -6,7 +6,7 @@ import { launchOptions } from '../../../build/chromium.ts'
 type Params = Readonly<Record<string, unknown>>
 export type DevToolsEvent = { readonly method: string; readonly params: unknown }
 
-interface Waiting {
+interface PendingRequest {
   resolve(result: never): void
   reject(error: Error): void
 }
@@ -17,7 +17,7 @@ export class Chromium {
   readonly endpoint: string
   readonly #child: ChildProcess
   readonly #socket: WebSocket
-  readonly #waiting = new Map<number, Waiting>()
+  readonly #pending = new Map<number, PendingRequest>()
   readonly #listeners = new Map<string, (event: DevToolsEvent) => void>()
   #nextId = 1
 
@@ -25,10 +25,10 @@ export class Chromium {
     this.#child = child
     this.endpoint = endpoint
     this.#socket = socket
-    socket.on('message', data => this.#heard(JSON.parse(data.toString())))
+    socket.on('message', data => this.#onMessage(JSON.parse(data.toString())))
     socket.on('close', () => {
-      for (const { reject } of this.#waiting.values()) reject(new Error('Chromium is gone'))
-      this.#waiting.clear()
+      for (const { reject } of this.#pending.values()) reject(new Error('Chromium is gone'))
+      this.#pending.clear()
     })
   }
 
@@ -80,7 +80,7 @@ export class Chromium {
     const id = this.#nextId++
     const message = { id, method, params, ...(session === '' ? {} : { sessionId: session }) }
     return new Promise((resolve, reject) => {
-      this.#waiting.set(id, { resolve, reject: error => reject(new Error(`${method}: ${error.message}`)) })
+      this.#pending.set(id, { resolve, reject: error => reject(new Error(`${method}: ${error.message}`)) })
       this.#socket.send(JSON.stringify(message))
     })
   }
@@ -91,19 +91,19 @@ export class Chromium {
   }
 
   async close(): Promise<void> {
-    const ended = new Promise<void>(resolve => {
+    const exited = new Promise<void>(resolve => {
       if (this.#child.exitCode !== null || this.#child.signalCode !== null) resolve()
       else this.#child.once('exit', () => resolve())
     })
     // The browser may close before it responds.
     this.send('Browser.close').catch(() => undefined)
-    const force = setTimeout(() => this.#child.kill('SIGKILL'), 3000)
-    await ended
-    clearTimeout(force)
+    const killTimer = setTimeout(() => this.#child.kill('SIGKILL'), 3000)
+    await exited
+    clearTimeout(killTimer)
     this.#socket.terminate()
   }
 
-  #heard(message: {
+  #onMessage(message: {
     readonly id?: number
     readonly error?: { readonly message: string }
     readonly result?: unknown
@@ -116,9 +116,9 @@ export class Chromium {
       this.#listeners.get(message.sessionId ?? '')?.({ method, params })
       return
     }
-    const waiting = this.#waiting.get(message.id ?? 0)
-    this.#waiting.delete(message.id ?? 0)
-    if (message.error !== undefined) waiting?.reject(new Error(message.error.message))
-    else waiting?.resolve((message.result ?? {}) as never)
+    const request = this.#pending.get(message.id ?? 0)
+    this.#pending.delete(message.id ?? 0)
+    if (message.error !== undefined) request?.reject(new Error(message.error.message))
+    else request?.resolve((message.result ?? {}) as never)
   }
 }

@@ -2,12 +2,12 @@ import { randomBytes } from 'node:crypto'
 import { EventEmitter } from 'node:events'
 import { readFileSync } from 'node:fs'
 import type { KeyPress } from './accelerators.ts'
-import { toBrowser, toMain } from './addresses.ts'
+import { toAppUrl, toBrowserUrl } from './addresses.ts'
 import type { Chromium, DevToolsEvent } from './chromium.ts'
 import { triggerAccelerator } from './menu.ts'
-import { answerRequest, defaultSession } from './network.ts'
-import { eventWith, KnownEvents, strict } from './strict.ts'
-import { pageWorldSource, preloadWorld, preloadWorldSource, sendBinding } from './worlds.ts'
+import { defaultSession, handleRequest } from './network.ts'
+import { createEvent, StrictEmitter, strict } from './strict.ts'
+import { buildPageScript, buildPreloadScript, preloadContextName, sendBinding } from './worlds.ts'
 
 /** Emits messages from preload scripts, by channel. */
 export const ipcMain = strict('ipcMain', new EventEmitter())
@@ -42,25 +42,25 @@ const events = [
   'will-redirect',
 ]
 
-export class WebContents extends KnownEvents {
+export class WebContents extends StrictEmitter {
   readonly mainFrame: Frame = strict('WebFrameMain', new Frame())
   readonly #page = Promise.withResolvers<Page>()
   #frameId = ''
   /** The execution context of the current document's isolated world, or 0 if there is none. */
-  #world = 0
+  #preloadContextId = 0
   /** Whether the main process initiated the next navigation. */
-  #isAskedByMain = false
+  #isMainInitiated = false
   #isDestroyed = false
   #openHandler: OpenHandler | null = null
   /** URLs of denied `window.open` calls. */
-  readonly refusedWindows: string[] = []
-  titled: (title: string) => void = () => undefined
+  readonly deniedWindowUrls: string[] = []
+  onTitleChange: (title: string) => void = () => undefined
   /** Called when the user clicks or types in the page. */
-  used: () => void = () => undefined
+  onUserInput: () => void = () => undefined
   /** Recorded, but not applied to the page. */
   zoomLevel = 0
   /** Uncaught errors, CSP violations and console errors from the page. */
-  faults: string[] = []
+  errors: string[] = []
 
   constructor() {
     super('webContents', events)
@@ -69,7 +69,7 @@ export class WebContents extends KnownEvents {
   /** Unlike in Electron, the page is attached asynchronously, so commands wait for it. */
   attach(chromium: Chromium, session: string, frameId: string): void {
     this.#frameId = frameId
-    chromium.listen(session, event => this.#heard(event))
+    chromium.listen(session, event => this.#onEvent(event))
     this.#page.resolve({ chromium, session })
   }
 
@@ -87,12 +87,12 @@ export class WebContents extends KnownEvents {
       this.command('Inspector.enable'),
       this.command('Log.enable'),
       this.command('Fetch.enable', { patterns: [{ urlPattern: '*' }] }),
-      this.command('Runtime.addBinding', { name: sendBinding, executionContextName: preloadWorld }),
+      this.command('Runtime.addBinding', { name: sendBinding, executionContextName: preloadContextName }),
       this.command('Emulation.setFocusEmulationEnabled', { enabled: true }),
-      script(pageWorldSource(token)),
+      script(buildPageScript(token)),
       process.env.STAND_IN_PLATFORM === 'darwin' &&
         script("Object.defineProperty(navigator, 'platform', { value: 'MacIntel' })"),
-      script(preloadWorldSource(token, readFileSync(preload, 'utf8')), preloadWorld),
+      script(buildPreloadScript(token, readFileSync(preload, 'utf8')), preloadContextName),
     ])
   }
 
@@ -103,25 +103,25 @@ export class WebContents extends KnownEvents {
   }
 
   async loadURL(url: string): Promise<void> {
-    this.#isAskedByMain = true
-    await this.command('Page.navigate', { url: toBrowser(url) })
+    this.#isMainInitiated = true
+    await this.command('Page.navigate', { url: toBrowserUrl(url) })
   }
 
   reload(): void {
-    this.#isAskedByMain = true
-    this.#quietly('Page.reload')
+    this.#isMainInitiated = true
+    this.#trySend('Page.reload')
   }
 
   forcefullyCrashRenderer(): void {
-    this.#quietly('Page.crash')
+    this.#trySend('Page.crash')
   }
 
   send(channel: string, ...args: readonly unknown[]): void {
-    if (this.#world === 0) return
-    this.#quietly('Runtime.callFunctionOn', {
+    if (this.#preloadContextId === 0) return
+    this.#trySend('Runtime.callFunctionOn', {
       functionDeclaration: '(channel, args) => mockReceive(channel, args)',
       arguments: [{ value: channel }, { value: args }],
-      executionContextId: this.#world,
+      executionContextId: this.#preloadContextId,
     })
   }
 
@@ -151,57 +151,58 @@ export class WebContents extends KnownEvents {
   }
 
   /** Sends a command and ignores errors caused by a crashed or closed page. */
-  #quietly(method: string, params: Readonly<Record<string, unknown>> = {}): void {
+  #trySend(method: string, params: Readonly<Record<string, unknown>> = {}): void {
     this.command(method, params).catch(error => {
       if (!this.#isDestroyed && !/gone|crash|closed|context|detached|Session/i.test(String(error)))
         throw error
     })
   }
 
-  #heard({ method, params }: DevToolsEvent): void {
+  #onEvent({ method, params }: DevToolsEvent): void {
     switch (method) {
       case 'Fetch.requestPaused':
-        void this.#answer(params as PausedRequest)
+        void this.#onRequestPaused(params as PausedRequest)
         return
       case 'Runtime.executionContextCreated':
-        this.#worldMade((params as { context: WorldContext }).context)
+        this.#onContextCreated((params as { context: ExecutionContext }).context)
         return
       case 'Runtime.executionContextsCleared':
-        this.#world = 0
+        this.#preloadContextId = 0
         return
       case 'Runtime.bindingCalled':
-        this.#messageFrom(params as { name: string; payload: string; executionContextId: number })
+        this.#onBindingCalled(params as { name: string; payload: string; executionContextId: number })
         return
       case 'Page.frameNavigated':
-        this.#committed((params as { frame: CommittedFrame }).frame)
+        this.#onFrameNavigated((params as { frame: CommittedFrame }).frame)
         return
       case 'Page.navigatedWithinDocument':
-        this.#movedWithin(params as { frameId: string; url: string })
+        this.#onSameDocumentNavigation(params as { frameId: string; url: string })
         return
       case 'Page.loadEventFired':
         this.emit('did-finish-load')
         return
       case 'Page.windowOpen':
-        this.#windowAsked((params as { url: string }).url)
+        this.#onWindowOpen((params as { url: string }).url)
         return
       case 'Runtime.exceptionThrown':
       case 'Runtime.consoleAPICalled':
       case 'Log.entryAdded': {
-        const fault = faultOf(params as ReportParams)
-        if (fault !== null) this.faults.push(fault)
+        const error = formatPageError(params as ReportParams)
+        if (error !== null) this.errors.push(error)
         return
       }
       case 'Inspector.targetCrashed':
-        this.#world = 0
-        this.emit('render-process-gone', eventWith({}), { reason: 'crashed', exitCode: 133 })
+        this.#preloadContextId = 0
+        this.emit('render-process-gone', createEvent({}), { reason: 'crashed', exitCode: 133 })
     }
   }
 
-  #worldMade(context: WorldContext): void {
-    if (context.name === preloadWorld && context.auxData.frameId === this.#frameId) this.#world = context.id
+  #onContextCreated(context: ExecutionContext): void {
+    if (context.name === preloadContextName && context.auxData.frameId === this.#frameId)
+      this.#preloadContextId = context.id
   }
 
-  #messageFrom({
+  #onBindingCalled({
     name,
     payload,
     executionContextId,
@@ -210,13 +211,13 @@ export class WebContents extends KnownEvents {
     payload: string
     executionContextId: number
   }) {
-    if (name !== sendBinding || executionContextId !== this.#world) return
-    const { title, contextMenu, focus, keys, channel, args = [] } = JSON.parse(payload) as FromPreload
-    if (focus) this.used()
+    if (name !== sendBinding || executionContextId !== this.#preloadContextId) return
+    const { title, contextMenu, focus, keys, channel, args = [] } = JSON.parse(payload) as PreloadMessage
+    if (focus) this.onUserInput()
     if (keys !== undefined) triggerAccelerator(keys)
-    if (contextMenu !== undefined) this.emit('context-menu', eventWith({}), contextMenu)
+    if (contextMenu !== undefined) this.emit('context-menu', createEvent({}), contextMenu)
     if (title !== undefined) {
-      this.titled(title)
+      this.onTitleChange(title)
       return
     }
     if (channel === undefined) return
@@ -230,74 +231,74 @@ export class WebContents extends KnownEvents {
   }
   #proxy: WebContents | null = null
 
-  #committed(frame: CommittedFrame): void {
+  #onFrameNavigated(frame: CommittedFrame): void {
     if (frame.parentId !== undefined) return
-    this.mainFrame.url = toMain(frame.url)
-    this.emit('did-navigate', eventWith({}), this.mainFrame.url, 200, 'OK')
+    this.mainFrame.url = toAppUrl(frame.url)
+    this.emit('did-navigate', createEvent({}), this.mainFrame.url, 200, 'OK')
   }
 
-  #movedWithin({ frameId, url }: { frameId: string; url: string }): void {
+  #onSameDocumentNavigation({ frameId, url }: { frameId: string; url: string }): void {
     if (frameId !== this.#frameId) return
-    this.mainFrame.url = toMain(url)
+    this.mainFrame.url = toAppUrl(url)
     this.emit(
       'did-start-navigation',
-      eventWith({ url: toMain(url), isMainFrame: true, isSameDocument: true }),
+      createEvent({ url: toAppUrl(url), isMainFrame: true, isSameDocument: true }),
     )
   }
 
-  #windowAsked(url: string): void {
-    const answer = this.#openHandler?.({ url: toMain(url) }) ?? { action: 'allow' }
-    if (answer.action !== 'deny') throw new Error('The mock does not open windows for window.open.')
-    this.refusedWindows.push(toMain(url))
+  #onWindowOpen(url: string): void {
+    const response = this.#openHandler?.({ url: toAppUrl(url) }) ?? { action: 'allow' }
+    if (response.action !== 'deny') throw new Error('The mock does not open windows for window.open.')
+    this.deniedWindowUrls.push(toAppUrl(url))
   }
 
-  async #answer({ requestId, request, resourceType, frameId }: PausedRequest): Promise<void> {
-    const url = toMain(request.url)
-    if (resourceType === 'Document' && !this.#mayNavigate(url, frameId === this.#frameId)) {
-      this.#quietly('Fetch.failRequest', { requestId, errorReason: 'Aborted' })
+  async #onRequestPaused({ requestId, request, resourceType, frameId }: PausedRequest): Promise<void> {
+    const url = toAppUrl(request.url)
+    if (resourceType === 'Document' && !this.#canNavigate(url, frameId === this.#frameId)) {
+      this.#trySend('Fetch.failRequest', { requestId, errorReason: 'Aborted' })
       return
     }
-    const answer = await answerRequest({ url, method: request.method, resourceType })
-    if (answer === 'blocked' || answer === 'no network') {
-      const errorReason = answer === 'blocked' ? 'BlockedByClient' : 'NameNotResolved'
-      this.#quietly('Fetch.failRequest', { requestId, errorReason })
+    const response = await handleRequest({ url, method: request.method, resourceType })
+    if (response === 'blocked' || response === 'no network') {
+      const errorReason = response === 'blocked' ? 'BlockedByClient' : 'NameNotResolved'
+      this.#trySend('Fetch.failRequest', { requestId, errorReason })
       return
     }
-    this.#quietly('Fetch.fulfillRequest', {
+    this.#trySend('Fetch.fulfillRequest', {
       requestId,
-      responseCode: answer.status,
-      responseHeaders: [...answer.headers].map(([name, value]) => ({ name, value })),
-      body: Buffer.from(await answer.arrayBuffer()).toString('base64'),
+      responseCode: response.status,
+      responseHeaders: [...response.headers].map(([name, value]) => ({ name, value })),
+      body: Buffer.from(await response.arrayBuffer()).toString('base64'),
     })
   }
 
   /** As in Electron, `did-start-navigation` fires before the cancelable events. */
-  #mayNavigate(url: string, isMainFrame: boolean): boolean {
-    this.emit('did-start-navigation', eventWith({ url, isMainFrame, isSameDocument: false }))
-    if (isMainFrame && this.#isAskedByMain) {
-      this.#isAskedByMain = false
+  #canNavigate(url: string, isMainFrame: boolean): boolean {
+    this.emit('did-start-navigation', createEvent({ url, isMainFrame, isSameDocument: false }))
+    if (isMainFrame && this.#isMainInitiated) {
+      this.#isMainInitiated = false
       return true
     }
-    const details = eventWith({ url, isMainFrame, isSameDocument: false })
+    const details = createEvent({ url, isMainFrame, isSameDocument: false })
     this.emit('will-frame-navigate', details)
     if (isMainFrame) this.emit('will-navigate', details, url)
     return !details.defaultPrevented
   }
 
   /** Emits `will-download`, and throws unless the app cancels it. */
-  downloadBegan(url: string): void {
-    const event = eventWith({})
+  handleDownload(url: string): void {
+    const event = createEvent({})
     defaultSession.emit(
       'will-download',
       event,
-      strict('DownloadItem', { getURL: () => toMain(url) }),
+      strict('DownloadItem', { getURL: () => toAppUrl(url) }),
       this.proxy(),
     )
     if (!event.defaultPrevented) throw new Error('The Electron mock does not support downloads.')
   }
 }
 
-interface WorldContext {
+interface ExecutionContext {
   readonly name: string
   readonly id: number
   readonly auxData: { readonly frameId: string }
@@ -318,7 +319,7 @@ interface ReportParams {
   readonly entry?: { readonly level: string; readonly text: string; readonly url?: string }
 }
 
-function faultOf({ exceptionDetails, type, args, entry }: ReportParams): string | null {
+function formatPageError({ exceptionDetails, type, args, entry }: ReportParams): string | null {
   if (exceptionDetails !== undefined)
     return `uncaught: ${exceptionDetails.exception?.description ?? exceptionDetails.text}`
   if (type === 'error') return `console: ${(args ?? []).map(arg => arg.value ?? arg.description).join(' ')}`
@@ -326,7 +327,7 @@ function faultOf({ exceptionDetails, type, args, entry }: ReportParams): string 
   return null
 }
 
-interface FromPreload {
+interface PreloadMessage {
   readonly contextMenu?: object
   readonly focus?: true
   readonly keys?: KeyPress

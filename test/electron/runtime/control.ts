@@ -1,5 +1,5 @@
 /** A function to run in the main process, like Playwright's `electronApp.evaluate`. */
-interface Question {
+interface EvaluateRequest {
   readonly type: 'evaluate'
   readonly id: number
   readonly code: string
@@ -7,16 +7,16 @@ interface Question {
 }
 
 /** Runs functions sent by the test, passing the `electron` module as the first argument. */
-export function answerTests(electron: object): void {
-  process.on('message', (message: Question) => {
+export function handleTestRequests(electron: object): void {
+  process.on('message', (message: EvaluateRequest) => {
     if (message.type !== 'evaluate') return
-    void answer(message, electron)
+    void evaluate(message, electron)
   })
   // The IPC channel must not keep the process alive.
   process.channel?.unref()
 }
 
-async function answer({ id, code, argument }: Question, electron: object): Promise<void> {
+async function evaluate({ id, code, argument }: EvaluateRequest, electron: object): Promise<void> {
   try {
     // biome-ignore lint/security/noGlobalEval: the code comes from the parent test process
     const run = globalThis.eval(`(${code})`) as (electron: object, argument: unknown) => unknown

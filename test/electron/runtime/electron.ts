@@ -4,7 +4,7 @@
  */
 import { app } from './app.ts'
 import { ipcMain } from './contents.ts'
-import { answerTests } from './control.ts'
+import { handleTestRequests } from './control.ts'
 import { Menu } from './menu.ts'
 import { net, protocol, session } from './network.ts'
 import { record } from './record.ts'
@@ -14,7 +14,7 @@ import { BrowserWindow as Window } from './window.ts'
 
 const BrowserWindow = strict('BrowserWindow', Window)
 
-answerTests({
+handleTestRequests({
   record,
   app,
   BrowserWindow,

@@ -11,9 +11,9 @@ import {
 import { join } from 'node:path'
 
 /** Passed from a second instance to the first. */
-export interface OtherStart {
+export interface LaunchDetails {
   readonly argv: readonly string[]
-  readonly folder: string
+  readonly cwd: string
   readonly data: unknown
 }
 
@@ -22,39 +22,39 @@ export interface OtherStart {
  * arguments to a directory that the first watches.
  */
 export class SingleInstance {
-  readonly #lock: string
+  readonly #lockFile: string
   readonly #inbox: string
-  readonly #heard: (other: OtherStart) => void
+  readonly #onSecondInstance: (launch: LaunchDetails) => void
   #watcher: FSWatcher | null = null
 
-  constructor(profile: string, heard: (other: OtherStart) => void) {
-    this.#lock = join(profile, 'mock-lock')
+  constructor(profile: string, onSecondInstance: (launch: LaunchDetails) => void) {
+    this.#lockFile = join(profile, 'mock-lock')
     this.#inbox = join(profile, 'mock-launches')
-    this.#heard = heard
+    this.#onSecondInstance = onSecondInstance
   }
 
   /** Returns true for the first instance. Otherwise, forwards `launch` to the lock holder. */
-  take(start: OtherStart): boolean {
+  acquire(launch: LaunchDetails): boolean {
     mkdirSync(this.#inbox, { recursive: true })
-    if (this.#isHeld()) {
-      const draft = join(this.#inbox, `${process.pid}.tmp`)
-      writeFileSync(draft, JSON.stringify(start))
-      renameSync(draft, join(this.#inbox, `${process.pid}.json`))
+    if (this.#isLocked()) {
+      const tempFile = join(this.#inbox, `${process.pid}.tmp`)
+      writeFileSync(tempFile, JSON.stringify(launch))
+      renameSync(tempFile, join(this.#inbox, `${process.pid}.json`))
       return false
     }
-    writeFileSync(this.#lock, String(process.pid))
-    this.#watcher = watch(this.#inbox, () => this.#read())
+    writeFileSync(this.#lockFile, String(process.pid))
+    this.#watcher = watch(this.#inbox, () => this.#readInbox())
     return true
   }
 
   release(): void {
     this.#watcher?.close()
-    if (this.#watcher !== null) rmSync(this.#lock, { force: true })
+    if (this.#watcher !== null) rmSync(this.#lockFile, { force: true })
   }
 
-  #isHeld(): boolean {
+  #isLocked(): boolean {
     try {
-      process.kill(Number(readFileSync(this.#lock, 'utf8')), 0)
+      process.kill(Number(readFileSync(this.#lockFile, 'utf8')), 0)
       return true
     } catch {
       // The lock file is missing or its process has exited.
@@ -62,12 +62,12 @@ export class SingleInstance {
     }
   }
 
-  #read(): void {
+  #readInbox(): void {
     for (const name of readdirSync(this.#inbox).filter(name => name.endsWith('.json'))) {
       const file = join(this.#inbox, name)
-      const other: OtherStart = JSON.parse(readFileSync(file, 'utf8'))
+      const launch: LaunchDetails = JSON.parse(readFileSync(file, 'utf8'))
       rmSync(file)
-      this.#heard(other)
+      this.#onSecondInstance(launch)
     }
   }
 }

@@ -26,7 +26,7 @@ const roles = new Set(
   ).split(' '),
 )
 
-const known = new Set(
+const supportedOptions = new Set(
   'id label type role accelerator registerAccelerator enabled visible checked submenu click'.split(' '),
 )
 
@@ -45,7 +45,7 @@ class MenuItem {
 
   constructor(template: Template, menu: Menu) {
     for (const key of Object.keys(template))
-      if (!known.has(key))
+      if (!supportedOptions.has(key))
         throw new Error(`The Electron mock does not support the “${key}” menu item option.`)
     if (template.role !== undefined && !roles.has(template.role))
       throw new Error(`Electron has no role “${template.role}”.`)
@@ -100,10 +100,10 @@ export function setRoleRunner(run: (role: string) => void): void {
 }
 
 export function triggerAccelerator(keys: KeyPress): void {
-  application?.items.some(item => item.trigger(keys))
+  applicationMenu?.items.some(item => item.trigger(keys))
 }
 
-let application: Menu | null = null
+let applicationMenu: Menu | null = null
 
 class Menu {
   items: readonly MenuItem[] = []
@@ -115,11 +115,11 @@ class Menu {
   }
 
   static setApplicationMenu(menu: Menu | null): void {
-    application = menu
+    applicationMenu = menu
   }
 
   static getApplicationMenu(): Menu | null {
-    return application
+    return applicationMenu
   }
 
   popup(): void {

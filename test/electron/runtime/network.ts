@@ -1,6 +1,6 @@
 import { request as httpRequest, type RequestOptions } from 'node:http'
 import { addScheme } from './addresses.ts'
-import { KnownEvents, strict } from './strict.ts'
+import { StrictEmitter, strict } from './strict.ts'
 
 type ProtocolHandler = (request: Request) => Response | Promise<Response>
 interface RequestDetails {
@@ -8,8 +8,8 @@ interface RequestDetails {
   readonly method: string
   readonly resourceType: string
 }
-type Filter = (details: RequestDetails, answer: (result: { readonly cancel?: boolean }) => void) => void
-type RequestHandler = (contents: null, permission: string, answer: (isGranted: boolean) => void) => void
+type Filter = (details: RequestDetails, callback: (result: { readonly cancel?: boolean }) => void) => void
+type RequestHandler = (contents: null, permission: string, callback: (isGranted: boolean) => void) => void
 type CheckHandler = (contents: null, permission: string, origin: string, details: object) => boolean
 
 const handlers = new Map<string, ProtocolHandler>()
@@ -19,7 +19,7 @@ let permissionCheck: CheckHandler | null = null
 let isReady = false
 
 /** Called when the app is ready. Schemes cannot be registered afterward. */
-export function closeRegistration(): void {
+export function lockSchemes(): void {
   isReady = true
 }
 
@@ -43,7 +43,7 @@ export const protocol = strict('protocol', {
   },
 })
 
-class Session extends KnownEvents {
+class Session extends StrictEmitter {
   readonly webRequest = strict('session.webRequest', {
     onBeforeRequest: (listener: Filter) => {
       filter = listener
@@ -81,19 +81,20 @@ export const net = strict('net', {
 
 /** Calls the app's two permission handlers. They must agree, because the browser uses only one. */
 export async function isGranted(permission: string, origin: string): Promise<boolean> {
-  const isChecked = permissionCheck === null || permissionCheck(null, permission, origin, {})
+  const checkResult = permissionCheck === null || permissionCheck(null, permission, origin, {})
   const request = permissionRequest
-  if (request === null) return isChecked
-  const isGiven = await new Promise<boolean>(resolve => request(null, permission, resolve))
-  if (isGiven !== isChecked) throw new Error(`The two permission handlers disagree about ${permission}.`)
-  return isGiven
+  if (request === null) return checkResult
+  const requestResult = await new Promise<boolean>(resolve => request(null, permission, resolve))
+  if (requestResult !== checkResult)
+    throw new Error(`The two permission handlers disagree about ${permission}.`)
+  return requestResult
 }
 
 /** Passes a page request through the app's filter and protocol handlers. There is no network. */
-export async function answerRequest(details: RequestDetails): Promise<Response | 'blocked' | 'no network'> {
-  const asked = filter
-  if (asked !== null) {
-    const { cancel } = await new Promise<{ readonly cancel?: boolean }>(resolve => asked(details, resolve))
+export async function handleRequest(details: RequestDetails): Promise<Response | 'blocked' | 'no network'> {
+  const listener = filter
+  if (listener !== null) {
+    const { cancel } = await new Promise<{ readonly cancel?: boolean }>(resolve => listener(details, resolve))
     if (cancel === true) return 'blocked'
   }
   const handler = handlers.get(new URL(details.url).protocol.replace(':', ''))

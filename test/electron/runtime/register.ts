@@ -6,9 +6,9 @@ import { emulateHeapCap } from './heap.ts'
 Reflect.set(process.versions, 'electron', electronPackage.version)
 emulateHeapCap()
 
-const standIn = new URL('./electron.ts', import.meta.url).href
+const mockUrl = new URL('./electron.ts', import.meta.url).href
 
 registerHooks({
   resolve: (specifier, context, next) =>
-    specifier === 'electron' ? { url: standIn, shortCircuit: true } : next(specifier, context),
+    specifier === 'electron' ? { url: mockUrl, shortCircuit: true } : next(specifier, context),
 })

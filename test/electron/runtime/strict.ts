@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events'
 
 /** Properties that generic code probes on any object, so reading them must not throw. */
-const harmless = new Set<string | symbol>(['then', 'toJSON', 'constructor', 'asymmetricMatch', 'nodeType'])
+const probedKeys = new Set<string | symbol>(['then', 'toJSON', 'constructor', 'asymmetricMatch', 'nodeType'])
 
 /**
  * Returns a proxy that throws on missing properties, so that tests cannot pass on a silent `undefined`.
@@ -12,19 +12,19 @@ export function strict<T extends object>(name: string, target: T): T {
     get: (object, key) => {
       const value: unknown = Reflect.get(object, key, object)
       if (typeof value === 'function' && key !== 'constructor') return value.bind(object)
-      if (value !== undefined || typeof key === 'symbol' || harmless.has(key) || key in object) return value
+      if (value !== undefined || typeof key === 'symbol' || probedKeys.has(key) || key in object) return value
       throw new Error(`The stand-in for Electron has no ${name}.${key}.`)
     },
     set: (object, key, value) => Reflect.set(object, key, value, object),
   })
 }
 
-export interface StandInEvent {
+export interface MockEvent {
   defaultPrevented: boolean
   preventDefault(): void
 }
 
-export function eventWith<D extends object>(details: D): D & StandInEvent {
+export function createEvent<D extends object>(details: D): D & MockEvent {
   const event = {
     ...details,
     defaultPrevented: false,
@@ -36,14 +36,14 @@ export function eventWith<D extends object>(details: D): D & StandInEvent {
 }
 
 /** An event emitter that throws when a listener is added for an unknown event. */
-export class KnownEvents extends EventEmitter {
+export class StrictEmitter extends EventEmitter {
   readonly #owner: string
-  readonly #known: ReadonlySet<string>
+  readonly #events: ReadonlySet<string>
 
-  constructor(owner: string, known: readonly string[]) {
+  constructor(owner: string, events: readonly string[]) {
     super()
     this.#owner = owner
-    this.#known = new Set(known)
+    this.#events = new Set(events)
   }
 
   override on(name: string, listener: (...args: never[]) => void): this {
@@ -57,6 +57,6 @@ export class KnownEvents extends EventEmitter {
   }
 
   #check(name: string): void {
-    if (!this.#known.has(name)) throw new Error(`The Electron mock never emits “${name}” of ${this.#owner}.`)
+    if (!this.#events.has(name)) throw new Error(`The Electron mock never emits “${name}” of ${this.#owner}.`)
   }
 }

@@ -1,5 +1,5 @@
 import { record } from './record.ts'
-import { KnownEvents, strict } from './strict.ts'
+import { StrictEmitter, strict } from './strict.ts'
 
 interface Rectangle {
   readonly x: number
@@ -13,32 +13,32 @@ interface Display {
 }
 
 /** Returns the displays configured in the environment, starting with the primary one. */
-function displays(): readonly Display[] {
+function getDisplays(): readonly Display[] {
   const areas: readonly Rectangle[] = JSON.parse(
     process.env.STAND_IN_DISPLAYS ?? '[{"x":0,"y":0,"width":1920,"height":1080}]',
   )
   return areas.map(bounds => ({ bounds, workArea: { ...bounds, height: bounds.height - 40 } }))
 }
 
-const primary = (): Display => {
-  const [first] = displays()
+const getPrimaryDisplay = (): Display => {
+  const [first] = getDisplays()
   if (first === undefined) throw new Error('The Electron mock needs a display.')
   return first
 }
 
 export const screen = strict('screen', {
-  getPrimaryDisplay: primary,
-  getAllDisplays: displays,
+  getPrimaryDisplay,
+  getAllDisplays: getDisplays,
   getDisplayMatching: (bounds: Rectangle) =>
-    displays().find(
+    getDisplays().find(
       ({ bounds: { x, y, width, height } }) =>
         bounds.x >= x && bounds.x < x + width && bounds.y >= y && bounds.y < y + height,
-    ) ?? primary(),
+    ) ?? getPrimaryDisplay(),
 })
 
 type ThemeSource = 'system' | 'light' | 'dark'
 
-class NativeTheme extends KnownEvents {
+class NativeTheme extends StrictEmitter {
   #source: ThemeSource = 'system'
 
   constructor() {
@@ -63,11 +63,11 @@ export const nativeTheme: NativeTheme = strict('nativeTheme', new NativeTheme())
 
 export const powerMonitor = strict(
   'powerMonitor',
-  new KnownEvents('powerMonitor', ['suspend', 'resume', 'lock-screen', 'unlock-screen', 'shutdown']),
+  new StrictEmitter('powerMonitor', ['suspend', 'resume', 'lock-screen', 'unlock-screen', 'shutdown']),
 )
 
-const unhandled = (what: string) => (): never => {
-  throw new Error(`No test answers ${what}.`)
+const unhandled = (method: string) => (): never => {
+  throw new Error(`No test answers ${method}.`)
 }
 
 type ShowDialog = (...args: { readonly message?: string; readonly defaultPath?: string }[]) => unknown
@@ -89,8 +89,8 @@ export const dialog = strict('dialog', {
       return messageBox(...args)
     }
   },
-  set showMessageBox(answer: ShowDialog) {
-    messageBox = answer
+  set showMessageBox(stub: ShowDialog) {
+    messageBox = stub
   },
   get showOpenDialog(): ShowDialog {
     return (...args) => {
@@ -98,8 +98,8 @@ export const dialog = strict('dialog', {
       return openDialog(...args)
     }
   },
-  set showOpenDialog(answer: ShowDialog) {
-    openDialog = answer
+  set showOpenDialog(stub: ShowDialog) {
+    openDialog = stub
   },
   showErrorBox: (title: string, content: string) => console.error(`${title}: ${content}`),
 })

@@ -1,8 +1,8 @@
-import { toBrowser } from './addresses.ts'
+import { toBrowserUrl } from './addresses.ts'
 import type { Chromium } from './chromium.ts'
 import { WebContents } from './contents.ts'
 import { isGranted } from './network.ts'
-import { eventWith, KnownEvents, strict } from './strict.ts'
+import { createEvent, StrictEmitter, strict } from './strict.ts'
 import { nativeTheme, screen } from './system.ts'
 
 interface Bounds {
@@ -47,21 +47,26 @@ const permissions: readonly (readonly [string, Readonly<Record<string, unknown>>
   ['screen-wake-lock', { name: 'screen-wake-lock' }],
 ]
 
-const required = { sandbox: true, contextIsolation: true, nodeIntegration: false, webviewTag: false }
-
-export interface Surroundings {
-  readonly chromium: Chromium
-  created(contents: WebContents): void
-  closed(): void
+const requiredPreferences = {
+  sandbox: true,
+  contextIsolation: true,
+  nodeIntegration: false,
+  webviewTag: false,
 }
 
-let surroundings: Surroundings | null = null
+export interface WindowHost {
+  readonly chromium: Chromium
+  onContentsCreated(contents: WebContents): void
+  onWindowClosed(): void
+}
+
+let windowHost: WindowHost | null = null
 const windows = new Set<BrowserWindow>()
 let focused: BrowserWindow | null = null
 let nextId = 1
 
-export function setSurroundings(of: Surroundings): void {
-  surroundings = of
+export function setWindowHost(host: WindowHost): void {
+  windowHost = host
 }
 
 export function allWindows(): readonly BrowserWindow[] {
@@ -69,24 +74,24 @@ export function allWindows(): readonly BrowserWindow[] {
 }
 
 /** Mock of BrowserWindow, backed by a headless Chromium page. */
-export class BrowserWindow extends KnownEvents {
+export class BrowserWindow extends StrictEmitter {
   readonly id = nextId++
   readonly #options: WindowOptions
   #bounds: Bounds
-  #isMaximised = false
-  #isMinimised = false
+  #isMaximized = false
+  #isMinimized = false
   #isFullScreen = false
   #isShown: boolean
   #isDestroyed = false
   #title: string
-  #colour: string
+  #backgroundColor: string
   #target = ''
   readonly #contents = new WebContents()
   readonly #url = Promise.withResolvers<string>()
 
   constructor(options: WindowOptions) {
     super('BrowserWindow', events)
-    for (const [name, value] of Object.entries(required)) {
+    for (const [name, value] of Object.entries(requiredPreferences)) {
       if (options.webPreferences[name] !== value)
         throw new Error(`The stand-in for Electron has no window without ${name}: ${value}.`)
     }
@@ -99,14 +104,14 @@ export class BrowserWindow extends KnownEvents {
     this.#bounds = { x, y, width, height }
     this.#isShown = options.show ?? true
     this.#title = options.title ?? ''
-    this.#colour = options.backgroundColor ?? '#ffffff'
+    this.#backgroundColor = options.backgroundColor ?? '#ffffff'
     windows.add(this)
-    const around = surroundings
-    if (around === null) throw new Error('Windows cannot be opened before the app is ready.')
-    this.#contents.titled = title => this.pageTitled(title)
-    this.#contents.used = () => this.focus()
-    around.created(this.#contents.proxy())
-    this.#opening = this.#open(around)
+    const host = windowHost
+    if (host === null) throw new Error('Windows cannot be opened before the app is ready.')
+    this.#contents.onTitleChange = title => this.handleTitleChange(title)
+    this.#contents.onUserInput = () => this.focus()
+    host.onContentsCreated(this.#contents.proxy())
+    this.#opening = this.#open(host)
     this.#opening.catch(error => {
       if (this.#isDestroyed) return
       setImmediate(() => {
@@ -126,7 +131,7 @@ export class BrowserWindow extends KnownEvents {
     return focused
   }
 
-  async #open({ chromium }: Surroundings): Promise<void> {
+  async #open({ chromium }: WindowHost): Promise<void> {
     const { targetId } = await chromium.send<{ targetId: string }>('Target.createTarget', {
       url: 'about:blank',
       newWindow: true,
@@ -165,7 +170,7 @@ export class BrowserWindow extends KnownEvents {
   }
 
   async #setPermissions(chromium: Chromium, url: string): Promise<void> {
-    const { origin } = new URL(toBrowser(url))
+    const { origin } = new URL(toBrowserUrl(url))
     for (const [name, permission] of permissions) {
       const setting = (await isGranted(name, origin)) ? 'granted' : 'denied'
       await chromium.send('Browser.setPermission', { origin, permission, setting })
@@ -191,7 +196,7 @@ export class BrowserWindow extends KnownEvents {
   }
 
   getBounds(): Bounds {
-    return this.#isMaximised ? screen.getDisplayMatching(this.#bounds).workArea : this.#bounds
+    return this.#isMaximized ? screen.getDisplayMatching(this.#bounds).workArea : this.#bounds
   }
 
   getNormalBounds(): Bounds {
@@ -200,11 +205,11 @@ export class BrowserWindow extends KnownEvents {
 
   setBounds(bounds: Partial<Bounds>): void {
     const before = this.#bounds
-    const wanted = { ...before, ...bounds }
+    const requested = { ...before, ...bounds }
     this.#bounds = {
-      ...wanted,
-      width: Math.max(wanted.width, this.#options.minWidth ?? 0),
-      height: Math.max(wanted.height, this.#options.minHeight ?? 0),
+      ...requested,
+      width: Math.max(requested.width, this.#options.minWidth ?? 0),
+      height: Math.max(requested.height, this.#options.minHeight ?? 0),
     }
     if (before.width !== this.#bounds.width || before.height !== this.#bounds.height) this.emit('resize')
     if (before.x !== this.#bounds.x || before.y !== this.#bounds.y) this.emit('move')
@@ -212,33 +217,33 @@ export class BrowserWindow extends KnownEvents {
   }
 
   maximize(): void {
-    this.#isMaximised = true
+    this.#isMaximized = true
     this.emit('maximize')
     this.emit('resize')
     void this.#resizePage()
   }
 
   unmaximize(): void {
-    this.#isMaximised = false
+    this.#isMaximized = false
     this.emit('unmaximize')
     this.emit('resize')
     void this.#resizePage()
   }
 
   isMaximized(): boolean {
-    return this.#isMaximised
+    return this.#isMaximized
   }
 
   minimize(): void {
-    this.#isMinimised = true
+    this.#isMinimized = true
   }
 
   restore(): void {
-    this.#isMinimised = false
+    this.#isMinimized = false
   }
 
   isMinimized(): boolean {
-    return this.#isMinimised
+    return this.#isMinimized
   }
 
   setFullScreen(isFullScreen: boolean): void {
@@ -277,18 +282,18 @@ export class BrowserWindow extends KnownEvents {
   }
 
   /** As in Electron, the window adopts the page title unless a listener prevents it. */
-  pageTitled(title: string): void {
-    const event = eventWith({})
+  handleTitleChange(title: string): void {
+    const event = createEvent({})
     this.#contents.emit('page-title-updated', event, title)
     if (!event.defaultPrevented) this.#title = title
   }
 
-  setBackgroundColor(colour: string): void {
-    this.#colour = colour
+  setBackgroundColor(color: string): void {
+    this.#backgroundColor = color
   }
 
   getBackgroundColor(): string {
-    return this.#colour
+    return this.#backgroundColor
   }
 
   isDestroyed(): boolean {
@@ -298,7 +303,7 @@ export class BrowserWindow extends KnownEvents {
   /** As in Electron, the window is destroyed later. Returns false if a listener canceled. */
   close(): boolean {
     if (this.#isDestroyed) return true
-    const event = eventWith({})
+    const event = createEvent({})
     this.emit('close', event)
     if (!event.defaultPrevented) setImmediate(() => this.destroy())
     return !event.defaultPrevented
@@ -310,9 +315,9 @@ export class BrowserWindow extends KnownEvents {
     windows.delete(this)
     this.blur()
     this.#contents.destroy()
-    void surroundings?.chromium.send('Target.closeTarget', { targetId: this.#target }).catch(() => undefined)
+    void windowHost?.chromium.send('Target.closeTarget', { targetId: this.#target }).catch(() => undefined)
     this.emit('closed')
     allWindows().at(-1)?.focus()
-    surroundings?.closed()
+    windowHost?.onWindowClosed()
   }
 }

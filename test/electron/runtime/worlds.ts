@@ -5,42 +5,42 @@
  */
 
 /** Name of the isolated world. */
-export const preloadWorld = 'gatehouse-preload'
+export const preloadContextName = 'gatehouse-preload'
 /** The DevTools binding that the isolated world uses to message the main process. */
 export const sendBinding = 'standInSend'
 
 /** Builds the script for the page's main world. */
-export function pageWorldSource(token: string): string {
-  return `(${pageWorld})(${JSON.stringify(token)}, ${worldBridge})`
+export function buildPageScript(token: string): string {
+  return `(${initPage})(${JSON.stringify(token)}, ${createBridge})`
 }
 
 /** Builds the script for the isolated world, including the preload script. */
-export function preloadWorldSource(token: string, preload: string): string {
-  return `(${isolatedWorld})(${JSON.stringify(token)}, ${worldBridge}, ${JSON.stringify(sendBinding)}, function (exports, require, module) {\n${preload}\n});(${forwardInput})(${JSON.stringify(sendBinding)})`
+export function buildPreloadScript(token: string, preload: string): string {
+  return `(${initPreload})(${JSON.stringify(token)}, ${createBridge}, ${JSON.stringify(sendBinding)}, function (exports, require, module) {\n${preload}\n});(${forwardInput})(${JSON.stringify(sendBinding)})`
 }
 
-interface Packed {
+interface PackedValue {
   readonly kind: 'value' | 'function' | 'object'
   readonly value?: unknown
   readonly id?: number
-  readonly entries?: readonly (readonly [string, Packed])[]
+  readonly entries?: readonly (readonly [string, PackedValue])[]
 }
 
 interface Bridge {
-  pack(value: unknown): Packed
-  unpack(packed: Packed): unknown
+  pack(value: unknown): PackedValue
+  unpack(packed: PackedValue): unknown
 }
 
 /**
  * Lets each world call the other's functions through window events. Values are passed as structured clones,
  * and functions as proxies.
  */
-function worldBridge(token: string, own: string, other: string): Bridge {
+function createBridge(token: string, localName: string, remoteName: string): Bridge {
   const dispatch = window.dispatchEvent.bind(window)
   const functions: ((...args: unknown[]) => unknown)[] = []
-  const answers = new Map<number, { readonly value?: Packed; readonly error?: string }>()
-  let calls = 0
-  const pack = (value: unknown): Packed => {
+  const results = new Map<number, { readonly value?: PackedValue; readonly error?: string }>()
+  let lastCallId = 0
+  const pack = (value: unknown): PackedValue => {
     if (typeof value === 'function') {
       functions.push(value as (...args: unknown[]) => unknown)
       return { kind: 'function', id: functions.length - 1 }
@@ -51,42 +51,42 @@ function worldBridge(token: string, own: string, other: string): Bridge {
       throw new Error('The Electron mock cannot pass promises across the bridge.')
     return { kind: 'value', value }
   }
-  const unpack = (packed: Packed): unknown => {
+  const unpack = (packed: PackedValue): unknown => {
     if (packed.kind === 'value') return packed.value
     if (packed.kind === 'function') return (...args: unknown[]) => call(packed.id ?? -1, args)
     const entries = (packed.entries ?? []).map(([key, item]) => [key, unpack(item)] as const)
     return Object.freeze(Object.fromEntries(entries))
   }
   const call = (id: number, args: readonly unknown[]): unknown => {
-    const answer = ++calls
-    const detail = { id, args: args.map(pack), answer }
-    dispatch(new CustomEvent(`${token} call ${other}`, { detail }))
-    const result = answers.get(answer)
-    answers.delete(answer)
+    const callId = ++lastCallId
+    const detail = { id, args: args.map(pack), answer: callId }
+    dispatch(new CustomEvent(`${token} call ${remoteName}`, { detail }))
+    const result = results.get(callId)
+    results.delete(callId)
     if (result === undefined) throw new Error('The other world did not respond.')
     if (result.error !== undefined) throw new Error(result.error)
     return result.value === undefined ? undefined : unpack(result.value)
   }
-  window.addEventListener(`${token} call ${own}`, event => {
-    const { id, args, answer } = (event as CustomEvent).detail
-    let result: { readonly value?: Packed; readonly error?: string }
+  window.addEventListener(`${token} call ${localName}`, event => {
+    const { id, args, answer: callId } = (event as CustomEvent).detail
+    let result: { readonly value?: PackedValue; readonly error?: string }
     try {
       result = { value: pack(functions[id]?.(...args.map(unpack))) }
     } catch (error) {
       result = { error: error instanceof Error ? error.message : String(error) }
     }
-    dispatch(new CustomEvent(`${token} answer ${other}`, { detail: { answer, result } }))
+    dispatch(new CustomEvent(`${token} answer ${remoteName}`, { detail: { answer: callId, result } }))
   })
-  window.addEventListener(`${token} answer ${own}`, event => {
-    const { answer, result } = (event as CustomEvent).detail
-    answers.set(answer, result)
+  window.addEventListener(`${token} answer ${localName}`, event => {
+    const { answer: callId, result } = (event as CustomEvent).detail
+    results.set(callId, result)
   })
   return { pack, unpack }
 }
 
-function pageWorld(token: string, bridgeOf: typeof worldBridge): void {
+function initPage(token: string, bridgeFactory: typeof createBridge): void {
   if (window.top !== window) return
-  const bridge = bridgeOf(token, 'page', 'preload')
+  const bridge = bridgeFactory(token, 'page', 'preload')
   window.addEventListener(`${token} expose`, event => {
     const { key, api } = (event as CustomEvent).detail
     Object.defineProperty(window, key, { value: bridge.unpack(api), enumerable: true })
@@ -95,23 +95,23 @@ function pageWorld(token: string, bridgeOf: typeof worldBridge): void {
 
 type Listener = (event: object, ...args: unknown[]) => void
 
-function isolatedWorld(
+function initPreload(
   token: string,
-  bridgeOf: typeof worldBridge,
+  bridgeFactory: typeof createBridge,
   binding: string,
   preload: (exports: object, require: (name: string) => unknown, module: object) => void,
 ): void {
   if (window.top !== window) return
-  const bridge = bridgeOf(token, 'preload', 'page')
+  const bridge = bridgeFactory(token, 'preload', 'page')
   const listeners = new Map<string, Set<Listener>>()
-  const known = (name: string, object: object): object =>
+  const strict = (name: string, object: object): object =>
     new Proxy(object, {
       get: (target, key, receiver) => {
         if (typeof key === 'symbol' || key in target) return Reflect.get(target, key, receiver)
         throw new Error(`The stand-in for Electron has no ${name}.${key} in preload scripts.`)
       },
     })
-  const ipcRenderer = known('ipcRenderer', {
+  const ipcRenderer = strict('ipcRenderer', {
     send: (channel: string, ...args: unknown[]) => {
       for (const arg of args)
         if (typeof arg !== 'string')
@@ -119,23 +119,23 @@ function isolatedWorld(
       send({ channel, args })
     },
     on: (channel: string, listener: Listener) => {
-      const all = listeners.get(channel) ?? new Set()
-      listeners.set(channel, all.add(listener))
+      const channelListeners = listeners.get(channel) ?? new Set()
+      listeners.set(channel, channelListeners.add(listener))
     },
     off: (channel: string, listener: Listener) => void listeners.get(channel)?.delete(listener),
   })
-  const contextBridge = known('contextBridge', {
+  const contextBridge = strict('contextBridge', {
     exposeInMainWorld: (key: string, api: unknown) => {
       const detail = { key, api: bridge.pack(api) }
       window.dispatchEvent(new CustomEvent(`${token} expose`, { detail }))
     },
   })
-  const webUtils = known('webUtils', {
+  const webUtils = strict('webUtils', {
     getPathForFile: () => {
       throw new Error('The Electron mock does not support getPathForFile.')
     },
   })
-  const electron = known('electron', { contextBridge, ipcRenderer, webUtils })
+  const electron = strict('electron', { contextBridge, ipcRenderer, webUtils })
   Reflect.set(globalThis, 'mockReceive', (channel: string, args: readonly unknown[]) => {
     for (const listener of [...(listeners.get(channel) ?? [])]) listener({}, ...args)
   })
@@ -143,17 +143,21 @@ function isolatedWorld(
     const toMain = Reflect.get(globalThis, binding) as (text: string) => void
     toMain(JSON.stringify(message))
   }
-  const followTitle = (): void => {
+  const watchTitle = (): void => {
     let last = ''
-    const tell = (): void => {
+    const sendTitle = (): void => {
       if (document.title === last) return
       last = document.title
       send({ title: last })
     }
-    tell()
-    new MutationObserver(tell).observe(document.head, { subtree: true, childList: true, characterData: true })
+    sendTitle()
+    new MutationObserver(sendTitle).observe(document.head, {
+      subtree: true,
+      childList: true,
+      characterData: true,
+    })
   }
-  document.addEventListener('DOMContentLoaded', followTitle)
+  document.addEventListener('DOMContentLoaded', watchTitle)
   window.addEventListener('contextmenu', ({ defaultPrevented, target }) => {
     if (defaultPrevented || !(target instanceof Element)) return
     const isEditable = target.matches(':read-write')

@@ -9,23 +9,23 @@ import { createGzip } from 'node:zlib'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
 import {
-  Authority,
   execUser,
   json,
-  type Pair,
+  type PemPair,
   printCredential,
   singleContext,
+  TestCa,
   TestIssuer,
 } from '../../support/session/index.ts'
 import { warmCli } from '../../support/warmCli.ts'
-import { startWriting } from '../writesEngine.ts'
+import { startWriteHarness } from '../writesEngine.ts'
 import { type Client, type RunOptions, runClient } from './clients.ts'
 import { type Route, startGateway } from './gateway.ts'
 
 const runCli = warmCli()
 const folder = fs.mkdtempSync(join(tmpdir(), 'gatehouse-connect-'))
-const root = new Authority('root')
-const intermediate = new Authority('intermediate', root)
+const root = new TestCa('root')
+const intermediate = new TestCa('intermediate', root)
 const serving = intermediate.issue('IP:127.0.0.1')
 const admin = { token: 'admin-token' }
 const signIn = printCredential(admin)
@@ -41,29 +41,29 @@ afterAll(async () => {
   fs.rmSync(folder, { recursive: true, force: true })
 })
 
-function both(name: string, body: (client: Client) => Promise<unknown>, isSkipped = false): void {
+function testBothClients(name: string, body: (client: Client) => Promise<unknown>, isSkipped = false): void {
   for (const client of ['kubectl', 'gatehouse'] as const)
     test.skipIf(isSkipped)(`${name}: ${client}`, () => body(client))
 }
 
 /** Writes a file into a new folder. */
-function file(content: string, name = 'kubeconfig'): string {
+function writeTempFile(content: string, name = 'kubeconfig'): string {
   const path = join(fs.mkdtempSync(join(folder, 'case-')), name)
   fs.writeFileSync(path, content, { mode: 0o700 })
   return path
 }
 
-const direct = (user: object): string =>
-  file(singleContext({ server: cluster.server, 'certificate-authority': cluster.caFile }, user))
-const pass: Route = (_request, _response, forward) => forward()
+const directConfig = (user: object): string =>
+  writeTempFile(singleContext({ server: cluster.server, 'certificate-authority': cluster.caFile }, user))
+const passThrough: Route = (_request, _response, forward) => forward()
 
-async function through(
+async function gatewayConfig(
   route: Route,
-  { user = admin, tls = serving, fields }: { user?: object; tls?: Pair | null; fields?: object } = {},
+  { user = admin, tls = serving, fields }: { user?: object; tls?: PemPair | null; fields?: object } = {},
 ): Promise<string> {
   const { url, stop } = await startGateway(cluster, tls, route)
   cleanups.push(stop)
-  return file(
+  return writeTempFile(
     singleContext(
       { server: url, 'certificate-authority-data': btoa(intermediate.pair.cert), ...fields },
       user,
@@ -89,7 +89,7 @@ async function expectRows(client: Client, config: string, options?: RunOptions):
 }
 
 function apply(client: Client, config: string, name: string, data: object) {
-  const manifest = file(
+  const manifest = writeTempFile(
     JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data }),
     'a.json',
   )
@@ -116,21 +116,21 @@ const isList = ({ url = '' }: IncomingMessage): boolean => url.startsWith('/api/
 test.concurrent.each(['kubectl', 'gatehouse'] as const)('waits 35 s for a list: %s', async client =>
   expectRows(
     client,
-    await through(async (request, _response, forward) => {
+    await gatewayConfig(async (request, _response, forward) => {
       if (isList(request)) await setTimeout(35_000)
       forward()
     }),
   ),
 )
 
-async function oidc(): Promise<{ issuer: TestIssuer; config: string }> {
+async function startOidc(): Promise<{ issuer: TestIssuer; config: string }> {
   const issuer = await new TestIssuer(serving).listen()
   cleanups.push(() => issuer.close())
-  return { issuer, config: await through(pass, { user: issuer.user(intermediate.pair.cert) }) }
+  return { issuer, config: await gatewayConfig(passThrough, { user: issuer.user(intermediate.pair.cert) }) }
 }
 
-both('shares rotating OIDC tokens with the other client', async client => {
-  const { issuer, config } = await oidc()
+testBothClients('shares rotating OIDC tokens with the other client', async client => {
+  const { issuer, config } = await startOidc()
   await expectRows(client, config)
   const expired = `e30.${Buffer.from('{"exp":1}').toString('base64url')}.eA`
   fs.writeFileSync(config, fs.readFileSync(config, 'utf8').replace(issuer.idToken, expired))
@@ -140,7 +140,7 @@ both('shares rotating OIDC tokens with the other client', async client => {
 })
 
 test('an interrupted OIDC refresh locks kubectl out until the tokens are saved', async () => {
-  const { issuer, config } = await oidc()
+  const { issuer, config } = await startOidc()
   let kubectlError = ''
   const { code } = await get('gatehouse', config, {
     onStart: child => {
@@ -161,110 +161,117 @@ test('an interrupted OIDC refresh locks kubectl out until the tokens are saved',
 /** A shell loop that runs until the file is deleted. */
 const whileExists = (path: string): string => `while [ -e ${path} ]; do sleep 0.2; done`
 
-both('shows a device code while the plugin waits', client => {
-  const pending = file('')
-  const config = direct(execUser(`echo 'Enter WXYZ-1234' >&2; ${whileExists(pending)}; ${signIn}`))
+testBothClients('shows a device code while the plugin waits', client => {
+  const pending = writeTempFile('')
+  const config = directConfig(execUser(`echo 'Enter WXYZ-1234' >&2; ${whileExists(pending)}; ${signIn}`))
   return expectRows(client, config, { when: ['WXYZ-1234', () => fs.rmSync(pending)] })
 })
 
-both('continues when a helper keeps standard error open', client => {
-  const pending = file('')
-  const config = direct(execUser(`(${whileExists(pending)}) >/dev/null & ${signIn}`))
+testBothClients('continues when a helper keeps standard error open', client => {
+  const pending = writeTempFile('')
+  const config = directConfig(execUser(`(${whileExists(pending)}) >/dev/null & ${signIn}`))
   return expectRows(client, config, { when: ['kube-system', () => fs.rmSync(pending)] })
 })
 
-const lacksScript = process.platform !== 'linux'
+const isScriptMissing = process.platform !== 'linux'
 for (const [interactiveMode, interactive, read] of [
   ['IfAvailable', true, '[ -t 0 ] && [ -t 2 ] && read code'],
   ['Always', true, 'stty -echo && read code && stty echo'],
   ['Never', false, '[ ! -t 0 ] && read code </dev/tty'],
 ] as const) {
-  both(
+  testBothClients(
     `prompts in a terminal with interactiveMode ${interactiveMode}`,
     client => {
       const script = `printf 'MFA code: ' >&2; ${read} && [ "$code" = 123456 ] && echo "$KUBERNETES_EXEC_INFO" | grep -q '"interactive":${interactive}' && ${signIn}`
-      return expectRows(client, direct(execUser(script, { interactiveMode })), {
+      return expectRows(client, directConfig(execUser(script, { interactiveMode })), {
         terminal: true,
         when: ['MFA code', child => child.stdin.write('123456\n')],
       })
     },
-    lacksScript,
+    isScriptMissing,
   )
 }
 
-both(
+testBothClients(
   'Ctrl+C cancels a prompt',
   async client => {
-    const config = direct(execUser('printf Code: >&2; read code'))
+    const config = directConfig(execUser('printf Code: >&2; read code'))
     expect(
       (await get(client, config, { terminal: true, when: ['Code:', child => child.stdin.write('\x03')] }))
         .code,
     ).toBe(130)
   },
-  lacksScript,
+  isScriptMissing,
 )
 
-both('interactiveMode Always fails without a terminal', async client =>
-  expect(await get(client, direct(execUser(signIn, { interactiveMode: 'Always' })))).toEqual(
+testBothClients('interactiveMode Always fails without a terminal', async client =>
+  expect(await get(client, directConfig(execUser(signIn, { interactiveMode: 'Always' })))).toEqual(
     result(1, /standard input is not a terminal/),
   ),
 )
 
-both("prefers the terminal's PATH to the login shell's", client => {
-  const [right, wrong] = [signIn, 'exit 1'].map(script => dirname(file(`#!/bin/sh\n${script}\n`, 'helper')))
-  const HOME = dirname(file(`export PATH=${wrong}:$PATH\n`, '.profile'))
-  return expectRows(client, direct(execUser('', { command: 'helper' })), {
+testBothClients("prefers the terminal's PATH to the login shell's", client => {
+  const [right, wrong] = [signIn, 'exit 1'].map(script =>
+    dirname(writeTempFile(`#!/bin/sh\n${script}\n`, 'helper')),
+  )
+  const HOME = dirname(writeTempFile(`export PATH=${wrong}:$PATH\n`, '.profile'))
+  return expectRows(client, directConfig(execUser('', { command: 'helper' })), {
     env: { HOME, SHELL: '/bin/sh', PATH: `${right}:${process.env.PATH}` },
   })
 })
 
-both('accepts a YAML credential without a kind', client =>
+testBothClients('accepts a YAML credential without a kind', client =>
   expectRows(
     client,
-    direct(execUser(`printf 'apiVersion: client.authentication.k8s.io/v1\\nstatus: {token: admin-token}'`)),
+    directConfig(
+      execUser(`printf 'apiVersion: client.authentication.k8s.io/v1\\nstatus: {token: admin-token}'`),
+    ),
   ),
 )
 
-both('skips the plugin of a user with a client certificate', async client => {
+testBothClients('skips the plugin of a user with a client certificate', async client => {
   const user = {
     ...execUser('exit 1'),
     'client-certificate-data': btoa(serving.cert),
     'client-key-data': btoa(serving.key),
   }
-  await expectRows(client, await through(pass, { user }))
+  await expectRows(client, await gatewayConfig(passThrough, { user }))
 })
 
-both('reads a duplicate key, a stray client key and a trailing document marker', client => {
-  const text = fs.readFileSync(direct({ ...admin, 'client-key-data': btoa(serving.key) }), 'utf8')
-  return expectRows(client, file(`current-context: old\n${text}---\n`))
+testBothClients('reads a duplicate key, a stray client key and a trailing document marker', client => {
+  const text = fs.readFileSync(directConfig({ ...admin, 'client-key-data': btoa(serving.key) }), 'utf8')
+  return expectRows(client, writeTempFile(`current-context: old\n${text}---\n`))
 })
 
 for (const [name, user] of Object.entries({ token: admin, plugin: execUser('exit 1') })) {
-  both(`uses no ${name} over plain HTTP`, async client => {
+  testBothClients(`uses no ${name} over plain HTTP`, async client => {
     const sent = new Set<string | undefined>()
     const record: Route = (request, _response, forward) =>
       sent.add(request.headers.authorization) && forward()
-    await expectRows(client, await through(record, { user, tls: null }))
+    await expectRows(client, await gatewayConfig(record, { user, tls: null }))
     expect([...sent]).toEqual([undefined])
   })
 }
 
 for (const key of ['P-521', 'Ed25519'] as const) {
-  both(`trusts an intermediate CA and a server with a ${key} key`, async client =>
-    expectRows(client, await through(pass, { tls: intermediate.issue('IP:127.0.0.1', { key }) })),
+  testBothClients(`trusts an intermediate CA and a server with a ${key} key`, async client =>
+    expectRows(
+      client,
+      await gatewayConfig(passThrough, { tls: intermediate.issue('IP:127.0.0.1', { key }) }),
+    ),
   )
 }
 
-both("does not trust the intermediate CA's parent", async client =>
-  expect(await get(client, await through(pass, { tls: root.issue('IP:127.0.0.1') }))).toEqual(
+testBothClients("does not trust the intermediate CA's parent", async client =>
+  expect(await get(client, await gatewayConfig(passThrough, { tls: root.issue('IP:127.0.0.1') }))).toEqual(
     result(1, /unknown authority|not signed by the CA/),
   ),
 )
 
 for (const names of ['', 'IP:127.0.0.1']) {
-  both(`ignores the common name when the SANs are "${names}"`, async client => {
+  testBothClients(`ignores the common name when the SANs are "${names}"`, async client => {
     const tls = intermediate.issue(names, { subject: '/CN=localhost' })
-    const config = await through(pass, { tls, fields: { 'tls-server-name': 'localhost' } })
+    const config = await gatewayConfig(passThrough, { tls, fields: { 'tls-server-name': 'localhost' } })
     expect(await get(client, config)).toEqual(
       result(
         1,
@@ -274,20 +281,20 @@ for (const names of ['', 'IP:127.0.0.1']) {
   })
 }
 
-both('retries throttled reads, including the first', async client =>
-  expectRows(client, await through(retryOnce(429, () => true))),
+testBothClients('retries throttled reads, including the first', async client =>
+  expectRows(client, await gatewayConfig(retryOnce(429, () => true))),
 )
 
-both('retries a 503 with Retry-After', async client =>
-  expectRows(client, await through(retryOnce(503, isList))),
+testBothClients('retries a 503 with Retry-After', async client =>
+  expectRows(client, await gatewayConfig(retryOnce(503, isList))),
 )
 
-both('retries a throttled write', async client =>
-  expectApplied(client, await through(retryOnce(429, ({ method }) => method === 'PATCH'))),
+testBothClients('retries a throttled write', async client =>
+  expectApplied(client, await gatewayConfig(retryOnce(429, ({ method }) => method === 'PATCH'))),
 )
 
-both('decompresses errors', async client => {
-  const config = await through((request, response, forward) => {
+testBothClients('decompresses errors', async client => {
+  const config = await gatewayConfig((request, response, forward) => {
     if (!request.headers['accept-encoding']?.includes('gzip')) return forward()
     forward(upstream => {
       const { 'content-length': _length, ...headers } = upstream.headers
@@ -299,10 +306,10 @@ both('decompresses errors', async client => {
   expect((await apply(client, config, 'invalid', { 'bad key': 'x' })).output).toContain('valid config key')
 })
 
-both('accepts 19 kB of cookies', async client =>
+testBothClients('accepts 19 kB of cookies', async client =>
   expectApplied(
     client,
-    await through((_request, response, forward) => {
+    await gatewayConfig((_request, response, forward) => {
       response.setHeader(
         'set-cookie',
         Array.from({ length: 5 }, (_, index) => `part${index}=${'x'.repeat(3900)}`),
@@ -312,8 +319,8 @@ both('accepts 19 kB of cookies', async client =>
   ),
 )
 
-both('follows redirects on the same origin', async client => {
-  const config = await through((request, response, forward) => {
+testBothClients('follows redirects on the same origin', async client => {
+  const config = await gatewayConfig((request, response, forward) => {
     if (!request.url?.startsWith('/moved/'))
       return response.writeHead(307, { location: `/moved${request.url}` }).end()
     request.url = request.url.slice('/moved'.length)
@@ -323,10 +330,10 @@ both('follows redirects on the same origin', async client => {
   await expectApplied(client, config)
 })
 
-both('works when /version is a web page', async client =>
+testBothClients('works when /version is a web page', async client =>
   expectRows(
     client,
-    await through((request, response, forward) =>
+    await gatewayConfig((request, response, forward) =>
       request.url?.startsWith('/api')
         ? forward()
         : response.writeHead(200, { 'content-type': 'text/html' }).end('<html></html>'),
@@ -345,7 +352,7 @@ test('explains why a shell needs "get" where kubectl needs only "create"', async
   ])
     expect((await cluster.kubectl(command.split(' '))).code).toBe(0)
   expect((await cluster.kubectl(['exec', 'shell', '--', 'echo', 'ok'], { user: 'team' })).stdout).toBe('ok\n')
-  const { engine, context, stop } = await startWriting(cluster.userKubeconfig('team'))
+  const { engine, context, stop } = await startWriteHarness(cluster.userKubeconfig('team'))
   cleanups.push(stop)
   const shell = engine.contexts.get(context).session.connect({
     path: '/api/v1/namespaces/default/pods/shell/exec',

@@ -3,7 +3,7 @@ import http, { type IncomingMessage, type ServerResponse } from 'node:http'
 import https from 'node:https'
 import type { AddressInfo } from 'node:net'
 import type { Cluster } from '../../cluster/harness/index.ts'
-import type { Pair } from '../../support/session/certificates.ts'
+import type { PemPair } from '../../support/session/certificates.ts'
 
 /** Forwards the request as the cluster admin. `respond` may take over the response. */
 type Forward = (respond?: (upstream: IncomingMessage) => void) => void
@@ -12,7 +12,7 @@ export type Route = (request: IncomingMessage, response: ServerResponse, forward
 /** A scriptable reverse proxy on loopback. Without `tls`, it serves plain HTTP. */
 export async function startGateway(
   cluster: Cluster,
-  tls: Pair | null,
+  tls: PemPair | null,
   route: Route,
 ): Promise<{ readonly url: string; stop(): void }> {
   const handle = (request: IncomingMessage, response: ServerResponse): unknown =>

@@ -3,8 +3,8 @@
 import type { ClusterProblem, ResourceMap } from '#shared/ipc/index.ts'
 import { healthOf } from '#shared/kinds/index.ts'
 import { type KubeObject, type ObjectRef, parseApiVersion } from '#shared/kube/index.ts'
-import { statusOf } from '#shared/policy/catalog/catalog.ts'
-import { collectionOf } from '../../support/platform/api.ts'
+import { getPolicyStatus } from '#shared/policy/catalog/catalog.ts'
+import { collectionPath } from '../../support/platform/api.ts'
 import { release } from '../../support/platform/index.ts'
 import {
   apiService,
@@ -15,12 +15,12 @@ import {
   injectorWebhook,
   replicaLimit,
 } from '../../support/platform/objects.ts'
-import { mapOptions, viewOf } from '../running.ts'
-import { idOf, type Named } from './expectations.ts'
+import { mapOptions, tableViewParams } from '../running.ts'
+import { idOf, type ObjectName } from './expectations.ts'
 import type { Session } from './session.ts'
 
 /** A topic such as `health of Pod shop/web`, and its reported value. */
-export type Statement = readonly [question: string, answer: unknown]
+export type Statement = readonly [topic: string, value: unknown]
 export type Sources = Readonly<Record<string, () => Promise<readonly Statement[]>>>
 
 const configurations = [ingressWebhook, injectorWebhook, gatekeeperWebhook]
@@ -30,24 +30,24 @@ const releaseId = idOf({ kind: 'HelmRelease', ...release })
 
 const failing = (id: string, isFailing: boolean): Statement => [`is ${id} failing`, isFailing]
 /** A quota that denies as intended causes a problem, but has no cause of its own. */
-const cause = (object: Named, title = 'none'): Statement => [
+const cause = (object: ObjectName, title = 'none'): Statement => [
   `cause of ${idOf(object)}`,
   object.kind === 'ResourceQuota' ? 'none' : title,
 ]
 
-function health(object: KubeObject | Named, state: string | null | undefined): readonly Statement[] {
+function health(object: KubeObject | ObjectName, state: string | null | undefined): readonly Statement[] {
   // A view that shows no health state is not compared.
   if (!state || state === 'none') return []
   const id = idOf(object)
-  const stated: Statement = [`health of ${id}`, state]
+  const statement: Statement = [`health of ${id}`, state]
   const isVerdict = dependencies.includes(id) && (state === 'healthy' || state === 'degraded')
-  return isVerdict ? [stated, failing(id, state === 'degraded')] : [stated]
+  return isVerdict ? [statement, failing(id, state === 'degraded')] : [statement]
 }
 
 function refOf(object: KubeObject): ObjectRef {
   const resource = {
     ...parseApiVersion(object.apiVersion),
-    resource: collectionOf(object).split('/').at(-1) ?? '',
+    resource: collectionPath(object).split('/').at(-1) ?? '',
   }
   return { resource, namespace: object.metadata.namespace ?? '', name: object.metadata.name }
 }
@@ -60,11 +60,11 @@ export function problemStatements(problems: readonly ClusterProblem[]): readonly
     ...policies.map(name =>
       failing(
         `policy ${name}`,
-        chains.some(each => each.name === name),
+        chains.some(entry => entry.name === name),
       ),
     ),
     ...problems.flatMap(({ responsible, affected, title }) =>
-      [responsible, ...affected].map(each => cause(each, title)),
+      [responsible, ...affected].map(entry => cause(entry, title)),
     ),
   ]
 }
@@ -86,12 +86,12 @@ const severeFindings = (findings: readonly { key: string; severity: string }[]):
     .sort(),
 ]
 
-export function views({ context, open }: Session, subjects: readonly KubeObject[]): Sources {
+export function viewSources({ context, open }: Session, subjects: readonly KubeObject[]): Sources {
   const problems = (isBackground: boolean) => async () => {
     using stream = open('graph.problems', { context, isBackground })
     return problemStatements((await stream.loaded()).problems)
   }
-  const ofSubject = (subject: KubeObject, ref = refOf(subject)): Sources => ({
+  const subjectSources = (subject: KubeObject, ref = refOf(subject)): Sources => ({
     [`map of ${ref.name}`]: async () => {
       using map = open('graph.map', {
         context,
@@ -106,13 +106,13 @@ export function views({ context, open }: Session, subjects: readonly KubeObject[
       return object ? health(object, healthOf(object).state) : []
     },
     [`${subject.kind} list`]: async () => {
-      using list = open('tables.view', viewOf(context, ref.resource))
+      using list = open('tables.view', tableViewParams(context, ref.resource))
       const { rows } = await list.loaded()
       return rows.flatMap(row => (row.health ? health({ ...row, kind: subject.kind }, row.health.state) : []))
     },
   })
   return {
-    ...Object.assign({}, ...subjects.map(each => ofSubject(each))),
+    ...Object.assign({}, ...subjects.map(entry => subjectSources(entry))),
     Overview: problems(false),
     badge: problems(true),
     'cluster map': async () => {
@@ -138,14 +138,14 @@ function admissionViews({ context, open }: Pick<Session, 'context' | 'open'>): S
       using findings = open('admission.findings', { context })
       const [{ webhooks }, view] = await Promise.all([inventory.loaded(), findings.loaded()])
       const failed = webhooks.filter(({ id }) =>
-        view.webhooks.some(each => each.id === id && each.status === 'failing'),
+        view.webhooks.some(entry => entry.id === id && entry.status === 'failing'),
       )
       return [
         severeFindings(view.findings),
-        ...configurations.map(each =>
+        ...configurations.map(entry =>
           failing(
-            idOf(each),
-            failed.some(({ ref }) => ref.name === each.metadata.name),
+            idOf(entry),
+            failed.some(({ ref }) => ref.name === entry.metadata.name),
           ),
         ),
       ]
@@ -155,8 +155,8 @@ function admissionViews({ context, open }: Pick<Session, 'context' | 'open'>): S
       using findings = open('admission.findings', { context })
       await findings.loaded()
       using catalog = open('admission.catalog', { context })
-      return (await catalog.loaded()).policies.map(each =>
-        failing(`policy ${each.name}`, statusOf(each).meaning === 'bad'),
+      return (await catalog.loaded()).policies.map(entry =>
+        failing(`policy ${entry.name}`, getPolicyStatus(entry).meaning === 'bad'),
       )
     },
     backends: async () => {
@@ -176,16 +176,19 @@ function admissionViews({ context, open }: Pick<Session, 'context' | 'open'>): S
 }
 
 interface Item {
-  readonly object: Named
+  readonly object: ObjectName
   readonly health: string
   readonly exists?: boolean
   readonly cause?: { readonly title: string }
 }
 
 /** @param run returns a command's standard output, which is empty for an object that does not exist */
-export function commands(run: (args: string[]) => Promise<string>, subjects: readonly KubeObject[]): Sources {
+export function commandSources(
+  run: (args: string[]) => Promise<string>,
+  subjects: readonly KubeObject[],
+): Sources {
   const json = async (command: string) => JSON.parse((await run(`${command} -o json`.split(' '))) || '{}')
-  const ofSubject = ({ kind, metadata: { name, namespace = 'default' } }: KubeObject): Sources => ({
+  const subjectSources = ({ kind, metadata: { name, namespace = 'default' } }: KubeObject): Sources => ({
     [`gatehouse tree ${name}`]: async () => {
       const nodes: Item[] = (await json(`tree ${kind}/${name} -n ${namespace}`)).nodes ?? []
       return nodes
@@ -194,7 +197,7 @@ export function commands(run: (args: string[]) => Promise<string>, subjects: rea
     },
   })
   return {
-    ...Object.assign({}, ...subjects.map(ofSubject)),
+    ...Object.assign({}, ...subjects.map(subjectSources)),
     'gatehouse health': async () =>
       (await json('health -A')).items.flatMap((item: Item) => health(item.object, item.health)),
     'gatehouse why': async () => {
@@ -206,10 +209,10 @@ export function commands(run: (args: string[]) => Promise<string>, subjects: rea
     'gatehouse findings': async () => [severeFindings((await json('findings')).findings)],
     'gatehouse problems': async () =>
       problemStatements(
-        (await json('problems')).problems.map((each: Record<string, unknown>) => ({
-          ...each,
-          responsible: each.cause,
-          affected: each.affects,
+        (await json('problems')).problems.map((entry: Record<string, unknown>) => ({
+          ...entry,
+          responsible: entry.cause,
+          affected: entry.affects,
         })),
       ),
   }
@@ -219,15 +222,14 @@ export function commands(run: (args: string[]) => Promise<string>, subjects: rea
 export async function assertAgreement(
   sources: readonly (readonly [string, Sources[string]])[],
 ): Promise<void> {
-  const answers = []
+  const reports = []
   for (const [source, read] of sources)
-    for (const [question, answer] of await read())
-      answers.push({ source, question, answer: JSON.stringify(answer) })
-  const conflicts = [...Map.groupBy(answers, ({ question }) => question)].flatMap(([question, given]) => {
-    const sides = [...Map.groupBy(given, ({ answer }) => answer)].map(
-      ([answer, side]) => `${answer} (${[...new Set(side.map(({ source }) => source))].join(', ')})`,
+    for (const [topic, value] of await read()) reports.push({ source, topic, value: JSON.stringify(value) })
+  const conflicts = [...Map.groupBy(reports, ({ topic }) => topic)].flatMap(([topic, topicReports]) => {
+    const variants = [...Map.groupBy(topicReports, ({ value }) => value)].map(
+      ([value, group]) => `${value} (${[...new Set(group.map(({ source }) => source))].join(', ')})`,
     )
-    return sides.length > 1 ? `${question}: ${sides.join(' or ')}` : []
+    return variants.length > 1 ? `${topic}: ${variants.join(' or ')}` : []
   })
   if (conflicts.length > 0) throw new Error(['Views disagree.', ...conflicts].join('\n  '))
 }

@@ -5,19 +5,19 @@ import type { ClusterProblems } from '#shared/ipc/index.ts'
 import { retry } from '../../support/platform/api.ts'
 import { type Fault, inject, type Repair } from '../../support/platform/faults.ts'
 import { type Platform, startPlatform } from '../../support/platform/index.ts'
-import { send, untilBlocked } from '../../support/platform/oracle.ts'
+import { send, waitUntilBlocked } from '../../support/platform/oracle.ts'
 import { isSoak } from '../../support/soak.ts'
 import { findTool } from '../../support/tools.ts'
 import { warmCli } from '../../support/warmCli.ts'
-import { figure } from '../figures.ts'
-import { assertAgreement, commands, problemStatements, views } from './agreement.ts'
+import { reportFigure } from '../figures.ts'
+import { assertAgreement, commandSources, problemStatements, viewSources } from './agreement.ts'
 import { assertDiagnosis, bystander, formatProblem } from './expectations.ts'
-import { drawRuns, parseRuns, shuffled } from './runs.ts'
+import { parseRuns, randomRuns, shuffled } from './runs.ts'
 import { controlPolling, openSession, type Session, type Stream } from './session.ts'
 
 const { GATEHOUSE_SEED, GATEHOUSE_RUNS, GATEHOUSE_WAIT_SECONDS } = process.env
 const seed = Number(GATEHOUSE_SEED ?? 1)
-const runs = GATEHOUSE_RUNS ? parseRuns(GATEHOUSE_RUNS) : drawRuns(isSoak ? 300 : 30, seededRandom(seed))
+const runs = GATEHOUSE_RUNS ? parseRuns(GATEHOUSE_RUNS) : randomRuns(isSoak ? 300 : 30, seededRandom(seed))
 const timeoutMs = Number(GATEHOUSE_WAIT_SECONDS ?? (isSoak ? 200 : 60)) * 1000
 const goalSeconds = { state: 5, metrics: 70 }
 
@@ -39,11 +39,11 @@ let skipMinute: () => void
 let isRepaired = true
 
 /** Waits for the API server, then for the open stream. Records the time between the two. */
-async function untilDiagnosed(run: Run, phase: 'detect' | 'clear'): Promise<void> {
+async function waitForDiagnosis(run: Run, phase: 'detect' | 'clear'): Promise<void> {
   const active = phase === 'detect' ? run : []
   const blocked = active.flatMap(({ blocks }) => blocks ?? [])
   const source = needsMetrics(run) ? 'metrics' : 'state'
-  await untilBlocked(platform.api, blocked)
+  await waitUntilBlocked(platform.api, blocked)
   const start = performance.now()
   let seconds = 0
   // State faults must be detected without metrics, so send no traffic until the goal has passed.
@@ -51,7 +51,7 @@ async function untilDiagnosed(run: Run, phase: 'detect' | 'clear'): Promise<void
   await retry(
     async () => {
       if (performance.now() >= trafficAt) {
-        await untilBlocked(platform.api, blocked)
+        await waitUntilBlocked(platform.api, blocked)
         if (!realTimeRuns.includes(run)) skipMinute()
         trafficAt = performance.now() + 1000
       }
@@ -71,23 +71,23 @@ async function untilDiagnosed(run: Run, phase: 'detect' | 'clear'): Promise<void
   if (source === 'state' || realTimeRuns.includes(run))
     times.push({ id: `${phase}.${source}`, goal: goalSeconds[source], seconds })
   if (seconds > goalSeconds[source])
-    figure(`diagnosis.${phase}.${nameOf(run)}`, seconds.toFixed(1), 's', String(goalSeconds[source]))
+    reportFigure(`diagnosis.${phase}.${nameOf(run)}`, seconds.toFixed(1), 's', String(goalSeconds[source]))
 }
 
-async function untilAgreed(run: Run): Promise<void> {
+async function waitForAgreement(run: Run): Promise<void> {
   const { dir: home, kubeconfig } = platform.cluster
   const random = seededRandom(seed + runs.indexOf(run))
   const subjects = run
     .flatMap(({ broken, victim }) => [broken, victim ?? []].flat())
     .filter(({ apiVersion }) => apiVersion !== '')
-  const sources = Object.entries(views(session, subjects))
+  const sources = Object.entries(viewSources(session, subjects))
   await using other = newProcessRuns.includes(run) ? await openSession(platform.cluster) : undefined
   if (other) {
     session.wake()
     const cli = async (args: string[]) =>
       (await runCli(args, { home, env: { KUBECONFIG: kubeconfig } })).stdout
-    sources.push(...Object.entries(commands(cli, subjects)))
-    for (const [name, read] of Object.entries(views(other, subjects)))
+    sources.push(...Object.entries(commandSources(cli, subjects)))
+    for (const [name, read] of Object.entries(viewSources(other, subjects)))
       sources.push([`${name} opened alone`, read])
   }
   const open = ['open stream', async () => problemStatements((await stream.loaded()).problems)] as const
@@ -109,10 +109,10 @@ describe.skipIf(findTool('helm') === undefined)(`diagnosis with seed ${seed}`, (
     stream = session.open('graph.problems', { context: session.context, isBackground: false })
   })
   afterAll(async () => {
-    for (const [id, group] of Map.groupBy(times, each => each.id)) {
+    for (const [id, group] of Map.groupBy(times, time => time.id)) {
       const sorted = group.toSorted((a, b) => a.seconds - b.seconds)
       for (const [name, time] of Object.entries({ p50: sorted[sorted.length >> 1], max: sorted.at(-1) }))
-        if (time) figure(`diagnosis.${id}.${name}`, time.seconds.toFixed(1), 's', String(time.goal))
+        if (time) reportFigure(`diagnosis.${id}.${name}`, time.seconds.toFixed(1), 's', String(time.goal))
     }
     stream?.[Symbol.dispose]()
     await session?.[Symbol.asyncDispose]()
@@ -137,7 +137,7 @@ describe.skipIf(findTool('helm') === undefined)(`diagnosis with seed ${seed}`, (
         if (repairs.length === 0) return
         isRepaired = false
         for (const step of repairs.splice(0)) await step()
-        await untilBlocked(platform.api, [])
+        await waitUntilBlocked(platform.api, [])
         isRepaired = true
       }
       beforeAll(async () => {
@@ -146,9 +146,9 @@ describe.skipIf(findTool('helm') === undefined)(`diagnosis with seed ${seed}`, (
       })
       afterAll(repair)
 
-      it('is reported as one problem that names the broken object', () => untilDiagnosed(run, 'detect'))
-      it('has the same status everywhere', () => untilAgreed(run))
-      it('clears after the repair', () => repair().then(() => untilDiagnosed(run, 'clear')))
+      it('is reported as one problem that names the broken object', () => waitForDiagnosis(run, 'detect'))
+      it('has the same status everywhere', () => waitForAgreement(run))
+      it('clears after the repair', () => repair().then(() => waitForDiagnosis(run, 'clear')))
     })
   })
 })

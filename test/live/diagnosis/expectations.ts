@@ -9,18 +9,18 @@ export const bystander: KubeObject = deployment('default/bystander', {
   image: 'registry.invalid/bystander:1',
 })
 
-export interface Named {
+export interface ObjectName {
   readonly kind: string
   readonly namespace?: string | undefined
   readonly name: string
 }
 
-export function idOf(object: KubeObject | Named): string {
+export function idOf(object: KubeObject | ObjectName): string {
   const { namespace = '', name } = 'metadata' in object ? object.metadata : object
   return `${object.kind} ${namespace}/${name}`
 }
 
-const names = ({ responsible, chain }: ClusterProblem, object: KubeObject): boolean =>
+const mentions = ({ responsible, chain }: ClusterProblem, object: KubeObject): boolean =>
   [responsible, ...chain].map(idOf).includes(idOf(object))
 
 export const formatProblem = ({ blocksRequests, title, detail, chain, affected }: ClusterProblem): string =>
@@ -30,7 +30,7 @@ function* faultErrors(
   problems: readonly ClusterProblem[],
   { broken, blocks, isIntended, victim }: Fault,
 ): Generator<string> {
-  const [problem, ...duplicates] = problems.filter(each => names(each, broken))
+  const [problem, ...duplicates] = problems.filter(candidate => mentions(candidate, broken))
   const id = idOf(broken)
   if (problem === undefined) {
     yield `No problem names ${id}.`
@@ -52,7 +52,7 @@ export function assertDiagnosis(problems: readonly ClusterProblem[], active: rea
   const errors = [
     ...all.flatMap(fault => [...faultErrors(problems, fault)]),
     ...problems
-      .filter(each => !all.some(({ broken }) => names(each, broken)))
+      .filter(candidate => !all.some(({ broken }) => mentions(candidate, broken)))
       .map(({ title }) => `Unexpected problem: ${title}.`),
   ]
   if (errors.length > 0) throw new Error([errors.join(' '), ...problems.map(formatProblem)].join('\n  '))

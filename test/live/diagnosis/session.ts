@@ -2,7 +2,7 @@
 import { mkdtempSync } from 'node:fs'
 import { join } from 'node:path'
 import { vi } from 'vitest'
-import { untilReady } from '#main/cli/ready.ts'
+import { waitUntilReady } from '#main/cli/ready.ts'
 import { RequestBudget } from '#main/cluster/api/budget.ts'
 import { createEngine, type Engine } from '#main/engine/engine.ts'
 import type { Contract, OpenState, ParamsOf, ValueOf } from '#shared/ipc/index.ts'
@@ -24,11 +24,11 @@ export interface Session extends AsyncDisposable {
   wake(): void
 }
 
-const loading =
+const loadingPattern =
   /"(complete":false|isLoading":true|loading":[1-9]|label":"[^"]*…"|(\w*[sS]tate|phase)":"(loading|waiting)")/
 
 /** Reads a value only when notified, like the renderer, so that a missed notification fails the test. */
-function follow<Value>(name: string, open: (notify: () => void) => OpenState<never, Value>): Stream<Value> {
+function watch<Value>(name: string, open: (notify: () => void) => OpenState<never, Value>): Stream<Value> {
   let value: Value | undefined
   let isPending = false
   let isClosed = false
@@ -42,7 +42,7 @@ function follow<Value>(name: string, open: (notify: () => void) => OpenState<nev
   }
   const state = open(notify)
   const read = (): Value => {
-    if (value === undefined || loading.test(JSON.stringify(value)))
+    if (value === undefined || loadingPattern.test(JSON.stringify(value)))
       throw new Error(`${name} is still loading: ${JSON.stringify(value)?.slice(0, 2000)}`)
     return value
   }
@@ -61,11 +61,11 @@ export async function openSession({ dir, kubeconfig }: Cluster): Promise<Session
   const engine = await createEngine({ host: 'serve', version: '0', env, kubeconfig })
   const context =
     engine.kubeconfig.list.get().contexts.find(({ origin }) => origin === 'kubeconfig')?.id ?? ''
-  await untilReady(await engine.contexts.open(context))
+  await waitUntilReady(await engine.contexts.open(context))
   return {
     context,
     open: (name, params) =>
-      follow(name, notify => Reflect.apply(engine.handlers[name], undefined, [params, notify])),
+      watch(name, notify => Reflect.apply(engine.handlers[name], undefined, [params, notify])),
     wake: () => engine.wake(),
     [Symbol.asyncDispose]: () => engine.close(),
   }
@@ -74,7 +74,7 @@ export async function openSession({ dir, kubeconfig }: Cluster): Promise<Session
 /** Returns a function that advances polling timers, such as the one for `/metrics`, by a minute. */
 export function controlPolling(): () => void {
   const { after } = RequestBudget.prototype
-  const waiting = new Set<() => void>()
+  const pendingTimers = new Set<() => void>()
   vi.spyOn(RequestBudget.prototype, 'after').mockImplementation(function (
     this: RequestBudget,
     delayMs,
@@ -84,22 +84,22 @@ export function controlPolling(): () => void {
   ) {
     let remainingMs = delayMs
     const cancel = (): void => {
-      waiting.delete(skip)
+      pendingTimers.delete(advance)
       timer.cancel()
     }
     const start = (): void => {
       cancel()
       run()
     }
-    const skip = (): void => {
+    const advance = (): void => {
       remainingMs -= 60_000
       if (remainingMs <= 0) start()
     }
     const timer = after.call(this, delayMs, requests, start, group)
-    waiting.add(skip)
+    pendingTimers.add(advance)
     return { cancel }
   })
   return () => {
-    for (const skip of [...waiting]) if (waiting.has(skip)) skip()
+    for (const advance of [...pendingTimers]) if (pendingTimers.has(advance)) advance()
   }
 }

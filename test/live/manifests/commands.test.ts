@@ -3,7 +3,7 @@ import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { yamlDocument } from '#renderer/features/resources/object/yaml/document.ts'
+import { createYamlDocument } from '#renderer/features/resources/object/yaml/document.ts'
 import { type KubeObject, parseExact } from '#shared/kube/index.ts'
 import { manifestLimits } from '#shared/manifest/limits.ts'
 import { expandLists } from '#shared/manifest/lists.ts'
@@ -14,21 +14,21 @@ import type { Cluster } from '../../cluster/harness/index.ts'
 import type { CliOptions } from '../../support/cli.ts'
 import { findTool } from '../../support/tools.ts'
 import { warmCli } from '../../support/warmCli.ts'
-import { Draw } from '../patchRandom.ts'
-import { type Running, startBoth } from '../running.ts'
-import { awkwardString } from './variations.ts'
+import { SeededRandom } from '../patchRandom.ts'
+import { type RunningApp, startWithCluster } from '../running.ts'
+import { trickyString } from './variations.ts'
 
 const runCli = warmCli()
 let cluster: Cluster
-let product: Running
+let app: RunningApp
 let folder: string
 
-const at = (name: string): string => join(folder, name)
+const pathTo = (name: string): string => join(folder, name)
 const configMap = (name: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`
 
 async function write(name: string, content: string | Uint8Array, mode = 0o644): Promise<void> {
-  await mkdir(dirname(at(name)), { recursive: true })
-  await writeFile(at(name), content, { mode })
+  await mkdir(dirname(pathTo(name)), { recursive: true })
+  await writeFile(pathTo(name), content, { mode })
 }
 
 const gatehouse = (command: string, options: Partial<CliOptions> = {}) =>
@@ -53,7 +53,7 @@ async function createdByKubectl(args: readonly string[], input = '') {
   return stdout.split(/^(?=\{)/m).map(json => contentOf(JSON.parse(json)))
 }
 
-async function traced(args: string, options: Partial<CliOptions> = {}) {
+async function traceObjects(args: string, options: Partial<CliOptions> = {}) {
   const { code, stdout, stderr } = await gatehouse(`trace -o json ${args}`, options)
   expect(code, stderr).toBe(0)
   const result = JSON.parse(stdout)
@@ -63,21 +63,21 @@ async function traced(args: string, options: Partial<CliOptions> = {}) {
 /** The YAML of the objects that a diff would create. */
 const addedYaml = (diff: string): string =>
   diff.replace(/^--- .*\n\+\+\+ .*\n@@.*/gm, '---').replace(/^\+/gm, '')
-const objectsIn = (yaml: string) => expandLists(parseManifest(yaml).documents).map(({ object }) => object)
+const parseObjects = (yaml: string) => expandLists(parseManifest(yaml).documents).map(({ object }) => object)
 
 beforeAll(async () => {
-  ;({ cluster, product } = await startBoth({ nodes: 0 }))
+  ;({ cluster, product: app } = await startWithCluster({ nodes: 0 }))
   folder = await mkdtemp(join(tmpdir(), 'gatehouse-input-'))
   await cp(join(import.meta.dirname, '../../cases/input'), folder, { recursive: true })
   await cluster.apply(
     'apiVersion: v1\nkind: Namespace\nmetadata: {name: shop, labels: {pod-security.kubernetes.io/enforce: restricted}}',
   )
   await cluster.apply('apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: default, namespace: shop}')
-  await cluster.apply(await readFile(at('web.yaml'), 'utf8'))
+  await cluster.apply(await readFile(pathTo('web.yaml'), 'utf8'))
   await write('shop.config', (await cluster.kubectl(['config', 'view', '--flatten'])).stdout)
   await cluster.kubectl([
     '--kubeconfig',
-    at('shop.config'),
+    pathTo('shop.config'),
     'config',
     'set-context',
     '--current',
@@ -86,7 +86,7 @@ beforeAll(async () => {
 })
 
 afterAll(async () => {
-  await product?.stop()
+  await app?.stop()
   await cluster?.stop()
   if (folder !== undefined) await rm(folder, { recursive: true, force: true })
 })
@@ -106,7 +106,7 @@ describe('manifest input', () => {
     ]
     // The cases reuse object names, so each gets a suffix.
     for (const file of files) {
-      const text = await readFile(at(file), 'utf8')
+      const text = await readFile(pathTo(file), 'utf8')
       await write(`all/${file}`, text.replace(/\bname"?: ?"?\w+/g, `$&-${file}`))
     }
     const windows = (name: string): string =>
@@ -117,16 +117,16 @@ describe('manifest input', () => {
       'all/merge-first.yaml',
       `---\n---\n${configMap('first')}immutable: yes\ndata: {<<: {a: b}, a: c, on: !!binary aGk=}\n---\n`,
     )
-    const expected = await createdByKubectl(['-f', at('all')])
+    const expected = await createdByKubectl(['-f', pathTo('all')])
     expect(expected.length).toBeGreaterThan(files.length + 3)
-    expect(await traced('-f all')).toEqual(expected)
-    expect(objectsIn(addedYaml((await gatehouse('diff -f all')).stdout)).map(contentOf)).toEqual(expected)
+    expect(await traceObjects('-f all')).toEqual(expected)
+    expect(parseObjects(addedYaml((await gatehouse('diff -f all')).stdout)).map(contentOf)).toEqual(expected)
     const snapshot = await gatehouse('get cm -A -o json --snapshot all')
     expect(new Set(JSON.parse(snapshot.stdout).items.map(contentOf))).toEqual(new Set(expected))
   })
 
   it('reads every -f in trace and audit', async () => {
-    expect((await kubectlDryRun(['-f', at('refused.yaml'), '-f', at('b.yaml')])).code).toBe(1)
+    expect((await kubectlDryRun(['-f', pathTo('refused.yaml'), '-f', pathTo('b.yaml')])).code).toBe(1)
     const trace = await gatehouse(
       'trace -f refused.yaml -f b.yaml -o json --as admin --as-group system:masters',
     )
@@ -134,7 +134,7 @@ describe('manifest input', () => {
       1,
       [{ verdict: 'denied' }, { verdict: 'allowed' }],
     ])
-    await cp(at('policy.yaml'), at('policies/nested/policy.yaml'))
+    await cp(pathTo('policy.yaml'), pathTo('policies/nested/policy.yaml'))
     const audit = await gatehouse('audit -R -f policies -f lenient-policy.yaml --fail-on error')
     expect(audit).toMatchObject({ code: 1, stdout: expect.stringContaining('2 policies, 1 finding') })
   })
@@ -144,19 +144,22 @@ describe('manifest input', () => {
       await write(name, configMap(`tree-${index}`))
     const input = configMap('piped')
     for (const args of [
-      ['-f', at('tree'), '-f', `${at('folder')},${at('tree/a/*.yaml')}`],
-      ['-R', '-f', at('tree'), '-f', '-'],
+      ['-f', pathTo('tree'), '-f', `${pathTo('folder')},${pathTo('tree/a/*.yaml')}`],
+      ['-R', '-f', pathTo('tree'), '-f', '-'],
     ])
-      expect(await traced(args.join(' '), { input })).toEqual(await createdByKubectl(args, input))
+      expect(await traceObjects(args.join(' '), { input })).toEqual(await createdByKubectl(args, input))
     await write('tree/.hidden/a.yaml', input)
     expect((await gatehouse('diff -R -f tree -f b.yaml')).stderr).toContain('Skipped the hidden folder')
   })
 
   it("uses the context's namespace, also from a UTF-16 kubeconfig", async () => {
-    expect((await kubectlDryRun(['--kubeconfig', at('shop.config'), '-f', at('pod.yaml')])).stderr).toContain(
-      'PodSecurity',
+    expect(
+      (await kubectlDryRun(['--kubeconfig', pathTo('shop.config'), '-f', pathTo('pod.yaml')])).stderr,
+    ).toContain('PodSecurity')
+    await write(
+      'utf16.config',
+      Buffer.from(`\ufeff${await readFile(pathTo('shop.config'), 'utf8')}`, 'utf16le'),
     )
-    await write('utf16.config', Buffer.from(`\ufeff${await readFile(at('shop.config'), 'utf8')}`, 'utf16le'))
     const { code, stdout } = await gatehouse(
       'trace -f pod.yaml -f b.yaml --dry-run=server -o json --kubeconfig utf16.config',
     )
@@ -173,7 +176,7 @@ describe('manifest input', () => {
   })
 
   it('rejects a namespace that contradicts -n and writes nothing', async () => {
-    expect((await kubectlDryRun(['-f', at('b.yaml'), '-n', 'shop'])).stderr).toContain('does not match')
+    expect((await kubectlDryRun(['-f', pathTo('b.yaml'), '-n', 'shop'])).stderr).toContain('does not match')
     for (const command of ['trace', 'diff', 'apply --yes --context test-cluster']) {
       const result = await gatehouse(`${command} -f - -f b.yaml -n shop`, { input: configMap('b') })
       expect(result).toMatchObject({
@@ -188,8 +191,10 @@ describe('manifest input', () => {
 
   it('builds -k with kubectl, and reports a failed build or a missing tool', async () => {
     await write('bin/kubectl', `#!/bin/sh\nexec '${await ensureBinary()}' kubectl "$@"\n`, 0o755)
-    const env = { PATH: at('bin') }
-    expect(await traced('-k overlay', { env })).toEqual(await createdByKubectl(['-k', at('overlay')]))
+    const env = { PATH: pathTo('bin') }
+    expect(await traceObjects('-k overlay', { env })).toEqual(
+      await createdByKubectl(['-k', pathTo('overlay')]),
+    )
     expect(await gatehouse('diff -k folder', { env })).toMatchObject({
       code: 2,
       stderr: expect.stringContaining('unable to find'),
@@ -206,8 +211,8 @@ describe('manifest input', () => {
       code: 1,
       stdout: expect.stringContaining('name: prod-a'),
     })
-    const input = execFileSync(helm, ['template', at('chart')], { encoding: 'utf8' })
-    expect(await traced('-f -', { input })).toEqual(await createdByKubectl(['-f', '-'], input))
+    const input = execFileSync(helm, ['template', pathTo('chart')], { encoding: 'utf8' })
+    expect(await traceObjects('-f -', { input })).toEqual(await createdByKubectl(['-f', '-'], input))
   })
 
   it('names the same cause in trace, diff and snapshots', async () => {
@@ -261,15 +266,15 @@ describe('manifest input', () => {
     expect(parseExact((await gatehouse(`trace -f ${file} -o json`)).stdout)).toMatchObject({
       object: { spec },
     })
-    expect(objectsIn((await gatehouse(`get pods -o yaml --snapshot ${file}`)).stdout)).toMatchObject([
+    expect(parseObjects((await gatehouse(`get pods -o yaml --snapshot ${file}`)).stdout)).toMatchObject([
       { spec },
     ])
   })
 })
 
 it('every YAML export reads back unchanged in Gatehouse and kubectl', async () => {
-  const draw = new Draw(1)
-  const random = Array.from({ length: 300 }, (_, index) => [`k${index}`, awkwardString(draw)])
+  const generator = new SeededRandom(1)
+  const random = Array.from({ length: 300 }, (_, index) => [`k${index}`, trickyString(generator)])
   const data = { ...Object.fromEntries(random), on: 'no', '0644': '1_000', bidi: 'a\u202eb\u200b\nc' }
   // `value` is printed last, where trimming the output would change it.
   const object = {
@@ -294,16 +299,16 @@ spec:
     .poll(async () => (await cluster.kubectl(['api-resources', '-o', 'name'])).stdout)
     .toContain('notes.example.com')
   await write('note.json', JSON.stringify(object))
-  const { client } = product
-  const context = (await product.ready()).id
+  const { client } = app
+  const context = (await app.openContext()).id
   const diff = await gatehouse('diff -f note.json')
   expect(diff.code, diff.stderr).toBe(1)
   const rules = { serverFields: true, defaults: true, paths: {} }
   const { id } = await client
-    .open('compare.drift', { context, path: at('note.json'), namespace: '', rules })
+    .open('compare.drift', { context, path: pathTo('note.json'), namespace: '', rules })
     .until(({ phase }) => phase === 'done')
   const drift = await client.call('compare.exportDrift', { id, format: 'patch' })
-  expect((await cluster.kubectl(['create', '-f', at('note.json')])).code).toBe(0)
+  expect((await cluster.kubectl(['create', '-f', pathTo('note.json')])).code).toBe(0)
   const ref = { resource, namespace: 'default', name: 'a' }
   const draft = await client.call('writes.openDraft', { context, ref })
   const exports = {
@@ -315,11 +320,11 @@ spec:
       (await client.open('tables.yaml', { objects: [{ context, ref }] }).until(({ text }) => text !== null))
         .text ?? '',
     editor: (await client.open('writes.draft', draft).until(() => true)).text,
-    tab: yamlDocument(object, true).text,
+    tab: createYamlDocument(object, true).text,
     fix: creation(object).after,
   }
   for (const [name, input] of Object.entries(exports)) {
-    expect.soft(objectsIn(input), name).toMatchObject([object])
+    expect.soft(parseObjects(input), name).toMatchObject([object])
     const { stdout } = await cluster.kubectl(
       ['create', '--dry-run=client', '--validate=false', '-o', 'json', '-f', '-'],
       { input },

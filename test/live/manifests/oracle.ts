@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync, statSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
 import { FileReader } from '#main/offline/snapshot/reading/fileReader.ts'
-import { Intake } from '#main/offline/snapshot/reading/intake.ts'
+import { ObjectCollector } from '#main/offline/snapshot/reading/intake.ts'
 import { BuiltInKinds } from '#main/offline/snapshot/reading/kinds.ts'
 import { defaultLimits } from '#main/offline/snapshot/reading/limits.ts'
 import { LogFiles } from '#main/offline/snapshot/reading/logFiles.ts'
@@ -15,72 +15,72 @@ import { readObjects } from '#shared/manifest/objects.ts'
 import { parseManifest } from '#shared/manifest/parse.ts'
 import { oraclePath } from '../needs.ts'
 
-export interface Reading {
+export interface ReadResult {
   readonly objects: readonly unknown[]
   readonly error?: string | undefined
 }
 
-export type Reader = (path: string) => Reading | Promise<Reading>
+export type Reader = (path: string) => ReadResult | Promise<ReadResult>
 
 /** Reads many files in one run of kubectl's resource builder. */
-export function readWithKubectl(paths: readonly string[]): readonly Reading[] {
+export function readWithKubectl(paths: readonly string[]): readonly ReadResult[] {
   const input = paths.map(path => JSON.stringify(path)).join('\n')
   const output = execFileSync(oraclePath('manifest'), { input, encoding: 'utf8', maxBuffer: 2 ** 30 })
   return output
     .trimEnd()
     .split('\n')
-    .map(line => parseExact(line) as Reading)
+    .map(line => parseExact(line) as ReadResult)
 }
 
 /** kubectl leaves a null label to the API server, which stores "". The command tests check that on a server. */
-export function matchesKubectl(ours: Reading, kubectl: Reading): boolean {
+export function matchesKubectl(ours: ReadResult, kubectl: ReadResult): boolean {
   return isDeepStrictEqual(parseExact(JSON.stringify(ours.objects)), fillEmptyLabels(kubectl.objects))
 }
 
-const textOf = (path: string): string => decodeText(readFileSync(path)).text
+const readText = (path: string): string => decodeText(readFileSync(path)).text
 const itemsOf = (value: unknown): unknown[] =>
   value === null ? [] : [...listItems(value)].map(item => item.value)
 
 /** The reader used by diff, apply and the editor. */
 export const readAsManifest: Reader = path => {
-  const { documents, problems } = parseManifest(textOf(path))
+  const { documents, problems } = parseManifest(readText(path))
   const error = problems.find(({ severity }) => severity === 'error')?.message
   return { objects: documents.flatMap(({ value }) => itemsOf(value)), error }
 }
 
 /** The reader used by trace and audit. */
 export const readAsTrace: Reader = path => {
-  const read = readObjects(textOf(path))
-  return read.ok
-    ? { objects: read.objects.map(({ object }) => object) }
-    : { objects: [], error: read.message }
+  const result = readObjects(readText(path))
+  return result.ok
+    ? { objects: result.objects.map(({ object }) => object) }
+    : { objects: [], error: result.message }
 }
 
 /** Records objects before a snapshot adds server fields and merges duplicates. */
-class RecordingIntake extends Intake {
+class RecordingIntake extends ObjectCollector {
   readonly recorded: unknown[] = []
 
-  override document(value: unknown): void {
+  override addDocument(value: unknown): void {
     this.recorded.push(...itemsOf(fillEmptyLabels(value)))
   }
 }
 
 const builtIn = new BuiltInKinds()
 
-export async function readAsSnapshot(path: string, limits = defaultLimits): Promise<Reading> {
+export async function readAsSnapshot(path: string, limits = defaultLimits): Promise<ReadResult> {
   const problems = new Problems()
-  const intake = new RecordingIntake(problems, builtIn, limits.keptBytes)
-  const figures = { files: 0, bytes: 0, logs: 0, others: 0, inner: { count: 0 } }
+  const intake = new RecordingIntake(problems, builtIn, limits.totalObjectBytes)
+  const stats = { files: 0, bytes: 0, skippedLogs: 0, skippedFiles: 0, archiveEntries: { count: 0 } }
   const reader = new FileReader({
-    intake,
+    collector: intake,
     problems,
     limits,
-    figures,
+    stats,
     logs: new LogFiles(),
-    tick: () => undefined,
+    onProgress: () => undefined,
   })
-  await reader.read({ path, bytes: statSync(path).size, isNamed: true })
-  return { objects: intake.recorded, error: problems.kept[0]?.message }
+  await reader.read({ path, bytes: statSync(path).size, isExplicit: true })
+  return { objects: intake.recorded, error: problems.items[0]?.message }
 }
 
 /** A file that reaches `objectBytes` goes through the streaming splitter, as large snapshots do. */

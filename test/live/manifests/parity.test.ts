@@ -13,15 +13,15 @@ import { tmpdir } from 'node:os'
 import { basename, join, relative } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { Problems } from '#main/offline/snapshot/reading/problems.ts'
-import { readDump } from '#main/offline/snapshot/reading/readDump.ts'
+import { readSnapshot } from '#main/offline/snapshot/reading/readDump.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { applyEdits } from '#shared/manifest/applyEdits.ts'
-import { editsFor } from '#shared/manifest/edits.ts'
+import { computeEdits } from '#shared/manifest/edits.ts'
 import { sharedFolder } from '../../support/sharedFolder.ts'
 import { isSoak, sampled } from '../../support/soak.ts'
-import { needs, needsOracle } from '../needs.ts'
-import { Draw } from '../patchRandom.ts'
+import { requireFile, requireOracle } from '../needs.ts'
+import { SeededRandom } from '../patchRandom.ts'
 import {
   matchesKubectl,
   type Reader,
@@ -31,9 +31,9 @@ import {
   readAsTrace,
   readWithKubectl,
 } from './oracle.ts'
-import { awkwardString, variationOf, withTypos } from './variations.ts'
+import { createVariation, trickyString, withTypos } from './variations.ts'
 
-needsOracle('manifest')
+requireOracle('manifest')
 
 const seed = Number(process.env.GATEHOUSE_SEED ?? 1)
 /** Number of random files in each test. */
@@ -52,33 +52,35 @@ function writeAll(prefix: string, texts: readonly string[]): string[] {
 }
 
 /** Compares each reader with kubectl on the files in which kubectl finds objects. */
-async function compare(paths: readonly string[], using: Readonly<Record<string, Reader>>) {
+async function compare(paths: readonly string[], readersByName: Readonly<Record<string, Reader>>) {
   const accepted = readWithKubectl(paths)
     .map((kubectl, index) => ({ kubectl, path: paths[index] ?? '' }))
     .filter(({ kubectl }) => kubectl.objects.length > 0)
   const different = []
-  const refused = []
+  const rejected = []
   for (const { kubectl, path } of accepted)
-    for (const [reader, read] of Object.entries(using)) {
+    for (const [reader, read] of Object.entries(readersByName)) {
       const ours = await read(path)
-      if (ours.error !== undefined) refused.push({ path, reader, error: ours.error })
+      if (ours.error !== undefined) rejected.push({ path, reader, error: ours.error })
       else if (!matchesKubectl(ours, kubectl))
         different.push({ path, reader, text: readFileSync(path, 'utf8').slice(0, 3000) })
     }
-  return { accepted, different, refused }
+  return { accepted, different, rejected }
 }
 
-function variations(draw: Draw, count: number): string[] {
+function variations(random: SeededRandom, count: number): string[] {
   const paths = ['a', 'pod', 'policy', 'web'].map(name =>
     join(import.meta.dirname, `../../cases/input/${name}.yaml`),
   )
   const fixtures = readWithKubectl(paths).flatMap(({ objects }) => objects as KubeObject[])
-  return Array.from({ length: count }, (_, index) => variationOf(draw, draw.of(fixtures), `v${index}`))
+  return Array.from({ length: count }, (_, index) =>
+    createVariation(random, random.pick(fixtures), `v${index}`),
+  )
 }
 
 describe.each(['corpus', 'suites'])('published manifests in %s', name => {
   const source = join(sharedFolder, name)
-  needs(source, `set GATEHOUSE_SHARED to a folder that contains ${name}/`)
+  requireFile(source, `set GATEHOUSE_SHARED to a folder that contains ${name}/`)
 
   it('have the values that kubectl reads, unless kubectl would lose part of the file', async () => {
     const unpacked = join(folder, name)
@@ -94,11 +96,11 @@ describe.each(['corpus', 'suites'])('published manifests in %s', name => {
           .filter(entry => entry.isFile() && /\.(?:k?ya?ml|json)\b/.test(entry.name))
           .map(entry => join(entry.parentPath, entry.name)),
       )
-    const { accepted, different, refused } = await compare(sampled(paths, 5), {
+    const { accepted, different, rejected } = await compare(sampled(paths, 5), {
       ...readers,
       readAsLargeSnapshot,
     })
-    const names = new Set(refused.map(({ path, error }) => `${relative(folder, path)}: ${error}`))
+    const names = new Set(rejected.map(({ path, error }) => `${relative(folder, path)}: ${error}`))
     console.log(
       [
         `${name}: kubectl reads ${accepted.length} of the compared files; ${names.size} rejected by Gatehouse`,
@@ -107,32 +109,32 @@ describe.each(['corpus', 'suites'])('published manifests in %s', name => {
     )
     expect(accepted.length).toBeGreaterThan(isSoak ? 50 : 10)
     expect(different).toEqual([])
-    expect(refused.filter(({ error }) => !/Duplicate key|kubectl would ignore/.test(error))).toEqual([])
+    expect(rejected.filter(({ error }) => !/Duplicate key|kubectl would ignore/.test(error))).toEqual([])
   })
 })
 
 it('reads variations in quoting, indentation, anchors and scalars as kubectl does', async () => {
-  const { accepted, different, refused } = await compare(
-    writeAll('variation', variations(new Draw(seed), fileCount + 50)),
+  const { accepted, different, rejected } = await compare(
+    writeAll('variation', variations(new SeededRandom(seed), fileCount + 50)),
     readers,
   )
-  expect({ different, refused }).toEqual({ different: [], refused: [] })
+  expect({ different, rejected }).toEqual({ different: [], rejected: [] })
   expect(accepted.length).toBeGreaterThanOrEqual(fileCount)
 
-  const { store } = await readDump({ paths: accepted.map(({ path }) => path) }, new Problems())
+  const { store } = await readSnapshot({ paths: accepted.map(({ path }) => path) }, new Problems())
   const stored = new Map(store.all().map(({ object }) => [object.metadata.name, object.variation]))
   for (const { metadata, variation } of accepted.flatMap(({ kubectl }) => kubectl.objects as KubeObject[]))
     expect(stored.get(metadata.name)).toEqual(variation)
 })
 
 it('reads files with typos as kubectl does, or rejects them for a documented reason', async () => {
-  const draw = new Draw(seed)
-  const texts = variations(draw, fileCount).map(text => withTypos(draw, text))
-  const { accepted, different, refused } = await compare(writeAll('typo', texts), { readAsTrace })
-  const deliberate =
+  const random = new SeededRandom(seed)
+  const texts = variations(random, fileCount).map(text => withTypos(random, text))
+  const { accepted, different, rejected } = await compare(writeAll('typo', texts), { readAsTrace })
+  const intendedErrors =
     /Duplicate key|carriage return|kubectl would ignore|no-break space|not UTF-8 text|directive|byte order mark|template/
   expect(different).toEqual([])
-  expect(refused.filter(({ error }) => !deliberate.test(error))).toEqual([])
+  expect(rejected.filter(({ error }) => !intendedErrors.test(error))).toEqual([])
   expect(accepted.length).toBeGreaterThan(fileCount * 0.15)
 })
 
@@ -157,13 +159,13 @@ it('splits streams and expands Lists as kubectl does', async () => {
     `${yaml}a: |\n  one\u2028  two\nb: 'one\u0085two'\nc:\n|\n text`,
   ]
   const { accepted, ...failures } = await compare(writeAll('stream', texts), readers)
-  expect(failures).toEqual({ different: [], refused: [] })
+  expect(failures).toEqual({ different: [], rejected: [] })
   expect(accepted.map(({ path }) => readFileSync(path, 'utf8'))).toEqual(texts)
 })
 
 it('prints and edits YAML that reads back unchanged in Gatehouse and kubectl', async () => {
-  const draw = new Draw(seed)
-  const text = (): string => awkwardString(draw)
+  const random = new SeededRandom(seed)
+  const text = (): string => trickyString(random)
   const objects = Array.from({ length: isSoak ? 600 : 150 }, (_, index) => ({
     ...head,
     spec: {
@@ -174,15 +176,15 @@ it('prints and edits YAML that reads back unchanged in Gatehouse and kubectl', a
   }))
   const originals = ['z: a', "z: 'a'", 'z: |\n    a', 'z: >-\n    a\n    b', '{z: a}']
   const edited = objects.map(object => {
-    const original = `${yaml}# untouched\nspec:\n  ${draw.of(originals)}\n`
-    return applyEdits(original, editsFor(original, 0, object))
+    const original = `${yaml}# untouched\nspec:\n  ${random.pick(originals)}\n`
+    return applyEdits(original, computeEdits(original, 0, object))
   })
   for (const result of edited) expect(result).toContain(`${yaml}# untouched\n`)
   const { accepted, ...failures } = await compare(
     writeAll('export', [...objects.map(printYaml), ...edited]),
     readers,
   )
-  expect(failures).toEqual({ different: [], refused: [] })
+  expect(failures).toEqual({ different: [], rejected: [] })
   expect(accepted.length).toBe(objects.length * 2)
   expect(accepted.flatMap(({ kubectl }) => kubectl.objects)).toEqual([...objects, ...objects])
 })

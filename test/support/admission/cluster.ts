@@ -1,11 +1,11 @@
-import type { Known, KubeObject, ResourceInfo } from '#shared/kube/index.ts'
+import type { KubeObject, ObjectListState, ResourceInfo } from '#shared/kube/index.ts'
 
 /** Builders for the cluster objects and lookup results used in admission tests. */
-export function known(...items: readonly KubeObject[]): Known {
+export function known(...items: readonly KubeObject[]): ObjectListState {
   return { state: 'known', items, staleSince: null }
 }
 
-export const denied: Known = {
+export const denied: ObjectListState = {
   state: 'unreadable',
   error: { kind: 'denied', message: 'No permission to list services in namespace shop.', status: 403 },
 }
@@ -37,7 +37,7 @@ function kind(
     namespaced,
     verbs: ['get', 'list', 'watch'],
     preferred: true,
-    subresources: subresources.map(each => ({ name: each, kind: name, verbs: ['update'] })),
+    subresources: subresources.map(subresource => ({ name: subresource, kind: name, verbs: ['update'] })),
   }
 }
 
@@ -56,13 +56,13 @@ export const served = {
 const group = 'admissionregistration.k8s.io/v1'
 const podRule = { operations: ['CREATE'], apiGroups: [''], apiVersions: ['v1'], resources: ['pods'] }
 
-export function policy(name: string, spec: object = {}, over: object = {}): KubeObject {
+export function policy(name: string, spec: object = {}, overrides: object = {}): KubeObject {
   return {
     apiVersion: group,
     kind: 'ValidatingAdmissionPolicy',
     metadata: { name, generation: 1 },
     spec: { matchConstraints: { resourceRules: [podRule] }, validations: [{ expression: 'true' }], ...spec },
-    ...over,
+    ...overrides,
   }
 }
 
@@ -109,10 +109,10 @@ export function slice(
     apiVersion: 'discovery.k8s.io/v1',
     kind: 'EndpointSlice',
     metadata: { name, namespace: ns, labels: { 'kubernetes.io/service-name': serviceName } },
-    endpoints: ready.map((isReady, at) => ({
-      addresses: [`10.0.0.${at}`],
+    endpoints: ready.map((isReady, index) => ({
+      addresses: [`10.0.0.${index}`],
       conditions: { ready: isReady },
-      targetRef: { kind: 'Pod', namespace: ns, name: `${serviceName}-${at}` },
+      targetRef: { kind: 'Pod', namespace: ns, name: `${serviceName}-${index}` },
     })),
   }
 }

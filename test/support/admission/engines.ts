@@ -1,10 +1,22 @@
 import { type EvaluateOptions, evaluateEngines, readEngines } from '#shared/admission/engines/engine.ts'
 import type { EngineResult } from '#shared/admission/engines/model.ts'
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
-import { type Known, type KubeObject, objectOf, parseApiVersion, resourceOfKind } from '#shared/kube/index.ts'
-import { info, namespaceNamed, requestOf, served, worldOf } from './traceCluster.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
+import {
+  type KubeObject,
+  type ObjectListState,
+  objectOf,
+  parseApiVersion,
+  resourceOfKind,
+} from '#shared/kube/index.ts'
+import {
+  createClusterState,
+  namespaceNamed,
+  createRequest as requestOf,
+  resourceInfo,
+  served,
+} from './traceCluster.ts'
 
-export const objectNamed = (
+export const createObject = (
   apiVersion: string,
   kind: string,
   name: string,
@@ -18,7 +30,7 @@ export const objectNamed = (
 })
 
 export const pod = (metadata: object = {}, spec: object = {}): KubeObject =>
-  objectNamed(
+  createObject(
     'v1',
     'Pod',
     'web',
@@ -27,7 +39,7 @@ export const pod = (metadata: object = {}, spec: object = {}): KubeObject =>
   )
 
 export const deployment = (labels: object = {}): KubeObject =>
-  objectNamed(
+  createObject(
     'apps/v1',
     'Deployment',
     'web',
@@ -35,7 +47,7 @@ export const deployment = (labels: object = {}): KubeObject =>
     { namespace: 'shop' },
   )
 
-export function creating(object: KubeObject, over: Partial<TraceRequest> = {}): TraceRequest {
+export function createRequest(object: KubeObject, overrides: Partial<TraceRequest> = {}): TraceRequest {
   const groupVersion = parseApiVersion(object.apiVersion)
   return requestOf({
     kind: { ...groupVersion, kind: object.kind },
@@ -43,31 +55,34 @@ export function creating(object: KubeObject, over: Partial<TraceRequest> = {}): 
     namespace: object.metadata.namespace ?? '',
     name: object.metadata.name,
     object: objectOf(object),
-    ...over,
+    ...overrides,
   })
 }
 
-export function clusterOf(
+export function createEngineTestCluster(
   objects: readonly KubeObject[],
-  known: Readonly<Record<string, Known>> = {},
-): World {
-  return worldOf({
+  known: Readonly<Record<string, ObjectListState>> = {},
+): ClusterState {
+  return createClusterState({
     objects: [namespaceNamed('shop', { env: 'prod' }), namespaceNamed('lab'), ...objects],
     served: [
       ...served,
-      ...objects.map(({ apiVersion, kind }) => info(apiVersion, resourceOfKind(kind), kind)),
+      ...objects.map(({ apiVersion, kind }) => resourceInfo(apiVersion, resourceOfKind(kind), kind)),
     ],
-    known,
+    lists: known,
   })
 }
 
 export function evaluate(
   objects: readonly KubeObject[],
-  request = creating(pod()),
+  request = createRequest(pod()),
   options: EvaluateOptions = {},
 ): readonly EngineResult[] {
-  const world = clusterOf(objects)
-  return evaluateEngines(readEngines(world), request, world, options)
+  const cluster = createEngineTestCluster(objects)
+  return evaluateEngines(readEngines(cluster), request, cluster, options)
 }
 
-export const forbidden: Known = { state: 'unreadable', error: { kind: 'denied', message: 'Forbidden.' } }
+export const forbidden: ObjectListState = {
+  state: 'unreadable',
+  error: { kind: 'denied', message: 'Forbidden.' },
+}

@@ -1,38 +1,40 @@
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
-import type { JsonObject, Known, KubeObject } from '#shared/kube/index.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
+import type { JsonObject, KubeObject, ObjectListState } from '#shared/kube/index.ts'
 
-const nothing: Known = { state: 'known', items: [], staleSince: null }
+const emptyList: ObjectListState = { state: 'known', items: [], staleSince: null }
 
 /** Creates a cluster state from pairs of a kind and either its objects or its load state. */
-export function worldOf(...kinds: readonly (readonly [string, Known | readonly unknown[]])[]): World {
-  const known = new Map(
-    kinds.map(([kind, given]): [string, Known] => [
+export function createClusterState(
+  ...kinds: readonly (readonly [string, ObjectListState | readonly unknown[]])[]
+): ClusterState {
+  const listsByKind = new Map(
+    kinds.map(([kind, list]): [string, ObjectListState] => [
       kind,
-      'state' in given ? given : { state: 'known', items: given as readonly KubeObject[], staleSince: null },
+      'state' in list ? list : { state: 'known', items: list as readonly KubeObject[], staleSince: null },
     ]),
   )
   return {
     minor: 36,
     served: { resources: [], failedGroups: new Set() },
     now: Date.parse('2026-06-01T12:00:00Z'),
-    objects: ({ kind }) => known.get(kind) ?? nothing,
+    objects: ({ kind }) => listsByKind.get(kind) ?? emptyList,
     schema: () => ({ state: 'none' }),
     authorize: () => undefined,
-    webhookAnswer: () => null,
+    webhookResponse: () => null,
   }
 }
 
-export const loading: Known = { state: 'loading' }
+export const loading: ObjectListState = { state: 'loading' }
 
-export function unreadable(what: string): Known {
+export function unreadable(resource: string): ObjectListState {
   return {
     state: 'unreadable',
-    error: { kind: 'denied', message: `No permission to list ${what}.`, resource: what, status: 403 },
+    error: { kind: 'denied', message: `No permission to list ${resource}.`, resource, status: 403 },
   }
 }
 
 /** Creates a request that defaults to a Pod CREATE. */
-export function requestOf(object: JsonObject, changes: Partial<TraceRequest> = {}): TraceRequest {
+export function createRequest(object: JsonObject, overrides: Partial<TraceRequest> = {}): TraceRequest {
   return {
     operation: 'CREATE',
     verb: 'create',
@@ -47,6 +49,6 @@ export function requestOf(object: JsonObject, changes: Partial<TraceRequest> = {
     user: { username: 'ada', groups: ['devs', 'system:authenticated'] },
     dryRun: false,
     isObjectKnown: true,
-    ...changes,
+    ...overrides,
   }
 }

@@ -1,6 +1,6 @@
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 
-export const step = (part: Partial<TraceStep> = {}): TraceStep => ({
+export const step = (overrides: Partial<TraceStep> = {}): TraceStep => ({
   phase: 'validatingPolicy',
   kind: 'ValidatingAdmissionPolicy',
   name: 'limits',
@@ -8,20 +8,20 @@ export const step = (part: Partial<TraceStep> = {}): TraceStep => ({
   outcome: 'passed',
   certainty: 'predicted',
   reason: '',
-  ...part,
+  ...overrides,
 })
 
-export const webhook = (name: string, part: Partial<TraceStep> = {}): TraceStep =>
+export const webhook = (name: string, overrides: Partial<TraceStep> = {}): TraceStep =>
   step({
     phase: 'mutatingWebhook',
     kind: 'MutatingWebhookConfiguration',
     name: 'config',
     webhook: name,
     outcome: 'called',
-    ...part,
+    ...overrides,
   })
 
-export const trace = (part: Partial<Trace> = {}): Trace => ({
+export const trace = (overrides: Partial<Trace> = {}): Trace => ({
   verdict: 'allowed',
   status: null,
   steps: [],
@@ -30,6 +30,6 @@ export const trace = (part: Partial<Trace> = {}): Trace => ({
   objects: [],
   assumptions: [],
   gaps: [],
-  wishes: [],
-  ...part,
+  dependencies: [],
+  ...overrides,
 })

@@ -1,29 +1,29 @@
 import type {
-  SchemaKnown,
+  ClusterState,
+  SchemaLookup,
   TraceRequest,
   TraceStep,
-  WebhookAnswer,
   WebhookCall,
-  World,
+  WebhookResponse,
 } from '#shared/apiserver/request/types.ts'
-import type { JsonObject, Known, KubeObject, ResourceInfo } from '#shared/kube/index.ts'
+import type { JsonObject, KubeObject, ObjectListState, ResourceInfo } from '#shared/kube/index.ts'
 import type { AuthorizationLookup } from '#shared/rbac/request.ts'
 
-export interface Parts {
+export interface ClusterOptions {
   readonly objects?: readonly KubeObject[]
   /** Load states by kind, which override `objects`. */
-  readonly known?: Readonly<Record<string, Known>>
-  readonly schema?: (kind: TraceRequest['kind']) => SchemaKnown
+  readonly lists?: Readonly<Record<string, ObjectListState>>
+  readonly schema?: (kind: TraceRequest['kind']) => SchemaLookup
   readonly authorize?: AuthorizationLookup
   /** By webhook name. Webhooks that are not listed have an unknown response. */
-  readonly answers?: Readonly<Record<string, WebhookAnswer>>
+  readonly responses?: Readonly<Record<string, WebhookResponse>>
   readonly served?: readonly ResourceInfo[]
   /** Records webhook calls. */
   readonly calls?: WebhookCall[]
   readonly isPartial?: boolean
 }
 
-export function info(
+export function resourceInfo(
   apiVersion: string,
   resource: string,
   kind: string,
@@ -44,48 +44,55 @@ export function info(
       categories: [],
     },
     ...{ verbs: ['get', 'list', 'watch'], preferred: true },
-    subresources: subresources.map(([name, of]) => ({ name, kind: of, verbs: ['update'] })),
+    subresources: subresources.map(([name, subresourceKind]) => ({
+      name,
+      kind: subresourceKind,
+      verbs: ['update'],
+    })),
   }
 }
 
 export const served: readonly ResourceInfo[] = [
-  info('v1', 'configmaps', 'ConfigMap'),
-  info('v1', 'namespaces', 'Namespace', { namespaced: false, subresources: [['finalize', 'Namespace']] }),
-  info('v1', 'pods', 'Pod', {
+  resourceInfo('v1', 'configmaps', 'ConfigMap'),
+  resourceInfo('v1', 'namespaces', 'Namespace', {
+    namespaced: false,
+    subresources: [['finalize', 'Namespace']],
+  }),
+  resourceInfo('v1', 'pods', 'Pod', {
     subresources: [
       ['exec', 'PodExecOptions'],
       ['status', 'Pod'],
     ],
   }),
-  info('v1', 'events', 'Event'),
-  info('events.k8s.io/v1', 'events', 'Event'),
-  info('apps/v1', 'deployments', 'Deployment', {
+  resourceInfo('v1', 'events', 'Event'),
+  resourceInfo('events.k8s.io/v1', 'events', 'Event'),
+  resourceInfo('apps/v1', 'deployments', 'Deployment', {
     subresources: [
       ['scale', 'Scale'],
       ['status', 'Deployment'],
     ],
   }),
-  info('apps/v1', 'daemonsets', 'DaemonSet'),
-  info('autoscaling/v2', 'horizontalpodautoscalers', 'HorizontalPodAutoscaler'),
-  info('autoscaling/v1', 'horizontalpodautoscalers', 'HorizontalPodAutoscaler'),
-  info('rbac.authorization.k8s.io/v1', 'clusterroles', 'ClusterRole', { namespaced: false }),
-  info('example.com/v2', 'things', 'Thing'),
-  info('example.com/v1', 'limits', 'Limit', { namespaced: false }),
+  resourceInfo('apps/v1', 'daemonsets', 'DaemonSet'),
+  resourceInfo('autoscaling/v2', 'horizontalpodautoscalers', 'HorizontalPodAutoscaler'),
+  resourceInfo('autoscaling/v1', 'horizontalpodautoscalers', 'HorizontalPodAutoscaler'),
+  resourceInfo('rbac.authorization.k8s.io/v1', 'clusterroles', 'ClusterRole', { namespaced: false }),
+  resourceInfo('example.com/v2', 'things', 'Thing'),
+  resourceInfo('example.com/v1', 'limits', 'Limit', { namespaced: false }),
 ]
 
-export function worldOf(parts: Parts = {}): World {
-  const { objects = [], answers = {}, calls = [] } = parts
+export function createClusterState(options: ClusterOptions = {}): ClusterState {
+  const { objects = [], responses = {}, calls = [] } = options
   const byKind = Map.groupBy(objects, ({ kind }) => kind)
   return {
     minor: 36,
     now: 0,
     served: {
-      resources: parts.served ?? served,
+      resources: options.served ?? served,
       failedGroups: new Set(['broken.example.com']),
-      ...(parts.isPartial === undefined ? {} : { isPartial: parts.isPartial }),
+      ...(options.isPartial === undefined ? {} : { isPartial: options.isPartial }),
     },
     objects: ({ kind, namespace, name }) =>
-      parts.known?.[kind] ?? {
+      options.lists?.[kind] ?? {
         state: 'known',
         staleSince: null,
         items: (byKind.get(kind) ?? []).filter(
@@ -94,17 +101,17 @@ export function worldOf(parts: Parts = {}): World {
             (name === '' || item.metadata.name === name),
         ),
       },
-    schema: parts.schema ?? (() => anything),
-    authorize: parts.authorize ?? (() => ({ decision: 'allow', reason: '' })),
-    webhookAnswer: call => {
+    schema: options.schema ?? (() => permissiveSchema),
+    authorize: options.authorize ?? (() => ({ decision: 'allow', reason: '' })),
+    webhookResponse: call => {
       calls.push(call)
-      return Object.hasOwn(answers, call.webhook) ? (answers[call.webhook] ?? null) : null
+      return Object.hasOwn(responses, call.webhook) ? (responses[call.webhook] ?? null) : null
     },
   }
 }
 
 /** A schema that accepts any object. */
-export const anything: SchemaKnown = {
+export const permissiveSchema: SchemaLookup = {
   state: 'known',
   root: 'any',
   schemas: { any: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } },
@@ -119,7 +126,7 @@ export const namespaceNamed = (name: string, labels: Record<string, string> = {}
 })
 
 /** Defaults to creating a ConfigMap in namespace shop. */
-export function requestOf(over: Partial<TraceRequest> = {}): TraceRequest {
+export function createRequest(overrides: Partial<TraceRequest> = {}): TraceRequest {
   return {
     operation: 'CREATE',
     verb: 'create',
@@ -139,19 +146,19 @@ export function requestOf(over: Partial<TraceRequest> = {}): TraceRequest {
     user: { username: 'ada', groups: ['system:authenticated'] },
     dryRun: false,
     isObjectKnown: true,
-    ...over,
+    ...overrides,
   }
 }
 
-export const rule = (over: object = {}): object => ({
+export const rule = (overrides: object = {}): object => ({
   operations: ['*'],
   apiGroups: [''],
   apiVersions: ['v1'],
   resources: ['configmaps'],
-  ...over,
+  ...overrides,
 })
 
-const registration = 'admissionregistration.k8s.io/v1'
+const admissionApiVersion = 'admissionregistration.k8s.io/v1'
 
 export function webhooks(
   kind: 'Mutating' | 'Validating',
@@ -166,7 +173,7 @@ export function webhooks(
   }
   const entries = hooks.map((hook, index) => ({ name: `h${index}.${name}.example.com`, ...common, ...hook }))
   return {
-    apiVersion: registration,
+    apiVersion: admissionApiVersion,
     kind: `${kind}WebhookConfiguration`,
     metadata: { name },
     webhooks: entries,
@@ -174,21 +181,21 @@ export function webhooks(
 }
 
 export const policy = (name: string, spec: object = {}): KubeObject => ({
-  apiVersion: registration,
+  apiVersion: admissionApiVersion,
   kind: 'ValidatingAdmissionPolicy',
   metadata: { name },
   spec: { matchConstraints: { resourceRules: [rule()] }, ...spec },
 })
 
 export const binding = (policyName: string, spec: object = {}, name = `${policyName}-b`): KubeObject => ({
-  apiVersion: registration,
+  apiVersion: admissionApiVersion,
   kind: 'ValidatingAdmissionPolicyBinding',
   metadata: { name },
   spec: { policyName, validationActions: ['Deny'], ...spec },
 })
 
 export const mutatingPolicy = (name: string, expression: string, spec: object = {}): KubeObject => ({
-  apiVersion: registration,
+  apiVersion: admissionApiVersion,
   kind: 'MutatingAdmissionPolicy',
   metadata: { name },
   spec: {
@@ -200,7 +207,7 @@ export const mutatingPolicy = (name: string, expression: string, spec: object = 
 })
 
 export const mutatingBinding = (policyName: string, spec: object = {}): KubeObject => ({
-  apiVersion: registration,
+  apiVersion: admissionApiVersion,
   kind: 'MutatingAdmissionPolicyBinding',
   metadata: { name: `${policyName}-b` },
   spec: { policyName, ...spec },

@@ -9,7 +9,7 @@ import { findings } from '#shared/policy/findings/find.ts'
 import type { FindingSources } from '#shared/policy/findings/scene.ts'
 import type { Trial } from '#shared/policy/findings/trials.ts'
 import { served as few, known, namespace, service, slice } from '../admission/cluster.ts'
-import { clusterOf } from '../admission/engines.ts'
+import { createEngineTestCluster } from '../admission/engines.ts'
 
 type Fields = Record<string, unknown>
 
@@ -214,13 +214,13 @@ export function sourcesOf(yaml: string, around: Around = {}): FindingSources {
     minor: 36,
     definitions: of('CustomResourceDefinition'),
     apiServices: of('APIService'),
-    engines: readEngines(clusterOf(objects)),
+    engines: readEngines(createEngineTestCluster(objects)),
     expressions: new ExpressionCache(),
     trials: around.trials ?? [],
-    serving: () => around.serving ?? { state: 'unknown', why: 'nobody looked' },
+    serving: () => around.serving ?? { state: 'unknown', reason: 'nobody looked' },
     calls: around.measures && {
       events: new Map(),
-      of: () => ({
+      getEvidence: () => ({
         observations: [{ source: 'metrics', from: now - 1, at: now, counts: around.measures ?? {} }],
         changedAt: 0,
         isChangeObserved: false,
@@ -235,7 +235,7 @@ export function found(yaml: string, around: Around = {}): readonly Finding[] {
 
 export function serving(
   over: object,
-  faults: Extract<ServingCertificate, { state: 'known' }>['faults'] = [],
+  faults: Extract<ServingCertificate, { state: 'known' }>['errors'] = [],
 ) {
   return {
     state: 'known',
@@ -245,7 +245,7 @@ export function serving(
       ref: { resource: { group: '', version: 'v1', resource: 'secrets' }, namespace: 'acme', name: 'tls' },
     },
     foundBy: 'Mounted by Pod hook-0.',
-    faults,
+    errors: faults,
   } as const satisfies ServingCertificate
 }
 

@@ -1,16 +1,16 @@
 /** The output of a stream or command, normalized for comparison. */
-export interface Answer {
+export interface ProbeResult {
   /** Verdicts by subject. `true` means only that the subject is listed. */
   readonly facts: Readonly<Record<string, unknown>>
   /** The reasons why the result is incomplete. */
   readonly gaps: readonly unknown[]
 }
 
-export function factsOf<Item>(
+export function toFacts<Item>(
   items: readonly Item[],
   key: (item: Item) => unknown,
   verdict: (item: Item) => unknown = () => true,
-): Answer['facts'] {
+): ProbeResult['facts'] {
   return Object.fromEntries(items.map(item => [JSON.stringify(key(item)), verdict(item)]))
 }
 
@@ -18,7 +18,7 @@ const isUnknown = (verdict: unknown): boolean =>
   verdict === null || verdict === 'unknown' || verdict === 'incomplete' || verdict === 'none'
 
 /** A verdict may only become unknown. A subject may appear or disappear only if a new gap is reported. */
-export function contradictions(full: Answer, reduced: Answer): readonly string[] {
+export function findContradictions(full: ProbeResult, reduced: ProbeResult): readonly string[] {
   const oldGaps = new Set(full.gaps.map(gap => JSON.stringify(gap)))
   const isIncomplete = reduced.gaps.some(gap => gap && !oldGaps.has(JSON.stringify(gap)))
   return Object.keys({ ...full.facts, ...reduced.facts }).flatMap(key => {

@@ -1,8 +1,8 @@
 /** Every CLI command has either a probe or a reason for its exemption. */
 import { at, listAt } from '#shared/kube/index.ts'
 import type { CliResult } from '../cli.ts'
-import { type Answer, factsOf } from './answers.ts'
-import { change, deniedPod, pastedError } from './streams.ts'
+import { type ProbeResult, toFacts } from './answers.ts'
+import { changeManifest, deniedPod, pastedError } from './streams.ts'
 
 export const exemptCommands: Readonly<Record<string, string>> = {
   contexts: 'reads no cluster',
@@ -14,11 +14,15 @@ export const exemptCommands: Readonly<Record<string, string>> = {
 interface CommandProbe {
   readonly command: string
   readonly input?: string
-  read(result: CliResult): Answer
+  read(result: CliResult): ProbeResult
 }
 
 /** Gaps must be reported in the JSON. The exit code counts only if the command prints nothing. */
-function json(command: string, gapField: string, facts: (output: unknown) => Answer['facts']): CommandProbe {
+function jsonProbe(
+  command: string,
+  gapField: string,
+  facts: (output: unknown) => ProbeResult['facts'],
+): CommandProbe {
   return {
     command: `${command} -o json`,
     read({ code, stdout, stderr }) {
@@ -32,11 +36,11 @@ function json(command: string, gapField: string, facts: (output: unknown) => Ans
   }
 }
 
-function text(command: string, failures: readonly number[]): CommandProbe {
+function textProbe(command: string, failures: readonly number[]): CommandProbe {
   return {
     command,
     read: ({ code, stdout, stderr }) => ({
-      facts: factsOf(
+      facts: toFacts(
         stdout.split('\n').filter(line => !/uid:|Timestamp:/.test(line)),
         String,
       ),
@@ -45,18 +49,18 @@ function text(command: string, failures: readonly number[]): CommandProbe {
   }
 }
 
-const list = (field: string, keys: readonly string[], verdict?: string) => (output: unknown) =>
-  factsOf(
+const listFacts = (field: string, keys: readonly string[], verdict?: string) => (output: unknown) =>
+  toFacts(
     listAt(output, field),
     item => keys.map(key => at(item, key)),
     item => verdict === undefined || at(item, verdict),
   )
 const verdict = (output: unknown) => ({ verdict: at(output, 'verdict') })
 
-function causes(output: unknown): Answer['facts'] {
+function causeFacts(output: unknown): ProbeResult['facts'] {
   const isRootUnknown = listAt(output, 'notes').some(note => String(note).includes('incomplete'))
   const roots = (cause: unknown) => listAt(cause, 'problems').map(problem => at(problem, 'id'))
-  return factsOf(
+  return toFacts(
     listAt(output, 'causes'),
     cause => at(cause, 'object'),
     cause => (isRootUnknown ? null : roots(cause).join()),
@@ -67,17 +71,17 @@ const webhookError =
   'Error from server (InternalError): failed calling webhook "signatures.images.lanternfish.example": no endpoints available for service "image-verifier"'
 
 export const commandProbes: readonly CommandProbe[] = [
-  text('get all -A -o name', [1, 3]),
-  text('explain deployment.spec.replicas', [3]),
-  { ...text('diff -f -', [2]), input: change },
-  json('health -A', 'skipped', list('items', ['object'], 'health')),
-  json('tree deployment/cart -n shop', 'incomplete', list('nodes', ['id'], 'exists')),
-  json('search cart', 'skipped', list('items', ['object'])),
-  json('who-can get secrets -A', 'incomplete', list('subjects', ['kind', 'namespace', 'name'])),
-  json('network --from shop/cart --to payments/ledger --port 80', 'incomplete', verdict),
-  { ...json('trace -f -', 'gaps', verdict), input: deniedPod },
-  json('problems', 'incomplete', list('problems', ['id', 'blocksRequests'])),
-  { ...json('why', 'incomplete', causes), input: `${pastedError}\n${webhookError}` },
-  json('audit', 'gaps engines.gaps', list('findings', ['policy', 'binding', 'object'], 'effect')),
-  json('findings', 'gaps notes', list('findings', ['key'])),
+  textProbe('get all -A -o name', [1, 3]),
+  textProbe('explain deployment.spec.replicas', [3]),
+  { ...textProbe('diff -f -', [2]), input: changeManifest },
+  jsonProbe('health -A', 'skipped', listFacts('items', ['object'], 'health')),
+  jsonProbe('tree deployment/cart -n shop', 'incomplete', listFacts('nodes', ['id'], 'exists')),
+  jsonProbe('search cart', 'skipped', listFacts('items', ['object'])),
+  jsonProbe('who-can get secrets -A', 'incomplete', listFacts('subjects', ['kind', 'namespace', 'name'])),
+  jsonProbe('network --from shop/cart --to payments/ledger --port 80', 'incomplete', verdict),
+  { ...jsonProbe('trace -f -', 'gaps', verdict), input: deniedPod },
+  jsonProbe('problems', 'incomplete', listFacts('problems', ['id', 'blocksRequests'])),
+  { ...jsonProbe('why', 'incomplete', causeFacts), input: `${pastedError}\n${webhookError}` },
+  jsonProbe('audit', 'gaps engines.gaps', listFacts('findings', ['policy', 'binding', 'object'], 'effect')),
+  jsonProbe('findings', 'gaps notes', listFacts('findings', ['key'])),
 ]

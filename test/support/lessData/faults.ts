@@ -42,8 +42,8 @@ export async function startProxy(socketPath: string, fault?: Fault) {
         const discovery = (await json(upstream)) as {
           items: { metadata: { name: string }; versions: object[] }[]
         }
-        for (const item of discovery.items.filter(each => each.metadata.name === fault.target))
-          item.versions = item.versions.map(each => ({ ...each, resources: [], freshness: 'Stale' }))
+        for (const item of discovery.items.filter(entry => entry.metadata.name === fault.target))
+          item.versions = item.versions.map(entry => ({ ...entry, resources: [], freshness: 'Stale' }))
         response
           .writeHead(200, { 'content-type': upstream.headers['content-type'] })
           .end(JSON.stringify(discovery))

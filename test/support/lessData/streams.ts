@@ -1,10 +1,10 @@
 /** Every IPC stream has either a probe or a reason for its exemption. */
-import { settledValue } from '#main/cli/settled.ts'
+import { waitForSettled } from '#main/cli/settled.ts'
 import type { Engine } from '#main/engine/engine.ts'
 import { AppError, errorBody, isAppError } from '#shared/errors/index.ts'
 import type { Contract, HelmRevisions, OpenState, ParamsOf, ValueOf } from '#shared/ipc/index.ts'
 import { isBuiltInGroup } from '#shared/kinds/index.ts'
-import { type Answer, factsOf } from './answers.ts'
+import { type ProbeResult, toFacts } from './answers.ts'
 
 export interface Target {
   readonly engine: Engine
@@ -17,7 +17,7 @@ export interface Target {
 
 interface Probe {
   readonly name: keyof Contract
-  ask(target: Target): Promise<Answer>
+  run(target: Target): Promise<ProbeResult>
 }
 
 export const exemptStreams: Readonly<Record<string, readonly (keyof Contract)[]>> = {
@@ -57,24 +57,24 @@ export const exemptStreams: Readonly<Record<string, readonly (keyof Contract)[]>
 function probe<Name extends keyof Contract & keyof Engine['handlers']>(
   name: Name,
   params: (target: Target) => ParamsOf<Contract[Name]> | Promise<ParamsOf<Contract[Name]>>,
-  read: (value: ValueOf<Contract[Name]>) => Answer | false,
+  read: (value: ValueOf<Contract[Name]>) => ProbeResult | false,
 ): Probe {
-  const ask = async (target: Target): Promise<Answer> => {
+  const run = async (target: Target): Promise<ProbeResult> => {
     const open = target.engine.handlers[name] as (
       params: unknown,
       notify: () => void,
     ) => OpenState<never, ValueOf<Contract[Name]>>
-    const given = await params(target)
+    const resolvedParams = await params(target)
     const isSettled = (value: ValueOf<Contract[Name]>): boolean =>
       !/tate":"loading"|"label":"[^"]*…"/.test(JSON.stringify(value)) && read(value) !== false
-    const value = await settledValue(notify => open(given, notify), isSettled, signal)
+    const value = await waitForSettled(notify => open(resolvedParams, notify), isSettled, signal)
     if (!isSettled(value)) throw new Error(`${name} did not finish loading`)
-    return read(value) as Answer
+    return read(value) as ProbeResult
   }
   return {
     name,
-    ask: target =>
-      ask(target).catch((error: unknown) =>
+    run: target =>
+      run(target).catch((error: unknown) =>
         isAppError(error) ? { facts: {}, gaps: [errorBody(error).message] } : Promise.reject(error),
       ),
   }
@@ -90,14 +90,14 @@ const byId = ({ id }: { id: string }) => id
 const nameOf = ({ namespace, name }: { namespace: string; name: string }) => `${namespace}/${name}`
 const revisions = (value: HelmRevisions) =>
   !value.isLoading && {
-    facts: factsOf(
+    facts: toFacts(
       value.revisions,
-      each => [each.name, each.revision],
-      each => each.status,
+      item => [item.name, item.revision],
+      item => item.status,
     ),
     gaps: [value.gap],
   }
-const overlooked = { serverFields: true, defaults: true, paths: [] }
+const ignored = { serverFields: true, defaults: true, paths: [] }
 
 export const deniedPod = JSON.stringify({
   apiVersion: 'v1',
@@ -106,7 +106,7 @@ export const deniedPod = JSON.stringify({
   spec: { containers: [{ name: 'app', image: 'nginx' }] },
 })
 export const pastedError = `ValidatingAdmissionPolicy 'no-latest-tag' with binding 'no-latest-tag' denied request: no`
-export const change = `---
+export const changeManifest = `---
 {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: probe, namespace: shop}, spec: {podSelector: {}}}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -131,39 +131,39 @@ export const streamProbes: readonly Probe[] = [
           subject: 'Group:sample:visitors',
         },
       }),
-      ({ answer, sources, malformed }) => {
-        if (answer === null || typeof answer === 'string') return false
+      ({ result, sources, malformed }) => {
+        if (result === null || typeof result === 'string') return false
         const listed: readonly unknown[] =
-          answer.type === 'whoCan'
-            ? answer.subjects.map(nameOf)
-            : answer.type === 'risks'
-              ? [...answer.paths.map(each => each.subject), ...answer.problems]
-              : answer.type === 'permissions'
-                ? answer.rules
-                : answer.type === 'flow'
-                  ? [answer.match]
+          result.type === 'whoCan'
+            ? result.subjects.map(nameOf)
+            : result.type === 'risks'
+              ? [...result.paths.map(item => item.subject), ...result.problems]
+              : result.type === 'permissions'
+                ? result.rules
+                : result.type === 'flow'
+                  ? [result.match]
                   : []
-        return { facts: factsOf(listed, each => each), gaps: [...gapsOf(sources), ...malformed] }
+        return { facts: toFacts(listed, item => item), gaps: [...gapsOf(sources), ...malformed] }
       },
     ),
   ),
   probe('admission.policies', inContext, value => ({
-    facts: factsOf([...value.policies, ...value.bindings], byId),
+    facts: toFacts([...value.policies, ...value.bindings], byId),
     gaps: gapsOf(value.sources),
   })),
   probe('admission.catalog', inContext, value => ({
-    facts: factsOf(value.policies, each => [each.id, each.bindings.length]),
+    facts: toFacts(value.policies, item => [item.id, item.bindings.length]),
     gaps: gapsOf(value.sources),
   })),
   probe('admission.webhooks', inContext, value => ({
-    facts: factsOf(value.webhooks, byId, each => each.endpoint.meaning),
+    facts: toFacts(value.webhooks, byId, item => item.endpoint.meaning),
     gaps: gapsOf(value.sources),
   })),
   probe('admission.backends', inContext, value => ({
-    facts: factsOf(
+    facts: toFacts(
       value.backends,
-      each => each.ref,
-      each => each.endpoint.meaning,
+      item => item.ref,
+      item => item.endpoint.meaning,
     ),
     gaps: gapsOf(value.sources),
   })),
@@ -187,8 +187,8 @@ export const streamProbes: readonly Probe[] = [
       value.loading === 0 &&
       value.trials.done === value.trials.wanted && {
         facts: {
-          ...factsOf(value.findings, each => each.key),
-          ...factsOf(value.webhooks, byId, each => each.status === 'working' || undefined),
+          ...toFacts(value.findings, item => item.key),
+          ...toFacts(value.webhooks, byId, item => item.status === 'working' || undefined),
         },
         gaps: [...gapsOf(value.sources), ...value.notes],
       },
@@ -197,7 +197,7 @@ export const streamProbes: readonly Probe[] = [
     'admission.trace',
     ({ context }) => ({
       context,
-      question: {
+      query: {
         operation: 'CREATE',
         resource: core('pods'),
         subresource: '',
@@ -235,7 +235,7 @@ export const streamProbes: readonly Probe[] = [
       after: context,
       resource: core('pods'),
       namespaces: [],
-      overlooked,
+      ignore: ignored,
     }),
     value =>
       value.phase !== 'reading' && {
@@ -249,14 +249,14 @@ export const streamProbes: readonly Probe[] = [
       context,
       path: manifest,
       namespace: '',
-      rules: { ...overlooked, paths: {} },
+      rules: { ...ignored, paths: {} },
     }),
     value =>
       ['done', 'failed'].includes(value.phase) && {
-        facts: factsOf(
+        facts: toFacts(
           value.rows,
-          each => each.index,
-          each => (['refused', 'unread'].includes(each.state) ? null : each.state),
+          item => item.index,
+          item => (['refused', 'unread'].includes(item.state) ? null : item.state),
         ),
         gaps: [value.error],
       },
@@ -295,7 +295,7 @@ export const streamProbes: readonly Probe[] = [
         value.complete && {
           facts: {
             [value.objects]: true,
-            ...factsOf(
+            ...toFacts(
               value.groups.flatMap(group => group.nodes).filter(node => node.type !== 'stack'),
               byId,
               node => (node.type === 'object' ? node.health.state : node.type),
@@ -311,10 +311,10 @@ export const streamProbes: readonly Probe[] = [
     value =>
       value.complete && {
         facts: {
-          ...factsOf(value.problems, byId),
-          ...factsOf(
-            value.problems.filter(each => /not found/.test(each.title)),
-            each => each.title,
+          ...toFacts(value.problems, byId),
+          ...toFacts(
+            value.problems.filter(item => /not found/.test(item.title)),
+            item => item.title,
             () => 'missing',
           ),
         },
@@ -332,10 +332,10 @@ export const streamProbes: readonly Probe[] = [
     }),
     value =>
       !value.isLoading && {
-        facts: factsOf(
+        facts: toFacts(
           value.resources,
-          each => [each.kind, each.name],
-          each => each.drift.state,
+          item => [item.kind, item.name],
+          item => item.drift.state,
         ),
         gaps: [value.error],
       },
@@ -346,7 +346,7 @@ export const streamProbes: readonly Probe[] = [
       const plan = await engine.handlers['writes.plan'](
         {
           context,
-          text: change,
+          text: changeManifest,
           draft: null,
           method: { type: 'create' },
           namespace: 'shop',
@@ -361,7 +361,7 @@ export const streamProbes: readonly Probe[] = [
     },
     value =>
       ['none', 'done'].includes(value.state) && {
-        facts: factsOf(value.effects, each => each.headline),
+        facts: toFacts(value.effects, item => item.headline),
         gaps: value.gaps,
       },
   ),
@@ -375,9 +375,9 @@ export const streamProbes: readonly Probe[] = [
         row.map((cell, to) => ({ key: [namespaces[from], namespaces[to]], cell })),
       )
       return {
-        facts: factsOf(
+        facts: toFacts(
           pairs,
-          each => each.key,
+          item => item.key,
           ({ cell }) => (cell.all + cell.some + cell.none === 0 ? null : JSON.stringify(cell)),
         ),
         gaps: gapsOf(sources),
@@ -394,20 +394,20 @@ export const streamProbes: readonly Probe[] = [
       },
   ),
   probe('overview.view', inContext, ({ nodes, claims, workloads }) => ({
-    facts: factsOf(
+    facts: toFacts(
       [nodes, claims, ...workloads],
-      each => each.source.kind,
-      each => (each.source.error ? null : each.total),
+      item => item.source.kind,
+      item => (item.source.error ? null : item.total),
     ),
     gaps: [],
   })),
   probe('overview.controlPlane', inContext, ({ certificates, health }) => ({
     facts: {
-      ...factsOf(certificates.items, each => each.name),
-      ...factsOf(
+      ...toFacts(certificates.items, item => item.name),
+      ...toFacts(
         health,
-        each => each.path,
-        each => each.state,
+        item => item.path,
+        item => item.state,
       ),
     },
     gaps: gapsOf(certificates.sources),
@@ -417,9 +417,9 @@ export const streamProbes: readonly Probe[] = [
     inContext,
     value =>
       value.readAt > 0 && {
-        facts: factsOf(
-          value.resources.filter(each => isBuiltInGroup(each.group)),
-          each => [each.group, each.resource],
+        facts: toFacts(
+          value.resources.filter(item => isBuiltInGroup(item.group)),
+          item => [item.group, item.resource],
         ),
         gaps: value.failures,
       },
@@ -429,7 +429,7 @@ export const streamProbes: readonly Probe[] = [
     inContext,
     value =>
       (value.complete || value.error !== undefined) && {
-        facts: factsOf(value.names, String),
+        facts: toFacts(value.names, String),
         gaps: [value.error],
       },
   ),
@@ -438,8 +438,8 @@ export const streamProbes: readonly Probe[] = [
     ({ context }) => ({ context, text: 'cart', limit: 200, namespaces: [], kind: null }),
     value =>
       value.pending === 0 && {
-        facts: factsOf(value.hits, each => [each.kind, nameOf(each)]),
-        gaps: value.skipped.map(each => [each.resource, each.code]),
+        facts: toFacts(value.hits, item => [item.kind, nameOf(item)]),
+        gaps: value.skipped.map(item => [item.resource, item.code]),
       },
   ),
   probe(
@@ -459,13 +459,13 @@ export const streamProbes: readonly Probe[] = [
       },
   ),
   probe('usage.cluster', inContext, value => ({
-    facts: factsOf([...value.nodes, ...value.namespaces], each => [each.name, each.pods, each.cpu.requests]),
+    facts: toFacts([...value.nodes, ...value.namespaces], item => [item.name, item.pods, item.cpu.requests]),
     gaps: gapsOf([...value.sources, value.metrics]),
   })),
   probe(
     'usage.object',
     ({ context }) => ({ context, ref: cart, labelSelector: 'app.kubernetes.io/name=cart' }),
-    value => ({ facts: { [value.podsInAll]: true }, gaps: gapsOf([value.pods]) }),
+    value => ({ facts: { [value.totalPods]: true }, gaps: gapsOf([value.pods]) }),
   ),
   probe(
     'usage.rows',
@@ -482,9 +482,9 @@ export const streamProbes: readonly Probe[] = [
     inContext,
     value =>
       !value.isLoading && {
-        facts: factsOf(
-          value.counts.filter(each => each.reported > 0),
-          each => [each.policy, each.namespace, each.reported],
+        facts: toFacts(
+          value.counts.filter(item => item.reported > 0),
+          item => [item.policy, item.namespace, item.reported],
         ),
         gaps: value.gaps,
       },

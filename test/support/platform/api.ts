@@ -6,13 +6,13 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { Cluster } from '../../cluster/harness/index.ts'
 
-export function collectionOf({ apiVersion, kind, metadata: { namespace } }: KubeObject): string {
+export function collectionPath({ apiVersion, kind, metadata: { namespace } }: KubeObject): string {
   const plural = `${kind.toLowerCase().replace(/s$/, 'se').replace(/y$/, 'ie')}s`
   const scope = namespace ? `/namespaces/${namespace}` : ''
   return `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}${scope}/${plural}`
 }
 
-export const pathOf = (object: KubeObject): string => `${collectionOf(object)}/${object.metadata.name}`
+export const pathOf = (object: KubeObject): string => `${collectionPath(object)}/${object.metadata.name}`
 
 /** Repeats `attempt` until it succeeds. Throws its last error after the timeout. */
 export async function retry<Result>(
@@ -44,15 +44,15 @@ export class Api {
   async send(method: string, path: string, body?: object): Promise<KubeObject> {
     const type = method === 'PATCH' ? 'application/json-patch+json' : 'application/json'
     const headers = { authorization: 'Bearer admin-token', 'content-type': type }
-    const sent = request(this.#server + path, { method, headers, agent: this.#agent })
-    const [response] = await once(sent.end(JSON.stringify(body)), 'response')
+    const outgoing = request(this.#server + path, { method, headers, agent: this.#agent })
+    const [response] = await once(outgoing.end(JSON.stringify(body)), 'response')
     const content = await text(response)
     if (response.statusCode >= 300) throw new Error(`${method} ${path}: ${content}`)
     return JSON.parse(content)
   }
 
   create(object: KubeObject): Promise<KubeObject> {
-    return this.send('POST', collectionOf(object), object)
+    return this.send('POST', collectionPath(object), object)
   }
 
   async list(path: string): Promise<readonly KubeObject[]> {

@@ -91,7 +91,7 @@ const wrongCa =
   platform =>
     set(target, { [`${path}/caBundle`]: btoa(platform.backends.otherCa) })(platform)
 
-const untilFails =
+const waitForFailure =
   (request: RequestName): Step =>
   async ({ api }) => {
     await retry(() => assert.rejects(send(api, request)))
@@ -101,7 +101,7 @@ const untilFails =
 const blockDeletion =
   (blocker: KubeObject, request: RequestName, deleted: KubeObject, ...content: KubeObject[]): Step =>
   async ({ api }) => {
-    for (const each of [deleted, ...content, blocker]) await api.create(each)
+    for (const item of [deleted, ...content, blocker]) await api.create(item)
     await retry(() => assert.rejects(send(api, request)))
     await api.send('DELETE', pathOf(deleted))
     return async () => {
@@ -140,7 +140,11 @@ const changed = (broken: KubeObject, fields: Record<string, unknown>): Variant =
   steps: [set(broken, fields)],
 })
 const deleted = (broken: KubeObject): Variant => ({ broken, steps: [remove(broken)] })
-const hidden = (broken: KubeObject, step: Step): Variant => ({ broken, steps: [step], needsMetrics: true })
+const metricsOnly = (broken: KubeObject, step: Step): Variant => ({
+  broken,
+  steps: [step],
+  needsMetrics: true,
+})
 const scaledToZero = (backend: Backend): Variant => changed(backend.deployment, { 'spec/replicas': 0 })
 const cannotPull = (backend: Backend, strategy: object = recreate): Variant =>
   changed(backend.deployment, { ...strategy, ...badImage(backend.deployment) })
@@ -171,30 +175,30 @@ const claim = object('v1', 'PersistentVolumeClaim', 'batch/scratch', {
 })
 const quota = object('v1', 'ResourceQuota', 'limited/no-pods', { spec: { hard: { pods: '0' } } })
 const [meshApp, limitedApp] = [deployment('mesh/web'), deployment('limited/report')]
-const shownOnly = { app: 'invoices', 'test-cluster.gatehouse.test/shown-only': 'true' }
+const unmanagedLabels = { app: 'invoices', 'test-cluster.gatehouse.test/shown-only': 'true' }
 
 export const faults: readonly Fault[] = [
   ...group('ingress', 'ingress', {
-    'wrong-ca': hidden(ingressWebhook, wrongCa(ingressWebhook, client)),
+    'wrong-ca': metricsOnly(ingressWebhook, wrongCa(ingressWebhook, client)),
     'malformed-ca': changed(ingressWebhook, { [`${client}/caBundle`]: btoa('placeholder') }),
-    'missing-ca': hidden(ingressWebhook, set(ingressWebhook, { [`${client}/caBundle`]: undefined })),
+    'missing-ca': metricsOnly(ingressWebhook, set(ingressWebhook, { [`${client}/caBundle`]: undefined })),
     'missing-service': deleted(ingress.service),
     'wrong-port': changed(ingressWebhook, { [`${client}/service/port`]: 444 }),
     'wrong-selector': changed(ingress.service, { 'spec/selector': { app: 'typo' } }),
     'bad-image': cannotPull(ingress),
     'stalled-rollout': { ...cannotPull(ingress, surge), blocks: undefined },
     'scaled-to-zero': scaledToZero(ingress),
-    'dead-url': hidden(ingressWebhook, platform =>
+    'dead-url': metricsOnly(ingressWebhook, platform =>
       set(ingressWebhook, {
         [client]: { url: platform.backends.deadUrl, caBundle: btoa(platform.backends.tls.cert) },
       })(platform),
     ),
   }),
   ...group('injector', 'meshPod', {
-    'http-500': hidden(injectorWebhook, misbehave(hosts.injector, 'http500')),
-    'invalid-response': hidden(injectorWebhook, misbehave(hosts.injector, 'invalidResponse')),
-    'rotated-certificate': hidden(injectorWebhook, misbehave(hosts.injector, 'untrustedCertificate')),
-    'closed-target-port': hidden(
+    'http-500': metricsOnly(injectorWebhook, misbehave(hosts.injector, 'http500')),
+    'invalid-response': metricsOnly(injectorWebhook, misbehave(hosts.injector, 'invalidResponse')),
+    'rotated-certificate': metricsOnly(injectorWebhook, misbehave(hosts.injector, 'untrustedCertificate')),
+    'closed-target-port': metricsOnly(
       injector.service,
       set(injector.service, { 'spec/ports/0/targetPort': 9999 }),
     ),
@@ -203,14 +207,17 @@ export const faults: readonly Fault[] = [
     'stalls-deployment': {
       broken: injector.deployment,
       victim: meshApp,
-      steps: [...cannotPull(injector).steps, untilFails('meshPod'), add(meshApp)],
+      steps: [...cannotPull(injector).steps, waitForFailure('meshPod'), add(meshApp)],
     },
   }),
   ...group('gatekeeper', 'namespace', {
     'scaled-to-zero': scaledToZero(gatekeeper),
     'bad-image': cannotPull(gatekeeper),
     bypassed: { ...changed(gatekeeperWebhook, { [`${client}/service/name`]: 'renamed' }), blocks: undefined },
-    'bypassed-by-ca': { ...hidden(gatekeeperWebhook, wrongCa(gatekeeperWebhook, client)), blocks: undefined },
+    'bypassed-by-ca': {
+      ...metricsOnly(gatekeeperWebhook, wrongCa(gatekeeperWebhook, client)),
+      blocks: undefined,
+    },
   }),
   ...group('policy', 'deployment', {
     'missing-parameter': deleted(replicaLimit.parameter),
@@ -229,7 +236,7 @@ export const faults: readonly Fault[] = [
   ...group('conversion', 'database', {
     'missing-service': deleted(operator.service),
     'bad-image': cannotPull(operator),
-    'wrong-ca': hidden(databaseCrd, wrongCa(databaseCrd, 'spec/conversion/webhook/clientConfig')),
+    'wrong-ca': metricsOnly(databaseCrd, wrongCa(databaseCrd, 'spec/conversion/webhook/clientConfig')),
   }),
   ...group('apiservice', 'metrics', {
     'missing-service': deleted(adapter.service),
@@ -241,7 +248,7 @@ export const faults: readonly Fault[] = [
       broken: quota,
       isIntended: true,
       victim: limitedApp,
-      steps: [add(quota), untilFails('limitedPod'), add(limitedApp)],
+      steps: [add(quota), waitForFailure('limitedPod'), add(limitedApp)],
     },
   }),
   ...group('namespace', 'deleteContent', {
@@ -275,7 +282,11 @@ export const faults: readonly Fault[] = [
       // The mock nodes do not check references, so the label keeps them from starting the Pod.
       steps: [
         add(
-          deployment('boutique/invoices', { envFrom: [{ secretRef: { name: 'db-password' } }] }, shownOnly),
+          deployment(
+            'boutique/invoices',
+            { envFrom: [{ secretRef: { name: 'db-password' } }] },
+            unmanagedLabels,
+          ),
         ),
       ],
     },

@@ -10,7 +10,7 @@ import { upgradeRelease } from '../realistic/index.ts'
 import { Api, pathOf, retry } from './api.ts'
 import { type Backends, startBackends } from './backends.ts'
 import { commonObjects, substitutes } from './objects.ts'
-import { untilBlocked } from './oracle.ts'
+import { waitUntilBlocked } from './oracle.ts'
 import { archive, upstreamObjects } from './upstream.ts'
 
 export interface Platform {
@@ -32,7 +32,7 @@ function withCaBundle(original: KubeObject, caBundle: string): KubeObject {
   return object
 }
 
-async function untilRolledOut(api: Api): Promise<void> {
+async function waitForRollout(api: Api): Promise<void> {
   await retry(async () => {
     for (const { metadata, spec, status } of await api.list('/apis/apps/v1/deployments'))
       assert.equal(at(status, 'availableReplicas'), at(spec, 'replicas'), `${metadata.name} is not available`)
@@ -49,21 +49,21 @@ const stages = [
 
 async function install({ api, backends, cluster }: Platform, objects: readonly KubeObject[]): Promise<void> {
   const stageOf = ({ kind }: KubeObject): RegExp | undefined =>
-    stages.find(each => each.test(kind)) ?? stages[1]
+    stages.find(item => item.test(kind)) ?? stages[1]
   for (const stage of stages) {
-    const staged = objects.filter(each => stageOf(each) === stage)
+    const staged = objects.filter(item => stageOf(item) === stage)
     await Promise.all(
-      staged.map(each => retry(() => api.create(withCaBundle(each, btoa(backends.tls.cert))))),
+      staged.map(item => retry(() => api.create(withCaBundle(item, btoa(backends.tls.cert))))),
     )
-    await untilRolledOut(api)
+    await waitForRollout(api)
   }
-  for (const service of objects.filter(each => at(each, 'spec', 'type') === 'LoadBalancer'))
+  for (const service of objects.filter(item => at(item, 'spec', 'type') === 'LoadBalancer'))
     await api.send('PATCH', `${pathOf(service)}/status`, [
       { op: 'add', path: '/status/loadBalancer', value: { ingress: [{ ip: '203.0.113.11' }] } },
     ])
-  await untilBlocked(api, [])
+  await waitUntilBlocked(api, [])
   await upgradeRelease(cluster, release, 'webapp', { replicas: 1 })
-  await untilRolledOut(api)
+  await waitForRollout(api)
 }
 
 /** Uses the upstream manifests if the shared folder has them. Needs Helm and openssl. */

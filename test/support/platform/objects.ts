@@ -1,6 +1,6 @@
 /** Objects of the platform fixture that do not come from upstream manifests. */
 import type { KubeObject } from '#shared/kube/index.ts'
-import { definitions } from '../realistic/definitions.ts'
+import { buildCrds } from '../realistic/definitions.ts'
 
 export const admission = 'admissionregistration.k8s.io/v1'
 export const container = { name: 'app', image: 'registry.example.com/app:1' }
@@ -132,7 +132,7 @@ export const apiService: KubeObject = object(
   },
 )
 
-export const databaseCrd = definitions({ service: { ...operator.service.metadata, path: '/convert' } }).at(
+export const databaseCrd = buildCrds({ service: { ...operator.service.metadata, path: '/convert' } }).at(
   -1,
 ) as KubeObject
 export const database = (version: string, name: string): KubeObject =>

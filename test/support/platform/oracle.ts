@@ -1,7 +1,7 @@
 /** Probes the real API server to find out which requests fail. */
 import assert from 'node:assert/strict'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { type Api, collectionOf, retry } from './api.ts'
+import { type Api, collectionPath, retry } from './api.ts'
 import { container, database, deployment, object } from './objects.ts'
 
 type Probe = (api: Api) => Promise<unknown>
@@ -9,7 +9,7 @@ type Probe = (api: Api) => Promise<unknown>
 const create =
   (created: KubeObject): Probe =>
   api =>
-    api.send('POST', `${collectionOf(created)}?dryRun=All`, created)
+    api.send('POST', `${collectionPath(created)}?dryRun=All`, created)
 const pod = (namespace: string): Probe =>
   create(object('v1', 'Pod', `${namespace}/probe`, { spec: { containers: [container] } }))
 
@@ -55,7 +55,7 @@ export async function assertBlocked(api: Api, expected: readonly RequestName[]):
   assert.deepEqual(new Set(Object.keys(errors)), new Set(expected), message)
 }
 
-export function untilBlocked(api: Api, expected: readonly RequestName[]): Promise<void> {
+export function waitUntilBlocked(api: Api, expected: readonly RequestName[]): Promise<void> {
   return retry(() => assertBlocked(api, expected), 90_000, 400)
 }
 

@@ -24,11 +24,11 @@ function read(file: string): readonly KubeObject[] {
   const needsNamespace = /\/(argo-cd|online-boutique)\//.test(file)
   return parseAllDocuments(readFileSync(file, 'utf8'))
     .map(document => document.toJS())
-    .flatMap(each => each?.items ?? each ?? [])
-    .map(each => {
-      replaceCommands(each)
-      if (needsNamespace && !/^(Cluster|Custom)/.test(each.kind)) each.metadata.namespace = namespace
-      return each
+    .flatMap(manifest => manifest?.items ?? manifest ?? [])
+    .map(manifest => {
+      replaceCommands(manifest)
+      if (needsNamespace && !/^(Cluster|Custom)/.test(manifest.kind)) manifest.metadata.namespace = namespace
+      return manifest
     })
 }
 
@@ -37,7 +37,7 @@ export function upstreamObjects(folder: string, tls: KeyPair): readonly KubeObje
   execFileSync('tar', ['-xzf', archive, '-C', folder])
   const objects = globSync(join(folder, 'platform/**/*.yaml')).sort().flatMap(read)
   const specOf = (kind: string, name: string): unknown =>
-    objects.find(each => each.kind === kind && each.metadata.name === name)?.spec
+    objects.find(manifest => manifest.kind === kind && manifest.metadata.name === name)?.spec
   const ports = [
     { name: 'web', containerPort: 9090 },
     { name: 'reloader-web', containerPort: 8080 },

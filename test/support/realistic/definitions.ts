@@ -22,7 +22,7 @@ function version(name: string, spec: object, storage: boolean, columns: readonly
   }
 }
 
-function definition(name: string, kind: string, spec: object): object {
+function crd(name: string, kind: string, spec: object): object {
   const [plural, ...group] = name.split('.')
   const annotations = name.endsWith('.k8s.io')
     ? { 'api-approved.kubernetes.io': 'unapproved, test fixture' }
@@ -67,10 +67,10 @@ const databaseV1beta1 = {
   properties: { engine, size: replicas, highAvailability: { type: 'boolean' } },
 }
 
-export function definitions(clientConfig: object): readonly object[] {
+export function buildCrds(clientConfig: object): readonly object[] {
   const gateway = 'gateway.networking.k8s.io'
   return [
-    definition(
+    crd(
       'applications.argoproj.io',
       'Application',
       oneVersion(
@@ -79,14 +79,14 @@ export function definitions(clientConfig: object): readonly object[] {
         { name: 'Health Status', type: 'string', jsonPath: '.status.health.status' },
       ),
     ),
-    definition('kustomizations.kustomize.toolkit.fluxcd.io', 'Kustomization', oneVersion('v1', readyColumn)),
-    definition('gitrepositories.source.toolkit.fluxcd.io', 'GitRepository', oneVersion('v1', readyColumn)),
-    definition(`gatewayclasses.${gateway}`, 'GatewayClass', { ...oneVersion('v1'), scope: 'Cluster' }),
-    definition(`gateways.${gateway}`, 'Gateway', oneVersion('v1')),
-    definition(`httproutes.${gateway}`, 'HTTPRoute', oneVersion('v1')),
-    definition('issuers.cert-manager.io', 'Issuer', oneVersion('v1', readyColumn)),
-    definition('certificates.cert-manager.io', 'Certificate', oneVersion('v1', readyColumn)),
-    definition(realistic.databaseCrd, 'Database', {
+    crd('kustomizations.kustomize.toolkit.fluxcd.io', 'Kustomization', oneVersion('v1', readyColumn)),
+    crd('gitrepositories.source.toolkit.fluxcd.io', 'GitRepository', oneVersion('v1', readyColumn)),
+    crd(`gatewayclasses.${gateway}`, 'GatewayClass', { ...oneVersion('v1'), scope: 'Cluster' }),
+    crd(`gateways.${gateway}`, 'Gateway', oneVersion('v1')),
+    crd(`httproutes.${gateway}`, 'HTTPRoute', oneVersion('v1')),
+    crd('issuers.cert-manager.io', 'Issuer', oneVersion('v1', readyColumn)),
+    crd('certificates.cert-manager.io', 'Certificate', oneVersion('v1', readyColumn)),
+    crd(realistic.databaseCrd, 'Database', {
       versions: [
         version('v1', databaseV1, true, [readyColumn]),
         version('v1beta1', databaseV1beta1, false, [readyColumn]),

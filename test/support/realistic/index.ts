@@ -12,7 +12,7 @@ import { isolatedEnv } from '../cli.ts'
 import { findTool } from '../tools.ts'
 import { createKeyPair, type KeyPair, startConversionWebhook } from './conversion.ts'
 import { customResources, managedObjects } from './customResources.ts'
-import { definitions } from './definitions.ts'
+import { buildCrds } from './definitions.ts'
 import { realistic } from './names.ts'
 import { infrastructure, namespaces, policies } from './platform.ts'
 
@@ -28,7 +28,8 @@ interface ReleaseName {
 
 const timeout = '--timeout=180s'
 const homeOf = (cluster: Cluster): string => join(cluster.dir, 'realistic')
-const documents = (objects: readonly object[]): string => objects.map(each => JSON.stringify(each)).join('\n')
+const documents = (objects: readonly object[]): string =>
+  objects.map(object => JSON.stringify(object)).join('\n')
 
 /** Runs the real helm as the cluster's admin, and returns its output. Throws if helm fails. */
 export async function runHelm(
@@ -63,7 +64,7 @@ export async function installRealistic(cluster: Cluster, size: 'full' | 'small' 
   const tls = await createKeyPair(homeOf(cluster))
   const conversion = await startConversionWebhook(cluster, tls)
   await create(cluster, [...namespaces.slice(0, limit), ...infrastructure, ...conversion.objects])
-  await create(cluster, definitions(conversion.clientConfig))
+  await create(cluster, buildCrds(conversion.clientConfig))
   await serveMetrics(cluster)
   await Promise.all([
     installCheckout(cluster),

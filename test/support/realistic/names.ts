@@ -19,7 +19,7 @@ const platformNamespaces = [
   'gateways',
 ]
 
-const numbered = (index: number): string => String(index + 1).padStart(3, '0')
+const formatIndex = (index: number): string => String(index + 1).padStart(3, '0')
 const tenantAt = (index: number): string => tenants[index % tenants.length] ?? ''
 
 /** Names and values of the objects in the realistic fixture. */
@@ -29,14 +29,14 @@ export const realistic = {
   /** 200 namespaces, in addition to the four built-in ones. */
   namespaces: [
     ...platformNamespaces,
-    ...Array.from({ length: 192 }, (_, index) => `tenant-${tenantAt(index)}-${numbered(index)}`),
+    ...Array.from({ length: 192 }, (_, index) => `tenant-${tenantAt(index)}-${formatIndex(index)}`),
   ],
   /** 300 policies with 50-character names, each with a binding of the same name. They match tenant namespaces only. */
   policies: Array.from({ length: 300 }, (_, index) =>
     `${tenantAt(index)}-workloads-must-not-use-reserved-label-prefixes`
       .slice(0, 46)
       .replace(/-$/, 's')
-      .concat(`-${numbered(index)}`),
+      .concat(`-${formatIndex(index)}`),
   ),
   releases: {
     /** Three revisions. Deployment, Service, Ingress, ConfigMap, Secret and ServiceAccount `checkout`, and hooks. */

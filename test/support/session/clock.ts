@@ -4,8 +4,8 @@ import { type Clock, systemClock } from '#shared/async/index.ts'
 export class TestClock implements Clock {
   /** Milliseconds added to `now()`. */
   dateOffset = 0
-  #passed = 0
-  running = 0
+  #elapsedOffset = 0
+  activeTimers = 0
   readonly #speed: number
 
   constructor(speed = 1) {
@@ -17,23 +17,23 @@ export class TestClock implements Clock {
   }
 
   elapsed(): number {
-    return performance.now() + this.#passed
+    return performance.now() + this.#elapsedOffset
   }
 
   /** Advances the reported time without firing timers early. */
-  pass(milliseconds: number): void {
-    this.dateOffset += milliseconds
-    this.#passed += milliseconds
+  advance(ms: number): void {
+    this.dateOffset += ms
+    this.#elapsedOffset += ms
   }
 
-  after(milliseconds: number, run: () => void): { cancel(): void } {
-    this.running++
+  after(ms: number, run: () => void): { cancel(): void } {
+    this.activeTimers++
     let isRunning = true
     const end = (): void => {
-      if (isRunning) this.running--
+      if (isRunning) this.activeTimers--
       isRunning = false
     }
-    const timer = systemClock.after(milliseconds / this.#speed, () => {
+    const timer = systemClock.after(ms / this.#speed, () => {
       end()
       run()
     })

@@ -19,13 +19,13 @@ const entry: ContextEntry = {
   signIn: { type: 'none' },
   namespace: '',
   isCurrent: false,
-  isProtected: false,
-  colour: 0,
-  borrowed: [],
+  isReadOnly: false,
+  color: 0,
+  mergeNotes: [],
   needsConsent: false,
 }
 
-export function contextTo(server: string, more: Partial<ResolvedContext> = {}): ResolvedContext {
+export function createTestContext(server: string, overrides: Partial<ResolvedContext> = {}): ResolvedContext {
   return {
     id: entry.id,
     name: entry.name,
@@ -38,7 +38,7 @@ export function contextTo(server: string, more: Partial<ResolvedContext> = {}): 
     disableCompression: false,
     namespace: 'shop',
     authentication: { type: 'none' },
-    ...more,
+    ...overrides,
   }
 }
 
@@ -53,7 +53,10 @@ interface OpenOptions {
   readonly recorder?: Recorder
 }
 
-export function openTo(target: ResolvedContext | SessionTarget, options: OpenOptions): OpenedSession {
+export function openTestSession(
+  target: ResolvedContext | SessionTarget,
+  options: OpenOptions,
+): OpenedSession {
   const {
     settings,
     clock = systemClock,
@@ -77,24 +80,24 @@ export function openTo(target: ResolvedContext | SessionTarget, options: OpenOpt
 }
 
 /** Resolves when the state matches. By default, waits for the first connection attempt to finish. */
-export function stateWhen(
+export function waitForState(
   session: ClusterSession,
-  isWanted: (state: SessionState) => boolean = ({ phase }) => phase !== 'connecting',
+  predicate: (state: SessionState) => boolean = ({ phase }) => phase !== 'connecting',
 ): Promise<SessionState> {
   const { promise, resolve } = Promise.withResolvers<SessionState>()
-  const look = (): void => {
-    if (!isWanted(session.state.get())) return
+  const check = (): void => {
+    if (!predicate(session.state.get())) return
     unsubscribe()
     resolve(session.state.get())
   }
-  const unsubscribe = session.state.subscribe(look)
-  look()
+  const unsubscribe = session.state.subscribe(check)
+  check()
   return promise
 }
 
-export const reading = (path: string, more: Partial<ApiRequest> = {}): ApiRequest => ({
+export const getRequest = (path: string, overrides: Partial<ApiRequest> = {}): ApiRequest => ({
   method: 'GET',
   path,
   purpose: `read ${path}`,
-  ...more,
+  ...overrides,
 })

@@ -21,17 +21,17 @@ export const pods: ResourceInfo = {
 }
 
 /** A minimal session for test servers, with one connection pool and no authentication flow. */
-export class PlainSession implements ClusterSession {
+export class TestSession implements ClusterSession {
   readonly context: string
   readonly state: Observable<SessionState>
   readonly lastError = new Observable(null)
   readonly wakeups = new Observable(0)
-  readonly isProtected = false
+  readonly isReadOnly = false
   readonly connect = (): never => {
     throw new Error('TestSession does not support connect')
   }
   readonly namespaces = new Observable<readonly string[]>([])
-  suspicions = 0
+  suspectCalls = 0
   lastResponseAt = Number.NEGATIVE_INFINITY
   readonly #base: string
   readonly #agent: Agent
@@ -45,16 +45,16 @@ export class PlainSession implements ClusterSession {
     this.state = new Observable<SessionState>({ context, phase: 'ready', since: 0 })
   }
 
-  become(phase: SessionPhase): void {
+  setPhase(phase: SessionPhase): void {
     this.state.set({ context: this.context, phase, since: 1 })
     if (phase === 'ready') this.wake()
   }
 
-  namedNamespaces(): readonly string[] {
+  knownNamespaces(): readonly string[] {
     return this.namespaces.get()
   }
 
-  onNamedNamespaces(listener: (added: readonly string[]) => void): () => void {
+  onKnownNamespacesChange(listener: (added: readonly string[]) => void): () => void {
     return this.namespaces.subscribe(listener)
   }
 
@@ -62,11 +62,11 @@ export class PlainSession implements ClusterSession {
     this.wakeups.set(this.wakeups.get() + 1)
   }
 
-  suspect(): void {
-    this.suspicions++
+  reportUnresponsive(): void {
+    this.suspectCalls++
   }
 
-  figures(): never {
+  getStats(): never {
     throw new Error('TestSession does not collect statistics')
   }
 
@@ -89,7 +89,7 @@ export class PlainSession implements ClusterSession {
       const isAborted = request.signal?.aborted === true
       throw new AppError({ kind: isAborted ? 'cancelled' : 'unreachable', message: String(cause) }, { cause })
     })
-    if (statusCode >= 300) throw answerError(statusCode, await body.text(), headers['retry-after'])
+    if (statusCode >= 300) throw responseError(statusCode, await body.text(), headers['retry-after'])
     return {
       status: statusCode,
       headers: {},
@@ -102,7 +102,7 @@ export class PlainSession implements ClusterSession {
   }
 }
 
-const kinds: ReadonlyMap<number, AppErrorKind> = new Map([
+const errorKinds: ReadonlyMap<number, AppErrorKind> = new Map([
   [400, 'invalid'],
   [401, 'loginNeeded'],
   [403, 'denied'],
@@ -113,9 +113,9 @@ const kinds: ReadonlyMap<number, AppErrorKind> = new Map([
   [429, 'throttled'],
 ])
 
-function answerError(status: number, text: string, retryAfter: unknown): AppError {
+function responseError(status: number, text: string, retryAfter: unknown): AppError {
   return new AppError({
-    kind: kinds.get(status) ?? 'serverFault',
+    kind: errorKinds.get(status) ?? 'serverFault',
     message: text.slice(0, 200),
     status,
     ...(typeof retryAfter === 'string' ? { retryAfterSeconds: Number(retryAfter) } : {}),
@@ -123,7 +123,7 @@ function answerError(status: number, text: string, retryAfter: unknown): AppErro
 }
 
 /** An API client with static discovery data. */
-export class PlainApi<S extends ClusterSession = PlainSession> implements ApiClient {
+export class TestApi<S extends ClusterSession = TestSession> implements ApiClient {
   readonly session: S
   readonly discovery: Observable<Discovery>
   allowed: readonly string[] = []
@@ -145,17 +145,17 @@ export class PlainApi<S extends ClusterSession = PlainSession> implements ApiCli
     return Promise.resolve(this.allowed)
   }
 
-  findKind = (): never => unused()
-  get = (): never => unused()
-  list = (): never => unused()
-  schema = (): never => unused()
-  refreshDiscovery = (): never => unused()
+  findKind = (): never => notImplemented()
+  get = (): never => notImplemented()
+  list = (): never => notImplemented()
+  schema = (): never => notImplemented()
+  refreshDiscovery = (): never => notImplemented()
 
   close(): void {
     this.session.close()
   }
 }
 
-function unused(): never {
+function notImplemented(): never {
   throw new Error('not implemented in TestApi')
 }

@@ -1,18 +1,18 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
-import { gapOf, isMapping, type Known, type KubeObject } from '#shared/kube/index.ts'
+import { getListError, isMapping, type KubeObject, type ObjectListState } from '#shared/kube/index.ts'
 import { isEngineObject } from '#shared/policy/audit/engines.ts'
 
 /** Error `reason` for a requested policy or namespace that does not exist. */
-export const notThere = 'NotThere'
+export const notFoundReason = 'NotThere'
 
 /** The audit request and the existing policies to validate it against. */
-export interface Asked {
+export interface AuditSelection {
   /** Policy names, or null for all policies. */
   readonly policies: readonly string[] | null
   /** Null if the audit has no draft. */
   readonly draft: readonly KubeObject[] | null
-  readonly known: readonly Known[]
+  readonly policyLists: readonly ObjectListState[]
   /** The names of engine policies and constraints. */
   readonly engineNames?: readonly string[]
 }
@@ -21,15 +21,24 @@ export interface Asked {
  * Returns an error if a requested policy does not exist or the draft has nothing to evaluate. Skips
  * validation while a policy list is incomplete, since a missing policy could make the request valid.
  */
-export function refusalOf({ policies, draft, known, engineNames = [] }: Asked): AppErrorBody | null {
-  if (known.some(each => each.state === 'loading' || gapOf(each) !== null)) return null
-  const there = [...known.flatMap(each => (each.state === 'known' ? each.items : [])), ...(draft ?? [])]
-  const names = new Set([...there.filter(isPolicy).map(({ metadata }) => metadata.name), ...engineNames])
+export function validateSelection({
+  policies,
+  draft,
+  policyLists,
+  engineNames = [],
+}: AuditSelection): AppErrorBody | null {
+  if (policyLists.some(list => list.state === 'loading' || getListError(list) !== null)) return null
+  const objects = [
+    ...policyLists.flatMap(list => (list.state === 'known' ? list.items : [])),
+    ...(draft ?? []),
+  ]
+  const names = new Set([...objects.filter(isPolicy).map(({ metadata }) => metadata.name), ...engineNames])
   const missing = (policies ?? []).filter(name => !names.has(name))
-  if (missing.length > 0) return refusal(`Policy not found: ${quoted(missing)}. Check the spelling.`)
+  if (missing.length > 0)
+    return notFoundError(`Policy not found: ${quoteNames(missing)}. Check the spelling.`)
   if (
     draft === null ||
-    draft.some(object => isTried(object) || isEngineObject(object) || isParameter(object, there))
+    draft.some(object => affectsAdmission(object) || isEngineObject(object) || isParameter(object, objects))
   )
     return null
   return {
@@ -42,7 +51,7 @@ export function refusalOf({ policies, draft, known, engineNames = [] }: Asked): 
  * Returns the namespaces that do not exist. Unreadable namespaces are assumed to exist.
  * @throws AppError `cancelled`
  */
-export async function missingNamespaces(
+export async function findMissingNamespaces(
   api: ApiClient,
   namespaces: readonly string[],
   signal: AbortSignal,
@@ -58,21 +67,21 @@ export async function missingNamespaces(
       return error.body.kind === 'gone'
     }
   }
-  const found = await Promise.all(namespaces.map(async name => ((await isMissing(name)) ? [name] : [])))
-  return found.flat()
+  const missing = await Promise.all(namespaces.map(async name => ((await isMissing(name)) ? [name] : [])))
+  return missing.flat()
 }
 
 /** @throws AppError if `missing` is not empty */
-export function refuseNamespaces(missing: readonly string[]): void {
+export function throwIfNamespacesMissing(missing: readonly string[]): void {
   if (missing.length > 0)
-    throw new AppError(refusal(`Namespace not found: ${quoted(missing)}. Check the spelling.`))
+    throw new AppError(notFoundError(`Namespace not found: ${quoteNames(missing)}. Check the spelling.`))
 }
 
-function refusal(message: string): AppErrorBody {
-  return { kind: 'gone', reason: notThere, message }
+function notFoundError(message: string): AppErrorBody {
+  return { kind: 'gone', reason: notFoundReason, message }
 }
 
-function quoted(names: readonly string[]): string {
+function quoteNames(names: readonly string[]): string {
   return names.map(name => `“${name}”`).join(', ')
 }
 
@@ -81,16 +90,16 @@ function isPolicy({ kind }: KubeObject): boolean {
 }
 
 /** Namespaces count because selectors match on their labels. */
-function isTried({ kind, apiVersion }: KubeObject): boolean {
+function affectsAdmission({ kind, apiVersion }: KubeObject): boolean {
   return (
     /^(?:Validating|Mutating)(?:AdmissionPolicy(?:Binding)?|WebhookConfiguration)$/.test(kind) ||
     (kind === 'Namespace' && apiVersion === 'v1')
   )
 }
 
-function isParameter({ apiVersion, kind }: KubeObject, there: readonly KubeObject[]): boolean {
-  return there.filter(isPolicy).some(({ spec }) => {
-    const wanted = isMapping(spec) ? spec.paramKind : undefined
-    return isMapping(wanted) && wanted.apiVersion === apiVersion && wanted.kind === kind
+function isParameter({ apiVersion, kind }: KubeObject, objects: readonly KubeObject[]): boolean {
+  return objects.filter(isPolicy).some(({ spec }) => {
+    const paramKind = isMapping(spec) ? spec.paramKind : undefined
+    return isMapping(paramKind) && paramKind.apiVersion === apiVersion && paramKind.kind === kind
   })
 }

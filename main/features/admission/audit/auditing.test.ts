@@ -4,14 +4,14 @@ import type { ObjectWatch } from '#main/cluster/watch/index.ts'
 import { type Clock, Observable, systemClock } from '#shared/async/index.ts'
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
 import { reportBudget } from '#test/support/budget.ts'
-import { Auditing } from './auditing.ts'
+import { AuditSession } from './auditing.ts'
 
 const group = 'admissionregistration.k8s.io'
-const kinds = ['Validating', 'Mutating'].flatMap(flavour =>
-  ['AdmissionPolicy', 'AdmissionPolicyBinding'].map(kind => `${flavour}${kind}`),
+const kinds = ['Validating', 'Mutating'].flatMap(prefix =>
+  ['AdmissionPolicy', 'AdmissionPolicyBinding'].map(kind => `${prefix}${kind}`),
 )
 
-function info(kind: string, over: Partial<ResourceInfo>): ResourceInfo {
+function info(kind: string, overrides: Partial<ResourceInfo>): ResourceInfo {
   return {
     group,
     version: 'v1',
@@ -24,7 +24,7 @@ function info(kind: string, over: Partial<ResourceInfo>): ResourceInfo {
     verbs: ['list', 'watch'],
     preferred: true,
     subresources: [],
-    ...over,
+    ...overrides,
   }
 }
 
@@ -61,47 +61,53 @@ const configMap: KubeObject = {
 const namespace: KubeObject = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'a' } }
 
 /** Runs 100 times faster than real time. */
-const hurried: Clock = {
+const fastClock: Clock = {
   ...systemClock,
   elapsed: () => performance.now() * 100,
   after: (milliseconds, run) => systemClock.after(milliseconds / 100, run),
 }
 
-const open: Auditing[] = []
+const sessions: AuditSession[] = []
 afterEach(() => {
-  for (const each of open.splice(0)) each.close()
+  for (const item of sessions.splice(0)) item.close()
 })
 
-interface Audited {
+interface RunOptions {
   /** Kinds whose watches never sync. */
-  readonly unread?: readonly string[]
+  readonly stalledKinds?: readonly string[]
   readonly clock?: Clock
-  readonly onChange?: (auditing: Auditing) => void
+  readonly onChange?: (session: AuditSession) => void
 }
 
 /** Runs an audit against a fake cluster with these objects. */
-async function audited(objects: readonly KubeObject[], over: Audited = {}): Promise<Auditing> {
-  const { unread = [], clock = hurried, onChange = () => undefined } = over
-  const of = (resource: string): readonly KubeObject[] => {
-    const kind = served.find(each => each.resource === resource)?.kind
-    return objects.filter(each => each.kind === kind)
+async function runAudit(objects: readonly KubeObject[], overrides: RunOptions = {}): Promise<AuditSession> {
+  const { stalledKinds = [], clock = fastClock, onChange = () => undefined } = overrides
+  const listObjects = (resource: string): readonly KubeObject[] => {
+    const kind = served.find(item => item.resource === resource)?.kind
+    return objects.filter(item => item.kind === kind)
   }
   const api = {
     context: 'c',
     discovery: new Observable({ resources: served, failures: [], readAt: 1 }),
     find: () => null,
-    findKind: (_: string, kind: string) => served.find(each => each.kind === kind) ?? null,
+    findKind: (_: string, kind: string) => served.find(item => item.kind === kind) ?? null,
     schema: async () => ({ root: null, schemas: {} }),
-    list: async (wanted: ResourceInfo) => ({ items: of(wanted.resource), continue: '', remaining: 0 }),
+    list: async (resourceInfo: ResourceInfo) => ({
+      items: listObjects(resourceInfo.resource),
+      continue: '',
+      remaining: 0,
+    }),
     session: { state: new Observable({ serverVersion: 'v1.36.3' }) },
   } as unknown as ApiClient
   const watches = {
     objects: (_: unknown, { resource }: { readonly resource: { readonly resource: string } }) => {
-      const isUnread = unread.includes(served.find(each => each.resource === resource.resource)?.kind ?? '')
+      const isStalled = stalledKinds.includes(
+        served.find(item => item.resource === resource.resource)?.kind ?? '',
+      )
       return {
-        phase: { get: () => ({ phase: isUnread ? 'loading' : 'live' }) },
-        objects: new Map(of(resource.resource).map(each => [each.metadata.name, each])),
-        isSynced: !isUnread,
+        phase: { get: () => ({ phase: isStalled ? 'loading' : 'live' }) },
+        objects: new Map(listObjects(resource.resource).map(item => [item.metadata.name, item])),
+        isSynced: !isStalled,
         subscribe: () => () => undefined,
         release: () => undefined,
       } as unknown as ObjectWatch
@@ -109,21 +115,21 @@ async function audited(objects: readonly KubeObject[], over: Audited = {}): Prom
   }
   const opa = { evaluate: async () => new Map() }
   const sourcesFor = <Sources>(_context: string, sources: Sources) => sources
-  const setup = { api, watches, clock, opa, isDump: false, sourcesFor, onChange: () => onChange(auditing) }
-  const auditing: Auditing = new Auditing(setup, { context: 'c' })
-  open.push(auditing)
-  await auditing.ended
-  return auditing
+  const setup = { api, watches, clock, opa, isSnapshot: false, sourcesFor, onChange: () => onChange(session) }
+  const session: AuditSession = new AuditSession(setup, { context: 'c' })
+  sessions.push(session)
+  await session.ended
+  return session
 }
 
-const none = new AbortController().signal
+const signal = new AbortController().signal
 
 it('reports policy lists that time out as gaps, in the view and in exports', async () => {
-  const auditing = await audited([policy, binding, configMap, namespace], { unread: kinds })
-  const { state, gaps } = auditing.view()
+  const session = await runAudit([policy, binding, configMap, namespace], { stalledKinds: kinds })
+  const { state, gaps } = session.view()
   const texts = kinds.map(kind => `Timed out loading ${kind}.`)
   expect([state, gaps.map(({ message }) => message).sort()]).toEqual(['done', texts.sort()])
-  const { text } = await auditing.file('json', none)
+  const { text } = await session.exportFile('json', signal)
   expect(JSON.parse(text)).toMatchObject({
     findings: [],
     gaps: expect.arrayContaining(texts),
@@ -132,20 +138,20 @@ it('reports policy lists that time out as gaps, in the view and in exports', asy
 }, 120_000)
 
 it('exports the findings in every format while the audit is open', async () => {
-  const auditing = await audited([policy, binding, configMap, namespace])
-  expect(auditing.view()).toMatchObject({ state: 'done', gaps: [], totals: { findings: 1, omitted: 0 } })
+  const session = await runAudit([policy, binding, configMap, namespace])
+  expect(session.view()).toMatchObject({ state: 'done', gaps: [], totals: { findings: 1, omitted: 0 } })
   for (const format of ['csv', 'json', 'sarif'] as const)
-    expect((await auditing.file(format, none)).text).toContain('ValidatingAdmissionPolicy')
+    expect((await session.exportFile(format, signal)).text).toContain('ValidatingAdmissionPolicy')
 }, 120_000)
 
-const many = (count: number): readonly KubeObject[] =>
-  Array.from({ length: count }, (_, at) => ({
+const configMaps = (count: number): readonly KubeObject[] =>
+  Array.from({ length: count }, (_, index) => ({
     ...configMap,
-    metadata: { name: 'x', namespace: 'a', uid: `${at}` },
+    metadata: { name: 'x', namespace: 'a', uid: `${index}` },
   }))
 
 /** Takes a few milliseconds per object. */
-const slow: KubeObject = {
+const slowPolicy: KubeObject = {
   ...policy,
   spec: {
     ...(policy.spec as object),
@@ -158,31 +164,31 @@ const slow: KubeObject = {
 
 it.each([
   ['after the current batch', systemClock],
-  ['during a batch', hurried],
+  ['during a batch', fastClock],
 ])(
   'cancels promptly %s, keeps its findings and marks exports as incomplete',
-  async (_how, clock) => {
-    let cancelled = 0
-    const auditing = await audited([slow, binding, namespace, ...many(20_000)], {
+  async (_name, clock) => {
+    let canceledAt = 0
+    const session = await runAudit([slowPolicy, binding, namespace, ...configMaps(20_000)], {
       clock,
-      onChange: each => {
-        if (cancelled > 0 || each.view().done === 0) return
-        cancelled = performance.now()
-        each.cancel()
+      onChange: item => {
+        if (canceledAt > 0 || item.view().done === 0) return
+        canceledAt = performance.now()
+        item.cancel()
       },
     })
-    const took = performance.now() - cancelled
-    const { state, done, wanted, totals } = auditing.view()
-    expect([state, wanted, totals.findings]).toEqual(['cancelled', 20_000, done])
+    const durationMs = performance.now() - canceledAt
+    const { state, done, total, totals } = session.view()
+    expect([state, total, totals.findings]).toEqual(['cancelled', 20_000, done])
     expect(done).toBeGreaterThan(0)
     expect(done).toBeLessThan(10_000)
-    reportBudget('audit.cancel', took, 'ms', 8000)
+    reportBudget('audit.cancel', durationMs, 'ms', 8000)
     for (const format of ['csv', 'json', 'sarif'] as const) {
-      const { text } = await auditing.file(format, none)
+      const { text } = await session.exportFile(format, signal)
       expect(text).toContain(`it stopped after ${done.toLocaleString('en-US')} of 20,000 objects.`)
       expect(text.split('ValidatingAdmissionPolicy').length).toBeGreaterThan(done)
     }
-    expect((await auditing.file('sarif', none)).text).toContain('"executionSuccessful": false')
+    expect((await session.exportFile('sarif', signal)).text).toContain('"executionSuccessful": false')
   },
   120_000,
 )

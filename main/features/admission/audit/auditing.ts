@@ -1,15 +1,15 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
-import { staleText } from '#shared/admission/trace/stale.ts'
+import { formatStaleWarning } from '#shared/admission/trace/stale.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
 import type { AuditFile, AuditRequest, AuditView } from '#shared/ipc/index.ts'
 import { type KubeObject, minorOf, type ResourceInfo, textAt } from '#shared/kube/index.ts'
-import { allOf } from '#shared/policy/audit/auditor.ts'
+import { admissionKindQuery } from '#shared/policy/audit/auditor.ts'
 import { compact } from '#shared/policy/audit/reported.ts'
 import { AuditTally } from '#shared/policy/audit/tally.ts'
-import type { AuditFinding, AuditRemarks, EngineAudit, NotEvaluated } from '#shared/policy/audit/types.ts'
+import type { AuditCaveats, AuditFinding, EngineAudit, NotEvaluated } from '#shared/policy/audit/types.ts'
 import type { OwnerIndex } from '../owners.ts'
 import type { SnapshotChecks } from '../snapshotChecks.ts'
 import { AdmissionWorker } from '../trace/admissionWorker.ts'
@@ -18,18 +18,26 @@ import { maskTexts } from '../trace/mask.ts'
 import type { AuditJob } from '../trace/messages.ts'
 import { ClusterStateLoader } from '../trace/stateLoader.ts'
 import { assumedAdmin, assumedVersion } from '../trace/user.ts'
-import { missingNamespaces, refusalOf, refuseNamespaces } from './asked.ts'
-import { draftOf, missingBindings } from './draft.ts'
+import { findMissingNamespaces, throwIfNamespacesMissing, validateSelection } from './asked.ts'
+import { createMissingBindings, toDraft } from './draft.ts'
 import type { AuditProgress, ObjectId, Review } from './messages.ts'
 import { withRego } from './rego.ts'
-import { aborted, discovered, gapIn, nothingLeft, partialText, readLimit, tolerate } from './waiting.ts'
+import {
+  formatIncompleteMessage,
+  getLoadError,
+  ignoreAppError,
+  loadTimeoutMs,
+  noResultsError,
+  waitForAbort,
+  waitForDiscovery,
+} from './waiting.ts'
 
-export interface AuditingSetup {
+export interface AuditSessionOptions {
   readonly api: ApiClient
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
   readonly opa: Pick<Opa, 'evaluate'>
-  readonly isDump: boolean
+  readonly isSnapshot: boolean
   readonly sourcesFor: SnapshotChecks['sourcesFor']
   readonly onChange: () => void
   readonly review?: Review
@@ -38,42 +46,42 @@ export interface AuditingSetup {
 
 /** Objects per list page, and the largest batch sent to the worker. */
 const pageSize = 250
-const pageLimit = 30_000
+const jobTimeoutMs = 30_000
 /** How long the current batch may continue after cancellation before it is discarded. */
-const cancelGrace = 400
+const cancelGraceMs = 400
 /** Target batch duration. The batch size halves above `max` and doubles below `min`. */
-const batchTime = { least: 100, most: 300 }
-const countsAtOnce = 4
+const batchDurationMs = { min: 100, max: 300 }
+const countConcurrency = 4
 
 const policyKinds = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy']
 const bindingKinds = ['ValidatingAdmissionPolicyBinding', 'MutatingAdmissionPolicyBinding']
 
 type Page = Awaited<ReturnType<ApiClient['list']>>
 
-let audits = 0
+let lastAuditId = 0
 
 /** Runs one audit and keeps its results until `close` is called. */
-export class Auditing {
-  readonly run = `audit-${++audits}`
-  readonly #world: string
-  readonly #setup: AuditingSetup
+export class AuditSession {
+  readonly run = `audit-${++lastAuditId}`
+  readonly #stateKey: string
+  readonly #options: AuditSessionOptions
   readonly #request: AuditRequest
   /** The worker stores the findings, so it must not exit when idle. */
-  readonly #thread = new AdmissionWorker({ idleAfter: null })
+  readonly #worker = new AdmissionWorker({ idleMs: null })
   /** Aborts cluster reads. */
-  readonly #stopping = new AbortController()
+  readonly #readAbort = new AbortController()
   /** Aborts the current batch. Earlier findings remain in the worker. */
-  readonly #closing = new AbortController()
+  readonly #jobAbort = new AbortController()
   /** Generation of the worker that has the findings. They are lost if the worker restarts. */
-  #heldBy: number | null = null
+  #resultsGeneration: number | null = null
   #batchSize = pageSize
-  readonly #began: number
-  readonly #beganAt: number
-  readonly #feed: ClusterStateLoader
+  readonly #startElapsedMs: number
+  readonly #startedAt: number
+  readonly #loader: ClusterStateLoader
   readonly #gaps: AppErrorBody[] = []
   readonly #engineGaps: string[] = []
   readonly #findings: AuditFinding[] = []
-  #fetching: Promise<readonly AuditFinding[]> = Promise.resolve([])
+  #pendingFetch: Promise<readonly AuditFinding[]> = Promise.resolve([])
   #isClosed = false
   readonly #assumptions: string[] = [
     'Each object is evaluated as a CREATE request from a member of system:masters. Policies that match only UPDATE are evaluated with an UPDATE request that changes nothing.',
@@ -81,31 +89,31 @@ export class Auditing {
   #changed = Promise.withResolvers<void>()
   #state: AuditView['state'] = 'reading'
   #problem: Pick<AuditView, 'error' | 'line' | 'column'> = {}
-  #fault: unknown = null
+  #unexpectedError: unknown = null
   #progress: AuditProgress | null = null
   #done = 0
-  #wanted = 0
-  #took: number | null = null
+  #total = 0
+  #durationMs: number | null = null
   #draft: readonly KubeObject[] | null = null
   readonly ended: Promise<void>
 
-  constructor(setup: AuditingSetup, request: AuditRequest) {
-    this.#setup = setup
-    this.#world = newStateKey(setup.api.context)
+  constructor(options: AuditSessionOptions, request: AuditRequest) {
+    this.#options = options
+    this.#stateKey = newStateKey(options.api.context)
     this.#request = request
-    const { api, watches, clock, isDump } = setup
-    this.#began = clock.elapsed()
-    this.#beganAt = clock.now()
-    this.#feed = new ClusterStateLoader({
+    const { api, watches, clock, isSnapshot } = options
+    this.#startElapsedMs = clock.elapsed()
+    this.#startedAt = clock.now()
+    this.#loader = new ClusterStateLoader({
       api,
       watches,
       now: () => clock.now(),
-      told: sources => setup.sourcesFor(api.context, sources),
-      isDump,
+      wrapSources: sources => options.sourcesFor(api.context, sources),
+      isSnapshot,
       self: null,
-      onChange: () => this.#noteChange(),
+      onChange: () => this.#handleChange(),
     })
-    this.ended = this.#go()
+    this.ended = this.#execute()
   }
 
   get hasDraft(): boolean {
@@ -113,8 +121,8 @@ export class Auditing {
   }
 
   view(): AuditView {
-    if (this.#fault !== null) throw this.#fault
-    const { clock } = this.#setup
+    if (this.#unexpectedError !== null) throw this.#unexpectedError
+    const { clock } = this.#options
     const {
       totals = new AuditTally().totals,
       groups = [],
@@ -127,12 +135,12 @@ export class Auditing {
       state: this.#state,
       ...this.#problem,
       done: this.#done,
-      wanted: Math.max(this.#wanted, this.#done),
-      took: this.#took ?? clock.elapsed() - this.#began,
+      total: Math.max(this.#total, this.#done),
+      durationMs: this.#durationMs ?? clock.elapsed() - this.#startElapsedMs,
       policies,
       totals,
       ...(engines === undefined ? {} : { engines }),
-      groups: maskTexts(groups, this.#feed.heldSecrets()),
+      groups: maskTexts(groups, this.#loader.loadedSecrets()),
       otherGroups,
       gaps: this.#gaps,
       assumptions: this.#assumptions,
@@ -142,15 +150,19 @@ export class Auditing {
   /** The result of a review so far. */
   impact(): Pick<AuditProgress, 'impact' | 'skipsSecrets' | 'resources'> {
     const { impact = [], skipsSecrets = false, resources = [] } = this.#progress ?? {}
-    const written = this.#setup.review?.changes.flatMap(({ after }) => after ?? []) ?? []
-    return { impact: maskTexts(impact, [...this.#feed.heldSecrets(), ...written]), skipsSecrets, resources }
+    const written = this.#options.review?.changes.flatMap(({ after }) => after ?? []) ?? []
+    return {
+      impact: maskTexts(impact, [...this.#loader.loadedSecrets(), ...written]),
+      skipsSecrets,
+      resources,
+    }
   }
 
   /** Stops the audit and keeps the findings so far. */
   cancel(): void {
-    this.#stopping.abort()
-    this.#setup.clock.after(cancelGrace, () => {
-      if (this.#state === 'reading' || this.#state === 'running') this.#closing.abort()
+    this.#readAbort.abort()
+    this.#options.clock.after(cancelGraceMs, () => {
+      if (this.#state === 'reading' || this.#state === 'running') this.#jobAbort.abort()
     })
   }
 
@@ -158,18 +170,21 @@ export class Auditing {
    * @param engines replaces the audit's own engine results, for example to add reported ones
    * @throws AppError if no results are available
    */
-  async file(
+  async exportFile(
     format: 'csv' | 'json' | 'sarif',
     signal: AbortSignal,
-    engines?: Pick<AuditRemarks, 'engines' | 'countsEngines'>,
+    engines?: Pick<AuditCaveats, 'engines' | 'countsEngines'>,
   ): Promise<AuditFile> {
-    const own = this.#engines()
+    const ownEngines = this.#engines()
     const findings =
-      own === undefined ? [] : (await this.findings()).filter(({ engine }) => engine !== undefined)
-    const added = engines ?? (own && { engines: { ...own, findings }, countsEngines: true })
+      ownEngines === undefined ? [] : (await this.findings()).filter(({ engine }) => engine !== undefined)
+    const added = engines ?? (ownEngines && { engines: { ...ownEngines, findings }, countsEngines: true })
     const job = { type: 'exportAudit', format, remarks: { ...this.remarks(), ...added } } as const
-    const file = await this.#thread.run({ job, ...this.#results() }, { signal, limit: pageLimit })
-    return { ...file, text: maskTexts(file.text, this.#feed.heldSecrets()) }
+    const file = await this.#worker.run(
+      { job, ...this.#resultJobInput() },
+      { signal, timeoutMs: jobTimeoutMs },
+    )
+    return { ...file, text: maskTexts(file.text, this.#loader.loadedSecrets()) }
   }
 
   /** The native and engine findings so far. They stay in the worker until this is called. @throws AppError */
@@ -177,61 +192,64 @@ export class Auditing {
     const fetchRest = async (): Promise<readonly AuditFinding[]> => {
       while (this.#progress !== null) {
         const job = { type: 'auditFindings', start: this.#findings.length } as const
-        const page = await this.#thread.run({ job, ...this.#results() }, { limit: pageLimit })
+        const page = await this.#worker.run({ job, ...this.#resultJobInput() }, { timeoutMs: jobTimeoutMs })
         if (page.length === 0) break
-        const time = this.#beganAt
+        const time = this.#startedAt
         this.#findings.push(
-          ...maskTexts(page, this.#feed.heldSecrets()).map(each => compact({ ...each, time })),
+          ...maskTexts(page, this.#loader.loadedSecrets()).map(item => compact({ ...item, time })),
         )
       }
       return this.#findings.slice()
     }
-    this.#fetching = this.#fetching.then(fetchRest, fetchRest)
-    return this.#fetching
+    this.#pendingFetch = this.#pendingFetch.then(fetchRest, fetchRest)
+    return this.#pendingFetch
   }
 
   /** The engine rules that match one object but have no result for it. @throws AppError */
   async notEvaluatedFor(object: ObjectId): Promise<readonly NotEvaluated[]> {
     if (!this.#progress?.engines?.notEvaluated.length) return []
     const job = { type: 'auditNotEvaluated', object } as const
-    const rules = await this.#thread.run({ job, ...this.#results() }, { limit: pageLimit })
-    return maskTexts(rules, this.#feed.heldSecrets())
+    const rules = await this.#worker.run({ job, ...this.#resultJobInput() }, { timeoutMs: jobTimeoutMs })
+    return maskTexts(rules, this.#loader.loadedSecrets())
   }
 
   /** The input of a job that reads the results. */
-  #results(): { readonly world: string; readonly facts: (generation: number) => readonly never[] } {
-    if (this.#progress === null || this.#isClosed) throw nothingLeft()
-    const facts = (generation: number): readonly never[] => {
-      if (generation !== this.#heldBy) throw nothingLeft()
+  #resultJobInput(): {
+    readonly stateKey: string
+    readonly getUpdates: (generation: number) => readonly never[]
+  } {
+    if (this.#progress === null || this.#isClosed) throw noResultsError()
+    const getUpdates = (generation: number): readonly never[] => {
+      if (generation !== this.#resultsGeneration) throw noResultsError()
       return []
     }
-    return { world: this.#world, facts }
+    return { stateKey: this.#stateKey, getUpdates }
   }
 
   #engines(): EngineAudit | undefined {
     const engines = this.#progress?.engines
     if (engines == null) return undefined
-    const notEvaluated = maskTexts(engines.notEvaluated, this.#feed.heldSecrets())
+    const notEvaluated = maskTexts(engines.notEvaluated, this.#loader.loadedSecrets())
     return { ...engines, notEvaluated, gaps: [...new Set([...engines.gaps, ...this.#engineGaps])] }
   }
 
-  remarks(): AuditRemarks {
+  remarks(): AuditCaveats {
     const gaps = this.#gaps.map(({ message }) => message)
     return {
-      gaps: this.#state === 'done' ? gaps : [...gaps, partialText(this.#done, this.#wanted)],
+      gaps: this.#state === 'done' ? gaps : [...gaps, formatIncompleteMessage(this.#done, this.#total)],
       assumptions: this.#assumptions,
     }
   }
 
   close(): void {
     this.#isClosed = true
-    this.#stopping.abort()
-    this.#closing.abort()
-    this.#feed.close()
-    this.#thread.close()
+    this.#readAbort.abort()
+    this.#jobAbort.abort()
+    this.#loader.close()
+    this.#worker.close()
   }
 
-  async #go(): Promise<void> {
+  async #execute(): Promise<void> {
     try {
       await this.#begin()
       await this.#countAll()
@@ -239,48 +257,48 @@ export class Auditing {
       for (const info of this.#progress?.resources ?? []) await this.#readAll(info)
       this.#finish('done')
     } catch (error) {
-      if (this.#stopping.signal.aborted || isCancelled(error)) this.#finish('cancelled')
+      if (this.#readAbort.signal.aborted || isCancelled(error)) this.#finish('cancelled')
       else if (isAppError(error)) {
         this.#problem = { ...this.#problem, error: error.body }
         this.#finish(this.#state === 'invalid' ? 'invalid' : 'failed')
       } else {
-        this.#fault = error
+        this.#unexpectedError = error
         this.#finish('failed')
       }
     }
   }
 
   #finish(state: AuditView['state']): void {
-    const { staleSince } = this.#feed
+    const { staleSince } = this.#loader
     if (staleSince !== null)
       this.#addGap({
         kind: 'unreachable',
-        message: staleText(new Map([['policy inputs', staleSince]])),
+        message: formatStaleWarning(new Map([['policy inputs', staleSince]])),
       })
-    this.#took = this.#setup.clock.elapsed() - this.#began
+    this.#durationMs = this.#options.clock.elapsed() - this.#startElapsedMs
     this.#publish(state)
   }
 
   #publish(state: AuditView['state']): void {
     this.#state = state
-    this.#setup.onChange()
+    this.#options.onChange()
   }
 
-  #noteChange(): void {
-    this.#feed.refresh()
+  #handleChange(): void {
+    this.#loader.refresh()
     this.#changed.resolve()
     this.#changed = Promise.withResolvers<void>()
   }
 
   async #begin(): Promise<void> {
     await this.#readDraft()
-    await discovered(this.#setup.api, this.#setup.clock, this.#stopping.signal)
+    await waitForDiscovery(this.#options.api, this.#options.clock, this.#readAbort.signal)
     await this.#beginRun()
-    if (this.#setup.review === undefined) await this.#refuseUnknown()
+    if (this.#options.review === undefined) await this.#validateRequest()
     if (this.#draft === null) return
-    const known = bindingKinds.map(kind => this.#feed.known(allOf(kind)))
-    const bindings = known.flatMap(each => (each.state === 'known' ? each.items : []))
-    const added = missingBindings(this.#draft, bindings)
+    const lists = bindingKinds.map(kind => this.#loader.getObjects(admissionKindQuery(kind)))
+    const bindings = lists.flatMap(item => (item.state === 'known' ? item.items : []))
+    const added = createMissingBindings(this.#draft, bindings)
     if (added.length === 0) return
     this.#draft = [...this.#draft, ...added]
     for (const binding of added)
@@ -291,20 +309,20 @@ export class Auditing {
   }
 
   /** Marks the audit invalid and throws if a policy or namespace is missing, or the draft is unusable. */
-  async #refuseUnknown(): Promise<void> {
+  async #validateRequest(): Promise<void> {
     const { policies = null, namespaces } = this.#request
-    const known = policyKinds.map(kind => this.#feed.known(allOf(kind)))
-    const refusal = refusalOf({
+    const lists = policyKinds.map(kind => this.#loader.getObjects(admissionKindQuery(kind)))
+    const error = validateSelection({
       policies,
       draft: this.#draft,
-      known,
+      policyLists: lists,
       engineNames: this.#progress?.engineNames ?? [],
     })
-    const missing = await missingNamespaces(this.#setup.api, namespaces ?? [], this.#stopping.signal)
-    if (refusal === null && missing.length === 0) return
+    const missing = await findMissingNamespaces(this.#options.api, namespaces ?? [], this.#readAbort.signal)
+    if (error === null && missing.length === 0) return
     this.#state = 'invalid'
-    if (refusal !== null) throw new AppError(refusal)
-    refuseNamespaces(missing)
+    if (error !== null) throw new AppError(error)
+    throwIfNamespacesMissing(missing)
   }
 
   /** @throws AppError if the draft is malformed, after recording the error position */
@@ -312,22 +330,25 @@ export class Auditing {
     const { draft } = this.#request
     if (draft === undefined) return
     const job = { type: 'parse', text: draft } as const
-    const manifest = await this.#thread.run({ job, world: this.#world }, { signal: this.#closing.signal })
-    const read = draftOf(manifest)
-    if (read.type === 'draft') {
-      this.#draft = read.objects
+    const manifest = await this.#worker.run(
+      { job, stateKey: this.#stateKey },
+      { signal: this.#jobAbort.signal },
+    )
+    const parsed = toDraft(manifest)
+    if (parsed.type === 'draft') {
+      this.#draft = parsed.objects
       return
     }
-    const { error, ...place } = read.problem
+    const { error, ...position } = parsed.problem
     this.#state = 'invalid'
-    this.#problem = place
+    this.#problem = position
     throw new AppError(error)
   }
 
   async #beginRun(): Promise<void> {
-    const { api, clock, review } = this.#setup
+    const { api, clock, review } = this.#options
     const { policies = null } = this.#request
-    const setup = {
+    const options = {
       minor: minorOf(api.session.state.get().serverVersion),
       now: clock.now(),
       user: assumedAdmin,
@@ -337,9 +358,9 @@ export class Auditing {
     }
     const version = assumedVersion(api.session.state.get().serverVersion)
     if (version !== null && !this.#assumptions.includes(version)) this.#assumptions.push(version)
-    await this.#settled(() => this.#compute({ type: 'beginAudit', setup }))
+    await this.#runUntilSettled(() => this.#compute({ type: 'beginAudit', setup: options }))
     for (const kind of [...policyKinds, ...bindingKinds]) {
-      const gap = gapIn(kind, this.#feed.known(allOf(kind)))
+      const gap = getLoadError(kind, this.#loader.getObjects(admissionKindQuery(kind)))
       if (gap !== null) this.#addGap(gap)
     }
     // Metrics APIs store no objects.
@@ -348,51 +369,55 @@ export class Auditing {
   }
 
   /** Repeats `step` until all its dependencies have loaded or are known to be unavailable. */
-  async #settled(step: (isFinal: boolean) => Promise<AuditProgress>): Promise<void> {
-    const until = this.#setup.clock.elapsed() + readLimit
+  async #runUntilSettled(step: (isFinal: boolean) => Promise<AuditProgress>): Promise<void> {
+    const deadline = this.#options.clock.elapsed() + loadTimeoutMs
     for (let isFinal = false; ; ) {
       const progress = await step(isFinal)
-      this.#feed.load([
+      this.#loader.load([
         ...new Map(
-          [...this.#feed.wishes, ...progress.asked].map(wish => [dependencyKey(wish), wish]),
+          [...this.#loader.dependencies, ...progress.dependencies].map(dependency => [
+            dependencyKey(dependency),
+            dependency,
+          ]),
         ).values(),
       ])
       if (!progress.isWaiting || isFinal) {
         this.#progress = progress
         return
       }
-      isFinal = !(await this.#fulfilled(until))
+      isFinal = !(await this.#waitForDependencies(deadline))
       // If loading has finished and only authorization checks remain, waiting longer cannot help.
-      isFinal ||= this.#feed.progress.done === this.#feed.progress.wanted && !this.#hasNews(progress)
+      isFinal ||=
+        this.#loader.progress.done === this.#loader.progress.total && !this.#hasLoadableDependencies(progress)
     }
   }
 
-  #hasNews(progress: AuditProgress): boolean {
-    return progress.asked.some(wish => wish.type !== 'authorization')
+  #hasLoadableDependencies(progress: AuditProgress): boolean {
+    return progress.dependencies.some(dependency => dependency.type !== 'authorization')
   }
 
   /** Returns false if the dependencies have not loaded by the deadline. */
-  async #fulfilled(until: number): Promise<boolean> {
-    const { clock } = this.#setup
-    while (this.#feed.progress.done < this.#feed.progress.wanted) {
-      const left = until - clock.elapsed()
-      if (left <= 0) return false
-      const late = Promise.withResolvers<void>()
-      const timer = clock.after(left, late.resolve)
-      await Promise.race([this.#changed.promise, late.promise, aborted(this.#stopping.signal)])
+  async #waitForDependencies(deadline: number): Promise<boolean> {
+    const { clock } = this.#options
+    while (this.#loader.progress.done < this.#loader.progress.total) {
+      const remainingMs = deadline - clock.elapsed()
+      if (remainingMs <= 0) return false
+      const timeout = Promise.withResolvers<void>()
+      const timer = clock.after(remainingMs, timeout.resolve)
+      await Promise.race([this.#changed.promise, timeout.promise, waitForAbort(this.#readAbort.signal)])
       timer.cancel()
-      this.#stopping.signal.throwIfAborted()
+      this.#readAbort.signal.throwIfAborted()
     }
     return true
   }
 
   async #compute(job: AuditJob): Promise<AuditProgress> {
-    const facts = (generation: number) => {
-      if (job.type === 'beginAudit') this.#heldBy = generation
-      return this.#feed.updates(generation)
+    const getUpdates = (generation: number) => {
+      if (job.type === 'beginAudit') this.#resultsGeneration = generation
+      return this.#loader.updates(generation)
     }
-    const work = { job, world: this.#world, facts }
-    return await this.#thread.run(work, { signal: this.#closing.signal, limit: pageLimit })
+    const work = { job, stateKey: this.#stateKey, getUpdates }
+    return await this.#worker.run(work, { signal: this.#jobAbort.signal, timeoutMs: jobTimeoutMs })
   }
 
   get #namespaces(): readonly string[] {
@@ -408,66 +433,66 @@ export class Auditing {
 
   /** Estimates the total number of objects from the lists' remaining item counts. */
   async #countAll(): Promise<void> {
-    const waiting = (this.#progress?.resources ?? []).flatMap(info =>
+    const queue = (this.#progress?.resources ?? []).flatMap(info =>
       this.#scopesOf(info).map(namespace => ({ info, namespace })),
     )
-    const { signal } = this.#stopping
+    const { signal } = this.#readAbort
     const count = async (): Promise<void> => {
-      for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
+      for (let next = queue.pop(); next !== undefined; next = queue.pop()) {
         const { info, namespace } = next
         // Ignore errors here. They are reported when the objects are listed.
-        const list = await this.#setup.api.list(info, { namespace, limit: 1, signal }).catch(tolerate)
-        this.#wanted += list === null ? 0 : list.items.length + (list.remaining ?? 0)
+        const list = await this.#options.api.list(info, { namespace, limit: 1, signal }).catch(ignoreAppError)
+        this.#total += list === null ? 0 : list.items.length + (list.remaining ?? 0)
       }
     }
-    await Promise.all(Array.from({ length: countsAtOnce }, count))
+    await Promise.all(Array.from({ length: countConcurrency }, count))
   }
 
   async #readAll(info: ResourceInfo): Promise<void> {
     for (const namespace of this.#scopesOf(info)) {
-      let reading: Promise<Page | null> | null = this.#readPage(info, namespace, '')
-      while (reading !== null) {
-        const page: Page | null = await reading
+      let pendingPage: Promise<Page | null> | null = this.#readPage(info, namespace, '')
+      while (pendingPage !== null) {
+        const page: Page | null = await pendingPage
         if (page === null) break
         // Prefetch the next page while this one is evaluated.
-        reading = page.continue === '' ? null : this.#readPage(info, namespace, page.continue)
-        await this.#goThrough(page.items)
+        pendingPage = page.continue === '' ? null : this.#readPage(info, namespace, page.continue)
+        await this.#evaluate(page.items)
       }
     }
   }
 
   /** Uses small batches so that cancellation is checked several times per second. */
-  async #goThrough(objects: readonly KubeObject[]): Promise<void> {
-    const { clock, onChange, opa } = this.#setup
-    for (let at = 0; at < objects.length; ) {
-      const batch = objects.slice(at, at + this.#batchSize)
-      const owners = (await this.#setup.owners?.ownersOf(batch)) ?? []
-      let took = 0
-      await withRego(opa, this.#closing.signal, async rego => {
-        const began = clock.elapsed()
-        await this.#settled(isFinal =>
+  async #evaluate(objects: readonly KubeObject[]): Promise<void> {
+    const { clock, onChange, opa } = this.#options
+    for (let offset = 0; offset < objects.length; ) {
+      const batch = objects.slice(offset, offset + this.#batchSize)
+      const owners = (await this.#options.owners?.ownersOf(batch)) ?? []
+      let durationMs = 0
+      await withRego(opa, this.#jobAbort.signal, async rego => {
+        const start = clock.elapsed()
+        await this.#runUntilSettled(isFinal =>
           this.#compute({ type: 'audit', objects: batch, isFinal, rego, owners }),
         )
-        took = clock.elapsed() - began
+        durationMs = clock.elapsed() - start
         return this.#progress?.queries ?? []
       })
-      this.#adjust(took)
-      at += batch.length
+      this.#adjustBatchSize(durationMs)
+      offset += batch.length
       this.#done += batch.length
       onChange()
-      this.#stopping.signal.throwIfAborted()
+      this.#readAbort.signal.throwIfAborted()
     }
   }
 
-  #adjust(took: number): void {
-    if (took > batchTime.most) this.#batchSize = Math.max(1, Math.floor(this.#batchSize / 2))
-    else if (took < batchTime.least) this.#batchSize = Math.min(pageSize, this.#batchSize * 2)
+  #adjustBatchSize(durationMs: number): void {
+    if (durationMs > batchDurationMs.max) this.#batchSize = Math.max(1, Math.floor(this.#batchSize / 2))
+    else if (durationMs < batchDurationMs.min) this.#batchSize = Math.min(pageSize, this.#batchSize * 2)
   }
 
   /** Records a gap and returns null if the page cannot be read. */
   #readPage(info: ResourceInfo, namespace: string, token: string): Promise<Page | null> {
-    const { signal } = this.#stopping
-    const reading = this.#setup.api
+    const { signal } = this.#readAbort
+    const pendingPage = this.#options.api
       .list(info, { namespace, limit: pageSize, continue: token, signal })
       .catch((error: unknown) => {
         if (!isAppError(error) || isCancelled(error)) throw error
@@ -477,8 +502,8 @@ export class Auditing {
         return null
       })
     // Avoid an unhandled rejection if a prefetched page is never awaited.
-    reading.catch(() => undefined)
-    return reading
+    pendingPage.catch(() => undefined)
+    return pendingPage
   }
 
   #addGap(error: AppErrorBody): void {

@@ -6,24 +6,24 @@ export type Draft =
   | Extract<Manifest, { type: 'invalid' }>
 
 /** Converts a manifest to a draft. Every object must have an apiVersion, kind and name. */
-export function draftOf(manifest: Manifest): Draft {
+export function toDraft(manifest: Manifest): Draft {
   if (manifest.type === 'invalid') return manifest
   const objects: KubeObject[] = []
   for (const { object, line } of manifest.objects) {
     const { apiVersion, kind, metadata } = object
     const name = isMapping(metadata) ? metadata.name : undefined
-    const missing =
+    const message =
       typeof apiVersion !== 'string' || typeof kind !== 'string'
         ? 'An object in the draft is missing apiVersion or kind.'
         : typeof name !== 'string' || name === ''
           ? 'An object in the draft has no name.'
           : null
-    if (missing !== null)
+    if (message !== null)
       return {
         type: 'invalid',
-        problem: { error: { kind: 'invalid', message: missing }, line, column: 1 },
+        problem: { error: { kind: 'invalid', message }, line, column: 1 },
       }
-    objects.push(asDraft(object))
+    objects.push(stripServerMetadata(object))
   }
   if (objects.length > 0) return { type: 'draft', objects }
   return {
@@ -33,7 +33,7 @@ export function draftOf(manifest: Manifest): Draft {
 }
 
 /** Strips server-set metadata, so that the draft is not mistaken for the stored object. */
-export function asDraft(object: Readonly<Record<string, unknown>>): KubeObject {
+export function stripServerMetadata(object: Readonly<Record<string, unknown>>): KubeObject {
   const {
     uid: _uid,
     resourceVersion: _version,
@@ -45,7 +45,7 @@ export function asDraft(object: Readonly<Record<string, unknown>>): KubeObject {
 }
 
 /** Creates a binding for each unbound draft policy, so that it can be evaluated. */
-export function missingBindings(
+export function createMissingBindings(
   draft: readonly KubeObject[],
   bindings: readonly KubeObject[],
 ): readonly KubeObject[] {

@@ -41,14 +41,15 @@ export class EngineTally {
     for (const { effect, change, object, field: _field, message: reason, engine = '', ...rule } of findings) {
       if (effect !== 'unknown' || change === 'gone') continue
       const ruleKey = JSON.stringify(rule)
-      const own = `${ruleKey} ${reason}`
-      const key = this.#notEvaluated.has(own) || this.#notEvaluated.size < maxReasons ? own : ruleKey
-      const known = this.#notEvaluated.get(key) ?? { ...rule, engine, reason, objects: 0 }
-      known.objects++
-      this.#notEvaluated.set(key, known)
+      const reasonKey = `${ruleKey} ${reason}`
+      const key =
+        this.#notEvaluated.has(reasonKey) || this.#notEvaluated.size < maxReasons ? reasonKey : ruleKey
+      const entry = this.#notEvaluated.get(key) ?? { ...rule, engine, reason, objects: 0 }
+      entry.objects++
+      this.#notEvaluated.set(key, entry)
       const objectKey = keyOf({ ...object, group: parseApiVersion(object.apiVersion).group })
       const rules = this.#byObject.get(objectKey) ?? []
-      rules.push(known)
+      rules.push(entry)
       this.#byObject.set(objectKey, rules)
     }
   }
@@ -64,7 +65,7 @@ export class EngineTally {
     return {
       policies: this.#policies,
       totals,
-      notEvaluated: [...this.#notEvaluated.values()].map(each => ({ ...each })),
+      notEvaluated: [...this.#notEvaluated.values()].map(entry => ({ ...entry })),
       gaps: [...this.#gaps],
     }
   }

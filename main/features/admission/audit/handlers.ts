@@ -6,7 +6,7 @@ import type { Clock } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import type { SnapshotChecks } from '../snapshotChecks.ts'
-import { Auditing } from './auditing.ts'
+import { AuditSession } from './auditing.ts'
 import type { OpenAudits } from './openAudits.ts'
 
 export interface AuditSources extends SnapshotChecks {
@@ -23,13 +23,13 @@ export function auditHandlers({
   clock,
   opa,
   audits,
-  isDump,
+  fromSnapshot,
   sourcesFor,
 }: AuditSources): Pick<
   HandlersOf<'admission'>,
   'admission.audit' | 'admission.exportAudit' | 'admission.saveAudit'
 > {
-  const opened = (run: string): Auditing => {
+  const getAudit = (run: string): AuditSession => {
     const audit = audits.get(run)
     if (audit === undefined)
       throw new AppError({
@@ -44,16 +44,16 @@ export function auditHandlers({
       const onChange = (): void => {
         isChanged = true
         notify()
-        audits.changed()
+        audits.notifyChanged()
       }
       const api = contexts.get(request.context)
-      const audit = new Auditing(
+      const audit = new AuditSession(
         {
           api,
           watches,
           clock,
           opa,
-          isDump: isDump(request.context),
+          isSnapshot: fromSnapshot(request.context),
           sourcesFor,
           onChange,
         },
@@ -73,10 +73,10 @@ export function auditHandlers({
         },
       }
     },
-    'admission.exportAudit': async ({ run, format }, signal) => opened(run).file(format, signal),
+    'admission.exportAudit': async ({ run, format }, signal) => getAudit(run).exportFile(format, signal),
     'admission.saveAudit': async ({ run, format, folder }, signal) => {
-      const { name, text } = await opened(run).file(format, signal)
-      return { path: await writeNewFile({ folder, name, content: text, what: 'The audit' }) }
+      const { name, text } = await getAudit(run).exportFile(format, signal)
+      return { path: await writeNewFile({ folder, name, content: text, description: 'The audit' }) }
     },
   }
 }

@@ -1,4 +1,4 @@
-import type { RegoAnswer, RegoQuery } from '#shared/admission/engines/model.ts'
+import type { RegoQuery, RegoResult } from '#shared/admission/engines/model.ts'
 import type { Dependency } from '#shared/apiserver/request/types.ts'
 import type { ViolationScope } from '#shared/ipc/index.ts'
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
@@ -6,7 +6,7 @@ import type { ImpactGroup } from '#shared/policy/audit/impact.ts'
 import type { AuditGroup, AuditTotals, EngineAudit, ObjectChange } from '#shared/policy/audit/types.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 
-export interface AuditSetup {
+export interface AuditConfig {
   /** Kubernetes minor version of the API server. */
   readonly minor: number
   /** Milliseconds since the epoch. */
@@ -33,15 +33,15 @@ export interface RegoBatch extends Omit<RegoQuery, 'key' | 'input'> {
   readonly inputs: Map<string, string>
 }
 
-export interface RegoAnswers {
-  readonly answers: ReadonlyMap<string, RegoAnswer>
+export interface RegoResults {
+  readonly results: ReadonlyMap<string, RegoResult>
   /** No more queries will run. */
   readonly isFinal: boolean
 }
 
 export interface AuditProgress {
   /** Cluster state that the evaluation read. If any was not loaded yet, the batch must be sent again. */
-  readonly asked: readonly Dependency[]
+  readonly dependencies: readonly Dependency[]
   readonly isWaiting: boolean
   /** The resources to audit. */
   readonly resources: readonly ResourceInfo[]

@@ -1,34 +1,34 @@
 import { Observable } from '#shared/async/index.ts'
 import type { AuditRequest } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import type { Auditing } from './auditing.ts'
+import type { AuditSession } from './auditing.ts'
 
 /** The audits whose streams are open. */
 export class OpenAudits {
-  readonly #requests = new Map<Auditing, AuditRequest>()
+  readonly #requests = new Map<AuditSession, AuditRequest>()
   /** Changes when an audit starts, progresses or closes. */
   readonly revision = new Observable(0)
 
-  add(audit: Auditing, request: AuditRequest): void {
+  add(audit: AuditSession, request: AuditRequest): void {
     this.#requests.set(audit, request)
-    this.changed()
+    this.notifyChanged()
   }
 
-  delete(audit: Auditing): void {
+  delete(audit: AuditSession): void {
     this.#requests.delete(audit)
-    this.changed()
+    this.notifyChanged()
   }
 
-  changed(): void {
+  notifyChanged(): void {
     this.revision.set(this.revision.get() + 1)
   }
 
-  get(run: string): Auditing | undefined {
+  get(run: string): AuditSession | undefined {
     return [...this.#requests.keys()].find(audit => audit.run === run)
   }
 
   /** The context's latest audit without a draft. */
-  latest(context: ContextId): Auditing | undefined {
+  latest(context: ContextId): AuditSession | undefined {
     return [...this.#requests].findLast(
       ([, request]) => request.context === context && request.draft === undefined,
     )?.[0]

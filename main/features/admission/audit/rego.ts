@@ -1,6 +1,6 @@
 import type { Opa } from '#main/platform/opa/opa.ts'
-import type { RegoAnswer } from '#shared/admission/engines/model.ts'
-import type { RegoAnswers, RegoBatch } from './messages.ts'
+import type { RegoResult } from '#shared/admission/engines/model.ts'
+import type { RegoBatch, RegoResults } from './messages.ts'
 
 /** Limits retries, since an inventory change between rounds produces new queries. */
 const maxRounds = 3
@@ -9,15 +9,15 @@ const maxRounds = 3
 export async function withRego(
   opa: Pick<Opa, 'evaluate'>,
   signal: AbortSignal,
-  evaluate: (rego: RegoAnswers) => Promise<readonly RegoBatch[]>,
+  evaluate: (rego: RegoResults) => Promise<readonly RegoBatch[]>,
 ): Promise<void> {
-  const answers = new Map<string, RegoAnswer>()
+  const results = new Map<string, RegoResult>()
   for (let round = 0; round <= maxRounds; round++) {
-    const batches = await evaluate({ answers, isFinal: round === maxRounds })
+    const batches = await evaluate({ results, isFinal: round === maxRounds })
     if (batches.length === 0) return
     const queries = batches.flatMap(({ inputs, ...shared }) =>
       [...inputs].map(([key, input]) => ({ ...shared, key, input })),
     )
-    for (const [key, answer] of await opa.evaluate(queries, signal)) answers.set(key, answer)
+    for (const [key, result] of await opa.evaluate(queries, signal)) results.set(key, result)
   }
 }

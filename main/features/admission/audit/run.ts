@@ -1,10 +1,15 @@
-import type { RegoAnswer, RegoQuery } from '#shared/admission/engines/model.ts'
+import type { RegoQuery, RegoResult } from '#shared/admission/engines/model.ts'
 import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
-import type { Dependency, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, Dependency } from '#shared/apiserver/request/types.ts'
 import { assertNever } from '#shared/errors/index.ts'
 import type { AuditFile } from '#shared/ipc/index.ts'
 import { apiVersionOf, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
-import { type AuditedAnswer, Auditor, allOf, named } from '#shared/policy/audit/auditor.ts'
+import {
+  Auditor,
+  admissionKindQuery,
+  type ObjectAuditResult,
+  toAuditedObject,
+} from '#shared/policy/audit/auditor.ts'
 import { compareFindings } from '#shared/policy/audit/compare.ts'
 import {
   affectedNames,
@@ -13,28 +18,28 @@ import {
   isEngineObject,
   withEngineKinds,
 } from '#shared/policy/audit/engines.ts'
-import { auditCsv, auditJson, auditSarif } from '#shared/policy/audit/files.ts'
+import { formatAuditCsv, formatAuditJson, formatAuditSarif } from '#shared/policy/audit/files.ts'
 import { compareResults, ImpactTally } from '#shared/policy/audit/impact.ts'
 import { withChanges, withDraft, withPolicies } from '#shared/policy/audit/overlay.ts'
 import { ownerDepth } from '#shared/policy/audit/owners.ts'
-import { levelChangeOf, podSecurityImpact, podSecurityResources } from '#shared/policy/audit/podSecurity.ts'
-import { engineRuleResources, resourcesOf } from '#shared/policy/audit/scope.ts'
+import { getLevelChange, podSecurityImpact, podSecurityResources } from '#shared/policy/audit/podSecurity.ts'
+import { engineRuleResources, getAuditResources } from '#shared/policy/audit/scope.ts'
 import { AuditTally } from '#shared/policy/audit/tally.ts'
-import type { AuditedObject, AuditFinding, AuditRemarks, NotEvaluated } from '#shared/policy/audit/types.ts'
+import type { AuditCaveats, AuditedObject, AuditFinding, NotEvaluated } from '#shared/policy/audit/types.ts'
 import { maskTexts } from '../trace/mask.ts'
 import type { ClusterStateStore } from '../trace/stateStore.ts'
 import { EngineTally } from './engineTally.ts'
-import type { AuditProgress, AuditSetup, ObjectId, RegoAnswers, RegoBatch } from './messages.ts'
+import type { AuditConfig, AuditProgress, ObjectId, RegoBatch, RegoResults } from './messages.ts'
 
-const mostShown = 100
+const maxGroups = 100
 const version = process.env.GATEHOUSE_VERSION ?? 'development'
 
 /** Findings that the worker sends in one message. */
 const pageSize = 2000
-const noAnswers: RegoAnswers = { answers: new Map(), isFinal: true }
+const noRegoResults: RegoResults = { results: new Map(), isFinal: true }
 
-interface Side {
-  readonly world: World
+interface Scenario {
+  readonly cluster: ClusterState
   readonly auditor: Auditor
   readonly engines: EngineAuditor
 }
@@ -43,8 +48,8 @@ const resourceName = ({ group, resource }: ResourceInfo): string => `${group}/${
 
 /** The worker side of an audit: evaluates batches of objects and accumulates the findings. */
 export class AuditRun {
-  readonly #setup: AuditSetup
-  readonly #facts: ClusterStateStore
+  readonly #config: AuditConfig
+  readonly #store: ClusterStateStore
   readonly #isCancelled: () => boolean
   readonly #compiled = new CompiledPolicies()
   readonly #tally = new AuditTally()
@@ -60,33 +65,35 @@ export class AuditRun {
   #skipsSecrets = false
 
   /** @param isCancelled returns true if the current batch was canceled, in which case it is not counted */
-  constructor(setup: AuditSetup, facts: ClusterStateStore, isCancelled: () => boolean = () => false) {
-    this.#setup = setup
-    this.#facts = facts
+  constructor(config: AuditConfig, store: ClusterStateStore, isCancelled: () => boolean = () => false) {
+    this.#config = config
+    this.#store = store
     this.#isCancelled = isCancelled
   }
 
   /** Reads the policies and determines which resources they match. */
   begin(): AuditProgress {
-    const { world, asked } = this.#world()
-    const { review } = this.#setup
-    const sides = this.#sides(world, () => undefined)
-    const last = sides[1] ?? sides[0]
+    const { cluster, getDependencies: dependencies } = this.#getClusterState()
+    const { review } = this.#config
+    const scenarios = this.#createScenarios(cluster, () => undefined)
+    const last = scenarios[1] ?? scenarios[0]
     this.#policies = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy']
-      .map(kind => last.world.objects(allOf(kind)))
-      .reduce((count, known) => count + (known.state === 'known' ? known.items.length : 0), 0)
+      .map(kind => last.cluster.objects(admissionKindQuery(kind)))
+      .reduce((count, list) => count + (list.state === 'known' ? list.items.length : 0), 0)
     for (const kind of ['ValidatingAdmissionPolicyBinding', 'MutatingAdmissionPolicyBinding'])
-      last.world.objects(allOf(kind))
+      last.cluster.objects(admissionKindQuery(kind))
     this.#engines.begin(last.engines)
     this.#engineNames = last.engines.names
-    const hasLevelChange = review?.changes.some(change => levelChangeOf(change) !== null)
+    const hasLevelChange = review?.changes.some(change => getLevelChange(change) !== null)
     const native = [
-      ...(hasLevelChange ? podSecurityResources(world) : []),
-      ...(review === undefined ? [last] : sides).flatMap(side => resourcesOf(side.world, this.#webhooks)),
+      ...(hasLevelChange ? podSecurityResources(cluster) : []),
+      ...(review === undefined ? [last] : scenarios).flatMap(scenario =>
+        getAuditResources(scenario.cluster, this.#webhooks),
+      ),
     ]
     const byName = new Map(native.map(info => [resourceName(info), info]))
-    const rules = sides.flatMap(({ engines }) => engines.rules)
-    const added = engineRuleResources(world, rules).filter(info => !byName.has(resourceName(info)))
+    const rules = scenarios.flatMap(({ engines }) => engines.rules)
+    const added = engineRuleResources(cluster, rules).filter(info => !byName.has(resourceName(info)))
     for (const info of added) byName.set(resourceName(info), info)
     // Listing Secrets raises alerts in many clusters, so reviews skip them.
     if (review !== undefined) this.#skipsSecrets = byName.delete('/secrets')
@@ -94,24 +101,24 @@ export class AuditRun {
     this.#engineResources = added.map(resourceName)
     this.#byKind.clear()
     for (const info of this.#resources) this.#byKind.set(`${apiVersionOf(info)} ${info.kind}`, info)
-    return this.#progress(asked())
+    return this.#progress(dependencies())
   }
 
   /**
    * Evaluates a batch. If cluster state or Rego results are still pending, nothing is counted and the batch
    * must be sent again.
    */
-  take(
+  evaluateBatch(
     objects: readonly KubeObject[],
     isFinal: boolean,
-    rego: RegoAnswers = noAnswers,
+    rego: RegoResults = noRegoResults,
     owners: readonly AuditedObject[] = [],
   ): AuditProgress {
-    const { world, asked } = this.#world()
+    const { cluster, getDependencies: dependencies } = this.#getClusterState()
     const queries = new Map<string, RegoBatch>()
-    const sides = this.#sides(world, ({ key, input, ...shared }) => {
-      const answer = rego.answers.get(key)
-      if (answer !== undefined || rego.isFinal) return answer
+    const scenarios = this.#createScenarios(cluster, ({ key, input, ...shared }) => {
+      const result = rego.results.get(key)
+      if (result !== undefined || rego.isFinal) return result
       const batch = queries.get(shared.batchKey) ?? { ...shared, inputs: new Map() }
       queries.set(shared.batchKey, batch)
       batch.inputs.set(key, input)
@@ -120,30 +127,31 @@ export class AuditRun {
     const results = objects.flatMap(object => {
       const info = this.#byKind.get(`${object.apiVersion} ${object.kind}`)
       if (info === undefined || this.#isCancelled()) return []
-      const native = sides.map(({ auditor }) => auditor.audit(object, info))
-      return [{ object, info, native, engines: sides.map(({ engines }) => engines.audit(object, info)) }]
+      const native = scenarios.map(({ auditor }) => auditor.audit(object, info))
+      return [{ object, info, native, engines: scenarios.map(({ engines }) => engines.audit(object, info)) }]
     })
-    if (this.#isCancelled() || (!isFinal && this.#isWaiting(asked()))) return this.#progress(asked())
-    if (queries.size > 0) return { ...this.#progress(asked()), queries: [...queries.values()] }
-    for (const { engines } of sides) this.#engines.addGaps(engines.gaps)
-    const levels = this.#setup.review?.changes.flatMap(change => levelChangeOf(change) ?? [])
+    if (this.#isCancelled() || (!isFinal && this.#isWaiting(dependencies())))
+      return this.#progress(dependencies())
+    if (queries.size > 0) return { ...this.#progress(dependencies()), queries: [...queries.values()] }
+    for (const { engines } of scenarios) this.#engines.addGaps(engines.gaps)
+    const levels = this.#config.review?.changes.flatMap(change => getLevelChange(change) ?? [])
     for (const { object, info, native, engines } of results) {
-      if (levels === undefined) this.#count(object, info, native, engines, sides[0].engines)
+      if (levels === undefined) this.#count(object, info, native, engines, scenarios[0].engines)
       else {
         const items = [native, engines].flatMap(([before, after]) =>
           before && after ? compareResults(before, after) : [],
         )
-        const owner = owners[objects.indexOf(object)] ?? named(object)
-        const ownerInfo = world.served.resources.find(
-          each => each.kind === owner.kind && apiVersionOf(each) === owner.apiVersion,
+        const owner = owners[objects.indexOf(object)] ?? toAuditedObject(object)
+        const ownerInfo = cluster.served.resources.find(
+          item => item.kind === owner.kind && apiVersionOf(item) === owner.apiVersion,
         )
         this.#impact.add(object.kind, owner, ownerInfo ?? info, [
           ...items,
-          ...podSecurityImpact(object, levels, world.minor),
+          ...podSecurityImpact(object, levels, cluster.minor),
         ])
       }
     }
-    return this.#progress(asked())
+    return this.#progress(dependencies())
   }
 
   /** One page of the native and engine findings. */
@@ -158,65 +166,69 @@ export class AuditRun {
   #count(
     object: KubeObject,
     info: ResourceInfo,
-    native: readonly AuditedAnswer[],
-    engines: readonly AuditedAnswer[],
+    native: readonly ObjectAuditResult[],
+    engines: readonly ObjectAuditResult[],
     sources: EngineAuditor,
   ): void {
     const add = (
       tally: Pick<AuditTally, 'add' | 'findings'>,
-      answers: readonly AuditedAnswer[],
+      results: readonly ObjectAuditResult[],
       objects: number,
     ): void => {
-      const [without = [], drafted] = answers.map(({ findings }) => findings)
-      const found = (drafted === undefined ? without : compareFindings(without, drafted)).map(each =>
-        sources.withSource(each),
+      const [before = [], after] = results.map(({ findings }) => findings)
+      const newFindings = (after === undefined ? before : compareFindings(before, after)).map(item =>
+        sources.withSource(item),
       )
-      const kept = tally.findings.length
+      const previousCount = tally.findings.length
       tally.add(
-        maskTexts(found, [object]),
+        maskTexts(newFindings, [object]),
         objects,
-        answers.reduce((sum, { evaluations }) => sum + evaluations, 0),
+        results.reduce((sum, { evaluations }) => sum + evaluations, 0),
       )
-      this.#findings.push(...tally.findings.slice(kept))
+      this.#findings.push(...tally.findings.slice(previousCount))
     }
     add(this.#tally, native, this.#engineResources.includes(resourceName(info)) ? 0 : 1)
     add(this.#engines, engines, engines.some(({ coverage }) => coverage.length > 0) ? 1 : 0)
   }
 
-  file(format: 'csv' | 'json' | 'sarif', remarks: AuditRemarks): AuditFile {
+  exportFile(format: 'csv' | 'json' | 'sarif', remarks: AuditCaveats): AuditFile {
     const { findings, totals } = this.#tally
     const report = { ...remarks, findings, totals }
     switch (format) {
       case 'csv':
-        return { name: 'audit.csv', mediaType: 'text/csv', text: auditCsv(report) }
+        return { name: 'audit.csv', mediaType: 'text/csv', text: formatAuditCsv(report) }
       case 'json':
-        return { name: 'audit.json', mediaType: 'application/json', text: auditJson(report) }
+        return { name: 'audit.json', mediaType: 'application/json', text: formatAuditJson(report) }
       case 'sarif':
         return {
           name: 'audit.sarif',
           mediaType: 'application/sarif+json',
-          text: auditSarif(report, version),
+          text: formatAuditSarif(report, version),
         }
       default:
         return assertNever(format)
     }
   }
 
-  #world(): ReturnType<ClusterStateStore['world']> {
-    const { minor, now, user } = this.#setup
-    const { world, asked } = this.#facts.world({ minor, now, assumeWebhooks: 'unknown' })
+  #getClusterState(): ReturnType<ClusterStateStore['createRecordedState']> {
+    const { minor, now, user } = this.#config
+    const { cluster, getDependencies: dependencies } = this.#store.createRecordedState({
+      minor,
+      now,
+      assumeWebhooks: 'unknown',
+    })
     // The audit user is assumed to be an administrator, so no access review is needed.
-    const authorize: World['authorize'] = question =>
-      question.subject === user ? { decision: 'allow', reason: '' } : world.authorize(question)
-    return { world: { ...world, authorize }, asked }
+    const authorize: ClusterState['authorize'] = request =>
+      request.subject === user ? { decision: 'allow', reason: '' } : cluster.authorize(request)
+    return { cluster: { ...cluster, authorize }, getDependencies: dependencies }
   }
 
   /** Returns the current cluster state and, for a draft or review, the state after the changes. */
-  #sides(
-    world: World,
-    rego: (query: RegoQuery) => RegoAnswer | undefined,
-  ): readonly [Side] | readonly [Side, Side] {
-    const { draft, user, review } = this.#setup
+  #createScenarios(
+    cluster: ClusterState,
+    rego: (query: RegoQuery) => RegoResult | undefined,
+  ): readonly [Scenario] | readonly [Scenario, Scenario] {
+    const { draft, user, review } = this.#config
     const isComparison = draft !== null || review !== undefined
     const common = { user, isCancelled: this.#isCancelled }
     const options = {
@@ -230,48 +242,50 @@ export class AuditRun {
       ...(review?.changes.flatMap(({ before, after }) => after ?? before ?? []) ?? []),
     ]
     // A generated native policy does not reflect a change to its source, so the source is evaluated instead.
-    const outdated = written.some(isEngineObject) ? generatedPolicies(world) : new Set<string>()
-    const isChosen = this.#choice()
-    const side = (all: World): Side => {
-      const chosen = withPolicies(
-        all,
-        ({ kind, metadata: { name } }) => isChosen(name) && !outdated.has(`${kind}/${name}`),
+    const outdated = written.some(isEngineObject) ? generatedPolicies(cluster) : new Set<string>()
+    const isSelected = this.#createPolicyFilter()
+    const createScenario = (state: ClusterState): Scenario => {
+      const filtered = withPolicies(
+        state,
+        ({ kind, metadata: { name } }) => isSelected(name) && !outdated.has(`${kind}/${name}`),
       )
-      const engines = new EngineAuditor(chosen, { ...common, rego, isChosen, isComparison })
-      return { world: chosen, auditor: new Auditor(chosen, options), engines }
+      const engines = new EngineAuditor(filtered, { ...common, rego, isSelected, isComparison })
+      return { cluster: filtered, auditor: new Auditor(filtered, options), engines }
     }
-    if (!isComparison) return [side(world)]
-    const served = withEngineKinds(world, written)
+    if (!isComparison) return [createScenario(cluster)]
+    const served = withEngineKinds(cluster, written)
     return [
-      side(world),
-      side(review === undefined ? withDraft(served, written) : withChanges(served, review.changes)),
+      createScenario(cluster),
+      createScenario(review === undefined ? withDraft(served, written) : withChanges(served, review.changes)),
     ]
   }
 
   /** Names of the webhook configurations in the draft or review. */
   get #webhooks(): ReadonlySet<string> {
-    if (this.#setup.review !== undefined) return new Set(this.#setup.review.webhooks)
-    const own = (this.#setup.draft ?? []).filter(({ kind }) => kind.endsWith('WebhookConfiguration'))
-    return new Set(own.map(({ metadata }) => metadata.name))
+    if (this.#config.review !== undefined) return new Set(this.#config.review.webhooks)
+    const configurations = (this.#config.draft ?? []).filter(({ kind }) =>
+      kind.endsWith('WebhookConfiguration'),
+    )
+    return new Set(configurations.map(({ metadata }) => metadata.name))
   }
 
   /** Selects policies by name. A draft selects its own policies, or all if it has parameters or namespaces. */
-  #choice(): (name: string) => boolean {
-    const { policies, draft } = this.#setup
-    const isAboutPolicies = draft?.every(object => isAdmissionKind(object.kind) || isEngineObject(object))
-    const names = policies ?? (isAboutPolicies ? draft?.flatMap(policyNamesOf) : null)
+  #createPolicyFilter(): (name: string) => boolean {
+    const { policies, draft } = this.#config
+    const hasOnlyPolicies = draft?.every(object => isAdmissionKind(object.kind) || isEngineObject(object))
+    const names = policies ?? (hasOnlyPolicies ? draft?.flatMap(policyNamesOf) : null)
     return name => names?.includes(name) ?? true
   }
 
-  #isWaiting(asked: readonly Dependency[]): boolean {
-    return asked.some(wish => !this.#facts.has(wish))
+  #isWaiting(dependencies: readonly Dependency[]): boolean {
+    return dependencies.some(dependency => !this.#store.has(dependency))
   }
 
-  #progress(asked: readonly Dependency[]): AuditProgress {
-    const { groups, others } = this.#tally.groups(mostShown)
+  #progress(dependencies: readonly Dependency[]): AuditProgress {
+    const { groups, others } = this.#tally.groups(maxGroups)
     return {
-      asked,
-      isWaiting: this.#isWaiting(asked),
+      dependencies,
+      isWaiting: this.#isWaiting(dependencies),
       resources: this.#resources,
       engineResources: this.#engineResources,
       policies: this.#policies,

@@ -3,21 +3,25 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
-import { gapOf, type Known } from '#shared/kube/index.ts'
+import { getListError, type ObjectListState } from '#shared/kube/index.ts'
 
-export const readLimit = 20_000
+export const loadTimeoutMs = 20_000
 
 /** Waits for API discovery. @throws AppError */
-export async function discovered({ discovery }: ApiClient, clock: Clock, signal: AbortSignal): Promise<void> {
-  const read = Promise.withResolvers<void>()
+export async function waitForDiscovery(
+  { discovery }: ApiClient,
+  clock: Clock,
+  signal: AbortSignal,
+): Promise<void> {
+  const ready = Promise.withResolvers<void>()
   const unsubscribe = discovery.subscribe(({ readAt }) => {
-    if (readAt > 0) read.resolve()
+    if (readAt > 0) ready.resolve()
   })
-  if (discovery.get().readAt > 0) read.resolve()
+  if (discovery.get().readAt > 0) ready.resolve()
   const message = 'API discovery failed, so the cluster’s resources are unknown.'
-  const timer = clock.after(readLimit, () => read.reject(new AppError({ kind: 'unreachable', message })))
+  const timer = clock.after(loadTimeoutMs, () => ready.reject(new AppError({ kind: 'unreachable', message })))
   try {
-    await Promise.race([read.promise, aborted(signal)])
+    await Promise.race([ready.promise, waitForAbort(signal)])
     signal.throwIfAborted()
   } finally {
     unsubscribe()
@@ -26,29 +30,29 @@ export async function discovered({ discovery }: ApiClient, clock: Clock, signal:
 }
 
 /** Returns the reason the list is incomplete, or null if it is fully loaded. */
-export function gapIn(kind: string, known: Known): AppErrorBody | null {
-  if (known.state === 'loading') return { kind: 'unreachable', message: `Timed out loading ${kind}.` }
-  return gapOf(known)
+export function getLoadError(kind: string, list: ObjectListState): AppErrorBody | null {
+  if (list.state === 'loading') return { kind: 'unreachable', message: `Timed out loading ${kind}.` }
+  return getListError(list)
 }
 
-export function partialText(done: number, wanted: number): string {
-  const [count, total] = [done, Math.max(wanted, done)].map(each => each.toLocaleString('en-US'))
+export function formatIncompleteMessage(done: number, expected: number): string {
+  const [count, total] = [done, Math.max(expected, done)].map(value => value.toLocaleString('en-US'))
   return `The audit is incomplete: it stopped after ${count} of ${total} objects.`
 }
 
-export function tolerate(error: unknown): null {
+export function ignoreAppError(error: unknown): null {
   if (isAppError(error) && !isCancelled(error)) return null
   throw error
 }
 
-export function aborted(signal: AbortSignal): Promise<void> {
+export function waitForAbort(signal: AbortSignal): Promise<void> {
   return new Promise(resolve => {
     if (signal.aborted) resolve()
     else signal.addEventListener('abort', () => resolve(), { once: true })
   })
 }
 
-export const nothingLeft = (): AppError =>
+export const noResultsError = (): AppError =>
   new AppError({
     kind: 'gone',
     message: 'The audit was interrupted and has no results to export. Run it again.',

@@ -15,7 +15,7 @@ import {
 import { joinDetails, lookupResult, objectTarget, shortMessage } from './lookup.ts'
 
 /** The whole denial without whitespace, because a wrapped line can split any word. */
-const compactOf = ({ phrase, message }: Denial): string => phrase + message.replaceAll(' ', '')
+const compactText = ({ phrase, message }: Denial): string => phrase + message.replaceAll(' ', '')
 
 const inNamespace = (subject: string, { namespace }: Denial): string =>
   namespace === '' ? subject : `${subject} in namespace ${namespace}`
@@ -33,18 +33,20 @@ function isSameQuantity(stored: unknown, reported: string): boolean {
 }
 
 export function quotaCause(denial: Denial, sources: Sources): DenialCause {
-  const { name } = denial.who
+  const { name } = denial.attribution
   const quotas = sources.readKind('', 'ResourceQuota', { namespace: denial.namespace, allowPartial: true })
-  const named = itemsOf(quotas).filter(({ metadata }) => metadata.name === name)
-  const reports = (quota: KubeObject, label: string, field: string): boolean => {
+  const candidates = itemsOf(quotas).filter(({ metadata }) => metadata.name === name)
+  const matchesReported = (quota: KubeObject, label: string, field: string): boolean => {
     const [, resource = '', value = ''] =
-      new RegExp(`${label}:([\\w./-]+)=([\\d.]*\\d(?:[KMGTPE]i|[mkMGT])?)`).exec(compactOf(denial)) ?? []
+      new RegExp(`${label}:([\\w./-]+)=([\\d.]*\\d(?:[KMGTPE]i|[mkMGT])?)`).exec(compactText(denial)) ?? []
     return isSameQuantity(at(quota, 'status', field, resource), value)
   }
   // Namespaces often have quotas of the same name. Usage changes quickly, so it only sets the order.
-  const sameLimit = named.filter(quota => reports(quota, 'limited', 'hard'))
-  const targets = (sameLimit.length > 0 ? sameLimit : named)
-    .toSorted((a, b) => Number(reports(b, 'used', 'used')) - Number(reports(a, 'used', 'used')))
+  const sameLimit = candidates.filter(quota => matchesReported(quota, 'limited', 'hard'))
+  const targets = (sameLimit.length > 0 ? sameLimit : candidates)
+    .toSorted(
+      (a, b) => Number(matchesReported(b, 'used', 'used')) - Number(matchesReported(a, 'used', 'used')),
+    )
     .map(quota =>
       objectTarget(
         'ResourceQuota',
@@ -62,7 +64,7 @@ const limitPattern =
 export function limitRangeCause(denial: Denial, sources: Sources): DenialCause {
   const ranges = sources.readKind('', 'LimitRange', { namespace: denial.namespace, allowPartial: true })
   const [, field = 'maxLimitRequestRatio', resource, type = '', value = ''] =
-    limitPattern.exec(compactOf(denial)) ?? []
+    limitPattern.exec(compactText(denial)) ?? []
   const hasLimit = (limit: unknown): boolean =>
     textAt(limit, 'type') === type &&
     (resource === undefined ? ['cpu', 'memory', 'ephemeral-storage'] : [resource]).some(name =>
@@ -100,7 +102,9 @@ export function podSecurityCause(denial: Denial, sources: Sources): DenialCause 
   if (namespaces.state === 'unreadable' && denial.namespace !== '')
     return lookupResult(subject, [], [target(denial.namespace)])
   const targets = itemsOf(namespaces)
-    .filter(each => (denial.namespace === '' ? hasLevel(each) : each.metadata.name === denial.namespace))
+    .filter(namespace =>
+      denial.namespace === '' ? hasLevel(namespace) : namespace.metadata.name === denial.namespace,
+    )
     .map(({ metadata }) => target(metadata.name))
   return lookupResult(subject, [namespaces], targets)
 }
@@ -110,22 +114,33 @@ const forbiddenPattern =
 
 export function rbacCause(denial: Denial): DenialCause {
   const [, compactUser, verb = '', resource = '', group, namespace = ''] =
-    forbiddenPattern.exec(compactOf(denial)) ?? []
-  if (compactUser === undefined) return explained('RBAC denied the request, but the error is incomplete.')
+    forbiddenPattern.exec(compactText(denial)) ?? []
+  if (compactUser === undefined) return causeWithNote('RBAC denied the request, but the error is incomplete.')
   const user = denial.user || compactUser
-  const what = group ? resource.replace(/^[^/]*/, plural => `${plural}.${group}`) : resource
+  const qualifiedResource = group ? resource.replace(/^[^/]*/, plural => `${plural}.${group}`) : resource
   const { name } = denial
-  const action = name === '' ? `${verb} ${what}` : `${verb} ${what} "${name}"`
-  const [, home = '', account] = /^system:serviceaccount:([^:]+):(.+)$/.exec(user) ?? []
+  const action = name === '' ? `${verb} ${qualifiedResource}` : `${verb} ${qualifiedResource} "${name}"`
+  const [, accountNamespace = '', account] = /^system:serviceaccount:([^:]+):(.+)$/.exec(user) ?? []
   const target: CauseTarget = {
     type: 'access',
-    object: { kind: account ? 'ServiceAccount' : 'User', namespace: home, name: account ?? user, ref: null },
+    object: {
+      kind: account ? 'ServiceAccount' : 'User',
+      namespace: accountNamespace,
+      name: account ?? user,
+      ref: null,
+    },
     title: 'Forbidden by RBAC',
     detail:
       namespace === ''
         ? `No ClusterRoleBinding allowed ${user} to ${action}.`
         : `No RoleBinding or ClusterRoleBinding allowed ${user} to ${action} in namespace ${namespace}.`,
-    request: { subject: `User:${user}`, verb, resource: what, namespace: namespace || '*', name },
+    request: {
+      subject: `User:${user}`,
+      verb,
+      resource: qualifiedResource,
+      namespace: namespace || '*',
+      name,
+    },
   }
   return { state: 'found', targets: [target], note: '' }
 }
@@ -137,8 +152,10 @@ const pluginExplanations: Readonly<Record<string, string>> = {
   NamespaceLifecycle: 'The namespace does not exist, is being deleted, or is protected from deletion.',
 }
 
-export function pluginCause({ who }: Denial): DenialCause {
-  return explained(pluginExplanations[who.kind] ?? `The ${who.kind} admission plugin denied the request.`)
+export function pluginCause({ attribution }: Denial): DenialCause {
+  return causeWithNote(
+    pluginExplanations[attribution.kind] ?? `The ${attribution.kind} admission plugin denied the request.`,
+  )
 }
 
-const explained = (note: string): DenialCause => ({ state: 'found', targets: [], note })
+const causeWithNote = (note: string): DenialCause => ({ state: 'found', targets: [], note })

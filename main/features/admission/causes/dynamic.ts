@@ -2,40 +2,40 @@
 
 import type { Sources } from '#main/cluster/live/index.ts'
 import { matchRules } from '#shared/admission/matching/ruleMatch.ts'
-import { namesInWords } from '#shared/admission/model/words.ts'
+import { formatNameList } from '#shared/admission/model/words.ts'
 import { type Denial, isMalfunction } from '#shared/admission/trace/denials.ts'
 import type { CauseTarget, DenialCause } from '#shared/ipc/index.ts'
 import { at, itemsOf, listAt, textAt } from '#shared/kube/index.ts'
 import { joinDetails, lookupResult, shortMessage } from './lookup.ts'
 
 const group = 'admissionregistration.k8s.io'
-const linked = (kind: string, name: string) => ({ kind, group, namespace: '', name, ref: null })
+const toLinkedObject = (kind: string, name: string) => ({ kind, group, namespace: '', name, ref: null })
 
 export function policyCause(denial: Denial, sources: Sources): DenialCause {
-  const { kind, name, phase, binding = '' } = denial.who
+  const { kind, name, phase, binding = '' } = denial.attribution
   const policies = sources.readKind(group, kind)
   const policy = itemsOf(policies).find(({ metadata }) => metadata.name === name)
   const subject = `${kind} ${name}`
   if (policy === undefined) return lookupResult(subject, [policies], [])
   const idOf = (object: string): string =>
     object === '' ? '' : `${phase === 'mutatingPolicy' ? 'mutating' : 'validating'}/${object}`
-  const faultyPart = /^failedtoconfigure(binding|policy)/.exec(denial.message.replaceAll(' ', ''))?.[1]
+  const misconfiguredPart = /^failedtoconfigure(binding|policy)/.exec(denial.message.replaceAll(' ', ''))?.[1]
   const rules = matchRules(policy, denial.message)
-  const titles = namesInWords(rules.map(({ title }) => title))
-  const isBindingFault = faultyPart === 'binding' && binding !== ''
+  const titles = formatNameList(rules.map(({ title }) => title))
+  const isBindingError = misconfiguredPart === 'binding' && binding !== ''
   const target: CauseTarget = {
     type: 'policy',
-    object: isBindingFault ? linked(`${kind}Binding`, binding) : linked(kind, name),
-    title: isBindingFault ? `Binding ${binding}` : `Policy ${name}`,
+    object: isBindingError ? toLinkedObject(`${kind}Binding`, binding) : toLinkedObject(kind, name),
+    title: isBindingError ? `Binding ${binding}` : `Policy ${name}`,
     detail: joinDetails(
       denial.isWarning ? 'Warning' : '',
       rules.length > 1 ? `Ambiguous: ${titles} can produce this message` : titles,
-      rules.length === 0 && faultyPart === undefined ? 'No current rule matches this message' : '',
-      isBindingFault ? `Policy ${name}` : binding && `Binding ${binding}`,
+      rules.length === 0 && misconfiguredPart === undefined ? 'No current rule matches this message' : '',
+      isBindingError ? `Policy ${name}` : binding && `Binding ${binding}`,
       shortMessage(denial),
     ),
     selection: {
-      policy: isBindingFault ? '' : idOf(name),
+      policy: isBindingError ? '' : idOf(name),
       binding: idOf(binding),
       rules: rules.map(({ path }) => path),
     },
@@ -48,11 +48,11 @@ function readWebhooks(sources: Sources) {
   const lists = phases.map(phase => sources.readKind(group, `${phase}WebhookConfiguration`))
   const webhooks = lists.flatMap((list, index) =>
     itemsOf(list).flatMap(object =>
-      listAt(object, 'webhooks').map(each => ({
+      listAt(object, 'webhooks').map(entry => ({
         phase: phases[index] ?? '',
         name: object.metadata.name,
-        webhook: textAt(each, 'name'),
-        timeout: Number(at(each, 'timeoutSeconds') ?? 10),
+        webhook: textAt(entry, 'name'),
+        timeout: Number(at(entry, 'timeoutSeconds') ?? 10),
       })),
     ),
   )
@@ -65,7 +65,7 @@ function webhookTarget(
 ): CauseTarget {
   return {
     type: 'webhook',
-    object: linked(`${phase}WebhookConfiguration`, name),
+    object: toLinkedObject(`${phase}WebhookConfiguration`, name),
     title: `Webhook ${webhook}`,
     detail: joinDetails(`${phase}WebhookConfiguration ${name}`, detail),
     selection: { webhook, configuration: `${phase.toLowerCase()}/${name}` },
@@ -81,11 +81,11 @@ const callAdvice: readonly (readonly [RegExp, string])[] = [
 
 export function webhookCause(denial: Denial, sources: Sources): DenialCause {
   const { lists, webhooks } = readWebhooks(sources)
-  const named = webhooks.filter(({ webhook }) => webhook === denial.who.webhook)
+  const matches = webhooks.filter(({ webhook }) => webhook === denial.attribution.webhook)
   const [, advice = ''] =
     callAdvice.find(([pattern]) => isMalfunction(denial) && pattern.test(denial.message)) ?? []
-  const targets = named.map(each => webhookTarget(each, joinDetails(advice, shortMessage(denial))))
-  return lookupResult(`Webhook ${denial.who.webhook}`, lists, targets)
+  const targets = matches.map(entry => webhookTarget(entry, joinDetails(advice, shortMessage(denial))))
+  return lookupResult(`Webhook ${denial.attribution.webhook}`, lists, targets)
 }
 
 /**
@@ -94,11 +94,11 @@ export function webhookCause(denial: Denial, sources: Sources): DenialCause {
  */
 export function timeoutCause(sources: Sources): DenialCause {
   const { lists, webhooks } = readWebhooks(sources)
-  const long = webhooks.filter(({ timeout }) => timeout > 10)
+  const slowWebhooks = webhooks.filter(({ timeout }) => timeout > 10)
   const mutating = webhooks.filter(({ phase }) => phase === 'Mutating')
-  const targets = (long.length > 0 || mutating.length < 4 ? long : mutating)
+  const targets = (slowWebhooks.length > 0 || mutating.length < 4 ? slowWebhooks : mutating)
     .sort((a, b) => b.timeout - a.timeout)
-    .map(each => webhookTarget(each, `Can delay a request by ${each.timeout} s`))
+    .map(entry => webhookTarget(entry, `Can delay a request by ${entry.timeout} s`))
   const cause = lookupResult('Webhook with a long timeout', lists, targets)
   const note = 'A timeout does not name its cause. Trace the request to see which webhooks it calls.'
   return cause.state === 'found' ? { ...cause, note } : cause

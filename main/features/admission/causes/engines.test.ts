@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { Sources } from '#main/cluster/live/index.ts'
-import { clusterOf } from '#test/support/admission/engines.ts'
-import { causeReader } from './index.ts'
+import { createEngineTestCluster } from '#test/support/admission/engines.ts'
+import { createCauseReader } from './index.ts'
 
-const world = clusterOf(
+const cluster = createEngineTestCluster(
   ['kyverno', 'gatekeeper'].flatMap(
     engine =>
       JSON.parse(
@@ -14,16 +14,16 @@ const world = clusterOf(
   ),
 )
 const sources = {
-  served: world.served,
+  served: cluster.served,
   readKind: (group: string, kind: string) => {
-    const known = world.objects({ group, kind, version: '', namespace: '', name: '' })
-    if (known.state !== 'known') return known
-    return { ...known, items: known.items.filter(({ apiVersion }) => apiVersion.startsWith(`${group}/`)) }
+    const list = cluster.objects({ group, kind, version: '', namespace: '', name: '' })
+    if (list.state !== 'known') return list
+    return { ...list, items: list.items.filter(({ apiVersion }) => apiVersion.startsWith(`${group}/`)) }
   },
 } as unknown as Sources
 
 const selections = (text: string): readonly string[] =>
-  causeReader(text, '')(sources, {
+  createCauseReader(text, '')(sources, {
     attach: () => () => undefined,
     read: () => ({ lists: [], revisions: [] }),
   }).flatMap(({ targets }) =>

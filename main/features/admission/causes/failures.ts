@@ -3,38 +3,40 @@
 import type { Sources } from '#main/cluster/live/index.ts'
 import type { Denial } from '#shared/admission/trace/denials.ts'
 import type { CauseTarget, DenialCause, HelmRevision } from '#shared/ipc/index.ts'
-import { itemsOf, type Known } from '#shared/kube/index.ts'
+import { itemsOf, type ObjectListState } from '#shared/kube/index.ts'
 import { timeoutCause } from './dynamic.ts'
 import { joinDetails, lookupResult, objectTarget, shortMessage } from './lookup.ts'
 
 /** Reads the latest revisions of Helm releases inside a `liveView`. */
 export interface RevisionReader {
-  readonly attach: (changed: () => void) => () => void
+  readonly attach: (onChange: () => void) => () => void
   read(sources: Sources, query: { namespace: string; hasStatus: (status: string) => boolean }): Revisions
 }
-type Revisions = { readonly lists: readonly Known[]; readonly revisions: readonly HelmRevision[] }
+type Revisions = { readonly lists: readonly ObjectListState[]; readonly revisions: readonly HelmRevision[] }
 
 const crds = { group: 'apiextensions.k8s.io', kind: 'CustomResourceDefinition' }
 const apiServices = { group: 'apiregistration.k8s.io', kind: 'APIService' }
 
 /** Null for an admission denial. */
 export function failureCause(denial: Denial, sources: Sources, releases: RevisionReader): DenialCause | null {
-  const { failure } = denial.who
-  const find = ({ group, kind }: typeof crds, wanted: string, detail: string): DenialCause => {
+  const { failure } = denial.attribution
+  const find = ({ group, kind }: typeof crds, namePattern: string, detail: string): DenialCause => {
     const list = sources.readKind(group, kind, { form: 'metadata' })
     const resource = { group, version: 'v1', resource: `${kind.toLowerCase()}s` }
     const targets = itemsOf(list)
       .map(({ metadata }) => metadata.name)
-      .filter(name => name === wanted || name.replace(/^[^.]*/, '*') === wanted)
+      .filter(name => name === namePattern || name.replace(/^[^.]*/, '*') === namePattern)
       .map(name => objectTarget(kind, { resource, namespace: '', name }, detail))
-    return lookupResult(`${kind} ${wanted}`, [list], targets)
+    return lookupResult(`${kind} ${namePattern}`, [list], targets)
   }
   switch (failure?.type) {
     case undefined:
       return null
     case 'conversion': {
       const { group, kind } = failure
-      const info = sources.served.resources.find(each => each.group === group && each.kind === kind)
+      const info = sources.served.resources.find(
+        resource => resource.group === group && resource.kind === kind,
+      )
       const detail = joinDetails('Conversion webhook failed', shortMessage(denial))
       return find(crds, `${info?.resource ?? kind}.${group}`, detail)
     }
@@ -53,13 +55,13 @@ export function failureCause(denial: Denial, sources: Sources, releases: Revisio
 
 /** Most Helm errors do not name the release, so it is found by its status or content. */
 function releaseCause(
-  { who: { failure }, namespace, message }: Denial,
+  { attribution: { failure }, namespace, message }: Denial,
   sources: Sources,
   releases: RevisionReader,
 ): DenialCause {
   const api = failure?.type === 'helmRemovedApi' ? failure.api : ''
-  const wanted = failure?.type === 'helmPending' ? /^pending/ : /^(failed|uninstalling)/
-  const hasStatus = (status: string): boolean => api !== '' || wanted.test(status)
+  const statusPattern = failure?.type === 'helmPending' ? /^pending/ : /^(failed|uninstalling)/
+  const hasStatus = (status: string): boolean => api !== '' || statusPattern.test(status)
   const { lists, revisions } = releases.read(sources, { namespace, hasStatus })
   const text = message.replace(/[\s\\]/g, '')
   const matches = ({ name, description, apis }: HelmRevision): boolean => {
@@ -76,6 +78,8 @@ function releaseCause(
     }),
   )
   const loading = revisions.some(({ isLoaded }) => !isLoaded) ? [{ state: 'loading' } as const] : []
-  const unread = revisions.flatMap(({ error }) => (error ? [{ state: 'unreadable', error } as const] : []))
-  return lookupResult('Helm release with this error', [...lists, ...loading, ...unread], targets)
+  const unreadable = revisions.flatMap(({ error }) =>
+    error ? [{ state: 'unreadable', error } as const] : [],
+  )
+  return lookupResult('Helm release with this error', [...lists, ...loading, ...unreadable], targets)
 }

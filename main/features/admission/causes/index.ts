@@ -12,17 +12,17 @@ import { failureCause, type RevisionReader } from './failures.ts'
 export type { RevisionReader }
 
 /** Parses the text once, and returns the function that looks up its causes in a context. */
-export function causeReader(
+export function createCauseReader(
   text: string,
   namespace: string,
 ): (sources: Sources, releases: RevisionReader) => readonly DenialCause[] {
   const denials = findDenials(text).map(denial => ({ ...denial, namespace: denial.namespace || namespace }))
   return (sources, releases) =>
-    denials.map(denial => failureCause(denial, sources, releases) ?? causeOf(denial, sources))
+    denials.map(denial => failureCause(denial, sources, releases) ?? findCause(denial, sources))
 }
 
-function causeOf(denial: Denial, sources: Sources): DenialCause {
-  const { phase, kind, webhook } = denial.who
+function findCause(denial: Denial, sources: Sources): DenialCause {
+  const { phase, kind, webhook } = denial.attribution
   if (webhook !== undefined) return engineDenialCause(denial, sources) ?? webhookCause(denial, sources)
   if (kind === engineRuleKind) return engineWarningCause(denial, sources)
   if (phase === 'validatingPolicy' || phase === 'mutatingPolicy')
@@ -40,9 +40,9 @@ export function combineContexts(
   let latest: readonly (ContextCauses | undefined)[] = []
   return {
     take() {
-      const taken = views.map(view => view.take())
-      if (taken.every(value => value === undefined)) return undefined
-      latest = taken.map((value, index) => value ?? latest[index])
+      const updates = views.map(view => view.take())
+      if (updates.every(value => value === undefined)) return undefined
+      latest = updates.map((value, index) => value ?? latest[index])
       return latest.filter(value => value !== undefined)
     },
     update: () => undefined,

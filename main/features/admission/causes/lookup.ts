@@ -1,6 +1,6 @@
 import type { Denial } from '#shared/admission/trace/denials.ts'
 import type { CauseTarget, DenialCause } from '#shared/ipc/index.ts'
-import { gapOf, type Known, type ObjectRef } from '#shared/kube/index.ts'
+import { getListError, type ObjectListState, type ObjectRef } from '#shared/kube/index.ts'
 import { truncate } from '#shared/text/index.ts'
 
 const maxTargets = 20
@@ -11,11 +11,11 @@ const maxTargets = 20
  */
 export function lookupResult(
   subject: string,
-  lists: readonly Known[],
+  lists: readonly ObjectListState[],
   targets: readonly CauseTarget[],
 ): DenialCause {
   if (lists.some(({ state }) => state === 'loading')) return { state: 'loading', targets: [], note: '' }
-  const gap = lists.map(gapOf).find(error => error !== null)
+  const gap = lists.map(getListError).find(error => error !== null)
   if (targets.length > 0) {
     const note =
       targets.length === 1 ? '' : `Ambiguous: the error fits ${targets.length} objects (${subject}).`
@@ -35,8 +35,10 @@ export function objectTarget(kind: string, ref: ObjectRef, detail: string): Caus
 
 /** The start of a denial's message, without the next error's prefix. */
 export function shortMessage({ message }: Denial): string {
-  const [own = ''] = message.split(/ ?(?:Error from server|Error: |Warning: |The \w+ "[^"]*" is invalid)/)
-  return truncate(own, 240)
+  const [firstMessage = ''] = message.split(
+    / ?(?:Error from server|Error: |Warning: |The \w+ "[^"]*" is invalid)/,
+  )
+  return truncate(firstMessage, 240)
 }
 
 export function joinDetails(...parts: readonly string[]): string {

@@ -1,10 +1,10 @@
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
-import type { FindingAnswers, FindingJob } from './messages.ts'
+import type { FindingJob, FindingJobResults } from './messages.ts'
 
-type Work = Parameters<AdmissionWorker['run']>[0] & { readonly job: FindingJob }
+type WorkItem = Parameters<AdmissionWorker['run']>[0] & { readonly job: FindingJob }
 export type RunBatched = <J extends FindingJob>(
-  work: Work & { readonly job: J },
-) => Promise<FindingAnswers[J['type']]>
+  work: WorkItem & { readonly job: J },
+) => Promise<FindingJobResults[J['type']]>
 
 export const batchSize = 50
 
@@ -12,29 +12,29 @@ export const batchSize = 50
  * Batches the jobs queued in one event loop turn, because round trips are slow when the main thread is busy.
  * All jobs must use the same state key.
  */
-export function batched(
-  thread: AdmissionWorker,
-  options: { readonly signal: AbortSignal; readonly limit?: number },
+export function createBatchRunner(
+  worker: AdmissionWorker,
+  options: { readonly signal: AbortSignal; readonly timeoutMs?: number },
 ): RunBatched {
-  let waiting: Work[] = []
-  let answers: Promise<readonly unknown[]>
-  const send = async (works: readonly Work[], world: string): Promise<readonly unknown[]> => {
+  let queue: WorkItem[] = []
+  let batchResults: Promise<readonly unknown[]>
+  const send = async (items: readonly WorkItem[], stateKey: string): Promise<readonly unknown[]> => {
     await new Promise(setImmediate)
-    if (waiting === works) waiting = []
-    const job = { type: 'findings', jobs: works.map(each => each.job) } as const
-    return thread.run(
-      { job, world, facts: generation => works.flatMap(each => each.facts?.(generation) ?? []) },
+    if (queue === items) queue = []
+    const job = { type: 'findings', jobs: items.map(item => item.job) } as const
+    return worker.run(
+      { job, stateKey, getUpdates: generation => items.flatMap(item => item.getUpdates?.(generation) ?? []) },
       options,
     )
   }
   return work => {
-    if (waiting.length >= batchSize) waiting = []
-    const index = waiting.push(work) - 1
-    if (index === 0) answers = send(waiting, work.world)
+    if (queue.length >= batchSize) queue = []
+    const index = queue.push(work) - 1
+    if (index === 0) batchResults = send(queue, work.stateKey)
     // One slow job fails its whole batch, so retry each job individually.
-    return answers.then(
-      all => all[index],
-      () => thread.run(work, options),
+    return batchResults.then(
+      results => results[index],
+      () => worker.run(work, options),
     ) as Promise<never>
   }
 }

@@ -6,17 +6,24 @@ import type { Failure } from '#shared/kinds/index.ts'
 import { itemsOf, textAt } from '#shared/kube/index.ts'
 import { objectOfPolicy, type Scene } from '#shared/policy/findings/scene.ts'
 import type { FindingsView } from '#shared/policy/findings/view.ts'
-import { blockedTitle, failureOf, isReached, linked, scopeOf, serviceDependency } from './failureParts.ts'
-import { doubtfulWebhooks, webhookFailures } from './webhookFailures.ts'
+import {
+  createFailure,
+  formatBlockedTitle,
+  getAffectedNamespaces,
+  matchesAnything,
+  serviceDependency,
+  toLinkedObject,
+} from './failureParts.ts'
+import { findUnverifiedWebhooks, webhookFailures } from './webhookFailures.ts'
 
 /** At high severity, these findings mean that the API server cannot evaluate the policy. */
-const policyErrors =
+const policyErrorPattern =
   /^(parameter-(missing|kind-not-served|invalid)|expression-(invalid|fails)|mutation-(atomic|panics-server|equivalent-version))$/
-const inactivePolicies = /^(binding-without-policy|template-errors|engine-policy-not-(ready|received))$/
-const expiry = /-(expires|expired)$/
+const inactivePolicyPattern = /^(binding-without-policy|template-errors|engine-policy-not-(ready|received))$/
+const expiryPattern = /-(expires|expired)$/
 
-export function admissionFailures(view: FindingsView, scene: Scene): FailureReport {
-  const webhooks = webhookFailures(view, scene)
+export function admissionFailures(view: FindingsView, input: Scene): FailureReport {
+  const webhooks = webhookFailures(view, input)
   const failures = [...webhooks.failures]
   const keyOf = ({ objects: [first] }: Finding): string => `${first?.kind}|${first?.ref.name}`
   const byObject = Map.groupBy(view.findings, keyOf)
@@ -24,19 +31,19 @@ export function admissionFailures(view: FindingsView, scene: Scene): FailureRepo
   for (const finding of view.findings) {
     const [object] = finding.objects
     if (object === undefined || webhooks.covered.has(finding)) continue
-    const found = failuresOf(finding, object, byObject.get(keyOf(finding)) ?? [], scene)
-    failures.push(...found)
-    if (found.length === 0 && finding.severity !== 'info') risks++
+    const findingFailures = toFailures(finding, object, byObject.get(keyOf(finding)) ?? [], input)
+    failures.push(...findingFailures)
+    if (findingFailures.length === 0 && finding.severity !== 'info') risks++
   }
   const { sources, measures, trials, engineGaps = [] } = view
   const needsMetrics =
-    !scene.sources.served.isPartial && view.webhooks.some(({ status }) => status === 'notVerified')
+    !input.sources.served.isPartial && view.webhooks.some(({ status }) => status === 'notVerified')
   return {
     failures,
     risks,
     complete: view.loading === 0 && trials.done === trials.wanted,
     unreadable: [
-      ...doubtfulWebhooks(scene),
+      ...findUnverifiedWebhooks(input),
       ...sources.flatMap(({ kind, error }) => (error ? [{ kind, error }] : [])),
       ...(view.loading > 0
         ? []
@@ -60,34 +67,35 @@ export function admissionFailures(view: FindingsView, scene: Scene): FailureRepo
   }
 }
 
-function failuresOf(
+function toFailures(
   finding: Finding,
   object: FindingObject,
   related: readonly Finding[],
-  scene: Scene,
+  input: Scene,
 ): readonly Failure[] {
   const { id, severity, evidence } = finding
   const { kind, ref } = object
-  const base = failureOf(object, finding)
+  const base = createFailure(object, finding)
   const isBackend = kind === 'APIService' || kind === 'CustomResourceDefinition'
   if (isBackend && severity === 'high' && id !== 'ca-bundle-expires')
-    return [backendFailure(base, related, scene)]
+    return [backendFailure(base, related, input)]
   // Several configurations often share one CA, which the evidence names.
-  if (expiry.test(id)) return [{ ...base, id: `${id}|${evidence[0]}`, state: 'progressing', effect: 'stuck' }]
-  if (inactivePolicies.test(id))
+  if (expiryPattern.test(id))
+    return [{ ...base, id: `${id}|${evidence[0]}`, state: 'progressing', effect: 'stuck' }]
+  if (inactivePolicyPattern.test(id))
     return [{ ...base, title: `${kind} ${ref.name} is not enforced`, effect: 'bypassed' }]
-  if (!policyErrors.test(id)) return []
-  const bindings = scene.policies.bindings.filter(entry => {
-    const own = kind.endsWith('Binding') ? entry.ref : scene.policyOf(entry)?.ref
-    return own?.name === ref.name && own.resource.resource === ref.resource.resource
+  if (!policyErrorPattern.test(id)) return []
+  const bindings = input.policies.bindings.filter(entry => {
+    const candidate = kind.endsWith('Binding') ? entry.ref : input.policyOf(entry)?.ref
+    return candidate?.name === ref.name && candidate.resource.resource === ref.resource.resource
   })
-  return bindings.flatMap(entry => policyFailure(base, finding, entry, scene) ?? [])
+  return bindings.flatMap(entry => policyFailure(base, finding, entry, input) ?? [])
 }
 
 function backendFailure(base: Failure, findings: readonly Finding[], { sources }: Scene): Failure {
   const { kind, name } = base.responsible
-  const definition = itemsOf(sources.definitions).find(({ metadata }) => metadata.name === name)
-  const customKind = textAt(definition, 'spec', 'names', 'kind')
+  const crd = itemsOf(sources.definitions).find(({ metadata }) => metadata.name === name)
+  const customKind = textAt(crd, 'spec', 'names', 'kind')
   return {
     ...base,
     code: kind === 'APIService' ? 'apiService' : 'conversion',
@@ -105,13 +113,13 @@ function policyFailure(
   base: Failure,
   { id, severity }: Finding,
   entry: BindingEntry,
-  scene: Scene,
+  input: Scene,
 ): Failure | null {
   const { binding, params, reach } = entry
-  const owner = scene.policyOf(entry)
-  if (owner === null || reach === null || !isReached(reach)) return null
+  const owner = input.policyOf(entry)
+  if (owner === null || reach === null || !matchesAnything(reach)) return null
   const { policy } = owner
-  const isEnforcing = binding.flavour === 'mutating' || binding.validationActions.includes('Deny')
+  const isEnforcing = binding.flavor === 'mutating' || binding.validationActions.includes('Deny')
   const isParameter = id.startsWith('parameter-')
   const isBlocking =
     severity === 'high' && policy.failurePolicy.value !== 'Ignore' && (isEnforcing || isParameter)
@@ -119,14 +127,16 @@ function policyFailure(
   const lookup = missing?.lookup.name && !missing.lookup.perNamespace ? missing.lookup : undefined
   // Optional parameters for each namespace are how namespaces opt in to a policy.
   if (!isBlocking && (!isEnforcing || !isParameter || missing?.lookup.perNamespace)) return null
-  const namespaces = missing?.missingIn ?? scopeOf(reach)
+  const namespaces = missing?.missingIn ?? getAffectedNamespaces(reach)
   const rules =
     params.type !== 'kindNotServed' && binding.match?.rules.length ? binding.match.rules : policy.match.rules
   return {
     ...base,
-    affected: [linked(objectOfPolicy(owner))],
+    affected: [toLinkedObject(objectOfPolicy(owner))],
     effect: isBlocking ? 'blocked' : 'bypassed',
-    title: isBlocking ? blockedTitle(rules, reach, namespaces, scene) : `Policy ${policy.name} is bypassed`,
+    title: isBlocking
+      ? formatBlockedTitle(rules, reach, namespaces, input)
+      : `Policy ${policy.name} is bypassed`,
     detail: `Policy ${policy.name} cannot be evaluated: ${base.detail}`,
     errorKey: `policy|${policy.name}`,
     namespaces,

@@ -5,7 +5,7 @@
  */
 
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { briefView, type Sources } from '#main/cluster/live/index.ts'
+import { liveViewWithCrdSummaries, type Sources } from '#main/cluster/live/index.ts'
 import { diagnosisSlicer as slicer, type Watches } from '#main/cluster/watch/index.ts'
 import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
 import type { Clock } from '#shared/async/index.ts'
@@ -14,100 +14,101 @@ import { minorOf } from '#shared/kube/index.ts'
 import type { OpenPort } from '../health/presented.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { admissionFailures } from './failures.ts'
-import { type Checked, findingSteps } from './read.ts'
-import { Surroundings } from './surroundings.ts'
-import { ThreadExpressions } from './threadExpressions.ts'
+import { type FindingsResult, findingSteps } from './read.ts'
+import { BackgroundSources } from './surroundings.ts'
+import { WorkerExpressions } from './threadExpressions.ts'
 
-export { type Checked, findingSteps, ThreadExpressions }
+export { type FindingsResult, findingSteps, WorkerExpressions }
 
-export interface FindingsStream {
+export interface FindingsOptions {
   readonly api: ApiClient
   readonly watches: Pick<Watches, 'objects' | 'share'>
   readonly clock: Clock
   /** Compiles and evaluates the cluster's CEL expressions. */
-  readonly thread: AdmissionWorker
+  readonly worker: AdmissionWorker
   readonly notify: () => void
   readonly decode: (caBundle: string) => CertificateBundle
   /** Flags sources that may be incomplete, such as those of a snapshot. */
-  readonly told: (sources: Sources) => Sources
+  readonly wrapSources: (sources: Sources) => Sources
   /** Open contexts in which the user has allowed reading Secrets. */
-  readonly mayReadSecrets: WeakSet<ApiClient>
+  readonly secretReadOptIns: WeakSet<ApiClient>
   /** Open contexts in which the user has allowed probing webhook certificates. */
-  readonly mayAskServers: WeakSet<ApiClient>
+  readonly serverProbeOptIns: WeakSet<ApiClient>
   readonly openPort: OpenPort
 }
 
-export interface FindingsWanted {
+export interface FindingsOptIns {
   readonly readsSecrets?: boolean | undefined
-  readonly asksServers?: boolean | undefined
+  readonly probesServers?: boolean | undefined
 }
 
 /** Many checks scan all objects, so changes are debounced. */
-const gatherFor = 300
+const debounceMs = 300
 
 export function openFindings(
-  stream: FindingsStream,
-): OpenState<FindingsWanted, { readonly view: FindingsView; readonly report: FailureReport }> {
-  const { api, watches, clock, thread, notify, decode, told, mayReadSecrets, mayAskServers } = stream
-  let changed: () => void = () => undefined
-  const expressions = new ThreadExpressions(thread, () => changed())
-  const around = new Surroundings(api, thread, clock, () => changed())
-  const want = ({ readsSecrets, asksServers }: FindingsWanted): void => {
-    if (readsSecrets === true) mayReadSecrets.add(api)
-    if (asksServers === true) mayAskServers.add(api)
-    if (readsSecrets) around.readSecrets()
-    if (asksServers) around.shakeHands(stream.openPort)
+  options: FindingsOptions,
+): OpenState<FindingsOptIns, { readonly view: FindingsView; readonly report: FailureReport }> {
+  const { api, watches, clock, worker, notify, decode, wrapSources, secretReadOptIns, serverProbeOptIns } =
+    options
+  let onChange: () => void = () => undefined
+  const expressions = new WorkerExpressions(worker, () => onChange())
+  const background = new BackgroundSources(api, worker, clock, () => onChange())
+  const applyOptIns = ({ readsSecrets, probesServers }: FindingsOptIns): void => {
+    if (readsSecrets === true) secretReadOptIns.add(api)
+    if (probesServers === true) serverProbeOptIns.add(api)
+    if (readsSecrets) background.readSecrets()
+    if (probesServers) background.probeServers(options.openPort)
   }
-  want({ readsSecrets: mayReadSecrets.has(api), asksServers: mayAskServers.has(api) })
-  const view = briefView({
+  applyOptIns({ readsSecrets: secretReadOptIns.has(api), probesServers: serverProbeOptIns.has(api) })
+  const view = liveViewWithCrdSummaries({
     api,
     watches,
     clock,
     notify,
-    gather: gatherFor,
+    debounceMs,
     attach: recompute => {
-      changed = recompute
+      onChange = recompute
       return () => {
         expressions.close()
-        around.close()
+        background.close()
       }
     },
     async compute(sources) {
       await slicer.pause()
       const minor = minorOf(api.session.state.get().serverVersion)
       const before = {
-        loading: around.loading,
-        done: around.trials.progress.done,
-        answered: expressions.answered,
+        loading: background.loading,
+        done: background.trials.progress.done,
+        completedJobs: expressions.completedJobs,
       }
-      const { scene, ...found } = await slicer.run(
-        findingSteps(told(sources), { decode, expressions, minor }, around),
+      const { checkInput, ...result } = await slicer.run(
+        findingSteps(wrapSources(sources), { decode, expressions, minor }, background),
       )
-      const { done, wanted } = around.trials.progress
-      const { metrics, note } = around.calls.measures
+      const { done, wanted } = background.trials.progress
+      const { metrics, note } = background.calls.metricsPoller
       const view: FindingsView = {
-        ...found,
+        ...result,
         // Data that arrived during a pause is not part of this result.
-        loading: found.loading || before.loading || expressions.answered - before.answered,
+        loading: result.loading || before.loading || expressions.completedJobs - before.completedJobs,
         trials: { wanted, done: Math.min(done, before.done) },
-        readsSecrets: mayReadSecrets.has(api),
-        asksServers: mayAskServers.has(api),
-        webhooks: scene.health,
-        policies: scene.policies.policies.map(({ id }) => ({
+        readsSecrets: secretReadOptIns.has(api),
+        asksServers: serverProbeOptIns.has(api),
+        webhooks: checkInput.health,
+        policies: checkInput.policies.policies.map(({ id }) => ({
           id,
           counts: metrics?.series.get(`policy/${id}`) ?? null,
         })),
         measures: note,
       }
       await slicer.pause()
-      return { view, report: admissionFailures(view, scene) }
+      return { view, report: admissionFailures(view, checkInput) }
     },
   })
   return {
     ...view,
     update(next) {
-      want(next)
-      changed()
+      applyOptIns(next)
+      onChange()
     },
   }
 }

@@ -1,5 +1,5 @@
 import type { FindingObject } from '#shared/admission/findings/types.ts'
-import type { ResourceInfo, WantedObjects } from '#shared/kube/index.ts'
+import type { ObjectQuery, ResourceInfo } from '#shared/kube/index.ts'
 import type { ExpressionTexts, SeenExpressions } from '#shared/policy/findings/expressions.ts'
 import type { Probe } from '#shared/policy/findings/probedRequest.ts'
 import type { Trial, TrialSubject } from '#shared/policy/findings/trials.ts'
@@ -32,21 +32,21 @@ export interface Sample {
 }
 
 /** Maximum number of objects of each kind that expressions are evaluated against. */
-export const objectsOfKind = 50
+export const maxSamplesPerKind = 50
 
 /** Returns the query under which a kind's sample objects are stored in the cluster state. */
-export function allOfKind({ group, version, kind }: ResourceInfo, namespace = ''): WantedObjects {
+export function sampleQuery({ group, version, kind }: ResourceInfo, namespace = ''): ObjectQuery {
   return { group, version, kind, namespace, name: '' }
 }
 
-export interface Tried {
+export interface TrialResults {
   readonly trials: readonly Trial[]
   /** Number of objects skipped because their namespace is unknown. */
-  readonly leftAside: number
+  readonly skipped: number
 }
 
-export interface FindingAnswers {
+export interface FindingJobResults {
   readonly compile: SeenExpressions
   readonly holds: boolean
-  readonly try: Tried
+  readonly try: TrialResults
 }

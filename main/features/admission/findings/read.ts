@@ -1,11 +1,11 @@
 import type { Sources } from '#main/cluster/live/index.ts'
 import { nameSelector } from '#main/cluster/watch/index.ts'
-import { enginesOf } from '#shared/admission/engines/engines.ts'
+import { detectEngines } from '#shared/admission/engines/engines.ts'
 import type { Engine } from '#shared/admission/engines/types.ts'
 import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
 import type { Steps } from '#shared/async/index.ts'
-import { isNotInDump } from '#shared/errors/index.ts'
-import { itemsOf, type Known, noteOf, type SourceNote } from '#shared/kube/index.ts'
+import { isNotInSnapshot } from '#shared/errors/index.ts'
+import { itemsOf, type ObjectListState, type SourceNote, toSourceNote } from '#shared/kube/index.ts'
 import type { Expressions } from '#shared/policy/findings/expressions.ts'
 import { checkSteps } from '#shared/policy/findings/find.ts'
 import type { FindingSources, Scene } from '#shared/policy/findings/scene.ts'
@@ -13,7 +13,7 @@ import type { FindingsView } from '#shared/policy/findings/view.ts'
 import { engineSnapshot } from '../engines.ts'
 import { policySnapshot } from '../policies.ts'
 import { webhookSnapshot } from '../webhooks.ts'
-import type { Surroundings } from './surroundings.ts'
+import type { BackgroundSources } from './surroundings.ts'
 
 export interface FindingsSetup {
   readonly decode: (caBundle: string) => CertificateBundle
@@ -21,88 +21,94 @@ export interface FindingsSetup {
   readonly minor: number
 }
 
-export type Checked = Pick<
+export type FindingsResult = Pick<
   FindingsView,
   'findings' | 'omitted' | 'sources' | 'notes' | 'engineGaps' | 'engines' | 'loading'
-> & { readonly scene: Scene }
+> & { readonly checkInput: Scene }
 
 /** @param background if omitted, only the configuration of webhooks and native policies is checked */
-export function* findingSteps(told: Sources, setup: FindingsSetup, around?: Surroundings): Steps<Checked> {
-  const { sources, loading } = counted(told)
-  const isWhole = around !== undefined
-  const definitions = isWhole
+export function* findingSteps(
+  baseSources: Sources,
+  setup: FindingsSetup,
+  background?: BackgroundSources,
+): Steps<FindingsResult> {
+  const { sources, loading } = trackLoading(baseSources)
+  const isFullCheck = background !== undefined
+  const crds = isFullCheck
     ? sources.readKind('apiextensions.k8s.io', 'CustomResourceDefinition')
-    : notAskedFor
-  const apiServices = isWhole ? sources.readKind('apiregistration.k8s.io', 'APIService') : notAskedFor
+    : notRequested
+  const apiServices = isFullCheck ? sources.readKind('apiregistration.k8s.io', 'APIService') : notRequested
   const policies = policySnapshot(sources)
   const webhooks = webhookSnapshot(sources, setup.decode)
   const unreadable: SourceNote[] = []
-  const noted = (kind: string, known: Known): Known => {
-    if (known.state === 'unreadable' && !isNotInDump(known.error)) unreadable.push(noteOf(kind, known))
-    return known
+  const trackUnreadable = (kind: string, list: ObjectListState): ObjectListState => {
+    if (list.state === 'unreadable' && !isNotInSnapshot(list.error)) unreadable.push(toSourceNote(kind, list))
+    return list
   }
   const input: FindingSources = {
     ...policies,
     ...webhooks,
-    parameters: lookup => noted(lookup.resource.kind, policies.parameters(lookup)),
-    services: namespace => noted('Service', webhooks.services(namespace)),
-    slices: namespace => noted('EndpointSlice', webhooks.slices(namespace)),
+    parameters: lookup => trackUnreadable(lookup.resource.kind, policies.parameters(lookup)),
+    services: namespace => trackUnreadable('Service', webhooks.services(namespace)),
+    slices: namespace => trackUnreadable('EndpointSlice', webhooks.slices(namespace)),
     minor: setup.minor,
-    definitions,
+    definitions: crds,
     schemaOf: name =>
       sources.readKind('apiextensions.k8s.io', 'CustomResourceDefinition', {
         fieldSelector: nameSelector(name),
       }),
     apiServices,
-    ...(isWhole && { engines: engineSnapshot(sources).state }),
+    ...(isFullCheck && { engines: engineSnapshot(sources).state }),
     expressions: setup.expressions,
-    trials: around?.trials.results ?? [],
-    serving: entry => around?.serving(entry) ?? { state: 'notAsked' },
-    calls: around?.calls,
+    trials: background?.trials.results ?? [],
+    serving: entry => background?.getServingCertificate(entry) ?? { state: 'notAsked' },
+    calls: background?.calls,
   }
   yield
-  const found = yield* checkSteps(input)
-  const { scene } = found
+  const result = yield* checkSteps(input)
+  const { checkInput } = result
   yield
-  yield around?.look(scene)
-  const backends = isWhole
-    ? [noteOf('CustomResourceDefinition', definitions), noteOf('APIService', apiServices)]
+  yield background?.update(checkInput)
+  const backends = isFullCheck
+    ? [toSourceNote('CustomResourceDefinition', crds), toSourceNote('APIService', apiServices)]
     : []
-  const notes = [...scene.webhooks.sources, ...scene.policies.sources, ...unreadable, ...backends]
+  const notes = [...checkInput.webhooks.sources, ...checkInput.policies.sources, ...unreadable, ...backends]
   return {
-    ...found,
-    engines: isWhole ? yield* enginesIn(sources, input) : [],
+    ...result,
+    engines: isFullCheck ? yield* enginesIn(sources, input) : [],
     sources: [...new Map(notes.map(note => [note.kind, note])).values()],
-    notes: [...(around?.notes ?? []), ...found.notes].slice(0, mostNotes),
-    loading: loading() + (around?.loading ?? 0) + setup.expressions.pending,
+    notes: [...(background?.notes ?? []), ...result.notes].slice(0, maxNotes),
+    loading: loading() + (background?.loading ?? 0) + setup.expressions.pending,
   }
 }
 
 /** Skipped kinds are treated as still loading, so they produce no findings. */
-const notAskedFor: Known = { state: 'loading' }
+const notRequested: ObjectListState = { state: 'loading' }
 
 /** Wraps `sources` to count the reads that are still loading. */
-function counted(sources: Sources): { readonly sources: Sources; readonly loading: () => number } {
+function trackLoading(sources: Sources): { readonly sources: Sources; readonly loading: () => number } {
   let loading = 0
-  const count = (known: Known): Known => {
-    if (known.state === 'loading') loading += 1
-    return known
+  const count = (list: ObjectListState): ObjectListState => {
+    if (list.state === 'loading') loading += 1
+    return list
   }
   return {
     sources: {
       ...sources,
-      read: wanted => count(sources.read(wanted)),
+      read: query => count(sources.read(query)),
       readKind: (group, kind, options) => count(sources.readKind(group, kind, options)),
     },
     loading: () => loading,
   }
 }
 
-const mostNotes = 100
+const maxNotes = 100
 
 function enginesIn(sources: Sources, input: FindingSources): Steps<readonly Engine[]> {
-  const kinds = [input.configurations, input.policies, input.bindings].flatMap(each => Object.values(each))
-  return enginesOf({
+  const kinds = [input.configurations, input.policies, input.bindings].flatMap(byPhase =>
+    Object.values(byPhase),
+  )
+  return detectEngines({
     objects: kinds.flatMap(itemsOf),
     served: sources.served,
     read: info => sources.read({ info, form: 'metadata' }),

@@ -9,104 +9,104 @@ import {
 } from '#shared/policy/findings/expressions.ts'
 import type { Probe } from '#shared/policy/findings/probedRequest.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
-import { batched, type RunBatched } from './batches.ts'
-import type { FindingAnswers, FindingJob } from './messages.ts'
+import { createBatchRunner, type RunBatched } from './batches.ts'
+import type { FindingJob, FindingJobResults } from './messages.ts'
 
 type Policy = Parameters<typeof textsOfPolicy>[0]
 type Webhook = Parameters<typeof textsOfWebhook>[0]
 
-const kept = 20_000
+const maxCacheEntries = 20_000
 /** Minimum interval between change notifications while jobs are pending. */
-const tellEvery = 2000
-const world = 'expressions'
-const nothing: SeenExpressions = { expressions: [], tooLong: [] }
+const notifyIntervalMs = 2000
+const stateKey = 'expressions'
+const noExpressions: SeenExpressions = { expressions: [], tooLong: [] }
 
 /**
  * Compiles and evaluates expressions in a worker, since cluster-supplied CEL can be slow. On a cache miss,
  * methods return an empty result and `onChange` is called when the real one is ready.
  */
-export class ThreadExpressions implements Expressions {
+export class WorkerExpressions implements Expressions {
   readonly #send: RunBatched
-  readonly #changed: () => void
-  readonly #ended = new AbortController()
-  readonly #seen = new LRUCache<string, SeenExpressions>({ max: kept })
-  readonly #held = new LRUCache<string, boolean>({ max: kept })
-  readonly #asked = new Set<string>()
-  answered = 0
-  #fault: unknown = null
-  #toldAt = performance.now()
+  readonly #onChange: () => void
+  readonly #abortController = new AbortController()
+  readonly #compileCache = new LRUCache<string, SeenExpressions>({ max: maxCacheEntries })
+  readonly #matchCache = new LRUCache<string, boolean>({ max: maxCacheEntries })
+  readonly #inFlight = new Set<string>()
+  completedJobs = 0
+  #unexpectedError: unknown = null
+  #notifiedAt = performance.now()
 
-  constructor(thread: AdmissionWorker, changed: () => void) {
-    this.#send = batched(thread, { signal: this.#ended.signal })
-    this.#changed = changed
+  constructor(worker: AdmissionWorker, onChange: () => void) {
+    this.#send = createBatchRunner(worker, { signal: this.#abortController.signal })
+    this.#onChange = onChange
   }
 
   /** The number of jobs in flight. */
   get pending(): number {
-    return this.#asked.size
+    return this.#inFlight.size
   }
 
   ofPolicy(policy: Policy, minor: number): SeenExpressions {
-    return this.#ofTexts(textsOfPolicy(policy), minor)
+    return this.#compile(textsOfPolicy(policy), minor)
   }
 
   ofWebhook(webhook: Webhook, minor: number): SeenExpressions {
-    return this.#ofTexts(textsOfWebhook(webhook), minor)
+    return this.#compile(textsOfWebhook(webhook), minor)
   }
 
   holds(webhook: Webhook, probe: Probe, minor: number): boolean {
     const texts = textsOfWebhook(webhook)
     // Treat an unknown result as no match.
-    return this.#answer(this.#held, { type: 'holds', texts, minor, probe }, () => false) ?? false
+    return this.#getOrStart(this.#matchCache, { type: 'holds', texts, minor, probe }, () => false) ?? false
   }
 
   close(): void {
-    this.#ended.abort()
+    this.#abortController.abort()
   }
 
-  #ofTexts(texts: ExpressionTexts, minor: number): SeenExpressions {
-    if (texts.texts.length === 0) return nothing
-    const givenUp = (): SeenExpressions => ({
+  #compile(texts: ExpressionTexts, minor: number): SeenExpressions {
+    if (texts.texts.length === 0) return noExpressions
+    const fallback = (): SeenExpressions => ({
       expressions: [],
       tooLong: texts.texts.map(({ field }) => field),
     })
-    return this.#answer(this.#seen, { type: 'compile', texts, minor }, givenUp) ?? nothing
+    return this.#getOrStart(this.#compileCache, { type: 'compile', texts, minor }, fallback) ?? noExpressions
   }
 
   /** Returns the cached result. On a miss, starts the job unless it is already running. */
-  #answer<J extends FindingJob>(
-    known: LRUCache<string, FindingAnswers[J['type']]>,
+  #getOrStart<J extends FindingJob>(
+    cache: LRUCache<string, FindingJobResults[J['type']]>,
     job: J,
-    givenUp: () => FindingAnswers[J['type']],
-  ): FindingAnswers[J['type']] | undefined {
-    if (this.#fault !== null) throw this.#fault
+    fallback: () => FindingJobResults[J['type']],
+  ): FindingJobResults[J['type']] | undefined {
+    if (this.#unexpectedError !== null) throw this.#unexpectedError
     const key = JSON.stringify(job)
-    const answer = known.get(key)
-    if (answer === undefined && !this.#asked.has(key)) void this.#ask(known, job, givenUp, key)
-    return answer
+    const result = cache.get(key)
+    if (result === undefined && !this.#inFlight.has(key)) void this.#runJob(cache, job, fallback, key)
+    return result
   }
 
-  async #ask<J extends FindingJob>(
-    known: LRUCache<string, FindingAnswers[J['type']]>,
+  async #runJob<J extends FindingJob>(
+    cache: LRUCache<string, FindingJobResults[J['type']]>,
     job: J,
-    givenUp: () => FindingAnswers[J['type']],
+    fallback: () => FindingJobResults[J['type']],
     key: string,
   ): Promise<void> {
-    this.#asked.add(key)
+    this.#inFlight.add(key)
     try {
-      const answer = await this.#send({ job, world })
-      known.set(key, answer as FindingAnswers[J['type']])
+      const result = await this.#send({ job, stateKey })
+      cache.set(key, result as FindingJobResults[J['type']])
     } catch (error) {
       if (isCancelled(error)) return
       // Cache a fallback so that jobs that exceed the time or memory limit are not retried.
-      if (isAppError(error)) known.set(key, givenUp())
-      else this.#fault = error
+      if (isAppError(error)) cache.set(key, fallback())
+      else this.#unexpectedError = error
     }
-    this.#asked.delete(key)
-    this.answered++
+    this.#inFlight.delete(key)
+    this.completedJobs++
     const now = performance.now()
-    if (this.#asked.size > 0 && now - this.#toldAt < tellEvery) return
-    this.#toldAt = now
-    this.#changed()
+    if (this.#inFlight.size > 0 && now - this.#notifiedAt < notifyIntervalMs) return
+    this.#notifiedAt = now
+    this.#onChange()
   }
 }

@@ -1,42 +1,42 @@
 import { LRUCache } from 'lru-cache'
-import { type ApiClient, budgetOf } from '#main/cluster/api/index.ts'
+import { type ApiClient, getRequestBudget } from '#main/cluster/api/index.ts'
 import type { FindingObject } from '#shared/admission/findings/types.ts'
 import type { BindingEntry, PolicyEntry } from '#shared/admission/inventory/policyInventory.ts'
 import { resourceMatches } from '#shared/admission/model/rules.ts'
-import { type Clock, mapAtOnce, type Timer } from '#shared/async/index.ts'
+import { type Clock, mapConcurrent, type Timer } from '#shared/async/index.ts'
 import { isAppError, isCancelled } from '#shared/errors/index.ts'
 import { itemsOf, type KubeObject, type ObjectRef, type ResourceInfo } from '#shared/kube/index.ts'
 import { type ExpressionTexts, textsOfPolicy, textsOfWebhook } from '#shared/policy/findings/expressions.ts'
 import { objectOfPolicy, objectOfWebhook, type Scene } from '#shared/policy/findings/scene.ts'
 import type { Trial, TrialSubject } from '#shared/policy/findings/trials.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
-import { newStateKey, wantedKey } from '../trace/keys.ts'
+import { newStateKey, objectQueryKey } from '../trace/keys.ts'
 import type { StateUpdate } from '../trace/messages.ts'
-import { batched, batchSize, type RunBatched } from './batches.ts'
-import { allOfKind, objectsOfKind, type Sample, type Tried } from './messages.ts'
+import { batchSize, createBatchRunner, type RunBatched } from './batches.ts'
+import { maxSamplesPerKind, type Sample, sampleQuery, type TrialResults } from './messages.ts'
 
 /** Expressions that read `namespaceObject` are skipped for objects in namespaces beyond this limit. */
-const mostNamespaces = 1000
+const maxNamespaces = 1000
 /** Maximum number of kinds sampled for each policy or webhook. */
-const kindsOfSubject = 4
+const maxSampledKinds = 4
 const maxSampledNamespaces = 3
 const maxLists = 100
 /** Each sampled binding is evaluated with one parameter object. */
-const bindingsOfPolicy = 3
+const maxSampledBindings = 3
 /** Hard limit after which the worker is terminated. Its own time limits normally apply first. */
-const longest = 10_000
+const jobTimeoutMs = 10_000
 /** One sample list is refreshed per interval, subject to the request budget. */
 const refreshMs = 120_000
 
-interface Outcome extends Tried {
+interface Outcome extends TrialResults {
   isCurrent: boolean
-  readonly isGivenUp: boolean
+  readonly isTimedOut: boolean
 }
 
-const none: Tried = { trials: [], leftAside: 0 }
+const emptyResults: TrialResults = { trials: [], skipped: 0 }
 
-interface Work {
+interface TrialTask {
   readonly key: string
   readonly texts: ExpressionTexts
   readonly minor: number
@@ -53,36 +53,36 @@ interface Work {
  */
 export class Trials {
   readonly #api: ApiClient
-  readonly #thread: AdmissionWorker
+  readonly #worker: AdmissionWorker
   readonly #send: RunBatched
-  readonly #world: string
+  readonly #stateKey: string
   readonly #clock: Clock
-  readonly #changed: () => void
-  readonly #ended = new AbortController()
+  readonly #onChange: () => void
+  readonly #abortController = new AbortController()
   readonly #results = new Map<string, Outcome>()
   readonly #lists = new Map<string, Promise<readonly KubeObject[]>>()
   /** Keyed by object reference and resourceVersion. */
   readonly #params = new LRUCache<string, Promise<KubeObject>>({ max: 1000 })
   #timer: Timer
-  #told = new Map<string, readonly KubeObject[]>()
-  #toldGeneration = 0
-  #wanted: readonly Work[] = []
+  #sentLists = new Map<string, readonly KubeObject[]>()
+  #sentGeneration = 0
+  #tasks: readonly TrialTask[] = []
   #isRunning = false
 
-  constructor(api: ApiClient, thread: AdmissionWorker, clock: Clock, changed: () => void) {
+  constructor(api: ApiClient, worker: AdmissionWorker, clock: Clock, onChange: () => void) {
     this.#api = api
-    this.#thread = thread
-    this.#send = batched(thread, { signal: this.#ended.signal, limit: longest })
-    this.#world = newStateKey(api.context)
+    this.#worker = worker
+    this.#send = createBatchRunner(worker, { signal: this.#abortController.signal, timeoutMs: jobTimeoutMs })
+    this.#stateKey = newStateKey(api.context)
     this.#clock = clock
-    this.#changed = changed
-    this.#timer = this.#refreshLater()
+    this.#onChange = onChange
+    this.#timer = this.#scheduleRefresh()
   }
 
   /** Replaces the task list and processes it in the background. */
-  look(scene: Scene): void {
-    this.#wanted = workOf(scene)
-    const keys = new Set(this.#wanted.map(({ key }) => key))
+  update(input: Scene): void {
+    this.#tasks = createTasks(input)
+    const keys = new Set(this.#tasks.map(({ key }) => key))
     for (const key of this.#results.keys()) if (!keys.has(key)) this.#results.delete(key)
     if (!this.#isRunning) void this.#run()
   }
@@ -93,91 +93,103 @@ export class Trials {
 
   get progress(): { readonly done: number; readonly wanted: number } {
     return {
-      done: this.#wanted.filter(({ key }) => this.#results.has(key)).length,
-      wanted: this.#wanted.length,
+      done: this.#tasks.filter(({ key }) => this.#results.has(key)).length,
+      wanted: this.#tasks.length,
     }
   }
 
   /** User-facing notes about skipped evaluations. */
   get notes(): readonly string[] {
-    const all = [...this.#results.values()]
-    const leftAside = all.reduce((sum, each) => sum + each.leftAside, 0)
-    const givenUp = all.filter(each => each.isGivenUp).length
+    const outcomes = [...this.#results.values()]
+    const skipped = outcomes.reduce((sum, item) => sum + item.skipped, 0)
+    const timedOut = outcomes.filter(item => item.isTimedOut).length
     return [
-      ...(leftAside > 0
+      ...(skipped > 0
         ? [
-            `Expressions that read namespaceObject were not tested on ${counted(leftAside, 'object', 'objects')} because the namespace could not be loaded.`,
+            `Expressions that read namespaceObject were not tested on ${pluralize(skipped, 'object', 'objects')} because the namespace could not be loaded.`,
           ]
         : []),
-      ...(givenUp > 0
+      ...(timedOut > 0
         ? [
-            `Timed out testing the expressions of ${counted(givenUp, 'policy or webhook', 'policies and webhooks')}.`,
+            `Timed out testing the expressions of ${pluralize(timedOut, 'policy or webhook', 'policies and webhooks')}.`,
           ]
         : []),
     ]
   }
 
   close(): void {
-    this.#ended.abort()
+    this.#abortController.abort()
     this.#timer.cancel()
-    this.#thread.forget(this.#world)
+    this.#worker.releaseState(this.#stateKey)
   }
 
-  #next(): readonly Work[] {
-    return this.#wanted.filter(({ key }) => this.#results.get(key)?.isCurrent !== true).slice(0, batchSize)
+  #nextBatch(): readonly TrialTask[] {
+    return this.#tasks.filter(({ key }) => this.#results.get(key)?.isCurrent !== true).slice(0, batchSize)
   }
 
   /** Drops the oldest list, and repeats the trials that use it. */
-  #refreshLater(): Timer {
-    return budgetOf(this.#api.session, this.#clock).after(refreshMs, 1, () => {
+  #scheduleRefresh(): Timer {
+    return getRequestBudget(this.#api.session, this.#clock).after(refreshMs, 1, () => {
       const [oldest = ''] = this.#lists.keys()
       this.#lists.delete(oldest)
-      for (const { key, samples } of this.#wanted) {
+      for (const { key, samples } of this.#tasks) {
         const result = this.#results.get(key)
         if (result !== undefined && samples.some(sample => keyOf(sample) === oldest)) result.isCurrent = false
       }
-      this.#timer = this.#refreshLater()
+      this.#timer = this.#scheduleRefresh()
       if (!this.#isRunning) void this.#run()
     })
   }
 
   async #run(): Promise<void> {
     this.#isRunning = true
-    for (let works = this.#next(); works.length > 0 && !this.#ended.signal.aborted; works = this.#next()) {
-      await mapAtOnce(works, batchSize, async work => {
-        const outcome = await this.#try(work)
-        this.#results.set(work.key, { isCurrent: true, isGivenUp: outcome === null, ...(outcome ?? none) })
+    for (
+      let batch = this.#nextBatch();
+      batch.length > 0 && !this.#abortController.signal.aborted;
+      batch = this.#nextBatch()
+    ) {
+      await mapConcurrent(batch, batchSize, async task => {
+        const outcome = await this.#evaluate(task)
+        this.#results.set(task.key, {
+          isCurrent: true,
+          isTimedOut: outcome === null,
+          ...(outcome ?? emptyResults),
+        })
       })
-      this.#changed()
+      this.#onChange()
     }
     this.#isRunning = false
   }
 
   /** Returns null if the worker timed out or failed. */
-  async #try(work: Work): Promise<Tried | null> {
-    const params = await this.#parameter(work)
-    if (params === undefined) return none
+  async #evaluate(task: TrialTask): Promise<TrialResults | null> {
+    const params = await this.#loadParameter(task)
+    if (params === undefined) return emptyResults
     const namespaces = this.#api.findKind('', 'Namespace')
     const lists = new Map<string, readonly KubeObject[]>()
-    if (namespaces !== null) lists.set(wantedKey(allOfKind(namespaces)), await this.#namespaces())
-    for (const sample of work.samples) lists.set(keyOf(sample), await this.#list(sample))
-    const { texts, minor, owner, matchers, samples } = work
+    if (namespaces !== null) lists.set(objectQueryKey(sampleQuery(namespaces)), await this.#namespaces())
+    for (const sample of task.samples) lists.set(keyOf(sample), await this.#list(sample))
+    const { texts, minor, owner, matchers, samples } = task
     const job = { type: 'try', texts, minor, owner, matchers, params, samples } as const
     try {
-      return await this.#send({ job, world: this.#world, facts: generation => this.#news(lists, generation) })
+      return await this.#send({
+        job,
+        stateKey: this.#stateKey,
+        getUpdates: generation => this.#getUpdates(lists, generation),
+      })
     } catch (error) {
       if (!isAppError(error)) throw error
-      return isCancelled(error) ? none : null
+      return isCancelled(error) ? emptyResults : null
     }
   }
 
   /** Returns null if the task has no parameter, or undefined if the parameter cannot be loaded. */
-  async #parameter({ param, paramKey }: Work): Promise<KubeObject | null | undefined> {
+  async #loadParameter({ param, paramKey }: TrialTask): Promise<KubeObject | null | undefined> {
     if (param === null) return null
     // Never read Secret values in the background.
     if (param.resource.resource === 'secrets') return undefined
     try {
-      const object = this.#params.get(paramKey) ?? this.#api.get(param, this.#ended.signal)
+      const object = this.#params.get(paramKey) ?? this.#api.get(param, this.#abortController.signal)
       this.#params.set(paramKey, object)
       return await object
     } catch (error) {
@@ -188,23 +200,23 @@ export class Trials {
 
   #namespaces(): Promise<readonly KubeObject[]> {
     const info = this.#api.findKind('', 'Namespace')
-    return info === null ? Promise.resolve([]) : this.#list({ info, namespace: '' }, mostNamespaces)
+    return info === null ? Promise.resolve([]) : this.#list({ info, namespace: '' }, maxNamespaces)
   }
 
   /** Returns the cached sample objects, or an empty list if they cannot be listed. */
-  #list(sample: Sample, limit = objectsOfKind): Promise<readonly KubeObject[]> {
+  #list(sample: Sample, limit = maxSamplesPerKind): Promise<readonly KubeObject[]> {
     const key = keyOf(sample)
-    const known = this.#lists.get(key)
-    if (known !== undefined) return known
+    const cached = this.#lists.get(key)
+    if (cached !== undefined) return cached
     if (this.#lists.size >= maxLists) return Promise.resolve([])
-    const asked = this.#ask(sample, limit)
-    this.#lists.set(key, asked)
-    return asked
+    const request = this.#fetchList(sample, limit)
+    this.#lists.set(key, request)
+    return request
   }
 
-  async #ask({ info, namespace }: Sample, limit: number): Promise<readonly KubeObject[]> {
+  async #fetchList({ info, namespace }: Sample, limit: number): Promise<readonly KubeObject[]> {
     try {
-      return (await this.#api.list(info, { namespace, limit, signal: this.#ended.signal })).items
+      return (await this.#api.list(info, { namespace, limit, signal: this.#abortController.signal })).items
     } catch (error) {
       if (!isAppError(error)) throw error
       return []
@@ -212,20 +224,20 @@ export class Trials {
   }
 
   /** Returns updates for the lists that the worker has not received yet. */
-  #news(lists: ReadonlyMap<string, readonly KubeObject[]>, generation: number): readonly StateUpdate[] {
-    if (generation !== this.#toldGeneration) this.#told = new Map()
-    this.#toldGeneration = generation
+  #getUpdates(lists: ReadonlyMap<string, readonly KubeObject[]>, generation: number): readonly StateUpdate[] {
+    if (generation !== this.#sentGeneration) this.#sentLists = new Map()
+    this.#sentGeneration = generation
     return [...lists].flatMap(([key, objects]) => {
-      const before = this.#told.get(key)
+      const before = this.#sentLists.get(key)
       if (before === objects) return []
-      this.#told.set(key, objects)
+      this.#sentLists.set(key, objects)
       return [
         {
           type: 'objects' as const,
           key,
           state: { state: 'known' as const, staleSince: null },
-          put: objects.map(object => [nameOf(object), object] as const),
-          removed: (before ?? []).map(nameOf).filter(name => !objects.some(each => nameOf(each) === name)),
+          upserted: objects.map(object => [nameOf(object), object] as const),
+          removed: (before ?? []).map(nameOf).filter(name => !objects.some(item => nameOf(item) === name)),
         },
       ]
     })
@@ -233,11 +245,11 @@ export class Trials {
 }
 
 function keyOf({ info, namespace }: Sample): string {
-  return wantedKey(allOfKind(info, namespace))
+  return objectQueryKey(sampleQuery(info, namespace))
 }
 
 /** The first objects of a cluster-wide list may all be outside the namespaces that a policy selects. */
-function samplesOf(infos: readonly ResourceInfo[], reach: BindingEntry['reach']): readonly Sample[] {
+function selectSamples(infos: readonly ResourceInfo[], reach: BindingEntry['reach']): readonly Sample[] {
   const selected = reach?.everyNamespace === false ? reach.namespaces : null
   const isNarrow = selected !== null && selected.length <= maxSampledNamespaces
   return infos.flatMap(info =>
@@ -249,24 +261,24 @@ function nameOf({ metadata }: KubeObject): string {
   return `${metadata.namespace ?? ''}/${metadata.name}`
 }
 
-function workOf(scene: Scene): readonly Work[] {
-  const { minor, served } = scene.sources
-  const policies = scene.policies.policies.flatMap(entry => {
-    if (entry.policy.flavour === 'mutating' && entry.policy.matchConditions.length === 0) return []
+function createTasks(input: Scene): readonly TrialTask[] {
+  const { minor, served } = input.sources
+  const policies = input.policies.policies.flatMap(entry => {
+    if (entry.policy.flavor === 'mutating' && entry.policy.matchConditions.length === 0) return []
     const texts = textsOfPolicy(entry.policy)
-    return scene
+    return input
       .bindingsOf(entry)
-      .slice(0, bindingsOfPolicy)
+      .slice(0, maxSampledBindings)
       .flatMap(binding => {
-        const param = paramOf(entry, binding)
+        const param = findParameter(entry, binding)
         if (param === undefined) return []
         const matchers = [
           entry.policy.match,
           ...(binding.binding.match === null ? [] : [binding.binding.match]),
         ]
-        const found =
-          binding.params.type === 'resolved' ? itemsOf(scene.sources.parameters(binding.params.lookup)) : []
-        const paramKey = JSON.stringify([param, found.map(({ metadata }) => metadata.resourceVersion)])
+        const paramObjects =
+          binding.params.type === 'resolved' ? itemsOf(input.sources.parameters(binding.params.lookup)) : []
+        const paramKey = JSON.stringify([param, paramObjects.map(({ metadata }) => metadata.resourceVersion)])
         const key = JSON.stringify([
           'policy',
           entry.id,
@@ -277,27 +289,30 @@ function workOf(scene: Scene): readonly Work[] {
           binding.reach?.namespaces?.slice(0, maxSampledNamespaces),
         ])
         const owner = objectOfPolicy(entry)
-        const samples = samplesOf(kindsOf(entry.policy.match.rules, served.resources), binding.reach)
+        const samples = selectSamples(
+          findMatchingKinds(entry.policy.match.rules, served.resources),
+          binding.reach,
+        )
         return [{ key, texts, minor, owner, matchers, param, paramKey, samples }]
       })
   })
-  const webhooks = scene.webhooks.webhooks.flatMap(entry => {
+  const webhooks = input.webhooks.webhooks.flatMap(entry => {
     const { webhook } = entry
     if (webhook.matchConditions.length === 0) return []
-    const whole = objectOfWebhook(entry)
-    const owner = { ...whole, field: `${whole.field}.` }
+    const webhookObject = objectOfWebhook(entry)
+    const owner = { ...webhookObject, field: `${webhookObject.field}.` }
     const { namespaceSelector, objectSelector, rules } = webhook
     const matchers = [{ namespaceSelector, objectSelector, rules }]
     const texts = textsOfWebhook(webhook)
     const key = JSON.stringify(['webhook', entry.id, webhook.matchConditions, webhook.rules])
-    const samples = samplesOf(kindsOf(rules, served.resources), entry.reach)
+    const samples = selectSamples(findMatchingKinds(rules, served.resources), entry.reach)
     return [{ key, texts, minor, owner, matchers, param: null, paramKey: '', samples }]
   })
   return [...policies, ...webhooks]
 }
 
 /** Returns the binding's first parameter: null if the policy takes none, undefined if it is missing. */
-function paramOf({ policy }: PolicyEntry, { params }: BindingEntry): ObjectRef | null | undefined {
+function findParameter({ policy }: PolicyEntry, { params }: BindingEntry): ObjectRef | null | undefined {
   if (policy.paramKind === null || params.type === 'null') return null
   return params.type === 'resolved' ? params.found[0] : undefined
 }
@@ -305,21 +320,21 @@ function paramOf({ policy }: PolicyEntry, { params }: BindingEntry): ObjectRef |
 type Rules = PolicyEntry['policy']['match']['rules']
 
 // Returns a limited number of matching kinds, since wildcards match everything. Skips Secrets.
-function kindsOf(rules: Rules, resources: readonly ResourceInfo[]): readonly ResourceInfo[] {
-  const found = new Set<ResourceInfo>()
+function findMatchingKinds(rules: Rules, resources: readonly ResourceInfo[]): readonly ResourceInfo[] {
+  const kinds = new Set<ResourceInfo>()
   for (const rule of rules) {
     for (const info of resources) {
-      const isNamed =
-        holds(rule.apiGroups, info.group) &&
-        holds(rule.apiVersions, info.version) &&
+      const isMatch =
+        includesOrWildcard(rule.apiGroups, info.group) &&
+        includesOrWildcard(rule.apiVersions, info.version) &&
         rule.resources.some(pattern => resourceMatches(pattern, info.resource, ''))
-      if (isNamed && info.verbs.includes('list') && info.resource !== 'secrets') found.add(info)
-      if (found.size >= kindsOfSubject) return [...found]
+      if (isMatch && info.verbs.includes('list') && info.resource !== 'secrets') kinds.add(info)
+      if (kinds.size >= maxSampledKinds) return [...kinds]
     }
   }
-  return [...found]
+  return [...kinds]
 }
 
-function holds(list: readonly string[], value: string): boolean {
+function includesOrWildcard(list: readonly string[], value: string): boolean {
   return list.includes('*') || list.includes(value)
 }

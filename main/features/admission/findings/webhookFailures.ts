@@ -5,34 +5,41 @@ import type { Coverage } from '#shared/ipc/index.ts'
 import type { Failure, LinkedObject } from '#shared/kinds/index.ts'
 import { objectOfWebhook, type Scene } from '#shared/policy/findings/scene.ts'
 import type { FindingsView } from '#shared/policy/findings/view.ts'
-import { counted } from '#shared/text/index.ts'
-import { blockedTitle, failureOf, isReached, linked, scopeOf, serviceDependency } from './failureParts.ts'
+import { pluralize } from '#shared/text/index.ts'
+import {
+  createFailure,
+  formatBlockedTitle,
+  getAffectedNamespaces,
+  matchesAnything,
+  serviceDependency,
+  toLinkedObject,
+} from './failureParts.ts'
 
 /** The findings that explain why calls fail. */
-const callErrors =
+const callErrorPattern =
   /^(no-target|address-refused|service-(missing|port-missing|no-endpoints|not-ready)|ca-bundle-(missing|unreadable|expired|not-yet-valid)|serving-certificate-.*|review-versions|webhook-(deadlock|failing.*))$/
 
 /** A failure for each failing webhook that requests can reach, and the findings that these failures cover. */
 export function webhookFailures(
   view: FindingsView,
-  scene: Scene,
+  input: Scene,
 ): { readonly failures: readonly Failure[]; readonly covered: ReadonlySet<Finding> } {
   const failing = new Map(
-    view.webhooks.filter(({ status }) => status === 'failing').map(each => [each.id, each]),
+    view.webhooks.filter(({ status }) => status === 'failing').map(item => [item.id, item]),
   )
   const covered = new Set<Finding>()
-  const errors = view.findings.filter(({ id }) => callErrors.test(id))
+  const errors = view.findings.filter(({ id }) => callErrorPattern.test(id))
   const bypasses = view.findings.filter(({ id }) => id === 'engine-fails-open')
-  const failures = scene.webhooks.webhooks.flatMap(entry => {
+  const failures = input.webhooks.webhooks.flatMap(entry => {
     const health = failing.get(entry.id)
-    if (health === undefined || entry.webhook.rules.length === 0 || !isReached(entry.reach)) return []
+    if (health === undefined || entry.webhook.rules.length === 0 || !matchesAnything(entry.reach)) return []
     const { kind, ref, field = '' } = objectOfWebhook(entry)
-    const isOwn = ({ objects }: Finding): boolean =>
-      objects.some(each => each.kind === kind && each.ref.name === ref.name && each.field?.startsWith(field))
-    const [own, bypassed] = [errors.filter(isOwn), bypasses.filter(isOwn)]
-    for (const finding of [...own, ...bypassed]) covered.add(finding)
-    const policies = bypassed.flatMap(({ objects }) => objects.slice(0, 1).map(linked))
-    return [webhookFailure(entry, health, own, policies, scene)]
+    const isAboutWebhook = ({ objects }: Finding): boolean =>
+      objects.some(item => item.kind === kind && item.ref.name === ref.name && item.field?.startsWith(field))
+    const [ownErrors, bypassed] = [errors.filter(isAboutWebhook), bypasses.filter(isAboutWebhook)]
+    for (const finding of [...ownErrors, ...bypassed]) covered.add(finding)
+    const policies = bypassed.flatMap(({ objects }) => objects.slice(0, 1).map(toLinkedObject))
+    return [webhookFailure(entry, health, ownErrors, policies, input)]
   })
   return { failures, covered }
 }
@@ -42,16 +49,16 @@ function webhookFailure(
   { reason, observedAt }: WebhookHealth,
   findings: readonly Finding[],
   bypassed: readonly LinkedObject[],
-  scene: Scene,
+  input: Scene,
 ): Failure {
   const { webhook, reach, path, bundle } = entry
-  const base = failureOf(objectOfWebhook(entry), findings[0])
+  const base = createFailure(objectOfWebhook(entry), findings[0])
   const isBlocking = webhook.failurePolicy.value !== 'Ignore'
-  const namespaces = scopeOf(reach)
-  const skipped =
+  const namespaces = getAffectedNamespaces(reach)
+  const subject =
     bypassed.length === 0
       ? `Webhook ${webhook.name} is`
-      : counted(bypassed.length, 'enforcing policy is', 'enforcing policies are')
+      : pluralize(bypassed.length, 'enforcing policy is', 'enforcing policies are')
   return {
     ...base,
     // Configurations that call one Service with one CA fail together.
@@ -61,12 +68,12 @@ function webhookFailure(
         : `webhook|${path.serverName}:${path.service.port}|${bundle?.certificates[0]?.fingerprint}`,
     code: 'webhook',
     effect: isBlocking ? 'blocked' : 'bypassed',
-    title: isBlocking ? blockedTitle(webhook.rules, reach, namespaces, scene) : `${skipped} bypassed`,
+    title: isBlocking ? formatBlockedTitle(webhook.rules, reach, namespaces, input) : `${subject} bypassed`,
     detail: `Webhook ${webhook.name} is failing: ${reason}.`,
     evidence: findings.flatMap(({ evidence }) => evidence).map(text => ({ text, at: observedAt })),
     errorKey: `webhook|${webhook.name}`,
     dependency: serviceDependency(findings),
-    service: observedAt ? path.service && linked({ kind: 'Service', ref: path.service.ref }) : null,
+    service: observedAt ? path.service && toLinkedObject({ kind: 'Service', ref: path.service.ref }) : null,
     affected: bypassed,
     namespaces,
   }
@@ -76,7 +83,7 @@ function webhookFailure(
  * Webhooks with failed calls that the metrics cannot tie to a time or to one webhook. Their current status is
  * unknown.
  */
-export function doubtfulWebhooks({ webhooks: { webhooks }, health }: Scene): Coverage['unreadable'] {
+export function findUnverifiedWebhooks({ webhooks: { webhooks }, health }: Scene): Coverage['unreadable'] {
   return webhooks.flatMap(({ webhook: { name, configuration } }, index) => {
     const { status, counts, isTotal, reason } = health[index] ?? {}
     if (status !== 'notVerified' || !counts?.failed) return []

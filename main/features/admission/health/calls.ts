@@ -2,47 +2,47 @@ import { LRUCache } from 'lru-cache'
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { EventIndex } from '#shared/admission/health/events.ts'
 import type { CallEvidence, CallTarget, Observation } from '#shared/admission/health/types.ts'
-import { failedWebhook } from '#shared/admission/health/verdict.ts'
+import { parseFailedWebhookName } from '#shared/admission/health/verdict.ts'
 import { type Clock, Observable, type Unsubscribe } from '#shared/async/index.ts'
-import { Measures } from './measures.ts'
-import { Warnings } from './warnings.ts'
+import { MetricsPoller } from './measures.ts'
+import { WarningEventPoller } from './warnings.ts'
 
 /** A controller that keeps failing retries at least every 1,000 s. */
 const maxEventAgeMs = 1_200_000
-const max = 5000
+const maxEntries = 5000
 
 type Revision = Pick<CallTarget, 'fingerprint'> & Omit<CallEvidence, 'observations'>
 
-const open = new WeakMap<ApiClient, ObservedCalls>()
+const instances = new WeakMap<ApiClient, ObservedCalls>()
 
 /** Collects evidence about a context's webhook calls. Instances are shared and reference-counted. */
 export class ObservedCalls {
-  readonly measures: Measures
-  readonly warnings: Warnings
+  readonly metricsPoller: MetricsPoller
+  readonly warnings: WarningEventPoller
   readonly #api: ApiClient
   readonly #clock: Clock
   readonly #version = new Observable(0)
   /** The last error by webhook name, and the last test by `CallTarget.id`. */
-  readonly #results = new LRUCache<string, Observation>({ max })
-  readonly #revisions = new LRUCache<string, Revision>({ max })
+  readonly #results = new LRUCache<string, Observation>({ max: maxEntries })
+  readonly #revisions = new LRUCache<string, Revision>({ max: maxEntries })
   readonly #unsubscribe: Unsubscribe
-  readonly #changed = (): void => this.#version.set(this.#version.get() + 1)
+  readonly #notifyChanged = (): void => this.#version.set(this.#version.get() + 1)
   #users = 0
 
   static acquire(
     api: ApiClient,
     clock: Clock,
-    changed: () => void,
+    onChange: () => void,
   ): { calls: ObservedCalls; release: Unsubscribe } {
-    const calls = open.get(api) ?? new ObservedCalls(api, clock)
-    open.set(api, calls)
+    const calls = instances.get(api) ?? new ObservedCalls(api, clock)
+    instances.set(api, calls)
     calls.#users++
-    const unsubscribe = calls.#version.subscribe(changed)
+    const unsubscribe = calls.#version.subscribe(onChange)
     const release = (): void => {
       unsubscribe()
       if (--calls.#users > 0) return
-      open.delete(api)
-      calls.measures.close()
+      instances.delete(api)
+      calls.metricsPoller.close()
       calls.warnings.close()
       calls.#unsubscribe()
     }
@@ -51,17 +51,17 @@ export class ObservedCalls {
 
   /** Refreshes the metrics early if `error` names a failed webhook, since the error may be outdated. */
   static recheck(api: ApiClient, error: string): void {
-    if (failedWebhook(error) !== undefined) open.get(api)?.measures.baseline()
+    if (parseFailedWebhookName(error) !== undefined) instances.get(api)?.metricsPoller.resetBaseline()
   }
 
   private constructor(api: ApiClient, clock: Clock) {
     this.#api = api
     this.#clock = clock
-    this.measures = new Measures(api.session, clock, this.#changed)
-    this.warnings = new Warnings(api, clock, this.#changed)
+    this.metricsPoller = new MetricsPoller(api.session, clock, this.#notifyChanged)
+    this.warnings = new WarningEventPoller(api, clock, this.#notifyChanged)
     this.#unsubscribe = api.session.lastError.subscribe(() => {
       const message = api.session.lastError.get()?.message ?? ''
-      const name = failedWebhook(message)
+      const name = parseFailedWebhookName(message)
       if (name !== undefined) this.record(name, singleCall('error', clock.now(), message))
     })
   }
@@ -72,28 +72,28 @@ export class ObservedCalls {
 
   record(key: string, observation: Observation): void {
     this.#results.set(key, observation)
-    this.#changed()
+    this.#notifyChanged()
   }
 
   /** Also detects whether the target has changed since the previous call. */
-  of({ id, series, name, fingerprint, modifiedAt }: CallTarget): CallEvidence {
+  getEvidence({ id, series, name, fingerprint, modifiedAt }: CallTarget): CallEvidence {
     const now = this.#clock.now()
     const { clockSkew = 0 } = this.#api.session.state.get()
     const changedAt = Math.min(modifiedAt - clockSkew, now)
     let revision = this.#revisions.get(id) ?? { fingerprint, changedAt, isChangeObserved: false }
     if (fingerprint !== null && fingerprint !== revision.fingerprint) {
       revision = { fingerprint, changedAt: now, isChangeObserved: true }
-      this.measures.baseline()
+      this.metricsPoller.resetBaseline()
     }
     if (fingerprint !== null) this.#revisions.set(id, revision)
     const events = (this.events.get(name) ?? [])
-      .filter(({ message }) => failedWebhook(message) === name)
+      .filter(({ message }) => parseFailedWebhookName(message) === name)
       .map(({ at, message }) => singleCall('error', at - clockSkew, message))
       .filter(({ at }) => now - at < maxEventAgeMs || at < revision.changedAt)
     const results = [name, id].flatMap(key => this.#results.get(key) ?? [])
     return {
       ...revision,
-      observations: [...events, ...results, ...(this.measures.observations.get(series) ?? [])],
+      observations: [...events, ...results, ...(this.metricsPoller.observations.get(series) ?? [])],
     }
   }
 }

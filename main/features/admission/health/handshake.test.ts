@@ -2,23 +2,23 @@ import { once } from 'node:events'
 import { connect, createServer, type Server, type Socket } from 'node:net'
 import { createServer as createTlsServer, type TLSSocket, type Server as TlsServer } from 'node:tls'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
-import { Authority } from '#test/support/session/index.ts'
-import { presentedChain } from './handshake.ts'
+import { TestCa } from '#test/support/session/index.ts'
+import { fetchCertificateChain } from './handshake.ts'
 
-let authority: Authority
+let ca: TestCa
 let server: TlsServer
-const opened: (Server | Socket)[] = []
+const handles: (Server | Socket)[] = []
 /** The SNI names and the number of application bytes that the server received. */
-const seen: { names: (string | false | null)[]; bytes: number } = { names: [], bytes: 0 }
+const received: { names: (string | false | null)[]; bytes: number } = { names: [], bytes: 0 }
 const signal = new AbortController().signal
 
 beforeAll(async () => {
-  authority = new Authority('hook authority')
-  const { cert, key } = authority.issue('DNS:hook.acme.svc', { isExpired: true })
-  server = createTlsServer({ cert: cert + authority.pair.cert, key }, (socket: TLSSocket) => {
-    seen.names.push(socket.servername)
+  ca = new TestCa('hook authority')
+  const { cert, key } = ca.issue('DNS:hook.acme.svc', { isExpired: true })
+  server = createTlsServer({ cert: cert + ca.pair.cert, key }, (socket: TLSSocket) => {
+    received.names.push(socket.servername)
     socket.on('data', bytes => {
-      seen.bytes += bytes.byteLength
+      received.bytes += bytes.byteLength
     })
     socket.on('error', () => undefined)
   })
@@ -27,7 +27,7 @@ beforeAll(async () => {
   await once(server, 'listening')
 })
 afterEach(() => {
-  for (const each of opened.splice(0)) 'destroy' in each ? each.destroy() : each.close()
+  for (const handle of handles.splice(0)) 'destroy' in handle ? handle.destroy() : handle.close()
 })
 afterAll(() => {
   server.close()
@@ -36,47 +36,47 @@ afterAll(() => {
 function streamTo(target: Server): Socket {
   const { port } = target.address() as { port: number }
   const socket = connect(port, '127.0.0.1')
-  opened.push(socket)
+  handles.push(socket)
   return socket
 }
 
-async function plain(onConnection: (socket: Socket) => void): Promise<Server> {
+async function startTcpServer(onConnection: (socket: Socket) => void): Promise<Server> {
   const target = createServer(onConnection).listen(0, '127.0.0.1')
-  opened.push(target)
+  handles.push(target)
   await once(target, 'listening')
   return target
 }
 
 it('sends SNI, returns an untrusted chain and sends no application data', async () => {
   const stream = streamTo(server)
-  const chain = await presentedChain(stream, 'hook.acme.svc', signal)
+  const chain = await fetchCertificateChain(stream, 'hook.acme.svc', signal)
   expect(chain.map(({ subject }) => subject)).toEqual(['CN=test', 'CN=hook authority'])
   expect(chain[0]?.subjectAltName).toBe('DNS:hook.acme.svc')
-  await expect.poll(() => [stream.destroyed, seen.names]).toEqual([true, ['hook.acme.svc']])
-  expect(seen.bytes).toBe(0)
+  await expect.poll(() => [stream.destroyed, received.names]).toEqual([true, ['hook.acme.svc']])
+  expect(received.bytes).toBe(0)
 })
 
 it('rejects if the server does not speak TLS', async () => {
-  const target = await plain(socket => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'))
-  await expect(presentedChain(streamTo(target), 'a.b.svc', signal)).rejects.toMatchObject({
+  const target = await startTcpServer(socket => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'))
+  await expect(fetchCertificateChain(streamTo(target), 'a.b.svc', signal)).rejects.toMatchObject({
     body: { kind: 'unreachable', message: expect.stringMatching(/^The TLS handshake failed: /) },
   })
 })
 
 it('rejects if the server closes the connection immediately', async () => {
-  const target = await plain(socket => socket.destroy())
-  await expect(presentedChain(streamTo(target), 'a.b.svc', signal)).rejects.toMatchObject({
+  const target = await startTcpServer(socket => socket.destroy())
+  await expect(fetchCertificateChain(streamTo(target), 'a.b.svc', signal)).rejects.toMatchObject({
     body: { kind: 'unreachable' },
   })
 })
 
 it('destroys the stream if aborted while the server is unresponsive', async () => {
-  const target = await plain(socket => opened.push(socket))
-  const leaving = new AbortController()
+  const target = await startTcpServer(socket => handles.push(socket))
+  const controller = new AbortController()
   const stream = streamTo(target)
-  const chain = presentedChain(stream, 'a.b.svc', leaving.signal)
+  const chain = fetchCertificateChain(stream, 'a.b.svc', controller.signal)
   await once(target, 'connection')
-  leaving.abort()
+  controller.abort()
   await expect(chain).rejects.toThrow()
   expect(stream.destroyed).toBe(true)
 })

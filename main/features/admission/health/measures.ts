@@ -1,8 +1,8 @@
 import { setImmediate } from 'node:timers/promises'
-import { budgetOf } from '#main/cluster/api/index.ts'
+import { getRequestBudget } from '#main/cluster/api/index.ts'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { AdmissionMetrics, addCounts } from '#shared/admission/health/metrics.ts'
-import type { MeasuresNote, Observation } from '#shared/admission/health/types.ts'
+import type { MetricsStatus, Observation } from '#shared/admission/health/types.ts'
 import { type Clock, pause } from '#shared/async/index.ts'
 import { type AppErrorKind, isAppError, isCancelled } from '#shared/errors/index.ts'
 import { Poll } from './poll.ts'
@@ -17,33 +17,33 @@ const maxProcesses = 8
 const maxBytes = 128 * 1024 * 1024
 const maxLineLength = 65_536
 
-const transient: ReadonlySet<AppErrorKind> = new Set<AppErrorKind>([
+const transientErrorKinds: ReadonlySet<AppErrorKind> = new Set<AppErrorKind>([
   'unreachable',
   'loginNeeded',
   'throttled',
 ])
 
 /** Scrapes the API server's metrics periodically and records the webhook calls between scrapes. */
-export class Measures {
-  note: MeasuresNote = { state: 'notRead', why: 'Loading metrics…' }
+export class MetricsPoller {
+  note: MetricsStatus = { state: 'notRead', reason: 'Loading metrics…' }
   metrics: AdmissionMetrics | null = null
   /** By series, oldest first. Intervals without calls are omitted. */
   readonly observations = new Map<string, readonly Observation[]>()
   /** The last scrape of each API server process. A load balancer can switch between replicas. */
-  readonly #readings = new Map<number, { readonly at: number; readonly metrics: AdmissionMetrics }>()
-  readonly #ended = new AbortController()
+  readonly #lastScrapes = new Map<number, { readonly at: number; readonly metrics: AdmissionMetrics }>()
+  readonly #abortController = new AbortController()
   readonly #session: ClusterSession
   readonly #clock: Clock
-  readonly #changed: () => void
+  readonly #onChange: () => void
   readonly #poll: Poll
   #queue: Promise<unknown> = Promise.resolve()
   #baselines = 0
   #isBaselineDue = false
 
-  constructor(session: ClusterSession, clock: Clock, changed: () => void) {
+  constructor(session: ClusterSession, clock: Clock, onChange: () => void) {
     this.#session = session
     this.#clock = clock
-    this.#changed = changed
+    this.#onChange = onChange
     let isFollowUp = false
     this.#poll = new Poll(session, clock, intervalMs, async () => {
       this.#baselines = 0
@@ -51,41 +51,41 @@ export class Measures {
       // If an interval has both successes and failures, scrape again soon to learn the current state.
       isFollowUp =
         !isFollowUp && added.some(({ counts: { calls = 0, failed = 0 } }) => failed > 0 && failed < calls)
-      const isRetry = this.note.state === 'unreadable' && transient.has(this.note.error.kind)
+      const isRetry = this.note.state === 'unreadable' && transientErrorKinds.has(this.note.error.kind)
       return isFollowUp || isRetry ? 'soon' : 'later'
     })
   }
 
   /** Scrapes the metrics now and returns the new observations by series. */
   read(): Promise<ReadonlyMap<string, Observation>> {
-    const reading = this.#queue.then(() => this.#read())
-    this.#queue = reading
-    return reading
+    const scrape = this.#queue.then(() => this.#read())
+    this.#queue = scrape
+    return scrape
   }
 
   /** Starts a new interval, to separate the calls before a configuration change from those after it. */
-  baseline(): void {
+  resetBaseline(): void {
     if (this.#isBaselineDue || this.note.state !== 'read' || this.#baselines++ >= maxBaselinesPerInterval)
       return
     this.#isBaselineDue = true
-    budgetOf(this.#session, this.#clock).spend(1)
+    getRequestBudget(this.#session, this.#clock).spend(1)
     void this.read()
   }
 
   close(): void {
     this.#poll.close()
-    this.#ended.abort()
+    this.#abortController.abort()
   }
 
   async #read(): Promise<ReadonlyMap<string, Observation>> {
-    const { signal } = this.#ended
+    const { signal } = this.#abortController
     let added = new Map<string, Observation>()
     this.#isBaselineDue = false
     try {
-      added = this.#record(this.#clock.now(), await readMeasures(this.#session, signal))
+      added = this.#record(this.#clock.now(), await fetchAdmissionMetrics(this.#session, signal))
       if (this.note.state === 'notRead' && [...added.values()].some(({ counts }) => counts.failed)) {
         await pause(this.#clock, confirmMs, signal)
-        added = this.#record(this.#clock.now(), await readMeasures(this.#session, signal))
+        added = this.#record(this.#clock.now(), await fetchAdmissionMetrics(this.#session, signal))
       }
       this.note = { state: 'read', at: this.#clock.now() }
     } catch (error) {
@@ -93,14 +93,14 @@ export class Measures {
       if (!isAppError(error)) throw error
       this.note = { state: 'unreadable', error: error.body }
     }
-    this.#changed()
+    this.#onChange()
     return added
   }
 
   #record(at: number, metrics: AdmissionMetrics): Map<string, Observation> {
-    const previous = this.#readings.get(metrics.startedAt)
-    if (previous === undefined && this.#readings.size >= maxProcesses) this.#readings.clear()
-    this.#readings.set(metrics.startedAt, { at, metrics })
+    const previous = this.#lastScrapes.get(metrics.startedAt)
+    if (previous === undefined && this.#lastScrapes.size >= maxProcesses) this.#lastScrapes.clear()
+    this.#lastScrapes.set(metrics.startedAt, { at, metrics })
     this.metrics = metrics
     const added = new Map<string, Observation>()
     for (const [series, totals] of metrics.series) {
@@ -124,7 +124,10 @@ export class Measures {
  * Streams `/metrics` and keeps only the admission series.
  * @throws AppError
  */
-export async function readMeasures(session: ClusterSession, signal: AbortSignal): Promise<AdmissionMetrics> {
+export async function fetchAdmissionMetrics(
+  session: ClusterSession,
+  signal: AbortSignal,
+): Promise<AdmissionMetrics> {
   const response = await session.request({
     method: 'GET',
     path: '/metrics',

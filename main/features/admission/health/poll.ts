@@ -1,18 +1,18 @@
-import { budgetOf } from '#main/cluster/api/index.ts'
+import { getRequestBudget } from '#main/cluster/api/index.ts'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
 
-export type Next = 'soon' | 'later'
+export type NextPoll = 'soon' | 'later'
 
-const soonMillis = 5000
+const shortIntervalMs = 5000
 
 /** Runs a task repeatedly until closed. Runs never overlap. */
 export class Poll {
-  readonly #ended = new AbortController()
+  readonly #abortController = new AbortController()
   readonly #session: ClusterSession
   readonly #clock: Clock
-  readonly #every: number
-  readonly #ask: (signal: AbortSignal) => Promise<Next>
+  readonly #intervalMs: number
+  readonly #task: (signal: AbortSignal) => Promise<NextPoll>
   #timers: readonly Timer[] = []
 
   /**
@@ -22,27 +22,27 @@ export class Poll {
   constructor(
     session: ClusterSession,
     clock: Clock,
-    every: number,
-    ask: (signal: AbortSignal) => Promise<Next>,
+    intervalMs: number,
+    task: (signal: AbortSignal) => Promise<NextPoll>,
   ) {
     this.#session = session
     this.#clock = clock
-    this.#every = every
-    this.#ask = ask
+    this.#intervalMs = intervalMs
+    this.#task = task
     void this.#run()
   }
 
   close(): void {
-    this.#ended.abort()
+    this.#abortController.abort()
     for (const timer of this.#timers) timer.cancel()
   }
 
   async #run(): Promise<void> {
     for (const timer of this.#timers) timer.cancel()
-    const next = await this.#ask(this.#ended.signal)
-    if (this.#ended.signal.aborted) return
-    const budget = budgetOf(this.#session, this.#clock)
-    const delayMs = next === 'soon' ? soonMillis : this.#every
+    const next = await this.#task(this.#abortController.signal)
+    if (this.#abortController.signal.aborted) return
+    const budget = getRequestBudget(this.#session, this.#clock)
+    const delayMs = next === 'soon' ? shortIntervalMs : this.#intervalMs
     // Run anyway if the request budget stays exhausted, so that outages are not hidden. The run is still
     // charged to the budget.
     const overdue = this.#clock.after(delayMs * 1.6, () => {

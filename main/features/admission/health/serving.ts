@@ -1,6 +1,6 @@
 import type { X509Certificate } from 'node:crypto'
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { servingFaults } from '#shared/admission/health/serving.ts'
+import { checkServingCertificate } from '#shared/admission/health/serving.ts'
 import type { ServingCertificate } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { Clock } from '#shared/async/index.ts'
@@ -9,14 +9,14 @@ import { at, type KubeObject, listAt, type ObjectRef, textAt } from '#shared/kub
 import { describeCertificate, readPem } from '../bundle.ts'
 import { isTrusted } from './trust.ts'
 
-const lookAgainAfter = 600_000
+const cacheTtlMs = 600_000
 /** Clusters rarely have more webhook Services than this. */
-const mostServices = 100
-const mostSecrets = 6
+const maxServices = 100
+const maxSecretsPerPod = 6
 
 const core = { group: '', version: 'v1' }
-const unknown = (why: string): ServingCertificate => ({ state: 'unknown', why })
-const notLooked = unknown('Looking for the webhook’s serving certificate…')
+const unknown = (reason: string): ServingCertificate => ({ state: 'unknown', reason })
+const pendingResult = unknown('Looking for the webhook’s serving certificate…')
 
 /** A Secret that may contain the serving certificate. Only its certificates are retained. */
 interface Candidate {
@@ -25,11 +25,11 @@ interface Candidate {
   readonly chain: readonly X509Certificate[]
 }
 
-interface Known {
-  readonly at: number
+interface CacheEntry {
+  readonly fetchedAt: number
   readonly candidates: readonly Candidate[]
   /** Why no candidates were found. Empty if there are candidates. */
-  readonly why: string
+  readonly reason: string
 }
 
 /**
@@ -39,79 +39,86 @@ interface Known {
 export class ServingCertificates {
   readonly #api: ApiClient
   readonly #clock: Clock
-  readonly #changed: () => void
-  readonly #known = new Map<string, Known>()
-  readonly #asking = new Set<string>()
-  readonly #ended = new AbortController()
+  readonly #onChange: () => void
+  readonly #cache = new Map<string, CacheEntry>()
+  readonly #inFlight = new Set<string>()
+  readonly #abortController = new AbortController()
 
-  constructor(api: ApiClient, clock: Clock, changed: () => void) {
+  constructor(api: ApiClient, clock: Clock, onChange: () => void) {
     this.#api = api
     this.#clock = clock
-    this.#changed = changed
+    this.#onChange = onChange
   }
 
   /** Starts a lookup for each Service whose result is missing or expired. */
-  look(entries: readonly WebhookEntry[], contentOf: (entry: WebhookEntry) => KubeObject | null): void {
+  update(
+    entries: readonly WebhookEntry[],
+    getConfiguration: (entry: WebhookEntry) => KubeObject | null,
+  ): void {
     for (const entry of entries) {
       const key = keyOf(entry)
-      if (key === '' || this.#asking.has(key)) continue
-      const known = this.#known.get(key)
-      if (known !== undefined && this.#clock.now() - known.at < lookAgainAfter) continue
-      if (known === undefined && this.#known.size + this.#asking.size >= mostServices) continue
-      this.#asking.add(key)
-      void this.#find(key, entry, contentOf(entry))
+      if (key === '' || this.#inFlight.has(key)) continue
+      const cached = this.#cache.get(key)
+      if (cached !== undefined && this.#clock.now() - cached.fetchedAt < cacheTtlMs) continue
+      if (cached === undefined && this.#cache.size + this.#inFlight.size >= maxServices) continue
+      this.#inFlight.add(key)
+      void this.#find(key, entry, getConfiguration(entry))
     }
   }
 
-  get asking(): number {
-    return this.#asking.size
+  get pendingCount(): number {
+    return this.#inFlight.size
   }
 
-  of(entry: WebhookEntry): ServingCertificate {
+  get(entry: WebhookEntry): ServingCertificate {
     const key = keyOf(entry)
-    if (key === '') return unknown(whyNone(entry))
-    const known = this.#known.get(key)
-    if (known === undefined)
-      return this.#asking.has(key)
-        ? notLooked
+    if (key === '') return unknown(getSkipReason(entry))
+    const cached = this.#cache.get(key)
+    if (cached === undefined)
+      return this.#inFlight.has(key)
+        ? pendingResult
         : unknown(
             'The serving certificate was not checked because there are too many webhook Services to check.',
           )
-    return chosen(known, entry)
+    return selectCertificate(cached, entry)
   }
 
   close(): void {
-    this.#ended.abort()
+    this.#abortController.abort()
   }
 
-  async #find(key: string, entry: WebhookEntry, content: KubeObject | null): Promise<void> {
+  async #find(key: string, entry: WebhookEntry, configuration: KubeObject | null): Promise<void> {
     const reasons: string[] = []
     const candidates: Candidate[] = []
-    for (const { ref, foundBy } of await this.#secretsOf(entry, content, reasons)) {
+    for (const { ref, foundBy } of await this.#findSecrets(entry, configuration, reasons)) {
       const secret = await this.#get(ref, reasons)
       const text = secret === null ? '' : textAt(secret, 'data', 'tls.crt')
       const chain = readPem(Buffer.from(text, 'base64').toString('latin1'))
       if (chain.length > 0) candidates.push({ ref, foundBy, chain })
     }
-    this.#asking.delete(key)
-    if (this.#ended.signal.aborted) return
-    const why =
+    this.#inFlight.delete(key)
+    if (this.#abortController.signal.aborted) return
+    const reason =
       reasons[0] ??
       'The webhook’s Pods do not mount a Secret that contains a certificate. The webhook may generate its certificate or load it from another source.'
-    this.#known.set(key, { at: this.#clock.now(), candidates, why: candidates.length > 0 ? '' : why })
-    this.#changed()
+    this.#cache.set(key, {
+      fetchedAt: this.#clock.now(),
+      candidates,
+      reason: candidates.length > 0 ? '' : reason,
+    })
+    this.#onChange()
   }
 
-  async #secretsOf(
+  async #findSecrets(
     entry: WebhookEntry,
-    content: KubeObject | null,
+    configuration: KubeObject | null,
     reasons: string[],
   ): Promise<readonly { readonly ref: ObjectRef; readonly foundBy: string }[]> {
-    const found = new Map<string, { ref: ObjectRef; foundBy: string }>()
+    const secrets = new Map<string, { ref: ObjectRef; foundBy: string }>()
     const add = (namespace: string, name: string, foundBy: string): void => {
-      if (name === '' || found.size >= mostSecrets) return
+      if (name === '' || secrets.size >= maxSecretsPerPod) return
       const ref = { resource: { ...core, resource: 'secrets' }, namespace, name }
-      if (!found.has(`${namespace}/${name}`)) found.set(`${namespace}/${name}`, { ref, foundBy })
+      if (!secrets.has(`${namespace}/${name}`)) secrets.set(`${namespace}/${name}`, { ref, foundBy })
     }
     const [pod] = entry.path.service?.pods ?? []
     const object = pod === undefined ? null : await this.#get(pod.ref, reasons)
@@ -123,7 +130,7 @@ export class ServingCertificates {
         for (const name of names) add(pod?.ref.namespace ?? '', name, `Mounted by Pod ${pod?.ref.name}.`)
       }
     }
-    const [namespace = '', name = ''] = annotation(content, 'cert-manager.io/inject-ca-from').split('/')
+    const [namespace = '', name = ''] = annotation(configuration, 'cert-manager.io/inject-ca-from').split('/')
     if (name !== '') {
       const certificate = await this.#certificate(namespace, name, reasons)
       if (certificate !== null)
@@ -133,7 +140,7 @@ export class ServingCertificates {
           `Managed by cert-manager Certificate ${name}.`,
         )
     }
-    return [...found.values()]
+    return [...secrets.values()]
   }
 
   #certificate(namespace: string, name: string, reasons: string[]): Promise<KubeObject | null> {
@@ -143,7 +150,7 @@ export class ServingCertificates {
 
   async #get(ref: ObjectRef, reasons: string[]): Promise<KubeObject | null> {
     try {
-      return await this.#api.get(ref, this.#ended.signal)
+      return await this.#api.get(ref, this.#abortController.signal)
     } catch (error) {
       if (!isAppError(error)) throw error
       reasons.push(error.body.message)
@@ -158,39 +165,39 @@ function keyOf(entry: WebhookEntry): string {
   return `${service.ref.namespace}/${service.ref.name}`
 }
 
-function whyNone(entry: WebhookEntry): string {
+function getSkipReason(entry: WebhookEntry): string {
   return entry.path.service === null
     ? 'The webhook uses a URL, so its certificate cannot be read from the cluster.'
     : 'No Pods were found for the Service.'
 }
 
-function annotation(content: KubeObject | null, name: string): string {
-  const value = content === null ? '' : at(content, 'metadata', 'annotations', name)
+function annotation(configuration: KubeObject | null, name: string): string {
+  const value = configuration === null ? '' : at(configuration, 'metadata', 'annotations', name)
   return typeof value === 'string' ? value : ''
 }
 
 // Picks the most likely serving certificate. It must match the server name or be trusted by the CA bundle,
 // and preferably both.
-function chosen({ candidates, why }: Known, entry: WebhookEntry): ServingCertificate {
+function selectCertificate({ candidates, reason }: CacheEntry, entry: WebhookEntry): ServingCertificate {
   const bundle = readPem(Buffer.from(entry.webhook.caBundle, 'base64').toString('latin1'))
-  const judged = candidates.flatMap(({ ref, foundBy, chain }) => {
+  const evaluated = candidates.flatMap(({ ref, foundBy, chain }) => {
     const [leaf] = chain
     if (leaf === undefined) return []
     const certificate = describeCertificate(leaf)
     // Pods sometimes mount the CA certificate as well.
     if (certificate.isCertificateAuthority && certificate.names.length === 0) return []
-    const faults = servingFaults(
+    const errors = checkServingCertificate(
       certificate,
       entry.path.serverName,
       bundle.length === 0 || isTrusted(chain, bundle),
     )
-    return [{ certificate, faults, foundBy, source: { kind: 'Secret', ref } }]
+    return [{ certificate, errors, foundBy, source: { kind: 'Secret', ref } }]
   })
   const best =
-    judged.find(({ faults }) => faults.length === 0) ?? judged.find(({ faults }) => faults.length === 1)
+    evaluated.find(({ errors }) => errors.length === 0) ?? evaluated.find(({ errors }) => errors.length === 1)
   if (best !== undefined) return { state: 'known', ...best }
-  const [other] = judged
-  if (other === undefined) return unknown(why)
+  const [other] = evaluated
+  if (other === undefined) return unknown(reason)
   return unknown(
     `Secret ${other.source.ref.name} contains a certificate for ${other.certificate.names.slice(0, 3).join(', ') || 'no DNS names'}, but the webhook may not be using it.`,
   )

@@ -1,10 +1,10 @@
 import { parse } from 'yaml'
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { actsOn } from '#shared/admission/inventory/chains.ts'
+import { webhookMatches } from '#shared/admission/inventory/chains.ts'
 import { selectorMatches } from '#shared/admission/model/selectors.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
 import { isAppError, isCancelled } from '#shared/errors/index.ts'
-import type { TraceQuestion } from '#shared/ipc/index.ts'
+import type { TraceQuery } from '#shared/ipc/index.ts'
 import { starterManifest } from '#shared/kinds/index.ts'
 import { apiVersionOf, type KubeObject, type ResourceInfo } from '#shared/kube/index.ts'
 
@@ -12,7 +12,7 @@ const maxKinds = 4
 const maxObjects = 3
 const operations = ['CREATE', 'UPDATE', 'DELETE'] as const
 /** For wildcard rules, these kinds are tried first. */
-const preferred = ['pods', 'configmaps']
+const preferredResources = ['pods', 'configmaps']
 
 /**
  * Generates requests that match a webhook's rules and selectors, from starter manifests and existing objects.
@@ -21,7 +21,7 @@ export async function* testRequests(
   api: ApiClient,
   webhook: Webhook,
   signal: AbortSignal,
-): AsyncGenerator<TraceQuestion> {
+): AsyncGenerator<TraceQuery> {
   const list = async (info: ResourceInfo | null): Promise<readonly KubeObject[]> => {
     try {
       return info === null || info.kind === 'Secret'
@@ -32,27 +32,28 @@ export async function* testRequests(
       return []
     }
   }
-  const all = await list(api.findKind('', 'Namespace'))
-  const selected = all.filter(
+  const allNamespaces = await list(api.findKind('', 'Namespace'))
+  const selected = allNamespaces.filter(
     ({ metadata }) =>
       !metadata.deletionTimestamp && selectorMatches(webhook.namespaceSelector, metadata.labels ?? {}),
   )
-  const namespaces = all.length > 0 ? selected.map(each => each.metadata.name) : api.session.namedNamespaces()
+  const namespaces =
+    allNamespaces.length > 0 ? selected.map(item => item.metadata.name) : api.session.knownNamespaces()
   const namespace =
-    api.session.namedNamespaces().find(name => namespaces.includes(name)) ?? namespaces[0] ?? 'default'
-  const operationsOf = (info: ResourceInfo): readonly TraceQuestion['operation'][] =>
+    api.session.knownNamespaces().find(name => namespaces.includes(name)) ?? namespaces[0] ?? 'default'
+  const operationsOf = (info: ResourceInfo): readonly TraceQuery['operation'][] =>
     operations.filter(
       operation =>
         info.verbs.includes(operation.toLowerCase()) &&
-        actsOn(webhook, { ...info, operation, subresource: '' }),
+        webhookMatches(webhook, { ...info, operation, subresource: '' }),
     )
   const kinds = api.discovery
     .get()
     .resources.filter(info => operationsOf(info).length > 0)
-    .toSorted((a, b) => preferred.indexOf(b.resource) - preferred.indexOf(a.resource))
+    .toSorted((a, b) => preferredResources.indexOf(b.resource) - preferredResources.indexOf(a.resource))
   for (const info of kinds.slice(0, maxKinds)) {
     const starter = parse(starterManifest(info, namespace)) as KubeObject
-    if (operationsOf(info).includes('CREATE')) yield requestFor(webhook, info, 'CREATE', starter, namespace)
+    if (operationsOf(info).includes('CREATE')) yield buildRequest(webhook, info, 'CREATE', starter, namespace)
     const rank = ({ metadata }: KubeObject): number =>
       Number(selectorMatches(webhook.objectSelector, metadata.labels ?? {}))
     const objects = (await list(info))
@@ -60,21 +61,21 @@ export async function* testRequests(
       .toSorted((a, b) => rank(b) - rank(a))
     for (const object of objects.slice(0, maxObjects))
       for (const operation of operationsOf(info))
-        yield requestFor(webhook, info, operation, object, object.metadata.namespace ?? '')
+        yield buildRequest(webhook, info, operation, object, object.metadata.namespace ?? '')
   }
 }
 
-function requestFor(
+function buildRequest(
   webhook: Webhook,
   info: ResourceInfo,
-  operation: TraceQuestion['operation'],
+  operation: TraceQuery['operation'],
   object: KubeObject,
   namespace: string,
-): TraceQuestion {
+): TraceQuery {
   const { group, version, resource, kind } = info
   const labels = { ...object.metadata.labels }
   const selectors = [webhook.objectSelector, ...(kind === 'Namespace' ? [webhook.namespaceSelector] : [])]
-  for (const { key, operator, values } of selectors.flatMap(each => each.requirements))
+  for (const { key, operator, values } of selectors.flatMap(item => item.requirements))
     if (['=', 'In', 'Exists'].includes(operator)) labels[key] ??= values[0] ?? 'true'
   const { annotations } = object.metadata
   const metadata = {

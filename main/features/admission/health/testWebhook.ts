@@ -1,13 +1,13 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { callNames } from '#shared/admission/health/health.ts'
+import { getCallIdentifiers } from '#shared/admission/health/health.ts'
 import type { Counts, WebhookTest } from '#shared/admission/health/types.ts'
-import { callError, failedWebhook } from '#shared/admission/health/verdict.ts'
+import { parseCallError, parseFailedWebhookName } from '#shared/admission/health/verdict.ts'
 import { readWebhooks, type Webhook } from '#shared/admission/model/webhooks.ts'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
-import { dryRun, type Observation } from '../trace/dryRun.ts'
+import { type DryRunResponse, dryRun } from '../trace/dryRun.ts'
 import { mayHaveChanged } from '../trace/observe.ts'
 import { requireTrace, runOnce, type TraceSetup } from '../trace/runTrace.ts'
 import { ObservedCalls, singleCall } from './calls.ts'
@@ -24,19 +24,19 @@ export async function testWebhook(
   setup: TraceSetup,
   api: ApiClient,
   { ref, name }: { readonly ref: ObjectRef; readonly name: string },
-  options: { readonly thread: AdmissionWorker; readonly signal: AbortSignal },
+  options: { readonly worker: AdmissionWorker; readonly signal: AbortSignal },
 ): Promise<WebhookTest> {
-  const webhook = readWebhooks(await api.get(ref, options.signal)).find(each => each.name === name)
+  const webhook = readWebhooks(await api.get(ref, options.signal)).find(candidate => candidate.name === name)
   if (webhook === undefined) throw new AppError({ kind: 'gone', message: `Webhook ${name} was not found.` })
-  const { id, series } = callNames(webhook)
+  const { id, series } = getCallIdentifiers(webhook)
   const { calls, release } = ObservedCalls.acquire(api, setup.clock, () => undefined)
   let result: WebhookTest = unknown(
     'Could not build a request that this webhook matches. Write one in Trace and run a dry run.',
   )
-  let sent = 0
+  let dryRunCount = 0
   try {
-    for await (const question of testRequests(api, webhook, options.signal)) {
-      const { state } = await runOnce(setup, api, question, { ...options, dryRun: true })
+    for await (const query of testRequests(api, webhook, options.signal)) {
+      const { state } = await runOnce(setup, api, query, { ...options, dryRun: true })
       if (state.state === 'invalid') continue
       const { trace, request } = requireTrace(state)
       const steps = trace.steps.filter(
@@ -46,19 +46,19 @@ export async function testWebhook(
           (step.outcome !== 'skipped' || step.isNotReached),
       )
       if (!steps.some(step => step.name === ref.name && step.phase.startsWith(webhook.phase))) continue
-      if (sent === 0) await calls.measures.read()
+      if (dryRunCount === 0) await calls.metricsPoller.read()
       const response = await dryRun(api, request, null, options.signal)
       const at = setup.clock.now()
-      const interval = (await calls.measures.read()).get(series)
+      const interval = (await calls.metricsPoller.read()).get(series)
       const counts = interval?.source === 'metrics' ? interval.counts : {}
       result = {
-        ...resultOf(webhook, steps, response, counts, trace.steps),
-        request: `${request.verb} ${request.kind.kind} ${[question.namespace, request.name].filter(Boolean).join('/')}`,
-        tookMs: Math.round(response.took),
+        ...classifyResult(webhook, steps, response, counts, trace.steps),
+        request: `${request.verb} ${request.kind.kind} ${[query.namespace, request.name].filter(Boolean).join('/')}`,
+        durationMs: Math.round(response.durationMs),
       }
       if (result.outcome !== 'unknown')
         calls.record(id, singleCall('test', at, result.outcome === 'failed' ? result.message : undefined))
-      if (result.outcome !== 'unknown' || response.allowed || ++sent === maxDryRuns) break
+      if (result.outcome !== 'unknown' || response.allowed || ++dryRunCount === maxDryRuns) break
     }
     return result
   } finally {
@@ -66,10 +66,10 @@ export async function testWebhook(
   }
 }
 
-function resultOf(
+function classifyResult(
   { name, failurePolicy, matchConditions, objectSelector }: Webhook,
   steps: readonly TraceStep[],
-  { allowed, message }: Observation,
+  { allowed, message }: DryRunResponse,
   { calls = 0, failed = 0 }: Counts,
   chain: readonly TraceStep[],
 ): Result {
@@ -77,7 +77,7 @@ function resultOf(
   const isShared = new Set(steps.map(step => `${step.phase}/${step.name}`)).size > 1
   if (isShared && (!allowed || failed > 0))
     return unknown(`Another webhook with the same name also matches the request. ${message}`)
-  if (failedWebhook(message) === name) return { outcome: 'failed', message: callError(message) }
+  if (parseFailedWebhookName(message) === name) return { outcome: 'failed', message: parseCallError(message) }
   if (message.includes(`admission webhook "${name}" denied the request`))
     return { outcome: 'passed', message }
   if (failed > 0 && failed >= calls)

@@ -4,47 +4,47 @@ import type { Clock } from '#shared/async/index.ts'
 import { isAppError, isCancelled } from '#shared/errors/index.ts'
 import { Poll } from './poll.ts'
 
-const askEvery = 60_000
+const pollIntervalMs = 60_000
 /** Maximum number of Warning events read across all namespaces. */
-const looked = 1000
+const maxEvents = 1000
 
 /** Polls the cluster's recent Warning events until closed. */
-export class Warnings {
+export class WarningEventPoller {
   readonly #poll: Poll
   #events: EventIndex = new Map()
   /** Explains why events may be missing. Empty if all were loaded. */
   #gap = ''
-  #isRead = false
+  #isLoaded = false
 
-  constructor(api: ApiClient, clock: Clock, changed: () => void) {
-    this.#poll = new Poll(api.session, clock, askEvery, async signal => {
+  constructor(api: ApiClient, clock: Clock, onChange: () => void) {
+    this.#poll = new Poll(api.session, clock, pollIntervalMs, async signal => {
       const kind = api.findKind('', 'Event')
       if (kind === null) {
-        this.#read('The Events API is not served or has not been discovered yet.')
+        this.#markLoaded('The Events API is not served or has not been discovered yet.')
         return 'soon'
       }
       try {
-        const page = await api.list(kind, { fieldSelector: 'type=Warning', limit: looked, signal })
+        const page = await api.list(kind, { fieldSelector: 'type=Warning', limit: maxEvents, signal })
         this.#events = indexEvents(page.items)
-        this.#read(page.continue === '' ? '' : `Only ${looked} Warning events were checked.`)
+        this.#markLoaded(page.continue === '' ? '' : `Only ${maxEvents} Warning events were checked.`)
       } catch (error) {
         if (isCancelled(error)) return 'later'
         if (!isAppError(error)) throw error
-        this.#read(`Could not load events: ${error.body.message}`)
+        this.#markLoaded(`Could not load events: ${error.body.message}`)
       }
-      changed()
+      onChange()
       return 'later'
     })
   }
 
-  #read(gap: string): void {
+  #markLoaded(gap: string): void {
     this.#gap = gap
-    this.#isRead = true
+    this.#isLoaded = true
   }
 
   /** True once the first load attempt has finished. */
-  get isRead(): boolean {
-    return this.#isRead
+  get isLoaded(): boolean {
+    return this.#isLoaded
   }
 
   get events(): EventIndex {

@@ -4,9 +4,9 @@ import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
 import { at, type KubeObject, listOf, pluralOf, stringsOf, textAt } from '#shared/kube/index.ts'
 import type { ImpactGroup, ImpactType } from '#shared/policy/audit/impact.ts'
 import { isWorkloadKind } from '#shared/policy/audit/owners.ts'
-import { levelChangeOf } from '#shared/policy/audit/podSecurity.ts'
+import { getLevelChange } from '#shared/policy/audit/podSecurity.ts'
 import type { ObjectChange } from '#shared/policy/audit/types.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 
 type Severity = ImpactEffect['severity']
 
@@ -35,12 +35,12 @@ export function objectEffects(groups: readonly ImpactGroup[]): readonly ImpactEf
     groups
       .filter(({ type }) => type === id)
       .map(({ kinds, memberKinds, isIndirect, causes, omittedCauses }) => {
-        const count = kinds.reduce((sum, each) => sum + each.count, 0)
-        const [only] = kinds.length === 1 ? kinds : []
+        const count = kinds.reduce((sum, item) => sum + item.count, 0)
+        const [singleKind] = kinds.length === 1 ? kinds : []
         const owners =
-          only === undefined
-            ? counted(count, memberKinds.every(isWorkloadKind) ? 'existing workload' : 'existing object')
-            : counted(count, `existing ${only.kind}`, `existing ${pluralOf(only)}`)
+          singleKind === undefined
+            ? pluralize(count, memberKinds.every(isWorkloadKind) ? 'existing workload' : 'existing object')
+            : pluralize(count, `existing ${singleKind.kind}`, `existing ${pluralOf(singleKind)}`)
         const members = memberKinds.length === 1 ? `${memberKinds[0]}s of` : 'objects in'
         const objects = isIndirect ? `${members} ${owners}` : owners
         return { id, severity, headline: headline(objects), count, causes, omittedCauses }
@@ -48,7 +48,7 @@ export function objectEffects(groups: readonly ImpactGroup[]): readonly ImpactEf
   )
 }
 
-function effectOf(
+function createEffect(
   id: string,
   severity: Severity,
   headline: string,
@@ -67,52 +67,52 @@ export function findingEffects(
   const effect = (id: string, level: Severity, verb: string, findings: readonly Finding[]) => {
     const causes = foldFindings(findings).map(({ title, severity, members }) => {
       const names = [...new Set(members.map(({ objects }) => objects[0]?.ref.name))]
-      const evidence = [...new Set(members.flatMap(each => each.evidence))]
+      const evidence = [...new Set(members.flatMap(item => item.evidence))]
       return cause(`${title} (${severity}) in ${names.join(', ')}`, evidence.slice(0, maxCauses).join(' '))
     })
-    return effectOf(
+    return createEffect(
       id,
       level,
-      `Would ${verb} ${counted(findings.length, 'finding')}`,
+      `Would ${verb} ${pluralize(findings.length, 'finding')}`,
       causes,
       findings.length,
     )
   }
-  const has = (severity: Finding['severity']): boolean => added.some(each => each.severity === severity)
+  const has = (severity: Finding['severity']): boolean => added.some(item => item.severity === severity)
   const severity = has('high') ? 'danger' : has('medium') ? 'warning' : 'info'
   return [...effect('findings', severity, 'add', added), ...effect('resolved', 'info', 'resolve', resolved)]
 }
 
 /** Effects that apply even if no existing object matches: Pod Security levels and webhook rules. */
 export function configurationEffects(changes: readonly ObjectChange[]): readonly ImpactEffect[] {
-  const levels = changes.flatMap(change => levelChangeOf(change) ?? [])
-  const added = changes.flatMap(({ before, after }) => newRequests(before, after).map(each => cause(...each)))
-  const reconfigured = changes.flatMap(change => changedCalls(change).map(each => cause(...each)))
+  const levels = changes.flatMap(change => getLevelChange(change) ?? [])
+  const added = changes.flatMap(({ before, after }) => newRequests(before, after).map(item => cause(...item)))
+  const reconfigured = changes.flatMap(change => changedCalls(change).map(item => cause(...item)))
   const removed = changes.flatMap(({ before, after }) =>
-    newRequests(after, before).map(each => cause(...each)),
+    newRequests(after, before).map(item => cause(...item)),
   )
   return [
-    ...effectOf(
+    ...createEffect(
       'reconfigured',
       'unknown',
-      `Would change the call settings of ${counted(reconfigured.length, 'webhook')}`,
+      `Would change the call settings of ${pluralize(reconfigured.length, 'webhook')}`,
       reconfigured,
     ),
-    ...effectOf(
+    ...createEffect(
       'podSecurity',
       levels.some(({ isRelaxed }) => isRelaxed) ? 'warning' : 'info',
-      `Would change the Pod Security level of ${counted(levels.length, 'namespace')}`,
+      `Would change the Pod Security level of ${pluralize(levels.length, 'namespace')}`,
       levels.map(({ namespace, modes }) =>
         cause(namespace, `${modes.join(', ')}. Running Pods are not evicted.`),
       ),
     ),
-    ...effectOf(
+    ...createEffect(
       'rulesRemoved',
       'warning',
-      `Would remove rules from ${counted(removed.length, 'webhook')}`,
+      `Would remove rules from ${pluralize(removed.length, 'webhook')}`,
       removed,
     ),
-    ...effectOf('rulesAdded', 'info', `Would add rules to ${counted(added.length, 'webhook')}`, added),
+    ...createEffect('rulesAdded', 'info', `Would add rules to ${pluralize(added.length, 'webhook')}`, added),
   ]
 }
 
@@ -130,7 +130,7 @@ function changedCalls({ before, after }: ObjectChange): readonly (readonly [stri
   if (after === null || !after.kind.endsWith('WebhookConfiguration')) return []
   return listOf(after.webhooks).flatMap(webhook => {
     const name = textAt(webhook, 'name')
-    const old = listOf(before?.webhooks).find(each => textAt(each, 'name') === name)
+    const old = listOf(before?.webhooks).find(item => textAt(item, 'name') === name)
     const fields = callFields.filter(
       field => old !== undefined && !isDeepStrictEqual(at(old, field), at(webhook, field)),
     )
@@ -144,16 +144,16 @@ function newRequests(from: KubeObject | null, to: KubeObject | null): readonly (
   if (to === null || !to.kind.endsWith('WebhookConfiguration')) return []
   return listOf(to.webhooks).flatMap(webhook => {
     const name = textAt(webhook, 'name')
-    const old = new Set(requestsOf(listOf(from?.webhooks).find(each => textAt(each, 'name') === name)))
-    const added = [...new Set(requestsOf(webhook))].filter(request => !old.has(request))
-    const more = added.length > maxCauses ? ` and ${added.length - maxCauses} more` : ''
+    const old = new Set(listRequests(listOf(from?.webhooks).find(item => textAt(item, 'name') === name)))
+    const added = [...new Set(listRequests(webhook))].filter(request => !old.has(request))
+    const suffix = added.length > maxCauses ? ` and ${added.length - maxCauses} more` : ''
     return added.length === 0
       ? []
-      : [[`Webhook ${name}`, added.slice(0, maxCauses).join(', ') + more] as const]
+      : [[`Webhook ${name}`, added.slice(0, maxCauses).join(', ') + suffix] as const]
   })
 }
 
-function requestsOf(webhook: unknown): readonly string[] {
+function listRequests(webhook: unknown): readonly string[] {
   return listOf(at(webhook, 'rules')).flatMap(rule => {
     const values = (field: string): readonly string[] => stringsOf(at(rule, field))
     const resources = values('apiGroups').flatMap(group =>

@@ -1,10 +1,10 @@
-import type { Sources, Wanted } from '#main/cluster/live/index.ts'
+import type { LiveQuery, Sources } from '#main/cluster/live/index.ts'
 import { type Finding, severities } from '#shared/admission/findings/types.ts'
-import { type Known, matchesLabels, parseLabelSelector } from '#shared/kube/index.ts'
+import { matchesLabels, type ObjectListState, parseLabelSelector } from '#shared/kube/index.ts'
 import { applyChanges } from '#shared/policy/audit/overlay.ts'
 import type { ObjectChange } from '#shared/policy/audit/types.ts'
 import type { Expressions } from '#shared/policy/findings/expressions.ts'
-import type { Checked, ThreadExpressions } from '../findings/index.ts'
+import type { FindingsResult, WorkerExpressions } from '../findings/index.ts'
 import type { Scope } from './scope.ts'
 
 export interface FindingChanges {
@@ -19,7 +19,7 @@ export interface FindingChanges {
 export function findingChanges(
   sources: Sources,
   changes: readonly ObjectChange[],
-  check: (sources: Sources) => Checked,
+  check: (sources: Sources) => FindingsResult,
 ): FindingChanges {
   const before = check(sources)
   const after = check(changedSources(sources, changes))
@@ -44,31 +44,36 @@ export function findingChanges(
 }
 
 /** Compiles only the policies whose findings can change. Mutating policies are also checked against each other. */
-export function expressionsIn(
+export function scopedExpressions(
   { policies, namespaces }: Scope,
-  all: ThreadExpressions,
+  delegate: WorkerExpressions,
 ): Expressions & { readonly pending: number } {
   const isAffected = (name: string): boolean => policies?.includes(name) ?? namespaces.length === 0
   return {
     ofPolicy: (policy, minor) =>
-      policy.flavour === 'mutating' || isAffected(policy.name)
-        ? all.ofPolicy(policy, minor)
+      policy.flavor === 'mutating' || isAffected(policy.name)
+        ? delegate.ofPolicy(policy, minor)
         : { expressions: [], tooLong: [] },
-    ofWebhook: (webhook, minor) => all.ofWebhook(webhook, minor),
-    holds: (webhook, probe, minor) => all.holds(webhook, probe, minor),
+    ofWebhook: (webhook, minor) => delegate.ofWebhook(webhook, minor),
+    holds: (webhook, probe, minor) => delegate.holds(webhook, probe, minor),
     get pending() {
-      return all.pending
+      return delegate.pending
     },
   }
 }
 
 function changedSources(sources: Sources, changes: readonly ObjectChange[]): Sources {
-  const changed = (known: Known, group: string, kind: string, query: Omit<Wanted, 'info'> = {}): Known => {
+  const withChanges = (
+    list: ObjectListState,
+    group: string,
+    kind: string,
+    query: Omit<LiveQuery, 'info'> = {},
+  ): ObjectListState => {
     const { namespace = '', fieldSelector = '', labelSelector = '' } = query
     const name = /^metadata\.name=(.+)$/.exec(fieldSelector)?.[1] ?? ''
     const labels = parseLabelSelector(labelSelector)
     return applyChanges(
-      known,
+      list,
       changes,
       { group, version: '', kind, namespace, name },
       ({ metadata }) => labels.ok && matchesLabels(labels.selector, metadata.labels),
@@ -76,7 +81,7 @@ function changedSources(sources: Sources, changes: readonly ObjectChange[]): Sou
   }
   return {
     ...sources,
-    read: wanted => changed(sources.read(wanted), wanted.info.group, wanted.info.kind, wanted),
-    readKind: (group, kind, query) => changed(sources.readKind(group, kind, query), group, kind, query),
+    read: query => withChanges(sources.read(query), query.info.group, query.info.kind, query),
+    readKind: (group, kind, query) => withChanges(sources.readKind(group, kind, query), group, kind, query),
   }
 }

@@ -12,16 +12,16 @@ import type { Impact, OpenState } from '#shared/ipc/index.ts'
 import { minorOf } from '#shared/kube/index.ts'
 import { isEngineObject } from '#shared/policy/audit/engines.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
-import { Auditing } from '../audit/auditing.ts'
-import { asDraft } from '../audit/draft.ts'
-import { bundleDecoder } from '../bundle.ts'
-import { findingSteps, ThreadExpressions } from '../findings/index.ts'
+import { AuditSession } from '../audit/auditing.ts'
+import { stripServerMetadata } from '../audit/draft.ts'
+import { createBundleDecoder } from '../bundle.ts'
+import { findingSteps, WorkerExpressions } from '../findings/index.ts'
 import { OwnerIndex } from '../owners.ts'
 import type { SnapshotChecks } from '../snapshotChecks.ts'
 import { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { configurationEffects, findingEffects, objectEffects } from './effects.ts'
-import { expressionsIn, type FindingChanges, findingChanges } from './findings.ts'
-import { engineKindsOf, isAdmissionKind, type Scope, scopeOf } from './scope.ts'
+import { type FindingChanges, findingChanges, scopedExpressions } from './findings.ts'
+import { computeScope, getEngineKinds, isAdmissionKind, type Scope } from './scope.ts'
 
 interface ImpactSetup extends SnapshotChecks {
   readonly contexts: OpenContexts
@@ -33,26 +33,29 @@ interface ImpactSetup extends SnapshotChecks {
 export function admissionImpact(
   setup: ImpactSetup,
 ): (planned: PlannedChanges, notify: () => void) => OpenState<unknown, Impact> {
-  const thread = new AdmissionWorker()
-  return (planned, notify) => openImpact(setup, thread, planned, notify)
+  const worker = new AdmissionWorker()
+  return (planned, notify) => openImpact(setup, worker, planned, notify)
 }
 
-const none: Impact = { state: 'none', checked: 0, total: 0, effects: [], gaps: [], assumptions: [] }
+const noImpact: Impact = { state: 'none', checked: 0, total: 0, effects: [], gaps: [], assumptions: [] }
 const debounceMs = 150
 
 function openImpact(
   setup: ImpactSetup,
-  thread: AdmissionWorker,
+  worker: AdmissionWorker,
   planned: PlannedChanges,
   notify: () => void,
 ): OpenState<unknown, Impact> {
   const { watches, clock, opa } = setup
   const { context } = planned
   const api = setup.contexts.get(context)
-  const isDump = setup.isDump(context)
-  const changes = planned.changes.map(({ before, after }) => ({ before, after: after && asDraft(after) }))
-  const engineKinds = engineKindsOf(changes, api.discovery.get().resources)
-  const unknown = planned.unknown
+  const isSnapshot = setup.fromSnapshot(context)
+  const changes = planned.changes.map(({ before, after }) => ({
+    before,
+    after: after && stripServerMetadata(after),
+  }))
+  const engineKinds = getEngineKinds(changes, api.discovery.get().resources)
+  const dryRunGaps = planned.unknown
     .filter(({ kind }) => isAdmissionKind(kind) || kind === 'Namespace' || engineKinds.has(kind))
     .map(({ title }) => `The request “${title}” has no dry run result, so its impact is unknown.`)
   const isAdmissionChange = changes
@@ -60,17 +63,17 @@ function openImpact(
     .some(object => isAdmissionKind(object.kind) || isEngineObject(object))
   let recompute: () => void = () => undefined
   const onChange = (): void => recompute()
-  const expressions = new ThreadExpressions(thread, onChange)
+  const expressions = new WorkerExpressions(worker, onChange)
   const owners = new OwnerIndex({ api, watches, clock })
-  const decode = bundleDecoder()
+  const decode = createBundleDecoder()
   const minor = minorOf(api.session.state.get().serverVersion)
   let scope: Scope | null = null
-  let audit: Auditing | null = null
+  let audit: AuditSession | null = null
   let findings: FindingChanges | null = null
   return liveView<Impact>({
-    ...{ api, watches, clock, notify, gather: debounceMs },
-    attach: changed => {
-      recompute = changed
+    ...{ api, watches, clock, notify, debounceMs },
+    attach: listener => {
+      recompute = listener
       return () => {
         expressions.close()
         audit?.close()
@@ -79,17 +82,18 @@ function openImpact(
     },
     compute: live => {
       const sources = setup.sourcesFor(context, live)
-      scope ??= scopeOf(changes, sources)
-      if (scope === null) return { ...none, state: isAdmissionChange ? 'running' : 'pending' }
-      const gaps = [...unknown, ...scope.gaps]
-      if (scope.changes.length === 0) return gaps.length === 0 ? none : { ...none, state: 'done', gaps }
-      audit ??= new Auditing(
+      scope ??= computeScope(changes, sources)
+      if (scope === null) return { ...noImpact, state: isAdmissionChange ? 'running' : 'pending' }
+      const gaps = [...dryRunGaps, ...scope.gaps]
+      if (scope.changes.length === 0)
+        return gaps.length === 0 ? noImpact : { ...noImpact, state: 'done', gaps }
+      audit ??= new AuditSession(
         {
           api,
           watches,
           clock,
           opa,
-          isDump,
+          isSnapshot,
           sourcesFor: setup.sourcesFor,
           onChange,
           owners,
@@ -101,16 +105,16 @@ function openImpact(
           ...(scope.policies === null ? {} : { policies: [...scope.policies] }),
         },
       )
-      const checks = { decode, minor, expressions: expressionsIn(scope, expressions) }
+      const checks = { decode, minor, expressions: scopedExpressions(scope, expressions) }
       if (findings === null || findings.isLoading)
-        findings = findingChanges(sources, changes, each => runSteps(findingSteps(each, checks)))
-      return impactOf({ ...scope, gaps }, audit, findings)
+        findings = findingChanges(sources, changes, candidate => runSteps(findingSteps(candidate, checks)))
+      return buildImpact({ ...scope, gaps }, audit, findings)
     },
   })
 }
 
-function impactOf(scope: Scope, audit: Auditing, findings: FindingChanges): Impact {
-  const { state, done, wanted, gaps, error, assumptions, engines } = audit.view()
+function buildImpact(scope: Scope, audit: AuditSession, findings: FindingChanges): Impact {
+  const { state, done, total, gaps, error, assumptions, engines } = audit.view()
   const { impact, skipsSecrets, resources } = audit.impact()
   const matchesPods = resources.some(({ group, resource }) => group === '' && resource === 'pods')
   const configuration = configurationEffects(scope.changes)
@@ -122,7 +126,7 @@ function impactOf(scope: Scope, audit: Auditing, findings: FindingChanges): Impa
   return {
     state: state === 'reading' || state === 'running' || findings.isLoading ? 'running' : 'done',
     checked: done,
-    total: wanted,
+    total,
     effects,
     gaps: [
       ...new Set([

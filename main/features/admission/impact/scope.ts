@@ -3,17 +3,17 @@ import type { Sources } from '#main/cluster/live/index.ts'
 import { engineResources } from '#shared/admission/engines/engine.ts'
 import {
   at,
-  gapOf,
+  getListError,
   itemsOf,
-  type Known,
   type KubeObject,
   listOf,
+  type ObjectListState,
   parseApiVersion,
   type ResourceInfo,
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { allOf } from '#shared/policy/audit/auditor.ts'
+import { admissionKindQuery } from '#shared/policy/audit/auditor.ts'
 import { affectedNames, isEngineObject } from '#shared/policy/audit/engines.ts'
 import { applyChanges } from '#shared/policy/audit/overlay.ts'
 import { hasParamKind, usesParameter, versionsOf } from '#shared/policy/audit/parameters.ts'
@@ -31,7 +31,7 @@ export interface Scope {
   readonly gaps: readonly string[]
 }
 
-const { group } = allOf('')
+const { group } = admissionKindQuery('')
 const policyKinds = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy']
 const bindingKinds = policyKinds.map(kind => `${kind}Binding`)
 const webhookKinds = ['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration']
@@ -39,7 +39,7 @@ const webhookKinds = ['ValidatingWebhookConfiguration', 'MutatingWebhookConfigur
 export const isAdmissionKind = (kind: string): boolean =>
   [...policyKinds, ...bindingKinds, ...webhookKinds].includes(kind)
 
-const isOf =
+const hasKind =
   (kinds: readonly string[]) =>
   (change: ObjectChange): boolean =>
     versionsOf(change).some(
@@ -68,7 +68,7 @@ const isEngineChange = (change: ObjectChange): boolean =>
     differsAt('metadata', 'annotations', 'pod-policies.kyverno.io/autogen-controllers')(change))
 
 /** The served kinds of the policy engines, and the constraint kinds that the changes define. */
-export function engineKindsOf(
+export function getEngineKinds(
   changes: readonly ObjectChange[],
   resources: readonly ResourceInfo[],
 ): ReadonlySet<string> {
@@ -80,15 +80,16 @@ export function engineKindsOf(
 }
 
 /** Null while the configuration is loading. */
-export function scopeOf(changes: readonly ObjectChange[], sources: Sources): Scope | null {
-  const read = (kind: string): Known => applyChanges(sources.readKind(group, kind), changes, allOf(kind))
+export function computeScope(changes: readonly ObjectChange[], sources: Sources): Scope | null {
+  const read = (kind: string): ObjectListState =>
+    applyChanges(sources.readKind(group, kind), changes, admissionKindQuery(kind))
   const policies = policyKinds.map(read)
   const relabeled = changes.filter(isRelabeling)
   const webhooks = relabeled.length > 0 ? webhookKinds.map(read) : []
   const changed = {
-    policies: changes.filter(isOf(policyKinds)).filter(differsAt('spec')),
-    bindings: changes.filter(isOf(bindingKinds)).filter(differsAt('spec')),
-    webhooks: changes.filter(isOf(webhookKinds)).filter(differsAt('webhooks')),
+    policies: changes.filter(hasKind(policyKinds)).filter(differsAt('spec')),
+    bindings: changes.filter(hasKind(bindingKinds)).filter(differsAt('spec')),
+    webhooks: changes.filter(hasKind(webhookKinds)).filter(differsAt('webhooks')),
     engines: changes.filter(isEngineChange),
   }
   const engineObjects = changed.engines.flatMap(versionsOf)
@@ -117,19 +118,19 @@ export function scopeOf(changes: readonly ObjectChange[], sources: Sources): Sco
       .flatMap(configuration => listOf(configuration.webhooks))
       .flatMap(webhook => listOf(at(webhook, 'rules'))),
   ]
-  const [unreadable] = policies.flatMap(known => gapOf(known) ?? [])
+  const [unreadable] = policies.flatMap(list => getListError(list) ?? [])
   return {
     changes: [...new Set([...direct, ...relabeled])],
     policies: relabeled.length > 0 ? null : names,
     webhooks: namesOf([...webhooks.flatMap(itemsOf), ...changed.webhooks.flatMap(versionsOf)]),
     namespaces: direct.length > 0 ? [] : namesOf(relabeled.flatMap(versionsOf)),
     gaps: [
-      ...(unreadable !== undefined && changes.some(isUsualParameter)
+      ...(unreadable !== undefined && changes.some(isLikelyParameter)
         ? [
             `Cannot check whether a policy uses the changed objects as parameters. ${unreadable.reason === 'Forbidden' ? 'You cannot list policies.' : unreadable.message}`,
           ]
         : []),
-      ...webhooks.flatMap(known => gapOf(known)?.message ?? []),
+      ...webhooks.flatMap(list => getListError(list)?.message ?? []),
       ...ruleGaps(rules),
       ...(engineObjects.some(({ kind }) => kind === 'ExpansionTemplate')
         ? ['The effect of an ExpansionTemplate is not evaluated.']
@@ -139,10 +140,10 @@ export function scopeOf(changes: readonly ObjectChange[], sources: Sources): Sco
 }
 
 /** Parameters are almost always ConfigMaps or custom resources. */
-function isUsualParameter(change: ObjectChange): boolean {
+function isLikelyParameter(change: ObjectChange): boolean {
   return versionsOf(change).some(({ apiVersion, kind }) => {
-    const { group: own } = parseApiVersion(apiVersion)
-    return kind === 'ConfigMap' || (own.includes('.') && !own.endsWith('.k8s.io'))
+    const { group: apiGroup } = parseApiVersion(apiVersion)
+    return kind === 'ConfigMap' || (apiGroup.includes('.') && !apiGroup.endsWith('.k8s.io'))
   })
 }
 
@@ -152,7 +153,7 @@ function ruleGaps(rules: readonly unknown[]): readonly string[] {
   const resources = values('resources')
   const skipped = [
     ...['DELETE', 'CONNECT'].filter(operation =>
-      values('operations').some(each => each === operation || each === '*'),
+      values('operations').some(value => value === operation || value === '*'),
     ),
     ...new Set(
       resources.filter(resource => resource.includes('/') || resource === 'events' || resource === 'leases'),

@@ -3,42 +3,42 @@ import { configMapRequest } from '#test/support/admission/request.ts'
 import { reportBudget } from '#test/support/budget.ts'
 import { AdmissionWorker } from './admissionWorker.ts'
 
-const threads: AdmissionWorker[] = []
-const thread = (): AdmissionWorker => {
-  const made = new AdmissionWorker()
-  threads.push(made)
-  return made
+const workers: AdmissionWorker[] = []
+const createWorker = (): AdmissionWorker => {
+  const worker = new AdmissionWorker()
+  workers.push(worker)
+  return worker
 }
 afterEach(() => {
-  for (const each of threads.splice(0)) each.close()
+  for (const worker of workers.splice(0)) worker.close()
 })
 
 const request = configMapRequest('a', 'x')
-const slow = { type: 'parse', text: `a:\n${'- b: 1\n'.repeat(150_000)}` } as const
+const slowJob = { type: 'parse', text: `a:\n${'- b: 1\n'.repeat(150_000)}` } as const
 const evaluate = (text: string) =>
-  ({ type: 'evaluate', scratch: { type: 'expression', text }, request, minor: 36, now: 0 }) as const
+  ({ type: 'evaluate', playgroundInput: { type: 'expression', text }, request, minor: 36, now: 0 }) as const
 
 it('times out a slow job and runs the next one', async () => {
-  const one = thread()
-  await expect(one.run({ job: slow, world: 'w' }, { limit: 1 })).rejects.toMatchObject({
+  const worker = createWorker()
+  await expect(worker.run({ job: slowJob, stateKey: 'w' }, { timeoutMs: 1 })).rejects.toMatchObject({
     body: { kind: 'invalid', reason: 'TookTooLong' },
   })
-  const next = await one.run({ job: { type: 'parse', text: 'kind: A' }, world: 'w' })
+  const next = await worker.run({ job: { type: 'parse', text: 'kind: A' }, stateKey: 'w' })
   expect(next).toMatchObject({ type: 'objects', objects: [{ object: { kind: 'A' } }] })
 })
 
 it('cancels a job immediately and runs the queued one', async () => {
-  const one = thread()
+  const worker = createWorker()
   const abort = new AbortController()
   // Called when the job is sent to the worker.
-  const facts = () => {
+  const getUpdates = () => {
     setImmediate(() => abort.abort())
     return []
   }
-  const running = one.run({ job: slow, world: 'w', facts }, { signal: abort.signal })
-  const waiting = one.run({ job: { type: 'parse', text: 'kind: A' }, world: 'w' })
+  const running = worker.run({ job: slowJob, stateKey: 'w', getUpdates }, { signal: abort.signal })
+  const queued = worker.run({ job: { type: 'parse', text: 'kind: A' }, stateKey: 'w' })
   await expect(running).rejects.toMatchObject({ body: { kind: 'cancelled' } })
-  expect(await waiting).toMatchObject({ type: 'objects' })
+  expect(await queued).toMatchObject({ type: 'objects' })
 })
 
 it.each([
@@ -46,35 +46,35 @@ it.each([
   [null, 1],
 ])(
   'with idleMs %s, runs the next job on generation %s',
-  async (idleAfter, number) => {
-    const one = new AdmissionWorker({ idleAfter })
-    threads.push(one)
+  async (idleMs, expectedGeneration) => {
+    const worker = new AdmissionWorker({ idleMs })
+    workers.push(worker)
     const generations: number[] = []
-    const facts = (generation: number) => {
+    const getUpdates = (generation: number) => {
       generations.push(generation)
       return []
     }
     const job = { type: 'parse', text: 'kind: A' } as const
-    await one.run({ job, world: 'w', facts })
+    await worker.run({ job, stateKey: 'w', getUpdates })
     await new Promise(resolve => setTimeout(resolve, 300))
-    await one.run({ job, world: 'w', facts })
-    expect(generations).toEqual([1, number])
+    await worker.run({ job, stateKey: 'w', getUpdates })
+    expect(generations).toEqual([1, expectedGeneration])
   },
   60_000,
 )
 
 it('increments the generation after a restart', async () => {
-  const one = thread()
+  const worker = createWorker()
   const generations: number[] = []
-  const facts = (generation: number) => {
+  const getUpdates = (generation: number) => {
     generations.push(generation)
     return []
   }
   const job = { type: 'parse', text: 'kind: A' } as const
-  await one.run({ job, world: 'w', facts })
-  await one.run({ job, world: 'w', facts })
-  await one.run({ job: slow, world: 'w' }, { limit: 1 }).catch(() => undefined)
-  await one.run({ job, world: 'w', facts })
+  await worker.run({ job, stateKey: 'w', getUpdates })
+  await worker.run({ job, stateKey: 'w', getUpdates })
+  await worker.run({ job: slowJob, stateKey: 'w' }, { timeoutMs: 1 }).catch(() => undefined)
+  await worker.run({ job, stateKey: 'w', getUpdates })
   expect(generations).toEqual([1, 1, 2])
 })
 
@@ -86,25 +86,25 @@ it.each([
 ])(
   'returns in time for a pathological expression: %s',
   async (_name, text) => {
-    const one = thread()
-    const began = performance.now()
-    const outcome = await one
-      .run({ job: evaluate(text), world: 'w' }, { limit: 5000 })
-      .then(({ answer }) => answer.state)
+    const worker = createWorker()
+    const start = performance.now()
+    const outcome = await worker
+      .run({ job: evaluate(text), stateKey: 'w' }, { timeoutMs: 5000 })
+      .then(({ result }) => result.state)
       .catch((error: { body?: { kind: string } }) => error.body?.kind)
     expect(['evaluated', 'invalid']).toContain(outcome)
-    reportBudget('trace.worker-limit', performance.now() - began, 'ms', 12_000)
+    reportBudget('trace.worker-limit', performance.now() - start, 'ms', 12_000)
   },
   30_000,
 )
 
 it('reports subexpression values, or the position of a syntax error', async () => {
-  const one = thread()
-  const { answer } = await one.run({
+  const worker = createWorker()
+  const { result } = await worker.run({
     job: evaluate('object.metadata.name == "y" || size(object.kind) > 3'),
-    world: 'w',
+    stateKey: 'w',
   })
-  expect(answer).toMatchObject({
+  expect(result).toMatchObject({
     state: 'evaluated',
     expressions: [
       {
@@ -115,15 +115,15 @@ it('reports subexpression values, or the position of a syntax error', async () =
       },
     ],
   })
-  const wrong = await one.run({ job: evaluate('object.spec.\n  nonsense +'), world: 'w' })
-  expect(wrong.answer).toMatchObject({
+  const invalid = await worker.run({ job: evaluate('object.spec.\n  nonsense +'), stateKey: 'w' })
+  expect(invalid.result).toMatchObject({
     state: 'evaluated',
     expressions: [{ type: '', result: { type: 'error' }, issues: [{ line: 2 }] }],
   })
 })
 
 it('removes abort listeners after success, timeout and close', async () => {
-  const one = thread()
+  const worker = createWorker()
   const { signal } = new AbortController()
   let listeners = 0
   const add = signal.addEventListener.bind(signal)
@@ -137,30 +137,30 @@ it('removes abort listeners after success, timeout and close', async () => {
     remove(...args)
   }
   const job = { type: 'parse', text: 'kind: A' } as const
-  for (let count = 0; count < 5; count++) await one.run({ job, world: 'w' }, { signal })
-  await expect(one.run({ job: slow, world: 'w' }, { signal, limit: 1 })).rejects.toThrow()
-  const closed = one.run({ job: slow, world: 'w' }, { signal })
-  one.close()
+  for (let count = 0; count < 5; count++) await worker.run({ job, stateKey: 'w' }, { signal })
+  await expect(worker.run({ job: slowJob, stateKey: 'w' }, { signal, timeoutMs: 1 })).rejects.toThrow()
+  const closed = worker.run({ job: slowJob, stateKey: 'w' }, { signal })
+  worker.close()
   await expect(closed).rejects.toThrow()
   expect(listeners).toBe(0)
 })
 
 it('cancels an evaluation without restarting the worker', async () => {
-  const one = thread()
+  const worker = createWorker()
   const generations: number[] = []
-  const facts = (generation: number) => {
+  const getUpdates = (generation: number) => {
     generations.push(generation)
     return []
   }
-  await one.run({ job: evaluate('1 + 1'), world: 'w', facts })
+  await worker.run({ job: evaluate('1 + 1'), stateKey: 'w', getUpdates })
   const slow = `${'[1,2,3,4,5,6,7,8,9,10].all(a,'.repeat(12)}true${')'.repeat(12)}`
-  for (let stroke = 0; stroke < 3; stroke++) {
+  for (let attempt = 0; attempt < 3; attempt++) {
     const abort = new AbortController()
-    const running = one.run({ job: evaluate(slow), world: 'w', facts }, { signal: abort.signal })
+    const running = worker.run({ job: evaluate(slow), stateKey: 'w', getUpdates }, { signal: abort.signal })
     setTimeout(() => abort.abort(), 20)
     await expect(running).rejects.toMatchObject({ body: { kind: 'cancelled' } })
   }
-  const next = await one.run({ job: evaluate('1 + 1'), world: 'w', facts })
-  expect(next.answer).toMatchObject({ state: 'evaluated' })
+  const next = await worker.run({ job: evaluate('1 + 1'), stateKey: 'w', getUpdates })
+  expect(next.result).toMatchObject({ state: 'evaluated' })
   expect(new Set(generations)).toEqual(new Set([1]))
 })

@@ -1,17 +1,17 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { RegoQuery } from '#shared/admission/engines/model.ts'
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
-import type { TraceQuestion } from '#shared/ipc/index.ts'
+import type { TraceQuery } from '#shared/ipc/index.ts'
 import { type Fields, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
 import type { AdmissionWorker } from './admissionWorker.ts'
 import { BatchState } from './batchState.ts'
 import { maskTrace } from './mask.ts'
-import { openSession, requireTrace, settled, type TraceSetup } from './runTrace.ts'
-import { withSize } from './size.ts'
-import type { Traced, TraceSession } from './traceSession.ts'
+import { openSession, requireTrace, type TraceSetup, waitForResult } from './runTrace.ts'
+import { applySizeLimits } from './size.ts'
+import type { TraceResult, TraceSession } from './traceSession.ts'
 
 export interface BatchOptions {
-  readonly thread: AdmissionWorker
+  readonly worker: AdmissionWorker
   readonly signal: AbortSignal
   /** The objects are admitted workloads, and only their Pods are traced. */
   readonly isPodOnly?: boolean
@@ -28,10 +28,10 @@ export class TraceBatch {
   readonly #api: ApiClient
   readonly #options: BatchOptions
   readonly #state = new BatchState()
-  #tracing: TraceSession | null = null
+  #session: TraceSession | null = null
   #onChange: () => void = () => undefined
   /** The latest result, without masking. */
-  #latest: Traced | null = null
+  #latest: TraceResult | null = null
   #hasEarlier = false
 
   constructor(setup: TraceSetup, api: ApiClient, options: BatchOptions) {
@@ -49,30 +49,30 @@ export class TraceBatch {
    * @param object the query's parsed object, to avoid parsing it again
    * @throws AppError if the request cannot be built or its data cannot be loaded in time
    */
-  async trace(question: TraceQuestion, object?: Fields): Promise<Traced> {
+  async trace(query: TraceQuery, object?: Fields): Promise<TraceResult> {
     const { signal, ...options } = this.#options
     const onChange = (): void => this.#onChange()
-    const isFirst = this.#tracing === null
+    const isFirst = this.#session === null
     this.#onChange = () => undefined
-    this.#tracing ??= openSession(this.#setup, this.#api, question, {
+    this.#session ??= openSession(this.#setup, this.#api, query, {
       ...options,
       dryRun: false,
       batch: this.#state,
       onChange,
     })
-    const tracing = this.#tracing
-    if (object !== undefined) tracing.setParsed(question, object)
-    if (!isFirst) tracing.ask(question)
+    const session = this.#session
+    if (object !== undefined) session.setParsed(query, object)
+    if (!isFirst) session.setQuery(query)
     const subscribe = (listener: () => void): void => {
       this.#onChange = listener
     }
-    const traced = requireTrace(await settled(tracing, subscribe, this.#setup.clock, signal))
-    this.#latest = traced
-    const sized = withSize(traced.trace, traced.request)
+    const result = requireTrace(await waitForResult(session, subscribe, this.#setup.clock, signal))
+    this.#latest = result
+    const sizedTrace = applySizeLimits(result.trace, result.request)
     const trace = this.#hasEarlier
-      ? { ...sized, assumptions: [...sized.assumptions, earlierAssumption] }
-      : sized
-    return { ...traced, trace: maskTrace(trace, tracing.heldSecrets(), this.#setup.maskSecret) }
+      ? { ...sizedTrace, assumptions: [...sizedTrace.assumptions, earlierAssumption] }
+      : sizedTrace
+    return { ...result, trace: maskTrace(trace, session.loadedSecrets(), this.#setup.maskSecret) }
   }
 
   /** Commits the latest request, so that later requests see its object and quota usage. */
@@ -91,7 +91,7 @@ export class TraceBatch {
   }
 
   close(): void {
-    this.#tracing?.close()
+    this.#session?.close()
   }
 }
 
@@ -107,22 +107,22 @@ export async function traceSeries<Result>(
 ): Promise<Result> {
   // Objects contain timestamps, so both passes need the same time to produce the same queries.
   const now = setup.clock.now()
-  const pass = (own: TraceSetup): Promise<Result> => {
-    const batch = new TraceBatch(own, api, { ...options, now })
+  const runPass = (passSetup: TraceSetup): Promise<Result> => {
+    const batch = new TraceBatch(passSetup, api, { ...options, now })
     return traceAll(batch).finally(() => batch.close())
   }
   const queries: RegoQuery[] = []
   let hasRego = false
-  const evaluate = async (asked: readonly RegoQuery[]) => {
+  const evaluate = async (newQueries: readonly RegoQuery[]) => {
     hasRego = true
     // An inventory is large and can change with each document, so those queries are left to the second pass.
-    queries.push(...asked.filter(({ inventory }) => inventory === '{}'))
+    queries.push(...newQueries.filter(({ inventory }) => inventory === '{}'))
     return new Map()
   }
-  const first = await pass({ ...setup, opa: { evaluate } })
+  const first = await runPass({ ...setup, opa: { evaluate } })
   if (!hasRego) return first
   await setup.opa?.evaluate(queries, options.signal)
-  return pass(setup)
+  return runPass(setup)
 }
 
 function storesObject({ operation, subresource, isObjectKnown }: TraceRequest): boolean {

@@ -44,16 +44,17 @@ export class BatchState {
   }
 
   /** Keeps the dependencies of a finished trace loaded. */
-  retain(wishes: readonly Dependency[]): void {
-    for (const wish of wishes) this.#retained.set(dependencyKey(wish), wish)
+  retain(dependencies: readonly Dependency[]): void {
+    for (const dependency of dependencies) this.#retained.set(dependencyKey(dependency), dependency)
   }
 
   /** Merges `dependencies` with the retained ones. Returns null if exactly that set is already loaded. */
-  toLoad(wishes: readonly Dependency[]): readonly Dependency[] | null {
-    const all = new Map(this.#retained.entries())
-    for (const wish of wishes) all.set(dependencyKey(wish), wish)
-    if (all.size === this.#loaded.size && [...all.keys()].every(key => this.#loaded.has(key))) return null
-    this.#loaded = all
-    return [...all.values()]
+  toLoad(dependencies: readonly Dependency[]): readonly Dependency[] | null {
+    const merged = new Map(this.#retained.entries())
+    for (const dependency of dependencies) merged.set(dependencyKey(dependency), dependency)
+    if (merged.size === this.#loaded.size && [...merged.keys()].every(key => this.#loaded.has(key)))
+      return null
+    this.#loaded = merged
+    return [...merged.values()]
   }
 }

@@ -1,8 +1,8 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { originTitle } from '#shared/admission/trace/children.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
-import { changesOf, compare } from '#shared/diff/index.ts'
-import type { TraceQuestion } from '#shared/ipc/index.ts'
+import { compare, listChanges } from '#shared/diff/index.ts'
+import type { TraceQuery } from '#shared/ipc/index.ts'
 import { formatPath, type JsonObject, type KubeObject, type ObjectRef } from '#shared/kube/index.ts'
 import type { Traces } from './handlers.ts'
 import { differingFields, mayHaveChanged } from './observe.ts'
@@ -10,7 +10,7 @@ import { differingFields, mayHaveChanged } from './observe.ts'
 /** A field that admission changes. `by` is null if the responsible step is unknown. */
 interface FieldChange {
   readonly field: string
-  readonly by: string | null
+  readonly changedBy: string | null
 }
 
 interface Write {
@@ -22,16 +22,16 @@ interface Write {
 }
 
 /** Fields that the API server allocates for Services and Jobs after admission. */
-const allocated = /^spec\.(?:clusterIPs?|ipFamilies|ipFamilyPolicy)$|[nN]odePort$|controller-uid/
+const allocatedFieldPattern = /^spec\.(?:clusterIPs?|ipFamilies|ipFamilyPolicy)$|[nN]odePort$|controller-uid/
 
 /** The fields that admission changes in a write. @throws AppError */
-export async function changedByAdmission(
+export async function findAdmissionChanges(
   traces: Traces,
   api: ApiClient,
   { object, old, stored, ref }: Write,
   signal: AbortSignal,
 ): Promise<readonly FieldChange[]> {
-  const question: TraceQuestion = {
+  const query: TraceQuery = {
     operation: old === null ? 'CREATE' : 'UPDATE',
     ...{ resource: ref.resource, subresource: '', namespace: ref.namespace, name: ref.name },
     object: { type: 'text', text: JSON.stringify(object) },
@@ -39,7 +39,7 @@ export async function changedByAdmission(
     user: null,
     assumeWebhooks: 'unknown',
   }
-  const { trace } = await traces.trace(api, question, signal)
+  const { trace } = await traces.trace(api, query, signal)
   return [...predictedChanges(trace), ...otherChanges(trace, stored)]
 }
 
@@ -48,22 +48,22 @@ function predictedChanges({ steps, objects }: Trace): readonly FieldChange[] {
     const { change, phase } = step
     // Defaults are not attributed to admission.
     if (change === undefined || phase === 'schema') return []
-    return changesOf(compare(objects[change.before], objects[change.after])).map(({ path }) => ({
+    return listChanges(compare(objects[change.before], objects[change.after])).map(({ path }) => ({
       field: formatPath(path),
-      by: nameOf(step),
+      changedBy: describeStep(step),
     }))
   })
 }
 
 /** Changes that defaults and policies do not explain are attributed to the called webhooks. */
 function otherChanges({ steps, objects }: Trace, stored: KubeObject): readonly FieldChange[] {
-  const by = [...new Set(steps.filter(mayHaveChanged).map(nameOf))].join(' or ') || null
+  const by = [...new Set(steps.filter(mayHaveChanged).map(describeStep))].join(' or ') || null
   return differingFields(objects.at(-1) ?? {}, stored as unknown as JsonObject)
-    .filter(field => !allocated.test(field))
-    .map(field => ({ field, by }))
+    .filter(field => !allocatedFieldPattern.test(field))
+    .map(field => ({ field, changedBy: by }))
 }
 
-function nameOf({ phase, kind, name, webhook, children = [] }: TraceStep): string {
+function describeStep({ phase, kind, name, webhook, children = [] }: TraceStep): string {
   const rules = children.flatMap(({ outcome, origin }) =>
     origin !== undefined && (outcome === 'mutated' || outcome === 'unknown') ? originTitle(origin) : [],
   )

@@ -3,7 +3,7 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { ApiRequest } from '#main/cluster/session/index.ts'
 import { Observable, systemClock } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
-import type { TraceQuestion } from '#shared/ipc/index.ts'
+import type { TraceQuery } from '#shared/ipc/index.ts'
 import { createTraces, type Traces } from './handlers.ts'
 
 const info = {
@@ -19,7 +19,7 @@ const info = {
   preferred: true,
   subresources: [],
 }
-const question: TraceQuestion = {
+const query: TraceQuery = {
   operation: 'CREATE',
   resource: { group: '', version: 'v1', resource: 'configmaps' },
   subresource: '',
@@ -29,24 +29,24 @@ const question: TraceQuestion = {
   user: null,
   assumeWebhooks: 'unknown',
 }
-const none = new AbortController().signal
-const opened: Traces[] = []
+const signal = new AbortController().signal
+const instances: Traces[] = []
 afterEach(() => {
-  for (const traces of opened.splice(0)) traces.close()
+  for (const traces of instances.splice(0)) traces.close()
 })
 
 /** A fake cluster that serves only ConfigMaps, and rejects writes if `errorMessage` is set. */
-function harness({ isProtected = false, refusal = '' } = {}) {
+function harness({ isProtected: isReadOnly = false, refusal: errorMessage = '' } = {}) {
   const writes: ApiRequest[] = []
-  const request = async (sent: ApiRequest) => {
-    if (sent.path.endsWith('selfsubjectreviews'))
+  const request = async (apiRequest: ApiRequest) => {
+    if (apiRequest.path.endsWith('selfsubjectreviews'))
       return { json: async () => ({ status: { userInfo: { username: 'me', groups: ['g'] } } }) }
-    if (sent.path.endsWith('selfsubjectaccessreviews'))
+    if (apiRequest.path.endsWith('selfsubjectaccessreviews'))
       return { json: async () => ({ status: { allowed: true } }) }
-    writes.push(sent)
-    if (refusal !== '')
-      throw new AppError({ kind: 'invalid', status: 400, reason: 'BadRequest', message: refusal })
-    return { status: 201, warnings: [], json: async () => JSON.parse(sent.body as string) }
+    writes.push(apiRequest)
+    if (errorMessage !== '')
+      throw new AppError({ kind: 'invalid', status: 400, reason: 'BadRequest', message: errorMessage })
+    return { status: 201, warnings: [], json: async () => JSON.parse(apiRequest.body as string) }
   }
   const api = {
     context: 'c',
@@ -54,7 +54,7 @@ function harness({ isProtected = false, refusal = '' } = {}) {
     find: () => info,
     findKind: () => null,
     schema: () => Promise.reject(new AppError({ kind: 'gone', message: 'none' })),
-    session: { isProtected, request, state: new Observable({ serverVersion: 'v1.36.3' }) },
+    session: { isProtected: isReadOnly, request, state: new Observable({ serverVersion: 'v1.36.3' }) },
   } as unknown as ApiClient
   const watches = {
     objects: () => {
@@ -65,15 +65,15 @@ function harness({ isProtected = false, refusal = '' } = {}) {
     contexts: { get: () => api },
     watches,
     clock: systemClock,
-    isDump: () => false,
+    fromSnapshot: () => false,
     sourcesFor: (_context, sources) => sources,
     maskSecret: secret => secret,
   })
-  opened.push(traces)
+  instances.push(traces)
   const check = (consented?: boolean) =>
     traces.handlers['admission.check'](
-      { context: 'c', question, ...(consented === undefined ? {} : { consented }) },
-      none,
+      { context: 'c', query, ...(consented === undefined ? {} : { consented }) },
+      signal,
     )
   return { check, writes }
 }
@@ -105,10 +105,10 @@ it('keeps the prediction when a webhook does not support dry run', async () => {
 
 it('requires consent to test a webhook in a read-only context', async () => {
   const { writes } = harness({ isProtected: true })
-  const ref = { resource: question.resource, namespace: '', name: 'a' }
-  const test = opened[0]?.handlers['admission.testWebhook'](
+  const ref = { resource: query.resource, namespace: '', name: 'a' }
+  const test = instances[0]?.handlers['admission.testWebhook'](
     { context: 'c', ref, name: 'a', consented: false },
-    none,
+    signal,
   )
   await expect(test).rejects.toMatchObject({ body: { reason: 'ConsentNeeded' } })
   expect(writes).toEqual([])

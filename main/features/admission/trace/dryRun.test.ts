@@ -5,7 +5,7 @@ import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { dryRun } from './dryRun.ts'
 
-const request = (over: Partial<TraceRequest> = {}): TraceRequest => ({
+const request = (overrides: Partial<TraceRequest> = {}): TraceRequest => ({
   operation: 'CREATE',
   verb: 'create',
   resource: { group: '', version: 'v1', resource: 'pods' },
@@ -19,30 +19,30 @@ const request = (over: Partial<TraceRequest> = {}): TraceRequest => ({
   user: { username: 'u', groups: [] },
   dryRun: true,
   isObjectKnown: true,
-  ...over,
+  ...overrides,
 })
 
 /** A fake client that records its requests. */
-function client(answer: (request: ApiRequest) => Partial<ApiResponse>): {
+function fakeClient(respond: (request: ApiRequest) => Partial<ApiResponse>): {
   api: ApiClient
-  asked: ApiRequest[]
+  requests: ApiRequest[]
 } {
-  const asked: ApiRequest[] = []
+  const requests: ApiRequest[] = []
   const session = {
-    request: async (sent: ApiRequest) => {
-      asked.push(sent)
-      return { status: 201, warnings: [], json: async () => ({ kind: 'Pod' }), ...answer(sent) }
+    request: async (apiRequest: ApiRequest) => {
+      requests.push(apiRequest)
+      return { status: 201, warnings: [], json: async () => ({ kind: 'Pod' }), ...respond(apiRequest) }
     },
   }
-  return { api: { context: 'c', session } as unknown as ApiClient, asked }
+  return { api: { context: 'c', session } as unknown as ApiClient, requests }
 }
 const signal = new AbortController().signal
 
 it('rejects a patch without sending a request', async () => {
-  const { api, asked } = client(() => ({}))
+  const { api, requests } = fakeClient(() => ({}))
   const patch = request({ operation: 'UPDATE', verb: 'patch' })
   await expect(dryRun(api, patch, null, signal)).rejects.toThrow(/Cannot dry-run a patch/)
-  expect(asked).toEqual([])
+  expect(requests).toEqual([])
 })
 
 it.each([
@@ -62,33 +62,33 @@ it.each([
     '/api/v1/namespaces',
     true,
   ],
-] as const)('sends %o as a dry-run %s %s', async (over, method, path, hasBody) => {
-  const { api, asked } = client(() => ({}))
-  const seen = await dryRun(api, request(over as Partial<TraceRequest>), null, signal)
-  expect(seen).toMatchObject({ allowed: true, code: 201, object: { kind: 'Pod' } })
-  expect(asked).toHaveLength(1)
-  expect(asked[0]).toMatchObject({ method, path, query: { dryRun: 'All' } })
-  expect(asked[0]?.body !== undefined).toBe(hasBody)
+] as const)('sends %o as a dry-run %s %s', async (overrides, method, path, hasBody) => {
+  const { api, requests } = fakeClient(() => ({}))
+  const response = await dryRun(api, request(overrides as Partial<TraceRequest>), null, signal)
+  expect(response).toMatchObject({ allowed: true, code: 201, object: { kind: 'Pod' } })
+  expect(requests).toHaveLength(1)
+  expect(requests[0]).toMatchObject({ method, path, query: { dryRun: 'All' } })
+  expect(requests[0]?.body !== undefined).toBe(hasBody)
 })
 
 it('sets dryRun in a DELETE body, which overrides the query string', async () => {
-  const { api, asked } = client(() => ({}))
+  const { api, requests } = fakeClient(() => ({}))
   await dryRun(api, request({ operation: 'DELETE', verb: 'delete', object: null }), null, signal)
-  expect(asked[0]).toMatchObject({ body: dryRunDeleteBody, contentType: 'application/json' })
+  expect(requests[0]).toMatchObject({ body: dryRunDeleteBody, contentType: 'application/json' })
   expect(JSON.parse(dryRunDeleteBody)).toMatchObject({ kind: 'DeleteOptions', dryRun: ['All'] })
 })
 
 it('impersonates the user and groups', async () => {
-  const { api, asked } = client(() => ({}))
+  const { api, requests } = fakeClient(() => ({}))
   await dryRun(api, request(), { username: 'jürgen', groups: ['a', 'b'] }, signal)
-  expect(asked[0]?.headers).toEqual({
+  expect(requests[0]?.headers).toEqual({
     'impersonate-user': Buffer.from('jürgen').toString('latin1'),
     'impersonate-group': ['a', 'b'],
   })
 })
 
 it('returns a denial with its warnings', async () => {
-  const { api } = client(() => {
+  const { api } = fakeClient(() => {
     throw new AppError({ kind: 'denied', status: 403, reason: 'Forbidden', message: 'no', warnings: ['w'] })
   })
   expect(await dryRun(api, request(), null, signal)).toMatchObject({
@@ -121,7 +121,7 @@ it.each([
     /No permission to impersonate v/,
   ],
 ] as const)('throws for an error unrelated to admission: %s', async (_name, body, expected) => {
-  const { api } = client(() => {
+  const { api } = fakeClient(() => {
     throw new AppError(body)
   })
   await expect(dryRun(api, request(), { username: 'v', groups: [] }, signal)).rejects.toThrow(expected)
@@ -129,7 +129,7 @@ it.each([
 
 it('treats a 500 from a failing webhook as a denial', async () => {
   const message = 'Internal error occurred: failed calling webhook "a.b.c": no endpoints'
-  const { api } = client(() => {
+  const { api } = fakeClient(() => {
     throw new AppError({ kind: 'serverFault', status: 500, reason: 'InternalError', message })
   })
   expect(await dryRun(api, request(), null, signal)).toMatchObject({ allowed: false, code: 500, message })
@@ -143,10 +143,10 @@ it.each([
   ['a request without an object', { isObjectKnown: false }],
   ['a token request', { resource: accounts, subresource: 'token' }],
   ['an aggregated API subresource', { resource: machines, subresource: 'start', verb: 'update' }],
-] as const)('does not send a dry run for %s', async (_name, over) => {
-  const { api, asked } = client(() => ({}))
-  await expect(dryRun(api, request(over), null, signal)).rejects.toMatchObject({
+] as const)('does not send a dry run for %s', async (_name, overrides) => {
+  const { api, requests } = fakeClient(() => ({}))
+  await expect(dryRun(api, request(overrides), null, signal)).rejects.toMatchObject({
     body: { reason: 'NoDryRun' },
   })
-  expect(asked).toEqual([])
+  expect(requests).toEqual([])
 })

@@ -1,15 +1,15 @@
 import { type ApiClient, resourcePath } from '#main/cluster/api/index.ts'
 import { type ApiRequest, dryRunDeleteBody } from '#main/cluster/session/index.ts'
-import { whoRefused } from '#shared/admission/trace/attribution.ts'
+import { attributeDenial } from '#shared/admission/trace/attribution.ts'
 import { findDenials } from '#shared/admission/trace/denials.ts'
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
-import type { TraceQuestion } from '#shared/ipc/index.ts'
+import type { TraceQuery } from '#shared/ipc/index.ts'
 import { isMapping, type JsonObject } from '#shared/kube/index.ts'
 import { assertDryRunSupported, unsupportedDryRun } from './dryRunSupport.ts'
 
 /** The API server's response to a dry run. */
-export interface Observation {
+export interface DryRunResponse {
   readonly allowed: boolean
   /** The HTTP status code. */
   readonly code: number
@@ -19,7 +19,7 @@ export interface Observation {
   readonly warnings: readonly string[]
   /** The object as it would be stored. Null if the response has none. */
   readonly object: JsonObject | null
-  readonly took: number
+  readonly durationMs: number
 }
 
 const fieldManager = 'gatehouse'
@@ -32,19 +32,19 @@ const fieldManager = 'gatehouse'
 export async function dryRun(
   api: ApiClient,
   request: TraceRequest,
-  user: TraceQuestion['user'],
+  user: TraceQuery['user'],
   signal: AbortSignal,
-): Promise<Observation> {
-  const sent = requestOf(request, user, signal)
+): Promise<DryRunResponse> {
+  const apiRequest = toApiRequest(request, user, signal)
   await assertDryRunSupported(
     api,
-    sent.method,
+    apiRequest.method,
     { ...request.resource, subresource: request.subresource },
     signal,
   )
-  const began = performance.now()
+  const start = performance.now()
   try {
-    const response = await api.session.request(sent)
+    const response = await api.session.request(apiRequest)
     const body: unknown = await response.json()
     return {
       allowed: true,
@@ -54,34 +54,34 @@ export async function dryRun(
       causes: [],
       warnings: response.warnings,
       object: isStatus(body) ? null : asObject(body),
-      took: performance.now() - began,
+      durationMs: performance.now() - start,
     }
   } catch (error) {
     if (!isAppError(error)) throw error
-    if (user !== null && isImpersonationRefused(error.body))
+    if (user !== null && isImpersonationForbidden(error.body))
       throw new AppError({
         ...error.body,
         message: `No permission to impersonate ${user.username}: ${error.body.message}`,
       })
-    return refused(error, performance.now() - began)
+    return toDenial(error, performance.now() - start)
   }
 }
 
 export const isTimeout = (message: string): boolean =>
-  findDenials(message)[0]?.who.failure?.type === 'timeout'
+  findDenials(message)[0]?.attribution.failure?.type === 'timeout'
 
 /**
  * A server error is an admission result only if it is a timeout or names a step, such as a failing webhook.
  * @throws AppError for any other failure
  */
-function refused(error: AppError, took: number): Observation {
+function toDenial(error: AppError, durationMs: number): DryRunResponse {
   const { status = 0, reason = '', message, causes = [], warnings = [], kind } = error.body
   if (status < 400 || kind === 'loginNeeded' || kind === 'throttled') throw error
-  if (status >= 500 && whoRefused(message, status) === null && !isTimeout(message)) throw error
-  return { allowed: false, code: status, reason, message, causes, warnings, object: null, took }
+  if (status >= 500 && attributeDenial(message, status) === null && !isTimeout(message)) throw error
+  return { allowed: false, code: status, reason, message, causes, warnings, object: null, durationMs }
 }
 
-function requestOf(request: TraceRequest, user: TraceQuestion['user'], signal: AbortSignal): ApiRequest {
+function toApiRequest(request: TraceRequest, user: TraceQuery['user'], signal: AbortSignal): ApiRequest {
   const { resource, subresource, namespace, name, operation, object } = request
   if (operation === 'CONNECT') throw unsupportedDryRun('CONNECT requests do not support dry run.')
   if (request.verb === 'patch')
@@ -92,7 +92,7 @@ function requestOf(request: TraceRequest, user: TraceQuestion['user'], signal: A
     throw unsupportedDryRun('A dry run needs an object, but only a kind is selected.')
   const isPost = request.verb === 'create'
   const isNamespace = resource.group === '' && resource.resource === 'namespaces'
-  const place = {
+  const pathParams = {
     ...(namespace === '' || isNamespace ? {} : { namespace }),
     ...(isPost && subresource === '' ? {} : { name }),
     ...(subresource === '' ? {} : { subresource }),
@@ -100,21 +100,21 @@ function requestOf(request: TraceRequest, user: TraceQuestion['user'], signal: A
   const body = operation === 'DELETE' ? dryRunDeleteBody : object === null ? null : JSON.stringify(object)
   return {
     method: operation === 'DELETE' ? 'DELETE' : isPost ? 'POST' : 'PUT',
-    path: resourcePath(resource, place),
+    path: resourcePath(resource, pathParams),
     query: { dryRun: 'All', fieldManager: operation === 'DELETE' ? undefined : fieldManager },
     accept: 'application/json',
     ...(body === null ? {} : { contentType: 'application/json', body }),
-    ...(user === null ? {} : { headers: impersonation(user) }),
+    ...(user === null ? {} : { headers: impersonationHeaders(user) }),
     purpose: `dry-run ${request.verb} of ${resource.resource}${name === '' ? '' : ` ${name}`}`,
     signal,
   }
 }
 
 /** Headers are sent as bytes, and the API server decodes them as UTF-8. */
-function impersonation({
+function impersonationHeaders({
   username,
   groups,
-}: NonNullable<TraceQuestion['user']>): NonNullable<ApiRequest['headers']> {
+}: NonNullable<TraceQuery['user']>): NonNullable<ApiRequest['headers']> {
   const bytes = (text: string): string => Buffer.from(text, 'utf8').toString('latin1')
   return {
     'impersonate-user': bytes(username),
@@ -122,7 +122,7 @@ function impersonation({
   }
 }
 
-function isImpersonationRefused({ status, message }: AppErrorBody): boolean {
+function isImpersonationForbidden({ status, message }: AppErrorBody): boolean {
   // With constrained impersonation, the verb is for example impersonate-on:serviceaccount:create.
   return status === 403 && /cannot impersonate\S* resource/.test(message)
 }

@@ -1,5 +1,5 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { type ApiRequest, noDryRunText, takesDryRun } from '#main/cluster/session/index.ts'
+import { type ApiRequest, explainNoDryRun, supportsDryRun } from '#main/cluster/session/index.ts'
 import { AppError, isAppError } from '#shared/errors/index.ts'
 import { at, fieldsOf, isMapping } from '#shared/kube/index.ts'
 
@@ -11,7 +11,7 @@ interface Target {
 }
 
 /** API groups that the API server itself serves. They all honor `dryRun`. */
-const builtIn = new Set([
+const builtInGroups = new Set([
   '',
   'admissionregistration.k8s.io',
   'apiextensions.k8s.io',
@@ -48,10 +48,10 @@ export async function assertDryRunSupported(
   target: Target,
   signal: AbortSignal,
 ): Promise<void> {
-  if (!takesDryRun(method, target)) throw unsupportedDryRun(noDryRunText(target))
-  if (builtIn.has(target.group)) return
-  if (await isDescribed(api, method, target, signal)) return
-  if (await isCustom(api, target, signal)) return
+  if (!supportsDryRun(method, target)) throw unsupportedDryRun(explainNoDryRun(target))
+  if (builtInGroups.has(target.group)) return
+  if (await declaresDryRun(api, method, target, signal)) return
+  if (await isCustomResource(api, target, signal)) return
   throw unsupportedDryRun(
     `The dry run was not sent. ${target.group}/${target.version} does not declare dry-run support for ${target.resource}, so the request could make a real change.`,
   )
@@ -62,7 +62,7 @@ export function unsupportedDryRun(message: string): AppError {
 }
 
 /** Whether OpenAPI v3 declares the parameter for this exact operation. */
-async function isDescribed(
+async function declaresDryRun(
   api: ApiClient,
   method: ApiRequest['method'],
   target: Target,
@@ -77,14 +77,14 @@ async function isDescribed(
     signal,
   )
   if (!isMapping(document) || !isMapping(document.paths)) return false
-  const isPlural = method === 'POST' && subresource === ''
-  const below = [isPlural ? '' : '/{name}', subresource === '' ? '' : `/${subresource}`].join('')
-  const found = ['', '/namespaces/{namespace}']
-    .map(place => at(document.paths, `/apis/${group}/${version}${place}/${resource}${below}`))
+  const isCollection = method === 'POST' && subresource === ''
+  const suffix = [isCollection ? '' : '/{name}', subresource === '' ? '' : `/${subresource}`].join('')
+  const pathItems = ['', '/namespaces/{namespace}']
+    .map(scope => at(document.paths, `/apis/${group}/${version}${scope}/${resource}${suffix}`))
     .filter(isMapping)
   return (
-    found.length > 0 &&
-    found.every(path =>
+    pathItems.length > 0 &&
+    pathItems.every(path =>
       [path.parameters, fieldsOf(at(path, method.toLowerCase())).parameters].some(parameters =>
         hasDryRun(parameters, document),
       ),
@@ -97,26 +97,24 @@ function hasDryRun(parameters: unknown, document: Readonly<Record<string, unknow
   return parameters.some(item => {
     const fields = fieldsOf(item)
     const reference = /^#\/components\/parameters\/([^/]+)$/.exec(String(fields.$ref ?? ''))?.[1]
-    const { name, in: where } =
+    const { name, in: location } =
       reference === undefined ? fields : fieldsOf(at(fieldsOf(document.components).parameters, reference))
-    return name === 'dryRun' && where === 'query'
+    return name === 'dryRun' && location === 'query'
   })
 }
 
 /** Whether a CRD defines the kind. */
-async function isCustom(
+async function isCustomResource(
   api: ApiClient,
   { group, version, resource }: Target,
   signal: AbortSignal,
 ): Promise<boolean> {
   const path = `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/${encodeURIComponent(`${resource}.${group}`)}`
-  const definition = fieldsOf(
-    await readOrNull(api, path, 'check whether the kind is a custom resource', signal),
-  )
-  const { versions } = fieldsOf(definition.spec)
+  const crd = fieldsOf(await readOrNull(api, path, 'check whether the kind is a custom resource', signal))
+  const { versions } = fieldsOf(crd.spec)
   return (
     Array.isArray(versions) &&
-    versions.some(each => fieldsOf(each).name === version && fieldsOf(each).served === true)
+    versions.some(entry => fieldsOf(entry).name === version && fieldsOf(entry).served === true)
   )
 }
 

@@ -2,21 +2,21 @@ import { defaultServiceAccount, reconciled } from '#shared/admission/trace/recon
 import {
   at,
   isSet,
-  type Known,
   type KubeObject,
   listAt,
+  type ObjectListState,
+  type ObjectQuery,
   parseApiVersion,
   type ResourceInfo,
   textAt,
-  type WantedObjects,
 } from '#shared/kube/index.ts'
-import { wantedKey } from './keys.ts'
+import { objectQueryKey } from './keys.ts'
 
-interface ObjectsOfKind {
+interface KindEntry {
   /** By `namespace/name`. */
   readonly objects: Map<string, KubeObject>
   /** Merged query results, valid while the cluster's result stays the same. */
-  readonly merged: Map<string, { readonly cluster: Known; readonly known: Known }>
+  readonly merged: Map<string, { readonly cluster: ObjectListState; readonly result: ObjectListState }>
 }
 
 const keyOf = ({ metadata }: KubeObject): string => `${metadata.namespace ?? ''}/${metadata.name}`
@@ -24,62 +24,66 @@ const keyOf = ({ metadata }: KubeObject): string => `${metadata.namespace ?? ''}
 /**
  * Placeholder UID for a quota that has already inherited the cluster's usage, so that later charges are kept.
  */
-const takenOver = 'usage-taken-over'
+const inheritedUsageUid = 'usage-taken-over'
 
 /** A quota from the input inherits the usage of the quota that it replaces. */
 function withClusterUsage(object: KubeObject, cluster: readonly KubeObject[]): KubeObject {
   if (object.kind !== 'ResourceQuota') return object
   const stored = cluster.find(item => keyOf(item) === keyOf(object))
-  if (stored === undefined || object.metadata.uid === takenOver) return object
-  return reconciled({ ...object, metadata: { ...object.metadata, uid: takenOver }, status: stored.status })
+  if (stored === undefined || object.metadata.uid === inheritedUsageUid) return object
+  return reconciled({
+    ...object,
+    metadata: { ...object.metadata, uid: inheritedUsageUid },
+    status: stored.status,
+  })
 }
 
 /** Objects from earlier documents of the input. They replace or add to the objects of the cluster. */
 export class EarlierObjects {
-  readonly #byKind = new Map<string, ObjectsOfKind>()
+  readonly #byKind = new Map<string, KindEntry>()
 
   add(object: KubeObject): void {
     // Compiled policies are cached by version, and this object is not the version that the cluster has.
     const { resourceVersion: _version, ...metadata } = object.metadata
     const key = `${parseApiVersion(object.apiVersion).group}/${object.kind}`
-    const ofKind = this.#byKind.get(key) ?? { objects: new Map(), merged: new Map() }
-    this.#byKind.set(key, ofKind)
-    ofKind.objects.set(keyOf(object), reconciled({ ...object, metadata }))
-    ofKind.merged.clear()
+    const entry = this.#byKind.get(key) ?? { objects: new Map(), merged: new Map() }
+    this.#byKind.set(key, entry)
+    entry.objects.set(keyOf(object), reconciled({ ...object, metadata }))
+    entry.merged.clear()
   }
 
   /**
    * Merges earlier objects into a query's result. Skips `readCluster` if the query names an earlier object.
    */
-  read(wanted: WantedObjects, readCluster: () => Known): Known {
-    const { group, kind, namespace, name } = wanted
-    const ofKind = this.#byKind.get(`${group}/${kind}`)
-    const named = ofKind?.objects.get(`${namespace}/${name}`)
+  read(query: ObjectQuery, readCluster: () => ObjectListState): ObjectListState {
+    const { group, kind, namespace, name } = query
+    const entry = this.#byKind.get(`${group}/${kind}`)
+    const exactMatch = entry?.objects.get(`${namespace}/${name}`)
     // Secret values are masked only in traces that have Secrets among their dependencies.
     if (kind === 'Secret') readCluster()
-    if (named !== undefined) return { state: 'known', staleSince: null, items: [named] }
+    if (exactMatch !== undefined) return { state: 'known', staleSince: null, items: [exactMatch] }
     const cluster = readCluster()
     if (group === '' && kind === 'ServiceAccount' && name === 'default')
       return this.#withDefault(cluster, namespace)
-    if (ofKind === undefined || name !== '') return cluster
+    if (entry === undefined || name !== '') return cluster
     if (cluster.state === 'loading' || cluster.state === 'unreadable') return cluster
-    const cached = ofKind.merged.get(wantedKey(wanted))
-    if (cached?.cluster === cluster) return cached.known
+    const cached = entry.merged.get(objectQueryKey(query))
+    if (cached?.cluster === cluster) return cached.result
     const base =
       cluster.state === 'known' ? cluster : ({ state: 'known', staleSince: null, items: [] } as const)
     const items = [
-      ...base.items.filter(item => !ofKind.objects.has(keyOf(item))),
-      ...[...ofKind.objects.values()]
+      ...base.items.filter(item => !entry.objects.has(keyOf(item))),
+      ...[...entry.objects.values()]
         .filter(item => namespace === '' || item.metadata.namespace === namespace)
         .map(item => withClusterUsage(item, base.items)),
-    ].sort((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1))
-    const known = { ...base, items }
-    ofKind.merged.set(wantedKey(wanted), { cluster, known })
-    return known
+    ].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1))
+    const result = { ...base, items }
+    entry.merged.set(objectQueryKey(query), { cluster, result })
+    return result
   }
 
   /** A new namespace gets its default ServiceAccount. */
-  #withDefault(cluster: Known, namespace: string): Known {
+  #withDefault(cluster: ObjectListState, namespace: string): ObjectListState {
     const isNew = this.#byKind.get('/Namespace')?.objects.has(`/${namespace}`) === true
     if (!isNew || cluster.state !== 'known' || cluster.items.length > 0) return cluster
     return { state: 'known', staleSince: null, items: [defaultServiceAccount(namespace)] }

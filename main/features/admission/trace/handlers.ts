@@ -1,8 +1,8 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
-import { functionsOf } from '#shared/cel/kubernetes/index.ts'
+import { listFunctions } from '#shared/cel/kubernetes/index.ts'
 import { AppError, assertNever } from '#shared/errors/index.ts'
-import type { CheckAnswer, HandlersOf, TraceQuestion, TraceView } from '#shared/ipc/index.ts'
+import type { DryRunCheckResult, HandlersOf, TraceQuery, TraceView } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { testWebhook } from '../health/testWebhook.ts'
 import { AdmissionWorker } from './admissionWorker.ts'
@@ -16,8 +16,8 @@ import {
   type TraceSetup,
   traceOnce,
 } from './runTrace.ts'
-import { testOf } from './saveTest.ts'
-import type { Traced, TraceSession } from './traceSession.ts'
+import { buildPolicyTest } from './saveTest.ts'
+import type { TraceResult, TraceSession } from './traceSession.ts'
 
 type Handlers = Pick<
   HandlersOf<'admission'>,
@@ -38,17 +38,13 @@ interface StreamOptions {
 export interface Traces {
   readonly handlers: Handlers
   /** @throws AppError */
-  trace(api: ApiClient, question: TraceQuestion, signal: AbortSignal): Promise<Traced>
+  trace(api: ApiClient, query: TraceQuery, signal: AbortSignal): Promise<TraceResult>
   /** @throws AppError */
-  check(api: ApiClient, question: TraceQuestion, signal: AbortSignal): Promise<CheckAnswer>
+  check(api: ApiClient, query: TraceQuery, signal: AbortSignal): Promise<DryRunCheckResult>
   /** Opens a trace that updates as the cluster changes. The caller must close it. */
-  watch(
-    api: ApiClient,
-    question: TraceQuestion,
-    options: StreamOptions,
-  ): ReturnType<Handlers['admission.trace']>
+  watch(api: ApiClient, query: TraceQuery, options: StreamOptions): ReturnType<Handlers['admission.trace']>
   /** Starts a series of traces. The caller closes it. */
-  batch(api: ApiClient, options: Omit<BatchOptions, 'thread'>): TraceBatch
+  batch(api: ApiClient, options: Omit<BatchOptions, 'worker'>): TraceBatch
   /** Like `batch`, but batches Rego queries. `traceAll` may run twice, so it must not send requests. */
   series<Result>(
     api: ApiClient,
@@ -59,39 +55,48 @@ export interface Traces {
 }
 
 export function createTraces(setup: TraceSetup): Traces {
-  const thread = new AdmissionWorker()
+  const worker = new AdmissionWorker()
   // The Playground has its own worker, so that a slow expression does not delay traces.
-  const scratches = new AdmissionWorker()
+  const playgroundWorker = new AdmissionWorker()
   return {
-    trace: (api, question, signal) => traceOnce(setup, api, question, { thread, signal }),
-    check: (api, question, signal) => dryRunOnce(setup, api, question, { thread, signal }),
-    watch: (api, question, options) => openStream(setup, api, question, { ...options, thread }),
-    batch: (api, options) => new TraceBatch(setup, api, { ...options, thread }),
-    series: (api, signal, traceAll) => traceSeries(setup, api, { signal, thread }, traceAll),
+    trace: (api, query, signal) => traceOnce(setup, api, query, { worker, signal }),
+    check: (api, query, signal) => dryRunOnce(setup, api, query, { worker, signal }),
+    watch: (api, query, options) => openStream(setup, api, query, { ...options, worker }),
+    batch: (api, options) => new TraceBatch(setup, api, { ...options, worker }),
+    series: (api, signal, traceAll) => traceSeries(setup, api, { signal, worker }, traceAll),
     handlers: {
-      'admission.trace': ({ context, question, isPodOnly = false }, notify) =>
-        openStream(setup, setup.contexts.get(context), question, { thread, notify, isPodOnly }),
-      'admission.check': async ({ context, question, consented = false }, signal) => {
+      'admission.trace': ({ context, query, isPodOnly = false }, notify) =>
+        openStream(setup, setup.contexts.get(context), query, { worker, notify, isPodOnly }),
+      'admission.check': async ({ context, query, consented = false }, signal) => {
         const api = setup.contexts.get(context)
-        if (api.session.isProtected && !consented) throw consentNeeded(context)
-        return dryRunOnce(setup, api, question, { thread, signal })
+        if (api.session.isReadOnly && !consented) throw consentRequiredError(context)
+        return dryRunOnce(setup, api, query, { worker, signal })
       },
       'admission.testWebhook': async ({ context, consented, ...webhook }, signal) => {
         const api = setup.contexts.get(context)
-        if (setup.isDump(context)) throw snapshotDryRunError(context)
-        if (api.session.isProtected && !consented) throw consentNeeded(context)
-        return testWebhook(setup, api, webhook, { thread, signal })
+        if (setup.fromSnapshot(context)) throw snapshotDryRunError(context)
+        if (api.session.isReadOnly && !consented) throw consentRequiredError(context)
+        return testWebhook(setup, api, webhook, { worker, signal })
       },
-      'admission.saveTest': async ({ context, question, folder }, signal) => {
-        const { name, text } = await testOf(setup, setup.contexts.get(context), question, { thread, signal })
-        return { path: await writeNewFile({ folder, name, content: text, what: 'The test' }) }
+      'admission.saveTest': async ({ context, query, folder }, signal) => {
+        const { name, text } = await buildPolicyTest(setup, setup.contexts.get(context), query, {
+          worker,
+          signal,
+        })
+        return { path: await writeNewFile({ folder, name, content: text, description: 'The test' }) }
       },
-      'admission.functions': async ({ minor }) => functionsOf(minor),
-      'admission.evaluate': async ({ context, scratch, question }, signal) => {
+      'admission.functions': async ({ minor }) => listFunctions(minor),
+      'admission.evaluate': async ({ context, input, query }, signal) => {
         const api = setup.contexts.get(context)
-        const asking = { dryRun: false, thread: scratches, scratch, signal, isForPage: true }
-        const { state, held } = await runOnce(setup, api, question, asking)
-        if (state.state === 'evaluated') return maskTexts(state.answer, held)
+        const runOptions = {
+          dryRun: false,
+          worker: playgroundWorker,
+          playgroundInput: input,
+          signal,
+          isForRenderer: true,
+        }
+        const { state, secrets } = await runOnce(setup, api, query, runOptions)
+        if (state.state === 'evaluated') return maskTexts(state.result, secrets)
         if (state.state !== 'invalid')
           throw new Error(
             'Internal error: the Playground received an unexpected result. Evaluate the expression again.',
@@ -100,8 +105,8 @@ export function createTraces(setup: TraceSetup): Traces {
       },
     },
     close: () => {
-      thread.close()
-      scratches.close()
+      worker.close()
+      playgroundWorker.close()
     },
   }
 }
@@ -109,27 +114,27 @@ export function createTraces(setup: TraceSetup): Traces {
 function openStream(
   setup: TraceSetup,
   api: ApiClient,
-  question: TraceQuestion,
-  { notify, ...options }: StreamOptions & { readonly thread: AdmissionWorker },
+  query: TraceQuery,
+  { notify, ...options }: StreamOptions & { readonly worker: AdmissionWorker },
 ): ReturnType<Handlers['admission.trace']> {
   let isChanged = true
   const onChange = (): void => {
     isChanged = true
     notify()
   }
-  const open = openSession(setup, api, question, { ...options, dryRun: false, isForPage: true, onChange })
+  const session = openSession(setup, api, query, { ...options, dryRun: false, isForRenderer: true, onChange })
   return {
     take() {
       if (!isChanged) return undefined
       isChanged = false
-      return viewOf(open, setup.maskSecret)
+      return toTraceView(session, setup.maskSecret)
     },
-    update: changed => open.ask(changed.question),
-    close: () => open.close(),
+    update: params => session.setQuery(params.query),
+    close: () => session.close(),
   }
 }
 
-function consentNeeded(context: ContextId): AppError {
+function consentRequiredError(context: ContextId): AppError {
   return new AppError({
     kind: 'denied',
     context,
@@ -139,22 +144,22 @@ function consentNeeded(context: ContextId): AppError {
   })
 }
 
-function viewOf(tracing: TraceSession, maskSecret: MaskSecret): TraceView {
-  const { state } = tracing
+function toTraceView(session: TraceSession, maskSecret: MaskSecret): TraceView {
+  const { state } = session
   switch (state.state) {
     case 'reading':
     case 'invalid':
       return state
     case 'broken':
-      throw state.fault
+      throw state.error
     case 'evaluated':
       throw new Error('A trace returned a Playground result.')
     case 'traced': {
-      const trace = maskTrace(state.trace, tracing.heldSecrets(), maskSecret)
-      const { took, objectsText } = state
+      const trace = maskTrace(state.trace, session.loadedSecrets(), maskSecret)
+      const { durationMs, objectsText } = state
       const text =
-        objectsText === undefined ? {} : { objectsText: maskTexts(objectsText, tracing.heldSecrets()) }
-      return { state: 'traced', trace, ...text, took, matched: matchedOf(state.trace.steps) }
+        objectsText === undefined ? {} : { objectsText: maskTexts(objectsText, session.loadedSecrets()) }
+      return { state: 'traced', trace, ...text, durationMs, matched: countMatches(state.trace.steps) }
     }
     default:
       return assertNever(state)
@@ -162,11 +167,11 @@ function viewOf(tracing: TraceSession, maskSecret: MaskSecret): TraceView {
 }
 
 /** Counts the matching webhooks and policies. */
-function matchedOf(steps: Traced['trace']['steps']): {
+function countMatches(steps: TraceResult['trace']['steps']): {
   readonly webhooks: number
   readonly policies: number
 } {
-  const names = (phases: readonly string[]): number =>
+  const countDistinct = (phases: readonly string[]): number =>
     new Set(
       steps
         .filter(
@@ -175,7 +180,7 @@ function matchedOf(steps: Traced['trace']['steps']): {
         .map(({ kind, name, webhook = '' }) => JSON.stringify([kind, name, webhook])),
     ).size
   return {
-    webhooks: names(['mutatingWebhook', 'validatingWebhook']),
-    policies: names(['mutatingPolicy', 'validatingPolicy']),
+    webhooks: countDistinct(['mutatingWebhook', 'validatingWebhook']),
+    policies: countDistinct(['mutatingPolicy', 'validatingPolicy']),
   }
 }

@@ -1,20 +1,20 @@
 import type { Dependency } from '#shared/apiserver/request/types.ts'
-import type { GroupVersionKind, WantedObjects } from '#shared/kube/index.ts'
+import type { GroupVersionKind, ObjectQuery } from '#shared/kube/index.ts'
 
-let worlds = 0
+let lastStateId = 0
 
 /** A unique key for a cluster state in the worker. States of one context share their compiled policies. */
 export function newStateKey(context: string): string {
-  return `${++worlds}\n${context}`
+  return `${++lastStateId}\n${context}`
 }
 
 /** The context of a state key. */
-export function contextOf(world: string): string {
-  return world.slice(world.indexOf('\n') + 1)
+export function contextOf(stateKey: string): string {
+  return stateKey.slice(stateKey.indexOf('\n') + 1)
 }
 
 /** The key of a set of objects, in the main thread and in the worker. */
-export function wantedKey({ group, version, kind, namespace, name }: WantedObjects): string {
+export function objectQueryKey({ group, version, kind, namespace, name }: ObjectQuery): string {
   return JSON.stringify([group, version, kind, namespace, name])
 }
 
@@ -25,11 +25,11 @@ export function kindKey({ group, version, kind }: GroupVersionKind): string {
 export function dependencyKey(dependency: Dependency): string {
   switch (dependency.type) {
     case 'objects':
-      return `objects ${wantedKey(dependency.wanted)}`
+      return `objects ${objectQueryKey(dependency.query)}`
     case 'schema':
       return `schema ${kindKey(dependency.kind)}`
     case 'authorization': {
-      const { subject, ...rest } = dependency.question
+      const { subject, ...rest } = dependency.query
       return `authorization ${JSON.stringify([rest, { ...subject, extra: [...(subject.extra ?? [])] }])}`
     }
   }

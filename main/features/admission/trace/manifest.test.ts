@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { oneObject, readManifest } from './manifest.ts'
+import { readManifest, singleObject } from './manifest.ts'
 
-const readOneObject = (text: string) => oneObject(readManifest(text))
+const readOneObject = (text: string) => singleObject(readManifest(text))
 
 const invalid = (message: unknown, line?: number, column?: number) => ({
   type: 'invalid',
@@ -13,10 +13,10 @@ const invalid = (message: unknown, line?: number, column?: number) => ({
 })
 
 it('parses YAML documents, lists and JSON with their start lines', () => {
-  const read = readManifest(
+  const result = readManifest(
     'kind: A\n---\n# nothing\n---\nkind: B\n---\n{"kind": "XList", "items": [{"kind": "C"}]}\n',
   )
-  expect(read).toEqual({
+  expect(result).toEqual({
     type: 'objects',
     objects: [
       { object: { kind: 'A' }, line: 1 },
@@ -27,8 +27,8 @@ it('parses YAML documents, lists and JSON with their start lines', () => {
 })
 
 it('parses scalars like kubectl', () => {
-  const read = readOneObject('a: yes\nb: 0644\nc: 22:22\nd: 2001-01-01\ne: "off"\n')
-  expect(read).toMatchObject({ object: { a: true, b: 420, c: '22:22', d: '2001-01-01', e: 'off' } })
+  const result = readOneObject('a: yes\nb: 0644\nc: 22:22\nd: 2001-01-01\ne: "off"\n')
+  expect(result).toMatchObject({ object: { a: true, b: 420, c: '22:22', d: '2001-01-01', e: 'off' } })
 })
 
 it.each([
@@ -51,10 +51,10 @@ it.each([
 
 it('rejects exponential alias expansion', () => {
   const lines = ['a0: &a0 [x, x, x, x, x, x, x, x, x, x]']
-  for (let at = 1; at < 12; at++)
+  for (let level = 1; level < 12; level++)
     lines.push(
-      `a${at}: &a${at} [${Array(10)
-        .fill(`*a${at - 1}`)
+      `a${level}: &a${level} [${Array(10)
+        .fill(`*a${level - 1}`)
         .join(', ')}]`,
     )
   expect(readManifest(lines.join('\n'))).toMatchObject(invalid(expect.stringContaining('aliases')))

@@ -9,7 +9,7 @@ export interface ManifestObject {
 }
 
 /** Why a manifest is invalid. Lines and columns start at 1. */
-export interface Unreadable {
+export interface ManifestError {
   readonly error: AppErrorBody
   readonly line?: number
   readonly column?: number
@@ -19,18 +19,19 @@ export interface Unreadable {
 
 export type Manifest =
   | { readonly type: 'objects'; readonly objects: readonly ManifestObject[] }
-  | { readonly type: 'invalid'; readonly problem: Unreadable }
+  | { readonly type: 'invalid'; readonly problem: ManifestError }
 
 /** The result of `readObjects` in the form that traces and audits report. */
 export function readManifest(text: string): Manifest {
-  const read = readObjects(text)
-  if (read.ok) return { type: 'objects', objects: read.objects.map(({ object, line }) => ({ object, line })) }
-  const { message, line, column } = read
+  const result = readObjects(text)
+  if (result.ok)
+    return { type: 'objects', objects: result.objects.map(({ object, line }) => ({ object, line })) }
+  const { message, line, column } = result
   return { type: 'invalid', problem: { error: { kind: 'invalid', message }, line, column } }
 }
 
 /** The only object of a manifest. Zero or several objects are an error. */
-export function oneObject(
+export function singleObject(
   manifest: Manifest,
 ): ({ readonly type: 'object' } & ManifestObject) | Extract<Manifest, { type: 'invalid' }> {
   if (manifest.type === 'invalid') return manifest

@@ -10,7 +10,7 @@ const secret = (value: string): KubeObject => ({
   metadata: { name: 's' },
   data: { key: base64(value) },
 })
-const trace = (over: Partial<Trace>): Trace => ({
+const trace = (overrides: Partial<Trace>): Trace => ({
   verdict: 'denied',
   status: null,
   steps: [],
@@ -19,29 +19,33 @@ const trace = (over: Partial<Trace>): Trace => ({
   objects: [],
   assumptions: [],
   gaps: [],
-  wishes: [],
-  ...over,
+  dependencies: [],
+  ...overrides,
 })
-const masked = (object: KubeObject): KubeObject => ({ ...object, data: { key: 'masked' } })
+const maskSecret = (object: KubeObject): KubeObject => ({ ...object, data: { key: 'masked' } })
 
 it('masks a Secret and any text containing its encoded or decoded values', () => {
   const object = secret('open "sesame"') as unknown as Trace['objects'][number]
-  const next = maskTrace(
+  const result = maskTrace(
     trace({
       objects: [object],
       status: { code: 422, reason: 'Invalid', message: `got open "sesame" (${base64('open "sesame"')})` },
       warnings: ['open \\"sesame\\"'],
     }),
     [],
-    masked,
+    maskSecret,
   )
-  expect(next.objects).toEqual([{ ...(object as object), data: { key: 'masked' } }])
-  expect(JSON.stringify(next)).not.toMatch(/sesame|b3Blbi/)
+  expect(result.objects).toEqual([{ ...(object as object), data: { key: 'masked' } }])
+  expect(JSON.stringify(result)).not.toMatch(/sesame|b3Blbi/)
 })
 
 it('masks the values of parameter Secrets and preserves other text', () => {
-  const next = maskTrace(trace({ warnings: ['token abcd-1234', 'name s'] }), [secret('abcd-1234')], masked)
-  expect(next.warnings).toEqual(['token (hidden: Secret value)', 'name s'])
+  const result = maskTrace(
+    trace({ warnings: ['token abcd-1234', 'name s'] }),
+    [secret('abcd-1234')],
+    maskSecret,
+  )
+  expect(result.warnings).toEqual(['token (hidden: Secret value)', 'name s'])
 })
 
 it('masks longer values first and ignores very short ones', () => {
@@ -52,32 +56,36 @@ it('masks longer values first and ignores very short ones', () => {
 })
 
 it('masks tokens in objects and in messages', () => {
-  const issued = {
+  const tokenRequest = {
     apiVersion: 'authentication.k8s.io/v1',
     kind: 'TokenRequest',
     status: { token: 'eyJhb.c1' },
   }
-  const shown = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenReview', spec: { token: 'eyJhb.c2' } }
-  const next = maskTrace(
-    trace({ objects: [issued, shown], warnings: ['got eyJhb.c1, eyJhb.c2'] }),
+  const tokenReview = {
+    apiVersion: 'authentication.k8s.io/v1',
+    kind: 'TokenReview',
+    spec: { token: 'eyJhb.c2' },
+  }
+  const result = maskTrace(
+    trace({ objects: [tokenRequest, tokenReview], warnings: ['got eyJhb.c1, eyJhb.c2'] }),
     [],
-    masked,
+    maskSecret,
   )
-  expect(JSON.stringify(next)).not.toContain('eyJhb')
-  expect(next.objects).toMatchObject([{ kind: 'TokenRequest' }, { kind: 'TokenReview' }])
+  expect(JSON.stringify(result)).not.toContain('eyJhb')
+  expect(result.objects).toMatchObject([{ kind: 'TokenRequest' }, { kind: 'TokenReview' }])
 })
 
 it('masks last-applied values and CSV-escaped values', () => {
   const applied = JSON.stringify({ kind: 'Secret', stringData: { key: 'former-value' } })
-  const held = {
+  const annotatedSecret = {
     ...secret('open "Sesame"'),
     metadata: { name: 's', annotations: { 'kubectl.kubernetes.io/last-applied-configuration': applied } },
   }
   const texts = ['was former-value', '"open ""Sesame"""']
-  expect(maskTexts(texts, [held]).join()).not.toMatch(/former-value|Sesame/)
+  expect(maskTexts(texts, [annotatedSecret]).join()).not.toMatch(/former-value|Sesame/)
 })
 
 it('returns the same trace if there are no Secrets', () => {
-  const same = trace({ objects: [{ kind: 'ConfigMap' }] })
-  expect(maskTrace(same, [], masked)).toBe(same)
+  const original = trace({ objects: [{ kind: 'ConfigMap' }] })
+  expect(maskTrace(original, [], maskSecret)).toBe(original)
 })

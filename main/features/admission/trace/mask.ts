@@ -1,12 +1,12 @@
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import { isMapping, type KubeObject, tryParseJson } from '#shared/kube/index.ts'
-import { ValueParts } from './valueParts.ts'
+import { FragmentMatcher } from './valueParts.ts'
 
 /** Masking shorter values would hide ordinary words. */
 const minValueLength = 4
-const hidden = '(hidden: Secret value)'
+const maskedText = '(hidden: Secret value)'
 /** A temporary placeholder, since a Secret value could itself be a substring of `maskedText`. */
-const mark = '\u{F0000}'
+const placeholder = '\u{F0000}'
 
 /** Masks the values of a Secret. */
 export type MaskSecret = (object: KubeObject) => KubeObject
@@ -15,20 +15,20 @@ export type MaskSecret = (object: KubeObject) => KubeObject
  * Masks the Secrets in a trace, and any text that contains their values.
  * @param inputs all objects that the trace was computed from
  */
-export function maskTrace(trace: Trace, held: Iterable<KubeObject>, maskSecret: MaskSecret): Trace {
+export function maskTrace(trace: Trace, inputs: Iterable<KubeObject>, maskSecret: MaskSecret): Trace {
   const values = new Set<string>()
   for (const object of trace.objects) collectValues(object, values)
-  for (const object of held) collectValues(object, values)
+  for (const object of inputs) collectValues(object, values)
   if (values.size === 0) return trace
-  const texts = textMasker(values)
+  const maskText = createTextMasker(values)
   // Expression results are already masked. This covers messages from the API server and webhooks.
   const mask = ({ objects, pods, ...rest }: Trace): Trace => ({
-    ...(masked(rest, texts) as typeof rest),
-    objects: maskObjects(objects, maskSecret, texts),
+    ...(mapStrings(rest, maskText) as typeof rest),
+    objects: maskObjects(objects, maskSecret, maskText),
     // The Pod is built from the mutated workload, so even its first version may contain Secret values.
     ...(pods === undefined
       ? {}
-      : { pods: { ...mask(pods), objects: masked(pods.objects, texts) as Trace['objects'] } }),
+      : { pods: { ...mask(pods), objects: mapStrings(pods.objects, maskText) as Trace['objects'] } }),
   })
   return mask(trace)
 }
@@ -37,14 +37,19 @@ export function maskTrace(trace: Trace, held: Iterable<KubeObject>, maskSecret: 
 function maskObjects(
   objects: Trace['objects'],
   maskSecret: MaskSecret,
-  texts: (text: string) => string,
+  maskText: (text: string) => string,
 ): Trace['objects'] {
-  const own = new Set<string>()
-  return objects.map((object, at) => {
-    const known = isSecretObject(object) ? maskSecret(object as unknown as KubeObject) : withoutToken(object)
-    if (at === 0) collectTexts(known, own)
-    const shown = at === 0 ? known : masked(known, text => (own.has(text) ? text : texts(text)))
-    return shown as Trace['objects'][number]
+  const submittedTexts = new Set<string>()
+  return objects.map((object, index) => {
+    const redacted = isSecretObject(object)
+      ? maskSecret(object as unknown as KubeObject)
+      : withoutToken(object)
+    if (index === 0) collectTexts(redacted, submittedTexts)
+    const result =
+      index === 0
+        ? redacted
+        : mapStrings(redacted, text => (submittedTexts.has(text) ? text : maskText(text)))
+    return result as Trace['objects'][number]
   })
 }
 
@@ -59,15 +64,15 @@ function collectTexts(value: unknown, into: Set<string>): void {
 }
 
 /** Masks Secret values in every string of a value. */
-export function maskTexts<Value>(value: Value, held: Iterable<KubeObject>): Value {
+export function maskTexts<Value>(value: Value, inputs: Iterable<KubeObject>): Value {
   const values = new Set<string>()
-  for (const object of held) collectValues(object, values)
-  return values.size === 0 ? value : (masked(value, textMasker(values)) as Value)
+  for (const object of inputs) collectValues(object, values)
+  return values.size === 0 ? value : (mapStrings(value, createTextMasker(values)) as Value)
 }
 
 /** Whether an object contains a credential that must be masked. */
-export function holdsCredential(object: unknown): boolean {
-  return isSecretObject(object) || tokenOf(object) !== null
+export function containsCredential(object: unknown): boolean {
+  return isSecretObject(object) || findToken(object) !== null
 }
 
 function isSecretObject(object: unknown): boolean {
@@ -80,30 +85,30 @@ const tokenParts = new Map([
   ['TokenReview', 'spec'],
 ])
 
-interface HeldToken {
+interface TokenField {
   readonly part: string
   readonly token: string
 }
 
-function tokenOf(object: unknown): HeldToken | null {
+function findToken(object: unknown): TokenField | null {
   if (!isMapping(object) || !String(object.apiVersion).startsWith('authentication.k8s.io/')) return null
   const part = tokenParts.get(String(object.kind))
-  const held = part === undefined ? undefined : object[part]
-  if (part === undefined || !isMapping(held) || typeof held.token !== 'string') return null
-  return held.token === '' ? null : { part, token: held.token }
+  const section = part === undefined ? undefined : object[part]
+  if (part === undefined || !isMapping(section) || typeof section.token !== 'string') return null
+  return section.token === '' ? null : { part, token: section.token }
 }
 
 function withoutToken(object: unknown): unknown {
-  const held = tokenOf(object)
-  if (held === null || !isMapping(object)) return object
-  const part = object[held.part]
-  return { ...object, [held.part]: { ...(isMapping(part) ? part : {}), token: hidden } }
+  const tokenField = findToken(object)
+  if (tokenField === null || !isMapping(object)) return object
+  const part = object[tokenField.part]
+  return { ...object, [tokenField.part]: { ...(isMapping(part) ? part : {}), token: maskedText } }
 }
 
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 
 /** The last applied configuration, which contains earlier values. */
-function appliedTo({ metadata }: Readonly<Record<string, unknown>>): unknown {
+function parseLastApplied({ metadata }: Readonly<Record<string, unknown>>): unknown {
   const annotations = isMapping(metadata) ? metadata.annotations : undefined
   const text = isMapping(annotations) ? annotations[lastApplied] : undefined
   if (typeof text !== 'string') return null
@@ -111,10 +116,10 @@ function appliedTo({ metadata }: Readonly<Record<string, unknown>>): unknown {
 }
 
 function collectValues(object: unknown, into: Set<string>): void {
-  const held = tokenOf(object)
-  if (held !== null) into.add(held.token)
+  const tokenField = findToken(object)
+  if (tokenField !== null) into.add(tokenField.token)
   if (!isMapping(object) || !isSecretObject(object)) return
-  const applied = appliedTo(object)
+  const applied = parseLastApplied(object)
   if (isMapping(applied)) collectFields({ ...applied, apiVersion: 'v1', kind: 'Secret' }, into)
   collectFields(object, into)
 }
@@ -136,25 +141,27 @@ function collectFields(object: Readonly<Record<string, unknown>>, into: Set<stri
   }
 }
 
-function textMasker(values: ReadonlySet<string>): (text: string) => string {
-  const searched = [...values]
+function createTextMasker(values: ReadonlySet<string>): (text: string) => string {
+  const candidates = [...values]
     .flatMap(value => [value, JSON.stringify(value).slice(1, -1), value.replaceAll('"', '""'), value.trim()])
     .filter(value => value.length >= minValueLength)
     // Longer values come first, because they may contain shorter ones.
-    .sort((one, other) => other.length - one.length)
-  const distinct = [...new Set(searched)]
-  const parts = new ValueParts(distinct)
+    .sort((a, b) => b.length - a.length)
+  const distinct = [...new Set(candidates)]
+  const parts = new FragmentMatcher(distinct)
   return text => {
-    const whole = distinct.some(value => text.includes(value))
-      ? distinct.reduce((left, value) => left.replaceAll(value, mark), text)
+    const replaced = distinct.some(value => text.includes(value))
+      ? distinct.reduce((result, value) => result.replaceAll(value, placeholder), text)
       : text
-    return parts.replaced(whole).replaceAll(mark, hidden)
+    return parts.replace(replaced).replaceAll(placeholder, maskedText)
   }
 }
 
-function masked(value: unknown, texts: (text: string) => string): unknown {
-  if (typeof value === 'string') return texts(value)
-  if (Array.isArray(value)) return value.map(item => masked(item, texts))
+function mapStrings(value: unknown, maskText: (text: string) => string): unknown {
+  if (typeof value === 'string') return maskText(value)
+  if (Array.isArray(value)) return value.map(item => mapStrings(item, maskText))
   if (typeof value !== 'object' || value === null) return value
-  return Object.fromEntries(Object.entries(value).map(([name, item]) => [texts(name), masked(item, texts)]))
+  return Object.fromEntries(
+    Object.entries(value).map(([name, item]) => [maskText(name), mapStrings(item, maskText)]),
+  )
 }

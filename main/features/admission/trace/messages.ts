@@ -1,18 +1,18 @@
-import type { RegoAnswer, RegoQuery } from '#shared/admission/engines/model.ts'
+import type { RegoQuery, RegoResult } from '#shared/admission/engines/model.ts'
 import type {
   AssumeWebhooks,
   Dependency,
-  SchemaKnown,
+  SchemaLookup,
   Trace,
   TraceRequest,
 } from '#shared/apiserver/request/types.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { AuditFile, Scratch, ScratchAnswer } from '#shared/ipc/index.ts'
+import type { AuditFile, PlaygroundInput, PlaygroundResult } from '#shared/ipc/index.ts'
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
-import type { AuditedObject, AuditFinding, AuditRemarks, NotEvaluated } from '#shared/policy/audit/types.ts'
+import type { AuditCaveats, AuditedObject, AuditFinding, NotEvaluated } from '#shared/policy/audit/types.ts'
 import type { AuthorizationAnswer, AuthorizationQuestion } from '#shared/rbac/request.ts'
-import type { AuditProgress, AuditSetup, ObjectId, RegoAnswers } from '../audit/messages.ts'
-import type { FindingAnswers, FindingJob } from '../findings/messages.ts'
+import type { AuditConfig, AuditProgress, ObjectId, RegoResults } from '../audit/messages.ts'
+import type { FindingJob, FindingJobResults } from '../findings/messages.ts'
 import type { Manifest } from './manifest.ts'
 import type { OutlinedTexts } from './outline.ts'
 
@@ -31,18 +31,18 @@ export type StateUpdate =
       readonly key: string
       readonly state: ObjectsState
       /** New and changed objects by `namespace/name`. */
-      readonly put: readonly (readonly [string, KubeObject])[]
+      readonly upserted: readonly (readonly [string, KubeObject])[]
       readonly removed: readonly string[]
     }
   /** An object from an earlier document, which later requests see as stored. */
   | { readonly type: 'earlier'; readonly object: KubeObject }
   /** By `kindKey`. */
-  | { readonly type: 'schema'; readonly key: string; readonly known: SchemaKnown }
+  | { readonly type: 'schema'; readonly key: string; readonly schema: SchemaLookup }
   | {
       readonly type: 'authorization'
-      readonly question: AuthorizationQuestion
+      readonly request: AuthorizationQuestion
       /** Null clears an earlier result. */
-      readonly answer: AuthorizationAnswer | null
+      readonly result: AuthorizationAnswer | null
     }
 
 /** `Known` without its items. */
@@ -66,7 +66,7 @@ export type Job =
       /** Manifests that were parsed as outlines. The worker restores the request's objects from them. */
       readonly texts?: OutlinedTexts
       /** Returns large objects as JSON text. */
-      readonly isForPage?: boolean
+      readonly isForRenderer?: boolean
       /** The request's object is an admitted workload, and only its Pod is traced. */
       readonly isPodOnly?: boolean
       readonly minor: number
@@ -74,11 +74,11 @@ export type Job =
       readonly now: number
       readonly assumeWebhooks: AssumeWebhooks
       /** Results of the `queries` from an earlier run of the same job, by key. */
-      readonly rego?: ReadonlyMap<string, RegoAnswer>
+      readonly rego?: ReadonlyMap<string, RegoResult>
     }
   | {
       readonly type: 'evaluate'
-      readonly scratch: Scratch
+      readonly playgroundInput: PlaygroundInput
       readonly request: TraceRequest
       readonly texts?: OutlinedTexts
       readonly minor: number
@@ -86,10 +86,10 @@ export type Job =
     }
   | { readonly type: 'auditFindings'; readonly start: number }
   | { readonly type: 'auditNotEvaluated'; readonly object: ObjectId }
-  | { readonly type: 'beginAudit'; readonly setup: AuditSetup }
+  | { readonly type: 'beginAudit'; readonly setup: AuditConfig }
   | {
       readonly type: 'audit'
-      readonly rego: RegoAnswers
+      readonly rego: RegoResults
       /** In a review, the top-level owner of each object. */
       readonly owners: readonly AuditedObject[]
       readonly objects: readonly KubeObject[]
@@ -99,7 +99,7 @@ export type Job =
   | {
       readonly type: 'exportAudit'
       readonly format: 'csv' | 'json' | 'sarif'
-      readonly remarks: AuditRemarks
+      readonly remarks: AuditCaveats
     }
   | FindingJob
   | { readonly type: 'findings'; readonly jobs: readonly FindingJob[] }
@@ -108,22 +108,22 @@ export type AuditJob = Extract<Job, { type: 'beginAudit' | 'audit' }>
 
 /** The data that a computation read, and the part of it that was not loaded. */
 export interface Dependencies {
-  readonly asked: readonly Dependency[]
+  readonly dependencies: readonly Dependency[]
   readonly missing: readonly Dependency[]
 }
 
-export interface Answers extends FindingAnswers {
-  readonly findings: readonly FindingAnswers[FindingJob['type']][]
+export interface JobResults extends FindingJobResults {
+  readonly findings: readonly FindingJobResults[FindingJob['type']][]
   readonly parse: Manifest
   readonly trace: Dependencies & {
     readonly trace: Trace
     /** `trace.objects` as JSON. If set, `trace.objects` is empty. */
     readonly objectsText?: string
-    readonly took: number
+    readonly durationMs: number
     /** Rego that must run before the trace is complete. */
     readonly queries: readonly RegoQuery[]
   }
-  readonly evaluate: Dependencies & { readonly answer: ScratchAnswer }
+  readonly evaluate: Dependencies & { readonly result: PlaygroundResult }
   readonly beginAudit: AuditProgress
   readonly audit: AuditProgress
   readonly auditFindings: readonly AuditFinding[]

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { whoRefused, whoWarned } from '#shared/admission/trace/attribution.ts'
+import { attributeDenial, attributeWarning } from '#shared/admission/trace/attribution.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
-import type { Observation } from './dryRun.ts'
-import { observe } from './observe.ts'
+import type { DryRunResponse } from './dryRun.ts'
+import { mergeDryRun } from './observe.ts'
 
-const step = (over: Partial<TraceStep>): TraceStep => ({
+const step = (overrides: Partial<TraceStep>): TraceStep => ({
   phase: 'validatingPolicy',
   kind: 'ValidatingAdmissionPolicy',
   name: 'p',
@@ -12,12 +12,12 @@ const step = (over: Partial<TraceStep>): TraceStep => ({
   outcome: 'passed',
   certainty: 'predicted',
   reason: 'r',
-  ...over,
+  ...overrides,
 })
 const hook = (webhook: string, phase: 'mutatingWebhook' | 'validatingWebhook' = 'mutatingWebhook') =>
   step({ phase, kind: 'WebhookConfiguration', name: 'c', webhook, outcome: 'called', certainty: 'unknown' })
 
-const trace = (steps: readonly TraceStep[], over: Partial<Trace> = {}): Trace => ({
+const trace = (steps: readonly TraceStep[], overrides: Partial<Trace> = {}): Trace => ({
   verdict: 'allowed',
   status: null,
   steps,
@@ -26,11 +26,11 @@ const trace = (steps: readonly TraceStep[], over: Partial<Trace> = {}): Trace =>
   objects: [{ kind: 'ConfigMap', metadata: { name: 'x' }, data: { a: '1' } }],
   assumptions: [],
   gaps: [],
-  wishes: [],
-  ...over,
+  dependencies: [],
+  ...overrides,
 })
 
-const seen = (over: Partial<Observation> = {}): Observation => ({
+const response = (overrides: Partial<DryRunResponse> = {}): DryRunResponse => ({
   allowed: true,
   code: 201,
   reason: '',
@@ -38,11 +38,11 @@ const seen = (over: Partial<Observation> = {}): Observation => ({
   causes: [],
   warnings: [],
   object: { kind: 'ConfigMap', metadata: { name: 'x', uid: 'u', managedFields: [] }, data: { a: '1' } },
-  took: 1,
-  ...over,
+  durationMs: 1,
+  ...overrides,
 })
-const refused = (message: string, code = 403) =>
-  seen({ allowed: false, code, reason: 'Forbidden', message, object: null })
+const denial = (message: string, code = 403) =>
+  response({ allowed: false, code, reason: 'Forbidden', message, object: null })
 
 describe('denial attribution', () => {
   it.each([
@@ -94,70 +94,79 @@ describe('denial attribution', () => {
     ],
     ['Deployment.apps "x" is invalid: spec.selector: Required value', 422, { phase: 'schema' }],
   ])('%s', (message, code, expected) => {
-    expect(whoRefused(message, code)).toMatchObject(expected)
+    expect(attributeDenial(message, code)).toMatchObject(expected)
   })
 
   it('returns null for an unrecognized message', () => {
-    expect(whoRefused('configmaps "x" already exists', 409)).toBeNull()
-    expect(whoWarned('whatever')).toBeNull()
+    expect(attributeDenial('configmaps "x" already exists', 409)).toBeNull()
+    expect(attributeWarning('whatever')).toBeNull()
   })
 })
 
 it('confirms a correct prediction of an allowed request', () => {
-  const { trace: next, differences } = observe(trace([step({})]), seen())
+  const { trace: result, differences } = mergeDryRun(trace([step({})]), response())
   expect(differences).toEqual([])
-  expect(next).toMatchObject({ verdict: 'allowed', steps: [{ outcome: 'passed', certainty: 'observed' }] })
+  expect(result).toMatchObject({ verdict: 'allowed', steps: [{ outcome: 'passed', certainty: 'observed' }] })
 })
 
 it('attributes a change to the only called mutating webhook', () => {
   const object = { kind: 'ConfigMap', metadata: { name: 'x' }, data: { a: '2' } }
-  const { trace: next, differences } = observe(trace([hook('one')], { verdict: 'unknown' }), seen({ object }))
+  const { trace: result, differences } = mergeDryRun(
+    trace([hook('one')], { verdict: 'unknown' }),
+    response({ object }),
+  )
   expect(differences).toEqual([])
-  expect(next.steps[0]).toMatchObject({
+  expect(result.steps[0]).toMatchObject({
     outcome: 'mutated',
     certainty: 'observed',
     change: { before: 0, after: 1 },
   })
-  expect(next.steps[0]?.reason).toContain('data.a')
-  expect(next.objects.at(-1)).toEqual(object)
+  expect(result.steps[0]?.reason).toContain('data.a')
+  expect(result.objects.at(-1)).toEqual(object)
 })
 
 it('lists all candidates when several webhooks could have made a change', () => {
   const object = { kind: 'ConfigMap', metadata: { name: 'x' }, data: { a: '2' } }
-  const { trace: next } = observe(trace([hook('one'), hook('two')]), seen({ object }))
-  expect(next.steps.map(({ outcome }) => outcome)).toEqual(['passed', 'passed'])
-  expect(next.steps[1]?.reason).toMatch(/At least one of one, two changed data\.a/)
-  expect(next.steps[1]?.change?.among).toEqual(['one', 'two'])
+  const { trace: result } = mergeDryRun(trace([hook('one'), hook('two')]), response({ object }))
+  expect(result.steps.map(({ outcome }) => outcome)).toEqual(['passed', 'passed'])
+  expect(result.steps[1]?.reason).toMatch(/At least one of one, two changed data\.a/)
+  expect(result.steps[1]?.change?.among).toEqual(['one', 'two'])
 })
 
 it('ignores server-assigned metadata', () => {
   const metadata = { name: 'x', uid: 'u', creationTimestamp: 'now', generation: 1, managedFields: [] }
   const object = { kind: 'ConfigMap', metadata, data: { a: '2' } }
-  const { trace: next } = observe(trace([hook('one')]), seen({ object }))
-  expect(next.objects.at(-1)).toEqual({ kind: 'ConfigMap', metadata: { name: 'x' }, data: { a: '2' } })
+  const { trace: result } = mergeDryRun(trace([hook('one')]), response({ object }))
+  expect(result.objects.at(-1)).toEqual({ kind: 'ConfigMap', metadata: { name: 'x' }, data: { a: '2' } })
 })
 
 it('reports an unexplained change as a difference', () => {
   const object = { kind: 'ConfigMap', metadata: { name: 'x' }, data: { a: '2' } }
-  const { differences } = observe(trace([step({})]), seen({ object }))
+  const { differences } = mergeDryRun(trace([step({})]), response({ object }))
   expect(differences).toEqual([expect.stringContaining('data.a')])
 })
 
 it('ignores random name suffixes', () => {
-  const named = (name: string) => ({ kind: 'Pod', metadata: { name: 'x' }, spec: { volumes: [{ name }] } })
-  const predicted = trace([step({})], { objects: [named('token-xxxxx')] })
-  expect(observe(predicted, seen({ object: named('token-b4n2z') })).differences).toEqual([])
-  expect(observe(predicted, seen({ object: named('other-b4n2z') })).differences).toHaveLength(1)
+  const podWithVolume = (name: string) => ({
+    kind: 'Pod',
+    metadata: { name: 'x' },
+    spec: { volumes: [{ name }] },
+  })
+  const predicted = trace([step({})], { objects: [podWithVolume('token-xxxxx')] })
+  expect(mergeDryRun(predicted, response({ object: podWithVolume('token-b4n2z') })).differences).toEqual([])
+  expect(mergeDryRun(predicted, response({ object: podWithVolume('other-b4n2z') })).differences).toHaveLength(
+    1,
+  )
 })
 
 it('marks steps before a denial as passed and later steps as not reached', () => {
   const steps = [hook('one'), hook('two'), step({})]
-  const { trace: next, differences } = observe(
+  const { trace: result, differences } = mergeDryRun(
     trace(steps, { verdict: 'unknown' }),
-    refused('admission webhook "two" denied the request: no'),
+    denial('admission webhook "two" denied the request: no'),
   )
   expect(differences).toEqual([])
-  expect(next).toMatchObject({
+  expect(result).toMatchObject({
     verdict: 'denied',
     status: { code: 403 },
     steps: [
@@ -173,60 +182,70 @@ it.each([
     'a different step denies',
     { verdict: 'denied' as const },
     step({ outcome: 'denied' }),
-    refused('violates PodSecurity "x"'),
+    denial('violates PodSecurity "x"'),
     /denied by PodSecurity, but Gatehouse predicted a denial by /,
   ],
   [
     'a denial is unexpected',
     {},
     step({}),
-    refused(`ValidatingAdmissionPolicy 'p' with binding 'b' denied request: n`),
+    denial(`ValidatingAdmissionPolicy 'p' with binding 'b' denied request: n`),
     /predicted that the request would be allowed/,
   ],
   [
     'a predicted denial does not occur',
     { verdict: 'denied' as const },
     step({ outcome: 'denied' }),
-    seen(),
+    response(),
     /predicted a denial/,
   ],
-  ['the server does not warn', { warnings: ['w'] }, step({}), seen(), /Predicted warning not returned: w/],
-  ['the server warns', {}, step({}), seen({ warnings: ['new'] }), /Unexpected warning: new/],
-])('reports a difference when %s', (_name, over, only, observation, expected) => {
-  const { differences } = observe(trace([only], over), observation)
+  [
+    'the server does not warn',
+    { warnings: ['w'] },
+    step({}),
+    response(),
+    /Predicted warning not returned: w/,
+  ],
+  ['the server warns', {}, step({}), response({ warnings: ['new'] }), /Unexpected warning: new/],
+])('reports a difference when %s', (_name, overrides, singleStep, dryRunResponse, expected) => {
+  const { differences } = mergeDryRun(trace([singleStep], overrides), dryRunResponse)
   expect(differences.join(' ')).toMatch(expected)
 })
 
 it('attributes a policy warning to its step', () => {
   const warning = `Validation failed for ValidatingAdmissionPolicy 'p' with binding 'b': odd`
-  const { trace: next, differences } = observe(
+  const { trace: result, differences } = mergeDryRun(
     trace([step({ binding: 'b', outcome: 'unknown' })]),
-    seen({ warnings: [warning] }),
+    response({ warnings: [warning] }),
   )
-  expect(next.steps[0]).toMatchObject({ outcome: 'warned', certainty: 'observed' })
+  expect(result.steps[0]).toMatchObject({ outcome: 'warned', certainty: 'observed' })
   expect(differences).toEqual([])
 })
 
 it('removes the dry run hint from an observed webhook', () => {
   const matchReason = 'Matches rules[0] (pods).'
   const reason = `${matchReason} Run a dry run to see the webhook’s response.`
-  const [one] = observe(trace([{ ...hook('one'), reason, matchReason }], { verdict: 'unknown' }), seen())
-    .trace.steps
-  expect(one?.reason).toBe('Passed. The API server allowed the request. Matches rules[0] (pods).')
+  const [first] = mergeDryRun(
+    trace([{ ...hook('one'), reason, matchReason }], { verdict: 'unknown' }),
+    response(),
+  ).trace.steps
+  expect(first?.reason).toBe('Passed. The API server allowed the request. Matches rules[0] (pods).')
 })
 
 it('notes that an ignored failure or a non-match also looks like a pass', () => {
-  const open = { ...hook('one'), failurePolicy: 'Ignore' }
-  expect(observe(trace([open]), seen()).trace.steps[0]?.reason).toMatch(
+  const failOpen = { ...hook('one'), failurePolicy: 'Ignore' }
+  expect(mergeDryRun(trace([failOpen]), response()).trace.steps[0]?.reason).toMatch(
     /, or the call failed and was ignored/,
   )
   const unknown = step({ outcome: 'unknown', certainty: 'unknown' })
-  expect(observe(trace([unknown]), seen()).trace.steps[0]?.reason).toMatch(/either passed or did not match/)
+  expect(mergeDryRun(trace([unknown]), response()).trace.steps[0]?.reason).toMatch(
+    /either passed or did not match/,
+  )
 })
 
 it('marks an ignored evaluation error as observed', () => {
   const failing = step({ outcome: 'error', certainty: 'unknown', reason: 'It cannot be evaluated.' })
-  expect(observe(trace([failing]), seen()).trace.steps[0]).toMatchObject({
+  expect(mergeDryRun(trace([failing]), response()).trace.steps[0]).toMatchObject({
     outcome: 'error',
     certainty: 'observed',
     reason: 'It cannot be evaluated. The API server allowed the request.',
@@ -236,15 +255,16 @@ it('marks an ignored evaluation error as observed', () => {
 describe('a denial by a binding with several parameters', () => {
   const text = `ValidatingAdmissionPolicy 'p' with binding 'b' denied request: no`
   const status = { code: 422, reason: 'Invalid', message: text }
-  const of = (param: string, over: Partial<TraceStep> = {}) => step({ binding: 'b', param, ...over })
-  const stepsOf = (steps: readonly TraceStep[]) =>
-    observe(trace(steps, { verdict: 'unknown' }), refused(text, 422)).trace.steps
+  const build = (param: string, overrides: Partial<TraceStep> = {}) =>
+    step({ binding: 'b', param, ...overrides })
+  const observeSteps = (steps: readonly TraceStep[]) =>
+    mergeDryRun(trace(steps, { verdict: 'unknown' }), denial(text, 422)).trace.steps
 
   it('prefers the step that predicted the same message', () => {
-    const steps = stepsOf([
-      of('a'),
-      of('b', { outcome: 'denied', status: { ...status, message: 'other' } }),
-      of('c', { outcome: 'denied', status }),
+    const steps = observeSteps([
+      build('a'),
+      build('b', { outcome: 'denied', status: { ...status, message: 'other' } }),
+      build('c', { outcome: 'denied', status }),
     ])
     expect(steps.map(({ outcome, certainty }) => `${outcome} ${certainty}`)).toEqual([
       'passed predicted',
@@ -254,7 +274,7 @@ describe('a denial by a binding with several parameters', () => {
   })
 
   it('falls back to the step with an unknown outcome', () => {
-    const steps = stepsOf([of('a'), of('b', { outcome: 'unknown', certainty: 'unknown' })])
+    const steps = observeSteps([build('a'), build('b', { outcome: 'unknown', certainty: 'unknown' })])
     expect(steps.map(({ outcome, certainty }) => `${outcome} ${certainty}`)).toEqual([
       'passed predicted',
       'denied observed',
@@ -262,9 +282,9 @@ describe('a denial by a binding with several parameters', () => {
   })
 
   it('adds a separate step if the parameter is ambiguous', () => {
-    const steps = stepsOf([
-      of('a'),
-      of('b'),
+    const steps = observeSteps([
+      build('a'),
+      build('b'),
       step({ name: 'q', phase: 'validatingWebhook', webhook: 'w', outcome: 'called' }),
     ])
     expect(steps.map(({ outcome }) => outcome)).toEqual(['passed', 'passed', 'called', 'denied'])
@@ -289,28 +309,28 @@ describe('denial messages', () => {
     })
 
   it('reports no difference if the message matches, even with an unknown verdict', () => {
-    expect(observe(trace([predicted(text)], { verdict: 'unknown' }), refused(text, 422)).differences).toEqual(
-      [],
-    )
+    expect(
+      mergeDryRun(trace([predicted(text)], { verdict: 'unknown' }), denial(text, 422)).differences,
+    ).toEqual([])
   })
 
   it('reports both messages if they differ', () => {
-    const { differences } = observe(trace([predicted('else')], { verdict: 'unknown' }), refused(text, 422))
+    const { differences } = mergeDryRun(trace([predicted('else')], { verdict: 'unknown' }), denial(text, 422))
     expect(differences).toEqual([`The denial message differs. API server: ${text} Predicted: else`])
   })
 
   it('ignores the network error at the end of a failed call', () => {
-    const of = (end: string) =>
+    const build = (end: string) =>
       `failed calling webhook "w": failed to call webhook: Post "https://w.a.svc:443/?timeout=1s": ${end}`
     const call = {
       ...hook('w'),
       outcome: 'denied' as const,
       certainty: 'predicted' as const,
-      status: { code: 500, reason: '', message: of('no endpoints') },
+      status: { code: 500, reason: '', message: build('no endpoints') },
     }
-    const { differences } = observe(
+    const { differences } = mergeDryRun(
       trace([call], { verdict: 'denied', status: call.status }),
-      refused(of('refused'), 500),
+      denial(build('refused'), 500),
     )
     expect(differences).toEqual([])
   })
@@ -318,15 +338,15 @@ describe('denial messages', () => {
 
 it('clears isNotReached on steps that the dry run reached', () => {
   const first = step({ name: 'q', phase: 'builtIn', kind: 'ResourceQuota', outcome: 'denied' })
-  const behind = step({ outcome: 'skipped', isNotReached: true, binding: 'b' })
-  const steps = [first, behind]
-  const allowed = observe(trace(steps, { verdict: 'denied' }), seen())
-  expect(allowed.trace.steps.map(each => [each.outcome, each.isNotReached ?? false])).toEqual([
+  const later = step({ outcome: 'skipped', isNotReached: true, binding: 'b' })
+  const steps = [first, later]
+  const allowed = mergeDryRun(trace(steps, { verdict: 'denied' }), response())
+  expect(allowed.trace.steps.map(item => [item.outcome, item.isNotReached ?? false])).toEqual([
     ['passed', false],
     ['passed', false],
   ])
   const text = `ValidatingAdmissionPolicy 'p' with binding 'b' denied request: no`
-  const other = observe(trace(steps, { verdict: 'denied' }), refused(text, 422))
+  const other = mergeDryRun(trace(steps, { verdict: 'denied' }), denial(text, 422))
   expect(other.trace.steps).toMatchObject([
     { outcome: 'passed', certainty: 'observed' },
     { outcome: 'denied', certainty: 'observed', status: { message: text } },
@@ -342,41 +362,41 @@ describe('policy warnings', () => {
     ['predicted', { outcome: 'warned' }],
     ['unknown', { outcome: 'unknown', certainty: 'unknown' }],
     ['predicted to be skipped', { outcome: 'skipped', isNotReached: true }],
-  ])('marks the step as warned if it was %s', (_name, over) => {
-    const { trace: next } = observe(
-      trace([limits, step({ binding: 'b', ...over })], { verdict: 'unknown' }),
+  ])('marks the step as warned if it was %s', (_name, overrides) => {
+    const { trace: result } = mergeDryRun(
+      trace([limits, step({ binding: 'b', ...overrides })], { verdict: 'unknown' }),
       {
-        ...refused(other, 422),
+        ...denial(other, 422),
         warnings: [warning],
       },
     )
-    expect(next.steps[1]).toMatchObject({ outcome: 'warned', certainty: 'observed' })
-    expect(next.steps[1]?.isNotReached).toBeUndefined()
+    expect(result.steps[1]).toMatchObject({ outcome: 'warned', certainty: 'observed' })
+    expect(result.steps[1]?.isNotReached).toBeUndefined()
   })
 
   it('does not expect a warning from a policy that was not reached', () => {
-    const { differences } = observe(
+    const { differences } = mergeDryRun(
       trace([hook('w'), step({ binding: 'b', outcome: 'warned' })], {
         verdict: 'unknown',
         warnings: [warning],
       }),
-      refused('admission webhook "w" denied the request: no'),
+      denial('admission webhook "w" denied the request: no'),
     )
     expect(differences).toEqual([])
   })
 
   it('marks the step as passed if a predicted warning is not returned', () => {
-    const { trace: next } = observe(
+    const { trace: result } = mergeDryRun(
       trace([step({ binding: 'b', outcome: 'warned' })], { warnings: [warning] }),
-      seen(),
+      response(),
     )
-    expect(next.steps[0]).toMatchObject({ outcome: 'passed', certainty: 'observed' })
+    expect(result.steps[0]).toMatchObject({ outcome: 'passed', certainty: 'observed' })
   })
 })
 
 it('attributes a timeout to the called webhooks, or reports unknown if there are none', () => {
-  const timeout = refused('Timeout: request did not complete within requested timeout', 504)
-  const { steps } = observe(trace([{ ...hook('slow'), timeoutSeconds: 30 }]), timeout).trace
+  const timeout = denial('Timeout: request did not complete within requested timeout', 504)
+  const { steps } = mergeDryRun(trace([{ ...hook('slow'), timeoutSeconds: 30 }]), timeout).trace
   expect(steps.at(-1)?.reason).toContain('slow (timeout 30 s)')
-  expect(observe(trace([step({})]), timeout).trace.verdict).toBe('unknown')
+  expect(mergeDryRun(trace([step({})]), timeout).trace.verdict).toBe('unknown')
 })

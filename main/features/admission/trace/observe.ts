@@ -1,12 +1,12 @@
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
-import { changesOf, compare, withoutServerFields } from '#shared/diff/index.ts'
+import { compare, listChanges, withoutServerFields } from '#shared/diff/index.ts'
 import { formatPath, isMapping, type JsonObject, type KubeObject } from '#shared/kube/index.ts'
-import { isTimeout, type Observation } from './dryRun.ts'
+import { type DryRunResponse, isTimeout } from './dryRun.ts'
 import { withObservedRules } from './observedRules.ts'
-import { observed, stepsOfAllowed, stepsOfDenied, timedOut } from './observedSteps.ts'
+import { applyAllowedResult, applyDeniedResult, applyTimeout, markObserved } from './observedSteps.ts'
 import { withWarnings } from './observedWarnings.ts'
 
-export interface Observed {
+export interface DryRunComparison {
   readonly trace: Trace
   /** User-facing descriptions of where the dry run differs from the prediction. */
   readonly differences: readonly string[]
@@ -16,27 +16,27 @@ export interface Observed {
 const maxFields = 6
 
 /** Merges the result of a dry run into the predicted trace. */
-export function observe(trace: Trace, observation: Observation): Observed {
+export function mergeDryRun(trace: Trace, response: DryRunResponse): DryRunComparison {
   const differences: string[] = []
-  const { allowed, code, reason, message } = observation
+  const { allowed, code, reason, message } = response
   if (isTimeout(message))
-    return { trace: timedOut(trace, observation), differences: ['The dry run timed out.'] }
+    return { trace: applyTimeout(trace, response), differences: ['The dry run timed out.'] }
   const steps = allowed
-    ? stepsOfAllowed(trace, observation, differences)
-    : stepsOfDenied(trace, observation, differences)
-  const attributed = withObservedRules(steps, observation, differences)
-  const warned = withWarnings(trace, attributed, observation.warnings, differences)
-  const stored = allowed ? withStored(trace, warned, observation.object, differences) : null
-  const { pods: _predicted, ...own } = trace
+    ? applyAllowedResult(trace, response, differences)
+    : applyDeniedResult(trace, response, differences)
+  const attributed = withObservedRules(steps, response, differences)
+  const stepsWithWarnings = withWarnings(trace, attributed, response.warnings, differences)
+  const stored = allowed ? withStored(trace, stepsWithWarnings, response.object, differences) : null
+  const { pods: _predicted, ...workloadTrace } = trace
   return {
     differences,
     trace: {
-      ...own,
+      ...workloadTrace,
       verdict: allowed ? 'allowed' : 'denied',
       status: allowed ? null : { code, reason, message },
-      steps: stored?.steps ?? warned,
+      steps: stored?.steps ?? stepsWithWarnings,
       objects: stored?.objects ?? trace.objects,
-      warnings: observation.warnings,
+      warnings: response.warnings,
     },
   }
 }
@@ -51,26 +51,28 @@ function withStored(
   const predicted = trace.objects.at(-1) ?? null
   if (object === null || predicted === null) return { steps, objects: trace.objects }
   const fields = differingFields(predicted, object)
-  const objects = [...trace.objects, withoutAssigned(object, predicted)]
+  const objects = [...trace.objects, omitServerMetadata(object, predicted)]
   if (fields.length === 0) return { steps, objects }
-  const called = trace.steps.flatMap((step, at) => (mayHaveChanged(step) ? [at] : []))
+  const mutatorIndexes = trace.steps.flatMap((step, index) => (mayHaveChanged(step) ? [index] : []))
   const change = { before: trace.objects.length - 1, after: trace.objects.length }
-  const [only] = called
-  if (only === undefined) {
-    differences.push(`The dry run returned different values than predicted for ${named(fields)}.`)
+  const [firstIndex] = mutatorIndexes
+  if (firstIndex === undefined) {
+    differences.push(`The dry run returned different values than predicted for ${formatFields(fields)}.`)
     return { steps, objects }
   }
-  if (called.length === 1) {
-    const reason = `The dry run shows that this step changed ${named(fields)}.`
-    const step = { ...observed(steps[only] as TraceStep, 'mutated', reason), change }
-    return { steps: steps.with(only, step), objects }
+  if (mutatorIndexes.length === 1) {
+    const reason = `The dry run shows that this step changed ${formatFields(fields)}.`
+    const step = { ...markObserved(steps[firstIndex] as TraceStep, 'mutated', reason), change }
+    return { steps: steps.with(firstIndex, step), objects }
   }
-  const among = [...new Set(called.map(at => trace.steps[at]?.webhook ?? trace.steps[at]?.name ?? ''))]
-  const reason = `At least one of ${among.join(', ')} changed ${named(fields)}. The dry run does not show which one made the change.`
-  const marked = steps.map((step, at) => (called.includes(at) ? { ...step, reason } : step))
-  const last = called.at(-1) ?? only
+  const candidates = [
+    ...new Set(mutatorIndexes.map(index => trace.steps[index]?.webhook ?? trace.steps[index]?.name ?? '')),
+  ]
+  const reason = `At least one of ${candidates.join(', ')} changed ${formatFields(fields)}. The dry run does not show which one made the change.`
+  const marked = steps.map((step, index) => (mutatorIndexes.includes(index) ? { ...step, reason } : step))
+  const last = mutatorIndexes.at(-1) ?? firstIndex
   return {
-    steps: marked.with(last, { ...(marked[last] as TraceStep), change: { ...change, among } }),
+    steps: marked.with(last, { ...(marked[last] as TraceStep), change: { ...change, among: candidates } }),
     objects,
   }
 }
@@ -83,19 +85,19 @@ export function mayHaveChanged({ phase, outcome }: TraceStep): boolean {
 
 /** The paths at which two objects differ, except server-set fields. */
 export function differingFields(predicted: JsonObject, stored: JsonObject): readonly string[] {
-  const bare = (object: JsonObject): KubeObject => withoutServerFields(object as unknown as KubeObject)
-  const before = bare(predicted)
-  const after = withPlaceholderSuffix(bare(stored), generatedPrefixes(before, new Set()))
-  return changesOf(compare(before, after)).map(({ path }) => formatPath(path))
+  const normalize = (object: JsonObject): KubeObject => withoutServerFields(object as unknown as KubeObject)
+  const before = normalize(predicted)
+  const after = withPlaceholderSuffix(normalize(stored), generatedPrefixes(before, new Set()))
+  return listChanges(compare(before, after)).map(({ path }) => formatPath(path))
 }
 
 /** The placeholder for the random suffix of a generated name. */
-const drawn = 'xxxxx'
+const suffixPlaceholder = 'xxxxx'
 
 /** Prefixes of names that get a random suffix. */
 function generatedPrefixes(value: unknown, into: Set<string>): ReadonlySet<string> {
   if (typeof value === 'string') {
-    if (value.endsWith(drawn)) into.add(value.slice(0, -drawn.length))
+    if (value.endsWith(suffixPlaceholder)) into.add(value.slice(0, -suffixPlaceholder.length))
   } else if (typeof value === 'object' && value !== null)
     for (const item of Object.values(value)) generatedPrefixes(item, into)
   return into
@@ -104,8 +106,8 @@ function generatedPrefixes(value: unknown, into: Set<string>): ReadonlySet<strin
 function withPlaceholderSuffix(value: unknown, names: ReadonlySet<string>): unknown {
   if (names.size === 0) return value
   if (typeof value === 'string') {
-    const beginning = value.slice(0, -drawn.length)
-    return names.has(beginning) && /[a-z0-9]{5}$/.test(value) ? `${beginning}${drawn}` : value
+    const prefix = value.slice(0, -suffixPlaceholder.length)
+    return names.has(prefix) && /[a-z0-9]{5}$/.test(value) ? `${prefix}${suffixPlaceholder}` : value
   }
   if (Array.isArray(value)) return value.map(item => withPlaceholderSuffix(item, names))
   if (typeof value !== 'object' || value === null) return value
@@ -114,20 +116,21 @@ function withPlaceholderSuffix(value: unknown, names: ReadonlySet<string>): unkn
   )
 }
 
-function named(fields: readonly string[]): string {
-  const shown = fields.slice(0, maxFields).join(', ')
-  const more = fields.length - maxFields
-  return more > 0 ? `${shown} and ${more} more fields` : shown
+function formatFields(fields: readonly string[]): string {
+  const listed = fields.slice(0, maxFields).join(', ')
+  const omitted = fields.length - maxFields
+  return omitted > 0 ? `${listed} and ${omitted} more fields` : listed
 }
 
 /** Removes the UID, timestamps and generation, which the API server sets outside admission. */
-function withoutAssigned(object: JsonObject, predicted: JsonObject): JsonObject {
+function omitServerMetadata(object: JsonObject, predicted: JsonObject): JsonObject {
   const { metadata } = object
   if (!isMapping(metadata)) return object
-  const written = withoutServerFields(object as unknown as KubeObject).metadata as object
+  const clientMetadata = withoutServerFields(object as unknown as KubeObject).metadata as object
   const before = isMapping(predicted.metadata) ? predicted.metadata : {}
   const rest = Object.entries(metadata).filter(
-    ([name]) => name !== 'managedFields' && (Object.hasOwn(written, name) || Object.hasOwn(before, name)),
+    ([name]) =>
+      name !== 'managedFields' && (Object.hasOwn(clientMetadata, name) || Object.hasOwn(before, name)),
   )
   return { ...object, metadata: Object.fromEntries(rest) as JsonObject }
 }

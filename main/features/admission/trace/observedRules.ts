@@ -3,8 +3,8 @@
 import { originTitle } from '#shared/admission/trace/children.ts'
 import { findMentions } from '#shared/admission/trace/mentions.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
-import type { Observation } from './dryRun.ts'
-import { observed } from './observedSteps.ts'
+import type { DryRunResponse } from './dryRun.ts'
+import { markObserved } from './observedSteps.ts'
 
 type Effect = 'denied' | 'warned'
 
@@ -21,8 +21,8 @@ function messagesByRule(
 ): ReadonlyMap<TraceStep, readonly string[]> {
   const messages = new Map<TraceStep, readonly string[]>()
   for (const text of texts)
-    for (const same of Map.groupBy(findMentions(text, rules), ({ start }) => start).values()) {
-      const [best] = same.toSorted((one, other) => rankOf(one.rule, effect) - rankOf(other.rule, effect))
+    for (const candidates of Map.groupBy(findMentions(text, rules), ({ start }) => start).values()) {
+      const [best] = candidates.toSorted((a, b) => rankOf(a.rule, effect) - rankOf(b.rule, effect))
       if (best !== undefined) messages.set(best.rule, [...(messages.get(best.rule) ?? []), best.message])
     }
   return messages
@@ -41,24 +41,24 @@ function withPatternPath(step: TraceStep, message: string): TraceStep {
   return { ...step, evidence: [{ field: step.field ?? '', operands: [], paths: [path] }] }
 }
 
-function reported(
+function markReported(
   rule: TraceStep,
   effect: Effect,
   messages: readonly string[],
   differences: string[],
 ): TraceStep {
-  if (rule.outcome === effect) return observed(rule, effect, rule.reason)
+  if (rule.outcome === effect) return markObserved(rule, effect, rule.reason)
   const message = messages.join('\n')
   if (rule.certainty !== 'unknown' && rule.origin !== undefined)
     differences.push(`Gatehouse did not predict that ${originTitle(rule.origin)} would fail: ${message}`)
-  return withPatternPath(observed(rule, effect, message), message)
+  return withPatternPath(markObserved(rule, effect, message), message)
 }
 
 /**
  * Updates a rule that the response does not mention. Ignored call failures and audit-only rules leave no
  * evidence.
  */
-function unreported(rule: TraceStep, webhook: TraceStep): TraceStep {
+function markUnreported(rule: TraceStep, webhook: TraceStep): TraceStep {
   if (webhook.isNotReached) return rule.outcome === 'notMatched' ? rule : { ...rule, isNotReached: true }
   if (rule.outcome === 'warned' && webhook.certainty === 'observed')
     return {
@@ -78,12 +78,12 @@ function unreported(rule: TraceStep, webhook: TraceStep): TraceStep {
     }
   const couldDeny =
     rule.outcome === 'denied' || (rule.outcome === 'unknown' && rule.actions?.join() === 'Deny')
-  return hasResponded && couldDeny ? observed(rule, 'passed', 'The rule did not deny the dry run.') : rule
+  return hasResponded && couldDeny ? markObserved(rule, 'passed', 'The rule did not deny the dry run.') : rule
 }
 
 export function withObservedRules(
   steps: readonly TraceStep[],
-  { warnings }: Observation,
+  { warnings }: DryRunResponse,
   differences: string[],
 ): readonly TraceStep[] {
   const warned = messagesByRule(
@@ -97,8 +97,8 @@ export function withObservedRules(
     const denied = messagesByRule(isDenier ? [step.status?.message ?? ''] : [], step.children, 'denied')
     const children = step.children.map(rule => {
       const messages = denied.get(rule) ?? warned.get(rule)
-      if (messages === undefined) return unreported(rule, step)
-      return reported(rule, denied.has(rule) ? 'denied' : 'warned', messages, differences)
+      if (messages === undefined) return markUnreported(rule, step)
+      return markReported(rule, denied.has(rule) ? 'denied' : 'warned', messages, differences)
     })
     const names = [...denied.keys()].flatMap(({ origin }) => (origin ? originTitle(origin) : []))
     if (names.length > 0)

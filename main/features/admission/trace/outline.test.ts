@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { configMapRequest } from '#test/support/admission/request.ts'
 import { readManifest } from './manifest.ts'
-import { asText, completed, largeText, outlineOf } from './outline.ts'
+import { largeTextThreshold, outlineManifest, restoreRequest, serializeIfLarge } from './outline.ts'
 
 const text = `apiVersion: v1
 kind: ConfigMap
@@ -13,7 +13,7 @@ data: {long: text}
 const request = configMapRequest('shop', 'own')
 
 it('keeps only the fields needed to build a request', () => {
-  expect(outlineOf(readManifest(text))).toEqual({
+  expect(outlineManifest(readManifest(text))).toEqual({
     type: 'objects',
     objects: [{ object: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'own' } }, line: 1 }],
   })
@@ -24,13 +24,13 @@ it.each([
   ['metadata: [a]', { metadata: [] }],
   ['metadata: null\nkind: A', { metadata: null, kind: 'A' }],
   ['metadata: {name: {a: b}, generateName: x}', { metadata: { name: [], generateName: 'x' } }],
-])('preserves malformed field types: %s', (odd, object) => {
-  expect(outlineOf(readManifest(odd))).toMatchObject({ objects: [{ object }] })
+])('preserves malformed field types: %s', (yaml, object) => {
+  expect(outlineManifest(readManifest(yaml))).toMatchObject({ objects: [{ object }] })
 })
 
 it("restores the full object and keeps the request's namespace", () => {
-  const whole = completed(request, { object: text }, readManifest)
-  expect(whole).toEqual({
+  const restored = restoreRequest(request, { object: text }, readManifest)
+  expect(restored).toEqual({
     ...request,
     object: {
       apiVersion: 'v1',
@@ -39,20 +39,23 @@ it("restores the full object and keeps the request's namespace", () => {
       data: { long: 'text' },
     },
   })
-  expect(completed(request, undefined, readManifest)).toBe(request)
+  expect(restoreRequest(request, undefined, readManifest)).toBe(request)
 })
 
 it('restores the old object from its own manifest', () => {
   const old = text.replace('text}', 'before}')
-  const asked = { ...request, oldObject: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'own' } } }
-  const { object, oldObject } = completed(asked, { object: text, oldObject: old }, readManifest)
+  const updateRequest = {
+    ...request,
+    oldObject: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'own' } },
+  }
+  const { object, oldObject } = restoreRequest(updateRequest, { object: text, oldObject: old }, readManifest)
   expect(object).toMatchObject({ data: { long: 'text' } })
   expect(oldObject).toMatchObject({ data: { long: 'before' }, metadata: { labels: { a: 'b' } } })
 })
 
 it('serializes large objects, but not small objects or Secrets', () => {
-  const large = { kind: 'ConfigMap', data: { a: 'x'.repeat(largeText) } }
-  expect(JSON.parse(asText([large, null]) ?? '')).toEqual([large, null])
-  expect(asText([{ kind: 'ConfigMap' }])).toBeUndefined()
-  expect(asText([large, { ...large, kind: 'Secret' }])).toBeUndefined()
+  const large = { kind: 'ConfigMap', data: { a: 'x'.repeat(largeTextThreshold) } }
+  expect(JSON.parse(serializeIfLarge([large, null]) ?? '')).toEqual([large, null])
+  expect(serializeIfLarge([{ kind: 'ConfigMap' }])).toBeUndefined()
+  expect(serializeIfLarge([large, { ...large, kind: 'Secret' }])).toBeUndefined()
 })

@@ -1,10 +1,10 @@
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import { type Fields, isMapping, type JsonObject } from '#shared/kube/index.ts'
-import { type Manifest, oneObject } from './manifest.ts'
-import { holdsCredential } from './mask.ts'
+import { type Manifest, singleObject } from './manifest.ts'
+import { containsCredential } from './mask.ts'
 
 /** Above this many characters, parsed objects stay in the worker. Copying a large object blocks both threads. */
-export const largeText = 100_000
+export const largeTextThreshold = 100_000
 
 /** The manifests of a request's outlined objects. */
 export interface OutlinedTexts {
@@ -13,7 +13,7 @@ export interface OutlinedTexts {
 }
 
 /** Reduces a manifest's objects to the fields that are needed to build a request. */
-export function outlineOf(manifest: Manifest): Manifest {
+export function outlineManifest(manifest: Manifest): Manifest {
   if (manifest.type === 'invalid') return manifest
   return {
     ...manifest,
@@ -23,28 +23,28 @@ export function outlineOf(manifest: Manifest): Manifest {
 
 function outline({ apiVersion, kind, metadata }: Fields): Fields {
   return {
-    ...standIn('apiVersion', apiVersion),
-    ...standIn('kind', kind),
+    ...scalarField('apiVersion', apiVersion),
+    ...scalarField('kind', kind),
     ...(isMapping(metadata)
       ? {
           metadata: {
-            ...standIn('name', metadata.name),
-            ...standIn('namespace', metadata.namespace),
-            ...standIn('generateName', metadata.generateName),
+            ...scalarField('name', metadata.name),
+            ...scalarField('namespace', metadata.namespace),
+            ...scalarField('generateName', metadata.generateName),
           },
         }
-      : standIn('metadata', metadata)),
+      : scalarField('metadata', metadata)),
   }
 }
 
 /** Keeps a scalar field. Any other value becomes an empty list. */
-function standIn(field: string, value: unknown): Fields {
+function scalarField(field: string, value: unknown): Fields {
   if (value === undefined) return {}
   return { [field]: typeof value === 'object' && value !== null ? [] : value }
 }
 
 /** Restores a request's outlined objects from their manifests, keeping the request's name and namespace. */
-export function completed(
+export function restoreRequest(
   request: TraceRequest,
   texts: OutlinedTexts | undefined,
   read: (text: string) => Manifest,
@@ -52,28 +52,28 @@ export function completed(
   if (texts === undefined) return request
   return {
     ...request,
-    object: whole(request.object, texts.object, read),
-    oldObject: whole(request.oldObject, texts.oldObject, read),
+    object: restoreObject(request.object, texts.object, read),
+    oldObject: restoreObject(request.oldObject, texts.oldObject, read),
   }
 }
 
-function whole(
+function restoreObject(
   outlined: JsonObject | null,
   text: string | undefined,
   read: (text: string) => Manifest,
 ): JsonObject | null {
   if (text === undefined || outlined === null) return outlined
-  const found = oneObject(read(text))
-  if (found.type === 'invalid') throw new Error('The parsed input unexpectedly contains no object.')
-  const { object } = found
-  const own = isMapping(object.metadata) ? object.metadata : {}
-  const metadata = isMapping(outlined.metadata) ? { ...own, ...outlined.metadata } : object.metadata
+  const parsed = singleObject(read(text))
+  if (parsed.type === 'invalid') throw new Error('The parsed input unexpectedly contains no object.')
+  const { object } = parsed
+  const fullMetadata = isMapping(object.metadata) ? object.metadata : {}
+  const metadata = isMapping(outlined.metadata) ? { ...fullMetadata, ...outlined.metadata } : object.metadata
   return { ...object, ...(metadata === undefined ? {} : { metadata }) } as unknown as JsonObject
 }
 
 /** The objects as JSON for the renderer to parse. Undefined if they are small or must be masked. */
-export function asText(objects: readonly (JsonObject | null)[]): string | undefined {
-  if (objects.some(object => object?.kind === 'Secret' || holdsCredential(object))) return undefined
+export function serializeIfLarge(objects: readonly (JsonObject | null)[]): string | undefined {
+  if (objects.some(object => object?.kind === 'Secret' || containsCredential(object))) return undefined
   const text = JSON.stringify(objects)
-  return text.length > largeText ? text : undefined
+  return text.length > largeTextThreshold ? text : undefined
 }

@@ -1,10 +1,10 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { podRequestOf } from '#shared/admission/trace/workloadPod.ts'
+import { createPodRequest } from '#shared/admission/trace/workloadPod.ts'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import { isAppError, isCancelled } from '#shared/errors/index.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
 import { dryRun } from './dryRun.ts'
-import { observe } from './observe.ts'
+import { mergeDryRun } from './observe.ts'
 
 /** Errors that make the dry run inconclusive, such as an existing Pod or a missing controller role. */
 const inconclusive = /already exists|cannot create resource "pods"|does not support dry run/
@@ -19,7 +19,7 @@ export async function dryRunPod(
   predicted: Trace,
   signal: AbortSignal,
 ): Promise<Trace> {
-  const request = podRequestOf(workload.object, workload.namespace)
+  const request = createPodRequest(workload.object, workload.namespace)
   if (request === null) return predicted
   const unconfirmed = (reason: string): Trace => ({
     ...predicted,
@@ -29,8 +29,10 @@ export async function dryRunPod(
     ],
   })
   try {
-    const seen = await dryRun(api, request, { username: request.user.username, groups: [] }, signal)
-    return inconclusive.test(seen.message) ? unconfirmed(seen.message) : observe(predicted, seen).trace
+    const response = await dryRun(api, request, { username: request.user.username, groups: [] }, signal)
+    return inconclusive.test(response.message)
+      ? unconfirmed(response.message)
+      : mergeDryRun(predicted, response).trace
   } catch (error) {
     if (!isAppError(error) || isCancelled(error)) throw error
     return unconfirmed(error.body.message)

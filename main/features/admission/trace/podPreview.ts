@@ -6,7 +6,7 @@ import type { PodPreview } from '#shared/ipc/index.ts'
 import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import type { Traces } from './handlers.ts'
 
-interface Written {
+interface PlannedObject {
   readonly ref: ObjectRef
   readonly object: KubeObject
 }
@@ -18,13 +18,13 @@ interface Written {
 export async function previewPods(
   traces: Traces,
   api: ApiClient,
-  objects: readonly Written[],
+  objects: readonly PlannedObject[],
   signal: AbortSignal,
 ): Promise<readonly (PodPreview | null)[]> {
   const batch = traces.batch(api, { signal, isPodOnly: true })
-  const isWorkload = ({ object }: Written): boolean => workloadTemplate(object) !== undefined
+  const isWorkload = ({ object }: PlannedObject): boolean => workloadTemplate(object) !== undefined
   let outage: PodPreview | null = null
-  const preview = async ({ ref, object }: Written): Promise<PodPreview> => {
+  const preview = async ({ ref, object }: PlannedObject): Promise<PodPreview> => {
     const text = JSON.stringify(object)
     try {
       const { trace } = await batch.trace(
@@ -48,9 +48,9 @@ export async function previewPods(
     }
   }
   try {
-    for (const each of objects) if (!isWorkload(each)) batch.add(each.object)
+    for (const entry of objects) if (!isWorkload(entry)) batch.add(entry.object)
     const previews: (PodPreview | null)[] = []
-    for (const each of objects) previews.push(isWorkload(each) ? (outage ?? (await preview(each))) : null)
+    for (const entry of objects) previews.push(isWorkload(entry) ? (outage ?? (await preview(entry))) : null)
     return previews
   } finally {
     batch.close()

@@ -1,31 +1,31 @@
-import { createsOnUpdate, scaleOf, subresourceKind } from '#shared/apiserver/request/subresources.ts'
+import { createsOnUpdate, subresourceKind, toScale } from '#shared/apiserver/request/subresources.ts'
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { TraceQuestion } from '#shared/ipc/index.ts'
+import type { TraceQuery } from '#shared/ipc/index.ts'
 import {
   apiVersionOf,
   type Fields,
   type GroupVersionKind,
   isMapping,
   type JsonObject,
-  type Known,
   type KubeObject,
+  type ObjectListState,
   parseApiVersion,
   type ResourceInfo,
   stringOf,
 } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
-import type { ManifestObject, Unreadable } from './manifest.ts'
+import type { ManifestError, ManifestObject } from './manifest.ts'
 
 export interface RequestInputs {
-  readonly question: TraceQuestion
+  readonly query: TraceQuery
   readonly info: ResourceInfo
   /** The object in the manifest, if any. */
   readonly object: ManifestObject | null
   /** The existing object, if the user provided it. */
   readonly old: ManifestObject | null
   /** The existing object in the cluster. */
-  readonly stored: Known
+  readonly stored: ObjectListState
   readonly user: Subject
   readonly dryRun: boolean
   /** The API server's minor version. */
@@ -35,23 +35,23 @@ export interface RequestInputs {
 export type RequestResult =
   | { readonly type: 'request'; readonly request: TraceRequest }
   | { readonly type: 'reading' }
-  | { readonly type: 'invalid'; readonly problem: Unreadable }
+  | { readonly type: 'invalid'; readonly problem: ManifestError }
 
 /** The request's namespace and name. Missing values come from the object. */
-export function placeOf({ question, info, object }: Pick<RequestInputs, 'question' | 'info' | 'object'>): {
+export function resolveTarget({ query, info, object }: Pick<RequestInputs, 'query' | 'info' | 'object'>): {
   readonly namespace: string
   readonly name: string
 } {
   const metadata = metadataOf(object)
-  const isCreate = question.operation === 'CREATE' && question.subresource === ''
-  const ownName = stringOf(metadata.name)
-  const name = isCreate ? ownName || question.name : question.name || ownName
+  const isCreate = query.operation === 'CREATE' && query.subresource === ''
+  const objectName = stringOf(metadata.name)
+  const name = isCreate ? objectName || query.name : query.name || objectName
   if (!info.namespaced) return { namespace: '', name }
-  return { namespace: question.namespace || stringOf(metadata.namespace) || 'default', name }
+  return { namespace: query.namespace || stringOf(metadata.namespace) || 'default', name }
 }
 
 /** Whether the existing object must be read from the cluster. */
-export function needsStored({ operation, object, old, subresource, name }: TraceQuestion): boolean {
+export function needsStored({ operation, object, old, subresource, name }: TraceQuery): boolean {
   if (old !== undefined) return false
   if (object.type === 'stored') return operation !== 'CONNECT'
   if (operation === 'UPDATE') return object.type === 'text'
@@ -59,68 +59,68 @@ export function needsStored({ operation, object, old, subresource, name }: Trace
 }
 
 /** Builds the request, or explains why it is invalid. */
-export function requestOf(inputs: RequestInputs): RequestResult {
-  const { question, info } = inputs
-  const kind = requestKind(info, question.subresource)
+export function buildTraceRequest(inputs: RequestInputs): RequestResult {
+  const { query, info } = inputs
+  const kind = requestKind(info, query.subresource)
   if (kind === null)
-    return refused(
+    return invalidRequest(
       'gone',
-      `The API server does not serve subresource “${question.subresource}” of ${info.resource}.`,
+      `The API server does not serve subresource “${query.subresource}” of ${info.resource}.`,
     )
-  const place = placeOf(inputs)
-  const mismatch = mismatchOf(inputs, kind, place)
+  const target = resolveTarget(inputs)
+  const mismatch = findMismatch(inputs, kind, target)
   if (mismatch !== null) return mismatch
-  if (question.object.type !== 'unknown' && question.operation !== 'CREATE' && place.name === '')
-    return refused('invalid', 'Specify the name of the object.')
-  const old = needsStored(question) ? storedObject(inputs, place.name) : givenOld(inputs)
+  if (query.object.type !== 'unknown' && query.operation !== 'CREATE' && target.name === '')
+    return invalidRequest('invalid', 'Specify the name of the object.')
+  const old = needsStored(query) ? storedObject(inputs, target.name) : providedOldObject(inputs)
   if ('type' in old) return old
-  return built(inputs, kind, place, old.object)
+  return assembleRequest(inputs, kind, target, old.object)
 }
 
-function built(
+function assembleRequest(
   inputs: RequestInputs,
   kind: GroupVersionKind,
-  place: { readonly namespace: string; readonly name: string },
+  target: { readonly namespace: string; readonly name: string },
   stored: KubeObject | null,
 ): RequestResult {
-  const { question, info, object, user, dryRun, minor } = inputs
-  const { operation, subresource } = question
-  const frame = { apiVersion: apiVersionOf(kind), kind: kind.kind, metadata: named(place, info) }
-  const sent =
+  const { query, info, object, user, dryRun, minor } = inputs
+  const { operation, subresource } = query
+  const skeleton = { apiVersion: apiVersionOf(kind), kind: kind.kind, metadata: targetMetadata(target, info) }
+  const body =
     object !== null
-      ? placed(object.object, place, info)
-      : question.object.type === 'stored' && stored !== null
-        ? withoutManaged(asSubresource(stored, subresource))
-        : frame
+      ? withTarget(object.object, target, info)
+      : query.object.type === 'stored' && stored !== null
+        ? withoutManagedFields(asSubresource(stored, subresource))
+        : skeleton
   const old = stored === null ? null : asSubresource(stored, subresource)
-  const isNew = operation === 'CREATE' || (operation === 'UPDATE' && stored === null && needsStored(question))
-  const mayCreate = subresource === '' && (question.isPatch === true || createsOnUpdate(info))
-  if (operation === 'UPDATE' && isNew && !mayCreate)
-    return refused('gone', `${info.resource} "${place.name}" not found`)
-  if (operation === 'DELETE' && stored === null && question.object.type === 'stored')
-    return refused('gone', `${info.resource} "${place.name}" not found`)
+  const isNew = operation === 'CREATE' || (operation === 'UPDATE' && stored === null && needsStored(query))
+  const canCreate = subresource === '' && (query.isPatch === true || createsOnUpdate(info))
+  if (operation === 'UPDATE' && isNew && !canCreate)
+    return invalidRequest('gone', `${info.resource} "${target.name}" not found`)
+  if (operation === 'DELETE' && stored === null && query.object.type === 'stored')
+    return invalidRequest('gone', `${info.resource} "${target.name}" not found`)
   const { group, version, resource } = info
-  const actual = isNew ? 'CREATE' : operation
+  const effectiveOperation = isNew ? 'CREATE' : operation
   return {
     type: 'request',
     request: {
-      operation: actual,
-      verb: verbOf(question, minor),
+      operation: effectiveOperation,
+      verb: verbOf(query, minor),
       resource: { group, version, resource },
       kind,
       subresource,
-      namespace: group === '' && resource === 'namespaces' ? place.name : place.namespace,
-      name: place.name,
-      object: operation === 'DELETE' ? null : asJson(sent),
+      namespace: group === '' && resource === 'namespaces' ? target.name : target.namespace,
+      name: target.name,
+      object: operation === 'DELETE' ? null : asJson(body),
       oldObject:
-        isNew || operation === 'CONNECT' ? null : asJson(old ?? (operation === 'DELETE' ? sent : frame)),
+        isNew || operation === 'CONNECT' ? null : asJson(old ?? (operation === 'DELETE' ? body : skeleton)),
       options:
         operation === 'CONNECT'
           ? null
-          : optionsOf(question.isPatch === true && isNew ? 'CREATE' : operation, dryRun),
+          : buildOptions(query.isPatch === true && isNew ? 'CREATE' : operation, dryRun),
       user,
       dryRun,
-      isObjectKnown: question.object.type !== 'unknown',
+      isObjectKnown: query.object.type !== 'unknown',
     },
   }
 }
@@ -129,100 +129,103 @@ function built(
 export function requestKind(info: ResourceInfo, subresource: string): GroupVersionKind | null {
   const { group, version, kind } = info
   if (subresource === '') return { group, version, kind }
-  const found = info.subresources.find(({ name }) => name === subresource)
-  return found === undefined ? null : subresourceKind(info, found.kind)
+  const match = info.subresources.find(({ name }) => name === subresource)
+  return match === undefined ? null : subresourceKind(info, match.kind)
 }
 
 /** Checks that the object matches the request URL. Uses the API server's error message where one exists. */
-function mismatchOf(
-  { question, info, object }: RequestInputs,
+function findMismatch(
+  { query, info, object }: RequestInputs,
   kind: GroupVersionKind,
-  place: { readonly namespace: string; readonly name: string },
+  target: { readonly namespace: string; readonly name: string },
 ): RequestResult | null {
   if (object === null) return null
-  const { apiVersion, kind: given } = object.object
-  const wanted = `${apiVersionOf(kind)} ${kind.kind}`
-  if (typeof apiVersion !== 'string' || typeof given !== 'string' || given === '')
-    return refused(
+  const { apiVersion, kind: objectKind } = object.object
+  const expected = `${apiVersionOf(kind)} ${kind.kind}`
+  if (typeof apiVersion !== 'string' || typeof objectKind !== 'string' || objectKind === '')
+    return invalidRequest(
       'invalid',
-      `The object is missing apiVersion or kind. Expected ${wanted}.`,
+      `The object is missing apiVersion or kind. Expected ${expected}.`,
       object,
       typeof apiVersion === 'string' ? 'kind' : 'apiVersion',
     )
-  if (apiVersion !== apiVersionOf(kind) || given !== kind.kind)
-    return refused(
+  if (apiVersion !== apiVersionOf(kind) || objectKind !== kind.kind)
+    return invalidRequest(
       'invalid',
-      `The object is ${apiVersion} ${given}, but the request is for ${wanted}.`,
+      `The object is ${apiVersion} ${objectKind}, but the request is for ${expected}.`,
       object,
-      given === kind.kind ? 'apiVersion' : 'kind',
+      objectKind === kind.kind ? 'apiVersion' : 'kind',
     )
   const { metadata } = object.object
   if (metadata !== undefined && metadata !== null && !isMapping(metadata))
-    return refused('invalid', 'The object’s metadata must be a mapping.', object, 'metadata')
-  const own = metadataOf(object)
-  const ownNamespace = stringOf(own.namespace)
-  if (info.namespaced && ownNamespace !== '' && ownNamespace !== place.namespace)
-    return refused(
+    return invalidRequest('invalid', 'The object’s metadata must be a mapping.', object, 'metadata')
+  const objectMetadata = metadataOf(object)
+  const objectNamespace = stringOf(objectMetadata.namespace)
+  if (info.namespaced && objectNamespace !== '' && objectNamespace !== target.namespace)
+    return invalidRequest(
       'invalid',
-      `The namespace of the object (${ownNamespace}) does not match the namespace of the request (${place.namespace}).`,
+      `The namespace of the object (${objectNamespace}) does not match the namespace of the request (${target.namespace}).`,
       object,
       'metadata.namespace',
     )
-  const ownName = stringOf(own.name)
-  if (question.operation !== 'CREATE' && ownName !== '' && ownName !== place.name)
-    return refused(
+  const objectName = stringOf(objectMetadata.name)
+  if (query.operation !== 'CREATE' && objectName !== '' && objectName !== target.name)
+    return invalidRequest(
       'invalid',
-      `The name of the object (${ownName}) does not match the name of the request (${place.name}).`,
+      `The name of the object (${objectName}) does not match the name of the request (${target.name}).`,
       object,
       'metadata.name',
     )
   return null
 }
 
-type Old = { readonly object: KubeObject | null } | Exclude<RequestResult, { type: 'request' }>
+type OldObjectResult = { readonly object: KubeObject | null } | Exclude<RequestResult, { type: 'request' }>
 
-function givenOld({ old }: RequestInputs): Old {
+function providedOldObject({ old }: RequestInputs): OldObjectResult {
   return { object: old === null ? null : (old.object as unknown as KubeObject) }
 }
 
-function storedObject({ stored, info, object, question }: RequestInputs, name: string): Old {
+function storedObject({ stored, info, object, query }: RequestInputs, name: string): OldObjectResult {
   switch (stored.state) {
     case 'loading':
       return { type: 'reading' }
     case 'unreadable':
       return { type: 'invalid', problem: { error: stored.error } }
     case 'notServed':
-      return refusedOld('gone', `The API server does not serve ${info.resource}.`)
+      return invalidOldObject('gone', `The API server does not serve ${info.resource}.`)
     case 'known': {
-      const found = stored.items.find(item => item.metadata.name === name)
-      if (found !== undefined) return { object: found }
+      const match = stored.items.find(item => item.metadata.name === name)
+      if (match !== undefined) return { object: match }
       // The object may exist outside the partial list, so use the manifest in its place.
-      if (question.operation === 'DELETE' && object !== null && stored.partial !== undefined)
+      if (query.operation === 'DELETE' && object !== null && stored.partial !== undefined)
         return { object: object.object as unknown as KubeObject }
       if (stored.partial !== undefined) return { type: 'invalid', problem: { error: stored.partial } }
-      return question.operation === 'UPDATE' && question.object.type === 'text'
+      return query.operation === 'UPDATE' && query.object.type === 'text'
         ? { object: null }
-        : refusedOld('gone', `${info.resource} "${name}" not found`)
+        : invalidOldObject('gone', `${info.resource} "${name}" not found`)
     }
   }
 }
 
-function refusedOld(kind: AppErrorBody['kind'], message: string): Exclude<Old, { object: unknown }> {
+function invalidOldObject(
+  kind: AppErrorBody['kind'],
+  message: string,
+): Exclude<OldObjectResult, { object: unknown }> {
   return { type: 'invalid', problem: { error: { kind, message } } }
 }
 
-function refused(
+function invalidRequest(
   kind: AppErrorBody['kind'],
   message: string,
-  at?: ManifestObject,
+  source?: ManifestObject,
   field?: string,
 ): RequestResult {
-  const place =
-    at === undefined ? {} : { line: at.line, column: 1, ...(field === undefined ? {} : { field }) }
-  return { type: 'invalid', problem: { error: { kind, message }, ...place } }
+  const position =
+    source === undefined ? {} : { line: source.line, column: 1, ...(field === undefined ? {} : { field }) }
+  return { type: 'invalid', problem: { error: { kind, message }, ...position } }
 }
 
-function verbOf({ operation, subresource, isPatch }: TraceQuestion, minor: number | undefined): string {
+function verbOf({ operation, subresource, isPatch }: TraceQuery, minor: number | undefined): string {
   switch (operation) {
     case 'CREATE':
       return 'create'
@@ -235,7 +238,7 @@ function verbOf({ operation, subresource, isPatch }: TraceQuestion, minor: numbe
   }
 }
 
-function optionsOf(operation: 'CREATE' | 'UPDATE' | 'DELETE', dryRun: boolean): JsonObject {
+function buildOptions(operation: 'CREATE' | 'UPDATE' | 'DELETE', dryRun: boolean): JsonObject {
   const kind = { CREATE: 'CreateOptions', UPDATE: 'UpdateOptions', DELETE: 'DeleteOptions' }[operation]
   return {
     kind,
@@ -246,25 +249,25 @@ function optionsOf(operation: 'CREATE' | 'UPDATE' | 'DELETE', dryRun: boolean): 
 }
 
 /** The object with the namespace and name from the URL, as the API server decodes it. */
-function placed(
+function withTarget(
   object: Fields,
-  place: { readonly namespace: string; readonly name: string },
+  target: { readonly namespace: string; readonly name: string },
   info: ResourceInfo,
 ): Fields {
   const metadata = isMapping(object.metadata) ? object.metadata : {}
-  const generated = stringOf(metadata.generateName) !== '' && stringOf(metadata.name) === ''
-  const { name, namespace } = named(place, info)
+  const hasGeneratedName = stringOf(metadata.generateName) !== '' && stringOf(metadata.name) === ''
+  const { name, namespace } = targetMetadata(target, info)
   return {
     ...object,
     metadata: {
       ...metadata,
-      ...(name === undefined || generated ? {} : { name }),
+      ...(name === undefined || hasGeneratedName ? {} : { name }),
       ...(namespace === undefined ? {} : { namespace }),
     },
   }
 }
 
-function named(
+function targetMetadata(
   { namespace, name }: { readonly namespace: string; readonly name: string },
   info: ResourceInfo,
 ): { readonly name?: string; readonly namespace?: string } {
@@ -272,10 +275,10 @@ function named(
 }
 
 function asSubresource(stored: KubeObject, subresource: string): Fields {
-  return subresource === 'scale' ? scaleOf(stored) : stored
+  return subresource === 'scale' ? toScale(stored) : stored
 }
 
-function withoutManaged(object: Fields): Fields {
+function withoutManagedFields(object: Fields): Fields {
   if (!isMapping(object.metadata) || object.metadata.managedFields === undefined) return object
   const { managedFields: _, ...metadata } = object.metadata
   return { ...object, metadata }
@@ -289,7 +292,7 @@ function metadataOf(object: ManifestObject | null): Fields {
 const asJson = (value: object): JsonObject => value as unknown as JsonObject
 
 /** The resource for an object in a file. Null if there is none, or if several subresources accept it. */
-export function resourceOfObject(
+export function findResourceForObject(
   resources: readonly ResourceInfo[],
   object: Fields,
   subresource: string,
@@ -300,16 +303,16 @@ export function resourceOfObject(
     info.group === group && info.version === version && info.kind === kind
   const main = resources.find(isKind)
   if (main !== undefined || subresource === '') return main ?? null
-  const taking = resources.filter(info =>
-    info.subresources.some(each => each.name === subresource && isKind(subresourceKind(info, each.kind))),
+  const candidates = resources.filter(info =>
+    info.subresources.some(entry => entry.name === subresource && isKind(subresourceKind(info, entry.kind))),
   )
-  return taking.length === 1 ? (taking[0] ?? null) : null
+  return candidates.length === 1 ? (candidates[0] ?? null) : null
 }
 
 /** The first minor version whose kubectl opens streams with a WebSocket GET by default (KEP 4006). */
-const firstOfWebSockets = 31
+const firstWebSocketMinor = 31
 
 /** The verb that kubectl of the server's version uses to connect. Before 1.31, streams began with a POST. */
-function connectVerb(subresource: string, minor: number = firstOfWebSockets): string {
-  return subresource === 'proxy' || minor >= firstOfWebSockets ? 'get' : 'create'
+function connectVerb(subresource: string, minor: number = firstWebSocketMinor): string {
+  return subresource === 'proxy' || minor >= firstWebSocketMinor ? 'get' : 'create'
 }

@@ -5,17 +5,17 @@ import { readEngines } from '#shared/admission/engines/engine.ts'
 import { causeOfStep, withChildren } from '#shared/admission/trace/children.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { AppError } from '#shared/errors/index.ts'
-import type { TraceQuestion } from '#shared/ipc/index.ts'
+import type { TraceQuery } from '#shared/ipc/index.ts'
 import { identityOf, itemsOf, type KubeObject } from '#shared/kube/index.ts'
 import { writePolicyTest } from '#shared/policy/tests/save.ts'
 import type { AdmissionWorker } from './admissionWorker.ts'
-import { wantedKey } from './keys.ts'
-import { holdsCredential } from './mask.ts'
+import { objectQueryKey } from './keys.ts'
+import { containsCredential } from './mask.ts'
 import { requireTrace, runOnce, type TraceSetup } from './runTrace.ts'
-import type { LoadedObjects, Traced } from './traceSession.ts'
+import type { LoadedObjects, TraceResult } from './traceSession.ts'
 
-const cannotSave = (why: string): AppError =>
-  new AppError({ kind: 'invalid', message: `Cannot save the test. ${why}` })
+const cannotSave = (reason: string): AppError =>
+  new AppError({ kind: 'invalid', message: `Cannot save the test. ${reason}` })
 
 const isInvolved = ({ outcome, isNotReached }: TraceStep): boolean =>
   outcome !== 'notMatched' && !isNotReached
@@ -23,14 +23,16 @@ const isInvolved = ({ outcome, isNotReached }: TraceStep): boolean =>
 const isKyverno = (deployment: KubeObject): boolean => identityOf(deployment).name.includes('kyverno')
 
 /** The step that denies the request. @throws AppError if a test could not reproduce the verdict */
-function denialOf({ verdict, steps, gaps }: Trace): TraceStep | undefined {
+function findDenial({ verdict, steps, gaps }: Trace): TraceStep | undefined {
   const reached = withChildren(steps).filter(isInvolved)
   const denial = reached.find(({ outcome, certainty }) => outcome === 'denied' && certainty !== 'unknown')
-  const open = reached.find(
+  const undecided = reached.find(
     ({ outcome, phase }) => outcome === 'unknown' && (denial === undefined || phase === 'mutatingPolicy'),
   )
-  if (open !== undefined)
-    throw cannotSave(`The result of ${open.name || open.kind} cannot be computed without a cluster.`)
+  if (undecided !== undefined)
+    throw cannotSave(
+      `The result of ${undecided.name || undecided.kind} cannot be computed without a cluster.`,
+    )
   if (verdict !== 'allowed' && verdict !== 'denied')
     throw cannotSave(gaps[0]?.message ?? 'The verdict is unknown.')
   const cause = denial && causeOfStep(denial)
@@ -40,15 +42,15 @@ function denialOf({ verdict, steps, gaps }: Trace): TraceStep | undefined {
 }
 
 /** The policies that take part in the request, and the other objects that the trace read. */
-function objectsOf(
-  { trace }: Traced,
+function collectObjects(
+  { trace }: TraceResult,
   loaded: readonly LoadedObjects[],
   api: ApiClient,
 ): readonly KubeObject[] {
-  const byKey = new Map(loaded.map(({ wanted, known }) => [wantedKey(wanted), known]))
+  const byKey = new Map(loaded.map(({ query, list }) => [objectQueryKey(query), list]))
   const { policies } = readEngines({
     served: { resources: api.discovery.get().resources, failedGroups: new Set() },
-    objects: wanted => byKey.get(wantedKey(wanted)) ?? { state: 'loading' },
+    objects: query => byKey.get(objectQueryKey(query)) ?? { state: 'loading' },
   })
   const involved = new Set<string>()
   for (const { kind, name, binding, origin } of withChildren(trace.steps).filter(isInvolved)) {
@@ -62,17 +64,17 @@ function objectsOf(
   }
   for (const { kind, ref, exceptions } of policies)
     if (involved.has(`${kind}/${ref.namespace}/${ref.name}`))
-      for (const each of exceptions.filter(({ isEnabled }) => isEnabled !== false))
-        involved.add(`${each.kind}/${each.ref.namespace}/${each.ref.name}`)
-  const objects = loaded.flatMap(({ wanted: { group, kind }, known }) => {
+      for (const exception of exceptions.filter(({ isEnabled }) => isEnabled !== false))
+        involved.add(`${exception.kind}/${exception.ref.namespace}/${exception.ref.name}`)
+  const objects = loaded.flatMap(({ query: { group, kind }, list }) => {
     // The trace reads Kyverno's Deployment for its flags, and RBAC for authorization.
-    if (group === 'rbac.authorization.k8s.io' || (kind === 'Deployment' && itemsOf(known).some(isKyverno)))
+    if (group === 'rbac.authorization.k8s.io' || (kind === 'Deployment' && itemsOf(list).some(isKyverno)))
       return []
     const isPolicy =
       /^(admissionregistration\.k8s\.io|(policies\.)?kyverno\.io|(?!config|syncset)\w+\.gatekeeper\.sh)$/.test(
         group,
       )
-    return itemsOf(known)
+    return itemsOf(list)
       .map(object => [`${kind}/${identityOf(object).namespace}/${identityOf(object).name}`, object] as const)
       .filter(([key]) => !isPolicy || involved.has(key))
   })
@@ -80,8 +82,8 @@ function objectsOf(
 }
 
 /** A custom resource needs its CRD. Built-in kinds have none. */
-async function definitionOf(
-  { info }: Traced,
+async function fetchCrd(
+  { info }: TraceResult,
   api: ApiClient,
   signal: AbortSignal,
 ): Promise<readonly KubeObject[]> {
@@ -99,32 +101,32 @@ async function definitionOf(
  * Builds the test file for a request. Non-engine webhooks are omitted and assumed to allow it.
  * @throws AppError
  */
-export async function testOf(
+export async function buildPolicyTest(
   setup: TraceSetup,
   api: ApiClient,
-  question: TraceQuestion,
-  options: { readonly thread: AdmissionWorker; readonly signal: AbortSignal },
+  query: TraceQuery,
+  options: { readonly worker: AdmissionWorker; readonly signal: AbortSignal },
 ): Promise<{ readonly name: string; readonly text: string }> {
-  const allowing = { ...question, assumeWebhooks: 'allow' } as const
-  const { state, held, loaded } = await runOnce(setup, api, allowing, { ...options, dryRun: false })
-  const traced = requireTrace(state)
-  const { request, trace } = traced
-  if (request.kind.kind !== 'Secret' && holdsCredential(request.object))
+  const testQuery = { ...query, assumeWebhooks: 'allow' } as const
+  const { state, secrets, loaded } = await runOnce(setup, api, testQuery, { ...options, dryRun: false })
+  const result = requireTrace(state)
+  const { request, trace } = result
+  if (request.kind.kind !== 'Secret' && containsCredential(request.object))
     throw cannotSave('The object contains a token.')
   if (trace.pods?.verdict === 'denied')
     throw cannotSave(
       'It would pass although the workload’s Pods are denied. Trace a Pod and save that instead.',
     )
-  const denial = denialOf(trace)
+  const denial = findDenial(trace)
   const isPolicy = (step: TraceStep): boolean => step.phase.endsWith('Policy')
   const subject =
     denial ?? withChildren(trace.steps).find(step => isPolicy(step) && step.outcome === 'passed')
   const name = subject?.origin?.constraint?.name ?? subject?.origin?.name ?? subject?.name
   const [message = ''] = denial !== undefined && isPolicy(denial) ? denial.reason.split('\n') : []
-  const hasSecrets = held.length > 0 || request.kind.kind === 'Secret'
+  const hasSecrets = secrets.length > 0 || request.kind.kind === 'Secret'
   const text = writePolicyTest({
     request,
-    objects: [...(await definitionOf(traced, api, options.signal)), ...objectsOf(traced, loaded, api)],
+    objects: [...(await fetchCrd(result, api, options.signal)), ...collectObjects(result, loaded, api)],
     verdict: denial === undefined ? 'allowed' : 'denied',
     ...(subject !== undefined &&
       subject.phase !== 'schema' && { policy: isPolicy(subject) ? (name ?? '') : subject.kind }),

@@ -1,22 +1,22 @@
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
-import type { Scratch, ScratchAnswer } from '#shared/ipc/index.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
+import type { PlaygroundInput, PlaygroundResult } from '#shared/ipc/index.ts'
 import { isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { evaluateExpression, evaluatePolicy } from '#shared/policy/playground/index.ts'
-import { oneObject, readManifest } from './manifest.ts'
+import { readManifest, singleObject } from './manifest.ts'
 
 /** Evaluates Playground input against a request. Runs in a worker, because expressions can be slow. */
-export function evaluateScratch(
-  scratch: Scratch,
+export function evaluatePlayground(
+  input: PlaygroundInput,
   request: TraceRequest,
-  world: World,
+  cluster: ClusterState,
   isCancelled: () => boolean = () => false,
-): ScratchAnswer {
-  const began = performance.now()
-  if (scratch.type === 'expression') {
-    const evaluations = evaluateExpression(scratch.text, request, world, { isCancelled })
-    return { state: 'evaluated', ...evaluations, took: performance.now() - began }
+): PlaygroundResult {
+  const start = performance.now()
+  if (input.type === 'expression') {
+    const evaluations = evaluateExpression(input.text, request, cluster, { isCancelled })
+    return { state: 'evaluated', ...evaluations, durationMs: performance.now() - start }
   }
-  const parsed = oneObject(readManifest(scratch.text))
+  const parsed = singleObject(readManifest(input.text))
   if (parsed.type === 'invalid') return { state: 'invalid', part: 'scratch', ...parsed.problem }
   const { object, line } = parsed
   if (object.kind !== 'ValidatingAdmissionPolicy' && object.kind !== 'MutatingAdmissionPolicy')
@@ -32,6 +32,6 @@ export function evaluateScratch(
     }
   const metadata = isMapping(object.metadata) ? object.metadata : {}
   const policy = { ...object, metadata: { name: '', ...metadata } } as unknown as KubeObject
-  const evaluations = evaluatePolicy(policy, request, world, { isCancelled })
-  return { state: 'evaluated', ...evaluations, took: performance.now() - began }
+  const evaluations = evaluatePolicy(policy, request, cluster, { isCancelled })
+  return { state: 'evaluated', ...evaluations, durationMs: performance.now() - start }
 }

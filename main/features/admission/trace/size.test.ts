@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Trace, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
-import { withSize } from './size.ts'
+import { applySizeLimits } from './size.ts'
 
 const step = (phase: TraceStep['phase'], outcome: TraceStep['outcome'] = 'passed'): TraceStep => ({
   phase,
@@ -11,16 +11,16 @@ const step = (phase: TraceStep['phase'], outcome: TraceStep['outcome'] = 'passed
   certainty: 'predicted',
   reason: '',
 })
-const trace = (first: TraceStep['outcome'] = 'passed'): Trace => ({
+const trace = (authorization: TraceStep['outcome'] = 'passed'): Trace => ({
   verdict: 'allowed',
   status: null,
-  steps: [step('authorization', first), step('mutatingWebhook'), step('validatingPolicy')],
+  steps: [step('authorization', authorization), step('mutatingWebhook'), step('validatingPolicy')],
   warnings: ['w'],
   auditAnnotations: { a: 'b' },
   objects: [],
   assumptions: [],
   gaps: [],
-  wishes: [],
+  dependencies: [],
 })
 const configMap = (bytes: number, operation: TraceRequest['operation'] = 'CREATE') =>
   ({
@@ -29,8 +29,8 @@ const configMap = (bytes: number, operation: TraceRequest['operation'] = 'CREATE
   }) as unknown as TraceRequest
 
 it('denies an oversized request right after authorization', () => {
-  const sized = withSize(trace(), configMap(3_200_000))
-  expect(sized).toMatchObject({
+  const result = applySizeLimits(trace(), configMap(3_200_000))
+  expect(result).toMatchObject({
     verdict: 'denied',
     status: {
       code: 413,
@@ -40,7 +40,7 @@ it('denies an oversized request right after authorization', () => {
     warnings: [],
     auditAnnotations: {},
   })
-  expect(sized.steps.map(({ phase, outcome, isNotReached }) => [phase, outcome, isNotReached])).toEqual([
+  expect(result.steps.map(({ phase, outcome, isNotReached }) => [phase, outcome, isNotReached])).toEqual([
     ['authorization', 'passed', undefined],
     ['schema', 'denied', undefined],
     ['mutatingWebhook', 'passed', true],
@@ -51,9 +51,9 @@ it('denies an oversized request right after authorization', () => {
 it.each(['denied', 'unknown'] as const)(
   'reports the size as an assumption when authorization is %s',
   outcome => {
-    const sized = withSize(trace(outcome), configMap(3_200_000))
-    expect([sized.verdict, sized.steps.length]).toEqual(['allowed', 3])
-    expect(sized.assumptions[0]).toContain('3,145,728')
+    const result = applySizeLimits(trace(outcome), configMap(3_200_000))
+    expect([result.verdict, result.steps.length]).toEqual(['allowed', 3])
+    expect(result.assumptions[0]).toContain('3,145,728')
   },
 )
 
@@ -61,11 +61,11 @@ it.each([
   ['a small object', 1000, 0],
   ['over the ConfigMap limit', 1_100_000, 1],
   ['over the etcd limit', 1_600_000, 2],
-])('adds an assumption for each exceeded limit: %s', (_what, bytes, assumptions) => {
-  const sized = withSize(trace(), configMap(bytes))
-  expect([sized.verdict, sized.assumptions.length]).toEqual(['allowed', assumptions])
+])('adds an assumption for each exceeded limit: %s', (_name, bytes, assumptions) => {
+  const result = applySizeLimits(trace(), configMap(bytes))
+  expect([result.verdict, result.assumptions.length]).toEqual(['allowed', assumptions])
 })
 
 it('ignores the object size for DELETE', () => {
-  expect(withSize(trace(), configMap(4_000_000, 'DELETE'))).toEqual(trace())
+  expect(applySizeLimits(trace(), configMap(4_000_000, 'DELETE'))).toEqual(trace())
 })

@@ -11,39 +11,39 @@ const maxDataBytes = 1024 * 1024
  * Applies size limits to a trace. An oversized request is denied before it is read. Limits that depend on
  * the mutated object are reported as assumptions.
  */
-export function withSize(trace: Trace, { operation, object }: TraceRequest): Trace {
+export function applySizeLimits(trace: Trace, { operation, object }: TraceRequest): Trace {
   if (object === null || (operation !== 'CREATE' && operation !== 'UPDATE')) return trace
   const bytes = Buffer.byteLength(JSON.stringify(object))
   if (bytes > maxRequestBytes) {
-    const { pods: _pods, ...own } = trace
-    return unread(own, bytes)
+    const { pods: _pods, ...workloadTrace } = trace
+    return rejectOversized(workloadTrace, bytes)
   }
-  const assumptions = assumptionsOf(object, bytes)
+  const assumptions = getSizeAssumptions(object, bytes)
   return assumptions.length === 0 ? trace : { ...trace, assumptions: [...trace.assumptions, ...assumptions] }
 }
 
 /** Only authorization runs before the body is read. */
-function unread(trace: Trace, bytes: number): Trace {
+function rejectOversized(trace: Trace, bytes: number): Trace {
   const authorization = trace.steps.filter(({ phase }) => phase === 'authorization')
-  const isOpen = authorization.some(({ outcome }) => outcome !== 'passed')
+  const isAuthorizationUnconfirmed = authorization.some(({ outcome }) => outcome !== 'passed')
   const status = {
     code: 413,
     reason: 'RequestEntityTooLarge',
     message: `Request entity too large: limit is ${maxRequestBytes}`,
   }
-  if (isOpen)
+  if (isAuthorizationUnconfirmed)
     return {
       ...trace,
-      assumptions: [...trace.assumptions, `${told(bytes)}, so it would be rejected with 413.`],
+      assumptions: [...trace.assumptions, `${formatSizeError(bytes)}, so it would be rejected with 413.`],
     }
-  const refused: TraceStep = {
+  const denial: TraceStep = {
     phase: 'schema',
     kind: 'request size',
     name: '',
     round: 0,
     outcome: 'denied',
     certainty: 'predicted',
-    reason: `${told(bytes)}.`,
+    reason: `${formatSizeError(bytes)}.`,
     status,
   }
   const rest = trace.steps.slice(authorization.length).map(step => ({ ...step, isNotReached: true }))
@@ -51,23 +51,23 @@ function unread(trace: Trace, bytes: number): Trace {
     ...trace,
     verdict: 'denied',
     status,
-    steps: [...authorization, refused, ...rest],
+    steps: [...authorization, denial, ...rest],
     warnings: [],
     auditAnnotations: {},
   }
 }
 
-function told(bytes: number): string {
+function formatSizeError(bytes: number): string {
   return `The request is ${formatBytes(bytes)} bytes, above the API server’s limit of ${formatBytes(maxRequestBytes)} bytes`
 }
 
-function assumptionsOf(object: NonNullable<TraceRequest['object']>, bytes: number): readonly string[] {
-  const isOfValues = object.apiVersion === 'v1' && (object.kind === 'ConfigMap' || object.kind === 'Secret')
-  const values = isOfValues ? bytesOf(object.data) + bytesOf(object.binaryData) : 0
+function getSizeAssumptions(object: NonNullable<TraceRequest['object']>, bytes: number): readonly string[] {
+  const hasDataLimit = object.apiVersion === 'v1' && (object.kind === 'ConfigMap' || object.kind === 'Secret')
+  const dataBytes = hasDataLimit ? totalBytes(object.data) + totalBytes(object.binaryData) : 0
   return [
-    ...(values > maxDataBytes
+    ...(dataBytes > maxDataBytes
       ? [
-          `The ${String(object.kind)} data is about ${formatBytes(values)} bytes, above the limit of ${formatBytes(maxDataBytes)} bytes. The API server will reject the object unless a mutation makes it smaller.`,
+          `The ${String(object.kind)} data is about ${formatBytes(dataBytes)} bytes, above the limit of ${formatBytes(maxDataBytes)} bytes. The API server will reject the object unless a mutation makes it smaller.`,
         ]
       : []),
     ...(bytes > maxEtcdBytes
@@ -78,7 +78,7 @@ function assumptionsOf(object: NonNullable<TraceRequest['object']>, bytes: numbe
   ]
 }
 
-function bytesOf(values: unknown): number {
+function totalBytes(values: unknown): number {
   if (typeof values !== 'object' || values === null) return 0
   return Object.values(values).reduce<number>(
     (sum, value) => sum + (typeof value === 'string' ? Buffer.byteLength(value) : 0),

@@ -11,20 +11,20 @@ const info: ResourceInfo = {
   ...{ group: '', version: 'v1', resource: 'configmaps', kind: 'ConfigMap', singular: '' },
   ...{ shortNames: [], categories: [], namespaced: true, verbs: [], preferred: true, subresources: [] },
 }
-const wish = {
+const dependency = {
   type: 'objects',
-  wanted: { group: '', version: 'v1', kind: 'ConfigMap', namespace: '', name: '' },
+  query: { group: '', version: 'v1', kind: 'ConfigMap', namespace: '', name: '' },
 } as const
 
 /** A map that counts full iterations. */
-class CountedObjects extends Map<string, KubeObject> {
-  walks = 0
+class CountingMap extends Map<string, KubeObject> {
+  iterations = 0
   override values() {
-    this.walks++
+    this.iterations++
     return super.values()
   }
   override entries() {
-    this.walks++
+    this.iterations++
     return super.entries()
   }
   override [Symbol.iterator]() {
@@ -32,8 +32,8 @@ class CountedObjects extends Map<string, KubeObject> {
   }
 }
 
-function stage(count: number) {
-  const objects = new CountedObjects()
+function setUp(count: number) {
+  const objects = new CountingMap()
   const log: string[] = []
   const object = (name: string, value: string): KubeObject => ({
     // List items have no `kind`.
@@ -43,7 +43,7 @@ function stage(count: number) {
     objects.set(`shop/${name}`, object(name, value))
     log.push(`shop/${name}`)
   }
-  for (let at = 0; at < count; at++) put(`c${at}`, '0')
+  for (let i = 0; i < count; i++) put(`c${i}`, '0')
   const phase = new Observable<SourcePhase>({ phase: 'live' })
   const watch: ObjectWatch = {
     ...{ phase, objects, isSynced: true, subscribe: () => () => undefined, release: () => undefined },
@@ -57,66 +57,68 @@ function stage(count: number) {
   const watches: Pick<Watches, 'objects'> = { objects: () => watch }
   const discovery = new Observable<Discovery>({ resources: [info], failures: [], readAt: 1 })
   const api = { context: 'c', discovery, session: {}, findKind: () => info } as unknown as ApiClient
-  const feed = new ClusterStateLoader({
-    ...{ api, watches, now: () => 0, clock: systemClock, told: sources => sources },
-    ...{ isDump: false, self: null, onChange: () => undefined },
+  const loader = new ClusterStateLoader({
+    ...{ api, watches, now: () => 0, clock: systemClock, wrapSources: sources => sources },
+    ...{ isSnapshot: false, self: null, onChange: () => undefined },
   })
   const remove = (name: string): void => {
     objects.delete(`shop/${name}`)
     log.push(`shop/${name}`)
   }
-  return { feed, objects, phase, put, remove }
+  return { loader, objects, phase, put, remove }
 }
 
-const objectsIn = (facts: ReturnType<ClusterStateLoader['updates']>) =>
-  facts.flatMap(fact => (fact.type === 'objects' ? [fact] : []))
+const objectUpdates = (updates: ReturnType<ClusterStateLoader['updates']>) =>
+  updates.flatMap(update => (update.type === 'objects' ? [update] : []))
 
 it('sends only the changed object without iterating over all 20,000', () => {
-  const { feed, objects, put, remove } = stage(20_000)
-  feed.load([wish])
-  expect(objectsIn(feed.updates(1))[0]?.put.length).toBe(20_000)
-  objects.walks = 0
+  const { loader, objects, put, remove } = setUp(20_000)
+  loader.load([dependency])
+  expect(objectUpdates(loader.updates(1))[0]?.upserted.length).toBe(20_000)
+  objects.iterations = 0
   const times: number[] = []
-  for (let at = 0; at < 20; at++) {
-    put(`c${at}`, 'changed')
-    const began = performance.now()
-    feed.refresh()
-    const told = objectsIn(feed.updates(1))
-    times.push(performance.now() - began)
-    expect(told.map(({ put, removed }) => [put.map(([name]) => name), removed])).toEqual([
-      [[`shop/c${at}`], []],
+  for (let i = 0; i < 20; i++) {
+    put(`c${i}`, 'changed')
+    const start = performance.now()
+    loader.refresh()
+    const updates = objectUpdates(loader.updates(1))
+    times.push(performance.now() - start)
+    expect(updates.map(({ upserted, removed }) => [upserted.map(([name]) => name), removed])).toEqual([
+      [[`shop/c${i}`], []],
     ])
   }
   remove('c7')
-  feed.refresh()
-  expect(objectsIn(feed.updates(1))).toMatchObject([{ put: [], removed: ['shop/c7'] }])
-  feed.refresh()
-  expect(objectsIn(feed.updates(1))).toEqual([])
-  expect(objects.walks).toBe(0)
-  const median = times.sort((one, other) => one - other)[10] ?? Number.POSITIVE_INFINITY
+  loader.refresh()
+  expect(objectUpdates(loader.updates(1))).toMatchObject([{ upserted: [], removed: ['shop/c7'] }])
+  loader.refresh()
+  expect(objectUpdates(loader.updates(1))).toEqual([])
+  expect(objects.iterations).toBe(0)
+  const median = times.sort((a, b) => a - b)[10] ?? Number.POSITIVE_INFINITY
   reportBudget('trace.feed-change', median, 'ms', 5)
 })
 
 it('resends everything to a new worker, and reports when the data became stale', () => {
-  const { feed, phase, put } = stage(3)
-  feed.load([wish])
-  feed.updates(1)
+  const { loader, phase, put } = setUp(3)
+  loader.load([dependency])
+  loader.updates(1)
   put('c1', 'changed')
-  feed.refresh()
-  expect(objectsIn(feed.updates(2))[0]?.put.length).toBe(3)
+  loader.refresh()
+  expect(objectUpdates(loader.updates(2))[0]?.upserted.length).toBe(3)
   phase.set({ phase: 'stale', since: 77, reason: { kind: 'unreachable', message: 'gone' } } as SourcePhase)
-  feed.refresh()
-  expect(feed.staleSince).toBe(77)
-  expect(objectsIn(feed.updates(2))).toMatchObject([{ state: { staleSince: 77 }, put: [], removed: [] }])
-  expect(feed.known(wish.wanted)).toMatchObject({ items: [{ kind: 'ConfigMap' }, {}, {}] })
+  loader.refresh()
+  expect(loader.staleSince).toBe(77)
+  expect(objectUpdates(loader.updates(2))).toMatchObject([
+    { state: { staleSince: 77 }, upserted: [], removed: [] },
+  ])
+  expect(loader.getObjects(dependency.query)).toMatchObject({ items: [{ kind: 'ConfigMap' }, {}, {}] })
 })
 
 it('resends a dependency that is released and loaded again', () => {
-  const { feed } = stage(2)
-  feed.load([wish])
-  feed.updates(1)
-  feed.load([])
-  expect(objectsIn(feed.updates(1))).toMatchObject([{ state: { state: 'loading' } }])
-  feed.load([wish])
-  expect(objectsIn(feed.updates(1))[0]?.put.length).toBe(2)
+  const { loader } = setUp(2)
+  loader.load([dependency])
+  loader.updates(1)
+  loader.load([])
+  expect(objectUpdates(loader.updates(1))).toMatchObject([{ state: { state: 'loading' } }])
+  loader.load([dependency])
+  expect(objectUpdates(loader.updates(1))[0]?.upserted.length).toBe(2)
 })

@@ -1,17 +1,23 @@
 import { type ApiClient, Reviews } from '#main/cluster/api/index.ts'
-import { type ListedObjects, type Sources, sourceOf, sourcesOf, WatchSet } from '#main/cluster/live/index.ts'
+import {
+  createSources,
+  getListSource,
+  type ListedObjects,
+  type Sources,
+  WatchSet,
+} from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
-import type { Served } from '#shared/apiserver/request/served.ts'
-import type { Dependency, SchemaKnown } from '#shared/apiserver/request/types.ts'
+import type { ServedResources } from '#shared/apiserver/request/served.ts'
+import type { Dependency, SchemaLookup } from '#shared/apiserver/request/types.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { assertNever, isAppError } from '#shared/errors/index.ts'
 import type { Discovery } from '#shared/ipc/index.ts'
-import type { GroupVersionKind, Known, KubeObject, WantedObjects } from '#shared/kube/index.ts'
+import type { GroupVersionKind, KubeObject, ObjectListState, ObjectQuery } from '#shared/kube/index.ts'
 import type { AuthorizationAnswer, Subject } from '#shared/rbac/request.ts'
-import { dependencyKey, kindKey, wantedKey } from './keys.ts'
+import { dependencyKey, kindKey, objectQueryKey } from './keys.ts'
 import type { ObjectsState, StateUpdate } from './messages.ts'
 
-export interface LoaderSetup {
+export interface LoaderOptions {
   readonly api: ApiClient
   readonly watches: Pick<Watches, 'objects'>
   /** Milliseconds since the epoch. */
@@ -19,8 +25,8 @@ export interface LoaderSetup {
   /** Set for live traces, to repeat access reviews. */
   readonly clock?: Clock
   /** Adapts the sources for a snapshot, which may be incomplete. */
-  readonly told: (sources: Sources) => Sources
-  readonly isDump: boolean
+  readonly wrapSources: (sources: Sources) => Sources
+  readonly isSnapshot: boolean
   readonly self: Subject | null
   /** Called when loaded data changes. */
   readonly onChange: () => void
@@ -28,7 +34,7 @@ export interface LoaderSetup {
 
 /** The objects under one key that were sent to the worker. */
 interface SentObjects {
-  readonly known: Known
+  readonly list: ObjectListState
   readonly state: string
   readonly items: Map<string, KubeObject>
   /** Their source, and its version when they were sent. */
@@ -41,96 +47,99 @@ interface SentObjects {
  * updates for the worker. Dependencies that are no longer needed are released.
  */
 export class ClusterStateLoader {
-  readonly #setup: LoaderSetup
-  readonly #set: WatchSet
+  readonly #options: LoaderOptions
+  readonly #watchSet: WatchSet
   readonly #reviews: Reviews
-  readonly #schemas = new Map<string, SchemaKnown>()
-  #wishes: readonly Dependency[] = []
-  #known = new Map<string, Known>()
+  readonly #schemas = new Map<string, SchemaLookup>()
+  #dependencies: readonly Dependency[] = []
+  #lists = new Map<string, ObjectListState>()
   #sentGeneration = 0
   #sentServed: Discovery | null = null
   #sentObjects = new Map<string, SentObjects>()
-  #sentSchemas = new Map<string, SchemaKnown>()
-  #sentAnswers = new Map<string, AuthorizationAnswer>()
-  #schemasOf: Discovery | null = null
+  #sentSchemas = new Map<string, SchemaLookup>()
+  #sentReviews = new Map<string, AuthorizationAnswer>()
+  #schemaDiscovery: Discovery | null = null
   #isClosed = false
 
-  constructor(setup: LoaderSetup) {
-    this.#setup = setup
-    this.#set = new WatchSet(setup.api, setup.watches, setup.onChange)
-    this.#reviews = new Reviews(setup.api.session, {
-      mayAsk: !setup.isDump,
-      onChange: setup.onChange,
-      ...(setup.clock === undefined ? {} : { clock: setup.clock }),
+  constructor(options: LoaderOptions) {
+    this.#options = options
+    this.#watchSet = new WatchSet(options.api, options.watches, options.onChange)
+    this.#reviews = new Reviews(options.api.session, {
+      isEnabled: !options.isSnapshot,
+      onChange: options.onChange,
+      ...(options.clock === undefined ? {} : { clock: options.clock }),
     })
   }
 
-  get wishes(): readonly Dependency[] {
-    return this.#wishes
+  get dependencies(): readonly Dependency[] {
+    return this.#dependencies
   }
 
   /** How many dependencies are loaded. */
-  get progress(): { readonly done: number; readonly wanted: number } {
-    const pending = this.#wishes.filter(dependency => this.#isPending(dependency)).length
-    return { done: this.#wishes.length - pending, wanted: this.#wishes.length }
+  get progress(): { readonly done: number; readonly total: number } {
+    const pending = this.#dependencies.filter(dependency => this.#isPending(dependency)).length
+    return { done: this.#dependencies.length - pending, total: this.#dependencies.length }
   }
 
   /** The current objects for a query. */
-  known(wanted: WantedObjects): Known {
-    return this.#known.get(wantedKey(wanted)) ?? { state: 'loading' }
+  getObjects(query: ObjectQuery): ObjectListState {
+    return this.#lists.get(objectQueryKey(query)) ?? { state: 'loading' }
   }
 
   /** The loaded Secrets, whose values must be masked. */
-  *heldSecrets(): Generator<KubeObject> {
-    for (const dependency of this.#wishes) {
-      if (dependency.type !== 'objects' || dependency.wanted.kind !== 'Secret') continue
-      const known = this.known(dependency.wanted)
-      if (known.state === 'known') yield* known.items
+  *loadedSecrets(): Generator<KubeObject> {
+    for (const dependency of this.#dependencies) {
+      if (dependency.type !== 'objects' || dependency.query.kind !== 'Secret') continue
+      const list = this.getObjects(dependency.query)
+      if (list.state === 'known') yield* list.items
     }
   }
 
   /** The number of loaded objects. */
   get size(): number {
     let size = 0
-    for (const known of this.#known.values()) size += sourceOf(known)?.size ?? 0
+    for (const list of this.#lists.values()) size += getListSource(list)?.size ?? 0
     return size
   }
 
   /** When the data became stale, in milliseconds since the epoch. Null if it is current. */
   get staleSince(): number | null {
-    const since = [...this.#known.values()].flatMap(known =>
-      known.state === 'known' && known.staleSince !== null ? [known.staleSince] : [],
+    const since = [...this.#lists.values()].flatMap(list =>
+      list.state === 'known' && list.staleSince !== null ? [list.staleSince] : [],
     )
     return since.length === 0 ? null : Math.min(...since)
   }
 
   /** Loads these dependencies and releases all others. */
-  load(wishes: readonly Dependency[]): void {
-    this.#wishes = wishes
+  load(dependencies: readonly Dependency[]): void {
+    this.#dependencies = dependencies
     this.refresh()
   }
 
   /** Reads the dependencies again after a change. */
   refresh(): void {
     if (this.#isClosed) return
-    const { api, now, told } = this.#setup
-    const sources = told(sourcesOf(api, this.#set, now()))
+    const { api, now, wrapSources } = this.#options
+    const sources = wrapSources(createSources(api, this.#watchSet, now()))
     this.#renewSchemas()
-    for (const dependency of this.#wishes) if (dependency.type === 'schema') this.#readSchema(dependency.kind)
-    this.#reviews.want(
-      this.#wishes.flatMap(dependency => (dependency.type === 'authorization' ? [dependency.question] : [])),
-      this.#setup.self,
+    for (const dependency of this.#dependencies)
+      if (dependency.type === 'schema') this.#readSchema(dependency.kind)
+    this.#reviews.request(
+      this.#dependencies.flatMap(dependency =>
+        dependency.type === 'authorization' ? [dependency.query] : [],
+      ),
+      this.#options.self,
     )
-    const known = new Map<string, Known>()
+    const lists = new Map<string, ObjectListState>()
     const awaitsReview = this.#awaitsReview()
-    for (const dependency of this.#wishes) {
+    for (const dependency of this.#dependencies) {
       if (dependency.type !== 'objects') continue
       // RBAC objects are only a fallback, so wait for pending access reviews first.
-      if (awaitsReview && dependency.wanted.group === 'rbac.authorization.k8s.io') continue
-      known.set(wantedKey(dependency.wanted), readWanted(sources, api, dependency.wanted))
+      if (awaitsReview && dependency.query.group === 'rbac.authorization.k8s.io') continue
+      lists.set(objectQueryKey(dependency.query), readObjects(sources, api, dependency.query))
     }
-    this.#known = known
-    this.#set.settle()
+    this.#lists = lists
+    this.#watchSet.releaseUnused()
   }
 
   /** The updates that this generation of the worker has not received. */
@@ -147,42 +156,42 @@ export class ClusterStateLoader {
   close(): void {
     this.#isClosed = true
     this.#reviews.close()
-    this.#set.close()
+    this.#watchSet.close()
   }
 
-  isKnown(dependency: Dependency): boolean {
+  isLoaded(dependency: Dependency): boolean {
     return dependency.type === 'authorization'
-      ? this.#reviews.isAnswered(dependency.question)
+      ? this.#reviews.isDone(dependency.query)
       : !this.#isPending(dependency)
   }
 
   #isPending(dependency: Dependency): boolean {
     switch (dependency.type) {
       case 'objects':
-        return this.known(dependency.wanted).state === 'loading'
+        return this.getObjects(dependency.query).state === 'loading'
       case 'schema':
         return this.#schemas.get(kindKey(dependency.kind))?.state === 'loading'
       case 'authorization':
-        return this.#reviews.isPending(dependency.question)
+        return this.#reviews.isPending(dependency.query)
       default:
         return assertNever(dependency)
     }
   }
 
   #awaitsReview(): boolean {
-    return this.#wishes.some(
-      dependency => dependency.type === 'authorization' && this.#reviews.isPending(dependency.question),
+    return this.#dependencies.some(
+      dependency => dependency.type === 'authorization' && this.#reviews.isPending(dependency.query),
     )
   }
 
   /** Reloads schemas when discovery changes. The old schemas stay until the new ones arrive. */
   #renewSchemas(): void {
-    const discovery = this.#setup.api.discovery.get()
-    if (discovery === this.#schemasOf) return
-    const isFirst = this.#schemasOf === null
-    this.#schemasOf = discovery
+    const discovery = this.#options.api.discovery.get()
+    if (discovery === this.#schemaDiscovery) return
+    const isFirst = this.#schemaDiscovery === null
+    this.#schemaDiscovery = discovery
     if (isFirst) return
-    for (const dependency of this.#wishes)
+    for (const dependency of this.#dependencies)
       if (dependency.type === 'schema') void this.#fetchSchema(dependency.kind)
   }
 
@@ -194,17 +203,17 @@ export class ClusterStateLoader {
   }
 
   async #fetchSchema(kind: GroupVersionKind): Promise<void> {
-    const { api } = this.#setup
-    const known = await api.schema(kind.group, kind.version, kind.kind).then(
-      ({ root, schemas }): SchemaKnown => ({ state: 'known', root, schemas }),
-      (error: unknown): SchemaKnown => {
+    const { api } = this.#options
+    const schema = await api.schema(kind.group, kind.version, kind.kind).then(
+      ({ root, schemas }): SchemaLookup => ({ state: 'known', root, schemas }),
+      (error: unknown): SchemaLookup => {
         if (!isAppError(error)) throw error
         return error.body.kind === 'gone' ? { state: 'none' } : { state: 'unreadable', error: error.body }
       },
     )
     if (this.#isClosed) return
-    this.#schemas.set(kindKey(kind), known)
-    this.#setup.onChange()
+    this.#schemas.set(kindKey(kind), schema)
+    this.#options.onChange()
   }
 
   #resetSent(generation: number): void {
@@ -212,15 +221,15 @@ export class ClusterStateLoader {
     this.#sentServed = null
     this.#sentObjects = new Map()
     this.#sentSchemas = new Map()
-    this.#sentAnswers = new Map()
+    this.#sentReviews = new Map()
   }
 
   #discoveryUpdates(): readonly StateUpdate[] {
-    const { api, told, now } = this.#setup
+    const { api, wrapSources, now } = this.#options
     const discovery = api.discovery.get()
     if (discovery === this.#sentServed) return []
     this.#sentServed = discovery
-    const served: Served = told(sourcesOf(api, this.#set, now())).served
+    const served: ServedResources = wrapSources(createSources(api, this.#watchSet, now())).served
     return [
       {
         type: 'served',
@@ -234,48 +243,54 @@ export class ClusterStateLoader {
 
   #objectUpdates(): readonly StateUpdate[] {
     const updates: StateUpdate[] = []
-    for (const [key, known] of this.#known) {
+    for (const [key, list] of this.#lists) {
       const before = this.#sentObjects.get(key)
-      if (before?.known === known) continue
-      const { sent, put, removed } = changesOf(known, before)
+      if (before?.list === list) continue
+      const { sent, upserted, removed } = diffObjects(list, before)
       this.#sentObjects.set(key, sent)
-      if (put.length > 0 || removed.length > 0 || before?.state !== sent.state)
-        updates.push({ type: 'objects', key, state: stateOf(known), put, removed })
+      if (upserted.length > 0 || removed.length > 0 || before?.state !== sent.state)
+        updates.push({ type: 'objects', key, state: stateOf(list), upserted, removed })
     }
     // A released key may be needed again, and the worker must not reuse its old objects.
     for (const [key, { items }] of this.#sentObjects) {
-      if (this.#known.has(key)) continue
+      if (this.#lists.has(key)) continue
       this.#sentObjects.delete(key)
-      updates.push({ type: 'objects', key, state: { state: 'loading' }, put: [], removed: [...items.keys()] })
+      updates.push({
+        type: 'objects',
+        key,
+        state: { state: 'loading' },
+        upserted: [],
+        removed: [...items.keys()],
+      })
     }
     return updates
   }
 
   #schemaUpdates(): readonly StateUpdate[] {
     const updates: StateUpdate[] = []
-    for (const [key, known] of this.#schemas) {
-      if (this.#sentSchemas.get(key) === known) continue
-      this.#sentSchemas.set(key, known)
-      updates.push({ type: 'schema', key, known })
+    for (const [key, schema] of this.#schemas) {
+      if (this.#sentSchemas.get(key) === schema) continue
+      this.#sentSchemas.set(key, schema)
+      updates.push({ type: 'schema', key, schema })
     }
     return updates
   }
 
   #reviewUpdates(): readonly StateUpdate[] {
     const updates: StateUpdate[] = []
-    for (const { question, answer } of this.#reviews.answers()) {
-      const key = dependencyKey({ type: 'authorization', question })
-      if (this.#sentAnswers.get(key) === (answer ?? undefined)) continue
-      if (answer === null) this.#sentAnswers.delete(key)
-      else this.#sentAnswers.set(key, answer)
-      updates.push({ type: 'authorization', question, answer })
+    for (const { query, result } of this.#reviews.results()) {
+      const key = dependencyKey({ type: 'authorization', query })
+      if (this.#sentReviews.get(key) === (result ?? undefined)) continue
+      if (result === null) this.#sentReviews.delete(key)
+      else this.#sentReviews.set(key, result)
+      updates.push({ type: 'authorization', request: query, result })
     }
     return updates
   }
 }
 
-function readWanted(sources: Sources, api: ApiClient, wanted: WantedObjects): Known {
-  const { group, version, kind, namespace, name } = wanted
+function readObjects(sources: Sources, api: ApiClient, query: ObjectQuery): ObjectListState {
+  const { group, version, kind, namespace, name } = query
   const options = {
     ...(namespace === '' ? {} : { namespace }),
     ...(name === '' ? {} : { fieldSelector: `metadata.name=${name}` }),
@@ -283,55 +298,57 @@ function readWanted(sources: Sources, api: ApiClient, wanted: WantedObjects): Kn
   if (version === '') return sources.readKind(group, kind, options)
   const info = api.discovery
     .get()
-    .resources.find(each => each.group === group && each.version === version && each.kind === kind)
+    .resources.find(
+      resource => resource.group === group && resource.version === version && resource.kind === kind,
+    )
   return info === undefined ? sources.readKind(group, kind, options) : sources.read({ ...options, info })
 }
 
 interface ObjectChanges {
   readonly sent: SentObjects
-  readonly put: readonly (readonly [string, KubeObject])[]
+  readonly upserted: readonly (readonly [string, KubeObject])[]
   readonly removed: readonly string[]
 }
 
 /** The changes since the last update. Uses the source's change log if it is available. */
-function changesOf(known: Known, before: SentObjects | undefined): ObjectChanges {
-  const source = sourceOf(known)
-  const about = { known, state: JSON.stringify(stateOf(known)), source, version: source?.version ?? 0 }
+function diffObjects(list: ObjectListState, before: SentObjects | undefined): ObjectChanges {
+  const source = getListSource(list)
+  const base = { list, state: JSON.stringify(stateOf(list)), source, version: source?.version ?? 0 }
   const changed =
     source === null || before === undefined || before.source !== source
       ? null
       : source.changedSince(before.version)
   if (source === null || before === undefined || changed === null) {
-    const items = byName(known)
-    const put = [...items].filter(([name, object]) => before?.items.get(name) !== object)
+    const items = byName(list)
+    const upserted = [...items].filter(([name, object]) => before?.items.get(name) !== object)
     const removed = [...(before?.items.keys() ?? [])].filter(name => !items.has(name))
-    return { sent: { ...about, items }, put, removed }
+    return { sent: { ...base, items }, upserted, removed }
   }
   const { items } = before
-  const put: (readonly [string, KubeObject])[] = []
+  const upserted: (readonly [string, KubeObject])[] = []
   const removed: string[] = []
   for (const name of changed) {
-    const object = source.at(name)
+    const object = source.get(name)
     if (object === undefined) {
       if (items.delete(name)) removed.push(name)
     } else if (items.get(name) !== object) {
       items.set(name, object)
-      put.push([name, object])
+      upserted.push([name, object])
     }
   }
-  return { sent: { ...about, items }, put, removed }
+  return { sent: { ...base, items }, upserted, removed }
 }
 
-function byName(known: Known): Map<string, KubeObject> {
+function byName(list: ObjectListState): Map<string, KubeObject> {
   const items = new Map<string, KubeObject>()
-  if (known.state === 'known')
-    for (const item of known.items) items.set(`${item.metadata.namespace ?? ''}/${item.metadata.name}`, item)
+  if (list.state === 'known')
+    for (const item of list.items) items.set(`${item.metadata.namespace ?? ''}/${item.metadata.name}`, item)
   return items
 }
 
-function stateOf(known: Known): ObjectsState {
-  if (known.state !== 'known') return known
+function stateOf(list: ObjectListState): ObjectsState {
+  if (list.state !== 'known') return list
   // Avoid reading `items`, which is computed lazily.
-  const { state, staleSince, partial } = known
+  const { state, staleSince, partial } = list
   return { state, staleSince, ...(partial === undefined ? {} : { partial }) }
 }

@@ -1,55 +1,55 @@
-import type { Served } from '#shared/apiserver/request/served.ts'
+import type { ServedResources } from '#shared/apiserver/request/served.ts'
 import type {
   AssumeWebhooks,
+  ClusterState,
   Dependency,
-  SchemaKnown,
-  WebhookAnswer,
-  World,
+  SchemaLookup,
+  WebhookResponse,
 } from '#shared/apiserver/request/types.ts'
-import { KnownAnswers } from '#shared/cel/kubernetes/index.ts'
+import { AuthorizationCache } from '#shared/cel/kubernetes/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
-import type { Known, KubeObject, ResourceInfo, WantedObjects } from '#shared/kube/index.ts'
+import type { KubeObject, ObjectListState, ObjectQuery, ResourceInfo } from '#shared/kube/index.ts'
 import { EarlierObjects, resourcesDefinedBy } from './earlierObjects.ts'
-import { dependencyKey, kindKey, wantedKey } from './keys.ts'
+import { dependencyKey, kindKey, objectQueryKey } from './keys.ts'
 import type { ObjectsState, StateUpdate } from './messages.ts'
 
 interface StoredObjects {
   state: ObjectsState
   readonly items: Map<string, KubeObject>
   /** The cached result of `objects`. */
-  known: Known | null
+  cachedList: ObjectListState | null
 }
 
 /** A cluster state that records what a trace reads. */
 export interface RecordedState {
-  readonly world: World
+  readonly cluster: ClusterState
   /** Everything that was read, loaded or not. */
-  readonly asked: () => readonly Dependency[]
+  readonly getDependencies: () => readonly Dependency[]
 }
 
-const loading: Known = { state: 'loading' }
-const stillLoading: SchemaKnown = { state: 'loading' }
+const loading: ObjectListState = { state: 'loading' }
+const schemaLoading: SchemaLookup = { state: 'loading' }
 
 /** The worker's copy of the cluster state, built from updates. */
 export class ClusterStateStore {
-  #served: Served = { resources: [], failedGroups: new Set() }
+  #served: ServedResources = { resources: [], failedGroups: new Set() }
   readonly #objects = new Map<string, StoredObjects>()
-  readonly #schemas = new Map<string, SchemaKnown>()
-  readonly #answers = new KnownAnswers()
+  readonly #schemas = new Map<string, SchemaLookup>()
+  readonly #reviews = new AuthorizationCache()
   readonly #earlier = new EarlierObjects()
   /** Resources of the CRDs in `#earlier`. */
-  readonly #defined: ResourceInfo[] = []
+  readonly #crdResources: ResourceInfo[] = []
 
-  get served(): Served {
+  get served(): ServedResources {
     return this.#served
   }
 
-  apply(fact: StateUpdate): void {
-    switch (fact.type) {
+  apply(update: StateUpdate): void {
+    switch (update.type) {
       case 'served': {
-        const { resources, failedGroups, isPartial, isComplete } = fact
+        const { resources, failedGroups, isPartial, isComplete } = update
         this.#served = {
-          resources: [...resources, ...this.#defined],
+          resources: [...resources, ...this.#crdResources],
           failedGroups: new Set(failedGroups),
           ...(isPartial ? { isPartial } : {}),
           ...(isComplete ? { isComplete } : {}),
@@ -57,20 +57,20 @@ export class ClusterStateStore {
         return
       }
       case 'objects':
-        this.#applyObjects(fact)
+        this.#applyObjects(update)
         return
       case 'earlier':
-        this.#applyEarlier(fact.object)
+        this.#applyEarlier(update.object)
         return
       case 'schema':
-        this.#schemas.set(fact.key, fact.known)
+        this.#schemas.set(update.key, update.schema)
         return
       case 'authorization':
-        if (fact.answer === null) this.#answers.remove(fact.question)
-        else this.#answers.add(fact.question, fact.answer)
+        if (update.result === null) this.#reviews.remove(update.request)
+        else this.#reviews.add(update.request, update.result)
         return
       default:
-        assertNever(fact)
+        assertNever(update)
     }
   }
 
@@ -78,85 +78,86 @@ export class ClusterStateStore {
     this.#earlier.add(object)
     const { resources } = this.#served
     const added = resourcesDefinedBy(object).filter(
-      info => !resources.some(each => kindKey(each) === kindKey(info)),
+      info => !resources.some(resource => kindKey(resource) === kindKey(info)),
     )
     if (added.length === 0) return
-    this.#defined.push(...added)
+    this.#crdResources.push(...added)
     this.#served = { ...this.#served, resources: [...resources, ...added] }
   }
 
-  #applyObjects({ key, state, put, removed }: Extract<StateUpdate, { type: 'objects' }>): void {
-    const held = this.#objects.get(key) ?? { state, items: new Map(), known: null }
-    this.#objects.set(key, held)
-    held.state = state
-    held.known = null
-    for (const name of removed) held.items.delete(name)
-    for (const [name, object] of put) held.items.set(name, object)
+  #applyObjects({ key, state, upserted, removed }: Extract<StateUpdate, { type: 'objects' }>): void {
+    const stored = this.#objects.get(key) ?? { state, items: new Map(), cachedList: null }
+    this.#objects.set(key, stored)
+    stored.state = state
+    stored.cachedList = null
+    for (const name of removed) stored.items.delete(name)
+    for (const [name, object] of upserted) stored.items.set(name, object)
   }
 
   /** The loaded objects for a query. The list may be partial. */
-  objects(wanted: WantedObjects): Known {
-    const held = this.#objects.get(wantedKey(wanted))
-    if (held === undefined) return loading
-    held.known ??= knownOf(held)
-    return held.known
+  objects(query: ObjectQuery): ObjectListState {
+    const stored = this.#objects.get(objectQueryKey(query))
+    if (stored === undefined) return loading
+    stored.cachedList ??= toSortedList(stored)
+    return stored.cachedList
   }
 
   /** Whether a dependency is loaded. */
   has(dependency: Dependency): boolean {
     switch (dependency.type) {
       case 'objects':
-        return this.objects(dependency.wanted).state !== 'loading'
+        return this.objects(dependency.query).state !== 'loading'
       case 'schema':
-        return (this.#schemas.get(kindKey(dependency.kind)) ?? stillLoading).state !== 'loading'
+        return (this.#schemas.get(kindKey(dependency.kind)) ?? schemaLoading).state !== 'loading'
       case 'authorization':
-        return this.#answers.lookUp(dependency.question) !== undefined
+        return this.#reviews.lookUp(dependency.query) !== undefined
       default:
         return assertNever(dependency)
     }
   }
 
   /** The state for one computation. */
-  world(setting: {
+  createRecordedState(options: {
     readonly minor: number
     readonly now: number
     readonly assumeWebhooks: AssumeWebhooks
   }): RecordedState {
-    const asked = new Map<string, Dependency>()
-    const ask = (dependency: Dependency): void => void asked.set(dependencyKey(dependency), dependency)
-    const answer = assumedAnswer(setting.assumeWebhooks)
+    const dependencies = new Map<string, Dependency>()
+    const record = (dependency: Dependency): void =>
+      void dependencies.set(dependencyKey(dependency), dependency)
+    const webhookResponse = assumedResponse(options.assumeWebhooks)
     return {
-      asked: () => [...asked.values()],
-      world: {
-        minor: setting.minor,
-        now: setting.now,
+      getDependencies: () => [...dependencies.values()],
+      cluster: {
+        minor: options.minor,
+        now: options.now,
         served: this.#served,
-        objects: wanted =>
-          this.#earlier.read(wanted, () => {
-            ask({ type: 'objects', wanted })
-            return this.objects(wanted)
+        objects: query =>
+          this.#earlier.read(query, () => {
+            record({ type: 'objects', query })
+            return this.objects(query)
           }),
         schema: kind => {
-          ask({ type: 'schema', kind })
-          return this.#schemas.get(kindKey(kind)) ?? stillLoading
+          record({ type: 'schema', kind })
+          return this.#schemas.get(kindKey(kind)) ?? schemaLoading
         },
-        authorize: question => {
-          ask({ type: 'authorization', question })
-          return this.#answers.lookUp(question)
+        authorize: request => {
+          record({ type: 'authorization', query: request })
+          return this.#reviews.lookUp(request)
         },
-        webhookAnswer: () => answer,
+        webhookResponse: () => webhookResponse,
       },
     }
   }
 }
 
-function knownOf({ state, items }: StoredObjects): Known {
+function toSortedList({ state, items }: StoredObjects): ObjectListState {
   if (state.state !== 'known') return state
-  const sorted = [...items].sort(([one], [other]) => (one < other ? -1 : 1))
+  const sorted = [...items].sort(([a], [b]) => (a < b ? -1 : 1))
   return { ...state, items: sorted.map(([, object]) => object) }
 }
 
-function assumedAnswer(assume: AssumeWebhooks): WebhookAnswer | null {
+function assumedResponse(assume: AssumeWebhooks): WebhookResponse | null {
   switch (assume) {
     case 'allow':
       return { type: 'answered', allowed: true }

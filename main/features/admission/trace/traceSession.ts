@@ -3,81 +3,81 @@ import { type ApiClient, readSelf } from '#main/cluster/api/index.ts'
 import type { Sources } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
-import { staleText } from '#shared/admission/trace/stale.ts'
+import { formatStaleWarning } from '#shared/admission/trace/stale.ts'
 import type { Dependency, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import type { Scratch, ScratchAnswer, TraceQuestion, TraceView } from '#shared/ipc/index.ts'
+import type { PlaygroundInput, PlaygroundResult, TraceQuery, TraceView } from '#shared/ipc/index.ts'
 import {
   type Fields,
-  type Known,
   type KubeObject,
   minorOf,
+  type ObjectListState,
+  type ObjectQuery,
   type ResourceInfo,
-  type WantedObjects,
   withImplicitGroups,
 } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 import type { AdmissionWorker } from './admissionWorker.ts'
 import type { BatchState } from './batchState.ts'
 import { newStateKey } from './keys.ts'
-import { type Manifest, oneObject, type Unreadable } from './manifest.ts'
-import type { Answers } from './messages.ts'
-import { largeText, type OutlinedTexts } from './outline.ts'
-import { needsStored, placeOf, type RequestResult, requestOf } from './request.ts'
+import { type Manifest, type ManifestError, singleObject } from './manifest.ts'
+import type { JobResults } from './messages.ts'
+import { largeTextThreshold, type OutlinedTexts } from './outline.ts'
+import { buildTraceRequest, needsStored, type RequestResult, resolveTarget } from './request.ts'
 import { ClusterStateLoader } from './stateLoader.ts'
 import { assumedAdmin, assumedVersion, unnamedSelf } from './user.ts'
 
-export interface SessionSetup {
+export interface TraceSessionOptions {
   readonly api: ApiClient
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
-  readonly thread: AdmissionWorker
+  readonly worker: AdmissionWorker
   readonly opa?: Pick<Opa, 'evaluate'> | undefined
   /** A fixed time for all requests. The default is the clock's time. */
   readonly now?: number
-  readonly told: (sources: Sources) => Sources
-  readonly isDump: boolean
+  readonly wrapSources: (sources: Sources) => Sources
+  readonly isSnapshot: boolean
   /** The traced request is itself a dry run. */
   readonly dryRun: boolean
   /**
    * The trace is only for the renderer. Large objects are returned as JSON text, and the returned request
    * has only their outlines.
    */
-  readonly isForPage?: boolean
+  readonly isForRenderer?: boolean
   /** The query's object is an admitted workload, and only its Pod is traced. */
   readonly isPodOnly?: boolean
   /** Set for batch requests, which are traced once and not updated. */
   readonly batch?: BatchState
   /** Playground input to evaluate instead of a trace. */
-  readonly scratch?: Scratch
+  readonly playgroundInput?: PlaygroundInput
   /** Called when `state` may have changed. */
   readonly onChange: () => void
 }
 
 /** A trace and what it was computed from. */
-export interface Traced {
+export interface TraceResult {
   readonly state: 'traced'
   readonly trace: Trace
   /** The trace's objects as JSON. If set, `trace.objects` is empty. */
   readonly objectsText?: string
   readonly request: TraceRequest
   readonly info: ResourceInfo
-  readonly took: number
+  readonly durationMs: number
 }
 
 export interface LoadedObjects {
-  readonly wanted: WantedObjects
-  readonly known: Known
+  readonly query: ObjectQuery
+  readonly list: ObjectListState
 }
 
 export type SessionState =
   | Extract<TraceView, { state: 'reading' }>
-  | ({ readonly state: 'invalid' } & Unreadable)
-  | Traced
-  | { readonly state: 'evaluated'; readonly answer: ScratchAnswer }
+  | ({ readonly state: 'invalid' } & ManifestError)
+  | TraceResult
+  | { readonly state: 'evaluated'; readonly result: PlaygroundResult }
   /** An unexpected exception. */
-  | { readonly state: 'broken'; readonly fault: unknown }
+  | { readonly state: 'broken'; readonly error: unknown }
 
 const debounceMs = 30
 const largeDebounceMs = 300
@@ -92,27 +92,27 @@ const maxRounds = 25
  * A live trace. Watches its dependencies and recomputes it in the worker when they change, until `close`.
  */
 export class TraceSession {
-  readonly world: string
-  readonly #setup: SessionSetup
-  readonly #closing = new AbortController()
+  readonly stateKey: string
+  readonly #options: TraceSessionOptions
+  readonly #abortController = new AbortController()
   readonly #unsubscribe: () => void
   readonly #parsed = new LRUCache<string, Manifest>({ max: 4 })
-  #question: TraceQuestion
-  #state: SessionState = { state: 'reading', done: 0, wanted: 0 }
+  #query: TraceQuery
+  #state: SessionState = { state: 'reading', done: 0, total: 0 }
   #loader: ClusterStateLoader | null = null
   #self: Subject | null = null
-  #asked: readonly Dependency[] = []
+  #dependencies: readonly Dependency[] = []
   #timer: Timer | null = null
   #isComputing = false
   #isStale = true
   /** A watch, schema or access review changed after the loader was last read. */
   #isLoaderStale = true
 
-  constructor(setup: SessionSetup, question: TraceQuestion) {
-    this.world = newStateKey(setup.api.context)
-    this.#setup = setup
-    this.#question = question
-    this.#unsubscribe = setup.api.discovery.subscribe(() => this.#changed())
+  constructor(options: TraceSessionOptions, query: TraceQuery) {
+    this.stateKey = newStateKey(options.api.context)
+    this.#options = options
+    this.#query = query
+    this.#unsubscribe = options.api.discovery.subscribe(() => this.#scheduleRecompute())
     void this.#compute()
   }
 
@@ -121,55 +121,55 @@ export class TraceSession {
   }
 
   /** Secrets that the trace was computed from. */
-  heldSecrets(): Iterable<KubeObject> {
-    const held = this.#loader?.heldSecrets() ?? []
-    const { batch } = this.#setup
-    const readsSecrets = this.#asked.some(
-      dependency => dependency.type === 'objects' && dependency.wanted.kind === 'Secret',
+  loadedSecrets(): Iterable<KubeObject> {
+    const secrets = this.#loader?.loadedSecrets() ?? []
+    const { batch } = this.#options
+    const readsSecrets = this.#dependencies.some(
+      dependency => dependency.type === 'objects' && dependency.query.kind === 'Secret',
     )
-    return batch !== undefined && readsSecrets ? [...held, ...batch.secrets()] : held
+    return batch !== undefined && readsSecrets ? [...secrets, ...batch.secrets()] : secrets
   }
 
   /** The objects that the trace read. */
   loaded(): readonly LoadedObjects[] {
     const loader = this.#loader
-    return this.#asked.flatMap(each =>
-      each.type === 'objects' && loader !== null
-        ? { wanted: each.wanted, known: loader.known(each.wanted) }
+    return this.#dependencies.flatMap(dependency =>
+      dependency.type === 'objects' && loader !== null
+        ? { query: dependency.query, list: loader.getObjects(dependency.query) }
         : [],
     )
   }
 
   /** Seeds the parse cache for a query's manifest text. */
-  setParsed(question: TraceQuestion, object: Fields): void {
-    if (question.object.type !== 'text') return
-    this.#parsed.set(`whole ${question.object.text}`, { type: 'objects', objects: [{ object, line: 1 }] })
+  setParsed(query: TraceQuery, object: Fields): void {
+    if (query.object.type !== 'text') return
+    this.#parsed.set(`whole ${query.object.text}`, { type: 'objects', objects: [{ object, line: 1 }] })
   }
 
-  ask(question: TraceQuestion): void {
-    this.#question = question
-    this.#asked = []
-    this.#publish({ state: 'reading', done: 0, wanted: 0 })
+  setQuery(query: TraceQuery): void {
+    this.#query = query
+    this.#dependencies = []
+    this.#publish({ state: 'reading', done: 0, total: 0 })
     this.#isStale = true
     void this.#compute()
   }
 
   close(): void {
-    this.#closing.abort()
+    this.#abortController.abort()
     this.#timer?.cancel()
     this.#unsubscribe()
     this.#loader?.close()
-    this.#setup.thread.forget(this.world)
+    this.#options.worker.releaseState(this.stateKey)
   }
 
-  #changed(): void {
+  #scheduleRecompute(): void {
     this.#isLoaderStale = true
-    if (this.#setup.batch !== undefined && this.#state.state !== 'reading') return
-    if (this.#timer !== null || this.#closing.signal.aborted) return
-    const wait = this.#debounceMs()
-    this.#timer = this.#setup.clock.after(wait, () => {
+    if (this.#options.batch !== undefined && this.#state.state !== 'reading') return
+    if (this.#timer !== null || this.#abortController.signal.aborted) return
+    const delayMs = this.#debounceMs()
+    this.#timer = this.#options.clock.after(delayMs, () => {
       this.#timer = null
-      if (this.#setup.batch !== undefined && this.#state.state !== 'reading') return
+      if (this.#options.batch !== undefined && this.#state.state !== 'reading') return
       this.#isStale = true
       void this.#compute()
     })
@@ -185,114 +185,121 @@ export class TraceSession {
     this.#isComputing = true
     for (let round = 0; this.#isStale && round < maxRounds; round++) {
       this.#isStale = false
-      const question = this.#question
+      const query = this.#query
       try {
-        await this.#round(question)
+        await this.#runRound(query)
       } catch (error) {
-        if (this.#closing.signal.aborted) return
+        if (this.#abortController.signal.aborted) return
         // Ignore errors of a request that has been replaced.
-        if (question === this.#question)
+        if (query === this.#query)
           this.#publish(
-            isAppError(error) ? { state: 'invalid', error: error.body } : { state: 'broken', fault: error },
+            isAppError(error) ? { state: 'invalid', error: error.body } : { state: 'broken', error },
           )
       }
-      if (this.#closing.signal.aborted) return
+      if (this.#abortController.signal.aborted) return
     }
     this.#isComputing = false
-    if (this.#isStale) this.#changed()
+    if (this.#isStale) this.#scheduleRecompute()
   }
 
-  async #round(question: TraceQuestion): Promise<void> {
-    const loader = await this.#ready()
+  async #runRound(query: TraceQuery): Promise<void> {
+    const loader = await this.#getLoader()
     const user =
-      question.user === null
-        ? this.#currentUser()
-        : withImplicitGroups(question.user.username, question.user.groups)
-    const built = await this.#request(question, loader, user)
-    if (question !== this.#question) return
-    if (built.type === 'reading') return this.#reading(loader)
+      query.user === null ? this.#currentUser() : withImplicitGroups(query.user.username, query.user.groups)
+    const built = await this.#buildRequest(query, loader, user)
+    if (query !== this.#query) return
+    if (built.type === 'reading') return this.#publishProgress(loader)
     if (built.type === 'invalid') return this.#publish({ state: 'invalid', ...built.problem })
-    const { request, info, wishes, texts } = built
-    const result = await this.#computed(request, texts, question)
-    if (question !== this.#question) return
-    this.#asked = result.asked
-    this.#load(loader, [...wishes, ...result.asked])
-    if (loader.progress.done < loader.progress.wanted) return this.#reading(loader)
-    if (result.missing.some(dependency => loader.isKnown(dependency))) {
+    const { request, info, dependencies, texts } = built
+    const result = await this.#runJob(request, texts, query)
+    if (query !== this.#query) return
+    this.#dependencies = result.dependencies
+    this.#load(loader, [...dependencies, ...result.dependencies])
+    if (loader.progress.done < loader.progress.total) return this.#publishProgress(loader)
+    if (result.missing.some(dependency => loader.isLoaded(dependency))) {
       // The data arrived during this round.
       this.#isStale = true
       return
     }
-    this.#setup.batch?.retain(result.asked)
-    if ('answer' in result) return this.#evaluated(result.answer, question)
-    const assumptions = [...result.trace.assumptions, ...this.#assumptions(question)]
-    const pods = result.trace.pods === undefined ? {} : { pods: { ...result.trace.pods, wishes: [] } }
-    const trace = { ...result.trace, ...pods, assumptions: [...new Set(assumptions)], wishes: [] }
-    const { took, objectsText } = result
+    this.#options.batch?.retain(result.dependencies)
+    if ('result' in result) return this.#publishEvaluation(result.result, query)
+    const assumptions = [...result.trace.assumptions, ...this.#assumptions(query)]
+    const pods = result.trace.pods === undefined ? {} : { pods: { ...result.trace.pods, dependencies: [] } }
+    const trace = { ...result.trace, ...pods, assumptions: [...new Set(assumptions)], dependencies: [] }
+    const { durationMs, objectsText } = result
     const text = objectsText === undefined ? {} : { objectsText }
-    this.#publish({ state: 'traced', trace, ...text, request, info, took })
+    this.#publish({ state: 'traced', trace, ...text, request, info, durationMs })
   }
 
-  #load(loader: ClusterStateLoader, wishes: readonly Dependency[]): void {
-    const { batch } = this.#setup
-    const wanted = batch === undefined ? wishes : batch.toLoad(wishes)
-    if (wanted !== null) loader.load(wanted)
+  #load(loader: ClusterStateLoader, dependencies: readonly Dependency[]): void {
+    const { batch } = this.#options
+    const toLoad = batch === undefined ? dependencies : batch.toLoad(dependencies)
+    if (toLoad !== null) loader.load(toLoad)
   }
 
-  #evaluated(answer: ScratchAnswer, question: TraceQuestion): void {
-    if (answer.state !== 'evaluated') {
-      this.#publish({ state: 'evaluated', answer })
+  #publishEvaluation(result: PlaygroundResult, query: TraceQuery): void {
+    if (result.state !== 'evaluated') {
+      this.#publish({ state: 'evaluated', result })
       return
     }
     const since = this.#loader?.staleSince ?? null
-    const stale = since === null ? [] : [staleText(new Map([['the loaded objects', since]]))]
-    const assumptions = [...answer.assumptions, ...this.#assumptions(question), ...stale]
-    this.#publish({ state: 'evaluated', answer: { ...answer, assumptions } })
+    const stale = since === null ? [] : [formatStaleWarning(new Map([['the loaded objects', since]]))]
+    const assumptions = [...result.assumptions, ...this.#assumptions(query), ...stale]
+    this.#publish({ state: 'evaluated', result: { ...result, assumptions } })
   }
 
-  async #computed(
+  async #runJob(
     request: TraceRequest,
     texts: OutlinedTexts,
-    question: TraceQuestion,
-  ): Promise<Answers['trace' | 'evaluate']> {
-    const { clock, thread, api, opa, scratch, batch, isForPage = false, isPodOnly = false } = this.#setup
+    query: TraceQuery,
+  ): Promise<JobResults['trace' | 'evaluate']> {
+    const {
+      clock,
+      worker,
+      api,
+      opa,
+      playgroundInput,
+      batch,
+      isForRenderer = false,
+      isPodOnly = false,
+    } = this.#options
     const minor = minorOf(api.session.state.get().serverVersion)
-    const about = { request, texts, minor, now: this.#setup.now ?? clock.now() }
-    const facts = (generation: number) => [
+    const jobInput = { request, texts, minor, now: this.#options.now ?? clock.now() }
+    const getUpdates = (generation: number) => [
       ...(this.#loader?.updates(generation) ?? []),
       ...(batch?.updates(generation) ?? []),
     ]
-    const work = { world: this.world, facts }
-    const options = { signal: this.#closing.signal }
-    const { assumeWebhooks } = question
-    if (scratch !== undefined)
-      return thread.run({ ...work, job: { type: 'evaluate', ...about, scratch } }, options)
-    const job = { type: 'trace', ...about, isForPage, isPodOnly, assumeWebhooks } as const
-    const result = await thread.run({ ...work, job }, options)
+    const work = { stateKey: this.stateKey, getUpdates }
+    const options = { signal: this.#abortController.signal }
+    const { assumeWebhooks } = query
+    if (playgroundInput !== undefined)
+      return worker.run({ ...work, job: { type: 'evaluate', ...jobInput, playgroundInput } }, options)
+    const job = { type: 'trace', ...jobInput, isForRenderer, isPodOnly, assumeWebhooks } as const
+    const result = await worker.run({ ...work, job }, options)
     if (opa === undefined || result.queries.length === 0 || result.missing.length > 0) return result
     // Rerunning with the same timestamp produces the same objects, and therefore the same queries.
     const rego = await opa.evaluate(result.queries, options.signal)
-    return rego.size === 0 ? result : thread.run({ ...work, job: { ...job, rego } }, options)
+    return rego.size === 0 ? result : worker.run({ ...work, job: { ...job, rego } }, options)
   }
 
   /** Reports progress only if there is no previous trace to keep showing. */
-  #reading(loader: ClusterStateLoader): void {
+  #publishProgress(loader: ClusterStateLoader): void {
     if (this.#state.state === 'reading' || this.#state.state === 'invalid')
       this.#publish({ state: 'reading', ...loader.progress })
   }
 
   #publish(state: SessionState): void {
     this.#state = state
-    this.#setup.onChange()
+    this.#options.onChange()
   }
 
-  #assumptions(question: TraceQuestion): readonly string[] {
-    const version = assumedVersion(this.#setup.api.session.state.get().serverVersion)
-    const own = version === null ? [] : [version]
-    if (question.user !== null || this.#self !== null) return own
+  #assumptions(query: TraceQuery): readonly string[] {
+    const version = assumedVersion(this.#options.api.session.state.get().serverVersion)
+    const assumptions = version === null ? [] : [version]
+    if (query.user !== null || this.#self !== null) return assumptions
     return [
-      ...own,
-      this.#setup.isDump
+      ...assumptions,
+      this.#options.isSnapshot
         ? 'A snapshot has no current user, so the request is assumed to come from a member of system:masters.'
         : 'The API server did not identify the current user. Checks of the username, groups or permissions may give different results in a real request.',
     ]
@@ -300,29 +307,29 @@ export class TraceSession {
 
   /** A self access review needs no username, so permissions are known even for an unidentified user. */
   #currentUser(): Subject {
-    return this.#self ?? (this.#setup.isDump ? assumedAdmin : unnamedSelf)
+    return this.#self ?? (this.#options.isSnapshot ? assumedAdmin : unnamedSelf)
   }
 
-  async #ready(): Promise<ClusterStateLoader> {
+  async #getLoader(): Promise<ClusterStateLoader> {
     if (this.#loader !== null) {
-      const isStale = this.#isLoaderStale || this.#setup.batch === undefined
+      const isStale = this.#isLoaderStale || this.#options.batch === undefined
       this.#isLoaderStale = false
       if (isStale) this.#loader.refresh()
       return this.#loader
     }
-    const { api, watches, clock, told, isDump } = this.#setup
-    const signal = this.#closing.signal
-    if (!isDump) this.#self = await readSelf(api.session, signal).catch(nullOnFailure)
+    const { api, watches, clock, wrapSources, isSnapshot } = this.#options
+    const signal = this.#abortController.signal
+    if (!isSnapshot) this.#self = await readSelf(api.session, signal).catch(nullOnFailure)
     signal.throwIfAborted()
-    const onChange = (): void => this.#changed()
-    const self = isDump ? null : this.#currentUser()
+    const onChange = (): void => this.#scheduleRecompute()
+    const self = isSnapshot ? null : this.#currentUser()
     const loader = new ClusterStateLoader({
       api,
       watches,
       now: () => clock.now(),
       clock,
-      told,
-      isDump,
+      wrapSources,
+      isSnapshot,
       self,
       onChange,
     })
@@ -330,46 +337,51 @@ export class TraceSession {
     return loader
   }
 
-  async #request(question: TraceQuestion, loader: ClusterStateLoader, user: Subject): Promise<BuiltRequest> {
-    const { api, dryRun } = this.#setup
-    const served = api.find(question.resource)
-    const info = served ?? this.#setup.batch?.find(question.resource) ?? null
+  async #buildRequest(query: TraceQuery, loader: ClusterStateLoader, user: Subject): Promise<BuiltRequest> {
+    const { api, dryRun } = this.#options
+    const served = api.find(query.resource)
+    const info = served ?? this.#options.batch?.find(query.resource) ?? null
     if (info === null) {
       if (api.discovery.get().readAt === 0) return { type: 'reading' }
-      const { group, version, resource } = question.resource
+      const { group, version, resource } = query.resource
       const name = `${resource}.${version}${group === '' ? '' : `.${group}`}`
-      const message = `${this.#setup.isDump ? 'The snapshot does not include' : 'The API server does not serve'} ${name}.`
+      const message = `${this.#options.isSnapshot ? 'The snapshot does not include' : 'The API server does not serve'} ${name}.`
       return { type: 'invalid', problem: { error: { kind: 'gone', message } } }
     }
-    const object = question.object.type === 'text' ? await this.#object(question.object.text, question) : null
+    const object = query.object.type === 'text' ? await this.#parseObject(query.object.text, query) : null
     if (object?.type === 'invalid') return object
-    const old = question.old === undefined ? null : await this.#object(question.old, question)
+    const old = query.old === undefined ? null : await this.#parseObject(query.old, query)
     if (old?.type === 'invalid') return old
-    const { namespace, name } = placeOf({ question, info, object })
+    const { namespace, name } = resolveTarget({ query, info, object })
     const { group, version, kind } = info
-    const wanted = { group, version, kind, namespace, name }
-    const wishes: readonly Dependency[] =
-      needsStored(question) && name !== '' ? [{ type: 'objects', wanted }] : []
-    let stored: Known = { state: 'loading' }
+    const objectQuery = { group, version, kind, namespace, name }
+    const dependencies: readonly Dependency[] =
+      needsStored(query) && name !== '' ? [{ type: 'objects', query: objectQuery }] : []
+    let stored: ObjectListState = { state: 'loading' }
     // A kind that an earlier document defines has no stored objects.
     if (served === null) stored = { state: 'known', staleSince: null, items: [] }
-    else if (wishes.length > 0) {
-      this.#load(loader, [...wishes, ...this.#asked])
-      stored = loader.known(wanted)
+    else if (dependencies.length > 0) {
+      this.#load(loader, [...dependencies, ...this.#dependencies])
+      stored = loader.getObjects(objectQuery)
     }
     const minor = minorOf(api.session.state.get().serverVersion)
-    const built = requestOf({ question, info, object, old, stored, user, dryRun, minor })
+    const built = buildTraceRequest({ query, info, object, old, stored, user, dryRun, minor })
     if (built.type !== 'request') return built
-    return { ...built, info, wishes, texts: this.#texts(question, built.request, object?.object ?? null) }
+    return {
+      ...built,
+      info,
+      dependencies,
+      texts: this.#getOutlinedTexts(query, built.request, object?.object ?? null),
+    }
   }
 
   /** The manifests from which the worker restores the request's outlined objects. */
-  #texts(question: TraceQuestion, request: TraceRequest, object: Fields | null): OutlinedTexts {
-    const text = question.object.type === 'text' ? question.object.text : ''
-    const { old = '' } = question
+  #getOutlinedTexts(query: TraceQuery, request: TraceRequest, object: Fields | null): OutlinedTexts {
+    const text = query.object.type === 'text' ? query.object.text : ''
+    const { old = '' } = query
     // If the object does not exist, a delete uses the manifest as the old object.
     const isOld = object !== null && (request.oldObject as Fields | null) === object
-    const outlined = (each: string): boolean => each !== '' && this.#isOutlined(each, question)
+    const outlined = (manifest: string): boolean => manifest !== '' && this.#isOutlined(manifest, query)
     return {
       ...(outlined(text) && request.operation !== 'DELETE' ? { object: text } : {}),
       ...(outlined(old) ? { oldObject: old } : isOld && outlined(text) ? { oldObject: text } : {}),
@@ -377,28 +389,31 @@ export class TraceSession {
   }
 
   /** Whether the worker returns only an outline of a manifest. */
-  #isOutlined(text: string, { subresource }: TraceQuestion): boolean {
-    return this.#setup.isForPage === true && subresource === '' && text.length > largeText
+  #isOutlined(text: string, { subresource }: TraceQuery): boolean {
+    return this.#options.isForRenderer === true && subresource === '' && text.length > largeTextThreshold
   }
 
   /** Manifests are parsed in the worker, so that slow input cannot block the main thread. */
-  async #object(text: string, question: TraceQuestion): Promise<ReturnType<typeof oneObject>> {
-    const isOutline = this.#isOutlined(text, question)
+  async #parseObject(text: string, query: TraceQuery): Promise<ReturnType<typeof singleObject>> {
+    const isOutline = this.#isOutlined(text, query)
     const key = `${isOutline ? 'outline' : 'whole'} ${text}`
     let manifest = this.#parsed.get(key)
     if (manifest === undefined) {
       const job = { type: 'parse', text, isOutline } as const
-      manifest = await this.#setup.thread.run({ job, world: this.world }, { signal: this.#closing.signal })
+      manifest = await this.#options.worker.run(
+        { job, stateKey: this.stateKey },
+        { signal: this.#abortController.signal },
+      )
       this.#parsed.set(key, manifest)
     }
-    return oneObject(manifest)
+    return singleObject(manifest)
   }
 }
 
 type BuiltRequest =
   | (Extract<RequestResult, { type: 'request' }> & {
       readonly info: ResourceInfo
-      readonly wishes: readonly Dependency[]
+      readonly dependencies: readonly Dependency[]
       readonly texts: OutlinedTexts
     })
   | Exclude<RequestResult, { type: 'request' }>

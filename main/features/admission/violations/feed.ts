@@ -3,15 +3,15 @@ import type { Watches } from '#main/cluster/watch/index.ts'
 import { type Clock, once, type Timer, type Unsubscribe } from '#shared/async/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
 import type { ViolationScope, ViolationSources } from '#shared/ipc/index.ts'
-import type { OwnerOf } from '#shared/policy/audit/owners.ts'
+import type { OwnerResolver } from '#shared/policy/audit/owners.ts'
 import type { AuditFinding, NotEvaluated } from '#shared/policy/audit/types.ts'
-import type { Auditing } from '../audit/auditing.ts'
+import type { AuditSession } from '../audit/auditing.ts'
 import type { OpenAudits } from '../audit/openAudits.ts'
 import { OwnerIndex } from '../owners.ts'
 import { Reports, type ReportsState } from './reports.ts'
 import { mergeResults, type Results } from './results.ts'
 
-export interface FeedSetup {
+export interface FeedDependencies {
   readonly watches: Pick<Watches, 'share'>
   readonly clock: Clock
   readonly audits: OpenAudits
@@ -19,20 +19,20 @@ export interface FeedSetup {
 
 /** The results at one point in time. The methods are evaluated lazily. */
 export interface Snapshot extends Omit<ViolationSources, 'caps'> {
-  readonly audit: Auditing | undefined
-  readonly ownerOf: OwnerOf
+  readonly audit: AuditSession | undefined
+  readonly ownerOf: OwnerResolver
   all(): Results
   reportedOnly(): Results
 }
 
-interface Audited {
+interface AuditResults {
   readonly findings: readonly AuditFinding[]
   readonly notEvaluated: readonly NotEvaluated[]
   readonly gaps: readonly string[]
   readonly run: string | null
 }
 
-const noAudit: Audited = { findings: [], notEvaluated: [], gaps: [], run: null }
+const noAudit: AuditResults = { findings: [], notEvaluated: [], gaps: [], run: null }
 const noReports: ReportsState = { isLoading: false, hasReports: false, gaps: [], reported: [] }
 const minDebounceMs = 100
 /** Scales the debounce with the number of results, since merging and sorting get slower. */
@@ -40,7 +40,7 @@ const resultsPerMs = 20
 
 /** Watches a scope's reports and audit, and publishes a snapshot after they change. */
 export class ViolationFeed {
-  readonly #setup: FeedSetup
+  readonly #deps: FeedDependencies
   readonly #scope: ViolationScope
   readonly #publish: (snapshot: Snapshot) => void
   readonly #reports: Reports
@@ -51,18 +51,18 @@ export class ViolationFeed {
   #size = 0
 
   constructor(
-    setup: FeedSetup,
+    deps: FeedDependencies,
     api: ApiClient,
     scope: ViolationScope,
     publish: (snapshot: Snapshot) => void,
   ) {
-    this.#setup = setup
+    this.#deps = deps
     this.#scope = scope
     this.#publish = publish
-    const changed = (): void => this.#schedule(minDebounceMs + this.#size / resultsPerMs)
-    this.#reports = new Reports({ api, watches: setup.watches, changed }, scope.object?.namespace)
-    this.#owners = new OwnerIndex({ ...setup, api, changed })
-    this.#unsubscribe = setup.audits.revision.subscribe(changed)
+    const onChange = (): void => this.#schedule(minDebounceMs + this.#size / resultsPerMs)
+    this.#reports = new Reports({ api, watches: deps.watches, onChange }, scope.object?.namespace)
+    this.#owners = new OwnerIndex({ ...deps, api, onChange })
+    this.#unsubscribe = deps.audits.revision.subscribe(onChange)
     this.#schedule(0)
   }
 
@@ -76,33 +76,35 @@ export class ViolationFeed {
 
   #schedule(delayMs: number): void {
     if (this.#state === 'refreshing') this.#state = 'outdated'
-    if (this.#state === 'idle') this.#timer ??= this.#setup.clock.after(delayMs, () => void this.#refresh())
+    if (this.#state === 'idle') this.#timer ??= this.#deps.clock.after(delayMs, () => void this.#refresh())
   }
 
   async #refresh(): Promise<void> {
     this.#timer = null
     this.#state = 'refreshing'
-    const { audits } = this.#setup
+    const { audits } = this.#deps
     const { context, run, object } = this.#scope
     const audit = run === undefined ? audits.latest(context) : audits.get(run)
-    const audited = audit === undefined ? noAudit : await readAudit(audit, object)
+    const auditResults = audit === undefined ? noAudit : await readAudit(audit, object)
     // Reports describe the current policies, so they do not belong in the results of a draft.
     const state = audit?.hasDraft ? noReports : this.#reports.state()
-    const objects = [audited, ...state.reported].flatMap(({ findings }) => findings.map(each => each.object))
+    const objects = [auditResults, ...state.reported].flatMap(({ findings }) =>
+      findings.map(item => item.object),
+    )
     await this.#owners.load(objects, object?.namespace)
-    this.#finish(audit, audited, state)
+    this.#finish(audit, auditResults, state)
   }
 
   #finish(
-    audit: Auditing | undefined,
-    { findings, notEvaluated, gaps, run }: Audited,
+    audit: AuditSession | undefined,
+    { findings, notEvaluated, gaps, run }: AuditResults,
     state: ReportsState,
   ): void {
     if (this.#state === 'closed') return
     const isOutdated = this.#state === 'outdated'
     this.#state = 'idle'
     const { reported } = state
-    this.#size = reported.reduce((sum, each) => sum + each.findings.length, findings.length)
+    this.#size = reported.reduce((sum, item) => sum + item.findings.length, findings.length)
     const all = once(() => mergeResults(findings, notEvaluated, reported))
     this.#publish({
       isLoading: state.isLoading,
@@ -115,19 +117,19 @@ export class ViolationFeed {
   }
 }
 
-async function readAudit(audit: Auditing, object: ViolationScope['object']): Promise<Audited> {
+async function readAudit(audit: AuditSession, object: ViolationScope['object']): Promise<AuditResults> {
   try {
     // The state is read first, so that a finished audit is never published without its last findings.
     const { state, engines } = audit.view()
     const findings = await audit.findings()
     const run = state === 'reading' || state === 'running' ? null : audit.run
     if (object === undefined) return { findings, notEvaluated: engines?.notEvaluated ?? [], gaps: [], run }
-    const { group: _group, ...named } = object
+    const { group: _group, ...identity } = object
     const unknown = (await audit.notEvaluatedFor(object)).map(({ reason, objects: _count, ...rule }) => ({
       ...rule,
       effect: 'unknown' as const,
       message: reason,
-      object: { ...named, apiVersion: '' },
+      object: { ...identity, apiVersion: '' },
     }))
     return { findings: [...findings, ...unknown], notEvaluated: [], gaps: [], run }
   } catch (error) {

@@ -16,31 +16,31 @@ import type {
   ViolationSummary,
   ViolationsView,
 } from '#shared/ipc/index.ts'
-import { auditCsv, engineGaps } from '#shared/policy/audit/files.ts'
-import { capText } from '#shared/policy/audit/labels.ts'
-import { foldByOwner } from '#shared/policy/audit/owners.ts'
+import { engineGaps, formatAuditCsv } from '#shared/policy/audit/files.ts'
+import { formatViolationCap } from '#shared/policy/audit/labels.ts'
+import { groupByOwner } from '#shared/policy/audit/owners.ts'
 import { AuditTally } from '#shared/policy/audit/tally.ts'
-import { type FeedSetup, type Snapshot, ViolationFeed } from './feed.ts'
+import { type FeedDependencies, type Snapshot, ViolationFeed } from './feed.ts'
 import {
   countBy,
   countResults,
+  dropResolvedUnknowns,
+  filterByScope,
   filterRows,
   groupRows,
-  inScope,
   sortRows,
-  withoutAnswered,
 } from './results.ts'
 
 export { Reports, type ReportsState } from './reports.ts'
-export { inScope, mergeResults } from './results.ts'
+export { filterByScope, mergeResults } from './results.ts'
 
 type OpenView = OpenState<ViolationQuery, ViolationsView> & { csv(): string }
 
 export function violationHandlers(
-  setup: FeedSetup & { readonly contexts: OpenContexts },
+  setup: FeedDependencies & { readonly contexts: OpenContexts },
 ): HandlersOf<'violations'> {
   const views = new Map<string, OpenView>()
-  let opened = 0
+  let lastViewId = 0
   const csv = (id: string): string => {
     const view = views.get(id)
     if (view === undefined)
@@ -49,7 +49,7 @@ export function violationHandlers(
   }
   return {
     'violations.view': ({ query, ...scope }, notify) => {
-      const id = `violations-${++opened}`
+      const id = `violations-${++lastViewId}`
       const view = openView(setup, setup.contexts.get(scope.context), { id, scope, query, notify })
       views.set(id, view)
       return {
@@ -80,7 +80,7 @@ export function violationHandlers(
         folder,
         name: 'violations.csv',
         content: csv(id),
-        what: 'The violation list',
+        description: 'The violation list',
       }),
     }),
   }
@@ -94,27 +94,27 @@ interface ViewRequest {
 }
 
 function openView(
-  setup: FeedSetup,
+  setup: FeedDependencies,
   api: ApiClient,
-  { id, scope, query: first, notify }: ViewRequest,
+  { id, scope, query: initialQuery, notify }: ViewRequest,
 ): OpenView {
-  let query = first
+  let query = initialQuery
   let snapshot: Snapshot | null = null
   let isChanged = false
   // Cached, since scrolling changes only the window.
   let table: (() => Table) | null = null
-  const changed = (isReordered: boolean): void => {
+  const invalidate = (isReordered: boolean): void => {
     const current = snapshot
     if (current === null) return
-    if (isReordered) table = once(() => tableOf(current, scope, query))
+    if (isReordered) table = once(() => buildTable(current, scope, query))
     isChanged = true
     notify()
   }
   const feed = new ViolationFeed(setup, api, scope, next => {
     snapshot = next
-    changed(true)
+    invalidate(true)
   })
-  const orderOf = ({ start: _start, count: _count, ...rest }: ViolationQuery): string => JSON.stringify(rest)
+  const orderKey = ({ start: _start, count: _count, ...rest }: ViolationQuery): string => JSON.stringify(rest)
   return {
     take() {
       if (!isChanged || table === null) return undefined
@@ -128,21 +128,26 @@ function openView(
       return { ...rest, ...window, id, start, matching: (groups ?? rows).length }
     },
     update(next) {
-      const isReordered = orderOf(next) !== orderOf(query)
+      const isReordered = orderKey(next) !== orderKey(query)
       query = next
-      changed(isReordered)
+      invalidate(isReordered)
     },
     close: () => feed.close(),
     csv() {
       const { rows = [], gaps = [], caps = [], isLoading = true } = table?.() ?? {}
       const audit = snapshot?.audit
       const { totals = new AuditTally().totals, engines } = audit?.view() ?? {}
-      const all = [
+      const allGaps = [
         ...(isLoading ? ['The reports were still loading.'] : []),
-        ...[...gaps, ...caps.map(capText), ...(audit?.remarks().gaps ?? []), ...engineGaps(engines)],
+        ...[
+          ...gaps,
+          ...caps.map(formatViolationCap),
+          ...(audit?.remarks().gaps ?? []),
+          ...engineGaps(engines),
+        ],
       ]
       const findings = rows.filter(({ objects }) => objects === undefined).flatMap(row => row.members ?? row)
-      return auditCsv({ findings, totals, gaps: all, assumptions: [] }, true)
+      return formatAuditCsv({ findings, totals, gaps: allGaps, assumptions: [] }, true)
     },
   }
 }
@@ -156,17 +161,17 @@ type Table = Omit<ViolationsView, 'id' | 'start' | 'matching' | 'groups'> & {
   readonly groups: ViolationsView['groups'] | null
 }
 
-function tableOf(
+function buildTable(
   { all, ownerOf, isLoading, hasReports, gaps, run }: Snapshot,
   scope: ViolationScope,
   query: ViolationQuery,
 ): Table {
-  const { rows: scoped, caps } = inScope(all(), scope, ownerOf)
-  const items = scope.object === undefined ? scoped : withoutAnswered(scoped)
+  const { rows: scoped, caps } = filterByScope(all(), scope, ownerOf)
+  const items = scope.object === undefined ? scoped : dropResolvedUnknowns(scoped)
   // On a Pod's own page, its results are not grouped under its owner.
   const rows = query.isUnfolded
     ? items
-    : foldByOwner(items, each => (each.kind === scope.object?.kind ? each : ownerOf(each)))
+    : groupByOwner(items, object => (object.kind === scope.object?.kind ? object : ownerOf(object)))
   const matching = filterRows(rows, query)
   const { groupBy, group, sort } = query
   const isGrouped = groupBy !== undefined && group === undefined

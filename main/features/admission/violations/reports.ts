@@ -1,6 +1,6 @@
-import { FollowedKind, type FollowSetup, factStores } from '#main/cluster/live/index.ts'
+import { factStores, KindWatch, type KindWatchOptions } from '#main/cluster/live/index.ts'
 import type { Unsubscribe } from '#shared/async/index.ts'
-import { type Reported, readConstraint, readReport } from '#shared/policy/audit/reported.ts'
+import { type ReportedFindings, readConstraint, readReport } from '#shared/policy/audit/reported.ts'
 
 const reportStores = factStores('objects', ({ object }) => object && readReport(object))
 const constraintStores = factStores('objects', ({ object }) => object && readConstraint(object))
@@ -17,24 +17,24 @@ export interface ReportsState {
   readonly isLoading: boolean
   readonly hasReports: boolean
   readonly gaps: readonly string[]
-  readonly reported: readonly Reported[]
+  readonly reported: readonly ReportedFindings[]
 }
 
 /** Watches the report and constraint kinds that the cluster serves. */
 export class Reports {
-  readonly #setup: FollowSetup
+  readonly #setup: KindWatchOptions
   readonly #namespace: string | undefined
-  readonly #kinds = new Map<string, FollowedKind<Reported>>()
+  readonly #kinds = new Map<string, KindWatch<ReportedFindings>>()
   readonly #unsubscribe: Unsubscribe
 
   /** @param namespace watches only the reports of this namespace, or only cluster-scoped reports if empty */
-  constructor(setup: FollowSetup, namespace?: string) {
+  constructor(setup: KindWatchOptions, namespace?: string) {
     this.#setup = setup
     this.#namespace = namespace
-    this.#follow()
+    this.#syncWatches()
     this.#unsubscribe = setup.api.discovery.subscribe(() => {
-      this.#follow()
-      setup.changed()
+      this.#syncWatches()
+      setup.onChange()
     })
   }
 
@@ -66,7 +66,7 @@ export class Reports {
     for (const kind of this.#kinds.values()) kind.close()
   }
 
-  #follow(): void {
+  #syncWatches(): void {
     const namespace = this.#namespace
     const reports = reportKinds
       .filter(({ namespaced }) => namespace === undefined || namespaced === (namespace !== ''))
@@ -75,10 +75,10 @@ export class Reports {
       .get()
       .resources.filter(({ group }) => group === constraintGroup)
       .map(({ group, kind }) => ({ group, kind, stores: constraintStores }))
-    for (const kind of this.#kinds.values()) kind.look()
-    for (const wanted of [...reports, ...constraints]) {
-      const key = `${wanted.group}/${wanted.kind}`
-      if (!this.#kinds.has(key)) this.#kinds.set(key, new FollowedKind(this.#setup, wanted))
+    for (const kind of this.#kinds.values()) kind.syncDiscovery()
+    for (const options of [...reports, ...constraints]) {
+      const key = `${options.group}/${options.kind}`
+      if (!this.#kinds.has(key)) this.#kinds.set(key, new KindWatch(this.#setup, options))
     }
   }
 }

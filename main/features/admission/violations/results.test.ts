@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { foldByOwner, type OwnerOf } from '#shared/policy/audit/owners.ts'
-import { type Reported, readConstraint, readReport } from '#shared/policy/audit/reported.ts'
+import { groupByOwner, type OwnerResolver } from '#shared/policy/audit/owners.ts'
+import { type ReportedFindings, readConstraint, readReport } from '#shared/policy/audit/reported.ts'
 import type { AuditFinding } from '#shared/policy/audit/types.ts'
-import { countResults, filterRows, groupRows, inScope, mergeResults, sortRows } from './results.ts'
+import { countResults, filterByScope, filterRows, groupRows, mergeResults, sortRows } from './results.ts'
 
 const pod = (name: string, namespace = 'shop') => ({ apiVersion: 'v1', kind: 'Pod', namespace, name })
-const objectOf = (kind: string, rest: object): KubeObject => ({
+const createObject = (kind: string, rest: object): KubeObject => ({
   apiVersion: 'x/v1',
   kind,
   metadata: { name: 'own' },
   ...rest,
 })
-const report = (results: unknown, scope: object | undefined = pod('web')): readonly Reported[] =>
-  [readReport(objectOf('PolicyReport', { scope, results })) ?? []].flat()
+const report = (results: unknown, scope: object | undefined = pod('web')): readonly ReportedFindings[] =>
+  [readReport(createObject('PolicyReport', { scope, results })) ?? []].flat()
 const failure = (rest: object = {}) => ({
   source: 'kyverno',
   policy: 'labels',
@@ -22,7 +22,7 @@ const failure = (rest: object = {}) => ({
   message: 'no',
   ...rest,
 })
-const constraint = (names: readonly string[], totalViolations: number): readonly Reported[] => {
+const constraint = (names: readonly string[], totalViolations: number): readonly ReportedFindings[] => {
   const violations = names.map(name => ({
     ...pod(name),
     group: '',
@@ -30,9 +30,9 @@ const constraint = (names: readonly string[], totalViolations: number): readonly
     enforcementAction: 'deny',
     message: 'cut…',
   }))
-  return [readConstraint(objectOf('Owner', { status: { violations, totalViolations } })) ?? []].flat()
+  return [readConstraint(createObject('Owner', { status: { violations, totalViolations } })) ?? []].flat()
 }
-const audited = (name: string, rest: Partial<AuditFinding> = {}): AuditFinding => ({
+const auditFinding = (name: string, rest: Partial<AuditFinding> = {}): AuditFinding => ({
   ...{ engine: 'Gatekeeper', kind: 'ConstraintTemplate', policy: 'owner', binding: 'own' },
   ...{ effect: 'denied', message: 'whole', object: pod(name), ...rest },
 })
@@ -62,21 +62,21 @@ it('deduplicates a result across reports and keeps the latest time', () => {
 
 it('marks a constraint as capped until the audit lists all its violations', () => {
   const reported = constraint(['a'], 3)
-  const alone = mergeResults([], [], reported)
-  expect(alone.caps).toEqual([{ policy: 'owner', binding: 'own', listed: 1, total: 3 }])
+  const reportedOnly = mergeResults([], [], reported)
+  expect(reportedOnly.caps).toEqual([{ policy: 'owner', binding: 'own', listed: 1, total: 3 }])
   const all = mergeResults(
-    ['a', 'b', 'c'].map(name => audited(name)),
+    ['a', 'b', 'c'].map(name => auditFinding(name)),
     [],
     reported,
   )
   expect([all.rows.map(({ message }) => message), all.caps]).toEqual([['whole', 'whole', 'whole'], []])
-  expect(countResults(all, alone, each => each)).toMatchObject([
+  expect(countResults(all, reportedOnly, item => item)).toMatchObject([
     { policy: 'owner', count: 3, reported: 1, isCapped: true, isPartial: false },
   ])
 })
 
 it('counts the violation of a generated native policy once, under its source', () => {
-  const { effect, message, object, ...source } = audited('a')
+  const { effect, message, object, ...source } = auditFinding('a')
   const generatedFrom = { ...source, engine: 'Gatekeeper' }
   const native = {
     kind: 'ValidatingAdmissionPolicy',
@@ -103,14 +103,14 @@ it('scopes, filters, sorts and groups', () => {
     objects: 4,
   }
   const results = mergeResults(
-    [audited('b'), audited('a', { object: pod('a', 'lab') })],
+    [auditFinding('b'), auditFinding('a', { object: pod('a', 'lab') })],
     [skipped],
     report([failure()]),
   )
   const names = (rows: readonly AuditFinding[]) => rows.map(({ object }) => object.name)
   expect(names(sortRows(results.rows))).toEqual(['a', 'b', 'web', ''])
-  expect(names(inScope(results, { namespaces: ['lab'] }).rows)).toEqual(['a', ''])
-  expect(names(inScope(results, { object: { ...pod('web'), group: '' } }).rows)).toEqual(['web'])
+  expect(names(filterByScope(results, { namespaces: ['lab'] }).rows)).toEqual(['a', ''])
+  expect(names(filterByScope(results, { object: { ...pod('web'), group: '' } }).rows)).toEqual(['web'])
   expect(names(filterRows(results.rows, { ...window, text: 'REPORT shop/' }))).toEqual(['web'])
   expect(names(filterRows(results.rows, { ...window, groupBy: 'namespace', group: 'shop' }))).toEqual([
     'b',
@@ -121,7 +121,7 @@ it('scopes, filters, sorts and groups', () => {
 
 it("groups a workload's results into one row per rule and result", () => {
   const web = { ...pod('web'), apiVersion: 'apps/v1', kind: 'Deployment' }
-  const ownerOf: OwnerOf = each => (each.name.startsWith('web-') ? web : each)
+  const ownerOf: OwnerResolver = item => (item.name.startsWith('web-') ? web : item)
   const results = mergeResults(
     [],
     [],
@@ -132,7 +132,7 @@ it("groups a workload's results into one row per rule and result", () => {
       ...report([failure()], pod('web')),
     ],
   )
-  const rows = foldByOwner(results.rows, ownerOf)
+  const rows = groupByOwner(results.rows, ownerOf)
   expect(
     rows.map(({ object, effect, message, members }) => [object.kind, effect, message, members?.length]),
   ).toEqual([

@@ -10,10 +10,10 @@ import type {
 } from '#shared/ipc/index.ts'
 import { compareNames, parseApiVersion } from '#shared/kube/index.ts'
 import { isViolation, ruleLabel, sourceRule } from '#shared/policy/audit/labels.ts'
-import { foldByOwner, type OwnerOf } from '#shared/policy/audit/owners.ts'
-import { onlyReported, type Reported } from '#shared/policy/audit/reported.ts'
+import { groupByOwner, type OwnerResolver } from '#shared/policy/audit/owners.ts'
+import { excludeAudited, type ReportedFindings } from '#shared/policy/audit/reported.ts'
 import type { AuditFinding, NotEvaluated } from '#shared/policy/audit/types.ts'
-import { filterWords } from '#shared/text/index.ts'
+import { splitFilterTerms } from '#shared/text/index.ts'
 
 export interface Results {
   readonly rows: readonly Violation[]
@@ -25,7 +25,7 @@ const noObject = { apiVersion: '', kind: '', namespace: '', name: '' }
 export function mergeResults(
   audited: readonly AuditFinding[],
   notEvaluated: readonly NotEvaluated[],
-  reported: readonly Reported[],
+  reported: readonly ReportedFindings[],
 ): Results {
   const rows: readonly Violation[] = [
     ...audited,
@@ -35,7 +35,7 @@ export function mergeResults(
       message: reason,
       object: noObject,
     })),
-    ...onlyReported(
+    ...excludeAudited(
       audited,
       reported.flatMap(({ findings }) => findings),
     ),
@@ -57,11 +57,11 @@ export function mergeResults(
 }
 
 /** For the results of one object: drops a rule's unknown result if the engine reports a result for that rule. */
-export function withoutAnswered(rows: readonly Violation[]): readonly Violation[] {
+export function dropResolvedUnknowns(rows: readonly Violation[]): readonly Violation[] {
   const keyOf = ({ kind, policy, binding, rule, object }: Violation): string =>
     [kind, policy, binding, rule, object.kind].join('/')
-  const answered = new Set(rows.filter(({ source }) => source !== undefined).map(keyOf))
-  return rows.filter(row => row.effect !== 'unknown' || !answered.has(keyOf(row)))
+  const reportedKeys = new Set(rows.filter(({ source }) => source !== undefined).map(keyOf))
+  return rows.filter(row => row.effect !== 'unknown' || !reportedKeys.has(keyOf(row)))
 }
 
 export function countBy<Key extends string>(
@@ -76,10 +76,10 @@ export function countBy<Key extends string>(
   return counts
 }
 
-export function inScope(
+export function filterByScope(
   { rows, caps }: Results,
   { policies = [], policyKind, namespaces = [], object }: Omit<ViolationScope, 'context'>,
-  ownerOf: OwnerOf = each => each,
+  ownerOf: OwnerResolver = item => item,
 ): Results {
   const isNamed = (...names: readonly (string | undefined)[]): boolean =>
     policies.length === 0 || policies.some(name => names.includes(name))
@@ -125,7 +125,7 @@ export function filterRows(
   rows: readonly Violation[],
   { text = '', effect, change, groupBy, group }: ViolationQuery,
 ): readonly Violation[] {
-  const words = filterWords(text)
+  const words = splitFilterTerms(text)
   const matches = (row: Violation): boolean => {
     if ((effect ?? row.effect) !== row.effect || (change ?? row.change) !== row.change) return false
     if (groupBy !== undefined && group !== undefined && groupOf(row, groupBy).key !== group) return false
@@ -133,8 +133,8 @@ export function filterRows(
     const { kind, namespace, name } = row.object
     const { engine, policy } = sourceRule(row)
     const rule = `${engine ?? ''} ${policy} ${ruleLabel(row)} ${row.source ?? 'audit'}`
-    const all = `${rule} ${kind} ${namespace}/${name} ${row.message}`.toLowerCase()
-    return words.every(word => all.includes(word)) || (row.members?.some(matches) ?? false)
+    const searchText = `${rule} ${kind} ${namespace}/${name} ${row.message}`.toLowerCase()
+    return words.every(word => searchText.includes(word)) || (row.members?.some(matches) ?? false)
   }
   return rows.filter(matches)
 }
@@ -163,7 +163,7 @@ const groupKeys: SortKeys<ViolationGroup> = new Map<string, (group: ViolationGro
   ['Age', ({ time }) => -time],
 ])
 
-function sorted<Row>(
+function sortBy<Row>(
   rows: readonly Row[],
   keyOf: (row: Row) => string | number,
   descending: boolean,
@@ -180,7 +180,7 @@ export function sortRows(
   rows: readonly Violation[],
   { column, descending } = { column: 'Result', descending: false },
 ): readonly Violation[] {
-  return sorted(
+  return sortBy(
     rows,
     rowKeys.get(column) ?? (() => 0),
     descending,
@@ -206,7 +206,7 @@ export function groupRows(
     else group.others += row.objects ?? 1
     group.time = Math.max(group.time, row.time ?? 0)
   }
-  return sorted<ViolationGroup>(
+  return sortBy<ViolationGroup>(
     [...groups.values()],
     groupKeys.get(column) ?? (({ name }) => name),
     descending,
@@ -218,12 +218,12 @@ export function groupRows(
 export function countResults(
   all: Results,
   reportedOnly: Results,
-  ownerOf: OwnerOf,
+  ownerOf: OwnerResolver,
 ): readonly ViolationCount[] {
   const counts = new Map<string, { -readonly [Key in keyof ViolationCount]: ViolationCount[Key] }>()
-  const entry = (kind: string, policy: string, namespace: string, binding: string | undefined) => {
+  const getEntry = (kind: string, policy: string, namespace: string, binding: string | undefined) => {
     const key = `${kind}/${namespace}/${policy}/${binding}`
-    const known = counts.get(key) ?? {
+    const entry = counts.get(key) ?? {
       kind,
       policy,
       namespace,
@@ -232,24 +232,24 @@ export function countResults(
       reported: 0,
       isPartial: false,
     }
-    counts.set(key, known)
-    return known
+    counts.set(key, entry)
+    return entry
   }
   for (const [field, { rows, caps }] of [
     ['count', all],
     ['reported', reportedOnly],
   ] as const) {
-    for (const row of foldByOwner(rows, ownerOf)) {
+    for (const row of groupByOwner(rows, ownerOf)) {
       const { kind, policy, binding } = sourceRule(row)
-      const own = entry(kind, policy, policyNamespace(row), binding)
-      if (isViolation(row)) own[field]++
-      else if (row.effect === 'unknown' || row.effect === 'error') own.isPartial = true
+      const entry = getEntry(kind, policy, policyNamespace(row), binding)
+      if (isViolation(row)) entry[field]++
+      else if (row.effect === 'unknown' || row.effect === 'error') entry.isPartial = true
     }
     // The owners of unlisted violations are unknown, so the count is a minimum.
     for (const { policy, binding } of caps) {
-      const own = entry('ConstraintTemplate', policy, '', binding)
-      own[field] ||= 1
-      own[field === 'count' ? 'isPartial' : 'isCapped'] = true
+      const entry = getEntry('ConstraintTemplate', policy, '', binding)
+      entry[field] ||= 1
+      entry[field === 'count' ? 'isPartial' : 'isCapped'] = true
     }
   }
   return [...counts.values()]

@@ -1,38 +1,38 @@
 import { resourcePath } from '#main/cluster/api/index.ts'
-import { nameOf } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/place.ts'
 import type { Operation, Plan } from '#shared/ipc/index.ts'
 import { pluralOf } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
-import { forEachTarget, type PlannedOperation, titleOf } from '../requests.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { forEachTarget, formatTitle, type PlannedOperation } from '../requests.ts'
 import { refsOf } from '../rollouts.ts'
-import { refusal, type Setup, type Target, type Targets } from '../targets.ts'
-import { isGrave } from './effects.ts'
-import { deleteOptions } from './options.ts'
+import { type OperationContext, operationError, type Target, type Targets } from '../targets.ts'
+import { isHighImpactKind } from './effects.ts'
+import { buildDeleteBody } from './options.ts'
 import { previewDeletion } from './preview.ts'
 
-type Delete = Extract<Operation, { readonly type: 'delete' }>
+type DeleteOperation = Extract<Operation, { readonly type: 'delete' }>
 
 /** Deleting at least this many objects requires typed confirmation. */
-const manyTargets = 10
+const bulkThreshold = 10
 
 /** Plans one DELETE per object and previews the dependents that will also be deleted. */
 export async function planDelete(
-  setup: Setup,
+  ctx: OperationContext,
   targets: Targets,
-  operation: Delete,
+  operation: DeleteOperation,
 ): Promise<PlannedOperation> {
   const { grace, preconditions } = operation
-  if (!setup.info.verbs.includes('delete'))
-    throw refusal(
+  if (!ctx.info.verbs.includes('delete'))
+    throw operationError(
       'NoDelete',
-      `The API server does not support deleting individual ${setup.info.kind} objects.`,
+      `The API server does not support deleting individual ${ctx.info.kind} objects.`,
     )
-  const requests = forEachTarget(setup, targets, 'delete', target => {
+  const requests = forEachTarget(ctx, targets, 'delete', target => {
     const { ref, kind, object } = target
-    const name = nameOf(kind, ref)
+    const name = formatObjectName(kind, ref)
     // Deleting again is useful only to shorten the grace period.
     if (object.metadata.deletionTimestamp !== undefined && grace < 0)
-      throw refusal('Deleting', `${name} is already being deleted.`)
+      throw operationError('Deleting', `${name} is already being deleted.`)
     return {
       ref,
       kind,
@@ -40,39 +40,44 @@ export async function planDelete(
       method: 'DELETE',
       path: resourcePath(ref.resource, { namespace: ref.namespace, name: ref.name }),
       contentType: 'application/json',
-      body: deleteOptions(operation, preconditions, target),
+      body: buildDeleteBody(operation, preconditions, target),
       dryRun: 'query',
     }
   })
-  const { consequences, dependents } = await previewDeletion(setup, targets.found, operation)
+  const { consequences, dependents } = await previewDeletion(ctx, targets.found, operation)
   return {
-    title: titleOf('Delete', setup, refsOf(targets)),
+    title: formatTitle('Delete', ctx, refsOf(targets)),
     requests,
     consequences,
-    typed: typedFor(setup, targets.found, grace, [...targets.found, ...dependents].some(isGrave)),
+    typed: getTypedConfirmation(
+      ctx,
+      targets.found,
+      grace,
+      [...targets.found, ...dependents].some(isHighImpactKind),
+    ),
   }
 }
 
-function typedFor(
-  { info }: Setup,
+function getTypedConfirmation(
+  { info }: OperationContext,
   targets: readonly Target[],
   grace: number,
-  takesMore: boolean,
-): Plan['typed'] {
+  isHighImpact: boolean,
+): Plan['confirmation'] {
   const [first] = targets
   if (first === undefined) return null
   const isForced = grace === 0 && info.kind === 'Pod'
-  if (targets.length >= manyTargets || ((takesMore || isForced) && targets.length > 1))
+  if (targets.length >= bulkThreshold || ((isHighImpact || isForced) && targets.length > 1))
     return {
       text: String(targets.length),
-      why: `This deletes ${counted(targets.length, info.kind, pluralOf(info))}.`,
+      reason: `This deletes ${pluralize(targets.length, info.kind, pluralOf(info))}.`,
     }
-  if (takesMore)
-    return { text: first.ref.name, why: `Deleting this ${info.kind} also affects other objects or data.` }
+  if (isHighImpact)
+    return { text: first.ref.name, reason: `Deleting this ${info.kind} also affects other objects or data.` }
   if (isForced)
     return {
       text: first.ref.name,
-      why: 'With a grace period of 0, the Pod may keep running on its node.',
+      reason: 'With a grace period of 0, the Pod may keep running on its node.',
     }
   return null
 }

@@ -1,4 +1,4 @@
-import { mapAtOnce } from '#shared/async/index.ts'
+import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import {
   at,
@@ -9,7 +9,7 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import { listKind } from '../listing.ts'
-import type { Setup, Target } from '../targets.ts'
+import type { OperationContext, Target } from '../targets.ts'
 
 /** An object that will be garbage collected with its owner. */
 export interface Dependent extends Target {
@@ -21,54 +21,56 @@ export interface Dependent extends Target {
 
 export interface Dependents {
   /** In deletion order, owners first. */
-  readonly going: readonly Dependent[]
+  readonly deleted: readonly Dependent[]
   /** Dependents that survive because they have another owner. */
-  readonly staying: readonly Target[]
+  readonly retained: readonly Target[]
   /** Resources that could not be listed. */
   readonly unreadable: readonly string[]
   /** Resources with more objects than the scan limit. */
-  readonly unfinished: readonly string[]
+  readonly truncated: readonly string[]
 }
 
 /** Kept low so that the scan does not delay requests for the UI. */
-const listsAtOnce = 6
-const mostOfKind = 10_000
+const listConcurrency = 6
+const maxObjectsPerKind = 10_000
 /** Deeper chains are treated as cycles. */
-const mostDepth = 24
-const mostOwners = 200
+const maxDepth = 24
+const maxOwnerLookups = 200
 
 /** Resources that have no owners or that duplicate another resource. */
-const skipped: ReadonlySet<string> = new Set(['events', 'componentstatuses', 'bindings'])
+const skippedResources: ReadonlySet<string> = new Set(['events', 'componentstatuses', 'bindings'])
 
 /**
  * Finds the objects that the garbage collector would delete with the targets: those with no remaining owner.
  * Lists the metadata of every readable kind.
  */
-export async function findDependents(setup: Setup, targets: readonly Target[]): Promise<Dependents> {
-  const none: Dependents = { going: [], staying: [], unreadable: [], unfinished: [] }
+export async function findDependents(ctx: OperationContext, targets: readonly Target[]): Promise<Dependents> {
+  const none: Dependents = { deleted: [], retained: [], unreadable: [], truncated: [] }
   if (targets.length === 0) return none
   const namespaces = new Set(targets.map(({ ref }) => ref.namespace))
   const isClusterWide = namespaces.has('')
-  const kinds = scannedKinds(setup, isClusterWide)
-  const asked = kinds.flatMap(info =>
+  const kinds = scannedKinds(ctx, isClusterWide)
+  const queries = kinds.flatMap(info =>
     (info.namespaced && !isClusterWide ? [...namespaces] : ['']).map(namespace => ({ info, namespace })),
   )
-  const lists = await mapAtOnce(asked, listsAtOnce, async ({ info, namespace }) => ({
+  const lists = await mapConcurrent(queries, listConcurrency, async ({ info, namespace }) => ({
     info,
-    ...(await listKind(setup, info, { namespace, isMetadata: true, most: mostOfKind })),
+    ...(await listKind(ctx, info, { namespace, metadataOnly: true, limit: maxObjectsPerKind })),
   }))
   const objects = lists.flatMap(({ found }) => found)
-  const { going, staying } = await collect(setup, targets, objects)
-  const names = (some: typeof lists): readonly string[] => [...new Set(some.map(({ info }) => info.resource))]
+  const { deleted, retained } = await collect(ctx, targets, objects)
+  const names = (subset: typeof lists): readonly string[] => [
+    ...new Set(subset.map(({ info }) => info.resource)),
+  ]
   return {
-    going,
-    staying,
+    deleted,
+    retained,
     unreadable: names(lists.filter(({ unreadable }) => unreadable !== null)),
-    unfinished: names(lists.filter(({ isComplete, unreadable }) => !isComplete && unreadable === null)),
+    truncated: names(lists.filter(({ isComplete, unreadable }) => !isComplete && unreadable === null)),
   }
 }
 
-function scannedKinds({ api }: Setup, isClusterWide: boolean): readonly ResourceInfo[] {
+function scannedKinds({ api }: OperationContext, isClusterWide: boolean): readonly ResourceInfo[] {
   return api.discovery
     .get()
     .resources.filter(
@@ -77,43 +79,43 @@ function scannedKinds({ api }: Setup, isClusterWide: boolean): readonly Resource
         (info.namespaced || isClusterWide) &&
         info.verbs.includes('list') &&
         info.verbs.includes('delete') &&
-        !skipped.has(info.resource),
+        !skippedResources.has(info.resource),
     )
 }
 
 async function collect(
-  setup: Setup,
+  ctx: OperationContext,
   targets: readonly Target[],
   objects: readonly Target[],
-): Promise<Pick<Dependents, 'going' | 'staying'>> {
+): Promise<Pick<Dependents, 'deleted' | 'retained'>> {
   const byOwner = indexByOwner(objects)
-  const present = new Set(objects.map(({ object }) => object.metadata.uid))
+  const existingUids = new Set(objects.map(({ object }) => object.metadata.uid))
   const depths = new Map<string, number>(targets.map(({ object }) => [object.metadata.uid ?? '', 0]))
-  const owners = new OtherOwners(setup, present)
-  const going: Dependent[] = []
-  const doubtful = new Map<string, Target>()
-  let reached: readonly Target[] = targets
-  for (let depth = 1; depth <= mostDepth && reached.length > 0; depth++) {
+  const owners = new OwnerLookup(ctx, existingUids)
+  const deleted: Dependent[] = []
+  const survivors = new Map<string, Target>()
+  let frontier: readonly Target[] = targets
+  for (let depth = 1; depth <= maxDepth && frontier.length > 0; depth++) {
     const next: Dependent[] = []
     // Recheck earlier survivors, whose other owner may now be deleted too.
-    const candidates = new Map(doubtful)
-    for (const { object } of reached)
+    const candidates = new Map(survivors)
+    for (const { object } of frontier)
       for (const dependent of byOwner.get(object.metadata.uid ?? '') ?? [])
         candidates.set(dependent.object.metadata.uid ?? '', dependent)
     for (const [uid, candidate] of candidates) {
       if (depths.has(uid)) continue
-      if (await owners.keep(candidate, depths)) {
-        doubtful.set(uid, candidate)
+      if (await owners.hasSurvivingOwner(candidate, depths)) {
+        survivors.set(uid, candidate)
         continue
       }
-      doubtful.delete(uid)
+      survivors.delete(uid)
       depths.set(uid, depth)
       next.push({ ...candidate, depth, isBlocking: isBlocking(candidate, depths) })
     }
-    going.push(...next)
-    reached = next
+    deleted.push(...next)
+    frontier = next
   }
-  return { going, staying: [...doubtful.values()] }
+  return { deleted, retained: [...survivors.values()] }
 }
 
 function indexByOwner(objects: readonly Target[]): ReadonlyMap<string, readonly Target[]> {
@@ -146,41 +148,42 @@ function ownersOf(object: KubeObject): readonly Owner[] {
   }))
 }
 
-function isBlocking({ object }: Target, going: ReadonlyMap<string, number>): boolean {
-  return ownersOf(object).some(({ uid, blocks }) => blocks && going.has(uid))
+function isBlocking({ object }: Target, deleted: ReadonlyMap<string, number>): boolean {
+  return ownersOf(object).some(({ uid, blocks }) => blocks && deleted.has(uid))
 }
 
 /** Checks whether a dependent's other owners exist. */
-class OtherOwners {
-  readonly #setup: Setup
-  readonly #present: ReadonlySet<string | undefined>
-  readonly #asked = new Map<string, Promise<boolean>>()
+class OwnerLookup {
+  readonly #ctx: OperationContext
+  readonly #existingUids: ReadonlySet<string | undefined>
+  readonly #cache = new Map<string, Promise<boolean>>()
 
-  constructor(setup: Setup, present: ReadonlySet<string | undefined>) {
-    this.#setup = setup
-    this.#present = present
+  constructor(ctx: OperationContext, existingUids: ReadonlySet<string | undefined>) {
+    this.#ctx = ctx
+    this.#existingUids = existingUids
   }
 
   /** Whether the object has an existing owner that is not being deleted. */
-  async keep(target: Target, going: ReadonlyMap<string, number>): Promise<boolean> {
+  async hasSurvivingOwner(target: Target, deleted: ReadonlyMap<string, number>): Promise<boolean> {
     for (const owner of ownersOf(target.object)) {
-      if (going.has(owner.uid)) continue
-      if (this.#present.has(owner.uid) || (await this.#isThere(owner, target.ref.namespace))) return true
+      if (deleted.has(owner.uid)) continue
+      if (this.#existingUids.has(owner.uid) || (await this.#exists(owner, target.ref.namespace))) return true
     }
     return false
   }
 
-  #isThere(owner: Owner, namespace: string): Promise<boolean> {
-    const known = this.#asked.get(owner.uid)
-    if (known !== undefined) return known
+  #exists(owner: Owner, namespace: string): Promise<boolean> {
+    const cached = this.#cache.get(owner.uid)
+    if (cached !== undefined) return cached
     // Past the lookup limit, assume that the owner exists.
-    const asked = this.#asked.size >= mostOwners ? Promise.resolve(true) : this.#look(owner, namespace)
-    this.#asked.set(owner.uid, asked)
-    return asked
+    const lookup =
+      this.#cache.size >= maxOwnerLookups ? Promise.resolve(true) : this.#fetchExists(owner, namespace)
+    this.#cache.set(owner.uid, lookup)
+    return lookup
   }
 
-  async #look({ group, kind, name, uid }: Owner, namespace: string): Promise<boolean> {
-    const { api, signal } = this.#setup
+  async #fetchExists({ group, kind, name, uid }: Owner, namespace: string): Promise<boolean> {
+    const { api, signal } = this.#ctx
     const info = api.findKind(group, kind)
     if (info === null) return true
     try {

@@ -4,7 +4,7 @@ import type { Target } from '../targets.ts'
 
 export type Propagation = 'Background' | 'Foreground' | 'Orphan'
 
-export interface DeletionWish {
+export interface DeletionOptions {
   /** Null uses the API server's default for the kind. */
   readonly propagation: Propagation | null
   /** The grace period in seconds, or -1 for each object's default. */
@@ -16,23 +16,26 @@ export type Preconditions = 'none' | 'uid' | 'version'
 /**
  * Kinds that orphan their Pods by default. Source: DefaultGarbageCollectionPolicy in kubernetes/pkg/registry.
  */
-const orphaning: ReadonlySet<string> = new Set(['batch/v1 Job', 'v1 ReplicationController'])
+const orphanByDefault: ReadonlySet<string> = new Set(['batch/v1 Job', 'v1 ReplicationController'])
 
 /**
  * Returns the policy that the API server will use. Source: deletionFinalizersForGarbageCollection in
  * apiserver, pkg/registry/generic/registry/store.go.
  */
-export function effectivePropagation({ ref, kind, object }: Target, wished: Propagation | null): Propagation {
-  if (wished !== null) return wished
+export function effectivePropagation(
+  { ref, kind, object }: Target,
+  requested: Propagation | null,
+): Propagation {
+  if (requested !== null) return requested
   const finalizers = object.metadata.finalizers ?? []
   if (finalizers.includes('orphan')) return 'Orphan'
   if (finalizers.includes('foregroundDeletion')) return 'Foreground'
-  return orphaning.has(`${apiVersionOf(ref.resource)} ${kind}`) ? 'Orphan' : 'Background'
+  return orphanByDefault.has(`${apiVersionOf(ref.resource)} ${kind}`) ? 'Orphan' : 'Background'
 }
 
 /** Builds the DeleteOptions request body. */
-export function deleteOptions(
-  { propagation, grace }: DeletionWish,
+export function buildDeleteBody(
+  { propagation, grace }: DeletionOptions,
   preconditions: Preconditions = 'none',
   target?: Target,
 ): string {
@@ -41,11 +44,11 @@ export function deleteOptions(
     kind: 'DeleteOptions',
     ...(propagation === null ? {} : { propagationPolicy: propagation }),
     ...(grace < 0 ? {} : { gracePeriodSeconds: grace }),
-    ...(target === undefined ? {} : preconditionsOf(target, preconditions)),
+    ...(target === undefined ? {} : buildPreconditions(target, preconditions)),
   })
 }
 
-function preconditionsOf({ object }: Target, preconditions: Preconditions) {
+function buildPreconditions({ object }: Target, preconditions: Preconditions) {
   const { uid, resourceVersion } = object.metadata
   switch (preconditions) {
     case 'none':

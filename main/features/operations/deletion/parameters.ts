@@ -1,12 +1,15 @@
 import type { Consequence } from '#shared/ipc/index.ts'
 import { usesParameter } from '#shared/policy/audit/parameters.ts'
 import { listIfReadable } from '../listing.ts'
-import { concerning } from '../requests.ts'
-import type { Setup, Target } from '../targets.ts'
+import { consequenceIfAny } from '../requests.ts'
+import type { OperationContext, Target } from '../targets.ts'
 
 /** Warns about admission policies that may use a target as a parameter. The review evaluates the effect. */
-export async function parameterUses(setup: Setup, targets: readonly Target[]): Promise<Consequence[]> {
-  const list = (kind: string) => listIfReadable(setup, { group: 'admissionregistration.k8s.io', kind })
+export async function getParameterWarnings(
+  ctx: OperationContext,
+  targets: readonly Target[],
+): Promise<Consequence[]> {
+  const list = (kind: string) => listIfReadable(ctx, { group: 'admissionregistration.k8s.io', kind })
   const uses = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy'].map(async kind => {
     const [policies, { found }] = await Promise.all([list(kind), list(`${kind}Binding`)])
     const bindings = [{ state: 'known', staleSince: null, items: found.map(({ object }) => object) } as const]
@@ -15,5 +18,5 @@ export async function parameterUses(setup: Setup, targets: readonly Target[]): P
     )
   })
   const text = 'These policies may lose a parameter. The review shows which objects they would deny.'
-  return [...concerning((await Promise.all(uses)).flat(), 'warning', text)]
+  return [...consequenceIfAny((await Promise.all(uses)).flat(), 'warning', text)]
 }

@@ -1,17 +1,17 @@
 import { setMaxListeners } from 'node:events'
-import { nameOf } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/place.ts'
 import type { Executor, RunHandle } from '#main/features/writes/types.ts'
 import { backoffDelays } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
 import { numberAt } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { explainStuck } from '../deletion/stuck.ts'
 import { isCordoned } from '../nodes.ts'
-import { readTarget, refusal, type Setup, type Target } from '../targets.ts'
-import { Places } from './places.ts'
-import { PodsOfNodes } from './podsOfNodes.ts'
+import { type OperationContext, operationError, readTarget, type Target } from '../targets.ts'
+import { Semaphore } from './places.ts'
+import { PodTracker } from './podsOfNodes.ts'
 import { nodeOf } from './sorting.ts'
-import { Verdicts } from './verdicts.ts'
+import { PdbGuard } from './verdicts.ts'
 
 interface DrainSteps {
   readonly nodes: readonly Target[]
@@ -19,9 +19,9 @@ interface DrainSteps {
    * Lists the Pods that draining the node would currently have to evict.
    * @throws AppError
    */
-  readonly leavingNow: (node: Target, signal: AbortSignal) => Promise<readonly Target[]>
+  readonly listPodsToEvict: (node: Target, signal: AbortSignal) => Promise<readonly Target[]>
   /** The number of leading cordon steps. The remaining steps evict `pods`, in order. */
-  readonly cordons: number
+  readonly cordonCount: number
   readonly pods: readonly Target[]
   /** In seconds, or -1 for each Pod's default. */
   readonly grace: number
@@ -30,14 +30,14 @@ interface DrainSteps {
 }
 
 /** Evictions that are waiting for a PDB do not count toward this limit. */
-const sentAtOnce = 5
+const maxConcurrentEvictions = 5
 /** Backoff for rechecking PDBs, in milliseconds. kubectl retries every 5 s. */
-const heldDelays = { initial: 1000, factor: 1.5, maximum: 10_000, jitter: 0.3 }
+const pdbBackoff = { initial: 1000, factor: 1.5, maximum: 10_000, jitter: 0.3 }
 
 /** How long to wait after the grace period before diagnosing a Pod as stuck. */
-const slackMillis = 3000
+const terminationSlackMs = 3000
 
-type Answer =
+type EvictionResult =
   | { readonly type: 'evicted' }
   | { readonly type: 'waits' | 'never'; readonly text: string }
   | { readonly type: 'refused'; readonly error: AppErrorBody }
@@ -46,28 +46,33 @@ type Answer =
  * Cordons the nodes, then evicts their Pods. Completed steps are never rolled back, and a resumed run
  * continues with the rest.
  */
-export function drainExecutor(setup: Setup, drain: DrainSteps): Executor {
+export function createDrainExecutor(ctx: OperationContext, drain: DrainSteps): Executor {
   return async (run, steps, signal, indices) => {
-    const ended = AbortSignal.any([signal, setup.closing])
+    const abortSignal = AbortSignal.any([signal, ctx.shutdownSignal])
     // Every Pod adds a listener to this signal.
-    setMaxListeners(0, ended)
-    const hindrances = new Map<string, AppErrorBody | null>()
+    setMaxListeners(0, abortSignal)
+    const nodeErrors = new Map<string, AppErrorBody | null>()
     for (const node of drain.nodes) {
-      const cordon = indices.find(index => index < drain.cordons && steps[index]?.ref?.name === node.ref.name)
-      hindrances.set(node.ref.name, await closeNode({ ...setup, signal: ended }, drain, run, node, cordon))
+      const cordon = indices.find(
+        index => index < drain.cordonCount && steps[index]?.ref?.name === node.ref.name,
+      )
+      nodeErrors.set(
+        node.ref.name,
+        await cordonNode({ ...ctx, signal: abortSignal }, drain, run, node, cordon),
+      )
     }
-    const left: number[] = []
+    const pending: number[] = []
     for (const index of indices) {
-      const pod = drain.pods[index - drain.cordons]
+      const pod = drain.pods[index - drain.cordonCount]
       if (pod === undefined) continue
-      const error = steps[index]?.problem ?? hindrances.get(nodeOf(pod))
+      const error = steps[index]?.problem ?? nodeErrors.get(nodeOf(pod))
       if (error) run.set(index, { phase: 'failed', error })
-      else left.push(index)
+      else pending.push(index)
     }
-    const pods = left.flatMap(index => drain.pods[index - drain.cordons] ?? [])
-    const watch = new PodsOfNodes({ ...setup, signal: ended }, pods)
+    const pods = pending.flatMap(index => drain.pods[index - drain.cordonCount] ?? [])
+    const watch = new PodTracker({ ...ctx, signal: abortSignal }, pods)
     try {
-      await new Draining({ ...setup, signal: ended }, drain, run, watch).evictAll(left)
+      await new DrainRun({ ...ctx, signal: abortSignal }, drain, run, watch).evictAll(pending)
     } finally {
       watch.close()
     }
@@ -78,8 +83,8 @@ export function drainExecutor(setup: Setup, drain: DrainSteps): Executor {
  * Sends the node's cordon step, if pending, and reports Pods scheduled since planning.
  * @returns an error that blocks all evictions from the node, or null
  */
-async function closeNode(
-  setup: Setup,
+async function cordonNode(
+  ctx: OperationContext,
   drain: DrainSteps,
   run: RunHandle,
   node: Target,
@@ -87,43 +92,43 @@ async function closeNode(
 ): Promise<AppErrorBody | null> {
   try {
     if (cordon !== undefined) await run.send(cordon)
-    else if (!isCordoned(await readTarget(setup, node.ref))) {
+    else if (!isCordoned(await readTarget(ctx, node.ref))) {
       const text = `The Pod was not evicted because node ${node.ref.name} is not cordoned.`
-      return refusal('NotCordoned', text).body
+      return operationError('NotCordoned', text).body
     }
     const planned = new Set(drain.pods.map(({ object }) => object.metadata.uid))
-    const late = (await drain.leavingNow(node, setup.signal)).filter(
+    const newPods = (await drain.listPodsToEvict(node, ctx.signal)).filter(
       ({ object }) => !planned.has(object.metadata.uid),
     )
-    if (late.length === 0) return null
-    const text = `The node is cordoned, but ${counted(late.length, 'Pod')} scheduled after your review will not be evicted: ${late.map(({ ref }) => `${ref.namespace}/${ref.name}`).join(', ')}. Drain the node again.`
-    const error = refusal('CameLater', text).body
+    if (newPods.length === 0) return null
+    const text = `The node is cordoned, but ${pluralize(newPods.length, 'Pod')} scheduled after your review will not be evicted: ${newPods.map(({ ref }) => `${ref.namespace}/${ref.name}`).join(', ')}. Drain the node again.`
+    const error = operationError('CameLater', text).body
     if (cordon === undefined) return error
     run.set(cordon, { phase: 'failed', error })
     return null
   } catch (error) {
-    if (!isAppError(error) || setup.signal.aborted) throw error
+    if (!isAppError(error) || ctx.signal.aborted) throw error
     return error.body
   }
 }
 
-class Draining {
-  readonly #setup: Setup
+class DrainRun {
+  readonly #ctx: OperationContext
   readonly #drain: DrainSteps
   readonly #run: RunHandle
-  readonly #watch: PodsOfNodes
-  readonly #places = new Places(sentAtOnce)
-  readonly #verdicts: Verdicts
+  readonly #watch: PodTracker
+  readonly #semaphore = new Semaphore(maxConcurrentEvictions)
+  readonly #pdbGuard: PdbGuard
   readonly #deadline: number
 
-  constructor(setup: Setup, drain: DrainSteps, run: RunHandle, watch: PodsOfNodes) {
-    this.#setup = setup
-    this.#verdicts = new Verdicts(setup)
+  constructor(ctx: OperationContext, drain: DrainSteps, run: RunHandle, watch: PodTracker) {
+    this.#ctx = ctx
+    this.#pdbGuard = new PdbGuard(ctx)
     this.#drain = drain
     this.#run = run
     this.#watch = watch
     this.#deadline =
-      drain.timeout === 0 ? Number.POSITIVE_INFINITY : setup.clock.elapsed() + drain.timeout * 1000
+      drain.timeout === 0 ? Number.POSITIVE_INFINITY : ctx.clock.elapsed() + drain.timeout * 1000
   }
 
   async evictAll(indices: readonly number[]): Promise<void> {
@@ -131,10 +136,10 @@ class Draining {
   }
 
   async #evict(index: number): Promise<void> {
-    const pod = this.#drain.pods[index - this.#drain.cordons]
+    const pod = this.#drain.pods[index - this.#drain.cordonCount]
     if (pod === undefined) return
     try {
-      if (await this.#ask(index, pod)) await this.#awaitEnd(index, pod)
+      if (await this.#evictWithRetry(index, pod)) await this.#waitForTermination(index, pod)
     } catch (error) {
       // The step already records the error. Let the other evictions continue.
       if (!isAppError(error) && !isCancelled(error)) throw error
@@ -142,36 +147,36 @@ class Draining {
   }
 
   /** Retries until the eviction is accepted. Returns false if there is no termination to wait for. */
-  async #ask(index: number, pod: Target): Promise<boolean> {
-    const delays = backoffDelays(heldDelays, Math.random)
+  async #evictWithRetry(index: number, pod: Target): Promise<boolean> {
+    const delays = backoffDelays(pdbBackoff, Math.random)
     for (;;) {
-      if (this.#setup.signal.aborted) return false
-      if (this.#watch.isGone(pod)) {
+      if (this.#ctx.signal.aborted) return false
+      if (this.#watch.isDeleted(pod)) {
         this.#run.set(index, { phase: 'done', note: 'The Pod was already deleted.' })
         return false
       }
-      const answer = await this.#answer(index, this.#watch.latest(pod))
-      if (answer.type === 'evicted') return true
-      if (answer.type === 'never') {
-        const error = { kind: 'throttled', reason: 'NeverMet', message: answer.text } as const
+      const result = await this.#tryEvict(index, this.#watch.latest(pod))
+      if (result.type === 'evicted') return true
+      if (result.type === 'never') {
+        const error = { kind: 'throttled', reason: 'NeverMet', message: result.text } as const
         this.#run.set(index, { phase: 'failed', error })
         return false
       }
-      if (answer.type === 'refused') return this.#settle(index, pod, answer.error)
-      this.#run.set(index, { phase: 'held', note: answer.text })
+      if (result.type === 'refused') return this.#handleRejection(index, pod, result.error)
+      this.#run.set(index, { phase: 'held', note: result.text })
       if (await this.#pause(delays.next().value, pod)) continue
-      this.#late(index, answer.text)
+      this.#failWithTimeout(index, result.text)
       return false
     }
   }
 
   /** Checks the PDBs and makes one eviction attempt. */
-  async #answer(index: number, pod: Target): Promise<Answer> {
+  async #tryEvict(index: number, pod: Target): Promise<EvictionResult> {
     try {
-      const judgement = await this.#verdicts.ask(pod, () => this.#send(index))
-      return judgement.type === 'free' ? { type: 'evicted' } : { type: judgement.type, text: judgement.text }
+      const verdict = await this.#pdbGuard.evictIfAllowed(pod, () => this.#send(index))
+      return verdict.type === 'free' ? { type: 'evicted' } : { type: verdict.type, text: verdict.text }
     } catch (error) {
-      if (!isAppError(error) || this.#setup.signal.aborted) throw error
+      if (!isAppError(error) || this.#ctx.signal.aborted) throw error
       const { body } = error
       if (body.kind !== 'throttled') return { type: 'refused', error: body }
       return { type: 'waits', text: [body.message, ...(body.causes ?? [])].join(' ') }
@@ -179,41 +184,41 @@ class Draining {
   }
 
   async #send(index: number): Promise<void> {
-    const leave = await this.#places.take(this.#setup.signal)
+    const release = await this.#semaphore.acquire(this.#ctx.signal)
     try {
       await this.#run.send(index)
     } finally {
-      leave()
+      release()
     }
   }
 
   /** A deleted or replaced Pod counts as done. Other errors are already recorded on the step. */
-  #settle(index: number, pod: Target, { kind }: AppErrorBody): false {
-    const isGone = kind === 'gone' || (kind === 'conflict' && this.#watch.isGone(pod))
+  #handleRejection(index: number, pod: Target, { kind }: AppErrorBody): false {
+    const isGone = kind === 'gone' || (kind === 'conflict' && this.#watch.isDeleted(pod))
     if (isGone) this.#run.set(index, { phase: 'done', note: 'The Pod was already deleted.' })
     return false
   }
 
   /** Waits for the Pod with this UID to be deleted. */
-  async #awaitEnd(index: number, pod: Target): Promise<void> {
-    const grace = this.#drain.grace < 0 ? graceOf(this.#watch.latest(pod)) : this.#drain.grace
+  async #waitForTermination(index: number, pod: Target): Promise<void> {
+    const grace = this.#drain.grace < 0 ? getGracePeriod(this.#watch.latest(pod)) : this.#drain.grace
     this.#run.set(index, {
       phase: 'sending',
-      note: `Evicted. Waiting up to ${counted(grace, 'second')} for the Pod to terminate.`,
+      note: `Evicted. Waiting up to ${pluralize(grace, 'second')} for the Pod to terminate.`,
     })
-    const overdue = this.#setup.clock.elapsed() + grace * 1000 + slackMillis
-    const isInTime = await this.#watch.gone(pod, Math.min(overdue, this.#deadline))
-    const note = `The Pod was evicted but is still terminating.${isInTime ? '' : await this.#whyThere(pod)}`
+    const overdueAt = this.#ctx.clock.elapsed() + grace * 1000 + terminationSlackMs
+    const isInTime = await this.#watch.waitForDeletion(pod, Math.min(overdueAt, this.#deadline))
+    const note = `The Pod was evicted but is still terminating.${isInTime ? '' : await this.#explainDelay(pod)}`
     if (!isInTime) this.#run.set(index, { phase: 'held', note })
-    const isGone = await this.#watch.gone(pod, this.#deadline)
+    const isGone = await this.#watch.waitForDeletion(pod, this.#deadline)
     if (isGone) this.#run.set(index, { phase: 'done', note: 'Evicted and terminated.' })
-    else if (!this.#setup.signal.aborted) this.#late(index, note)
+    else if (!this.#ctx.signal.aborted) this.#failWithTimeout(index, note)
   }
 
-  async #whyThere(pod: Target): Promise<string> {
-    const info = this.#setup.api.find(pod.ref.resource)
-    if (info === null || this.#setup.signal.aborted) return ''
-    const stuck = await explainStuck({ ...this.#setup, info }, this.#watch.latest(pod))
+  async #explainDelay(pod: Target): Promise<string> {
+    const info = this.#ctx.api.find(pod.ref.resource)
+    if (info === null || this.#ctx.signal.aborted) return ''
+    const stuck = await explainStuck({ ...this.#ctx, info }, this.#watch.latest(pod))
     return [
       ...(stuck?.finalizers ?? []).map(
         ({ name, owner }) => ` Waiting for finalizer ${name} to be removed by ${owner}.`,
@@ -223,17 +228,17 @@ class Draining {
   }
 
   /** Returns false if the drain's deadline has passed. */
-  async #pause(milliseconds: number, pod: Target): Promise<boolean> {
-    const until = this.#setup.clock.elapsed() + milliseconds
-    if (this.#deadline <= this.#setup.clock.elapsed()) return false
-    await this.#watch.gone(pod, Math.min(until, this.#deadline))
-    return until <= this.#deadline || this.#watch.isGone(pod)
+  async #pause(delayMs: number, pod: Target): Promise<boolean> {
+    const until = this.#ctx.clock.elapsed() + delayMs
+    if (this.#deadline <= this.#ctx.clock.elapsed()) return false
+    await this.#watch.waitForDeletion(pod, Math.min(until, this.#deadline))
+    return until <= this.#deadline || this.#watch.isDeleted(pod)
   }
 
-  #late(index: number, text: string): void {
-    const message = `Timed out after ${counted(this.#drain.timeout, 'second')}. ${text}`
-    const pod = this.#drain.pods[index - this.#drain.cordons]
-    const resource = pod === undefined ? 'drain' : `evict ${nameOf('Pod', pod.ref)}`
+  #failWithTimeout(index: number, text: string): void {
+    const message = `Timed out after ${pluralize(this.#drain.timeout, 'second')}. ${text}`
+    const pod = this.#drain.pods[index - this.#drain.cordonCount]
+    const resource = pod === undefined ? 'drain' : `evict ${formatObjectName('Pod', pod.ref)}`
     this.#run.set(index, {
       phase: 'failed',
       error: new AppError({ kind: 'throttled', reason: 'Timeout', resource, message }).body,
@@ -242,7 +247,7 @@ class Draining {
 }
 
 /** Prefers the grace period set by the eviction, once it is visible on the Pod. */
-function graceOf({ object }: Target): number {
-  const asked = numberAt(object, 'metadata', 'deletionGracePeriodSeconds')
-  return asked ?? numberAt(object, 'spec', 'terminationGracePeriodSeconds') ?? 30
+function getGracePeriod({ object }: Target): number {
+  const deletionGrace = numberAt(object, 'metadata', 'deletionGracePeriodSeconds')
+  return deletionGrace ?? numberAt(object, 'spec', 'terminationGracePeriodSeconds') ?? 30
 }

@@ -1,35 +1,35 @@
 import { expect, it } from 'vitest'
-import { Places } from './places.ts'
+import { Semaphore } from './places.ts'
 
-const never = new AbortController().signal
+const signal = new AbortController().signal
 
 it('limits concurrency and passes released permits to waiters', async () => {
-  const places = new Places(2)
-  let inside = 0
-  let most = 0
+  const semaphore = new Semaphore(2)
+  let active = 0
+  let maxActive = 0
   await Promise.all(
     Array.from({ length: 20 }, async () => {
-      const leave = await places.take(never)
-      most = Math.max(most, ++inside)
+      const release = await semaphore.acquire(signal)
+      maxActive = Math.max(maxActive, ++active)
       await Promise.resolve()
-      inside--
-      leave()
+      active--
+      release()
       // Releasing twice has no effect.
-      leave()
+      release()
     }),
   )
-  expect([most, inside]).toEqual([2, 0])
+  expect([maxActive, active]).toEqual([2, 0])
 })
 
 it('does not leak a permit when a waiter aborts', async () => {
-  const places = new Places(1)
-  const leave = await places.take(never)
-  const impatient = new AbortController()
-  const givenUp = places.take(impatient.signal)
-  const patient = places.take(never)
-  impatient.abort()
-  await expect(givenUp).rejects.toThrow()
-  leave()
-  ;(await patient)()
-  ;(await places.take(never))()
+  const semaphore = new Semaphore(1)
+  const release = await semaphore.acquire(signal)
+  const controller = new AbortController()
+  const aborted = semaphore.acquire(controller.signal)
+  const nextWaiter = semaphore.acquire(signal)
+  controller.abort()
+  await expect(aborted).rejects.toThrow()
+  release()
+  ;(await nextWaiter)()
+  ;(await semaphore.acquire(signal))()
 })

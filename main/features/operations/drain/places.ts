@@ -1,45 +1,45 @@
 import { orAborted } from '#main/cluster/session/index.ts'
 
 /** A first-in, first-out counting semaphore. */
-export class Places {
-  #free: number
-  readonly #waiting: (() => void)[] = []
+export class Semaphore {
+  #permits: number
+  readonly #waiters: (() => void)[] = []
 
   constructor(count: number) {
-    this.#free = count
+    this.#permits = count
   }
 
   /**
    * Resolves with a function that releases the permit.
    * @throws AbortError if aborted while waiting
    */
-  async take(signal: AbortSignal): Promise<() => void> {
+  async acquire(signal: AbortSignal): Promise<() => void> {
     signal.throwIfAborted()
-    if (this.#free > 0) this.#free--
-    else await this.#turn(signal)
+    if (this.#permits > 0) this.#permits--
+    else await this.#waitForPermit(signal)
     let isHeld = true
     return () => {
-      if (isHeld) this.#giveBack()
+      if (isHeld) this.#release()
       isHeld = false
     }
   }
 
-  async #turn(signal: AbortSignal): Promise<void> {
+  async #waitForPermit(signal: AbortSignal): Promise<void> {
     const { promise, resolve } = Promise.withResolvers<void>()
-    this.#waiting.push(resolve)
+    this.#waiters.push(resolve)
     try {
       await orAborted(promise, signal)
     } catch (error) {
-      const index = this.#waiting.indexOf(resolve)
-      if (index >= 0) this.#waiting.splice(index, 1)
-      else this.#giveBack()
+      const index = this.#waiters.indexOf(resolve)
+      if (index >= 0) this.#waiters.splice(index, 1)
+      else this.#release()
       throw error
     }
   }
 
-  #giveBack(): void {
-    const next = this.#waiting.shift()
-    if (next === undefined) this.#free++
+  #release(): void {
+    const next = this.#waiters.shift()
+    if (next === undefined) this.#permits++
     else next()
   }
 }

@@ -1,84 +1,98 @@
-import { nameOf } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/place.ts'
 import type { PlannedRequest } from '#main/features/writes/types.ts'
-import { mapAtOnce } from '#shared/async/index.ts'
+import { mapConcurrent } from '#shared/async/index.ts'
 import type { Consequence, Operation } from '#shared/ipc/index.ts'
 import { at, listAt, parseLabelSelector, textAt } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { requireOperation } from '../kinds.ts'
 import { listIfReadable } from '../listing.ts'
 import { cordonRequest, isCordoned } from '../nodes.ts'
-import { evictionOf, lonely } from '../pods.ts'
-import { consequence, type PlannedOperation, titleOf } from '../requests.ts'
+import { createEvictionRequest, unmanagedPodWarnings } from '../pods.ts'
+import { consequence, formatTitle, type PlannedOperation } from '../requests.ts'
 import { refsOf } from '../rollouts.ts'
-import { refusal, type Setup, type Target, type Targets } from '../targets.ts'
-import { allowedBy, type Budgets, budgetsOf, type Judgement, judge, ruleOf } from './budgets.ts'
-import { drainExecutor } from './execute.ts'
-import { isOfNode, nodeOf, type StayReason, whyStays } from './sorting.ts'
+import { type OperationContext, operationError, type Target, type Targets } from '../targets.ts'
+import {
+  type EvictionVerdict,
+  evaluateEviction,
+  formatPdbRule,
+  getDisruptionsAllowed,
+  loadPdbs,
+  type PdbState,
+} from './budgets.ts'
+import { createDrainExecutor } from './execute.ts'
+import { getSkipReason, isNodeBound, nodeOf, type SkipReason } from './sorting.ts'
 
-type Drain = Extract<Operation, { readonly type: 'drain' }>
+type DrainOperation = Extract<Operation, { readonly type: 'drain' }>
 
-interface Sorted {
+interface ClassifiedPod {
   readonly pod: Target
-  readonly stays: StayReason | null
-  readonly judgement: Judgement
+  readonly skipReason: SkipReason | null
+  readonly verdict: EvictionVerdict
 }
 
 /** Plans a drain: cordons the nodes, then evicts their Pods subject to PDBs. */
-export async function planDrain(setup: Setup, targets: Targets, drain: Drain): Promise<PlannedOperation> {
-  requireOperation(setup, 'drain', 'Only Nodes can be drained.')
+export async function planDrain(
+  ctx: OperationContext,
+  targets: Targets,
+  drain: DrainOperation,
+): Promise<PlannedOperation> {
+  requireOperation(ctx, 'drain', 'Only Nodes can be drained.')
   if (drain.grace === 0)
-    throw refusal(
+    throw operationError(
       'NoGrace',
       'The grace period for a drain must be at least 1 second. With 0, containers might keep running.',
     )
   const selector = parseLabelSelector(drain.podSelector)
-  if (!selector.ok) throw refusal('Invalid', `Invalid Pod selector: ${selector.problem.message}.`)
+  if (!selector.ok) throw operationError('Invalid', `Invalid Pod selector: ${selector.problem.message}.`)
   if (targets.missing[0] !== undefined && targets.found.length === 0)
-    throw refusal('NoNode', targets.missing[0].error.message)
-  const sorted = await sortPods(setup, targets.found, drain)
-  const budgets = await budgetsOf(
-    setup,
-    sorted.map(({ pod }) => pod),
+    throw operationError('NoNode', targets.missing[0].error.message)
+  const classified = await classifyPods(ctx, targets.found, drain)
+  const pdbs = await loadPdbs(
+    ctx,
+    classified.map(({ pod }) => pod),
   )
-  const judged = sorted.map(one => ({ ...one, judgement: judge(one.pod, budgets) }))
-  const going = judged.filter(({ stays, judgement }) => stays === null && judgement.type !== 'never')
+  const evaluated = classified.map(entry => ({ ...entry, verdict: evaluateEviction(entry.pod, pdbs) }))
+  const evictable = evaluated.filter(
+    ({ skipReason, verdict }) => skipReason === null && verdict.type !== 'never',
+  )
   const cordons = targets.found.filter(node => !isCordoned(node))
-  if (going.length + cordons.length === 0) throw nothingToDo(judged)
+  if (evictable.length + cordons.length === 0) throw nothingToDrainError(evaluated)
   // Pods that cannot be evicted also get a step, so that the run does not succeed while they remain.
-  const leaving = [...going, ...judged.filter(one => !isOfNode(one.stays) && !going.includes(one))]
+  const toEvict = [
+    ...evictable,
+    ...evaluated.filter(entry => !isNodeBound(entry.skipReason) && !evictable.includes(entry)),
+  ]
   const requests: readonly PlannedRequest[] = [
     ...cordons.map(node => cordonRequest(node, true)),
-    ...leaving.map(one => ({
-      ...evictionOf(one.pod, drain.grace),
-      after: cordons.flatMap((node, index) => (node.ref.name === nodeOf(one.pod) ? [index] : [])),
+    ...toEvict.map(entry => ({
+      ...createEvictionRequest(entry.pod, drain.grace),
+      after: cordons.flatMap((node, index) => (node.ref.name === nodeOf(entry.pod) ? [index] : [])),
       // Skip the dry run if a PDB may reject it now. The plan already warns about the wait.
       dryRun:
-        one.judgement.type === 'waits' || budgets.unreadable !== null
-          ? ('none' as const)
-          : ('query' as const),
-      ...obstacleOf(one),
+        entry.verdict.type === 'waits' || pdbs.unreadable !== null ? ('none' as const) : ('query' as const),
+      ...getBlocker(entry),
     })),
   ]
   return {
-    title: titleOf('Drain', setup, refsOf(targets)),
+    title: formatTitle('Drain', ctx, refsOf(targets)),
     requests,
     consequences: [
-      ...goingText(going, cordons),
-      ...stayTexts(judged),
-      ...budgetTexts(judged, budgets),
-      ...lonely(going.map(({ pod }) => pod)),
-      ...lostData(going),
+      ...describeEvictions(evictable, cordons),
+      ...describeSkipped(evaluated),
+      ...describePdbBlocks(evaluated, pdbs),
+      ...unmanagedPodWarnings(evictable.map(({ pod }) => pod)),
+      ...describeDataLoss(evictable),
       ...targets.missing.map(({ ref, error }) =>
-        consequence('warning', `${nameOf('Node', ref)} is skipped: ${error.message}`),
+        consequence('warning', `${formatObjectName('Node', ref)} is skipped: ${error.message}`),
       ),
     ],
-    execute: drainExecutor(setup, {
+    execute: createDrainExecutor(ctx, {
       nodes: targets.found,
-      cordons: cordons.length,
-      pods: leaving.map(({ pod }) => pod),
-      leavingNow: async (node, signal) =>
-        (await sortPods({ ...setup, signal }, [node], drain))
-          .filter(({ stays }) => !isOfNode(stays))
+      cordonCount: cordons.length,
+      pods: toEvict.map(({ pod }) => pod),
+      listPodsToEvict: async (node, signal) =>
+        (await classifyPods({ ...ctx, signal }, [node], drain))
+          .filter(({ skipReason }) => !isNodeBound(skipReason))
           .map(({ pod }) => pod),
       grace: drain.grace,
       timeout: drain.timeout,
@@ -86,51 +100,56 @@ export async function planDrain(setup: Setup, targets: Targets, drain: Drain): P
   }
 }
 
-function obstacleOf({ stays, judgement }: Sorted): Pick<PlannedRequest, 'problem'> {
-  if (stays !== null)
-    return { problem: refusal('Stays', `The Pod will not be evicted. ${skipReasons[stays][1]}`).body }
-  return judgement.type === 'never'
-    ? { problem: refusal('NeverMet', `${judgement.text} Then drain the node again.`).body }
+function getBlocker({ skipReason, verdict }: ClassifiedPod): Pick<PlannedRequest, 'problem'> {
+  if (skipReason !== null)
+    return {
+      problem: operationError('Stays', `The Pod will not be evicted. ${skipReasons[skipReason][1]}`).body,
+    }
+  return verdict.type === 'never'
+    ? { problem: operationError('NeverMet', `${verdict.text} Then drain the node again.`).body }
     : {}
 }
 
-async function sortPods(
-  setup: Setup,
+async function classifyPods(
+  ctx: OperationContext,
   nodes: readonly Target[],
-  drain: Drain,
-): Promise<readonly Omit<Sorted, 'judgement'>[]> {
-  const lists = await mapAtOnce(nodes, 4, async ({ ref }) => {
+  drain: DrainOperation,
+): Promise<readonly Omit<ClassifiedPod, 'verdict'>[]> {
+  const lists = await mapConcurrent(nodes, 4, async ({ ref }) => {
     const list = await listIfReadable(
-      setup,
+      ctx,
       { group: '', kind: 'Pod' },
       { fieldSelector: `spec.nodeName=${ref.name}`, labelSelector: drain.podSelector },
     )
     if (list.unreadable !== null)
-      throw refusal(
+      throw operationError(
         'Unreadable',
         `Cannot drain node ${ref.name} because its Pods cannot be listed. ${list.unreadable}`,
       )
     return list.found
   })
-  return lists.flat().map(pod => ({ pod, stays: whyStays(pod, drain) }))
+  return lists.flat().map(pod => ({ pod, skipReason: getSkipReason(pod, drain) }))
 }
 
-function nothingToDo(judged: readonly Sorted[]) {
-  const stuck = judged.find(({ stays }) => !isOfNode(stays))
-  const problem = stuck && obstacleOf(stuck).problem
+function nothingToDrainError(evaluated: readonly ClassifiedPod[]) {
+  const stuck = evaluated.find(({ skipReason }) => !isNodeBound(skipReason))
+  const problem = stuck && getBlocker(stuck).problem
   if (stuck === undefined || problem === undefined)
-    return refusal(
+    return operationError(
       'NothingToDo',
       'Nothing to drain: the nodes are already cordoned and have no Pods to evict.',
     )
-  return refusal(
+  return operationError(
     problem.reason ?? '',
-    `No Pods can be evicted. ${nameOf('Pod', stuck.pod.ref)}: ${problem.message}`,
+    `No Pods can be evicted. ${formatObjectName('Pod', stuck.pod.ref)}: ${problem.message}`,
   )
 }
 
-function goingText(going: readonly Sorted[], cordons: readonly Target[]): readonly Consequence[] {
-  const pods = going.map(({ pod }) => pod)
+function describeEvictions(
+  evictable: readonly ClassifiedPod[],
+  cordons: readonly Target[],
+): readonly Consequence[] {
+  const pods = evictable.map(({ pod }) => pod)
   const cordon =
     cordons.length === 0
       ? ''
@@ -138,14 +157,16 @@ function goingText(going: readonly Sorted[], cordons: readonly Target[]): readon
   const finished = pods.filter(({ object }) =>
     ['Succeeded', 'Failed'].includes(textAt(object, 'status', 'phase')),
   ).length
-  const more =
+  const finishedNote =
     finished === 0
       ? ''
-      : ` This includes ${counted(finished, 'terminated Pod')}. Evicting a terminated Pod also deletes its logs.`
-  return [consequence('warning', `${counted(pods.length, 'Pod')} will be evicted.${more}${cordon}`, pods)]
+      : ` This includes ${pluralize(finished, 'terminated Pod')}. Evicting a terminated Pod also deletes its logs.`
+  return [
+    consequence('warning', `${pluralize(pods.length, 'Pod')} will be evicted.${finishedNote}${cordon}`, pods),
+  ]
 }
 
-const skipReasons: Readonly<Record<StayReason, readonly [Consequence['severity'], string]>> = {
+const skipReasons: Readonly<Record<SkipReason, readonly [Consequence['severity'], string]>> = {
   daemonSet: ['info', 'DaemonSet Pods are skipped because they would be recreated on the same node.'],
   mirror: ['info', 'Static Pods are skipped because the kubelet manages them directly.'],
   unmanaged: [
@@ -158,31 +179,34 @@ const skipReasons: Readonly<Record<StayReason, readonly [Consequence['severity']
   ],
 }
 
-function stayTexts(judged: readonly Sorted[]): readonly Consequence[] {
+function describeSkipped(evaluated: readonly ClassifiedPod[]): readonly Consequence[] {
   return Object.entries(skipReasons).flatMap(([reason, [severity, explanation]]) => {
-    const pods = judged.filter(({ stays }) => stays === reason).map(({ pod }) => pod)
-    const text = `${counted(pods.length, 'Pod')} will not be evicted. ${explanation}`
+    const pods = evaluated.filter(({ skipReason }) => skipReason === reason).map(({ pod }) => pod)
+    const text = `${pluralize(pods.length, 'Pod')} will not be evicted. ${explanation}`
     return pods.length === 0 ? [] : [consequence(severity, text, pods)]
   })
 }
 
 /** Describes the Pods blocked by PDBs, grouped by reason. */
-function budgetTexts(judged: readonly Sorted[], { unreadable }: Budgets): readonly Consequence[] {
-  const moving = judged.filter(({ stays }) => stays === null)
-  const byText = new Map<string, { readonly judgement: Judgement; readonly pods: Target[] }>()
-  for (const { pod, judgement } of moving) {
-    if (judgement.type === 'free') continue
-    const found = byText.get(judgement.text) ?? { judgement, pods: [] }
-    found.pods.push(pod)
-    byText.set(judgement.text, found)
+function describePdbBlocks(
+  evaluated: readonly ClassifiedPod[],
+  { unreadable }: PdbState,
+): readonly Consequence[] {
+  const candidates = evaluated.filter(({ skipReason }) => skipReason === null)
+  const byText = new Map<string, { readonly verdict: EvictionVerdict; readonly pods: Target[] }>()
+  for (const { pod, verdict } of candidates) {
+    if (verdict.type === 'free') continue
+    const group = byText.get(verdict.text) ?? { verdict, pods: [] }
+    group.pods.push(pod)
+    byText.set(verdict.text, group)
   }
   return [
-    ...[...byText].map(([text, { judgement, pods }]) => {
-      const isNever = judgement.type === 'never'
-      const head = `${counted(pods.length, 'Pod')} ${isNever ? 'cannot be evicted' : 'must wait for eviction'}.`
-      return consequence(isNever ? 'danger' : 'warning', `${head} ${text}`, pods)
+    ...[...byText].map(([text, { verdict, pods }]) => {
+      const isBlocked = verdict.type === 'never'
+      const head = `${pluralize(pods.length, 'Pod')} ${isBlocked ? 'cannot be evicted' : 'must wait for eviction'}.`
+      return consequence(isBlocked ? 'danger' : 'warning', `${head} ${text}`, pods)
     }),
-    ...paced(moving),
+    ...describePdbLimits(candidates),
     ...(unreadable === null
       ? []
       : [
@@ -195,28 +219,28 @@ function budgetTexts(judged: readonly Sorted[], { unreadable }: Budgets): readon
 }
 
 /** Describes PDBs that allow only some of their Pods to be evicted at a time. */
-function paced(moving: readonly Sorted[]): readonly Consequence[] {
+function describePdbLimits(candidates: readonly ClassifiedPod[]): readonly Consequence[] {
   const pods = new Map<Target, Target[]>()
-  for (const { pod, judgement } of moving)
-    if (judgement.type === 'free' && judgement.budget !== null)
-      pods.set(judgement.budget, [...(pods.get(judgement.budget) ?? []), pod])
+  for (const { pod, verdict } of candidates)
+    if (verdict.type === 'free' && verdict.pdb !== null)
+      pods.set(verdict.pdb, [...(pods.get(verdict.pdb) ?? []), pod])
   return [...pods]
-    .filter(([budget, held]) => held.length > allowedBy(budget))
-    .map(([budget, held]) =>
+    .filter(([pdb, coveredPods]) => coveredPods.length > getDisruptionsAllowed(pdb))
+    .map(([pdb, coveredPods]) =>
       consequence(
         'info',
-        `PodDisruptionBudget ${budget.ref.name} (${ruleOf(budget)}) allows evicting ${allowedBy(budget)} of ${held.length} Pods at a time. The rest wait until replacements are ready.`,
-        held,
+        `PodDisruptionBudget ${pdb.ref.name} (${formatPdbRule(pdb)}) allows evicting ${getDisruptionsAllowed(pdb)} of ${coveredPods.length} Pods at a time. The rest wait until replacements are ready.`,
+        coveredPods,
       ),
     )
 }
 
-function lostData(going: readonly Sorted[]): readonly Consequence[] {
-  const pods = going
+function describeDataLoss(evictable: readonly ClassifiedPod[]): readonly Consequence[] {
+  const pods = evictable
     .map(({ pod }) => pod)
     .filter(({ object }) =>
       listAt(object, 'spec', 'volumes').some(volume => at(volume, 'emptyDir') !== undefined),
     )
   if (pods.length === 0) return []
-  return [consequence('danger', `The emptyDir data of ${counted(pods.length, 'Pod')} will be lost.`, pods)]
+  return [consequence('danger', `The emptyDir data of ${pluralize(pods.length, 'Pod')} will be lost.`, pods)]
 }

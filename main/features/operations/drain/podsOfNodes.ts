@@ -1,32 +1,32 @@
 import type { ObjectWatch } from '#main/cluster/watch/index.ts'
 import type { Unsubscribe } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import type { Setup, Target } from '../targets.ts'
+import type { OperationContext, Target } from '../targets.ts'
 import { nodeOf } from './sorting.ts'
 
-interface Followed {
+interface NodeWatch {
   readonly watch: ObjectWatch
   readonly unsubscribe: Unsubscribe
 }
 
 /** Used when a node's Pods cannot be watched. */
-const readAgain = 3000
+const pollIntervalMs = 3000
 
 /** Tracks the Pods on draining nodes with one watch per node. Polls each Pod if watching is forbidden. */
-export class PodsOfNodes {
-  readonly #setup: Setup
-  readonly #watches = new Map<string, Followed>()
+export class PodTracker {
+  readonly #ctx: OperationContext
+  readonly #watches = new Map<string, NodeWatch>()
   readonly #listeners = new Set<() => void>()
   /** UIDs of Pods that polling found to be deleted. */
-  readonly #readGone = new Set<string>()
+  readonly #deletedUids = new Set<string>()
 
-  constructor(setup: Setup, pods: readonly Target[]) {
-    this.#setup = setup
+  constructor(ctx: OperationContext, pods: readonly Target[]) {
+    this.#ctx = ctx
     const resource = pods[0]?.ref.resource
     if (resource === undefined) return
     for (const node of new Set(pods.map(nodeOf))) {
       const target = { resource, namespace: '', labelSelector: '', fieldSelector: `spec.nodeName=${node}` }
-      const watch = setup.watches.objects(setup.api, target, 'objects')
+      const watch = ctx.watches.objects(ctx.api, target, 'objects')
       const unsubscribe = watch.subscribe(() => {
         for (const listener of this.#listeners) listener()
       })
@@ -35,45 +35,45 @@ export class PodsOfNodes {
   }
 
   /** Whether the Pod with this UID is known to be deleted. */
-  isGone(pod: Target): boolean {
+  isDeleted(pod: Target): boolean {
     const { uid = '' } = pod.object.metadata
-    if (this.#readGone.has(uid)) return true
+    if (this.#deletedUids.has(uid)) return true
     const watch = this.#watchOf(pod)
-    return watch?.isSynced === true && this.#present(pod)?.metadata.uid !== uid
+    return watch?.isSynced === true && this.#getWatchedPod(pod)?.metadata.uid !== uid
   }
 
   /** Returns the last observed state of the Pod. */
   latest(pod: Target): Target {
-    const object = this.#present(pod)
+    const object = this.#getWatchedPod(pod)
     const isSame = object !== undefined && object.metadata.uid === pod.object.metadata.uid
     return isSame ? { ...pod, object } : pod
   }
 
   /** Returns true once the Pod is deleted, or false at the deadline or on abort. */
-  async gone(pod: Target, until: number): Promise<boolean> {
-    const { clock, signal } = this.#setup
+  async waitForDeletion(pod: Target, deadline: number): Promise<boolean> {
+    const { clock, signal } = this.#ctx
     const { promise, resolve } = Promise.withResolvers<void>()
-    const look = (): void => {
-      if (this.isGone(pod) || signal.aborted) resolve()
+    const check = (): void => {
+      if (this.isDeleted(pod) || signal.aborted) resolve()
     }
-    const left = until - clock.elapsed()
-    const timer = Number.isFinite(left) ? clock.after(Math.max(0, left), resolve) : null
-    let reading = clock.after(readAgain, () => void read())
-    const read = async (): Promise<void> => {
-      await this.#readUnlessWatched(pod)
-      look()
-      reading = clock.after(readAgain, () => void read())
-      if (!this.#listeners.has(look)) reading.cancel()
+    const remainingMs = deadline - clock.elapsed()
+    const timer = Number.isFinite(remainingMs) ? clock.after(Math.max(0, remainingMs), resolve) : null
+    let pollTimer = clock.after(pollIntervalMs, () => void poll())
+    const poll = async (): Promise<void> => {
+      await this.#pollIfUnwatched(pod)
+      check()
+      pollTimer = clock.after(pollIntervalMs, () => void poll())
+      if (!this.#listeners.has(check)) pollTimer.cancel()
     }
-    this.#listeners.add(look)
-    signal.addEventListener('abort', look)
-    look()
+    this.#listeners.add(check)
+    signal.addEventListener('abort', check)
+    check()
     await promise
-    this.#listeners.delete(look)
-    signal.removeEventListener('abort', look)
+    this.#listeners.delete(check)
+    signal.removeEventListener('abort', check)
     timer?.cancel()
-    reading.cancel()
-    return this.isGone(pod)
+    pollTimer.cancel()
+    return this.isDeleted(pod)
   }
 
   close(): void {
@@ -84,16 +84,16 @@ export class PodsOfNodes {
     this.#watches.clear()
   }
 
-  async #readUnlessWatched(pod: Target): Promise<void> {
+  async #pollIfUnwatched(pod: Target): Promise<void> {
     const phase = this.#watchOf(pod)?.phase.get().phase
     if (phase !== 'denied' && phase !== 'failed') return
     const { uid = '' } = pod.object.metadata
     try {
-      const found = await this.#setup.api.get(pod.ref, this.#setup.signal)
-      if (found.metadata.uid !== uid) this.#readGone.add(uid)
+      const livePod = await this.#ctx.api.get(pod.ref, this.#ctx.signal)
+      if (livePod.metadata.uid !== uid) this.#deletedUids.add(uid)
     } catch (error) {
       // Other errors do not prove that the Pod was deleted.
-      if (isAppError(error) && error.body.kind === 'gone') this.#readGone.add(uid)
+      if (isAppError(error) && error.body.kind === 'gone') this.#deletedUids.add(uid)
     }
   }
 
@@ -101,7 +101,7 @@ export class PodsOfNodes {
     return this.#watches.get(nodeOf(pod))?.watch
   }
 
-  #present(pod: Target) {
+  #getWatchedPod(pod: Target) {
     return this.#watchOf(pod)?.objects.get(`${pod.ref.namespace}/${pod.ref.name}`)
   }
 }

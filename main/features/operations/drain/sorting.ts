@@ -2,9 +2,9 @@ import { mainOwner } from '#shared/kinds/index.ts'
 import { at, listAt, textAt } from '#shared/kube/index.ts'
 import type { Target } from '../targets.ts'
 
-export type StayReason = 'daemonSet' | 'mirror' | 'unmanaged' | 'emptyDir'
+export type SkipReason = 'daemonSet' | 'mirror' | 'unmanaged' | 'emptyDir'
 
-export interface SortingWish {
+export interface DrainFilterOptions {
   readonly deletesEmptyDir: boolean
   readonly deletesUnmanaged: boolean
 }
@@ -13,7 +13,7 @@ export interface SortingWish {
  * Returns why a drain skips the Pod, or null if it is evicted. The first matching filter wins. Source:
  * kubectl, pkg/drain/filters.go.
  */
-export function whyStays({ object }: Target, wish: SortingWish): StayReason | null {
+export function getSkipReason({ object }: Target, options: DrainFilterOptions): SkipReason | null {
   if (object.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined) return 'mirror'
   const owner = mainOwner(object)
   const isManaged = owner?.isController === true
@@ -22,12 +22,13 @@ export function whyStays({ object }: Target, wish: SortingWish): StayReason | nu
     return 'daemonSet'
   // A finished or terminating Pod has nothing to lose, and the drain must wait until it is gone.
   if (isFinished || object.metadata.deletionTimestamp !== undefined) return null
-  if (!isManaged && !wish.deletesUnmanaged) return 'unmanaged'
+  if (!isManaged && !options.deletesUnmanaged) return 'unmanaged'
   const hasEmptyDir = listAt(object, 'spec', 'volumes').some(volume => at(volume, 'emptyDir') !== undefined)
-  return hasEmptyDir && !wish.deletesEmptyDir ? 'emptyDir' : null
+  return hasEmptyDir && !options.deletesEmptyDir ? 'emptyDir' : null
 }
 
 /** DaemonSet and static Pods belong to the node. A drain that leaves only these is complete. */
-export const isOfNode = (reason: StayReason | null): boolean => reason === 'daemonSet' || reason === 'mirror'
+export const isNodeBound = (reason: SkipReason | null): boolean =>
+  reason === 'daemonSet' || reason === 'mirror'
 
 export const nodeOf = ({ object }: Target): string => textAt(object, 'spec', 'nodeName')

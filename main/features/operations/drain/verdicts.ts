@@ -1,71 +1,71 @@
 import { isAppError } from '#shared/errors/index.ts'
-import type { Setup, Target } from '../targets.ts'
-import { type Budgets, budgetsOf, type Judgement, judge } from './budgets.ts'
-import { Places } from './places.ts'
+import type { OperationContext, Target } from '../targets.ts'
+import { type EvictionVerdict, evaluateEviction, loadPdbs, type PdbState } from './budgets.ts'
+import { Semaphore } from './places.ts'
 
 /** How long PDBs are cached. An eviction invalidates the cache earlier. */
-const freshMillis = 500
+const cacheTtlMs = 500
 
-interface Read {
-  readonly at: number
-  readonly budgets: Promise<Budgets>
+interface CacheEntry {
+  readonly loadedAt: number
+  readonly pdbs: Promise<PdbState>
 }
 
 /**
  * Rechecks PDBs before each eviction, to avoid sending requests that would be rejected. Evictions covered by
  * a PDB run one at a time per namespace.
  */
-export class Verdicts {
-  readonly #setup: Setup
-  readonly #read = new Map<string, Read>()
-  readonly #turns = new Map<string, Places>()
+export class PdbGuard {
+  readonly #ctx: OperationContext
+  readonly #cache = new Map<string, CacheEntry>()
+  readonly #locks = new Map<string, Semaphore>()
 
-  constructor(setup: Setup) {
-    this.#setup = setup
+  constructor(ctx: OperationContext) {
+    this.#ctx = ctx
   }
 
   /** Calls `evict` if the PDBs allow it, and returns the verdict. Errors from `evict` propagate. */
-  async ask(pod: Target, evict: () => Promise<void>): Promise<Judgement> {
-    const first = await this.#judge(pod)
-    if (first.type === 'free' && first.budget === null) {
+  async evictIfAllowed(pod: Target, evict: () => Promise<void>): Promise<EvictionVerdict> {
+    const first = await this.#evaluate(pod)
+    if (first.type === 'free' && first.pdb === null) {
       await evict()
       return first
     }
-    const leave = await this.#turnOf(pod).take(this.#setup.signal)
+    const release = await this.#getLock(pod).acquire(this.#ctx.signal)
     try {
-      const judgement = await this.#judge(pod)
-      if (judgement.type !== 'free') return judgement
-      this.#read.delete(pod.ref.namespace)
+      const verdict = await this.#evaluate(pod)
+      if (verdict.type !== 'free') return verdict
+      this.#cache.delete(pod.ref.namespace)
       await evict()
-      return judgement
+      return verdict
     } finally {
-      leave()
+      release()
     }
   }
 
-  async #judge(pod: Target): Promise<Judgement> {
+  async #evaluate(pod: Target): Promise<EvictionVerdict> {
     try {
-      return judge(pod, await this.#budgets(pod))
+      return evaluateEviction(pod, await this.#getPdbs(pod))
     } catch (error) {
-      if (!isAppError(error) || this.#setup.signal.aborted) throw error
+      if (!isAppError(error) || this.#ctx.signal.aborted) throw error
       // Attempt the eviction anyway. The API server enforces the PDBs.
-      return { type: 'free', budget: null }
+      return { type: 'free', pdb: null }
     }
   }
 
-  #budgets(pod: Target): Promise<Budgets> {
+  #getPdbs(pod: Target): Promise<PdbState> {
     const { namespace } = pod.ref
-    const now = this.#setup.clock.elapsed()
-    const known = this.#read.get(namespace)
-    if (known !== undefined && now - known.at < freshMillis) return known.budgets
-    const budgets = budgetsOf(this.#setup, [pod])
-    this.#read.set(namespace, { at: now, budgets })
-    return budgets
+    const now = this.#ctx.clock.elapsed()
+    const cached = this.#cache.get(namespace)
+    if (cached !== undefined && now - cached.loadedAt < cacheTtlMs) return cached.pdbs
+    const pdbs = loadPdbs(this.#ctx, [pod])
+    this.#cache.set(namespace, { loadedAt: now, pdbs })
+    return pdbs
   }
 
-  #turnOf({ ref }: Target): Places {
-    const turn = this.#turns.get(ref.namespace) ?? new Places(1)
-    this.#turns.set(ref.namespace, turn)
-    return turn
+  #getLock({ ref }: Target): Semaphore {
+    const lock = this.#locks.get(ref.namespace) ?? new Semaphore(1)
+    this.#locks.set(ref.namespace, lock)
+    return lock
   }
 }

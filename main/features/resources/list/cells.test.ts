@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import type { Received } from '#main/cluster/watch/index.ts'
+import type { ReceivedItem } from '#main/cluster/watch/index.ts'
 import type { Cell } from '#shared/ipc/index.ts'
-import { CellReader, textOfCell } from './cells.ts'
+import { CellReader, getCellText } from './cells.ts'
 
 const now = Date.parse('2026-06-01T12:00:00Z')
 const minutes = (count: number) => count * 60_000
 const column = (name: string, type = 'string') => ({ name, type, description: '', priority: 0 })
 const pods = { group: '', version: 'v1', resource: 'pods' }
 
-function received(cells: readonly unknown[], created = 0): Received {
+function received(cells: readonly unknown[], created = 0): ReceivedItem {
   return {
     namespace: 'shop',
     name: 'web',
@@ -101,5 +101,5 @@ test.each([
   [7, '7'],
   [null, ''],
 ] as const)('%j is searched without its age', (cell, text) => {
-  expect(textOfCell(cell)).toBe(text)
+  expect(getCellText(cell)).toBe(text)
 })

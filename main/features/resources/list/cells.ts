@@ -1,10 +1,10 @@
-import type { Received, ReceivedColumn } from '#main/cluster/watch/index.ts'
+import type { ReceivedColumn, ReceivedItem } from '#main/cluster/watch/index.ts'
 import type { Cell, Column } from '#shared/ipc/index.ts'
 import { type KindInfo, resourceInfo } from '#shared/kinds/index.ts'
 import { formatAge, parseAge, parseAgo, type Resource } from '#shared/kube/index.ts'
 
 /** Per column. Values such as statuses and node names repeat; beyond this count they likely do not. */
-const mostTexts = 4000
+const maxInternedStrings = 4000
 
 /**
  * Converts server cells for storage. Ages become timestamps, so that they keep updating, and strings are
@@ -19,8 +19,8 @@ export class CellReader {
   readonly #creationColumn: number
   readonly #tickingAge: number
   readonly #tickingColumn: number
-  readonly #texts: readonly Map<string, string>[]
-  readonly #otherTexts = new Map<string, string>()
+  readonly #columnPools: readonly Map<string, string>[]
+  readonly #sharedPool = new Map<string, string>()
 
   constructor(resource: Resource, columns: readonly ReceivedColumn[]) {
     const { ageColumns = [], tickingWhile } = resourceInfo(resource) ?? {}
@@ -35,12 +35,12 @@ export class CellReader {
     this.#creationColumn = names.indexOf('age')
     this.#tickingAge = names.indexOf(tickingWhile?.age ?? '\0')
     this.#tickingColumn = names.indexOf(tickingWhile?.column ?? '\0')
-    this.#texts = columns.map(() => new Map())
+    this.#columnPools = columns.map(() => new Map())
     this.columns = columns.map(({ name, type, description, priority }, index) => ({
       name,
       description,
       priority,
-      type: this.#isAge[index] ? 'date' : typeOf(type),
+      type: this.#isAge[index] ? 'date' : toColumnType(type),
     }))
   }
 
@@ -48,52 +48,52 @@ export class CellReader {
    * @param now when the cells were received, in milliseconds since the epoch
    * @returns `previous` itself if nothing visibly changed
    */
-  read(item: Received, now: number, previous: readonly Cell[] | undefined): readonly Cell[] {
+  read(item: ReceivedItem, now: number, previous: readonly Cell[] | undefined): readonly Cell[] {
     let isSame = previous !== undefined && previous.length === this.columns.length
     const cells = new Array<Cell>(this.columns.length)
     for (let index = 0; index < cells.length; index++) {
       const before = previous?.[index]
-      const cell = this.#cell(item, index, now)
-      const isKept = before !== undefined && looksEqual(before, cell, now)
-      cells[index] = isKept ? before : cell
-      if (!isKept) isSame = false
+      const cell = this.#readCell(item, index, now)
+      const isUnchanged = before !== undefined && isVisiblyEqual(before, cell, now)
+      cells[index] = isUnchanged ? before : cell
+      if (!isUnchanged) isSame = false
     }
     return isSame && previous !== undefined ? previous : cells
   }
 
   /** Interns a common string that is not a cell, such as a namespace. */
-  text(text: string): string {
-    return kept(this.#otherTexts, text)
+  intern(text: string): string {
+    return intern(this.#sharedPool, text)
   }
 
-  #cell(item: Received, index: number, now: number): Cell {
+  #readCell(item: ReceivedItem, index: number, now: number): Cell {
     const value = item.cells[index]
     if (index === this.#creationColumn && item.created > 0) return item.created
     if (typeof value === 'number' || typeof value === 'boolean') return value
     if (value === null || value === undefined) return null
-    const texts = this.#texts[index] ?? this.#otherTexts
-    if (typeof value !== 'string') return kept(texts, JSON.stringify(value))
+    const pool = this.#columnPools[index] ?? this.#sharedPool
+    if (typeof value !== 'string') return intern(pool, JSON.stringify(value))
     if (value === item.name) return item.name
-    if (this.#isAge[index]) return momentOf(value, item.created, now) ?? kept(texts, value)
+    if (this.#isAge[index]) return ageToTimestamp(value, item.created, now) ?? intern(pool, value)
     if (index === this.#tickingAge && item.cells[this.#tickingColumn] === this.#tickingWhile?.value) {
       const age = parseAge(value)
       if (age !== null) return { prefix: '', since: now - age, suffix: '' }
     }
     const ago = parseAgo(value)
-    if (ago !== null) return { prefix: kept(texts, ago.prefix), since: now - ago.age, suffix: ago.suffix }
-    return kept(texts, value)
+    if (ago !== null) return { prefix: intern(pool, ago.prefix), since: now - ago.age, suffix: ago.suffix }
+    return intern(pool, value)
   }
 }
 
-function kept(texts: Map<string, string>, text: string): string {
-  const known = texts.get(text)
-  if (known !== undefined) return known
-  if (texts.size < mostTexts) texts.set(text, text)
+function intern(pool: Map<string, string>, text: string): string {
+  const existing = pool.get(text)
+  if (existing !== undefined) return existing
+  if (pool.size < maxInternedStrings) pool.set(text, text)
   return text
 }
 
 /** Returns null if the text is not an age. */
-function momentOf(text: string, created: number, now: number): number | null {
+function ageToTimestamp(text: string, created: number, now: number): number | null {
   const age = parseAge(text)
   if (age === null) return null
   // Printed ages are rounded, so prefer the exact creation time if it matches.
@@ -101,7 +101,7 @@ function momentOf(text: string, created: number, now: number): number | null {
 }
 
 /** Compares ages as displayed, because a later copy of an age is only less precise. */
-function looksEqual(before: Cell, after: Cell, now: number): boolean {
+function isVisiblyEqual(before: Cell, after: Cell, now: number): boolean {
   if (before === after) return true
   if (typeof before !== 'object' || typeof after !== 'object' || before === null || after === null)
     return false
@@ -112,7 +112,7 @@ function looksEqual(before: Cell, after: Cell, now: number): boolean {
   )
 }
 
-function typeOf(type: string): Column['type'] {
+function toColumnType(type: string): Column['type'] {
   switch (type) {
     case 'number':
     case 'integer':
@@ -124,7 +124,7 @@ function typeOf(type: string): Column['type'] {
 }
 
 /** Returns the text used to filter and sort, without any age: `3 (5m ago)` becomes `3`. */
-export function textOfCell(cell: Cell): string {
+export function getCellText(cell: Cell): string {
   if (cell === null) return ''
   if (typeof cell === 'object') return cell.prefix.replace(/\s*\($/, '')
   return String(cell)

@@ -32,7 +32,7 @@ export class ViewColumns {
   readonly #showsHealth: boolean
   readonly #contextName: (context: string) => string
   /** For each store, the cell index of each column, or -1 if the store does not have it. */
-  readonly #places = new Map<RowStore, readonly number[]>()
+  readonly #cellIndexes = new Map<RowStore, readonly number[]>()
 
   constructor(
     stores: readonly RowStore[],
@@ -48,29 +48,29 @@ export class ViewColumns {
     const byName = new Map<string, Column>()
     for (const store of stores)
       for (const column of store.columns) if (!byName.has(column.name)) byName.set(column.name, column)
-    const own = [...byName.values()]
+    const storeColumns = [...byName.values()]
     for (const store of stores)
-      this.#places.set(
+      this.#cellIndexes.set(
         store,
-        own.map(({ name }) => store.columns.findIndex(column => column.name === name)),
+        storeColumns.map(({ name }) => store.columns.findIndex(column => column.name === name)),
       )
-    const hasColumns = own.length > 0
+    const hasColumns = storeColumns.length > 0
     this.#showsHealth = !byName.has(healthColumn.name) && stores.some(store => store.needsHealthColumn)
     this.columns = [
       ...(hasColumns && this.#showsContext ? [contextColumn] : []),
       ...(hasColumns && this.#showsNamespace ? [namespaceColumn] : []),
-      ...own,
+      ...storeColumns,
       ...(this.#showsHealth ? [healthColumn] : []),
     ]
   }
 
-  rowOf(row: StoredRow): Row {
+  toRow(row: StoredRow): Row {
     const { store, namespace, name, uid, created, deleting, changed } = row
-    const places = this.#places.get(store) ?? []
+    const indexes = this.#cellIndexes.get(store) ?? []
     const cells: Cell[] = []
     if (this.#showsContext) cells.push(this.#contextName(store.context))
     if (this.#showsNamespace) cells.push(namespace)
-    for (const place of places) cells.push(row.cells[place] ?? null)
+    for (const index of indexes) cells.push(row.cells[index] ?? null)
     const health = store.healthOf(row)
     if (this.#showsHealth) cells.push(healthText(health))
     return {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Cell, Row } from '#shared/ipc/index.ts'
-import { csvOf } from './copy.ts'
+import { formatCsv } from './copy.ts'
 
 const row = (...cells: Cell[]): Row => ({
   key: 'k',
@@ -19,7 +19,7 @@ const columns = [
 ] as const
 
 test('uses RFC 4180 quoting, CRLF and ISO timestamps', () => {
-  expect(csvOf(columns, [row('a,"b"\nc', Date.parse('2026-01-02T03:04:05Z'))])).toBe(
+  expect(formatCsv(columns, [row('a,"b"\nc', Date.parse('2026-01-02T03:04:05Z'))])).toBe(
     'Name,Age\r\n"a,""b""\nc",2026-01-02T03:04:05.000Z\r\n',
   )
 })
@@ -27,15 +27,15 @@ test('uses RFC 4180 quoting, CRLF and ISO timestamps', () => {
 test.each(['=1+1', '+1', '-1', '@x', '\tx', '\rx', '\nx', '＝1+1'])(
   'escapes the spreadsheet formula %j',
   text => {
-    expect(csvOf(columns, [row(text, null)])).toBe(`Name,Age\r\n"'${text}",\r\n`)
+    expect(formatCsv(columns, [row(text, null)])).toBe(`Name,Age\r\n"'${text}",\r\n`)
   },
 )
 
 test('quotes values that contain a semicolon', () => {
-  expect(csvOf(columns, [row('a;=1+1', null)])).toBe('Name,Age\r\n"a;=1+1",\r\n')
+  expect(formatCsv(columns, [row('a;=1+1', null)])).toBe('Name,Age\r\n"a;=1+1",\r\n')
 })
 
 test('does not escape negative numbers', () => {
   const numbers = [{ name: 'Size', description: '', type: 'integer', priority: 0 }] as const
-  expect(csvOf(numbers, [row(-3)])).toBe('Size\r\n-3\r\n')
+  expect(formatCsv(numbers, [row(-3)])).toBe('Size\r\n-3\r\n')
 })

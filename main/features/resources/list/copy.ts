@@ -8,7 +8,7 @@ import { View, type ViewOptions } from './view.ts'
 export type CopyParams = ParamsOf<Contract['tables.copy']>
 
 /** Applies only if the rows are not already in memory and must be listed. */
-const longest = 30_000
+const loadTimeoutMs = 30_000
 
 /**
  * Returns the matching rows as one name per line, or as RFC 4180 CSV.
@@ -16,42 +16,42 @@ const longest = 30_000
  */
 export async function copyRows(
   params: CopyParams,
-  options: Omit<ViewOptions, 'changed'>,
+  options: Omit<ViewOptions, 'onChange'>,
   signal: AbortSignal,
 ): Promise<string> {
   const { promise, resolve, reject } = Promise.withResolvers<void>()
   const check = () => {
-    if (view?.isAtHand === true) resolve()
+    if (view?.hasAvailableRows === true) resolve()
   }
-  const giveUp = () => reject(new AppError({ kind: 'cancelled', message: 'Copying was canceled.' }))
-  const timer = options.environment.clock.after(longest, () =>
+  const onAbort = () => reject(new AppError({ kind: 'cancelled', message: 'Copying was canceled.' }))
+  const timer = options.environment.clock.after(loadTimeoutMs, () =>
     reject(new AppError({ kind: 'unreachable', message: 'Timed out loading the rows to copy.' })),
   )
-  signal.addEventListener('abort', giveUp, { once: true })
+  signal.addEventListener('abort', onAbort, { once: true })
   let view: View | null = null
   try {
-    view = new View(params, { ...options, changed: check })
+    view = new View(params, { ...options, onChange: check })
     check()
     await promise
-    return await textOfRows(view, params, options.slicer, signal)
+    return await formatRows(view, params, options.slicer, signal)
   } finally {
-    signal.removeEventListener('abort', giveUp)
+    signal.removeEventListener('abort', onAbort)
     timer.cancel()
     view?.close()
   }
 }
 
 /** Works in slices, because formatting 100,000 rows takes about half a second. */
-async function textOfRows(
+async function formatRows(
   view: View,
   { keys, format }: CopyParams,
   slicer: Slicer,
   signal: AbortSignal,
 ): Promise<string> {
-  const wanted = keys.length === 0 ? null : new Set(keys)
+  const selectedKeys = keys.length === 0 ? null : new Set(keys)
   const { columns } = view
   const separator = format === 'csv' ? '' : '\n'
-  const parts: string[] = format === 'csv' ? [csvHead(columns)] : []
+  const parts: string[] = format === 'csv' ? [csvHeader(columns)] : []
   let joined = 0
   for (const row of view.rows(0, Number.POSITIVE_INFINITY)) {
     if (slicer.isSpent()) {
@@ -60,8 +60,8 @@ async function textOfRows(
       await slicer.pause()
       signal.throwIfAborted()
     }
-    if (wanted?.has(rowKey(row)) === false) continue
-    parts.push(format === 'csv' ? csvRow(columns, view.drawn(row)) : row.name)
+    if (selectedKeys?.has(rowKey(row)) === false) continue
+    parts.push(format === 'csv' ? csvRow(columns, view.toRow(row)) : row.name)
   }
   // Joining and encoding the reply are slow too, so each gets its own slice.
   if (joined > 0) await slicer.pause()
@@ -71,26 +71,27 @@ async function textOfRows(
 }
 
 /** Header and rows with CRLF (RFC 4180). Times are ISO 8601. */
-export function csvOf(columns: readonly Column[], rows: readonly Row[]): string {
-  return csvHead(columns) + rows.map(row => csvRow(columns, row)).join('')
+export function formatCsv(columns: readonly Column[], rows: readonly Row[]): string {
+  return csvHeader(columns) + rows.map(row => csvRow(columns, row)).join('')
 }
 
-function csvHead(columns: readonly Column[]): string {
+function csvHeader(columns: readonly Column[]): string {
   return csvLine(columns.map(({ name }) => name))
 }
 
 function csvRow(columns: readonly Column[], { cells }: Row): string {
-  return csvLine(columns.map(({ type }, index) => textOf(cells[index] ?? null, type)))
+  return csvLine(columns.map(({ type }, index) => formatCell(cells[index] ?? null, type)))
 }
 
-function textOf(cell: Cell, type: Column['type']): string | number {
+function formatCell(cell: Cell, type: Column['type']): string | number {
   if (cell === null) return ''
-  if (typeof cell === 'number') return type === 'date' ? isoOf(cell) : cell
-  if (typeof cell === 'object') return `${cell.prefix}${isoOf(cell.since)}${cell.suffix.replace(/^ ago/, '')}`
+  if (typeof cell === 'number') return type === 'date' ? formatIso(cell) : cell
+  if (typeof cell === 'object')
+    return `${cell.prefix}${formatIso(cell.since)}${cell.suffix.replace(/^ ago/, '')}`
   return String(cell)
 }
 
-function isoOf(time: number): string {
+function formatIso(time: number): string {
   const date = new Date(time)
   return Number.isNaN(date.getTime()) ? '' : date.toISOString()
 }

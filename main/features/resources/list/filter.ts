@@ -1,12 +1,12 @@
 import { healthText } from '#shared/kinds/index.ts'
 import { isAllReady } from '#shared/kube/index.ts'
-import { textOfCell } from './cells.ts'
+import { getCellText } from './cells.ts'
 import type { StoredRow } from './rowStore.ts'
 
 /** Must depend only on the row, not on the current time. */
 export type RowFilter = (row: StoredRow) => boolean
 
-const everyRow: RowFilter = () => true
+const matchAll: RowFilter = () => true
 
 /**
  * Parses a case-insensitive table filter. All terms must match:
@@ -22,48 +22,49 @@ export function parseFilter(
   contextName: (context: string) => string,
   contextLabel = contextName,
 ): RowFilter {
-  const words = [...text.toLowerCase().matchAll(/(?:[^\s"]|"[^"]*"?)+/g)].map(([word]) =>
-    word.replaceAll('"', ''),
+  const terms = [...text.toLowerCase().matchAll(/(?:[^\s"]|"[^"]*"?)+/g)].map(([term]) =>
+    term.replaceAll('"', ''),
   )
-  const tests = words.filter(word => word !== '').map(word => wordTest(word))
-  if (tests.length === 0) return everyRow
+  const matchers = terms.filter(term => term !== '').map(term => compileTerm(term))
+  if (matchers.length === 0) return matchAll
   const contextNames = (context: string): string[] => [contextName(context), contextLabel(context)]
   return row => {
-    const reading = new RowReading(row, contextNames)
-    return tests.every(test => test(reading))
+    const rowText = new RowText(row, contextNames)
+    return matchers.every(matches => matches(rowText))
   }
 }
 
-type WordTest = (row: RowReading) => boolean
+type TermMatcher = (row: RowText) => boolean
 
-function wordTest(word: string): WordTest {
-  const [, readiness] = /^is:(ready|unready)$/.exec(word) ?? []
+function compileTerm(term: string): TermMatcher {
+  const [, readiness] = /^is:(ready|unready)$/.exec(term) ?? []
   if (readiness !== undefined) {
     return row => {
       const cell = (name: string) => row.cell(name) ?? ''
       return isAllReady(cell('ready'), cell('desired')) === (readiness === 'ready')
     }
   }
-  const [, state] = /^is:(healthy|progressing|degraded|suspended|unknown|none)$/.exec(word) ?? []
+  const [, state] = /^is:(healthy|progressing|degraded|suspended|unknown|none)$/.exec(term) ?? []
   if (state !== undefined) return row => row.healthState === state
-  const plain = word.split('|').filter(part => part !== '')
-  const comparison = /^([^=!|]+)(!?=)(.*)$/.exec(word)
-  const occurs: WordTest = row => plain.some(part => row.text.includes(part))
-  if (comparison === null) return plain.length === 0 ? () => true : occurs
-  const [, column = '', operator, wanted = ''] = comparison
+  const alternatives = term.split('|').filter(part => part !== '')
+  const comparison = /^([^=!|]+)(!?=)(.*)$/.exec(term)
+  const containsText: TermMatcher = row => alternatives.some(part => row.text.includes(part))
+  if (comparison === null) return alternatives.length === 0 ? () => true : containsText
+  const [, column = '', operator, operand = ''] = comparison
   const name = columnKey(column)
-  const values = wanted.split('|')
+  const values = operand.split('|')
   if (name === 'context')
-    return row => row.contextNames.some(each => values.includes(each.toLowerCase())) === (operator === '=')
+    return row =>
+      row.contextNames.some(candidate => values.includes(candidate.toLowerCase())) === (operator === '=')
   return row => {
     const cell = row.cell(name)
-    if (cell === null) return occurs(row)
+    if (cell === null) return containsText(row)
     return values.includes(cell) === (operator === '=')
   }
 }
 
 /** Lazily computes a row's lowercase text. */
-class RowReading {
+class RowText {
   readonly #row: StoredRow
   readonly #contextNames: (context: string) => string[]
   #text: string | null = null
@@ -93,7 +94,7 @@ class RowReading {
     if (name === 'namespace') return this.#row.namespace.toLowerCase()
     if (name === 'health' && store.needsHealthColumn) return healthText(this.#row.health).toLowerCase()
     const index = store.columns.findIndex(column => columnKey(column.name) === name)
-    return index < 0 ? null : textOfCell(cells[index] ?? null).toLowerCase()
+    return index < 0 ? null : getCellText(cells[index] ?? null).toLowerCase()
   }
 
   #allText(): string {
@@ -101,7 +102,7 @@ class RowReading {
     let text = `${this.contextNames.join('\n')}\n${namespace}\n${name}`
     for (let index = 0; index < cells.length; index++) {
       // Skip ages, whose text changes over time.
-      if (store.columns[index]?.type !== 'date') text += `\n${textOfCell(cells[index] ?? null)}`
+      if (store.columns[index]?.type !== 'date') text += `\n${getCellText(cells[index] ?? null)}`
     }
     return store.needsHealthColumn ? `${text}\n${healthText(this.#row.health)}` : text
   }

@@ -15,15 +15,15 @@ export type ViewParams = ParamsOf<Contract['tables.view']>
 export type ViewUpdate = UpdateOf<Contract['tables.view']>
 
 /** At most one notification per display frame. */
-const noticeEvery = 16
+const notifyIntervalMs = 16
 /**
  * Used while a list is loading and the window is already full. Each page reorders the visible rows, and
  * rendering every step would slow down loading.
  */
-const noticeEveryWhileFilling = 100
+const loadingNotifyIntervalMs = 100
 
 /** The state of a frame, compared with the next one so that only changes are sent. */
-interface Told {
+interface FrameState {
   readonly rows: ReadonlyMap<string, StoredRow>
   readonly keys: readonly string[]
   readonly columns: readonly Column[]
@@ -40,40 +40,40 @@ export class ViewFrames implements OpenState<ViewUpdate, TableFrame> {
   readonly #clock: Clock
   readonly #notify: () => void
   #window: { readonly start: number; readonly count: number }
-  #told: Told | null = null
-  #noticedAt = Number.NEGATIVE_INFINITY
+  #lastSent: FrameState | null = null
+  #notifiedAt = Number.NEGATIVE_INFINITY
   #timer: Timer | null = null
   /** Whether the pending timer uses `loadingNotifyIntervalMs`. */
-  #isPatient = false
+  #isSlowTimer = false
 
-  constructor(params: ViewParams, options: Omit<ViewOptions, 'changed'>, notify: () => void) {
+  constructor(params: ViewParams, options: Omit<ViewOptions, 'onChange'>, notify: () => void) {
     this.#clock = options.environment.clock
     this.#notify = notify
     this.#window = params.window
     this.#view = new View(params, {
       ...options,
-      changed: () => this.#changed(),
-      statusChanged: () => this.#statusChanged(),
+      onChange: () => this.#scheduleNotify(),
+      onStatusChange: () => this.#handleStatusChange(),
     })
   }
 
   /** Returns nothing during a re-sort, so the client keeps its current rows. */
   take(): TableFrame | undefined {
-    if (this.#view.isArranging) return undefined
+    if (this.#view.isSorting) return undefined
     const next = this.#state()
-    const told = this.#told
-    this.#told = next
+    const previous = this.#lastSent
+    this.#lastSent = next
     const rows = next.keys.filter(
-      key => told?.rows.get(key) !== next.rows.get(key) || told?.columns !== next.columns,
+      key => previous?.rows.get(key) !== next.rows.get(key) || previous?.columns !== next.columns,
     )
-    if (told !== null && rows.length === 0 && isSame(told, next)) return undefined
+    if (previous !== null && rows.length === 0 && isSame(previous, next)) return undefined
     return {
       columns: next.columns,
       start: next.start,
       keys: next.keys,
       rows: rows.flatMap(key => {
         const row = next.rows.get(key)
-        return row === undefined ? [] : [this.#view.drawn(row)]
+        return row === undefined ? [] : [this.#view.toRow(row)]
       }),
       matching: next.matching,
       total: next.total,
@@ -84,10 +84,10 @@ export class ViewFrames implements OpenState<ViewUpdate, TableFrame> {
 
   update({ filter, sort, window }: ViewUpdate): void {
     // The client may drop in-flight frames for the old parameters, so resend the whole window.
-    this.#told = null
+    this.#lastSent = null
     if (window !== undefined) this.#window = window
     this.#view.update(filter, sort)
-    this.#changed()
+    this.#scheduleNotify()
   }
 
   close(): void {
@@ -95,7 +95,7 @@ export class ViewFrames implements OpenState<ViewUpdate, TableFrame> {
     this.#view.close()
   }
 
-  #state(): Told {
+  #state(): FrameState {
     const view = this.#view
     // Clamp the window, because rows may have been removed since it was requested.
     const start = Math.max(0, Math.min(this.#window.start, view.matching - this.#window.count))
@@ -112,39 +112,41 @@ export class ViewFrames implements OpenState<ViewUpdate, TableFrame> {
     }
   }
 
-  #changed(): void {
+  #scheduleNotify(): void {
     if (this.#timer !== null) return
-    this.#isPatient = this.#isFilling()
-    const every = this.#isPatient ? noticeEveryWhileFilling : noticeEvery
-    const wait = this.#noticedAt + every - this.#clock.elapsed()
-    if (wait <= 0) this.#notice()
+    this.#isSlowTimer = this.#isLoadingWithFullWindow()
+    const intervalMs = this.#isSlowTimer ? loadingNotifyIntervalMs : notifyIntervalMs
+    const waitMs = this.#notifiedAt + intervalMs - this.#clock.elapsed()
+    if (waitMs <= 0) this.#notifyNow()
     else
-      this.#timer = this.#clock.after(wait, () => {
+      this.#timer = this.#clock.after(waitMs, () => {
         this.#timer = null
-        this.#notice()
+        this.#notifyNow()
       })
   }
 
   /** Skips the longer interval once loading finishes. */
-  #statusChanged(): void {
-    if (this.#isPatient && this.#view.isSettled) {
+  #handleStatusChange(): void {
+    if (this.#isSlowTimer && this.#view.isSettled) {
       this.#timer?.cancel()
       this.#timer = null
     }
-    this.#changed()
+    this.#scheduleNotify()
   }
 
-  #isFilling(): boolean {
-    return this.#told !== null && this.#told.keys.length >= this.#window.count && !this.#view.isSettled
+  #isLoadingWithFullWindow(): boolean {
+    return (
+      this.#lastSent !== null && this.#lastSent.keys.length >= this.#window.count && !this.#view.isSettled
+    )
   }
 
-  #notice(): void {
-    this.#noticedAt = this.#clock.elapsed()
+  #notifyNow(): void {
+    this.#notifiedAt = this.#clock.elapsed()
     this.#notify()
   }
 }
 
-function isSame(a: Told, b: Told): boolean {
+function isSame(a: FrameState, b: FrameState): boolean {
   return (
     a.columns === b.columns &&
     a.start === b.start &&

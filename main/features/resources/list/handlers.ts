@@ -5,11 +5,11 @@ import type { HandlersOf } from '#shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import { copyRows } from './copy.ts'
 import { ViewFrames } from './frames.ts'
-import { labelTerms } from './labels.ts'
-import type { FollowNumbers } from './numbers.ts'
+import { fetchLabelTerms } from './labels.ts'
+import type { WatchMetric } from './numbers.ts'
 import { rowStores } from './rowStore.ts'
 import type { TableEnvironment } from './source.ts'
-import { YamlCopying } from './yaml.ts'
+import { YamlCopyStream } from './yaml.ts'
 
 /** Handlers for the `tables.*` methods. */
 export function createTables(options: {
@@ -20,12 +20,12 @@ export function createTables(options: {
   readonly contextName?: (context: ContextId) => string
   readonly contextLabel?: (context: ContextId) => string
   /** Removes Secret values before an object leaves the main process. */
-  readonly shareable: (ref: ObjectRef, object: KubeObject) => KubeObject
+  readonly redact: (ref: ObjectRef, object: KubeObject) => KubeObject
   readonly onBug: (error: unknown) => void
   /** Supplies sortable numeric columns that are not part of the server's rows. */
-  readonly numbers?: FollowNumbers
+  readonly watchMetric?: WatchMetric
 }): HandlersOf<'tables'> {
-  const { contexts, watches, clock, shareable, onBug } = options
+  const { contexts, watches, clock, redact, onBug } = options
   const environment: TableEnvironment = {
     contexts,
     watches,
@@ -37,14 +37,14 @@ export function createTables(options: {
     slicer: new Slicer(),
     contextName: options.contextName ?? (context => context),
     contextLabel: options.contextLabel,
-    numbers: options.numbers,
+    watchMetric: options.watchMetric,
   }
   return {
     'tables.view': (params, notify) => new ViewFrames(params, viewOptions, notify),
     'tables.copy': (params, signal) => copyRows(params, viewOptions, signal),
     'tables.yaml': (params, notify) =>
-      new YamlCopying(params, { contexts, shareable, onBug, contextName: viewOptions.contextName }, notify),
-    'tables.labels': (params, signal) => labelTerms(contexts, params, signal),
+      new YamlCopyStream(params, { contexts, redact, onBug, contextName: viewOptions.contextName }, notify),
+    'tables.labels': (params, signal) => fetchLabelTerms(contexts, params, signal),
     'tables.access': ({ context, checks }, signal) =>
       Promise.all(
         checks.map(check => isAllowed(contexts.get(context).session, check, signal).catch(() => null)),

@@ -1,18 +1,18 @@
 import type { OpenContexts } from '#main/cluster/api/index.ts'
-import { acceptOf, collectionPath } from '#main/cluster/watch/index.ts'
+import { collectionPath, getAcceptHeader } from '#main/cluster/watch/index.ts'
 import type { Contract, LabelTerms, ParamsOf } from '#shared/ipc/index.ts'
 import { isMapping } from '#shared/kube/index.ts'
 
-const sample = 500
-const mostKeys = 100
-const mostValues = 60
+const sampleSize = 500
+const maxKeys = 100
+const maxValuesPerKey = 60
 
 /**
  * Samples label keys and values from one page of a kind. Rows do not store labels, because they are large and
  * only autocomplete needs them.
  * @throws AppError
  */
-export async function labelTerms(
+export async function fetchLabelTerms(
   contexts: OpenContexts,
   { context, resource }: ParamsOf<Contract['tables.labels']>,
   signal: AbortSignal,
@@ -22,23 +22,23 @@ export async function labelTerms(
   const response = await api.session.request({
     method: 'GET',
     path: collectionPath(target),
-    accept: acceptOf('metadata', 'list'),
-    query: { limit: sample },
+    accept: getAcceptHeader('metadata', 'list'),
+    query: { limit: sampleSize },
     purpose: `list the labels of ${resource.resource}`,
     signal,
   })
-  const answer = await response.json()
-  const items = isMapping(answer) && Array.isArray(answer.items) ? answer.items.slice(0, sample) : []
-  const rest = isMapping(answer) && isMapping(answer.metadata) ? answer.metadata.continue : undefined
+  const body = await response.json()
+  const items = isMapping(body) && Array.isArray(body.items) ? body.items.slice(0, sampleSize) : []
+  const continueToken = isMapping(body) && isMapping(body.metadata) ? body.metadata.continue : undefined
   return {
-    labels: tally(items),
+    labels: rankLabels(items),
     sampled: items.length,
-    isComplete: typeof rest !== 'string' || rest === '',
+    isComplete: typeof continueToken !== 'string' || continueToken === '',
   }
 }
 
 /** Returns the most frequent keys and values. Uses Maps because the keys are untrusted. */
-export function tally(items: readonly unknown[]): LabelTerms['labels'] {
+export function rankLabels(items: readonly unknown[]): LabelTerms['labels'] {
   const keys = new Map<string, Map<string, number>>()
   for (const item of items) {
     const labels = isMapping(item) && isMapping(item.metadata) ? item.metadata.labels : undefined
@@ -53,13 +53,13 @@ export function tally(items: readonly unknown[]): LabelTerms['labels'] {
   const count = (values: ReadonlyMap<string, number>) => [...values.values()].reduce((a, b) => a + b, 0)
   return [...keys]
     .sort(([a, left], [b, right]) => count(right) - count(left) || (a < b ? -1 : 1))
-    .slice(0, mostKeys)
-    .map(([key, values]) => ({ key, values: mostFrequent(values) }))
+    .slice(0, maxKeys)
+    .map(([key, values]) => ({ key, values: topValues(values) }))
 }
 
-function mostFrequent(values: ReadonlyMap<string, number>): readonly string[] {
+function topValues(values: ReadonlyMap<string, number>): readonly string[] {
   return [...values]
     .sort(([a, left], [b, right]) => right - left || (a < b ? -1 : 1))
-    .slice(0, mostValues)
+    .slice(0, maxValuesPerKey)
     .map(([value]) => value)
 }

@@ -4,20 +4,20 @@ import { systemClock } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { HandlersOf, TableFrame } from '#shared/ipc/index.ts'
 import { reportBudget } from '#test/support/budget.ts'
-import { PlainApi, PlainSession, pods, ScriptedServer } from '#test/support/watch/index.ts'
+import { pods, ScriptedServer, TestApi, TestSession } from '#test/support/watch/index.ts'
 import { createTables } from './handlers.ts'
 import { RowStore } from './rowStore.ts'
-import { rowOrder } from './sorting.ts'
+import { createRowComparator } from './sorting.ts'
 
 let servers: ScriptedServer[]
-let apis: Map<string, PlainApi>
+let apis: Map<string, TestApi>
 let tables: HandlersOf<'tables'>
 
 beforeEach(async () => {
   servers = [new ScriptedServer(), new ScriptedServer()]
   apis = new Map()
   for (const [index, context] of ['blue', 'green'].entries())
-    apis.set(context, new PlainApi(new PlainSession(await servers[index]!.start(), context)))
+    apis.set(context, new TestApi(new TestSession(await servers[index]!.start(), context)))
   tables = createTables({
     contexts: {
       get: context => {
@@ -28,7 +28,7 @@ beforeEach(async () => {
     },
     watches: createWatches({ clock: systemClock, random: () => 0.5, log: () => undefined }),
     clock: systemClock,
-    shareable: (_ref, object) => object,
+    redact: (_ref, object) => object,
     onBug: error => {
       throw error
     },
@@ -48,7 +48,7 @@ const common = {
   filter: '',
   sort: { column: 'Name', descending: false },
 }
-const sourceOf = (
+const createSource = (
   context: string,
   resource: { group: string; version: string; resource: string } = pods,
 ) => ({
@@ -57,15 +57,15 @@ const sourceOf = (
   namespaces: [],
 })
 
-async function frameWhere(
+async function waitForFrame(
   contexts: readonly string[],
-  wanted: (frame: TableFrame) => boolean,
-  resource = sourceOf('').resource,
+  predicate: (frame: TableFrame) => boolean,
+  resource = createSource('').resource,
 ): Promise<TableFrame> {
   const view = tables['tables.view'](
     {
       ...common,
-      sources: contexts.map(context => sourceOf(context, resource)),
+      sources: contexts.map(context => createSource(context, resource)),
       window: { start: 0, count: 50 },
     },
     () => undefined,
@@ -73,7 +73,7 @@ async function frameWhere(
   try {
     for (let round = 0; round < 200; round++) {
       const frame = view.take()
-      if (frame !== undefined && wanted(frame)) return frame
+      if (frame !== undefined && predicate(frame)) return frame
       await new Promise(resolve => setTimeout(resolve, 20))
     }
     throw new Error('no such frame')
@@ -86,36 +86,39 @@ const phaseOf = (frame: TableFrame, context: string) =>
   frame.sources.find(source => source.context === context)?.status.phase
 
 test('shows live contexts while a closed context waits', async () => {
-  const frame = await frameWhere(['blue', 'closed'], one => phaseOf(one, 'blue') === 'live' && one.total > 0)
+  const frame = await waitForFrame(
+    ['blue', 'closed'],
+    candidate => phaseOf(candidate, 'blue') === 'live' && candidate.total > 0,
+  )
   expect(phaseOf(frame, 'closed')).toBe('waiting')
   expect(frame.keys).toHaveLength(1)
 })
 
 test('shows the other contexts when the first is closed', async () => {
-  const frame = await frameWhere(
+  const frame = await waitForFrame(
     ['closed', 'green'],
-    one => phaseOf(one, 'green') === 'live' && one.total > 0,
+    candidate => phaseOf(candidate, 'green') === 'live' && candidate.total > 0,
   )
   expect(frame.columns.map(({ name }) => name)).toContain('Context')
 })
 
 test('falls back to the served version and reports it', async () => {
-  const asked = { ...sourceOf('').resource, version: 'v9' }
-  const frame = await frameWhere(['blue', 'green'], one => one.total === 2, asked)
+  const requested = { ...createSource('').resource, version: 'v9' }
+  const frame = await waitForFrame(['blue', 'green'], candidate => candidate.total === 2, requested)
   expect(frame.sources.map(({ resource }) => resource?.version)).toEqual(['v1', 'v1'])
-  expect(servers[0]!.asked.every(({ path }) => path.startsWith('/api/v1/'))).toBe(true)
+  expect(servers[0]!.requests.every(({ path }) => path.startsWith('/api/v1/'))).toBe(true)
 })
 
 test('switches to the served version when discovery arrives late', async () => {
   const api = apis.get('blue')!
-  const known = api.discovery.get()
+  const discovery = api.discovery.get()
   api.discovery.set({ resources: [], failures: [], readAt: 0 })
-  const asked = { ...sourceOf('').resource, version: 'v9' }
-  setTimeout(() => api.discovery.set(known), 50)
-  const frame = await frameWhere(
+  const requested = { ...createSource('').resource, version: 'v9' }
+  setTimeout(() => api.discovery.set(discovery), 50)
+  const frame = await waitForFrame(
     ['blue'],
-    one => one.sources[0]?.resource !== undefined && one.total === 1,
-    asked,
+    candidate => candidate.sources[0]?.resource !== undefined && candidate.total === 1,
+    requested,
   )
   expect(phaseOf(frame, 'blue')).toBe('live')
 })
@@ -123,7 +126,12 @@ test('switches to the served version when discovery arrives late', async () => {
 test('copies rows without waiting for closed contexts', async () => {
   const started = performance.now()
   const text = await tables['tables.copy'](
-    { ...common, sources: ['blue', 'closed', 'green'].map(one => sourceOf(one)), format: 'names', keys: [] },
+    {
+      ...common,
+      sources: ['blue', 'closed', 'green'].map(candidate => createSource(candidate)),
+      format: 'names',
+      keys: [],
+    },
     new AbortController().signal,
   )
   expect(text).toBe('a\nb')
@@ -131,7 +139,7 @@ test('copies rows without waiting for closed contexts', async () => {
 })
 
 test('sorts rows without the column last in both directions', () => {
-  const storeOf = (context: string, columns: readonly string[], rows: readonly (readonly string[])[]) => {
+  const createRows = (context: string, columns: readonly string[], rows: readonly (readonly string[])[]) => {
     const store = new RowStore(context, pods, true, systemClock)
     store.setColumns(columns.map(name => ({ name, type: 'string', description: '', priority: 0 })))
     for (const cells of rows)
@@ -148,8 +156,8 @@ test('sorts rows without the column last in both directions', () => {
     return [...store.rows()]
   }
   const rows = [
-    ...storeOf('old', ['Name'], [['a'], ['z']]),
-    ...storeOf(
+    ...createRows('old', ['Name'], [['a'], ['z']]),
+    ...createRows(
       'new',
       ['Name', 'Phase'],
       [
@@ -159,7 +167,7 @@ test('sorts rows without the column last in both directions', () => {
     ),
   ]
   const names = (descending: boolean) =>
-    [...rows].sort(rowOrder({ column: 'Phase', descending })).map(({ name }) => name)
+    [...rows].sort(createRowComparator({ column: 'Phase', descending })).map(({ name }) => name)
   expect(names(false)).toEqual(['n', 'm', 'a', 'z'])
   expect(names(true)).toEqual(['m', 'n', 'z', 'a'])
 })

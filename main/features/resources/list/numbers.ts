@@ -3,7 +3,7 @@ import type { ContextId, Resource } from '#shared/kube/index.ts'
 import type { StoredRow } from './rowStore.ts'
 
 /** Per-row values from outside the table that a view can be sorted by. */
-export interface FollowedNumbers {
+export interface MetricWatch {
   /** Keyed by `namespace/name`. The map is immutable and is replaced on change. */
   values(): ReadonlyMap<string, number>
   close(): void
@@ -13,60 +13,60 @@ export interface FollowedNumbers {
  * Returns null if the column is not a metric.
  * @throws AppError `notOpen`
  */
-export type FollowNumbers = (
+export type WatchMetric = (
   context: ContextId,
   resource: Resource,
   namespaces: readonly string[],
   column: string,
-  changed: () => void,
-) => FollowedNumbers | null
+  onChange: () => void,
+) => MetricWatch | null
 
-interface NumberedSource {
+interface MetricSource {
   readonly context: ContextId
   readonly resource: Resource
   readonly namespaces: readonly string[]
 }
 
 /** Watches the metric that a view is sorted by, in all its contexts. */
-export class ViewNumbers {
-  readonly #follow: FollowNumbers
-  readonly #sources: readonly NumberedSource[]
-  readonly #changed: () => void
-  readonly #followed = new Map<ContextId, FollowedNumbers>()
+export class ViewMetrics {
+  readonly #watchMetric: WatchMetric
+  readonly #sources: readonly MetricSource[]
+  readonly #onChange: () => void
+  readonly #watches = new Map<ContextId, MetricWatch>()
   #column = ''
 
-  constructor(follow: FollowNumbers, sources: readonly NumberedSource[], changed: () => void) {
-    this.#follow = follow
+  constructor(watchMetric: WatchMetric, sources: readonly MetricSource[], onChange: () => void) {
+    this.#watchMetric = watchMetric
     this.#sources = sources
-    this.#changed = changed
+    this.#onChange = onChange
   }
 
   /** Starts watching the column in every context that is currently open. */
-  look(column: string): void {
+  watchColumn(column: string): void {
     if (column !== this.#column) this.close()
     this.#column = column
     for (const { context, resource, namespaces } of this.#sources) {
-      if (this.#followed.has(context)) continue
-      const followed = this.#tried(context, resource, namespaces)
-      if (followed !== null) this.#followed.set(context, followed)
+      if (this.#watches.has(context)) continue
+      const watch = this.#tryWatch(context, resource, namespaces)
+      if (watch !== null) this.#watches.set(context, watch)
     }
   }
 
   /** Returns a lookup frozen at the current values, or null if the column is not a metric. */
-  ofRows(): ((row: StoredRow) => number | null) | null {
-    if (this.#followed.size === 0) return null
-    const values = new Map([...this.#followed].map(([context, followed]) => [context, followed.values()]))
+  createLookup(): ((row: StoredRow) => number | null) | null {
+    if (this.#watches.size === 0) return null
+    const values = new Map([...this.#watches].map(([context, watch]) => [context, watch.values()]))
     return ({ store, namespace, name }) => values.get(store.context)?.get(`${namespace}/${name}`) ?? null
   }
 
   close(): void {
-    for (const followed of this.#followed.values()) followed.close()
-    this.#followed.clear()
+    for (const watch of this.#watches.values()) watch.close()
+    this.#watches.clear()
   }
 
-  #tried(context: ContextId, resource: Resource, namespaces: readonly string[]): FollowedNumbers | null {
+  #tryWatch(context: ContextId, resource: Resource, namespaces: readonly string[]): MetricWatch | null {
     try {
-      return this.#follow(context, resource, namespaces, this.#column, this.#changed)
+      return this.#watchMetric(context, resource, namespaces, this.#column, this.#onChange)
     } catch (error) {
       if (isAppError(error)) return null
       throw error

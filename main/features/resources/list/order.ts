@@ -4,7 +4,7 @@ import type { StoredRow } from './rowStore.ts'
 import { SortedList } from './sortedList.ts'
 
 /** Larger tables are sorted in time slices. */
-const atOnce = 2000
+const maxSyncRows = 2000
 
 /** The rows that match a filter, in sorted order. Accepts changes while it is still being filled. */
 export class Ordering {
@@ -33,7 +33,7 @@ export class Ordering {
     if (this.#filter(row)) this.#rows.insert(row)
   }
 
-  removed(row: StoredRow): void {
+  remove(row: StoredRow): void {
     this.#rows.remove(row)
   }
 
@@ -42,7 +42,7 @@ export class Ordering {
    * @returns true for small tables, which are filled synchronously; otherwise a promise
    */
   fill(sources: readonly Iterable<StoredRow>[], total: number, slicer: Slicer): true | Promise<boolean> {
-    if (total > atOnce) return this.#fillInSlices(sources, slicer)
+    if (total > maxSyncRows) return this.#fillInSlices(sources, slicer)
     for (const rows of sources) for (const row of rows) this.put(row, undefined)
     this.isFilled = true
     return true

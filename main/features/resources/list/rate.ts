@@ -1,29 +1,29 @@
-const buckets = 5
+const bucketCount = 5
 
 /** Measures events per second over a five-second window. */
 export class Rate {
-  readonly #counts = new Array<number>(buckets).fill(0)
+  readonly #counts = new Array<number>(bucketCount).fill(0)
   #second = 0
 
   /** @param now monotonic time in milliseconds, from `Clock.elapsed` */
   count(now: number): void {
-    this.#turn(now)
-    const at = this.#second % buckets
-    this.#counts[at] = (this.#counts[at] ?? 0) + 1
+    this.#advance(now)
+    const index = this.#second % bucketCount
+    this.#counts[index] = (this.#counts[index] ?? 0) + 1
   }
 
   /** Rounds up, so a single event in the window gives a rate of 1. */
   perSecond(now: number): number {
-    this.#turn(now)
+    this.#advance(now)
     // Count only the elapsed part of the current second.
-    const seconds = buckets - 1 + (now % 1000) / 1000
+    const seconds = bucketCount - 1 + (now % 1000) / 1000
     return Math.ceil(this.#counts.reduce((sum, count) => sum + count, 0) / seconds)
   }
 
-  #turn(now: number): void {
+  #advance(now: number): void {
     const second = Math.floor(now / 1000)
-    const passed = Math.min(Math.max(second - this.#second, 0), buckets)
-    for (let step = 1; step <= passed; step++) this.#counts[(second - passed + step) % buckets] = 0
+    const passed = Math.min(Math.max(second - this.#second, 0), bucketCount)
+    for (let step = 1; step <= passed; step++) this.#counts[(second - passed + step) % bucketCount] = 0
     this.#second = Math.max(second, this.#second)
   }
 }

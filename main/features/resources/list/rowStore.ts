@@ -1,4 +1,4 @@
-import type { Received, ReceivedColumn, StoreKind, WatchStore } from '#main/cluster/watch/index.ts'
+import type { ReceivedColumn, ReceivedItem, StoreFactory, WatchStore } from '#main/cluster/watch/index.ts'
 import type { Clock, Unsubscribe } from '#shared/async/index.ts'
 import type { Cell, Column } from '#shared/ipc/index.ts'
 import {
@@ -12,7 +12,7 @@ import {
   rowHealthOf,
 } from '#shared/kinds/index.ts'
 import type { ContextId, Resource } from '#shared/kube/index.ts'
-import { CellReader, textOfCell } from './cells.ts'
+import { CellReader, getCellText } from './cells.ts'
 
 /** Immutable. A change replaces the row. */
 export interface StoredRow {
@@ -34,9 +34,9 @@ export interface StoredRow {
 
 export interface RowListener {
   /** `previous` is undefined for a new row. */
-  put(row: StoredRow, previous: StoredRow | undefined): void
-  removed(row: StoredRow): void
-  columnsChanged(): void
+  onPut(row: StoredRow, previous: StoredRow | undefined): void
+  onRemove(row: StoredRow): void
+  onColumnsChange(): void
 }
 
 const maxSharedHealths = 1000
@@ -73,8 +73,8 @@ export class RowStore implements WatchStore {
 
   /** Whether views should add a Health column because no server column shows it. */
   get needsHealthColumn(): boolean {
-    const own = isBuiltInGroup(this.resource.group) ? ['Status', 'Ready'] : ['Health']
-    return this.#hasStoredHealth && !this.columns.some(({ name }) => own.includes(name))
+    const statusColumns = isBuiltInGroup(this.resource.group) ? ['Status', 'Ready'] : ['Health']
+    return this.#hasStoredHealth && !this.columns.some(({ name }) => statusColumns.includes(name))
   }
 
   get size(): number {
@@ -87,7 +87,7 @@ export class RowStore implements WatchStore {
 
   /** Computed on demand where the cells determine it, so that large lists store nothing extra. */
   healthOf(row: StoredRow): Health | undefined {
-    const cell: CellText = column => textOfCell(row.cells[this.#cells.names.indexOf(column)] ?? null)
+    const cell: CellText = column => getCellText(row.cells[this.#cells.names.indexOf(column)] ?? null)
     return row.health ?? rowHealthOf(this.#info, row, cell)
   }
 
@@ -99,23 +99,23 @@ export class RowStore implements WatchStore {
   setColumns(columns: readonly ReceivedColumn[]): void {
     if (isEqual(columns, this.#cells.columns)) return
     this.#cells = new CellReader(this.resource, columns)
-    for (const listener of this.#listeners) listener.columnsChanged()
+    for (const listener of this.#listeners) listener.onColumnsChange()
   }
 
   begin(): void {
     this.#listed = this.#rows.size === 0 ? null : new Set()
   }
 
-  put(item: Received): void {
+  put(item: ReceivedItem): void {
     const key = keyOf(item.namespace, item.name)
     this.#listed?.add(key)
     const previous = this.#rows.get(key)
-    const row = this.#rowOf(item, previous)
+    const row = this.#toRow(item, previous)
     if (row === previous) return
-    if (row.namespace !== '' && !this.isNamespaced) this.#foundNamespaced()
-    if (row.health?.state && !this.#hasStoredHealth) this.#foundHealth()
+    if (row.namespace !== '' && !this.isNamespaced) this.#markNamespaced()
+    if (row.health?.state && !this.#hasStoredHealth) this.#markHasHealth()
     this.#rows.set(key, row)
-    for (const listener of this.#listeners) listener.put(row, previous)
+    for (const listener of this.#listeners) listener.onPut(row, previous)
   }
 
   remove(namespace: string, name: string): void {
@@ -136,18 +136,18 @@ export class RowStore implements WatchStore {
     for (const key of this.#rows.keys()) this.#delete(key)
   }
 
-  #foundNamespaced(): void {
+  #markNamespaced(): void {
     this.isNamespaced = true
-    for (const listener of this.#listeners) listener.columnsChanged()
+    for (const listener of this.#listeners) listener.onColumnsChange()
   }
 
-  #foundHealth(): void {
+  #markHasHealth(): void {
     this.#hasStoredHealth = true
-    if (this.needsHealthColumn) for (const listener of this.#listeners) listener.columnsChanged()
+    if (this.needsHealthColumn) for (const listener of this.#listeners) listener.onColumnsChange()
   }
 
   /** Rows share equal values and drop the message, so that health adds almost no memory. */
-  #storedHealth(item: Received): Health | undefined {
+  #storedHealth(item: ReceivedItem): Health | undefined {
     if (!item.finalPhase && !needsObjectForHealth(this.#info)) return undefined
     const full = rowHealthOf(this.#info, item, name => String(item.cells[this.#cells.names.indexOf(name)]))
     if (full === undefined) return undefined
@@ -162,10 +162,10 @@ export class RowStore implements WatchStore {
     const row = this.#rows.get(key)
     if (row === undefined) return
     this.#rows.delete(key)
-    for (const listener of this.#listeners) listener.removed(row)
+    for (const listener of this.#listeners) listener.onRemove(row)
   }
 
-  #rowOf(item: Received, previous: StoredRow | undefined): StoredRow {
+  #toRow(item: ReceivedItem, previous: StoredRow | undefined): StoredRow {
     const now = this.#clock.now()
     const isSameObject = previous !== undefined && previous.uid === item.uid
     const cells = this.#cells.read(item, now, isSameObject ? previous.cells : undefined)
@@ -184,7 +184,7 @@ export class RowStore implements WatchStore {
     const isRelisted = this.#listed !== null && item.version !== '' && item.version === previous?.version
     return {
       store: this,
-      namespace: this.#cells.text(item.namespace),
+      namespace: this.#cells.intern(item.namespace),
       name: item.name,
       uid: item.uid,
       version: item.version,
@@ -198,9 +198,9 @@ export class RowStore implements WatchStore {
 }
 
 /** The row store factory shared by all views. */
-export function rowStores(clock: Clock): StoreKind<RowStore> {
+export function rowStores(clock: Clock): StoreFactory<RowStore> {
   return {
-    form: 'table',
+    format: 'table',
     needsRowObjects: resource => needsObjectForHealth(infoOf(resource)),
     create: (api, { resource, namespace }) => {
       const isNamespaced = namespace !== '' || api.find(resource)?.namespaced === true
@@ -223,11 +223,11 @@ function keyOf(namespace: string, name: string): string {
   return `${namespace}/${name}`
 }
 
-function isEqual(received: readonly ReceivedColumn[], kept: readonly Column[]): boolean {
+function isEqual(received: readonly ReceivedColumn[], stored: readonly Column[]): boolean {
   return (
-    received.length === kept.length &&
+    received.length === stored.length &&
     received.every(
-      ({ name, priority }, index) => kept[index]?.name === name && kept[index].priority === priority,
+      ({ name, priority }, index) => stored[index]?.name === name && stored[index].priority === priority,
     )
   )
 }

@@ -1,4 +1,4 @@
-const largest = 512
+const maxChunkSize = 512
 
 /**
  * A sorted list stored in chunks. A lookup is two binary searches, and an insert shifts only one chunk.
@@ -21,33 +21,33 @@ export class SortedList<T> {
 
   /** Replaces any element that compares equal. */
   insert(element: T): void {
-    const at = this.#chunkOf(element)
-    const chunk = this.#chunks[at]
+    const chunkIndex = this.#findChunk(element)
+    const chunk = this.#chunks[chunkIndex]
     if (chunk === undefined) {
       this.#chunks.push([element])
       this.#size++
       return
     }
-    const { index, isThere } = this.#place(chunk, element)
-    if (isThere) {
+    const { index, isFound } = this.#search(chunk, element)
+    if (isFound) {
       chunk[index] = element
       return
     }
     chunk.splice(index, 0, element)
     this.#size++
-    if (chunk.length > largest) this.#chunks.splice(at + 1, 0, chunk.splice(largest / 2))
+    if (chunk.length > maxChunkSize) this.#chunks.splice(chunkIndex + 1, 0, chunk.splice(maxChunkSize / 2))
   }
 
   /** Returns false if no element compares equal. */
   remove(element: T): boolean {
-    const at = this.#chunkOf(element)
-    const chunk = this.#chunks[at]
+    const chunkIndex = this.#findChunk(element)
+    const chunk = this.#chunks[chunkIndex]
     if (chunk === undefined) return false
-    const { index, isThere } = this.#place(chunk, element)
-    if (!isThere) return false
+    const { index, isFound } = this.#search(chunk, element)
+    if (!isFound) return false
     chunk.splice(index, 1)
     this.#size--
-    if (chunk.length === 0) this.#chunks.splice(at, 1)
+    if (chunk.length === 0) this.#chunks.splice(chunkIndex, 1)
     return true
   }
 
@@ -72,7 +72,7 @@ export class SortedList<T> {
   }
 
   /** Returns the index of the last chunk that starts at or before the element, or 0. */
-  #chunkOf(element: T): number {
+  #findChunk(element: T): number {
     let low = 0
     let high = this.#chunks.length - 1
     while (low < high) {
@@ -84,16 +84,16 @@ export class SortedList<T> {
     return low
   }
 
-  #place(chunk: readonly T[], element: T): { readonly index: number; readonly isThere: boolean } {
+  #search(chunk: readonly T[], element: T): { readonly index: number; readonly isFound: boolean } {
     let low = 0
     let high = chunk.length
     while (low < high) {
       const middle = (low + high) >> 1
       const order = this.#compare(chunk[middle] as T, element)
-      if (order === 0) return { index: middle, isThere: true }
+      if (order === 0) return { index: middle, isFound: true }
       if (order < 0) low = middle + 1
       else high = middle
     }
-    return { index: low, isThere: false }
+    return { index: low, isFound: false }
   }
 }

@@ -1,6 +1,6 @@
 import type { Cell } from '#shared/ipc/index.ts'
 import { parseAge, quantityNumber } from '#shared/kube/index.ts'
-import { textOfCell } from './cells.ts'
+import { getCellText } from './cells.ts'
 import { compareNatural } from './natural.ts'
 import type { RowStore, StoredRow } from './rowStore.ts'
 
@@ -16,10 +16,13 @@ type Compare = (a: StoredRow, b: StoredRow) => number
  * name. Ascending age means youngest first. Missing values always sort last.
  * @param getMetric values for a metric column; they must not change while the comparator is in use
  */
-export function rowOrder(sort: Sort, numberOf: ((row: StoredRow) => number | null) | null = null): Compare {
+export function createRowComparator(
+  sort: Sort,
+  getMetric: ((row: StoredRow) => number | null) | null = null,
+): Compare {
   const sign = sort.descending ? -1 : 1
   const primary: Compare =
-    numberOf === null ? primaryOrder(sort) : (a, b) => compareValues(numberOf(a), numberOf(b), sign)
+    getMetric === null ? primaryOrder(sort) : (a, b) => compareValues(getMetric(a), getMetric(b), sign)
   return (a, b) => primary(a, b) || compareKeys(a, b)
 }
 
@@ -59,16 +62,16 @@ const severityOf = ({ health }: StoredRow): number | null => (health?.state ? wo
 
 function columnOrder(key: string, sign: number): Compare {
   // Cache the column index for each store.
-  const places = new Map<RowStore, { readonly columns: unknown; readonly index: number }>()
+  const indexCache = new Map<RowStore, { readonly columns: unknown; readonly index: number }>()
   const indexOf = (store: RowStore): number => {
-    const known = places.get(store)
-    if (known !== undefined && known.columns === store.columns) return known.index
+    const cached = indexCache.get(store)
+    if (cached !== undefined && cached.columns === store.columns) return cached.index
     const index = store.columns.findIndex(({ name }) => name.toLowerCase() === key)
-    places.set(store, { columns: store.columns, index })
+    indexCache.set(store, { columns: store.columns, index })
     return index
   }
   const isQuantity = /capacity|memory|cpu|size|storage|request|limit/.test(key)
-  const valueIn = (row: StoredRow): number | string | null => {
+  const getValue = (row: StoredRow): number | string | null => {
     const index = indexOf(row.store)
     if (index < 0) return null
     const cell = row.cells[index] ?? null
@@ -78,7 +81,7 @@ function columnOrder(key: string, sign: number): Compare {
     // Rows from a store without the column sort last, like missing values.
     indexOf(a.store) < 0 && indexOf(b.store) < 0
       ? sign * compareNatural(a.name, b.name)
-      : compareValues(valueIn(a), valueIn(b), sign)
+      : compareValues(getValue(a), getValue(b), sign)
 }
 
 /** Negated, because a later timestamp means a smaller age. */
@@ -87,7 +90,7 @@ const dateValue = (cell: Cell): number | null => (typeof cell === 'number' ? age
 
 function cellValue(cell: Cell, isQuantity: boolean): number | string | null {
   if (cell === null || typeof cell === 'number') return cell
-  const text = textOfCell(cell)
+  const text = getCellText(cell)
   if (typeof cell === 'object' && text === '') return -cell.since
   if (text === '' || text === '<none>' || text === '<unknown>') return null
   return (isQuantity ? quantityNumber(text) : null) ?? parseAge(text) ?? text

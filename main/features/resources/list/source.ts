@@ -1,6 +1,6 @@
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import { NamespaceFallback } from '#main/cluster/live/index.ts'
-import type { SharedWatch, StoreKind, Watches, WatchTarget } from '#main/cluster/watch/index.ts'
+import type { SharedWatch, StoreFactory, Watches, WatchTarget } from '#main/cluster/watch/index.ts'
 import type { Clock, Timer, Unsubscribe } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { SourcePhase, SourceStatus } from '#shared/ipc/index.ts'
@@ -12,23 +12,23 @@ export interface TableEnvironment {
   readonly contexts: OpenContexts
   readonly watches: Watches
   readonly clock: Clock
-  readonly stores: StoreKind<RowStore>
+  readonly stores: StoreFactory<RowStore>
 }
 
 export interface SourceListener extends RowListener {
-  opened(store: RowStore): void
-  closed(store: RowStore): void
-  statusChanged(): void
+  onStoreOpen(store: RowStore): void
+  onStoreClose(store: RowStore): void
+  onStatusChange(): void
 }
 
-interface Share {
+interface WatchHandle {
   readonly shared: SharedWatch<RowStore>
   readonly namespace: string
   release(): void
 }
 
 /** There is no event for a context opening, so poll for it. */
-const lookAgain = 500
+const openRetryMs = 500
 
 /**
  * Supplies a view's rows for one context and namespace. Waits for the context to open and reconnects if it
@@ -40,11 +40,11 @@ export class ViewSource {
   readonly #context: ContextId
   readonly #target: WatchTarget
   readonly #listener: SourceListener
-  #unfollow: readonly Unsubscribe[] = []
+  #subscriptions: readonly Unsubscribe[] = []
   /** The target, with a version that the server supports. */
   #served: WatchTarget
-  #share: Share | null = null
-  #fallback: NamespaceFallback<Share> | null = null
+  #handle: WatchHandle | null = null
+  #fallback: NamespaceFallback<WatchHandle> | null = null
   #timer: Timer | null = null
 
   constructor(
@@ -66,72 +66,74 @@ export class ViewSource {
       const api = this.#environment.contexts.get(this.#context)
       // A closed client is never reused, so wait for its replacement.
       if (api.session.state.get().phase !== 'closed') {
-        this.#follow(api)
+        this.#connect(api)
         return
       }
     } catch (error) {
       if (!isAppError(error)) throw error
     }
-    this.#timer = this.#environment.clock.after(lookAgain, () => this.open())
+    this.#timer = this.#environment.clock.after(openRetryMs, () => this.open())
   }
 
   get stores(): readonly RowStore[] {
-    return this.#shares.map(({ shared }) => shared.store)
+    return this.#handles.map(({ shared }) => shared.store)
   }
 
   get statuses(): readonly SourceStatus[] {
-    if (this.#share === null) return [this.#status(this.#target.namespace, { phase: 'waiting' })]
-    return this.#shares.map(({ shared, namespace }) => this.#status(namespace, shared.phase.get()))
+    if (this.#handle === null) return [this.#status(this.#target.namespace, { phase: 'waiting' })]
+    return this.#handles.map(({ shared, namespace }) => this.#status(namespace, shared.phase.get()))
   }
 
   close(): void {
     this.#timer?.cancel()
-    this.#leave()
+    this.#disconnect()
   }
 
-  get #shares(): readonly Share[] {
-    return this.#share === null ? [] : [this.#share, ...(this.#fallback?.watches ?? [])]
+  get #handles(): readonly WatchHandle[] {
+    return this.#handle === null ? [] : [this.#handle, ...(this.#fallback?.watches ?? [])]
   }
 
   #status(namespace: string, status: SourcePhase): SourceStatus {
     const { resource } = this.#served
-    const isAsAsked = resource.version === this.#target.resource.version
-    return { context: this.#context, namespace, status, ...(isAsAsked ? {} : { resource }) }
+    const isRequestedVersion = resource.version === this.#target.resource.version
+    return { context: this.#context, namespace, status, ...(isRequestedVersion ? {} : { resource }) }
   }
 
-  #follow(api: ApiClient): void {
-    this.#unfollow = [
-      api.session.state.subscribe(({ phase }) => phase === 'closed' && this.#begin()),
+  #connect(api: ApiClient): void {
+    this.#subscriptions = [
+      api.session.state.subscribe(({ phase }) => phase === 'closed' && this.#reconnect()),
       // Discovery can arrive late or change after a server upgrade.
       api.discovery.subscribe(() => {
-        if (resourceKey(servedAs(api, this.#target.resource)) !== resourceKey(this.#served.resource))
-          this.#begin()
+        if (
+          resourceKey(resolveServedVersion(api, this.#target.resource)) !== resourceKey(this.#served.resource)
+        )
+          this.#reconnect()
       }),
     ]
-    this.#served = { ...this.#target, resource: servedAs(api, this.#target.resource) }
+    this.#served = { ...this.#target, resource: resolveServedVersion(api, this.#target.resource) }
     this.#fallback = new NamespaceFallback(
-      namespace => this.#take(api, { ...this.#served, namespace }),
+      namespace => this.#acquireWatch(api, { ...this.#served, namespace }),
       Number.POSITIVE_INFINITY,
     )
-    this.#share = this.#take(api, this.#served)
-    this.#fallback.update(this.#share.shared.phase.get())
+    this.#handle = this.#acquireWatch(api, this.#served)
+    this.#fallback.update(this.#handle.shared.phase.get())
   }
 
-  #begin(): void {
-    this.#leave()
-    this.#listener.statusChanged()
+  #reconnect(): void {
+    this.#disconnect()
+    this.#listener.onStatusChange()
     this.open()
   }
 
-  #leave(): void {
-    for (const unfollow of this.#unfollow) unfollow()
-    this.#unfollow = []
-    for (const share of this.#shares) share.release()
-    this.#share = null
+  #disconnect(): void {
+    for (const unsubscribe of this.#subscriptions) unsubscribe()
+    this.#subscriptions = []
+    for (const handle of this.#handles) handle.release()
+    this.#handle = null
     this.#fallback = null
   }
 
-  #take(api: ApiClient, target: WatchTarget): Share {
+  #acquireWatch(api: ApiClient, target: WatchTarget): WatchHandle {
     const { watches, stores } = this.#environment
     const shared = watches.share(api, target, stores)
     const { store } = shared
@@ -140,13 +142,13 @@ export class ViewSource {
       store.subscribe(this.#listener),
       shared.phase.subscribe(phase => {
         if (isMain) this.#fallback?.update(phase)
-        this.#listener.statusChanged()
+        this.#listener.onStatusChange()
       }),
     ]
-    this.#listener.opened(store)
+    this.#listener.onStoreOpen(store)
     const release = (): void => {
       for (const unsubscribe of subscriptions) unsubscribe()
-      this.#listener.closed(store)
+      this.#listener.onStoreClose(store)
       shared.release()
     }
     return { shared, namespace: target.namespace, release }
@@ -154,11 +156,11 @@ export class ViewSource {
 }
 
 /** Falls back to the preferred version if the requested one is not served, as on an older server. */
-function servedAs(api: ApiClient, wanted: Resource): Resource {
-  if (api.find(wanted) !== null) return wanted
-  const others = api.discovery
+function resolveServedVersion(api: ApiClient, requested: Resource): Resource {
+  if (api.find(requested) !== null) return requested
+  const versions = api.discovery
     .get()
-    .resources.filter(({ group, resource }) => group === wanted.group && resource === wanted.resource)
-  const other = others.find(({ preferred }) => preferred) ?? others[0]
-  return other === undefined ? wanted : { ...wanted, version: other.version }
+    .resources.filter(({ group, resource }) => group === requested.group && resource === requested.resource)
+  const fallback = versions.find(({ preferred }) => preferred) ?? versions[0]
+  return fallback === undefined ? requested : { ...requested, version: fallback.version }
 }

@@ -3,21 +3,21 @@ import { createWatches, type Watches } from '#main/cluster/watch/index.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { HandlersOf, OpenState, TableFrame } from '#shared/ipc/index.ts'
-import { PlainApi, PlainSession, pods, ScriptedServer } from '#test/support/watch/index.ts'
+import { pods, ScriptedServer, TestApi, TestSession } from '#test/support/watch/index.ts'
 import type { ViewParams, ViewUpdate } from './frames.ts'
 import { createTables } from './handlers.ts'
 
 let server: ScriptedServer
 let base: string
-let apis: Map<string, PlainApi>
+let apis: Map<string, TestApi>
 let watches: Watches
 let tables: HandlersOf<'tables'>
-let open: OpenState<ViewUpdate, TableFrame> | null
+let stream: OpenState<ViewUpdate, TableFrame> | null
 
 beforeEach(async () => {
   server = new ScriptedServer()
   base = await server.start()
-  apis = new Map([['blue', new PlainApi(new PlainSession(base, 'blue'))]])
+  apis = new Map([['blue', new TestApi(new TestSession(base, 'blue'))]])
   watches = createWatches({ clock: systemClock, random: () => 0.5, log: () => undefined })
   const get = (context: string) => {
     const api = apis.get(context)
@@ -28,17 +28,17 @@ beforeEach(async () => {
     contexts: { get },
     watches,
     clock: systemClock,
-    shareable: (_ref, object) => object,
+    redact: (_ref, object) => object,
     onBug: error => {
       throw error
     },
   })
-  open = null
+  stream = null
   for (const name of ['a-1', 'a-10', 'a-9']) server.put(`shop/${name}`)
 })
 
 afterEach(async () => {
-  open?.close()
+  stream?.close()
   expect(watches.openCount).toBe(0)
   for (const api of apis.values()) {
     expect(api.session.state.listenerCount + api.session.wakeups.listenerCount).toBe(0)
@@ -47,29 +47,29 @@ afterEach(async () => {
   await server.stop()
 })
 
-const params = (more: Partial<ViewParams> = {}): ViewParams => ({
+const params = (overrides: Partial<ViewParams> = {}): ViewParams => ({
   sources: [{ context: 'blue', resource: pods, namespaces: [] }],
   labelSelector: '',
   fieldSelector: '',
   filter: '',
   sort: { column: 'Name', descending: false },
   window: { start: 0, count: 50 },
-  ...more,
+  ...overrides,
 })
 
-async function until(
-  wanted: (frame: TableFrame) => boolean,
-  more: Partial<ViewParams> = {},
+async function waitForFrame(
+  predicate: (frame: TableFrame) => boolean,
+  overrides: Partial<ViewParams> = {},
 ): Promise<TableFrame> {
-  let notified: () => void = () => undefined
-  open ??= tables['tables.view'](params(more), () => notified())
+  let onNotify: () => void = () => undefined
+  stream ??= tables['tables.view'](params(overrides), () => onNotify())
   const deadline = Date.now() + 4000
   for (;;) {
-    const frame = open.take()
-    if (frame !== undefined && wanted(frame)) return frame
+    const frame = stream.take()
+    if (frame !== undefined && predicate(frame)) return frame
     if (Date.now() > deadline) throw new Error(`no such frame; the last one was ${JSON.stringify(frame)}`)
     await new Promise<void>(resolve => {
-      notified = resolve
+      onNotify = resolve
       setTimeout(resolve, 20)
     })
   }
@@ -79,11 +79,11 @@ const isLive = (frame: TableFrame) => frame.sources.every(({ status }) => status
 
 describe('tables.view', () => {
   test('sorts rows naturally and streams changes', async () => {
-    const first = await until(isLive)
+    const first = await waitForFrame(isLive)
     expect(first.columns.map(({ name }) => name)).toEqual(['Namespace', 'Name', 'Status', 'Age'])
     expect(first.keys.map(key => key.split('|').at(-1))).toEqual(['a-1', 'a-9', 'a-10'])
     server.put('shop/a-5', 'Failed')
-    const next = await until(frame => frame.total === 4)
+    const next = await waitForFrame(frame => frame.total === 4)
     expect(next.rows.map(({ name, cells }) => [name, cells[2]])).toEqual([['a-5', 'Failed']])
   })
 
@@ -93,7 +93,7 @@ describe('tables.view', () => {
       response.writeHead(200).flushHeaders()
       return true
     }
-    const frame = await until(
+    const frame = await waitForFrame(
       ({ sources }) => sources[0]?.status.phase === 'loading' && sources[0].status.total !== null,
     )
     expect(frame.sources[0]?.status).toEqual({ phase: 'loading', received: 0, total: 3 })
@@ -102,19 +102,19 @@ describe('tables.view', () => {
   test('waits for a context to open', async () => {
     const api = apis.get('blue')!
     apis.delete('blue')
-    expect((await until(() => true)).sources).toEqual([
+    expect((await waitForFrame(() => true)).sources).toEqual([
       { context: 'blue', namespace: '', status: { phase: 'waiting' } },
     ])
     apis.set('blue', api)
-    expect((await until(isLive)).total).toBe(3)
+    expect((await waitForFrame(isLive)).total).toBe(3)
   })
 
   test('switches to the new session when a context is reopened', async () => {
-    await until(isLive)
+    await waitForFrame(isLive)
     const before = apis.get('blue')!
-    apis.set('blue', new PlainApi(new PlainSession(base, 'blue')))
-    before.session.become('closed')
-    const frame = await until(isLive)
+    apis.set('blue', new TestApi(new TestSession(base, 'blue')))
+    before.session.setPhase('closed')
+    const frame = await waitForFrame(isLive)
     expect(frame.total).toBe(3)
     expect(before.session.state.listenerCount).toBe(0)
     before.close()
@@ -123,20 +123,23 @@ describe('tables.view', () => {
   test('requests only the selected namespaces', async () => {
     server.put('till/x')
     const sources = [{ context: 'blue', resource: pods, namespaces: ['shop', 'till', 'shop'] }]
-    await until(isLive, { sources })
-    const paths = new Set(server.asked.map(({ path }) => path))
+    await waitForFrame(isLive, { sources })
+    const paths = new Set(server.requests.map(({ path }) => path))
     expect([...paths].sort()).toEqual(['/api/v1/namespaces/shop/pods', '/api/v1/namespaces/till/pods'])
   })
 })
 
 describe('tables.copy', () => {
-  const copy = (more: object) =>
-    tables['tables.copy']({ ...params(), format: 'names', keys: [], ...more }, new AbortController().signal)
+  const copy = (overrides: object) =>
+    tables['tables.copy'](
+      { ...params(), format: 'names', keys: [], ...overrides },
+      new AbortController().signal,
+    )
 
   test('copies the names of all matching or selected rows', async () => {
     expect(await copy({})).toBe('a-1\na-9\na-10')
     expect(await copy({ filter: 'a-1' })).toBe('a-1\na-10')
-    const frame = await until(isLive)
+    const frame = await waitForFrame(isLive)
     expect(await copy({ keys: [frame.keys[1]] })).toBe('a-9')
   })
 
@@ -150,9 +153,9 @@ describe('tables.copy', () => {
 
   test('releases the watch on abort', async () => {
     const controller = new AbortController()
-    apis.get('blue')!.session.become('connecting')
-    const copying = tables['tables.copy']({ ...params(), format: 'names', keys: [] }, controller.signal)
+    apis.get('blue')!.session.setPhase('connecting')
+    const result = tables['tables.copy']({ ...params(), format: 'names', keys: [] }, controller.signal)
     controller.abort()
-    await expect(copying).rejects.toMatchObject({ body: { kind: 'cancelled' } })
+    await expect(result).rejects.toMatchObject({ body: { kind: 'cancelled' } })
   })
 })

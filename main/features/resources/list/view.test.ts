@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { type Received, Slicer, type Watches, type WatchStore } from '#main/cluster/watch/index.ts'
+import { type ReceivedItem, Slicer, type Watches, type WatchStore } from '#main/cluster/watch/index.ts'
 import { type Clock, Observable } from '#shared/async/index.ts'
 import type { Row, SourcePhase, TableFrame } from '#shared/ipc/index.ts'
 import { seededRandom } from '#test/support/random.ts'
-import { PlainApi, PlainSession, pods } from '#test/support/watch/index.ts'
-import { textOfCell } from './cells.ts'
+import { pods, TestApi, TestSession } from '#test/support/watch/index.ts'
+import { getCellText } from './cells.ts'
 import { parseFilter } from './filter.ts'
 import { ViewFrames, type ViewParams } from './frames.ts'
 import { RowStore, rowKey, rowStores, type StoredRow } from './rowStore.ts'
 import { SortedList } from './sortedList.ts'
-import { rowOrder } from './sorting.ts'
+import { createRowComparator } from './sorting.ts'
 
 const columns = ['Name', 'Status', 'Restarts', 'Age'].map(name => ({
   name,
@@ -20,7 +20,7 @@ const columns = ['Name', 'Status', 'Restarts', 'Age'].map(name => ({
 }))
 
 /** A clock that tests advance by hand. */
-class StillClock implements Clock {
+class ManualClock implements Clock {
   time = Date.parse('2026-06-01T00:00:00Z')
   readonly pending: (() => void)[] = []
   now = () => this.time
@@ -37,7 +37,7 @@ class StillClock implements Clock {
 }
 
 /** Exposes its stores so that tests can write to them directly. */
-class HandFed implements Watches {
+class FakeWatches implements Watches {
   fallbackOf = (): undefined => undefined
   readonly openCount = 0
   readonly stores = new Map<string, RowStore>()
@@ -55,39 +55,39 @@ class HandFed implements Watches {
   }
 }
 
-function apiOf(context: string): ApiClient {
-  return new PlainApi(new PlainSession('http://127.0.0.1:1', context))
+function createApi(context: string): ApiClient {
+  return new TestApi(new TestSession('http://127.0.0.1:1', context))
 }
 
-function scene(contexts: readonly string[]) {
-  const clock = new StillClock()
-  const watches = new HandFed()
-  const apis = new Map(contexts.map(context => [context, apiOf(context)]))
+function setUp(contexts: readonly string[]) {
+  const clock = new ManualClock()
+  const watches = new FakeWatches()
+  const apis = new Map(contexts.map(context => [context, createApi(context)]))
   const environment = {
     contexts: { get: (context: string) => apis.get(context)! },
     watches,
     clock,
     stores: rowStores(clock),
   }
-  const params = (more: Partial<ViewParams> = {}): ViewParams => ({
+  const params = (overrides: Partial<ViewParams> = {}): ViewParams => ({
     sources: contexts.map(context => ({ context, resource: pods, namespaces: [] })),
     labelSelector: '',
     fieldSelector: '',
     filter: '',
     sort: { column: 'Name', descending: false },
     window: { start: 0, count: 50 },
-    ...more,
+    ...overrides,
   })
-  const open = (more: Partial<ViewParams> = {}) =>
+  const open = (overrides: Partial<ViewParams> = {}) =>
     new ViewFrames(
-      params(more),
+      params(overrides),
       { environment, slicer: new Slicer(), contextName: context => context },
       () => undefined,
     )
   return { clock, watches, apis, environment, open }
 }
 
-function item(name: string, more: Partial<Received> = {}): Received {
+function item(name: string, overrides: Partial<ReceivedItem> = {}): ReceivedItem {
   const cells = [name, 'Running', '0', '1m']
   return {
     namespace: 'shop',
@@ -98,7 +98,7 @@ function item(name: string, more: Partial<Received> = {}): Received {
     deleting: false,
     cells,
     object: null,
-    ...more,
+    ...overrides,
   }
 }
 
@@ -109,8 +109,8 @@ class Receiver {
 
   apply(frame: TableFrame | undefined): boolean {
     if (frame === undefined) return false
-    const known = new Map([...this.rows, ...frame.rows].map(row => [row.key, row]))
-    this.rows = frame.keys.map(key => known.get(key)!)
+    const rowsByKey = new Map([...this.rows, ...frame.rows].map(row => [row.key, row]))
+    this.rows = frame.keys.map(key => rowsByKey.get(key)!)
     this.frame = frame
     expect(this.rows.every(row => row !== undefined)).toBe(true)
     return true
@@ -125,7 +125,7 @@ describe('compared with a full sort and filter', () => {
   test.each([1, 2, 3, 4, 5])('produces the same window after every change (seed %i)', seed => {
     const random = seededRandom(seed)
     const pick = <T>(values: readonly T[]): T => values[Math.floor(random() * values.length)]!
-    const { watches, open } = scene(['blue', 'green'])
+    const { watches, open } = setUp(['blue', 'green'])
     const frames = open()
     const receiver = new Receiver()
     for (const store of watches.stores.values()) {
@@ -173,7 +173,7 @@ describe('compared with a full sort and filter', () => {
       receiver.apply(frames.take())
       const passes = parseFilter(filter, context => context)
       const all = [...watches.stores.values()].flatMap(store => [...store.rows()])
-      const expected = all.filter(passes).sort(rowOrder(sort))
+      const expected = all.filter(passes).sort(createRowComparator(sort))
       const start = Math.max(0, Math.min(window.start, expected.length - window.count))
       expect(receiver.rows.map(({ key }) => key)).toEqual(
         expected.slice(start, start + window.count).map(rowKey),
@@ -189,7 +189,7 @@ describe('compared with a full sort and filter', () => {
 
   test('re-sorts a large table in slices while it changes', async () => {
     const random = seededRandom(9)
-    const { watches, open } = scene(['blue'])
+    const { watches, open } = setUp(['blue'])
     const frames = open({ window: { start: 0, count: 100 } })
     const store = watches.stores.get('blue/')!
     store.setColumns(columns)
@@ -212,7 +212,7 @@ describe('compared with a full sort and filter', () => {
     }
     const expected = [...store.rows()]
       .filter(parseFilter('pod-1|pod-2', context => context))
-      .sort(rowOrder({ column: 'Name', descending: true }))
+      .sort(createRowComparator({ column: 'Name', descending: true }))
     expect(receiver.names).toEqual(expected.slice(0, 100).map(({ name }) => name))
     expect(receiver.frame?.matching).toBe(expected.length)
     frames.close()
@@ -221,7 +221,7 @@ describe('compared with a full sort and filter', () => {
 
 describe('frames', () => {
   test('contain only changed rows', () => {
-    const { watches, open } = scene(['blue'])
+    const { watches, open } = setUp(['blue'])
     const frames = open({ window: { start: 0, count: 2 } })
     const store = watches.stores.get('blue/')!
     store.setColumns(columns)
@@ -238,7 +238,7 @@ describe('frames', () => {
   })
 
   test('contain the whole window after an update', () => {
-    const { watches, open } = scene(['blue'])
+    const { watches, open } = setUp(['blue'])
     const frames = open()
     const store = watches.stores.get('blue/')!
     store.setColumns(columns)
@@ -250,7 +250,7 @@ describe('frames', () => {
   })
 
   test('include Context and Namespace columns when needed', () => {
-    const { watches, open } = scene(['blue', 'green'])
+    const { watches, open } = setUp(['blue', 'green'])
     const frames = open()
     for (const store of watches.stores.values()) {
       store.setColumns(columns)
@@ -271,7 +271,7 @@ describe('frames', () => {
   })
 
   test('keep the key of a recreated object and mark it as changed', () => {
-    const { watches, open } = scene(['blue'])
+    const { watches, open } = setUp(['blue'])
     const frames = open()
     const store = watches.stores.get('blue/')!
     store.setColumns(columns)
@@ -287,7 +287,7 @@ describe('frames', () => {
   })
 
   test('fall back to readable namespaces when the cluster-wide list is forbidden', () => {
-    const { watches, open } = scene(['blue'])
+    const { watches, open } = setUp(['blue'])
     const frames = open()
     const error = { kind: 'denied', message: 'no' } as const
     watches.phases.get('blue/')!.set({ phase: 'denied', error, readableNamespaces: ['shop', 'till'] })
@@ -309,7 +309,7 @@ describe('frames', () => {
   })
 
   test('report the change rate, which decays when idle', () => {
-    const { clock, watches, open } = scene(['blue'])
+    const { clock, watches, open } = setUp(['blue'])
     const frames = open()
     const store = watches.stores.get('blue/')!
     store.setColumns(columns)
@@ -326,7 +326,7 @@ describe('frames', () => {
 })
 
 describe('filters', () => {
-  const store = new RowStore('prod', pods, true, new StillClock())
+  const store = new RowStore('prod', pods, true, new ManualClock())
   store.setColumns([...columns, { name: 'Nominated Node', type: 'string', description: '', priority: 1 }])
   store.put(item('web-1', { cells: ['web-1', 'Running', '3 (5m ago)', '1m', 'node-a'] }))
   const row = [...store.rows()][0]!
@@ -360,7 +360,7 @@ describe('filters', () => {
 })
 
 test('sorts quantities numerically, with missing values last', () => {
-  const store = new RowStore('prod', pods, true, new StillClock())
+  const store = new RowStore('prod', pods, true, new ManualClock())
   store.setColumns(['Name', 'Capacity'].map(name => ({ name, type: 'string', description: '', priority: 0 })))
   for (const [name, capacity] of [
     ['a', '10Gi'],
@@ -370,7 +370,7 @@ test('sorts quantities numerically, with missing values last', () => {
   ])
     store.put(item(name!, { cells: [name, capacity] }))
   const names = (descending: boolean) =>
-    [...store.rows()].sort(rowOrder({ column: 'capacity', descending })).map(({ name }) => name)
+    [...store.rows()].sort(createRowComparator({ column: 'capacity', descending })).map(({ name }) => name)
   expect(names(false)).toEqual(['b', 'd', 'a', 'c'])
   expect(names(true)).toEqual(['a', 'd', 'b', 'c'])
 })
@@ -395,5 +395,5 @@ test('SortedList matches a sorted array across many chunks', () => {
 
 test('converts cells to text', () => {
   const row: Pick<StoredRow, 'cells'> = { cells: ['a', 3, true, null] }
-  expect(row.cells.map(textOfCell)).toEqual(['a', '3', 'true', ''])
+  expect(row.cells.map(getCellText)).toEqual(['a', '3', 'true', ''])
 })

@@ -4,11 +4,11 @@ import type { Column, Row, SourceStatus } from '#shared/ipc/index.ts'
 import { type ContextId, type Resource, resourceKey } from '#shared/kube/index.ts'
 import { ViewColumns } from './columns.ts'
 import { parseFilter } from './filter.ts'
-import { type FollowNumbers, ViewNumbers } from './numbers.ts'
+import { ViewMetrics, type WatchMetric } from './numbers.ts'
 import { Ordering } from './order.ts'
 import { Rate } from './rate.ts'
 import type { RowStore, StoredRow } from './rowStore.ts'
-import { rowOrder, type Sort } from './sorting.ts'
+import { createRowComparator, type Sort } from './sorting.ts'
 import { type SourceListener, type TableEnvironment, ViewSource } from './source.ts'
 
 export interface ViewSpec {
@@ -30,11 +30,11 @@ export interface ViewOptions {
   readonly contextName: (context: ContextId) => string
   readonly contextLabel?: ((context: ContextId) => string) | undefined
   /** Supplies numeric columns that are not part of the server's rows. */
-  readonly numbers?: FollowNumbers | undefined
+  readonly watchMetric?: WatchMetric | undefined
   /** Called on every possible change, without throttling. */
-  readonly changed: () => void
+  readonly onChange: () => void
   /** Called instead of `onChange` when a source's status changes. */
-  readonly statusChanged?: () => void
+  readonly onStatusChange?: () => void
 }
 
 /** The filtered and sorted rows of one or more sources, updated incrementally. */
@@ -44,7 +44,7 @@ export class View implements SourceListener {
   readonly #sources: readonly ViewSource[]
   readonly #stores = new Set<RowStore>()
   readonly #rate = new Rate()
-  readonly #numbers: ViewNumbers
+  readonly #metrics: ViewMetrics
   #filter: string
   #sort: Sort
   #ordering: Ordering
@@ -58,17 +58,17 @@ export class View implements SourceListener {
     this.#options = options
     this.#filter = spec.filter
     this.#sort = spec.sort
-    this.#numbers = new ViewNumbers(options.numbers ?? (() => null), spec.sources, () => this.#rearrange())
-    this.#numbers.look(spec.sort.column)
+    this.#metrics = new ViewMetrics(options.watchMetric ?? (() => null), spec.sources, () => this.#reorder())
+    this.#metrics.watchColumn(spec.sort.column)
     this.#ordering = this.#emptyOrdering()
-    this.#sources = targetsOf(spec).map(
+    this.#sources = getWatchTargets(spec).map(
       ({ context, target }) => new ViewSource(options.environment, context, target, this),
     )
     for (const source of this.#sources) source.open()
   }
 
   /** True while a new filter or sort is being applied. */
-  get isArranging(): boolean {
+  get isSorting(): boolean {
     return this.#next !== null
   }
 
@@ -77,14 +77,14 @@ export class View implements SourceListener {
     const isComplete = this.statuses.every(
       ({ status }) => status.phase !== 'waiting' && status.phase !== 'loading',
     )
-    return isComplete && !this.isArranging && this.#ordering.isFilled
+    return isComplete && !this.isSorting && this.#ordering.isFilled
   }
 
   /** Like `isSettled`, but ignores sources that are waiting for a connection, unless all are. */
-  get isAtHand(): boolean {
+  get hasAvailableRows(): boolean {
     const phases = this.statuses.map(({ status }) => status.phase).filter(phase => phase !== 'waiting')
     const isComplete = phases.length > 0 && phases.every(phase => phase !== 'loading')
-    return isComplete && !this.isArranging && this.#ordering.isFilled
+    return isComplete && !this.isSorting && this.#ordering.isFilled
   }
 
   get matching(): number {
@@ -113,8 +113,8 @@ export class View implements SourceListener {
     return this.#ordering.rows.slice(start, count)
   }
 
-  drawn(row: StoredRow): Row {
-    return this.#viewColumns.rowOf(row)
+  toRow(row: StoredRow): Row {
+    return this.#viewColumns.toRow(row)
   }
 
   update(filter: string | undefined, sort: Sort | undefined): void {
@@ -123,57 +123,57 @@ export class View implements SourceListener {
       (sort === undefined || (sort.column === this.#sort.column && sort.descending === this.#sort.descending))
     this.#filter = filter ?? this.#filter
     this.#sort = sort ?? this.#sort
-    this.#numbers.look(this.#sort.column)
-    if (!isSame) this.#rearrange()
+    this.#metrics.watchColumn(this.#sort.column)
+    if (!isSame) this.#reorder()
   }
 
   close(): void {
     this.#next?.cancel()
     this.#rateTimer?.cancel()
-    this.#numbers.close()
+    this.#metrics.close()
     for (const source of this.#sources) source.close()
   }
 
-  put(row: StoredRow, previous: StoredRow | undefined): void {
+  onPut(row: StoredRow, previous: StoredRow | undefined): void {
     this.#ordering.put(row, previous)
     this.#next?.put(row, previous)
-    if (row.changed > 0) this.#counted()
-    this.#options.changed()
+    if (row.changed > 0) this.#recordChange()
+    this.#options.onChange()
   }
 
-  removed(row: StoredRow): void {
-    this.#ordering.removed(row)
-    this.#next?.removed(row)
-    this.#counted()
-    this.#options.changed()
+  onRemove(row: StoredRow): void {
+    this.#ordering.remove(row)
+    this.#next?.remove(row)
+    this.#recordChange()
+    this.#options.onChange()
   }
 
-  opened(store: RowStore): void {
+  onStoreOpen(store: RowStore): void {
     this.#stores.add(store)
-    this.#numbers.look(this.#sort.column)
-    this.columnsChanged()
+    this.#metrics.watchColumn(this.#sort.column)
+    this.onColumnsChange()
   }
 
-  closed(store: RowStore): void {
+  onStoreClose(store: RowStore): void {
     this.#stores.delete(store)
-    this.columnsChanged()
+    this.onColumnsChange()
   }
 
   /** Rebuilds the ordering immediately, because it may depend on a removed column. */
-  columnsChanged(): void {
+  onColumnsChange(): void {
     this.#columns = null
     this.#next?.cancel()
     this.#next = null
     this.#ordering.cancel()
     this.#ordering = this.#emptyOrdering()
     const isFilled = this.#fill(this.#ordering)
-    if (isFilled !== true) void isFilled.then(() => this.#options.changed())
-    this.#options.changed()
+    if (isFilled !== true) void isFilled.then(() => this.#options.onChange())
+    this.#options.onChange()
   }
 
-  statusChanged(): void {
-    const { statusChanged = this.#options.changed } = this.#options
-    statusChanged()
+  onStatusChange(): void {
+    const { onStatusChange = this.#options.onChange } = this.#options
+    onStatusChange()
   }
 
   get #viewColumns(): ViewColumns {
@@ -199,7 +199,7 @@ export class View implements SourceListener {
   #emptyOrdering(): Ordering {
     return new Ordering(
       parseFilter(this.#filter, this.#options.contextName, this.#options.contextLabel),
-      rowOrder(this.#sort, this.#numbers.ofRows()),
+      createRowComparator(this.#sort, this.#metrics.createLookup()),
     )
   }
 
@@ -212,24 +212,24 @@ export class View implements SourceListener {
   }
 
   /** Builds a new ordering in the background, then swaps it in. */
-  #rearrange(): void {
+  #reorder(): void {
     this.#next?.cancel()
     const next = this.#emptyOrdering()
     this.#next = next
     const isFilled = this.#fill(next)
-    if (isFilled === true) this.#adopt(next)
-    else void isFilled.then(isDone => isDone && this.#adopt(next))
+    if (isFilled === true) this.#swapOrdering(next)
+    else void isFilled.then(isDone => isDone && this.#swapOrdering(next))
   }
 
-  #adopt(next: Ordering): void {
+  #swapOrdering(next: Ordering): void {
     if (this.#next !== next) return
     this.#ordering.cancel()
     this.#ordering = next
     this.#next = null
-    this.#options.changed()
+    this.#options.onChange()
   }
 
-  #counted(): void {
+  #recordChange(): void {
     const { clock } = this.#options.environment
     this.#rate.count(clock.elapsed())
     if (this.#rateTimer === null) this.#watchRate()
@@ -239,21 +239,21 @@ export class View implements SourceListener {
   #watchRate(): void {
     this.#rateTimer = this.#options.environment.clock.after(1000, () => {
       this.#rateTimer = null
-      this.#options.changed()
+      this.#options.onChange()
       if (this.changesPerSecond > 0) this.#watchRate()
     })
   }
 }
 
 /** Returns one target per context and namespace, skipping those covered by a cluster-wide source. */
-function targetsOf(spec: ViewSpec) {
+function getWatchTargets(spec: ViewSpec) {
   const { labelSelector, fieldSelector } = spec
   const seen = new Set<string>()
   return spec.sources.flatMap(({ context, resource, namespaces }) =>
     (namespaces.length === 0 ? [''] : namespaces).flatMap(namespace => {
-      const place = JSON.stringify([context, resourceKey(resource)])
+      const sourceKey = JSON.stringify([context, resourceKey(resource)])
       const isCovered =
-        seen.has(JSON.stringify([place, namespace])) ||
+        seen.has(JSON.stringify([sourceKey, namespace])) ||
         spec.sources.some(
           other =>
             namespace !== '' &&
@@ -261,7 +261,7 @@ function targetsOf(spec: ViewSpec) {
             resourceKey(other.resource) === resourceKey(resource) &&
             other.namespaces.length === 0,
         )
-      seen.add(JSON.stringify([place, namespace]))
+      seen.add(JSON.stringify([sourceKey, namespace]))
       return isCovered ? [] : [{ context, target: { resource, namespace, labelSelector, fieldSelector } }]
     }),
   )

@@ -1,31 +1,36 @@
 import { expect, test } from 'vitest'
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { AppError } from '#shared/errors/index.ts'
-import type { YamlCopy } from '#shared/ipc/index.ts'
+import type { YamlCopyProgress } from '#shared/ipc/index.ts'
 import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
-import { YamlCopying, type YamlOptions } from './yaml.ts'
+import { YamlCopyStream, type YamlOptions } from './yaml.ts'
 
 const pods = { group: '', version: 'v1', resource: 'pods' }
-const refOf = (name: string): ObjectRef => ({ resource: pods, namespace: 'shop', name })
+const podRef = (name: string): ObjectRef => ({ resource: pods, namespace: 'shop', name })
 
-function optionsFor(
-  answer: (context: string, name: string) => Promise<KubeObject>,
-  more: Partial<YamlOptions> = {},
+function createOptions(
+  getObject: (context: string, name: string) => Promise<KubeObject>,
+  overrides: Partial<YamlOptions> = {},
 ): YamlOptions {
   const get = (context: string) =>
-    ({ get: ({ name }: ObjectRef) => answer(context, name) }) as unknown as ApiClient
-  return { contexts: { get }, contextName: name => name, shareable: (_ref, object) => object, ...more }
+    ({ get: ({ name }: ObjectRef) => getObject(context, name) }) as unknown as ApiClient
+  return { contexts: { get }, contextName: name => name, redact: (_ref, object) => object, ...overrides }
 }
 
-const podOf = (name: string, more: object = {}): KubeObject =>
-  ({ apiVersion: 'v1', kind: 'Pod', metadata: { name, managedFields: [{ manager: 'x' }] }, ...more }) as never
+const createPod = (name: string, overrides: object = {}): KubeObject =>
+  ({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, managedFields: [{ manager: 'x' }] },
+    ...overrides,
+  }) as never
 
-async function result(objects: readonly (readonly [string, string])[], options: YamlOptions) {
-  const values: YamlCopy[] = []
-  const params = { objects: objects.map(([context, name]) => ({ context, ref: refOf(name) })) }
+async function collectUpdates(objects: readonly (readonly [string, string])[], options: YamlOptions) {
+  const values: YamlCopyProgress[] = []
+  const params = { objects: objects.map(([context, name]) => ({ context, ref: podRef(name) })) }
   await new Promise<void>(resolve => {
-    const copying = new YamlCopying(params, options, () => {
-      const value = copying.take()
+    const stream = new YamlCopyStream(params, options, () => {
+      const value = stream.take()
       if (value === undefined) return
       values.push(value)
       if (value.text !== null) resolve()
@@ -35,12 +40,12 @@ async function result(objects: readonly (readonly [string, string])[], options: 
 }
 
 test('keeps the requested order and omits managedFields', async () => {
-  const options = optionsFor(async (_context, name) => {
+  const options = createOptions(async (_context, name) => {
     if (name === 'a') await new Promise(resolve => setTimeout(resolve, 20))
-    return podOf(name)
+    return createPod(name)
   })
   const last = (
-    await result(
+    await collectUpdates(
       [
         ['dev', 'a'],
         ['dev', 'b'],
@@ -54,12 +59,12 @@ test('keeps the requested order and omits managedFields', async () => {
 })
 
 test('reports a missing object and copies the others', async () => {
-  const options = optionsFor((_context, name) =>
+  const options = createOptions((_context, name) =>
     name === 'gone'
       ? Promise.reject(new AppError({ kind: 'gone', message: 'pods "gone" not found' }))
-      : Promise.resolve(podOf(name)),
+      : Promise.resolve(createPod(name)),
   )
-  const values = await result(
+  const values = await collectUpdates(
     [
       ['dev', 'gone'],
       ['dev', 'b'],
@@ -75,23 +80,23 @@ test('reports a missing object and copies the others', async () => {
 })
 
 test('reports progress after each object', async () => {
-  const values = await result(
+  const values = await collectUpdates(
     [
       ['dev', 'a'],
       ['dev', 'b'],
       ['dev', 'c'],
     ],
-    optionsFor((_context, name) => Promise.resolve(podOf(name))),
+    createOptions((_context, name) => Promise.resolve(createPod(name))),
   )
   expect(values.map(({ done }) => done)).toEqual([1, 2, 3])
 })
 
 test('labels each document with its context on a single line', async () => {
-  const options = optionsFor((_context, name) => Promise.resolve(podOf(name)), {
+  const options = createOptions((_context, name) => Promise.resolve(createPod(name)), {
     contextName: name => `${name}\nkind: Evil`,
   })
   const last = (
-    await result(
+    await collectUpdates(
       [
         ['dev', 'a'],
         ['prod', 'a'],
@@ -107,9 +112,9 @@ test('labels each document with its context on a single line', async () => {
 })
 
 test('reports objects that exceed the length limit', async () => {
-  const options = optionsFor((_context, name) => Promise.resolve(podOf(name)), { mostText: 60 })
+  const options = createOptions((_context, name) => Promise.resolve(createPod(name)), { maxLength: 60 })
   const last = (
-    await result(
+    await collectUpdates(
       [
         ['dev', 'a'],
         ['dev', 'b'],
@@ -122,24 +127,24 @@ test('reports objects that exceed the length limit', async () => {
 })
 
 test('redacts objects before copying', async () => {
-  const options = optionsFor(
-    (_context, name) => Promise.resolve(podOf(name, { data: { key: 'c2VjcmV0' } })),
+  const options = createOptions(
+    (_context, name) => Promise.resolve(createPod(name, { data: { key: 'c2VjcmV0' } })),
     {
-      shareable: (_ref, object) => ({ ...object, data: { key: '(6 bytes)' } }) as never,
+      redact: (_ref, object) => ({ ...object, data: { key: '(6 bytes)' } }) as never,
     },
   )
-  const last = (await result([['dev', 'a']], options)).at(-1)
+  const last = (await collectUpdates([['dev', 'a']], options)).at(-1)
   expect(last?.text).not.toContain('c2VjcmV0')
 })
 
 test('stops fetching on close', async () => {
-  let asked = 0
-  const options = optionsFor(() => {
-    asked++
+  let requestCount = 0
+  const options = createOptions(() => {
+    requestCount++
     return new Promise(() => undefined)
   })
-  const objects = Array.from({ length: 50 }, (_, index) => ({ context: 'dev', ref: refOf(`p${index}`) }))
-  new YamlCopying({ objects }, options, () => undefined).close()
+  const objects = Array.from({ length: 50 }, (_, index) => ({ context: 'dev', ref: podRef(`p${index}`) }))
+  new YamlCopyStream({ objects }, options, () => undefined).close()
   await new Promise(resolve => setTimeout(resolve, 10))
-  expect(asked).toBeLessThan(10)
+  expect(requestCount).toBeLessThan(10)
 })

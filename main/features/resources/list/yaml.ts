@@ -1,7 +1,7 @@
 import type { OpenContexts } from '#main/cluster/api/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
-import type { Contract, OpenState, ParamsOf, UpdateOf, YamlCopy } from '#shared/ipc/index.ts'
+import type { Contract, OpenState, ParamsOf, UpdateOf, YamlCopyProgress } from '#shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef } from '#shared/kube/index.ts'
 
 export type YamlParams = ParamsOf<Contract['tables.yaml']>
@@ -10,53 +10,53 @@ export interface YamlOptions {
   readonly contexts: OpenContexts
   readonly contextName: (context: ContextId) => string
   /** Removes Secret values before an object leaves the main process. */
-  readonly shareable: (ref: ObjectRef, object: KubeObject) => KubeObject
+  readonly redact: (ref: ObjectRef, object: KubeObject) => KubeObject
   /** Called for unexpected errors. */
   readonly onBug?: (error: unknown) => void
   /** Maximum length of the combined text. */
-  readonly mostText?: number
+  readonly maxLength?: number
 }
 
 /** Enough to hide latency without being throttled. */
-const atOnce = 6
+const concurrency = 6
 /** More than this is impractical to paste. */
-const mostText = 10_000_000
+const defaultMaxLength = 10_000_000
 
-type Answer =
+type FetchResult =
   | { readonly type: 'text'; readonly text: string }
   | { readonly type: 'failed'; readonly error: AppErrorBody }
 
 /** Fetches objects individually and joins them into multi-document YAML. */
-export class YamlCopying implements OpenState<UpdateOf<Contract['tables.yaml']>, YamlCopy> {
+export class YamlCopyStream implements OpenState<UpdateOf<Contract['tables.yaml']>, YamlCopyProgress> {
   readonly #objects: YamlParams['objects']
   readonly #options: YamlOptions
   readonly #notify: () => void
-  readonly #answers: (Answer | undefined)[]
+  readonly #results: (FetchResult | undefined)[]
   readonly #abort = new AbortController()
   #next = 0
   #done = 0
   #length = 0
-  #isNew = true
+  #hasUpdate = true
 
   constructor({ objects }: YamlParams, options: YamlOptions, notify: () => void) {
     this.#objects = objects
     this.#options = options
     this.#notify = notify
-    this.#answers = objects.map(() => undefined)
-    for (let lane = 0; lane < atOnce; lane++) void this.#run()
+    this.#results = objects.map(() => undefined)
+    for (let worker = 0; worker < concurrency; worker++) void this.#run()
   }
 
-  take(): YamlCopy | undefined {
-    if (!this.#isNew) return undefined
-    this.#isNew = false
+  take(): YamlCopyProgress | undefined {
+    if (!this.#hasUpdate) return undefined
+    this.#hasUpdate = false
     const total = this.#objects.length
     return {
       done: this.#done,
       total,
       text: this.#done < total ? null : this.#text(),
       failures: this.#objects.flatMap(({ context, ref }, index) => {
-        const answer = this.#answers[index]
-        return answer?.type === 'failed' ? [{ context, ref, error: answer.error }] : []
+        const result = this.#results[index]
+        return result?.type === 'failed' ? [{ context, ref, error: result.error }] : []
       }),
     }
   }
@@ -72,22 +72,23 @@ export class YamlCopying implements OpenState<UpdateOf<Contract['tables.yaml']>,
   async #run(): Promise<void> {
     while (this.#next < this.#objects.length && !this.#abort.signal.aborted) {
       const index = this.#next++
-      const wanted = this.#objects[index]
-      if (wanted === undefined) return
-      this.#answers[index] = await this.#answer(wanted)
+      const target = this.#objects[index]
+      if (target === undefined) return
+      this.#results[index] = await this.#fetch(target)
       if (this.#abort.signal.aborted) return
       this.#done++
-      this.#isNew = true
+      this.#hasUpdate = true
       this.#notify()
     }
   }
 
-  async #answer({ context, ref }: YamlParams['objects'][number]): Promise<Answer> {
+  async #fetch({ context, ref }: YamlParams['objects'][number]): Promise<FetchResult> {
     try {
-      const { contexts, shareable } = this.#options
+      const { contexts, redact } = this.#options
       const object = await contexts.get(context).get(ref, this.#abort.signal)
-      const text = printYaml(withoutManagedFields(shareable(ref, object)))
-      if (this.#length + text.length > (this.#options.mostText ?? mostText)) throw tooMuch(context)
+      const text = printYaml(withoutManagedFields(redact(ref, object)))
+      if (this.#length + text.length > (this.#options.maxLength ?? defaultMaxLength))
+        throw tooLargeError(context)
       this.#length += text.length
       return { type: 'text', text }
     } catch (error) {
@@ -98,18 +99,22 @@ export class YamlCopying implements OpenState<UpdateOf<Contract['tables.yaml']>,
   }
 
   #text(): string {
-    const isMerged = new Set(this.#objects.map(({ context }) => context)).size > 1
+    const hasMultipleContexts = new Set(this.#objects.map(({ context }) => context)).size > 1
     const documents = this.#objects.flatMap(({ context }, index) => {
-      const answer = this.#answers[index]
-      if (answer?.type !== 'text') return []
-      return [isMerged ? `${commentOf(this.#options.contextName(context))}${answer.text}` : answer.text]
+      const result = this.#results[index]
+      if (result?.type !== 'text') return []
+      return [
+        hasMultipleContexts
+          ? `${formatContextComment(this.#options.contextName(context))}${result.text}`
+          : result.text,
+      ]
     })
     return documents.join('---\n')
   }
 }
 
 /** Replaces line breaks so that a context name cannot escape the comment. */
-function commentOf(context: string): string {
+function formatContextComment(context: string): string {
   return `# context: ${context.replace(/[\p{Cc}\u2028\u2029]/gu, ' ')}\n`
 }
 
@@ -119,7 +124,7 @@ function withoutManagedFields(object: KubeObject): KubeObject {
   return { ...object, metadata }
 }
 
-function tooMuch(context: ContextId): AppError {
+function tooLargeError(context: ContextId): AppError {
   return new AppError({
     kind: 'invalid',
     context,

@@ -2,7 +2,7 @@
 import { type Denial, findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
 import { type KindName, kinds, type LinkedObject, webhookKinds } from '#shared/kinds/index.ts'
 import { listAt, textAt } from '#shared/kube/index.ts'
-import { type Explanation, explanation, idOfObject, linkOf, type RuleContext, unlinked } from './causes.ts'
+import { type Explanation, explanation, idOfObject, type RuleContext, toLink, unlinked } from './causes.ts'
 import { type Fact, kindFor, linkByName, linkedObject } from './facts.ts'
 
 interface FailedRequest {
@@ -25,16 +25,16 @@ interface Blocker {
 export const admissionGroup = 'admissionregistration.k8s.io'
 
 /** Returns null if the error does not identify a blocker. */
-export function blockedRequest(request: FailedRequest, context: RuleContext): Explanation | null {
+export function explainBlockedRequest(request: FailedRequest, context: RuleContext): Explanation | null {
   const { object, message, since } = request
   if (message === '') return null
   const blockers = findDenials(message).flatMap(denial =>
-    denial.isWarning ? [] : (blockerOf(denial, request, context) ?? []),
+    denial.isWarning ? [] : (findBlocker(denial, request, context) ?? []),
   )
   if (blockers[0] === undefined) return null
   const { code, kind, name, title } = blockers[0]
-  const responsible = objectNamed(kind, object.namespace, name, context)
-  if (object.ref !== null && context.reader.isMissing(linkOf(context.reader, responsible)))
+  const responsible = findObject(kind, object.namespace, name, context)
+  if (object.ref !== null && context.reader.isMissing(toLink(context.reader, responsible)))
     return explanation('retry', object, {
       title: `${object.kind} ${object.name} is waiting for its controller to retry`,
       detail: `${kind.kind} ${name} rejected the last request, and has since been deleted.`,
@@ -60,7 +60,7 @@ export function withoutPrefix(message: string): string {
   )
 }
 
-export function objectNamed(
+export function findObject(
   kind: KindName,
   namespace: string,
   name: string,
@@ -71,13 +71,17 @@ export function objectNamed(
   return fact === undefined ? unlinked(link) : linkedObject(fact)
 }
 
-function blockerOf(denial: Denial, { object, action }: FailedRequest, context: RuleContext): Blocker | null {
-  const { webhook, failure, kind, name } = denial.who
+function findBlocker(
+  denial: Denial,
+  { object, action }: FailedRequest,
+  context: RuleContext,
+): Blocker | null {
+  const { webhook, failure, kind, name } = denial.attribution
   const isFailing = isMalfunction(denial)
   const { namespace } = object
   if (webhook !== undefined) {
-    const configuration = objectsOf(webhookKinds, '', context).find(fact =>
-      listAt(fact.object, 'webhooks').some(each => textAt(each, 'name') === webhook),
+    const configuration = listObjects(webhookKinds, '', context).find(fact =>
+      listAt(fact.object, 'webhooks').some(entry => textAt(entry, 'name') === webhook),
     )
     return {
       code: 'webhook',
@@ -91,7 +95,7 @@ function blockerOf(denial: Denial, { object, action }: FailedRequest, context: R
     const info = context.reader.api.findKind(failure.group, failure.kind)
     return (
       info &&
-      backend(
+      backendBlocker(
         'conversion',
         { group: 'apiextensions.k8s.io', kind: 'CustomResourceDefinition' },
         `${info.resource}.${info.group}`,
@@ -100,13 +104,17 @@ function blockerOf(denial: Denial, { object, action }: FailedRequest, context: R
     )
   }
   if (failure?.type === 'discovery') {
-    const apiService = objectsOf([{ group: 'apiregistration.k8s.io', kind: 'APIService' }], '', context).find(
+    const apiService = listObjects(
+      [{ group: 'apiregistration.k8s.io', kind: 'APIService' }],
+      '',
+      context,
+    ).find(
       fact =>
         (failure.version === '' ? fact.name.replace(/^\w+/, '') : fact.name) ===
         `${failure.version}.${failure.group}`,
     )
     return apiService
-      ? backend(
+      ? backendBlocker(
           'apiService',
           apiService.kind,
           apiService.name,
@@ -131,7 +139,7 @@ function blockerOf(denial: Denial, { object, action }: FailedRequest, context: R
     }
   // The message does not name the LimitRange, so it is certain only if the namespace has just one.
   const [range, other] =
-    kind === 'LimitRanger' ? objectsOf([{ group: '', kind: 'LimitRange' }], namespace, context) : []
+    kind === 'LimitRanger' ? listObjects([{ group: '', kind: 'LimitRange' }], namespace, context) : []
   return range && !other
     ? {
         code: 'limitRange',
@@ -142,12 +150,16 @@ function blockerOf(denial: Denial, { object, action }: FailedRequest, context: R
     : null
 }
 
-function backend(code: string, kind: KindName, name: string, title: string): Blocker {
+function backendBlocker(code: string, kind: KindName, name: string, title: string): Blocker {
   return { code, kind, name, title, errorKey: `${kind.kind}|${name}` }
 }
 
-function objectsOf(wanted: readonly KindName[], namespace: string, { reader }: RuleContext): readonly Fact[] {
-  return wanted.map(kindFor).flatMap(kind => {
+function listObjects(
+  kindNames: readonly KindName[],
+  namespace: string,
+  { reader }: RuleContext,
+): readonly Fact[] {
+  return kindNames.map(kindFor).flatMap(kind => {
     reader.loader.require(kind, namespace)
     return [...reader.graph.ofKind(kind)].filter(fact => fact.namespace === namespace)
   })

@@ -1,6 +1,6 @@
 import type { MapEdge, MapNode, MapOptions } from '#shared/ipc/index.ts'
 import { edgeTypes, type HealthState, type Relation } from '#shared/kinds/index.ts'
-import { foldIntoCards, type Picture } from './cards.ts'
+import { foldIntoCards, type MapGraph } from './cards.ts'
 import { worse } from './causes.ts'
 import { isProblem } from './facts.ts'
 
@@ -23,14 +23,14 @@ export class Canvas {
     this.#maxNodes = maxNodes
   }
 
-  get room(): number {
+  get remainingCapacity(): number {
     return this.#maxNodes - this.#nodes.size
   }
 
   /** False if the canvas is full. */
   add(fields: NodeFields): boolean {
     if (this.#nodes.has(fields.id)) return true
-    if (this.room <= 0) {
+    if (this.remainingCapacity <= 0) {
       this.omitted += fields.count ?? 1
       return false
     }
@@ -38,7 +38,7 @@ export class Canvas {
       detail: '',
       object: null,
       count: 1,
-      below: null,
+      descendantHealth: null,
       cause: null,
       stack: null,
       isSubject: false,
@@ -62,37 +62,43 @@ export class Canvas {
   }
 
   /** Computes the worst health below each node. With `problemsOnly`, keeps only the paths to problems. */
-  finish({ problemsOnly, expanded }: MapOptions, maxShown = this.#maxNodes): Picture {
+  finish({ problemsOnly, expanded }: MapOptions, maxVisible = this.#maxNodes): MapGraph {
     const edges = [...this.#edges.values()]
     const incoming = Map.groupBy(
       edges.filter(edge => this.#isDependency(edge)),
       edge => edge.to,
     )
     const below = new Map<string, HealthState | null>()
-    const raise = (id: string, state: HealthState | null, origin: string): void => {
+    const propagate = (id: string, state: HealthState | null, origin: string): void => {
       for (const { from } of incoming.get(id) ?? []) {
         const before = below.get(from) ?? null
         if (from === origin || worse(before, state) === before) continue
         below.set(from, state)
-        raise(from, state, origin)
+        propagate(from, state, origin)
       }
     }
     for (const { id, health } of this.#nodes.values())
-      if (!this.superseded.has(id)) raise(id, health.state, id)
-    const nodes = [...this.#nodes.values()].map(node => ({ ...node, below: below.get(node.id) ?? null }))
+      if (!this.superseded.has(id)) propagate(id, health.state, id)
+    const nodes = [...this.#nodes.values()].map(node => ({
+      ...node,
+      descendantHealth: below.get(node.id) ?? null,
+    }))
     const { workloads, superseded } = this
-    const picture = foldIntoCards({ nodes, edges }, { workloads, superseded, expanded: new Set(expanded) })
+    const graph = foldIntoCards({ nodes, edges }, { workloads, superseded, expanded: new Set(expanded) })
     const leadsToProblem = (node: MapNode): boolean =>
-      node.isSubject || isProblem(node.health.state) || isProblem(node.below) || node.cause !== null
-    const wanted = [
-      ...picture.nodes.filter(leadsToProblem),
-      ...(problemsOnly ? [] : picture.nodes.filter(node => !leadsToProblem(node))),
+      node.isSubject ||
+      isProblem(node.health.state) ||
+      isProblem(node.descendantHealth) ||
+      node.cause !== null
+    const visible = [
+      ...graph.nodes.filter(leadsToProblem),
+      ...(problemsOnly ? [] : graph.nodes.filter(node => !leadsToProblem(node))),
     ]
-    for (const { count } of wanted.splice(maxShown)) this.omitted += count
-    const kept = new Set(wanted.map(({ id }) => id))
+    for (const { count } of visible.splice(maxVisible)) this.omitted += count
+    const visibleIds = new Set(visible.map(({ id }) => id))
     return {
-      nodes: picture.nodes.filter(({ id }) => kept.has(id)),
-      edges: picture.edges.filter(({ from, to }) => kept.has(from) && kept.has(to)),
+      nodes: graph.nodes.filter(({ id }) => visibleIds.has(id)),
+      edges: graph.edges.filter(({ from, to }) => visibleIds.has(from) && visibleIds.has(to)),
     }
   }
 

@@ -4,7 +4,7 @@ import type { HealthState } from '#shared/kinds/index.ts'
 import { idOfObject, worse } from './causes.ts'
 import { isProblem } from './facts.ts'
 
-export type Picture = Pick<MapGroup, 'nodes' | 'edges'>
+export type MapGraph = Pick<MapGroup, 'nodes' | 'edges'>
 
 /** All sets contain node IDs. */
 interface FoldOptions {
@@ -20,29 +20,29 @@ type Parts = ReadonlyMap<string, ReadonlySet<MapNode>>
 export const blockerId = (objectId: string): string => `${objectId}!`
 
 /** A part stays visible if its card is expanded, or if it explains a problem or matches the search. */
-export function foldIntoCards(picture: Picture, options: FoldOptions): Picture {
-  const byId = new Map(picture.nodes.map(node => [node.id, node]))
-  const parts = findParts(picture.edges, byId, options.workloads)
-  const cardsOf = new Map<string, string[]>()
+export function foldIntoCards(graph: MapGraph, options: FoldOptions): MapGraph {
+  const byId = new Map(graph.nodes.map(node => [node.id, node]))
+  const parts = findParts(graph.edges, byId, options.workloads)
+  const cardsByPart = new Map<string, string[]>()
   for (const [card, members] of parts)
-    for (const { id } of members) cardsOf.set(id, [...(cardsOf.get(id) ?? []), card])
-  const responsible = new Set(picture.nodes.map(({ cause }) => cause && idOfObject(cause.responsible)))
-  const usedElsewhere = partsUsedElsewhere(picture.edges, cardsOf, options.workloads)
+    for (const { id } of members) cardsByPart.set(id, [...(cardsByPart.get(id) ?? []), card])
+  const responsible = new Set(graph.nodes.map(({ cause }) => cause && idOfObject(cause.responsible)))
+  const usedElsewhere = partsUsedElsewhere(graph.edges, cardsByPart, options.workloads)
   const isFolded = (node: MapNode): boolean =>
     (!responsible.has(node.id) || byId.has(blockerId(node.id))) &&
     !usedElsewhere.has(node.id) &&
     (options.superseded.has(node.id) || !showsProblem(node)) &&
-    cardsOf
+    cardsByPart
       .get(node.id)
       ?.every(card => !options.expanded.has(card) && (!node.isMatch || byId.get(card)?.isMatch)) === true
-  const folded = new Set(picture.nodes.filter(isFolded).map(({ id }) => id))
-  const cards = picture.nodes
+  const folded = new Set(graph.nodes.filter(isFolded).map(({ id }) => id))
+  const cards = graph.nodes
     .filter(({ id }) => parts.has(id))
     .map(node => withCard(node, [...(parts.get(node.id) ?? [])], folded, options))
     .sort((a, b) => (a.title < b.title ? -1 : 1))
   return {
-    nodes: [...cards, ...picture.nodes.filter(({ id }) => !parts.has(id) && !folded.has(id))],
-    edges: reroute(picture.edges, cardsOf, folded),
+    nodes: [...cards, ...graph.nodes.filter(({ id }) => !parts.has(id) && !folded.has(id))],
+    edges: reroute(graph.edges, cardsByPart, folded),
   }
 }
 
@@ -80,28 +80,28 @@ function findParts(
 /** Parts with an edge that would be wrong if it ended at the card, such as the TLS Secret of an Ingress. */
 function partsUsedElsewhere(
   edges: readonly MapEdge[],
-  cardsOf: ReadonlyMap<string, readonly string[]>,
+  cardsByPart: ReadonlyMap<string, readonly string[]>,
   workloads: ReadonlySet<string>,
 ): ReadonlySet<string> {
   const owners = new Set(
     edges.filter(({ type, to }) => type === 'owns' && workloads.has(to)).map(({ from }) => from),
   )
-  const isOutside = (id: string): boolean => !cardsOf.has(id) && !workloads.has(id) && !owners.has(id)
+  const isOutside = (id: string): boolean => !cardsByPart.has(id) && !workloads.has(id) && !owners.has(id)
   return new Set(edges.filter(({ type, from }) => type !== 'routes' && isOutside(from)).map(({ to }) => to))
 }
 
 /** A route to a folded Service ends at the card, and an edge between two parts starts at the card. */
 function reroute(
   edges: readonly MapEdge[],
-  cardsOf: ReadonlyMap<string, readonly string[]>,
+  cardsByPart: ReadonlyMap<string, readonly string[]>,
   folded: ReadonlySet<string>,
 ): readonly MapEdge[] {
   const moved = edges.flatMap(edge => {
-    const targets = cardsOf.get(edge.to) ?? []
+    const targets = cardsByPart.get(edge.to) ?? []
     if (folded.has(edge.to))
       return edge.type === 'routes' && !folded.has(edge.from) ? targets.map(to => ({ ...edge, to })) : []
     if (!folded.has(edge.from)) return [edge]
-    return targets.filter(card => cardsOf.get(edge.from)?.includes(card)).map(from => ({ ...edge, from }))
+    return targets.filter(card => cardsByPart.get(edge.from)?.includes(card)).map(from => ({ ...edge, from }))
   })
   return [...new Map(moved.map(edge => [`${edge.from}\n${edge.to}`, edge])).values()]
 }
@@ -123,8 +123,8 @@ function withCard(
     folded: total(hidden),
   }
   // Folding must not hide that a part is pending or could not be read.
-  let below: HealthState | null = node.below
+  let below: HealthState | null = node.descendantHealth
   for (const { id, health } of hidden)
     if (isProblem(health.state) && !superseded.has(id)) below = worse(below, health.state)
-  return { ...node, below, card }
+  return { ...node, descendantHealth: below, card }
 }

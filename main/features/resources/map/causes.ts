@@ -69,7 +69,7 @@ export function idOfObject({ kind, ref, group, namespace, name }: LinkedObject):
   return `${ref?.resource.group ?? group ?? ''}/${kind}|${namespace}/${name}`
 }
 
-export function linkOf(
+export function toLink(
   { api }: ClusterReader,
   { kind, ref, group = '', namespace, name }: LinkedObject,
 ): Link {
@@ -82,10 +82,10 @@ export function missingTarget(from: Fact | null, link: Link, since = 0): Explana
       title: `${from.kind.kind} ${from.name} selects no Pods`,
       detail: `No Pod or workload in namespace ${from.namespace} has the labels ${printLabelSelector(link.selector)}. Correct the selector or the labels.`,
     })
-  const place = link.namespace === '' ? '' : ` in namespace ${link.namespace}`
+  const scope = link.namespace === '' ? '' : ` in namespace ${link.namespace}`
   return explanation('missing', unlinked(link), {
     title: `${link.kind.kind} ${link.name} not found`,
-    detail: `Create ${link.kind.kind} ${link.name}${place}, or correct the reference to it.`,
+    detail: `Create ${link.kind.kind} ${link.name}${scope}, or correct the reference to it.`,
     since,
   })
 }

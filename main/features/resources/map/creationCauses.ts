@@ -1,9 +1,9 @@
 /** Explains why the API server rejects a workload's Pods. */
 
-import { namesInWords } from '#shared/admission/model/words.ts'
+import { formatNameList } from '#shared/admission/model/words.ts'
 import { findDenials } from '#shared/admission/trace/denials.ts'
 import { type KindName, kinds } from '#shared/kinds/index.ts'
-import { admissionGroup, blockedRequest, objectNamed, withoutPrefix } from './blockedRequests.ts'
+import { admissionGroup, explainBlockedRequest, findObject, withoutPrefix } from './blockedRequests.ts'
 import { type Explanation, explanation, missingTarget, type RuleContext } from './causes.ts'
 import { type Fact, linkByName, linkedObject, refOf } from './facts.ts'
 import { workloadOf } from './podCauses.ts'
@@ -18,8 +18,11 @@ const missingObjects: readonly (readonly [RegExp, KindName])[] = [
 
 export function creationCause(blocked: Fact, symptom: Symptom, context: RuleContext): Explanation {
   const { message, since } = symptom
-  const named = blockedRequest({ object: linkedObject(blocked), action: 'new Pods', message, since }, context)
-  if (named !== null) return named
+  const blocker = explainBlockedRequest(
+    { object: linkedObject(blocked), action: 'new Pods', message, since },
+    context,
+  )
+  if (blocker !== null) return blocker
   for (const [pattern, kind] of missingObjects) {
     const name = pattern.exec(message)?.[1]
     if (name !== undefined)
@@ -35,7 +38,7 @@ export function creationCause(blocked: Fact, symptom: Symptom, context: RuleCont
 
 /** A timeout or an invalid Pod names no webhook or policy, so a trace finds those that match the Pod. */
 function tracedCause(blocked: Fact, { message, since }: Symptom, context: RuleContext): Explanation | null {
-  const isTimeout = findDenials(message).some(({ who }) => who.failure?.type === 'timeout')
+  const isTimeout = findDenials(message).some(({ attribution }) => attribution.failure?.type === 'timeout')
   if (!isTimeout && !message.includes(' is invalid: ')) return null
   const trace = context.reader.evidence.trace(`${blocked.id}|${blocked.uid}|${since}`, {
     type: 'pod',
@@ -49,11 +52,11 @@ function tracedCause(blocked: Fact, { message, since }: Symptom, context: RuleCo
         ? webhook === ''
         : kind.startsWith('Mutating'),
   )
-  const chain = [...new Map(suspects.map(each => [each.kind + each.name, each])).values()].map(
-    ({ kind, name }) => objectNamed({ group: admissionGroup, kind }, '', name, context),
+  const chain = [...new Map(suspects.map(suspect => [suspect.kind + suspect.name, suspect])).values()].map(
+    ({ kind, name }) => findObject({ group: admissionGroup, kind }, '', name, context),
   )
   if (chain[0] === undefined) return null
-  const names = namesInWords([...new Set(suspects.map(({ name, webhook }) => webhook || name))])
+  const names = formatNameList([...new Set(suspects.map(({ name, webhook }) => webhook || name))])
   const title = isTimeout
     ? `New Pods time out in admission by ${names}`
     : `New Pods are invalid after mutation by ${names}`

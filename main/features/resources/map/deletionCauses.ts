@@ -1,5 +1,5 @@
 /** Explains why an object is still terminating. */
-import { blockedRequest } from './blockedRequests.ts'
+import { explainBlockedRequest } from './blockedRequests.ts'
 import { type Explanation, explanation, minutes, type RuleContext } from './causes.ts'
 import { byId, type Fact, kindFor, linkedObject, podKind, refOf } from './facts.ts'
 import { nodeCause } from './podCauses.ts'
@@ -15,7 +15,7 @@ export function deletionCause(fact: Fact, symptom: Symptom, context: RuleContext
   const waitedMs = context.now - since
   const isNamespace = fact.kind.key === '/Namespace'
   const request = { object: linkedObject(fact), action: `the deletion of ${name}`, message, since }
-  const reported = blockedRequest(request, context)
+  const reported = explainBlockedRequest(request, context)
   if (reported !== null || waitedMs < slowDeletionMs) return reported
   const inherited =
     fact.kind === podKind
@@ -34,7 +34,7 @@ export function deletionCause(fact: Fact, symptom: Symptom, context: RuleContext
     : undefined
   const action = `the removal of finalizer ${finalizers}`
   return (
-    blockedRequest({ ...request, action, message: trace?.denial ?? '' }, context) ?? {
+    explainBlockedRequest({ ...request, action, message: trace?.denial ?? '' }, context) ?? {
       ...explanation('finalizer', fact, {
         title: isWaiting
           ? `Deletion of ${name} waits for finalizer ${finalizers}`

@@ -1,6 +1,6 @@
 import { type Cause, healthLabel } from '#shared/kinds/index.ts'
 import { textAt } from '#shared/kube/index.ts'
-import { blockedRequest } from './blockedRequests.ts'
+import { explainBlockedRequest } from './blockedRequests.ts'
 import {
   type Explanation,
   explanation,
@@ -62,13 +62,13 @@ export class Diagnosis implements RuleContext {
   /** Returns the cause of the object's own symptoms. Null if it is healthy or still within a grace period. */
   readonly explain = (fact: Fact): Explanation | null => {
     if (!this.reader.graph.suspects.has(fact)) return null
-    const known = this.#explanations.get(fact)
-    if (known !== undefined) return known
+    const cached = this.#explanations.get(fact)
+    if (cached !== undefined) return cached
     // Ends the recursion in a cycle of owners.
     this.#explanations.set(fact, null)
-    const found = this.isSuperseded(fact) ? null : this.#find(fact)
-    this.#explanations.set(fact, found)
-    return found
+    const result = this.isSuperseded(fact) ? null : this.#find(fact)
+    this.#explanations.set(fact, result)
+    return result
   }
 
   /** Whether a failure is outdated: a finished Pod that was replaced, or a Job whose next run succeeded. */
@@ -104,7 +104,7 @@ export class Diagnosis implements RuleContext {
     return (
       this.#rejectedPods(fact, children) ??
       (isSyncError ? null : this.#inherited(fact, children)) ??
-      blockedRequest(
+      explainBlockedRequest(
         { object: linkedObject(fact), action: `${kind.kind} ${fact.name}`, message, since },
         this,
       ) ??
@@ -155,8 +155,8 @@ export class Diagnosis implements RuleContext {
       .flatMap(link => this.#targets(fact, link))
     let worst: Explanation | null = null
     for (const child of [...children, ...managed].filter(isUnhealthy).sort(byId).slice(0, maxChildren)) {
-      const found = this.explain(child)
-      if (severityOf(found?.cause.state ?? null) > severityOf(worst?.cause.state ?? null)) worst = found
+      const result = this.explain(child)
+      if (severityOf(result?.cause.state ?? null) > severityOf(worst?.cause.state ?? null)) worst = result
     }
     return worst
   }

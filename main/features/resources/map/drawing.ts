@@ -2,7 +2,7 @@
 import type { MapNode, MapOptions } from '#shared/ipc/index.ts'
 import type { Cause, Effect, Failure, Health, LinkedObject, Relation } from '#shared/kinds/index.ts'
 import { printLabelSelector } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { Canvas } from './canvas.ts'
 import { blockerId } from './cards.ts'
 import { idOfObject, missingTarget, unlinked } from './causes.ts'
@@ -10,9 +10,9 @@ import type { Diagnosis } from './diagnosis.ts'
 import { claimKind, type Fact, isUnhealthy, type Link, linkedObject, podKind, sliceKind } from './facts.ts'
 import type { Availability } from './loader.ts'
 import { workloadOf } from './podCauses.ts'
-import { byName, formsCards, stackFields, stacksOf } from './stacks.ts'
+import { getStackFields, groupIntoStacks, shouldUseCards, sortForDisplay } from './stacks.ts'
 
-export interface DrawingSetup {
+export interface DrawingOptions {
   readonly id: string
   readonly diagnosis: Diagnosis
   readonly options: MapOptions
@@ -53,16 +53,16 @@ function healthOfFailure({ state, effect }: Failure): Health {
 
 export class Drawing {
   readonly canvas: Canvas
-  readonly #setup: DrawingSetup
-  readonly #find: string
+  readonly #setup: DrawingOptions
+  readonly #searchText: string
   readonly #expanded: ReadonlySet<string>
   /** Maps each drawn object to its node ID. */
   readonly #nodeIds = new Map<Fact, string>()
   readonly #queue: Visit[] = []
 
-  constructor(setup: DrawingSetup) {
+  constructor(setup: DrawingOptions) {
     this.#setup = setup
-    this.#find = setup.options.find.trim().toLowerCase()
+    this.#searchText = setup.options.find.trim().toLowerCase()
     this.#expanded = new Set(setup.options.expanded)
     this.canvas = new Canvas(setup.maxNodes)
   }
@@ -73,18 +73,18 @@ export class Drawing {
 
   /** Draws objects without a parent, and everything below them. */
   addRoots(facts: readonly Fact[]): void {
-    this.#place(undefined, facts, 'owns', noIds)
+    this.#addObjects(undefined, facts, 'owns', noIds)
     for (let visit = this.#queue.shift(); visit !== undefined; visit = this.#queue.shift()) this.#visit(visit)
   }
 
   /** Draws the objects that reference a node, without their other descendants. */
   addUsers(facts: readonly Fact[], target: string | undefined, relation: Relation): void {
-    this.#place(target, facts, relation, null, 'to parent')
+    this.#addObjects(target, facts, relation, null, 'to parent')
   }
 
   /** Draws the targets of a drawn object's links. */
   addLinks(fact: Fact): void {
-    this.#links({ id: this.#nodeIds.get(fact) ?? '', facts: [fact], inherited: noIds })
+    this.#drawLinks({ id: this.#nodeIds.get(fact) ?? '', facts: [fact], inherited: noIds })
     this.addRoots([])
   }
 
@@ -132,7 +132,7 @@ export class Drawing {
   }
 
   /** @param inherited null to skip the objects' descendants */
-  #place(
+  #addObjects(
     parent: string | undefined,
     facts: readonly Fact[],
     relation: Relation,
@@ -141,25 +141,31 @@ export class Drawing {
   ): void {
     const { subject, prominent, diagnosis, isFlat } = this.#setup
     const targets = new Set<string | undefined>()
-    const fresh = facts.filter(fact => {
+    const undrawn = facts.filter(fact => {
       const id = this.#nodeIds.get(fact)
       if (id !== undefined) targets.add(id)
       return id === undefined
     })
     const position = parent === undefined ? 'root' : parent === subject?.id ? 'beside subject' : 'below'
     const isProminent = (fact: Fact): boolean => prominent.has(fact)
-    for (const { key, members, isLarge } of stacksOf(fresh, position, diagnosis.reader.graph, isProminent)) {
+    for (const { key, members, isLarge } of groupIntoStacks(
+      undrawn,
+      position,
+      diagnosis.reader.graph,
+      isProminent,
+    )) {
       const id = `${parent ?? this.#setup.id}${direction === 'to parent' ? '<' : '>'}${key}`
-      const isStack = isLarge && (subject !== null || !formsCards(members))
+      const isStack = isLarge && (subject !== null || !shouldUseCards(members))
       if (isStack && !isFlat && !this.#expanded.has(id))
         targets.add(this.#addNode(id, members, null, inherited))
       else {
-        const shown = byName(
+        const visible = sortForDisplay(
           members,
-          Math.max(0, Math.min(this.canvas.room, isFlat ? members.length : maxExpandedStack)),
+          Math.max(0, Math.min(this.canvas.remainingCapacity, isFlat ? members.length : maxExpandedStack)),
         )
-        for (const fact of shown) targets.add(this.#addNode(fact.id, [fact], isStack ? id : null, inherited))
-        this.canvas.omitted += members.length - shown.length
+        for (const fact of visible)
+          targets.add(this.#addNode(fact.id, [fact], isStack ? id : null, inherited))
+        this.canvas.omitted += members.length - visible.length
         for (const fact of members) if (!this.#nodeIds.has(fact)) this.#nodeIds.set(fact, '')
       }
     }
@@ -180,11 +186,11 @@ export class Drawing {
     if (first === undefined) return id
     const isDrawn = this.canvas.add({
       id,
-      ...(id === first.id ? this.#objectFields(first) : stackFields(facts)),
+      ...(id === first.id ? this.#objectFields(first) : getStackFields(facts)),
       cause: diagnosis.causeOf(first),
       stack,
       isSubject: first === subject,
-      isMatch: this.#find !== '' && facts.some(({ name }) => this.#isMatch(name)),
+      isMatch: this.#searchText !== '' && facts.some(({ name }) => this.#isMatch(name)),
     })
     if (isUnhealthy(first) && facts.every(fact => diagnosis.isSuperseded(fact)))
       this.canvas.superseded.add(id)
@@ -213,18 +219,18 @@ export class Drawing {
       .filter(({ kind }) => kind === sliceKind)
     return slices.length === 0
       ? ''
-      : counted(new Set(slices.flatMap(slice => slice.endpoints)).size, 'endpoint')
+      : pluralize(new Set(slices.flatMap(slice => slice.endpoints)).size, 'endpoint')
   }
 
   #isMatch(name: string): boolean {
-    return this.#find !== '' && name.toLowerCase().includes(this.#find)
+    return this.#searchText !== '' && name.toLowerCase().includes(this.#searchText)
   }
 
   #visit(visit: Visit): void {
     const { diagnosis, subject } = this.#setup
     const { reader } = diagnosis
     const { id, facts } = visit
-    const inherited = this.#links(visit)
+    const inherited = this.#drawLinks(visit)
     // Pods own at most a PVC, which their links already show.
     const owners = facts[0]?.kind === podKind && facts[0] !== subject ? [] : facts
     if (subject !== null)
@@ -236,24 +242,24 @@ export class Drawing {
         ? all
         : all.filter(({ kind }) => kind !== sliceKind && kind.key !== 'apps/ControllerRevision')
     })
-    this.#place(id, children, 'owns', inherited)
+    this.#addObjects(id, children, 'owns', inherited)
     for (const fact of owners.slice(0, maxFollowedStack)) this.#addBlocker(id, fact)
   }
 
   /** Returns the IDs that this node and its owners reference. */
-  #links({ id, facts, inherited }: Visit): ReadonlySet<string> {
+  #drawLinks({ id, facts, inherited }: Visit): ReadonlySet<string> {
     const { reader } = this.#setup.diagnosis
     const seen = new Set(inherited)
-    const found = new Map<Relation, Set<Fact>>()
+    const targetsByRelation = new Map<Relation, Set<Fact>>()
     for (const fact of facts)
       for (const link of fact.object === null ? fact.links : reader.linksOf(fact)) {
-        if (!this.#isDrawn(fact, link) || (link.selector === null && seen.has(link.id))) continue
+        if (!this.#shouldDraw(fact, link) || (link.selector === null && seen.has(link.id))) continue
         seen.add(link.id)
         const { facts: targets, availability } = reader.find(link)
         if (targets.length === 0)
           this.canvas.connect(id, this.addAbsent(link, availability, fact), link.relation)
-        const set = found.get(link.relation) ?? new Set()
-        found.set(link.relation, set)
+        const set = targetsByRelation.get(link.relation) ?? new Set()
+        targetsByRelation.set(link.relation, set)
         for (const target of link.relation === 'selects' ? this.#workloadsOf(targets) : targets)
           set.add(target)
       }
@@ -262,12 +268,12 @@ export class Drawing {
       facts[0] !== this.#setup.subject &&
       fact.kind !== claimKind &&
       /^(mounts|reads|runs as|pulls images with)$/.test(relation)
-    const configuration = [...found].flatMap(([relation, set]) =>
+    const configuration = [...targetsByRelation].flatMap(([relation, set]) =>
       [...set].filter(fact => isConfiguration(relation, fact)),
     )
-    if (configuration.length > 1) this.#place(id, configuration, 'reads', noIds)
-    for (const [relation, set] of found)
-      this.#place(
+    if (configuration.length > 1) this.#addObjects(id, configuration, 'reads', noIds)
+    for (const [relation, set] of targetsByRelation)
+      this.#addObjects(
         id,
         [...set],
         relation,
@@ -276,7 +282,7 @@ export class Drawing {
     return seen
   }
 
-  #isDrawn(fact: Fact, link: Link): boolean {
+  #shouldDraw(fact: Fact, link: Link): boolean {
     if (fact === this.#setup.subject) return true
     const { relation, name, selector } = link
     if (relation === 'runs on' || relation === 'manages' || selector?.length === 0) return false
@@ -305,13 +311,13 @@ export class Drawing {
   /** Links an object to the policy, webhook or quota that rejects its controller's request. */
   #addBlocker(id: string, fact: Fact): void {
     const { diagnosis } = this.#setup
-    const found = diagnosis.explain(fact)
-    if (found?.blockedId !== fact.id) return
+    const explanation = diagnosis.explain(fact)
+    if (explanation?.blockedId !== fact.id) return
     const reason = fact.selector === '' ? effectLabels.blocked : 'Blocks new Pods'
     const health: Health = { state: 'degraded', reason, ready: '' }
     this.canvas.connect(
       id,
-      this.#addFailing(found.cause.responsible, health, diagnosis.causeOf(fact)),
+      this.#addFailing(explanation.cause.responsible, health, diagnosis.causeOf(fact)),
       'blocked by',
     )
   }

@@ -1,10 +1,10 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import type { OpenFor } from '#main/cluster/live/index.ts'
+import type { StreamFactory } from '#main/cluster/live/index.ts'
 import type { FailureReport, OpenState, StalledRequest, StalledTrace } from '#shared/ipc/index.ts'
 
 /** Failure reports and traces that other features contribute to a diagnosis. */
 export interface EvidenceSources {
-  readonly reports: readonly OpenFor<never, FailureReport>[]
+  readonly reports: readonly StreamFactory<never, FailureReport>[]
   trace(api: ApiClient, request: StalledRequest, notify: () => void): OpenState<never, StalledTrace>
 }
 
@@ -25,9 +25,9 @@ export class LiveEvidence {
   readonly #traces = new Map<string, Subscription<StalledTrace>>()
   readonly #used = new Set<string>()
 
-  constructor(sources: EvidenceSources, api: ApiClient, changed: () => void) {
-    this.#open = request => sources.trace(api, request, changed)
-    this.#unopened = sources.reports.map(open => () => open(api, changed))
+  constructor(sources: EvidenceSources, api: ApiClient, onChange: () => void) {
+    this.#open = request => sources.trace(api, request, onChange)
+    this.#unopened = sources.reports.map(open => () => open(api, onChange))
   }
 
   /** Opens one report, because opening all takes too long for one task. False if all are open. */
@@ -39,8 +39,8 @@ export class LiveEvidence {
 
   /** Call before a computation, so that the values do not change during it. */
   update(): void {
-    for (const each of [...this.#reports, ...this.#traces.values()])
-      each.value = each.state.take() ?? each.value
+    for (const subscription of [...this.#reports, ...this.#traces.values()])
+      subscription.value = subscription.state.take() ?? subscription.value
   }
 
   get reports(): readonly FailureReport[] {

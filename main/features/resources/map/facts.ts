@@ -2,11 +2,11 @@
 
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { FactStore } from '#main/cluster/live/index.ts'
-import type { Received, StoreKind } from '#main/cluster/watch/index.ts'
+import type { ReceivedItem, StoreFactory } from '#main/cluster/watch/index.ts'
 import {
   type Application,
-  applicationOf,
-  endpointsOfSlice,
+  detectApplication,
+  getSliceEndpoints,
   type Health,
   type HealthState,
   healthOf,
@@ -35,8 +35,8 @@ import {
   textsAt,
 } from '#shared/kube/index.ts'
 import { truncate } from '#shared/text/index.ts'
-import { networkSpecOf } from './networkSpec.ts'
-import { type Symptom, symptomOf } from './symptoms.ts'
+import { extractNetworkSpec } from './networkSpec.ts'
+import { detectSymptom, type Symptom } from './symptoms.ts'
 
 export type Labels = Readonly<Record<string, string>>
 
@@ -85,16 +85,16 @@ export interface Fact {
 }
 
 const knownKinds = new Map<string, Kind>()
-const none: readonly never[] = []
+const emptyList: readonly never[] = []
 const noLabels: Labels = {}
 const keepsObject = /^(admissionregistration\.k8s\.io\/|storage\.k8s\.io\/StorageClass$)/
 
 export function kindFor({ group, kind }: KindName): Kind {
   const key = `${group}/${kind}`
-  const known = knownKinds.get(key) ?? { group, kind, key }
+  const interned = knownKinds.get(key) ?? { group, kind, key }
   // Owner references can name any kind, so the cache needs a limit.
-  if (knownKinds.size < 10_000) knownKinds.set(key, known)
-  return known
+  if (knownKinds.size < 10_000) knownKinds.set(key, interned)
+  return interned
 }
 
 export const podKind = kindFor(kinds.pod)
@@ -139,10 +139,10 @@ export function isUnhealthy({ health, symptom }: Fact): boolean {
  * @param previous the preceding fact. Replicas arrive consecutively, so equal fields are shared to save
  * memory.
  */
-export function factOf(
+export function toFact(
   api: ApiClient,
   info: ResourceInfo,
-  item: Received,
+  item: ReceivedItem,
   previous: Fact | null = null,
 ): Fact | null {
   if (item.object === null) return null
@@ -151,7 +151,7 @@ export function factOf(
   const { namespace, name, uid, created } = item
   const kind = kindFor(info)
   const health = reuse(healthOf(object), previous?.health)
-  const symptom = symptomOf(kind, object, health)
+  const symptom = detectSymptom(kind, object, health)
   if (kind === eventKind && symptom === null) return null
   const labels = reuse(textsAt(object, 'metadata', 'labels') ?? noLabels, previous?.labels)
   const podLabels = kind === podKind ? labels : templateLabels(kind, object)
@@ -170,10 +170,10 @@ export function factOf(
         ? ''
         : printLabelSelector(selectorAt(object, 'spec', 'selector') ?? []),
     owners: reuse(ownerLinks(api, kind, object), previous?.owners),
-    links: referenceLinks(api, object, previous?.links ?? none),
+    links: referenceLinks(api, object, previous?.links ?? emptyList),
     application: reuse(
-      applicationOf(object) ??
-        (podLabels && applicationOf({ ...object, metadata: { name, namespace, labels: podLabels } })),
+      detectApplication(object) ??
+        (podLabels && detectApplication({ ...object, metadata: { name, namespace, labels: podLabels } })),
       previous?.application,
     ),
     health,
@@ -184,11 +184,11 @@ export function factOf(
     detail: truncate(detailOf(kind, object), 100),
     endpoints:
       kind === sliceKind
-        ? endpointsOfSlice(object)
+        ? getSliceEndpoints(object)
             .filter(({ isReady }) => isReady)
             .map(({ pod, addresses }) => pod?.name ?? addresses.join())
-        : none,
-    networkSpec: reuse(networkSpecOf(kind, object), previous?.networkSpec),
+        : emptyList,
+    networkSpec: reuse(extractNetworkSpec(kind, object), previous?.networkSpec),
     object: keepsObject.test(kind.key) ? object : null,
   }
 }
@@ -201,15 +201,18 @@ function templateLabels(kind: Kind, object: KubeObject): Labels | null {
 function ownerLinks(api: ApiClient, kind: Kind, object: KubeObject): readonly Link[] {
   const namespace = object.metadata.namespace ?? ''
   if (kind === eventKind) {
-    const about = at(object, 'involvedObject')
-    const target = { group: parseApiVersion(textAt(about, 'apiVersion')).group, kind: textAt(about, 'kind') }
-    return [linkByName(api, target, namespace, textAt(about, 'name'), textAt(about, 'uid'))]
+    const involved = at(object, 'involvedObject')
+    const target = {
+      group: parseApiVersion(textAt(involved, 'apiVersion')).group,
+      kind: textAt(involved, 'kind'),
+    }
+    return [linkByName(api, target, namespace, textAt(involved, 'name'), textAt(involved, 'uid'))]
   }
   const service = kind === sliceKind ? textAt(object.metadata.labels, 'kubernetes.io/service-name') : ''
   if (service !== '') return [linkByName(api, kinds.service, namespace, service)]
   // A node owns its static Pods, but they are not part of it.
   const owners = ownersOf(object).filter(owner => kind !== podKind || owner.kind.kind !== 'Node')
-  if (owners.length === 0) return none
+  if (owners.length === 0) return emptyList
   return owners
     .toSorted((a, b) => Number(b.isController) - Number(a.isController))
     .map(owner => linkByName(api, owner.kind, namespace, owner.name, owner.uid))
@@ -221,7 +224,7 @@ function referenceLinks(api: ApiClient, object: KubeObject, reusable: readonly L
     const link = reuse(linkTo(api, reference), reusable[links.size])
     if (links.get(link.id)?.isOptional !== false) links.set(link.id, link)
   }
-  return links.size === 0 ? none : [...links.values()]
+  return links.size === 0 ? emptyList : [...links.values()]
 }
 
 function reuse<Value>(value: Value, existing: Value | undefined): Value {
@@ -237,14 +240,14 @@ function detailOf(kind: Kind, object: KubeObject): string {
   return kind.kind.endsWith('Route') ? textAt({ host: listAt(object, 'spec', 'hostnames')[0] }, 'host') : ''
 }
 
-function storeKind(form: 'objects' | 'metadata'): StoreKind<FactStore<Fact>> {
+function storeKind(form: 'objects' | 'metadata'): StoreFactory<FactStore<Fact>> {
   return {
-    form,
+    format: form,
     create: (api, { resource }) => {
       const info = api.find(resource)
       let previous: Fact | null = null
       return new FactStore(item => {
-        previous = info && factOf(api, info, item, previous)
+        previous = info && toFact(api, info, item, previous)
         return previous
       })
     },
@@ -258,7 +261,7 @@ const metadataStores = storeKind('metadata')
 const metadataOnly =
   /^(\/(ConfigMap|Secret|ServiceAccount)|apps\/ControllerRevision|rbac\.[^/]+\/(Cluster)?Role|coordination\.k8s\.io\/Lease)$/
 
-export function storesFor(kind: Kind): StoreKind<FactStore<Fact>> {
+export function storesFor(kind: Kind): StoreFactory<FactStore<Fact>> {
   return metadataOnly.test(kind.key) ? metadataStores : objectStores
 }
 

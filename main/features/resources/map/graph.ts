@@ -1,7 +1,7 @@
 import { isEqual, type LabelSelector, matchesLabels } from '#shared/kube/index.ts'
 import { eventKind, type Fact, isUnhealthy, type Kind, type Link, podKind } from './facts.ts'
 
-const nothing: ReadonlySet<Fact> = new Set()
+const emptySet: ReadonlySet<Fact> = new Set()
 /** A longer chain of owners is treated as a cycle. */
 const maxOwners = 32
 export const apiExtensions = /^(admissionregistration|apiextensions|apiregistration)\.k8s\.io$/
@@ -11,7 +11,7 @@ class FactIndex {
   readonly #sets = new Map<string, Set<Fact>>()
 
   get(key: string): ReadonlySet<Fact> {
-    return this.#sets.get(key) ?? nothing
+    return this.#sets.get(key) ?? emptySet
   }
 
   update(key: string, fact: Fact, isPresent: boolean): void {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { factOf } from './facts.ts'
+import { toFact } from './facts.ts'
 import { ResourceGraph } from './graph.ts'
 import { byApplication, Grouping } from './groups.ts'
 
@@ -9,7 +9,7 @@ const groups: Record<string, string> = {
   Ingress: 'networking.k8s.io',
 }
 
-function fact(id: string, owner: string | null, metadata: object, spec: object) {
+function createFact(id: string, owner: string | null, metadata: object, spec: object) {
   const [kind = '', name = ''] = id.split('/')
   const [ownerKind, ownerName] = owner?.split('/') ?? []
   const ownerReferences = owner
@@ -17,7 +17,7 @@ function fact(id: string, owner: string | null, metadata: object, spec: object) 
     : []
   const object = { metadata: { name, namespace: 'a', ownerReferences, ...metadata }, spec }
   const info = { group: groups[kind] ?? '', version: 'v1', kind }
-  return factOf(
+  return toFact(
     { findKind: () => null } as never,
     info as never,
     { namespace: 'a', name, uid: id, object } as never,
@@ -29,12 +29,17 @@ const facts = ['web', 'db'].flatMap(name => {
   const spec = { containers: [], volumes: [{ name: 'data', persistentVolumeClaim: { claimName: name } }] }
   const template = { metadata: { labels }, spec }
   return [
-    fact(`Deployment/${name}`, null, { annotations: { 'meta.helm.sh/release-name': name } }, { template }),
-    fact(`ReplicaSet/${name}`, `Deployment/${name}`, {}, { template }),
-    fact(`Pod/${name}`, `ReplicaSet/${name}`, { labels }, spec),
-    fact(`PersistentVolumeClaim/${name}`, null, {}, {}),
-    fact(`Service/${name}`, null, {}, { selector: labels }),
-    fact(`Ingress/${name}`, null, {}, { defaultBackend: { service: { name } } }),
+    createFact(
+      `Deployment/${name}`,
+      null,
+      { annotations: { 'meta.helm.sh/release-name': name } },
+      { template },
+    ),
+    createFact(`ReplicaSet/${name}`, `Deployment/${name}`, {}, { template }),
+    createFact(`Pod/${name}`, `ReplicaSet/${name}`, { labels }, spec),
+    createFact(`PersistentVolumeClaim/${name}`, null, {}, {}),
+    createFact(`Service/${name}`, null, {}, { selector: labels }),
+    createFact(`Ingress/${name}`, null, {}, { defaultBackend: { service: { name } } }),
   ]
 })
 
@@ -48,14 +53,14 @@ it('keeps the groups correct through any order of additions and deletions', () =
     const changed = facts[seed % facts.length]!
     graph.set(changed.id, graph.get(changed.id) ? undefined : changed)
     const present = facts.filter(({ id }) => graph.get(id))
-    expect(present.map(each => grouping.groupOf(each)?.id)).toEqual(
-      present.map(each => byApplication(each, graph).id),
+    expect(present.map(item => grouping.groupOf(item)?.id)).toEqual(
+      present.map(item => byApplication(item, graph).id),
     )
     expect([...grouping.sorted.keys()].reduce((sum, { members }) => sum + members.size, 0)).toBe(
       present.length,
     )
   }
-  for (const each of facts) graph.set(each.id, each)
+  for (const item of facts) graph.set(item.id, item)
   expect([...grouping.sorted.keys()].map(({ title, members }) => [title, members.size])).toEqual([
     ['db', 6],
     ['web', 6],

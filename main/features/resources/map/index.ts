@@ -7,7 +7,7 @@ import type { OpenContexts } from '#main/cluster/api/index.ts'
 import { sharedState } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Clock } from '#shared/async/index.ts'
-import { isNotInDump } from '#shared/errors/index.ts'
+import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { HandlersOf, ResourceMap } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import type { EvidenceSources } from './evidence.ts'
@@ -16,7 +16,7 @@ import { objectMap } from './objectMap.ts'
 import { findProblems } from './problems.ts'
 import { type MapContent, ScopeMap } from './scopeMap.ts'
 
-interface GraphSetup {
+interface GraphDependencies {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'share'>
   readonly clock: Clock
@@ -34,8 +34,8 @@ export function createGraph({
   clock,
   takenAt,
   evidence,
-}: GraphSetup): HandlersOf<'graph'> {
-  const setupOf = (context: ContextId, notify: () => void): LiveGraphSetup => ({
+}: GraphDependencies): HandlersOf<'graph'> {
+  const createSetup = (context: ContextId, notify: () => void): LiveGraphSetup => ({
     api: contexts.get(context),
     watches,
     clock,
@@ -45,7 +45,7 @@ export function createGraph({
   })
   const background = sharedState(
     ({ context }, notify) =>
-      new LiveGraph(setupOf(context, notify), problemsIntervalMs, findProblems({ isBackground: true })),
+      new LiveGraph(createSetup(context, notify), problemsIntervalMs, findProblems({ isBackground: true })),
   )
   return {
     'graph.map': ({ context, scope, options: initial }, notify) => {
@@ -55,7 +55,7 @@ export function createGraph({
         scope.type === 'object'
           ? objectMap(scope, () => options)
           : (...args) => groups.compute(...args, options)
-      const live = new LiveGraph(setupOf(context, notify), mapIntervalMs, compute)
+      const live = new LiveGraph(createSetup(context, notify), mapIntervalMs, compute)
       return {
         take: () => withoutAbsentKinds(live.take()),
         update: next => {
@@ -68,11 +68,11 @@ export function createGraph({
     'graph.problems': ({ context, ...options }, notify) =>
       options.isBackground
         ? background(contexts.get(context), notify)
-        : new LiveGraph(setupOf(context, notify), problemsIntervalMs, findProblems(options)),
+        : new LiveGraph(createSetup(context, notify), problemsIntervalMs, findProblems(options)),
   }
 }
 
 /** A snapshot lacks most kinds. Its map marks the affected references as unknown instead of listing the kinds. */
 function withoutAbsentKinds(map: ResourceMap | undefined): ResourceMap | undefined {
-  return map && { ...map, unreadable: map.unreadable.filter(({ error }) => !isNotInDump(error)) }
+  return map && { ...map, unreadable: map.unreadable.filter(({ error }) => !isNotInSnapshot(error)) }
 }

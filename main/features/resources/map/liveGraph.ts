@@ -33,7 +33,7 @@ export class LiveGraph<Value extends Partial<Coverage>> {
   #isChanged = true
   #isBusy = false
   #isClosed = false
-  #sent = ''
+  #lastSentJson = ''
   #generation = 0
   #next: (Value & Coverage) | undefined
   #failure: unknown
@@ -43,15 +43,19 @@ export class LiveGraph<Value extends Partial<Coverage>> {
     this.#setup = setup
     this.#intervalMs = intervalMs
     this.#compute = compute
-    this.#reader = new ClusterReader({ api, watches, changed: () => this.changed() }, clock, setup.evidence)
+    this.#reader = new ClusterReader(
+      { api, watches, onChange: () => this.invalidate() },
+      clock,
+      setup.evidence,
+    )
     this.#unsubscribe = api.discovery.subscribe(() => {
       this.#reader.loader.refreshKinds()
-      this.changed()
+      this.invalidate()
     })
-    this.changed()
+    this.invalidate()
   }
 
-  changed(): void {
+  invalidate(): void {
     this.#isChanged = true
     if (this.#isBusy || this.#isClosed) return
     this.#isBusy = true
@@ -62,9 +66,9 @@ export class LiveGraph<Value extends Partial<Coverage>> {
   /** Call when the options change. The renderer drops older values, so the next one is sent even if it is equal. */
   update(): void {
     this.#generation++
-    this.#sent = ''
+    this.#lastSentJson = ''
     this.#next = undefined
-    this.changed()
+    this.invalidate()
   }
 
   take(): (Value & Coverage) | undefined {
@@ -90,8 +94,8 @@ export class LiveGraph<Value extends Partial<Coverage>> {
       if (this.#next !== undefined) notify()
       this.#timer = clock.after(pauseMs, () => {
         this.#isBusy = false
-        if (this.#isChanged) this.changed()
-        else this.#timer = clock.after(refreshMs, () => this.changed())
+        if (this.#isChanged) this.invalidate()
+        else this.#timer = clock.after(refreshMs, () => this.invalidate())
       })
     } catch (error) {
       // Rethrown by take(), where the router reports it.
@@ -108,17 +112,17 @@ export class LiveGraph<Value extends Partial<Coverage>> {
     await this.#reader.loader.update(slicer)
     this.#isChanged = false
     this.#reader.evidence.update()
-    const began = clock.elapsed()
+    const start = clock.elapsed()
     const generation = this.#generation
     const computed = await this.#compute(this.#reader, now(), slicer)
     const value = { ...computed, ...combineCoverage([this.#reader.settle(), computed]) }
     if (generation !== this.#generation) return 0
     const text = JSON.stringify(value)
-    if (text !== this.#sent) this.#next = value
-    this.#sent = text
+    if (text !== this.#lastSentJson) this.#next = value
+    this.#lastSentJson = text
     return Math.max(
       value.complete ? this.#intervalMs : loadingIntervalMs,
-      4 * Math.min(500, clock.elapsed() - began),
+      4 * Math.min(500, clock.elapsed() - start),
     )
   }
 }

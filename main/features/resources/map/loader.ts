@@ -1,4 +1,4 @@
-import { type FactStore, FollowedKind, type FollowSetup } from '#main/cluster/live/index.ts'
+import { type FactStore, KindWatch, type KindWatchOptions } from '#main/cluster/live/index.ts'
 import type { Slicer } from '#main/cluster/watch/index.ts'
 import type { Unsubscribe } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
@@ -17,7 +17,7 @@ export interface Filter {
 
 interface Watch {
   readonly kind: Kind
-  readonly followed: FollowedKind<Fact>
+  readonly watcher: KindWatch<Fact>
   /** The state when the graph was last brought up to date. Null before that. */
   source: OverviewSource | null
   isUsed: boolean
@@ -41,16 +41,16 @@ const tooManyWatches: AppErrorBody = {
 
 /** Keeps a graph filled from watches. A computation calls `require`, and `settle` then ends the unused watches. */
 export class GraphLoader {
-  readonly #setup: FollowSetup
+  readonly #setup: KindWatchOptions
   readonly #graph: ResourceGraph
   /** By kind, namespace and filter. */
   readonly #scopes = new Map<string, Map<string, Map<string, Watch>>>()
   readonly #watches = new Map<Watch, () => void>()
   readonly #attached = new Map<FactStore<Fact>, Attachment>()
   readonly #pending = new Map<FactStore<Fact>, { readonly kind: Kind; readonly keys: Set<string> }>()
-  readonly #refused = new Set<string>()
+  readonly #kindsOverLimit = new Set<string>()
 
-  constructor(setup: FollowSetup, graph: ResourceGraph) {
+  constructor(setup: KindWatchOptions, graph: ResourceGraph) {
     this.#setup = setup
     this.#graph = graph
   }
@@ -86,13 +86,13 @@ export class GraphLoader {
       for (const [store, { kind, keys }] of this.#pending) {
         for (const key of keys) {
           keys.delete(key)
-          this.#graph.set(`${kind.key}|${key}`, this.#factIn(store, kind, key))
+          this.#graph.set(`${kind.key}|${key}`, this.#findFact(store, kind, key))
           if (slicer.isSpent()) await slicer.pause()
         }
         this.#pending.delete(store)
       }
     for (const watch of this.#watches.keys())
-      watch.source = watch.followed.isFallbackLoading ? null : watch.followed.source()
+      watch.source = watch.watcher.isFallbackLoading ? null : watch.watcher.source()
   }
 
   get isComplete(): boolean {
@@ -101,7 +101,7 @@ export class GraphLoader {
 
   /** Ends the watches that the last computation did not require, and reports on the others. */
   settle(): Omit<Coverage, 'complete'> {
-    const unreadable = new Map([...this.#refused].map(kind => [kind, tooManyWatches]))
+    const unreadable = new Map([...this.#kindsOverLimit].map(kind => [kind, tooManyWatches]))
     let staleSince: number | null = null
     for (const [watch, close] of this.#watches) {
       const { isUsed, source, kind } = watch
@@ -110,13 +110,13 @@ export class GraphLoader {
       else if (source?.state === 'stale') staleSince = Math.max(staleSince ?? 0, source.since)
       else if (source?.error) unreadable.set(kind.kind, source.error)
     }
-    this.#refused.clear()
+    this.#kindsOverLimit.clear()
     return { staleSince, unreadable: [...unreadable].map(([kind, error]) => ({ kind, error })) }
   }
 
   /** Call when discovery changes. */
   refreshKinds(): void {
-    for (const { followed } of this.#watches.keys()) followed.look()
+    for (const { watcher } of this.#watches.keys()) watcher.syncDiscovery()
   }
 
   close(): void {
@@ -140,31 +140,31 @@ export class GraphLoader {
     if (key !== '' && filters.size >= (/^\/(Pod|Secret)$/.test(kind.key) ? maxFilteredLarge : maxFiltered))
       return this.#watch(kind, namespace, {})
     if (this.#watches.size >= maxWatches) {
-      this.#refused.add(kind.kind)
+      this.#kindsOverLimit.add(kind.kind)
       return null
     }
-    const followed = new FollowedKind(this.#setup, {
+    const watcher = new KindWatch(this.#setup, {
       ...kind,
       ...(kind === eventKind ? { fieldSelector: 'type=Warning' } : filter),
       ...(namespace === '' ? {} : { namespace }),
       stores: storesFor(kind),
     })
-    const watch: Watch = { kind, followed, source: null, isUsed: true }
+    const watch: Watch = { kind, watcher, source: null, isUsed: true }
     this.#scopes.set(kind.key, namespaces.set(namespace, filters.set(key, watch)))
     this.#watches.set(watch, () => {
-      followed.close()
+      watcher.close()
       this.#watches.delete(watch)
       if (filters.delete(key) && filters.size === 0) namespaces.delete(namespace)
     })
-    this.#setup.changed()
+    this.#setup.onChange()
     return watch
   }
 
   /** Subscribes to new stores, and queues the objects of added and removed stores. */
   #attach(): void {
     const current = new Map(
-      [...this.#watches.keys()].flatMap(({ kind, followed }) =>
-        followed.stores.map(store => [store, kind] as const),
+      [...this.#watches.keys()].flatMap(({ kind, watcher }) =>
+        watcher.stores.map(store => [store, kind] as const),
       ),
     )
     for (const [store, { kind, unsubscribe }] of this.#attached) {
@@ -188,8 +188,8 @@ export class GraphLoader {
   }
 
   /** Watches can overlap, so an object is gone only when no store has it. */
-  #factIn(changed: FactStore<Fact>, kind: Kind, key: string): Fact | undefined {
-    let fact = this.#attached.has(changed) ? changed.facts.get(key) : undefined
+  #findFact(changedStore: FactStore<Fact>, kind: Kind, key: string): Fact | undefined {
+    let fact = this.#attached.has(changedStore) ? changedStore.facts.get(key) : undefined
     if (fact === undefined)
       for (const [store, other] of this.#attached)
         if (other.kind.key === kind.key) fact ??= store.facts.get(key)

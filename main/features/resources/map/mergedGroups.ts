@@ -60,19 +60,19 @@ function parentOf(group: Group): Group | undefined {
 
 function withUniqueTitles(groups: readonly Group[]): readonly Group[] {
   const withApplications = new Set(groups.map(({ application }) => application?.namespace))
-  return [...Map.groupBy(groups, ({ title }) => title).values()].flatMap(namesakes => {
-    const applications = namesakes.filter(({ application }) => application !== null)
+  return [...Map.groupBy(groups, ({ title }) => title).values()].flatMap(sameTitle => {
+    const applications = sameTitle.filter(({ application }) => application !== null)
     const byNamespace = Map.groupBy(applications, ({ namespace }) => namespace)
     const qualifierOf = ({ application, namespace }: Group): string => {
       if (application === null)
-        return namesakes.length > 1 || (namespace !== '' && withApplications.has(namespace))
+        return sameTitle.length > 1 || (namespace !== '' && withApplications.has(namespace))
           ? 'other objects'
           : ''
       if (applications.length === 1) return ''
       if (namespace === '') return application.source
       return byNamespace.get(namespace)?.length === 1 ? namespace : `${namespace}, ${application.source}`
     }
-    return namesakes.map(group => {
+    return sameTitle.map(group => {
       const qualifier = qualifierOf(group)
       return qualifier === '' ? group : { ...group, title: `${group.title} (${qualifier})` }
     })

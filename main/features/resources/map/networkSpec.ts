@@ -5,20 +5,24 @@ import { isNetworkPolicy } from '#shared/network/model.ts'
 import { overlaps } from '#shared/network/ranges.ts'
 
 export function isRoute({ group, kind }: KindName): boolean {
-  return routeKinds.some(each => each.kind === kind && each.group === group)
+  return routeKinds.some(item => item.kind === kind && item.group === group)
 }
 
 /** The fields that `RouteCauses` reads. Null for other kinds. */
-export function networkSpecOf(kind: KindName, object: KubeObject): unknown {
+export function extractNetworkSpec(kind: KindName, object: KubeObject): unknown {
   const { hostNetwork, type, selector, ports, ingressClassName } = fieldsOf(object.spec)
   if (kind.kind === 'Pod') {
-    const all = [...listAt(object.spec, 'containers'), ...listAt(object.spec, 'initContainers')]
+    const containers = [...listAt(object.spec, 'containers'), ...listAt(object.spec, 'initContainers')]
     // Store a flag instead of the IP address, so that replicas have equal fields.
     const isPrivate = overlaps(parseBlock(textAt(object, 'status', 'podIP')) ?? [], privateAddresses)
-    return { hostNetwork, isPrivate, containers: [{ ports: all.flatMap(each => listAt(each, 'ports')) }] }
+    return {
+      hostNetwork,
+      isPrivate,
+      containers: [{ ports: containers.flatMap(item => listAt(item, 'ports')) }],
+    }
   }
   if (kind.kind === 'Service') return { type, selector, ports }
   if (!isRoute(kind)) return kind.kind === 'IngressClass' || isNetworkPolicy(object) ? object.spec : null
   const className = ingressClassName ?? textAt(object.metadata.annotations, 'kubernetes.io/ingress.class')
-  return { className, backends: routeBackends(object).filter(each => at(each, 'weight') !== 0) }
+  return { className, backends: routeBackends(object).filter(item => at(item, 'weight') !== 0) }
 }

@@ -11,7 +11,7 @@ import { type Fact, kindFor, linkByName } from './facts.ts'
 import { apiExtensions } from './graph.ts'
 import { type Compute, combineCoverage } from './liveGraph.ts'
 import type { ClusterReader } from './reader.ts'
-import { cycleNotice, type MapContent, maxNodes } from './scopeMap.ts'
+import { formatCycleNotice, type MapContent, maxNodes } from './scopeMap.ts'
 
 const groupId = 'object'
 const maxFlatNodes = 20_000
@@ -60,8 +60,8 @@ export function objectMap(
       (sum, node) => sum + (node.type === 'object' || node.type === 'stack' ? node.count : 0),
       omitted,
     )
-    const own = nodes.find(node => node.isSubject)
-    const state = worse(own?.health.state ?? null, own?.below ?? null)
+    const subjectNode = nodes.find(node => node.isSubject)
+    const state = worse(subjectNode?.health.state ?? null, subjectNode?.descendantHealth ?? null)
     // Only the admission checks can tell whether these kinds work.
     const coverage = combineCoverage(apiExtensions.test(info.group) ? reader.evidence.reports : [])
     return {
@@ -83,7 +83,7 @@ export function objectMap(
       ],
       omittedGroups: 0,
       objects: count,
-      notices: subject !== null && reader.graph.rootOf(subject) === null ? [cycleNotice(subject)] : [],
+      notices: subject !== null && reader.graph.rootOf(subject) === null ? [formatCycleNotice(subject)] : [],
     }
   }
 }
@@ -105,7 +105,7 @@ function constraintKinds({ api }: ClusterReader, { kind, name }: Fact): readonly
   if (kind.key !== 'templates.gatekeeper.sh/ConstraintTemplate') return []
   const { resources } = api.discovery.get()
   return resources.filter(
-    each => each.group === 'constraints.gatekeeper.sh' && each.kind.toLowerCase() === name,
+    info => info.group === 'constraints.gatekeeper.sh' && info.kind.toLowerCase() === name,
   )
 }
 

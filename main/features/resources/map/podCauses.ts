@@ -52,9 +52,13 @@ export function podCause(pod: Fact, symptom: Symptom, context: RuleContext): Exp
 /** The topmost owner that has a Pod template, which is where users fix a Pod. */
 export function workloadOf(fact: Fact, { reader }: RuleContext): Fact {
   reader.rootOf(fact)
-  const isWorkload = (each: Fact): boolean => each !== fact && reader.graph.ownerOf(each)?.podLabels === null
+  const isWorkload = (candidate: Fact): boolean =>
+    candidate !== fact && reader.graph.ownerOf(candidate)?.podLabels === null
   return (
-    reader.graph.rootOf(fact, each => isWorkload(each) || (each !== fact && each.podLabels === null)) ?? fact
+    reader.graph.rootOf(
+      fact,
+      candidate => isWorkload(candidate) || (candidate !== fact && candidate.podLabels === null),
+    ) ?? fact
   )
 }
 
@@ -74,8 +78,8 @@ function claimCause(
     if (reader.isMissing(link)) return missingTarget(pod, link, since)
     const [claim] = reader.find(link).facts
     if (claim === undefined || claim.health.state === 'healthy') continue
-    const found = explain(claim)
-    if (found !== null) return found
+    const cause = explain(claim)
+    if (cause !== null) return cause
     if (/unbound immediate|persistent volumes to bind/.test(message))
       return explanation('volume', claim, { title: `PVC ${claim.name} is not bound`, detail: message, since })
   }
@@ -85,15 +89,17 @@ function claimCause(
 function schedulingCause(workload: Fact, { message, since }: Symptom): Explanation {
   // The scheduler appends why preemption does not help, which repeats the reasons.
   const [detail = ''] = message.split(/\.? (?:no new claims to deallocate, )?preemption:/)
-  const lacking = [...new Set([...detail.matchAll(/Insufficient ([\w./-]*\w)/g)].map(([, name]) => name))]
+  const insufficient = [
+    ...new Set([...detail.matchAll(/Insufficient ([\w./-]*\w)/g)].map(([, name]) => name)),
+  ]
     .sort()
     .join(', ')
-  if (lacking !== '')
+  if (insufficient !== '')
     return explanation('scheduling', workload, {
-      title: `No node has enough ${lacking}`,
+      title: `No node has enough ${insufficient}`,
       detail,
       since,
-      key: lacking,
+      key: insufficient,
     })
   const owner = `${workload.kind.kind} ${workload.name}`
   const titles: readonly (readonly [RegExp, string])[] = [
@@ -161,8 +167,8 @@ function startCause(pod: Fact, workload: Fact, symptom: Symptom, context: RuleCo
   const waitedMs = context.now - since
   // Most Pods start within seconds, so their references are not looked up before that.
   if (warning === null && waitedMs < 10_000) return null
-  const found = configurationCause(pod, { ...symptom, message: warning?.message ?? '' }, context)
-  if (found !== null || waitedMs < (warning === null ? 5 * minutes : startGraceMs)) return found
+  const cause = configurationCause(pod, { ...symptom, message: warning?.message ?? '' }, context)
+  if (cause !== null || waitedMs < (warning === null ? 5 * minutes : startGraceMs)) return cause
   const owner = `${workload.kind.kind} ${workload.name}`
   if (warning === null)
     return explanation('start', workload, {

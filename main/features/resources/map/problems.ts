@@ -1,5 +1,5 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { acceptOf, type Slicer } from '#main/cluster/watch/index.ts'
+import { getAcceptHeader, type Slicer } from '#main/cluster/watch/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { ClusterProblem, ClusterProblems, Coverage } from '#shared/ipc/index.ts'
 import type { Cause, Evidence, LinkedObject } from '#shared/kinds/index.ts'
@@ -30,7 +30,7 @@ const maxAffected = 8
 const maxEvidence = 10
 /** In larger clusters, workloads are checked only while a view shows the result. */
 const maxBackgroundPods = 5000
-const paused: Coverage['unreadable'] = [
+const pausedGap: Coverage['unreadable'] = [
   {
     kind: 'Workloads',
     error: {
@@ -51,10 +51,10 @@ export function findProblems({ isBackground, listsAll }: ProblemOptions): Comput
     const tallies = await tallyCauses(new Diagnosis(reader, now), isPaused, slicer)
     const { reports } = reader.evidence
     return {
-      ...combineCoverage([...reports, { unreadable: isPaused ? paused : [] }]),
+      ...combineCoverage([...reports, { unreadable: isPaused ? pausedGap : [] }]),
       problems: tallies
         .slice(0, listsAll ? undefined : maxProblems)
-        .map(tally => problemOf(tally, listsAll ? undefined : maxAffected)),
+        .map(tally => toProblem(tally, listsAll ? undefined : maxAffected)),
       total: tallies.length,
       risks: reports.reduce((sum, { risks = 0 }) => sum + risks, 0),
       isPaused,
@@ -73,7 +73,7 @@ async function tallyCauses(
     const affected = outage.failures.flatMap(({ responsible, affected = [] }) => [responsible, ...affected])
     tallies.set(id, {
       ...outage,
-      roots: new Map(affected.map(each => [idOfObject(each), each])),
+      roots: new Map(affected.map(item => [idOfObject(item), item])),
       errors: new Map(),
       pods: 0,
     })
@@ -82,8 +82,8 @@ async function tallyCauses(
     if (slicer.isSpent()) await slicer.pause()
     const cause = diagnosis.causeOf(fact)
     if (cause === null) continue
-    const own = diagnosis.explain(fact)
-    const { effect = cause.state === 'degraded' ? 'failing' : 'stuck', chain = [] } = own ?? {}
+    const explanation = diagnosis.explain(fact)
+    const { effect = cause.state === 'degraded' ? 'failing' : 'stuck', chain = [] } = explanation ?? {}
     const tally = tallies.get(cause.id) ?? {
       cause,
       effect,
@@ -95,8 +95,8 @@ async function tallyCauses(
       pods: 0,
     }
     tallies.set(cause.id, tally)
-    if (own?.blockedId && own.cause.id !== cause.id)
-      tally.errors.set(own.cause.id, { text: own.cause.detail, at: own.cause.since })
+    if (explanation?.blockedId && explanation.cause.id !== cause.id)
+      tally.errors.set(explanation.cause.id, { text: explanation.cause.detail, at: explanation.cause.since })
     if (isEarlier(cause, tally.cause)) tally.cause = cause
     const root = graph.rootOf(fact) ?? fact
     tally.roots.set(root.id, linkedObject(root))
@@ -122,7 +122,7 @@ function worstFirst(a: Tally, b: Tally): number {
   )
 }
 
-function problemOf(
+function toProblem(
   { cause, effect, chain, failures, remedy, roots, errors, pods }: Tally,
   limit?: number,
 ): ClusterProblem {
@@ -131,17 +131,17 @@ function problemOf(
     index === 0 || detail === cause.detail ? evidence : [{ text: `${title}. ${detail}`, at: 0 }],
   )
   const namespaces = [
-    ...failures.flatMap(each => each.namespaces ?? []),
-    ...[cause.responsible, ...roots.values()].map(each =>
-      each.kind === 'Namespace' ? each.name : each.namespace,
+    ...failures.flatMap(item => item.namespaces ?? []),
+    ...[cause.responsible, ...roots.values()].map(item =>
+      item.kind === 'Namespace' ? item.name : item.namespace,
     ),
   ]
   return {
     ...cause,
-    namespaces: failures.some(each => each.namespaces === null) ? null : [...new Set(namespaces)].sort(),
+    namespaces: failures.some(item => item.namespaces === null) ? null : [...new Set(namespaces)].sort(),
     chain: chain.length > 0 ? chain : [cause.responsible],
     blocksRequests: effect === 'blocked',
-    evidence: [...new Map([...errors.values(), ...evidence].map(each => [each.text, each])).values()].slice(
+    evidence: [...new Map([...errors.values(), ...evidence].map(item => [item.text, item])).values()].slice(
       0,
       maxEvidence,
     ),
@@ -159,7 +159,7 @@ function problemOf(
 /** 0 if the count cannot be read. The watches then report the reason. */
 async function countPods({ session }: ApiClient): Promise<number> {
   try {
-    const accept = acceptOf('metadata', 'list')
+    const accept = getAcceptHeader('metadata', 'list')
     const response = await session.request({
       method: 'GET',
       path: '/api/v1/pods',

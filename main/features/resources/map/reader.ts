@@ -1,19 +1,19 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import type { FollowSetup } from '#main/cluster/live/index.ts'
+import type { KindWatchOptions } from '#main/cluster/live/index.ts'
 import { nameSelector } from '#main/cluster/watch/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Coverage } from '#shared/ipc/index.ts'
 import { bindingParameters, kindInfo, kindsIn } from '#shared/kinds/index.ts'
 import { matchesLabels, printLabelSelector } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { type EvidenceSources, LiveEvidence } from './evidence.ts'
 import { eventKind, type Fact, type Kind, kindFor, type Link, linkTo, podKind } from './facts.ts'
 import { ResourceGraph } from './graph.ts'
 import { type Availability, type Filter, GraphLoader } from './loader.ts'
-import { KindScan, type ScanPurpose, scannedKinds } from './scan.ts'
+import { getScannedKinds, KindScan, type ScanPurpose } from './scan.ts'
 
-export interface Found {
+export interface LookupResult {
   readonly facts: readonly Fact[]
   readonly availability: Availability
 }
@@ -24,10 +24,10 @@ const templateKinds = kindsIn('apps', 'Deployment', 'StatefulSet', 'DaemonSet').
 const maxUnscannedKinds = 30
 const maxCustomKinds = 120
 const maxCustomObjects = 10_000
-const tooMany: AppErrorBody = {
+const tooManyKindsError: AppErrorBody = {
   kind: 'invalid',
   reason: 'TooMuch',
-  message: `At most ${maxCustomKinds} custom kinds with up to ${counted(maxCustomObjects, 'object')} each are loaded. Select a namespace on the map to see more.`,
+  message: `At most ${maxCustomKinds} custom kinds with up to ${pluralize(maxCustomObjects, 'object')} each are loaded. Select a namespace on the map to see more.`,
 }
 
 /** Looks up related objects in the graph, starting the watches that each lookup needs. */
@@ -39,21 +39,21 @@ export class ClusterReader {
   /** The kinds and namespace that the view always watches. */
   scope: { readonly kinds: readonly Kind[]; readonly namespace: string } = { kinds: [], namespace: '' }
   readonly #clock: Clock
-  readonly #changed: () => void
+  readonly #onChange: () => void
   readonly #scans = new Map<string, KindScan>()
   readonly #usedScans = new Set<KindScan>()
   readonly #skipped = new Map<string, AppErrorBody>()
 
-  constructor(setup: FollowSetup, clock: Clock, sources: EvidenceSources) {
-    this.evidence = new LiveEvidence(sources, setup.api, setup.changed)
+  constructor(setup: KindWatchOptions, clock: Clock, sources: EvidenceSources) {
+    this.evidence = new LiveEvidence(sources, setup.api, setup.onChange)
     this.api = setup.api
     this.loader = new GraphLoader(setup, this.graph)
     this.#clock = clock
-    this.#changed = setup.changed
+    this.#onChange = setup.onChange
   }
 
   /** The targets of a link. For a Pod selector, these are the selected Pods and workloads. */
-  find(link: Link): Found {
+  find(link: Link): LookupResult {
     const { kind, namespace, name, selector } = link
     const filter = (): Filter =>
       selector === null
@@ -68,10 +68,10 @@ export class ClusterReader {
     const fact = selector === null ? this.graph.target(link) : undefined
     if (fact !== undefined) return { facts: [fact], availability }
     if (selector === null && namespace !== '') return { facts: [], availability }
-    const matches = (each: Fact): boolean =>
+    const matches = (item: Fact): boolean =>
       selector === null
-        ? each.name === name && each.namespace !== ''
-        : matchesLabels(selector, each.labels) && (namespace === '' || each.namespace === namespace)
+        ? item.name === name && item.namespace !== ''
+        : matchesLabels(selector, item.labels) && (namespace === '' || item.namespace === namespace)
     return { facts: [...this.graph.ofKind(kind)].filter(matches), availability }
   }
 
@@ -105,7 +105,7 @@ export class ClusterReader {
     const binds = fact.links.find(link => link.relation === 'binds')
     const policy = binds && this.find(binds).facts[0]?.object
     if (!policy || fact.object === null) return fact.links
-    return [...fact.links, ...bindingParameters(fact.object, policy).map(each => linkTo(this.api, each))]
+    return [...fact.links, ...bindingParameters(fact.object, policy).map(item => linkTo(this.api, item))]
   }
 
   /** The topmost owner that can be read, or the object itself. */
@@ -124,7 +124,7 @@ export class ClusterReader {
     const { namespace, uid } = fact
     const { owns } = kindInfo(fact.kind)
     const kinds = new Set(owns?.map(kindFor))
-    for (const info of scansAll || owns === undefined ? scannedKinds(this.api, namespace, 'owners') : []) {
+    for (const info of scansAll || owns === undefined ? getScannedKinds(this.api, namespace, 'owners') : []) {
       const sample = this.#scan(namespace, 'owners').sampleOf(info)
       if (sample?.ownerUids.has(uid)) kinds.add(kindFor(info))
       if (sample?.error && scansAll) this.#skipped.set(info.kind, sample.error)
@@ -135,15 +135,15 @@ export class ClusterReader {
   /** The latest Warning event with one of these reasons. */
   warningOf(fact: Fact, ...reasons: readonly string[]): Fact['symptom'] {
     this.loader.require(eventKind, fact.namespace)
-    const found = this.graph
+    const warnings = this.graph
       .warningsOf(fact)
       .flatMap(({ symptom }) => (symptom && reasons.includes(symptom.subject) ? [symptom] : []))
-    return found.sort((a, b) => b.since - a.since)[0] ?? null
+    return warnings.sort((a, b) => b.since - a.since)[0] ?? null
   }
 
   /** Watches the custom kinds that have objects. An empty namespace means the whole cluster. */
   requireCustomKinds(namespace: string): void {
-    const kinds = scannedKinds(this.api, namespace, 'instances')
+    const kinds = getScannedKinds(this.api, namespace, 'instances')
     const scan = kinds.length > maxUnscannedKinds ? this.#scan(namespace, 'instances') : null
     // An unavailable API group may hide kinds. Metrics APIs have no objects to watch.
     for (const { groupVersion, error } of this.api.discovery.get().failures)
@@ -156,7 +156,7 @@ export class ClusterReader {
         continue
       const error =
         sample?.error ??
-        (++count > maxCustomKinds || (sample?.count ?? 0) > maxCustomObjects ? tooMany : null)
+        (++count > maxCustomKinds || (sample?.count ?? 0) > maxCustomObjects ? tooManyKindsError : null)
       if (error === null) this.loader.require(kindFor(info), info.namespaced ? namespace : '')
       else this.#skipped.set(info.kind, error)
     }
@@ -172,11 +172,11 @@ export class ClusterReader {
     const complete = this.evidence.settle() && this.isComplete
     const { unreadable, staleSince } = this.loader.settle()
     for (const [key, scan] of this.#scans)
-      if (!this.#usedScans.has(scan) && this.#scans.delete(key)) scan.leave(this.#changed)
+      if (!this.#usedScans.has(scan) && this.#scans.delete(key)) scan.leave(this.#onChange)
     const skipped = [...this.#skipped].map(([kind, error]) => ({ kind, error }))
     const listed =
       skipped.length > 10
-        ? skipped.slice(0, 1).map(({ error }) => ({ kind: counted(skipped.length, 'kind'), error }))
+        ? skipped.slice(0, 1).map(({ error }) => ({ kind: pluralize(skipped.length, 'kind'), error }))
         : skipped
     this.#usedScans.clear()
     this.#skipped.clear()
@@ -184,7 +184,7 @@ export class ClusterReader {
   }
 
   close(): void {
-    for (const scan of this.#scans.values()) scan.leave(this.#changed)
+    for (const scan of this.#scans.values()) scan.leave(this.#onChange)
     this.#scans.clear()
     this.loader.close()
     this.evidence.close()
@@ -208,7 +208,7 @@ export class ClusterReader {
   #scan(namespace: string, purpose: ScanPurpose): KindScan {
     const key = `${purpose}|${namespace}`
     const scan =
-      this.#scans.get(key) ?? KindScan.join(this.api, namespace, purpose, this.#clock, this.#changed)
+      this.#scans.get(key) ?? KindScan.join(this.api, namespace, purpose, this.#clock, this.#onChange)
     this.#scans.set(key, scan)
     this.#usedScans.add(scan)
     return scan

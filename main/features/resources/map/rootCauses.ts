@@ -1,13 +1,13 @@
 /** Joins reported failures with the causes in the graph: blocked request → webhook → Service → workload. */
 import type { Cause, Effect, Failure, LinkedObject } from '#shared/kinds/index.ts'
-import { blockedRequest } from './blockedRequests.ts'
+import { explainBlockedRequest } from './blockedRequests.ts'
 import {
   type Explanation,
   explanation,
   idOfObject,
-  linkOf,
   missingTarget,
   type RuleContext,
+  toLink,
 } from './causes.ts'
 import { byId, type Fact, linkedObject, podKind } from './facts.ts'
 import { workloadOf } from './podCauses.ts'
@@ -48,16 +48,16 @@ export class RootCauses {
       sorted
         .toReversed()
         .filter(({ effect }) => effect === 'blocked')
-        .map(each => [each.errorKey, each]),
+        .map(item => [item.errorKey, item]),
     )
     for (const failure of sorted.toReversed())
       for (const object of [failure.responsible, ...(failure.affected ?? [])])
         this.#byObject.set(idOfObject(object), failure)
-    const paths = sorted.flatMap(failure => this.#follow(failure) ?? [])
+    const paths = sorted.flatMap(failure => this.#resolvePath(failure) ?? [])
     for (const { root } of paths)
       if (/^(scaledToZero|endpoints)$/.test(root.code)) this.#roots.set(idOfObject(root.responsible), root)
     for (const [id, [first, ...others]] of Map.groupBy(paths, ({ root }) => root.id))
-      if (first !== undefined) this.outages.set(id, outageOf(first, others))
+      if (first !== undefined) this.outages.set(id, createOutage(first, others))
   }
 
   get failingFacts(): readonly Fact[] {
@@ -72,35 +72,35 @@ export class RootCauses {
   }
 
   /** Returns the object's root cause. `explanation` is derived from the object's own symptoms. */
-  causeOf(id: string, found: Explanation | null): Cause | null {
-    const failure = this.failureOf(id) ?? this.#blockerOf(found)
-    const root = (failure && this.#follow(failure)?.root) ?? found?.cause ?? this.#roots.get(id)
+  causeOf(id: string, explanation: Explanation | null): Cause | null {
+    const failure = this.failureOf(id) ?? this.#findBlocker(explanation)
+    const root = (failure && this.#resolvePath(failure)?.root) ?? explanation?.cause ?? this.#roots.get(id)
     return root === undefined ? null : (this.outages.get(root.id)?.cause ?? root)
   }
 
-  #blockerOf(found: Explanation | null): Failure | undefined {
-    return found?.errorKeys?.map(key => this.#blockers.get(key)).find(Boolean)
+  #findBlocker(result: Explanation | null): Failure | undefined {
+    return result?.errorKeys?.map(key => this.#blockers.get(key)).find(Boolean)
   }
 
   /** Returns null on a cycle, such as a webhook that blocks its own Pods. */
-  #follow(failure: Failure): Path | null {
-    const known = this.#paths.get(failure)
-    if (known !== undefined) return known
+  #resolvePath(failure: Failure): Path | null {
+    const cachedPath = this.#paths.get(failure)
+    if (cachedPath !== undefined) return cachedPath
     this.#paths.set(failure, null)
-    const found = this.#explain(failure)
-    const blocker = this.#blockerOf(found)
+    const result = this.#explain(failure)
+    const blocker = this.#findBlocker(result)
     // The error of a failed release can outlast the outage that caused it.
-    const isRepaired = failure.code === 'releaseFailed' && !!found?.errorKeys?.length
+    const isRepaired = failure.code === 'releaseFailed' && !!result?.errorKeys?.length
     const next =
       blocker === undefined
-        ? found && { root: isRepaired ? failure : found.cause, chain: [] }
-        : this.#follow(blocker)
+        ? result && { root: isRepaired ? failure : result.cause, chain: [] }
+        : this.#resolvePath(blocker)
     const chain = [
       failure.responsible,
       failure.dependency ?? failure.service,
-      found?.chain,
+      result?.chain,
       next?.chain,
-    ].flatMap(each => each ?? [])
+    ].flatMap(item => item ?? [])
     const path = { failure, root: next?.root ?? failure, chain }
     this.#paths.set(failure, path)
     return path
@@ -109,28 +109,28 @@ export class RootCauses {
   #explain({ code, dependency, responsible, detail, since }: Failure): Explanation | null {
     const { reader } = this.#context
     if (code === 'releaseFailed')
-      return blockedRequest(
+      return explainBlockedRequest(
         { object: responsible, action: `release ${responsible.name}`, message: detail, since },
         this.#context,
       )
     if (dependency === undefined) return null
-    const link = linkOf(reader, dependency)
+    const link = toLink(reader, dependency)
     if (dependency.ref === null) return missingTarget(null, link)
     const [service] = reader.find(link).facts
-    return service === undefined ? null : serviceCause(service, this.#context)
+    return service === undefined ? null : explainService(service, this.#context)
   }
 }
 
 /** Explains why a Service has no ready endpoints. */
-function serviceCause(service: Fact, context: RuleContext): Explanation | null {
+function explainService(service: Fact, context: RuleContext): Explanation | null {
   const { reader, explain } = context
   const link = service.links.find(({ selector }) => selector !== null)
   if (link === undefined) return null
   if (reader.isMissing(link)) return missingTarget(service, link)
   const selected = reader.find(link).facts.toSorted(byId)
   for (const fact of selected) {
-    const found = explain(fact)
-    if (found !== null) return { ...found, chain: [linkedObject(workloadOf(fact, context))] }
+    const result = explain(fact)
+    if (result !== null) return { ...result, chain: [linkedObject(workloadOf(fact, context))] }
   }
   const workload = selected.find(({ kind }) => kind !== podKind)
   if (workload === undefined) return null
@@ -143,21 +143,22 @@ function serviceCause(service: Fact, context: RuleContext): Explanation | null {
     : explanation('endpoints', service, { title: `Service ${service.name} has no ready endpoint in ${name}` })
 }
 
-function outageOf({ failure, root, chain }: Path, others: readonly Path[]): Outage {
+function createOutage({ failure, root, chain }: Path, others: readonly Path[]): Outage {
   const { state, title, effect, remedy = '' } = failure
   const { id, responsible } = root
-  const failures = [failure, ...others.map(each => each.failure)]
+  const failures = [failure, ...others.map(item => item.failure)]
   const callers = failures
-    .filter(each => each.errorKey !== undefined && each.effect === effect)
-    .flatMap(each => [...(each.effect === 'blocked' ? (each.affected ?? []) : []), each.responsible])
-  const objects = new Map([...callers, ...chain, responsible].map(each => [idOfObject(each), each]))
+    .filter(item => item.errorKey !== undefined && item.effect === effect)
+    .flatMap(item => [...(item.effect === 'blocked' ? (item.affected ?? []) : []), item.responsible])
+  const objects = new Map([...callers, ...chain, responsible].map(item => [idOfObject(item), item]))
   // The failure's own text already names a missing dependency, or the policy that denied a release.
-  const isOwn = root === failure || failure.dependency?.ref === null || failure.code === 'releaseFailed'
+  const isSelfExplanatory =
+    root === failure || failure.dependency?.ref === null || failure.code === 'releaseFailed'
   return {
     cause: {
       ...{ id, state, title, responsible },
-      code: isOwn ? failure.code : root.code,
-      detail: isOwn ? failure.detail : `${root.title}. ${failure.detail}\n${root.detail}`.trim(),
+      code: isSelfExplanatory ? failure.code : root.code,
+      detail: isSelfExplanatory ? failure.detail : `${root.title}. ${failure.detail}\n${root.detail}`.trim(),
       since: root.since || failure.since,
     },
     effect,

@@ -11,7 +11,7 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import { anyAddress, privateIpv4OrIpv6 } from '#shared/network/addresses.ts'
-import { findCutOff } from '#shared/network/cutOff.ts'
+import { findBlockingPolicy } from '#shared/network/cutOff.ts'
 import { cached, isUnevaluatedKind, NetworkModel, policyKinds } from '#shared/network/model.ts'
 import { refId, refOf } from '#shared/network/refs.ts'
 import { workloadFacts } from '#shared/network/workloads.ts'
@@ -27,7 +27,10 @@ const ingressControllers: ReadonlyMap<string, string> = new Map([
   ['traefik.io/ingress-controller', 'traefik'],
 ])
 /** A route is evaluated again only when one of its inputs changes. */
-const results = new WeakMap<Fact, { readonly inputs: readonly Fact[]; readonly found: Explanation | null }>()
+const resultCache = new WeakMap<
+  Fact,
+  { readonly inputs: readonly Fact[]; readonly result: Explanation | null }
+>()
 
 /** Caches its lookups, so use a new instance after every change. */
 export class RouteCauses {
@@ -41,17 +44,17 @@ export class RouteCauses {
 
   explain(route: Fact): Explanation | null {
     const reader = this.#reader
-    const served = policyKinds.filter(({ group, kind }) => reader.api.findKind(group, kind)).map(kindFor)
+    const servedKinds = policyKinds.filter(({ group, kind }) => reader.api.findKind(group, kind)).map(kindFor)
     if (reader.isInScope(route) && reader.scope.namespace === '') {
-      for (const kind of served) reader.loader.require(kind, '')
-      if (served.every(kind => reader.graph.ofKind(kind).size === 0)) return null
+      for (const kind of servedKinds) reader.loader.require(kind, '')
+      if (servedKinds.every(kind => reader.graph.ofKind(kind).size === 0)) return null
     }
     const services = route.links.flatMap(link =>
       link.relation === 'routes to' && link.kind.key === '/Service' ? reader.find(link).facts : [],
     )
-    const proxies = this.#proxies(route)
+    const proxies = this.#findProxyPods(route)
     const names = [...new Set([...services, ...proxies].map(({ namespace }) => namespace))]
-    const policies = this.#list(served, names)
+    const policies = this.#list(servedKinds, names)
     if (!policies?.length) return null
     const backends = services.flatMap(({ links }) => links.map(link => reader.find(link)))
     const needsLabels = proxies.length > 0 || policies.some(({ namespace }) => namespace === '')
@@ -63,16 +66,16 @@ export class RouteCauses {
     const objects = [...services, ...policies, ...namespaces.flatMap(({ facts }) => facts)]
     const pods = distinctPods(backends.flatMap(({ facts }) => facts))
     const inputs = [...proxies, ...objects, ...pods]
-    const last = results.get(route)
+    const last = resultCache.get(route)
     const isSame =
-      last?.inputs.length === inputs.length && inputs.every((each, index) => each === last.inputs[index])
-    const found = isSame ? last.found : evaluate(route, objects, pods, proxies)
-    results.set(route, { inputs, found })
-    return found === null || this.#mayHavePluginPolicies(names) ? null : found
+      last?.inputs.length === inputs.length && inputs.every((item, index) => item === last.inputs[index])
+    const result = isSame ? last.result : evaluate(route, objects, pods, proxies)
+    resultCache.set(route, { inputs, result })
+    return result === null || this.#hasPossibleCniPolicies(names) ? null : result
   }
 
   /** A Cilium or Calico policy can allow traffic that no NetworkPolicy allows. */
-  #mayHavePluginPolicies(namespaces: readonly string[]): boolean {
+  #hasPossibleCniPolicies(namespaces: readonly string[]): boolean {
     const { resources, failures } = this.#reader.api.discovery.get()
     const failed = failures.map(({ groupVersion }) => parseApiVersion(groupVersion).group)
     return (
@@ -84,11 +87,11 @@ export class RouteCauses {
   /**
    * Lists cluster-scoped objects and objects in these namespaces. Returns null if any list is unavailable.
    */
-  #list(wanted: readonly Kind[], namespaces: readonly string[]): readonly Fact[] | null {
+  #list(targetKinds: readonly Kind[], namespaces: readonly string[]): readonly Fact[] | null {
     const { api, graph, loader } = this.#reader
-    const lists = wanted.flatMap(kind => {
+    const lists = targetKinds.flatMap(kind => {
       const all = cached(this.#byNamespace, kind, () =>
-        Map.groupBy(graph.ofKind(kind), each => each.namespace),
+        Map.groupBy(graph.ofKind(kind), item => item.namespace),
       )
       const scopes = api.findKind(kind.group, kind.kind)?.namespaced ? namespaces : ['']
       return scopes.map(scope => (loader.require(kind, scope) === 'known' ? (all.get(scope) ?? []) : null))
@@ -97,29 +100,31 @@ export class RouteCauses {
   }
 
   /** The Pods that forward the route's traffic. Empty if some cannot be identified. */
-  #proxies({ links, networkSpec }: Fact): readonly Fact[] {
+  #findProxyPods({ links, networkSpec }: Fact): readonly Fact[] {
     const className = textAt(networkSpec, 'className')
     if (className !== '') {
       const kind = { group: 'networking.k8s.io', kind: 'IngressClass' }
-      const [found] = this.#reader.find(linkByName(this.#reader.api, kind, '', className)).facts
-      const name = ingressControllers.get(textAt(found?.networkSpec, 'controller'))
-      return name === undefined ? [] : this.#labeled('', { [nameLabel]: found?.labels[nameLabel] ?? name })
+      const [ingressClass] = this.#reader.find(linkByName(this.#reader.api, kind, '', className)).facts
+      const name = ingressControllers.get(textAt(ingressClass?.networkSpec, 'controller'))
+      return name === undefined
+        ? []
+        : this.#findPodsByLabels('', { [nameLabel]: ingressClass?.labels[nameLabel] ?? name })
     }
     const parents = links.filter(({ relation }) => relation === 'attached to')
     const pods = parents.map(({ kind, namespace, name }) => {
       if (kind.kind !== 'Gateway') return []
       // The standard label, from GEP-1762. Envoy Gateway runs the Pods in its own namespace.
-      const local = this.#labeled(namespace, { 'gateway.networking.k8s.io/gateway-name': name })
+      const local = this.#findPodsByLabels(namespace, { 'gateway.networking.k8s.io/gateway-name': name })
       const owner = 'gateway.envoyproxy.io/owning-gateway'
       return local.length > 0
         ? local
-        : this.#labeled('', { [`${owner}-name`]: name, [`${owner}-namespace`]: namespace })
+        : this.#findPodsByLabels('', { [`${owner}-name`]: name, [`${owner}-namespace`]: namespace })
     })
     return pods.some(({ length }) => length === 0) ? [] : pods.flat()
   }
 
   /** An empty namespace means all namespaces. */
-  #labeled(namespace: string, labels: Labels): readonly Fact[] {
+  #findPodsByLabels(namespace: string, labels: Labels): readonly Fact[] {
     const { graph, loader } = this.#reader
     const selector = Object.entries(labels).map(([key, value]) => ({
       key,
@@ -142,7 +147,7 @@ function distinctPods(facts: readonly Fact[]): readonly Fact[] {
   return pods.filter((pod, index) => !isEqual(keyOf(pod), keyOf(pods[index - 1])))
 }
 
-function objectOf({ info, namespace, name, labels, networkSpec: spec }: Fact): KubeObject {
+function toKubeObject({ info, namespace, name, labels, networkSpec: spec }: Fact): KubeObject {
   return { apiVersion: apiVersionOf(info), kind: info.kind, metadata: { namespace, name, labels }, spec }
 }
 
@@ -152,31 +157,32 @@ function evaluate(
   pods: readonly Fact[],
   proxies: readonly Fact[],
 ): Explanation | null {
-  const idOf = (fact: Fact): string => refId(refOf(objectOf(fact)))
+  const idOf = (fact: Fact): string => refId(refOf(toKubeObject(fact)))
   // NAT can replace a Pod's IP with its node's IP, and a dual-stack Pod can have any IPv6 address.
   const workloads = [...proxies, ...pods].map(fact => {
-    const workload = workloadFacts(objectOf(fact))
+    const workload = workloadFacts(toKubeObject(fact))
     const addresses = at(fact.networkSpec, 'isPrivate') ? privateIpv4OrIpv6 : anyAddress
     return { ...workload, pod: { ...workload.pod, addresses } }
   })
-  const model = new NetworkModel({ objects: objects.map(objectOf), workloads })
+  const model = new NetworkModel({ objects: objects.map(toKubeObject), workloads })
   const proxyIds = new Set(proxies.map(idOf))
   const sources = model.workloads.filter(({ ref }) => proxyIds.has(refId(ref)))
   for (const backend of listAt(route.networkSpec, 'backends')) {
     const [name, port] = [textAt(backend, 'name'), at(backend, 'port')]
     const id = `${textAt(backend, 'namespace') || route.namespace}/${textAt(backend, 'kind') || 'Service'}/${name}`
-    const service = model.services.find(each => refId(refOf(each)) === id)
-    const cut = service && findCutOff(model, service, at(port, 'number') ?? at(port, 'name') ?? port, sources)
-    const policy = cut && objects.find(each => idOf(each) === refId(cut.policy))
-    if (!cut || !policy) continue
-    const found = explanation('networkPolicy', policy, {
+    const service = model.services.find(item => refId(refOf(item)) === id)
+    const cutOff =
+      service && findBlockingPolicy(model, service, at(port, 'number') ?? at(port, 'name') ?? port, sources)
+    const policy = cutOff && objects.find(item => idOf(item) === refId(cutOff.policy))
+    if (!cutOff || !policy) continue
+    const result = explanation('networkPolicy', policy, {
       title: `${policy.kind.kind} ${policy.name} cuts off ${route.kind.kind} ${route.name}`,
       detail:
         proxies[0] === undefined
-          ? `No ingress rule allows ${cut.ports} on the Pods of Service ${name}. Allow this port for the proxy or load balancer.`
-          : `The proxy Pods in namespace ${proxies[0].namespace} cannot reach the Pods of Service ${name} on ${cut.ports}. Allow this connection in the policy’s ${cut.direction} rules.`,
+          ? `No ingress rule allows ${cutOff.ports} on the Pods of Service ${name}. Allow this port for the proxy or load balancer.`
+          : `The proxy Pods in namespace ${proxies[0].namespace} cannot reach the Pods of Service ${name} on ${cutOff.ports}. Allow this connection in the policy’s ${cutOff.direction} rules.`,
     })
-    return { ...found, blockedId: route.id }
+    return { ...result, blockedId: route.id }
   }
   return null
 }

@@ -1,6 +1,6 @@
-import { type ApiClient, budgetOf, resourcePath } from '#main/cluster/api/index.ts'
-import { acceptOf } from '#main/cluster/watch/index.ts'
-import { type Clock, mapAtOnce, type Timer } from '#shared/async/index.ts'
+import { type ApiClient, getRequestBudget, resourcePath } from '#main/cluster/api/index.ts'
+import { getAcceptHeader } from '#main/cluster/watch/index.ts'
+import { type Clock, mapConcurrent, type Timer } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
 import { isBuiltInGroup } from '#shared/kinds/index.ts'
 import { listAt, numberAt, type ResourceInfo, resourceKey, textAt } from '#shared/kube/index.ts'
@@ -19,11 +19,11 @@ const concurrency = 4
 const pageSizes: Readonly<Record<ScanPurpose, number>> = { instances: 1, owners: 500 }
 const rescanAfterMs = 60_000
 /** Kinds that only report on other objects. They are numerous and belong to no application. */
-const records =
+const excludedKindPattern =
   /^(Event|Endpoints|ComponentStatus|CiliumEndpoint|CiliumIdentity|PodMetrics|NodeMetrics|.*Report)$/
 
 /** The kinds that a scan covers. An empty namespace means the whole cluster. */
-export function scannedKinds(
+export function getScannedKinds(
   api: ApiClient,
   namespace: string,
   purpose: ScanPurpose,
@@ -36,7 +36,7 @@ export function scannedKinds(
         (purpose === 'owners' || !isBuiltInGroup(info.group)) &&
         (info.namespaced || namespace === '') &&
         info.verbs.includes('watch') &&
-        !records.test(info.kind),
+        !excludedKindPattern.test(info.kind),
     )
 }
 
@@ -52,7 +52,7 @@ export class KindScan {
   readonly #purpose: ScanPurpose
   readonly #clock: Clock
   readonly #listeners = new Set<() => void>()
-  readonly #stop = new AbortController()
+  readonly #abort = new AbortController()
   readonly #samples = new Map<string, Sample>()
   #timer: Timer | null = null
   #completedAt: number | null = null
@@ -73,10 +73,10 @@ export class KindScan {
     clock: Clock,
     listener: () => void,
   ): KindScan {
-    const own = scans.get(api) ?? new Map<string, KindScan>()
+    const clientScans = scans.get(api) ?? new Map<string, KindScan>()
     const key = `${purpose}|${namespace}`
-    const scan = own.get(key) ?? new KindScan(api, namespace, purpose, clock)
-    scans.set(api, own.set(key, scan))
+    const scan = clientScans.get(key) ?? new KindScan(api, namespace, purpose, clock)
+    scans.set(api, clientScans.set(key, scan))
     scan.#listeners.add(listener)
     if (scan.#completedAt !== null && clock.elapsed() - scan.#completedAt > rescanAfterMs)
       void scan.#scanAll()
@@ -86,7 +86,7 @@ export class KindScan {
   leave(listener: () => void): void {
     if (!this.#listeners.delete(listener) || this.#listeners.size > 0) return
     scans.get(this.#api)?.delete(`${this.#purpose}|${this.#namespace}`)
-    this.#stop.abort()
+    this.#abort.abort()
     this.#timer?.cancel()
   }
 
@@ -100,27 +100,27 @@ export class KindScan {
   }
 
   get #kinds(): readonly ResourceInfo[] {
-    return scannedKinds(this.#api, this.#namespace, this.#purpose)
+    return getScannedKinds(this.#api, this.#namespace, this.#purpose)
   }
 
   async #scanAll(): Promise<void> {
     this.#timer?.cancel()
     this.#completedAt = null
-    await mapAtOnce(this.#kinds, concurrency, info => this.#read(info))
+    await mapConcurrent(this.#kinds, concurrency, info => this.#read(info))
     this.#completedAt = this.#clock.elapsed()
-    this.#continue(0)
+    this.#scheduleNext(0)
   }
 
-  #continue(index: number): void {
-    if (this.#stop.signal.aborted || !this.isComplete) return
+  #scheduleNext(index: number): void {
+    if (this.#abort.signal.aborted || !this.isComplete) return
     for (const listener of this.#listeners) listener()
     this.#timer?.cancel()
     const next = async (): Promise<void> => {
       const kinds = this.#kinds
       if (kinds[index] !== undefined) await this.#read(kinds[index])
-      this.#continue(index + 1 < kinds.length ? index + 1 : 0)
+      this.#scheduleNext(index + 1 < kinds.length ? index + 1 : 0)
     }
-    this.#timer = budgetOf(this.#api.session, this.#clock).after(
+    this.#timer = getRequestBudget(this.#api.session, this.#clock).after(
       index === 0 ? rescanAfterMs : 0,
       1,
       () => void next(),
@@ -129,18 +129,18 @@ export class KindScan {
 
   async #read(
     info: ResourceInfo,
-    next = '',
+    continueToken = '',
     ownerUids = new Set<string>(this.sampleOf(info)?.ownerUids),
   ): Promise<void> {
-    if (this.#stop.signal.aborted) return
+    if (this.#abort.signal.aborted) return
     try {
       const response = await this.#api.session.request({
         method: 'GET',
         path: resourcePath(info, { namespace: this.#namespace }),
-        query: { limit: pageSizes[this.#purpose], ...(next && { continue: next }) },
-        accept: acceptOf('metadata', 'list'),
+        query: { limit: pageSizes[this.#purpose], ...(continueToken && { continue: continueToken }) },
+        accept: getAcceptHeader('metadata', 'list'),
         purpose: `list ${info.resource}`,
-        signal: this.#stop.signal,
+        signal: this.#abort.signal,
       })
       const list = await response.json()
       const items = listAt(list, 'items')

@@ -31,17 +31,19 @@ export const mapKinds: readonly Kind[] = [
 const maxScannedNamespaces = 5
 
 /** Watches these kinds and the custom resources. An empty namespace means the whole cluster. */
-export function requireScope(reader: ClusterReader, wanted: readonly Kind[], namespace: string): void {
+export function requireScope(reader: ClusterReader, requiredKinds: readonly Kind[], namespace: string): void {
   const { api, loader } = reader
-  reader.scope = { kinds: wanted, namespace }
-  for (const kind of wanted)
+  reader.scope = { kinds: requiredKinds, namespace }
+  for (const kind of requiredKinds)
     if (namespace === '' || api.findKind(kind.group, kind.kind)?.namespaced !== false)
       loader.require(kind, namespace)
   // Wait for Pods, which show whether the user can read the whole cluster.
-  const readable = namespace === '' ? loader.fallbackNamespaces(podKind) : []
+  const readableNamespaces = namespace === '' ? loader.fallbackNamespaces(podKind) : []
   if (namespace === '' && !loader.hasResponded(podKind)) return
-  for (const each of readable.length > 0 ? readable.slice(0, maxScannedNamespaces) : [namespace])
-    reader.requireCustomKinds(each)
+  for (const scannedNamespace of readableNamespaces.length > 0
+    ? readableNamespaces.slice(0, maxScannedNamespaces)
+    : [namespace])
+    reader.requireCustomKinds(scannedNamespace)
 }
 
 const memberKinds = new Set(mapKinds.filter(({ kind }) => kind !== 'EndpointSlice'))

@@ -30,9 +30,9 @@ const foldRatio = 4
 const maxGroups = 200
 const maxAutoExpanded = 3
 /** Namespaces with at most this many groups start fully expanded. */
-const maxFewGroups = 4
+const expandAllThreshold = 4
 
-export function cycleNotice({ kind, name }: Fact): string {
+export function formatCycleNotice({ kind, name }: Fact): string {
   return `The owner references of ${kind.kind} ${name} form a cycle, so the garbage collector cannot delete these objects. Remove one of the references.`
 }
 
@@ -52,14 +52,14 @@ export class ScopeMap {
     slicer: Slicer,
     options: MapOptions,
   ): Promise<MapContent> {
-    this.#groupings ??= this.#follow(reader.graph)
+    this.#groupings ??= this.#createGroupings(reader.graph)
     const grouping = this.#groupings[options.groupBy]
     requireScope(reader, mapKinds, this.#namespace)
     const diagnosis = new Diagnosis(reader, now)
     const prominent = new Set<Fact>()
     const problems = await findProblems(grouping, diagnosis, prominent, slicer)
     const entries: GroupEntry[] = []
-    for (const [group, parts] of linkedGroups(grouping, options.group)) {
+    for (const [group, parts] of selectGroups(grouping, options.group)) {
       if (options.find !== '' && slicer.isSpent()) await slicer.pause()
       const isRelease = group.application?.source === 'Helm release'
       const release = isRelease
@@ -72,11 +72,11 @@ export class ScopeMap {
       const entry = { group, parts, release, problem }
       if (isSelected(entry, options, reader.graph, prominent)) entries.push(entry)
     }
-    const shown = this.#arrange(entries, options, reader.isComplete)
+    const visible = this.#arrange(entries, options, reader.isComplete)
     const groups: MapGroup[] = []
     const notices: string[] = []
-    let room = maxNodes
-    for (const entry of shown) {
+    let remainingNodes = maxNodes
+    for (const entry of visible) {
       if (slicer.isSpent()) await slicer.pause()
       const { id } = entry.group
       const isExpanded =
@@ -95,7 +95,7 @@ export class ScopeMap {
             id,
             diagnosis,
             options,
-            maxNodes: Math.max(room, 30) * foldRatio,
+            maxNodes: Math.max(remainingNodes, 30) * foldRatio,
             subject: null,
             isInside,
             prominent,
@@ -103,13 +103,13 @@ export class ScopeMap {
         : null
       if (entry.release !== undefined) drawing?.addRelease(entry.release)
       if (drawing !== null) notices.push(...drawMembers(drawing, entry, reader.graph, isMember))
-      groups.push(groupOf(entry, drawing, options, Math.max(room, 30)))
-      room -= groups.at(-1)?.nodes.length ?? 0
+      groups.push(toMapGroup(entry, drawing, options, Math.max(remainingNodes, 30)))
+      remainingNodes -= groups.at(-1)?.nodes.length ?? 0
     }
-    return { groups, omittedGroups: entries.length - shown.length, objects: grouping.size, notices }
+    return { groups, omittedGroups: entries.length - visible.length, objects: grouping.size, notices }
   }
 
-  #follow(graph: ResourceGraph): Readonly<Record<MapOptions['groupBy'], Grouping>> {
+  #createGroupings(graph: ResourceGraph): Readonly<Record<MapOptions['groupBy'], Grouping>> {
     const isMember = (fact: Fact): boolean => isOnMap(fact, this.#namespace)
     const application = new Grouping(graph, byApplication, isMember)
     const namespace = new Grouping(graph, byNamespace, isMember)
@@ -133,35 +133,35 @@ export class ScopeMap {
       entry,
       score: text === '' ? severityOf(entry.problem) : score(entry),
     }))
-    const shown = ranked
+    const visible = ranked
       .sort((a, b) => b.score - a.score)
       .slice(0, maxGroups)
       .map(({ entry }) => entry)
     const query = JSON.stringify([groupBy, text, problemsOnly])
     if (this.#layout.query !== query) {
-      const wanted =
-        shown.length <= (this.#namespace === '' ? 1 : maxFewGroups)
-          ? shown
-          : shown
+      const autoExpanded =
+        visible.length <= (this.#namespace === '' ? 1 : expandAllThreshold)
+          ? visible
+          : visible
               .filter(({ problem }) => text !== '' || (problem === 'degraded' && groupBy === 'application'))
               .slice(0, maxAutoExpanded)
-      const expanded = new Set(isComplete ? wanted.map(({ group }) => group.id) : [])
+      const expanded = new Set(isComplete ? autoExpanded.map(({ group }) => group.id) : [])
       this.#layout = { query: isComplete ? query : '', ranks: new Map(), expanded }
     }
     const { ranks } = this.#layout
-    for (const { group } of shown) if (!ranks.has(group.id)) ranks.set(group.id, ranks.size)
-    return shown.sort((a, b) => (ranks.get(a.group.id) ?? 0) - (ranks.get(b.group.id) ?? 0))
+    for (const { group } of visible) if (!ranks.has(group.id)) ranks.set(group.id, ranks.size)
+    return visible.sort((a, b) => (ranks.get(a.group.id) ?? 0) - (ranks.get(b.group.id) ?? 0))
   }
 }
 
 /**
  * Returns all groups, or only the group with this ID. A component is shown without the rest of its namespace.
  */
-function linkedGroups({ sorted }: Grouping, id: string): Iterable<readonly [Group, readonly Group[]]> {
+function selectGroups({ sorted }: Grouping, id: string): Iterable<readonly [Group, readonly Group[]]> {
   if (id === '') return sorted
   for (const [group, parts] of sorted) if (group.id === id) return [[group, parts]]
   for (const [group, parts] of sorted) {
-    const part = parts.find(each => each.id === id)
+    const part = parts.find(candidate => candidate.id === id)
     if (part !== undefined) return [group.application === null ? [part, [part]] : [group, parts]]
   }
   return []
@@ -189,8 +189,12 @@ async function findProblems(
 }
 
 function markWithOwners(fact: Fact, graph: ResourceGraph, marked: Set<Fact>): void {
-  for (let each: Fact | undefined = fact; each !== undefined && !marked.has(each); each = graph.ownerOf(each))
-    marked.add(each)
+  for (
+    let current: Fact | undefined = fact;
+    current !== undefined && !marked.has(current);
+    current = graph.ownerOf(current)
+  )
+    marked.add(current)
 }
 
 /** Applies the filters. Also adds the objects that match the search to `prominent`. */
@@ -234,28 +238,28 @@ function drawMembers(
   drawing.addRoots(referenced)
   const cyclic = owned.filter(fact => drawing.nodeOf(fact) === undefined && graph.rootOf(fact) === null)
   drawing.addRoots(cyclic)
-  return cyclic.slice(0, 1).map(cycleNotice)
+  return cyclic.slice(0, 1).map(formatCycleNotice)
 }
 
-function groupOf(
+function toMapGroup(
   { group, parts, problem }: GroupEntry,
   drawing: Drawing | null,
   options: MapOptions,
-  maxShown: number,
+  maxVisible: number,
 ): MapGroup {
   const { id, title, application, namespace } = group
   return {
     ...{ id, title, application, namespace },
     count: parts.reduce((sum, { members }) => sum + members.size, 0),
-    state: problem ?? quietState(parts),
+    state: problem ?? getBaseState(parts),
     isExpanded: drawing !== null,
-    ...(drawing?.canvas.finish(options, maxShown) ?? { nodes: [], edges: [] }),
+    ...(drawing?.canvas.finish(options, maxVisible) ?? { nodes: [], edges: [] }),
     omitted: drawing?.canvas.omitted ?? 0,
   }
 }
 
 /** Returns the state of a group without problems, or null if none of its objects reports health. */
-function quietState(parts: readonly Group[]): HealthState | null {
+function getBaseState(parts: readonly Group[]): HealthState | null {
   let state: HealthState | null = null
   for (const { members } of parts)
     for (const { health } of members.values()) {

@@ -1,7 +1,7 @@
 /** Decides which sibling objects are drawn as one node. */
 import type { MapNode } from '#shared/ipc/index.ts'
 import { pluralOf } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { claimKind, type Fact, type Kind, podKind } from './facts.ts'
 import type { ResourceGraph } from './graph.ts'
 
@@ -22,7 +22,7 @@ const maxSorted = 1000
 const maxCards = 100
 
 /** Sorts objects into buckets of the same kind and health. */
-export function stacksOf(
+export function groupIntoStacks(
   facts: readonly Fact[],
   position: Position,
   graph: ResourceGraph,
@@ -36,7 +36,12 @@ export function stacksOf(
     const isConfiguration =
       configurationKinds.has(fact.kind.key) &&
       (position === 'below' || (position === 'root' && graph.referrersOf(fact).size === 0))
-    if (isConfiguration || last === undefined || last.prominent !== prominent || !isAlike(last.fact, fact)) {
+    if (
+      isConfiguration ||
+      last === undefined ||
+      last.prominent !== prominent ||
+      !hasSameKindAndHealth(last.fact, fact)
+    ) {
       const { state, reason } = fact.health
       const kind = !isConfiguration ? fact.kind.key : isShared(fact, graph) ? fact.id : 'configuration'
       const key = `${kind}|${state}|${reason.slice(0, 64)}|${prominent}`
@@ -47,11 +52,15 @@ export function stacksOf(
   }
   return [...buckets]
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([key, members]) => ({ key, members, isLarge: members.length >= minStack(members[0], position) }))
+    .map(([key, members]) => ({
+      key,
+      members,
+      isLarge: members.length >= getMinStackSize(members[0], position),
+    }))
 }
 
 /** Workloads, and the objects that fold into their cards, are stacked only in very large groups. */
-export function formsCards(members: readonly Fact[]): boolean {
+export function shouldUseCards(members: readonly Fact[]): boolean {
   const [first] = members
   if (first === undefined || members.length > maxCards || /^(Pod|ReplicaSet|Job)$/.test(first.kind.kind))
     return false
@@ -61,7 +70,7 @@ export function formsCards(members: readonly Fact[]): boolean {
   )
 }
 
-function isAlike(a: Fact, b: Fact): boolean {
+function hasSameKindAndHealth(a: Fact, b: Fact): boolean {
   return a.kind === b.kind && a.health.state === b.health.state && a.health.reason === b.health.reason
 }
 
@@ -78,7 +87,7 @@ function isShared(fact: Fact, graph: ResourceGraph): boolean {
   return false
 }
 
-function minStack(first: Fact | undefined, position: Position): number {
+function getMinStackSize(first: Fact | undefined, position: Position): number {
   if (first === undefined || position === 'beside subject') return 9
   const { kind, links } = first
   if (position === 'root') return links.length === 0 && first.podLabels === null ? 4 : 13
@@ -92,7 +101,7 @@ function minStack(first: Fact | undefined, position: Position): number {
 }
 
 /** The first `limit` objects. Pods are sorted by name, and the revisions of a workload newest first. */
-export function byName(facts: readonly Fact[], limit: number): readonly Fact[] {
+export function sortForDisplay(facts: readonly Fact[], limit: number): readonly Fact[] {
   const isRevision = /^(ReplicaSet|Job)$/.test(facts[0]?.kind.kind ?? '')
   return facts
     .slice(0, Math.max(limit, maxSorted))
@@ -100,7 +109,7 @@ export function byName(facts: readonly Fact[], limit: number): readonly Fact[] {
     .slice(0, limit)
 }
 
-export function stackFields(
+export function getStackFields(
   facts: readonly Fact[],
 ): Pick<MapNode, 'type' | 'kind' | 'title' | 'count' | 'health'> {
   const counts = new Map<Kind, { kind: string; resource: string; count: number }>()
@@ -124,7 +133,7 @@ export function stackFields(
     type: 'stack',
     kind,
     title: kinds
-      .map(each => counted(each.count, each.kind, each.kind === claimKind.kind ? 'PVCs' : pluralOf(each)))
+      .map(item => pluralize(item.count, item.kind, item.kind === claimKind.kind ? 'PVCs' : pluralOf(item)))
       .join(', '),
     count: facts.length,
     health: { state, reason: reason || fallback, ready: '' },

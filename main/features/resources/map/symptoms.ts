@@ -38,47 +38,47 @@ const imageReasons =
 const eventReasons =
   /^(FailedCreate|FailedMount|FailedAttachVolume|FailedCreatePodSandBox|Unhealthy|ProvisioningFailed|SyncLoadBalancerFailed)$/
 
-function symptom(type: Symptom['type'], subject: string, message: string, since: number): Symptom {
+function createSymptom(type: Symptom['type'], subject: string, message: string, since: number): Symptom {
   return { type, subject: truncate(subject, 300), message: truncate(message.trim(), maxMessageLength), since }
 }
 
-function condition(object: KubeObject, type: string): unknown {
-  return listAt(object, 'status', 'conditions').find(each => textAt(each, 'type') === type)
+function findCondition(object: KubeObject, type: string): unknown {
+  return listAt(object, 'status', 'conditions').find(item => textAt(item, 'type') === type)
 }
 
-export function symptomOf({ group, kind }: KindName, object: KubeObject, health: Health): Symptom | null {
-  if (group === '' && kind === 'Event') return eventSymptom(object)
-  const deleted = timeAt(object, 'metadata', 'deletionTimestamp')
-  if (deleted !== 0) {
+export function detectSymptom({ group, kind }: KindName, object: KubeObject, health: Health): Symptom | null {
+  if (group === '' && kind === 'Event') return detectEventSymptom(object)
+  const deletedAt = timeAt(object, 'metadata', 'deletionTimestamp')
+  if (deletedAt !== 0) {
     const blocking = [
       'NamespaceDeletionDiscoveryFailure',
       'NamespaceDeletionContentFailure',
       'NamespaceFinalizersRemaining',
     ]
-      .map(type => condition(object, type))
-      .find(each => textAt(each, 'status') === 'True')
+      .map(type => findCondition(object, type))
+      .find(item => textAt(item, 'status') === 'True')
     const message = textAt(blocking, 'message')
-    const remaining = textAt(condition(object, 'NamespaceContentRemaining'), 'message')
-    return { ...symptom('deleting', finalizersOf(object).join(', '), message, deleted), remaining }
+    const remaining = textAt(findCondition(object, 'NamespaceContentRemaining'), 'message')
+    return { ...createSymptom('deleting', finalizersOf(object).join(', '), message, deletedAt), remaining }
   }
   const isPod = group === '' && kind === 'Pod'
   // When a node stops responding, the containers of its Pods still look ready.
-  const isLost =
+  const isNodeLost =
     isPod &&
     textAt(object, 'status', 'phase') === 'Running' &&
-    textAt(condition(object, 'Ready'), 'status') === 'False'
-  if ((health.state === 'healthy' && !isLost) || health.state === 'suspended') return null
+    textAt(findCondition(object, 'Ready'), 'status') === 'False'
+  if ((health.state === 'healthy' && !isNodeLost) || health.state === 'suspended') return null
   if (isPod) {
-    const found = podSymptom(object)
-    return textAt(object, 'status', 'phase') === 'Failed' ? { ...found, isFinished: true } : found
+    const result = detectPodSymptom(object)
+    return textAt(object, 'status', 'phase') === 'Failed' ? { ...result, isFinished: true } : result
   }
-  const failure = condition(object, 'ReplicaFailure')
+  const failure = findCondition(object, 'ReplicaFailure')
   return textAt(failure, 'status') === 'True'
-    ? symptom('createFailed', '', textAt(failure, 'message'), timeAt(failure, 'lastTransitionTime'))
+    ? createSymptom('createFailed', '', textAt(failure, 'message'), timeAt(failure, 'lastTransitionTime'))
     : null
 }
 
-function eventSymptom(event: KubeObject): Symptom | null {
+function detectEventSymptom(event: KubeObject): Symptom | null {
   const reason = textAt(event, 'reason')
   if (!eventReasons.test(reason)) return null
   const last =
@@ -88,34 +88,34 @@ function eventSymptom(event: KubeObject): Symptom | null {
       timeAt(event, 'eventTime'),
     ) || timeAt(event, 'metadata', 'creationTimestamp')
   const first = timeAt(event, 'firstTimestamp') || timeAt(event, 'eventTime') || last
-  return { ...symptom('event', reason, textAt(event, 'message'), last), first }
+  return { ...createSymptom('event', reason, textAt(event, 'message'), last), first }
 }
 
-function podSymptom(pod: KubeObject): Symptom {
+function detectPodSymptom(pod: KubeObject): Symptom {
   const since =
-    timeAt(condition(pod, 'Ready'), 'lastTransitionTime') || timeAt(pod, 'metadata', 'creationTimestamp')
+    timeAt(findCondition(pod, 'Ready'), 'lastTransitionTime') || timeAt(pod, 'metadata', 'creationTimestamp')
   const phase = textAt(pod, 'status', 'phase')
-  const scheduled = condition(pod, 'PodScheduled')
+  const scheduled = findCondition(pod, 'PodScheduled')
   if (textAt(scheduled, 'status') === 'False')
-    return symptom('unscheduled', '', textAt(scheduled, 'message'), since)
+    return createSymptom('unscheduled', '', textAt(scheduled, 'message'), since)
   const reason = textAt(pod, 'status', 'reason')
   if (phase === 'Failed' && reason !== '')
-    return symptom('rejected', reason, textAt(pod, 'status', 'message'), since)
+    return createSymptom('rejected', reason, textAt(pod, 'status', 'message'), since)
   const statuses = [
     ...listAt(pod, 'status', 'initContainerStatuses'),
     ...listAt(pod, 'status', 'containerStatuses'),
   ]
   for (const status of statuses) {
-    const found = containerSymptom(pod, status, since)
-    if (found !== null) return found
+    const result = detectContainerSymptom(pod, status, since)
+    if (result !== null) return result
   }
-  if (phase === 'Failed') return symptom('rejected', phase, textAt(pod, 'status', 'message'), since)
+  if (phase === 'Failed') return createSymptom('rejected', phase, textAt(pod, 'status', 'message'), since)
   const waiting = statuses.find(status => at(status, 'ready') !== true)
-  const message = textAt(condition(pod, 'Ready'), 'message')
-  return symptom(phase === 'Running' ? 'notReady' : 'starting', textAt(waiting, 'name'), message, since)
+  const message = textAt(findCondition(pod, 'Ready'), 'message')
+  return createSymptom(phase === 'Running' ? 'notReady' : 'starting', textAt(waiting, 'name'), message, since)
 }
 
-function containerSymptom(pod: KubeObject, status: unknown, since: number): Symptom | null {
+function detectContainerSymptom(pod: KubeObject, status: unknown, since: number): Symptom | null {
   if (at(status, 'ready') === true) return null
   const name = textAt(status, 'name')
   const reason = textAt(status, 'state', 'waiting', 'reason')
@@ -123,13 +123,13 @@ function containerSymptom(pod: KubeObject, status: unknown, since: number): Symp
   if (imageReasons.test(reason)) {
     const containers = [...listAt(pod, 'spec', 'containers'), ...listAt(pod, 'spec', 'initContainers')]
     const image = textAt(
-      containers.find(each => textAt(each, 'name') === name),
+      containers.find(item => textAt(item, 'name') === name),
       'image',
     )
-    return symptom('image', image || textAt(status, 'image'), message, since)
+    return createSymptom('image', image || textAt(status, 'image'), message, since)
   }
-  if (reason === 'CreateContainerConfigError') return symptom('configuration', name, message, since)
-  if (reason.endsWith('Error')) return symptom('cannotStart', name, message, since)
+  if (reason === 'CreateContainerConfigError') return createSymptom('configuration', name, message, since)
+  if (reason.endsWith('Error')) return createSymptom('cannotStart', name, message, since)
   const exit = at(status, 'state', 'terminated') ?? at(status, 'lastState', 'terminated')
   const exitCode = numberAt(exit, 'exitCode') ?? 0
   // An exit from before the container was last ready does not explain why it is not ready now.
@@ -138,6 +138,6 @@ function containerSymptom(pod: KubeObject, status: unknown, since: number): Symp
   const exitReason = textAt(exit, 'reason')
   const type =
     exitReason === 'OOMKilled' ? 'outOfMemory' : exitReason === 'StartError' ? 'cannotStart' : 'crash'
-  const found = symptom(type, name, textAt(exit, 'message'), since)
-  return exit === undefined ? found : { ...found, exitCode }
+  const result = createSymptom(type, name, textAt(exit, 'message'), since)
+  return exit === undefined ? result : { ...result, exitCode }
 }

@@ -8,45 +8,45 @@ import type { ObjectFeed } from './feed.ts'
 import { isSecret } from './secrets.ts'
 import { FeedStore } from './store.ts'
 
-export interface ObjectsSources {
+export interface ObjectsOptions {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'share'>
   readonly clock: Clock
   /** Returns a number in [0, 1). Used for retry jitter. */
   readonly random?: () => number
   /** Called with any error that is not an `AppError`. */
-  readonly onBug: (error: unknown) => void
+  readonly onUnexpectedError: (error: unknown) => void
 }
 
 /** Creates the `objects.*` handlers. `close` clears all cached objects and revisions. */
-export function createObjects(sources: ObjectsSources): {
+export function createObjects(options: ObjectsOptions): {
   readonly handlers: HandlersOf<'objects'>
   /** Watches an unmasked object, sharing the renderer's watch. For use in the main process only. */
-  follow(
+  watch(
     context: ContextId,
     ref: ObjectRef,
     listener: () => void,
-  ): { state(): ReturnType<ObjectFeed['followed']>; close(): void }
+  ): { state(): ReturnType<ObjectFeed['unmaskedState']>; close(): void }
   /** Returns the unmasked object if it has a live watch, otherwise null. Makes no request. */
-  watched(context: ContextId, ref: ObjectRef): KubeObject | null
+  getCached(context: ContextId, ref: ObjectRef): KubeObject | null
   close(): void
 } {
-  const store = new FeedStore({ random: Math.random, ...sources })
+  const store = new FeedStore({ random: Math.random, ...options })
   return {
-    handlers: objectHandlers(store, sources),
-    follow: (context, ref, listener) => {
+    handlers: objectHandlers(store, options),
+    watch: (context, ref, listener) => {
       const { feed, close } = store.open(context, ref, listener)
-      return { state: () => feed.followed(), close }
+      return { state: () => feed.unmaskedState(), close }
     },
-    watched: (context, ref) => {
+    getCached: (context, ref) => {
       const feed = store.find(context, ref)
-      return feed?.isWatched && feed.followed().phase === 'live' ? feed.followed().object : null
+      return feed?.isWatched && feed.unmaskedState().phase === 'live' ? feed.unmaskedState().object : null
     },
     close: () => store.close(),
   }
 }
 
-function objectHandlers(store: FeedStore, sources: ObjectsSources): HandlersOf<'objects'> {
+function objectHandlers(store: FeedStore, options: ObjectsOptions): HandlersOf<'objects'> {
   return {
     'objects.watch': ({ context, ref }, notify) => {
       let isChanged = true
@@ -78,7 +78,7 @@ function objectHandlers(store: FeedStore, sources: ObjectsSources): HandlersOf<'
     },
     'objects.reveal': async ({ context, ref, key }, signal) => {
       if (!isSecret(ref)) throw unknownKey(context, ref, key)
-      const secret = await sources.contexts.get(context).get(ref, signal)
+      const secret = await options.contexts.get(context).get(ref, signal)
       const value = isMapping(secret.data) && Object.hasOwn(secret.data, key) ? secret.data[key] : undefined
       if (typeof value !== 'string') throw unknownKey(context, ref, key)
       return value

@@ -3,21 +3,21 @@ import type { Revision } from '#shared/ipc/index.ts'
 import { selectorAt } from '#shared/kinds/index.ts'
 import { at, isMapping, type KubeObject, printLabelSelector, textAt } from '#shared/kube/index.ts'
 
-export interface KeptRevision {
+export interface RolloutRevision {
   readonly revision: Revision
   /** A copy of the workload with only its identity and `spec.template`. */
   readonly object: KubeObject
 }
 
 const revisionAnnotation = 'deployment.kubernetes.io/revision'
-const keepers: ReadonlyMap<string, 'ReplicaSet' | 'ControllerRevision'> = new Map([
+const revisionKinds: ReadonlyMap<string, 'ReplicaSet' | 'ControllerRevision'> = new Map([
   ['Deployment', 'ReplicaSet'],
   ['StatefulSet', 'ControllerRevision'],
   ['DaemonSet', 'ControllerRevision'],
 ])
 
-export function hasKeptRevisions(object: KubeObject): boolean {
-  return String(object.apiVersion).startsWith('apps/') && keepers.has(object.kind)
+export function hasRolloutHistory(object: KubeObject): boolean {
+  return String(object.apiVersion).startsWith('apps/') && revisionKinds.has(object.kind)
 }
 
 /**
@@ -25,12 +25,12 @@ export function hasKeptRevisions(object: KubeObject): boolean {
  * ControllerRevisions for a StatefulSet or DaemonSet.
  * @throws AppError
  */
-export async function readKeptRevisions(
+export async function readRolloutRevisions(
   api: ApiClient,
   owner: KubeObject,
   signal: AbortSignal,
-): Promise<readonly KeptRevision[]> {
-  const kind = keepers.get(owner.kind)
+): Promise<readonly RolloutRevision[]> {
+  const kind = revisionKinds.get(owner.kind)
   const resource = kind === undefined ? null : api.findKind('apps', kind)
   const selector = selectorAt(owner, 'spec', 'selector')
   if (kind === undefined || resource === null || selector === null) return []
@@ -41,17 +41,22 @@ export async function readKeptRevisions(
   })
   return list.items
     .filter(item => item.metadata.ownerReferences?.some(reference => reference.uid === owner.metadata.uid))
-    .map(item => ({ item, number: numberOf(item) }))
+    .map(item => ({ item, number: getRevisionNumber(item) }))
     .sort((a, b) => b.number - a.number)
-    .map(({ item, number }) => keptOf(owner, kind, item, number))
+    .map(({ item, number }) => toRolloutRevision(owner, kind, item, number))
 }
 
-function numberOf(item: KubeObject): number {
+function getRevisionNumber(item: KubeObject): number {
   const number = Number(textAt(item, 'metadata', 'annotations', revisionAnnotation) || at(item, 'revision'))
   return Number.isFinite(number) ? number : 0
 }
 
-function keptOf(owner: KubeObject, kind: string, item: KubeObject, number: number): KeptRevision {
+function toRolloutRevision(
+  owner: KubeObject,
+  kind: string,
+  item: KubeObject,
+  number: number,
+): RolloutRevision {
   const created = Date.parse(String(item.metadata.creationTimestamp))
   const template = kind === 'ReplicaSet' ? at(item, 'spec', 'template') : at(item, 'data', 'spec', 'template')
   return {

@@ -10,25 +10,25 @@ import type { ObjectState } from '#shared/ipc/index.ts'
 import type { KubeObject, ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
 import { createObjects } from './handlers.ts'
 
-const cleanUp: (() => void)[] = []
+const cleanups: (() => void)[] = []
 afterEach(() => {
-  for (const done of cleanUp.splice(0).reverse()) done()
+  for (const cleanup of cleanups.splice(0).reverse()) cleanup()
 })
 
 /** A minimal API server on a loopback port. */
-class Stage {
+class FakeServer {
   readonly requests: string[] = []
   readonly watchers = new Set<ServerResponse>()
   objects = new Map<string, KubeObject>()
-  isSilent = false
-  refuse: (path: string, isWatch: boolean) => number | null = () => null
+  isUnresponsive = false
+  errorStatus: (path: string, isWatch: boolean) => number | null = () => null
   #server: Server | null = null
   #version = 1
 
   async start(): Promise<string> {
-    this.#server = createServer((request, response) => this.#answer(request, response))
+    this.#server = createServer((request, response) => this.#handle(request, response))
     await new Promise<void>(resolve => this.#server?.listen(0, '127.0.0.1', resolve))
-    cleanUp.push(() => {
+    cleanups.push(() => {
       for (const watcher of this.watchers) watcher.destroy()
       this.#server?.close()
     })
@@ -64,18 +64,18 @@ class Stage {
     for (const watcher of this.watchers) watcher.write(text)
   }
 
-  cut(): void {
+  dropWatches(): void {
     for (const watcher of this.watchers) watcher.destroy()
   }
 
-  #answer(request: IncomingMessage, response: ServerResponse): void {
+  #handle(request: IncomingMessage, response: ServerResponse): void {
     const url = new URL(request.url ?? '', 'http://x')
     const isWatch = url.searchParams.has('watch')
     this.requests.push(`${isWatch ? 'watch' : 'read'} ${url.pathname}`)
-    if (this.isSilent) return
-    const refused = this.refuse(url.pathname, isWatch)
-    if (refused !== null) {
-      response.writeHead(refused).end('{}')
+    if (this.isUnresponsive) return
+    const status = this.errorStatus(url.pathname, isWatch)
+    if (status !== null) {
+      response.writeHead(status).end('{}')
       return
     }
     if (isWatch) {
@@ -132,32 +132,34 @@ const info = (
   subresources: [],
 })
 
-function signalOf({ signal, idleTimeout }: ApiRequest): AbortSignal | null {
+function createSignal({ signal, idleTimeout }: ApiRequest): AbortSignal | null {
   if (typeof idleTimeout !== 'number') return signal ?? null
   return AbortSignal.any([AbortSignal.timeout(idleTimeout), ...(signal === undefined ? [] : [signal])])
 }
 
-function clientOf(base: string, kinds: readonly ResourceInfo[]): ApiClient {
-  const request = async (asked: ApiRequest): Promise<ApiResponse> => {
+function createClient(base: string, kinds: readonly ResourceInfo[]): ApiClient {
+  const request = async (apiRequest: ApiRequest): Promise<ApiResponse> => {
     const query = new URLSearchParams()
-    for (const [name, value] of Object.entries(asked.query ?? {}))
+    for (const [name, value] of Object.entries(apiRequest.query ?? {}))
       if (value !== undefined) query.set(name, String(value))
-    const answer = await fetch(`${base}${asked.path}?${query}`, { signal: signalOf(asked) }).catch(cause => {
-      if (asked.signal?.aborted) throw cause
+    const response = await fetch(`${base}${apiRequest.path}?${query}`, {
+      signal: createSignal(apiRequest),
+    }).catch(cause => {
+      if (apiRequest.signal?.aborted) throw cause
       throw new AppError({ kind: 'unreachable', message: 'no answer' })
     })
-    if (!answer.ok) {
-      const kind = answer.status === 404 ? 'gone' : answer.status === 403 ? 'denied' : 'serverFault'
-      throw new AppError({ kind, status: answer.status, message: `status ${answer.status}` })
+    if (!response.ok) {
+      const kind = response.status === 404 ? 'gone' : response.status === 403 ? 'denied' : 'serverFault'
+      throw new AppError({ kind, status: response.status, message: `status ${response.status}` })
     }
     return {
-      status: answer.status,
+      status: response.status,
       headers: {},
       warnings: [],
-      body: answer.body as AsyncIterable<Uint8Array>,
-      text: () => answer.text(),
-      json: () => answer.json() as Promise<unknown>,
-      dispose: () => void answer.body?.cancel().catch(() => undefined),
+      body: response.body as AsyncIterable<Uint8Array>,
+      text: () => response.text(),
+      json: () => response.json() as Promise<unknown>,
+      dispose: () => void response.body?.cancel().catch(() => undefined),
     }
   }
   const session = {
@@ -214,23 +216,28 @@ const configMap = (name: string, data: Record<string, string>, extra = {}): Kube
   data,
 })
 
-async function open(stage: Stage, resource: ResourceInfo, name: string, more: readonly ResourceInfo[] = []) {
-  const client = clientOf(await stage.start(), [resource, ...more])
+async function open(
+  server: FakeServer,
+  resource: ResourceInfo,
+  name: string,
+  extraKinds: readonly ResourceInfo[] = [],
+) {
+  const client = createClient(await server.start(), [resource, ...extraKinds])
   const objects = createObjects({
     contexts: { get: () => client },
     clock: systemClock,
     watches: createWatches({ clock: systemClock, random: () => 0.5, log: () => undefined }),
-    onBug: error => {
+    onUnexpectedError: error => {
       throw error
     },
   })
-  cleanUp.push(() => objects.close())
+  cleanups.push(() => objects.close())
   const ref: ObjectRef = {
     resource: { group: resource.group, version: 'v1', resource: resource.resource },
     namespace: 'shop',
     name,
   }
-  const show = () => {
+  const subscribe = () => {
     let latest: ObjectState | undefined
     const stream = objects.handlers['objects.watch']({ context: 'c', ref }, () => {
       latest = stream.take() ?? latest
@@ -240,22 +247,22 @@ async function open(stage: Stage, resource: ResourceInfo, name: string, more: re
       if (!isClosed) stream.close()
       isClosed = true
     }
-    cleanUp.push(close)
+    cleanups.push(close)
     return { close, state: () => latest }
   }
-  return { objects, ref, show, ...show() }
+  return { objects, ref, subscribe, ...subscribe() }
 }
 
 const until = (condition: () => boolean) => expect.poll(condition, { interval: 5 }).toBe(true)
 
 describe('objects.watch', () => {
   it('reads once, then watches and records each version, newest first', async () => {
-    const stage = new Stage()
-    stage.put(configMap('settings', { a: '1' }))
-    const { state, objects, ref } = await open(stage, info('configmaps', 'ConfigMap'), 'settings')
-    await until(() => state()?.status.phase === 'live' && stage.watchers.size === 1)
-    stage.put(configMap('settings', { a: '2' }))
-    stage.put(configMap('settings', { a: '3' }))
+    const server = new FakeServer()
+    server.put(configMap('settings', { a: '1' }))
+    const { state, objects, ref } = await open(server, info('configmaps', 'ConfigMap'), 'settings')
+    await until(() => state()?.status.phase === 'live' && server.watchers.size === 1)
+    server.put(configMap('settings', { a: '2' }))
+    server.put(configMap('settings', { a: '3' }))
     await until(() => state()?.revisions.length === 3)
     expect(state()?.revisions.map(revision => revision.label)).toEqual([
       'resourceVersion 4',
@@ -267,58 +274,58 @@ describe('objects.watch', () => {
       new AbortController().signal,
     )
     expect(middle.data).toEqual({ a: '2' })
-    expect(stage.requests).toEqual([
+    expect(server.requests).toEqual([
       'read /api/v1/namespaces/shop/configmaps/settings',
       'watch /api/v1/namespaces/shop/configmaps',
     ])
   })
 
   it('keeps a deleted object and detects its re-creation with a new UID', async () => {
-    const stage = new Stage()
-    stage.put(configMap('x', { a: '1' }))
-    const { state } = await open(stage, info('configmaps', 'ConfigMap'), 'x')
-    await until(() => stage.watchers.size === 1)
-    stage.remove('x')
+    const server = new FakeServer()
+    server.put(configMap('x', { a: '1' }))
+    const { state } = await open(server, info('configmaps', 'ConfigMap'), 'x')
+    await until(() => server.watchers.size === 1)
+    server.remove('x')
     await until(() => state()?.status.phase === 'deleted')
     expect(state()?.object?.data).toEqual({ a: '1' })
-    stage.put(configMap('x', { a: '2' }, { uid: 'u2' }))
+    server.put(configMap('x', { a: '2' }, { uid: 'u2' }))
     await until(() => state()?.status.phase === 'live')
     expect(state()?.revisions[0]?.label).toContain('recreated')
   })
 
   it('keeps integers beyond 2^53 exact in watch events', async () => {
-    const stage = new Stage()
-    stage.put(configMap('x', {}))
-    const { state } = await open(stage, info('configmaps', 'ConfigMap'), 'x')
-    await until(() => stage.watchers.size === 1)
-    stage.sendText('{"type":"MODIFIED","object":{"metadata":{"name":"x"},"size":9007199254740993}}\n')
+    const server = new FakeServer()
+    server.put(configMap('x', {}))
+    const { state } = await open(server, info('configmaps', 'ConfigMap'), 'x')
+    await until(() => server.watchers.size === 1)
+    server.sendText('{"type":"MODIFIED","object":{"metadata":{"name":"x"},"size":9007199254740993}}\n')
     await expect.poll(() => state()?.object?.size).toBe(9007199254740993n)
   })
 
   it('waits for a missing object to be created', async () => {
-    const stage = new Stage()
-    const { state } = await open(stage, info('configmaps', 'ConfigMap'), 'late')
+    const server = new FakeServer()
+    const { state } = await open(server, info('configmaps', 'ConfigMap'), 'late')
     await until(() => state()?.status.phase === 'failed')
-    await until(() => stage.watchers.size === 1)
-    stage.put(configMap('late', {}))
+    await until(() => server.watchers.size === 1)
+    server.put(configMap('late', {}))
     await until(() => state()?.status.phase === 'live')
   })
 
   it('recovers from an expired resourceVersion, a disconnect and a malformed event', async () => {
-    const stage = new Stage()
-    stage.put(configMap('x', { a: '1' }))
-    const { state } = await open(stage, info('configmaps', 'ConfigMap'), 'x')
-    const blows: readonly (() => void)[] = [
-      () => stage.send({ type: 'ERROR', object: { kind: 'Status', code: 410 } }),
-      () => stage.cut(),
-      () => stage.sendText('{"type":\n'),
+    const server = new FakeServer()
+    server.put(configMap('x', { a: '1' }))
+    const { state } = await open(server, info('configmaps', 'ConfigMap'), 'x')
+    const disruptions: readonly (() => void)[] = [
+      () => server.send({ type: 'ERROR', object: { kind: 'Status', code: 410 } }),
+      () => server.dropWatches(),
+      () => server.sendText('{"type":\n'),
     ]
-    for (const [round, blow] of blows.entries()) {
-      await until(() => stage.watchers.size === 1)
-      const watchesBefore = stage.watchRequests
-      blow()
-      await until(() => stage.watchRequests > watchesBefore)
-      stage.put(configMap('x', { a: `after ${round}` }))
+    for (const [round, disrupt] of disruptions.entries()) {
+      await until(() => server.watchers.size === 1)
+      const watchesBefore = server.watchRequests
+      disrupt()
+      await until(() => server.watchRequests > watchesBefore)
+      server.put(configMap('x', { a: `after ${round}` }))
       await until(
         () =>
           JSON.stringify(state()?.object?.data) === `{"a":"after ${round}"}` &&
@@ -328,70 +335,70 @@ describe('objects.watch', () => {
   })
 
   it('reports stale data while the server is unresponsive', async () => {
-    const stage = new Stage()
-    stage.put(configMap('x', { a: '1' }))
-    const { state } = await open(stage, info('configmaps', 'ConfigMap'), 'x')
-    await until(() => stage.watchers.size === 1)
-    stage.isSilent = true
+    const server = new FakeServer()
+    server.put(configMap('x', { a: '1' }))
+    const { state } = await open(server, info('configmaps', 'ConfigMap'), 'x')
+    await until(() => server.watchers.size === 1)
+    server.isUnresponsive = true
     await expect.poll(() => state()?.status.phase, { interval: 50 }).toBe('stale')
     expect(state()?.object?.data).toEqual({ a: '1' })
-    stage.isSilent = false
+    server.isUnresponsive = false
     await until(() => state()?.status.phase === 'live')
   }, 30_000)
 
   it('stops the watch on close and keeps the history', async () => {
-    const stage = new Stage()
-    stage.put(configMap('x', { a: '1' }))
-    const { close, show } = await open(stage, info('configmaps', 'ConfigMap'), 'x')
-    await until(() => stage.watchers.size === 1)
+    const server = new FakeServer()
+    server.put(configMap('x', { a: '1' }))
+    const { close, subscribe } = await open(server, info('configmaps', 'ConfigMap'), 'x')
+    await until(() => server.watchers.size === 1)
     close()
-    await until(() => stage.watchers.size === 0)
-    stage.put(configMap('x', { a: '2' }))
-    const again = show()
-    await until(() => again.state()?.revisions.length === 2)
+    await until(() => server.watchers.size === 0)
+    server.put(configMap('x', { a: '2' }))
+    const reopened = subscribe()
+    await until(() => reopened.state()?.revisions.length === 2)
   })
 
   it('shares one feed between subscribers', async () => {
-    const stage = new Stage()
-    stage.put(configMap('x', {}))
-    const { state, show } = await open(stage, info('configmaps', 'ConfigMap'), 'x')
-    const other = show()
+    const server = new FakeServer()
+    server.put(configMap('x', {}))
+    const { state, subscribe } = await open(server, info('configmaps', 'ConfigMap'), 'x')
+    const other = subscribe()
     await until(() => state()?.status.phase === 'live' && other.state()?.status.phase === 'live')
-    expect(stage.requests.filter(request => request.startsWith('read'))).toHaveLength(1)
+    expect(server.requests.filter(request => request.startsWith('read'))).toHaveLength(1)
   })
 })
 
 describe('unsupported or forbidden access', () => {
   it('fails for a create-only kind without sending a request', async () => {
-    const stage = new Stage()
-    const { state } = await open(stage, info('tokenreviews', 'TokenReview', ['create']), 'x')
+    const server = new FakeServer()
+    const { state } = await open(server, info('tokenreviews', 'TokenReview', ['create']), 'x')
     await until(() => state()?.status.phase === 'failed')
     expect(state()?.status).toMatchObject({
       error: { message: expect.stringContaining('only the create verb') },
     })
-    expect(stage.requests).toEqual([])
+    expect(server.requests).toEqual([])
   })
 
   it('reports a forbidden object without retrying in a tight loop', async () => {
-    const stage = new Stage()
-    stage.refuse = () => 403
-    const { state } = await open(stage, info('configmaps', 'ConfigMap'), 'x')
+    const server = new FakeServer()
+    server.errorStatus = () => 403
+    const { state } = await open(server, info('configmaps', 'ConfigMap'), 'x')
     await until(() => state()?.status.phase === 'failed')
     expect(state()?.status).toMatchObject({ error: { kind: 'denied' } })
     await new Promise(resolve => setTimeout(resolve, 700))
-    expect(stage.requests).toHaveLength(1)
+    expect(server.requests).toHaveLength(1)
   })
 
-  it.each<[string, Stage['refuse']]>([
+  it.each<[string, FakeServer['errorStatus']]>([
     ['watch', (_path, isWatch) => (isWatch ? 403 : null)],
     ['list and watch', path => (path.endsWith('/x') ? null : 403)],
-  ])('polls an object without permission to %s', async (_verbs, refuse) => {
-    const stage = new Stage()
-    stage.put(configMap('x', { a: '1' }))
-    stage.refuse = refuse
-    const { state, objects, ref } = await open(stage, info('configmaps', 'ConfigMap'), 'x')
+  ])('polls an object without permission to %s', async (_verbs, errorStatus) => {
+    const server = new FakeServer()
+    server.put(configMap('x', { a: '1' }))
+    server.errorStatus = errorStatus
+    const { state, objects, ref } = await open(server, info('configmaps', 'ConfigMap'), 'x')
     await expect.poll(() => state()?.status).toEqual({ phase: 'live', isPolling: true })
-    expect(objects.watched('c', ref)).toBeNull()
+    expect(objects.getCached('c', ref)).toBeNull()
   })
 })
 
@@ -412,17 +419,17 @@ describe('Secrets', () => {
   }
 
   it('masks values in the object and its revisions, and reveals one key on request', async () => {
-    const stage = new Stage()
-    stage.put(secret)
-    const { state, objects, ref } = await open(stage, info('secrets', 'Secret'), 's')
+    const server = new FakeServer()
+    server.put(secret)
+    const { state, objects, ref } = await open(server, info('secrets', 'Secret'), 's')
     await until(() => state()?.status.phase === 'live')
     const { signal } = new AbortController()
     const revision = await objects.handlers['objects.revision'](
       { context: 'c', ref, id: state()!.revisions[0]!.id },
       signal,
     )
-    for (const leaving of [state(), revision]) {
-      expect(JSON.stringify(leaving)).not.toMatch(/aHVudGVyMg|hunter2|\/v8A/)
+    for (const payload of [state(), revision]) {
+      expect(JSON.stringify(payload)).not.toMatch(/aHVudGVyMg|hunter2|\/v8A/)
     }
     expect(state()?.object).toMatchObject({
       metadata: { annotations: { own: 'kept' } },
@@ -440,12 +447,12 @@ describe('Secrets', () => {
   })
 
   it('changes the mask when a value changes but its size does not', async () => {
-    const stage = new Stage()
-    stage.put(secret)
-    const { state } = await open(stage, info('secrets', 'Secret'), 's')
-    await until(() => stage.watchers.size === 1)
+    const server = new FakeServer()
+    server.put(secret)
+    const { state } = await open(server, info('secrets', 'Secret'), 's')
+    await until(() => server.watchers.size === 1)
     const before = (state()!.object!.data as Record<string, string>).key
-    stage.put({ ...secret, data: { key: 'aHVudGVyMw==' } })
+    server.put({ ...secret, data: { key: 'aHVudGVyMw==' } })
     await until(() => state()?.revisions.length === 2)
     expect((state()!.object!.data as Record<string, string>).key).not.toBe(before)
   })
@@ -453,14 +460,14 @@ describe('Secrets', () => {
 
 describe('rollout history', () => {
   it('lists owned ReplicaSets newest first, as templates without the hash label', async () => {
-    const stage = new Stage()
-    const owner = stage.put({
+    const server = new FakeServer()
+    const owner = server.put({
       apiVersion: 'apps/v1',
       kind: 'Deployment',
       metadata: { name: 'web', namespace: 'shop' },
       spec: { selector: { matchLabels: { app: 'web' } } },
     })
-    const set = (name: string, revision: string, uid: string): KubeObject => ({
+    const replicaSet = (name: string, revision: string, uid: string): KubeObject => ({
       apiVersion: 'apps/v1',
       kind: 'ReplicaSet',
       metadata: {
@@ -472,26 +479,26 @@ describe('rollout history', () => {
       spec: { template: { metadata: { labels: { app: 'web', 'pod-template-hash': 'x' } } } },
     })
     for (const item of [
-      set('web-2', '2', owner.metadata.uid!),
-      set('web-10', '10', owner.metadata.uid!),
-      set('other', '1', 'z'),
+      replicaSet('web-2', '2', owner.metadata.uid!),
+      replicaSet('web-10', '10', owner.metadata.uid!),
+      replicaSet('other', '1', 'z'),
     ])
-      stage.put(item)
+      server.put(item)
     const { state, objects, ref } = await open(
-      stage,
+      server,
       info('deployments', 'Deployment', undefined, 'apps'),
       'web',
       [info('replicasets', 'ReplicaSet', undefined, 'apps')],
     )
     await until(() => state()?.revisions.some(revision => revision.origin === 'kept') === true)
-    const kept = state()!.revisions.filter(revision => revision.origin === 'kept')
-    expect(kept.map(revision => revision.label)).toEqual([
+    const history = state()!.revisions.filter(revision => revision.origin === 'kept')
+    expect(history.map(revision => revision.label)).toEqual([
       'ReplicaSet web-10, revision 10',
       'ReplicaSet web-2, revision 2',
     ])
     expect(
       await objects.handlers['objects.revision'](
-        { context: 'c', ref, id: kept[0]!.id },
+        { context: 'c', ref, id: history[0]!.id },
         new AbortController().signal,
       ),
     ).toMatchObject({ kind: 'Deployment', spec: { template: { metadata: { labels: { app: 'web' } } } } })

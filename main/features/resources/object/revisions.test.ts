@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { SeenRevisions } from './revisions.ts'
+import { ObservedRevisions } from './revisions.ts'
 
 it.each([
   ['flags writers that keep reverting each other', 'ababab', 2],
@@ -7,21 +7,21 @@ it.each([
   ['does not flag a series of distinct changes', 'abcdef', 0],
   ['ignores metadata-only generations', 'aaaaba', 0],
 ])('%s', (_rule, values, flagged) => {
-  const seen = new SeenRevisions()
+  const revisions = new ObservedRevisions()
   for (const [generation, caBundle] of [...values].entries()) {
     const metadata = { name: 'hook', generation, resourceVersion: String(generation) }
-    seen.add(JSON.parse(JSON.stringify({ metadata, webhooks: [{ caBundle }] })), 0)
+    revisions.add(JSON.parse(JSON.stringify({ metadata, webhooks: [{ caBundle }] })), 0)
   }
-  expect(seen.list().filter(({ isPingPong }) => isPingPong)).toHaveLength(flagged)
+  expect(revisions.list().filter(({ isFlapping }) => isFlapping)).toHaveLength(flagged)
 })
 
 it('compares objects without a resourceVersion by content, whatever the order of their fields', () => {
-  const seen = new SeenRevisions()
+  const revisions = new ObservedRevisions()
   const type = { apiVersion: 'v1', kind: 'ComponentStatus' }
   const added = [
     { ...type, metadata: { name: 'scheduler' }, conditions: [] },
     { metadata: { name: 'scheduler' }, conditions: [], ...type },
     { ...type, metadata: { name: 'scheduler' }, conditions: [{ type: 'Healthy' }] },
-  ].map(object => seen.add(object, 0))
+  ].map(object => revisions.add(object, 0))
   expect(added).toEqual([true, false, true])
 })

@@ -4,18 +4,18 @@ import type { Revision } from '#shared/ipc/index.ts'
 import { isMapping, type KubeObject } from '#shared/kube/index.ts'
 
 /** History limits for each object. */
-const maximumCount = 200
-const maximumBytes = 16 * 1024 * 1024
+const maxCount = 200
+const maxBytes = 16 * 1024 * 1024
 
-interface SeenRevision {
+interface ObservedRevision {
   readonly revision: Revision
   readonly object: KubeObject
   readonly bytes: number
 }
 
 /** The observed versions of one object. Evicts the oldest when over the count or size limit. */
-export class SeenRevisions {
-  #seen: SeenRevision[] = []
+export class ObservedRevisions {
+  #entries: ObservedRevision[] = []
   #bytes = 0
   #count = 0
   /** Digests of the latest generations. */
@@ -23,35 +23,35 @@ export class SeenRevisions {
 
   /** Records a version. Returns false if it is the same as the latest one. */
   add(object: KubeObject, at: number): boolean {
-    const last = this.#seen.at(-1)?.object
+    const last = this.#entries.at(-1)?.object
     if (last !== undefined && isSameVersion(last, object)) return false
     const text = JSON.stringify(object)
-    this.#seen.push({
+    this.#entries.push({
       revision: {
         id: `seen:${++this.#count}`,
         origin: 'seen',
         part: 'object',
-        label: labelOf(object, last),
+        label: formatLabel(object, last),
         at,
-        managers: last === undefined ? [] : managersSince(last, object),
+        managers: last === undefined ? [] : getChangedManagers(last, object),
         isStatusOnly: last !== undefined && isStatusOnly(last, object),
-        ...(this.#noteGeneration(object, last) >= 2 ? { isPingPong: true } : {}),
+        ...(this.#recordGeneration(object, last) >= 2 ? { isFlapping: true } : {}),
       },
       object,
       bytes: text.length,
     })
     this.#bytes += text.length
-    this.#drop()
+    this.#evict()
     return true
   }
 
   /** Newest first. */
   list(): readonly Revision[] {
-    return this.#seen.map(seen => seen.revision).reverse()
+    return this.#entries.map(entry => entry.revision).reverse()
   }
 
   find(id: string): KubeObject | null {
-    return this.#seen.find(seen => seen.revision.id === id)?.object ?? null
+    return this.#entries.find(entry => entry.revision.id === id)?.object ?? null
   }
 
   /** The size of all versions, as JSON string length. */
@@ -63,7 +63,7 @@ export class SeenRevisions {
    * Returns how many recent generations had the same content, or 0 if the generation is unchanged. A single
    * repeat is just an undo.
    */
-  #noteGeneration(
+  #recordGeneration(
     { metadata, status: _status, ...content }: KubeObject,
     last: KubeObject | undefined,
   ): number {
@@ -73,12 +73,12 @@ export class SeenRevisions {
     // A Deployment's generation also increases when its annotations change.
     if (digest === before.at(-1)) return 0
     this.#generations = [...before.slice(-5), digest]
-    return before.filter(each => each === digest).length
+    return before.filter(other => other === digest).length
   }
 
-  #drop(): void {
-    while (this.#seen.length > 1 && (this.#seen.length > maximumCount || this.#bytes > maximumBytes)) {
-      this.#bytes -= this.#seen.shift()?.bytes ?? 0
+  #evict(): void {
+    while (this.#entries.length > 1 && (this.#entries.length > maxCount || this.#bytes > maxBytes)) {
+      this.#bytes -= this.#entries.shift()?.bytes ?? 0
     }
   }
 }
@@ -91,7 +91,7 @@ function isSameVersion(last: KubeObject, object: KubeObject): boolean {
   return resourceVersion === last.metadata.resourceVersion
 }
 
-function labelOf(object: KubeObject, last: KubeObject | undefined): string {
+function formatLabel(object: KubeObject, last: KubeObject | undefined): string {
   const version = object.metadata.resourceVersion
   const label = version === undefined || version === '' ? 'no resourceVersion' : `resourceVersion ${version}`
   const isNew = last !== undefined && last.metadata.uid !== object.metadata.uid
@@ -108,22 +108,22 @@ function isStatusOnly(last: KubeObject, object: KubeObject): boolean {
 
 function metadataText({ metadata }: KubeObject): string {
   const { managedFields: _managedFields, resourceVersion: _version, annotations, ...rest } = metadata
-  const { [revisionAnnotation]: _revision, ...written } = isMapping(annotations) ? annotations : {}
-  return JSON.stringify([rest, written])
+  const { [revisionAnnotation]: _revision, ...userAnnotations } = isMapping(annotations) ? annotations : {}
+  return JSON.stringify([rest, userAnnotations])
 }
 
 const revisionAnnotation = 'deployment.kubernetes.io/revision'
 
 /** Returns the field managers whose managedFields entry is new or changed. */
-function managersSince(last: KubeObject, object: KubeObject): readonly string[] {
-  const known = new Set(entriesOf(last).map(entry => JSON.stringify(entry)))
-  const names = entriesOf(object)
-    .filter(entry => !known.has(JSON.stringify(entry)))
+function getChangedManagers(last: KubeObject, object: KubeObject): readonly string[] {
+  const previous = new Set(getManagedFields(last).map(entry => JSON.stringify(entry)))
+  const names = getManagedFields(object)
+    .filter(entry => !previous.has(JSON.stringify(entry)))
     .map(entry => String(entry.manager ?? ''))
   return [...new Set(names)].filter(name => name !== '')
 }
 
-function entriesOf(object: KubeObject): readonly Readonly<Record<string, unknown>>[] {
+function getManagedFields(object: KubeObject): readonly Readonly<Record<string, unknown>>[] {
   const entries: unknown = object.metadata.managedFields
   return Array.isArray(entries) ? entries.filter(isMapping) : []
 }

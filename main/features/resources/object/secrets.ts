@@ -33,17 +33,17 @@ export function maskSecret(object: KubeObject): KubeObject {
 
 function maskValues(
   values: Readonly<Record<string, unknown>>,
-  bytesOf: (value: string) => Buffer,
+  decode: (value: string) => Buffer,
 ): Record<string, string> {
   return Object.fromEntries(
     Object.entries(values).map(([key, value]) => [
       key,
-      maskOf(bytesOf(typeof value === 'string' ? value : '')),
+      formatMask(decode(typeof value === 'string' ? value : '')),
     ]),
   )
 }
 
-function maskOf(bytes: Buffer): string {
+function formatMask(bytes: Buffer): string {
   const size = bytes.length === 1 ? '1 byte' : `${bytes.length} bytes`
   const fingerprint = createHmac('sha256', fingerprintKey).update(bytes).digest('hex').slice(0, 6)
   return `(${size}, fingerprint ${fingerprint})`

@@ -1,4 +1,4 @@
-import type { StoreKind, WatchStore } from '#main/cluster/watch/index.ts'
+import type { StoreFactory, WatchStore } from '#main/cluster/watch/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 
 interface SingleStore extends WatchStore {
@@ -12,7 +12,7 @@ interface SingleStore extends WatchStore {
 export function singleObjectStore(
   name: string,
   onChange: (object: KubeObject | null) => void,
-): StoreKind<SingleStore> {
+): StoreFactory<SingleStore> {
   const set = (object: KubeObject | null): void => {
     store.exists = object !== null
     onChange(object)
@@ -34,5 +34,5 @@ export function singleObjectStore(
     },
     clear: () => set(null),
   }
-  return { form: 'objects', isExact: true, create: () => store }
+  return { format: 'objects', isExact: true, create: () => store }
 }

@@ -1,12 +1,12 @@
 import type { Timer } from '#shared/async/index.ts'
 import { type ContextId, type ObjectRef, refKey } from '#shared/kube/index.ts'
-import { type FeedSources, ObjectFeed } from './feed.ts'
+import { type FeedOptions, ObjectFeed } from './feed.ts'
 
 /** How long a feed and its history are cached after the last listener leaves. */
-const keepMilliseconds = 10 * 60_000
+const idleTtlMs = 10 * 60_000
 /** Limits on the number and total size of idle feeds. */
-const maximumIdle = 50
-const maximumIdleBytes = 48 * 1024 * 1024
+const maxIdleFeeds = 50
+const maxIdleBytes = 48 * 1024 * 1024
 
 interface Entry {
   readonly feed: ObjectFeed
@@ -15,11 +15,11 @@ interface Entry {
 
 /** Shares one feed per object, and caches idle feeds for a limited time. */
 export class FeedStore {
-  readonly #sources: FeedSources
+  readonly #options: FeedOptions
   readonly #entries = new Map<string, Entry>()
 
-  constructor(sources: FeedSources) {
-    this.#sources = sources
+  constructor(options: FeedOptions) {
+    this.#options = options
   }
 
   /** Subscribes to an object until `close` is called. */
@@ -29,7 +29,7 @@ export class FeedStore {
     listener: () => void,
   ): { readonly feed: ObjectFeed; close(): void } {
     const key = keyOf(context, ref)
-    const entry = this.#entries.get(key) ?? { feed: new ObjectFeed(context, ref, this.#sources), timer: null }
+    const entry = this.#entries.get(key) ?? { feed: new ObjectFeed(context, ref, this.#options), timer: null }
     entry.timer?.cancel()
     entry.timer = null
     // Reinsert to mark the entry as most recently used.
@@ -40,7 +40,7 @@ export class FeedStore {
       feed: entry.feed,
       close: () => {
         unsubscribe()
-        if (entry.feed.listenerCount === 0) this.#remember(key, entry)
+        if (entry.feed.listenerCount === 0) this.#markIdle(key, entry)
       },
     }
   }
@@ -54,15 +54,15 @@ export class FeedStore {
     this.#entries.clear()
   }
 
-  #remember(key: string, entry: Entry): void {
+  #markIdle(key: string, entry: Entry): void {
     // The store has been closed.
     if (this.#entries.get(key) !== entry) return
-    entry.timer = this.#sources.clock.after(keepMilliseconds, () => this.#entries.delete(key))
+    entry.timer = this.#options.clock.after(idleTtlMs, () => this.#entries.delete(key))
     const idle = [...this.#entries].filter(([, other]) => other.feed.listenerCount === 0)
     let bytes = idle.reduce((sum, [, other]) => sum + other.feed.bytes, 0)
     let count = idle.length
     for (const [oldest, other] of idle) {
-      if (count <= maximumIdle && bytes <= maximumIdleBytes) return
+      if (count <= maxIdleFeeds && bytes <= maxIdleBytes) return
       other.timer?.cancel()
       this.#entries.delete(oldest)
       bytes -= other.feed.bytes

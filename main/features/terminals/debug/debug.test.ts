@@ -8,7 +8,13 @@ import { createSettings } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { DebugTarget, TerminalList } from '#shared/ipc/index.ts'
-import { contextTo, json, openTo, stateWhen, TestServer } from '#test/support/session/index.ts'
+import {
+  createTestContext,
+  json,
+  openTestSession,
+  TestServer,
+  waitForState,
+} from '#test/support/session/index.ts'
 import { createTerminals, type Terminals } from '../index.ts'
 
 const size = { columns: 80, rows: 24 }
@@ -23,16 +29,16 @@ let server: TestServer
 let session: OpenedSession
 let terminals: Terminals
 /** Handles the real write, but not its dry run. */
-let onWrite: (answer: (uid: string) => void, cut: () => void) => void
+let onWrite: (respond: (uid: string) => void, disconnect: () => void) => void
 /** Whether GET and DELETE requests find the Pod. */
-let isThere: boolean
+let podExists: boolean
 
 beforeEach(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'debug-'))
   const settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
   server = await new TestServer().listen()
-  isThere = true
-  server.answer = ({ method, url }, response) => {
+  podExists = true
+  server.handler = ({ method, url }, response) => {
     const pod = (uid: string) => ({ kind: 'Pod', metadata: { name: 'x', namespace: 'a', uid }, spec: {} })
     if (method === 'POST' && url.startsWith('/api/v1/namespaces/a/pods')) {
       if (url.includes('dryRun=All')) return json(response, 201, pod('tried'))
@@ -42,11 +48,11 @@ beforeEach(async () => {
       )
       return true
     }
-    if (!url.startsWith('/api/v1/namespaces/a/pods/') || !isThere) return false
+    if (!url.startsWith('/api/v1/namespaces/a/pods/') || !podExists) return false
     return json(response, 200, pod('found'))
   }
-  session = openTo(contextTo(`http://127.0.0.1:${server.port}`), { settings })
-  await stateWhen(session, ({ userName }) => userName !== undefined)
+  session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings })
+  await waitForState(session, ({ userName }) => userName !== undefined)
   const api = createApi(session, { clock: systemClock })
   terminals = createTerminals({
     contexts: { get: () => api, list: () => [api] } as never,
@@ -63,7 +69,7 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-function listed(): TerminalList {
+function listTerminals(): TerminalList {
   const stream = terminals.handlers['terminals.list']({}, () => undefined)
   const value = stream.take()
   stream.close()
@@ -76,24 +82,24 @@ async function openDebug(): Promise<string> {
   return (await handlers['terminals.openDebug']({ plan, ...size }, signal)).id
 }
 
-const removed = (id: string) => terminals.handlers['terminals.removeLeft']({ id }, signal)
-const deletions = () => server.seen.filter(({ method }) => method === 'DELETE').map(({ body }) => body)
+const removeLeftover = (id: string) => terminals.handlers['terminals.removeLeft']({ id }, signal)
+const deletions = () => server.requests.filter(({ method }) => method === 'DELETE').map(({ body }) => body)
 
 it.each([true, false])(
   'tracks and deletes a Pod whose create response was lost (exists: %s)',
-  async there => {
-    isThere = there
-    onWrite = (_answer, cut) => cut()
+  async exists => {
+    podExists = exists
+    onWrite = (_respond, disconnect) => disconnect()
     const error: unknown = await openDebug().catch((reason: unknown) => reason)
     expect(isAppError(error) && error.body.message).toMatch(
       /Pod a\/node-debugger-node-1-\w+ may have been created/,
     )
-    const { terminals: open, left } = listed()
+    const { terminals: open, leftoverPods } = listTerminals()
     expect(open).toEqual([])
-    expect(left).toMatchObject([{ node: 'node-1', namespace: 'a', isCertain: false }])
-    await removed(left[0]?.id ?? '')
-    expect(deletions()).toEqual(there ? ['{"preconditions":{"uid":"found"}}'] : [])
-    expect(listed().left).toEqual([])
+    expect(leftoverPods).toMatchObject([{ node: 'node-1', namespace: 'a', isCertain: false }])
+    await removeLeftover(leftoverPods[0]?.id ?? '')
+    expect(deletions()).toEqual(exists ? ['{"preconditions":{"uid":"found"}}'] : [])
+    expect(listTerminals().leftoverPods).toEqual([])
   },
 )
 
@@ -101,18 +107,18 @@ it('tracks nothing if the create is forbidden', async () => {
   onWrite = () => undefined
   const { handlers } = terminals
   const { id: plan } = await handlers['terminals.planDebug']({ context: session.context, target }, signal)
-  server.answer = (_seen, response) => json(response, 403, { kind: 'Status', message: 'no', code: 403 })
+  server.handler = (_request, response) => json(response, 403, { kind: 'Status', message: 'no', code: 403 })
   await expect(handlers['terminals.openDebug']({ plan, ...size }, signal)).rejects.toMatchObject({
     body: { kind: 'denied' },
   })
-  expect(listed().left).toEqual([])
+  expect(listTerminals().leftoverPods).toEqual([])
 })
 
 it('reserves a terminal slot while the Pod is being created', async () => {
-  const written = Promise.withResolvers<(uid: string) => void>()
-  onWrite = written.resolve
+  const writeReceived = Promise.withResolvers<(uid: string) => void>()
+  onWrite = writeReceived.resolve
   const opening = openDebug()
-  const answer = await written.promise
+  const respond = await writeReceived.promise
   const shell = { kind: 'shell', namespace: 'a', pod: 'x', container: '', command: ['sh'] } as const
   const open = () =>
     terminals.handlers['terminals.open'](
@@ -121,11 +127,11 @@ it('reserves a terminal slot while the Pod is being created', async () => {
     )
   for (let count = 0; count < 49; count++) await open()
   await expect(open()).rejects.toMatchObject({ body: { reason: 'TooManyTerminals' } })
-  answer('made')
+  respond('made')
   const id = await opening
-  expect(listed().terminals.map(one => one.id)).toContain(id)
+  expect(listTerminals().terminals.map(terminal => terminal.id)).toContain(id)
   await terminals.handlers['terminals.close']({ id }, signal)
-  expect(listed().left).toMatchObject([{ id, isCertain: true }])
-  await removed(id)
+  expect(listTerminals().leftoverPods).toMatchObject([{ id, isCertain: true }])
+  await removeLeftover(id)
   expect(deletions()).toEqual(['{"preconditions":{"uid":"made"}}'])
 })

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest'
 import type { DebugTarget } from '#shared/ipc/index.ts'
-import { containerPatch, nodePod, summaryOf, uniqueName } from './manifests.ts'
+import { buildContainerPatch, buildNodeDebugPod, generateName, summarizeDebugPlan } from './manifests.ts'
 
 type Target<Kind extends DebugTarget['kind']> = Extract<DebugTarget, { kind: Kind }>
-const inPod: Target<'container'> = {
+const containerTarget: Target<'container'> = {
   ...{ kind: 'container', namespace: 'n', pod: 'p', target: 'main', image: 'busybox', command: [] },
   profile: 'general',
 }
-const onNode: Target<'node'> = {
+const nodeTarget: Target<'node'> = {
   ...{ kind: 'node', namespace: 'n', node: 'worker-1', image: 'busybox', command: ['sh'] },
   profile: 'general',
 }
@@ -26,7 +26,7 @@ it.each([
   ['netadmin', netadmin],
   ['sysadmin', { privileged: true }],
 ] as const)("matches kubectl's %s profile for debug containers", (profile, expected) => {
-  const patch = containerPatch({ ...inPod, profile }, 'debugger-x', 'u') as {
+  const patch = buildContainerPatch({ ...containerTarget, profile }, 'debugger-x', 'u') as {
     readonly spec: { readonly ephemeralContainers: readonly { readonly securityContext?: object }[] }
   }
   expect(patch.spec.ephemeralContainers[0]?.securityContext).toEqual(expected)
@@ -41,7 +41,7 @@ it.each([
 ] as const)(
   "matches kubectl's %s profile for node debug Pods",
   (profile, context, sharesHost, mountsRoot) => {
-    const { spec } = nodePod({ ...onNode, profile }, 'x') as unknown as {
+    const { spec } = buildNodeDebugPod({ ...nodeTarget, profile }, 'x') as unknown as {
       readonly spec: Readonly<Record<string, unknown>> & {
         readonly containers: readonly Record<string, unknown>[]
       }
@@ -58,29 +58,29 @@ it.each([
 )
 
 it('pins a debug Pod to its node, tolerates all taints and never restarts it', () => {
-  expect(nodePod(onNode, 'x')).toMatchObject({
+  expect(buildNodeDebugPod(nodeTarget, 'x')).toMatchObject({
     metadata: { name: 'x', namespace: 'n' },
     spec: { nodeName: 'worker-1', restartPolicy: 'Never', tolerations: [{ operator: 'Exists' }] },
   })
 })
 
 it('includes the Pod UID and the target container in the patch', () => {
-  expect(containerPatch(inPod, 'debugger-x', 'u')).toMatchObject({
+  expect(buildContainerPatch(containerTarget, 'debugger-x', 'u')).toMatchObject({
     metadata: { uid: 'u' },
     spec: {
       ephemeralContainers: [{ name: 'debugger-x', targetContainerName: 'main', stdin: true, tty: true }],
     },
   })
-  expect(JSON.stringify(containerPatch({ ...inPod, target: '' }, 'x', 'u'))).not.toContain(
+  expect(JSON.stringify(buildContainerPatch({ ...containerTarget, target: '' }, 'x', 'u'))).not.toContain(
     'targetContainerName',
   )
 })
 
 it('summarizes what is created and what remains', () => {
-  expect(summaryOf(inPod, 'debugger-x')).toBe(
+  expect(summarizeDebugPlan(containerTarget, 'debugger-x')).toBe(
     'Adds ephemeral container debugger-x with image busybox to Pod p in namespace n, sharing the process namespace of container main. Ephemeral containers cannot be removed: the entry stays in the Pod after the process exits.',
   )
-  expect(summaryOf(onNode, 'node-debugger-x')).toBe(
+  expect(summarizeDebugPlan(nodeTarget, 'node-debugger-x')).toBe(
     "Creates Pod node-debugger-x with image busybox on node worker-1, in namespace n. The Pod can access the node's network, PID and IPC namespaces, and the node's file system at /host. You will be asked whether to delete the Pod when you close the terminal.",
   )
 })
@@ -90,10 +90,10 @@ it.each([
   'node-debugger-worker',
   `node-debugger-${'a'.repeat(253)}`,
   `x-${'a'.repeat(243)}.${'b'.repeat(20)}`,
-])('generates a unique, valid name from %s', beginning => {
-  const name = uniqueName(beginning, Math.random)
+])('generates a unique, valid name from %s', prefix => {
+  const name = generateName(prefix, Math.random)
   expect(name).toMatch(/^[a-z][-a-z0-9.]*[a-z0-9]$/)
   expect(name).not.toMatch(/[-.]{2}/)
   expect(name.length).toBeLessThanOrEqual(253)
-  expect(uniqueName(beginning, Math.random)).not.toBe(name)
+  expect(generateName(prefix, Math.random)).not.toBe(name)
 })

@@ -9,50 +9,50 @@ const profiles: Readonly<
   Record<
     Profile,
     {
-      readonly ofContainer: V1SecurityContext | null
-      readonly ofNode: V1SecurityContext | null
+      readonly containerContext: V1SecurityContext | null
+      readonly nodeContext: V1SecurityContext | null
       readonly sharesHost: boolean
       readonly mountsRoot: boolean
     }
   >
 > = {
   general: {
-    ofContainer: { capabilities: { add: ['SYS_PTRACE'] } },
-    ofNode: null,
+    containerContext: { capabilities: { add: ['SYS_PTRACE'] } },
+    nodeContext: null,
     sharesHost: true,
     mountsRoot: true,
   },
-  baseline: { ofContainer: null, ofNode: null, sharesHost: false, mountsRoot: false },
-  restricted: both({
+  baseline: { containerContext: null, nodeContext: null, sharesHost: false, mountsRoot: false },
+  restricted: uniformProfile({
     runAsNonRoot: true,
     capabilities: { drop: ['ALL'] },
     allowPrivilegeEscalation: false,
     seccompProfile: { type: 'RuntimeDefault' },
   }),
-  netadmin: { ...both({ capabilities: { add: ['NET_ADMIN', 'NET_RAW'] } }), sharesHost: true },
-  sysadmin: { ...both({ privileged: true }), sharesHost: true, mountsRoot: true },
+  netadmin: { ...uniformProfile({ capabilities: { add: ['NET_ADMIN', 'NET_RAW'] } }), sharesHost: true },
+  sysadmin: { ...uniformProfile({ privileged: true }), sharesHost: true, mountsRoot: true },
 }
 
-function both(context: V1SecurityContext): (typeof profiles)[Profile] {
-  return { ofContainer: context, ofNode: context, sharesHost: false, mountsRoot: false }
+function uniformProfile(context: V1SecurityContext): (typeof profiles)[Profile] {
+  return { containerContext: context, nodeContext: context, sharesHost: false, mountsRoot: false }
 }
 
 /** Builds the strategic merge patch that adds an ephemeral container. */
-export function containerPatch(
+export function buildContainerPatch(
   target: Target<'container'>,
   name: string,
   uid: string,
 ): { metadata: V1ObjectMeta; spec: Partial<V1PodSpec> } {
-  const { ofContainer } = profiles[target.profile]
+  const { containerContext } = profiles[target.profile]
   return {
     // The UID prevents patching a recreated Pod with the same name.
     metadata: { uid },
     spec: {
       ephemeralContainers: [
         {
-          ...interactive(target, name),
+          ...interactiveContainer(target, name),
           ...(target.target === '' ? {} : { targetContainerName: target.target }),
-          ...(ofContainer === null ? {} : { securityContext: ofContainer }),
+          ...(containerContext === null ? {} : { securityContext: containerContext }),
         },
       ],
     },
@@ -61,8 +61,8 @@ export function containerPatch(
 
 export const nodeContainer = 'debugger'
 
-export function nodePod(target: Target<'node'>, name: string): V1Pod {
-  const { ofNode, sharesHost, mountsRoot } = profiles[target.profile]
+export function buildNodeDebugPod(target: Target<'node'>, name: string): V1Pod {
+  const { nodeContext, sharesHost, mountsRoot } = profiles[target.profile]
   return {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -78,8 +78,8 @@ export function nodePod(target: Target<'node'>, name: string): V1Pod {
       ...(sharesHost ? { hostNetwork: true, hostPID: true, hostIPC: true } : {}),
       containers: [
         {
-          ...interactive(target, nodeContainer),
-          ...(ofNode === null ? {} : { securityContext: ofNode }),
+          ...interactiveContainer(target, nodeContainer),
+          ...(nodeContext === null ? {} : { securityContext: nodeContext }),
           ...(mountsRoot ? { volumeMounts: [{ name: 'host-root', mountPath: '/host' }] } : {}),
         },
       ],
@@ -88,35 +88,36 @@ export function nodePod(target: Target<'node'>, name: string): V1Pod {
   }
 }
 
-function interactive({ image, command }: DebugTarget, name: string): V1Container {
+function interactiveContainer({ image, command }: DebugTarget, name: string): V1Container {
   return { name, image, stdin: true, tty: true, ...(command.length === 0 ? {} : { command }) }
 }
 
 /** Describes what will be created and what remains afterward. */
-export function summaryOf(target: DebugTarget, name: string): string {
+export function summarizeDebugPlan(target: DebugTarget, name: string): string {
   if (target.kind === 'container') {
-    const sees = target.target === '' ? '' : `, sharing the process namespace of container ${target.target}`
-    return `Adds ephemeral container ${name} with image ${target.image} to Pod ${target.pod} in namespace ${target.namespace}${sees}. Ephemeral containers cannot be removed: the entry stays in the Pod after the process exits.`
+    const sharingText =
+      target.target === '' ? '' : `, sharing the process namespace of container ${target.target}`
+    return `Adds ephemeral container ${name} with image ${target.image} to Pod ${target.pod} in namespace ${target.namespace}${sharingText}. Ephemeral containers cannot be removed: the entry stays in the Pod after the process exits.`
   }
   const { sharesHost, mountsRoot } = profiles[target.profile]
-  const gets = [
+  const hostAccess = [
     ...(sharesHost ? ["the node's network, PID and IPC namespaces"] : []),
     ...(mountsRoot ? ["the node's file system at /host"] : []),
   ]
-  const has = gets.length === 0 ? '' : ` The Pod can access ${gets.join(', and ')}.`
-  return `Creates Pod ${name} with image ${target.image} on node ${target.node}, in namespace ${target.namespace}.${has} You will be asked whether to delete the Pod when you close the terminal.`
+  const accessText = hostAccess.length === 0 ? '' : ` The Pod can access ${hostAccess.join(', and ')}.`
+  return `Creates Pod ${name} with image ${target.image} on node ${target.node}, in namespace ${target.namespace}.${accessText} You will be asked whether to delete the Pod when you close the terminal.`
 }
 
 /** No vowels or ambiguous characters. Source: apimachinery, pkg/util/rand. */
 const letters = 'bcdfghjklmnpqrstvwxz2456789'
-const longestName = 253
+const maxNameLength = 253
 
 /**
  * Appends a random suffix, like `generateName`.
  * @param random returns numbers in [0, 1)
  */
-export function uniqueName(beginning: string, random: () => number): string {
+export function generateName(prefix: string, random: () => number): string {
   const suffix = Array.from({ length: 5 }, () => letters[Math.floor(random() * letters.length)]).join('')
-  const head = beginning.slice(0, longestName - suffix.length - 1).replace(/[-.]+$/, '')
+  const head = prefix.slice(0, maxNameLength - suffix.length - 1).replace(/[-.]+$/, '')
   return `${head}-${suffix}`
 }

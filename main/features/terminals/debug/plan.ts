@@ -5,10 +5,16 @@ import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { DebugPlan, DebugTarget } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { podPath, readPod } from '../pod.ts'
-import { containerPatch, nodeContainer, nodePod, summaryOf, uniqueName } from './manifests.ts'
+import {
+  buildContainerPatch,
+  buildNodeDebugPod,
+  generateName,
+  nodeContainer,
+  summarizeDebugPlan,
+} from './manifests.ts'
 
 /** A debug plan and the request that executes it. */
-export interface Planned {
+export interface PreparedDebug {
   readonly plan: DebugPlan
   readonly context: ContextId
   readonly target: DebugTarget
@@ -25,7 +31,7 @@ type Write = Pick<ApiRequest, 'method' | 'path' | 'query' | 'contentType'> & {
   readonly body: string
 }
 
-interface Draft extends Omit<Planned, 'plan' | 'context'> {
+interface Draft extends Omit<PreparedDebug, 'plan' | 'context'> {
   readonly object: object
   readonly name: string
 }
@@ -40,29 +46,31 @@ export async function planDebug(
   target: DebugTarget,
   random: () => number,
   signal: AbortSignal,
-): Promise<Planned> {
+): Promise<PreparedDebug> {
   const draft =
-    target.kind === 'container' ? await forPod(api, target, random, signal) : forNode(target, random)
+    target.kind === 'container'
+      ? await draftContainerDebug(api, target, random, signal)
+      : draftNodeDebug(target, random)
   const { object, name, ...rest } = draft
   const { method, path } = draft.write
-  const tried = await dryRun(api, draft, signal)
+  const preview = await dryRun(api, draft, signal)
   const plan: DebugPlan = {
-    ...{ id: randomUUID(), summary: summaryOf(target, name), method, path, object },
-    ...tried,
+    ...{ id: randomUUID(), summary: summarizeDebugPlan(target, name), method, path, object },
+    ...preview,
   }
   return { ...rest, plan, context: api.context }
 }
 
-async function forPod(
+async function draftContainerDebug(
   api: ApiClient,
   target: Extract<DebugTarget, { kind: 'container' }>,
   random: () => number,
   signal: AbortSignal,
 ): Promise<Draft> {
   const { namespace, pod } = target
-  const name = uniqueName('debugger', random)
+  const name = generateName('debugger', random)
   const { metadata } = await readPod(api, { namespace, pod }, signal)
-  const object = containerPatch(target, name, metadata.uid)
+  const object = buildContainerPatch(target, name, metadata.uid)
   return {
     ...{ target, namespace, pod, name, container: name, object },
     purpose: `add a debug container to pod ${pod} in namespace ${namespace}`,
@@ -76,10 +84,10 @@ async function forPod(
   }
 }
 
-function forNode(target: Extract<DebugTarget, { kind: 'node' }>, random: () => number): Draft {
+function draftNodeDebug(target: Extract<DebugTarget, { kind: 'node' }>, random: () => number): Draft {
   const { namespace, node } = target
-  const name = uniqueName(`node-debugger-${node}`, random)
-  const object = nodePod(target, name)
+  const name = generateName(`node-debugger-${node}`, random)
+  const object = buildNodeDebugPod(target, name)
   return {
     ...{ target, namespace, pod: name, name, container: nodeContainer, object },
     purpose: `create a debug pod on node ${node} in namespace ${namespace}`,
@@ -102,29 +110,29 @@ async function dryRun(
 ): Promise<Pick<DebugPlan, 'result' | 'warnings' | 'problem'>> {
   const query = { ...write.query, dryRun: 'All' }
   try {
-    const answer = await session.request({ ...write, query, purpose, signal, whenThrottled: 'fail' })
-    const made = await answer.json()
-    return { result: shown(made, target, name), warnings: answer.warnings }
+    const response = await session.request({ ...write, query, purpose, signal, whenThrottled: 'fail' })
+    const result = await response.json()
+    return { result: toPreview(result, target, name), warnings: response.warnings }
   } catch (error) {
     if (!isAppError(error) || signal.aborted) throw error
-    return { result: null, ...problemOf(error.body) }
+    return { result: null, ...toFailure(error.body) }
   }
 }
 
-function problemOf(problem: AppErrorBody): Pick<DebugPlan, 'warnings' | 'problem'> {
+function toFailure(problem: AppErrorBody): Pick<DebugPlan, 'warnings' | 'problem'> {
   return { warnings: problem.warnings ?? [], problem }
 }
 
 /** Returns only the added container for an existing Pod, or the new Pod without managedFields. */
-function shown(made: unknown, target: DebugTarget, name: string): unknown {
-  if (typeof made !== 'object' || made === null) return made
+function toPreview(result: unknown, target: DebugTarget, name: string): unknown {
+  if (typeof result !== 'object' || result === null) return result
   if (target.kind === 'container') {
-    const { spec } = made as { readonly spec?: { readonly ephemeralContainers?: unknown } }
+    const { spec } = result as { readonly spec?: { readonly ephemeralContainers?: unknown } }
     const all = Array.isArray(spec?.ephemeralContainers) ? (spec.ephemeralContainers as unknown[]) : []
-    const added = all.filter(one => (one as { readonly name?: unknown } | null)?.name === name)
+    const added = all.filter(container => (container as { readonly name?: unknown } | null)?.name === name)
     return { spec: { ephemeralContainers: added } }
   }
-  const { metadata, ...rest } = made as { readonly metadata?: Readonly<Record<string, unknown>> }
-  const { managedFields: _owners, ...kept } = metadata ?? {}
-  return { ...rest, metadata: kept }
+  const { metadata, ...rest } = result as { readonly metadata?: Readonly<Record<string, unknown>> }
+  const { managedFields: _managedFields, ...otherMetadata } = metadata ?? {}
+  return { ...rest, metadata: otherMetadata }
 }

@@ -1,14 +1,14 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
-import { type Pod, type PodPlace, readPod, stateOf, waitingInWords } from '../pod.ts'
+import { describeWaiting, type Pod, type PodRef, readPod, stateOf } from '../pod.ts'
 
 /** Long enough to pull an image of several hundred megabytes. */
-const patienceMillis = 120_000
-const pauseMillis = 400
+const timeoutMs = 120_000
+const pollIntervalMs = 400
 
 /** Waiting reasons that mean the container will not start without a change. */
-const hopeless = new Set([
+const fatalReasons = new Set([
   'ImagePullBackOff',
   'InvalidImageName',
   'ErrImageNeverPull',
@@ -18,12 +18,12 @@ const hopeless = new Set([
   'CrashLoopBackOff',
 ])
 
-interface Waiting {
+interface WaitOptions {
   readonly api: ApiClient
-  readonly place: PodPlace
+  readonly ref: PodRef
   readonly container: string
   readonly clock: Clock
-  readonly report: (progress: string) => void
+  readonly onProgress: (progress: string) => void
   readonly signal: AbortSignal
 }
 
@@ -31,44 +31,51 @@ interface Waiting {
  * Waits up to two minutes for a container to run.
  * @throws AppError with the kubelet's reason if it cannot start, or `ContainerEnded` if it has exited
  */
-export async function waitRunning({ api, place, container, clock, report, signal }: Waiting): Promise<Pod> {
-  const until = clock.elapsed() + patienceMillis
-  let said = ''
+export async function waitUntilRunning({
+  api,
+  ref,
+  container,
+  clock,
+  onProgress,
+  signal,
+}: WaitOptions): Promise<Pod> {
+  const deadline = clock.elapsed() + timeoutMs
+  let lastMessage = ''
   for (;;) {
-    const pod = await readPod(api, place, signal)
-    const problem = whyHopeless(pod, container)
+    const pod = await readPod(api, ref, signal)
+    const problem = findFatalError(pod, container)
     if (problem !== null) throw new AppError(problem)
     const { running, waiting } = stateOf(pod, container)
     if (running !== undefined) return pod
-    const { message, causes } = waitingInWords(
-      `Container ${container} of Pod ${place.pod}`,
+    const { message, causes } = describeWaiting(
+      `Container ${container} of Pod ${ref.pod}`,
       waiting ?? { reason: '', message: '' },
     )
-    if (message !== said) report(message)
-    said = message
-    if (clock.elapsed() > until) throw new AppError(tooLate(message, causes))
+    if (message !== lastMessage) onProgress(message)
+    lastMessage = message
+    if (clock.elapsed() > deadline) throw new AppError(timeoutError(message, causes))
     await pause(clock, signal)
   }
 }
 
-function whyHopeless(pod: Pod, container: string): AppErrorBody | null {
-  const who = `Container ${container} of Pod ${pod.metadata.name}`
+function findFatalError(pod: Pod, container: string): AppErrorBody | null {
+  const subject = `Container ${container} of Pod ${pod.metadata.name}`
   const { waiting, terminated } = stateOf(pod, container)
   if (terminated !== undefined) {
-    const message = `${who} exited with code ${terminated.exitCode} before the terminal connected.`
+    const message = `${subject} exited with code ${terminated.exitCode} before the terminal connected.`
     return { kind: 'gone', reason: 'ContainerEnded', message, ...causesOf(terminated.message) }
   }
-  if (waiting !== undefined && hopeless.has(waiting.reason)) {
-    const message = `${who} cannot start: ${waiting.reason}.`
+  if (waiting !== undefined && fatalReasons.has(waiting.reason)) {
+    const message = `${subject} cannot start: ${waiting.reason}.`
     return { kind: 'invalid', reason: waiting.reason, message, ...causesOf(waiting.message) }
   }
   if (pod.status.phase !== 'Failed') return null
   const { reason, message } = pod.status
-  const why = reason === '' ? '' : `: ${reason}`
+  const suffix = reason === '' ? '' : `: ${reason}`
   return {
     kind: 'invalid',
     reason: 'PodFailed',
-    message: `Pod ${pod.metadata.name} has failed${why}.`,
+    message: `Pod ${pod.metadata.name} has failed${suffix}.`,
     ...causesOf(message),
   }
 }
@@ -77,7 +84,7 @@ function causesOf(message: string): Pick<AppErrorBody, 'causes'> {
   return message === '' ? {} : { causes: [message] }
 }
 
-function tooLate(message: string, causes: readonly string[] | undefined): AppErrorBody {
+function timeoutError(message: string, causes: readonly string[] | undefined): AppErrorBody {
   return {
     kind: 'unreachable',
     reason: 'NotStarted',
@@ -89,7 +96,7 @@ function tooLate(message: string, causes: readonly string[] | undefined): AppErr
 async function pause(clock: Clock, signal: AbortSignal): Promise<void> {
   signal.throwIfAborted()
   const { promise, resolve, reject } = Promise.withResolvers<void>()
-  const timer = clock.after(pauseMillis, resolve)
+  const timer = clock.after(pollIntervalMs, resolve)
   const abort = (): void => reject(signal.reason)
   signal.addEventListener('abort', abort, { once: true })
   try {

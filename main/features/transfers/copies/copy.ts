@@ -1,15 +1,15 @@
 import { AppError, isAppError } from '#shared/errors/index.ts'
-import type { LocalPlaces } from '../local/paths.ts'
+import type { LocalPaths } from '../local/paths.ts'
 import type { Container } from '../remote/command.ts'
 import type { TarError } from '../remote/tarErrors.ts'
 
-export interface Copy {
+export interface CopyRequest {
   readonly container: Container
   /** An absolute container or local path. Local paths may start with `~/`. */
   readonly source: string
   readonly destination: string
-  readonly mayOverwrite: boolean
-  readonly places: LocalPlaces
+  readonly overwrite: boolean
+  readonly localPaths: LocalPaths
   readonly signal: AbortSignal
   readonly progress: Progress
 }
@@ -21,27 +21,27 @@ export interface Progress {
   readonly onBytes: (bytes: number) => void
   /** Called for each copied file, folder or link. */
   readonly onEntry: () => void
-  readonly onRefused: (path: string, why: string) => void
+  readonly onSkipped: (path: string, reason: string) => void
 }
 
 /** Converts local file system errors to AppErrors. */
-export async function onThisMachine<T>(work: () => Promise<T>): Promise<T> {
+export async function wrapLocalErrors<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work()
   } catch (error) {
-    throw localFailure(error)
+    throw toLocalError(error)
   }
 }
 
-export function localFailure(error: unknown): unknown {
+export function toLocalError(error: unknown): unknown {
   const { code } = error as NodeJS.ErrnoException
   if (isAppError(error) || code === undefined) return error
   const kind = code === 'EACCES' || code === 'EPERM' ? 'denied' : 'badConfig'
-  const message = `Local file error: ${words[code] ?? `${(error as Error).message}.`}`
+  const message = `Local file error: ${messagesByCode[code] ?? `${(error as Error).message}.`}`
   return new AppError({ kind, message }, { cause: error })
 }
 
-const words: Readonly<Record<string, string>> = {
+const messagesByCode: Readonly<Record<string, string>> = {
   ENOSPC: 'the disk is full.',
   EDQUOT: 'disk quota exceeded.',
   EROFS: 'the file system is read-only.',
@@ -51,14 +51,14 @@ const words: Readonly<Record<string, string>> = {
 }
 
 /** Builds the error for a command that failed in the container. */
-export function remoteFailure(
-  { container }: Pick<Copy, 'container'>,
-  doing: string,
+export function commandError(
+  { container }: Pick<CopyRequest, 'container'>,
+  action: string,
   { code, errors }: { readonly code: number; readonly errors: readonly TarError[] },
 ): AppError {
-  const isFull = errors.some(({ why }) => /no space left/i.test(why))
-  const isDenied = errors.some(({ why }) => /permission denied|read-only file system/i.test(why))
-  const why = isFull
+  const isFull = errors.some(({ reason }) => /no space left/i.test(reason))
+  const isDenied = errors.some(({ reason }) => /permission denied|read-only file system/i.test(reason))
+  const reason = isFull
     ? "The container's disk is full."
     : isDenied
       ? "Permission denied for the container's user."
@@ -67,26 +67,32 @@ export function remoteFailure(
     kind: isDenied ? 'denied' : 'serverFault',
     context: container.session.context,
     resource: `pod ${container.pod} in namespace ${container.namespace}`,
-    message: `${doing} in container ${container.container} failed. ${why}`,
-    causes: errors.slice(0, 8).map(({ path, why: said }) => (path === '' ? said : `${path}: ${said}`)),
+    message: `${action} in container ${container.container} failed. ${reason}`,
+    causes: errors
+      .slice(0, 8)
+      .map(({ path, reason: detail }) => (path === '' ? detail : `${path}: ${detail}`)),
   })
 }
 
-export function wrongPath({ container }: Pick<Copy, 'container'>, path: string, what: string): AppError {
+export function invalidPathError(
+  { container }: Pick<CopyRequest, 'container'>,
+  path: string,
+  problem: string,
+): AppError {
   return new AppError({
     kind: 'invalid',
     context: container.session.context,
-    message: `“${path}” in container ${container.container} ${what}.`,
+    message: `“${path}” in container ${container.container} ${problem}.`,
   })
 }
 
-export function alreadyInContainer(copy: Pick<Copy, 'container'>, path: string): AppError {
-  const { body } = wrongPath(copy, path, 'already exists. Choose another name, or overwrite it')
+export function remoteExistsError(copy: Pick<CopyRequest, 'container'>, path: string): AppError {
+  const { body } = invalidPathError(copy, path, 'already exists. Choose another name, or overwrite it')
   return new AppError({ ...body, kind: 'conflict', reason: 'AlreadyExists' })
 }
 
-export function otherKindInContainer(copy: Pick<Copy, 'container'>, path: string): AppError {
-  const { body } = wrongPath(
+export function remoteTypeMismatchError(copy: Pick<CopyRequest, 'container'>, path: string): AppError {
+  const { body } = invalidPathError(
     copy,
     path,
     'already exists, and a file and a folder cannot overwrite each other',

@@ -3,141 +3,154 @@ import type { Stats } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import path, { posix } from 'node:path'
 import type { RemoteProcess } from '#main/cluster/channels/remoteProcess.ts'
-import { localPath } from '#main/platform/files/localPath.ts'
+import { resolveLocalPath } from '#main/platform/files/localPath.ts'
 import { AppError } from '#shared/errors/index.ts'
-import { bytesOfFile, sizeOfTree, tarOfTree } from '../local/tree.ts'
-import { begin, errorsOf, run } from '../remote/command.ts'
-import { type Looked, look } from '../remote/look.ts'
-import { noShell, noTar } from '../remote/missing.ts'
-import { tarErrors } from '../remote/tarErrors.ts'
+import { measureTree, packTree, streamFile } from '../local/tree.ts'
+import { readStderr, runCommand, startCommand } from '../remote/command.ts'
+import { probePaths, type RemotePathInfo } from '../remote/look.ts'
+import { noShellError, noTarError } from '../remote/missing.ts'
+import { parseTarErrors } from '../remote/tarErrors.ts'
 import {
-  alreadyInContainer,
-  type Copy,
-  localFailure,
-  onThisMachine,
-  otherKindInContainer,
-  remoteFailure,
-  wrongPath,
+  type CopyRequest,
+  commandError,
+  invalidPathError,
+  remoteExistsError,
+  remoteTypeMismatchError,
+  toLocalError,
+  wrapLocalErrors,
 } from './copy.ts'
-import { withoutDraft } from './draft.ts'
+import { cleanUpFailedUpload } from './draft.ts'
 
 /** Name of the uploaded file or folder inside the staging folder. */
-const inner = 'copy'
+const stagedName = 'copy'
 
-const receiveTar = `
+const receiveTarScript = `
 mkdir -m 700 -- "$1" || exit 70
 tar xf - -C "$1"
 code=$?
 if [ "$code" != 0 ]; then rm -rf -- "$1"; fi
 exit "$code"`
-const receiveFile = `
+const receiveFileScript = `
 mkdir -m 700 -- "$1" || exit 70
-cat > "$1/${inner}" || exit 71
-chmod "$2" "$1/${inner}"`
+cat > "$1/${stagedName}" || exit 71
+chmod "$2" "$1/${stagedName}"`
 
 /**
  * Moves the upload into place, merging into an existing folder. Exits with 17 if the destination exists, or
  * 18 on a file/folder mismatch.
  */
-const place = `
+const moveScript = `
 draft=$1 final=$2 may=$3
 if [ -e "$final" ] || [ -L "$final" ]; then
   if [ "$may" != yes ]; then exit 17; fi
   if [ -d "$final" ]; then
-    if [ ! -d "$draft/${inner}" ]; then exit 18; fi
-    cp -R -P -f "$draft/${inner}/." "$final/" && rm -rf -- "$draft"
+    if [ ! -d "$draft/${stagedName}" ]; then exit 18; fi
+    cp -R -P -f "$draft/${stagedName}/." "$final/" && rm -rf -- "$draft"
     exit
   fi
-  if [ -d "$draft/${inner}" ]; then exit 18; fi
+  if [ -d "$draft/${stagedName}" ]; then exit 18; fi
 fi
-mv -f -- "$draft/${inner}" "$final" && rm -rf -- "$draft"`
+mv -f -- "$draft/${stagedName}" "$final" && rm -rf -- "$draft"`
 
 /**
  * Uploads into a staging folder next to the destination, then moves the result into place.
  * @throws AppError
  */
-export async function copyToContainer(copy: Copy): Promise<void> {
-  const { container, places, progress, signal } = copy
-  const source = localPath(copy.source, places.home)
-  const status = await statusOf(source)
-  const { final, hasTar } = await target(copy, path.basename(source), status)
-  progress.onPaths({ source, destination: final })
-  progress.onTotal(await onThisMachine(() => sizeOfTree(source, signal)))
-  const draft = posix.join(posix.dirname(final), `.gatehouse-${randomBytes(6).toString('hex')}`)
+export async function copyToContainer(copy: CopyRequest): Promise<void> {
+  const { container, localPaths, progress, signal } = copy
+  const source = resolveLocalPath(copy.source, localPaths.home)
+  const stats = await statSource(source)
+  const { finalPath, hasTar } = await resolveDestination(copy, path.basename(source), stats)
+  progress.onPaths({ source, destination: finalPath })
+  progress.onTotal(await wrapLocalErrors(() => measureTree(source, signal)))
+  const stagingDir = posix.join(posix.dirname(finalPath), `.gatehouse-${randomBytes(6).toString('hex')}`)
   try {
-    await send(draft, source, { copy, hasTar, status })
+    await upload(stagingDir, source, { copy, hasTar, stats })
     signal.throwIfAborted()
-    await finish(draft, final, copy)
+    await moveIntoPlace(stagingDir, finalPath, copy)
   } catch (error) {
-    throw await withoutDraft(container, draft, error)
+    throw await cleanUpFailedUpload(container, stagingDir, error)
   }
 }
 
 /** Like `cp`, copies into the destination if it is a folder. */
-async function target(copy: Copy, name: string, status: Stats) {
-  const { container, destination, signal, mayOverwrite } = copy
+async function resolveDestination(copy: CopyRequest, name: string, stats: Stats) {
+  const { container, destination, signal, overwrite } = copy
   const parent = posix.dirname(destination)
-  const within = posix.join(destination, name)
-  const found = await look(container, [destination, parent, within], signal)
-  if (found === null) throw noShell(container, 'upload files')
-  if (status.isDirectory() && !found.hasTar) throw noTar(container)
-  const [atDestination, atParent, atWithin] = found.paths as [Looked, Looked, Looked]
-  const isInto = atDestination.kind === 'folder'
-  const [folder, folderPath] = isInto ? [atDestination, destination] : [atParent, parent]
-  const [there, final] = isInto ? [atWithin, within] : [atDestination, posix.normalize(destination)]
-  if (folder.kind !== 'folder' || (destination.endsWith('/') && !isInto))
-    throw wrongPath(
+  const childPath = posix.join(destination, name)
+  const probe = await probePaths(container, [destination, parent, childPath], signal)
+  if (probe === null) throw noShellError(container, 'upload files')
+  if (stats.isDirectory() && !probe.hasTar) throw noTarError(container)
+  const [destinationInfo, parentInfo, childInfo] = probe.paths as [
+    RemotePathInfo,
+    RemotePathInfo,
+    RemotePathInfo,
+  ]
+  const isFolderDestination = destinationInfo.kind === 'folder'
+  const [folder, folderPath] = isFolderDestination ? [destinationInfo, destination] : [parentInfo, parent]
+  const [existing, finalPath] = isFolderDestination
+    ? [childInfo, childPath]
+    : [destinationInfo, posix.normalize(destination)]
+  if (folder.kind !== 'folder' || (destination.endsWith('/') && !isFolderDestination))
+    throw invalidPathError(
       copy,
-      isInto ? folderPath : parent,
+      isFolderDestination ? folderPath : parent,
       'is not a folder. Create it first, or choose another path',
     )
-  if (!folder.mayWrite) throw wrongPath(copy, folderPath, 'is not writable by the container’s user')
-  if (there.kind !== 'nothing' && !mayOverwrite) throw alreadyInContainer(copy, final)
-  if (there.kind !== 'nothing' && (there.kind === 'folder') !== status.isDirectory())
-    throw otherKindInContainer(copy, final)
-  return { final, hasTar: found.hasTar }
+  if (!folder.isWritable) throw invalidPathError(copy, folderPath, 'is not writable by the container’s user')
+  if (existing.kind !== 'nothing' && !overwrite) throw remoteExistsError(copy, finalPath)
+  if (existing.kind !== 'nothing' && (existing.kind === 'folder') !== stats.isDirectory())
+    throw remoteTypeMismatchError(copy, finalPath)
+  return { finalPath, hasTar: probe.hasTar }
 }
 
-interface Sending {
-  readonly copy: Copy
+interface UploadOptions {
+  readonly copy: CopyRequest
   readonly hasTar: boolean
-  readonly status: Stats
+  readonly stats: Stats
 }
 
-async function send(draft: string, source: string, { copy, hasTar, status }: Sending): Promise<void> {
+async function upload(
+  stagingDir: string,
+  source: string,
+  { copy, hasTar, stats }: UploadOptions,
+): Promise<void> {
   const { container, signal, progress } = copy
-  const rights = status.mode & 0o100 ? '755' : '644'
-  const [script, ...more] = hasTar ? [receiveTar] : [receiveFile, rights]
-  const process = await begin(container, ['sh', '-c', script, 'sh', draft, ...more], {
+  const mode = stats.mode & 0o100 ? '755' : '644'
+  const [script, ...args] = hasTar ? [receiveTarScript] : [receiveFileScript, mode]
+  const process = await startCommand(container, ['sh', '-c', script, 'sh', stagingDir, ...args], {
     signal,
     hasInput: true,
   })
   const content = hasTar
-    ? tarOfTree(source, { as: inner, signal, ...progress })
-    : bytesOfFile(source, { signal, ...progress })
+    ? packTree(source, { rootName: stagedName, signal, ...progress })
+    : streamFile(source, { signal, ...progress })
   try {
-    const [poured, ended] = await Promise.allSettled([pour(content, process), process.exit])
+    const [writeResult, exitResult] = await Promise.allSettled([writeToStdin(content, process), process.exit])
     signal.throwIfAborted()
-    if (poured.status === 'rejected') throw poured.reason
-    if (ended.status === 'rejected') throw ended.reason
-    const { code } = ended.value
-    if (code !== 0 || !poured.value)
-      throw remoteFailure(copy, 'Writing the copy', { code, errors: tarErrors(await errorsOf(process)) })
+    if (writeResult.status === 'rejected') throw writeResult.reason
+    if (exitResult.status === 'rejected') throw exitResult.reason
+    const { code } = exitResult.value
+    if (code !== 0 || !writeResult.value)
+      throw commandError(copy, 'Writing the copy', {
+        code,
+        errors: parseTarErrors(await readStderr(process)),
+      })
   } finally {
     process.close()
   }
 }
 
 /** Returns false if the process stopped accepting input. Its exit status has the reason. */
-async function pour(content: AsyncIterable<Uint8Array>, process: RemoteProcess): Promise<boolean> {
+async function writeToStdin(content: AsyncIterable<Uint8Array>, process: RemoteProcess): Promise<boolean> {
   try {
-    return await onThisMachine(async () => {
+    return await wrapLocalErrors(async () => {
       for await (const bytes of content) {
-        const isTaken = await process.write(bytes).then(
+        const isWritten = await process.write(bytes).then(
           () => true,
           () => false,
         )
-        if (!isTaken) return false
+        if (!isWritten) return false
       }
       await process.endInput()
       return true
@@ -149,20 +162,24 @@ async function pour(content: AsyncIterable<Uint8Array>, process: RemoteProcess):
   }
 }
 
-async function statusOf(source: string): Promise<Stats> {
-  const status = await stat(source).catch((error: NodeJS.ErrnoException) => {
-    if (error.code !== 'ENOENT' && error.code !== 'ENOTDIR') throw localFailure(error)
+async function statSource(source: string): Promise<Stats> {
+  const stats = await stat(source).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'ENOENT' && error.code !== 'ENOTDIR') throw toLocalError(error)
     throw new AppError({ kind: 'invalid', message: `The local path “${source}” does not exist.` })
   })
-  if (status.isFile() || status.isDirectory()) return status
+  if (stats.isFile() || stats.isDirectory()) return stats
   throw new AppError({ kind: 'invalid', message: `“${source}” is neither a file nor a folder.` })
 }
 
-async function finish(draft: string, final: string, copy: Copy): Promise<void> {
-  const may = copy.mayOverwrite ? 'yes' : 'no'
+async function moveIntoPlace(stagingDir: string, finalPath: string, copy: CopyRequest): Promise<void> {
+  const overwriteArg = copy.overwrite ? 'yes' : 'no'
   const { signal, container } = copy
-  const { code, errors } = await run(container, ['sh', '-c', place, 'sh', draft, final, may], { signal })
-  if (code === 17) throw alreadyInContainer(copy, final)
-  if (code === 18) throw otherKindInContainer(copy, final)
-  if (code !== 0) throw remoteFailure(copy, 'Renaming the copy', { code, errors: tarErrors(errors) })
+  const { code, errors } = await runCommand(
+    container,
+    ['sh', '-c', moveScript, 'sh', stagingDir, finalPath, overwriteArg],
+    { signal },
+  )
+  if (code === 17) throw remoteExistsError(copy, finalPath)
+  if (code === 18) throw remoteTypeMismatchError(copy, finalPath)
+  if (code !== 0) throw commandError(copy, 'Renaming the copy', { code, errors: parseTarErrors(errors) })
 }

@@ -13,9 +13,9 @@ import {
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { localPath } from '#main/platform/files/localPath.ts'
-import { localTarget } from './paths.ts'
-import { sizeOfTree, tarOfTree } from './tree.ts'
+import { resolveLocalPath } from '#main/platform/files/localPath.ts'
+import { resolveLocalTarget } from './paths.ts'
+import { measureTree, packTree } from './tree.ts'
 
 let home: string
 beforeEach(() => {
@@ -27,23 +27,25 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(home, { recursive: true, force: true }))
 
-const target = (written: string, name = 'app', mayOverwrite = false) =>
-  localTarget(written, name, {
-    mayOverwrite,
-    places: {
+const target = (input: string, name = 'app', overwrite = false) =>
+  resolveLocalTarget(input, name, {
+    overwrite,
+    localPaths: {
       home,
-      guarded: () =>
-        ['.kube', '.config/gatehouse', 'copies/other.kubeconfig'].map(each => path.join(home, each)),
+      getGuardedPaths: () =>
+        ['.kube', '.config/gatehouse', 'copies/other.kubeconfig'].map(relativePath =>
+          path.join(home, relativePath),
+        ),
     },
   })
 
-it.each(['copies', './copies', '../copies', '', '~copies/x', 'a\0b'])('rejects the path “%s”', written => {
-  expect(() => localPath(written, '/home/me')).toThrow('is not an absolute path')
+it.each(['copies', './copies', '../copies', '', '~copies/x', 'a\0b'])('rejects the path “%s”', input => {
+  expect(() => resolveLocalPath(input, '/home/me')).toThrow('is not an absolute path')
 })
 
 it('expands ~ to the home folder', () => {
-  expect(localPath('~/a', '/home/$&')).toBe(path.normalize('/home/$&/a'))
-  expect(localPath('~', '/home/me')).toBe(path.normalize('/home/me'))
+  expect(resolveLocalPath('~/a', '/home/$&')).toBe(path.normalize('/home/$&/a'))
+  expect(resolveLocalPath('~', '/home/me')).toBe(path.normalize('/home/me'))
 })
 
 describe('resolveLocalTarget', () => {
@@ -70,10 +72,10 @@ describe('resolveLocalTarget', () => {
     '~/copies/other.kubeconfig',
     '~/kube-link',
     '~/.config',
-  ])('rejects the guarded path %s even with overwrite', async written => {
+  ])('rejects the guarded path %s even with overwrite', async input => {
     symlinkSync(path.join(home, '.kube'), path.join(home, 'kube-link'), 'junction')
     mkdirSync(path.join(home, '.KUBE'), { recursive: true })
-    await expect(target(written, written === '~/.config' ? 'gatehouse' : 'config', true)).rejects.toThrow(
+    await expect(target(input, input === '~/.config' ? 'gatehouse' : 'config', true)).rejects.toThrow(
       'contains Gatehouse settings or a kubeconfig',
     )
   })
@@ -81,24 +83,24 @@ describe('resolveLocalTarget', () => {
 
 describe.skipIf(process.platform === 'win32')('packTree', () => {
   it('packs files, folders and symlinks, and reports skipped entries', async () => {
-    const top = path.join(home, 'copies')
-    mkdirSync(path.join(top, 'inner'))
-    writeFileSync(path.join(top, 'inner/file'), 'x'.repeat(100_000))
-    symlinkSync('/etc/passwd', path.join(top, 'link'))
-    execFileSync('mkfifo', [path.join(top, 'pipe')])
-    symlinkSync(top, path.join(home, 'copies-link'))
-    const refused: string[] = []
+    const root = path.join(home, 'copies')
+    mkdirSync(path.join(root, 'inner'))
+    writeFileSync(path.join(root, 'inner/file'), 'x'.repeat(100_000))
+    symlinkSync('/etc/passwd', path.join(root, 'link'))
+    execFileSync('mkfifo', [path.join(root, 'pipe')])
+    symlinkSync(root, path.join(home, 'copies-link'))
+    const skipped: string[] = []
     const options = {
-      as: 'copy',
+      rootName: 'copy',
       signal: new AbortController().signal,
       onBytes: () => undefined,
       onEntry: () => undefined,
-      onRefused: (at: string, why: string) => void refused.push(`${at}: ${why}`),
+      onSkipped: (entryPath: string, reason: string) => void skipped.push(`${entryPath}: ${reason}`),
     }
     const chunks: Uint8Array[] = []
-    for await (const chunk of tarOfTree(path.join(home, 'copies-link'), options)) chunks.push(chunk)
+    for await (const chunk of packTree(path.join(home, 'copies-link'), options)) chunks.push(chunk)
     execFileSync('tar', ['xf', '-', '-C', home], { input: Buffer.concat(chunks) })
-    rmSync(path.join(top, 'pipe'))
+    rmSync(path.join(root, 'pipe'))
     const copy = path.join(home, 'copy')
     expect(readdirSync(copy, { recursive: true }).sort()).toEqual([
       'inner',
@@ -107,9 +109,9 @@ describe.skipIf(process.platform === 'win32')('packTree', () => {
       'other.kubeconfig',
     ])
     for (const name of ['inner/file', 'other.kubeconfig'])
-      expect(readFileSync(path.join(copy, name), 'utf8')).toBe(readFileSync(path.join(top, name), 'utf8'))
+      expect(readFileSync(path.join(copy, name), 'utf8')).toBe(readFileSync(path.join(root, name), 'utf8'))
     expect(readlinkSync(path.join(copy, 'link'))).toBe('/etc/passwd')
-    expect(refused).toEqual(['pipe: Devices, pipes and sockets are not copied.'])
-    expect(await sizeOfTree(top, options.signal)).toBe(100_000 + 'kubeconfig'.length)
+    expect(skipped).toEqual(['pipe: Devices, pipes and sockets are not copied.'])
+    expect(await measureTree(root, options.signal)).toBe(100_000 + 'kubeconfig'.length)
   })
 })

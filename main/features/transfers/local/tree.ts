@@ -4,53 +4,58 @@ import path from 'node:path'
 import { tarEnd, tarHeader, tarPadding } from '../tar/writer.ts'
 
 /** Reports a skipped or altered entry, by its path relative to the root. */
-type OnRefused = (path: string, why: string) => void
+type OnSkipped = (path: string, reason: string) => void
 
-interface Found {
+interface TreeEntry {
   readonly file: string
   /** Empty for the root. */
-  readonly at: string
-  readonly status: Stats
+  readonly relativePath: string
+  readonly stats: Stats
 }
 
 const chunkBytes = 64 * 1024
 
 /** Returns the total size in bytes of a file or folder. */
-export async function sizeOfTree(top: string, signal: AbortSignal): Promise<number> {
+export async function measureTree(root: string, signal: AbortSignal): Promise<number> {
   let size = 0
-  for await (const { status } of walk(top, signal)) if (status.isFile()) size += status.size
+  for await (const { stats } of walk(root, signal)) if (stats.isFile()) size += stats.size
   return size
 }
 
 export interface TreeOptions {
   /** Name of the root entry in the archive. */
-  readonly as: string
+  readonly rootName: string
   readonly signal: AbortSignal
   readonly onBytes: (bytes: number) => void
   readonly onEntry: () => void
-  readonly onRefused: OnRefused
+  readonly onSkipped: OnSkipped
 }
 
 /** Streams a file or folder as a tar. Only a symlink at the root is followed. */
-export async function* tarOfTree(top: string, options: TreeOptions): AsyncGenerator<Uint8Array> {
-  const { as, signal, onEntry, onRefused } = options
-  for await (const found of walk(top, signal, onRefused)) {
-    const { file, at, status } = found
-    const head = {
-      path: at === '' ? as : `${as}/${at}`,
+export async function* packTree(root: string, options: TreeOptions): AsyncGenerator<Uint8Array> {
+  const { rootName, signal, onEntry, onSkipped } = options
+  for await (const entry of walk(root, signal, onSkipped)) {
+    const { file, relativePath, stats } = entry
+    const headerFields = {
+      path: relativePath === '' ? rootName : `${rootName}/${relativePath}`,
       target: '',
-      mode: status.mode,
-      modified: status.mtimeMs,
+      mode: stats.mode,
+      modified: stats.mtimeMs,
     }
-    if (status.isDirectory()) yield tarHeader({ ...head, type: 'folder', size: 0 })
-    else if (status.isSymbolicLink())
-      yield tarHeader({ ...head, type: 'symlink', target: await readlink(file), size: 0 })
-    else if (status.isFile()) {
-      const handle = await openFile(found, onRefused)
+    if (stats.isDirectory()) yield tarHeader({ ...headerFields, type: 'folder', size: 0 })
+    else if (stats.isSymbolicLink())
+      yield tarHeader({ ...headerFields, type: 'symlink', target: await readlink(file), size: 0 })
+    else if (stats.isFile()) {
+      const handle = await openFile(entry, onSkipped)
       if (handle === null) continue
-      yield* contentOf(handle, size => tarHeader({ ...head, type: 'file', size }), at, options)
+      yield* packFile(
+        handle,
+        size => tarHeader({ ...headerFields, type: 'file', size }),
+        relativePath,
+        options,
+      )
     } else {
-      onRefused(at, 'Devices, pipes and sockets are not copied.')
+      onSkipped(relativePath, 'Devices, pipes and sockets are not copied.')
       continue
     }
     onEntry()
@@ -59,35 +64,37 @@ export async function* tarOfTree(top: string, options: TreeOptions): AsyncGenera
 }
 
 /** Walks in pre-order, keeping one directory handle open per level. */
-async function* walk(top: string, signal: AbortSignal, onRefused?: OnRefused): AsyncGenerator<Found> {
-  const visit = async function* (file: string, at: string): AsyncGenerator<Found> {
+async function* walk(root: string, signal: AbortSignal, onSkipped?: OnSkipped): AsyncGenerator<TreeEntry> {
+  const visit = async function* (file: string, relativePath: string): AsyncGenerator<TreeEntry> {
     signal.throwIfAborted()
-    const status = at === '' ? await stat(file) : await tried(() => lstat(file), at, onRefused)
-    if (status === null) return
-    yield { file, at, status }
-    if (!status.isDirectory()) return
-    const folder = await tried(() => opendir(file), at, onRefused)
+    const stats =
+      relativePath === '' ? await stat(file) : await skipOnError(() => lstat(file), relativePath, onSkipped)
+    if (stats === null) return
+    yield { file, relativePath, stats }
+    if (!stats.isDirectory()) return
+    const folder = await skipOnError(() => opendir(file), relativePath, onSkipped)
     if (folder === null) return
-    for await (const { name } of folder) yield* visit(path.join(file, name), path.posix.join(at, name))
+    for await (const { name } of folder)
+      yield* visit(path.join(file, name), path.posix.join(relativePath, name))
   }
-  yield* visit(top, '')
+  yield* visit(root, '')
 }
 
-async function openFile({ file, at }: Found, onRefused: OnRefused): Promise<FileHandle | null> {
+async function openFile({ file, relativePath }: TreeEntry, onSkipped: OnSkipped): Promise<FileHandle | null> {
   const { O_RDONLY } = constants
   // Avoid blocking if the file was replaced by a FIFO. Windows neither has nor needs this flag.
-  const noWait = (constants as { readonly O_NONBLOCK?: number }).O_NONBLOCK ?? 0
-  return await tried(() => open(file, O_RDONLY | noWait), at, onRefused)
+  const nonBlocking = (constants as { readonly O_NONBLOCK?: number }).O_NONBLOCK ?? 0
+  return await skipOnError(() => open(file, O_RDONLY | nonBlocking), relativePath, onSkipped)
 }
 
-export async function* bytesOfFile(
+export async function* streamFile(
   file: string,
-  options: Omit<TreeOptions, 'as'>,
+  options: Omit<TreeOptions, 'rootName'>,
 ): AsyncGenerator<Uint8Array> {
   const handle = await open(file)
   try {
     const { size } = await handle.stat()
-    yield* bytesOf(handle, { size, at: '' }, options)
+    yield* readChunks(handle, { size, relativePath: '' }, options)
     options.onEntry()
   } finally {
     await handle.close()
@@ -95,33 +102,33 @@ export async function* bytesOfFile(
 }
 
 /** Uses the size at open time, because the header precedes the content. */
-async function* contentOf(
+async function* packFile(
   handle: FileHandle,
   header: (size: number) => Uint8Array,
-  at: string,
+  relativePath: string,
   options: TreeOptions,
 ): AsyncGenerator<Uint8Array> {
   try {
     const { size } = await handle.stat()
     yield header(size)
-    yield* bytesOf(handle, { size, at }, options)
+    yield* readChunks(handle, { size, relativePath }, options)
     yield tarPadding(size)
   } finally {
     await handle.close()
   }
 }
 
-async function* bytesOf(
+async function* readChunks(
   handle: FileHandle,
-  { size, at }: { readonly size: number; readonly at: string },
-  { signal, onBytes, onRefused }: Omit<TreeOptions, 'as'>,
+  { size, relativePath }: { readonly size: number; readonly relativePath: string },
+  { signal, onBytes, onSkipped }: Omit<TreeOptions, 'rootName'>,
 ): AsyncGenerator<Uint8Array> {
   for (let position = 0; position < size; ) {
     signal.throwIfAborted()
     const chunk = Buffer.allocUnsafe(Math.min(chunkBytes, size - position))
     const { bytesRead } = await handle.read(chunk, 0, chunk.length, position)
     if (bytesRead === 0) {
-      onRefused(at, 'The file shrank during the copy, so its end was filled with zeros.')
+      onSkipped(relativePath, 'The file shrank during the copy, so its end was filled with zeros.')
       yield* zeros(size - position)
       return
     }
@@ -132,22 +139,23 @@ async function* bytesOf(
 }
 
 function* zeros(size: number): Generator<Uint8Array> {
-  for (let left = size; left > 0; left -= chunkBytes) yield Buffer.alloc(Math.min(left, chunkBytes))
+  for (let remaining = size; remaining > 0; remaining -= chunkBytes)
+    yield Buffer.alloc(Math.min(remaining, chunkBytes))
 }
 
 /** Reports a file system error and returns null. Errors at the root are thrown. */
-async function tried<T>(
-  act: () => Promise<T>,
-  at: string,
-  onRefused: OnRefused | undefined,
+async function skipOnError<T>(
+  action: () => Promise<T>,
+  relativePath: string,
+  onSkipped: OnSkipped | undefined,
 ): Promise<T | null> {
   try {
-    return await act()
+    return await action()
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
-    if (code === undefined || at === '') throw error
-    onRefused?.(
-      at,
+    if (code === undefined || relativePath === '') throw error
+    onSkipped?.(
+      relativePath,
       code === 'EACCES' ? 'Cannot read the file: permission denied.' : `Cannot read the file (${code}).`,
     )
     return null

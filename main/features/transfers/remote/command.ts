@@ -10,26 +10,26 @@ export interface Container {
   readonly container: string
 }
 
-export interface Ran {
+export interface CommandResult {
   readonly code: number
   readonly output: Buffer
   /** Standard error. Only the end is kept if it is long. */
   readonly errors: string
   /** Whether the output exceeded `maxBytes`, which closes the connection. */
-  readonly isCut: boolean
+  readonly isTruncated: boolean
 }
 
 export interface RunOptions {
   readonly signal: AbortSignal
   /** Output limit. Defaults to 64 KB. */
-  readonly most?: number
+  readonly maxBytes?: number
 }
 
 /**
  * Aborting the signal closes the connection.
  * @throws AppError
  */
-export function begin(
+export function startCommand(
   { session, namespace, pod, container }: Container,
   command: readonly string[],
   { signal, hasInput = false }: { readonly signal: AbortSignal; readonly hasInput?: boolean },
@@ -41,30 +41,30 @@ export function begin(
  * Runs a command to completion.
  * @throws AppError if it cannot start or the connection is lost
  */
-export async function run(
+export async function runCommand(
   container: Container,
   command: readonly string[],
   options: RunOptions,
-): Promise<Ran> {
-  const { signal, most = 64 * 1024 } = options
-  const process = await begin(container, command, { signal })
+): Promise<CommandResult> {
+  const { signal, maxBytes = 64 * 1024 } = options
+  const process = await startCommand(container, command, { signal })
   try {
     const chunks: Uint8Array[] = []
     let length = 0
     for await (const chunk of process.output) {
       chunks.push(chunk)
       length += chunk.byteLength
-      if (length > most) return { code: 0, output: Buffer.concat(chunks), errors: '', isCut: true }
+      if (length > maxBytes) return { code: 0, output: Buffer.concat(chunks), errors: '', isTruncated: true }
     }
     const { code } = await process.exit
-    return { code, output: Buffer.concat(chunks), errors: await errorsOf(process), isCut: false }
+    return { code, output: Buffer.concat(chunks), errors: await readStderr(process), isTruncated: false }
   } finally {
     process.close()
   }
 }
 
 /** Returns a finished process's standard error, without blank lines. */
-export async function errorsOf(process: RemoteProcess): Promise<string> {
+export async function readStderr(process: RemoteProcess): Promise<string> {
   const chunks: Uint8Array[] = []
   for await (const chunk of process.errors) chunks.push(chunk)
   const text = Buffer.concat(chunks).toString('utf8')
@@ -75,7 +75,7 @@ export async function errorsOf(process: RemoteProcess): Promise<string> {
 }
 
 /** Whether the command was not found or is not executable. */
-export function isMissing(error: unknown): error is AppError {
-  const missing = ['CommandNotFound', 'CommandNotRunnable']
-  return isAppError(error) && missing.includes(error.body.reason ?? '')
+export function isCommandUnavailable(error: unknown): error is AppError {
+  const reasons = ['CommandNotFound', 'CommandNotRunnable']
+  return isAppError(error) && reasons.includes(error.body.reason ?? '')
 }

@@ -1,11 +1,11 @@
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import type { ContainerFolder } from '#shared/ipc/index.ts'
-import { type Container, isMissing, type Ran, run } from './command.ts'
-import { mostFiles, readListing } from './listing.ts'
-import { noShell } from './missing.ts'
+import { type CommandResult, type Container, isCommandUnavailable, runCommand } from './command.ts'
+import { maxListedFiles, parseListing } from './listing.ts'
+import { noShellError } from './missing.ts'
 
 /** Enough for `maxListedFiles` entries with maximum-length names. */
-const mostBytes = 4 * 1024 * 1024
+const maxOutputBytes = 4 * 1024 * 1024
 
 /**
  * Uses GNU find if available, then `stat`, then shell tests, which give only the file type. Fields end with a
@@ -24,7 +24,7 @@ n=0
 for f in * .[!.]* ..?*; do
   if [ -e "$f" ] || [ -L "$f" ]; then
     n=$((n+1))
-    if [ "$n" -gt ${mostFiles + 1} ]; then break; fi
+    if [ "$n" -gt ${maxListedFiles + 1} ]; then break; fi
     set -- "$@" "$f"
   fi
 done
@@ -64,34 +64,47 @@ export async function readFolder(
   folder: string,
   signal: AbortSignal,
 ): Promise<ContainerFolder> {
-  const ran = await tried(container, folder, signal)
-  if (ran.output.length === 0)
-    throw ran.code === 127 ? noShell(container, 'list its files') : cannotList(container, folder, ran)
-  const { files, isWhole } = readListing(ran.output)
-  const sorted = files.slice(0, mostFiles).sort((a, b) => (a.name < b.name ? -1 : 1))
-  return { path: folder, files: sorted, isCut: files.length > mostFiles || ran.isCut || !isWhole }
-}
-
-async function tried(container: Container, folder: string, signal: AbortSignal) {
-  try {
-    return await run(container, ['sh', '-c', listingScript, 'sh', folder], { signal, most: mostBytes })
-  } catch (error) {
-    throw isMissing(error) ? noShell(container, 'list its files') : error
+  const result = await runListingScript(container, folder, signal)
+  if (result.output.length === 0)
+    throw result.code === 127
+      ? noShellError(container, 'list its files')
+      : listError(container, folder, result)
+  const { files, isComplete } = parseListing(result.output)
+  const sorted = files.slice(0, maxListedFiles).sort((a, b) => (a.name < b.name ? -1 : 1))
+  return {
+    path: folder,
+    files: sorted,
+    isTruncated: files.length > maxListedFiles || result.isTruncated || !isComplete,
   }
 }
 
-const reasons: Readonly<Record<number, readonly [AppErrorBody['kind'], string]>> = {
+async function runListingScript(container: Container, folder: string, signal: AbortSignal) {
+  try {
+    return await runCommand(container, ['sh', '-c', listingScript, 'sh', folder], {
+      signal,
+      maxBytes: maxOutputBytes,
+    })
+  } catch (error) {
+    throw isCommandUnavailable(error) ? noShellError(container, 'list its files') : error
+  }
+}
+
+const errorsByExitCode: Readonly<Record<number, readonly [AppErrorBody['kind'], string]>> = {
   20: ['gone', 'The folder does not exist, or the container’s user cannot access it.'],
   21: ['invalid', 'The path is not a folder.'],
   22: ['denied', 'Permission denied for the container’s user.'],
 }
 
-function cannotList({ session, container }: Container, folder: string, { code, errors }: Ran): AppError {
-  const [kind, why] = reasons[code] ?? ['serverFault', `The shell exited with code ${code}.`]
+function listError(
+  { session, container }: Container,
+  folder: string,
+  { code, errors }: CommandResult,
+): AppError {
+  const [kind, reason] = errorsByExitCode[code] ?? ['serverFault', `The shell exited with code ${code}.`]
   return new AppError({
     kind,
     context: session.context,
-    message: `Cannot list ${folder} in container ${container}. ${why}`,
+    message: `Cannot list ${folder} in container ${container}. ${reason}`,
     ...(errors === '' ? {} : { causes: errors.split('\n').slice(0, 5) }),
   })
 }

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { listingScript } from './folder.ts'
-import { mostFiles, readListing } from './listing.ts'
-import { tarErrors } from './tarErrors.ts'
+import { maxListedFiles, parseListing } from './listing.ts'
+import { parseTarErrors } from './tarErrors.ts'
 
 let folder: string
 let tools: string
@@ -14,21 +14,21 @@ beforeEach(() => {
   tools = mkdtempSync(path.join(tmpdir(), 'tools-'))
 })
 afterEach(() => {
-  for (const each of [folder, tools]) rmSync(each, { recursive: true, force: true })
+  for (const dir of [folder, tools]) rmSync(dir, { recursive: true, force: true })
 })
 
 /** Runs the script with only the given programs on PATH. */
-function listed(names: readonly string[]) {
+function runScript(names: readonly string[]) {
   for (const name of names)
     symlinkSync(execFileSync('which', [name]).toString().trim(), path.join(tools, name))
   const output = execFileSync('/bin/sh', ['-c', listingScript, 'sh', folder], {
     env: { PATH: tools },
     maxBuffer: 16 * 1024 * 1024,
   })
-  return { form: output.toString('latin1').split('\0')[0], ...readListing(output) }
+  return { form: output.toString('latin1').split('\0')[0], ...parseListing(output) }
 }
 
-const odd = [
+const unusualNames = [
   'plain',
   'two  words ',
   '-rf',
@@ -43,57 +43,58 @@ const odd = [
 ]
 
 describe.skipIf(process.platform !== 'linux')('listingScript', () => {
-  const means = [
+  const variants = [
     { form: 'find', programs: ['find'] },
     { form: 'stat', programs: ['stat', 'readlink'] },
     { form: 'test', programs: ['readlink'] },
   ]
-  it.each(means)('handles unusual file names with $form', ({ form, programs }) => {
-    for (const name of odd) {
+  it.each(variants)('handles unusual file names with $form', ({ form, programs }) => {
+    for (const name of unusualNames) {
       writeFileSync(path.join(folder, name), 'x'.repeat(7), { mode: 0o640 })
       utimesSync(path.join(folder, name), 1_700_000_000, 1_700_000_000)
     }
     mkdirSync(path.join(folder, 'inner'))
     symlinkSync('inner', path.join(folder, 'to\nfolder'))
     symlinkSync('a/b\nc', path.join(folder, 'nowhere'))
-    const found = listed(programs)
-    expect([found.form, found.isWhole]).toEqual([form, true])
-    const byName = new Map(found.files.map(file => [file.name, file]))
-    expect([...byName.keys()].sort()).toEqual([...odd, 'inner', 'to\nfolder', 'nowhere'].sort())
-    for (const name of odd) {
-      const told =
+    const listing = runScript(programs)
+    expect([listing.form, listing.isComplete]).toEqual([form, true])
+    const byName = new Map(listing.files.map(file => [file.name, file]))
+    expect([...byName.keys()].sort()).toEqual([...unusualNames, 'inner', 'to\nfolder', 'nowhere'].sort())
+    for (const name of unusualNames) {
+      const expected =
         form === 'test'
           ? { size: 0, mode: '', modified: null }
           : { size: 7, mode: '-rw-r-----', modified: 1.7e12 }
-      expect(byName.get(name)).toEqual({ name, type: 'file', target: '', ...told })
+      expect(byName.get(name)).toEqual({ name, type: 'file', target: '', ...expected })
     }
     expect(byName.get('inner')).toMatchObject({ type: 'folder' })
-    expect(byName.get('to\nfolder')).toMatchObject({ type: 'link', target: 'inner', leadsToFolder: true })
+    expect(byName.get('to\nfolder')).toMatchObject({ type: 'link', target: 'inner', isFolderLink: true })
     expect(byName.get('nowhere')).toMatchObject({ type: 'link', target: 'a/b\nc' })
-    expect(byName.get('nowhere')?.leadsToFolder).toBeUndefined()
+    expect(byName.get('nowhere')?.isFolderLink).toBeUndefined()
   })
 
-  it.each(means)('lists an empty folder with $form', ({ form, programs }) => {
-    expect(listed(programs)).toEqual({ form, files: [], isWhole: true })
+  it.each(variants)('lists an empty folder with $form', ({ form, programs }) => {
+    expect(runScript(programs)).toEqual({ form, files: [], isComplete: true })
   })
 
   it('stops after the file limit', () => {
-    for (let at = 0; at < mostFiles + 50; at++) writeFileSync(path.join(folder, `file-${at}`), '')
-    expect(listed(['stat']).files).toHaveLength(mostFiles + 1)
+    for (let index = 0; index < maxListedFiles + 50; index++)
+      writeFileSync(path.join(folder, `file-${index}`), '')
+    expect(runScript(['stat']).files).toHaveLength(maxListedFiles + 1)
   })
 })
 
 it('flags a truncated listing and keeps its complete entries', () => {
-  const whole = Buffer.from('find\0ff 1 1.5 -rw-r--r-- a\0\0ff 2 2.5 -rw-r--r-- b\0\0')
-  expect(readListing(whole)).toMatchObject({
-    isWhole: true,
+  const output = Buffer.from('find\0ff 1 1.5 -rw-r--r-- a\0\0ff 2 2.5 -rw-r--r-- b\0\0')
+  expect(parseListing(output)).toMatchObject({
+    isComplete: true,
     files: [{ name: 'a', modified: 1500 }, { name: 'b' }],
   })
-  expect(readListing(whole.subarray(0, -4))).toMatchObject({ isWhole: false, files: [{ name: 'a' }] })
+  expect(parseListing(output.subarray(0, -4))).toMatchObject({ isComplete: false, files: [{ name: 'a' }] })
 })
 
 it('parses GNU and BusyBox tar errors', () => {
-  const said = [
+  const stderr = [
     "tar: Removing leading `/' from member names",
     'tar: ./secret/key: Cannot open: Permission denied',
     "tar: can't open './other': Permission denied",
@@ -101,9 +102,9 @@ it('parses GNU and BusyBox tar errors', () => {
     'tar: Exiting with failure status due to previous errors',
     '',
   ]
-  expect(tarErrors(said.join('\n'))).toEqual([
-    { path: './secret/key', why: 'Cannot open: Permission denied.' },
-    { path: './other', why: 'Permission denied.' },
-    { path: './log', why: 'File changed as we read it.' },
+  expect(parseTarErrors(stderr.join('\n'))).toEqual([
+    { path: './secret/key', reason: 'Cannot open: Permission denied.' },
+    { path: './other', reason: 'Permission denied.' },
+    { path: './log', reason: 'File changed as we read it.' },
   ])
 })

@@ -1,64 +1,66 @@
 import type { ContainerFile } from '#shared/ipc/index.ts'
 
 /** Longer listings are truncated. */
-export const mostFiles = 2000
+export const maxListedFiles = 2000
 
 type FileType = ContainerFile['type']
 
 interface Listing {
   readonly files: readonly ContainerFile[]
   /** False if the output ended in the middle of an entry. */
-  readonly isWhole: boolean
+  readonly isComplete: boolean
 }
 
 /** Parses the output of `listingScript`. Names can contain any character except a slash or NUL. */
-export function readListing(output: Buffer): Listing {
+export function parseListing(output: Buffer): Listing {
   // Decode as Latin-1 first, so that invalid UTF-8 in a name cannot corrupt other fields.
-  const [form, ...fields] = output.toString('latin1').split('\0')
-  if (form === 'find') return readFind(fields)
+  const [format, ...fields] = output.toString('latin1').split('\0')
+  if (format === 'find') return parseFindOutput(fields)
   const [entries = '', ...links] = fields
-  const targets = new Map(links.map(readLink))
-  const files = entries.split('/\n').flatMap(entry => (form === 'stat' ? readStat(entry) : readTest(entry)))
+  const targets = new Map(links.map(parseLink))
+  const files = entries
+    .split('/\n')
+    .flatMap(entry => (format === 'stat' ? parseStatEntry(entry) : parseTestEntry(entry)))
   return {
     files: files.map(file => ({ ...file, ...targets.get(file.name) })),
-    isWhole: fields.length > 1,
+    isComplete: fields.length > 1,
   }
 }
 
 /** Fields come in pairs: `%y%Y %s %T@ %M %f` and the link target. The last field is empty. */
-function readFind(fields: readonly string[]): Listing {
+function parseFindOutput(fields: readonly string[]): Listing {
   const files: ContainerFile[] = []
-  for (let at = 0; at + 1 < fields.length && files.length <= mostFiles; at += 2) {
-    const found = /^(.)(.) (\d+) (-?[\d.]+) (\S+) (.+)$/s.exec(fields[at] ?? '')
-    if (found === null) continue
-    const [, type = '', leadsTo, size, seconds, mode = '', name = ''] = found
+  for (let index = 0; index + 1 < fields.length && files.length <= maxListedFiles; index += 2) {
+    const match = /^(.)(.) (\d+) (-?[\d.]+) (\S+) (.+)$/s.exec(fields[index] ?? '')
+    if (match === null) continue
+    const [, type = '', targetType, size, seconds, mode = '', name = ''] = match
     files.push({
-      name: textOf(name),
-      type: letters[type] ?? 'other',
+      name: decodeUtf8(name),
+      type: typesByLetter[type] ?? 'other',
       size: Number(size),
       mode,
       modified: Math.round(Number(seconds) * 1000),
-      target: textOf(fields[at + 1] ?? ''),
-      ...(type === 'l' && leadsTo === 'd' ? { leadsToFolder: true } : {}),
+      target: decodeUtf8(fields[index + 1] ?? ''),
+      ...(type === 'l' && targetType === 'd' ? { isFolderLink: true } : {}),
     })
   }
-  return { files, isWhole: fields.at(-1) === '' }
+  return { files, isComplete: fields.at(-1) === '' }
 }
-const letters: Readonly<Record<string, FileType>> = { f: 'file', d: 'folder', l: 'link' }
+const typesByLetter: Readonly<Record<string, FileType>> = { f: 'file', d: 'folder', l: 'link' }
 
 /** `%f %s %Y %n` */
-function readStat(entry: string): readonly ContainerFile[] {
-  const found = /^([0-9a-f]+) (\d+) (-?\d+) (.+)$/s.exec(entry)
-  if (found === null) return []
-  const [, hex = '', size, seconds, name = ''] = found
+function parseStatEntry(entry: string): readonly ContainerFile[] {
+  const match = /^([0-9a-f]+) (\d+) (-?\d+) (.+)$/s.exec(entry)
+  if (match === null) return []
+  const [, hex = '', size, seconds, name = ''] = match
   const mode = Number.parseInt(hex, 16)
-  const type = formats[mode >> 12]
+  const type = typesByMode[mode >> 12]
   return [
     {
-      name: textOf(name),
+      name: decodeUtf8(name),
       type: type?.[1] ?? 'other',
       size: Number(size),
-      mode: (type?.[0] ?? '?') + rightsOf(mode),
+      mode: (type?.[0] ?? '?') + formatPermissions(mode),
       modified: Number(seconds) * 1000,
       target: '',
     },
@@ -66,7 +68,7 @@ function readStat(entry: string): readonly ContainerFile[] {
 }
 
 /** Keyed by the S_IFMT bits of a mode. Source: inode(7). */
-const formats: Readonly<Record<number, readonly [string, FileType]>> = {
+const typesByMode: Readonly<Record<number, readonly [string, FileType]>> = {
   1: ['p', 'other'],
   2: ['c', 'other'],
   4: ['d', 'folder'],
@@ -77,27 +79,33 @@ const formats: Readonly<Record<number, readonly [string, FileType]>> = {
 }
 
 /** Formats permissions like `ls -l`. */
-function rightsOf(mode: number): string {
+function formatPermissions(mode: number): string {
   const special = [0o4000, 0o2000, 0o1000].map(bit => (mode & bit) !== 0)
   return [6, 3, 0]
-    .map((shift, at) => {
+    .map((shift, index) => {
       const bits = (mode >> shift) & 7
-      const mark = at === 2 ? 't' : 's'
-      const execute = special[at] ? (bits & 1 ? mark : mark.toUpperCase()) : bits & 1 ? 'x' : '-'
+      const specialChar = index === 2 ? 't' : 's'
+      const execute = special[index]
+        ? bits & 1
+          ? specialChar
+          : specialChar.toUpperCase()
+        : bits & 1
+          ? 'x'
+          : '-'
       return (bits & 4 ? 'r' : '-') + (bits & 2 ? 'w' : '-') + execute
     })
     .join('')
 }
 
 /** The fallback format has only the type and the name. */
-function readTest(entry: string): readonly ContainerFile[] {
-  const found = /^(.) (.+)$/s.exec(entry)
-  if (found === null) return []
-  const [, type = '', name = ''] = found
+function parseTestEntry(entry: string): readonly ContainerFile[] {
+  const match = /^(.) (.+)$/s.exec(entry)
+  if (match === null) return []
+  const [, type = '', name = ''] = match
   return [
     {
-      name: textOf(name),
-      type: letters[type] ?? 'other',
+      name: decodeUtf8(name),
+      type: typesByLetter[type] ?? 'other',
       size: 0,
       mode: '',
       modified: null,
@@ -107,13 +115,13 @@ function readTest(entry: string): readonly ContainerFile[] {
 }
 
 /** Format: `d` or `-`, the name, a slash and the target. */
-function readLink(record: string): readonly [string, Partial<ContainerFile>] {
+function parseLink(record: string): readonly [string, Partial<ContainerFile>] {
   const slash = record.indexOf('/')
-  const name = textOf(record.slice(1, slash))
-  const target = textOf(record.slice(slash + 1))
-  return [name, { target, ...(record.startsWith('d') ? { leadsToFolder: true } : {}) }]
+  const name = decodeUtf8(record.slice(1, slash))
+  const target = decodeUtf8(record.slice(slash + 1))
+  return [name, { target, ...(record.startsWith('d') ? { isFolderLink: true } : {}) }]
 }
 
-function textOf(bytes: string): string {
+function decodeUtf8(bytes: string): string {
   return Buffer.from(bytes, 'latin1').toString('utf8')
 }

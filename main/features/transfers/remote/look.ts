@@ -1,16 +1,16 @@
-import { type Container, isMissing, run } from './command.ts'
+import { type Container, isCommandUnavailable, runCommand } from './command.ts'
 
 /** `other` is a device, a pipe or a broken symlink. */
 export type RemoteKind = 'folder' | 'file' | 'other' | 'nothing'
 
-export interface Looked {
+export interface RemotePathInfo {
   readonly kind: RemoteKind
-  readonly mayWrite: boolean
+  readonly isWritable: boolean
 }
 
-export interface Look {
+export interface ProbeResult {
   /** In request order. Symlinks are followed. */
-  readonly paths: readonly Looked[]
+  readonly paths: readonly RemotePathInfo[]
   readonly hasTar: boolean
 }
 
@@ -31,24 +31,24 @@ exit 0`
  * Checks each path's type and writability. Returns null if the container has no shell.
  * @throws AppError
  */
-export async function look(
+export async function probePaths(
   container: Container,
   paths: readonly string[],
   signal: AbortSignal,
-): Promise<Look | null> {
+): Promise<ProbeResult | null> {
   try {
-    const { code, output } = await run(container, ['sh', '-c', script, 'sh', ...paths], { signal })
+    const { code, output } = await runCommand(container, ['sh', '-c', script, 'sh', ...paths], { signal })
     if (code !== 0) return null
     const lines = output.toString('latin1').split('\n')
     return {
-      paths: paths.map((_, at) => {
-        const [kind = '', write] = (lines[at] ?? '').split(' ')
-        return { kind: kinds[kind] ?? 'nothing', mayWrite: write === 'w' }
+      paths: paths.map((_, index) => {
+        const [kind = '', write] = (lines[index] ?? '').split(' ')
+        return { kind: kinds[kind] ?? 'nothing', isWritable: write === 'w' }
       }),
       hasTar: lines[paths.length] === 'tar',
     }
   } catch (error) {
-    if (isMissing(error)) return null
+    if (isCommandUnavailable(error)) return null
     throw error
   }
 }

@@ -1,16 +1,16 @@
 import { AppError } from '#shared/errors/index.ts'
 import type { Container } from './command.ts'
 
-export function noShell({ session, pod, container }: Container, wish: string): AppError {
+export function noShellError({ session, pod, container }: Container, action: string): AppError {
   return new AppError({
     kind: 'invalid',
     reason: 'NoShell',
     context: session.context,
-    message: `Container ${container} of Pod ${pod} has no shell (sh), which is required to ${wish}. Use a debug container instead, and find the files under /proc/1/root.`,
+    message: `Container ${container} of Pod ${pod} has no shell (sh), which is required to ${action}. Use a debug container instead, and find the files under /proc/1/root.`,
   })
 }
 
-export function noTar({ session, pod, container }: Container): AppError {
+export function noTarError({ session, pod, container }: Container): AppError {
   return new AppError({
     kind: 'invalid',
     reason: 'NoTar',

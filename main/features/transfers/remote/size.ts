@@ -1,14 +1,14 @@
-import { begin, type Container } from './command.ts'
+import { type Container, startCommand } from './command.ts'
 
 /** Runs a command that prints one size per line, and reports the sum. */
-export async function followSize(
+export async function reportTotalSize(
   container: Container,
   command: readonly string[],
   signal: AbortSignal,
   onTotal: (bytes: number) => void,
 ): Promise<void> {
   try {
-    const process = await begin(container, command, { signal })
+    const process = await startCommand(container, command, { signal })
     let sum = 0
     let rest = ''
     for await (const chunk of process.output) {

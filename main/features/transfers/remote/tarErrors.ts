@@ -1,14 +1,14 @@
 export interface TarError {
   /** Empty if the message has no path. */
   readonly path: string
-  readonly why: string
+  readonly reason: string
 }
 
 /**
  * BusyBox: `tar: can't open './a': Permission denied`
  * GNU: `tar: ./a: Cannot open: Permission denied`
  */
-const forms = [
+const patterns = [
   /^tar: (?:can't|cannot|couldn't) \w+ '?(?<path>.+?)'?: (?<why>[^:]+)$/,
   /^(?:tar: )?(?<path>.+?): (?<why>.+)$/,
 ]
@@ -16,17 +16,18 @@ const forms = [
 const noise = /Removing leading|Exiting with failure status|error exit delayed|Error is not recoverable/
 
 /** Parses tar's stderr into per-entry errors. */
-export function tarErrors(text: string): readonly TarError[] {
+export function parseTarErrors(text: string): readonly TarError[] {
   return text
     .split('\n')
     .filter(line => line.trim() !== '' && !noise.test(line))
     .map(line => {
-      const { path = '', why = line } = forms.map(form => form.exec(line)?.groups).find(Boolean) ?? {}
-      return { path: path === 'tar' ? '' : path, why: sentence(why) }
+      const { path = '', why: reason = line } =
+        patterns.map(pattern => pattern.exec(line)?.groups).find(Boolean) ?? {}
+      return { path: path === 'tar' ? '' : path, reason: toSentence(reason) }
     })
 }
 
-function sentence(text: string): string {
+function toSentence(text: string): string {
   const trimmed = text.trim()
   return `${trimmed.charAt(0).toUpperCase()}${trimmed.slice(1)}${/[.!?]$/.test(trimmed) ? '' : '.'}`
 }

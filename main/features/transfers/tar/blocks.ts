@@ -25,11 +25,11 @@ export type Field = keyof typeof fields
 export const gnuMagic = Buffer.from('ustar  \0', 'latin1')
 
 /** Sums the header's bytes, treating the checksum field as spaces. */
-export function checksumOf(block: Buffer): number {
-  const [from, length] = fields.checksum
+export function computeChecksum(block: Buffer): number {
+  const [offset, length] = fields.checksum
   let sum = 0x20 * length
-  for (let at = 0; at < blockBytes; at++) {
-    if (at < from || at >= from + length) sum += block[at] as number
+  for (let index = 0; index < blockBytes; index++) {
+    if (index < offset || index >= offset + length) sum += block[index] as number
   }
   return sum
 }

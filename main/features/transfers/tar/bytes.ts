@@ -1,4 +1,4 @@
-export class CutOff extends Error {}
+export class UnexpectedEofError extends Error {}
 
 /** Reads arbitrary byte counts from a stream, buffering at most one chunk. */
 export class ByteSource {
@@ -10,43 +10,43 @@ export class ByteSource {
   }
 
   /** Returns null at the end of the stream. */
-  async some(most: number): Promise<Buffer | null> {
+  async readUpTo(maxBytes: number): Promise<Buffer | null> {
     while (this.#rest.length === 0) {
       const { done, value } = await this.#chunks.next()
       if (done === true) return null
       this.#rest = Buffer.from(value.buffer, value.byteOffset, value.byteLength)
     }
-    const taken = this.#rest.subarray(0, most)
-    this.#rest = this.#rest.subarray(taken.length)
-    return taken
+    const chunk = this.#rest.subarray(0, maxBytes)
+    this.#rest = this.#rest.subarray(chunk.length)
+    return chunk
   }
 
   /**
    * Returns null if the stream has already ended.
    * @throws UnexpectedEofError if it ends partway
    */
-  async whole(size: number): Promise<Buffer | null> {
-    const whole = Buffer.allocUnsafe(size)
+  async readExactly(size: number): Promise<Buffer | null> {
+    const buffer = Buffer.allocUnsafe(size)
     let length = 0
     while (length < size) {
-      const part = await this.some(size - length)
+      const part = await this.readUpTo(size - length)
       if (part === null) {
         if (length === 0) return null
-        throw new CutOff()
+        throw new UnexpectedEofError()
       }
-      part.copy(whole, length)
+      part.copy(buffer, length)
       length += part.length
     }
-    return whole
+    return buffer
   }
 
-  part(size: number): Part {
-    return new Part(this, size)
+  section(size: number): ByteSection {
+    return new ByteSection(this, size)
   }
 
   /** @throws UnexpectedEofError */
   async skip(size: number): Promise<void> {
-    for await (const _ of this.part(size));
+    for await (const _ of this.section(size));
   }
 
   async close(): Promise<void> {
@@ -55,25 +55,25 @@ export class ByteSource {
 }
 
 /** A fixed-length section of a source that tracks how many bytes are unread. */
-export class Part implements AsyncIterable<Uint8Array> {
+export class ByteSection implements AsyncIterable<Uint8Array> {
   readonly #bytes: ByteSource
-  #left: number
+  #remaining: number
 
   constructor(bytes: ByteSource, size: number) {
     this.#bytes = bytes
-    this.#left = size
+    this.#remaining = size
   }
 
-  get left(): number {
-    return this.#left
+  get remaining(): number {
+    return this.#remaining
   }
 
   /** @throws UnexpectedEofError */
   async *[Symbol.asyncIterator](): AsyncGenerator<Buffer> {
-    while (this.#left > 0) {
-      const chunk = await this.#bytes.some(this.#left)
-      if (chunk === null) throw new CutOff()
-      this.#left -= chunk.length
+    while (this.#remaining > 0) {
+      const chunk = await this.#bytes.readUpTo(this.#remaining)
+      if (chunk === null) throw new UnexpectedEofError()
+      this.#remaining -= chunk.length
       yield chunk
     }
   }

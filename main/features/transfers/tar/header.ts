@@ -1,4 +1,4 @@
-import { blockBytes, checksumOf, type Field, fields, gnuMagic } from './blocks.ts'
+import { blockBytes, computeChecksum, type Field, fields, gnuMagic } from './blocks.ts'
 
 export interface Header {
   /** The typeflag. The legacy NUL flag is normalized to `0`. */
@@ -14,19 +14,19 @@ export interface Header {
 
 /** Returns null if the block is not a valid header. */
 export function readHeader(block: Buffer): Header | null {
-  const size = numberOf(block, 'size')
-  const isHeader = numberOf(block, 'checksum') === checksumOf(block)
+  const size = readNumber(block, 'size')
+  const isHeader = readNumber(block, 'checksum') === computeChecksum(block)
   if (!isHeader || size === null) return null
-  const [typeAt] = fields.type
-  const type = String.fromCharCode(block[typeAt] || 0x30)
-  const name = textOf(block, 'name')
+  const [typeOffset] = fields.type
+  const type = String.fromCharCode(block[typeOffset] || 0x30)
+  const name = readCString(block, 'name')
   return {
     type: type === '0' && name.at(-1) === slash ? '5' : type,
     name: withPrefix(block, name),
-    target: textOf(block, 'target'),
-    mode: numberOf(block, 'mode') ?? 0,
+    target: readCString(block, 'target'),
+    mode: readNumber(block, 'mode') ?? 0,
     size,
-    modified: (numberOf(block, 'modified') ?? 0) * 1000,
+    modified: (readNumber(block, 'modified') ?? 0) * 1000,
   }
 }
 
@@ -37,29 +37,29 @@ export function isEmptyBlock(block: Buffer): boolean {
 }
 const emptyBlock = Buffer.alloc(blockBytes)
 
-function bytesOf(block: Buffer, field: Field): Buffer {
-  const [from, length] = fields[field]
-  return block.subarray(from, from + length)
+function readField(block: Buffer, field: Field): Buffer {
+  const [offset, length] = fields[field]
+  return block.subarray(offset, offset + length)
 }
 
-function textOf(block: Buffer, field: Field): Buffer {
-  const bytes = bytesOf(block, field)
+function readCString(block: Buffer, field: Field): Buffer {
+  const bytes = readField(block, field)
   const end = bytes.indexOf(0)
   return Buffer.from(end < 0 ? bytes : bytes.subarray(0, end))
 }
 
 /** GNU stores timestamps where POSIX stores the name prefix. */
 function withPrefix(block: Buffer, name: Buffer): Buffer {
-  const magic = bytesOf(block, 'magic')
+  const magic = readField(block, 'magic')
   const isPosix = magic.subarray(0, 5).equals(gnuMagic.subarray(0, 5)) && !magic.equals(gnuMagic)
-  const prefix = isPosix ? textOf(block, 'prefix') : Buffer.alloc(0)
+  const prefix = isPosix ? readCString(block, 'prefix') : Buffer.alloc(0)
   return prefix.length === 0 ? name : Buffer.concat([prefix, Buffer.from('/'), name])
 }
 
 /** Parses an octal or GNU base-256 field. Returns null if it is invalid or not a safe integer. */
-function numberOf(block: Buffer, field: Field): number | null {
-  const bytes = bytesOf(block, field)
-  if (bytes[0] === 0x80) return binaryOf(bytes.subarray(1))
+function readNumber(block: Buffer, field: Field): number | null {
+  const bytes = readField(block, field)
+  if (bytes[0] === 0x80) return parseBase256(bytes.subarray(1))
   const digits = bytes
     .toString('latin1')
     .replace(/[\0 ]+$/, '')
@@ -68,7 +68,7 @@ function numberOf(block: Buffer, field: Field): number | null {
   return /^[0-7]+$/.test(digits) ? Number.parseInt(digits, 8) : null
 }
 
-function binaryOf(bytes: Buffer): number | null {
+function parseBase256(bytes: Buffer): number | null {
   const value = bytes.reduce((sum, byte) => sum * 256 + byte, 0)
   return Number.isSafeInteger(value) ? value : null
 }

@@ -23,13 +23,13 @@ export interface TarEntry {
 export type TarItem = TarEntry | { readonly type: 'damage' }
 
 /** Longer than any OS allows. A PAX header contains little more than two paths. */
-const longestName = 64 * 1024
-const longestPax = 1024 * 1024
+const maxNameBytes = 64 * 1024
+const maxPaxBytes = 1024 * 1024
 /** GNU tar normally pads archives to a multiple of 10 KB. */
-const longestFill = 1024 * 1024
+const maxPaddingBytes = 1024 * 1024
 
 /** Values from the GNU long name and PAX headers that precede an entry. */
-interface Announced {
+interface ExtendedHeaders {
   readonly name?: Buffer
   readonly target?: Buffer
   readonly pax?: ReadonlyMap<string, Buffer>
@@ -52,12 +52,12 @@ export class TarReader {
 
   /** @throws UnexpectedEofError if the source ends in the middle of an entry */
   async *items(): AsyncGenerator<TarItem> {
-    let announced: Announced = {}
-    let isLost = false
+    let extended: ExtendedHeaders = {}
+    let isResyncing = false
     let emptyBlocks = 0
     try {
       for (;;) {
-        const block = await this.#bytes.whole(blockBytes)
+        const block = await this.#bytes.readExactly(blockBytes)
         if (block === null) {
           this.#hasEnd = emptyBlocks >= 2
           return
@@ -65,23 +65,23 @@ export class TarReader {
         emptyBlocks = isEmptyBlock(block) ? emptyBlocks + 1 : 0
         if (emptyBlocks > 0) {
           // Within corrupt data, zero blocks mark the end only if nothing follows them.
-          if (isLost) continue
+          if (isResyncing) continue
           this.#hasEnd = true
           await this.#drain()
           return
         }
         const header = readHeader(block)
         if (header === null) {
-          if (!isLost) yield { type: 'damage' }
-          isLost = true
+          if (!isResyncing) yield { type: 'damage' }
+          isResyncing = true
           continue
         }
-        isLost = false
-        const more = await this.#announcement(header, announced)
-        if (more !== null) announced = more
+        isResyncing = false
+        const updated = await this.#readExtendedHeader(header, extended)
+        if (updated !== null) extended = updated
         else {
-          yield* this.#entry(header, announced)
-          announced = {}
+          yield* this.#readEntry(header, extended)
+          extended = {}
         }
       }
     } finally {
@@ -90,50 +90,53 @@ export class TarReader {
   }
 
   /** Returns null if the header is a regular entry. */
-  async #announcement({ type, size }: Header, known: Announced): Promise<Announced | null> {
+  async #readExtendedHeader(
+    { type, size }: Header,
+    current: ExtendedHeaders,
+  ): Promise<ExtendedHeaders | null> {
     if (!['L', 'K', 'x', 'g'].includes(type)) return null
-    const longest = type === 'x' ? longestPax : longestName
-    const content = type !== 'g' && size <= longest ? await this.#bytes.whole(size) : null
+    const maxBytes = type === 'x' ? maxPaxBytes : maxNameBytes
+    const content = type !== 'g' && size <= maxBytes ? await this.#bytes.readExactly(size) : null
     if (content === null) await this.#bytes.skip(size)
     await this.#bytes.skip(paddingAfter(size))
     // Ignore global PAX headers.
-    if (type === 'g') return known
-    if (content === null) return { ...known, problem: `The tar header is too large (${size} bytes).` }
-    if (type === 'L') return { ...known, name: upToZero(content) }
-    if (type === 'K') return { ...known, target: upToZero(content) }
+    if (type === 'g') return current
+    if (content === null) return { ...current, problem: `The tar header is too large (${size} bytes).` }
+    if (type === 'L') return { ...current, name: trimAtNul(content) }
+    if (type === 'K') return { ...current, target: trimAtNul(content) }
     const pax = readPax(content)
-    return pax === null ? { ...known, problem: 'The tar header is corrupt.' } : { ...known, pax }
+    return pax === null ? { ...current, problem: 'The tar header is corrupt.' } : { ...current, pax }
   }
 
-  async *#entry(header: Header, announced: Announced): AsyncGenerator<TarEntry> {
-    const size = hasContent(header.type) ? sizeOf(announced.pax, header.size) : 0
-    const content = this.#bytes.part(size ?? 0)
-    yield entryOf(header, announced, size, content)
-    await this.#bytes.skip(content.left + paddingAfter(size ?? 0))
+  async *#readEntry(header: Header, extended: ExtendedHeaders): AsyncGenerator<TarEntry> {
+    const size = hasContent(header.type) ? resolveSize(extended.pax, header.size) : 0
+    const content = this.#bytes.section(size ?? 0)
+    yield toEntry(header, extended, size, content)
+    await this.#bytes.skip(content.remaining + paddingAfter(size ?? 0))
   }
 
   async #drain(): Promise<void> {
-    for (let drained = 0; drained < longestFill; ) {
-      const part = await this.#bytes.some(longestFill)
+    for (let drained = 0; drained < maxPaddingBytes; ) {
+      const part = await this.#bytes.readUpTo(maxPaddingBytes)
       if (part === null) return
       drained += part.length
     }
   }
 }
 
-function entryOf(
+function toEntry(
   header: Header,
-  { name, target, pax, problem }: Announced,
+  { name, target, pax, problem }: ExtendedHeaders,
   size: number | null,
   content: AsyncIterable<Uint8Array>,
 ): TarEntry {
-  const path = textOf(pax?.get('path') ?? name ?? header.name)
-  const link = textOf(pax?.get('linkpath') ?? target ?? header.target)
+  const path = decodeUtf8(pax?.get('path') ?? name ?? header.name)
+  const link = decodeUtf8(pax?.get('linkpath') ?? target ?? header.target)
   const problems = [
     problem,
     size === null && 'The tar header has an invalid size.',
-    !path.isWhole && 'The file name is not valid UTF-8.',
-    !link.isWhole && 'The link target is not valid UTF-8.',
+    !path.isValid && 'The file name is not valid UTF-8.',
+    !link.isValid && 'The link target is not valid UTF-8.',
     isSparse(header.type, pax) && 'Sparse files are not supported.',
   ]
   return {
@@ -143,7 +146,7 @@ function entryOf(
     mode: header.mode & 0o7777,
     size: size ?? 0,
     modified: header.modified,
-    problem: problems.find(each => typeof each === 'string') || '',
+    problem: problems.find(message => typeof message === 'string') || '',
     content,
   }
 }
@@ -164,27 +167,27 @@ function hasContent(type: string): boolean {
 }
 
 /** Returns null if the PAX size is invalid. */
-function sizeOf(pax: ReadonlyMap<string, Buffer> | undefined, size: number): number | null {
-  const written = pax?.get('size')?.toString('latin1')
-  if (written === undefined) return size
-  return /^\d{1,15}$/.test(written) ? Number(written) : null
+function resolveSize(pax: ReadonlyMap<string, Buffer> | undefined, size: number): number | null {
+  const paxSize = pax?.get('size')?.toString('latin1')
+  if (paxSize === undefined) return size
+  return /^\d{1,15}$/.test(paxSize) ? Number(paxSize) : null
 }
 
 function isSparse(type: string, pax: ReadonlyMap<string, Buffer> | undefined): boolean {
   return type === 'S' || [...(pax?.keys() ?? [])].some(key => key.startsWith('GNU.sparse.'))
 }
 
-function upToZero(bytes: Buffer): Buffer {
+function trimAtNul(bytes: Buffer): Buffer {
   const end = bytes.indexOf(0)
   return end < 0 ? bytes : bytes.subarray(0, end)
 }
 
-const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
+const strictDecoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 
-function textOf(bytes: Buffer): { readonly text: string; readonly isWhole: boolean } {
+function decodeUtf8(bytes: Buffer): { readonly text: string; readonly isValid: boolean } {
   try {
-    return { text: strict.decode(bytes), isWhole: true }
+    return { text: strictDecoder.decode(bytes), isValid: true }
   } catch {
-    return { text: bytes.toString('utf8'), isWhole: false }
+    return { text: bytes.toString('utf8'), isValid: false }
   }
 }

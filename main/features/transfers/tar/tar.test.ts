@@ -40,15 +40,17 @@ const names = [
   `deep/${'d'.repeat(90)}/${'e'.repeat(90)}/file`,
 ]
 
-async function* inPieces(bytes: Uint8Array, size: number): AsyncGenerator<Uint8Array> {
-  for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size)
+async function* toChunks(bytes: Uint8Array, size: number): AsyncGenerator<Uint8Array> {
+  for (let offset = 0; offset < bytes.length; offset += size) yield bytes.subarray(offset, offset + size)
 }
 
 it.skipIf(process.platform === 'win32').each(['gnu', 'pax', 'ustar'])(
   'reads what the system’s tar writes in the format %s',
   async format => {
-    const written = names.filter(name => format !== 'ustar' || Buffer.byteLength(path.basename(name)) < 100)
-    for (const name of written) {
+    const supportedNames = names.filter(
+      name => format !== 'ustar' || Buffer.byteLength(path.basename(name)) < 100,
+    )
+    for (const name of supportedNames) {
       mkdirSync(path.dirname(path.join(folder, name)), { recursive: true })
       writeFileSync(path.join(folder, name), `content of ${name}`)
     }
@@ -57,18 +59,21 @@ it.skipIf(process.platform === 'win32').each(['gnu', 'pax', 'ustar'])(
     const name = isBsd && format === 'gnu' ? 'gnutar' : format
     const bytes = execFileSync('tar', ['cf', '-', `--format=${name}`, '-C', folder, '.'], { env })
     for (const size of [1000, 7, bytes.length]) {
-      const reader = new TarReader(inPieces(bytes, size))
-      const found = new Map<string, string>()
+      const reader = new TarReader(toChunks(bytes, size))
+      const contents = new Map<string, string>()
       for await (const item of reader.items()) {
         if (item.type === 'damage') throw new Error('damage')
         expect(item.problem).toBe('')
         const chunks: Uint8Array[] = []
         for await (const chunk of item.content) chunks.push(chunk)
-        if (item.type === 'file') found.set(item.path.slice(2).normalize(), Buffer.concat(chunks).toString())
+        if (item.type === 'file')
+          contents.set(item.path.slice(2).normalize(), Buffer.concat(chunks).toString())
         if (item.type === 'symlink') expect(item.target).toBe('somewhere/else')
       }
       expect(reader.hasEnd).toBe(true)
-      expect([...found].sort()).toEqual(written.map(name => [name.normalize(), `content of ${name}`]).sort())
+      expect([...contents].sort()).toEqual(
+        supportedNames.map(name => [name.normalize(), `content of ${name}`]).sort(),
+      )
     }
   },
 )
@@ -82,7 +87,7 @@ it('skips unread and partially read entries', async () => {
     ])
   const bytes = Buffer.concat([file('a', 5000), file('b', 0), file('c', 1024), file('d', 1), tarEnd])
   const seen: string[] = []
-  for await (const item of new TarReader(inPieces(bytes, 700)).items()) {
+  for await (const item of new TarReader(toChunks(bytes, 700)).items()) {
     if (item.type === 'damage') throw new Error('damage')
     seen.push(`${item.path} ${item.size}`)
     if (item.path === 'a') for await (const _ of item.content) break
@@ -96,8 +101,14 @@ it.skipIf(process.platform === 'win32')(
     const content = Buffer.from('content')
     const parts: Uint8Array[] = []
     const add = (entry: Partial<Parameters<typeof tarHeader>[0]>, bytes = Buffer.alloc(0)) => {
-      const plain = { type: 'file', path: '', target: '', mode: 0o640, modified: 1_700_000_000_000 } as const
-      parts.push(tarHeader({ ...plain, ...entry, size: bytes.length }), bytes, tarPadding(bytes.length))
+      const defaults = {
+        type: 'file',
+        path: '',
+        target: '',
+        mode: 0o640,
+        modified: 1_700_000_000_000,
+      } as const
+      parts.push(tarHeader({ ...defaults, ...entry, size: bytes.length }), bytes, tarPadding(bytes.length))
     }
     add({ type: 'folder', path: 'c', mode: 0o750 })
     for (const name of names) add({ path: `c/${name}` }, content)
@@ -114,7 +125,7 @@ it.skipIf(process.platform === 'win32')(
 it('round-trips sizes that are too large for octal', async () => {
   const size = 12_345_678_901
   const header = tarHeader({ type: 'file', path: 'big', target: '', mode: 0, size, modified: 0 })
-  for await (const item of new TarReader(inPieces(header, 512)).items()) {
+  for await (const item of new TarReader(toChunks(header, 512)).items()) {
     expect(item).toMatchObject({ size })
     break
   }

@@ -1,4 +1,4 @@
-import { blockBytes, checksumOf, type Field, fields, gnuMagic, paddingAfter } from './blocks.ts'
+import { blockBytes, computeChecksum, type Field, fields, gnuMagic, paddingAfter } from './blocks.ts'
 
 export interface TarHeader {
   readonly type: 'file' | 'folder' | 'symlink'
@@ -11,10 +11,10 @@ export interface TarHeader {
   readonly modified: number
 }
 
-const letters = { file: '0', symlink: '2', folder: '5' } as const
+const typeFlags = { file: '0', symlink: '2', folder: '5' } as const
 /** The name of GNU tar's long name entries. */
 const longLink = '././@LongLink'
-const longestOctal = 8 ** 11
+const octalLimit = 8 ** 11
 
 /** Encodes an entry's headers, without an owner. The caller appends the content and padding. */
 export function tarHeader(entry: TarHeader): Buffer {
@@ -24,7 +24,11 @@ export function tarHeader(entry: TarHeader): Buffer {
   put(block, 'name', path)
   put(block, 'target', target)
   putNumbers(block, entry)
-  return Buffer.concat([...longText('L', path), ...longText('K', target), sealed(block, letters[entry.type])])
+  return Buffer.concat([
+    ...longNameBlocks('L', path),
+    ...longNameBlocks('K', target),
+    finalizeHeader(block, typeFlags[entry.type]),
+  ])
 }
 
 export function tarPadding(size: number): Buffer {
@@ -34,18 +38,18 @@ export function tarPadding(size: number): Buffer {
 /** The end-of-archive marker. */
 export const tarEnd: Uint8Array = Buffer.alloc(2 * blockBytes)
 
-function longText(type: string, text: Buffer): readonly Buffer[] {
+function longNameBlocks(type: string, text: Buffer): readonly Buffer[] {
   if (text.length <= fields.name[1]) return []
   const block = Buffer.alloc(blockBytes)
   const size = text.length + 1
   put(block, 'name', Buffer.from(longLink))
   putNumbers(block, { mode: 0o644, size, modified: 0 })
-  return [sealed(block, type), text, Buffer.alloc(1 + paddingAfter(size))]
+  return [finalizeHeader(block, type), text, Buffer.alloc(1 + paddingAfter(size))]
 }
 
 function put(block: Buffer, field: Field, bytes: Buffer): void {
-  const [from, length] = fields[field]
-  bytes.copy(block, from, 0, length)
+  const [offset, length] = fields[field]
+  bytes.copy(block, offset, 0, length)
 }
 
 function putNumbers(
@@ -55,24 +59,24 @@ function putNumbers(
   putOctal(block, 'mode', mode & 0o777)
   putOctal(block, 'uid', 0)
   putOctal(block, 'gid', 0)
-  putOctal(block, 'modified', Math.min(Math.max(Math.floor(modified / 1000), 0), longestOctal - 1))
-  if (size < longestOctal) putOctal(block, 'size', size)
+  putOctal(block, 'modified', Math.min(Math.max(Math.floor(modified / 1000), 0), octalLimit - 1))
+  if (size < octalLimit) putOctal(block, 'size', size)
   else {
-    const [from, length] = fields.size
-    block[from] = 0x80
-    block.writeBigUInt64BE(BigInt(size), from + length - 8)
+    const [offset, length] = fields.size
+    block[offset] = 0x80
+    block.writeBigUInt64BE(BigInt(size), offset + length - 8)
   }
 }
 
 function putOctal(block: Buffer, field: Field, value: number): void {
-  const [from, length] = fields[field]
-  block.write(value.toString(8).padStart(length - 1, '0'), from, 'latin1')
+  const [offset, length] = fields[field]
+  block.write(value.toString(8).padStart(length - 1, '0'), offset, 'latin1')
 }
 
-function sealed(block: Buffer, type: string): Buffer {
+function finalizeHeader(block: Buffer, type: string): Buffer {
   block.write(type, fields.type[0], 'latin1')
   gnuMagic.copy(block, fields.magic[0])
-  const [from] = fields.checksum
-  block.write(`${checksumOf(block).toString(8).padStart(6, '0')}\0 `, from, 'latin1')
+  const [offset] = fields.checksum
+  block.write(`${computeChecksum(block).toString(8).padStart(6, '0')}\0 `, offset, 'latin1')
   return block
 }

@@ -3,7 +3,7 @@ import { type FileHandle, open, rm } from 'node:fs/promises'
 import type { TarEntry } from '../tar/reader.ts'
 
 /** Holes smaller than a disk block save no space. */
-const shortestHole = 4096
+const minHoleBytes = 4096
 const zeros = Buffer.alloc(64 * 1024)
 
 const { O_CREAT, O_EXCL, O_WRONLY } = constants
@@ -21,7 +21,7 @@ export async function writeContent(
 ): Promise<void> {
   const handle = await open(file, O_CREAT | O_EXCL | O_WRONLY | noFollow, (mode & 0o777) | 0o400)
   try {
-    await fill(handle, content, onBytes)
+    await writeSparse(handle, content, onBytes)
     await handle.utimes(modified / 1000, modified / 1000)
     await handle.close()
   } catch (error) {
@@ -31,33 +31,33 @@ export async function writeContent(
   }
 }
 
-async function fill(
+async function writeSparse(
   handle: FileHandle,
   content: AsyncIterable<Uint8Array>,
   onBytes: (bytes: number) => void,
 ): Promise<void> {
   let position = 0
-  let isHoleLast = false
+  let endsWithHole = false
   for await (const chunk of content) {
-    isHoleLast = isHole(chunk)
-    if (!isHoleLast) await writeWhole(handle, chunk, position)
+    endsWithHole = isHole(chunk)
+    if (!endsWithHole) await writeAll(handle, chunk, position)
     position += chunk.length
     onBytes(chunk.length)
   }
-  if (isHoleLast) await handle.truncate(position)
+  if (endsWithHole) await handle.truncate(position)
 }
 
-async function writeWhole(handle: FileHandle, chunk: Uint8Array, position: number): Promise<void> {
-  for (let at = 0; at < chunk.length; ) {
-    const { bytesWritten } = await handle.write(chunk, at, chunk.length - at, position + at)
-    at += bytesWritten
+async function writeAll(handle: FileHandle, chunk: Uint8Array, position: number): Promise<void> {
+  for (let offset = 0; offset < chunk.length; ) {
+    const { bytesWritten } = await handle.write(chunk, offset, chunk.length - offset, position + offset)
+    offset += bytesWritten
   }
 }
 
 function isHole(chunk: Uint8Array): boolean {
-  if (chunk.length < shortestHole || chunk[0] !== 0) return false
-  for (let at = 0; at < chunk.length; at += zeros.length) {
-    const part = chunk.subarray(at, at + zeros.length)
+  if (chunk.length < minHoleBytes || chunk[0] !== 0) return false
+  for (let offset = 0; offset < chunk.length; offset += zeros.length) {
+    const part = chunk.subarray(offset, offset + zeros.length)
     if (zeros.compare(part, 0, part.length, 0, part.length) !== 0) return false
   }
   return true

@@ -4,14 +4,14 @@
  * A later `..` could follow another symlink: `a -> .` plus `b -> a/..` would escape.
  * @param depth number of folders between the root and the link, or -1 if the link is the root
  */
-export function whyNoLink(target: string, depth: number, isWindows: boolean): string {
+export function validateSymlink(target: string, depth: number, isWindows: boolean): string {
   if (target === '' || target.includes('\0')) return 'The symlink has an invalid target.'
   const parts = target.split('/').filter(part => part !== '' && part !== '.')
-  const ups = parts.findIndex(part => part !== '..')
-  const isBelow = (ups < 0 ? parts.length : ups) <= depth
-  if (target.startsWith('/') || !isBelow || (isWindows && /[\\:]/.test(target)))
+  const firstNameIndex = parts.findIndex(part => part !== '..')
+  const staysInside = (firstNameIndex < 0 ? parts.length : firstNameIndex) <= depth
+  if (target.startsWith('/') || !staysInside || (isWindows && /[\\:]/.test(target)))
     return `The symlink points outside the destination, to “${target.slice(0, 200)}”.`
-  return parts.includes('..', ups < 0 ? parts.length : ups)
+  return parts.includes('..', firstNameIndex < 0 ? parts.length : firstNameIndex)
     ? `The symlink target “${target.slice(0, 200)}” contains “..” and could point outside the destination.`
     : ''
 }

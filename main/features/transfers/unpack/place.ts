@@ -2,54 +2,73 @@ import { lstat, mkdir, readdir, rename } from 'node:fs/promises'
 import path from 'node:path'
 import { AppError } from '#shared/errors/index.ts'
 
-export interface Placing {
+export interface MoveOptions {
   /** Allows replacing existing files. Other files in an existing folder are kept. */
-  readonly mayOverwrite: boolean
+  readonly overwrite: boolean
   /** Returns why a path must not be written, or an empty string. */
-  readonly whyGuarded: (file: string) => string
-  readonly holdsGuarded: (folder: string) => boolean
-  readonly onRefused: (path: string, why: string) => void
+  readonly getGuardReason: (file: string) => string
+  readonly containsGuardedPath: (folder: string) => boolean
+  readonly onSkipped: (path: string, reason: string) => void
 }
 
 /**
  * Renames a finished download into place atomically. An existing folder is merged file by file.
  * @throws AppError `conflict` if the destination exists and cannot be overwritten
  */
-export async function placeCopy(copy: string, destination: string, placing: Placing): Promise<void> {
-  const [from, to] = [await kindAt(copy), await kindAt(destination)]
-  if (to !== null && !placing.mayOverwrite) throw alreadyThere(destination)
-  if (to !== null && (from === 'folder') !== (to === 'folder')) throw otherKind(destination, to)
-  await move({ source: copy, target: destination, shown: '', isFolder: from === 'folder' }, to, placing)
+export async function moveIntoPlace(
+  stagingPath: string,
+  destination: string,
+  options: MoveOptions,
+): Promise<void> {
+  const [sourceKind, targetKind] = [await getPathKind(stagingPath), await getPathKind(destination)]
+  if (targetKind !== null && !options.overwrite) throw alreadyExistsError(destination)
+  if (targetKind !== null && (sourceKind === 'folder') !== (targetKind === 'folder'))
+    throw typeMismatchError(destination, targetKind)
+  await move(
+    { source: stagingPath, target: destination, relativePath: '', isFolder: sourceKind === 'folder' },
+    targetKind,
+    options,
+  )
 }
 
 interface Move {
   readonly source: string
   readonly target: string
-  readonly shown: string
+  readonly relativePath: string
   readonly isFolder: boolean
 }
 
-async function move(step: Move, there: 'folder' | 'file' | null, placing: Placing): Promise<void> {
-  const { source, target, shown, isFolder } = step
-  if (!isFolder || (there === null && !placing.holdsGuarded(target))) return await rename(source, target)
-  if (there === null) await mkdir(target, { mode: (await lstat(source)).mode & 0o777 })
-  await fill(source, target, shown, placing)
+async function move(step: Move, targetKind: 'folder' | 'file' | null, options: MoveOptions): Promise<void> {
+  const { source, target, relativePath, isFolder } = step
+  if (!isFolder || (targetKind === null && !options.containsGuardedPath(target)))
+    return await rename(source, target)
+  if (targetKind === null) await mkdir(target, { mode: (await lstat(source)).mode & 0o777 })
+  await mergeFolder(source, target, relativePath, options)
 }
 
-async function fill(from: string, to: string, at: string, placing: Placing): Promise<void> {
+async function mergeFolder(
+  from: string,
+  to: string,
+  relativeDir: string,
+  options: MoveOptions,
+): Promise<void> {
   for (const name of await readdir(from)) {
-    const [source, target, shown] = [path.join(from, name), path.join(to, name), path.posix.join(at, name)]
-    const [kind, there] = [await kindAt(source), await kindAt(target)]
-    const why = placing.whyGuarded(target)
-    if (why !== '') placing.onRefused(shown, why)
-    else if (there !== null && (kind === 'folder') !== (there === 'folder'))
-      placing.onRefused(shown, `A ${there} with this name already exists.`)
-    else await move({ source, target, shown, isFolder: kind === 'folder' }, there, placing)
+    const [source, target, relativePath] = [
+      path.join(from, name),
+      path.join(to, name),
+      path.posix.join(relativeDir, name),
+    ]
+    const [kind, targetKind] = [await getPathKind(source), await getPathKind(target)]
+    const reason = options.getGuardReason(target)
+    if (reason !== '') options.onSkipped(relativePath, reason)
+    else if (targetKind !== null && (kind === 'folder') !== (targetKind === 'folder'))
+      options.onSkipped(relativePath, `A ${targetKind} with this name already exists.`)
+    else await move({ source, target, relativePath, isFolder: kind === 'folder' }, targetKind, options)
   }
 }
 
 /** Does not follow symlinks. Returns null if the path does not exist. */
-export async function kindAt(file: string): Promise<'folder' | 'file' | null> {
+export async function getPathKind(file: string): Promise<'folder' | 'file' | null> {
   try {
     return (await lstat(file)).isDirectory() ? 'folder' : 'file'
   } catch (error) {
@@ -58,7 +77,7 @@ export async function kindAt(file: string): Promise<'folder' | 'file' | null> {
   }
 }
 
-export function alreadyThere(destination: string): AppError {
+export function alreadyExistsError(destination: string): AppError {
   return new AppError({
     kind: 'conflict',
     reason: 'AlreadyExists',
@@ -66,7 +85,7 @@ export function alreadyThere(destination: string): AppError {
   })
 }
 
-export function otherKind(destination: string, kind: 'folder' | 'file'): AppError {
+export function typeMismatchError(destination: string, kind: 'folder' | 'file'): AppError {
   const other = kind === 'folder' ? 'file' : 'folder'
   return new AppError({
     kind: 'conflict',

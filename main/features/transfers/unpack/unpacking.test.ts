@@ -14,20 +14,20 @@ import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { TarReader } from '../tar/reader.ts'
 import { tarEnd, tarHeader, tarPadding } from '../tar/writer.ts'
-import { type DiskRules, rulesOf } from './rules.ts'
-import { Unpacking } from './unpacking.ts'
+import { detectFileSystemRules, type FileSystemRules } from './rules.ts'
+import { Extractor } from './unpacking.ts'
 
 let folder: string
-let copy: string
+let destination: string
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'unpack-'))
-  copy = path.join(folder, 'in', 'copy')
+  destination = path.join(folder, 'in', 'copy')
   mkdirSync(path.join(folder, 'in'))
   writeFileSync(path.join(folder, 'outside'), 'untouched')
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-interface Made {
+interface EntrySpec {
   readonly path: string
   /** The tar typeflag. */
   readonly type?: string
@@ -41,7 +41,7 @@ interface Made {
 }
 
 /** Encodes an entry without validation, so that it can be malformed. */
-function made({
+function encodeEntry({
   path: name,
   type = '0',
   target = '',
@@ -49,61 +49,62 @@ function made({
   size,
   mode = 0o644,
   before,
-}: Made): Buffer {
+}: EntrySpec): Buffer {
   const bytes = typeof content === 'string' ? Buffer.from(content) : content
-  const plain = { type: 'file', path: name, target, mode, size: size ?? bytes.length, modified: 0 } as const
-  const header = tarHeader(plain)
+  const fields = { type: 'file', path: name, target, mode, size: size ?? bytes.length, modified: 0 } as const
+  const header = tarHeader(fields)
   const block = header.subarray(header.length - 512)
   block.write(type, 156, 'latin1')
-  const sum = block.reduce((total, byte, at) => total + (at >= 148 && at < 156 ? 32 : byte), 0)
+  const sum = block.reduce((total, byte, index) => total + (index >= 148 && index < 156 ? 32 : byte), 0)
   block.write(`${sum.toString(8).padStart(6, '0')}\0 `, 148, 'latin1')
   return Buffer.concat([before ?? Buffer.alloc(0), header, bytes, tarPadding(bytes.length)])
 }
 
-function announcement(type: string, content: Buffer): Buffer {
-  return made({ path: '././@LongLink', type, content })
+function extendedHeader(type: string, content: Buffer): Buffer {
+  return encodeEntry({ path: '././@LongLink', type, content })
 }
 
 function pax(key: string, value: string): Buffer {
   const rest = ` ${key}=${value}\n`
   const length = [2, 3, 4]
     .map(digits => rest.length + digits)
-    .find((sum, at) => String(sum).length === at + 2)
-  return announcement('x', Buffer.from(`${length}${rest}`))
+    .find((sum, index) => String(sum).length === index + 2)
+  return extendedHeader('x', Buffer.from(`${length}${rest}`))
 }
 
-const linux: DiskRules = { isWindows: false, isCaseBlind: false, umask: 0o022 }
+const linux: FileSystemRules = { isWindows: false, isCaseInsensitive: false, umask: 0o022 }
 
 async function unpack(
-  entries: readonly Made[],
-  rules: DiskRules = linux,
-  piece = 1000,
+  entries: readonly EntrySpec[],
+  rules: FileSystemRules = linux,
+  chunkSize = 1000,
 ): Promise<Map<string, string>> {
-  const refused = new Map<string, string>()
-  const unpacking = new Unpacking({
-    copy,
-    top: 'c',
+  const skipped = new Map<string, string>()
+  const extractor = new Extractor({
+    destination,
+    rootName: 'c',
     rules,
     onBytes: () => undefined,
     onEntry: () => undefined,
-    onRefused: (name, why) => void refused.set(name, why),
+    onSkipped: (name, reason) => void skipped.set(name, reason),
   })
-  const bytes = Buffer.concat([...entries.map(made), tarEnd])
+  const bytes = Buffer.concat([...entries.map(encodeEntry), tarEnd])
   const source = (async function* () {
-    for (let at = 0; at < bytes.length; at += piece) yield bytes.subarray(at, at + piece)
+    for (let index = 0; index < bytes.length; index += chunkSize)
+      yield bytes.subarray(index, index + chunkSize)
   })()
   const reader = new TarReader(source)
-  for await (const item of reader.items()) await unpacking.add(item)
-  await unpacking.finish()
+  for await (const item of reader.items()) await extractor.add(item)
+  await extractor.finish()
   expect(reader.hasEnd).toBe(true)
-  return refused
+  return skipped
 }
 
-const top: Made = { path: 'c/', type: '5', mode: 0o755 }
-const last: Made = { path: 'c/last', content: 'the rest goes on' }
+const rootEntry: EntrySpec = { path: 'c/', type: '5', mode: 0o755 }
+const lastEntry: EntrySpec = { path: 'c/last', content: 'the rest goes on' }
 
 /** Each case has a label, the entries, the expected reason and optional file system rules. */
-const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][] = [
+const unsafeCases: readonly [string, readonly EntrySpec[], RegExp, Partial<FileSystemRules>?][] = [
   ['an absolute path', [{ path: '/outside', content: 'x' }], /absolute/],
   ['a path that escapes with ..', [{ path: 'c/../../outside', content: 'x' }], /contains “..”/],
   ['a path with an inner ..', [{ path: 'c/../c/file', content: 'x' }], /contains “..”/],
@@ -114,7 +115,7 @@ const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][]
   ['a PAX name that escapes with ..', [{ path: 'c/x', before: pax('path', '../outside') }], /contains “..”/],
   [
     'an absolute GNU long name',
-    [{ path: 'c/x', before: announcement('L', Buffer.from('/outside\0')) }],
+    [{ path: 'c/x', before: extendedHeader('L', Buffer.from('/outside\0')) }],
     /absolute/,
   ],
   [
@@ -231,24 +232,24 @@ const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][]
   ['an invalid size', [{ path: 'c/x', before: pax('size', '-1') }], /invalid size/],
   [
     'an oversized long name header',
-    [{ path: 'c/x', before: announcement('L', Buffer.alloc(100_000, 'a')) }],
+    [{ path: 'c/x', before: extendedHeader('L', Buffer.alloc(100_000, 'a')) }],
     /too large \(100000 bytes/,
   ],
   [
     'an oversized PAX header',
-    [{ path: 'c/x', before: announcement('x', Buffer.alloc(2_000_000, 'a')) }],
+    [{ path: 'c/x', before: extendedHeader('x', Buffer.alloc(2_000_000, 'a')) }],
     /too large \(2000000 bytes/,
   ],
   [
     'a malformed PAX header',
-    [{ path: 'c/x', before: announcement('x', Buffer.from('99 path=c/y')) }],
+    [{ path: 'c/x', before: extendedHeader('x', Buffer.from('99 path=c/y')) }],
     /corrupt/,
   ],
   ['a name longer than NAME_MAX', [{ path: `c/${'n'.repeat(300)}`, content: 'x' }], /too long/],
   ['a path longer than PATH_MAX', [{ path: `c/${'n/'.repeat(3000)}x`, content: 'x' }], /too long/],
   [
     'a name with invalid UTF-8',
-    [{ path: 'c/x', before: announcement('L', Buffer.from('632fff00', 'hex')) }],
+    [{ path: 'c/x', before: extendedHeader('L', Buffer.from('632fff00', 'hex')) }],
     /not valid UTF-8/,
   ],
   ['a GNU sparse file', [{ path: 'c/sparse', type: 'S', content: 'x' }], /Sparse/],
@@ -257,19 +258,19 @@ const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][]
     'two names that differ in case',
     [{ path: 'c/LAST', content: 'x' }],
     /conflicts with/,
-    { isCaseBlind: true },
+    { isCaseInsensitive: true },
   ],
   [
     'a folder that differs in case',
     [{ path: 'c/d/x' }, { path: 'c/D/y' }],
     /conflicts with/,
-    { isCaseBlind: true },
+    { isCaseInsensitive: true },
   ],
   [
     'two names that differ in Unicode normalization',
     [{ path: 'c/e\u0301' }, { path: 'c/\u00e9' }],
     /conflicts with/,
-    { isCaseBlind: true },
+    { isCaseInsensitive: true },
   ],
   ['a reserved Windows name', [{ path: 'c/aux.c', content: 'x' }], /reserved name/, { isWindows: true }],
   ['an NTFS alternate data stream', [{ path: 'c/a:b', content: 'x' }], /characters/, { isWindows: true }],
@@ -295,25 +296,27 @@ const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][]
 ]
 
 describe('skips unsafe entries and extracts the rest', () => {
-  it.each(hostile)('%s', async (_, entries, why, rules = {}) => {
+  it.each(unsafeCases)('%s', async (_, entries, reason, rules = {}) => {
     // If the malicious entry uses the same name, the valid one is skipped instead.
-    const refused = await unpack([top, ...entries, last], { ...linux, ...rules })
-    expect([...refused.values()].join('\n')).toMatch(why)
-    expect(refused.size).toBeLessThanOrEqual(2)
+    const skipped = await unpack([rootEntry, ...entries, lastEntry], { ...linux, ...rules })
+    expect([...skipped.values()].join('\n')).toMatch(reason)
+    expect(skipped.size).toBeLessThanOrEqual(2)
     expect(readdirSync(folder).sort()).toEqual(['in', 'outside'])
-    expect(readdirSync(path.join(folder, 'in'))).toEqual(existsSync(copy) ? ['copy'] : [])
+    expect(readdirSync(path.join(folder, 'in'))).toEqual(existsSync(destination) ? ['copy'] : [])
     expect(readFileSync(path.join(folder, 'outside'), 'utf8')).toBe('untouched')
-    const isTaken = [...refused.keys()].includes('c/last') || entries.some(({ path: name }) => name === 'c')
-    if (!isTaken) expect(readFileSync(path.join(copy, 'last'), 'utf8')).toMatch(/^(the rest goes on|x)$/)
-    for (const name of refused.keys())
-      if (name.startsWith('c/b')) expect(existsSync(path.join(copy, name.slice(2)))).toBe(false)
+    const hasNameConflict =
+      [...skipped.keys()].includes('c/last') || entries.some(({ path: name }) => name === 'c')
+    if (!hasNameConflict)
+      expect(readFileSync(path.join(destination, 'last'), 'utf8')).toMatch(/^(the rest goes on|x)$/)
+    for (const name of skipped.keys())
+      if (name.startsWith('c/b')) expect(existsSync(path.join(destination, name.slice(2)))).toBe(false)
   })
 })
 
 it.skipIf(process.platform === 'win32')(
   'extracts files, folders and links with their modes, times and content',
   async () => {
-    const refused = await unpack(
+    const skipped = await unpack(
       [
         { path: 'c/', type: '5', mode: 0o7777 },
         { path: 'c/tool', content: '#!', mode: 0o6755 },
@@ -326,54 +329,54 @@ it.skipIf(process.platform === 'win32')(
         { path: 'c/hard', type: '1', target: 'c/tool' },
         { path: 'c/empty' },
       ],
-      await rulesOf(path.join(folder, 'in')),
+      await detectFileSystemRules(path.join(folder, 'in')),
     )
-    expect([...refused]).toEqual([])
-    const mode = (name: string) => (statSync(path.join(copy, name)).mode & 0o7777).toString(8)
+    expect([...skipped]).toEqual([])
+    const mode = (name: string) => (statSync(path.join(destination, name)).mode & 0o7777).toString(8)
     const umask = process.umask()
     expect(mode('tool')).toBe((0o755 & ~umask).toString(8))
     expect(mode('open')).toBe((0o666 & ~umask).toString(8))
     expect([mode(''), mode('closed')]).toEqual([(0o777 & ~umask).toString(8), '700'])
-    expect(readFileSync(path.join(copy, 'closed/file'), 'utf8')).toBe('in')
-    expect(readFileSync(path.join(copy, 'deep/link'), 'utf8')).toBe('#!')
-    expect(readlinkSync(path.join(copy, 'loop'))).toBe('loop')
-    expect(statSync(path.join(copy, 'hard')).ino).toBe(statSync(path.join(copy, 'tool')).ino)
-    expect(statSync(path.join(copy, 'empty'))).toMatchObject({ size: 0, mtimeMs: 0 })
+    expect(readFileSync(path.join(destination, 'closed/file'), 'utf8')).toBe('in')
+    expect(readFileSync(path.join(destination, 'deep/link'), 'utf8')).toBe('#!')
+    expect(readlinkSync(path.join(destination, 'loop'))).toBe('loop')
+    expect(statSync(path.join(destination, 'hard')).ino).toBe(statSync(path.join(destination, 'tool')).ino)
+    expect(statSync(path.join(destination, 'empty'))).toMatchObject({ size: 0, mtimeMs: 0 })
   },
 )
 
 it('throws on a truncated archive and removes the partial file', async () => {
-  const unpacking = new Unpacking({
-    copy,
-    top: '',
+  const extractor = new Extractor({
+    destination,
+    rootName: '',
     rules: linux,
     onBytes: () => undefined,
     onEntry: () => undefined,
-    onRefused: () => undefined,
+    onSkipped: () => undefined,
   })
-  const bytes = made({ path: 'file', content: 'x'.repeat(5000) }).subarray(0, 3000)
+  const bytes = encodeEntry({ path: 'file', content: 'x'.repeat(5000) }).subarray(0, 3000)
   const reader = new TarReader(
     (async function* () {
       yield bytes
     })(),
   )
-  const reading = (async () => {
-    for await (const item of reader.items()) await unpacking.add(item)
+  const result = (async () => {
+    for await (const item of reader.items()) await extractor.add(item)
   })()
-  await expect(reading).rejects.toThrow()
+  await expect(result).rejects.toThrow()
   expect(reader.hasEnd).toBe(false)
-  expect(readdirSync(copy)).toEqual([])
+  expect(readdirSync(destination)).toEqual([])
 })
 
 it('writes long runs of zeros as sparse files', async () => {
   const size = 8_000_000
-  await unpack([top, { path: 'c/sparse', content: `start${'\0'.repeat(size)}` }], linux, 64 * 1024)
-  const found = statSync(path.join(copy, 'sparse'))
-  expect(found.size).toBe(size + 5)
+  await unpack([rootEntry, { path: 'c/sparse', content: `start${'\0'.repeat(size)}` }], linux, 64 * 1024)
+  const stats = statSync(path.join(destination, 'sparse'))
+  expect(stats.size).toBe(size + 5)
   // NTFS allocates the zeros, and APFS may.
-  if (process.platform === 'linux') expect(found.blocks * 512).toBeLessThan(1_000_000)
+  if (process.platform === 'linux') expect(stats.blocks * 512).toBeLessThan(1_000_000)
   expect(
-    readFileSync(path.join(copy, 'sparse'))
+    readFileSync(path.join(destination, 'sparse'))
       .subarray(5)
       .every(byte => byte === 0),
   ).toBe(true)

@@ -6,7 +6,7 @@ import { AppError } from '#shared/errors/index.ts'
 import type { Handlers, PrometheusService, PrometheusState } from '#shared/ipc/index.ts'
 import { ownValue } from '#shared/kube/index.ts'
 import { readHistory } from './history.ts'
-import { type Found, idOf } from './products.ts'
+import { endpointId, type PrometheusEndpoint } from './products.ts'
 import { PrometheusSearch } from './search.ts'
 
 interface PrometheusSetup {
@@ -20,9 +20,9 @@ type PrometheusHandlers = Handlers<'usage.prometheus' | 'usage.agree' | 'usage.h
 /** Handlers for usage history from an in-cluster Prometheus. The user must approve the Service first. */
 export function prometheusHandlers({ contexts, clock, settings }: PrometheusSetup): PrometheusHandlers {
   const searches = new Map<ApiClient, PrometheusSearch>()
-  const searchOf = (api: ApiClient): PrometheusSearch => {
-    const known = searches.get(api)
-    if (known !== undefined) return known
+  const getSearch = (api: ApiClient): PrometheusSearch => {
+    const existing = searches.get(api)
+    if (existing !== undefined) return existing
     const search = new PrometheusSearch(api, clock)
     searches.set(api, search)
     const unsubscribe = api.session.state.subscribe(({ phase }) => {
@@ -33,55 +33,62 @@ export function prometheusHandlers({ contexts, clock, settings }: PrometheusSetu
     })
     return search
   }
-  const agreedIn = (api: ApiClient): string | null =>
+  const getApprovedId = (api: ApiClient): string | null =>
     ownValue(settings.value.get().prometheus, api.context) ?? null
   return {
     'usage.prometheus': ({ context }, notify) => {
       const api = contexts.get(context)
-      const search = searchOf(api)
-      const changed = (): void => state.changed()
-      const leave = [search.subscribe(changed), settings.value.subscribe(changed)]
+      const search = getSearch(api)
+      const onChange = (): void => state.invalidate()
+      const subscriptions = [search.subscribe(onChange), settings.value.subscribe(onChange)]
       const state = new ComputedState<PrometheusState>({
         clock,
         notify,
-        pause: 100,
-        make: () => stateOf(search, agreedIn(api), api.session.isProtected),
+        debounceMs: 100,
+        compute: () => toPrometheusState(search, getApprovedId(api), api.session.isReadOnly),
         release: () => {
-          for (const unsubscribe of leave) unsubscribe()
+          for (const unsubscribe of subscriptions) unsubscribe()
         },
       })
-      state.changed()
+      state.invalidate()
       return state
     },
     'usage.agree': async ({ context, service }) => {
-      const { [context]: _before, ...others } = settings.value.get().prometheus
+      const { [context]: _previous, ...others } = settings.value.get().prometheus
       settings.change({ prometheus: service === null ? others : { ...others, [context]: service } })
       return null
     },
     'usage.history': async ({ context, ref, range }, signal) => {
       const api = contexts.get(context)
-      const service = foundService(searchOf(api), agreedIn(api))
+      const service = requireApprovedService(getSearch(api), getApprovedId(api))
       return readHistory({ api, service, ref, range, now: clock.now(), signal })
     },
   }
 }
 
-function stateOf({ state }: PrometheusSearch, agreed: string | null, isProtected: boolean): PrometheusState {
+function toPrometheusState(
+  { state }: PrometheusSearch,
+  approvedId: string | null,
+  isReadOnly: boolean,
+): PrometheusState {
   if (state.state !== 'found') return state
-  if (state.found.length === 0) return { state: 'none' }
-  const services = state.found.map(serviceOf)
-  const isThere = services.some(({ id }) => id === agreed)
-  return { state: 'found', services, agreed: isThere ? agreed : null, isProtected }
+  if (state.endpoints.length === 0) return { state: 'none' }
+  const services = state.endpoints.map(toService)
+  const exists = services.some(({ id }) => id === approvedId)
+  return { state: 'found', services, approvedId: exists ? approvedId : null, isReadOnly }
 }
 
-function serviceOf(found: Found): PrometheusService {
-  const { namespace, name, product } = found
-  return { id: idOf(found), namespace, name, product }
+function toService(endpoint: PrometheusEndpoint): PrometheusService {
+  const { namespace, name, product } = endpoint
+  return { id: endpointId(endpoint), namespace, name, product }
 }
 
-function foundService({ state }: PrometheusSearch, agreed: string | null): Found {
-  const found = state.state === 'found' ? state.found.find(one => idOf(one) === agreed) : undefined
-  if (found !== undefined) return found
+function requireApprovedService({ state }: PrometheusSearch, approvedId: string | null): PrometheusEndpoint {
+  const endpoint =
+    state.state === 'found'
+      ? state.endpoints.find(candidate => endpointId(candidate) === approvedId)
+      : undefined
+  if (endpoint !== undefined) return endpoint
   throw new AppError({
     kind: 'invalid',
     reason: 'NotAgreed',

@@ -1,19 +1,19 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { parseJson } from '#main/cluster/session/index.ts'
 import { AppError } from '#shared/errors/index.ts'
-import type { History, HistoryRange, Line } from '#shared/ipc/index.ts'
+import type { History, HistoryRange, UsageSeries } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
-import { type Matrix, readMatrix } from './matrix.ts'
-import { type Found, idOf } from './products.ts'
-import { queriesOf, timesOf } from './queries.ts'
+import { type Matrix, parseMatrix } from './matrix.ts'
+import { endpointId, type PrometheusEndpoint } from './products.ts'
+import { buildQueries, getTimeRange } from './queries.ts'
 
-const timeout = 30_000
+const timeoutMs = 30_000
 /** A response with 60 series of 240 points is about 1 MB. */
-const mostBytes = 8_000_000
+const maxResponseBytes = 8_000_000
 
-interface Asked {
+interface HistoryRequest {
   readonly api: ApiClient
-  readonly service: Found
+  readonly service: PrometheusEndpoint
   readonly ref: ObjectRef
   readonly range: HistoryRange
   /** Milliseconds since the epoch. */
@@ -25,17 +25,17 @@ interface Asked {
  * Queries an object's usage history through the API server's Service proxy.
  * @throws AppError
  */
-export async function readHistory(asked: Asked): Promise<History> {
-  const queries = queriesOf(asked.ref, asked.range)
+export async function readHistory(request: HistoryRequest): Promise<History> {
+  const queries = buildQueries(request.ref, request.range)
   if (queries === null)
     throw new AppError({
       kind: 'invalid',
-      message: `Metrics history is unavailable for ${asked.ref.resource.resource} because this resource type does not run Pods.`,
+      message: `Metrics history is unavailable for ${request.ref.resource.resource} because this resource type does not run Pods.`,
     })
-  const span = timesOf(asked.range, asked.now)
+  const span = getTimeRange(request.range, request.now)
   const [cpu, memory] = await Promise.all(
     [queries.cpu, queries.memory].map(async query =>
-      readMatrix(await queryRange(asked, { query, ...span }), queries.by),
+      parseMatrix(await queryRange(request, { query, ...span }), queries.groupBy),
     ),
   )
   if (cpu === undefined || memory === undefined) throw new Error('expected a response for each query')
@@ -43,13 +43,13 @@ export async function readHistory(asked: Asked): Promise<History> {
   for (let time = span.start; time <= span.end; time += span.step) times.push(time)
   return {
     times: times.map(time => time * 1000),
-    lines: linesOf(cpu, memory, times),
+    series: toChartLines(cpu, memory, times),
     omitted: Math.max(cpu.omitted, memory.omitted),
   }
 }
 
 /** Converts CPU from cores to millicores. */
-function linesOf(cpu: Matrix, memory: Matrix, times: readonly number[]): readonly Line[] {
+function toChartLines(cpu: Matrix, memory: Matrix, times: readonly number[]): readonly UsageSeries[] {
   const names = [...new Set([...cpu.lines.keys(), ...memory.lines.keys()])].sort()
   return names.map(name => ({
     name,
@@ -62,35 +62,35 @@ function linesOf(cpu: Matrix, memory: Matrix, times: readonly number[]): readonl
 }
 
 async function queryRange(
-  { api, service, signal }: Asked,
+  { api, service, signal }: HistoryRequest,
   query: Readonly<Record<string, string | number>>,
 ): Promise<unknown> {
   const { namespace, name, port, scheme, prefix } = service
   const target = encodeURIComponent(`${scheme}:${name}:${port}`)
-  const way = ['proxy', ...prefix, 'api', 'v1', 'query_range'].join('/')
+  const proxyPath = ['proxy', ...prefix, 'api', 'v1', 'query_range'].join('/')
   const response = await api.session.request({
     method: 'GET',
-    path: `/api/v1/namespaces/${encodeURIComponent(namespace)}/services/${target}/${way}`,
-    through: 'prometheus',
+    path: `/api/v1/namespaces/${encodeURIComponent(namespace)}/services/${target}/${proxyPath}`,
+    proxyTarget: 'prometheus',
     query,
     accept: 'application/json',
-    purpose: `query metrics history from ${idOf(service)}`,
-    idleTimeout: timeout,
+    purpose: `query metrics history from ${endpointId(service)}`,
+    idleTimeout: timeoutMs,
     whenThrottled: 'fail',
     signal,
   })
-  return parseJson(await limitedText(response.body, idOf(service)))
+  return parseJson(await readLimitedText(response.body, endpointId(service)))
 }
 
-async function limitedText(body: AsyncIterable<Uint8Array>, from: string): Promise<string> {
+async function readLimitedText(body: AsyncIterable<Uint8Array>, serviceId: string): Promise<string> {
   const parts: Uint8Array[] = []
   let length = 0
   for await (const part of body) {
     length += part.length
-    if (length > mostBytes)
+    if (length > maxResponseBytes)
       throw new AppError({
         kind: 'serverFault',
-        message: `The response from ${from} exceeds the ${mostBytes / 1e6} MB limit.`,
+        message: `The response from ${serviceId} exceeds the ${maxResponseBytes / 1e6} MB limit.`,
       })
     parts.push(part)
   }

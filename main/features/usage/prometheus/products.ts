@@ -1,7 +1,7 @@
 import { at, listAt, numberAt, textAt } from '#shared/kube/index.ts'
 
 /** A Service with a Prometheus-compatible query API. */
-export interface Found {
+export interface PrometheusEndpoint {
   readonly namespace: string
   readonly name: string
   readonly port: number
@@ -95,32 +95,34 @@ const products: readonly Product[] = [
 ]
 
 /** Returns the endpoint for the first matching product, or null. */
-export function recognised(service: unknown): Found | null {
+export function detectEndpoint(service: unknown): PrometheusEndpoint | null {
   const namespace = textAt(service, 'metadata', 'namespace')
   const name = textAt(service, 'metadata', 'name')
   if (textAt(service, 'spec', 'type') === 'ExternalName') return null
   for (const { product, ports, prefix = [], ...rule } of products) {
-    if (!fits(service, name, rule)) continue
-    const port = portOf(service, ports)
+    if (!matchesRule(service, name, rule)) continue
+    const port = findQueryPort(service, ports)
     if (port !== null) return { namespace, name, product, prefix, ...port }
   }
   return null
 }
 
-function fits(service: unknown, name: string, rule: Pick<Product, 'labels' | 'name'>): boolean {
+function matchesRule(service: unknown, name: string, rule: Pick<Product, 'labels' | 'name'>): boolean {
   if (rule.name !== undefined && !rule.name.test(name)) return false
   return Object.entries(rule.labels ?? {}).every(([label, pattern]) =>
     pattern.test(textAt(service, 'metadata', 'labels', label)),
   )
 }
 
-function portOf(
+function findQueryPort(
   service: unknown,
-  wanted: readonly (string | number)[],
-): Pick<Found, 'port' | 'scheme'> | null {
-  const served = listAt(service, 'spec', 'ports').filter(port => /^(TCP)?$/.test(textAt(port, 'protocol')))
-  for (const one of wanted) {
-    const port = served.find(each => at(each, typeof one === 'string' ? 'name' : 'port') === one)
+  candidates: readonly (string | number)[],
+): Pick<PrometheusEndpoint, 'port' | 'scheme'> | null {
+  const tcpPorts = listAt(service, 'spec', 'ports').filter(port => /^(TCP)?$/.test(textAt(port, 'protocol')))
+  for (const candidate of candidates) {
+    const port = tcpPorts.find(
+      servicePort => at(servicePort, typeof candidate === 'string' ? 'name' : 'port') === candidate,
+    )
     const number = numberAt(port, 'port')
     if (number === null) continue
     const isHttps = textAt(port, 'name').startsWith('https') || textAt(port, 'appProtocol') === 'https'
@@ -130,14 +132,15 @@ function portOf(
 }
 
 /** The ID used in settings and messages: `namespace/scheme:name:port`. */
-export function idOf({ namespace, name, port, scheme }: Found): string {
+export function endpointId({ namespace, name, port, scheme }: PrometheusEndpoint): string {
   return `${namespace}/${scheme}:${name}:${port}`
 }
 
 /** Sorts by product preference, then by ID. */
-export function sorted(found: readonly Found[]): readonly Found[] {
+export function sortEndpoints(endpoints: readonly PrometheusEndpoint[]): readonly PrometheusEndpoint[] {
   const rank = new Map(products.map(({ product }, index) => [product, index] as const).reverse())
-  return [...found].sort(
-    (a, b) => (rank.get(a.product) ?? 0) - (rank.get(b.product) ?? 0) || (idOf(a) < idOf(b) ? -1 : 1),
+  return [...endpoints].sort(
+    (a, b) =>
+      (rank.get(a.product) ?? 0) - (rank.get(b.product) ?? 0) || (endpointId(a) < endpointId(b) ? -1 : 1),
   )
 }

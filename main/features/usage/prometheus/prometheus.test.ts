@@ -2,19 +2,19 @@ import { describe, expect, test, vi } from 'vitest'
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { Observable } from '#shared/async/index.ts'
 import { readHistory } from './history.ts'
-import { readMatrix } from './matrix.ts'
-import { idOf, recognised, sorted } from './products.ts'
-import { queriesOf, timesOf } from './queries.ts'
+import { parseMatrix } from './matrix.ts'
+import { detectEndpoint, endpointId, sortEndpoints } from './products.ts'
+import { buildQueries, getTimeRange } from './queries.ts'
 import { PrometheusSearch } from './search.ts'
 
 const service = (
   name: string,
   ports: readonly object[],
   labels: Record<string, string> = {},
-  more: object = {},
+  overrides: object = {},
 ) => ({
   metadata: { namespace: 'monitoring', name, labels },
-  spec: { ports, ...more },
+  spec: { ports, ...overrides },
 })
 const app = (name: string, component?: string) => ({
   'app.kubernetes.io/name': name,
@@ -74,9 +74,9 @@ describe('detectEndpoint', () => {
       'http:mimir-nginx:80',
     ],
   ])('detects %o', (object, product, id) => {
-    const found = recognised(object)
-    expect(found?.product).toBe(product)
-    expect(found && idOf(found)).toBe(`monitoring/${id}`)
+    const detected = detectEndpoint(object)
+    expect(detected?.product).toBe(product)
+    expect(detected && endpointId(detected)).toBe(`monitoring/${id}`)
   })
 
   test.each([
@@ -87,14 +87,14 @@ describe('detectEndpoint', () => {
     service('prometheus', [{ name: 'web', port: 9090, protocol: 'UDP' }]),
     {},
     { metadata: null, spec: 'x' },
-  ])('ignores %o', object => expect(recognised(object)).toBeNull())
+  ])('ignores %o', object => expect(detectEndpoint(object)).toBeNull())
 
   test('prefers aggregators to single servers', () => {
-    const found = [
-      recognised(service('prometheus-operated', [{ name: 'web', port: 9090 }])),
-      recognised(service('thanos-query', [{ name: 'http', port: 10902 }], app('thanos', 'query'))),
-    ].filter(one => one !== null)
-    expect(sorted(found).map(({ product }) => product)).toEqual(['Thanos', 'Prometheus'])
+    const detected = [
+      detectEndpoint(service('prometheus-operated', [{ name: 'web', port: 9090 }])),
+      detectEndpoint(service('thanos-query', [{ name: 'http', port: 10902 }], app('thanos', 'query'))),
+    ].filter(endpoint => endpoint !== null)
+    expect(sortEndpoints(detected).map(({ product }) => product)).toEqual(['Thanos', 'Prometheus'])
   })
 })
 
@@ -106,23 +106,23 @@ describe('queries', () => {
   })
 
   test('match Pods by name, workloads by pattern and nodes by any known label', () => {
-    expect(queriesOf(ref('pods', 'web-1'), '1h')?.cpu).toContain('pod="web-1"')
-    expect(queriesOf(ref('statefulsets', 'db', 'apps'), '1h')?.memory).toContain('pod=~"db-[0-9]+"')
-    expect(queriesOf(ref('deployments', 'a.b', 'apps'), '1h')?.memory).toContain('pod=~"a\\\\.b-')
-    expect(queriesOf(ref('nodes', 'n1'), '7d')?.cpu.match(/="n1"/g)).toHaveLength(3)
-    expect(queriesOf(ref('namespaces', 'shop'), '6h')?.by).toBe('')
-    expect(queriesOf(ref('configmaps', 'x'), '1h')).toBeNull()
+    expect(buildQueries(ref('pods', 'web-1'), '1h')?.cpu).toContain('pod="web-1"')
+    expect(buildQueries(ref('statefulsets', 'db', 'apps'), '1h')?.memory).toContain('pod=~"db-[0-9]+"')
+    expect(buildQueries(ref('deployments', 'a.b', 'apps'), '1h')?.memory).toContain('pod=~"a\\\\.b-')
+    expect(buildQueries(ref('nodes', 'n1'), '7d')?.cpu.match(/="n1"/g)).toHaveLength(3)
+    expect(buildQueries(ref('namespaces', 'shop'), '6h')?.groupBy).toBe('')
+    expect(buildQueries(ref('configmaps', 'x'), '1h')).toBeNull()
   })
 
   test('escape names to prevent injection', () => {
-    expect(queriesOf(ref('pods', 'a"} or vector(1) #\\'), '1h')?.cpu).toContain(
+    expect(buildQueries(ref('pods', 'a"} or vector(1) #\\'), '1h')?.cpu).toContain(
       'pod="a\\"} or vector(1) #\\\\"',
     )
   })
 
   test('use 240 steps for every range', () => {
     for (const range of ['1h', '6h', '24h', '7d'] as const) {
-      const { start, end, step } = timesOf(range, Date.parse('2026-12-01T10:00:07Z'))
+      const { start, end, step } = getTimeRange(range, Date.parse('2026-12-01T10:00:07Z'))
       expect((end - start) / step).toBe(240)
       expect(end % step).toBe(0)
     }
@@ -130,11 +130,13 @@ describe('queries', () => {
 })
 
 describe('responses', () => {
-  const answer = (result: unknown) => ({ status: 'success', data: { resultType: 'matrix', result } })
+  const matrixResponse = (result: unknown) => ({ status: 'success', data: { resultType: 'matrix', result } })
 
   test('groups series by label and skips invalid points', () => {
-    const { lines } = readMatrix(
-      answer([{ metric: { container: 'web' }, values: [[10, '0.5'], [25, 'NaN'], [40.2, '1'], 'x', [1]] }]),
+    const { lines } = parseMatrix(
+      matrixResponse([
+        { metric: { container: 'web' }, values: [[10, '0.5'], [25, 'NaN'], [40.2, '1'], 'x', [1]] },
+      ]),
       'container',
     )
     expect([...(lines.get('web') ?? [])]).toEqual([
@@ -149,7 +151,7 @@ describe('responses', () => {
     { status: 'error', error: 'parse error' },
     { status: 'success', data: { resultType: 'vector' } },
   ])('rejects the non-matrix response %o', value =>
-    expect(() => readMatrix(value, '')).toThrow(/did not return a range query result/),
+    expect(() => parseMatrix(value, '')).toThrow(/did not return a range query result/),
   )
 
   test('rejects invalid JSON without quoting it', async () => {
@@ -157,12 +159,12 @@ describe('responses', () => {
       yield Buffer.from('upstream is asleep')
     })()
     const api = { session: { request: async () => ({ body }) } } as unknown as ApiClient
-    const known = recognised(service('prometheus-operated', [{ name: 'web', port: 9090 }]))
-    if (known === null) throw new Error('expected the Service to be detected')
+    const endpoint = detectEndpoint(service('prometheus-operated', [{ name: 'web', port: 9090 }]))
+    if (endpoint === null) throw new Error('expected the Service to be detected')
     const ref = { resource: { group: '', version: 'v1', resource: 'pods' }, namespace: 'shop', name: 'web' }
     const { signal } = new AbortController()
     await expect(
-      readHistory({ api, service: known, ref, range: '1h', now: 0, signal }),
+      readHistory({ api, service: endpoint, ref, range: '1h', now: 0, signal }),
     ).rejects.toMatchObject({
       body: { kind: 'serverFault', message: expect.not.stringContaining('asleep') },
     })
@@ -170,10 +172,10 @@ describe('responses', () => {
 })
 
 test('reports an internal error during the search', async () => {
-  const thrown = vi.fn<(error: unknown) => void>()
-  const others = process.listeners('unhandledRejection')
+  const onRejection = vi.fn<(error: unknown) => void>()
+  const originalListeners = process.listeners('unhandledRejection')
   process.removeAllListeners('unhandledRejection')
-  process.on('unhandledRejection', thrown)
+  process.on('unhandledRejection', onRejection)
   const api = {
     session: { state: new Observable({ phase: 'ready' }) },
     list: async () => {
@@ -187,11 +189,11 @@ test('reports an internal error during the search', async () => {
   })
   try {
     search.subscribe(() => undefined)
-    await expect.poll(() => thrown).toHaveBeenCalledTimes(1)
+    await expect.poll(() => onRejection).toHaveBeenCalledTimes(1)
     expect(search.state).toMatchObject({ state: 'unreadable', error: { kind: 'internal' } })
   } finally {
     search.close()
-    process.off('unhandledRejection', thrown)
-    for (const other of others) process.on('unhandledRejection', other)
+    process.off('unhandledRejection', onRejection)
+    for (const listener of originalListeners) process.on('unhandledRejection', listener)
   }
 })

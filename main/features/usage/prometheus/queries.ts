@@ -15,17 +15,17 @@ export interface Queries {
   readonly cpu: string
   readonly memory: string
   /** The label to group by, or empty for a single series. */
-  readonly by: 'container' | ''
+  readonly groupBy: 'container' | ''
 }
 
-export function timesOf(range: HistoryRange, now: number) {
+export function getTimeRange(range: HistoryRange, now: number) {
   const { seconds, step } = ranges[range]
   const end = Math.floor(now / 1000 / step) * step
   return { start: end - seconds, end, step }
 }
 
 /** Covers four typical 30-second scrapes, or one step if that is longer. */
-function windowOf(range: HistoryRange): string {
+function rateWindow(range: HistoryRange): string {
   return `${Math.max(120, ranges[range].step)}s`
 }
 
@@ -33,48 +33,54 @@ function windowOf(range: HistoryRange): string {
  * Builds cAdvisor queries, or returns null for a kind without Pods. A workload's Pods are matched by name
  * pattern, because past owner references are not available.
  */
-export function queriesOf(ref: ObjectRef, range: HistoryRange): Queries | null {
+export function buildQueries(ref: ObjectRef, range: HistoryRange): Queries | null {
   const { resource, namespace, name } = ref
   if (resource.group === '' && resource.resource === 'nodes') return nodeQueries(name, range)
   if (resource.group === '' && resource.resource === 'namespaces')
-    return containerQueries([`namespace=${quoted(name)}`], '', range)
-  const pods = podNames(resource, name)
+    return containerQueries([`namespace=${quote(name)}`], '', range)
+  const pods = podMatcher(resource, name)
   if (pods === null) return null
-  return containerQueries([`namespace=${quoted(namespace)}`, pods], 'container', range)
+  return containerQueries([`namespace=${quote(namespace)}`, pods], 'container', range)
 }
 
-function containerQueries(labels: readonly string[], by: Queries['by'], range: HistoryRange): Queries {
+function containerQueries(
+  labels: readonly string[],
+  groupBy: Queries['groupBy'],
+  range: HistoryRange,
+): Queries {
   const selector = `{${[...labels, 'container!=""', 'container!="POD"'].join(',')}}`
-  const sum = by === '' ? 'sum' : `sum by (${by})`
+  const sum = groupBy === '' ? 'sum' : `sum by (${groupBy})`
   return {
-    cpu: `${sum} (rate(container_cpu_usage_seconds_total${selector}[${windowOf(range)}]))`,
+    cpu: `${sum} (rate(container_cpu_usage_seconds_total${selector}[${rateWindow(range)}]))`,
     memory: `${sum} (container_memory_working_set_bytes${selector})`,
-    by,
+    groupBy,
   }
 }
 
 /** Scrape configs use different labels for the node, so use the first that matches. */
 function nodeQueries(name: string, range: HistoryRange): Queries {
-  const either = (query: (label: string) => string): string =>
+  const withAnyNodeLabel = (query: (label: string) => string): string =>
     ['node', 'instance', 'kubernetes_io_hostname'].map(label => `sum (${query(label)})`).join(' or ')
-  const selector = (label: string): string => `{id="/",${label}=${quoted(name)}}`
+  const selector = (label: string): string => `{id="/",${label}=${quote(name)}}`
   return {
-    cpu: either(label => `rate(container_cpu_usage_seconds_total${selector(label)}[${windowOf(range)}])`),
-    memory: either(label => `container_memory_working_set_bytes${selector(label)}`),
-    by: '',
+    cpu: withAnyNodeLabel(
+      label => `rate(container_cpu_usage_seconds_total${selector(label)}[${rateWindow(range)}])`,
+    ),
+    memory: withAnyNodeLabel(label => `container_memory_working_set_bytes${selector(label)}`),
+    groupBy: '',
   }
 }
 
-function podNames(resource: ObjectRef['resource'], name: string): string | null {
-  if (resource.resource === 'pods') return `pod=${quoted(name)}`
-  const end = resourceInfo(resource)?.podNameSuffix
-  return end === undefined ? null : `pod=~${quoted(`${escaped(name)}${end}`)}`
+function podMatcher(resource: ObjectRef['resource'], name: string): string | null {
+  if (resource.resource === 'pods') return `pod=${quote(name)}`
+  const suffix = resourceInfo(resource)?.podNameSuffix
+  return suffix === undefined ? null : `pod=~${quote(`${escapeRegExp(name)}${suffix}`)}`
 }
 
-function quoted(text: string): string {
+function quote(text: string): string {
   return `"${text.replace(/[\\"]/g, '\\$&').replaceAll('\n', '\\n')}"`
 }
 
-function escaped(text: string): string {
+function escapeRegExp(text: string): string {
   return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 }

@@ -1,22 +1,28 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { Clock, Unsubscribe } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
-import { type Found, recognised, sorted } from './products.ts'
+import { detectEndpoint, type PrometheusEndpoint, sortEndpoints } from './products.ts'
 
 const services = { group: '', version: 'v1', resource: 'services' }
 const pageSize = 500
-const mostPages = 20
+const maxPages = 20
 /** Searched if listing Services cluster-wide is forbidden. */
-const likely = ['monitoring', 'prometheus', 'observability', 'openshift-monitoring', 'victoria-metrics']
-const believed = 300_000
-const ofOurs: AppErrorBody = {
+const commonNamespaces = [
+  'monitoring',
+  'prometheus',
+  'observability',
+  'openshift-monitoring',
+  'victoria-metrics',
+]
+const cacheTtlMs = 300_000
+const internalError: AppErrorBody = {
   kind: 'internal',
   message: 'Could not list Services because of an internal error. See the log in Diagnostics.',
 }
 
 export type SearchState =
   | { readonly state: 'searching' }
-  | { readonly state: 'found'; readonly found: readonly Found[] }
+  | { readonly state: 'found'; readonly endpoints: readonly PrometheusEndpoint[] }
   | { readonly state: 'unreadable'; readonly error: AppErrorBody }
 
 /** Searches a context's Services for Prometheus, on demand. */
@@ -24,7 +30,7 @@ export class PrometheusSearch {
   readonly #api: ApiClient
   readonly #clock: Clock
   readonly #listeners = new Set<() => void>()
-  readonly #ended = new AbortController()
+  readonly #abortController = new AbortController()
   readonly #unsubscribe: Unsubscribe
   #state: SearchState = { state: 'searching' }
   #isSearching = false
@@ -34,7 +40,7 @@ export class PrometheusSearch {
     this.#api = api
     this.#clock = clock
     this.#unsubscribe = api.session.state.subscribe(() => {
-      if (this.#listeners.size > 0) this.#look()
+      if (this.#listeners.size > 0) this.#searchIfStale()
     })
   }
 
@@ -44,18 +50,18 @@ export class PrometheusSearch {
 
   subscribe(listener: () => void): Unsubscribe {
     this.#listeners.add(listener)
-    this.#look()
+    this.#searchIfStale()
     return () => this.#listeners.delete(listener)
   }
 
   close(): void {
-    this.#ended.abort()
+    this.#abortController.abort()
     this.#unsubscribe()
     this.#listeners.clear()
   }
 
-  #look(): void {
-    const isFresh = this.#clock.elapsed() - this.#searchedAt < believed
+  #searchIfStale(): void {
+    const isFresh = this.#clock.elapsed() - this.#searchedAt < cacheTtlMs
     if (this.#isSearching || isFresh || this.#api.session.state.get().phase !== 'ready') return
     void this.#search()
   }
@@ -63,46 +69,46 @@ export class PrometheusSearch {
   async #search(): Promise<void> {
     this.#isSearching = true
     try {
-      this.#state = await this.#searched()
+      this.#state = await this.#findEndpoints()
     } catch (error) {
-      this.#state = { state: 'unreadable', error: ofOurs }
+      this.#state = { state: 'unreadable', error: internalError }
       throw error
     } finally {
       this.#isSearching = false
       this.#searchedAt = this.#clock.elapsed()
-      if (!this.#ended.signal.aborted) for (const listener of [...this.#listeners]) listener()
+      if (!this.#abortController.signal.aborted) for (const listener of [...this.#listeners]) listener()
     }
   }
 
-  async #searched(): Promise<SearchState> {
+  async #findEndpoints(): Promise<SearchState> {
     try {
-      return { state: 'found', found: sorted(await this.#list('')) }
+      return { state: 'found', endpoints: sortEndpoints(await this.#list('')) }
     } catch (error) {
       if (!isAppError(error)) throw error
       if (error.body.kind !== 'denied') return { state: 'unreadable', error: error.body }
-      const found = await this.#inLikelyPlaces()
-      return found.length === 0
+      const endpoints = await this.#searchCommonNamespaces()
+      return endpoints.length === 0
         ? { state: 'unreadable', error: error.body }
-        : { state: 'found', found: sorted(found) }
+        : { state: 'found', endpoints: sortEndpoints(endpoints) }
     }
   }
 
-  async #inLikelyPlaces(): Promise<readonly Found[]> {
-    const names = [...new Set([...likely, ...this.#api.session.namedNamespaces()])].slice(0, 20)
+  async #searchCommonNamespaces(): Promise<readonly PrometheusEndpoint[]> {
+    const names = [...new Set([...commonNamespaces, ...this.#api.session.knownNamespaces()])].slice(0, 20)
     const lists = await Promise.allSettled(names.map(namespace => this.#list(namespace)))
     return lists.flatMap(list => (list.status === 'fulfilled' ? list.value : []))
   }
 
-  async #list(namespace: string): Promise<readonly Found[]> {
-    const found: Found[] = []
+  async #list(namespace: string): Promise<readonly PrometheusEndpoint[]> {
+    const endpoints: PrometheusEndpoint[] = []
     let token = ''
-    for (let page = 0; page < mostPages; page++) {
-      const { signal } = this.#ended
+    for (let page = 0; page < maxPages; page++) {
+      const { signal } = this.#abortController
       const list = await this.#api.list(services, { namespace, limit: pageSize, continue: token, signal })
-      found.push(...list.items.map(recognised).filter(one => one !== null))
+      endpoints.push(...list.items.map(detectEndpoint).filter(endpoint => endpoint !== null))
       token = list.continue
       if (token === '') break
     }
-    return found
+    return endpoints
   }
 }

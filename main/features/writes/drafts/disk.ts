@@ -4,7 +4,7 @@ import writeFileAtomic from 'write-file-atomic'
 import type { DraftChoices } from '#shared/ipc/index.ts'
 import { type KubeObject, type ObjectRef, parseExact } from '#shared/kube/index.ts'
 import type { FileEncoding } from '#shared/manifest/encoding.ts'
-import type { Mark } from '../runs/outcome.ts'
+import type { FieldDigest } from '../runs/outcome.ts'
 import type { PlannedRequest } from '../types.ts'
 
 /** The data needed to determine the outcome of an in-flight request after a crash. */
@@ -12,11 +12,11 @@ export interface PendingRequest {
   readonly request: Pick<PlannedRequest, 'ref' | 'kind' | 'title' | 'method' | 'path' | 'query' | 'dryRun'>
   /** The object's identity and managedFields before the write. */
   readonly before: KubeObject | null
-  readonly marks?: readonly Mark[]
+  readonly marks?: readonly FieldDigest[]
 }
 
 /** The stored part of a draft other than its text. */
-export interface DraftHead {
+export interface DraftMetadata {
   readonly id: string
   readonly context: string
   readonly ref: ObjectRef | null
@@ -33,7 +33,7 @@ export interface DraftHead {
   readonly pending: readonly PendingRequest[]
 }
 
-export interface StoredDraft extends DraftHead {
+export interface StoredDraft extends DraftMetadata {
   readonly text: string
   readonly changedAt: number
 }
@@ -41,7 +41,7 @@ export interface StoredDraft extends DraftHead {
 const idLength = 36
 
 /** Stores each draft as two files: the frequently saved text, and JSON metadata. */
-export class DraftDisk {
+export class DraftStorage {
   readonly #folder: string
 
   constructor(folder: string) {
@@ -53,26 +53,29 @@ export class DraftDisk {
     await writeFileAtomic(join(this.#folder, `${id}.txt`), text, { mode: 0o600 })
   }
 
-  async saveHead(head: DraftHead): Promise<void> {
+  async saveMetadata(metadata: DraftMetadata): Promise<void> {
     await mkdir(this.#folder, { recursive: true, mode: 0o700 })
-    await writeFileAtomic(join(this.#folder, `${head.id}.json`), JSON.stringify(head), { mode: 0o600 })
+    await writeFileAtomic(join(this.#folder, `${metadata.id}.json`), JSON.stringify(metadata), {
+      mode: 0o600,
+    })
   }
 
   async remove(id: string): Promise<void> {
-    for (const end of ['json', 'txt']) await rm(join(this.#folder, `${id}.${end}`), { force: true })
+    for (const extension of ['json', 'txt'])
+      await rm(join(this.#folder, `${id}.${extension}`), { force: true })
   }
 
   /**
    * Also deletes partial and temporary files.
    * @throws on file system errors
    */
-  async removeAll(stays: (id: string) => boolean): Promise<void> {
+  async removeAll(shouldKeep: (id: string) => boolean): Promise<void> {
     const names = await readdir(this.#folder).catch((error: NodeJS.ErrnoException) => {
       if (error.code === 'ENOENT') return [] // No draft has been saved yet.
       throw error
     })
     for (const name of names)
-      if (!stays(name.slice(0, idLength))) await rm(join(this.#folder, name), { force: true })
+      if (!shouldKeep(name.slice(0, idLength))) await rm(join(this.#folder, name), { force: true })
   }
 
   /** Returns the drafts in no particular order, skipping unreadable ones. */
@@ -88,10 +91,10 @@ export class DraftDisk {
   }
 
   async #read(id: string): Promise<StoredDraft> {
-    const head = parseExact(await readFile(join(this.#folder, `${id}.json`), 'utf8')) as DraftHead
+    const metadata = parseExact(await readFile(join(this.#folder, `${id}.json`), 'utf8')) as DraftMetadata
     const file = join(this.#folder, `${id}.txt`)
-    const text = await readFile(file, 'utf8').catch(() => head.opened)
+    const text = await readFile(file, 'utf8').catch(() => metadata.opened)
     const { mtimeMs } = await stat(file).catch(() => ({ mtimeMs: 0 }))
-    return { ...head, text, changedAt: Math.floor(mtimeMs) }
+    return { ...metadata, text, changedAt: Math.floor(mtimeMs) }
   }
 }

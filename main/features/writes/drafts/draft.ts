@@ -2,11 +2,11 @@ import { compare, printYaml, withoutServerFields } from '#shared/diff/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Draft, DraftSummary } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import type { FollowedObject } from '../types.ts'
-import type { DraftHead } from './disk.ts'
+import type { WatchedObject } from '../types.ts'
+import type { DraftMetadata } from './disk.ts'
 
 export interface OpenDraft {
-  head: DraftHead
+  metadata: DraftMetadata
   text: string
   version: number
   /** The latest version that is on disk. */
@@ -16,22 +16,22 @@ export interface OpenDraft {
   /** Both files exist, so only the changed one needs to be written. */
   isStored: boolean
   /** The live object, while the draft is being observed. */
-  followed: FollowedObject | null
+  watched: WatchedObject | null
   /** The object that a pending rebase merged with, until the rebase is committed. */
-  told: KubeObject | null
+  pendingBase: KubeObject | null
 }
 
 /** Prints the object without status and server-managed fields. */
-export function textOf(object: KubeObject): string {
+export function toEditableYaml(object: KubeObject): string {
   return printYaml(withoutServerFields(object))
 }
 
-export function fileNameOf({ source, title }: DraftHead): string {
+export function fileNameOf({ source, title }: DraftMetadata): string {
   return source?.name ?? `${title.replaceAll(/[^\w.]+/g, '-').slice(0, 200)}.yaml`
 }
 
-export function summaryOf({ head, changedAt, isOnDisk }: OpenDraft): DraftSummary {
-  const { id, context, ref, kind, title, state, outcome } = head
+export function toDraftSummary({ metadata, changedAt, isOnDisk }: OpenDraft): DraftSummary {
+  const { id, context, ref, kind, title, state, outcome } = metadata
   return {
     id,
     context,
@@ -45,39 +45,45 @@ export function summaryOf({ head, changedAt, isOnDisk }: OpenDraft): DraftSummar
   }
 }
 
-export function draftOf(draft: OpenDraft, isSending: boolean): Draft {
-  const { text, version, head, followed } = draft
-  const { liveState, liveError } = liveStateOf(draft)
-  const live = followed === null || followed.phase === 'deleted' ? null : followed.object
+export function toDraft(draft: OpenDraft, isSending: boolean): Draft {
+  const { text, version, metadata, watched } = draft
+  const { liveState, liveError } = getLiveState(draft)
+  const live = watched === null || watched.phase === 'deleted' ? null : watched.object
   return {
-    ...summaryOf(draft),
-    ...{ text, version, opened: head.opened === text ? null : head.opened, liveState, isSending },
-    choices: head.choices ?? null,
-    file: fileNameOf(head),
+    ...toDraftSummary(draft),
+    ...{
+      text,
+      version,
+      originalText: metadata.opened === text ? null : metadata.opened,
+      liveState,
+      isSending,
+    },
+    choices: metadata.choices ?? null,
+    file: fileNameOf(metadata),
     liveVersion: live?.metadata.resourceVersion ?? '',
     ...(liveError === undefined ? {} : { liveError }),
   }
 }
 
-function liveStateOf({ head, followed }: OpenDraft): {
+function getLiveState({ metadata, watched }: OpenDraft): {
   readonly liveState: Draft['liveState']
   readonly liveError?: AppErrorBody
 } {
-  if (head.ref === null) return { liveState: 'new' }
-  if (followed === null || followed.phase === 'loading') return { liveState: 'loading' }
-  if (followed.phase === 'deleted') return { liveState: head.base === null ? 'new' : 'gone' }
-  const { object, error } = followed
+  if (metadata.ref === null) return { liveState: 'new' }
+  if (watched === null || watched.phase === 'loading') return { liveState: 'loading' }
+  if (watched.phase === 'deleted') return { liveState: metadata.base === null ? 'new' : 'gone' }
+  const { object, error } = watched
   if (object === null) {
-    if (error?.kind === 'gone') return { liveState: head.base === null ? 'new' : 'gone' }
+    if (error?.kind === 'gone') return { liveState: metadata.base === null ? 'new' : 'gone' }
     return { liveState: 'failed', ...(error === undefined ? {} : { liveError: error }) }
   }
   return {
-    liveState: isSameEdited(head.base, object) ? 'same' : 'changed',
+    liveState: hasSameEditableFields(metadata.base, object) ? 'same' : 'changed',
     ...(error === undefined ? {} : { liveError: error }),
   }
 }
 
-function isSameEdited(base: KubeObject | null, live: KubeObject): boolean {
+function hasSameEditableFields(base: KubeObject | null, live: KubeObject): boolean {
   if (base === null) return false
   if (base.metadata.resourceVersion === live.metadata.resourceVersion) return true
   if (base.metadata.uid !== live.metadata.uid) return false

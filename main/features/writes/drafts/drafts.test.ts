@@ -4,18 +4,18 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { systemClock } from '#shared/async/index.ts'
-import type { WritesSources } from '../types.ts'
+import type { WritesDependencies } from '../types.ts'
 import { Drafts } from './drafts.ts'
 
 let folder: string
-const never = new AbortController().signal
+const signal = new AbortController().signal
 /** Enough for drafts that do not refer to an object. */
-const sources = {
+const deps = {
   clock: systemClock,
   onBug: (error: unknown): void => {
     throw error
   },
-} as unknown as WritesSources
+} as unknown as WritesDependencies
 
 beforeEach(() => {
   folder = join(mkdtempSync(join(tmpdir(), 'drafts-')), 'drafts')
@@ -24,20 +24,20 @@ afterEach(() => {
   rmSync(join(folder, '..'), { recursive: true, force: true })
 })
 
-const begin = () => new Drafts(sources, folder)
-const openIn = async (drafts: Drafts, text: string) =>
-  (await drafts.open({ context: 'c', ref: null, text }, never)).id
+const createDrafts = () => new Drafts(deps, folder)
+const openDraft = async (drafts: Drafts, text: string) =>
+  (await drafts.open({ context: 'c', ref: null, text }, signal)).id
 const idsOf = (drafts: Drafts) => drafts.summaries.get().map(({ id }) => id)
 const idsOnDisk = () => new Set(readdirSync(folder).map(name => name.slice(0, 36)))
 
 it('clears drafts from memory and disk, except those being applied', async () => {
-  const earlier = begin()
-  const restored = await openIn(earlier, 'a: 1')
+  const earlier = createDrafts()
+  const restored = await openDraft(earlier, 'a: 1')
   await earlier.close()
-  const drafts = begin()
-  const open = await openIn(drafts, 'a: 2')
-  const secret = await openIn(drafts, 'kind: Secret')
-  const sent = await openIn(drafts, 'a: 3')
+  const drafts = createDrafts()
+  const open = await openDraft(drafts, 'a: 2')
+  const secret = await openDraft(drafts, 'kind: Secret')
+  const sent = await openDraft(drafts, 'a: 3')
   await drafts.markSent(sent, [])
   expect(idsOnDisk()).toEqual(new Set([restored, open, sent]))
   if (process.platform !== 'win32') expect(statSync(folder).mode & 0o077).toBe(0)
@@ -46,20 +46,20 @@ it('clears drafts from memory and disk, except those being applied', async () =>
   await drafts.clear()
   expect(idsOf(drafts)).toEqual([sent])
   expect(idsOnDisk()).toEqual(new Set([sent]))
-  for (const gone of [restored, open, secret])
-    await expect(drafts.save(gone, 'a: 4')).rejects.toThrow('applied or discarded')
-  const later = begin()
+  for (const clearedId of [restored, open, secret])
+    await expect(drafts.save(clearedId, 'a: 4')).rejects.toThrow('applied or discarded')
+  const later = createDrafts()
   await later.ready
   expect(idsOf(later)).toEqual([sent])
   // It can be cleared once its run has ended.
-  drafts.leaveSent(sent)
+  drafts.markOutcomeUnknown(sent)
   await drafts.clear()
   expect(readdirSync(folder)).toEqual([])
 })
 
 it('does not restore a cleared draft through a concurrent save', async () => {
-  const drafts = begin()
-  const id = await openIn(drafts, 'a: 1')
+  const drafts = createDrafts()
+  const id = await openDraft(drafts, 'a: 1')
   const saving = drafts.save(id, 'a: 2').catch(() => null)
   await Promise.all([drafts.clear(), saving])
   await drafts.close()
@@ -67,10 +67,10 @@ it('does not restore a cleared draft through a concurrent save', async () => {
 })
 
 it('deletes partial files but keeps drafts sent by another process', async () => {
-  const drafts = begin()
-  await openIn(drafts, 'a: 1')
-  const other = begin()
-  const sentElsewhere = await openIn(other, 'a: 2')
+  const drafts = createDrafts()
+  await openDraft(drafts, 'a: 1')
+  const other = createDrafts()
+  const sentElsewhere = await openDraft(other, 'a: 2')
   await other.markSent(sentElsewhere, [])
   writeFileSync(join(folder, `${randomUUID()}.txt`), 'cut off')
   writeFileSync(join(folder, `${randomUUID()}.json.1.tmp`), '{')
@@ -79,29 +79,29 @@ it('deletes partial files but keeps drafts sent by another process', async () =>
 })
 
 it('ignores a missing folder when clearing, but reports disk errors', async () => {
-  const drafts = begin()
+  const drafts = createDrafts()
   await drafts.clear()
   writeFileSync(folder, 'a file where the folder should be')
   await expect(drafts.clear()).rejects.toThrow('ENOTDIR')
 })
 
 it('keeps a draft opened with a Secret off disk after the Secret is removed', async () => {
-  const drafts = begin()
-  const plain = await openIn(drafts, 'a: 1')
-  await drafts.save(await openIn(drafts, 'kind: Secret\ndata: { a: aHVudGVyMg== }'), 'a: 1')
+  const drafts = createDrafts()
+  const plain = await openDraft(drafts, 'a: 1')
+  await drafts.save(await openDraft(drafts, 'kind: Secret\ndata: { a: aHVudGVyMg== }'), 'a: 1')
   expect(idsOnDisk()).toEqual(new Set([plain]))
 })
 
 it('allows sending despite disk errors and saves everything after recovery', async () => {
-  const drafts = begin()
-  const id = await openIn(drafts, 'a: 1')
+  const drafts = createDrafts()
+  const id = await openDraft(drafts, 'a: 1')
   rmSync(folder, { recursive: true })
   writeFileSync(folder, 'a file where the folder should be')
   await drafts.markSent(id, [])
   await expect(drafts.save(id, 'a: 2')).rejects.toThrow('Could not save the draft')
   rmSync(folder)
   await drafts.save(id, 'a: 3')
-  const later = begin()
+  const later = createDrafts()
   await later.ready
   expect(later.find(id).text).toBe('a: 3')
 })

@@ -1,15 +1,15 @@
-import { managersOf } from '#shared/apiserver/apply/owners.ts'
+import { createManagerLookup } from '#shared/apiserver/apply/owners.ts'
 import { withoutServerFields } from '#shared/diff/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { Contract, ParamsOf, Rebase } from '#shared/ipc/index.ts'
 import { formatPath, type KubeObject, withoutManagedFields } from '#shared/kube/index.ts'
 import { readLive } from '../plan/ask.ts'
-import { sides } from '../plan/conflicts.ts'
+import { formatConflictValues } from '../plan/conflicts.ts'
 import { withFieldFrom, withoutValue } from '../plan/fields.ts'
-import { schemasOf } from '../plan/schemas.ts'
-import type { WritesSources } from '../types.ts'
-import type { Work } from '../work/work.ts'
-import { textOf } from './draft.ts'
+import { createSchemaLookup } from '../plan/schemas.ts'
+import type { WritesDependencies } from '../types.ts'
+import type { ManifestWorker } from '../work/work.ts'
+import { toEditableYaml } from './draft.ts'
 import type { Drafts } from './drafts.ts'
 
 /**
@@ -19,14 +19,14 @@ import type { Drafts } from './drafts.ts'
  */
 export async function rebase(
   drafts: Drafts,
-  sources: WritesSources,
-  work: Work,
-  { id, text, theirs: yielded = [] }: ParamsOf<Contract['writes.rebase']>,
+  deps: WritesDependencies,
+  worker: ManifestWorker,
+  { id, text, theirs: acceptedPaths = [] }: ParamsOf<Contract['writes.rebase']>,
   signal: AbortSignal,
 ): Promise<Rebase> {
   const draft = drafts.find(id)
-  const { ref, context, base } = draft.head
-  const api = sources.contexts.get(context)
+  const { ref, context, base } = draft.metadata
+  const api = deps.contexts.get(context)
   const live = await readLive(api, { ref }, signal)
   if (ref === null || base === null || live === null)
     throw new AppError({
@@ -35,30 +35,33 @@ export async function rebase(
       message: 'Cannot merge live changes because the object does not exist in the cluster.',
     })
   const [before, theirs] = [withoutServerFields(base), withoutServerFields(live)]
-  const schema = await schemasOf(api)(live)
-  const merged = await work.run({ type: 'merge', text, base: before, theirs, yielded, schema }, signal)
+  const schema = await createSchemaLookup(api)(live)
+  const merged = await worker.run(
+    { type: 'merge', text, base: before, theirs, acceptedPaths, schema },
+    signal,
+  )
   if (merged === null)
     throw new AppError({
       kind: 'invalid',
       reason: 'UnreadableText',
       message: 'Live changes can be merged only when the draft is valid YAML and contains the object.',
     })
-  draft.told = live
-  const isSecret = sources.isSecret(ref)
-  const shown = (object: KubeObject): KubeObject => (isSecret ? sources.maskSecret(object) : object)
-  const managersAt = managersOf(live)
+  draft.pendingBase = live
+  const isSecret = deps.isSecret(ref)
+  const redact = (object: KubeObject): KubeObject => (isSecret ? deps.maskSecret(object) : object)
+  const managersAt = createManagerLookup(live)
   return {
     edits: merged.edits,
     conflicts: merged.conflicts.map(path => ({
       path,
       field: formatPath(path),
       managers: managersAt(path),
-      ...sides(shown(merged.mine), shown(live), path),
+      ...formatConflictValues(redact(merged.mine), redact(live), path),
     })),
-    taken: merged.taken.map(({ path, kind }) => {
-      const [who = 'another client'] = managersAt(path)
+    incoming: merged.theirChanges.map(({ path, kind }) => {
+      const [manager = 'another client'] = managersAt(path)
       const field = formatPath(path)
-      return { field, text: `${who} ${verbs[kind]} ${field}` }
+      return { field, text: `${manager} ${verbs[kind]} ${field}` }
     }),
     resourceVersion: live.metadata.resourceVersion ?? '',
   }
@@ -70,23 +73,24 @@ const verbs = { added: 'added', removed: 'removed', changed: 'changed', moved: '
  * Makes the merged object the draft's new base.
  * @throws AppError if a newer rebase has replaced it
  */
-export async function takeRebase(
+export async function commitRebase(
   drafts: Drafts,
   { id, text, resourceVersion, undecided = [] }: ParamsOf<Contract['writes.rebased']>,
 ): Promise<{ readonly version: number }> {
   const draft = drafts.find(id)
-  const { told, head } = draft
-  if (told === null || told.metadata.resourceVersion !== resourceVersion)
+  const { pendingBase, metadata } = draft
+  if (pendingBase === null || pendingBase.metadata.resourceVersion !== resourceVersion)
     throw new AppError({ kind: 'conflict', message: 'The object changed again during the merge. Retry.' })
-  draft.told = null
+  draft.pendingBase = null
   // Unresolved fields keep their old base so that they conflict again. The result matches no server version,
   // so drop resourceVersion.
   const base = undecided.reduce<unknown>(
-    (object, path) => withoutValue(withFieldFrom(object, head.base, path), ['metadata', 'resourceVersion']),
-    withoutManagedFields(told),
+    (object, path) =>
+      withoutValue(withFieldFrom(object, metadata.base, path), ['metadata', 'resourceVersion']),
+    withoutManagedFields(pendingBase),
   ) as KubeObject
   // Save the text first. Old text with the new base would appear to revert the merged changes.
   const saved = await drafts.save(id, text)
-  await drafts.change(id, { base, opened: textOf(base) })
+  await drafts.updateMetadata(id, { base, opened: toEditableYaml(base) })
   return saved
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { signsOfSecrets } from './secret.ts'
+import { findSecretHints } from './secret.ts'
 
 it.each([
   'kind: Secret',
@@ -14,7 +14,7 @@ it.each([
   'kind: >-\n  Secret',
   'stringData: { a: b }',
 ])('detects a possible Secret in %s', text => {
-  expect(signsOfSecrets(text)).not.toEqual([])
+  expect(findSecretHints(text)).not.toEqual([])
 })
 
 it.each([
@@ -23,5 +23,5 @@ it.each([
   'description: Secret that holds the key, or the name of a Secret',
   'run: "printf \\x1b[0m"',
 ])('ignores %s', text => {
-  expect(signsOfSecrets(text)).toEqual([])
+  expect(findSecretHints(text)).toEqual([])
 })

@@ -3,20 +3,20 @@
  * matches the word anywhere outside prose, even with escapes or line continuations. False positives only keep
  * a draft off disk.
  */
-export function signsOfSecrets(text: string): readonly string[] {
-  const plain = unescaped(text)
-  return sign.test(plain) ? plain.split('\n').filter(line => sign.test(line)) : []
+export function findSecretHints(text: string): readonly string[] {
+  const plain = unescapeYaml(text)
+  return secretPattern.test(plain) ? plain.split('\n').filter(line => secretPattern.test(line)) : []
 }
 
-const sign = /\b(?:Secret(?:List)?|stringData)\b(?<!\s[A-Za-z]+ \w+)(?!\.| [A-Za-z])/
+const secretPattern = /\b(?:Secret(?:List)?|stringData)\b(?<!\s[A-Za-z]+ \w+)(?!\.| [A-Za-z])/
 
-function unescaped(text: string): string {
+function unescapeYaml(text: string): string {
   if (!text.includes('\\')) return text
   return text
     .replaceAll(/\\\r?\n[ \t]*/g, '')
     .replaceAll(
       /\\(?:x([0-9a-f]{2})|u00([0-9a-f]{2})|U000000([0-9a-f]{2}))/gi,
-      (_whole, ...codes: unknown[]) =>
+      (_match, ...codes: unknown[]) =>
         String.fromCharCode(
           Number.parseInt(codes.slice(0, 3).find(code => typeof code === 'string') as string, 16),
         ),

@@ -2,13 +2,13 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import { readLive } from '../plan/ask.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import type { LiveRun } from '../runs/live.ts'
-import { canBeFoundOut, marksOf, outcomeOf } from '../runs/outcome.ts'
-import type { WritesSources } from '../types.ts'
-import type { DraftHead, PendingRequest } from './disk.ts'
+import { canVerifyOutcome, getFieldDigests, inferOutcome } from '../runs/outcome.ts'
+import type { WritesDependencies } from '../types.ts'
+import type { DraftMetadata, PendingRequest } from './disk.ts'
 import type { Drafts } from './drafts.ts'
 
 /** Extracts the data needed to determine each request's outcome later, without any field values. */
-export function pendingOf(steps: readonly PlannedStep[]): readonly PendingRequest[] {
+export function toPendingRequests(steps: readonly PlannedStep[]): readonly PendingRequest[] {
   return steps
     .filter(({ step }) => step.problem === undefined && !step.isUnchanged)
     .map(planned => {
@@ -16,13 +16,13 @@ export function pendingOf(steps: readonly PlannedStep[]): readonly PendingReques
       const { ref, kind, title, method, path, query = {}, dryRun } = request
       return {
         request: { ref, kind, title, method, path, query, dryRun },
-        before: live === null ? null : tracesOf(live),
-        marks: marksOf(planned),
+        before: live === null ? null : pickIdentity(live),
+        marks: getFieldDigests(planned),
       }
     })
 }
 
-function tracesOf({ apiVersion, kind, metadata }: KubeObject): KubeObject {
+function pickIdentity({ apiVersion, kind, metadata }: KubeObject): KubeObject {
   const { name, namespace, uid, resourceVersion, deletionTimestamp, managedFields } = metadata
   return JSON.parse(
     JSON.stringify({
@@ -33,21 +33,25 @@ function tracesOf({ apiVersion, kind, metadata }: KubeObject): KubeObject {
 }
 
 /** Discards the draft if the run applied all of it, and reopens it if some steps did not succeed. */
-export async function endDraft(drafts: Drafts, run: LiveRun, onBug: (error: unknown) => void): Promise<void> {
+export async function settleDraft(
+  drafts: Drafts,
+  run: LiveRun,
+  onBug: (error: unknown) => void,
+): Promise<void> {
   const { draft, draftText } = run.plan
   if (draft === null || !drafts.summaries.get().some(({ id }) => id === draft)) return
   const { phase, counts } = run.state.get()
   try {
     if (phase === 'done' && counts.skipped === 0 && drafts.find(draft).text === draftText)
       await drafts.discard(draft)
-    else if (counts.unknown > 0) drafts.leaveSent(draft)
-    else await drafts.change(draft, { state: 'open', pending: [], ...outcomeText(run) })
+    else if (counts.unknown > 0) drafts.markOutcomeUnknown(draft)
+    else await drafts.updateMetadata(draft, { state: 'open', pending: [], ...outcomeText(run) })
   } catch (error) {
     onBug(error)
   }
 }
 
-function outcomeText(run: LiveRun): Pick<DraftHead, 'outcome'> {
+function outcomeText(run: LiveRun): Pick<DraftMetadata, 'outcome'> {
   const { counts, steps } = run.state.get()
   const { done, unchanged } = counts
   if (steps.length === 1) {
@@ -60,30 +64,30 @@ function outcomeText(run: LiveRun): Pick<DraftHead, 'outcome'> {
 }
 
 /** IDs of drafts whose outcome is being checked. */
-const asked = new Set<string>()
+const checking = new Set<string>()
 
 /** Determines the outcome of drafts that were in flight when the app exited, if their context is open. */
-export async function tellOutcomes(drafts: Drafts, sources: WritesSources): Promise<void> {
+export async function resolvePendingOutcomes(drafts: Drafts, deps: WritesDependencies): Promise<void> {
   await drafts.ready
   for (const { id, state, outcome, context } of drafts.summaries.get()) {
-    if (state !== 'sent' || outcome !== undefined || drafts.isBusy(id) || asked.has(id)) continue
-    asked.add(id)
+    if (state !== 'sent' || outcome !== undefined || drafts.isSending(id) || checking.has(id)) continue
+    checking.add(id)
     try {
-      const api = sources.contexts.get(context)
+      const api = deps.contexts.get(context)
       const texts: string[] = []
-      for (const { request, before, marks = [] } of drafts.find(id).head.pending) {
-        const now = canBeFoundOut(request) ? await readLive(api, request) : undefined
+      for (const { request, before, marks = [] } of drafts.find(id).metadata.pending) {
+        const live = canVerifyOutcome(request) ? await readLive(api, request) : undefined
         const text =
-          now === undefined
+          live === undefined
             ? 'Gatehouse cannot determine whether the change was applied.'
-            : outcomeOf(request, before, now, marks).text
-        texts.push(drafts.find(id).head.pending.length === 1 ? text : `${request.title}: ${text}`)
+            : inferOutcome(request, before, live, marks).text
+        texts.push(drafts.find(id).metadata.pending.length === 1 ? text : `${request.title}: ${text}`)
       }
-      await drafts.change(id, { outcome: texts.join('\n') })
+      await drafts.updateMetadata(id, { outcome: texts.join('\n') })
     } catch {
       // The context is closed or unreachable. The next subscription retries.
     } finally {
-      asked.delete(id)
+      checking.delete(id)
     }
   }
 }

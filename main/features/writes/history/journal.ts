@@ -4,11 +4,11 @@ import { open, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { Observable } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
-import type { JournalEntry } from '#shared/ipc/index.ts'
+import type { WriteHistoryEntry } from '#shared/ipc/index.ts'
 import { type KubeObject, parseExact } from '#shared/kube/index.ts'
-import { filterWords } from '#shared/text/index.ts'
+import { splitFilterTerms } from '#shared/text/index.ts'
 
-export interface Before {
+export interface UndoData {
   /** The object before the write, or null if it did not exist. */
   readonly object: KubeObject | null
   /** The field managers of `object`. Absent in entries of format version 1. */
@@ -19,35 +19,35 @@ export interface Before {
   readonly after: KubeObject | null
 }
 
-export interface StoredEntry extends JournalEntry {
-  readonly before?: Before
+export interface StoredEntry extends WriteHistoryEntry {
+  readonly before?: UndoData
   /** If set, `before` is kept only in memory (decision 12). */
   readonly isSecret?: boolean
 }
 
 /** The file is rotated when it exceeds this size. */
-const mostBytes = 16 * 1024 * 1024
+const maxFileBytes = 16 * 1024 * 1024
 /** Writes with larger undo data cannot be undone. */
-export const mostBeforeBytes = 2 * 1024 * 1024
+export const maxUndoBytes = 2 * 1024 * 1024
 
-const forgotten = {
+const secretOverrides = {
   before: undefined,
   canUndo: false,
   noUndo: 'Undo is unavailable after a restart because Secret values are not saved to disk.',
 }
 
 /** Entries to parse before yielding to the event loop. */
-const readAtOnce = 200
+const batchSize = 200
 
 /** An append-only log of cluster writes, in a file that only its owner can read. */
-export class Journal {
+export class WriteHistory {
   readonly version = new Observable(0)
   readonly #folder: string
   readonly #onBug: (error: unknown) => void
   /** Entries on disk, loaded on first use. */
-  #earlier: Promise<readonly StoredEntry[]> | null = null
+  #persisted: Promise<readonly StoredEntry[]> | null = null
   readonly #added = new Map<string, StoredEntry>()
-  #isBegun = false
+  #hasAppended = false
 
   constructor(folder: string, onBug: (error: unknown) => void) {
     this.#folder = folder
@@ -58,7 +58,9 @@ export class Journal {
   add(entry: Omit<StoredEntry, 'id'>, id: string = randomUUID()): string {
     const stored: StoredEntry = { id, ...entry }
     try {
-      this.#append(`${JSON.stringify(entry.isSecret === true ? { ...stored, ...forgotten } : stored)}\n`)
+      this.#append(
+        `${JSON.stringify(entry.isSecret === true ? { ...stored, ...secretOverrides } : stored)}\n`,
+      )
     } catch (error) {
       // The cluster write has already happened, so a logging error must not make it appear to fail.
       this.#onBug(error)
@@ -69,29 +71,29 @@ export class Journal {
   }
 
   /** Newest first. */
-  async search(asked: {
+  async search(query: {
     readonly search: string
     readonly context: string
     readonly from: number
     readonly count: number
-  }): Promise<{ readonly entries: readonly JournalEntry[]; readonly total: number }> {
-    const words = filterWords(asked.search)
-    const found = (await this.#all()).filter(entry => {
-      if (asked.context !== '' && entry.context !== asked.context) return false
-      const text = textOf(entry)
-      return words.every(word => text.includes(word))
+  }): Promise<{ readonly entries: readonly WriteHistoryEntry[]; readonly total: number }> {
+    const terms = splitFilterTerms(query.search)
+    const matches = (await this.#all()).filter(entry => {
+      if (query.context !== '' && entry.context !== query.context) return false
+      const text = toSearchText(entry)
+      return terms.every(term => text.includes(term))
     })
-    const page = found.toReversed().slice(asked.from, asked.from + asked.count)
+    const page = matches.toReversed().slice(query.from, query.from + query.count)
     return {
       entries: page.map(({ before: _before, isSecret: _isSecret, ...entry }) => entry),
-      total: found.length,
+      total: matches.length,
     }
   }
 
   /** @throws AppError `gone` */
   async find(id: string): Promise<StoredEntry> {
-    const found = this.#added.get(id) ?? (await this.#all()).find(entry => entry.id === id)
-    if (found !== undefined) return found
+    const match = this.#added.get(id) ?? (await this.#all()).find(entry => entry.id === id)
+    if (match !== undefined) return match
     throw new AppError({ kind: 'gone', message: 'This entry is no longer in the change history.' })
   }
 
@@ -109,36 +111,36 @@ export class Journal {
       for (const file of [`${this.file}.1`, this.file]) rmSync(file, { force: true })
       this.#added.clear()
     } finally {
-      this.#earlier = null
+      this.#persisted = null
       this.version.set(this.version.get() + 1)
     }
   }
 
   async #all(): Promise<readonly StoredEntry[]> {
-    this.#earlier ??= this.#read()
-    const earlier = (await this.#earlier).map(entry => [entry.id, entry] as const)
-    return [...new Map([...earlier, ...this.#added]).values()].sort((a, b) => a.at - b.at)
+    this.#persisted ??= this.#read()
+    const persisted = (await this.#persisted).map(entry => [entry.id, entry] as const)
+    return [...new Map([...persisted, ...this.#added]).values()].sort((a, b) => a.at - b.at)
   }
 
   async #read(): Promise<readonly StoredEntry[]> {
     const entries: StoredEntry[] = []
     for (const file of [`${this.file}.1`, this.file])
-      for await (const part of entriesOf(file)) entries.push(...part)
+      for await (const batch of readEntries(file)) entries.push(...batch)
     return entries
   }
 
   #append(line: string): void {
     mkdirSync(this.#folder, { recursive: true, mode: 0o700 })
     const size = statSync(this.file, { throwIfNoEntry: false })?.size ?? 0
-    if (size > mostBytes) {
+    if (size > maxFileBytes) {
       renameSync(this.file, `${this.file}.1`)
       // Rotation overwrote the oldest entries, so drop the cache.
-      this.#earlier = null
+      this.#persisted = null
       for (const [id, { isSecret }] of this.#added) if (isSecret !== true) this.#added.delete(id)
     }
     // Start with a newline, in case a crash truncated the last line.
-    appendFileSync(this.file, this.#isBegun ? line : `\n${line}`, { mode: 0o600 })
-    this.#isBegun = true
+    appendFileSync(this.file, this.#hasAppended ? line : `\n${line}`, { mode: 0o600 })
+    this.#hasAppended = true
     void this.#flush().catch(this.#onBug)
   }
 
@@ -157,25 +159,25 @@ export class Journal {
   }
 }
 
-function textOf(entry: JournalEntry): string {
+function toSearchText(entry: WriteHistoryEntry): string {
   const { title, contextName, path, message, outcome, fields } = entry
   return [title, contextName, path, message, outcome, ...fields].join('\n').toLowerCase()
 }
 
 /** Yields entries in batches, skipping truncated lines. */
-async function* entriesOf(file: string): AsyncGenerator<readonly StoredEntry[], void> {
+async function* readEntries(file: string): AsyncGenerator<readonly StoredEntry[], void> {
   const text = await readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return ''
     throw error
   })
   const lines = text.split('\n')
-  for (let from = 0; from < lines.length; from += readAtOnce) {
-    yield lines.slice(from, from + readAtOnce).flatMap(entryIn)
+  for (let from = 0; from < lines.length; from += batchSize) {
+    yield lines.slice(from, from + batchSize).flatMap(parseEntry)
     await new Promise(resolve => setImmediate(resolve))
   }
 }
 
-function entryIn(line: string): readonly StoredEntry[] {
+function parseEntry(line: string): readonly StoredEntry[] {
   try {
     const entry = parseExact(line) as StoredEntry
     return typeof entry.id === 'string' && Array.isArray(entry.fields) ? [entry] : []

@@ -2,9 +2,9 @@ import { withoutServerFields } from '#shared/diff/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { valueAt, withoutValue } from './fields.ts'
 
-const ofDeletion = ['deletionTimestamp', 'deletionGracePeriodSeconds'].map(name => ['metadata', name])
+const deletionPaths = ['deletionTimestamp', 'deletionGracePeriodSeconds'].map(name => ['metadata', name])
 /** Generated from a Job's UID. The API server rejects them in a new Job. */
-const ofJob = [
+const generatedJobPaths = [
   ['spec', 'selector'],
   ...['controller-uid', 'batch.kubernetes.io/controller-uid'].flatMap(label => [
     ['metadata', 'labels', label],
@@ -13,9 +13,9 @@ const ofJob = [
 ]
 
 /** Strips the fields that would prevent recreating a stored object. */
-export function asNew(object: KubeObject): KubeObject {
+export function prepareForRecreate(object: KubeObject): KubeObject {
   const isJob = object.apiVersion === 'batch/v1' && object.kind === 'Job'
   const isGenerated = isJob && valueAt(object, ['spec', 'manualSelector']) !== true
-  const stale = [...ofDeletion, ...(isGenerated ? ofJob : [])]
-  return stale.reduce<unknown>(withoutValue, withoutServerFields(object)) as KubeObject
+  const stalePaths = [...deletionPaths, ...(isGenerated ? generatedJobPaths : [])]
+  return stalePaths.reduce<unknown>(withoutValue, withoutServerFields(object)) as KubeObject
 }

@@ -1,51 +1,51 @@
-import { type Change, changesOf, compare, type Shape, withoutBookkeeping } from '#shared/diff/index.ts'
+import { type Change, compare, listChanges, type Shape, withoutServerMetadata } from '#shared/diff/index.ts'
 import type { AttributedChange, ChangeCause } from '#shared/ipc/index.ts'
 import {
   type FieldPath,
   formatPath,
+  getItemKey,
   isMapping,
   type KubeObject,
-  keyOfItem,
   ownersAt,
   quantityNumber,
   readOwnership,
 } from '#shared/kube/index.ts'
 import type { AdmissionChange } from '../types.ts'
 import { valueAt } from './fields.ts'
-import { shownValue } from './shown.ts'
+import { formatValue } from './shown.ts'
 
 export interface Attribution {
   /** The requested object, or null if the request specifies no fields. */
   readonly intent: unknown
   /** Whether the intent is the full object, so that omitted fields are removed. */
-  readonly isWhole: boolean
-  readonly dropped: readonly string[]
+  readonly isFullObject: boolean
+  readonly droppedFields: readonly string[]
   readonly manager: string
   /** Null if admission was not traced, so its changes cannot be distinguished from defaults. */
   readonly admission: readonly AdmissionChange[] | null
   readonly shape: Shape
 }
 
-const mostChanges = 2000
+const maxChanges = 2000
 
 /** Diffs the objects and attributes each change to its cause. Both objects must already be redacted. */
-export function attributedChanges(
+export function attributeChanges(
   live: KubeObject | null,
   result: KubeObject,
   attribution: Attribution,
 ): readonly AttributedChange[] {
   const { shape } = attribution
-  const before = live === null ? identityOf(result) : withoutBookkeeping(live)
-  const changes = changesOf(compare(before, withoutBookkeeping(result), { shape }))
+  const before = live === null ? identityOf(result) : withoutServerMetadata(live)
+  const changes = listChanges(compare(before, withoutServerMetadata(result), { shape }))
   const ownership = readOwnership(result)
   const owners = (path: FieldPath): readonly string[] => {
-    const places = indicesOf(result, path)
-    return places === null ? [] : ownersAt(ownership, places).map(({ manager }) => manager)
+    const indexPath = toIndexPath(result, path)
+    return indexPath === null ? [] : ownersAt(ownership, indexPath).map(({ manager }) => manager)
   }
   return changes
-    .flatMap(change => parted(change, attribution))
-    .slice(0, mostChanges)
-    .map(change => told(change, causeOf(change, attribution, owners)))
+    .flatMap(change => splitAddition(change, attribution))
+    .slice(0, maxChanges)
+    .map(change => toAttributedChange(change, findCause(change, attribution, owners)))
 }
 
 /** The baseline for a new object, so that its type and name are not listed as changes. */
@@ -54,30 +54,30 @@ function identityOf({ apiVersion, kind, metadata: { name, namespace } }: KubeObj
 }
 
 /** Splits an added subtree so that requested and server-added parts are attributed separately. */
-function parted(change: Change, attribution: Attribution): readonly Change[] {
+function splitAddition(change: Change, attribution: Attribution): readonly Change[] {
   if (change.kind !== 'added' || change.path.length > 12) return [change]
-  const asked = valueAt(attribution.intent, change.path)
-  if (asked === undefined || isSame(asked, change.after)) return [change]
-  return partsOf(change.after, change.path, attribution.shape)
-    .flatMap(([path, after, index]) => parted({ kind: 'added', path, after, index }, attribution))
-    .concat(isParted(change.after, change.path, attribution.shape) ? [] : [change])
+  const requested = valueAt(attribution.intent, change.path)
+  if (requested === undefined || isSame(requested, change.after)) return [change]
+  return getChildren(change.after, change.path, attribution.shape)
+    .flatMap(([path, after, index]) => splitAddition({ kind: 'added', path, after, index }, attribution))
+    .concat(hasChildren(change.after, change.path, attribution.shape) ? [] : [change])
 }
 
-type Part = readonly [path: FieldPath, value: unknown, index: number | null]
+type Child = readonly [path: FieldPath, value: unknown, index: number | null]
 
-function partsOf(value: unknown, path: FieldPath, shape: Shape): readonly Part[] {
+function getChildren(value: unknown, path: FieldPath, shape: Shape): readonly Child[] {
   if (isMapping(value)) return Object.entries(value).map(([name, inner]) => [[...path, name], inner, null])
   const keys = keysAt(path, shape)
   if (!Array.isArray(value) || keys === null) return []
-  const items = value.map((item: unknown, index): Part | null => {
-    const element = keyOfItem(item, keys.fields, keys.defaults)
+  const items = value.map((item: unknown, index): Child | null => {
+    const element = getItemKey(item, keys.fields, keys.defaults)
     return element === null ? null : [[...path, element], item, index]
   })
   return items.includes(null) ? [] : items.filter(item => item !== null)
 }
 
-const isParted = (value: unknown, path: FieldPath, shape: Shape): boolean =>
-  partsOf(value, path, shape).length > 0
+const hasChildren = (value: unknown, path: FieldPath, shape: Shape): boolean =>
+  getChildren(value, path, shape).length > 0
 
 function keysAt(path: FieldPath, shape: Shape) {
   const pairing = shapeAt(path, shape).pairing()
@@ -91,30 +91,35 @@ function shapeAt(path: FieldPath, shape: Shape): Shape {
   )
 }
 
-function causeOf(
+function findCause(
   change: Change,
-  { intent, isWhole, dropped, manager, admission }: Attribution,
+  { intent, isFullObject, droppedFields, manager, admission }: Attribution,
   owners: (path: FieldPath) => readonly string[],
 ): ChangeCause {
   const field = formatPath(change.path)
-  const mine = { by: 'mine', text: 'your change' } as const
-  const asked = valueAt(intent, change.path)
-  const isGone =
-    asked === null || (isWhole && asked === undefined) || dropped.some(each => isWithin(field, each))
-  if (change.kind === 'removed' ? isGone : isSame(asked, change.after)) return mine
-  if (change.kind === 'moved' && asked !== undefined) return mine
-  const acting = (admission ?? []).filter(each => isWithin(field, each.field) || isWithin(each.field, field))
-  const names = [...new Set(acting.flatMap(({ by }) => by ?? []))]
-  const isChangedByMe = asked !== undefined && !isSame(asked, sidesOf(change)[0])
-  const after = (who: string): string => (isChangedByMe ? `you, then ${who}` : who)
-  if (names.length > 0) return { by: 'admission', text: after(names.join(', then ')) }
+  const userCause = { by: 'mine', text: 'your change' } as const
+  const requested = valueAt(intent, change.path)
+  const isRemovalRequested =
+    requested === null ||
+    (isFullObject && requested === undefined) ||
+    droppedFields.some(item => isWithin(field, item))
+  if (change.kind === 'removed' ? isRemovalRequested : isSame(requested, change.after)) return userCause
+  if (change.kind === 'moved' && requested !== undefined) return userCause
+  const mutations = (admission ?? []).filter(
+    item => isWithin(field, item.field) || isWithin(item.field, field),
+  )
+  const names = [...new Set(mutations.flatMap(({ changedBy }) => changedBy ?? []))]
+  const isChangedByUser = requested !== undefined && !isSame(requested, getBeforeAndAfter(change)[0])
+  const describe = (actor: string): string => (isChangedByUser ? `you, then ${actor}` : actor)
+  if (names.length > 0) return { by: 'admission', text: describe(names.join(', then ')) }
   // An atomic value can include server defaults and still be the user's change.
-  if (change.kind === 'removed' ? asked === undefined : isContained(change.after, asked)) return mine
-  if (asked !== undefined) return { by: 'unknown', text: after('API server') }
+  if (change.kind === 'removed' ? requested === undefined : isContained(change.after, requested))
+    return userCause
+  if (requested !== undefined) return { by: 'unknown', text: describe('API server') }
   const others = owners(change.path).filter(owner => owner !== manager)
   if (others.length > 0) return { by: 'other', text: [...new Set(others)].join(', ') }
   if (change.path[0] === 'status') return { by: 'defaulting', text: 'set by API server' }
-  if (admission === null || acting.length > 0) return { by: 'unknown', text: 'defaulting or admission' }
+  if (admission === null || mutations.length > 0) return { by: 'unknown', text: 'defaulting or admission' }
   return { by: 'defaulting', text: 'default' }
 }
 
@@ -123,8 +128,8 @@ export function isWithin(field: string, outer: string): boolean {
   return field.startsWith(outer) && /^[.[]?$/.test(field.charAt(outer.length))
 }
 
-function told(change: Change, cause: ChangeCause): AttributedChange {
-  const [before, after] = sidesOf(change).map(shownValue)
+function toAttributedChange(change: Change, cause: ChangeCause): AttributedChange {
+  const [before, after] = getBeforeAndAfter(change).map(formatValue)
   return {
     path: change.path,
     field: formatPath(change.path),
@@ -135,7 +140,7 @@ function told(change: Change, cause: ChangeCause): AttributedChange {
   }
 }
 
-function sidesOf(change: Change): readonly [unknown, unknown] {
+function getBeforeAndAfter(change: Change): readonly [unknown, unknown] {
   switch (change.kind) {
     case 'added':
       return [undefined, change.after]
@@ -160,38 +165,42 @@ export function isSame(a: unknown, b: unknown): boolean {
       names.every(name => Object.hasOwn(b, name) && isSame(a[name], b[name]))
     )
   }
-  return isSameAmount(a, b)
+  return isSameQuantity(a, b)
 }
 
 /** Whether `value` contains everything in `requested`. It may also have server-added fields. */
-export function isContained(value: unknown, asked: unknown): boolean {
-  if (isMapping(value) && isMapping(asked))
-    return Object.entries(asked).every(([name, inner]) => inner === null || isContained(value[name], inner))
-  if (Array.isArray(value) && Array.isArray(asked))
-    return value.length === asked.length && asked.every((item, index) => isContained(value[index], item))
-  return isSame(value, asked)
+export function isContained(value: unknown, requested: unknown): boolean {
+  if (isMapping(value) && isMapping(requested))
+    return Object.entries(requested).every(
+      ([name, inner]) => inner === null || isContained(value[name], inner),
+    )
+  if (Array.isArray(value) && Array.isArray(requested))
+    return (
+      value.length === requested.length && requested.every((item, index) => isContained(value[index], item))
+    )
+  return isSame(value, requested)
 }
 
-function isSameAmount(a: unknown, b: unknown): boolean {
+function isSameQuantity(a: unknown, b: unknown): boolean {
   if ((typeof a !== 'string' && typeof a !== 'number') || (typeof b !== 'string' && typeof b !== 'number'))
     return false
-  const amount = quantityNumber(String(a))
-  return amount !== null && amount === quantityNumber(String(b)) && /\d/.test(String(a))
+  const quantity = quantityNumber(String(a))
+  return quantity !== null && quantity === quantityNumber(String(b)) && /\d/.test(String(a))
 }
 
 /** Converts keyed path elements to indices. Returns null if an item does not exist. */
-function indicesOf(object: unknown, path: FieldPath): readonly (string | number)[] | null {
-  const places: (string | number)[] = []
-  for (const [at, element] of path.entries()) {
+function toIndexPath(object: unknown, path: FieldPath): readonly (string | number)[] | null {
+  const indexPath: (string | number)[] = []
+  for (const [depth, element] of path.entries()) {
     if (typeof element === 'string') {
-      places.push(element)
+      indexPath.push(element)
       continue
     }
-    const list = valueAt(object, path.slice(0, at))
-    const item = valueAt(object, path.slice(0, at + 1))
+    const list = valueAt(object, path.slice(0, depth))
+    const item = valueAt(object, path.slice(0, depth + 1))
     const index = Array.isArray(list) ? list.indexOf(item) : -1
     if (index < 0) return null
-    places.push(index)
+    indexPath.push(index)
   }
-  return places
+  return indexPath
 }

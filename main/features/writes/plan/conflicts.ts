@@ -6,13 +6,13 @@ import { formatPath, type KubeObject } from '#shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
 import { parseServerPath, valueAt } from './fields.ts'
 import { ownManager } from './place.ts'
-import { shownValue } from './shown.ts'
+import { formatValue } from './shown.ts'
 
 /**
  * Message format from structured-merge-diff, merge/conflict.go, and apiserver,
  * fieldmanager/internal/conflict.go.
  */
-const conflictForm = /^(.*): conflict with ("(?:[^"\\]|\\.)*")/
+const conflictPattern = /^(.*): conflict with ("(?:[^"\\]|\\.)*")/
 
 /** A rollout updates a workload's status many times in a row, and each update can cause a version conflict. */
 export const maxVersionRetries = 20
@@ -28,22 +28,27 @@ export function isVersionConflict(error: unknown): boolean {
 }
 
 /** Extracts field ownership conflicts from an apply error. Both objects must already be redacted. */
-export function conflictsOf(
+export function parseConflicts(
   error: AppErrorBody,
   mine: unknown,
   theirs: KubeObject | null,
 ): readonly FieldConflict[] {
   if (error.status !== 409) return []
-  const found = new Map<string, FieldConflict>()
+  const byField = new Map<string, FieldConflict>()
   for (const cause of error.causes ?? []) {
-    const [, place = '', quoted = '""'] = conflictForm.exec(cause) ?? []
-    if (place === '') continue
-    const path = parseServerPath(place, [mine, theirs])
+    const [, serverPath = '', quoted = '""'] = conflictPattern.exec(cause) ?? []
+    if (serverPath === '') continue
+    const path = parseServerPath(serverPath, [mine, theirs])
     const field = formatPath(path)
-    const managers = [...(found.get(field)?.managers ?? []), String(JSON.parse(quoted))]
-    found.set(field, { path, field, managers: [...new Set(managers)], ...sides(mine, theirs, path) })
+    const managers = [...(byField.get(field)?.managers ?? []), String(JSON.parse(quoted))]
+    byField.set(field, {
+      path,
+      field,
+      managers: [...new Set(managers)],
+      ...formatConflictValues(mine, theirs, path),
+    })
   }
-  return [...found.values()]
+  return [...byField.values()]
 }
 
 /** Whether a conflict needs no decision: it is with the writer's own earlier writes, or about kubectl's annotation. */
@@ -55,11 +60,14 @@ export function isOwnConflict({ query }: PlannedRequest, { path, managers }: App
   )
 }
 
-export function sides(
+export function formatConflictValues(
   mine: unknown,
   theirs: unknown,
   path: FieldConflict['path'],
 ): Pick<FieldConflict, 'mine' | 'theirs'> {
-  const [own, other] = [mine, theirs].map(value => shownValue(valueAt(value, path)))
-  return { ...(own === undefined ? {} : { mine: own }), ...(other === undefined ? {} : { theirs: other }) }
+  const [mineText, theirsText] = [mine, theirs].map(value => formatValue(valueAt(value, path)))
+  return {
+    ...(mineText === undefined ? {} : { mine: mineText }),
+    ...(theirsText === undefined ? {} : { theirs: theirsText }),
+  }
 }

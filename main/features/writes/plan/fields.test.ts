@@ -20,16 +20,16 @@ it.each([
   ['.metadata.finalizers[="x"]', 'metadata.finalizers[="x"]', 'x'],
   ['.spec.containers[1].name', 'spec.containers[1].name', 'a"b'],
   ['.spec.unknown.field', 'spec.unknown.field', undefined],
-])('parses the server path %s', (text, words, value) => {
+])('parses the server path %s', (text, formatted, value) => {
   const path = parseServerPath(text, [object])
-  expect(formatPath(path)).toBe(words)
+  expect(formatPath(path)).toBe(formatted)
   expect(valueAt(object, path)).toBe(value)
 })
 
 it('withValue creates missing parents', () => {
   const path = parseServerPath('.spec.list[name="new"].deep.er', [])
-  const made = { ...object, spec: { ...object.spec, list: [{ name: 'new', deep: { er: 1 } }] } }
-  expect(withValue(object, path, 1)).toEqual(made)
+  const expected = { ...object, spec: { ...object.spec, list: [{ name: 'new', deep: { er: 1 } }] } }
+  expect(withValue(object, path, 1)).toEqual(expected)
 })
 
 it('withoutValue removes empty parents and does not mutate its input', () => {

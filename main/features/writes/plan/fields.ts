@@ -10,12 +10,12 @@ import {
 
 /** Returns undefined if the path does not exist. */
 export function valueAt(value: unknown, path: FieldPath): unknown {
-  let present = value
+  let current = value
   for (const element of path) {
-    present = stepInto(present, element)
-    if (present === undefined) return undefined
+    current = stepInto(current, element)
+    if (current === undefined) return undefined
   }
-  return present
+  return current
 }
 
 function stepInto(value: unknown, element: PathElement): unknown {
@@ -29,11 +29,11 @@ function stepInto(value: unknown, element: PathElement): unknown {
 function indexOf(list: readonly unknown[], element: Exclude<PathElement, string>): number {
   if (typeof element === 'number') return element < list.length ? element : -1
   if ('value' in element) return list.indexOf(element.value)
-  return list.findIndex(item => isItemOf(item, element))
+  return list.findIndex(item => matchesKey(item, element))
 }
 
 /** An omitted key field matches null, or `TCP` for `protocol`, the only key with a server default. */
-function isItemOf(item: unknown, { key }: KeyElement): boolean {
+function matchesKey(item: unknown, { key }: KeyElement): boolean {
   if (!isMapping(item)) return false
   return key.every(([field, value]) => {
     if (Object.hasOwn(item, field)) return item[field] === value
@@ -42,16 +42,16 @@ function isItemOf(item: unknown, { key }: KeyElement): boolean {
 }
 
 /** Returns a copy with the value set, creating any missing parents. */
-export function withValue(value: unknown, path: FieldPath, put: unknown): unknown {
+export function withValue(value: unknown, path: FieldPath, newValue: unknown): unknown {
   const [element, ...rest] = path
-  if (element === undefined) return put
+  if (element === undefined) return newValue
   if (typeof element === 'string') {
     const fields = isMapping(value) ? value : {}
-    return { ...fields, [element]: withValue(fields[element], rest, put) }
+    return { ...fields, [element]: withValue(fields[element], rest, newValue) }
   }
   const list: readonly unknown[] = Array.isArray(value) ? value : []
   const index = indexOf(list, element)
-  const item = withValue(index < 0 ? newItem(element) : list[index], rest, put)
+  const item = withValue(index < 0 ? newItem(element) : list[index], rest, newValue)
   return index < 0 ? [...list, item] : list.with(index, item)
 }
 
@@ -63,11 +63,11 @@ function newItem(element: Exclude<PathElement, string>): unknown {
 /** Copies one field from `other`, keeping a list item's position. Removes the field if `other` has none. */
 export function withFieldFrom(value: unknown, other: unknown, path: FieldPath): unknown {
   const [outer, last] = [path.slice(0, -1), path.slice(-1)]
-  const [parent, siblings, put] = [valueAt(value, outer), valueAt(other, outer), valueAt(other, path)]
-  const isThere = valueAt(parent, last) !== undefined
-  if (put === undefined) return isThere ? withValue(value, outer, withoutValue(parent, last)) : value
-  if (isThere || !Array.isArray(parent) || !Array.isArray(siblings)) return withValue(value, path, put)
-  return withValue(value, outer, parent.toSpliced(siblings.indexOf(put), 0, put))
+  const [parent, siblings, newValue] = [valueAt(value, outer), valueAt(other, outer), valueAt(other, path)]
+  const exists = valueAt(parent, last) !== undefined
+  if (newValue === undefined) return exists ? withValue(value, outer, withoutValue(parent, last)) : value
+  if (exists || !Array.isArray(parent) || !Array.isArray(siblings)) return withValue(value, path, newValue)
+  return withValue(value, outer, parent.toSpliced(siblings.indexOf(newValue), 0, newValue))
 }
 
 /** Returns a copy without the value, and without any non-root parents that become empty. */
@@ -77,23 +77,25 @@ export function withoutValue(value: unknown, path: FieldPath): unknown {
   if (typeof element === 'string') {
     if (!isMapping(value) || !Object.hasOwn(value, element)) return value
     const { [element]: inner, ...others } = value
-    const left = withoutValue(inner, rest)
-    return left === undefined || isEmptied(left, inner) ? others : { ...value, [element]: left }
+    const remaining = withoutValue(inner, rest)
+    return remaining === undefined || isEmptied(remaining, inner)
+      ? others
+      : { ...value, [element]: remaining }
   }
   if (!Array.isArray(value)) return value
   const list: readonly unknown[] = value
   const index = indexOf(list, element)
   if (index < 0) return value
-  const left = withoutValue(list[index], rest)
-  return left === undefined || isEmptied(left, list[index])
+  const remaining = withoutValue(list[index], rest)
+  return remaining === undefined || isEmptied(remaining, list[index])
     ? list.toSpliced(index, 1)
-    : list.with(index, left)
+    : list.with(index, remaining)
 }
 
-function isEmptied(left: unknown, before: unknown): boolean {
-  if (left === before) return false
-  if (Array.isArray(left)) return left.length === 0
-  return isMapping(left) && Object.keys(left).length === 0
+function isEmptied(remaining: unknown, before: unknown): boolean {
+  if (remaining === before) return false
+  if (Array.isArray(remaining)) return remaining.length === 0
+  return isMapping(remaining) && Object.keys(remaining).length === 0
 }
 
 /**
@@ -104,44 +106,44 @@ function isEmptied(left: unknown, before: unknown): boolean {
 export function parseServerPath(text: string, objects: readonly unknown[]): FieldPath {
   const path: PathElement[] = []
   let rest = text
-  let places = objects
+  let nodes = objects
   while (rest !== '') {
-    const { element, length } = rest.startsWith('.') ? fieldIn(rest, places) : itemIn(rest)
+    const { element, length } = rest.startsWith('.') ? parseField(rest, nodes) : parseItem(rest)
     path.push(element)
-    places = places.map(place => stepInto(place, element))
+    nodes = nodes.map(node => stepInto(node, element))
     rest = rest.slice(length)
   }
   return path
 }
 
-function fieldIn(
+function parseField(
   text: string,
-  places: readonly unknown[],
+  nodes: readonly unknown[],
 ): { readonly element: string; readonly length: number } {
-  const names = places.flatMap(place => (isMapping(place) ? Object.keys(place) : []))
-  const fits = names.filter(
+  const names = nodes.flatMap(node => (isMapping(node) ? Object.keys(node) : []))
+  const matches = names.filter(
     name => text.startsWith(`.${name}`) && /^(?:$|[.[])/.test(text.slice(name.length + 1)),
   )
-  const [longest] = fits.sort((a, b) => b.length - a.length)
+  const [longest] = matches.sort((a, b) => b.length - a.length)
   const element = longest ?? /^\.([^.[]*)/.exec(text)?.[1] ?? ''
   return { element, length: element.length + 1 }
 }
 
-const itemForm = /^\[((?:[^"\]]|"(?:[^"\\]|\\.)*")*)\]/
-const pairForm = /([^=,]*)=("(?:[^"\\]|\\.)*"|[^,]*)(?:,|$)/g
+const itemPattern = /^\[((?:[^"\]]|"(?:[^"\\]|\\.)*")*)\]/
+const pairPattern = /([^=,]*)=("(?:[^"\\]|\\.)*"|[^,]*)(?:,|$)/g
 
-function itemIn(text: string): { readonly element: PathElement; readonly length: number } {
-  const [whole = text, inside = ''] = itemForm.exec(text) ?? []
-  if (/^\d+$/.test(inside)) return { element: Number(inside), length: whole.length }
-  const pairs = [...inside.matchAll(pairForm)].map(
-    ([, field = '', value = '']) => [field, scalarOf(value)] as const,
+function parseItem(text: string): { readonly element: PathElement; readonly length: number } {
+  const [match = text, inside = ''] = itemPattern.exec(text) ?? []
+  if (/^\d+$/.test(inside)) return { element: Number(inside), length: match.length }
+  const pairs = [...inside.matchAll(pairPattern)].map(
+    ([, field = '', value = '']) => [field, parseScalar(value)] as const,
   )
   const [first] = pairs
-  if (first?.[0] === '') return { element: { value: first[1] }, length: whole.length }
-  return { element: { key: pairs.toSorted(([a], [b]) => (a < b ? -1 : 1)) }, length: whole.length }
+  if (first?.[0] === '') return { element: { value: first[1] }, length: match.length }
+  return { element: { key: pairs.toSorted(([a], [b]) => (a < b ? -1 : 1)) }, length: match.length }
 }
 
-function scalarOf(text: string): Scalar {
+function parseScalar(text: string): Scalar {
   try {
     const value: unknown = parseExact(text)
     return isScalar(value) ? value : text

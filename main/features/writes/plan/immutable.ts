@@ -1,15 +1,15 @@
-import { changesOf, compare } from '#shared/diff/index.ts'
+import { compare, listChanges } from '#shared/diff/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { PlanStep } from '#shared/ipc/index.ts'
 import { type FieldPath, formatPath, isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { isContained } from './changes.ts'
 import { parseServerPath, valueAt } from './fields.ts'
-import { shownValue } from './shown.ts'
+import { formatValue } from './shown.ts'
 
 type Immutable = PlanStep['immutable']
 
 /** Keyed by group and kind. Source: Kubernetes 1.36, update validation in pkg/apis/<group>/validation. */
-const fixed: Readonly<Record<string, readonly string[]>> = {
+const immutableFields: Readonly<Record<string, readonly string[]>> = {
   'apps/Deployment': ['spec.selector'],
   'apps/DaemonSet': ['spec.selector'],
   'apps/ReplicaSet': ['spec.selector'],
@@ -53,47 +53,51 @@ const fixed: Readonly<Record<string, readonly string[]>> = {
 }
 
 /** Fields locked by `immutable: true` on a Secret or ConfigMap. */
-const held = ['data', 'stringData', 'binaryData', 'immutable']
+const lockedFields = ['data', 'stringData', 'binaryData', 'immutable']
 
 /** Returns the immutable fields that the intent would change. Both objects must already be redacted. */
-export function immutableChanges(live: KubeObject | null, intent: unknown): Immutable {
+export function findImmutableChanges(live: KubeObject | null, intent: unknown): Immutable {
   if (live === null || !isMapping(intent)) return []
   const [version = '', group = ''] = live.apiVersion.split('/').reverse()
-  const fields = version === '' ? [] : (fixed[`${group}/${live.kind}`] ?? [])
-  return [...fields, ...(live.immutable === true ? held : [])]
+  const fields = version === '' ? [] : (immutableFields[`${group}/${live.kind}`] ?? [])
+  return [...fields, ...(live.immutable === true ? lockedFields : [])]
     .map(field => field.split('.'))
     .filter(path => {
       const before = valueAt(live, path)
       const after = valueAt(intent, path)
       return before !== undefined && before !== '' && after !== undefined && !isContained(before, after)
     })
-    .flatMap(path => (path.at(-1) === 'template' ? changedWithin(path, live, intent) : [path]))
-    .map(path => entryOf(path, live, intent))
+    .flatMap(path => (path.at(-1) === 'template' ? findChangedPaths(path, live, intent) : [path]))
+    .map(path => toEntry(path, live, intent))
 }
 
 /** A template is too long to display, so list the changed fields inside it. */
-function changedWithin(path: FieldPath, live: unknown, intent: unknown): readonly FieldPath[] {
-  const changes = changesOf(compare(valueAt(live, path), valueAt(intent, path)))
+function findChangedPaths(path: FieldPath, live: unknown, intent: unknown): readonly FieldPath[] {
+  const changes = listChanges(compare(valueAt(live, path), valueAt(intent, path)))
   return changes.filter(({ kind }) => kind !== 'removed').map(change => [...path, ...change.path])
 }
 
-const immutableForm =
+const immutablePattern =
   /^([\w.[\]()"/-]+): .*(?:field is immutable|may not be changed|are forbidden|cannot be changed|updates to .* forbidden)/is
 
 /** Extracts the immutable fields from a server validation error. */
-export function refusedChanges(error: AppErrorBody, live: KubeObject | null, intent: unknown): Immutable {
+export function parseImmutableErrors(
+  error: AppErrorBody,
+  live: KubeObject | null,
+  intent: unknown,
+): Immutable {
   if (error.status !== 422) return []
   const lines = error.causes ?? []
-  const places = lines.flatMap(line => immutableForm.exec(line)?.[1] ?? [])
-  return [...new Set(places)].map(place =>
-    entryOf(parseServerPath(`.${place}`, [intent, live]), live, intent),
+  const fields = lines.flatMap(line => immutablePattern.exec(line)?.[1] ?? [])
+  return [...new Set(fields)].map(field =>
+    toEntry(parseServerPath(`.${field}`, [intent, live]), live, intent),
   )
 }
 
-function entryOf(path: FieldPath, live: unknown, intent: unknown): Immutable[number] {
+function toEntry(path: FieldPath, live: unknown, intent: unknown): Immutable[number] {
   return {
     field: formatPath(path),
-    before: shownValue(valueAt(live, path)) ?? '',
-    after: shownValue(valueAt(intent, path)) ?? '',
+    before: formatValue(valueAt(live, path)) ?? '',
+    dependsOn: formatValue(valueAt(intent, path)) ?? '',
   }
 }

@@ -1,4 +1,4 @@
-import { kubectlManager, lastAppliedOf, lastAppliedPath } from '#shared/apiserver/apply/kubectl.ts'
+import { kubectlManager, lastAppliedPath, parseLastApplied } from '#shared/apiserver/apply/kubectl.ts'
 import {
   formatPath,
   formatPointer,
@@ -11,7 +11,7 @@ import type { PlannedRequest } from '../types.ts'
 import { isSame } from './changes.ts'
 import { valueAt, withValue } from './fields.ts'
 import { applyBody, applyType, jsonPatchType } from './place.ts'
-import { changedSince } from './update.ts'
+import { concurrentChangeError } from './update.ts'
 
 /** Whether the API server will copy the request body into the last-applied annotation. */
 export function replacesLastApplied(
@@ -36,8 +36,8 @@ export function withoutOldSecretValues(
   live: KubeObject | null,
   result: KubeObject,
 ): PlannedRequest {
-  const { body, contentType, renewed } = request
-  const manifest = lastAppliedOf(result)
+  const { body, contentType, refreshBody } = request
+  const manifest = parseLastApplied(result)
   if (manifest === null || typeof body !== 'string' || !isExtensible(body)) return request
   if (replacesLastApplied(request, live)) return request
   if (JSON.stringify(live?.data) === JSON.stringify(result.data)) return request
@@ -55,14 +55,14 @@ export function withoutOldSecretValues(
     ...request,
     // A predicted preview finds no conflicts, so the apply must force the annotation explicitly.
     ...(request.preview && {
-      takes: [...(request.takes ?? []), formatPath(lastAppliedPath)],
+      forcedFields: [...(request.forcedFields ?? []), formatPath(lastAppliedPath)],
       query: { ...request.query, force: true },
     }),
     body: extend(body),
-    renewed: current => {
+    refreshBody: current => {
       if (!isSame(valueAt(current, lastAppliedPath), valueAt(live, lastAppliedPath)))
-        throw changedSince([lastAppliedPath])
-      return extend(renewed?.(current) ?? body)
+        throw concurrentChangeError([lastAppliedPath])
+      return extend(refreshBody?.(current) ?? body)
     },
   }
 }
@@ -90,16 +90,16 @@ export function expectedSecret(
   live: KubeObject,
   intent: unknown,
 ): KubeObject {
-  const isWhole = method === 'PUT' || contentType === jsonPatchType
+  const isFullObject = method === 'PUT' || contentType === jsonPatchType
   const encoded = Object.entries(textsAt(intent, 'stringData') ?? {}).map(([key, value]) => [
     key,
     Buffer.from(value).toString('base64'),
   ])
   const data = {
-    ...(isWhole ? {} : textsAt(live, 'data')),
+    ...(isFullObject ? {} : textsAt(live, 'data')),
     ...textsAt(intent, 'data'),
     ...Object.fromEntries(encoded),
   }
-  const annotation = valueAt(isWhole ? intent : live, lastAppliedPath)
+  const annotation = valueAt(isFullObject ? intent : live, lastAppliedPath)
   return withValue({ ...live, data }, lastAppliedPath, annotation) as KubeObject
 }

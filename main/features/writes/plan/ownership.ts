@@ -8,7 +8,7 @@ export function ownershipPatch(
   live: KubeObject,
   reassign: (current: KubeObject) => KubeObject,
 ): PlannedRequest {
-  const bodyFor = (current: KubeObject): string => {
+  const buildBody = (current: KubeObject): string => {
     const { managedFields = [], resourceVersion } = reassign(current).metadata
     return JSON.stringify([
       // The API server ignores an empty list. One empty entry clears the field.
@@ -24,10 +24,10 @@ export function ownershipPatch(
     ...request,
     method: 'PATCH',
     contentType: jsonPatchType,
-    body: bodyFor(live),
-    renewed: bodyFor,
+    body: buildBody(live),
+    refreshBody: buildBody,
     isOwnershipOnly: true,
     undo: 'none',
-    noUndo: 'This request changed only field ownership.',
+    noUndoReason: 'This request changed only field ownership.',
   }
 }

@@ -15,11 +15,14 @@ export function applyBody(value: unknown): string {
 }
 
 /** `Deployment shop/web`, `Node a`. */
-export function nameOf(kind: string, { namespace, name }: Pick<ObjectRef, 'namespace' | 'name'>): string {
+export function formatObjectName(
+  kind: string,
+  { namespace, name }: Pick<ObjectRef, 'namespace' | 'name'>,
+): string {
   return `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`
 }
 
-export interface RequestPlace extends Resource {
+export interface RequestTarget extends Resource {
   /** Empty for a cluster-scoped resource or all namespaces. */
   readonly namespace: string
   /** Empty for a collection. */
@@ -28,19 +31,29 @@ export interface RequestPlace extends Resource {
 }
 
 /** Returns null for a non-resource path. Expects a path built by `resourcePath`. */
-export function placeOfRequest({ path }: Pick<PlannedRequest, 'path'>): RequestPlace | null {
+export function parseRequestPath({ path }: Pick<PlannedRequest, 'path'>): RequestTarget | null {
   const [root, ...segments] = path.slice(1).split('/').map(decodeURIComponent)
   if (root !== 'api' && root !== 'apis') return null
   const [group = '', version = '', ...rest] = root === 'api' ? ['', ...segments] : segments
   const [first, second = '', third] = rest
-  const isInside = first === 'namespaces' && third !== undefined && third !== 'status' && third !== 'finalize'
-  const [resource, name = '', ...below] = isInside ? rest.slice(2) : rest
+  const isNamespaced =
+    first === 'namespaces' && third !== undefined && third !== 'status' && third !== 'finalize'
+  const [resource, name = '', ...subresourceParts] = isNamespaced ? rest.slice(2) : rest
   if (resource === undefined) return null
-  return { group, version, resource, namespace: isInside ? second : '', name, subresource: below.join('/') }
+  return {
+    group,
+    version,
+    resource,
+    namespace: isNamespaced ? second : '',
+    name,
+    subresource: subresourceParts.join('/'),
+  }
 }
 
 /** Returns null if the body is not a JSON object. */
-export function bodyOf({ body }: Pick<PlannedRequest, 'body'>): Readonly<Record<string, unknown>> | null {
+export function parseRequestBody({
+  body,
+}: Pick<PlannedRequest, 'body'>): Readonly<Record<string, unknown>> | null {
   const value = typeof body === 'string' ? tryParseExact(body) : null
   return isMapping(value) ? value : null
 }

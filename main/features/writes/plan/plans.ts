@@ -1,23 +1,23 @@
 import { randomUUID } from 'node:crypto'
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { orAborted } from '#main/cluster/session/index.ts'
-import { mapAtOnce } from '#shared/async/index.ts'
+import { mapConcurrent } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { Consequence, Plan, Run } from '#shared/ipc/index.ts'
 import { type ContextId, matchesContextName } from '#shared/kube/index.ts'
-import type { PlanRequest, WritesSources } from '../types.ts'
-import type { Work } from '../work/work.ts'
+import type { PlanRequest, WritesDependencies } from '../types.ts'
+import type { ManifestWorker } from '../work/work.ts'
 import { groupEffects } from './consequences.ts'
 import { withPodPreviews } from './pods.ts'
-import { schemasOf } from './schemas.ts'
+import { createSchemaLookup } from './schemas.ts'
 import { type PlannedStep, planStep } from './step.ts'
 import { toolWarnings } from './toolWarnings.ts'
 
 /** A plan with the data needed to run it. */
-export interface KeptPlan {
+export interface StoredPlan {
   readonly plan: Plan
   readonly steps: readonly PlannedStep[]
-  readonly wanted: Wanted
+  readonly input: PlanInput
   /** The run that this plan retries, as it was at planning time. */
   readonly retries?: Run
   /** ID of the draft that the plan was created from. */
@@ -26,56 +26,56 @@ export interface KeptPlan {
   readonly draftText?: string | undefined
 }
 
-export interface Wanted extends PlanRequest {
+export interface PlanInput extends PlanRequest {
   /** Derives more consequences from the dry-run results. */
-  readonly consequencesOf?: (steps: readonly PlannedStep[]) => readonly Consequence[]
+  readonly getConsequences?: (steps: readonly PlannedStep[]) => readonly Consequence[]
 }
 
-const askedAtOnce = 8
-const mostTraces = 20
-const keptMillis = 60 * 60_000
-const mostPlans = 20
+const dryRunConcurrency = 8
+const maxTraces = 20
+const planTtlMs = 60 * 60_000
+const maxPlans = 20
 /** Total JSON length of the objects included in a plan. Later steps omit theirs. */
-const mostShown = 8_000_000
+const maxPreviewLength = 8_000_000
 
 /** Creates plans and caches each until it is used or expires. */
 export class Plans {
-  readonly #sources: WritesSources
-  readonly #work: Work
-  readonly #kept = new Map<string, { readonly plan: KeptPlan; readonly at: number }>()
+  readonly #deps: WritesDependencies
+  readonly #worker: ManifestWorker
+  readonly #cache = new Map<string, { readonly plan: StoredPlan; readonly createdAt: number }>()
 
-  constructor(sources: WritesSources, work: Work) {
-    this.#sources = sources
-    this.#work = work
+  constructor(deps: WritesDependencies, worker: ManifestWorker) {
+    this.#deps = deps
+    this.#worker = worker
   }
 
-  async make(
+  async create(
     context: ContextId,
-    wanted: Wanted,
+    input: PlanInput,
     signal: AbortSignal,
-    source: Pick<KeptPlan, 'draft' | 'draftText' | 'retries'> = { draft: null },
+    source: Pick<StoredPlan, 'draft' | 'draftText' | 'retries'> = { draft: null },
   ): Promise<Plan> {
-    const { title, requests, consequences = [], consequencesOf, typed } = wanted
-    const api = this.#sources.contexts.get(context)
-    const asked = await this.#ask(api, requests, signal)
-    const steps = wanted.previewsPods ? await withPodPreviews(asked, api, this.#sources, signal) : asked
-    const { isProtected } = api.session
+    const { title, requests, consequences = [], getConsequences, typed } = input
+    const api = this.#deps.contexts.get(context)
+    const previewed = await this.#planSteps(api, requests, signal)
+    const steps = input.previewsPods ? await withPodPreviews(previewed, api, this.#deps, signal) : previewed
+    const { isReadOnly } = api.session
     const plan: Plan = {
       id: randomUUID(),
-      ...{ title, context, isProtected },
-      steps: bounded(steps),
+      ...{ title, context, isReadOnly },
+      steps: limitPreviewSize(steps),
       consequences: [
         ...consequences,
-        ...(consequencesOf?.(steps) ?? []),
+        ...(getConsequences?.(steps) ?? []),
         ...groupEffects(steps, step => toolWarnings(step).map(text => ({ severity: 'warning', text }))),
-        ...(isProtected ? [protection(this.#sources.settings.writeBlock)] : []),
+        ...(isReadOnly ? [readOnlyNotice(this.#deps.settings.writeBlock)] : []),
       ],
-      typed: this.#typedFor(context, confirmationOf(steps, typed ?? null)),
+      confirmation: this.#applyConfirmationSettings(context, confirmIfNotPreviewed(steps, typed ?? null)),
       canSend:
-        !isProtected &&
+        !isReadOnly &&
         steps.some(({ step }) => step.problem === undefined && !step.isUnchanged && !step.isOwnershipOnly),
     }
-    this.#keep({ plan, steps, wanted, ...source })
+    this.#store({ plan, steps, input, ...source })
     return plan
   }
 
@@ -83,99 +83,102 @@ export class Plans {
    * Removes and returns a plan, so that it can run only once.
    * @throws AppError `gone`
    */
-  take(id: string): KeptPlan {
+  take(id: string): StoredPlan {
     const plan = this.find(id)
-    this.#kept.delete(id)
+    this.#cache.delete(id)
     return plan
   }
 
   /** @throws AppError `gone` */
-  find(id: string): KeptPlan {
-    this.#forgetOld()
-    const found = this.#kept.get(id)
-    if (found !== undefined) return found.plan
+  find(id: string): StoredPlan {
+    this.#evictExpired()
+    const entry = this.#cache.get(id)
+    if (entry !== undefined) return entry.plan
     const message = 'This review has expired or was already applied. Review the change again.'
     throw new AppError({ kind: 'gone', reason: 'NoPlan', message })
   }
 
   clear(): void {
-    this.#kept.clear()
+    this.#cache.clear()
   }
 
-  async #ask(
+  async #planSteps(
     api: ApiClient,
     requests: PlanRequest['requests'],
     signal: AbortSignal,
   ): Promise<readonly PlannedStep[]> {
-    const asking = {
+    const stepContext = {
       api,
-      sources: this.#sources,
-      schemaOf: schemasOf(api),
-      work: this.#work,
+      deps: this.#deps,
+      getSchema: createSchemaLookup(api),
+      worker: this.#worker,
       signal,
-      traces: { left: mostTraces },
+      traces: { remaining: maxTraces },
     }
-    const asked = mapAtOnce([...requests.entries()], askedAtOnce, ([at, request]) =>
-      planStep(request, at, asking),
+    const pending = mapConcurrent([...requests.entries()], dryRunConcurrency, ([index, request]) =>
+      planStep(request, index, stepContext),
     )
-    const steps = await orAborted(asked, signal)
-    return steps.map(step => deferred(step, steps))
+    const steps = await orAborted(pending, signal)
+    return steps.map(step => deferDependentError(step, steps))
   }
 
-  #typedFor(context: ContextId, own: Plan['typed']): Plan['typed'] {
-    const name = this.#sources.contextName(context)
-    const { confirmTyping } = this.#sources.settings.value.get()
-    if (!confirmTyping.some(pattern => matchesContextName(pattern, name))) return own
+  #applyConfirmationSettings(context: ContextId, confirmation: Plan['confirmation']): Plan['confirmation'] {
+    const name = this.#deps.contextName(context)
+    const { confirmTyping } = this.#deps.settings.value.get()
+    if (!confirmTyping.some(pattern => matchesContextName(pattern, name))) return confirmation
     // An undo can reuse a deletion's confirmation, which already has the prefix.
-    if (own !== null && `${own.text}/`.startsWith(`${name}/`)) return own
-    if (own !== null)
+    if (confirmation !== null && `${confirmation.text}/`.startsWith(`${name}/`)) return confirmation
+    if (confirmation !== null)
       return {
-        text: `${name}/${own.text}`,
-        why: `${own.why} Your settings also require you to type the context name as a prefix.`,
+        text: `${name}/${confirmation.text}`,
+        reason: `${confirmation.reason} Your settings also require you to type the context name as a prefix.`,
       }
     return {
       text: name,
-      why: 'Your settings require typed confirmation for changes to this context.',
+      reason: 'Your settings require typed confirmation for changes to this context.',
     }
   }
 
-  #keep(plan: KeptPlan): void {
-    this.#forgetOld()
-    this.#kept.set(plan.plan.id, { plan, at: this.#sources.clock.elapsed() })
-    for (const oldest of [...this.#kept.keys()].slice(0, -mostPlans)) this.#kept.delete(oldest)
+  #store(plan: StoredPlan): void {
+    this.#evictExpired()
+    this.#cache.set(plan.plan.id, { plan, createdAt: this.#deps.clock.elapsed() })
+    for (const oldest of [...this.#cache.keys()].slice(0, -maxPlans)) this.#cache.delete(oldest)
   }
 
-  #forgetOld(): void {
-    const now = this.#sources.clock.elapsed()
-    for (const [id, { at }] of this.#kept) if (now - at > keptMillis) this.#kept.delete(id)
+  #evictExpired(): void {
+    const now = this.#deps.clock.elapsed()
+    for (const [id, { createdAt }] of this.#cache) if (now - createdAt > planTtlMs) this.#cache.delete(id)
   }
 }
 
 /** A write that could not be previewed needs a typed confirmation. */
-function confirmationOf(steps: readonly PlannedStep[], typed: Plan['typed']): Plan['typed'] {
+function confirmIfNotPreviewed(
+  steps: readonly PlannedStep[],
+  typed: Plan['confirmation'],
+): Plan['confirmation'] {
   if (!steps.some(({ step }) => step.isDryRunRejected)) return typed
-  const why = 'A webhook rejected the dry run, so the result of this change is unknown.'
-  return typed === null ? { text: 'no preview', why } : { ...typed, why: `${typed.why} ${why}` }
+  const reason = 'A webhook rejected the dry run, so the result of this change is unknown.'
+  return typed === null ? { text: 'no preview', reason } : { ...typed, reason: `${typed.reason} ${reason}` }
 }
 
 /** Downgrades a dry-run failure to a warning if an earlier step creates what it depends on. */
-function deferred(planned: PlannedStep, steps: readonly PlannedStep[]): PlannedStep {
+function deferDependentError(planned: PlannedStep, steps: readonly PlannedStep[]): PlannedStep {
   const { problem, ...step } = planned.step
   const { request } = planned
-  const awaited = request.enabledBy
+  const prerequisite = request.enabledBy
     ?.flatMap(index => steps[index]?.step ?? [])
     .find(({ kind, live, changes }) => {
-      const isNews = live === null || changes.some(({ path }) => path[0] !== 'metadata')
+      const hasEffect = live === null || changes.some(({ path }) => path[0] !== 'metadata')
       // A missing CRD change can cause any error. A missing ServiceAccount, class or role causes only a 403.
-      return isNews && (kind === 'CustomResourceDefinition' || problem?.status === 403)
+      return hasEffect && (kind === 'CustomResourceDefinition' || problem?.status === 403)
     })
-  if (problem === undefined || awaited === undefined) return planned
+  if (problem === undefined || prerequisite === undefined) return planned
   if (request.problem !== undefined || step.conflicts.length + step.immutable.length > 0) return planned
-  const warning = `This request depends on “${awaited.title}”, which will be applied first. The dry run fails until that change is applied: ${problem.message}`
+  const warning = `This request depends on “${prerequisite.title}”, which will be applied first. The dry run fails until that change is applied: ${problem.message}`
   return { ...planned, step: { ...step, isPreviewed: false, warnings: [...step.warnings, warning] } }
 }
 
-function protection(writeBlock: string | null): Consequence {
+function readOnlyNotice(writeBlock: string | null): Consequence {
   const text =
     writeBlock === null
       ? 'This context is read-only. Allow writes in Settings to apply changes.'
@@ -184,11 +187,11 @@ function protection(writeBlock: string | null): Consequence {
 }
 
 /** Omits the full objects once the plan would be too large for one IPC message. */
-function bounded(steps: readonly PlannedStep[]): Plan['steps'] {
-  let left = mostShown
+function limitPreviewSize(steps: readonly PlannedStep[]): Plan['steps'] {
+  let remaining = maxPreviewLength
   return steps.map(({ step }) => {
-    if (left > 0 && steps.length > 50)
-      left -= step.body.length + JSON.stringify([step.live, step.result]).length
-    return left > 0 ? step : { ...step, body: '', live: null, result: null }
+    if (remaining > 0 && steps.length > 50)
+      remaining -= step.body.length + JSON.stringify([step.live, step.result]).length
+    return remaining > 0 ? step : { ...step, body: '', live: null, result: null }
   })
 }

@@ -1,23 +1,23 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { type KubeObject, numberAt } from '#shared/kube/index.ts'
-import type { WritesSources } from '../types.ts'
-import { bodyOf, placeOfRequest } from './place.ts'
+import type { WritesDependencies } from '../types.ts'
+import { parseRequestBody, parseRequestPath } from './place.ts'
 import type { PlannedStep } from './step.ts'
 
 /** Adds the predicted result for the Pods to every step that writes a workload. */
 export async function withPodPreviews(
   steps: readonly PlannedStep[],
   api: ApiClient,
-  sources: WritesSources,
+  deps: WritesDependencies,
   signal: AbortSignal,
 ): Promise<readonly PlannedStep[]> {
-  const written = steps.flatMap(planned => {
+  const writes = steps.flatMap(planned => {
     const { ref } = planned.step
     const object = storedObject(planned)
     return ref === null || object === null ? [] : [{ planned, ref, object }]
   })
-  const previews = await sources.previewPods(api, written, signal)
-  const byStep = new Map(written.map(({ planned }, index) => [planned, previews[index]]))
+  const previews = await deps.previewPods(api, writes, signal)
+  const byStep = new Map(writes.map(({ planned }, index) => [planned, previews[index]]))
   return steps.map(planned => {
     const pods = byStep.get(planned)
     return pods ? { ...planned, step: { ...planned.step, pods } } : planned
@@ -27,9 +27,9 @@ export async function withPodPreviews(
 /** The object that a step would store, if it can affect new Pods. */
 function storedObject({ step, request, live, result }: PlannedStep): KubeObject | null {
   if (step.problem !== undefined || step.isUnchanged || step.isOwnershipOnly) return null
-  if (step.method === 'DELETE' || placeOfRequest(request)?.subresource !== '') return null
+  if (step.method === 'DELETE' || parseRequestPath(request)?.subresource !== '') return null
   // New webhooks are applied last, and their Services have no endpoints yet.
   if (live === null && step.kind.endsWith('WebhookConfiguration')) return null
-  const object = result ?? (live === null ? (bodyOf(request) as KubeObject | null) : null)
+  const object = result ?? (live === null ? (parseRequestBody(request) as KubeObject | null) : null)
   return numberAt(object, 'spec', 'replicas') === 0 ? null : object
 }

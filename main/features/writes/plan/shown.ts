@@ -1,52 +1,54 @@
 import { printYaml } from '#shared/diff/index.ts'
 import { isMapping, type KubeObject, tryParseExact } from '#shared/kube/index.ts'
-import type { PlannedRequest, WritesSources } from '../types.ts'
+import type { PlannedRequest, WritesDependencies } from '../types.ts'
 
-type Masking = Pick<WritesSources, 'isSecret' | 'maskSecret'>
+type SecretMasker = Pick<WritesDependencies, 'isSecret' | 'maskSecret'>
 
 /** Whether the request's values must not be displayed or saved. */
-export function isOfSecret(
+export function isSecretRequest(
   { ref, kind }: Pick<PlannedRequest, 'ref' | 'kind'>,
-  { isSecret }: Masking,
+  { isSecret }: SecretMasker,
 ): boolean {
   return kind === 'Secret' || (ref !== null && isSecret(ref))
 }
 
 /** Masks Secret values before an object leaves the main process. */
-export function shownObject(
+export function redactObject(
   object: KubeObject | null,
   request: PlannedRequest,
-  masking: Masking,
+  masker: SecretMasker,
 ): KubeObject | null {
   if (object === null) return null
-  return isOfSecret(request, masking) ? masking.maskSecret(object) : object
+  return isSecretRequest(request, masker) ? masker.maskSecret(object) : object
 }
 
-const mostShown = 2_000_000
+const maxBodyLength = 2_000_000
 
 /** Formats the request body for display, with Secret values masked. */
-export function shownBody(request: PlannedRequest, masking: Masking): string {
+export function formatBody(request: PlannedRequest, masker: SecretMasker): string {
   const { body } = request
   if (body === undefined) return ''
   if (typeof body !== 'string') return `(${body.length} bytes)`
   const value = tryParseExact(body)
-  if (value === undefined) return isOfSecret(request, masking) ? '(hidden)' : body.slice(0, mostShown)
-  const shown = isOfSecret(request, masking) ? maskedBody(value, masking) : value
-  return printYaml(shown).slice(0, mostShown)
+  if (value === undefined) return isSecretRequest(request, masker) ? '(hidden)' : body.slice(0, maxBodyLength)
+  const masked = isSecretRequest(request, masker) ? maskBody(value, masker) : value
+  return printYaml(masked).slice(0, maxBodyLength)
 }
 
 /** In a JSON Patch, any `value` can contain Secret data. Other bodies have the shape of the object. */
-function maskedBody(value: unknown, { maskSecret }: Masking): unknown {
+function maskBody(value: unknown, { maskSecret }: SecretMasker): unknown {
   if (isMapping(value)) return maskSecret(value as unknown as KubeObject)
   if (!Array.isArray(value)) return '(hidden)'
-  return value.map(each => (isMapping(each) && 'value' in each ? { ...each, value: '(hidden)' } : each))
+  return value.map(operation =>
+    isMapping(operation) && 'value' in operation ? { ...operation, value: '(hidden)' } : operation,
+  )
 }
 
-const mostOfValue = 4000
+const maxValueLength = 4000
 
 /** Formats a value as YAML, truncated for the list of changes. */
-export function shownValue(value: unknown): string | undefined {
+export function formatValue(value: unknown): string | undefined {
   if (value === undefined) return undefined
   const text = typeof value === 'string' ? value : printYaml(value).trimEnd()
-  return text.length > mostOfValue ? `${text.slice(0, mostOfValue)} …` : text
+  return text.length > maxValueLength ? `${text.slice(0, maxValueLength)} …` : text
 }

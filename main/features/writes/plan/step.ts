@@ -4,24 +4,30 @@ import {
   applyChanges,
   type Change,
   compare,
-  changesOf as objectChanges,
+  listChanges as objectChanges,
   type Shape,
 } from '#shared/diff/index.ts'
 import { type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
 import type { FieldConflict, PlanStep } from '#shared/ipc/index.ts'
 import { formatPath, isMapping, type Json, type KubeObject, tryParseExact } from '#shared/kube/index.ts'
-import type { AdmissionChange, PlannedRequest, WritesSources } from '../types.ts'
-import { shapeFor } from '../work/jobs.ts'
-import { isLargeValue, type Work } from '../work/work.ts'
-import { type Asked, askDryRun, isDryRunRejection, readIfAllowed } from './ask.ts'
+import type { AdmissionChange, PlannedRequest, WritesDependencies } from '../types.ts'
+import { getShape } from '../work/jobs.ts'
+import { isLargeValue, type ManifestWorker } from '../work/work.ts'
+import { type DryRunResult, isDryRunRejection, readIfAllowed, sendDryRun } from './ask.ts'
 import { isSame } from './changes.ts'
-import { conflictsOf, isOwnConflict, isVersionConflict, maxVersionRetries, sides } from './conflicts.ts'
+import {
+  formatConflictValues,
+  isOwnConflict,
+  isVersionConflict,
+  maxVersionRetries,
+  parseConflicts,
+} from './conflicts.ts'
 import { valueAt } from './fields.ts'
-import { immutableChanges, refusedChanges } from './immutable.ts'
+import { findImmutableChanges, parseImmutableErrors } from './immutable.ts'
 import { expectedSecret, withoutOldSecretValues } from './lastApplied.ts'
-import { bodyOf, placeOfRequest } from './place.ts'
-import type { SchemaOf } from './schemas.ts'
-import { isOfSecret, shownBody, shownObject } from './shown.ts'
+import { parseRequestBody, parseRequestPath } from './place.ts'
+import type { SchemaLookup } from './schemas.ts'
+import { formatBody, isSecretRequest, redactObject } from './shown.ts'
 
 /** A step and its unredacted data, which must stay in the main process. */
 export interface PlannedStep {
@@ -34,20 +40,20 @@ export interface PlannedStep {
   readonly parent: KubeObject | null
 }
 
-export interface StepSources {
+export interface StepContext {
   readonly api: ApiClient
-  readonly sources: WritesSources
-  readonly schemaOf: SchemaOf
-  readonly work: Work
+  readonly deps: WritesDependencies
+  readonly getSchema: SchemaLookup
+  readonly worker: ManifestWorker
   readonly signal: AbortSignal
   /**
    * Limits the admission traces per plan, because each one reads and evaluates the admission configuration.
    */
-  readonly traces: { left: number }
+  readonly traces: { remaining: number }
 }
 
 /** Attempts to get a read and a dry run without a concurrent write between them. */
-const readings = 3
+const maxReadAttempts = 3
 
 /**
  * Reads the live object, runs the dry run and attributes the changes.
@@ -56,55 +62,58 @@ const readings = 3
 export async function planStep(
   original: PlannedRequest,
   index: number,
-  asking: StepSources,
+  context: StepContext,
 ): Promise<PlannedStep> {
-  const { api, sources } = asking
-  const { request, seen } = await preview(original, asking)
-  const isScale = placeOfRequest(request)?.subresource === 'scale'
-  const live = withReplicas(shownObject(seen.live, request, sources))
-  const result = withReplicas(shownObject(seen.result, request, sources))
-  const intent = shownIntent(request, seen.live, sources)
-  const changes = result === null ? [] : await changesOf(request, { live, result, intent, seen }, asking)
-  const { problem } = seen
+  const { api, deps } = context
+  const { request, outcome } = await preview(original, context)
+  const isScale = parseRequestPath(request)?.subresource === 'scale'
+  const live = withReplicas(redactObject(outcome.live, request, deps))
+  const result = withReplicas(redactObject(outcome.result, request, deps))
+  const intent = getRedactedIntent(request, outcome.live, deps)
+  const changes =
+    result === null ? [] : await computeChanges(request, { live, result, intent, outcome }, context)
+  const { problem } = outcome
   const conflicts = [
-    ...(problem === undefined ? [] : conflictsOf(problem, intent, live)),
-    ...(seen.conflicts ?? []),
-    ...(request.conflicts ?? []).map(each => ({
-      ...each,
-      field: formatPath(each.path),
-      ...sides(intent, live, each.path),
+    ...(problem === undefined ? [] : parseConflicts(problem, intent, live)),
+    ...(outcome.conflicts ?? []),
+    ...(request.conflicts ?? []).map(item => ({
+      ...item,
+      field: formatPath(item.path),
+      ...formatConflictValues(intent, live, item.path),
     })),
   ]
-  const refused = problem === undefined ? [] : refusedChanges(problem, live, intent)
+  const rejected = problem === undefined ? [] : parseImmutableErrors(problem, live, intent)
   // Trust a successful dry run. Some fields are mutable in certain states, like a suspended Job's template.
   const isUpdate = request.method === 'PUT' || request.method === 'PATCH'
-  const known = isUpdate && result === null ? immutableChanges(live, intent) : []
+  const predicted = isUpdate && result === null ? findImmutableChanges(live, intent) : []
   const immutable = [
-    ...known,
-    ...refused.filter(({ field }) => !known.some(each => each.field.startsWith(field))),
+    ...predicted,
+    ...rejected.filter(({ field }) => !predicted.some(item => item.field.startsWith(field))),
   ]
-  const at = await placeInText(request, problem)
+  const position = await locateError(request, problem)
   return {
-    request: seen.takes === undefined ? request : forced(request, seen.takes),
-    live: seen.live,
-    result: seen.result,
-    parent: isScale ? await readIfAllowed(api, { ref: request.ref }, asking.signal) : null,
+    request: outcome.forcedFields === undefined ? request : withForce(request, outcome.forcedFields),
+    live: outcome.live,
+    result: outcome.result,
+    parent: isScale ? await readIfAllowed(api, { ref: request.ref }, context.signal) : null,
     step: {
       ...{ index, context: api.context, ref: request.ref, kind: request.kind, title: request.title },
       method: methodOf(request),
-      path: pathWithQuery(seen.takes === undefined ? request : forced(request, seen.takes)),
-      body: shownBody(request, sources),
+      path: pathWithQuery(
+        outcome.forcedFields === undefined ? request : withForce(request, outcome.forcedFields),
+      ),
+      body: formatBody(request, deps),
       ...{ live, result, changes, immutable },
       conflicts,
-      warnings: [...(request.warnings ?? []), ...seen.warnings],
-      ...(problem === undefined ? {} : { problem: worded(problem, conflicts, immutable) }),
-      ...(at === undefined ? {} : { at }),
-      isPreviewed: seen.isPreviewed,
-      isDryRunRejected: seen.isDryRunRejected === true,
+      warnings: [...(request.warnings ?? []), ...outcome.warnings],
+      ...(problem === undefined ? {} : { problem: summarizeError(problem, conflicts, immutable) }),
+      ...(position === undefined ? {} : { position }),
+      isPreviewed: outcome.isPreviewed,
+      isDryRunRejected: outcome.isDryRunRejected === true,
       isStatusIgnored: request.isStatusIgnored === true,
       isOwnershipOnly: request.isOwnershipOnly === true,
-      isUnchanged: isUnchanged(request, seen, changes.length),
-      after: request.after ?? [],
+      isUnchanged: isUnchanged(request, outcome, changes.length),
+      dependsOn: request.after ?? [],
     },
   }
 }
@@ -118,165 +127,173 @@ function withReplicas(object: KubeObject | null): KubeObject | null {
 /** Runs the dry run, and repeats it if the request must also clear old Secret values from an annotation. */
 async function preview(
   original: PlannedRequest,
-  asking: StepSources,
-): Promise<{ readonly request: PlannedRequest; readonly seen: Seen }> {
-  const seen = await look(original, asking)
-  if (!isOfSecret(original, asking.sources) || original.method === 'DELETE')
-    return { request: original, seen }
-  const { live, isDryRunRejected } = seen
+  context: StepContext,
+): Promise<{ readonly request: PlannedRequest; readonly outcome: PreviewOutcome }> {
+  const outcome = await runDryRun(original, context)
+  if (!isSecretRequest(original, context.deps) || original.method === 'DELETE')
+    return { request: original, outcome }
+  const { live, isDryRunRejected } = outcome
   const result =
-    live !== null && isDryRunRejected ? expectedSecret(original, live, intentOf(original, live)) : seen.result
+    live !== null && isDryRunRejected
+      ? expectedSecret(original, live, getIntent(original, live))
+      : outcome.result
   const request = result === null ? original : withoutOldSecretValues(original, live, result)
-  return { request, seen: request === original ? seen : await look(request, asking) }
+  return { request, outcome: request === original ? outcome : await runDryRun(request, context) }
 }
 
-interface Seen extends Asked {
+interface PreviewOutcome extends DryRunResult {
   readonly isDryRunRejected?: boolean
   readonly live: KubeObject | null
   readonly isPreviewed: boolean
   readonly problem?: AppErrorBody
   /** The conflicts that a forced apply would override. */
   readonly conflicts?: readonly FieldConflict[]
-  readonly takes?: readonly string[]
+  readonly forcedFields?: readonly string[]
 }
 
-function isForLive({ preview, renewed }: PlannedRequest): boolean {
-  return preview !== undefined || renewed !== undefined
+function dependsOnLive({ preview, refreshBody }: PlannedRequest): boolean {
+  return preview !== undefined || refreshBody !== undefined
 }
 
 /** Builds the request to dry-run against the current live object. */
-function asShown(request: PlannedRequest, live: KubeObject | null): PlannedRequest {
+function toPreviewRequest(request: PlannedRequest, live: KubeObject | null): PlannedRequest {
   if (live === null) return request
-  const body = request.renewed?.(live)
+  const body = request.refreshBody?.(live)
   return { ...request, ...(body === undefined ? {} : { body }), ...request.preview?.(live) }
 }
 
 /** Forces ownership of the given fields. */
-function forced(request: PlannedRequest, takes: readonly string[]): PlannedRequest {
-  return { ...request, takes, query: { ...request.query, force: true } }
+function withForce(request: PlannedRequest, forcedFields: readonly string[]): PlannedRequest {
+  return { ...request, forcedFields, query: { ...request.query, force: true } }
 }
 
-async function look(request: PlannedRequest, asking: StepSources): Promise<Seen> {
-  const { api, sources, signal } = asking
-  const none = { result: null, warnings: [], isPreviewed: false }
+async function runDryRun(request: PlannedRequest, context: StepContext): Promise<PreviewOutcome> {
+  const { api, deps, signal } = context
+  const notPreviewed = { result: null, warnings: [], isPreviewed: false }
   let live = await readIfAllowed(api, request, signal)
-  if (request.problem !== undefined) return { ...none, live, problem: request.problem }
-  if (request.dryRun === 'none') return { ...none, live }
-  const askFor = async (seen: KubeObject | null): Promise<Asked> => {
-    for (let left = maxVersionRetries; ; left--) {
+  if (request.problem !== undefined) return { ...notPreviewed, live, problem: request.problem }
+  if (request.dryRun === 'none') return { ...notPreviewed, live }
+  const dryRunWithRetries = async (current: KubeObject | null): Promise<DryRunResult> => {
+    for (let retriesLeft = maxVersionRetries; ; retriesLeft--) {
       try {
-        return await askDryRun(api, asShown(request, seen), sources, signal)
+        return await sendDryRun(api, toPreviewRequest(request, current), deps, signal)
       } catch (error) {
         // Rebuild the request from the latest object.
-        if (left <= 0 || !isVersionConflict(error) || !isForLive(request)) throw error
-        seen = await readIfAllowed(api, request, signal)
-        live = seen
+        if (retriesLeft <= 0 || !isVersionConflict(error) || !dependsOnLive(request)) throw error
+        current = await readIfAllowed(api, request, signal)
+        live = current
       }
     }
   }
   try {
-    let asked = await askFor(live)
-    for (let reading = 1; reading < readings && isOvertaken(live, asked.result); reading++) {
+    let dryRun = await dryRunWithRetries(live)
+    for (let attempt = 1; attempt < maxReadAttempts && hasNewerVersion(live, dryRun.result); attempt++) {
       live = await readIfAllowed(api, request, signal)
-      if (!isOvertaken(live, asked.result)) break
-      asked = await askFor(live)
+      if (!hasNewerVersion(live, dryRun.result)) break
+      dryRun = await dryRunWithRetries(live)
     }
-    return { ...asked, live, isPreviewed: true }
+    return { ...dryRun, live, isPreviewed: true }
   } catch (error) {
     if (!isAppError(error) || isCancelled(error)) throw error
     const { body } = error
-    const conflicts = conflictsOf(
+    const conflicts = parseConflicts(
       body,
-      shownIntent(request, live, sources),
-      shownObject(live, request, sources),
+      getRedactedIntent(request, live, deps),
+      redactObject(live, request, deps),
     )
-    if (request.takes === undefined && mayTake(request, conflicts)) {
-      const takes = conflicts.map(({ field }) => field)
-      const taken = await look(forced(request, takes), asking)
+    if (request.forcedFields === undefined && canForce(request, conflicts)) {
+      const forcedFields = conflicts.map(({ field }) => field)
+      const forcedOutcome = await runDryRun(withForce(request, forcedFields), context)
       return {
-        ...taken,
-        takes,
+        ...forcedOutcome,
+        forcedFields,
         conflicts: conflicts.filter(conflict => !isOwnConflict(request, conflict)),
       }
     }
     if (isDryRunRejection(body)) {
       const warning = `Cannot preview this change because the dry run was rejected: ${body.message}`
-      return { ...none, live, warnings: [warning], isDryRunRejected: true }
+      return { ...notPreviewed, live, warnings: [warning], isDryRunRejected: true }
     }
-    if (body.reason === 'NoDryRun') return { ...none, live, warnings: [body.message] }
+    if (body.reason === 'NoDryRun') return { ...notPreviewed, live, warnings: [body.message] }
     // An earlier step creates the missing dependency.
     if (body.kind === 'gone' && (request.after ?? []).length > 0)
       return {
-        ...none,
+        ...notPreviewed,
         live,
         warnings: ['No dry run is possible because this request depends on earlier requests.'],
       }
-    return { ...none, live, warnings: body.warnings ?? [], isPreviewed: true, problem: body }
+    return { ...notPreviewed, live, warnings: body.warnings ?? [], isPreviewed: true, problem: body }
   }
 }
 
-function mayTake(request: PlannedRequest, conflicts: readonly FieldConflict[]): boolean {
+function canForce(request: PlannedRequest, conflicts: readonly FieldConflict[]): boolean {
   if (conflicts.length === 0 || request.force === undefined) return false
   return request.force || conflicts.every(conflict => isOwnConflict(request, conflict))
 }
 
 /** The server patches the latest version, which may be newer than the one that was read. */
-function isOvertaken(live: KubeObject | null, result: KubeObject | null): boolean {
+function hasNewerVersion(live: KubeObject | null, result: KubeObject | null): boolean {
   if (live === null || result === null) return false
   return live.metadata.resourceVersion !== result.metadata.resourceVersion
 }
 
-async function changesOf(
+async function computeChanges(
   request: PlannedRequest,
   {
     live,
     result,
     intent,
-    seen,
-  }: { live: KubeObject | null; result: KubeObject; intent: unknown; seen: Seen },
-  asking: StepSources,
+    outcome,
+  }: { live: KubeObject | null; result: KubeObject; intent: unknown; outcome: PreviewOutcome },
+  context: StepContext,
 ): Promise<PlanStep['changes']> {
   // A subresource can return a different kind than its parent.
   if (live !== null && live.kind !== result.kind) return []
   const attribution = {
     intent,
-    isWhole: request.method === 'PUT' || request.method === 'POST',
-    dropped: request.dropped ?? [],
+    isFullObject: request.method === 'PUT' || request.method === 'POST',
+    droppedFields: request.droppedFields ?? [],
     manager: String(request.query?.fieldManager ?? ''),
   }
-  const schema = await asking.schemaOf(result)
-  const told = (admission: readonly AdmissionChange[] | null) =>
-    asking.work.run(
+  const schema = await context.getSchema(result)
+  const attribute = (admission: readonly AdmissionChange[] | null) =>
+    context.worker.run(
       { type: 'changes', live, result, attribution: { ...attribution, admission }, schema },
-      asking.signal,
+      context.signal,
     )
-  const changes = await told(null)
-  const isOpen = changes.some(
+  const changes = await attribute(null)
+  const hasUnexplainedChanges = changes.some(
     ({ path }) => path[0] !== 'status' && !isSame(valueAt(intent, path), valueAt(result, path)),
   )
   // Skip the trace for large objects, where speed matters more than attribution.
-  if (!isOpen || isLargeValue(result)) return changes
-  const admission = await admissionOf(request, seen, intent, shapeFor(schema), asking)
-  return admission === null ? changes : told(admission)
+  if (!hasUnexplainedChanges || isLargeValue(result)) return changes
+  const admission = await traceAdmission(request, outcome, intent, getShape(schema), context)
+  return admission === null ? changes : attribute(admission)
 }
 
 /** Returns the changes made by policies and webhooks, or null if the request is not traced. */
-async function admissionOf(
+async function traceAdmission(
   request: PlannedRequest,
-  { live, result }: Seen,
+  { live, result }: PreviewOutcome,
   intent: unknown,
   shape: Shape,
-  { api, sources, signal, traces }: StepSources,
+  { api, deps, signal, traces }: StepContext,
 ): Promise<readonly AdmissionChange[] | null> {
   const { ref } = request
-  const isSubresource = (placeOfRequest(request)?.subresource ?? '') !== ''
-  if (ref === null || result === null || isSubresource || isOfSecret(request, sources) || traces.left <= 0)
+  const isSubresource = (parseRequestPath(request)?.subresource ?? '') !== ''
+  if (
+    ref === null ||
+    result === null ||
+    isSubresource ||
+    isSecretRequest(request, deps) ||
+    traces.remaining <= 0
+  )
     return null
-  traces.left--
+  traces.remaining--
   try {
-    const object = live === null ? intent : askedFor(live, result, intent, shape)
+    const object = live === null ? intent : toAdmissionInput(live, result, intent, shape)
     if (object === null) return null
-    return await sources.admissionOf(
+    return await deps.getAdmissionChanges(
       api,
       { object: object as KubeObject, old: live, stored: result, ref },
       signal,
@@ -289,43 +306,51 @@ async function admissionOf(
 }
 
 /** Applies the requested changes to the live object, which gives the input to admission. */
-function askedFor(live: KubeObject, result: KubeObject, intent: unknown, shape: Shape): unknown {
-  const asked = objectChanges(compare(live, result, { shape })).flatMap((change): readonly Change[] => {
+function toAdmissionInput(live: KubeObject, result: KubeObject, intent: unknown, shape: Shape): unknown {
+  const requested = objectChanges(compare(live, result, { shape })).flatMap((change): readonly Change[] => {
     const after = valueAt(intent, change.path) ?? undefined
     if (change.kind === 'moved') return [change]
     if (change.kind === 'removed') return after === undefined ? [change] : []
     return after === undefined ? [] : [{ ...change, after }]
   })
-  return applyChanges(live, asked, shape)
+  return applyChanges(live, requested, shape)
 }
 
 /** Returns the requested object. For a JSON patch, that is the patched live object. */
-function intentOf(request: PlannedRequest, live: KubeObject | null): unknown {
+function getIntent(request: PlannedRequest, live: KubeObject | null): unknown {
   const { body, contentType, intent } = request
   if (contentType === 'application/json-patch+json' && live !== null && typeof body === 'string') {
     const steps = tryParseExact(body)
     const patched = Array.isArray(steps) ? applyJsonPatch(live as unknown as Json, steps) : null
     if (patched?.type === 'patched') return patched.document
   }
-  return intent ?? bodyOf(request)
+  return intent ?? parseRequestBody(request)
 }
 
-function shownIntent(request: PlannedRequest, live: KubeObject | null, sources: WritesSources): unknown {
-  const intent = intentOf(request, live)
+function getRedactedIntent(
+  request: PlannedRequest,
+  live: KubeObject | null,
+  deps: WritesDependencies,
+): unknown {
+  const intent = getIntent(request, live)
   if (!isMapping(intent)) return null
-  return isOfSecret(request, sources)
-    ? shownSecret(sources.maskSecret(intent as unknown as KubeObject))
+  return isSecretRequest(request, deps)
+    ? mergeStringData(deps.maskSecret(intent as unknown as KubeObject))
     : intent
 }
 
 /** The API server merges `stringData` into `data`. */
-function shownSecret({ stringData, ...secret }: KubeObject): unknown {
+function mergeStringData({ stringData, ...secret }: KubeObject): unknown {
   if (!isMapping(stringData)) return secret
   return { ...secret, data: { ...(isMapping(secret.data) ? secret.data : {}), ...stringData } }
 }
 
 /** Whether neither values nor field ownership would change. */
-function isUnchanged(request: PlannedRequest, { live, result, problem }: Seen, changes: number): boolean {
+function isUnchanged(
+  request: PlannedRequest,
+  { live, result, problem }: PreviewOutcome,
+  changes: number,
+): boolean {
   if (request.isAlwaysSent === true || problem !== undefined || live === null || result === null) return false
   if (changes > 0 || live.kind !== result.kind) return false
   // Some annotations are excluded from the list of changes.
@@ -337,13 +362,13 @@ function isUnchanged(request: PlannedRequest, { live, result, problem }: Seen, c
 function hasSameOwners(live: KubeObject, result: KubeObject): boolean {
   // For an object without managedFields, a dry run adds a manager that is never stored.
   const isNew = (live.metadata.managedFields ?? []).length === 0
-  const textOf = ({ metadata }: KubeObject): string =>
+  const serializeOwners = ({ metadata }: KubeObject): string =>
     (metadata.managedFields ?? [])
       .filter(({ manager }) => !isNew || manager !== 'before-first-apply')
       .map(({ time: _time, ...entry }) => JSON.stringify(entry))
       .toSorted()
       .join('\n')
-  return textOf(live) === textOf(result)
+  return serializeOwners(live) === serializeOwners(result)
 }
 
 function methodOf({ method }: PlannedRequest): PlanStep['method'] {
@@ -361,24 +386,24 @@ function pathWithQuery({ path, query = {} }: PlannedRequest): string {
  * The position of the field that an error names, or of the document. Undefined for API errors without a
  * field.
  */
-async function placeInText(
-  { at, locate, problem: localProblem }: PlannedRequest,
+async function locateError(
+  { position, locate, problem: localProblem }: PlannedRequest,
   problem: AppErrorBody | undefined,
-): Promise<PlanStep['at']> {
+): Promise<PlanStep['position']> {
   const [cause = ''] = problem?.causes ?? []
   const [field = ''] = /^[\w.[\]"=/-]+(?=:)/.exec(cause) ?? []
-  if (field !== '') return (await locate?.(field)) ?? at
-  return problem === localProblem ? at : undefined
+  if (field !== '') return (await locate?.(field)) ?? position
+  return problem === localProblem ? position : undefined
 }
 
 /** Replaces long conflict and immutability errors with a summary and a suggested fix. */
-function worded(
+function summarizeError(
   problem: AppErrorBody,
   conflicts: readonly FieldConflict[],
   immutable: PlanStep['immutable'],
 ): AppErrorBody {
   if (conflicts.length > 0 && problem.status === 409) {
-    const managers = [...new Set(conflicts.flatMap(each => each.managers))].join(', ')
+    const managers = [...new Set(conflicts.flatMap(item => item.managers))].join(', ')
     const fields = conflicts.length === 1 ? `${conflicts[0]?.field} is` : `${conflicts.length} fields are`
     return {
       ...problem,
@@ -388,8 +413,9 @@ function worded(
   if (immutable.length > 0) {
     const fields = immutable.map(({ field }) => field).join(', ')
     // The server's message includes the entire rejected value.
-    const brief = (text: string): string => text.replace(/Invalid value: .{200,}: (?=field is immutable)/, '')
-    const causes = (problem.causes ?? [problem.message]).map(brief)
+    const shorten = (text: string): string =>
+      text.replace(/Invalid value: .{200,}: (?=field is immutable)/, '')
+    const causes = (problem.causes ?? [problem.message]).map(shorten)
     return {
       ...problem,
       causes,

@@ -1,8 +1,8 @@
-import { kubectlManager, lastAppliedOf } from '#shared/apiserver/apply/kubectl.ts'
-import { appliedFields, managersOf } from '#shared/apiserver/apply/owners.ts'
+import { kubectlManager, parseLastApplied } from '#shared/apiserver/apply/kubectl.ts'
+import { appliedFields, createManagerLookup } from '#shared/apiserver/apply/owners.ts'
 import { type ManagedBy, managedBy } from '#shared/kinds/index.ts'
 import { type FieldPath, formatPath, type KubeObject } from '#shared/kube/index.ts'
-import { placeOfRequest } from './place.ts'
+import { parseRequestPath } from './place.ts'
 import type { PlannedStep } from './step.ts'
 
 /** Commands that fail on a field conflict, by field manager. Argo CD and Flux force their applies. */
@@ -12,11 +12,11 @@ const maxFields = 3
 /** How a write affects the next run of kubectl, Helm, Argo CD or Flux on the object. */
 export function toolWarnings(planned: PlannedStep): readonly string[] {
   const { request, live, result, parent } = planned
-  const object = placeOfRequest(request)?.subresource === '' ? live : parent
+  const object = parseRequestPath(request)?.subresource === '' ? live : parent
   if (object === null || request.method === 'GET' || request.isOwnershipRestored) return []
   const owner = managedBy(object)
   const losesAnnotation =
-    live !== null && result !== null && lastAppliedOf(live) !== null && lastAppliedOf(result) === null
+    live !== null && result !== null && parseLastApplied(live) !== null && parseLastApplied(result) === null
   const conflicts = conflictWarnings(planned, object)
   return [
     ...(owner === null ? conflicts : ownerWarnings(owner, request.method === 'DELETE', conflicts)),
@@ -50,13 +50,13 @@ function conflictWarnings(
   return commands.flatMap(([manager, command]) => {
     const applied = appliedFields(object, manager)
     if (applied.length === 0) return []
-    const managersAfter = managersOf(result ?? object)
-    const isTaken = (path: FieldPath): boolean => {
+    const managersAfter = createManagerLookup(result ?? object)
+    const changesOwner = (path: FieldPath): boolean => {
       if (parent !== null) return formatPath(path) === 'spec.replicas'
       if (result === null) return step.conflicts.some(({ field }) => field === formatPath(path))
       return managersAfter(path).includes(writer)
     }
-    const fields = applied.filter(isTaken).map(formatPath)
+    const fields = applied.filter(changesOwner).map(formatPath)
     if (fields.length === 0) return []
     const more = fields.length > maxFields ? ` and ${fields.length - maxFields} more` : ''
     return `The next ${command} will fail with a conflict if it sets a different value for ${fields.slice(0, maxFields).join(', ')}${more}. Make the same change in the source chart or manifest, or run that command with --force-conflicts.`

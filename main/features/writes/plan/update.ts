@@ -7,36 +7,38 @@ import type { PlannedRequest } from '../types.ts'
  * Builds a PUT body. Controllers write constantly, so it is merged into the latest version before sending,
  * and fails only if the same field changed.
  */
-export function updateTo(
-  wanted: KubeObject,
+export function buildUpdate(
+  desired: KubeObject,
   live: KubeObject,
   shape: Shape,
-): Pick<PlannedRequest, 'body' | 'renewed'> {
-  const body = JSON.stringify(wanted)
-  const renewed = (present: KubeObject): string => {
-    if (present.metadata.resourceVersion === live.metadata.resourceVersion) return body
-    const sides = { base: withoutManagedFields(live), mine: wanted, theirs: withoutManagedFields(present) }
+): Pick<PlannedRequest, 'body' | 'refreshBody'> {
+  const body = JSON.stringify(desired)
+  const refreshBody = (current: KubeObject): string => {
+    if (current.metadata.resourceVersion === live.metadata.resourceVersion) return body
+    const sides = { base: withoutManagedFields(live), mine: desired, theirs: withoutManagedFields(current) }
     const { merged, conflicts } = mergeThreeWay({ ...sides, shape })
-    if (conflicts.length > 0) throw changedSince(conflicts.map(({ path }) => path))
+    if (conflicts.length > 0) throw concurrentChangeError(conflicts.map(({ path }) => path))
     return JSON.stringify(merged)
   }
-  return { body, renewed }
+  return { body, refreshBody }
 }
 
-const named = 5
+const maxListedFields = 5
 
 /**
  * The error for changes that the user has not reviewed.
  * @param paths empty if the object was deleted or replaced
  */
-export function changedSince(paths: readonly FieldPath[]): AppError {
+export function concurrentChangeError(paths: readonly FieldPath[]): AppError {
   const fields = [...new Set(paths.map(formatPath))]
-  const more = fields.length > named ? ` and ${fields.length - named} more` : ''
-  const what =
-    fields.length === 0 ? 'deleted the object' : `changed ${fields.slice(0, named).join(', ')}${more}`
+  const more = fields.length > maxListedFields ? ` and ${fields.length - maxListedFields} more` : ''
+  const action =
+    fields.length === 0
+      ? 'deleted the object'
+      : `changed ${fields.slice(0, maxListedFields).join(', ')}${more}`
   return new AppError({
     kind: 'conflict',
     reason: 'ChangedSince',
-    message: `Not applied: another client ${what} in the meantime. Review the change again.`,
+    message: `Not applied: another client ${action} in the meantime. Review the change again.`,
   })
 }

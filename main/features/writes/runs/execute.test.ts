@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { StepPhase } from '#shared/ipc/index.ts'
 import type { PlannedRequest } from '../types.ts'
-import { inOrder } from './execute.ts'
+import { createOrderedExecutor } from './execute.ts'
 
 const request = (title: string, after: readonly number[]): PlannedRequest => ({
   ...{ ref: null, kind: 'ConfigMap', title, method: 'PATCH', path: '/', dryRun: 'none' },
@@ -15,33 +15,33 @@ const steps = [
 ]
 
 /** Runs the waiting steps and returns the final phases. */
-async function carriedOut(phases: StepPhase[]): Promise<readonly StepPhase[]> {
+async function execute(phases: StepPhase[]): Promise<readonly StepPhase[]> {
   const indices = phases.flatMap((phase, index) => (phase === 'waiting' ? [index] : []))
   const run = {
     send: async (index: number) => {
       phases[index] = 'done'
-      return { answer: null, warnings: [] }
+      return { response: null, warnings: [] }
     },
     set: (index: number, { phase }: { readonly phase: StepPhase }) => {
       phases[index] = phase
     },
     phase: (index: number) => phases[index] ?? 'skipped',
   }
-  await inOrder(async () => undefined)(run, steps, new AbortController().signal, indices)
+  await createOrderedExecutor(async () => undefined)(run, steps, new AbortController().signal, indices)
   return phases
 }
 
 it('fails only the dependents of a failed step', async () => {
-  expect(await carriedOut(['failed', 'waiting', 'waiting', 'waiting'])).toEqual([
+  expect(await execute(['failed', 'waiting', 'waiting', 'waiting'])).toEqual([
     ...(['failed', 'failed', 'failed', 'done'] as const),
   ])
 })
 
 it('runs steps whose prerequisites were skipped or succeed', async () => {
-  expect(await carriedOut(['skipped', 'waiting', 'waiting', 'done'])).toEqual([
+  expect(await execute(['skipped', 'waiting', 'waiting', 'done'])).toEqual([
     ...(['skipped', 'done', 'done', 'done'] as const),
   ])
-  expect(await carriedOut(['waiting', 'waiting', 'waiting', 'done'])).toEqual([
+  expect(await execute(['waiting', 'waiting', 'waiting', 'done'])).toEqual([
     ...(['done', 'done', 'done', 'done'] as const),
   ])
 })

@@ -1,38 +1,38 @@
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { Executor, PlannedRequest, RunHandle } from '../types.ts'
 
-const sentAtOnce = 4
+const concurrency = 4
 
-export type Ready = (
+export type WaitUntilReady = (
   request: PlannedRequest,
   signal: AbortSignal,
-  held: (note: string) => void,
+  onWaiting: (note: string) => void,
 ) => Promise<void>
 
 /**
  * Sends steps in order, one stage at a time, with up to four independent steps in parallel.
  * @param waitUntilReady waits until a prerequisite is usable, e.g. until a CRD is served
  */
-export function inOrder(untilReady: Ready): Executor {
+export function createOrderedExecutor(waitUntilReady: WaitUntilReady): Executor {
   return async (run, steps, signal, indices) => {
-    const left = new Set(indices)
-    const isOver = new Map<number, boolean>()
+    const pending = new Set(indices)
+    const results = new Map<number, boolean>()
     const running = new Map<number, Promise<void>>()
     // Steps that failed during planning or before a resume still block their dependents.
     for (const index of steps.keys())
-      if (!left.has(index)) isOver.set(index, !['failed', 'unknown'].includes(run.phase(index)))
+      if (!pending.has(index)) results.set(index, !['failed', 'unknown'].includes(run.phase(index)))
     for (;;) {
-      for (const index of left) {
-        if (running.size >= sentAtOnce || signal.aborted) break
+      for (const index of pending) {
+        if (running.size >= concurrency || signal.aborted) break
         const { after = [], stage } = steps[index] ?? {}
         if ([...running.keys()].some(other => steps[other]?.stage !== stage)) break
-        if (!after.every(before => isOver.has(before))) continue
-        left.delete(index)
-        const work = sendStep(run, index, steps, isOver, signal, untilReady).then(isDone => {
-          isOver.set(index, isDone)
+        if (!after.every(dependency => results.has(dependency))) continue
+        pending.delete(index)
+        const task = sendStep(run, index, steps, results, signal, waitUntilReady).then(isDone => {
+          results.set(index, isDone)
           running.delete(index)
         })
-        running.set(index, work)
+        running.set(index, task)
       }
       if (running.size === 0) return
       await Promise.race(running.values())
@@ -45,21 +45,21 @@ async function sendStep(
   run: RunHandle,
   index: number,
   steps: readonly PlannedRequest[],
-  isOver: ReadonlyMap<number, boolean>,
+  results: ReadonlyMap<number, boolean>,
   signal: AbortSignal,
-  untilReady: Ready,
+  waitUntilReady: WaitUntilReady,
 ): Promise<boolean> {
-  const before = steps[index]?.after ?? []
-  const missing = before.find(each => isOver.get(each) === false)
-  if (missing !== undefined) {
-    run.set(index, { phase: 'failed', error: notDone(steps[missing]) })
+  const dependencies = steps[index]?.after ?? []
+  const failedIndex = dependencies.find(dependency => results.get(dependency) === false)
+  if (failedIndex !== undefined) {
+    run.set(index, { phase: 'failed', error: prerequisiteError(steps[failedIndex]) })
     return false
   }
   try {
-    for (const each of before) {
-      const needed = steps[each]
-      if (needed !== undefined)
-        await untilReady(needed, signal, note => run.set(index, { phase: 'held', note }))
+    for (const dependency of dependencies) {
+      const prerequisite = steps[dependency]
+      if (prerequisite !== undefined)
+        await waitUntilReady(prerequisite, signal, note => run.set(index, { phase: 'held', note }))
     }
     await run.send(index)
     return true
@@ -72,10 +72,10 @@ async function sendStep(
   }
 }
 
-function notDone(needed: PlannedRequest | undefined): AppErrorBody {
+function prerequisiteError(prerequisite: PlannedRequest | undefined): AppErrorBody {
   return {
     kind: 'invalid',
     reason: 'NeedsAnother',
-    message: `Skipped because a required request did not succeed: ${needed?.title ?? 'an earlier request'}.`,
+    message: `Skipped because a required request did not succeed: ${prerequisite?.title ?? 'an earlier request'}.`,
   }
 }

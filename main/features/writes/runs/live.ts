@@ -2,49 +2,49 @@ import { randomUUID } from 'node:crypto'
 import { type Clock, Observable, type Timer } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { Run, RunStep, StepPhase } from '#shared/ipc/index.ts'
-import type { KeptPlan } from '../plan/plans.ts'
+import type { StoredPlan } from '../plan/plans.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import type { Executor, RunHandle } from '../types.ts'
-import { type Sent, Unanswered } from './send.ts'
+import { NoResponseError, type SendResult } from './send.ts'
 
-export interface RunSources {
+export interface RunDependencies {
   readonly clock: Clock
   /** Sends a step and records it in the history. */
-  readonly send: (step: PlannedStep, signal: AbortSignal) => Promise<Sent & { readonly entry?: string }>
+  readonly send: (step: PlannedStep, signal: AbortSignal) => Promise<SendResult & { readonly entry?: string }>
   readonly execute: Executor
   readonly onBug: (error: unknown) => void
   /** Called each time the run ends, including after a resume. */
-  readonly ended: (run: LiveRun) => void
+  readonly onEnd: (run: LiveRun) => void
 }
 
 const phases: readonly StepPhase[] = [
   ...(['waiting', 'sending', 'done', 'unchanged', 'failed', 'held', 'unknown', 'skipped'] as const),
 ]
-const tellMillis = 40
+const minPublishIntervalMs = 40
 /** Larger responses are not kept. Measured in JSON characters. */
-const mostAnswer = 4_000_000
+const maxResponseLength = 4_000_000
 
 /** Executes a plan and tracks the result of each step. */
 export class LiveRun {
   readonly state: Observable<Run>
-  readonly plan: KeptPlan
-  readonly #sources: RunSources
-  readonly #answers = new Map<number, unknown>()
+  readonly plan: StoredPlan
+  readonly #deps: RunDependencies
+  readonly #responses = new Map<number, unknown>()
   readonly #steps: RunStep[]
-  #stop = new AbortController()
-  #work: Promise<void> = Promise.resolve()
-  #telling: Timer | null = null
+  #abortController = new AbortController()
+  #execution: Promise<void> = Promise.resolve()
+  #publishTimer: Timer | null = null
 
   /** @param only indices of the steps to send, or null for all */
-  constructor(plan: KeptPlan, only: readonly number[] | null, sources: RunSources) {
+  constructor(plan: StoredPlan, only: readonly number[] | null, deps: RunDependencies) {
     this.plan = plan
-    this.#sources = sources
-    const chosen = only === null ? null : new Set(only)
-    this.#steps = initialSteps(plan.steps, chosen)
+    this.#deps = deps
+    const selected = only === null ? null : new Set(only)
+    this.#steps = initialSteps(plan.steps, selected)
     const { title, context } = plan.plan
-    const head = { id: randomUUID(), title, context, startedAt: sources.clock.now() }
-    this.state = new Observable<Run>({ ...head, phase: 'running', ...this.#tail(), canResume: false })
-    this.#start(this.#waiting())
+    const base = { id: randomUUID(), title, context, startedAt: deps.clock.now() }
+    this.state = new Observable<Run>({ ...base, phase: 'running', ...this.#progress(), canResume: false })
+    this.#start(this.#waitingIndices())
   }
 
   get id(): string {
@@ -53,60 +53,60 @@ export class LiveRun {
 
   /** Stops sending and waits for in-flight requests. */
   async cancel(): Promise<void> {
-    this.#stop.abort()
-    await this.#work
+    this.#abortController.abort()
+    await this.#execution
   }
 
   /**
    * Marks the remaining steps as retried by another run.
    * @throws AppError if this run has progressed since `expected`
    */
-  handOver(seen: Run): void {
+  markRetried(expected: Run): void {
     const { phase, endedAt, canResume } = this.state.get()
-    if (phase === 'running' || endedAt !== seen.endedAt || !canResume)
+    if (phase === 'running' || endedAt !== expected.endedAt || !canResume)
       throw new AppError({
         kind: 'conflict',
         reason: 'RunWentOn',
         message:
           'Cannot retry: the status of the original requests changed after you opened this review. Check their results, then try again.',
       })
-    for (const step of leftOf(seen))
+    for (const step of getRetryableSteps(expected))
       this.#set(step.index, { ...step, phase: 'skipped', note: 'Retried in a later change.' })
-    this.#tell({ canResume: false })
+    this.#publish({ canResume: false })
   }
 
   /** Sends the remaining steps. */
   resume(): void {
     if (this.state.get().phase === 'running') return
-    this.#stop = new AbortController()
+    this.#abortController = new AbortController()
     for (const step of this.#steps) if (step.phase === 'held') this.#set(step.index, { phase: 'waiting' })
     const { endedAt: _ended, ...run } = this.state.get()
-    this.state.set({ ...run, phase: 'running', ...this.#tail(), canResume: false })
-    this.#start(this.#waiting())
+    this.state.set({ ...run, phase: 'running', ...this.#progress(), canResume: false })
+    this.#start(this.#waitingIndices())
   }
 
   /**
    * Returns a response only once, because it may contain a token.
    * @throws AppError `gone`
    */
-  answer(index: number): unknown {
+  takeResponse(index: number): unknown {
     const step = this.#steps[index]
-    if (step === undefined || !this.#answers.has(index))
+    if (step === undefined || !this.#responses.has(index))
       throw new AppError({ kind: 'gone', message: 'The response is no longer available.' })
-    const answer = this.#answers.get(index)
-    this.#answers.delete(index)
-    this.#steps[index] = { ...step, hasAnswer: false }
-    this.#tell()
-    return answer
+    const response = this.#responses.get(index)
+    this.#responses.delete(index)
+    this.#steps[index] = { ...step, hasResponse: false }
+    this.#publish()
+    return response
   }
 
-  #waiting(): readonly number[] {
+  #waitingIndices(): readonly number[] {
     return this.#steps.filter(({ phase }) => phase === 'waiting').map(({ index }) => index)
   }
 
   #start(indices: readonly number[]): void {
-    const { signal } = this.#stop
-    this.#work = this.#run(indices, signal)
+    const { signal } = this.#abortController
+    this.#execution = this.#run(indices, signal)
   }
 
   async #run(indices: readonly number[], signal: AbortSignal): Promise<void> {
@@ -117,52 +117,53 @@ export class LiveRun {
     }
     try {
       const requests = this.plan.steps.map(({ request }) => request)
-      await (this.plan.wanted.execute ?? this.#sources.execute)(handle, requests, signal, indices)
+      await (this.plan.input.execute ?? this.#deps.execute)(handle, requests, signal, indices)
     } catch (error) {
       // Cancellation is expected, and an AppError is already recorded on its step.
-      if (!signal.aborted && !isAppError(error)) this.#sources.onBug(error)
+      if (!signal.aborted && !isAppError(error)) this.#deps.onBug(error)
     }
     this.#end(signal.aborted)
   }
 
   #end(isCancelled: boolean): void {
-    const counts = countsOf(this.#steps)
-    const isLeft = counts.waiting + counts.held + counts.sending > 0
+    const counts = countByPhase(this.#steps)
+    const hasRemaining = counts.waiting + counts.held + counts.sending > 0
     const hasFailed = counts.failed + counts.unknown > 0
-    const phase = isCancelled && isLeft ? 'cancelled' : hasFailed || isLeft ? 'failed' : 'done'
-    const canResume = isLeft || counts.failed > 0
-    this.#tell({ phase, endedAt: this.#sources.clock.now(), canResume })
-    this.#sources.ended(this)
+    const phase = isCancelled && hasRemaining ? 'cancelled' : hasFailed || hasRemaining ? 'failed' : 'done'
+    const canResume = hasRemaining || counts.failed > 0
+    this.#publish({ phase, endedAt: this.#deps.clock.now(), canResume })
+    this.#deps.onEnd(this)
   }
 
   async #send(
     index: number,
     signal: AbortSignal,
-  ): Promise<{ readonly answer: unknown; readonly warnings: readonly string[] }> {
+  ): Promise<{ readonly response: unknown; readonly warnings: readonly string[] }> {
     const planned = this.plan.steps[index]
     if (planned === undefined) throw new Error(`step ${index} does not exist`)
     if (signal.aborted) throw new AppError({ kind: 'cancelled', message: 'The operation was canceled.' })
     this.#set(index, { phase: 'sending' })
     try {
-      const { answer, warnings, outcome, entry, receipt = '' } = await this.#sources.send(planned, signal)
-      const isKept = planned.request.keepsAnswer === true && JSON.stringify(answer).length <= mostAnswer
-      if (isKept) this.#answers.set(index, answer)
+      const { response, warnings, outcome, entry, receipt = '' } = await this.#deps.send(planned, signal)
+      const keepsResponse =
+        planned.request.keepsResponse === true && JSON.stringify(response).length <= maxResponseLength
+      if (keepsResponse) this.#responses.set(index, response)
       const note =
         outcome === undefined
-          ? isKept
+          ? keepsResponse
             ? receipt
             : ''
           : `The connection was lost before the response arrived. ${outcome.text}`
       this.#set(
         index,
         { phase: 'done', ...(note === '' ? {} : { note }) },
-        { warnings, hasAnswer: isKept, ...(entry === undefined ? {} : { entry }) },
+        { warnings, hasResponse: keepsResponse, ...(entry === undefined ? {} : { entry }) },
       )
-      return { answer, warnings }
+      return { response, warnings }
     } catch (error) {
       if (!isAppError(error)) throw error
-      const isUnknown = error instanceof Unanswered && error.outcome.state === 'unknown'
-      if (error.body.kind === 'cancelled' && !(error instanceof Unanswered))
+      const isUnknown = error instanceof NoResponseError && error.outcome.state === 'unknown'
+      if (error.body.kind === 'cancelled' && !(error instanceof NoResponseError))
         this.#set(index, { phase: 'waiting' })
       else this.#set(index, { phase: isUnknown ? 'unknown' : 'failed', error: error.body })
       throw error
@@ -176,68 +177,68 @@ export class LiveRun {
       note,
       error,
     }: { readonly phase: StepPhase; readonly note?: string; readonly error?: AppErrorBody },
-    more: Partial<RunStep> = {},
+    changes: Partial<RunStep> = {},
   ): void {
     const step = this.#steps[index]
     if (step === undefined) return
-    const { note: _note, error: _error, ...kept } = step
+    const { note: _note, error: _error, ...rest } = step
     const next = {
-      ...kept,
-      ...more,
+      ...rest,
+      ...changes,
       phase,
       ...(note === undefined ? {} : { note }),
       ...(error === undefined ? {} : { error }),
     }
     this.#steps[index] = next
-    this.#tellSoon()
+    this.#schedulePublish()
   }
 
   /** Throttles updates, with a longer interval for larger runs. */
-  #tellSoon(): void {
-    const millis = Math.max(tellMillis, this.#steps.length / 10)
-    this.#telling ??= this.#sources.clock.after(millis, () => this.#tell())
+  #schedulePublish(): void {
+    const delayMs = Math.max(minPublishIntervalMs, this.#steps.length / 10)
+    this.#publishTimer ??= this.#deps.clock.after(delayMs, () => this.#publish())
   }
 
-  #tell(more: Partial<Run> = {}): void {
-    this.#telling?.cancel()
-    this.#telling = null
-    this.state.set({ ...this.state.get(), ...this.#tail(), ...more })
+  #publish(changes: Partial<Run> = {}): void {
+    this.#publishTimer?.cancel()
+    this.#publishTimer = null
+    this.state.set({ ...this.state.get(), ...this.#progress(), ...changes })
   }
 
-  #tail(): Pick<Run, 'steps' | 'counts'> {
-    return { steps: [...this.#steps], counts: countsOf(this.#steps) }
+  #progress(): Pick<Run, 'steps' | 'counts'> {
+    return { steps: [...this.#steps], counts: countByPhase(this.#steps) }
   }
 }
 
 /** A change of field ownership is sent if and only if the write that it belongs to is sent. */
-function initialSteps(steps: readonly PlannedStep[], chosen: ReadonlySet<number> | null): RunStep[] {
+function initialSteps(steps: readonly PlannedStep[], selected: ReadonlySet<number> | null): RunStep[] {
   const sentOrigins = new Set(
     steps
-      .filter(planned => !planned.step.isOwnershipOnly && firstStep(planned, chosen).phase === 'waiting')
+      .filter(planned => !planned.step.isOwnershipOnly && toRunStep(planned, selected).phase === 'waiting')
       .map(({ request }) => request.origin),
   )
   return steps.map(planned => {
-    if (!planned.step.isOwnershipOnly) return firstStep(planned, chosen)
-    const step = firstStep(planned, null)
+    if (!planned.step.isOwnershipOnly) return toRunStep(planned, selected)
+    const step = toRunStep(planned, null)
     return sentOrigins.has(planned.request.origin) ? step : { ...step, phase: 'unchanged' }
   })
 }
 
 /** A step that failed its dry run is not sent. */
-function firstStep({ step }: PlannedStep, chosen: ReadonlySet<number> | null): RunStep {
+function toRunStep({ step }: PlannedStep, selected: ReadonlySet<number> | null): RunStep {
   const { index, title, ref, problem, isUnchanged } = step
-  const kept = { index, title, ref, warnings: [], hasAnswer: false }
-  if (chosen?.has(index) === false) return { ...kept, phase: 'skipped' }
-  if (problem !== undefined) return { ...kept, phase: 'failed', error: problem }
-  return { ...kept, phase: isUnchanged ? 'unchanged' : 'waiting' }
+  const base = { index, title, ref, warnings: [], hasResponse: false }
+  if (selected?.has(index) === false) return { ...base, phase: 'skipped' }
+  if (problem !== undefined) return { ...base, phase: 'failed', error: problem }
+  return { ...base, phase: isUnchanged ? 'unchanged' : 'waiting' }
 }
 
 /** Excludes steps with an unknown outcome, which could otherwise be applied twice. */
-export function leftOf({ steps }: Run): readonly RunStep[] {
+export function getRetryableSteps({ steps }: Run): readonly RunStep[] {
   return steps.filter(({ phase }) => ['waiting', 'held', 'failed'].includes(phase))
 }
 
-function countsOf(steps: readonly RunStep[]): Run['counts'] {
+function countByPhase(steps: readonly RunStep[]): Run['counts'] {
   const counts = Object.fromEntries(phases.map(phase => [phase, 0])) as Record<StepPhase, number>
   for (const { phase } of steps) counts[phase]++
   return counts

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { type FieldPath, isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { valueAt } from '../plan/fields.ts'
-import { bodyOf, placeOfRequest } from '../plan/place.ts'
+import { parseRequestBody, parseRequestPath } from '../plan/place.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import type { PlannedRequest } from '../types.ts'
 
@@ -16,7 +16,7 @@ export interface Outcome {
 }
 
 /** A field that a write changes, with digests of its value before and after. */
-export interface Mark {
+export interface FieldDigest {
   readonly path: FieldPath
   readonly before: string
   readonly after: string
@@ -26,7 +26,7 @@ export interface Mark {
  * Lets a write be detected by its values. managedFields is not enough: its timestamps have one-second
  * precision, and removals leave no entry.
  */
-export function marksOf({ step, live, result }: PlannedStep): readonly Mark[] {
+export function getFieldDigests({ step, live, result }: PlannedStep): readonly FieldDigest[] {
   return step.changes
     .filter(({ cause }) => cause.by === 'mine')
     .map(({ path }) => ({ path, before: digestAt(live, path), after: digestAt(result, path) }))
@@ -39,7 +39,7 @@ export function digestAt(object: unknown, path: FieldPath): string {
 }
 
 /** Whether the write may have succeeded despite the error. */
-export function mayBeDone(error: AppErrorBody): boolean {
+export function isOutcomeUnknown(error: AppErrorBody): boolean {
   if (error.kind === 'unreachable') return !isNeverSent(error)
   if (error.kind === 'cancelled') return true
   // Admission runs before storage, so a failed webhook call means that nothing was stored.
@@ -54,9 +54,9 @@ function isNeverSent({ reason = '' }: AppErrorBody): boolean {
 }
 
 /** Whether the outcome can be determined by reading the object. */
-export function canBeFoundOut(request: PlannedRequest): boolean {
+export function canVerifyOutcome(request: PlannedRequest): boolean {
   if (request.ref === null || request.method === 'GET') return false
-  const subresource = placeOfRequest(request)?.subresource ?? ''
+  const subresource = parseRequestPath(request)?.subresource ?? ''
   return subresource !== 'token' && !subresource.startsWith('proxy')
 }
 
@@ -65,38 +65,38 @@ export function canBeFoundOut(request: PlannedRequest): boolean {
  * @param before the object just before sending
  * @param current the object now, or null if it does not exist
  */
-export function outcomeOf(
+export function inferOutcome(
   request: PlannedRequest,
   before: KubeObject | null,
-  now: KubeObject | null,
-  marks: readonly Mark[],
+  current: KubeObject | null,
+  digests: readonly FieldDigest[],
 ): Outcome {
-  const subresource = placeOfRequest(request)?.subresource ?? ''
-  if (request.method === 'DELETE' || subresource === 'eviction') return ofDeletion(before, now)
-  if (now === null) return ofAbsent(before)
-  if (before !== null && before.metadata.uid !== now.metadata.uid)
+  const subresource = parseRequestPath(request)?.subresource ?? ''
+  if (request.method === 'DELETE' || subresource === 'eviction') return inferDeletion(before, current)
+  if (current === null) return inferFromMissingObject(before)
+  if (before !== null && before.metadata.uid !== current.metadata.uid)
     return {
       state: 'unknown',
       text: 'The result is unknown because the object was recreated in the meantime.',
     }
-  if (before !== null && before.metadata.resourceVersion === now.metadata.resourceVersion)
+  if (before !== null && before.metadata.resourceVersion === current.metadata.resourceVersion)
     return { state: 'notDone', text: 'The change was not applied: the object is unchanged.' }
-  if (subresource === 'binding') return ofBinding(request, now)
-  return ofFields(request, before, now, marks)
+  if (subresource === 'binding') return inferBinding(request, current)
+  return inferFromFields(request, before, current, digests)
 }
 
-function ofDeletion(before: KubeObject | null, now: KubeObject | null): Outcome {
-  if (now === null) return { state: 'done', text: 'The object was deleted.' }
-  if (before !== null && before.metadata.uid !== now.metadata.uid)
+function inferDeletion(before: KubeObject | null, current: KubeObject | null): Outcome {
+  if (current === null) return { state: 'done', text: 'The object was deleted.' }
+  if (before !== null && before.metadata.uid !== current.metadata.uid)
     return { state: 'done', text: 'The object was deleted, and a new object with the same name exists.' }
-  if (now.metadata.deletionTimestamp === undefined)
+  if (current.metadata.deletionTimestamp === undefined)
     return { state: 'notDone', text: 'The object still exists and is not being deleted.' }
   return before?.metadata.deletionTimestamp === undefined
     ? { state: 'done', text: 'The object is being deleted.' }
     : { state: 'unknown', text: 'The object was already being deleted before the request.' }
 }
 
-function ofAbsent(before: KubeObject | null): Outcome {
+function inferFromMissingObject(before: KubeObject | null): Outcome {
   return before === null
     ? { state: 'notDone', text: 'The change was not applied: the object does not exist.' }
     : {
@@ -105,33 +105,33 @@ function ofAbsent(before: KubeObject | null): Outcome {
       }
 }
 
-function ofBinding(request: PlannedRequest, now: KubeObject): Outcome {
-  const target = bodyOf(request)?.target
+function inferBinding(request: PlannedRequest, current: KubeObject): Outcome {
+  const target = parseRequestBody(request)?.target
   const node = isMapping(target) ? target.name : undefined
-  const bound = isMapping(now.spec) ? now.spec.nodeName : undefined
-  if (bound === node) return { state: 'done', text: `The Pod is bound to node ${String(node)}.` }
+  const boundNode = isMapping(current.spec) ? current.spec.nodeName : undefined
+  if (boundNode === node) return { state: 'done', text: `The Pod is bound to node ${String(node)}.` }
   return { state: 'notDone', text: 'The Pod is not bound to the requested node.' }
 }
 
-function ofFields(
+function inferFromFields(
   request: PlannedRequest,
   before: KubeObject | null,
-  now: KubeObject,
-  marks: readonly Mark[],
+  current: KubeObject,
+  digests: readonly FieldDigest[],
 ): Outcome {
   const manager = String(request.query?.fieldManager ?? '')
-  const isAs = (side: 'before' | 'after'): boolean =>
-    marks.length > 0 && marks.every(mark => digestAt(now, mark.path) === mark[side])
-  if (!isAs('before') && lastWrite(now, manager) > lastWrite(before, manager))
+  const matchesSide = (side: 'before' | 'after'): boolean =>
+    digests.length > 0 && digests.every(digest => digestAt(current, digest.path) === digest[side])
+  if (!matchesSide('before') && lastWriteTime(current, manager) > lastWriteTime(before, manager))
     return { state: 'done', text: `The change was applied: managedFields shows an update by ${manager}.` }
-  if (before === null && manager !== '' && (now.metadata.managedFields ?? []).length > 0)
+  if (before === null && manager !== '' && (current.metadata.managedFields ?? []).length > 0)
     return {
       state: 'notDone',
       text: 'The change was not applied: another client created an object with this name.',
     }
-  if (isAs('after'))
+  if (matchesSide('after'))
     return { state: 'done', text: 'The change was applied: the object has the requested values.' }
-  if (isAs('before'))
+  if (matchesSide('before'))
     return {
       state: 'notDone',
       text: 'The change was not applied: the fields still have their previous values.',
@@ -143,7 +143,7 @@ function ofFields(
 }
 
 /** Returns the manager's latest managedFields timestamp, or an empty string. */
-function lastWrite(object: KubeObject | null, manager: string): string {
+function lastWriteTime(object: KubeObject | null, manager: string): string {
   const entries = (object?.metadata.managedFields ?? []).filter(entry => entry.manager === manager)
   return (
     entries

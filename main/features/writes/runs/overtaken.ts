@@ -1,11 +1,11 @@
-import { isAppliedBy, managersOf } from '#shared/apiserver/apply/owners.ts'
-import { changesOf, compare, withoutServerFields } from '#shared/diff/index.ts'
+import { createManagerLookup, isAppliedBy } from '#shared/apiserver/apply/owners.ts'
+import { compare, listChanges, withoutServerFields } from '#shared/diff/index.ts'
 import { type FieldPath, formatPath, isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { isWithin } from '../plan/changes.ts'
 import { valueAt } from '../plan/fields.ts'
-import { applyBody, applyType, bodyOf } from '../plan/place.ts'
+import { applyBody, applyType, parseRequestBody } from '../plan/place.ts'
 import type { PlannedStep } from '../plan/step.ts'
-import { changedSince } from '../plan/update.ts'
+import { concurrentChangeError } from '../plan/update.ts'
 
 /**
  * Throws if a field that the plan sets now has neither its reviewed nor its desired value. A patch or forced
@@ -13,46 +13,46 @@ import { changedSince } from '../plan/update.ts'
  * @param before the object just before sending
  * @throws AppError `conflict`
  */
-export function refuseOvertaken(
+export function assertNoConcurrentChanges(
   { step, request, live, result }: PlannedStep,
   before: KubeObject | null,
 ): void {
   if (request.method !== 'PATCH' && request.method !== 'PUT') return
   // Otherwise an apply would recreate the object with only the edited fields.
-  if (live !== null && live.metadata.uid !== before?.metadata.uid) throw changedSince([])
+  if (live !== null && live.metadata.uid !== before?.metadata.uid) throw concurrentChangeError([])
   if (before === null || before.metadata.resourceVersion === live?.metadata.resourceVersion) return
-  const applied = request.contentType === applyType ? bodyOf(request) : null
-  const overtaken = [
+  const applied = request.contentType === applyType ? parseRequestBody(request) : null
+  const changedPaths = [
     ...step.changes.filter(({ cause }) => cause.by === 'mine').map(({ path }) => path),
-    ...(applied === null || live === null ? [] : changedOf(applied, request, live, before)),
+    ...(applied === null || live === null ? [] : findAffectedPaths(applied, request, live, before)),
   ].filter(path => {
-    const now = valueAt(before, path)
-    return !isSame(now, valueAt(live, path)) && !isSame(now, valueAt(result ?? applied, path))
+    const current = valueAt(before, path)
+    return !isSame(current, valueAt(live, path)) && !isSame(current, valueAt(result ?? applied, path))
   })
-  if (overtaken.length > 0) throw changedSince(overtaken)
+  if (changedPaths.length > 0) throw concurrentChangeError(changedPaths)
 }
 
 /**
  * An apply also sets fields that the review showed as unchanged, forces whole subtrees, and removes fields
  * that another user has since applied under the same manager.
  */
-function changedOf(
+function findAffectedPaths(
   applied: unknown,
-  { takes = [], query }: PlannedStep['request'],
+  { forcedFields = [], query }: PlannedStep['request'],
   live: KubeObject,
-  now: KubeObject,
+  current: KubeObject,
 ): readonly FieldPath[] {
-  const managedFields = (now.metadata.managedFields ?? []).filter(entry =>
+  const managedFields = (current.metadata.managedFields ?? []).filter(entry =>
     isAppliedBy(entry, String(query?.fieldManager)),
   )
-  const appliersOf = managersOf({ ...now, metadata: { ...now.metadata, managedFields } })
-  return changesOf(compare(withoutServerFields(live), withoutServerFields(now)))
+  const appliersOf = createManagerLookup({ ...current, metadata: { ...current.metadata, managedFields } })
+  return listChanges(compare(withoutServerFields(live), withoutServerFields(current)))
     .map(({ path }) => path)
     .filter(
       path =>
         valueAt(applied, path) !== undefined ||
         appliersOf(path).length > 0 ||
-        takes.some(field => isWithin(formatPath(path), field)),
+        forcedFields.some(field => isWithin(formatPath(path), field)),
     )
 }
 
@@ -60,12 +60,16 @@ function changedOf(
  * Adds a precondition to an apply body, so that the checks made before sending still hold when the server
  * writes. Returns null if the body is not an object.
  */
-export function boundTo(body: string, { metadata }: KubeObject, by: Binding): string | null {
-  const applied = bodyOf({ body })
+export function withPrecondition(
+  body: string,
+  { metadata }: KubeObject,
+  field: PreconditionField,
+): string | null {
+  const applied = parseRequestBody({ body })
   if (!isMapping(applied?.metadata)) return null
-  return applyBody({ ...applied, metadata: { [by]: metadata[by], ...applied.metadata } })
+  return applyBody({ ...applied, metadata: { [field]: metadata[field], ...applied.metadata } })
 }
 
-export type Binding = 'resourceVersion' | 'uid'
+export type PreconditionField = 'resourceVersion' | 'uid'
 
-const isSame = (one: unknown, other: unknown): boolean => compare(one, other).type === 'same'
+const isSame = (a: unknown, b: unknown): boolean => compare(a, b).type === 'same'

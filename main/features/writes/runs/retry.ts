@@ -2,7 +2,7 @@ import { AppError } from '#shared/errors/index.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import type { Drafts } from '../drafts/drafts.ts'
 import type { Plans } from '../plan/plans.ts'
-import { type LiveRun, leftOf } from './live.ts'
+import { getRetryableSteps, type LiveRun } from './live.ts'
 
 /**
  * Plans a run's remaining steps again, because the cluster may have changed since the original plan.
@@ -14,20 +14,23 @@ export async function planRetry(
   drafts: Drafts,
   signal: AbortSignal,
 ): Promise<Plan> {
-  const retries = run.state.get()
-  if (!retries.canResume) throw new AppError({ kind: 'invalid', message: 'There are no requests to retry.' })
-  const { wanted, draft, draftText } = run.plan
+  const previousRun = run.state.get()
+  if (!previousRun.canResume)
+    throw new AppError({ kind: 'invalid', message: 'There are no requests to retry.' })
+  const { input, draft, draftText } = run.plan
   const isOpen = draft !== null && drafts.summaries.get().some(({ id }) => id === draft)
   if (isOpen && drafts.find(draft).text !== draftText) {
     const message = 'Cannot retry because the draft has been edited. Review and apply it from the editor.'
     throw new AppError({ kind: 'conflict', reason: 'DraftChanged', message })
   }
-  const origins = new Set(leftOf(retries).flatMap(({ index }) => wanted.requests[index]?.origin ?? []))
-  const replanned = (await wanted.again?.(origins, signal)) ?? wanted
-  const { skipped, unknown } = retries.counts
+  const origins = new Set(
+    getRetryableSteps(previousRun).flatMap(({ index }) => input.requests[index]?.origin ?? []),
+  )
+  const replanned = (await input.replan?.(origins, signal)) ?? input
+  const { skipped, unknown } = previousRun.counts
   const endsDraft = skipped + unknown === 0 && isOpen
-  return plans.make(retries.context, replanned, signal, {
-    retries,
+  return plans.create(previousRun.context, replanned, signal, {
+    retries: previousRun,
     draft: endsDraft ? draft : null,
     draftText,
   })

@@ -8,12 +8,12 @@ import { isVersionConflict, maxVersionRetries } from '../plan/conflicts.ts'
 import { replacesLastApplied } from '../plan/lastApplied.ts'
 import { applyType } from '../plan/place.ts'
 import type { PlannedStep } from '../plan/step.ts'
-import { canBeFoundOut, marksOf, mayBeDone, type Outcome, outcomeOf } from './outcome.ts'
-import { type Binding, boundTo, refuseOvertaken } from './overtaken.ts'
+import { canVerifyOutcome, getFieldDigests, inferOutcome, isOutcomeUnknown, type Outcome } from './outcome.ts'
+import { assertNoConcurrentChanges, type PreconditionField, withPrecondition } from './overtaken.ts'
 import { pause } from './usable.ts'
 
-export interface Sent {
-  readonly answer: unknown
+export interface SendResult {
+  readonly response: unknown
   readonly warnings: readonly string[]
   /** Set only if the response was lost. */
   readonly outcome?: Outcome
@@ -26,12 +26,12 @@ export interface Sent {
 }
 
 /** Delays between reads after a lost response. The server may still be processing the write. */
-const lookAgain = [0, 500, 1500, 3000, 6000, 10_000, 15_000, 25_000]
+const verifyDelaysMs = [0, 500, 1500, 3000, 6000, 10_000, 15_000, 25_000]
 /** A write may be in flight, so require this many unchanged reads before reporting it as not applied. */
-const untouchedLooks = 4
+const requiredUnchangedReads = 4
 
 /** The response was lost, and the write could not be confirmed. */
-export class Unanswered extends AppError {
+export class NoResponseError extends AppError {
   readonly outcome: Outcome
 
   constructor(body: AppErrorBody, outcome: Outcome) {
@@ -48,86 +48,96 @@ export class Unanswered extends AppError {
 export async function sendOnce(
   api: ApiClient,
   step: PlannedStep,
-  onLeaving: () => void,
+  onBeforeSend: () => void,
   clock: Clock,
   signal: AbortSignal,
-): Promise<Sent> {
-  const isRenewed = step.request.renewed !== undefined || isApply(step.request)
-  for (let tries = 0; ; tries++) {
+): Promise<SendResult> {
+  const canRetry = step.request.refreshBody !== undefined || isApply(step.request)
+  for (let attempt = 0; ; attempt++) {
     try {
-      return await send(api, step, tries < boundTries ? 'resourceVersion' : 'uid', onLeaving, clock, signal)
+      return await send(
+        api,
+        step,
+        attempt < maxVersionedAttempts ? 'resourceVersion' : 'uid',
+        onBeforeSend,
+        clock,
+        signal,
+      )
     } catch (error) {
       // The next attempt rebuilds the request from the latest object.
-      if (!isRenewed || tries >= maxVersionRetries || !isVersionConflict(error) || signal.aborted) throw error
+      if (!canRetry || attempt >= maxVersionRetries || !isVersionConflict(error) || signal.aborted)
+        throw error
     }
   }
 }
 
 /** A busy object may change during every request, so later attempts use only a UID precondition. */
-const boundTries = 3
+const maxVersionedAttempts = 3
 
 const isApply = ({ contentType }: PlannedStep['request']): boolean => contentType === applyType
 
 async function send(
   api: ApiClient,
   step: PlannedStep,
-  binding: Binding,
-  onLeaving: () => void,
+  precondition: PreconditionField,
+  onBeforeSend: () => void,
   clock: Clock,
   signal: AbortSignal,
-): Promise<Sent> {
+): Promise<SendResult> {
   const { request, live } = step
   const { method, path, query, contentType, title } = request
-  const before = await presentOf(api, request, live, signal)
-  refuseOvertaken(step, before)
-  const renewed = before === null ? undefined : request.renewed?.(before)
-  const asked = renewed ?? request.body
+  const before = await readCurrent(api, request, live, signal)
+  assertNoConcurrentChanges(step, before)
+  const refreshedBody = before === null ? undefined : request.refreshBody?.(before)
+  const baseBody = refreshedBody ?? request.body
   // A resourceVersion in the last-applied annotation makes the next `kubectl apply` fail.
-  const canBind = isApply(request) && !replacesLastApplied(request, before)
-  const bound =
-    canBind && before !== null && typeof asked === 'string' ? boundTo(asked, before, binding) : null
-  const body = bound ?? asked
+  const canAddPrecondition = isApply(request) && !replacesLastApplied(request, before)
+  const conditionalBody =
+    canAddPrecondition && before !== null && typeof baseBody === 'string'
+      ? withPrecondition(baseBody, before, precondition)
+      : null
+  const body = conditionalBody ?? baseBody
   const write: ConsentedRequest = {
     ...{ method, path },
     ...(query === undefined ? {} : { query }),
     ...(contentType === undefined ? {} : { contentType }),
     ...(body === undefined ? {} : { body }),
   }
-  onLeaving()
+  onBeforeSend()
   try {
-    const began = clock.elapsed()
-    const answer = await api.session.request({
+    const startedAt = clock.elapsed()
+    const response = await api.session.request({
       ...write,
       accept: request.accept ?? 'application/json',
       purpose: title,
       consent: consentTo(write, title),
       retrySignal: signal,
     })
-    const text = await answer.text()
+    const text = await response.text()
     return {
-      answer: tryParseExact(text) ?? text,
-      warnings: answer.warnings,
+      response: tryParseExact(text) ?? text,
+      warnings: response.warnings,
       before,
-      receipt: `Status ${answer.status} in ${Math.round(clock.elapsed() - began)} ms, audit ID ${answer.headers['audit-id'] ?? 'none'}`,
-      isCreated: answer.status === 201,
+      receipt: `Status ${response.status} in ${Math.round(clock.elapsed() - startedAt)} ms, audit ID ${response.headers['audit-id'] ?? 'none'}`,
+      isCreated: response.status === 201,
     }
   } catch (error) {
-    if (!isAppError(error) || !mayBeDone(error.body)) throw error
-    const outcome = await findOut(api, step, before, clock, signal)
+    if (!isAppError(error) || !isOutcomeUnknown(error.body)) throw error
+    const outcome = await verifyOutcome(api, step, before, clock, signal)
     if (outcome.state === 'done')
-      return { answer: outcome.object ?? null, warnings: [], outcome, before, isCreated: before === null }
-    throw new Unanswered(error.body, outcome)
+      return { response: outcome.object ?? null, warnings: [], outcome, before, isCreated: before === null }
+    throw new NoResponseError(error.body, outcome)
   }
 }
 
 /** Rereads the object, because inferring an outcome needs a fresher baseline than the plan's. */
-async function presentOf(
+async function readCurrent(
   api: ApiClient,
   request: PlannedStep['request'],
   live: KubeObject | null,
   signal: AbortSignal,
 ): Promise<KubeObject | null> {
-  if (!canBeFoundOut(request)) return live
+  if (!canVerifyOutcome(request)) return live
   return readLive(api, request, signal).catch((error: unknown) => {
     // Send without a read only if planning had no object either. Otherwise a change could be missed.
     if (live === null && !signal.aborted) return null
@@ -135,7 +145,7 @@ async function presentOf(
   })
 }
 
-async function findOut(
+async function verifyOutcome(
   api: ApiClient,
   step: PlannedStep,
   before: KubeObject | null,
@@ -143,27 +153,27 @@ async function findOut(
   signal: AbortSignal,
 ): Promise<Outcome> {
   const { request } = step
-  if (!canBeFoundOut(request))
+  if (!canVerifyOutcome(request))
     return { state: 'unknown', text: 'The result of this request cannot be verified.' }
-  let untouched = 0
+  let unchangedReads = 0
   let last: Outcome = {
     state: 'unknown',
     text: 'The result is unknown because the object could not be read from the API server.',
   }
-  for (const wait of lookAgain) {
-    await pause(clock, wait, signal).catch(() => undefined)
+  for (const delayMs of verifyDelaysMs) {
+    await pause(clock, delayMs, signal).catch(() => undefined)
     // After cancellation, return as soon as any outcome is known.
     if (signal.aborted && last.state !== 'unknown') return last
     try {
-      const now = await readLive(api, request)
-      last = outcomeOf(request, before, now, marksOf(step))
-      if (last.state === 'done') return { ...last, object: now }
+      const current = await readLive(api, request)
+      last = inferOutcome(request, before, current, getFieldDigests(step))
+      if (last.state === 'done') return { ...last, object: current }
     } catch {
       // The server is still unreachable. Try again after the next delay.
       continue
     }
     if (last.state !== 'notDone') return last
-    if (++untouched >= untouchedLooks) return last
+    if (++unchangedReads >= requiredUnchangedReads) return last
   }
   return last
 }

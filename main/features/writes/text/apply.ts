@@ -2,11 +2,11 @@ import { isDeepStrictEqual } from 'node:util'
 import {
   isAppliedByKubectl,
   kubectlManager,
-  lastAppliedOf,
   lastAppliedPath,
   migrateToServerSide,
+  parseLastApplied,
 } from '#shared/apiserver/apply/kubectl.ts'
-import { appliedFields, released, retainedFields } from '#shared/apiserver/apply/owners.ts'
+import { appliedFields, releaseFields, retainedFields } from '#shared/apiserver/apply/owners.ts'
 import { type ApplyConflict, predictApply } from '#shared/apiserver/apply/predict.ts'
 import { withoutServerFields } from '#shared/diff/index.ts'
 import type { WriteMethod } from '#shared/ipc/index.ts'
@@ -21,14 +21,14 @@ import { isOwnConflict } from '../plan/conflicts.ts'
 import { valueAt, withoutValue } from '../plan/fields.ts'
 import { ownershipPatch } from '../plan/ownership.ts'
 import { applyBody, applyType, jsonPatchType, ownManager } from '../plan/place.ts'
-import { updateTo } from '../plan/update.ts'
+import { buildUpdate } from '../plan/update.ts'
 import type { PlannedRequest } from '../types.ts'
 import type { Document } from './types.ts'
 
 type Apply = Extract<WriteMethod, { type: 'apply' }>
 
 /** The server-side apply of one object, preceded by a change of field ownership where one is needed. */
-export function applyRequests(
+export function buildApplyRequests(
   document: Document,
   method: Apply,
   base: PlannedRequest,
@@ -38,37 +38,40 @@ export function applyRequests(
   const { force } = method
   const manager = managerFor(document, method)
   const update = { ...base, query: { ...base.query, fieldManager: manager } }
-  const applied = edit?.applied ?? manifestOf(document, manager)
+  const applied = edit?.applied ?? buildManifest(document, manager)
   const apply = { ...update, method: 'PATCH', contentType: applyType, body: applyBody(applied) } as const
   if (live === null) return [{ ...apply, force }]
 
   const reassign = (current: KubeObject): KubeObject =>
-    released(
+    releaseFields(
       edit === null ? migrateToServerSide(current, { manager, ownManager, shape }) : current,
       manager,
       release,
     )
   const reassigned = reassign(live)
   const title = release.length > 0 ? `stop managing fields of ${name}` : `migrate field ownership of ${name}`
-  const first = reassigned === live ? [] : [ownershipPatch({ ...update, title }, live, reassign)]
-  const after = [...first.keys()]
+  const ownershipSteps = reassigned === live ? [] : [ownershipPatch({ ...update, title }, live, reassign)]
+  const after = [...ownershipSteps.keys()]
   if (edit?.applied === null) {
-    const put = { ...update, ...updateTo(edit.wanted, live, shape), title: `update ${name}`, after }
-    return [...first, { ...put, isAlwaysSent: first.length > 0, ...withConflicts(edit.conflicts, force) }]
+    const put = { ...update, ...buildUpdate(edit.desired, live, shape), title: `update ${name}`, after }
+    return [
+      ...ownershipSteps,
+      { ...put, isAlwaysSent: ownershipSteps.length > 0, ...withConflicts(edit.conflicts, force) },
+    ]
   }
   const warnings = edit === null ? retentionWarnings(document, reassigned, manager) : []
-  if (first.length === 0) return [{ ...apply, force, warnings }]
+  if (ownershipSteps.length === 0) return [{ ...apply, force, warnings }]
 
   const prediction = { applied, manager, shape, now: '' }
   const { conflicts } = predictApply({ ...prediction, live: reassigned, force: false })
-  const takes = conflicts.map(({ path }) => formatPath(path))
-  const second: PlannedRequest = {
+  const forcedFields = conflicts.map(({ path }) => formatPath(path))
+  const applyStep: PlannedRequest = {
     ...apply,
     ...withConflicts(
       conflicts.filter(conflict => !isOwnConflict(apply, conflict)),
       force,
     ),
-    ...(takes.length === 0 ? {} : { takes, query: { ...apply.query, force: true } }),
+    ...(forcedFields.length === 0 ? {} : { forcedFields, query: { ...apply.query, force: true } }),
     after,
     warnings,
     // The preview shows values only, but the apply also changes ownership and the annotation.
@@ -83,12 +86,12 @@ export function applyRequests(
       ),
     }),
   }
-  return second.problem === undefined ? [...first, second] : [{ ...second, after: [] }]
+  return applyStep.problem === undefined ? [...ownershipSteps, applyStep] : [{ ...applyStep, after: [] }]
 }
 
 /** Omits the fields to leave unchanged and the bookkeeping in `kubectl get -o yaml` output. */
-function manifestOf({ object, live, left }: Document, manager: string): KubeObject {
-  const omitted = [...left, ...(manager === kubectlManager ? [lastAppliedPath] : [])]
+function buildManifest({ object, live, preservedPaths }: Document, manager: string): KubeObject {
+  const omitted = [...preservedPaths, ...(manager === kubectlManager ? [lastAppliedPath] : [])]
   // A migration would make the version outdated, and the annotation must not record it. An already stale
   // version is kept so that the server rejects it.
   if (
@@ -123,7 +126,7 @@ function retentionWarnings(
 }
 
 function isLastApplied(manifest: KubeObject, live: KubeObject): boolean {
-  const last = lastAppliedOf(live)
+  const last = parseLastApplied(live)
   return (
     last !== null && isDeepStrictEqual(withoutServerFields(last as KubeObject), withoutServerFields(manifest))
   )

@@ -4,56 +4,56 @@ import { isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { isSame } from '../plan/changes.ts'
 import { type Effect, groupEffects } from '../plan/consequences.ts'
 import { valueAt } from '../plan/fields.ts'
-import { bodyOf } from '../plan/place.ts'
+import { parseRequestBody } from '../plan/place.ts'
 import type { PlannedStep } from '../plan/step.ts'
 
 /** Side effects of writing a manifest. */
-export function consequencesOf(steps: readonly PlannedStep[]): readonly Consequence[] {
+export function getManifestConsequences(steps: readonly PlannedStep[]): readonly Consequence[] {
   return groupEffects(steps, ({ request, live, result }) => {
     // Prefer the dry run's result, because a webhook may change more than the manifest does.
-    const object = result ?? (bodyOf(request) as KubeObject | null)
-    return object === null ? [] : ofChange(live, object)
+    const object = result ?? (parseRequestBody(request) as KubeObject | null)
+    return object === null ? [] : getEffects(live, object)
   })
 }
 
-function ofChange(live: KubeObject | null, object: KubeObject): readonly Effect[] {
-  const found: Effect[] = []
+function getEffects(live: KubeObject | null, object: KubeObject): readonly Effect[] {
+  const effects: Effect[] = []
   if (live?.metadata.deletionTimestamp !== undefined)
-    found.push({ severity: 'warning', text: 'The object is being deleted.' })
-  const [before, after] = [live, object].map(each => valueAt(each, ['spec', 'template']))
+    effects.push({ severity: 'warning', text: 'The object is being deleted.' })
+  const [before, after] = [live, object].map(item => valueAt(item, ['spec', 'template']))
   const rollsOut = kindInfo(kindOf(object)).operations?.includes('restart') === true
   if (live !== null && rollsOut && after !== undefined && !isSame(before, after))
-    found.push({ severity: 'warning', text: 'Changing the Pod template triggers a rollout.' })
+    effects.push({ severity: 'warning', text: 'Changing the Pod template triggers a rollout.' })
   const replicas = valueAt(object, ['spec', 'replicas'])
   if (live !== null && replicas === 0 && valueAt(live, ['spec', 'replicas']) !== 0)
-    found.push({ severity: 'danger', text: 'Scaling to 0 terminates all Pods of the workload.' })
-  if (object.kind === 'CustomResourceDefinition' && live !== null && lostVersions(live, object).length > 0)
-    found.push({
+    effects.push({ severity: 'danger', text: 'Scaling to 0 terminates all Pods of the workload.' })
+  if (object.kind === 'CustomResourceDefinition' && live !== null && removedVersions(live, object).length > 0)
+    effects.push({
       severity: 'danger',
-      text: `These CRD versions will no longer be served: ${lostVersions(live, object).join(', ')}. Clients that use them will fail.`,
+      text: `These CRD versions will no longer be served: ${removedVersions(live, object).join(', ')}. Clients that use them will fail.`,
     })
   if (/WebhookConfiguration$/.test(object.kind) && failsClosed(object))
-    found.push({
+    effects.push({
       severity: 'warning',
       text: 'With failurePolicy: Fail, matching requests are rejected whenever the webhook is unavailable.',
     })
   const role = valueAt(object, ['roleRef', 'name'])
   if (role === 'cluster-admin' && !isSame(valueAt(live, ['subjects']), valueAt(object, ['subjects'])))
-    found.push({ severity: 'danger', text: 'This binding grants full access (cluster-admin).' })
-  return found
+    effects.push({ severity: 'danger', text: 'This binding grants full access (cluster-admin).' })
+  return effects
 }
 
-function lostVersions(live: KubeObject, object: KubeObject): readonly string[] {
-  const kept = servedVersions(object)
-  return servedVersions(live).filter(version => !kept.includes(version))
+function removedVersions(live: KubeObject, object: KubeObject): readonly string[] {
+  const stillServed = servedVersions(object)
+  return servedVersions(live).filter(version => !stillServed.includes(version))
 }
 
-function servedVersions(definition: KubeObject): readonly string[] {
-  const versions = valueAt(definition, ['spec', 'versions'])
+function servedVersions(crd: KubeObject): readonly string[] {
+  const versions = valueAt(crd, ['spec', 'versions'])
   if (!Array.isArray(versions)) return []
-  return versions.flatMap(each => (isMapping(each) && each.served === true ? [String(each.name)] : []))
+  return versions.flatMap(item => (isMapping(item) && item.served === true ? [String(item.name)] : []))
 }
 
 function failsClosed({ webhooks }: KubeObject): boolean {
-  return Array.isArray(webhooks) && webhooks.some(each => isMapping(each) && each.failurePolicy !== 'Ignore')
+  return Array.isArray(webhooks) && webhooks.some(item => isMapping(item) && item.failurePolicy !== 'Ignore')
 }

@@ -1,20 +1,20 @@
 import type { HandlersOf, Plan, PlanStep } from '#shared/ipc/index.ts'
 
 /** Lines and columns are 1-based. */
-export interface FilePlace {
+export interface FilePosition {
   readonly file: string
   readonly line: number
   readonly column: number
 }
 
-interface FileFault extends FilePlace {
+interface FileError extends FilePosition {
   readonly message: string
 }
 
-type Asked = Parameters<HandlersOf<'writes'>['writes.plan']>[0]
-export type FilesAsked = Pick<Asked, 'context' | 'namespace' | 'method' | 'fieldValidation'>
+type PlanParams = Parameters<HandlersOf<'writes'>['writes.plan']>[0]
+export type PlanFilesOptions = Pick<PlanParams, 'context' | 'namespace' | 'method' | 'fieldValidation'>
 
-export interface FileStep extends PlanStep, FilePlace {
+export interface FileStep extends PlanStep, FilePosition {
   /** The object's kind and name: `Deployment shop/web`. */
   readonly subject: string
 }
@@ -24,9 +24,9 @@ export interface FilesPlan {
   readonly plan: Plan | null
   /** One per object. Unlike `plan.steps`, these always include the live and resulting objects. */
   readonly steps: readonly FileStep[]
-  readonly faults: readonly FileFault[]
+  readonly errors: readonly FileError[]
 }
 
 /** Uses the `file:line:column` format that editors and terminals turn into links. */
-export const faultText = ({ file, line, column, message }: FileFault): string =>
+export const formatFileError = ({ file, line, column, message }: FileError): string =>
   `${file}:${line}:${column}: ${message}`

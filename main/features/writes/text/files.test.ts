@@ -3,9 +3,9 @@ import { mkdtemp, rm, symlink, truncate, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { Work } from '../work/work.ts'
+import { ManifestWorker } from '../work/work.ts'
 import { readDocuments } from './documents.ts'
-import { joinedText } from './files.ts'
+import { joinFilesForEditing } from './files.ts'
 import { readManifests } from './folders.ts'
 
 let folder = ''
@@ -14,18 +14,18 @@ beforeEach(async () => {
 })
 afterEach(() => rm(folder, { recursive: true, force: true }))
 
-async function opened(...contents: readonly (string | Buffer)[]): Promise<string> {
+async function openFiles(...contents: readonly (string | Buffer)[]): Promise<string> {
   for (const [index, content] of contents.entries())
     await writeFile(join(folder, `${100 + index}.yaml`), content)
   await writeFile(join(folder, 'notes.txt'), '"')
-  return joinedText(await readManifests([folder], {}), new Work())
+  return joinFilesForEditing(await readManifests([folder], {}), new ManifestWorker())
 }
 
 const plain = 'apiVersion: v1\nkind: A\nnote: |+\n  é\n'
 const object = { apiVersion: 'v1', kind: 'A', note: 'é\n' }
 
 test('parses each file the same regardless of its neighbors', async () => {
-  const forms = [
+  const variants = [
     plain,
     plain.trimEnd(),
     `\ufeff${plain.replaceAll('\n', '\r\n')}`,
@@ -34,20 +34,20 @@ test('parses each file the same regardless of its neighbors', async () => {
     `---\n${plain}...\n`,
     JSON.stringify(object, null, '\t'),
   ]
-  const files = forms.flatMap(one => forms.flatMap(other => [one, other]))
-  const { problems, values } = readDocuments(await opened(...files))
+  const files = variants.flatMap(first => variants.flatMap(second => [first, second]))
+  const { problems, values } = readDocuments(await openFiles(...files))
   expect(problems).toEqual([])
   expect(values).toEqual(files.map(() => object))
 })
 
 test('reports an unclosed quote in its own file, but opens that file alone', async () => {
-  const open = `${plain}a: "b`
-  expect(await opened(open)).toBe(open)
-  await expect(opened(plain, open, `${plain}c: d"`)).rejects.toThrow(/1\.yaml:5:\d+: .*quote/)
+  const unclosed = `${plain}a: "b`
+  expect(await openFiles(unclosed)).toBe(unclosed)
+  await expect(openFiles(plain, unclosed, `${plain}c: d"`)).rejects.toThrow(/1\.yaml:5:\d+: .*quote/)
 })
 
 test('reports the position of invalid UTF-8', async () => {
-  const { problems } = readDocuments(await opened(Buffer.from(plain, 'latin1')))
+  const { problems } = readDocuments(await openFiles(Buffer.from(plain, 'latin1')))
   expect(problems).toMatchObject([{ severity: 'error', line: 4, column: 3 }])
 })
 
@@ -70,8 +70,8 @@ test.skipIf(process.platform === 'win32')(
     execFileSync('mkfifo', [join(folder, 'd.yaml')])
     expect(await readManifests([folder], {})).toMatchObject([
       { text: plain },
-      ...[/No such file/, /Not a regular file/, /Not a regular file/].map(why => ({
-        unread: expect.stringMatching(why),
+      ...[/No such file/, /Not a regular file/, /Not a regular file/].map(pattern => ({
+        readError: expect.stringMatching(pattern),
       })),
     ])
   },

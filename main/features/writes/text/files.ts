@@ -4,98 +4,103 @@ import { AppError } from '#shared/errors/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { LimitError, manifestLimits } from '#shared/manifest/limits.ts'
 import { countLineFeeds } from '#shared/manifest/lines.ts'
-import type { KeptPlan } from '../plan/plans.ts'
-import type { Work } from '../work/work.ts'
-import { type FilePlace, type FilesPlan, faultText } from './filePlan.ts'
+import type { StoredPlan } from '../plan/plans.ts'
+import type { ManifestWorker } from '../work/work.ts'
+import { type FilePosition, type FilesPlan, formatFileError } from './filePlan.ts'
 import type { ManifestFile } from './folders.ts'
 
 /** Plans the files together, so that an object can depend on one in another file. */
 export async function planFiles(
   files: readonly ManifestFile[],
-  work: Work,
-  planOf: (text: string) => Promise<KeptPlan>,
+  worker: ManifestWorker,
+  planText: (text: string) => Promise<StoredPlan>,
 ): Promise<FilesPlan> {
-  const read = await readEach(files, work)
-  const faults = read.flatMap(each => each.faults)
-  const sound = read.filter(each => each.faults.length === 0 && each.hasObjects)
-  if (sound.length === 0) return { plan: null, steps: [], faults }
-  const { text, placeOf } = joined(sound)
-  const { plan, steps } = await planOf(text)
-  const listed = steps
+  const parsed = await parseFiles(files, worker)
+  const fileErrors = parsed.flatMap(result => result.fileErrors)
+  const validFiles = parsed.filter(result => result.fileErrors.length === 0 && result.hasObjects)
+  if (validFiles.length === 0) return { plan: null, steps: [], errors: fileErrors }
+  const { text, toFilePosition } = concatFiles(validFiles)
+  const { plan, steps } = await planText(text)
+  const fileSteps = steps
     .filter(({ step }) => !step.isOwnershipOnly || step.problem !== undefined)
     .map(({ step, request }) => ({
       ...step,
-      ...placeOf(step.at ?? request.at),
+      ...toFilePosition(step.position ?? request.position),
       subject: request.subject ?? step.kind,
     }))
-  return { plan, faults, steps: listed }
+  return { plan, errors: fileErrors, steps: fileSteps }
 }
 
 /**
  * Joins files into one editable text. A single file is returned unchanged.
  * @throws AppError if a syntax error could spill from one file into the next
  */
-export async function joinedText(files: readonly ManifestFile[], work: Work): Promise<string> {
-  const refusal = (reason: string, message: string) => new AppError({ kind: 'invalid', reason, message })
+export async function joinFilesForEditing(
+  files: readonly ManifestFile[],
+  worker: ManifestWorker,
+): Promise<string> {
+  const invalid = (reason: string, message: string) => new AppError({ kind: 'invalid', reason, message })
   if (files.some(({ text }) => text.includes('\u0000')))
-    throw refusal('NoText', 'Cannot edit an archive or binary file. Open archives as snapshots instead.')
+    throw invalid('NoText', 'Cannot edit an archive or binary file. Open archives as snapshots instead.')
   const [first] = files
-  if (files.length === 1 && first !== undefined && first.unread === undefined) return first.text
-  const [fault] = (await readEach(files, work)).flatMap(({ faults, isBroken }) => (isBroken ? faults : []))
-  if (fault !== undefined) throw refusal('UnreadableText', faultText(fault))
-  return joined(files).text
+  if (files.length === 1 && first !== undefined && first.readError === undefined) return first.text
+  const [firstError] = (await parseFiles(files, worker)).flatMap(({ fileErrors, isBroken }) =>
+    isBroken ? fileErrors : [],
+  )
+  if (firstError !== undefined) throw invalid('UnreadableText', formatFileError(firstError))
+  return concatFiles(files).text
 }
 
 /**
  * Parses each file separately, so that errors have a file name.
  * @throws AppError if the files are too large in total
  */
-async function readEach(files: readonly ManifestFile[], work: Work) {
-  const read = []
+async function parseFiles(files: readonly ManifestFile[], worker: ManifestWorker) {
+  const parsed = []
   let nodes = 0
-  for (const { file, text, unread } of files) {
-    const { problems, objects, values, nodeCount } = await work.run({ type: 'read', text, isPatch: false })
+  for (const { file, text, readError } of files) {
+    const { problems, objects, values, nodeCount } = await worker.run({ type: 'read', text, isPatch: false })
     const errors =
-      unread === undefined
+      readError === undefined
         ? problems.filter(({ severity }) => severity === 'error')
-        : [{ line: 1, column: 1, message: unread }]
+        : [{ line: 1, column: 1, message: readError }]
     if (errors.length === 0) nodes += nodeCount
     if (nodes > manifestLimits.nodes)
       throw new AppError({ kind: 'badConfig', reason: 'TooLarge', message: new LimitError('nodes').message })
-    const faults = errors.map(({ line, column, message }) => ({ file, line, column, message }))
-    read.push({
+    const fileErrors = errors.map(({ line, column, message }) => ({ file, line, column, message }))
+    parsed.push({
       file,
       text,
-      faults,
+      fileErrors,
       hasObjects: objects.length > 0,
-      isBroken: unread !== undefined || values.includes(undefined),
+      isBroken: readError !== undefined || values.includes(undefined),
     })
     // Yield, because small files are parsed on this thread and there may be thousands.
     await setImmediate()
   }
-  return read
+  return parsed
 }
 
 /** Concatenates the files, each after a comment with its name, and maps positions back to them. */
-function joined(files: readonly ManifestFile[]) {
-  let whole = ''
+function concatFiles(files: readonly ManifestFile[]) {
+  let combined = ''
   let lines = 0
   const starts = files.map(({ file, text }) => {
-    const mark = whole === '' ? '' : '--- '
-    const part = `${mark}# ${visibleText(file).replace(/\s/g, ' ')}\n${text}${text.endsWith('\n') ? '' : '\n'}`
-    const before = lines + 1
-    whole += part
+    const separator = combined === '' ? '' : '--- '
+    const part = `${separator}# ${visibleText(file).replace(/\s/g, ' ')}\n${text}${text.endsWith('\n') ? '' : '\n'}`
+    const lineOffset = lines + 1
+    combined += part
     lines += countLineFeeds(part)
-    return { file, before }
+    return { file, lineOffset }
   })
-  const placeOf = ({ line, column } = { line: 1, column: 1 }): FilePlace => {
-    const { file = '', before = 0 } = starts.findLast(start => start.before < line) ?? {}
-    return { file, line: line - before, column }
+  const toFilePosition = ({ line, column } = { line: 1, column: 1 }): FilePosition => {
+    const { file = '', lineOffset = 0 } = starts.findLast(start => start.lineOffset < line) ?? {}
+    return { file, line: line - lineOffset, column }
   }
-  return { text: whole, placeOf }
+  return { text: combined, toFilePosition }
 }
 
-export function titleOfFiles(paths: readonly string[]): string {
+export function formatFilesTitle(paths: readonly string[]): string {
   const [first = ''] = paths
   return `Apply ${basename(first).slice(0, 200)}${paths.length > 1 ? ` and ${paths.length - 1} more` : ''}`
 }

@@ -11,7 +11,7 @@ export interface ManifestFile {
   readonly text: string
   readonly encoding?: FileEncoding
   /** Set if the file could not be read. `text` is then empty. */
-  readonly unread?: string
+  readonly readError?: string
 }
 
 interface ReadOptions {
@@ -34,61 +34,65 @@ export async function readManifests(
   const budget = { bytes: manifestLimits.bytes }
   for (const path of paths) {
     if (path === '-' && options.allowsPipes) {
-      files.push({ file: 'standard input', ...(await textOf('standard input', process.stdin, budget)) })
+      files.push({ file: 'standard input', ...(await readText('standard input', process.stdin, budget)) })
       continue
     }
-    const names = await filesAt(path, options).catch((error: NodeJS.ErrnoException) => {
-      throw refusal(error.code ?? '', `${error.path}: ${fileErrorMessage(error)}`)
+    const names = await listManifestFiles(path, options).catch((error: NodeJS.ErrnoException) => {
+      throw inputError(error.code ?? '', `${error.path}: ${fileErrorMessage(error)}`)
     })
     if (names.length === 0)
-      throw refusal('NoManifests', `${path}: The folder has no .yaml, .yml or .json files.`)
+      throw inputError('NoManifests', `${path}: The folder has no .yaml, .yml or .json files.`)
     if (files.length + names.length > manifestLimits.files) throw tooManyFiles()
     for (const file of names) {
       options.signal?.throwIfAborted()
-      files.push(await readOne(file, options.allowsPipes === true && file === path, budget))
+      files.push(await readManifestFile(file, options.allowsPipes === true && file === path, budget))
     }
   }
   return files
 }
 
 /** Follows symbolic links to files but not to folders, which could form a cycle. Skips hidden folders. */
-async function filesAt(
+async function listManifestFiles(
   path: string,
   { isRecursive = true, signal, onHiddenFolder }: ReadOptions,
 ): Promise<readonly string[]> {
   if (!(await stat(path)).isDirectory()) return [path]
-  const found: string[] = []
+  const files: string[] = []
   const folders = [path]
   for (const folder of folders) {
     signal?.throwIfAborted()
     for (const entry of await readdir(folder, { withFileTypes: true })) {
       const child = join(folder, entry.name)
       if (!entry.isDirectory()) {
-        if (/\.(?:ya?ml|json)$/i.test(entry.name)) found.push(child)
+        if (/\.(?:ya?ml|json)$/i.test(entry.name)) files.push(child)
       } else if (isRecursive && !entry.name.startsWith('.')) folders.push(child)
       else if (isRecursive && entry.name !== '.git') onHiddenFolder?.(child)
     }
-    if (found.length > manifestLimits.files) throw tooManyFiles()
+    if (files.length > manifestLimits.files) throw tooManyFiles()
   }
   // kubectl's order: by name within each folder, depth first.
-  return found.sort((a, b) => (a.replaceAll(sep, '\0') < b.replaceAll(sep, '\0') ? -1 : 1))
+  return files.sort((a, b) => (a.replaceAll(sep, '\0') < b.replaceAll(sep, '\0') ? -1 : 1))
 }
 
-async function readOne(file: string, allowsPipe: boolean, budget: { bytes: number }): Promise<ManifestFile> {
+async function readManifestFile(
+  file: string,
+  allowsPipe: boolean,
+  budget: { bytes: number },
+): Promise<ManifestFile> {
   try {
     if (allowsPipe || (await stat(file)).isFile())
-      return { file, ...(await textOf(file, createReadStream(file), budget)) }
+      return { file, ...(await readText(file, createReadStream(file), budget)) }
     return {
       file,
       text: '',
-      unread: 'Not a regular file. Devices, pipes and links to folders are not supported.',
+      readError: 'Not a regular file. Devices, pipes and links to folders are not supported.',
     }
   } catch (error) {
-    return { file, text: '', unread: fileErrorMessage(error) }
+    return { file, text: '', readError: fileErrorMessage(error) }
   }
 }
 
-async function textOf(
+async function readText(
   name: string,
   stream: AsyncIterable<Buffer>,
   budget: { bytes: number },
@@ -102,17 +106,17 @@ async function textOf(
   return decodeText(Buffer.concat(chunks))
 }
 
-const refusal = (reason: string, message: string): AppError =>
+const inputError = (reason: string, message: string): AppError =>
   new AppError({ kind: 'badConfig', reason, message })
 
 const tooLarge = (name: string): AppError =>
-  refusal(
+  inputError(
     'TooLarge',
     `The input is too large: the limit is ${manifestLimits.bytes / 1e6} MB. It was reached while reading ${name}. Split the input into smaller parts.`,
   )
 
 const tooManyFiles = (): AppError =>
-  refusal(
+  inputError(
     'TooLarge',
     `The input has more than ${manifestLimits.files.toLocaleString('en')} files. Select fewer files.`,
   )

@@ -1,41 +1,41 @@
 import { type ApiClient, resourcePath } from '#main/cluster/api/index.ts'
-import { released } from '#shared/apiserver/apply/owners.ts'
-import { mapAtOnce } from '#shared/async/index.ts'
+import { releaseFields } from '#shared/apiserver/apply/owners.ts'
+import { mapConcurrent } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
 import type { Consequence, HandlersOf, Plan } from '#shared/ipc/index.ts'
 import { isMapping, type KubeObject, type ObjectRef, refKey, tryParseExact } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
-import type { DraftHead } from '../drafts/disk.ts'
+import { pluralize } from '#shared/text/index.ts'
+import type { DraftMetadata } from '../drafts/disk.ts'
 import type { Drafts } from '../drafts/drafts.ts'
 import { readIfAllowed } from '../plan/ask.ts'
-import { asNew } from '../plan/asNew.ts'
+import { prepareForRecreate } from '../plan/asNew.ts'
 import { isContained } from '../plan/changes.ts'
-import { nameOf, ownManager } from '../plan/place.ts'
-import type { Plans, Wanted } from '../plan/plans.ts'
-import { type SchemaOf, schemasOf } from '../plan/schemas.ts'
-import type { PlannedRequest, WritesSources } from '../types.ts'
-import { shapeFor } from '../work/jobs.ts'
-import type { Work } from '../work/work.ts'
-import { consequencesOf } from './consequences.ts'
-import { type PlacedObject, refuseUnreadable } from './documents.ts'
-import { keyOf, lookedUpFor, type Ordered, stageOf } from './order.ts'
-import { requestsOf, type Sending } from './requests.ts'
+import { formatObjectName, ownManager } from '../plan/place.ts'
+import type { PlanInput, Plans } from '../plan/plans.ts'
+import { createSchemaLookup, type SchemaLookup } from '../plan/schemas.ts'
+import type { PlannedRequest, WritesDependencies } from '../types.ts'
+import { getShape } from '../work/jobs.ts'
+import type { ManifestWorker } from '../work/work.ts'
+import { getManifestConsequences } from './consequences.ts'
+import { assertValidDocuments, type LocatedObject } from './documents.ts'
+import { getDependencyKeys, keyOf, type OrderedObject, stageOf } from './order.ts'
+import { buildRequests, type WriteOptions } from './requests.ts'
 import { type ResolvedKind, resolveKinds } from './resolve.ts'
 import { hasStatusSubresource, patchesStatus, toStatus } from './status.ts'
 import type { Document } from './types.ts'
 
-type Asked = Parameters<HandlersOf<'writes'>['writes.plan']>[0]
+type PlanParams = Parameters<HandlersOf<'writes'>['writes.plan']>[0]
 
-interface Parts {
-  readonly sources: WritesSources
+interface Services {
+  readonly deps: WritesDependencies
   readonly plans: Plans
   readonly drafts: Drafts
-  readonly work: Work
+  readonly worker: ManifestWorker
 }
 
 /** A manifest object and its resolved target. */
-interface Item extends Ordered {
-  readonly placed: PlacedObject
+interface Item extends OrderedObject {
+  readonly source: LocatedObject
   readonly namespace: string
   readonly problem: AppErrorBody | null
 }
@@ -45,91 +45,114 @@ interface PlannedDocument {
   readonly requests: readonly PlannedRequest[]
 }
 
-const readAtOnce = 8
+const concurrency = 8
 
 /**
  * Plans every document of a manifest.
  * @throws AppError if the manifest cannot be parsed
  */
-export async function planText(parts: Parts, asked: Asked, signal: AbortSignal): Promise<Plan> {
-  const { context, draft } = asked
-  const head = draft === null ? null : parts.drafts.find(draft).head
+export async function planText(services: Services, params: PlanParams, signal: AbortSignal): Promise<Plan> {
+  const { context, draft } = params
+  const draftMetadata = draft === null ? null : services.drafts.find(draft).metadata
   // Writing only the status leaves the draft open, because it may contain other edits.
-  const source = { draft: asked.subresource === undefined ? draft : null }
-  return parts.plans.make(context, await wantedOf(parts, asked, head, null, signal), signal, source)
+  const source = { draft: params.subresource === undefined ? draft : null }
+  return services.plans.create(
+    context,
+    await buildPlanInput(services, params, draftMetadata, null, signal),
+    signal,
+    source,
+  )
 }
 
 /** Plans a JSON patch of the object as it is now. List indexes could mean other items in a later version. */
 export async function planPatch(
-  { sources, plans }: Pick<Parts, 'sources' | 'plans'>,
+  { deps, plans }: Pick<Services, 'deps' | 'plans'>,
   { context, ref, kind, patch }: Parameters<HandlersOf<'writes'>['writes.planPatch']>[0],
   signal: AbortSignal,
 ): Promise<Plan> {
-  const { metadata } = await sources.contexts.get(context).get(ref, signal)
+  const { metadata } = await deps.contexts.get(context).get(ref, signal)
   const operations = tryParseExact(patch)
   const precondition = { op: 'replace', path: '/metadata/resourceVersion', value: metadata.resourceVersion }
   const values = Array.isArray(operations) ? [[precondition, ...operations]] : []
   const request = patchRequest({ ref, kind }, 'json', values, 'Strict')
-  const title = `Patch ${request.subject} in ${sources.contextLabel(context)}`
-  return plans.make(context, { title, requests: [request], consequencesOf }, signal)
+  const title = `Patch ${request.subject} in ${deps.contextLabel(context)}`
+  return plans.create(
+    context,
+    { title, requests: [request], getConsequences: getManifestConsequences },
+    signal,
+  )
 }
 
-const originOf = ({ document, path }: PlacedObject): string => JSON.stringify([document, path])
+const originOf = ({ document, path }: LocatedObject): string => JSON.stringify([document, path])
 
 /** @param only origins of the objects to include, or null for all */
-async function wantedOf(
-  parts: Parts,
-  asked: Asked,
-  head: DraftHead | null,
+async function buildPlanInput(
+  services: Services,
+  params: PlanParams,
+  draftMetadata: DraftMetadata | null,
   only: ReadonlySet<string> | null,
   signal: AbortSignal,
-): Promise<Wanted> {
-  const { sources, work } = parts
-  const { context, text, method } = asked
-  const api = sources.contexts.get(context)
-  const read = await work.run({ type: 'read', text, isPatch: method.type === 'patch' }, signal)
-  refuseUnreadable(read)
-  const name = sources.contextLabel(context)
+): Promise<PlanInput> {
+  const { deps, worker } = services
+  const { context, text, method } = params
+  const api = deps.contexts.get(context)
+  const parsed = await worker.run({ type: 'read', text, isPatch: method.type === 'patch' }, signal)
+  assertValidDocuments(parsed)
+  const name = deps.contextLabel(context)
   if (method.type === 'patch') {
-    const patch = patchRequest(head, method.form, read.values, asked.fieldValidation)
+    const patch = patchRequest(draftMetadata, method.patchType, parsed.values, params.fieldValidation)
     const isStatusIgnored =
-      patch.ref !== null && patchesStatus(read.values[0]) && hasStatusSubresource(api, patch.ref.resource)
-    const request = asked.subresource === 'status' ? toStatus(patch) : { ...patch, isStatusIgnored }
+      patch.ref !== null && patchesStatus(parsed.values[0]) && hasStatusSubresource(api, patch.ref.resource)
+    const request = params.subresource === 'status' ? toStatus(patch) : { ...patch, isStatusIgnored }
     return {
       title: `Patch ${patch.subject} in ${name}`,
       requests: [request],
-      consequencesOf,
+      getConsequences: getManifestConsequences,
       previewsPods: true,
     }
   }
-  const fallback = asked.namespace || sources.namespaceOf(context) || 'default'
-  const items = await itemsOf(
+  const defaultNamespace = params.namespace || deps.namespaceOf(context) || 'default'
+  const items = await resolveItems(
     api,
-    read.objects.filter(each => only?.has(originOf(each)) ?? true),
-    fallback,
+    parsed.objects.filter(entry => only?.has(originOf(entry)) ?? true),
+    defaultNamespace,
   )
-  const reading = { ...asked, method, api, head, work, signal, schemaOf: schemasOf(api) }
-  const planned = await mapAtOnce(items, readAtOnce, item => plannedOf(item, reading))
+  const planContext = {
+    ...params,
+    method,
+    api,
+    draftMetadata,
+    worker,
+    signal,
+    getSchema: createSchemaLookup(api),
+  }
+  const planned = await mapConcurrent(items, concurrency, item => planDocument(item, planContext))
   const locate =
-    ({ document, path }: PlacedObject) =>
+    ({ document, path }: LocatedObject) =>
     (field: string) =>
-      work.run({ type: 'locate', text, document, path, field })
-  const requests = sequence(planned, locate)
+      worker.run({ type: 'locate', text, document, path, field })
+  const requests = orderRequests(planned, locate)
   const subject = planned.length === 1 ? requests.at(-1)?.subject : undefined
-  const title = titles[asked.subresource ?? method.type](subject ?? counted(planned.length, 'object'), name)
+  const title = titles[params.subresource ?? method.type](
+    subject ?? pluralize(planned.length, 'object'),
+    name,
+  )
   return {
-    ...{ title, requests, consequencesOf, previewsPods: true },
+    ...{ title, requests, getConsequences: getManifestConsequences, previewsPods: true },
     // Skip the rename check on a partial retry, which may exclude the opened object.
-    consequences: items.length === read.objects.length ? ofRenaming(head, items) : [],
-    again: (origins, later) => wantedOf(parts, asked, head, origins, later),
+    consequences: items.length === parsed.objects.length ? getRenameWarnings(draftMetadata, items) : [],
+    replan: (origins, replanSignal) => buildPlanInput(services, params, draftMetadata, origins, replanSignal),
   }
 }
 
 /** Warns that changing the name targets a different object. */
-function ofRenaming(head: DraftHead | null, items: readonly Item[]): readonly Consequence[] {
-  const opened = head?.ref ?? null
+function getRenameWarnings(
+  draftMetadata: DraftMetadata | null,
+  items: readonly Item[],
+): readonly Consequence[] {
+  const opened = draftMetadata?.ref ?? null
   if (opened === null || items.some(({ ref }) => ref === null || refKey(ref) === refKey(opened))) return []
-  const text = `Kubernetes objects cannot be renamed. This manifest describes a different object, so ${head?.title} will not change.`
+  const text = `Kubernetes objects cannot be renamed. This manifest describes a different object, so ${draftMetadata?.title} will not change.`
   return [{ severity: 'warning', text, refs: [], total: 0 }]
 }
 
@@ -140,99 +163,100 @@ const titles = {
   status: (subject: string, context: string): string => `Update status of ${subject} in ${context}`,
 }
 
-async function itemsOf(
+async function resolveItems(
   api: ApiClient,
-  objects: readonly PlacedObject[],
-  fallback: string,
+  objects: readonly LocatedObject[],
+  defaultNamespace: string,
 ): Promise<readonly Item[]> {
   const resolved = await resolveKinds(api, objects)
-  return objects.map((placed, index) => {
-    const found = resolved[index]
-    if (found === undefined || 'message' in found)
+  return objects.map((source, index) => {
+    const resolvedKind = resolved[index]
+    if (resolvedKind === undefined || 'message' in resolvedKind)
       return {
-        placed,
-        object: placed.object,
+        source,
+        object: source.object,
         namespace: '',
         ref: null,
         resolved: null,
-        problem: found ?? null,
+        problem: resolvedKind ?? null,
       }
-    return placedItem(placed, found, fallback)
+    return toItem(source, resolvedKind, defaultNamespace)
   })
 }
 
-function placedItem(placed: PlacedObject, resolved: ResolvedKind, fallback: string): Item {
-  const { metadata } = placed.object
-  const namespace = resolved.isNamespaced ? String(metadata.namespace || fallback) : ''
-  const { managedFields: _owners, ...kept } = metadata
+function toItem(source: LocatedObject, resolved: ResolvedKind, defaultNamespace: string): Item {
+  const { metadata } = source.object
+  const namespace = resolved.isNamespaced ? String(metadata.namespace || defaultNamespace) : ''
+  const { managedFields: _managedFields, ...otherMetadata } = metadata
   const object = {
-    ...placed.object,
-    metadata: { ...kept, ...(resolved.isNamespaced ? { namespace } : {}) },
+    ...source.object,
+    metadata: { ...otherMetadata, ...(resolved.isNamespaced ? { namespace } : {}) },
   }
   const { group, version, resource } = resolved
   const { name } = metadata
   const isNamed = typeof name === 'string' && name !== ''
   const ref: ObjectRef | null = isNamed ? { resource: { group, version, resource }, namespace, name } : null
-  return { placed, object, namespace, ref, resolved, problem: null }
+  return { source, object, namespace, ref, resolved, problem: null }
 }
 
-interface Reading extends Sending, Pick<Asked, 'leave' | 'release'> {
+interface PlanContext extends WriteOptions, Pick<PlanParams, 'leave' | 'release'> {
   readonly api: ApiClient
-  readonly head: DraftHead | null
-  readonly schemaOf: SchemaOf
-  readonly work: Work
+  readonly draftMetadata: DraftMetadata | null
+  readonly getSchema: SchemaLookup
+  readonly worker: ManifestWorker
   readonly signal: AbortSignal
 }
 
-const unnamed: AppErrorBody = {
+const missingNameError: AppErrorBody = {
   kind: 'invalid',
   reason: 'NoName',
   message: 'metadata.name is required. metadata.generateName works only with create, not with apply.',
 }
 
 /** Reports a document's error in its own step, so that the others are still planned. */
-async function plannedOf(item: Item, reading: Reading): Promise<PlannedDocument> {
+async function planDocument(item: Item, planContext: PlanContext): Promise<PlannedDocument> {
   const { object, ref, resolved, problem } = item
-  const isGenerated = reading.method.type === 'create' && 'generateName' in object.metadata
+  const isGenerated = planContext.method.type === 'create' && 'generateName' in object.metadata
   try {
-    if (resolved === null || (ref === null && !isGenerated)) throw new AppError(problem ?? unnamed)
-    const document = await documentOf({ ...item, resolved }, reading)
-    return { item, requests: requestsOf(document, reading) }
+    if (resolved === null || (ref === null && !isGenerated)) throw new AppError(problem ?? missingNameError)
+    const document = await loadDocument({ ...item, resolved }, planContext)
+    return { item, requests: buildRequests(document, planContext) }
   } catch (error) {
     if (!isAppError(error) || isCancelled(error) || error.body.kind === 'unreachable') throw error
-    return { item, requests: [refused(object, reading.method.type, error.body)] }
+    return { item, requests: [failedRequest(object, planContext.method.type, error.body)] }
   }
 }
 
-async function documentOf(
+async function loadDocument(
   { object, ref, resolved, namespace }: Item & { readonly resolved: ResolvedKind },
-  { api, head, method, schemaOf, work, signal, ...decided }: Reading,
+  { api, draftMetadata, method, getSchema, worker, signal, ...choices }: PlanContext,
 ): Promise<Document> {
-  const isIt = (other: ObjectRef | null = null) =>
+  const isSameRef = (other: ObjectRef | null = null) =>
     ref !== null && other !== null && refKey(other) === refKey(ref)
-  const pathsOf = (fields: Asked['leave'] = []) =>
-    fields.filter(each => isIt(each.ref)).map(({ path }) => path)
-  const release = pathsOf(decided.release)
-  const left = [...pathsOf(decided.leave), ...release]
+  const pathsOf = (fields: PlanParams['leave'] = []) =>
+    fields.filter(entry => isSameRef(entry.ref)).map(({ path }) => path)
+  const release = pathsOf(choices.release)
+  const preservedPaths = [...pathsOf(choices.leave), ...release]
   const live = resolved.definedBy === null ? await readIfAllowed(api, { ref }, signal) : null
-  const schema = await schemaOf(object)
+  const schema = await getSchema(object)
   const ignoresStatus = live !== null && object.status != null && hasStatusSubresource(api, resolved)
   const isStatusIgnored = ignoresStatus && !isContained(live.status ?? {}, object.status)
-  const shape = shapeFor(schema)
-  const document = { object, ref, resolved, namespace, live, left, release, shape, isStatusIgnored }
-  const base = isIt(head?.ref) ? (head?.base ?? null) : null
+  const shape = getShape(schema)
+  const document = { object, ref, resolved, namespace, live, preservedPaths, release, shape, isStatusIgnored }
+  const base = isSameRef(draftMetadata?.ref) ? (draftMetadata?.base ?? null) : null
   if (base === null) return { ...document, edit: null }
-  if (live === null || method.type === 'create') return { ...document, object: asNew(object), edit: null }
+  if (live === null || method.type === 'create')
+    return { ...document, object: prepareForRecreate(object), edit: null }
   const manager = method.type === 'apply' ? method.manager : ownManager
   const edited = ignoresStatus ? { ...object, status: undefined } : object
-  const editing = { base, edited, live: released(live, manager, release), manager, left }
-  return { ...document, edit: await work.run({ type: 'edit', ...editing, schema }, signal) }
+  const editInput = { base, edited, live: releaseFields(live, manager, release), manager, preservedPaths }
+  return { ...document, edit: await worker.run({ type: 'edit', ...editInput, schema }, signal) }
 }
 
 /** Orders all requests and sets their dependencies. */
-function sequence(
+function orderRequests(
   planned: readonly PlannedDocument[],
-  locate: (placed: PlacedObject) => NonNullable<PlannedRequest['locate']>,
+  locate: (source: LocatedObject) => NonNullable<PlannedRequest['locate']>,
 ): readonly PlannedRequest[] {
   const all: PlannedRequest[] = []
   const lastStep = new Map<string, number>()
@@ -240,19 +264,19 @@ function sequence(
   for (const { item, requests } of planned.toSorted(
     (a, b) => stageOf(a.item.object) - stageOf(b.item.object),
   )) {
-    const enabledBy = stepsOf(lookedUpFor(item))
+    const enabledBy = stepsOf(getDependencyKeys(item))
     // If an object appears twice, send its documents in order.
-    const before = [...stepsOf([`Namespace//${item.namespace}`, keyOf(item)]), ...enabledBy]
-    const from = all.length
-    const { line, column } = item.placed
+    const dependencies = [...stepsOf([`Namespace//${item.namespace}`, keyOf(item)]), ...enabledBy]
+    const offset = all.length
+    const { line, column } = item.source
     for (const request of requests)
       all.push({
         ...request,
-        origin: originOf(item.placed),
-        at: { line, column },
-        locate: locate(item.placed),
+        origin: originOf(item.source),
+        position: { line, column },
+        locate: locate(item.source),
         stage: stageOf(item.object),
-        after: [...before, ...(request.after ?? []).map(each => each + from)],
+        after: [...dependencies, ...(request.after ?? []).map(index => index + offset)],
         enabledBy,
       })
     if (item.ref !== null) lastStep.set(keyOf(item), all.length - 1)
@@ -260,7 +284,7 @@ function sequence(
   return all
 }
 
-function refused({ kind, metadata }: KubeObject, verb: string, problem: AppErrorBody): PlannedRequest {
+function failedRequest({ kind, metadata }: KubeObject, verb: string, problem: AppErrorBody): PlannedRequest {
   const subject = `${kind} ${metadata.name ?? ''}`.trim()
   const title = `${verb} ${subject}`
   return { ref: null, kind, subject, title, method: 'PATCH', path: '/', dryRun: 'none', problem }
@@ -273,27 +297,27 @@ const patchTypes = {
 } as const
 
 function patchRequest(
-  head: Pick<DraftHead, 'ref' | 'kind'> | null,
-  form: keyof typeof patchTypes,
+  draftMetadata: Pick<DraftMetadata, 'ref' | 'kind'> | null,
+  patchType: keyof typeof patchTypes,
   values: readonly unknown[],
   fieldValidation: string,
 ): PlannedRequest {
   const [patch] = values
-  if (head === null || head.ref === null)
+  if (draftMetadata === null || draftMetadata.ref === null)
     throw new AppError({
       kind: 'invalid',
       message: 'A patch needs a target object. Open the object in the editor first.',
     })
-  if (values.length !== 1 || (form === 'json' ? !Array.isArray(patch) : !isMapping(patch)))
+  if (values.length !== 1 || (patchType === 'json' ? !Array.isArray(patch) : !isMapping(patch)))
     throw new AppError({
       kind: 'invalid',
       message:
-        form === 'json'
+        patchType === 'json'
           ? 'A JSON patch must be a single list of operations.'
           : 'A merge patch must be a single map of fields.',
     })
-  const { ref, kind } = head
-  const name = nameOf(kind, ref)
+  const { ref, kind } = draftMetadata
+  const name = formatObjectName(kind, ref)
   return {
     ...{
       ref,
@@ -305,7 +329,7 @@ function patchRequest(
     },
     ...{
       query: { fieldManager: ownManager, fieldValidation },
-      contentType: patchTypes[form],
+      contentType: patchTypes[patchType],
       dryRun: 'query',
     },
     body: JSON.stringify(patch),

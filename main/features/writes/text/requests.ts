@@ -1,13 +1,13 @@
 import { resourcePath } from '#main/cluster/api/index.ts'
 import type { WriteMethod } from '#shared/ipc/index.ts'
-import { nameOf, ownManager } from '../plan/place.ts'
-import { changedSince, updateTo } from '../plan/update.ts'
+import { formatObjectName, ownManager } from '../plan/place.ts'
+import { buildUpdate, concurrentChangeError } from '../plan/update.ts'
 import type { PlannedRequest } from '../types.ts'
-import { applyRequests } from './apply.ts'
+import { buildApplyRequests } from './apply.ts'
 import { toStatus } from './status.ts'
 import type { Document } from './types.ts'
 
-export interface Sending {
+export interface WriteOptions {
   readonly method: Exclude<WriteMethod, { type: 'patch' }>
   readonly fieldValidation: string
   readonly subresource?: 'status' | undefined
@@ -17,12 +17,12 @@ export interface Sending {
  * Builds the request for one object, preceded by a field ownership change if needed.
  * @throws AppError `invalid` for an invalid name, or `conflict` if an edited field changed concurrently
  */
-export function requestsOf(
+export function buildRequests(
   document: Document,
-  { method, fieldValidation, subresource }: Sending,
+  { method, fieldValidation, subresource }: WriteOptions,
 ): readonly PlannedRequest[] {
   const { object, ref, resolved, namespace, live, edit, shape, isStatusIgnored } = document
-  const name = nameOf(object.kind, { namespace, name: object.metadata.name ?? '' })
+  const name = formatObjectName(object.kind, { namespace, name: object.metadata.name ?? '' })
   const request: PlannedRequest = {
     ...{ ref, kind: object.kind, subject: name, title: `${method.type} ${name}`, dryRun: 'query' },
     method: method.type === 'create' ? 'POST' : 'PUT',
@@ -37,9 +37,9 @@ export function requestsOf(
     const contentType = 'application/merge-patch+json'
     return isStatusIgnored ? [toStatus({ ...request, method: 'PATCH', contentType, body })] : []
   }
-  if (edit !== null && edit.overtaken.length > 0) throw changedSince(edit.overtaken)
-  if (method.type === 'apply') return applyRequests(document, method, request, name)
-  if (edit !== null && live !== null) return [{ ...request, ...updateTo(edit.wanted, live, shape) }]
+  if (edit !== null && edit.concurrentChanges.length > 0) throw concurrentChangeError(edit.concurrentChanges)
+  if (method.type === 'apply') return buildApplyRequests(document, method, request, name)
+  if (edit !== null && live !== null) return [{ ...request, ...buildUpdate(edit.desired, live, shape) }]
   const metadata = { resourceVersion: live?.metadata.resourceVersion, ...object.metadata }
   return [{ ...request, body: JSON.stringify({ ...object, metadata }) }]
 }

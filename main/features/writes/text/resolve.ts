@@ -7,7 +7,7 @@ import {
   parseApiVersion,
   type Resource,
 } from '#shared/kube/index.ts'
-import type { PlacedObject } from './documents.ts'
+import type { LocatedObject } from './documents.ts'
 
 export interface ResolvedKind extends Resource {
   readonly isNamespaced: boolean
@@ -21,35 +21,35 @@ export interface ResolvedKind extends Resource {
  */
 export async function resolveKinds(
   api: ApiClient,
-  objects: readonly PlacedObject[],
+  objects: readonly LocatedObject[],
 ): Promise<readonly (ResolvedKind | AppErrorBody)[]> {
-  const defined = definedKinds(objects)
+  const crdKinds = collectCrdKinds(objects)
   const find = ({ apiVersion, kind }: KubeObject): ResolvedKind | null => {
     const { group, version } = parseApiVersion(apiVersion)
-    const found = api.discovery
+    const served = api.discovery
       .get()
       .resources.find(info => info.group === group && info.version === version && info.kind === kind)
-    if (found === undefined) return defined.get(`${apiVersion}/${kind}`) ?? null
-    return { group, version, resource: found.resource, isNamespaced: found.namespaced, definedBy: null }
+    if (served === undefined) return crdKinds.get(`${apiVersion}/${kind}`) ?? null
+    return { group, version, resource: served.resource, isNamespaced: served.namespaced, definedBy: null }
   }
   // Discovery may not include a recently created CRD yet.
   if (objects.some(({ object }) => find(object) === null)) await api.refreshDiscovery()
-  return objects.map(({ object }) => find(object) ?? notServed(api, object))
+  return objects.map(({ object }) => find(object) ?? notServedError(api, object))
 }
 
-function definedKinds(objects: readonly PlacedObject[]): ReadonlyMap<string, ResolvedKind> {
+function collectCrdKinds(objects: readonly LocatedObject[]): ReadonlyMap<string, ResolvedKind> {
   const kinds = new Map<string, ResolvedKind>()
   for (const [definedBy, { object }] of objects.entries()) {
     const { spec } = object
     if (object.kind !== 'CustomResourceDefinition' || !isMapping(spec) || !isMapping(spec.names)) continue
     const { kind, plural } = spec.names
     const isNamespaced = spec.scope === 'Namespaced'
-    for (const each of Array.isArray(spec.versions) ? (spec.versions as unknown[]) : []) {
-      if (!isMapping(each) || each.served === false) continue
-      const place = { group: String(spec.group), version: String(each.name) }
-      const apiVersion = apiVersionOf(place)
+    for (const version of Array.isArray(spec.versions) ? (spec.versions as unknown[]) : []) {
+      if (!isMapping(version) || version.served === false) continue
+      const groupVersion = { group: String(spec.group), version: String(version.name) }
+      const apiVersion = apiVersionOf(groupVersion)
       kinds.set(`${apiVersion}/${String(kind)}`, {
-        ...place,
+        ...groupVersion,
         resource: String(plural),
         isNamespaced,
         definedBy,
@@ -59,16 +59,16 @@ function definedKinds(objects: readonly PlacedObject[]): ReadonlyMap<string, Res
   return kinds
 }
 
-function notServed(api: ApiClient, { apiVersion, kind }: KubeObject): AppErrorBody {
+function notServedError(api: ApiClient, { apiVersion, kind }: KubeObject): AppErrorBody {
   const versions = api.discovery
     .get()
     .resources.filter(info => info.kind === kind)
     .map(apiVersionOf)
-  const others = versions.length === 0 ? '' : ` Available versions: ${[...new Set(versions)].join(', ')}.`
+  const hint = versions.length === 0 ? '' : ` Available versions: ${[...new Set(versions)].join(', ')}.`
   return {
     kind: 'gone',
     context: api.context,
     reason: 'KindNotServed',
-    message: `The API server does not serve kind ${kind} in ${apiVersion}.${others} ${others === '' ? 'Check that its CRD is installed.' : 'Change apiVersion.'}`,
+    message: `The API server does not serve kind ${kind} in ${apiVersion}.${hint} ${hint === '' ? 'Check that its CRD is installed.' : 'Change apiVersion.'}`,
   }
 }

@@ -5,7 +5,7 @@ import type { PlannedRequest } from '../types.ts'
 /** If true, the API server ignores `status` in requests to the object itself. */
 export function hasStatusSubresource(api: ApiClient, resource: Resource): boolean {
   const key = resourceKey(resource)
-  const info = api.discovery.get().resources.find(each => resourceKey(each) === key)
+  const info = api.discovery.get().resources.find(candidate => resourceKey(candidate) === key)
   return info?.subresources.some(({ name }) => name === 'status') ?? false
 }
 

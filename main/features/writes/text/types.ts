@@ -16,7 +16,7 @@ export interface Document {
   /** Set for an existing object that was opened in the editor. Other objects are sent as written. */
   readonly edit: Edit | null
   /** Fields to leave unchanged. */
-  readonly left: readonly FieldPath[]
+  readonly preservedPaths: readonly FieldPath[]
   /** The subset of `preservedPaths` whose ownership is also released. */
   readonly release: readonly FieldPath[]
 }

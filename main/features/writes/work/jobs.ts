@@ -1,20 +1,20 @@
 import {
-  changesOf,
   compare,
+  listChanges,
   mergeThreeWay,
   type Shape,
-  shapeOfSchema,
+  shapeFromSchema,
   unknownShape,
 } from '#shared/diff/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
 import type { AttributedChange, KindSchema } from '#shared/ipc/index.ts'
 import type { FieldPath, KubeObject } from '#shared/kube/index.ts'
-import { editsFor } from '#shared/manifest/edits.ts'
+import { computeEdits } from '#shared/manifest/edits.ts'
 import type { TextEdit } from '#shared/manifest/problems.ts'
-import { type Attribution, attributedChanges } from '../plan/changes.ts'
+import { type Attribution, attributeChanges } from '../plan/changes.ts'
 import { withFieldFrom } from '../plan/fields.ts'
-import { placeOfServerField, type ReadDocuments, readDocuments } from '../text/documents.ts'
-import { type Edit, type Editing, editOf } from '../text/edit.ts'
+import { locateServerField, type ParsedDocuments, readDocuments } from '../text/documents.ts'
+import { computeEdit, type Edit, type EditInput } from '../text/edit.ts'
 
 /** Pure computations on potentially large manifests. */
 export type Job =
@@ -26,7 +26,7 @@ export type Job =
       readonly path: readonly (string | number)[]
       readonly field: string
     }
-  | (Editing & { readonly type: 'edit'; readonly schema: KindSchema | null })
+  | (EditInput & { readonly type: 'edit'; readonly schema: KindSchema | null })
   | {
       readonly type: 'changes'
       readonly live: KubeObject | null
@@ -40,12 +40,12 @@ export type Job =
       readonly base: KubeObject
       readonly theirs: KubeObject
       /** Conflicts to resolve in favor of `theirs`. */
-      readonly yielded: readonly FieldPath[]
+      readonly acceptedPaths: readonly FieldPath[]
       readonly schema: KindSchema | null
     }
 
-export interface Answers {
-  readonly read: ReadDocuments
+export interface JobResults {
+  readonly read: ParsedDocuments
   readonly locate: { readonly line: number; readonly column: number } | null
   readonly edit: Edit
   readonly changes: readonly AttributedChange[]
@@ -54,7 +54,7 @@ export interface Answers {
     readonly mine: KubeObject
     readonly edits: readonly TextEdit[]
     readonly conflicts: readonly FieldPath[]
-    readonly taken: readonly {
+    readonly theirChanges: readonly {
       readonly path: FieldPath
       readonly kind: 'added' | 'removed' | 'changed' | 'moved'
     }[]
@@ -64,54 +64,63 @@ export interface Answers {
 const shapes = new WeakMap<KindSchema, Shape>()
 
 /** Returns the cached merge shape for a schema. */
-export function shapeFor(schema: KindSchema | null): Shape {
+export function getShape(schema: KindSchema | null): Shape {
   if (schema === null) return unknownShape
-  const known = shapes.get(schema)
-  if (known !== undefined) return known
-  const shape = shapeOfSchema(schema)
+  const cached = shapes.get(schema)
+  if (cached !== undefined) return cached
+  const shape = shapeFromSchema(schema)
   shapes.set(schema, shape)
   return shape
 }
 
-export function answerTo<J extends Job>(job: J): Answers[J['type']] {
-  return answer(job) as Answers[J['type']]
+export function runJob<J extends Job>(job: J): JobResults[J['type']] {
+  return dispatch(job) as JobResults[J['type']]
 }
 
-function answer(job: Job): Answers[Job['type']] {
+function dispatch(job: Job): JobResults[Job['type']] {
   switch (job.type) {
     case 'read':
       return readDocuments(job.text, job.isPatch)
     case 'locate':
-      return placeOfServerField(job.text, job.document, job.path, job.field)
+      return locateServerField(job.text, job.document, job.path, job.field)
     case 'edit':
-      return editOf(job, shapeFor(job.schema))
+      return computeEdit(job, getShape(job.schema))
     case 'changes':
-      return attributedChanges(job.live, job.result, { ...job.attribution, shape: shapeFor(job.schema) })
+      return attributeChanges(job.live, job.result, { ...job.attribution, shape: getShape(job.schema) })
     case 'merge':
-      return merged(job)
+      return mergeText(job)
     default:
       return assertNever(job)
   }
 }
 
-const mostTaken = 200
+const maxReportedChanges = 200
 
-function merged({ text, base, theirs, yielded, schema }: Extract<Job, { type: 'merge' }>): Answers['merge'] {
-  const shape = shapeFor(schema)
+function mergeText({
+  text,
+  base,
+  theirs,
+  acceptedPaths,
+  schema,
+}: Extract<Job, { type: 'merge' }>): JobResults['merge'] {
+  const shape = getShape(schema)
   const { objects, problems } = readDocuments(text)
   const mine = objects.find(
     ({ object }) => object.kind === base.kind && object.metadata.name === base.metadata.name,
   )
   if (mine === undefined || mine.path.length > 0 || problems.some(({ severity }) => severity === 'error'))
     return null
-  const kept = yielded.reduce<unknown>((object, path) => withFieldFrom(object, theirs, path), mine.object)
-  const { merged: whole, conflicts } = mergeThreeWay({ base, mine: kept, theirs, shape })
+  const resolved = acceptedPaths.reduce<unknown>(
+    (object, path) => withFieldFrom(object, theirs, path),
+    mine.object,
+  )
+  const { merged: mergedObject, conflicts } = mergeThreeWay({ base, mine: resolved, theirs, shape })
   return {
     mine: mine.object,
-    edits: editsFor(text, mine.document, whole, shape),
+    edits: computeEdits(text, mine.document, mergedObject, shape),
     conflicts: conflicts.map(({ path }) => path),
-    taken: changesOf(compare(base, theirs, { shape }))
-      .slice(0, mostTaken)
+    theirChanges: listChanges(compare(base, theirs, { shape }))
+      .slice(0, maxReportedChanges)
       .map(({ path, kind }) => ({ path, kind })),
   }
 }

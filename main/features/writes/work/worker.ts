@@ -1,4 +1,4 @@
 import { serveJobs } from '#main/platform/workers/serveJobs.ts'
-import { answerTo, type Job } from './jobs.ts'
+import { type Job, runJob } from './jobs.ts'
 
-serveJobs((job: Job) => answerTo(job))
+serveJobs((job: Job) => runJob(job))

@@ -15,18 +15,18 @@ import { builtInGroups } from './catalog.ts'
 export function builtInResources(): readonly ResourceInfo[] {
   return builtInGroups().flatMap(({ metadata, versions }) =>
     versions.flatMap(({ version, resources }, index) =>
-      resources.map(each => ({
+      resources.map(entry => ({
         group: metadata.name ?? '',
         version,
-        resource: each.resource,
-        kind: each.responseKind.kind,
-        singular: each.singularResource,
-        shortNames: each.shortNames ?? [],
-        categories: each.categories ?? [],
-        namespaced: each.scope === 'Namespaced',
-        verbs: each.verbs,
+        resource: entry.resource,
+        kind: entry.responseKind.kind,
+        singular: entry.singularResource,
+        shortNames: entry.shortNames ?? [],
+        categories: entry.categories ?? [],
+        namespaced: entry.scope === 'Namespaced',
+        verbs: entry.verbs,
         preferred: index === 0,
-        subresources: (each.subresources ?? []).map(({ subresource, responseKind, verbs }) => ({
+        subresources: (entry.subresources ?? []).map(({ subresource, responseKind, verbs }) => ({
           name: subresource,
           kind: responseKind.kind,
           verbs,
@@ -52,10 +52,10 @@ export function builtInSchema(
   const [root] =
     Object.entries(schemas).find(([, schema]) =>
       listAt(schema, 'x-kubernetes-group-version-kind').some(
-        each =>
-          at(each, 'group') === kind.group &&
-          at(each, 'version') === kind.version &&
-          at(each, 'kind') === kind.kind,
+        entry =>
+          at(entry, 'group') === kind.group &&
+          at(entry, 'version') === kind.version &&
+          at(entry, 'kind') === kind.kind,
       ),
     ) ?? []
   return root === undefined ? null : { root, schemas }

@@ -1,32 +1,32 @@
 import { createHash } from 'node:crypto'
 import { at } from '#shared/kube/index.ts'
 import { readSchemaFile } from '../schemas.ts'
-import { type SnapshotStore, type Stored, type StoredResource, unpacked } from '../store/index.ts'
+import { type SnapshotStore, type StoredObject, type StoredResource, unpack } from '../store/index.ts'
 import { type ColumnDefinition, rowPrinter, text } from '../tables/index.ts'
 import { customGroups, customResources } from './custom.ts'
 import type { GroupDiscovery, ResourceDiscovery } from './discovery.ts'
 import {
-  type FurtherKinds,
+  type ExtraKinds,
   inferredGroups,
   inferredResource,
-  mergedGroups,
-  noFurtherKinds,
-  offered,
+  mergeGroups,
+  noExtraKinds,
+  omitHiddenResources,
 } from './inferred.ts'
 import type { ServedResource } from './served.ts'
 
-const definitions: StoredResource = {
+const crdResource: StoredResource = {
   group: 'apiextensions.k8s.io',
   resource: 'customresourcedefinitions',
 }
 
-interface Served {
+interface CatalogState {
   readonly groups: readonly GroupDiscovery[]
   readonly resources: ReadonlyMap<string, ServedResource>
-  readonly tags: { readonly core: string; readonly named: string }
-  readonly definitionsTag: string
+  readonly etags: { readonly core: string; readonly named: string }
+  readonly crdRevision: string
   /** CRDs by API group. */
-  readonly definitions: ReadonlyMap<string, readonly Stored[]>
+  readonly crds: ReadonlyMap<string, readonly StoredObject[]>
 }
 
 /** The built-in API groups, as captured from a real server. */
@@ -37,63 +37,63 @@ export function builtInGroups(): readonly GroupDiscovery[] {
 /** The resources that the simulator serves: the built-in kinds, plus those defined by CRDs in the store. */
 export class Catalog {
   readonly #store: SnapshotStore
-  readonly #further: FurtherKinds
+  readonly #extraKinds: ExtraKinds
   readonly #builtIn: readonly GroupDiscovery[]
   readonly #columns: ReadonlyMap<string, readonly ColumnDefinition[]>
   readonly #unsubscribe: () => void
-  #served: Served | null = null
+  #state: CatalogState | null = null
 
-  constructor(store: SnapshotStore, further: FurtherKinds = noFurtherKinds) {
+  constructor(store: SnapshotStore, extraKinds: ExtraKinds = noExtraKinds) {
     this.#store = store
-    this.#further = further
-    this.#builtIn = offered(builtInGroups(), further)
+    this.#extraKinds = extraKinds
+    this.#builtIn = omitHiddenResources(builtInGroups(), extraKinds)
     this.#columns = new Map(
       Object.entries(readSchemaFile('columns.json.gz') as Record<string, ColumnDefinition[]>),
     )
-    this.#unsubscribe = store.collection(definitions).subscribe(() => {
-      this.#served = null
+    this.#unsubscribe = store.collection(crdResource).subscribe(() => {
+      this.#state = null
     })
   }
 
   /** Groups in discovery order. The core group has no name. */
   get groups(): readonly GroupDiscovery[] {
-    return this.#serve().groups
+    return this.#getState().groups
   }
 
   /** ETags of the core and named-group discovery documents. */
-  get tags(): Served['tags'] {
-    return this.#serve().tags
+  get etags(): CatalogState['etags'] {
+    return this.#getState().etags
   }
 
   find(group: string, version: string, resource: string): ServedResource | null {
-    return this.#serve().resources.get(`${group}/${version}/${resource}`) ?? null
+    return this.#getState().resources.get(`${group}/${version}/${resource}`) ?? null
   }
 
-  definitionsOf(group: string): readonly Stored[] {
-    return this.#serve().definitions.get(group) ?? []
+  getCrds(group: string): readonly StoredObject[] {
+    return this.#getState().crds.get(group) ?? []
   }
 
   /** Changes whenever a CRD changes. */
-  get definitionsTag(): string {
-    return this.#serve().definitionsTag
+  get crdRevision(): string {
+    return this.#getState().crdRevision
   }
 
   close(): void {
     this.#unsubscribe()
   }
 
-  #serve(): Served {
-    this.#served ??= this.#build()
-    return this.#served
+  #getState(): CatalogState {
+    this.#state ??= this.#build()
+    return this.#state
   }
 
-  #build(): Served {
-    const stored = this.#store.collection(definitions).stored()
-    const crds = stored.map(unpacked)
-    const groups = mergedGroups([
+  #build(): CatalogState {
+    const stored = this.#store.collection(crdResource).listStored()
+    const crds = stored.map(unpack)
+    const groups = mergeGroups([
       ...this.#builtIn,
       ...customGroups(crds),
-      ...inferredGroups(this.#further.inferred),
+      ...inferredGroups(this.#extraKinds.inferred),
     ])
     const resources = new Map<string, ServedResource>()
     for (const group of this.#builtIn)
@@ -106,18 +106,21 @@ export class Catalog {
     if (nameColumn !== undefined) {
       for (const served of customResources(crds, nameColumn))
         resources.set(`${served.group}/${served.version}/${served.resource}`, served)
-      for (const kind of this.#further.inferred) {
-        const served = inferredResource(kind, nameColumn, this.#columnsOf(kind))
+      for (const kind of this.#extraKinds.inferred) {
+        const served = inferredResource(kind, nameColumn, this.#findColumns(kind))
         resources.set(`${served.group}/${served.version}/${served.resource}`, served)
       }
     }
     const isCore = (group: GroupDiscovery): boolean => (group.metadata.name ?? '') === ''
-    const tags = { core: tagOf(groups.filter(isCore)), named: tagOf(groups.filter(group => !isCore(group))) }
-    return { groups, resources, tags, definitions: byGroup(stored, crds), definitionsTag: String(++builds) }
+    const etags = {
+      core: computeEtag(groups.filter(isCore)),
+      named: computeEtag(groups.filter(group => !isCore(group))),
+    }
+    return { groups, resources, etags, crds: byGroup(stored, crds), crdRevision: String(++buildCount) }
   }
 
   /** Returns a built-in kind's columns from any known version, since older versions use the same ones. */
-  #columnsOf({ group, resource }: StoredResource): readonly ColumnDefinition[] | null {
+  #findColumns({ group, resource }: StoredResource): readonly ColumnDefinition[] | null {
     for (const [key, columns] of this.#columns)
       if (key.startsWith(`${group}/`) && key.endsWith(`/${resource}`)) return columns
     return null
@@ -142,25 +145,33 @@ export class Catalog {
 }
 
 /** Gives each catalog build a unique `crdRevision`. */
-let builds = 0
+let buildCount = 0
 
 function byGroup(
-  stored: readonly Stored[],
+  stored: readonly StoredObject[],
   crds: readonly unknown[],
-): ReadonlyMap<string, readonly Stored[]> {
-  const groups = new Map<string, Stored[]>()
-  for (const [index, one] of stored.entries()) {
+): ReadonlyMap<string, readonly StoredObject[]> {
+  const groups = new Map<string, StoredObject[]>()
+  for (const [index, entry] of stored.entries()) {
     const group = text(at(crds[index], 'spec', 'group'))
-    groups.set(group, [...(groups.get(group) ?? []), one])
+    groups.set(group, [...(groups.get(group) ?? []), entry])
   }
   return groups
 }
 
-function tagOf(groups: readonly GroupDiscovery[]): string {
+function computeEtag(groups: readonly GroupDiscovery[]): string {
   return `"${createHash('sha512').update(JSON.stringify(groups)).digest('hex').toUpperCase()}"`
 }
 
-const involved = ['kind', 'namespace', 'name', 'uid', 'apiVersion', 'resourceVersion', 'fieldPath']
+const involvedObjectFields = [
+  'kind',
+  'namespace',
+  'name',
+  'uid',
+  'apiVersion',
+  'resourceVersion',
+  'fieldPath',
+]
 
 /** From the field label conversions of kubernetes/pkg/apis/.../v1/conversion.go. */
 const builtInFields: ReadonlyMap<string, readonly string[]> = new Map([
@@ -180,7 +191,13 @@ const builtInFields: ReadonlyMap<string, readonly string[]> = new Map([
   ],
   [
     '/events',
-    [...involved.map(field => `involvedObject.${field}`), 'reason', 'reportingComponent', 'source', 'type'],
+    [
+      ...involvedObjectFields.map(field => `involvedObject.${field}`),
+      'reason',
+      'reportingComponent',
+      'source',
+      'type',
+    ],
   ],
   ['/nodes', ['spec.unschedulable']],
   ['/namespaces', ['status.phase']],

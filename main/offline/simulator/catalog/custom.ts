@@ -1,35 +1,35 @@
 import { at, type KubeObject, listOf } from '#shared/kube/index.ts'
-import { type ColumnDefinition, customTable, text, withName } from '../tables/index.ts'
+import { buildCustomTable, type ColumnDefinition, text, withName } from '../tables/index.ts'
 import type { GroupDiscovery, ResourceDiscovery } from './discovery.ts'
 import type { ServedResource } from './served.ts'
 
 const verbs = ['delete', 'deletecollection', 'get', 'list', 'patch', 'create', 'update', 'watch']
 
 interface CustomVersion {
-  readonly definition: KubeObject
+  readonly crd: KubeObject
   readonly group: string
   readonly version: string
   /** The `spec.versions` entry. */
-  readonly declared: unknown
+  readonly versionSpec: unknown
 }
 
-function servedVersions(definitions: readonly KubeObject[]): readonly CustomVersion[] {
-  return definitions.flatMap(definition =>
-    listOf(at(definition, 'spec', 'versions'))
-      .filter(declared => at(declared, 'served') === true)
-      .map(declared => ({
-        definition,
-        group: text(at(definition, 'spec', 'group')),
-        version: text(at(declared, 'name')),
-        declared,
+function servedVersions(crds: readonly KubeObject[]): readonly CustomVersion[] {
+  return crds.flatMap(crd =>
+    listOf(at(crd, 'spec', 'versions'))
+      .filter(versionSpec => at(versionSpec, 'served') === true)
+      .map(versionSpec => ({
+        crd,
+        group: text(at(crd, 'spec', 'group')),
+        version: text(at(versionSpec, 'name')),
+        versionSpec,
       })),
   )
 }
 
 /** Returns the groups defined by CRDs, with versions in order of preference. */
-export function customGroups(definitions: readonly KubeObject[]): readonly GroupDiscovery[] {
+export function customGroups(crds: readonly KubeObject[]): readonly GroupDiscovery[] {
   const groups = new Map<string, Map<string, ResourceDiscovery[]>>()
-  for (const served of servedVersions(definitions)) {
+  for (const served of servedVersions(crds)) {
     const versions = groups.get(served.group) ?? new Map<string, ResourceDiscovery[]>()
     groups.set(served.group, versions)
     versions.set(served.version, [...(versions.get(served.version) ?? []), resourceDiscovery(served)])
@@ -51,12 +51,12 @@ function priority(version: string): number {
   return base + Number(major) * 1e4 + Number(minor ?? 0)
 }
 
-function resourceDiscovery({ definition, group, version, declared }: CustomVersion): ResourceDiscovery {
-  const names = at(definition, 'spec', 'names')
+function resourceDiscovery({ crd, group, version, versionSpec }: CustomVersion): ResourceDiscovery {
+  const names = at(crd, 'spec', 'names')
   const kind = text(at(names, 'kind'))
   const responseKind = { group, version, kind }
   const texts = (field: string): readonly string[] => listOf(at(names, field)).map(name => text(name))
-  const subresources = subresourcesOf(declared).map(subresource => ({
+  const subresources = subresourcesOf(versionSpec).map(subresource => ({
     subresource,
     responseKind:
       subresource === 'scale' ? { group: 'autoscaling', version: 'v1', kind: 'Scale' } : responseKind,
@@ -67,7 +67,7 @@ function resourceDiscovery({ definition, group, version, declared }: CustomVersi
   return {
     resource: text(at(names, 'plural')),
     responseKind,
-    scope: at(definition, 'spec', 'scope') === 'Namespaced' ? 'Namespaced' : 'Cluster',
+    scope: at(crd, 'spec', 'scope') === 'Namespaced' ? 'Namespaced' : 'Cluster',
     singularResource: text(at(names, 'singular'), kind.toLowerCase()),
     verbs,
     ...(shortNames.length === 0 ? {} : { shortNames }),
@@ -76,27 +76,27 @@ function resourceDiscovery({ definition, group, version, declared }: CustomVersi
   }
 }
 
-function subresourcesOf(declared: unknown): readonly string[] {
-  return ['status', 'scale'].filter(name => at(declared, 'subresources', name) !== undefined)
+function subresourcesOf(versionSpec: unknown): readonly string[] {
+  return ['status', 'scale'].filter(name => at(versionSpec, 'subresources', name) !== undefined)
 }
 
 export function customResources(
-  definitions: readonly KubeObject[],
+  crds: readonly KubeObject[],
   nameColumn: ColumnDefinition,
 ): readonly ServedResource[] {
-  return servedVersions(definitions).map(({ definition, group, version, declared }) => {
-    const table = customTable(declared, nameColumn)
+  return servedVersions(crds).map(({ crd, group, version, versionSpec }) => {
+    const table = buildCustomTable(versionSpec, nameColumn)
     return {
       group,
       version,
-      resource: text(at(definition, 'spec', 'names', 'plural')),
-      kind: text(at(definition, 'spec', 'names', 'kind')),
-      namespaced: at(definition, 'spec', 'scope') === 'Namespaced',
+      resource: text(at(crd, 'spec', 'names', 'plural')),
+      kind: text(at(crd, 'spec', 'names', 'kind')),
+      namespaced: at(crd, 'spec', 'scope') === 'Namespaced',
       verbs,
-      subresources: subresourcesOf(declared),
+      subresources: subresourcesOf(versionSpec),
       columns: table.columns,
       print: withName(table.print),
-      selectableFields: listOf(at(declared, 'selectableFields')).map(field =>
+      selectableFields: listOf(at(versionSpec, 'selectableFields')).map(field =>
         text(at(field, 'jsonPath')).replace(/^\./, ''),
       ),
       isCustom: true,

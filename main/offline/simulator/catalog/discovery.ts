@@ -53,7 +53,7 @@ export function legacyResources(group: string, { version, resources }: VersionDi
         name: `${resource.resource}/${subresource.subresource}`,
         singularName: '',
         namespaced: resource.scope === 'Namespaced',
-        ...foreign(subresource.responseKind, group, version),
+        ...groupVersionOverride(subresource.responseKind, group, version),
         kind: subresource.responseKind.kind,
         verbs: subresource.verbs,
       })),
@@ -62,9 +62,9 @@ export function legacyResources(group: string, { version, resources }: VersionDi
 }
 
 /** A subresource lists its group and version only if they differ from its parent's. */
-function foreign(kind: GroupVersionKind, group: string, version: string): object {
-  const isHome = kind.version === '' || (kind.group === group && kind.version === version)
-  return isHome ? {} : { group: kind.group, version: kind.version }
+function groupVersionOverride(kind: GroupVersionKind, group: string, version: string): object {
+  const isSameGroupVersion = kind.version === '' || (kind.group === group && kind.version === version)
+  return isSameGroupVersion ? {} : { group: kind.group, version: kind.version }
 }
 
 export function legacyGroup({ metadata, versions }: GroupDiscovery): object {

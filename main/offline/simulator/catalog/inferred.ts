@@ -1,5 +1,5 @@
 import type { StoredResource } from '../store/index.ts'
-import { type ColumnDefinition, customTable, rowPrinter, withName } from '../tables/index.ts'
+import { buildCustomTable, type ColumnDefinition, rowPrinter, withName } from '../tables/index.ts'
 import type { GroupDiscovery, ResourceDiscovery, VersionDiscovery } from './discovery.ts'
 import type { ServedResource } from './served.ts'
 
@@ -13,27 +13,27 @@ export interface InferredKind extends StoredResource {
 }
 
 /** Adjustments to the catalog, based on the objects in the store. */
-export interface FurtherKinds {
+export interface ExtraKinds {
   readonly inferred: readonly InferredKind[]
   /** Built-in `group/version/resource` keys to hide, because all their objects use another version. */
-  readonly withheld: ReadonlySet<string>
+  readonly hidden: ReadonlySet<string>
 }
 
-export const noFurtherKinds: FurtherKinds = { inferred: [], withheld: new Set() }
+export const noExtraKinds: ExtraKinds = { inferred: [], hidden: new Set() }
 
 const verbs = ['get', 'list', 'watch']
 
-export function offered(
+export function omitHiddenResources(
   groups: readonly GroupDiscovery[],
-  { withheld }: FurtherKinds,
+  { hidden }: ExtraKinds,
 ): readonly GroupDiscovery[] {
-  if (withheld.size === 0) return groups
+  if (hidden.size === 0) return groups
   return groups.map(group => ({
     ...group,
     versions: group.versions.map(entry => ({
       ...entry,
       resources: entry.resources.filter(
-        ({ resource }) => !withheld.has(`${group.metadata.name ?? ''}/${entry.version}/${resource}`),
+        ({ resource }) => !hidden.has(`${group.metadata.name ?? ''}/${entry.version}/${resource}`),
       ),
     })),
   }))
@@ -56,33 +56,35 @@ export function inferredGroups(kinds: readonly InferredKind[]): readonly GroupDi
 }
 
 /** Merges groups with the same name, preserving the order of versions and resources. */
-export function mergedGroups(groups: readonly GroupDiscovery[]): readonly GroupDiscovery[] {
+export function mergeGroups(groups: readonly GroupDiscovery[]): readonly GroupDiscovery[] {
   const merged = new Map<string, GroupDiscovery>()
   for (const group of groups) {
     const name = group.metadata.name ?? ''
-    const known = merged.get(name)
+    const existing = merged.get(name)
     merged.set(
       name,
-      known === undefined ? group : { ...known, versions: mergedVersions(known.versions, group.versions) },
+      existing === undefined
+        ? group
+        : { ...existing, versions: mergeVersions(existing.versions, group.versions) },
     )
   }
   return [...merged.values()]
 }
 
-function mergedVersions(
-  known: readonly VersionDiscovery[],
+function mergeVersions(
+  existing: readonly VersionDiscovery[],
   added: readonly VersionDiscovery[],
 ): readonly VersionDiscovery[] {
-  const merged = new Map(known.map(entry => [entry.version, entry]))
+  const merged = new Map(existing.map(entry => [entry.version, entry]))
   for (const entry of added) {
-    const present = merged.get(entry.version)
-    if (present === undefined) {
+    const current = merged.get(entry.version)
+    if (current === undefined) {
       merged.set(entry.version, entry)
       continue
     }
-    const names = new Set(present.resources.map(({ resource }) => resource))
-    const further = entry.resources.filter(({ resource }) => !names.has(resource))
-    merged.set(entry.version, { ...present, resources: [...present.resources, ...further] })
+    const names = new Set(current.resources.map(({ resource }) => resource))
+    const newResources = entry.resources.filter(({ resource }) => !names.has(resource))
+    merged.set(entry.version, { ...current, resources: [...current.resources, ...newResources] })
   }
   return [...merged.values()]
 }
@@ -94,7 +96,7 @@ export function inferredResource(
   columns: readonly ColumnDefinition[] | null,
 ): ServedResource {
   const { group, version, resource, namespaced, stored } = kind
-  const table = customTable({}, nameColumn)
+  const table = buildCustomTable({}, nameColumn)
   return {
     group,
     version,

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { at, fieldsOf, listOf } from '#shared/kube/index.ts'
 import { readOpenApiDocument } from '../schemas.ts'
-import { unpacked } from '../store/index.ts'
+import { unpack } from '../store/index.ts'
 import { text } from '../tables/index.ts'
 import type { Catalog } from './catalog.ts'
 
@@ -16,24 +16,24 @@ export function openApiDocument(catalog: Catalog, path: string): OpenApiDocument
   const bytes = readOpenApiDocument(path)
   if (bytes !== null) return { form: 'gzip', bytes, tag: hash(bytes) }
   const [, group = '', version = ''] = path.split('/')
-  const body = JSON.stringify(customDocument(catalog, group, version))
+  const body = JSON.stringify(buildCrdDocument(catalog, group, version))
   return { form: 'json', text: body, tag: hash(body) }
 }
 
 /** Cached because building an index reads every CRD. */
-const indexes = new WeakMap<Catalog, { readonly tag: string; readonly index: object }>()
+const indexCache = new WeakMap<Catalog, { readonly tag: string; readonly index: object }>()
 
 /** Returns the `/openapi/v3` index. Each URL includes a hash of its document. */
 export function openApiIndex(catalog: Catalog): object {
-  const tag = catalog.definitionsTag
-  const known = indexes.get(catalog)
-  if (known?.tag === tag) return known.index
-  const index = newIndex(catalog)
-  indexes.set(catalog, { tag, index })
+  const tag = catalog.crdRevision
+  const cached = indexCache.get(catalog)
+  if (cached?.tag === tag) return cached.index
+  const index = buildIndex(catalog)
+  indexCache.set(catalog, { tag, index })
   return index
 }
 
-function newIndex(catalog: Catalog): object {
+function buildIndex(catalog: Catalog): object {
   const entries = paths(catalog).flatMap(path => {
     const document = openApiDocument(catalog, path)
     return document === null
@@ -55,17 +55,17 @@ function hash(content: Buffer | string): string {
   return createHash('sha512').update(content).digest('hex').toUpperCase()
 }
 
-function customDocument(catalog: Catalog, group: string, version: string): object {
+function buildCrdDocument(catalog: Catalog, group: string, version: string): object {
   const schemas: Record<string, unknown> = {}
   const paths: Record<string, unknown> = {}
   const reversed = group.split('.').reverse().join('.')
-  for (const stored of catalog.definitionsOf(group)) {
-    const definition = unpacked(stored)
-    const declared = listOf(at(definition, 'spec', 'versions')).find(entry => at(entry, 'name') === version)
-    if (declared === undefined) continue
-    const kind = text(at(definition, 'spec', 'names', 'kind'))
-    const path = `/apis/${group}/${version}${at(definition, 'spec', 'scope') === 'Namespaced' ? '/namespaces/{namespace}' : ''}`
-    paths[`${path}/${text(at(definition, 'spec', 'names', 'plural'))}`] = {
+  for (const stored of catalog.getCrds(group)) {
+    const crd = unpack(stored)
+    const versionSpec = listOf(at(crd, 'spec', 'versions')).find(entry => at(entry, 'name') === version)
+    if (versionSpec === undefined) continue
+    const kind = text(at(crd, 'spec', 'names', 'kind'))
+    const path = `/apis/${group}/${version}${at(crd, 'spec', 'scope') === 'Namespaced' ? '/namespaces/{namespace}' : ''}`
+    paths[`${path}/${text(at(crd, 'spec', 'names', 'plural'))}`] = {
       get: {
         'x-kubernetes-action': 'list',
         'x-kubernetes-group-version-kind': { group, version, kind },
@@ -73,9 +73,9 @@ function customDocument(catalog: Catalog, group: string, version: string): objec
       },
     }
     schemas[`${reversed}.${version}.${kind}`] = {
-      ...fieldsOf(at(declared, 'schema', 'openAPIV3Schema')),
+      ...fieldsOf(at(versionSpec, 'schema', 'openAPIV3Schema')),
       properties: {
-        ...fieldsOf(at(declared, 'schema', 'openAPIV3Schema', 'properties')),
+        ...fieldsOf(at(versionSpec, 'schema', 'openAPIV3Schema', 'properties')),
         apiVersion: { type: 'string' },
         kind: { type: 'string' },
         metadata: { type: 'object' },

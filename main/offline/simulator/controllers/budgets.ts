@@ -1,73 +1,80 @@
 import { at, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
 import type { StoredResource } from '../store/index.ts'
 import { integer, selects, text } from '../tables/index.ts'
-import { type Cluster, controllerOf, hasEnded, isGoing, places, wanted } from './cluster.ts'
-import { share } from './deployments.ts'
+import {
+  type Cluster,
+  controllerOf,
+  isPodFinished,
+  isTerminating,
+  resourceTypes,
+  specNumber,
+} from './cluster.ts'
+import { resolveIntOrPercent } from './deployments.ts'
 import { isReady } from './replicas.ts'
 
 /** Updates a PodDisruptionBudget's status. Source: kubernetes/pkg/controller/disruption. */
-export function tendBudget(cluster: Cluster, budget: KubeObject): void {
+export function reconcilePdb(cluster: Cluster, pdb: KubeObject): void {
   const pods = cluster.store
-    .collection(places.pods)
-    .list(budget.metadata.namespace)
-    .filter(pod => selects(at(budget, 'spec', 'selector'), pod) && !hasEnded(pod))
+    .collection(resourceTypes.pods)
+    .list(pdb.metadata.namespace)
+    .filter(pod => selects(at(pdb, 'spec', 'selector'), pod) && !isPodFinished(pod))
   const expected = expectedPods(cluster, pods)
-  const { minAvailable, maxUnavailable } = fieldsOf(budget.spec)
+  const { minAvailable, maxUnavailable } = fieldsOf(pdb.spec)
   const desired =
     maxUnavailable === undefined
-      ? share(minAvailable ?? 1, expected, Math.ceil)
-      : Math.max(0, expected - share(maxUnavailable, expected, Math.ceil))
-  const there = new Set(pods.filter(pod => !isGoing(pod)).map(({ metadata }) => metadata.name))
-  const disrupted = Object.entries(fieldsOf(at(budget, 'status', 'disruptedPods'))).filter(([name]) =>
-    there.has(name),
+      ? resolveIntOrPercent(minAvailable ?? 1, expected, Math.ceil)
+      : Math.max(0, expected - resolveIntOrPercent(maxUnavailable, expected, Math.ceil))
+  const activeNames = new Set(pods.filter(pod => !isTerminating(pod)).map(({ metadata }) => metadata.name))
+  const disrupted = Object.entries(fieldsOf(at(pdb, 'status', 'disruptedPods'))).filter(([name]) =>
+    activeNames.has(name),
   )
-  const gone = new Set(disrupted.map(([name]) => name))
-  const healthy = pods.filter(pod => isReady(pod) && !gone.has(pod.metadata.name)).length
+  const disruptedNames = new Set(disrupted.map(([name]) => name))
+  const healthy = pods.filter(pod => isReady(pod) && !disruptedNames.has(pod.metadata.name)).length
   const allowed = expected === 0 ? 0 : Math.max(0, healthy - desired)
-  cluster.setStatus(places.budgets, budget, {
+  cluster.setStatus(resourceTypes.pdbs, pdb, {
     ...{ currentHealthy: healthy, desiredHealthy: desired, expectedPods: expected },
     disruptionsAllowed: allowed,
     disruptedPods: disrupted.length === 0 ? undefined : Object.fromEntries(disrupted),
-    observedGeneration: budget.metadata.generation,
-    conditions: conditionsOf(cluster, budget, allowed > 0),
+    observedGeneration: pdb.metadata.generation,
+    conditions: buildConditions(cluster, pdb, allowed > 0),
   })
 }
 
-const scaled: Readonly<Record<string, StoredResource>> = {
-  ReplicaSet: places.replicaSets,
-  StatefulSet: places.statefulSets,
+const scalableResources: Readonly<Record<string, StoredResource>> = {
+  ReplicaSet: resourceTypes.replicaSets,
+  StatefulSet: resourceTypes.statefulSets,
 }
 
 /** Sums the controllers' desired replicas, plus one for each unmanaged Pod. */
 function expectedPods({ store }: Cluster, pods: readonly KubeObject[]): number {
   const owners = new Map<string, number>()
-  let alone = 0
+  let unmanaged = 0
   for (const pod of pods) {
     const owner = controllerOf(pod)
-    const resource = scaled[owner?.kind ?? '']
-    const found =
+    const resource = scalableResources[owner?.kind ?? '']
+    const controller =
       owner === undefined || resource === undefined
         ? null
         : store.get(resource, pod.metadata.namespace ?? '', owner.name)
-    if (found === null) alone++
-    else owners.set(`${found.kind}/${found.metadata.name}`, wanted(found, 'replicas', 1))
+    if (controller === null) unmanaged++
+    else owners.set(`${controller.kind}/${controller.metadata.name}`, specNumber(controller, 'replicas', 1))
   }
-  return alone + [...owners.values()].reduce((sum, each) => sum + each, 0)
+  return unmanaged + [...owners.values()].reduce((sum, item) => sum + item, 0)
 }
 
-function conditionsOf({ stamp }: Cluster, budget: KubeObject, isSufficient: boolean): readonly unknown[] {
-  const known = listOf(at(budget, 'status', 'conditions'))
+function buildConditions({ timestamp }: Cluster, pdb: KubeObject, isSufficient: boolean): readonly unknown[] {
+  const existing = listOf(at(pdb, 'status', 'conditions'))
   const status = isSufficient ? 'True' : 'False'
-  const before = known.find(each => at(each, 'type') === 'DisruptionAllowed')
+  const before = existing.find(item => at(item, 'type') === 'DisruptionAllowed')
   const isSame =
     at(before, 'status') === status &&
-    integer(at(before, 'observedGeneration')) === integer(budget.metadata.generation)
-  if (isSame) return known
+    integer(at(before, 'observedGeneration')) === integer(pdb.metadata.generation)
+  if (isSame) return existing
   const condition = {
     ...{ type: 'DisruptionAllowed', status, reason: isSufficient ? 'SufficientPods' : 'InsufficientPods' },
     message: text(at(before, 'message')),
-    lastTransitionTime: stamp,
-    observedGeneration: budget.metadata.generation,
+    lastTransitionTime: timestamp,
+    observedGeneration: pdb.metadata.generation,
   }
-  return [...known.filter(each => at(each, 'type') !== 'DisruptionAllowed'), condition]
+  return [...existing.filter(item => at(item, 'type') !== 'DisruptionAllowed'), condition]
 }

@@ -3,10 +3,10 @@ import { sameJson } from '#shared/apiserver/go/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { at, fieldsOf, type KubeObject, type OwnerReference } from '#shared/kube/index.ts'
 import type { Catalog } from '../catalog/catalog.ts'
-import { deletionOf, isOver, stampOf } from '../lifecycle/deletion.ts'
+import { applyDeletion, formatTimestamp, isDeletionComplete } from '../lifecycle/deletion.ts'
 import type { SnapshotStore, StoredResource } from '../store/index.ts'
 
-export interface ControllerSetup {
+export interface ControllerOptions {
   readonly store: SnapshotStore
   readonly catalog: Catalog
   readonly clock: Clock
@@ -17,7 +17,7 @@ export interface ControllerSetup {
 const core = (resource: string): StoredResource => ({ group: '', resource })
 const apps = (resource: string): StoredResource => ({ group: 'apps', resource })
 
-export const places = {
+export const resourceTypes = {
   pods: core('pods'),
   nodes: core('nodes'),
   events: core('events'),
@@ -34,8 +34,8 @@ export const places = {
   daemonSets: apps('daemonsets'),
   revisions: apps('controllerrevisions'),
   jobs: { group: 'batch', resource: 'jobs' },
-  budgets: { group: 'policy', resource: 'poddisruptionbudgets' },
-  definitions: { group: 'apiextensions.k8s.io', resource: 'customresourcedefinitions' },
+  pdbs: { group: 'policy', resource: 'poddisruptionbudgets' },
+  crds: { group: 'apiextensions.k8s.io', resource: 'customresourcedefinitions' },
 } as const
 
 const alphabet = 'bcdfghjklmnpqrstvwxz2456789'
@@ -46,9 +46,9 @@ export class Cluster {
   readonly catalog: Catalog
   readonly #clock: Clock
   readonly #seed: number
-  #made = 0
+  #createdCount = 0
 
-  constructor({ store, catalog, clock, seed }: ControllerSetup) {
+  constructor({ store, catalog, clock, seed }: ControllerOptions) {
     this.store = store
     this.catalog = catalog
     this.#clock = clock
@@ -60,28 +60,28 @@ export class Cluster {
     return this.#clock.now()
   }
 
-  get stamp(): string {
-    return stampOf(this.now)
+  get timestamp(): string {
+    return formatTimestamp(this.now)
   }
 
   /** Returns the latest version of an object, or null if it was deleted or replaced. */
-  again(resource: StoredResource, { metadata }: KubeObject): KubeObject | null {
-    const found = this.store.get(resource, metadata.namespace ?? '', metadata.name)
-    return found?.metadata.uid === metadata.uid ? found : null
+  getLatest(resource: StoredResource, { metadata }: KubeObject): KubeObject | null {
+    const latest = this.store.get(resource, metadata.namespace ?? '', metadata.name)
+    return latest?.metadata.uid === metadata.uid ? latest : null
   }
 
   /** Lists the objects that `owner` controls, sorted by name. */
-  controlled(resource: StoredResource, owner: KubeObject): readonly KubeObject[] {
+  listControlled(resource: StoredResource, owner: KubeObject): readonly KubeObject[] {
     return this.store
       .collection(resource)
       .list(owner.metadata.namespace)
-      .filter(each => controllerOf(each)?.uid === owner.metadata.uid)
+      .filter(item => controllerOf(item)?.uid === owner.metadata.uid)
   }
 
   create(resource: StoredResource, object: KubeObject): KubeObject {
     const { namespace = '', name } = object.metadata
     const uid = this.#uid(resource.resource, namespace, name)
-    const metadata = { ...object.metadata, uid, creationTimestamp: this.stamp }
+    const metadata = { ...object.metadata, uid, creationTimestamp: this.timestamp }
     return this.store.put(resource, { ...object, metadata })
   }
 
@@ -89,8 +89,8 @@ export class Cluster {
   update(resource: StoredResource, object: KubeObject): void {
     const { namespace = '', name } = object.metadata
     const before = this.store.get(resource, namespace, name)
-    if (before === null || same(before, object)) return
-    if (isOver(object as never, resource)) this.store.remove(resource, namespace, name)
+    if (before === null || isSameObject(before, object)) return
+    if (isDeletionComplete(object as never, resource)) this.store.remove(resource, namespace, name)
     else this.store.put(resource, object)
   }
 
@@ -111,13 +111,18 @@ export class Cluster {
   }
 
   delete(resource: StoredResource, object: KubeObject, options: object = {}): void {
-    const deletion = deletionOf(object as never, resource, options as never, this.now)
+    const deletion = applyDeletion(object as never, resource, options as never, this.now)
     if (deletion.isRemoved) this.store.remove(resource, object.metadata.namespace ?? '', object.metadata.name)
     else this.update(resource, deletion.object as never)
   }
 
   /** Returns an unused name that starts with `prefix`. */
-  freeName(resource: StoredResource, namespace: string, prefix: string, ...parts: readonly string[]): string {
+  generateName(
+    resource: StoredResource,
+    namespace: string,
+    prefix: string,
+    ...parts: readonly string[]
+  ): string {
     for (let attempt = 0; ; attempt++) {
       const name = prefix + this.suffix(5, ...parts, String(attempt))
       if (this.store.get(resource, namespace, name) === null) return name
@@ -133,21 +138,24 @@ export class Cluster {
 
   #uid(...parts: readonly string[]): string {
     const hex = createHash('sha256')
-      .update([this.#seed, ++this.#made, ...parts].join('|'))
+      .update([this.#seed, ++this.#createdCount, ...parts].join('|'))
       .digest('hex')
     return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-a${hex.slice(17, 20)}-${hex.slice(20, 32)}`
   }
 
-  tell(about: KubeObject, reason: string, message: string, component: string, type = 'Normal'): void {
-    const { namespace = 'default', name, uid } = about.metadata
-    const now = this.stamp
-    this.create(places.events, {
+  recordEvent(object: KubeObject, reason: string, message: string, component: string, type = 'Normal'): void {
+    const { namespace = 'default', name, uid } = object.metadata
+    const now = this.timestamp
+    this.create(resourceTypes.events, {
       apiVersion: 'v1',
       kind: 'Event',
-      metadata: { namespace, name: `${name}.${this.suffix(16, uid ?? '', reason, String(this.#made))}` },
+      metadata: {
+        namespace,
+        name: `${name}.${this.suffix(16, uid ?? '', reason, String(this.#createdCount))}`,
+      },
       involvedObject: {
-        ...{ kind: about.kind, apiVersion: about.apiVersion, name, uid },
-        ...(about.metadata.namespace === undefined ? {} : { namespace }),
+        ...{ kind: object.kind, apiVersion: object.apiVersion, name, uid },
+        ...(object.metadata.namespace === undefined ? {} : { namespace }),
       },
       ...{ reason, message, type, count: 1, firstTimestamp: now, lastTimestamp: now, eventTime: null },
       ...{ source: { component }, reportingComponent: component, reportingInstance: '' },
@@ -156,31 +164,33 @@ export class Cluster {
 }
 
 export function controllerOf({ metadata }: KubeObject): OwnerReference | undefined {
-  return metadata.ownerReferences?.find(each => each.controller === true)
+  return metadata.ownerReferences?.find(item => item.controller === true)
 }
 
 /** Creates a controller owner reference. */
-export function controlledBy(owner: KubeObject): OwnerReference & { readonly blockOwnerDeletion: boolean } {
+export function newControllerRef(
+  owner: KubeObject,
+): OwnerReference & { readonly blockOwnerDeletion: boolean } {
   const { apiVersion, kind, metadata } = owner
   const { name, uid = '' } = metadata
   return { apiVersion, kind, name, uid, controller: true, blockOwnerDeletion: true }
 }
 
-export const isGoing = ({ metadata }: KubeObject): boolean => metadata.deletionTimestamp !== undefined
+export const isTerminating = ({ metadata }: KubeObject): boolean => metadata.deletionTimestamp !== undefined
 
-export const hasEnded = (pod: KubeObject): boolean =>
+export const isPodFinished = (pod: KubeObject): boolean =>
   ['Succeeded', 'Failed'].includes(String(at(pod, 'status', 'phase')))
 
 /** Returns a numeric spec field, or `fallback` if it is unset. */
-export function wanted(object: KubeObject, field: string, fallback: number): number {
+export function specNumber(object: KubeObject, field: string, fallback: number): number {
   const value = at(object, 'spec', field)
   return typeof value === 'number' ? value : fallback
 }
 
 /** Caps the Pods per workload, because users can request any replica count. */
-export const mostPods = 500
+export const maxPods = 500
 
-function same(a: KubeObject, b: KubeObject): boolean {
-  const plain = (each: KubeObject): never => JSON.parse(JSON.stringify(each)) as never
-  return sameJson(plain(a), plain(b))
+function isSameObject(a: KubeObject, b: KubeObject): boolean {
+  const toJson = (item: KubeObject): never => JSON.parse(JSON.stringify(item)) as never
+  return sameJson(toJson(a), toJson(b))
 }

@@ -1,38 +1,38 @@
 import type { Clock, Timer } from '#shared/async/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { Change, StoredResource } from '../store/index.ts'
-import { tendBudget } from './budgets.ts'
-import { Cluster, type ControllerSetup, isGoing, places } from './cluster.ts'
-import { tendDaemonSet } from './daemonSets.ts'
-import { tendDefinition } from './definitions.ts'
-import { tendDeployment } from './deployments.ts'
-import { tendService } from './endpoints.ts'
+import { reconcilePdb } from './budgets.ts'
+import { Cluster, type ControllerOptions, isTerminating, resourceTypes } from './cluster.ts'
+import { reconcileDaemonSet } from './daemonSets.ts'
+import { reconcileCrd } from './definitions.ts'
+import { reconcileDeployment } from './deployments.ts'
+import { reconcileService } from './endpoints.ts'
 import { GarbageCollector } from './garbage.ts'
-import { tendCronJob, tendJob } from './jobs.ts'
+import { reconcileCronJob, reconcileJob } from './jobs.ts'
 import { Kubelet } from './kubelet.ts'
-import { emptyNamespace, furnish } from './namespaces.ts'
-import { tendReplicaSet } from './replicas.ts'
-import { tendStatefulSet } from './statefulSets.ts'
-import { tendStorage } from './storage.ts'
+import { finalizeNamespace, initializeNamespace } from './namespaces.ts'
+import { reconcileReplicaSet } from './replicas.ts'
+import { reconcileStatefulSet } from './statefulSets.ts'
+import { reconcileStorage } from './storage.ts'
 
 /** Delays reconciliation so that users can watch each step. */
-const pace = 250
+const reconcileDelayMs = 250
 
-type Tend = (cluster: Cluster, object: KubeObject) => void
+type Reconciler = (cluster: Cluster, object: KubeObject) => void
 
 const keyOf = ({ group, resource }: StoredResource): string => `${group}/${resource}`
 
 /** In reconciliation order. */
-const workloads: ReadonlyMap<string, Tend> = new Map([
-  [keyOf(places.deployments), tendDeployment],
-  [keyOf(places.replicaSets), tendReplicaSet],
-  [keyOf(places.statefulSets), tendStatefulSet],
-  [keyOf(places.daemonSets), tendDaemonSet],
-  ['batch/jobs', tendJob],
-  ['batch/cronjobs', tendCronJob],
+const reconcilers: ReadonlyMap<string, Reconciler> = new Map([
+  [keyOf(resourceTypes.deployments), reconcileDeployment],
+  [keyOf(resourceTypes.replicaSets), reconcileReplicaSet],
+  [keyOf(resourceTypes.statefulSets), reconcileStatefulSet],
+  [keyOf(resourceTypes.daemonSets), reconcileDaemonSet],
+  ['batch/jobs', reconcileJob],
+  ['batch/cronjobs', reconcileCronJob],
 ])
 
-interface Tended {
+interface ManagedObject {
   readonly resource: StoredResource
   readonly object: KubeObject
 }
@@ -44,42 +44,43 @@ interface Tended {
 export class Controllers {
   readonly #cluster: Cluster
   readonly #clock: Clock
-  readonly #garbage: GarbageCollector
+  readonly #garbageCollector: GarbageCollector
   readonly #kubelet: Kubelet
   readonly #unsubscribe: () => void
-  readonly #tended = new Map<string, Tended>()
+  readonly #managed = new Map<string, ManagedObject>()
   /** UIDs of managed workloads that need reconciling. */
-  readonly #changed = new Set<string>()
+  readonly #dirty = new Set<string>()
   /** Namespaces and CRDs to reconcile in the next run, keyed by UID. */
   readonly #namespaces = new Map<string, KubeObject>()
-  readonly #definitions = new Map<string, KubeObject>()
+  readonly #crds = new Map<string, KubeObject>()
   /** Namespaces whose PDBs need recalculating. */
-  readonly #disturbed = new Set<string>()
+  readonly #pdbNamespaces = new Set<string>()
   /** Namespaces whose Service endpoints may have changed. */
-  readonly #rewired = new Set<string>()
+  readonly #serviceNamespaces = new Set<string>()
   #timer: Timer | null = null
   #due = Number.POSITIVE_INFINITY
 
-  constructor(setup: ControllerSetup) {
-    this.#cluster = new Cluster(setup)
-    this.#clock = setup.clock
-    this.#garbage = new GarbageCollector(this.#cluster)
+  constructor(options: ControllerOptions) {
+    this.#cluster = new Cluster(options)
+    this.#clock = options.clock
+    this.#garbageCollector = new GarbageCollector(this.#cluster)
     this.#kubelet = new Kubelet(this.#cluster)
-    this.#unsubscribe = setup.store.subscribe((resource, change) => this.#seen(resource, change))
+    this.#unsubscribe = options.store.subscribe((resource, change) => this.#onChange(resource, change))
   }
 
   /** Called after each client write. */
-  written(resource: StoredResource, before: KubeObject | null, after: KubeObject | null): void {
+  onWrite(resource: StoredResource, before: KubeObject | null, after: KubeObject | null): void {
     const object = after ?? before
     if (object === null) return
-    this.#tend(resource, object)
-    this.#mark(object)
-    if (keyOf(resource) === keyOf(places.services)) this.#rewired.add(object.metadata.namespace ?? '')
-    this.#wake(pace)
+    this.#manage(resource, object)
+    this.#enqueue(object)
+    if (keyOf(resource) === keyOf(resourceTypes.services))
+      this.#serviceNamespaces.add(object.metadata.namespace ?? '')
+    this.#schedule(reconcileDelayMs)
   }
 
-  isTended(uid: string): boolean {
-    return this.#tended.has(uid)
+  isManaged(uid: string): boolean {
+    return this.#managed.has(uid)
   }
 
   stop(): void {
@@ -89,136 +90,143 @@ export class Controllers {
   }
 
   /** Starts managing the object, if it is a workload, and its owners. */
-  #tend(resource: StoredResource, object: KubeObject): void {
+  #manage(resource: StoredResource, object: KubeObject): void {
     const { uid, namespace = '', ownerReferences = [] } = object.metadata
-    if (uid !== undefined && workloads.has(keyOf(resource))) this.#tended.set(uid, { resource, object })
+    if (uid !== undefined && reconcilers.has(keyOf(resource))) this.#managed.set(uid, { resource, object })
     for (const owner of ownerReferences) {
       const group = owner.apiVersion.includes('/') ? (owner.apiVersion.split('/')[0] ?? '') : ''
-      const place = { group, resource: `${owner.kind.toLowerCase()}s` }
-      if (!workloads.has(keyOf(place)) || this.#tended.has(owner.uid)) continue
-      const found = this.#cluster.store.get(place, namespace, owner.name)
-      if (found?.metadata.uid === owner.uid) this.#tend(place, found)
+      const ownerResource = { group, resource: `${owner.kind.toLowerCase()}s` }
+      if (!reconcilers.has(keyOf(ownerResource)) || this.#managed.has(owner.uid)) continue
+      const ownerObject = this.#cluster.store.get(ownerResource, namespace, owner.name)
+      if (ownerObject?.metadata.uid === owner.uid) this.#manage(ownerResource, ownerObject)
     }
   }
 
-  #seen(resource: StoredResource, change: Change): void {
-    this.#garbage.seen(resource, change)
-    this.#kubelet.seen(resource, change)
+  #onChange(resource: StoredResource, change: Change): void {
+    this.#garbageCollector.onChange(resource, change)
+    this.#kubelet.onChange(resource, change)
     const { object, type, previous } = change
     const { uid = '', namespace = '' } = object.metadata
     const key = keyOf(resource)
     // Workloads owned by a managed workload become managed too.
-    if (type === 'DELETED') this.#tended.delete(uid)
-    else if (workloads.has(key) && this.#hasTendedOwner(object)) this.#tended.set(uid, { resource, object })
-    if (previous !== null) this.#mark(previous)
-    this.#mark(object)
-    if (key === keyOf(places.nodes)) this.#markDaemonSets()
-    if (key === keyOf(places.pods) || key === keyOf(places.budgets)) this.#disturbed.add(namespace)
-    const isOurPod = key === keyOf(places.pods) && (this.#hasTendedOwner(object) || isGoing(object))
-    if (isOurPod) this.#rewired.add(namespace)
-    if (key === keyOf(places.namespaces) && type !== 'DELETED' && (previous === null || isGoing(object)))
+    if (type === 'DELETED') this.#managed.delete(uid)
+    else if (reconcilers.has(key) && this.#hasManagedOwner(object))
+      this.#managed.set(uid, { resource, object })
+    if (previous !== null) this.#enqueue(previous)
+    this.#enqueue(object)
+    if (key === keyOf(resourceTypes.nodes)) this.#enqueueDaemonSets()
+    if (key === keyOf(resourceTypes.pods) || key === keyOf(resourceTypes.pdbs))
+      this.#pdbNamespaces.add(namespace)
+    const isManagedPod =
+      key === keyOf(resourceTypes.pods) && (this.#hasManagedOwner(object) || isTerminating(object))
+    if (isManagedPod) this.#serviceNamespaces.add(namespace)
+    if (
+      key === keyOf(resourceTypes.namespaces) &&
+      type !== 'DELETED' &&
+      (previous === null || isTerminating(object))
+    )
       this.#namespaces.set(uid, object)
-    if (key === keyOf(places.definitions) && type !== 'DELETED') this.#definitions.set(uid, object)
-    this.#wake(pace)
+    if (key === keyOf(resourceTypes.crds) && type !== 'DELETED') this.#crds.set(uid, object)
+    this.#schedule(reconcileDelayMs)
   }
 
   /** Queues the object and its owners, if they are managed. */
-  #mark({ metadata: { uid = '', ownerReferences = [] } }: KubeObject): void {
-    if (this.#changed.has(uid)) return
-    if (this.#tended.has(uid)) this.#changed.add(uid)
+  #enqueue({ metadata: { uid = '', ownerReferences = [] } }: KubeObject): void {
+    if (this.#dirty.has(uid)) return
+    if (this.#managed.has(uid)) this.#dirty.add(uid)
     for (const reference of ownerReferences) {
-      const owner = this.#tended.get(reference.uid)
-      if (owner !== undefined) this.#mark(owner.object)
+      const owner = this.#managed.get(reference.uid)
+      if (owner !== undefined) this.#enqueue(owner.object)
     }
   }
 
-  #markDaemonSets(): void {
-    for (const [uid, { resource }] of this.#tended)
-      if (resource.resource === places.daemonSets.resource) this.#changed.add(uid)
+  #enqueueDaemonSets(): void {
+    for (const [uid, { resource }] of this.#managed)
+      if (resource.resource === resourceTypes.daemonSets.resource) this.#dirty.add(uid)
   }
 
-  #hasTendedOwner({ metadata }: KubeObject): boolean {
-    return (metadata.ownerReferences ?? []).some(({ uid }) => this.#tended.has(uid))
+  #hasManagedOwner({ metadata }: KubeObject): boolean {
+    return (metadata.ownerReferences ?? []).some(({ uid }) => this.#managed.has(uid))
   }
 
-  #wake(milliseconds: number): void {
-    const due = this.#clock.elapsed() + milliseconds
+  #schedule(delayMs: number): void {
+    const due = this.#clock.elapsed() + delayMs
     if (this.#timer !== null && this.#due <= due) return
     this.#timer?.cancel()
     this.#due = due
-    this.#timer = this.#clock.after(milliseconds, () => {
+    this.#timer = this.#clock.after(delayMs, () => {
       this.#timer = null
       this.#run()
     })
   }
 
   #run(): void {
-    this.#tendDefinitions()
-    this.#tendNamespaces()
-    this.#tendWorkloads()
+    this.#reconcileCrds()
+    this.#reconcileNamespaces()
+    this.#reconcileWorkloads()
     const next = this.#kubelet.run()
-    this.#garbage.run()
-    tendStorage(this.#cluster)
-    this.#tendBudgets()
-    this.#tendServices()
-    if (next !== null) this.#wake(Math.max(pace, next))
+    this.#garbageCollector.run()
+    reconcileStorage(this.#cluster)
+    this.#reconcilePdbs()
+    this.#reconcileServices()
+    if (next !== null) this.#schedule(Math.max(reconcileDelayMs, next))
   }
 
-  #tendDefinitions(): void {
-    const definitions = take(this.#definitions)
-    for (const seen of definitions) {
-      const definition = this.#cluster.again(places.definitions, seen)
-      if (definition === null) continue
-      tendDefinition(this.#cluster, definition)
-      if (isGoing(definition)) this.#keep(this.#definitions, places.definitions, definition)
+  #reconcileCrds(): void {
+    const crds = drain(this.#crds)
+    for (const queued of crds) {
+      const crd = this.#cluster.getLatest(resourceTypes.crds, queued)
+      if (crd === null) continue
+      reconcileCrd(this.#cluster, crd)
+      if (isTerminating(crd)) this.#requeue(this.#crds, resourceTypes.crds, crd)
     }
   }
 
-  #tendNamespaces(): void {
-    for (const seen of take(this.#namespaces)) {
-      const namespace = this.#cluster.again(places.namespaces, seen)
+  #reconcileNamespaces(): void {
+    for (const queued of drain(this.#namespaces)) {
+      const namespace = this.#cluster.getLatest(resourceTypes.namespaces, queued)
       if (namespace === null) continue
-      if (isGoing(namespace)) emptyNamespace(this.#cluster, namespace)
-      else furnish(this.#cluster, namespace)
-      if (isGoing(namespace)) this.#keep(this.#namespaces, places.namespaces, namespace)
+      if (isTerminating(namespace)) finalizeNamespace(this.#cluster, namespace)
+      else initializeNamespace(this.#cluster, namespace)
+      if (isTerminating(namespace)) this.#requeue(this.#namespaces, resourceTypes.namespaces, namespace)
     }
   }
 
   /** If the object still exists, reconciles it again after the next store change. */
-  #keep(waiting: Map<string, KubeObject>, resource: StoredResource, object: KubeObject): void {
-    const current = this.#cluster.again(resource, object)
-    if (current !== null) waiting.set(current.metadata.uid ?? '', current)
+  #requeue(queue: Map<string, KubeObject>, resource: StoredResource, object: KubeObject): void {
+    const current = this.#cluster.getLatest(resource, object)
+    if (current !== null) queue.set(current.metadata.uid ?? '', current)
   }
 
-  #tendWorkloads(): void {
-    const changed = [...this.#changed].map(uid => this.#tended.get(uid)).filter(each => each !== undefined)
-    this.#changed.clear()
-    for (const [key, tend] of workloads)
+  #reconcileWorkloads(): void {
+    const changed = [...this.#dirty].map(uid => this.#managed.get(uid)).filter(entry => entry !== undefined)
+    this.#dirty.clear()
+    for (const [key, reconcile] of reconcilers)
       for (const { resource, object } of changed) {
-        const current = keyOf(resource) === key ? this.#cluster.again(resource, object) : null
-        if (current !== null) tend(this.#cluster, current)
+        const current = keyOf(resource) === key ? this.#cluster.getLatest(resource, object) : null
+        if (current !== null) reconcile(this.#cluster, current)
       }
   }
 
-  #tendServices(): void {
-    const namespaces = [...this.#rewired]
-    this.#rewired.clear()
+  #reconcileServices(): void {
+    const namespaces = [...this.#serviceNamespaces]
+    this.#serviceNamespaces.clear()
     for (const namespace of namespaces)
-      for (const service of this.#cluster.store.collection(places.services).list(namespace))
-        tendService(this.#cluster, service)
+      for (const service of this.#cluster.store.collection(resourceTypes.services).list(namespace))
+        reconcileService(this.#cluster, service)
   }
 
-  #tendBudgets(): void {
-    const namespaces = [...this.#disturbed]
-    this.#disturbed.clear()
+  #reconcilePdbs(): void {
+    const namespaces = [...this.#pdbNamespaces]
+    this.#pdbNamespaces.clear()
     for (const namespace of namespaces)
-      for (const budget of this.#cluster.store.collection(places.budgets).list(namespace))
-        if (!isGoing(budget)) tendBudget(this.#cluster, budget)
+      for (const pdb of this.#cluster.store.collection(resourceTypes.pdbs).list(namespace))
+        if (!isTerminating(pdb)) reconcilePdb(this.#cluster, pdb)
   }
 }
 
-function take(waiting: Map<string, KubeObject>): readonly KubeObject[] {
-  const objects = [...waiting.values()]
-  waiting.clear()
+function drain(queue: Map<string, KubeObject>): readonly KubeObject[] {
+  const objects = [...queue.values()]
+  queue.clear()
   return objects
 }

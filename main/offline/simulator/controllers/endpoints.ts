@@ -1,46 +1,47 @@
 import { at, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
 import { integer, selects, text } from '../tables/index.ts'
-import { type Cluster, controlledBy, hasEnded, isGoing, places } from './cluster.ts'
+import { type Cluster, isPodFinished, isTerminating, newControllerRef, resourceTypes } from './cluster.ts'
 import { isReady } from './replicas.ts'
 
-const ofService = 'kubernetes.io/service-name'
+const serviceNameLabel = 'kubernetes.io/service-name'
 
 /** Maintains a single EndpointSlice for a Service's Pods. */
-export function tendService(cluster: Cluster, service: KubeObject): void {
+export function reconcileService(cluster: Cluster, service: KubeObject): void {
   const selector = fieldsOf(at(service, 'spec', 'selector'))
-  if (isGoing(service) || Object.keys(selector).length === 0) return
+  if (isTerminating(service) || Object.keys(selector).length === 0) return
   const { name, namespace = '' } = service.metadata
   const pods = cluster.store
-    .collection(places.pods)
+    .collection(resourceTypes.pods)
     .list(namespace)
-    .filter(pod => selects({ matchLabels: selector }, pod) && !hasEnded(pod))
+    .filter(pod => selects({ matchLabels: selector }, pod) && !isPodFinished(pod))
     .filter(pod => text(at(pod, 'status', 'podIP')) !== '')
   const [slice] = cluster.store
-    .collection(places.slices)
+    .collection(resourceTypes.slices)
     .list(namespace)
-    .filter(({ metadata }) => metadata.labels?.[ofService] === name)
-  const endpoints = pods.map(endpointOf)
-  if (slice === undefined) cluster.create(places.slices, newSlice(cluster, service, pods[0], endpoints))
-  else if (isOther(slice, endpoints)) cluster.update(places.slices, { ...slice, endpoints })
+    .filter(({ metadata }) => metadata.labels?.[serviceNameLabel] === name)
+  const endpoints = pods.map(toEndpoint)
+  if (slice === undefined)
+    cluster.create(resourceTypes.slices, newSlice(cluster, service, pods[0], endpoints))
+  else if (hasChanged(slice, endpoints)) cluster.update(resourceTypes.slices, { ...slice, endpoints })
 }
 
-function endpointOf(pod: KubeObject): object {
+function toEndpoint(pod: KubeObject): object {
   const { name, namespace, uid } = pod.metadata
   const ready = isReady(pod)
   return {
     addresses: [at(pod, 'status', 'podIP')],
-    conditions: { ready, serving: ready, terminating: isGoing(pod) },
+    conditions: { ready, serving: ready, terminating: isTerminating(pod) },
     targetRef: { kind: 'Pod', namespace, name, uid },
     nodeName: at(pod, 'spec', 'nodeName'),
   }
 }
 
 /** Whether the Pods or their readiness differ from the slice. */
-function isOther(slice: KubeObject, endpoints: readonly object[]): boolean {
-  const said = (each: unknown): string =>
-    `${text(at(each, 'targetRef', 'uid'))} ${at(each, 'conditions', 'ready') !== false}`
-  const before = listOf(slice.endpoints).map(said).sort()
-  return before.join() !== endpoints.map(said).sort().join()
+function hasChanged(slice: KubeObject, endpoints: readonly object[]): boolean {
+  const toKey = (item: unknown): string =>
+    `${text(at(item, 'targetRef', 'uid'))} ${at(item, 'conditions', 'ready') !== false}`
+  const before = listOf(slice.endpoints).map(toKey).sort()
+  return before.join() !== endpoints.map(toKey).sort().join()
 }
 
 function newSlice(
@@ -53,7 +54,7 @@ function newSlice(
   const ports = listOf(at(service, 'spec', 'ports')).map(port => ({
     name: text(at(port, 'name')),
     protocol: text(at(port, 'protocol'), 'TCP'),
-    port: numberOf(at(port, 'targetPort') ?? at(port, 'port'), pod),
+    port: resolvePort(at(port, 'targetPort') ?? at(port, 'port'), pod),
   }))
   return {
     apiVersion: 'discovery.k8s.io/v1',
@@ -63,23 +64,23 @@ function newSlice(
       labels: {
         ...labels,
         'endpointslice.kubernetes.io/managed-by': 'endpointslice-controller.k8s.io',
-        [ofService]: name,
+        [serviceNameLabel]: name,
       },
-      ownerReferences: [controlledBy(service)],
+      ownerReferences: [newControllerRef(service)],
     },
     ...{ addressType: 'IPv4', endpoints, ports },
   }
 }
 
 /** Resolves a named port against the Pod's containers. */
-function numberOf(port: unknown, pod: KubeObject | undefined): number | null {
+function resolvePort(port: unknown, pod: KubeObject | undefined): number | null {
   if (typeof port === 'number') return port
-  const ports = listOf(at(pod, 'spec', 'containers')).flatMap(each => listOf(at(each, 'ports')))
-  const found = integer(
+  const ports = listOf(at(pod, 'spec', 'containers')).flatMap(item => listOf(at(item, 'ports')))
+  const containerPort = integer(
     at(
-      ports.find(each => at(each, 'name') === port),
+      ports.find(item => at(item, 'name') === port),
       'containerPort',
     ),
   )
-  return found === 0 ? null : found
+  return containerPort === 0 ? null : containerPort
 }

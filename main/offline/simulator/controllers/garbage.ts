@@ -1,9 +1,9 @@
 import { at, fieldsOf, type KubeObject, type ManagedFieldsEntry } from '#shared/kube/index.ts'
 import { foregroundFinalizer, orphanFinalizer } from '../lifecycle/deletion.ts'
 import type { Change, StoredResource } from '../store/index.ts'
-import { type Cluster, isGoing } from './cluster.ts'
+import { type Cluster, isTerminating } from './cluster.ts'
 
-interface Place {
+interface ObjectLocation {
   readonly resource: StoredResource
   readonly namespace: string
   readonly name: string
@@ -15,7 +15,7 @@ interface Place {
  */
 export class GarbageCollector {
   readonly #cluster: Cluster
-  readonly #living = new Map<string, Place>()
+  readonly #locations = new Map<string, ObjectLocation>()
   /** Maps an owner's UID to the UIDs of its dependents. */
   readonly #dependents = new Map<string, Set<string>>()
   /** UIDs to process. */
@@ -28,8 +28,8 @@ export class GarbageCollector {
     this.#queue.clear()
   }
 
-  seen(resource: StoredResource, { type, object, previous }: Change): void {
-    if (previous !== null) this.#forget(previous)
+  onChange(resource: StoredResource, { type, object, previous }: Change): void {
+    if (previous !== null) this.#remove(previous)
     if (type !== 'DELETED') {
       this.#add(resource, object)
       return
@@ -42,7 +42,7 @@ export class GarbageCollector {
   #add(resource: StoredResource, { metadata }: KubeObject): void {
     const { uid, namespace = '', name, ownerReferences = [] } = metadata
     if (uid === undefined) return
-    this.#living.set(uid, { resource, namespace, name })
+    this.#locations.set(uid, { resource, namespace, name })
     for (const owner of ownerReferences) {
       const dependents = this.#dependents.get(owner.uid) ?? new Set()
       this.#dependents.set(owner.uid, dependents.add(uid))
@@ -50,8 +50,8 @@ export class GarbageCollector {
     if (ownerReferences.length > 0 || metadata.deletionTimestamp !== undefined) this.#queue.add(uid)
   }
 
-  #forget({ metadata: { uid = '', ownerReferences = [] } }: KubeObject): void {
-    this.#living.delete(uid)
+  #remove({ metadata: { uid = '', ownerReferences = [] } }: KubeObject): void {
+    this.#locations.delete(uid)
     for (const owner of ownerReferences) {
       const dependents = this.#dependents.get(owner.uid)
       dependents?.delete(uid)
@@ -63,49 +63,50 @@ export class GarbageCollector {
   run(): void {
     for (const uid of this.#queue) {
       this.#queue.delete(uid)
-      const found = this.#find(uid)
-      if (found !== null) this.#look(found.resource, found.object)
+      const entry = this.#find(uid)
+      if (entry !== null) this.#process(entry.resource, entry.object)
     }
   }
 
   #find(uid: string): { readonly resource: StoredResource; readonly object: KubeObject } | null {
-    const place = this.#living.get(uid)
-    if (place === undefined) return null
-    const object = this.#cluster.store.get(place.resource, place.namespace, place.name)
-    return object === null ? null : { resource: place.resource, object }
+    const location = this.#locations.get(uid)
+    if (location === undefined) return null
+    const object = this.#cluster.store.get(location.resource, location.namespace, location.name)
+    return object === null ? null : { resource: location.resource, object }
   }
 
-  #look(resource: StoredResource, object: KubeObject): void {
+  #process(resource: StoredResource, object: KubeObject): void {
     const finalizers = object.metadata.finalizers ?? []
-    if (isGoing(object) && finalizers.includes(orphanFinalizer)) this.#orphan(resource, object)
-    else if (isGoing(object) && finalizers.includes(foregroundFinalizer)) this.#waitFor(resource, object)
-    else if (!isGoing(object) && (object.metadata.ownerReferences ?? []).length > 0)
+    if (isTerminating(object) && finalizers.includes(orphanFinalizer)) this.#orphan(resource, object)
+    else if (isTerminating(object) && finalizers.includes(foregroundFinalizer))
+      this.#deleteForeground(resource, object)
+    else if (!isTerminating(object) && (object.metadata.ownerReferences ?? []).length > 0)
       this.#keepOrDelete(resource, object)
   }
 
   #dependentsOf({ metadata }: KubeObject) {
     return [...(this.#dependents.get(metadata.uid ?? '') ?? [])]
       .map(uid => this.#find(uid))
-      .filter(each => each !== null)
+      .filter(item => item !== null)
   }
 
   #orphan(resource: StoredResource, owner: KubeObject): void {
-    for (const { resource: place, object } of this.#dependentsOf(owner))
-      this.#withoutOwners(place, object, uid => uid === owner.metadata.uid)
-    this.#finish(resource, owner, orphanFinalizer)
+    for (const { resource: dependentResource, object } of this.#dependentsOf(owner))
+      this.#removeOwners(dependentResource, object, uid => uid === owner.metadata.uid)
+    this.#removeFinalizer(resource, owner, orphanFinalizer)
   }
 
   /** Deletes the dependents, then removes the owner's finalizer once none of them blocks it. */
-  #waitFor(resource: StoredResource, owner: KubeObject): void {
+  #deleteForeground(resource: StoredResource, owner: KubeObject): void {
     const dependents = this.#dependentsOf(owner)
-    for (const { resource: place, object } of dependents)
-      if (!isGoing(object)) this.#keepOrDelete(place, object)
+    for (const { resource: dependentResource, object } of dependents)
+      if (!isTerminating(object)) this.#keepOrDelete(dependentResource, object)
     const isBlocked = this.#dependentsOf(owner).some(({ object }) =>
       (object.metadata.ownerReferences ?? []).some(
-        each => each.uid === owner.metadata.uid && at(each, 'blockOwnerDeletion') === true,
+        item => item.uid === owner.metadata.uid && at(item, 'blockOwnerDeletion') === true,
       ),
     )
-    if (!isBlocked) this.#finish(resource, owner, foregroundFinalizer)
+    if (!isBlocked) this.#removeFinalizer(resource, owner, foregroundFinalizer)
   }
 
   #keepOrDelete(resource: StoredResource, object: KubeObject): void {
@@ -114,12 +115,12 @@ export class GarbageCollector {
       state: this.#stateOf(uid),
     }))
     if (states.some(({ state }) => state === 'solid')) {
-      const gone = new Set(states.filter(({ state }) => state !== 'solid').map(({ uid }) => uid))
-      if (gone.size > 0) this.#withoutOwners(resource, object, uid => gone.has(uid))
+      const staleUids = new Set(states.filter(({ state }) => state !== 'solid').map(({ uid }) => uid))
+      if (staleUids.size > 0) this.#removeOwners(resource, object, uid => staleUids.has(uid))
       return
     }
-    const isWaitedFor = states.some(({ state }) => state === 'waiting')
-    const isForeground = isWaitedFor && this.#dependentsOf(object).length > 0
+    const hasWaitingOwner = states.some(({ state }) => state === 'waiting')
+    const isForeground = hasWaitingOwner && this.#dependentsOf(object).length > 0
     const finalizers = object.metadata.finalizers ?? []
     const policy = finalizers.includes(orphanFinalizer)
       ? 'Orphan'
@@ -133,37 +134,41 @@ export class GarbageCollector {
     const owner = this.#find(uid)
     if (owner === null) return 'gone'
     const isWaiting =
-      isGoing(owner.object) && (owner.object.metadata.finalizers ?? []).includes(foregroundFinalizer)
+      isTerminating(owner.object) && (owner.object.metadata.finalizers ?? []).includes(foregroundFinalizer)
     return isWaiting ? 'waiting' : 'solid'
   }
 
-  #withoutOwners(resource: StoredResource, object: KubeObject, isGone: (uid: string) => boolean): void {
+  #removeOwners(resource: StoredResource, object: KubeObject, shouldRemove: (uid: string) => boolean): void {
     const { ownerReferences = [], ...metadata } = object.metadata
-    const kept = ownerReferences.filter(({ uid }) => !isGone(uid))
-    const owners = kept.length === 0 ? {} : { ownerReferences: kept }
-    const managedFields = metadata.managedFields?.map(entry => withoutReferences(entry, isGone))
+    const remaining = ownerReferences.filter(({ uid }) => !shouldRemove(uid))
+    const owners = remaining.length === 0 ? {} : { ownerReferences: remaining }
+    const managedFields = metadata.managedFields?.map(entry => withoutReferences(entry, shouldRemove))
     const managers = managedFields === undefined ? {} : { managedFields }
     this.#cluster.update(resource, { ...object, metadata: { ...metadata, ...managers, ...owners } })
   }
 
-  #finish(resource: StoredResource, object: KubeObject, finalizer: string): void {
-    const now = this.#cluster.again(resource, object)
-    if (now !== null) this.#cluster.update(resource, withoutFinalizer(now, finalizer))
+  #removeFinalizer(resource: StoredResource, object: KubeObject, finalizer: string): void {
+    const latest = this.#cluster.getLatest(resource, object)
+    if (latest !== null) this.#cluster.update(resource, withoutFinalizer(latest, finalizer))
   }
 }
 
 /** Removes the matching owner references from a managedFields entry. */
-function withoutReferences(entry: ManagedFieldsEntry, isGone: (uid: string) => boolean): ManagedFieldsEntry {
+function withoutReferences(
+  entry: ManagedFieldsEntry,
+  shouldRemove: (uid: string) => boolean,
+): ManagedFieldsEntry {
   const fields = fieldsOf(entry.fieldsV1)
   const { 'f:ownerReferences': references, ...others } = fieldsOf(fields['f:metadata'])
   if (references === undefined) return entry
-  const isKept = (key: string): boolean => {
+  const shouldKeep = (key: string): boolean => {
     const [, uid] = /^k:\{"uid":"([^"]*)"\}$/.exec(key) ?? []
-    return uid === undefined ? key !== '.' : !isGone(uid)
+    return uid === undefined ? key !== '.' : !shouldRemove(uid)
   }
-  const kept = Object.entries(fieldsOf(references)).filter(([key]) => isKept(key))
-  const left = kept.length === 0 ? {} : { 'f:ownerReferences': Object.fromEntries([['.', {}], ...kept]) }
-  const metadata = { ...others, ...left }
+  const remaining = Object.entries(fieldsOf(references)).filter(([key]) => shouldKeep(key))
+  const ownerFields =
+    remaining.length === 0 ? {} : { 'f:ownerReferences': Object.fromEntries([['.', {}], ...remaining]) }
+  const metadata = { ...others, ...ownerFields }
   const { 'f:metadata': _before, ...rest } = fields
   const isEmpty = Object.keys(metadata).length === 0
   return { ...entry, fieldsV1: isEmpty ? rest : { ...rest, 'f:metadata': metadata } }
@@ -171,6 +176,9 @@ function withoutReferences(entry: ManagedFieldsEntry, isGone: (uid: string) => b
 
 export function withoutFinalizer(object: KubeObject, finalizer: string): KubeObject {
   const { finalizers = [], ...metadata } = object.metadata
-  const kept = finalizers.filter(each => each !== finalizer)
-  return { ...object, metadata: { ...metadata, ...(kept.length === 0 ? {} : { finalizers: kept }) } }
+  const remaining = finalizers.filter(item => item !== finalizer)
+  return {
+    ...object,
+    metadata: { ...metadata, ...(remaining.length === 0 ? {} : { finalizers: remaining }) },
+  }
 }

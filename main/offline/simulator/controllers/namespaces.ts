@@ -1,17 +1,17 @@
 import { at, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
 import type { StoredResource } from '../store/index.ts'
-import { type Cluster, isGoing, places } from './cluster.ts'
+import { type Cluster, isTerminating, resourceTypes } from './cluster.ts'
 
 /** Creates the default ServiceAccount and root CA ConfigMap in a new namespace. */
-export function furnish(cluster: Cluster, { metadata: { name: namespace } }: KubeObject): void {
-  if (cluster.store.get(places.accounts, namespace, 'default') === null)
-    cluster.create(places.accounts, {
+export function initializeNamespace(cluster: Cluster, { metadata: { name: namespace } }: KubeObject): void {
+  if (cluster.store.get(resourceTypes.accounts, namespace, 'default') === null)
+    cluster.create(resourceTypes.accounts, {
       apiVersion: 'v1',
       kind: 'ServiceAccount',
       metadata: { name: 'default', namespace },
     })
-  if (cluster.store.get(places.configMaps, namespace, 'kube-root-ca.crt') === null)
-    cluster.create(places.configMaps, {
+  if (cluster.store.get(resourceTypes.configMaps, namespace, 'kube-root-ca.crt') === null)
+    cluster.create(resourceTypes.configMaps, {
       apiVersion: 'v1',
       kind: 'ConfigMap',
       metadata: { name: 'kube-root-ca.crt', namespace },
@@ -19,7 +19,7 @@ export function furnish(cluster: Cluster, { metadata: { name: namespace } }: Kub
     })
 }
 
-interface Left {
+interface NamespaceItem {
   readonly resource: StoredResource
   readonly object: KubeObject
 }
@@ -28,32 +28,35 @@ interface Left {
  * Deletes a terminating namespace's contents and reports what remains in its conditions. Removes the
  * finalizer once it is empty. Source: kubernetes/pkg/controller/namespace/deletion.
  */
-export function emptyNamespace(cluster: Cluster, namespace: KubeObject): void {
-  for (const { resource, object } of contentOf(cluster, namespace))
-    if (!isGoing(object)) cluster.delete(resource, object, { propagationPolicy: 'Background' })
-  const left = contentOf(cluster, namespace)
-  const current = cluster.again(places.namespaces, namespace)
+export function finalizeNamespace(cluster: Cluster, namespace: KubeObject): void {
+  for (const { resource, object } of listContents(cluster, namespace))
+    if (!isTerminating(object)) cluster.delete(resource, object, { propagationPolicy: 'Background' })
+  const contents = listContents(cluster, namespace)
+  const current = cluster.getLatest(resourceTypes.namespaces, namespace)
   if (current === null) return
-  if (left.length > 0) {
-    const status = { ...fieldsOf(current.status), conditions: conditionsOf(current, left, cluster.stamp) }
-    cluster.update(places.namespaces, { ...current, status })
+  if (contents.length > 0) {
+    const status = {
+      ...fieldsOf(current.status),
+      conditions: buildConditions(current, contents, cluster.timestamp),
+    }
+    cluster.update(resourceTypes.namespaces, { ...current, status })
     return
   }
-  const finalizers = listOf(at(current, 'spec', 'finalizers')).filter(each => each !== 'kubernetes')
+  const finalizers = listOf(at(current, 'spec', 'finalizers')).filter(item => item !== 'kubernetes')
   const { finalizers: _before, ...spec } = fieldsOf(current.spec)
-  cluster.update(places.namespaces, {
+  cluster.update(resourceTypes.namespaces, {
     ...current,
     spec: { ...spec, ...(finalizers.length === 0 ? {} : { finalizers }) },
   })
 }
 
 /** These groups are derived from other objects and disappear with them. */
-const derived = new Set(['metrics.k8s.io'])
+const derivedGroups = new Set(['metrics.k8s.io'])
 
-function contentOf({ store }: Cluster, { metadata }: KubeObject): readonly Left[] {
+function listContents({ store }: Cluster, { metadata }: KubeObject): readonly NamespaceItem[] {
   return store
     .resources()
-    .filter(({ group }) => !derived.has(group))
+    .filter(({ group }) => !derivedGroups.has(group))
     .flatMap(resource =>
       store
         .collection(resource)
@@ -62,17 +65,25 @@ function contentOf({ store }: Cluster, { metadata }: KubeObject): readonly Left[
     )
 }
 
-function conditionsOf(namespace: KubeObject, left: readonly Left[], now: string): readonly object[] {
+function buildConditions(
+  namespace: KubeObject,
+  contents: readonly NamespaceItem[],
+  now: string,
+): readonly object[] {
   const before = listOf(at(namespace, 'status', 'conditions'))
-  const condition = (type: string, holds: boolean, reason: string, message: string): object => {
-    const status = holds ? 'True' : 'False'
-    const known = before.find(each => at(each, 'type') === type && at(each, 'status') === status)
-    return { type, status, lastTransitionTime: at(known, 'lastTransitionTime') ?? now, reason, message }
+  const condition = (type: string, isTrue: boolean, reason: string, message: string): object => {
+    const status = isTrue ? 'True' : 'False'
+    const existing = before.find(item => at(item, 'type') === type && at(item, 'status') === status)
+    return { type, status, lastTransitionTime: at(existing, 'lastTransitionTime') ?? now, reason, message }
   }
-  const remaining = counted(left.map(({ resource }) => nameOf(resource)))
-  const finalizers = counted(left.flatMap(({ object }) => object.metadata.finalizers ?? []))
-  const some = remaining.map(([name, count]) => `${name} has ${count} resource instances`).join(', ')
-  const held = finalizers.map(([name, count]) => `${name} in ${count} resource instances`).join(', ')
+  const remaining = countByName(contents.map(({ resource }) => nameOf(resource)))
+  const finalizers = countByName(contents.flatMap(({ object }) => object.metadata.finalizers ?? []))
+  const resourceSummary = remaining
+    .map(([name, count]) => `${name} has ${count} resource instances`)
+    .join(', ')
+  const finalizerSummary = finalizers
+    .map(([name, count]) => `${name} in ${count} resource instances`)
+    .join(', ')
   return [
     condition(
       'NamespaceDeletionDiscoveryFailure',
@@ -96,14 +107,14 @@ function conditionsOf(namespace: KubeObject, left: readonly Left[], now: string)
       'NamespaceContentRemaining',
       true,
       'SomeResourcesRemain',
-      `Some resources are remaining: ${some}`,
+      `Some resources are remaining: ${resourceSummary}`,
     ),
     finalizers.length > 0
       ? condition(
           'NamespaceFinalizersRemaining',
           true,
           'SomeFinalizersRemain',
-          `Some content in the namespace has finalizers remaining: ${held}`,
+          `Some content in the namespace has finalizers remaining: ${finalizerSummary}`,
         )
       : condition(
           'NamespaceFinalizersRemaining',
@@ -116,7 +127,7 @@ function conditionsOf(namespace: KubeObject, left: readonly Left[], now: string)
 
 const nameOf = ({ group, resource }: StoredResource): string => `${resource}.${group}`
 
-function counted(names: readonly string[]): readonly (readonly [string, number])[] {
+function countByName(names: readonly string[]): readonly (readonly [string, number])[] {
   const counts = new Map<string, number>()
   for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1)
   return [...counts].sort(([a], [b]) => (a < b ? -1 : 1))

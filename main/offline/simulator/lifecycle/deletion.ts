@@ -13,101 +13,98 @@ export interface Deletion {
 
 export const orphanFinalizer = 'orphan'
 export const foregroundFinalizer = 'foregroundDeletion'
-export const definitionFinalizer = 'customresourcecleanup.apiextensions.k8s.io'
+export const crdFinalizer = 'customresourcecleanup.apiextensions.k8s.io'
 
-const is = (resource: StoredResource, group: string, plural: string): boolean =>
+const isResource = (resource: StoredResource, group: string, plural: string): boolean =>
   resource.group === group && resource.resource === plural
 
 /**
  * Source: apiserver, pkg/registry/rest/delete.go and pkg/registry/generic/registry/store.go.
  * @param now milliseconds since the epoch
  */
-export function deletionOf(
+export function applyDeletion(
   object: JsonObject,
   resource: StoredResource,
   options: JsonObject,
   now: number,
 ): Deletion {
-  if (is(resource, '', 'namespaces')) return namespaceDeletion(object, now)
+  if (isResource(resource, '', 'namespaces')) return namespaceDeletion(object, now)
   const metadata = fieldsOf(object.metadata) as JsonObject
-  const isDefinition = is(resource, 'apiextensions.k8s.io', 'customresourcedefinitions')
+  const isCrd = isResource(resource, 'apiextensions.k8s.io', 'customresourcedefinitions')
   const finalizers = [
-    ...new Set([
-      ...finalizersOf(metadata, resource, options),
-      ...(isDefinition ? [definitionFinalizer] : []),
-    ]),
+    ...new Set([...computeFinalizers(metadata, resource, options), ...(isCrd ? [crdFinalizer] : [])]),
   ]
-  const grace = is(resource, '', 'pods') ? graceOf(object, options) : 0
+  const grace = isResource(resource, '', 'pods') ? getGraceSeconds(object, options) : 0
   // A CRD gets only a deletionTimestamp.
-  const marked = isDefinition
-    ? { ...metadata, deletionTimestamp: metadata.deletionTimestamp ?? stampOf(now) }
-    : markedMetadata(metadata, grace, now)
+  const marked = isCrd
+    ? { ...metadata, deletionTimestamp: metadata.deletionTimestamp ?? formatTimestamp(now) }
+    : markDeleted(metadata, grace, now)
   const { finalizers: _before, ...rest } = marked
   const deleted = {
     ...object,
     metadata: { ...rest, ...(finalizers.length === 0 ? {} : { finalizers }) },
   }
   return {
-    object: isDefinition ? terminatingDefinition(deleted, now) : deleted,
+    object: isCrd ? withTerminatingCondition(deleted, now) : deleted,
     isRemoved:
       finalizers.length === 0 && Number((marked as JsonObject).deletionGracePeriodSeconds ?? 0) === 0,
   }
 }
 
 /** The end of the year 9999, the latest time that RFC 3339 can represent. */
-const latest = 253_402_300_799_000
+const maxTimestampMs = 253_402_300_799_000
 
-export const stampOf = (at: number): string =>
-  new Date(Math.min(at, latest)).toISOString().replace(/\.\d+Z$/, 'Z')
+export const formatTimestamp = (at: number): string =>
+  new Date(Math.min(at, maxTimestampMs)).toISOString().replace(/\.\d+Z$/, 'Z')
 
 /** A repeated delete can only shorten the grace period. */
-function markedMetadata(metadata: JsonObject, grace: number, now: number): JsonObject {
+function markDeleted(metadata: JsonObject, grace: number, now: number): JsonObject {
   const before = text(metadata.deletionTimestamp)
   if (before !== '') {
-    const was = Number(metadata.deletionGracePeriodSeconds ?? 0)
-    if (grace >= was) return metadata
-    const deletionTimestamp = stampOf(Date.parse(before) - (was - grace) * 1000)
+    const previousGrace = Number(metadata.deletionGracePeriodSeconds ?? 0)
+    if (grace >= previousGrace) return metadata
+    const deletionTimestamp = formatTimestamp(Date.parse(before) - (previousGrace - grace) * 1000)
     return { ...metadata, deletionTimestamp, deletionGracePeriodSeconds: grace }
   }
   const { generation } = metadata
   return {
     ...metadata,
     ...(typeof generation === 'number' && generation > 0 ? { generation: generation + 1 } : {}),
-    deletionTimestamp: stampOf(now + grace * 1000),
+    deletionTimestamp: formatTimestamp(now + grace * 1000),
     deletionGracePeriodSeconds: grace,
   }
 }
 
 /** Returns 0 for unscheduled or finished Pods. Source: kubernetes/pkg/registry/core/pod/strategy.go. */
-function graceOf(pod: JsonObject, { gracePeriodSeconds }: JsonObject): number {
+function getGraceSeconds(pod: JsonObject, { gracePeriodSeconds }: JsonObject): number {
   const isScheduled = (at(pod, 'spec', 'nodeName') ?? '') !== ''
   const hasEnded = ['Failed', 'Succeeded'].includes(String(at(pod, 'status', 'phase')))
   if (!isScheduled || hasEnded) return 0
-  const own = Number(at(pod, 'spec', 'terminationGracePeriodSeconds') ?? 30)
-  const asked = typeof gracePeriodSeconds === 'number' ? gracePeriodSeconds : own
+  const defaultSeconds = Number(at(pod, 'spec', 'terminationGracePeriodSeconds') ?? 30)
+  const seconds = typeof gracePeriodSeconds === 'number' ? gracePeriodSeconds : defaultSeconds
   // Negative values are treated as one second.
-  return asked < 0 ? 1 : asked
+  return seconds < 0 ? 1 : seconds
 }
 
 /** For backward compatibility, Jobs and ReplicationControllers orphan their Pods by default. */
-const orphaning = new Set(['batch/jobs', '/replicationcontrollers'])
+const orphanByDefault = new Set(['batch/jobs', '/replicationcontrollers'])
 
-function finalizersOf(
+function computeFinalizers(
   metadata: JsonObject,
   { group, resource }: StoredResource,
   options: JsonObject,
 ): string[] {
-  const before = listOf(metadata.finalizers).map(each => text(each))
+  const before = listOf(metadata.finalizers).map(item => text(item))
   const policy = text(options.propagationPolicy)
   const orphan = options.orphanDependents
-  const isSaid = policy !== '' || typeof orphan === 'boolean'
-  const isOrphaning = isSaid
+  const isExplicit = policy !== '' || typeof orphan === 'boolean'
+  const isOrphaning = isExplicit
     ? policy === 'Orphan' || orphan === true
     : before.includes(orphanFinalizer) ||
-      (!before.includes(foregroundFinalizer) && orphaning.has(`${group}/${resource}`))
-  const isForeground = isSaid ? policy === 'Foreground' : before.includes(foregroundFinalizer)
+      (!before.includes(foregroundFinalizer) && orphanByDefault.has(`${group}/${resource}`))
+  const isForeground = isExplicit ? policy === 'Foreground' : before.includes(foregroundFinalizer)
   return [
-    ...before.filter(each => each !== orphanFinalizer && each !== foregroundFinalizer),
+    ...before.filter(item => item !== orphanFinalizer && item !== foregroundFinalizer),
     ...(isOrphaning ? [orphanFinalizer] : []),
     ...(isForeground ? [foregroundFinalizer] : []),
   ]
@@ -116,52 +113,52 @@ function finalizersOf(
 /** A namespace enters the Terminating phase and is removed only after its finalizers are cleared. */
 function namespaceDeletion(object: JsonObject, now: number): Deletion {
   const metadata = fieldsOf(object.metadata) as JsonObject
-  const isHeld = [object.metadata, object.spec].some(part => listOf(at(part, 'finalizers')).length > 0)
-  if (text(metadata.deletionTimestamp) !== '') return { object, isRemoved: !isHeld }
+  const hasFinalizers = [object.metadata, object.spec].some(part => listOf(at(part, 'finalizers')).length > 0)
+  if (text(metadata.deletionTimestamp) !== '') return { object, isRemoved: !hasFinalizers }
   const deleted: JsonObject = {
     ...object,
-    metadata: { ...metadata, deletionTimestamp: stampOf(now) },
+    metadata: { ...metadata, deletionTimestamp: formatTimestamp(now) },
     status: { ...(fieldsOf(object.status) as JsonObject), phase: 'Terminating' },
   }
   return { object: deleted, isRemoved: false }
 }
 
-function terminatingDefinition(object: JsonObject, now: number): JsonObject {
+function withTerminatingCondition(object: JsonObject, now: number): JsonObject {
   const status = fieldsOf(object.status) as JsonObject
   const condition = {
     type: 'Terminating',
     status: 'True',
-    lastTransitionTime: stampOf(now),
+    lastTransitionTime: formatTimestamp(now),
     reason: 'InstanceDeletionPending',
     message: 'CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon',
   }
-  const others = listOf(status.conditions).filter(each => at(each, 'type') !== 'Terminating') as Json[]
+  const others = listOf(status.conditions).filter(item => at(item, 'type') !== 'Terminating') as Json[]
   return { ...object, status: { ...status, conditions: [...others, condition] } }
 }
 
 /** Whether a terminating object has no finalizers or grace period left. */
-export function isOver(object: JsonObject, resource: StoredResource): boolean {
+export function isDeletionComplete(object: JsonObject, resource: StoredResource): boolean {
   const { metadata, spec } = object
   if (text(at(metadata, 'deletionTimestamp')) === '' || listOf(at(metadata, 'finalizers')).length > 0)
     return false
-  if (is(resource, '', 'namespaces')) return listOf(at(spec, 'finalizers')).length === 0
+  if (isResource(resource, '', 'namespaces')) return listOf(at(spec, 'finalizers')).length === 0
   return Number(at(metadata, 'deletionGracePeriodSeconds') ?? 0) === 0
 }
 
 /** Resources whose DELETE returns the object (`ReturnDeletedObject` in kubernetes/pkg/registry). */
-const returned = new Set([
+const returnsDeletedObject = new Set([
   ...['pods', 'services', 'persistentvolumeclaims', 'persistentvolumes', 'resourcequotas', 'serviceaccounts'],
   ...['podtemplates', 'replicationcontrollers'],
 ])
 
 /** Returns the object if it still exists or its kind returns deleted objects, and a Status otherwise. */
-export function deletionAnswer(
+export function deletionResponse(
   before: JsonObject,
   { object, isRemoved }: Deletion,
   { group, resource }: StoredResource,
 ): object {
   if (!isRemoved || (group === '' && resource === 'pods')) return object
-  if (group === '' && returned.has(resource)) return before
+  if (group === '' && returnsDeletedObject.has(resource)) return before
   const metadata = fieldsOf(object.metadata) as JsonObject
   const details = {
     name: metadata.name,

@@ -61,16 +61,16 @@ function withoutDescriptions(value, isFieldMap = false) {
   if (value === null || typeof value !== 'object') return value
   return Object.fromEntries(
     Object.entries(value)
-      .filter(([key, held]) => isFieldMap || key !== 'description' || typeof held !== 'string')
-      .map(([key, held]) => [key, withoutDescriptions(held, key === 'properties' || key === 'schemas')]),
+      .filter(([key, child]) => isFieldMap || key !== 'description' || typeof child !== 'string')
+      .map(([key, child]) => [key, withoutDescriptions(child, key === 'properties' || key === 'schemas')]),
   )
 }
 
-const discoveryForm = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
-const tableForm = 'application/json;as=Table;v=v1;g=meta.k8s.io'
+const discoveryAccept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
+const tableAccept = 'application/json;as=Table;v=v1;g=meta.k8s.io'
 
-const core = await get('/api', discoveryForm)
-const named = await get('/apis', discoveryForm)
+const core = await get('/api', discoveryAccept)
+const named = await get('/apis', discoveryAccept)
 const groups = [...core.items, ...named.items]
   .filter(group => (group.metadata.name ?? '') in served)
   .map(group => ({
@@ -85,7 +85,7 @@ for (const group of groups) {
     const root = name === '' ? `/api/${version.version}` : `/apis/${name}/${version.version}`
     for (const resource of version.resources) {
       if (!resource.verbs.includes('list')) continue
-      const table = await get(`${root}/${resource.resource}?limit=1`, tableForm)
+      const table = await get(`${root}/${resource.resource}?limit=1`, tableAccept)
       columns[`${name}/${version.version}/${resource.resource}`] = table.columnDefinitions
     }
   }

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http'
-import { deepest } from '#shared/apiserver/go/index.ts'
+import { maxJsonDepth } from '#shared/apiserver/go/index.ts'
 import { badRequest, StatusError } from './status.ts'
 
 /** The real API server's request size limit, in bytes. */
@@ -19,40 +19,40 @@ export function readBody(request: IncomingMessage, limit = bodyLimit): Promise<s
     // Read an oversized body to the end, so that the client is ready to receive the error.
     request.on('end', () => {
       if (length <= limit) resolve(Buffer.concat(chunks).toString('utf8'))
-      else reject(tooLong(limit))
+      else reject(tooLargeError(limit))
     })
   })
 }
 
-const tooLong = (limit: number): StatusError =>
+const tooLargeError = (limit: number): StatusError =>
   new StatusError(413, 'RequestEntityTooLarge', `Request entity too large: limit is ${limit}`)
 
 /** @throws StatusError 400 for invalid or deeply nested JSON */
-export function parseJson(text: string, what: string): unknown {
+export function parseJson(text: string, errorPrefix: string): unknown {
   let value: unknown
   try {
     value = JSON.parse(text)
   } catch (error) {
-    if (error instanceof SyntaxError) throw badRequest(`${what}: ${error.message}`)
+    if (error instanceof SyntaxError) throw badRequest(`${errorPrefix}: ${error.message}`)
     throw error
   }
-  if (isTooDeep(value)) throw badRequest(`${what}: json: exceeded max depth`)
+  if (isTooDeep(value)) throw badRequest(`${errorPrefix}: json: exceeded max depth`)
   return value
 }
 
 function isTooDeep(value: unknown): boolean {
-  const open: { readonly value: unknown; readonly depth: number }[] = [{ value, depth: 0 }]
-  for (let next = open.pop(); next !== undefined; next = open.pop()) {
+  const stack: { readonly value: unknown; readonly depth: number }[] = [{ value, depth: 0 }]
+  for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
     if (typeof next.value !== 'object' || next.value === null) continue
-    if (next.depth >= deepest) return true
-    for (const child of Object.values(next.value)) open.push({ value: child, depth: next.depth + 1 })
+    if (next.depth >= maxJsonDepth) return true
+    for (const child of Object.values(next.value)) stack.push({ value: child, depth: next.depth + 1 })
   }
   return false
 }
 
 /** The media type of a body, without its parameters. */
-export function mediaType(request: IncomingMessage, otherwise = ''): string {
-  const [type = ''] = (request.headers['content-type'] ?? otherwise).split(';')
+export function mediaType(request: IncomingMessage, fallback = ''): string {
+  const [type = ''] = (request.headers['content-type'] ?? fallback).split(';')
   return type.trim().toLowerCase()
 }
 

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { ask, askJson, tableForm } from './testClient.ts'
-import { type List, serverForEachTest } from './underTest.ts'
+import { getJson, sendRequest, tableMediaType } from './testClient.ts'
+import { type List, setUpTestServer } from './underTest.ts'
 
-const definitions = { group: 'apiextensions.k8s.io', resource: 'customresourcedefinitions' }
+const crds = { group: 'apiextensions.k8s.io', resource: 'customresourcedefinitions' }
 
-const test = serverForEachTest()
+const fixture = setUpTestServer()
 
-const definition: KubeObject = {
+const crd: KubeObject = {
   apiVersion: 'apiextensions.k8s.io/v1',
   kind: 'CustomResourceDefinition',
   metadata: { name: 'things.example.org' },
@@ -35,10 +35,10 @@ const definition: KubeObject = {
 
 describe('custom resources', () => {
   it('are served, discovered and printed while their CRD exists', async () => {
-    const discoveryForm = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
-    const before = await ask(test.socket, '/apis', { headers: { accept: discoveryForm } })
-    test.store.put(definitions, definition)
-    test.store.put(
+    const discoveryMediaType = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
+    const before = await sendRequest(fixture.socket, '/apis', { headers: { accept: discoveryMediaType } })
+    fixture.store.put(crds, crd)
+    fixture.store.put(
       { group: 'example.org', resource: 'things' },
       {
         apiVersion: 'example.org/v1',
@@ -47,8 +47,8 @@ describe('custom resources', () => {
         spec: { size: 3 },
       },
     )
-    const after = await ask(test.socket, '/apis', {
-      headers: { accept: discoveryForm, 'if-none-match': String(before.headers.etag) },
+    const after = await sendRequest(fixture.socket, '/apis', {
+      headers: { accept: discoveryMediaType, 'if-none-match': String(before.headers.etag) },
     })
     expect([after.status, after.headers.etag === before.headers.etag]).toEqual([200, false])
     const group = (
@@ -60,17 +60,19 @@ describe('custom resources', () => {
       }
     ).items.find(({ metadata }) => metadata.name === 'example.org')
     expect(group?.versions.map(({ version }) => version)).toEqual(['v1', 'v1alpha1'])
-    const table = await askJson<{
+    const table = await getJson<{
       readonly columnDefinitions: readonly { readonly name: string }[]
       readonly rows: readonly { readonly cells: readonly unknown[] }[]
-    }>(test.socket, '/apis/example.org/v1/things', { accept: tableForm })
+    }>(fixture.socket, '/apis/example.org/v1/things', { accept: tableMediaType })
     expect(table.columnDefinitions.map(({ name }) => name)).toEqual(['Name', 'Size', 'State'])
     expect(table.rows[0]?.cells).toEqual(['t', 3, null])
-    expect((await askJson<List>(test.socket, '/apis/example.org/v1alpha1/things')).items[0]).toMatchObject({
-      apiVersion: 'example.org/v1alpha1',
-      kind: 'Thing',
-    })
-    expect(await askJson(test.socket, '/openapi/v3/apis/example.org/v1')).toMatchObject({
+    expect((await getJson<List>(fixture.socket, '/apis/example.org/v1alpha1/things')).items[0]).toMatchObject(
+      {
+        apiVersion: 'example.org/v1alpha1',
+        kind: 'Thing',
+      },
+    )
+    expect(await getJson(fixture.socket, '/openapi/v3/apis/example.org/v1')).toMatchObject({
       components: {
         schemas: {
           'org.example.v1.Thing': {
@@ -79,8 +81,8 @@ describe('custom resources', () => {
         },
       },
     })
-    test.store.remove(definitions, '', 'things.example.org')
-    expect((await ask(test.socket, '/apis/example.org/v1/things')).status).toBe(404)
+    fixture.store.remove(crds, '', 'things.example.org')
+    expect((await sendRequest(fixture.socket, '/apis/example.org/v1/things')).status).toBe(404)
   })
 })
 
@@ -90,30 +92,32 @@ describe('discovery and OpenAPI', () => {
       ['/apis', 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'],
       ['/openapi/v3/apis/apps/v1', 'application/json'],
     ] as const) {
-      const first = await ask(test.socket, path, { headers: { accept } })
-      const again = await ask(test.socket, path, {
+      const first = await sendRequest(fixture.socket, path, { headers: { accept } })
+      const second = await sendRequest(fixture.socket, path, {
         headers: { accept, 'if-none-match': String(first.headers.etag) },
       })
-      expect([first.status, again.status, again.text]).toEqual([200, 304, ''])
+      expect([first.status, second.status, second.text]).toEqual([200, 304, ''])
     }
   })
 
   it('serve a gzipped document without descriptions for every group-version', async () => {
-    const { paths } = await askJson<{
+    const { paths } = await getJson<{
       readonly paths: Readonly<Record<string, { readonly serverRelativeURL: string }>>
-    }>(test.socket, '/openapi/v3')
+    }>(fixture.socket, '/openapi/v3')
     expect(Object.keys(paths)).toContain('apis/admissionregistration.k8s.io/v1')
     for (const { serverRelativeURL } of Object.values(paths)) {
-      const answer = await ask(test.socket, serverRelativeURL, { headers: { 'accept-encoding': 'gzip' } })
-      expect([answer.status, answer.headers['content-encoding']]).toEqual([200, 'gzip'])
+      const response = await sendRequest(fixture.socket, serverRelativeURL, {
+        headers: { 'accept-encoding': 'gzip' },
+      })
+      expect([response.status, response.headers['content-encoding']]).toEqual([200, 'gzip'])
     }
-    const { text } = await ask(test.socket, '/openapi/v3/api/v1')
+    const { text } = await sendRequest(fixture.socket, '/openapi/v3/api/v1')
     expect(text).toContain('"io.k8s.api.core.v1.Pod"')
     expect(text).not.toMatch(/"description":"/)
   })
 
   it('report the version of the bundled schemas', async () => {
-    expect(await askJson(test.socket, '/version')).toMatchObject({
+    expect(await getJson(fixture.socket, '/version')).toMatchObject({
       gitVersion: expect.stringMatching(/^v1\.36\.\d+-snapshot$/),
     })
   })

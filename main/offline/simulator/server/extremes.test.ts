@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { apps, shop, writableCluster } from '#test/support/simulatorWrites.ts'
+import { apps, setUpWritableCluster, shop } from '#test/support/simulatorWrites.ts'
 
-const cluster = writableCluster()
+const cluster = setUpWritableCluster()
 const labels = { app: 'many', team: 'many' }
-const huge = 2_000_000_000
+const hugeReplicaCount = 2_000_000_000
 
 it('accepts huge grace periods and token lifetimes', async () => {
   const pods = cluster.store
@@ -26,12 +26,12 @@ it('accepts huge grace periods and token lifetimes', async () => {
 it.each(['replicasets', 'statefulsets'])(
   'caps the number of Pods for %s',
   async resource => {
-    const made = await cluster.send('POST', `${apps}/shop/${resource}`, {
+    const created = await cluster.send('POST', `${apps}/shop/${resource}`, {
       apiVersion: 'apps/v1',
       kind: resource === 'replicasets' ? 'ReplicaSet' : 'StatefulSet',
       metadata: { name: resource, labels: { team: 'many' } },
       spec: {
-        replicas: huge,
+        replicas: hugeReplicaCount,
         ...(resource === 'statefulsets' ? { serviceName: 'many', podManagementPolicy: 'Parallel' } : {}),
         selector: { matchLabels: { ...labels, of: resource } },
         template: {
@@ -40,7 +40,7 @@ it.each(['replicasets', 'statefulsets'])(
         },
       },
     })
-    expect(made.status, JSON.stringify(made.body)).toBe(201)
+    expect(created.status, JSON.stringify(created.body)).toBe(201)
     const count = () =>
       cluster.store
         .collection({ group: '', resource: 'pods' })

@@ -4,7 +4,7 @@ import { type Cell, type ColumnDefinition, rowConditions } from '../tables/index
 import { StatusError } from './status.ts'
 
 /** The response format: full objects, metadata only, or Table rows. */
-export type Form =
+export type ResponseFormat =
   | { readonly kind: 'object' }
   | { readonly kind: 'metadata' }
   | { readonly kind: 'table'; readonly include: 'None' | 'Metadata' | 'Object' }
@@ -16,7 +16,7 @@ interface MediaType {
 
 export function parseAccept(header: string | undefined): readonly MediaType[] {
   return (header === undefined || header.trim() === '' ? '*/*' : header).split(',').map(part => {
-    const [type = '', ...parameters] = part.split(';').map(word => word.trim())
+    const [type = '', ...parameters] = part.split(';').map(token => token.trim())
     return {
       type: type.toLowerCase(),
       parameters: new Map(
@@ -38,11 +38,11 @@ const jsonTypes = new Set(['application/json', 'application/*', '*/*'])
  * watches and single objects use `as=PartialObjectMetadata`.
  * @throws StatusError 406 if none is supported, or 400 for an invalid `includeObject`
  */
-export function negotiateForm(
+export function negotiateFormat(
   accept: string | undefined,
   includeObject: string | null,
   isList: boolean,
-): Form {
+): ResponseFormat {
   for (const { type, parameters } of parseAccept(accept)) {
     if (!jsonTypes.has(type)) continue
     const as = parameters.get('as')
@@ -77,7 +77,7 @@ function readInclude(value: string | null): 'None' | 'Metadata' | 'Object' {
   }
 }
 
-const partial = (object: KubeObject): object => ({
+const toPartialMetadata = (object: KubeObject): object => ({
   kind: 'PartialObjectMetadata',
   apiVersion: 'meta.k8s.io/v1',
   metadata: object.metadata,
@@ -88,8 +88,8 @@ interface TableRow {
   readonly object: object | null
 }
 
-function rowOf(
-  form: Extract<Form, { kind: 'table' }>,
+function toTableRow(
+  format: Extract<ResponseFormat, { kind: 'table' }>,
   resource: ServedResource,
   object: KubeObject,
   now: number,
@@ -98,42 +98,48 @@ function rowOf(
   return {
     cells: resource.print(object, now),
     ...(conditions === undefined ? {} : { conditions }),
-    object: form.include === 'None' ? null : form.include === 'Metadata' ? partial(object) : object,
+    object:
+      format.include === 'None' ? null : format.include === 'Metadata' ? toPartialMetadata(object) : object,
   }
 }
 
 /** Formats the response to a GET, or the `object` of a watch event. */
-export function single(
-  form: Form,
+export function formatObject(
+  format: ResponseFormat,
   resource: ServedResource,
   object: KubeObject,
   now: number,
   columns: readonly ColumnDefinition[] | null = resource.columns,
 ): object {
-  switch (form.kind) {
+  switch (format.kind) {
     case 'object':
       return object
     case 'metadata':
-      return partial(object)
+      return toPartialMetadata(object)
     case 'table':
       return {
         kind: 'Table',
         apiVersion: 'meta.k8s.io/v1',
         metadata: { resourceVersion: object.metadata.resourceVersion },
         columnDefinitions: columns,
-        rows: [rowOf(form, resource, object, now)],
+        rows: [toTableRow(format, resource, object, now)],
       }
   }
 }
 
 /** Formats a list item. Built-in kinds omit `apiVersion` and `kind`. */
-export function listed(form: Form, resource: ServedResource, object: KubeObject, now: number): object {
-  switch (form.kind) {
+export function formatListItem(
+  format: ResponseFormat,
+  resource: ServedResource,
+  object: KubeObject,
+  now: number,
+): object {
+  switch (format.kind) {
     case 'object':
       return resource.isCustom ? object : { ...object, apiVersion: undefined, kind: undefined }
     case 'metadata':
-      return partial(object)
+      return toPartialMetadata(object)
     case 'table':
-      return rowOf(form, resource, object, now)
+      return toTableRow(format, resource, object, now)
   }
 }

@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { scaleOf } from '#shared/apiserver/request/subresources.ts'
+import { toScale } from '#shared/apiserver/request/subresources.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
 import type { JsonObject, KubeObject } from '#shared/kube/index.ts'
@@ -10,17 +10,23 @@ import { openApiDocument, openApiIndex } from '../catalog/openapi.ts'
 import type { ServedResource } from '../catalog/served.ts'
 import type { SnapshotStore, StoredResource } from '../store/index.ts'
 import { mediaType, parseJson, readBody } from './body.ts'
-import { negotiateForm, parseAccept, single } from './form.ts'
-import { atVersion, listPage, listPieces } from './list.ts'
+import { formatObject, negotiateFormat, parseAccept } from './form.ts'
+import { atVersion, listPage, serializeList } from './list.ts'
 import { type PodLogs, sendPodLog } from './podLog.ts'
 import { readFlag, readSelectors } from './query.ts'
-import { sendDocument, sendJson, sendPieces, sendText, warningsOf } from './respond.ts'
-import { answerReview } from './reviews.ts'
+import { sendChunks, sendDocument, sendJson, sendText, toWarningHeaders } from './respond.ts'
+import { handleReview } from './reviews.ts'
 import { parseRoute, type ResourceRoute } from './route.ts'
-import { kindNotInDump, notAllowed, nothingRuns, objectNotFound, unknownResource } from './status.ts'
-import { actingUser } from './user.ts'
+import {
+  cannotConnectToPod,
+  kindNotInSnapshot,
+  notAllowed,
+  objectNotFound,
+  unknownResource,
+} from './status.ts'
+import { resolveEffectiveUser } from './user.ts'
 import { WatchStream } from './watch.ts'
-import type { Writes } from './writes/index.ts'
+import type { WriteHandler } from './writes/index.ts'
 
 export interface HandlerContext {
   readonly store: SnapshotStore
@@ -28,19 +34,19 @@ export interface HandlerContext {
   readonly clock: Clock
   readonly bookmarkInterval: number
   /** The `/version` response. */
-  readonly versionAnswer: object
+  readonly versionInfo: object
   /** The error message for rejected writes. */
   readonly readOnlyReason: string
   /** The error message for rejected dry runs. */
   readonly noDryRunReason: string
   /** Lazily loads the write handler. Null if neither writes nor dry runs are supported. */
-  readonly writes: (() => Promise<Writes>) | null
+  readonly writes: (() => Promise<WriteHandler>) | null
   /** If false, only dry runs are accepted. */
-  readonly takesWrites: boolean
+  readonly acceptsWrites: boolean
   /** The identity of every client. */
   readonly user: Subject
   /** Whether the snapshot includes a kind. Null if the server is not backed by a snapshot. */
-  readonly holds: ((kind: StoredResource) => boolean) | null
+  readonly hasKind: ((kind: StoredResource) => boolean) | null
   /** Null if no logs are available. */
   readonly logs: PodLogs | null
   /** Open watches, tracked so that they can be closed with the server. */
@@ -64,18 +70,18 @@ export async function handle(
   response: ServerResponse,
 ): Promise<void> {
   const url = request.url ?? '/'
-  const mark = url.indexOf('?')
-  const path = mark < 0 ? url : url.slice(0, mark)
-  const query = new URLSearchParams(mark < 0 ? '' : url.slice(mark + 1))
+  const queryStart = url.indexOf('?')
+  const path = queryStart < 0 ? url : url.slice(0, queryStart)
+  const query = new URLSearchParams(queryStart < 0 ? '' : url.slice(queryStart + 1))
   const exchange = { context, request, response, query }
   const route = parseRoute(path)
   if (route.kind !== 'resource' && request.method !== 'GET' && request.method !== 'HEAD')
     throw notAllowed(context.readOnlyReason)
   switch (route.kind) {
     case 'version':
-      return sendJson(response, context.versionAnswer)
+      return sendJson(response, context.versionInfo)
     case 'health':
-      return context.holds === null ? sendText(response, 'ok') : notFoundPage(response)
+      return context.hasKind === null ? sendText(response, 'ok') : notFoundPage(response)
     case 'discovery':
       return sendDiscovery(exchange, route.scope)
     case 'group':
@@ -115,7 +121,7 @@ function sendDiscovery({ context, request, response }: Exchange, scope: 'core' |
   const { catalog } = context
   const groups = catalog.groups.filter(group => isCore(group) === (scope === 'core'))
   if (wantsAggregated(request)) {
-    const tag = catalog.tags[scope]
+    const tag = catalog.etags[scope]
     const headers = { 'content-type': aggregatedType, 'cache-control': 'public', etag: tag, vary: 'Accept' }
     if (request.headers['if-none-match'] === tag) {
       response.writeHead(304, headers)
@@ -147,9 +153,9 @@ function sendGroup({ context, response }: Exchange, name: string): void {
 }
 
 function sendGroupVersion({ context, response }: Exchange, group: string, version: string): void {
-  const found = findGroup(context.catalog, group)?.versions.find(entry => entry.version === version)
-  if (found === undefined) notFoundPage(response)
-  else sendJson(response, legacyResources(group, found))
+  const match = findGroup(context.catalog, group)?.versions.find(entry => entry.version === version)
+  if (match === undefined) notFoundPage(response)
+  else sendJson(response, legacyResources(group, match))
 }
 
 async function sendResource(exchange: Exchange, route: ResourceRoute): Promise<void> {
@@ -160,7 +166,7 @@ async function sendResource(exchange: Exchange, route: ResourceRoute): Promise<v
   const resource = context.catalog.find(group, version, route.resource)
   if (resource === null) throw unknownResource()
   if (request.method !== 'GET' && request.method !== 'HEAD') return write(exchange, resource, route)
-  if (connections.has(route.subresource)) throw nothingRuns(context.holds !== null)
+  if (connectSubresources.has(route.subresource)) throw cannotConnectToPod(context.hasKind !== null)
   if (namespace !== '' && !resource.namespaced) throw unknownResource()
   if (!resource.verbs.includes('get'))
     throw notAllowed('the server does not allow this method on the requested resource')
@@ -169,57 +175,58 @@ async function sendResource(exchange: Exchange, route: ResourceRoute): Promise<v
   return sendObject(exchange, resource, route)
 }
 
-const connections = new Set(['attach', 'exec', 'portforward', 'proxy'])
+const connectSubresources = new Set(['attach', 'exec', 'portforward', 'proxy'])
 
 /** Handles all write methods, including reviews, which change nothing. */
 async function write(exchange: Exchange, resource: ServedResource, route: ResourceRoute): Promise<void> {
   const { context, request, response, query } = exchange
   const writes = await context.writes?.()
-  const world = writes?.world() ?? null
-  const user = world === null ? context.user : actingUser(request, context.user, world.authorize)
+  const cluster = writes?.getClusterState() ?? null
+  const user =
+    cluster === null ? context.user : resolveEffectiveUser(request, context.user, cluster.authorize)
   if (request.method === 'POST') {
-    const answer = await answerReview({ resource, request, now: context.clock.now(), user, world })
-    if (answer !== null) return sendJson(response, answer, 201)
+    const result = await handleReview({ resource, request, now: context.clock.now(), user, cluster })
+    if (result !== null) return sendJson(response, result, 201)
   }
   if (writes === undefined)
     throw notAllowed(query.has('dryRun') ? context.noDryRunReason : context.readOnlyReason)
   const body = await readBody(request)
-  const { isDryRun, managerOf } = await import('./writes/index.ts')
-  const options = await writeOptions(request.method ?? '', query, body)
-  if (options === null || !(context.takesWrites || isDryRun(options)))
+  const { isDryRun, resolveFieldManager } = await import('./writes/index.ts')
+  const options = await parseWriteOptions(request.method ?? '', query, body)
+  if (options === null || !(context.acceptsWrites || isDryRun(options)))
     throw notAllowed(context.readOnlyReason)
-  const written = {
+  const writeRequest = {
     ...{ method: request.method ?? '', resource, route, user, body, options },
     mediaType: mediaType(request, 'application/json'),
-    manager: managerOf(options.fieldManager, request.headers['user-agent'] ?? ''),
+    manager: resolveFieldManager(options.fieldManager, request.headers['user-agent'] ?? ''),
     force: readFlag(query, 'force'),
     matches: readSelectors(query, resource),
   }
-  const form = negotiateForm(request.headers.accept, query.get('includeObject'), false)
-  const answer = await writes.answer(written)
-  const headers = warningsOf(answer.warnings)
-  const shown = answer.isObject
-    ? single(form, resource, answer.body as KubeObject, context.clock.now())
-    : answer.body
-  sendJson(response, shown, answer.code, headers)
+  const format = negotiateFormat(request.headers.accept, query.get('includeObject'), false)
+  const result = await writes.handle(writeRequest)
+  const headers = toWarningHeaders(result.warnings)
+  const responseBody = result.isObject
+    ? formatObject(format, resource, result.body as KubeObject, context.clock.now())
+    : result.body
+  sendJson(response, responseBody, result.code, headers)
 }
 
 /**
  * Returns null for methods that are not writes.
  * @throws StatusError 400 or 422
  */
-async function writeOptions(
+async function parseWriteOptions(
   method: string,
   query: URLSearchParams,
   body: string,
 ): Promise<JsonObject | null> {
-  const { bodyOptions, queryOptions } = await import('./writes/index.ts')
+  const { parseDeleteBody, parseQueryOptions } = await import('./writes/index.ts')
   const kind = optionKinds.get(method)
   if (kind === undefined) return null
   // If a DELETE has a body, its query parameters are ignored.
   return kind === 'DeleteOptions' && body.trim() !== ''
-    ? bodyOptions(parseJson(body, 'invalid request options'))
-    : queryOptions(query, kind)
+    ? parseDeleteBody(parseJson(body, 'invalid request options'))
+    : parseQueryOptions(query, kind)
 }
 
 const optionKinds: ReadonlyMap<string, 'CreateOptions' | 'UpdateOptions' | 'PatchOptions' | 'DeleteOptions'> =
@@ -242,20 +249,23 @@ async function sendObject(
     if (pod === null) throw objectNotFound(resource.group, resource.resource, name)
     return sendPodLog(context.logs, pod, query, request, response, context.clock.now())
   }
-  if (subresource !== '' && !(shownAt.has(subresource) && resource.subresources.includes(subresource)))
+  if (
+    subresource !== '' &&
+    !(readableSubresources.has(subresource) && resource.subresources.includes(subresource))
+  )
     throw unknownResource()
-  const form = negotiateForm(request.headers.accept, query.get('includeObject'), false)
+  const format = negotiateFormat(request.headers.accept, query.get('includeObject'), false)
   const object = context.store.get(resource.stored ?? resource, namespace, name)
   if (object === null) throw objectNotFound(resource.group, resource.resource, name)
   if (subresource === 'scale') {
-    const { shownScale } = await import('./writes/index.ts')
-    return sendJson(response, shownScale(scaleOf(object)))
+    const { serializeScale } = await import('./writes/index.ts')
+    return sendJson(response, serializeScale(toScale(object)))
   }
-  sendJson(response, single(form, resource, atVersion(object, resource), context.clock.now()))
+  sendJson(response, formatObject(format, resource, atVersion(object, resource), context.clock.now()))
 }
 
 /** All of these except `scale` return the object itself. */
-const shownAt = new Set(['status', 'scale', 'ephemeralcontainers', 'resize', 'approval'])
+const readableSubresources = new Set(['status', 'scale', 'ephemeralcontainers', 'resize', 'approval'])
 
 async function sendCollection(
   exchange: Exchange,
@@ -263,19 +273,19 @@ async function sendCollection(
   namespace: string,
 ): Promise<void> {
   const { context, request, response, query } = exchange
-  if (context.holds !== null && !context.holds(resource)) throw kindNotInDump(resource.kind)
+  if (context.hasKind !== null && !context.hasKind(resource)) throw kindNotInSnapshot(resource.kind)
   const isWatch = readFlag(query, 'watch')
-  const form = negotiateForm(request.headers.accept, query.get('includeObject'), !isWatch)
+  const format = negotiateFormat(request.headers.accept, query.get('includeObject'), !isWatch)
   const matches = readSelectors(query, resource)
   const collection = context.store.collection(resource.stored ?? resource)
   const common = { resource, collection, namespace, matches, query }
   if (!isWatch) {
     const page = listPage({ ...common, version: context.store.version })
-    return sendPieces(request, response, listPieces(form, resource, page, context.clock.now()))
+    return sendChunks(request, response, serializeList(format, resource, page, context.clock.now()))
   }
   const { clock, bookmarkInterval } = context
   const stream = new WatchStream(
-    { ...common, form, clock, bookmarkInterval, version: () => context.store.version },
+    { ...common, format, clock, bookmarkInterval, version: () => context.store.version },
     response,
   )
   stream.start()

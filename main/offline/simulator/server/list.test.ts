@@ -1,30 +1,30 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { ask, askJson, openWatch, tableForm } from './testClient.ts'
-import { type List, namesOf, pod, pods, serverForEachTest } from './underTest.ts'
+import { getJson, openWatch, sendRequest, tableMediaType } from './testClient.ts'
+import { type List, namesOf, pod, pods, setUpTestServer } from './underTest.ts'
 
-const test = serverForEachTest()
+const fixture = setUpTestServer()
 
 describe('lists', () => {
   it('omit apiVersion and kind from built-in items', async () => {
-    const list = await askJson<List>(test.socket, '/api/v1/pods')
+    const list = await getJson<List>(fixture.socket, '/api/v1/pods')
     expect(list).toMatchObject({ kind: 'PodList', apiVersion: 'v1', metadata: { resourceVersion: '103' } })
     expect(list.items[0]).not.toHaveProperty('kind')
     expect(namesOf(list)).toEqual(['one', 'two', 'three'])
-    expect(namesOf(await askJson<List>(test.socket, '/api/v1/namespaces/b/pods'))).toEqual(['three'])
+    expect(namesOf(await getJson<List>(fixture.socket, '/api/v1/namespaces/b/pods'))).toEqual(['three'])
   })
 
   it('paginate at the resource version of the first page', async () => {
-    const first = await askJson<List>(test.socket, '/api/v1/pods?limit=1')
+    const first = await getJson<List>(fixture.socket, '/api/v1/pods?limit=1')
     expect([namesOf(first), first.metadata.remainingItemCount]).toEqual([['one'], 2])
-    test.store.put(pods, pod('added'))
-    test.store.remove(pods, 'a', 'two')
-    const second = await askJson<List>(
-      test.socket,
+    fixture.store.put(pods, pod('added'))
+    fixture.store.remove(pods, 'a', 'two')
+    const second = await getJson<List>(
+      fixture.socket,
       `/api/v1/pods?limit=1&continue=${first.metadata.continue}`,
     )
-    const third = await askJson<List>(
-      test.socket,
+    const third = await getJson<List>(
+      fixture.socket,
       `/api/v1/pods?limit=1&continue=${second.metadata.continue}`,
     )
     expect([namesOf(second), namesOf(third)]).toEqual([['two'], ['three']])
@@ -32,41 +32,44 @@ describe('lists', () => {
   })
 
   it('return 410 with a new token when the continue token has expired', async () => {
-    const first = await askJson<List>(test.socket, '/api/v1/pods?limit=1')
-    test.store.put(pods, pod('zoo', 'z'))
-    test.store.compact()
-    const expired = await ask(test.socket, `/api/v1/pods?limit=1&continue=${first.metadata.continue}`)
+    const first = await getJson<List>(fixture.socket, '/api/v1/pods?limit=1')
+    fixture.store.put(pods, pod('zoo', 'z'))
+    fixture.store.compact()
+    const expired = await sendRequest(
+      fixture.socket,
+      `/api/v1/pods?limit=1&continue=${first.metadata.continue}`,
+    )
     const status = JSON.parse(expired.text) as {
       readonly reason: string
       readonly metadata: { readonly continue: string }
     }
     expect([expired.status, status.reason]).toEqual([410, 'Expired'])
-    const rest = await askJson<List>(test.socket, `/api/v1/pods?continue=${status.metadata.continue}`)
+    const rest = await getJson<List>(fixture.socket, `/api/v1/pods?continue=${status.metadata.continue}`)
     expect(namesOf(rest)).toEqual(['two', 'three', 'zoo'])
   })
 
   it('omit remainingItemCount when a selector is set', async () => {
-    test.store.put(pods, pod('four', 'a', {}, { app: 'x' }))
-    test.store.put(pods, pod('five', 'a', {}, { app: 'x' }))
-    const page = await askJson<List>(test.socket, '/api/v1/pods?limit=1&labelSelector=app%3Dx')
+    fixture.store.put(pods, pod('four', 'a', {}, { app: 'x' }))
+    fixture.store.put(pods, pod('five', 'a', {}, { app: 'x' }))
+    const page = await getJson<List>(fixture.socket, '/api/v1/pods?limit=1&labelSelector=app%3Dx')
     expect(page.metadata.continue).toBeDefined()
     expect(page.metadata.remainingItemCount).toBeUndefined()
   })
 
   it('serve an exact resource version, or 410 if it is too old', async () => {
-    const { version } = test.store
-    test.store.put(pods, pod('later'))
-    const exact = await askJson<List>(
-      test.socket,
+    const { version } = fixture.store
+    fixture.store.put(pods, pod('later'))
+    const exact = await getJson<List>(
+      fixture.socket,
       `/api/v1/pods?resourceVersion=${version}&resourceVersionMatch=Exact`,
     )
     expect(namesOf(exact)).toEqual(['one', 'two', 'three'])
-    const old = await ask(test.socket, '/api/v1/pods?resourceVersion=5&resourceVersionMatch=Exact')
+    const old = await sendRequest(fixture.socket, '/api/v1/pods?resourceVersion=5&resourceVersionMatch=Exact')
     expect(old.status).toBe(410)
   })
 
   it('support metadata-only and Table responses with includeObject', async () => {
-    const metadata = await askJson<List>(test.socket, '/api/v1/pods?limit=1', {
+    const metadata = await getJson<List>(fixture.socket, '/api/v1/pods?limit=1', {
       accept: 'application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io',
     })
     expect(metadata.kind).toBe('PartialObjectMetadataList')
@@ -77,9 +80,9 @@ describe('lists', () => {
       ['Object', 'Pod'],
       ['', 'PartialObjectMetadata'],
     ] as const) {
-      const table = await askJson<{
+      const table = await getJson<{
         readonly rows: readonly { readonly cells: readonly unknown[]; readonly object: KubeObject | null }[]
-      }>(test.socket, `/api/v1/pods?includeObject=${include}`, { accept: tableForm })
+      }>(fixture.socket, `/api/v1/pods?includeObject=${include}`, { accept: tableMediaType })
       expect(table.rows[0]?.object?.kind ?? null, include).toBe(expected)
       expect(table.rows[0]?.cells.slice(0, 3)).toEqual(['one', '0/1', 'Running'])
     }
@@ -87,9 +90,9 @@ describe('lists', () => {
 
   it('are gzipped if they are large and the client accepts gzip', async () => {
     for (let index = 0; index < 2000; index++)
-      test.store.put(pods, pod(`pod-${index}`, 'many', { filler: 'x'.repeat(100) }))
-    const plain = await ask(test.socket, '/api/v1/namespaces/many/pods')
-    const zipped = await ask(test.socket, '/api/v1/namespaces/many/pods', {
+      fixture.store.put(pods, pod(`pod-${index}`, 'many', { filler: 'x'.repeat(100) }))
+    const plain = await sendRequest(fixture.socket, '/api/v1/namespaces/many/pods')
+    const zipped = await sendRequest(fixture.socket, '/api/v1/namespaces/many/pods', {
       headers: { 'accept-encoding': 'gzip' },
     })
     expect([plain.headers['content-encoding'], zipped.headers['content-encoding']]).toEqual([
@@ -99,19 +102,18 @@ describe('lists', () => {
     expect(zipped.text).toBe(plain.text)
     expect((JSON.parse(plain.text) as List).items.length).toBe(2000)
     expect(
-      (await ask(test.socket, '/api/v1/pods?limit=1', { headers: { 'accept-encoding': 'gzip' } })).headers[
-        'content-encoding'
-      ],
+      (await sendRequest(fixture.socket, '/api/v1/pods?limit=1', { headers: { 'accept-encoding': 'gzip' } }))
+        .headers['content-encoding'],
     ).toBeUndefined()
   })
 
   it('stop streaming when the client disconnects', async () => {
     for (let index = 0; index < 5000; index++)
-      test.store.put(pods, pod(`pod-${index}`, 'many', { filler: 'x'.repeat(500) }))
-    const watch = openWatch(test.socket, '/api/v1/pods')
+      fixture.store.put(pods, pod(`pod-${index}`, 'many', { filler: 'x'.repeat(500) }))
+    const watch = openWatch(fixture.socket, '/api/v1/pods')
     watch.abort()
     await watch.ended
-    expect((await ask(test.socket, '/healthz')).text).toBe('ok')
+    expect((await sendRequest(fixture.socket, '/healthz')).text).toBe('ok')
   })
 })
 
@@ -126,25 +128,25 @@ describe('selectors', () => {
     ['fieldSelector=spec.nodeName=n1,status.phase=Running', ['x']],
     ['fieldSelector=spec.nodeName=', ['y', 'z']],
   ])('%s', async (query, expected) => {
-    test.store.put(pods, pod('x', 's', { spec: { nodeName: 'n1' } }, { app: 'one' }))
-    test.store.put(pods, pod('y', 's', { status: { phase: 'Pending' } }, { app: 'two' }))
-    test.store.put(pods, pod('z', 's'))
-    const list = await askJson<List>(test.socket, `/api/v1/namespaces/s/pods?${encodeURI(query)}`)
+    fixture.store.put(pods, pod('x', 's', { spec: { nodeName: 'n1' } }, { app: 'one' }))
+    fixture.store.put(pods, pod('y', 's', { status: { phase: 'Pending' } }, { app: 'two' }))
+    fixture.store.put(pods, pod('z', 's'))
+    const list = await getJson<List>(fixture.socket, `/api/v1/namespaces/s/pods?${encodeURI(query)}`)
     expect(namesOf(list)).toEqual(expected)
   })
 
   it('filter Events by involved object, reason, type and source', async () => {
-    const event = (name: string, about: string, reason: string): KubeObject => ({
+    const event = (name: string, podName: string, reason: string): KubeObject => ({
       apiVersion: 'v1',
       kind: 'Event',
       metadata: { name, namespace: 'a' },
-      involvedObject: { kind: 'Pod', name: about, uid: about },
+      involvedObject: { kind: 'Pod', name: podName, uid: podName },
       reason,
       type: 'Warning',
       source: { component: 'kubelet' },
     })
-    test.store.put({ group: '', resource: 'events' }, event('e1', 'one', 'BackOff'))
-    test.store.put({ group: '', resource: 'events' }, event('e2', 'two', 'Failed'))
+    fixture.store.put({ group: '', resource: 'events' }, event('e1', 'one', 'BackOff'))
+    fixture.store.put({ group: '', resource: 'events' }, event('e2', 'two', 'Failed'))
     for (const [query, expected] of [
       ['involvedObject.name=one', ['e1']],
       ['reason=Failed,type=Warning', ['e2']],
@@ -152,7 +154,7 @@ describe('selectors', () => {
       ['involvedObject.uid=two,involvedObject.kind=Pod', ['e2']],
     ] as const)
       expect(
-        namesOf(await askJson<List>(test.socket, `/api/v1/events?fieldSelector=${query}`)),
+        namesOf(await getJson<List>(fixture.socket, `/api/v1/events?fieldSelector=${query}`)),
         query,
       ).toEqual(expected)
   })

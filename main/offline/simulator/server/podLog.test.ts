@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type LogRequest, type PodLogs, sendPodLog } from './podLog.ts'
 import { sendStatus } from './respond.ts'
 import { StatusError } from './status.ts'
-import { ask } from './testClient.ts'
+import { sendRequest } from './testClient.ts'
 import { pod } from './underTest.ts'
 
 const now = Date.parse('2026-01-02T03:04:05.678Z')
@@ -26,10 +26,10 @@ const web = pod(
 )
 let folder: string
 let server: Server
-let asked: LogRequest | null = null
+let lastRequest: LogRequest | null = null
 const logs: PodLogs = {
   async *read(request) {
-    asked = request
+    lastRequest = request
     yield 'one\n'
     yield Buffer.from('two\n')
   },
@@ -76,25 +76,25 @@ it.each([
     'PodLogOptions.core "web" is invalid: <nil>: Forbidden: at most one of `sinceTime` or `sinceSeconds` may be specified',
   ],
 ])('%s: %i %s', async (query, code, message) => {
-  const { status, text } = await ask(join(folder, 's'), `/?${query}`)
+  const { status, text } = await sendRequest(join(folder, 's'), `/?${query}`)
   expect([status, (JSON.parse(text) as { message: string }).message]).toEqual([code, message])
 })
 
 it('passes the log options through and truncates sinceTime to seconds', async () => {
   const query = 'container=app&tailLines=7&timestamps=true&follow=1&sinceTime=2026-01-02T03:04:05.999Z'
-  expect((await ask(join(folder, 's'), `/?${query}`)).text).toBe('one\ntwo\n')
-  expect(asked).toMatchObject({
+  expect((await sendRequest(join(folder, 's'), `/?${query}`)).text).toBe('one\ntwo\n')
+  expect(lastRequest).toMatchObject({
     container: 'app',
     tailLines: 7,
-    hasTimes: true,
-    follows: true,
+    timestamps: true,
+    follow: true,
     isPrevious: false,
     since: Date.parse('2026-01-02T03:04:05Z'),
   })
-  await ask(join(folder, 's'), '/?container=app&sinceSeconds=60')
-  expect(asked).toMatchObject({ since: now - 60_000, tailLines: null })
+  await sendRequest(join(folder, 's'), '/?container=app&sinceSeconds=60')
+  expect(lastRequest).toMatchObject({ since: now - 60_000, tailLines: null })
 })
 
 it('stops after limitBytes', async () => {
-  expect((await ask(join(folder, 's'), '/?container=app&limitBytes=6')).text).toBe('one\ntw')
+  expect((await sendRequest(join(folder, 's'), '/?container=app&limitBytes=6')).text).toBe('one\ntw')
 })

@@ -13,8 +13,8 @@ export interface LogRequest {
   readonly tailLines: number | null
   /** Milliseconds since the epoch; null for no bound. */
   readonly since: number | null
-  readonly hasTimes: boolean
-  readonly follows: boolean
+  readonly timestamps: boolean
+  readonly follow: boolean
   /** Aborted when the client disconnects. */
   readonly signal: AbortSignal
 }
@@ -40,32 +40,33 @@ export async function sendPodLog(
   now: number,
 ): Promise<void> {
   const bounds = readBounds(query, pod, now)
-  const container = chosenContainer(pod, query.get('container') ?? '')
+  const container = selectContainer(pod, query.get('container') ?? '')
   const isPrevious = readFlag(query, 'previous')
-  refuseUnbegun(pod, container, isPrevious)
-  const gone = new AbortController()
-  response.once('close', () => gone.abort())
-  const parts = logs.read({
+  assertHasLog(pod, container, isPrevious)
+  const disconnected = new AbortController()
+  response.once('close', () => disconnected.abort())
+  const chunks = logs.read({
     pod,
     container,
     isPrevious,
     tailLines: bounds.tailLines,
     since: bounds.since,
-    hasTimes: readFlag(query, 'timestamps'),
-    follows: readFlag(query, 'follow'),
-    signal: gone.signal,
+    timestamps: readFlag(query, 'timestamps'),
+    follow: readFlag(query, 'follow'),
+    signal: disconnected.signal,
   })
-  const iterator = parts[Symbol.asyncIterator]()
+  const iterator = chunks[Symbol.asyncIterator]()
   // Read the first chunk before sending headers, because the reader may throw.
   let next = await iterator.next()
   response.writeHead(200, { 'content-type': 'text/plain', date: new Date(now).toUTCString() })
   if (request.method === 'HEAD') response.end()
   else response.flushHeaders()
-  let left = bounds.limitBytes ?? Number.POSITIVE_INFINITY
-  while (next.done !== true && left > 0 && !gone.signal.aborted) {
-    const bytes = Buffer.from(next.value).subarray(0, left)
-    left -= bytes.length
-    if (!response.write(bytes)) await once(response, 'drain', { signal: gone.signal }).catch(() => undefined)
+  let remainingBytes = bounds.limitBytes ?? Number.POSITIVE_INFINITY
+  while (next.done !== true && remainingBytes > 0 && !disconnected.signal.aborted) {
+    const bytes = Buffer.from(next.value).subarray(0, remainingBytes)
+    remainingBytes -= bytes.length
+    if (!response.write(bytes))
+      await once(response, 'drain', { signal: disconnected.signal }).catch(() => undefined)
     next = await iterator.next()
   }
   await iterator.return?.()
@@ -83,10 +84,10 @@ function readBounds(query: URLSearchParams, pod: KubeObject, now: number): Bound
   const tailLines = readCount(query, 'tailLines')
   const limitBytes = readCount(query, 'limitBytes')
   const seconds = readCount(query, 'sinceSeconds')
-  const written = query.get('sinceTime') ?? ''
+  const sinceTime = query.get('sinceTime') ?? ''
   // The API server truncates the time to whole seconds.
-  const time = written === '' ? null : Math.floor(Date.parse(written) / 1000) * 1000
-  if (Number.isNaN(time)) throw badRequest(`parsing time ${quoteGo(written)}: not an RFC 3339 time`)
+  const time = sinceTime === '' ? null : Math.floor(Date.parse(sinceTime) / 1000) * 1000
+  if (Number.isNaN(time)) throw badRequest(`parsing time ${quoteGo(sinceTime)}: not an RFC 3339 time`)
   if (limitBytes === 0) throw invalid(pod, 'limitBytes', 'Invalid value: 0: must be greater than 0')
   if (seconds === 0) throw invalid(pod, 'sinceSeconds', 'Invalid value: 0: must be greater than 0')
   if (seconds !== null && time !== null)
@@ -95,31 +96,32 @@ function readBounds(query: URLSearchParams, pod: KubeObject, now: number): Bound
 }
 
 function invalid({ metadata }: KubeObject, field: string, message: string): StatusError {
-  const where = field === '' ? '<nil>' : field
+  const fieldPath = field === '' ? '<nil>' : field
   return new StatusError(
     422,
     'Invalid',
-    `PodLogOptions.core ${quoteGo(metadata.name)} is invalid: ${where}: ${message}`,
+    `PodLogOptions.core ${quoteGo(metadata.name)} is invalid: ${fieldPath}: ${message}`,
     {
-      details: { name: metadata.name, kind: 'PodLogOptions', causes: [{ message, field: where }] },
+      details: { name: metadata.name, kind: 'PodLogOptions', causes: [{ message, field: fieldPath }] },
     },
   )
 }
-const namesIn = (value: unknown): readonly string[] => objectsAt(value).map(({ name }) => String(name ?? ''))
+const containerNames = (value: unknown): readonly string[] =>
+  objectsAt(value).map(({ name }) => String(name ?? ''))
 
-function chosenContainer({ metadata, spec }: KubeObject, asked: string): string {
+function selectContainer({ metadata, spec }: KubeObject, requested: string): string {
   const { containers, initContainers, ephemeralContainers } = fieldsOf(spec)
-  const names = namesIn(containers)
-  const initNames = namesIn(initContainers)
-  if (asked === '') {
+  const names = containerNames(containers)
+  const initNames = containerNames(initContainers)
+  if (requested === '') {
     const [only] = names
     if (names.length === 1 && only !== undefined) return only
     const choice = names.length === 0 ? '' : `, choose one of: [${names.join(' ')}]`
     const orInit = initNames.length === 0 ? '' : ` or one of the init containers: [${initNames.join(' ')}]`
     throw badRequest(`a container name must be specified for pod ${metadata.name}${choice}${orInit}`)
   }
-  if ([...names, ...initNames, ...namesIn(ephemeralContainers)].includes(asked)) return asked
-  throw badRequest(`container ${asked} is not valid for pod ${metadata.name}`)
+  if ([...names, ...initNames, ...containerNames(ephemeralContainers)].includes(requested)) return requested
+  throw badRequest(`container ${requested} is not valid for pod ${metadata.name}`)
 }
 
 /** Finds the status of a regular, init or ephemeral container. */
@@ -132,18 +134,18 @@ export function containerStatusOf({ status }: KubeObject, container: string): Fi
 }
 
 /** @throws StatusError 400 if the container has not started, or has no previous run when one is requested */
-function refuseUnbegun(pod: KubeObject, container: string, isPrevious: boolean): void {
+function assertHasLog(pod: KubeObject, container: string, isPrevious: boolean): void {
   const status = containerStatusOf(pod, container)
   const { running, terminated, waiting } = fieldsOf(status.state)
   const hasLast = isMapping(fieldsOf(status.lastState).terminated)
-  const names = `container ${quoteGo(container)} in pod ${quoteGo(pod.metadata.name)}`
+  const subject = `container ${quoteGo(container)} in pod ${quoteGo(pod.metadata.name)}`
   if (isPrevious) {
-    if (!hasLast) throw badRequest(`previous terminated ${names} not found`)
+    if (!hasLast) throw badRequest(`previous terminated ${subject} not found`)
   } else if (!isMapping(running) && !isMapping(terminated) && !hasLast && isMapping(waiting))
-    throw badRequest(`${names} is waiting to start: ${waitingWords(String(waiting.reason ?? ''))}`)
+    throw badRequest(`${subject} is waiting to start: ${describeWaitingReason(String(waiting.reason ?? ''))}`)
 }
 
-function waitingWords(reason: string): string {
+function describeWaitingReason(reason: string): string {
   if (reason === 'ErrImagePull') return "image can't be pulled"
   return reason === 'ImagePullBackOff' ? 'trying and failing to pull image' : reason
 }

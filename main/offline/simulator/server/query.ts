@@ -11,19 +11,19 @@ import {
 import type { ServedResource } from '../catalog/served.ts'
 import { badRequest } from './status.ts'
 
-export type Matches = (object: KubeObject) => boolean
+export type ObjectPredicate = (object: KubeObject) => boolean
 
 /**
  * Builds a predicate from the label and field selectors, or returns null if there are none.
  * @throws StatusError 400
  */
-export function readSelectors(query: URLSearchParams, resource: ServedResource): Matches | null {
+export function readSelectors(query: URLSearchParams, resource: ServedResource): ObjectPredicate | null {
   const labels = readLabels(query.get('labelSelector') ?? '')
   const fields = readFields(query.get('fieldSelector') ?? '', resource)
   if (labels.length === 0 && fields.length === 0) return null
   return object =>
     matchesLabels(labels, object.metadata.labels) &&
-    matchesFields(fields, field => selectableText(resource, object, field))
+    matchesFields(fields, field => getFieldValue(resource, object, field))
 }
 
 function readLabels(text: string): LabelSelector {
@@ -44,7 +44,7 @@ function readFields(text: string, resource: ServedResource): FieldSelector {
 }
 
 /** Handles fields whose selector name differs from their path, and booleans that default to false. */
-function selectableText(resource: ServedResource, object: KubeObject, field: string): string {
+function getFieldValue(resource: ServedResource, object: KubeObject, field: string): string {
   if (resource.group === '' && resource.resource === 'events') {
     if (field === 'source') return fieldText(object, 'source.component')
     if (field === 'reportingComponent') return fieldText(object, 'reportingComponent')

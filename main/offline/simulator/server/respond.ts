@@ -3,10 +3,10 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { createGzip, gunzipSync } from 'node:zlib'
 import type { OpenApiDocument } from '../catalog/openapi.ts'
 import type { StatusError } from './status.ts'
-import { warningHeaders } from './warnings.ts'
+import { formatWarningHeaders } from './warnings.ts'
 
 /** The real API server's compression threshold. */
-const gzipFrom = 128 * 1024
+const minGzipBytes = 128 * 1024
 
 function acceptsGzip(request: IncomingMessage): boolean {
   return /\bgzip\b/.test(String(request.headers['accept-encoding'] ?? ''))
@@ -34,28 +34,28 @@ export function sendText(response: ServerResponse, text: string, code = 200): vo
 }
 
 export function sendStatus(response: ServerResponse, { status, warnings }: StatusError): void {
-  sendJson(response, status, status.code, warningsOf(warnings))
+  sendJson(response, status, status.code, toWarningHeaders(warnings))
 }
 
-export function warningsOf(warnings: readonly string[]): Readonly<Record<string, readonly string[]>> {
-  return warnings.length === 0 ? {} : { warning: warningHeaders(warnings) }
+export function toWarningHeaders(warnings: readonly string[]): Readonly<Record<string, readonly string[]>> {
+  return warnings.length === 0 ? {} : { warning: formatWarningHeaders(warnings) }
 }
 
 /** Streams chunks with backpressure. Uses gzip if the response is large and the client accepts it. */
-export async function sendPieces(
+export async function sendChunks(
   request: IncomingMessage,
   response: ServerResponse,
-  pieces: Generator<string>,
+  chunks: Generator<string>,
 ): Promise<void> {
   const headers = { 'content-type': 'application/json', 'cache-control': 'no-cache, private', vary: 'Accept' }
-  let start = ''
-  let next = pieces.next()
-  while (next.done !== true && start.length < gzipFrom) {
-    start += next.value
-    next = pieces.next()
+  let buffered = ''
+  let next = chunks.next()
+  while (next.done !== true && buffered.length < minGzipBytes) {
+    buffered += next.value
+    next = chunks.next()
   }
-  if (next.done === true && (start.length < gzipFrom || !acceptsGzip(request))) {
-    const body = Buffer.from(start)
+  if (next.done === true && (buffered.length < minGzipBytes || !acceptsGzip(request))) {
+    const body = Buffer.from(buffered)
     response.writeHead(200, { ...headers, 'content-length': body.length })
     response.end(body)
     return
@@ -64,10 +64,10 @@ export async function sendPieces(
   response.writeHead(200, isGzipped ? { ...headers, 'content-encoding': 'gzip' } : headers)
   const sink = isGzipped ? createGzip({ level: 1 }) : response
   if (sink !== response) sink.pipe(response)
-  sink.write(start)
+  sink.write(buffered)
   while (next.done !== true && !response.destroyed) {
-    if (!sink.write(next.value)) await drained(sink, response)
-    next = pieces.next()
+    if (!sink.write(next.value)) await waitForDrain(sink, response)
+    next = chunks.next()
     // Yield so that a large list does not block other requests.
     await new Promise(setImmediate)
   }
@@ -75,7 +75,7 @@ export async function sendPieces(
 }
 
 /** Also returns if the client disconnects. */
-async function drained(sink: NodeJS.EventEmitter, response: ServerResponse): Promise<void> {
+async function waitForDrain(sink: NodeJS.EventEmitter, response: ServerResponse): Promise<void> {
   const abort = new AbortController()
   const stop = (): void => abort.abort()
   response.once('close', stop)

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http'
-import type { World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { at, fieldsOf, listOf } from '#shared/kube/index.ts'
 import type { AuthorizationQuestion, Subject } from '#shared/rbac/request.ts'
 import { text } from '../tables/index.ts'
@@ -13,27 +13,33 @@ export const sampleUser: Subject = {
   groups: ['sample:visitors', 'system:authenticated'],
 }
 
-export interface AskedReview {
+export interface ReviewContext {
   readonly resource: { readonly group: string; readonly resource: string }
   readonly request: IncomingMessage
   /** Milliseconds since the epoch. */
   readonly now: number
   readonly user: Subject
   /** Source of the RBAC roles and bindings. Null allows everything. */
-  readonly world: World | null
+  readonly cluster: ClusterState | null
 }
 
 type Review = Readonly<Record<string, unknown>>
-type Answer = (review: Review, asked: AskedReview) => object | Promise<object>
+type ReviewHandler = (review: Review, context: ReviewContext) => object | Promise<object>
 
-const answers: ReadonlyMap<string, Answer> = new Map<string, Answer>([
-  ['authorization.k8s.io/selfsubjectaccessreviews', (review, asked) => access(review, asked, asked.user)],
-  ['authorization.k8s.io/subjectaccessreviews', (review, asked) => access(review, asked, subjectOf(review))],
+const handlers: ReadonlyMap<string, ReviewHandler> = new Map<string, ReviewHandler>([
+  [
+    'authorization.k8s.io/selfsubjectaccessreviews',
+    (review, context) => reviewAccess(review, context, context.user),
+  ],
+  [
+    'authorization.k8s.io/subjectaccessreviews',
+    (review, context) => reviewAccess(review, context, parseSubject(review)),
+  ],
   [
     'authorization.k8s.io/localsubjectaccessreviews',
-    (review, asked) => access(review, asked, subjectOf(review)),
+    (review, context) => reviewAccess(review, context, parseSubject(review)),
   ],
-  ['authorization.k8s.io/selfsubjectrulesreviews', rules],
+  ['authorization.k8s.io/selfsubjectrulesreviews', reviewRules],
   [
     'authentication.k8s.io/selfsubjectreviews',
     (_review, { now, user }) => ({
@@ -47,39 +53,39 @@ const answers: ReadonlyMap<string, Answer> = new Map<string, Answer>([
  * Returns the response to a review, or null if the resource is not a review.
  * @throws StatusError 400 if the body is not a JSON object, 413 if it is too large
  */
-export async function answerReview(asked: AskedReview): Promise<object | null> {
-  const { group, resource } = asked.resource
-  const answer = answers.get(`${group}/${resource}`)
-  if (answer === undefined) return null
-  if (mediaType(asked.request, 'application/json') !== 'application/json')
+export async function handleReview(context: ReviewContext): Promise<object | null> {
+  const { group, resource } = context.resource
+  const handler = handlers.get(`${group}/${resource}`)
+  if (handler === undefined) return null
+  if (mediaType(context.request, 'application/json') !== 'application/json')
     throw unsupportedMediaType(['application/json'])
-  const body = parseJson(await readBody(asked.request), 'the request body is not a JSON object')
+  const body = parseJson(await readBody(context.request), 'the request body is not a JSON object')
   if (fieldsOf(body) !== body) throw badRequest('the request body is not a JSON object')
   const review = fieldsOf(body)
-  return { ...review, metadata: {}, ...(await answer(review, asked)) }
+  return { ...review, metadata: {}, ...(await handler(review, context)) }
 }
 
-function access(review: Review, { world }: AskedReview, subject: Subject): object {
-  if (world === null) return { status: { allowed: true } }
-  const answer = world.authorize(questionOf(review, subject))
-  const reason = answer?.reason ?? ''
+function reviewAccess(review: Review, { cluster }: ReviewContext, subject: Subject): object {
+  if (cluster === null) return { status: { allowed: true } }
+  const result = cluster.authorize(parseAttributes(review, subject))
+  const reason = result?.reason ?? ''
   return {
-    status: { allowed: answer?.decision === 'allow', ...(reason === '' ? {} : { reason }) },
+    status: { allowed: result?.decision === 'allow', ...(reason === '' ? {} : { reason }) },
   }
 }
 
-function subjectOf({ spec }: Review): Subject {
+function parseSubject({ spec }: Review): Subject {
   return { username: text(at(spec, 'user')), groups: listOf(at(spec, 'groups')).map(group => text(group)) }
 }
 
-function questionOf({ spec }: Review, subject: Subject): AuthorizationQuestion {
+function parseAttributes({ spec }: Review, subject: Subject): AuthorizationQuestion {
   const path = at(spec, 'nonResourceAttributes')
-  const about = at(spec, 'resourceAttributes')
-  if (path === undefined && about === undefined)
+  const attributes = at(spec, 'resourceAttributes')
+  if (path === undefined && attributes === undefined)
     throw badRequest('exactly one of nonResourceAttributes or resourceAttributes must be specified')
   if (path !== undefined)
     return { kind: 'path', subject, verb: text(at(path, 'verb')), path: text(at(path, 'path')) }
-  const field = (name: string): string => text(at(about, name))
+  const field = (name: string): string => text(at(attributes, name))
   return {
     kind: 'resource',
     subject,
@@ -96,25 +102,30 @@ function questionOf({ spec }: Review, subject: Subject): AuthorizationQuestion {
   }
 }
 
-const everything = {
+const allowAllRules = {
   resourceRules: [{ verbs: ['*'], apiGroups: ['*'], resources: ['*'] }],
   nonResourceRules: [{ verbs: ['*'], nonResourceURLs: ['*'] }],
   incomplete: false,
 }
 
-async function rules({ spec }: Review, { world, user }: AskedReview): Promise<object> {
-  if (world === null) return { status: everything }
-  const { heldRules } = await import('#shared/rbac/heldRules.ts')
-  const held = heldRules(world, user, text(at(spec, 'namespace')), 'roles.rbac.authorization.k8s.io').rules
+async function reviewRules({ spec }: Review, { cluster, user }: ReviewContext): Promise<object> {
+  if (cluster === null) return { status: allowAllRules }
+  const { resolveUserRules } = await import('#shared/rbac/heldRules.ts')
+  const rules = resolveUserRules(
+    cluster,
+    user,
+    text(at(spec, 'namespace')),
+    'roles.rbac.authorization.k8s.io',
+  ).rules
   return {
     status: {
-      resourceRules: held
+      resourceRules: rules
         .filter(({ resources }) => resources.length > 0)
         .map(({ verbs, apiGroups, resources, resourceNames }) => ({
           ...{ verbs, apiGroups, resources },
           ...(resourceNames.length === 0 ? {} : { resourceNames }),
         })),
-      nonResourceRules: held
+      nonResourceRules: rules
         .filter(({ nonResourceURLs }) => nonResourceURLs.length > 0)
         .map(({ verbs, nonResourceURLs }) => ({ verbs, nonResourceURLs })),
       incomplete: false,

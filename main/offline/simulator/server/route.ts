@@ -21,31 +21,31 @@ export interface ResourceRoute {
   readonly subresource: string
 }
 
-const unknown: Route = { kind: 'unknown' }
+const unknownRoute: Route = { kind: 'unknown' }
 
 /** @param path absolute request path, still URL-encoded */
 export function parseRoute(path: string): Route {
   const segments = decodeSegments(path)
-  if (segments === null) return unknown
+  if (segments === null) return unknownRoute
   const [root = '', ...rest] = segments
   switch (root) {
     case 'version':
-      return rest.length === 0 ? { kind: 'version' } : unknown
+      return rest.length === 0 ? { kind: 'version' } : unknownRoute
     case 'healthz':
     case 'livez':
     case 'readyz':
       return { kind: 'health' }
     case 'openapi':
-      return openApiRoute(rest)
+      return parseOpenApiRoute(rest)
     case 'api':
-      return apiRoute('', rest)
+      return parseApiRoute('', rest)
     case 'apis': {
-      const [group, ...below] = rest
+      const [group, ...remaining] = rest
       if (group === undefined) return { kind: 'discovery', scope: 'named' }
-      return below.length === 0 ? { kind: 'group', group } : apiRoute(group, below)
+      return remaining.length === 0 ? { kind: 'group', group } : parseApiRoute(group, remaining)
     }
     default:
-      return unknown
+      return unknownRoute
   }
 }
 
@@ -61,23 +61,23 @@ function decodeSegments(path: string): readonly string[] | null {
   }
 }
 
-function openApiRoute([version, ...rest]: readonly string[]): Route {
-  if (version !== 'v3') return unknown
+function parseOpenApiRoute([version, ...rest]: readonly string[]): Route {
+  if (version !== 'v3') return unknownRoute
   return rest.length === 0 ? { kind: 'openApiIndex' } : { kind: 'openApi', path: rest.join('/') }
 }
 
 /** Namespace subresources, whose paths look like those of namespaced resources. */
 const namespaceSubresources = new Set(['status', 'finalize'])
 
-function apiRoute(group: string, [version, ...rest]: readonly string[]): Route {
+function parseApiRoute(group: string, [version, ...rest]: readonly string[]): Route {
   if (version === undefined) return { kind: 'discovery', scope: 'core' }
   if (rest.length === 0) return { kind: 'groupVersion', group, version }
   const [first = '', second = '', third = ''] = rest
-  const isWithin =
+  const isNamespaced =
     first === 'namespaces' && rest.length >= 3 && !isNamespaceSubresource(group, rest.length, third)
-  const [resource = '', name = '', ...below] = isWithin ? rest.slice(2) : rest
-  const namespace = isWithin ? second : ''
-  return { kind: 'resource', group, version, namespace, resource, name, subresource: below.join('/') }
+  const [resource = '', name = '', ...remaining] = isNamespaced ? rest.slice(2) : rest
+  const namespace = isNamespaced ? second : ''
+  return { kind: 'resource', group, version, namespace, resource, name, subresource: remaining.join('/') }
 }
 
 function isNamespaceSubresource(group: string, length: number, third: string): boolean {

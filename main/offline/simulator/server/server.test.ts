@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { ask, askJson, tableForm } from './testClient.ts'
-import { pods, serverForEachTest } from './underTest.ts'
+import { getJson, sendRequest, tableMediaType } from './testClient.ts'
+import { pods, setUpTestServer } from './underTest.ts'
 
-const test = serverForEachTest()
+const fixture = setUpTestServer()
 
 describe('invalid requests', () => {
   it.each([
@@ -24,14 +24,17 @@ describe('invalid requests', () => {
     ['DELETE', '/api/v1/namespaces/a/pods/one', 405, 'MethodNotAllowed'],
     ['POST', '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', 400, 'BadRequest'],
   ])('%s %s: %d %s', async (method, path, code, reason) => {
-    const answer = await ask(test.socket, path, { method, ...(method === 'POST' ? { body: 'no json' } : {}) })
-    const status = JSON.parse(answer.text) as {
+    const response = await sendRequest(fixture.socket, path, {
+      method,
+      ...(method === 'POST' ? { body: 'no json' } : {}),
+    })
+    const status = JSON.parse(response.text) as {
       readonly kind: string
       readonly code: number
       readonly reason: string
       readonly message: string
     }
-    expect([answer.status, status.kind, status.code, status.reason]).toEqual([code, 'Status', code, reason])
+    expect([response.status, status.kind, status.code, status.reason]).toEqual([code, 'Status', code, reason])
     expect(status.message).not.toBe('')
   })
 
@@ -43,33 +46,38 @@ describe('invalid requests', () => {
     '/%E0%A4%A/x',
     '/openapi/v3/apis/no.group/v1',
   ])('returns a plain-text 404 for %s', async path => {
-    expect(await ask(test.socket, path)).toMatchObject({ status: 404, text: '404 page not found\n' })
+    expect(await sendRequest(fixture.socket, path)).toMatchObject({
+      status: 404,
+      text: '404 page not found\n',
+    })
   })
 
   it('rejects writes with an explanation', async () => {
-    const answer = await ask(test.socket, '/api/v1/namespaces/a/pods/one', { method: 'DELETE' })
-    expect(JSON.parse(answer.text)).toMatchObject({
+    const response = await sendRequest(fixture.socket, '/api/v1/namespaces/a/pods/one', { method: 'DELETE' })
+    expect(JSON.parse(response.text)).toMatchObject({
       message: 'this simulated cluster is read-only',
     })
-    expect(test.store.get(pods, 'a', 'one')).not.toBeNull()
+    expect(fixture.store.get(pods, 'a', 'one')).not.toBeNull()
   })
 })
 
 describe('single objects', () => {
   it('are served in full, as metadata, as a Table and through /status', async () => {
     const path = '/api/v1/namespaces/a/pods/one'
-    expect(await askJson(test.socket, path)).toMatchObject({ kind: 'Pod', apiVersion: 'v1' })
-    expect(await askJson(test.socket, `${path}/status`)).toMatchObject({
+    expect(await getJson(fixture.socket, path)).toMatchObject({ kind: 'Pod', apiVersion: 'v1' })
+    expect(await getJson(fixture.socket, `${path}/status`)).toMatchObject({
       kind: 'Pod',
       status: { phase: 'Running' },
     })
-    expect(await askJson(test.socket, path, { accept: `${tableForm},application/json` })).toMatchObject({
+    expect(
+      await getJson(fixture.socket, path, { accept: `${tableMediaType},application/json` }),
+    ).toMatchObject({
       kind: 'Table',
       metadata: { resourceVersion: '101' },
     })
     expect(
       Object.keys(
-        await askJson(test.socket, path, {
+        await getJson(fixture.socket, path, {
           accept: 'application/json;as=PartialObjectMetadata;v=v1;g=meta.k8s.io',
         }),
       ),
@@ -90,8 +98,8 @@ describe('reviews', () => {
     ],
   ])('responds to %s', async (path, expected) => {
     const body = JSON.stringify({ kind: 'Review', spec: { resourceAttributes: { verb: 'list' } } })
-    const answer = await ask(test.socket, path, { method: 'POST', body })
-    expect(answer.status).toBe(201)
-    expect(JSON.parse(answer.text)).toMatchObject(expected)
+    const response = await sendRequest(fixture.socket, path, { method: 'POST', body })
+    expect(response.status).toBe(201)
+    expect(JSON.parse(response.text)).toMatchObject(expected)
   })
 })

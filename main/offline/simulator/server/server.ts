@@ -2,16 +2,16 @@ import { createServer } from 'node:http'
 import { type Clock, systemClock } from '#shared/async/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 import { Catalog } from '../catalog/catalog.ts'
-import type { FurtherKinds } from '../catalog/inferred.ts'
-import type { ControllerSetup, Controllers } from '../controllers/index.ts'
+import type { ExtraKinds } from '../catalog/inferred.ts'
+import type { ControllerOptions, Controllers } from '../controllers/index.ts'
 import type { SnapshotStore } from '../store/index.ts'
 import { type HandlerContext, handle } from './handler.ts'
 import type { PodLogs } from './podLog.ts'
 import { sendStatus } from './respond.ts'
 import { sampleUser } from './reviews.ts'
 import { StatusError } from './status.ts'
-import { builtInMinor, versionAnswer } from './version.ts'
-import type { WebhookScript, WriteListener, Writes } from './writes/index.ts'
+import { builtInMinor, getVersionInfo } from './version.ts'
+import type { WebhookScript, WriteHandler, WriteListener } from './writes/index.ts'
 
 export interface SnapshotServerOptions {
   readonly clock?: Clock
@@ -22,7 +22,7 @@ export interface SnapshotServerOptions {
   /** Error message for rejected writes. */
   readonly readOnlyReason?: string
   /** Overrides the `/version` response, which defaults to the version of the bundled schemas. */
-  readonly versionAnswer?: object
+  readonly versionInfo?: object
   /** The identity of every client. */
   readonly user?: Subject
   /**
@@ -31,18 +31,18 @@ export interface SnapshotServerOptions {
    */
   readonly dryRuns?: { readonly webhooks: ReadonlyMap<string, WebhookScript> }
   /** Stores writes in memory and runs simulated controllers on them. Requires `dryRuns`. */
-  readonly takesWrites?: boolean
+  readonly isWritable?: boolean
   /** Seed for the names that simulated controllers generate. */
   readonly seed?: number
   /** Error message for rejected dry runs. Defaults to `readOnlyReason`. */
   readonly noDryRunReason?: string
   /** Additional kinds that are neither built in nor defined by a CRD. */
-  readonly kinds?: FurtherKinds
+  readonly kinds?: ExtraKinds
   /**
    * Whether the snapshot file contains a kind; listing any other kind fails. Setting this marks the server as
    * an offline snapshot.
    */
-  readonly holds?: HandlerContext['holds']
+  readonly hasKind?: HandlerContext['hasKind']
   /** Source of container logs. If omitted, logs are unavailable. */
   readonly logs?: PodLogs
   /** Receives internal server errors. */
@@ -54,9 +54,9 @@ export interface SnapshotServer {
   listen(socketPath: string): Promise<void>
   /** Closes all watches and connections and waits for them to end. */
   close(): Promise<void>
-  figures(): { readonly watches: number }
+  stats(): { readonly watches: number }
   /** Whether simulated controllers manage the object, because a client wrote it or a related object. */
-  isTended(uid: string): boolean
+  isManaged(uid: string): boolean
 }
 
 /** Creates an HTTP/1.1 API server backed by the store. It never listens on a network port. */
@@ -69,8 +69,8 @@ export function createSnapshotServer(
   const clock = options.clock ?? systemClock
   const { dryRuns } = options
   const readOnlyReason = options.readOnlyReason ?? 'this simulated cluster is read-only'
-  const controllers = options.takesWrites
-    ? new LaterControllers({ store, catalog, clock, seed: options.seed ?? 1 })
+  const controllers = options.isWritable
+    ? new LazyControllers({ store, catalog, clock, seed: options.seed ?? 1 })
     : null
   const context: HandlerContext = {
     store,
@@ -79,15 +79,15 @@ export function createSnapshotServer(
     writes:
       dryRuns === undefined
         ? null
-        : laterWrites({ store, catalog, clock, webhooks: dryRuns.webhooks }, controllers),
-    takesWrites: options.takesWrites ?? false,
+        : createWritesLoader({ store, catalog, clock, webhooks: dryRuns.webhooks }, controllers),
+    acceptsWrites: options.isWritable ?? false,
     noDryRunReason: options.noDryRunReason ?? readOnlyReason,
     readOnlyReason,
     bookmarkInterval: options.bookmarkInterval ?? 60_000,
-    versionAnswer: options.versionAnswer ?? versionAnswer(options.versionSuffix ?? 'snapshot'),
+    versionInfo: options.versionInfo ?? getVersionInfo(options.versionSuffix ?? 'snapshot'),
     user: options.user ?? sampleUser,
     watches: new Set(),
-    holds: options.holds ?? null,
+    hasKind: options.hasKind ?? null,
     logs: options.logs ?? null,
   }
   const server = createServer((request, response) => {
@@ -121,27 +121,27 @@ export function createSnapshotServer(
       const closed = new Promise<void>(resolve => server.close(() => resolve()))
       server.closeIdleConnections()
       // Give in-flight responses time to finish, then close the remaining connections.
-      const cut = setTimeout(() => server.closeAllConnections(), 200)
+      const forceCloseTimer = setTimeout(() => server.closeAllConnections(), 200)
       await closed
-      clearTimeout(cut)
+      clearTimeout(forceCloseTimer)
       controllers?.stop()
       catalog.close()
     },
-    figures: () => ({ watches: context.watches.size }),
-    isTended: uid => controllers?.isTended(uid) ?? false,
+    stats: () => ({ watches: context.watches.size }),
+    isManaged: uid => controllers?.isManaged(uid) ?? false,
   }
 }
 
 /** Loads the write handlers on first use, because they are large and most sessions never write. */
-function laterWrites(
-  setup: Omit<ConstructorParameters<typeof Writes>[0], 'minor' | 'written'>,
-  controllers: LaterControllers | null,
-): () => Promise<Writes> {
-  let loading: Promise<Writes> | null = null
-  const load = async (): Promise<Writes> => {
-    const { Writes: Loaded } = await import('./writes/index.ts')
-    const written: WriteListener = (await controllers?.start()) ?? (() => undefined)
-    return new Loaded({ ...setup, minor: builtInMinor(), written })
+function createWritesLoader(
+  setup: Omit<ConstructorParameters<typeof WriteHandler>[0], 'minor' | 'onWrite'>,
+  controllers: LazyControllers | null,
+): () => Promise<WriteHandler> {
+  let loading: Promise<WriteHandler> | null = null
+  const load = async (): Promise<WriteHandler> => {
+    const { WriteHandler: Handler } = await import('./writes/index.ts')
+    const onWrite: WriteListener = (await controllers?.start()) ?? (() => undefined)
+    return new Handler({ ...setup, minor: builtInMinor(), onWrite })
   }
   return () => {
     loading ??= load()
@@ -150,25 +150,25 @@ function laterWrites(
 }
 
 /** Starts the controllers on the first write. Until then they have nothing to reconcile. */
-class LaterControllers {
-  readonly #setup: ControllerSetup
+class LazyControllers {
+  readonly #setup: ControllerOptions
   #controllers: Controllers | null = null
   #isStopped = false
 
-  constructor(setup: ControllerSetup) {
+  constructor(setup: ControllerOptions) {
     this.#setup = setup
   }
 
   async start(): Promise<WriteListener> {
-    const { Controllers: Started } = await import('../controllers/index.ts')
+    const { Controllers: ControllersClass } = await import('../controllers/index.ts')
     if (this.#isStopped) return () => undefined
-    const controllers = new Started(this.#setup)
+    const controllers = new ControllersClass(this.#setup)
     this.#controllers = controllers
-    return (resource, before, after) => controllers.written(resource, before, after)
+    return (resource, before, after) => controllers.onWrite(resource, before, after)
   }
 
-  isTended(uid: string): boolean {
-    return this.#controllers?.isTended(uid) ?? false
+  isManaged(uid: string): boolean {
+    return this.#controllers?.isManaged(uid) ?? false
   }
 
   stop(): void {

@@ -1,4 +1,4 @@
-import { notInDump } from '#shared/errors/index.ts'
+import { notInSnapshot } from '#shared/errors/index.ts'
 
 /** A non-2xx response. Handlers throw it, and the server sends it as a `Status` object. */
 export class StatusError extends Error {
@@ -45,15 +45,19 @@ export const unknownResource = (): StatusError =>
   new StatusError(404, 'NotFound', 'the server could not find the requested resource', { details: {} })
 
 /** Used instead of an empty list, which would imply that the cluster has no objects of this kind. */
-export const kindNotInDump = (kind: string): StatusError =>
-  new StatusError(404, notInDump, `The snapshot contains no ${kind}. They may still exist in the cluster.`)
+export const kindNotInSnapshot = (kind: string): StatusError =>
+  new StatusError(
+    404,
+    notInSnapshot,
+    `The snapshot contains no ${kind}. They may still exist in the cluster.`,
+  )
 
 /** Rejects connections to a Pod, since no real containers are running. */
-export const nothingRuns = (isDump: boolean): StatusError =>
+export const cannotConnectToPod = (isSnapshot: boolean): StatusError =>
   new StatusError(
     400,
     'NothingRuns',
-    isDump
+    isSnapshot
       ? 'Cannot connect to a Pod in an offline snapshot.'
       : 'Cannot connect to a Pod in the sample cluster, because its Pods are simulated.',
   )
@@ -74,8 +78,8 @@ export function invalidListOptions(reason: string, field: string, message: strin
   })
 }
 
-export function versionTooLarge(asked: number, current: number): StatusError {
-  const message = `Timeout: Too large resource version: ${asked}, current: ${current}`
+export function versionTooLarge(requested: number, current: number): StatusError {
+  const message = `Timeout: Too large resource version: ${requested}, current: ${current}`
   return new StatusError(504, 'Timeout', message, {
     details: {
       causes: [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }],
@@ -84,16 +88,16 @@ export function versionTooLarge(asked: number, current: number): StatusError {
   })
 }
 
-export const versionTooOld = (asked: number, oldest: number): StatusError =>
-  new StatusError(410, 'Expired', `too old resource version: ${asked} (${oldest})`)
+export const versionTooOld = (requested: number, oldest: number): StatusError =>
+  new StatusError(410, 'Expired', `too old resource version: ${requested} (${oldest})`)
 
 /** @param restartToken continue token for the remaining items at the current resource version */
-export function continueExpired(restart: string): StatusError {
+export function continueExpired(restartToken: string): StatusError {
   const message =
     'The provided continue parameter is too old to display a consistent list result. You can start a new ' +
     'list without the continue parameter, or use the continue token in this response to retrieve the ' +
     'remainder of the results. Continuing with the provided token results in an inconsistent list - ' +
     'objects that were created, modified, or deleted between the time the first chunk was returned and now ' +
     'may show up in the list.'
-  return new StatusError(410, 'Expired', message, { metadata: { continue: restart } })
+  return new StatusError(410, 'Expired', message, { metadata: { continue: restartToken } })
 }

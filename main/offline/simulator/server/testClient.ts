@@ -2,27 +2,31 @@ import { type IncomingHttpHeaders, request } from 'node:http'
 import { createInterface } from 'node:readline'
 import { gunzipSync } from 'node:zlib'
 
-export interface Answer {
+export interface TestResponse {
   readonly status: number
   readonly headers: IncomingHttpHeaders
   /** The decompressed body. */
   readonly text: string
 }
 
-export interface AskOptions {
+export interface SendOptions {
   readonly method?: string
   readonly headers?: Readonly<Record<string, string>>
   readonly body?: string
 }
 
-export const tableForm = 'application/json;as=Table;v=v1;g=meta.k8s.io'
+export const tableMediaType = 'application/json;as=Table;v=v1;g=meta.k8s.io'
 
-export function ask(socketPath: string, path: string, options: AskOptions = {}): Promise<Answer> {
+export function sendRequest(
+  socketPath: string,
+  path: string,
+  options: SendOptions = {},
+): Promise<TestResponse> {
   const { method = 'GET', headers = {}, body } = options
   return new Promise((resolve, reject) => {
     // Set Content-Length explicitly, because Node assumes that a DELETE has no body.
     const length = body === undefined ? {} : { 'content-length': String(Buffer.byteLength(body)) }
-    const sent = request(
+    const clientRequest = request(
       { socketPath, path, method, headers: { ...length, ...headers }, agent: false },
       response => {
         const chunks: Buffer[] = []
@@ -36,17 +40,17 @@ export function ask(socketPath: string, path: string, options: AskOptions = {}):
         })
       },
     )
-    sent.on('error', reject)
-    sent.end(body)
+    clientRequest.on('error', reject)
+    clientRequest.end(body)
   })
 }
 
-export async function askJson<T>(
+export async function getJson<T>(
   socketPath: string,
   path: string,
   headers: Readonly<Record<string, string>> = {},
 ): Promise<T> {
-  return JSON.parse((await ask(socketPath, path, { headers })).text) as T
+  return JSON.parse((await sendRequest(socketPath, path, { headers })).text) as T
 }
 
 interface WatchedMetadata {
@@ -71,7 +75,7 @@ interface WatchLine {
 export interface OpenWatch {
   readonly lines: readonly WatchLine[]
   /** Resolves once `count` lines have arrived. Rejects if the watch ends first. */
-  until(count: number): Promise<readonly WatchLine[]>
+  waitForLines(count: number): Promise<readonly WatchLine[]>
   /** Resolves when the server ends the watch. */
   readonly ended: Promise<void>
   abort(): void
@@ -79,17 +83,17 @@ export interface OpenWatch {
 
 export function openWatch(socketPath: string, path: string, accept = 'application/json'): OpenWatch {
   const lines: WatchLine[] = []
-  const waiting = new Set<() => void>()
-  let isOver = false
-  const abort = new AbortController()
+  const waiters = new Set<() => void>()
+  let hasEnded = false
+  const controller = new AbortController()
   const ended = new Promise<void>(resolve => {
-    const sent = request(
-      { socketPath, path, headers: { accept }, agent: false, signal: abort.signal },
+    const clientRequest = request(
+      { socketPath, path, headers: { accept }, agent: false, signal: controller.signal },
       response => {
         const reader = createInterface({ input: response })
         reader.on('line', line => {
           lines.push(JSON.parse(line) as WatchLine)
-          for (const check of waiting) check()
+          for (const check of waiters) check()
         })
         reader.on('close', finish)
         reader.on('error', finish)
@@ -97,24 +101,24 @@ export function openWatch(socketPath: string, path: string, accept = 'applicatio
       },
     )
     function finish(): void {
-      isOver = true
-      for (const check of waiting) check()
+      hasEnded = true
+      for (const check of waiters) check()
       resolve()
     }
-    sent.on('error', finish)
-    sent.end()
+    clientRequest.on('error', finish)
+    clientRequest.end()
   })
-  const until = (count: number): Promise<readonly WatchLine[]> =>
+  const waitForLines = (count: number): Promise<readonly WatchLine[]> =>
     new Promise((resolve, reject) => {
       const check = (): void => {
         if (lines.length >= count) resolve(lines)
-        else if (isOver)
+        else if (hasEnded)
           reject(new Error(`the watch ended after ${lines.length} lines: ${JSON.stringify(lines.at(-1))}`))
         else return
-        waiting.delete(check)
+        waiters.delete(check)
       }
-      waiting.add(check)
+      waiters.add(check)
       check()
     })
-  return { lines, until, ended, abort: () => abort.abort() }
+  return { lines, waitForLines, ended, abort: () => controller.abort() }
 }

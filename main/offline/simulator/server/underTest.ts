@@ -11,7 +11,7 @@ export const pods = { group: '', resource: 'pods' }
 export const pod = (
   name: string,
   namespace = 'a',
-  more: Readonly<Record<string, unknown>> = {},
+  overrides: Readonly<Record<string, unknown>> = {},
   labels = {},
 ): KubeObject => ({
   apiVersion: 'v1',
@@ -25,7 +25,7 @@ export const pod = (
   },
   spec: { containers: [{ name: 'main' }] },
   status: { phase: 'Running' },
-  ...more,
+  ...overrides,
 })
 
 export interface List {
@@ -39,14 +39,14 @@ export interface List {
 }
 export const namesOf = ({ items }: List) => items.map(({ metadata }) => metadata.name)
 
-interface UnderTest {
+interface ServerFixture {
   socket: string
   store: SnapshotStore
   server: SnapshotServer
 }
 
 /** Returns a Unix socket path in the folder, or on Windows a pipe named after the folder. */
-export function socketIn(folder: string): string {
+export function getSocketPath(folder: string): string {
   return process.platform === 'win32' ? `\\\\.\\pipe\\${basename(folder)}` : join(folder, 's')
 }
 
@@ -54,32 +54,32 @@ export function socketIn(folder: string): string {
  * Starts a server for each test, with three Pods at versions 101 to 103 and a history of 20 changes. Fails
  * the test if it leaks a watch or listener, or if the server logs an error.
  */
-export function serverForEachTest(): UnderTest {
-  const current = {} as UnderTest
-  const faults: string[] = []
+export function setUpTestServer(): ServerFixture {
+  const fixture = {} as ServerFixture
+  const errors: string[] = []
   let folder = ''
   beforeEach(async () => {
     folder = await mkdtemp(join(tmpdir(), 'gatehouse-server-'))
-    current.socket = socketIn(folder)
-    current.store = new SnapshotStore({ firstVersion: 100, historyLimit: 20 })
+    fixture.socket = getSocketPath(folder)
+    fixture.store = new SnapshotStore({ firstVersion: 100, historyLimit: 20 })
     for (const [name, namespace] of [
       ['one', 'a'],
       ['two', 'a'],
       ['three', 'b'],
     ] as const)
-      current.store.load(pods, pod(name, namespace))
-    current.server = createSnapshotServer(current.store, {
+      fixture.store.load(pods, pod(name, namespace))
+    fixture.server = createSnapshotServer(fixture.store, {
       bookmarkInterval: 40,
-      log: message => faults.push(message),
+      log: message => errors.push(message),
     })
-    await current.server.listen(current.socket)
+    await fixture.server.listen(fixture.socket)
   })
   afterEach(async () => {
-    await current.server.close()
+    await fixture.server.close()
     await rm(folder, { recursive: true })
-    expect(current.server.figures()).toEqual({ watches: 0 })
-    expect(current.store.collection(pods).listenerCount).toBe(0)
-    expect(faults).toEqual([])
+    expect(fixture.server.stats()).toEqual({ watches: 0 })
+    expect(fixture.store.collection(pods).listenerCount).toBe(0)
+    expect(errors).toEqual([])
   })
-  return current
+  return fixture
 }

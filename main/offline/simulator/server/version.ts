@@ -1,9 +1,9 @@
 import { readVersionFile } from '../schemas.ts'
 
 /** Returns the `/version` response for the bundled schemas, with a suffix to mark it as simulated. */
-export function versionAnswer(suffix: string): object {
-  const real = readVersionFile()
-  return { ...real, gitVersion: `${real.gitVersion}-${suffix}` }
+export function getVersionInfo(suffix: string): object {
+  const upstream = readVersionFile()
+  return { ...upstream, gitVersion: `${upstream.gitVersion}-${suffix}` }
 }
 
 /** Kubernetes minor version of the bundled schemas. */

@@ -1,32 +1,33 @@
 import { describe, expect, it } from 'vitest'
 import { PackedObject } from '../store/index.ts'
-import { openWatch, tableForm } from './testClient.ts'
-import { pod, pods, serverForEachTest } from './underTest.ts'
+import { openWatch, tableMediaType } from './testClient.ts'
+import { pod, pods, setUpTestServer } from './underTest.ts'
 
-const test = serverForEachTest()
+const fixture = setUpTestServer()
 
-const initial = 'watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true'
+const watchListQuery =
+  'watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true'
 
 describe('watches', () => {
   it('send initial objects, an end bookmark, changes and periodic bookmarks', async () => {
-    const watch = openWatch(test.socket, `/api/v1/namespaces/a/pods?${initial}`)
-    await watch.until(3)
+    const watch = openWatch(fixture.socket, `/api/v1/namespaces/a/pods?${watchListQuery}`)
+    await watch.waitForLines(3)
     expect(watch.lines.map(({ type }) => type)).toEqual(['ADDED', 'ADDED', 'BOOKMARK'])
     expect(watch.lines[2]?.object.metadata).toEqual({
       resourceVersion: '103',
       annotations: { 'k8s.io/initial-events-end': 'true' },
     })
-    test.store.put(pods, pod('one', 'a', { status: { phase: 'Failed' } }))
-    test.store.put(pods, pod('elsewhere', 'b'))
-    test.store.remove(pods, 'a', 'two')
-    const changes = (await watch.until(5)).slice(3, 5)
+    fixture.store.put(pods, pod('one', 'a', { status: { phase: 'Failed' } }))
+    fixture.store.put(pods, pod('elsewhere', 'b'))
+    fixture.store.remove(pods, 'a', 'two')
+    const changes = (await watch.waitForLines(5)).slice(3, 5)
     expect(
       changes.map(({ type, object }) => [type, object.metadata.name, object.metadata.resourceVersion]),
     ).toEqual([
       ['MODIFIED', 'one', '104'],
       ['DELETED', 'two', '106'],
     ])
-    const periodic = (await watch.until(6))[5]
+    const periodic = (await watch.waitForLines(6))[5]
     expect([periodic?.type, periodic?.object.metadata]).toEqual(['BOOKMARK', { resourceVersion: '106' }])
     watch.abort()
     await watch.ended
@@ -36,17 +37,21 @@ describe('watches', () => {
     const objects = ['first', 'second'].map(name => pod(name, 'packed', { status: { message: '"é"\n' } }))
     for (const object of objects) {
       const bytes = Buffer.from(JSON.stringify(object))
-      test.store.loadPacked(pods, new PackedObject(`packed/${object.metadata.name}`, bytes))
+      fixture.store.loadPacked(pods, new PackedObject(`packed/${object.metadata.name}`, bytes))
     }
-    const firstEvent = async (query: string, form?: typeof tableForm) => {
-      const watch = openWatch(test.socket, `/api/v1/namespaces/packed/pods?${initial}${query}`, form)
-      const [event] = await watch.until(1)
+    const firstEvent = async (query: string, accept?: typeof tableMediaType) => {
+      const watch = openWatch(
+        fixture.socket,
+        `/api/v1/namespaces/packed/pods?${watchListQuery}${query}`,
+        accept,
+      )
+      const [event] = await watch.waitForLines(1)
       watch.abort()
       return event
     }
     expect(await firstEvent('')).toEqual({ type: 'ADDED', object: objects[0] })
     expect((await firstEvent('&fieldSelector=metadata.name=second'))?.object).toEqual(objects[1])
-    expect((await firstEvent('', tableForm))?.object.rows?.[0]?.cells[0]).toBe('first')
+    expect((await firstEvent('', tableMediaType))?.object.rows?.[0]?.cells[0]).toBe('first')
   })
 
   it('include columns only in the first event, even if it is a bookmark', async () => {
@@ -54,8 +59,12 @@ describe('watches', () => {
       ['a', 3],
       ['empty', 1],
     ] as const) {
-      const watch = openWatch(test.socket, `/api/v1/namespaces/${namespace}/pods?${initial}`, tableForm)
-      const lines = await watch.until(count)
+      const watch = openWatch(
+        fixture.socket,
+        `/api/v1/namespaces/${namespace}/pods?${watchListQuery}`,
+        tableMediaType,
+      )
+      const lines = await watch.waitForLines(count)
       expect(lines.map(({ object }) => object.columnDefinitions !== null)).toEqual(
         lines.map((_, index) => index === 0),
       )
@@ -81,15 +90,18 @@ describe('watches', () => {
   })
 
   it('resume from a resource version, or end with a 410 Status if it is too old', async () => {
-    const { version } = test.store
-    test.store.put(pods, pod('four'))
-    const since = openWatch(test.socket, `/api/v1/pods?watch=1&resourceVersion=${version}`)
-    expect((await since.until(1))[0]).toMatchObject({ type: 'ADDED', object: { metadata: { name: 'four' } } })
-    since.abort()
-    for (const form of ['application/json', tableForm]) {
-      const old = openWatch(test.socket, '/api/v1/pods?watch=1&resourceVersion=50', form)
-      await old.ended
-      expect(old.lines).toEqual([
+    const { version } = fixture.store
+    fixture.store.put(pods, pod('four'))
+    const resumed = openWatch(fixture.socket, `/api/v1/pods?watch=1&resourceVersion=${version}`)
+    expect((await resumed.waitForLines(1))[0]).toMatchObject({
+      type: 'ADDED',
+      object: { metadata: { name: 'four' } },
+    })
+    resumed.abort()
+    for (const accept of ['application/json', tableMediaType]) {
+      const expired = openWatch(fixture.socket, '/api/v1/pods?watch=1&resourceVersion=50', accept)
+      await expired.ended
+      expect(expired.lines).toEqual([
         {
           type: 'ERROR',
           object: expect.objectContaining({
@@ -101,18 +113,18 @@ describe('watches', () => {
         },
       ])
     }
-    await since.ended
+    await resumed.ended
   })
 
   it('send ADDED and DELETED when an object starts or stops matching the selector', async () => {
-    const watch = openWatch(test.socket, '/api/v1/pods?watch=1&resourceVersion=103&labelSelector=app%3Dx')
-    test.store.put(pods, pod('one', 'a', {}, { app: 'x' }))
-    test.store.put(pods, pod('one', 'a', { status: { phase: 'Failed' } }, { app: 'x' }))
-    test.store.put(pods, pod('one', 'a', {}, { app: 'other' }))
-    test.store.remove(pods, 'a', 'one')
-    test.store.put(pods, pod('two', 'a', {}, { app: 'x' }))
-    test.store.remove(pods, 'a', 'two')
-    const lines = await watch.until(5)
+    const watch = openWatch(fixture.socket, '/api/v1/pods?watch=1&resourceVersion=103&labelSelector=app%3Dx')
+    fixture.store.put(pods, pod('one', 'a', {}, { app: 'x' }))
+    fixture.store.put(pods, pod('one', 'a', { status: { phase: 'Failed' } }, { app: 'x' }))
+    fixture.store.put(pods, pod('one', 'a', {}, { app: 'other' }))
+    fixture.store.remove(pods, 'a', 'one')
+    fixture.store.put(pods, pod('two', 'a', {}, { app: 'x' }))
+    fixture.store.remove(pods, 'a', 'two')
+    const lines = await watch.waitForLines(5)
     expect(
       lines.map(({ type, object }) => [
         type,
@@ -132,11 +144,11 @@ describe('watches', () => {
   })
 
   it('deliver changes made while the initial objects are being sent', async () => {
-    for (let index = 0; index < 3000; index++) test.store.load(pods, pod(`pod-${index}`, 'many'))
-    const watch = openWatch(test.socket, `/api/v1/namespaces/many/pods?${initial}`)
-    await watch.until(1)
-    test.store.put(pods, pod('late', 'many'))
-    const lines = await watch.until(3002)
+    for (let index = 0; index < 3000; index++) fixture.store.load(pods, pod(`pod-${index}`, 'many'))
+    const watch = openWatch(fixture.socket, `/api/v1/namespaces/many/pods?${watchListQuery}`)
+    await watch.waitForLines(1)
+    fixture.store.put(pods, pod('late', 'many'))
+    const lines = await watch.waitForLines(3002)
     const end = lines.findIndex(({ type }) => type === 'BOOKMARK')
     const late = lines.findIndex(({ object }) => object.metadata.name === 'late')
     expect(end).toBe(3000)
@@ -146,12 +158,12 @@ describe('watches', () => {
   })
 
   it('end on timeout or when the server closes', async () => {
-    const timed = openWatch(test.socket, '/api/v1/pods?watch=1&resourceVersion=103&timeoutSeconds=1')
-    const open = openWatch(test.socket, `/api/v1/pods?${initial}`)
+    const timed = openWatch(fixture.socket, '/api/v1/pods?watch=1&resourceVersion=103&timeoutSeconds=1')
+    const open = openWatch(fixture.socket, `/api/v1/pods?${watchListQuery}`)
     await timed.ended
-    await open.until(1)
-    expect(test.server.figures()).toEqual({ watches: 1 })
-    await test.server.close()
+    await open.waitForLines(1)
+    expect(fixture.server.stats()).toEqual({ watches: 1 })
+    await fixture.server.close()
     await open.ended
   })
 })

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { apps, configMap, shop, writableCluster } from '#test/support/simulatorWrites.ts'
+import { apps, configMap, setUpWritableCluster, shop } from '#test/support/simulatorWrites.ts'
 import { openWatch } from './testClient.ts'
 
-const cluster = writableCluster()
-const merge = 'application/merge-patch+json'
-const maps = { group: '', resource: 'configmaps' }
-const budgets = '/apis/policy/v1/namespaces/shop/poddisruptionbudgets'
+const cluster = setUpWritableCluster()
+const mergePatch = 'application/merge-patch+json'
+const configMaps = { group: '', resource: 'configmaps' }
+const pdbsPath = '/apis/policy/v1/namespaces/shop/poddisruptionbudgets'
 
 describe('create and update', () => {
   it('stores the object with a UID and notifies watchers', async () => {
@@ -13,39 +13,39 @@ describe('create and update', () => {
       cluster.socket,
       `${shop}/configmaps?watch=1&resourceVersion=${cluster.store.version}`,
     )
-    const made = await cluster.send('POST', `${shop}/configmaps`, configMap('stored'))
-    expect(made.status, JSON.stringify(made.body)).toBe(201)
-    expect(made.body.metadata).toMatchObject({
+    const created = await cluster.send('POST', `${shop}/configmaps`, configMap('stored'))
+    expect(created.status, JSON.stringify(created.body)).toBe(201)
+    expect(created.body.metadata).toMatchObject({
       namespace: 'shop',
       uid: expect.stringMatching(/^[0-9a-f-]{36}$/),
       creationTimestamp: expect.stringMatching(/Z$/),
     })
     const read = await cluster.send('GET', `${shop}/configmaps/stored`)
-    expect(read.body).toEqual(made.body)
-    await cluster.send('PATCH', `${shop}/configmaps/stored`, { data: { c: 'd' } }, merge)
+    expect(read.body).toEqual(created.body)
+    await cluster.send('PATCH', `${shop}/configmaps/stored`, { data: { c: 'd' } }, mergePatch)
     await cluster.send('DELETE', `${shop}/configmaps/stored`)
-    const told = await watch.until(3)
+    const result = await watch.waitForLines(3)
     watch.abort()
     await watch.ended
-    expect(told.map(({ type }) => type)).toEqual(['ADDED', 'MODIFIED', 'DELETED'])
-    expect(cluster.store.get(maps, 'shop', 'stored')).toBeNull()
+    expect(result.map(({ type }) => type)).toEqual(['ADDED', 'MODIFIED', 'DELETED'])
+    expect(cluster.store.get(configMaps, 'shop', 'stored')).toBeNull()
   })
 
   it('keeps the resource version on a no-op update', async () => {
-    const made = await cluster.send('POST', `${shop}/configmaps`, configMap('same'))
-    const same = await cluster.send('PATCH', `${shop}/configmaps/same`, { data: { a: 'b' } }, merge)
-    expect(same.body.metadata.resourceVersion).toBe(made.body.metadata.resourceVersion)
+    const created = await cluster.send('POST', `${shop}/configmaps`, configMap('same'))
+    const same = await cluster.send('PATCH', `${shop}/configmaps/same`, { data: { a: 'b' } }, mergePatch)
+    expect(same.body.metadata.resourceVersion).toBe(created.body.metadata.resourceVersion)
   })
 
   it('rejects a stale resource version', async () => {
-    const made = await cluster.send('POST', `${shop}/configmaps`, configMap('raced'))
-    await cluster.send('PATCH', `${shop}/configmaps/raced`, { data: { x: '1' } }, merge)
-    const late = await cluster.send('PUT', `${shop}/configmaps/raced`, { ...made.body, data: { y: '2' } })
-    expect([late.status, late.body.message]).toEqual([
+    const created = await cluster.send('POST', `${shop}/configmaps`, configMap('raced'))
+    await cluster.send('PATCH', `${shop}/configmaps/raced`, { data: { x: '1' } }, mergePatch)
+    const stale = await cluster.send('PUT', `${shop}/configmaps/raced`, { ...created.body, data: { y: '2' } })
+    expect([stale.status, stale.body.message]).toEqual([
       409,
       'Operation cannot be fulfilled on configmaps "raced": the object has been modified; please apply your changes to the latest version and try again',
     ])
-    expect(cluster.store.get(maps, 'shop', 'raced')?.data).toEqual({ a: 'b', x: '1' })
+    expect(cluster.store.get(configMaps, 'shop', 'raced')?.data).toEqual({ a: 'b', x: '1' })
   })
 
   it('rejects a create that sets resourceVersion', async () => {
@@ -64,8 +64,8 @@ describe('create and update', () => {
     const patch = { spec: { template: { spec: { containers: [{ name: 'web', image }] } } } }
     const type = 'application/strategic-merge-patch+json'
     const before = cluster.store.version
-    const refused = await cluster.send('PATCH', `${apps}/shop/deployments/web`, patch, type)
-    expect([refused.status, refused.body.message]).toEqual([
+    const rejected = await cluster.send('PATCH', `${apps}/shop/deployments/web`, patch, type)
+    expect([rejected.status, rejected.body.message]).toEqual([
       403,
       expect.stringContaining('denied the request'),
     ])
@@ -75,36 +75,41 @@ describe('create and update', () => {
   it('increments the generation for spec changes but not status changes', async () => {
     const path = `${apps}/shop/deployments/cart`
     const before = (await cluster.send('GET', path)).body.metadata.generation ?? 0
-    const wished = await cluster.send('PATCH', path, { spec: { minReadySeconds: 1 } }, merge)
-    expect(wished.body.metadata.generation).toBe(before + 1)
-    const told = await cluster.send('PATCH', `${path}/status`, { status: { collisionCount: 1 } }, merge)
-    expect([told.status, told.body.metadata.generation]).toEqual([200, before + 1])
+    const specUpdate = await cluster.send('PATCH', path, { spec: { minReadySeconds: 1 } }, mergePatch)
+    expect(specUpdate.body.metadata.generation).toBe(before + 1)
+    const result = await cluster.send(
+      'PATCH',
+      `${path}/status`,
+      { status: { collisionCount: 1 } },
+      mergePatch,
+    )
+    expect([result.status, result.body.metadata.generation]).toEqual([200, before + 1])
   })
 })
 
 describe('delete', () => {
-  const held = (name: string) => configMap(name, { finalizers: ['example.com/wait'] })
+  const withFinalizer = (name: string) => configMap(name, { finalizers: ['example.com/wait'] })
 
   it('waits until the last finalizer is removed', async () => {
-    await cluster.send('POST', `${shop}/configmaps`, held('held'))
+    await cluster.send('POST', `${shop}/configmaps`, withFinalizer('held'))
     const path = `${shop}/configmaps/held`
     const deleted = await cluster.send('DELETE', path)
     expect([deleted.status, deleted.body.metadata]).toMatchObject([
       200,
       { deletionTimestamp: expect.any(String), deletionGracePeriodSeconds: 0 },
     ])
-    const added = await cluster.send('PATCH', path, { metadata: { labels: { still: 'there' } } }, merge)
+    const added = await cluster.send('PATCH', path, { metadata: { labels: { still: 'there' } } }, mergePatch)
     expect(added.status).toBe(200)
-    await cluster.send('PATCH', path, { metadata: { finalizers: null } }, merge)
+    await cluster.send('PATCH', path, { metadata: { finalizers: null } }, mergePatch)
     expect((await cluster.send('GET', path)).status).toBe(404)
   })
 
   it('rejects failed UID and resourceVersion preconditions', async () => {
     await cluster.send('POST', `${shop}/configmaps`, configMap('guarded'))
     const path = `${shop}/configmaps/guarded`
-    const other = await cluster.send('DELETE', path, { preconditions: { uid: 'other' } })
-    const late = await cluster.send('DELETE', path, { preconditions: { resourceVersion: '1' } })
-    expect([other.status, late.status]).toEqual([409, 409])
+    const wrongUid = await cluster.send('DELETE', path, { preconditions: { uid: 'other' } })
+    const stale = await cluster.send('DELETE', path, { preconditions: { resourceVersion: '1' } })
+    expect([wrongUid.status, stale.status]).toEqual([409, 409])
     expect((await cluster.send('GET', path)).status).toBe(200)
   })
 
@@ -113,8 +118,10 @@ describe('delete', () => {
       await cluster.send('POST', `${shop}/configmaps`, configMap(name, { labels: { many: name.slice(-1) } }))
     const list = await cluster.send('DELETE', `${shop}/configmaps?labelSelector=many+in+(1,2)`)
     expect((list.body.items as readonly unknown[]).length).toBe(2)
-    const left = ['many-1', 'many-2', 'many-3'].filter(name => cluster.store.get(maps, 'shop', name) !== null)
-    expect(left).toEqual(['many-3'])
+    const remaining = ['many-1', 'many-2', 'many-3'].filter(
+      name => cluster.store.get(configMaps, 'shop', name) !== null,
+    )
+    expect(remaining).toEqual(['many-3'])
   })
 
   it('rejects propagationPolicy combined with orphanDependents', async () => {
@@ -128,16 +135,19 @@ describe('subresources', () => {
     const path = `${apps}/platform/deployments/image-verifier/scale`
     const before = await cluster.send('GET', path)
     expect(before.body.kind).toBe('Scale')
-    const answer = await cluster.send('PUT', path, { ...before.body, spec: { replicas: 3 } })
-    expect([answer.status, answer.body.spec], JSON.stringify(answer.body)).toEqual([200, { replicas: 3 }])
+    const response = await cluster.send('PUT', path, { ...before.body, spec: { replicas: 3 } })
+    expect([response.status, response.body.spec], JSON.stringify(response.body)).toEqual([
+      200,
+      { replicas: 3 },
+    ])
     expect((await cluster.send('GET', path)).body.spec).toEqual({ replicas: 3 })
   })
 
   it('issues a token that is marked as simulated', async () => {
     const path = `${shop}/serviceaccounts/default/token`
     const body = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest', spec: { audiences: ['x'] } }
-    const answer = await cluster.send('POST', path, body)
-    expect([answer.status, answer.body.status]).toMatchObject([
+    const response = await cluster.send('POST', path, body)
+    expect([response.status, response.body.status]).toMatchObject([
       201,
       { token: expect.stringMatching(/^simulated-token/), expirationTimestamp: expect.stringMatching(/Z$/) },
     ])
@@ -149,31 +159,31 @@ describe('subresources', () => {
       .list('shop')
       .filter(({ metadata }) => metadata.labels?.['app.kubernetes.io/name'] === 'web')
     const name = pod?.metadata.name ?? ''
-    const budget = {
+    const pdb = {
       apiVersion: 'policy/v1',
       kind: 'PodDisruptionBudget',
       metadata: { name: 'never' },
       spec: { maxUnavailable: 0, selector: { matchLabels: { 'only-for': 'this-test' } } },
     }
-    expect((await cluster.send('POST', budgets, budget)).status).toBe(201)
+    expect((await cluster.send('POST', pdbsPath, pdb)).status).toBe(201)
     await cluster.send(
       'PATCH',
       `${shop}/pods/${name}`,
       { metadata: { labels: { 'only-for': 'this-test' } } },
-      merge,
+      mergePatch,
     )
     const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace: 'shop' } }
-    const counted = () =>
+    const getPdbStatus = () =>
       cluster.store.get({ group: 'policy', resource: 'poddisruptionbudgets' }, 'shop', 'never')?.status
-    await expect.poll(counted).toMatchObject({ disruptionsAllowed: 0, currentHealthy: 1 })
+    await expect.poll(getPdbStatus).toMatchObject({ disruptionsAllowed: 0, currentHealthy: 1 })
     // Delete the sample's PDBs, because eviction fails if more than one matches the Pod.
-    const own = cluster.store
+    const samplePdbs = cluster.store
       .collection({ group: 'policy', resource: 'poddisruptionbudgets' })
       .list('shop')
       .filter(({ metadata }) => metadata.name !== 'never')
-    for (const { metadata } of own) await cluster.send('DELETE', `${budgets}/${metadata.name}`)
-    const refused = await cluster.send('POST', `${shop}/pods/${name}/eviction`, eviction)
-    expect([refused.status, refused.body.message, refused.body.details]).toEqual([
+    for (const { metadata } of samplePdbs) await cluster.send('DELETE', `${pdbsPath}/${metadata.name}`)
+    const rejected = await cluster.send('POST', `${shop}/pods/${name}/eviction`, eviction)
+    expect([rejected.status, rejected.body.message, rejected.body.details]).toEqual([
       429,
       "Cannot evict pod as it would violate the pod's disruption budget.",
       {
@@ -185,10 +195,10 @@ describe('subresources', () => {
         ],
       },
     ])
-    await cluster.send('DELETE', `${budgets}/never`)
+    await cluster.send('DELETE', `${pdbsPath}/never`)
     expect((await cluster.send('POST', `${shop}/pods/${name}/eviction`, eviction)).status).toBe(201)
-    const gone = () => cluster.store.get({ group: '', resource: 'pods' }, 'shop', name)
-    await expect.poll(gone).toBeNull()
+    const getPod = () => cluster.store.get({ group: '', resource: 'pods' }, 'shop', name)
+    await expect.poll(getPod).toBeNull()
   })
 })
 
@@ -199,28 +209,28 @@ describe('server-side apply', () => {
     `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: applied\n# said in YAML\ndata:\n  ${data}\n`
 
   it('creates a missing object and preserves unspecified fields', async () => {
-    const made = await cluster.send('PATCH', `${path}?fieldManager=one`, yaml('a: "1"'), apply)
-    expect([made.status, made.body.data], JSON.stringify(made.body)).toEqual([201, { a: '1' }])
-    const more = await cluster.send('PATCH', path, { data: { b: '2' } }, merge)
-    expect(more.body.data).toEqual({ a: '1', b: '2' })
-    const again = await cluster.send('PATCH', `${path}?fieldManager=one`, yaml('a: "3"'), apply)
-    expect([again.status, again.body.data]).toEqual([200, { a: '3', b: '2' }])
+    const created = await cluster.send('PATCH', `${path}?fieldManager=one`, yaml('a: "1"'), apply)
+    expect([created.status, created.body.data], JSON.stringify(created.body)).toEqual([201, { a: '1' }])
+    const patched = await cluster.send('PATCH', path, { data: { b: '2' } }, mergePatch)
+    expect(patched.body.data).toEqual({ a: '1', b: '2' })
+    const second = await cluster.send('PATCH', `${path}?fieldManager=one`, yaml('a: "3"'), apply)
+    expect([second.status, second.body.data]).toEqual([200, { a: '3', b: '2' }])
   })
 
   it('requires a field manager, valid YAML and no managedFields', async () => {
-    const without = await cluster.send('PATCH', path, yaml('a: "1"'), apply)
+    const withoutManager = await cluster.send('PATCH', path, yaml('a: "1"'), apply)
     const broken = await cluster.send('PATCH', `${path}?fieldManager=one`, 'a: [', apply)
     const owned = {
       ...configMap('applied'),
       metadata: { name: 'applied', managedFields: [{ manager: 'x' }] },
     }
     const managed = await cluster.send('PATCH', `${path}?fieldManager=one`, owned, apply)
-    expect([without.status, broken.status, managed.status]).toEqual([422, 400, 400])
+    expect([withoutManager.status, broken.status, managed.status]).toEqual([422, 400, 400])
   })
 
   it('rejects force for other patch types', async () => {
-    const answer = await cluster.send('PATCH', `${path}?force=true`, { data: {} }, merge)
-    expect(answer.status).toBe(422)
+    const response = await cluster.send('PATCH', `${path}?force=true`, { data: {} }, mergePatch)
+    expect(response.status).toBe(422)
   })
 })
 
@@ -241,8 +251,8 @@ describe('pods', () => {
         containers: [{ name: 'main', image: 'registry.lanternfish.example/shop/web:2.14.1' }],
       },
     }
-    const made = await cluster.send('POST', pods, body)
-    expect([made.status, made.body.status], JSON.stringify(made.body)).toMatchObject([
+    const created = await cluster.send('POST', pods, body)
+    expect([created.status, created.body.status], JSON.stringify(created.body)).toMatchObject([
       201,
       { phase: 'Pending' },
     ])
@@ -253,8 +263,8 @@ describe('pods', () => {
       target: { name: 'mill-b1' },
     }
     expect((await cluster.send('POST', `${pods}/bound/binding`, binding)).status).toBe(201)
-    const again = await cluster.send('POST', `${pods}/bound/binding`, binding)
-    expect([again.status, again.body.message]).toEqual([
+    const second = await cluster.send('POST', `${pods}/bound/binding`, binding)
+    expect([second.status, second.body.message]).toEqual([
       409,
       'Operation cannot be fulfilled on pods/binding "bound": pod bound is already assigned to node "mill-b1"',
     ])

@@ -1,22 +1,22 @@
 import { bisect } from '#shared/async/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { type Change, History } from './history.ts'
-import { PackedObject, type Stored, unpacked } from './packed.ts'
+import { PackedObject, type StoredObject, unpack } from './packed.ts'
 
 /** Keys sort in the same order as in the API server's storage. */
 export function objectKey(namespace: string, name: string): string {
   return `${namespace}/${name}`
 }
 
-export function keyOf(stored: Stored): string {
+export function keyOf(stored: StoredObject): string {
   if (stored instanceof PackedObject) return stored.key
   return objectKey(stored.metadata.namespace ?? '', stored.metadata.name)
 }
 
 interface Entry {
   readonly key: string
-  content: Stored
-  isGone: boolean
+  content: StoredObject
+  isDeleted: boolean
 }
 
 export type ChangeListener = (change: Change) => void
@@ -32,7 +32,7 @@ export class Collection {
   /** Sorted as of the last list. The next list merges in later additions and deletions. */
   #ordered: readonly Entry[] = []
   #added: Entry[] = []
-  #isAnyGone = false
+  #hasDeletions = false
 
   constructor(historyLimit: number, floor: number) {
     this.history = new History(historyLimit, floor)
@@ -44,24 +44,24 @@ export class Collection {
 
   get(namespace: string, name: string): KubeObject | null {
     const entry = this.#entries.get(objectKey(namespace, name))
-    return entry === undefined ? null : unpacked(entry.content)
+    return entry === undefined ? null : unpack(entry.content)
   }
 
   /** Returns objects sorted by namespace and name. An empty namespace means all namespaces. */
   list(namespace = ''): KubeObject[] {
-    return this.stored(namespace).map(unpacked)
+    return this.listStored(namespace).map(unpack)
   }
 
   listAt(version: number, namespace = ''): KubeObject[] | null {
-    return this.storedAt(version, namespace)?.map(unpacked) ?? null
+    return this.listStoredAt(version, namespace)?.map(unpack) ?? null
   }
 
   /** Like `list`, but does not unpack, for callers that process one object at a time. */
-  stored(namespace = ''): Stored[] {
-    const ordered = this.#order()
+  listStored(namespace = ''): StoredObject[] {
+    const ordered = this.#getSortedEntries()
     const prefix = objectKey(namespace, '')
     const start = namespace === '' ? 0 : firstAtOrAfter(ordered, prefix)
-    const objects: Stored[] = []
+    const objects: StoredObject[] = []
     for (let index = start; index < ordered.length; index++) {
       const entry = ordered[index]
       if (entry === undefined || (namespace !== '' && !entry.key.startsWith(prefix))) break
@@ -71,7 +71,7 @@ export class Collection {
   }
 
   /** Reconstructs the list at `version` by undoing later changes. Returns null if it is too old. */
-  storedAt(version: number, namespace = ''): Stored[] | null {
+  listStoredAt(version: number, namespace = ''): StoredObject[] | null {
     const changes = this.history.since(version)
     if (changes === null) return null
     const before = new Map<string, KubeObject | null>()
@@ -79,39 +79,39 @@ export class Collection {
       const key = keyOf(object)
       if (!before.has(key)) before.set(key, previous)
     }
-    if (before.size === 0) return this.stored(namespace)
-    return this.#mergeBack(before, namespace)
+    if (before.size === 0) return this.listStored(namespace)
+    return this.#undoChanges(before, namespace)
   }
 
   /** Restores previous states and reinserts deleted objects in a single pass. */
-  #mergeBack(before: ReadonlyMap<string, KubeObject | null>, namespace: string): Stored[] {
+  #undoChanges(before: ReadonlyMap<string, KubeObject | null>, namespace: string): StoredObject[] {
     const prefix = objectKey(namespace, '')
-    const isWanted = (key: string): boolean => namespace === '' || key.startsWith(prefix)
-    const gone = [...before]
-      .filter(([key, object]) => object !== null && !this.#entries.has(key) && isWanted(key))
+    const isInNamespace = (key: string): boolean => namespace === '' || key.startsWith(prefix)
+    const deleted = [...before]
+      .filter(([key, object]) => object !== null && !this.#entries.has(key) && isInNamespace(key))
       .sort(([a], [b]) => (a < b ? 1 : -1))
-    const objects: Stored[] = []
-    for (const { key, content } of this.#order()) {
-      if (!isWanted(key)) continue
-      for (let next = gone.at(-1); next !== undefined && next[0] < key; next = gone.at(-1)) {
+    const objects: StoredObject[] = []
+    for (const { key, content } of this.#getSortedEntries()) {
+      if (!isInNamespace(key)) continue
+      for (let next = deleted.at(-1); next !== undefined && next[0] < key; next = deleted.at(-1)) {
         if (next[1] !== null) objects.push(next[1])
-        gone.pop()
+        deleted.pop()
       }
-      const then = before.has(key) ? before.get(key) : content
-      if (then !== null && then !== undefined) objects.push(then)
+      const previous = before.has(key) ? before.get(key) : content
+      if (previous !== null && previous !== undefined) objects.push(previous)
     }
-    for (const [, object] of gone.reverse()) if (object !== null) objects.push(object)
+    for (const [, object] of deleted.reverse()) if (object !== null) objects.push(object)
     return objects
   }
 
   /** Sets an object without recording history or notifying listeners. */
-  load(key: string, content: Stored): void {
-    const known = this.#entries.get(key)
-    if (known !== undefined) {
-      known.content = content
+  load(key: string, content: StoredObject): void {
+    const existing = this.#entries.get(key)
+    if (existing !== undefined) {
+      existing.content = content
       return
     }
-    const entry = { key, content, isGone: false }
+    const entry = { key, content, isDeleted: false }
     this.#entries.set(key, entry)
     this.#added.push(entry)
   }
@@ -126,8 +126,8 @@ export class Collection {
   #remove(key: string): void {
     const entry = this.#entries.get(key)
     if (entry === undefined) return
-    entry.isGone = true
-    this.#isAnyGone = true
+    entry.isDeleted = true
+    this.#hasDeletions = true
     this.#entries.delete(key)
   }
 
@@ -140,22 +140,22 @@ export class Collection {
     return this.#listeners.size
   }
 
-  #order(): readonly Entry[] {
-    if (this.#added.length === 0 && !this.#isAnyGone) return this.#ordered
+  #getSortedEntries(): readonly Entry[] {
+    if (this.#added.length === 0 && !this.#hasDeletions) return this.#ordered
     const added = this.#added.sort((a, b) => (a.key < b.key ? -1 : 1))
     const merged: Entry[] = []
     let next = 0
-    const take = (entry: Entry | undefined): void => {
-      if (entry !== undefined && !entry.isGone) merged.push(entry)
+    const append = (entry: Entry | undefined): void => {
+      if (entry !== undefined && !entry.isDeleted) merged.push(entry)
     }
     for (const entry of this.#ordered) {
-      while (next < added.length && (added[next]?.key ?? '') < entry.key) take(added[next++])
-      take(entry)
+      while (next < added.length && (added[next]?.key ?? '') < entry.key) append(added[next++])
+      append(entry)
     }
-    while (next < added.length) take(added[next++])
+    while (next < added.length) append(added[next++])
     this.#ordered = merged
     this.#added = []
-    this.#isAnyGone = false
+    this.#hasDeletions = false
     return merged
   }
 }

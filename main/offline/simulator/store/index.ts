@@ -4,5 +4,5 @@
  */
 export { type Collection, keyOf } from './collection.ts'
 export type { Change } from './history.ts'
-export { PackedObject, type Stored, unpacked } from './packed.ts'
+export { PackedObject, type StoredObject, unpack } from './packed.ts'
 export { SnapshotStore, type StoredResource } from './store.ts'

@@ -28,13 +28,13 @@ export class PackedObject {
     return parseExact(this.json()) as KubeObject
   }
 
-  isSame(other: PackedObject): boolean {
+  equals(other: PackedObject): boolean {
     return Buffer.compare(this.#bytes, other.#bytes) === 0
   }
 }
 
-export type Stored = KubeObject | PackedObject
+export type StoredObject = KubeObject | PackedObject
 
-export function unpacked(stored: Stored): KubeObject {
+export function unpack(stored: StoredObject): KubeObject {
   return stored instanceof PackedObject ? stored.read() : stored
 }

@@ -47,30 +47,30 @@ describe('a collection', () => {
     store.put(pods, pod('removed', 'a', { again: 'yes' }))
     store.put(pods, pod('zz', 'z'))
     store.remove(pods, 'z', 'zz')
-    const then = store.collection(pods).listAt(version)
-    expect(names(then)).toEqual(['a/changed', 'a/removed'])
-    expect(then?.map(({ metadata }) => metadata.labels)).toEqual([{}, {}])
+    const earlier = store.collection(pods).listAt(version)
+    expect(names(earlier)).toEqual(['a/changed', 'a/removed'])
+    expect(earlier?.map(({ metadata }) => metadata.labels)).toEqual([{}, {}])
   })
 })
 
 it('reconstructs every earlier list after random changes', () => {
   const store = new SnapshotStore({ historyLimit: 1000 })
   let state = 7
-  const random = (below: number) => {
+  const random = (max: number) => {
     state = (state * 1_103_515_245 + 12_345) % 2_147_483_648
-    return state % below
+    return state % max
   }
-  const past: { version: number; all: readonly KubeObject[]; some: readonly KubeObject[] }[] = []
+  const checkpoints: { version: number; all: readonly KubeObject[]; namespaced: readonly KubeObject[] }[] = []
   for (let step = 0; step < 400; step++) {
     const [name, namespace] = [`p${random(30)}`, ['a', 'a-b', 'b'][random(3)] ?? '']
     if (random(3) === 0) store.remove(pods, namespace, name)
     else store.put(pods, pod(name, namespace, { step: String(step) }))
     const collection = store.collection(pods)
-    past.push({ version: store.version, all: collection.list(), some: collection.list('a') })
+    checkpoints.push({ version: store.version, all: collection.list(), namespaced: collection.list('a') })
   }
-  for (const { version, all, some } of past) {
+  for (const { version, all, namespaced } of checkpoints) {
     expect(store.collection(pods).listAt(version)).toEqual(all)
-    expect(store.collection(pods).listAt(version, 'a')).toEqual(some)
+    expect(store.collection(pods).listAt(version, 'a')).toEqual(namespaced)
   }
 })
 

@@ -75,7 +75,7 @@ export class SnapshotStore {
     const key = keyOf(stamped)
     const previous = collection.get(stamped.metadata.namespace ?? '', stamped.metadata.name)
     const type = previous === null ? 'ADDED' : 'MODIFIED'
-    this.#change(resource, key, { type, version, object: stamped, previous })
+    this.#applyChange(resource, key, { type, version, object: stamped, previous })
     return stamped
   }
 
@@ -86,11 +86,11 @@ export class SnapshotStore {
     if (previous === null) return null
     const version = ++this.#version
     const object = withVersion(previous, version)
-    this.#change(resource, objectKey(namespace, name), { type: 'DELETED', version, object, previous })
+    this.#applyChange(resource, objectKey(namespace, name), { type: 'DELETED', version, object, previous })
     return previous
   }
 
-  #change(resource: StoredResource, key: string, change: Change): void {
+  #applyChange(resource: StoredResource, key: string, change: Change): void {
     this.collection(resource).apply(key, change)
     for (const listener of this.#listeners) listener(resource, change)
   }

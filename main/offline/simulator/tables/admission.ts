@@ -8,11 +8,11 @@ const age = (object: KubeObject, now: number): string => ageCell(object.metadata
 const printWebhooks: Printer = (object, now) => [listOf(at(object, 'webhooks')).length, age(object, now)]
 
 const printPolicy =
-  (steps: 'validations' | 'mutations'): Printer =>
+  (field: 'validations' | 'mutations'): Printer =>
   (object, now) => {
     const kind = at(object, 'spec', 'paramKind')
     return [
-      listOf(at(object, 'spec', steps)).length,
+      listOf(at(object, 'spec', field)).length,
       kind === undefined ? '<unset>' : `${text(at(kind, 'apiVersion'))}/${text(at(kind, 'kind'))}`,
       age(object, now),
     ]
@@ -23,11 +23,11 @@ function parameterCell(reference: unknown): string {
   if (reference === undefined) return '<unset>'
   const name = text(at(reference, 'name'))
   return name === ''
-    ? goSelector(at(reference, 'selector'))
+    ? formatGoSelector(at(reference, 'selector'))
     : `${text(at(reference, 'namespace'), '*')}/${name}`
 }
 
-function goSelector(selector: unknown): string {
+function formatGoSelector(selector: unknown): string {
   const labels = Object.entries(fieldsOf(at(selector, 'matchLabels')))
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([key, value]) => `${key}: ${text(value)},`)
@@ -47,14 +47,18 @@ const printBinding: Printer = (object, now) => [
 
 /** Returns the Users, Groups and ServiceAccounts cells. */
 function subjectCells(object: KubeObject): readonly [string, string, string] {
-  const of = (kind: string): readonly string[] =>
+  const namesByKind = (kind: string): readonly string[] =>
     listOf(at(object, 'subjects'))
       .filter(subject => at(subject, 'kind') === kind)
       .map(subject => {
         const name = text(at(subject, 'name'))
         return kind === 'ServiceAccount' ? `${text(at(subject, 'namespace'))}/${name}` : name
       })
-  return [of('User').join(', '), of('Group').join(', '), of('ServiceAccount').join(', ')]
+  return [
+    namesByKind('User').join(', '),
+    namesByKind('Group').join(', '),
+    namesByKind('ServiceAccount').join(', '),
+  ]
 }
 
 const printRoleBinding: Printer = (object, now) => [

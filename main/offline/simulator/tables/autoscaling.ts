@@ -1,12 +1,12 @@
 import { at, listOf } from '#shared/kube/index.ts'
-import { integer, shortened, text } from './cells.ts'
+import { integer, joinTruncated, text } from './cells.ts'
 import { ageCell } from './duration.ts'
 import type { Printer } from './print.ts'
 
 /** Formats up to two metrics, like `cpu: 45%/80%`. */
 function metricsCell(specs: readonly unknown[], statuses: readonly unknown[]): string {
   if (specs.length === 0) return '<none>'
-  return shortened(
+  return joinTruncated(
     specs.map((spec, index) => metricCell(spec, statuses[index])),
     2,
     ', ',

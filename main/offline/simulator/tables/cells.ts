@@ -9,17 +9,17 @@ export function integer(value: unknown, fallback = 0): number {
   return typeof value === 'number' ? value : fallback
 }
 
-export function count(value: unknown): number {
+export function countKeys(value: unknown): number {
   return Object.keys(fieldsOf(value)).length
 }
 
 /** Joins the first `limit` items and appends `+ N more...`. */
-export function shortened(
-  texts: readonly string[],
+export function joinTruncated(
+  items: readonly string[],
   limit: number,
   separator: string,
-  total = texts.length,
+  total = items.length,
 ): string {
-  const shown = texts.slice(0, limit).join(separator)
-  return texts.length > limit ? `${shown} + ${total - limit} more...` : shown
+  const joined = items.slice(0, limit).join(separator)
+  return items.length > limit ? `${joined} + ${total - limit} more...` : joined
 }

@@ -1,5 +1,5 @@
 import { at, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
-import { count, integer, text } from './cells.ts'
+import { countKeys, integer, text } from './cells.ts'
 import { ageCell, humanDuration } from './duration.ts'
 import { accessModesCell, createdAt, type Printer } from './print.ts'
 
@@ -34,7 +34,7 @@ const printNode: Printer = (node, now) => {
       '<none>',
     )
   const architecture = text(at(node, 'status', 'nodeInfo', 'architecture'))
-  const fact = (name: string): string => text(at(node, 'status', 'nodeInfo', name), '<unknown>')
+  const nodeInfo = (name: string): string => text(at(node, 'status', 'nodeInfo', name), '<unknown>')
   return [
     nodeStatus(node),
     nodeRoles(node),
@@ -42,9 +42,9 @@ const printNode: Printer = (node, now) => {
     text(at(node, 'status', 'nodeInfo', 'kubeletVersion')),
     address('InternalIP'),
     address('ExternalIP'),
-    fact('osImage'),
-    architecture === '' ? fact('kernelVersion') : `${fact('kernelVersion')} (${architecture})`,
-    fact('containerRuntimeVersion'),
+    nodeInfo('osImage'),
+    architecture === '' ? nodeInfo('kernelVersion') : `${nodeInfo('kernelVersion')} (${architecture})`,
+    nodeInfo('containerRuntimeVersion'),
   ]
 }
 
@@ -143,7 +143,9 @@ const printSigningRequest: Printer = (object, now) => {
 }
 
 const printFlowSchema: Printer = (object, now) => {
-  const dangling = listOf(at(object, 'status', 'conditions')).find(each => at(each, 'type') === 'Dangling')
+  const dangling = listOf(at(object, 'status', 'conditions')).find(
+    condition => at(condition, 'type') === 'Dangling',
+  )
   return [
     text(at(object, 'spec', 'priorityLevelConfiguration', 'name')),
     integer(at(object, 'spec', 'matchingPrecedence')),
@@ -170,10 +172,10 @@ export const clusterPrinters: Readonly<Record<string, Printer>> = {
   'flowcontrol.apiserver.k8s.io/prioritylevelconfigurations': printPriorityLevel,
   'certificates.k8s.io/certificatesigningrequests': printSigningRequest,
   '/configmaps': (object, now) => [
-    count(at(object, 'data')) + count(at(object, 'binaryData')),
+    countKeys(at(object, 'data')) + countKeys(at(object, 'binaryData')),
     age(object, now),
   ],
-  '/secrets': (object, now) => [text(at(object, 'type')), count(at(object, 'data')), age(object, now)],
+  '/secrets': (object, now) => [text(at(object, 'type')), countKeys(at(object, 'data')), age(object, now)],
   '/serviceaccounts': (object, now) => [age(object, now)],
   '/namespaces': (object, now) => [text(at(object, 'status', 'phase')), age(object, now)],
   '/nodes': printNode,

@@ -1,5 +1,5 @@
 import { at, listOf } from '#shared/kube/index.ts'
-import { printerOf } from '#shared/printing/printer.ts'
+import { createPrinter } from '#shared/printing/printer.ts'
 import { text } from './cells.ts'
 import { ageCell } from './duration.ts'
 import type { Cell, Printer } from './print.ts'
@@ -21,16 +21,16 @@ interface CustomTable {
 const ageColumn = { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' }
 
 /** Builds the table for a CRD version. Defaults to an Age column if it has no printer columns. */
-export function customTable(version: unknown, nameColumn: ColumnDefinition): CustomTable {
+export function buildCustomTable(version: unknown, nameColumn: ColumnDefinition): CustomTable {
   const declared = listOf(at(version, 'additionalPrinterColumns'))
   const definitions = declared.length === 0 ? [ageColumn] : declared
   const columns = definitions.map(definition => ({
-    ...columnOf(definition),
+    ...toColumnDefinition(definition),
     jsonPath: text(at(definition, 'jsonPath')),
   }))
-  const printer = printerOf(columns)
+  const printer = createPrinter(columns)
   return {
-    columns: [nameColumn, ...definitions.map(columnOf)],
+    columns: [nameColumn, ...definitions.map(toColumnDefinition)],
     print: (object, now) =>
       printer
         .cells(object)
@@ -41,7 +41,7 @@ export function customTable(version: unknown, nameColumn: ColumnDefinition): Cus
   }
 }
 
-function columnOf(definition: unknown): ColumnDefinition {
+function toColumnDefinition(definition: unknown): ColumnDefinition {
   const priority = at(definition, 'priority')
   const path = text(at(definition, 'jsonPath')).replace(/^\.+/, '')
   return {

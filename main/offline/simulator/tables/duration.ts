@@ -14,19 +14,19 @@ export function humanDuration(milliseconds: number): string {
   if (seconds < 0) return '0s'
   if (seconds < 120) return `${seconds}s`
   const minutes = Math.floor(milliseconds / minute)
-  if (minutes < 10) return two(minutes, 'm', Math.floor(milliseconds / second) % 60, 's')
+  if (minutes < 10) return formatTwoUnits(minutes, 'm', Math.floor(milliseconds / second) % 60, 's')
   if (minutes < 180) return `${minutes}m`
   const hours = Math.floor(milliseconds / hour)
-  if (hours < 8) return two(hours, 'h', minutes % 60, 'm')
+  if (hours < 8) return formatTwoUnits(hours, 'h', minutes % 60, 'm')
   if (hours < 48) return `${hours}h`
-  if (hours < 192) return two(Math.floor(hours / 24), 'd', hours % 24, 'h')
+  if (hours < 192) return formatTwoUnits(Math.floor(hours / 24), 'd', hours % 24, 'h')
   const days = Math.floor(milliseconds / day)
   if (days < 730) return `${days}d`
-  if (milliseconds < 8 * year) return two(Math.floor(days / 365), 'y', days % 365, 'd')
+  if (milliseconds < 8 * year) return formatTwoUnits(Math.floor(days / 365), 'y', days % 365, 'd')
   return `${Math.floor(days / 365)}y`
 }
 
-function two(large: number, largeUnit: string, small: number, smallUnit: string): string {
+function formatTwoUnits(large: number, largeUnit: string, small: number, smallUnit: string): string {
   return small === 0 ? `${large}${largeUnit}` : `${large}${largeUnit}${small}${smallUnit}`
 }
 

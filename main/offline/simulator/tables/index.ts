@@ -7,7 +7,7 @@ import { admissionPrinters } from './admission.ts'
 import { autoscalingPrinters } from './autoscaling.ts'
 import { integer, text } from './cells.ts'
 import { clusterPrinters, printEventRow } from './cluster.ts'
-import { type ColumnDefinition, customTable } from './custom.ts'
+import { buildCustomTable, type ColumnDefinition } from './custom.ts'
 import { ageCell } from './duration.ts'
 import { networkPrinters } from './network.ts'
 import { printPod } from './pods.ts'
@@ -15,7 +15,7 @@ import { type Cell, createdAt, type Printer } from './print.ts'
 import { workloadPrinters } from './workloads.ts'
 
 export type { Cell }
-export { type ColumnDefinition, customTable, hasCondition, integer, text }
+export { buildCustomTable, type ColumnDefinition, hasCondition, integer, text }
 
 const printers: ReadonlyMap<string, Printer> = new Map([
   ['/pods', printPod],
@@ -28,15 +28,15 @@ const printers: ReadonlyMap<string, Printer> = new Map([
 
 export type RowPrinter = (object: KubeObject, now: number) => readonly Cell[]
 
-const defaultMarks: ReadonlyMap<string, string> = new Map([
+const defaultClassAnnotations: ReadonlyMap<string, string> = new Map([
   ['StorageClass', 'storageclass.kubernetes.io/is-default-class'],
   ['IngressClass', 'ingressclass.kubernetes.io/is-default-class'],
 ])
 
 /** Appends `(default)` to the default StorageClass or IngressClass. */
-function nameOf({ kind, metadata }: KubeObject): string {
-  const mark = defaultMarks.get(kind)
-  const isDefault = mark !== undefined && metadata.annotations?.[mark] === 'true'
+function nameCell({ kind, metadata }: KubeObject): string {
+  const annotation = defaultClassAnnotations.get(kind)
+  const isDefault = annotation !== undefined && metadata.annotations?.[annotation] === 'true'
   return `${metadata.name ?? ''}${isDefault ? ' (default)' : ''}`
 }
 
@@ -44,11 +44,11 @@ function nameOf({ kind, metadata }: KubeObject): string {
 export function rowConditions(object: KubeObject): readonly Fields[] | undefined {
   if (object.kind !== 'Pod') return undefined
   const phase = at(object, 'status', 'phase')
-  if (phase === 'Succeeded') return [completed('Succeeded', 'The pod has completed successfully.')]
-  return phase === 'Failed' ? [completed('Failed', 'The pod failed.')] : undefined
+  if (phase === 'Succeeded') return [completedCondition('Succeeded', 'The pod has completed successfully.')]
+  return phase === 'Failed' ? [completedCondition('Failed', 'The pod failed.')] : undefined
 }
 
-const completed = (reason: string, message: string): Fields => ({
+const completedCondition = (reason: string, message: string): Fields => ({
   type: 'Completed',
   status: 'True',
   reason,
@@ -63,17 +63,17 @@ export function rowPrinter(
 ): RowPrinter {
   if (group === '' && resource === 'events') return printEventRow
   const print = printers.get(`${group}/${resource}`)
-  if (print !== undefined) return (object, now) => [nameOf(object), ...print(object, now)]
+  if (print !== undefined) return (object, now) => [nameCell(object), ...print(object, now)]
   return (object, now) => columns.map(column => genericCell(column.name, object, now))
 }
 
 /** Prepends the name cell. */
 export function withName(print: Printer): RowPrinter {
-  return (object, now) => [nameOf(object), ...print(object, now)]
+  return (object, now) => [nameCell(object), ...print(object, now)]
 }
 
 function genericCell(column: string, object: KubeObject, now: number): Cell {
-  if (column === 'Name') return nameOf(object)
+  if (column === 'Name') return nameCell(object)
   if (column === 'Age') return ageCell(object.metadata.creationTimestamp, now)
   return column === 'Created At' ? createdAt(object) : ''
 }

@@ -1,5 +1,5 @@
 import { at, type KubeObject, listOf } from '#shared/kube/index.ts'
-import { integer, shortened, text } from './cells.ts'
+import { integer, joinTruncated, text } from './cells.ts'
 import { ageCell } from './duration.ts'
 import { labelsCell, type Printer, selectorCell } from './print.ts'
 
@@ -54,8 +54,8 @@ const printEndpointSlice: Printer = (object, now) => {
   )
   return [
     text(at(object, 'addressType')),
-    ports.length === 0 ? '<unset>' : shortened(ports, 3, ','),
-    addresses.length === 0 ? '<unset>' : shortened(addresses, 3, ','),
+    ports.length === 0 ? '<unset>' : joinTruncated(ports, 3, ','),
+    addresses.length === 0 ? '<unset>' : joinTruncated(addresses, 3, ','),
     age(object, now),
   ]
 }
@@ -67,7 +67,7 @@ const printEndpoints: Printer = (object, now) => {
     if (ports.length === 0) return addresses
     return ports.flatMap(port => addresses.map(address => `${address}:${port}`))
   })
-  return [all.length === 0 ? '<none>' : shortened(all, 3, ','), age(object, now)]
+  return [all.length === 0 ? '<none>' : joinTruncated(all, 3, ','), age(object, now)]
 }
 
 const printIngress: Printer = (object, now) => {
@@ -75,7 +75,7 @@ const printIngress: Printer = (object, now) => {
   const hosts = rules.map(rule => text(at(rule, 'host'))).filter(host => host !== '')
   return [
     text(at(object, 'spec', 'ingressClassName'), '<none>'),
-    hosts.length === 0 ? '*' : shortened(hosts, 3, ',', rules.length),
+    hosts.length === 0 ? '*' : joinTruncated(hosts, 3, ',', rules.length),
     loadBalancerAddresses(object).join(','),
     listOf(at(object, 'spec', 'tls')).length > 0 ? '80, 443' : '80',
     age(object, now),

@@ -1,13 +1,13 @@
 import {
   type KubeObject,
   type LabelSelectorObject,
-  labelSelectorOf,
   matchesLabels,
+  toLabelSelector,
 } from '#shared/kube/index.ts'
 
 /** A missing or invalid selector matches nothing. */
 export function selects(selector: unknown, object: KubeObject): boolean {
   if (typeof selector !== 'object' || selector === null) return false
-  const parsed = labelSelectorOf(selector as LabelSelectorObject)
+  const parsed = toLabelSelector(selector as LabelSelectorObject)
   return parsed.ok && matchesLabels(parsed.selector, object.metadata.labels)
 }

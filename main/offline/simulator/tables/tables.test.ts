@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { Catalog } from '../catalog/catalog.ts'
 import { SnapshotStore } from '../store/index.ts'
-import { customTable } from './custom.ts'
+import { buildCustomTable } from './custom.ts'
 import { humanDuration } from './duration.ts'
 
 const second = 1000
@@ -71,12 +71,12 @@ describe('printer column JSONPath', () => {
     ['.constructor', []],
   ])('%s', (path, expected) => {
     const column = { name: 'Value', type: 'string', format: '', description: '', priority: 0 }
-    const { print } = customTable({ additionalPrinterColumns: [{ ...column, jsonPath: path }] }, column)
+    const { print } = buildCustomTable({ additionalPrinterColumns: [{ ...column, jsonPath: path }] }, column)
     expect(print(object, 0)).toEqual([expected[0] ?? null])
   })
 })
 
-const odd = [null, undefined, 0, 'text', true, [], {}, [null], [[1]], { a: null }]
+const malformedValues = [null, undefined, 0, 'text', true, [], {}, [null], [[1]], { a: null }]
 
 describe('malformed objects', () => {
   const catalog = new Catalog(new SnapshotStore())
@@ -89,7 +89,7 @@ describe('malformed objects', () => {
   it('print one cell per column for every kind without throwing', () => {
     for (const resource of resources) {
       if (resource === null || !resource.verbs.includes('watch')) continue
-      for (const value of odd) {
+      for (const value of malformedValues) {
         const object = {
           metadata: { name: 'x', creationTimestamp: value, ownerReferences: [] },
           kind: resource.kind,

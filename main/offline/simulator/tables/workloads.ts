@@ -93,11 +93,11 @@ const printControllerRevision: Printer = (object, now) => {
   ]
 }
 
-const intOrText = (value: unknown): string => text(value, 'N/A')
+const intOrStringCell = (value: unknown): string => text(value, 'N/A')
 
 const printDisruptionBudget: Printer = (object, now) => [
-  intOrText(at(object, 'spec', 'minAvailable')),
-  intOrText(at(object, 'spec', 'maxUnavailable')),
+  intOrStringCell(at(object, 'spec', 'minAvailable')),
+  intOrStringCell(at(object, 'spec', 'maxUnavailable')),
   status(object, 'disruptionsAllowed'),
   age(object, now),
 ]

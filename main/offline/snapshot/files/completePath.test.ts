@@ -1,9 +1,9 @@
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { folderForEachTest } from '#test/support/snapshotReader.ts'
+import { setUpTempFolder } from '#test/support/snapshotReader.ts'
 import { completePath } from './completePath.ts'
 
-const folder = folderForEachTest()
+const folder = setUpTempFolder()
 
 it.each([
   ['/du', ['/dump.yaml', '/dumps/']],
@@ -12,17 +12,19 @@ it.each([
   ['/.h', ['/.hidden']],
   ['/', ['/dump.yaml', '/dumps/', '/x']],
   ['/nothing/x', []],
-])('completes %s', async (typed, expected) => {
+])('completes %s', async (input, expected) => {
   for (const name of ['dump.yaml', 'dumps/a.tar', 'dumps/b.zip', 'x', '.hidden']) await folder.write(name, '')
-  const [start, ends] = [path.normalize(typed), expected.map(path.normalize)]
-  expect(await completePath(folder.path + start, '/home/nobody')).toEqual(ends.map(end => folder.path + end))
-  expect(await completePath(`~${start}`, folder.path)).toEqual(ends.map(end => `~${end}`))
+  const [prefix, suffixes] = [path.normalize(input), expected.map(path.normalize)]
+  expect(await completePath(folder.path + prefix, '/home/nobody')).toEqual(
+    suffixes.map(suffix => folder.path + suffix),
+  )
+  expect(await completePath(`~${prefix}`, folder.path)).toEqual(suffixes.map(suffix => `~${suffix}`))
 })
 
 it.each([
   ['', [`~${path.sep}`]],
   ['~', [`~${path.sep}`]],
   ['relative/x', []],
-])('%j completes to %j', async (typed, expected) => {
-  expect(await completePath(typed, folder.path)).toEqual(expected)
+])('%j completes to %j', async (input, expected) => {
+  expect(await completePath(input, folder.path)).toEqual(expected)
 })

@@ -1,32 +1,33 @@
 import { readdir, stat } from 'node:fs/promises'
 import path from 'node:path'
 
-const mostCompletions = 200
+const maxCompletions = 200
 
 /**
  * Returns the paths that start with `input`, with a trailing separator for folders. Preserves a leading `~`.
  * Returns an empty list if the folder cannot be read.
  */
-export async function completePath(typed: string, home: string): Promise<readonly string[]> {
-  if (typed === '' || typed === '~') return [`~${path.sep}`]
-  const isHome = /^~[/\\]/.test(typed)
-  const whole = isHome ? home + typed.slice(1) : typed
-  if (!path.isAbsolute(whole)) return []
-  const start = Math.max(whole.lastIndexOf('/'), whole.lastIndexOf(path.sep)) + 1
-  const folder = whole.slice(0, start)
-  const begin = whole.slice(start)
-  const shown = typed.slice(0, typed.length - begin.length)
+export async function completePath(input: string, home: string): Promise<readonly string[]> {
+  if (input === '' || input === '~') return [`~${path.sep}`]
+  const isHome = /^~[/\\]/.test(input)
+  const expanded = isHome ? home + input.slice(1) : input
+  if (!path.isAbsolute(expanded)) return []
+  const start = Math.max(expanded.lastIndexOf('/'), expanded.lastIndexOf(path.sep)) + 1
+  const folder = expanded.slice(0, start)
+  const namePrefix = expanded.slice(start)
+  const inputFolder = input.slice(0, input.length - namePrefix.length)
   try {
     const entries = await readdir(folder, { withFileTypes: true })
-    const fitting = entries
-      .filter(({ name }) => name.startsWith(begin) && (begin !== '' || !name.startsWith('.')))
+    const matches = entries
+      .filter(({ name }) => name.startsWith(namePrefix) && (namePrefix !== '' || !name.startsWith('.')))
       .sort((a, b) => (a.name < b.name ? -1 : 1))
-      .slice(0, mostCompletions)
+      .slice(0, maxCompletions)
     return await Promise.all(
-      fitting.map(async entry => {
+      matches.map(async entry => {
         const isFolder =
-          entry.isDirectory() || (entry.isSymbolicLink() && (await isFolderAt(path.join(folder, entry.name))))
-        return `${shown}${entry.name}${isFolder ? path.sep : ''}`
+          entry.isDirectory() ||
+          (entry.isSymbolicLink() && (await isDirectory(path.join(folder, entry.name))))
+        return `${inputFolder}${entry.name}${isFolder ? path.sep : ''}`
       }),
     )
   } catch (error) {
@@ -35,7 +36,7 @@ export async function completePath(typed: string, home: string): Promise<readonl
   }
 }
 
-async function isFolderAt(file: string): Promise<boolean> {
+async function isDirectory(file: string): Promise<boolean> {
   try {
     return (await stat(file)).isDirectory()
   } catch {

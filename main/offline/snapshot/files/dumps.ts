@@ -5,22 +5,22 @@ import { Observable, type ReadonlyObservable, type Unsubscribe } from '#shared/a
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import type { ContextEntry, Snapshot } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { dumpNames } from './names.ts'
-import { OpenDump } from './openDump.ts'
+import { getSnapshotNames } from './names.ts'
+import { OpenSnapshot } from './openDump.ts'
 
-export interface RememberedDump {
+export interface SavedSnapshot {
   readonly id: ContextId
   readonly paths: readonly string[]
   readonly assumeComplete?: true | undefined
 }
 
-export interface DumpsOptions {
+export interface SnapshotRegistryOptions {
   /** The user's home folder, for paths that begin with `~/`. */
   readonly home: string
   /** Snapshots saved in the settings, in the order they were added. */
-  readonly remembered: ReadonlyObservable<readonly RememberedDump[]>
+  readonly saved: ReadonlyObservable<readonly SavedSnapshot[]>
   /** Writes the list to the settings, which then updates `saved`. */
-  readonly remember: (dumps: readonly RememberedDump[]) => void
+  readonly save: (snapshots: readonly SavedSnapshot[]) => void
   readonly closeContext: (context: ContextId) => void
   readonly log: (text: string) => void
   /** Parent of the private socket folders. Defaults to the system temp directory. */
@@ -30,15 +30,15 @@ export interface DumpsOptions {
 }
 
 /** The server of an open snapshot. `ready` resolves once the files are loaded. */
-export interface DumpTarget {
+export interface SnapshotTarget {
   readonly socketPath: string
   /** @throws AppError if the snapshot cannot be read or was closed */
   readonly ready: () => Promise<void>
-  readonly damage: () => AppErrorBody | undefined
+  readonly getLoadError: () => AppErrorBody | undefined
 }
 
 /** Tracks the known snapshots and which of them are open. */
-export interface Dumps {
+export interface SnapshotRegistry {
   readonly list: ReadonlyObservable<readonly Snapshot[]>
   /** The snapshots as contexts. Each is loaded on first connection. */
   readonly entries: ReadonlyObservable<readonly ContextEntry[]>
@@ -47,14 +47,14 @@ export interface Dumps {
    * Registers the paths as one context.
    * @throws AppError `invalid` if a path does not exist
    */
-  add(paths: readonly string[], options: { readonly isRemembered: boolean }): Promise<ContextId>
+  add(paths: readonly string[], options: { readonly persist: boolean }): Promise<ContextId>
   remove(context: ContextId): void
   /** Whether the files are assumed to be the whole cluster. */
   isComplete(context: ContextId): boolean
   /** Changes that assumption, and closes the snapshot so that it is read again. */
-  setComplete(context: ContextId, isComplete: boolean, options?: { readonly isRemembered: boolean }): void
+  setComplete(context: ContextId, isComplete: boolean, options?: { readonly persist: boolean }): void
   /** @throws AppError `gone` if the snapshot is not registered */
-  target(context: ContextId): Promise<DumpTarget>
+  target(context: ContextId): Promise<SnapshotTarget>
   /** Allows a snapshot that failed to load to be read again. Has no effect otherwise. */
   retry(context: ContextId): void
   /**
@@ -67,34 +67,34 @@ export interface Dumps {
   closeAll(): Promise<void>
 }
 
-export function createDumps(options: DumpsOptions): Dumps {
-  return new ListedDumps(options)
+export function createSnapshotRegistry(options: SnapshotRegistryOptions): SnapshotRegistry {
+  return new DefaultSnapshotRegistry(options)
 }
 
-const damage: AppErrorBody = {
+const corruptionError: AppErrorBody = {
   kind: 'invalid',
   reason: 'DamagedSnapshot',
   message:
     'Part of the snapshot could not be read, so objects may be missing. Fix or remove the damaged files.',
 }
 
-const nothingRead = { status: { phase: 'closed' }, problems: [], problemCount: 0 } as const
+const closedState = { status: { phase: 'closed' }, problems: [], problemCount: 0 } as const
 
-class ListedDumps implements Dumps {
+class DefaultSnapshotRegistry implements SnapshotRegistry {
   readonly list = new Observable<readonly Snapshot[]>([])
   readonly entries = new Observable<readonly ContextEntry[]>([])
-  readonly #options: DumpsOptions
-  readonly #open = new Map<ContextId, OpenDump>()
-  readonly #ending = new Set<Promise<void>>()
+  readonly #options: SnapshotRegistryOptions
+  readonly #openSnapshots = new Map<ContextId, OpenSnapshot>()
+  readonly #pendingCloses = new Set<Promise<void>>()
   readonly #unsubscribe: Unsubscribe
   /** Snapshots passed on the command line, which are not saved. */
-  #passing: readonly RememberedDump[] = []
+  #transient: readonly SavedSnapshot[] = []
   /** Overrides the stored `assumeComplete` until the program ends. */
-  readonly #isComplete = new Map<ContextId, boolean>()
+  readonly #completeOverrides = new Map<ContextId, boolean>()
 
-  constructor(options: DumpsOptions) {
+  constructor(options: SnapshotRegistryOptions) {
     this.#options = options
-    this.#unsubscribe = options.remembered.subscribe(() => this.#publishAll())
+    this.#unsubscribe = options.saved.subscribe(() => this.#publishAll())
     this.#publishAll()
   }
 
@@ -102,114 +102,110 @@ class ListedDumps implements Dumps {
     return this.#find(context) !== undefined
   }
 
-  async add(
-    written: readonly string[],
-    { isRemembered }: { readonly isRemembered: boolean },
-  ): Promise<ContextId> {
-    const paths = await Promise.all(written.map(one => existingPath(one, this.#options.home)))
-    const dump = { id: idOf(paths), paths: [...new Set(paths)] }
-    const { remembered, remember } = this.#options
-    if (isRemembered) {
-      if (!remembered.get().some(({ id }) => id === dump.id)) remember([...remembered.get(), dump])
-    } else if (!this.has(dump.id)) {
-      this.#passing = [...this.#passing, dump]
+  async add(inputs: readonly string[], { persist }: { readonly persist: boolean }): Promise<ContextId> {
+    const paths = await Promise.all(inputs.map(input => resolveExistingPath(input, this.#options.home)))
+    const snapshot = { id: computeContextId(paths), paths: [...new Set(paths)] }
+    const { saved, save } = this.#options
+    if (persist) {
+      if (!saved.get().some(({ id }) => id === snapshot.id)) save([...saved.get(), snapshot])
+    } else if (!this.has(snapshot.id)) {
+      this.#transient = [...this.#transient, snapshot]
       this.#publishAll()
     }
-    return dump.id
+    return snapshot.id
   }
 
   remove(context: ContextId): void {
     this.#options.closeContext(context)
     this.close(context)
-    const { remembered, remember } = this.#options
-    this.#isComplete.delete(context)
-    this.#passing = this.#passing.filter(({ id }) => id !== context)
-    if (remembered.get().some(({ id }) => id === context))
-      remember(remembered.get().filter(({ id }) => id !== context))
+    const { saved, save } = this.#options
+    this.#completeOverrides.delete(context)
+    this.#transient = this.#transient.filter(({ id }) => id !== context)
+    if (saved.get().some(({ id }) => id === context)) save(saved.get().filter(({ id }) => id !== context))
     this.#publishAll()
   }
 
   isComplete(context: ContextId): boolean {
-    return this.#isComplete.get(context) ?? this.#find(context)?.assumeComplete === true
+    return this.#completeOverrides.get(context) ?? this.#find(context)?.assumeComplete === true
   }
 
-  setComplete(context: ContextId, isComplete: boolean, { isRemembered } = { isRemembered: true }): void {
+  setComplete(context: ContextId, isComplete: boolean, { persist } = { persist: true }): void {
     if (!this.has(context) || this.isComplete(context) === isComplete) return
-    const { remembered, remember, closeContext } = this.#options
-    this.#isComplete.set(context, isComplete)
-    if (this.#open.has(context)) closeContext(context)
+    const { saved, save, closeContext } = this.#options
+    this.#completeOverrides.set(context, isComplete)
+    if (this.#openSnapshots.has(context)) closeContext(context)
     this.close(context)
-    const changed = ({ id, paths }: RememberedDump): RememberedDump =>
+    const update = ({ id, paths }: SavedSnapshot): SavedSnapshot =>
       isComplete ? { id, paths, assumeComplete: true } : { id, paths }
-    if (isRemembered) remember(remembered.get().map(dump => (dump.id === context ? changed(dump) : dump)))
+    if (persist) save(saved.get().map(snapshot => (snapshot.id === context ? update(snapshot) : snapshot)))
     this.#publishList()
   }
 
-  async target(context: ContextId): Promise<DumpTarget> {
-    const found = this.#find(context)
-    if (found === undefined)
+  async target(context: ContextId): Promise<SnapshotTarget> {
+    const snapshot = this.#find(context)
+    if (snapshot === undefined)
       throw new AppError({
         kind: 'gone',
         context,
         message: 'This snapshot was removed from the list. Open its files again.',
       })
-    const known = this.#open.get(context)
-    const open = known ?? this.#opened(found)
+    const existing = this.#openSnapshots.get(context)
+    const open = existing ?? this.#openSnapshot(snapshot)
     return {
       socketPath: await open.socketPath(),
       ready: () => open.ready(),
-      damage: () => (open.isDamaged ? damage : undefined),
+      getLoadError: () => (open.isDamaged ? corruptionError : undefined),
     }
   }
 
   retry(context: ContextId): void {
-    this.#open.get(context)?.retry()
+    this.#openSnapshots.get(context)?.retry()
   }
 
   takenAt(context: ContextId): number | null {
-    const status = this.#open.get(context)?.reading.status
+    const status = this.#openSnapshots.get(context)?.state.status
     return status?.phase === 'ready' ? status.newest : null
   }
 
   close(context: ContextId): void {
-    const open = this.#open.get(context)
+    const open = this.#openSnapshots.get(context)
     if (open === undefined) return
-    this.#open.delete(context)
-    const ending = open.end()
-    this.#ending.add(ending)
-    void ending.finally(() => this.#ending.delete(ending))
+    this.#openSnapshots.delete(context)
+    const closing = open.close()
+    this.#pendingCloses.add(closing)
+    void closing.finally(() => this.#pendingCloses.delete(closing))
     this.#publishList()
   }
 
   async closeAll(): Promise<void> {
     this.#unsubscribe()
-    for (const context of [...this.#open.keys()]) this.close(context)
-    await Promise.all(this.#ending)
+    for (const context of [...this.#openSnapshots.keys()]) this.close(context)
+    await Promise.all(this.#pendingCloses)
   }
 
-  #opened(dump: RememberedDump): OpenDump {
+  #openSnapshot(snapshot: SavedSnapshot): OpenSnapshot {
     const { log, folder, workerUrl } = this.#options
-    const open = new OpenDump({
-      context: dump.id,
-      name: this.list.get().find(({ context }) => context === dump.id)?.name ?? '',
-      paths: dump.paths,
-      assumeComplete: this.isComplete(dump.id),
+    const open = new OpenSnapshot({
+      context: snapshot.id,
+      name: this.list.get().find(({ context }) => context === snapshot.id)?.name ?? '',
+      paths: snapshot.paths,
+      assumeComplete: this.isComplete(snapshot.id),
       log,
-      changed: () => this.#publishList(),
+      onChange: () => this.#publishList(),
       ...(folder === undefined ? {} : { folder }),
       ...(workerUrl === undefined ? {} : { workerUrl }),
     })
-    this.#open.set(dump.id, open)
+    this.#openSnapshots.set(snapshot.id, open)
     return open
   }
 
-  #all(): readonly RememberedDump[] {
-    const remembered = this.#options.remembered.get()
-    const known = new Set(remembered.map(({ id }) => id))
-    return [...remembered, ...this.#passing.filter(({ id }) => !known.has(id))]
+  #all(): readonly SavedSnapshot[] {
+    const saved = this.#options.saved.get()
+    const savedIds = new Set(saved.map(({ id }) => id))
+    return [...saved, ...this.#transient.filter(({ id }) => !savedIds.has(id))]
   }
 
-  #find(context: ContextId): RememberedDump | undefined {
+  #find(context: ContextId): SavedSnapshot | undefined {
     return this.#all().find(({ id }) => id === context)
   }
 
@@ -222,48 +218,48 @@ class ListedDumps implements Dumps {
       after.every(
         ({ context, name }, index) => before[index]?.context === context && before[index]?.name === name,
       )
-    if (!isSame) this.entries.set(after.map(entryOf))
+    if (!isSame) this.entries.set(after.map(toContextEntry))
   }
 
   #publishList(): void {
-    const dumps = this.#all()
-    const names = dumpNames(dumps.map(({ paths }) => paths))
+    const snapshots = this.#all()
+    const names = getSnapshotNames(snapshots.map(({ paths }) => paths))
     this.list.set(
-      dumps.map(({ id, paths }, index) => ({
+      snapshots.map(({ id, paths }, index) => ({
         context: id,
         name: names[index] ?? id,
         paths,
         ...(this.isComplete(id) ? { assumeComplete: true as const } : {}),
-        ...(this.#open.get(id)?.reading ?? nothingRead),
+        ...(this.#openSnapshots.get(id)?.state ?? closedState),
       })),
     )
   }
 }
 
 /** The ID does not depend on the order of the paths. */
-function idOf(paths: readonly string[]): ContextId {
+function computeContextId(paths: readonly string[]): ContextId {
   const text = [...new Set(paths)].sort().join('\n')
   return `snapshot-${createHash('sha256').update(text).digest('hex').slice(0, 20)}`
 }
 
 /** @throws AppError `invalid` */
-async function existingPath(written: string, home: string): Promise<string> {
-  const whole = written === '~' || /^~[/\\]/.test(written) ? path.join(home, written.slice(1)) : written
-  const absolute = path.resolve(whole)
+async function resolveExistingPath(input: string, home: string): Promise<string> {
+  const expanded = input === '~' || /^~[/\\]/.test(input) ? path.join(home, input.slice(1)) : input
+  const absolute = path.resolve(expanded)
   try {
     await stat(absolute)
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? error.code : ''
-    const why =
+    const reason =
       code === 'EACCES' || code === 'EPERM'
         ? 'cannot be read: permission denied'
         : 'does not exist. Check the path'
-    throw new AppError({ kind: 'invalid', message: `${absolute} ${why}.` }, { cause: error })
+    throw new AppError({ kind: 'invalid', message: `${absolute} ${reason}.` }, { cause: error })
   }
   return absolute
 }
 
-function entryOf({ context, name, paths }: Snapshot): ContextEntry {
+function toContextEntry({ context, name, paths }: Snapshot): ContextEntry {
   return {
     id: context,
     name,
@@ -276,9 +272,9 @@ function entryOf({ context, name, paths }: Snapshot): ContextEntry {
     signIn: { type: 'none' },
     namespace: '',
     isCurrent: false,
-    isProtected: false,
-    colour: 0,
-    borrowed: [],
+    isReadOnly: false,
+    color: 0,
+    mergeNotes: [],
     needsConsent: false,
   }
 }

@@ -1,19 +1,19 @@
 import path from 'node:path'
 
 /** Names each snapshot after its file. Duplicates get the folder name, then a number. */
-export function dumpNames(dumps: readonly (readonly string[])[]): readonly string[] {
-  const names = dumps.map(baseName)
-  const told = dumps.map((paths, index) => {
+export function getSnapshotNames(pathLists: readonly (readonly string[])[]): readonly string[] {
+  const names = pathLists.map(baseName)
+  const qualifiedNames = pathLists.map((paths, index) => {
     const name = names[index] ?? ''
     if (names.filter(other => other === name).length === 1) return name
     const folder = path.basename(path.dirname(paths[0] ?? ''))
     return folder === '' ? name : `${name} in ${folder}`
   })
   const seen = new Map<string, number>()
-  return told.map(name => {
-    const times = (seen.get(name) ?? 0) + 1
-    seen.set(name, times)
-    return times === 1 ? name : `${name} (${times})`
+  return qualifiedNames.map(name => {
+    const count = (seen.get(name) ?? 0) + 1
+    seen.set(name, count)
+    return count === 1 ? name : `${name} (${count})`
   })
 }
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { stringify } from 'yaml'
-import { configMap, configMapYaml, folderForEachTest } from '#test/support/snapshotReader.ts'
+import { configMap, configMapYaml, setUpTempFolder } from '#test/support/snapshotReader.ts'
 
-const folder = folderForEachTest()
+const folder = setUpTempFolder()
 const read = async (text: string) => folder.read([await folder.write('a.yaml', text)])
 const list = (...names: string[]): string =>
   stringify({ apiVersion: 'v1', items: names.map(name => configMap(name)), kind: 'List', metadata: {} })
@@ -19,17 +19,17 @@ it.each([
     'Lists that start with kind',
     [list('a'), list('b')].map(text => `kind: List\n${text.replace('kind: List\n', '')}`).join(''),
   ],
-])('reads appended output without separators: %s', async (_what, text) => {
+])('reads appended output without separators: %s', async (_label, text) => {
   expect(await read(text)).toMatchObject({
     problems: [],
-    all: ['/configmaps a/a', '/configmaps a/b', '/namespaces /a'],
+    objectKeys: ['/configmaps a/a', '/configmaps a/b', '/namespaces /a'],
   })
 })
 
 it.each([
   ['an object', configMapYaml('a')],
   ['a List', list('a')],
-])('does not assign the first field of an appended StorageClass to %s', async (_what, first) => {
+])('does not assign the first field of an appended StorageClass to %s', async (_label, first) => {
   const storageClass = `allowedTopologies:\n- {}\napiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: b}\n`
   expect((await read(first + storageClass)).problems).toEqual([
     expect.stringMatching(/Duplicate key "apiVersion".*separate the objects with ---/),

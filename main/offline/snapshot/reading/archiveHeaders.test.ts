@@ -1,6 +1,6 @@
 import { text } from 'node:stream/consumers'
 import { describe, expect, it } from 'vitest'
-import { tarOf, zipOf } from '#test/support/snapshotReader.ts'
+import { createTar, createZip } from '#test/support/snapshotReader.ts'
 import { ForwardReader, tarHeaders, zipHeaders } from './archiveHeaders.ts'
 import { isHiddenEntry } from './fileUse.ts'
 
@@ -12,15 +12,16 @@ const files = Object.fromEntries(
   ]),
 )
 
-function readerOf(bytes: Buffer, chunkSize = bytes.length) {
+function createReader(bytes: Buffer, chunkSize = bytes.length) {
   const chunks = []
-  for (let at = 0; at < bytes.length; at += chunkSize) chunks.push(bytes.subarray(at, at + chunkSize))
+  for (let offset = 0; offset < bytes.length; offset += chunkSize)
+    chunks.push(bytes.subarray(offset, offset + chunkSize))
   return new ForwardReader(chunks.values())
 }
 
 const directoryOf = (zip: Buffer) => zip.subarray(zip.indexOf('PK\x01\x02'))
 
-async function sizesOf(batches: ReturnType<typeof zipHeaders>) {
+async function collectSizes(batches: ReturnType<typeof zipHeaders>) {
   const sizes = []
   for await (const batch of batches) sizes.push(...batch.map(({ name, size }) => [name, size]))
   return sizes
@@ -28,16 +29,16 @@ async function sizesOf(batches: ReturnType<typeof zipHeaders>) {
 
 describe.each([333, 512, 70_001, 10_000_000])('in chunks of %i bytes', chunkSize => {
   it('finds the name and content of each file in a tar', async () => {
-    const reader = readerOf(await tarOf(files), chunkSize)
-    const found = []
+    const reader = createReader(await createTar(files), chunkSize)
+    const entries = []
     for await (const batch of tarHeaders(reader))
-      for (const { name, size, at, isFile } of batch)
-        if (isFile) found.push([name, await text(reader.range(at, size))])
-    expect(found).toEqual(Object.entries(files))
+      for (const { name, size, offset, isFile } of batch)
+        if (isFile) entries.push([name, await text(reader.range(offset, size))])
+    expect(entries).toEqual(Object.entries(files))
   })
 
   it('finds the name and size of each file in a zip', async () => {
-    expect(await sizesOf(zipHeaders(readerOf(directoryOf(zipOf(files)), chunkSize)))).toEqual(
+    expect(await collectSizes(zipHeaders(createReader(directoryOf(createZip(files)), chunkSize)))).toEqual(
       Object.entries(files).map(([name, content]) => [name, content.length]),
     )
   })
@@ -50,17 +51,17 @@ it.each([
   ['\x80\0\0\0\0\0\0\x05\0\0\0\0', [['a', 5 * 2 ** 32]]],
   ['-0000000017\0', []],
 ])('reads the tar size field %j', async (field, expected) => {
-  const tar = await tarOf({ a: '' })
+  const tar = await createTar({ a: '' })
   tar.write(field, 124, 'latin1')
-  expect(await sizesOf(tarHeaders(readerOf(tar)))).toEqual(expected)
+  expect(await collectSizes(tarHeaders(createReader(tar)))).toEqual(expected)
 })
 
 it('finds a zip64 size after another extra field', async () => {
   const extra = Buffer.from('5554010000' + '010008000700000005000000', 'hex')
-  const entry = Buffer.concat([directoryOf(zipOf({ a: '' })).subarray(0, -22), extra])
+  const entry = Buffer.concat([directoryOf(createZip({ a: '' })).subarray(0, -22), extra])
   entry.writeUInt32LE(0xffffffff, 24)
   entry.writeUInt16LE(extra.length, 30)
-  expect(await sizesOf(zipHeaders(readerOf(entry)))).toEqual([['a', 5 * 2 ** 32 + 7]])
+  expect(await collectSizes(zipHeaders(createReader(entry)))).toEqual([['a', 5 * 2 ** 32 + 7]])
 })
 
 it('recognizes hidden entries by any segment of their path', () => {

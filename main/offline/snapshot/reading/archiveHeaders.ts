@@ -10,7 +10,7 @@ interface Header {
 
 interface TarHeader extends Header {
   /** The offset of the entry's content. */
-  readonly at: number
+  readonly offset: number
   /** Names are read only for files. */
   readonly isFile: boolean
 }
@@ -26,26 +26,26 @@ export class ForwardReader {
     this.#chunks = chunks
   }
 
-  has(at: number, length: number): boolean {
-    return at + length <= this.start + this.buffer.length
+  has(offset: number, length: number): boolean {
+    return offset + length <= this.start + this.buffer.length
   }
 
   /** Buffers the given range. Returns false if the stream ends first. */
-  async load(at: number, length: number): Promise<boolean> {
-    while (!this.has(at, length)) {
+  async load(offset: number, length: number): Promise<boolean> {
+    while (!this.has(offset, length)) {
       const next = await this.#chunks.next()
       if (next.done === true) return false
-      const kept = this.buffer.subarray(Math.max(0, at - this.start))
-      this.start += this.buffer.length - kept.length
-      this.buffer = kept.length === 0 ? next.value : Buffer.concat([kept, next.value])
+      const remaining = this.buffer.subarray(Math.max(0, offset - this.start))
+      this.start += this.buffer.length - remaining.length
+      this.buffer = remaining.length === 0 ? next.value : Buffer.concat([remaining, next.value])
     }
     return true
   }
 
-  async *range(at: number, length: number): AsyncGenerator<Buffer> {
-    for (let from = at; from < at + length && (await this.load(from, 1)); ) {
-      const chunk = this.buffer.subarray(from - this.start, at + length - this.start)
-      from += chunk.length
+  async *range(offset: number, length: number): AsyncGenerator<Buffer> {
+    for (let position = offset; position < offset + length && (await this.load(position, 1)); ) {
+      const chunk = this.buffer.subarray(position - this.start, offset + length - this.start)
+      position += chunk.length
       yield chunk
     }
   }
@@ -55,31 +55,31 @@ export class ForwardReader {
 export async function* tarHeaders(reader: ForwardReader): AsyncGenerator<readonly TarHeader[]> {
   const batch: TarHeader[] = []
   let extended: { readonly name?: string | undefined; readonly size?: string | undefined } | undefined
-  for (let at = 512; ; at += 512) {
-    if (!reader.has(at - 512, 512)) {
+  for (let offset = 512; ; offset += 512) {
+    if (!reader.has(offset - 512, 512)) {
       yield batch.splice(0)
-      if (!(await reader.load(at - 512, 512))) return
+      if (!(await reader.load(offset - 512, 512))) return
     }
     const { buffer } = reader
-    const header = at - 512 - reader.start
+    const header = offset - 512 - reader.start
     const size = Number(extended?.size ?? tarSize(buffer, header + 124))
     if (buffer.readUIntBE(header + 257, 5) !== tarMagic || !(size >= 0)) break
     const type = String.fromCharCode(buffer[header + 156] || 0x30)
     const name = type === '0' ? (extended?.name ?? tarName(buffer, header)) : ''
     extended = undefined
-    batch.push({ name, size, at, isFile: type === '0' && !name.endsWith('/') })
+    batch.push({ name, size, offset, isFile: type === '0' && !name.endsWith('/') })
     if (type === 'L' || type === 'x') {
       if (size > 65_536) break
-      if (!reader.has(at, size)) {
+      if (!reader.has(offset, size)) {
         yield batch.splice(0)
-        if (!(await reader.load(at, size))) return
+        if (!(await reader.load(offset, size))) return
       }
-      const text = textAt(reader.buffer, at - reader.start, size)
+      const text = textAt(reader.buffer, offset - reader.start, size)
       if (type === 'L') extended = { name: text }
       else if (/ (?:path|size)=/.test(text))
         extended = { name: /^\d+ path=(.*)/m.exec(text)?.[1], size: /^\d+ size=(\d+)$/m.exec(text)?.[1] }
     }
-    at += Math.ceil(size / 512) * 512
+    offset += Math.ceil(size / 512) * 512
   }
   yield batch
 }
@@ -96,10 +96,10 @@ function tarSize(bytes: Buffer, start: number): number {
   if (bytes[start] === 0x80 && bytes.readUIntBE(start, 6) === 0x8000_0000_0000)
     return bytes.readUIntBE(start + 6, 6)
   let size = 0
-  for (let at = start; at < start + 12 && bytes[at]; at++) {
-    const digit = (bytes[at] ?? 0) - 0x30
+  for (let offset = start; offset < start + 12 && bytes[offset]; offset++) {
+    const digit = (bytes[offset] ?? 0) - 0x30
     if (digit >= 0 && digit < 8) size = size * 8 + digit
-    else if (bytes[at] !== 0x20) return Number.NaN
+    else if (bytes[offset] !== 0x20) return Number.NaN
   }
   return size
 }
@@ -111,14 +111,15 @@ const maxZipHeaderBytes = 46 + 2 * 0xffff
 export async function* zipHeaders(reader: ForwardReader): AsyncGenerator<readonly Header[]> {
   const batch: Header[] = []
   let hasMore = true
-  for (let at = 0; ; ) {
-    if (hasMore && !reader.has(at, maxZipHeaderBytes)) hasMore = await reader.load(at, maxZipHeaderBytes)
+  for (let offset = 0; ; ) {
+    if (hasMore && !reader.has(offset, maxZipHeaderBytes))
+      hasMore = await reader.load(offset, maxZipHeaderBytes)
     const { buffer } = reader
-    const header = at - reader.start
-    if (!reader.has(at, 46) || buffer.readUInt32LE(header) !== 0x02014b50) break
+    const header = offset - reader.start
+    if (!reader.has(offset, 46) || buffer.readUInt32LE(header) !== 0x02014b50) break
     const nameEnd = header + 46 + buffer.readUInt16LE(header + 28)
     const end = nameEnd + buffer.readUInt16LE(header + 30)
-    at += end - header + buffer.readUInt16LE(header + 32)
+    offset += end - header + buffer.readUInt16LE(header + 32)
     const name = buffer.toString('utf8', header + 46, nameEnd)
     let size = buffer.readUInt32LE(header + 24)
     if (size === 0xffffffff) size = zip64Size(buffer, nameEnd, end) ?? size
@@ -130,8 +131,9 @@ export async function* zipHeaders(reader: ForwardReader): AsyncGenerator<readonl
 
 /** Sizes from 4 GB are in the extra field with ID 1. */
 function zip64Size(bytes: Buffer, start: number, end: number): number | undefined {
-  for (let at = start; at + 12 <= end; at += 4 + bytes.readUInt16LE(at + 2))
-    if (bytes.readUInt16LE(at) === 1) return bytes.readUInt32LE(at + 4) + bytes.readUInt32LE(at + 8) * 2 ** 32
+  for (let offset = start; offset + 12 <= end; offset += 4 + bytes.readUInt16LE(offset + 2))
+    if (bytes.readUInt16LE(offset) === 1)
+      return bytes.readUInt32LE(offset + 4) + bytes.readUInt32LE(offset + 8) * 2 ** 32
   return undefined
 }
 

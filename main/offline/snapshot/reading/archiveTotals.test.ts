@@ -5,35 +5,37 @@ import { expect, it } from 'vitest'
 import {
   type ArchiveFiles,
   configMapYaml,
-  folderForEachTest,
-  tarOf,
-  tgzOf,
-  zipOf,
+  createTar,
+  createTgz,
+  createZip,
+  setUpTempFolder,
 } from '#test/support/snapshotReader.ts'
 import { defaultLimits } from './limits.ts'
 
-const folder = folderForEachTest()
+const folder = setUpTempFolder()
 const limits = { ...defaultLimits, files: 6, expandedBytes: 1_000_000 }
 const objects = (count: number, prefix = 'n'): ArchiveFiles =>
   Object.fromEntries(
     Array.from({ length: count }, (_, index) => [`${prefix}${index}.yaml`, configMapYaml(`n${index}`)]),
   )
 const formats = [
-  ['tar', tarOf],
-  ['tgz', tgzOf],
-  ['zip', zipOf],
+  ['tar', createTar],
+  ['tgz', createTgz],
+  ['zip', createZip],
 ] as const
 const read = async (name: string, content: Uint8Array) =>
   folder.read([await folder.write(name, content)], limits)
-const refused = (amount: string) => ({
+const rejected = (limit: string) => ({
   objects: 0,
-  problems: [expect.stringContaining(`Skipped because the snapshot's archives contain more than ${amount}`)],
+  problems: [expect.stringContaining(`Skipped because the snapshot's archives contain more than ${limit}`)],
 })
 
 it.each(formats)('rejects a %s with too many files before reading any', async (type, pack) => {
   expect(await read(`a.${type}`, await pack(objects(6)))).toMatchObject({ objects: 6, problems: [] })
-  expect(await read(`a.${type}`, await pack(objects(7)))).toMatchObject(refused('6 files'))
-  expect(await read(`a.${type}`, await pack(objects(7, 'long'.repeat(40))))).toMatchObject(refused('6 files'))
+  expect(await read(`a.${type}`, await pack(objects(7)))).toMatchObject(rejected('6 files'))
+  expect(await read(`a.${type}`, await pack(objects(7, 'long'.repeat(40))))).toMatchObject(
+    rejected('6 files'),
+  )
 })
 
 it.each(formats)('counts the files of archives inside a %s', async (type, pack) => {
@@ -41,13 +43,13 @@ it.each(formats)('counts the files of archives inside a %s', async (type, pack) 
     const nested = async (count: number) =>
       pack({ [`${'long'.repeat(40)}.${innerType}`]: await packInner(objects(count)), ...objects(1) })
     expect(await read(`a.${type}`, await nested(4))).toMatchObject({ objects: 4, problems: [] })
-    expect(await read(`a.${type}`, await nested(5))).toMatchObject(refused('6 files'))
+    expect(await read(`a.${type}`, await nested(5))).toMatchObject(rejected('6 files'))
   }
 })
 
 it('adds up the archives of a folder, and still reads its other files', async () => {
-  await folder.write('a.tar', await tarOf(objects(4)))
-  await folder.write('b.zip', zipOf(objects(4)))
+  await folder.write('a.tar', await createTar(objects(4)))
+  await folder.write('b.zip', createZip(objects(4)))
   await folder.write('c.yaml.gz', gzipSync(configMapYaml('c')))
   expect(await folder.read([folder.path], limits)).toMatchObject({
     objects: 1,
@@ -56,19 +58,24 @@ it('adds up the archives of a folder, and still reads its other files', async ()
 })
 
 it.each(formats)('does not count folders or the files of skipped archives in a %s', async (type, pack) => {
-  const inner = await tarOf(objects(7))
-  const files = { 'a/': '', '.git/a.tar': inner, 'audit_logs/a.tar': inner, 'b.tar': await tarOf(objects(3)) }
+  const inner = await createTar(objects(7))
+  const files = {
+    'a/': '',
+    '.git/a.tar': inner,
+    'audit_logs/a.tar': inner,
+    'b.tar': await createTar(objects(3)),
+  }
   expect(await read(`a.${type}`, await pack(files))).toMatchObject({ objects: 3, problems: [] })
 })
 
 it.each(formats)('counts the files of a large archive without an extension in a %s', async (type, pack) => {
-  const inner = await tarOf({ ...objects(7), padding: Buffer.alloc(2 ** 20) })
+  const inner = await createTar({ ...objects(7), padding: Buffer.alloc(2 ** 20) })
   const file = await folder.write(`a.${type}`, await pack({ inner }))
-  expect(await folder.read([file], { ...defaultLimits, files: 6 })).toMatchObject(refused('6 files'))
+  expect(await folder.read([file], { ...defaultLimits, files: 6 })).toMatchObject(rejected('6 files'))
 })
 
 it.each([0, 100_000])('reports a wrong checksum for a zip entry with %i comment lines', async lines => {
-  const zip = zipOf({ 'a.yaml': configMapYaml('a') + '#\n'.repeat(lines) })
+  const zip = createZip({ 'a.yaml': configMapYaml('a') + '#\n'.repeat(lines) })
   expect(await read('a.zip', zip)).toMatchObject({ objects: 1, problems: [] })
   zip.writeUInt32LE(1, zip.indexOf('PK\x01\x02') + 16)
   expect((await read('a.zip', zip)).problems).toContainEqual(
@@ -77,7 +84,7 @@ it.each([0, 100_000])('reports a wrong checksum for a zip entry with %i comment 
 })
 
 it('suggests extracting a zip that uses bzip2', async () => {
-  const zip = zipOf(objects(2))
+  const zip = createZip(objects(2))
   zip.writeUInt16LE(12, zip.indexOf('PK\x01\x02') + 10)
   expect(await read('a.zip', zip)).toMatchObject({
     objects: 1,
@@ -86,11 +93,11 @@ it('suggests extracting a zip that uses bzip2', async () => {
 })
 
 it('enforces the limits on a small nested archive without an extension', async () => {
-  expect((await read('a.tar', await tarOf({ inner: await tarOf(objects(7)) }))).problems).toEqual([
+  expect((await read('a.tar', await createTar({ inner: await createTar(objects(7)) }))).problems).toEqual([
     expect.stringContaining('more than 6 files. The rest were skipped.'),
   ])
-  const large = await tgzOf({ 'a.bin': Buffer.alloc(2_000_000) })
-  expect((await read('a.tar', await tarOf({ inner: large }))).problems).toEqual([
+  const large = await createTgz({ 'a.bin': Buffer.alloc(2_000_000) })
+  expect((await read('a.tar', await createTar({ inner: large }))).problems).toEqual([
     expect.stringContaining('GB. The rest was skipped.'),
   ])
 })
@@ -102,17 +109,17 @@ const withContent = (name: string): ArchiveFiles => ({
 })
 
 it.each([
-  ['a.bin', tgzOf],
-  ['a.yaml', zipOf],
-  ['a.yaml', tarOf],
-  ['pod/logs.txt', zipOf],
+  ['a.bin', createTgz],
+  ['a.yaml', createZip],
+  ['a.yaml', createTar],
+  ['pod/logs.txt', createZip],
 ])('rejects too much content in %s based on its declared size', async (name, pack) => {
-  expect(await read('a', await pack(withContent(name)))).toMatchObject(refused('0 GB'))
+  expect(await read('a', await pack(withContent(name)))).toMatchObject(rejected('0 GB'))
 })
 
 it.each([
-  ['a.bin', tarOf],
-  ['a.log', zipOf],
+  ['a.bin', createTar],
+  ['a.log', createZip],
 ])('does not count the size of %s, which is never decompressed', async (name, pack) => {
   expect(await read('a', await pack(withContent(name)))).toMatchObject({ objects: 1, problems: [] })
 })
@@ -121,7 +128,7 @@ it.each([
   ['tar', (bytes: Buffer) => bytes],
   ['tgz', gzipSync],
 ])('reports a %s truncated between two files and keeps the earlier files', async (type, compress) => {
-  const firstTwo = (await tarOf(objects(3))).subarray(0, 2048)
+  const firstTwo = (await createTar(objects(3))).subarray(0, 2048)
   expect(await read(`a.${type}`, compress(firstTwo))).toMatchObject({
     objects: 2,
     problems: [expect.stringContaining('the archive is truncated')],
@@ -129,8 +136,8 @@ it.each([
 })
 
 it('reads the size of a file from its pax header', async () => {
-  const packing = pack()
-  packing.entry({ name: 'a.yaml', pax: { size: String(20 * 2 ** 30) } }, '')
-  packing.finalize()
-  expect(await read('a.tar', await buffer(packing as AsyncIterable<Buffer>))).toMatchObject(refused('0 GB'))
+  const archive = pack()
+  archive.entry({ name: 'a.yaml', pax: { size: String(20 * 2 ** 30) } }, '')
+  archive.finalize()
+  expect(await read('a.tar', await buffer(archive as AsyncIterable<Buffer>))).toMatchObject(rejected('0 GB'))
 })

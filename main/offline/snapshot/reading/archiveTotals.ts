@@ -1,11 +1,18 @@
 import { createReadStream } from 'node:fs'
 import { ForwardReader, tarHeaders, zipHeaders } from './archiveHeaders.ts'
-import { archiveType, Expansion, gunzipped, openZip, readInnerZip, zipEntries } from './archives.ts'
+import {
+  archiveType,
+  DecompressionLimiter,
+  decompressGzip,
+  openZip,
+  readInnerZip,
+  zipEntries,
+} from './archives.ts'
 import { peek } from './bytes.ts'
-import { type DiskFile, Refused } from './files.ts'
-import { fileUse, isHiddenEntry } from './fileUse.ts'
+import { type DiskFile, LimitExceededError } from './files.ts'
+import { classifyFile, isHiddenEntry } from './fileUse.ts'
 import type { Limits } from './limits.ts'
-import { logPlace, minPackedLogs } from './logFiles.ts'
+import { minArchivedLogs, parseLogPath } from './logFiles.ts'
 
 const archiveName = /\.(?:tar|tgz|tar\.gz|zip)$/i
 /** A tar has no index. These bound the content that is read just to reach its next header. */
@@ -17,15 +24,15 @@ const maxSearchedZipEntries = 5000
 const minInspectedBytes = 2 ** 20
 
 /** Checks the archives' headers against the limits, which is much faster than reading their files. */
-export async function findArchiveRefusal(
+export async function checkArchiveLimits(
   files: readonly DiskFile[],
   limits: Limits,
-): Promise<Refused | undefined> {
+): Promise<LimitExceededError | undefined> {
   const totals = new ArchiveTotals(limits)
-  for (const { path, bytes, isNamed } of files)
-    if (isNamed || mayBeArchive(path, bytes))
+  for (const { path, bytes, isExplicit } of files)
+    if (isExplicit || isPossibleArchive(path, bytes))
       await totals.add(readFrom(path, 0), { path, size: bytes, depth: 0 })
-  return totals.refusal
+  return totals.error
 }
 
 interface Archive {
@@ -38,9 +45,9 @@ interface Archive {
 
 /** `FileReader` enforces the limits on whatever this misses. */
 class ArchiveTotals {
-  refusal: Refused | undefined
+  error: LimitExceededError | undefined
   readonly #limits: Limits
-  readonly #expansion: Expansion
+  readonly #limiter: DecompressionLimiter
   #files = 0
   #bytes = 0
   #logs = 0
@@ -49,17 +56,17 @@ class ArchiveTotals {
   constructor(limits: Limits) {
     this.#limits = limits
     // Only the ratio applies here, because `#count` checks the total.
-    this.#expansion = new Expansion({ ...limits, expandedBytes: Number.POSITIVE_INFINITY })
+    this.#limiter = new DecompressionLimiter({ ...limits, expandedBytes: Number.POSITIVE_INFINITY })
   }
 
   async add(source: AsyncGenerator<Buffer>, archive: Archive): Promise<void> {
     const { size, depth } = archive
     try {
-      if (this.refusal !== undefined || depth > this.#limits.nesting) return
+      if (this.error !== undefined || depth > this.#limits.nesting) return
       const { head, bytes } = await peek(source, 512)
       const type = archiveType(head, '')
       if (type === 'gzip')
-        await this.add(gunzipped(bytes, this.#expansion), { size, depth: depth + 1, compression: 'gzip' })
+        await this.add(decompressGzip(bytes, this.#limiter), { size, depth: depth + 1, compression: 'gzip' })
       else if (type === 'tar') await this.#addTar(new ForwardReader(bytes), archive)
       else if (type === 'zip') await this.#addZip(bytes, archive)
     } catch {
@@ -72,15 +79,15 @@ class ArchiveTotals {
   async #addTar(reader: ForwardReader, { size: storedSize, depth, compression }: Archive): Promise<void> {
     if (compression === 'gzip' && storedSize > this.#limits.expandedBytes) this.#count(0, storedSize)
     for await (const batch of tarHeaders(reader))
-      for (const { name, size, at, isFile } of batch) {
+      for (const { name, size, offset, isFile } of batch) {
         if (isFile) {
           // An uncompressed tar may hold any amount of logs, but this much YAML or JSON would not fit in memory.
-          this.#count(1, compression !== undefined || fileUse(`/${name}`) === 'objects' ? size : 0)
+          this.#count(1, compression !== undefined || classifyFile(`/${name}`) === 'objects' ? size : 0)
           this.#scanBytes += scanBytesPerFile
-          if (mayBeArchive(name, size) && !isHiddenEntry(name))
-            await this.add(reader.range(at, size), { size, depth: depth + 1 })
+          if (isPossibleArchive(name, size) && !isHiddenEntry(name))
+            await this.add(reader.range(offset, size), { size, depth: depth + 1 })
         }
-        if (this.refusal !== undefined || size + 512 > this.#scanBytes) return
+        if (this.error !== undefined || size + 512 > this.#scanBytes) return
         this.#scanBytes -= size + 512
       }
     // Read past the padding, because `decompressGzip` frees its buffer only at the end of the stream.
@@ -88,23 +95,24 @@ class ArchiveTotals {
   }
 
   async #addZip(bytes: AsyncIterable<Buffer>, { path, size, depth, compression }: Archive): Promise<void> {
-    const declared = compression === 'gzip' ? undefined : size
-    const from = path ?? (await readInnerZip(bytes, declared, this.#limits.innerZipBytes))
-    const zip = await openZip(from)
+    const declaredSize = compression === 'gzip' ? undefined : size
+    const zipSource = path ?? (await readInnerZip(bytes, declaredSize, this.#limits.innerZipBytes))
+    const zip = await openZip(zipSource)
     const start = Number(zip.readEntryCursor)
-    const directory = typeof from === 'string' ? readFrom(from, start) : [from.subarray(start)].values()
+    const directory =
+      typeof zipSource === 'string' ? readFrom(zipSource, start) : [zipSource.subarray(start)].values()
     try {
       if (zip.entryCount > this.#limits.files) return this.#count(zip.entryCount, 0)
       let hasArchives = false
       for await (const batch of zipHeaders(new ForwardReader(directory)))
         for (const { name, size } of batch) {
           this.#count(1, this.#isExpanded(name) ? size : 0)
-          if (this.refusal !== undefined) return
-          hasArchives ||= mayBeArchive(name, size) && !isHiddenEntry(name)
+          if (this.error !== undefined) return
+          hasArchives ||= isPossibleArchive(name, size) && !isHiddenEntry(name)
         }
       if (!hasArchives || zip.entryCount > maxSearchedZipEntries) return
-      for await (const { name, size, open } of zipEntries(zip, this.#expansion))
-        if (mayBeArchive(name, size) && !isHiddenEntry(name))
+      for await (const { name, size, open } of zipEntries(zip, this.#limiter))
+        if (isPossibleArchive(name, size) && !isHiddenEntry(name))
           await this.add(open(), { size, depth: depth + 1, compression: 'zip' })
     } finally {
       zip.close()
@@ -114,31 +122,32 @@ class ArchiveTotals {
 
   /** Other files of a zip are skipped without being decompressed. */
   #isExpanded(name: string): boolean {
-    const use = fileUse(`/${name}`)
-    if (use === 'other' || isHiddenEntry(name)) return false
-    return use === 'objects' || (logPlace(name) !== null && this.#logs++ < minPackedLogs)
+    const category = classifyFile(`/${name}`)
+    if (category === 'other' || isHiddenEntry(name)) return false
+    return category === 'objects' || (parseLogPath(name) !== null && this.#logs++ < minArchivedLogs)
   }
 
   #count(files: number, bytes: number): void {
     this.#files += files
     this.#bytes += bytes
     const { files: maxFiles, expandedBytes } = this.#limits
-    if (this.#files > maxFiles) this.refusal ??= tooLarge(`${maxFiles.toLocaleString('en')} files`)
-    if (this.#bytes > expandedBytes) this.refusal ??= tooLarge(`${Math.round(expandedBytes / 2 ** 30)} GB`)
+    if (this.#files > maxFiles) this.error ??= tooLargeError(`${maxFiles.toLocaleString('en')} files`)
+    if (this.#bytes > expandedBytes) this.error ??= tooLargeError(`${Math.round(expandedBytes / 2 ** 30)} GB`)
   }
 }
 
-function mayBeArchive(name: string, size: number): boolean {
-  const isCandidate = archiveName.test(name) || (size >= minInspectedBytes && fileUse(`/${name}`) === 'other')
-  return isCandidate && fileUse(`/${name}`) !== 'log'
+function isPossibleArchive(name: string, size: number): boolean {
+  const isCandidate =
+    archiveName.test(name) || (size >= minInspectedBytes && classifyFile(`/${name}`) === 'other')
+  return isCandidate && classifyFile(`/${name}`) !== 'log'
 }
 
 async function* readFrom(path: string, start: number): AsyncGenerator<Buffer> {
   yield* createReadStream(path, { start, highWaterMark: 256 * 1024 })
 }
 
-function tooLarge(amount: string): Refused {
-  return new Refused(
-    `Skipped because the snapshot's archives contain more than ${amount}. Extract the files that you need, and open them.`,
+function tooLargeError(limit: string): LimitExceededError {
+  return new LimitExceededError(
+    `Skipped because the snapshot's archives contain more than ${limit}. Extract the files that you need, and open them.`,
   )
 }

@@ -4,7 +4,7 @@ import crc32 from 'crc-32'
 import { extract } from 'tar-stream'
 import yauzl, { type Entry, type ZipFile } from 'yauzl'
 import { asBuffer } from './bytes.ts'
-import { Refused } from './files.ts'
+import { LimitExceededError } from './files.ts'
 import type { Limits } from './limits.ts'
 
 /** A file in an archive. Its name is only displayed and is never used as a path to write to. */
@@ -15,7 +15,7 @@ export interface ArchiveEntry {
 }
 
 /** Enforces decompression limits across all archives in a snapshot. */
-export class Expansion {
+export class DecompressionLimiter {
   readonly #limits: Limits
   #bytes = 0
   #bytesOverRatio = 0
@@ -28,23 +28,23 @@ export class Expansion {
    * @param getRatio returns the compression ratio after the given number of decompressed bytes
    * @throws LimitExceededError
    */
-  async *of(
+  async *track(
     source: AsyncIterable<Uint8Array>,
-    ratioAt: (expanded: number) => number,
+    getRatio: (expanded: number) => number,
   ): AsyncGenerator<Buffer> {
-    const { ratio, ratioFrom, expandedBytes } = this.#limits
+    const { ratio, ratioAllowanceBytes, expandedBytes } = this.#limits
     let expanded = 0
     for await (const chunk of source) {
       expanded += chunk.length
       this.#bytes += chunk.length
-      const isOverRatio = ratioAt(expanded) > ratio
+      const isOverRatio = getRatio(expanded) > ratio
       if (isOverRatio) this.#bytesOverRatio += chunk.length
-      if (isOverRatio && this.#bytesOverRatio > ratioFrom)
-        throw new Refused(
+      if (isOverRatio && this.#bytesOverRatio > ratioAllowanceBytes)
+        throw new LimitExceededError(
           `The archive expands to more than ${ratio} times its size. The rest was skipped. Extract it first.`,
         )
       if (this.#bytes > expandedBytes)
-        throw new Refused(
+        throw new LimitExceededError(
           `The archives contain more than ${Math.round(expandedBytes / 2 ** 30)} GB. The rest was skipped.`,
         )
       yield asBuffer(chunk)
@@ -60,16 +60,16 @@ export function archiveType(head: Buffer, name: string): 'gzip' | 'zip' | 'tar' 
 }
 
 /** Decompresses a gzip stream. If it is truncated or corrupt, yields the valid part and then throws. */
-export async function* gunzipped(
+export async function* decompressGzip(
   source: AsyncIterable<Uint8Array>,
-  expansion: Expansion,
+  limiter: DecompressionLimiter,
 ): AsyncGenerator<Buffer> {
   const input = Readable.from(source, { objectMode: false })
   const gunzip = createGunzip({ chunkSize: 256 * 1024 })
   input.on('error', error => gunzip.destroy(error))
   input.pipe(gunzip)
   try {
-    yield* expansion.of(gunzip as AsyncIterable<Uint8Array>, expanded => expanded / gunzip.bytesWritten)
+    yield* limiter.track(gunzip as AsyncIterable<Uint8Array>, expanded => expanded / gunzip.bytesWritten)
   } finally {
     input.destroy()
     gunzip.destroy()
@@ -83,17 +83,17 @@ const tarBlockBytes = 512
 
 /** Yields the files in a tar. Advancing discards any unread content of the current entry. */
 export async function* tarEntries(source: AsyncIterable<Uint8Array>): AsyncGenerator<ArchiveEntry> {
-  const unpacking = extract()
+  const extractor = extract()
   let trailingZeros = 0
   const input = Readable.from(source, { objectMode: false })
   input.on('data', (chunk: Buffer) => {
-    const last = chunk.findLastIndex((byte, at) => byte !== 0 || at < chunk.length - tarBlockBytes)
+    const last = chunk.findLastIndex((byte, index) => byte !== 0 || index < chunk.length - tarBlockBytes)
     trailingZeros = chunk.length - 1 - last + (last < 0 ? trailingZeros : 0)
   })
-  input.on('error', error => unpacking.destroy(error))
-  input.pipe(unpacking)
+  input.on('error', error => extractor.destroy(error))
+  input.pipe(extractor)
   try {
-    for await (const entry of unpacking) {
+    for await (const entry of extractor) {
       const { name, type, size = 0 } = entry.header
       // The reader's iterator has no `return`, because destroying an entry would stall the whole archive.
       const chunks = (entry as AsyncIterable<Uint8Array>)[Symbol.asyncIterator]()
@@ -106,7 +106,7 @@ export async function* tarEntries(source: AsyncIterable<Uint8Array>): AsyncGener
       throw new Error('the archive is truncated, because it has no end marker')
   } finally {
     input.destroy()
-    unpacking.destroy()
+    extractor.destroy()
   }
 }
 
@@ -118,31 +118,31 @@ const zipOptions = {
 } as const
 
 /** Opens a zip from a path or buffer. Rejects if it is not a valid zip. */
-export function openZip(from: string | Buffer): Promise<ZipFile> {
+export function openZip(source: string | Buffer): Promise<ZipFile> {
   return new Promise((resolve, reject) => {
-    const opened = (error: Error | null, zip: ZipFile | undefined): void => {
+    const onOpen = (error: Error | null, zip: ZipFile | undefined): void => {
       if (zip === undefined) reject(error ?? new Error('not a zip file'))
       else resolve(zip)
     }
-    if (typeof from === 'string') yauzl.open(from, zipOptions, opened)
-    else yauzl.fromBuffer(from, zipOptions, opened)
+    if (typeof source === 'string') yauzl.open(source, zipOptions, onOpen)
+    else yauzl.fromBuffer(source, zipOptions, onOpen)
   })
 }
 
 /** The limit is halved if the size is unknown, because exceeding it is detected only after buffering. */
 export async function readInnerZip(
   source: AsyncIterable<Buffer>,
-  declared: number | undefined,
+  declaredSize: number | undefined,
   maxBytes: number,
 ): Promise<Buffer> {
-  const limit = declared === undefined ? maxBytes / 2 : maxBytes
-  const tooLarge = (): Refused =>
-    new Refused(
+  const limit = declaredSize === undefined ? maxBytes / 2 : maxBytes
+  const tooLarge = (): LimitExceededError =>
+    new LimitExceededError(
       `A zip file inside another archive is limited to ${Math.round(limit / 2 ** 20)} MB. Extract it first.`,
     )
-  if ((declared ?? 0) > limit) throw tooLarge()
+  if ((declaredSize ?? 0) > limit) throw tooLarge()
   // Pages that are never written use no memory.
-  const zip = Buffer.allocUnsafeSlow(declared ?? Math.floor(limit))
+  const zip = Buffer.allocUnsafeSlow(declaredSize ?? Math.floor(limit))
   let size = 0
   for await (const chunk of source) {
     if (size + chunk.length > zip.length) throw tooLarge()
@@ -162,7 +162,7 @@ export interface ZipEntry {
 }
 
 /** Yields the files in a zip, then closes it. */
-export async function* zipEntries(zip: ZipFile, expansion: Expansion): AsyncGenerator<ZipEntry> {
+export async function* zipEntries(zip: ZipFile, limiter: DecompressionLimiter): AsyncGenerator<ZipEntry> {
   try {
     for (;;) {
       const entry = await nextEntry(zip)
@@ -176,7 +176,8 @@ export async function* zipEntries(zip: ZipFile, expansion: Expansion): AsyncGene
         compressedBytes: entry.compressedSize,
         isEncrypted: (entry.generalPurposeBitFlag & 1) !== 0,
         hasSupportedCompression: [0, 8].includes(entry.compressionMethod),
-        open: () => expansion.of(contentOf(zip, entry), () => entry.uncompressedSize / entry.compressedSize),
+        open: () =>
+          limiter.track(readEntryContent(zip, entry), () => entry.uncompressedSize / entry.compressedSize),
       }
     }
   } finally {
@@ -186,33 +187,33 @@ export async function* zipEntries(zip: ZipFile, expansion: Expansion): AsyncGene
 
 function nextEntry(zip: ZipFile): Promise<Entry | null> {
   return new Promise((resolve, reject) => {
-    const done = (): void => {
-      zip.off('entry', taken)
-      zip.off('end', ended)
-      zip.off('error', failed)
+    const removeListeners = (): void => {
+      zip.off('entry', onEntry)
+      zip.off('end', onEnd)
+      zip.off('error', onError)
     }
-    const taken = (entry: Entry): void => {
-      done()
+    const onEntry = (entry: Entry): void => {
+      removeListeners()
       resolve(entry)
     }
-    const ended = (): void => {
-      done()
+    const onEnd = (): void => {
+      removeListeners()
       resolve(null)
     }
-    const failed = (error: Error): void => {
-      done()
+    const onError = (error: Error): void => {
+      removeListeners()
       reject(error)
     }
-    zip.on('entry', taken)
-    zip.on('end', ended)
-    zip.on('error', failed)
+    zip.on('entry', onEntry)
+    zip.on('end', onEnd)
+    zip.on('error', onError)
     zip.readEntry()
   })
 }
 
-async function* contentOf(zip: ZipFile, entry: Entry): AsyncGenerator<Uint8Array> {
+async function* readEntryContent(zip: ZipFile, entry: Entry): AsyncGenerator<Uint8Array> {
   const stream = await new Promise<Readable>((resolve, reject) => {
-    zip.openReadStream(entry, (error, opened) => (error === null ? resolve(opened) : reject(error)))
+    zip.openReadStream(entry, (error, readable) => (error === null ? resolve(readable) : reject(error)))
   })
   // yauzl does not verify checksums, and Node 20.12 has no `zlib.crc32`.
   let checksum = 0

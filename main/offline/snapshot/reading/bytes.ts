@@ -1,4 +1,4 @@
-export interface Peeked {
+export interface PeekResult {
   /** The first bytes. Shorter than requested if the source ends early. */
   readonly head: Buffer
   /** The head is the whole source. */
@@ -7,7 +7,7 @@ export interface Peeked {
   readonly bytes: AsyncGenerator<Buffer>
 }
 
-export async function peek(source: AsyncIterable<Uint8Array>, length: number): Promise<Peeked> {
+export async function peek(source: AsyncIterable<Uint8Array>, length: number): Promise<PeekResult> {
   const iterator = source[Symbol.asyncIterator]()
   const chunks: Buffer[] = []
   let size = 0
@@ -54,27 +54,27 @@ export function asBuffer(chunk: Uint8Array): Buffer {
 type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be'
 
 /** Detects the encoding from the BOM, or else from the position of null bytes. */
-export function encodingOf(head: Buffer): { readonly encoding: Encoding; readonly markLength: number } {
+export function detectEncoding(head: Buffer): { readonly encoding: Encoding; readonly bomLength: number } {
   const [a, b, c] = head
-  if (a === 0xef && b === 0xbb && c === 0xbf) return { encoding: 'utf-8', markLength: 3 }
-  if (a === 0xff && b === 0xfe) return { encoding: 'utf-16le', markLength: 2 }
-  if (a === 0xfe && b === 0xff) return { encoding: 'utf-16be', markLength: 2 }
+  if (a === 0xef && b === 0xbb && c === 0xbf) return { encoding: 'utf-8', bomLength: 3 }
+  if (a === 0xff && b === 0xfe) return { encoding: 'utf-16le', bomLength: 2 }
+  if (a === 0xfe && b === 0xff) return { encoding: 'utf-16be', bomLength: 2 }
   if (a !== undefined && b !== undefined && head.length % 2 === 0) {
-    if (a !== 0 && b === 0 && head[3] === 0) return { encoding: 'utf-16le', markLength: 0 }
-    if (a === 0 && b !== 0 && head[2] === 0) return { encoding: 'utf-16be', markLength: 0 }
+    if (a !== 0 && b === 0 && head[3] === 0) return { encoding: 'utf-16le', bomLength: 0 }
+    if (a === 0 && b !== 0 && head[2] === 0) return { encoding: 'utf-16be', bomLength: 0 }
   }
-  return { encoding: 'utf-8', markLength: 0 }
+  return { encoding: 'utf-8', bomLength: 0 }
 }
 
 /** Transcodes to UTF-8 and strips the BOM. */
-export async function* asUtf8(
+export async function* toUtf8(
   source: AsyncIterable<Buffer>,
   encoding: Encoding,
-  markLength: number,
+  bomLength: number,
 ): AsyncGenerator<Buffer> {
-  let skip = markLength
+  let skip = bomLength
   const decoder = encoding === 'utf-8' ? null : new TextDecoder('utf-16le')
-  let odd: Buffer = Buffer.alloc(0)
+  let leftover: Buffer = Buffer.alloc(0)
   for await (const chunk of source) {
     const bytes = chunk.subarray(Math.min(skip, chunk.length))
     skip -= chunk.length - bytes.length
@@ -82,11 +82,11 @@ export async function* asUtf8(
       yield bytes
       continue
     }
-    const whole = odd.length === 0 ? bytes : Buffer.concat([odd, bytes])
-    const even = whole.subarray(0, whole.length - (whole.length % 2))
-    odd = Buffer.from(whole.subarray(even.length))
-    const little = encoding === 'utf-16be' ? Buffer.from(even).swap16() : even
-    yield Buffer.from(decoder.decode(little, { stream: true }))
+    const combined = leftover.length === 0 ? bytes : Buffer.concat([leftover, bytes])
+    const aligned = combined.subarray(0, combined.length - (combined.length % 2))
+    leftover = Buffer.from(combined.subarray(aligned.length))
+    const littleEndian = encoding === 'utf-16be' ? Buffer.from(aligned).swap16() : aligned
+    yield Buffer.from(decoder.decode(littleEndian, { stream: true }))
   }
   if (decoder !== null) yield Buffer.from(decoder.decode())
 }

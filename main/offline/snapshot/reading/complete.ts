@@ -1,7 +1,7 @@
 import { PackedObject, type SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import { bareNamespace, defaultServiceAccount, reconciled } from '#shared/admission/trace/reconciled.ts'
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
-import { notInDump } from '#shared/errors/index.ts'
+import { notInSnapshot } from '#shared/errors/index.ts'
 import { type KubeObject, objectOf, textAt } from '#shared/kube/index.ts'
 
 /** Every API server creates these. */
@@ -14,7 +14,7 @@ export function completeStore(store: SnapshotStore): void {
     const { namespace = '', name } = object.metadata
     const key = `${namespace}/${name}`
     const metadata = { uid: `assumed-${resource}-${key}`, resourceVersion: '1', ...object.metadata }
-    const bytes = Buffer.from(JSON.stringify({ ...object, metadata }, exactNumbers))
+    const bytes = Buffer.from(JSON.stringify({ ...object, metadata }, bigintReplacer))
     store.loadPacked({ group, resource }, new PackedObject(key, bytes))
   }
   const add = (group: string, resource: string, object: KubeObject): void => {
@@ -23,7 +23,7 @@ export function completeStore(store: SnapshotStore): void {
   }
   for (const namespace of list('namespaces')) {
     const { name } = namespace.metadata
-    const isInferred = textAt(namespace, 'status', 'phase') === notInDump
+    const isInferred = textAt(namespace, 'status', 'phase') === notInSnapshot
     put(
       '',
       'namespaces',
@@ -47,6 +47,6 @@ export function completeStore(store: SnapshotStore): void {
 }
 
 /** In these kinds only quantities can exceed 2^53, and a quantity may be a string. */
-function exactNumbers(_key: string, value: unknown): unknown {
+function bigintReplacer(_key: string, value: unknown): unknown {
   return typeof value === 'bigint' ? String(value) : value
 }

@@ -5,10 +5,10 @@ import { type Fields, fieldsOf, isMapping, listOf, stringOf } from '#shared/kube
  * Converts an older CRD or admission configuration to v1, as the API server would. Returns null for other
  * kinds.
  */
-export function asV1(group: string, version: string, object: KubeObject): KubeObject | null {
+export function convertToV1(group: string, version: string, object: KubeObject): KubeObject | null {
   if (version === 'v1') return null
   if (group === 'apiextensions.k8s.io' && object.kind === 'CustomResourceDefinition')
-    return definitionAsV1(object)
+    return convertCrd(object)
   if (group !== 'admissionregistration.k8s.io') return null
   const v1 = { ...object, apiVersion: 'admissionregistration.k8s.io/v1' }
   // Policies have the same fields in all their versions.
@@ -18,14 +18,14 @@ export function asV1(group: string, version: string, object: KubeObject): KubeOb
   )
     return v1
   if (!object.kind.endsWith('WebhookConfiguration')) return null
-  return { ...v1, webhooks: listOf(object.webhooks).map(webhookAsV1) }
+  return { ...v1, webhooks: listOf(object.webhooks).map(convertWebhook) }
 }
 
 /**
  * Applies the v1beta1 defaults, which differ from v1. Source:
  * kubernetes/pkg/apis/admissionregistration/v1beta1/defaults.go.
  */
-function webhookAsV1(webhook: unknown): unknown {
+function convertWebhook(webhook: unknown): unknown {
   if (!isMapping(webhook)) return webhook
   return {
     failurePolicy: 'Ignore',
@@ -38,10 +38,10 @@ function webhookAsV1(webhook: unknown): unknown {
 }
 
 /** Moves v1beta1's top-level schema, subresources and printer columns into each version. */
-function definitionAsV1(object: KubeObject): KubeObject {
+function convertCrd(object: KubeObject): KubeObject {
   const spec = fieldsOf(object.spec)
   const { version, versions, validation, subresources, additionalPrinterColumns, ...rest } = spec
-  const named =
+  const allVersions =
     listOf(versions).length > 0 ? listOf(versions) : [{ name: version, served: true, storage: true }]
   return {
     ...object,
@@ -49,11 +49,11 @@ function definitionAsV1(object: KubeObject): KubeObject {
     spec: {
       ...rest,
       scope: stringOf(rest.scope) || 'Namespaced',
-      versions: named.filter(isMapping).map(one => ({
+      versions: allVersions.filter(isMapping).map(entry => ({
         subresources,
-        ...withoutNull(one),
-        schema: one.schema ?? validation,
-        additionalPrinterColumns: listOf(one.additionalPrinterColumns ?? additionalPrinterColumns)
+        ...withoutNull(entry),
+        schema: entry.schema ?? validation,
+        additionalPrinterColumns: listOf(entry.additionalPrinterColumns ?? additionalPrinterColumns)
           .filter(isMapping)
           .map(({ JSONPath, ...column }) => ({ jsonPath: JSONPath, ...column })),
       })),

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { folderForEachTest } from '#test/support/snapshotReader.ts'
+import { setUpTempFolder } from '#test/support/snapshotReader.ts'
 
 const corpus = path.join(
   process.env.GATEHOUSE_SHARED ?? path.join(import.meta.dirname, '../../../../../shared'),
@@ -10,10 +10,10 @@ const corpus = path.join(
 if (!existsSync(corpus))
   console.log(`skipped: the corpus is not at ${corpus}; GATEHOUSE_SHARED names another folder`)
 
-const folder = folderForEachTest()
+const folder = setUpTempFolder()
 
 /** These corpus files are intentionally invalid. */
-const justified: Readonly<Record<string, readonly RegExp[]>> = {
+const expectedProblems: Readonly<Record<string, readonly RegExp[]>> = {
   'kubernetes-enhancements/kep3962-sidecar-policy.yaml.invalid': [/:23 Syntax error/],
   'kubernetes-website/broken-failure-policy-ignore-ellipsis.yaml': [
     /ValidatingAdmissionPolicy has no name/,
@@ -30,8 +30,8 @@ const files = existsSync(corpus)
 it.skipIf(files.length === 0)('reads every corpus file and reports only the expected problems', async () => {
   for (const name of files) {
     const { objects, problems } = await folder.read([path.join(corpus, name)])
-    const expected = justified[name.replaceAll(path.sep, '/')] ?? []
-    expect(problems, name).toEqual(expected.map(words => expect.stringMatching(words)))
+    const expected = expectedProblems[name.replaceAll(path.sep, '/')] ?? []
+    expect(problems, name).toEqual(expected.map(pattern => expect.stringMatching(pattern)))
     if (expected.length === 0) expect(objects, name).toBeGreaterThan(0)
   }
 })

@@ -1,20 +1,20 @@
 import { isUtf8 } from 'node:buffer'
 import { fieldsOf, isMapping, parseExact, stringOf } from '#shared/kube/index.ts'
-import { manifestLimits, tooDeep } from '#shared/manifest/limits.ts'
+import { manifestLimits, tooDeepMessage } from '#shared/manifest/limits.ts'
 import type { LineGap } from '#shared/manifest/lines.ts'
 import { readObjects, readValues } from '#shared/manifest/objects.ts'
 import { syntaxMessages } from '#shared/manifest/syntax/errors.ts'
 import type { Anchors } from '#shared/manifest/syntax/nodes.ts'
 import { findOversized } from '#shared/manifest/syntax/stream.ts'
-import { Refused } from './files.ts'
-import type { Intake } from './intake.ts'
+import { LimitExceededError } from './files.ts'
+import type { ObjectCollector } from './intake.ts'
 import type { Limits } from './limits.ts'
 import type { PathHint } from './pathHint.ts'
 import type { Problems } from './problems.ts'
-import { Slabs } from './slabs.ts'
+import { SlabAllocator } from './slabs.ts'
 import type { SplitSink } from './splitSink.ts'
 
-interface Unnamed {
+interface UntypedItem {
   readonly bytes: Buffer
   readonly line: number
 }
@@ -23,23 +23,23 @@ export interface DocumentReaderOptions {
   readonly file: string
   readonly hint: PathHint | null
   readonly format: 'json' | 'yaml'
-  readonly intake: Intake
+  readonly collector: ObjectCollector
   readonly problems: Problems
   readonly limits: Limits
   /** Called for each log section found between objects. */
-  readonly log: () => void
-  readonly tick: () => void
+  readonly onLog: () => void
+  readonly onProgress: () => void
 }
 
 /** Parses the documents that a splitter finds in one file and passes the objects to the collector. */
 export class DocumentReader implements SplitSink {
   readonly #options: DocumentReaderOptions
   /** Items without a kind, buffered until the list's kind is known. */
-  #unnamed: Unnamed[] = []
-  #slabs = new Slabs()
+  #untypedItems: UntypedItem[] = []
+  #slabs = new SlabAllocator()
   /** An item of a List may refer to an anchor in an earlier item. */
   readonly #anchors: Anchors = new Map()
-  readonly #withoutObject = { bytes: 0, documents: 0 }
+  readonly #sinceLastObject = { bytes: 0, documents: 0 }
 
   constructor(options: DocumentReaderOptions) {
     this.#options = options
@@ -47,14 +47,14 @@ export class DocumentReader implements SplitSink {
 
   /** Reads a whole file exactly as `-f` does. If it has an error, reads nothing and returns false. */
   tryWholeFile(text: string): boolean {
-    const read = readObjects(text)
-    if (!read.ok) return false
-    const { intake, tick } = this.#options
+    const result = readObjects(text)
+    if (!result.ok) return false
+    const { collector, onProgress } = this.#options
     // A List without a kind may be truncated: the splitter recovers its items.
-    if (read.objects.some(({ object }) => object.kind === undefined)) return false
-    for (const { object, line } of read.objects) intake.document(object, this.#place(line))
-    for (const value of read.values) intake.listEnded(fieldsOf(value))
-    tick()
+    if (result.objects.some(({ object }) => object.kind === undefined)) return false
+    for (const { object, line } of result.objects) collector.addDocument(object, this.#locationAt(line))
+    for (const value of result.values) collector.recordListKind(fieldsOf(value))
+    onProgress()
     return true
   }
 
@@ -64,60 +64,60 @@ export class DocumentReader implements SplitSink {
    */
   countBytes(bytes: number): void {
     const limit = this.#options.limits.bytesWithoutObject
-    if (this.#withoutObject.bytes > limit) throw noObjectIn(`${Math.round(limit / 2 ** 20)} MB`)
-    this.#withoutObject.bytes += bytes
+    if (this.#sinceLastObject.bytes > limit) throw noObjectError(`${Math.round(limit / 2 ** 20)} MB`)
+    this.#sinceLastObject.bytes += bytes
   }
 
-  value(text: Buffer, line: number): void {
-    this.#withinStack(line, () => {
+  onValue(text: Buffer, line: number): void {
+    this.#catchStackOverflow(line, () => {
       for (const value of this.#parse(text, line))
-        this.#options.intake.document(value, this.#place(this.#lineOf(text, line)))
-      this.#options.tick()
+        this.#options.collector.addDocument(value, this.#locationAt(this.#findFirstContentLine(text, line)))
+      this.#options.onProgress()
     })
     this.#anchors.clear()
   }
 
-  item(text: Buffer, line: number): void {
-    this.#withinStack(line, () => this.#item(text, line))
+  onItem(text: Buffer, line: number): void {
+    this.#catchStackOverflow(line, () => this.#readItem(text, line))
   }
 
-  head(text: Buffer, line: number, gap?: LineGap): void {
-    this.#withinStack(line, () => this.#head(text, line, gap))
+  onListEnd(text: Buffer, line: number, gap?: LineGap): void {
+    this.#catchStackOverflow(line, () => this.#readListHead(text, line, gap))
     this.#anchors.clear()
   }
 
-  problem(line: number, message: string): void {
+  onProblem(line: number, message: string): void {
     this.#options.problems.add(this.#options.file, line, message)
   }
 
-  log(): void {
-    this.#options.log()
+  onLog(): void {
+    this.#options.onLog()
   }
 
   /** Reports a stack overflow as a problem with this document, so that the others are still read. */
-  #withinStack(line: number, take: () => void): void {
+  #catchStackOverflow(line: number, action: () => void): void {
     try {
-      take()
+      action()
     } catch (error) {
       if (!(error instanceof RangeError && error.message.includes('call stack size'))) throw error
-      this.problem(line, tooDeep)
+      this.onProblem(line, tooDeepMessage)
     }
   }
 
-  #item(text: Buffer, line: number): void {
+  #readItem(text: Buffer, line: number): void {
     const [parsed] = this.#parse(text, line)
-    this.#options.tick()
+    this.#options.onProgress()
     if (parsed === undefined) return
     const value = this.#options.format === 'yaml' && Array.isArray(parsed) ? parsed[0] : parsed
     if (isMapping(value) && stringOf(value.kind) === '')
-      this.#unnamed.push({ bytes: this.#slabs.keep(JSON.stringify(value)), line })
-    else this.#options.intake.document(value, this.#place(line))
+      this.#untypedItems.push({ bytes: this.#slabs.store(JSON.stringify(value)), line })
+    else this.#options.collector.addDocument(value, this.#locationAt(line))
   }
 
-  #head(text: Buffer, line: number, gap: LineGap | undefined): void {
-    const unnamed = this.#unnamed
-    this.#unnamed = []
-    this.#slabs = new Slabs()
+  #readListHead(text: Buffer, line: number, gap: LineGap | undefined): void {
+    const untypedItems = this.#untypedItems
+    this.#untypedItems = []
+    this.#slabs = new SlabAllocator()
     const [parsed] = this.#parse(text, line, gap)
     // The error is reported, and without the list's kind these items cannot be read.
     if (parsed === undefined) return
@@ -125,30 +125,36 @@ export class DocumentReader implements SplitSink {
     const kind = stringOf(head.kind)
     // kubectl writes `kind` after `items`.
     if (kind === '' && this.#options.format === 'yaml')
-      this.problem(line, 'The list that starts on this line has no kind field. The file may be truncated.')
-    this.#options.intake.listEnded(head)
-    if (unnamed.length === 0) return
-    const itemOf = ({ bytes }: Unnamed): unknown => parseExact(bytes.toString('utf8'))
+      this.onProblem(line, 'The list that starts on this line has no kind field. The file may be truncated.')
+    this.#options.collector.recordListKind(head)
+    if (untypedItems.length === 0) return
+    const parseItem = ({ bytes }: UntypedItem): unknown => parseExact(bytes.toString('utf8'))
     if (kind.endsWith('List'))
-      for (const one of unnamed) {
-        this.#options.intake.document({ ...head, items: [itemOf(one)] }, this.#place(one.line))
-        this.#options.tick()
+      for (const item of untypedItems) {
+        this.#options.collector.addDocument(
+          { ...head, items: [parseItem(item)] },
+          this.#locationAt(item.line),
+        )
+        this.#options.onProgress()
       }
     // Not a List, but an object with an `items` field.
     else if (kind !== '')
-      this.#options.intake.document({ ...head, items: unnamed.map(itemOf) }, this.#place(line))
-    else this.problem(unnamed[0]?.line ?? line, 'Neither the list nor its items have a kind field.')
+      this.#options.collector.addDocument(
+        { ...head, items: untypedItems.map(parseItem) },
+        this.#locationAt(line),
+      )
+    else this.onProblem(untypedItems[0]?.line ?? line, 'Neither the list nor its items have a kind field.')
   }
 
-  #place(line: number) {
+  #locationAt(line: number) {
     return { file: this.#options.file, line, hint: this.#options.hint }
   }
 
   /** Returns the first line that is not blank or a comment. */
-  #lineOf(text: Buffer, line: number): number {
+  #findFirstContentLine(text: Buffer, line: number): number {
     if (this.#options.format === 'json') return line
-    const begin = text.subarray(0, 4000).toString('latin1').split('\n')
-    const index = begin.findIndex(one => !/^\s*(#.*)?$/.test(one))
+    const firstLines = text.subarray(0, 4000).toString('latin1').split('\n')
+    const index = firstLines.findIndex(content => !/^\s*(#.*)?$/.test(content))
     return line + Math.max(0, index)
   }
 
@@ -158,17 +164,18 @@ export class DocumentReader implements SplitSink {
    */
   #parse(bytes: Buffer, line: number, gap?: LineGap): readonly unknown[] {
     const limit = this.#options.limits.documentsWithoutObject
-    if (++this.#withoutObject.documents > limit) throw noObjectIn(`${limit.toLocaleString('en')} documents`)
-    const values = this.#values(bytes, line, gap)
+    if (++this.#sinceLastObject.documents > limit)
+      throw noObjectError(`${limit.toLocaleString('en')} documents`)
+    const values = this.#parseValues(bytes, line, gap)
     // A YAML item is parsed as a list of one.
     if (values.some(value => (Array.isArray(value) ? value.some(looksLikeObject) : looksLikeObject(value))))
-      Object.assign(this.#withoutObject, { bytes: 0, documents: 0 })
+      Object.assign(this.#sinceLastObject, { bytes: 0, documents: 0 })
     return values
   }
 
-  #values(bytes: Buffer, line: number, gap: LineGap | undefined): readonly unknown[] {
+  #parseValues(bytes: Buffer, line: number, gap: LineGap | undefined): readonly unknown[] {
     if (!isUtf8(bytes)) {
-      this.problem(line, syntaxMessages.encoding)
+      this.onProblem(line, syntaxMessages.encoding)
       return []
     }
     const text = bytes.toString('utf8')
@@ -183,12 +190,12 @@ export class DocumentReader implements SplitSink {
     // Count nodes before parsing, because the tree would use 200 MB before reaching the limit.
     const oversized = text.length > maxNativeJsonLength ? findOversized([{ text }]) : undefined
     if (oversized !== undefined) {
-      this.problem(line, oversized.message)
+      this.onProblem(line, oversized.message)
       return []
     }
-    const read = readValues(text, { firstLine: line, gap, anchors: this.#anchors })
-    if (read.ok) return read.values
-    this.problem(read.line, read.message)
+    const result = readValues(text, { firstLine: line, gap, anchors: this.#anchors })
+    if (result.ok) return result.values
+    this.onProblem(result.line, result.message)
     return []
   }
 }
@@ -197,9 +204,9 @@ function looksLikeObject(value: unknown): boolean {
   return isMapping(value) && ('kind' in value || 'metadata' in value)
 }
 
-function noObjectIn(amount: string): Refused {
-  return new Refused(
-    `Skipped the rest of the file after more than ${amount} without a readable object. Remove that part, or split the file.`,
+function noObjectError(limit: string): LimitExceededError {
+  return new LimitExceededError(
+    `Skipped the rest of the file after more than ${limit} without a readable object. Remove that part, or split the file.`,
   )
 }
 

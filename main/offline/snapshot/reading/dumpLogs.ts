@@ -1,48 +1,49 @@
 import { type FileHandle, open } from 'node:fs/promises'
 import { type LogRequest, type PodLogs, StatusError } from '#main/offline/simulator/server/index.ts'
-import { notInDump } from '#shared/errors/index.ts'
+import { notInSnapshot } from '#shared/errors/index.ts'
 import type { LogBytes, LogFile, LogFiles } from './logFiles.ts'
-import { failureWords } from './problems.ts'
+import { describeReadError } from './problems.ts'
 
-const pieceBytes = 256 * 1024
+const chunkBytes = 256 * 1024
 const newline = 0x0a
 
 /** Serves container logs from a snapshot. Missing logs return 404. */
-export function dumpPodLogs(files: LogFiles): PodLogs {
-  return { read: request => readDumped(files, request) }
+export function createSnapshotPodLogs(files: LogFiles): PodLogs {
+  return { read: request => readLog(files, request) }
 }
 
-async function* readDumped(files: LogFiles, request: LogRequest): AsyncGenerator<Uint8Array> {
+async function* readLog(files: LogFiles, request: LogRequest): AsyncGenerator<Uint8Array> {
   const { pod, container, isPrevious, tailLines, signal } = request
   const { namespace = '', name } = pod.metadata
   const file = files.find(namespace, name, container, isPrevious)
-  if (file === null) throw noLog(request)
-  const reader = await readerOf(file.bytes)
+  if (file === null) throw logNotFoundError(request)
+  const reader = await openReader(file.bytes)
   try {
-    const range = file.container === '' ? await sectionOf(reader, file, container) : whole(reader)
-    if (range === null) throw noLog(request)
-    const begin = tailLines === null ? range.begin : await tailBegin(reader, range, tailLines)
-    for await (const piece of piecesOf(reader, { begin, end: range.end })) {
+    const range =
+      file.container === '' ? await findContainerSection(reader, file, container) : fullRange(reader)
+    if (range === null) throw logNotFoundError(request)
+    const begin = tailLines === null ? range.begin : await findTailStart(reader, range, tailLines)
+    for await (const chunk of readChunks(reader, { begin, end: range.end })) {
       if (signal.aborted) return
-      yield shown(piece, request)
+      yield filterLines(chunk, request)
     }
   } finally {
     await reader.close()
   }
 }
 
-function noLog({ pod, container, isPrevious }: LogRequest): StatusError {
-  const what = isPrevious ? 'previous log' : 'log'
+function logNotFoundError({ pod, container, isPrevious }: LogRequest): StatusError {
+  const description = isPrevious ? 'previous log' : 'log'
   return new StatusError(
     404,
-    notInDump,
-    `The snapshot has no ${what} for container ${container} in Pod ${pod.metadata.name}.`,
+    notInSnapshot,
+    `The snapshot has no ${description} for container ${container} in Pod ${pod.metadata.name}.`,
   )
 }
 
 interface Reader {
   readonly size: number
-  read(at: number, length: number): Promise<Buffer>
+  read(offset: number, length: number): Promise<Buffer>
   close(): Promise<void>
 }
 
@@ -51,13 +52,13 @@ interface Range {
   readonly end: number
 }
 
-const whole = ({ size }: Reader): Range => ({ begin: 0, end: size })
+const fullRange = ({ size }: Reader): Range => ({ begin: 0, end: size })
 
-async function readerOf(bytes: LogBytes): Promise<Reader> {
+async function openReader(bytes: LogBytes): Promise<Reader> {
   if (bytes.type === 'memory')
     return {
       size: bytes.bytes.length,
-      read: async (at, length) => bytes.bytes.subarray(at, at + length),
+      read: async (offset, length) => bytes.bytes.subarray(offset, offset + length),
       close: async () => undefined,
     }
   let handle: FileHandle
@@ -67,15 +68,15 @@ async function readerOf(bytes: LogBytes): Promise<Reader> {
     throw new StatusError(
       500,
       'InternalError',
-      `Cannot read the log from the snapshot: ${failureWords(error)}.`,
+      `Cannot read the log from the snapshot: ${describeReadError(error)}.`,
     )
   }
   const { size } = await handle.stat()
   return {
     size,
-    read: async (at, length) => {
-      const buffer = Buffer.alloc(Math.max(0, Math.min(length, size - at)))
-      const { bytesRead } = await handle.read(buffer, 0, buffer.length, at)
+    read: async (offset, length) => {
+      const buffer = Buffer.alloc(Math.max(0, Math.min(length, size - offset)))
+      const { bytesRead } = await handle.read(buffer, 0, buffer.length, offset)
       return buffer.subarray(0, bytesRead)
     },
     close: () => handle.close(),
@@ -83,13 +84,13 @@ async function readerOf(bytes: LogBytes): Promise<Reader> {
 }
 
 /** Yields chunks that end on a line boundary. */
-async function* piecesOf(reader: Reader, { begin, end }: Range): AsyncGenerator<Buffer> {
+async function* readChunks(reader: Reader, { begin, end }: Range): AsyncGenerator<Buffer> {
   let rest = Buffer.alloc(0)
-  for (let at = begin; at < end; at += pieceBytes) {
-    const read = await reader.read(at, Math.min(pieceBytes, end - at))
+  for (let offset = begin; offset < end; offset += chunkBytes) {
+    const chunk = await reader.read(offset, Math.min(chunkBytes, end - offset))
     // The file was truncated after it was opened.
-    if (read.length === 0) break
-    const bytes = rest.length === 0 ? read : Buffer.concat([rest, read])
+    if (chunk.length === 0) break
+    const bytes = rest.length === 0 ? chunk : Buffer.concat([rest, chunk])
     const last = bytes.lastIndexOf(newline) + 1
     rest = Buffer.from(bytes.subarray(last))
     if (last > 0) yield bytes.subarray(0, last)
@@ -98,63 +99,63 @@ async function* piecesOf(reader: Reader, { begin, end }: Range): AsyncGenerator<
 }
 
 /** Returns the offset of the last `lines` lines. */
-async function tailBegin(reader: Reader, { begin, end }: Range, lines: number): Promise<number> {
+async function findTailStart(reader: Reader, { begin, end }: Range, lines: number): Promise<number> {
   // A trailing newline does not start another line.
-  let wanted = lines + (lines === 0 ? 0 : 1)
+  let remaining = lines + (lines === 0 ? 0 : 1)
   if (lines === 0) return end
-  for (let at = end; at > begin; ) {
-    const from = Math.max(begin, at - pieceBytes)
-    const bytes = await reader.read(from, at - from)
-    if (at === end && bytes.at(-1) !== newline) wanted--
-    for (let place = bytes.lastIndexOf(newline); place >= 0; place = bytes.lastIndexOf(newline, place - 1)) {
-      if (--wanted === 0) return from + place + 1
-      if (place === 0) break
+  for (let offset = end; offset > begin; ) {
+    const from = Math.max(begin, offset - chunkBytes)
+    const bytes = await reader.read(from, offset - from)
+    if (offset === end && bytes.at(-1) !== newline) remaining--
+    for (let index = bytes.lastIndexOf(newline); index >= 0; index = bytes.lastIndexOf(newline, index - 1)) {
+      if (--remaining === 0) return from + index + 1
+      if (index === 0) break
     }
-    at = from
+    offset = from
   }
   return begin
 }
 
 /** Finds a container's section between the START and END markers in a Pod's log file. */
-async function sectionOf(
+async function findContainerSection(
   reader: Reader,
   { namespace, pod }: LogFile,
   container: string,
 ): Promise<Range | null> {
-  const start = `==== START logs for container ${container} of pod ${namespace}/${pod} ====`
-  const stop = `==== END logs for container ${container} of pod ${namespace}/${pod} ====`
+  const startMarker = `==== START logs for container ${container} of pod ${namespace}/${pod} ====`
+  const endMarker = `==== END logs for container ${container} of pod ${namespace}/${pod} ====`
   let begin: number | null = null
-  let at = 0
-  for await (const piece of piecesOf(reader, whole(reader))) {
+  let offset = 0
+  for await (const chunk of readChunks(reader, fullRange(reader))) {
     if (begin === null) {
-      const found = piece.indexOf(`${start}\n`)
-      if (found >= 0) begin = at + found + start.length + 1
+      const index = chunk.indexOf(`${startMarker}\n`)
+      if (index >= 0) begin = offset + index + startMarker.length + 1
     }
-    const end = begin === null ? -1 : piece.indexOf(stop, Math.max(0, begin - at))
-    if (begin !== null && end >= 0) return { begin, end: at + end }
-    at += piece.length
+    const end = begin === null ? -1 : chunk.indexOf(endMarker, Math.max(0, begin - offset))
+    if (begin !== null && end >= 0) return { begin, end: offset + end }
+    offset += chunk.length
   }
   // A missing END marker means the file is truncated. No markers at all means a single container.
   if (begin !== null) return { begin, end: reader.size }
-  return at > 0 && !(await hasMarks(reader)) ? whole(reader) : null
+  return offset > 0 && !(await hasMarkers(reader)) ? fullRange(reader) : null
 }
 
-async function hasMarks(reader: Reader): Promise<boolean> {
-  return (await reader.read(0, pieceBytes)).includes('==== START logs for container ')
+async function hasMarkers(reader: Reader): Promise<boolean> {
+  return (await reader.read(0, chunkBytes)).includes('==== START logs for container ')
 }
 
-const time = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)) /
+const timestampPattern = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)) /
 
 /** Applies `since` and strips timestamps unless requested. Missing timestamps cannot be added. */
-function shown(piece: Buffer, { hasTimes, since }: LogRequest): Uint8Array {
-  if (hasTimes && since === null) return piece
-  const lines = piece.toString('latin1').split('\n').slice(0, -1)
-  let last = Number.POSITIVE_INFINITY
-  const kept = lines.flatMap(line => {
-    const [head = '', written] = time.exec(line) ?? []
-    if (written !== undefined) last = Date.parse(written)
-    if (since !== null && last < since) return []
-    return [`${hasTimes ? line : line.slice(head.length)}\n`]
+function filterLines(chunk: Buffer, { timestamps, since }: LogRequest): Uint8Array {
+  if (timestamps && since === null) return chunk
+  const lines = chunk.toString('latin1').split('\n').slice(0, -1)
+  let lastTime = Number.POSITIVE_INFINITY
+  const filtered = lines.flatMap(line => {
+    const [prefix = '', timestamp] = timestampPattern.exec(line) ?? []
+    if (timestamp !== undefined) lastTime = Date.parse(timestamp)
+    if (since !== null && lastTime < since) return []
+    return [`${timestamps ? line : line.slice(prefix.length)}\n`]
   })
-  return Buffer.from(kept.join(''), 'latin1')
+  return Buffer.from(filtered.join(''), 'latin1')
 }

@@ -3,44 +3,44 @@ import { decodeText } from '#shared/manifest/encoding.ts'
 import {
   type ArchiveEntry,
   archiveType,
-  Expansion,
-  gunzipped,
+  DecompressionLimiter,
+  decompressGzip,
   openZip,
   readInnerZip,
   tarEntries,
   zipEntries,
 } from './archives.ts'
-import { asUtf8, encodingOf, isBinary, type Peeked, peek } from './bytes.ts'
+import { detectEncoding, isBinary, type PeekResult, peek, toUtf8 } from './bytes.ts'
 import { DocumentReader } from './documentReader.ts'
-import { type DiskFile, Refused } from './files.ts'
-import { fileUse, foreignCompression, isHiddenEntry, looksLikeObjects } from './fileUse.ts'
-import { DumpTooLarge, type Intake } from './intake.ts'
+import { type DiskFile, LimitExceededError } from './files.ts'
+import { classifyFile, detectUnsupportedCompression, isHiddenEntry, looksLikeObjects } from './fileUse.ts'
+import { type ObjectCollector, SnapshotTooLargeError } from './intake.ts'
 import { isKustomizationFile } from './kustomization.ts'
 import type { Limits } from './limits.ts'
 import type { LogFiles } from './logFiles.ts'
-import { pathHint } from './pathHint.ts'
-import { failureWords, type Problems } from './problems.ts'
+import { parsePathHint } from './pathHint.ts'
+import { describeReadError, type Problems } from './problems.ts'
 import { JsonSplitter } from './splitJson.ts'
 import { YamlSplitter } from './splitYaml.ts'
 
 /** Progress counters, including skipped files. */
-export interface ReadFigures {
+export interface ReadStats {
   files: number
   bytes: number
-  logs: number
-  others: number
-  readonly inner: { count: number }
+  skippedLogs: number
+  skippedFiles: number
+  readonly archiveEntries: { count: number }
 }
 
 interface FileReaderOptions {
-  readonly intake: Intake
+  readonly collector: ObjectCollector
   readonly problems: Problems
   readonly limits: Limits
-  readonly figures: ReadFigures
+  readonly stats: ReadStats
   /** Set if the headers of the archives already exceed a limit. */
-  readonly archiveRefusal?: Refused | undefined
+  readonly archiveError?: LimitExceededError | undefined
   readonly logs: LogFiles
-  readonly tick: () => void
+  readonly onProgress: () => void
 }
 
 /** A file on disk or inside an archive. Only files on disk allow random access. */
@@ -49,7 +49,7 @@ interface Source {
   readonly label: string
   /** The label without compression extensions, used to detect the file type. */
   readonly name: string
-  readonly isNamed: boolean
+  readonly isExplicit: boolean
   readonly depth: number
   readonly diskPath: string | null
   /** In bytes, if an archive declares it. */
@@ -62,133 +62,138 @@ const chunkBytes = 1024 * 1024
 /** Reads files and archives, passes their objects to the collector and records any problems. */
 export class FileReader {
   readonly #options: FileReaderOptions
-  readonly #expansion: Expansion
+  readonly #limiter: DecompressionLimiter
 
   constructor(options: FileReaderOptions) {
     this.#options = options
-    this.#expansion = new Expansion(options.limits)
+    this.#limiter = new DecompressionLimiter(options.limits)
   }
 
-  async read({ path, bytes, isNamed }: DiskFile): Promise<void> {
-    const source = { label: path, name: path, isNamed, depth: 0, diskPath: path }
+  async read({ path, bytes, isExplicit }: DiskFile): Promise<void> {
+    const source = { label: path, name: path, isExplicit, depth: 0, diskPath: path }
     // Log files in a folder are indexed without being opened.
-    if (!isNamed && fileUse(path) === 'log') {
-      if (!this.#options.logs.takeDisk(path)) this.#options.figures.logs++
+    if (!isExplicit && classifyFile(path) === 'log') {
+      if (!this.#options.logs.addFromDisk(path)) this.#options.stats.skippedLogs++
       return
     }
-    await this.#guarded(path, () => this.#readBytes(this.#fromDisk(path, bytes), source))
+    await this.#recordErrors(path, () => this.#readBytes(this.#streamFile(path, bytes), source))
   }
 
-  async *#fromDisk(path: string, bytes: number): AsyncGenerator<Buffer> {
-    const { figures, tick } = this.#options
+  async *#streamFile(path: string, bytes: number): AsyncGenerator<Buffer> {
+    const { stats, onProgress } = this.#options
     const highWaterMark = Math.max(headBytes, Math.min(chunkBytes, bytes + 1))
     for await (const chunk of createReadStream(path, { highWaterMark })) {
-      figures.bytes += (chunk as Buffer).length
-      tick()
+      stats.bytes += (chunk as Buffer).length
+      onProgress()
       yield chunk as Buffer
     }
   }
 
   /** Records an error as a problem with this file, so that other files are still read. */
-  async #guarded(label: string, read: () => Promise<void>): Promise<void> {
+  async #recordErrors(label: string, read: () => Promise<void>): Promise<void> {
     try {
       await read()
     } catch (error) {
-      if (error instanceof DumpTooLarge) throw error
-      if (error instanceof Refused) this.#options.problems.addFirst(label, error.message)
-      else this.#options.problems.add(label, 0, `Cannot read the whole file: ${failureWords(error)}.`)
+      if (error instanceof SnapshotTooLargeError) throw error
+      if (error instanceof LimitExceededError) this.#options.problems.addFirst(label, error.message)
+      else this.#options.problems.add(label, 0, `Cannot read the whole file: ${describeReadError(error)}.`)
     }
   }
 
-  async #readBytes(source: AsyncIterable<Uint8Array>, from: Source): Promise<void> {
+  async #readBytes(source: AsyncIterable<Uint8Array>, origin: Source): Promise<void> {
     const peeked = await peek(source, headBytes)
-    const type = archiveType(peeked.head, from.name)
-    const { archiveRefusal } = this.#options
-    if (type === 'gzip') await this.#readGzip(peeked, from)
-    else if (type !== null && archiveRefusal !== undefined) {
+    const type = archiveType(peeked.head, origin.name)
+    const { archiveError } = this.#options
+    if (type === 'gzip') await this.#readGzip(peeked, origin)
+    else if (type !== null && archiveError !== undefined) {
       await source[Symbol.asyncIterator]().return?.()
-      throw archiveRefusal
-    } else if (type === 'zip') await this.#readZip(peeked, from)
-    else if (type === 'tar') await this.#readTar(peeked, from)
-    else await this.#readText(peeked, from)
+      throw archiveError
+    } else if (type === 'zip') await this.#readZip(peeked, origin)
+    else if (type === 'tar') await this.#readTar(peeked, origin)
+    else await this.#readText(peeked, origin)
   }
 
-  #deeper(from: Source, label: string): Source {
-    const depth = from.depth + 1
+  #nestedSource(origin: Source, label: string): Source {
+    const depth = origin.depth + 1
     if (depth > this.#options.limits.nesting + 1)
-      throw new Refused('Archives are nested too deeply. Extract the archive first.')
-    return { label, name: label, isNamed: false, depth, diskPath: null }
+      throw new LimitExceededError('Archives are nested too deeply. Extract the archive first.')
+    return { label, name: label, isExplicit: false, depth, diskPath: null }
   }
 
-  async #readGzip({ bytes }: Peeked, from: Source): Promise<void> {
-    const name = from.name.replace(/\.tgz$/i, '.tar').replace(/\.gz$/i, '')
-    const inner = { ...this.#deeper(from, from.label), name, isNamed: from.isNamed }
-    await this.#readBytes(gunzipped(bytes, this.#expansion), inner)
+  async #readGzip({ bytes }: PeekResult, origin: Source): Promise<void> {
+    const name = origin.name.replace(/\.tgz$/i, '.tar').replace(/\.gz$/i, '')
+    const inner = { ...this.#nestedSource(origin, origin.label), name, isExplicit: origin.isExplicit }
+    await this.#readBytes(decompressGzip(bytes, this.#limiter), inner)
   }
 
-  async #readTar({ bytes }: Peeked, from: Source): Promise<void> {
-    for await (const entry of tarEntries(bytes)) await this.#readEntry(entry, from)
+  async #readTar({ bytes }: PeekResult, origin: Source): Promise<void> {
+    for await (const entry of tarEntries(bytes)) await this.#readEntry(entry, origin)
   }
 
-  async #readZip({ bytes }: Peeked, from: Source): Promise<void> {
-    const { figures, limits, problems } = this.#options
-    const zip = await openZip(from.diskPath ?? (await readInnerZip(bytes, from.size, limits.innerZipBytes)))
+  async #readZip({ bytes }: PeekResult, origin: Source): Promise<void> {
+    const { stats, limits, problems } = this.#options
+    const zip = await openZip(
+      origin.diskPath ?? (await readInnerZip(bytes, origin.size, limits.innerZipBytes)),
+    )
     await bytes.return(undefined)
     if (zip.entryCount > limits.files) {
       zip.close()
       throw tooManyFiles(limits)
     }
-    for await (const entry of zipEntries(zip, this.#expansion)) {
-      if (from.diskPath !== null) figures.bytes += entry.compressedBytes
-      const label = `${from.label} » ${entry.name}`
+    for await (const entry of zipEntries(zip, this.#limiter)) {
+      if (origin.diskPath !== null) stats.bytes += entry.compressedBytes
+      const label = `${origin.label} » ${entry.name}`
       if (entry.isEncrypted) problems.add(label, 0, 'The file is encrypted. Extract the archive first.')
       else if (!entry.hasSupportedCompression)
         problems.add(label, 0, 'The file uses an unsupported compression method. Extract the archive first.')
-      else await this.#readEntry({ name: entry.name, size: entry.size, bytes: entry.open() }, from)
+      else await this.#readEntry({ name: entry.name, size: entry.size, bytes: entry.open() }, origin)
     }
   }
 
-  async #readEntry({ name, size, bytes }: ArchiveEntry, from: Source): Promise<void> {
-    const { figures, limits } = this.#options
-    if (++figures.inner.count > limits.files) throw tooManyFiles(limits)
+  async #readEntry({ name, size, bytes }: ArchiveEntry, origin: Source): Promise<void> {
+    const { stats, limits } = this.#options
+    if (++stats.archiveEntries.count > limits.files) throw tooManyFiles(limits)
     if (isHiddenEntry(name)) return
-    if (fileUse(`/${name}`) === 'log') {
-      await this.#guarded(`${from.label} » ${name}`, async () => {
-        if (!(await this.#options.logs.takePacked(name, bytes))) figures.logs++
+    if (classifyFile(`/${name}`) === 'log') {
+      await this.#recordErrors(`${origin.label} » ${name}`, async () => {
+        if (!(await this.#options.logs.addFromArchive(name, bytes))) stats.skippedLogs++
       })
       return
     }
-    const label = `${from.label} » ${name}`
-    await this.#guarded(label, () => this.#readBytes(bytes, { ...this.#deeper(from, label), size }))
+    const label = `${origin.label} » ${name}`
+    await this.#recordErrors(label, () =>
+      this.#readBytes(bytes, { ...this.#nestedSource(origin, label), size }),
+    )
   }
 
-  async #readText({ head, bytes }: Peeked, from: Source): Promise<void> {
-    const { figures, problems, intake, limits, tick } = this.#options
-    const { label, name, isNamed } = from
-    const { encoding, markLength } = encodingOf(head)
-    const use = fileUse(name)
-    const isRead = isNamed || use === 'objects' || (!isBinary(head, encoding) && looksLikeObjects(head))
-    const compression = foreignCompression(head)
-    if (head.length === 0 || !isRead || compression !== '' || isBinary(head, encoding)) {
+  async #readText({ head, bytes }: PeekResult, origin: Source): Promise<void> {
+    const { stats, problems, collector, limits, onProgress } = this.#options
+    const { label, name, isExplicit } = origin
+    const { encoding, bomLength } = detectEncoding(head)
+    const category = classifyFile(name)
+    const shouldRead =
+      isExplicit || category === 'objects' || (!isBinary(head, encoding) && looksLikeObjects(head))
+    const compression = detectUnsupportedCompression(head)
+    if (head.length === 0 || !shouldRead || compression !== '' || isBinary(head, encoding)) {
       await bytes.return(undefined)
       if (compression !== '')
         problems.add(label, 0, `${compression} compression is not supported. Extract the file first.`)
-      else if (head.length === 0) this.#empty(from, use === 'objects')
-      else if (isRead) problems.add(label, 0, 'Not a text file: it contains null bytes.')
-      else figures.others++
+      else if (head.length === 0) this.#handleEmptyFile(origin, category === 'objects')
+      else if (shouldRead) problems.add(label, 0, 'Not a text file: it contains null bytes.')
+      else stats.skippedFiles++
       return
     }
-    figures.files++
-    const format = formatOf(head.subarray(markLength))
+    stats.files++
+    const format = detectFormat(head.subarray(bomLength))
     const reader = new DocumentReader({
       file: label,
-      hint: pathHint(name),
+      hint: parsePathHint(name),
       format,
-      intake,
+      collector,
       problems,
       limits,
-      log: () => figures.logs++,
-      tick,
+      onLog: () => stats.skippedLogs++,
+      onProgress,
     })
     const start = await peek(bytes, Math.min(maxWholeBytes(format, name), limits.objectBytes))
     if (start.isComplete && reader.tryWholeFile(decodeText(start.head).text)) return
@@ -197,22 +202,22 @@ export class FileReader {
         ? new JsonSplitter(reader, limits.objectBytes)
         : new YamlSplitter(reader, limits.objectBytes)
     try {
-      for await (const chunk of asUtf8(start.bytes, encoding, markLength)) {
+      for await (const chunk of toUtf8(start.bytes, encoding, bomLength)) {
         if (!splitter.isInLog) reader.countBytes(chunk.length)
         splitter.push(chunk)
       }
     } catch (error) {
       // After a limit, the last object is incomplete although the file is not truncated.
-      if (!(error instanceof Refused || error instanceof DumpTooLarge)) splitter.end()
+      if (!(error instanceof LimitExceededError || error instanceof SnapshotTooLargeError)) splitter.end()
       throw error
     }
     splitter.end()
   }
 
-  #empty({ label, isNamed }: Source, isObjects: boolean): void {
-    if (isNamed || (isObjects && !isKustomizationFile(label)))
+  #handleEmptyFile({ label, isExplicit }: Source, isManifest: boolean): void {
+    if (isExplicit || (isManifest && !isKustomizationFile(label)))
       this.#options.problems.add(label, 0, 'The file is empty.')
-    else this.#options.figures.others++
+    else this.#options.stats.skippedFiles++
   }
 }
 
@@ -224,12 +229,12 @@ function maxWholeBytes(format: 'json' | 'yaml', name: string): number {
 }
 
 /** `{{` starts a template, not JSON. */
-function formatOf(head: Buffer): 'json' | 'yaml' {
+function detectFormat(head: Buffer): 'json' | 'yaml' {
   return /^\s*(?:\[|\{(?!\{))/.test(head.toString('latin1').replaceAll('\0', '')) ? 'json' : 'yaml'
 }
 
-function tooManyFiles({ files }: Limits): Refused {
-  return new Refused(
+function tooManyFiles({ files }: Limits): LimitExceededError {
+  return new LimitExceededError(
     `The archives contain more than ${files.toLocaleString('en')} files. The rest were skipped.`,
   )
 }

@@ -1,14 +1,14 @@
 /** The likely content of a file, based on its path. */
-export type FileUse = 'objects' | 'log' | 'other'
+export type FileCategory = 'objects' | 'log' | 'other'
 
 const objectName = /\.(?:ya?ml|json|jsonl|ndjson)$/i
 const logName = /(?:\.log(?:\.[\w.-]+)?|\.logs?\.txt|\/logs?\.txt|\.journal|\/journal)$/i
 const logFolder = /\/(?:audit_logs|host_service_logs|node_logs)\//
 
-export function fileUse(label: string): FileUse {
-  const slashed = label.includes('\\') ? label.replaceAll('\\', '/') : label
-  if (logFolder.test(slashed) || logName.test(slashed)) return 'log'
-  return objectName.test(slashed) ? 'objects' : 'other'
+export function classifyFile(label: string): FileCategory {
+  const posixPath = label.includes('\\') ? label.replaceAll('\\', '/') : label
+  if (logFolder.test(posixPath) || logName.test(posixPath)) return 'log'
+  return objectName.test(posixPath) ? 'objects' : 'other'
 }
 
 /** `__MACOSX`, or a path segment that starts with a dot, other than `.` and `..`. */
@@ -27,7 +27,7 @@ export function looksLikeObjects(head: Buffer): boolean {
 }
 
 /** Returns the format's name based on its magic bytes, or an empty string. */
-export function foreignCompression(head: Buffer): string {
+export function detectUnsupportedCompression(head: Buffer): string {
   const hex = head.subarray(0, 6).toString('hex')
   if (hex.startsWith('fd377a585a00')) return 'xz'
   if (hex.startsWith('425a68')) return 'bzip2'

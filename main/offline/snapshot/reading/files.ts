@@ -2,16 +2,16 @@ import { type Dirent, readdirSync, type Stats } from 'node:fs'
 import { lstat, realpath, stat } from 'node:fs/promises'
 import path from 'node:path'
 import type { Limits } from './limits.ts'
-import { failureWords, type Problems } from './problems.ts'
+import { describeReadError, type Problems } from './problems.ts'
 
 export interface DiskFile {
   readonly path: string
   readonly bytes: number
   /** True if the user specified this file, rather than a folder containing it. */
-  readonly isNamed: boolean
+  readonly isExplicit: boolean
 }
 
-export class Refused extends Error {}
+export class LimitExceededError extends Error {}
 
 /**
  * Lists files recursively, without duplicates or hidden entries. Unreadable paths are reported as problems.
@@ -22,50 +22,50 @@ export async function listFiles(
   problems: Problems,
   limits: Limits,
 ): Promise<readonly DiskFile[]> {
-  const found: { readonly path: string; readonly real: string; readonly isNamed: boolean }[] = []
+  const candidates: { readonly path: string; readonly realPath: string; readonly isExplicit: boolean }[] = []
   const seen = new Set<string>()
-  const roots = (await Promise.all(paths.map(realPathOf))).filter(root => root !== null)
+  const roots = (await Promise.all(paths.map(tryRealpath))).filter(root => root !== null)
   let regularFiles = 0
   const checkCount = (count: number): void => {
     if (count > limits.files)
-      throw new Refused(
+      throw new LimitExceededError(
         `The folder has more than ${limits.files.toLocaleString('en')} files. Open a subfolder.`,
       )
   }
   checkCount(countFiles(roots, limits.files))
-  const visit = async (file: string, isNamed: boolean): Promise<void> => {
-    const status = await statusOf(file, isNamed, problems)
-    if (status === null) return
+  const visit = async (file: string, isExplicit: boolean): Promise<void> => {
+    const stats = await tryStat(file, isExplicit, problems)
+    if (stats === null) return
     // Resolve the real path to detect symlink cycles and duplicates.
-    const real = await realPathOf(file)
-    if (real === null || !roots.some(root => isWithin(real, root)))
+    const realPath = await tryRealpath(file)
+    if (realPath === null || !roots.some(root => isWithin(realPath, root)))
       problems.add(file, 0, 'Skipped a symlink that points outside the opened folder.')
-    else if (status.isFile()) found.push({ path: file, real, isNamed })
-    else if (status.isDirectory())
-      await addFolder(path.join(file, '_').slice(0, -1), path.join(real, path.sep))
-    else if (isNamed) problems.add(file, 0, 'Not a file or folder.')
+    else if (stats.isFile()) candidates.push({ path: file, realPath, isExplicit })
+    else if (stats.isDirectory())
+      await addFolder(path.join(file, '_').slice(0, -1), path.join(realPath, path.sep))
+    else if (isExplicit) problems.add(file, 0, 'Not a file or folder.')
   }
   // Both paths end with a separator. Only links need `stat` here.
-  const addFolder = async (folder: string, real: string): Promise<void> => {
-    if (seen.has(real)) return
-    seen.add(real)
-    for (const entry of entriesOf(folder, problems)) {
+  const addFolder = async (folder: string, realPath: string): Promise<void> => {
+    if (seen.has(realPath)) return
+    seen.add(realPath)
+    for (const entry of readSortedEntries(folder, problems)) {
       const { name } = entry
       if (entry.isFile()) {
         // A link can lead to a hidden folder, which `countFiles` skips.
         checkCount(++regularFiles)
-        found.push({ path: folder + name, real: real + name, isNamed: false })
-      } else if (entry.isDirectory()) await addFolder(folder + name + path.sep, real + name + path.sep)
+        candidates.push({ path: folder + name, realPath: realPath + name, isExplicit: false })
+      } else if (entry.isDirectory()) await addFolder(folder + name + path.sep, realPath + name + path.sep)
       else await visit(folder + name, false)
     }
   }
-  for (const one of paths) await visit(one, true)
-  const unique = found.filter(({ real }) => !seen.has(real) && seen.add(real))
+  for (const input of paths) await visit(input, true)
+  const unique = candidates.filter(({ realPath }) => !seen.has(realPath) && seen.add(realPath))
   checkCount(unique.length)
   const files: DiskFile[] = []
-  for (const { path: file, isNamed } of unique) {
-    const status = await statusOf(file, isNamed, problems)
-    if (status !== null) files.push({ path: file, isNamed, bytes: status.size })
+  for (const { path: file, isExplicit } of unique) {
+    const stats = await tryStat(file, isExplicit, problems)
+    if (stats !== null) files.push({ path: file, isExplicit, bytes: stats.size })
   }
   return files
 }
@@ -90,7 +90,7 @@ function countFiles(roots: readonly string[], limit: number): number {
 }
 
 /** Returns null if there is no real path, as with some system symlinks. */
-async function realPathOf(file: string): Promise<string | null> {
+async function tryRealpath(file: string): Promise<string | null> {
   try {
     return await realpath(file)
   } catch {
@@ -99,22 +99,22 @@ async function realPathOf(file: string): Promise<string | null> {
 }
 
 function isWithin(file: string, folder: string): boolean {
-  const way = path.relative(folder, file)
-  return way !== '..' && !way.startsWith(`..${path.sep}`) && !path.isAbsolute(way)
+  const relative = path.relative(folder, file)
+  return relative !== '..' && !relative.startsWith(`..${path.sep}`) && !path.isAbsolute(relative)
 }
 
-async function statusOf(file: string, isNamed: boolean, problems: Problems): Promise<Stats | null> {
+async function tryStat(file: string, isExplicit: boolean, problems: Problems): Promise<Stats | null> {
   try {
     return await stat(file)
   } catch (error) {
     // Ignore broken symlinks inside a folder, which occur in must-gather output.
     const isDeadLink =
-      !isNamed &&
+      !isExplicit &&
       (await lstat(file).then(
         link => link.isSymbolicLink(),
         () => false,
       ))
-    if (!isDeadLink) problems.add(file, 0, `Cannot read the file: ${failureWords(error)}.`)
+    if (!isDeadLink) problems.add(file, 0, `Cannot read the file: ${describeReadError(error)}.`)
     return null
   }
 }
@@ -124,11 +124,11 @@ function visibleEntries(folder: string): Dirent[] {
   return readdirSync(folder, { withFileTypes: true }).filter(({ name }) => !name.startsWith('.'))
 }
 
-function entriesOf(folder: string, problems: Problems): readonly Dirent[] {
+function readSortedEntries(folder: string, problems: Problems): readonly Dirent[] {
   try {
     return visibleEntries(folder).sort((a, b) => (a.name < b.name ? -1 : 1))
   } catch (error) {
-    problems.add(path.join(folder, '.'), 0, `Cannot read the file: ${failureWords(error)}.`)
+    problems.add(path.join(folder, '.'), 0, `Cannot read the file: ${describeReadError(error)}.`)
     return []
   }
 }

@@ -1,18 +1,18 @@
-import type { FurtherKinds } from '#main/offline/simulator/catalog/inferred.ts'
+import type { ExtraKinds } from '#main/offline/simulator/catalog/inferred.ts'
 import { PackedObject, SnapshotStore, type StoredResource } from '#main/offline/simulator/store/index.ts'
 import { type KubeObject, parseExact } from '#shared/kube/index.ts'
-import { asV1 } from './conversion.ts'
-import { type DefinedKind, definedKind } from './definitions.ts'
-import { compareAge, type Intake, type Taken, type TakenKind } from './intake.ts'
+import { convertToV1 } from './conversion.ts'
+import { type CrdKind, parseCrdKind } from './definitions.ts'
+import { type CollectedObject, compareAge, type KindBucket, type ObjectCollector } from './intake.ts'
 import type { BuiltInKinds } from './kinds.ts'
-import { furtherKinds, type Placement, placementOf } from './placement.ts'
+import { getExtraKinds, type KindMapping, resolveKindMapping } from './placement.ts'
 
 /** A loaded snapshot, ready to be served. */
-export interface FinishedDump {
+export interface LoadedSnapshot {
   readonly store: SnapshotStore
-  readonly kinds: FurtherKinds
+  readonly kinds: ExtraKinds
   /** `group/resource` of each kind that has objects or an empty List in the snapshot. */
-  readonly held: ReadonlySet<string>
+  readonly includedKinds: ReadonlySet<string>
   /** Number of kinds with at least one object. */
   readonly kindCount: number
   readonly objects: number
@@ -23,111 +23,135 @@ export interface FinishedDump {
 const namespaces: StoredResource = { group: '', resource: 'namespaces' }
 
 /** Moves the collected objects into a store, leaving the collector empty. */
-export function finishDump(intake: Intake, builtIn: BuiltInKinds): FinishedDump {
-  convertOldVersions(intake)
-  const defined = definedKinds(intake)
-  const placements = new Map<TakenKind, Placement>()
-  for (const taken of intake.kinds.values()) placements.set(taken, placementOf(taken, builtIn, defined))
-  const store = new SnapshotStore({ firstVersion: latestVersion(intake) })
-  const named = new Set<string>()
-  for (const [taken, placement] of placements) {
-    settle(taken, placement, intake)
-    for (const { namespace } of taken.objects.values()) if (namespace !== '') named.add(namespace)
+export function finalizeSnapshot(collector: ObjectCollector, builtIn: BuiltInKinds): LoadedSnapshot {
+  convertOldVersions(collector)
+  const crdKinds = collectCrdKinds(collector)
+  const mappings = new Map<KindBucket, KindMapping>()
+  for (const bucket of collector.kinds.values())
+    mappings.set(bucket, resolveKindMapping(bucket, builtIn, crdKinds))
+  const store = new SnapshotStore({ firstVersion: latestVersion(collector) })
+  const referencedNamespaces = new Set<string>()
+  for (const [bucket, mapping] of mappings) {
+    normalizeNamespaces(bucket, mapping, collector)
+    for (const { namespace } of bucket.objectCount.values())
+      if (namespace !== '') referencedNamespaces.add(namespace)
   }
-  for (const [taken, { stored }] of placements) fill(store, stored, taken, placements)
-  const addedNamespaces = addNamespaces(store, named, intake)
-  const filled = [...intake.kinds.values()].filter(({ objects }) => objects.size > 0)
-  const kindCount = new Set(filled.map(({ group, kind }) => `${group}/${kind}`)).size
-  const held = new Set([...placements.values()].map(heldAs))
-  const { objects } = intake
-  intake.kinds.clear()
-  return { store, kinds: furtherKinds(placements), held, kindCount, objects, addedNamespaces }
+  for (const [bucket, { stored }] of mappings) loadObjects(store, stored, bucket, mappings)
+  const addedNamespaces = addNamespaces(store, referencedNamespaces, collector)
+  const nonEmpty = [...collector.kinds.values()].filter(({ objectCount }) => objectCount.size > 0)
+  const kindCount = new Set(nonEmpty.map(({ group, kind }) => `${group}/${kind}`)).size
+  const includedKinds = new Set([...mappings.values()].map(discoveryKey))
+  const { objectCount } = collector
+  collector.kinds.clear()
+  return {
+    store,
+    kinds: getExtraKinds(mappings),
+    includedKinds,
+    kindCount,
+    objects: objectCount,
+    addedNamespaces,
+  }
 }
 
 /** Returns `group/resource` as shown in discovery, which can differ from the storage key. */
-function heldAs({ stored, inferred }: Placement): string {
+function discoveryKey({ stored, inferred }: KindMapping): string {
   const { group, resource } = inferred ?? stored
   return `${group}/${resource}`
 }
 
 /** Adds v1 copies of older CRDs and admission configurations, because the views expect v1. */
-function convertOldVersions(intake: Intake): void {
-  for (const { group, version, kind, objects } of [...intake.kinds.values()]) {
+function convertOldVersions(collector: ObjectCollector): void {
+  for (const { group, version, kind, objectCount } of [...collector.kinds.values()]) {
     if (version === 'v1' || (group !== 'admissionregistration.k8s.io' && group !== 'apiextensions.k8s.io'))
       continue
     const key = `${group}/v1/${kind}`
-    const target = intake.kinds.get(key) ?? { group, version: 'v1', kind, objects: new Map(), plural: '' }
-    for (const [name, taken] of objects) {
-      const converted = target.objects.has(name) ? null : asV1(group, version, objectOf(taken))
-      if (converted !== null) target.objects.set(name, intake.packed(converted, taken))
+    const target = collector.kinds.get(key) ?? {
+      group,
+      version: 'v1',
+      kind,
+      objectCount: new Map(),
+      plural: '',
     }
-    if (target.objects.size > 0) intake.kinds.set(key, target)
+    for (const [name, entry] of objectCount) {
+      const converted = target.objectCount.has(name) ? null : convertToV1(group, version, parseObject(entry))
+      if (converted !== null) target.objectCount.set(name, collector.pack(converted, entry))
+    }
+    if (target.objectCount.size > 0) collector.kinds.set(key, target)
   }
 }
 
-function definedKinds(intake: Intake): ReadonlyMap<string, DefinedKind> {
-  const defined = new Map<string, DefinedKind>()
-  const definitions = intake.kinds.get('apiextensions.k8s.io/v1/CustomResourceDefinition')
-  for (const taken of definitions?.objects.values() ?? []) {
-    const kind = definedKind(objectOf(taken))
-    if (kind !== null) defined.set(`${kind.group}/${kind.kind}`, kind)
+function collectCrdKinds(collector: ObjectCollector): ReadonlyMap<string, CrdKind> {
+  const crdKinds = new Map<string, CrdKind>()
+  const crds = collector.kinds.get('apiextensions.k8s.io/v1/CustomResourceDefinition')
+  for (const entry of crds?.objectCount.values() ?? []) {
+    const kind = parseCrdKind(parseObject(entry))
+    if (kind !== null) crdKinds.set(`${kind.group}/${kind.kind}`, kind)
   }
-  return defined
+  return crdKinds
 }
 
-function objectOf({ bytes }: Taken): KubeObject {
+function parseObject({ bytes }: CollectedObject): KubeObject {
   return parseExact(bytes.toString('utf8')) as KubeObject
 }
 
 /** Adds or removes namespaces to match the kind's scope, which is known only after all CRDs are read. */
-function settle({ objects, kind }: TakenKind, { namespaced }: Placement, intake: Intake): void {
-  for (const [key, taken] of [...objects]) {
-    if ((taken.namespace !== '') === namespaced) continue
-    objects.delete(key)
-    const object = objectOf(taken)
+function normalizeNamespaces(
+  { objectCount, kind }: KindBucket,
+  { namespaced }: KindMapping,
+  collector: ObjectCollector,
+): void {
+  for (const [key, entry] of [...objectCount]) {
+    if ((entry.namespace !== '') === namespaced) continue
+    objectCount.delete(key)
+    const object = parseObject(entry)
     const { namespace: _namespace, ...metadata } = object.metadata
-    const moved = { ...object, metadata: namespaced ? { ...metadata, namespace: 'default' } : metadata }
-    intake.merge(objects, intake.packed(moved, taken), kind)
+    const normalized = { ...object, metadata: namespaced ? { ...metadata, namespace: 'default' } : metadata }
+    collector.merge(objectCount, collector.pack(normalized, entry), kind)
   }
 }
 
-function fill(
+function loadObjects(
   store: SnapshotStore,
   stored: StoredResource,
-  { objects }: TakenKind,
-  placements: ReadonlyMap<TakenKind, Placement>,
+  { objectCount }: KindBucket,
+  mappings: ReadonlyMap<KindBucket, KindMapping>,
 ): void {
   // If an object appears in several versions of the same CRD, keep the newest copy.
-  const others = [...placements]
+  const otherVersions = [...mappings]
     .filter(
-      ([taken, other]) =>
-        taken.objects !== objects &&
+      ([entry, other]) =>
+        entry.objectCount !== objectCount &&
         other.stored.group === stored.group &&
         other.stored.resource === stored.resource,
     )
-    .map(([taken]) => taken)
-  for (const taken of objects.values()) {
-    const key = `${taken.namespace}/${taken.name}`
-    if (others.every(other => !isOlder(taken, other.objects.get(key))))
-      store.loadPacked(stored, new PackedObject(key, taken.bytes))
+    .map(([entry]) => entry)
+  for (const entry of objectCount.values()) {
+    const key = `${entry.namespace}/${entry.name}`
+    if (otherVersions.every(other => !isOlder(entry, other.objectCount.get(key))))
+      store.loadPacked(stored, new PackedObject(key, entry.bytes))
   }
 }
 
-function isOlder(taken: Taken, other: Taken | undefined): boolean {
-  return other !== undefined && compareAge(taken, other) < 0
+function isOlder(entry: CollectedObject, other: CollectedObject | undefined): boolean {
+  return other !== undefined && compareAge(entry, other) < 0
 }
 
-function latestVersion(intake: Intake): number {
+function latestVersion(collector: ObjectCollector): number {
   let latest = 1
-  for (const { objects } of intake.kinds.values())
-    for (const { resourceVersion } of objects.values()) if (resourceVersion > latest) latest = resourceVersion
+  for (const { objectCount } of collector.kinds.values())
+    for (const { resourceVersion } of objectCount.values())
+      if (resourceVersion > latest) latest = resourceVersion
   return latest
 }
 
 /** Adds placeholders for missing namespaces so that they can be selected in the UI. */
-function addNamespaces(store: SnapshotStore, named: ReadonlySet<string>, intake: Intake): number {
+function addNamespaces(
+  store: SnapshotStore,
+  referencedNamespaces: ReadonlySet<string>,
+  collector: ObjectCollector,
+): number {
   let added = 0
-  for (const name of named) {
+  for (const name of referencedNamespaces) {
     if (store.get(namespaces, '', name) !== null) continue
     const object: KubeObject = {
       apiVersion: 'v1',
@@ -145,7 +169,7 @@ function addNamespaces(store: SnapshotStore, named: ReadonlySet<string>, intake:
     }
     store.loadPacked(
       namespaces,
-      new PackedObject(`/${name}`, intake.packed(object, { file: '', line: 0 }).bytes),
+      new PackedObject(`/${name}`, collector.pack(object, { file: '', line: 0 }).bytes),
     )
     added++
   }

@@ -7,25 +7,35 @@ import { stringify } from 'yaml'
 import {
   configMap,
   configMapYaml,
-  folderForEachTest,
-  tarOf,
-  tgzOf,
-  zipOf,
+  createTar,
+  createTgz,
+  createZip,
+  setUpTempFolder,
 } from '#test/support/snapshotReader.ts'
 import { defaultLimits } from './limits.ts'
 
-const folder = folderForEachTest()
+const folder = setUpTempFolder()
 /** On Windows, creating a symlink needs a privilege, and file modes have no effect. */
 const isWindows = process.platform === 'win32'
-const one = configMap('one')
-const two = configMap('two')
-const bare = ({ apiVersion: _apiVersion, kind: _kind, ...rest }: typeof one) => rest
-const list = { apiVersion: 'v1', items: [one, two], kind: 'List', metadata: { resourceVersion: '' } }
-const typed = { kind: 'ConfigMapList', apiVersion: 'v1', metadata: {}, items: [bare(one), bare(two)] }
-const both = ['/configmaps a/one', '/configmaps a/two']
-const utf16 = (text: string, isBig: boolean): Buffer => {
+const firstObject = configMap('one')
+const secondObject = configMap('two')
+const withoutTypeMeta = ({ apiVersion: _apiVersion, kind: _kind, ...rest }: typeof firstObject) => rest
+const list = {
+  apiVersion: 'v1',
+  items: [firstObject, secondObject],
+  kind: 'List',
+  metadata: { resourceVersion: '' },
+}
+const typedList = {
+  kind: 'ConfigMapList',
+  apiVersion: 'v1',
+  metadata: {},
+  items: [withoutTypeMeta(firstObject), withoutTypeMeta(secondObject)],
+}
+const expectedKeys = ['/configmaps a/one', '/configmaps a/two']
+const utf16 = (text: string, isBigEndian: boolean): Buffer => {
   const bytes = Buffer.from(`\uFEFF${text}`, 'utf16le')
-  return isBig ? bytes.swap16() : bytes
+  return isBigEndian ? bytes.swap16() : bytes
 }
 
 const contents: readonly (readonly [what: string, content: string | Uint8Array])[] = [
@@ -33,22 +43,25 @@ const contents: readonly (readonly [what: string, content: string | Uint8Array])
   ['a List as JSON in one line', JSON.stringify(list)],
   ['a List as YAML', stringify(list)],
   ['a YAML List with indented items', stringify(list, { indentSeq: true })],
-  ['a typed JSON list with kind first', JSON.stringify(typed)],
-  ['a typed YAML list with kind last', stringify(typed, { sortMapEntries: true })],
-  ['a typed YAML list with kind first', stringify(typed)],
-  ['concatenated JSON values', JSON.stringify(one) + JSON.stringify(two)],
-  ['JSON lines', `${JSON.stringify(one)}\n${JSON.stringify(two)}\n`],
-  ['JSON documents with YAML separators', `---\n${JSON.stringify(one)}\n---\n${JSON.stringify(two)}`],
-  ['a JSON array', JSON.stringify([one, two])],
-  ['YAML documents', `# made by hand\n---\n${stringify(one)}---\n${stringify(two)}---\n`],
-  ['YAML documents with end markers', `${stringify(one)}...\n---\n${stringify(two)}...\n`],
+  ['a typed JSON list with kind first', JSON.stringify(typedList)],
+  ['a typed YAML list with kind last', stringify(typedList, { sortMapEntries: true })],
+  ['a typed YAML list with kind first', stringify(typedList)],
+  ['concatenated JSON values', JSON.stringify(firstObject) + JSON.stringify(secondObject)],
+  ['JSON lines', `${JSON.stringify(firstObject)}\n${JSON.stringify(secondObject)}\n`],
+  [
+    'JSON documents with YAML separators',
+    `---\n${JSON.stringify(firstObject)}\n---\n${JSON.stringify(secondObject)}`,
+  ],
+  ['a JSON array', JSON.stringify([firstObject, secondObject])],
+  ['YAML documents', `# made by hand\n---\n${stringify(firstObject)}---\n${stringify(secondObject)}---\n`],
+  ['YAML documents with end markers', `${stringify(firstObject)}...\n---\n${stringify(secondObject)}...\n`],
   [
     'YAML in flow style',
-    `---\n{\n  apiVersion: "v1", # of old\n  kind: "List",\n  items: [${JSON.stringify(one)}, ${JSON.stringify(two)},],\n}\n`,
+    `---\n{\n  apiVersion: "v1", # of old\n  kind: "List",\n  items: [${JSON.stringify(firstObject)}, ${JSON.stringify(secondObject)},],\n}\n`,
   ],
   [
     'flow style without a separator',
-    `{apiVersion: v1, kind: List, items: [${JSON.stringify(one)}, ${JSON.stringify(two)}]}`,
+    `{apiVersion: v1, kind: List, items: [${JSON.stringify(firstObject)}, ${JSON.stringify(secondObject)}]}`,
   ],
   ['nested Lists', JSON.stringify({ ...list, items: [list] })],
   ['CRLF line endings', stringify(list).replaceAll('\n', '\r\n')],
@@ -56,23 +69,23 @@ const contents: readonly (readonly [what: string, content: string | Uint8Array])
   ['UTF-16LE', utf16(stringify(list), false)],
   ['UTF-16BE', utf16(JSON.stringify(list), true)],
   ['UTF-16 without a BOM', Buffer.from(JSON.stringify(list), 'utf16le')],
-  ['a typed YAML list with CRLF line endings', stringify(typed).replaceAll('\n', '\r\n')],
+  ['a typed YAML list with CRLF line endings', stringify(typedList).replaceAll('\n', '\r\n')],
 ]
 
-it.each(contents)('reads %s from plain, compressed and archived files', async (_what, content) => {
-  const zipped = await folder.write('d.zip', zipOf({ 'x/a.yaml': content }))
+it.each(contents)('reads %s from plain, compressed and archived files', async (_label, content) => {
+  const zipped = await folder.write('d.zip', createZip({ 'x/a.yaml': content }))
   for (const file of [
     await folder.write('a.yaml', content),
     await folder.write('no-ending', content),
     await folder.write('b.yaml.gz', gzipSync(content)),
-    await folder.write('c.tar', await tarOf({ 'x/a.yaml': content })),
-    await folder.write('c.tgz', await tgzOf({ './x/a.json': content })),
+    await folder.write('c.tar', await createTar({ 'x/a.yaml': content })),
+    await folder.write('c.tgz', await createTgz({ './x/a.json': content })),
     zipped,
   ]) {
-    const { all, problems, objects } = await folder.read([file])
-    expect({ problems, all, objects }, file).toEqual({
+    const { objectKeys, problems, objects } = await folder.read([file])
+    expect({ problems, all: objectKeys, objects }, file).toEqual({
       problems: [],
-      all: [...both, '/namespaces /a'],
+      all: [...expectedKeys, '/namespaces /a'],
       objects: 2,
     })
   }
@@ -80,16 +93,16 @@ it.each(contents)('reads %s from plain, compressed and archived files', async (_
 
 it('reads folders and nested archives recursively, without duplicates', async () => {
   await folder.write('in/one.yaml', configMapYaml('one'))
-  await folder.write('in/deep/er/two.json', JSON.stringify(two))
+  await folder.write('in/deep/er/two.json', JSON.stringify(secondObject))
   await folder.write('in/notes.txt', 'nothing\n')
   await folder.write('in/looks-like', configMapYaml('three'))
   await folder.write('in/.git/four.yaml', configMapYaml('four'))
   await folder.write(
     'in/a.tar.gz',
-    await tgzOf({
+    await createTgz({
       'five.yaml': configMapYaml('five'),
       '.hidden.yaml': '{',
-      'b.zip': zipOf({ 'six.yaml': configMapYaml('six') }),
+      'b.zip': createZip({ 'six.yaml': configMapYaml('six') }),
     }),
   )
   if (!isWindows) {
@@ -97,9 +110,9 @@ it('reads folders and nested archives recursively, without duplicates', async ()
     await symlink('/nowhere', path.join(folder.path, 'in/dead'))
     await symlink('one.yaml', path.join(folder.path, 'in/again.yaml'))
   }
-  const { all, problems, notes, files } = await folder.read([path.join(folder.path, 'in')])
+  const { objectKeys, problems, notes, files } = await folder.read([path.join(folder.path, 'in')])
   expect(problems).toEqual([])
-  expect(all.map(text => text.split('/').at(-1))).toEqual(['five', 'one', 'six', 'three', 'two', 'a'])
+  expect(objectKeys.map(text => text.split('/').at(-1))).toEqual(['five', 'one', 'six', 'three', 'two', 'a'])
   expect(files).toBe(5)
   expect(notes).toEqual([
     '1 other file contains no objects.',
@@ -121,16 +134,16 @@ it.skipIf(isWindows)('follows symlinks only inside the opened folder', async () 
     ['here', '.'],
   ] as const)
     await symlink(target, path.join(folder.path, 'in', name))
-  const told = ['beside', 'chain', 'file.yaml', 'home', 'system', 'up']
-  const alone = await folder.read([path.join(folder.path, 'in')])
-  expect(alone.all).toEqual([both[0], '/namespaces /a'])
-  expect(alone.problems).toEqual(
-    told.map(name => `in/${name} Skipped a symlink that points outside the opened folder.`),
+  const skippedLinks = ['beside', 'chain', 'file.yaml', 'home', 'system', 'up']
+  const singleRoot = await folder.read([path.join(folder.path, 'in')])
+  expect(singleRoot.objectKeys).toEqual([expectedKeys[0], '/namespaces /a'])
+  expect(singleRoot.problems).toEqual(
+    skippedLinks.map(name => `in/${name} Skipped a symlink that points outside the opened folder.`),
   )
   // Symlinks into another opened path are allowed, and an opened path can itself be a symlink.
   await symlink('secret', path.join(folder.path, 'meant'))
-  const together = await folder.read([path.join(folder.path, 'in'), path.join(folder.path, 'meant')])
-  expect(together.all).toEqual([...both, '/namespaces /a'])
+  const bothRoots = await folder.read([path.join(folder.path, 'in'), path.join(folder.path, 'meant')])
+  expect(bothRoots.objectKeys).toEqual([...expectedKeys, '/namespaces /a'])
 })
 
 it.skipIf(process.platform !== 'linux')('skips symlinks that have no real path', async () => {
@@ -138,15 +151,18 @@ it.skipIf(process.platform !== 'linux')('skips symlinks that have no real path',
   await mkdir(path.join(folder.path, 'in/fds'))
   await symlink('/proc/self/fd/0', path.join(folder.path, 'in/fds/zero'))
   await symlink('/proc/self/exe', path.join(folder.path, 'in/fds/program'))
-  const { all } = await folder.read([path.join(folder.path, 'in')])
-  expect(all).toEqual([both[0], '/namespaces /a'])
+  const { objectKeys } = await folder.read([path.join(folder.path, 'in')])
+  expect(objectKeys).toEqual([expectedKeys[0], '/namespaces /a'])
 })
 
 it('reads the other documents when one is nested too deeply', async () => {
   const deep = `{"apiVersion":"v1","kind":"Thing","metadata":{"name":"x"},"data":${'['.repeat(100_000)}${']'.repeat(100_000)}}`
-  const file = await folder.write('a.json', `${JSON.stringify(one)}\n${deep}\n${JSON.stringify(two)}\n`)
-  const { all, problems } = await folder.read([file])
-  expect(all).toEqual([...both, '/namespaces /a'])
+  const file = await folder.write(
+    'a.json',
+    `${JSON.stringify(firstObject)}\n${deep}\n${JSON.stringify(secondObject)}\n`,
+  )
+  const { objectKeys, problems } = await folder.read([file])
+  expect(objectKeys).toEqual([...expectedKeys, '/namespaces /a'])
   expect(problems).toEqual(['a.json:2 The document is nested more than 400 levels deep.'])
 })
 
@@ -154,8 +170,8 @@ it('merges several paths into one snapshot', async () => {
   const first = await folder.write('a/x.yaml', configMapYaml('one'))
   const second = await folder.write('b/x.yaml', configMapYaml('two'))
   await link(first, path.join(folder.path, 'c.yaml'))
-  const { all } = await folder.read([first, path.dirname(second), path.join(folder.path, 'c.yaml')])
-  expect(all).toEqual([...both, '/namespaces /a'])
+  const { objectKeys } = await folder.read([first, path.dirname(second), path.join(folder.path, 'c.yaml')])
+  expect(objectKeys).toEqual([...expectedKeys, '/namespaces /a'])
 })
 
 it.each([
@@ -266,13 +282,13 @@ it.each([
   [
     'a truncated zip',
     'a.zip',
-    zipOf({ 'a.yaml': configMapYaml('x') }).subarray(0, 60),
+    createZip({ 'a.yaml': configMapYaml('x') }).subarray(0, 60),
     expect.stringContaining('a.zip Cannot read the whole file'),
   ],
   [
     'an encrypted zip',
     'a.zip',
-    zipOf({ 'a.yaml': configMapYaml('x') }, 1),
+    createZip({ 'a.yaml': configMapYaml('x') }, 1),
     'a.zip » a.yaml The file is encrypted. Extract the archive first.',
   ],
   [
@@ -281,7 +297,7 @@ it.each([
     Buffer.from('fd377a585a000004', 'hex'),
     'a.tar.xz xz compression is not supported. Extract the file first.',
   ],
-])('reports %s', async (_what, name, content, problem) => {
+])('reports %s', async (_label, name, content, problem) => {
   const { problems, objects } = await folder.read([await folder.write(name, content)])
   expect(problems.slice(-1)).toEqual([problem])
   expect(objects).toBe(0)
@@ -290,18 +306,23 @@ it.each([
 it('reports the line of an invalid document and reads the others', async () => {
   const text = `${configMapYaml('one')}---\na: b: c\n---\n${configMapYaml('two')}`
   const items = `apiVersion: v1\nitems:\n- ${configMapYaml('three').trimEnd().replaceAll('\n', '\n  ')}\n- a: b: c\n- ${configMapYaml('four').trimEnd().replaceAll('\n', '\n  ')}\nkind: List\n`
-  const { all, problems } = await folder.read([
+  const { objectKeys, problems } = await folder.read([
     await folder.write('a.yaml', text),
     await folder.write('b.yaml', items),
   ])
-  expect(all.map(one => one.split('/').at(-1))).toEqual(['four', 'one', 'three', 'two', 'a'])
+  expect(objectKeys.map(key => key.split('/').at(-1))).toEqual(['four', 'one', 'three', 'two', 'a'])
   expect(problems.map(problem => problem.split(' ')[0])).toEqual(['a.yaml:7', 'b.yaml:8'])
 })
 
 it('reads the complete files of a truncated tar', async () => {
-  const tar = await tarOf({ 'a.yaml': configMapYaml('one'), 'b.yaml': configMapYaml('two'.padEnd(9, 'x')) })
-  const { all, problems } = await folder.read([await folder.write('a.tar', tar.subarray(0, 1024 + 520))])
-  expect(all).toContain('/configmaps a/one')
+  const tar = await createTar({
+    'a.yaml': configMapYaml('one'),
+    'b.yaml': configMapYaml('two'.padEnd(9, 'x')),
+  })
+  const { objectKeys, problems } = await folder.read([
+    await folder.write('a.tar', tar.subarray(0, 1024 + 520)),
+  ])
+  expect(objectKeys).toContain('/configmaps a/one')
   expect(problems.length).toBeGreaterThan(0)
 })
 
@@ -315,26 +336,26 @@ it.skipIf(isWindows || process.getuid?.() === 0)('reports unreadable files and f
 it('treats path traversal in archive entry names as plain text', async () => {
   const files = { '../../../../tmp/evil.yaml': configMapYaml('one'), '/etc/evil.yaml': configMapYaml('two') }
   for (const archive of [
-    await folder.write('a.tar', await tarOf(files)),
-    await folder.write('a.zip', zipOf(files)),
+    await folder.write('a.tar', await createTar(files)),
+    await folder.write('a.zip', createZip(files)),
   ]) {
-    const { all, problems } = await folder.read([archive])
+    const { objectKeys, problems } = await folder.read([archive])
     expect(problems).toEqual([])
-    expect(all.slice(0, 2)).toEqual(both)
+    expect(objectKeys.slice(0, 2)).toEqual(expectedKeys)
   }
 })
 
-const bounded = {
+const smallLimits = {
   ...defaultLimits,
   files: 5,
   expandedBytes: 4_000_000,
   ratio: 50,
-  ratioFrom: 1_000_000,
+  ratioAllowanceBytes: 1_000_000,
   nesting: 2,
   objectBytes: 10_000,
   innerZipBytes: 1000,
 }
-const many = Object.fromEntries(
+const manyFiles = Object.fromEntries(
   Array.from({ length: 9 }, (_, index) => [`${index}.yaml`, configMapYaml(`n${index}`)]),
 )
 
@@ -346,16 +367,16 @@ it.each([
   ],
   [
     'is a zero-filled tgz bomb',
-    async () => tgzOf({ 'a.yaml': Buffer.alloc(3_000_000) }),
+    async () => createTgz({ 'a.yaml': Buffer.alloc(3_000_000) }),
     /expands to more than 50 times/,
   ],
   [
     'is a zip bomb',
-    async () => zipOf({ 'a.yaml': Buffer.alloc(3_000_000, 'a: b\n') }),
+    async () => createZip({ 'a.yaml': Buffer.alloc(3_000_000, 'a: b\n') }),
     /expands to more than 50 times/,
   ],
-  ['contains too many files', async () => tarOf(many), /more than 5 files/],
-  ['is a zip with too many files', async () => zipOf(many), /more than 5 files/],
+  ['contains too many files', async () => createTar(manyFiles), /more than 5 files/],
+  ['is a zip with too many files', async () => createZip(manyFiles), /more than 5 files/],
   [
     'is compressed too many times',
     async () => gzipSync(gzipSync(gzipSync(gzipSync(gzipSync('a: 1'))))),
@@ -364,8 +385,8 @@ it.each([
   [
     'contains an oversized zip',
     async () =>
-      tarOf({
-        'b.zip': zipOf({
+      createTar({
+        'b.zip': createZip({
           'a.yaml': randomBytes(3000),
         }),
       }),
@@ -376,14 +397,14 @@ it.each([
     async () => Buffer.from(JSON.stringify(configMap('x', { data: { a: 'x'.repeat(20_000) } }))),
     /larger than the limit of 0 MB/,
   ],
-])('rejects a file that %s', async (_what, make, words) => {
-  const { problems } = await folder.read([await folder.write('bomb', await make())], bounded)
-  expect(problems.join('\n')).toMatch(words)
+])('rejects a file that %s', async (_label, createContent, pattern) => {
+  const { problems } = await folder.read([await folder.write('bomb', await createContent())], smallLimits)
+  expect(problems.join('\n')).toMatch(pattern)
 })
 
 it('rejects a folder with too many files', async () => {
-  for (const [name, content] of Object.entries(many)) await folder.write(name, content)
-  await expect(folder.read([folder.path], bounded)).rejects.toThrow('more than 5 files')
+  for (const [name, content] of Object.entries(manyFiles)) await folder.write(name, content)
+  await expect(folder.read([folder.path], smallLimits)).rejects.toThrow('more than 5 files')
 })
 
 it('counts files across subfolders and named paths, each file once', async () => {
@@ -391,7 +412,7 @@ it('counts files across subfolders and named paths, each file once', async () =>
     [...'abcde'].map(name => folder.write(`in/${name}/a.yaml`, configMapYaml(name))),
   )
   const paths = [...files, path.join(folder.path, 'in')]
-  expect(await folder.read(paths, bounded)).toMatchObject({ files: 5, problems: [] })
+  expect(await folder.read(paths, smallLimits)).toMatchObject({ files: 5, problems: [] })
   paths.push(await folder.write('f.yaml', configMapYaml('f')))
-  await expect(folder.read(paths, bounded)).rejects.toThrow('more than 5 files')
+  await expect(folder.read(paths, smallLimits)).rejects.toThrow('more than 5 files')
 })

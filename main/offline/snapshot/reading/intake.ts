@@ -4,7 +4,7 @@ import {
   isMapping,
   type KubeObject,
   kindError,
-  longest,
+  maxNameLengths,
   parseApiVersion,
   stringOf,
 } from '#shared/kube/index.ts'
@@ -15,11 +15,11 @@ import type { BuiltInKinds } from './kinds.ts'
 import { isKustomizeConfig } from './kustomization.ts'
 import type { PathHint } from './pathHint.ts'
 import type { Problems } from './problems.ts'
-import { shaped } from './shape.ts'
-import { Slabs } from './slabs.ts'
-import { newestTime } from './times.ts'
+import { normalizeObject } from './shape.ts'
+import { SlabAllocator } from './slabs.ts'
+import { findLatestTimestamp } from './times.ts'
 
-export interface Place {
+export interface SourceLocation {
   readonly file: string
   /** 1-based, or 0 if unknown. */
   readonly line: number
@@ -27,7 +27,7 @@ export interface Place {
 }
 
 /** A serialized object, with the fields needed to pick the newer of two duplicates. */
-export interface Taken {
+export interface CollectedObject {
   readonly bytes: Buffer
   readonly namespace: string
   readonly name: string
@@ -41,40 +41,40 @@ export interface Taken {
 }
 
 /** All objects of one kind in one version. */
-export interface TakenKind {
+export interface KindBucket {
   readonly group: string
   readonly version: string
   readonly kind: string
   /** By namespace and name. */
-  readonly objects: Map<string, Taken>
+  readonly objectCount: Map<string, CollectedObject>
   /** Plural inferred from a file path, or empty. */
   plural: string
 }
 
 /** Thrown when the collected objects exceed the memory limit. */
-export class DumpTooLarge extends Error {}
+export class SnapshotTooLargeError extends Error {}
 
 /** Collects the objects from all files, keeping the newest of any duplicates. */
-export class Intake {
-  readonly kinds = new Map<string, TakenKind>()
+export class ObjectCollector {
+  readonly kinds = new Map<string, KindBucket>()
   /** Files that contain Kustomize configuration instead of objects. */
   readonly kustomizations = new Set<string>()
   readonly #problems: Problems
   readonly #builtIn: BuiltInKinds
-  readonly #keptLimit: number
-  readonly #slabs = new Slabs()
-  #objects = 0
+  readonly #maxBytes: number
+  readonly #slabs = new SlabAllocator()
+  #objectCount = 0
   #kubeletVersion = ''
-  #newest = 0
+  #latestTimestamp = 0
 
-  constructor(problems: Problems, builtIn: BuiltInKinds, keptLimit: number) {
+  constructor(problems: Problems, builtIn: BuiltInKinds, maxBytes: number) {
     this.#problems = problems
     this.#builtIn = builtIn
-    this.#keptLimit = keptLimit
+    this.#maxBytes = maxBytes
   }
 
-  get objects(): number {
-    return this.#objects
+  get objectCount(): number {
+    return this.#objectCount
   }
 
   /** The highest kubelet version of any Node, or empty. */
@@ -83,30 +83,30 @@ export class Intake {
   }
 
   /** The latest timestamp in any object, in milliseconds since the epoch, or 0. */
-  get newest(): number {
-    return this.#newest
+  get latestTimestamp(): number {
+    return this.#latestTimestamp
   }
 
   /** Adds an object or a List. Anything else is reported as a problem. */
-  document(value: unknown, place: Place): void {
+  addDocument(value: unknown, location: SourceLocation): void {
     if (value === null || value === undefined) return
     for (const { value: item } of listItems(fillEmptyLabels(value))) {
-      if (isMapping(item)) this.#object(item, place)
-      else this.#problems.add(place.file, place.line, notAnObject)
+      if (isMapping(item)) this.#addObject(item, location)
+      else this.#problems.add(location.file, location.line, notAnObject)
     }
-    this.listEnded(fieldsOf(value))
+    this.recordListKind(fieldsOf(value))
   }
 
   /** Records the kind of a typed List: an empty one shows that the kind has no objects. */
-  listEnded(list: Fields): void {
+  recordListKind(list: Fields): void {
     if (!stringOf(list.kind).endsWith('List')) return
     const { group, version } = parseApiVersion(stringOf(list.apiVersion))
     const kind = stringOf(list.kind).slice(0, -'List'.length)
-    if (this.#builtIn.find(group, version, kind) !== null) this.#bucket({ group, version, kind })
+    if (this.#builtIn.find(group, version, kind) !== null) this.#getBucket({ group, version, kind })
   }
 
-  #object(value: Fields, place: Place): void {
-    const { file, line } = place
+  #addObject(value: Fields, location: SourceLocation): void {
+    const { file, line } = location
     if (isKustomizeConfig(value, file)) {
       this.kustomizations.add(file)
       return
@@ -127,88 +127,93 @@ export class Intake {
     const metadata = fieldsOf(value.metadata)
     const name = nameOf(metadata)
     if (name === '' || /[/%]/.test(version) || version === '' || /[/%\s]/.test(group)) {
-      const what = name === '' ? 'has no name (metadata.name)' : `has an invalid apiVersion: ${apiVersion}`
-      this.#problems.add(file, line, `This ${kind} ${what}.`)
+      const problem = name === '' ? 'has no name (metadata.name)' : `has an invalid apiVersion: ${apiVersion}`
+      this.#problems.add(file, line, `This ${kind} ${problem}.`)
       return
     }
-    const tooLong = overlong({ group, version, name, namespace: stringOf(metadata.namespace) })
+    const tooLong = findTooLongField({ group, version, name, namespace: stringOf(metadata.namespace) })
     if (tooLong !== undefined) {
       this.#problems.add(file, line, `The ${tooLong} of this ${kind} is too long.`)
       return
     }
-    const known = this.#builtIn.find(group, version, kind)
-    const written = stringOf(metadata.namespace)
-    const namespace = known === null ? written : known.namespaced ? written || 'default' : ''
-    this.#take(shaped(value, apiVersion, kind, name, namespace), { group, version, kind }, place)
+    const builtInKind = this.#builtIn.find(group, version, kind)
+    const declaredNamespace = stringOf(metadata.namespace)
+    const namespace =
+      builtInKind === null ? declaredNamespace : builtInKind.namespaced ? declaredNamespace || 'default' : ''
+    this.#store(normalizeObject(value, apiVersion, kind, name, namespace), { group, version, kind }, location)
   }
 
   #typeError(apiVersion: string, kind: string): string | undefined {
     if (apiVersion === '' || kind === '')
       return 'This is not a Kubernetes object: it has no apiVersion or no kind.'
-    return kindError(kind, this.#builtIn.spelling(parseApiVersion(apiVersion).group, kind))
+    return kindError(kind, this.#builtIn.canonicalName(parseApiVersion(apiVersion).group, kind))
   }
 
-  #take(object: KubeObject, of: Pick<TakenKind, 'group' | 'version' | 'kind'>, place: Place): void {
-    const taken = this.packed(object, place)
-    const bucket = this.#bucket(of)
-    const { hint } = place
-    if (hint !== null && hint.group === of.group && bucket.plural === '') bucket.plural = hint.plural
-    this.#noteVersion(object)
-    this.#newest = Math.max(this.#newest, newestTime(fieldsOf(object), taken.time))
-    if (this.merge(bucket.objects, taken, of.kind)) this.#objects++
+  #store(
+    object: KubeObject,
+    gvk: Pick<KindBucket, 'group' | 'version' | 'kind'>,
+    location: SourceLocation,
+  ): void {
+    const entry = this.pack(object, location)
+    const bucket = this.#getBucket(gvk)
+    const { hint } = location
+    if (hint !== null && hint.group === gvk.group && bucket.plural === '') bucket.plural = hint.plural
+    this.#recordKubeletVersion(object)
+    this.#latestTimestamp = Math.max(this.#latestTimestamp, findLatestTimestamp(fieldsOf(object), entry.time))
+    if (this.merge(bucket.objectCount, entry, gvk.kind)) this.#objectCount++
   }
 
-  packed(object: KubeObject, { file, line }: Pick<Place, 'file' | 'line'>): Taken {
+  pack(object: KubeObject, { file, line }: Pick<SourceLocation, 'file' | 'line'>): CollectedObject {
     const { metadata } = object
-    const bytes = this.#slabs.keep(JSON.stringify(object))
-    if (this.#slabs.bytes > this.#keptLimit) throw new DumpTooLarge()
+    const bytes = this.#slabs.store(JSON.stringify(object))
+    if (this.#slabs.bytes > this.#maxBytes) throw new SnapshotTooLargeError()
     return {
       bytes,
-      namespace: ownText(metadata.namespace ?? ''),
-      name: ownText(metadata.name),
-      uid: ownText(metadata.uid ?? ''),
+      namespace: copyString(metadata.namespace ?? ''),
+      name: copyString(metadata.name),
+      uid: copyString(metadata.uid ?? ''),
       resourceVersion: Number(metadata.resourceVersion),
       generation: metadata.generation ?? 0,
-      time: ownText(latestTime(metadata)),
+      time: copyString(latestTime(metadata)),
       file,
       line,
     }
   }
 
   /** Returns false for a duplicate. The newer copy is kept, and a problem is reported if they differ. */
-  merge(objects: Map<string, Taken>, taken: Taken, kind: string): boolean {
-    const key = `${taken.namespace}/${taken.name}`
-    const known = objects.get(key)
-    if (known === undefined) {
-      objects.set(key, taken)
+  merge(objects: Map<string, CollectedObject>, entry: CollectedObject, kind: string): boolean {
+    const key = `${entry.namespace}/${entry.name}`
+    const existing = objects.get(key)
+    if (existing === undefined) {
+      objects.set(key, entry)
       return true
     }
-    if (Buffer.compare(known.bytes, taken.bytes) === 0) return false
-    const age = compareAge(taken, known)
+    if (Buffer.compare(existing.bytes, entry.bytes) === 0) return false
+    const age = compareAge(entry, existing)
     // The same revision in two forms, such as without managedFields or in another API version.
-    if (age === 0 && taken.uid === known.uid && taken.resourceVersion > 1) return false
+    if (age === 0 && entry.uid === existing.uid && entry.resourceVersion > 1) return false
     const isNewer = age > 0
-    if (isNewer) objects.set(key, taken)
-    const [older, newer] = isNewer ? [known, taken] : [taken, known]
-    const shown = taken.namespace === '' ? taken.name : `${taken.namespace}/${taken.name}`
-    const where = newer.file === older.file ? `line ${newer.line}` : newer.file
+    if (isNewer) objects.set(key, entry)
+    const [older, newer] = isNewer ? [existing, entry] : [entry, existing]
+    const displayName = entry.namespace === '' ? entry.name : `${entry.namespace}/${entry.name}`
+    const newerLocation = newer.file === older.file ? `line ${newer.line}` : newer.file
     this.#problems.add(
       older.file,
       older.line,
-      `${kind} ${shown} appears twice with different content. This copy was skipped because it ${age === 0 ? 'was read second' : 'is older'}. The copy at ${where} is used.`,
+      `${kind} ${displayName} appears twice with different content. This copy was skipped because it ${age === 0 ? 'was read second' : 'is older'}. The copy at ${newerLocation} is used.`,
       'duplicate',
     )
     return false
   }
 
-  #bucket({ group, version, kind }: Pick<TakenKind, 'group' | 'version' | 'kind'>): TakenKind {
+  #getBucket({ group, version, kind }: Pick<KindBucket, 'group' | 'version' | 'kind'>): KindBucket {
     const key = `${group}/${version}/${kind}`
-    const bucket = this.kinds.get(key) ?? { group, version, kind, objects: new Map(), plural: '' }
+    const bucket = this.kinds.get(key) ?? { group, version, kind, objectCount: new Map(), plural: '' }
     this.kinds.set(key, bucket)
     return bucket
   }
 
-  #noteVersion({ apiVersion, kind, status }: KubeObject): void {
+  #recordKubeletVersion({ apiVersion, kind, status }: KubeObject): void {
     if (kind !== 'Node' || apiVersion !== 'v1') return
     const version = stringOf(fieldsOf(fieldsOf(status).nodeInfo).kubeletVersion)
     if (/^v\d+\.\d+/.test(version) && compareVersions(version, this.#kubeletVersion) > 0)
@@ -216,12 +221,14 @@ export class Intake {
   }
 }
 
-function overlong(texts: Readonly<Record<'group' | 'version' | 'name' | 'namespace', string>>) {
-  return (['group', 'version', 'name', 'namespace'] as const).find(part => texts[part].length > longest[part])
+function findTooLongField(fields: Readonly<Record<'group' | 'version' | 'name' | 'namespace', string>>) {
+  return (['group', 'version', 'name', 'namespace'] as const).find(
+    part => fields[part].length > maxNameLengths[part],
+  )
 }
 
 /** A copy, because in V8 a substring of 13 or more characters keeps the whole text in memory. */
-function ownText(text: string): string {
+function copyString(text: string): string {
   return text.length < 13 ? text.toWellFormed() : Buffer.from(text).toString('utf8')
 }
 
@@ -244,7 +251,7 @@ function latestTime({ managedFields = [], creationTimestamp = '' }: KubeObject['
  * Positive if `a` is newer. Timestamps take priority if the UIDs differ, because resource versions from
  * different clusters are not comparable.
  */
-export function compareAge(a: Taken, b: Taken): number {
+export function compareAge(a: CollectedObject, b: CollectedObject): number {
   const byTime = a.time === b.time ? 0 : a.time > b.time ? 1 : -1
   if (a.uid !== b.uid) return byTime || a.resourceVersion - b.resourceVersion
   return a.resourceVersion - b.resourceVersion || a.generation - b.generation || byTime

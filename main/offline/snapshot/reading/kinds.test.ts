@@ -2,29 +2,29 @@ import path from 'node:path'
 import { expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { configMap, folderForEachTest } from '#test/support/snapshotReader.ts'
-import { definedKind } from './definitions.ts'
-import { pathHint } from './pathHint.ts'
+import { configMap, setUpTempFolder } from '#test/support/snapshotReader.ts'
+import { parseCrdKind } from './definitions.ts'
+import { parsePathHint } from './pathHint.ts'
 
-const folder = folderForEachTest()
+const folder = setUpTempFolder()
 
-const make = (
+const createObject = (
   apiVersion: string,
   kind: string,
   name: string,
-  more: Readonly<Record<string, unknown>> = {},
+  overrides: Readonly<Record<string, unknown>> = {},
   namespace?: string,
 ) => ({
   apiVersion,
   kind,
   metadata: { name, ...(namespace === undefined ? {} : { namespace }) },
-  ...more,
+  ...overrides,
 })
 const documents = (...objects: readonly object[]): string =>
   objects.map(object => stringify(object)).join('---\n')
 
-const definition = (more: Readonly<Record<string, unknown>> = {}) =>
-  make('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'oxen.farm.example', {
+const createCrd = (overrides: Readonly<Record<string, unknown>> = {}) =>
+  createObject('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'oxen.farm.example', {
     spec: {
       group: 'farm.example',
       scope: 'Namespaced',
@@ -33,7 +33,7 @@ const definition = (more: Readonly<Record<string, unknown>> = {}) =>
         { name: 'v1', served: true, storage: true },
         { name: 'v1beta1', served: true, storage: false },
       ],
-      ...more,
+      ...overrides,
     },
   })
 
@@ -41,13 +41,13 @@ it('fills in server-managed fields deterministically', async () => {
   const file = await folder.write(
     'a.yaml',
     documents(
-      make('v1', 'Pod', 'web'),
-      make('v1', 'Node', 'n1', {}, 'x'),
-      make('v1', 'Pod', '', { metadata: { generateName: 'job-' } }),
+      createObject('v1', 'Pod', 'web'),
+      createObject('v1', 'Node', 'n1', {}, 'x'),
+      createObject('v1', 'Pod', '', { metadata: { generateName: 'job-' } }),
     ),
   )
   const read = await folder.read([file])
-  expect(read.all).toEqual([
+  expect(read.objectKeys).toEqual([
     '/pods default/job-unnamed',
     '/pods default/web',
     '/nodes /n1',
@@ -72,29 +72,29 @@ it.each([
   ['no group', { group: '' }],
   ['a group that is a path', { group: '../farm.example' }],
   ['a group with an empty part', { group: 'farm..example' }],
-])('ignores a CRD with %s', (_what, more) => {
-  expect(definedKind(definition(more) as KubeObject)).toBeNull()
+])('ignores a CRD with %s', (_label, overrides) => {
+  expect(parseCrdKind(createCrd(overrides) as KubeObject)).toBeNull()
 })
 
 it('ignores CRD versions with invalid names', () => {
   const versions = ['v1', '../v1', 'V1', '', 'v'.repeat(64)].map(name => ({ name, served: true }))
-  expect(definedKind(definition({ versions }) as KubeObject)?.servedVersions).toEqual(new Set(['v1']))
+  expect(parseCrdKind(createCrd({ versions }) as KubeObject)?.servedVersions).toEqual(new Set(['v1']))
 })
 
 it.each([
-  ['name', 1024, (name: string) => make('v1', 'ConfigMap', name, {}, 'a')],
-  ['namespace', 253, (namespace: string) => make('v1', 'ConfigMap', 'x', {}, namespace)],
-  ['group', 253, (group: string) => make(`${group}/v1`, 'Thing', 'x')],
-  ['version', 63, (version: string) => make(`a.example/${version}`, 'Thing', 'x')],
-] as const)('reports a %s longer than %i characters', async (what, most, object) => {
+  ['name', 1024, (name: string) => createObject('v1', 'ConfigMap', name, {}, 'a')],
+  ['namespace', 253, (namespace: string) => createObject('v1', 'ConfigMap', 'x', {}, namespace)],
+  ['group', 253, (group: string) => createObject(`${group}/v1`, 'Thing', 'x')],
+  ['version', 63, (version: string) => createObject(`a.example/${version}`, 'Thing', 'x')],
+] as const)('reports a %s longer than %i characters', async (field, maxLength, object) => {
   const read = async (length: number) =>
     folder.read([await folder.write('a.json', JSON.stringify(object('v'.repeat(length))))])
-  expect((await read(most)).problems).toEqual([])
-  expect((await read(most + 1)).problems).toEqual([expect.stringContaining(`The ${what} of this`)])
+  expect((await read(maxLength)).problems).toEqual([])
+  expect((await read(maxLength + 1)).problems).toEqual([expect.stringContaining(`The ${field} of this`)])
 })
 
 it('normalizes metadata fields of the wrong type', async () => {
-  const odd = make('v1', 'Pod', 'odd', {
+  const malformed = createObject('v1', 'Pod', 'odd', {
     metadata: {
       name: 'odd',
       labels: [1],
@@ -108,7 +108,7 @@ it('normalizes metadata fields of the wrong type', async () => {
       namespace: 7,
     },
   })
-  const { object, problems } = await folder.read([await folder.write('a.json', JSON.stringify(odd))])
+  const { object, problems } = await folder.read([await folder.write('a.json', JSON.stringify(malformed))])
   expect(problems).toEqual([])
   expect(object('odd').metadata).toEqual({
     name: 'odd',
@@ -120,38 +120,38 @@ it('normalizes metadata fields of the wrong type', async () => {
 })
 
 it('uses the plural and scope from a CRD that appears after its objects', async () => {
-  const ox = make('farm.example/v1', 'Ox', 'berta')
-  const { all, kinds } = await folder.read([await folder.write('a.yaml', documents(ox, definition()))])
-  expect(all).toContain('farm.example/oxen default/berta')
+  const ox = createObject('farm.example/v1', 'Ox', 'berta')
+  const { objectKeys, kinds } = await folder.read([await folder.write('a.yaml', documents(ox, createCrd()))])
+  expect(objectKeys).toContain('farm.example/oxen default/berta')
   expect(kinds.inferred).toEqual([])
   const cluster = await folder.read([
     await folder.write(
       'b.yaml',
-      documents(make('farm.example/v1', 'Ox', 'berta', {}, 'a'), definition({ scope: 'Cluster' })),
+      documents(createObject('farm.example/v1', 'Ox', 'berta', {}, 'a'), createCrd({ scope: 'Cluster' })),
     ),
   ])
-  expect(cluster.all).toContain('farm.example/oxen /berta')
+  expect(cluster.objectKeys).toContain('farm.example/oxen /berta')
 })
 
 it('keeps the newest copy of an object that appears in two CRD versions', async () => {
-  const old = { ...make('farm.example/v1beta1', 'Ox', 'berta', {}, 'a'), age: 1 }
-  const young = {
+  const old = { ...createObject('farm.example/v1beta1', 'Ox', 'berta', {}, 'a'), age: 1 }
+  const newer = {
     ...old,
     apiVersion: 'farm.example/v1',
     metadata: { ...old.metadata, creationTimestamp: '2026-01-01T00:00:00Z' },
     age: 2,
   }
-  const { all, object } = await folder.read([
-    await folder.write('a.yaml', documents(young, old, definition())),
+  const { objectKeys, object } = await folder.read([
+    await folder.write('a.yaml', documents(newer, old, createCrd())),
   ])
-  expect(all.filter(text => text.includes('oxen a/'))).toHaveLength(1)
+  expect(objectKeys.filter(text => text.includes('oxen a/'))).toHaveLength(1)
   expect(object('berta')).toMatchObject({ age: 2 })
 })
 
 it('supports v1beta1 CRDs', async () => {
-  const { versions: _versions, ...spec } = (definition() as unknown as { spec: Record<string, unknown> }).spec
+  const { versions: _versions, ...spec } = (createCrd() as unknown as { spec: Record<string, unknown> }).spec
   const old = {
-    ...definition(),
+    ...createCrd(),
     apiVersion: 'apiextensions.k8s.io/v1beta1',
     spec: {
       ...spec,
@@ -160,10 +160,10 @@ it('supports v1beta1 CRDs', async () => {
       validation: { openAPIV3Schema: { type: 'object' } },
     },
   }
-  const { all, store } = await folder.read([
-    await folder.write('a.yaml', documents(old, make('farm.example/v1', 'Ox', 'berta'))),
+  const { objectKeys, store } = await folder.read([
+    await folder.write('a.yaml', documents(old, createObject('farm.example/v1', 'Ox', 'berta'))),
   ])
-  expect(all).toContain('farm.example/oxen default/berta')
+  expect(objectKeys).toContain('farm.example/oxen default/berta')
   const converted = store.get(
     { group: 'apiextensions.k8s.io', resource: 'customresourcedefinitions' },
     '',
@@ -182,16 +182,19 @@ it('supports v1beta1 CRDs', async () => {
 })
 
 it.each([
-  [make('farm.example/v1', 'Gateway', 'x', {}, 'a'), { resource: 'gateways', namespaced: true }],
-  [make('farm.example/v1', 'Ox', 'x'), { resource: 'oxes', namespaced: false }],
-  [make('apps/v1beta1', 'Deployment', 'x'), { resource: 'deployments', namespaced: true }],
-  [make('extensions/v1beta1', 'Ingress', 'x'), { resource: 'ingresses', namespaced: true }],
-  [make('policy/v1beta1', 'PodSecurityPolicy', 'x'), { resource: 'podsecuritypolicies', namespaced: false }],
+  [createObject('farm.example/v1', 'Gateway', 'x', {}, 'a'), { resource: 'gateways', namespaced: true }],
+  [createObject('farm.example/v1', 'Ox', 'x'), { resource: 'oxes', namespaced: false }],
+  [createObject('apps/v1beta1', 'Deployment', 'x'), { resource: 'deployments', namespaced: true }],
+  [createObject('extensions/v1beta1', 'Ingress', 'x'), { resource: 'ingresses', namespaced: true }],
   [
-    make('flowcontrol.apiserver.k8s.io/v1beta3', 'FlowSchema', 'x', {}, 'a'),
+    createObject('policy/v1beta1', 'PodSecurityPolicy', 'x'),
+    { resource: 'podsecuritypolicies', namespaced: false },
+  ],
+  [
+    createObject('flowcontrol.apiserver.k8s.io/v1beta3', 'FlowSchema', 'x', {}, 'a'),
     { resource: 'flowschemas', namespaced: false },
   ],
-  [make('events.k8s.io/v1', 'Event', 'x'), { resource: 'events', namespaced: true }],
+  [createObject('events.k8s.io/v1', 'Event', 'x'), { resource: 'events', namespaced: true }],
 ])('infers the plural and scope of %j', async (object, expected) => {
   const { kinds, problems, objects } = await folder.read([await folder.write('a.yaml', stringify(object))])
   expect(problems).toEqual([])
@@ -200,19 +203,24 @@ it.each([
 })
 
 it('hides the built-in version if only an older version has objects', async () => {
-  const old = make('apps/v1beta1', 'Deployment', 'old')
-  const alone = await folder.read([await folder.write('a.yaml', stringify(old))])
-  expect([...alone.kinds.withheld]).toEqual(['apps/v1/deployments'])
+  const old = createObject('apps/v1beta1', 'Deployment', 'old')
+  const onlyOld = await folder.read([await folder.write('a.yaml', stringify(old))])
+  expect([...onlyOld.kinds.hidden]).toEqual(['apps/v1/deployments'])
   const both = await folder.read([
-    await folder.write('b.yaml', documents(old, make('apps/v1', 'Deployment', 'new'))),
+    await folder.write('b.yaml', documents(old, createObject('apps/v1', 'Deployment', 'new'))),
   ])
-  expect([...both.kinds.withheld]).toEqual([])
+  expect([...both.kinds.hidden]).toEqual([])
 })
 
 it('converts v1beta1 webhook configurations to v1 with the v1beta1 defaults', async () => {
-  const old = make('admissionregistration.k8s.io/v1beta1', 'ValidatingWebhookConfiguration', 'hooks', {
-    webhooks: [{ name: 'a.example', failurePolicy: 'Fail', matchPolicy: null }],
-  })
+  const old = createObject(
+    'admissionregistration.k8s.io/v1beta1',
+    'ValidatingWebhookConfiguration',
+    'hooks',
+    {
+      webhooks: [{ name: 'a.example', failurePolicy: 'Fail', matchPolicy: null }],
+    },
+  )
   const { store, objects, kindCount } = await folder.read([await folder.write('a.yaml', stringify(old))])
   const v1 = store.get(
     { group: 'admissionregistration.k8s.io', resource: 'validatingwebhookconfigurations' },
@@ -237,9 +245,9 @@ it('converts v1beta1 webhook configurations to v1 with the v1beta1 defaults', as
 
 it('keeps the newer duplicate and reports differing content', async () => {
   const old = configMap('one', { data: { a: '1' } })
-  const young = { ...old, metadata: { ...old.metadata, resourceVersion: '8' }, data: { a: '2' } }
+  const newer = { ...old, metadata: { ...old.metadata, resourceVersion: '8' }, data: { a: '2' } }
   const read = await folder.read([
-    await folder.write('a.yaml', stringify(young)),
+    await folder.write('a.yaml', stringify(newer)),
     await folder.write('b.yaml', stringify(old)),
   ])
   expect(read.object('one')).toMatchObject({ data: { a: '2' } })
@@ -256,48 +264,48 @@ it('keeps the newer duplicate and reports differing content', async () => {
 it('reads objects, plurals and container logs from must-gather output', async () => {
   const root = 'must-gather.local.1/quay-io-sha256-1'
   await folder.write(`${root}/version`, 'openshift/must-gather\n4.19.1\n')
-  await folder.write(`${root}/namespaces/shop/shop.yaml`, stringify(make('v1', 'Namespace', 'shop')))
+  await folder.write(`${root}/namespaces/shop/shop.yaml`, stringify(createObject('v1', 'Namespace', 'shop')))
   await folder.write(
     `${root}/namespaces/shop/core/pods.yaml`,
     stringify({
       apiVersion: 'v1',
-      items: [make('v1', 'Pod', 'web', {}, 'shop')],
+      items: [createObject('v1', 'Pod', 'web', {}, 'shop')],
       kind: 'PodList',
       metadata: {},
     }),
   )
   await folder.write(
     `${root}/namespaces/shop/pods/web/web.yaml`,
-    stringify(make('v1', 'Pod', 'web', {}, 'shop')),
+    stringify(createObject('v1', 'Pod', 'web', {}, 'shop')),
   )
   await folder.write(`${root}/namespaces/shop/pods/web/c/c/logs/current.log`, '2026 kind: x\n')
   await folder.write(
     `${root}/namespaces/shop/farm.example/oxen/berta.yaml`,
-    stringify(make('farm.example/v1', 'Ox', 'berta', {}, 'shop')),
+    stringify(createObject('farm.example/v1', 'Ox', 'berta', {}, 'shop')),
   )
   await folder.write(
     `${root}/cluster-scoped-resources/core/nodes/n1.yaml`,
-    stringify(make('v1', 'Node', 'n1', { status: { nodeInfo: { kubeletVersion: 'v1.31.9' } } })),
+    stringify(createObject('v1', 'Node', 'n1', { status: { nodeInfo: { kubeletVersion: 'v1.31.9' } } })),
   )
   await folder.write(
     `${root}/cluster-scoped-resources/core/nodes/n2.yaml`,
-    stringify(make('v1', 'Node', 'n2', { status: { nodeInfo: { kubeletVersion: 'v1.32.1' } } })),
+    stringify(createObject('v1', 'Node', 'n2', { status: { nodeInfo: { kubeletVersion: 'v1.32.1' } } })),
   )
   await folder.write(
     `${root}/cluster-scoped-resources/config.openshift.io/proxies.yaml`,
     stringify({
       apiVersion: 'config.openshift.io/v1',
       kind: 'ProxyList',
-      items: [make('config.openshift.io/v1', 'Proxy', 'cluster')],
+      items: [createObject('config.openshift.io/v1', 'Proxy', 'cluster')],
     }),
   )
   await folder.write(
     `${root}/audit_logs/kube-apiserver/x-audit.log`,
     '{"kind":"Event","apiVersion":"audit.k8s.io/v1"}\n',
   )
-  const { all, problems, notes, kubeletVersion, kinds } = await folder.read([folder.path])
+  const { objectKeys, problems, notes, kubeletVersion, kinds } = await folder.read([folder.path])
   expect(problems).toEqual([])
-  expect([...all].sort()).toEqual([
+  expect([...objectKeys].sort()).toEqual([
     '/namespaces /shop',
     '/nodes /n1',
     '/nodes /n2',
@@ -336,15 +344,15 @@ it('reads kubectl cluster-info dump output as a folder or a single stream', asyn
     await folder.write('json', `${JSON.stringify(nodes, null, 4)}\n${JSON.stringify(pods, null, 4)}\n${log}`),
     await folder.write('yaml', `${stringify(nodes)}---\n${stringify(pods, { sortMapEntries: true })}${log}`),
   ]
-  for (const dump of [`${folder.path}/tree`, ...streams]) {
-    const { all, problems, notes, kubeletVersion } = await folder.read([dump])
-    expect({ all, problems, kubeletVersion }, dump).toEqual({
+  for (const input of [`${folder.path}/tree`, ...streams]) {
+    const { objectKeys, problems, notes, kubeletVersion } = await folder.read([input])
+    expect({ all: objectKeys, problems, kubeletVersion }, input).toEqual({
       all: ['/nodes /n1', '/pods shop/web', '/namespaces /shop'],
       problems: [],
       kubeletVersion: 'v1.30.2',
     })
     expect(notes[0]).toBe(
-      dump.endsWith('tree') ? '1 container log can be viewed from its Pod.' : '1 log was skipped.',
+      input.endsWith('tree') ? '1 container log can be viewed from its Pod.' : '1 log was skipped.',
     )
   }
 })
@@ -359,34 +367,34 @@ it.each([
   ['/x/namespaces/shop/shop.yaml', null],
   ['/x/y.yaml', null],
 ])('parses the path %s as %j', (label, hint) => {
-  expect(pathHint(label)).toEqual(hint)
+  expect(parsePathHint(label)).toEqual(hint)
 })
 
 it('includes a kind that has objects or an empty typed list', async () => {
   const list = (kind: string) => ({ apiVersion: 'v1', kind, metadata: {}, items: [] })
-  const { held, kindCount, all } = await folder.read([
+  const { includedKinds, kindCount, objectKeys } = await folder.read([
     await folder.write('secrets.json', JSON.stringify(list('SecretList'), null, 4)),
     await folder.write('services.yaml', stringify(list('ServiceList'))),
     await folder.write('none.yaml', stringify(list('List'))),
-    await folder.write('pod.yaml', stringify(make('v1', 'Pod', 'a', {}, 'shop'))),
-    await folder.write('old.yaml', stringify(make('farm.example/v1', 'Ox', 'berta', {}, 'shop'))),
+    await folder.write('pod.yaml', stringify(createObject('v1', 'Pod', 'a', {}, 'shop'))),
+    await folder.write('old.yaml', stringify(createObject('farm.example/v1', 'Ox', 'berta', {}, 'shop'))),
   ])
-  expect([...held].sort()).toEqual(['/pods', '/secrets', '/services', 'farm.example/oxes'])
-  expect([kindCount, all.length]).toEqual([2, 3])
+  expect([...includedKinds].sort()).toEqual(['/pods', '/secrets', '/services', 'farm.example/oxes'])
+  expect([kindCount, objectKeys.length]).toEqual([2, 3])
 })
 
 it('reports duplicates only if their resource versions differ', async () => {
-  const state = (resourceVersion: string, more: object) => ({
+  const atRevision = (resourceVersion: string, overrides: object) => ({
     apiVersion: 'v1',
     kind: 'ConfigMap',
-    metadata: { name: 'one', namespace: 'a', uid: 'u', resourceVersion, ...more },
+    metadata: { name: 'one', namespace: 'a', uid: 'u', resourceVersion, ...overrides },
   })
-  const short = await folder.write('short.yaml', stringify(state('7', {})))
+  const short = await folder.write('short.yaml', stringify(atRevision('7', {})))
   const full = await folder.write(
     'full.json',
-    JSON.stringify(state('7', { managedFields: [{ manager: 'm' }] })),
+    JSON.stringify(atRevision('7', { managedFields: [{ manager: 'm' }] })),
   )
-  const later = await folder.write('later.yaml', stringify(state('8', {})))
+  const later = await folder.write('later.yaml', stringify(atRevision('8', {})))
   expect((await folder.read([short, full])).problems).toEqual([])
   expect((await folder.read([short, later])).problems).toHaveLength(1)
 })

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { configMapYaml, folderForEachTest, tarOf } from '#test/support/snapshotReader.ts'
+import { configMapYaml, createTar, setUpTempFolder } from '#test/support/snapshotReader.ts'
 
-const folder = folderForEachTest()
+const folder = setUpTempFolder()
 const resources = 'resources:\n- a.yaml\n'
 
 it.each([
@@ -14,7 +14,7 @@ it.each([
 ])('skips %s with a note instead of a problem: %j', async (name, text) => {
   const files = { 'a.yaml': configMapYaml('a'), [name]: text }
   for (const [file, content] of Object.entries(files)) await folder.write(`in/${file}`, content)
-  for (const path of [`${folder.path}/in`, await folder.write('a.tar', await tarOf(files))]) {
+  for (const path of [`${folder.path}/in`, await folder.write('a.tar', await createTar(files))]) {
     const { problems, objects, notes } = await folder.read([path])
     expect({ problems, objects }).toEqual({ problems: [], objects: 1 })
     expect(notes.join()).toContain('1 kustomization file was not applied.')

@@ -1,12 +1,18 @@
 import { gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
-import { configMap, configMapYaml, folderForEachTest, tarOf, zipOf } from '#test/support/snapshotReader.ts'
-import { DumpTooLarge } from './intake.ts'
+import {
+  configMap,
+  configMapYaml,
+  createTar,
+  createZip,
+  setUpTempFolder,
+} from '#test/support/snapshotReader.ts'
+import { SnapshotTooLargeError } from './intake.ts'
 import { defaultLimits } from './limits.ts'
 import { Problems } from './problems.ts'
-import { readDump } from './readDump.ts'
+import { readSnapshot } from './readDump.ts'
 
-const folder = folderForEachTest()
+const folder = setUpTempFolder()
 const limits = {
   ...defaultLimits,
   objectBytes: 10_000,
@@ -25,9 +31,11 @@ it.each([
   ['blank documents', yaml, '---\n\n'],
   ['blank lines in JSON', json, '\n'],
   ['empty JSON values', json, '{}'],
-])('stops reading a file after too many %s', async (_what, object, filler) => {
-  const { all, problems } = await read(object('a') + filler.repeat(800_000 / filler.length) + object('b'))
-  expect(all).toEqual(['/configmaps a/a', '/namespaces /a'])
+])('stops reading a file after too many %s', async (_label, object, filler) => {
+  const { objectKeys, problems } = await read(
+    object('a') + filler.repeat(800_000 / filler.length) + object('b'),
+  )
+  expect(objectKeys).toEqual(['/configmaps a/a', '/namespaces /a'])
   expect(problems[0]).toMatch(/Skipped the rest of the file after more than .* without a readable object/)
 })
 
@@ -44,7 +52,7 @@ it.each([
   ['b.yaml', '\n', /without a readable object/],
   ['b.zip', 'PK\x03\x04', /zip file inside another archive/],
 ])('continues reading a tar after rejecting %s', async (name, filler, message) => {
-  const tar = await tarOf({ [name]: Buffer.alloc(3_000_000, filler), 'c.yaml': configMapYaml('c') })
+  const tar = await createTar({ [name]: Buffer.alloc(3_000_000, filler), 'c.yaml': configMapYaml('c') })
   const file = await folder.write('a.tar', tar)
   const { objects, problems } = await folder.read([file], { ...limits, innerZipBytes: 1000 })
   expect(problems[0]).toMatch(message)
@@ -53,10 +61,12 @@ it.each([
 
 it('shares the expansion allowance among the files of an archive', async () => {
   const padded = (name: string): string => `${configMapYaml(name)}#${' '.repeat(60_000)}`
-  const zip = zipOf({ 'a.yaml': padded('a'), 'b.yaml': padded('b'), 'c.yaml': configMapYaml('c') })
+  const zip = createZip({ 'a.yaml': padded('a'), 'b.yaml': padded('b'), 'c.yaml': configMapYaml('c') })
   const file = await folder.write('a.zip', zip)
-  expect(await folder.read([file], { ...defaultLimits, ratio: 50, ratioFrom: 100_000 })).toMatchObject({
-    all: ['/configmaps a/a', '/configmaps a/c', '/namespaces /a'],
+  expect(
+    await folder.read([file], { ...defaultLimits, ratio: 50, ratioAllowanceBytes: 100_000 }),
+  ).toMatchObject({
+    objectKeys: ['/configmaps a/a', '/configmaps a/c', '/namespaces /a'],
     problems: [expect.stringContaining('b.yaml The archive expands to more than 50 times its size.')],
   })
 })
@@ -64,7 +74,7 @@ it('shares the expansion allowance among the files of an archive', async () => {
 it('does not report truncation when memory runs out', async () => {
   const file = await folder.write('a.json', JSON.stringify({ items: [configMap('a'), configMap('b')] }))
   const problems = new Problems()
-  const reading = readDump({ paths: [file], limits: { ...defaultLimits, keptBytes: 1 } }, problems)
-  await expect(reading).rejects.toThrow(DumpTooLarge)
-  expect(problems.kept).toEqual([])
+  const result = readSnapshot({ paths: [file], limits: { ...defaultLimits, totalObjectBytes: 1 } }, problems)
+  await expect(result).rejects.toThrow(SnapshotTooLargeError)
+  expect(problems.items).toEqual([])
 })

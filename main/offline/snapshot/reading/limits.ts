@@ -6,7 +6,7 @@ export interface Limits {
   readonly expandedBytes: number
   /** Maximum compression ratio. Files above it share an allowance of `ratioAllowanceBytes`. */
   readonly ratio: number
-  readonly ratioFrom: number
+  readonly ratioAllowanceBytes: number
   /** Maximum depth of nested archives. */
   readonly nesting: number
   /** Size of one object's text. For comparison, etcd rejects objects above 1.5 MB. */
@@ -17,7 +17,7 @@ export interface Limits {
   /** Size of a nested zip, which must be buffered in memory. */
   readonly innerZipBytes: number
   /** Total size of all loaded objects. */
-  readonly keptBytes: number
+  readonly totalObjectBytes: number
 }
 
 const megabyte = 1024 * 1024
@@ -26,11 +26,11 @@ export const defaultLimits: Limits = {
   files: 500_000,
   expandedBytes: 16 * 1024 * megabyte,
   ratio: 400,
-  ratioFrom: 32 * megabyte,
+  ratioAllowanceBytes: 32 * megabyte,
   nesting: 4,
   objectBytes: 15 * megabyte,
   bytesWithoutObject: 32 * megabyte,
   documentsWithoutObject: 50_000,
   innerZipBytes: 256 * megabyte,
-  keptBytes: 3 * 1024 * megabyte,
+  totalObjectBytes: 3 * 1024 * megabyte,
 }

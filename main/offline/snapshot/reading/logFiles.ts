@@ -10,7 +10,7 @@ export type LogBytes =
       readonly missing: number
     }
 
-interface LogPlace {
+interface LogId {
   readonly namespace: string
   readonly pod: string
   /** Empty if the file contains the logs of all containers, separated by marker lines. */
@@ -18,7 +18,7 @@ interface LogPlace {
   readonly isPrevious: boolean
 }
 
-export interface LogFile extends LogPlace {
+export interface LogFile extends LogId {
   readonly bytes: LogBytes
 }
 
@@ -26,49 +26,49 @@ export interface LogFile extends LogPlace {
 const maxLogBytes = 1024 * 1024
 const maxTotalLogBytes = 96 * 1024 * 1024
 /** At least this many logs are read from archives. */
-export const minPackedLogs = maxTotalLogBytes / maxLogBytes
+export const minArchivedLogs = maxTotalLogBytes / maxLogBytes
 
 /** Indexes a snapshot's container logs. Files on disk are read on demand. */
 export class LogFiles {
   readonly #files = new Map<string, LogFile>()
-  #kept = 0
+  #bufferedBytes = 0
   /** Counts of archived logs that exceeded a size limit. */
-  cut = 0
-  left = 0
+  truncatedCount = 0
+  skippedCount = 0
 
   get size(): number {
     return this.#files.size
   }
 
   /** Returns false if the file is not a container log. */
-  takeDisk(path: string): boolean {
-    const place = logPlace(path)
-    if (place === null) return false
-    this.#put({ ...place, bytes: { type: 'disk', path } })
+  addFromDisk(path: string): boolean {
+    const id = parseLogPath(path)
+    if (id === null) return false
+    this.#put({ ...id, bytes: { type: 'disk', path } })
     return true
   }
 
   /** Reads an archive entry into memory. Returns false if it is not a container log. */
-  async takePacked(name: string, source: AsyncIterable<Uint8Array>): Promise<boolean> {
-    const place = logPlace(name)
-    if (place === null) return false
-    if (this.#kept >= maxTotalLogBytes) {
-      this.left++
+  async addFromArchive(name: string, source: AsyncIterable<Uint8Array>): Promise<boolean> {
+    const id = parseLogPath(name)
+    if (id === null) return false
+    if (this.#bufferedBytes >= maxTotalLogBytes) {
+      this.skippedCount++
       return true
     }
-    const { bytes, missing } = await endOf(source)
-    if (missing > 0) this.cut++
-    this.#kept += bytes.length
-    this.#put({ ...place, bytes: { type: 'memory', bytes, missing } })
+    const { bytes, missing } = await readTail(source)
+    if (missing > 0) this.truncatedCount++
+    this.#bufferedBytes += bytes.length
+    this.#put({ ...id, bytes: { type: 'memory', bytes, missing } })
     return true
   }
 
   /** Falls back to the Pod's combined log file. */
   find(namespace: string, pod: string, container: string, isPrevious: boolean): LogFile | null {
-    const whole = isPrevious
+    const podLog = isPrevious
       ? null
       : (this.#files.get(keyOf({ namespace, pod, container: '', isPrevious })) ?? null)
-    return this.#files.get(keyOf({ namespace, pod, container, isPrevious })) ?? whole
+    return this.#files.get(keyOf({ namespace, pod, container, isPrevious })) ?? podLog
   }
 
   #put(file: LogFile): void {
@@ -76,12 +76,12 @@ export class LogFiles {
   }
 }
 
-function keyOf({ namespace, pod, container, isPrevious }: LogPlace): string {
+function keyOf({ namespace, pod, container, isPrevious }: LogId): string {
   return [namespace, pod, container, isPrevious].join('/')
 }
 
 /** Keeps the last `maxLogBytes`, starting at a line boundary. */
-async function endOf(
+async function readTail(
   source: AsyncIterable<Uint8Array>,
 ): Promise<{ readonly bytes: Buffer; readonly missing: number }> {
   let chunks: Buffer[] = []
@@ -96,30 +96,30 @@ async function endOf(
       chunks = chunks.slice(1)
     }
   }
-  const kept = Buffer.concat(chunks)
-  if (total <= maxLogBytes) return { bytes: kept, missing: 0 }
-  const end = kept.subarray(Math.max(0, kept.length - maxLogBytes))
-  const line = end.indexOf(0x0a) + 1
+  const buffered = Buffer.concat(chunks)
+  if (total <= maxLogBytes) return { bytes: buffered, missing: 0 }
+  const tail = buffered.subarray(Math.max(0, buffered.length - maxLogBytes))
+  const lineStart = tail.indexOf(0x0a) + 1
   // Copy the tail so that the larger buffer can be freed.
-  return { bytes: Buffer.from(end.subarray(line)), missing: total - end.length + line }
+  return { bytes: Buffer.from(tail.subarray(lineStart)), missing: total - tail.length + lineStart }
 }
 
-const name = '[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?'
+const namePattern = '[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?'
 /** The layout of `oc adm inspect` and must-gather. */
-const inspected = new RegExp(
-  `(?:^|/)namespaces/(${name})/pods/(${name})/(${name})/${name}/logs/(current|previous)(?:\\.insecure)?\\.log$`,
+const inspectPathPattern = new RegExp(
+  `(?:^|/)namespaces/(${namePattern})/pods/(${namePattern})/(${namePattern})/${namePattern}/logs/(current|previous)(?:\\.insecure)?\\.log$`,
 )
 /** The layout of `kubectl cluster-info dump --output-directory`, with one file per Pod. */
-const dumped = new RegExp(`(?:^|/)(${name})/(${name})/logs\\.txt$`)
+const clusterInfoPathPattern = new RegExp(`(?:^|/)(${namePattern})/(${namePattern})/logs\\.txt$`)
 
 /** Returns null if the path is not that of a container log. */
-export function logPlace(label: string): LogPlace | null {
-  const slashed = label.replaceAll('\\', '/')
-  const [, namespace, pod, container, which] = inspected.exec(slashed) ?? []
+export function parseLogPath(label: string): LogId | null {
+  const posixPath = label.replaceAll('\\', '/')
+  const [, namespace, pod, container, instance] = inspectPathPattern.exec(posixPath) ?? []
   if (namespace !== undefined && pod !== undefined && container !== undefined)
-    return { namespace, pod, container, isPrevious: which === 'previous' }
-  const [, space, owner] = dumped.exec(slashed) ?? []
-  return space === undefined || owner === undefined
+    return { namespace, pod, container, isPrevious: instance === 'previous' }
+  const [, podNamespace, podName] = clusterInfoPathPattern.exec(posixPath) ?? []
+  return podNamespace === undefined || podName === undefined
     ? null
-    : { namespace: space, pod: owner, container: '', isPrevious: false }
+    : { namespace: podNamespace, pod: podName, container: '', isPrevious: false }
 }

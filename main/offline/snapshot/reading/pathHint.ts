@@ -11,14 +11,14 @@ const dnsName = /^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/
  * Parses the `oc adm inspect` layout: `GROUP/PLURAL.yaml` or `GROUP/PLURAL/NAME.yaml` under
  * `cluster-scoped-resources/` or `namespaces/NAMESPACE/`. Returns null for other paths.
  */
-export function pathHint(label: string): PathHint | null {
+export function parsePathHint(label: string): PathHint | null {
   const parts = label.split(/[/\\]|\s»\s/)
   const root = parts.findLastIndex(part => part === 'cluster-scoped-resources' || part === 'namespaces')
   if (root < 0) return null
-  const below = parts.slice(root + (parts[root] === 'namespaces' ? 2 : 1))
-  if (below.length !== 2 && below.length !== 3) return null
-  const [group = '', second = ''] = below
-  const plural = below.length === 2 ? second.replace(/\.(?:ya?ml|json)$/, '') : second
-  const isNamed = dnsName.test(group) && dnsName.test(plural) && (group === 'core' || group !== 'pods')
-  return isNamed ? { group: group === 'core' ? '' : group, plural } : null
+  const rest = parts.slice(root + (parts[root] === 'namespaces' ? 2 : 1))
+  if (rest.length !== 2 && rest.length !== 3) return null
+  const [group = '', second = ''] = rest
+  const plural = rest.length === 2 ? second.replace(/\.(?:ya?ml|json)$/, '') : second
+  const isValid = dnsName.test(group) && dnsName.test(plural) && (group === 'core' || group !== 'pods')
+  return isValid ? { group: group === 'core' ? '' : group, plural } : null
 }

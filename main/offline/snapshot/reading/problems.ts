@@ -6,19 +6,19 @@ const maxProblems = 1000
 
 /** Collects the problems found while reading a snapshot. */
 export class Problems {
-  readonly #kept: SnapshotProblem[] = []
+  readonly #items: SnapshotProblem[] = []
   #count = 0
   #harmlessCount = 0
 
-  get kept(): readonly SnapshotProblem[] {
-    return this.#kept
+  get items(): readonly SnapshotProblem[] {
+    return this.#items
   }
 
   get count(): number {
     return this.#count
   }
 
-  get mayHideObjects(): boolean {
+  get hasDataLoss(): boolean {
     return this.#count > this.#harmlessCount
   }
 
@@ -29,8 +29,8 @@ export class Problems {
   add(file: string, line: number, message: string, harmless?: 'duplicate' | 'unrelated'): void {
     this.#count++
     if (harmless !== undefined) this.#harmlessCount++
-    if (this.#kept.length >= maxProblems) return
-    this.#kept.push({
+    if (this.#items.length >= maxProblems) return
+    this.#items.push({
       file,
       message,
       ...(line > 0 ? { line } : {}),
@@ -41,13 +41,13 @@ export class Problems {
   /** Used when a limit stops the read, so that the message is not crowded out by earlier problems. */
   addFirst(file: string, message: string): void {
     this.#count++
-    this.#kept.unshift({ file, message })
-    this.#kept.splice(maxProblems)
+    this.#items.unshift({ file, message })
+    this.#items.splice(maxProblems)
   }
 }
 
 /** Describes a read error without the path, which is displayed separately. */
-export function failureWords(error: unknown): string {
+export function describeReadError(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? String(error.code) : ''
   switch (code) {
     case 'ENOENT':

@@ -1,113 +1,129 @@
-import type { DumpProgress } from '../threads.ts'
-import { findArchiveRefusal } from './archiveTotals.ts'
-import { FileReader, type ReadFigures } from './fileReader.ts'
+import type { SnapshotLoadProgress } from '../threads.ts'
+import { checkArchiveLimits } from './archiveTotals.ts'
+import { FileReader, type ReadStats } from './fileReader.ts'
 import { listFiles } from './files.ts'
-import { type FinishedDump, finishDump } from './finish.ts'
-import { Intake } from './intake.ts'
+import { finalizeSnapshot, type LoadedSnapshot } from './finish.ts'
+import { ObjectCollector } from './intake.ts'
 import { BuiltInKinds } from './kinds.ts'
 import { defaultLimits, type Limits } from './limits.ts'
 import { LogFiles } from './logFiles.ts'
 import type { Problems } from './problems.ts'
 
-export interface ReadDumpOptions {
+export interface ReadSnapshotOptions {
   readonly paths: readonly string[]
   readonly limits?: Limits
   /** Called at most ten times per second. */
-  readonly progress?: (progress: DumpProgress) => void
+  readonly onProgress?: (progress: SnapshotLoadProgress) => void
 }
 
-export interface ReadDump extends FinishedDump {
+export interface ReadSnapshotResult extends LoadedSnapshot {
   readonly files: number
   /** The highest kubelet version of any Node, or empty. */
   readonly kubeletVersion: string
   /** The latest timestamp in any object, in milliseconds since the epoch, or 0. */
-  readonly newest: number
+  readonly latestTimestamp: number
   readonly notes: readonly string[]
   /** The notes that can change a verdict. */
   readonly warnings: readonly string[]
   readonly logs: LogFiles
 }
 
-const progressGap = 100
+const progressIntervalMs = 100
 
 /**
  * Reads all objects under the paths, adding per-file errors to `problems`.
  * @throws LimitExceededError or SnapshotTooLargeError if the whole snapshot exceeds a limit
  */
-export async function readDump(
-  { paths, limits = defaultLimits, progress = () => undefined }: ReadDumpOptions,
+export async function readSnapshot(
+  { paths, limits = defaultLimits, onProgress = () => undefined }: ReadSnapshotOptions,
   problems: Problems,
-): Promise<ReadDump> {
+): Promise<ReadSnapshotResult> {
   const builtIn = new BuiltInKinds()
-  const intake = new Intake(problems, builtIn, limits.keptBytes)
-  const figures: ReadFigures = { files: 0, bytes: 0, logs: 0, others: 0, inner: { count: 0 } }
+  const collector = new ObjectCollector(problems, builtIn, limits.totalObjectBytes)
+  const stats: ReadStats = {
+    files: 0,
+    bytes: 0,
+    skippedLogs: 0,
+    skippedFiles: 0,
+    archiveEntries: { count: 0 },
+  }
   let bytesTotal: number | null = null
-  let toldAt = 0
-  const tick = (): void => {
+  let lastReportedAt = 0
+  const reportProgress = (): void => {
     const now = performance.now()
-    if (now - toldAt < progressGap) return
-    toldAt = now
-    progress({ files: figures.files, objects: intake.objects, bytes: figures.bytes, bytesTotal })
+    if (now - lastReportedAt < progressIntervalMs) return
+    lastReportedAt = now
+    onProgress({ files: stats.files, objects: collector.objectCount, bytes: stats.bytes, bytesTotal })
   }
   const files = await listFiles(paths, problems, limits)
   bytesTotal = files.reduce((sum, { bytes }) => sum + bytes, 0)
   const logs = new LogFiles()
-  const archiveRefusal = await findArchiveRefusal(files, limits)
-  const reader = new FileReader({ intake, problems, limits, figures, logs, tick, archiveRefusal })
-  for (const file of files) await reader.read(file)
-  const { kubeletVersion, newest } = intake
-  const finished = finishDump(intake, builtIn)
-  const warnings = warningsOf(intake.kustomizations.size)
-  return {
-    ...finished,
-    files: figures.files,
-    kubeletVersion,
-    newest,
+  const archiveError = await checkArchiveLimits(files, limits)
+  const reader = new FileReader({
+    collector,
+    problems,
+    limits,
+    stats,
     logs,
-    notes: notesOf(figures, finished, logs, warnings),
+    onProgress: reportProgress,
+    archiveError,
+  })
+  for (const file of files) await reader.read(file)
+  const { kubeletVersion, latestTimestamp } = collector
+  const snapshot = finalizeSnapshot(collector, builtIn)
+  const warnings = buildWarnings(collector.kustomizations.size)
+  return {
+    ...snapshot,
+    files: stats.files,
+    kubeletVersion,
+    latestTimestamp,
+    logs,
+    notes: buildNotes(stats, snapshot, logs, warnings),
     warnings,
   }
 }
 
-const count = (number: number, one: string, many: string): string =>
-  `${number.toLocaleString('en')} ${number === 1 ? one : many}`
+const pluralize = (number: number, singular: string, plural: string): string =>
+  `${number.toLocaleString('en')} ${number === 1 ? singular : plural}`
 
-function warningsOf(kustomizations: number): readonly string[] {
+function buildWarnings(kustomizations: number): readonly string[] {
   if (kustomizations === 0) return []
   return [
-    `${count(kustomizations, 'kustomization file was', 'kustomization files were')} not applied. To include patches and generated objects, open the output of \`kubectl kustomize\`.`,
+    `${pluralize(kustomizations, 'kustomization file was', 'kustomization files were')} not applied. To include patches and generated objects, open the output of \`kubectl kustomize\`.`,
   ]
 }
 
-function notesOf(
-  { logs, others }: ReadFigures,
-  { addedNamespaces }: FinishedDump,
-  kept: LogFiles,
+function buildNotes(
+  { skippedLogs, skippedFiles }: ReadStats,
+  { addedNamespaces }: LoadedSnapshot,
+  logFiles: LogFiles,
   warnings: readonly string[],
 ): readonly string[] {
   return [
-    ...(kept.size === 0
+    ...(logFiles.size === 0
       ? []
       : [
-          `${count(kept.size, 'container log can be viewed from its Pod', 'container logs can be viewed from their Pods')}.`,
+          `${pluralize(logFiles.size, 'container log can be viewed from its Pod', 'container logs can be viewed from their Pods')}.`,
         ]),
-    ...(kept.cut === 0
+    ...(logFiles.truncatedCount === 0
       ? []
       : [
-          `Only the last 1 MB of ${count(kept.cut, 'archived log', 'archived logs')} was loaded. Extract the archive to see the full logs.`,
+          `Only the last 1 MB of ${pluralize(logFiles.truncatedCount, 'archived log', 'archived logs')} was loaded. Extract the archive to see the full logs.`,
         ]),
-    ...(kept.left === 0
+    ...(logFiles.skippedCount === 0
       ? []
       : [
-          `${count(kept.left, 'archived log was', 'archived logs were')} skipped to limit memory use. Extract the archive to see all logs.`,
+          `${pluralize(logFiles.skippedCount, 'archived log was', 'archived logs were')} skipped to limit memory use. Extract the archive to see all logs.`,
         ]),
-    ...(logs === 0 ? [] : [`${count(logs, 'log was', 'logs were')} skipped.`]),
-    ...(others === 0 ? [] : [`${count(others, 'other file contains', 'other files contain')} no objects.`]),
+    ...(skippedLogs === 0 ? [] : [`${pluralize(skippedLogs, 'log was', 'logs were')} skipped.`]),
+    ...(skippedFiles === 0
+      ? []
+      : [`${pluralize(skippedFiles, 'other file contains', 'other files contain')} no objects.`]),
     ...warnings,
     ...(addedNamespaces === 0
       ? []
       : [
-          `${count(addedNamespaces, 'namespace was', 'namespaces were')} inferred from the metadata of other objects.`,
+          `${pluralize(addedNamespaces, 'namespace was', 'namespaces were')} inferred from the metadata of other objects.`,
         ]),
   ]
 }

@@ -2,29 +2,29 @@ import { hash } from 'node:crypto'
 import { type Fields, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
 
 /** Drops metadata fields of the wrong type and fills in the UID and resource version. */
-export function shaped(
+export function normalizeObject(
   value: Fields,
   apiVersion: string,
   kind: string,
   name: string,
   namespace: string,
 ): KubeObject {
-  const { apiVersion: _version, kind: _kind, metadata: written, ...rest } = value
-  const metadata: Record<string, unknown> = { ...fieldsOf(written), name }
+  const { apiVersion: _version, kind: _kind, metadata: rawMetadata, ...rest } = value
+  const metadata: Record<string, unknown> = { ...fieldsOf(rawMetadata), name }
   if (namespace === '') delete metadata.namespace
   else metadata.namespace = namespace
-  for (const field of textFields)
+  for (const field of stringFields)
     if (field in metadata && typeof metadata[field] !== 'string') delete metadata[field]
   for (const field of listFields)
     if (field in metadata && !Array.isArray(metadata[field])) delete metadata[field]
-  for (const field of ['labels', 'annotations']) keepTexts(metadata, field)
+  for (const field of ['labels', 'annotations']) normalizeStringMap(metadata, field)
   if (typeof metadata.generation !== 'number') delete metadata.generation
-  metadata.uid ??= uidOf(`${apiVersion}/${kind}/${namespace}/${name}`)
+  metadata.uid ??= generateUid(`${apiVersion}/${kind}/${namespace}/${name}`)
   if (!/^\d{1,15}$/.test(String(metadata.resourceVersion))) metadata.resourceVersion = '1'
   return Object.assign(rest, { apiVersion, kind, metadata: metadata as unknown as KubeObject['metadata'] })
 }
 
-const textFields = [
+const stringFields = [
   'uid',
   'resourceVersion',
   'creationTimestamp',
@@ -34,7 +34,7 @@ const textFields = [
 ]
 const listFields = ['ownerReferences', 'finalizers', 'managedFields']
 
-function keepTexts(metadata: Record<string, unknown>, field: string): void {
+function normalizeStringMap(metadata: Record<string, unknown>, field: string): void {
   const value = metadata[field]
   if (value === undefined) return
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
@@ -51,7 +51,7 @@ function keepTexts(metadata: Record<string, unknown>, field: string): void {
 }
 
 /** Deterministic, so an object keeps its UID when the snapshot is reloaded. */
-function uidOf(identity: string): string {
+function generateUid(identity: string): string {
   const hex = hash('sha256', identity)
   return [
     hex.slice(0, 8),

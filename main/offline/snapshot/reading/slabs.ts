@@ -1,7 +1,7 @@
 const slabBytes = 4 * 1024 * 1024
 
 /** Stores strings as UTF-8 in large buffers outside the JS heap. */
-export class Slabs {
+export class SlabAllocator {
   #slab: Buffer = Buffer.alloc(0)
   #used = 0
   #bytes = 0
@@ -11,7 +11,7 @@ export class Slabs {
     return this.#bytes
   }
 
-  keep(text: string): Buffer {
+  store(text: string): Buffer {
     const length = Buffer.byteLength(text)
     this.#bytes += length
     if (length > slabBytes / 4) return Buffer.from(text)
@@ -19,9 +19,9 @@ export class Slabs {
       this.#slab = Buffer.allocUnsafeSlow(slabBytes)
       this.#used = 0
     }
-    const kept = this.#slab.subarray(this.#used, this.#used + length)
-    kept.write(text)
+    const slice = this.#slab.subarray(this.#used, this.#used + length)
+    slice.write(text)
     this.#used += length
-    return kept
+    return slice
   }
 }

@@ -4,31 +4,32 @@ import { JsonSplitter } from './splitJson.ts'
 import type { SplitSink } from './splitSink.ts'
 import { YamlSplitter } from './splitYaml.ts'
 
-type Found = readonly [what: string, text: string, line: number]
+type SplitEvent = readonly [what: string, text: string, line: number]
 
-function split(format: 'json' | 'yaml', text: string, chunk: number, limit = 1000): Found[] {
-  const found: Found[] = []
+function split(format: 'json' | 'yaml', text: string, chunkSize: number, limit = 1000): SplitEvent[] {
+  const events: SplitEvent[] = []
   const sink: SplitSink = {
-    value: (bytes, line) => found.push(['value', bytes.toString(), line]),
-    item: (bytes, line) => found.push(['item', bytes.toString(), line]),
-    head: (bytes, line) => found.push(['head', bytes.toString(), line]),
-    problem: (line, message) => found.push(['problem', message.split(/[;:.]/)[0] ?? '', line]),
-    log: () => found.push(['log', '', 0]),
+    onValue: (bytes, line) => events.push(['value', bytes.toString(), line]),
+    onItem: (bytes, line) => events.push(['item', bytes.toString(), line]),
+    onListEnd: (bytes, line) => events.push(['head', bytes.toString(), line]),
+    onProblem: (line, message) => events.push(['problem', message.split(/[;:.]/)[0] ?? '', line]),
+    onLog: () => events.push(['log', '', 0]),
   }
   const splitter = format === 'json' ? new JsonSplitter(sink, limit) : new YamlSplitter(sink, limit)
   const bytes = Buffer.from(text)
-  for (let at = 0; at < bytes.length; at += chunk) splitter.push(Buffer.from(bytes.subarray(at, at + chunk)))
+  for (let offset = 0; offset < bytes.length; offset += chunkSize)
+    splitter.push(Buffer.from(bytes.subarray(offset, offset + chunkSize)))
   splitter.end()
-  return found
+  return events
 }
 
-const cut = 'The JSON value that starts on this line is incomplete'
+const truncatedMessage = 'The JSON value that starts on this line is incomplete'
 
 const cases: readonly (readonly [
-  rule: string,
+  label: string,
   format: 'json' | 'yaml',
   text: string,
-  found: readonly Found[],
+  events: readonly SplitEvent[],
 ])[] = [
   [
     'concatenated values',
@@ -78,11 +79,11 @@ const cases: readonly (readonly [
     '{"items":[{"a":1},\n{"b":',
     [
       ['item', '{"a":1}', 1],
-      ['problem', cut, 2],
+      ['problem', truncatedMessage, 2],
       ['head', '{}', 1],
     ],
   ],
-  ['a truncated value', 'json', '\n{"a":"', [['problem', cut, 2]]],
+  ['a truncated value', 'json', '\n{"a":"', [['problem', truncatedMessage, 2]]],
   [
     'values with invalid text between them',
     'json',
@@ -164,12 +165,12 @@ const cases: readonly (readonly [
   ],
 ]
 
-it.each(cases)('splits %s (%s) at any chunk size', (rule, format, text, found) => {
-  for (const chunk of [1, 2, 3, 7, 1000]) {
-    const seen = split(format, text, chunk)
-    if (rule.startsWith('logs') && format === 'yaml') seen.sort()
-    expect(seen, `in pieces of ${chunk}`).toEqual(
-      rule.startsWith('logs') && format === 'yaml' ? [...found].sort() : found,
+it.each(cases)('splits %s (%s) at any chunk size', (label, format, text, events) => {
+  for (const chunkSize of [1, 2, 3, 7, 1000]) {
+    const actual = split(format, text, chunkSize)
+    if (label.startsWith('logs') && format === 'yaml') actual.sort()
+    expect(actual, `in pieces of ${chunkSize}`).toEqual(
+      label.startsWith('logs') && format === 'yaml' ? [...events].sort() : events,
     )
   }
 })
@@ -180,24 +181,30 @@ it.each([
   ['yaml', `a: ${'x'.repeat(200)}\n---\nb: 1\n`, 'b: 1\n'],
   ['yaml', `items:\n- a: ${'x'.repeat(200)}\n- b: 1\n`, '- b: 1\n'],
 ] as const)('skips an oversized %s document and continues', (format, text, next) => {
-  for (const chunk of [1, 50, 1000]) {
-    const found = split(format, text, chunk, 100)
-    expect(found[0]).toEqual([
+  for (const chunkSize of [1, 50, 1000]) {
+    const events = split(format, text, chunkSize, 100)
+    expect(events[0]).toEqual([
       'problem',
       expect.stringContaining('it is larger than the limit'),
       expect.any(Number),
     ])
-    expect(found[1]?.[1]).toBe(next)
+    expect(events[1]?.[1]).toBe(next)
   }
 })
 
 it('reports an endless line', () => {
-  const sink: SplitSink = { value: vi.fn(), item: vi.fn(), head: vi.fn(), problem: vi.fn(), log: vi.fn() }
+  const sink: SplitSink = {
+    onValue: vi.fn(),
+    onItem: vi.fn(),
+    onListEnd: vi.fn(),
+    onProblem: vi.fn(),
+    onLog: vi.fn(),
+  }
   const splitter = new YamlSplitter(sink, 1000)
   const piece = Buffer.alloc(1024 * 1024, 'x')
   const before = process.memoryUsage().arrayBuffers
   for (let index = 0; index < 500; index++) splitter.push(Buffer.from(piece))
   splitter.end()
-  expect(sink.problem).toHaveBeenCalledOnce()
+  expect(sink.onProblem).toHaveBeenCalledOnce()
   reportBudget('snapshot.endless-line', (process.memoryUsage().arrayBuffers - before) / 2 ** 20, 'MiB', 400)
 })

@@ -1,5 +1,5 @@
 import { type SplitSink, type Splitter, tooLargeMessage } from './splitSink.ts'
-import { StrayText } from './strayText.ts'
+import { StrayTextScanner } from './strayText.ts'
 
 const quote = 0x22
 const backslash = 0x5c
@@ -26,7 +26,7 @@ function nextSignificant(chunk: Buffer, from: number): number {
 }
 
 const emptyHead = Buffer.from('{}')
-const nowhere = -1
+const notCapturing = -1
 
 /**
  * Splits concatenated JSON values, and the elements of their `items` or of a top-level array, into separate
@@ -36,14 +36,14 @@ const nowhere = -1
 export class JsonSplitter implements Splitter {
   readonly #sink: SplitSink
   readonly #limit: number
-  readonly #stray: StrayText
+  readonly #stray: StrayTextScanner
   #line = 1
   #depth = 0
   #inString = false
   #isEscaped = false
   #inComment = false
   /** Start of the capture in the current chunk. */
-  #captureFrom = nowhere
+  #captureFrom = notCapturing
   /** Bytes captured from earlier chunks. */
   #captured: Buffer[] = []
   #capturedBytes = 0
@@ -63,7 +63,7 @@ export class JsonSplitter implements Splitter {
   constructor(sink: SplitSink, limit: number) {
     this.#sink = sink
     this.#limit = limit
-    this.#stray = new StrayText(sink)
+    this.#stray = new StrayTextScanner(sink)
   }
 
   get isInLog(): boolean {
@@ -71,7 +71,7 @@ export class JsonSplitter implements Splitter {
   }
 
   push(chunk: Buffer): void {
-    if (this.#captureFrom !== nowhere) this.#captureFrom = 0
+    if (this.#captureFrom !== notCapturing) this.#captureFrom = 0
     for (let index = 0; index < chunk.length; index++) {
       if (this.#depth > 1 && !this.#isEscaped) index = nextSignificant(chunk, index)
       const byte = chunk[index] ?? 0
@@ -79,12 +79,12 @@ export class JsonSplitter implements Splitter {
         this.#line++
         this.#inComment = false
       }
-      if (this.#inString) this.#inText(byte)
+      if (this.#inString) this.#scanString(byte)
       else if (this.#inComment) continue
-      else if (this.#depth > 0) this.#structural(chunk, index, byte)
-      else if (this.#stray.isStart(byte, this.#line)) this.#begin(byte, index)
+      else if (this.#depth > 0) this.#scanStructure(chunk, index, byte)
+      else if (this.#stray.isStart(byte, this.#line)) this.#beginValue(byte, index)
     }
-    if (this.#captureFrom !== nowhere) this.#keep(chunk.subarray(this.#captureFrom))
+    if (this.#captureFrom !== notCapturing) this.#appendCapture(chunk.subarray(this.#captureFrom))
   }
 
   end(): void {
@@ -92,22 +92,22 @@ export class JsonSplitter implements Splitter {
     if (this.#depth === 0) return
     const isInItem = this.#itemDepth > 0 && this.#depth > this.#itemDepth
     const line = isInItem ? this.#captureLine : this.#headLine
-    this.#sink.problem(
+    this.#sink.onProblem(
       line,
       'The JSON value that starts on this line is incomplete. The file is truncated, or a bracket is missing.',
     )
     // The earlier items are still valid.
-    if (this.#itemDepth > 0 || this.#hadItems) this.#sink.head(emptyHead, this.#headLine)
+    if (this.#itemDepth > 0 || this.#hadItems) this.#sink.onListEnd(emptyHead, this.#headLine)
   }
 
-  #inText(byte: number): void {
+  #scanString(byte: number): void {
     if (this.#isEscaped) this.#isEscaped = false
     else if (byte === backslash) this.#isEscaped = true
     else if (byte === quote) this.#inString = false
     else if (this.#depth === 1 && this.#key.length < 8) this.#key += String.fromCharCode(byte)
   }
 
-  #begin(byte: number, index: number): void {
+  #beginValue(byte: number, index: number): void {
     this.#depth = 1
     this.#headLine = this.#line
     this.#hadItems = false
@@ -117,7 +117,7 @@ export class JsonSplitter implements Splitter {
   }
 
   /** Handles a byte that is inside a value but not inside a string. */
-  #structural(chunk: Buffer, index: number, byte: number): void {
+  #scanStructure(chunk: Buffer, index: number, byte: number): void {
     switch (byte) {
       case quote:
         this.#inString = true
@@ -164,13 +164,13 @@ export class JsonSplitter implements Splitter {
       const line = this.#headLine
       this.#emit(
         this.#hadItems
-          ? text => this.#sink.head(text, line, this.#gap)
-          : text => this.#sink.value(text, line),
+          ? text => this.#sink.onListEnd(text, line, this.#gap)
+          : text => this.#sink.onValue(text, line),
       )
     } else if (this.#depth === this.#itemDepth) {
       this.#endCapture(chunk, index)
       const line = this.#captureLine
-      this.#emit(text => this.#sink.item(text, line))
+      this.#emit(text => this.#sink.onItem(text, line))
     } else if (this.#depth < this.#itemDepth) this.#endItems(index)
   }
 
@@ -179,7 +179,7 @@ export class JsonSplitter implements Splitter {
     this.#hadItems = true
     this.#isKeyItems = false
     if (this.#depth === 0) {
-      this.#sink.head(emptyHead, this.#headLine)
+      this.#sink.onListEnd(emptyHead, this.#headLine)
       return
     }
     this.#gap.lines = this.#line - this.#gap.afterLine
@@ -198,26 +198,26 @@ export class JsonSplitter implements Splitter {
   }
 
   #endCapture(chunk: Buffer, index: number): void {
-    this.#keep(chunk.subarray(this.#captureFrom, index + 1))
-    this.#captureFrom = nowhere
+    this.#appendCapture(chunk.subarray(this.#captureFrom, index + 1))
+    this.#captureFrom = notCapturing
   }
 
-  #keep(piece: Buffer): void {
+  #appendCapture(piece: Buffer): void {
     this.#capturedBytes += piece.length
     if (this.#capturedBytes <= this.#limit) this.#captured.push(piece)
     else if (!this.#isTooLarge) {
       this.#isTooLarge = true
       this.#captured = []
-      this.#sink.problem(
+      this.#sink.onProblem(
         this.#itemDepth > 0 ? this.#captureLine : this.#headLine,
         tooLargeMessage(this.#limit),
       )
     }
   }
 
-  #emit(take: (text: Buffer) => void): void {
+  #emit(callback: (text: Buffer) => void): void {
     const [first, second] = this.#captured
-    if (first !== undefined) take(second === undefined ? first : Buffer.concat(this.#captured))
+    if (first !== undefined) callback(second === undefined ? first : Buffer.concat(this.#captured))
     this.#captured = []
   }
 }

@@ -3,14 +3,14 @@ import type { LineGap } from '#shared/manifest/lines.ts'
 /** Receives a splitter's output in order. Line numbers are 1-based. */
 export interface SplitSink {
   /** A whole document or JSON value. */
-  value(text: Buffer, line: number): void
+  onValue(text: Buffer, line: number): void
   /** An element of `items`. `onListEnd` follows the last one. */
-  item(text: Buffer, line: number): void
+  onItem(text: Buffer, line: number): void
   /** The enclosing list, with its items removed. */
-  head(text: Buffer, line: number, gap?: LineGap): void
-  problem(line: number, message: string): void
+  onListEnd(text: Buffer, line: number, gap?: LineGap): void
+  onProblem(line: number, message: string): void
   /** A log section was skipped. */
-  log(): void
+  onLog(): void
 }
 
 /** Incrementally splits a stream into objects, without buffering the whole input. */

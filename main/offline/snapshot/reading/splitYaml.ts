@@ -22,11 +22,11 @@ export class YamlSplitter implements Splitter {
   readonly #document = new YamlPart()
   readonly #item = new YamlPart()
   /** Start of a line that continues in the next chunk. */
-  #rest: Buffer[] = []
-  #restBytes = 0
+  #partialLine: Buffer[] = []
+  #partialLineBytes = 0
   #line = 0
   #itemColumn = -1
-  #place: 'document' | 'items' | 'log' = 'document'
+  #state: 'document' | 'items' | 'log' = 'document'
   /** The document's first top-level key with its colon. Null before the first content. */
   #firstKey: string | null = null
   /** The document has `items` or `metadata`, so a repeated first key starts the next document. */
@@ -47,55 +47,55 @@ export class YamlSplitter implements Splitter {
   }
 
   get isInLog(): boolean {
-    return this.#place === 'log'
+    return this.#state === 'log'
   }
 
   push(chunk: Buffer): void {
     let from = 0
-    for (let at = lineEnd(chunk, 0); at >= 0; at = lineEnd(chunk, from)) {
-      if (this.#rest.length === 0) this.#take(chunk, from, at + 1)
-      else this.#takeRest(chunk.subarray(from, at + 1))
-      from = at + 1
+    for (let index = lineEnd(chunk, 0); index >= 0; index = lineEnd(chunk, from)) {
+      if (this.#partialLine.length === 0) this.#processLine(chunk, from, index + 1)
+      else this.#completePartialLine(chunk.subarray(from, index + 1))
+      from = index + 1
     }
     // Stop buffering a line once it exceeds the limit.
-    if (from === chunk.length || this.#restBytes > this.#limit) return
-    this.#rest.push(chunk.subarray(from))
-    this.#restBytes += chunk.length - from
+    if (from === chunk.length || this.#partialLineBytes > this.#limit) return
+    this.#partialLine.push(chunk.subarray(from))
+    this.#partialLineBytes += chunk.length - from
   }
 
   end(): void {
-    if (this.#rest.length > 0) this.#takeRest(Buffer.alloc(0))
+    if (this.#partialLine.length > 0) this.#completePartialLine(Buffer.alloc(0))
     this.#endDocument()
   }
 
-  #takeRest(piece: Buffer): void {
-    const line = Buffer.concat([...this.#rest, piece])
-    this.#rest = []
-    this.#restBytes = 0
-    this.#take(line, 0, line.length)
+  #completePartialLine(piece: Buffer): void {
+    const line = Buffer.concat([...this.#partialLine, piece])
+    this.#partialLine = []
+    this.#partialLineBytes = 0
+    this.#processLine(line, 0, line.length)
   }
 
-  #take(chunk: Buffer, from: number, to: number): void {
+  #processLine(chunk: Buffer, from: number, to: number): void {
     this.#line++
-    if (this.#place === 'log') {
-      if (startsWith(chunk, from, logEnd)) this.#place = 'document'
+    if (this.#state === 'log') {
+      if (startsWith(chunk, from, logEnd)) this.#state = 'document'
       return
     }
     const column = columnOf(chunk, from)
-    if (column === 0 && this.#takeMarker(chunk, from, to)) return
+    if (column === 0 && this.#consumeMarker(chunk, from, to)) return
     if (this.#isAfterEndMarker && column >= 0 && !startsWith(chunk, from, '%')) {
       this.#isAfterEndMarker = false
-      this.#sink.problem(this.#line, syntaxMessages.afterEnd)
+      this.#sink.onProblem(this.#line, syntaxMessages.afterEnd)
     }
-    if (this.#place === 'items' && this.#takeInItems(chunk, from, to, column)) {
+    if (this.#state === 'items' && this.#consumeItemLine(chunk, from, to, column)) {
       this.#gap.lines++
       return
     }
-    if (column === 0) this.#noteKey(chunk, from, to)
+    if (column === 0) this.#handleTopLevelKey(chunk, from, to)
     this.#add('document', chunk, from, to)
   }
 
-  #noteKey(chunk: Buffer, from: number, to: number): void {
+  #handleTopLevelKey(chunk: Buffer, from: number, to: number): void {
     // `kubectl get -o yaml >> file` appends an object or a List without a separator.
     if (
       this.#isComplete &&
@@ -111,13 +111,13 @@ export class YamlSplitter implements Splitter {
     const text = chunk.toString('latin1', from, Math.min(to, from + 200))
     this.#firstKey ??= /^(?:apiVersion|kind|items):/.exec(text)?.[0] ?? ''
     if (this.#hadItems || to - from >= 200 || !/^("items"|items):\s*(#.*)?$/.test(text.trimEnd())) return
-    this.#place = 'items'
+    this.#state = 'items'
     this.#itemColumn = -1
     this.#gap = { afterLine: this.#line, lines: 0 }
   }
 
   /** Returns true for a line between two documents, or before a log. */
-  #takeMarker(chunk: Buffer, from: number, to: number): boolean {
+  #consumeMarker(chunk: Buffer, from: number, to: number): boolean {
     const first = chunk[from]
     const isTriple = chunk[from + 1] === first && chunk[from + 2] === first
     if (!isTriple) return false
@@ -137,13 +137,13 @@ export class YamlSplitter implements Splitter {
     }
     if (!startsWith(chunk, from, logStart)) return false
     this.#endDocument()
-    this.#place = 'log'
-    this.#sink.log()
+    this.#state = 'log'
+    this.#sink.onLog()
     return true
   }
 
   /** Returns false if the line is past the end of `items`. */
-  #takeInItems(chunk: Buffer, from: number, to: number, column: number): boolean {
+  #consumeItemLine(chunk: Buffer, from: number, to: number, column: number): boolean {
     if (column >= 0) {
       const isDash = chunk[from + column] === dash && isEndOrSpace(chunk[from + column + 1])
       if (this.#itemColumn < 0 && isDash) this.#itemColumn = column
@@ -152,7 +152,7 @@ export class YamlSplitter implements Splitter {
         this.#isInItem = true
       } else if (!this.#isInItem || column <= this.#itemColumn) {
         this.#endItem()
-        this.#place = 'document'
+        this.#state = 'document'
         return false
       }
     }
@@ -167,12 +167,12 @@ export class YamlSplitter implements Splitter {
     if (part.bytes <= this.#limit) return
     this.#tooLarge[name] = true
     part.clear()
-    this.#sink.problem(part.line, tooLargeMessage(this.#limit))
+    this.#sink.onProblem(part.line, tooLargeMessage(this.#limit))
   }
 
   #endItem(): void {
     if (!this.#isInItem) return
-    if (!this.#tooLarge.item) this.#sink.item(this.#item.take(), this.#item.line)
+    if (!this.#tooLarge.item) this.#sink.onItem(this.#item.take(), this.#item.line)
     this.#hadItems = true
     this.#isInItem = false
     this.#tooLarge.item = false
@@ -181,30 +181,30 @@ export class YamlSplitter implements Splitter {
   #endDocument(): void {
     this.#endItem()
     const document = this.#document
-    if (document.bytes > 0 && this.#hadItems) this.#sink.head(document.take(), document.line, this.#gap)
-    else if (document.bytes > 0) this.#sink.value(document.take(), document.line)
+    if (document.bytes > 0 && this.#hadItems) this.#sink.onListEnd(document.take(), document.line, this.#gap)
+    else if (document.bytes > 0) this.#sink.onValue(document.take(), document.line)
     this.#tooLarge.document = false
     this.#firstKey = null
     this.#isComplete = false
     this.#hadItems = false
     this.#isAfterEndMarker = false
-    this.#place = 'document'
+    this.#state = 'document'
   }
 }
 
 /** Position of the next line feed, or -1. For a short line, a loop is much faster than `indexOf`. */
 function lineEnd(chunk: Buffer, from: number): number {
-  const near = Math.min(from + 16, chunk.length)
-  for (let at = from; at < near; at++) if (chunk[at] === newline) return at
-  return chunk.indexOf(newline, near)
+  const scanEnd = Math.min(from + 16, chunk.length)
+  for (let index = from; index < scanEnd; index++) if (chunk[index] === newline) return index
+  return chunk.indexOf(newline, scanEnd)
 }
 
 /** Column of the first character; -1 for a line that is empty or a comment. */
 function columnOf(chunk: Buffer, from: number): number {
-  let at = from
-  while (chunk[at] === space) at++
-  const first = chunk[at]
-  return first === undefined || first === newline || first === 0x0d || first === hash ? -1 : at - from
+  let index = from
+  while (chunk[index] === space) index++
+  const first = chunk[index]
+  return first === undefined || first === newline || first === 0x0d || first === hash ? -1 : index - from
 }
 
 function isEndOrSpace(byte: number | undefined): boolean {
@@ -212,6 +212,7 @@ function isEndOrSpace(byte: number | undefined): boolean {
 }
 
 function startsWith(chunk: Buffer, from: number, text: string): boolean {
-  for (let at = 0; at < text.length; at++) if (chunk[from + at] !== text.charCodeAt(at)) return false
+  for (let index = 0; index < text.length; index++)
+    if (chunk[from + index] !== text.charCodeAt(index)) return false
   return true
 }

@@ -12,13 +12,13 @@ export const logEnd = '==== END logs'
  * Scans the text between JSON values. Skips separators and the logs in `kubectl cluster-info dump` output,
  * and reports any other text once per gap.
  */
-export class StrayText {
+export class StrayTextScanner {
   readonly #sink: SplitSink
   /** The start of the current line. */
   #text = ''
   #line = 0
   #inLog = false
-  #isTold = false
+  #hasReported = false
 
   constructor(sink: SplitSink) {
     this.#sink = sink
@@ -36,7 +36,7 @@ export class StrayText {
     }
     if (this.#text === '' && !this.#inLog) {
       if (byte === openBrace || byte === openBracket) {
-        this.#isTold = false
+        this.#hasReported = false
         return true
       }
       if (isBlank(byte)) return false
@@ -58,10 +58,10 @@ export class StrayText {
     if (/^(---|\.\.\.|#)/.test(text) || text.startsWith(logEnd)) return
     if (text.startsWith(logStart)) {
       this.#inLog = true
-      this.#sink.log()
-    } else if (!this.#isTold) {
-      this.#isTold = true
-      this.#sink.problem(this.#line, 'Invalid JSON: expected { or [.')
+      this.#sink.onLog()
+    } else if (!this.#hasReported) {
+      this.#hasReported = true
+      this.#sink.onProblem(this.#line, 'Invalid JSON: expected { or [.')
     }
   }
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { newestTime } from './times.ts'
+import { findLatestTimestamp } from './times.ts'
 
 const now = Date.parse('2026-01-02T00:00:00Z')
 const early = '2026-01-01T01:00:00Z'
@@ -19,10 +19,10 @@ it.each([
     early,
   ],
   ['a certificate expiry, which is ignored', { status: { notAfter: late } }, early, early],
-])('finds the latest timestamp given %s', (_of, object, written, expected) => {
-  expect(newestTime(object, written, now)).toBe(Date.parse(expected))
+])('finds the latest timestamp given %s', (_label, object, lastWriteTime, expected) => {
+  expect(findLatestTimestamp(object, lastWriteTime, now)).toBe(Date.parse(expected))
 })
 
 it('returns 0 if there is no valid timestamp', () => {
-  expect(newestTime({ status: 'odd', spec: 3, lastTimestamp: 'soon' }, 'zzz', now)).toBe(0)
+  expect(findLatestTimestamp({ status: 'odd', spec: 3, lastTimestamp: 'soon' }, 'zzz', now)).toBe(0)
 })

@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react'
-import { savingInFolder } from '#renderer/components/panels/saving.ts'
+import { createSaveProps } from '#renderer/components/panels/saving.ts'
 import { Button, Icon, Menu, SaveInFolder } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import type { Scene } from '../layout/useLayout.ts'
+import type { PositionedGraph } from '../layout/useLayout.ts'
 import { drawPng } from './png.ts'
 import { drawSvg } from './svg.tsx'
 
@@ -13,18 +13,21 @@ const maxImageBytes = 9_000_000
 interface ExportMenuProps {
   readonly name: string
   readonly isDisabled: boolean
-  readonly getScene: () => Scene | null
+  readonly getGraph: () => PositionedGraph | null
 }
 
 /** Saves the whole graph, including the parts that are scrolled out of view, as an image. */
-export function ExportMenu({ name, isDisabled, getScene }: ExportMenuProps): ReactNode {
-  const [saving, setSaving] = useState<{ readonly format: 'svg' | 'png'; readonly scene: Scene } | null>(null)
+export function ExportMenu({ name, isDisabled, getGraph }: ExportMenuProps): ReactNode {
+  const [saving, setSaving] = useState<{
+    readonly format: 'svg' | 'png'
+    readonly graph: PositionedGraph
+  } | null>(null)
   const start = (format: 'svg' | 'png') => {
-    const scene = getScene()
-    if (scene !== null) setSaving({ format, scene })
+    const graph = getGraph()
+    if (graph !== null) setSaving({ format, graph })
   }
-  const save = async ({ format, scene }: NonNullable<typeof saving>, folder: string) => {
-    const svg = drawSvg(scene)
+  const save = async ({ format, graph }: NonNullable<typeof saving>, folder: string) => {
+    const svg = drawSvg(graph)
     const image =
       format === 'png' ? await drawPng(svg) : new Blob([new XMLSerializer().serializeToString(svg)])
     if (image.size > maxImageBytes)
@@ -47,7 +50,7 @@ export function ExportMenu({ name, isDisabled, getScene }: ExportMenuProps): Rea
       {saving !== null && (
         <SaveInFolder
           title={`Export as ${saving.format.toUpperCase()}`}
-          {...savingInFolder(folder => save(saving, folder))}
+          {...createSaveProps(folder => save(saving, folder))}
           onClose={() => setSaving(null)}
         />
       )}

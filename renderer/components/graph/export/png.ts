@@ -44,7 +44,7 @@ function paint(
     context.font = `${text('font-weight')} ${text('font-size')}px ${fontFamily}`
     context.fillText(element.textContent ?? '', number('x'), number('y'))
   } else if (element instanceof SVGGeometryElement) {
-    const path = pathOf(element)
+    const path = toPath(element)
     if (fill !== 'none') context.fill(path)
     if (stroke !== 'none') context.stroke(path)
   }
@@ -57,7 +57,7 @@ function offsetOf(group: SVGGElement): [x: number, y: number] {
   return [e, f]
 }
 
-function pathOf(element: Element): Path2D {
+function toPath(element: Element): Path2D {
   const number = (name: string) => Number(element.getAttribute(name))
   const path = new Path2D(element.getAttribute('d') ?? '')
   const { localName } = element

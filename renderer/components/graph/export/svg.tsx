@@ -6,14 +6,14 @@ import type { Meaning } from '#renderer/components/ui/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { drawnEdges, edgeLabels } from '../flowNodes.tsx'
 import { type GroupLayout, nodeBox, type Size } from '../layout/geometry.ts'
-import type { Scene } from '../layout/useLayout.ts'
+import type { PositionedGraph } from '../layout/useLayout.ts'
 import type { GraphGroup, GraphHeader, GraphNode, GraphStatus, Point } from '../model.ts'
 
 export const fontFamily = '"Inter Variable", Inter, system-ui, sans-serif'
 
 const marks: Readonly<Record<Meaning, string>> = { good: '●', warning: '▲', bad: '■', unknown: '◆' }
 
-export function drawSvg({ groups, layout }: Scene): SVGSVGElement {
+export function drawSvg({ groups, layout }: PositionedGraph): SVGSVGElement {
   const { width, height } = layout
   const container = document.createElement('div')
   const root = createRoot(container)
@@ -23,8 +23,8 @@ export function drawSvg({ groups, layout }: Scene): SVGSVGElement {
         <title>Graph</title>
         <rect width={width} height={height} fill="var(--ground)" />
         {groups.map(group => {
-          const place = layout.groups.get(group.id)
-          return place && <Group key={group.id} group={group} place={place} />
+          const groupLayout = layout.groups.get(group.id)
+          return groupLayout && <Group key={group.id} group={group} groupLayout={groupLayout} />
         })}
       </svg>,
     ),
@@ -53,19 +53,25 @@ function resolveColors(svg: SVGSVGElement): void {
 
 const translate = ({ x, y }: Point): string => `translate(${x} ${y})`
 
-function Group({ group, place }: { readonly group: GraphGroup; readonly place: GroupLayout }): ReactNode {
-  const { width, height } = place.box
-  const edges = drawnEdges(group, place, null)
+function Group({
+  group,
+  groupLayout,
+}: {
+  readonly group: GraphGroup
+  readonly groupLayout: GroupLayout
+}): ReactNode {
+  const { width, height } = groupLayout.box
+  const edges = drawnEdges(group, groupLayout, null)
   const fill = group.isExpanded ? 'none' : 'var(--surface)'
   return (
     <>
       {group.header !== null && (
-        <g transform={translate(place.box)}>
+        <g transform={translate(groupLayout.box)}>
           <rect width={width} height={height} rx={8} fill={fill} stroke="var(--line-strong)" />
           <Header header={group.header} width={width - 28} isExpanded={group.isExpanded} />
         </g>
       )}
-      <g transform={translate(nodeBox(place, { x: 0, y: 0 }))}>
+      <g transform={translate(nodeBox(groupLayout, { x: 0, y: 0 }))}>
         {edges.map(({ from, to, label, route, isDashed, isFailing }) => {
           const color = isFailing ? 'var(--bad)' : 'var(--text-3)'
           return (
@@ -85,10 +91,12 @@ function Group({ group, place }: { readonly group: GraphGroup; readonly place: G
           return <Line key={`${x} ${y}`} x={left} y={y} width={width} spans={[small(text, 10)]} />
         })}
         {group.nodes.map(node => {
-          const point = place.content?.nodes.get(node.id)
+          const point = groupLayout.content?.nodes.get(node.id)
           return (
             point &&
-            place.content && <Node key={node.id} node={node} at={point} nodeSize={place.content.nodeSize} />
+            groupLayout.content && (
+              <Node key={node.id} node={node} position={point} nodeSize={groupLayout.content.nodeSize} />
+            )
           )
         })}
       </g>
@@ -114,18 +122,21 @@ function Header(props: {
 
 function Node({
   node,
-  at,
+  position,
   nodeSize,
 }: {
   readonly node: GraphNode
-  readonly at: Point
+  readonly position: Point
   readonly nodeSize: Size
 }): ReactNode {
   const { meaning } = node.status
   const width = nodeSize.width - 20
-  const below = node.below === undefined ? [] : [statusSpan({ ...node.below, text: node.below.label }, 11)]
+  const secondarySpans =
+    node.secondaryStatus === undefined
+      ? []
+      : [statusSpan({ ...node.secondaryStatus, text: node.secondaryStatus.label }, 11)]
   return (
-    <g transform={translate(at)}>
+    <g transform={translate(position)}>
       <rect
         {...nodeSize}
         rx={8}
@@ -136,7 +147,7 @@ function Node({
       <node.icon x={10} y={8} size={12} color="var(--text-2)" />
       <Line x={28} y={18} width={width - 18} spans={[small(node.caption, 11)]} />
       <Line x={10} y={36} width={width} spans={[bold(node.title)]} />
-      <Line x={10} y={52} width={width} spans={[statusSpan(node.status, 11), ...below]} />
+      <Line x={10} y={52} width={width} spans={[statusSpan(node.status, 11), ...secondarySpans]} />
       {node.summary && <Line x={10} y={69} width={width} spans={[small(node.summary, 11)]} />}
     </g>
   )
@@ -168,12 +179,12 @@ function Line({ x, y, width, spans }: Point & { readonly width: number; readonly
   return spans.map(({ text, ...style }) => {
     const left = used
     const font = `${style.fontWeight} ${style.fontSize}px ${fontFamily}`
-    const shown = fitText(text, font, width - left)
-    if (shown === '') return null
-    used += measure(shown, font) + 8
+    const fitted = fitText(text, font, width - left)
+    if (fitted === '') return null
+    used += measure(fitted, font) + 8
     return (
       <text key={left} x={Math.round(x + left)} y={y} {...style}>
-        {shown}
+        {fitted}
       </text>
     )
   })
@@ -190,11 +201,11 @@ function fitText(text: string, font: string, width: number): string {
   return characters.length === 0 ? '' : `${characters.join('')}…`
 }
 
-let ruler: OffscreenCanvasRenderingContext2D | null = null
+let measureContext: OffscreenCanvasRenderingContext2D | null = null
 
 function measure(text: string, font: string): number {
-  ruler ??= new OffscreenCanvas(1, 1).getContext('2d')
-  if (ruler === null) return text.length * 7
-  ruler.font = font
-  return ruler.measureText(text).width
+  measureContext ??= new OffscreenCanvas(1, 1).getContext('2d')
+  if (measureContext === null) return text.length * 7
+  measureContext.font = font
+  return measureContext.measureText(text).width
 }

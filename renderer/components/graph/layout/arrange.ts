@@ -28,7 +28,7 @@ export function arrangeComponents(
     }
     components.push(
       members.size === 1
-        ? measured(new Map([[first, { x: 0, y: 0 }]]), new Map(), nodeSize)
+        ? createArrangement(new Map([[first, { x: 0, y: 0 }]]), new Map(), nodeSize)
         : runDagre(
             {
               nodes: nodes.filter(id => members.has(id)),
@@ -67,11 +67,11 @@ function runDagre({ nodes, edges }: Shape, nodeSize: Size): Arrangement {
   }
   const lanes = new Map<string, readonly Point[]>()
   for (const [from, to] of edges) {
-    const passed = wrapped.get(to)?.flatMap(id => positions.get(id) ?? [])
-    if (passed !== undefined) {
+    const crossedNodes = wrapped.get(to)?.flatMap(id => positions.get(id) ?? [])
+    if (crossedNodes !== undefined) {
       lanes.set(
         edgeKey(from, to),
-        passed.map(({ x, y }) => ({ x, y: y + nodeSize.height + gap.y / 2 })),
+        crossedNodes.map(({ x, y }) => ({ x, y: y + nodeSize.height + gap.y / 2 })),
       )
       continue
     }
@@ -84,14 +84,14 @@ function runDagre({ nodes, edges }: Shape, nodeSize: Size): Arrangement {
         crossings.map(({ x, y }) => ({ x: columnOf(x), y: Math.round(y) })),
       )
   }
-  return measured(positions, lanes, nodeSize)
+  return createArrangement(positions, lanes, nodeSize)
 }
 
 /** Packs components in order, each into the highest free run of columns. */
 export function pack(components: readonly Arrangement[], width: number, nodeSize: Size): Arrangement {
   const pitch = pitchOf(nodeSize)
   const spanOf = (extent: number) => Math.max(1, Math.floor((extent - nodeSize.width) / pitch.x) + 1)
-  const columns = Math.max(spanOf(width), ...components.map(each => spanOf(each.width)))
+  const columns = Math.max(spanOf(width), ...components.map(component => spanOf(component.width)))
   const bottoms = new Array<number>(columns).fill(0)
   const nodes = new Map<string, Point>()
   const lanes = new Map<string, readonly Point[]>()
@@ -99,15 +99,15 @@ export function pack(components: readonly Arrangement[], width: number, nodeSize
     const span = spanOf(component.width)
     const tops = bottoms
       .slice(0, columns - span + 1)
-      .map((_, at) => Math.max(...bottoms.slice(at, at + span)))
+      .map((_, start) => Math.max(...bottoms.slice(start, start + span)))
     const top = Math.min(...tops)
     const column = tops.indexOf(top)
     bottoms.fill(top + component.height + gap.y, column, column + span)
-    const moved = ({ x, y }: Point) => ({ x: x + column * pitch.x, y: y + top })
-    for (const [id, point] of component.nodes) nodes.set(id, moved(point))
-    for (const [key, points] of component.lanes) lanes.set(key, points.map(moved))
+    const translate = ({ x, y }: Point) => ({ x: x + column * pitch.x, y: y + top })
+    for (const [id, point] of component.nodes) nodes.set(id, translate(point))
+    for (const [key, points] of component.lanes) lanes.set(key, points.map(translate))
   }
-  return measured(nodes, lanes, nodeSize)
+  return createArrangement(nodes, lanes, nodeSize)
 }
 
 /**
@@ -120,7 +120,7 @@ export function extend(previous: Arrangement, { nodes, edges }: Shape, width: nu
   const placed = new Map([...previous.nodes].filter(([id]) => ids.has(id)))
   const pending = new Set(nodes.filter(id => !placed.has(id)))
   const targets = new Set(edges.filter(([from, to]) => from !== to).map(([, to]) => to))
-  const place = (id: string, near: Point) => {
+  const addNode = (id: string, near: Point) => {
     placed.set(id, freeSpot([...placed.values()], near, pitch))
     pending.delete(id)
   }
@@ -129,16 +129,16 @@ export function extend(previous: Arrangement, { nodes, edges }: Shape, width: nu
     const backward = edges.find(([from, to]) => pending.has(from) && placed.has(to))
     const parent = forward && placed.get(forward[0])
     const child = backward && placed.get(backward[1])
-    if (forward && parent) place(forward[1], { x: parent.x + pitch.x, y: parent.y })
-    else if (backward && child) place(backward[0], { x: Math.max(0, child.x - pitch.x), y: child.y })
+    if (forward && parent) addNode(forward[1], { x: parent.x + pitch.x, y: parent.y })
+    else if (backward && child) addNode(backward[0], { x: Math.max(0, child.x - pitch.x), y: child.y })
     else {
       const root = [...pending].find(id => !targets.has(id)) ?? [...pending][0] ?? ''
       const isConnected = edges.some(([from]) => from === root)
-      place(root, isConnected ? newRow(placed, pitch) : findGap(placed, { ...previous, width }))
+      addNode(root, isConnected ? newRow(placed, pitch) : findGap(placed, { ...previous, width }))
     }
   }
   const keys = new Set(edges.map(([from, to]) => edgeKey(from, to)))
-  const next = measured(
+  const next = createArrangement(
     placed,
     new Map([...previous.lanes].filter(([key]) => keys.has(key))),
     previous.nodeSize,
@@ -158,22 +158,27 @@ function newRow(placed: ReadonlyMap<string, Point>, pitch: Point): Point {
 /** The rightmost free spot within the bounds, which is the least likely to be on an edge. Else a new row. */
 function findGap(placed: ReadonlyMap<string, Point>, { width, height, nodeSize }: Arrangement): Point {
   const pitch = pitchOf(nodeSize)
-  const taken = [...placed.values()]
+  const occupied = [...placed.values()]
   const spots: Point[] = []
-  for (let x = 0; x + nodeSize.width <= width; x += pitch.x) spots.push(freeSpot(taken, { x, y: 0 }, pitch))
+  for (let x = 0; x + nodeSize.width <= width; x += pitch.x)
+    spots.push(freeSpot(occupied, { x, y: 0 }, pitch))
   return spots.findLast(({ y }) => y + nodeSize.height <= height) ?? newRow(placed, pitch)
 }
 
 /** The free spot in the column of `near` that is closest to it. */
-function freeSpot(taken: readonly Point[], near: Point, pitch: Point): Point {
-  const column = taken.filter(({ x }) => x === near.x).map(({ y }) => y)
+function freeSpot(occupied: readonly Point[], near: Point, pitch: Point): Point {
+  const column = occupied.filter(({ x }) => x === near.x).map(({ y }) => y)
   const [y = near.y] = [near.y, ...column.flatMap(other => [other + pitch.y, other - pitch.y])]
     .filter(top => top >= 0 && column.every(other => Math.abs(other - top) >= pitch.y))
     .sort((a, b) => Math.abs(a - near.y) - Math.abs(b - near.y))
   return { x: near.x, y }
 }
 
-function measured(nodes: Arrangement['nodes'], lanes: Arrangement['lanes'], nodeSize: Size): Arrangement {
+function createArrangement(
+  nodes: Arrangement['nodes'],
+  lanes: Arrangement['lanes'],
+  nodeSize: Size,
+): Arrangement {
   let width = 0
   let height = 0
   for (const { x, y } of nodes.values()) {

@@ -54,9 +54,9 @@ export function nodeSizeOf({ hasHeader }: GroupShape, viewportWidth: number): Si
   const compact = { width: 184, height: 62 }
   // Four columns fit the smallest window.
   if (!hasHeader) return viewportWidth < 820 ? { ...compact, width: 158 } : compact
-  const room = viewportWidth - 4 * padding + gap.x
-  const columns = Math.max(2, Math.floor(room / (compact.width + gap.x)))
-  return { width: Math.max(compact.width, Math.floor(room / columns) - gap.x), height: 80 }
+  const availableWidth = viewportWidth - 4 * padding + gap.x
+  const columns = Math.max(2, Math.floor(availableWidth / (compact.width + gap.x)))
+  return { width: Math.max(compact.width, Math.floor(availableWidth / columns) - gap.x), height: 80 }
 }
 
 export const edgeKey = (from: string, to: string): string => `${from}\n${to}`

@@ -18,7 +18,7 @@ function frame(id: string, text: string, layoutKey = ''): GroupShape {
   }
 }
 const card = (id: string): GroupShape => ({ ...frame(id, ''), isExpanded: false, nodes: [] })
-const lay = (groups: readonly GroupShape[], previous: Layout | null = null, width = 1200) =>
+const runLayout = (groups: readonly GroupShape[], previous: Layout | null = null, width = 1200) =>
   layoutGraph({ groups, width, previous })
 const boxOf = (layout: Layout, id: string) => selectableBoxes(layout).get(id) as Box
 
@@ -36,7 +36,7 @@ function overlaps(layout: Layout): readonly string[] {
 
 describe('a new layout', () => {
   it('places edges from left to right', () => {
-    const layout = lay([frame('g', 'b>c a>b b>d')])
+    const layout = runLayout([frame('g', 'b>c a>b b>d')])
     const [a, b, c, d] = ['a', 'b', 'c', 'd'].map(id => boxOf(layout, id).x) as [
       number,
       number,
@@ -48,18 +48,18 @@ describe('a new layout', () => {
   })
 
   it('packs unconnected nodes into rows', () => {
-    const layout = lay([frame('g', Array.from({ length: 20 }, (_, index) => `n${index}`).join(' '))])
+    const layout = runLayout([frame('g', Array.from({ length: 20 }, (_, index) => `n${index}`).join(' '))])
     expect(new Set([...selectableBoxes(layout).values()].slice(1).map(({ y }) => y)).size).toBe(4)
     expect(layout.width).toBeLessThanOrEqual(1200)
   })
 
   it('places a component with an important node before larger ones', () => {
-    const layout = lay([{ ...frame('g', 'a>b b>c c>d x>y'), important: ['y'] }])
+    const layout = runLayout([{ ...frame('g', 'a>b b>c c>d x>y'), important: ['y'] }])
     expect(boxOf(layout, 'x').y).toBeLessThan(boxOf(layout, 'a').y)
   })
 
   it('stays readable when the graph is wider than the viewport', () => {
-    const layout = lay([frame('g', 'a>b b>c c>d d>e e>f f>g1 g1>h')], null, 600)
+    const layout = runLayout([frame('g', 'a>b b>c c>d d>e e>f f>g1 g1>h')], null, 600)
     expect(layout.zoom).toBeGreaterThan(0.8)
     expect(layout.width * layout.zoom).toBeGreaterThan(600)
   })
@@ -72,31 +72,35 @@ describe('a new layout', () => {
   })
 
   it('wraps the twelve backends of one route onto one screen', () => {
-    const layout = lay([frame('g', Array.from({ length: 12 }, (_, index) => `route>n${index}`).join(' '))])
+    const layout = runLayout([
+      frame('g', Array.from({ length: 12 }, (_, index) => `route>n${index}`).join(' ')),
+    ])
     expect([layout.zoom, layout.width, overlaps(layout)]).toEqual([1, 1200, []])
     expect(layout.height).toBeLessThan(500)
   })
 
   it('puts two small frames side by side, and keeps them there as they grow', () => {
     const others = [frame('two', 'd'), frame('wide', 'e>f f>h'), card('last')]
-    const layout = lay([frame('one', 'a>b a>c'), ...others], lay([frame('one', 'a'), ...others]))
+    const layout = runLayout([frame('one', 'a>b a>c'), ...others], runLayout([frame('one', 'a'), ...others]))
     expect(boxOf(layout, 'two').y).toBe(boxOf(layout, 'one').y)
     expect([layout.width, overlaps(layout)]).toEqual([1200, []])
   })
 
   it('accepts cycles, loops and the names of object properties', () => {
-    const layout = lay([frame('g', '__proto__>constructor constructor>__proto__ x>x toString>x')])
+    const layout = runLayout([frame('g', '__proto__>constructor constructor>__proto__ x>x toString>x')])
     expect(selectableBoxes(layout).size).toBe(5)
     expect(overlaps(layout)).toEqual([])
   })
 
   it('routes a long edge around the nodes that it passes', () => {
-    const content = lay([frame('g', 'a>b b>c a>c')]).groups.get('g')?.content
-    const passed = content?.nodes.get('b') ?? { x: 0, y: 0 }
+    const content = runLayout([frame('g', 'a>b b>c a>c')]).groups.get('g')?.content
+    const crossedNode = content?.nodes.get('b') ?? { x: 0, y: 0 }
     const { nodeSize } = content!
     const [lane] = content?.lanes.get('a\nc') ?? []
-    expect(lane?.x).toBe(passed.x)
-    expect(Math.abs((lane?.y ?? 0) - passed.y - nodeSize.height / 2)).toBeGreaterThan(nodeSize.height / 2)
+    expect(lane?.x).toBe(crossedNode.x)
+    expect(Math.abs((lane?.y ?? 0) - crossedNode.y - nodeSize.height / 2)).toBeGreaterThan(
+      nodeSize.height / 2,
+    )
     expect(content && routeEdge(content, 'a', 'c')?.line).toContain(`${lane?.x} ${lane?.y}h`)
   })
 })
@@ -109,12 +113,12 @@ describe('an update', () => {
       return seed % limit
     }
     let parts = ['n0>n1']
-    let layout = lay([frame('g', parts.join(' '))])
+    let layout = runLayout([frame('g', parts.join(' '))])
     for (let step = 0; step < 150; step++) {
       const added = random(4) === 0 ? `n${random(60)}` : `n${random(60)}>n${random(60)}`
       parts = [...parts.filter(() => random(30) > 0), added]
       const group = frame('g', parts.join(' '))
-      const next = lay([group], layout)
+      const next = runLayout([group], layout)
       const before = selectableBoxes(layout)
       for (const id of group.nodes) expect(boxOf(next, id)).toEqual(before.get(id) ?? expect.any(Object))
       expect(overlaps(next)).toEqual([])
@@ -123,27 +127,29 @@ describe('an update', () => {
   })
 
   it('keeps cards in place when their order changes, and adds new cards last', () => {
-    const before = lay(['a', 'b', 'c'].map(card))
-    const after = lay(['new', 'c', 'a', 'b'].map(card), before)
+    const before = runLayout(['a', 'b', 'c'].map(card))
+    const after = runLayout(['new', 'c', 'a', 'b'].map(card), before)
     expect([...after.groups.keys()]).toEqual(['a', 'b', 'c', 'new'])
     for (const id of ['a', 'b', 'c']) expect(boxOf(after, id)).toEqual(boxOf(before, id))
   })
 
   it('uses the free space of a frame before it grows', () => {
-    const before = lay([frame('g', 'a b'), card('next')])
-    expect(boxOf(lay([frame('g', 'a b c d'), card('next')], before), 'next')).toEqual(boxOf(before, 'next'))
+    const before = runLayout([frame('g', 'a b'), card('next')])
+    expect(boxOf(runLayout([frame('g', 'a b c d'), card('next')], before), 'next')).toEqual(
+      boxOf(before, 'next'),
+    )
   })
 
   it('shrinks a frame only when its layout key changes', () => {
-    const before = lay([frame('g', 'a>b a>c a>d'), card('next')])
-    expect(boxOf(lay([frame('g', 'a>b'), card('next')], before), 'next')).toEqual(boxOf(before, 'next'))
-    const again = lay([frame('g', 'a>b', 'changed'), card('next')], before)
-    expect(boxOf(again, 'next').y).toBeLessThan(boxOf(before, 'next').y)
+    const before = runLayout([frame('g', 'a>b a>c a>d'), card('next')])
+    expect(boxOf(runLayout([frame('g', 'a>b'), card('next')], before), 'next')).toEqual(boxOf(before, 'next'))
+    const relaidOut = runLayout([frame('g', 'a>b', 'changed'), card('next')], before)
+    expect(boxOf(relaidOut, 'next').y).toBeLessThan(boxOf(before, 'next').y)
   })
 })
 
 describe('keyboard movement', () => {
-  const boxes = selectableBoxes(lay([frame('g', 'a>b b>c'), card('one'), card('two')]))
+  const boxes = selectableBoxes(runLayout([frame('g', 'a>b b>c'), card('one'), card('two')]))
 
   it.each([
     [null, 'ArrowRight', 'g'],

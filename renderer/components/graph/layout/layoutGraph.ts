@@ -32,22 +32,22 @@ export function layoutGraph({
   fitHeight = Number.POSITIVE_INFINITY,
   previous,
 }: LayoutRequest): Layout {
-  const kept = new Map<string, Arrangement>()
+  const reused = new Map<string, Arrangement>()
   const components = new Map<string, readonly Arrangement[]>()
   for (const group of groups.filter(({ isExpanded }) => isExpanded)) {
     const before = previous?.groups.get(group.id)
     if (before?.content && before.layoutKey === group.layoutKey)
-      kept.set(group.id, extend(before.content, group, before.box.width - 2 * padding))
+      reused.set(group.id, extend(before.content, group, before.box.width - 2 * padding))
     else components.set(group.id, arrangeComponents(group, nodeSizeOf(group, width)))
   }
-  const widest = Math.max(0, ...[...components.values()].flat().map(each => each.width))
+  const widest = Math.max(0, ...[...components.values()].flat().map(component => component.width))
   const ordered = inStableOrder(groups, previous)
   const layoutAt = (zoom: number): Layout => {
     const rowWidth = Math.max(minCardWidth, Math.floor(width / zoom) - 2 * padding)
-    const contentOf = (group: GroupShape): Arrangement =>
-      kept.get(group.id) ??
+    const arrangeGroup = (group: GroupShape): Arrangement =>
+      reused.get(group.id) ??
       pack(components.get(group.id) ?? [], rowWidth - 2 * padding, nodeSizeOf(group, width))
-    return { ...flow(ordered, rowWidth, contentOf, previous), zoom }
+    return { ...flow(ordered, rowWidth, arrangeGroup, previous), zoom }
   }
   if (previous !== null) return layoutAt(previous.zoom)
   const minZoom = minReadableZoom[groups.some(({ hasHeader }) => hasHeader) ? 'framed' : 'frameless']
@@ -64,11 +64,11 @@ function inStableOrder(groups: readonly GroupShape[], previous: Layout | null): 
 function flow(
   groups: readonly GroupShape[],
   rowWidth: number,
-  contentOf: (group: GroupShape) => Arrangement,
+  arrangeGroup: (group: GroupShape) => Arrangement,
   previous: Layout | null,
 ): Omit<Layout, 'zoom'> {
   const cardColumns = Math.floor((rowWidth + padding) / (minCardWidth + padding))
-  const contents = groups.map(group => (group.isExpanded ? contentOf(group) : null))
+  const contents = groups.map(group => (group.isExpanded ? arrangeGroup(group) : null))
   // A frame starts with a spare column, so that the next new node moves no other group.
   const isSmallFrame = (index: number): boolean => {
     const content = contents[index]

@@ -6,20 +6,20 @@ import { edgeKey, type GroupShape, type Layout } from './geometry.ts'
 import type { LayoutApi } from './layout.worker.ts'
 
 /** Groups together with a layout that has a position for each of their nodes. */
-export interface Scene {
+export interface PositionedGraph {
   readonly groups: readonly GraphGroup[]
   readonly layout: Layout
   /** Graphs with the same epoch share their node positions. */
   readonly epoch: string
 }
 
-interface Result extends Scene {
+interface Result extends PositionedGraph {
   readonly structure: string
 }
 
 interface LayoutState {
   /** Keeps the previous graph while the worker is busy. Null before the first layout. */
-  readonly scene: Scene | null
+  readonly graph: PositionedGraph | null
   readonly isCurrent: boolean
   readonly error: string | null
 }
@@ -38,7 +38,7 @@ export function useLayout(
   const [error, setError] = useState<string | null>(null)
   const rpc = useRef<BirpcReturn<LayoutApi> | null>(null)
   const isBusy = useRef(false)
-  const structure = useMemo(() => structureOf(groups), [groups])
+  const structure = useMemo(() => getStructureKey(groups), [groups])
   const epoch = `${width} ${resetKey}`
   const isCurrent = result?.structure === structure && result.epoch === epoch
   useEffect(() => {
@@ -61,7 +61,7 @@ export function useLayout(
     isBusy.current = true
     const previous = result?.epoch === epoch ? result.layout : null
     rpc.current
-      ?.layoutGraph({ groups: groups.map(shapeOf), width, fitHeight, previous })
+      ?.layoutGraph({ groups: groups.map(toGroupShape), width, fitHeight, previous })
       .finally(() => {
         isBusy.current = false
       })
@@ -73,16 +73,18 @@ export function useLayout(
         failure => setError(errorMessage(failure)),
       )
   }, [isCurrent, groups, width, fitHeight, epoch, structure, result])
-  const shown = useRef<{ readonly result: Result | null; readonly scene: Scene | null }>(null)
-  const scene = useMemo(() => {
+  const lastRendered = useRef<{ readonly result: Result | null; readonly graph: PositionedGraph | null }>(
+    null,
+  )
+  const graph = useMemo(() => {
     if (isCurrent) return { ...result, groups }
-    return shown.current?.result === result ? shown.current.scene : result
+    return lastRendered.current?.result === result ? lastRendered.current.graph : result
   }, [isCurrent, result, groups])
-  shown.current = { result, scene }
-  return { scene, isCurrent, error }
+  lastRendered.current = { result, graph }
+  return { graph, isCurrent, error }
 }
 
-function shapeOf({ id, layoutKey = '', header, isExpanded, nodes, edges }: GraphGroup): GroupShape {
+function toGroupShape({ id, layoutKey = '', header, isExpanded, nodes, edges }: GraphGroup): GroupShape {
   return {
     id,
     layoutKey,
@@ -90,14 +92,16 @@ function shapeOf({ id, layoutKey = '', header, isExpanded, nodes, edges }: Graph
     isExpanded,
     nodes: nodes.map(node => node.id),
     important: nodes
-      .filter(node => node.isHighlighted || [node.status.meaning, node.below?.meaning].includes('bad'))
+      .filter(
+        node => node.isHighlighted || [node.status.meaning, node.secondaryStatus?.meaning].includes('bad'),
+      )
       .map(node => node.id),
     edges: edges.map(({ from, to }) => [from, to]),
   }
 }
 
 /** Ignores order, because sources often sort by status. */
-function structureOf(groups: readonly GraphGroup[]): string {
+function getStructureKey(groups: readonly GraphGroup[]): string {
   return groups
     .flatMap(({ id, layoutKey, isExpanded, nodes, edges }) => [
       `${id} ${isExpanded} ${layoutKey}`,

@@ -60,8 +60,8 @@ export function Outline(props: GraphProps): ReactNode {
       <div className={styles.body} role="presentation" style={{ height: virtualizer.getTotalSize() }}>
         {items.map(({ index, start }) => {
           const row = rows[index]
-          const place = { top: start, height, activeId: index === active ? id : undefined }
-          return row && <Row key={row.id} row={row} {...place} actions={{ ...props, onToggle }} />
+          const rowProps = { top: start, height, activeId: index === active ? id : undefined }
+          return row && <Row key={row.id} row={row} {...rowProps} actions={{ ...props, onToggle }} />
         })}
       </div>
     </div>
@@ -118,7 +118,7 @@ function Row({ row, top, height, activeId, actions }: RowProps): ReactNode {
           <span className="secondary-text">{content.caption}</span>
           <span className={content.isHighlighted ? styles.highlighted : styles.title}>{content.title}</span>
           <Status status={content.status} />
-          {content.below !== undefined && <Status status={content.below} />}
+          {content.secondaryStatus !== undefined && <Status status={content.secondaryStatus} />}
           <span className="secondary-text">{content.summary}</span>
         </>
       ) : (

@@ -25,8 +25,8 @@ export function outlineRows(
   for (const [index, group] of groups.entries()) {
     const { id, header, isExpanded } = group
     if (header !== null) {
-      const place = { parent: null, level: 1, position: index + 1, siblings: groups.length }
-      rows.push({ id, content: header, relation: '', ...place, isExpanded, isFoldable: false })
+      const treePosition = { parent: null, level: 1, position: index + 1, siblings: groups.length }
+      rows.push({ id, content: header, relation: '', ...treePosition, isExpanded, isFoldable: false })
     }
     const parents = spanningTree(group)
     const isWeak = (node: GraphNode) => Number(parents.get(node.id)?.isDashed ?? false)

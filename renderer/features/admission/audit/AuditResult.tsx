@@ -3,8 +3,8 @@ import { Banner, EmptyState } from '#renderer/components/ui/index.ts'
 import type { AuditView, ViolationScope } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { engineGaps } from '#shared/policy/audit/files.ts'
-import { omittedWords } from '#shared/policy/audit/omitted.ts'
-import { gapLines } from '../gaps.ts'
+import { describeOmittedFindings } from '#shared/policy/audit/omitted.ts'
+import { formatGaps } from '../gaps.ts'
 import styles from './Audit.module.css'
 import { allTotals, draftText, partialText, progressText } from './groups.ts'
 import type { AuditRun } from './runs.ts'
@@ -14,11 +14,11 @@ export interface AuditResultProps {
   readonly scope: ViolationScope
   readonly run: AuditRun | null
   /** True if the audit options have changed since the run started. */
-  readonly isOther: boolean
+  readonly isStale: boolean
 }
 
 /** The progress of the audit, if there is one, and the violations from all sources. */
-export function AuditResult({ scope, run, isOther }: AuditResultProps): ReactNode {
+export function AuditResult({ scope, run, isStale }: AuditResultProps): ReactNode {
   const { view = null, error = null } = run ?? {}
   const isDraft = run?.request.draft !== undefined
   if (view?.state === 'invalid' && isDraft)
@@ -33,9 +33,9 @@ export function AuditResult({ scope, run, isOther }: AuditResultProps): ReactNod
   return (
     <section className={styles.result} aria-label="Result">
       {run !== null && view !== null && (
-        <Progress view={view} isDraft={isDraft} isEnded={error !== null} endedAt={run.endedAt} />
+        <Progress view={view} isDraft={isDraft} hasEnded={error !== null} endedAt={run.endedAt} />
       )}
-      {isOther && (
+      {isStale && (
         <Banner meaning="unknown">
           The audit options have changed. Run the audit again to update these results.
         </Banner>
@@ -54,10 +54,11 @@ export function AuditResult({ scope, run, isOther }: AuditResultProps): ReactNod
 }
 
 function AuditNotices({ view }: { readonly view: AuditView }): ReactNode {
-  const ofEngines = (view.engines?.gaps ?? []).map(message => ({ kind: 'denied' as const, message }))
-  const gaps = gapLines([...view.gaps, ...ofEngines])
-  const shown = gaps.length > maxGaps ? [...gaps.slice(0, maxGaps), `${gaps.length - maxGaps} more`] : gaps
-  const omitted = omittedWords(allTotals(view))
+  const engineGapEntries = (view.engines?.gaps ?? []).map(message => ({ kind: 'denied' as const, message }))
+  const gaps = formatGaps([...view.gaps, ...engineGapEntries])
+  const visibleGaps =
+    gaps.length > maxGaps ? [...gaps.slice(0, maxGaps), `${gaps.length - maxGaps} more`] : gaps
+  const omitted = describeOmittedFindings(allTotals(view))
   return (
     <>
       {view.error !== undefined && <Banner meaning="bad">{`The audit failed: ${view.error.message}`}</Banner>}
@@ -68,7 +69,7 @@ function AuditNotices({ view }: { readonly view: AuditView }): ReactNode {
       )}
       {gaps.length > 0 && (
         <Banner meaning="unknown">
-          The results are incomplete. Could not check: {visibleText(shown.join(' · '))}
+          The results are incomplete. Could not check: {visibleText(visibleGaps.join(' · '))}
         </Banner>
       )}
       {omitted.length > 0 && <Banner meaning="unknown">{omitted.join(' ')}</Banner>}
@@ -78,7 +79,7 @@ function AuditNotices({ view }: { readonly view: AuditView }): ReactNode {
 
 const maxGaps = 6
 
-const stateWords = {
+const stateLabels = {
   reading: 'Loading policies and counting objects…',
   running: 'Running',
   done: 'Done',
@@ -87,36 +88,36 @@ const stateWords = {
   invalid: '',
 } as const
 
-const clock = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' })
+const timeFormat = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' })
 
 interface ProgressProps {
   readonly view: AuditView
   readonly isDraft: boolean
-  readonly isEnded: boolean
+  readonly hasEnded: boolean
   readonly endedAt: number | null
 }
 
-function Progress({ view, isDraft, isEnded, endedAt }: ProgressProps) {
+function Progress({ view, isDraft, hasEnded, endedAt }: ProgressProps) {
   const totals = allTotals(view)
   const isComplete = view.gaps.length + engineGaps(view.engines).length === 0 && totals.findings > 0
-  const isMoving = !isEnded && (view.state === 'reading' || view.state === 'running')
+  const isRunning = !hasEnded && (view.state === 'reading' || view.state === 'running')
   return (
     <div className={styles.progress}>
       <span className={styles.state} role="status">
-        {stateWords[view.state]}
+        {stateLabels[view.state]}
       </span>
-      {isMoving && (
+      {isRunning && (
         <progress
           className={styles.bar}
           aria-label="Objects evaluated"
-          max={Math.max(1, view.wanted)}
+          max={Math.max(1, view.total)}
           {...(view.state === 'running' ? { value: view.done } : {})}
         />
       )}
       {view.state !== 'reading' && (
-        <span className={styles.figures}>
+        <span className={styles.stats}>
           {progressText(view)}
-          {endedAt !== null && ` · finished at ${clock.format(endedAt)}`}
+          {endedAt !== null && ` · finished at ${timeFormat.format(endedAt)}`}
         </span>
       )}
       {view.state === 'done' && isDraft && isComplete && !totals.byChange.new && !totals.byChange.gone && (

@@ -2,13 +2,13 @@ import { lazy, Suspense, useMemo } from 'react'
 import { Button, EmptyState, MultiSelect, SplitPane } from '#renderer/components/ui/index.ts'
 import { default as viewStyles } from '#renderer/components/view/View.module.css'
 import { useNamespaces, useStream } from '#renderer/platform/live/index.ts'
-import { type AuditPlace, addressOf, navigate } from '#renderer/routing/index.ts'
+import { type AuditParams, addressOf, navigate } from '#renderer/routing/index.ts'
 import type { AuditRequest } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Audit.module.css'
 import { AuditResult } from './AuditResult.tsx'
 import { DraftTools } from './DraftTools.tsx'
-import { isUnderWay } from './groups.ts'
+import { isAuditRunning } from './groups.ts'
 import { cancelAudit, startAudit, useAuditRun } from './runs.ts'
 
 const YamlEditor = lazy(async () => ({
@@ -17,31 +17,31 @@ const YamlEditor = lazy(async () => ({
 
 export interface AuditViewProps {
   readonly context: ContextId
-  readonly place: AuditPlace
+  readonly params: AuditParams
 }
 
 /** Audits existing objects against the current policies, optionally with a draft policy applied. */
-export function AuditView({ context, place }: AuditViewProps) {
+export function AuditView({ context, params }: AuditViewProps) {
   const key = `${context} view`
   const run = useAuditRun(key)
-  const { draft } = place
-  const change = (part: Partial<AuditPlace>) => {
-    const isTyping = draft !== null && typeof part.draft === 'string'
-    navigate(addressOf.audit(context, { ...place, ...part }), { replace: isTyping })
+  const { draft } = params
+  const updateParams = (patch: Partial<AuditParams>) => {
+    const isTyping = draft !== null && typeof patch.draft === 'string'
+    navigate(addressOf.audit(context, { ...params, ...patch }), { replace: isTyping })
   }
-  const request = requestOf(context, place)
+  const request = toAuditRequest(context, params)
   const edit = (text: string): void => {
-    change({ draft: text })
+    updateParams({ draft: text })
     if (draft === '' && text.trim().includes('\n')) startAudit(key, { ...request, draft: text })
   }
   const { view = null } = run ?? {}
-  const isRunning = run !== null && run.error === null && isUnderWay(view?.state)
-  const isOther = run !== null && JSON.stringify(run.request) !== JSON.stringify(request)
+  const isRunning = run !== null && run.error === null && isAuditRunning(view?.state)
+  const isStale = run !== null && JSON.stringify(run.request) !== JSON.stringify(request)
   const problem =
-    !isOther && view?.state === 'invalid' && view.line !== undefined
+    !isStale && view?.state === 'invalid' && view.line !== undefined
       ? { line: view.line, message: view.error?.message ?? '' }
       : null
-  const scope = { context, policies: [...place.policies], namespaces: [...place.namespaces] }
+  const scope = { context, policies: [...params.policies], namespaces: [...params.namespaces] }
   const result =
     draft !== null && run?.request.draft === undefined ? (
       <EmptyState
@@ -49,13 +49,16 @@ export function AuditView({ context, place }: AuditViewProps) {
         detail="See which denials, warnings and mutations the draft would add or remove. Nothing is applied to the cluster."
       />
     ) : (
-      <AuditResult scope={scope} run={run} isOther={isOther} />
+      <AuditResult scope={scope} run={run} isStale={isStale} />
     )
   return (
     <div className={viewStyles.view}>
       <div className={viewStyles.toolbar}>
-        <Choices context={context} place={place} onChange={change} />
-        <Button isPressed={draft !== null} onPress={() => change({ draft: draft === null ? '' : null })}>
+        <AuditFilters context={context} params={params} onChange={updateParams} />
+        <Button
+          isPressed={draft !== null}
+          onPress={() => updateParams({ draft: draft === null ? '' : null })}
+        >
           Test a draft
         </Button>
         <span className={viewStyles.gap} />
@@ -63,7 +66,7 @@ export function AuditView({ context, place }: AuditViewProps) {
           <Button onPress={() => cancelAudit(key)}>Cancel</Button>
         ) : (
           <Button
-            look="primary"
+            variant="primary"
             isDisabled={draft !== null && draft.trim() === ''}
             onPress={() => startAudit(key, request)}
           >
@@ -77,10 +80,10 @@ export function AuditView({ context, place }: AuditViewProps) {
         <SplitPane
           direction="columns"
           label="Resize results pane"
-          share={56}
+          initialPercent={56}
           first={
             <section className={styles.draft} aria-label="Draft">
-              <DraftTools context={context} text={draft} onChange={text => change({ draft: text })} />
+              <DraftTools context={context} text={draft} onChange={text => updateParams({ draft: text })} />
               <Suspense fallback={null}>
                 <YamlEditor
                   label="Draft YAML"
@@ -103,7 +106,7 @@ export function AuditView({ context, place }: AuditViewProps) {
 const placeholder =
   'Paste policies, bindings or webhook configurations, separated by ---.\nIn this test, a pasted object replaces the existing object with the same name.\nNothing is applied to the cluster.'
 
-function requestOf(context: ContextId, { policies, namespaces, draft }: AuditPlace): AuditRequest {
+function toAuditRequest(context: ContextId, { policies, namespaces, draft }: AuditParams): AuditRequest {
   return {
     context,
     ...(policies.length === 0 ? {} : { policies: [...policies] }),
@@ -112,13 +115,13 @@ function requestOf(context: ContextId, { policies, namespaces, draft }: AuditPla
   }
 }
 
-interface ChoicesProps {
+interface AuditFiltersProps {
   readonly context: ContextId
-  readonly place: AuditPlace
-  readonly onChange: (part: Partial<AuditPlace>) => void
+  readonly params: AuditParams
+  readonly onChange: (patch: Partial<AuditParams>) => void
 }
 
-function Choices({ context, place, onChange }: ChoicesProps) {
+function AuditFilters({ context, params, onChange }: AuditFiltersProps) {
   const catalog = useStream('admission.catalog', { context }).value
   const { names, incomplete } = useNamespaces([context])
   const policies = useMemo(
@@ -129,30 +132,30 @@ function Choices({ context, place, onChange }: ChoicesProps) {
         .sort(),
     [catalog],
   )
-  const unread = catalog?.sources.filter(({ state }) => state === 'unreadable') ?? []
+  const unreadableSources = catalog?.sources.filter(({ state }) => state === 'unreadable') ?? []
   return (
     <>
       <MultiSelect
         label="Policies"
         options={[...new Set(policies)].map(name => ({ id: name, label: name }))}
-        selected={place.policies}
-        onChange={chosen => onChange({ policies: chosen })}
-        noneText="all bound policies"
-        note={unread.length > 0 ? 'Some policies could not be loaded.' : undefined}
-        allowsOthers
+        selected={params.policies}
+        onChange={selected => onChange({ policies: selected })}
+        placeholder="all bound policies"
+        note={unreadableSources.length > 0 ? 'Some policies could not be loaded.' : undefined}
+        allowsCustomValue
       />
       <MultiSelect
         label="Namespaces"
         options={names.map(name => ({ id: name, label: name }))}
-        selected={place.namespaces}
-        onChange={chosen => onChange({ namespaces: chosen })}
-        noneText="all"
+        selected={params.namespaces}
+        onChange={selected => onChange({ namespaces: selected })}
+        placeholder="all"
         note={
           incomplete.length > 0
             ? 'Cannot list namespaces. Type the name of the namespace that you need.'
             : undefined
         }
-        allowsOthers
+        allowsCustomValue
       />
     </>
   )

@@ -12,24 +12,24 @@ export interface DraftToolsProps {
 }
 
 /** Matches the audit's size limit for drafts. */
-const longestFile = 3_000_000
+const maxFileBytes = 3_000_000
 
 /** Loads a draft from a file, or from a policy or webhook configuration in the cluster. */
 export function DraftTools({ context, text, onChange }: DraftToolsProps) {
-  const file = useRef<HTMLInputElement>(null)
-  const open = async (chosen: File | undefined) => {
-    if (chosen === undefined) return
-    if (chosen.size > longestFile)
+  const fileInput = useRef<HTMLInputElement>(null)
+  const open = async (selectedFile: File | undefined) => {
+    if (selectedFile === undefined) return
+    if (selectedFile.size > maxFileBytes)
       announce('The file is too large to load as a draft. Select a smaller file.')
-    else onChange(await chosen.text())
+    else onChange(await selectedFile.text())
   }
   return (
-    <div className={styles.draftHead}>
+    <div className={styles.draftHeader}>
       <span className={styles.draftTitle}>Draft</span>
-      <TakeStored context={context} onTake={onChange} />
-      <Button onPress={() => file.current?.click()}>Open file…</Button>
+      <ImportFromCluster context={context} onImport={onChange} />
+      <Button onPress={() => fileInput.current?.click()}>Open file…</Button>
       <input
-        ref={file}
+        ref={fileInput}
         type="file"
         accept=".yaml,.yml,.json"
         hidden
@@ -39,7 +39,7 @@ export function DraftTools({ context, text, onChange }: DraftToolsProps) {
         }}
       />
       {text !== '' && (
-        <Button look="quiet" onPress={() => onChange('')}>
+        <Button variant="quiet" onPress={() => onChange('')}>
           Clear
         </Button>
       )}
@@ -47,15 +47,15 @@ export function DraftTools({ context, text, onChange }: DraftToolsProps) {
   )
 }
 
-interface TakeStoredProps {
+interface ImportFromClusterProps {
   readonly context: ContextId
-  readonly onTake: (text: string) => void
+  readonly onImport: (text: string) => void
 }
 
-function TakeStored({ context, onTake }: TakeStoredProps) {
+function ImportFromCluster({ context, onImport }: ImportFromClusterProps) {
   const policies = useStream('admission.policies', { context }).value
   const webhooks = useStream('admission.webhooks', { context }).value
-  const [wanted, setWanted] = useState<ObjectRef | null>(null)
+  const [pendingRef, setPendingRef] = useState<ObjectRef | null>(null)
   const refs = new Map<string, ObjectRef>()
   for (const { ref } of [
     ...(policies?.policies ?? []),
@@ -63,32 +63,35 @@ function TakeStored({ context, onTake }: TakeStoredProps) {
     ...(webhooks?.webhooks ?? []),
   ])
     refs.set(`${ref.resource.resource} ${ref.name}`, ref)
-  const { value, error } = useStream('objects.watch', wanted === null ? null : { context, ref: wanted })
-  const latest = useRef(onTake)
-  latest.current = onTake
+  const { value, error } = useStream(
+    'objects.watch',
+    pendingRef === null ? null : { context, ref: pendingRef },
+  )
+  const onImportRef = useRef(onImport)
+  onImportRef.current = onImport
   const object = value?.object ?? null
   useEffect(() => {
-    if (wanted === null || (object === null && error === null && value?.status.phase !== 'failed')) return
-    setWanted(null)
-    if (object !== null) latest.current(printYaml(withoutServerFields(object)))
+    if (pendingRef === null || (object === null && error === null && value?.status.phase !== 'failed')) return
+    setPendingRef(null)
+    if (object !== null) onImportRef.current(printYaml(withoutServerFields(object)))
     else announce(error?.message ?? 'Could not load the object.')
-  }, [wanted, object, error, value])
+  }, [pendingRef, object, error, value])
   return (
     <SearchSelect
       label="Import"
       options={[...refs].map(([id, ref]) => ({
         id,
         label: ref.name,
-        detail: titles[ref.resource.resource] ?? '',
+        detail: resourceLabels[ref.resource.resource] ?? '',
       }))}
       value=""
-      noneText="from cluster"
-      onChange={id => setWanted(refs.get(id) ?? null)}
+      placeholder="from cluster"
+      onChange={id => setPendingRef(refs.get(id) ?? null)}
     />
   )
 }
 
-const titles: Readonly<Record<string, string>> = {
+const resourceLabels: Readonly<Record<string, string>> = {
   validatingadmissionpolicies: 'validating policy',
   mutatingadmissionpolicies: 'mutating policy',
   validatingadmissionpolicybindings: 'binding',

@@ -1,12 +1,12 @@
 import { useState } from 'react'
-import { savingInFolder } from '#renderer/components/panels/saving.ts'
+import { createSaveProps } from '#renderer/components/panels/saving.ts'
 import { announceError, Button, copyText, Icon, Menu, SaveInFolder } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 
 const formats = [
-  { id: 'csv', title: 'CSV', what: 'one row per listed violation' },
-  { id: 'json', title: 'JSON', what: 'the audit, for scripts' },
-  { id: 'sarif', title: 'SARIF', what: 'the audit, for code scanning' },
+  { id: 'csv', title: 'CSV', description: 'one row per listed violation' },
+  { id: 'json', title: 'JSON', description: 'the audit, for scripts' },
+  { id: 'sarif', title: 'SARIF', description: 'the audit, for code scanning' },
 ] as const
 type Format = (typeof formats)[number]
 
@@ -34,7 +34,7 @@ export function SaveMenu({ table, run }: SaveMenuProps) {
             .filter(({ id }) => id === 'csv' || run !== undefined)
             .map(format => ({
               id: format.id,
-              label: `${format.title}: ${format.what}…`,
+              label: `${format.title}: ${format.description}…`,
               run: () => setSaving(format),
             })),
           { id: 'copy', label: 'Copy as CSV', icon: <Icon name="copy" />, run: () => void copy(table) },
@@ -43,7 +43,7 @@ export function SaveMenu({ table, run }: SaveMenuProps) {
       {saving !== null && (
         <SaveInFolder
           title={`Save results as ${saving.title}`}
-          {...savingInFolder(folder =>
+          {...createSaveProps(folder =>
             saving.id === 'csv' || run === undefined
               ? engine.call('violations.save', { id: table, folder })
               : engine.call('admission.saveAudit', { run, format: saving.id, folder }),

@@ -1,17 +1,17 @@
 import { type ReactNode, useState } from 'react'
-import { effectLooks } from '#renderer/components/problems/ViolationLine.tsx'
+import { effectDisplay } from '#renderer/components/problems/ViolationLine.tsx'
 import { Banner, Button, EmptyState, Icon, Select } from '#renderer/components/ui/index.ts'
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import { ToggleChip } from '#renderer/components/view/ToggleChip.tsx'
 import { default as viewStyles } from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import type { AuditView, ViolationQuery, ViolationScope, ViolationsView } from '#shared/ipc/index.ts'
-import { capText } from '#shared/policy/audit/labels.ts'
-import { counted } from '#shared/text/index.ts'
+import { formatViolationCap } from '#shared/policy/audit/labels.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from './Audit.module.css'
-import { allTotals, changes, changeWords, draftText, effects } from './groups.ts'
+import { allTotals, changeLabels, changes, draftText, effects } from './groups.ts'
 import { SaveMenu } from './SaveMenu.tsx'
-import { firstSort, ViolationTable } from './ViolationTable.tsx'
+import { getDefaultSort, ViolationTable } from './ViolationTable.tsx'
 
 interface ViolationsProps {
   readonly scope: ViolationScope
@@ -19,21 +19,21 @@ interface ViolationsProps {
   readonly isDraft: boolean
 }
 
-const firstQuery: ViolationQuery = { start: 0, count: 120 }
+const initialQuery: ViolationQuery = { start: 0, count: 120 }
 const groupings = ['owner', 'policy', 'namespace', 'nothing'].map(id => ({ id, label: id }))
 
 /** The results of the audit, PolicyReports and constraint status in one table. */
 export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNode {
-  const [query, setQuery] = useState(firstQuery)
+  const [query, setQuery] = useState(initialQuery)
   const isGrouped = query.groupBy !== undefined && query.group === undefined
-  const sort = query.sort ?? (isGrouped ? undefined : firstSort(isDraft))
+  const sort = query.sort ?? (isGrouped ? undefined : getDefaultSort(isDraft))
   const {
     value: view,
     params,
     error,
   } = useStream('violations.view', { ...scope, query: { ...query, sort } }, { updateWith: 'query' })
-  const change = (part: Partial<ViolationQuery>): void =>
-    setQuery(last => ({ ...last, ...('start' in part ? {} : firstQuery), ...part }))
+  const updateQuery = (patch: Partial<ViolationQuery>): void =>
+    setQuery(previous => ({ ...previous, ...('start' in patch ? {} : initialQuery), ...patch }))
   if (error !== null)
     return <EmptyState meaning="bad" title="Could not load violations" detail={error.message} />
   if (view === null || params === null) return <EmptyState title="Loading…" />
@@ -49,7 +49,7 @@ export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNod
         <NoResults view={view} audit={audit} isDraft={isDraft} />
       ) : (
         <div className={viewStyles.toolbar}>
-          <Filters view={view} query={query} onChange={change} />
+          <Filters view={view} query={query} onChange={updateQuery} />
           <span className={viewStyles.gap} />
           {view.isLoading && <span className={viewStyles.hint}>Loading reports…</span>}
           <SaveMenu
@@ -61,7 +61,7 @@ export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNod
       {view.total > 0 && view.matching === 0 && (
         <EmptyState
           title="No results match the filter"
-          actions={<Button onPress={() => setQuery(firstQuery)}>Show all</Button>}
+          actions={<Button onPress={() => setQuery(initialQuery)}>Show all</Button>}
         />
       )}
       {view.matching > 0 && (
@@ -70,11 +70,11 @@ export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNod
           {...{ view, isDraft }}
           context={scope.context}
           query={params.query}
-          onChange={part =>
-            change(
-              'sort' in part && !('group' in part)
-                ? { ...part, start: query.start, count: query.count }
-                : part,
+          onChange={patch =>
+            updateQuery(
+              'sort' in patch && !('group' in patch)
+                ? { ...patch, start: query.start, count: query.count }
+                : patch,
             )
           }
         />
@@ -85,16 +85,17 @@ export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNod
 
 function SourceNotices({ view: { gaps, caps, run } }: { readonly view: ViolationsView }): ReactNode {
   const [first, ...others] = caps
-  const cap = [
-    first && capText(first),
-    others.length > 0 && `Results are also incomplete for ${counted(others.length, 'more constraint')}.`,
+  const capMessages = [
+    first && formatViolationCap(first),
+    others.length > 0 && `Results are also incomplete for ${pluralize(others.length, 'more constraint')}.`,
     run === null && 'Run an audit to list all of them.',
   ]
-  const more = gaps.length > 3 ? [`${counted(gaps.length - 3, 'more kind')} could not be fully loaded.`] : []
+  const more =
+    gaps.length > 3 ? [`${pluralize(gaps.length - 3, 'more kind')} could not be fully loaded.`] : []
   return (
     <>
       {gaps.length > 0 && <Banner meaning="unknown">{[...gaps.slice(0, 3), ...more].join(' ')}</Banner>}
-      {first !== undefined && <Banner meaning="unknown">{cap.filter(Boolean).join(' ')}</Banner>}
+      {first !== undefined && <Banner meaning="unknown">{capMessages.filter(Boolean).join(' ')}</Banner>}
     </>
   )
 }
@@ -102,7 +103,7 @@ function SourceNotices({ view: { gaps, caps, run } }: { readonly view: Violation
 interface FiltersProps {
   readonly view: ViolationsView
   readonly query: ViolationQuery
-  readonly onChange: (part: Partial<ViolationQuery>) => void
+  readonly onChange: (patch: Partial<ViolationQuery>) => void
 }
 
 function Filters({ view: { byEffect, byChange }, query, onChange }: FiltersProps): ReactNode {
@@ -111,10 +112,10 @@ function Filters({ view: { byEffect, byChange }, query, onChange }: FiltersProps
       field: 'change' as const,
       id,
       count: byChange[id],
-      word: changeWords[id],
+      label: changeLabels[id],
       meaning: ({ new: 'warning', gone: 'good', same: undefined } as const)[id],
     })),
-    ...effects.map(id => ({ field: 'effect' as const, id, count: byEffect[id], ...effectLooks[id] })),
+    ...effects.map(id => ({ field: 'effect' as const, id, count: byEffect[id], ...effectDisplay[id] })),
   ]
   return (
     <>
@@ -145,7 +146,7 @@ function Filters({ view: { byEffect, byChange }, query, onChange }: FiltersProps
           <Icon name="close" />
         </Button>
       )}
-      {chips.map(({ field, id, count = 0, word, meaning }) =>
+      {chips.map(({ field, id, count = 0, label, meaning }) =>
         count === 0 && query[field] !== id ? null : (
           <ToggleChip
             key={id}
@@ -153,7 +154,7 @@ function Filters({ view: { byEffect, byChange }, query, onChange }: FiltersProps
             isPressed={query[field] === id}
             onPress={() => onChange({ [field]: query[field] === id ? undefined : id })}
           >
-            {`${count.toLocaleString('en-US')} ${word}`}
+            {`${count.toLocaleString('en-US')} ${label}`}
           </ToggleChip>
         ),
       )}
@@ -205,7 +206,7 @@ function NoResults({
     <EmptyState
       meaning={isComplete ? 'good' : 'unknown'}
       title={isComplete ? outcome : 'No violations found in the data that could be loaded.'}
-      detail={`Evaluated ${counted(policies, 'policy', 'policies')} against ${counted(audit.done, 'object')} (${counted(totals.evaluations, 'evaluation')}).`}
+      detail={`Evaluated ${pluralize(policies, 'policy', 'policies')} against ${pluralize(audit.done, 'object')} (${pluralize(totals.evaluations, 'evaluation')}).`}
     />
   )
 }

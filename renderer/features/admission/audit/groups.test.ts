@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { AuditTotals, AuditView } from '#shared/ipc/index.ts'
-import { draftText, isUnderWay, progressText } from './groups.ts'
+import { draftText, isAuditRunning, progressText } from './groups.ts'
 
-const totals = (part: Partial<AuditTotals>): AuditTotals => ({
+const totals = (overrides: Partial<AuditTotals>): AuditTotals => ({
   objects: 1,
   evaluations: 1,
   findings: 0,
@@ -11,7 +11,7 @@ const totals = (part: Partial<AuditTotals>): AuditTotals => ({
   byEffect: {},
   byChange: {},
   newByEffect: {},
-  ...part,
+  ...overrides,
 })
 
 it.each([
@@ -21,16 +21,16 @@ it.each([
     { findings: 3, byChange: { new: 2 }, newByEffect: { denied: 1 } },
     'With the draft: 2 new violations (1 denied or failed).',
   ],
-] as const)('summarizes the draft totals %j', (part, text) => {
-  expect(draftText(totals(part))).toBe(text)
+] as const)('summarizes the draft totals %j', (overrides, text) => {
+  expect(draftText(totals(overrides))).toBe(text)
 })
 
 it.each([
   [{ state: 'running', done: 4500, wanted: 10_231 }, '4,500 of 10,231 objects · 9 policies · 3.2 s'],
   [{ state: 'done', done: 1, wanted: 1, took: 12, policies: 1 }, '1 object · 1 policy · 12 ms'],
   [{ state: 'running', done: 7, wanted: 0 }, '7 objects · 9 policies · 3.2 s'],
-] as const)('formats the progress %j as %s', (part, text) => {
-  const view = { policies: 9, took: 3210, ...part } as unknown as AuditView
+] as const)('formats the progress %j as %s', (overrides, text) => {
+  const view = { policies: 9, took: 3210, ...overrides } as unknown as AuditView
   expect(progressText(view)).toBe(text)
 })
 
@@ -40,4 +40,6 @@ it.each([
   ['running', true],
   ['done', false],
   ['cancelled', false],
-] as const)('treats state %s as running: %s', (state, goesOn) => expect(isUnderWay(state)).toBe(goesOn))
+] as const)('treats state %s as running: %s', (state, expected) =>
+  expect(isAuditRunning(state)).toBe(expected),
+)

@@ -2,7 +2,7 @@ import { useCallback, useSyncExternalStore } from 'react'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { AuditRequest, AuditView } from '#shared/ipc/index.ts'
-import { isUnderWay } from './groups.ts'
+import { isAuditRunning } from './groups.ts'
 
 /** An audit and its results so far. It outlives the view that started it. */
 export interface AuditRun {
@@ -14,54 +14,54 @@ export interface AuditRun {
   readonly endedAt: number | null
 }
 
-interface Held {
+interface RunEntry {
   run: AuditRun
   readonly stream: ReturnType<typeof engine.openStream<'admission.audit'>>
 }
 
 /** Above this limit, the oldest run is evicted. */
-const mostHeld = 6
-const held = new Map<string, Held>()
+const maxRuns = 6
+const runs = new Map<string, RunEntry>()
 const listeners = new Set<() => void>()
 
 /** Returns the run for a key, such as a context's audit view, or null if none has started. */
-export function useAuditRun(place: string): AuditRun | null {
+export function useAuditRun(key: string): AuditRun | null {
   const subscribe = useCallback((listener: () => void) => {
     listeners.add(listener)
     return () => listeners.delete(listener)
   }, [])
-  return useSyncExternalStore(subscribe, () => held.get(place)?.run ?? null)
+  return useSyncExternalStore(subscribe, () => runs.get(key)?.run ?? null)
 }
 
 /** Starts an audit, discarding any previous run with the same key. */
-export function startAudit(place: string, request: AuditRequest): void {
-  drop(place)
-  const [oldest] = held.keys()
-  if (held.size >= mostHeld && oldest !== undefined) drop(oldest)
-  const tell = (part: Partial<AuditRun>) => {
-    const mine = held.get(place)
-    if (mine?.stream !== stream) return
-    mine.run = { ...mine.run, ...part }
+export function startAudit(key: string, request: AuditRequest): void {
+  discardRun(key)
+  const [oldest] = runs.keys()
+  if (runs.size >= maxRuns && oldest !== undefined) discardRun(oldest)
+  const update = (patch: Partial<AuditRun>) => {
+    const entry = runs.get(key)
+    if (entry?.stream !== stream) return
+    entry.run = { ...entry.run, ...patch }
     notify()
   }
-  const endedAt = () => held.get(place)?.run.endedAt ?? Date.now()
+  const endedAt = () => runs.get(key)?.run.endedAt ?? Date.now()
   const stream = engine.openStream('admission.audit', request, {
-    value: view => tell({ view, error: null, endedAt: isUnderWay(view.state) ? null : endedAt() }),
+    value: view => update({ view, error: null, endedAt: isAuditRunning(view.state) ? null : endedAt() }),
     end: error =>
-      tell({ error: error ?? { kind: 'gone', message: 'The audit stopped unexpectedly. Run it again.' } }),
+      update({ error: error ?? { kind: 'gone', message: 'The audit stopped unexpectedly. Run it again.' } }),
   })
-  held.set(place, { run: { request, view: null, error: null, endedAt: null }, stream })
+  runs.set(key, { run: { request, view: null, error: null, endedAt: null }, stream })
   notify()
 }
 
 /** Cancels a run and keeps its partial results. */
-export function cancelAudit(place: string): void {
-  held.get(place)?.stream.update({ cancelled: true })
+export function cancelAudit(key: string): void {
+  runs.get(key)?.stream.update({ cancelled: true })
 }
 
-function drop(place: string): void {
-  held.get(place)?.stream.close()
-  held.delete(place)
+function discardRun(key: string): void {
+  runs.get(key)?.stream.close()
+  runs.delete(key)
 }
 
 function notify(): void {

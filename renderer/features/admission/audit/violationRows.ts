@@ -1,14 +1,14 @@
 /** The columns and rows of the Violations table. */
 
-import { effectLooks, sourceLabel } from '#renderer/components/problems/ViolationLine.tsx'
-import type { ShownColumn, TableSnapshot } from '#renderer/components/table/index.ts'
+import { effectDisplay, sourceLabel } from '#renderer/components/problems/ViolationLine.tsx'
+import type { DisplayColumn, TableSnapshot } from '#renderer/components/table/index.ts'
 import type { Cell, Row, Violation, ViolationGroup, ViolationsView } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { ruleLabel } from '#shared/policy/audit/labels.ts'
-import { counted } from '#shared/text/index.ts'
-import { changeWords } from './groups.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { changeLabels } from './groups.ts'
 
-function cell(index: number, name: string, description: string, rest: object = {}): ShownColumn {
+function cell(index: number, name: string, description: string, rest: object = {}): DisplayColumn {
   return { type: 'cell', index, name, description, isNumber: false, ...rest }
 }
 
@@ -19,15 +19,15 @@ const result = cell(
   'What the policy does with the object, and the number of results in the row',
   { showsHealth: true },
 )
-const subject: readonly ShownColumn[] = [
+const subject: readonly DisplayColumn[] = [
   cell(1, 'Policy', 'The policy and its rule, or the constraint', { widest: 21 }),
   cell(2, 'Kind', 'The kind of the object', { widest: 14 }),
   cell(7, 'Namespace', 'The namespace of the object', { widest: 14 }),
-  { type: 'name', name: 'Name', description: 'The name of the object', widest: 26 },
+  { type: 'name', name: 'Name', description: 'The name of the object', maxChars: 26 },
 ]
 const message = cell(5, 'Message', 'The message of the policy', { widest: 90 })
 
-export const violationColumns: readonly ShownColumn[] = [
+export const violationColumns: readonly DisplayColumn[] = [
   result,
   ...subject,
   cell(3, 'Source', 'The audit, a PolicyReport, or the status of a constraint'),
@@ -36,10 +36,10 @@ export const violationColumns: readonly ShownColumn[] = [
 ]
 
 /** Drops columns to make room for the message. The selected result still shows their values. */
-export const narrowed = (columns: readonly ShownColumn[]): readonly ShownColumn[] =>
+export const toNarrowColumns = (columns: readonly DisplayColumn[]): readonly DisplayColumn[] =>
   columns.filter(({ name }) => !['Kind', 'Source', 'Age'].includes(name))
 
-export const draftColumns: readonly ShownColumn[] = [
+export const draftColumns: readonly DisplayColumn[] = [
   result,
   cell(6, 'Draft', 'What the draft changes'),
   ...subject,
@@ -52,7 +52,7 @@ const counts = [
   cell(3, 'Age', 'The newest result', age),
 ]
 
-export const groupColumns: Readonly<Record<'policy' | 'namespace', readonly ShownColumn[]>> = {
+export const groupColumns: Readonly<Record<'policy' | 'namespace', readonly DisplayColumn[]>> = {
   policy: [
     { type: 'name', name: 'Policy', description: 'The policy' },
     cell(0, 'Engine', 'The policy engine'),
@@ -64,25 +64,27 @@ export const groupColumns: Readonly<Record<'policy' | 'namespace', readonly Show
 /** The table draws a chip from a row's health, which is much faster than a React cell. */
 const states = { bad: 'degraded', warning: 'progressing', unknown: 'unknown', good: undefined } as const
 
-const blank = { uid: '', created: 0, deleting: false, changed: 0 }
+const rowDefaults = { uid: '', created: 0, deleting: false, changed: 0 }
 
 function violationRow(context: ContextId, violation: Violation): Row {
   const { effect, object, objects, message: text, time, change, count = 1 } = violation
   const cells: readonly Cell[] = [
-    objects === undefined ? `${effectLooks[effect].word}${count > 1 ? ` ×${count}` : ''}` : 'not evaluated',
+    objects === undefined
+      ? `${effectDisplay[effect].label}${count > 1 ? ` ×${count}` : ''}`
+      : 'not evaluated',
     ruleLabel(violation),
     object.kind,
     sourceLabel(violation),
     time || null,
     text.slice(0, 300),
-    change === undefined ? '' : changeWords[change],
+    change === undefined ? '' : changeLabels[change],
     object.namespace,
   ]
-  const name = objects === undefined ? object.name : counted(objects, 'object')
-  const state = states[effectLooks[effect].meaning ?? 'good']
+  const name = objects === undefined ? object.name : pluralize(objects, 'object')
+  const state = states[effectDisplay[effect].meaning ?? 'good']
   const key = JSON.stringify({ ...violation, time: 0, members: null, count: 0 })
   return {
-    ...blank,
+    ...rowDefaults,
     key,
     context,
     namespace: object.namespace,
@@ -94,7 +96,7 @@ function violationRow(context: ContextId, violation: Violation): Row {
 
 function groupRow(context: ContextId, { key, name, engine, violations, others, time }: ViolationGroup): Row {
   return {
-    ...blank,
+    ...rowDefaults,
     key,
     context,
     namespace: '',
@@ -103,12 +105,12 @@ function groupRow(context: ContextId, { key, name, engine, violations, others, t
   }
 }
 
-export function snapshotOf(
+export function toTableSnapshot(
   context: ContextId,
   { start, rows, groups, matching, total }: ViolationsView,
 ): TableSnapshot {
   return {
-    ...{ start, matching, total, columns: [], sources: [], changesPerSecond: 0, error: null, isKnown: true },
+    ...{ start, matching, total, columns: [], sources: [], changesPerSecond: 0, error: null, isLoaded: true },
     rows: [...rows.map(row => violationRow(context, row)), ...groups.map(group => groupRow(context, group))],
   }
 }

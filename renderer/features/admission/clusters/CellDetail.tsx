@@ -7,84 +7,84 @@ import { compare, diffLines, withoutServerFields } from '#shared/diff/index.ts'
 import type { ObjectState } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, visibleText } from '#shared/kube/index.ts'
 import styles from './Fleet.module.css'
-import type { FleetCell, FleetRow } from './matrix.ts'
+import type { ComparisonCell, ComparisonRow } from './matrix.ts'
 import { useObjects } from './useObjects.ts'
 
 export interface CellDetailProps {
-  readonly row: FleetRow
+  readonly row: ComparisonRow
   readonly context: ContextId
-  readonly nameOf: (context: ContextId) => string
+  readonly getContextName: (context: ContextId) => string
   readonly onClose: () => void
 }
 
 /** Compares an object in two contexts side by side, with links to both. */
-export function CellDetail({ row, context, nameOf, onClose }: CellDetailProps) {
+export function CellDetail({ row, context, getContextName, onClose }: CellDetailProps) {
   const { cells } = row
-  const own = cells.find(cell => cell.context === context)
+  const selectedCell = cells.find(cell => cell.context === context)
   const reference = cells.find(({ state }) => state === 'reference')
   // If the reference cell is selected, prefer comparing it with a cell that differs.
   const other =
-    own !== undefined && own !== reference
-      ? own
+    selectedCell !== undefined && selectedCell !== reference
+      ? selectedCell
       : (cells.find(({ state }) => state === 'different') ??
         cells.find(cell => cell !== reference && cell.ref !== null) ??
         cells.find(cell => cell !== reference))
   return (
     <section className={styles.detail} aria-label="Comparison">
-      <div className={styles.detailHead}>
+      <div className={styles.detailHeader}>
         <span className={styles.detailName}>
           <BreakableName name={row.configuration === '' ? row.name : row.configuration} />
         </span>
-        <SideLink cell={reference} nameOf={nameOf} />
-        <SideLink cell={other} nameOf={nameOf} />
+        <SideLink cell={reference} getContextName={getContextName} />
+        <SideLink cell={other} getContextName={getContextName} />
         <span className="spacer" />
-        <Button look="quiet" label="Close comparison" onPress={onClose}>
+        <Button variant="quiet" label="Close comparison" onPress={onClose}>
           <Icon name="close" />
         </Button>
       </div>
-      <Sides reference={reference} other={other} nameOf={nameOf} />
+      <Comparison reference={reference} other={other} getContextName={getContextName} />
     </section>
   )
 }
 
-interface SidesProps {
-  readonly reference: FleetCell | undefined
-  readonly other: FleetCell | undefined
-  readonly nameOf: (context: ContextId) => string
+interface ComparisonProps {
+  readonly reference: ComparisonCell | undefined
+  readonly other: ComparisonCell | undefined
+  readonly getContextName: (context: ContextId) => string
 }
 
 function SideLink({
   cell,
-  nameOf,
+  getContextName,
 }: {
-  readonly cell: FleetCell | undefined
-  readonly nameOf: SidesProps['nameOf']
+  readonly cell: ComparisonCell | undefined
+  readonly getContextName: ComparisonProps['getContextName']
 }) {
   if (cell === undefined || cell.ref === null) return null
   return (
     <a className={styles.link} href={addressOf.object(cell.context, cell.ref)}>
-      {`Open in ${visibleText(nameOf(cell.context))}`}
+      {`Open in ${visibleText(getContextName(cell.context))}`}
     </a>
   )
 }
 
-function Sides({ reference, other, nameOf }: SidesProps) {
+function Comparison({ reference, other, getContextName }: ComparisonProps) {
   const hasRelated = reference?.related !== undefined && other?.related !== undefined
-  const refsOf = (cell: FleetCell | undefined): readonly ObjectRef[] =>
+  const refsOf = (cell: ComparisonCell | undefined): readonly ObjectRef[] =>
     cell?.ref ? [cell.ref, ...(hasRelated ? (cell.related ?? []) : [])] : []
   const before = useObjects(reference?.context ?? '', refsOf(reference))
   const after = useObjects(other?.context ?? '', refsOf(other))
   const rows = useMemo(() => {
-    const [one, two] = [documentOf(before), documentOf(after)]
-    return one && two && diffLines(compare(one, two))
+    const [left, right] = [toDiffDocument(before), toDiffDocument(after)]
+    return left && right && diffLines(compare(left, right))
   }, [before, after])
   if (rows !== null && reference !== undefined && other !== undefined)
     return (
       <DiffView
         rows={rows}
-        beforeLabel={nameOf(reference.context)}
-        afterLabel={nameOf(other.context)}
-        sameDetail={
+        beforeLabel={getContextName(reference.context)}
+        afterLabel={getContextName(other.context)}
+        emptyDetail={
           hasRelated
             ? 'The objects are identical except for server-set fields.'
             : 'Only the policy was compared. Its bindings or exceptions could not be listed.'
@@ -98,14 +98,17 @@ function Sides({ reference, other, nameOf }: SidesProps) {
         detail="Open another context to compare this object."
       />
     )
-  if (other.ref === null) return <EmptyState {...missing(other, nameOf(other.context))} />
+  if (other.ref === null) return <EmptyState {...describeMissingCell(other, getContextName(other.context))} />
   const failed = [...before, ...after].find(state => state?.status.phase === 'failed')
   if (failed?.status.phase === 'failed')
     return <EmptyState meaning="bad" title="Could not load the object" detail={failed.status.error.message} />
   return <EmptyState title="Loading both objects…" />
 }
 
-function missing({ state }: FleetCell, name: string): { readonly title: string; readonly detail: string } {
+function describeMissingCell(
+  { state }: ComparisonCell,
+  name: string,
+): { readonly title: string; readonly detail: string } {
   if (state === 'absent')
     return {
       title: `Not found in ${name}`,
@@ -125,7 +128,7 @@ function missing({ state }: FleetCell, name: string): { readonly title: string; 
 }
 
 /** The objects of one side by kind and name, so that the diff pairs them. Null until all are loaded. */
-function documentOf(states: readonly (ObjectState | undefined)[]): object | null {
+function toDiffDocument(states: readonly (ObjectState | undefined)[]): object | null {
   const objects = states.flatMap(state => state?.object ?? [])
   if (objects.length === 0 || objects.length < states.length) return null
   return Object.fromEntries(

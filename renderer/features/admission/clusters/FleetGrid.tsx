@@ -1,27 +1,27 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
-import { stepTo } from '#renderer/components/matrix/rowKeys.ts'
-import { takesRowKeys } from '#renderer/components/table/index.ts'
-import { MeaningMark } from '#renderer/components/ui/index.ts'
+import { getRowForKey } from '#renderer/components/matrix/rowKeys.ts'
+import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
+import { StatusIcon } from '#renderer/components/ui/index.ts'
 import { BreakableName } from '#renderer/components/view/BreakableName.tsx'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { currentContexts } from '#renderer/platform/live/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import styles from './Fleet.module.css'
 import {
-  type ChosenCell,
-  type FleetCell,
-  type FleetMember,
-  type FleetRow,
+  type ComparedCluster,
+  type ComparisonCell,
+  type ComparisonRow,
   type RowKind,
   rowKinds,
+  type SelectedCell,
 } from './matrix.ts'
 
-export interface FleetGridProps {
-  readonly rows: readonly FleetRow[]
-  readonly members: readonly FleetMember[]
-  readonly nameOf: (context: ContextId) => string
-  readonly chosen: ChosenCell | null
-  readonly onChoose: (cell: ChosenCell | null) => void
+export interface ClustersGridProps {
+  readonly rows: readonly ComparisonRow[]
+  readonly members: readonly ComparedCluster[]
+  readonly getContextName: (context: ContextId) => string
+  readonly selected: SelectedCell | null
+  readonly onSelect: (cell: SelectedCell | null) => void
 }
 
 const titles: Readonly<Record<RowKind, string>> = {
@@ -37,39 +37,40 @@ const titles: Readonly<Record<RowKind, string>> = {
  * A grid with one row per policy or webhook and one column per context. Arrow keys move the cursor, and Enter
  * opens the comparison.
  */
-export function FleetGrid({ rows, members, nameOf, chosen, onChoose }: FleetGridProps) {
+export function ClustersGrid({ rows, members, getContextName, selected, onSelect }: ClustersGridProps) {
   const [cursor, setCursor] = useState({ row: 0, column: 0 })
-  const place = useRef<HTMLTableElement>(null)
+  const tableRef = useRef<HTMLTableElement>(null)
   const hasMoved = useRef(false)
-  const at = {
+  const position = {
     row: Math.min(cursor.row, rows.length - 1),
     column: Math.min(cursor.column, members.length - 1),
   }
   useEffect(() => {
     if (!hasMoved.current) return
     hasMoved.current = false
-    place.current?.querySelector<HTMLElement>('td[tabindex="0"]')?.focus()
+    tableRef.current?.querySelector<HTMLElement>('td[tabindex="0"]')?.focus()
   })
   // The comparison pane shrinks the grid, so scroll the selected cell back into view.
   useEffect(() => {
-    if (chosen !== null)
-      place.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' })
-  }, [chosen])
-  const choose = (row: number, column: number) => {
-    const [line, member] = [rows[row], members[column]]
-    if (line !== undefined && member !== undefined) onChoose({ row: line.id, context: member.context })
+    if (selected !== null)
+      tableRef.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' })
+  }, [selected])
+  const selectCell = (row: number, column: number) => {
+    const [targetRow, member] = [rows[row], members[column]]
+    if (targetRow !== undefined && member !== undefined)
+      onSelect({ row: targetRow.id, context: member.context })
   }
   const onKeyDown = (event: KeyboardEvent) => {
     const command = commandOf(event)
-    const row = stepTo(command, at.row, rows.length)
-    const side = command === 'ArrowLeft' ? -1 : command === 'ArrowRight' ? 1 : 0
-    if (command === 'Enter' || command === ' ') choose(at.row, at.column)
-    else if (command === 'Escape' && chosen !== null) onChoose(null)
-    else if (row === null && side === 0) return
+    const row = getRowForKey(command, position.row, rows.length)
+    const columnDelta = command === 'ArrowLeft' ? -1 : command === 'ArrowRight' ? 1 : 0
+    if (command === 'Enter' || command === ' ') selectCell(position.row, position.column)
+    else if (command === 'Escape' && selected !== null) onSelect(null)
+    else if (row === null && columnDelta === 0) return
     else {
       hasMoved.current = true
-      const column = Math.max(0, Math.min(members.length - 1, at.column + side))
-      setCursor({ row: row ?? at.row, column })
+      const column = Math.max(0, Math.min(members.length - 1, position.column + columnDelta))
+      setCursor({ row: row ?? position.row, column })
     }
     event.preventDefault()
     event.stopPropagation()
@@ -77,7 +78,7 @@ export function FleetGrid({ rows, members, nameOf, chosen, onChoose }: FleetGrid
   return (
     <div className={styles.scroller}>
       <table
-        ref={place}
+        ref={tableRef}
         className={styles.grid}
         // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: a table with selectable cells is a grid
         role="grid"
@@ -93,7 +94,7 @@ export function FleetGrid({ rows, members, nameOf, chosen, onChoose }: FleetGrid
                   className={styles.context}
                   title={currentContexts().find(({ id }) => id === context)?.name}
                 >
-                  {visibleText(nameOf(context))}
+                  {visibleText(getContextName(context))}
                 </span>
                 {index === 0 && members.length > 1 && <span className={styles.note}>reference</span>}
               </th>
@@ -101,8 +102,8 @@ export function FleetGrid({ rows, members, nameOf, chosen, onChoose }: FleetGrid
           </tr>
         </thead>
         {rowKinds.map(kind => {
-          const own = rows.filter(row => row.kind === kind)
-          if (own.length === 0) return null
+          const groupRows = rows.filter(row => row.kind === kind)
+          if (groupRows.length === 0) return null
           return (
             <tbody key={kind}>
               <tr className={styles.group}>
@@ -110,7 +111,7 @@ export function FleetGrid({ rows, members, nameOf, chosen, onChoose }: FleetGrid
                   {titles[kind]}
                 </th>
               </tr>
-              {own.map(row => {
+              {groupRows.map(row => {
                 const index = rows.indexOf(row)
                 return (
                   <tr key={row.id}>
@@ -126,11 +127,11 @@ export function FleetGrid({ rows, members, nameOf, chosen, onChoose }: FleetGrid
                       <Cell
                         key={cell.context}
                         cell={cell}
-                        isCursor={index === at.row && column === at.column}
-                        isChosen={row.id === chosen?.row && cell.context === chosen.context}
-                        onChoose={() => {
+                        isCursor={index === position.row && column === position.column}
+                        isSelected={row.id === selected?.row && cell.context === selected.context}
+                        onSelect={() => {
                           setCursor({ row: index, column })
-                          choose(index, column)
+                          selectCell(index, column)
                         }}
                       />
                     ))}
@@ -146,47 +147,51 @@ export function FleetGrid({ rows, members, nameOf, chosen, onChoose }: FleetGrid
 }
 
 interface CellProps {
-  readonly cell: FleetCell
+  readonly cell: ComparisonCell
   readonly isCursor: boolean
-  readonly isChosen: boolean
-  readonly onChoose: () => void
+  readonly isSelected: boolean
+  readonly onSelect: () => void
 }
 
-function Cell({ cell, isCursor, isChosen, onChoose }: CellProps) {
+function Cell({ cell, isCursor, isSelected, onSelect }: CellProps) {
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the parent grid handles keyboard events
     <td
       // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: grid cells are selectable
       role="gridcell"
-      className={`${styles.cell} ${styles[cell.state]} ${isChosen ? styles.chosen : ''}`}
+      className={`${styles.cell} ${styles[cell.state]} ${isSelected ? styles.selected : ''}`}
       tabIndex={isCursor ? 0 : -1}
-      aria-selected={isChosen}
-      {...(isCursor ? takesRowKeys : {})}
-      onClick={onChoose}
+      aria-selected={isSelected}
+      {...(isCursor ? rowKeyTargetProps : {})}
+      onClick={onSelect}
     >
-      <CellWords cell={cell} />
+      <CellContent cell={cell} />
     </td>
   )
 }
 
-function CellWords({ cell: { state, facts, differences, hasParameters } }: { readonly cell: FleetCell }) {
+function CellContent({
+  cell: { state, facts, differences, hasParameters },
+}: {
+  readonly cell: ComparisonCell
+}) {
   switch (state) {
     case 'reading':
       return (
-        <span className={`${styles.state} ${styles.quiet}`}>
+        <span className={`${styles.state} ${styles.muted}`}>
           <span className={styles.indent} /> loading…
         </span>
       )
     case 'unreadable':
       return (
         <span className={styles.state}>
-          <MeaningMark meaning="unknown" /> unknown
+          <StatusIcon meaning="unknown" /> unknown
         </span>
       )
     case 'notInDump':
       return (
         <span className={styles.state}>
-          <MeaningMark meaning="unknown" /> not in snapshot
+          <StatusIcon meaning="unknown" /> not in snapshot
         </span>
       )
     case 'absent':
@@ -198,9 +203,9 @@ function CellWords({ cell: { state, facts, differences, hasParameters } }: { rea
     case 'different':
       return (
         <>
-          {differences.map((difference, at) => (
+          {differences.map((difference, index) => (
             <span key={difference} className={styles.state}>
-              {at === 0 ? <MeaningMark meaning="warning" /> : <span className={styles.indent} />}
+              {index === 0 ? <StatusIcon meaning="warning" /> : <span className={styles.indent} />}
               <span>{visibleText(difference)}</span>
             </span>
           ))}
@@ -209,7 +214,7 @@ function CellWords({ cell: { state, facts, differences, hasParameters } }: { rea
     case 'same':
       return (
         <span className={styles.state}>
-          <MeaningMark meaning={hasParameters ? 'unknown' : 'good'} />
+          <StatusIcon meaning={hasParameters ? 'unknown' : 'good'} />
           {hasParameters ? 'parameters not compared' : 'same'}
         </span>
       )

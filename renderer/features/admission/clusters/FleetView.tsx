@@ -5,29 +5,29 @@ import { default as viewStyles } from '#renderer/components/view/View.module.css
 import { useContextLabels, useContextList, useSessions } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { CellDetail } from './CellDetail.tsx'
-import { FleetGrid } from './FleetGrid.tsx'
-import { FleetNotes, NoRows } from './FleetNotes.tsx'
-import { type ChosenCell, fleetMatrix, shownRows } from './matrix.ts'
+import { ClustersGrid } from './FleetGrid.tsx'
+import { ClusterBanners, NoRows } from './FleetNotes.tsx'
+import { compareClusters, filterComparisonRows, type SelectedCell } from './matrix.ts'
 import { skippedContexts } from './sources.ts'
-import { useFleet } from './useFleet.ts'
+import { useClusterInventories } from './useFleet.ts'
 
 /** Compares the policies and webhooks of all open contexts, using the current one as the reference. */
-export function FleetView({ context }: { readonly context: ContextId }) {
-  const { members, failures } = useFleet(context)
+export function ClustersView({ context }: { readonly context: ContextId }) {
+  const { members, failures } = useClusterInventories(context)
   const entries = useContextList()?.contexts ?? []
   const sessions = useSessions() ?? []
-  const nameOf = useContextLabels()
-  const [filter, setFilter] = useState({ text: '', onlyUneven: false })
-  const [chosen, setChosen] = useState<ChosenCell | null>(null)
-  const rows = useMemo(() => fleetMatrix(members), [members])
-  const shown = shownRows(rows, filter)
-  const row = shown.find(({ id }) => id === chosen?.row) ?? null
+  const getContextName = useContextLabels()
+  const [filter, setFilter] = useState({ text: '', onlyDifferences: false })
+  const [selected, setSelected] = useState<SelectedCell | null>(null)
+  const rows = useMemo(() => compareClusters(members), [members])
+  const visibleRows = filterComparisonRows(rows, filter)
+  const row = visibleRows.find(({ id }) => id === selected?.row) ?? null
   const skipped = skippedContexts(entries, sessions)
-  const uneven = rows.filter(({ isUneven }) => isUneven).length
-  const notes = { members, failures, nameOf }
-  if (rows.length === 0) return <NoRows {...notes} />
+  const differenceCount = rows.filter(({ hasDifferences }) => hasDifferences).length
+  const bannerProps = { members, failures, getContextName }
+  if (rows.length === 0) return <NoRows {...bannerProps} />
   return (
     <div className={viewStyles.view}>
       <div className={viewStyles.toolbar}>
@@ -36,49 +36,55 @@ export function FleetView({ context }: { readonly context: ContextId }) {
           value={filter.text}
           onChange={text => setFilter({ ...filter, text })}
         />
-        {(uneven > 0 || filter.onlyUneven) && (
+        {(differenceCount > 0 || filter.onlyDifferences) && (
           <Button
-            isPressed={filter.onlyUneven}
-            onPress={() => setFilter({ ...filter, onlyUneven: !filter.onlyUneven })}
+            isPressed={filter.onlyDifferences}
+            onPress={() => setFilter({ ...filter, onlyDifferences: !filter.onlyDifferences })}
           >
-            {`Only differences (${uneven})`}
+            {`Only differences (${differenceCount})`}
           </Button>
         )}
         <span className={viewStyles.gap} />
         <span className={viewStyles.hint}>
           {skipped.length > 0
             ? `Not compared: ${skipped.join(', ')}`
-            : `${counted(members.length, 'context')}`}
+            : `${pluralize(members.length, 'context')}`}
         </span>
         {skipped.length > 0 && <Button onPress={() => navigate(addressOf.contexts())}>Open context…</Button>}
       </div>
-      <FleetNotes {...notes} />
+      <ClusterBanners {...bannerProps} />
       {members.length === 1 && (
         <Banner meaning="unknown">
-          {`Only ${visibleText(nameOf(context))} is connected. Open another context to compare policies and webhooks.`}
+          {`Only ${visibleText(getContextName(context))} is connected. Open another context to compare policies and webhooks.`}
         </Banner>
       )}
-      {shown.length === 0 ? (
+      {visibleRows.length === 0 ? (
         <EmptyState
           title="No policies or webhooks match the filter"
-          actions={<Button onPress={() => setFilter({ text: '', onlyUneven: false })}>Show all</Button>}
+          actions={<Button onPress={() => setFilter({ text: '', onlyDifferences: false })}>Show all</Button>}
         />
       ) : (
         <SplitPane
           direction="rows"
           label="Resize comparison pane"
-          share={45}
+          initialPercent={45}
           first={
-            <FleetGrid rows={shown} members={members} nameOf={nameOf} chosen={chosen} onChoose={setChosen} />
+            <ClustersGrid
+              rows={visibleRows}
+              members={members}
+              getContextName={getContextName}
+              selected={selected}
+              onSelect={setSelected}
+            />
           }
           second={
-            row === null || chosen === null ? null : (
+            row === null || selected === null ? null : (
               <CellDetail
-                key={`${chosen.row} ${chosen.context}`}
+                key={`${selected.row} ${selected.context}`}
                 row={row}
-                context={chosen.context}
-                nameOf={nameOf}
-                onClose={() => setChosen(null)}
+                context={selected.context}
+                getContextName={getContextName}
+                onClose={() => setSelected(null)}
               />
             )
           }

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest'
-import { type PolicySnapshot, policyInventory } from '#shared/admission/inventory/policyInventory.ts'
-import type { Known, KubeObject } from '#shared/kube/index.ts'
+import { buildPolicyInventory, type PolicySnapshot } from '#shared/admission/inventory/policyInventory.ts'
+import type { KubeObject, ObjectListState } from '#shared/kube/index.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
-import { type FleetMember, fleetMatrix, shownRows } from './matrix.ts'
+import { type ComparedCluster, compareClusters, filterComparisonRows } from './matrix.ts'
 
-interface PolicyShape {
+interface PolicyOptions {
   readonly name: string
   readonly failurePolicy?: string
   readonly expression?: string
   readonly apiVersion?: string
 }
 
-const policy = ({ name, failurePolicy, expression = 'true', apiVersion = 'v1' }: PolicyShape) =>
+const policy = ({ name, failurePolicy, expression = 'true', apiVersion = 'v1' }: PolicyOptions) =>
   ({
     apiVersion: `admissionregistration.k8s.io/${apiVersion}`,
     kind: 'ValidatingAdmissionPolicy',
@@ -27,14 +27,14 @@ const binding = (policyName: string, actions: readonly string[]) =>
     spec: { policyName, validationActions: actions },
   }) as unknown as KubeObject
 
-const known = (items: readonly KubeObject[]): Known => ({ state: 'known', items, staleSince: null })
-const unreadable: Known = { state: 'unreadable', error: { kind: 'denied', message: 'no' } }
+const known = (items: readonly KubeObject[]): ObjectListState => ({ state: 'known', items, staleSince: null })
+const unreadable: ObjectListState = { state: 'unreadable', error: { kind: 'denied', message: 'no' } }
 
 function member(
   context: string,
   policies: readonly KubeObject[] | null,
   bindings: readonly KubeObject[] | null = [],
-): FleetMember {
+): ComparedCluster {
   const snapshot: PolicySnapshot = {
     policies: { validating: policies === null ? unreadable : known(policies), mutating: known([]) },
     bindings: { validating: bindings === null ? unreadable : known(bindings), mutating: known([]) },
@@ -42,15 +42,15 @@ function member(
     served: { resources: [], isComplete: false } as unknown as PolicySnapshot['served'],
     parameters: () => known([]),
   }
-  return { context, policies: policyInventory(snapshot), webhooks: null }
+  return { context, policies: buildPolicyInventory(snapshot), webhooks: null }
 }
 
-const cellsOf = (...members: readonly FleetMember[]) =>
-  fleetMatrix(members)[0]?.cells.map(({ state, differences }) => [state, ...differences])
+const getFirstRowCells = (...members: readonly ComparedCluster[]) =>
+  compareClusters(members)[0]?.cells.map(({ state, differences }) => [state, ...differences])
 
 describe('compareClusters', () => {
   const bound = (actions: readonly string[]) => [binding('p', actions)]
-  it.each<[string, FleetMember, FleetMember, readonly (readonly string[])[]]>([
+  it.each<[string, ComparedCluster, ComparedCluster, readonly (readonly string[])[]]>([
     [
       'ignores server-set fields and explicit defaults',
       member('a', [policy({ name: 'p' })], bound(['Deny'])),
@@ -99,11 +99,11 @@ describe('compareClusters', () => {
       member('b', [policy({ name: 'p' })]),
       [['absent'], ['reference']],
     ],
-  ])('%s', (_, one, other, cells) => expect(cellsOf(one, other)).toEqual(cells))
+  ])('%s', (_, first, second, cells) => expect(getFirstRowCells(first, second)).toEqual(cells))
 
   it('does not report a policy as unbound if its bindings cannot be listed', () => {
     const [, cell] =
-      cellsOf(
+      getFirstRowCells(
         member('a', [policy({ name: 'p' })], bound(['Deny'])),
         member('b', [policy({ name: 'p' })], null),
       ) ?? []
@@ -113,19 +113,21 @@ describe('compareClusters', () => {
 })
 
 it('filters rows by name and by whether they differ', () => {
-  const rows = fleetMatrix([
+  const rows = compareClusters([
     member('a', [policy({ name: 'even' }), policy({ name: 'uneven' })]),
     member('b', [policy({ name: 'even' })]),
   ])
-  const names = (text: string, onlyUneven: boolean) =>
-    shownRows(rows, { text, onlyUneven }).map(({ name }) => name)
+  const names = (text: string, onlyDifferences: boolean) =>
+    filterComparisonRows(rows, { text, onlyDifferences }).map(({ name }) => name)
   expect(names('', false)).toEqual(['even', 'uneven'])
   expect(names('', true)).toEqual(['uneven'])
   expect(names('UN', false)).toEqual(['uneven'])
 })
 
 it('handles policies named after Object.prototype properties', () => {
-  const rows = fleetMatrix([member('a', [policy({ name: '__proto__' }), policy({ name: 'constructor' })])])
+  const rows = compareClusters([
+    member('a', [policy({ name: '__proto__' }), policy({ name: 'constructor' })]),
+  ])
   expect(rows).toHaveLength(2)
 })
 
@@ -140,12 +142,12 @@ it('compares engine policies, and does not report unreadable ones as missing', (
     ...{ resourceRules: [], excludedRules: [], rules: [], bindings: [], facts: [], problems: [], tools: [] },
     digests: { spec: 'a', constraints, exceptions: 'none' },
   })
-  const cluster = (context: string, catalog: Partial<PolicyCatalog>): FleetMember => ({
+  const cluster = (context: string, catalog: Partial<PolicyCatalog>): ComparedCluster => ({
     ...member(context, []),
     catalog: { sources: [], policies: [], namespaces: [], ...catalog },
   })
   expect(
-    cellsOf(
+    getFirstRowCells(
       cluster('a', { policies: [template('x')] }),
       cluster('b', { policies: [template('y')] }),
       cluster('c', {}),
@@ -167,6 +169,6 @@ it('marks a policy whose parameters are not compared', () => {
     ...policy({ name: 'b' }),
     spec: { paramKind: { apiVersion: 'v1', kind: 'ConfigMap' } },
   }
-  const rows = fleetMatrix(['one', 'two'].map(context => member(context, [plain, withParameter])))
+  const rows = compareClusters(['one', 'two'].map(context => member(context, [plain, withParameter])))
   expect(rows.map(({ cells }) => cells[1]?.hasParameters)).toEqual([false, true])
 })

@@ -1,14 +1,14 @@
 import type { BindingEntry, PolicyEntry } from '#shared/admission/inventory/policyInventory.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { Policy } from '#shared/admission/model/policies.ts'
-import { isNotInDump } from '#shared/errors/index.ts'
+import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { PolicyInventory, WebhookInventory } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef, SourceNote } from '#shared/kube/index.ts'
 import { actionsOf as catalogActions } from '#shared/policy/catalog/catalog.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 
 /** The admission configuration of one context. Each inventory is null until it has loaded. */
-export interface FleetMember {
+export interface ComparedCluster {
   readonly context: ContextId
   readonly policies: PolicyInventory | null
   readonly webhooks: WebhookInventory | null
@@ -30,9 +30,9 @@ export const rowKinds: readonly RowKind[] = [
 ]
 
 /** The comparable properties of a policy or webhook in one context. */
-interface Standing {
+interface Fingerprint {
   readonly ref: ObjectRef
-  readonly related?: FleetCell['related']
+  readonly related?: ComparisonCell['related']
   readonly hasParameters?: boolean
   /** Values that are displayed individually. */
   readonly facts: Readonly<Record<string, string>>
@@ -42,7 +42,7 @@ interface Standing {
 
 export type CellState = 'reading' | 'unreadable' | 'notInDump' | 'absent' | 'reference' | 'same' | 'different'
 
-export interface FleetCell {
+export interface ComparisonCell {
   readonly context: ContextId
   readonly state: CellState
   /** Null if the object is missing or could not be loaded. */
@@ -58,39 +58,39 @@ export interface FleetCell {
 }
 
 /** Identifies a cell by row ID and context. */
-export interface ChosenCell {
+export interface SelectedCell {
   readonly row: string
   readonly context: ContextId
 }
 
-export interface FleetRow {
+export interface ComparisonRow {
   readonly id: string
   readonly kind: RowKind
   readonly name: string
   /** The name of the webhook's configuration. Empty for policies. */
   readonly configuration: string
-  readonly cells: readonly FleetCell[]
+  readonly cells: readonly ComparisonCell[]
   /** True if the object differs or is missing in any context. */
-  readonly isUneven: boolean
+  readonly hasDifferences: boolean
 }
 
-interface Place {
+interface RowData {
   readonly kind: RowKind
   readonly name: string
   readonly configuration: string
   /** The Kubernetes kind of an engine's policy. */
   readonly engineKind?: string
-  readonly standings: Map<ContextId, Standing>
+  readonly fingerprints: Map<ContextId, Fingerprint>
 }
 
 /** Builds one row per policy or webhook. The reference is the first context that has the object. */
-export function fleetMatrix(members: readonly FleetMember[]): readonly FleetRow[] {
-  const places = new Map<string, Place>()
-  const put = (context: ContextId, place: Omit<Place, 'standings'>, standing: Standing) => {
-    const id = `${place.kind} ${place.configuration} ${place.name}`
-    const known = places.get(id) ?? { ...place, standings: new Map() }
-    known.standings.set(context, standing)
-    places.set(id, known)
+export function compareClusters(members: readonly ComparedCluster[]): readonly ComparisonRow[] {
+  const rowsById = new Map<string, RowData>()
+  const addEntry = (context: ContextId, rowData: Omit<RowData, 'fingerprints'>, fingerprint: Fingerprint) => {
+    const id = `${rowData.kind} ${rowData.configuration} ${rowData.name}`
+    const row = rowsById.get(id) ?? { ...rowData, fingerprints: new Map() }
+    row.fingerprints.set(context, fingerprint)
+    rowsById.set(id, row)
   }
   // A generated native policy is compared through its source.
   const generated = new Set(
@@ -100,61 +100,69 @@ export function fleetMatrix(members: readonly FleetMember[]): readonly FleetRow[
   )
   for (const { context, policies, webhooks, catalog } of members) {
     for (const entry of policies?.policies ?? [])
-      if (!generated.has(entry.id)) put(context, placeOfPolicy(entry), standingOfPolicy(entry, policies))
+      if (!generated.has(entry.id))
+        addEntry(context, identifyPolicy(entry), fingerprintPolicy(entry, policies))
     for (const policy of catalog?.policies ?? []) {
       const { ref, digests } = policy
       if (ref === null || digests === undefined) continue
       const action = digests.constraints === '' ? 'unknown' : catalogActions(policy).join(', ')
-      put(context, placeOfEnginePolicy(policy), {
+      addEntry(context, identifyEnginePolicy(policy), {
         ref,
-        related: relatedOf(policy),
+        related: getRelatedRefs(policy),
         facts: { action },
         parts: digests,
       })
     }
     for (const entry of webhooks?.webhooks ?? [])
-      put(context, placeOfWebhook(entry), standingOfWebhook(entry))
+      addEntry(context, identifyWebhook(entry), fingerprintWebhook(entry))
   }
-  const rows = [...places].map(([id, place]) => rowOf(id, place, members))
+  const rows = [...rowsById].map(([id, rowData]) => buildRow(id, rowData, members))
   return rows.sort(
-    (one, other) =>
-      rowKinds.indexOf(one.kind) - rowKinds.indexOf(other.kind) ||
-      compareText(one.configuration, other.configuration) ||
-      compareText(one.name, other.name),
+    (a, b) =>
+      rowKinds.indexOf(a.kind) - rowKinds.indexOf(b.kind) ||
+      compareText(a.configuration, b.configuration) ||
+      compareText(a.name, b.name),
   )
 }
 
-function compareText(one: string, other: string): number {
-  return one < other ? -1 : one > other ? 1 : 0
+function compareText(a: string, b: string): number {
+  return a < b ? -1 : a > b ? 1 : 0
 }
 
-function rowOf(
+function buildRow(
   id: string,
-  { kind, name, configuration, engineKind = '', standings }: Place,
-  members: readonly FleetMember[],
-): FleetRow {
-  const reference = members.find(({ context }) => standings.has(context))?.context
-  const origin = reference === undefined ? undefined : standings.get(reference)
-  const cells = members.map((member): FleetCell => {
+  { kind, name, configuration, engineKind = '', fingerprints }: RowData,
+  members: readonly ComparedCluster[],
+): ComparisonRow {
+  const reference = members.find(({ context }) => fingerprints.has(context))?.context
+  const baseline = reference === undefined ? undefined : fingerprints.get(reference)
+  const cells = members.map((member): ComparisonCell => {
     const { context } = member
-    const own = standings.get(context)
-    if (own === undefined)
-      return { context, state: absence(member, kind, engineKind), ref: null, facts: [], differences: [] }
-    const differences = context === reference || origin === undefined ? [] : differencesOf(own, origin)
+    const fingerprint = fingerprints.get(context)
+    if (fingerprint === undefined)
+      return {
+        context,
+        state: getMissingState(member, kind, engineKind),
+        ref: null,
+        facts: [],
+        differences: [],
+      }
+    const differences =
+      context === reference || baseline === undefined ? [] : findDifferences(fingerprint, baseline)
     const state = context === reference ? 'reference' : differences.length === 0 ? 'same' : 'different'
-    const facts = Object.values(own.facts).filter(fact => fact !== '')
+    const facts = Object.values(fingerprint.facts).filter(fact => fact !== '')
     return {
       context,
       state,
-      ref: own.ref,
-      related: own.related,
-      hasParameters: own.hasParameters,
+      ref: fingerprint.ref,
+      related: fingerprint.related,
+      hasParameters: fingerprint.hasParameters,
       facts,
       differences,
     }
   })
-  const isUneven = cells.some(({ state }) => state === 'absent' || state === 'different')
-  return { id, kind, name, configuration, cells, isUneven }
+  const hasDifferences = cells.some(({ state }) => state === 'absent' || state === 'different')
+  return { id, kind, name, configuration, cells, hasDifferences }
 }
 
 const sourceKinds: Readonly<Record<NativeRowKind, string>> = {
@@ -165,31 +173,31 @@ const sourceKinds: Readonly<Record<NativeRowKind, string>> = {
 }
 
 /** An object is reported as absent only if its kind was listed completely. */
-function absence(
-  { policies, webhooks, catalog = null }: FleetMember,
+function getMissingState(
+  { policies, webhooks, catalog = null }: ComparedCluster,
   kind: RowKind,
   engineKind: string,
 ): CellState {
   const isEngine = kind === 'kyverno' || kind === 'gatekeeper'
   const inventory = isEngine ? catalog : kind.endsWith('Policy') ? policies : webhooks
   if (inventory === null) return 'reading'
-  const source = sourceOf(inventory.sources, isEngine ? engineKind : sourceKinds[kind])
+  const source = findSource(inventory.sources, isEngine ? engineKind : sourceKinds[kind])
   if (isEngine && source === undefined && catalog?.isPartial) return 'notInDump'
   if (source?.state === 'loading') return 'reading'
   if (source?.state !== 'unreadable') return 'absent'
-  return isNotInDump(source.error) ? 'notInDump' : 'unreadable'
+  return isNotInSnapshot(source.error) ? 'notInDump' : 'unreadable'
 }
 
-function sourceOf(sources: readonly SourceNote[], kind: string): SourceNote | undefined {
+function findSource(sources: readonly SourceNote[], kind: string): SourceNote | undefined {
   return sources.find(source => source.kind === kind)
 }
 
-function placeOfPolicy({ policy }: PolicyEntry): Omit<Place, 'standings'> {
-  const kind = policy.flavour === 'mutating' ? 'mutatingPolicy' : 'validatingPolicy'
+function identifyPolicy({ policy }: PolicyEntry): Omit<RowData, 'fingerprints'> {
+  const kind = policy.flavor === 'mutating' ? 'mutatingPolicy' : 'validatingPolicy'
   return { kind, name: policy.name, configuration: '' }
 }
 
-function placeOfEnginePolicy({ id, engine, kind }: CatalogPolicy): Omit<Place, 'standings'> {
+function identifyEnginePolicy({ id, engine, kind }: CatalogPolicy): Omit<RowData, 'fingerprints'> {
   return {
     kind: engine === 'Kyverno' ? 'kyverno' : 'gatekeeper',
     name: id,
@@ -198,122 +206,128 @@ function placeOfEnginePolicy({ id, engine, kind }: CatalogPolicy): Omit<Place, '
   }
 }
 
-function relatedOf({ bindings, related = [], digests }: CatalogPolicy): FleetCell['related'] {
+function getRelatedRefs({ bindings, related = [], digests }: CatalogPolicy): ComparisonCell['related'] {
   if (digests?.constraints === '' || digests?.exceptions === '') return undefined
   return [...bindings, ...related.filter(({ role }) => role === 'Exception')].flatMap(({ ref }) => ref ?? [])
 }
 
-function placeOfWebhook({ webhook }: WebhookEntry): Omit<Place, 'standings'> {
+function identifyWebhook({ webhook }: WebhookEntry): Omit<RowData, 'fingerprints'> {
   const kind = webhook.phase === 'mutating' ? 'mutatingWebhook' : 'validatingWebhook'
   return { kind, name: webhook.name, configuration: webhook.configuration }
 }
 
-function standingOfPolicy(
+function fingerprintPolicy(
   { policy, ref, bindings }: PolicyEntry,
   inventory: PolicyInventory | null,
-): Standing {
-  const own = (inventory?.bindings ?? []).filter(({ id }) => bindings.includes(id))
-  const bindingKind = `${sourceKinds[policy.flavour === 'mutating' ? 'mutatingPolicy' : 'validatingPolicy']}Binding`
-  const isUnreadable = sourceOf(inventory?.sources ?? [], bindingKind)?.state === 'unreadable'
+): Fingerprint {
+  const policyBindings = (inventory?.bindings ?? []).filter(({ id }) => bindings.includes(id))
+  const bindingKind = `${sourceKinds[policy.flavor === 'mutating' ? 'mutatingPolicy' : 'validatingPolicy']}Binding`
+  const isUnreadable = findSource(inventory?.sources ?? [], bindingKind)?.state === 'unreadable'
   return {
     ref,
-    related: isUnreadable ? undefined : own.map(binding => binding.ref),
+    related: isUnreadable ? undefined : policyBindings.map(binding => binding.ref),
     hasParameters: Boolean(policy.paramKind),
     facts: {
       failure: policy.failurePolicy.value,
-      bound: isUnreadable ? 'bindings unknown' : own.length === 0 ? 'not bound' : '',
-      action: actionsOf(policy, own),
-      version: versionOf(policy.apiVersion),
+      bound: isUnreadable ? 'bindings unknown' : policyBindings.length === 0 ? 'not bound' : '',
+      action: formatActions(policy, policyBindings),
+      version: formatVersion(policy.apiVersion),
     },
     parts: {
-      expressions: textOf([policy.validations, policy.mutations, policy.auditAnnotations]),
-      variables: textOf(policy.variables),
-      'match conditions': textOf(policy.matchConditions),
-      'match constraints': textOf(policy.match),
-      parameter: textOf(policy.paramKind),
-      'reinvocation policy': textOf(policy.reinvocationPolicy),
-      bindings: isUnreadable || own.length === 0 ? '' : textOf(own.map(boundAs).sort()),
+      expressions: serialize([policy.validations, policy.mutations, policy.auditAnnotations]),
+      variables: serialize(policy.variables),
+      'match conditions': serialize(policy.matchConditions),
+      'match constraints': serialize(policy.match),
+      parameter: serialize(policy.paramKind),
+      'reinvocation policy': serialize(policy.reinvocationPolicy),
+      bindings:
+        isUnreadable || policyBindings.length === 0
+          ? ''
+          : serialize(policyBindings.map(serializeBinding).sort()),
     },
   }
 }
 
-function actionsOf({ flavour }: Policy, bindings: readonly BindingEntry[]): string {
-  if (flavour === 'mutating') return ''
+function formatActions({ flavor }: Policy, bindings: readonly BindingEntry[]): string {
+  if (flavor === 'mutating') return ''
   const actions = new Set(bindings.flatMap(({ binding }) => binding.validationActions))
   return [...actions].sort().join(', ')
 }
 
 /** Serializes a binding's scope and parameter. Actions are compared separately. */
-function boundAs({ binding: { match, paramRef } }: BindingEntry): string {
-  return textOf([match, paramRef])
+function serializeBinding({ binding: { match, paramRef } }: BindingEntry): string {
+  return serialize([match, paramRef])
 }
 
-function standingOfWebhook({ webhook, ref }: WebhookEntry): Standing {
+function fingerprintWebhook({ webhook, ref }: WebhookEntry): Fingerprint {
   return {
     ref,
     related: [],
     facts: {
       failure: webhook.failurePolicy.value,
       timeout: `${webhook.timeoutSeconds.value} s`,
-      version: versionOf(webhook.apiVersion),
+      version: formatVersion(webhook.apiVersion),
     },
     parts: {
-      rules: textOf(webhook.rules),
-      'namespace selector': textOf(webhook.namespaceSelector),
-      'object selector': textOf(webhook.objectSelector),
-      'match conditions': textOf(webhook.matchConditions),
-      'match policy': textOf(webhook.matchPolicy),
-      'side effects': textOf(webhook.sideEffects),
-      'reinvocation policy': textOf(webhook.reinvocationPolicy),
-      'review versions': textOf(webhook.reviewVersions),
+      rules: serialize(webhook.rules),
+      'namespace selector': serialize(webhook.namespaceSelector),
+      'object selector': serialize(webhook.objectSelector),
+      'match conditions': serialize(webhook.matchConditions),
+      'match policy': serialize(webhook.matchPolicy),
+      'side effects': serialize(webhook.sideEffects),
+      'reinvocation policy': serialize(webhook.reinvocationPolicy),
+      'review versions': serialize(webhook.reviewVersions),
       // CA bundles are specific to each cluster, so they are not compared.
-      'client config': textOf(webhook.client),
+      'client config': serialize(webhook.client),
     },
   }
 }
 
-function versionOf(apiVersion: string): string {
+function formatVersion(apiVersion: string): string {
   const version = apiVersion.slice(apiVersion.indexOf('/') + 1)
   return version === 'v1' ? '' : version
 }
 
 /** Serializes a value so that defaulted and explicit settings compare as equal. */
-function textOf(value: unknown): string {
+function serialize(value: unknown): string {
   return JSON.stringify(value, (key, inner: unknown) => (key === 'given' ? undefined : inner)) ?? ''
 }
 
-function differencesOf(own: Standing, origin: Standing): readonly string[] {
-  const told = Object.keys(own.facts).flatMap(key => {
-    const [here = '', there = ''] = [own.facts[key], origin.facts[key]]
-    return here === there ? [] : [factWords(key, here, there)]
+function findDifferences(current: Fingerprint, baseline: Fingerprint): readonly string[] {
+  const differences = Object.keys(current.facts).flatMap(key => {
+    const [value = '', referenceValue = ''] = [current.facts[key], baseline.facts[key]]
+    return value === referenceValue ? [] : [formatDifference(key, value, referenceValue)]
   })
-  const others = Object.keys(own.parts).filter(key => {
+  const changedFields = Object.keys(current.parts).filter(key => {
     // An unbound policy is reported separately.
     if (
       ['bindings', 'constraints', 'exceptions'].includes(key) &&
-      (own.parts[key] === '' || origin.parts[key] === '')
+      (current.parts[key] === '' || baseline.parts[key] === '')
     )
       return false
-    return own.parts[key] !== origin.parts[key]
+    return current.parts[key] !== baseline.parts[key]
   })
-  return others.length === 0 ? told : [...told, `different ${others.join(', ')}`]
+  return changedFields.length === 0 ? differences : [...differences, `different ${changedFields.join(', ')}`]
 }
 
-function factWords(key: string, here: string, there: string): string {
-  if (key === 'bound') return here === '' ? `bound (reference: ${there})` : here
-  if (key === 'version') return `${here || 'v1'} (reference: ${there || 'v1'})`
-  return `${here || 'none'} (reference: ${there || 'none'})`
+function formatDifference(key: string, value: string, referenceValue: string): string {
+  if (key === 'bound') return value === '' ? `bound (reference: ${referenceValue})` : value
+  if (key === 'version') return `${value || 'v1'} (reference: ${referenceValue || 'v1'})`
+  return `${value || 'none'} (reference: ${referenceValue || 'none'})`
 }
 
-export interface FleetFilter {
+export interface ComparisonFilter {
   readonly text: string
-  readonly onlyUneven: boolean
+  readonly onlyDifferences: boolean
 }
 
-export function shownRows(rows: readonly FleetRow[], { text, onlyUneven }: FleetFilter): readonly FleetRow[] {
-  const wanted = text.trim().toLowerCase()
+export function filterComparisonRows(
+  rows: readonly ComparisonRow[],
+  { text, onlyDifferences }: ComparisonFilter,
+): readonly ComparisonRow[] {
+  const query = text.trim().toLowerCase()
   return rows.filter(
-    ({ name, configuration, isUneven }) =>
-      (isUneven || !onlyUneven) && `${configuration} ${name}`.toLowerCase().includes(wanted),
+    ({ name, configuration, hasDifferences }) =>
+      (hasDifferences || !onlyDifferences) && `${configuration} ${name}`.toLowerCase().includes(query),
   )
 }

@@ -1,35 +1,39 @@
 import { describe, expect, it } from 'vitest'
 import type { SourceNote } from '#shared/kube/index.ts'
-import type { FleetMember } from './matrix.ts'
-import { isReading, lackInWords, skippedContexts, staleSince } from './sources.ts'
+import type { ComparedCluster } from './matrix.ts'
+import { describeMissingKinds, isClusterLoading, skippedContexts, staleSince } from './sources.ts'
 
 const kinds = [
   'ValidatingAdmissionPolicy',
   'ValidatingAdmissionPolicyBinding',
   'ValidatingWebhookConfiguration',
 ]
-const member = (states: readonly Partial<SourceNote>[]): FleetMember => {
-  const sources = states.map((each, at) => ({ kind: kinds[at] ?? 'Namespace', state: 'live', ...each }))
+const member = (states: readonly Partial<SourceNote>[]): ComparedCluster => {
+  const sources = states.map((overrides, index) => ({
+    kind: kinds[index] ?? 'Namespace',
+    state: 'live',
+    ...overrides,
+  }))
   return {
     context: 'c',
     policies: { sources: sources.slice(0, 2) },
     webhooks: { sources: sources.slice(2) },
-  } as unknown as FleetMember
+  } as unknown as ComparedCluster
 }
 const denied = { state: 'unreadable', error: { kind: 'denied', message: 'no' } } as const
 
 describe('cluster source status', () => {
   it('is loading until every policy and webhook kind has loaded', () => {
-    expect(isReading(member([{}, {}, { state: 'loading' }]))).toBe(true)
-    expect(isReading({ ...member([]), webhooks: null })).toBe(true)
-    expect(isReading(member([{}, {}, {}, { state: 'loading' }]))).toBe(false)
+    expect(isClusterLoading(member([{}, {}, { state: 'loading' }]))).toBe(true)
+    expect(isClusterLoading({ ...member([]), webhooks: null })).toBe(true)
+    expect(isClusterLoading(member([{}, {}, {}, { state: 'loading' }]))).toBe(false)
   })
 
   it('names the kinds that could not be listed', () => {
-    expect(lackInWords(member([{}, denied, denied]))).toBe(
+    expect(describeMissingKinds(member([{}, denied, denied]))).toBe(
       'could not list ValidatingAdmissionPolicyBinding and ValidatingWebhookConfiguration objects. The missing objects are shown as unknown.',
     )
-    expect(lackInWords(member([{}, {}, {}, denied]))).toBeNull()
+    expect(describeMissingKinds(member([{}, {}, {}, denied]))).toBeNull()
   })
 
   it('reports the earliest time that a kind became stale', () => {

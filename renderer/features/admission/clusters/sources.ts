@@ -1,44 +1,44 @@
-import { namesInWords } from '#shared/admission/model/words.ts'
-import { isNotInDump } from '#shared/errors/index.ts'
+import { formatNameList } from '#shared/admission/model/words.ts'
+import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
 import type { SourceNote } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
-import type { FleetMember } from './matrix.ts'
+import { pluralize } from '#shared/text/index.ts'
+import type { ComparedCluster } from './matrix.ts'
 
 /**
  * Returns the sources of a context's rows. Namespaces and parameters only add detail, so they are omitted.
  */
-export function sourcesOf({ policies, webhooks, catalog }: FleetMember): readonly SourceNote[] {
-  const all = [policies, webhooks, catalog].flatMap(each => each?.sources ?? [])
+export function getRowSources({ policies, webhooks, catalog }: ComparedCluster): readonly SourceNote[] {
+  const all = [policies, webhooks, catalog].flatMap(item => item?.sources ?? [])
   return [
     ...new Map(
-      all.filter(({ kind }) => kind !== 'Namespace' && kind !== 'Parameter').map(each => [each.kind, each]),
+      all.filter(({ kind }) => kind !== 'Namespace' && kind !== 'Parameter').map(item => [item.kind, item]),
     ).values(),
   ]
 }
 
-export function isReading(member: FleetMember): boolean {
-  const isAway = member.policies === null || member.webhooks === null || member.catalog === null
-  return isAway || sourcesOf(member).some(({ state }) => state === 'loading')
+export function isClusterLoading(member: ComparedCluster): boolean {
+  const isPending = member.policies === null || member.webhooks === null || member.catalog === null
+  return isPending || getRowSources(member).some(({ state }) => state === 'loading')
 }
 
 /** Describes the kinds that could not be listed, or returns null if the data is complete. */
-export function lackInWords(member: FleetMember): string | null {
-  const unreadable = sourcesOf(member).filter(({ state }) => state === 'unreadable')
+export function describeMissingKinds(member: ComparedCluster): string | null {
+  const unreadable = getRowSources(member).filter(({ state }) => state === 'unreadable')
   if (unreadable.length === 0) return null
-  const kinds = namesInWords(
+  const kinds = formatNameList(
     unreadable.map(({ kind }) => kind),
     6,
   )
-  const what = unreadable.every(({ error }) => isNotInDump(error))
+  const reason = unreadable.every(({ error }) => isNotInSnapshot(error))
     ? `the snapshot does not include all ${kinds} objects.`
     : `could not list ${kinds} objects.`
-  return `${what} The missing objects are shown as unknown.`
+  return `${reason} The missing objects are shown as unknown.`
 }
 
 /** Returns the time (epoch ms) when the context's data became stale, or null if it is current. */
-export function staleSince(member: FleetMember): number | null {
-  const since = sourcesOf(member).flatMap(({ state, since = null }) =>
+export function staleSince(member: ComparedCluster): number | null {
+  const since = getRowSources(member).flatMap(({ state, since = null }) =>
     state === 'stale' && since !== null ? [since] : [],
   )
   return since.length === 0 ? null : Math.min(...since)
@@ -51,10 +51,10 @@ export function skippedContexts(
 ): readonly string[] {
   const phases = Map.groupBy(
     entries,
-    ({ id }) => sessions.find(each => each.context === id)?.phase ?? 'closed',
+    ({ id }) => sessions.find(session => session.context === id)?.phase ?? 'closed',
   )
   phases.delete('ready')
   return [...phases].map(([phase, { length }]) =>
-    counted(length, phase === 'loginNeeded' ? 'signed-out context' : `${phase} context`),
+    pluralize(length, phase === 'loginNeeded' ? 'signed-out context' : `${phase} context`),
   )
 }

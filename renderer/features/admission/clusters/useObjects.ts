@@ -9,12 +9,12 @@ export function useObjects(
   context: ContextId,
   refs: readonly ObjectRef[],
 ): readonly (ObjectState | undefined)[] {
-  const stable = useStable(JSON.stringify(refs), refs)
+  const stableRefs = useStable(JSON.stringify(refs), refs)
   const [states, setStates] = useState<ReadonlyMap<string, ObjectState>>(new Map())
   useEffect(() => {
-    const streams = stable.map(ref => {
+    const streams = stableRefs.map(ref => {
       const value = (state: ObjectState): void =>
-        setStates(last => new Map(last).set(`${context} ${refKey(ref)}`, state))
+        setStates(previous => new Map(previous).set(`${context} ${refKey(ref)}`, state))
       return engine.openStream(
         'objects.watch',
         { context, ref },
@@ -27,6 +27,9 @@ export function useObjects(
     return () => {
       for (const stream of streams) stream.close()
     }
-  }, [context, stable])
-  return useMemo(() => stable.map(ref => states.get(`${context} ${refKey(ref)}`)), [context, stable, states])
+  }, [context, stableRefs])
+  return useMemo(
+    () => stableRefs.map(ref => states.get(`${context} ${refKey(ref)}`)),
+    [context, stableRefs, states],
+  )
 }

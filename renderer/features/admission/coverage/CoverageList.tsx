@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo, useState } from 'react'
 import { Button } from '#renderer/components/ui/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
-import { coverageStates, mayApply } from '#shared/policy/catalog/coverage.ts'
+import { canApply, coverageStates } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogNamespace } from '#shared/policy/catalog/types.ts'
 import styles from './Coverage.module.css'
 import { Reasons, StateLabel } from './CoverageResult.tsx'
@@ -19,45 +19,45 @@ interface CoverageListProps {
 export function CoverageList({ context, rows, namespace, limit = Infinity }: CoverageListProps): ReactNode {
   const [isExpanded, setIsExpanded] = useState(false)
   const [showsOthers, setShowsOthers] = useState(false)
-  const all = useMemo(
+  const entries = useMemo(
     () =>
       rows
-        .map(row => ({ row, ...row.coverageIn(namespace) }))
+        .map(row => ({ row, ...row.getCoverage(namespace) }))
         .sort((a, b) => coverageStates.indexOf(a.state) - coverageStates.indexOf(b.state)),
     [rows, namespace],
   )
-  const applying = all.filter(({ state }) => mayApply(state))
-  const others = all.length - applying.length
-  const shown = showsOthers ? all : isExpanded ? applying : applying.slice(0, limit)
+  const applicable = entries.filter(({ state }) => canApply(state))
+  const otherCount = entries.length - applicable.length
+  const visibleEntries = showsOthers ? entries : isExpanded ? applicable : applicable.slice(0, limit)
   return (
     <>
       <ul className={styles.list} aria-label={`Policies in ${namespace.name}`}>
-        {shown.map(({ row, state, results }) => (
+        {visibleEntries.map(({ row, state, results }) => (
           <li key={row.id} className={styles.item}>
             <StateLabel state={state} />
             <div className={styles.text}>
               <a href={row.href}>{visibleText(row.name)}</a>{' '}
               <span className={styles.note}>
                 {visibleText(
-                  [row.engine, row.resources].filter(each => each !== '' && each !== row.name).join(' · '),
+                  [row.engine, row.resources].filter(item => item !== '' && item !== row.name).join(' · '),
                 )}
               </span>
               <Reasons
                 policy={row.name}
                 context={context}
-                results={mayApply(state) ? results.filter(each => mayApply(each.state)) : results}
+                results={canApply(state) ? results.filter(item => canApply(item.state)) : results}
               />
             </div>
           </li>
         ))}
       </ul>
       <div className={styles.more}>
-        {shown.length < applying.length && (
-          <Button onPress={() => setIsExpanded(true)}>{`Show all ${applying.length}`}</Button>
+        {visibleEntries.length < applicable.length && (
+          <Button onPress={() => setIsExpanded(true)}>{`Show all ${applicable.length}`}</Button>
         )}
-        {others > 0 && (
-          <Button look="quiet" onPress={() => setShowsOthers(!showsOthers)}>
-            {`${showsOthers ? 'Hide' : 'Show'} ${others} exempt or not applicable`}
+        {otherCount > 0 && (
+          <Button variant="quiet" onPress={() => setShowsOthers(!showsOthers)}>
+            {`${showsOthers ? 'Hide' : 'Show'} ${otherCount} exempt or not applicable`}
           </Button>
         )}
       </div>

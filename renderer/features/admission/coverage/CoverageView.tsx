@@ -29,15 +29,15 @@ const legend = coverageStates.map(state => ({ mark: stateMarks[state], label: st
 
 /** Which policies and webhooks apply in which namespace. */
 export function CoverageView({ context, namespace }: CoverageViewProps): ReactNode {
-  const { rows: all, namespaces, sources, error } = useCoverage(context)
+  const { rows: allRows, namespaces, sources, error } = useCoverage(context)
   const [text, setText] = useState('')
   const [engine, setEngine] = useState('')
-  const rows = useMemo(() => filterRows(all ?? [], text, engine), [all, text, engine])
-  const chosen = useMemo(
+  const rows = useMemo(() => filterRows(allRows ?? [], text, engine), [allRows, text, engine])
+  const selectedNamespace = useMemo(
     () => namespaces?.find(({ name }) => name === namespace) ?? { name: namespace, labels: null },
     [namespaces, namespace],
   )
-  if (all === null) return <Pending what="coverage" error={error} />
+  if (allRows === null) return <Pending subject="coverage" error={error} />
   const show = (name: string): void => navigate(formatAddress({ view: 'coverage', context, namespace: name }))
   const reset = (): void => {
     setText('')
@@ -50,14 +50,14 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
         <FilterText label="Filter coverage" value={text} onChange={setText} />
         <ChoiceFilter
           label="Engine:"
-          choices={all.map(row => row.engine)}
+          choices={allRows.map(row => row.engine)}
           value={engine}
           onChange={setEngine}
         />
         <ChoiceFilter
           label="Namespace:"
           choices={namespaces?.map(({ name }) => name) ?? []}
-          allowsOthers={namespaces === null}
+          allowsCustomValue={namespaces === null}
           value={namespace}
           onChange={show}
         />
@@ -70,12 +70,12 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
         />
       ) : namespace !== '' ? (
         <div className={styles.page}>
-          {namespaces !== null && chosen.labels === null && (
+          {namespaces !== null && selectedNamespace.labels === null && (
             <p className={styles.note}>
               {visibleText(`Namespace ${namespace} was not found, so its labels are unknown.`)}
             </p>
           )}
-          <CoverageList key={namespace} context={context} rows={rows} namespace={chosen} />
+          <CoverageList key={namespace} context={context} rows={rows} namespace={selectedNamespace} />
         </div>
       ) : namespaces?.length ? (
         <MatrixPane {...{ context, rows, namespaces }} onOpenNamespace={show} />
@@ -106,21 +106,21 @@ interface MatrixPaneProps {
 }
 
 function MatrixPane({ context, rows, namespaces, onOpenNamespace }: MatrixPaneProps): ReactNode {
-  const [chosen, setChosen] = useState({ id: '', name: '' })
+  const [selection, setSelection] = useState({ id: '', name: '' })
   const active = {
     row: Math.max(
       0,
-      rows.findIndex(({ id }) => id === chosen.id),
+      rows.findIndex(({ id }) => id === selection.id),
     ),
     column: Math.max(
       0,
-      namespaces.findIndex(({ name }) => name === chosen.name),
+      namespaces.findIndex(({ name }) => name === selection.name),
     ),
   }
   const [row, namespace] = [rows[active.row], namespaces[active.column]]
   if (row === undefined || namespace === undefined) return null
   const openColumn = (column: number): void => onOpenNamespace(namespaces[column]?.name ?? '')
-  const { state, results } = row.coverageIn(namespace)
+  const { state, results } = row.getCoverage(namespace)
   return (
     <>
       <Matrix
@@ -129,11 +129,11 @@ function MatrixPane({ context, rows, namespaces, onOpenNamespace }: MatrixPanePr
         rows={rows.map(({ id, name, engine }) => ({ id, title: name, detail: engine }))}
         columns={namespaces.map(({ name }) => ({ id: name, title: name }))}
         cellAt={cell => {
-          const found = (rows[cell.row] ?? row).coverageIn(namespaces[cell.column] ?? namespace)
+          const coverage = (rows[cell.row] ?? row).getCoverage(namespaces[cell.column] ?? namespace)
           return {
-            mark: stateMarks[found.state],
-            label: stateLabels[found.state],
-            detail: found.results[0]?.reason ?? '',
+            mark: stateMarks[coverage.state],
+            label: stateLabels[coverage.state],
+            detail: coverage.results[0]?.reason ?? '',
           }
         }}
         active={active}
@@ -141,7 +141,7 @@ function MatrixPane({ context, rows, namespaces, onOpenNamespace }: MatrixPanePr
         onOpenColumn={openColumn}
         onOpenRow={index => navigate(rows[index]?.href ?? '')}
         onActive={cell =>
-          setChosen({ id: rows[cell.row]?.id ?? '', name: namespaces[cell.column]?.name ?? '' })
+          setSelection({ id: rows[cell.row]?.id ?? '', name: namespaces[cell.column]?.name ?? '' })
         }
       />
       <MatrixFooter isTall legend={legend}>

@@ -2,7 +2,7 @@ import { type ReactNode, useMemo } from 'react'
 import { Section } from '#renderer/components/ui/index.ts'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
 import { formatAddress } from '#renderer/routing/index.ts'
-import { notInDump } from '#shared/errors/index.ts'
+import { notInSnapshot } from '#shared/errors/index.ts'
 import { type ContextId, type KubeObject, textAt } from '#shared/kube/index.ts'
 import { catalogNamespace } from '#shared/policy/catalog/catalog.ts'
 import styles from './Coverage.module.css'
@@ -22,7 +22,7 @@ export function NamespaceCoverage({ context, object }: NamespaceCoverageProps): 
   const { rows, sources, error } = useCoverage(context)
   const namespace = useMemo(() => {
     const { name, labels } = catalogNamespace(object)
-    return { name, labels: textAt(object, 'status', 'phase') === notInDump ? null : labels }
+    return { name, labels: textAt(object, 'status', 'phase') === notInSnapshot ? null : labels }
   }, [object])
   const link = (
     <a href={formatAddress({ view: 'coverage', context, namespace: namespace.name })}>Open in Coverage</a>

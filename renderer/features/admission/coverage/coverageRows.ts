@@ -1,11 +1,11 @@
 import type { WebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
 import { addressOf, formatAddress } from '#renderer/routing/index.ts'
 import type { WebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
-import { resourcesInWords } from '#shared/admission/model/words.ts'
+import { describeResources } from '#shared/admission/model/words.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { listingsOf } from '#shared/policy/catalog/catalog.ts'
-import { type Coverage, coverageOf } from '#shared/policy/catalog/coverage.ts'
-import { podSecurityIn } from '#shared/policy/catalog/podSecurity.ts'
+import { toListings } from '#shared/policy/catalog/catalog.ts'
+import { type Coverage, computeCoverage } from '#shared/policy/catalog/coverage.ts'
+import { getNamespacePodSecurity } from '#shared/policy/catalog/podSecurity.ts'
 import type { CatalogNamespace, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { webhookAsPolicy } from '#shared/policy/catalog/webhooks.ts'
 
@@ -16,18 +16,18 @@ export interface CoverageRow {
   readonly engine: string
   readonly resources: string
   readonly href: string
-  readonly coverageIn: (namespace: CatalogNamespace) => Coverage
+  readonly getCoverage: (namespace: CatalogNamespace) => Coverage
 }
 
-function row(policy: CatalogPolicy, href: string): CoverageRow {
+function createRow(policy: CatalogPolicy, href: string): CoverageRow {
   const { id, name, engine, resourceRules } = policy
   return {
     id,
     name,
     engine,
     href,
-    resources: resourcesInWords(resourceRules),
-    coverageIn: each => coverageOf(policy, each),
+    resources: describeResources(resourceRules),
+    getCoverage: namespace => computeCoverage(policy, namespace),
   }
 }
 
@@ -38,18 +38,18 @@ export function coverageRows(
   { webhooks }: WebhookInventory,
   statuses: WebhookStatuses,
 ): readonly CoverageRow[] {
-  const podSecurity = podSecurityIn({ name: '', labels: null })
+  const podSecurity = getNamespacePodSecurity({ name: '', labels: null })
   return [
     {
-      ...row(podSecurity, addressOf.policies(context)),
-      coverageIn: namespace => coverageOf(podSecurityIn(namespace), namespace),
+      ...createRow(podSecurity, addressOf.policies(context)),
+      getCoverage: namespace => computeCoverage(getNamespacePodSecurity(namespace), namespace),
     },
     ...catalog.policies
       .filter(({ engine }) => engine !== podSecurity.engine)
-      .flatMap(listingsOf)
+      .flatMap(toListings)
       .sort((a, b) => (a.name < b.name ? -1 : 1))
       .map(({ key, name, policy, constraint }) =>
-        row(
+        createRow(
           { ...policy, id: key, name },
           formatAddress({
             view: 'policies',
@@ -61,7 +61,7 @@ export function coverageRows(
     ...webhooks.map(entry => {
       const { name, phase, configuration } = entry.webhook
       const selection = { webhook: name, configuration: `${phase}/${configuration}` }
-      return row(
+      return createRow(
         webhookAsPolicy(entry, statuses.get(entry.id)),
         formatAddress({ view: 'webhooks', context, selection }),
       )

@@ -1,6 +1,10 @@
-import { MeaningMark } from '#renderer/components/ui/index.ts'
-import { celTokens, type Token } from '#shared/admission/model/celTokens.ts'
-import { complaintsOf, type TypeComplaint, type TypeWarning } from '#shared/admission/model/typeChecking.ts'
+import { StatusIcon } from '#renderer/components/ui/index.ts'
+import { type Token, tokenizeCel } from '#shared/admission/model/celTokens.ts'
+import {
+  parseTypeWarning,
+  type TypeDiagnostic,
+  type TypeWarning,
+} from '#shared/admission/model/typeChecking.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from './CelExpression.module.css'
 
@@ -14,25 +18,25 @@ export interface CelExpressionProps {
 
 /** A syntax-highlighted CEL expression. Type-checking issues are marked and listed below it. */
 export function CelExpression({ expression, label, warnings = [] }: CelExpressionProps) {
-  const complaints = warnings.flatMap(complaintsOf)
+  const issues = warnings.flatMap(parseTypeWarning)
   return (
-    <div className={complaints.length > 0 ? styles.warned : undefined}>
+    <div className={issues.length > 0 ? styles.warned : undefined}>
       <section className={styles.block} aria-label={label}>
         <pre className={styles.code}>
-          {markedTokens(expression, complaints).map(({ token, isMarked }, at) => (
+          {markTokens(expression, issues).map(({ token, isMarked }, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: tokens have no stable ID
-            <span key={at} className={`${styles[token.type]} ${isMarked ? styles.marked : ''}`}>
+            <span key={index} className={`${styles[token.type]} ${isMarked ? styles.marked : ''}`}>
               {visibleText(token.text)}
             </span>
           ))}
         </pre>
       </section>
-      {complaints.map(complaint => (
-        <div key={`${complaint.line}:${complaint.column}:${complaint.message}`} className={styles.warning}>
-          <MeaningMark meaning="warning" />
+      {issues.map(issue => (
+        <div key={`${issue.line}:${issue.column}:${issue.message}`} className={styles.warning}>
+          <StatusIcon meaning="warning" />
           <span className={styles.warningText}>
-            {visibleText(complaint.message)}
-            <span className={styles.place}>{placeOf(complaint)}</span>
+            {visibleText(issue.message)}
+            <span className={styles.location}>{formatLocation(issue)}</span>
           </span>
         </div>
       ))}
@@ -40,9 +44,9 @@ export function CelExpression({ expression, label, warnings = [] }: CelExpressio
   )
 }
 
-function placeOf({ line, column, kinds }: TypeComplaint): string {
-  const place = line === 0 ? '' : ` · line ${line}, column ${column}`
-  return `${kinds.length === 0 ? '' : ` · for ${kinds.join(', ')}`}${place}`
+function formatLocation({ line, column, kinds }: TypeDiagnostic): string {
+  const position = line === 0 ? '' : ` · line ${line}, column ${column}`
+  return `${kinds.length === 0 ? '' : ` · for ${kinds.join(', ')}`}${position}`
 }
 
 interface MarkedToken {
@@ -51,19 +55,19 @@ interface MarkedToken {
 }
 
 // The type checker points at the dot of a field access, so the following name is marked too.
-function markedTokens(expression: string, complaints: readonly TypeComplaint[]): readonly MarkedToken[] {
-  const starts = [0]
-  for (const match of expression.matchAll(/\n/g)) starts.push(match.index + 1)
-  const places = complaints
+function markTokens(expression: string, issues: readonly TypeDiagnostic[]): readonly MarkedToken[] {
+  const lineStarts = [0]
+  for (const match of expression.matchAll(/\n/g)) lineStarts.push(match.index + 1)
+  const positions = issues
     .filter(({ line }) => line > 0)
-    .map(({ line, column }) => (starts[line - 1] ?? 0) + column - 1)
+    .map(({ line, column }) => (lineStarts[line - 1] ?? 0) + column - 1)
   const marked: MarkedToken[] = []
   let offset = 0
-  let carries = false
-  for (const token of celTokens(expression.trimEnd())) {
-    const isPointed = places.some(place => place >= offset && place < offset + token.text.length)
-    marked.push({ token, isMarked: isPointed || carries })
-    carries = isPointed && token.text === '.'
+  let shouldMarkNext = false
+  for (const token of tokenizeCel(expression.trimEnd())) {
+    const hasIssue = positions.some(position => position >= offset && position < offset + token.text.length)
+    marked.push({ token, isMarked: hasIssue || shouldMarkNext })
+    shouldMarkNext = hasIssue && token.text === '.'
     offset += token.text.length
   }
   return marked

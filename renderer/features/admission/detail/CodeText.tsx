@@ -7,10 +7,10 @@ export function CodeText({ children }: { readonly children: string }) {
   // Text with an unmatched backtick is rendered literally.
   const isPaired = parts.length % 2 === 1
   if (!isPaired) return visibleText(children)
-  return parts.map((part, at) =>
-    at % 2 === 1 ? (
+  return parts.map((part, index) =>
+    index % 2 === 1 ? (
       // biome-ignore lint/suspicious/noArrayIndexKey: text segments have no stable ID
-      <code key={at} className={styles.mono}>
+      <code key={index} className={styles.mono}>
         {visibleText(part)}
       </code>
     ) : (

@@ -1,4 +1,4 @@
-import { Chip, MeaningMark, Panel, Section } from '#renderer/components/ui/index.ts'
+import { Chip, Panel, Section, StatusIcon } from '#renderer/components/ui/index.ts'
 import { type EntryFinding, meaningOfFinding } from '#shared/admission/findings/types.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from './ProblemList.module.css'
@@ -13,7 +13,7 @@ export function ProblemList({ problems }: { readonly problems: readonly EntryFin
           <li key={problem.label}>
             <Panel meaning={meaningOfFinding(problem)}>
               <p className={styles.title}>
-                <MeaningMark meaning={meaningOfFinding(problem)} />
+                <StatusIcon meaning={meaningOfFinding(problem)} />
                 {visibleText(problem.title)}
               </p>
               <p className={styles.detail}>{visibleText(problem.detail)}</p>
@@ -28,21 +28,19 @@ export function ProblemList({ problems }: { readonly problems: readonly EntryFin
 /** Shows problems as compact chips. */
 export function ProblemChips({
   problems,
-  most,
+  max,
 }: {
   readonly problems: readonly EntryFinding[]
-  readonly most: number
+  readonly max: number
 }) {
   return (
     <>
-      {problems.slice(0, most).map(problem => (
+      {problems.slice(0, max).map(problem => (
         <Chip key={problem.label} meaning={meaningOfFinding(problem)} title={problem.detail}>
           {problem.label}
         </Chip>
       ))}
-      {problems.length > most && (
-        <Chip title="See all problems in the details">+{problems.length - most}</Chip>
-      )}
+      {problems.length > max && <Chip title="See all problems in the details">+{problems.length - max}</Chip>}
     </>
   )
 }

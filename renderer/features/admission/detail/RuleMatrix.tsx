@@ -1,4 +1,4 @@
-import { operations, patternInWords } from '#shared/admission/model/rules.ts'
+import { describePattern, operations } from '#shared/admission/model/rules.ts'
 import type { MatrixRow } from '#shared/admission/model/words.ts'
 import styles from './RuleMatrix.module.css'
 
@@ -11,12 +11,12 @@ export interface RuleMatrixProps {
 
 /** A table of resources by operation, with an explanation below each wildcard pattern. */
 export function RuleMatrix({ label, rows, excludes = false }: RuleMatrixProps) {
-  if (rows.length === 0) return <p className={styles.none}>No rules are defined, so no requests match.</p>
+  if (rows.length === 0) return <p className={styles.empty}>No rules are defined, so no requests match.</p>
   return (
     <table className={styles.matrix} aria-label={label}>
       <thead>
         <tr>
-          <th scope="col" className={styles.resourceHead}>
+          <th scope="col" className={styles.resourceHeader}>
             Resource
           </th>
           {operations.map(operation => (
@@ -31,15 +31,17 @@ export function RuleMatrix({ label, rows, excludes = false }: RuleMatrixProps) {
           <tr key={`${row.groups} ${row.resource} ${row.versions} ${row.scope} ${row.names}`}>
             <th scope="row" className={styles.resource}>
               <span className={styles.name}>{row.resource}</span>{' '}
-              <span className={styles.group}>{groupText(row)}</span>
-              {noteOf(row) !== '' && <span className={styles.note}>{noteOf(row)}</span>}
+              <span className={styles.group}>{formatGroupVersion(row)}</span>
+              {formatNote(row) !== '' && <span className={styles.note}>{formatNote(row)}</span>}
             </th>
-            {operations.map((operation, at) => (
+            {operations.map((operation, index) => (
               <td
                 key={operation}
-                className={row.matches[at] ? (excludes ? styles.not : styles.yes) : styles.no}
+                className={
+                  row.matches[index] ? (excludes ? styles.excluded : styles.matched) : styles.unmatched
+                }
               >
-                {row.matches[at] ? (
+                {row.matches[index] ? (
                   <>
                     <span aria-hidden="true">{excludes ? '✕' : '●'}</span>
                     <span className="visually-hidden">{excludes ? 'excluded' : 'yes'}</span>
@@ -59,13 +61,13 @@ export function RuleMatrix({ label, rows, excludes = false }: RuleMatrixProps) {
   )
 }
 
-function groupText({ groups, versions }: MatrixRow): string {
+function formatGroupVersion({ groups, versions }: MatrixRow): string {
   if (groups === '*') return versions === '*' ? 'any group' : `any group, ${versions}`
   if (versions === '*') return `${groups}, any version`
   return groups === 'core' ? versions : `${groups}/${versions}`
 }
 
-function noteOf(row: MatrixRow): string {
+function formatNote(row: MatrixRow): string {
   const scope =
     row.scope === '*'
       ? ''
@@ -73,5 +75,5 @@ function noteOf(row: MatrixRow): string {
         ? 'cluster-scoped only'
         : `${row.scope.toLowerCase()} only`
   const names = row.names === '' ? '' : `named ${row.names}`
-  return [patternInWords(row.resource), scope, names].filter(each => each !== '').join(' · ')
+  return [describePattern(row.resource), scope, names].filter(part => part !== '').join(' · ')
 }

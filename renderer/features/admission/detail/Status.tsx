@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { type Meaning, MeaningMark } from '#renderer/components/ui/index.ts'
+import { type Meaning, StatusIcon } from '#renderer/components/ui/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 
 export interface StatusProps {
@@ -17,7 +17,7 @@ export function statusCell({ meaning, label }: StatusProps): string {
 export function Status({ meaning, label }: StatusProps): ReactNode {
   return (
     <span title={visibleText(label)}>
-      <MeaningMark meaning={meaning} /> {visibleText(label)}
+      <StatusIcon meaning={meaning} /> {visibleText(label)}
     </span>
   )
 }

@@ -16,7 +16,7 @@ export function SettingValue({
   return (
     <>
       {setting.value === '' ? 'not set' : `${setting.value}${unit}`}
-      {!setting.given && setting.value !== '' && <span className={styles.faint}> (default)</span>}
+      {!setting.isExplicit && setting.value !== '' && <span className={styles.faint}> (default)</span>}
     </>
   )
 }
@@ -26,9 +26,9 @@ export function Writers({ writers }: { readonly writers: readonly Writer[] }) {
   if (writers.length === 0) return <span className={styles.faint}>not recorded</span>
   return (
     <>
-      {writers.slice(0, 3).map((writer, at) => (
+      {writers.slice(0, 3).map((writer, index) => (
         <span key={writer.manager}>
-          {at > 0 && ', '}
+          {index > 0 && ', '}
           <span className={styles.mono}>{visibleText(writer.manager)}</span>
           {writer.at > 0 && (
             <span className={styles.faint}>
@@ -58,7 +58,13 @@ export function MatchConditions({ conditions }: { readonly conditions: readonly 
 }
 
 /** Shows the first `limit` names and a count of the rest. */
-export function Names({ names, limit = 12 }: { readonly names: readonly string[]; readonly limit?: number }) {
+export function NameList({
+  names,
+  limit = 12,
+}: {
+  readonly names: readonly string[]
+  readonly limit?: number
+}) {
   return (
     <span className={styles.mono}>
       {visibleText(names.slice(0, limit).join(', '))}

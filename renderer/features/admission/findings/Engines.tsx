@@ -2,34 +2,34 @@ import { EmptyState, Panel } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { Engine, EngineObject, EngineSource } from '#shared/admission/engines/types.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from './Findings.module.css'
 
 export interface EnginesProps {
   readonly context: ContextId
   readonly engines: readonly Engine[]
-  readonly isReading: boolean
+  readonly isLoading: boolean
   /** Messages describing the resources that could not be loaded. */
-  readonly unread: readonly string[]
+  readonly loadErrors: readonly string[]
 }
 
 /** Lists the detected policy engines, their admission objects and the sources of those objects. */
-export function Engines({ context, engines, isReading, unread }: EnginesProps) {
-  if (engines.length === 0 && !isReading && unread.length > 0)
+export function Engines({ context, engines, isLoading, loadErrors }: EnginesProps) {
+  if (engines.length === 0 && !isLoading && loadErrors.length > 0)
     return (
       <EmptyState
         meaning="unknown"
         title="Cannot detect policy engines"
         detail="Policy engines are detected from webhooks and policies, and some of these could not be loaded."
-        causes={unread}
+        causes={loadErrors}
       />
     )
   if (engines.length === 0)
     return (
       <EmptyState
-        title={isReading ? 'Detecting policy engines…' : 'No policy engines detected'}
+        title={isLoading ? 'Detecting policy engines…' : 'No policy engines detected'}
         detail={
-          isReading
+          isLoading
             ? undefined
             : 'No webhook or policy has the name or labels of a known policy engine or add-on.'
         }
@@ -41,9 +41,9 @@ export function Engines({ context, engines, isReading, unread }: EnginesProps) {
       <div className={styles.cards}>
         {engines.map(engine => (
           <Panel key={engine.id} title={engine.name}>
-            <p className={styles.sentence}>{engine.purpose}</p>
-            <p className={styles.caption}>Detected by {visibleText(engine.recognisedBy)}</p>
-            <Installed context={context} objects={engine.objects} />
+            <p className={styles.paragraph}>{engine.purpose}</p>
+            <p className={styles.caption}>Detected by {visibleText(engine.recognizedBy)}</p>
+            <InstalledObjects context={context} objects={engine.objects} />
             <Sources context={context} sources={engine.sources} />
           </Panel>
         ))}
@@ -53,9 +53,9 @@ export function Engines({ context, engines, isReading, unread }: EnginesProps) {
 }
 
 /** The limit per list. Further objects are shown as a count. */
-const mostShown = 12
+const maxVisibleObjects = 12
 
-function Installed({
+function InstalledObjects({
   context,
   objects,
 }: {
@@ -64,22 +64,22 @@ function Installed({
 }) {
   return (
     <div>
-      <div className={styles.caption}>{counted(objects.length, 'admission object')}</div>
+      <div className={styles.caption}>{pluralize(objects.length, 'admission object')}</div>
       <ul className={styles.objects}>
-        {objects.slice(0, mostShown).map(({ kind, ref, madeOf }) => (
+        {objects.slice(0, maxVisibleObjects).map(({ kind, ref, generatedFrom }) => (
           <li key={`${kind} ${ref.namespace}/${ref.name}`} className={styles.objectLine}>
-            <span className={styles.quiet}>{visibleText(kind)}</span>
+            <span className={styles.muted}>{visibleText(kind)}</span>
             <ObjectLink context={context} target={ref} />
-            {madeOf !== undefined && (
+            {generatedFrom !== undefined && (
               <>
-                <span className={styles.quiet}>generated from {visibleText(madeOf.kind)}</span>
-                <ObjectLink context={context} target={madeOf.ref} />
+                <span className={styles.muted}>generated from {visibleText(generatedFrom.kind)}</span>
+                <ObjectLink context={context} target={generatedFrom.ref} />
               </>
             )}
           </li>
         ))}
       </ul>
-      <More count={objects.length - mostShown} />
+      <OverflowCount count={objects.length - maxVisibleObjects} />
     </div>
   )
 }
@@ -97,17 +97,17 @@ function Sources({
         {visibleText(kind)} ({visibleText(group)}): {count ?? 'count unknown'}
       </div>
       <ul className={styles.objects}>
-        {objects.slice(0, mostShown).map(({ ref }) => (
+        {objects.slice(0, maxVisibleObjects).map(({ ref }) => (
           <li key={`${ref.namespace}/${ref.name}`} className={styles.objectLine}>
             <ObjectLink context={context} target={ref} />
           </li>
         ))}
       </ul>
-      <More count={(count ?? objects.length) - mostShown} />
+      <OverflowCount count={(count ?? objects.length) - maxVisibleObjects} />
     </div>
   ))
 }
 
-function More({ count }: { readonly count: number }) {
+function OverflowCount({ count }: { readonly count: number }) {
   return count > 0 ? <p className={styles.caption}>{`and ${count} more`}</p> : null
 }

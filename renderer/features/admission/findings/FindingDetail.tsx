@@ -7,41 +7,41 @@ import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import { CodeText } from '../detail/CodeText.tsx'
 import styles from './Findings.module.css'
 import { FixLines } from './FixLines.tsx'
-import { meaningOf, severityWords, subjectOf } from './shown.ts'
+import { getFindingSubject, getSeverityMeaning, severityLabels } from './shown.ts'
 
 export interface FindingDetailProps {
   readonly context: ContextId
   readonly row: FindingRow
   /** The key of the member to show. */
-  readonly chosen: string
+  readonly selectedKey: string
 }
 
 /** Shows a finding's evidence, affected objects, impact and suggested fix. */
-export function FindingDetail({ context, row, chosen }: FindingDetailProps) {
-  const finding = row.members.find(({ key }) => key === chosen) ?? row
+export function FindingDetail({ context, row, selectedKey }: FindingDetailProps) {
+  const finding = row.members.find(({ key }) => key === selectedKey) ?? row
   const { id, severity, title, evidence, objects, why, fix } = finding
   const text = Object.hasOwn(checkTexts, id) ? checkTexts[id] : null
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
     <article className={styles.detail} aria-label={`Finding: ${title}`} tabIndex={0}>
-      <header className={styles.head}>
-        <Chip meaning={meaningOf(severity)}>{severityWords[severity].toLowerCase()}</Chip>
+      <header className={styles.header}>
+        <Chip meaning={getSeverityMeaning(severity)}>{severityLabels[severity].toLowerCase()}</Chip>
         <h2 className={styles.title}>{visibleText(title)}</h2>
       </header>
       {row.members.length > 1 && (
         <Select
           label={`Finding ${row.members.findIndex(({ key }) => key === finding.key) + 1} of ${row.members.length}:`}
-          options={row.members.map(each => ({
-            id: each.key,
-            label: visibleText(subjectOf(each)),
-            detail: each.objects[0]?.field ?? '',
+          options={row.members.map(member => ({
+            id: member.key,
+            label: visibleText(getFindingSubject(member)),
+            detail: member.objects[0]?.field ?? '',
           }))}
           value={finding.key}
           onChange={key => navigate(addressOf.findings(context, key), { replace: true })}
         />
       )}
       <Section title="Evidence">
-        <ul className={styles.sentences}>
+        <ul className={styles.evidence}>
           {evidence.map(sentence => (
             <li key={sentence}>
               <CodeText>{sentence}</CodeText>
@@ -61,12 +61,12 @@ export function FindingDetail({ context, row, chosen }: FindingDetailProps) {
         </ul>
       </Section>
       <Section title="Why it matters">
-        <p className={styles.sentence}>
+        <p className={styles.paragraph}>
           <CodeText>{why}</CodeText>
         </p>
       </Section>
       <Section title="How to fix">
-        <p className={styles.sentence}>
+        <p className={styles.paragraph}>
           <CodeText>{fix.words}</CodeText>
         </p>
         {fix.diff !== undefined && <FixLines key={finding.key} context={context} diff={fix.diff} />}
@@ -74,12 +74,12 @@ export function FindingDetail({ context, row, chosen }: FindingDetailProps) {
       <Section
         title="About this check"
         actions={
-          <Button look="quiet" onPress={() => void copyText(id, 'the check ID')}>
+          <Button variant="quiet" onPress={() => void copyText(id, 'the check ID')}>
             Copy ID
           </Button>
         }
       >
-        <p className={styles.sentence}>
+        <p className={styles.paragraph}>
           <code className={styles.mono}>{id}</code>
           {text !== null && <CodeText>{` · ${text.title}. ${text.means}`}</CodeText>}
         </p>
@@ -99,13 +99,13 @@ function ObjectLine({
 }) {
   return (
     <li className={styles.objectLine}>
-      <span className={styles.quiet}>{visibleText(kind)}</span>
+      <span className={styles.muted}>{visibleText(kind)}</span>
       <ObjectLink context={context} target={ref} />
       {field !== undefined && <code className={styles.field}>{visibleText(field)}</code>}
       {policyKinds.has(kind) && (
         <a
           className={styles.aside}
-          href={addressOf.scratchpad(context, {
+          href={addressOf.playground(context, {
             type: 'policy',
             from: `${kind.startsWith('Mutating') ? 'mutating' : 'validating'}/${ref.name}`,
           })}

@@ -1,13 +1,13 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react'
-import { stepTo } from '#renderer/components/matrix/rowKeys.ts'
-import { takesRowKeys } from '#renderer/components/table/index.ts'
-import { Chip, MeaningMark } from '#renderer/components/ui/index.ts'
+import { getRowForKey } from '#renderer/components/matrix/rowKeys.ts'
+import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
+import { Chip, StatusIcon } from '#renderer/components/ui/index.ts'
 import { BreakableName } from '#renderer/components/view/BreakableName.tsx'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import type { Finding, FindingRow } from '#shared/admission/findings/types.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from './Findings.module.css'
-import { meaningOf, severityMeanings, severityWords, subjectOf } from './shown.ts'
+import { getFindingSubject, getSeverityMeaning, severityDescriptions, severityLabels } from './shown.ts'
 
 export interface FindingListProps {
   readonly findings: readonly FindingRow[]
@@ -31,8 +31,8 @@ export function FindingList({ findings, selected, onSelect, notes, action }: Fin
   }, [selected])
   const onKeyDown = (event: KeyboardEvent) => {
     const command = commandOf(event)
-    const at = findings.findIndex(({ key }) => key === selected)
-    const next = findings[stepTo(command, at, findings.length) ?? -1]
+    const index = findings.findIndex(({ key }) => key === selected)
+    const next = findings[getRowForKey(command, index, findings.length) ?? -1]
     if (next === undefined) return
     event.preventDefault()
     event.stopPropagation()
@@ -49,20 +49,20 @@ export function FindingList({ findings, selected, onSelect, notes, action }: Fin
         onKeyDown={onKeyDown}
         tabIndex={-1}
       >
-        {[...Map.groupBy(findings, ({ severity }) => severity)].map(([severity, own]) => (
+        {[...Map.groupBy(findings, ({ severity }) => severity)].map(([severity, group]) => (
           // biome-ignore lint/a11y/useSemanticElements: this is an option group, not a fieldset
           <div
             key={severity}
             role="group"
-            aria-label={`${severityWords[severity]}: ${severityMeanings[severity]}`}
+            aria-label={`${severityLabels[severity]}: ${severityDescriptions[severity]}`}
           >
-            <div className={styles.groupHead} role="presentation">
+            <div className={styles.groupHeader} role="presentation">
               <SeverityMark severity={severity} />
-              <span className={styles.groupTitle}>{severityWords[severity]}</span>
-              <span className={styles.groupCount}>{own.flatMap(({ members }) => members).length}</span>
-              <span className={styles.groupMeaning}>{severityMeanings[severity]}</span>
+              <span className={styles.groupTitle}>{severityLabels[severity]}</span>
+              <span className={styles.groupCount}>{group.flatMap(({ members }) => members).length}</span>
+              <span className={styles.groupDescription}>{severityDescriptions[severity]}</span>
             </div>
-            {own.map(finding => (
+            {group.map(finding => (
               <Row
                 key={finding.key}
                 finding={finding}
@@ -86,8 +86,8 @@ export function FindingList({ findings, selected, onSelect, notes, action }: Fin
 }
 
 function SeverityMark({ severity }: { readonly severity: Finding['severity'] }) {
-  const meaning = meaningOf(severity)
-  return meaning === undefined ? null : <MeaningMark meaning={meaning} />
+  const meaning = getSeverityMeaning(severity)
+  return meaning === undefined ? null : <StatusIcon meaning={meaning} />
 }
 
 interface RowProps {
@@ -99,7 +99,7 @@ interface RowProps {
 function Row({ finding, isSelected, onSelect }: RowProps) {
   const { key, title, objects, members } = finding
   const [first, ...others] = objects
-  const names = [...new Set(members.map(subjectOf))]
+  const names = [...new Set(members.map(getFindingSubject))]
   const name = names.length > 2 ? `${names[0]} and ${names.length - 1} more` : names.join(', ')
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the parent list handles keyboard events
@@ -108,7 +108,7 @@ function Row({ finding, isSelected, onSelect }: RowProps) {
       aria-selected={isSelected}
       data-finding={key}
       tabIndex={isSelected ? 0 : -1}
-      {...(isSelected ? takesRowKeys : {})}
+      {...(isSelected ? rowKeyTargetProps : {})}
       className={`${styles.row} ${isSelected ? styles.selected : ''}`}
       onClick={() => onSelect(key)}
     >

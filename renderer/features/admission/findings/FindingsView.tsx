@@ -8,24 +8,24 @@ import { default as viewStyles } from '#renderer/components/view/View.module.css
 import { useFindings } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { foldFindings } from '#shared/admission/findings/types.ts'
-import type { FindingsView as Found } from '#shared/ipc/index.ts'
+import type { FindingsView as FindingsResult } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { Engines } from './Engines.tsx'
 import { FindingDetail } from './FindingDetail.tsx'
 import { FindingList } from './FindingList.tsx'
 import styles from './Findings.module.css'
-import { ReadSecrets } from './ReadSecrets.tsx'
+import { ReadSecretsButton } from './ReadSecrets.tsx'
 import {
-  countsOf,
+  countBySeverity,
   type FindingFilter,
-  lookedAtInWords,
-  meaningOf,
+  filterFindings,
+  formatExtraChecks,
+  formatLoadErrors,
+  formatProgress,
+  getSeverityMeaning,
   noFilter,
-  progressInWords,
   severities,
-  severityWords,
-  shownFindings,
-  unreadInWords,
+  severityLabels,
 } from './shown.ts'
 
 export interface FindingsViewProps {
@@ -34,23 +34,23 @@ export interface FindingsViewProps {
   readonly finding: string
 }
 
-type Part = 'findings' | 'engines'
+type Tab = 'findings' | 'engines'
 
 /** Shows problems in the admission configuration and the installed policy engines. */
 export function FindingsView({ context, finding }: FindingsViewProps) {
   const { value, error } = useFindings(context)
-  const [part, setPart] = useState<Part>('findings')
+  const [tab, setTab] = useState<Tab>('findings')
   if (value === null) {
-    return <Pending what="findings" loadingTitle="Checking admission configuration…" error={error} />
+    return <Pending subject="findings" loadingTitle="Checking admission configuration…" error={error} />
   }
   // If nothing was loaded, each tab's empty state lists the load errors instead of a banner.
-  const isNothingKnown = value.webhooks.length + value.policies.length + value.findings.length === 0
+  const isEmpty = value.webhooks.length + value.policies.length + value.findings.length === 0
   return (
     <div className={viewStyles.view}>
       <SourceBanners
         context={context}
         sources={value.sources.filter(
-          ({ state }) => state === 'stale' || (state === 'unreadable' && !isNothingKnown),
+          ({ state }) => state === 'stale' || (state === 'unreadable' && !isEmpty),
         )}
         error={error}
       />
@@ -60,16 +60,16 @@ export function FindingsView({ context, finding }: FindingsViewProps) {
           { id: 'findings', title: 'Findings', badge: <Count count={value.findings.length} /> },
           { id: 'engines', title: 'Engines', badge: <Count count={value.engines.length} /> },
         ]}
-        selected={part}
-        onSelect={id => setPart(id === 'engines' ? id : 'findings')}
+        selected={tab}
+        onSelect={id => setTab(id === 'engines' ? id : 'findings')}
       >
-        {part === 'findings' && <FindingsPart context={context} view={value} chosen={finding} />}
-        {part === 'engines' && (
+        {tab === 'findings' && <FindingsTab context={context} view={value} selectedKey={finding} />}
+        {tab === 'engines' && (
           <Engines
             context={context}
             engines={value.engines}
-            isReading={value.loading > 0}
-            unread={unreadInWords(value)}
+            isLoading={value.loading > 0}
+            loadErrors={formatLoadErrors(value)}
           />
         )}
       </Tabs>
@@ -81,16 +81,17 @@ function Count({ count }: { readonly count: number }) {
   return count === 0 ? null : <Chip>{count}</Chip>
 }
 
-interface PartProps {
+interface FindingsTabProps {
   readonly context: ContextId
-  readonly view: Found
-  readonly chosen: string
+  readonly view: FindingsResult
+  readonly selectedKey: string
 }
 
-function FindingsPart({ context, view, chosen }: PartProps) {
+function FindingsTab({ context, view, selectedKey }: FindingsTabProps) {
   const [filter, setFilter] = useState(noFilter)
-  const rows = useMemo(() => foldFindings(shownFindings(view, filter)), [view, filter])
-  const selected = rows.find(({ members }) => members.some(({ key }) => key === chosen)) ?? rows[0] ?? null
+  const rows = useMemo(() => foldFindings(filterFindings(view, filter)), [view, filter])
+  const selected =
+    rows.find(({ members }) => members.some(({ key }) => key === selectedKey)) ?? rows[0] ?? null
   const select = (key: string) => navigate(addressOf.findings(context, key), { replace: true })
   if (view.findings.length === 0) return <NoFindings context={context} view={view} />
   return (
@@ -105,18 +106,20 @@ function FindingsPart({ context, view, chosen }: PartProps) {
         <SplitPane
           direction="columns"
           label="Resize details pane"
-          share={58}
+          initialPercent={58}
           isExpandable
           first={
             <FindingList
               findings={rows}
               selected={selected.key}
               onSelect={select}
-              notes={notLookedAt(view)}
-              action={<ReadSecrets context={context} view={view} />}
+              notes={getScopeNotes(view)}
+              action={<ReadSecretsButton context={context} view={view} />}
             />
           }
-          second={<FindingDetail key={selected.key} context={context} row={selected} chosen={chosen} />}
+          second={
+            <FindingDetail key={selected.key} context={context} row={selected} selectedKey={selectedKey} />
+          }
         />
       )}
     </>
@@ -124,13 +127,13 @@ function FindingsPart({ context, view, chosen }: PartProps) {
 }
 
 interface ToolbarProps {
-  readonly view: Found
+  readonly view: FindingsResult
   readonly filter: FindingFilter
   readonly onChange: (filter: FindingFilter) => void
 }
 
 function Toolbar({ view, filter, onChange }: ToolbarProps) {
-  const counts = countsOf(shownFindings(view, { ...filter, severity: null }))
+  const counts = countBySeverity(filterFindings(view, { ...filter, severity: null }))
   return (
     <div className={viewStyles.toolbar}>
       <FilterText
@@ -144,11 +147,11 @@ function Toolbar({ view, filter, onChange }: ToolbarProps) {
         return (
           <ToggleChip
             key={severity}
-            meaning={meaningOf(severity)}
+            meaning={getSeverityMeaning(severity)}
             isPressed={isPressed}
             onPress={() => onChange({ ...filter, severity: isPressed ? null : severity })}
           >
-            {`${counts[severity]} ${severityWords[severity].toLowerCase()}`}
+            {`${counts[severity]} ${severityLabels[severity].toLowerCase()}`}
           </ToggleChip>
         )
       })}
@@ -161,50 +164,50 @@ function Toolbar({ view, filter, onChange }: ToolbarProps) {
         />
       )}
       <span className={viewStyles.gap} />
-      <span className={viewStyles.hint}>{progressInWords(view)}</span>
+      <span className={viewStyles.hint}>{formatProgress(view)}</span>
     </div>
   )
 }
 
 /** Returns notes about which checks ran and which were skipped or incomplete. */
-function notLookedAt(view: Found): readonly string[] {
+function getScopeNotes(view: FindingsResult): readonly string[] {
   const { notes, omitted, sources } = view
-  const lookedAt = lookedAtInWords(view)
+  const extraChecks = formatExtraChecks(view)
   const notServed = sources.filter(({ state }) => state === 'notServed').map(({ kind }) => kind)
   return [
     ...(omitted > 0
       ? [`${omitted} more findings are not shown. None is more severe than the findings in this list.`]
       : []),
-    ...(lookedAt === '' ? [] : [lookedAt]),
+    ...(extraChecks === '' ? [] : [extraChecks]),
     ...notes,
     ...(notServed.length > 0 ? [`The API server does not serve ${notServed.join(', ')}.`] : []),
   ]
 }
 
 /** Distinguishes a clean result from an incomplete check. */
-function NoFindings({ context, view }: { readonly context: ContextId; readonly view: Found }) {
+function NoFindings({ context, view }: { readonly context: ContextId; readonly view: FindingsResult }) {
   const unreadable = view.sources.filter(({ state }) => state === 'unreadable')
   if (view.loading > 0 || view.sources.some(({ state }) => state === 'loading'))
-    return <EmptyState title="Checking admission configuration…" detail={progressInWords(view)} />
+    return <EmptyState title="Checking admission configuration…" detail={formatProgress(view)} />
   if (unreadable.length > 0)
     return (
       <EmptyState
         meaning="unknown"
         title="Check incomplete"
         detail="Some resources could not be loaded, so they may have problems that are not shown."
-        causes={unreadInWords(view)}
+        causes={formatLoadErrors(view)}
       />
     )
   return (
     <EmptyState
       meaning="good"
       title="No findings"
-      actions={<ReadSecrets context={context} view={view} />}
+      actions={<ReadSecretsButton context={context} view={view} />}
       detail={
         <>
           Checked webhooks, policies, bindings, parameters, Services and CA bundles. This list updates
           automatically.{' '}
-          {notLookedAt(view).map(note => (
+          {getScopeNotes(view).map(note => (
             <span key={note} className={styles.note}>
               {' '}
               {note}{' '}

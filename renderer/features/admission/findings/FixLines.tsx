@@ -3,31 +3,32 @@ import { Button, copyText } from '#renderer/components/ui/index.ts'
 import type { FixDiff } from '#shared/admission/findings/types.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import styles from './FixLines.module.css'
-import { diffText, foldText, type TextLine, textDiff } from './lines.ts'
+import { foldText, formatTextDiff, type TextLine, textDiff } from './lines.ts'
 import { ReviewFixButton } from './ReviewFixButton.tsx'
 
 /** Shows a suggested fix as a YAML diff that can be copied. */
 export function FixLines({ context, diff }: { readonly context: ContextId; readonly diff: FixDiff }) {
-  const [isWhole, setIsWhole] = useState(false)
+  const [isExpanded, setIsExpanded] = useState(false)
   const { object, before, after } = diff
   const lines = useMemo(() => textDiff(before, after), [before, after])
   const parts = useMemo(
-    () => (isWhole ? [{ type: 'lines' as const, lines }] : foldText(lines)),
-    [lines, isWhole],
+    () => (isExpanded ? [{ type: 'lines' as const, lines }] : foldText(lines)),
+    [lines, isExpanded],
   )
-  const place = object.ref.namespace === '' ? object.ref.name : `${object.ref.namespace}/${object.ref.name}`
-  const name = `${object.kind} ${place}`
+  const qualifiedName =
+    object.ref.namespace === '' ? object.ref.name : `${object.ref.namespace}/${object.ref.name}`
+  const name = `${object.kind} ${qualifiedName}`
   const isNew = before === ''
-  const copyChange = () => void copyText(diffText(name, lines), 'the diff')
+  const copyDiff = () => void copyText(formatTextDiff(name, lines), 'the diff')
   return (
     <div className={styles.fix}>
-      <div className={styles.head}>
+      <div className={styles.header}>
         <span className={styles.name}>
           {visibleText(name)}
           {isNew && ' · new object'}
         </span>
         <ReviewFixButton context={context} diff={diff} />
-        {!isNew && <Button onPress={copyChange}>Copy diff</Button>}
+        {!isNew && <Button onPress={copyDiff}>Copy diff</Button>}
         <Button onPress={() => void copyText(JSON.stringify(diff.operations, null, 2), 'the JSON patch')}>
           Copy JSON patch
         </Button>
@@ -35,18 +36,18 @@ export function FixLines({ context, diff }: { readonly context: ContextId; reado
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus */}
       <section className={styles.lines} aria-label={`Changes to ${name}`} tabIndex={0}>
-        <div className={styles.sheet}>
-          {parts.map((part, at) =>
+        <div className={styles.content}>
+          {parts.map((part, index) =>
             part.type === 'fold' ? (
               // biome-ignore lint/suspicious/noArrayIndexKey: diff chunks have no stable ID
-              <div key={at} className={styles.fold}>
-                <Button look="quiet" onPress={() => setIsWhole(true)}>
+              <div key={index} className={styles.fold}>
+                <Button variant="quiet" onPress={() => setIsExpanded(true)}>
                   {`▸ ${part.count} unchanged lines`}
                 </Button>
               </div>
             ) : (
               // biome-ignore lint/suspicious/noArrayIndexKey: diff chunks have no stable ID
-              <Lines key={at} lines={part.lines} />
+              <Lines key={index} lines={part.lines} />
             ),
           )}
         </div>
@@ -59,16 +60,16 @@ export function FixLines({ context, diff }: { readonly context: ContextId; reado
 }
 
 const signs = { same: ' ', removed: '−', added: '+' } as const
-const words = { same: '', removed: 'removed', added: 'added' } as const
+const screenReaderLabels = { same: '', removed: 'removed', added: 'added' } as const
 
 function Lines({ lines }: { readonly lines: readonly TextLine[] }) {
-  return lines.map(({ kind, text }, at) => (
+  return lines.map(({ kind, text }, index) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: lines are not unique
-    <div key={at} className={`${styles.line} ${styles[kind]}`}>
+    <div key={index} className={`${styles.line} ${styles[kind]}`}>
       <span className={styles.sign} aria-hidden="true">
         {signs[kind]}
       </span>
-      <span className="visually-hidden">{words[kind]}</span>
+      <span className="visually-hidden">{screenReaderLabels[kind]}</span>
       <span>{visibleText(text)}</span>
     </div>
   ))

@@ -3,13 +3,13 @@ import { readSecretsForFindings } from '#renderer/platform/live/index.ts'
 import type { FindingsView } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-export interface ReadSecretsProps {
+export interface ReadSecretsButtonProps {
   readonly context: ContextId
   readonly view: FindingsView
 }
 
 /** Opts in to reading the Secrets that contain serving certificates, until the context is closed. */
-export function ReadSecrets({ context, view }: ReadSecretsProps) {
+export function ReadSecretsButton({ context, view }: ReadSecretsButtonProps) {
   if (view.readsSecrets || view.webhooks.length === 0) return null
   return <Button onPress={() => readSecretsForFindings(context)}>Read serving certificates</Button>
 }

@@ -26,7 +26,7 @@ export function ReviewFixButton({
       .finally(() => setIsBusy(false))
   }
   return (
-    <Button look="primary" onPress={review}>
+    <Button variant="primary" onPress={review}>
       {isBusy ? 'Running dry run…' : 'Review fix…'}
     </Button>
   )

@@ -4,65 +4,72 @@ export interface TextLine {
 }
 
 /** Above this line count, the whole changed region is reported as replaced. */
-const mostCompared = 1500
+const maxLcsLines = 1500
 
 /** Computes a line diff of two texts. */
 export function textDiff(before: string, after: string): readonly TextLine[] {
-  const [old, next] = [linesOf(before), linesOf(after)]
-  const shorter = Math.min(old.length, next.length)
+  const [oldLines, newLines] = [splitLines(before), splitLines(after)]
+  const shorter = Math.min(oldLines.length, newLines.length)
   let start = 0
-  while (start < shorter && old[start] === next[start]) start++
+  while (start < shorter && oldLines[start] === newLines[start]) start++
   let end = 0
-  while (end < shorter - start && old[old.length - 1 - end] === next[next.length - 1 - end]) end++
-  const same = (lines: readonly string[]) => lines.map((text): TextLine => ({ kind: 'same', text }))
+  while (end < shorter - start && oldLines[oldLines.length - 1 - end] === newLines[newLines.length - 1 - end])
+    end++
+  const toUnchanged = (lines: readonly string[]) => lines.map((text): TextLine => ({ kind: 'same', text }))
   return [
-    ...same(old.slice(0, start)),
-    ...middle(old.slice(start, old.length - end), next.slice(start, next.length - end)),
-    ...same(old.slice(old.length - end)),
+    ...toUnchanged(oldLines.slice(0, start)),
+    ...diffChangedRegion(
+      oldLines.slice(start, oldLines.length - end),
+      newLines.slice(start, newLines.length - end),
+    ),
+    ...toUnchanged(oldLines.slice(oldLines.length - end)),
   ]
 }
 
 /** A trailing newline does not produce an empty last line. */
-function linesOf(text: string): readonly string[] {
+function splitLines(text: string): readonly string[] {
   if (text === '') return []
   const lines = text.split('\n')
   return lines.at(-1) === '' ? lines.slice(0, -1) : lines
 }
 
 /** Diffs the changed region using the longest common subsequence (LCS). */
-function middle(old: readonly string[], next: readonly string[]): readonly TextLine[] {
-  const lengths = old.length + next.length > mostCompared ? null : commonLengths(old, next)
+function diffChangedRegion(oldLines: readonly string[], newLines: readonly string[]): readonly TextLine[] {
+  const lengths = oldLines.length + newLines.length > maxLcsLines ? null : buildLcsTable(oldLines, newLines)
   const lines: TextLine[] = []
-  let [from, to] = [0, 0]
-  while (lengths !== null && from < old.length && to < next.length) {
-    if (old[from] === next[to]) {
-      lines.push({ kind: 'same', text: old[from] ?? '' })
-      from++
-      to++
-    } else if ((lengths[from + 1]?.[to] ?? 0) >= (lengths[from]?.[to + 1] ?? 0))
-      lines.push({ kind: 'removed', text: old[from++] ?? '' })
-    else lines.push({ kind: 'added', text: next[to++] ?? '' })
+  let [oldIndex, newIndex] = [0, 0]
+  while (lengths !== null && oldIndex < oldLines.length && newIndex < newLines.length) {
+    if (oldLines[oldIndex] === newLines[newIndex]) {
+      lines.push({ kind: 'same', text: oldLines[oldIndex] ?? '' })
+      oldIndex++
+      newIndex++
+    } else if ((lengths[oldIndex + 1]?.[newIndex] ?? 0) >= (lengths[oldIndex]?.[newIndex + 1] ?? 0))
+      lines.push({ kind: 'removed', text: oldLines[oldIndex++] ?? '' })
+    else lines.push({ kind: 'added', text: newLines[newIndex++] ?? '' })
   }
   return [
     ...lines,
-    ...old.slice(from).map((text): TextLine => ({ kind: 'removed', text })),
-    ...next.slice(to).map((text): TextLine => ({ kind: 'added', text })),
+    ...oldLines.slice(oldIndex).map((text): TextLine => ({ kind: 'removed', text })),
+    ...newLines.slice(newIndex).map((text): TextLine => ({ kind: 'added', text })),
   ]
 }
 
-function commonLengths(old: readonly string[], next: readonly string[]): readonly Uint16Array[] {
-  const lengths = Array.from({ length: old.length + 1 }, () => new Uint16Array(next.length + 1))
-  for (let from = old.length - 1; from >= 0; from--) {
-    const [row, below] = [lengths[from], lengths[from + 1]]
+function buildLcsTable(oldLines: readonly string[], newLines: readonly string[]): readonly Uint16Array[] {
+  const lengths = Array.from({ length: oldLines.length + 1 }, () => new Uint16Array(newLines.length + 1))
+  for (let oldIndex = oldLines.length - 1; oldIndex >= 0; oldIndex--) {
+    const [row, below] = [lengths[oldIndex], lengths[oldIndex + 1]]
     if (row === undefined || below === undefined) continue
-    for (let to = next.length - 1; to >= 0; to--)
-      row[to] = old[from] === next[to] ? (below[to + 1] ?? 0) + 1 : Math.max(below[to] ?? 0, row[to + 1] ?? 0)
+    for (let newIndex = newLines.length - 1; newIndex >= 0; newIndex--)
+      row[newIndex] =
+        oldLines[oldIndex] === newLines[newIndex]
+          ? (below[newIndex + 1] ?? 0) + 1
+          : Math.max(below[newIndex] ?? 0, row[newIndex + 1] ?? 0)
   }
   return lengths
 }
 
 /** The number of unchanged lines shown around each change. */
-const context = 3
+const contextLines = 3
 
 export type TextPart =
   | { readonly type: 'lines'; readonly lines: readonly TextLine[] }
@@ -70,23 +77,25 @@ export type TextPart =
 
 /** Collapses runs of unchanged lines that are not near a change. */
 export function foldText(lines: readonly TextLine[]): readonly TextPart[] {
-  const near = lines.map((_, at) =>
-    lines.slice(Math.max(0, at - context), at + context + 1).some(({ kind }) => kind !== 'same'),
+  const near = lines.map((_, index) =>
+    lines
+      .slice(Math.max(0, index - contextLines), index + contextLines + 1)
+      .some(({ kind }) => kind !== 'same'),
   )
   const parts: TextPart[] = []
-  for (let at = 0; at < lines.length; ) {
-    const isNear = near[at] === true
-    let end = at
+  for (let index = 0; index < lines.length; ) {
+    const isNear = near[index] === true
+    let end = index
     while (end < lines.length && (near[end] === true) === isNear) end++
     // Folding a single line would save no space.
-    const isLine = isNear || end - at < 2
+    const isVisible = isNear || end - index < 2
     const last = parts.at(-1)
-    const chunk = lines.slice(at, end)
-    if (!isLine) parts.push({ type: 'fold', count: end - at })
+    const chunk = lines.slice(index, end)
+    if (!isVisible) parts.push({ type: 'fold', count: end - index })
     else if (last?.type === 'lines')
       parts[parts.length - 1] = { type: 'lines', lines: [...last.lines, ...chunk] }
     else parts.push({ type: 'lines', lines: chunk })
-    at = end
+    index = end
   }
   return parts
 }
@@ -94,6 +103,6 @@ export function foldText(lines: readonly TextLine[]): readonly TextPart[] {
 const signs = { same: ' ', removed: '-', added: '+' } as const
 
 /** Formats the lines with unified diff prefixes. */
-export function diffText(name: string, lines: readonly TextLine[]): string {
+export function formatTextDiff(name: string, lines: readonly TextLine[]): string {
   return [`--- ${name}`, `+++ ${name}`, ...lines.map(({ kind, text }) => signs[kind] + text), ''].join('\n')
 }

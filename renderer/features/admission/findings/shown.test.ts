@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest'
 import { type Finding, foldFindings } from '#shared/admission/findings/types.ts'
 import type { FindingsView } from '#shared/ipc/index.ts'
 import {
-  countsOf,
-  lookedAtInWords,
+  countBySeverity,
+  filterFindings,
+  formatExtraChecks,
+  formatLoadErrors,
+  formatProgress,
   noFilter,
-  progressInWords,
-  shownFindings,
-  unreadInWords,
 } from './shown.ts'
 
 const object = (name: string, version = 'v1') => ({
@@ -45,18 +45,18 @@ const view: FindingsView = {
       id: 'kyverno',
       name: 'Kyverno',
       purpose: '',
-      recognisedBy: '',
+      recognizedBy: '',
       objects: [object('kyverno', 'v1beta1')],
       sources: [],
     },
   ],
   webhooks: [],
   policies: [],
-  measures: { state: 'notRead', why: '' },
+  measures: { state: 'notRead', reason: '' },
 }
 
 const keys = (filter: Partial<typeof noFilter>) =>
-  shownFindings(view, { ...noFilter, ...filter }).map(({ key }) => key)
+  filterFindings(view, { ...noFilter, ...filter }).map(({ key }) => key)
 
 describe('findings', () => {
   it.each([
@@ -69,23 +69,23 @@ describe('findings', () => {
   ])('filters by %j to %j', (filter, expected) => expect(keys(filter)).toEqual(expected))
 
   it('groups by title and severity but counts each finding', () => {
-    const alike = view.findings.map(each => ({ ...each, id: 'service-missing' as const, title: 'Same' }))
-    expect(foldFindings(alike).map(({ severity, members }) => [severity, members.length])).toEqual([
+    const duplicates = view.findings.map(item => ({ ...item, id: 'service-missing' as const, title: 'Same' }))
+    expect(foldFindings(duplicates).map(({ severity, members }) => [severity, members.length])).toEqual([
       ['high', 2],
       ['low', 1],
     ])
-    expect(countsOf(view.findings)).toEqual({ high: 2, medium: 0, low: 1, info: 0 })
+    expect(countBySeverity(view.findings)).toEqual({ high: 2, medium: 0, low: 1, info: 0 })
   })
 
   it('formats the check progress', () => {
-    expect(progressInWords(view)).toBe('')
-    expect(progressInWords({ ...view, loading: 3 })).toBe('Loading 3 more resources…')
-    expect(progressInWords({ ...view, trials: { done: 4, wanted: 9 } })).toContain('4 of 9')
+    expect(formatProgress(view)).toBe('')
+    expect(formatProgress({ ...view, loading: 3 })).toBe('Loading 3 more resources…')
+    expect(formatProgress({ ...view, trials: { done: 4, wanted: 9 } })).toContain('4 of 9')
   })
 
   it('lists the additional checks and reports unavailable metrics', () => {
     const denied = { state: 'unreadable', error: { kind: 'denied', message: 'You may not.' } } as const
-    const text = lookedAtInWords({ ...view, measures: denied, readsSecrets: true })
+    const text = formatExtraChecks({ ...view, measures: denied, readsSecrets: true })
     expect(text).toMatch(/last hour and serving certificates\. Metrics unavailable: You may not\.$/)
   })
 })
@@ -94,5 +94,5 @@ it('lists forbidden kinds on one line and other errors separately', () => {
   const source = (kind: string, error: 'denied' | 'serverFault') =>
     ({ kind, state: 'unreadable', error: { kind: error, message: 'm' } }) as const
   const sources = [source('A', 'denied'), source('B', 'serverFault'), source('C', 'denied')]
-  expect(unreadInWords({ ...view, sources })).toEqual(['No permission to list A, C.', 'B: m'])
+  expect(formatLoadErrors({ ...view, sources })).toEqual(['No permission to list A, C.', 'B: m'])
 })

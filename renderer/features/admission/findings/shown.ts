@@ -2,7 +2,7 @@ import type { Meaning } from '#renderer/components/ui/index.ts'
 import type { Finding, FindingSeverity } from '#shared/admission/findings/types.ts'
 import type { FindingsView } from '#shared/ipc/index.ts'
 import { type ObjectRef, refKey } from '#shared/kube/index.ts'
-import { filterWords } from '#shared/text/index.ts'
+import { splitFilterTerms } from '#shared/text/index.ts'
 
 export interface FindingFilter {
   readonly text: string
@@ -17,14 +17,14 @@ export const noFilter: FindingFilter = { text: '', severity: null, engine: '' }
 /** Ordered from most to least severe. */
 export const severities: readonly FindingSeverity[] = ['high', 'medium', 'low', 'info']
 
-export const severityWords: Readonly<Record<FindingSeverity, string>> = {
+export const severityLabels: Readonly<Record<FindingSeverity, string>> = {
   high: 'High',
   medium: 'Medium',
   low: 'Low',
   info: 'Info',
 }
 
-export const severityMeanings: Readonly<Record<FindingSeverity, string>> = {
+export const severityDescriptions: Readonly<Record<FindingSeverity, string>> = {
   high: 'Blocks requests or skips checks',
   medium: 'May block requests or skip checks',
   low: 'Minor risk or unclear configuration',
@@ -32,29 +32,29 @@ export const severityMeanings: Readonly<Record<FindingSeverity, string>> = {
 }
 
 /** Only high and medium severities have a color. */
-export function meaningOf(severity: FindingSeverity): Meaning | undefined {
+export function getSeverityMeaning(severity: FindingSeverity): Meaning | undefined {
   return severity === 'high' ? 'bad' : severity === 'medium' ? 'warning' : undefined
 }
 
 /** Returns the findings that match the filter, preserving their order. */
-export function shownFindings(
+export function filterFindings(
   view: FindingsView,
   { text, severity, engine }: FindingFilter,
 ): readonly Finding[] {
-  const words = filterWords(text)
-  const own = engine === '' ? null : ownObjects(view, engine)
+  const terms = splitFilterTerms(text)
+  const engineKeys = engine === '' ? null : getEngineObjectKeys(view, engine)
   return view.findings.filter(finding => {
     if (severity !== null && finding.severity !== severity) return false
-    if (own !== null && !finding.objects.some(({ ref }) => own.has(keyOf(ref)))) return false
-    if (words.length === 0) return true
-    const searched = searchText(finding)
-    return words.every(word => searched.includes(word))
+    if (engineKeys !== null && !finding.objects.some(({ ref }) => engineKeys.has(keyOf(ref)))) return false
+    if (terms.length === 0) return true
+    const haystack = searchText(finding)
+    return terms.every(word => haystack.includes(word))
   })
 }
 
 function searchText({ id, title, objects, evidence }: Finding): string {
-  const named = objects.flatMap(({ kind, ref }) => [kind, ref.namespace, ref.name])
-  return [id, title, ...named, ...evidence].join('\n').toLowerCase()
+  const objectTerms = objects.flatMap(({ kind, ref }) => [kind, ref.namespace, ref.name])
+  return [id, title, ...objectTerms, ...evidence].join('\n').toLowerCase()
 }
 
 /** Omits the version, because one object can be served in several versions. */
@@ -62,19 +62,19 @@ function keyOf({ resource, namespace, name }: ObjectRef): string {
   return refKey({ resource: { ...resource, version: '' }, namespace, name })
 }
 
-function ownObjects({ engines }: FindingsView, id: string): ReadonlySet<string> {
+function getEngineObjectKeys({ engines }: FindingsView, id: string): ReadonlySet<string> {
   const objects = engines.find(engine => engine.id === id)?.objects ?? []
   return new Set(objects.map(({ ref }) => keyOf(ref)))
 }
 
-export function countsOf(findings: readonly Finding[]): Readonly<Record<FindingSeverity, number>> {
+export function countBySeverity(findings: readonly Finding[]): Readonly<Record<FindingSeverity, number>> {
   const counts = { high: 0, medium: 0, low: 0, info: 0 }
   for (const { severity } of findings) counts[severity]++
   return counts
 }
 
 /** Describes the work in progress. Returns an empty string when all checks are done. */
-export function progressInWords({ loading, trials }: FindingsView): string {
+export function formatProgress({ loading, trials }: FindingsView): string {
   if (loading > 0) return `Loading ${loading} more ${loading === 1 ? 'resource' : 'resources'}…`
   return trials.done < trials.wanted
     ? `Testing expressions on existing objects: ${trials.done} of ${trials.wanted}`
@@ -82,16 +82,16 @@ export function progressInWords({ loading, trials }: FindingsView): string {
 }
 
 /** Describes the data that was checked in addition to the admission configuration. */
-export function lookedAtInWords({ measures, sources, trials, ...agreed }: FindingsView): string {
-  const isRead = (kind: string): boolean =>
+export function formatExtraChecks({ measures, sources, trials, ...consent }: FindingsView): string {
+  const isLoaded = (kind: string): boolean =>
     sources.some(source => source.kind === kind && (source.state === 'live' || source.state === 'stale'))
   const parts = [
-    ...(isRead('CustomResourceDefinition') ? ['CRDs'] : []),
-    ...(isRead('APIService') ? ['aggregated APIs'] : []),
+    ...(isLoaded('CustomResourceDefinition') ? ['CRDs'] : []),
+    ...(isLoaded('APIService') ? ['aggregated APIs'] : []),
     'Warning events from the last hour',
     ...(measures.state === 'read' ? ['API server metrics'] : []),
     ...(trials.done > 0 ? ['expressions against existing objects'] : []),
-    ...(agreed.readsSecrets || agreed.asksServers ? ['serving certificates'] : []),
+    ...(consent.readsSecrets || consent.asksServers ? ['serving certificates'] : []),
   ]
   const [first = '', ...others] = parts
   const last = others.pop()
@@ -101,14 +101,14 @@ export function lookedAtInWords({ measures, sources, trials, ...agreed }: Findin
 }
 
 /** Returns one line for all forbidden kinds and one line for each other load error. */
-export function unreadInWords({ sources }: FindingsView): readonly string[] {
-  const unread = sources.filter(({ state }) => state === 'unreadable')
-  const denied = unread.filter(({ error }) => error?.kind === 'denied').map(({ kind }) => kind)
-  const others = unread
+export function formatLoadErrors({ sources }: FindingsView): readonly string[] {
+  const unreadable = sources.filter(({ state }) => state === 'unreadable')
+  const denied = unreadable.filter(({ error }) => error?.kind === 'denied').map(({ kind }) => kind)
+  const others = unreadable
     .filter(({ error }) => error?.kind !== 'denied')
     .map(({ kind, error }) => `${kind}: ${error?.message ?? 'could not be loaded.'}`)
   return [...(denied.length > 0 ? [`No permission to list ${denied.join(', ')}.`] : []), ...new Set(others)]
 }
 
-export const subjectOf = ({ objects: [first] }: Finding): string =>
+export const getFindingSubject = ({ objects: [first] }: Finding): string =>
   [first?.ref.namespace, first?.ref.name].filter(Boolean).join('/')

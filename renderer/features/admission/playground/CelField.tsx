@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
-import { expressionPlaces, wholePlace } from '#renderer/components/cel/places.ts'
+import { findExpressions, wholeTextLocation } from '#renderer/components/cel/places.ts'
 import { useCall, useSettings } from '#renderer/platform/live/index.ts'
 import {
   defaultSettings,
@@ -9,8 +9,8 @@ import {
 } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { CelEditor, type CursorValue, noOverlay, type Overlay } from './editor.ts'
-import { failureInWords, faultOf } from './faults.ts'
-import { hintsOf, issueMarks, lineTexts, valueParts } from './hints.ts'
+import { formatEvaluationError, stripErrorPrefix } from './faults.ts'
+import { formatLineHints, getLineHints, issueMarks, valueParts } from './hints.ts'
 import styles from './Scratchpad.module.css'
 
 export interface CelFieldProps {
@@ -26,22 +26,22 @@ export interface CelFieldProps {
   readonly minor: number
 }
 
-const none: readonly KnownFunction[] = []
+const noFunctions: readonly KnownFunction[] = []
 
 /** The Playground editor, with the value at the cursor shown below it. */
 export function CelField(props: CelFieldProps) {
   const { type, text, expressions } = props
-  const place = useRef<HTMLDivElement>(null)
+  const container = useRef<HTMLDivElement>(null)
   const editor = useRef<CelEditor | null>(null)
   const [value, setValue] = useState<CursorValue | null>(null)
-  const functions = useCall('admission.functions', { minor: props.minor }).value ?? none
-  const variables = useMemo(() => (type === 'policy' ? variableNames(text) : []), [type, text])
+  const functions = useCall('admission.functions', { minor: props.minor }).value ?? noFunctions
+  const variables = useMemo(() => (type === 'policy' ? parseVariableNames(text) : []), [type, text])
   const latest = useRef({ ...props, functions, variables })
   latest.current = { ...props, functions, variables }
-  const look = useSettings()?.editor ?? defaultSettings.editor
+  const editorSettings = useSettings()?.editor ?? defaultSettings.editor
   useEffect(() => {
-    if (place.current === null) return
-    const created = new CelEditor(place.current, {
+    if (container.current === null) return
+    const instance = new CelEditor(container.current, {
       label: type === 'policy' ? 'Policy' : 'Expression',
       type,
       text: latest.current.text,
@@ -50,26 +50,26 @@ export function CelField(props: CelFieldProps) {
       onValue: setValue,
       completions: () => latest.current,
     })
-    editor.current = created
+    editor.current = instance
     // Focus an empty editor. Retry once, because the control that opened it may briefly keep focus.
-    const take = () => {
-      if (latest.current.text === '' && isFocusFree()) created.focus()
+    const focusIfEmpty = () => {
+      if (latest.current.text === '' && isFocusFree()) instance.focus()
     }
-    take()
-    const timer = setTimeout(take, 250)
+    focusIfEmpty()
+    const timer = setTimeout(focusIfEmpty, 250)
     return () => {
       clearTimeout(timer)
       editor.current = null
-      created.destroy()
+      instance.destroy()
     }
   }, [type])
   useEffect(() => editor.current?.setText(text), [text])
-  useEffect(() => editor.current?.setLook(look), [look])
-  const overlay = useMemo(() => overlayOf(type, text, expressions), [type, text, expressions])
+  useEffect(() => editor.current?.applySettings(editorSettings), [editorSettings])
+  const overlay = useMemo(() => buildOverlay(type, text, expressions), [type, text, expressions])
   useEffect(() => editor.current?.setOverlay(overlay), [overlay])
   return (
     <div className={styles.field}>
-      <div ref={place} className={styles.editor} />
+      <div ref={container} className={styles.editor} />
       <p className={styles.cursorValue} aria-label="Value at the cursor" role="note">
         {value === null ? (
           <span className="secondary-text">
@@ -81,8 +81,8 @@ export function CelField(props: CelFieldProps) {
           <>
             <code>{visibleText(value.name)}</code>
             <span className="secondary-text">{value.isError ? 'fails:' : '='}</span>
-            <code className={value.isError ? styles.shownError : styles.shownValue}>
-              {visibleText(value.isError ? failureOf(value, expressions, props.schema) : value.value)}
+            <code className={value.isError ? styles.cursorError : styles.cursorResult}>
+              {visibleText(value.isError ? formatCursorError(value, expressions, props.schema) : value.value)}
             </code>
           </>
         )}
@@ -100,15 +100,15 @@ function isFocusFree(): boolean {
 }
 
 /** Formats the error at the cursor the same way as the results pane. */
-function failureOf(
+function formatCursorError(
   { value }: CursorValue,
   expressions: readonly EvaluatedExpression[],
   schema: KindSchema | null,
 ): string {
   const failing = expressions.find(
-    ({ result }) => result.type === 'error' && value === faultOf(result.message),
+    ({ result }) => result.type === 'error' && value === stripErrorPrefix(result.message),
   )
-  return failing === undefined ? value : failureInWords(value, failing, schema)
+  return failing === undefined ? value : formatEvaluationError(value, failing, schema)
 }
 
 const placeholders = {
@@ -116,31 +116,34 @@ const placeholders = {
   policy: 'Paste a ValidatingAdmissionPolicy or MutatingAdmissionPolicy as YAML.',
 } as const
 
-function overlayOf(
+function buildOverlay(
   type: 'expression' | 'policy',
   text: string,
   expressions: readonly EvaluatedExpression[],
 ): Overlay {
   if (expressions.length === 0 || text === '') return noOverlay
-  const places = new Map(
-    (type === 'expression' ? [wholePlace(text)] : expressionPlaces(text)).map(place => [place.field, place]),
+  const locations = new Map(
+    (type === 'expression' ? [wholeTextLocation(text)] : findExpressions(text)).map(location => [
+      location.field,
+      location,
+    ]),
   )
-  const placed = expressions.flatMap(expression => {
-    const place = places.get(expression.field)
-    return place === undefined ? [] : [{ expression, place }]
+  const located = expressions.flatMap(expression => {
+    const location = locations.get(expression.field)
+    return location === undefined ? [] : [{ expression, location }]
   })
   return {
-    issues: placed.flatMap(({ expression, place }) => issueMarks(expression, place)),
-    parts: placed.flatMap(({ expression, place }) => valueParts(expression, place)),
-    lines: lineTexts(
+    issues: located.flatMap(({ expression, location }) => issueMarks(expression, location)),
+    parts: located.flatMap(({ expression, location }) => valueParts(expression, location)),
+    lines: formatLineHints(
       text,
-      placed.flatMap(({ expression, place }) => hintsOf(expression, place)),
+      located.flatMap(({ expression, location }) => getLineHints(expression, location)),
     ),
   }
 }
 
 /** Extracts a policy's variable names from YAML that may be incomplete. */
-function variableNames(text: string): readonly string[] {
+function parseVariableNames(text: string): readonly string[] {
   const block =
     /^ *variables:[^\n]*\n((?:[ \t]*-[^\n]*\n?|[ \t]+[^\n]*\n?|\n)*)/m.exec(text.slice(0, 100_000))?.[1] ?? ''
   return [...block.matchAll(/^[ \t-]*name:[ \t]*["']?([A-Za-z_]\w*)/gm)].map(match => match[1] ?? '')

@@ -1,11 +1,11 @@
-import { Chip, EmptyState, type Meaning, MeaningMark } from '#renderer/components/ui/index.ts'
-import type { EvaluatedExpression, KindSchema, ScratchAnswer } from '#shared/ipc/index.ts'
+import { Chip, EmptyState, type Meaning, StatusIcon } from '#renderer/components/ui/index.ts'
+import type { EvaluatedExpression, KindSchema, PlaygroundResult } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { describeIssue } from '#shared/policy/authoring/issues.ts'
 import { CelExpression } from '../detail/CelExpression.tsx'
 import { CodeText } from '../detail/CodeText.tsx'
-import { costShare, costText, fieldTitle } from './costs.ts'
-import { failureInWords } from './faults.ts'
+import { fieldTitle, formatCost, getCostPercent } from './costs.ts'
+import { formatEvaluationError } from './faults.ts'
 import styles from './Scratchpad.module.css'
 import type { Evaluation } from './useEvaluation.ts'
 
@@ -14,12 +14,17 @@ export interface ResultsProps {
   readonly schema: KindSchema | null
   readonly evaluation: Evaluation
   /** Describes what the request is missing. Empty if the request is complete. */
-  readonly lack: string
+  readonly missingInputHint: string
   readonly isEmpty: boolean
 }
 
 /** Shows each expression's result, intermediate values, cost and errors. */
-export function Results({ schema, evaluation: { answer, error, isOutdated }, lack, isEmpty }: ResultsProps) {
+export function Results({
+  schema,
+  evaluation: { result, error, isOutdated },
+  missingInputHint,
+  isEmpty,
+}: ResultsProps) {
   if (isEmpty)
     return (
       <EmptyState
@@ -27,7 +32,7 @@ export function Results({ schema, evaluation: { answer, error, isOutdated }, lac
         detail="Shows the result and all intermediate values. Expressions are evaluated locally for the cluster’s Kubernetes version."
       />
     )
-  if (answer === null)
+  if (result === null)
     return error === null ? (
       <EmptyState title="Evaluating…" />
     ) : (
@@ -41,44 +46,47 @@ export function Results({ schema, evaluation: { answer, error, isOutdated }, lac
       // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
       tabIndex={0}
     >
-      {lack !== '' && (
+      {missingInputHint !== '' && (
         <p className={styles.missing}>
-          <MeaningMark meaning="unknown" />
-          <span>{lack}</span>
+          <StatusIcon meaning="unknown" />
+          <span>{missingInputHint}</span>
         </p>
       )}
       {error !== null && (
         <p className={styles.problem} role="status">
-          <MeaningMark meaning="bad" /> {error.message} Showing results for the previous input.
+          <StatusIcon meaning="bad" /> {error.message} Showing results for the previous input.
         </p>
       )}
-      <Answer answer={answer} schema={schema} />
+      <ResultBody result={result} schema={schema} />
     </section>
   )
 }
 
-function Answer({ answer, schema }: Pick<ResultsProps, 'schema'> & { readonly answer: ScratchAnswer }) {
-  if (answer.state === 'invalid')
+function ResultBody({
+  result,
+  schema,
+}: Pick<ResultsProps, 'schema'> & { readonly result: PlaygroundResult }) {
+  if (result.state === 'invalid')
     return (
       <p className={styles.problem} role="status">
-        <MeaningMark meaning="warning" />
+        <StatusIcon meaning="warning" />
         <span>
-          {answer.part === 'request' ? 'Invalid request: ' : 'Invalid input: '}
-          {visibleText(answer.error.message)}
-          {answer.part === 'request' && answer.error.kind === 'denied' && writeItself}
-          {answer.line !== undefined &&
-            ` Line ${answer.line}${answer.column === undefined ? '' : `, column ${answer.column}`}.`}
+          {result.part === 'request' ? 'Invalid request: ' : 'Invalid input: '}
+          {visibleText(result.error.message)}
+          {result.part === 'request' && result.error.kind === 'denied' && manualEntryHint}
+          {result.line !== undefined &&
+            ` Line ${result.line}${result.column === undefined ? '' : `, column ${result.column}`}.`}
         </span>
       </p>
     )
   return (
     <>
-      {answer.expressions.length === 0 && <p className={styles.lack}>The policy has no expressions.</p>}
-      {answer.expressions.map(expression => (
+      {result.expressions.length === 0 && <p className={styles.note}>The policy has no expressions.</p>}
+      {result.expressions.map(expression => (
         <Expression key={expression.field} expression={expression} schema={schema} />
       ))}
-      {answer.assumptions.map(assumption => (
-        <p key={assumption} className={styles.lack}>
+      {result.assumptions.map(assumption => (
+        <p key={assumption} className={styles.note}>
           <CodeText>{assumption}</CodeText>
         </p>
       ))}
@@ -87,7 +95,7 @@ function Answer({ answer, schema }: Pick<ResultsProps, 'schema'> & { readonly an
 }
 
 /** Appended to the error if reading the object is forbidden. */
-const writeItself = '. To enter the object manually, select YAML in the Object menu.'
+const manualEntryHint = '. To enter the object manually, select YAML in the Object menu.'
 
 interface ExpressionProps extends Pick<ResultsProps, 'schema'> {
   readonly expression: EvaluatedExpression
@@ -99,7 +107,7 @@ function Expression({ expression, schema }: ExpressionProps) {
   const isCompiled = issues.length === 0
   return (
     <article className={styles.expression} aria-label={title}>
-      <header className={styles.expressionHead}>
+      <header className={styles.expressionHeader}>
         <h2 className={styles.expressionTitle}>{title}</h2>
         <ResultChip expression={expression} />
         <span className="spacer" />
@@ -111,7 +119,7 @@ function Expression({ expression, schema }: ExpressionProps) {
       )}
       {issues.map(({ message, line, column, offset }) => (
         <p key={`${offset} ${message}`} className={styles.problem}>
-          <MeaningMark meaning="bad" />
+          <StatusIcon meaning="bad" />
           <span>
             {visibleText(describeIssue(message, source))}
             {offset >= 0 && <span className="secondary-text">{` · line ${line}, column ${column}`}</span>}
@@ -125,10 +133,10 @@ function Expression({ expression, schema }: ExpressionProps) {
             min={0}
             max={100}
             high={80}
-            value={costShare(cost)}
+            value={getCostPercent(cost)}
             aria-label={`CEL cost of ${title}`}
           />
-          <span>{costText(cost)}</span>
+          <span>{formatCost(cost)}</span>
         </div>
       )}
     </article>
@@ -154,15 +162,19 @@ function boolMeaning(field: string, text: string): Meaning | undefined {
 }
 
 /** Longer values are truncated. */
-const longestValue = 4000
+const maxValueLength = 4000
 
 function ResultText({ expression, schema }: ExpressionProps) {
   const { type, result, issues } = expression
   if (issues.length > 0) return null
   if (result.type === 'error')
-    return <p className={styles.problem}>{visibleText(failureInWords(result.message, expression, schema))}</p>
-  if (result.type === 'unknown') return <p className={styles.lack}>{visibleText(result.why)}</p>
+    return (
+      <p className={styles.problem}>
+        {visibleText(formatEvaluationError(result.message, expression, schema))}
+      </p>
+    )
+  if (result.type === 'unknown') return <p className={styles.note}>{visibleText(result.reason)}</p>
   if (type === 'bool') return null
-  const shown = result.text.length > longestValue ? `${result.text.slice(0, longestValue)}…` : result.text
-  return <pre className={styles.value}>{visibleText(shown)}</pre>
+  const text = result.text.length > maxValueLength ? `${result.text.slice(0, maxValueLength)}…` : result.text
+  return <pre className={styles.value}>{visibleText(text)}</pre>
 }

@@ -2,15 +2,15 @@ import { lazy, type ReactNode, Suspense, useMemo } from 'react'
 import { SplitPane } from '#renderer/components/ui/index.ts'
 import { default as viewStyles } from '#renderer/components/view/View.module.css'
 import { useCall, useContextEntry, useDiscovery, useSession } from '#renderer/platform/live/index.ts'
-import type { AdmissionQuestion, ScratchPlace } from '#renderer/routing/index.ts'
+import type { AdmissionQuery, PlaygroundParams } from '#renderer/routing/index.ts'
 import type { Discovery, KindSchema } from '#shared/ipc/index.ts'
 import { apiVersionOf, type ContextId, minorOf, visibleText } from '#shared/kube/index.ts'
 import { RequestBar } from '../trace/RequestBar.tsx'
-import { kindOf, type ResolvedRequest, resolveRequest } from '../trace/resolveRequest.ts'
-import { paramKindOf } from './paramKind.ts'
+import { findResourceInfo, type ResolvedRequest, resolveRequest } from '../trace/resolveRequest.ts'
+import { parseParamKind } from './paramKind.ts'
 import { Results } from './Results.tsx'
 import styles from './Scratchpad.module.css'
-import { TakePolicy } from './TakePolicy.tsx'
+import { InputControls } from './TakePolicy.tsx'
 import { useEvaluation } from './useEvaluation.ts'
 import { useStoredPolicy } from './useStoredPolicy.ts'
 
@@ -19,52 +19,54 @@ const YamlEditor = lazy(async () => ({
   default: (await import('#renderer/components/yaml/index.ts')).YamlEditor,
 }))
 
-export interface ScratchpadProps {
+export interface PlaygroundProps {
   readonly context: ContextId
-  readonly scratch: ScratchPlace
-  readonly question: AdmissionQuestion
-  readonly onScratch: (part: Partial<ScratchPlace>) => void
-  readonly onQuestion: (part: Partial<AdmissionQuestion>) => void
+  readonly input: PlaygroundParams
+  readonly query: AdmissionQuery
+  readonly onInputChange: (patch: Partial<PlaygroundParams>) => void
+  readonly onQueryChange: (patch: Partial<AdmissionQuery>) => void
   /** Rendered at the end of the toolbar. */
   readonly children?: ReactNode
 }
 
 /** Evaluates an expression or policy against a request as the user types. */
-export function Scratchpad(props: ScratchpadProps) {
-  const { context, scratch, question, onScratch, onQuestion } = props
+export function Playground(props: PlaygroundProps) {
+  const { context, input, query, onInputChange, onQueryChange } = props
   const discovery = useDiscovery(context)
-  const home = useContextEntry(context)?.namespace || 'default'
-  const wanted = resolveRequest(question, { discovery, home })
+  const defaultNamespace = useContextEntry(context)?.namespace || 'default'
+  const candidate = resolveRequest(query, { discovery, defaultNamespace })
   // Expressions that need no object are still evaluated if the kind is missing.
-  const asked: ResolvedRequest =
-    wanted.type === 'question' && wanted.lacksKind !== undefined ? { type: 'missing', what: 'kind' } : wanted
-  const stored = useStoredPolicy(context, scratch)
-  const text = scratch.text === '' ? (stored.text ?? '') : scratch.text
+  const resolved: ResolvedRequest =
+    candidate.type === 'question' && candidate.kindError !== undefined
+      ? { type: 'missing', field: 'kind' }
+      : candidate
+  const stored = useStoredPolicy(context, input)
+  const text = input.text === '' ? (stored.text ?? '') : input.text
   const isEmpty = text.trim() === ''
   const request =
-    asked.type === 'question'
-      ? asked.question
-      : asked.what === 'discovery'
+    resolved.type === 'question'
+      ? resolved.request
+      : resolved.field === 'discovery'
         ? null
-        : requestWithout(question, home)
-  const evaluation = useEvaluation(context, isEmpty ? null : { type: scratch.type, text }, request)
-  const kind = asked.type === 'question' ? asked.kind : kindOf(discovery, question.resource)
+        : createEmptyRequest(query, defaultNamespace)
+  const evaluation = useEvaluation(context, isEmpty ? null : { type: input.type, text }, request)
+  const kind = resolved.type === 'question' ? resolved.kind : findResourceInfo(discovery, query.resource)
   const { value: schema } = useCall(
     'resources.schema',
     kind === null ? null : { context, group: kind.group, version: kind.version, kind: kind.kind },
   )
-  const params = useParamSchema(context, discovery, scratch.type === 'policy' ? text : '')
+  const params = useParamSchema(context, discovery, input.type === 'policy' ? text : '')
   const minor = minorOf(useSession(context)?.serverVersion)
-  const { answer } = evaluation
-  const expressions = answer?.state === 'evaluated' ? answer.expressions : noExpressions
+  const { result } = evaluation
+  const expressions = result?.state === 'evaluated' ? result.expressions : noExpressions
   const field = (
-    <section className={styles.writing} aria-label="Playground">
+    <section className={styles.editorPane} aria-label="Playground">
       <Suspense fallback={null}>
         <CelField
-          key={scratch.type}
-          type={scratch.type}
+          key={input.type}
+          type={input.type}
           text={text}
-          onChange={next => onScratch({ text: next })}
+          onChange={next => onInputChange({ text: next })}
           expressions={expressions}
           schema={schema}
           params={params}
@@ -76,7 +78,12 @@ export function Scratchpad(props: ScratchpadProps) {
   return (
     <div className={viewStyles.view}>
       <div className={viewStyles.toolbar}>
-        <TakePolicy context={context} scratch={scratch} onScratch={onScratch} onQuestion={onQuestion} />
+        <InputControls
+          context={context}
+          input={input}
+          onInputChange={onInputChange}
+          onQueryChange={onQueryChange}
+        />
         {stored.problem !== null && <span className={viewStyles.hint}>{visibleText(stored.problem)}</span>}
         <span className={viewStyles.gap} />
         <span className={viewStyles.hint}>{`Kubernetes 1.${minor}`}</span>
@@ -85,10 +92,10 @@ export function Scratchpad(props: ScratchpadProps) {
       <RequestBar
         context={context}
         discovery={discovery}
-        question={question}
-        asked={asked.type === 'question' ? asked.question : null}
+        query={query}
+        request={resolved.type === 'question' ? resolved.request : null}
         kind={kind}
-        onChange={onQuestion}
+        onChange={onQueryChange}
         hasObject
         hasWebhooks={false}
       >
@@ -97,22 +104,27 @@ export function Scratchpad(props: ScratchpadProps) {
       <SplitPane
         direction="columns"
         label="Resize results pane"
-        share={46}
+        initialPercent={46}
         first={
-          question.object.type === 'text' ? (
+          query.object.type === 'text' ? (
             <SplitPane
               direction="rows"
               label="Resize object YAML pane"
-              share={50}
+              initialPercent={50}
               first={field}
-              second={<WrittenObject question={question} onQuestion={onQuestion} answer={answer} />}
+              second={<ObjectEditor query={query} onQueryChange={onQueryChange} result={result} />}
             />
           ) : (
             field
           )
         }
         second={
-          <Results schema={schema} evaluation={evaluation} lack={lackOf(asked, question)} isEmpty={isEmpty} />
+          <Results
+            schema={schema}
+            evaluation={evaluation}
+            missingInputHint={describeMissingInput(resolved, query)}
+            isEmpty={isEmpty}
+          />
         }
       />
     </div>
@@ -121,12 +133,12 @@ export function Scratchpad(props: ScratchpadProps) {
 
 /** Loads the schema of a policy's `paramKind`. */
 function useParamSchema(context: ContextId, discovery: Discovery | null, policy: string): KindSchema | null {
-  const wanted = useMemo(() => paramKindOf(policy), [policy])
+  const paramKind = useMemo(() => parseParamKind(policy), [policy])
   const info =
-    wanted === null
+    paramKind === null
       ? undefined
       : discovery?.resources.find(
-          each => each.kind === wanted.kind && apiVersionOf(each) === wanted.apiVersion,
+          resource => resource.kind === paramKind.kind && apiVersionOf(resource) === paramKind.apiVersion,
         )
   const { value } = useCall(
     'resources.schema',
@@ -137,22 +149,22 @@ function useParamSchema(context: ContextId, discovery: Discovery | null, policy:
 
 const noExpressions: readonly never[] = []
 
-function WrittenObject({
-  question,
-  onQuestion,
-  answer,
-}: Pick<ScratchpadProps, 'question' | 'onQuestion'> & {
-  readonly answer: ReturnType<typeof useEvaluation>['answer']
+function ObjectEditor({
+  query,
+  onQueryChange,
+  result,
+}: Pick<PlaygroundProps, 'query' | 'onQueryChange'> & {
+  readonly result: ReturnType<typeof useEvaluation>['result']
 }) {
-  const isWrong = answer?.state === 'invalid' && answer.part === 'request' && answer.line !== undefined
+  const hasSyntaxError = result?.state === 'invalid' && result.part === 'request' && result.line !== undefined
   return (
-    <section className={styles.writing} aria-label="Object">
+    <section className={styles.editorPane} aria-label="Object">
       <Suspense fallback={null}>
         <YamlEditor
           label="Object YAML"
-          text={question.object.type === 'text' ? question.object.text : ''}
-          onChange={text => onQuestion({ object: { type: 'text', text } })}
-          problem={isWrong ? { line: answer.line ?? 1, message: answer.error.message } : null}
+          text={query.object.type === 'text' ? query.object.text : ''}
+          onChange={text => onQueryChange({ object: { type: 'text', text } })}
+          problem={hasSyntaxError ? { line: result.line ?? 1, message: result.error.message } : null}
           placeholder={'Paste the YAML of a test object,\nor select “existing” in the Object menu.'}
         />
       </Suspense>
@@ -161,13 +173,13 @@ function WrittenObject({
 }
 
 /** Builds a request without an object, for expressions that do not need one. */
-function requestWithout(question: AdmissionQuestion, home: string) {
-  const { operation, resource, subresource, namespace, user, assumeWebhooks } = question
+function createEmptyRequest(query: AdmissionQuery, defaultNamespace: string) {
+  const { operation, resource, subresource, namespace, user, assumeWebhooks } = query
   return {
     operation,
     resource: resource ?? { group: '', version: 'v1', resource: 'pods' },
     subresource,
-    namespace: namespace || home,
+    namespace: namespace || defaultNamespace,
     name: '',
     object: { type: 'unknown' as const },
     user,
@@ -175,10 +187,10 @@ function requestWithout(question: AdmissionQuestion, home: string) {
   }
 }
 
-function lackOf(asked: ResolvedRequest, question: AdmissionQuestion): string {
-  if (asked.type === 'question')
-    return question.isTextAway ? 'This link does not include the object’s YAML. Paste the YAML again.' : ''
-  switch (asked.what) {
+function describeMissingInput(resolved: ResolvedRequest, query: AdmissionQuery): string {
+  if (resolved.type === 'question')
+    return query.isTextAway ? 'This link does not include the object’s YAML. Paste the YAML again.' : ''
+  switch (resolved.field) {
     case 'kind':
       return 'No kind selected. An empty Pod is used, so only its kind and namespace are known.'
     case 'name':

@@ -1,42 +1,42 @@
 import { useRef } from 'react'
-import { type AdmissionQuestion, addressOf, navigate, type ScratchPlace } from '#renderer/routing/index.ts'
+import { type AdmissionQuery, addressOf, navigate, type PlaygroundParams } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { Scratchpad } from './Scratchpad.tsx'
+import { Playground } from './Scratchpad.tsx'
 
-export interface ScratchpadViewProps {
+export interface PlaygroundViewProps {
   readonly context: ContextId
-  readonly scratch: ScratchPlace
-  readonly question: AdmissionQuestion
+  readonly scratch: PlaygroundParams
+  readonly question: AdmissionQuery
 }
 
 /** A Playground that stores all of its state in the URL. */
-export function ScratchpadView({ context, scratch, question }: ScratchpadViewProps) {
-  const asked: AdmissionQuestion =
+export function PlaygroundView({ context, scratch, question }: PlaygroundViewProps) {
+  const effectiveQuery: AdmissionQuery =
     question.object.type === 'unknown' ? { ...question, object: { type: 'stored' } } : question
   // One click can make two changes before the URL updates, so accumulate them in a ref.
-  const latest = useRef({ scratch, question: asked })
-  latest.current = { scratch, question: asked }
-  const go = (replace: boolean) => {
-    const { scratch: written, question: wanted } = latest.current
-    navigate(addressOf.scratchpad(context, written, wanted), { replace })
+  const latest = useRef({ input: scratch, query: effectiveQuery })
+  latest.current = { input: scratch, query: effectiveQuery }
+  const updateUrl = (replace: boolean) => {
+    const { input: nextInput, query: nextQuery } = latest.current
+    navigate(addressOf.playground(context, nextInput, nextQuery), { replace })
   }
   return (
-    <Scratchpad
+    <Playground
       context={context}
-      scratch={scratch}
-      question={asked}
-      onScratch={part => {
-        const isTyping = part.text !== undefined && part.text !== '' && part.type === undefined
-        latest.current = { ...latest.current, scratch: { ...latest.current.scratch, ...part } }
-        go(isTyping)
+      input={scratch}
+      query={effectiveQuery}
+      onInputChange={patch => {
+        const isTyping = patch.text !== undefined && patch.text !== '' && patch.type === undefined
+        latest.current = { ...latest.current, input: { ...latest.current.input, ...patch } }
+        updateUrl(isTyping)
       }}
-      onQuestion={part => {
-        const isTyping = latest.current.question.object.type === 'text' && part.object !== undefined
+      onQueryChange={patch => {
+        const isTyping = latest.current.query.object.type === 'text' && patch.object !== undefined
         latest.current = {
           ...latest.current,
-          question: { ...latest.current.question, ...part, isTextAway: false },
+          query: { ...latest.current.query, ...patch, isTextAway: false },
         }
-        go(isTyping)
+        updateUrl(isTyping)
       }}
     />
   )

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { perExpressionLimit } from '#shared/cel/index.ts'
-import { costShare, costText, fieldTitle, mostCost } from './costs.ts'
+import { fieldTitle, formatCost, getCostPercent, maxCost } from './costs.ts'
 
 it.each([
   ['expression', 'Expression'],
@@ -11,13 +11,13 @@ it.each([
   ['spec.other[1].x', 'spec.other[1].x'],
 ])('formats %s as %s', (field, title) => expect(fieldTitle(field)).toBe(title))
 
-it('uses the same cost limit as the evaluator', () => expect(mostCost).toBe(perExpressionLimit))
+it('uses the same cost limit as the evaluator', () => expect(maxCost).toBe(perExpressionLimit))
 
 it.each([
   [0, 0],
   [5, 1],
   [500_000, 50],
   [9_000_000, 100],
-])('converts a cost of %i to %i%%', (cost, share) => expect(costShare(cost)).toBe(share))
+])('converts a cost of %i to %i%%', (cost, percent) => expect(getCostPercent(cost)).toBe(percent))
 
-it('formats a cost with its limit', () => expect(costText(1234)).toBe('CEL cost 1,234 (limit 1,000,000)'))
+it('formats a cost with its limit', () => expect(formatCost(1234)).toBe('CEL cost 1,234 (limit 1,000,000)'))

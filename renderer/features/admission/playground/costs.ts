@@ -1,18 +1,18 @@
 /** The API server's cost limit per expression (PerCallLimit in apiserver/pkg/apis/cel/config.go). */
-export const mostCost = 1_000_000
+export const maxCost = 1_000_000
 
-const numbers = new Intl.NumberFormat('en-US')
+const numberFormat = new Intl.NumberFormat('en-US')
 
 /** Returns the cost as a percentage of the limit. A nonzero cost is at least 1, so it stays visible. */
-export function costShare(cost: number): number {
-  return Math.min(100, cost === 0 ? 0 : Math.max(1, (cost / mostCost) * 100))
+export function getCostPercent(cost: number): number {
+  return Math.min(100, cost === 0 ? 0 : Math.max(1, (cost / maxCost) * 100))
 }
 
-export function costText(cost: number): string {
-  return `CEL cost ${numbers.format(cost)} (limit ${numbers.format(mostCost)})`
+export function formatCost(cost: number): string {
+  return `CEL cost ${numberFormat.format(cost)} (limit ${numberFormat.format(maxCost)})`
 }
 
-const lists: Readonly<Record<string, string>> = {
+const fieldLabels: Readonly<Record<string, string>> = {
   variables: 'Variable',
   matchConditions: 'Match condition',
   validations: 'Validation',
@@ -23,8 +23,8 @@ const lists: Readonly<Record<string, string>> = {
 /** Formats `spec.validations[0].messageExpression` as `Validation 1 · message`. */
 export function fieldTitle(field: string): string {
   const match = /^spec\.(\w+)\[(\d+)\]\.(.*)$/.exec(field)
-  const list = lists[match?.[1] ?? '']
-  if (match === null || list === undefined) return field === 'expression' ? 'Expression' : field
-  const part = match[3] === 'messageExpression' ? ' · message' : ''
-  return `${list} ${Number(match[2]) + 1}${part}`
+  const label = fieldLabels[match?.[1] ?? '']
+  if (match === null || label === undefined) return field === 'expression' ? 'Expression' : field
+  const suffix = match[3] === 'messageExpression' ? ' · message' : ''
+  return `${label} ${Number(match[2]) + 1}${suffix}`
 }

@@ -19,12 +19,16 @@ import {
   WidgetType,
 } from '@codemirror/view'
 import type { CompletionSources } from '#renderer/components/cel/completion.ts'
-import { completeCel, placeAtCursor } from '#renderer/components/cel/completionSource.ts'
-import { type ExpressionPlace, expressionPlaces, wholePlace } from '#renderer/components/cel/places.ts'
-import { completionStyles, TextEditor, yamlLook } from '#renderer/components/yaml/index.ts'
-import { celTokens } from '#shared/admission/model/celTokens.ts'
+import { completeCel, findExpressionAtCursor } from '#renderer/components/cel/completionSource.ts'
+import {
+  type ExpressionLocation,
+  findExpressions,
+  wholeTextLocation,
+} from '#renderer/components/cel/places.ts'
+import { baseYamlExtensions, completionStyles, TextEditor } from '#renderer/components/yaml/index.ts'
+import { tokenizeCel } from '#shared/admission/model/celTokens.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { type IssueMark, partAround, type ValuePart } from './hints.ts'
+import { findPartAt, type IssueMark, type ValuePart } from './hints.ts'
 
 /** The evaluation results that decorate the text. */
 export interface Overlay {
@@ -36,7 +40,7 @@ export interface Overlay {
 
 export const noOverlay: Overlay = { issues: [], parts: [], lines: new Map() }
 
-export interface CelEditorSources {
+export interface CelEditorOptions {
   readonly label: string
   readonly type: 'expression' | 'policy'
   readonly text: string
@@ -58,26 +62,26 @@ const setOverlay = StateEffect.define<Overlay>()
 
 /** An editor for a CEL expression or a policy that shows evaluated values inline. */
 export class CelEditor extends TextEditor {
-  readonly #type: CelEditorSources['type']
+  readonly #type: CelEditorOptions['type']
 
-  constructor(parent: HTMLElement, sources: CelEditorSources) {
-    const { label, type, text, placeholder: hint, onChange, onValue } = sources
+  constructor(parent: HTMLElement, options: CelEditorOptions) {
+    const { label, type, text, placeholder: hint, onChange, onValue } = options
     const extensions = [
-      yamlLook,
+      baseYamlExtensions,
       celTheme,
       EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
-      type === 'policy' ? lineNumbers() : roomy,
+      type === 'policy' ? lineNumbers() : paddedTheme,
       history(),
       drawSelection(),
       bracketMatching(),
       placeholder(hint),
       EditorView.lineWrapping,
       // The innermost mark determines the color, so CEL highlighting must nest inside YAML highlighting.
-      Prec.highest(wordsOf(type)),
+      Prec.highest(celHighlighting(type)),
       overlayField,
       valueTooltip,
       autocompletion({
-        override: [context => complete(context, type, sources.completions())],
+        override: [context => complete(context, type, options.completions())],
         icons: false,
         activateOnTyping: true,
       }),
@@ -92,17 +96,17 @@ export class CelEditor extends TextEditor {
   }
 
   override setText(text: string): void {
-    const isFirst = this.view.state.doc.length === 0 && text !== ''
+    const isInitialText = this.view.state.doc.length === 0 && text !== ''
     super.setText(text)
-    if (isFirst) this.#showFirst(text)
+    if (isInitialText) this.#revealFirstExpression(text)
   }
 
   /** Scrolls an imported policy to its first expression. */
-  #showFirst(text: string): void {
-    const [first] = placesOf(this.#type, text)
+  #revealFirstExpression(text: string): void {
+    const [first] = locateExpressions(this.#type, text)
     if (this.#type === 'expression' || first === undefined) return
     this.view.dispatch({
-      selection: { anchor: first.at(0) },
+      selection: { anchor: first.toTextOffset(0) },
       effects: EditorView.scrollIntoView(first.start, { y: 'start', yMargin: 40 }),
     })
   }
@@ -116,32 +120,34 @@ function hasOverlay(transactions: readonly { readonly effects: readonly StateEff
   return transactions.some(({ effects }) => effects.some(effect => effect.is(setOverlay)))
 }
 
-function placesOf(type: 'expression' | 'policy', text: string): readonly ExpressionPlace[] {
-  return type === 'expression' ? [wholePlace(text)] : expressionPlaces(text)
+function locateExpressions(type: 'expression' | 'policy', text: string): readonly ExpressionLocation[] {
+  return type === 'expression' ? [wholeTextLocation(text)] : findExpressions(text)
 }
 
-function wordsOf(type: 'expression' | 'policy'): Extension {
+function celHighlighting(type: 'expression' | 'policy'): Extension {
   return StateField.define<DecorationSet>({
-    create: state => wordMarks(placesOf(type, state.doc.toString())),
+    create: state => buildTokenMarks(locateExpressions(type, state.doc.toString())),
     update: (marks, transaction) =>
-      transaction.docChanged ? wordMarks(placesOf(type, transaction.newDoc.toString())) : marks,
+      transaction.docChanged
+        ? buildTokenMarks(locateExpressions(type, transaction.newDoc.toString()))
+        : marks,
     provide: field => EditorView.decorations.from(field),
   })
 }
 
 /** Tokens beyond this limit are not highlighted. */
-const mostWords = 20_000
+const maxTokens = 20_000
 
-function wordMarks(places: readonly ExpressionPlace[]): DecorationSet {
+function buildTokenMarks(locations: readonly ExpressionLocation[]): DecorationSet {
   const marks = []
-  for (const place of places) {
+  for (const location of locations) {
     let offset = 0
-    for (const { type, text } of celTokens(place.source)) {
+    for (const { type, text } of tokenizeCel(location.source)) {
       const start = offset
       offset += text.length
-      if (marks.length >= mostWords) return Decoration.set(marks, true)
+      if (marks.length >= maxTokens) return Decoration.set(marks, true)
       if (type === 'space') continue
-      const [from, to] = [place.at(start), place.at(offset - 1) + 1]
+      const [from, to] = [location.toTextOffset(start), location.toTextOffset(offset - 1) + 1]
       if (to > from) marks.push(Decoration.mark({ class: `cel-${type}` }).range(from, to))
     }
   }
@@ -170,21 +176,21 @@ class ValueHint extends WidgetType {
   }
 }
 
-interface Shown {
+interface OverlayState {
   readonly overlay: Overlay
   readonly marks: DecorationSet
 }
 
 /** An edit clears the values. The decorations remain until the next evaluation replaces them. */
-const overlayField = StateField.define<Shown>({
+const overlayField = StateField.define<OverlayState>({
   create: () => ({ overlay: noOverlay, marks: Decoration.none }),
-  update: (shown, transaction) => {
+  update: (current, transaction) => {
     for (const effect of transaction.effects)
       if (effect.is(setOverlay))
         return { overlay: effect.value, marks: overlayMarks(effect.value, transaction.newDoc.length) }
     return transaction.docChanged
-      ? { overlay: noOverlay, marks: shown.marks.map(transaction.changes) }
-      : shown
+      ? { overlay: noOverlay, marks: current.marks.map(transaction.changes) }
+      : current
   },
   provide: field => EditorView.decorations.from(field, ({ marks }) => marks),
 })
@@ -196,14 +202,14 @@ function overlayMarks({ issues, lines }: Overlay, length: number): DecorationSet
       Decoration.mark({ class: 'celIssue', attributes: { title: message } }).range(start, end),
     )
   const hints = [...lines]
-    .filter(([at]) => at <= length)
-    .map(([at, text]) => Decoration.widget({ widget: new ValueHint(text), side: 1 }).range(at))
+    .filter(([offset]) => offset <= length)
+    .map(([offset, text]) => Decoration.widget({ widget: new ValueHint(text), side: 1 }).range(offset))
   return Decoration.set([...marks, ...hints], true)
 }
 
 function valueAtCursor(state: EditorState): CursorValue | null {
   const { parts } = state.field(overlayField).overlay
-  const part = partAround(parts, state.selection.main.head)
+  const part = findPartAt(parts, state.selection.main.head)
   if (part === null) return null
   const { value, isError } = part
   return { name: state.sliceDoc(part.start, Math.min(part.end, part.start + 200)), value, isError }
@@ -211,7 +217,7 @@ function valueAtCursor(state: EditorState): CursorValue | null {
 
 const valueTooltip = hoverTooltip((view, position) => {
   const { parts } = view.state.field(overlayField).overlay
-  const part = partAround(parts, position)
+  const part = findPartAt(parts, position)
   if (part === null) return null
   return {
     pos: part.start,
@@ -228,13 +234,16 @@ const valueTooltip = hoverTooltip((view, position) => {
 function complete(
   context: CompletionContext,
   type: 'expression' | 'policy',
-  sources: CompletionSources,
+  options: CompletionSources,
 ): CompletionResult | null {
-  const place = placeAtCursor(context, placesOf(type, context.state.doc.toString()))
-  return place === undefined ? null : completeCel(context, place, sources)
+  const location = findExpressionAtCursor(context, locateExpressions(type, context.state.doc.toString()))
+  return location === undefined ? null : completeCel(context, location, options)
 }
 
-const roomy = EditorView.theme({ '.cm-line': { padding: '0 12px' }, '.cm-content': { padding: '10px 0' } })
+const paddedTheme = EditorView.theme({
+  '.cm-line': { padding: '0 12px' },
+  '.cm-content': { padding: '10px 0' },
+})
 
 const celTheme = EditorView.theme({
   '.cel-member, .cel-name': { color: 'var(--text-1)' },

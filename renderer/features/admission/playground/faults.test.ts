@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { describeIssue } from '#shared/policy/authoring/issues.ts'
-import { failureInWords } from './faults.ts'
+import { formatEvaluationError } from './faults.ts'
 
 const eof = "Syntax error: mismatched input '<EOF>' expecting {'[', '{', '(', NUM_FLOAT}"
 
@@ -10,21 +10,21 @@ describe('compile errors', () => {
     ["[1, '(', ", eof, "Unexpected end of expression: missing ']'."],
     ['a +', eof, 'Unexpected end of expression.'],
     ['a b', "Syntax error: extraneous input 'b'", "Syntax error: extraneous input 'b'"],
-  ])('describes the syntax error in %j', (source, message, words) => {
-    expect(describeIssue(message, source)).toBe(words)
+  ])('describes the syntax error in %j', (source, message, expected) => {
+    expect(describeIssue(message, source)).toBe(expected)
   })
 })
 
 describe('evaluation errors', () => {
   const schema = { root: 'a', schemas: { a: { properties: { replicas: {}, selector: {} } }, b: null } }
-  const nothing = { source: 'x', parts: [] }
+  const emptyExpression = { source: 'x', parts: [] }
 
   it.each([
     ['replicaz', 'no such key: replicaz. Did you mean replicas?'],
     ['template', 'no such key: template'],
-  ])('suggests a similar field for %s if one exists', (key, words) => {
-    expect(failureInWords(`no such key: ${key}`, nothing, schema)).toBe(words)
-    expect(failureInWords(`no such key: ${key}`, nothing, null)).toBe(`no such key: ${key}`)
+  ])('suggests a similar field for %s if one exists', (key, expected) => {
+    expect(formatEvaluationError(`no such key: ${key}`, emptyExpression, schema)).toBe(expected)
+    expect(formatEvaluationError(`no such key: ${key}`, emptyExpression, null)).toBe(`no such key: ${key}`)
   })
 
   it('reports the operand types when no overload matches', () => {
@@ -37,8 +37,8 @@ describe('evaluation errors', () => {
       { start: 0, end: 15, text: '{…}' },
       { start: 23, end: 24, text: '1' },
     ]
-    const told = `expression '${source}' resulted in error: ${message}`
-    expect(failureInWords(told, { source, parts }, null)).toBe('no such overload: string + int')
-    expect(failureInWords(message, nothing, null)).toBe(message)
+    const rawMessage = `expression '${source}' resulted in error: ${message}`
+    expect(formatEvaluationError(rawMessage, { source, parts }, null)).toBe('no such overload: string + int')
+    expect(formatEvaluationError(message, emptyExpression, null)).toBe(message)
   })
 })

@@ -3,24 +3,24 @@ import { isMapping } from '#shared/kube/index.ts'
 import { nearestName } from '#shared/text/index.ts'
 
 /** Strips the "expression '…' resulted in error" prefix from a message. */
-export function faultOf(message: string): string {
+export function stripErrorPrefix(message: string): string {
   return /^expression '.*' resulted in error: (?<fault>.+)$/s.exec(message)?.groups?.fault ?? message
 }
 
 /** Formats an evaluation error, adding a field suggestion or the operand types if available. */
-export function failureInWords(
-  told: string,
+export function formatEvaluationError(
+  rawMessage: string,
   expression: Pick<EvaluatedExpression, 'source' | 'parts'>,
   schema: KindSchema | null,
 ): string {
-  const message = faultOf(told)
+  const message = stripErrorPrefix(rawMessage)
   const key = /no such key: (\w+)/.exec(message)?.[1]
   if (key !== undefined) {
-    const near = schema === null ? null : nearestName(key, fieldNames(schema))
-    return near === null ? message : `${message}. Did you mean ${near}?`
+    const suggestion = schema === null ? null : nearestName(key, fieldNames(schema))
+    return suggestion === null ? message : `${message}. Did you mean ${suggestion}?`
   }
   if (message !== 'no such overload') return message
-  const operands = operandsOf(message, expression)
+  const operands = describeOperandTypes(message, expression)
   return operands === null ? message : `${message}: ${operands}`
 }
 
@@ -28,13 +28,13 @@ export function failureInWords(
  * Describes the operand types of the innermost failing subexpression, e.g. `string + int`. Returns null if
  * they are unknown.
  */
-function operandsOf(
+function describeOperandTypes(
   message: string,
   { source, parts }: Pick<EvaluatedExpression, 'source' | 'parts'>,
 ): string | null {
   const failing = parts
     .filter(({ text }) => text === message)
-    .toSorted((one, other) => one.end - one.start - (other.end - other.start))[0]
+    .toSorted((part, other) => part.end - part.start - (other.end - other.start))[0]
   if (failing === undefined) return null
   const inner = parts.filter(
     part => part !== failing && part.start >= failing.start && part.end <= failing.end,
@@ -43,16 +43,16 @@ function operandsOf(
     .filter(
       part => !inner.some(other => other !== part && other.start <= part.start && other.end >= part.end),
     )
-    .toSorted((one, other) => one.start - other.start)
+    .toSorted((part, other) => part.start - other.start)
   if (left === undefined || right === undefined) return null
   const operator = source.slice(left.end, right.start).replace(/[()\s]/g, '')
-  const types = [typeOf(left.text), typeOf(right.text)]
+  const types = [inferType(left.text), inferType(right.text)]
   if (types.includes(null) || !/^[^\w\s]{1,2}$/.test(operator)) return null
   return `${types[0]} ${operator} ${types[1]}`
 }
 
 /** Infers a value's CEL type from its literal text. */
-function typeOf(text: string): string | null {
+function inferType(text: string): string | null {
   if (/^["']/.test(text)) return 'string'
   if (text === 'true' || text === 'false') return 'bool'
   if (text === 'null') return 'null'

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { wholePlace } from '#renderer/components/cel/places.ts'
+import { wholeTextLocation } from '#renderer/components/cel/places.ts'
 import type { EvaluatedExpression } from '#shared/ipc/index.ts'
-import { hintsOf, issueMarks, lineTexts, partAround, valueParts } from './hints.ts'
+import { findPartAt, formatLineHints, getLineHints, issueMarks, valueParts } from './hints.ts'
 
 const source = "object.spec.replicas < 5 &&\n  object.metadata.name != 'x'"
-const part = (words: string, text: string) => {
-  const start = source.indexOf(words)
-  return { start, end: start + words.length, text }
+const part = (snippet: string, text: string) => {
+  const start = source.indexOf(snippet)
+  return { start, end: start + snippet.length, text }
 }
 const expression: EvaluatedExpression = {
   field: 'expression',
@@ -25,7 +25,7 @@ const expression: EvaluatedExpression = {
   ],
   issues: [],
 }
-const place = wholePlace(source)
+const location = wholeTextLocation(source)
 
 it('omits line hints for errors and flags the failing subexpression', () => {
   const failing: EvaluatedExpression = {
@@ -37,14 +37,14 @@ it('omits line hints for errors and flags the failing subexpression', () => {
       { start: 0, end: 6, text: '{…}' },
     ],
   }
-  const own = wholePlace(failing.source)
-  expect(hintsOf(failing, own)).toEqual([])
-  expect(valueParts(failing, own).map(({ isError }) => isError)).toEqual([true, false])
+  const failingLocation = wholeTextLocation(failing.source)
+  expect(getLineHints(failing, failingLocation)).toEqual([])
+  expect(valueParts(failing, failingLocation).map(({ isError }) => isError)).toEqual([true, false])
 })
 
 describe('value hints', () => {
   it('shows the truncated value of the longest path at the end of each line', () => {
-    const lines = [...lineTexts(source, hintsOf(expression, place))]
+    const lines = [...formatLineHints(source, getLineHints(expression, location))]
     expect(lines[0]).toEqual([source.indexOf('\n'), 'object.spec.replicas = 3'])
     expect(lines[1]?.[0]).toBe(source.length)
     expect(lines[1]?.[1]).toMatch(/^object\.metadata\.name = "x+…$/)
@@ -54,30 +54,30 @@ describe('value hints', () => {
     ['replicas', '3'],
     ['< 5', 'true'],
     ['&&', 'true'],
-  ])('resolves %j to the value of the smallest enclosing subexpression: %s', (words, value) => {
-    expect(partAround(valueParts(expression, place), source.indexOf(words) + 1)?.value).toBe(value)
+  ])('resolves %j to the value of the smallest enclosing subexpression: %s', (snippet, value) => {
+    expect(findPartAt(valueParts(expression, location), source.indexOf(snippet) + 1)?.value).toBe(value)
   })
 
   it('shows no values after the text has changed', () => {
-    const other = wholePlace(`${source} `)
-    expect(hintsOf(expression, other)).toEqual([])
-    expect(valueParts(expression, other)).toEqual([])
+    const changedLocation = wholeTextLocation(`${source} `)
+    expect(getLineHints(expression, changedLocation)).toEqual([])
+    expect(valueParts(expression, changedLocation)).toEqual([])
   })
 })
 
 describe('issue marks', () => {
-  const wrong = (offset: number) =>
-    issueMarks({ ...expression, issues: [{ message: 'no', line: 1, column: 1, offset }] }, place)
+  const marksAt = (offset: number) =>
+    issueMarks({ ...expression, issues: [{ message: 'no', line: 1, column: 1, offset }] }, location)
 
   it("marks from the issue's offset to the end of the token", () => {
-    for (const word of ['.replicas', '&&', '!=', '<']) {
-      const [mark] = wrong(source.indexOf(word))
-      expect(source.slice(mark?.start, mark?.end)).toBe(word)
+    for (const token of ['.replicas', '&&', '!=', '<']) {
+      const [mark] = marksAt(source.indexOf(token))
+      expect(source.slice(mark?.start, mark?.end)).toBe(token)
     }
   })
 
   it('marks an issue at the end of the text and skips one without an offset', () => {
-    expect(wrong(source.length)[0]?.start).toBe(source.length - 1)
-    expect(wrong(-1)).toEqual([])
+    expect(marksAt(source.length)[0]?.start).toBe(source.length - 1)
+    expect(marksAt(-1)).toEqual([])
   })
 })

@@ -1,13 +1,13 @@
-import { type ExpressionPlace, issueRange } from '#renderer/components/cel/places.ts'
+import { type ExpressionLocation, issueRange } from '#renderer/components/cel/places.ts'
 import type { EvaluatedExpression } from '#shared/ipc/index.ts'
 import { describeIssue } from '#shared/policy/authoring/issues.ts'
 import { excerpt } from '#shared/text/index.ts'
-import { faultOf } from './faults.ts'
+import { stripErrorPrefix } from './faults.ts'
 
 /** A path and its value, shown at the end of a line. */
 export interface LineHint {
   /** The document offset of the path's last character. */
-  readonly at: number
+  readonly offset: number
   readonly name: string
   readonly value: string
 }
@@ -23,49 +23,52 @@ export interface ValuePart {
 
 /** Matches a field path such as `object.spec.containers[0].image`. */
 const pathPattern = /^[A-Za-z_]\w*(?:\??\.\w+|\[[^[\]]{1,60}\])+$/
-const longestValue = 48
+const maxValueLength = 48
 /** Longer lists and maps get no hint. */
-const longestCollection = 24
-const mostHints = 3
+const maxCollectionLength = 24
+const maxHintsPerLine = 3
 
 /** Returns hints for the field paths in an expression, keeping the longest path at each start offset. */
-export function hintsOf(expression: EvaluatedExpression, place: ExpressionPlace): readonly LineHint[] {
-  if (place.source !== expression.source) return []
+export function getLineHints(
+  expression: EvaluatedExpression,
+  location: ExpressionLocation,
+): readonly LineHint[] {
+  if (location.source !== expression.source) return []
   const longest = new Map<number, { readonly end: number; readonly text: string }>()
   for (const { start, end, text } of expression.parts) {
     if (!pathPattern.test(expression.source.slice(start, end))) continue
     // Errors are shown in the results pane instead.
-    if (isErrorOf(expression, text)) continue
+    if (isExpressionError(expression, text)) continue
     if ((longest.get(start)?.end ?? -1) < end) longest.set(start, { end, text })
   }
   const seen = new Set<string>()
   return [...longest].flatMap(([start, { end, text }]) => {
     const name = expression.source.slice(start, end)
-    if (seen.has(name) || (/^[[{]/.test(text) && text.length > longestCollection)) return []
+    if (seen.has(name) || (/^[[{]/.test(text) && text.length > maxCollectionLength)) return []
     seen.add(name)
-    return [{ at: place.at(end - 1), name, value: excerpt(text, longestValue) }]
+    return [{ offset: location.toTextOffset(end - 1), name, value: excerpt(text, maxValueLength) }]
   })
 }
 
 /** Returns whether a subexpression's text is the error message of the whole expression. */
-function isErrorOf({ result }: EvaluatedExpression, text: string): boolean {
-  return result.type === 'error' && text === faultOf(result.message)
+function isExpressionError({ result }: EvaluatedExpression, text: string): boolean {
+  return result.type === 'error' && text === stripErrorPrefix(result.message)
 }
 
 /** Returns the hint text for each line, keyed by the offset of the line end. */
-export function lineTexts(text: string, hints: readonly LineHint[]): ReadonlyMap<number, string> {
+export function formatLineHints(text: string, hints: readonly LineHint[]): ReadonlyMap<number, string> {
   const lines = new Map<number, LineHint[]>()
   for (const hint of hints) {
-    const found = text.indexOf('\n', hint.at)
-    const end = found < 0 ? text.length : found
+    const newlineIndex = text.indexOf('\n', hint.offset)
+    const end = newlineIndex < 0 ? text.length : newlineIndex
     lines.set(end, [...(lines.get(end) ?? []), hint])
   }
   return new Map(
-    [...lines].map(([end, own]) => [
+    [...lines].map(([end, lineHints]) => [
       end,
-      own
-        .toSorted((one, other) => one.at - other.at)
-        .slice(0, mostHints)
+      lineHints
+        .toSorted((a, b) => a.offset - b.offset)
+        .slice(0, maxHintsPerLine)
         .map(({ name, value }) => `${name} = ${value}`)
         .join('   '),
     ]),
@@ -73,20 +76,23 @@ export function lineTexts(text: string, hints: readonly LineHint[]): ReadonlyMap
 }
 
 /** Maps each subexpression and its value to a range in the document. */
-export function valueParts(expression: EvaluatedExpression, place: ExpressionPlace): readonly ValuePart[] {
-  if (place.source !== expression.source) return []
+export function valueParts(
+  expression: EvaluatedExpression,
+  location: ExpressionLocation,
+): readonly ValuePart[] {
+  if (location.source !== expression.source) return []
   return expression.parts
     .filter(({ start, end }) => end > start)
     .map(({ start, end, text }) => ({
-      start: place.at(start),
-      end: place.at(end - 1) + 1,
+      start: location.toTextOffset(start),
+      end: location.toTextOffset(end - 1) + 1,
       value: text,
-      isError: isErrorOf(expression, text),
+      isError: isExpressionError(expression, text),
     }))
 }
 
 /** Returns the smallest subexpression that contains the offset, or null. */
-export function partAround(parts: readonly ValuePart[], offset: number): ValuePart | null {
+export function findPartAt(parts: readonly ValuePart[], offset: number): ValuePart | null {
   let smallest: ValuePart | null = null
   for (const part of parts) {
     if (offset < part.start || offset > part.end) continue
@@ -102,10 +108,13 @@ export interface IssueMark {
   readonly message: string
 }
 
-export function issueMarks(expression: EvaluatedExpression, place: ExpressionPlace): readonly IssueMark[] {
-  if (place.source !== expression.source) return []
+export function issueMarks(
+  expression: EvaluatedExpression,
+  location: ExpressionLocation,
+): readonly IssueMark[] {
+  if (location.source !== expression.source) return []
   return expression.issues.flatMap(({ offset, message }) => {
     if (offset < 0) return []
-    return [{ ...issueRange(place, offset), message: describeIssue(message, expression.source) }]
+    return [{ ...issueRange(location, offset), message: describeIssue(message, expression.source) }]
   })
 }

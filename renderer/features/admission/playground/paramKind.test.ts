@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { paramKindOf } from './paramKind.ts'
+import { parseParamKind } from './paramKind.ts'
 
 const limit = { apiVersion: 'example.com/v1', kind: 'Limit' }
 
@@ -15,4 +15,4 @@ it.each([
   ['apiVersion: v1\nkind: Limit\nspec:\n  paramKind:\n  validations:\n    - kind: x\n', null],
   ['spec: {}', null],
   ['', null],
-])('parses %j as %j', (text, expected) => expect(paramKindOf(text)).toEqual(expected))
+])('parses %j as %j', (text, expected) => expect(parseParamKind(text)).toEqual(expected))

@@ -3,12 +3,12 @@ export interface ParamKind {
   readonly kind: string
 }
 
-const longestLook = 100_000
+const maxScanLength = 100_000
 
 /** Extracts `paramKind` from policy YAML that may be incomplete. Returns null if it is not set. */
-export function paramKindOf(text: string): ParamKind | null {
+export function parseParamKind(text: string): ParamKind | null {
   const block = /^( *)["']?paramKind["']?:([^\n]*\n?(?:\1[ \t]+[^\n]*\n?)*)/m.exec(
-    text.slice(0, longestLook),
+    text.slice(0, maxScanLength),
   )?.[2]
   if (block === undefined) return null
   const field = (name: string): string =>

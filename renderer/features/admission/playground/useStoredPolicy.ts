@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { useStream } from '#renderer/platform/live/index.ts'
-import type { ScratchPlace } from '#renderer/routing/index.ts'
+import type { PlaygroundParams } from '#renderer/routing/index.ts'
 import { printYaml, withoutServerFields } from '#shared/diff/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 
@@ -11,14 +11,14 @@ export interface StoredPolicy {
 }
 
 /** Loads the policy imported into the Playground, unless the user has entered other text. */
-export function useStoredPolicy(context: ContextId, { type, text, from }: ScratchPlace): StoredPolicy {
-  const isWanted = type === 'policy' && text === '' && from !== ''
-  const inventory = useStream('admission.policies', isWanted ? { context } : null).value
+export function useStoredPolicy(context: ContextId, { type, text, from }: PlaygroundParams): StoredPolicy {
+  const shouldLoad = type === 'policy' && text === '' && from !== ''
+  const inventory = useStream('admission.policies', shouldLoad ? { context } : null).value
   const ref: ObjectRef | null = inventory?.policies.find(({ id }) => id === from)?.ref ?? null
-  const { value, error } = useStream('objects.watch', !isWanted || ref === null ? null : { context, ref })
+  const { value, error } = useStream('objects.watch', !shouldLoad || ref === null ? null : { context, ref })
   const object = value?.object ?? null
   const stored = useMemo(() => (object === null ? null : printYaml(withoutServerFields(object))), [object])
-  if (!isWanted) return { text: null, problem: null }
+  if (!shouldLoad) return { text: null, problem: null }
   if (error !== null) return { text: stored, problem: error.message }
   if (value?.status.phase === 'failed') return { text: null, problem: value.status.error.message }
   const isMissing =

@@ -5,7 +5,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { bindingGroup } from './bindingGroup.ts'
 import styles from './Policies.module.css'
-import { type PolicyResults, violationsOf } from './violations.ts'
+import { getPolicyViolations, type PolicyResults } from './violations.ts'
 
 interface BindingGraphProps {
   readonly context: ContextId
@@ -19,7 +19,7 @@ interface BindingGraphProps {
 /** In pixels. A graph with more rows is panned. */
 const rowHeight = 78
 const maxRows = 4
-const ignore = (): void => undefined
+const noop = (): void => undefined
 
 export function BindingGraph({
   context,
@@ -29,7 +29,7 @@ export function BindingGraph({
   ...selection
 }: BindingGraphProps): ReactNode {
   const groups = useMemo(
-    () => [bindingGroup(policy, namespaces, violationsOf(policy, run))],
+    () => [bindingGroup(policy, namespaces, getPolicyViolations(policy, run))],
     [policy, namespaces, run],
   )
   const rows = Math.min(policy.bindings.length, maxRows)
@@ -53,8 +53,8 @@ export function BindingGraph({
         placeholder={null}
         details={null}
         onOpen={open}
-        onToggle={ignore}
-        onMenu={ignore}
+        onToggle={noop}
+        onMenu={noop}
       />
     </div>
   )

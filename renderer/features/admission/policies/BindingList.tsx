@@ -3,7 +3,7 @@ import { Chip, type Definition, DefinitionList, Section } from '#renderer/compon
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import { ruleMatrix } from '#shared/admission/model/words.ts'
 import { type ContextId, type ObjectRef, visibleText } from '#shared/kube/index.ts'
-import { namespaceSelection } from '#shared/policy/catalog/coverage.ts'
+import { createNamespaceResolver } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import styles from '../detail/Detail.module.css'
 import { ProblemChips } from '../detail/ProblemList.tsx'
@@ -23,7 +23,7 @@ interface BindingListProps {
 
 export function BindingList({ context, bindings, namespaces, selected }: BindingListProps): ReactNode {
   if (bindings.length === 0) return null
-  const select = namespaceSelection(namespaces)
+  const select = createNamespaceResolver(namespaces)
   return (
     <Section title={titles[bindings[0]?.role ?? ''] ?? 'Bindings'} aside={bindings.length}>
       <ul className={styles.list}>
@@ -42,10 +42,10 @@ export function BindingList({ context, bindings, namespaces, selected }: Binding
               {binding.actions.map(action => (
                 <Chip key={action}>{action}</Chip>
               ))}
-              <ProblemChips problems={binding.problems} most={2} />
+              <ProblemChips problems={binding.problems} max={2} />
             </div>
             <DefinitionList items={bindingFacts(context, binding, select(binding))} />
-            <ResourceRules name={binding.name} of={binding} />
+            <ResourceRules name={binding.name} source={binding} />
           </li>
         ))}
       </ul>
@@ -76,10 +76,10 @@ function bindingFacts(
           visibleText(`${parameter.kind} ${parameter.name} (${parameter.state})`)
         ),
     })
-  return [...facts, ...definitionsOf(binding.facts)]
+  return [...facts, ...toDefinitions(binding.facts)]
 }
 
-export function definitionsOf(facts: CatalogPolicy['facts']): Definition[] {
+export function toDefinitions(facts: CatalogPolicy['facts']): Definition[] {
   return facts.map(({ term, text }) => ({ term, description: visibleText(text) }))
 }
 
@@ -103,21 +103,28 @@ function Links({
 
 interface ResourceRulesProps {
   readonly name: string
-  readonly of: CatalogPolicy | CatalogBinding
+  readonly source: CatalogPolicy | CatalogBinding
 }
 
-export function ResourceRules({ name, of }: ResourceRulesProps): ReactNode {
+export function ResourceRules({ name, source }: ResourceRulesProps): ReactNode {
   // The API server never calls a mutating policy for DELETE.
-  const never = 'kind' in of && of.kind === 'MutatingAdmissionPolicy' ? ['DELETE'] : []
+  const skippedOperations = 'kind' in source && source.kind === 'MutatingAdmissionPolicy' ? ['DELETE'] : []
   return (
     <>
-      {of.resourceRules.length > 0 && (
-        <RuleMatrix label={`Resources of ${name}`} rows={ruleMatrix(of.resourceRules, never)} />
+      {source.resourceRules.length > 0 && (
+        <RuleMatrix
+          label={`Resources of ${name}`}
+          rows={ruleMatrix(source.resourceRules, skippedOperations)}
+        />
       )}
-      {of.excludedRules.length > 0 && (
+      {source.excludedRules.length > 0 && (
         <>
           <p className={styles.caption}>Excluded</p>
-          <RuleMatrix label={`Resources excluded by ${name}`} rows={ruleMatrix(of.excludedRules)} excludes />
+          <RuleMatrix
+            label={`Resources excluded by ${name}`}
+            rows={ruleMatrix(source.excludedRules)}
+            excludes
+          />
         </>
       )}
     </>

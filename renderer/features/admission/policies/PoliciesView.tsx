@@ -1,8 +1,8 @@
 import { type ReactNode, useCallback, useMemo } from 'react'
 import { LocalTable, type LocalTableProps } from '#renderer/components/table/index.ts'
-import { Button, EmptyState, SplitPane, useIsWider, useLater } from '#renderer/components/ui/index.ts'
+import { Button, EmptyState, SplitPane, useDelay, useMinWidth } from '#renderer/components/ui/index.ts'
 import { Pending } from '#renderer/components/view/Pending.tsx'
-import { SourceBanners, WholeState } from '#renderer/components/view/SourceBanners.tsx'
+import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
 import { default as styles } from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, formatAddress, navigate } from '#renderer/routing/index.ts'
@@ -17,7 +17,7 @@ import { useLinkedSelection } from '../useLinkedSelection.ts'
 import { PolicyDetail } from './PolicyDetail.tsx'
 import { PolicyToolbar } from './PolicyToolbar.tsx'
 import { usePolicyResults } from './PolicyViolations.tsx'
-import { filterRows, noFilter, type PolicyRow, policyRows, tableOf } from './policyRows.ts'
+import { buildPolicyTable, filterRows, noFilter, type PolicyRow, policyRows } from './policyRows.ts'
 
 interface PoliciesViewProps {
   readonly context: ContextId
@@ -26,21 +26,21 @@ interface PoliciesViewProps {
 
 /** How long to wait for all kinds before showing the policies that have loaded. */
 const maxWaitMs = 3000
-const firstSort = { column: 'Status', descending: false }
+const defaultSort = { column: 'Status', descending: false }
 
 /** The policies of all engines as a table, with the details of the selected policy below. */
 export function PoliciesView({ context, selection }: PoliciesViewProps): ReactNode {
   const { value, error } = useStream('admission.catalog', { context })
-  const hasWaited = useLater(maxWaitMs)
+  const hasWaited = useDelay(maxWaitMs)
   if (value === null || (!hasWaited && value.sources.some(({ state }) => state === 'loading')))
-    return <Pending what="policies" error={error} />
+    return <Pending subject="policies" error={error} />
   return (
     <div className={styles.view}>
       {value.policies.length === 0 ? (
-        <WholeState
-          sources={withFewErrors(value.sources)}
+        <SourceEmptyState
+          sources={limitForbiddenErrors(value.sources)}
           plural="policies"
-          meaning="This cluster has no admission policies or bindings."
+          emptyDetail="This cluster has no admission policies or bindings."
           actions={<CreatePolicyButton context={context} />}
         />
       ) : (
@@ -50,7 +50,7 @@ export function PoliciesView({ context, selection }: PoliciesViewProps): ReactNo
             context={context}
             catalog={value}
             selection={selection}
-            isOld={isStale(value.sources, error)}
+            isOutdated={isStale(value.sources, error)}
           />
         </>
       )}
@@ -59,17 +59,17 @@ export function PoliciesView({ context, selection }: PoliciesViewProps): ReactNo
 }
 
 /** Gatekeeper adds a kind for each template, and a user without access gets the same error for all of them. */
-function withFewErrors(sources: PolicyCatalog['sources']): PolicyCatalog['sources'] {
+function limitForbiddenErrors(sources: PolicyCatalog['sources']): PolicyCatalog['sources'] {
   const repeated = sources.filter(({ error }) => error?.kind === 'denied').slice(4)
   return sources.filter(source => !repeated.includes(source))
 }
 
 function isLinked({ id, bindings, aliases }: CatalogPolicy, { policy, binding }: PolicySelection): boolean {
   if (aliases?.includes(policy || binding)) return true
-  return policy === '' ? bindings.some(each => each.id === binding) : id === policy
+  return policy === '' ? bindings.some(item => item.id === binding) : id === policy
 }
 
-function linkedKey(rows: readonly PolicyRow[], selection: PolicySelection): string | null {
+function findLinkedKey(rows: readonly PolicyRow[], selection: PolicySelection): string | null {
   const linked = rows.filter(({ policy }) => isLinked(policy, selection))
   // A violation knows only the template's name, which is the constraint's kind in lowercase.
   return (
@@ -78,54 +78,54 @@ function linkedKey(rows: readonly PolicyRow[], selection: PolicySelection): stri
   )
 }
 
-function subjectOf({ policy, binding }: PolicySelection): string {
+function formatSelection({ policy, binding }: PolicySelection): string {
   const name = (policy || binding).replace(/^[\w-]+\//, '')
   return policy === '' ? `Binding ${name}` : `Policy ${name}`
 }
 
 interface PolicyBodyProps extends PoliciesViewProps {
   readonly catalog: PolicyCatalog
-  readonly isOld: boolean
+  readonly isOutdated: boolean
 }
 
-function PolicyBody({ context, catalog, selection, isOld }: PolicyBodyProps): ReactNode {
+function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps): ReactNode {
   const run = usePolicyResults(context)
-  const all = useMemo(() => policyRows(catalog, run, isOld), [catalog, run, isOld])
-  const linked = selection && linkedKey(all, selection)
-  const [{ filter, chosen }, change] = useLinkedSelection(linked, noFilter, addressOf.policies(context))
-  const rows = useMemo(() => filterRows(all, filter, catalog.namespaces), [all, filter, catalog])
-  const isNarrow = !useIsWider(1200)
-  const table = useMemo(() => tableOf(rows, isNarrow), [rows, isNarrow])
-  const selected = rows.find(({ key }) => key === chosen) ?? rows[0]
+  const allRows = useMemo(() => policyRows(catalog, run, isOutdated), [catalog, run, isOutdated])
+  const linked = selection && findLinkedKey(allRows, selection)
+  const [{ filter, selectedKey }, change] = useLinkedSelection(linked, noFilter, addressOf.policies(context))
+  const rows = useMemo(() => filterRows(allRows, filter, catalog.namespaces), [allRows, filter, catalog])
+  const isNarrow = !useMinWidth(1200)
+  const table = useMemo(() => buildPolicyTable(rows, isNarrow), [rows, isNarrow])
+  const selected = rows.find(({ key }) => key === selectedKey) ?? rows[0]
   const key = selected?.key ?? ''
   // The table owns its cursor. Move it only when the selection comes from somewhere else.
-  const forcedKey = selection !== undefined || key !== chosen ? key : null
+  const forcedKey = selection !== undefined || key !== selectedKey ? key : null
   // A linked row can move while the remaining kinds load.
   const position = selection && rows.findIndex(row => row.key === key)
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new filter or link scrolls to the row again
   const reveal = useMemo(() => ({ key: forcedKey ?? '' }), [forcedKey, filter, selection, position])
   const renderCell = useCallback<NonNullable<LocalTableProps['renderCell']>>(
     (row, column) => {
-      const status = column.name === 'Status' ? all.find(each => each.key === row.key)?.status : undefined
+      const status = column.name === 'Status' ? allRows.find(item => item.key === row.key)?.status : undefined
       return status && <Status {...status} />
     },
-    [all],
+    [allRows],
   )
   return (
     <>
       {selection && linked === null && (
-        <NotFoundBanner subject={subjectOf(selection)} sources={catalog.sources} />
+        <NotFoundBanner subject={formatSelection(selection)} sources={catalog.sources} />
       )}
       <PolicyToolbar
         {...{ context, catalog, filter }}
-        count={`${rows.length} of ${all.length}`}
+        count={`${rows.length} of ${allRows.length}`}
         onChange={next => change({ filter: next })}
       />
       {filter.namespace !== '' && (
         <HiddenPolicies
           context={context}
           namespace={filter.namespace}
-          count={filterRows(all, { ...filter, namespace: '' }, null).length - rows.length}
+          count={filterRows(allRows, { ...filter, namespace: '' }, null).length - rows.length}
         />
       )}
       {selected === undefined ? (
@@ -138,15 +138,15 @@ function PolicyBody({ context, catalog, selection, isOld }: PolicyBodyProps): Re
           isExpandable
           direction="rows"
           label="Resize details pane"
-          share={50}
+          initialPercent={50}
           first={
             <LocalTable
-              {...{ context, ...table, firstSort, reveal, renderCell }}
+              {...{ context, ...table, initialSort: defaultSort, reveal, renderCell }}
               label="Policies"
-              onActive={row =>
-                row && (selection === undefined || row.key !== key) && change({ chosen: row.key })
+              onActiveChange={row =>
+                row && (selection === undefined || row.key !== key) && change({ selectedKey: row.key })
               }
-              onOpen={row => openPolicy(context, all.find(each => each.key === row.key)?.policy)}
+              onOpen={row => openPolicy(context, allRows.find(item => item.key === row.key)?.policy)}
             />
           }
           second={
@@ -155,7 +155,7 @@ function PolicyBody({ context, catalog, selection, isOld }: PolicyBodyProps): Re
               policy={catalog.policies.find(({ id }) => id === selected.policy.id) ?? selected.policy}
               constraint={key === selected.policy.id ? undefined : selected.policy.bindings[0]}
               namespaces={catalog.namespaces}
-              marked={linked ? selection : undefined}
+              selection={linked ? selection : undefined}
             />
           }
         />

@@ -15,7 +15,7 @@ export function PolicyCounts({
   readonly id: string
 }): ReactNode {
   const { value } = useFindings(context)
-  const counts = value?.policies.find(each => each.id === id)?.counts
+  const counts = value?.policies.find(policy => policy.id === id)?.counts
   if (!counts) return null
   const items = Object.entries(labels).flatMap(([key, term]) =>
     counts[key] ? [{ term, description: counts[key].toLocaleString('en') }] : [],

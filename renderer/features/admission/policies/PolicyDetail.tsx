@@ -3,7 +3,7 @@ import { editObject } from '#renderer/components/panels/review.ts'
 import { Banner, Button, DefinitionList, Section } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import { useDiscovery } from '#renderer/platform/live/index.ts'
-import { type AdmissionQuestion, addressOf, navigate } from '#renderer/routing/index.ts'
+import { type AdmissionQuery, addressOf, navigate } from '#renderer/routing/index.ts'
 import { meaningOfFinding } from '#shared/admission/findings/types.ts'
 import type { PolicySelection } from '#shared/ipc/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
@@ -13,7 +13,7 @@ import { RequestLinks } from '../trace/RequestLinks.tsx'
 import { ruleRequests } from '../trace/ruleRequests.ts'
 import { useCanWrite } from '../useCanWrite.ts'
 import { BindingGraph } from './BindingGraph.tsx'
-import { BindingList, definitionsOf, ResourceRules } from './BindingList.tsx'
+import { BindingList, ResourceRules, toDefinitions } from './BindingList.tsx'
 import styles from './Policies.module.css'
 import { PolicyCounts } from './PolicyCounts.tsx'
 import { PolicyRules } from './PolicyRules.tsx'
@@ -26,7 +26,7 @@ interface PolicyDetailProps {
   readonly namespaces: PolicyCatalog['namespaces']
   readonly run: PolicyResults | null
   /** The binding and rules that the URL selects. */
-  readonly marked: PolicySelection | undefined
+  readonly selection: PolicySelection | undefined
   readonly constraint: CatalogBinding | undefined
 }
 
@@ -35,26 +35,29 @@ export function PolicyDetail({
   policy,
   namespaces,
   run,
-  marked,
+  selection,
   constraint,
 }: PolicyDetailProps): ReactNode {
   const scroller = useRef<HTMLElement>(null)
-  const view = `${constraint?.id ?? policy.id} ${JSON.stringify(marked)}`
-  const [chosen, setChosen] = useState<{ readonly view: string; readonly node: string | null } | null>(null)
-  const binding = constraint?.id ?? marked?.binding
-  const node = chosen?.view === view ? chosen.node : binding ? `binding ${binding}` : null
+  const viewKey = `${constraint?.id ?? policy.id} ${JSON.stringify(selection)}`
+  const [selectedNode, setSelectedNode] = useState<{
+    readonly viewKey: string
+    readonly node: string | null
+  } | null>(null)
+  const binding = constraint?.id ?? selection?.binding
+  const node = selectedNode?.viewKey === viewKey ? selectedNode.node : binding ? `binding ${binding}` : null
   // biome-ignore lint/correctness/useExhaustiveDependencies: each selection starts at the top or at its marked rule
   useLayoutEffect(() => {
     scroller.current?.scrollTo(0, 0)
     scroller.current?.querySelector('[data-marked-rule]')?.scrollIntoView({ block: 'nearest' })
-  }, [view])
+  }, [viewKey])
   const problems = [
     ...policy.problems.map(problem => ({ ...problem, key: `${problem.id} ${problem.detail}` })),
     ...policy.bindings.flatMap(({ id, name, role, problems }) =>
-      problems.map(each => ({
-        ...each,
-        key: `${id} ${each.id} ${each.label}`,
-        title: `${role} ${name}: ${each.title}`,
+      problems.map(problem => ({
+        ...problem,
+        key: `${id} ${problem.id} ${problem.label}`,
+        title: `${role} ${name}: ${problem.title}`,
       })),
     ),
   ]
@@ -72,22 +75,22 @@ export function PolicyDetail({
           <BindingGraph
             {...{ context, policy, namespaces, run }}
             selected={node}
-            onSelect={next => setChosen({ view, node: next })}
+            onSelect={next => setSelectedNode({ viewKey, node: next })}
           />
         )}
         <div className={styles.columns}>
           <div className={detail.part}>
-            <PolicyRules policy={policy} marked={marked?.rules ?? []} />
+            <PolicyRules policy={policy} marked={selection?.rules ?? []} />
             {policy.resourceRules.length > 0 && (
               <Section title="Match">
-                <ResourceRules name={policy.name} of={policy} />
+                <ResourceRules name={policy.name} source={policy} />
                 <DefinitionList
                   items={[
                     {
                       term: 'Trace',
                       description: <RequestLinks context={context} rules={policy.resourceRules} />,
                     },
-                    ...definitionsOf(policy.facts),
+                    ...toDefinitions(policy.facts),
                   ]}
                 />
               </Section>
@@ -96,7 +99,7 @@ export function PolicyDetail({
           <div className={detail.part}>
             <PolicyViolations {...{ context, policy, run }} constraint={constraint?.name} />
             <PolicyCounts context={context} id={policy.id} />
-            <Related context={context} policy={policy} />
+            <RelatedObjects context={context} policy={policy} />
             <BindingList
               {...{ context, namespaces }}
               bindings={policy.bindings}
@@ -109,7 +112,7 @@ export function PolicyDetail({
   )
 }
 
-function Related({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy'>): ReactNode {
+function RelatedObjects({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy'>): ReactNode {
   return [...Map.groupBy(policy.related ?? [], ({ role }) => role)].map(([role, objects]) => (
     <Section key={role} title={role === 'Exception' ? 'Exceptions' : role}>
       <ul className={detail.list}>
@@ -128,7 +131,7 @@ function Header({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy
   const { id, name, kind, ref, tools, resourceRules } = policy
   const canEdit = useCanWrite(context, ref, ['patch', 'update'])
   const [request] = ruleRequests(resourceRules, useDiscovery(context), 1)
-  const question: Partial<AdmissionQuestion> = {
+  const query: Partial<AdmissionQuery> = {
     object: { type: 'stored' },
     ...(request && {
       operation: request.operation,
@@ -136,15 +139,15 @@ function Header({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy
       subresource: request.subresource,
     }),
   }
-  const playground = () =>
-    navigate(addressOf.scratchpad(context, { type: 'policy', text: '', from: id }, question))
+  const openPlayground = () =>
+    navigate(addressOf.playground(context, { type: 'policy', text: '', from: id }, query))
   return (
     <div className={styles.header}>
       <h2 className={styles.name}>
         {ref === null ? visibleText(name) : <a href={addressOf.object(context, ref)}>{visibleText(name)}</a>}
       </h2>
       <span className={styles.kind}>{visibleText(kind)}</span>
-      {tools.includes('playground') && <Button onPress={playground}>Open in Playground</Button>}
+      {tools.includes('playground') && <Button onPress={openPlayground}>Open in Playground</Button>}
       {ref !== null && canEdit && <Button onPress={() => editObject(context, ref)}>Edit</Button>}
     </div>
   )

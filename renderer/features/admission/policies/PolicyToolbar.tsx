@@ -28,13 +28,13 @@ export function PolicyToolbar({ context, catalog, filter, count, onChange }: Pol
       <ChoiceFilter
         label="Namespace:"
         choices={namespaces?.map(({ name }) => name) ?? []}
-        allowsOthers={namespaces === null}
+        allowsCustomValue={namespaces === null}
         {...field('namespace')}
       />
       <ChoiceFilter
         label="Resource:"
         choices={resourceChoices(policies)}
-        allowsOthers
+        allowsCustomValue
         {...field('resource')}
       />
       <span className={styles.gap} />

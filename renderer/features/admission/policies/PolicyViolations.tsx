@@ -7,15 +7,21 @@ import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import type { CatalogPolicy } from '#shared/policy/catalog/types.ts'
 import { cancelAudit, startAudit, useAuditRun } from '../audit/runs.ts'
 import styles from '../detail/Detail.module.css'
-import { canAudit, type PolicyResults, type Violations, violationsOf, violationsText } from './violations.ts'
+import {
+  canAudit,
+  getPolicyViolations,
+  type PolicyResults,
+  type Violations,
+  violationsText,
+} from './violations.ts'
 
 const query = { start: 0, count: 5 }
 
 /** The key of the audit run, which is shared with the Violations view. */
-const auditPlace = (context: ContextId): string => `${context} view`
+const getAuditKey = (context: ContextId): string => `${context} view`
 
 export function usePolicyResults(context: ContextId): PolicyResults {
-  const run = useAuditRun(auditPlace(context))
+  const run = useAuditRun(getAuditKey(context))
   const summary = useStream('violations.summary', { context }).value
   // biome-ignore lint/correctness/useExhaustiveDependencies: the progress of a running audit changes no result
   return useMemo(() => ({ run, summary }), [run?.request, run?.endedAt, run?.error, summary])
@@ -31,7 +37,7 @@ interface PolicyViolationsProps {
 export function PolicyViolations(props: PolicyViolationsProps): ReactNode {
   const { context, policy, run: results, constraint } = props
   const policies = [constraint ?? policy.name]
-  const violations = violationsOf(policy, results, constraint)
+  const violations = getPolicyViolations(policy, results, constraint)
   const namespaces = policy.ref?.namespace ? [policy.ref.namespace] : []
   const hasRows = violations !== null && (violations.count > 0 || violations.isPartial)
   const scope = { context, policies, policyKind: policy.kind, namespaces }
@@ -39,9 +45,9 @@ export function PolicyViolations(props: PolicyViolationsProps): ReactNode {
   if (!policy.tools.includes('audit') && violations === null) return null
   const run = results?.run ?? null
   const isRunning = run !== null && run.error === null && run.endedAt === null
-  const place = auditPlace(context)
+  const auditKey = getAuditKey(context)
   const button = (
-    <Button onPress={() => (isRunning ? cancelAudit(place) : startAudit(place, { context }))}>
+    <Button onPress={() => (isRunning ? cancelAudit(auditKey) : startAudit(auditKey, { context }))}>
       {isRunning ? 'Cancel audit' : 'Run audit'}
     </Button>
   )

@@ -3,17 +3,17 @@
 import { Folder, Layers, Link, ScrollText } from 'lucide-react'
 import type { GraphEdge, GraphGroup, GraphNode, GraphStatus } from '#renderer/components/graph/model.ts'
 import { type EntryFinding, meaningOfFinding } from '#shared/admission/findings/types.ts'
-import { namesInWords, resourcesInWords, rulesInWords } from '#shared/admission/model/words.ts'
+import { describeResources, describeRules, formatNameList } from '#shared/admission/model/words.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { describeCondition, namespaceSelection } from '#shared/policy/catalog/coverage.ts'
+import { createNamespaceResolver, describeCondition } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import type { Violations } from './violations.ts'
 
 const neutral = (text: string): GraphStatus => ({ text, meaning: null })
 
-function problemStatus([worst]: readonly EntryFinding[], otherwise: string): GraphStatus {
-  return worst === undefined ? neutral(otherwise) : { text: worst.label, meaning: meaningOfFinding(worst) }
+function problemStatus([worst]: readonly EntryFinding[], fallbackText: string): GraphStatus {
+  return worst === undefined ? neutral(fallbackText) : { text: worst.label, meaning: meaningOfFinding(worst) }
 }
 
 export function scopeTitle({ namespaces }: CatalogBinding): string {
@@ -26,7 +26,7 @@ export function bindingGroup(
   namespaces: PolicyCatalog['namespaces'],
   violations: Violations | null,
 ): GraphGroup {
-  const select = namespaceSelection(namespaces)
+  const select = createNamespaceResolver(namespaces)
   const isMissing = policy.ref === null && policy.resourceRules.length === 0
   const nodes: GraphNode[] = [
     {
@@ -36,7 +36,7 @@ export function bindingGroup(
       title: policy.name,
       status: problemStatus(
         policy.problems,
-        isMissing ? 'Not available' : rulesInWords(policy.resourceRules),
+        isMissing ? 'Not available' : describeRules(policy.resourceRules),
       ),
       shape: isMissing ? 'dashed' : undefined,
     },
@@ -72,13 +72,15 @@ export function bindingGroup(
           ? neutral('No namespace')
           : names === null
             ? { text: 'Unknown', meaning: 'unknown' }
-            : neutral(names.length > 2 ? counted(names.length, 'namespace') : namesInWords(names) || 'None'),
+            : neutral(
+                names.length > 2 ? pluralize(names.length, 'namespace') : formatNameList(names) || 'None',
+              ),
     })
     add(scope, {
       id: `objects ${id}`,
       icon: Layers,
       caption: 'Objects',
-      title: resourcesInWords(
+      title: describeResources(
         binding.resourceRules.length > 0 ? binding.resourceRules : policy.resourceRules,
       ),
       status: violationStatus(binding, violations),
@@ -91,7 +93,7 @@ function violationStatus({ name }: CatalogBinding, violations: Violations | null
   if (violations === null) return neutral('Not audited')
   const groups = violations.groups.filter(({ binding }) => binding === undefined || binding === name)
   const count = groups.reduce((sum, group) => sum + group.count, 0)
-  if (count > 0) return { text: counted(count, 'violation'), meaning: 'warning' }
+  if (count > 0) return { text: pluralize(count, 'violation'), meaning: 'warning' }
   if (!violations.isAudited) return neutral('Not audited')
   return violations.isPartial ? { text: 'Partly audited', meaning: 'unknown' } : neutral('No violations')
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { policyCatalog } from '#shared/policy/catalog/catalog.ts'
+import { buildPolicyCatalog } from '#shared/policy/catalog/catalog.ts'
 import { nativePolicies } from '#shared/policy/catalog/native.ts'
 import { binding, known, namespace, policy, served } from '#test/support/admission/cluster.ts'
 import { filterRows, noFilter, policyRows } from './policyRows.ts'
@@ -12,7 +12,7 @@ const rule = (operation: string, resource: string) => ({
 })
 const namespaces = known(namespace('ci'), namespace('shop', { tier: 'prod' }))
 const prod = { matchResources: { namespaceSelector: { matchLabels: { tier: 'prod' } } } }
-const catalog = policyCatalog(namespaces, [
+const catalog = buildPolicyCatalog(namespaces, [
   nativePolicies({
     policies: {
       validating: known(

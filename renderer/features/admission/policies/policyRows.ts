@@ -2,13 +2,13 @@
 
 import type { LocalRow } from '#renderer/components/table/index.ts'
 import { resourceMatches } from '#shared/admission/model/rules.ts'
-import { resourcesInWords } from '#shared/admission/model/words.ts'
+import { describeResources } from '#shared/admission/model/words.ts'
 import type { Column } from '#shared/ipc/index.ts'
-import { actionsOf, listingsOf, problemsOf, statusOf } from '#shared/policy/catalog/catalog.ts'
-import { coverageOf, mayApply, namespaceSelection } from '#shared/policy/catalog/coverage.ts'
+import { actionsOf, getPolicyProblems, getPolicyStatus, toListings } from '#shared/policy/catalog/catalog.ts'
+import { canApply, computeCoverage, createNamespaceResolver } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogPolicy, PolicyCatalog, PolicyStatus } from '#shared/policy/catalog/types.ts'
 import { statusCell } from '../detail/Status.tsx'
-import { type PolicyResults, violationsOf, violationsText } from './violations.ts'
+import { getPolicyViolations, type PolicyResults, violationsText } from './violations.ts'
 
 export interface PolicyRow extends LocalRow {
   readonly policy: CatalogPolicy
@@ -41,7 +41,7 @@ const isEssential = columns.map(({ name }) => !['Engine', 'Resources', 'Namespac
 const narrowColumns = columns.filter((_, index) => isEssential[index])
 
 /** A narrow table omits the columns that the details pane and the filters also show. */
-export function tableOf(
+export function buildPolicyTable(
   rows: readonly PolicyRow[],
   isNarrow: boolean,
 ): { readonly columns: readonly Column[]; readonly rows: readonly LocalRow[] } {
@@ -60,9 +60,9 @@ export function policyRows(
   run: PolicyResults | null,
   isStale: boolean,
 ): readonly PolicyRow[] {
-  const select = namespaceSelection(catalog.namespaces)
-  const rows = catalog.policies.flatMap(listingsOf).map(({ key, name, policy, constraint }): PolicyRow => {
-    const current = statusOf(policy)
+  const select = createNamespaceResolver(catalog.namespaces)
+  const rows = catalog.policies.flatMap(toListings).map(({ key, name, policy, constraint }): PolicyRow => {
+    const current = getPolicyStatus(policy)
     const status: PolicyStatus =
       isStale && current.meaning === 'good' ? { meaning: 'unknown', label: 'Unknown' } : current
     const cells = [
@@ -70,14 +70,14 @@ export function policyRows(
       statusCell(status),
       policy.engine,
       actionsOf(policy).join(', ') || '–',
-      resourcesInWords(policy.resourceRules) || '–',
+      describeResources(policy.resourceRules) || '–',
       namespacesText(policy, select, catalog.namespaces?.length ?? 0),
-      violationsText(violationsOf(policy, run, constraint?.name)),
+      violationsText(getPolicyViolations(policy, run, constraint?.name)),
     ]
     const text = [policy.name, policy.engine, ...actionsOf(policy), status.label, ...searchTerms(policy)]
       .join('\n')
       .toLowerCase()
-    return { key, namespace: '', name, cells, figures: {}, policy, status, text }
+    return { key, namespace: '', name, cells, metrics: {}, policy, status, text }
   })
   return rows.sort(
     (a, b) =>
@@ -87,7 +87,7 @@ export function policyRows(
 
 function namespacesText(
   policy: CatalogPolicy,
-  select: ReturnType<typeof namespaceSelection>,
+  select: ReturnType<typeof createNamespaceResolver>,
   total: number,
 ): string {
   const bindings = policy.bindings.filter(
@@ -114,7 +114,7 @@ function searchTerms(policy: CatalogPolicy): readonly string[] {
     ]),
     ...policy.bindings.flatMap(({ name, parameter }) => [name, parameter?.kind ?? '', parameter?.name ?? '']),
     ...(policy.related ?? []).map(({ ref }) => ref.name),
-    ...problemsOf(policy).map(({ label }) => label),
+    ...getPolicyProblems(policy).map(({ label }) => label),
   ]
 }
 
@@ -123,7 +123,7 @@ export function filterRows(
   filter: PolicyFilter,
   namespaces: PolicyCatalog['namespaces'],
 ): readonly PolicyRow[] {
-  const words = filter.text.toLowerCase().split(/\s+/)
+  const terms = filter.text.toLowerCase().split(/\s+/)
   const namespace = namespaces?.find(({ name }) => name === filter.namespace) ?? {
     name: filter.namespace,
     labels: null,
@@ -131,12 +131,12 @@ export function filterRows(
   const [resource = '', subresource = ''] = filter.resource.split('/')
   return rows.filter(
     ({ policy, text }) =>
-      words.every(word => text.includes(word)) &&
+      terms.every(word => text.includes(word)) &&
       (filter.engine === '' || policy.engine === filter.engine) &&
-      (filter.namespace === '' || mayApply(coverageOf(policy, namespace).state)) &&
+      (filter.namespace === '' || canApply(computeCoverage(policy, namespace).state)) &&
       (resource === '' ||
         policy.resourceRules.some(rule =>
-          rule.resources.some(each => resourceMatches(each, resource, subresource)),
+          rule.resources.some(pattern => resourceMatches(pattern, resource, subresource)),
         )),
   )
 }
@@ -146,7 +146,7 @@ export function resourceChoices(policies: readonly CatalogPolicy[]): readonly st
   const patterns = policies.flatMap(({ resourceRules }) =>
     resourceRules.flatMap(({ resources }) => resources),
   )
-  return [...new Set(patterns.map(each => each.replace(/\/\*$/, '')))]
-    .filter(each => !each.includes('*'))
+  return [...new Set(patterns.map(pattern => pattern.replace(/\/\*$/, '')))]
+    .filter(pattern => !pattern.includes('*'))
     .sort()
 }

@@ -35,18 +35,18 @@ function isAudited(policy: CatalogPolicy, { run, summary }: PolicyResults): bool
   if (run?.view?.state !== 'done' || run.endedAt === null || summary?.run !== run.view.run) return false
   const { request, view } = run
   if (request.draft !== undefined || request.policies?.includes(policy.name) === false) return false
-  return canAudit(policy) && (policy.changedAt ?? 0) <= run.endedAt - view.took
+  return canAudit(policy) && (policy.changedAt ?? 0) <= run.endedAt - view.durationMs
 }
 
 /** Null if the policy was not audited and no violations are reported. */
-export function violationsOf(
+export function getPolicyViolations(
   policy: CatalogPolicy,
   results: PolicyResults | null,
   constraint?: string,
 ): Violations | null {
   if (results?.summary == null) return null
   const { run, summary } = results
-  const own = summary.counts.filter(
+  const policyCounts = summary.counts.filter(
     ({ kind, policy: name, namespace, binding = constraint }) =>
       (constraint ?? binding) === binding &&
       kind === policy.kind &&
@@ -54,7 +54,10 @@ export function violationsOf(
       ['', policy.ref?.namespace].includes(namespace),
   )
   const audit = isAudited(policy, results) ? run?.view : null
-  const groups = own.map(({ binding, count, reported }) => ({ binding, count: audit ? count : reported }))
+  const groups = policyCounts.map(({ binding, count, reported }) => ({
+    binding,
+    count: audit ? count : reported,
+  }))
   const count = groups.reduce((sum, group) => sum + group.count, 0)
   if (!audit)
     return count === 0
@@ -63,11 +66,17 @@ export function violationsOf(
           groups,
           count,
           isAudited: false,
-          isPartial: summary.isLoading || summary.gaps.length > 0 || own.some(({ isCapped }) => isCapped),
+          isPartial:
+            summary.isLoading || summary.gaps.length > 0 || policyCounts.some(({ isCapped }) => isCapped),
         }
   const { totals, gaps } = policy.kind.endsWith('AdmissionPolicy') ? audit : (audit.engines ?? audit)
   const missing = audit.gaps.length + gaps.length + totals.omitted + (run?.request.namespaces?.length ?? 0)
-  return { groups, count, isAudited: true, isPartial: missing > 0 || own.some(({ isPartial }) => isPartial) }
+  return {
+    groups,
+    count,
+    isAudited: true,
+    isPartial: missing > 0 || policyCounts.some(({ isPartial }) => isPartial),
+  }
 }
 
 export function violationsText(violations: Violations | null): string {

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { Select } from '#renderer/components/ui/index.ts'
 import { default as viewStyles } from '#renderer/components/view/View.module.css'
-import { type AdmissionQuestion, addressOf, plainQuestion } from '#renderer/routing/index.ts'
+import { type AdmissionQuery, addressOf, defaultAdmissionQuery } from '#renderer/routing/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { DryRunButton } from './DryRunButton.tsx'
 import { TraceResult } from './TraceResult.tsx'
@@ -20,14 +20,14 @@ const operations = [
 
 /** The trace of an existing object, on the object's page. */
 export function AdmissionTab({ context, objectRef }: AdmissionTabProps) {
-  const [operation, setOperation] = useState<AdmissionQuestion['operation']>('UPDATE')
-  const question: AdmissionQuestion = {
-    ...plainQuestion,
+  const [operation, setOperation] = useState<AdmissionQuery['operation']>('UPDATE')
+  const query: AdmissionQuery = {
+    ...defaultAdmissionQuery,
     ...objectRef,
     operation,
     object: { type: 'stored' },
   }
-  const request = useRequest(context, question)
+  const request = useRequest(context, query)
   return (
     <div className={viewStyles.view}>
       <div className={viewStyles.toolbar}>
@@ -35,10 +35,10 @@ export function AdmissionTab({ context, objectRef }: AdmissionTabProps) {
           label="Operation"
           options={operations}
           value={operation}
-          onChange={id => setOperation(operations.find(each => each.id === id)?.id ?? 'UPDATE')}
+          onChange={id => setOperation(operations.find(option => option.id === id)?.id ?? 'UPDATE')}
         />
         <span className={viewStyles.gap} />
-        <a href={addressOf.trace(context, question)}>Open in Trace</a>
+        <a href={addressOf.trace(context, query)}>Open in Trace</a>
         <DryRunButton context={context} request={request} />
       </div>
       <TraceResult context={context} request={request} subject={operation} text={null} />

@@ -11,25 +11,25 @@ interface DryRunButtonProps {
 /** Sends the request as a dry run. Hidden without an object, for connections, and for patches. */
 export function DryRunButton({ context, request: { resolved, state, dryRun } }: DryRunButtonProps) {
   if (resolved.type !== 'question') return null
-  const { question, kind } = resolved
-  if (question.object.type === 'unknown' || question.operation === 'CONNECT' || question.isPatch) return null
+  const { request, kind } = resolved
+  if (request.object.type === 'unknown' || request.operation === 'CONNECT' || request.isPatch) return null
   return (
     <>
       <Button
-        look="primary"
+        variant="primary"
         // A disabled button loses the focus, so it stays enabled while the dry run is running.
         isDisabled={state.view?.state !== 'traced' && !dryRun.isRunning}
         onPress={dryRun.isRunning ? undefined : dryRun.run}
       >
-        {dryRun.isRunning ? 'Running…' : dryRun.answer === null ? 'Dry run' : 'Run again'}
+        {dryRun.isRunning ? 'Running…' : dryRun.result === null ? 'Dry run' : 'Run again'}
       </Button>
       {dryRun.needsConsent && (
         <DryRunConsent
           context={context}
-          question={question}
-          kind={kind?.kind ?? question.resource.resource}
+          request={request}
+          kind={kind?.kind ?? request.resource.resource}
           hasPods={state.traced?.trace.pods !== undefined}
-          onAgree={dryRun.consent}
+          onConfirm={dryRun.consent}
           onClose={dryRun.decline}
         />
       )}

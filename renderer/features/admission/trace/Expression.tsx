@@ -21,29 +21,31 @@ export function Expression({ expression, operands }: ExpressionProps) {
         {visibleText(`${field}: ${resultText(result)}`)}
         {cost !== undefined && ` · cost ${cost.toLocaleString('en')}`}
       </p>
-      <pre>{operands === undefined ? lines(explanation ?? source) : marked(source, operands)}</pre>
+      <pre>
+        {operands === undefined ? toVisibleLines(explanation ?? source) : highlightOperands(source, operands)}
+      </pre>
       {values.size > 0 && <pre className={styles.values}>{[...values].map(visibleText).join('\n')}</pre>}
     </div>
   )
 }
 
-function lines(text: string): string {
+function toVisibleLines(text: string): string {
   return text.split('\n').map(visibleText).join('\n')
 }
 
-function marked(source: string, operands: Operands): ReactNode {
+function highlightOperands(source: string, operands: Operands): ReactNode {
   const parts: ReactNode[] = []
   let position = 0
   for (const { start, end } of operands) {
     // Operands can be nested, as in `labels[key]`.
     if (start < position) continue
     parts.push(
-      lines(source.slice(position, start)),
-      <mark key={start}>{lines(source.slice(start, end))}</mark>,
+      toVisibleLines(source.slice(position, start)),
+      <mark key={start}>{toVisibleLines(source.slice(start, end))}</mark>,
     )
     position = end
   }
-  return [...parts, lines(source.slice(position).trimEnd())]
+  return [...parts, toVisibleLines(source.slice(position).trimEnd())]
 }
 
 function resultText(result: ExpressionTrace['result']): string {

@@ -1,7 +1,7 @@
 import { EditorView } from '@codemirror/view'
 import { useEffect, useMemo, useRef } from 'react'
 import { YamlEditor } from '#renderer/components/yaml/index.ts'
-import { positionOf } from '#shared/manifest/place.ts'
+import { findPathPosition } from '#shared/manifest/place.ts'
 import type { FieldMark } from './fields.ts'
 import styles from './ObjectPane.module.css'
 
@@ -32,7 +32,7 @@ export function ManifestInput({
   const container = useRef<HTMLDivElement>(null)
   const marked = useMemo(() => {
     if (problem !== null || mark === undefined || text.length > maxMarkedLength) return problem
-    return { line: positionOf(text, 0, mark.path).line, message: mark.step.reason }
+    return { line: findPathPosition(text, 0, mark.path).line, message: mark.step.reason }
   }, [text, problem, mark])
   // biome-ignore lint/correctness/useExhaustiveDependencies: the cursor must not follow the mark while the user types
   useEffect(() => {

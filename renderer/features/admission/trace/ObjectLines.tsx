@@ -2,7 +2,7 @@
 // biome-ignore-all lint/a11y/useFocusableInteractive: rows and cells of a read-only table take no focus
 
 import { useEffect, useMemo, useRef, useState } from 'react'
-import { hanging, LineTable } from '#renderer/components/diff/LineTable.tsx'
+import { hangingIndent, LineTable } from '#renderer/components/diff/LineTable.tsx'
 import { Button } from '#renderer/components/ui/index.ts'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import { visibleText } from '#shared/kube/index.ts'
@@ -26,7 +26,7 @@ const signs = { same: ' ', added: '+', removed: '−' } as const
 
 /** An object as YAML, with its changes and offending fields labeled by step. Other lines are folded. */
 export function ObjectLines({ lines, object, steps, marks, showsDefaults }: ObjectLinesProps) {
-  const [opened, setOpened] = useState<ReadonlySet<number>>(new Set())
+  const [expandedFolds, setExpandedFolds] = useState<ReadonlySet<number>>(new Set())
   const container = useRef<HTMLDivElement>(null)
   const marked = useMemo(() => markedLines(lines, object, marks), [lines, object, marks])
   const rows = useMemo(() => {
@@ -37,11 +37,11 @@ export function ObjectLines({ lines, object, steps, marks, showsDefaults }: Obje
       return showsDefaults || (marked.size > 0 ? isPolicyOrWebhook(step) : step.phase !== 'schema')
     }
     return foldLines(lines, isNotable).flatMap(({ type, from, to }) =>
-      type === 'fold' && !opened.has(from)
+      type === 'fold' && !expandedFolds.has(from)
         ? [{ index: from, folded: to - from }]
         : Array.from({ length: to - from }, (_, offset) => ({ index: from + offset, folded: 0 })),
     )
-  }, [lines, steps, marked, opened, showsDefaults])
+  }, [lines, steps, marked, expandedFolds, showsDefaults])
   const [firstMark] = marked.keys()
   // biome-ignore lint/correctness/useExhaustiveDependencies: opening a fold must not scroll
   useEffect(() => {
@@ -58,7 +58,7 @@ export function ObjectLines({ lines, object, steps, marks, showsDefaults }: Obje
           if (line === undefined || folded > 0)
             return (
               <span role="cell" className={styles.fold}>
-                <Button look="quiet" onPress={() => setOpened(new Set(opened).add(index))}>
+                <Button variant="quiet" onPress={() => setExpandedFolds(new Set(expandedFolds).add(index))}>
                   {`… ${folded} more lines`}
                 </Button>
               </span>
@@ -68,34 +68,36 @@ export function ObjectLines({ lines, object, steps, marks, showsDefaults }: Obje
           const isFirst = previous?.step !== line.step || previous.kind !== line.kind || marked.has(index - 1)
           const mark = marked.get(index)
           const isDefault = step?.phase === 'schema' && !showsDefaults && line.kind === 'added'
-          const label = mark?.label ?? (step !== undefined && isFirst ? authorOf(step, line) : '')
-          const look = mark === undefined ? (isDefault ? 'default' : line.kind) : mark.look
-          return <Line line={line} look={look} label={label} />
+          const label = mark?.label ?? (step !== undefined && isFirst ? getChangeSource(step, line) : '')
+          const variant = mark === undefined ? (isDefault ? 'default' : line.kind) : mark.variant
+          return <Line line={line} variant={variant} label={label} />
         }}
       </LineTable>
     </div>
   )
 }
 
-function authorOf(step: TraceStep, { kind }: DiffLine): string {
+function getChangeSource(step: TraceStep, { kind }: DiffLine): string {
   if (step.phase === 'schema') return kind === 'added' ? 'default' : 'schema'
   return step.change?.among?.join(' or ') ?? stepTitle(step)
 }
 
 interface LineProps {
   readonly line: DiffLine
-  readonly look: string
+  readonly variant: string
   readonly label: string
 }
 
-function Line({ line: { kind, text }, look, label }: LineProps) {
+function Line({ line: { kind, text }, variant, label }: LineProps) {
   return (
-    <span role="presentation" className={styles.line} data-look={look}>
+    <span role="presentation" className={styles.line} data-look={variant}>
       <span role="cell" className={styles.sign}>
-        <span aria-hidden="true">{look === 'denied' ? '■' : look === 'warned' ? '▲' : signs[kind]}</span>
-        <span className="visually-hidden">{look === 'same' ? '' : look}</span>
+        <span aria-hidden="true">
+          {variant === 'denied' ? '■' : variant === 'warned' ? '▲' : signs[kind]}
+        </span>
+        <span className="visually-hidden">{variant === 'same' ? '' : variant}</span>
       </span>
-      <span role="cell" className={styles.text} style={hanging(text)}>
+      <span role="cell" className={styles.text} style={hangingIndent(text)}>
         {visibleText(text)}
       </span>
       <span role="cell" className={styles.label} title={visibleText(label)}>

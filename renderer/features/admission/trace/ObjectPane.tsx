@@ -6,7 +6,7 @@ import type { FieldMark } from './fields.ts'
 import type { Manifest } from './ManifestInput.tsx'
 import { ObjectLines } from './ObjectLines.tsx'
 import styles from './ObjectPane.module.css'
-import { changingSteps, linesOfStep, linesOfTrace } from './objectDiff.ts'
+import { changingSteps, diffStep, diffTrace } from './objectDiff.ts'
 import { stepTitle } from './steps.ts'
 
 const ManifestInput = lazy(async () => ({ default: (await import('./ManifestInput.tsx')).ManifestInput }))
@@ -40,7 +40,7 @@ export function ObjectPane(props: ObjectPaneProps) {
       : 'Object'
   return (
     <section className={styles.pane} aria-label="Object">
-      <div className={styles.head}>
+      <div className={styles.header}>
         <h3 className={styles.title}>{showsEditor ? 'Manifest' : visibleText(resultTitle)}</h3>
         {manifest !== null && !(isEditing && trace === null) && (
           <Button onPress={() => onEdit(!isEditing)}>{isEditing ? 'Show result' : 'Edit manifest'}</Button>
@@ -51,7 +51,7 @@ export function ObjectPane(props: ObjectPaneProps) {
           <ManifestInput manifest={manifest} mark={manifestMark} focusCount={focusCount} />
         </Suspense>
       ) : trace?.objects.some(object => object !== null) ? (
-        <Changes trace={trace} only={step?.change ? selected : null} marks={marks} />
+        <Changes trace={trace} stepIndex={step?.change ? selected : null} marks={marks} />
       ) : (
         <p className={styles.empty}>
           {trace === null
@@ -65,28 +65,28 @@ export function ObjectPane(props: ObjectPaneProps) {
 
 interface ChangesProps {
   readonly trace: Trace
-  readonly only: number | null
+  readonly stepIndex: number | null
   readonly marks: readonly FieldMark[]
 }
 
 const noMarks: readonly FieldMark[] = []
 
-function Changes({ trace: { objects, steps }, only, marks }: ChangesProps) {
+function Changes({ trace: { objects, steps }, stepIndex, marks }: ChangesProps) {
   const { lines, object } = useMemo(() => {
     const changes = changingSteps(steps)
-    const change = changes.find(({ index }) => index === only)
+    const change = changes.find(({ index }) => index === stepIndex)
     return change === undefined
-      ? { lines: linesOfTrace(objects, changes), object: objects[changes.at(-1)?.after ?? 0] }
-      : { lines: linesOfStep(objects, change), object: objects[change.after] }
-  }, [objects, steps, only])
+      ? { lines: diffTrace(objects, changes), object: objects[changes.at(-1)?.after ?? 0] }
+      : { lines: diffStep(objects, change), object: objects[change.after] }
+  }, [objects, steps, stepIndex])
   return (
     <ObjectLines
-      key={only}
+      key={stepIndex}
       lines={lines}
       object={object}
       steps={steps}
-      marks={only === null ? marks : noMarks}
-      showsDefaults={only !== null}
+      marks={stepIndex === null ? marks : noMarks}
+      showsDefaults={stepIndex !== null}
     />
   )
 }

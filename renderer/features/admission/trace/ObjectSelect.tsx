@@ -1,13 +1,13 @@
 import { useState } from 'react'
 import { SearchSelect, Select } from '#renderer/components/ui/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
-import type { AdmissionQuestion } from '#renderer/routing/index.ts'
-import type { TraceQuestion } from '#shared/ipc/index.ts'
+import type { AdmissionQuery } from '#renderer/routing/index.ts'
+import type { TraceQuery } from '#shared/ipc/index.ts'
 import type { ContextId, ResourceInfo } from '#shared/kube/index.ts'
 
 export interface ObjectSelectProps {
-  readonly question: AdmissionQuestion
-  readonly onChange: (part: Partial<AdmissionQuestion>) => void
+  readonly query: AdmissionQuery
+  readonly onChange: (patch: Partial<AdmissionQuery>) => void
 }
 
 const sources = [
@@ -16,8 +16,8 @@ const sources = [
 ] as const
 
 /** Selects the source of the object: a manifest or the cluster. */
-export function ObjectSelect({ question, onChange }: ObjectSelectProps) {
-  const choose = (id: string) => {
+export function ObjectSelect({ query, onChange }: ObjectSelectProps) {
+  const selectSource = (id: string) => {
     if (id === 'stored') onChange({ object: { type: 'stored' } })
     else onChange({ object: { type: 'text', text: '' }, name: '' })
   }
@@ -25,8 +25,8 @@ export function ObjectSelect({ question, onChange }: ObjectSelectProps) {
     <Select
       label="Object"
       options={sources}
-      value={question.object.type === 'stored' ? 'stored' : 'text'}
-      onChange={choose}
+      value={query.object.type === 'stored' ? 'stored' : 'text'}
+      onChange={selectSource}
     />
   )
 }
@@ -34,15 +34,15 @@ export function ObjectSelect({ question, onChange }: ObjectSelectProps) {
 export interface NameSelectProps extends ObjectSelectProps {
   readonly context: ContextId
   readonly kind: ResourceInfo | null
-  readonly asked: TraceQuestion | null
+  readonly request: TraceQuery | null
 }
 
 const maxHits = 60
 
 /** Selects an existing object. Offers matching names, and accepts any other name. */
-export function NameSelect({ context, kind, asked, question, onChange }: NameSelectProps) {
+export function NameSelect({ context, kind, request, query, onChange }: NameSelectProps) {
   const [text, setText] = useState('')
-  const namespace = asked?.namespace ?? question.namespace
+  const namespace = request?.namespace ?? query.namespace
   const params = kind && {
     text: text.slice(0, 253),
     limit: maxHits,
@@ -58,11 +58,11 @@ export function NameSelect({ context, kind, asked, question, onChange }: NameSel
     <SearchSelect
       label="Name"
       options={names.map(name => ({ id: name, label: name }))}
-      value={question.name}
-      noneText="choose"
+      value={query.name}
+      placeholder="choose"
       onChange={name => onChange({ name })}
-      onText={setText}
-      allowsOthers
+      onInputChange={setText}
+      allowsCustomValue
       note={
         namespace === '' ? undefined : `Type at least two characters to search in namespace ${namespace}.`
       }

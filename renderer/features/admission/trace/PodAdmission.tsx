@@ -8,63 +8,63 @@ import styles from '../detail/Detail.module.css'
 import { namespaceRef } from '../namespaceRef.ts'
 import type { AdmissionTabProps } from './AdmissionTab.tsx'
 import { outcomeLabel, severityOf, stateMeanings, stepState, stepTitle } from './steps.ts'
-import { stepAddress } from './stepTarget.ts'
+import { getStepUrl } from './stepTarget.ts'
 import { matchingSteps, stepIdentity } from './verdict.ts'
 
-const maxUnfolded = 5
+const maxCollapsedItems = 5
 const request = { operation: 'UPDATE', subresource: '', user: null, assumeWebhooks: 'unknown' } as const
 
 /** The policies and webhooks that match a workload and a new Pod of it, according to their traces. */
 export function PodAdmission({ context, objectRef }: AdmissionTabProps): ReactNode {
-  const question = { ...request, ...objectRef, object: { type: 'stored' } } as const
-  const workload = useStream('admission.trace', { context, question })
-  const own = workload.value?.state === 'traced' ? workload.value.trace : null
+  const query = { ...request, ...objectRef, object: { type: 'stored' } } as const
+  const workload = useStream('admission.trace', { context, query })
+  const workloadTrace = workload.value?.state === 'traced' ? workload.value.trace : null
   // The trace of a denied workload stops before its Pods.
-  const needsPod = own !== null && own.pods === undefined
-  const pod = useStream('admission.trace', needsPod ? { context, question, isPodOnly: true } : null)
+  const needsPod = workloadTrace !== null && workloadTrace.pods === undefined
+  const pod = useStream('admission.trace', needsPod ? { context, query, isPodOnly: true } : null)
   const { value, error } = needsPod ? pod : workload
   const namespace = useStream('objects.watch', { context, ref: namespaceRef(objectRef.namespace) }).value
   const [isExpanded, setIsExpanded] = useState(false)
   const failure = value?.state === 'invalid' ? value.error : error
   if (failure || value?.state !== 'traced')
     return <p className={styles.caption}>{visibleText(failure?.message ?? 'Loading policies…')}</p>
-  const { steps, gaps } = own?.pods ?? value.trace
-  const ownSteps = matchingSteps(own?.steps ?? [])
-  const ownPolicies = [...ownSteps.policies, ...ownSteps.rules]
+  const { steps, gaps } = workloadTrace?.pods ?? value.trace
+  const workloadSteps = matchingSteps(workloadTrace?.steps ?? [])
+  const workloadPolicies = [...workloadSteps.policies, ...workloadSteps.rules]
   const { policies, rules, webhooks } = matchingSteps(steps)
   const podSecurity = steps.filter(step => step.kind === 'PodSecurity' && stepState(step) !== 'notMatched')
   // Unreadable engine policies are not reported in `gaps`. They only make the engine's webhook outcome
   // unknown.
   const isComplete = gaps.length === 0 && !webhooks.some(step => step.children && step.outcome !== 'passed')
   const links = { context, discovery: null, namespace: objectRef.namespace }
-  const list = (label: string, all: readonly TraceStep[]): ReactNode => (
+  const renderList = (label: string, items: readonly TraceStep[]): ReactNode => (
     <div className={styles.links}>
       <span className={styles.caption}>{label}</span>
-      {all.length === 0 && (isComplete ? 'None' : 'Unknown')}
-      {all
+      {items.length === 0 && (isComplete ? 'None' : 'Unknown')}
+      {items
         .toSorted((a, b) => severityOf(b) - severityOf(a))
-        .slice(0, isExpanded ? undefined : maxUnfolded)
+        .slice(0, isExpanded ? undefined : maxCollapsedItems)
         .map(step => (
           <span key={stepIdentity(step)} title={visibleText(step.reason)}>
-            <a href={stepAddress(step, links)}>{visibleText(titleOf(step, namespace?.object))}</a>{' '}
+            <a href={getStepUrl(step, links)}>{visibleText(formatTitle(step, namespace?.object))}</a>{' '}
             {severityOf(step) >= 0 && (
               <Chip meaning={stateMeanings[stepState(step)] ?? undefined}>{outcomeLabel(step)}</Chip>
             )}
           </span>
         ))}
-      {all.length > maxUnfolded && (
-        <Button look="quiet" onPress={() => setIsExpanded(!isExpanded)}>
-          {isExpanded ? 'Show fewer' : `Show all ${all.length}`}
+      {items.length > maxCollapsedItems && (
+        <Button variant="quiet" onPress={() => setIsExpanded(!isExpanded)}>
+          {isExpanded ? 'Show fewer' : `Show all ${items.length}`}
         </Button>
       )}
     </div>
   )
   return (
     <div className={styles.text}>
-      {ownPolicies.length > 0 && list('Workload policies', ownPolicies)}
-      {list('Pod policies', [...podSecurity, ...policies, ...rules])}
-      {list('Pod webhooks', webhooks)}
-      {[...webhooks, ...ownSteps.webhooks].some(step => stepState(step) === 'notReached') && (
+      {workloadPolicies.length > 0 && renderList('Workload policies', workloadPolicies)}
+      {renderList('Pod policies', [...podSecurity, ...policies, ...rules])}
+      {renderList('Pod webhooks', webhooks)}
+      {[...webhooks, ...workloadSteps.webhooks].some(step => stepState(step) === 'notReached') && (
         <p className={styles.caption}>
           A denial comes first, so the policies behind later webhooks are not listed.
         </p>
@@ -74,7 +74,7 @@ export function PodAdmission({ context, objectRef }: AdmissionTabProps): ReactNo
   )
 }
 
-function titleOf(step: TraceStep, namespace: unknown): string {
+function formatTitle(step: TraceStep, namespace: unknown): string {
   if (step.origin?.constraint) return `${stepTitle(step)} (${originType(step.origin)})`
   if (step.kind !== 'PodSecurity') return stepTitle(step)
   const level = textAt(namespace, 'metadata', 'labels', 'pod-security.kubernetes.io/enforce')

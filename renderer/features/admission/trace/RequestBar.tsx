@@ -1,8 +1,8 @@
 import { type ReactNode, useMemo } from 'react'
 import { type SearchOption, SearchSelect, Select } from '#renderer/components/ui/index.ts'
 import { useNamespaces } from '#renderer/platform/live/index.ts'
-import type { AdmissionQuestion } from '#renderer/routing/index.ts'
-import type { Discovery, TraceQuestion } from '#shared/ipc/index.ts'
+import type { AdmissionQuery } from '#renderer/routing/index.ts'
+import type { Discovery, TraceQuery } from '#shared/ipc/index.ts'
 import { apiVersionOf, type ContextId, type ResourceInfo } from '#shared/kube/index.ts'
 import { NameSelect, ObjectSelect } from './ObjectSelect.tsx'
 import styles from './RequestBar.module.css'
@@ -11,11 +11,11 @@ import { UserSelect } from './UserSelect.tsx'
 export interface RequestBarProps {
   readonly context: ContextId
   readonly discovery: Discovery | null
-  readonly question: AdmissionQuestion
+  readonly query: AdmissionQuery
   /** The request, completed from the manifest and the context. */
-  readonly asked: TraceQuestion | null
+  readonly request: TraceQuery | null
   readonly kind: ResourceInfo | null
-  readonly onChange: (part: Partial<AdmissionQuestion>) => void
+  readonly onChange: (patch: Partial<AdmissionQuery>) => void
   /** Shows the controls that select an object. */
   readonly hasObject: boolean
   /** Shows the "Assume webhooks" menu. */
@@ -52,15 +52,15 @@ export function RequestBar(props: RequestBarProps) {
   const {
     context,
     discovery,
-    question,
-    asked,
+    query,
+    request,
     kind,
     onChange,
     hasObject,
     hasWebhooks = true,
     children,
   } = props
-  const operation = question.isPatch === true ? 'PATCH' : question.operation
+  const operation = query.isPatch === true ? 'PATCH' : query.operation
   return (
     <div className={styles.bar}>
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset cannot use `display: contents` */}
@@ -69,24 +69,24 @@ export function RequestBar(props: RequestBarProps) {
           label="Operation"
           options={operations}
           value={operation}
-          onChange={id => onChange(withOperation(question, kind, id))}
+          onChange={id => onChange(withOperation(query, kind, id))}
         />
-        {hasObject && <ObjectSelect question={question} onChange={onChange} />}
-        <KindSelect discovery={discovery} kind={kind} asked={asked} question={question} onChange={onChange} />
+        {hasObject && <ObjectSelect query={query} onChange={onChange} />}
+        <KindSelect discovery={discovery} kind={kind} request={request} query={query} onChange={onChange} />
         {kind?.namespaced !== false && (
-          <NamespaceSelect context={context} asked={asked} question={question} onChange={onChange} />
+          <NamespaceSelect context={context} request={request} query={query} onChange={onChange} />
         )}
-        {hasObject && question.object.type === 'stored' && (
-          <NameSelect context={context} kind={kind} asked={asked} question={question} onChange={onChange} />
+        {hasObject && query.object.type === 'stored' && (
+          <NameSelect context={context} kind={kind} request={request} query={query} onChange={onChange} />
         )}
-        <UserSelect context={context} user={question.user} onChange={user => onChange({ user })} />
+        <UserSelect context={context} user={query.user} onChange={user => onChange({ user })} />
         {hasWebhooks && (
           <Select
             label="Assume webhooks"
             options={assumptions}
-            value={question.assumeWebhooks}
+            value={query.assumeWebhooks}
             onChange={id =>
-              onChange({ assumeWebhooks: assumptions.find(one => one.id === id)?.id ?? 'unknown' })
+              onChange({ assumeWebhooks: assumptions.find(option => option.id === id)?.id ?? 'unknown' })
             }
           />
         )}
@@ -97,65 +97,65 @@ export function RequestBar(props: RequestBarProps) {
 }
 
 /** Subresources whose requests have the operation CONNECT. */
-const connecting = ['exec', 'attach', 'portforward', 'proxy']
+const connectSubresources = ['exec', 'attach', 'portforward', 'proxy']
 
 function withOperation(
-  { subresource }: AdmissionQuestion,
+  { subresource }: AdmissionQuery,
   kind: ResourceInfo | null,
   id: string,
-): Partial<AdmissionQuestion> {
-  const chosen = operations.find(one => one.id === id)?.id ?? 'CREATE'
-  const isConnecting = connecting.includes(subresource)
-  const isPatch = chosen === 'PATCH' ? true : undefined
-  const operation = chosen === 'PATCH' ? 'UPDATE' : chosen
+): Partial<AdmissionQuery> {
+  const selected = operations.find(option => option.id === id)?.id ?? 'CREATE'
+  const isConnectSubresource = connectSubresources.includes(subresource)
+  const isPatch = selected === 'PATCH' ? true : undefined
+  const operation = selected === 'PATCH' ? 'UPDATE' : selected
   if (operation !== 'CONNECT')
-    return isConnecting ? { operation, isPatch, subresource: '' } : { operation, isPatch }
-  const first = kind?.subresources.find(({ name }) => connecting.includes(name))?.name
-  return isConnecting ? { operation, isPatch } : { operation, isPatch, subresource: first ?? '' }
+    return isConnectSubresource ? { operation, isPatch, subresource: '' } : { operation, isPatch }
+  const first = kind?.subresources.find(({ name }) => connectSubresources.includes(name))?.name
+  return isConnectSubresource ? { operation, isPatch } : { operation, isPatch, subresource: first ?? '' }
 }
 
-interface PartProps {
-  readonly onChange: (part: Partial<AdmissionQuestion>) => void
+interface ControlProps {
+  readonly onChange: (patch: Partial<AdmissionQuery>) => void
 }
 
 function KindSelect({
   discovery,
   kind,
-  asked,
-  question,
+  request,
+  query,
   onChange,
-}: PartProps & Pick<RequestBarProps, 'discovery' | 'kind' | 'asked' | 'question'>) {
+}: ControlProps & Pick<RequestBarProps, 'discovery' | 'kind' | 'request' | 'query'>) {
   const options = useMemo(() => kindOptions(discovery?.resources ?? []), [discovery])
-  const value = kind ?? asked?.resource ?? null
-  const choose = (id: string) => {
+  const value = kind ?? request?.resource ?? null
+  const selectKind = (id: string) => {
     const [group = '', version = '', resource = '', subresource = ''] = id.split('/')
-    const isConnecting = connecting.includes(subresource)
-    const operation = isConnecting
+    const isConnectSubresource = connectSubresources.includes(subresource)
+    const operation = isConnectSubresource
       ? 'CONNECT'
-      : question.operation === 'CONNECT'
+      : query.operation === 'CONNECT'
         ? 'CREATE'
-        : question.operation
-    const isPatch = operation === 'UPDATE' ? question.isPatch : undefined
+        : query.operation
+    const isPatch = operation === 'UPDATE' ? query.isPatch : undefined
     onChange({ resource: { group, version, resource }, subresource, operation, isPatch, name: '' })
   }
   return (
     <SearchSelect
       label="Kind"
       options={options}
-      value={value === null ? '' : kindId(value, question.subresource)}
-      noneText="choose"
-      onChange={choose}
+      value={value === null ? '' : kindId(value, query.subresource)}
+      placeholder="choose"
+      onChange={selectKind}
     />
   )
 }
 
 /** Every writable kind, followed by the subresources. */
 function kindOptions(resources: readonly ResourceInfo[]): readonly SearchOption[] {
-  const written = resources.filter(isWritten)
-  return [...written.map(info => kindOption(info, '')), ...resources.flatMap(subresourceOptions)]
+  const writable = resources.filter(isWritable)
+  return [...writable.map(info => kindOption(info, '')), ...resources.flatMap(subresourceOptions)]
 }
 
-function isWritten({ verbs }: ResourceInfo): boolean {
+function isWritable({ verbs }: ResourceInfo): boolean {
   return ['create', 'update', 'patch', 'delete'].some(verb => verbs.includes(verb))
 }
 
@@ -176,26 +176,26 @@ function kindOption(info: ResourceInfo, subresource: string): SearchOption {
     id: kindId(info, subresource),
     label: subresource === '' ? info.kind : `${info.kind}/${subresource}`,
     detail: apiVersionOf(info),
-    words: subresource === '' ? names : names.map(name => `${name}/${subresource}`),
+    aliases: subresource === '' ? names : names.map(name => `${name}/${subresource}`),
   }
 }
 
-interface NamespaceSelectProps extends PartProps {
+interface NamespaceSelectProps extends ControlProps {
   readonly context: ContextId
-  readonly question: AdmissionQuestion
-  readonly asked: TraceQuestion | null
+  readonly query: AdmissionQuery
+  readonly request: TraceQuery | null
 }
 
-function NamespaceSelect({ context, question, asked, onChange }: NamespaceSelectProps) {
+function NamespaceSelect({ context, query, request, onChange }: NamespaceSelectProps) {
   const { names, incomplete } = useNamespaces([context])
   return (
     <SearchSelect
       label="Namespace"
       options={names.map(name => ({ id: name, label: name }))}
-      value={asked?.namespace ?? question.namespace}
-      noneText="choose"
+      value={request?.namespace ?? query.namespace}
+      placeholder="choose"
       onChange={namespace => onChange({ namespace })}
-      allowsOthers
+      allowsCustomValue
       note={
         incomplete.length > 0
           ? 'Cannot list namespaces. Type the name of the namespace that you need.'

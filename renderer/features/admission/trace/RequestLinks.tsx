@@ -14,14 +14,14 @@ const maxLinks = 3
 export function RequestLinks({ context, rules }: RequestLinksProps) {
   const requests = ruleRequests(rules, useDiscovery(context), maxLinks)
   if (requests.length === 0) return <a href={addressOf.trace(context)}>Select a kind</a>
-  return requests.map(({ operation, info, subresource }, at) => {
+  return requests.map(({ operation, info, subresource }, index) => {
     const resource = { group: info.group, version: info.version, resource: info.resource }
-    const what = subresource === '' ? info.resource : `${info.resource}/${subresource}`
+    const resourcePath = subresource === '' ? info.resource : `${info.resource}/${subresource}`
     return (
-      <span key={`${info.group} ${what}`}>
-        {at > 0 && ', '}
+      <span key={`${info.group} ${resourcePath}`}>
+        {index > 0 && ', '}
         <a href={addressOf.trace(context, { operation, resource, subresource })}>
-          {`${operation.toLowerCase()} ${what}`}
+          {`${operation.toLowerCase()} ${resourcePath}`}
         </a>
       </span>
     )

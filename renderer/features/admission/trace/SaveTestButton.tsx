@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import { savingInFolder } from '#renderer/components/panels/saving.ts'
+import { createSaveProps } from '#renderer/components/panels/saving.ts'
 import { Button, SaveInFolder } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -14,8 +14,8 @@ interface SaveTestButtonProps {
 export function SaveTestButton({ context, request: { resolved, state } }: SaveTestButtonProps): ReactNode {
   const [isSaving, setSaving] = useState(false)
   if (resolved.type !== 'question') return null
-  const { question } = resolved
-  if (question.object.type === 'unknown' || question.operation === 'CONNECT' || question.subresource !== '')
+  const { request } = resolved
+  if (request.object.type === 'unknown' || request.operation === 'CONNECT' || request.subresource !== '')
     return null
   return (
     <>
@@ -25,7 +25,9 @@ export function SaveTestButton({ context, request: { resolved, state } }: SaveTe
       {isSaving && (
         <SaveInFolder
           title="Save as test"
-          {...savingInFolder(folder => engine.call('admission.saveTest', { context, question, folder }))}
+          {...createSaveProps(folder =>
+            engine.call('admission.saveTest', { context, query: request, folder }),
+          )}
           onClose={() => setSaving(false)}
         />
       )}

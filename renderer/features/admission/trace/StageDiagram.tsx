@@ -1,4 +1,4 @@
-import { MeaningMark } from '#renderer/components/ui/index.ts'
+import { StatusIcon } from '#renderer/components/ui/index.ts'
 import styles from './StageDiagram.module.css'
 import type { Stage, StageId } from './stages.ts'
 
@@ -23,7 +23,7 @@ export function StageDiagram({ stages, selected, onSelect }: StageDiagramProps) 
           >
             <strong>{title}</strong>{' '}
             <span className={styles.summary}>
-              {meaning !== null && <MeaningMark meaning={meaning} />}
+              {meaning !== null && <StatusIcon meaning={meaning} />}
               {summary}
             </span>
           </button>

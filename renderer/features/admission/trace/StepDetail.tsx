@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { statusLook, useWebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
+import { getStatusDisplay, useWebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
 import { Chip, DefinitionList } from '#renderer/components/ui/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
@@ -8,7 +8,7 @@ import type { ComparedStep } from './comparison.ts'
 import { Expression } from './Expression.tsx'
 import styles from './StepDetail.module.css'
 import { accessSource, outcomeLabel, statusText } from './steps.ts'
-import { type StepLinks, stepAddress } from './stepTarget.ts'
+import { getStepUrl, type StepLinks } from './stepTarget.ts'
 
 interface StepDetailProps {
   readonly compared: ComparedStep
@@ -20,9 +20,9 @@ interface StepDetailProps {
 /** Shows the evidence for a step's result. If any expression failed, the others are collapsed. */
 export function StepDetail({ compared: { step, predicted, differs }, links, children }: StepDetailProps) {
   const { expressions = [], evidence = [], branches = [], status } = step
-  const failed = expressions.filter(({ field }) => evidence.some(each => each.field === field))
-  const list = (shown: typeof expressions) =>
-    shown.map((expression, index) => (
+  const failed = expressions.filter(({ field }) => evidence.some(item => item.field === field))
+  const renderExpressions = (items: typeof expressions) =>
+    items.map((expression, index) => (
       <Expression
         // biome-ignore lint/suspicious/noArrayIndexKey: one field can be evaluated twice
         key={index}
@@ -40,9 +40,9 @@ export function StepDetail({ compared: { step, predicted, differs }, links, chil
             : `Predicted: ${outcomeLabel(predicted)}. ${visibleText(predicted.reason)}`}
         </p>
       )}
-      {list(failed.length > 0 ? failed : expressions)}
+      {renderExpressions(failed.length > 0 ? failed : expressions)}
       {children}
-      <DefinitionList items={[...factsOf(step, links), ...outcomes]} />
+      <DefinitionList items={[...getStepDetails(step, links), ...outcomes]} />
       {step.webhook !== undefined && <WebhookHealth context={links.context} step={step} />}
       {status !== undefined && (
         <details>
@@ -53,14 +53,14 @@ export function StepDetail({ compared: { step, predicted, differs }, links, chil
       {failed.length > 0 && failed.length < expressions.length && (
         <details>
           <summary>Other expressions</summary>
-          {list(expressions.filter(expression => !failed.includes(expression)))}
+          {renderExpressions(expressions.filter(expression => !failed.includes(expression)))}
         </details>
       )}
     </section>
   )
 }
 
-function factsOf(step: TraceStep, links: StepLinks) {
+function getStepDetails(step: TraceStep, links: StepLinks) {
   const { timeoutSeconds, binding, actions = [], origin } = step
   const isGenerated = origin !== undefined && origin.kind !== step.kind
   const isFailureRelevant = step.webhook !== undefined || step.outcome === 'error'
@@ -76,7 +76,7 @@ function factsOf(step: TraceStep, links: StepLinks) {
       'Binding',
       origin === undefined && binding && (
         <>
-          <a href={stepAddress(step, links)}>{visibleText(binding)}</a>
+          <a href={getStepUrl(step, links)}>{visibleText(binding)}</a>
           {actions.length > 0 && visibleText(` (${actions.join(', ')})`)}
         </>
       ),
@@ -104,7 +104,7 @@ function WebhookHealth({ context, step }: { readonly context: ContextId; readonl
   )
   const health = useWebhookStatuses(context).get(entry?.id ?? '')
   if (health === undefined) return null
-  const { meaning, label } = statusLook(health)
+  const { meaning, label } = getStatusDisplay(health)
   return (
     <p className={styles.line}>
       <Chip meaning={meaning}>{label}</Chip> {visibleText(health.reason)}

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type ReactNode, useRef } from 'react'
-import { stepTo } from '#renderer/components/matrix/rowKeys.ts'
-import { takesRowKeys } from '#renderer/components/table/index.ts'
+import { getRowForKey } from '#renderer/components/matrix/rowKeys.ts'
+import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { navigate } from '#renderer/routing/index.ts'
 import type { ComparedStep } from './comparison.ts'
@@ -26,12 +26,12 @@ interface StepListProps {
  * focused step.
  */
 export function StepList({ groups, links, selected, onSelect, renderDetail, children }: StepListProps) {
-  const current = useRef<HTMLElement | null>(null)
+  const focusedRow = useRef<HTMLElement | null>(null)
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
     const rows = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-row]')]
-    const position = current.current === null ? -1 : rows.indexOf(current.current)
+    const position = focusedRow.current === null ? -1 : rows.indexOf(focusedRow.current)
     const command = commandOf(event)
-    const next = rows[stepTo(command, position, rows.length) ?? -1]
+    const next = rows[getRowForKey(command, position, rows.length) ?? -1]
     const isOnRow = event.target === rows[position]
     const href =
       isOnRow && rows[position]?.dataset.row && rows[position].parentElement?.querySelector('a')?.hash
@@ -40,7 +40,7 @@ export function StepList({ groups, links, selected, onSelect, renderDetail, chil
       if (next.dataset.row) onSelect(Number(next.dataset.row))
     } else if (command === 'Enter' && href) navigate(href)
     else if (command === 'Escape' && selected !== null) {
-      current.current?.focus()
+      focusedRow.current?.focus()
       onSelect(null)
     } else return
     event.preventDefault()
@@ -51,11 +51,11 @@ export function StepList({ groups, links, selected, onSelect, renderDetail, chil
       className={styles.list}
       aria-label="Steps"
       tabIndex={-1}
-      {...takesRowKeys}
+      {...rowKeyTargetProps}
       onKeyDown={onKeyDown}
       onFocus={({ target, currentTarget }) => {
-        if (target === currentTarget) current.current?.focus({ preventScroll: true })
-        else if (target.dataset.row !== undefined) current.current = target
+        if (target === currentTarget) focusedRow.current?.focus({ preventScroll: true })
+        else if (target.dataset.row !== undefined) focusedRow.current = target
       }}
     >
       {groups.map(group => (
@@ -75,7 +75,7 @@ interface GroupProps {
 
 function Group({ group: { title, isFolded, steps }, list, isNested = false }: GroupProps): ReactNode {
   const { links, selected, onSelect, renderDetail } = list
-  const contentOf = (step: ComparedStep): ReactNode => {
+  const renderContent = (step: ComparedStep): ReactNode => {
     const detail = step.index === selected && renderDetail(step)
     if (!step.children?.length) return detail
     return (
@@ -100,7 +100,7 @@ function Group({ group: { title, isFolded, steps }, list, isNested = false }: Gr
           isFirst={step === steps[0]}
           onSelect={onSelect}
         >
-          {contentOf(step)}
+          {renderContent(step)}
         </StepRow>
       ))}
     </ul>

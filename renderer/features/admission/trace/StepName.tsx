@@ -1,7 +1,7 @@
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { isPolicyOrWebhook, stepTitle } from './steps.ts'
-import { type StepLinks, stepAddress } from './stepTarget.ts'
+import { getStepUrl, type StepLinks } from './stepTarget.ts'
 
 interface StepNameProps {
   readonly step: TraceStep
@@ -11,7 +11,7 @@ interface StepNameProps {
 
 /** A step's name as a link. A built-in step is followed by a link to its role, quota or namespace. */
 export function StepName({ step, links, tabIndex }: StepNameProps) {
-  const href = stepAddress(step, links)
+  const href = getStepUrl(step, links)
   const title = visibleText(stepTitle(step))
   if (href === undefined) return title
   const isOwnLink = isPolicyOrWebhook(step)

@@ -1,5 +1,5 @@
 import { memo, type ReactNode } from 'react'
-import { Chip, Icon, MeaningMark } from '#renderer/components/ui/index.ts'
+import { Chip, Icon, StatusIcon } from '#renderer/components/ui/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import type { ComparedStep } from './comparison.ts'
 import styles from './StepList.module.css'
@@ -46,7 +46,7 @@ export const StepRow = memo(function StepRow({
           onClick={() => onSelect(isExpanded ? null : index)}
         >
           <Icon name={isExpanded ? 'chevronDown' : 'chevronRight'} />
-          {meaning !== null && <MeaningMark meaning={meaning} />}
+          {meaning !== null && <StatusIcon meaning={meaning} />}
         </button>
         <span className={isExpanded ? styles.fullText : styles.text}>
           <strong className={styles.name}>

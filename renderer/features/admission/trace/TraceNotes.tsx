@@ -1,8 +1,8 @@
 import { requestLimitSeconds } from '#shared/admission/inventory/chains.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
-import { gapLines } from '../gaps.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { formatGaps } from '../gaps.ts'
 import { Fold } from './Fold.tsx'
 import styles from './StepList.module.css'
 import { stepState } from './steps.ts'
@@ -18,15 +18,15 @@ export function TraceNotes({ trace, differences }: TraceNotesProps) {
   const annotations = Object.entries(trace.auditAnnotations).map(([key, value]) => `${key}: ${value}`)
   const notes: readonly (readonly [noun: string, lines: readonly string[]])[] = [
     ['dry run difference', differences],
-    ['loading error', gapLines(trace.gaps)],
+    ['loading error', formatGaps(trace.gaps)],
     ['warning header', trace.warnings],
     ['audit annotation', annotations],
-    ['assumption', [...trace.assumptions, longestWait(trace.steps)].filter(line => line !== '')],
+    ['assumption', [...trace.assumptions, describeMaxDelay(trace.steps)].filter(line => line !== '')],
   ]
   return notes.map(
     ([noun, lines]) =>
       lines.length > 0 && (
-        <Fold key={noun} title={counted(lines.length, noun)}>
+        <Fold key={noun} title={pluralize(lines.length, noun)}>
           <ul className={styles.notes}>
             {[...new Set(lines)].map(line => (
               <li key={line}>{visibleText(line)}</li>
@@ -38,13 +38,13 @@ export function TraceNotes({ trace, differences }: TraceNotesProps) {
 }
 
 /** How long the matching webhooks can delay the request. Empty if none is called. */
-export function longestWait(steps: readonly TraceStep[]): string {
+export function describeMaxDelay(steps: readonly TraceStep[]): string {
   const called = steps.filter(step => !['notMatched', 'notReached'].includes(stepState(step)))
   const timeouts = (phase: TraceStep['phase']) =>
     called.filter(step => step.phase === phase).map(step => step.timeoutSeconds ?? 10)
   // Mutating webhooks are called in sequence, and validating webhooks in parallel.
   const seconds = timeouts('mutatingWebhook').reduce(
-    (sum, each) => sum + each,
+    (sum, timeout) => sum + timeout,
     Math.max(0, ...timeouts('validatingWebhook')),
   )
   if (seconds === 0) return ''

@@ -1,22 +1,22 @@
 import { expect, it } from 'vitest'
-import { plainQuestion } from '#renderer/routing/index.ts'
+import { defaultAdmissionQuery } from '#renderer/routing/index.ts'
 import { resolveRequest } from './resolveRequest.ts'
 import { invalidMessage } from './TraceProblem.tsx'
 
-const asked = resolveRequest(
-  { ...plainQuestion, object: { type: 'text', text: 'apiVersion: x.io/v1\nkind: Nope\n' } },
-  { discovery: { resources: [] } as never, home: 'shop' },
+const resolved = resolveRequest(
+  { ...defaultAdmissionQuery, object: { type: 'text', text: 'apiVersion: x.io/v1\nkind: Nope\n' } },
+  { discovery: { resources: [] } as never, defaultNamespace: 'shop' },
 )
 const invalid = (message: string, line = 2, column = 1) =>
   ({ state: 'invalid', error: { kind: 'invalid', message }, line, column }) as const
 
 it('reports a syntax error before an unknown kind', () => {
-  expect(invalidMessage(asked, invalid('This is not valid YAML: a [ is not closed.'))).toBe(
+  expect(invalidMessage(resolved, invalid('This is not valid YAML: a [ is not closed.'))).toBe(
     'This is not valid YAML: a [ is not closed. Line 2, column 1.',
   )
 })
 
 it('names a kind that is not served', () => {
   const view = { ...invalid('The object is x.io/v1 Nope, but the request is for v1 Pod.', 1), field: 'kind' }
-  expect(invalidMessage(asked, view)).toBe('The API server does not serve Nope in x.io/v1.')
+  expect(invalidMessage(resolved, view)).toBe('The API server does not serve Nope in x.io/v1.')
 })

@@ -1,4 +1,4 @@
-import { EmptyState, useLater } from '#renderer/components/ui/index.ts'
+import { EmptyState, useDelay } from '#renderer/components/ui/index.ts'
 import type { TraceView } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import type { ResolvedRequest } from './resolveRequest.ts'
@@ -7,7 +7,7 @@ import type { RequestState } from './useRequest.ts'
 /** Shown instead of the steps while there is no trace: an error or the loading progress. */
 export function TraceProblem({ request: { resolved, state } }: { readonly request: RequestState }) {
   const { view, error } = state
-  const isSlow = useLater(200)
+  const isSlow = useDelay(200)
   if (error !== null)
     return (
       <EmptyState
@@ -26,7 +26,7 @@ export function TraceProblem({ request: { resolved, state } }: { readonly reques
         causes={view.error.causes}
       />
     )
-  const progress = view?.state === 'reading' ? `: ${view.done} of ${view.wanted}` : '…'
+  const progress = view?.state === 'reading' ? `: ${view.done} of ${view.total}` : '…'
   return isSlow ? <EmptyState title={`Loading admission configuration${progress}`} /> : null
 }
 
@@ -36,7 +36,7 @@ export function invalidMessage(
   { error, field, line, column }: Extract<TraceView, { readonly state: 'invalid' }>,
 ): string {
   // Without a known kind the request used a placeholder, so a kind mismatch would name the wrong kind.
-  const kindError = resolved.type === 'question' ? resolved.lacksKind : undefined
+  const kindError = resolved.type === 'question' ? resolved.kindError : undefined
   if (kindError !== undefined && (field === 'apiVersion' || field === 'kind')) return visibleText(kindError)
   if (line === undefined) return error.message
   return `${error.message} Line ${line}${column === undefined ? '' : `, column ${column}`}.`

@@ -31,20 +31,20 @@ interface TraceResultProps {
 export function TraceResult({ context, request, subject, text, onText }: TraceResultProps) {
   const { trace, discovery, resolved, state, dryRun, isKindOnly } = request
   const model = useTraceModel(request, subject)
-  const { verdict, shown, isPod, selected, selectStep, manifestMarks } = model
+  const { verdict, activeTrace, isPod, selected, selectStep, manifestMarks } = model
   const editor = useManifestEditor(request, text, onText)
   const { setEditing } = editor
-  const namespace = state.traced?.question.namespace ?? ''
+  const namespace = state.traced?.request.namespace ?? ''
   const links = useMemo(() => ({ context, discovery, namespace }), [context, discovery, namespace])
   const onSelect = useCallback(
     (index: number | null) => {
       selectStep(index)
-      if (shown?.steps[index ?? -1]?.change !== undefined) setEditing(false)
+      if (activeTrace?.steps[index ?? -1]?.change !== undefined) setEditing(false)
     },
-    [selectStep, shown, setEditing],
+    [selectStep, activeTrace, setEditing],
   )
   const invalid = state.view?.state === 'invalid' ? state.view : null
-  const steps = shown !== null && (
+  const steps = activeTrace !== null && (
     <StepList
       groups={model.groups}
       links={links}
@@ -59,7 +59,7 @@ export function TraceResult({ context, request, subject, text, onText }: TraceRe
         </StepDetail>
       )}
     >
-      <TraceNotes trace={shown} differences={dryRun.answer?.differences ?? []} />
+      <TraceNotes trace={activeTrace} differences={dryRun.result?.differences ?? []} />
     </StepList>
   )
   return (
@@ -90,11 +90,11 @@ export function TraceResult({ context, request, subject, text, onText }: TraceRe
         <SplitPane
           direction="columns"
           label="Resize object pane"
-          share={46}
+          initialPercent={46}
           first={steps || <TraceProblem request={request} />}
           second={
             <ObjectPane
-              trace={isKindOnly ? null : shown}
+              trace={isKindOnly ? null : activeTrace}
               isKindOnly={isKindOnly}
               selected={selected}
               marks={model.marks}

@@ -1,18 +1,18 @@
 import { Banner } from '#renderer/components/ui/index.ts'
 import { default as viewStyles } from '#renderer/components/view/View.module.css'
-import { type AdmissionQuestion, addressOf, navigate } from '#renderer/routing/index.ts'
+import { type AdmissionQuery, addressOf, navigate } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { DryRunButton } from './DryRunButton.tsx'
-import { namedObject } from './namedObject.ts'
+import { parseManifestIdentity } from './namedObject.ts'
 import { RequestBar } from './RequestBar.tsx'
-import { kindOf } from './resolveRequest.ts'
+import { findResourceInfo } from './resolveRequest.ts'
 import { SaveTestButton } from './SaveTestButton.tsx'
 import { TraceResult } from './TraceResult.tsx'
 import { useRequest } from './useRequest.ts'
 
 interface TraceViewProps {
   readonly context: ContextId
-  readonly question: AdmissionQuestion
+  readonly question: AdmissionQuery
 }
 
 const pods = { group: '', version: 'v1', resource: 'pods' }
@@ -27,24 +27,24 @@ export function TraceView({ context, question }: TraceViewProps) {
     hasObject ? question : { ...question, resource: resource ?? pods, name: '', object: { type: 'unknown' } },
   )
   const { discovery, resolved } = request
-  const change = (part: Partial<AdmissionQuestion>, replace = false) => {
-    const next = { ...question, ...part, isTextAway: false }
+  const updateQuery = (patch: Partial<AdmissionQuery>, replace = false) => {
+    const next = { ...question, ...patch, isTextAway: false }
     const kind = next.object.type === 'stored' ? (next.resource ?? pods) : next.resource
     navigate(addressOf.trace(context, { ...next, resource: kind }), { replace })
   }
   // Typing replaces the history entry.
   const onText = (next: string) =>
-    change({ object: { type: 'text', text: next }, name: '' }, object.type === 'text')
+    updateQuery({ object: { type: 'text', text: next }, name: '' }, object.type === 'text')
   const isResolved = resolved.type === 'question'
   return (
     <div className={viewStyles.view}>
       <RequestBar
         context={context}
         discovery={discovery}
-        question={question}
-        asked={isResolved && resolved.lacksKind === undefined ? resolved.question : null}
-        kind={isResolved ? resolved.kind : kindOf(discovery, resource)}
-        onChange={change}
+        query={question}
+        request={isResolved && resolved.kindError === undefined ? resolved.request : null}
+        kind={isResolved ? resolved.kind : findResourceInfo(discovery, resource)}
+        onChange={updateQuery}
         hasObject
       >
         <SaveTestButton context={context} request={request} />
@@ -59,7 +59,7 @@ export function TraceView({ context, question }: TraceViewProps) {
       <TraceResult
         context={context}
         request={request}
-        subject={JSON.stringify(text ? namedObject(text) : [resource, namespace, name])}
+        subject={JSON.stringify(text ? parseManifestIdentity(text) : [resource, namespace, name])}
         text={text}
         onText={onText}
       />

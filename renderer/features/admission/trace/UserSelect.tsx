@@ -1,25 +1,25 @@
 import { useState } from 'react'
 import { Button, Dialog, Icon, TextField } from '#renderer/components/ui/index.ts'
 import { useSession } from '#renderer/platform/live/index.ts'
-import type { TraceQuestion } from '#shared/ipc/index.ts'
+import type { TraceQuery } from '#shared/ipc/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from './UserSelect.module.css'
 
 export interface UserSelectProps {
   readonly context: ContextId
   /** Null for the current user. */
-  readonly user: TraceQuestion['user']
-  readonly onChange: (user: TraceQuestion['user']) => void
+  readonly user: TraceQuery['user']
+  readonly onChange: (user: TraceQuery['user']) => void
 }
 
 /** Selects the requesting user. */
 export function UserSelect({ context, user, onChange }: UserSelectProps) {
   const [isOpen, setIsOpen] = useState(false)
-  const me = useSession(context)?.userName
+  const currentUser = useSession(context)?.userName
   const name = user === null ? 'me' : user.username
   const groups =
-    user === null || user.groups.length === 0 ? '' : ` in ${counted(user.groups.length, 'group')}`
+    user === null || user.groups.length === 0 ? '' : ` in ${pluralize(user.groups.length, 'group')}`
   return (
     <>
       <Button label={`As ${name}${groups}`} onPress={() => setIsOpen(true)}>
@@ -35,10 +35,10 @@ export function UserSelect({ context, user, onChange }: UserSelectProps) {
       </Button>
       {isOpen && (
         <UserDialog
-          me={me ?? ''}
+          currentUser={currentUser ?? ''}
           user={user}
           onClose={() => setIsOpen(false)}
-          onChoose={next => {
+          onSelect={next => {
             onChange(next)
             setIsOpen(false)
           }}
@@ -49,23 +49,26 @@ export function UserSelect({ context, user, onChange }: UserSelectProps) {
 }
 
 interface UserDialogProps {
-  readonly me: string
-  readonly user: TraceQuestion['user']
-  readonly onChoose: (user: TraceQuestion['user']) => void
+  readonly currentUser: string
+  readonly user: TraceQuery['user']
+  readonly onSelect: (user: TraceQuery['user']) => void
   readonly onClose: () => void
 }
 
-function UserDialog({ me, user, onChoose, onClose }: UserDialogProps) {
+function UserDialog({ currentUser, user, onSelect, onClose }: UserDialogProps) {
   const [username, setUsername] = useState(user?.username ?? '')
   const [groups, setGroups] = useState(user?.groups.join(', ') ?? '')
-  const named = username.trim()
-  const submit = () => onChoose(named === '' ? null : { username: named, groups: groupsOf(groups) })
+  const trimmedName = username.trim()
+  const submit = () =>
+    onSelect(trimmedName === '' ? null : { username: trimmedName, groups: parseGroups(groups) })
   return (
     <Dialog
       title="Trace as user"
       onClose={onClose}
       actions={
-        <Button onPress={() => onChoose(null)}>{me === '' ? 'Current user' : `Current user (${me})`}</Button>
+        <Button onPress={() => onSelect(null)}>
+          {currentUser === '' ? 'Current user' : `Current user (${currentUser})`}
+        </Button>
       }
       primary={{ text: 'Set user', onPress: submit }}
     >
@@ -92,7 +95,7 @@ function UserDialog({ me, user, onChoose, onClose }: UserDialogProps) {
 }
 
 /** The distinct names in a list separated by commas or newlines. */
-function groupsOf(text: string): string[] {
+function parseGroups(text: string): string[] {
   const names = text.split(/[,\n]/).map(name => name.trim())
   return [...new Set(names.filter(name => name !== ''))]
 }

@@ -1,15 +1,15 @@
 import { Fragment } from 'react'
-import { MeaningMark } from '#renderer/components/ui/index.ts'
+import { StatusIcon } from '#renderer/components/ui/index.ts'
 import { causeOfStep, originType } from '#shared/admission/trace/children.ts'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { gapLines } from '../gaps.ts'
+import { formatGaps } from '../gaps.ts'
 import { StepName } from './StepName.tsx'
 import { isPolicyOrWebhook, oneLineReason } from './steps.ts'
 import type { StepLinks } from './stepTarget.ts'
 import type { RequestState } from './useRequest.ts'
 import styles from './VerdictBanner.module.css'
-import { dryRunResult, type Verdict } from './verdict.ts'
+import { formatDryRunResult, type Verdict } from './verdict.ts'
 
 interface VerdictBannerProps {
   readonly verdict: Verdict
@@ -18,16 +18,16 @@ interface VerdictBannerProps {
 }
 
 const maxNames = 3
-const clock = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' })
+const timeFormat = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' })
 
 /** The verdict, its cause, and anything that makes it less certain. */
 export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
   const { cause, dependencies, source } = verdict
-  const caveats = caveatsOf(request, verdict)
+  const caveats = getCaveats(request, verdict)
   const meaning = verdict.meaning === 'good' && caveats.length > 0 ? 'unknown' : verdict.meaning
   const isNeutral = request.isKindOnly && meaning === 'unknown' && source.gaps.length === 0
-  const { answer, predicted, error } = request.dryRun
-  const assumed = request.state.traced?.question.assumeWebhooks ?? 'unknown'
+  const { result, predicted, error } = request.dryRun
+  const assumed = request.state.traced?.request.assumeWebhooks ?? 'unknown'
   const message = source.status?.message ?? source.warnings[0]
   const names = dependencies.slice(0, maxNames).map((step, index) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: the list has no state
@@ -45,7 +45,7 @@ export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
       aria-label="Verdict"
     >
       <h2 className={styles.headline}>
-        {!isNeutral && <MeaningMark meaning={meaning} />}
+        {!isNeutral && <StatusIcon meaning={meaning} />}
         {visibleText(verdict.headline)}
       </h2>
       {cause !== undefined && <Cause step={cause} links={links} />}
@@ -57,11 +57,13 @@ export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
           {rest}.
         </p>
       )}
-      {verdict.podCause !== undefined && <Cause step={verdict.podCause} links={links} isOfPods />}
-      {answer === null && assumed !== 'unknown' && (
+      {verdict.podCause !== undefined && <Cause step={verdict.podCause} links={links} isPodCause />}
+      {result === null && assumed !== 'unknown' && (
         <p className={styles.note}>{`Assumes that webhooks ${assumed} the request.`}</p>
       )}
-      {answer !== null && <p className={styles.note}>{dryRunResult(answer, predicted?.trace.verdict)}</p>}
+      {result !== null && (
+        <p className={styles.note}>{formatDryRunResult(result, predicted?.trace.verdict)}</p>
+      )}
       {error !== null && <p>Could not run the dry run: {visibleText(error.message)}</p>}
       {caveats.map(caveat => (
         <p key={caveat} className={styles.cause}>
@@ -75,32 +77,32 @@ export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
 interface CauseProps {
   readonly step: TraceStep
   readonly links: StepLinks
-  readonly isOfPods?: boolean
+  readonly isPodCause?: boolean
 }
 
-function Cause({ step: outer, links, isOfPods = false }: CauseProps) {
+function Cause({ step: outer, links, isPodCause = false }: CauseProps) {
   const step = causeOfStep(outer)
-  const native = isPolicyOrWebhook(step) && (step.webhook === undefined ? 'Policy ' : 'Webhook ')
-  const type = step.origin === undefined ? native : `${originType(step.origin)} `
+  const nativePrefix = isPolicyOrWebhook(step) && (step.webhook === undefined ? 'Policy ' : 'Webhook ')
+  const type = step.origin === undefined ? nativePrefix : `${originType(step.origin)} `
   return (
     <p className={styles.cause}>
-      {isOfPods ? 'Pods are denied by ' : type}
+      {isPodCause ? 'Pods are denied by ' : type}
       <StepName step={step} links={links} />: {visibleText(oneLineReason(step))}
     </p>
   )
 }
 
-function caveatsOf({ state, dryRun, trace }: RequestState, { source }: Verdict): readonly string[] {
-  const { staleSince, wishes = [] } = state.traced?.trace ?? {}
-  const gaps = gapLines(source.gaps)
+function getCaveats({ state, dryRun, trace }: RequestState, { source }: Verdict): readonly string[] {
+  const { staleSince, dependencies = [] } = state.traced?.trace ?? {}
+  const gaps = formatGaps(source.gaps)
   const isPodPredicted =
-    dryRun.answer !== null && source !== trace && source.steps.every(step => step.certainty !== 'observed')
+    dryRun.result !== null && source !== trace && source.steps.every(step => step.certainty !== 'observed')
   return [
     gaps.length > 0 && `Could not load: ${gaps.join('; ')}`,
-    staleSince !== undefined && `Connection lost. Showing data from ${clock.format(staleSince)}.`,
-    (wishes.length > 0 || state.view?.state === 'reading') && 'Loading…',
+    staleSince !== undefined && `Connection lost. Showing data from ${timeFormat.format(staleSince)}.`,
+    (dependencies.length > 0 || state.view?.state === 'reading') && 'Loading…',
     state.error !== null && `${state.error.message} The trace may be outdated.`,
-    dryRun.isStale && `The dry run from ${clock.format(dryRun.startedAt)} is outdated. Run it again.`,
+    dryRun.isStale && `The dry run from ${timeFormat.format(dryRun.startedAt)} is outdated. Run it again.`,
     isPodPredicted && 'The result for the Pods is a prediction.',
   ].filter(caveat => caveat !== false)
 }

@@ -1,9 +1,9 @@
 import type { KeyboardEvent } from 'react'
-import { MeaningMark } from '#renderer/components/ui/index.ts'
+import { StatusIcon } from '#renderer/components/ui/index.ts'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from './TraceResult.module.css'
-import { ownVerdict } from './verdict.ts'
+import { getRequestVerdict } from './verdict.ts'
 
 interface WorkloadTabsProps {
   readonly kind: string
@@ -22,23 +22,23 @@ export function WorkloadTabs({ kind, trace, pods, isPod, onSelect }: WorkloadTab
     onSelect(!isPod)
     event.currentTarget.querySelector<HTMLElement>('[aria-selected=false]')?.focus()
   }
-  const tab = (title: string, own: Trace, pod: boolean) => (
+  const renderTab = (title: string, tabTrace: Trace, isPodTab: boolean) => (
     <button
       type="button"
       role="tab"
       className={styles.tab}
-      aria-selected={pod === isPod}
-      tabIndex={pod === isPod ? 0 : -1}
-      onClick={() => onSelect(pod)}
+      aria-selected={isPodTab === isPod}
+      tabIndex={isPodTab === isPod ? 0 : -1}
+      onClick={() => onSelect(isPodTab)}
     >
       {visibleText(title)}
-      <MeaningMark meaning={ownVerdict(own, title).meaning} />
+      <StatusIcon meaning={getRequestVerdict(tabTrace, title).meaning} />
     </button>
   )
   return (
     <div className={styles.tabs} role="tablist" aria-label="Traced request" onKeyDown={onKeyDown}>
-      {tab(kind, trace, false)}
-      {tab('Pod', pods, true)}
+      {renderTab(kind, trace, false)}
+      {renderTab('Pod', pods, true)}
     </div>
   )
 }

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
-import { comparedSteps, hasTraceChanged } from './comparison.ts'
+import { compareSteps, hasTraceChanged } from './comparison.ts'
 
-const step = (part: Partial<TraceStep>): TraceStep => ({
+const step = (overrides: Partial<TraceStep>): TraceStep => ({
   phase: 'validatingPolicy',
   kind: 'ValidatingAdmissionPolicy',
   name: 'p',
@@ -11,39 +11,39 @@ const step = (part: Partial<TraceStep>): TraceStep => ({
   outcome: 'passed',
   certainty: 'predicted',
   reason: '',
-  ...part,
+  ...overrides,
 })
-const seen = (part: Partial<TraceStep>) => step({ certainty: 'observed', ...part })
+const observedStep = (overrides: Partial<TraceStep>) => step({ certainty: 'observed', ...overrides })
 const status = (code: number) => ({ code, reason: '', message: '' })
 
 it.each<[string, TraceStep, TraceStep, boolean]>([
-  ['the same outcome matches', step({}), seen({}), false],
-  ['a different outcome differs', step({}), seen({ outcome: 'denied' }), true],
+  ['the same outcome matches', step({}), observedStep({}), false],
+  ['a different outcome differs', step({}), observedStep({ outcome: 'denied' }), true],
   [
     'a different status code differs',
     step({ outcome: 'denied', status: status(422) }),
-    seen({ outcome: 'denied', status: status(403) }),
+    observedStep({ outcome: 'denied', status: status(403) }),
     true,
   ],
   [
     'an unknown prediction never differs',
     step({ outcome: 'called', certainty: 'unknown' }),
-    seen({ outcome: 'denied' }),
+    observedStep({ outcome: 'denied' }),
     false,
   ],
   ['an unobserved step never differs', step({}), step({ outcome: 'denied' }), false],
-  ['an unpredicted step differs', step({}), seen({ binding: 'c', outcome: 'denied' }), true],
-])('compares with the prediction: %s', (_, predicted, shown, differs) => {
-  expect(comparedSteps([shown], [predicted])[0]?.differs).toBe(differs)
+  ['an unpredicted step differs', step({}), observedStep({ binding: 'c', outcome: 'denied' }), true],
+])('compares with the prediction: %s', (_, predicted, actual, differs) => {
+  expect(compareSteps([actual], [predicted])[0]?.differs).toBe(differs)
 })
 
 it('compares nothing before a dry run', () => {
-  expect(comparedSteps([step({})], null)).toEqual([
+  expect(compareSteps([step({})], null)).toEqual([
     { index: 0, step: step({}), predicted: null, differs: false },
   ])
 })
 
-const way = (part: Partial<Trace>): Trace => ({
+const createTrace = (overrides: Partial<Trace>): Trace => ({
   verdict: 'allowed',
   status: null,
   steps: [step({})],
@@ -52,8 +52,8 @@ const way = (part: Partial<Trace>): Trace => ({
   objects: [],
   assumptions: [],
   gaps: [],
-  wishes: [],
-  ...part,
+  dependencies: [],
+  ...overrides,
 })
 
 it.each<[string, Partial<Trace>, boolean]>([
@@ -63,7 +63,7 @@ it.each<[string, Partial<Trace>, boolean]>([
   ['additional step', { steps: [step({}), step({ name: 'q' })] }, true],
   ['different outcome', { steps: [step({ outcome: 'denied' })] }, true],
   ['additional warning', { warnings: ['w'] }, true],
-])('detects a changed trace: %s', (_what, part, isOther) => {
-  expect(hasTraceChanged(way({}), way(part))).toBe(isOther)
-  expect(hasTraceChanged(null, way(part))).toBe(false)
+])('detects a changed trace: %s', (_label, overrides, hasChanged) => {
+  expect(hasTraceChanged(createTrace({}), createTrace(overrides))).toBe(hasChanged)
+  expect(hasTraceChanged(null, createTrace(overrides))).toBe(false)
 })

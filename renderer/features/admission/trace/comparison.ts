@@ -17,8 +17,8 @@ export interface ComparedStep {
  * Pairs steps with their predictions.
  * @param predicted null before a dry run
  */
-export function comparedSteps(
-  shown: readonly TraceStep[],
+export function compareSteps(
+  steps: readonly TraceStep[],
   predicted: readonly TraceStep[] | null,
 ): readonly ComparedStep[] {
   const byKey = new Map(predicted?.map(step => [stepKey(step), step]))
@@ -26,11 +26,11 @@ export function comparedSteps(
     const differs = predicted !== null && step.certainty === 'observed' && contradicts(before, step)
     return { index, step, predicted: before, differs }
   }
-  let nextIndex = shown.length
-  return shown.map((step, index) => {
+  let nextIndex = steps.length
+  return steps.map((step, index) => {
     const before = byKey.get(stepKey(step)) ?? null
-    const children = step.children?.map((child, at) =>
-      compare(nextIndex++, child, before?.children?.[at] ?? null),
+    const children = step.children?.map((child, childIndex) =>
+      compare(nextIndex++, child, before?.children?.[childIndex] ?? null),
     )
     return { ...compare(index, step, before), ...(children && { children }) }
   })
@@ -54,9 +54,9 @@ function contradicts(predicted: TraceStep | null, observed: TraceStep): boolean 
 }
 
 /** Whether the verdict, the steps or their results have changed. */
-export function hasTraceChanged(before: Trace | null, now: Trace | null): boolean {
-  if (before === now || before === null || now === null) return false
-  return fingerprint(before) !== fingerprint(now)
+export function hasTraceChanged(before: Trace | null, after: Trace | null): boolean {
+  if (before === after || before === null || after === null) return false
+  return fingerprint(before) !== fingerprint(after)
 }
 
 function fingerprint({ verdict, status, steps, warnings, pods }: Trace): string {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import type { TraceQuestion } from '#shared/ipc/index.ts'
+import type { TraceQuery } from '#shared/ipc/index.ts'
 import { dryRunSummary } from './dryRunSummary.ts'
 
-const question: TraceQuestion = {
+const request: TraceQuery = {
   operation: 'CREATE',
   resource: { group: 'apps', version: 'v1', resource: 'deployments' },
   subresource: '',
@@ -13,7 +13,7 @@ const question: TraceQuestion = {
   assumeWebhooks: 'unknown',
 }
 
-it.each<[Partial<TraceQuestion>, string, string]>([
+it.each<[Partial<TraceQuery>, string, string]>([
   [{}, 'ada', 'The request to create Deployment web in namespace shop is sent as ada.'],
   [{}, '', 'The request to create Deployment web in namespace shop is sent as the current user.'],
   [
@@ -26,8 +26,8 @@ it.each<[Partial<TraceQuestion>, string, string]>([
     'ada',
     'The request to create Deployment/scale in namespace shop is sent as jane in 2 groups, impersonated by ada.',
   ],
-])('describes a dry run: %o as %s', (part, me, words) => {
-  const lines = dryRunSummary({ ...question, ...part }, { kind: 'Deployment', me })
-  expect(lines[0]).toBe(words)
+])('describes a dry run: %o as %s', (overrides, currentUser, expected) => {
+  const lines = dryRunSummary({ ...request, ...overrides }, { kind: 'Deployment', currentUser })
+  expect(lines[0]).toBe(expected)
   expect(lines.join(' ')).toMatch(/Matching webhooks are called.*stores nothing/)
 })

@@ -1,34 +1,34 @@
-import type { TraceQuestion } from '#shared/ipc/index.ts'
-import { counted } from '#shared/text/index.ts'
-import { namedObject } from './namedObject.ts'
+import type { TraceQuery } from '#shared/ipc/index.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { parseManifestIdentity } from './namedObject.ts'
 
 /** Sentences that describe a dry run and its effects. */
 export function dryRunSummary(
-  question: TraceQuestion,
-  { kind, me }: { readonly kind: string; readonly me: string },
+  request: TraceQuery,
+  { kind, currentUser }: { readonly kind: string; readonly currentUser: string },
 ): readonly string[] {
   return [
-    `The request to ${operationText(question)} ${targetText(question, kind)} is sent as ${userText(question.user, me)}.`,
+    `The request to ${operationText(request)} ${targetText(request, kind)} is sent as ${userText(request.user, currentUser)}.`,
     'Matching webhooks are called and receive the object.',
     'The API server stores nothing.',
   ]
 }
 
-function operationText({ operation }: TraceQuestion): string {
+function operationText({ operation }: TraceQuery): string {
   return operation.toLowerCase()
 }
 
-function targetText({ object, name, namespace, subresource }: TraceQuestion, kind: string): string {
-  const own = object.type === 'text' ? namedObject(object.text).name : ''
-  const what = subresource === '' ? kind : `${kind}/${subresource}`
-  const named = own || name
-  const target = named === '' ? what : `${what} ${named}`
+function targetText({ object, name, namespace, subresource }: TraceQuery, kind: string): string {
+  const manifestName = object.type === 'text' ? parseManifestIdentity(object.text).name : ''
+  const kindLabel = subresource === '' ? kind : `${kind}/${subresource}`
+  const objectName = manifestName || name
+  const target = objectName === '' ? kindLabel : `${kindLabel} ${objectName}`
   return namespace === '' ? target : `${target} in namespace ${namespace}`
 }
 
-function userText(user: TraceQuestion['user'], me: string): string {
-  if (user === null) return me === '' ? 'the current user' : me
-  const groups = user.groups.length === 0 ? '' : ` in ${counted(user.groups.length, 'group')}`
-  const by = me === '' ? '' : ` by ${me}`
-  return `${user.username}${groups}, impersonated${by}`
+function userText(user: TraceQuery['user'], currentUser: string): string {
+  if (user === null) return currentUser === '' ? 'the current user' : currentUser
+  const groups = user.groups.length === 0 ? '' : ` in ${pluralize(user.groups.length, 'group')}`
+  const impersonator = currentUser === '' ? '' : ` by ${currentUser}`
+  return `${user.username}${groups}, impersonated${impersonator}`
 }

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest'
 import { step, trace } from '#test/support/admission/trace.ts'
 import { mapField, offendingFields } from './fields.ts'
-import { foldLines, linesOfTrace, markedLines } from './objectDiff.ts'
+import { diffTrace, foldLines, markedLines } from './objectDiff.ts'
 
 const web = { name: 'web', image: 'web:latest' }
 const template = { metadata: { labels: { app: 'web' } }, spec: { containers: [web] } }
 const cronJob = { apiVersion: 'batch/v1', kind: 'CronJob', spec: { jobTemplate: { spec: { template } } } }
-const sent = { apiVersion: 'v1', kind: 'Pod', ...template }
+const submitted = { apiVersion: 'v1', kind: 'Pod', ...template }
 const sidecar = { name: 'proxy', image: 'proxy:1' }
-const mutated = { ...sent, spec: { containers: [sidecar, web], initContainers: [sidecar] } }
-const pods = trace({ objects: [sent, mutated] })
+const mutated = { ...submitted, spec: { containers: [sidecar, web], initContainers: [sidecar] } }
+const pods = trace({ objects: [submitted, mutated] })
 const denial = step({ outcome: 'denied' })
 
 it('reads fields from validation errors, also after a dry run', () => {
@@ -35,7 +35,7 @@ it.each([
 })
 
 it('marks the line of a field, or the parent of a missing field', () => {
-  const lines = linesOfTrace([sent, mutated], [{ index: 0, before: 0, after: 1 }])
+  const lines = diffTrace([submitted, mutated], [{ index: 0, before: 0, after: 1 }])
   const paths = [
     ['spec', 'containers', 1, 'image'],
     ['metadata', 'labels', 'team'],
@@ -53,7 +53,7 @@ it('marks the line of a field, or the parent of a missing field', () => {
 
 it('keeps the parent keys of a notable line unfolded', () => {
   const object = { spec: { args: [...'abcdefghij'] } }
-  const ranges = foldLines(linesOfTrace([object], []), ({ text }) => text.endsWith('- j'))
+  const ranges = foldLines(diffTrace([object], []), ({ text }) => text.endsWith('- j'))
   expect(ranges.map(({ type, from, to }) => `${type} ${from}-${to}`)).toEqual([
     'lines 0-2',
     'fold 2-9',

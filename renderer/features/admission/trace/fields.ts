@@ -25,7 +25,7 @@ function parseFieldPath(field: string): ObjectPath {
   )
 }
 
-function child(value: unknown, key: string | number): unknown {
+function getChild(value: unknown, key: string | number): unknown {
   return Array.isArray(value) ? value[Number(key)] : at(value, String(key))
 }
 
@@ -33,7 +33,7 @@ function child(value: unknown, key: string | number): unknown {
 export function existingPrefix(object: unknown, path: ObjectPath): ObjectPath {
   let value = object
   const missing = path.findIndex(key => {
-    value = child(value, key)
+    value = getChild(value, key)
     return value === undefined || value === null
   })
   return missing < 0 ? path : path.slice(0, missing)
@@ -43,16 +43,16 @@ export function existingPrefix(object: unknown, path: ObjectPath): ObjectPath {
 function translate(path: ObjectPath, from: unknown, to: unknown): ObjectPath | null {
   const [key, ...rest] = path
   if (key === undefined) return []
-  const item = child(from, key)
+  const item = getChild(from, key)
   let target = key
   if (typeof key === 'number' && item !== undefined) {
     const name = textAt(item, 'name')
     if (!Array.isArray(to)) return null
     if (name !== '' && textAt(to[key], 'name') !== name)
-      target = to.findIndex(each => textAt(each, 'name') === name)
-    if (child(to, target) === undefined) return null
+      target = to.findIndex(candidate => textAt(candidate, 'name') === name)
+    if (getChild(to, target) === undefined) return null
   }
-  const tail = translate(rest, item, child(to, target))
+  const tail = translate(rest, item, getChild(to, target))
   return tail && [target, ...tail]
 }
 

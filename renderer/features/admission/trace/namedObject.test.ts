@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { reportBudget } from '#test/support/budget.ts'
-import { namedObject, servedKind } from './namedObject.ts'
+import { findServedKind, parseManifestIdentity } from './namedObject.ts'
 
 const web = { apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'shop', name: 'web' }
 
@@ -20,12 +20,12 @@ it.each([
   ['spec:\n  kind: Deployment\n', { apiVersion: '', kind: '', namespace: '', name: '' }],
   ['', { apiVersion: '', kind: '', namespace: '', name: '' }],
   ['::: not yaml {{{', { apiVersion: '', kind: '', namespace: '', name: '' }],
-])('finds the identity of %j', (text, names) => expect(namedObject(text)).toEqual(names))
+])('finds the identity of %j', (text, names) => expect(parseManifestIdentity(text)).toEqual(names))
 
 it('searches only the start of a long text', () => {
   const before = performance.now()
-  const long = namedObject(`kind: Pod\nmetadata:\n${'  a: b\n'.repeat(400_000)}  name: late\n`)
-  const braces = namedObject('{'.repeat(1_000_000))
+  const long = parseManifestIdentity(`kind: Pod\nmetadata:\n${'  a: b\n'.repeat(400_000)}  name: late\n`)
+  const braces = parseManifestIdentity('{'.repeat(1_000_000))
   reportBudget('trace.object-name', performance.now() - before, 'ms', 500)
   expect(long).toEqual({ apiVersion: '', kind: 'Pod', namespace: '', name: '' })
   expect(braces).toEqual({ apiVersion: '', kind: '', namespace: '', name: '' })
@@ -33,8 +33,8 @@ it('searches only the start of a long text', () => {
 
 it('finds no resource for a kind that is not served', () => {
   const info = { group: 'apps', version: 'v1', kind: 'Deployment', resource: 'deployments' }
-  const discovery = { resources: [info] } as unknown as Parameters<typeof servedKind>[0]
-  expect(servedKind(discovery, web)).toBe(info)
-  expect(servedKind(discovery, { ...web, apiVersion: 'apps/v2' })).toBeNull()
-  expect(servedKind(null, web)).toBeNull()
+  const discovery = { resources: [info] } as unknown as Parameters<typeof findServedKind>[0]
+  expect(findServedKind(discovery, web)).toBe(info)
+  expect(findServedKind(discovery, { ...web, apiVersion: 'apps/v2' })).toBeNull()
+  expect(findServedKind(null, web)).toBeNull()
 })

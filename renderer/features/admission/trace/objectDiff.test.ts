@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest'
-import { changingSteps, type DiffLine, foldLines, linesOfStep, linesOfTrace } from './objectDiff.ts'
+import { changingSteps, type DiffLine, diffStep, diffTrace, foldLines } from './objectDiff.ts'
 
-const printed = (lines: readonly DiffLine[]) =>
+const formatLines = (lines: readonly DiffLine[]) =>
   lines.map(
     ({ kind, text, step }) =>
       `${{ same: ' ', added: '+', removed: '-' }[kind]}${text}${step === null ? '' : ` #${step}`}`,
   )
 
-const sent = {
+const submitted = {
   kind: 'Pod',
   metadata: { name: 'web' },
   spec: { containers: [{ name: 'web', image: 'web:1' }] },
 }
-const labelled = { ...sent, metadata: { name: 'web', labels: { team: 'shop' } } }
+const labeled = { ...submitted, metadata: { name: 'web', labels: { team: 'shop' } } }
 const injected = {
-  ...labelled,
+  ...labeled,
   spec: {
     containers: [
       { name: 'proxy', image: 'p' },
@@ -31,7 +31,7 @@ const pinned = {
     ],
   },
 }
-const objects = [sent, labelled, injected, pinned]
+const objects = [submitted, labeled, injected, pinned]
 const changes = [
   { index: 2, before: 0, after: 1 },
   { index: 5, before: 1, after: 2 },
@@ -40,7 +40,7 @@ const changes = [
 
 describe('the diff of a traced object', () => {
   it('attributes each line to its step, even after the line moves', () => {
-    expect(printed(linesOfTrace(objects, changes))).toEqual([
+    expect(formatLines(diffTrace(objects, changes))).toEqual([
       ' kind: Pod',
       ' metadata:',
       '+  labels: #2',
@@ -57,7 +57,7 @@ describe('the diff of a traced object', () => {
   })
 
   it('can show the changes of one step', () => {
-    expect(printed(linesOfStep(objects, changes[2]!)).filter(line => line[0] !== ' ')).toEqual([
+    expect(formatLines(diffStep(objects, changes[2]!)).filter(line => line[0] !== ' ')).toEqual([
       '-  - image: p #6',
       '+  - image: p:2 #6',
       '-  - image: web:1 #6',
@@ -66,13 +66,13 @@ describe('the diff of a traced object', () => {
   })
 
   it('shows an unchanged object, and nothing without an object', () => {
-    expect(printed(linesOfTrace([{ a: 1 }], []))).toEqual([' a: 1'])
-    expect(linesOfTrace([null], [])).toEqual([])
-    expect(linesOfTrace([], [])).toEqual([])
+    expect(formatLines(diffTrace([{ a: 1 }], []))).toEqual([' a: 1'])
+    expect(diffTrace([null], [])).toEqual([])
+    expect(diffTrace([], [])).toEqual([])
   })
 
   it('treats a missing object version as empty', () => {
-    expect(() => linesOfTrace([sent], [{ index: 0, before: 0, after: 9 }])).not.toThrow()
+    expect(() => diffTrace([submitted], [{ index: 0, before: 0, after: 9 }])).not.toThrow()
   })
 })
 

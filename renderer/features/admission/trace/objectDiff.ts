@@ -30,9 +30,9 @@ export function changingSteps(steps: readonly TraceStep[]): readonly ChangingSte
 }
 
 /** The changes that one step made. */
-export function linesOfStep(objects: Objects, step: ChangingStep): readonly DiffLine[] {
+export function diffStep(objects: Objects, step: ChangingStep): readonly DiffLine[] {
   const rows = rowsBetween(objects[step.before], objects[step.after])
-  return unified(
+  return toUnifiedDiff(
     rows,
     () => step.index,
     () => step.index,
@@ -43,7 +43,7 @@ export function linesOfStep(objects: Objects, step: ChangingStep): readonly Diff
  * The changes from the submitted object to the last one, each with the step that made it.
  * Lines are tracked through the intermediate objects, so a line that moves keeps its step.
  */
-export function linesOfTrace(objects: Objects, changes: readonly ChangingStep[]): readonly DiffLine[] {
+export function diffTrace(objects: Objects, changes: readonly ChangingStep[]): readonly DiffLine[] {
   const [first] = objects
   const last = objects[changes.at(-1)?.after ?? 0]
   if (changes.length === 0)
@@ -56,7 +56,7 @@ export function linesOfTrace(objects: Objects, changes: readonly ChangingStep[])
           step: null,
         }))
   const { writers, removers } = lineAuthors(objects, changes)
-  return unified(
+  return toUnifiedDiff(
     rowsBetween(first, last),
     number => writers.get(number) ?? null,
     number => removers.get(number) ?? null,
@@ -107,7 +107,7 @@ function isAbsent(object: unknown): boolean {
 }
 
 /** Converts two columns to a unified diff, with removed lines before added lines. */
-function unified(
+function toUnifiedDiff(
   rows: readonly DiffRow[],
   writer: (number: number) => number | null,
   remover: (number: number) => number | null,
@@ -151,24 +151,24 @@ export function foldLines(
   lines: readonly DiffLine[],
   isNotable: (line: DiffLine, index: number) => boolean = ({ kind }) => kind !== 'same',
 ): readonly LineRange[] {
-  const shown = new Uint8Array(lines.length)
+  const visible = new Uint8Array(lines.length)
   const parents: { readonly index: number; readonly depth: number }[] = []
   for (const [index, line] of lines.entries()) {
     // A list item is printed at the indentation of its key.
     const depth = Math.max(0, line.text.search(/\S/)) + (line.text.trimStart().startsWith('- ') ? 1 : 0)
     while ((parents.at(-1)?.depth ?? -1) >= depth) parents.pop()
     if (isNotable(line, index)) {
-      shown.fill(1, Math.max(0, index - contextLines), index + contextLines + 1)
-      for (const parent of parents) shown[parent.index] = 1
+      visible.fill(1, Math.max(0, index - contextLines), index + contextLines + 1)
+      for (const parent of parents) visible[parent.index] = 1
     }
     parents.push({ index, depth })
   }
-  if (!shown.includes(1)) shown.fill(1)
+  if (!visible.includes(1)) visible.fill(1)
   const ranges: LineRange[] = []
   for (let from = 0; from < lines.length; ) {
     let to = from
-    while (to < lines.length && shown[to] === shown[from]) to++
-    const isFold = shown[from] === 0 && to - from >= minFoldedLines
+    while (to < lines.length && visible[to] === visible[from]) to++
+    const isFold = visible[from] === 0 && to - from >= minFoldedLines
     const last = ranges.at(-1)
     if (!isFold && last?.type === 'lines') ranges[ranges.length - 1] = { ...last, to }
     else ranges.push({ type: isFold ? 'fold' : 'lines', from, to })
@@ -178,7 +178,7 @@ export function foldLines(
 }
 
 interface LineMark {
-  readonly look: 'denied' | 'warned'
+  readonly variant: 'denied' | 'warned'
   readonly label: string
 }
 
@@ -201,7 +201,7 @@ export function markedLines(
     if (existing.length === 0 || index < 0 || marked.has(index)) continue
     const missing = formatPath(path.slice(existing.length))
     const label = missing === '' ? stepTitle(step) : `no ${missing} · ${stepTitle(step)}`
-    marked.set(index, { look: step.outcome === 'denied' ? 'denied' : 'warned', label })
+    marked.set(index, { variant: step.outcome === 'denied' ? 'denied' : 'warned', label })
   }
   return marked
 }

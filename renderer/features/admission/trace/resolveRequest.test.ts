@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type AdmissionQuestion, plainQuestion } from '#renderer/routing/index.ts'
+import { type AdmissionQuery, defaultAdmissionQuery } from '#renderer/routing/index.ts'
 import type { Discovery } from '#shared/ipc/index.ts'
 import { resolveRequest } from './resolveRequest.ts'
 
@@ -18,13 +18,14 @@ const discovery = {
     info('autoscaling', 'v1', 'horizontalpodautoscalers', 'HorizontalPodAutoscaler'),
   ],
 } as unknown as Discovery
-const place = { discovery, home: 'shop' }
+const options = { discovery, defaultNamespace: 'shop' }
 const pods = { group: '', version: 'v1', resource: 'pods' }
 const nodes = { group: '', version: 'v1', resource: 'nodes' }
-const ask = (part: Partial<AdmissionQuestion>) => resolveRequest({ ...plainQuestion, ...part }, place)
+const resolve = (overrides: Partial<AdmissionQuery>) =>
+  resolveRequest({ ...defaultAdmissionQuery, ...overrides }, options)
 const text = (yaml: string) => ({ type: 'text' as const, text: yaml })
 
-it.each<[string, Partial<AdmissionQuestion>, object]>([
+it.each<[string, Partial<AdmissionQuery>, object]>([
   ['defaults to the context namespace', { resource: pods }, { resource: pods, namespace: 'shop' }],
   ['uses the specified namespace', { resource: pods, namespace: 'till' }, { namespace: 'till' }],
   [
@@ -53,26 +54,30 @@ it.each<[string, Partial<AdmissionQuestion>, object]>([
     { resource: { group: 'a.example', version: 'v1', resource: 'x' } },
     { resource: { group: 'a.example', version: 'v1', resource: 'x' } },
   ],
-])('%s', (_, part, expected) => {
-  expect(ask(part)).toMatchObject({ type: 'question', question: expected })
+])('%s', (_, overrides, expected) => {
+  expect(resolve(overrides)).toMatchObject({ type: 'question', request: expected })
 })
 
-it.each<[Partial<AdmissionQuestion>, string]>([
+it.each<[Partial<AdmissionQuery>, string]>([
   [{}, 'kind'],
   [{ object: text(' \n') }, 'text'],
   [{ resource: pods, object: { type: 'stored' } }, 'name'],
-])('reports that %j is missing the %s', (part, what) => expect(ask(part)).toEqual({ type: 'missing', what }))
+])('reports that %j is missing the %s', (overrides, field) =>
+  expect(resolve(overrides)).toEqual({ type: 'missing', field }),
+)
 
 it.each([
   ['kind: [', 'The object has no kind. Set apiVersion and kind in the YAML, or use the Kind menu.'],
   ['apiVersion: x.io/v1\nkind: Nope\n', 'The API server does not serve Nope in x.io/v1.'],
-])('reports the missing kind of %j', (yaml, lacksKind) => {
-  expect(ask({ object: text(yaml) })).toMatchObject({ type: 'question', kind: null, lacksKind })
+])('reports the missing kind of %j', (yaml, kindError) => {
+  expect(resolve({ object: text(yaml) })).toMatchObject({ type: 'question', kind: null, kindError })
 })
 
 it('waits for discovery', () => {
-  expect(resolveRequest({ ...plainQuestion, resource: pods }, { discovery: null, home: '' })).toEqual({
+  expect(
+    resolveRequest({ ...defaultAdmissionQuery, resource: pods }, { discovery: null, defaultNamespace: '' }),
+  ).toEqual({
     type: 'missing',
-    what: 'discovery',
+    field: 'discovery',
   })
 })

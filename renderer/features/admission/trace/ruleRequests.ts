@@ -1,4 +1,4 @@
-import type { Discovery, TraceQuestion } from '#shared/ipc/index.ts'
+import type { Discovery, TraceQuery } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 
 /** The fields that policy rules and webhook rules share. */
@@ -11,7 +11,7 @@ export interface RuleShape {
 
 /** A request that matches a rule. */
 export interface RuleRequest {
-  readonly operation: TraceQuestion['operation']
+  readonly operation: TraceQuery['operation']
   readonly info: ResourceInfo
   readonly subresource: string
 }
@@ -22,35 +22,35 @@ export function ruleRequests(
   discovery: Discovery | null,
   limit: number,
 ): readonly RuleRequest[] {
-  const found = new Map<string, RuleRequest>()
+  const requests = new Map<string, RuleRequest>()
   for (const rule of rules)
     for (const pattern of rule.resources) {
       const [resource = '', subresource = ''] = pattern.split('/')
-      if (found.size >= limit || resource === '*' || subresource === '*') continue
-      const info = servedBy(rule, resource, discovery)
+      if (requests.size >= limit || resource === '*' || subresource === '*') continue
+      const info = findServedResource(rule, resource, discovery)
       if (info === null) continue
       const key = `${info.group}/${info.resource}/${subresource}`
-      if (!found.has(key)) found.set(key, { operation: operationOf(rule), info, subresource })
+      if (!requests.has(key)) requests.set(key, { operation: operationOf(rule), info, subresource })
     }
-  return [...found.values()]
+  return [...requests.values()]
 }
 
-function servedBy(
+function findServedResource(
   { apiGroups, apiVersions }: RuleShape,
   resource: string,
   discovery: Discovery | null,
 ): ResourceInfo | null {
-  const same = (discovery?.resources ?? []).filter(
+  const candidates = (discovery?.resources ?? []).filter(
     info =>
       info.resource === resource &&
       (apiGroups.includes('*') || apiGroups.includes(info.group)) &&
       (apiVersions.includes('*') || apiVersions.includes(info.version)),
   )
-  return same.find(info => info.preferred) ?? same[0] ?? null
+  return candidates.find(info => info.preferred) ?? candidates[0] ?? null
 }
 
 const operations = ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'] as const
 
-function operationOf(rule: RuleShape): TraceQuestion['operation'] {
-  return operations.find(each => rule.operations.includes(each)) ?? 'CREATE'
+function operationOf(rule: RuleShape): TraceQuery['operation'] {
+  return operations.find(operation => rule.operations.includes(operation)) ?? 'CREATE'
 }

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import { step, trace, webhook } from '#test/support/admission/trace.ts'
-import { stagesOf } from './stages.ts'
+import { buildStages } from './stages.ts'
 
-const summaries = (part: Partial<Trace>) =>
-  stagesOf(trace(part)).map(({ title, summary, meaning }) => `${title}: ${summary}, ${meaning}`)
+const summaries = (overrides: Partial<Trace>) =>
+  buildStages(trace(overrides)).map(({ title, summary, meaning }) => `${title}: ${summary}, ${meaning}`)
 
 it('assigns built-in steps to the stages before, in and after validation', () => {
   const steps = [
@@ -15,7 +15,7 @@ it('assigns built-in steps to the stages before, in and after validation', () =>
     step(),
     step({ phase: 'builtIn', kind: 'ResourceQuota' }),
   ]
-  expect(Object.fromEntries(stagesOf(trace({ steps })).map(stage => [stage.id, stage.steps]))).toEqual({
+  expect(Object.fromEntries(buildStages(trace({ steps })).map(stage => [stage.id, stage.steps]))).toEqual({
     authorization: [],
     plugins: [0, 1],
     mutatingPolicy: [],

@@ -1,7 +1,7 @@
 import type { Meaning } from '#renderer/components/ui/index.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
-import { counted } from '#shared/text/index.ts'
-import { isGapOf } from '../gaps.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { mentionsResource } from '../gaps.ts'
 import { type StepState, stateMeanings, stepState } from './steps.ts'
 
 interface StageDefinition {
@@ -44,16 +44,16 @@ export interface Stage {
 }
 
 /** The stages of admission, in the API server's order. */
-export function stagesOf({ steps, gaps }: Pick<Trace, 'steps' | 'gaps'>): readonly Stage[] {
+export function buildStages({ steps, gaps }: Pick<Trace, 'steps' | 'gaps'>): readonly Stage[] {
   const validation = validationStart(steps)
   const byStage = Map.groupBy([...steps.entries()], ([index, step]) => stageOf(step, index < validation))
   return (Object.entries(definitions) as [StageId, StageDefinition][]).flatMap(([id, definition]) => {
     const { title, isOptional, resources = [] } = definition
-    const own = byStage.get(id) ?? []
-    if (isOptional && own.length === 0) return []
-    const states = own.map(([, step]) => stepState(step))
-    const isIncomplete = gaps.some(gap => isGapOf(gap, resources))
-    return [{ id, title, steps: own.map(([index]) => index), ...summarize(states, isIncomplete) }]
+    const stageSteps = byStage.get(id) ?? []
+    if (isOptional && stageSteps.length === 0) return []
+    const states = stageSteps.map(([, step]) => stepState(step))
+    const isIncomplete = gaps.some(gap => mentionsResource(gap, resources))
+    return [{ id, title, steps: stageSteps.map(([index]) => index), ...summarize(states, isIncomplete) }]
   })
 }
 
@@ -79,8 +79,8 @@ const summaries: readonly (readonly [StepState, (count: number) => string])[] = 
   ['denied', count => `${count} denied`],
   ['mayDeny', count => `${count} may deny`],
   ['unknown', count => `${count} unknown`],
-  ['warned', count => counted(count, 'warning')],
-  ['changed', count => counted(count, 'change')],
+  ['warned', count => pluralize(count, 'warning')],
+  ['changed', count => pluralize(count, 'change')],
   ['passed', count => `${count} passed`],
   ['notReached', () => 'Not reached'],
   ['notMatched', () => 'No match'],
@@ -88,8 +88,8 @@ const summaries: readonly (readonly [StepState, (count: number) => string])[] = 
 
 function summarize(states: readonly StepState[], isIncomplete: boolean): Pick<Stage, 'meaning' | 'summary'> {
   if (isIncomplete && !states.includes('denied')) return { meaning: 'unknown', summary: 'Not loaded' }
-  const found = summaries.find(([state]) => states.includes(state))
-  if (found === undefined) return { meaning: null, summary: 'None' }
-  const [state, summary] = found
-  return { meaning: stateMeanings[state], summary: summary(states.filter(each => each === state).length) }
+  const match = summaries.find(([state]) => states.includes(state))
+  if (match === undefined) return { meaning: null, summary: 'None' }
+  const [state, summary] = match
+  return { meaning: stateMeanings[state], summary: summary(states.filter(value => value === state).length) }
 }

@@ -1,5 +1,5 @@
 import type { Phase } from '#shared/apiserver/request/types.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import type { ComparedStep } from './comparison.ts'
 import { type StepState, stepState } from './steps.ts'
 
@@ -25,7 +25,7 @@ const titles: Readonly<Record<GroupId, string | ((count: number) => string)>> = 
   changed: 'Changed by',
   unknown: 'Unknown',
   builtIn: count => `${count} built-in`,
-  builtInChange: count => counted(count, 'built-in change'),
+  builtInChange: count => pluralize(count, 'built-in change'),
   passed: count => `${count} passed`,
   notReached: count => `${count} not reached`,
   notMatched: count => `${count} did not match`,
@@ -35,19 +35,19 @@ const titles: Readonly<Record<GroupId, string | ((count: number) => string)>> = 
 export function groupSteps(steps: readonly ComparedStep[], isKindOnly: boolean): readonly StepGroup[] {
   const groups = Map.groupBy(steps, step => groupOf(step, isKindOnly))
   return Object.entries(titles).flatMap(([id, title]) => {
-    const own = groups.get(id as GroupId)
-    if (own === undefined) return []
+    const members = groups.get(id as GroupId)
+    if (members === undefined) return []
     const isFolded = typeof title !== 'string'
-    return [{ id, title: isFolded ? title(own.length) : title, isFolded, steps: own }]
+    return [{ id, title: isFolded ? title(members.length) : title, isFolded, steps: members }]
   })
 }
 
 /** Groups an engine's rules. Rules with an effect are expanded, and the others are collapsed. */
 export function groupRules(rules: readonly ComparedStep[]): readonly StepGroup[] {
   const groups = groupSteps(rules, false)
-  const shown = groups.filter(({ isFolded }) => !isFolded).flatMap(({ steps }) => steps)
-  const open = { id: 'rules', title: 'Rules', isFolded: false, steps: shown }
-  return [...(shown.length > 0 ? [open] : []), ...groups.filter(({ isFolded }) => isFolded)]
+  const expandedSteps = groups.filter(({ isFolded }) => !isFolded).flatMap(({ steps }) => steps)
+  const expandedGroup = { id: 'rules', title: 'Rules', isFolded: false, steps: expandedSteps }
+  return [...(expandedSteps.length > 0 ? [expandedGroup] : []), ...groups.filter(({ isFolded }) => isFolded)]
 }
 
 function groupOf({ step, differs }: ComparedStep, isKindOnly: boolean): GroupId {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import type { Discovery } from '#shared/ipc/index.ts'
 import { step, webhook } from '#test/support/admission/trace.ts'
-import { stepAddress } from './stepTarget.ts'
+import { getStepUrl } from './stepTarget.ts'
 
 const rbac = { group: 'rbac.authorization.k8s.io', version: 'v1' }
 const discovery = {
@@ -26,7 +26,7 @@ it.each<[TraceStep, string | undefined]>([
   [builtIn('ResourceQuota', 'compute'), 'o/core/v1/resourcequotas/shop/compute/summary'],
   [builtIn('PodSecurity', 'shop'), 'o/core/v1/namespaces/_/shop/summary'],
   [builtIn('NamespaceLifecycle', ''), undefined],
-])('links step %#', (each, path) => {
-  const address = stepAddress(each, { context: 'dev', discovery, namespace: 'shop' })
-  expect(address && decodeURIComponent(address).replace('#/c/dev/', '')).toBe(path)
+])('links step %#', (traceStep, path) => {
+  const url = getStepUrl(traceStep, { context: 'dev', discovery, namespace: 'shop' })
+  expect(url && decodeURIComponent(url).replace('#/c/dev/', '')).toBe(path)
 })

@@ -13,7 +13,7 @@ export interface StepLinks {
 }
 
 /** Returns the URL of a step's policy and rule, webhook, role, quota, LimitRange or namespace. */
-export function stepAddress(step: TraceStep, links: StepLinks): string | undefined {
+export function getStepUrl(step: TraceStep, links: StepLinks): string | undefined {
   const { context } = links
   if (step.origin !== undefined)
     return formatAddress({ view: 'policies', context, selection: originSelection(step.origin) })
@@ -52,7 +52,7 @@ function stepTarget({ phase, kind, name }: TraceStep, { discovery, namespace }: 
     return { resource, namespace: core === 'namespaces' ? '' : namespace, name }
   }
   const info = discovery?.resources.find(
-    each => each.group === 'rbac.authorization.k8s.io' && each.kind === kind,
+    candidate => candidate.group === 'rbac.authorization.k8s.io' && candidate.kind === kind,
   )
   const slash = info?.namespaced ? name.indexOf('/') : -1
   if (phase !== 'authorization' || info === undefined || (info.namespaced && slash < 0)) return null

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import { step, webhook } from '#test/support/admission/trace.ts'
-import { comparedSteps } from './comparison.ts'
+import { compareSteps } from './comparison.ts'
 import { groupSteps } from './stepGroups.ts'
 import { accessSource, outcomeLabel, stateMeanings, stepState } from './steps.ts'
 
@@ -12,12 +12,13 @@ it.each<[Partial<TraceStep>, string | null, string]>([
   [{ outcome: 'error' }, 'warning', 'error ignored'],
   [{ outcome: 'mutated' }, 'good', 'changed'],
   [{ outcome: 'skipped', isNotReached: true }, null, 'not reached'],
-])('shows %j as %s, %s', (part, meaning, label) => {
-  expect([stateMeanings[stepState(step(part))], outcomeLabel(step(part))]).toEqual([meaning, label])
+])('shows %j as %s, %s', (overrides, meaning, label) => {
+  expect([stateMeanings[stepState(step(overrides))], outcomeLabel(step(overrides))]).toEqual([meaning, label])
 })
 
 it('names the source of an authorization result', () => {
-  const source = (part: Partial<TraceStep>) => accessSource(step({ access: { user: 'jane' }, ...part }))
+  const source = (overrides: Partial<TraceStep>) =>
+    accessSource(step({ access: { user: 'jane' }, ...overrides }))
   expect(source({ kind: 'SubjectAccessReview' })).toBe('access review')
   expect(source({ kind: 'ClusterRoleBinding' })).toBe('RBAC rules')
   expect(source({ kind: 'RBAC', outcome: 'unknown' })).toBe('RBAC rules unavailable')
@@ -44,11 +45,11 @@ it.each([
     ],
   ],
 ])('lists the cause first and folds the rest (kind only: %s)', (isKindOnly, titles) => {
-  const groups = groupSteps(comparedSteps(steps, null), isKindOnly)
+  const groups = groupSteps(compareSteps(steps, null), isKindOnly)
   expect(groups.map(({ title, isFolded }) => (isFolded ? `${title} (folded)` : title))).toEqual(titles)
 })
 
 it('does not fold a passed step that contradicts its prediction', () => {
-  const compared = comparedSteps([step({ certainty: 'observed' })], [step({ outcome: 'denied' })])
+  const compared = compareSteps([step({ certainty: 'observed' })], [step({ outcome: 'denied' })])
   expect(groupSteps(compared, false)).toMatchObject([{ id: 'differs', isFolded: false }])
 })

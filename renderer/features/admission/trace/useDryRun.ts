@@ -2,17 +2,17 @@ import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useStable } from '#renderer/platform/live/index.ts'
 import { type AppErrorBody, errorBody, isCancelled } from '#shared/errors/index.ts'
-import type { CheckAnswer, TraceQuestion } from '#shared/ipc/index.ts'
+import type { DryRunCheckResult, TraceQuery } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { hasTraceChanged } from './comparison.ts'
-import type { Traced } from './useTrace.ts'
+import type { CompletedTrace } from './useTrace.ts'
 
 export interface DryRunState {
-  readonly answer: CheckAnswer | null
+  readonly result: DryRunCheckResult | null
   /** When the dry run started, in milliseconds since the epoch. */
   readonly startedAt: number
   /** The prediction when the dry run started. */
-  readonly predicted: Traced | null
+  readonly predicted: CompletedTrace | null
   /** The prediction has changed since the dry run. */
   readonly isStale: boolean
   readonly error: AppErrorBody | null
@@ -27,11 +27,11 @@ export interface DryRunState {
 
 interface DryRun {
   readonly key: string
-  readonly answer: CheckAnswer | null
+  readonly result: DryRunCheckResult | null
   readonly error: AppErrorBody | null
   readonly isRunning: boolean
   readonly startedAt: number
-  readonly predicted: Traced | null
+  readonly predicted: CompletedTrace | null
 }
 
 /**
@@ -40,13 +40,13 @@ interface DryRun {
  */
 export function useDryRun(
   context: ContextId,
-  question: TraceQuestion | null,
-  traced: Traced | null,
+  input: TraceQuery | null,
+  traced: CompletedTrace | null,
 ): DryRunState {
-  const key = JSON.stringify([context, question])
+  const key = JSON.stringify([context, input])
   const [state, setState] = useState<DryRun | null>(null)
   const controller = useRef<AbortController | null>(null)
-  const request = useStable(key, question)
+  const request = useStable(key, input)
   const latest = useRef(traced)
   latest.current = traced
   useEffect(() => () => controller.current?.abort(), [])
@@ -54,13 +54,13 @@ export function useDryRun(
     (consented: boolean) => {
       if (request === null) return
       controller.current?.abort()
-      const mine = new AbortController()
-      controller.current = mine
-      const started = { key, answer: null, error: null, startedAt: Date.now(), predicted: latest.current }
+      const runController = new AbortController()
+      controller.current = runController
+      const started = { key, result: null, error: null, startedAt: Date.now(), predicted: latest.current }
       setState({ ...started, isRunning: true })
-      const params = { context, question: request, ...(consented ? { consented } : {}) }
-      engine.call('admission.check', params, mine.signal).then(
-        answer => setState({ ...started, answer, isRunning: false }),
+      const params = { context, query: request, ...(consented ? { consented } : {}) }
+      engine.call('admission.check', params, runController.signal).then(
+        result => setState({ ...started, result, isRunning: false }),
         (error: unknown) => {
           if (!isCancelled(error)) setState({ ...started, error: errorBody(error), isRunning: false })
         },
@@ -73,12 +73,12 @@ export function useDryRun(
   const decline = useCallback(() => setState(null), [])
   const current = state?.key === key ? state : null
   const isStale = useMemo(
-    () => current?.answer != null && hasTraceChanged(current.predicted?.trace ?? null, traced?.trace ?? null),
+    () => current?.result != null && hasTraceChanged(current.predicted?.trace ?? null, traced?.trace ?? null),
     [current, traced],
   )
   const needsConsent = current?.error?.reason === 'ConsentNeeded'
   return {
-    answer: current?.answer ?? null,
+    result: current?.result ?? null,
     startedAt: current?.startedAt ?? 0,
     predicted: current?.predicted ?? null,
     isStale,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { takesText } from './usePaste.ts'
+import { shouldAcceptPaste } from './usePaste.ts'
 
 it.each([
   ['spec: {}', true, true],
@@ -7,6 +7,6 @@ it.each([
   ['spec: {}', false, false],
   ['apiVersion: v1\nkind: Pod\n', false, true],
   ['{\n  "apiVersion": "v1",\n  "kind": "Pod"\n}', false, true],
-])('accepts pasted %j (editor empty: %s): %s', (text, isEmpty, takes) => {
-  expect(takesText(text, isEmpty)).toBe(takes)
+])('accepts pasted %j (editor empty: %s): %s', (text, isEmpty, expected) => {
+  expect(shouldAcceptPaste(text, isEmpty)).toBe(expected)
 })

@@ -17,7 +17,7 @@ export function usePaste(target: PasteTarget | null): void {
       const text = event.clipboardData?.getData('text/plain') ?? ''
       const { current } = latest
       if (current === null || event.defaultPrevented || isField(event.target)) return
-      if (!takesText(text, current.isEmpty)) return
+      if (!shouldAcceptPaste(text, current.isEmpty)) return
       event.preventDefault()
       current.onPaste(text)
     }
@@ -34,7 +34,7 @@ function isField(target: EventTarget | null): boolean {
 }
 
 /** An empty editor accepts any text. Only a complete object replaces an existing one. */
-export function takesText(text: string, isEmpty: boolean): boolean {
+export function shouldAcceptPaste(text: string, isEmpty: boolean): boolean {
   if (text.trim() === '') return false
   return isEmpty || (/^\s*"?apiVersion"?\s*:/m.test(text) && /^\s*"?kind"?\s*:/m.test(text))
 }

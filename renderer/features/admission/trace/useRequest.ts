@@ -1,5 +1,5 @@
 import { useContextEntry, useDiscovery } from '#renderer/platform/live/index.ts'
-import type { AdmissionQuestion } from '#renderer/routing/index.ts'
+import type { AdmissionQuery } from '#renderer/routing/index.ts'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import type { Discovery } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -19,16 +19,16 @@ export interface RequestState {
 }
 
 /** The live trace of a request, and its dry run. */
-export function useRequest(context: ContextId, question: AdmissionQuestion): RequestState {
+export function useRequest(context: ContextId, query: AdmissionQuery): RequestState {
   const discovery = useDiscovery(context)
-  const home = useContextEntry(context)?.namespace || 'default'
-  const resolved = resolveRequest(question, { discovery, home })
-  const request = resolved.type === 'question' ? resolved.question : null
+  const defaultNamespace = useContextEntry(context)?.namespace || 'default'
+  const resolved = resolveRequest(query, { discovery, defaultNamespace })
+  const request = resolved.type === 'question' ? resolved.request : null
   const state = useTrace(context, request)
   const dryRun = useDryRun(context, request, state.traced)
-  const isKindOnly = dryRun.answer === null && state.traced?.question.object.type === 'unknown'
+  const isKindOnly = dryRun.result === null && state.traced?.request.object.type === 'unknown'
   // The trace of a kind says nothing about an invalid manifest.
   const isUnrelated = isKindOnly && state.view?.state === 'invalid'
-  const trace = isUnrelated ? null : (dryRun.answer?.trace ?? state.traced?.trace ?? null)
+  const trace = isUnrelated ? null : (dryRun.result?.trace ?? state.traced?.trace ?? null)
   return { discovery, resolved, state, dryRun, trace, isKindOnly }
 }

@@ -2,15 +2,17 @@ import { useEffect, useRef, useState } from 'react'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useIsViewActive, useStable } from '#renderer/platform/live/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { Trace, TraceQuestion, TraceView } from '#shared/ipc/index.ts'
+import type { Trace, TraceQuery, TraceView } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-export type Traced = Extract<TraceView, { readonly state: 'traced' }> & { readonly question: TraceQuestion }
+export type CompletedTrace = Extract<TraceView, { readonly state: 'traced' }> & {
+  readonly request: TraceQuery
+}
 
 export interface TraceState {
   readonly view: TraceView | null
   /** The last trace. It stays while the next one loads, and while the manifest is invalid. */
-  readonly traced: Traced | null
+  readonly traced: CompletedTrace | null
   /** The request has changed since `traced`. */
   readonly isOutdated: boolean
   /** Why the stream ended. */
@@ -24,7 +26,7 @@ const typingDebounceMs = 150
 type TraceStream = ReturnType<typeof engine.openStream<'admission.trace'>>
 
 /** Whether the manifest was edited. Other changes are sent without a debounce. */
-function isTyped(before: TraceQuestion | null, { object, user }: TraceQuestion): boolean {
+function isManifestEdit(before: TraceQuery | null, { object, user }: TraceQuery): boolean {
   if (before === null || before.object.type !== 'text' || object.type !== 'text') return false
   return before.object.text !== object.text && JSON.stringify(before.user) === JSON.stringify(user)
 }
@@ -37,12 +39,12 @@ function withObjects(view: TraceView): TraceView {
 }
 
 /** The live trace of a request. */
-export function useTrace(context: ContextId, question: TraceQuestion | null): TraceState {
-  const key = question === null ? null : JSON.stringify(question)
-  const request = useStable(key, question)
+export function useTrace(context: ContextId, input: TraceQuery | null): TraceState {
+  const key = input === null ? null : JSON.stringify(input)
+  const request = useStable(key, input)
   const isActive = useIsViewActive()
-  const opened = useRef<TraceStream | null>(null)
-  const sent = useRef<TraceQuestion | null>(null)
+  const streamRef = useRef<TraceStream | null>(null)
+  const lastSent = useRef<TraceQuery | null>(null)
   const [state, setState] = useState<TraceState>(initialState)
   const hasRequest = request !== null
   const latest = useRef(request)
@@ -53,48 +55,48 @@ export function useTrace(context: ContextId, question: TraceQuestion | null): Tr
     const first = latest.current
     if (!hasRequest || first === null) return
     setState(initialState)
-    sent.current = first
+    lastSent.current = first
     const stream = engine.openStream(
       'admission.trace',
-      { context, question: first },
+      { context, query: first },
       {
         value: (received, isOutdated) => {
           if (isOutdated) return
           const view = withObjects(received)
-          const traced = sent.current ?? first
-          const isOther = latest.current !== sent.current || view.state !== 'traced'
-          setState(last => ({
+          const traced = lastSent.current ?? first
+          const isStale = latest.current !== lastSent.current || view.state !== 'traced'
+          setState(previous => ({
             view,
-            traced: view.state === 'traced' ? { ...view, question: traced } : last.traced,
-            isOutdated: isOther,
+            traced: view.state === 'traced' ? { ...view, request: traced } : previous.traced,
+            isOutdated: isStale,
             error: null,
           }))
         },
         end: error => {
-          opened.current = null
+          streamRef.current = null
           // An outdated trace belongs to another request, and no new one will replace it.
-          setState(last => ({ ...(last.isOutdated ? initialState : last), error: error ?? null }))
+          setState(previous => ({ ...(previous.isOutdated ? initialState : previous), error: error ?? null }))
         },
       },
     )
-    opened.current = stream
+    streamRef.current = stream
     return () => {
-      opened.current = null
+      streamRef.current = null
       stream.close()
     }
   }, [context, hasRequest, attempt])
   useEffect(() => {
-    if (request === null || request === sent.current) return
-    setState(last => ({ ...last, isOutdated: true }))
+    if (request === null || request === lastSent.current) return
+    setState(previous => ({ ...previous, isOutdated: true }))
     const send = () => {
-      sent.current = request
-      if (opened.current === null) setAttempt(count => count + 1)
-      else opened.current.update({ question: request })
+      lastSent.current = request
+      if (streamRef.current === null) setAttempt(count => count + 1)
+      else streamRef.current.update({ query: request })
     }
-    if (!isTyped(sent.current, request)) return send()
+    if (!isManifestEdit(lastSent.current, request)) return send()
     const timer = setTimeout(send, typingDebounceMs)
     return () => clearTimeout(timer)
   }, [request])
-  useEffect(() => opened.current?.setBackground(!isActive))
+  useEffect(() => streamRef.current?.setBackground(!isActive))
   return hasRequest ? state : initialState
 }

@@ -1,13 +1,13 @@
 import { useCallback, useMemo, useState } from 'react'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import { textAt } from '#shared/kube/index.ts'
-import { type ComparedStep, comparedSteps, flattenSteps, stepKey } from './comparison.ts'
+import { type ComparedStep, compareSteps, flattenSteps, stepKey } from './comparison.ts'
 import { type FieldMark, mapField, offendingFields } from './fields.ts'
-import { type StageId, stagesOf } from './stages.ts'
+import { buildStages, type StageId } from './stages.ts'
 import { groupSteps, type StepGroup } from './stepGroups.ts'
 import { denyingRule } from './steps.ts'
 import type { RequestState } from './useRequest.ts'
-import { kindVerdict, verdictOf } from './verdict.ts'
+import { getKindVerdict, getVerdict } from './verdict.ts'
 
 /** What the user selected. An absent field has its default. */
 interface Selection {
@@ -28,46 +28,46 @@ export function useTraceModel(
 ) {
   const [stored, setStored] = useState<Selection>({ subject })
   const selection = stored.subject === subject ? stored : { subject }
-  const question = state.traced?.question
-  const isWrite = question?.operation === 'CREATE' || question?.operation === 'UPDATE'
-  const { group, resource = '' } = question?.resource ?? {}
-  const kindName = discovery?.resources.find(each => each.group === group && each.resource === resource)?.kind
+  const request = state.traced?.request
+  const isWrite = request?.operation === 'CREATE' || request?.operation === 'UPDATE'
+  const { group, resource = '' } = request?.resource ?? {}
+  const kindName = discovery?.resources.find(info => info.group === group && info.resource === resource)?.kind
   const kind = (isWrite && textAt(trace?.objects[0], 'kind')) || 'request'
   const verdict = useMemo(
-    () => trace && (isKindOnly ? kindVerdict(trace, kindName ?? resource) : verdictOf(trace, kind)),
+    () => trace && (isKindOnly ? getKindVerdict(trace, kindName ?? resource) : getVerdict(trace, kind)),
     [trace, isKindOnly, kind, kindName, resource],
   )
   const hasPodDenial = verdict?.source !== trace && verdict?.cause?.outcome === 'denied'
   const isPod = trace?.pods !== undefined && (selection.isPod ?? hasPodDenial)
-  const shown = isPod ? (trace.pods ?? null) : trace
-  const predicted = dryRun.answer === null || isPod ? null : (dryRun.predicted?.trace.steps ?? null)
-  const steps = useMemo(() => comparedSteps(shown?.steps ?? [], predicted), [shown, predicted])
-  const all = useMemo(() => flattenSteps(steps), [steps])
-  const keys = useMemo(() => uniqueKeys(all), [all])
-  const stages = useMemo(() => (shown === null ? [] : stagesOf(shown)), [shown])
+  const activeTrace = isPod ? (trace.pods ?? null) : trace
+  const predicted = dryRun.result === null || isPod ? null : (dryRun.predicted?.trace.steps ?? null)
+  const steps = useMemo(() => compareSteps(activeTrace?.steps ?? [], predicted), [activeTrace, predicted])
+  const allSteps = useMemo(() => flattenSteps(steps), [steps])
+  const keys = useMemo(() => uniqueKeys(allSteps), [allSteps])
+  const stages = useMemo(() => (activeTrace === null ? [] : buildStages(activeTrace)), [activeTrace])
   const stage = stages.find(({ id }) => id === selection.stage)
   const groups = useMemo((): readonly StepGroup[] => {
     if (stage === undefined) return groupSteps(steps, isKindOnly)
     return [{ ...stage, isFolded: false, steps: stage.steps.flatMap(index => steps[index] ?? []) }]
   }, [steps, stage, isKindOnly])
-  const denial = denyingRule(shown?.steps ?? [])
+  const denial = denyingRule(activeTrace?.steps ?? [])
   const index =
     selection.step === undefined
-      ? all.findIndex(({ step }) => step === denial)
+      ? allSteps.findIndex(({ step }) => step === denial)
       : keys.indexOf(selection.step ?? '')
-  const selected = all[index]
-  const marks = useMemo(() => fieldMarks(all, selected), [all, selected])
+  const selected = allSteps[index]
+  const marks = useMemo(() => fieldMarks(allSteps, selected), [allSteps, selected])
   const selectStep = useCallback(
     (next: number | null) =>
-      setStored(last => ({
-        ...(last.subject === subject ? last : { subject }),
+      setStored(previous => ({
+        ...(previous.subject === subject ? previous : { subject }),
         step: keys[next ?? -1] ?? null,
       })),
     [subject, keys],
   )
   return {
-    ...{ kind, verdict, shown, isPod, stages, groups, selectStep },
-    ...useMemo(() => placeMarks(marks, shown, trace), [marks, shown, trace]),
+    ...{ kind, verdict, activeTrace, isPod, stages, groups, selectStep },
+    ...useMemo(() => mapMarks(marks, activeTrace, trace), [marks, activeTrace, trace]),
     stage: stage?.id ?? null,
     selected: selected?.index ?? null,
     selectTab: (pod: boolean) => setStored({ subject, isPod: pod }),
@@ -93,17 +93,21 @@ function fieldMarks(steps: readonly ComparedStep[], selected?: ComparedStep): re
 }
 
 /** The marks for the shown object and for the manifest. A workload also gets the marks of its denied Pod. */
-function placeMarks(own: readonly FieldMark[], shown: Trace | null, trace: Trace | null) {
-  if (shown === null || trace === null) return { marks: own, manifestMarks: own }
+function mapMarks(activeMarks: readonly FieldMark[], activeTrace: Trace | null, trace: Trace | null) {
+  if (activeTrace === null || trace === null) return { marks: activeMarks, manifestMarks: activeMarks }
   const map = (marks: readonly FieldMark[], source: Trace, object: unknown) =>
     marks.flatMap(({ path, step }) => {
       const mapped = mapField(path, source, trace, object)
       return mapped === null ? [] : [{ path: mapped, step }]
     })
-  const { pods = trace } = shown
-  const ofPod = shown.pods === undefined ? [] : fieldMarks(flattenSteps(comparedSteps(pods.steps, null)))
+  const { pods = trace } = activeTrace
+  const podMarks =
+    activeTrace.pods === undefined ? [] : fieldMarks(flattenSteps(compareSteps(pods.steps, null)))
   return {
-    marks: [...own, ...map(ofPod, pods, trace.objects.at(-1))],
-    manifestMarks: [...map(own, shown, trace.objects[0]), ...map(ofPod, pods, trace.objects[0])],
+    marks: [...activeMarks, ...map(podMarks, pods, trace.objects.at(-1))],
+    manifestMarks: [
+      ...map(activeMarks, activeTrace, trace.objects[0]),
+      ...map(podMarks, pods, trace.objects[0]),
+    ],
   }
 }

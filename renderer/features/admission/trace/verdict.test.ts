@@ -2,11 +2,11 @@ import { expect, it } from 'vitest'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import { step, trace, webhook } from '#test/support/admission/trace.ts'
 import { stepTitle } from './steps.ts'
-import { dryRunResult, kindVerdict, type Verdict, verdictOf } from './verdict.ts'
+import { formatDryRunResult, getKindVerdict, getVerdict, type Verdict } from './verdict.ts'
 
-const denies = step({ outcome: 'denied' })
-const mayDeny = step({ name: 'maybe', outcome: 'denied', certainty: 'unknown' })
-const deniedPod = trace({ verdict: 'denied', steps: [denies] })
+const denial = step({ outcome: 'denied' })
+const possibleDenial = step({ name: 'maybe', outcome: 'denied', certainty: 'unknown' })
+const deniedPod = trace({ verdict: 'denied', steps: [denial] })
 const template = step({ phase: 'schema', kind: 'PodTemplate', name: 'a', outcome: 'unknown' })
 const print = ({ meaning, headline, cause, dependencies }: Verdict) =>
   [meaning, headline, cause && stepTitle(cause), dependencies.map(stepTitle).join()]
@@ -20,11 +20,11 @@ it.each<[string, Partial<Trace>]>([
     'unknown | The Job is allowed, but its validation was not checked',
     { steps: [step({ isUnmodeled: true })] },
   ],
-  ['bad | The Job is denied | limits', { verdict: 'denied', steps: [mayDeny, denies] }],
-  ['bad | The Job is invalid | Schema', { verdict: 'denied', steps: [{ ...denies, phase: 'schema' }] }],
+  ['bad | The Job is denied | limits', { verdict: 'denied', steps: [possibleDenial, denial] }],
+  ['bad | The Job is invalid | Schema', { verdict: 'denied', steps: [{ ...denial, phase: 'schema' }] }],
   [
     'bad | The request is forbidden | Authorization',
-    { verdict: 'denied', steps: [{ ...denies, phase: 'authorization' }] },
+    { verdict: 'denied', steps: [{ ...denial, phase: 'authorization' }] },
   ],
   [
     'unknown | Unknown: depends on 2 webhooks | a,b',
@@ -40,7 +40,10 @@ it.each<[string, Partial<Trace>]>([
   ],
   [
     'unknown | The Job may be denied | maybe | a',
-    { verdict: 'unknown', steps: [webhook('a'), mayDeny, webhook('b', { phase: 'validatingWebhook' })] },
+    {
+      verdict: 'unknown',
+      steps: [webhook('a'), possibleDenial, webhook('b', { phase: 'validatingWebhook' })],
+    },
   ],
   [
     'unknown | Incomplete: 1 resource not loaded',
@@ -48,7 +51,7 @@ it.each<[string, Partial<Trace>]>([
   ],
   [
     'bad | The Job may be denied, and its Pods are denied | maybe',
-    { verdict: 'unknown', steps: [mayDeny], pods: deniedPod },
+    { verdict: 'unknown', steps: [possibleDenial], pods: deniedPod },
   ],
   ['good | The Job and its Pods are allowed', { pods: trace() }],
   ['warning | The Job and its Pods are allowed', { pods: trace({ warnings: ['a'] }) }],
@@ -62,20 +65,20 @@ it.each<[string, Partial<Trace>]>([
     {
       verdict: 'unknown',
       steps: [webhook('a')],
-      pods: trace({ verdict: 'unknown', steps: [template, mayDeny] }),
+      pods: trace({ verdict: 'unknown', steps: [template, possibleDenial] }),
     },
   ],
-])('%s', (expected, part) => {
-  expect(print(verdictOf(trace(part), 'Job'))).toBe(expected)
+])('%s', (expected, overrides) => {
+  expect(print(getVerdict(trace(overrides), 'Job'))).toBe(expected)
 })
 
 it('never reports a kind as allowed, and counts a policy with several bindings once', () => {
   const steps = [step({ binding: 'a' }), step({ binding: 'b' }), webhook('w', { outcome: 'notMatched' })]
-  expect(print(kindVerdict(trace({ steps }), 'Pod'))).toBe(
+  expect(print(getKindVerdict(trace({ steps }), 'Pod'))).toBe(
     'unknown | 1 policy and 0 webhooks can match this Pod request',
   )
   const gaps = [{ kind: 'denied' as const, message: 'cannot list' }]
-  expect(kindVerdict(trace({ verdict: 'incomplete', gaps }), 'Pod').headline).toMatch(/^Incomplete/)
+  expect(getKindVerdict(trace({ verdict: 'incomplete', gaps }), 'Pod').headline).toMatch(/^Incomplete/)
 })
 
 it('counts engine rules, and a rule with a generated policy once', () => {
@@ -86,10 +89,10 @@ it('counts engine rules, and a rule with a generated policy once', () => {
     })
   const engine = webhook('w', { children: [rule('a'), rule('b'), rule('c', 'notMatched')] })
   const generated = step({ ...rule('a'), phase: 'validatingPolicy', name: 'cpol-p' })
-  expect(kindVerdict(trace({ steps: [engine] }), 'Pod').headline).toBe(
+  expect(getKindVerdict(trace({ steps: [engine] }), 'Pod').headline).toBe(
     '2 policy engine rules and 1 webhook can match this Pod request',
   )
-  expect(kindVerdict(trace({ steps: [step(), generated, engine] }), 'Pod').headline).toBe(
+  expect(getKindVerdict(trace({ steps: [step(), generated, engine] }), 'Pod').headline).toBe(
     '1 policy, 2 policy engine rules and 1 webhook can match this Pod request',
   )
 })
@@ -100,5 +103,5 @@ it.each<[boolean, string[], Trace['verdict'], string]>([
   [false, [], 'denied', 'Dry run: denied (422 Invalid), as predicted.'],
   [false, ['x'], 'allowed', 'Dry run: denied (422 Invalid), with 1 difference from the prediction.'],
 ])('compares dry run %# with the prediction', (allowed, differences, verdict, text) => {
-  expect(dryRunResult({ allowed, code: 422, reason: 'Invalid', differences }, verdict)).toBe(text)
+  expect(formatDryRunResult({ allowed, code: 422, reason: 'Invalid', differences }, verdict)).toBe(text)
 })

@@ -1,10 +1,10 @@
 import type { Meaning } from '#renderer/components/ui/index.ts'
 import { withChildren } from '#shared/admission/trace/children.ts'
 import { podHeadline, unmodeledKind } from '#shared/admission/trace/headline.ts'
-import { openRefusal, templateStepKind } from '#shared/admission/trace/refusal.ts'
+import { findPossibleDenial, templateStepKind } from '#shared/admission/trace/refusal.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
-import type { CheckAnswer } from '#shared/ipc/index.ts'
-import { counted } from '#shared/text/index.ts'
+import type { DryRunCheckResult } from '#shared/ipc/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { denyingStep, isPolicyOrWebhook, severityOf, statusText, stepState, stepTitle } from './steps.ts'
 
 export interface Verdict {
@@ -24,30 +24,30 @@ export interface Verdict {
  * Returns the verdict for a request. A workload's verdict includes that of its Pods.
  * @param subject the subject of the headline, such as `Deployment` or `request`
  */
-export function verdictOf(trace: Trace, subject: string): Verdict {
-  const own = ownVerdict(trace, subject)
+export function getVerdict(trace: Trace, subject: string): Verdict {
+  const base = getRequestVerdict(trace, subject)
   const { pods } = trace
-  if (pods === undefined) return own
+  if (pods === undefined) return base
   if (denyingStep(trace.steps) !== undefined) {
-    if (pods.verdict !== 'denied') return own
+    if (pods.verdict !== 'denied') return base
     const headline = `The ${subject} may be denied, and its Pods are denied`
-    return { ...own, meaning: 'bad', headline, podCause: denyingStep(pods.steps) }
+    return { ...base, meaning: 'bad', headline, podCause: denyingStep(pods.steps) }
   }
   const headline = podHeadline(subject, trace.verdict, pods)
-  const pod = ownVerdict(pods, 'Pod')
+  const pod = getRequestVerdict(pods, 'Pod')
   if (pods.verdict === 'allowed')
-    return { ...(own.meaning === 'good' && pod.meaning !== 'good' ? pod : own), headline }
+    return { ...(base.meaning === 'good' && pod.meaning !== 'good' ? pod : base), headline }
   // The Pod's template step stands for the workload's mutating steps.
   const dependencies = pod.dependencies.flatMap(step =>
-    step.kind === templateStepKind ? own.dependencies.filter(isMutating) : [step],
+    step.kind === templateStepKind ? base.dependencies.filter(isMutating) : [step],
   )
   if (pod.cause !== undefined && stepState(pod.cause) !== 'warned')
     return { ...pod, headline, dependencies: distinct(dependencies) }
-  return { ...pod, headline, dependencies: distinct([...own.dependencies, ...dependencies]) }
+  return { ...pod, headline, dependencies: distinct([...base.dependencies, ...dependencies]) }
 }
 
 /** The verdict of one request, without the Pods of a workload. */
-export function ownVerdict(trace: Trace, subject: string): Verdict {
+export function getRequestVerdict(trace: Trace, subject: string): Verdict {
   const { steps, verdict } = trace
   const denial = denyingStep(steps)
   const unknown = distinct(steps.filter(step => stepState(step) === 'unknown'))
@@ -62,7 +62,7 @@ export function ownVerdict(trace: Trace, subject: string): Verdict {
   if (verdict === 'allowed') {
     const warning = steps.find(step => stepState(step) === 'warned')
     const { length } = trace.warnings
-    const headline = `The ${subject} is allowed${length === 0 ? '' : ` with ${counted(length, 'warning')}`}`
+    const headline = `The ${subject} is allowed${length === 0 ? '' : ` with ${pluralize(length, 'warning')}`}`
     if (unmodeledKind(trace) !== null)
       return result('unknown', `${headline}, but its validation was not checked`, warning, [])
     return result(length === 0 && warning === undefined ? 'good' : 'warning', headline, warning, [])
@@ -73,32 +73,32 @@ export function ownVerdict(trace: Trace, subject: string): Verdict {
       'unknown',
       `The ${subject} may be denied`,
       denial,
-      openRefusal(trace) === null ? [] : earlier,
+      findPossibleDenial(trace) === null ? [] : earlier,
     )
   }
   if (verdict === 'incomplete') return result('unknown', incompleteHeadline(trace))
   if (unknown.length === 0) return result('unknown', 'The result cannot be predicted')
   const noun = unknown.every(step => step.webhook !== undefined) ? 'webhook' : 'step'
-  return result('unknown', `Unknown: depends on ${counted(unknown.length, noun)}`)
+  return result('unknown', `Unknown: depends on ${pluralize(unknown.length, noun)}`)
 }
 
 /**
  * Returns the verdict for a kind without an object: either an unconditional denial or a count of possible
  * matches.
  */
-export function kindVerdict(trace: Trace, kind: string): Verdict {
-  const own = ownVerdict(trace, 'request')
-  if (trace.verdict === 'denied') return { ...own, headline: `This request is denied for any ${kind}` }
+export function getKindVerdict(trace: Trace, kind: string): Verdict {
+  const base = getRequestVerdict(trace, 'request')
+  if (trace.verdict === 'denied') return { ...base, headline: `This request is denied for any ${kind}` }
   if (trace.gaps.length > 0)
-    return { ...own, meaning: 'unknown', headline: incompleteHeadline(trace), dependencies: [] }
+    return { ...base, meaning: 'unknown', headline: incompleteHeadline(trace), dependencies: [] }
   const { policies, rules, webhooks } = matchingSteps(trace.steps)
   const counts = [
-    ...(policies.length > 0 || rules.length === 0 ? [counted(policies.length, 'policy', 'policies')] : []),
-    ...(rules.length > 0 ? [counted(rules.length, 'policy engine rule')] : []),
+    ...(policies.length > 0 || rules.length === 0 ? [pluralize(policies.length, 'policy', 'policies')] : []),
+    ...(rules.length > 0 ? [pluralize(rules.length, 'policy engine rule')] : []),
   ]
-  const headline = `${counts.join(', ')} and ${counted(webhooks.length, 'webhook')} can match this ${kind} request`
+  const headline = `${counts.join(', ')} and ${pluralize(webhooks.length, 'webhook')} can match this ${kind} request`
   const cause = denyingStep(trace.steps)
-  return { meaning: 'unknown', headline, source: trace, cause, dependencies: cause ? own.dependencies : [] }
+  return { meaning: 'unknown', headline, source: trace, cause, dependencies: cause ? base.dependencies : [] }
 }
 
 /** The worst step of each native policy, engine rule and webhook that matches or may match. */
@@ -120,7 +120,7 @@ function deniedHeadline(denial: TraceStep | undefined, subject: string): string 
 }
 
 function incompleteHeadline({ gaps }: Trace): string {
-  return `Incomplete: ${counted(gaps.length, 'resource')} not loaded`
+  return `Incomplete: ${pluralize(gaps.length, 'resource')} not loaded`
 }
 
 function isMutating({ phase, kind }: TraceStep): boolean {
@@ -139,14 +139,14 @@ function distinct(steps: readonly TraceStep[]): readonly TraceStep[] {
 }
 
 /** The response to a dry run, compared with the predicted verdict. */
-export function dryRunResult(
-  answer: Pick<CheckAnswer, 'allowed' | 'code' | 'reason' | 'differences'>,
+export function formatDryRunResult(
+  response: Pick<DryRunCheckResult, 'allowed' | 'code' | 'reason' | 'differences'>,
   predicted: Trace['verdict'] | undefined,
 ): string {
-  const { allowed, differences } = answer
-  const result = allowed ? 'allowed' : `denied (${statusText(answer)})`
+  const { allowed, differences } = response
+  const result = allowed ? 'allowed' : `denied (${statusText(response)})`
   if (differences.length > 0)
-    return `Dry run: ${result}, with ${counted(differences.length, 'difference')} from the prediction.`
+    return `Dry run: ${result}, with ${pluralize(differences.length, 'difference')} from the prediction.`
   return predicted === (allowed ? 'allowed' : 'denied')
     ? `Dry run: ${result}, as predicted.`
     : `Dry run: ${result}.`

@@ -1,10 +1,10 @@
 import { type ReactNode, useCallback, useMemo, useState } from 'react'
-import { filteredRows, LocalTable, type LocalTableProps } from '#renderer/components/table/index.ts'
+import { filterRows, LocalTable, type LocalTableProps } from '#renderer/components/table/index.ts'
 import { DefinitionList, Section, SplitPane } from '#renderer/components/ui/index.ts'
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import { Pending } from '#renderer/components/view/Pending.tsx'
-import { SourceBanners, WholeState } from '#renderer/components/view/SourceBanners.tsx'
+import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
 import { default as styles } from '#renderer/components/view/View.module.css'
 import { useFindings, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
@@ -25,13 +25,16 @@ const columns: readonly Column[] = Object.entries({
   Status: 'The worst problem',
 }).map(([name, description]) => ({ name, description, type: 'string', priority: 0 }))
 
-const firstSort = { column: 'Status', descending: false }
+const defaultSort = { column: 'Status', descending: false }
 
-function statusOf({ type, problems, endpoint, unavailable }: BackendEntry, isOld: boolean): StatusProps {
+function getStatus(
+  { type, problems, endpoint, unavailable }: BackendEntry,
+  isOutdated: boolean,
+): StatusProps {
   const worst = problems.find(({ severity }) => severity === 'high') ?? problems[0]
   if (unavailable !== null && worst?.severity !== 'high') return { meaning: 'bad', label: 'Unavailable' }
   if (worst !== undefined) return { meaning: meaningOfFinding(worst), label: worst.title }
-  if (isOld || endpoint.meaning === 'unknown') return { meaning: 'unknown', label: 'Unknown' }
+  if (isOutdated || endpoint.meaning === 'unknown') return { meaning: 'unknown', label: 'Unknown' }
   if (type !== 'APIService' && endpoint.meaning === 'good')
     return { meaning: 'unknown', label: 'Not verified' }
   return {
@@ -40,15 +43,15 @@ function statusOf({ type, problems, endpoint, unavailable }: BackendEntry, isOld
   }
 }
 
-function rowOf(entry: BackendEntry, isOld: boolean, findings: readonly Finding[] = []) {
+function toRow(entry: BackendEntry, isOutdated: boolean, findings: readonly Finding[] = []) {
   const { type, ref, endpoint, certificate } = entry
   const isFailing = findings.some(
     ({ id, objects: [first] }) =>
       id === 'webhook-failing' && first?.kind === 'CustomResourceDefinition' && first.ref.name === ref.name,
   )
-  const status: StatusProps = isFailing ? { meaning: 'bad', label: 'Failing' } : statusOf(entry, isOld)
+  const status: StatusProps = isFailing ? { meaning: 'bad', label: 'Failing' } : getStatus(entry, isOutdated)
   const cells = [ref.name, type, endpoint.label, certificate.label, statusCell(status)]
-  return { key: `${type} ${ref.name}`, namespace: '', name: ref.name, cells, figures: {}, entry, status }
+  return { key: `${type} ${ref.name}`, namespace: '', name: ref.name, cells, metrics: {}, entry, status }
 }
 
 /** CRD conversion webhooks and aggregated APIs, with the health of the servers behind them. */
@@ -56,13 +59,13 @@ export function Backends({ context }: { readonly context: ContextId }): ReactNod
   const { value, error } = useStream('admission.backends', { context })
   const findings = useFindings(context).value?.findings
   const [text, setText] = useState('')
-  const [chosen, setChosen] = useState<string | null>(null)
-  const all = useMemo(
-    () => value?.backends.map(entry => rowOf(entry, isStale(value.sources, error), findings)) ?? [],
+  const [selectedKey, setSelectedKey] = useState<string | null>(null)
+  const allRows = useMemo(
+    () => value?.backends.map(entry => toRow(entry, isStale(value.sources, error), findings)) ?? [],
     [value, error, findings],
   )
-  const rows = useMemo(() => filteredRows(all, text), [all, text])
-  const find = useCallback((key: string | null) => all.find(row => row.key === key), [all])
+  const rows = useMemo(() => filterRows(allRows, text), [allRows, text])
+  const find = useCallback((key: string | null) => allRows.find(row => row.key === key), [allRows])
   const renderCell = useCallback<NonNullable<LocalTableProps['renderCell']>>(
     (row, column) => {
       const status = column.name === 'Status' ? find(row.key)?.status : undefined
@@ -71,23 +74,23 @@ export function Backends({ context }: { readonly context: ContextId }): ReactNod
     [find],
   )
   const plural = 'conversion webhooks or APIServices'
-  if (value === null) return <Pending what={plural} loadingTitle="Loading…" error={error} />
-  if (all.length === 0)
+  if (value === null) return <Pending subject={plural} loadingTitle="Loading…" error={error} />
+  if (allRows.length === 0)
     return (
-      <WholeState
+      <SourceEmptyState
         sources={value.sources}
         plural={plural}
-        meaning="No CRD uses a conversion webhook, and no APIService has a Service."
+        emptyDetail="No CRD uses a conversion webhook, and no APIService has a Service."
       />
     )
-  const selected = find(chosen)?.entry
+  const selected = find(selectedKey)?.entry
   return (
     <>
       <SourceBanners context={context} sources={value.sources} error={error} />
       <div className={styles.toolbar}>
         <FilterText label="Filter backends" value={text} onChange={setText} />
         <span className={styles.gap} />
-        <span className={styles.hint}>{`${rows.length} of ${all.length}`}</span>
+        <span className={styles.hint}>{`${rows.length} of ${allRows.length}`}</span>
       </div>
       <SplitPane
         isExpandable
@@ -95,9 +98,9 @@ export function Backends({ context }: { readonly context: ContextId }): ReactNod
         label="Resize details pane"
         first={
           <LocalTable
-            {...{ context, columns, rows, firstSort, renderCell }}
+            {...{ context, columns, rows, initialSort: defaultSort, renderCell }}
             label="Conversion webhooks and APIServices"
-            onActive={row => setChosen(row?.key ?? null)}
+            onActiveChange={row => setSelectedKey(row?.key ?? null)}
             onOpen={({ key }) => {
               const ref = find(key)?.entry.ref
               if (ref) navigate(addressOf.object(context, ref))

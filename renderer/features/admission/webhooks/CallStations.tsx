@@ -3,41 +3,41 @@ import { Chip, type Meaning } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { ServicePath } from '#shared/admission/inventory/callPath.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
-import { type Certificate, commonName, spanInWords } from '#shared/admission/model/certificates.ts'
-import { type AppErrorBody, isNotInDump } from '#shared/errors/index.ts'
+import { type Certificate, commonName, formatTimeUntil } from '#shared/admission/model/certificates.ts'
+import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from './CallStations.module.css'
 
-export interface CallStationsProps {
+export interface ConnectionPathProps {
   readonly context: ContextId
   readonly entry: WebhookEntry
 }
 
 /** Shows each hop of a webhook call: URL, CA bundle, Service, EndpointSlices and Pods. */
-export function CallStations({ context, entry }: CallStationsProps) {
+export function ConnectionPath({ context, entry }: ConnectionPathProps) {
   const { path, webhook } = entry
   const { service } = path
   if (path.address === '')
     return <p className={styles.note}>Neither clientConfig.service nor clientConfig.url is set.</p>
   return (
-    <ol className={styles.stations}>
-      <Station>
+    <ol className={styles.hops}>
+      <Hop>
         <span className={styles.address}>{path.address}</span>
-      </Station>
-      <li className={styles.between}>
+      </Hop>
+      <li className={styles.connector}>
         the serving certificate must be valid for <code>{path.serverName}</code>
       </li>
-      <BundleStation entry={entry} />
-      {service !== null && <ServiceStations context={context} service={service} />}
+      <BundleHop entry={entry} />
+      {service !== null && <ServiceHops context={context} service={service} />}
       {webhook.client.type === 'both' && (
-        <li className={styles.between}>clientConfig sets both url and service, but only one is allowed</li>
+        <li className={styles.connector}>clientConfig sets both url and service, but only one is allowed</li>
       )}
     </ol>
   )
 }
 
-function Station({
+function Hop({
   children,
   state,
   meaning,
@@ -47,46 +47,48 @@ function Station({
   readonly meaning?: Meaning | undefined
 }) {
   return (
-    <li className={styles.station}>
-      <span className={styles.what}>{children}</span>
+    <li className={styles.hop}>
+      <span className={styles.label}>{children}</span>
       {state !== undefined && <Chip meaning={meaning}>{state}</Chip>}
     </li>
   )
 }
 
-function BundleStation({ entry }: { readonly entry: WebhookEntry }) {
+function BundleHop({ entry }: { readonly entry: WebhookEntry }) {
   const { bundle, certificate, webhook } = entry
   if (bundle === null) {
     return (
-      <Station state={certificate.label} meaning={certificate.meaning}>
+      <Hop state={certificate.label} meaning={certificate.meaning}>
         CA bundle{' '}
         <span className={styles.aside}>
           {' '}
           {webhook.client.type === 'url' ? 'none (uses the API server’s system roots)' : 'none'}{' '}
         </span>
-      </Station>
+      </Hop>
     )
   }
   const now = Date.now()
   const { certificates } = bundle
   return (
-    <li className={styles.station}>
+    <li className={styles.hop}>
       <div className={styles.bundle}>
-        <div className={styles.head}>
-          <span className={styles.what}>
+        <div className={styles.header}>
+          <span className={styles.label}>
             CA bundle{' '}
             <span className={styles.aside}>
               {' '}
-              {certificates.length === 0 ? 'cannot be decoded' : counted(certificates.length, 'certificate')}{' '}
-              {bundle.rejected > 0 && `, ${counted(bundle.rejected, 'invalid PEM block')}`}{' '}
+              {certificates.length === 0
+                ? 'cannot be decoded'
+                : pluralize(certificates.length, 'certificate')}{' '}
+              {bundle.rejected > 0 && `, ${pluralize(bundle.rejected, 'invalid PEM block')}`}{' '}
             </span>
           </span>
           <Chip meaning={certificate.meaning === 'good' ? undefined : certificate.meaning}>
             {certificate.label}
           </Chip>
         </div>
-        {certificates.slice(0, 5).map(each => (
-          <CertificateLine key={each.fingerprint} certificate={each} now={now} />
+        {certificates.slice(0, 5).map(cert => (
+          <CertificateLine key={cert.fingerprint} certificate={cert} now={now} />
         ))}
         {certificates.length > 5 && <span className={styles.aside}>and {certificates.length - 5} more</span>}
       </div>
@@ -94,15 +96,15 @@ function BundleStation({ entry }: { readonly entry: WebhookEntry }) {
   )
 }
 
-const dates = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium' })
+const dateFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium' })
 
 function CertificateLine({ certificate, now }: { readonly certificate: Certificate; readonly now: number }) {
   const issuer =
     certificate.issuer === certificate.subject ? 'self-signed' : `issued by ${commonName(certificate.issuer)}`
-  const left =
+  const expiryText =
     certificate.notAfter > now
-      ? `${spanInWords(certificate.notAfter, now)} left`
-      : spanInWords(certificate.notAfter, now)
+      ? `${formatTimeUntil(certificate.notAfter, now)} left`
+      : formatTimeUntil(certificate.notAfter, now)
   return (
     <div
       className={styles.certificate}
@@ -111,21 +113,21 @@ function CertificateLine({ certificate, now }: { readonly certificate: Certifica
       <span className={styles.name}>{certificate.subject}</span>
       <span className={styles.aside}>
         {issuer}
-        {certificate.isCertificateAuthority ? '' : ' · not a CA'} · {dates.format(certificate.notBefore)} –{' '}
-        {dates.format(certificate.notAfter)} · {left}
+        {certificate.isCertificateAuthority ? '' : ' · not a CA'} · {dateFormat.format(certificate.notBefore)}{' '}
+        – {dateFormat.format(certificate.notAfter)} · {expiryText}
       </span>
     </div>
   )
 }
 
-const stateWords = {
+const stateLabels = {
   exists: 'exists',
   missing: 'does not exist',
   unreadable: 'unknown',
   loading: 'loading…',
 } as const
-function wordsOf(state: keyof typeof stateWords, error: AppErrorBody | null): string {
-  return state === 'unreadable' && isNotInDump(error) ? 'not in snapshot' : stateWords[state]
+function getStateLabel(state: keyof typeof stateLabels, error: AppErrorBody | null): string {
+  return state === 'unreadable' && isNotInSnapshot(error) ? 'not in snapshot' : stateLabels[state]
 }
 
 const stateMeanings = {
@@ -135,32 +137,26 @@ const stateMeanings = {
   loading: undefined,
 } as const
 
-function ServiceStations({
-  context,
-  service,
-}: {
-  readonly context: ContextId
-  readonly service: ServicePath
-}) {
+function ServiceHops({ context, service }: { readonly context: ContextId; readonly service: ServicePath }) {
   const { servicePort } = service
   return (
     <>
-      <Station state={wordsOf(service.state, service.error)} meaning={stateMeanings[service.state]}>
+      <Hop state={getStateLabel(service.state, service.error)} meaning={stateMeanings[service.state]}>
         Service <ServiceName context={context} service={service} />{' '}
         <span className={styles.aside}>
           port {service.port}
-          {service.portGiven ? '' : ' (default)'}
+          {service.isPortExplicit ? '' : ' (default)'}
           {servicePort !== null && ` → ${servicePort.target}`}
         </span>
-      </Station>
+      </Hop>
       {service.state === 'exists' && servicePort === null && (
-        <Station state="port not found" meaning="bad">
+        <Hop state="port not found" meaning="bad">
           Port {service.port}
-        </Station>
+        </Hop>
       )}
-      {service.externalName !== '' && <Station>ExternalName {service.externalName}</Station>}
+      {service.externalName !== '' && <Hop>ExternalName {service.externalName}</Hop>}
       {service.state === 'exists' && service.externalName === '' && (
-        <Slices context={context} service={service} />
+        <EndpointHops context={context} service={service} />
       )}
     </>
   )
@@ -175,18 +171,18 @@ function ServiceName({ context, service }: { readonly context: ContextId; readon
   )
 }
 
-function Slices({ context, service }: { readonly context: ContextId; readonly service: ServicePath }) {
+function EndpointHops({ context, service }: { readonly context: ContextId; readonly service: ServicePath }) {
   if (service.slices.length === 0) {
     return (
-      <Station state={stateWords[service.slicesState]} meaning={stateMeanings[service.slicesState]}>
+      <Hop state={stateLabels[service.slicesState]} meaning={stateMeanings[service.slicesState]}>
         EndpointSlice <span className={styles.aside}>for this Service</span>
-      </Station>
+      </Hop>
     )
   }
   return (
     <>
       {service.slices.map(({ ref, ready, total }) => (
-        <Station
+        <Hop
           key={ref.name}
           state={`${ready}/${total} ready`}
           meaning={ready === 0 ? 'bad' : ready < total ? 'warning' : undefined}
@@ -195,10 +191,10 @@ function Slices({ context, service }: { readonly context: ContextId; readonly se
           <ObjectLink context={context} target={ref}>
             {ref.name}
           </ObjectLink>
-        </Station>
+        </Hop>
       ))}
       {service.pods.slice(0, 6).map(pod => (
-        <Station
+        <Hop
           key={pod.ref.name}
           state={pod.isTerminating ? 'terminating' : pod.isReady ? 'ready' : 'not ready'}
           meaning={pod.isReady && !pod.isTerminating ? undefined : 'bad'}
@@ -207,9 +203,11 @@ function Slices({ context, service }: { readonly context: ContextId; readonly se
           <ObjectLink context={context} target={pod.ref}>
             {pod.ref.name}
           </ObjectLink>
-        </Station>
+        </Hop>
       ))}
-      {service.pods.length > 6 && <li className={styles.between}>and {service.pods.length - 6} more Pods</li>}
+      {service.pods.length > 6 && (
+        <li className={styles.connector}>and {service.pods.length - 6} more Pods</li>
+      )}
     </>
   )
 }

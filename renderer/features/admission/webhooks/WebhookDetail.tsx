@@ -1,15 +1,19 @@
 import { type Definition, DefinitionList, Section } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
-import { isEmptySelector, namespacesInWords, objectsInWords } from '#shared/admission/model/selectors.ts'
+import {
+  describeNamespaceSelector,
+  describeObjectSelector,
+  isEmptySelector,
+} from '#shared/admission/model/selectors.ts'
 import { ruleMatrix } from '#shared/admission/model/words.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import styles from '../detail/Detail.module.css'
-import { MatchConditions, Names, SettingValue, Writers } from '../detail/facts.tsx'
+import { MatchConditions, NameList, SettingValue, Writers } from '../detail/facts.tsx'
 import { ProblemList } from '../detail/ProblemList.tsx'
 import { RuleMatrix } from '../detail/RuleMatrix.tsx'
 import { RequestLinks } from '../trace/RequestLinks.tsx'
-import { CallStations } from './CallStations.tsx'
+import { ConnectionPath } from './CallStations.tsx'
 import { ServedPolicies } from './ServedPolicies.tsx'
 import { WebhookStatus } from './WebhookStatus.tsx'
 
@@ -30,34 +34,34 @@ export function WebhookDetail({ context, entry }: WebhookDetailProps) {
       <div className={styles.part}>
         <Section title={`${webhook.name} · rules`}>
           <RuleMatrix label={`Rules of ${webhook.name}`} rows={ruleMatrix(webhook.rules)} />
-          <DefinitionList items={factsOf(context, entry)} />
+          <DefinitionList items={getDetails(context, entry)} />
           <MatchConditions conditions={webhook.matchConditions} />
         </Section>
       </div>
       <div className={styles.part}>
         <Section title="Connection path">
-          <CallStations context={context} entry={entry} />
+          <ConnectionPath context={context} entry={entry} />
         </Section>
       </div>
     </div>
   )
 }
 
-function factsOf(context: ContextId, entry: WebhookEntry): readonly Definition[] {
+function getDetails(context: ContextId, entry: WebhookEntry): readonly Definition[] {
   const { webhook, reach, covers } = entry
-  const any = ' (empty selector)'
-  const facts: Definition[] = [
+  const emptySelectorNote = ' (empty selector)'
+  const details: Definition[] = [
     { term: 'Configuration', description: <ObjectLink context={context} target={entry.ref} /> },
     { term: 'Failure policy', description: <SettingValue setting={webhook.failurePolicy} /> },
     { term: 'Timeout', description: <SettingValue setting={webhook.timeoutSeconds} unit=" s" /> },
     { term: 'Match policy', description: <SettingValue setting={webhook.matchPolicy} /> },
     {
       term: 'Namespaces',
-      description: `${namespacesInWords(webhook.namespaceSelector)}${isEmptySelector(webhook.namespaceSelector) ? any : ''}`,
+      description: `${describeNamespaceSelector(webhook.namespaceSelector)}${isEmptySelector(webhook.namespaceSelector) ? emptySelectorNote : ''}`,
     },
     {
       term: 'Objects',
-      description: `${objectsInWords(webhook.objectSelector)}${isEmptySelector(webhook.objectSelector) ? any : ''}`,
+      description: `${describeObjectSelector(webhook.objectSelector)}${isEmptySelector(webhook.objectSelector) ? emptySelectorNote : ''}`,
     },
   ]
   if (
@@ -65,26 +69,30 @@ function factsOf(context: ContextId, entry: WebhookEntry): readonly Definition[]
       `${webhook.configuration}\n${webhook.name}`,
     )
   )
-    facts.unshift({ term: 'Policies', description: <ServedPolicies context={context} webhook={entry.id} /> })
-  if (covers.length > 0) facts.push({ term: 'Matching resources', description: <Names names={covers} /> })
-  facts.push({
+    details.unshift({
+      term: 'Policies',
+      description: <ServedPolicies context={context} webhook={entry.id} />,
+    })
+  if (covers.length > 0)
+    details.push({ term: 'Matching resources', description: <NameList names={covers} /> })
+  details.push({
     term: 'Applies to',
     description: (
       <>
-        {reach.today}
+        {reach.currentSummary}
         {reach.namespaces !== null && !reach.everyNamespace && reach.namespaces.length > 0 && (
           <>
-            : <Names names={reach.namespaces} />
+            : <NameList names={reach.namespaces} />
           </>
         )}
       </>
     ),
   })
-  if (webhook.matchConditions.length === 0) facts.push({ term: 'Conditions', description: 'none' })
+  if (webhook.matchConditions.length === 0) details.push({ term: 'Conditions', description: 'none' })
   if (webhook.reinvocationPolicy !== null) {
-    facts.push({ term: 'Reinvocation', description: <SettingValue setting={webhook.reinvocationPolicy} /> })
+    details.push({ term: 'Reinvocation', description: <SettingValue setting={webhook.reinvocationPolicy} /> })
   }
-  facts.push(
+  details.push(
     { term: 'Side effects', description: <SettingValue setting={webhook.sideEffects} /> },
     { term: 'AdmissionReview versions', description: webhook.reviewVersions.value.join(', ') || 'not set' },
     {
@@ -93,5 +101,5 @@ function factsOf(context: ContextId, entry: WebhookEntry): readonly Definition[]
     },
     { term: 'Field managers', description: <Writers writers={webhook.writers} /> },
   )
-  return facts
+  return details
 }

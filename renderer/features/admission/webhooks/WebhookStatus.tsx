@@ -1,16 +1,16 @@
 import { type ReactNode, useState } from 'react'
 import { CauseNotice } from '#renderer/components/problems/CauseNotice.tsx'
 import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
-import { statusLook } from '#renderer/components/problems/webhookStatus.ts'
+import { getStatusDisplay } from '#renderer/components/problems/webhookStatus.ts'
 import { Age, Button, Chip, DefinitionList, Dialog, Section } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { askServersForFindings, useContextEntry, useFindings } from '#renderer/platform/live/index.ts'
+import { probeServersForFindings, useContextEntry, useFindings } from '#renderer/platform/live/index.ts'
 import type { ServingCertificate, WebhookTest } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import { errorMessage } from '#shared/errors/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import styles from '../detail/Detail.module.css'
-import { ReadSecrets } from '../findings/ReadSecrets.tsx'
+import { ReadSecretsButton } from '../findings/ReadSecrets.tsx'
 
 interface WebhookStatusProps {
   readonly context: ContextId
@@ -22,7 +22,7 @@ const outcomes = { passed: 'Test passed', failed: 'Test failed', unknown: 'Test 
 /** A webhook's status with its evidence and root cause, and the checks that the user can run. */
 export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode {
   const view = useFindings(context).value
-  const { origin, isProtected } = useContextEntry(context) ?? {}
+  const { origin, isReadOnly } = useContextEntry(context) ?? {}
   const [test, setTest] = useState<WebhookTest | null>(null)
   const cause = useProblems(context)?.problems.find(({ chain }) =>
     chain.some(
@@ -31,10 +31,10 @@ export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode
   )
   const health = view?.webhooks.find(({ id }) => id === entry.id)
   if (view === null || health === undefined) return null
-  const { meaning, label } = statusLook(health)
+  const { meaning, label } = getStatusDisplay(health)
   const facts = Object.entries({
     [outcomes[test?.outcome ?? 'unknown']]: test?.message,
-    'Dry run': test?.request && `${test.request} · ${test.tookMs}\u00a0ms`,
+    'Dry run': test?.request && `${test.request} · ${test.durationMs}\u00a0ms`,
     'Denied calls': health.counts.denied ? health.counts.denied.toLocaleString('en') : '',
     'Serving certificate': describeServing(health.serving),
     'Latest warning': health.events[0]?.message,
@@ -54,12 +54,12 @@ export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode
       </p>
       <div className={styles.row}>
         {origin === 'kubeconfig' && <TestButton context={context} entry={entry} onResult={setTest} />}
-        {origin === 'kubeconfig' && !isProtected && (
+        {origin === 'kubeconfig' && !isReadOnly && (
           <span title="Performs a TLS handshake with one Pod of each webhook Service over a port forward">
-            <Button onPress={() => askServersForFindings(context)}>Check TLS</Button>
+            <Button onPress={() => probeServersForFindings(context)}>Check TLS</Button>
           </span>
         )}
-        <ReadSecrets context={context} view={view} />
+        <ReadSecretsButton context={context} view={view} />
       </div>
       <div aria-live="polite">{facts.length > 0 && <DefinitionList items={facts} />}</div>
       {health.status === 'failing' && cause && <CauseNotice context={context} cause={cause} />}
@@ -68,9 +68,9 @@ export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode
 }
 
 function describeServing(serving: ServingCertificate): string {
-  if (serving.state !== 'known') return serving.state === 'unknown' ? serving.why : ''
-  const faults = serving.faults.map(({ text }) => text).join(' ')
-  return `${faults || 'Trusted, and the DNS name matches.'} ${serving.foundBy}`
+  if (serving.state !== 'known') return serving.state === 'unknown' ? serving.reason : ''
+  const errors = serving.errors.map(({ text }) => text).join(' ')
+  return `${errors || 'Trusted, and the DNS name matches.'} ${serving.foundBy}`
 }
 
 function TestButton({
@@ -92,7 +92,7 @@ function TestButton({
   }
   return (
     <>
-      <Button onPress={cluster?.isProtected && state === 'idle' ? () => setState('confirming') : run}>
+      <Button onPress={cluster?.isReadOnly && state === 'idle' ? () => setState('confirming') : run}>
         {state === 'running' ? 'Testing…' : 'Test'}
       </Button>
       {state === 'confirming' && (
@@ -102,7 +102,7 @@ function TestButton({
           actions={
             <>
               <Button onPress={reset}>Cancel</Button>
-              <Button look="primary" autoFocus onPress={run}>
+              <Button variant="primary" autoFocus onPress={run}>
                 Run dry run
               </Button>
             </>

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useRef } from 'react'
-import { statusLook, type WebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
-import { takesRowKeys } from '#renderer/components/table/index.ts'
+import { getStatusDisplay, type WebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
+import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
 import { Chip } from '#renderer/components/ui/index.ts'
 import { BreakableName } from '#renderer/components/view/BreakableName.tsx'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
@@ -23,13 +23,13 @@ export interface WebhookTableProps {
 }
 
 const columns = [
-  { title: '#', look: styles.numberColumn },
-  { title: 'Webhook', look: styles.configurationColumn },
-  { title: 'Status', look: styles.statusColumn },
-  { title: 'Recent calls', look: styles.callsColumn },
-  { title: 'Latency', look: styles.callsColumn },
-  { title: 'Rules', look: styles.wordsColumn },
-  { title: 'On failure', look: styles.failureColumn },
+  { title: '#', className: styles.numberColumn },
+  { title: 'Webhook', className: styles.configurationColumn },
+  { title: 'Status', className: styles.statusColumn },
+  { title: 'Recent calls', className: styles.callsColumn },
+  { title: 'Latency', className: styles.callsColumn },
+  { title: 'Rules', className: styles.rulesColumn },
+  { title: 'On failure', className: styles.failureColumn },
 ]
 
 const phases: readonly { readonly phase: WebhookPhase; readonly title: string }[] = [
@@ -39,24 +39,24 @@ const phases: readonly { readonly phase: WebhookPhase; readonly title: string }[
 
 /** Lists webhooks in call order. Supports navigation with the arrow keys, `j`, `k`, `g` and `G`. */
 export function WebhookTable({ webhooks, statuses, selected, linked, onSelect, onOpen }: WebhookTableProps) {
-  const place = useRef<HTMLTableElement>(null)
+  const tableRef = useRef<HTMLTableElement>(null)
   const hasMoved = useRef(false)
   useEffect(() => {
     if (!hasMoved.current || selected === null) return
     hasMoved.current = false
-    place.current?.querySelector<HTMLElement>(`[data-webhook="${CSS.escape(selected)}"]`)?.focus()
+    tableRef.current?.querySelector<HTMLElement>(`[data-webhook="${CSS.escape(selected)}"]`)?.focus()
   }, [selected])
   useEffect(() => {
     if (linked === null) return
-    place.current
+    tableRef.current
       ?.querySelector(`[data-webhook="${CSS.escape(linked)}"]`)
       ?.scrollIntoView({ block: 'center' })
   }, [linked])
   const onKeyDown = (event: KeyboardEvent) => {
     const command = commandOf(event)
-    const at = webhooks.findIndex(entry => entry.id === selected)
-    const next = webhooks[movedRow(command, at, webhooks.length)]
-    const current = webhooks[at]
+    const index = webhooks.findIndex(entry => entry.id === selected)
+    const next = webhooks[getNextRowIndex(command, index, webhooks.length)]
+    const current = webhooks[index]
     if (command === 'Enter' && current !== undefined) onOpen(current)
     else if (next === undefined) return
     else {
@@ -73,13 +73,13 @@ export function WebhookTable({ webhooks, statuses, selected, linked, onSelect, o
         // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: a table with selectable rows is a grid
         role="grid"
         aria-label="Webhooks in call order"
-        ref={place}
+        ref={tableRef}
         onKeyDown={onKeyDown}
       >
         <thead>
           <tr>
-            {columns.map(({ title, look }) => (
-              <th key={title} scope="col" className={look}>
+            {columns.map(({ title, className }) => (
+              <th key={title} scope="col" className={className}>
                 {title === '#' ? <abbr title="Position in call order">#</abbr> : title}
               </th>
             ))}
@@ -113,14 +113,14 @@ export function WebhookTable({ webhooks, statuses, selected, linked, onSelect, o
   )
 }
 
-function movedRow(key: string, at: number, count: number): number {
+function getNextRowIndex(key: string, index: number, count: number): number {
   switch (key) {
     case 'ArrowDown':
     case 'nextRow':
-      return Math.min(count - 1, at + 1)
+      return Math.min(count - 1, index + 1)
     case 'ArrowUp':
     case 'previousRow':
-      return Math.max(0, at - 1)
+      return Math.max(0, index - 1)
     case 'Home':
     case 'firstRow':
       return 0
@@ -144,16 +144,16 @@ const maxProblems = 2
 
 function WebhookRow({ entry, health, isSelected, onSelect, onOpen }: WebhookRowProps) {
   const { webhook } = entry
-  const { meaning, label } = statusLook(health)
+  const { meaning, label } = getStatusDisplay(health)
   const { counts = {}, reason = '', isTotal = false } = health ?? {}
   const [median, p99] = [quantile(counts, 0.5), quantile(counts, 0.99)]
-  const blocks = entry.problems.some(problem => problem.id === 'webhook-deadlock')
+  const hasDeadlock = entry.problems.some(problem => problem.id === 'webhook-deadlock')
   return (
     <tr
       className={isSelected ? styles.selected : styles.row}
       aria-selected={isSelected}
       data-webhook={entry.id}
-      {...(isSelected ? takesRowKeys : {})}
+      {...(isSelected ? rowKeyTargetProps : {})}
       tabIndex={isSelected ? 0 : -1}
       onClick={() => onSelect(entry.id)}
       onDoubleClick={() => onOpen(entry)}
@@ -161,15 +161,15 @@ function WebhookRow({ entry, health, isSelected, onSelect, onOpen }: WebhookRowP
       <td className={styles.number}>{webhook.phase === 'mutating' ? entry.position : ''}</td>
       <td className={styles.configuration} title={webhook.configuration}>
         {visibleText(webhook.configuration)}
-        <span className={styles.second} title={webhook.name}>
+        <span className={styles.secondaryLine} title={webhook.name}>
           <BreakableName name={webhook.name} />
         </span>
       </td>
       <td className={styles.status} title={reason}>
         <Chip meaning={meaning}>{label}</Chip>
-        <ProblemChips problems={entry.problems} most={maxProblems} />
+        <ProblemChips problems={entry.problems} max={maxProblems} />
         {(meaning === 'bad' || meaning === 'warning') && (
-          <span className={styles.second}>{visibleText(reason)}</span>
+          <span className={styles.secondaryLine}>{visibleText(reason)}</span>
         )}
       </td>
       <td
@@ -180,7 +180,7 @@ function WebhookRow({ entry, health, isSelected, onSelect, onOpen }: WebhookRowP
         {counts.calls?.toLocaleString('en') ?? '–'}
         {isTotal && ' in total'}
         {median && (
-          <span className={styles.second}>
+          <span className={styles.secondaryLine}>
             {counts.denied && !counts.failed
               ? `${counts.denied.toLocaleString('en')} denied`
               : `${(counts.failed ?? 0).toLocaleString('en')} failed`}
@@ -189,14 +189,17 @@ function WebhookRow({ entry, health, isSelected, onSelect, onOpen }: WebhookRowP
       </td>
       <td title="Median and p99">
         {median ? formatLatency(median) : '–'}
-        {p99 && <span className={styles.second}>p99 {formatLatency(p99)}</span>}
+        {p99 && <span className={styles.secondaryLine}>p99 {formatLatency(p99)}</span>}
       </td>
-      <td className={styles.words}>
-        <span className={styles.first} title={entry.actsOn}>
-          {visibleText(entry.actsOn)}
+      <td className={styles.rules}>
+        <span className={styles.primaryLine} title={entry.ruleSummary}>
+          {visibleText(entry.ruleSummary)}
         </span>
-        <span className={`${styles.second} ${blocks ? styles.alarming : ''}`} title={entry.where}>
-          {visibleText(entry.where)}
+        <span
+          className={`${styles.secondaryLine} ${hasDeadlock ? styles.danger : ''}`}
+          title={entry.scopeSummary}
+        >
+          {visibleText(entry.scopeSummary)}
         </span>
       </td>
       <td className={styles.failure}>

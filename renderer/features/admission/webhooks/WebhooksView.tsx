@@ -3,26 +3,26 @@ import { useWebhookStatuses, type WebhookStatuses } from '#renderer/components/p
 import { Button, Chip, EmptyState, Select, SplitPane, Tabs } from '#renderer/components/ui/index.ts'
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import { Pending } from '#renderer/components/view/Pending.tsx'
-import { SourceBanners, WholeState } from '#renderer/components/view/SourceBanners.tsx'
+import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
 import { default as styles } from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { WebhookInventory, WebhookSelection } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { NotFoundBanner } from '../detail/NotFoundBanner.tsx'
 import { useLinkedSelection } from '../useLinkedSelection.ts'
 import {
+  describeNoMatches,
+  filterWebhooks,
+  formatTimeoutHint,
+  formatWebhookCount,
+  formatWildcardHint,
   noFilter,
-  nothingInWords,
   resourceChoices,
   severityOf,
-  shownInWords,
-  shownWebhooks,
   type WebhookFilter,
-  waitingInWords,
-  wildcardsInWords,
 } from './acting.ts'
 import { Backends } from './Backends.tsx'
 import { WebhookDetail } from './WebhookDetail.tsx'
@@ -67,16 +67,16 @@ export function WebhooksView({ context, selection }: WebhooksViewProps) {
 function AdmissionWebhooks({ context, selection }: WebhooksViewProps) {
   const { value, error } = useStream('admission.webhooks', { context })
   if (value === null) {
-    return <Pending what="webhooks" error={error} />
+    return <Pending subject="webhooks" error={error} />
   }
   // The empty state reports load errors itself, so it needs no banners.
   return (
     <div className={styles.view}>
       {value.webhooks.length === 0 ? (
-        <WholeState
+        <SourceEmptyState
           sources={value.sources}
           plural="webhooks"
-          meaning="This cluster has no mutating or validating webhooks."
+          emptyDetail="This cluster has no mutating or validating webhooks."
         />
       ) : (
         <>
@@ -98,24 +98,24 @@ function WebhookBody({
   selection,
 }: WebhooksViewProps & { readonly inventory: WebhookInventory }) {
   const linked = selection && (inventory.webhooks.find(entry => isSelected(entry, selection))?.id ?? null)
-  const [{ filter, chosen }, change] = useLinkedSelection(linked, noFilter, addressOf.webhooks(context))
+  const [{ filter, selectedKey }, change] = useLinkedSelection(linked, noFilter, addressOf.webhooks(context))
   const setFilter = (next: WebhookFilter) => change({ filter: next })
   const statuses = useWebhookStatuses(context)
-  const shown = useMemo(
-    () => shownWebhooks(inventory.webhooks, filter, statuses),
+  const visible = useMemo(
+    () => filterWebhooks(inventory.webhooks, filter, statuses),
     [inventory, filter, statuses],
   )
-  const selected = shown.find(entry => entry.id === chosen) ?? shown[0] ?? null
+  const selected = visible.find(entry => entry.id === selectedKey) ?? visible[0] ?? null
   return (
     <>
       {selection && linked === null && (
         <NotFoundBanner subject={`Webhook ${selection.webhook}`} sources={inventory.sources} />
       )}
-      <WebhookToolbar {...{ inventory, filter, shown, statuses }} onChange={setFilter} />
+      <WebhookToolbar {...{ inventory, filter, visible, statuses }} onChange={setFilter} />
       {selected === null ? (
         <EmptyState
           title="No matching webhooks"
-          detail={nothingInWords(inventory.webhooks, filter)}
+          detail={describeNoMatches(inventory.webhooks, filter)}
           actions={<Button onPress={() => setFilter(noFilter)}>Show all</Button>}
         />
       ) : (
@@ -123,14 +123,14 @@ function WebhookBody({
           isExpandable
           direction="rows"
           label="Resize details pane"
-          share={46}
+          initialPercent={46}
           first={
             <WebhookTable
-              webhooks={shown}
+              webhooks={visible}
               statuses={statuses}
               selected={selected.id}
               linked={linked ?? null}
-              onSelect={id => change({ chosen: id })}
+              onSelect={id => change({ selectedKey: id })}
               onOpen={entry => navigate(addressOf.object(context, entry.ref))}
             />
           }
@@ -146,7 +146,7 @@ interface WebhookToolbarProps {
   readonly filter: WebhookFilter
   readonly onChange: (filter: WebhookFilter) => void
   readonly statuses: WebhookStatuses
-  readonly shown: readonly WebhookEntry[]
+  readonly visible: readonly WebhookEntry[]
 }
 
 const operationOptions = [
@@ -157,13 +157,14 @@ const operationOptions = [
   { id: 'CONNECT', label: 'connect' },
 ]
 
-function WebhookToolbar({ inventory, filter, onChange, shown, statuses }: WebhookToolbarProps) {
+function WebhookToolbar({ inventory, filter, onChange, visible, statuses }: WebhookToolbarProps) {
   const { webhooks, namespaces } = inventory
   // The status counts respect all other filters.
-  const fitting = shownWebhooks(webhooks, { ...filter, only: 'all' })
-  const broken = fitting.filter(entry => severityOf(entry, statuses) === 'broken').length
-  const atRisk = fitting.filter(entry => severityOf(entry, statuses) === 'atRisk').length
-  const configurations = new Set(shown.map(({ webhook }) => `${webhook.phase} ${webhook.configuration}`)).size
+  const matching = filterWebhooks(webhooks, { ...filter, only: 'all' })
+  const failingCount = matching.filter(entry => severityOf(entry, statuses) === 'broken').length
+  const atRiskCount = matching.filter(entry => severityOf(entry, statuses) === 'atRisk').length
+  const configurations = new Set(visible.map(({ webhook }) => `${webhook.phase} ${webhook.configuration}`))
+    .size
   const resources = useMemo(() => resourceChoices(webhooks).map(id => ({ id, label: id })), [webhooks])
   const toggle = (only: WebhookFilter['only']) =>
     onChange({ ...filter, only: filter.only === only ? 'all' : only })
@@ -194,21 +195,21 @@ function WebhookToolbar({ inventory, filter, onChange, shown, statuses }: Webhoo
           onChange={namespace => onChange({ ...filter, namespace })}
         />
       )}
-      {(broken > 0 || filter.only === 'broken') && (
-        <Button look="quiet" isPressed={filter.only === 'broken'} onPress={() => toggle('broken')}>
-          <Chip meaning="bad">{broken} failing</Chip>
+      {(failingCount > 0 || filter.only === 'broken') && (
+        <Button variant="quiet" isPressed={filter.only === 'broken'} onPress={() => toggle('broken')}>
+          <Chip meaning="bad">{failingCount} failing</Chip>
         </Button>
       )}
-      {(atRisk > 0 || filter.only === 'atRisk') && (
-        <Button look="quiet" isPressed={filter.only === 'atRisk'} onPress={() => toggle('atRisk')}>
-          <Chip meaning="warning">{atRisk} at risk</Chip>
+      {(atRiskCount > 0 || filter.only === 'atRisk') && (
+        <Button variant="quiet" isPressed={filter.only === 'atRisk'} onPress={() => toggle('atRisk')}>
+          <Chip meaning="warning">{atRiskCount} at risk</Chip>
         </Button>
       )}
-      <span className={styles.hint}>{waitingInWords(shown, filter)}</span>
-      <span className={styles.hint}>{wildcardsInWords(shown, filter)}</span>
+      <span className={styles.hint}>{formatTimeoutHint(visible, filter)}</span>
+      <span className={styles.hint}>{formatWildcardHint(visible, filter)}</span>
       <span className={styles.gap} />
       <span className={styles.hint}>
-        {shownInWords(shown.length, webhooks.length)} · {counted(configurations, 'configuration')}
+        {formatWebhookCount(visible.length, webhooks.length)} · {pluralize(configurations, 'configuration')}
       </span>
     </div>
   )

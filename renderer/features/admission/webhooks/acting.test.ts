@@ -1,23 +1,29 @@
 import { describe, expect, it } from 'vitest'
-import { webhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
+import { buildWebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
 import {
+  describeNoMatches,
+  filterWebhooks,
+  formatTimeoutHint,
+  formatWebhookCount,
+  formatWildcardHint,
   noFilter,
-  nothingInWords,
   resourceChoices,
-  shownInWords,
-  shownWebhooks,
-  waitingInWords,
-  wildcardsInWords,
 } from './acting.ts'
 
-const hook = (name: string, group: string, resource: string, operations: string[], over: object = {}) => ({
+const hook = (
+  name: string,
+  group: string,
+  resource: string,
+  operations: string[],
+  overrides: object = {},
+) => ({
   name,
   rules: [{ operations, apiGroups: [group], apiVersions: ['v1'], resources: [resource] }],
   timeoutSeconds: 20,
-  ...over,
+  ...overrides,
 })
 const known = (...items: object[]) => ({ state: 'known', items: items as never[], staleSince: null }) as const
-const { webhooks } = webhookInventory({
+const { webhooks } = buildWebhookInventory({
   configurations: {
     mutating: known({
       apiVersion: 'admissionregistration.k8s.io/v1',
@@ -43,7 +49,8 @@ const { webhooks } = webhookInventory({
   decode: () => ({ certificates: [], rejected: 0, failure: 'notPem' }),
   now: 0,
 })
-const shown = (over: Partial<typeof noFilter>) => shownWebhooks(webhooks, { ...noFilter, ...over })
+const applyFilter = (overrides: Partial<typeof noFilter>) =>
+  filterWebhooks(webhooks, { ...noFilter, ...overrides })
 
 it('offers every resource that a rule names, with its group', () => {
   expect(resourceChoices(webhooks)).toEqual(
@@ -63,27 +70,27 @@ describe('filterWebhooks', () => {
     [{ text: 'role create' }, ['roles']],
     [{ text: 'deploy' }, ['scale', 'all']],
     [{ text: 'no Service or URL' }, ['pods', 'scale', 'all', 'roles', 'shop']],
-  ])('filters by %j', (over, expected) => {
-    expect(shown(over).map(entry => entry.webhook.name)).toEqual(expected)
+  ])('filters by %j', (overrides, expected) => {
+    expect(applyFilter(overrides).map(entry => entry.webhook.name)).toEqual(expected)
   })
 })
 
 it('counts webhooks that match only through a wildcard', () => {
   const filter = { ...noFilter, text: 'deploy' }
-  expect(wildcardsInWords(shownWebhooks(webhooks, filter), filter)).toBe('1 matched by a wildcard rule')
-  expect(wildcardsInWords(webhooks, noFilter)).toBe('')
+  expect(formatWildcardHint(filterWebhooks(webhooks, filter), filter)).toBe('1 matched by a wildcard rule')
+  expect(formatWildcardHint(webhooks, noFilter)).toBe('')
 })
 
 it('formats the filtered count', () => {
-  expect([shownInWords(5, 5), shownInWords(2, 5)]).toEqual(['5 webhooks', '2 of 5 webhooks'])
+  expect([formatWebhookCount(5, 5), formatWebhookCount(2, 5)]).toEqual(['5 webhooks', '2 of 5 webhooks'])
 })
 
 it('reports the total timeout when a resource and an operation are selected', () => {
   const filter = { ...noFilter, resource: 'pods', operation: 'CREATE', namespace: 'pay' }
-  expect(waitingInWords(shownWebhooks(webhooks, filter), filter)).toBe(
+  expect(formatTimeoutHint(filterWebhooks(webhooks, filter), filter)).toBe(
     'create pods in pay: mutating webhook timeouts add up to 40 s (request timeout: 34 s)',
   )
-  expect(waitingInWords(webhooks, noFilter)).toBe('')
+  expect(formatTimeoutHint(webhooks, noFilter)).toBe('')
 })
 
 it.each([
@@ -97,15 +104,15 @@ it.each([
     { resource: 'pods', namespace: 'none', text: 'zzz' },
     'No webhook matches the selected filters and “zzz”.',
   ],
-])('explains an empty result for %j', (over, words) => {
-  expect(nothingInWords(webhooks, { ...noFilter, ...over })).toBe(words)
+])('explains an empty result for %j', (overrides, expected) => {
+  expect(describeNoMatches(webhooks, { ...noFilter, ...overrides })).toBe(expected)
 })
 
 it('filters failing webhooks by their status', () => {
-  const all = shown({})
+  const all = applyFilter({})
   const statuses = new Map(
     all.map(({ id, webhook }) => [id, { status: webhook.name === 'roles' ? 'working' : 'failing' } as never]),
   )
   const filter = { ...noFilter, only: 'broken', text: 'clusterroles' } as const
-  expect(shownWebhooks(all, filter, statuses).map(entry => entry.webhook.name)).toEqual(['all'])
+  expect(filterWebhooks(all, filter, statuses).map(entry => entry.webhook.name)).toEqual(['all'])
 })

@@ -1,7 +1,7 @@
 import type { WebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
-import { actsOn, requestLimitSeconds, secondsOf } from '#shared/admission/inventory/chains.ts'
+import { requestLimitSeconds, sumTimeouts, webhookMatches } from '#shared/admission/inventory/chains.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 
 export interface WebhookFilter {
   readonly text: string
@@ -17,16 +17,16 @@ export interface WebhookFilter {
 export const noFilter: WebhookFilter = { text: '', operation: '', resource: '', namespace: '', only: 'all' }
 
 /** Always offered in the filter, even if no rule names them. */
-const always = ['pods', 'services', 'configmaps', 'secrets', 'namespaces', 'deployments.apps']
+const commonResources = ['pods', 'services', 'configmaps', 'secrets', 'namespaces', 'deployments.apps']
 
 /** Returns the common resources and every resource named by a rule, sorted. */
 export function resourceChoices(webhooks: readonly WebhookEntry[]): readonly string[] {
-  const choices = new Set(always)
+  const choices = new Set(commonResources)
   for (const { webhook } of webhooks) {
     for (const rule of webhook.rules) {
-      for (const group of rule.apiGroups.filter(each => each !== '*')) {
-        for (const resource of rule.resources.filter(each => !each.includes('*'))) {
-          choices.add(choiceOf(group, resource))
+      for (const group of rule.apiGroups.filter(pattern => pattern !== '*')) {
+        for (const resource of rule.resources.filter(pattern => !pattern.includes('*'))) {
+          choices.add(formatChoice(group, resource))
         }
       }
     }
@@ -34,75 +34,76 @@ export function resourceChoices(webhooks: readonly WebhookEntry[]): readonly str
   return [...choices].sort()
 }
 
-function choiceOf(group: string, resource: string): string {
+function formatChoice(group: string, resource: string): string {
   if (group === '') return resource
   const [main = '', sub] = resource.split('/')
   return `${main}.${group}${sub === undefined ? '' : `/${sub}`}`
 }
 
-function partsOf(choice: string): {
+function parseChoice(choice: string): {
   readonly group: string
   readonly resource: string
   readonly subresource: string
 } {
-  const [whole = '', subresource = ''] = choice.split('/')
-  const dot = whole.indexOf('.')
-  if (dot < 0) return { group: '', resource: whole, subresource }
-  return { group: whole.slice(dot + 1), resource: whole.slice(0, dot), subresource }
+  const [qualifiedName = '', subresource = ''] = choice.split('/')
+  const dot = qualifiedName.indexOf('.')
+  if (dot < 0) return { group: '', resource: qualifiedName, subresource }
+  return { group: qualifiedName.slice(dot + 1), resource: qualifiedName.slice(0, dot), subresource }
 }
 
-export function shownWebhooks(
+export function filterWebhooks(
   webhooks: readonly WebhookEntry[],
   filter: WebhookFilter,
   statuses: WebhookStatuses = new Map(),
 ): readonly WebhookEntry[] {
-  const words = wordsOf(filter.text)
+  const terms = splitTerms(filter.text)
   return webhooks.filter(entry => {
-    const text = `${writtenText(entry)} ${wildcardText(entry, webhooks)}`
+    const text = `${getRowText(entry)} ${wildcardText(entry, webhooks)}`
     return (
-      words.every(word => text.includes(word)) &&
-      takesRequest(entry, filter) &&
-      reaches(entry, filter.namespace) &&
+      terms.every(term => text.includes(term)) &&
+      matchesRequest(entry, filter) &&
+      matchesNamespace(entry, filter.namespace) &&
       (filter.only === 'all' || severityOf(entry, statuses) === filter.only)
     )
   })
 }
 
-function wordsOf(text: string): readonly string[] {
+function splitTerms(text: string): readonly string[] {
   return text.toLowerCase().split(/\s+/).filter(Boolean)
 }
 
 /** Returns the searchable text of a webhook's row, including its problems. */
-function writtenText(entry: WebhookEntry): string {
+function getRowText(entry: WebhookEntry): string {
   const { webhook, path, certificate, endpoint, problems } = entry
   const labels = [certificate.label, endpoint.label, ...problems.map(problem => problem.label)].join(' ')
-  const names = `${webhook.configuration} ${webhook.name} ${entry.actsOn} ${entry.where} ${path.address}`
+  const names = `${webhook.configuration} ${webhook.name} ${entry.ruleSummary} ${entry.scopeSummary} ${path.address}`
   return `${names} ${webhook.failurePolicy.value} ${labels}`.toLowerCase()
 }
 
 // Returns the resources that a webhook matches through wildcards, so that a search finds it. A match-all rule
 // lists no resources in `covers`, so it uses all resource choices.
 function wildcardText({ webhook, covers }: WebhookEntry, webhooks: readonly WebhookEntry[]): string {
-  const all = webhook.rules.some(
-    rule => rule.resources.some(each => each === '*' || each === '*/*') && rule.apiGroups.includes('*'),
+  const matchesAll = webhook.rules.some(
+    rule =>
+      rule.resources.some(pattern => pattern === '*' || pattern === '*/*') && rule.apiGroups.includes('*'),
   )
-  return [...covers, ...(all ? resourceChoices(webhooks) : [])].join(' ').toLowerCase()
+  return [...covers, ...(matchesAll ? resourceChoices(webhooks) : [])].join(' ').toLowerCase()
 }
 
 /** Reports how many webhooks match the search text only through a wildcard. Empty if none do. */
-export function wildcardsInWords(shown: readonly WebhookEntry[], filter: WebhookFilter): string {
-  const words = wordsOf(filter.text)
-  const count = shown.filter(entry => !words.every(word => writtenText(entry).includes(word))).length
+export function formatWildcardHint(webhooks: readonly WebhookEntry[], filter: WebhookFilter): string {
+  const terms = splitTerms(filter.text)
+  const count = webhooks.filter(entry => !terms.every(term => getRowText(entry).includes(term))).length
   return count === 0 ? '' : `${count} matched by a wildcard rule`
 }
 
 /** Returns `10 webhooks`, or `3 of 10 webhooks` if the filter hides some. */
-export function shownInWords(shown: number, total: number): string {
-  const whole = counted(total, 'webhook')
-  return shown === total ? whole : `${shown} of ${whole}`
+export function formatWebhookCount(count: number, total: number): string {
+  const totalText = pluralize(total, 'webhook')
+  return count === total ? totalText : `${count} of ${totalText}`
 }
 
-function takesRequest({ webhook }: WebhookEntry, { operation, resource }: WebhookFilter): boolean {
+function matchesRequest({ webhook }: WebhookEntry, { operation, resource }: WebhookFilter): boolean {
   if (resource === '') {
     return (
       operation === '' ||
@@ -110,28 +111,28 @@ function takesRequest({ webhook }: WebhookEntry, { operation, resource }: Webhoo
     )
   }
   const operations = operation === '' ? ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'] : [operation]
-  return operations.some(each =>
+  return operations.some(candidate =>
     // The resource's scope is unknown here, so accept either.
     [true, false].some(namespaced =>
-      actsOn(webhook, { operation: each, version: '', ...partsOf(resource), namespaced }),
+      webhookMatches(webhook, { operation: candidate, version: '', ...parseChoice(resource), namespaced }),
     ),
   )
 }
 
 // Webhooks for only cluster-scoped kinds never match a namespace. An unknown namespace list matches any.
-function reaches({ reach }: WebhookEntry, namespace: string): boolean {
+function matchesNamespace({ reach }: WebhookEntry, namespace: string): boolean {
   if (namespace === '') return true
   return reach.namespacedKinds && (reach.namespaces === null || reach.namespaces.includes(namespace))
 }
 
 /** Explains which filters caused the empty result. */
-export function nothingInWords(webhooks: readonly WebhookEntry[], filter: WebhookFilter): string {
+export function describeNoMatches(webhooks: readonly WebhookEntry[], filter: WebhookFilter): string {
   const text = filter.text.trim()
   if (text === '') return 'No webhook matches the selected filters.'
-  const withoutText = shownWebhooks(webhooks, { ...filter, text: '' })
+  const withoutText = filterWebhooks(webhooks, { ...filter, text: '' })
   if (withoutText.length === 0) return `No webhook matches the selected filters and “${text}”.`
-  const choice = withoutText.length === webhooks.length ? '' : ' that matches the selected filters'
-  return `No webhook${choice} has “${text}” in its name, rules, address or problems.`
+  const qualifier = withoutText.length === webhooks.length ? '' : ' that matches the selected filters'
+  return `No webhook${qualifier} has “${text}” in its name, rules, address or problems.`
 }
 
 export function severityOf(entry: WebhookEntry, statuses: WebhookStatuses): 'broken' | 'atRisk' | 'fine' {
@@ -144,12 +145,12 @@ export function severityOf(entry: WebhookEntry, statuses: WebhookStatuses): 'bro
  * Describes the total timeout of the mutating webhooks. Empty unless a resource and an operation are
  * selected.
  */
-export function waitingInWords(shown: readonly WebhookEntry[], filter: WebhookFilter): string {
+export function formatTimeoutHint(webhooks: readonly WebhookEntry[], filter: WebhookFilter): string {
   if (filter.resource === '' || filter.operation === '') return ''
-  const mutating = shown.filter(entry => entry.webhook.phase === 'mutating')
+  const mutating = webhooks.filter(entry => entry.webhook.phase === 'mutating')
   if (mutating.length === 0) return ''
-  const seconds = secondsOf(mutating.map(entry => entry.webhook))
-  const where = filter.namespace === '' ? '' : ` in ${filter.namespace}`
-  const request = `${filter.operation.toLowerCase()} ${filter.resource}${where}`
+  const seconds = sumTimeouts(mutating.map(entry => entry.webhook))
+  const namespaceSuffix = filter.namespace === '' ? '' : ` in ${filter.namespace}`
+  const request = `${filter.operation.toLowerCase()} ${filter.resource}${namespaceSuffix}`
   return `${request}: mutating webhook timeouts add up to ${seconds} s (request timeout: ${requestLimitSeconds} s)`
 }

@@ -10,24 +10,24 @@ import {
   useNow,
 } from '#renderer/components/ui/index.ts'
 import type { PodLogLine } from '#shared/ipc/index.ts'
-import { bytesText } from '#shared/text/index.ts'
-import { levelWords } from '../lines/cells.ts'
-import { timeText } from '../lines/times.ts'
-import type { LogParts } from '../parts.ts'
-import { termsOf } from '../toolbar/LineMenu.tsx'
+import { formatBytes } from '#shared/text/index.ts'
+import { levelLabels } from '../lines/cells.ts'
+import { formatLogTime } from '../lines/times.ts'
+import type { LogViewerProps } from '../parts.ts'
+import { suggestTerms } from '../toolbar/LineMenu.tsx'
 import type { LogActions } from '../useLogActions.ts'
 import styles from './LineDetail.module.css'
-import { WholeLine } from './WholeLine.tsx'
+import { FullLine } from './WholeLine.tsx'
 
 /** Shows a log line's timestamp, source, JSON fields and full text. */
-export function LineDetail(props: LogParts) {
+export function LineDetail(props: LogViewerProps) {
   const { cursor, actions } = props
   const { entry } = cursor
   return (
     <section className={styles.detail} aria-label="Line details">
-      <div className={styles.head}>
+      <div className={styles.header}>
         <h2 className={styles.title}>Line details</h2>
-        <Button look="quiet" label="Close details" onPress={actions.closeDetail}>
+        <Button variant="quiet" label="Close details" onPress={actions.closeDetail}>
           <Icon name="close" />
         </Button>
       </div>
@@ -44,15 +44,15 @@ export function LineDetail(props: LogParts) {
   )
 }
 
-function Line({ line, logs, place, actions }: LogParts & { readonly line: PodLogLine }) {
+function Line({ line, logs, params, actions }: LogViewerProps & { readonly line: PodLogLine }) {
   const { feed, tags } = logs
-  const [wants, setWants] = useState(false)
+  const [isExpanded, setIsExpanded] = useState(false)
   const tag = tags.get(line.source)
-  const isCut = line.cut > 0
-  const whole = line.text.length + line.cut
+  const isTruncated = line.truncatedLength > 0
+  const fullLength = line.text.length + line.truncatedLength
   return (
     <>
-      <div className={styles.facts}>
+      <div className={styles.metadata}>
         {line.level !== null && (
           <Chip
             meaning={
@@ -63,7 +63,7 @@ function Line({ line, logs, place, actions }: LogParts & { readonly line: PodLog
                   : undefined
             }
           >
-            {levelWords[line.level]}
+            {levelLabels[line.level]}
           </Chip>
         )}
         <span className={styles.source}>{tag?.title ?? ''}</span>
@@ -74,26 +74,28 @@ function Line({ line, logs, place, actions }: LogParts & { readonly line: PodLog
         )}
       </div>
       {line.fields !== null && (
-        <Fields fields={line.fields} columns={place.looks.columns} actions={actions} />
+        <Fields fields={line.fields} columns={params.looks.columns} actions={actions} />
       )}
       <Section
         title="Text"
-        aside={isCut ? `${bytesText(line.text.length)} of ${bytesText(whole)}` : undefined}
+        aside={isTruncated ? `${formatBytes(line.text.length)} of ${formatBytes(fullLength)}` : undefined}
         actions={
           <>
-            {isCut && !wants && (
-              <Button onPress={() => setWants(true)}>{`Show all (${bytesText(whole)})`}</Button>
+            {isTruncated && !isExpanded && (
+              <Button onPress={() => setIsExpanded(true)}>{`Show all (${formatBytes(fullLength)})`}</Button>
             )}
-            {!wants && (
-              <Button onPress={() => void copyText(line.text, isCut ? 'the start of the line' : 'the line')}>
+            {!isExpanded && (
+              <Button
+                onPress={() => void copyText(line.text, isTruncated ? 'the start of the line' : 'the line')}
+              >
                 Copy
               </Button>
             )}
           </>
         }
       >
-        {wants ? (
-          <WholeLine session={feed.session} number={line.number} />
+        {isExpanded ? (
+          <FullLine session={feed.session} number={line.number} />
         ) : (
           <pre className={styles.text}>{line.text}</pre>
         )}
@@ -104,7 +106,7 @@ function Line({ line, logs, place, actions }: LogParts & { readonly line: PodLog
 
 function Ago({ time }: { readonly time: string }) {
   const now = useNow(1000)
-  return `(${timeText(time, 'relative', now)} ago)`
+  return `(${formatLogTime(time, 'relative', now)} ago)`
 }
 
 interface FieldsProps {
@@ -125,7 +127,7 @@ function Fields({ fields, columns, actions }: FieldsProps) {
               <Menu
                 label={`Menu for ${key}`}
                 trigger={
-                  <Button look="quiet" label={`Actions for ${key}`}>
+                  <Button variant="quiet" label={`Actions for ${key}`}>
                     <Icon name="chevronDown" />
                   </Button>
                 }
@@ -135,7 +137,7 @@ function Fields({ fields, columns, actions }: FieldsProps) {
                     label: 'Copy value',
                     run: () => void copyText(value, `the value of ${key}`),
                   },
-                  ...termsOf(key, value).map(({ label, term }) => ({
+                  ...suggestTerms(key, value).map(({ label, term }) => ({
                     id: term.how,
                     label,
                     run: () => actions.addTerm(term),

@@ -1,35 +1,35 @@
-import { Button, copyText, EmptyState, useLater } from '#renderer/components/ui/index.ts'
+import { Button, copyText, EmptyState, useDelay } from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
-import { chunksOf } from './chunks.ts'
+import { splitIntoChunks } from './chunks.ts'
 import styles from './LineDetail.module.css'
 
-export interface WholeLineProps {
+export interface FullLineProps {
   readonly session: string
   readonly number: number
 }
 
 /** Loads the full text of a truncated line. Only the visible chunks are laid out. */
-export function WholeLine({ session, number }: WholeLineProps) {
-  const { value, error, again } = useCall('logs.line', { session, number })
-  const isLate = useLater(200)
+export function FullLine({ session, number }: FullLineProps) {
+  const { value, error, refetch } = useCall('logs.line', { session, number })
+  const isSlow = useDelay(200)
   if (error !== null)
     return (
       <EmptyState
         meaning="warning"
         title="Cannot load the line"
         detail={error.message}
-        actions={<Button onPress={again}>Retry</Button>}
+        actions={<Button onPress={refetch}>Retry</Button>}
       />
     )
-  if (value === null) return isLate ? <p>Loading…</p> : null
+  if (value === null) return isSlow ? <p>Loading…</p> : null
   return (
     <>
       <div>
         <Button onPress={() => void copyText(value, 'the whole line')}>Copy all</Button>
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable */}
-      <section className={styles.whole} aria-label="Full line" tabIndex={0}>
-        {chunksOf(value).map((chunk, index) => (
+      <section className={styles.fullLine} aria-label="Full line" tabIndex={0}>
+        {splitIntoChunks(value).map((chunk, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: chunks are identified by position
           <pre key={index} className={styles.chunk}>
             {chunk}

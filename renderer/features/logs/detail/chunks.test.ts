@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
-import { chunksOf } from './chunks.ts'
+import { splitIntoChunks } from './chunks.ts'
 
 it('splits text losslessly without breaking surrogate pairs', () => {
   const text = `${'a'.repeat(1999)}${'👩'.repeat(3000)}`
-  const chunks = chunksOf(text)
+  const chunks = splitIntoChunks(text)
   expect(chunks.join('')).toBe(text)
   expect(chunks.length).toBeGreaterThan(2)
   for (const chunk of chunks) expect(chunk.isWellFormed()).toBe(true)
-  expect(chunksOf('')).toEqual([])
+  expect(splitIntoChunks('')).toEqual([])
 })

@@ -1,11 +1,11 @@
 /** Small enough to lay out well within one frame. */
-const size = 2000
+const chunkLength = 2000
 
 /** Splits text into chunks without breaking surrogate pairs. */
-export function chunksOf(text: string): readonly string[] {
+export function splitIntoChunks(text: string): readonly string[] {
   const chunks: string[] = []
   for (let from = 0; from < text.length; ) {
-    let to = Math.min(text.length, from + size)
+    let to = Math.min(text.length, from + chunkLength)
     const last = text.charCodeAt(to - 1)
     if (to < text.length && last >= 0xd800 && last < 0xdc00) to += 1
     chunks.push(text.slice(from, to))

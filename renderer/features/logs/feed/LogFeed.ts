@@ -4,26 +4,26 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { LogEntry, LogView, PodLogFrame } from '#shared/ipc/index.ts'
 
 /** A frame's metadata, without its lines. */
-export type LogFacts = Omit<PodLogFrame, 'entries' | 'start'>
+export type LogStats = Omit<PodLogFrame, 'entries' | 'start'>
 
 export interface LogState {
   /** Null until the first frame arrives. */
-  readonly facts: LogFacts | null
+  readonly stats: LogStats | null
   /** The error that ended the stream or prevented it from starting. */
   readonly error: AppErrorBody | null
 }
 
 /** The minimum interval between updates that change only counters. */
-const pace = 250
+const throttleMs = 250
 
-interface Opened {
+interface UpdatableStream {
   update(update: { readonly view: LogView }): void
 }
 
-export interface HeldFrame {
+export interface ReceivedFrame {
   readonly frame: PodLogFrame
   /** True if the frame predates the latest filter or pause change. */
-  readonly isBefore: boolean
+  readonly isStale: boolean
 }
 
 /**
@@ -34,26 +34,26 @@ export class LogFeed {
   /** Identifies this stream in calls to the main process. */
   readonly session: string
   readonly #clock: Clock
-  readonly #tell: (state: LogState) => void
+  readonly #onState: (state: LogState) => void
   readonly #listeners = new Set<() => void>()
   #view: LogView
-  #opened: Opened | null = null
-  #held: HeldFrame | null = null
+  #stream: UpdatableStream | null = null
+  #latest: ReceivedFrame | null = null
   /** True if the filter or pause state has changed and no frame reflects that yet. */
   #isChanging = false
   /** True until a frame arrives for the latest view request. */
   #isPending = false
   #error: AppErrorBody | null = null
-  #told: LogState = { facts: null, error: null }
-  #toldAt = Number.NEGATIVE_INFINITY
+  #lastState: LogState = { stats: null, error: null }
+  #lastEmitAt = Number.NEGATIVE_INFINITY
   #timer: Timer | null = null
   #generation = 0
 
-  constructor(session: string, view: LogView, clock: Clock, tell: (state: LogState) => void) {
+  constructor(session: string, view: LogView, clock: Clock, onState: (state: LogState) => void) {
     this.session = session
     this.#view = view
     this.#clock = clock
-    this.#tell = tell
+    this.#onState = onState
   }
 
   get view(): LogView {
@@ -64,8 +64,8 @@ export class LogFeed {
     return this.#isPending
   }
 
-  get latest(): HeldFrame | null {
-    return this.#held
+  get latest(): ReceivedFrame | null {
+    return this.#latest
   }
 
   /** Incremented when the stream reopens, which resets line numbers and indexes. */
@@ -73,8 +73,8 @@ export class LogFeed {
     return this.#generation
   }
 
-  connect(opened: Opened): void {
-    this.#opened = opened
+  connect(stream: UpdatableStream): void {
+    this.#stream = stream
   }
 
   /** Calls the listener for every frame. Returns a function that unsubscribes. */
@@ -84,17 +84,17 @@ export class LogFeed {
   }
 
   /** Requests a different window, filter, search or pause state. */
-  show(change: Partial<LogView>): void {
+  updateView(change: Partial<LogView>): void {
     const next = { ...this.#view, ...change }
     // Always resend a window, because its contents shift as old lines are evicted.
     if (change.window === undefined && JSON.stringify(next) === JSON.stringify(this.#view)) return
-    const isOther =
+    const changesLines =
       next.isPaused !== this.#view.isPaused ||
       JSON.stringify(next.filter) !== JSON.stringify(this.#view.filter)
-    this.#isChanging ||= isOther
+    this.#isChanging ||= changesLines
     this.#isPending = true
     this.#view = next
-    this.#opened?.update({ view: next })
+    this.#stream?.update({ view: next })
   }
 
   /** Returns the index of the next search match, starting at `from`, or null if there is none. */
@@ -102,25 +102,25 @@ export class LogFeed {
     return engine.call('logs.find', { session: this.session, from, isBackward })
   }
 
-  take(frame: PodLogFrame, isOutdated: boolean): void {
+  receive(frame: PodLogFrame, isOutdated: boolean): void {
     if (!isOutdated) {
       this.#isChanging = false
       this.#isPending = false
     }
-    this.#held = { frame, isBefore: this.#isChanging }
+    this.#latest = { frame, isStale: this.#isChanging }
     this.#error = null
     for (const listener of [...this.#listeners]) listener()
-    this.#tellInTime()
+    this.#emitThrottled()
   }
 
   end(error: AppErrorBody | null): void {
     this.#error = error
-    this.#tellNow()
+    this.#emit()
   }
 
   reopened(): void {
     this.#generation += 1
-    this.#held = null
+    this.#latest = null
     // Defer the listeners, so that the stream is reopened before they update its view.
     queueMicrotask(() => {
       for (const listener of [...this.#listeners]) listener()
@@ -132,40 +132,40 @@ export class LogFeed {
     this.#timer = null
   }
 
-  #tellInTime(): void {
-    const wait = this.#toldAt + pace - this.#clock.elapsed()
-    const facts = this.#held?.frame ?? null
-    if (wait <= 0 || matters(this.#told.facts, facts)) this.#tellNow()
-    else this.#timer ??= this.#clock.after(wait, () => this.#tellNow())
+  #emitThrottled(): void {
+    const delayMs = this.#lastEmitAt + throttleMs - this.#clock.elapsed()
+    const stats = this.#latest?.frame ?? null
+    if (delayMs <= 0 || isSignificantChange(this.#lastState.stats, stats)) this.#emit()
+    else this.#timer ??= this.#clock.after(delayMs, () => this.#emit())
   }
 
-  #tellNow(): void {
+  #emit(): void {
     this.close()
-    this.#toldAt = this.#clock.elapsed()
-    this.#told = { facts: factsOf(this.#held?.frame ?? null), error: this.#error }
-    this.#tell(this.#told)
+    this.#lastEmitAt = this.#clock.elapsed()
+    this.#lastState = { stats: toStats(this.#latest?.frame ?? null), error: this.#error }
+    this.#onState(this.#lastState)
   }
 }
 
-function factsOf(frame: PodLogFrame | null): LogFacts | null {
+function toStats(frame: PodLogFrame | null): LogStats | null {
   if (frame === null) return null
-  const { entries: _entries, start: _start, ...facts } = frame
-  return facts
+  const { entries: _entries, start: _start, ...stats } = frame
+  return stats
 }
 
-function matters(told: LogFacts | null, next: PodLogFrame | null): boolean {
-  if (told === null || next === null) return told !== null || next !== null
+function isSignificantChange(previous: LogStats | null, next: PodLogFrame | null): boolean {
+  if (previous === null || next === null) return previous !== null || next !== null
   return (
-    (told.total === 0) !== (next.total === 0) ||
-    (told.pending === undefined) !== (next.pending === undefined) ||
-    told.hits !== next.hits ||
-    told.problems.length !== next.problems.length ||
-    told.sources.length !== next.sources.length ||
-    told.sources.some((source, index) => source.phase !== next.sources[index]?.phase)
+    (previous.total === 0) !== (next.total === 0) ||
+    (previous.pending === undefined) !== (next.pending === undefined) ||
+    previous.hits !== next.hits ||
+    previous.problems.length !== next.problems.length ||
+    previous.sources.length !== next.sources.length ||
+    previous.sources.some((source, index) => source.phase !== next.sources[index]?.phase)
   )
 }
 
 /** Returns the entry at an index, or undefined if it is outside the frame. */
-export function entryAt(frame: PodLogFrame | null, place: number): LogEntry | undefined {
-  return frame?.entries[place - frame.start]
+export function entryAt(frame: PodLogFrame | null, index: number): LogEntry | undefined {
+  return frame?.entries[index - frame.start]
 }

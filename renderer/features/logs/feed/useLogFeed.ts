@@ -15,67 +15,67 @@ export interface LogRequest {
   readonly search: LogSearch | null
 }
 
-export interface Followed extends LogState {
+export interface LogFeedState extends LogState {
   readonly feed: LogFeed
 }
 
-const nothingYet: LogState = { facts: null, error: null }
+const initialState: LogState = { stats: null, error: null }
 /** The window size to use until the grid has measured its viewport. */
-const firstCount = 120
+const initialWindowSize = 120
 
 /**
  * Follows logs while the component is mounted. Filter and search changes update the open stream. Target and
  * option changes start a new one.
  */
-export function useLogFeed(request: LogRequest, isActive: boolean): Followed {
+export function useLogFeed(request: LogRequest, isActive: boolean): LogFeedState {
   const { context, target, options, filter, search } = request
   const key = JSON.stringify([context, target, options])
-  const fixed = useStable(key, { context, target, options })
-  const wanted = useRef({ filter, search })
-  wanted.current = { filter, search }
+  const streamParams = useStable(key, { context, target, options })
+  const latest = useRef({ filter, search })
+  latest.current = { filter, search }
   const [state, setState] = useState<{ readonly feed: LogFeed } & LogState>()
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key covers the context, target and options
   const feed = useMemo(() => {
-    const made = new LogFeed(
+    const newFeed = new LogFeed(
       crypto.randomUUID(),
       {
-        window: { start: 'end', count: firstCount },
-        filter: { ...wanted.current.filter, hidden: [] },
-        search: wanted.current.search,
+        window: { start: 'end', count: initialWindowSize },
+        filter: { ...latest.current.filter, hidden: [] },
+        search: latest.current.search,
         isPaused: false,
       },
       systemClock,
-      next => setState({ feed: made, ...next }),
+      next => setState({ feed: newFeed, ...next }),
     )
-    return made
+    return newFeed
   }, [key])
-  const opened = useRef<Pick<OpenedStream<never>, 'setBackground'> | null>(null)
+  const streamRef = useRef<Pick<OpenedStream<never>, 'setBackground'> | null>(null)
   useEffect(() => {
     const stream = engine.openStream(
       'logs.follow',
-      { ...fixed, session: feed.session, view: feed.view },
+      { ...streamParams, session: feed.session, view: feed.view },
       {
-        value: (frame, isOutdated) => feed.take(frame, isOutdated),
+        value: (frame, isOutdated) => feed.receive(frame, isOutdated),
         end: error => feed.end(error ?? null),
         reopened: () => feed.reopened(),
       },
     )
     feed.connect(stream)
-    opened.current = stream
+    streamRef.current = stream
     return () => {
-      opened.current = null
+      streamRef.current = null
       stream.close()
       feed.close()
     }
-  }, [feed, fixed])
-  useEffect(() => opened.current?.setBackground(!isActive))
+  }, [feed, streamParams])
+  useEffect(() => streamRef.current?.setBackground(!isActive))
   const filterKey = JSON.stringify(filter)
   const searchKey = JSON.stringify(search)
   const stableFilter = useStable(filterKey, filter)
   const stableSearch = useStable(searchKey, search)
   useEffect(
-    () => feed.show({ filter: stableFilter, search: stableSearch }),
+    () => feed.updateView({ filter: stableFilter, search: stableSearch }),
     [feed, stableFilter, stableSearch],
   )
-  return state?.feed === feed ? state : { feed, ...nothingYet }
+  return state?.feed === feed ? state : { feed, ...initialState }
 }

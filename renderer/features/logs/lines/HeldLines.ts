@@ -1,36 +1,36 @@
 import type { LogEntry, PodLogFrame } from '#shared/ipc/index.ts'
 import { entryAt, type LogFeed } from '../feed/LogFeed.ts'
-import { anywhere, type Bounds, locate } from './locate.ts'
-import { type PlaceRange, windowAround } from './range.ts'
+import { type Bounds, initialBounds, locate } from './locate.ts'
+import { type IndexRange, windowAround } from './range.ts'
 
 /** A line to locate again after the indexes have shifted. */
-interface Sought {
+interface Anchor {
   readonly number: number
   /** The line's index before the shift. */
-  readonly place: number
+  readonly index: number
   readonly bounds: Bounds
   /** The eviction count when `bounds` was computed. The bounds are invalid once it changes. */
   readonly dropped: number
 }
 
 /** How far the lines shifted, and whether the filter changed. */
-export interface Taken {
+export interface FrameUpdate {
   readonly shift: number
-  readonly isOther: boolean
+  readonly hasFilterChanged: boolean
 }
 
 /**
  * Stores the rendered frame and keeps the visible lines anchored when old lines are evicted or the filter
  * changes. The lines stay visible even after the main process has evicted them.
  */
-export class HeldLines {
+export class LineWindow {
   #feed: LogFeed
   #frame: PodLogFrame | null = null
   /** The frame's filter, serialized as JSON. */
   #filter = ''
-  #sought: Sought | null = null
-  #isStranded = false
-  #settled: (() => void)[] = []
+  #anchor: Anchor | null = null
+  #isDetached = false
+  #syncResolvers: (() => void)[] = []
 
   constructor(feed: LogFeed) {
     this.#feed = feed
@@ -45,84 +45,86 @@ export class HeldLines {
   }
 
   /** True if the main process has evicted the rendered lines. */
-  get isStranded(): boolean {
-    return this.#isStranded
+  get isDetached(): boolean {
+    return this.#isDetached
   }
 
-  entry(place: number): LogEntry | undefined {
-    return entryAt(this.#frame, place)
+  entry(index: number): LogEntry | undefined {
+    return entryAt(this.#frame, index)
   }
 
   reset(feed: LogFeed): void {
     this.#feed = feed
     this.#frame = null
-    this.#isStranded = false
+    this.#isDetached = false
     this.release()
   }
 
   /** Anchors the view to the line at an index. */
-  hold(place: number): void {
+  anchorAt(index: number): void {
     // The main process keeps streaming until it receives the new window, so the line may move.
-    this.#sought = this.#seek(place)
+    this.#anchor = this.#createAnchor(index)
   }
 
   /** Returns null if the line at the index is not loaded. */
-  #seek(place: number): Sought | null {
-    const number = this.entry(place)?.number
+  #createAnchor(index: number): Anchor | null {
+    const number = this.entry(index)?.number
     const dropped = this.#frame?.dropped ?? 0
-    return number === undefined ? null : { number, place, bounds: anywhere, dropped }
+    return number === undefined ? null : { number, index, bounds: initialBounds, dropped }
   }
 
   /** Clears the anchor. */
   release(): void {
-    this.#sought = null
-    const waiting = this.#settled
-    this.#settled = []
-    for (const resolve of waiting) resolve()
+    this.#anchor = null
+    const resolvers = this.#syncResolvers
+    this.#syncResolvers = []
+    for (const resolve of resolvers) resolve()
   }
 
   /** Resolves once the indexes are in sync with the main process. */
-  settle(): Promise<void> {
-    if (this.#sought === null) return Promise.resolve()
-    return new Promise(resolve => this.#settled.push(resolve))
+  waitForSync(): Promise<void> {
+    if (this.#anchor === null) return Promise.resolve()
+    return new Promise(resolve => this.#syncResolvers.push(resolve))
   }
 
   /** Accepts a frame without anchoring. */
-  adopt(frame: PodLogFrame, shift = 0): Taken {
-    const isOther = !this.#isSameFilter
-    if (isOther) this.#filter = JSON.stringify(this.#feed.view.filter)
-    this.#isStranded = false
+  replace(frame: PodLogFrame, shift = 0): FrameUpdate {
+    const hasFilterChanged = !this.#isSameFilter
+    if (hasFilterChanged) this.#filter = JSON.stringify(this.#feed.view.filter)
+    this.#isDetached = false
     this.#frame = frame
-    return { shift, isOther }
+    return { shift, hasFilterChanged }
   }
 
   /** Accepts a frame, keeping the line at `index` in position. Returns null if another frame is needed. */
-  take(frame: PodLogFrame, place: number): Taken | null {
-    if (this.#isStranded && this.#isSameFilter) return null
+  applyAnchored(frame: PodLogFrame, index: number): FrameUpdate | null {
+    if (this.#isDetached && this.#isSameFilter) return null
     // The new filter is still running, so its partial results might not include the anchor yet.
     if (frame.pending !== undefined && !this.#isSameFilter) return null
-    const sought = this.#sought ?? this.#seek(place)
-    if (sought === null) return this.adopt(frame)
+    const anchor = this.#anchor ?? this.#createAnchor(index)
+    if (anchor === null) return this.replace(frame)
     const { dropped } = frame
-    const found = locate(frame, sought.number, sought.dropped === dropped ? sought.bounds : anywhere)
-    if (found.type === 'ask') {
+    const result = locate(frame, anchor.number, anchor.dropped === dropped ? anchor.bounds : initialBounds)
+    if (result.type === 'ask') {
       // This frame is for an earlier window. Wait for the pending one.
       if (this.#feed.isPending) return null
-      this.#sought = { ...sought, bounds: found.bounds, dropped }
-      this.#feed.show({ window: { start: found.start, count: this.#feed.view.window.count } })
+      this.#anchor = { ...anchor, bounds: result.bounds, dropped }
+      this.#feed.updateView({ window: { start: result.start, count: this.#feed.view.window.count } })
       return null
     }
     this.release()
-    return this.#isGone(frame, sought.number) ? this.#strand() : this.adopt(frame, found.place - sought.place)
+    return this.#isEvicted(frame, anchor.number)
+      ? this.#detach()
+      : this.replace(frame, result.index - anchor.index)
   }
 
   /** Requests the visible range plus a margin. */
-  askAround(range: PlaceRange): void {
-    if (this.#sought !== null || this.#isStranded || this.#frame === null || this.total === 0) return
+  requestAround(range: IndexRange): void {
+    if (this.#anchor !== null || this.#isDetached || this.#frame === null || this.total === 0) return
     const { window } = this.#feed.view
     const current = this.#feed.isPending ? window : { start: this.#frame.start, count: window.count }
     const next = windowAround(current, range, this.total)
-    if (next !== current) this.#feed.show({ window: next })
+    if (next !== current) this.#feed.updateView({ window: next })
   }
 
   get #isSameFilter(): boolean {
@@ -130,17 +132,17 @@ export class HeldLines {
   }
 
   /** Returns whether a line was evicted rather than filtered out. */
-  #isGone({ start, entries, dropped }: PodLogFrame, number: number): boolean {
+  #isEvicted({ start, entries, dropped }: PodLogFrame, number: number): boolean {
     const first = entries[0]?.number ?? Number.MAX_SAFE_INTEGER
     return start === 0 && first > number && dropped > (this.#frame?.dropped ?? 0) && this.#isSameFilter
   }
 
   /** Keeps showing the current lines after they have been evicted. */
-  #strand(): Taken | null {
+  #detach(): FrameUpdate | null {
     if (this.#frame === null) return null
     const { start, entries } = this.#frame
-    this.#isStranded = true
+    this.#isDetached = true
     this.#frame = { ...this.#frame, start: 0, total: entries.length }
-    return { shift: -start, isOther: false }
+    return { shift: -start, hasFilterChanged: false }
   }
 }

@@ -1,20 +1,20 @@
 import type { LogEntry } from '#shared/ipc/index.ts'
-import type { LineLooks } from './cells.ts'
-import { widthsOf } from './columnWidths.ts'
-import type { HeldLines } from './HeldLines.ts'
+import type { LineRenderOptions } from './cells.ts'
+import { computeColumnWidths } from './columnWidths.ts'
+import type { LineWindow } from './HeldLines.ts'
 import { LinePool } from './LinePool.ts'
-import { type LinesPlace, Measures } from './Measures.ts'
+import { type GridElements, GridMetrics } from './Measures.ts'
 import type { PaintedLine } from './PaintedLine.ts'
-import { ending, type Position, positionAt, scrollOf } from './position.ts'
-import { drawnAtEnd, drawnFrom, type PlaceRange } from './range.ts'
+import { alignBottom, fromScrollTop, type Position, toScrollTop } from './position.ts'
+import { type IndexRange, rangeAtEnd, rangeFrom } from './range.ts'
 
 /** Display options, plus the height of an unwrapped line in pixels. */
-export interface PaintedLooks extends LineLooks {
+export interface PaintOptions extends LineRenderOptions {
   readonly lineHeight: number
 }
 
 /** The indexes of the lines to highlight. */
-export interface MarkedPlaces {
+export interface Highlights {
   readonly active: number | undefined
   readonly selected: { readonly first: number; readonly last: number } | null
   readonly hit: number | undefined
@@ -24,48 +24,48 @@ export interface MarkedPlaces {
 
 /** Renders log lines into pooled DOM elements and keeps the scroll position in sync. */
 export class LinePainter {
-  readonly measures: Measures
-  readonly #place: LinesPlace
+  readonly metrics: GridMetrics
+  readonly #elements: GridElements
   readonly #pool: LinePool
-  readonly #lines: HeldLines
-  #looks: PaintedLooks
+  readonly #lines: LineWindow
+  #options: PaintOptions
   #widths: readonly number[] = []
-  #longest = 0
+  #maxLineLength = 0
 
-  constructor(place: LinesPlace, lines: HeldLines, looks: PaintedLooks, resized: () => void) {
-    this.#place = place
-    this.#pool = new LinePool(place.sheet)
+  constructor(elements: GridElements, lines: LineWindow, options: PaintOptions, onResize: () => void) {
+    this.#elements = elements
+    this.#pool = new LinePool(elements.rows)
     this.#lines = lines
-    this.#looks = looks
-    this.measures = new Measures(place, resized)
-    this.measures.unit = looks.lineHeight
+    this.#options = options
+    this.metrics = new GridMetrics(elements, onResize)
+    this.metrics.rowHeight = options.lineHeight
   }
 
   dispose(): void {
-    this.measures.dispose()
+    this.metrics.dispose()
     this.#pool.clear()
   }
 
   /** Discards measurements when the lines are replaced. */
   reset(): void {
-    this.#longest = 0
+    this.#maxLineLength = 0
     this.#widths = []
-    this.measures.unit = this.#looks.lineHeight
+    this.metrics.rowHeight = this.#options.lineHeight
   }
 
-  look(looks: PaintedLooks): void {
-    if (this.#looks.columns !== looks.columns) this.#widths = []
-    this.#looks = looks
+  setOptions(options: PaintOptions): void {
+    if (this.#options.columns !== options.columns) this.#widths = []
+    this.#options = options
     this.#pool.clear()
-    this.measures.unit = looks.lineHeight
+    this.metrics.rowHeight = options.lineHeight
   }
 
-  at(place: number): PaintedLine | undefined {
-    return this.#pool.at(place)
+  at(lineIndex: number): PaintedLine | undefined {
+    return this.#pool.at(lineIndex)
   }
 
-  around(element: Element): PaintedLine | undefined {
-    return this.#pool.around(element)
+  findContaining(element: Element): PaintedLine | undefined {
+    return this.#pool.findContaining(element)
   }
 
   tick(): void {
@@ -74,76 +74,82 @@ export class LinePainter {
   }
 
   /** Returns a line's height in pixels, or an estimate if it is not rendered. */
-  readonly heightAt = (place: number): number => {
-    const { isWrapped, lineHeight } = this.#looks
+  readonly heightAt = (lineIndex: number): number => {
+    const { isWrapped, lineHeight } = this.#options
     if (!isWrapped) return lineHeight
-    return this.#pool.at(place)?.element.offsetHeight || this.measures.unit
+    return this.#pool.at(lineIndex)?.element.offsetHeight || this.metrics.rowHeight
   }
 
   /** Renders the end of the log and returns the position of the top edge. */
-  paintEnd(marks: MarkedPlaces): Position {
-    const { viewport } = this.measures
-    const { isWrapped, lineHeight } = this.#looks
+  paintEnd(highlights: Highlights): Position {
+    const { viewport } = this.metrics
+    const { isWrapped, lineHeight } = this.#options
     const { total } = this.#lines
-    const floor = this.#floor(marks.cleared)
-    const drawn = drawnAtEnd(viewport, lineHeight, total)
-    const range = { first: Math.min(total, Math.max(drawn.first, floor)), last: total }
-    this.#draw(range, marks)
+    const firstIndex = this.#getFirstIndex(highlights.cleared)
+    const endRange = rangeAtEnd(viewport, lineHeight, total)
+    const range = { first: Math.min(total, Math.max(endRange.first, firstIndex)), last: total }
+    this.#draw(range, highlights)
     const count = range.last - range.first
-    const height = isWrapped ? this.#place.sheet.offsetHeight : count * lineHeight
-    const isAll = range.first === floor && height <= viewport
-    if (isWrapped && count > 0) this.measures.estimate(height / count)
-    const { unit } = this.measures
-    const whole = Math.max(total * unit, floor > 0 ? floor * unit + viewport : 0, height)
-    const top = this.measures.scroll(whole, Math.max(0, whole - viewport))
-    this.measures.setSheet(isAll ? (floor > 0 ? top : 0) : top + viewport - height)
-    return isAll ? { place: floor, offset: 0 } : ending(Math.max(0, total - 1), viewport, this.heightAt)
+    const height = isWrapped ? this.#elements.rows.offsetHeight : count * lineHeight
+    const fitsViewport = range.first === firstIndex && height <= viewport
+    if (isWrapped && count > 0) this.metrics.updateEstimate(height / count)
+    const { rowHeight } = this.metrics
+    const totalHeight = Math.max(
+      total * rowHeight,
+      firstIndex > 0 ? firstIndex * rowHeight + viewport : 0,
+      height,
+    )
+    const top = this.metrics.scroll(totalHeight, Math.max(0, totalHeight - viewport))
+    this.metrics.setRowsTop(fitsViewport ? (firstIndex > 0 ? top : 0) : top + viewport - height)
+    return fitsViewport
+      ? { index: firstIndex, offset: 0 }
+      : alignBottom(Math.max(0, total - 1), viewport, this.heightAt)
   }
 
   /** Renders lines starting at a position. Returns the clamped position and the rendered range. */
   paintFrom(
-    wanted: Position,
-    marks: MarkedPlaces,
-  ): { readonly position: Position; readonly range: PlaceRange } {
-    const { viewport, unit } = this.measures
+    requested: Position,
+    highlights: Highlights,
+  ): { readonly position: Position; readonly range: IndexRange } {
+    const { viewport, rowHeight } = this.metrics
     const { total } = this.#lines
-    const place = Math.max(0, Math.min(wanted.place, total - 1))
-    const position = place === wanted.place ? wanted : { place, offset: 0 }
-    const range = drawnFrom(place, viewport, this.#looks.lineHeight, total)
-    this.#draw(range, marks)
-    if (this.#looks.isWrapped) return { position: this.#alignWrapped(position, range), range }
-    const whole = total * unit
-    const top = Math.min(Math.max(0, whole - viewport), scrollOf(position, unit, this.heightAt))
-    this.measures.scroll(whole, top)
-    this.measures.setSheet(range.first * unit)
-    return { position: positionAt(top, unit, total, this.heightAt), range }
+    const lineIndex = Math.max(0, Math.min(requested.index, total - 1))
+    const position = lineIndex === requested.index ? requested : { index: lineIndex, offset: 0 }
+    const range = rangeFrom(lineIndex, viewport, this.#options.lineHeight, total)
+    this.#draw(range, highlights)
+    if (this.#options.isWrapped) return { position: this.#alignWrapped(position, range), range }
+    const totalHeight = total * rowHeight
+    const top = Math.min(Math.max(0, totalHeight - viewport), toScrollTop(position, rowHeight, this.heightAt))
+    this.metrics.scroll(totalHeight, top)
+    this.metrics.setRowsTop(range.first * rowHeight)
+    return { position: fromScrollTop(top, rowHeight, total, this.heightAt), range }
   }
 
   /** Wrapped lines vary in height, so anchor them at the top line and derive the scroll offset from it. */
-  #alignWrapped(wanted: Position, range: PlaceRange): Position {
-    const { viewport, unit } = this.measures
+  #alignWrapped(requested: Position, range: IndexRange): Position {
+    const { viewport, rowHeight } = this.metrics
     const { total } = this.#lines
-    const height = this.#place.sheet.offsetHeight
-    let position = wanted
-    let above = this.#above(position)
-    if (range.last === total && height - above < viewport) {
-      position = ending(Math.max(0, total - 1), viewport, this.heightAt)
-      above = this.#above(position)
+    const height = this.#elements.rows.offsetHeight
+    let position = requested
+    let offsetTop = this.#getOffsetTop(position)
+    if (range.last === total && height - offsetTop < viewport) {
+      position = alignBottom(Math.max(0, total - 1), viewport, this.heightAt)
+      offsetTop = this.#getOffsetTop(position)
     }
-    const whole = Math.max(total * unit, height)
-    const end = Math.max(0, whole - viewport)
-    const isEnd = range.last === total && height - above <= viewport
-    const top = isEnd ? end : Math.min(end, scrollOf(position, unit, this.heightAt))
-    this.measures.setSheet(this.measures.scroll(whole, top) - above)
+    const totalHeight = Math.max(total * rowHeight, height)
+    const end = Math.max(0, totalHeight - viewport)
+    const isEnd = range.last === total && height - offsetTop <= viewport
+    const top = isEnd ? end : Math.min(end, toScrollTop(position, rowHeight, this.heightAt))
+    this.metrics.setRowsTop(this.metrics.scroll(totalHeight, top) - offsetTop)
     return position
   }
 
-  #above({ place, offset }: Position): number {
-    return (this.#pool.at(place)?.element.offsetTop ?? 0) + offset
+  #getOffsetTop({ index, offset }: Position): number {
+    return (this.#pool.at(index)?.element.offsetTop ?? 0) + offset
   }
 
   /** Returns the index of the first line after the view was cleared. */
-  #floor(cleared: MarkedPlaces['cleared']): number {
+  #getFirstIndex(cleared: Highlights['cleared']): number {
     const { frame } = this.#lines
     if (cleared === null || frame === null) return 0
     const index = frame.entries.findIndex(({ number }) => number > cleared.number)
@@ -151,47 +157,52 @@ export class LinePainter {
     return index < 0 ? frame.total : frame.start + index
   }
 
-  #draw(range: PlaceRange, marks: MarkedPlaces): void {
+  #draw(range: IndexRange, highlights: Highlights): void {
     this.#layOutColumns()
-    this.#pool.hold(range, this.#looks)
+    this.#pool.setRange(range, this.#options)
     const now = Date.now()
-    let before: LogEntry | undefined = this.#lines.entry(range.first - 1)
-    let longest = this.#longest
+    let previous: LogEntry | undefined = this.#lines.entry(range.first - 1)
+    let maxLineLength = this.#maxLineLength
     for (const [index, line] of this.#pool.lines.entries()) {
-      const place = range.first + index
-      const entry = this.#lines.entry(place)
-      line.show(place, entry, `${this.#place.id}${place}`, now)
-      longest = Math.max(longest, entry?.text.length ?? 0)
-      mark(line, place, before, marks)
-      before = entry
+      const lineIndex = range.first + index
+      const entry = this.#lines.entry(lineIndex)
+      line.show(lineIndex, entry, `${this.#elements.id}${lineIndex}`, now)
+      maxLineLength = Math.max(maxLineLength, entry?.text.length ?? 0)
+      applyHighlights(line, lineIndex, previous, highlights)
+      previous = entry
     }
-    if (longest === this.#longest) return
-    this.#longest = longest
-    this.measures.setLongest(longest)
+    if (maxLineLength === this.#maxLineLength) return
+    this.#maxLineLength = maxLineLength
+    this.metrics.setMaxLineLength(maxLineLength)
   }
 
   #layOutColumns(): void {
-    const { columns } = this.#looks
+    const { columns } = this.#options
     const { frame } = this.#lines
     if (columns.length === 0 || frame === null) return
-    const widths = widthsOf(columns, frame.entries, this.#widths)
+    const widths = computeColumnWidths(columns, frame.entries, this.#widths)
     if (widths.every((width, index) => width === this.#widths[index])) return
     this.#widths = widths
-    this.measures.setColumns(widths)
+    this.metrics.setColumns(widths)
   }
 }
 
-function mark(line: PaintedLine, place: number, before: LogEntry | undefined, marks: MarkedPlaces): void {
-  const { active, selected, hit, cleared } = marks
+function applyHighlights(
+  line: PaintedLine,
+  lineIndex: number,
+  previous: LogEntry | undefined,
+  highlights: Highlights,
+): void {
+  const { active, selected, hit, cleared } = highlights
   const isFirst =
     cleared !== null &&
-    before !== undefined &&
-    before.number <= cleared.number &&
+    previous !== undefined &&
+    previous.number <= cleared.number &&
     (line.entry?.number ?? 0) > cleared.number
-  line.mark({
-    isActive: place === active,
-    isSelected: selected !== null && selected.first <= place && place <= selected.last,
-    isHitNow: place === hit,
+  line.setHighlights({
+    isActive: lineIndex === active,
+    isSelected: selected !== null && selected.first <= lineIndex && lineIndex <= selected.last,
+    isCurrentHit: lineIndex === hit,
     cleared: isFirst ? `cleared ${cleared.at}` : null,
   })
 }

@@ -1,62 +1,62 @@
-import type { LineLooks } from './cells.ts'
+import type { LineRenderOptions } from './cells.ts'
 import { PaintedLine } from './PaintedLine.ts'
-import type { PlaceRange } from './range.ts'
+import type { IndexRange } from './range.ts'
 
 /**
  * The rendered lines, in order. Elements are recycled during scrolling, which is much cheaper than creating
  * them.
  */
 export class LinePool {
-  readonly #sheet: HTMLElement
-  readonly #lineOf = new WeakMap<Element, PaintedLine>()
+  readonly #container: HTMLElement
+  readonly #linesByElement = new WeakMap<Element, PaintedLine>()
   #lines: PaintedLine[] = []
   #first = 0
 
-  constructor(sheet: HTMLElement) {
-    this.#sheet = sheet
+  constructor(container: HTMLElement) {
+    this.#container = container
   }
 
   get lines(): readonly PaintedLine[] {
     return this.#lines
   }
 
-  at(place: number): PaintedLine | undefined {
-    return this.#lines[place - this.#first]
+  at(index: number): PaintedLine | undefined {
+    return this.#lines[index - this.#first]
   }
 
   /** Returns the line that contains an element. */
-  around(element: Element): PaintedLine | undefined {
-    const found = element.closest('[role="row"]')
-    return found === null ? undefined : this.#lineOf.get(found)
+  findContaining(element: Element): PaintedLine | undefined {
+    const row = element.closest('[role="row"]')
+    return row === null ? undefined : this.#linesByElement.get(row)
   }
 
   /** Adjusts the pool to exactly one line per index in the range. */
-  hold({ first, last }: PlaceRange, looks: LineLooks): void {
+  setRange({ first, last }: IndexRange, options: LineRenderOptions): void {
     const count = last - first
-    const by = first - this.#first
+    const delta = first - this.#first
     // For a short scroll, move the lines that left the range to the other end.
-    if (by > 0 && by < this.#lines.length) {
-      const gone = this.#lines.splice(0, by)
-      this.#lines.push(...gone)
-      this.#sheet.append(...gone.map(({ element }) => element))
-    } else if (by < 0 && -by < this.#lines.length) {
-      const gone = this.#lines.splice(by)
-      this.#lines.unshift(...gone)
-      this.#sheet.prepend(...gone.map(({ element }) => element))
+    if (delta > 0 && delta < this.#lines.length) {
+      const recycled = this.#lines.splice(0, delta)
+      this.#lines.push(...recycled)
+      this.#container.append(...recycled.map(({ element }) => element))
+    } else if (delta < 0 && -delta < this.#lines.length) {
+      const recycled = this.#lines.splice(delta)
+      this.#lines.unshift(...recycled)
+      this.#container.prepend(...recycled.map(({ element }) => element))
     }
     this.#first = first
     for (const line of this.#lines.splice(count)) line.element.remove()
     while (this.#lines.length < count) {
-      const line = new PaintedLine(looks)
-      this.#lineOf.set(line.element, line)
+      const line = new PaintedLine(options)
+      this.#linesByElement.set(line.element, line)
       this.#lines.push(line)
-      this.#sheet.append(line.element)
+      this.#container.append(line.element)
     }
   }
 
   /** Call when the display options change, because lines are created for specific options. */
   clear(): void {
-    this.#sheet.replaceChildren()
+    this.#container.replaceChildren()
     this.#lines = []
   }
 }

@@ -3,298 +3,299 @@ import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import type { LogEntry } from '#shared/ipc/index.ts'
 import type { LogFeed } from '../feed/LogFeed.ts'
-import { keyTarget, type LineCursor, type Marked, selectedOf, shifted } from './cursor.ts'
-import { afterEvent, type Reading, type ReadingEvent } from './follow.ts'
-import { HeldLines, type Taken } from './HeldLines.ts'
-import { LinePainter, type MarkedPlaces, type PaintedLooks } from './LinePainter.ts'
-import type { LinesPlace, Measures } from './Measures.ts'
-import { begin, ending, moved, type Position, positionAt, showing } from './position.ts'
-import { drawnFrom, windowAround, windowAtEnd } from './range.ts'
-import { clockText } from './times.ts'
+import { getSelectedRange, keyTarget, type LineCursor, type LineRef, shiftCursor } from './cursor.ts'
+import { type FollowEvent, type FollowMode, getNextMode } from './follow.ts'
+import { type FrameUpdate, LineWindow } from './HeldLines.ts'
+import { type Highlights, LinePainter, type PaintOptions } from './LinePainter.ts'
+import type { GridElements, GridMetrics } from './Measures.ts'
+import { alignBottom, fromScrollTop, moveBy, type Position, revealLine, startPosition } from './position.ts'
+import { rangeFrom, windowAround, windowAtEnd } from './range.ts'
+import { formatClockTime } from './times.ts'
 
 /** The active line and the number of selected lines. */
-export interface ShownCursor {
+export interface CursorState {
   readonly entry: LogEntry | undefined
   readonly selected: number
 }
 
-export interface LinesView extends PaintedLooks {
+export interface LogGridProps extends PaintOptions {
   readonly feed: LogFeed
-  readonly onCursor: (cursor: ShownCursor) => void
-  readonly onReading: (reading: Reading) => void
+  readonly onCursor: (cursor: CursorState) => void
+  readonly onModeChange: (mode: FollowMode) => void
   /** Called when the grid becomes empty or non-empty. */
   readonly onEmpty: (isEmpty: boolean) => void
 }
 
-const tick = 1000
+const tickIntervalMs = 1000
 /** Browsers round scroll offsets, so smaller differences are ignored. */
-const rounding = 1.5
+const scrollTolerancePx = 1.5
 /** Lines scrolled per wheel step when the delta is reported in lines. */
 const wheelLines = 3
 /** The protocol's limit for one copy request. */
-const mostCopied = 100_000
+const maxCopiedLines = 100_000
 
 /**
  * A virtualized log grid that renders at most once per frame. It follows the end of the log until the user
  * scrolls away. The main process then pauses the window, so that visible lines do not move.
  */
 export class LogGrid {
-  readonly #place: LinesPlace
-  readonly #lines: HeldLines
+  readonly #elements: GridElements
+  readonly #lines: LineWindow
   readonly #painter: LinePainter
-  readonly #measures: Measures
-  readonly #ticking: ReturnType<typeof setInterval>
-  #view: LinesView
+  readonly #metrics: GridMetrics
+  readonly #tickTimer: ReturnType<typeof setInterval>
+  #props: LogGridProps
   #unsubscribe: () => void = () => undefined
   #generation = 0
-  #reading: Reading = 'following'
-  #position: Position = begin
+  #mode: FollowMode = 'following'
+  #position: Position = startPosition
   #cursor: LineCursor | null = null
-  #hit: Marked | null = null
-  #cleared: MarkedPlaces['cleared'] = null
+  #hit: LineRef | null = null
+  #cleared: Highlights['cleared'] = null
   #isEmpty = true
-  #told: ShownCursor = { entry: undefined, selected: 0 }
+  #lastCursorState: CursorState = { entry: undefined, selected: 0 }
 
-  constructor(place: LinesPlace, view: LinesView) {
-    this.#place = place
-    this.#view = view
-    this.#lines = new HeldLines(view.feed)
-    this.#painter = new LinePainter(place, this.#lines, view, () => this.#resized())
-    this.#measures = this.#painter.measures
-    place.scroller.addEventListener('scroll', this.#onScroll, { passive: true })
-    place.scroller.addEventListener('wheel', this.#onWheel, { passive: false })
-    this.#ticking = setInterval(() => this.#painter.tick(), tick)
+  constructor(elements: GridElements, props: LogGridProps) {
+    this.#elements = elements
+    this.#props = props
+    this.#lines = new LineWindow(props.feed)
+    this.#painter = new LinePainter(elements, this.#lines, props, () => this.#onResize())
+    this.#metrics = this.#painter.metrics
+    elements.scroller.addEventListener('scroll', this.#onScroll, { passive: true })
+    elements.scroller.addEventListener('wheel', this.#onWheel, { passive: false })
+    this.#tickTimer = setInterval(() => this.#painter.tick(), tickIntervalMs)
     this.#subscribe()
   }
 
   dispose(): void {
-    const { scroller } = this.#place
+    const { scroller } = this.#elements
     scroller.removeEventListener('scroll', this.#onScroll)
     scroller.removeEventListener('wheel', this.#onWheel)
-    clearInterval(this.#ticking)
+    clearInterval(this.#tickTimer)
     this.#unsubscribe()
     this.#painter.dispose()
     this.#lines.release()
   }
 
   /** Applies the latest React props. */
-  follow(view: LinesView): void {
-    const before = this.#view
-    this.#view = view
-    if (view.feed !== before.feed) {
+  update(props: LogGridProps): void {
+    const previous = this.#props
+    this.#props = props
+    if (props.feed !== previous.feed) {
       this.#subscribe()
       this.#reset()
     }
-    if (hasSameLooks(before, view)) return
-    this.#painter.look(view)
+    if (hasSameOptions(previous, props)) return
+    this.#painter.setOptions(props)
     this.#paint()
   }
 
   /** Returns true if the key was handled. */
-  key(event: KeyboardEvent): boolean {
+  handleKey(event: KeyboardEvent): boolean {
     const { shiftKey } = event
     const key = commandOf(event)
     if (key === '') return !event.altKey && shortcutKey(event) === 'a' && this.#selectAll()
     if (key === ' ') return this.togglePause()
-    if (key === 'Escape') return this.#unmark()
+    if (key === 'Escape') return this.#clearSelection()
     if (key === 'lastRow' || (key === 'End' && !shiftKey)) return this.toEnd()
-    const target = keyTarget(key, this.#base(), this.#page, this.#lines.total)
+    const target = keyTarget(key, this.#getNavigationOrigin(), this.#pageSize, this.#lines.total)
     return target !== null && this.#moveTo(target, shiftKey)
   }
 
-  press(element: Element, isExtending: boolean): void {
-    const line = this.#painter.around(element)
+  handleClick(element: Element, isExtending: boolean): void {
+    const line = this.#painter.findContaining(element)
     const entry = line?.entry
     if (line === undefined || entry === undefined) return
-    this.leave()
-    this.#mark({ place: line.place, number: entry.number }, isExtending)
+    this.stopFollowing()
+    this.#setCursor({ index: line.index, number: entry.number }, isExtending)
     this.#paint()
   }
 
   /** Returns the entry and column that contain an element. */
   lineAt(element: Element): { readonly entry: LogEntry; readonly column: string | null } | null {
-    const line = this.#painter.around(element)
+    const line = this.#painter.findContaining(element)
     if (line?.entry === undefined) return null
     const index = line.columnOf(element)
-    return { entry: line.entry, column: index === null ? null : (this.#view.columns[index] ?? null) }
+    return { entry: line.entry, column: index === null ? null : (this.#props.columns[index] ?? null) }
   }
 
   /** The active line and its bounding box. */
   get active(): { readonly entry: LogEntry; readonly box: DOMRect } | null {
-    const line = this.#cursor === null ? undefined : this.#painter.at(this.#cursor.active.place)
+    const line = this.#cursor === null ? undefined : this.#painter.at(this.#cursor.active.index)
     return line?.entry === undefined ? null : { entry: line.entry, box: line.element.getBoundingClientRect() }
   }
 
   /** The selected range, or null if nothing is selected. */
   get selection(): { readonly start: number; readonly count: number } | null {
     if (this.#cursor === null) return null
-    const { first, last } = selectedOf(this.#cursor)
-    return { start: first, count: Math.min(mostCopied, last - first + 1) }
+    const { first, last } = getSelectedRange(this.#cursor)
+    return { start: first, count: Math.min(maxCopiedLines, last - first + 1) }
   }
 
   /** The text of the selected lines if the main process has evicted them. Otherwise null. */
-  get strandedText(): string | null {
+  get detachedText(): string | null {
     const { selection } = this
-    if (!this.#lines.isStranded || selection === null) return null
+    if (!this.#lines.isDetached || selection === null) return null
     const entries = this.#lines.frame?.entries.slice(selection.start, selection.start + selection.count)
     return entries?.map(({ text }) => text).join('\n') ?? null
   }
 
-  leave(): void {
-    this.#change('left')
+  stopFollowing(): void {
+    this.#transition('left')
   }
 
   focus(): void {
-    this.#place.scroller.focus()
+    this.#elements.scroller.focus()
   }
 
-  toBegin(): void {
+  toStart(): void {
     this.#moveTo(0, false)
   }
 
   toEnd(): true {
-    return this.#change('toEnd')
+    return this.#transition('toEnd')
   }
 
   togglePause(): true {
-    return this.#change('pause')
+    return this.#transition('pause')
   }
 
   /** Scrolls existing lines out of view, so that only new lines are visible. */
   clear(): void {
-    const last = this.#view.feed.latest?.frame.entries.at(-1) ?? this.#lines.frame?.entries.at(-1)
-    this.#cleared = last === undefined ? null : { number: last.number, at: clockText(new Date()).slice(0, 8) }
-    this.#change('toEnd')
+    const last = this.#props.feed.latest?.frame.entries.at(-1) ?? this.#lines.frame?.entries.at(-1)
+    this.#cleared =
+      last === undefined ? null : { number: last.number, at: formatClockTime(new Date()).slice(0, 8) }
+    this.#transition('toEnd')
     this.#paint()
   }
 
   /** Jumps to the next search match. Returns false if there is none in that direction. */
   async find(isBackward: boolean): Promise<boolean> {
-    const { feed } = this.#view
-    this.leave()
-    await this.#lines.settle()
-    const start = this.#findFrom(isBackward)
-    const place = start < 0 ? null : await feed.find(start, isBackward)
-    if (place === null || this.#view.feed !== feed) return false
-    this.#hit = { place, number: this.#lines.entry(place)?.number ?? -1 }
-    this.#mark(this.#hit, false)
-    this.#bring(place)
+    const { feed } = this.#props
+    this.stopFollowing()
+    await this.#lines.waitForSync()
+    const start = this.#getSearchStart(isBackward)
+    const index = start < 0 ? null : await feed.find(start, isBackward)
+    if (index === null || this.#props.feed !== feed) return false
+    this.#hit = { index, number: this.#lines.entry(index)?.number ?? -1 }
+    this.#setCursor(this.#hit, false)
+    this.#scrollIntoView(index)
     return true
   }
 
-  #findFrom(isBackward: boolean): number {
+  #getSearchStart(isBackward: boolean): number {
     // Evicted lines precede every line in the buffer.
-    if (this.#lines.isStranded) return isBackward ? -1 : 0
-    const from = this.#hit?.place ?? this.#cursor?.active.place
+    if (this.#lines.isDetached) return isBackward ? -1 : 0
+    const from = this.#hit?.index ?? this.#cursor?.active.index
     if (from !== undefined) return from + (isBackward ? -1 : 1)
-    const { viewport, unit } = this.#measures
-    const { place } = this.#position
-    return isBackward ? Math.min(this.#lines.total - 1, place + Math.floor(viewport / unit)) : place
+    const { viewport, rowHeight } = this.#metrics
+    const { index } = this.#position
+    return isBackward ? Math.min(this.#lines.total - 1, index + Math.floor(viewport / rowHeight)) : index
   }
 
-  get #page(): number {
-    return Math.max(1, Math.floor(this.#measures.viewport / this.#measures.unit) - 1)
+  get #pageSize(): number {
+    return Math.max(1, Math.floor(this.#metrics.viewport / this.#metrics.rowHeight) - 1)
   }
 
   /** Returns the index that keyboard navigation starts from. */
-  #base(): number {
-    if (this.#cursor !== null) return this.#cursor.active.place
-    return this.#reading === 'following' ? this.#lines.total : this.#position.place - 1
+  #getNavigationOrigin(): number {
+    if (this.#cursor !== null) return this.#cursor.active.index
+    return this.#mode === 'following' ? this.#lines.total : this.#position.index - 1
   }
 
   #subscribe(): void {
-    const { feed } = this.#view
+    const { feed } = this.#props
     this.#unsubscribe()
     this.#generation = feed.generation
-    this.#unsubscribe = feed.subscribe(() => this.#taken())
+    this.#unsubscribe = feed.subscribe(() => this.#onFrame())
   }
 
   #reset(): void {
-    this.#generation = this.#view.feed.generation
-    this.#lines.reset(this.#view.feed)
+    this.#generation = this.#props.feed.generation
+    this.#lines.reset(this.#props.feed)
     this.#painter.reset()
     this.#cleared = null
-    this.#position = begin
-    this.#unmarkAll()
-    if (this.#reading !== 'following') this.#become('following')
-    this.#askAtEnd()
-    this.#taken()
+    this.#position = startPosition
+    this.#resetCursor()
+    if (this.#mode !== 'following') this.#setMode('following')
+    this.#requestEnd()
+    this.#onFrame()
   }
 
-  #taken(): void {
-    const { feed } = this.#view
-    const held = feed.latest
+  #onFrame(): void {
+    const { feed } = this.#props
+    const latest = feed.latest
     if (feed.generation !== this.#generation) this.#reset()
-    else if (held === null) this.#paint()
-    else if (this.#reading === 'following') {
+    else if (latest === null) this.#paint()
+    else if (this.#mode === 'following') {
       // Skip frames for an earlier window, which would briefly render a blank end.
-      const { start, entries, total } = held.frame
-      if (start + entries.length >= total) this.#adopted(this.#lines.adopt(held.frame))
-    } else if (!held.isBefore) {
-      const taken = this.#lines.take(held.frame, this.#position.place)
-      if (taken !== null) this.#adopted(taken)
+      const { start, entries, total } = latest.frame
+      if (start + entries.length >= total) this.#applyUpdate(this.#lines.replace(latest.frame))
+    } else if (!latest.isStale) {
+      const update = this.#lines.applyAnchored(latest.frame, this.#position.index)
+      if (update !== null) this.#applyUpdate(update)
     }
   }
 
-  #adopted({ shift, isOther }: Taken): void {
-    if (isOther) this.#cursor = null
-    if (isOther || this.#lines.frame?.hits == null) this.#hit = null
+  #applyUpdate({ shift, hasFilterChanged }: FrameUpdate): void {
+    if (hasFilterChanged) this.#cursor = null
+    if (hasFilterChanged || this.#lines.frame?.hits == null) this.#hit = null
     if (shift !== 0) {
-      this.#position = { ...this.#position, place: Math.max(0, this.#position.place + shift) }
-      if (this.#cursor !== null) this.#cursor = shifted(this.#cursor, shift)
-      if (this.#hit !== null) this.#hit = { ...this.#hit, place: this.#hit.place + shift }
+      this.#position = { ...this.#position, index: Math.max(0, this.#position.index + shift) }
+      if (this.#cursor !== null) this.#cursor = shiftCursor(this.#cursor, shift)
+      if (this.#hit !== null) this.#hit = { ...this.#hit, index: this.#hit.index + shift }
     }
     this.#paint()
   }
 
-  #change(event: ReadingEvent): true {
-    const next = afterEvent(this.#reading, event)
-    if (next === this.#reading) return true
-    const isHeld = this.#reading !== 'following'
-    this.#become(next)
+  #transition(event: FollowEvent): true {
+    const next = getNextMode(this.#mode, event)
+    if (next === this.#mode) return true
+    const wasPaused = this.#mode !== 'following'
+    this.#setMode(next)
     if (next === 'following') {
-      this.#unmarkAll()
+      this.#resetCursor()
       this.#lines.release()
-      this.#askAtEnd()
-      this.#taken()
-    } else if (!isHeld) this.#hold()
+      this.#requestEnd()
+      this.#onFrame()
+    } else if (!wasPaused) this.#pauseWindow()
     return true
   }
 
-  #become(reading: Reading): void {
-    this.#reading = reading
-    this.#view.onReading(reading)
+  #setMode(mode: FollowMode): void {
+    this.#mode = mode
+    this.#props.onModeChange(mode)
   }
 
-  #askAtEnd(): void {
-    const window = windowAtEnd(this.#measures.viewport, this.#view.lineHeight)
-    this.#view.feed.show({ window, isPaused: false })
+  #requestEnd(): void {
+    const window = windowAtEnd(this.#metrics.viewport, this.#props.lineHeight)
+    this.#props.feed.updateView({ window, isPaused: false })
   }
 
-  #hold(): void {
-    const { feed } = this.#view
-    const { viewport, unit } = this.#measures
-    const { place } = this.#position
+  #pauseWindow(): void {
+    const { feed } = this.#props
+    const { viewport, rowHeight } = this.#metrics
+    const { index } = this.#position
     const { total } = this.#lines
-    this.#lines.hold(place)
-    const drawn = drawnFrom(place, viewport, unit, total)
-    feed.show({ window: windowAround(feed.view.window, drawn, total), isPaused: true })
+    this.#lines.anchorAt(index)
+    const range = rangeFrom(index, viewport, rowHeight, total)
+    feed.updateView({ window: windowAround(feed.view.window, range, total), isPaused: true })
   }
 
   readonly #onScroll = (): void => {
-    const top = this.#place.scroller.scrollTop
-    const by = top - this.#measures.top
-    if (Math.abs(by) < rounding) return
-    const { viewport, unit, end } = this.#measures
+    const top = this.#elements.scroller.scrollTop
+    const delta = top - this.#metrics.top
+    if (Math.abs(delta) < scrollTolerancePx) return
+    const { viewport, rowHeight, end } = this.#metrics
     const { total } = this.#lines
-    this.#measures.top = top
-    if (this.#reading === 'following' && by > 0) return
-    const isAtEnd = top >= end - rounding
+    this.#metrics.top = top
+    if (this.#mode === 'following' && delta > 0) return
+    const isAtEnd = top >= end - scrollTolerancePx
     this.#position = isAtEnd
-      ? ending(Math.max(0, total - 1), viewport, this.#painter.heightAt)
-      : positionAt(top, unit, total, this.#painter.heightAt)
-    this.leave()
-    if (isAtEnd && by > 0) this.#change('cameToEnd')
+      ? alignBottom(Math.max(0, total - 1), viewport, this.#painter.heightAt)
+      : fromScrollTop(top, rowHeight, total, this.#painter.heightAt)
+    this.stopFollowing()
+    if (isAtEnd && delta > 0) this.#transition('cameToEnd')
     this.#paint()
   }
 
@@ -302,119 +303,120 @@ export class LogGrid {
   readonly #onWheel = (event: WheelEvent): void => {
     const { deltaY, deltaMode, ctrlKey } = event
     if (ctrlKey || deltaY === 0) return
-    if (this.#view.isWrapped) {
+    if (this.#props.isWrapped) {
       event.preventDefault()
       const isLines = deltaMode === WheelEvent.DOM_DELTA_LINE
-      this.#scrollBy(isLines ? deltaY * this.#view.lineHeight * wheelLines : deltaY)
-    } else if (deltaY < 0 && this.#measures.top > 0) this.leave()
+      this.#scrollBy(isLines ? deltaY * this.#props.lineHeight * wheelLines : deltaY)
+    } else if (deltaY < 0 && this.#metrics.top > 0) this.stopFollowing()
   }
 
   #scrollBy(pixels: number): void {
-    if (this.#reading === 'following' && pixels > 0) return
-    this.leave()
+    if (this.#mode === 'following' && pixels > 0) return
+    this.stopFollowing()
     const { heightAt } = this.#painter
     const { total } = this.#lines
-    const wanted = moved(this.#position, pixels, total, heightAt)
-    const last = ending(Math.max(0, total - 1), this.#measures.viewport, heightAt)
-    const isAtEnd = wanted.place > last.place || (wanted.place === last.place && wanted.offset >= last.offset)
-    this.#position = isAtEnd ? last : wanted
-    if (isAtEnd && pixels > 0) this.#change('cameToEnd')
+    const target = moveBy(this.#position, pixels, total, heightAt)
+    const last = alignBottom(Math.max(0, total - 1), this.#metrics.viewport, heightAt)
+    const isAtEnd = target.index > last.index || (target.index === last.index && target.offset >= last.offset)
+    this.#position = isAtEnd ? last : target
+    if (isAtEnd && pixels > 0) this.#transition('cameToEnd')
     this.#paint()
   }
 
-  #resized(): void {
-    if (this.#reading === 'following') this.#askAtEnd()
+  #onResize(): void {
+    if (this.#mode === 'following') this.#requestEnd()
     this.#paint()
   }
 
   #selectAll(): boolean {
     const { total } = this.#lines
     if (total === 0) return false
-    this.leave()
+    this.stopFollowing()
     const number = -1
-    this.#cursor = { anchor: { place: 0, number }, active: { place: total - 1, number } }
+    this.#cursor = { anchor: { index: 0, number }, active: { index: total - 1, number } }
     this.#paint()
     return true
   }
 
-  #mark(active: Marked, isExtending: boolean): void {
+  #setCursor(active: LineRef, isExtending: boolean): void {
     this.#cursor = { active, anchor: isExtending ? (this.#cursor?.anchor ?? active) : active }
   }
 
-  #unmark(): boolean {
+  #clearSelection(): boolean {
     if (this.#cursor === null) return false
-    this.#unmarkAll()
+    this.#resetCursor()
     this.#paint()
     return true
   }
 
-  #unmarkAll(): void {
+  #resetCursor(): void {
     this.#cursor = null
     this.#hit = null
   }
 
-  #moveTo(wanted: number, isExtending: boolean): true {
+  #moveTo(target: number, isExtending: boolean): true {
     const { total } = this.#lines
     // Moving down while already at the end should not stop following.
-    const isBelow = this.#reading === 'following' && this.#cursor === null && wanted >= total
+    const isBelow = this.#mode === 'following' && this.#cursor === null && target >= total
     if (total === 0 || isBelow) return true
-    const place = Math.max(0, Math.min(total - 1, wanted))
-    this.leave()
-    this.#mark({ place, number: this.#lines.entry(place)?.number ?? -1 }, isExtending)
+    const index = Math.max(0, Math.min(total - 1, target))
+    this.stopFollowing()
+    this.#setCursor({ index, number: this.#lines.entry(index)?.number ?? -1 }, isExtending)
     this.#hit = null
-    this.#bring(place)
+    this.#scrollIntoView(index)
     return true
   }
 
-  #bring(place: number): void {
+  #scrollIntoView(index: number): void {
     const { total } = this.#lines
-    const isFar = this.#painter.at(place) === undefined
-    const middle = { place: Math.max(0, place - Math.floor(this.#page / 3)), offset: 0 }
-    const near = isFar && place > 0 && place < total - 1 ? middle : this.#position
-    this.#position = showing(near, place, this.#measures.viewport, this.#painter.heightAt)
+    const isOffscreen = this.#painter.at(index) === undefined
+    const middle = { index: Math.max(0, index - Math.floor(this.#pageSize / 3)), offset: 0 }
+    const origin = isOffscreen && index > 0 && index < total - 1 ? middle : this.#position
+    this.#position = revealLine(origin, index, this.#metrics.viewport, this.#painter.heightAt)
     this.#paint()
   }
 
   #paint(): void {
-    if (this.#measures.viewport === 0) return
-    const marks: MarkedPlaces = {
-      active: this.#cursor?.active.place,
-      selected: this.#cursor === null ? null : selectedOf(this.#cursor),
-      hit: this.#hit?.place,
+    if (this.#metrics.viewport === 0) return
+    const highlights: Highlights = {
+      active: this.#cursor?.active.index,
+      selected: this.#cursor === null ? null : getSelectedRange(this.#cursor),
+      hit: this.#hit?.index,
       cleared: this.#cleared,
     }
-    if (this.#reading === 'following') this.#position = this.#painter.paintEnd(marks)
+    if (this.#mode === 'following') this.#position = this.#painter.paintEnd(highlights)
     else {
-      const { position, range } = this.#painter.paintFrom(this.#position, marks)
+      const { position, range } = this.#painter.paintFrom(this.#position, highlights)
       this.#position = position
-      this.#lines.askAround(range)
+      this.#lines.requestAround(range)
     }
-    this.#name()
-    this.#tell()
+    this.#updateAria()
+    this.#notify()
   }
 
-  #name(): void {
-    const { scroller, id } = this.#place
-    const active = this.#cursor?.active.place
+  #updateAria(): void {
+    const { scroller, id } = this.#elements
+    const active = this.#cursor?.active.index
     const isDrawn = active !== undefined && this.#painter.at(active) !== undefined
     setAttribute(scroller, 'aria-activedescendant', isDrawn ? `${id}${active}` : null)
     // While following, the row count changes constantly, so report it as unknown.
-    setAttribute(scroller, 'aria-rowcount', this.#reading === 'following' ? '-1' : String(this.#lines.total))
+    setAttribute(scroller, 'aria-rowcount', this.#mode === 'following' ? '-1' : String(this.#lines.total))
   }
 
-  #tell(): void {
+  #notify(): void {
     const isEmpty = this.#lines.total === 0
     if (isEmpty !== this.#isEmpty) {
       this.#isEmpty = isEmpty
-      this.#view.onEmpty(isEmpty)
+      this.#props.onEmpty(isEmpty)
     }
-    const place = this.#cursor?.active.place
-    const entry = place === undefined ? undefined : this.#lines.entry(place)
+    const index = this.#cursor?.active.index
+    const entry = index === undefined ? undefined : this.#lines.entry(index)
     const selected = this.selection?.count ?? 0
-    if (entry?.number === this.#told.entry?.number && selected === this.#told.selected) return
-    const told = { entry, selected }
-    this.#told = told
-    startTransition(() => this.#view.onCursor(told))
+    if (entry?.number === this.#lastCursorState.entry?.number && selected === this.#lastCursorState.selected)
+      return
+    const cursorState = { entry, selected }
+    this.#lastCursorState = cursorState
+    startTransition(() => this.#props.onCursor(cursorState))
   }
 }
 
@@ -424,14 +426,14 @@ function setAttribute(element: HTMLElement, name: string, value: string | null):
   else element.setAttribute(name, value)
 }
 
-function hasSameLooks(a: PaintedLooks, b: PaintedLooks): boolean {
+function hasSameOptions(a: PaintOptions, b: PaintOptions): boolean {
   return (
     a.time === b.time &&
     a.isWrapped === b.isWrapped &&
     a.columns === b.columns &&
     a.tags === b.tags &&
     a.hasSources === b.hasSources &&
-    a.hitsOf === b.hitsOf &&
+    a.findMatches === b.findMatches &&
     a.lineHeight === b.lineHeight
   )
 }

@@ -10,30 +10,30 @@ import {
   useLayoutEffect,
   useRef,
 } from 'react'
-import { takesRowKeys } from '#renderer/components/table/index.ts'
+import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import type { LogEntry } from '#shared/ipc/index.ts'
 import styles from './Lines.module.css'
-import { type LinesView, LogGrid } from './LogGrid.ts'
-import { columnsBefore } from './layout.ts'
+import { LogGrid, type LogGridProps } from './LogGrid.ts'
+import { getLeadingColumnStyles } from './layout.ts'
 
 /** The line, column and screen position of a context menu. */
-export interface LinePoint {
+export interface LineMenuTarget {
   readonly entry: LogEntry
   readonly column: string | null
   readonly at: { readonly x: number; readonly y: number }
 }
 
-export interface LogLinesProps extends LinesView {
+export interface LogLinesProps extends LogGridProps {
   /** Accessible name, e.g. `Log of Deployment web`. */
   readonly label: string
   readonly grid: Ref<LogGrid>
   /** Opens the line details. */
   readonly onOpen: () => void
   /** Opens the menu of a line. */
-  readonly onMenu: (point: LinePoint) => void
+  readonly onMenu: (point: LineMenuTarget) => void
   /** Opens the menu of a column. */
-  readonly onColumn: (column: string, at: { readonly x: number; readonly y: number }) => void
+  readonly onColumnMenu: (column: string, at: { readonly x: number; readonly y: number }) => void
 }
 
 /**
@@ -44,23 +44,23 @@ export function LogLines(props: LogLinesProps) {
   const { label, columns, isWrapped, lineHeight } = props
   const scroller = useRef<HTMLDivElement>(null)
   const body = useRef<HTMLDivElement>(null)
-  const sheet = useRef<HTMLDivElement>(null)
+  const rows = useRef<HTMLDivElement>(null)
   const grid = useRef<LogGrid | null>(null)
-  const first = useRef(props)
+  const initialProps = useRef(props)
   const id = useId()
   useLayoutEffect(() => {
-    if (scroller.current === null || body.current === null || sheet.current === null) return
-    const place = { scroller: scroller.current, body: body.current, sheet: sheet.current, id }
-    const made = new LogGrid(place, first.current)
-    grid.current = made
-    return () => made.dispose()
+    if (scroller.current === null || body.current === null || rows.current === null) return
+    const elements = { scroller: scroller.current, body: body.current, rows: rows.current, id }
+    const instance = new LogGrid(elements, initialProps.current)
+    grid.current = instance
+    return () => instance.dispose()
   }, [id])
-  useLayoutEffect(() => grid.current?.follow(props))
+  useLayoutEffect(() => grid.current?.update(props))
   useImperativeHandle(props.grid, () => grid.current as LogGrid)
   const isTabular = columns.length > 0
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.target !== event.currentTarget) return
-    if (grid.current?.key(event.nativeEvent) === true) {
+    if (grid.current?.handleKey(event.nativeEvent) === true) {
       event.preventDefault()
       event.stopPropagation()
       return
@@ -86,34 +86,34 @@ export function LogLines(props: LogLinesProps) {
       event.preventDefault()
       scroller.current?.focus()
     }
-    grid.current?.press(event.target, event.shiftKey)
-    const isOpening = event.target.closest(`.${styles.gutter}, [data-cut]`) !== null
-    if (isOpening && !event.shiftKey) props.onOpen()
+    grid.current?.handleClick(event.target, event.shiftKey)
+    const opensDetail = event.target.closest(`.${styles.gutter}, [data-cut]`) !== null
+    if (opensDetail && !event.shiftKey) props.onOpen()
   }
   const onContextMenu = (event: MouseEvent) => {
     // Keep the browser's menu if text is selected, so that the user can copy it.
     if (!(event.target instanceof Element) || getSelection()?.isCollapsed === false) return
-    const found = grid.current?.lineAt(event.target)
-    if (found == null) return
+    const target = grid.current?.lineAt(event.target)
+    if (target == null) return
     event.preventDefault()
-    grid.current?.press(event.target, false)
-    props.onMenu({ ...found, at: { x: event.clientX, y: event.clientY } })
+    grid.current?.handleClick(event.target, false)
+    props.onMenu({ ...target, at: { x: event.clientX, y: event.clientY } })
   }
   return (
     <div
       ref={scroller}
       className={`${styles.scroller} ${isTabular ? styles.tabular : isWrapped ? styles.wrapped : styles.unwrapped}`}
-      style={{ ...columnsBefore(props), '--line-height': `${lineHeight}px` } as React.CSSProperties}
+      style={{ ...getLeadingColumnStyles(props), '--line-height': `${lineHeight}px` } as React.CSSProperties}
       role="grid"
       aria-label={label}
       aria-multiselectable="true"
       aria-readonly="true"
       tabIndex={0}
-      {...takesRowKeys}
+      {...rowKeyTargetProps}
       data-dock-focus=""
       onKeyDown={onKeyDown}
     >
-      {isTabular && <Head {...props} />}
+      {isTabular && <Header {...props} />}
       <div
         ref={body}
         className={styles.body}
@@ -121,19 +121,19 @@ export function LogLines(props: LogLinesProps) {
         onMouseDown={onMouseDown}
         onContextMenu={onContextMenu}
       >
-        <div ref={sheet} className={styles.sheet} role="presentation" />
+        <div ref={rows} className={styles.rows} role="presentation" />
       </div>
     </div>
   )
 }
 
-function Head({ columns, time, hasSources, onColumn }: LogLinesProps) {
+function Header({ columns, time, hasSources, onColumnMenu }: LogLinesProps) {
   return (
     <div className={styles.headGroup} role="rowgroup">
       <div className={styles.head} role="row">
-        {time !== 'off' && <HeadCell text="time" />}
-        {hasSources && <HeadCell text="source" />}
-        <HeadCell text="level" isHidden />
+        {time !== 'off' && <HeaderCell text="time" />}
+        {hasSources && <HeaderCell text="source" />}
+        <HeaderCell text="level" isHidden />
         {columns.map(column => (
           <div key={column} className={styles.headCell} role="columnheader">
             <button
@@ -142,7 +142,7 @@ function Head({ columns, time, hasSources, onColumn }: LogLinesProps) {
               title={column}
               onClick={event => {
                 const box = event.currentTarget.getBoundingClientRect()
-                onColumn(column, { x: box.left, y: box.bottom })
+                onColumnMenu(column, { x: box.left, y: box.bottom })
               }}
             >
               {column}
@@ -154,7 +154,7 @@ function Head({ columns, time, hasSources, onColumn }: LogLinesProps) {
   )
 }
 
-function HeadCell({ text, isHidden = false }: { readonly text: string; readonly isHidden?: boolean }) {
+function HeaderCell({ text, isHidden = false }: { readonly text: string; readonly isHidden?: boolean }) {
   return (
     <div className={`${styles.headCell} ${styles.plainHead}`} role="columnheader">
       <span className={isHidden ? 'visually-hidden' : ''}>{text}</span>

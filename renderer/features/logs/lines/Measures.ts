@@ -1,10 +1,10 @@
-export interface LinesPlace {
+export interface GridElements {
   /** The scrolling, focusable element with the grid role. */
   readonly scroller: HTMLElement
   /** Sized to the total height of all lines. */
   readonly body: HTMLElement
   /** Contains the rendered lines. */
-  readonly sheet: HTMLElement
+  readonly rows: HTMLElement
   /** The prefix of the lines' element IDs. */
   readonly id: string
 }
@@ -13,28 +13,28 @@ export interface LinesPlace {
 const tolerance = 0.25
 
 /** Tracks the grid's dimensions in pixels, and writes them to the DOM only when they change. */
-export class Measures {
+export class GridMetrics {
   /** The scroll height of one line. It is an estimate if lines wrap. */
-  unit = 20
+  rowHeight = 20
   /** The last known scroll offset. */
   top = 0
-  readonly #place: LinesPlace
-  readonly #resize: ResizeObserver
+  readonly #elements: GridElements
+  readonly #resizeObserver: ResizeObserver
   #height = 0
-  #whole = -1
-  #sheet = Number.NaN
+  #totalHeight = -1
+  #rowsTop = Number.NaN
 
-  constructor(place: LinesPlace, changed: () => void) {
-    this.#place = place
-    this.#resize = new ResizeObserver(() => {
-      if (this.#measure()) changed()
+  constructor(elements: GridElements, onResize: () => void) {
+    this.#elements = elements
+    this.#resizeObserver = new ResizeObserver(() => {
+      if (this.#measure()) onResize()
     })
-    this.#resize.observe(place.scroller)
+    this.#resizeObserver.observe(elements.scroller)
     this.#measure()
   }
 
   dispose(): void {
-    this.#resize.disconnect()
+    this.#resizeObserver.disconnect()
   }
 
   /** The visible height below the header. */
@@ -44,19 +44,19 @@ export class Measures {
 
   /** The maximum scroll offset. */
   get end(): number {
-    return Math.max(0, this.#whole - this.#height)
+    return Math.max(0, this.#totalHeight - this.#height)
   }
 
-  estimate(height: number): void {
-    if (Math.abs(height - this.unit) > this.unit * tolerance) this.unit = height
+  updateEstimate(height: number): void {
+    if (Math.abs(height - this.rowHeight) > this.rowHeight * tolerance) this.rowHeight = height
   }
 
   /** Sets the total height and the scroll offset. Returns the resulting offset. */
-  scroll(whole: number, top: number): number {
-    const { body, scroller } = this.#place
-    if (whole !== this.#whole) {
-      this.#whole = whole
-      body.style.height = `${whole}px`
+  scroll(totalHeight: number, top: number): number {
+    const { body, scroller } = this.#elements
+    if (totalHeight !== this.#totalHeight) {
+      this.#totalHeight = totalHeight
+      body.style.height = `${totalHeight}px`
     }
     if (Math.abs(top - this.top) > 1 || top > this.end) {
       scroller.scrollTop = top
@@ -65,15 +65,15 @@ export class Measures {
     return this.top
   }
 
-  setSheet(top: number): void {
-    if (top === this.#sheet) return
-    this.#sheet = top
-    this.#place.sheet.style.top = `${top}px`
+  setRowsTop(top: number): void {
+    if (top === this.#rowsTop) return
+    this.#rowsTop = top
+    this.#elements.rows.style.top = `${top}px`
   }
 
   /** Sets the horizontal scroll extent, in characters. */
-  setLongest(characters: number): void {
-    this.#place.scroller.style.setProperty('--longest', String(characters))
+  setMaxLineLength(characters: number): void {
+    this.#elements.scroller.style.setProperty('--longest', String(characters))
   }
 
   setColumns(widths: readonly number[]): void {
@@ -81,13 +81,13 @@ export class Measures {
     const columns = widths.map((width, index) =>
       index === widths.length - 1 ? `minmax(${width}ch, 1fr)` : `${width}ch`,
     )
-    const { style } = this.#place.scroller
+    const { style } = this.#elements.scroller
     style.setProperty('--columns', columns.join(' '))
     style.setProperty('--columns-width', `${widths.reduce((sum, width) => sum + width, 0)}ch`)
   }
 
   #measure(): boolean {
-    const { scroller, body } = this.#place
+    const { scroller, body } = this.#elements
     // Subtract the sticky column header.
     const height = scroller.clientHeight - body.offsetTop
     // A hidden view has zero height, so keep the last measurement.

@@ -1,16 +1,23 @@
 import type { LogEntry, LogMark, PodLogLine } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { bytesText } from '#shared/text/index.ts'
-import { drawnText, fieldText, type LineLooks, levelWords, mostDrawn, undrawn } from './cells.ts'
+import { formatBytes } from '#shared/text/index.ts'
+import {
+  countHiddenChars,
+  fieldText,
+  type LineRenderOptions,
+  levelLabels,
+  maxRenderedLength,
+  truncateText,
+} from './cells.ts'
 import styles from './Lines.module.css'
 import spans from './Spans.module.css'
-import { type Segment, segmentsOf } from './segments.ts'
-import { timeText } from './times.ts'
+import { type Segment, splitSegments } from './segments.ts'
+import { formatLogTime } from './times.ts'
 
-export interface LineMarks {
+export interface LineHighlights {
   readonly isActive: boolean
   readonly isSelected: boolean
-  readonly isHitNow: boolean
+  readonly isCurrentHit: boolean
   /** The "cleared" label. Set only on the first line after the view was cleared. */
   readonly cleared: string | null
 }
@@ -20,47 +27,47 @@ export interface LineMarks {
  * changes.
  */
 export class PaintedLine {
-  readonly element = cell('line', 'row')
-  readonly #time = cell('time')
-  readonly #source = cell('source')
-  readonly #gutter = cell('gutter')
-  readonly #text = cell('text')
+  readonly element = createCell('line', 'row')
+  readonly #time = createCell('time')
+  readonly #source = createCell('source')
+  readonly #gutter = createCell('gutter')
+  readonly #text = createCell('text')
   readonly #fields: readonly HTMLElement[]
-  readonly #note = cell('note')
-  readonly #looks: LineLooks
+  readonly #note = createCell('note')
+  readonly #options: LineRenderOptions
   #entry: LogEntry | undefined
-  #stands: 'line' | 'fields' | 'mark' | 'blank' | '' = ''
-  #place = -1
+  #layout: 'line' | 'fields' | 'mark' | 'blank' | '' = ''
+  #index = -1
   #className = ''
-  #timeShown = ''
+  #timeText = ''
 
-  constructor(looks: LineLooks) {
-    this.#looks = looks
-    this.#fields = looks.columns.map(() => cell('field'))
+  constructor(options: LineRenderOptions) {
+    this.#options = options
+    this.#fields = options.columns.map(() => createCell('field'))
   }
 
-  get place(): number {
-    return this.#place
+  get index(): number {
+    return this.#index
   }
 
   get entry(): LogEntry | undefined {
     return this.#entry
   }
 
-  show(place: number, entry: LogEntry | undefined, id: string, now: number): void {
-    if (place !== this.#place) {
-      this.#place = place
+  show(index: number, entry: LogEntry | undefined, id: string, now: number): void {
+    if (index !== this.#index) {
+      this.#index = index
       this.element.id = id
-      this.element.setAttribute('aria-rowindex', String(place + 1))
+      this.element.setAttribute('aria-rowindex', String(index + 1))
     }
     if (this.#isShown(entry)) return
     this.#entry = entry
-    if (entry === undefined) this.#stand('blank')
+    if (entry === undefined) this.#setLayout('blank')
     else if (entry.type === 'mark') this.#showMark(entry)
     else this.#showLine(entry, now)
   }
 
-  mark({ isActive, isSelected, isHitNow, cleared }: LineMarks): void {
+  setHighlights({ isActive, isSelected, isCurrentHit, cleared }: LineHighlights): void {
     const entry = this.#entry
     const className = [
       styles.line,
@@ -69,7 +76,7 @@ export class PaintedLine {
       entry?.type === 'line' && entry.isContext ? styles.context : '',
       isSelected ? styles.selected : '',
       isActive ? styles.active : '',
-      isHitNow ? styles.hitNow : '',
+      isCurrentHit ? styles.currentHit : '',
       cleared !== null ? styles.cleared : '',
     ]
       .filter(name => name !== '')
@@ -94,81 +101,81 @@ export class PaintedLine {
   }
 
   #isShown(entry: LogEntry | undefined): boolean {
-    const shown = this.#entry
-    if (this.#stands === '' || shown?.number !== entry?.number) return false
-    if (shown?.type !== 'line' || entry?.type !== 'line') return true
-    return shown.isHit === entry.isHit && shown.isContext === entry.isContext
+    const current = this.#entry
+    if (this.#layout === '' || current?.number !== entry?.number) return false
+    if (current?.type !== 'line' || entry?.type !== 'line') return true
+    return current.isHit === entry.isHit && current.isContext === entry.isContext
   }
 
   #showMark(entry: LogMark): void {
-    this.#stand('mark')
+    this.#setLayout('mark')
     const { source } = entry
-    const { hasSources, tags } = this.#looks
+    const { hasSources, tags } = this.#options
     const name = source === null || !hasSources ? '' : (tags.get(source)?.label ?? '')
     this.#note.textContent = visibleText(name === '' ? entry.text : `${name}: ${entry.text}`)
   }
 
   #showLine(entry: PodLogLine, now: number): void {
-    const looks = this.#looks
-    this.#stand(looks.columns.length > 0 && entry.fields !== null ? 'fields' : 'line')
-    if (looks.time !== 'off') this.#showTime(entry, now)
-    const tag = looks.tags.get(entry.source)
-    if (looks.hasSources) {
-      write(this.#source, visibleText(tag?.label ?? ''))
+    const options = this.#options
+    this.#setLayout(options.columns.length > 0 && entry.fields !== null ? 'fields' : 'line')
+    if (options.time !== 'off') this.#showTime(entry, now)
+    const tag = options.tags.get(entry.source)
+    if (options.hasSources) {
+      setText(this.#source, visibleText(tag?.label ?? ''))
       this.#source.title = visibleText(tag?.title ?? '')
-      this.#source.dataset.colour = String(tag?.colour ?? 0)
+      this.#source.dataset.colour = String(tag?.color ?? 0)
     }
-    const level = entry.level === null ? '' : levelWords[entry.level]
+    const level = entry.level === null ? '' : levelLabels[entry.level]
     if (this.#gutter.ariaLabel !== level) this.#gutter.ariaLabel = level
-    if (this.#stands === 'fields') this.#showFields(entry)
+    if (this.#layout === 'fields') this.#showFields(entry)
     else this.#showText(entry)
   }
 
   #showTime(entry: PodLogLine, now: number): void {
-    const text = timeText(entry.time, this.#looks.time, now)
-    if (text === this.#timeShown) return
-    this.#timeShown = text
-    write(this.#time, text)
+    const text = formatLogTime(entry.time, this.#options.time, now)
+    if (text === this.#timeText) return
+    this.#timeText = text
+    setText(this.#time, text)
   }
 
   #showFields(entry: PodLogLine): void {
-    for (const [index, key] of this.#looks.columns.entries()) {
+    for (const [index, key] of this.#options.columns.entries()) {
       const field = this.#fields[index]
       if (field === undefined) continue
       const text = fieldText(entry, key)
-      const hits = entry.isHit ? (this.#looks.hitsOf?.(text) ?? []) : []
-      put(field, segmentsOf(text, [], hits))
+      const hits = entry.isHit ? (this.#options.findMatches?.(text) ?? []) : []
+      setSegments(field, splitSegments(text, [], hits))
     }
   }
 
   #showText(entry: PodLogLine): void {
-    const text = drawnText(entry.text, mostDrawn)
-    const hits = entry.isHit ? (this.#looks.hitsOf?.(text) ?? []) : []
-    put(this.#text, segmentsOf(text, entry.spans, hits))
-    const more = undrawn(entry)
-    if (more === 0) return
-    const cut = document.createElement('span')
-    cut.className = styles.cut ?? ''
-    cut.dataset.cut = ''
-    cut.textContent = `show all (${bytesText(entry.text.length + entry.cut)})`
-    this.#text.append(cut)
+    const text = truncateText(entry.text, maxRenderedLength)
+    const hits = entry.isHit ? (this.#options.findMatches?.(text) ?? []) : []
+    setSegments(this.#text, splitSegments(text, entry.spans, hits))
+    const hiddenLength = countHiddenChars(entry)
+    if (hiddenLength === 0) return
+    const expander = document.createElement('span')
+    expander.className = styles.truncated ?? ''
+    expander.dataset.cut = ''
+    expander.textContent = `show all (${formatBytes(entry.text.length + entry.truncatedLength)})`
+    this.#text.append(expander)
   }
 
-  #stand(stands: 'line' | 'fields' | 'mark' | 'blank'): void {
-    if (stands === this.#stands) return
-    this.#stands = stands
-    const { time, hasSources } = this.#looks
-    const before = [
+  #setLayout(layout: 'line' | 'fields' | 'mark' | 'blank'): void {
+    if (layout === this.#layout) return
+    this.#layout = layout
+    const { time, hasSources } = this.#options
+    const leadingCells = [
       ...(time === 'off' ? [] : [this.#time]),
       ...(hasSources ? [this.#source] : []),
       this.#gutter,
     ]
-    switch (stands) {
+    switch (layout) {
       case 'line':
-        this.element.replaceChildren(...before, this.#text)
+        this.element.replaceChildren(...leadingCells, this.#text)
         return
       case 'fields':
-        this.element.replaceChildren(...before, ...this.#fields)
+        this.element.replaceChildren(...leadingCells, ...this.#fields)
         return
       case 'mark':
         this.element.replaceChildren(this.#note)
@@ -179,14 +186,14 @@ export class PaintedLine {
   }
 }
 
-function cell(name: string, role = 'gridcell'): HTMLElement {
+function createCell(name: string, role = 'gridcell'): HTMLElement {
   const element = document.createElement('div')
   element.className = styles[name] ?? ''
   element.setAttribute('role', role)
   return element
 }
 
-function write(element: HTMLElement, text: string): void {
+function setText(element: HTMLElement, text: string): void {
   const { firstChild } = element
   if (firstChild instanceof Text && element.childNodes.length === 1) {
     if (firstChild.data !== text) firstChild.data = text
@@ -194,17 +201,17 @@ function write(element: HTMLElement, text: string): void {
 }
 
 /** Most lines are plain text, which needs no child elements. */
-function put(element: HTMLElement, segments: readonly Segment[]): void {
-  const [only] = segments
-  if (segments.length <= 1 && (only === undefined || only.looks.length === 0)) {
-    write(element, only?.text ?? '')
+function setSegments(element: HTMLElement, segments: readonly Segment[]): void {
+  const [first] = segments
+  if (segments.length <= 1 && (first === undefined || first.classes.length === 0)) {
+    setText(element, first?.text ?? '')
     return
   }
   element.replaceChildren(
-    ...segments.map(({ text, looks }) => {
-      if (looks.length === 0) return text
-      const span = document.createElement(looks.includes('hit') ? 'mark' : 'span')
-      span.className = looks.map(look => spans[look] ?? styles[look] ?? '').join(' ')
+    ...segments.map(({ text, classes }) => {
+      if (classes.length === 0) return text
+      const span = document.createElement(classes.includes('hit') ? 'mark' : 'span')
+      span.className = classes.map(name => spans[name] ?? styles[name] ?? '').join(' ')
       span.textContent = text
       return span
     }),

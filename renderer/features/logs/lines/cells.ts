@@ -1,11 +1,11 @@
-import type { LogTime } from '#renderer/routing/index.ts'
+import type { LogTimeFormat } from '#renderer/routing/index.ts'
 import type { LogLevelName, PodLogLine } from '#shared/ipc/index.ts'
 import { ownValue } from '#shared/kube/index.ts'
 import type { TextRange } from './segments.ts'
 import type { SourceTag } from './sources.ts'
 
-export interface LineLooks {
-  readonly time: LogTime
+export interface LineRenderOptions {
+  readonly time: LogTimeFormat
   readonly isWrapped: boolean
   /** The JSON keys to show as columns. If empty, lines are shown as plain text. */
   readonly columns: readonly string[]
@@ -13,35 +13,35 @@ export interface LineLooks {
   /** False if there is only one source, whose name would repeat on every line. */
   readonly hasSources: boolean
   /** Returns the search matches in a text. */
-  readonly hitsOf: ((text: string) => readonly TextRange[]) | null
+  readonly findMatches: ((text: string) => readonly TextRange[]) | null
 }
 
 /**
  * Longer than any screen is wide, but short enough to lay out on every frame. The details pane shows the
  * rest.
  */
-export const mostDrawn = 4000
-export const mostInCell = 300
+export const maxRenderedLength = 4000
+export const maxCellLength = 300
 
 /** Returns the number of characters truncated by the main process or by the render limit. */
-export function undrawn({ text, cut }: PodLogLine): number {
-  return cut + Math.max(0, text.length - mostDrawn)
+export function countHiddenChars({ text, truncatedLength }: PodLogLine): number {
+  return truncatedLength + Math.max(0, text.length - maxRenderedLength)
 }
 
 /** Truncates text without splitting a surrogate pair. */
-export function drawnText(text: string, most: number): string {
-  if (text.length <= most) return text
-  const last = text.charCodeAt(most - 1)
-  return text.slice(0, last >= 0xd800 && last < 0xdc00 ? most - 1 : most)
+export function truncateText(text: string, maxLength: number): string {
+  if (text.length <= maxLength) return text
+  const last = text.charCodeAt(maxLength - 1)
+  return text.slice(0, last >= 0xd800 && last < 0xdc00 ? maxLength - 1 : maxLength)
 }
 
 /** Returns a field's text, or an empty string if the line has no such key. */
 export function fieldText(line: PodLogLine, key: string): string {
-  return line.fields === null ? '' : drawnText(ownValue(line.fields, key) ?? '', mostInCell)
+  return line.fields === null ? '' : truncateText(ownValue(line.fields, key) ?? '', maxCellLength)
 }
 
 /** `none` is for lines without a level. */
-export const levelWords: Readonly<Record<LogLevelName | 'none', string>> = {
+export const levelLabels: Readonly<Record<LogLevelName | 'none', string>> = {
   trace: 'trace',
   debug: 'debug',
   info: 'info',

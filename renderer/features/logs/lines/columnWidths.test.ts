@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { LogEntry } from '#shared/ipc/index.ts'
-import { widthsOf } from './columnWidths.ts'
+import { computeColumnWidths } from './columnWidths.ts'
 
 const line = (fields: Record<string, string> | null): LogEntry => ({
   type: 'line',
@@ -11,7 +11,7 @@ const line = (fields: Record<string, string> | null): LogEntry => ({
   spans: [],
   level: null,
   fields,
-  cut: 0,
+  truncatedLength: 0,
   isHit: false,
   isContext: false,
 })
@@ -22,6 +22,6 @@ it.each([
   ['have a minimum and a maximum width', ['a', 'b'], [line({ b: 'x'.repeat(1000) })], [], [6, 60]],
   ['never shrink', ['msg'], [line({ msg: 'short' })], [33], [33]],
   ['ignore lines without fields', ['msg'], [line(null)], [], [6]],
-])('columns %s', (_rule, columns, entries, before, widths) => {
-  expect(widthsOf(columns, entries, before)).toEqual(widths)
+])('columns %s', (_rule, columns, entries, previous, widths) => {
+  expect(computeColumnWidths(columns, entries, previous)).toEqual(widths)
 })

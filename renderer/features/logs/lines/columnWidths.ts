@@ -2,19 +2,19 @@ import type { LogEntry } from '#shared/ipc/index.ts'
 import { fieldText } from './cells.ts'
 
 /** Column width limits, in characters. */
-const narrowest = 6
-const widest = 60
+const minWidth = 6
+const maxWidth = 60
 
 /**
  * Returns each column's width in characters. Widths never shrink, so that columns do not jump as lines
  * arrive.
  */
-export function widthsOf(
+export function computeColumnWidths(
   columns: readonly string[],
   entries: readonly LogEntry[],
-  before: readonly number[],
+  previous: readonly number[],
 ): readonly number[] {
-  const widths = columns.map((column, index) => Math.max(narrowest, before[index] ?? 0, column.length + 2))
+  const widths = columns.map((column, index) => Math.max(minWidth, previous[index] ?? 0, column.length + 2))
   for (const entry of entries) {
     if (entry.type !== 'line' || entry.fields === null) continue
     for (const [index, column] of columns.entries()) {
@@ -22,5 +22,5 @@ export function widthsOf(
       if (length + 2 > (widths[index] ?? 0)) widths[index] = length + 2
     }
   }
-  return widths.map(width => Math.min(widest, width))
+  return widths.map(width => Math.min(maxWidth, width))
 }

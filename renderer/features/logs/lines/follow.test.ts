@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { afterEvent, type Reading, type ReadingEvent } from './follow.ts'
+import { type FollowEvent, type FollowMode, getNextMode } from './follow.ts'
 
 describe('getNextMode', () => {
-  it.each<[string, Reading, readonly ReadingEvent[], Reading]>([
+  it.each<[string, FollowMode, readonly FollowEvent[], FollowMode]>([
     ['stops following when the user scrolls up', 'following', ['left'], 'reading'],
     ['resumes when the user scrolls to the end', 'following', ['left', 'cameToEnd'], 'following'],
     ['stays paused while scrolling', 'following', ['pause', 'left', 'cameToEnd'], 'paused'],
@@ -11,6 +11,6 @@ describe('getNextMode', () => {
     ['resumes on the pause key after scrolling up', 'reading', ['pause'], 'following'],
     ['keeps following if already at the end', 'following', ['cameToEnd', 'toEnd'], 'following'],
   ])('%s', (_rule, from, events, to) => {
-    expect(events.reduce(afterEvent, from)).toBe(to)
+    expect(events.reduce(getNextMode, from)).toBe(to)
   })
 })

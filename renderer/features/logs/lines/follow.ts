@@ -5,9 +5,9 @@ import { assertNever } from '#shared/errors/index.ts'
  * `reading`: the user scrolled up. Scrolling back to the end resumes following.
  * `paused`: does not follow until the user explicitly resumes.
  */
-export type Reading = 'following' | 'reading' | 'paused'
+export type FollowMode = 'following' | 'reading' | 'paused'
 
-export type ReadingEvent =
+export type FollowEvent =
   /** The user scrolled up, moved the cursor, selected a line or jumped to a match. */
   | 'left'
   /** The user scrolled down to the end. */
@@ -17,16 +17,16 @@ export type ReadingEvent =
   /** The user toggled pause. */
   | 'pause'
 
-export function afterEvent(reading: Reading, event: ReadingEvent): Reading {
+export function getNextMode(mode: FollowMode, event: FollowEvent): FollowMode {
   switch (event) {
     case 'left':
-      return reading === 'following' ? 'reading' : reading
+      return mode === 'following' ? 'reading' : mode
     case 'cameToEnd':
-      return reading === 'paused' ? 'paused' : 'following'
+      return mode === 'paused' ? 'paused' : 'following'
     case 'toEnd':
       return 'following'
     case 'pause':
-      return reading === 'following' ? 'paused' : 'following'
+      return mode === 'following' ? 'paused' : 'following'
     default:
       return assertNever(event)
   }

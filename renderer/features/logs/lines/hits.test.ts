@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
-import { hitsOf, patternProblem } from './hits.ts'
+import { createMatcher, getPatternError } from './hits.ts'
 
-const search = (text: string, change: { isPattern?: boolean; isCaseSensitive?: boolean } = {}) => ({
+const search = (text: string, overrides: { isPattern?: boolean; isCaseSensitive?: boolean } = {}) => ({
   text,
   isPattern: false,
   isCaseSensitive: false,
-  ...change,
+  ...overrides,
 })
 
 it.each([
@@ -14,20 +14,20 @@ it.each([
   ['matches plain text literally', search('a.c'), 'abc a.c', [4, 7]],
   ['supports regular expressions', search('\\d+', { isPattern: true }), 'a1 b22', [1, 2, 4, 6]],
   ['skips empty matches', search('x*', { isPattern: true }), 'abc', []],
-])('%s', (_rule, asked, text, edges) => {
-  expect(hitsOf(asked)?.(text).flatMap(({ from, to }) => [from, to])).toEqual(edges)
+])('%s', (_rule, query, text, offsets) => {
+  expect(createMatcher(query)?.(text).flatMap(({ from, to }) => [from, to])).toEqual(offsets)
 })
 
-it.each([null, search(''), search('(', { isPattern: true })])('returns no matcher for %j', asked => {
-  expect(hitsOf(asked)).toBeNull()
+it.each([null, search(''), search('(', { isPattern: true })])('returns no matcher for %j', query => {
+  expect(createMatcher(query)).toBeNull()
 })
 
 it('does not backtrack catastrophically', () => {
-  const hits = hitsOf(search('(a+)+c', { isPattern: true }))
+  const hits = createMatcher(search('(a+)+c', { isPattern: true }))
   expect(hits?.(`${'a'.repeat(1000)}b`)).toEqual([])
 })
 
 it('reports an invalid pattern', () => {
-  expect(patternProblem(search('(a', { isPattern: true }))).toMatch(/^Invalid regular expression: .+/)
-  expect(patternProblem(search('(a'))).toBeNull()
+  expect(getPatternError(search('(a', { isPattern: true }))).toMatch(/^Invalid regular expression: .+/)
+  expect(getPatternError(search('(a'))).toBeNull()
 })

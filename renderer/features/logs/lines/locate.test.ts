@@ -1,25 +1,25 @@
 import { expect, it } from 'vitest'
-import { anywhere, locate } from './locate.ts'
+import { initialBounds, locate } from './locate.ts'
 
-const windowOf = (numbers: readonly number[], start: number, count: number) => ({
+const createWindow = (numbers: readonly number[], start: number, count: number) => ({
   start,
   entries: numbers.slice(start, start + count).map(number => ({ number })),
   total: numbers.length,
 })
-const every = (step: number, length: number, from = 0): readonly number[] =>
+const sequence = (step: number, length: number, from = 0): readonly number[] =>
   Array.from({ length }, (_, index) => from + index * step)
 
 it.each([
-  ['finds a line in the window', every(1, 1000, 500), 300, 820, 320],
-  ['returns the next line for a filtered-out line', every(10, 100), 0, 15, 2],
-  ['returns the first line for an evicted line', every(1, 1000, 500), 0, 12, 0],
-  ['returns the last line for a future line', every(1, 100), 50, 1000, 99],
-])('%s', (_rule, numbers, start, number, place) => {
-  expect(locate(windowOf(numbers, start, 50), number)).toEqual({ type: 'found', place })
+  ['finds a line in the window', sequence(1, 1000, 500), 300, 820, 320],
+  ['returns the next line for a filtered-out line', sequence(10, 100), 0, 15, 2],
+  ['returns the first line for an evicted line', sequence(1, 1000, 500), 0, 12, 0],
+  ['returns the last line for a future line', sequence(1, 100), 50, 1000, 99],
+])('%s', (_rule, numbers, start, number, index) => {
+  expect(locate(createWindow(numbers, start, 50), number)).toEqual({ type: 'found', index })
 })
 
 it('returns index 0 for an empty log', () => {
-  expect(locate({ start: 0, entries: [], total: 0 }, 7)).toEqual({ type: 'found', place: 0 })
+  expect(locate({ start: 0, entries: [], total: 0 }, 7)).toEqual({ type: 'found', index: 0 })
 })
 
 /** A deterministic, unevenly distributed subset of line numbers. */
@@ -32,16 +32,16 @@ it.each([0, 1, 19_999, 60_000, 150_007, 299_990])(
   number => {
     for (const from of [0, Math.floor(uneven.length / 2), uneven.length - 100]) {
       let start = from
-      let bounds = anywhere
+      let bounds = initialBounds
       for (;;) {
-        const found = locate(windowOf(uneven, start, 100), number, bounds)
-        if (found.type === 'found') {
-          const wanted = uneven.findIndex(one => one >= number)
-          expect(found.place).toBe(wanted < 0 ? uneven.length - 1 : wanted)
+        const result = locate(createWindow(uneven, start, 100), number, bounds)
+        if (result.type === 'found') {
+          const expected = uneven.findIndex(candidate => candidate >= number)
+          expect(result.index).toBe(expected < 0 ? uneven.length - 1 : expected)
           break
         }
-        start = found.start
-        bounds = found.bounds
+        start = result.start
+        bounds = result.bounds
         expect(bounds.steps).toBeLessThan(16)
       }
     }

@@ -15,49 +15,49 @@ export interface Bounds {
 }
 
 /** The entry's index, or the start of the next window to request. */
-export type Located =
-  | { readonly type: 'found'; readonly place: number }
+export type LocateResult =
+  | { readonly type: 'found'; readonly index: number }
   | { readonly type: 'ask'; readonly start: number; readonly bounds: Bounds }
 
-export const anywhere: Bounds = { low: 0, high: Number.MAX_SAFE_INTEGER, steps: 0 }
+export const initialBounds: Bounds = { low: 0, high: Number.MAX_SAFE_INTEGER, steps: 0 }
 
 /** After this many steps, switch to binary search, because uneven filtering defeats interpolation. */
-const guesses = 4
+const maxInterpolationSteps = 4
 
 /**
  * Finds the index of a line number, or of the next line if that one is gone. Evictions and filter changes
  * shift indexes, but line numbers are stable.
  */
-export function locate(window: NumberedWindow, number: number, bounds: Bounds = anywhere): Located {
+export function locate(window: NumberedWindow, number: number, bounds: Bounds = initialBounds): LocateResult {
   const { start, entries, total } = window
   const first = entries[0]
   const last = entries.at(-1)
   const high = Math.min(bounds.high, total)
-  if (total === 0) return { type: 'found', place: 0 }
+  if (total === 0) return { type: 'found', index: 0 }
   if (first === undefined || last === undefined)
-    return asked(Math.max(0, total - 1), { ...bounds, high: total })
-  const equal = entries.findIndex(entry => entry.number === number)
-  if (equal >= 0) return { type: 'found', place: start + equal }
+    return requestWindow(Math.max(0, total - 1), { ...bounds, high: total })
+  const matchOffset = entries.findIndex(entry => entry.number === number)
+  if (matchOffset >= 0) return { type: 'found', index: start + matchOffset }
   const density = Math.min(1, entries.length / Math.max(1, last.number - first.number + 1))
   const half = Math.floor(entries.length / 2)
   if (number < first.number) {
-    if (start <= bounds.low) return { type: 'found', place: start }
+    if (start <= bounds.low) return { type: 'found', index: start }
     const guess = start - Math.ceil((first.number - number) * density) - half
-    return asked(guess, { ...bounds, high: start }, half)
+    return requestWindow(guess, { ...bounds, high: start }, half)
   }
   if (number > last.number) {
     const end = start + entries.length
-    if (end >= high) return { type: 'found', place: Math.min(end, total - 1) }
+    if (end >= high) return { type: 'found', index: Math.min(end, total - 1) }
     const guess = end + Math.floor((number - last.number) * density) - half
-    return asked(guess, { ...bounds, low: end, high }, half)
+    return requestWindow(guess, { ...bounds, low: end, high }, half)
   }
-  return { type: 'found', place: start + entries.findIndex(entry => entry.number > number) }
+  return { type: 'found', index: start + entries.findIndex(entry => entry.number > number) }
 }
 
 /** @param half half of the window size */
-function asked(guess: number, { low, high, steps }: Bounds, half = 0): Located {
+function requestWindow(guess: number, { low, high, steps }: Bounds, half = 0): LocateResult {
   const middle = Math.floor((low + high) / 2) - half
-  const start = steps < guesses ? guess : middle
+  const start = steps < maxInterpolationSteps ? guess : middle
   return {
     type: 'ask',
     start: Math.max(low - half, 0, Math.min(high - 1, start)),

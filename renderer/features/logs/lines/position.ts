@@ -1,76 +1,80 @@
 /** A scroll position, expressed as the line at the top edge of the viewport. */
 export interface Position {
-  readonly place: number
+  readonly index: number
   /** The number of the line's pixels that are above the top edge. */
   readonly offset: number
 }
 
-export const begin: Position = { place: 0, offset: 0 }
+export const startPosition: Position = { index: 0, offset: 0 }
 
 /**
  * Moves a position by a number of pixels.
  * @param heightAt returns a line's height, or an estimate if it has not been rendered
  */
-export function moved(
+export function moveBy(
   position: Position,
   pixels: number,
   total: number,
-  heightAt: (place: number) => number,
+  heightAt: (index: number) => number,
 ): Position {
-  let { place } = position
+  let { index } = position
   let offset = position.offset + pixels
-  while (offset < 0 && place > 0) {
-    place -= 1
-    offset += heightAt(place)
+  while (offset < 0 && index > 0) {
+    index -= 1
+    offset += heightAt(index)
   }
-  if (place === 0 && offset < 0) return begin
-  while (place < total - 1 && offset >= heightAt(place)) {
-    offset -= heightAt(place)
-    place += 1
+  if (index === 0 && offset < 0) return startPosition
+  while (index < total - 1 && offset >= heightAt(index)) {
+    offset -= heightAt(index)
+    index += 1
   }
-  return { place, offset: Math.min(offset, Math.max(0, heightAt(place) - 1)) }
+  return { index, offset: Math.min(offset, Math.max(0, heightAt(index) - 1)) }
 }
 
 /** Returns the nearest position at which a line is fully visible. */
-export function showing(
+export function revealLine(
   position: Position,
-  place: number,
+  index: number,
   viewport: number,
-  heightAt: (place: number) => number,
+  heightAt: (index: number) => number,
 ): Position {
-  if (place <= position.place) return { place, offset: 0 }
+  if (index <= position.index) return { index, offset: 0 }
   let bottom = -position.offset
-  for (let at = position.place; at <= place; at++) {
-    bottom += heightAt(at)
-    if (at - position.place > viewport) return ending(place, viewport, heightAt)
+  for (let i = position.index; i <= index; i++) {
+    bottom += heightAt(i)
+    if (i - position.index > viewport) return alignBottom(index, viewport, heightAt)
   }
-  return bottom <= viewport ? position : ending(place, viewport, heightAt)
+  return bottom <= viewport ? position : alignBottom(index, viewport, heightAt)
 }
 
 /** Returns the position that aligns a line with the bottom edge. */
-export function ending(place: number, viewport: number, heightAt: (place: number) => number): Position {
-  let top = place
-  let height = heightAt(place)
+export function alignBottom(index: number, viewport: number, heightAt: (index: number) => number): Position {
+  let top = index
+  let height = heightAt(index)
   while (height < viewport && top > 0) {
     top -= 1
     height += heightAt(top)
   }
-  return { place: top, offset: Math.max(0, Math.min(height - viewport, heightAt(top) - 1)) }
+  return { index: top, offset: Math.max(0, Math.min(height - viewport, heightAt(top) - 1)) }
 }
 
 /** Converts a position to a scroll offset, assuming that every line is `rowHeight` pixels high. */
-export function scrollOf(position: Position, unit: number, heightAt: (place: number) => number): number {
-  return (position.place + position.offset / heightAt(position.place)) * unit
+export function toScrollTop(
+  position: Position,
+  rowHeight: number,
+  heightAt: (index: number) => number,
+): number {
+  return (position.index + position.offset / heightAt(position.index)) * rowHeight
 }
 
 /** The inverse of `toScrollTop`. */
-export function positionAt(
-  scroll: number,
-  unit: number,
+export function fromScrollTop(
+  scrollTop: number,
+  rowHeight: number,
   total: number,
-  heightAt: (place: number) => number,
+  heightAt: (index: number) => number,
 ): Position {
-  const exact = Math.max(0, Math.min(total - 1, scroll / unit))
-  const place = Math.max(0, Math.floor(exact + 1e-6))
-  return { place, offset: Math.max(0, exact - place) * heightAt(place) }
+  const exact = Math.max(0, Math.min(total - 1, scrollTop / rowHeight))
+  const index = Math.max(0, Math.floor(exact + 1e-6))
+  return { index, offset: Math.max(0, exact - index) * heightAt(index) }
 }

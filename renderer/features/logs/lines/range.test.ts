@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { drawnAtEnd, drawnFrom, windowAround, windowAtEnd } from './range.ts'
+import { rangeAtEnd, rangeFrom, windowAround, windowAtEnd } from './range.ts'
 
 it.each([
   [0, 1000, { first: 0, last: 39 }],
@@ -7,13 +7,13 @@ it.each([
   [990, 1000, { first: 982, last: 1000 }],
   [0, 0, { first: 0, last: 0 }],
   [50, 10, { first: 10, last: 10 }],
-])('renders the viewport plus overscan from line %d of %d', (place, total, range) => {
-  expect(drawnFrom(place, 600, 20, total)).toEqual(range)
+])('renders the viewport plus overscan from line %d of %d', (index, total, range) => {
+  expect(rangeFrom(index, 600, 20, total)).toEqual(range)
 })
 
 it('renders the last lines at the end', () => {
-  expect(drawnAtEnd(600, 20, 1000)).toEqual({ first: 961, last: 1000 })
-  expect(drawnAtEnd(600, 20, 5)).toEqual({ first: 0, last: 5 })
+  expect(rangeAtEnd(600, 20, 1000)).toEqual({ first: 961, last: 1000 })
+  expect(rangeAtEnd(600, 20, 5)).toEqual({ first: 0, last: 5 })
 })
 
 it('requests a new window only when the range nears its edge', () => {
@@ -24,8 +24,8 @@ it('requests a new window only when the range nears its edge', () => {
 })
 
 it('needs no margin at the start or end of the log', () => {
-  const atBegin = { start: 0, count: 200 }
-  expect(windowAround(atBegin, { first: 0, last: 40 }, 10_000)).toBe(atBegin)
+  const atStart = { start: 0, count: 200 }
+  expect(windowAround(atStart, { first: 0, last: 40 }, 10_000)).toBe(atStart)
   const atEnd = { start: 800, count: 200 }
   expect(windowAround(atEnd, { first: 960, last: 1000 }, 1000)).toBe(atEnd)
 })

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { LogSource } from '#shared/ipc/index.ts'
-import { tagsOf } from './sources.ts'
+import { buildSourceTags } from './sources.ts'
 
 const source = (id: number, pod: string, container = 'app', namespace = 'shop'): LogSource => ({
   id,
@@ -11,7 +11,8 @@ const source = (id: number, pod: string, container = 'app', namespace = 'shop'):
   phase: 'live',
   lines: 0,
 })
-const labels = (...sources: readonly LogSource[]) => [...tagsOf(sources).values()].map(({ label }) => label)
+const labels = (...sources: readonly LogSource[]) =>
+  [...buildSourceTags(sources).values()].map(({ label }) => label)
 
 it.each([
   ['by container within a single Pod', [source(0, 'web-1'), source(1, 'web-1', 'proxy')], ['app', 'proxy']],
@@ -35,14 +36,14 @@ it.each([
     [source(0, 'a-rather-long-deployment-7d9f6c5b8-kmf6q'), source(1, 'b')],
     ['…loyment-7d9f6c5b8-kmf6q', 'b'],
   ],
-])('labels sources %s', (_rule, sources, wanted) => {
-  expect(labels(...sources)).toEqual(wanted)
+])('labels sources %s', (_rule, sources, expected) => {
+  expect(labels(...sources)).toEqual(expected)
 })
 
 it('assigns distinct colors to eight sources and keeps them when another is added', () => {
-  const eight = Array.from({ length: 8 }, (_, id) => source(id, `web-${id}`))
-  const before = tagsOf(eight)
-  expect(new Set([...before.values()].map(({ colour }) => colour)).size).toBe(8)
-  const after = tagsOf([...eight, source(8, 'web-8')])
-  for (const [id, { colour }] of before) expect(after.get(id)?.colour).toBe(colour)
+  const sources = Array.from({ length: 8 }, (_, id) => source(id, `web-${id}`))
+  const before = buildSourceTags(sources)
+  expect(new Set([...before.values()].map(({ color }) => color)).size).toBe(8)
+  const after = buildSourceTags([...sources, source(8, 'web-8')])
+  for (const [id, { color }] of before) expect(after.get(id)?.color).toBe(color)
 })

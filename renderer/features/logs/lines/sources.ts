@@ -7,28 +7,28 @@ export interface SourceTag {
   /** The full Pod and container name. */
   readonly title: string
   /** A palette index, which is stable for the same set of containers. */
-  readonly colour: number
+  readonly color: number
 }
 
-const colours = 8
+const paletteSize = 8
 /** Longer labels are truncated from the start, because Pod names differ at the end. */
-const longest = 24
+const maxLabelLength = 24
 
 /** Returns the tags keyed by `LogSource.id`. */
-export function tagsOf(sources: readonly LogSource[]): ReadonlyMap<number, SourceTag> {
-  const hasPods = new Set(sources.map(podKey)).size > 1
-  const hasContainers = new Set(sources.map(({ container }) => container)).size > 1
-  const hasNamespaces = new Set(sources.map(({ namespace }) => namespace)).size > 1
-  const taken = new Set<number>()
+export function buildSourceTags(sources: readonly LogSource[]): ReadonlyMap<number, SourceTag> {
+  const hasMultiplePods = new Set(sources.map(podKey)).size > 1
+  const hasMultipleContainers = new Set(sources.map(({ container }) => container)).size > 1
+  const hasMultipleNamespaces = new Set(sources.map(({ namespace }) => namespace)).size > 1
+  const usedColors = new Set<number>()
   const tags = new Map<number, SourceTag>()
   for (const source of sources) {
     const { namespace, pod, container } = source
-    const podName = hasNamespaces ? `${namespace}/${pod}` : pod
-    const label = hasPods ? (hasContainers ? `${podName}/${container}` : podName) : container
+    const podName = hasMultipleNamespaces ? `${namespace}/${pod}` : pod
+    const label = hasMultiplePods ? (hasMultipleContainers ? `${podName}/${container}` : podName) : container
     tags.set(source.id, {
-      label: label.length > longest ? `…${label.slice(1 - longest)}` : label,
+      label: label.length > maxLabelLength ? `…${label.slice(1 - maxLabelLength)}` : label,
       title: `${namespace}/${pod} ${container}`,
-      colour: freeColour(`${namespace}/${pod}/${container}`, taken),
+      color: assignColor(`${namespace}/${pod}/${container}`, usedColors),
     })
   }
   return tags
@@ -39,15 +39,15 @@ function podKey({ namespace, pod }: LogSource): string {
 }
 
 /** Picks a color by hashing the name, moving to the next unused color on a collision. */
-function freeColour(name: string, taken: Set<number>): number {
+function assignColor(name: string, usedColors: Set<number>): number {
   let hash = 0
   for (let index = 0; index < name.length; index++) hash = (hash * 31 + name.charCodeAt(index)) >>> 0
-  const first = hash % colours
-  for (let step = 0; step < colours; step++) {
-    const colour = (first + step) % colours
-    if (taken.has(colour)) continue
-    taken.add(colour)
-    return colour
+  const first = hash % paletteSize
+  for (let step = 0; step < paletteSize; step++) {
+    const color = (first + step) % paletteSize
+    if (usedColors.has(color)) continue
+    usedColors.add(color)
+    return color
   }
   return first
 }

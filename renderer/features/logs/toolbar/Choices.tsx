@@ -1,7 +1,7 @@
 import { useId } from 'react'
 import styles from '../Logs.module.css'
 
-export interface ChoicesProps<Id extends string> {
+export interface RadioGroupProps<Id extends string> {
   readonly label: string
   readonly options: readonly { readonly id: Id; readonly label: string }[]
   readonly value: Id
@@ -9,7 +9,7 @@ export interface ChoicesProps<Id extends string> {
 }
 
 /** A labeled group of radio buttons, for popovers with several settings. */
-export function Choices<Id extends string>({ label, options, value, onChange }: ChoicesProps<Id>) {
+export function RadioGroup<Id extends string>({ label, options, value, onChange }: RadioGroupProps<Id>) {
   const name = useId()
   return (
     <fieldset className={styles.radios}>

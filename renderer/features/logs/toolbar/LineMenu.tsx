@@ -1,15 +1,15 @@
-import { copyText, type MenuEntry, PointMenu } from '#renderer/components/ui/index.ts'
+import { copyText, type MenuEntry, PopupMenu } from '#renderer/components/ui/index.ts'
 import type { LogEntry, PodLogLine } from '#shared/ipc/index.ts'
 import { ownValue, visibleText } from '#shared/kube/index.ts'
-import type { LinePoint } from '../lines/LogLines.tsx'
+import type { LineMenuTarget } from '../lines/LogLines.tsx'
 import type { SourceTag } from '../lines/sources.ts'
 import type { FieldTerm, LogActions } from '../useLogActions.ts'
 
 /** The target of the menu: a log line or a column header. */
-export type MenuPoint = LinePoint | { readonly column: string; readonly at: LinePoint['at'] }
+export type MenuTarget = LineMenuTarget | { readonly column: string; readonly at: LineMenuTarget['at'] }
 
 export interface LineMenuProps {
-  readonly point: MenuPoint
+  readonly target: MenuTarget
   readonly columns: readonly string[]
   readonly tags: ReadonlyMap<number, SourceTag>
   readonly actions: LogActions
@@ -17,13 +17,13 @@ export interface LineMenuProps {
 }
 
 /** The context menu for a log line or a column. */
-export function LineMenu({ point, columns, tags, actions, onClose }: LineMenuProps) {
+export function LineMenu({ target, columns, tags, actions, onClose }: LineMenuProps) {
   const entries =
-    'entry' in point
-      ? lineEntries(point.entry, point.column, columns, tags, actions)
-      : columnEntries(point.column, columns, actions)
-  const label = 'entry' in point ? 'Log line actions' : `Menu for column ${point.column}`
-  return <PointMenu label={label} at={point.at} entries={entries} onClose={onClose} />
+    'entry' in target
+      ? lineEntries(target.entry, target.column, columns, tags, actions)
+      : columnEntries(target.column, columns, actions)
+  const label = 'entry' in target ? 'Log line actions' : `Menu for column ${target.column}`
+  return <PopupMenu label={label} position={target.at} entries={entries} onClose={onClose} />
 }
 
 function lineEntries(
@@ -38,10 +38,10 @@ function lineEntries(
     { id: 'detail', label: 'Line details', keys: 'Enter', run: actions.openDetail },
   ]
   if (entry.type === 'mark') return common
-  const meant = column === null ? columns : [column]
+  const keys = column === null ? columns : [column]
   return [
     ...common,
-    ...meant.flatMap(key => fieldEntries(entry, key, actions)),
+    ...keys.flatMap(key => fieldEntries(entry, key, actions)),
     ...sourceEntries(entry, tags, actions),
     { id: 'around', label: 'Show surrounding lines', run: actions.clearFilter },
   ]
@@ -50,7 +50,7 @@ function lineEntries(
 function fieldEntries({ fields }: PodLogLine, key: string, actions: LogActions): readonly MenuEntry[] {
   const value = fields === null ? undefined : ownValue(fields, key)
   if (value === undefined) return []
-  return termsOf(key, value).map(({ label, term }) => ({
+  return suggestTerms(key, value).map(({ label, term }) => ({
     id: `${term.how} ${key}`,
     label,
     run: () => actions.addTerm(term),
@@ -58,22 +58,22 @@ function fieldEntries({ fields }: PodLogLine, key: string, actions: LogActions):
 }
 
 /** Longer values cannot be used in a filter term. */
-const mostValue = 2000
+const maxTermLength = 2000
 /** Longer values are truncated in menu labels. */
-const mostShown = 40
+const maxLabelLength = 40
 
 /** Returns the filter terms to offer for a field value. */
-export function termsOf(
+export function suggestTerms(
   key: string,
   value: string,
 ): readonly { readonly label: string; readonly term: FieldTerm }[] {
-  if (value.length > mostValue) return []
-  const shown = visibleText(value.length > mostShown ? `${value.slice(0, mostShown)}…` : value)
+  if (value.length > maxTermLength) return []
+  const preview = visibleText(value.length > maxLabelLength ? `${value.slice(0, maxLabelLength)}…` : value)
   const name = visibleText(key)
   return [
-    { label: `Only ${name} = ${shown}`, term: { key, how: 'is', value } },
-    { label: `Exclude ${name} = ${shown}`, term: { key, how: 'differs', value } },
-    { label: `${name} contains ${shown}`, term: { key, how: 'contains', value } },
+    { label: `Only ${name} = ${preview}`, term: { key, how: 'is', value } },
+    { label: `Exclude ${name} = ${preview}`, term: { key, how: 'differs', value } },
+    { label: `${name} contains ${preview}`, term: { key, how: 'contains', value } },
   ]
 }
 
@@ -97,7 +97,7 @@ function columnEntries(
 ): readonly MenuEntry[] {
   const index = columns.indexOf(column)
   const rest = columns.toSpliced(index, 1)
-  const moveTo = (place: number) => actions.setColumns(rest.toSpliced(place, 0, column))
+  const moveTo = (position: number) => actions.setColumns(rest.toSpliced(position, 0, column))
   return [
     {
       id: 'exists',

@@ -1,12 +1,12 @@
 import { Button, Icon, KeyHint, Select, TextField } from '#renderer/components/ui/index.ts'
-import type { LogPlace, LogPlaceFilter } from '#renderer/routing/index.ts'
+import type { LogFilterParams, LogParams } from '#renderer/routing/index.ts'
 import styles from '../Logs.module.css'
-import type { LogParts } from '../parts.ts'
+import type { LogViewerProps } from '../parts.ts'
 import { SourceMenu } from './SourceMenu.tsx'
 
-const tails = [100, 500, 1000, 10_000] as const
+const tailPresets = [100, 500, 1000, 10_000] as const
 const minute = 60
-const sinces = [
+const sincePresets = [
   [5 * minute, '5 min'],
   [15 * minute, '15 min'],
   [60 * minute, '1 h'],
@@ -15,17 +15,17 @@ const sinces = [
 ] as const
 
 /** The source, time range, filter and search controls. */
-export function LogToolbar(props: LogParts) {
-  const { words, place, logs, change } = props
-  const { options } = place
-  const setOptions = (part: Partial<LogPlace['options']>) => change({ options: { ...options, ...part } })
+export function LogToolbar(props: LogViewerProps) {
+  const { targetLabel, params, logs, onChange } = props
+  const { options } = params
+  const setOptions = (patch: Partial<LogParams['options']>) => onChange({ options: { ...options, ...patch } })
   return (
     <div className={styles.toolbar} role="toolbar" aria-label="Log sources and filters">
-      <SourceMenu words={words} options={options} facts={logs.facts} change={setOptions} />
+      <SourceMenu targetLabel={targetLabel} options={options} stats={logs.stats} onChange={setOptions} />
       <Select
         label="Tail"
-        options={optionsWith(
-          tails.map(lines => [lines, lines.toLocaleString('en')]),
+        options={buildOptions(
+          tailPresets.map(lines => [lines, lines.toLocaleString('en')]),
           options.tail,
         )}
         value={String(options.tail ?? 'all')}
@@ -33,7 +33,7 @@ export function LogToolbar(props: LogParts) {
       />
       <Select
         label="Since"
-        options={optionsWith(sinces, options.sinceSeconds)}
+        options={buildOptions(sincePresets, options.sinceSeconds)}
         value={String(options.sinceSeconds ?? 'all')}
         onChange={id => setOptions({ sinceSeconds: id === 'all' ? null : Number(id) })}
       />
@@ -44,19 +44,19 @@ export function LogToolbar(props: LogParts) {
 }
 
 /** Returns the presets, the current value if it is not a preset, and "all". */
-function optionsWith(usual: readonly (readonly [number, string])[], chosen: number | null) {
-  const isOther = chosen !== null && !usual.some(([value]) => value === chosen)
-  const own = isOther ? [{ id: String(chosen), label: chosen.toLocaleString('en') }] : []
+function buildOptions(presets: readonly (readonly [number, string])[], current: number | null) {
+  const isCustom = current !== null && !presets.some(([value]) => value === current)
+  const custom = isCustom ? [{ id: String(current), label: current.toLocaleString('en') }] : []
   return [
-    ...usual.map(([value, label]) => ({ id: String(value), label })),
-    ...own,
+    ...presets.map(([value, label]) => ({ id: String(value), label })),
+    ...custom,
     { id: 'all', label: 'all' },
   ]
 }
 
-function Filter({ place, logs, change, actions }: LogParts) {
-  const { filter } = place
-  const set = (part: Partial<LogPlaceFilter>) => change({ filter: { ...filter, ...part } })
+function Filter({ params, logs, onChange, actions }: LogViewerProps) {
+  const { filter } = params
+  const set = (patch: Partial<LogFilterParams>) => onChange({ filter: { ...filter, ...patch } })
   return (
     <div className={styles.field} data-log-field="filter">
       <TextField
@@ -77,7 +77,7 @@ function Filter({ place, logs, change, actions }: LogParts) {
                 options={[0, 1, 2, 3, 5, 10, 20].map(lines => ({
                   id: String(lines),
                   label: String(lines),
-                  detail: aroundWords(lines),
+                  detail: describeContextLines(lines),
                 }))}
                 value={String(filter.around)}
                 onChange={lines => set({ around: Number(lines) })}
@@ -111,15 +111,15 @@ function Filter({ place, logs, change, actions }: LogParts) {
   )
 }
 
-function aroundWords(lines: number): string {
+function describeContextLines(lines: number): string {
   return lines === 0 ? 'matching lines only' : `${lines} lines of context`
 }
 
-function Search({ place, logs, change, actions }: LogParts) {
-  const { looks } = place
+function Search({ params, logs, onChange, actions }: LogViewerProps) {
+  const { looks } = params
   const { search } = looks
-  const set = (part: Partial<typeof search>) =>
-    change({ looks: { ...looks, search: { ...search, ...part } } })
+  const set = (patch: Partial<typeof search>) =>
+    onChange({ looks: { ...looks, search: { ...search, ...patch } } })
   const submit = () => {
     actions.focusLines()
     actions.find(true)
@@ -144,7 +144,7 @@ function Search({ place, logs, change, actions }: LogParts) {
               <KeyHint keys="/" />
             ) : (
               <span className={styles.hits} role="status">
-                {hitWords(logs.facts?.hits ?? null)}
+                {formatMatchCount(logs.stats?.hits ?? null)}
               </span>
             )}
             <Flag
@@ -178,7 +178,7 @@ function Search({ place, logs, change, actions }: LogParts) {
   )
 }
 
-function hitWords(hits: number | null): string {
+function formatMatchCount(hits: number | null): string {
   if (hits === null) return ''
   return hits === 1 ? '1 match' : `${hits.toLocaleString('en')} matches`
 }
@@ -194,7 +194,7 @@ interface FlagProps {
 function Flag({ label, isOn, onPress, children }: FlagProps) {
   return (
     <span className={styles.flag}>
-      <Button look="quiet" label={label} isPressed={isOn} onPress={onPress}>
+      <Button variant="quiet" label={label} isPressed={isOn} onPress={onPress}>
         {children}
       </Button>
     </span>

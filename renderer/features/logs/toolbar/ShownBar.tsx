@@ -1,20 +1,20 @@
-import { Button, Icon, type Meaning, MeaningMark, Menu } from '#renderer/components/ui/index.ts'
+import { Button, Icon, type Meaning, Menu, StatusIcon } from '#renderer/components/ui/index.ts'
 import { type LogLevelName, logLevels } from '#shared/ipc/index.ts'
-import type { LogFacts } from '../feed/LogFeed.ts'
+import type { LogStats } from '../feed/LogFeed.ts'
 import styles from '../Logs.module.css'
-import { levelWords } from '../lines/cells.ts'
+import { levelLabels } from '../lines/cells.ts'
 import type { SourceTag } from '../lines/sources.ts'
-import type { LogParts } from '../parts.ts'
+import type { LogViewerProps } from '../parts.ts'
 import { TermChip } from './TermChip.tsx'
 import { ViewMenu } from './ViewMenu.tsx'
 
 /** The level, field and source filters, with the display and follow controls. */
-export function ShownBar(props: LogParts) {
-  const { place, logs, hidden, reading, change, actions } = props
-  const { fields } = place.filter
+export function FilterBar(props: LogViewerProps) {
+  const { params, logs, hidden, mode, onChange, actions } = props
+  const { fields } = params.filter
   return (
-    <div className={styles.shown} role="toolbar" aria-label="Log display">
-      <LevelChips place={place} facts={logs.facts} change={change} />
+    <div className={styles.filterBar} role="toolbar" aria-label="Log display">
+      <LevelChips params={params} stats={logs.stats} onChange={onChange} />
       {fields.map((term, index) => (
         <TermChip
           // biome-ignore lint/suspicious/noArrayIndexKey: terms have no stable ID
@@ -25,33 +25,33 @@ export function ShownBar(props: LogParts) {
         />
       ))}
       {hidden.length > 0 && (
-        <Button onPress={actions.showAllSources} label={`Show ${hiddenWords(hidden, logs.tags)} again`}>
-          {`Hidden: ${hiddenWords(hidden, logs.tags)}`}
+        <Button
+          onPress={actions.showAllSources}
+          label={`Show ${describeHiddenSources(hidden, logs.tags)} again`}
+        >
+          {`Hidden: ${describeHiddenSources(hidden, logs.tags)}`}
           <Icon name="close" />
         </Button>
       )}
       <span className={styles.gap} />
-      <span className={styles.motion}>
+      <span className={styles.followControls}>
         <ViewMenu {...props} />
-        <Button
-          isPressed={reading === 'following'}
-          onPress={() => actions.toggleFollow(reading === 'following')}
-        >
+        <Button isPressed={mode === 'following'} onPress={() => actions.toggleFollow(mode === 'following')}>
           Follow
         </Button>
-        <Button isPressed={reading === 'paused'} keys="Space" onPress={actions.togglePause}>
+        <Button isPressed={mode === 'paused'} keys="Space" onPress={actions.togglePause}>
           Pause
         </Button>
-        <More {...props} />
+        <MoreMenu {...props} />
       </span>
     </div>
   )
 }
 
-function hiddenWords(hidden: readonly number[], tags: ReadonlyMap<number, SourceTag>): string {
-  const [only] = hidden
-  return hidden.length === 1 && only !== undefined
-    ? (tags.get(only)?.label ?? '1 source')
+function describeHiddenSources(hidden: readonly number[], tags: ReadonlyMap<number, SourceTag>): string {
+  const [first] = hidden
+  return hidden.length === 1 && first !== undefined
+    ? (tags.get(first)?.label ?? '1 source')
     : `${hidden.length} sources`
 }
 
@@ -61,29 +61,31 @@ const levelMeanings: Readonly<Partial<Record<LogLevelName, Meaning>>> = {
   fatal: 'bad',
 }
 /** Ordered from most to least severe. */
-const shownLevels = [...logLevels.toReversed(), 'none'] as const
+const orderedLevels = [...logLevels.toReversed(), 'none'] as const
 
-interface LevelChipsProps extends Pick<LogParts, 'place' | 'change'> {
-  readonly facts: LogFacts | null
+interface LevelChipsProps extends Pick<LogViewerProps, 'params' | 'onChange'> {
+  readonly stats: LogStats | null
 }
 
-function LevelChips({ place, facts, change }: LevelChipsProps) {
-  const { filter } = place
-  const levels = shownLevels.filter(level => (facts?.levels[level] ?? 0) > 0 || filter.levels.includes(level))
+function LevelChips({ params, stats, onChange }: LevelChipsProps) {
+  const { filter } = params
+  const levels = orderedLevels.filter(
+    level => (stats?.levels[level] ?? 0) > 0 || filter.levels.includes(level),
+  )
   const toggle = (level: LogLevelName | 'none') => {
     const isOn = filter.levels.includes(level)
     const next = isOn ? filter.levels.filter(other => other !== level) : [...filter.levels, level]
-    change({ filter: { ...filter, levels: next } })
+    onChange({ filter: { ...filter, levels: next } })
   }
   return (
     <fieldset className={styles.levels} aria-label="Levels">
       {levels.map(level => {
         const meaning = level === 'none' ? undefined : levelMeanings[level]
-        const count = facts?.levels[level] ?? 0
+        const count = stats?.levels[level] ?? 0
         return (
           <Button key={level} isPressed={filter.levels.includes(level)} onPress={() => toggle(level)}>
-            {meaning !== undefined && <MeaningMark meaning={meaning} />}
-            {levelWords[level]}
+            {meaning !== undefined && <StatusIcon meaning={meaning} />}
+            {levelLabels[level]}
             <span className={styles.count}>{shortCount(count)}</span>
           </Button>
         )
@@ -98,7 +100,7 @@ function shortCount(count: number): string {
   return count < 1_000_000 ? `${Math.floor(count / 1000)}k` : `${(count / 1_000_000).toFixed(1)}M`
 }
 
-function More({ elsewhere, cursor, isDetailed, actions }: LogParts) {
+function MoreMenu({ moveAction, cursor, isDetailOpen, actions }: LogViewerProps) {
   return (
     <Menu
       label="More log actions"
@@ -119,14 +121,14 @@ function More({ elsewhere, cursor, isDetailed, actions }: LogParts) {
         },
         {
           id: 'detail',
-          label: isDetailed ? 'Close details' : 'Line details',
+          label: isDetailOpen ? 'Close details' : 'Line details',
           keys: 'Enter',
-          run: isDetailed ? actions.closeDetail : actions.openDetail,
+          run: isDetailOpen ? actions.closeDetail : actions.openDetail,
         },
         { id: 'clear', label: 'Clear', keys: 'x', run: actions.clear },
-        { id: 'begin', label: 'Go to start', keys: 'g', run: actions.toBegin },
+        { id: 'begin', label: 'Go to start', keys: 'g', run: actions.toStart },
         { id: 'end', label: 'Go to end', keys: 'G', run: actions.toEnd },
-        { id: 'elsewhere', label: elsewhere.label, run: elsewhere.open },
+        { id: 'elsewhere', label: moveAction.label, run: moveAction.open },
       ]}
     />
   )

@@ -1,9 +1,9 @@
 import { useState } from 'react'
 import { Dialog, DialogTrigger, Popover } from 'react-aria-components'
-import { Button, Icon, overlayPlace, TextField } from '#renderer/components/ui/index.ts'
+import { Button, getPortalProps, Icon, TextField } from '#renderer/components/ui/index.ts'
 import styles from '../Logs.module.css'
 import type { FieldTerm } from '../useLogActions.ts'
-import { Choices } from './Choices.tsx'
+import { RadioGroup } from './Choices.tsx'
 
 export interface TermChipProps {
   readonly term: FieldTerm
@@ -11,7 +11,7 @@ export interface TermChipProps {
   readonly onRemove: () => void
 }
 
-const ways = [
+const operators = [
   { id: 'is', label: 'is' },
   { id: 'differs', label: 'is not' },
   { id: 'contains', label: 'contains' },
@@ -20,20 +20,20 @@ const ways = [
 
 /** An editable filter condition on a JSON field. */
 export function TermChip({ term, onChange, onRemove }: TermChipProps) {
-  const words = termWords(term)
+  const text = formatTerm(term)
   return (
     <span className={styles.term}>
       <DialogTrigger>
-        <Button label={`Edit condition ${words}`}>
-          <span className={styles.termText}>{words}</span>
+        <Button label={`Edit condition ${text}`}>
+          <span className={styles.termText}>{text}</span>
         </Button>
-        <Popover {...overlayPlace()} className={styles.popover ?? ''} offset={4} placement="bottom start">
+        <Popover {...getPortalProps()} className={styles.popover ?? ''} offset={4} placement="bottom start">
           <Dialog aria-label={`Condition on ${term.key}`} className={styles.choices ?? ''}>
             {({ close }) => <TermFields term={term} onChange={onChange} onDone={close} />}
           </Dialog>
         </Popover>
       </DialogTrigger>
-      <Button label={`Remove condition ${words}`} onPress={onRemove}>
+      <Button label={`Remove condition ${text}`} onPress={onRemove}>
         <Icon name="close" />
       </Button>
     </span>
@@ -41,9 +41,11 @@ export function TermChip({ term, onChange, onRemove }: TermChipProps) {
 }
 
 /** Formats a condition, such as `level is error`. */
-export function termWords({ key, how, value }: FieldTerm): string {
-  const way = ways.find(({ id }) => id === how)?.label ?? how
-  return how === 'exists' ? `${key} ${way}` : `${key} ${way} ${value === '' ? '“”' : value}`
+export function formatTerm({ key, how, value }: FieldTerm): string {
+  const operatorLabel = operators.find(({ id }) => id === how)?.label ?? how
+  return how === 'exists'
+    ? `${key} ${operatorLabel}`
+    : `${key} ${operatorLabel} ${value === '' ? '“”' : value}`
 }
 
 interface TermFieldsProps {
@@ -60,9 +62,9 @@ function TermFields({ term, onChange, onDone }: TermFieldsProps) {
   }
   return (
     <>
-      <Choices
+      <RadioGroup
         label={term.key}
-        options={ways}
+        options={operators}
         value={term.how}
         onChange={how => onChange({ ...term, how })}
       />

@@ -3,18 +3,18 @@ import { Dialog, DialogTrigger, Popover } from 'react-aria-components'
 import {
   Button,
   Checkbox,
+  getPortalProps,
   Icon,
   KeyHint,
-  overlayPlace,
   Section,
   TextField,
 } from '#renderer/components/ui/index.ts'
-import { type LogTime, logTimes } from '#renderer/routing/index.ts'
+import { type LogTimeFormat, logTimeFormats } from '#renderer/routing/index.ts'
 import styles from '../Logs.module.css'
-import type { LogParts } from '../parts.ts'
-import { Choices } from './Choices.tsx'
+import type { LogViewerProps } from '../parts.ts'
+import { RadioGroup } from './Choices.tsx'
 
-const timeWords: Readonly<Record<LogTime, string>> = {
+const timeLabels: Readonly<Record<LogTimeFormat, string>> = {
   off: 'off',
   time: 'time of day',
   relative: 'relative',
@@ -22,35 +22,35 @@ const timeWords: Readonly<Record<LogTime, string>> = {
 }
 
 /** Display options: timestamps, wrapping and columns. */
-export function ViewMenu(props: LogParts) {
-  const { looks } = props.place
+export function ViewMenu(props: LogViewerProps) {
+  const { looks } = props.params
   return (
     <DialogTrigger>
       <Button isPressed={looks.columns.length > 0 || looks.isWrapped ? true : undefined}>
         View
         <Icon name="chevronDown" />
       </Button>
-      <Popover {...overlayPlace()} className={styles.popover ?? ''} offset={4} placement="bottom end">
+      <Popover {...getPortalProps()} className={styles.popover ?? ''} offset={4} placement="bottom end">
         <Dialog aria-label="Display options" className={styles.choices ?? ''}>
-          <Looks {...props} />
+          <DisplayOptions {...props} />
         </Dialog>
       </Popover>
     </DialogTrigger>
   )
 }
 
-function Looks({ place, logs, change }: LogParts) {
-  const { looks } = place
-  const setLooks = (part: Partial<typeof looks>) => change({ looks: { ...looks, ...part } })
+function DisplayOptions({ params, logs, onChange }: LogViewerProps) {
+  const { looks } = params
+  const setDisplay = (patch: Partial<typeof looks>) => onChange({ looks: { ...looks, ...patch } })
   const isTabular = looks.columns.length > 0
   return (
     <>
       <div className={styles.choice}>
-        <Choices
+        <RadioGroup
           label="Time"
-          options={logTimes.map(time => ({ id: time, label: timeWords[time] }))}
+          options={logTimeFormats.map(time => ({ id: time, label: timeLabels[time] }))}
           value={looks.time}
-          onChange={time => setLooks({ time })}
+          onChange={time => setDisplay({ time })}
         />
         <KeyHint keys="T" />
       </div>
@@ -58,7 +58,7 @@ function Looks({ place, logs, change }: LogParts) {
         <Checkbox
           isChecked={looks.isWrapped}
           isDisabled={isTabular}
-          onChange={isWrapped => setLooks({ isWrapped })}
+          onChange={isWrapped => setDisplay({ isWrapped })}
           description={isTabular ? 'Unavailable when columns are shown' : 'Turn off to scroll horizontally'}
         >
           Wrap long lines
@@ -69,16 +69,16 @@ function Looks({ place, logs, change }: LogParts) {
         title="Columns"
         actions={
           isTabular && (
-            <Button look="quiet" onPress={() => setLooks({ columns: [] })}>
+            <Button variant="quiet" onPress={() => setDisplay({ columns: [] })}>
               Reset columns
             </Button>
           )
         }
       >
         <Columns
-          chosen={looks.columns}
-          keys={logs.facts?.keys ?? []}
-          onChange={columns => setLooks({ columns })}
+          selected={looks.columns}
+          keys={logs.stats?.keys ?? []}
+          onChange={columns => setDisplay({ columns })}
         />
       </Section>
     </>
@@ -87,27 +87,31 @@ function Looks({ place, logs, change }: LogParts) {
 
 interface ColumnsProps {
   /** In the order they were selected. */
-  readonly chosen: readonly string[]
+  readonly selected: readonly string[]
   readonly keys: readonly string[]
   readonly onChange: (columns: readonly string[]) => void
 }
 
-function Columns({ chosen, keys, onChange }: ColumnsProps) {
-  const [other, setOther] = useState('')
-  const all = [...new Set([...chosen, ...keys])]
-  const toggle = (key: string, isChosen: boolean) =>
-    onChange(isChosen ? [...chosen, key] : chosen.filter(column => column !== key))
+function Columns({ selected, keys, onChange }: ColumnsProps) {
+  const [customKey, setCustomKey] = useState('')
+  const allKeys = [...new Set([...selected, ...keys])]
+  const toggle = (key: string, isChecked: boolean) =>
+    onChange(isChecked ? [...selected, key] : selected.filter(column => column !== key))
   const add = () => {
-    const key = other.trim()
-    if (key !== '' && !chosen.includes(key)) onChange([...chosen, key])
-    setOther('')
+    const key = customKey.trim()
+    if (key !== '' && !selected.includes(key)) onChange([...selected, key])
+    setCustomKey('')
   }
   return (
     <>
       <p className={styles.choicesTitle}>Show JSON keys as columns. Lines that are not JSON are unchanged.</p>
       <div className={styles.keys}>
-        {all.map(key => (
-          <Checkbox key={key} isChecked={chosen.includes(key)} onChange={isChosen => toggle(key, isChosen)}>
+        {allKeys.map(key => (
+          <Checkbox
+            key={key}
+            isChecked={selected.includes(key)}
+            onChange={isChecked => toggle(key, isChecked)}
+          >
             <span className={styles.mono}>{key}</span>
           </Checkbox>
         ))}
@@ -117,8 +121,8 @@ function Columns({ chosen, keys, onChange }: ColumnsProps) {
         isLabelHidden
         isMono
         placeholder="Enter a JSON key name"
-        value={other}
-        onChange={setOther}
+        value={customKey}
+        onChange={setCustomKey}
         onSubmit={add}
       />
     </>

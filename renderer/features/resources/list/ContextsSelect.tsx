@@ -4,8 +4,8 @@ import {
   Button,
   ContextName,
   focusFirstOption,
+  getPortalProps,
   Icon,
-  overlayPlace,
   TextField,
   Tick,
 } from '#renderer/components/ui/index.ts'
@@ -17,38 +17,38 @@ import styles from './ContextsSelect.module.css'
 
 export interface ContextsSelectProps {
   /** The list's own context, which cannot be deselected. */
-  readonly home: ContextId
+  readonly primary: ContextId
   readonly merged: readonly ContextId[]
   readonly onChange: (merged: readonly ContextId[]) => void
 }
 
 /** If there are more closed contexts than this, they are listed only as search results. */
-const mostClosed = 8
+const maxClosedContexts = 8
 
 /** Selects the contexts to merge into one list. A closed context must be opened first. */
 export function ContextsSelect(props: ContextsSelectProps) {
-  const { home, merged } = props
+  const { primary, merged } = props
   const list = useContextList()
-  const nameOf = useContextLabels()
+  const getContextName = useContextLabels()
   if ((list?.contexts.length ?? 0) < 2 && merged.length === 0) return null
   const text = String(merged.length + 1)
   return (
     <DialogTrigger>
-      <Button label={`Contexts: ${[home, ...merged].map(nameOf).join(', ')}`}>
+      <Button label={`Contexts: ${[primary, ...merged].map(getContextName).join(', ')}`}>
         Contexts
         <span className={styles.value}>{text}</span>
         <Icon name="chevronDown" />
       </Button>
-      <Popover {...overlayPlace()} className={styles.popover ?? ''} offset={4} placement="bottom start">
+      <Popover {...getPortalProps()} className={styles.popover ?? ''} offset={4} placement="bottom start">
         <Dialog aria-label="Contexts in this list" className={styles.dialog ?? ''}>
-          <Choices {...props} />
+          <ContextOptions {...props} />
         </Dialog>
       </Popover>
     </DialogTrigger>
   )
 }
 
-function Choices({ home, merged, onChange }: ContextsSelectProps) {
+function ContextOptions({ primary, merged, onChange }: ContextsSelectProps) {
   const [text, setText] = useState('')
   const field = useRef<HTMLInputElement>(null)
   const options = useRef<HTMLDivElement>(null)
@@ -57,26 +57,27 @@ function Choices({ home, merged, onChange }: ContextsSelectProps) {
   const sessions = useSessions() ?? []
   const isOpen = (id: ContextId) =>
     sessions.some(({ context, phase }) => context === id && phase !== 'closed')
-  const stands = (id: ContextId) => id === home || merged.includes(id)
-  const wanted = text.trim().toLowerCase()
-  const shown = entries.filter(({ label, name }) => `${label} ${name}`.toLowerCase().includes(wanted))
-  const ready = shown.filter(({ id }) => isOpen(id) || stands(id))
-  const closed = shown.filter(({ id, problem }) => !isOpen(id) && !stands(id) && problem === undefined)
-  const open = entries.filter(({ id }) => isOpen(id) && id !== home).map(({ id }) => id)
-  const choosable = ready.filter(({ id }) => id !== home)
-  const takeAll = (ids: readonly ContextId[]) => {
+  const isIncluded = (id: ContextId) => id === primary || merged.includes(id)
+  const query = text.trim().toLowerCase()
+  const visible = entries.filter(({ label, name }) => `${label} ${name}`.toLowerCase().includes(query))
+  const available = visible.filter(({ id }) => isOpen(id) || isIncluded(id))
+  const closed = visible.filter(({ id, problem }) => !isOpen(id) && !isIncluded(id) && problem === undefined)
+  const openIds = entries.filter(({ id }) => isOpen(id) && id !== primary).map(({ id }) => id)
+  const selectable = available.filter(({ id }) => id !== primary)
+  const setSelection = (ids: readonly ContextId[]) => {
     onChange(ids)
     // The pressed button is about to be disabled or removed, which would lose the focus.
     field.current?.focus()
   }
-  const goOn = () => (choosable.length > 0 ? focusFirstOption(options.current) : firstClosed.current?.focus())
+  const focusResults = () =>
+    selectable.length > 0 ? focusFirstOption(options.current) : firstClosed.current?.focus()
   /** Enter toggles the only match. For a closed context, it only focuses the Open button. */
   const submit = () => {
-    const [only, ...more] = choosable
-    if (wanted === '') return
-    if (only === undefined || more.length > 0) goOn()
+    const [match, ...otherMatches] = selectable
+    if (query === '') return
+    if (match === undefined || otherMatches.length > 0) focusResults()
     else {
-      onChange(stands(only.id) ? merged.filter(id => id !== only.id) : [...merged, only.id])
+      onChange(isIncluded(match.id) ? merged.filter(id => id !== match.id) : [...merged, match.id])
       setText('')
     }
   }
@@ -91,7 +92,7 @@ function Choices({ home, merged, onChange }: ContextsSelectProps) {
           value={text}
           onChange={setText}
           onSubmit={submit}
-          onArrowDown={goOn}
+          onArrowDown={focusResults}
           autoFocus
         />
       </div>
@@ -101,28 +102,31 @@ function Choices({ home, merged, onChange }: ContextsSelectProps) {
         className={styles.list ?? ''}
         selectionMode="multiple"
         escapeKeyBehavior="none"
-        items={ready}
-        disabledKeys={[home]}
-        selectedKeys={[home, ...merged]}
+        items={available}
+        disabledKeys={[primary]}
+        selectedKeys={[primary, ...merged]}
         onSelectionChange={keys => {
-          const ids = keys === 'all' ? ready.map(({ id }) => id) : [...keys].map(String)
-          onChange(ids.filter(id => id !== home))
+          const ids = keys === 'all' ? available.map(({ id }) => id) : [...keys].map(String)
+          onChange(ids.filter(id => id !== primary))
         }}
-        renderEmptyState={() => <div className={styles.none}>No open context matches “{text}”.</div>}
+        renderEmptyState={() => <div className={styles.empty}>No open context matches “{text}”.</div>}
       >
-        {entry => <OpenItem entry={entry} isHome={entry.id === home} isOpen={isOpen(entry.id)} />}
+        {entry => <OpenItem entry={entry} isPrimary={entry.id === primary} isOpen={isOpen(entry.id)} />}
       </ListBox>
       <ClosedContexts
         entries={closed}
-        isSearch={wanted !== ''}
-        first={firstClosed}
-        onTake={entry => takeAll([...merged, entry.id])}
+        isSearch={query !== ''}
+        firstButtonRef={firstClosed}
+        onAdd={entry => setSelection([...merged, entry.id])}
       />
-      <div className={styles.foot}>
-        <Button isDisabled={open.every(stands)} onPress={() => takeAll([...new Set([...merged, ...open])])}>
+      <div className={styles.footer}>
+        <Button
+          isDisabled={openIds.every(isIncluded)}
+          onPress={() => setSelection([...new Set([...merged, ...openIds])])}
+        >
           Select open contexts
         </Button>
-        <Button isDisabled={merged.length === 0} onPress={() => takeAll([])}>
+        <Button isDisabled={merged.length === 0} onPress={() => setSelection([])}>
           Only this context
         </Button>
       </div>
@@ -132,11 +136,11 @@ function Choices({ home, merged, onChange }: ContextsSelectProps) {
 
 interface OpenItemProps {
   readonly entry: ContextEntry
-  readonly isHome: boolean
+  readonly isPrimary: boolean
   readonly isOpen: boolean
 }
 
-function OpenItem({ entry, isHome, isOpen }: OpenItemProps) {
+function OpenItem({ entry, isPrimary, isOpen }: OpenItemProps) {
   return (
     <ListBoxItem id={entry.id} textValue={entry.label} className={styles.item ?? ''}>
       <Tick />
@@ -144,40 +148,40 @@ function OpenItem({ entry, isHome, isOpen }: OpenItemProps) {
       <span className={styles.name}>
         <ContextName entry={entry} />
       </span>
-      {isHome && <span className={styles.note}>current context</span>}
+      {isPrimary && <span className={styles.note}>current context</span>}
       {!isOpen && <span className={styles.note}>not open</span>}
     </ListBoxItem>
   )
 }
 
-interface ClosedProps {
+interface ClosedContextsProps {
   readonly entries: readonly ContextEntry[]
   readonly isSearch: boolean
   /** A ref to the first Open button. */
-  readonly first: Ref<HTMLButtonElement>
-  readonly onTake: (entry: ContextEntry) => void
+  readonly firstButtonRef: Ref<HTMLButtonElement>
+  readonly onAdd: (entry: ContextEntry) => void
 }
 
 /** Closed contexts have an explicit Open button, so that selecting never starts a connection. */
-function ClosedContexts({ entries, isSearch, first, onTake }: ClosedProps) {
+function ClosedContexts({ entries, isSearch, firstButtonRef, onAdd }: ClosedContextsProps) {
   const open = useContextOpener()
   if (entries.length === 0) return null
-  const shown = isSearch || entries.length <= mostClosed ? entries.slice(0, mostClosed) : []
-  const rest = entries.length - shown.length
+  const visible = isSearch || entries.length <= maxClosedContexts ? entries.slice(0, maxClosedContexts) : []
+  const rest = entries.length - visible.length
   return (
     <section className={styles.closed} aria-label="Contexts that are not open">
       <h3 className={styles.heading}>Not open</h3>
-      {shown.map((entry, index) => (
+      {visible.map((entry, index) => (
         <div key={entry.id} className={styles.closedItem}>
           <span className={styles.name}>
             <ContextName entry={entry} />
           </span>
           <Button
-            {...(index === 0 ? { ref: first } : {})}
+            {...(index === 0 ? { ref: firstButtonRef } : {})}
             label={`Open ${entry.label} and add it to this list`}
             onPress={() => {
               open(entry)
-              onTake(entry)
+              onAdd(entry)
             }}
           >
             Open context
@@ -186,7 +190,7 @@ function ClosedContexts({ entries, isSearch, first, onTake }: ClosedProps) {
       ))}
       {rest > 0 && (
         <p className={styles.hint}>
-          {shown.length === 0
+          {visible.length === 0
             ? `${rest} more contexts are not open. Type a name to find one.`
             : `${rest} more contexts match.`}
         </p>

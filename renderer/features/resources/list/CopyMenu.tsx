@@ -1,25 +1,25 @@
-import { progressText, type ViewParams } from '#renderer/components/table/index.ts'
+import { formatProgress, type ViewParams } from '#renderer/components/table/index.ts'
 import { Button, copyText, Dialog, Icon, Menu } from '#renderer/components/ui/index.ts'
-import { mostYamlObjects, type Row } from '#shared/ipc/index.ts'
+import { maxYamlObjects, type Row } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { copyTable, countedRows } from './copying.ts'
+import { copyTable, describeCopyScope } from './copying.ts'
 import styles from './ResourceList.module.css'
-import type { YamlCopying } from './useYamlCopy.ts'
+import type { YamlCopyController } from './useYamlCopy.ts'
 
 export interface CopyMenuProps {
   readonly params: ViewParams
   /** The keys of the selected rows. If empty, all matching rows are copied. */
   readonly selected: ReadonlySet<string>
   /** The rows to copy as YAML: the selected rows, or else the active row. */
-  readonly chosen: readonly Row[]
+  readonly targetRows: readonly Row[]
   readonly matching: number
-  readonly yaml: YamlCopying
+  readonly yaml: YamlCopyController
   readonly contextName: (row: Row) => string
 }
 
 /** Copies the selected rows, or all that match, as names, CSV or YAML. */
-export function CopyMenu({ params, selected, chosen, matching, yaml, contextName }: CopyMenuProps) {
-  const many = countedRows(selected.size, matching)
+export function CopyMenu({ params, selected, targetRows, matching, yaml, contextName }: CopyMenuProps) {
+  const scope = describeCopyScope(selected.size, matching)
   return (
     <>
       {yaml.isRunning && <Progress yaml={yaml} />}
@@ -34,18 +34,18 @@ export function CopyMenu({ params, selected, chosen, matching, yaml, contextName
         entries={[
           {
             id: 'names',
-            label: `Names (${many})`,
+            label: `Names (${scope})`,
             run: () => void copyTable(params, selected, matching, 'names'),
           },
           {
             id: 'yaml',
-            label: yamlLabel(chosen, selected.size),
-            isDisabled: chosen.length === 0,
-            run: () => yaml.start(chosen),
+            label: yamlLabel(targetRows, selected.size),
+            isDisabled: targetRows.length === 0,
+            run: () => yaml.start(targetRows),
           },
           {
             id: 'csv',
-            label: `CSV (${many})`,
+            label: `CSV (${scope})`,
             run: () => void copyTable(params, selected, matching, 'csv'),
           },
         ]}
@@ -55,19 +55,19 @@ export function CopyMenu({ params, selected, chosen, matching, yaml, contextName
   )
 }
 
-export function yamlLabel(chosen: readonly Row[], selected: number): string {
-  const [row] = chosen
-  if (selected > mostYamlObjects) return `YAML (first ${mostYamlObjects} selected)`
+export function yamlLabel(targetRows: readonly Row[], selected: number): string {
+  const [row] = targetRows
+  if (selected > maxYamlObjects) return `YAML (first ${maxYamlObjects} selected)`
   if (selected > 0) return `YAML (${selected} selected)`
   return row === undefined ? 'YAML (select a row first)' : `YAML (${visibleText(row.name)})`
 }
 
-function Progress({ yaml }: { readonly yaml: YamlCopying }) {
+function Progress({ yaml }: { readonly yaml: YamlCopyController }) {
   const { state } = yaml
   return (
     <span className={styles.progress} role="status">
-      {state === null ? 'Loading…' : `Loaded ${progressText(state.done, state.total)}`}
-      <Button look="quiet" label="Cancel copy" onPress={yaml.end}>
+      {state === null ? 'Loading…' : `Loaded ${formatProgress(state.done, state.total)}`}
+      <Button variant="quiet" label="Cancel copy" onPress={yaml.reset}>
         <Icon name="close" />
       </Button>
     </span>
@@ -78,14 +78,14 @@ function Failures({ yaml, contextName }: Pick<CopyMenuProps, 'yaml' | 'contextNa
   const { state } = yaml
   if (state === null) return null
   const copied = state.total - state.failures.length
-  const again = () => void copyText(state.text ?? '', `${copied} objects as YAML`)
+  const copyAgain = () => void copyText(state.text ?? '', `${copied} objects as YAML`)
   return (
     <Dialog
       title={copied === 0 ? 'Copy failed' : `Copied ${copied} of ${state.total} as YAML`}
       isWide
-      onClose={yaml.end}
-      actions={copied > 0 && <Button onPress={again}>Copy again</Button>}
-      primary={{ text: 'Close', onPress: yaml.end }}
+      onClose={yaml.reset}
+      actions={copied > 0 && <Button onPress={copyAgain}>Copy again</Button>}
+      primary={{ text: 'Close', onPress: yaml.reset }}
     >
       <p>Could not load these objects:</p>
       <ul className={styles.failures}>

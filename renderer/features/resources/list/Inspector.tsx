@@ -1,17 +1,17 @@
 import { CellContent } from '#renderer/components/table/index.ts'
-import { Age, Button, Chip, DefinitionList, useLater } from '#renderer/components/ui/index.ts'
+import { Age, Button, Chip, DefinitionList, useDelay } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import type { Column, Row } from '#shared/ipc/index.ts'
 import { healthLabel, healthMeaning } from '#shared/kinds/index.ts'
 import { type ObjectRef, type ResourceInfo, visibleText } from '#shared/kube/index.ts'
-import { TroubleList } from '../object/summary/TroubleList.tsx'
-import { troublesOf } from '../object/summary/trouble.ts'
+import { ContainerFailureList } from '../object/summary/TroubleList.tsx'
+import { getContainerFailures } from '../object/summary/trouble.ts'
 import { usePermissions } from '../permissions.ts'
 import { InspectorUsage } from './InspectorUsage.tsx'
 import { inapplicableToRows } from './operationsOfRows.ts'
 import styles from './ResourceList.module.css'
-import type { ContextLooks } from './useContextLooks.ts'
-import { streamActionsOfRow } from './useListActions.ts'
+import type { ContextDisplay } from './useContextLooks.ts'
+import { getRowStreamActions } from './useListActions.ts'
 import type { ListUsage } from './useUsageFigures.ts'
 
 export interface InspectorProps {
@@ -20,32 +20,41 @@ export interface InspectorProps {
   readonly kind: ResourceInfo | null
   readonly usage: ListUsage
   /** Set only for a merged list, to show the row's context. */
-  readonly looks: ContextLooks | null
+  readonly contextDisplay: ContextDisplay | null
   readonly onOpen: (row: Row, tab?: string) => void
   readonly refOf: (row: Row) => ObjectRef
 }
 
 /** A preview of the active row, based on the data that the list has already loaded. */
-export function Inspector({ row, columns, kind, usage, looks, onOpen, refOf }: InspectorProps) {
+export function Inspector({ row, columns, kind, usage, contextDisplay, onOpen, refOf }: InspectorProps) {
   const { health } = row
   const inapplicable = inapplicableToRows([row], kind, columns)
-  const streams = streamActionsOfRow(row, refOf).filter(({ id }) => id === 'logs' || id === 'shell')
+  const streams = getRowStreamActions(row, refOf).filter(({ id }) => id === 'logs' || id === 'shell')
   const isSnapshot = useContextEntry(row.context)?.origin === 'snapshot'
   // One review covers all rows of a namespace. A row needs its own only if that review is denied.
-  const anyName = usePermissions(row.context, isSnapshot ? null : { ...refOf(row), name: '' }, streams)
-  const byName = usePermissions(row.context, streams.every(anyName.allows) ? null : refOf(row), streams)
-  const facts = columns
+  const namespaceAccess = usePermissions(
+    row.context,
+    isSnapshot ? null : { ...refOf(row), name: '' },
+    streams,
+  )
+  const objectAccess = usePermissions(
+    row.context,
+    streams.every(namespaceAccess.allows) ? null : refOf(row),
+    streams,
+  )
+  const fields = columns
     .map((column, index) => ({ column, cell: row.cells[index] }))
     .filter(
-      ({ column }) => !['Name', 'Namespace', ...(looks === null ? [] : ['Context'])].includes(column.name),
+      ({ column }) =>
+        !['Name', 'Namespace', ...(contextDisplay === null ? [] : ['Context'])].includes(column.name),
     )
     .filter(({ cell }) => !['', '<none>', '<unset>'].includes(String(cell ?? '')))
   return (
     <aside className={styles.inspector} aria-label="Row details">
-      <div className={styles.inspectorHead}>
-        {looks !== null && (
-          <p className={styles.inspectorContext} data-context-colour={looks.colourOf(row)}>
-            {visibleText(looks.nameOf(row))}
+      <div className={styles.inspectorHeader}>
+        {contextDisplay !== null && (
+          <p className={styles.inspectorContext} data-context-colour={contextDisplay.colorOf(row)}>
+            {visibleText(contextDisplay.nameOf(row))}
           </p>
         )}
         <p className="hint-text">{[kind?.kind, row.namespace].filter(Boolean).join(' · ')}</p>
@@ -61,13 +70,13 @@ export function Inspector({ row, columns, kind, usage, looks, onOpen, refOf }: I
       {kind?.kind === 'Pod' && health?.state === 'degraded' && (
         <PodFailures key={row.key} row={row} refOf={refOf} />
       )}
-      {usage.figures !== null && usage.hasFigures && <InspectorUsage row={row} figures={usage.figures} />}
+      {usage.store !== null && usage.hasUsage && <InspectorUsage row={row} store={usage.store} />}
       <DefinitionList
         items={[
-          ...facts.map(({ column, cell }) => ({
+          ...fields.map(({ column, cell }) => ({
             term: column.name,
             description: (
-              <span className={styles.fact}>
+              <span className={styles.fieldValue}>
                 <CellContent column="" cell={cell} isDate={column.type === 'date'} />
               </span>
             ),
@@ -76,7 +85,7 @@ export function Inspector({ row, columns, kind, usage, looks, onOpen, refOf }: I
         ]}
       />
       <div className={styles.inspectorActions}>
-        <Button look="primary" keys="↵" onPress={() => onOpen(row)}>
+        <Button variant="primary" keys="↵" onPress={() => onOpen(row)}>
           Open
         </Button>
         <Button keys="y" onPress={() => onOpen(row, 'yaml')}>
@@ -87,7 +96,10 @@ export function Inspector({ row, columns, kind, usage, looks, onOpen, refOf }: I
         </Button>
         {streams
           .filter(({ id }) => !inapplicable.has(id))
-          .filter(action => anyName.allows(action) || (!byName.isLoading && byName.allows(action)))
+          .filter(
+            action =>
+              namespaceAccess.allows(action) || (!objectAccess.isLoading && objectAccess.allows(action)),
+          )
           .map(({ id, label, keys, run }) => (
             <Button key={id} keys={keys} onPress={run}>
               {label}
@@ -100,14 +112,14 @@ export function Inspector({ row, columns, kind, usage, looks, onOpen, refOf }: I
 
 /** The Table response has no exit codes, so load the Pod once the cursor has stayed on its row. */
 function PodFailures({ row, refOf }: Pick<InspectorProps, 'row' | 'refOf'>) {
-  const params = useLater(150) ? { context: row.context, ref: refOf(row) } : null
+  const params = useDelay(150) ? { context: row.context, ref: refOf(row) } : null
   const pod = useStream('objects.watch', params).value?.object
-  return pod ? <TroubleList troubles={troublesOf(pod)} /> : null
+  return pod ? <ContainerFailureList failures={getContainerFailures(pod)} /> : null
 }
 
 function Created({ at }: { readonly at: number }) {
   return (
-    <span className={styles.fact}>
+    <span className={styles.fieldValue}>
       <Age since={at} /> ago
     </span>
   )

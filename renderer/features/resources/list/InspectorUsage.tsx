@@ -1,14 +1,14 @@
 import { useSyncExternalStore } from 'react'
-import { drawnFigure } from '#renderer/components/charts/figure.ts'
+import { toUsageDisplay } from '#renderer/components/charts/figure.ts'
 import type { Row } from '#shared/ipc/index.ts'
 import styles from './ResourceList.module.css'
-import type { UsageFigures } from './usageFigures.ts'
+import type { RowUsageStore } from './usageFigures.ts'
 
 /** Shows the active row's live usage, request and limit as text. */
-export function InspectorUsage({ row, figures }: { readonly row: Row; readonly figures: UsageFigures }) {
+export function InspectorUsage({ row, store }: { readonly row: Row; readonly store: RowUsageStore }) {
   const usage = useSyncExternalStore(
-    listener => figures.subscribe(listener),
-    () => figures.usageOf(row),
+    listener => store.subscribe(listener),
+    () => store.usageOf(row),
   )
   if (usage === undefined) return null
   const bound = row.namespace === '' ? 'allocatable' : 'limit'
@@ -17,7 +17,7 @@ export function InspectorUsage({ row, figures }: { readonly row: Row; readonly f
       {(['cpu', 'memory'] as const).map(unit => (
         <div key={unit}>
           <dt>{unit === 'cpu' ? 'CPU' : 'Memory'}</dt>
-          <dd>{drawnFigure(unit, usage[unit], bound).words}</dd>
+          <dd>{toUsageDisplay(unit, usage[unit], bound).description}</dd>
         </div>
       ))}
     </dl>

@@ -1,24 +1,24 @@
 import {
-  ended,
-  livenessOf,
+  ensurePeriod,
+  formatProgress,
+  getLiveness,
+  getNotices,
   type Notice,
-  noticesOf,
-  progressText,
   type TableSnapshot,
 } from '#renderer/components/table/index.ts'
-import { Age, Banner, Button, EmptyState, useLater, useNow } from '#renderer/components/ui/index.ts'
+import { Age, Banner, Button, EmptyState, useDelay, useNow } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry, useIsDisconnected } from '#renderer/platform/live/index.ts'
 import { addressOf, type ListQuery, navigate } from '#renderer/routing/index.ts'
 import type { ContextId, Resource } from '#shared/kube/index.ts'
-import { emptyReason } from './emptyReason.ts'
+import { getEmptyReason } from './emptyReason.ts'
 
 export interface ListStateProps {
   readonly snapshot: TableSnapshot
   readonly plural: string
   readonly isNamespaced: boolean
   readonly contextName: (context: ContextId) => string
-  readonly change: (part: Partial<ListQuery>) => void
+  readonly onChange: (patch: Partial<ListQuery>) => void
 }
 
 /** Banners for stale data and for sources that could not be loaded. */
@@ -28,13 +28,13 @@ export function ListNotices({
   isNamespaced,
   contextName,
   isBlocking,
-}: Omit<ListStateProps, 'change'> & { readonly isBlocking: boolean }) {
+}: Omit<ListStateProps, 'onChange'> & { readonly isBlocking: boolean }) {
   const isDisconnected = useIsDisconnected(snapshot.sources[0]?.context ?? '')
-  const liveness = isDisconnected ? null : livenessOf(snapshot.sources)
+  const liveness = isDisconnected ? null : getLiveness(snapshot.sources)
   // If there are no rows, the empty state shows the notices instead.
   const notices = isBlocking
     ? []
-    : noticesOf(snapshot.sources, plural, isNamespaced).filter(
+    : getNotices(snapshot.sources, plural, isNamespaced).filter(
         ({ canRetry }) => !(isDisconnected && canRetry),
       )
   return (
@@ -45,14 +45,14 @@ export function ListNotices({
           actions={<RetryButton contexts={snapshot.sources.map(({ context }) => context)} />}
         >
           <strong>Not live.</strong> This data is <Age since={liveness.since} /> old.{' '}
-          {ended(liveness.reason.message)}
+          {ensurePeriod(liveness.reason.message)}
           {liveness.retryAt !== null && <RetryCountdown at={liveness.retryAt} />}
         </Banner>
       )}
       {liveness?.state === 'relisting' && (
         <Banner meaning="warning">
           <strong>Reloading.</strong> This data is <Age since={liveness.since} /> old. Loaded{' '}
-          {progressText(liveness.received, liveness.total)}.
+          {formatProgress(liveness.received, liveness.total)}.
         </Banner>
       )}
       {notices.map(notice => (
@@ -75,21 +75,22 @@ export function ListNotices({
 }
 
 /** Shown instead of the table when there are no rows. */
-export function ListPlace({
+export function ListEmptyState({
   snapshot,
   plural,
   isNamespaced,
   query,
   contextName,
-  change,
+  onChange,
   resource,
 }: ListStateProps & { readonly query: ListQuery; readonly resource: Resource }) {
-  const isPatient = useLater(200)
+  const isSlow = useDelay(200)
   const isDisconnected = useIsDisconnected(snapshot.sources[0]?.context ?? '')
   const [source] = snapshot.sources
-  const isDump = useContextEntry(source?.context ?? '')?.origin === 'snapshot' && query.merged.length === 0
+  const isSnapshot =
+    useContextEntry(source?.context ?? '')?.origin === 'snapshot' && query.merged.length === 0
   // A merged list reports each context's status in its source strip.
-  const [notice] = query.merged.length > 0 ? [] : noticesOf(snapshot.sources, plural, isNamespaced)
+  const [notice] = query.merged.length > 0 ? [] : getNotices(snapshot.sources, plural, isNamespaced)
   if (snapshot.error !== null) {
     return (
       <EmptyState
@@ -98,7 +99,7 @@ export function ListPlace({
         detail={snapshot.error.message}
         causes={snapshot.error.causes}
         actions={
-          <Button onPress={() => change({ labelSelector: '', fieldSelector: '' })}>Clear selectors</Button>
+          <Button onPress={() => onChange({ labelSelector: '', fieldSelector: '' })}>Clear selectors</Button>
         }
       />
     )
@@ -118,13 +119,13 @@ export function ListPlace({
         title={notice.title}
         detail={`${notice.detail} ${sourceNames(notice, contextName)} ${isNamespaced && isDenied(notice) ? 'If you have access to a specific namespace, enter its name in the Namespaces menu.' : ''}`}
         causes={notice.causes}
-        actions={<NoticeActions notice={notice} change={change} resource={resource} />}
+        actions={<NoticeActions notice={notice} onChange={onChange} resource={resource} />}
       />
     )
   }
-  const reason = emptyReason(snapshot, query, plural, isDump)
+  const reason = getEmptyReason(snapshot, query, plural, isSnapshot)
   // Delay transient states by 200 ms to avoid flicker.
-  if (reason.isPassing && !isPatient) return null
+  if (reason.isTransient && !isSlow) return null
   return (
     <EmptyState
       title={reason.title}
@@ -132,14 +133,14 @@ export function ListPlace({
       actions={
         reason.canClear ? (
           <>
-            {query.filter !== '' && <Button onPress={() => change({ filter: '' })}>Clear filter</Button>}
+            {query.filter !== '' && <Button onPress={() => onChange({ filter: '' })}>Clear filter</Button>}
             {(query.labelSelector !== '' || query.fieldSelector !== '') && (
-              <Button onPress={() => change({ labelSelector: '', fieldSelector: '' })}>
+              <Button onPress={() => onChange({ labelSelector: '', fieldSelector: '' })}>
                 Clear selectors
               </Button>
             )}
             {query.namespaces.length > 0 && (
-              <Button onPress={() => change({ namespaces: [] })}>All namespaces</Button>
+              <Button onPress={() => onChange({ namespaces: [] })}>All namespaces</Button>
             )}
           </>
         ) : undefined
@@ -154,24 +155,24 @@ function isDenied({ sources }: Notice): boolean {
 
 function NoticeActions({
   notice,
-  change,
+  onChange,
   resource,
 }: {
   readonly resource: Resource
   readonly notice: Notice
-  readonly change: ListStateProps['change']
+  readonly onChange: ListStateProps['onChange']
 }) {
   const { readableNamespaces } = notice
   const denied = notice.sources.find(({ status }) => status.phase === 'denied')
   return (
     <>
       {readableNamespaces.length > 1 && (
-        <Button look="primary" onPress={() => change({ namespaces: readableNamespaces })}>
+        <Button variant="primary" onPress={() => onChange({ namespaces: readableNamespaces })}>
           {`Show ${readableNamespaces.length} accessible namespaces`}
         </Button>
       )}
       {readableNamespaces.slice(0, 8).map(namespace => (
-        <Button key={namespace} onPress={() => change({ namespaces: [namespace] })}>
+        <Button key={namespace} onPress={() => onChange({ namespaces: [namespace] })}>
           {`Namespace ${namespace}`}
         </Button>
       ))}
@@ -191,8 +192,8 @@ function NoticeActions({
         </Button>
       )}
       {notice.canRetry && <RetryButton contexts={contextsOf(notice)} />}
-      {notice.isRequestWrong && (
-        <Button onPress={() => change({ labelSelector: '', fieldSelector: '' })}>Clear selectors</Button>
+      {notice.isInvalidRequest && (
+        <Button onPress={() => onChange({ labelSelector: '', fieldSelector: '' })}>Clear selectors</Button>
       )}
     </>
   )

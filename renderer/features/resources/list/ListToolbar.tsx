@@ -1,8 +1,8 @@
 import { useState } from 'react'
 import { createObject } from '#renderer/components/panels/create.ts'
 import {
-  choosableColumns,
   focusRows,
+  getHideableColumns,
   type TableSnapshot,
   type ViewParams,
 } from '#renderer/components/table/index.ts'
@@ -22,9 +22,9 @@ import { NamespaceSelect } from './NamespaceSelect.tsx'
 import styles from './ResourceList.module.css'
 import { SelectorFields } from './SelectorFields.tsx'
 import { UsageNote } from './UsageNote.tsx'
-import { type ColumnChoice, keepColumns } from './useColumnChoice.ts'
-import { figureColumns, type ListUsage } from './useUsageFigures.ts'
-import type { YamlCopying } from './useYamlCopy.ts'
+import { type ColumnPreferences, saveColumnPreferences } from './useColumnChoice.ts'
+import { type ListUsage, usageColumns } from './useUsageFigures.ts'
+import type { YamlCopyController } from './useYamlCopy.ts'
 
 export interface ListToolbarProps {
   readonly context: ContextId
@@ -36,44 +36,44 @@ export interface ListToolbarProps {
   readonly snapshot: TableSnapshot
   readonly selected: ReadonlySet<string>
   /** The selected rows, or else the active row. */
-  readonly chosen: readonly Row[]
-  readonly yaml: YamlCopying
+  readonly targetRows: readonly Row[]
+  readonly yaml: YamlCopyController
   /** The operations available for `targetRows`. */
   readonly operations: readonly OperationAction[]
   readonly refOf: (row: Row) => ObjectRef
   readonly contextName: (row: Row) => string
-  readonly columns: ColumnChoice
+  readonly columns: ColumnPreferences
   readonly usage: ListUsage
   readonly hasInspector: boolean
-  readonly onInspector: () => void
-  readonly change: (part: Partial<ListQuery>) => void
+  readonly onToggleInspector: () => void
+  readonly onChange: (patch: Partial<ListQuery>) => void
 }
 
 /** The list's context, namespace, filter, selector, column and copy controls. */
 export function ListToolbar(props: ListToolbarProps) {
-  const { context, kind, plural, query, snapshot, selected, change } = props
-  const [wantsSelectors, setWantsSelectors] = useState(false)
-  const hasSelectors = wantsSelectors || query.labelSelector !== '' || query.fieldSelector !== ''
+  const { context, kind, plural, query, snapshot, selected, onChange } = props
+  const [showsSelectors, setShowsSelectors] = useState(false)
+  const hasSelectors = showsSelectors || query.labelSelector !== '' || query.fieldSelector !== ''
   const hint = filterHint(query.filter, snapshot.columns)
   return (
     <div className={styles.toolbar} role="toolbar" aria-label={`${plural} toolbar`}>
-      <ContextsSelect home={context} merged={query.merged} onChange={merged => change({ merged })} />
+      <ContextsSelect primary={context} merged={query.merged} onChange={merged => onChange({ merged })} />
       {kind?.namespaced !== false && (
         <NamespaceSelect
           contexts={[context, ...query.merged]}
           selected={query.namespaces}
-          onChange={namespaces => change({ namespaces })}
+          onChange={namespaces => onChange({ namespaces })}
         />
       )}
       <div className={styles.filter}>
         <FilterField
           label={`Filter ${plural}`}
           value={query.filter}
-          onChange={filter => change({ filter })}
+          onChange={filter => onChange({ filter })}
           onSubmit={focusRows}
         />
       </div>
-      <Button isPressed={hasSelectors} onPress={() => setWantsSelectors(!wantsSelectors)}>
+      <Button isPressed={hasSelectors} onPress={() => setShowsSelectors(!showsSelectors)}>
         Selectors
       </Button>
       <span className={styles.gap} />
@@ -84,14 +84,14 @@ export function ListToolbar(props: ListToolbarProps) {
       <CopyMenu
         params={props.params}
         selected={selected}
-        chosen={props.chosen}
+        targetRows={props.targetRows}
         matching={snapshot.matching}
         yaml={props.yaml}
         contextName={props.contextName}
       />
       <ColumnChooser {...props} />
       <span className={styles.details}>
-        <Button isPressed={props.hasInspector} keys="i" onPress={props.onInspector}>
+        <Button isPressed={props.hasInspector} keys="i" onPress={props.onToggleInspector}>
           Details
         </Button>
       </span>
@@ -100,20 +100,20 @@ export function ListToolbar(props: ListToolbarProps) {
           {hint}
         </p>
       )}
-      {hasSelectors && <SelectorFields {...props} takesFocus={wantsSelectors} />}
+      {hasSelectors && <SelectorFields {...props} autoFocus={showsSelectors} />}
     </div>
   )
 }
 
 /** Runs access reviews only when the menu is hovered or focused, rather than for every active row. */
-function ListOperations({ context, operations, chosen, snapshot, refOf }: ListToolbarProps) {
-  const row = chosen[0] ?? snapshot.rows[0]
+function ListOperations({ context, operations, targetRows, snapshot, refOf }: ListToolbarProps) {
+  const row = targetRows[0] ?? snapshot.rows[0]
   const [checkedKey, setCheckedKey] = useState<string | undefined>()
   const ref = row !== undefined && row.key === checkedKey ? refOf(row) : null
   const { allows } = usePermissions(row?.context ?? context, ref, operations)
   if (operations.length === 0) return null
   const allowed = operationEntries(operations.filter(allows))
-  const none = {
+  const noPermissionEntry = {
     id: 'none',
     label: 'No permission to change these objects',
     isDisabled: true,
@@ -129,7 +129,7 @@ function ListOperations({ context, operations, chosen, snapshot, refOf }: ListTo
             Actions <Icon name="chevronDown" />
           </Button>
         }
-        entries={allowed.length > 0 ? allowed : [none]}
+        entries={allowed.length > 0 ? allowed : [noPermissionEntry]}
       />
     </span>
   )
@@ -141,46 +141,47 @@ function CreateButton({ context, resource, kind, query }: ListToolbarProps) {
   const { names, incomplete } = useNamespaces([context])
   const isOffered =
     kind?.verbs.includes('create') && entry?.origin !== 'snapshot' && query.merged.length === 0
-  const first = kind?.namespaced ? query.namespaces[0] || entry?.namespace || 'default' : ''
-  const all = incomplete.length === 0 ? names : []
-  const listed = first === '' ? [''] : query.namespaces.length > 0 ? query.namespaces : all
-  const isFirstDenied = useIsCreateDenied(context, resource, isOffered ? [first] : [])
-  const isDenied = useIsCreateDenied(context, resource, isFirstDenied ? listed : [])
+  const defaultNamespace = kind?.namespaced ? query.namespaces[0] || entry?.namespace || 'default' : ''
+  const allNamespaces = incomplete.length === 0 ? names : []
+  const listed =
+    defaultNamespace === '' ? [''] : query.namespaces.length > 0 ? query.namespaces : allNamespaces
+  const isDefaultDenied = useIsCreateDenied(context, resource, isOffered ? [defaultNamespace] : [])
+  const isDenied = useIsCreateDenied(context, resource, isDefaultDenied ? listed : [])
   if (kind === null || !isOffered || isDenied) return null
   return <Button onPress={() => createObject(context, kind, query.namespaces[0])}>Create</Button>
 }
 
-function ColumnChooser({ snapshot, resource, query, columns: choice, usage, change }: ListToolbarProps) {
-  const columns = [...choosableColumns(snapshot.columns), ...(usage.hasFigures ? figureColumns : [])]
+function ColumnChooser({ snapshot, resource, query, columns: choice, usage, onChange }: ListToolbarProps) {
+  const columns = [...getHideableColumns(snapshot.columns), ...(usage.hasUsage ? usageColumns : [])]
   const isShown = (name: string, priority: number) =>
     !choice.hidden.includes(name) && (choice.isWide || priority === 0)
-  const shown = columns.filter(({ name, priority }) => isShown(name, priority)).map(({ name }) => name)
-  const choose = (ids: readonly string[]) => {
+  const visibleNames = columns.filter(({ name, priority }) => isShown(name, priority)).map(({ name }) => name)
+  const selectColumns = (ids: readonly string[]) => {
     const isWide = columns.some(({ name, priority }) => priority > 0 && ids.includes(name))
     const hidden = columns
       .filter(({ name, priority }) => !ids.includes(name) && (isWide || priority === 0))
       .map(({ name }) => name)
-    keepColumns(kindKey(resource), { isWide, hidden })
+    saveColumnPreferences(kindKey(resource), { isWide, hidden })
     // The user's selection overrides the columns in the URL.
-    if (query.isWide || query.hidden.length > 0) change({ isWide: false, hidden: [] })
+    if (query.isWide || query.hidden.length > 0) onChange({ isWide: false, hidden: [] })
   }
   const hasWidths = Object.keys(choice.widths).length > 0
   return (
     <MultiSelect
       label="Columns"
-      noneText="name only"
+      placeholder="name only"
       isTextHidden
       options={columns.map(({ name, priority }) => ({
         id: name,
         label: priority > 0 ? `${name} · wide` : name,
       }))}
-      selected={shown}
-      onChange={choose}
+      selected={visibleNames}
+      onChange={selectColumns}
       note={
         <>
           To resize a column, drag the edge of its header, or focus the edge and press the arrow keys.{' '}
           {hasWidths && (
-            <Button look="quiet" onPress={() => keepColumns(kindKey(resource), { widths: {} })}>
+            <Button variant="quiet" onPress={() => saveColumnPreferences(kindKey(resource), { widths: {} })}>
               Reset widths
             </Button>
           )}

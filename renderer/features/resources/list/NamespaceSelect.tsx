@@ -17,36 +17,38 @@ export interface NamespaceSelectProps {
 /** A namespace multi-select. It accepts typed names, for users who cannot list namespaces. */
 export function NamespaceSelect({ contexts, selected, onChange }: NamespaceSelectProps) {
   const { names, incomplete } = useNamespaces(contexts)
-  const [home = ''] = contexts
-  const choose = (namespaces: readonly string[]) => {
-    const others = namespaces.filter(namespace => !names.includes(namespace))
-    if (others.length > 0) remember(home, others)
+  const [primary = ''] = contexts
+  const select = (namespaces: readonly string[]) => {
+    const unlisted = namespaces.filter(namespace => !names.includes(namespace))
+    if (unlisted.length > 0) saveNamespaces(primary, unlisted)
     onChange(namespaces)
   }
-  const nameOf = useContextLabels()
+  const getContextName = useContextLabels()
   return (
     <MultiSelect
       label="Namespaces"
-      noneText="all"
+      placeholder="all"
       options={names.map(name => ({ id: name, label: name }))}
       selected={selected}
-      onChange={choose}
-      allowsOthers
-      note={incomplete.length > 0 ? incompleteText(contexts.length, incomplete.map(nameOf)) : undefined}
+      onChange={select}
+      allowsCustomValue
+      note={
+        incomplete.length > 0 ? incompleteText(contexts.length, incomplete.map(getContextName)) : undefined
+      }
     />
   )
 }
 
-function incompleteText(contexts: number, incomplete: readonly string[]): string {
-  const whose = contexts === 1 ? 'this cluster' : incomplete.join(', ')
-  return `No permission to list namespaces in ${whose}. Showing namespaces from the kubeconfig and settings. Enter a name to add another namespace.`
+function incompleteText(contextCount: number, incomplete: readonly string[]): string {
+  const scope = contextCount === 1 ? 'this cluster' : incomplete.join(', ')
+  return `No permission to list namespaces in ${scope}. Showing namespaces from the kubeconfig and settings. Enter a name to add another namespace.`
 }
 
-function remember(context: ContextId, namespaces: readonly string[]): void {
+function saveNamespaces(context: ContextId, namespaces: readonly string[]): void {
   const settings = currentSettings()
   if (settings === null) return
-  const known = ownValue(settings.namespaces, context) ?? []
-  const merged = [...new Set([...known, ...namespaces])]
-  if (merged.length > known.length)
+  const saved = ownValue(settings.namespaces, context) ?? []
+  const merged = [...new Set([...saved, ...namespaces])]
+  if (merged.length > saved.length)
     void changeSettings({ namespaces: { ...settings.namespaces, [context]: merged } })
 }

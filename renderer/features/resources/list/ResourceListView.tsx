@@ -2,15 +2,15 @@ import { type KeyboardEvent, useCallback, useEffect, useMemo, useRef, useState }
 import {
   ClockSkewNotice,
   type Cursor,
-  type MenuAsked,
-  shownColumns,
+  getDisplayColumns,
+  type RowMenuRequest,
   type Table,
   useTable,
   type ViewParams,
   VirtualTable,
   type VirtualTableProps,
 } from '#renderer/components/table/index.ts'
-import { SplitPane, useIsWider } from '#renderer/components/ui/index.ts'
+import { SplitPane, useMinWidth } from '#renderer/components/ui/index.ts'
 import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
@@ -18,24 +18,24 @@ import { addressOf, type ListQuery, navigate } from '#renderer/routing/index.ts'
 import type { Row } from '#shared/ipc/index.ts'
 import { type ContextId, pluralOf, type Resource, type ResourceInfo } from '#shared/kube/index.ts'
 import { kindKey } from '../kinds.ts'
-import { operationsOfList } from './deletionOfAll.ts'
+import { getListOperations } from './deletionOfAll.ts'
 import { Inspector } from './Inspector.tsx'
-import { ListNotices, ListPlace } from './ListState.tsx'
+import { ListEmptyState, ListNotices } from './ListState.tsx'
 import { ListToolbar } from './ListToolbar.tsx'
-import { deleteRows, inapplicableToRows, markedRows, operationsOfRows } from './operationsOfRows.ts'
+import { deleteRows, getRowOperations, getTargetRows, inapplicableToRows } from './operationsOfRows.ts'
 import { objectRefOf, servedResource, viewParams } from './params.ts'
 import styles from './ResourceList.module.css'
-import { type RowDeeds, RowMenu } from './RowMenu.tsx'
+import { type RowActions, RowMenu } from './RowMenu.tsx'
 import { SourceStrip } from './SourceStrip.tsx'
-import { noteTypedFilters } from './typedFilters.ts'
-import { useChosenRows } from './useChosenRows.ts'
-import { type ColumnChoice, useColumnChoice, useWidths } from './useColumnChoice.ts'
-import { type ContextLooks, useContextLooks } from './useContextLooks.ts'
-import { useFacts } from './useFacts.ts'
+import { rememberTypedFilters } from './typedFilters.ts'
+import { useTargetRows } from './useChosenRows.ts'
+import { type ColumnPreferences, useColumnPreferences, useWidths } from './useColumnChoice.ts'
+import { type ContextDisplay, useContextDisplay } from './useContextLooks.ts'
+import { usePublishListStats } from './useFacts.ts'
 import { runRowKey, useListActions } from './useListActions.ts'
-import { useScrollPlace } from './useScrollPlace.ts'
+import { useScrollPosition } from './useScrollPlace.ts'
 import { useSettledRow } from './useSettledRow.ts'
-import { type ListUsage, useUsageFigures, withFigures } from './useUsageFigures.ts'
+import { type ListUsage, useListUsage, withUsageColumns } from './useUsageFigures.ts'
 import { useYamlCopy } from './useYamlCopy.ts'
 
 export interface ResourceListViewProps {
@@ -49,7 +49,7 @@ export interface ResourceListViewProps {
 type Focus = Pick<Cursor, 'row' | 'selected' | 'clearSelection'>
 const noFocus: Focus = { row: undefined, selected: new Set(), clearSelection: () => undefined }
 /** The window width, in pixels, above which the inspector is shown by default. */
-const roomy = 1200
+const minInspectorWidth = 1200
 
 /** A live list of one kind across one or more contexts. */
 export function ResourceListView({ context, resource, kind, query }: ResourceListViewProps) {
@@ -57,66 +57,84 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
   const table = useTable(params)
   const { snapshot } = table
   const [focus, setFocus] = useState<Focus>(noFocus)
-  const [wish, setWish] = useState<boolean | null>(null)
-  const [menu, setMenu] = useState<MenuAsked | null>(null)
-  const isRoomy = useIsWider(roomy)
-  const hasInspector = wish ?? isRoomy
-  const toggleInspector = () => setWish(!hasInspector)
-  const looks = useContextLooks(snapshot.sources)
-  const columns = useColumnChoice(kindKey(resource), query)
-  const change = useCallback(
-    (part: Partial<ListQuery>) => {
-      const address = addressOf.list(context, resource, { ...query, ...part })
-      noteTypedFilters(address, part)
-      navigate(address, { replace: true })
+  const [inspectorOverride, setInspectorOverride] = useState<boolean | null>(null)
+  const [menu, setMenu] = useState<RowMenuRequest | null>(null)
+  const isWideWindow = useMinWidth(minInspectorWidth)
+  const hasInspector = inspectorOverride ?? isWideWindow
+  const toggleInspector = () => setInspectorOverride(!hasInspector)
+  const contextDisplay = useContextDisplay(snapshot.sources)
+  const columns = useColumnPreferences(kindKey(resource), query)
+  const onChange = useCallback(
+    (patch: Partial<ListQuery>) => {
+      const url = addressOf.list(context, resource, { ...query, ...patch })
+      rememberTypedFilters(url, patch)
+      navigate(url, { replace: true })
     },
     [context, resource, query],
   )
   const plural = kind === null ? resource.resource : pluralOf(kind)
-  const usage = useUsageFigures(
+  const usage = useListUsage(
     params.sources.map(source => source.context),
     resource,
     query.namespaces,
   )
-  useFacts(context, resource, snapshot)
+  usePublishListStats(context, resource, snapshot)
   const refOf = (row: Row) => objectRefOf(row, servedResource(snapshot.sources, row.context, resource))
   const open = (row: Row, tab?: string) => navigate(addressOf.object(row.context, refOf(row), tab))
-  const chosen = useChosenRows(focus.selected, focus.row, snapshot)
+  const targetRows = useTargetRows(focus.selected, focus.row, snapshot)
   const yaml = useYamlCopy(refOf)
-  const operations = operationsOfList({ context, kind, query, snapshot, chosen, refOf }, focus.selected.size)
+  const operations = getListOperations(
+    { context, kind, query, snapshot, targetRows, refOf },
+    focus.selected.size,
+  )
   const { row: active, selected } = focus
-  const detailed = useSettledRow(active)
-  useListActions({ params, snapshot, chosen, selected, active, yaml, open, refOf, operations })
+  const inspectedRow = useSettledRow(active)
+  useListActions({ params, snapshot, targetRows, selected, active, yaml, open, refOf, operations })
   // Use the table's current selection, because React state may lag behind it.
-  const operationsOf = ({ row, selected }: Pick<Focus, 'row' | 'selected'>) =>
-    operationsOfRows(
-      markedRows(selected, row, [...chosen, ...snapshot.rows]),
+  const getOperations = ({ row, selected }: Pick<Focus, 'row' | 'selected'>) =>
+    getRowOperations(
+      getTargetRows(selected, row, [...targetRows, ...snapshot.rows]),
       selected.size,
       kind,
       refOf,
       snapshot.columns,
     )
-  const onKey = rowKeys({ operationsOf, open, refOf }, toggleInspector)
-  const place = { table, plural, query, params, change, looks, columns, context, resource, usage }
+  const onKey = createRowKeyHandler({ getOperations, open, refOf }, toggleInspector)
+  const sharedProps = {
+    table,
+    plural,
+    query,
+    params,
+    onChange,
+    contextDisplay,
+    columns,
+    context,
+    resource,
+    usage,
+  }
   const isMerged = query.merged.length > 0
   return (
     <div className={styles.view}>
       <ListToolbar
-        {...place}
-        {...{ kind, snapshot, chosen, yaml, operations, refOf }}
+        {...sharedProps}
+        {...{ kind, snapshot, targetRows, yaml, operations, refOf }}
         selected={focus.selected}
-        contextName={looks.nameOf}
+        contextName={contextDisplay.nameOf}
         hasInspector={hasInspector}
-        onInspector={toggleInspector}
+        onToggleInspector={toggleInspector}
       />
       <ClockSkewNotice context={context} />
       {isMerged && (
-        <SourceStrip {...place} snapshot={snapshot} contexts={params.sources.map(source => source.context)} />
+        <SourceStrip
+          {...sharedProps}
+          snapshot={snapshot}
+          contexts={params.sources.map(source => source.context)}
+        />
       )}
       {menu !== null && (
         <RowMenu
           {...menu}
-          {...{ refOf, operationsOf }}
+          {...{ refOf, getOperations }}
           inapplicable={inapplicableToRows([menu.row], kind, snapshot.columns)}
           onClose={() => setMenu(null)}
         />
@@ -124,18 +142,25 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
       <SplitPane
         direction="columns"
         label="Resize details pane"
-        share={26}
+        initialPercent={26}
         first={
-          <ListRows {...place} kind={kind} onOpen={open} onCursor={setFocus} onKey={onKey} onMenu={setMenu} />
+          <ListRows
+            {...sharedProps}
+            kind={kind}
+            onOpen={open}
+            onCursorChange={setFocus}
+            onKey={onKey}
+            onMenu={setMenu}
+          />
         }
         second={
-          hasInspector && detailed !== undefined ? (
+          hasInspector && inspectedRow !== undefined ? (
             <Inspector
-              row={detailed}
+              row={inspectedRow}
               columns={snapshot.columns}
               kind={kind}
               usage={usage}
-              looks={isMerged ? looks : null}
+              contextDisplay={isMerged ? contextDisplay : null}
               onOpen={open}
               refOf={refOf}
             />
@@ -146,17 +171,17 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
   )
 }
 
-interface ListRowsProps extends Pick<VirtualTableProps, 'onOpen' | 'onCursor' | 'onKey' | 'onMenu'> {
+interface ListRowsProps extends Pick<VirtualTableProps, 'onOpen' | 'onCursorChange' | 'onKey' | 'onMenu'> {
   readonly table: Table
   readonly kind: ResourceInfo | null
   readonly plural: string
   readonly resource: Resource
   readonly query: ListQuery
   readonly params: ViewParams
-  readonly looks: ContextLooks
-  readonly columns: ColumnChoice
+  readonly contextDisplay: ContextDisplay
+  readonly columns: ColumnPreferences
   readonly usage: ListUsage
-  readonly change: (part: Partial<ListQuery>) => void
+  readonly onChange: (patch: Partial<ListQuery>) => void
 }
 
 /** The table with its banners, or the empty state. */
@@ -167,79 +192,80 @@ function ListRows({
   resource,
   query,
   params,
-  looks,
+  contextDisplay,
   columns,
   usage,
-  change,
-  ...keys
+  onChange,
+  ...handlers
 }: ListRowsProps) {
   const { snapshot, setWindow } = table
   const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
-  const place = useRef<HTMLDivElement>(null)
+  const container = useRef<HTMLDivElement>(null)
   const { isWide, hidden } = columns
   const [widths, resize] = useWidths(kindKey(resource), columns.widths)
   const isMerged = query.merged.length > 0
-  const { figures, hasFigures } = usage
-  const shown = useMemo(
-    () => withFigures(shownColumns(snapshot.columns, { isWide, hidden, isMerged }), hasFigures, hidden),
-    [snapshot.columns, isWide, hidden, isMerged, hasFigures],
+  const { store, hasUsage } = usage
+  const visibleColumns = useMemo(
+    () =>
+      withUsageColumns(getDisplayColumns(snapshot.columns, { isWide, hidden, isMerged }), hasUsage, hidden),
+    [snapshot.columns, isWide, hidden, isMerged, hasUsage],
   )
   const hasRows = snapshot.matching > 0
-  const isWhole = snapshot.sources.every(({ status }) => status.phase !== 'loading')
-  useScrollPlace(place, { row: query.row, matching: snapshot.matching, isWhole, rowHeight })
+  const isLoaded = snapshot.sources.every(({ status }) => status.phase !== 'loading')
+  useScrollPosition(container, { row: query.row, matching: snapshot.matching, isLoaded, rowHeight })
   useEffect(() => {
     // Clear the cursor when the list becomes empty.
-    if (!hasRows) keys.onCursor(noFocus)
-  }, [hasRows, keys.onCursor])
+    if (!hasRows) handlers.onCursorChange(noFocus)
+  }, [hasRows, handlers.onCursorChange])
   const state = {
     snapshot,
     plural,
     isNamespaced: kind?.namespaced !== false,
-    contextName: looks.name,
-    change,
+    contextName: contextDisplay.name,
+    onChange,
   }
   return (
     <div
-      ref={place}
+      ref={container}
       className={styles.rows}
-      aria-busy={snapshot.error === null && !(snapshot.isKnown && isWhole)}
+      aria-busy={snapshot.error === null && !(snapshot.isLoaded && isLoaded)}
     >
       {!isMerged && <ListNotices {...state} isBlocking={!hasRows} />}
       {hasRows ? (
         <VirtualTable
-          {...keys}
+          {...handlers}
           label={plural}
           snapshot={snapshot}
-          columns={shown}
+          columns={visibleColumns}
           sort={params.sort}
           rowHeight={rowHeight}
           setWindow={setWindow}
-          onSort={sort => change({ sort })}
-          contextName={looks.cellOf}
-          contextColour={looks.colourOf}
-          figures={figures ?? undefined}
+          onSort={sort => onChange({ sort })}
+          contextName={contextDisplay.cellOf}
+          contextColor={contextDisplay.colorOf}
+          metrics={store ?? undefined}
           widths={widths}
           onResize={resize}
         />
       ) : (
-        <ListPlace {...state} query={query} resource={resource} />
+        <ListEmptyState {...state} query={query} resource={resource} />
       )}
     </div>
   )
 }
 
 /** Creates the handler for row shortcuts other than navigation. */
-function rowKeys(
-  { operationsOf, open, refOf }: RowDeeds,
-  onInspector: () => void,
+function createRowKeyHandler(
+  { getOperations, open, refOf }: RowActions,
+  onToggleInspector: () => void,
 ): VirtualTableProps['onKey'] {
   return (event, row, selected) => {
     if (isDeleteKey(event)) {
       event.preventDefault()
-      return deleteRows(operationsOf({ row, selected }))
+      return deleteRows(getOperations({ row, selected }))
     }
     const command = commandOf(event)
-    if (command === 'details') onInspector()
+    if (command === 'details') onToggleInspector()
     else if (row !== undefined && tabActions.includes(command)) open(row, command)
     else runRowKey(command, row, refOf)
   }

@@ -5,7 +5,7 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import type { ListQuery } from '#renderer/routing/index.ts'
 import type { LabelTerms } from '#shared/ipc/index.ts'
 import type { ContextId, Resource, ResourceInfo } from '#shared/kube/index.ts'
-import { type Completion, completeSelector, fieldTermsOf, labelTermsOf, type Term } from './completion.ts'
+import { type Completion, completeSelector, getFieldTerms, getLabelTerms, type Term } from './completion.ts'
 import styles from './SelectorFields.module.css'
 import { selectorErrors } from './selectorErrors.ts'
 
@@ -15,18 +15,18 @@ export interface SelectorFieldsProps {
   readonly kind: ResourceInfo | null
   readonly query: ListQuery
   readonly snapshot: TableSnapshot
-  readonly change: (part: Partial<ListQuery>) => void
-  readonly takesFocus: boolean
+  readonly onChange: (patch: Partial<ListQuery>) => void
+  readonly autoFocus: boolean
 }
 
 /** Inputs for the server-side label and field selectors, with autocompletion. */
 export function SelectorFields(props: SelectorFieldsProps) {
-  const { context, resource, kind, query, snapshot, change, takesFocus } = props
-  const refusal = snapshot.error?.kind === 'invalid' ? snapshot.error.message : invalidSource(snapshot)
-  const errors = selectorErrors(query, refusal)
-  const [labels, askLabels] = useLabels(context, resource)
+  const { context, resource, kind, query, snapshot, onChange, autoFocus } = props
+  const serverError = snapshot.error?.kind === 'invalid' ? snapshot.error.message : findInvalidError(snapshot)
+  const errors = selectorErrors(query, serverError)
+  const [labels, loadLabels] = useLabels(context, resource)
   const fields = () =>
-    fieldTermsOf(resource, kind?.namespaced !== false, column => columnValues(snapshot, column))
+    getFieldTerms(resource, kind?.namespaced !== false, column => columnValues(snapshot, column))
   return (
     <div className={styles.fields}>
       <SelectorField
@@ -34,18 +34,18 @@ export function SelectorFields(props: SelectorFieldsProps) {
         placeholder="app=web,tier in (front, back)"
         value={query.labelSelector}
         error={errors.label}
-        autoFocus={takesFocus}
-        termsOf={() => labelTermsOf(labels)}
-        onFocus={askLabels}
-        onChange={labelSelector => change({ labelSelector })}
+        autoFocus={autoFocus}
+        getTerms={() => getLabelTerms(labels)}
+        onFocus={loadLabels}
+        onChange={labelSelector => onChange({ labelSelector })}
       />
       <SelectorField
         label="Field selector"
         placeholder="spec.nodeName=node-1"
         value={query.fieldSelector}
         error={errors.field}
-        termsOf={fields}
-        onChange={fieldSelector => change({ fieldSelector })}
+        getTerms={fields}
+        onChange={fieldSelector => onChange({ fieldSelector })}
       />
     </div>
   )
@@ -54,36 +54,36 @@ export function SelectorFields(props: SelectorFieldsProps) {
 /** Loads the kind's labels when the field is first focused. */
 function useLabels(context: ContextId, resource: Resource): readonly [LabelTerms | null, () => void] {
   const key = JSON.stringify([context, resource])
-  const [known, setKnown] = useState<{ readonly key: string; readonly terms: LabelTerms } | null>(null)
-  const asked = useRef<string | null>(null)
-  const ask = () => {
-    if (asked.current === key) return
-    asked.current = key
+  const [loaded, setLoaded] = useState<{ readonly key: string; readonly terms: LabelTerms } | null>(null)
+  const requestedKey = useRef<string | null>(null)
+  const load = () => {
+    if (requestedKey.current === key) return
+    requestedKey.current = key
     const { group, version, resource: plural } = resource
     engine.call('tables.labels', { context, resource: { group, version, resource: plural } }).then(
-      terms => setKnown({ key, terms }),
+      terms => setLoaded({ key, terms }),
       // Completions are optional, so ignore the error and retry on the next focus.
       () => {
-        asked.current = null
+        requestedKey.current = null
       },
     )
   }
-  return [known?.key === key ? known.terms : null, ask]
+  return [loaded?.key === key ? loaded.terms : null, load]
 }
 
 /** Returns a column's distinct values in the loaded rows. */
 function columnValues({ columns, rows }: TableSnapshot, name: string): readonly string[] {
-  const place = columns.findIndex(column => column.name === name)
+  const index = columns.findIndex(column => column.name === name)
   const values = new Set<string>()
-  if (place >= 0)
+  if (index >= 0)
     for (const row of rows) {
-      const cell = row?.cells[place]
+      const cell = row?.cells[index]
       if (typeof cell === 'string' && cell !== '' && cell !== '<none>') values.add(cell)
     }
   return [...values].sort().slice(0, 200)
 }
 
-function invalidSource({ sources }: TableSnapshot): string | undefined {
+function findInvalidError({ sources }: TableSnapshot): string | undefined {
   for (const { status } of sources) {
     if (status.phase === 'failed' && status.error.kind === 'invalid') return status.error.message
   }
@@ -96,49 +96,49 @@ interface SelectorFieldProps {
   readonly value: string
   readonly error: string | undefined
   readonly autoFocus?: boolean
-  readonly termsOf: () => readonly Term[]
+  readonly getTerms: () => readonly Term[]
   readonly onFocus?: () => void
   readonly onChange: (value: string) => void
 }
 
 /** Applies its value on Enter or blur, because a partial selector would be invalid. */
-function SelectorField({ value, onChange, termsOf, onFocus, ...rest }: SelectorFieldProps) {
+function SelectorField({ value, onChange, getTerms, onFocus, ...rest }: SelectorFieldProps) {
   const id = useId()
   const input = useRef<HTMLInputElement>(null)
   const [draft, setDraft] = useState(value)
   const [caret, setCaret] = useState<number | null>(null)
   const [active, setActive] = useState(0)
   useEffect(() => setDraft(value), [value])
-  const found = caret === null ? null : completeSelector(draft, caret, termsOf())
-  const options = found?.options ?? []
+  const suggestions = caret === null ? null : completeSelector(draft, caret, getTerms())
+  const options = suggestions?.options ?? []
   const current = Math.min(active, options.length - 1)
-  const edit = (text: string, at: number) => {
+  const edit = (text: string, position: number) => {
     setDraft(text)
-    setCaret(at)
+    setCaret(position)
     setActive(0)
   }
-  const take = (completion: Completion, index: number) => {
+  const accept = (completion: Completion, index: number) => {
     const option = completion.options[index]
     if (option === undefined) return
     const text = draft.slice(0, completion.from) + option.text + draft.slice(completion.to)
-    const at = completion.from + option.text.length
-    edit(text, at)
-    requestAnimationFrame(() => input.current?.setSelectionRange(at, at))
+    const position = completion.from + option.text.length
+    edit(text, position)
+    requestAnimationFrame(() => input.current?.setSelectionRange(position, position))
   }
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === ' ' && event.ctrlKey) setCaret(input.current?.selectionStart ?? draft.length)
-    else if (found === null) {
+    else if (suggestions === null) {
       if (event.key !== 'ArrowDown') return
       setCaret(input.current?.selectionStart ?? draft.length)
     } else if (event.key === 'ArrowDown') setActive((current + 1) % options.length)
     else if (event.key === 'ArrowUp') setActive((current - 1 + options.length) % options.length)
-    else if (event.key === 'Tab' && !event.shiftKey) take(found, current)
+    else if (event.key === 'Tab' && !event.shiftKey) accept(suggestions, current)
     else if (event.key === 'Escape') setCaret(null)
     else return
     event.preventDefault()
     event.stopPropagation()
   }
-  useComboboxRole(input, `${id}list`, found === null ? null : `${id}${current}`)
+  useComboboxRole(input, `${id}list`, suggestions === null ? null : `${id}${current}`)
   return (
     <div className={styles.field} onKeyDownCapture={onKeyDown} onFocusCapture={onFocus}>
       <TextField
@@ -162,7 +162,7 @@ function SelectorField({ value, onChange, termsOf, onFocus, ...rest }: SelectorF
         className={styles.options}
         role="listbox"
         aria-label={`${rest.label} suggestions`}
-        hidden={found === null}
+        hidden={suggestions === null}
       >
         {options.map((option, index) => (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the input handles keyboard events
@@ -175,7 +175,7 @@ function SelectorField({ value, onChange, termsOf, onFocus, ...rest }: SelectorF
             className={`${styles.option} ${index === current ? styles.current : ''}`}
             onMouseMove={() => setActive(index)}
             onMouseDown={event => event.preventDefault()}
-            onClick={() => found !== null && take(found, index)}
+            onClick={() => suggestions !== null && accept(suggestions, index)}
           >
             <span className={styles.text}>{option.text}</span>
             <span className={styles.detail}>{option.detail}</span>

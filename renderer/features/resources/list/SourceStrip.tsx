@@ -1,48 +1,55 @@
 import { useState } from 'react'
 import type { TableSnapshot } from '#renderer/components/table/index.ts'
-import { announceError, Button, Icon, MeaningMark, meaningColour } from '#renderer/components/ui/index.ts'
+import { announceError, Button, Icon, StatusIcon, statusColorClass } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextList, useSessions } from '#renderer/platform/live/index.ts'
 import { type ListQuery, useContextOpener } from '#renderer/routing/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import styles from './SourceStrip.module.css'
-import { type ContextWords, contextWords, summaryText } from './sourceWords.ts'
-import type { ContextLooks } from './useContextLooks.ts'
+import { type ContextListStatus, getContextListStatus, summaryText } from './sourceWords.ts'
+import type { ContextDisplay } from './useContextLooks.ts'
 
 export interface SourceStripProps {
   readonly contexts: readonly ContextId[]
   readonly snapshot: TableSnapshot
   readonly plural: string
   readonly query: ListQuery
-  readonly change: (part: Partial<ListQuery>) => void
-  readonly looks: ContextLooks
+  readonly onChange: (patch: Partial<ListQuery>) => void
+  readonly contextDisplay: ContextDisplay
 }
 
 /** The details expand automatically if at most this many contexts have problems. */
-const mostTold = 3
+const maxAutoExpanded = 3
 /** The number of unhealthy contexts named in the summary line. */
-const mostNamed = 4
+const maxInlineContexts = 4
 
 /** Summarizes the status of each context in a merged list, with expandable details. */
-export function SourceStrip({ contexts, snapshot, plural, query, change, looks }: SourceStripProps) {
+export function SourceStrip({
+  contexts,
+  snapshot,
+  plural,
+  query,
+  onChange,
+  contextDisplay,
+}: SourceStripProps) {
   const list = useContextList()
   const sessions = useSessions()
-  const [wish, setWish] = useState<boolean | null>(null)
-  const all = contexts.map(context => ({
-    ...contextWords({
+  const [expandedOverride, setExpandedOverride] = useState<boolean | null>(null)
+  const statuses = contexts.map(context => ({
+    ...getContextListStatus({
       context,
       entry: list?.contexts.find(({ id }) => id === context) ?? null,
       session: sessions?.find(session => session.context === context) ?? null,
       statuses: snapshot.sources.filter(source => source.context === context),
       plural,
     }),
-    name: looks.name(context),
+    name: contextDisplay.name(context),
   }))
-  const troubled = all.filter(({ meaning, isPassing }) => meaning !== 'good' && !isPassing)
-  const passing = all.filter(({ isPassing }) => isPassing)
-  const isOpen = wish ?? (troubled.length > 0 && troubled.length <= mostTold)
-  const well = all.filter(({ meaning }) => meaning === 'good')
-  const told = wish === true ? [...troubled, ...passing, ...well] : troubled
+  const unhealthy = statuses.filter(({ meaning, isPending }) => meaning !== 'good' && !isPending)
+  const pending = statuses.filter(({ isPending }) => isPending)
+  const isOpen = expandedOverride ?? (unhealthy.length > 0 && unhealthy.length <= maxAutoExpanded)
+  const healthy = statuses.filter(({ meaning }) => meaning === 'good')
+  const listed = expandedOverride === true ? [...unhealthy, ...pending, ...healthy] : unhealthy
   return (
     <section className={styles.strip} aria-label="Context status">
       <div className={styles.line}>
@@ -50,17 +57,17 @@ export function SourceStrip({ contexts, snapshot, plural, query, change, looks }
           type="button"
           className={styles.summary}
           aria-expanded={isOpen}
-          onClick={() => setWish(!isOpen)}
+          onClick={() => setExpandedOverride(!isOpen)}
         >
           <Icon name={isOpen ? 'chevronDown' : 'chevronRight'} />
-          <MeaningMark meaning={troubled.length > 0 ? 'warning' : 'good'} />
-          {summaryText(all)}
+          <StatusIcon meaning={unhealthy.length > 0 ? 'warning' : 'good'} />
+          {summaryText(statuses)}
         </button>
-        {!isOpen && <Named all={troubled} />}
-        {passing.length > 0 && <span className="secondary-text">{passingText(passing)}</span>}
-        {wish !== true && isOpen && (
-          <span className={styles.all}>
-            <Button look="quiet" onPress={() => setWish(true)}>
+        {!isOpen && <InlineContexts statuses={unhealthy} />}
+        {pending.length > 0 && <span className="secondary-text">{formatPending(pending)}</span>}
+        {expandedOverride !== true && isOpen && (
+          <span className={styles.showAll}>
+            <Button variant="quiet" onPress={() => setExpandedOverride(true)}>
               All contexts
             </Button>
           </span>
@@ -68,8 +75,8 @@ export function SourceStrip({ contexts, snapshot, plural, query, change, looks }
       </div>
       {isOpen && (
         <ul className={styles.list}>
-          {told.map(words => (
-            <Context key={words.context} words={words} query={query} change={change} />
+          {listed.map(status => (
+            <ContextRow key={status.context} status={status} query={query} onChange={onChange} />
           ))}
         </ul>
       )}
@@ -77,63 +84,67 @@ export function SourceStrip({ contexts, snapshot, plural, query, change, looks }
   )
 }
 
-function Named({ all }: { readonly all: readonly ContextWords[] }) {
+function InlineContexts({ statuses }: { readonly statuses: readonly ContextListStatus[] }) {
   return (
     <>
-      {all.slice(0, mostNamed).map(words => (
-        <span key={words.context} className={styles.named} title={words.detail}>
-          <span className={styles.dot} data-context-colour={words.colour} />
-          <span className={styles.name}>{visibleText(words.name)}</span>
-          <State words={words} />
+      {statuses.slice(0, maxInlineContexts).map(status => (
+        <span key={status.context} className={styles.inlineContext} title={status.detail}>
+          <span className={styles.dot} data-context-colour={status.color} />
+          <span className={styles.name}>{visibleText(status.name)}</span>
+          <StatusLabel status={status} />
         </span>
       ))}
-      {all.length > mostNamed && <span className="secondary-text">{`+${all.length - mostNamed} more`}</span>}
+      {statuses.length > maxInlineContexts && (
+        <span className="secondary-text">{`+${statuses.length - maxInlineContexts} more`}</span>
+      )}
     </>
   )
 }
 
-function State({ words }: { readonly words: ContextWords }) {
+function StatusLabel({ status }: { readonly status: ContextListStatus }) {
   return (
-    <span className={`${styles.state} ${words.meaning === undefined ? '' : meaningColour[words.meaning]}`}>
-      {words.meaning !== undefined && <MeaningMark meaning={words.meaning} />}
-      {words.state}
+    <span
+      className={`${styles.state} ${status.meaning === undefined ? '' : statusColorClass[status.meaning]}`}
+    >
+      {status.meaning !== undefined && <StatusIcon meaning={status.meaning} />}
+      {status.state}
     </span>
   )
 }
 
-interface ContextProps {
-  readonly words: ContextWords
+interface ContextRowProps {
+  readonly status: ContextListStatus
   readonly query: ListQuery
-  readonly change: (part: Partial<ListQuery>) => void
+  readonly onChange: (patch: Partial<ListQuery>) => void
 }
 
-function Context({ words, query, change }: ContextProps) {
+function ContextRow({ status, query, onChange }: ContextRowProps) {
   const list = useContextList()
   const open = useContextOpener()
-  const { context, name, action } = words
-  const act = () => {
+  const { context, name, action } = status
+  const runAction = () => {
     const entry = list?.contexts.find(({ id }) => id === context)
     if (action === 'open' && entry !== undefined) open(entry)
     if (action === 'retry') engine.call('contexts.retry', { context }).catch(announceError)
   }
   return (
-    <li className={styles.context} data-context-colour={words.colour}>
+    <li className={styles.context} data-context-colour={status.color}>
       <span className={styles.name} title={name}>
         {visibleText(name)}
       </span>
-      <State words={words} />
-      <span className={styles.detail}>{visibleText(words.detail)}</span>
+      <StatusLabel status={status} />
+      <span className={styles.detail}>{visibleText(status.detail)}</span>
       <span className={styles.actions}>
         {action !== null && (
-          <Button label={action === 'open' ? `Open ${name}` : `Retry ${name}`} onPress={act}>
+          <Button label={action === 'open' ? `Open ${name}` : `Retry ${name}`} onPress={runAction}>
             {action === 'open' ? 'Open' : 'Retry'}
           </Button>
         )}
         {query.merged.includes(context) && (
           <Button
-            look="quiet"
+            variant="quiet"
             label={`Remove ${name}`}
-            onPress={() => change({ merged: query.merged.filter(other => other !== context) })}
+            onPress={() => onChange({ merged: query.merged.filter(other => other !== context) })}
           >
             <Icon name="close" />
           </Button>
@@ -143,8 +154,8 @@ function Context({ words, query, change }: ContextProps) {
   )
 }
 
-function passingText(passing: readonly ContextWords[]): string {
-  const [first] = passing
-  if (passing.length === 1 && first !== undefined) return `${visibleText(first.name)} ${first.state}`
-  return `${passing.length} contexts loading`
+function formatPending(pending: readonly ContextListStatus[]): string {
+  const [first] = pending
+  if (pending.length === 1 && first !== undefined) return `${visibleText(first.name)} ${first.state}`
+  return `${pending.length} contexts loading`
 }

@@ -3,15 +3,15 @@ import type { ListUsage } from './useUsageFigures.ts'
 
 /** A chip shown when the list's metrics are forbidden or stale. */
 export function UsageNote({ usage }: { readonly usage: ListUsage }) {
-  const told = usage.metrics.find(({ state, at }) => state === 'denied' || (state === 'failing' && at > 0))
-  if (told === undefined) return null
+  const problem = usage.metrics.find(({ state, at }) => state === 'denied' || (state === 'failing' && at > 0))
+  if (problem === undefined) return null
   return (
-    <Chip meaning={told.state === 'denied' ? 'unknown' : 'warning'} title={told.error?.message}>
-      {told.state === 'denied' ? (
+    <Chip meaning={problem.state === 'denied' ? 'unknown' : 'warning'} title={problem.error?.message}>
+      {problem.state === 'denied' ? (
         'No permission to list metrics'
       ) : (
         <>
-          Metrics are <Age since={told.at} /> old
+          Metrics are <Age since={problem.at} /> old
         </>
       )}
     </Chip>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { completeSelector, fieldTermsOf } from './completion.ts'
+import { completeSelector, getFieldTerms } from './completion.ts'
 
 const terms = [
   { key: 'app', values: ['web', 'api', 'web-admin'] },
@@ -8,9 +8,9 @@ const terms = [
 ]
 
 /** `|` marks the caret. */
-function complete(marked: string): readonly string[] | null {
-  const caret = marked.indexOf('|')
-  return completeSelector(marked.replace('|', ''), caret, terms)?.options.map(({ text }) => text) ?? null
+function complete(input: string): readonly string[] | null {
+  const caret = input.indexOf('|')
+  return completeSelector(input.replace('|', ''), caret, terms)?.options.map(({ text }) => text) ?? null
 }
 
 describe('completeSelector', () => {
@@ -33,8 +33,8 @@ describe('completeSelector', () => {
     ['nope=|', null],
     ['tier in (front) |', null],
     ['xyz|', null],
-  ] as const)('%s', (marked, options) => {
-    expect(complete(marked)).toEqual(options)
+  ] as const)('%s', (input, options) => {
+    expect(complete(input)).toEqual(options)
   })
 
   it('replaces the typed prefix up to the caret', () => {
@@ -43,17 +43,17 @@ describe('completeSelector', () => {
 })
 
 describe('field selector terms', () => {
-  const valuesOf = (column: string) => (column === 'Node' ? ['node-1'] : [])
+  const getValues = (column: string) => (column === 'Node' ? ['node-1'] : [])
 
   it("lists the kind's fields before the common ones", () => {
-    const fields = fieldTermsOf({ group: '', resource: 'pods' }, true, valuesOf)
+    const fields = getFieldTerms({ group: '', resource: 'pods' }, true, getValues)
     expect(fields[0]).toMatchObject({ key: 'status.phase' })
     expect(fields.find(({ key }) => key === 'spec.nodeName')?.values).toEqual(['node-1'])
     expect(fields.slice(-2).map(({ key }) => key)).toEqual(['metadata.name', 'metadata.namespace'])
   })
 
   it('omits the namespace for a cluster-scoped kind', () => {
-    const fields = fieldTermsOf({ group: 'example.com', resource: 'widgets' }, false, valuesOf)
+    const fields = getFieldTerms({ group: 'example.com', resource: 'widgets' }, false, getValues)
     expect(fields.map(({ key }) => key)).toEqual(['metadata.name'])
   })
 })

@@ -21,7 +21,7 @@ export interface Term {
   readonly values: readonly string[]
 }
 
-const mostOptions = 12
+const maxOptions = 12
 
 /** Completes the key or value at the caret. */
 export function completeSelector(text: string, caret: number, terms: readonly Term[]): Completion | null {
@@ -33,40 +33,44 @@ export function completeSelector(text: string, caret: number, terms: readonly Te
   if (value !== null) return valueCompletion(caret, value[1] ?? '', value[2] ?? '', terms)
   const key = /(?:^|,)\s*!?([^\s,=!()]*)$/.exec(before)
   if (key === null) return null
-  const typed = key[1] ?? ''
-  const options = matching(
+  const input = key[1] ?? ''
+  const options = findMatches(
     terms.map(term => term.key),
-    typed,
-  ).map(found => ({ text: found, detail: countText(terms, found) }))
-  return completion(caret, typed, options)
+    input,
+  ).map(match => ({ text: match, detail: countText(terms, match) }))
+  return createCompletion(caret, input, options)
 }
 
 function valueCompletion(
   caret: number,
   key: string,
-  typed: string,
+  input: string,
   terms: readonly Term[],
 ): Completion | null {
   const values = terms.find(term => term.key === key)?.values ?? []
-  return completion(
+  return createCompletion(
     caret,
-    typed,
-    matching(values, typed).map(text => ({ text, detail: '' })),
+    input,
+    findMatches(values, input).map(text => ({ text, detail: '' })),
   )
 }
 
-function completion(caret: number, typed: string, options: readonly CompletionOption[]): Completion | null {
-  const isWhole = options.length === 1 && options[0]?.text === typed
-  if (options.length === 0 || isWhole) return null
-  return { from: caret - typed.length, to: caret, options: options.slice(0, mostOptions) }
+function createCompletion(
+  caret: number,
+  input: string,
+  options: readonly CompletionOption[],
+): Completion | null {
+  const isExactMatch = options.length === 1 && options[0]?.text === input
+  if (options.length === 0 || isExactMatch) return null
+  return { from: caret - input.length, to: caret, options: options.slice(0, maxOptions) }
 }
 
 /** Returns the texts that contain the input, with prefix matches first. */
-function matching(texts: readonly string[], typed: string): readonly string[] {
-  const wanted = typed.toLowerCase()
-  const found = texts.filter(text => text !== '' && text.toLowerCase().includes(wanted))
-  const begins = (text: string) => (text.toLowerCase().startsWith(wanted) ? 0 : 1)
-  return [...found].sort((a, b) => begins(a) - begins(b))
+function findMatches(texts: readonly string[], input: string): readonly string[] {
+  const query = input.toLowerCase()
+  const matches = texts.filter(text => text !== '' && text.toLowerCase().includes(query))
+  const rank = (text: string) => (text.toLowerCase().startsWith(query) ? 0 : 1)
+  return [...matches].sort((a, b) => rank(a) - rank(b))
 }
 
 function isInBrackets(before: string): boolean {
@@ -78,13 +82,13 @@ function countText(terms: readonly Term[], key: string): string {
   return values === 0 ? '' : `${values} ${values === 1 ? 'value' : 'values'}`
 }
 
-export const labelTermsOf = (known: LabelTerms | null): readonly Term[] => known?.labels ?? []
+export const getLabelTerms = (terms: LabelTerms | null): readonly Term[] => terms?.labels ?? []
 
 /** The field selectors that all kinds support. The namespace applies only to namespaced kinds. */
-const anyKind = ['metadata.name', 'metadata.namespace']
+const commonFields = ['metadata.name', 'metadata.namespace']
 
 /** Maps fields to the table columns that provide suggested values. */
-const columnOf: ReadonlyMap<string, string> = new Map([
+const columnsByField: ReadonlyMap<string, string> = new Map([
   ['metadata.name', 'Name'],
   ['metadata.namespace', 'Namespace'],
   ['spec.nodeName', 'Node'],
@@ -95,17 +99,17 @@ const columnOf: ReadonlyMap<string, string> = new Map([
  * Returns the field selectors that the API server supports for a kind.
  * @param getValues returns a column's values in the loaded rows
  */
-export function fieldTermsOf(
+export function getFieldTerms(
   { group, resource }: Pick<Resource, 'group' | 'resource'>,
   isNamespaced: boolean,
-  valuesOf: (column: string) => readonly string[],
+  getValues: (column: string) => readonly string[],
 ): readonly Term[] {
-  const common = anyKind
+  const common = commonFields
     .filter(key => isNamespaced || key !== 'metadata.namespace')
     .map(key => ({ key, values: [] }))
   const fields = Object.entries(resourceInfo({ group, resource })?.fieldSelectors ?? {})
   return [...fields.map(([key, values]) => ({ key, values })), ...common].map(term => {
-    const column = columnOf.get(term.key)
-    return term.values.length > 0 || column === undefined ? term : { ...term, values: valuesOf(column) }
+    const column = columnsByField.get(term.key)
+    return term.values.length > 0 || column === undefined ? term : { ...term, values: getValues(column) }
   })
 }

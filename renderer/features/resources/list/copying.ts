@@ -1,11 +1,11 @@
 import type { ViewParams } from '#renderer/components/table/index.ts'
 import { announceError, copyText } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { mostYamlObjects, type Row, type YamlCopy } from '#shared/ipc/index.ts'
+import { maxYamlObjects, type Row, type YamlCopyProgress } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 
 /** Describes the rows to copy, such as `3 selected` or `all 12`. */
-export function countedRows(selected: number, matching: number): string {
+export function describeCopyScope(selected: number, matching: number): string {
   return selected > 0 ? `${selected} selected` : `all ${matching}`
 }
 
@@ -16,10 +16,10 @@ export async function copyTable(
   matching: number,
   format: 'names' | 'csv',
 ): Promise<void> {
-  const many = countedRows(selected.size, matching)
+  const scope = describeCopyScope(selected.size, matching)
   try {
     const text = await engine.call('tables.copy', { ...params, format, keys: [...selected] })
-    await copyText(text, format === 'names' ? `names (${many})` : `${many} as CSV`)
+    await copyText(text, format === 'names' ? `names (${scope})` : `${scope} as CSV`)
   } catch (error) {
     announceError(error)
   }
@@ -34,20 +34,20 @@ export interface YamlRun {
 export function fetchYaml(
   rows: readonly Row[],
   refOf: (row: Row) => ObjectRef,
-  progress: (state: YamlCopy) => void,
-  failed: (message: string) => void,
+  onProgress: (state: YamlCopyProgress) => void,
+  onError: (message: string) => void,
 ): YamlRun {
-  const objects = rows.slice(0, mostYamlObjects).map(row => ({ context: row.context, ref: refOf(row) }))
+  const objects = rows.slice(0, maxYamlObjects).map(row => ({ context: row.context, ref: refOf(row) }))
   const stream = engine.openStream(
     'tables.yaml',
     { objects },
     {
       value: state => {
-        progress(state)
+        onProgress(state)
         if (state.text !== null) stream.close()
       },
       end: error => {
-        if (error !== undefined) failed(error.message)
+        if (error !== undefined) onError(error.message)
       },
     },
   )

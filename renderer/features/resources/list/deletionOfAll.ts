@@ -5,26 +5,26 @@ import { currentContexts } from '#renderer/platform/live/index.ts'
 import type { ListQuery } from '#renderer/routing/index.ts'
 import type { Operation, Row } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
-import { type OperationAction, writeRefusal } from '../operationActions.ts'
-import { operationsOfRows } from './operationsOfRows.ts'
+import { getWriteDisabledReason, type OperationAction } from '../operationActions.ts'
+import { getRowOperations } from './operationsOfRows.ts'
 
-export interface ListInFront {
+export interface ListOperationInput {
   readonly context: ContextId
   readonly kind: ResourceInfo | null
   readonly query: ListQuery
   readonly snapshot: Pick<TableSnapshot, 'rows' | 'columns'>
-  readonly chosen: readonly Row[]
+  readonly targetRows: readonly Row[]
   readonly refOf: (row: Row) => ObjectRef
 }
 
 /** Returns the operations for the target rows, plus "Delete matching". */
-export function operationsOfList(
-  { context, kind, query, snapshot, chosen, refOf }: ListInFront,
-  selected: number,
+export function getListOperations(
+  { context, kind, query, snapshot, targetRows, refOf }: ListOperationInput,
+  selectedCount: number,
 ): readonly OperationAction[] {
   return [
-    ...operationsOfRows(chosen, selected, kind, refOf, snapshot.columns),
-    ...deletionOfAll(context, kind, query, chosen[0] ?? snapshot.rows[0], refOf),
+    ...getRowOperations(targetRows, selectedCount, kind, refOf, snapshot.columns),
+    ...getDeleteCollectionActions(context, kind, query, targetRows[0] ?? snapshot.rows[0], refOf),
   ]
 }
 
@@ -32,7 +32,7 @@ export function operationsOfList(
  * Returns the deletecollection action, unless the list is merged or the kind does not support it.
  * @param row any row; its namespace is the default if the list spans several namespaces
  */
-function deletionOfAll(
+function getDeleteCollectionActions(
   context: ContextId,
   kind: ResourceInfo | null,
   query: ListQuery,
@@ -41,12 +41,16 @@ function deletionOfAll(
 ): readonly OperationAction[] {
   if (row === undefined || query.merged.length > 0 || kind?.verbs.includes('deletecollection') !== true)
     return []
-  const refusal = writeRefusal(currentContexts().find(({ id }) => id === context) ?? null)
+  const disabledReason = getWriteDisabledReason(currentContexts().find(({ id }) => id === context) ?? null)
   const target = refOf(row)
-  const [only, ...others] = query.namespaces
+  const [firstNamespace, ...others] = query.namespaces
   const initial: Operation = {
     type: 'deleteCollection',
-    namespace: !kind.namespaced ? '' : only !== undefined && others.length === 0 ? only : target.namespace,
+    namespace: !kind.namespaced
+      ? ''
+      : firstNamespace !== undefined && others.length === 0
+        ? firstNamespace
+        : target.namespace,
     labelSelector: query.labelSelector,
     fieldSelector: query.fieldSelector,
     propagation: 'Background',
@@ -58,8 +62,8 @@ function deletionOfAll(
       id: initial.type,
       label: 'Delete matching…',
       aliases: ['delete collection', 'delete all'],
-      refusal,
-      run: () => (refusal === null ? open() : announce(refusal)),
+      disabledReason,
+      run: () => (disabledReason === null ? open() : announce(disabledReason)),
     },
   ]
 }

@@ -2,9 +2,9 @@ import { expect, it } from 'vitest'
 import type { TableSnapshot } from '#renderer/components/table/index.ts'
 import type { ListQuery } from '#renderer/routing/index.ts'
 import type { SourcePhase } from '#shared/ipc/index.ts'
-import { emptyReason } from './emptyReason.ts'
+import { getEmptyReason } from './emptyReason.ts'
 
-const plain: ListQuery = {
+const defaultQuery: ListQuery = {
   namespaces: [],
   filter: '',
   labelSelector: '',
@@ -24,55 +24,61 @@ const snapshot = (status: SourcePhase, total = 0, isKnown = true): TableSnapshot
   sources: [{ context: 'c', namespace: '', status }],
   changesPerSecond: 0,
   error: null,
-  isKnown,
+  isLoaded: isKnown,
 })
 const live: SourcePhase = { phase: 'live' }
 
 it.each([
-  ['no response has arrived', snapshot(live, 0, false), plain, 'Loading Pods…', true],
-  ['the session is not ready', snapshot({ phase: 'waiting' }), plain, 'Waiting for connection', true],
+  ['no response has arrived', snapshot(live, 0, false), defaultQuery, 'Loading Pods…', true],
+  ['the session is not ready', snapshot({ phase: 'waiting' }), defaultQuery, 'Waiting for connection', true],
   [
     'the initial list is loading',
     snapshot({ phase: 'loading', received: 0, total: 9 }),
-    plain,
+    defaultQuery,
     'Loading Pods',
     true,
   ],
   [
     'no row matches the filter',
     snapshot(live, 5),
-    { ...plain, filter: 'x' },
+    { ...defaultQuery, filter: 'x' },
     'No Pods match the filter',
     false,
   ],
   [
     'no object matches the selectors',
     snapshot(live),
-    { ...plain, labelSelector: 'a=b' },
+    { ...defaultQuery, labelSelector: 'a=b' },
     'No Pods match the selectors',
     false,
   ],
   [
     'a namespace is empty',
     snapshot(live),
-    { ...plain, namespaces: ['shop'] },
+    { ...defaultQuery, namespaces: ['shop'] },
     'No Pods in namespace shop',
     false,
   ],
-  ['the cluster has no objects', snapshot(live), plain, 'No Pods', false],
+  ['the cluster has no objects', snapshot(live), defaultQuery, 'No Pods', false],
   [
     'all merged contexts failed',
     snapshot({ phase: 'failed', error: { kind: 'unreachable', message: 'x' } }),
-    { ...plain, merged: ['d'] },
+    { ...defaultQuery, merged: ['d'] },
     'Could not load Pods from any context',
     false,
   ],
-] as const)('a list is empty because %s', (_, given, query, title, isPassing) => {
-  expect(emptyReason(given, query, 'Pods', false)).toMatchObject({ title, isPassing })
+] as const)('a list is empty because %s', (_, table, query, title, isTransient) => {
+  expect(getEmptyReason(table, query, 'Pods', false)).toMatchObject({ title, isTransient })
 })
 
 it('does not mention the API server or future updates for a snapshot', () => {
-  for (const query of [plain, { ...plain, namespaces: ['shop'] }, { ...plain, labelSelector: 'a=b' }])
-    expect(emptyReason(snapshot(live), query, 'Pods', true).detail).toMatch(/snapshot|saved list/)
-  expect(emptyReason(snapshot(live), plain, 'Pods', true).title).toBe('The snapshot contains no Pods')
+  for (const query of [
+    defaultQuery,
+    { ...defaultQuery, namespaces: ['shop'] },
+    { ...defaultQuery, labelSelector: 'a=b' },
+  ])
+    expect(getEmptyReason(snapshot(live), query, 'Pods', true).detail).toMatch(/snapshot|saved list/)
+  expect(getEmptyReason(snapshot(live), defaultQuery, 'Pods', true).title).toBe(
+    'The snapshot contains no Pods',
+  )
 })

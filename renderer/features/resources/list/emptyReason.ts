@@ -1,4 +1,4 @@
-import { progressText, type TableSnapshot } from '#renderer/components/table/index.ts'
+import { formatProgress, type TableSnapshot } from '#renderer/components/table/index.ts'
 import type { ListQuery } from '#renderer/routing/index.ts'
 import { mergedLiveness } from './useFacts.ts'
 
@@ -6,38 +6,38 @@ export interface EmptyReason {
   readonly title: string
   readonly detail: string
   /** True for loading states, which are shown only after a short delay. */
-  readonly isPassing: boolean
+  readonly isTransient: boolean
   /** True if a filter, selector or namespace may be hiding rows. */
   readonly canClear: boolean
 }
 
 /** Explains why a list without errors has no rows. */
-export function emptyReason(
+export function getEmptyReason(
   snapshot: TableSnapshot,
   query: ListQuery,
   plural: string,
-  isDump: boolean,
+  isSnapshot: boolean,
 ): EmptyReason {
-  const passing = passingReason(snapshot, plural)
-  if (passing !== null) return { ...passing, isPassing: true, canClear: false }
+  const loading = getLoadingReason(snapshot, plural)
+  if (loading !== null) return { ...loading, isTransient: true, canClear: false }
   if (snapshot.total > 0) {
     return {
       title: `No ${plural} match the filter`,
       detail:
         snapshot.total === 1
           ? `The only row does not match “${query.filter}”.`
-          : `None of the ${progressText(snapshot.total, null)} rows match “${query.filter}”.`,
-      isPassing: false,
+          : `None of the ${formatProgress(snapshot.total, null)} rows match “${query.filter}”.`,
+      isTransient: false,
       canClear: true,
     }
   }
   if (query.labelSelector !== '' || query.fieldSelector !== '') {
     return {
       title: `No ${plural} match the selectors`,
-      detail: isDump
+      detail: isSnapshot
         ? 'The snapshot contains no matching objects.'
         : 'The API server returned no matching objects.',
-      isPassing: false,
+      isTransient: false,
       canClear: true,
     }
   }
@@ -46,34 +46,34 @@ export function emptyReason(
     return {
       title: `Could not load ${plural} from any context`,
       detail: 'Check the status of each context for the cause.',
-      isPassing: false,
+      isTransient: false,
       canClear: false,
     }
   }
   if (namespaces.length > 0) {
     return {
       title: `No ${plural} in ${namespaces.length === 1 ? `namespace ${namespaces[0]}` : 'these namespaces'}`,
-      detail: isDump
+      detail: isSnapshot
         ? 'The snapshot contains no matching objects.'
         : 'New objects appear here automatically.',
-      isPassing: false,
+      isTransient: false,
       canClear: true,
     }
   }
   return {
-    title: isDump ? `The snapshot contains no ${plural}` : `No ${plural}`,
-    detail: isDump ? 'The list in the snapshot is empty.' : 'New objects appear here automatically.',
-    isPassing: false,
+    title: isSnapshot ? `The snapshot contains no ${plural}` : `No ${plural}`,
+    detail: isSnapshot ? 'The list in the snapshot is empty.' : 'New objects appear here automatically.',
+    isTransient: false,
     canClear: false,
   }
 }
 
-function passingReason(
+function getLoadingReason(
   snapshot: TableSnapshot,
   plural: string,
 ): Pick<EmptyReason, 'title' | 'detail'> | null {
   const liveness = mergedLiveness(snapshot.sources)
-  if (!snapshot.isKnown) return { title: `Loading ${plural}…`, detail: 'Waiting for the first response.' }
+  if (!snapshot.isLoaded) return { title: `Loading ${plural}…`, detail: 'Waiting for the first response.' }
   switch (liveness.state) {
     case 'waiting':
       return {
@@ -84,7 +84,7 @@ function passingReason(
     case 'relisting':
       return {
         title: `Loading ${plural}`,
-        detail: `Loaded ${progressText(liveness.received, liveness.total)}.`,
+        detail: `Loaded ${formatProgress(liveness.received, liveness.total)}.`,
       }
     case 'stale':
     case 'live':

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { keepColumns } from './useColumnChoice.ts'
+import { saveColumnPreferences } from './useColumnChoice.ts'
 
 const changeSettings = vi.hoisted(() => vi.fn(async () => null))
 vi.mock('#renderer/platform/live/index.ts', () => ({
@@ -8,8 +8,8 @@ vi.mock('#renderer/platform/live/index.ts', () => ({
 }))
 
 it('builds on an earlier change that has not been saved yet', () => {
-  keepColumns('pods', { widths: { Status: 300 } })
-  keepColumns('pods', { hidden: ['Restarts'] })
+  saveColumnPreferences('pods', { widths: { Status: 300 } })
+  saveColumnPreferences('pods', { hidden: ['Restarts'] })
   expect(changeSettings).toHaveBeenLastCalledWith({
     lists: { pods: { isWide: false, hidden: ['Restarts'], widths: { Status: 300 } } },
   })

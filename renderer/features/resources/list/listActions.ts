@@ -6,15 +6,15 @@ export interface ListAction {
   readonly run: () => void
 }
 
-type Offer = () => readonly ListAction[]
+type ActionProvider = () => readonly ListAction[]
 
-let current: Offer | null = null
+let current: ActionProvider | null = null
 
 /** Registers the active view's actions. Returns a function that unregisters them. */
-export function offerListActions(offer: Offer): () => void {
-  current = offer
+export function registerListActions(provider: ActionProvider): () => void {
+  current = provider
   return () => {
-    if (current === offer) current = null
+    if (current === provider) current = null
   }
 }
 

@@ -9,15 +9,15 @@ import { type OperationAction, operationActions } from '../operationActions.ts'
  * Returns the operations for the rows. There are none if the rows span contexts, because a plan targets one
  * context, or if some selected rows are not loaded, because they would be skipped.
  */
-export function operationsOfRows(
+export function getRowOperations(
   rows: readonly Row[],
-  selected: number,
+  selectedCount: number,
   kind: ResourceInfo | null,
   refOf: (row: Row) => ObjectRef,
   columns: readonly Pick<Column, 'name'>[],
 ): readonly OperationAction[] {
   const [first] = rows
-  if (first === undefined || (selected > 0 && rows.length !== selected)) return []
+  if (first === undefined || (selectedCount > 0 && rows.length !== selectedCount)) return []
   if (rows.some(({ context }) => context !== first.context)) return []
   const entry = currentContexts().find(({ id }) => id === first.context) ?? null
   return operationActions(
@@ -30,14 +30,14 @@ export function operationsOfRows(
 }
 
 /** Returns the loaded rows that are selected, or else the active row. */
-export function markedRows(
+export function getTargetRows(
   selected: ReadonlySet<string>,
   active: Row | undefined,
-  seen: readonly (Row | undefined)[],
+  loaded: readonly (Row | undefined)[],
 ): readonly Row[] {
   if (selected.size === 0) return active === undefined ? [] : [active]
   const rows = new Map<string, Row>()
-  for (const row of seen) if (row !== undefined && selected.has(row.key)) rows.set(row.key, row)
+  for (const row of loaded) if (row !== undefined && selected.has(row.key)) rows.set(row.key, row)
   return [...rows.values()]
 }
 

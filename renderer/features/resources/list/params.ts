@@ -7,16 +7,16 @@ import type { ContextId, ObjectRef, Resource } from '#shared/kube/index.ts'
 export function viewParams(context: ContextId, resource: Resource, query: ListQuery): ViewParams {
   const contexts = [...new Set([context, ...query.merged])]
   return {
-    sources: contexts.map(one => ({ context: one, resource, namespaces: [...query.namespaces] })),
+    sources: contexts.map(id => ({ context: id, resource, namespaces: [...query.namespaces] })),
     labelSelector: query.labelSelector,
     fieldSelector: query.fieldSelector,
     filter: query.filter,
-    sort: query.sort ?? firstSort(resource),
+    sort: query.sort ?? getDefaultSort(resource),
   }
 }
 
 /** Sorts by name, except for events, which sort by ascending age so that the newest is first. */
-function firstSort({ group, resource }: Resource): ViewParams['sort'] {
+function getDefaultSort({ group, resource }: Resource): ViewParams['sort'] {
   const isEvents = resource === 'events' && (group === '' || group === 'events.k8s.io')
   return { column: isEvents ? 'Last Seen' : 'Name', descending: false }
 }

@@ -1,31 +1,43 @@
 import { expect, it } from 'vitest'
 import { selectorErrors } from './selectorErrors.ts'
 
-const refusal = 'field label not supported: spec.colour'
+const serverError = 'field label not supported: spec.colour'
 
 it.each([
   ['reports no errors for empty selectors', '', '', undefined, [undefined, undefined]],
-  ['assigns a server error to the field selector', '', 'spec.colour=red', refusal, [undefined, refusal]],
-  ['prefers the field selector if both are set', 'app=web', 'spec.colour=red', refusal, [undefined, refusal]],
+  [
+    'assigns a server error to the field selector',
+    '',
+    'spec.colour=red',
+    serverError,
+    [undefined, serverError],
+  ],
+  [
+    'prefers the field selector if both are set',
+    'app=web',
+    'spec.colour=red',
+    serverError,
+    [undefined, serverError],
+  ],
   [
     'assigns a server error to the label selector if it is the only one',
     'app=web',
     '',
-    refusal,
-    [refusal, undefined],
+    serverError,
+    [serverError, undefined],
   ],
   [
     'reports a parse error in the label selector',
     'app in',
     'metadata.name=x',
-    refusal,
+    serverError,
     [expect.any(String), undefined],
   ],
   [
     'reports a parse error in the field selector',
     'app=web',
     'metadata.name',
-    refusal,
+    serverError,
     [undefined, expect.any(String)],
   ],
   [

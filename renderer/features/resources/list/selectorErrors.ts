@@ -12,15 +12,15 @@ export interface SelectorErrors {
  */
 export function selectorErrors(
   { labelSelector, fieldSelector }: Pick<ListQuery, 'labelSelector' | 'fieldSelector'>,
-  refusal: string | undefined,
+  serverError: string | undefined,
 ): SelectorErrors {
   const label = parseLabelSelector(labelSelector)
   const field = parseFieldSelector(fieldSelector)
-  const unread = {
+  const parseErrors = {
     label: label.ok ? undefined : label.problem.message,
     field: field.ok ? undefined : field.problem.message,
   }
-  if (!label.ok || !field.ok || refusal === undefined) return unread
-  if (fieldSelector !== '') return { label: undefined, field: refusal }
-  return { label: labelSelector === '' ? undefined : refusal, field: undefined }
+  if (!label.ok || !field.ok || serverError === undefined) return parseErrors
+  if (fieldSelector !== '') return { label: undefined, field: serverError }
+  return { label: labelSelector === '' ? undefined : serverError, field: undefined }
 }

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { ContextEntry, SessionState, SourcePhase } from '#shared/ipc/index.ts'
-import { contextWords, summaryText } from './sourceWords.ts'
+import { getContextListStatus, summaryText } from './sourceWords.ts'
 
-const entry = { id: 'eu', label: 'eu', server: 'https://eu.example', colour: 3 } as ContextEntry
+const entry = { id: 'eu', label: 'eu', server: 'https://eu.example', color: 3 } as ContextEntry
 const error = { kind: 'denied', message: 'No permission to list pods in all namespaces.' } as const
 const session = (phase: SessionState['phase'], message?: string): SessionState => ({
   context: 'eu',
@@ -17,15 +17,15 @@ const stale: SourcePhase = {
   retryAt: null,
 }
 
-const words = (
-  from: SessionState | null,
+const getStatus = (
+  sessionState: SessionState | null,
   phases: readonly SourcePhase[] = [],
-  of: ContextEntry | null = entry,
+  contextEntry: ContextEntry | null = entry,
 ) =>
-  contextWords({
+  getContextListStatus({
     context: 'eu',
-    entry: of,
-    session: from,
+    entry: contextEntry,
+    session: sessionState,
     statuses: phases.map(status => ({ context: 'eu', namespace: '', status })),
     plural: 'Pods',
   })
@@ -76,18 +76,18 @@ it.each([
     null,
     '',
   ],
-] as const)('describes a context that is %s', (_, from, phases, state, action, detail) => {
-  expect(words(from, phases as readonly SourcePhase[])).toMatchObject({ state, action, detail })
+] as const)('describes a context that is %s', (_, sessionState, phases, state, action, detail) => {
+  expect(getStatus(sessionState, phases as readonly SourcePhase[])).toMatchObject({ state, action, detail })
 })
 
 it('describes a context that was removed from the kubeconfig', () => {
-  expect(words(null, [], null)).toMatchObject({ state: 'context not found', action: null, name: 'eu' })
+  expect(getStatus(null, [], null)).toMatchObject({ state: 'context not found', action: null, name: 'eu' })
 })
 
 it('names the version if the context serves a different one', () => {
   const resource = { group: 'autoscaling', version: 'v1', resource: 'horizontalpodautoscalers' }
   expect(
-    contextWords({
+    getContextListStatus({
       context: 'eu',
       entry,
       session: session('ready'),
@@ -98,7 +98,7 @@ it('names the version if the context serves a different one', () => {
 })
 
 it('counts the live contexts in the summary', () => {
-  const live = words(session('ready'), [{ phase: 'live' }])
+  const live = getStatus(session('ready'), [{ phase: 'live' }])
   expect(summaryText([live, live])).toBe('Live updates from all 2 contexts')
-  expect(summaryText([live, words(null)])).toBe('Live updates from 1 of 2 contexts')
+  expect(summaryText([live, getStatus(null)])).toBe('Live updates from 1 of 2 contexts')
 })

@@ -1,15 +1,15 @@
-import { progressText } from '#renderer/components/table/index.ts'
+import { formatProgress } from '#renderer/components/table/index.ts'
 import type { Meaning } from '#renderer/components/ui/index.ts'
-import { assertNever, isNotInDump } from '#shared/errors/index.ts'
+import { assertNever, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ContextEntry, SessionState, SourceStatus } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
 /** The display status of one context in a merged list. */
-export interface ContextWords {
+export interface ContextListStatus {
   readonly context: ContextId
   readonly name: string
   /** An index into the context color palette. */
-  readonly colour: number
+  readonly color: number
   /** Undefined while connecting or loading. */
   readonly meaning: Meaning | undefined
   /** A short label, such as `live`, `not open` or `login required`. */
@@ -20,10 +20,10 @@ export interface ContextWords {
   /** The namespaces that are readable if a cluster-wide list is forbidden. */
   readonly readableNamespaces: readonly string[]
   /** True while connecting or loading. */
-  readonly isPassing: boolean
+  readonly isPending: boolean
 }
 
-export interface ContextFacts {
+export interface ContextStatusInput {
   readonly context: ContextId
   readonly entry: ContextEntry | null
   readonly session: SessionState | null
@@ -31,60 +31,72 @@ export interface ContextFacts {
   readonly plural: string
 }
 
-type Words = Omit<ContextWords, 'context' | 'name' | 'colour'>
+type StatusFields = Omit<ContextListStatus, 'context' | 'name' | 'color'>
 
 /** Derives a context's status from its kubeconfig entry, its connection and its list sources. */
-export function contextWords(facts: ContextFacts): ContextWords {
-  const { context, entry } = facts
-  return { context, name: entry?.label ?? context, colour: entry?.colour ?? 0, ...wordsOf(facts) }
+export function getContextListStatus(input: ContextStatusInput): ContextListStatus {
+  const { context, entry } = input
+  return { context, name: entry?.label ?? context, color: entry?.color ?? 0, ...describeSession(input) }
 }
 
-const plain: Words = {
+const defaults: StatusFields = {
   meaning: undefined,
   state: '',
   detail: '',
   action: null,
   readableNamespaces: [],
-  isPassing: false,
+  isPending: false,
 }
 
-function wordsOf({ entry, session, statuses, plural }: ContextFacts): Words {
-  if (session === null || session.phase === 'closed') return closedWords(entry)
+function describeSession({ entry, session, statuses, plural }: ContextStatusInput): StatusFields {
+  if (session === null || session.phase === 'closed') return describeClosed(entry)
   const reason = session.reason?.message ?? ''
-  const kept = statuses.some(({ status }) => status.phase === 'stale')
+  const staleNote = statuses.some(({ status }) => status.phase === 'stale')
     ? " This context's rows are out of date."
     : ''
   switch (session.phase) {
     case 'loginNeeded':
-      return { ...plain, meaning: 'warning', state: 'login required', detail: reason + kept, action: 'retry' }
+      return {
+        ...defaults,
+        meaning: 'warning',
+        state: 'login required',
+        detail: reason + staleNote,
+        action: 'retry',
+      }
     case 'unreachable':
-      return { ...plain, meaning: 'bad', state: 'unreachable', detail: reason + kept, action: 'retry' }
+      return {
+        ...defaults,
+        meaning: 'bad',
+        state: 'unreachable',
+        detail: reason + staleNote,
+        action: 'retry',
+      }
     case 'connecting':
-      return { ...plain, state: 'connecting', detail: reason + kept, isPassing: true }
+      return { ...defaults, state: 'connecting', detail: reason + staleNote, isPending: true }
     case 'ready':
-      return asDump(entry, worst(statuses.map(status => sourceWords(status, plural))))
+      return relabelSnapshot(entry, pickWorst(statuses.map(status => describeSource(status, plural))))
     default:
       return assertNever(session.phase)
   }
 }
 
 /** A snapshot is static, so it is not labeled as live. */
-function asDump(entry: ContextEntry | null, words: Words): Words {
-  return entry?.origin === 'snapshot' && words.state === 'live' ? { ...words, state: 'snapshot' } : words
+function relabelSnapshot(entry: ContextEntry | null, status: StatusFields): StatusFields {
+  return entry?.origin === 'snapshot' && status.state === 'live' ? { ...status, state: 'snapshot' } : status
 }
 
-function closedWords(entry: ContextEntry | null): Words {
+function describeClosed(entry: ContextEntry | null): StatusFields {
   if (entry === null)
     return {
-      ...plain,
+      ...defaults,
       meaning: 'warning',
       state: 'context not found',
       detail: 'The context is no longer in any kubeconfig file.',
     }
   if (entry.problem !== undefined)
-    return { ...plain, meaning: 'bad', state: 'cannot open', detail: entry.problem.message }
+    return { ...defaults, meaning: 'bad', state: 'cannot open', detail: entry.problem.message }
   return {
-    ...plain,
+    ...defaults,
     meaning: 'unknown',
     state: 'not open',
     detail: `Gatehouse is not connected to ${entry.server === '' ? 'the API server' : entry.server}.`,
@@ -92,41 +104,45 @@ function closedWords(entry: ContextEntry | null): Words {
   }
 }
 
-function sourceWords({ status, resource, namespace }: SourceStatus, plural: string): Words {
-  const where = namespace === '' ? '' : ` in namespace ${namespace}`
+function describeSource({ status, resource, namespace }: SourceStatus, plural: string): StatusFields {
+  const namespaceSuffix = namespace === '' ? '' : ` in namespace ${namespace}`
   switch (status.phase) {
     case 'live':
       if (status.partial)
-        return { ...plain, meaning: 'unknown', state: 'incomplete', detail: status.partial.message }
-      if (status.fallback === 'unconfirmed') return { ...plain, state: 'starting watch', isPassing: true }
+        return { ...defaults, meaning: 'unknown', state: 'incomplete', detail: status.partial.message }
+      if (status.fallback === 'unconfirmed') return { ...defaults, state: 'starting watch', isPending: true }
       if (status.fallback === 'polling')
         return {
-          ...plain,
+          ...defaults,
           meaning: 'warning',
           state: 'polling',
           detail: 'Changes can take up to 30 seconds to appear.',
         }
       return {
-        ...plain,
+        ...defaults,
         meaning: 'good',
         state: 'live',
         detail:
           resource === undefined ? '' : `Using ${resource.version}, the version that this cluster serves.`,
       }
     case 'waiting':
-      return { ...plain, state: 'waiting', isPassing: true }
+      return { ...defaults, state: 'waiting', isPending: true }
     case 'loading':
-      return { ...plain, state: `loading ${progressText(status.received, status.total)}`, isPassing: true }
+      return {
+        ...defaults,
+        state: `loading ${formatProgress(status.received, status.total)}`,
+        isPending: true,
+      }
     case 'relisting':
       return {
-        ...plain,
+        ...defaults,
         meaning: 'warning',
         state: 'reloading',
-        detail: `This context's rows are out of date. Loaded ${progressText(status.received, status.total)}.`,
+        detail: `This context's rows are out of date. Loaded ${formatProgress(status.received, status.total)}.`,
       }
     case 'stale':
       return {
-        ...plain,
+        ...defaults,
         meaning: 'warning',
         state: 'stale',
         detail: `${status.reason.message} This context's rows are out of date.`,
@@ -134,7 +150,7 @@ function sourceWords({ status, resource, namespace }: SourceStatus, plural: stri
       }
     case 'denied':
       return {
-        ...plain,
+        ...defaults,
         meaning: 'unknown',
         state: 'forbidden',
         detail: deniedText(status.error.message, status.readableNamespaces),
@@ -142,26 +158,26 @@ function sourceWords({ status, resource, namespace }: SourceStatus, plural: stri
       }
     case 'loginNeeded':
       return {
-        ...plain,
+        ...defaults,
         meaning: 'warning',
         state: 'login required',
         detail: status.error.message,
         action: 'retry',
       }
     case 'kindGone':
-      if (isNotInDump(status.error))
-        return { ...plain, meaning: 'unknown', state: 'not in snapshot', detail: status.error.message }
+      if (isNotInSnapshot(status.error))
+        return { ...defaults, meaning: 'unknown', state: 'not in snapshot', detail: status.error.message }
       return {
-        ...plain,
+        ...defaults,
         meaning: 'warning',
         state: 'kind not served',
         detail: `This cluster does not serve ${plural}.`,
       }
     case 'failed':
       return {
-        ...plain,
+        ...defaults,
         meaning: 'bad',
-        state: `failed to load${where}`,
+        state: `failed to load${namespaceSuffix}`,
         detail: status.error.message,
         action: status.error.kind === 'invalid' ? null : 'retry',
       }
@@ -172,24 +188,24 @@ function sourceWords({ status, resource, namespace }: SourceStatus, plural: stri
 
 function deniedText(message: string, readable: readonly string[]): string {
   if (readable.length === 0) return message
-  const shown = readable.length === 1 ? `namespace ${readable[0]}` : `namespaces ${readable.join(', ')}`
-  return `${message} Showing only ${shown}.`
+  const scope = readable.length === 1 ? `namespace ${readable[0]}` : `namespaces ${readable.join(', ')}`
+  return `${message} Showing only ${scope}.`
 }
 
-const order: readonly (Meaning | undefined)[] = ['bad', 'warning', 'unknown', undefined, 'good']
+const severityOrder: readonly (Meaning | undefined)[] = ['bad', 'warning', 'unknown', undefined, 'good']
 
 /** Returns the most severe status among a context's namespaces. */
-function worst(all: readonly Words[]): Words {
-  const [first = { ...plain, state: 'waiting', isPassing: true }] = [...all].sort(
-    (a, b) => order.indexOf(a.meaning) - order.indexOf(b.meaning),
+function pickWorst(statuses: readonly StatusFields[]): StatusFields {
+  const [first = { ...defaults, state: 'waiting', isPending: true }] = [...statuses].sort(
+    (a, b) => severityOrder.indexOf(a.meaning) - severityOrder.indexOf(b.meaning),
   )
   return first
 }
 
 /** For example `Live updates from 3 of 5 contexts`. */
-export function summaryText(all: readonly ContextWords[]): string {
-  const live = all.filter(({ meaning }) => meaning === 'good').length
-  return live === all.length
-    ? `Live updates from all ${all.length} contexts`
-    : `Live updates from ${live} of ${all.length} contexts`
+export function summaryText(statuses: readonly ContextListStatus[]): string {
+  const live = statuses.filter(({ meaning }) => meaning === 'good').length
+  return live === statuses.length
+    ? `Live updates from all ${statuses.length} contexts`
+    : `Live updates from ${live} of ${statuses.length} contexts`
 }

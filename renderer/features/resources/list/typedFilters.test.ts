@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest'
-import { noteTypedFilters, withoutLinkedFilters } from './typedFilters.ts'
+import { rememberTypedFilters, withoutLinkedFilters } from './typedFilters.ts'
 
 const list = '#/c/dev/l/apps/v1/deployments?ns=shop'
 
 it('removes filters that came from a link and keeps typed ones', () => {
   const linked = `${list}&q=is%3Adegraded&label=app&row=3`
-  noteTypedFilters(linked, { isWide: false })
+  rememberTypedFilters(linked, { isWide: false })
   expect(withoutLinkedFilters(linked)).toBe(list)
-  noteTypedFilters(`${list}&q=web`, { filter: 'web' })
+  rememberTypedFilters(`${list}&q=web`, { filter: 'web' })
   expect(withoutLinkedFilters(`${list}&q=web`)).toBe(`${list}&q=web`)
   expect(withoutLinkedFilters(linked)).toBe(list)
   expect(withoutLinkedFilters(`${list}&row=3`)).toBe(`${list}&row=3`)

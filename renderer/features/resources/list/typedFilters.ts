@@ -1,20 +1,20 @@
-import { addressOf, identityOf, type ListQuery, parseAddress } from '#renderer/routing/index.ts'
+import { addressOf, getTabIdentity, type ListQuery, parseAddress } from '#renderer/routing/index.ts'
 
 const noFilters = { filter: '', labelSelector: '', fieldSelector: '' }
 const filtersOf = (query: typeof noFilters) => query.filter + query.labelSelector + query.fieldSelector
 /** The filters that the user last entered in each list. */
-const typed = new Map<string, string>()
+const typedFilters = new Map<string, string>()
 
-export function noteTypedFilters(text: string, change: Partial<ListQuery>): void {
-  const address = parseAddress(text)
-  if (address?.view === 'list' && Object.keys(change).some(field => field in noFilters))
-    typed.set(identityOf(address), filtersOf(address.query))
+export function rememberTypedFilters(url: string, change: Partial<ListQuery>): void {
+  const route = parseAddress(url)
+  if (route?.view === 'list' && Object.keys(change).some(field => field in noFilters))
+    typedFilters.set(getTabIdentity(route), filtersOf(route.query))
 }
 
 /** Removes a list's filter and selectors unless the user entered them. */
-export function withoutLinkedFilters(text: string): string {
-  const address = parseAddress(text)
-  if (address?.view !== 'list') return text
-  if ([typed.get(identityOf(address)), ''].includes(filtersOf(address.query))) return text
-  return addressOf.list(address.context, address.resource, { ...address.query, ...noFilters, row: 0 })
+export function withoutLinkedFilters(url: string): string {
+  const route = parseAddress(url)
+  if (route?.view !== 'list') return url
+  if ([typedFilters.get(getTabIdentity(route)), ''].includes(filtersOf(route.query))) return url
+  return addressOf.list(route.context, route.resource, { ...route.query, ...noFilters, row: 0 })
 }

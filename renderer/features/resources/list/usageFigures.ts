@@ -1,32 +1,32 @@
 import type { Unit } from '#renderer/components/charts/amounts.ts'
-import { type BoundWord, drawnFigure, sparkPath } from '#renderer/components/charts/figure.ts'
-import type { CellFigure, RowFigures } from '#renderer/components/table/index.ts'
+import { type BoundLabel, sparkPath, toUsageDisplay } from '#renderer/components/charts/figure.ts'
+import type { CellMetric, RowMetrics } from '#renderer/components/table/index.ts'
 import { engine, type OpenedStream } from '#renderer/platform/bridge/index.ts'
-import type { Figure, MetricsState, Row, RowsUsage, RowUsage } from '#shared/ipc/index.ts'
+import type { MetricsState, ResourceUsage, Row, RowsUsage, RowUsage } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
 /** The minimum interval between requests while scrolling. */
-const pace = 120
+const throttleMs = 120
 /** The protocol's limit on rows per request. */
-const mostRows = 400
+const maxRows = 400
 
-export type FiguredKind = 'pods' | 'nodes'
+export type UsageKind = 'pods' | 'nodes'
 
 interface Source {
   readonly stream: OpenedStream<{ readonly rows: string[] }>
   metrics: MetricsState | null
   rows: Readonly<Record<string, RowUsage>>
-  asked: string
+  requestKey: string
 }
 
-interface Drawn {
+interface CachedCells {
   readonly usage: RowUsage
-  readonly cells: ReadonlyMap<string, CellFigure>
+  readonly cells: ReadonlyMap<string, CellMetric>
 }
 
 export interface UsageTarget {
   readonly contexts: readonly ContextId[]
-  readonly kind: FiguredKind
+  readonly kind: UsageKind
   readonly namespaces: readonly string[]
 }
 
@@ -34,32 +34,34 @@ export interface UsageTarget {
 const units: Readonly<Record<string, Unit>> = { CPU: 'cpu', Memory: 'memory' }
 
 /** Provides CPU and memory usage for a list, requesting only the visible rows. */
-export class UsageFigures implements RowFigures {
+export class RowUsageStore implements RowMetrics {
   readonly #sources: ReadonlyMap<ContextId, Source>
-  readonly #bound: BoundWord
-  readonly #tell: (metrics: readonly MetricsState[]) => void
+  readonly #bound: BoundLabel
+  readonly #onMetrics: (metrics: readonly MetricsState[]) => void
   readonly #listeners = new Set<() => void>()
-  readonly #drawn = new Map<string, Drawn>()
-  #shown: readonly Row[] = []
+  readonly #cache = new Map<string, CachedCells>()
+  #visibleRows: readonly Row[] = []
   #timer: ReturnType<typeof setTimeout> | undefined
 
   /** @param onMetrics called whenever a context's metrics state changes */
-  constructor(target: UsageTarget, tell: (metrics: readonly MetricsState[]) => void) {
+  constructor(target: UsageTarget, onMetrics: (metrics: readonly MetricsState[]) => void) {
     this.#bound = target.kind === 'nodes' ? 'allocatable' : 'limit'
-    this.#tell = tell
+    this.#onMetrics = onMetrics
     this.#sources = new Map(target.contexts.map(context => [context, this.#open(context, target)]))
   }
 
-  of(row: Row, column: string): CellFigure | undefined {
+  get(row: Row, column: string): CellMetric | undefined {
     const usage = this.usageOf(row)
     const unit = units[column]
     if (usage === undefined || unit === undefined) return undefined
-    const known = this.#drawn.get(row.key)
-    if (known?.usage === usage) return known.cells.get(column)
+    const cached = this.#cache.get(row.key)
+    if (cached?.usage === usage) return cached.cells.get(column)
     const cells = new Map(
-      Object.entries(units).map(([name, one]) => [name, cellOf(one, usage[one], this.#bound)] as const),
+      Object.entries(units).map(
+        ([name, cellUnit]) => [name, toCell(cellUnit, usage[cellUnit], this.#bound)] as const,
+      ),
     )
-    this.#drawn.set(row.key, { usage, cells })
+    this.#cache.set(row.key, { usage, cells })
     return cells.get(column)
   }
 
@@ -67,15 +69,15 @@ export class UsageFigures implements RowFigures {
     return this.#sources.get(row.context)?.rows[keyOf(row)]
   }
 
-  show(rows: readonly Row[]): void {
-    const before = new Set(this.#shown.map(({ key }) => key))
-    this.#shown = rows
+  setVisibleRows(rows: readonly Row[]): void {
+    const previous = new Set(this.#visibleRows.map(({ key }) => key))
+    this.#visibleRows = rows
     // While the user pages quickly, wait for a pause: most rows would be gone before their metrics arrive.
-    if (rows.filter(({ key }) => before.has(key)).length < rows.length / 2) {
+    if (rows.filter(({ key }) => previous.has(key)).length < rows.length / 2) {
       clearTimeout(this.#timer)
       this.#timer = undefined
     }
-    this.#timer ??= setTimeout(() => this.#ask(), pace)
+    this.#timer ??= setTimeout(() => this.#requestVisibleRows(), throttleMs)
   }
 
   subscribe(listener: () => void): () => void {
@@ -96,48 +98,48 @@ export class UsageFigures implements RowFigures {
   #open(context: ContextId, { kind, namespaces }: UsageTarget): Source {
     const params = { context, kind, namespaces: [...namespaces], rows: [] }
     const stream = engine.openStream('usage.rows', params, {
-      value: value => this.#take(context, value),
+      value: value => this.#onValue(context, value),
       end: () => undefined,
     })
-    return { stream, metrics: null, rows: {}, asked: '' }
+    return { stream, metrics: null, rows: {}, requestKey: '' }
   }
 
-  #ask(): void {
+  #requestVisibleRows(): void {
     this.#timer = undefined
     for (const [context, source] of this.#sources) {
       if (source.metrics === null || source.metrics.at === 0) continue
-      const rows = this.#shown
+      const rows = this.#visibleRows
         .filter(row => row.context === context)
         .map(keyOf)
-        .slice(0, mostRows)
-      const asked = rows.join()
-      if (asked === source.asked) continue
-      source.asked = asked
+        .slice(0, maxRows)
+      const requestKey = rows.join()
+      if (requestKey === source.requestKey) continue
+      source.requestKey = requestKey
       source.stream.update({ rows })
     }
   }
 
-  #take(context: ContextId, { metrics, isFresh, rows }: RowsUsage): void {
+  #onValue(context: ContextId, { metrics, isReset, rows }: RowsUsage): void {
     const source = this.#sources.get(context)
     if (source === undefined) return
-    const before = source.metrics
+    const previous = source.metrics
     source.metrics = metrics
-    source.rows = isFresh ? rows : { ...source.rows, ...rows }
-    if (isFresh) this.#drawn.clear()
-    if (JSON.stringify(before) !== JSON.stringify(metrics)) {
-      this.#tell([...this.#sources.values()].flatMap(one => one.metrics ?? []))
-      this.show(this.#shown)
+    source.rows = isReset ? rows : { ...source.rows, ...rows }
+    if (isReset) this.#cache.clear()
+    if (JSON.stringify(previous) !== JSON.stringify(metrics)) {
+      this.#onMetrics([...this.#sources.values()].flatMap(entry => entry.metrics ?? []))
+      this.setVisibleRows(this.#visibleRows)
     }
     for (const listener of [...this.#listeners]) listener()
   }
 }
 
-function cellOf(
+function toCell(
   unit: Unit,
-  { history, ...figure }: Figure & { readonly history: readonly (number | null)[] },
-  bound: BoundWord,
-): CellFigure {
-  return { ...drawnFigure(unit, figure, bound), path: sparkPath(history) }
+  { history, ...usage }: ResourceUsage & { readonly history: readonly (number | null)[] },
+  bound: BoundLabel,
+): CellMetric {
+  return { ...toUsageDisplay(unit, usage, bound), path: sparkPath(history) }
 }
 
 function keyOf({ namespace, name }: Row): string {

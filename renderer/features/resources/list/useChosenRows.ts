@@ -6,19 +6,19 @@ import type { Row } from '#shared/ipc/index.ts'
  * Returns the selected rows, or else the active row. Selected rows that have scrolled out of the loaded
  * window keep their last known value.
  */
-export function useChosenRows(
+export function useTargetRows(
   selected: ReadonlySet<string>,
   active: Row | undefined,
   snapshot: TableSnapshot,
 ): readonly Row[] {
-  const seen = useRef<ReadonlyMap<string, Row>>(new Map())
+  const cache = useRef<ReadonlyMap<string, Row>>(new Map())
   if (selected.size === 0) {
-    if (seen.current.size > 0) seen.current = new Map()
+    if (cache.current.size > 0) cache.current = new Map()
     return active === undefined ? [] : [active]
   }
   const next = new Map<string, Row>()
-  for (const [key, row] of seen.current) if (selected.has(key)) next.set(key, row)
+  for (const [key, row] of cache.current) if (selected.has(key)) next.set(key, row)
   for (const row of snapshot.rows) if (row !== undefined && selected.has(row.key)) next.set(row.key, row)
-  seen.current = next
+  cache.current = next
   return [...next.values()]
 }

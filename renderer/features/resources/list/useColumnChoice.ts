@@ -5,48 +5,48 @@ import type { ListQuery } from '#renderer/routing/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 
 /** The column preferences for a kind. */
-export interface ColumnChoice {
+export interface ColumnPreferences {
   readonly isWide: boolean
   readonly hidden: readonly string[]
   /** Widths in pixels by column name. Other columns fit their content. */
   readonly widths: Readonly<Record<string, number>>
 }
 
-const asServed: ColumnChoice = { isWide: false, hidden: [], widths: {} }
+const defaults: ColumnPreferences = { isWide: false, hidden: [], widths: {} }
 
 /** Changes not yet reflected in the settings, by kind, so that consecutive changes build on each other. */
-const pending = new Map<string, ColumnChoice>()
+const pending = new Map<string, ColumnPreferences>()
 
 /** Returns the columns specified in the URL, or else the saved preferences for the kind. */
-export function useColumnChoice(kind: string, query: ListQuery): ColumnChoice {
-  const kept = chosen(useSettings(), kind)
+export function useColumnPreferences(kind: string, query: ListQuery): ColumnPreferences {
+  const saved = readPreferences(useSettings(), kind)
   useEffect(() => {
-    if (JSON.stringify(pending.get(kind)) === JSON.stringify(kept)) pending.delete(kind)
-  }, [kind, kept])
+    if (JSON.stringify(pending.get(kind)) === JSON.stringify(saved)) pending.delete(kind)
+  }, [kind, saved])
   return query.isWide || query.hidden.length > 0
-    ? { ...kept, isWide: query.isWide, hidden: query.hidden }
-    : kept
+    ? { ...saved, isWide: query.isWide, hidden: query.hidden }
+    : saved
 }
 
 /** Saves column preferences for all lists of a kind. */
-export function keepColumns(kind: string, part: Partial<ColumnChoice>): void {
+export function saveColumnPreferences(kind: string, patch: Partial<ColumnPreferences>): void {
   const settings = currentSettings()
   if (settings === null) return
-  const { isWide, hidden, widths } = { ...(pending.get(kind) ?? chosen(settings, kind)), ...part }
-  const choice = { isWide, hidden: [...hidden], widths: { ...widths } }
-  pending.set(kind, choice)
-  changeSettings({ lists: { ...settings.lists, [kind]: choice } }).catch((error: unknown) => {
+  const { isWide, hidden, widths } = { ...(pending.get(kind) ?? readPreferences(settings, kind)), ...patch }
+  const preferences = { isWide, hidden: [...hidden], widths: { ...widths } }
+  pending.set(kind, preferences)
+  changeSettings({ lists: { ...settings.lists, [kind]: preferences } }).catch((error: unknown) => {
     pending.delete(kind)
     announceError(error)
   })
 }
 
-function chosen(settings: Settings | null, kind: string): ColumnChoice {
-  if (settings === null || !Object.hasOwn(settings.lists, kind)) return asServed
-  return settings.lists[kind] ?? asServed
+function readPreferences(settings: Settings | null, kind: string): ColumnPreferences {
+  if (settings === null || !Object.hasOwn(settings.lists, kind)) return defaults
+  return settings.lists[kind] ?? defaults
 }
 
-type Widths = ColumnChoice['widths']
+type Widths = ColumnPreferences['widths']
 
 /**
  * Returns the widths and a resize function. Updates are optimistic, because key repeats arrive faster than
@@ -54,25 +54,25 @@ type Widths = ColumnChoice['widths']
  */
 export function useWidths(
   kind: string,
-  kept: Widths,
+  saved: Widths,
 ): readonly [Widths, (column: string, pixels: number | null) => void] {
-  const [passing, setPassing] = useState<Widths | null>(null)
-  const text = JSON.stringify(passing)
+  const [optimistic, setOptimistic] = useState<Widths | null>(null)
+  const optimisticKey = JSON.stringify(optimistic)
   useEffect(() => {
-    if (text === JSON.stringify(kept)) setPassing(null)
-  }, [text, kept])
-  const widths = passing ?? kept
+    if (optimisticKey === JSON.stringify(saved)) setOptimistic(null)
+  }, [optimisticKey, saved])
+  const widths = optimistic ?? saved
   const resize = (column: string, pixels: number | null) => {
-    const next = resized(widths, column, pixels)
-    setPassing(next)
-    keepColumns(kind, { widths: next })
+    const next = withColumnWidth(widths, column, pixels)
+    setOptimistic(next)
+    saveColumnPreferences(kind, { widths: next })
   }
   return [widths, resize]
 }
 
 /** Sets a column's width, or resets it if `pixels` is null. The result is sorted by name. */
-export function resized(widths: Widths, column: string, pixels: number | null): Widths {
+export function withColumnWidth(widths: Widths, column: string, pixels: number | null): Widths {
   const others = Object.entries(widths).filter(([name]) => name !== column)
-  const all = pixels === null ? others : [...others, [column, pixels] as const]
-  return Object.fromEntries(all.sort(([a], [b]) => (a < b ? -1 : 1)))
+  const entries = pixels === null ? others : [...others, [column, pixels] as const]
+  return Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)))
 }

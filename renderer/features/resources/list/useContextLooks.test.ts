@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { SourcePhase, SourceStatus } from '#shared/ipc/index.ts'
-import { oldContexts } from './useContextLooks.ts'
+import { getStaleContexts } from './useContextLooks.ts'
 
 const error = { kind: 'unreachable', message: '' } as const
 const source = (context: string, status: SourcePhase): SourceStatus => ({ context, namespace: '', status })
@@ -13,5 +13,5 @@ test('returns only the contexts with stale rows', () => {
     source('login', { phase: 'loginNeeded', error, since: 1 }),
     source('none', { phase: 'failed', error }),
   ]
-  expect(oldContexts(sources)).toEqual(['stale', 'login'])
+  expect(getStaleContexts(sources)).toEqual(['stale', 'login'])
 })

@@ -7,69 +7,76 @@ import { type ObjectRef, visibleText } from '#shared/kube/index.ts'
 import type { OperationAction } from '../operationActions.ts'
 import { offeredActions, type StreamAction, streamActions } from '../streamActions.ts'
 import { yamlLabel } from './CopyMenu.tsx'
-import { copyTable, countedRows } from './copying.ts'
-import { type ListAction, offerListActions } from './listActions.ts'
-import type { YamlCopying } from './useYamlCopy.ts'
+import { copyTable, describeCopyScope } from './copying.ts'
+import { type ListAction, registerListActions } from './listActions.ts'
+import type { YamlCopyController } from './useYamlCopy.ts'
 
-export interface ListRowsInFront {
+export interface ListActionInput {
   readonly params: ViewParams
   readonly snapshot: TableSnapshot
-  readonly chosen: readonly Row[]
+  readonly targetRows: readonly Row[]
   readonly selected: ReadonlySet<string>
   readonly active: Row | undefined
-  readonly yaml: YamlCopying
+  readonly yaml: YamlCopyController
   readonly open: (row: Row, tab?: string) => void
   readonly refOf: (row: Row) => ObjectRef
   readonly operations: readonly OperationAction[]
 }
 
 /** Registers the rows' actions with the command palette while the list is active. */
-export function useListActions(rows: ListRowsInFront): void {
+export function useListActions(input: ListActionInput): void {
   const isActive = useIsViewActive()
-  const latest = useRef(rows)
-  latest.current = rows
-  useEffect(() => (isActive ? offerListActions(() => actionsOf(latest.current)) : undefined), [isActive])
+  const latest = useRef(input)
+  latest.current = input
+  useEffect(
+    () => (isActive ? registerListActions(() => buildActions(latest.current)) : undefined),
+    [isActive],
+  )
 }
 
-function actionsOf({
+function buildActions({
   params,
   snapshot,
-  chosen,
+  targetRows,
   selected,
   active,
   yaml,
   open,
   refOf,
   operations,
-}: ListRowsInFront): readonly ListAction[] {
+}: ListActionInput): readonly ListAction[] {
   const { matching } = snapshot
   if (matching === 0) return []
-  const many = countedRows(selected.size, matching)
-  const copies: readonly ListAction[] = [
+  const scope = describeCopyScope(selected.size, matching)
+  const copyActions: readonly ListAction[] = [
     {
-      title: `Copy names (${many})`,
+      title: `Copy names (${scope})`,
       aliases: ['copy', 'copy names'],
       run: () => void copyTable(params, selected, matching, 'names'),
     },
     {
-      title: `Copy as CSV (${many})`,
+      title: `Copy as CSV (${scope})`,
       aliases: ['copy', 'csv'],
       run: () => void copyTable(params, selected, matching, 'csv'),
     },
   ]
-  if (chosen.length === 0) return copies
+  if (targetRows.length === 0) return copyActions
   const yamlCopy: ListAction = {
-    title: `Copy ${yamlLabel(chosen, selected.size)}`,
+    title: `Copy ${yamlLabel(targetRows, selected.size)}`,
     aliases: ['copy', 'yaml', 'copy yaml'],
-    run: () => yaml.start(chosen),
+    run: () => yaml.start(targetRows),
   }
-  const what = selected.size > 0 ? many : visibleText(active?.name ?? '')
-  const changes = operations.map(({ label, aliases, run }) => ({ title: `${label} ${what}`, aliases, run }))
-  if (active === undefined) return [...changes, yamlCopy, ...copies]
+  const subject = selected.size > 0 ? scope : visibleText(active?.name ?? '')
+  const operationItems = operations.map(({ label, aliases, run }) => ({
+    title: `${label} ${subject}`,
+    aliases,
+    run,
+  }))
+  if (active === undefined) return [...operationItems, yamlCopy, ...copyActions]
   const name = visibleText(active.name)
   return [
-    ...offered(active, refOf),
-    ...changes,
+    ...getStreamListActions(active, refOf),
+    ...operationItems,
     { title: `Open ${name}`, aliases: ['open'], run: () => open(active) },
     {
       title: `Edit ${name}`,
@@ -80,12 +87,12 @@ function actionsOf({
     { title: `Show related objects of ${name}`, aliases: ['tree', 'map'], run: () => open(active, 'tree') },
     { title: `Show history of ${name}`, aliases: ['history'], run: () => open(active, 'history') },
     yamlCopy,
-    ...copies,
+    ...copyActions,
   ]
 }
 
-function offered(row: Row, refOf: (row: Row) => ObjectRef): readonly ListAction[] {
-  return streamActionsOfRow(row, refOf).map(({ title, aliases, run }) => ({
+function getStreamListActions(row: Row, refOf: (row: Row) => ObjectRef): readonly ListAction[] {
+  return getRowStreamActions(row, refOf).map(({ title, aliases, run }) => ({
     title: visibleText(title),
     aliases,
     run,
@@ -93,8 +100,8 @@ function offered(row: Row, refOf: (row: Row) => ObjectRef): readonly ListAction[
 }
 
 /** Returns the container actions, such as logs and shell, that are available for a row. */
-export function streamActionsOfRow(row: Row, refOf: (row: Row) => ObjectRef): readonly StreamAction[] {
-  return offeredActions(actionsOfRow(row, refOf), entryOf(row))
+export function getRowStreamActions(row: Row, refOf: (row: Row) => ObjectRef): readonly StreamAction[] {
+  return offeredActions(getAllStreamActions(row, refOf), findContextEntry(row))
 }
 
 /** Runs the edit or container action bound to a command. */
@@ -102,15 +109,15 @@ export function runRowKey(command: string, row: Row | undefined, refOf: (row: Ro
   if (row === undefined) return
   if (command === 'edit') editObject(row.context, refOf(row))
   else
-    actionsOfRow(row, refOf)
+    getAllStreamActions(row, refOf)
       .find(({ action }) => action === command)
       ?.run()
 }
 
-function actionsOfRow(row: Row, refOf: (row: Row) => ObjectRef): readonly StreamAction[] {
-  return streamActions(row.context, refOf(row), entryOf(row))
+function getAllStreamActions(row: Row, refOf: (row: Row) => ObjectRef): readonly StreamAction[] {
+  return streamActions(row.context, refOf(row), findContextEntry(row))
 }
 
-function entryOf({ context }: Row): ContextEntry | null {
+function findContextEntry({ context }: Row): ContextEntry | null {
   return currentContexts().find(({ id }) => id === context) ?? null
 }

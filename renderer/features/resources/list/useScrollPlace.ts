@@ -2,60 +2,60 @@ import { type RefObject, useEffect, useRef } from 'react'
 import { useIsViewActive } from '#renderer/platform/live/index.ts'
 import { addressOf, currentAddress, navigate } from '#renderer/routing/index.ts'
 
-const rest = 400
+const debounceMs = 400
 
-export interface ScrollPlace {
+export interface ScrollState {
   readonly row: number
   readonly matching: number
   /** True once all sources have finished loading. */
-  readonly isWhole: boolean
+  readonly isLoaded: boolean
   readonly rowHeight: number
 }
 
 /** Stores the first visible row in the URL, and restores that position once the row has loaded. */
-export function useScrollPlace(place: RefObject<HTMLElement | null>, scroll: ScrollPlace): void {
-  const { row, matching, isWhole, rowHeight } = scroll
+export function useScrollPosition(container: RefObject<HTMLElement | null>, scroll: ScrollState): void {
+  const { row, matching, isLoaded, rowHeight } = scroll
   const isActive = useIsViewActive()
-  const wanted = useRef(row)
+  const pendingRow = useRef(row)
   const height = useRef(rowHeight)
   height.current = rowHeight
   useEffect(() => {
-    const grid = gridIn(place.current)
-    if (wanted.current === 0 || grid === null || matching === 0) return
+    const grid = findGrid(container.current)
+    if (pendingRow.current === 0 || grid === null || matching === 0) return
     // The browser can scroll a row to the top only if the rows below it fill the view.
-    if ((matching - wanted.current) * rowHeight < grid.clientHeight && !isWhole) return
-    grid.scrollTop = wanted.current * rowHeight
-    wanted.current = 0
-  }, [place, matching, isWhole, rowHeight])
+    if ((matching - pendingRow.current) * rowHeight < grid.clientHeight && !isLoaded) return
+    grid.scrollTop = pendingRow.current * rowHeight
+    pendingRow.current = 0
+  }, [container, matching, isLoaded, rowHeight])
   useEffect(() => {
-    const element = place.current
+    const element = container.current
     if (element === null || !isActive) return
     let timer: ReturnType<typeof setTimeout> | undefined
     const onScroll = (event: Event) => {
-      if (event.target !== gridIn(element)) return
+      if (event.target !== findGrid(element)) return
       // Cancel the pending restore once the user scrolls.
-      wanted.current = 0
+      pendingRow.current = 0
       clearTimeout(timer)
-      timer = setTimeout(() => tell(element, height.current), rest)
+      timer = setTimeout(() => savePosition(element, height.current), debounceMs)
     }
     element.addEventListener('scroll', onScroll, { capture: true, passive: true })
     return () => {
       clearTimeout(timer)
       element.removeEventListener('scroll', onScroll, { capture: true })
     }
-  }, [place, isActive])
+  }, [container, isActive])
 }
 
-function tell(element: HTMLElement, rowHeight: number): void {
-  const address = currentAddress()
-  const grid = gridIn(element)
+function savePosition(element: HTMLElement, rowHeight: number): void {
+  const route = currentAddress()
+  const grid = findGrid(element)
   // The view may have been hidden during the debounce.
-  if (address.view !== 'list' || grid === null || grid.offsetParent === null) return
+  if (route.view !== 'list' || grid === null || grid.offsetParent === null) return
   const row = Math.round(grid.scrollTop / rowHeight)
-  if (row === address.query.row) return
-  navigate(addressOf.list(address.context, address.resource, { ...address.query, row }), { replace: true })
+  if (row === route.query.row) return
+  navigate(addressOf.list(route.context, route.resource, { ...route.query, row }), { replace: true })
 }
 
-function gridIn(place: HTMLElement | null): HTMLElement | null {
-  return place?.querySelector<HTMLElement>('[role=grid]') ?? null
+function findGrid(container: HTMLElement | null): HTMLElement | null {
+  return container?.querySelector<HTMLElement>('[role=grid]') ?? null
 }

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import type { Row } from '#shared/ipc/index.ts'
 
 /** Shorter than a deliberate key press, longer than key repeat. */
-const settleMs = 120
+const debounceMs = 120
 
 /** Debounces the active row, skipping the rows passed while a key is held down. */
 export function useSettledRow(row: Row | undefined): Row | undefined {
@@ -14,8 +14,8 @@ export function useSettledRow(row: Row | undefined): Row | undefined {
     const sinceMove = now - movedAt.current
     if (row?.key !== lastKey.current) movedAt.current = now
     lastKey.current = row?.key
-    if (sinceMove >= settleMs) return setSettled(row)
-    const timer = setTimeout(() => setSettled(row), settleMs)
+    if (sinceMove >= debounceMs) return setSettled(row)
+    const timer = setTimeout(() => setSettled(row), debounceMs)
     return () => clearTimeout(timer)
   }, [row])
   return settled

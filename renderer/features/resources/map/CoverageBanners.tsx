@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Age, Banner } from '#renderer/components/ui/index.ts'
 import type { ResourceMap } from '#shared/ipc/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from './Map.module.css'
 
 /** Banners for data that is stale or missing from the map. */
@@ -31,10 +31,10 @@ export function CoverageBanners({
       ))}
       {map.omittedGroups > 0 && (
         <Banner meaning="unknown">
-          {`${counted(map.omittedGroups, 'more group')} not shown. Select a namespace or use Find in map.`}
+          {`${pluralize(map.omittedGroups, 'more group')} not shown. Select a namespace or use Find in map.`}
         </Banner>
       )}
-      {omitted > 0 && <Banner meaning="unknown">{`${counted(omitted, 'more object')} not shown.`}</Banner>}
+      {omitted > 0 && <Banner meaning="unknown">{`${pluralize(omitted, 'more object')} not shown.`}</Banner>}
     </div>
   )
 }
@@ -45,7 +45,7 @@ export function UnreadableKinds({ unreadable }: Pick<ResourceMap, 'unreadable'>)
   return (
     <Banner meaning="unknown">
       <details>
-        <summary>{`Could not fully read ${counted(unreadable.length, 'kind')}. Some objects may be missing.`}</summary>
+        <summary>{`Could not fully read ${pluralize(unreadable.length, 'kind')}. Some objects may be missing.`}</summary>
         <ul className={styles.errors}>
           {unreadable.map(({ kind, error }) => (
             <li key={`${kind} ${error.message}`}>

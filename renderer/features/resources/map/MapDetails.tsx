@@ -1,12 +1,12 @@
 import { memo, type ReactNode, useRef } from 'react'
 import type { GraphStatus, Point } from '#renderer/components/graph/model.ts'
 import { CauseNotice } from '#renderer/components/problems/CauseNotice.tsx'
-import { Button, Chip, Icon, type MenuEntry, useLater } from '#renderer/components/ui/index.ts'
+import { Button, Chip, Icon, type MenuEntry, useDelay } from '#renderer/components/ui/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { Coverage, MapGroup, MapNode, WorkloadCard } from '#shared/ipc/index.ts'
 import { type ContextId, isEqual, type ObjectRef } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import type { AdmissionProps } from '../admissionSlot.ts'
 import { ObjectAdmission } from '../ObjectAdmission.tsx'
 import { usePermissions } from '../permissions.ts'
@@ -43,7 +43,7 @@ export function MapDetails({
   const caption = [node?.kind ?? groupSource(group), namespace, node?.detail].filter(Boolean).join(' · ')
   return (
     <section className={styles.details} aria-label="Details">
-      <div className={styles.head}>
+      <div className={styles.header}>
         <h2 className={styles.name}>{node?.title ?? group.title}</h2>
         <span className={styles.caption}>{caption}</span>
         <span className={styles.actions}>
@@ -53,7 +53,7 @@ export function MapDetails({
             </Button>
           ))}
           {ref !== null && <ObjectButtons context={context} objectRef={ref} onMenu={onMenu} />}
-          <Button look="quiet" label="Close details" onPress={() => onSelect(null)}>
+          <Button variant="quiet" label="Close details" onPress={() => onSelect(null)}>
             <Icon name="close" />
           </Button>
         </span>
@@ -66,14 +66,14 @@ export function MapDetails({
               <StatusFact label="Worst health" status={stateStatus(group.state, coverage)} />
               <div>
                 <dt>Contains</dt>
-                <dd>{counted(group.count, 'object')}</dd>
+                <dd>{pluralize(group.count, 'object')}</dd>
               </div>
             </>
           ) : (
             <>
               <StatusFact label="Health" status={nodeStatus(node, coverage)} />
-              {node.below !== null && (
-                <StatusFact label="Worst downstream" status={stateStatus(node.below, coverage)} />
+              {node.descendantHealth !== null && (
+                <StatusFact label="Worst downstream" status={stateStatus(node.descendantHealth, coverage)} />
               )}
               {node.card && !node.card.isExpanded && <FoldedFacts context={context} card={node.card} />}
               <Relations group={group} node={node} onSelect={onSelect} />
@@ -95,7 +95,7 @@ export function MapDetails({
 
 /** Delayed, so that traces do not slow down the first paint or keyboard navigation. */
 const Admission = memo(function Admission(props: AdmissionProps): ReactNode {
-  return useLater(300) && <ObjectAdmission {...props} />
+  return useDelay(300) && <ObjectAdmission {...props} />
 }, isEqual)
 
 const Cause = memo(CauseNotice, isEqual)
@@ -140,7 +140,7 @@ function FoldedFacts({
       {card.folded > 0 && (
         <div>
           <dt>Folded</dt>
-          <dd>{counted(card.folded, 'object')}</dd>
+          <dd>{pluralize(card.folded, 'object')}</dd>
         </div>
       )}
     </>

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type ReactNode, type Ref, useMemo, useState } from 'react'
 import { GraphView, type GraphViewHandle } from '#renderer/components/graph/GraphView.tsx'
 import type { Point } from '#renderer/components/graph/model.ts'
-import { Banner, copyText, PointMenu } from '#renderer/components/ui/index.ts'
+import { Banner, copyText, PopupMenu } from '#renderer/components/ui/index.ts'
 import { Pending } from '#renderer/components/view/Pending.tsx'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { useContextEntry, useDiscovery } from '#renderer/platform/live/index.ts'
@@ -9,25 +9,25 @@ import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { MapScope, ResourceMap } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
-import { kindOf, operationActions } from '../operationActions.ts'
-import { type ActionSources, itemActions, runObjectCommand } from './actions.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { findKind, operationActions } from '../operationActions.ts'
+import { itemActions, type MapActionContext, runObjectCommand } from './actions.ts'
 import { CoverageBanners } from './CoverageBanners.tsx'
 import styles from './Map.module.css'
 import { MapDetails } from './MapDetails.tsx'
 import { NodeMenu } from './NodeMenu.tsx'
-import { itemsOf, type MapItem, toGraph } from './toGraph.ts'
+import { indexItems, type MapItem, toGraph } from './toGraph.ts'
 import { type MapFilter, useMap } from './useMap.ts'
 import { useSelection } from './useSelection.ts'
 
-interface MapPaneProps extends Pick<ActionSources, 'context' | 'groupAddress'> {
+interface MapPaneProps extends Pick<MapActionContext, 'context' | 'getGroupUrl'> {
   readonly scope: MapScope
   readonly filter: MapFilter
   /** The name of exported images. */
   readonly fileName: string
   readonly toolbar?: ReactNode
   /** Shown if the loaded map is empty. */
-  readonly empty: (map: ResourceMap) => ReactNode
+  readonly renderEmpty: (map: ResourceMap) => ReactNode
   readonly ref?: Ref<GraphViewHandle>
 }
 
@@ -36,32 +36,32 @@ export function MapPane({
   context,
   scope,
   filter,
-  groupAddress,
-  empty,
+  getGroupUrl,
+  renderEmpty,
   toolbar,
   ...rest
 }: MapPaneProps): ReactNode {
   const { map, error, options, key, setExpanded } = useMap(context, scope, filter)
   const namespace = scope.type === 'object' ? null : scope.namespace
   // A map that has stopped updating is drawn as stale, so that nothing stays green.
-  const drawn = useMemo(
+  const displayMap = useMemo(
     () => (map !== null && error !== null ? { ...map, staleSince: 0 } : map),
     [map, error],
   )
   const groups = useMemo(
-    () => (drawn === null ? [] : toGraph(drawn, options, namespace)),
-    [drawn, options, namespace],
+    () => (displayMap === null ? [] : toGraph(displayMap, options, namespace)),
+    [displayMap, options, namespace],
   )
-  const items = useMemo(() => itemsOf(map), [map])
+  const items = useMemo(() => indexItems(map), [map])
   const { selected, showsDetails, select, followStack, isLoaded } = useSelection(
     items,
     key,
     map?.complete === true,
   )
   const [menu, setMenu] = useState<{ readonly item: MapItem; readonly at: Point } | null>(null)
-  const sources: ActionSources = {
+  const actionContext: MapActionContext = {
     context,
-    groupAddress,
+    getGroupUrl,
     setExpanded: (item, id, isExpanded) => {
       if (item.node !== null) followStack(item.group.id, id)
       setExpanded(id, isExpanded)
@@ -75,12 +75,12 @@ export function MapPane({
     const ref = item.node?.object?.ref
     if (ref) navigate(addressOf.object(context, ref))
     else
-      itemActions(item, sources)
+      itemActions(item, actionContext)
         .find(({ id }) => id === 'open' || id === 'toggle')
         ?.run()
   }
   const toggle = (item: MapItem) =>
-    itemActions(item, sources)
+    itemActions(item, actionContext)
       .find(({ id }) => id === 'toggle')
       ?.run()
   return (
@@ -102,13 +102,13 @@ export function MapPane({
             {toolbar}
             {map !== null && (
               <span className={styles.count}>
-                {map.complete ? counted(map.objects, 'object') : 'Loading…'}
+                {map.complete ? pluralize(map.objects, 'object') : 'Loading…'}
               </span>
             )}
           </>
         }
         banners={map !== null && <Banners map={map} error={error} hasFrames={namespace !== null} />}
-        placeholder={map?.complete ? empty(map) : <Pending what="the map" error={error} />}
+        placeholder={map?.complete ? renderEmpty(map) : <Pending subject="the map" error={error} />}
         details={
           selected !== null &&
           showsDetails &&
@@ -116,15 +116,15 @@ export function MapPane({
             <MapDetails
               context={context}
               item={selected}
-              coverage={drawn ?? map}
-              actions={itemActions(selected, sources)}
+              coverage={displayMap ?? map}
+              actions={itemActions(selected, actionContext)}
               onMenu={at => setMenu({ item: selected, at })}
               onSelect={select}
             />
           )
         }
       />
-      {menu !== null && <ItemMenu {...menu} sources={sources} onClose={() => setMenu(null)} />}
+      {menu !== null && <ItemMenu {...menu} actionContext={actionContext} onClose={() => setMenu(null)} />}
     </>
   )
 }
@@ -148,18 +148,18 @@ function Banners(props: {
 interface ItemMenuProps {
   readonly item: MapItem
   readonly at: Point
-  readonly sources: ActionSources
+  readonly actionContext: MapActionContext
   readonly onClose: () => void
 }
 
-function ItemMenu({ item, at, sources, onClose }: ItemMenuProps): ReactNode {
+function ItemMenu({ item, at, actionContext, onClose }: ItemMenuProps): ReactNode {
   const { node, group } = item
   const ref = node?.object?.ref
-  if (ref) return <NodeMenu context={sources.context} objectRef={ref} at={at} onClose={onClose} />
+  if (ref) return <NodeMenu context={actionContext.context} objectRef={ref} at={at} onClose={onClose} />
   const title = node?.title ?? group.title
   const copy = { id: 'name', label: 'Copy name', run: () => void copyText(title, 'the name') }
-  const entries = [...itemActions(item, sources), ...(node?.type === 'stack' ? [] : [copy])]
-  return <PointMenu label={`Actions for ${title}`} at={at} entries={entries} onClose={onClose} />
+  const entries = [...itemActions(item, actionContext), ...(node?.type === 'stack' ? [] : [copy])]
+  return <PopupMenu label={`Actions for ${title}`} position={at} entries={entries} onClose={onClose} />
 }
 
 /** Object shortcuts apply to the selected node, not to the object whose page contains the map. */
@@ -172,7 +172,7 @@ function useObjectKeys(context: ContextId, selected: MapItem | null): (event: Ke
     if (selected !== null && command === 'Delete') {
       event.preventDefault()
       if (!ref) return
-      const operations = operationActions(context, [ref], kindOf(discovery?.resources, ref.resource), entry)
+      const operations = operationActions(context, [ref], findKind(discovery?.resources, ref.resource), entry)
       operations.find(({ id }) => id === 'delete')?.run()
     } else if (ref && runObjectCommand(context, ref, command)) event.preventDefault()
   }

@@ -32,10 +32,12 @@ export function MapView({ context, namespace: requested, group }: MapViewProps):
   // A link to a group shows all of it, whatever was filtered before.
   const filter = state.group === group ? state : { ...initialFilter, group }
   if (filter !== state) setState(filter)
-  const change = (part: Partial<MapFilter>) => setState({ ...filter, ...part })
-  const groupAddress = ({ id, namespace: own }: MapGroup) => {
+  const change = (patch: Partial<MapFilter>) => setState({ ...filter, ...patch })
+  const getGroupUrl = ({ id, namespace: groupNamespace }: MapGroup) => {
     if (filter.groupBy === 'application') return group === '' ? addressOf.map(context, requested, id) : null
-    return own === '' || own === namespace ? null : addressOf.map(context, own)
+    return groupNamespace === '' || groupNamespace === namespace
+      ? null
+      : addressOf.map(context, groupNamespace)
   }
   const showAll = () => navigate(addressOf.map(context, requested))
   const toolbar = (
@@ -74,9 +76,9 @@ export function MapView({ context, namespace: requested, group }: MapViewProps):
       scope={{ type: 'namespace', namespace }}
       filter={{ ...filter, find: filter.find.trim() }}
       fileName={`map-${namespace || 'cluster'}`}
-      groupAddress={groupAddress}
+      getGroupUrl={getGroupUrl}
       toolbar={toolbar}
-      empty={map => <Empty map={map} filter={filter} onChange={change} />}
+      renderEmpty={map => <Empty map={map} filter={filter} onChange={change} />}
     />
   )
 }
@@ -95,11 +97,11 @@ function NamespacePicker({
   return (
     <SearchSelect
       label="Namespace"
-      noneText="all"
+      placeholder="all"
       options={[{ id: allNamespaces, label: 'All namespaces' }, ...names.map(id => ({ id, label: id }))]}
       value={value}
       onChange={id => navigate(addressOf.map(context, id === allNamespaces ? '' : id))}
-      allowsOthers={incomplete.length > 0}
+      allowsCustomValue={incomplete.length > 0}
       note={
         incomplete.length > 0
           ? 'No permission to list namespaces. Enter a name to use another one.'
@@ -112,7 +114,7 @@ function NamespacePicker({
 interface EmptyProps {
   readonly map: ResourceMap
   readonly filter: MapFilter
-  readonly onChange: (part: Partial<MapFilter>) => void
+  readonly onChange: (patch: Partial<MapFilter>) => void
 }
 
 function Empty({ map, filter, onChange }: EmptyProps): ReactNode {

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import type { Point } from '#renderer/components/graph/model.ts'
-import { useLater } from '#renderer/components/ui/index.ts'
+import { useDelay } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useDiscovery, useStream } from '#renderer/platform/live/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { ObjectMenu } from '../ObjectMenu.tsx'
-import { inapplicableTo, kindOf, operationActions } from '../operationActions.ts'
+import { findKind, inapplicableTo, operationActions } from '../operationActions.ts'
 
 interface NodeMenuProps {
   readonly context: ContextId
@@ -16,11 +16,11 @@ interface NodeMenuProps {
 /** The object context menu for a map node. It loads the object to determine which actions apply. */
 export function NodeMenu({ context, objectRef, at, onClose }: NodeMenuProps): ReactNode {
   const object = useStream('objects.watch', { context, ref: objectRef }).value?.object ?? null
-  const kind = kindOf(useDiscovery(context)?.resources, objectRef.resource)
+  const kind = findKind(useDiscovery(context)?.resources, objectRef.resource)
   const entry = useContextEntry(context)
-  const isOverdue = useLater(300)
-  if (object === null && !isOverdue) return null
+  const hasTimedOut = useDelay(300)
+  if (object === null && !hasTimedOut) return null
   const inapplicable = object === null ? new Set<string>() : inapplicableTo(object)
   const operations = operationActions(context, [objectRef], kind, entry, inapplicable)
-  return <ObjectMenu {...{ context, objectRef, at, inapplicable, operations, onClose }} />
+  return <ObjectMenu {...{ context, objectRef, position: at, inapplicable, operations, onClose }} />
 }

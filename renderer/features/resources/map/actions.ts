@@ -8,39 +8,39 @@ import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { streamActions } from '../streamActions.ts'
 import { isExpandable, type MapItem } from './toGraph.ts'
 
-export interface ActionSources {
+export interface MapActionContext {
   readonly context: ContextId
   /** Returns the URL that shows only this group, or null if it is already shown alone. */
-  readonly groupAddress: (group: MapItem['group']) => string | null
+  readonly getGroupUrl: (group: MapItem['group']) => string | null
   readonly setExpanded: (item: MapItem, id: string, isExpanded: boolean) => void
 }
 
 /** The actions of groups, cards and stacks. Objects also have `ObjectMenu`. */
-export function itemActions(item: MapItem, sources: ActionSources): readonly MenuEntry[] {
+export function itemActions(item: MapItem, actionContext: MapActionContext): readonly MenuEntry[] {
   const { group, node } = item
   const toggle = (id: string, expands: boolean, label = expands ? 'Expand' : 'Collapse') => [
-    { id: 'toggle', label, run: () => sources.setExpanded(item, id, expands) },
+    { id: 'toggle', label, run: () => actionContext.setExpanded(item, id, expands) },
   ]
-  const link = (id: string, label: string, address: string | null) =>
-    address === null ? [] : [{ id, label, run: () => navigate(address) }]
+  const link = (id: string, label: string, url: string | null) =>
+    url === null ? [] : [{ id, label, run: () => navigate(url) }]
   if (node?.type === 'stack') return toggle(node.id, true)
   if (node?.card && isExpandable(node.card)) return toggle(node.id, !node.card.isExpanded)
   if (node !== null) return node.stack === null ? [] : toggle(node.stack, false, 'Collapse stack')
   const { application } = group
   const release = application?.source === 'Helm release' ? application : null
   return [
-    ...link('open', 'Open map', sources.groupAddress(group)),
+    ...link('open', 'Open map', actionContext.getGroupUrl(group)),
     ...link(
       'helm',
       'Open release',
-      release && addressOf.helm(sources.context, release.namespace, release.name),
+      release && addressOf.helm(actionContext.context, release.namespace, release.name),
     ),
-    ...cardActions(item, sources),
+    ...cardActions(item, actionContext),
     ...toggle(group.id, !group.isExpanded),
   ]
 }
 
-function cardActions(item: MapItem, { setExpanded }: ActionSources): readonly MenuEntry[] {
+function cardActions(item: MapItem, { setExpanded }: MapActionContext): readonly MenuEntry[] {
   const cards = item.group.nodes.filter(({ card }) => card && isExpandable(card))
   const expands = cards.some(({ card }) => !card?.isExpanded)
   const run = (): void => {

@@ -2,7 +2,7 @@
 
 import type { GraphGroup, GraphHeader, GraphNode } from '#renderer/components/graph/model.ts'
 import type { MapEdge, MapGroup, MapNode, MapOptions, ResourceMap, WorkloadCard } from '#shared/ipc/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { iconOf } from './icons.ts'
 import { nodeStatus, stateStatus } from './status.ts'
 
@@ -17,7 +17,7 @@ export interface MapItem {
 export const itemId = (group: MapGroup, node = ''): string => `${group.id}\t${node}`
 
 /** All groups and nodes by their ID in the graph. */
-export function itemsOf(map: ResourceMap | null): ReadonlyMap<string, MapItem> {
+export function indexItems(map: ResourceMap | null): ReadonlyMap<string, MapItem> {
   const items = new Map<string, MapItem>()
   for (const group of map?.groups ?? [])
     for (const node of [null, ...group.nodes]) {
@@ -50,12 +50,12 @@ export function toGraph(
       )
       return {
         id: itemId(group),
-        header: hasFrames ? headerOf(group, map, group.namespace !== namespace) : null,
+        header: hasFrames ? toHeader(group, map, group.namespace !== namespace) : null,
         isExpanded: group.isExpanded,
         // The group is laid out again when the user expands or collapses one of its cards or stacks.
         layoutKey: [...new Set(stacks)].sort().join(),
-        nodes: group.nodes.map(node => nodeOf(group, node, map)),
-        edges: drawnEdges(group).map(({ from, to, type, label }) => ({
+        nodes: group.nodes.map(node => toNode(group, node, map)),
+        edges: getVisibleEdges(group).map(({ from, to, type, label }) => ({
           from: itemId(group, from),
           to: itemId(group, to),
           label,
@@ -70,7 +70,7 @@ export function toGraph(
 const maxEdgesToHub = 3
 
 /** Omits the edges to a shared object that would tie unrelated cards together. The details list all edges. */
-function drawnEdges({ nodes, edges }: MapGroup): MapGroup['edges'] {
+function getVisibleEdges({ nodes, edges }: MapGroup): MapGroup['edges'] {
   if (!nodes.some(({ card }) => card)) return edges
   const byId = new Map(nodes.map(node => [node.id, node]))
   const isExpanded = ({ from }: MapEdge): boolean | undefined => byId.get(from)?.card?.isExpanded
@@ -89,12 +89,12 @@ export function groupSource({ application }: MapGroup): string {
   return application?.source === 'Labels' ? 'Application' : (application?.source ?? '')
 }
 
-function headerOf(group: MapGroup, map: ResourceMap, showsNamespace: boolean): GraphHeader {
+function toHeader(group: MapGroup, map: ResourceMap, showsNamespace: boolean): GraphHeader {
   const { title, namespace, count, omitted } = group
-  const objects = counted(count, 'object')
+  const objects = pluralize(count, 'object')
   return {
     title,
-    caption: joined(
+    caption: joinParts(
       showsNamespace && !title.split(/[ (),]/).includes(namespace) ? namespace : '',
       groupSource(group),
     ),
@@ -103,15 +103,15 @@ function headerOf(group: MapGroup, map: ResourceMap, showsNamespace: boolean): G
   }
 }
 
-function nodeOf(group: MapGroup, node: MapNode, map: ResourceMap): GraphNode {
+function toNode(group: MapGroup, node: MapNode, map: ResourceMap): GraphNode {
   const status = nodeStatus(node, map)
   return {
     id: itemId(group, node.id),
     icon: iconOf(node.kind),
-    caption: joined(node.kind, status.text === '' ? '' : node.detail),
+    caption: joinParts(node.kind, status.text === '' ? '' : node.detail),
     title: node.title,
     status: status.text === '' ? { text: node.detail, meaning: null } : status,
-    below: secondMark(node, map),
+    secondaryStatus: getSecondaryStatus(node, map),
     shape: node.type === 'stack' ? 'stacked' : node.type === 'object' ? undefined : 'dashed',
     isHighlighted: node.isMatch || node.isSubject,
     summary: node.card && cardSummary(node.card),
@@ -120,9 +120,12 @@ function nodeOf(group: MapGroup, node: MapNode, map: ResourceMap): GraphNode {
 }
 
 /** The mark would add nothing if it repeated the node's own state. */
-function secondMark({ below, cause, health }: MapNode, map: ResourceMap): GraphNode['below'] {
-  if (below !== null && below !== 'healthy' && below !== health.state) {
-    const { text, meaning } = stateStatus(below, map)
+function getSecondaryStatus(
+  { descendantHealth, cause, health }: MapNode,
+  map: ResourceMap,
+): GraphNode['secondaryStatus'] {
+  if (descendantHealth !== null && descendantHealth !== 'healthy' && descendantHealth !== health.state) {
+    const { text, meaning } = stateStatus(descendantHealth, map)
     return { text: `${text} downstream`, meaning, label: 'downstream' }
   }
   if (cause === null || cause.state === health.state || health.state === 'degraded') return undefined
@@ -136,8 +139,8 @@ export function isExpandable({ isExpanded, folded }: WorkloadCard): boolean {
 /** Omits a count of zero, because Pods or Services may be unreadable. */
 function cardSummary({ pods, services }: WorkloadCard): string {
   const [first, second] = services
-  const service = second === undefined ? `Service ${first?.name}` : counted(services.length, 'Service')
-  return joined(pods === 0 ? '' : counted(pods, 'Pod'), first === undefined ? '' : service)
+  const service = second === undefined ? `Service ${first?.name}` : pluralize(services.length, 'Service')
+  return joinParts(pods === 0 ? '' : pluralize(pods, 'Pod'), first === undefined ? '' : service)
 }
 
-const joined = (...parts: readonly string[]): string => parts.filter(Boolean).join(' · ')
+const joinParts = (...parts: readonly string[]): string => parts.filter(Boolean).join(' · ')

@@ -25,24 +25,24 @@ const noChoices: ReadonlyMap<string, boolean> = new Map()
 export function useMap(context: ContextId, scope: MapScope, filter: MapFilter): MapState {
   const keyOf = ({ groupBy, find, problemsOnly, group }: MapFilter) =>
     JSON.stringify([scope, groupBy, find, problemsOnly, group])
-  const wantedKey = keyOf(filter)
-  const [state, setState] = useState({ key: wantedKey, choices: noChoices })
-  if (state.key !== wantedKey) setState({ key: wantedKey, choices: noChoices })
+  const requestedKey = keyOf(filter)
+  const [state, setState] = useState({ key: requestedKey, choices: noChoices })
+  if (state.key !== requestedKey) setState({ key: requestedKey, choices: noChoices })
   const { choices } = state
   const idsOf = (isExpanded: boolean) =>
     [...choices.keys()].filter(id => choices.get(id) === isExpanded).slice(-maxIds)
-  const wanted = { ...filter, expanded: idsOf(true), collapsed: idsOf(false) }
+  const requested = { ...filter, expanded: idsOf(true), collapsed: idsOf(false) }
   const {
     value: map,
     error,
     params,
-  } = useStream('graph.map', { context, scope, options: wanted }, { updateWith: 'options' })
-  const options = params?.options ?? wanted
+  } = useStream('graph.map', { context, scope, options: requested }, { updateWith: 'options' })
+  const options = params?.options ?? requested
   const key = keyOf(options)
   const setExpanded = (id: string, isExpanded: boolean) =>
-    setState(last => ({
-      ...last,
-      choices: new Map([...last.choices].filter(([other]) => other !== id)).set(id, isExpanded),
+    setState(previous => ({
+      ...previous,
+      choices: new Map([...previous.choices].filter(([other]) => other !== id)).set(id, isExpanded),
     }))
   return { map, error, options, key, setExpanded }
 }

@@ -15,7 +15,7 @@ interface Selection {
 interface State {
   readonly loadedKey: string | null
   readonly id: string | null
-  readonly isQuiet?: boolean
+  readonly hidesDetails?: boolean
   readonly fallback?: { readonly group: string; readonly stack: string }
 }
 
@@ -32,7 +32,7 @@ export function useSelection(
       find(({ node }) => node?.isMatch) ??
       find(({ node }) => node?.isSubject) ??
       find(({ node }) => node?.cause?.state === 'degraded')
-    setState({ loadedKey: key, id: first?.id ?? null, isQuiet: !first?.node?.cause })
+    setState({ loadedKey: key, id: first?.id ?? null, hidesDetails: !first?.node?.cause })
   }
   const { id, fallback } = state
   const selected =
@@ -43,9 +43,9 @@ export function useSelection(
       ))
   return {
     selected: selected ?? null,
-    showsDetails: state.isQuiet !== true,
+    showsDetails: state.hidesDetails !== true,
     select: next => setState(({ loadedKey }) => ({ loadedKey, id: next })),
-    followStack: (group, stack) => setState(last => ({ ...last, fallback: { group, stack } })),
+    followStack: (group, stack) => setState(previous => ({ ...previous, fallback: { group, stack } })),
     isLoaded: state.loadedKey === key,
   }
 }

@@ -6,29 +6,29 @@ import { addressOf } from '#renderer/routing/index.ts'
 import type { Consequence, StuckDeletion } from '#shared/ipc/index.ts'
 import { finalizersOf } from '#shared/kinds/index.ts'
 import { type KubeObject, numberAt, visibleText } from '#shared/kube/index.ts'
-import { writeRefusal } from '../operationActions.ts'
+import { getWriteDisabledReason } from '../operationActions.ts'
 import styles from './Object.module.css'
 import { useSubject } from './subject.ts'
 
 export interface DeletionNoticeProps {
   readonly object: KubeObject
-  readonly isGone: boolean
+  readonly isDeleted: boolean
 }
 
 /** Shows that an object is terminating, and the finalizers or other causes that block its deletion. */
-export function DeletionNotice({ object, isGone }: DeletionNoticeProps) {
+export function DeletionNotice({ object, isDeleted }: DeletionNoticeProps) {
   // `deletionTimestamp` is the end of the grace period.
   const grace = numberAt(object, 'metadata', 'deletionGracePeriodSeconds') ?? 0
   const since = Date.parse(String(object.metadata.deletionTimestamp)) - grace * 1000
-  if (Number.isNaN(since) || isGone) return null
+  if (Number.isNaN(since) || isDeleted) return null
   return <StuckNotice object={object} since={since} />
 }
 
 function StuckNotice({ object, since }: { readonly object: KubeObject; readonly since: number }) {
   const { context, ref } = useSubject()
-  const { value, error, again } = useCall('operations.stuck', { context, ref })
-  useOnChange(object.metadata.resourceVersion, again)
-  const reasons = value === null ? [] : reasonsOf(value)
+  const { value, error, refetch } = useCall('operations.stuck', { context, ref })
+  useOnChange(object.metadata.resourceVersion, refetch)
+  const reasons = value === null ? [] : getBlockers(value)
   const finalizers = finalizersOf(object)
   return (
     <>
@@ -36,7 +36,7 @@ function StuckNotice({ object, since }: { readonly object: KubeObject; readonly 
         meaning="warning"
         actions={
           <>
-            <Button onPress={again}>Recheck</Button>
+            <Button onPress={refetch}>Recheck</Button>
             {finalizers.length > 0 && <RemoveFinalizers />}
           </>
         }
@@ -57,7 +57,7 @@ function StuckNotice({ object, since }: { readonly object: KubeObject; readonly 
       {reasons.length > 0 && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
         <section className={styles.reasons} aria-label="Deletion blockers" tabIndex={0}>
-          <Consequences consequences={reasons} addressOf={other => addressOf.object(context, other)} />
+          <Consequences consequences={reasons} getUrl={other => addressOf.object(context, other)} />
         </section>
       )}
     </>
@@ -65,30 +65,30 @@ function StuckNotice({ object, since }: { readonly object: KubeObject; readonly 
 }
 
 /** Calls back when the object's version changes, because the blockers may have changed too. */
-function useOnChange(version: unknown, again: () => void): void {
-  const seen = useRef(version)
+function useOnChange(version: unknown, onChange: () => void): void {
+  const previous = useRef(version)
   useEffect(() => {
-    if (seen.current === version) return
-    seen.current = version
-    again()
-  }, [version, again])
+    if (previous.current === version) return
+    previous.current = version
+    onChange()
+  }, [version, onChange])
 }
 
 function RemoveFinalizers() {
   const { context, ref } = useSubject()
-  const refusal = writeRefusal(useContextEntry(context))
+  const disabledReason = getWriteDisabledReason(useContextEntry(context))
   const open = () =>
-    refusal === null
+    disabledReason === null
       ? openOperation({ type: 'removeFinalizers', context, targets: [ref] })
-      : announce(refusal)
+      : announce(disabledReason)
   return (
-    <Button look="quiet" onPress={open}>
+    <Button variant="quiet" onPress={open}>
       Remove finalizers…
     </Button>
   )
 }
 
-function reasonsOf({ finalizers, causes }: StuckDeletion): readonly Consequence[] {
+function getBlockers({ finalizers, causes }: StuckDeletion): readonly Consequence[] {
   const texts = finalizers.map(
     ({ name, owner, state }) => `Finalizer ${name} (handled by ${owner}): ${state}`,
   )

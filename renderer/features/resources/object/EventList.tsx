@@ -1,22 +1,22 @@
 import type { ReactNode } from 'react'
-import { Age, Banner, useLater } from '#renderer/components/ui/index.ts'
+import { Age, Banner, useDelay } from '#renderer/components/ui/index.ts'
 import { useIsDisconnected } from '#renderer/platform/live/index.ts'
-import { isNotInDump } from '#shared/errors/index.ts'
+import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ObjectEvents } from '#shared/ipc/index.ts'
 import styles from './Object.module.css'
 import { useSubject } from './subject.ts'
 import { EntryTable } from './timeline/EntryTable.tsx'
-import { entryOfEvent } from './timeline/entries.ts'
+import { eventEntry } from './timeline/entries.ts'
 import { useEvents } from './timeline/useEvents.ts'
 
 /** Lists the object's events, newest first. */
 export function EventList({ limit }: { readonly limit: number }) {
   const { value, error, hasUid } = useEvents()
-  const isPatient = useLater(200)
+  const isSlow = useDelay(200)
   if (!hasUid) return <NoUid />
   if (value === null) {
     if (error !== null) return <Banner meaning="bad">{error.message}</Banner>
-    return isPatient ? <p className={styles.hint}>Loading events…</p> : null
+    return isSlow ? <p className={styles.hint}>Loading events…</p> : null
   }
   const { events, omitted } = value
   const hidden = events.length - limit + omitted
@@ -24,7 +24,7 @@ export function EventList({ limit }: { readonly limit: number }) {
   return (
     <>
       <EventsNote events={value} />
-      <EntryTable entries={events.slice(0, limit).map(entryOfEvent)} caption="Events, newest first" />
+      <EntryTable entries={events.slice(0, limit).map(eventEntry)} caption="Events, newest first" />
       {hidden > 0 && (
         <p className={styles.hint}>{`${hidden.toLocaleString()} older events are not shown.`}</p>
       )}
@@ -55,7 +55,7 @@ export function NoEvents({ events: { source } }: { readonly events: ObjectEvents
     case 'unreadable':
       return (
         <Banner meaning="unknown">
-          {isNotInDump(source.error) ? (
+          {isNotInSnapshot(source.error) ? (
             'The snapshot contains no events.'
           ) : (
             <>

@@ -5,7 +5,7 @@ import { EventsNote, NoEvents, NoUid } from './EventList.tsx'
 import styles from './Object.module.css'
 import { useSubject } from './subject.ts'
 import { EntryTable } from './timeline/EntryTable.tsx'
-import { entriesOf } from './timeline/entries.ts'
+import { buildTimeline } from './timeline/entries.ts'
 import { Timeline } from './timeline/Timeline.tsx'
 import { useEvents } from './timeline/useEvents.ts'
 
@@ -19,12 +19,12 @@ export function EventsTab({ state }: { readonly state: ObjectState }) {
   const events = value?.events ?? noEvents
   const isCountKnown = value?.source.state === 'live' || value?.source.state === 'stale'
   const { revisions } = state
-  const entries = useMemo(() => entriesOf(object, revisions, events), [object, revisions, events])
-  const shown = isEventsOnly ? entries.filter(({ type }) => type === 'event') : entries
+  const entries = useMemo(() => buildTimeline(object, revisions, events), [object, revisions, events])
+  const visibleEntries = isEventsOnly ? entries.filter(({ type }) => type === 'event') : entries
   return (
     // biome-ignore lint/a11y/useSemanticElements: this is a scrollable group, not a fieldset
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
-    <div className={styles.scrolled} role="group" aria-label="Events" tabIndex={0}>
+    <div className={styles.scrollArea} role="group" aria-label="Events" tabIndex={0}>
       <div className={styles.main}>
         <Timeline entries={entries} />
         {!hasUid && <NoUid />}
@@ -38,7 +38,7 @@ export function EventsTab({ state }: { readonly state: ObjectState }) {
             {isCountKnown ? `Events ${events.length.toLocaleString()}` : 'Events'}
           </Button>
         </div>
-        <EntryTable entries={shown} caption="Activity, newest first" />
+        <EntryTable entries={visibleEntries} caption="Activity, newest first" />
         {value !== null && value.omitted > 0 && (
           <p className={styles.hint}>{`${value.omitted.toLocaleString()} older events are not shown.`}</p>
         )}

@@ -7,7 +7,7 @@ import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { ObjectPhase, ObjectState } from '#shared/ipc/index.ts'
 import {
   applicationGroupId,
-  applicationOf,
+  detectApplication,
   healthLabel,
   healthMeaning,
   healthOf,
@@ -15,7 +15,7 @@ import {
 } from '#shared/kinds/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { OperationButtons } from '../OperationButtons.tsx'
-import { inapplicableTo, kindOf, operationActions } from '../operationActions.ts'
+import { findKind, inapplicableTo, operationActions } from '../operationActions.ts'
 import { usePermissions } from '../permissions.ts'
 import { offeredActions, type StreamAction, streamActions } from '../streamActions.ts'
 import styles from './Object.module.css'
@@ -29,8 +29,8 @@ export function ObjectHeader({ state }: { readonly state: ObjectState }) {
   const health = healthOf(object)
   const created = Date.parse(String(object.metadata.creationTimestamp))
   return (
-    <header className={styles.header} data-context-colour={entry?.colour ?? 0}>
-      <p className={styles.where}>
+    <header className={styles.header} data-context-colour={entry?.color ?? 0}>
+      <p className={styles.breadcrumbs}>
         <a
           href={addressOf.list(
             context,
@@ -87,7 +87,7 @@ function Owner() {
 
 function ApplicationLink() {
   const { context, ref, object } = useSubject()
-  const application = applicationOf(object)
+  const application = detectApplication(object)
   // An owned object is in the group of its owner, which its own labels may not name.
   if (application === null || mainOwner(object) !== null) return null
   // Argo CD and Flux deploy to any namespace.
@@ -153,7 +153,7 @@ function Actions() {
   const operations = operationActions(
     context,
     [ref],
-    kindOf(discovery?.resources, ref.resource),
+    findKind(discovery?.resources, ref.resource),
     entry,
     inapplicable,
   )
@@ -168,7 +168,7 @@ function Actions() {
           Edit
         </Button>
       )}
-      <OperationButtons actions={operations.filter(allows)} most={2} />
+      <OperationButtons actions={operations.filter(allows)} maxButtons={2} />
     </>
   )
 }

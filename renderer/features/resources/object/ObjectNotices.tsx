@@ -1,5 +1,5 @@
 import { ClockSkewNotice } from '#renderer/components/table/index.ts'
-import { Age, Banner, Button, EmptyState, useLater } from '#renderer/components/ui/index.ts'
+import { Age, Banner, Button, EmptyState, useDelay } from '#renderer/components/ui/index.ts'
 import { useIsDisconnected } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
@@ -15,7 +15,7 @@ export function ObjectNotices({ state }: { readonly state: ObjectState }) {
     <>
       <ClockSkewNotice context={context} />
       <PhaseNotice state={state} />
-      <DeletionNotice object={object} isGone={state.status.phase === 'deleted'} />
+      <DeletionNotice object={object} isDeleted={state.status.phase === 'deleted'} />
     </>
   )
 }
@@ -53,13 +53,13 @@ interface NoObjectProps {
 
 /** Shown instead of the page while the object is loading, forbidden or not found. */
 export function NoObject({ context, objectRef, state, error }: NoObjectProps) {
-  const isPatient = useLater(200)
+  const isSlow = useDelay(200)
   const { resource, namespace, name } = objectRef
   const failure = error ?? (state?.status.phase === 'failed' ? state.status.error : null)
-  const list = addressOf.list(context, resource, namespace === '' ? {} : { namespaces: [namespace] })
-  const toList = <Button onPress={() => navigate(list)}>{`All ${resource.resource}`}</Button>
+  const listUrl = addressOf.list(context, resource, namespace === '' ? {} : { namespaces: [namespace] })
+  const listButton = <Button onPress={() => navigate(listUrl)}>{`All ${resource.resource}`}</Button>
   if (failure === null)
-    return isPatient ? <EmptyState title={`Loading ${name}…`} detail={whereOf(objectRef)} /> : null
+    return isSlow ? <EmptyState title={`Loading ${name}…`} detail={describeLocation(objectRef)} /> : null
   const title = {
     denied: `No permission to get ${name}`,
     gone: `${name} not found`,
@@ -79,7 +79,7 @@ export function NoObject({ context, objectRef, state, error }: NoObjectProps) {
                 Check permissions
               </Button>
             )}
-            {toList}
+            {listButton}
           </>
         )
       }
@@ -87,6 +87,6 @@ export function NoObject({ context, objectRef, state, error }: NoObjectProps) {
   )
 }
 
-function whereOf({ resource, namespace }: ObjectRef): string {
+function describeLocation({ resource, namespace }: ObjectRef): string {
   return namespace === '' ? resource.resource : `${resource.resource} in namespace ${namespace}`
 }

@@ -1,14 +1,14 @@
 import { type ComponentType, lazy, Suspense, useEffect, useRef } from 'react'
 import { editObject } from '#renderer/components/panels/review.ts'
-import { EmptyState, Tabs, useLater } from '#renderer/components/ui/index.ts'
+import { EmptyState, Tabs, useDelay } from '#renderer/components/ui/index.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { useContextEntry, useDiscovery, useIsViewActive, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
 import type { ObjectState, PodSecurityViolation } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, type Resource, visibleText } from '#shared/kube/index.ts'
-import { offerListActions } from '../list/listActions.ts'
-import { inapplicableTo, kindOf, operationActions } from '../operationActions.ts'
+import { registerListActions } from '../list/listActions.ts'
+import { findKind, inapplicableTo, operationActions } from '../operationActions.ts'
 import { offeredActions, type StreamAction, streamActions } from '../streamActions.ts'
 import { EventsTab } from './EventsTab.tsx'
 import { FieldsTab } from './fields/FieldsTab.tsx'
@@ -17,7 +17,7 @@ import { ObjectHeader } from './ObjectHeader.tsx'
 import { NoObject, ObjectNotices } from './ObjectNotices.tsx'
 import { SubjectProvider, useSubject } from './subject.ts'
 import { SummaryTab } from './summary/SummaryTab.tsx'
-import { type ObjectTab, tabOf, tabOfKey, tabsOf } from './tabs.ts'
+import { getObjectTabs, getTabForKey, type ObjectTab, parseObjectTab } from './tabs.ts'
 import { ObjectMapContext, useObjectMapStream } from './tree/useObjectMap.ts'
 import { ViolationNotice } from './ViolationNotice.tsx'
 
@@ -60,13 +60,13 @@ export function ObjectView({
   admission,
   logs,
 }: ObjectViewProps) {
-  const tab = tabOf(tabName, objectRef.resource)
+  const tab = parseObjectTab(tabName, objectRef.resource)
   const { value, error } = useStream('objects.watch', { context, ref: objectRef })
   const discovery = useDiscovery(context)
   const select = (next: string) => navigate(addressOf.object(context, objectRef, next), { replace: true })
   const entry = useContextEntry(context)
   const actions = streamActions(context, objectRef, entry)
-  const kind = kindOf(discovery?.resources, objectRef.resource)
+  const kind = findKind(discovery?.resources, objectRef.resource)
   const object = value?.object ?? null
   const inapplicable = object === null ? new Set<never>() : inapplicableTo(object)
   const operations = operationActions(context, [objectRef], kind, entry, inapplicable)
@@ -75,10 +75,10 @@ export function ObjectView({
     run: () => editObject(context, objectRef),
   }
   useObjectKeys(objectRef.resource, select, [edit, ...actions, ...operations])
-  useOfferedActions([
+  usePaletteActions([
     edit,
     ...offeredActions(actions, entry),
-    ...operations.map(each => ({ ...each, title: `${each.label} ${objectRef.name}` })),
+    ...operations.map(operation => ({ ...operation, title: `${operation.label} ${objectRef.name}` })),
   ])
   if (value === null || object === null)
     return <NoObject context={context} objectRef={objectRef} state={value} error={error} />
@@ -90,11 +90,11 @@ export function ObjectView({
         {violation !== undefined && object.kind === 'Namespace' && <ViolationNotice violation={violation} />}
         <Tabs
           label={`Tabs for ${object.kind} ${objectRef.name}`}
-          items={tabsOf(objectRef.resource)}
+          items={getObjectTabs(objectRef.resource)}
           selected={tab}
           onSelect={select}
         >
-          <Suspense fallback={<Opening />}>
+          <Suspense fallback={<LoadingFallback />}>
             <TabContent tab={tab} state={value} Admission={admission} Logs={logs} />
           </Suspense>
         </Tabs>
@@ -111,8 +111,8 @@ function SummaryWithMap() {
   )
 }
 
-function Opening() {
-  return useLater(200) ? <EmptyState title="Loading…" /> : null
+function LoadingFallback() {
+  return useDelay(200) ? <EmptyState title="Loading…" /> : null
 }
 
 interface TabContentProps {
@@ -158,7 +158,7 @@ function useObjectKeys(
     const onKeyDown = (event: KeyboardEvent) => {
       if (event.defaultPrevented || isTyping(event)) return
       const command = commandOf(event)
-      const tab = tabOfKey(command, resource)
+      const tab = getTabForKey(command, resource)
       const action = actions.find(({ action, keys }) => (action ?? keys) === command)
       if (tab === null && action === undefined) return
       event.preventDefault()
@@ -171,24 +171,25 @@ function useObjectKeys(
 }
 
 /** Registers the object's actions with the command palette while the view is active. */
-function useOfferedActions(actions: readonly Pick<StreamAction, 'title' | 'aliases' | 'run'>[]): void {
+function usePaletteActions(actions: readonly Pick<StreamAction, 'title' | 'aliases' | 'run'>[]): void {
   const isActive = useIsViewActive()
   const latest = useRef(actions)
   latest.current = actions
   useEffect(() => {
     if (!isActive) return
-    return offerListActions(() =>
+    return registerListActions(() =>
       latest.current.map(({ title, aliases, run }) => ({ title: visibleText(title), aliases, run })),
     )
   }, [isActive])
 }
 
 /** Elements that handle their own keyboard input. */
-const keepers = 'input, textarea, select, [role="dialog"], [role="menu"], [role="listbox"], [data-dock]'
+const keyHandlingSelector =
+  'input, textarea, select, [role="dialog"], [role="menu"], [role="listbox"], [data-dock]'
 
 /** The read-only YAML view is contenteditable, but does not accept text. */
 function isTyping({ target }: KeyboardEvent): boolean {
   if (!(target instanceof HTMLElement)) return false
-  if (target.closest(keepers) !== null) return true
+  if (target.closest(keyHandlingSelector) !== null) return true
   return target.isContentEditable && target.closest('[data-reads-only]') === null
 }

@@ -24,14 +24,14 @@ export function useSubject(): Subject {
 
 /** Finds a kind in discovery, preferring the server's preferred version. */
 function findKind(discovery: Discovery | null, { group, kind }: KindName): ResourceInfo | null {
-  const found = discovery?.resources.filter(info => info.group === group && info.kind === kind) ?? []
-  return found.find(info => info.preferred) ?? found[0] ?? null
+  const matches = discovery?.resources.filter(info => info.group === group && info.kind === kind) ?? []
+  return matches.find(info => info.preferred) ?? matches[0] ?? null
 }
 
 /**
  * Returns a reference to an object of a kind, or null if the kind is not served or discovery has not loaded.
  */
-export function refOfKind(
+export function resolveObjectRef(
   discovery: Discovery | null,
   kind: KindName,
   namespace: string,

@@ -14,18 +14,18 @@ const objectTabs = [
 export type ObjectTab = (typeof objectTabs)[number]['id']
 
 /** Returns a kind's tabs. Only kinds that have Pods get a Logs tab. */
-export function tabsOf(resource: Resource): readonly (typeof objectTabs)[number][] {
+export function getObjectTabs(resource: Resource): readonly (typeof objectTabs)[number][] {
   return hasLogs(resource) ? objectTabs : objectTabs.filter(({ id }) => id !== 'logs')
 }
 
 /** Parses a tab ID from a URL, falling back to Summary if the kind has no such tab. */
-export function tabOf(name: string, resource: Resource): ObjectTab {
-  return tabsOf(resource).find(tab => tab.id === name)?.id ?? 'summary'
+export function parseObjectTab(name: string, resource: Resource): ObjectTab {
+  return getObjectTabs(resource).find(tab => tab.id === name)?.id ?? 'summary'
 }
 
 /** The tab for a number key or an action ID. Tab IDs are also action IDs. */
-export function tabOfKey(key: string, resource: Resource): ObjectTab | null {
-  const tabs = tabsOf(resource)
+export function getTabForKey(key: string, resource: Resource): ObjectTab | null {
+  const tabs = getObjectTabs(resource)
   const number = Number(key)
   if (Number.isInteger(number) && number > 0) return tabs[number - 1]?.id ?? null
   return tabs.find(tab => tab.id === key)?.id ?? null

@@ -5,7 +5,7 @@ import { goJson } from '#shared/apiserver/go/index.ts'
 import {
   apiVersionOf,
   at,
-  gapOf,
+  getListError,
   identityOf,
   itemsOf,
   type KubeObject,
@@ -13,7 +13,7 @@ import {
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { type Matcher, no } from '../matcher.ts'
+import { type Matcher, noMatch } from '../matcher.ts'
 import type { EngineObjects, Installation } from '../model.ts'
 import { namesCondition } from '../outcomes.ts'
 import { matchesGlob } from './match.ts'
@@ -27,22 +27,22 @@ function readAll(
   kind: string,
   version = '',
 ): readonly KubeObject[] | null {
-  const info = source.served.resources.find(each => each.group === group && each.kind === kind)
+  const info = source.served.resources.find(item => item.group === group && item.kind === kind)
   if (info === undefined) return []
-  const known = source.objects({ group, version: version || info.version, kind, namespace: '', name: '' })
-  return known.state === 'loading' || gapOf(known) !== null ? null : itemsOf(known)
+  const result = source.objects({ group, version: version || info.version, kind, namespace: '', name: '' })
+  return result.state === 'loading' || getListError(result) !== null ? null : itemsOf(result)
 }
 
 /** Undefined if there is no Config, and null if that is unknown. */
 export function readConfig(source: EngineObjects): KubeObject | null | undefined {
   const configs = readAll(source, configGroup, 'Config')
-  return configs === null ? null : configs.find(each => identityOf(each).name === 'config')
+  return configs === null ? null : configs.find(item => identityOf(item).name === 'config')
 }
 
 /** The excluded namespaces of each entry of `spec.match`. */
 const exclusions = (config: KubeObject | undefined, process: string): readonly (readonly string[])[] =>
   listAt(config, 'spec', 'match').map(entry =>
-    stringsOf(at(entry, 'processes')).some(each => each === '*' || each === process)
+    stringsOf(at(entry, 'processes')).some(item => item === '*' || item === process)
       ? stringsOf(at(entry, 'excludedNamespaces'))
       : [],
   )
@@ -50,7 +50,7 @@ const exclusions = (config: KubeObject | undefined, process: string): readonly (
 const exclusionIndex = (config: KubeObject | undefined, process: string, namespace: string): number =>
   namespace === ''
     ? -1
-    : exclusions(config, process).findIndex(names => names.some(each => matchesGlob(each, namespace)))
+    : exclusions(config, process).findIndex(names => names.some(item => matchesGlob(item, namespace)))
 
 export const configExemptions = (
   config: KubeObject | null | undefined,
@@ -59,15 +59,15 @@ export const configExemptions = (
   config === null ? null : namesCondition('Gatekeeper’s Config', exclusions(config, process).flat(), true)
 
 export function configFilter(config: KubeObject | null | undefined, process: string): Matcher {
-  const home = textAt(config, 'metadata', 'namespace') || 'gatekeeper-system'
+  const gatekeeperNamespace = textAt(config, 'metadata', 'namespace') || 'gatekeeper-system'
   const ref = {
     resource: { group: configGroup, version: 'v1alpha1', resource: 'configs' },
-    namespace: home,
+    namespace: gatekeeperNamespace,
     name: 'config',
   }
   return ({ request, namespace }) => {
-    if (request.user.username === `system:serviceaccount:${home}:gatekeeper-admin`)
-      return no('', 'Gatekeeper does not check requests from its own ServiceAccount.')
+    if (request.user.username === `system:serviceaccount:${gatekeeperNamespace}:gatekeeper-admin`)
+      return noMatch('', 'Gatekeeper does not check requests from its own ServiceAccount.')
     if (config === null)
       return {
         type: 'unknown',
@@ -76,7 +76,7 @@ export function configFilter(config: KubeObject | null | undefined, process: str
       }
     const index = exclusionIndex(config, process, namespace)
     if (index < 0) return null
-    const mismatch = no(
+    const mismatch = noMatch(
       `spec.match[${index}].excludedNamespaces`,
       `Gatekeeper’s Config excludes namespace ${namespace}.`,
     )
@@ -99,7 +99,7 @@ export function readInventory(
   const config = readConfig(source)
   const syncSets = readAll(source, 'syncset.gatekeeper.sh', 'SyncSet')
   if (config === null || syncSets === null)
-    return { why: 'The template reads replicated data, and Gatekeeper’s sync settings are not loaded.' }
+    return { reason: 'The template reads replicated data, and Gatekeeper’s sync settings are not loaded.' }
   const synced = isOffline
     ? source.served.resources.filter(({ group }) => !group.endsWith('gatekeeper.sh'))
     : [...listAt(config, 'spec', 'sync', 'syncOnly'), ...syncSets.flatMap(set => listAt(set, 'spec', 'gvks'))]
@@ -114,7 +114,7 @@ export function readInventory(
   const root: Tree = Object.create(null)
   for (const { objects, kind, ...groupVersion } of lists) {
     if (objects === null)
-      return { why: `The template reads replicated data, and ${kind} objects are not loaded.` }
+      return { reason: `The template reads replicated data, and ${kind} objects are not loaded.` }
     const apiVersion = apiVersionOf(groupVersion)
     for (const object of objects) {
       const { namespace, name } = identityOf(object)

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { type KubeObject, objectOf } from '#shared/kube/index.ts'
 import {
-  clusterOf,
-  creating,
+  createEngineTestCluster,
+  createObject,
+  createRequest,
   deployment,
   evaluate,
-  objectNamed,
   pod,
 } from '#test/support/admission/engines.ts'
 import { engineResponse, readEngines } from '../engine.ts'
@@ -25,18 +25,18 @@ const rego = { engine: 'Rego', source: { rego: 'package a\nviolation[{"msg": "m"
 const openAPIV3Schema = { properties: { label: { default: 'team' } } }
 
 const template = (code: readonly object[] = [rego, cel]): KubeObject =>
-  objectNamed('templates.gatekeeper.sh/v1', 'ConstraintTemplate', 'needslabel', {
+  createObject('templates.gatekeeper.sh/v1', 'ConstraintTemplate', 'needslabel', {
     spec: {
       crd: { spec: { names: { kind: 'NeedsLabel' }, validation: { openAPIV3Schema } } },
       targets: [{ code }],
     },
   })
 const constraint = (spec: object = {}): KubeObject =>
-  objectNamed('constraints.gatekeeper.sh/v1beta1', 'NeedsLabel', 'team', {
+  createObject('constraints.gatekeeper.sh/v1beta1', 'NeedsLabel', 'team', {
     spec: { parameters: {}, ...spec },
   })
 const config = (spec: object): KubeObject =>
-  objectNamed(
+  createObject(
     'config.gatekeeper.sh/v1alpha1',
     'Config',
     'config',
@@ -64,14 +64,16 @@ test.each<[string, unknown, unknown]>([
 
 test('lets cluster-scoped objects pass namespace criteria, and tests a Namespace by its name', () => {
   const objects = [template(), constraint({ match: { namespaces: ['shop'] } })]
-  expect(evaluate(objects, creating(objectNamed('v1', 'Node', 'a')))).toMatchObject([{ outcome: 'fail' }])
-  expect(evaluate(objects, creating(objectNamed('v1', 'Namespace', 'lab')))).toMatchObject([
+  expect(evaluate(objects, createRequest(createObject('v1', 'Node', 'a')))).toMatchObject([
+    { outcome: 'fail' },
+  ])
+  expect(evaluate(objects, createRequest(createObject('v1', 'Namespace', 'lab')))).toMatchObject([
     { outcome: 'notMatched' },
   ])
 })
 
 test('matches the old object of an update', () => {
-  const request = creating(pod(), {
+  const request = createRequest(pod(), {
     operation: 'UPDATE',
     oldObject: objectOf(pod({ labels: { app: 'db' } })),
   })
@@ -88,9 +90,14 @@ test.each([
   const objects = [template(), constraint({ enforcementAction })]
   const results = evaluate(objects)
   expect(results).toMatchObject([{ field: 'spec.targets[0].code[1].source.validations[0].expression' }])
-  expect(engineResponse(readEngines(clusterOf(objects)), 'gatekeeper', results, creating(pod()))).toEqual(
-    response,
-  )
+  expect(
+    engineResponse(
+      readEngines(createEngineTestCluster(objects)),
+      'gatekeeper',
+      results,
+      createRequest(pod()),
+    ),
+  ).toEqual(response)
 })
 
 test('applies scoped actions and the Config for each enforcement point', () => {
@@ -105,10 +112,10 @@ test('applies scoped actions and the Config for each enforcement point', () => {
   expect(evaluate(excluded)).toMatchObject([
     { outcome: 'notMatched', field: 'spec.match[0].excludedNamespaces', source: { kind: 'Config' } },
   ])
-  expect(evaluate(scoped, creating(pod()), { point: 'audit' })).toMatchObject([
+  expect(evaluate(scoped, createRequest(pod()), { point: 'audit' })).toMatchObject([
     { outcome: 'fail', actions: ['Warn'] },
   ])
-  expect(evaluate(excluded, creating(pod()), { point: 'audit' })).toMatchObject([{ outcome: 'fail' }])
+  expect(evaluate(excluded, createRequest(pod()), { point: 'audit' })).toMatchObject([{ outcome: 'fail' }])
 })
 
 test('emits a Rego query with the replicated data and uses its result', () => {
@@ -127,25 +134,25 @@ test('emits a Rego query with the replicated data and uses its result', () => {
     'lab',
     'shop',
   ])
-  expect(evaluate(objects, creating(pod({ name: 'db' })))[0]?.query?.key).not.toBe(pending?.query?.key)
-  const answered = { rego: () => ({ type: 'violations', messages: ['value'] }) as const }
-  expect(evaluate(objects, creating(pod()), answered)).toMatchObject([
+  expect(evaluate(objects, createRequest(pod({ name: 'db' })))[0]?.query?.key).not.toBe(pending?.query?.key)
+  const withResult = { rego: () => ({ type: 'violations', messages: ['value'] }) as const }
+  expect(evaluate(objects, createRequest(pod()), withResult)).toMatchObject([
     { outcome: 'fail', messages: ['value'] },
   ])
-  expect(evaluate(objects, creating(objectNamed('v1', 'Secret', 's')), answered)[0]?.reason).toContain(
-    'hidden',
-  )
+  expect(
+    evaluate(objects, createRequest(createObject('v1', 'Secret', 's')), withResult)[0]?.reason,
+  ).toContain('hidden')
 })
 
 test.each(['Assign', 'ModifySet', 'AssignImage', 'AssignMetadata'])(
   'matches %s without evaluating it',
   kind => {
     const applyTo = [{ groups: [''], versions: ['v1'], kinds: ['Pod'] }]
-    const mutator = objectNamed('mutations.gatekeeper.sh/v1', kind, 'm', {
+    const mutator = createObject('mutations.gatekeeper.sh/v1', kind, 'm', {
       spec: { applyTo, location: 'spec.x' },
     })
     expect(evaluate([mutator])).toMatchObject([{ outcome: 'notEvaluated', actions: ['Mutate'] }])
-    expect(evaluate([mutator], creating(deployment()))).toMatchObject([
+    expect(evaluate([mutator], createRequest(deployment()))).toMatchObject([
       { outcome: kind === 'AssignMetadata' ? 'notEvaluated' : 'notMatched' },
     ])
   },
@@ -156,18 +163,18 @@ test('does not report an expanded workload as unmatched', () => {
     applyTo: [{ groups: ['apps'], versions: ['v1'], kinds: ['Deployment'] }],
     generatedGVK: { version: 'v1', kind: 'Pod' },
   }
-  const expansion = objectNamed('expansion.gatekeeper.sh/v1beta1', 'ExpansionTemplate', 'pods', { spec })
+  const expansion = createObject('expansion.gatekeeper.sh/v1beta1', 'ExpansionTemplate', 'pods', { spec })
   expect(
     evaluate(
       [template(), constraint({ match: { kinds: [{ kinds: ['Pod'] }] } }), expansion],
-      creating(deployment()),
+      createRequest(deployment()),
     ),
   ).toMatchObject([{ outcome: 'notEvaluated' }])
 })
 
 test('reads constraints as bindings, with readiness and generated names', () => {
   const broken = { ...template(), status: { created: true, byPod: [{ errors: [{ message: 'bad' }] }] } }
-  expect(readEngines(clusterOf([broken, constraint()])).policies).toMatchObject([
+  expect(readEngines(createEngineTestCluster([broken, constraint()])).policies).toMatchObject([
     {
       readiness: { state: 'notReady', errors: ['bad'] },
       generated: { name: 'gatekeeper-needslabel' },

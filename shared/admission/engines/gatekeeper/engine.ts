@@ -9,7 +9,7 @@ import {
   listOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { allOf, always, labelsOf, type Matcher, type Mismatch, no } from '../matcher.ts'
+import { allOf, always, labelsOf, type Matcher, type Mismatch, noMatch } from '../matcher.ts'
 import type {
   EnforcementPoint,
   EngineAction,
@@ -21,9 +21,16 @@ import type {
   PolicyEngine,
   Readiness,
 } from '../model.ts'
-import { cachedByObject, notEvaluated, outcomeOf } from '../outcomes.ts'
+import { cachedByObject, mismatchToOutcome, notEvaluated } from '../outcomes.ts'
 import { configExemptions, configFilter, readConfig, readInventory } from './config.ts'
-import { appliesTo, matchesKinds, namespaceMatcher, namespacesOf, readMatch, resourcesOf } from './match.ts'
+import {
+  appliesTo,
+  matchesKinds,
+  namespaceMatcher,
+  readMatch,
+  toNamespaceConditions,
+  toResourceRules,
+} from './match.ts'
 import { readCode, type TemplateCode } from './template.ts'
 
 const templateGroup = 'templates.gatekeeper.sh'
@@ -43,17 +50,17 @@ const actionNames = new Map<unknown, EngineAction>([
   ['dryrun', 'Audit'],
 ])
 
-function actionsAt(spec: Fields, point: string): readonly EngineAction[] {
+function getActions(spec: Fields, point: string): readonly EngineAction[] {
   const action = spec.enforcementAction || 'deny'
   const scoped = listOf(spec.scopedEnforcementActions).filter(entry =>
-    listAt(entry, 'enforcementPoints').some(each => ['*', point].includes(textAt(each, 'name'))),
+    listAt(entry, 'enforcementPoints').some(item => ['*', point].includes(textAt(item, 'name'))),
   )
   const names = action === 'scoped' ? scoped.map(entry => at(entry, 'action')) : [action]
   // Gatekeeper reports violations of a constraint with an unknown action, but does not enforce it.
   return [...new Set(names.map(name => actionNames.get(name) ?? 'Audit'))]
 }
 
-function readinessOf(object: KubeObject): Readiness {
+function getReadiness(object: KubeObject): Readiness {
   const pods = listAt(object, 'status', 'byPod')
   const errors = [
     ...new Set(pods.flatMap(pod => listAt(pod, 'errors').map(error => textAt(error, 'message')))),
@@ -68,14 +75,14 @@ function readinessOf(object: KubeObject): Readiness {
 
 /** Constraints also apply to the objects that an ExpansionTemplate derives from a workload. */
 function expansionOutcome(match: Fields, { installation, request, subject }: EngineContext): Outcome | null {
-  const expansion = installation.expansions.find(each => {
-    const generated = at(each, 'spec', 'generatedGVK')
+  const expansion = installation.expansions.find(item => {
+    const generated = at(item, 'spec', 'generatedGVK')
     const kind = {
       group: textAt(generated, 'group'),
       version: textAt(generated, 'version'),
       kind: textAt(generated, 'kind'),
     }
-    return appliesTo(at(each, 'spec', 'applyTo'), request.kind) && matchesKinds(match, kind)
+    return appliesTo(at(item, 'spec', 'applyTo'), request.kind) && matchesKinds(match, kind)
   })
   if (
     expansion === undefined ||
@@ -95,12 +102,12 @@ function matchEither(matcher: Matcher, { subject, request }: EngineContext): Mis
   const mismatch = matcher(subject)
   if (mismatch === null || request.oldObject === null || subject.object === null) return mismatch
   const { oldObject } = request
-  const old = matcher({
+  const oldMismatch = matcher({
     ...subject,
     object: oldObject,
     ...(subject.isNamespace ? { namespaceLabels: () => labelsOf(oldObject) } : {}),
   })
-  return old?.type === 'no' ? mismatch : old
+  return oldMismatch?.type === 'no' ? mismatch : oldMismatch
 }
 
 function constraintCheck(constraint: EngineResource, code: TemplateCode): EngineCheck {
@@ -108,31 +115,34 @@ function constraintCheck(constraint: EngineResource, code: TemplateCode): Engine
   const spec = fieldsOf(object.spec)
   const match = fieldsOf(spec.match)
   const matcher = readMatch(match)
-  const admitted = actionsAt(spec, pointNames.admission)
+  const admissionActions = getActions(spec, pointNames.admission)
   const source = { kind, ref }
   return {
     rule: code.rule,
     binding: {
       ...constraint,
-      readiness: readinessOf(object),
+      readiness: getReadiness(object),
       generatedNames: [`gatekeeper-${kind.toLowerCase()}-${ref.name}`, `gatekeeper-${ref.name}`],
     },
-    actions: [admitted, actionsAt(spec, 'vap.k8s.io')].find(each => each.length > 0) ?? ['Audit'],
-    resources: resourcesOf(match.kinds, match),
-    namespaces: namespacesOf(match),
+    actions: [admissionActions, getActions(spec, 'vap.k8s.io')].find(item => item.length > 0) ?? ['Audit'],
+    resources: toResourceRules(match.kinds, match),
+    namespaces: toNamespaceConditions(match),
     webhook: { phase: 'validating', path: '/v1/admit' },
     evaluate: context => {
       const point = pointNames[context.point]
-      const actions = actionsAt(spec, point)
+      const actions = getActions(spec, point)
       if (actions.length === 0)
         return [
           {
-            ...outcomeOf(no('spec.scopedEnforcementActions', `The constraint has no action for ${point}.`)),
+            ...mismatchToOutcome(
+              noMatch('spec.scopedEnforcementActions', `The constraint has no action for ${point}.`),
+            ),
             source,
           },
         ]
       const mismatch = matchEither(matcher, context)
-      const outcome = mismatch === null ? code.run(object, context) : { ...outcomeOf(mismatch), source }
+      const outcome =
+        mismatch === null ? code.run(object, context) : { ...mismatchToOutcome(mismatch), source }
       const expanded = outcome.outcome === 'fail' ? null : expansionOutcome(match, context)
       return [{ ...(expanded ?? outcome), actions }]
     },
@@ -143,17 +153,17 @@ const common = { engine: 'gatekeeper', isDeprecated: false, failurePolicy: null,
 
 const readTemplate = cachedByObject(({ object }: EngineResource) => {
   const code = readCode(object)
-  return { code, checkOf: cachedByObject((constraint: EngineResource) => constraintCheck(constraint, code)) }
+  return { code, getCheck: cachedByObject((constraint: EngineResource) => constraintCheck(constraint, code)) }
 })
 
 function templatePolicy(template: EngineResource, constraints: readonly EngineResource[]): EnginePolicy {
-  const { code, checkOf } = readTemplate(template)
-  const checks = constraints.map(checkOf)
+  const { code, getCheck } = readTemplate(template)
+  const checks = constraints.map(getCheck)
   const name = `gatekeeper-${template.ref.name}`
   return {
     ...template,
     ...common,
-    readiness: readinessOf(template.object),
+    readiness: getReadiness(template.object),
     rules: [code.rule],
     bindings: checks.flatMap(({ binding }) => binding ?? []),
     checks,
@@ -173,7 +183,7 @@ function missingTemplate(kind: string, constraints: readonly EngineResource[]): 
     rule: readCode(object).rule,
     run: () => notEvaluated(`The constraint matches, but ConstraintTemplate ${name} is not loaded.`, ''),
   }
-  return { ...templatePolicy(template, []), checks: constraints.map(each => constraintCheck(each, code)) }
+  return { ...templatePolicy(template, []), checks: constraints.map(item => constraintCheck(item, code)) }
 }
 
 const mutatorPolicy = cachedByObject((mutator: EngineResource): EnginePolicy => {
@@ -184,7 +194,7 @@ const mutatorPolicy = cachedByObject((mutator: EngineResource): EnginePolicy => 
     ({ request: { kind } }) =>
       applyTo === null || appliesTo(applyTo, kind)
         ? null
-        : no('spec.applyTo', `spec.applyTo does not include ${apiVersionOf(kind)} ${kind.kind}.`),
+        : noMatch('spec.applyTo', `spec.applyTo does not include ${apiVersionOf(kind)} ${kind.kind}.`),
     readMatch(match),
   ])
   const rule = {
@@ -203,18 +213,18 @@ const mutatorPolicy = cachedByObject((mutator: EngineResource): EnginePolicy => 
     rule,
     binding: null,
     actions: ['Mutate'],
-    resources: resourcesOf(applyTo ?? match.kinds, match),
-    namespaces: namespacesOf(match),
+    resources: toResourceRules(applyTo ?? match.kinds, match),
+    namespaces: toNamespaceConditions(match),
     webhook: { phase: 'mutating', path: '/v1/mutate' },
     evaluate: ({ subject }) => {
       const mismatch = matcher(subject)
-      return [mismatch === null ? matched : outcomeOf(mismatch)]
+      return [mismatch === null ? matched : mismatchToOutcome(mismatch)]
     },
   }
   return {
     ...mutator,
     ...common,
-    readiness: readinessOf(mutator.object),
+    readiness: getReadiness(mutator.object),
     rules: [rule],
     bindings: null,
     checks: [check],
@@ -256,7 +266,7 @@ export const gatekeeper: PolicyEngine = {
     const config = once(() => readConfig(source))
     const kindOf = ({ object }: EngineResource): string =>
       textAt(object, 'spec', 'crd', 'spec', 'names', 'kind')
-    const defined = new Set(inGroup(templateGroup).map(kindOf))
+    const definedKinds = new Set(inGroup(templateGroup).map(kindOf))
     return {
       engine: 'gatekeeper',
       policies: [
@@ -265,8 +275,8 @@ export const gatekeeper: PolicyEngine = {
           templatePolicy(template, constraints.get(kindOf(template)) ?? []),
         ),
       ],
-      incomplete: [...constraints].flatMap(([kind, own]) =>
-        defined.has(kind) ? [] : missingTemplate(kind, own),
+      incomplete: [...constraints].flatMap(([kind, orphans]) =>
+        definedKinds.has(kind) ? [] : missingTemplate(kind, orphans),
       ),
       exceptions: [],
       filter: (check, point) =>

@@ -13,7 +13,16 @@ import {
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { allOf, always, labelsOf, type Matcher, no, notListed, onObject, testSelector } from '../matcher.ts'
+import {
+  allOf,
+  always,
+  labelsOf,
+  type Matcher,
+  noMatch,
+  notListed,
+  onObject,
+  testSelector,
+} from '../matcher.ts'
 import { namesCondition, selectorCondition } from '../outcomes.ts'
 
 /** Gatekeeper allows `*` only at the start and the end of a name. */
@@ -25,7 +34,7 @@ export function matchesGlob(pattern: string, name: string): boolean {
 
 const orAny = (value: unknown): readonly string[] => (stringsOf(value).length > 0 ? stringsOf(value) : ['*'])
 const covers = (list: unknown, value: string): boolean =>
-  orAny(list).some(each => each === '*' || each === value)
+  orAny(list).some(item => item === '*' || item === value)
 
 export function matchesKinds(
   match: Fields,
@@ -53,10 +62,10 @@ export function namespaceMatcher(match: Fields): Matcher {
   const selector = readSelector(match.namespaceSelector)
   return ({ namespace, namespaceLabels }) => {
     if (namespace === '') return null
-    if (included.length > 0 && !included.some(each => matchesGlob(each, namespace)))
+    if (included.length > 0 && !included.some(item => matchesGlob(item, namespace)))
       return notListed('spec.match.namespaces', included, namespace)
-    if (excluded.some(each => matchesGlob(each, namespace)))
-      return no(
+    if (excluded.some(item => matchesGlob(item, namespace)))
+      return noMatch(
         'spec.match.excludedNamespaces',
         `spec.match.excludedNamespaces excludes namespace ${namespace}.`,
       )
@@ -80,8 +89,10 @@ export function readMatch(match: Fields): Matcher {
         ? null
         : notListed('spec.match.kinds', kinds, kind.group ? `${kind.kind}.${kind.group}` : kind.kind),
     ({ namespace, isNamespace }) => {
-      const other = namespace === '' || isNamespace ? 'Namespaced' : 'Cluster'
-      return match.scope === other ? no('spec.match.scope', `spec.match.scope is ${other}.`) : null
+      const oppositeScope = namespace === '' || isNamespace ? 'Namespaced' : 'Cluster'
+      return match.scope === oppositeScope
+        ? noMatch('spec.match.scope', `spec.match.scope is ${oppositeScope}.`)
+        : null
     },
     namespaceMatcher(match),
     selector.requirements.length === 0
@@ -92,19 +103,21 @@ export function readMatch(match: Fields): Matcher {
     name === ''
       ? always
       : onObject('spec.match.name', object => {
-          const own = textAt(object, 'metadata', 'name')
+          const objectName = textAt(object, 'metadata', 'name')
           const isGenerated =
             name.endsWith('*') && matchesGlob(name, textAt(object, 'metadata', 'generateName'))
-          return isGenerated || matchesGlob(name, own) ? null : notListed('spec.match.name', [name], own)
+          return isGenerated || matchesGlob(name, objectName)
+            ? null
+            : notListed('spec.match.name', [name], objectName)
         }),
     match.source === 'Generated'
-      ? () => no('spec.match.source', 'spec.match.source selects only generated objects.')
+      ? () => noMatch('spec.match.source', 'spec.match.source selects only generated objects.')
       : always,
   ])
 }
 
 /** Gatekeeper's webhooks receive CREATE and UPDATE by default. */
-export function resourcesOf(entries: unknown, match: Fields): readonly Rule[] {
+export function toResourceRules(entries: unknown, match: Fields): readonly Rule[] {
   return (listOf(entries).length > 0 ? listOf(entries) : [{}]).map(fieldsOf).map(entry => ({
     operations: ['CREATE', 'UPDATE'],
     apiGroups: orAny(entry.apiGroups ?? entry.groups),
@@ -115,12 +128,12 @@ export function resourcesOf(entries: unknown, match: Fields): readonly Rule[] {
   }))
 }
 
-export const namespacesOf = (match: Fields): readonly NamespaceCondition[] => [
+export const toNamespaceConditions = (match: Fields): readonly NamespaceCondition[] => [
   ...namesCondition('spec.match.namespaces', stringsOf(match.namespaces)),
   ...namesCondition('spec.match.excludedNamespaces', stringsOf(match.excludedNamespaces), true),
   ...selectorCondition('spec.match.namespaceSelector', readSelector(match.namespaceSelector)),
   // The name and labels of a Namespace object are those of the namespace.
-  ...(resourcesOf(match.kinds, match).every(({ resources }) => resources.join() === 'namespaces')
+  ...(toResourceRules(match.kinds, match).every(({ resources }) => resources.join() === 'namespaces')
     ? [
         ...namesCondition('spec.match.name', stringsOf([match.name || null])),
         ...selectorCondition('spec.match.labelSelector', readSelector(match.labelSelector)),

@@ -1,12 +1,12 @@
 /** Builds opa queries for a Rego template and interprets their results. */
 
 import { hiddenText } from '#shared/admission/evaluation/secrecy.ts'
-import { attributesOf, requestNamespace } from '#shared/admission/evaluation/surroundings.ts'
+import { requestNamespace, toRequestAttributes } from '#shared/admission/evaluation/surroundings.ts'
 import { goJson } from '#shared/apiserver/go/index.ts'
 import { once } from '#shared/async/index.ts'
 import { requestJson } from '#shared/cel/kubernetes/index.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
-import type { EngineContext, Outcome, RegoAnswer, RegoProgram } from '../model.ts'
+import type { EngineContext, Outcome, RegoProgram, RegoResult } from '../model.ts'
 import { needsObject, notEvaluated } from '../outcomes.ts'
 
 /** A 128-bit fingerprint for cache keys. It is not cryptographic. */
@@ -25,7 +25,7 @@ function fingerprint(text: string): string {
 const inventoryKeys = new WeakMap<object, string>()
 const noInventory = { json: '{}', hasSecrets: false }
 
-export function regoRunner(
+export function createRegoRunner(
   program: RegoProgram,
   field: string,
 ): (parameters: JsonObject, context: EngineContext) => Outcome {
@@ -34,15 +34,15 @@ export function regoRunner(
   const readsInventory = /\binventory\b/.test(text)
   const readsNamespace = text.includes('namespaceObject')
   return (parameters, context) => {
-    const { request, world, installation } = context
+    const { request, cluster, installation } = context
     if (!request.isObjectKnown) return needsObject(field)
     const inventory = readsInventory ? installation.inventory() : noInventory
-    if ('why' in inventory) return notEvaluated(inventory.why, field)
-    const namespace = readsNamespace ? requestNamespace(request, world) : null
+    if ('reason' in inventory) return notEvaluated(inventory.reason, field)
+    const namespace = readsNamespace ? requestNamespace(request, cluster) : null
     if (namespace?.type === 'unknown' || namespace?.type === 'missing')
       return notEvaluated(`The template reads namespace ${request.namespace}, which is not loaded.`, field)
     const review = {
-      ...requestJson(attributesOf(request, request)),
+      ...requestJson(toRequestAttributes(request, request)),
       // Gatekeeper passes the old object as `object` for a deletion.
       object: request.object ?? request.oldObject,
       oldObject: request.oldObject,
@@ -59,8 +59,8 @@ export function regoRunner(
       input,
       inventory: inventory.json,
     }
-    const answer = context.rego?.(query)
-    if (answer === undefined)
+    const result = context.rego?.(query)
+    if (result === undefined)
       return {
         outcome: 'notEvaluated',
         field,
@@ -70,28 +70,28 @@ export function regoRunner(
       }
     // Tests need no masking, because they use only their own files.
     const isHidden = context.point !== 'test' && (request.kind.kind === 'Secret' || inventory.hasSecrets)
-    return outcomeOfAnswer(answer, field, message => (isHidden ? hiddenText : message))
+    return toOutcome(result, field, message => (isHidden ? hiddenText : message))
   }
 }
 
-function outcomeOfAnswer(answer: RegoAnswer, field: string, mask: (message: string) => string): Outcome {
-  if (answer.type === 'unavailable')
-    return answer.isOpaMissing
+function toOutcome(result: RegoResult, field: string, mask: (message: string) => string): Outcome {
+  if (result.type === 'unavailable')
+    return result.isOpaMissing
       ? {
           outcome: 'notEvaluated',
           field,
           remedy: 'installOpa',
-          reason: `${answer.why} Install opa, or set its path in Settings.`,
+          reason: `${result.reason} Install opa, or set its path in Settings.`,
         }
-      : notEvaluated(answer.why, field)
-  if (answer.type === 'error')
+      : notEvaluated(result.reason, field)
+  if (result.type === 'error')
     return {
       outcome: 'error',
       field,
-      reason: `Evaluation failed: ${mask(answer.message)}`,
-      messages: [mask(answer.message)],
+      reason: `Evaluation failed: ${mask(result.message)}`,
+      messages: [mask(result.message)],
     }
-  const messages = answer.messages.map(mask)
+  const messages = result.messages.map(mask)
   const [first] = messages
   return first === undefined
     ? { outcome: 'pass', field, reason: 'The template reports no violations.' }

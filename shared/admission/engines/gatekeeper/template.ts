@@ -16,8 +16,8 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import type { EngineContext, EngineRule, Outcome } from '../model.ts'
-import { compileAsNative, evaluateAsNative, expressionsAt } from '../outcomes.ts'
-import { regoRunner } from './rego.ts'
+import { compileAsNative, evaluateAsNative, readExpressions } from '../outcomes.ts'
+import { createRegoRunner } from './rego.ts'
 
 export interface TemplateCode {
   readonly rule: EngineRule
@@ -35,7 +35,7 @@ const builtInVariables = [
 export function readCode(template: KubeObject): TemplateCode {
   const [target] = listAt(template, 'spec', 'targets')
   const code = listAt(target, 'code')
-  const indexOf = (engine: string): number => code.findIndex(each => textAt(each, 'engine') === engine)
+  const indexOf = (engine: string): number => code.findIndex(item => textAt(item, 'engine') === engine)
   const [celIndex, regoIndex] = [indexOf('K8sNativeValidation'), indexOf('Rego')]
   const index = celIndex >= 0 ? celIndex : regoIndex
   const field = index < 0 ? 'spec.targets[0]' : `spec.targets[0].code[${index}].source`
@@ -46,17 +46,20 @@ export function readCode(template: KubeObject): TemplateCode {
   return {
     rule,
     run: (constraint, context) => {
-      const complete = defaulted.get(constraint) ?? withDefaultParameters(constraint, schema)
-      defaulted.set(constraint, complete)
+      const defaultedConstraint = defaulted.get(constraint) ?? withDefaultParameters(constraint, schema)
+      defaulted.set(constraint, defaultedConstraint)
       const isBare = context.isBareObject === true || context.point === 'audit'
       const operation = '' as TraceRequest['operation']
-      return run(complete, isBare ? { ...context, request: { ...context.request, operation } } : context)
+      return run(
+        defaultedConstraint,
+        isBare ? { ...context, request: { ...context.request, operation } } : context,
+      )
     },
   }
 }
 
 function withDefaults(value: unknown, schema: unknown): unknown {
-  if (Array.isArray(value)) return value.map(each => withDefaults(each, at(schema, 'items')))
+  if (Array.isArray(value)) return value.map(item => withDefaults(item, at(schema, 'items')))
   if (!isMapping(value)) return value
   const properties = Object.entries(fieldsOf(at(schema, 'properties')))
     .map(([name, property]) => [name, withDefaults(at(value, name) ?? at(property, 'default'), property)])
@@ -71,7 +74,7 @@ function withDefaultParameters(constraint: KubeObject, schema: unknown): KubeObj
     : { ...constraint, spec: { ...fieldsOf(constraint.spec), parameters } }
 }
 
-const ruleOf = (
+const createRule = (
   field: string,
   language: EngineRule['language'],
   expressions: EngineRule['expressions'],
@@ -99,10 +102,10 @@ function celCode(source: Fields, field: string): TemplateCode {
   const locate = (path: string): string =>
     path.replace('matchConditions', conditionsKey).replace('spec', field)
   return {
-    rule: ruleOf(field, 'cel', [
-      ...expressionsAt('condition', `${field}.${conditionsKey}`, source[conditionsKey]),
-      ...expressionsAt('variable', `${field}.variables`, source.variables),
-      ...expressionsAt('validation', `${field}.validations`, source.validations),
+    rule: createRule(field, 'cel', [
+      ...readExpressions('condition', `${field}.${conditionsKey}`, source[conditionsKey]),
+      ...readExpressions('variable', `${field}.variables`, source.variables),
+      ...readExpressions('validation', `${field}.validations`, source.validations),
     ]),
     run: (constraint, context) => evaluateAsNative(program(), objectOf(constraint), locate, context),
   }
@@ -110,12 +113,12 @@ function celCode(source: Fields, field: string): TemplateCode {
 
 function regoCode(source: Fields, field: string): TemplateCode {
   const rego = textAt(source, 'rego')
-  const run = regoRunner(
+  const run = createRegoRunner(
     { rego, libs: stringsOf(source.libs), version: source.version === 'v1' ? 'v1' : 'v0' },
     `${field}.rego`,
   )
   return {
-    rule: ruleOf(field, 'rego', [{ role: 'rego', field: `${field}.rego`, source: rego, label: '' }]),
+    rule: createRule(field, 'rego', [{ role: 'rego', field: `${field}.rego`, source: rego, label: '' }]),
     run: (constraint, context) => run((at(constraint, 'spec', 'parameters') ?? {}) as JsonObject, context),
   }
 }

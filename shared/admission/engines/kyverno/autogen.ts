@@ -34,18 +34,18 @@ const legacyControllers = [...controllers, controller('', 'ReplicationController
 const templatePath = ({ kind }: Controller): string =>
   kind === 'CronJob' ? 'spec.jobTemplate.spec.template' : 'spec.template'
 
-function mapStrings(value: unknown, change: (text: string) => string): unknown {
-  if (typeof value === 'string') return change(value)
-  if (Array.isArray(value)) return value.map(each => mapStrings(each, change))
+function mapStrings(value: unknown, transform: (text: string) => string): unknown {
+  if (typeof value === 'string') return transform(value)
+  if (Array.isArray(value)) return value.map(item => mapStrings(item, transform))
   if (!isMapping(value)) return value
-  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, mapStrings(each, change)]))
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, mapStrings(item, transform)]))
 }
 
 const hasPod = (kinds: readonly string[]): boolean => kinds.some(kind => parseKind(kind).kind === 'Pod')
 
 function preventsAutogen(rule: unknown): boolean {
   const mutations = [at(rule, 'mutate'), ...listAt(rule, 'mutate', 'foreach')]
-  if (isSet(rule, 'generate') || mutations.some(each => textAt(each, 'patchesJson6902') !== '')) return true
+  if (isSet(rule, 'generate') || mutations.some(item => textAt(item, 'patchesJson6902') !== '')) return true
   return [at(rule, 'match'), at(rule, 'exclude')].flatMap(filtersOf).some(({ resources }) => {
     const { name, names, selector, annotations, kinds } = fieldsOf(resources)
     return (
@@ -62,12 +62,12 @@ export function legacyAutogen(policy: KubeObject, rule: Fields): readonly Contro
   if (!hasPod(kindsOf(rule.match)) || (excluded.length > 0 && !hasPod(excluded))) return []
   if (textAt(rule, 'name').startsWith('autogen-') || listAt(policy, 'spec', 'rules').some(preventsAutogen))
     return []
-  const chosen = at(policy, 'metadata', 'annotations', 'pod-policies.kyverno.io/autogen-controllers')
-  if (typeof chosen !== 'string' || chosen === 'all') return legacyControllers
-  return legacyControllers.filter(({ kind }) => chosen.split(',').includes(kind))
+  const configured = at(policy, 'metadata', 'annotations', 'pod-policies.kyverno.io/autogen-controllers')
+  if (typeof configured !== 'string' || configured === 'all') return legacyControllers
+  return legacyControllers.filter(({ kind }) => configured.split(',').includes(kind))
 }
 
-export function legacyRuleFor(rule: Fields, target: Controller): Fields {
+export function rewriteLegacyRule(rule: Fields, target: Controller): Fields {
   const retarget = (block: unknown): unknown => {
     if (!isMapping(block)) return block
     const key = ['any', 'all'].find(name => listAt(block, name).length > 0)
@@ -89,7 +89,7 @@ export function celAutogen(spec: Fields): readonly Controller[] {
   const [rule, ...others] = listOf(match.resourceRules)
   const isOnly = (key: string, value: string): boolean =>
     listAt(rule, key).length === 1 && listAt(rule, key)[0] === value
-  const narrowing = [
+  const restrictions = [
     others,
     listOf(match.excludeResourceRules),
     listAt(rule, 'resourceNames'),
@@ -97,18 +97,18 @@ export function celAutogen(spec: Fields): readonly Controller[] {
     Object.keys(fieldsOf(at(match, 'objectSelector', 'matchLabels'))),
   ]
   if (
-    narrowing.some(list => list.length > 0) ||
+    restrictions.some(list => list.length > 0) ||
     !isOnly('apiGroups', '') ||
     !isOnly('apiVersions', 'v1') ||
     !isOnly('resources', 'pods')
   )
     return []
-  const chosen = at(spec, 'autogen', 'podControllers', 'controllers')
-  if (!Array.isArray(chosen)) return controllers
-  return stringsOf(chosen).map(name => {
+  const configured = at(spec, 'autogen', 'podControllers', 'controllers')
+  if (!Array.isArray(configured)) return controllers
+  return stringsOf(configured).map(name => {
     const [resource = '', , ...group] = name.split('.')
     return (
-      controllers.find(each => each.resource === name) ?? {
+      controllers.find(item => item.resource === name) ?? {
         group: group.join('.') || '*',
         kind: '',
         resource,
@@ -117,13 +117,13 @@ export function celAutogen(spec: Fields): readonly Controller[] {
   })
 }
 
-export function validatingSpecFor(spec: Fields, target: Controller): Fields {
+export function rewriteValidatingSpec(spec: Fields, target: Controller): Fields {
   const pattern = /(object|oldObject)\.(spec|metadata)(?!\.namespace\b)/g
   return fieldsOf(mapStrings(spec, text => text.replace(pattern, `$1.${templatePath(target)}.$2`)))
 }
 
 /** Kyverno rewrites only match conditions and apply configurations, not variables or JSON patches. */
-export function mutatingSpecFor(spec: Fields, target: Controller): Fields {
+export function rewriteMutatingSpec(spec: Fields, target: Controller): Fields {
   const path = templatePath(target)
   const rewrite = (text: string): string =>
     text.replace(

@@ -4,7 +4,7 @@ import { matchPolicy } from '#shared/admission/matching/policy.ts'
 import { type Policy, readPolicy } from '#shared/admission/model/policies.ts'
 import { once } from '#shared/async/index.ts'
 import { at, type Fields, fieldsOf, isSet, listAt, stringsOf } from '#shared/kube/index.ts'
-import { type Mismatch, no } from '../matcher.ts'
+import { type Mismatch, noMatch } from '../matcher.ts'
 import type {
   EngineAction,
   EngineCheck,
@@ -13,8 +13,8 @@ import type {
   EngineRule,
   Outcome,
 } from '../model.ts'
-import { expressionsAt, notEvaluated, outcomeOf, selectorCondition } from '../outcomes.ts'
-import { type Controller, celAutogen, mutatingSpecFor, validatingSpecFor } from './autogen.ts'
+import { mismatchToOutcome, notEvaluated, readExpressions, selectorCondition } from '../outcomes.ts'
+import { type Controller, celAutogen, rewriteMutatingSpec, rewriteValidatingSpec } from './autogen.ts'
 import { withExceptions } from './exceptions.ts'
 import { compileProgram, mutationField, runProgram } from './program.ts'
 import { ownNamespace, ownScope } from './spec.ts'
@@ -48,9 +48,9 @@ function readRule(
     language: 'cel',
     autogen: controllers.map(({ kind, resource }) => kind || resource),
     expressions: [
-      ...expressionsAt('condition', 'spec.matchConditions', spec.matchConditions),
-      ...expressionsAt('variable', 'spec.variables', spec.variables),
-      ...expressionsAt('validation', 'spec.validations', spec.validations),
+      ...readExpressions('condition', 'spec.matchConditions', spec.matchConditions),
+      ...readExpressions('variable', 'spec.variables', spec.variables),
+      ...readExpressions('validation', 'spec.validations', spec.validations),
       ...native.mutations.map(({ patchType, expression }, index) => ({
         role: 'mutation' as const,
         field: mutationField(patchType, index),
@@ -66,10 +66,10 @@ export function celChecks(policy: EngineResource): readonly EngineCheck[] {
   if (traits === undefined) return []
   const { type, path, action } = traits
   const spec = fieldsOf(policy.object.spec)
-  const written = readPolicy({ ...policy.object, kind: '' })
+  const parsed = readPolicy({ ...policy.object, kind: '' })
   const controllers = type === 'generate' || type === 'delete' ? [] : celAutogen(spec)
   const generatedRules = controllers.flatMap(({ group, kind, resource }) =>
-    written.match.rules.map(rule => ({
+    parsed.match.rules.map(rule => ({
       ...rule,
       apiGroups: [group],
       apiVersions: [kind ? 'v1' : '*'],
@@ -77,20 +77,20 @@ export function celChecks(policy: EngineResource): readonly EngineCheck[] {
     })),
   )
   const native = {
-    ...written,
-    match: { ...written.match, rules: [...written.match.rules, ...generatedRules] },
+    ...parsed,
+    match: { ...parsed.match, rules: [...parsed.match.rules, ...generatedRules] },
   }
   const isNamespaced = policy.kind !== baseKind(policy.kind)
-  const isAdmitted =
+  const runsAtAdmission =
     path !== '' &&
     at(spec, 'evaluation', 'admission', 'enabled') !== false &&
     at(spec, 'evaluation', 'mode') !== 'JSON'
-  const listed = stringsOf(spec.validationActions).filter(
-    each => each === 'Deny' || each === 'Warn' || each === 'Audit',
+  const validationActions = stringsOf(spec.validationActions).filter(
+    item => item === 'Deny' || item === 'Warn' || item === 'Audit',
   )
   const inNamespace = ownNamespace(policy)
-  const run = runner(spec, type, controllers)
-  const defaultActions: readonly EngineAction[] = listed.length > 0 ? listed : ['Deny']
+  const run = createRunner(spec, type, controllers)
+  const defaultActions: readonly EngineAction[] = validationActions.length > 0 ? validationActions : ['Deny']
   return [
     {
       rule: readRule(spec, native, type, controllers),
@@ -101,7 +101,7 @@ export function celChecks(policy: EngineResource): readonly EngineCheck[] {
         ...ownScope(policy),
         ...selectorCondition('spec.matchConstraints.namespaceSelector', native.match.namespaceSelector),
       ],
-      webhook: isAdmitted
+      webhook: runsAtAdmission
         ? {
             phase: type === 'mutate' ? 'mutating' : 'validating',
             path: `/${isNamespaced ? 'n' : ''}${path}/${policy.ref.name}`,
@@ -109,7 +109,7 @@ export function celChecks(policy: EngineResource): readonly EngineCheck[] {
         : null,
       evaluate: context => {
         const mismatch = inNamespace(context.subject) ?? matchConstraints(native, spec, context)
-        return [mismatch === null ? run(context) : outcomeOf(mismatch)]
+        return [mismatch === null ? run(context) : mismatchToOutcome(mismatch)]
       },
     },
   ]
@@ -118,22 +118,22 @@ export function celChecks(policy: EngineResource): readonly EngineCheck[] {
 function matchConstraints(
   native: Policy,
   spec: Fields,
-  { request, world, point }: EngineContext,
+  { request, cluster, point }: EngineContext,
 ): Mismatch | null {
   if (point === 'audit' && at(spec, 'evaluation', 'background', 'enabled') === false)
-    return no('spec.evaluation.background', 'Background scans are off for this policy.')
+    return noMatch('spec.evaluation.background', 'Background scans are off for this policy.')
   if (!isSet(spec, 'matchConstraints'))
-    return no('spec.matchConstraints', 'The policy has no matchConstraints.')
-  const match = matchPolicy(native, request, world)
+    return noMatch('spec.matchConstraints', 'The policy has no matchConstraints.')
+  const match = matchPolicy(native, request, cluster)
   const field = match.field === '' ? 'spec.matchConstraints' : `spec.matchConstraints.${match.field}`
   if (match.type === 'notMatched') {
     // Generated rules are not part of the policy's text.
     const isGenerated =
       /^resourceRules\[[1-9]/.test(match.field) &&
       listAt(spec, 'matchConstraints', 'resourceRules').length === 1
-    const written = (text: string): string =>
+    const toOriginalIndex = (text: string): string =>
       isGenerated ? text.replace(/resourceRules\[\d+\]/, 'resourceRules[0]') : text
-    return no(written(field), written(match.reason))
+    return noMatch(toOriginalIndex(field), toOriginalIndex(match.reason))
   }
   if (match.type !== 'matched') return { type: 'unknown', field, reason: match.reason }
   return match.isEquivalent
@@ -141,7 +141,7 @@ function matchConstraints(
     : null
 }
 
-function runner(
+function createRunner(
   spec: Fields,
   type: EngineRule['type'],
   controllers: readonly Controller[],
@@ -154,10 +154,10 @@ function runner(
           'spec',
         ),
       )
-  const rewrite = type === 'validate' ? validatingSpecFor : mutatingSpecFor
+  const rewrite = type === 'validate' ? rewriteValidatingSpec : rewriteMutatingSpec
   const original = once(() => compileProgram(spec, type))
   const generated = new Map(
-    controllers.map(each => [each, once(() => compileProgram(rewrite(spec, each), type))]),
+    controllers.map(item => [item, once(() => compileProgram(rewrite(spec, item), type))]),
   )
   return context =>
     withExceptions(context, '', allowances => {
@@ -172,7 +172,8 @@ function runner(
         allowances,
       )
       // With server-side apply, Kyverno accepts patches that the API server's merge rejects.
-      const mayApply = outcome.outcome === 'error' && at(spec, 'evaluation', 'useServerSideApply') === true
-      return mayApply ? notEvaluated('The policy uses server-side apply.', outcome.field) : outcome
+      const couldSucceed =
+        outcome.outcome === 'error' && at(spec, 'evaluation', 'useServerSideApply') === true
+      return couldSucceed ? notEvaluated('The policy uses server-side apply.', outcome.field) : outcome
     })
 }

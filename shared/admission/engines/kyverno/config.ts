@@ -15,7 +15,7 @@ import {
   type Matcher,
   type Mismatch,
   matchesWildcard,
-  no,
+  noMatch,
   type Subject,
   unknown,
 } from '../matcher.ts'
@@ -26,14 +26,14 @@ import { matchesKind, parseKind } from './match.ts'
 /** The namespace of the Service behind Kyverno's webhooks. */
 export function kyvernoNamespace(source: EngineObjects): string {
   const kind = 'ValidatingWebhookConfiguration'
-  const known = source.objects({
+  const result = source.objects({
     group: 'admissionregistration.k8s.io',
     version: 'v1',
     kind,
     namespace: '',
     name: '',
   })
-  const namespaces = itemsOf(known)
+  const namespaces = itemsOf(result)
     .filter(item => textAt(item, 'metadata', 'name').startsWith('kyverno-'))
     .flatMap(item =>
       listAt(item, 'webhooks').map(webhook => textAt(webhook, 'clientConfig', 'service', 'namespace')),
@@ -42,14 +42,14 @@ export function kyvernoNamespace(source: EngineObjects): string {
 }
 
 /** Whether an exception in a namespace takes effect. Null if the admission controller's Deployment is not found. */
-export function exceptionSwitch(
+export function readExceptionFlags(
   source: EngineObjects,
   namespace: string,
 ): (namespace: string) => boolean | null {
-  const found = listObjects(source, { group: 'apps', version: 'v1', kind: 'Deployment' }, namespace)
-  const container = (found.state === 'known' ? found.items : [])
+  const lookup = listObjects(source, { group: 'apps', version: 'v1', kind: 'Deployment' }, namespace)
+  const container = (lookup.state === 'known' ? lookup.items : [])
     .flatMap(item => listAt(item, 'spec', 'template', 'spec', 'containers'))
-    .find(each => textAt(each, 'name') === 'kyverno')
+    .find(item => textAt(item, 'name') === 'kyverno')
   if (container === undefined) return () => null
   const args = stringsOf(listAt(container, 'args'))
   const flag = (name: string): string | undefined => {
@@ -60,7 +60,7 @@ export function exceptionSwitch(
   }
   const isEnabled = /^(true|t|1)$/i.test(flag('enablePolicyException') ?? '')
   const allowed = flag('exceptionNamespace') || '*'
-  return own => isEnabled && (allowed === '*' || allowed === own)
+  return exceptionNamespace => isEnabled && (allowed === '*' || allowed === exceptionNamespace)
 }
 
 export interface KyvernoConfig {
@@ -69,9 +69,9 @@ export interface KyvernoConfig {
 }
 
 export function readConfig(source: EngineObjects, namespace: string): KyvernoConfig {
-  const found = findObject(source, { group: '', version: 'v1', kind: 'ConfigMap' }, namespace, 'kyverno')
-  if (found.state === 'found') return parseConfig(found)
-  if (found.state === 'absent') return { filter: always, exemptions: [] }
+  const lookup = findObject(source, { group: '', version: 'v1', kind: 'ConfigMap' }, namespace, 'kyverno')
+  if (lookup.state === 'found') return parseConfig(lookup)
+  if (lookup.state === 'absent') return { filter: always, exemptions: [] }
   const reason = `Kyverno’s ConfigMap ${namespace}/kyverno is not loaded, so its resource filters are unknown.`
   return { filter: () => ({ type: 'unknown', field: 'data.resourceFilters', reason }), exemptions: null }
 }
@@ -89,29 +89,29 @@ const parseConfig = cachedByObject(({ object }: { readonly object: KubeObject })
     },
   )
   // Cached because every rule tests the same subject.
-  const answers = new WeakMap<Subject, Mismatch | null>()
+  const cache = new WeakMap<Subject, Mismatch | null>()
   const test: Matcher = subject => {
     const { request, namespace, isNamespace } = subject
-    const filter = filters.find(each => {
-      if (!matchesWildcard(each.namespace, namespace)) return false
-      return matchesKind(each.kind, request) && (isNamespace || matchesWildcard(each.name, request.name))
+    const filter = filters.find(item => {
+      if (!matchesWildcard(item.namespace, namespace)) return false
+      return matchesKind(item.kind, request) && (isNamespace || matchesWildcard(item.name, request.name))
     })
-    if (filter === undefined) return excludedUser(object, subject)
-    return no('data.resourceFilters', `Kyverno’s resource filter ${filter.text} excludes the request.`)
+    if (filter === undefined) return checkUserExclusions(object, subject)
+    return noMatch('data.resourceFilters', `Kyverno’s resource filter ${filter.text} excludes the request.`)
   }
   const cached: Matcher = subject => {
-    if (!answers.has(subject)) answers.set(subject, test(subject))
-    const mismatch = answers.get(subject)
+    if (!cache.has(subject)) cache.set(subject, test(subject))
+    const mismatch = cache.get(subject)
     return mismatch ? { ...mismatch, source } : null
   }
   const names = filters
     .filter(({ kind, name }) => kind.group === '*' && kind.kind === '*' && name === '*')
-    .map(each => each.namespace)
+    .map(item => item.namespace)
   return { filter: cached, exemptions: namesCondition('Kyverno’s resourceFilters', names, true) }
 })
 
 /** An entry that starts with `!` includes the user again. */
-function excludedUser(config: KubeObject, { request, roles }: Subject): Mismatch | null {
+function checkUserExclusions(config: KubeObject, { request, roles }: Subject): Mismatch | null {
   const lists = {
     excludeUsernames: () => [request.user.username],
     excludeGroups: () => request.user.groups,
@@ -122,13 +122,16 @@ function excludedUser(config: KubeObject, { request, roles }: Subject): Mismatch
   for (const [key, read] of Object.entries(lists))
     for (const entry of textAt(config, 'data', key)
       .split(',')
-      .map(each => each.trim())
+      .map(item => item.trim())
       .filter(Boolean)) {
       const values = read()
       if (values === undefined) return unknown(`data.${key}`, 'RoleBindings that could not be read')
       if (!values.some(value => matchesWildcard(entry.replace(/^!\s*/, ''), value))) continue
       if (entry.startsWith('!')) return null
-      mismatch ??= no(`data.${key}`, `Kyverno’s ${key} (${entry}) excludes user ${request.user.username}.`)
+      mismatch ??= noMatch(
+        `data.${key}`,
+        `Kyverno’s ${key} (${entry}) excludes user ${request.user.username}.`,
+      )
     }
   return mismatch
 }

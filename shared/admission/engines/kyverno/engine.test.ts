@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest'
 import { readWebhooks } from '#shared/admission/model/webhooks.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import {
-  clusterOf,
-  creating,
+  createEngineTestCluster,
+  createObject,
+  createRequest,
   deployment,
   evaluate,
   forbidden,
-  objectNamed,
   pod,
 } from '#test/support/admission/engines.ts'
 import { webhooks } from '#test/support/admission/traceCluster.ts'
@@ -25,7 +25,7 @@ const pods = { resources: { kinds: ['Pod'] } }
 const podRule = { apiGroups: [''], apiVersions: ['v1'], resources: ['pods'], operations: ['CREATE'] }
 
 const legacy = (rule: object = {}, spec: object = {}, metadata: object = {}): KubeObject =>
-  objectNamed(
+  createObject(
     'kyverno.io/v1',
     'ClusterPolicy',
     'team',
@@ -42,7 +42,7 @@ const legacy = (rule: object = {}, spec: object = {}, metadata: object = {}): Ku
   )
 
 const celPolicy = (spec: object = {}, kind = 'ValidatingPolicy', metadata: object = {}): KubeObject =>
-  objectNamed(
+  createObject(
     'policies.kyverno.io/v1',
     kind,
     'team',
@@ -51,10 +51,10 @@ const celPolicy = (spec: object = {}, kind = 'ValidatingPolicy', metadata: objec
   )
 
 const config = (data: object): KubeObject =>
-  objectNamed('v1', 'ConfigMap', 'kyverno', { data }, { namespace: 'kyverno' })
+  createObject('v1', 'ConfigMap', 'kyverno', { data }, { namespace: 'kyverno' })
 
 const controller = (...args: readonly string[]): KubeObject =>
-  objectNamed(
+  createObject(
     'apps/v1',
     'Deployment',
     'admission',
@@ -62,14 +62,14 @@ const controller = (...args: readonly string[]): KubeObject =>
     { namespace: 'kyverno' },
   )
 
-function respond(objects: readonly KubeObject[], known = {}, request = creating(pod())) {
-  const world = clusterOf(objects, known)
+function respond(objects: readonly KubeObject[], known = {}, request = createRequest(pod())) {
+  const world = createEngineTestCluster(objects, known)
   const state = readEngines(world)
   return engineResponse(state, 'kyverno', evaluateEngines(state, request, world), request)
 }
 
 describe('legacy matching', () => {
-  const labeled = creating(pod({ labels: { app: 'web' }, annotations: { note: 'yes' } }))
+  const labeled = createRequest(pod({ labels: { app: 'web' }, annotations: { note: 'yes' } }))
 
   test.each<[string, unknown, unknown]>([
     ['kinds', ['v1/Pod'], ['Pod/status', 'apps/v1/Pod']],
@@ -106,7 +106,7 @@ describe('legacy matching', () => {
 
   test('matches subjects and bound roles', () => {
     const subjects = [{ kind: 'User', name: 'ada' }]
-    const binding = objectNamed('rbac.authorization.k8s.io/v1', 'ClusterRoleBinding', 'b', {
+    const binding = createObject('rbac.authorization.k8s.io/v1', 'ClusterRoleBinding', 'b', {
       subjects,
       roleRef: { kind: 'ClusterRole', name: 'admin' },
     })
@@ -120,9 +120,11 @@ describe('legacy matching', () => {
   })
 
   test('extends Pod rules to controllers unless autogen is off', () => {
-    const request = creating(deployment())
+    const request = createRequest(deployment())
     expect(evaluate([legacy()], request)).toMatchObject([{ outcome: 'fail', ruleName: 'autogen-check' }])
-    expect(evaluate([legacy()], creating(deployment({ team: 'a' })))).toMatchObject([{ outcome: 'pass' }])
+    expect(evaluate([legacy()], createRequest(deployment({ team: 'a' })))).toMatchObject([
+      { outcome: 'pass' },
+    ])
     const annotations = { 'pod-policies.kyverno.io/autogen-controllers': 'none' }
     for (const policy of [
       legacy({}, {}, { annotations }),
@@ -147,7 +149,7 @@ describe('legacy matching', () => {
       { validationFailureActionOverrides: [{ action: 'Audit', namespaces: ['sh*'] }] },
     )
     expect(respond([policy]).verdict).toBe('allowed')
-    expect(respond([policy], {}, creating(pod({ namespace: 'lab' }))).verdict).toBe('denied')
+    expect(respond([policy], {}, createRequest(pod({ namespace: 'lab' }))).verdict).toBe('denied')
   })
 
   test('does not allow a request if an override enforces a rule whose match is unknown', () => {
@@ -158,7 +160,7 @@ describe('legacy matching', () => {
         validationFailureActionOverrides: [{ action: 'Enforce', namespaces: ['shop'] }],
       },
     )
-    expect(respond([policy], {}, creating(pod(), { isObjectKnown: false })).verdict).toBe('unknown')
+    expect(respond([policy], {}, createRequest(pod(), { isObjectKnown: false })).verdict).toBe('unknown')
   })
 })
 
@@ -199,14 +201,14 @@ describe('CEL policies', () => {
     expect(evaluate([{ ...celPolicy(), status: { generated: true } }])).toMatchObject([
       { outcome: 'skip', reason: 'The generated ValidatingAdmissionPolicy vpol-team applies instead.' },
     ])
-    expect(evaluate([celPolicy()], creating(pod(), { isObjectKnown: false }))).toMatchObject([
+    expect(evaluate([celPolicy()], createRequest(pod(), { isObjectKnown: false }))).toMatchObject([
       { outcome: 'notEvaluated', remedy: 'provideObject' },
     ])
   })
 
   test('keeps metadata.namespace in autogen', () => {
     const validations = [hasTeam, { expression: "object.metadata.namespace == 'shop'" }]
-    const request = creating(deployment({ team: 'a' }))
+    const request = createRequest(deployment({ team: 'a' }))
     expect(evaluate([celPolicy({ validations })], request)).toMatchObject([{ outcome: 'pass' }])
     expect(
       evaluate([celPolicy({ autogen: { podControllers: { controllers: ['jobs'] } } })], request),
@@ -235,7 +237,7 @@ describe('CEL policies', () => {
     })
     const [result] = evaluate(
       [policy],
-      creating(objectNamed('v1', 'Secret', 's', { data: { key: 'c2VjcmV0' } }, { namespace: 'shop' })),
+      createRequest(createObject('v1', 'Secret', 's', { data: { key: 'c2VjcmV0' } }, { namespace: 'shop' })),
     )
     expect(result?.outcome).toBe('fail')
     expect(JSON.stringify(result)).not.toContain('c2VjcmV0')
@@ -245,7 +247,7 @@ describe('CEL policies', () => {
 describe('exceptions', () => {
   const enabled = controller('--enablePolicyException=true')
   const exception = (spec: object = {}): KubeObject =>
-    objectNamed(
+    createObject(
       'policies.kyverno.io/v1',
       'PolicyException',
       'web',
@@ -280,10 +282,10 @@ describe('exceptions', () => {
     const objects = [
       legacy(),
       enabled,
-      objectNamed('kyverno.io/v2', 'PolicyException', 'web', { spec }, { namespace: 'shop' }),
+      createObject('kyverno.io/v2', 'PolicyException', 'web', { spec }, { namespace: 'shop' }),
     ]
     expect(evaluate(objects)).toMatchObject([{ outcome: 'skip', source: { kind: 'PolicyException' } }])
-    expect(evaluate(objects, creating(deployment()))).toMatchObject([{ outcome: 'fail' }])
+    expect(evaluate(objects, createRequest(deployment()))).toMatchObject([{ outcome: 'fail' }])
   })
 })
 
@@ -295,7 +297,7 @@ describe('the engine', () => {
     [{ excludeGroups: 'system:auth*', excludeUsernames: '!ada' }, 'fail'],
   ])('applies the ConfigMap %j', (data, outcome) => {
     expect(evaluate([celPolicy(), config(data)])).toMatchObject([{ outcome }])
-    expect(evaluate([celPolicy(), config(data)], creating(pod()), { point: 'audit' })).toMatchObject([
+    expect(evaluate([celPolicy(), config(data)], createRequest(pod()), { point: 'audit' })).toMatchObject([
       { outcome: 'fail' },
     ])
   })
@@ -327,7 +329,7 @@ describe('the engine', () => {
     const hooks = readWebhooks(
       webhooks('Validating', 'kyverno-resource-validating-webhook-cfg', { clientConfig }),
     )
-    const results = evaluate([legacy(), celPolicy()], creating(pod()), {
+    const results = evaluate([legacy(), celPolicy()], createRequest(pod()), {
       select: (policy, check) => hooks.some(hook => isServedBy(policy, check, hook)),
     })
     expect(results.map(({ policy }) => policy.kind)).toEqual(kinds)
@@ -338,7 +340,10 @@ describe('the engine', () => {
       any: [{ resources: { namespaces: ['lab'] } }, { resources: { namespaces: ['shop'], names: ['db'] } }],
     }
     const state = readEngines(
-      clusterOf([legacy({ exclude }), config({ resourceFilters: '[*/*,kube-system,*][Pod,ops,*]' })]),
+      createEngineTestCluster([
+        legacy({ exclude }),
+        config({ resourceFilters: '[*/*,kube-system,*][Pod,ops,*]' }),
+      ]),
     )
     expect(
       state.policies.flatMap(policy => policy.checks.map(check => namespaceConditions(state, policy, check))),
@@ -354,10 +359,12 @@ describe('the engine', () => {
   })
 
   test('reads each object once, and ignores kinds of other groups', () => {
-    const world = clusterOf([legacy()])
+    const world = createEngineTestCluster([legacy()])
     expect(readEngines(world).policies[0]).toBe(readEngines(world).policies[0])
-    expect(engineResources(clusterOf([objectNamed('nvidia.com/v1', 'ClusterPolicy', 'gpu')]).served)).toEqual(
-      [],
-    )
+    expect(
+      engineResources(
+        createEngineTestCluster([createObject('nvidia.com/v1', 'ClusterPolicy', 'gpu')]).served,
+      ),
+    ).toEqual([])
   })
 })

@@ -5,25 +5,25 @@ import { always } from '../matcher.ts'
 import type { EnginePolicy, EngineResource, EngineResult, PolicyEngine, Readiness } from '../model.ts'
 import { cachedByObject } from '../outcomes.ts'
 import { baseKind, celChecks, celKinds } from './celPolicy.ts'
-import { exceptionSwitch, kyvernoNamespace, readConfig } from './config.ts'
-import { readException, targetsFor } from './exceptions.ts'
+import { kyvernoNamespace, readConfig, readExceptionFlags } from './config.ts'
+import { findTargets, readException } from './exceptions.ts'
 import { legacyChecks } from './legacy.ts'
 import { failurePolicyOf, isLegacy } from './spec.ts'
 
 const legacyKinds = ['ClusterPolicy', 'Policy', 'CleanupPolicy', 'ClusterCleanupPolicy', 'PolicyException']
 
-function readinessOf(object: KubeObject): Readiness {
+function getReadiness(object: KubeObject): Readiness {
   const conditions = [
-    ...listAt(object, 'status', 'conditions').filter(each => textAt(each, 'type') === 'Ready'),
+    ...listAt(object, 'status', 'conditions').filter(condition => textAt(condition, 'type') === 'Ready'),
     ...listAt(object, 'status', 'conditionStatus', 'conditions'),
   ]
-  const failed = conditions.filter(each => textAt(each, 'status') === 'False')
+  const failed = conditions.filter(condition => textAt(condition, 'status') === 'False')
   const ready =
     at(object, 'status', 'conditionStatus', 'ready') ?? (conditions.length > 0 ? failed.length === 0 : null)
   if (ready === null) return { state: 'unknown', errors: [] }
   return {
     state: ready === true ? 'ready' : 'notReady',
-    errors: failed.map(each => textAt(each, 'message')).filter(Boolean),
+    errors: failed.map(condition => textAt(condition, 'message')).filter(Boolean),
   }
 }
 
@@ -41,7 +41,7 @@ const readKyvernoPolicy = cachedByObject((resource: EngineResource): EnginePolic
     ...resource,
     engine: 'kyverno',
     isDeprecated: isLegacy(resource),
-    readiness: readinessOf(object),
+    readiness: getReadiness(object),
     failurePolicy: failurePolicyOf(object),
     rules: checks.map(({ rule }) => rule),
     bindings: null,
@@ -62,7 +62,7 @@ const readKyvernoPolicy = cachedByObject((resource: EngineResource): EnginePolic
 
 const messageOf = ({ messages = [] }: EngineResult): string => messages.join('; ')
 
-const celText = (result: EngineResult): string =>
+const formatCelMessage = (result: EngineResult): string =>
   `Policy ${result.policy.ref.name} ${result.outcome === 'fail' ? 'failed' : 'error'}: ${messageOf(result)}`
 
 /** Source: kyverno, pkg/webhooks/utils/block.go and pkg/webhooks/resource/vpol. */
@@ -74,11 +74,12 @@ const respond: PolicyEngine['respond'] = (results, { kind, namespace, name }) =>
     .map(result =>
       isLegacy(result.policy)
         ? `policy ${result.policy.ref.name}.${result.ruleName}: ${messageOf(result)}`
-        : celText(result),
+        : formatCelMessage(result),
     )
   if (denied.length === 0) return { denial: null, warnings }
   const legacy = denied.filter(({ policy }) => isLegacy(policy))
-  if (legacy.length === 0) return { denial: { code: 400, message: denied.map(celText).join('; ') }, warnings }
+  if (legacy.length === 0)
+    return { denial: { code: 400, message: denied.map(formatCelMessage).join('; ') }, warnings }
   const byPolicy = [...Map.groupBy(legacy, ({ policy }) => policy.ref.name)].map(
     ([policy, rules]) =>
       [policy, Object.fromEntries(rules.map(result => [result.ruleName ?? '', messageOf(result)]))] as const,
@@ -100,7 +101,7 @@ export const kyverno: PolicyEngine = {
   respond,
   read: (objects, source, isOffline) => {
     const namespace = once(() => kyvernoNamespace(source))
-    const isEnabled = once(() => exceptionSwitch(source, namespace()))
+    const isEnabled = once(() => readExceptionFlags(source, namespace()))
     const config = once(() => readConfig(source, namespace()))
     const exceptions = objects
       .filter(({ kind }) => kind === 'PolicyException')
@@ -108,9 +109,9 @@ export const kyverno: PolicyEngine = {
     const policies = objects
       .filter(({ kind }) => kind !== 'PolicyException')
       .map(resource => {
-        const own = exceptions.filter(exception => targetsFor(exception, resource).length > 0)
+        const policyExceptions = exceptions.filter(exception => findTargets(exception, resource).length > 0)
         const policy = readKyvernoPolicy(resource)
-        return own.length === 0 ? policy : { ...policy, exceptions: own }
+        return policyExceptions.length === 0 ? policy : { ...policy, exceptions: policyExceptions }
       })
     return {
       engine: 'kyverno',

@@ -17,7 +17,7 @@ export function readException(resource: EngineResource, isEnabled: boolean | nul
   return { ...resource, targets, isEnabled, expiresAt: timeAt(object, 'spec', 'expiresAt') || null }
 }
 
-export function targetsFor(exception: EngineException, policy: EngineResource): EngineException['targets'] {
+export function findTargets(exception: EngineException, policy: EngineResource): EngineException['targets'] {
   if (isLegacy(exception) !== isLegacy(policy)) return []
   const { namespace, name } = policy.ref
   if (!isLegacy(policy))
@@ -27,30 +27,33 @@ export function targetsFor(exception: EngineException, policy: EngineResource): 
   )
 }
 
-const matcherOf = cachedByObject(({ object }: EngineResource) =>
+const getMatcher = cachedByObject(({ object }: EngineResource) =>
   readMatch(at(object, 'spec', 'match'), 'spec.match'),
 )
 
-const conditionsOf = cachedByObject(({ object }: EngineResource) =>
+const compileConditions = cachedByObject(({ object }: EngineResource) =>
   compileProgram({ matchConditions: listAt(object, 'spec', 'matchConditions') }, 'validate'),
 )
 
 /** Null if unknown. */
 function applies(exception: EngineException, ruleName: string, context: EngineContext): boolean | null {
   const { object, expiresAt, isEnabled } = exception
-  if (isEnabled === false || (expiresAt !== null && expiresAt <= context.world.now)) return false
+  if (isEnabled === false || (expiresAt !== null && expiresAt <= context.cluster.now)) return false
   if (!isLegacy(exception)) {
-    const { outcome } = runProgram(conditionsOf(exception), context, { allowedImages: [], allowedValues: [] })
+    const { outcome } = runProgram(compileConditions(exception), context, {
+      allowedImages: [],
+      allowedValues: [],
+    })
     if (outcome === 'skip') return false
     return outcome === 'pass' ? isEnabled : null
   }
   if (
-    !targetsFor(exception, context.policy).some(({ rules }) =>
-      rules.some(each => matchesWildcard(each, ruleName)),
+    !findTargets(exception, context.policy).some(({ rules }) =>
+      rules.some(pattern => matchesWildcard(pattern, ruleName)),
     )
   )
     return false
-  const mismatch = matcherOf(exception)(context.subject)
+  const mismatch = getMatcher(exception)(context.subject)
   if (mismatch?.type === 'no') return false
   return mismatch !== null || isSet(object, 'spec', 'conditions') || isSet(object, 'spec', 'podSecurity')
     ? null
@@ -87,6 +90,6 @@ export function withExceptions(
   const hasEffect = outcome.outcome === 'fail' || outcome.outcome === 'error' || outcome.object !== undefined
   if (undecided === undefined || !hasEffect) return outcome
   const { namespace, name } = undecided.ref
-  const why = `Gatehouse cannot determine whether PolicyException ${namespace}/${name} exempts the request.`
-  return { ...notEvaluated(why, outcome.field), expressions: outcome.expressions ?? [] }
+  const reason = `Gatehouse cannot determine whether PolicyException ${namespace}/${name} exempts the request.`
+  return { ...notEvaluated(reason, outcome.field), expressions: outcome.expressions ?? [] }
 }

@@ -25,8 +25,14 @@ import type {
   EngineRule,
   Outcome,
 } from '../model.ts'
-import { compileAsNative, evaluateAsNative, expressionsAt, notEvaluated, outcomeOf } from '../outcomes.ts'
-import { type Controller, legacyAutogen, legacyRuleFor } from './autogen.ts'
+import {
+  compileAsNative,
+  evaluateAsNative,
+  mismatchToOutcome,
+  notEvaluated,
+  readExpressions,
+} from '../outcomes.ts'
+import { type Controller, legacyAutogen, rewriteLegacyRule } from './autogen.ts'
 import { withExceptions } from './exceptions.ts'
 import {
   filtersOf,
@@ -51,40 +57,40 @@ export function legacyChecks(policy: EngineResource): readonly EngineCheck[] {
 
 function readCheck(
   policy: EngineResource,
-  written: Fields,
+  rawRule: Fields,
   field: string,
   type: EngineRule['type'],
 ): EngineCheck {
   const spec = fieldsOf(policy.object.spec)
-  const controllers = type === 'delete' ? [] : legacyAutogen(policy.object, written)
-  const cel = at(written, 'validate', 'cel')
+  const controllers = type === 'delete' ? [] : legacyAutogen(policy.object, rawRule)
+  const cel = at(rawRule, 'validate', 'cel')
   const rule: EngineRule = {
-    name: textAt(written, 'name'),
+    name: textAt(rawRule, 'name'),
     field,
     type,
     language: cel ? 'cel' : 'other',
     autogen: controllers.map(({ kind }) => kind),
     expressions: [
-      ...expressionsAt('condition', `${field}.celPreconditions`, written.celPreconditions),
-      ...expressionsAt('variable', `${field}.validate.cel.variables`, at(cel, 'variables')),
-      ...expressionsAt('validation', `${field}.validate.cel.expressions`, at(cel, 'expressions')),
+      ...readExpressions('condition', `${field}.celPreconditions`, rawRule.celPreconditions),
+      ...readExpressions('variable', `${field}.validate.cel.variables`, at(cel, 'variables')),
+      ...readExpressions('validation', `${field}.validate.cel.expressions`, at(cel, 'expressions')),
     ],
   }
-  const original = readVariant(policy, written, rule)
+  const original = readVariant(policy, rawRule, rule)
   const generated = controllers.map(target => ({
     target,
-    variant: once(() => readVariant(policy, legacyRuleFor(written, target), rule)),
+    variant: once(() => readVariant(policy, rewriteLegacyRule(rawRule, target), rule)),
   }))
-  const configured =
-    textAt(written, 'validate', 'failureAction') ||
-    textAt(listAt(written, 'verifyImages')[0], 'failureAction')
+  const failureAction =
+    textAt(rawRule, 'validate', 'failureAction') ||
+    textAt(listAt(rawRule, 'verifyImages')[0], 'failureAction')
   return {
     rule,
     binding: null,
-    actions: actionsOf(type, configured || textAt(spec, 'validationFailureAction'), spec),
-    resources: resourcesOf(written, type, controllers),
-    namespaces: [...ownScope(policy), ...namespaceScope(written, field)],
-    webhook: webhookOf(policy, written, type),
+    actions: getActions(type, failureAction || textAt(spec, 'validationFailureAction'), spec),
+    resources: toResourceRules(rawRule, type, controllers),
+    namespaces: [...ownScope(policy), ...namespaceScope(rawRule, field)],
+    webhook: getWebhook(policy, rawRule, type),
     evaluate: context => {
       if (context.point === 'audit' && spec.background === false)
         return [
@@ -96,14 +102,14 @@ function readCheck(
         ]
       const { group, kind } = context.request.kind
       const extra = generated.filter(({ target }) => target.kind === kind && target.group === group)
-      const outcomes = [original, ...extra.map(({ variant }) => variant())].map(each => each(context))
+      const outcomes = [original, ...extra.map(({ variant }) => variant())].map(item => item(context))
       const matched = outcomes.filter(({ outcome }) => outcome !== 'notMatched')
       return matched.length > 0 ? matched : outcomes.slice(-1)
     },
   }
 }
 
-function actionsOf(type: EngineRule['type'], failureAction: string, spec: Fields): readonly EngineAction[] {
+function getActions(type: EngineRule['type'], failureAction: string, spec: Fields): readonly EngineAction[] {
   if (type === 'mutate') return ['Mutate']
   if (type === 'generate') return ['Generate']
   if (type === 'delete') return ['Delete']
@@ -112,7 +118,7 @@ function actionsOf(type: EngineRule['type'], failureAction: string, spec: Fields
   return spec.emitWarning === true ? ['Audit', 'Warn', ...actions] : ['Audit', ...actions]
 }
 
-function webhookOf(
+function getWebhook(
   { object, ref }: EngineResource,
   rule: Fields,
   type: EngineRule['type'],
@@ -125,16 +131,16 @@ function webhookOf(
   return { phase: mutates ? 'mutating' : 'validating', path: `/${segments.filter(Boolean).join('/')}` }
 }
 
-function resourcesOf(
+function toResourceRules(
   rule: Fields,
   type: EngineRule['type'],
   controllers: readonly Controller[],
 ): readonly Rule[] {
   const defaults = type === 'mutate' || type === 'verifyImages' ? ['CREATE', 'UPDATE'] : operations
   return filtersOf(rule.match).flatMap(({ resources }) => {
-    const listed = stringsOf(at(resources, 'operations'))
-    const ruleFor = (group: string, version: string, resource: string): Rule => ({
-      operations: listed.length > 0 ? listed : defaults,
+    const listedOperations = stringsOf(at(resources, 'operations'))
+    const createRule = (group: string, version: string, resource: string): Rule => ({
+      operations: listedOperations.length > 0 ? listedOperations : defaults,
       apiGroups: [group],
       apiVersions: [version],
       resources: [resource],
@@ -145,10 +151,14 @@ function resourcesOf(
       .map(parseKind)
       .flatMap(({ group, version, kind, subresource }) => {
         const resource = /[*?]/.test(kind) ? '*' : resourceOfKind(kind)
-        const own = ruleFor(group, version, subresource === '' ? resource : `${resource}/${subresource}`)
+        const baseRule = createRule(
+          group,
+          version,
+          subresource === '' ? resource : `${resource}/${subresource}`,
+        )
         return kind === 'Pod'
-          ? [own, ...controllers.map(each => ruleFor(each.group, 'v1', each.resource))]
-          : [own]
+          ? [baseRule, ...controllers.map(item => createRule(item.group, 'v1', item.resource))]
+          : [baseRule]
       })
   })
 }
@@ -156,40 +166,42 @@ function resourcesOf(
 /** A rule as written, or as generated for one controller. */
 type Variant = (context: EngineContext) => Outcome
 
-function readVariant(policy: EngineResource, written: Fields, rule: EngineRule): Variant {
+function readVariant(policy: EngineResource, rawRule: Fields, rule: EngineRule): Variant {
   const { field } = rule
-  const ruleName = textAt(written, 'name')
+  const ruleName = textAt(rawRule, 'name')
   const matcher = allOf([
-    readMatch(written.match, `${field}.match`),
+    readMatch(rawRule.match, `${field}.match`),
     ownNamespace(policy),
-    readExclude(written.exclude, `${field}.exclude`),
+    readExclude(rawRule.exclude, `${field}.exclude`),
   ])
   const run =
     rule.language === 'cel'
-      ? celRunner(policy, written, field)
+      ? createCelRunner(policy, rawRule, field)
       : () =>
           notEvaluated('The rule matches, but Gatehouse evaluates only Kyverno rules that use CEL.', field)
   return context => {
     const mismatch = matcher(context.subject)
-    if (mismatch?.type === 'no') return { ...outcomeOf(mismatch), ruleName }
+    if (mismatch?.type === 'no') return { ...mismatchToOutcome(mismatch), ruleName }
     const outcome =
-      mismatch === null ? withExceptions(context, ruleName, () => run(context)) : outcomeOf(mismatch)
-    return { ...outcome, ruleName, ...overriddenActions(written, rule, context) }
+      mismatch === null ? withExceptions(context, ruleName, () => run(context)) : mismatchToOutcome(mismatch)
+    return { ...outcome, ruleName, ...overriddenActions(rawRule, rule, context) }
   }
 }
 
 function overriddenActions(
-  written: Fields,
+  rawRule: Fields,
   { type }: EngineRule,
   { policy, subject }: EngineContext,
-): Pick<Outcome, 'actions' | 'doubt'> {
+): Pick<Outcome, 'actions' | 'uncertainty'> {
   const spec = fieldsOf(policy.object.spec)
-  const own = listAt(written, 'validate', 'failureActionOverrides')
-  for (const override of own.length > 0 ? own : listOf(spec.validationFailureActionOverrides)) {
+  const ruleOverrides = listAt(rawRule, 'validate', 'failureActionOverrides')
+  for (const override of ruleOverrides.length > 0
+    ? ruleOverrides
+    : listOf(spec.validationFailureActionOverrides)) {
     const { action, namespaces, namespaceSelector } = fieldsOf(override)
     if (
       namespaces
-        ? !stringsOf(namespaces).some(each => matchesWildcard(each, subject.namespace))
+        ? !stringsOf(namespaces).some(item => matchesWildcard(item, subject.namespace))
         : !namespaceSelector
     )
       continue
@@ -201,14 +213,14 @@ function overriddenActions(
           `namespace ${subject.namespace}`,
         )
       : null
-    if (mismatch === null) return { actions: actionsOf(type, String(action), spec) }
+    if (mismatch === null) return { actions: getActions(type, String(action), spec) }
     if (mismatch.type === 'unknown')
-      return { actions: actionsOf(type, 'Enforce', spec), doubt: mismatch.reason }
+      return { actions: getActions(type, 'Enforce', spec), uncertainty: mismatch.reason }
   }
   return {}
 }
 
-function celRunner(
+function createCelRunner(
   { object }: EngineResource,
   rule: Fields,
   field: string,
@@ -219,9 +231,9 @@ function celRunner(
       paramKind: cel.paramKind ?? null,
       matchConditions: listOf(rule.celPreconditions),
       variables: listOf(cel.variables),
-      validations: listOf(cel.expressions).map(each => ({
-        ...fieldsOf(each),
-        message: textAt(each, 'message') || textAt(rule, 'validate', 'message'),
+      validations: listOf(cel.expressions).map(item => ({
+        ...fieldsOf(item),
+        message: textAt(item, 'message') || textAt(rule, 'validate', 'message'),
       })),
     }),
   )
@@ -246,19 +258,19 @@ function celRunner(
   }
 }
 
-function findParams(cel: Fields, { world, request }: EngineContext): unknown {
+function findParams(cel: Fields, { cluster, request }: EngineContext): unknown {
   const kind = {
     ...parseApiVersion(textAt(cel, 'paramKind', 'apiVersion')),
     kind: textAt(cel, 'paramKind', 'kind'),
   }
-  const info = world.served.resources.find(each => each.group === kind.group && each.kind === kind.kind)
+  const info = cluster.served.resources.find(item => item.group === kind.group && item.kind === kind.kind)
   const name = textAt(cel, 'paramRef', 'name')
   if (info === undefined || name === '') return undefined
-  const found = findObject(
-    world,
+  const lookup = findObject(
+    cluster,
     kind,
     info.namespaced ? textAt(cel, 'paramRef', 'namespace') || request.namespace : '',
     name,
   )
-  return found.state === 'found' ? found.object : undefined
+  return lookup.state === 'found' ? lookup.object : undefined
 }

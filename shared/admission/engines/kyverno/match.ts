@@ -24,7 +24,7 @@ import {
   type Matcher,
   type Mismatch,
   matchesWildcard,
-  no,
+  noMatch,
   notListed,
   onObject,
   type Subject,
@@ -98,7 +98,7 @@ function readFilter(filter: Fields, field: string, matchesWithoutUser: boolean):
     ...resourceCriteria(fieldsOf(filter.resources), `${field}.resources`),
     ...userCriteria(filter, field, matchesWithoutUser),
   ]
-  return criteria.length === 0 ? () => no(field, `${field} is empty.`) : allOf(criteria)
+  return criteria.length === 0 ? () => noMatch(field, `${field} is empty.`) : allOf(criteria)
 }
 
 function kindCriterion(kinds: readonly string[], field: string): Matcher {
@@ -164,7 +164,7 @@ function resourceCriteria(resources: Fields, path: string): readonly Matcher[] {
     const field = `${path}.namespaceSelector`
     criteria.push(({ isNamespace, namespace, namespaceLabels }) =>
       isNamespace
-        ? no(field, `${field} never matches a Namespace.`)
+        ? noMatch(field, `${field} never matches a Namespace.`)
         : testWildcardSelector(
             field,
             resources.namespaceSelector,
@@ -187,7 +187,7 @@ function testPairs(
     ([key, value]) =>
       !entries.some(entry => matchesWildcard(key, entry[0]) && matchesWildcard(value, entry[1])),
   )
-  return unmet === undefined ? null : no(field, `${field} (${unmet.join('=')}) does not match ${owner}.`)
+  return unmet === undefined ? null : noMatch(field, `${field} (${unmet.join('=')}) does not match ${owner}.`)
 }
 
 /** Kyverno allows wildcards in the keys and values of `matchLabels`. */
@@ -223,7 +223,7 @@ function userCriteria(filter: Fields, path: string, matchesWithoutUser: boolean)
       const values = listOf(filter[key])
       return (subject: Subject) => {
         const { user } = subject.request
-        const mismatch = no(field, `${field} does not match user ${user.username}.`)
+        const mismatch = noMatch(field, `${field} does not match user ${user.username}.`)
         if (user.username === '' && user.groups.length === 0) return matchesWithoutUser ? null : mismatch
         if (key === 'subjects') return values.some(each => isSubject(each, user)) ? null : mismatch
         const roles = subject.roles()

@@ -1,7 +1,11 @@
 /** Compiles and runs CEL in Kyverno's dialect. Source: kyverno, pkg/cel/policies/{vpol,mpol}/compiler. */
 import { LRUCache } from 'lru-cache'
 import type { PolicyExpressions } from '#shared/admission/evaluation/compiled.ts'
-import { evaluateConditions, type Surroundings, TracedGroup } from '#shared/admission/evaluation/evaluate.ts'
+import {
+  type EvaluationContext,
+  evaluateConditions,
+  TracedGroup,
+} from '#shared/admission/evaluation/evaluate.ts'
 import { mutate } from '#shared/admission/evaluation/mutation.ts'
 import { hiddenText } from '#shared/admission/evaluation/secrecy.ts'
 import { type Policy, readPolicy } from '#shared/admission/model/policies.ts'
@@ -18,9 +22,9 @@ import {
 import {
   type Fields,
   findObject,
-  gapOf,
+  getListError,
   itemsOf,
-  type LookedFor,
+  type LookupKind,
   parseApiVersion,
 } from '#shared/kube/index.ts'
 import type { EngineContext, Outcome } from '../model.ts'
@@ -94,10 +98,10 @@ function compile(spec: Fields, type: Program['type']): Program {
 /** Stops an evaluation that needs data that Gatehouse does not have. */
 class MissingData extends Error {}
 
-function hostOf({ world, images, point, policy }: EngineContext, allowances: Allowances): KyvernoHost {
-  const kindOf = (apiVersion: string, resource: string, namespace: string): LookedFor => {
+function hostOf({ cluster, images, point, policy }: EngineContext, allowances: Allowances): KyvernoHost {
+  const kindOf = (apiVersion: string, resource: string, namespace: string): LookupKind => {
     const { group, version } = parseApiVersion(apiVersion)
-    const info = world.served.resources.find(each => each.group === group && each.resource === resource)
+    const info = cluster.served.resources.find(each => each.group === group && each.resource === resource)
     if (info === undefined)
       throw new MissingData(`The policy reads ${resource}, which Gatehouse cannot find.`)
     if (info.kind === 'Secret' && point !== 'test')
@@ -108,16 +112,16 @@ function hostOf({ world, images, point, policy }: EngineContext, allowances: All
   }
   return {
     ...allowances,
-    now: world.now,
+    now: cluster.now,
     get: (apiVersion, resource, namespace, name) => {
-      const found = findObject(world, kindOf(apiVersion, resource, namespace), namespace, name)
+      const found = findObject(cluster, kindOf(apiVersion, resource, namespace), namespace, name)
       if (found.state === 'unknown')
         throw new MissingData(`The policy reads ${resource} that are not loaded.`)
       return found.state === 'found' ? found.object : null
     },
     list: (apiVersion, resource, namespace) => {
-      const known = world.objects({ ...kindOf(apiVersion, resource, namespace), namespace, name: '' })
-      if (known.state !== 'known' || gapOf(known) !== null)
+      const known = cluster.objects({ ...kindOf(apiVersion, resource, namespace), namespace, name: '' })
+      if (known.state !== 'known' || getListError(known) !== null)
         throw new MissingData(`The policy reads ${resource} that are not loaded.`)
       return itemsOf(known)
     },
@@ -145,7 +149,7 @@ export function runProgram(program: Program, context: EngineContext, allowances:
 
 function checkConditions(
   program: Program,
-  input: Surroundings,
+  input: EvaluationContext,
   context: EngineContext,
   traces: ExpressionTrace[],
 ): Outcome | null {
@@ -170,7 +174,7 @@ function checkConditions(
     )
   }
   if (result.type === 'true') return null
-  if (result.type === 'unknown') return unknownInput(result.why, field, context)
+  if (result.type === 'unknown') return unknownInput(result.reason, field, context)
   if (program.type === 'validate' && policy.failurePolicy.value === 'Ignore')
     return {
       outcome: 'skip',
@@ -203,7 +207,7 @@ function failure(
 /** Stops at the first validation that fails. */
 function runValidations(
   program: Program,
-  input: Surroundings,
+  input: EvaluationContext,
   context: EngineContext,
   traces: ExpressionTrace[],
 ): Outcome {
@@ -212,7 +216,7 @@ function runValidations(
     const field = `spec.validations[${index}].expression`
     const result = group.evaluate(compiled, field)
     traces.push(result.trace)
-    if (result.type === 'unknown') return unknownInput(result.why, field, context)
+    if (result.type === 'unknown') return unknownInput(result.reason, field, context)
     const evidence = result.evidence && { evidence: [result.evidence] }
     if (result.type !== 'value') return { ...failure(result.message, field, compiled), ...evidence }
     if (result.value === true) continue
@@ -233,8 +237,8 @@ function runValidations(
 
 function runMutations(
   program: Program,
-  input: Surroundings,
-  { request, world }: EngineContext,
+  input: EvaluationContext,
+  { request, cluster }: EngineContext,
   traces: ExpressionTrace[],
 ): Outcome {
   if (!request.isObjectKnown) return needsObject('spec.mutations')
@@ -245,7 +249,7 @@ function runMutations(
     const patchType = program.policy.mutations[index]?.patchType ?? ''
     const field = mutationField(patchType, index)
     // Kyverno applies JSON patches without a schema.
-    const found = patchType === 'JSONPatch' ? null : world.schema(request.kind)
+    const found = patchType === 'JSONPatch' ? null : cluster.schema(request.kind)
     const schema = found?.state === 'known' ? found : ({ state: 'loading' } as const)
     const result = mutate(
       { compiled, patchType, field, object, schema },
@@ -253,7 +257,7 @@ function runMutations(
     )
     if (result.expression !== null) traces.push(result.expression)
     if (result.type === 'unknown')
-      return notEvaluated(`The mutation’s result is unknown: ${result.why}.`, field)
+      return notEvaluated(`The mutation’s result is unknown: ${result.reason}.`, field)
     if (result.type === 'ended') return notEvaluated('Gatehouse cannot apply this patch.', field)
     if (result.type === 'failed') return failure(result.message, field, compiled)
     object = result.object

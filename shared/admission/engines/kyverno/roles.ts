@@ -1,4 +1,4 @@
-import { gapOf, itemsOf, listAt, textAt } from '#shared/kube/index.ts'
+import { getListError, itemsOf, listAt, textAt } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 import type { UserRoles } from '../matcher.ts'
 import type { EngineObjects } from '../model.ts'
@@ -8,7 +8,7 @@ export function rolesOf({ username, groups }: Subject, source: EngineObjects): U
   const lists = ['RoleBinding', 'ClusterRoleBinding'].map(kind =>
     source.objects({ group: 'rbac.authorization.k8s.io', version: 'v1', kind, namespace: '', name: '' }),
   )
-  if (lists.some(known => known.state === 'loading' || gapOf(known) !== null)) return null
+  if (lists.some(known => known.state === 'loading' || getListError(known) !== null)) return null
   const roles: string[] = []
   const clusterRoles: string[] = []
   for (const binding of lists.flatMap(itemsOf)) {

@@ -2,7 +2,7 @@
 
 import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
-import { always, type Matcher, no } from '../matcher.ts'
+import { always, type Matcher, noMatch } from '../matcher.ts'
 import type { EngineResource } from '../model.ts'
 import { namesCondition } from '../outcomes.ts'
 
@@ -26,5 +26,5 @@ export function ownNamespace(policy: EngineResource): Matcher {
   return ({ namespace, isNamespace }) =>
     namespace === ref.namespace && !isNamespace
       ? null
-      : no('metadata.namespace', `The policy applies only in namespace ${ref.namespace}.`)
+      : noMatch('metadata.namespace', `The policy applies only in namespace ${ref.namespace}.`)
 }

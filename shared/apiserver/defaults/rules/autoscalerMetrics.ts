@@ -1,54 +1,54 @@
 import { parseQuantity } from '#shared/quantity/parse.ts'
 import { emptyFields, type Fields, type Value } from '../read.ts'
-import { found, text } from './rule.ts'
+import { asString, getChild } from './rule.ts'
 
 /** Converts HPA metric specs and statuses between autoscaling/v1 and v2. */
 
 /** Keyed by metric source type. */
-type ByKind = Readonly<Record<string, (fields: Fields) => Fields>>
+type MetricConverters = Readonly<Record<string, (fields: Fields) => Fields>>
 
 /** Builds a struct, omitting undefined fields and empty strings. */
-export function made(fields: Readonly<Record<string, Value | undefined>>): Fields {
-  const all = emptyFields()
+export function createFields(fields: Readonly<Record<string, Value | undefined>>): Fields {
+  const result = emptyFields()
   for (const [name, value] of Object.entries(fields))
-    if (value !== undefined && value !== '') all[name] = value
-  return all
+    if (value !== undefined && value !== '') result[name] = value
+  return result
 }
 
 const identifier = (source: Fields, selector = 'selector'): Fields =>
-  made({ name: text(source.metricName), selector: source[selector] })
-const isNothing = (amount: Value | undefined): boolean =>
-  amount === undefined || parseQuantity(text(amount))?.unscaled === 0n
+  createFields({ name: asString(source.metricName), selector: source[selector] })
+const isZeroQuantity = (quantity: Value | undefined): boolean =>
+  quantity === undefined || parseQuantity(asString(quantity))?.unscaled === 0n
 
-export const metricOf: ByKind = {
+export const specToV2: MetricConverters = {
   object: source => {
     const isAverage = source.averageValue !== undefined
-    const value = isAverage && isNothing(source.targetValue) ? undefined : (source.targetValue ?? '0')
+    const value = isAverage && isZeroQuantity(source.targetValue) ? undefined : (source.targetValue ?? '0')
     const type = isAverage ? 'AverageValue' : 'Value'
-    return made({
+    return createFields({
       describedObject: source.target,
-      target: made({ type, value, averageValue: source.averageValue }),
+      target: createFields({ type, value, averageValue: source.averageValue }),
       metric: identifier(source),
     })
   },
   pods: source =>
-    made({
-      target: made({ type: 'AverageValue', averageValue: source.targetAverageValue ?? '0' }),
+    createFields({
+      target: createFields({ type: 'AverageValue', averageValue: source.targetAverageValue ?? '0' }),
       metric: identifier(source),
     }),
   resource: source =>
-    made({
+    createFields({
       name: source.name,
       container: source.container,
-      target: made({
+      target: createFields({
         type: source.targetAverageUtilization === undefined ? 'AverageValue' : 'Utilization',
         averageValue: source.targetAverageValue,
         averageUtilization: source.targetAverageUtilization,
       }),
     }),
   external: source =>
-    made({
-      target: made({
+    createFields({
+      target: createFields({
         type: source.targetValue === undefined ? 'AverageValue' : 'Value',
         value: source.targetValue,
         averageValue: source.targetAverageValue,
@@ -57,80 +57,83 @@ export const metricOf: ByKind = {
     }),
 }
 
-export const statusOf: ByKind = {
+export const statusToV2: MetricConverters = {
   object: status =>
-    made({
-      current: made({ value: status.currentValue ?? '0', averageValue: status.averageValue }),
+    createFields({
+      current: createFields({ value: status.currentValue ?? '0', averageValue: status.averageValue }),
       describedObject: status.target,
       metric: identifier(status),
     }),
   pods: status =>
-    made({ current: made({ averageValue: status.currentAverageValue ?? '0' }), metric: identifier(status) }),
+    createFields({
+      current: createFields({ averageValue: status.currentAverageValue ?? '0' }),
+      metric: identifier(status),
+    }),
   resource: status =>
-    made({
+    createFields({
       name: status.name,
       container: status.container,
-      current: made({
+      current: createFields({
         averageValue: status.currentAverageValue ?? '0',
         averageUtilization: status.currentAverageUtilization,
       }),
     }),
   external: status =>
-    made({
-      current: made({ value: status.currentValue ?? '0', averageValue: status.currentAverageValue }),
+    createFields({
+      current: createFields({ value: status.currentValue ?? '0', averageValue: status.currentAverageValue }),
       metric: identifier(status, 'metricSelector'),
     }),
 }
 
-const named = (fields: Fields, name: string): Fields => found(fields, name) ?? emptyFields()
+const getOrEmpty = (fields: Fields, name: string): Fields => getChild(fields, name) ?? emptyFields()
 
 /** In v1, spec field names start with `target` and status field names with `current`. */
-const oldOf = (part: 'target' | 'current'): ByKind => {
-  const value = (fields: Fields): Value | undefined => named(fields, part).value
-  const average = (fields: Fields): Value | undefined => named(fields, part).averageValue
+const createV1Converters = (part: 'target' | 'current'): MetricConverters => {
+  const value = (fields: Fields): Value | undefined => getOrEmpty(fields, part).value
+  const average = (fields: Fields): Value | undefined => getOrEmpty(fields, part).averageValue
   return {
     object: fields =>
-      made({
+      createFields({
         target: fields.describedObject,
-        metricName: named(fields, 'metric').name,
+        metricName: getOrEmpty(fields, 'metric').name,
         [`${part}Value`]: value(fields),
-        selector: named(fields, 'metric').selector,
+        selector: getOrEmpty(fields, 'metric').selector,
         averageValue: average(fields),
       }),
     pods: fields =>
-      made({
-        metricName: named(fields, 'metric').name,
+      createFields({
+        metricName: getOrEmpty(fields, 'metric').name,
         [`${part}AverageValue`]: average(fields),
-        selector: named(fields, 'metric').selector,
+        selector: getOrEmpty(fields, 'metric').selector,
       }),
     resource: fields =>
-      made({
+      createFields({
         name: fields.name,
         container: fields.container,
-        [`${part}AverageUtilization`]: named(fields, part).averageUtilization,
+        [`${part}AverageUtilization`]: getOrEmpty(fields, part).averageUtilization,
         [`${part}AverageValue`]: average(fields),
       }),
     external: fields =>
-      made({
-        metricName: named(fields, 'metric').name,
-        metricSelector: named(fields, 'metric').selector,
+      createFields({
+        metricName: getOrEmpty(fields, 'metric').name,
+        metricSelector: getOrEmpty(fields, 'metric').selector,
         [`${part}Value`]: value(fields),
         [`${part}AverageValue`]: average(fields),
       }),
   }
 }
 
-export const oldMetricOf = oldOf('target')
-export const oldStatusOf = oldOf('current')
+export const specToV1 = createV1Converters('target')
+export const statusToV1 = createV1Converters('current')
 
 /** Converts every source that is set on a metric. */
-export function converted(metric: Fields, by: ByKind): Fields {
-  const all = emptyFields()
-  if (metric.type !== undefined) all.type = metric.type
+export function convertMetric(metric: Fields, converters: MetricConverters): Fields {
+  const result = emptyFields()
+  if (metric.type !== undefined) result.type = metric.type
   for (const kind of ['object', 'pods', 'resource', 'containerResource', 'external']) {
-    const source = found(metric, kind)
-    const convert = by[kind === 'containerResource' ? 'resource' : kind]
-    if (source !== undefined && convert !== undefined) all[kind] = convert(source)
+    const source = getChild(metric, kind)
+    const convert = converters[kind === 'containerResource' ? 'resource' : kind]
+    if (source !== undefined && convert !== undefined) result[kind] = convert(source)
   }
-  return all
+  return result
 }

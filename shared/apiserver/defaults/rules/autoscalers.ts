@@ -1,16 +1,23 @@
 import type { Json } from '#shared/kube/index.ts'
-import { emptyFields, type Fields, isObject, readValue, Undecodable, type Value } from '../read.ts'
+import { DecodeError, emptyFields, type Fields, isObject, readValue, type Value } from '../read.ts'
 import type { GoType } from '../table.ts'
-import { converted, made, metricOf, oldMetricOf, oldStatusOf, statusOf } from './autoscalerMetrics.ts'
 import {
-  decidedOutside,
+  convertMetric,
+  createFields,
+  specToV1,
+  specToV2,
+  statusToV1,
+  statusToV2,
+} from './autoscalerMetrics.ts'
+import {
+  defaultedByParent,
   dropAnnotations,
-  fill,
-  found,
-  inside,
+  ensureChild,
+  getChild,
+  getChildren,
   isEmpty,
-  listed,
   type Rule,
+  setDefault,
   type WriteJson,
 } from './rule.ts'
 
@@ -20,7 +27,7 @@ import {
  */
 
 const annotation = (name: string): string => `autoscaling.alpha.kubernetes.io/${name}`
-const kept = {
+const annotationKeys = {
   metrics: annotation('metrics'),
   behavior: annotation('behavior'),
   currentMetrics: annotation('current-metrics'),
@@ -28,137 +35,152 @@ const kept = {
 }
 /** Always removed from v2 objects. */
 const autoscalerAnnotations: readonly string[] = [
-  ...Object.values(kept),
+  ...Object.values(annotationKeys),
   annotation('scale-down-tolerance'),
   annotation('scale-up-tolerance'),
 ]
 
-const struct = (name: string): GoType => ({ of: 'struct', name })
-const listOf = (name: string): GoType => ({ of: 'list', element: struct(name) })
+const struct = (name: string): GoType => ({ kind: 'struct', name })
+const listOf = (name: string): GoType => ({ kind: 'list', element: struct(name) })
 const annotationTypes = {
   metrics: listOf('MetricSpec@autoscaling/v1'),
   currentMetrics: listOf('MetricStatus@autoscaling/v1'),
   conditions: listOf('HorizontalPodAutoscalerCondition'),
   behavior: struct('HorizontalPodAutoscalerBehavior@apis/autoscaling'),
-} satisfies Record<keyof typeof kept, GoType>
+} satisfies Record<keyof typeof annotationKeys, GoType>
 
 /** Returns undefined if the annotation is missing or invalid. The API server also ignores invalid ones. */
-function readAnnotation(annotations: Fields | undefined, what: keyof typeof kept): Value | undefined {
-  const written = annotations?.[kept[what]]
-  if (typeof written !== 'string') return undefined
+function readAnnotation(
+  annotations: Fields | undefined,
+  field: keyof typeof annotationKeys,
+): Value | undefined {
+  const json = annotations?.[annotationKeys[field]]
+  if (typeof json !== 'string') return undefined
   try {
-    return readValue(JSON.parse(written) as Json, annotationTypes[what], { struct: '', path: '' })
+    return readValue(JSON.parse(json) as Json, annotationTypes[field], { struct: '', path: '' })
   } catch (error) {
-    if (error instanceof Undecodable || error instanceof SyntaxError) return undefined
+    if (error instanceof DecodeError || error instanceof SyntaxError) return undefined
     throw error
   }
 }
 
-const structs = (value: Value | undefined): readonly Fields[] =>
+const toStructs = (value: Value | undefined): readonly Fields[] =>
   Array.isArray(value) ? (value as readonly Value[]).map(item => (isObject(item) ? item : emptyFields())) : []
 
 const cpuMetric = (averageUtilization: Value): Fields =>
-  made({
+  createFields({
     type: 'Resource',
-    resource: made({ name: 'cpu', target: made({ type: 'Utilization', averageUtilization }) }),
+    resource: createFields({
+      name: 'cpu',
+      target: createFields({ type: 'Utilization', averageUtilization }),
+    }),
   })
 
 /** Renames keys recursively. The internal type has no JSON tags, so its keys are capitalized. */
-const renamed = (fields: Fields, change: (name: string) => string): Fields => {
-  const all = emptyFields()
+const mapKeys = (fields: Fields, rename: (name: string) => string): Fields => {
+  const result = emptyFields()
   for (const [name, value] of Object.entries(fields)) {
     if (value === undefined || value === null) continue
-    all[change(name)] = Array.isArray(value)
-      ? (value as readonly Value[]).map(item => (isObject(item) ? renamed(item, change) : item))
+    result[rename(name)] = Array.isArray(value)
+      ? (value as readonly Value[]).map(item => (isObject(item) ? mapKeys(item, rename) : item))
       : isObject(value)
-        ? renamed(value, change)
+        ? mapKeys(value, rename)
         : value
   }
-  return all
+  return result
 }
-const lowered = (name: string): string => name.charAt(0).toLowerCase() + name.slice(1)
-const raised = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1)
+const lowerFirst = (name: string): string => name.charAt(0).toLowerCase() + name.slice(1)
+const upperFirst = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1)
 
-export function toVersion2(fields: Fields): void {
-  const annotations = found(found(fields, 'metadata'), 'annotations')
-  const spec = inside(fields, 'spec')
-  const status = inside(fields, 'status')
+export function convertHpaToV2(fields: Fields): void {
+  const annotations = getChild(getChild(fields, 'metadata'), 'annotations')
+  const spec = ensureChild(fields, 'spec')
+  const status = ensureChild(fields, 'status')
   const target = spec.targetCPUUtilizationPercentage
   delete spec.targetCPUUtilizationPercentage
-  const others = structs(readAnnotation(annotations, 'metrics')).map(each => converted(each, metricOf))
+  const others = toStructs(readAnnotation(annotations, 'metrics')).map(metric =>
+    convertMetric(metric, specToV2),
+  )
   const metrics = target === undefined ? others : [...others, cpuMetric(target)]
   spec.metrics = metrics.length > 0 ? metrics : [cpuMetric(80)]
 
   const behavior = readAnnotation(annotations, 'behavior')
-  if (isObject(behavior) && !isEmpty(behavior)) spec.behavior = renamed(behavior, lowered)
+  if (isObject(behavior) && !isEmpty(behavior)) spec.behavior = mapKeys(behavior, lowerFirst)
 
   const current = status.currentCPUUtilizationPercentage
   delete status.currentCPUUtilizationPercentage
   if (current !== undefined) {
     const averageUtilization = current
     status.currentMetrics = [
-      made({ type: 'Resource', resource: made({ name: 'cpu', current: made({ averageUtilization }) }) }),
+      createFields({
+        type: 'Resource',
+        resource: createFields({ name: 'cpu', current: createFields({ averageUtilization }) }),
+      }),
     ]
   }
   const statuses = readAnnotation(annotations, 'currentMetrics')
-  if (statuses !== undefined) status.currentMetrics = structs(statuses).map(each => converted(each, statusOf))
+  if (statuses !== undefined)
+    status.currentMetrics = toStructs(statuses).map(metric => convertMetric(metric, statusToV2))
   const conditions = readAnnotation(annotations, 'conditions')
-  if (conditions !== undefined) status.conditions = structs(conditions)
+  if (conditions !== undefined) status.conditions = toStructs(conditions)
   dropAnnotations(fields, autoscalerAnnotations)
 }
 
-const isOfCpu = (metric: Fields): boolean =>
-  metric.type === 'Resource' && found(metric, 'resource')?.name === 'cpu'
-const utilization = (metric: Fields, of: 'target' | 'current'): Value | undefined =>
-  found(found(metric, 'resource'), of)?.averageUtilization
+const isCpuMetric = (metric: Fields): boolean =>
+  metric.type === 'Resource' && getChild(metric, 'resource')?.name === 'cpu'
+const utilization = (metric: Fields, field: 'target' | 'current'): Value | undefined =>
+  getChild(getChild(metric, 'resource'), field)?.averageUtilization
 
-export function toVersion1(fields: Fields, writeJson: WriteJson): void {
-  const spec = inside(fields, 'spec')
-  const status = inside(fields, 'status')
-  const metrics = listed(spec, 'metrics')
-  const statuses = listed(status, 'currentMetrics')
-  const conditions = listed(status, 'conditions')
-  const behavior = found(spec, 'behavior')
+export function convertHpaToV1(fields: Fields, writeJson: WriteJson): void {
+  const spec = ensureChild(fields, 'spec')
+  const status = ensureChild(fields, 'status')
+  const metrics = getChildren(spec, 'metrics')
+  const statuses = getChildren(status, 'currentMetrics')
+  const conditions = getChildren(status, 'conditions')
+  const behavior = getChild(spec, 'behavior')
   dropAnnotations(fields, autoscalerAnnotations)
-  const keep = (what: keyof typeof kept, value: Value) => {
-    inside(inside(fields, 'metadata'), 'annotations')[kept[what]] = writeJson(value, annotationTypes[what])
+  const writeAnnotation = (field: keyof typeof annotationKeys, value: Value) => {
+    ensureChild(ensureChild(fields, 'metadata'), 'annotations')[annotationKeys[field]] = writeJson(
+      value,
+      annotationTypes[field],
+    )
   }
-  const isTarget = (metric: Fields) => isOfCpu(metric) && utilization(metric, 'target') !== undefined
+  const isTarget = (metric: Fields) => isCpuMetric(metric) && utilization(metric, 'target') !== undefined
   const others = metrics.filter(metric => !isTarget(metric))
   if (others.length > 0)
-    keep(
+    writeAnnotation(
       'metrics',
-      others.map(each => converted(each, oldMetricOf)),
+      others.map(metric => convertMetric(metric, specToV1)),
     )
   if (statuses.length > 0)
-    keep(
+    writeAnnotation(
       'currentMetrics',
-      statuses.map(each => converted(each, oldStatusOf)),
+      statuses.map(metric => convertMetric(metric, statusToV1)),
     )
-  if (behavior !== undefined) keep('behavior', renamed(behavior, raised))
-  if (conditions.length > 0) keep('conditions', conditions)
+  if (behavior !== undefined) writeAnnotation('behavior', mapKeys(behavior, upperFirst))
+  if (conditions.length > 0) writeAnnotation('conditions', conditions)
 
   const target = metrics.find(isTarget)
   if (target !== undefined) spec.targetCPUUtilizationPercentage = utilization(target, 'target')
-  const current = statuses.filter(isOfCpu).map(each => utilization(each, 'current'))
+  const current = statuses.filter(isCpuMetric).map(metric => utilization(metric, 'current'))
   const last = current.findLast(value => value !== undefined)
   if (last !== undefined) status.currentCPUUtilizationPercentage = last
   for (const name of ['metrics', 'behavior']) delete spec[name]
   for (const name of ['currentMetrics', 'conditions']) delete status[name]
 }
 
-const asVersion2: Rule = { apply: fields => dropAnnotations(fields, autoscalerAnnotations) }
+const v2Rule: Rule = { apply: fields => dropAnnotations(fields, autoscalerAnnotations) }
 /** v1 objects round-trip through the internal type. */
-const asVersion1: Rule = {
+const v1Rule: Rule = {
   apply: (fields, writeJson) => {
-    toVersion2(fields)
-    toVersion1(fields, writeJson)
+    convertHpaToV2(fields)
+    convertHpaToV1(fields, writeJson)
   },
 }
 
-type Rules = readonly (readonly [string, Value])[]
-const policy = (type: string, value: number): Fields => made({ type, value, periodSeconds: 15 })
-const scalingRules: Readonly<Record<'scaleUp' | 'scaleDown', () => Rules>> = {
+type DefaultValues = readonly (readonly [string, Value])[]
+const policy = (type: string, value: number): Fields => createFields({ type, value, periodSeconds: 15 })
+const scalingRules: Readonly<Record<'scaleUp' | 'scaleDown', () => DefaultValues>> = {
   scaleUp: () => [
     ['stabilizationWindowSeconds', 0],
     ['selectPolicy', 'Max'],
@@ -171,21 +193,21 @@ const scalingRules: Readonly<Record<'scaleUp' | 'scaleDown', () => Rules>> = {
 }
 
 const behavior: Rule = {
-  decides: ['scaleUp', 'scaleDown'],
+  overrides: ['scaleUp', 'scaleDown'],
   apply: fields => {
-    for (const way of ['scaleUp', 'scaleDown'] as const) {
-      const given = inside(fields, way)
-      for (const [name, value] of scalingRules[way]()) fill(given, name, value)
+    for (const direction of ['scaleUp', 'scaleDown'] as const) {
+      const rules = ensureChild(fields, direction)
+      for (const [name, value] of scalingRules[direction]()) setDefault(rules, name, value)
     }
   },
 }
 
 export const autoscalerRules: readonly (readonly [string, Rule])[] = [
-  ['HorizontalPodAutoscaler@autoscaling/v1', asVersion1],
-  ['HorizontalPodAutoscaler@autoscaling/v2', asVersion2],
+  ['HorizontalPodAutoscaler@autoscaling/v1', v1Rule],
+  ['HorizontalPodAutoscaler@autoscaling/v2', v2Rule],
   ['HorizontalPodAutoscalerBehavior@autoscaling/v2', behavior],
   [
     'HPAScalingRules@autoscaling/v2',
-    decidedOutside('selectPolicy', 'policies', 'stabilizationWindowSeconds'),
+    defaultedByParent('selectPolicy', 'policies', 'stabilizationWindowSeconds'),
   ],
 ]

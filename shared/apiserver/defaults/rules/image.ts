@@ -9,11 +9,11 @@ const digest = '[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{
 const reference = new RegExp(`^(${host}/)(${path})(?::(${tag}))?(?:@(${digest}))?$`)
 
 /** The digest algorithms that are compiled into the API server. */
-const digests = /^(?:sha256:[a-f0-9]{64}|sha384:[a-f0-9]{96}|sha512:[a-f0-9]{128})$/
-const longest = { reference: 4096, path: 255 }
+const supportedDigest = /^(?:sha256:[a-f0-9]{64}|sha384:[a-f0-9]{96}|sha512:[a-f0-9]{128})$/
+const maxLength = { reference: 4096, path: 255 }
 
 /** Adds the default registry: `x` becomes `docker.io/library/x`. */
-function normalized(image: string): string {
+function normalize(image: string): string {
   const slash = image.indexOf('/')
   if (slash < 0) return `docker.io/library/${image}`
   const head = image.slice(0, slash)
@@ -25,13 +25,14 @@ function normalized(image: string): string {
 }
 
 /** Returns the default pull policy, which is Always for an explicit or implied `latest` tag. */
-export function pullPolicyOf(image: string): 'Always' | 'IfNotPresent' {
+export function getDefaultPullPolicy(image: string): 'Always' | 'IfNotPresent' {
   // Skip the regular expression for input that cannot be a valid reference.
-  if (image.length > longest.reference || /^[a-f0-9]{64}$/.test(image)) return 'IfNotPresent'
-  const match = reference.exec(normalized(image))
+  if (image.length > maxLength.reference || /^[a-f0-9]{64}$/.test(image)) return 'IfNotPresent'
+  const match = reference.exec(normalize(image))
   if (match === null) return 'IfNotPresent'
-  const [, , name = '', tagged, digested] = match
-  if (name.length > longest.path || (digested !== undefined && !digests.test(digested))) return 'IfNotPresent'
-  const effective = tagged ?? (digested === undefined ? 'latest' : '')
-  return effective === 'latest' ? 'Always' : 'IfNotPresent'
+  const [, , name = '', imageTag, imageDigest] = match
+  if (name.length > maxLength.path || (imageDigest !== undefined && !supportedDigest.test(imageDigest)))
+    return 'IfNotPresent'
+  const effectiveTag = imageTag ?? (imageDigest === undefined ? 'latest' : '')
+  return effectiveTag === 'latest' ? 'Always' : 'IfNotPresent'
 }

@@ -8,7 +8,7 @@ import { podRules } from './pods.ts'
 import type { Rule } from './rule.ts'
 import { workloadRules } from './workloads.ts'
 
-export { toVersion1, toVersion2 } from './autoscalers.ts'
+export { convertHpaToV1, convertHpaToV2 } from './autoscalers.ts'
 
 export const rules: ReadonlyMap<string, Rule> = new Map([
   ...podRules,

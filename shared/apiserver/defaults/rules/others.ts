@@ -1,13 +1,22 @@
 import { emptyFields, type Fields, isZero } from '../read.ts'
-import { copyMap, decidedOutside, fill, found, inside, listed, type Rule, text } from './rule.ts'
+import {
+  asString,
+  copyMap,
+  defaultedByParent,
+  ensureChild,
+  getChild,
+  getChildren,
+  type Rule,
+  setDefault,
+} from './rule.ts'
 
 const affinitySeconds = 10_800
 
-function sessionAffinity(spec: Fields): void {
-  fill(spec, 'sessionAffinity', 'None')
+function defaultSessionAffinity(spec: Fields): void {
+  setDefault(spec, 'sessionAffinity', 'None')
   if (spec.sessionAffinity === 'None') delete spec.sessionAffinityConfig
   if (spec.sessionAffinity !== 'ClientIP') return
-  const seconds = found(found(spec, 'sessionAffinityConfig'), 'clientIP')?.timeoutSeconds
+  const seconds = getChild(getChild(spec, 'sessionAffinityConfig'), 'clientIP')?.timeoutSeconds
   if (seconds !== undefined) return
   const clientIP = emptyFields()
   clientIP.timeoutSeconds = affinitySeconds
@@ -16,55 +25,56 @@ function sessionAffinity(spec: Fields): void {
   spec.sessionAffinityConfig = config
 }
 
-function trafficPolicies(spec: Fields): void {
-  const type = text(spec.type)
+function defaultTrafficPolicies(spec: Fields): void {
+  const type = asString(spec.type)
   const externalAddresses = spec.externalIPs
   const isExternal =
     type === 'LoadBalancer' ||
     type === 'NodePort' ||
     (type === 'ClusterIP' && Array.isArray(externalAddresses) && externalAddresses.length > 0)
-  if (isExternal) fill(spec, 'externalTrafficPolicy', 'Cluster')
-  if (['NodePort', 'LoadBalancer', 'ClusterIP'].includes(type)) fill(spec, 'internalTrafficPolicy', 'Cluster')
+  if (isExternal) setDefault(spec, 'externalTrafficPolicy', 'Cluster')
+  if (['NodePort', 'LoadBalancer', 'ClusterIP'].includes(type))
+    setDefault(spec, 'internalTrafficPolicy', 'Cluster')
 }
 
 const service: Rule = {
   apply: fields => {
-    const spec = inside(fields, 'spec')
-    sessionAffinity(spec)
-    fill(spec, 'type', 'ClusterIP')
-    for (const port of listed(spec, 'ports')) {
+    const spec = ensureChild(fields, 'spec')
+    defaultSessionAffinity(spec)
+    setDefault(spec, 'type', 'ClusterIP')
+    for (const port of getChildren(spec, 'ports')) {
       if (port.targetPort === undefined || isZero(port.targetPort)) port.targetPort = port.port ?? 0
     }
-    trafficPolicies(spec)
+    defaultTrafficPolicies(spec)
     if (spec.type !== 'LoadBalancer') return
-    fill(spec, 'allocateLoadBalancerNodePorts', true)
-    for (const ingress of listed(found(found(fields, 'status'), 'loadBalancer'), 'ingress')) {
-      if (text(ingress.ip) !== '') fill(ingress, 'ipMode', 'VIP')
+    setDefault(spec, 'allocateLoadBalancerNodePorts', true)
+    for (const ingress of getChildren(getChild(getChild(fields, 'status'), 'loadBalancer'), 'ingress')) {
+      if (asString(ingress.ip) !== '') setDefault(ingress, 'ipMode', 'VIP')
     }
   },
 }
 
 const nodeStatus: Rule = {
   apply: fields => {
-    const capacity = found(fields, 'capacity')
-    if (capacity !== undefined) fill(fields, 'allocatable', copyMap(capacity))
+    const capacity = getChild(fields, 'capacity')
+    if (capacity !== undefined) setDefault(fields, 'allocatable', copyMap(capacity))
   },
 }
 
 const nodeSpec: Rule = {
   apply: fields => {
-    const one = text(fields.podCIDR)
-    const all = Array.isArray(fields.podCIDRs) ? fields.podCIDRs : []
-    if (one !== '' && all[0] !== one) fields.podCIDRs = [one]
-    else if (typeof all[0] === 'string' && all[0] !== '') fields.podCIDR = all[0]
+    const cidr = asString(fields.podCIDR)
+    const cidrs = Array.isArray(fields.podCIDRs) ? fields.podCIDRs : []
+    if (cidr !== '' && cidrs[0] !== cidr) fields.podCIDRs = [cidr]
+    else if (typeof cidrs[0] === 'string' && cidrs[0] !== '') fields.podCIDR = cidrs[0]
   },
 }
 
 const nameLabel = 'kubernetes.io/metadata.name'
 const namespace: Rule = {
   apply: fields => {
-    const name = text(found(fields, 'metadata')?.name)
-    if (name !== '') inside(inside(fields, 'metadata'), 'labels')[nameLabel] = name
+    const name = asString(getChild(fields, 'metadata')?.name)
+    if (name !== '') ensureChild(ensureChild(fields, 'metadata'), 'labels')[nameLabel] = name
   },
 }
 
@@ -76,30 +86,30 @@ function base64(content: string): string {
 
 const secret: Rule = {
   apply: fields => {
-    const texts = found(fields, 'stringData')
+    const stringData = getChild(fields, 'stringData')
     delete fields.stringData
-    if (texts === undefined || Object.keys(texts).length === 0) return
-    const bytes = inside(fields, 'data')
-    for (const [name, content] of Object.entries(texts)) bytes[name] = base64(text(content))
+    if (stringData === undefined || Object.keys(stringData).length === 0) return
+    const bytes = ensureChild(fields, 'data')
+    for (const [name, content] of Object.entries(stringData)) bytes[name] = base64(asString(content))
   },
 }
 
 const persistentVolume: Rule = {
   apply: fields => {
-    const spec = inside(fields, 'spec')
-    fill(spec, 'persistentVolumeReclaimPolicy', 'Retain')
-    fill(spec, 'volumeMode', 'Filesystem')
+    const spec = ensureChild(fields, 'spec')
+    setDefault(spec, 'persistentVolumeReclaimPolicy', 'Retain')
+    setDefault(spec, 'volumeMode', 'Filesystem')
   },
 }
 
 const rbac = 'rbac.authorization.k8s.io'
 const subject: Rule = {
   apply: fields => {
-    if (fields.kind === 'User' || fields.kind === 'Group') fill(fields, 'apiGroup', rbac)
+    if (fields.kind === 'User' || fields.kind === 'Group') setDefault(fields, 'apiGroup', rbac)
   },
 }
 
-const alpha = 'rbac.authorization.k8s.io/v1alpha1'
+const rbacV1alpha1 = 'rbac.authorization.k8s.io/v1alpha1'
 /** In v1alpha1, apiVersion implies the API group, and the user `*` means all authenticated users. */
 const alphaSubject: Rule = {
   apply: fields => {
@@ -108,17 +118,17 @@ const alphaSubject: Rule = {
       fields.name = 'system:authenticated'
     }
     if (fields.kind === 'ServiceAccount') fields.apiVersion = 'v1'
-    else if (fields.kind === 'User' || fields.kind === 'Group') fields.apiVersion = alpha
+    else if (fields.kind === 'User' || fields.kind === 'Group') fields.apiVersion = rbacV1alpha1
     else {
-      const [group = '', ...more] = text(fields.apiVersion).split('/')
+      const [group = '', ...rest] = asString(fields.apiVersion).split('/')
       delete fields.apiVersion
-      if (more.length === 1 && group !== '') fields.apiVersion = `${group}/`
+      if (rest.length === 1 && group !== '') fields.apiVersion = `${group}/`
     }
   },
 }
 
 const networkPolicySpec: Rule = {
-  decides: ['policyTypes'],
+  overrides: ['policyTypes'],
   apply: fields => {
     if (Array.isArray(fields.policyTypes) && fields.policyTypes.length > 0) return
     const hasEgress = Array.isArray(fields.egress) && fields.egress.length > 0
@@ -128,48 +138,48 @@ const networkPolicySpec: Rule = {
 
 const customResourceDefinition: Rule = {
   apply: fields => {
-    const spec = inside(fields, 'spec')
-    const names = inside(spec, 'names')
-    const kind = text(names.kind)
+    const spec = ensureChild(fields, 'spec')
+    const names = ensureChild(spec, 'names')
+    const kind = asString(names.kind)
     if (kind !== '') {
-      fill(names, 'singular', kind.toLowerCase())
-      fill(names, 'listKind', `${kind}List`)
+      setDefault(names, 'singular', kind.toLowerCase())
+      setDefault(names, 'listKind', `${kind}List`)
     }
-    const status = inside(fields, 'status')
+    const status = ensureChild(fields, 'status')
     if (Array.isArray(status.storedVersions) && status.storedVersions.length > 0) return
-    const stored = listed(spec, 'versions').find(({ storage }) => storage === true)
-    if (stored !== undefined) status.storedVersions = [text(stored.name)]
+    const storageVersion = getChildren(spec, 'versions').find(({ storage }) => storage === true)
+    if (storageVersion !== undefined) status.storedVersions = [asString(storageVersion.name)]
   },
 }
 
 /** The internal type inlines the webhook's fields, so an empty `webhook` is dropped. */
 const customResourceConversion: Rule = {
   apply: fields => {
-    const webhook = found(fields, 'webhook')
+    const webhook = getChild(fields, 'webhook')
     if (webhook?.clientConfig === undefined && webhook?.conversionReviewVersions === undefined)
       delete fields.webhook
   },
 }
 
 const exactCount: Rule = {
-  decides: ['count'],
+  overrides: ['count'],
   apply: fields => {
-    if (fields.allocationMode === 'ExactCount') fill(fields, 'count', 1)
+    if (fields.allocationMode === 'ExactCount') setDefault(fields, 'count', 1)
   },
 }
 
 /** In v1beta1, a request without a device class lists alternatives and has no count. */
 const flatDeviceRequest: Rule = {
   apply: fields => {
-    if (text(fields.deviceClassName) === '') return
-    fill(fields, 'allocationMode', 'ExactCount')
-    if (fields.allocationMode === 'ExactCount') fill(fields, 'count', 1)
+    if (asString(fields.deviceClassName) === '') return
+    setDefault(fields, 'allocationMode', 'ExactCount')
+    if (fields.allocationMode === 'ExactCount') setDefault(fields, 'count', 1)
   },
 }
 
 export const otherRules: readonly (readonly [string, Rule])[] = [
   ['Service', service],
-  ['ServiceSpec', decidedOutside('internalTrafficPolicy', 'sessionAffinity', 'type')],
+  ['ServiceSpec', defaultedByParent('internalTrafficPolicy', 'sessionAffinity', 'type')],
   ['NodeStatus', nodeStatus],
   ['NodeSpec', nodeSpec],
   ['Namespace', namespace],
@@ -181,7 +191,7 @@ export const otherRules: readonly (readonly [string, Rule])[] = [
   ['CustomResourceDefinition', customResourceDefinition],
   ['CustomResourceConversion', customResourceConversion],
   ['DeviceRequest@resource/v1beta1', flatDeviceRequest],
-  ['Device@resource/v1beta1', { apply: fields => void inside(fields, 'basic') }],
+  ['Device@resource/v1beta1', { apply: fields => void ensureChild(fields, 'basic') }],
   ['ExactDeviceRequest', exactCount],
   ['DeviceSubRequest', exactCount],
 ]

@@ -7,89 +7,93 @@ import {
   printAmount,
 } from '#shared/quantity/quantity.ts'
 import { emptyFields, type Fields } from '../read.ts'
-import { fill, found, inside, isEmpty, listed, text } from './rule.ts'
+import { asString, ensureChild, getChild, getChildren, isEmpty, setDefault } from './rule.ts'
 
 /** Defaults a container's missing requests to its limits. */
-export function requestsOfLimits(container: Fields): void {
-  const resources = found(container, 'resources')
-  const limits = found(resources, 'limits')
+export function defaultRequestsFromLimits(container: Fields): void {
+  const resources = getChild(container, 'resources')
+  const limits = getChild(resources, 'limits')
   if (resources === undefined || limits === undefined) return
-  const requests = inside(resources, 'requests')
-  for (const [name, amount] of Object.entries(limits)) fill(requests, name, amount ?? '0')
+  const requests = ensureChild(resources, 'requests')
+  for (const [name, quantity] of Object.entries(limits)) setDefault(requests, name, quantity ?? '0')
 }
 
-type Amounts = Map<string, Amount>
+type ResourceList = Map<string, Amount>
 
-const none = integerAmount(0n)
+const zero = integerAmount(0n)
 
-function amountsOf(container: Fields, which: 'requests' | 'limits'): Amounts {
-  const amounts = found(found(container, 'resources'), which)
+function getResourceList(container: Fields, field: 'requests' | 'limits'): ResourceList {
+  const quantities = getChild(getChild(container, 'resources'), field)
   return new Map(
-    Object.entries(amounts ?? {}).map(([name, amount]) => [name, parseQuantity(text(amount)) ?? none]),
+    Object.entries(quantities ?? {}).map(([name, quantity]) => [
+      name,
+      parseQuantity(asString(quantity)) ?? zero,
+    ]),
   )
 }
 
-function add(total: Amounts, more: Amounts): void {
-  for (const [name, amount] of more) {
-    const before = total.get(name)
-    const sum = before === undefined ? amount : addAmounts(before, amount)
+function addResourceList(total: ResourceList, other: ResourceList): void {
+  for (const [name, quantity] of other) {
+    const current = total.get(name)
+    const sum = current === undefined ? quantity : addAmounts(current, quantity)
     // Addition fails if the magnitudes are too far apart to represent the sum.
     if (typeof sum !== 'string') total.set(name, sum)
   }
 }
 
-function raise(total: Amounts, least: Amounts): void {
-  for (const [name, amount] of least) {
-    const before = total.get(name)
-    if (before === undefined || compareAmounts(amount, before) > 0) total.set(name, amount)
+function maxResourceList(total: ResourceList, other: ResourceList): void {
+  for (const [name, quantity] of other) {
+    const current = total.get(name)
+    if (current === undefined || compareAmounts(quantity, current) > 0) total.set(name, quantity)
   }
 }
 
 /** Returns the containers' peak total. Sidecars keep running alongside containers that start later. */
-function aggregated(spec: Fields, which: 'requests' | 'limits'): Amounts {
-  const total: Amounts = new Map()
-  for (const each of listed(spec, 'containers')) add(total, amountsOf(each, which))
-  const sidecars: Amounts = new Map()
-  const starting: Amounts = new Map()
-  for (const each of listed(spec, 'initContainers')) {
-    const own = amountsOf(each, which)
-    if (each.restartPolicy === 'Always') {
-      add(total, own)
-      add(sidecars, own)
-      raise(starting, sidecars)
+function aggregateResources(spec: Fields, field: 'requests' | 'limits'): ResourceList {
+  const total: ResourceList = new Map()
+  for (const container of getChildren(spec, 'containers'))
+    addResourceList(total, getResourceList(container, field))
+  const sidecars: ResourceList = new Map()
+  const initPeak: ResourceList = new Map()
+  for (const container of getChildren(spec, 'initContainers')) {
+    const resources = getResourceList(container, field)
+    if (container.restartPolicy === 'Always') {
+      addResourceList(total, resources)
+      addResourceList(sidecars, resources)
+      maxResourceList(initPeak, sidecars)
     } else {
-      const beside: Amounts = new Map(own)
-      add(beside, sidecars)
-      raise(starting, beside)
+      const withSidecars: ResourceList = new Map(resources)
+      addResourceList(withSidecars, sidecars)
+      maxResourceList(initPeak, withSidecars)
     }
   }
-  raise(total, starting)
+  maxResourceList(total, initPeak)
   return total
 }
 
 const isHugePages = (name: string): boolean => name.startsWith('hugepages-')
-const isOfPods = (name: string): boolean => name === 'cpu' || name === 'memory' || isHugePages(name)
+const isPodLevelResource = (name: string): boolean => name === 'cpu' || name === 'memory' || isHugePages(name)
 
 /** If a Pod sets Pod-level resources, defaults the missing ones from its containers. */
 export function defaultPodResources(spec: Fields): void {
-  const resources = found(spec, 'resources')
+  const resources = getChild(spec, 'resources')
   if (resources === undefined) return
-  const limits = found(resources, 'limits')
-  if (isEmpty(limits) && isEmpty(found(resources, 'requests'))) return
-  const limited = limits ?? emptyFields()
-  for (const [name, amount] of aggregated(spec, 'limits')) {
-    if (isHugePages(name) && found(resources, 'requests')?.[name] === undefined) {
-      fill(limited, name, printAmount(amount))
+  const limits = getChild(resources, 'limits')
+  if (isEmpty(limits) && isEmpty(getChild(resources, 'requests'))) return
+  const podLimits = limits ?? emptyFields()
+  for (const [name, quantity] of aggregateResources(spec, 'limits')) {
+    if (isHugePages(name) && getChild(resources, 'requests')?.[name] === undefined) {
+      setDefault(podLimits, name, printAmount(quantity))
     }
   }
-  if (!isEmpty(limited)) resources.limits = limited
+  if (!isEmpty(podLimits)) resources.limits = podLimits
   else return
-  const requests = found(resources, 'requests') ?? emptyFields()
-  for (const [name, amount] of aggregated(spec, 'requests')) {
-    if (isOfPods(name) && !isHugePages(name)) fill(requests, name, printAmount(amount))
+  const requests = getChild(resources, 'requests') ?? emptyFields()
+  for (const [name, quantity] of aggregateResources(spec, 'requests')) {
+    if (isPodLevelResource(name) && !isHugePages(name)) setDefault(requests, name, printAmount(quantity))
   }
-  for (const [name, amount] of Object.entries(limited)) {
-    if (isOfPods(name)) fill(requests, name, amount ?? '0')
+  for (const [name, quantity] of Object.entries(podLimits)) {
+    if (isPodLevelResource(name)) setDefault(requests, name, quantity ?? '0')
   }
   if (!isEmpty(requests)) resources.requests = requests
 }

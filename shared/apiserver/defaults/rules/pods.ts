@@ -1,7 +1,15 @@
 import { type Fields, isObject } from '../read.ts'
-import { pullPolicyOf } from './image.ts'
-import { defaultPodResources, requestsOfLimits } from './podResources.ts'
-import { dropAnnotations, fill, found, inside, listed, type Rule, text } from './rule.ts'
+import { getDefaultPullPolicy } from './image.ts'
+import { defaultPodResources, defaultRequestsFromLimits } from './podResources.ts'
+import {
+  asString,
+  dropAnnotations,
+  ensureChild,
+  getChild,
+  getChildren,
+  type Rule,
+  setDefault,
+} from './rule.ts'
 
 const initContainerAnnotations = [
   'pod.beta.kubernetes.io/init-containers',
@@ -11,21 +19,21 @@ const initContainerAnnotations = [
 ]
 
 const container: Rule = {
-  decides: ['imagePullPolicy'],
-  apply: fields => fill(fields, 'imagePullPolicy', pullPolicyOf(text(fields.image))),
+  overrides: ['imagePullPolicy'],
+  apply: fields => setDefault(fields, 'imagePullPolicy', getDefaultPullPolicy(asString(fields.image))),
 }
 
 /** A volume without a source defaults to emptyDir. */
 const volume: Rule = {
-  decides: ['emptyDir'],
+  overrides: ['emptyDir'],
   apply: fields => {
-    if (!Object.keys(fields).some(name => name !== 'name')) fields.emptyDir = inside(fields, 'emptyDir')
+    if (!Object.keys(fields).some(name => name !== 'name')) fields.emptyDir = ensureChild(fields, 'emptyDir')
   },
 }
 
 const podSpec: Rule = {
   apply: fields => {
-    const account = text(fields.serviceAccountName) || text(fields.serviceAccount)
+    const account = asString(fields.serviceAccountName) || asString(fields.serviceAccount)
     if (account === '') return
     fields.serviceAccountName = account
     fields.serviceAccount = account
@@ -33,22 +41,22 @@ const podSpec: Rule = {
 }
 
 /** With hostNetwork, hostPort defaults to containerPort. */
-function portsOfHost(spec: Fields): void {
-  for (const each of [...listed(spec, 'containers'), ...listed(spec, 'initContainers')]) {
-    for (const port of listed(each, 'ports')) {
-      if (port.containerPort !== undefined) fill(port, 'hostPort', port.containerPort)
+function defaultHostNetworkPorts(spec: Fields): void {
+  for (const containerSpec of [...getChildren(spec, 'containers'), ...getChildren(spec, 'initContainers')]) {
+    for (const port of getChildren(containerSpec, 'ports')) {
+      if (port.containerPort !== undefined) setDefault(port, 'hostPort', port.containerPort)
     }
   }
 }
 
 const pod: Rule = {
   apply: fields => {
-    const spec = inside(fields, 'spec')
-    for (const each of [...listed(spec, 'containers'), ...listed(spec, 'initContainers')])
-      requestsOfLimits(each)
+    const spec = ensureChild(fields, 'spec')
+    for (const containerSpec of [...getChildren(spec, 'containers'), ...getChildren(spec, 'initContainers')])
+      defaultRequestsFromLimits(containerSpec)
     defaultPodResources(spec)
-    fill(spec, 'enableServiceLinks', true)
-    if (spec.hostNetwork === true) portsOfHost(spec)
+    setDefault(spec, 'enableServiceLinks', true)
+    if (spec.hostNetwork === true) defaultHostNetworkPorts(spec)
     if (Number(spec.terminationGracePeriodSeconds ?? 0) < 0) spec.terminationGracePeriodSeconds = 1
     dropAnnotations(fields, initContainerAnnotations)
   },
@@ -58,8 +66,8 @@ const podTemplate: Rule = { apply: fields => dropAnnotations(fields, initContain
 
 const podStatus: Rule = {
   apply: fields => {
-    const address = text(fields.podIP)
-    const first = text(listed(fields, 'podIPs')[0]?.ip)
+    const address = asString(fields.podIP)
+    const first = asString(getChildren(fields, 'podIPs')[0]?.ip)
     const hasList = Array.isArray(fields.podIPs) && fields.podIPs.length > 0
     if (address !== '' && first !== address) fields.podIPs = [{ ip: address }]
     else if (hasList && first !== '') fields.podIP = first
@@ -67,22 +75,22 @@ const podStatus: Rule = {
 }
 
 const image: Rule = {
-  decides: ['pullPolicy'],
-  apply: fields => fill(fields, 'pullPolicy', pullPolicyOf(text(fields.reference))),
+  overrides: ['pullPolicy'],
+  apply: fields => setDefault(fields, 'pullPolicy', getDefaultPullPolicy(asString(fields.reference))),
 }
 
 /** `default` falls back to `max`. `defaultRequest` falls back to `default`, then `min`. */
 const limitRangeItem: Rule = {
   apply: fields => {
     if (fields.type !== 'Container') return
-    const byDefault = inside(fields, 'default')
-    const requested = inside(fields, 'defaultRequest')
+    const defaultLimits = ensureChild(fields, 'default')
+    const defaultRequests = ensureChild(fields, 'defaultRequest')
     const fillFrom = (target: Fields, source: Fields | undefined) => {
-      for (const [name, amount] of Object.entries(source ?? {})) fill(target, name, amount ?? '0')
+      for (const [name, quantity] of Object.entries(source ?? {})) setDefault(target, name, quantity ?? '0')
     }
-    fillFrom(byDefault, found(fields, 'max'))
-    fillFrom(requested, byDefault)
-    fillFrom(requested, found(fields, 'min'))
+    fillFrom(defaultLimits, getChild(fields, 'max'))
+    fillFrom(defaultRequests, defaultLimits)
+    fillFrom(defaultRequests, getChild(fields, 'min'))
   },
 }
 
@@ -100,6 +108,6 @@ export const podRules: readonly (readonly [string, Rule])[] = [
 
 /** Returns the labels of a spec's Pod template, if any. */
 export function templateLabels(spec: Fields | undefined): Fields | undefined {
-  const labels = found(found(found(spec, 'template'), 'metadata'), 'labels')
+  const labels = getChild(getChild(getChild(spec, 'template'), 'metadata'), 'labels')
   return isObject(labels) ? labels : undefined
 }

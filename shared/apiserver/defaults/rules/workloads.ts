@@ -1,121 +1,125 @@
-import { type Fields, Undecodable } from '../read.ts'
+import { DecodeError, type Fields } from '../read.ts'
 import { templateLabels } from './pods.ts'
 import {
+  asString,
   copyMap,
-  decidedOutside,
+  defaultedByParent,
   dropAnnotations,
-  fill,
-  found,
-  inside,
+  ensureChild,
+  getChild,
+  getChildren,
   isEmpty,
-  listed,
   type Rule,
-  text,
+  setDefault,
 } from './rule.ts'
 
 /** An object without labels inherits its template's labels. */
-function labelsOfTemplate(fields: Fields): void {
-  const labels = templateLabels(found(fields, 'spec'))
-  if (labels === undefined || !isEmpty(found(found(fields, 'metadata'), 'labels'))) return
-  inside(fields, 'metadata').labels = copyMap(labels)
+function inheritTemplateLabels(fields: Fields): void {
+  const labels = templateLabels(getChild(fields, 'spec'))
+  if (labels === undefined || !isEmpty(getChild(getChild(fields, 'metadata'), 'labels'))) return
+  ensureChild(fields, 'metadata').labels = copyMap(labels)
 }
 
 /** Defaults `rollingUpdate` only for the RollingUpdate strategy. Explicit values are preserved. */
-const rolling = (amounts: Readonly<Record<string, string | number>>): Rule => ({
-  decides: ['rollingUpdate'],
+const rollingUpdateRule = (defaults: Readonly<Record<string, string | number>>): Rule => ({
+  overrides: ['rollingUpdate'],
   apply: fields => {
     const isRolling = fields.type === 'RollingUpdate'
-    const update = isRolling ? inside(fields, 'rollingUpdate') : found(fields, 'rollingUpdate')
+    const update = isRolling ? ensureChild(fields, 'rollingUpdate') : getChild(fields, 'rollingUpdate')
     if (update === undefined) return
     // These are not pointers in the internal type, so they become 0 with other strategies.
-    for (const [name, amount] of Object.entries(amounts)) fill(update, name, isRolling ? amount : 0)
+    for (const [name, value] of Object.entries(defaults)) setDefault(update, name, isRolling ? value : 0)
   },
 })
 
 const statefulSetUpdate: Rule = {
-  decides: ['rollingUpdate', 'type'],
+  overrides: ['rollingUpdate', 'type'],
   apply: fields => {
     if (fields.type === undefined) {
       fields.type = 'RollingUpdate'
-      inside(fields, 'rollingUpdate')
+      ensureChild(fields, 'rollingUpdate')
     }
-    const update = found(fields, 'rollingUpdate')
-    if (update !== undefined) fill(update, 'partition', 0)
+    const update = getChild(fields, 'rollingUpdate')
+    if (update !== undefined) setDefault(update, 'partition', 0)
   },
 }
 
 /** Normalizes an annotation that the internal type stores as an int64. */
-function wholeNumber(annotation: string): string {
+function normalizeInt64(annotation: string): string {
   const number = /^[+-]?0{0,99}\d{1,19}$/.test(annotation) ? BigInt(annotation.replace('+', '')) : null
   if (number === null || BigInt.asIntN(64, number) !== number) {
-    throw new Undecodable(`strconv.ParseInt: parsing ${JSON.stringify(annotation)}: invalid syntax`)
+    throw new DecodeError(`strconv.ParseInt: parsing ${JSON.stringify(annotation)}: invalid syntax`)
   }
   return `${number}`
 }
 
-const rollback = 'deprecated.deployment.rollback.to'
+const rollbackAnnotation = 'deprecated.deployment.rollback.to'
 const deployment: Rule = {
   apply: fields => {
-    const annotations = found(found(fields, 'metadata'), 'annotations')
-    if (annotations?.[rollback] === undefined) return
-    const revision = text(annotations[rollback])
-    if (revision === '') dropAnnotations(fields, [rollback])
-    else annotations[rollback] = wholeNumber(revision)
+    const annotations = getChild(getChild(fields, 'metadata'), 'annotations')
+    if (annotations?.[rollbackAnnotation] === undefined) return
+    const revision = asString(annotations[rollbackAnnotation])
+    if (revision === '') dropAnnotations(fields, [rollbackAnnotation])
+    else annotations[rollbackAnnotation] = normalizeInt64(revision)
   },
 }
 
-const generation = 'deprecated.daemonset.template.generation'
+const generationAnnotation = 'deprecated.daemonset.template.generation'
 const daemonSet: Rule = {
   apply: fields => {
-    const annotations = inside(inside(fields, 'metadata'), 'annotations')
-    const given = annotations[generation]
-    annotations[generation] = given === undefined ? '0' : wholeNumber(text(given))
+    const annotations = ensureChild(ensureChild(fields, 'metadata'), 'annotations')
+    const value = annotations[generationAnnotation]
+    annotations[generationAnnotation] = value === undefined ? '0' : normalizeInt64(asString(value))
   },
 }
 
 const statefulSetSpec: Rule = {
   apply: fields => {
-    for (const claim of listed(fields, 'volumeClaimTemplates')) {
+    for (const claim of getChildren(fields, 'volumeClaimTemplates')) {
       claim.apiVersion = 'v1'
       claim.kind = 'PersistentVolumeClaim'
     }
   },
 }
 
-const most32 = 2 ** 31 - 1
+const maxInt32 = 2 ** 31 - 1
 
 const job: Rule = {
   apply: fields => {
-    const spec = inside(fields, 'spec')
+    const spec = ensureChild(fields, 'spec')
     if (spec.completions === undefined && spec.parallelism === undefined) spec.completions = 1
-    fill(spec, 'parallelism', 1)
-    fill(spec, 'backoffLimit', spec.backoffLimitPerIndex === undefined ? 6 : most32)
-    labelsOfTemplate(fields)
-    fill(spec, 'completionMode', 'NonIndexed')
-    fill(spec, 'suspend', false)
-    fill(spec, 'podReplacementPolicy', spec.podFailurePolicy === undefined ? 'TerminatingOrFailed' : 'Failed')
-    fill(spec, 'manualSelector', false)
+    setDefault(spec, 'parallelism', 1)
+    setDefault(spec, 'backoffLimit', spec.backoffLimitPerIndex === undefined ? 6 : maxInt32)
+    inheritTemplateLabels(fields)
+    setDefault(spec, 'completionMode', 'NonIndexed')
+    setDefault(spec, 'suspend', false)
+    setDefault(
+      spec,
+      'podReplacementPolicy',
+      spec.podFailurePolicy === undefined ? 'TerminatingOrFailed' : 'Failed',
+    )
+    setDefault(spec, 'manualSelector', false)
   },
 }
 
 const replicationController: Rule = {
   apply: fields => {
-    const spec = inside(fields, 'spec')
+    const spec = ensureChild(fields, 'spec')
     const labels = templateLabels(spec)
-    if (labels !== undefined && isEmpty(found(spec, 'selector'))) spec.selector = copyMap(labels)
-    labelsOfTemplate(fields)
+    if (labels !== undefined && isEmpty(getChild(spec, 'selector'))) spec.selector = copyMap(labels)
+    inheritTemplateLabels(fields)
   },
 }
 
 export const workloadRules: readonly (readonly [string, Rule])[] = [
   ['Deployment', deployment],
   ['DaemonSet', daemonSet],
-  ['DeploymentStrategy', rolling({ maxUnavailable: '25%', maxSurge: '25%' })],
-  ['RollingUpdateDeployment', decidedOutside('maxUnavailable', 'maxSurge')],
-  ['DaemonSetUpdateStrategy', rolling({ maxUnavailable: 1, maxSurge: 0 })],
-  ['RollingUpdateDaemonSet', decidedOutside('maxUnavailable', 'maxSurge')],
+  ['DeploymentStrategy', rollingUpdateRule({ maxUnavailable: '25%', maxSurge: '25%' })],
+  ['RollingUpdateDeployment', defaultedByParent('maxUnavailable', 'maxSurge')],
+  ['DaemonSetUpdateStrategy', rollingUpdateRule({ maxUnavailable: 1, maxSurge: 0 })],
+  ['RollingUpdateDaemonSet', defaultedByParent('maxUnavailable', 'maxSurge')],
   ['StatefulSetUpdateStrategy', statefulSetUpdate],
-  ['RollingUpdateStatefulSetStrategy', decidedOutside('partition')],
+  ['RollingUpdateStatefulSetStrategy', defaultedByParent('partition')],
   ['StatefulSetSpec', statefulSetSpec],
   ['Job', job],
   ['ReplicationController', replicationController],

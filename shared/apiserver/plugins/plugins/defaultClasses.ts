@@ -1,92 +1,107 @@
-import type { World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import {
+  checkIncomplete,
   compareNames,
   fieldsOf,
   identityOf,
   isSet,
   type JsonObject,
   type KubeObject,
-  type LookedFor,
+  type LookupKind,
   listObjects,
-  missingOf,
   objectOf,
   ownValue,
   stringOf,
 } from '#shared/kube/index.ts'
-import type { Gate, GateResult } from '../gate.ts'
-import { changed, withField } from '../json.ts'
-import { dependsOnContent, isRequestOn, mutated, notKnown, passed, unconcerned } from '../plugin.ts'
+import type { AdmissionPlugin, PluginResult } from '../gate.ts'
+import { updateField, withField } from '../json.ts'
+import { dependsOnContent, isRequestFor, mutated, notApplicable, passed, unknownResult } from '../plugin.ts'
 
-interface Defaulted {
+interface DefaultClassConfig {
   readonly plugin: string
-  readonly classes: LookedFor
+  readonly classKind: LookupKind
   /** Annotations that mark a class as the default. */
-  readonly marks: readonly string[]
+  readonly defaultAnnotations: readonly string[]
   /** Field of `spec` that names the class. */
   readonly field: string
   /** Legacy annotation that can also name the class. */
-  readonly annotation: string
-  readonly words: string
+  readonly legacyAnnotation: string
+  readonly label: string
 }
 
 /** Source: kubernetes, plugin/pkg/admission/storage/storageclass/setdefault. */
-export const defaultStorageClass: Gate = gateOf('', 'persistentvolumeclaims', {
+export const defaultStorageClass: AdmissionPlugin = createDefaultClassPlugin('', 'persistentvolumeclaims', {
   plugin: 'DefaultStorageClass',
-  classes: { group: 'storage.k8s.io', version: 'v1', kind: 'StorageClass' },
-  marks: ['storageclass.kubernetes.io/is-default-class', 'storageclass.beta.kubernetes.io/is-default-class'],
+  classKind: { group: 'storage.k8s.io', version: 'v1', kind: 'StorageClass' },
+  defaultAnnotations: [
+    'storageclass.kubernetes.io/is-default-class',
+    'storageclass.beta.kubernetes.io/is-default-class',
+  ],
   field: 'storageClassName',
-  annotation: 'volume.beta.kubernetes.io/storage-class',
-  words: 'StorageClass',
+  legacyAnnotation: 'volume.beta.kubernetes.io/storage-class',
+  label: 'StorageClass',
 })
 
 /** Source: kubernetes, plugin/pkg/admission/network/defaultingressclass. */
-export const defaultIngressClass: Gate = gateOf('networking.k8s.io', 'ingresses', {
-  plugin: 'DefaultIngressClass',
-  classes: { group: 'networking.k8s.io', version: 'v1', kind: 'IngressClass' },
-  marks: ['ingressclass.kubernetes.io/is-default-class'],
-  field: 'ingressClassName',
-  annotation: 'kubernetes.io/ingress.class',
-  words: 'IngressClass',
-})
+export const defaultIngressClass: AdmissionPlugin = createDefaultClassPlugin(
+  'networking.k8s.io',
+  'ingresses',
+  {
+    plugin: 'DefaultIngressClass',
+    classKind: { group: 'networking.k8s.io', version: 'v1', kind: 'IngressClass' },
+    defaultAnnotations: ['ingressclass.kubernetes.io/is-default-class'],
+    field: 'ingressClassName',
+    legacyAnnotation: 'kubernetes.io/ingress.class',
+    label: 'IngressClass',
+  },
+)
 
-function gateOf(group: string, resource: string, how: Defaulted): Gate {
+function createDefaultClassPlugin(
+  group: string,
+  resource: string,
+  config: DefaultClassConfig,
+): AdmissionPlugin {
   return {
-    plugin: how.plugin,
-    run: (request, object, world) => {
-      if (request.operation !== 'CREATE' || !isRequestOn(request, group, resource) || object === null)
-        return unconcerned(object)
+    name: config.plugin,
+    run: (request, object, cluster) => {
+      if (request.operation !== 'CREATE' || !isRequestFor(request, group, resource) || object === null)
+        return notApplicable(object)
       if (!request.isObjectKnown)
-        return dependsOnContent(how.plugin, object, `The result depends on the object’s ${how.words}`)
-      return setDefault(object, world, how)
+        return dependsOnContent(config.plugin, object, `The result depends on the object’s ${config.label}`)
+      return setDefault(object, cluster, config)
     },
   }
 }
 
-function setDefault(object: JsonObject, world: World, how: Defaulted): GateResult {
+function setDefault(object: JsonObject, cluster: ClusterState, config: DefaultClassConfig): PluginResult {
   const annotations = objectOf(ownValue(objectOf(ownValue(object, 'metadata')), 'annotations'))
-  const names = isSet(objectOf(ownValue(object, 'spec')), how.field)
-  if (names || ownValue(annotations, how.annotation) !== undefined) return unconcerned(object)
-  const found = listObjects(world, how.classes, '')
-  const missing = missingOf(found)
-  if (found.state === 'unknown' || missing !== null)
-    return notKnown(how.plugin, object, missing ?? { state: 'unknown', why: '' })
-  const name = newestDefault(found.items, how.marks)
-  if (name === null) return passed(how.plugin, object, `There is no default ${how.words}.`)
-  const field = `metadata.annotations["${how.marks[0]}"]`
-  const filled = changed(object, 'spec', spec => withField(spec, how.field, name))
-  return mutated(how.plugin, filled, `Sets the default ${how.words}, ${name}.`, { name, field })
+  const hasClassName = isSet(objectOf(ownValue(object, 'spec')), config.field)
+  if (hasClassName || ownValue(annotations, config.legacyAnnotation) !== undefined)
+    return notApplicable(object)
+  const list = listObjects(cluster, config.classKind, '')
+  const missing = checkIncomplete(list)
+  if (list.state === 'unknown' || missing !== null)
+    return unknownResult(config.plugin, object, missing ?? { state: 'unknown', reason: '' })
+  const name = findNewestDefault(list.items, config.defaultAnnotations)
+  if (name === null) return passed(config.plugin, object, `There is no default ${config.label}.`)
+  const field = `metadata.annotations["${config.defaultAnnotations[0]}"]`
+  const updated = updateField(object, 'spec', spec => withField(spec, config.field, name))
+  return mutated(config.plugin, updated, `Sets the default ${config.label}, ${name}.`, { name, field })
 }
 
 /** Picks the newest default class, breaking ties by name. */
-function newestDefault(classes: readonly KubeObject[], marks: readonly string[]): string | null {
-  const defaults = classes.filter(each => {
-    const annotations = fieldsOf(fieldsOf(each.metadata).annotations)
-    return marks.some(mark => ownValue(annotations, mark) === 'true')
+function findNewestDefault(
+  classes: readonly KubeObject[],
+  defaultAnnotations: readonly string[],
+): string | null {
+  const defaults = classes.filter(item => {
+    const annotations = fieldsOf(fieldsOf(item.metadata).annotations)
+    return defaultAnnotations.some(key => ownValue(annotations, key) === 'true')
   })
-  const made = (each: KubeObject): number =>
-    Date.parse(stringOf(fieldsOf(each.metadata).creationTimestamp)) || 0
+  const createdAt = (item: KubeObject): number =>
+    Date.parse(stringOf(fieldsOf(item.metadata).creationTimestamp)) || 0
   const [first] = defaults.toSorted(
-    (one, other) => made(other) - made(one) || compareNames(identityOf(one).name, identityOf(other).name),
+    (a, b) => createdAt(b) - createdAt(a) || compareNames(identityOf(a).name, identityOf(b).name),
   )
   return first === undefined ? null : identityOf(first).name
 }

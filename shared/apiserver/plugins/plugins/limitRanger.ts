@@ -1,5 +1,6 @@
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
+  checkIncomplete,
   compareNames,
   identityOf,
   isSet,
@@ -7,114 +8,123 @@ import {
   type JsonObject,
   type KubeObject,
   listObjects,
-  missingOf,
   objectOf,
   objectsAt,
   ownValue,
   textAt,
 } from '#shared/kube/index.ts'
-import type { Gate, GateResult } from '../gate.ts'
-import { changed, withField } from '../json.ts'
-import { dependsOnContent, isRequestOn, notKnown, stepOf, unconcerned } from '../plugin.ts'
-import { refused } from '../statuses.ts'
-import { limitProblems } from './limits.ts'
+import type { AdmissionPlugin, PluginResult } from '../gate.ts'
+import { updateField, withField } from '../json.ts'
+import { createPluginStep, dependsOnContent, isRequestFor, notApplicable, unknownResult } from '../plugin.ts'
+import { admissionForbidden } from '../statuses.ts'
+import { findLimitViolations } from './limits.ts'
 
 const plugin = 'LimitRanger'
 const rangeKind = { group: '', version: 'v1', kind: 'LimitRange' }
 const annotation = 'kubernetes.io/limit-ranger'
 
 /** Applies default requests and limits. Source: kubernetes, plugin/pkg/admission/limitranger. */
-export const limitDefaults: Gate = {
-  plugin,
-  run: (request, object, world) =>
-    withRanges(request, object, world, (before, ranges) => {
-      if (request.resource.resource !== 'pods') return unconcerned(before)
-      let pod = before
+export const limitDefaults: AdmissionPlugin = {
+  name: plugin,
+  run: (request, object, cluster) =>
+    withRanges(request, object, cluster, (input, ranges) => {
+      if (request.resource.resource !== 'pods') return notApplicable(input)
+      let pod = input
       const steps = ranges.flatMap(range => {
-        const filled = fillPod(pod, range)
-        if (filled === null) return []
-        pod = filled.pod
+        const defaulted = applyPodDefaults(pod, range)
+        if (defaulted === null) return []
+        pod = defaulted.pod
         const { name } = identityOf(range)
-        return [stepOf(plugin, 'mutated', `Sets ${filled.set.join('; ')}.`, { name, field: 'spec.limits' })]
+        return [
+          createPluginStep(plugin, 'mutated', `Sets ${defaulted.changes.join('; ')}.`, {
+            name,
+            field: 'spec.limits',
+          }),
+        ]
       })
       return { steps, object: pod }
     }),
 }
 
 /** Denies objects that violate a LimitRange. */
-export const limitBounds: Gate = {
-  plugin,
-  run: (request, object, world) =>
-    withRanges(request, object, world, (before, ranges) => {
-      const steps: ReturnType<typeof stepOf>[] = []
+export const limitBounds: AdmissionPlugin = {
+  name: plugin,
+  run: (request, object, cluster) =>
+    withRanges(request, object, cluster, (input, ranges) => {
+      const steps: ReturnType<typeof createPluginStep>[] = []
       for (const range of ranges) {
         const { name } = identityOf(range)
-        const problems = limitProblems(range, request.resource.resource, before, world.minor)
+        const problems = findLimitViolations(range, request.resource.resource, input, cluster.minor)
         const [first] = problems
         if (first === undefined) {
           steps.push(
-            stepOf(plugin, 'passed', `The object is within the limits of LimitRange ${name}.`, { name }),
+            createPluginStep(plugin, 'passed', `The object is within the limits of LimitRange ${name}.`, {
+              name,
+            }),
           )
           continue
         }
         const messages = [...new Set(problems.map(({ message }) => message))]
-        const why = messages.length === 1 ? first.message : `[${messages.join(', ')}]`
-        const denied = refused(request, before, why)
+        const detail = messages.length === 1 ? first.message : `[${messages.join(', ')}]`
+        const denied = admissionForbidden(request, input, detail)
         const reason = `LimitRange ${name}: ${messages.join('; ')}.`
-        const step = stepOf(plugin, 'denied', reason, { name, field: first.field, status: denied })
-        return { steps: [...steps, step], object: before, denied }
+        const step = createPluginStep(plugin, 'denied', reason, { name, field: first.field, status: denied })
+        return { steps: [...steps, step], object: input, denied }
       }
-      return { steps, object: before }
+      return { steps, object: input }
     }),
 }
 
 function withRanges(
   request: TraceRequest,
   object: JsonObject | null,
-  world: World,
-  decide: (object: JsonObject, ranges: readonly KubeObject[]) => GateResult,
-): GateResult {
-  const isNew =
+  cluster: ClusterState,
+  evaluate: (object: JsonObject, ranges: readonly KubeObject[]) => PluginResult,
+): PluginResult {
+  const isCreate =
     request.operation === 'CREATE' &&
-    (isRequestOn(request, '', 'pods') || isRequestOn(request, '', 'persistentvolumeclaims'))
+    (isRequestFor(request, '', 'pods') || isRequestFor(request, '', 'persistentvolumeclaims'))
   const isUpdate =
     request.operation === 'UPDATE' &&
-    (isRequestOn(request, '', 'pods/resize') || isRequestOn(request, '', 'persistentvolumeclaims'))
-  const isGoing = isSet(objectOf(ownValue(objectOf(request.oldObject), 'metadata')), 'deletionTimestamp')
-  if ((!isNew && !isUpdate) || object === null || isGoing) return unconcerned(object)
-  const found = listObjects(world, rangeKind, request.namespace)
-  const missing = missingOf(found)
-  if (found.state === 'unknown' || missing !== null)
-    return notKnown(plugin, object, missing ?? { state: 'unknown', why: '' })
-  if (found.items.length === 0) return unconcerned(object)
+    (isRequestFor(request, '', 'pods/resize') || isRequestFor(request, '', 'persistentvolumeclaims'))
+  const isDeleting = isSet(objectOf(ownValue(objectOf(request.oldObject), 'metadata')), 'deletionTimestamp')
+  if ((!isCreate && !isUpdate) || object === null || isDeleting) return notApplicable(object)
+  const result = listObjects(cluster, rangeKind, request.namespace)
+  const missing = checkIncomplete(result)
+  if (result.state === 'unknown' || missing !== null)
+    return unknownResult(plugin, object, missing ?? { state: 'unknown', reason: '' })
+  if (result.items.length === 0) return notApplicable(object)
   if (!request.isObjectKnown)
     return dependsOnContent(plugin, object, 'The result depends on the object’s resource requests and limits')
-  return decide(object, found.items)
+  return evaluate(object, result.items)
 }
 
-interface Filled {
+interface DefaultingResult {
   readonly pod: JsonObject
   /** The applied defaults, such as `cpu request for container web`. */
-  readonly set: readonly string[]
+  readonly changes: readonly string[]
 }
 
-function fillPod(pod: JsonObject, range: KubeObject): Filled | null {
-  const defaults = defaultsOf(range)
-  const set: string[] = []
-  const filled = changed(pod, 'spec', spec =>
+function applyPodDefaults(pod: JsonObject, range: KubeObject): DefaultingResult | null {
+  const defaults = readDefaults(range)
+  const changes: string[] = []
+  const defaulted = updateField(pod, 'spec', spec =>
     (
       [
         ['containers', 'container'],
         ['initContainers', 'init container'],
       ] as const
-    ).reduce((fields, [list, words]) => fillContainers(fields, list, words, defaults, set), spec),
+    ).reduce(
+      (fields, [listField, label]) => applyContainerDefaults(fields, listField, label, defaults, changes),
+      spec,
+    ),
   )
-  if (set.length === 0) return null
-  const text = `LimitRanger plugin set: ${set.join('; ')}`
-  const noted = changed(filled, 'metadata', metadata =>
-    changed(metadata, 'annotations', annotations => withField(annotations, annotation, text)),
+  if (changes.length === 0) return null
+  const text = `LimitRanger plugin set: ${changes.join('; ')}`
+  const annotated = updateField(defaulted, 'metadata', metadata =>
+    updateField(metadata, 'annotations', annotations => withField(annotations, annotation, text)),
   )
-  return { pod: noted, set }
+  return { pod: annotated, changes }
 }
 
 interface Defaults {
@@ -122,7 +132,7 @@ interface Defaults {
   readonly limits: ReadonlyMap<string, Json>
 }
 
-function defaultsOf(range: KubeObject): Defaults {
+function readDefaults(range: KubeObject): Defaults {
   const requests = new Map<string, Json>()
   const limits = new Map<string, Json>()
   for (const limit of objectsAt(objectOf(ownValue(objectOf(range), 'spec')), 'limits')) {
@@ -134,39 +144,53 @@ function defaultsOf(range: KubeObject): Defaults {
   return { requests, limits }
 }
 
-function fillContainers(
+function applyContainerDefaults(
   spec: JsonObject,
-  list: string,
-  words: string,
+  listField: string,
+  label: string,
   defaults: Defaults,
-  set: string[],
+  changes: string[],
 ): JsonObject {
-  const containers = objectsAt(spec, list)
-  const filled = containers.map(container =>
-    changed(container, 'resources', resources => {
-      const shown = `${words} ${textAt(container, 'name')}`
-      const requested = fill(resources, 'requests', defaults.requests, `request for ${shown}`, set)
-      return fill(requested, 'limits', defaults.limits, `limit for ${shown}`, set)
+  const containers = objectsAt(spec, listField)
+  const defaulted = containers.map(container =>
+    updateField(container, 'resources', resources => {
+      const containerLabel = `${label} ${textAt(container, 'name')}`
+      const withRequests = applyResourceDefaults(
+        resources,
+        'requests',
+        defaults.requests,
+        `request for ${containerLabel}`,
+        changes,
+      )
+      return applyResourceDefaults(
+        withRequests,
+        'limits',
+        defaults.limits,
+        `limit for ${containerLabel}`,
+        changes,
+      )
     }),
   )
-  return filled.every((container, at) => container === containers[at]) ? spec : withField(spec, list, filled)
+  return defaulted.every((container, index) => container === containers[index])
+    ? spec
+    : withField(spec, listField, defaulted)
 }
 
-function fill(
+function applyResourceDefaults(
   resources: JsonObject,
-  part: string,
+  field: string,
   defaults: ReadonlyMap<string, Json>,
-  words: string,
-  set: string[],
+  label: string,
+  changes: string[],
 ): JsonObject {
-  const present = objectOf(ownValue(resources, part))
-  const missing = [...defaults].filter(([name]) => ownValue(present, name) === undefined)
+  const existing = objectOf(ownValue(resources, field))
+  const missing = [...defaults].filter(([name]) => ownValue(existing, name) === undefined)
   if (missing.length === 0) return resources
   const names = missing.map(([name]) => name).toSorted(compareNames)
-  set.push(`${names.join(', ')} ${words}`)
+  changes.push(`${names.join(', ')} ${label}`)
   return withField(
     resources,
-    part,
-    missing.reduce((amounts, [name, value]) => withField(amounts, name, value), present),
+    field,
+    missing.reduce((quantities, [name, value]) => withField(quantities, name, value), existing),
   )
 }

@@ -7,93 +7,108 @@ import {
   ownValue,
   textAt,
 } from '#shared/kube/index.ts'
-import { podSum, resourcesOf } from '#shared/quantity/podResources.ts'
+import { resourcesOf, sumPodResources } from '#shared/quantity/podResources.ts'
 import { type Amount, compareScaled as compareAmounts, printAmount } from '#shared/quantity/quantity.ts'
-import { type Amounts, amountsAt, milliValue } from '#shared/quantity/resourceList.ts'
+import { milliValue, type ResourceList, resourceListAt } from '#shared/quantity/resourceList.ts'
 
 /** A LimitRange violation, with the API server's message. */
-export interface LimitProblem {
+export interface LimitViolation {
   readonly message: string
   /** Field of the LimitRange. */
   readonly field: string
 }
 
-interface Asked {
-  readonly requests: Amounts
-  readonly limits: Amounts
+interface ResourceRequirements {
+  readonly requests: ResourceList
+  readonly limits: ResourceList
 }
 
 /** Violations within a limit are sorted by resource name, as the API server's order is random. */
-export function limitProblems(
+export function findLimitViolations(
   range: KubeObject,
   resource: string,
   object: JsonObject,
   minor: number,
-): readonly LimitProblem[] {
+): readonly LimitViolation[] {
   const limits = objectsAt(objectOf(ownValue(objectOf(range), 'spec')), 'limits')
   return limits.flatMap((limit, index) => {
     const type = textAt(limit, 'type')
-    return askedBy(type, resource, object, minor).flatMap(asked =>
+    return getRequirements(type, resource, object, minor).flatMap(requirements =>
       type === 'PersistentVolumeClaim'
-        ? claimProblems(limit, asked, index)
-        : podProblems(limit, type, asked, index),
+        ? checkClaimLimits(limit, requirements, index)
+        : checkPodLimits(limit, type, requirements, index),
     )
   })
 }
 
-function askedBy(type: string, resource: string, object: JsonObject, minor: number): readonly Asked[] {
+function getRequirements(
+  type: string,
+  resource: string,
+  object: JsonObject,
+  minor: number,
+): readonly ResourceRequirements[] {
   const spec = objectOf(ownValue(object, 'spec'))
-  const ofOne = (one: JsonObject): Asked => ({
-    requests: resourcesOf(one, 'requests'),
-    limits: resourcesOf(one, 'limits'),
+  const readRequirements = (owner: JsonObject): ResourceRequirements => ({
+    requests: resourcesOf(owner, 'requests'),
+    limits: resourcesOf(owner, 'limits'),
   })
-  if (resource === 'persistentvolumeclaims') return type === 'PersistentVolumeClaim' ? [ofOne(spec)] : []
+  if (resource === 'persistentvolumeclaims')
+    return type === 'PersistentVolumeClaim' ? [readRequirements(spec)] : []
   if (type === 'Container')
-    return [...objectsAt(spec, 'containers'), ...objectsAt(spec, 'initContainers')].map(ofOne)
+    return [...objectsAt(spec, 'containers'), ...objectsAt(spec, 'initContainers')].map(readRequirements)
   if (type !== 'Pod') return []
   // Pod-level resources apply since 1.34, and LimitRanger considers only CPU and memory.
   const isPodLevel = (name: string): boolean => minor >= 34 && (name === 'cpu' || name === 'memory')
-  const sum = (which: 'requests' | 'limits') => podSum(object, which, { podLevel: isPodLevel })
+  const sum = (field: 'requests' | 'limits') => sumPodResources(object, field, { podLevel: isPodLevel })
   return [{ requests: sum('requests'), limits: sum('limits') }]
 }
 
 type Check = (name: string, bound: Amount) => string | null
 
-function problemsOf(limit: JsonObject, part: string, index: number, check: Check): readonly LimitProblem[] {
-  return [...amountsAt(limit, part)]
-    .toSorted(([one], [other]) => compareNames(one, other))
+function checkConstraint(
+  limit: JsonObject,
+  constraint: string,
+  index: number,
+  check: Check,
+): readonly LimitViolation[] {
+  return [...resourceListAt(limit, constraint)]
+    .toSorted(([a], [b]) => compareNames(a, b))
     .flatMap(([name, bound]) => {
       const message = check(name, bound)
-      return message === null ? [] : [{ message, field: `spec.limits[${index}].${part}.${name}` }]
+      return message === null ? [] : [{ message, field: `spec.limits[${index}].${constraint}.${name}` }]
     })
 }
 
-function podProblems(
+function checkPodLimits(
   limit: JsonObject,
   type: string,
-  { requests, limits }: Asked,
+  { requests, limits }: ResourceRequirements,
   index: number,
-): readonly LimitProblem[] {
+): readonly LimitViolation[] {
   return [
-    ...problemsOf(limit, 'min', index, (name, bound) =>
-      belowMinimum(type, name, bound, requests.get(name), limits.get(name)),
+    ...checkConstraint(limit, 'min', index, (name, bound) =>
+      checkMinimum(type, name, bound, requests.get(name), limits.get(name)),
     ),
-    ...problemsOf(limit, 'max', index, (name, bound) =>
-      aboveMaximum(type, name, bound, requests.get(name), limits.get(name)),
+    ...checkConstraint(limit, 'max', index, (name, bound) =>
+      checkMaximum(type, name, bound, requests.get(name), limits.get(name)),
     ),
-    ...problemsOf(limit, 'maxLimitRequestRatio', index, (name, bound) =>
-      aboveRatio(type, name, bound, requests.get(name), limits.get(name)),
+    ...checkConstraint(limit, 'maxLimitRequestRatio', index, (name, bound) =>
+      checkRatio(type, name, bound, requests.get(name), limits.get(name)),
     ),
   ]
 }
 
-function claimProblems(limit: JsonObject, { requests }: Asked, index: number): readonly LimitProblem[] {
+function checkClaimLimits(
+  limit: JsonObject,
+  { requests }: ResourceRequirements,
+  index: number,
+): readonly LimitViolation[] {
   const type = 'PersistentVolumeClaim'
   return [
-    ...problemsOf(limit, 'min', index, (name, bound) =>
-      belowMinimum(type, name, bound, requests.get(name), undefined),
+    ...checkConstraint(limit, 'min', index, (name, bound) =>
+      checkMinimum(type, name, bound, requests.get(name), undefined),
     ),
-    ...problemsOf(limit, 'max', index, (name, bound) => {
+    ...checkConstraint(limit, 'max', index, (name, bound) => {
       const usage = `maximum ${name} usage per ${type} is ${printAmount(bound)}`
       const request = requests.get(name)
       if (request === undefined) return `${usage}.  No request is specified`
@@ -102,7 +117,7 @@ function claimProblems(limit: JsonObject, { requests }: Asked, index: number): r
   ]
 }
 
-function belowMinimum(
+function checkMinimum(
   type: string,
   name: string,
   bound: Amount,
@@ -117,7 +132,7 @@ function belowMinimum(
   return null
 }
 
-function aboveMaximum(
+function checkMaximum(
   type: string,
   name: string,
   bound: Amount,
@@ -132,7 +147,7 @@ function aboveMaximum(
   return null
 }
 
-function aboveRatio(
+function checkRatio(
   type: string,
   name: string,
   bound: Amount,
@@ -140,9 +155,11 @@ function aboveRatio(
   limit: Amount | undefined,
 ): string | null {
   const usage = `${name} max limit to request ratio per ${type} is ${printAmount(bound)}`
-  const [asked, most] = [request, limit].map(amount => (amount === undefined ? 0 : milliValue(amount)))
-  if (!asked) return `${usage}, but no request is specified or request is 0`
-  if (!most) return `${usage}, but no limit is specified or limit is 0`
-  const ratio = most / asked
+  const [requestMilli, limitMilli] = [request, limit].map(quantity =>
+    quantity === undefined ? 0 : milliValue(quantity),
+  )
+  if (!requestMilli) return `${usage}, but no request is specified or request is 0`
+  if (!limitMilli) return `${usage}, but no limit is specified or limit is 0`
+  const ratio = limitMilli / requestMilli
   return ratio * 1000 > milliValue(bound) ? `${usage}, but provided ratio is ${ratio.toFixed(6)}` : null
 }

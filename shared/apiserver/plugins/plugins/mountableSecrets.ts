@@ -1,105 +1,106 @@
 import { isSet, type JsonObject, objectOf, objectsAt, ownValue, textAt } from '#shared/kube/index.ts'
 
-interface SecretUse {
+interface SecretReference {
   readonly secret: string
   /** `envVar NAME`, or `envFrom`. */
-  readonly by: string
+  readonly source: string
 }
 
 /** Names of all secrets that a pod refers to. Source: kubernetes, pkg/api/pod/util.go. */
-export function referencedSecrets(spec: JsonObject): readonly string[] {
+export function getReferencedSecrets(spec: JsonObject): readonly string[] {
   const containers = ['initContainers', 'containers', 'ephemeralContainers'].flatMap(list =>
     objectsAt(spec, list),
   )
   return [
     ...objectsAt(spec, 'imagePullSecrets').map(secret => textAt(secret, 'name')),
-    ...containers.flatMap(usesOf).map(({ secret }) => secret),
-    ...objectsAt(spec, 'volumes').flatMap(secretsOfVolume),
+    ...containers.flatMap(getContainerSecrets).map(({ secret }) => secret),
+    ...objectsAt(spec, 'volumes').flatMap(getVolumeSecrets),
   ].filter(name => name !== '')
 }
 
-const volumesWithReference = [
+const volumeSecretRefFields = [
   ...['cephfs', 'cinder', 'flexVolume', 'rbd', 'scaleIO', 'iscsi', 'storageos'].map(
     kind => [kind, 'secretRef'] as const,
   ),
   ['csi', 'nodePublishSecretRef'] as const,
 ]
 
-function secretsOfVolume(volume: JsonObject): readonly string[] {
+function getVolumeSecrets(volume: JsonObject): readonly string[] {
   const source = (name: string): JsonObject => objectOf(ownValue(volume, name))
   return [
     textAt(source('azureFile'), 'secretName'),
     textAt(source('secret'), 'secretName'),
-    ...objectsAt(source('projected'), 'sources').map(each =>
-      textAt(objectOf(ownValue(each, 'secret')), 'name'),
+    ...objectsAt(source('projected'), 'sources').map(projection =>
+      textAt(objectOf(ownValue(projection, 'secret')), 'name'),
     ),
-    ...volumesWithReference.map(([kind, field]) => textAt(objectOf(ownValue(source(kind), field)), 'name')),
+    ...volumeSecretRefFields.map(([kind, field]) => textAt(objectOf(ownValue(source(kind), field)), 'name')),
   ]
 }
 
-function usesOf(container: JsonObject): readonly SecretUse[] {
-  const ofVariables = objectsAt(container, 'env').flatMap(variable => {
+function getContainerSecrets(container: JsonObject): readonly SecretReference[] {
+  const envRefs = objectsAt(container, 'env').flatMap(variable => {
     const reference = objectOf(ownValue(variable, 'valueFrom'))
     if (!isSet(reference, 'secretKeyRef')) return []
     const secret = textAt(objectOf(ownValue(reference, 'secretKeyRef')), 'name')
-    return [{ secret, by: `envVar ${textAt(variable, 'name')}` }]
+    return [{ secret, source: `envVar ${textAt(variable, 'name')}` }]
   })
-  const ofSources = objectsAt(container, 'envFrom').flatMap(source =>
+  const envFromRefs = objectsAt(container, 'envFrom').flatMap(source =>
     isSet(source, 'secretRef')
-      ? [{ secret: textAt(objectOf(ownValue(source, 'secretRef')), 'name'), by: 'envFrom' }]
+      ? [{ secret: textAt(objectOf(ownValue(source, 'secretRef')), 'name'), source: 'envFrom' }]
       : [],
   )
-  return [...ofVariables, ...ofSources]
+  return [...envRefs, ...envFromRefs]
 }
 
 /**
  * Returns an error for the first Secret that the ServiceAccount does not list, or null. Checks volumes, init
  * containers, containers, then pull secrets. An ephemeral container update checks only ephemeral containers.
  */
-export function foreignSecret(
+export function checkMountableSecrets(
   pod: JsonObject,
   account: JsonObject,
   name: string,
-  isDebug: boolean,
+  isEphemeralUpdate: boolean,
 ): string | null {
   const spec = objectOf(ownValue(pod, 'spec'))
   const namesAt = (field: string): ReadonlySet<string> =>
     new Set(objectsAt(account, field).map(secret => textAt(secret, 'name')))
   const mountable = namesAt('secrets')
-  const refuse = (what: string, secret: string): string =>
-    `${what}="${secret}" is not allowed because service account ${name} does not reference that secret`
-  if (isDebug) return foreignIn(spec, 'ephemeralContainers', 'ephemeral container', mountable, refuse)
+  const formatError = (subject: string, secret: string): string =>
+    `${subject}="${secret}" is not allowed because service account ${name} does not reference that secret`
+  if (isEphemeralUpdate)
+    return checkContainerSecrets(spec, 'ephemeralContainers', 'ephemeral container', mountable, formatError)
   for (const volume of objectsAt(spec, 'volumes')) {
     if (!isSet(volume, 'secret')) continue
     const secret = textAt(objectOf(ownValue(volume, 'secret')), 'secretName')
-    if (!mountable.has(secret)) return refuse('volume with secret.secretName', secret)
+    if (!mountable.has(secret)) return formatError('volume with secret.secretName', secret)
   }
-  const inContainers =
-    foreignIn(spec, 'initContainers', 'init container', mountable, refuse) ??
-    foreignIn(spec, 'containers', 'container', mountable, refuse)
-  if (inContainers !== null) return inContainers
-  const pullable = namesAt('imagePullSecrets')
+  const containerError =
+    checkContainerSecrets(spec, 'initContainers', 'init container', mountable, formatError) ??
+    checkContainerSecrets(spec, 'containers', 'container', mountable, formatError)
+  if (containerError !== null) return containerError
+  const pullSecrets = namesAt('imagePullSecrets')
   for (const [index, secret] of objectsAt(spec, 'imagePullSecrets').entries()) {
-    const own = textAt(secret, 'name')
-    if (pullable.has(own)) continue
-    const what = `imagePullSecrets[${index}].name="${own}"`
-    return `${what} is not allowed because service account ${name} does not reference that imagePullSecret`
+    const secretName = textAt(secret, 'name')
+    if (pullSecrets.has(secretName)) continue
+    const subject = `imagePullSecrets[${index}].name="${secretName}"`
+    return `${subject} is not allowed because service account ${name} does not reference that imagePullSecret`
   }
   return null
 }
 
-function foreignIn(
+function checkContainerSecrets(
   spec: JsonObject,
   list: string,
-  words: string,
+  label: string,
   mountable: ReadonlySet<string>,
-  refuse: (what: string, secret: string) => string,
+  formatError: (subject: string, secret: string) => string,
 ): string | null {
   for (const container of objectsAt(spec, list)) {
-    const use = usesOf(container).find(({ secret }) => !mountable.has(secret))
-    if (use === undefined) continue
-    const who = `${words} ${textAt(container, 'name')} with ${use.by}`
-    return refuse(`${who} referencing secret.secretName`, use.secret)
+    const reference = getContainerSecrets(container).find(({ secret }) => !mountable.has(secret))
+    if (reference === undefined) continue
+    const subject = `${label} ${textAt(container, 'name')} with ${reference.source}`
+    return formatError(`${subject} referencing secret.secretName`, reference.secret)
   }
   return null
 }

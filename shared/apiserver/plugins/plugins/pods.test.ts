@@ -1,22 +1,26 @@
 import { describe, expect, it } from 'vitest'
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
-import { requestOf, unreadable, worldOf } from '#test/support/admission/pluginCluster.ts'
-import type { Gate } from '../gate.ts'
+import { createClusterState, createRequest, unreadable } from '#test/support/admission/pluginCluster.ts'
+import type { AdmissionPlugin } from '../gate.ts'
 import { limitBounds, limitDefaults } from './limitRanger.ts'
 import { serviceAccount, serviceAccountSecrets } from './serviceAccount.ts'
 
-const run = (gate: Gate, request: TraceRequest, world: World) => gate.run(request, request.object, world)
-const pod = (spec: JsonObject, metadata: JsonObject = { name: 'p' }) => requestOf({ metadata, spec })
+const run = (plugin: AdmissionPlugin, request: TraceRequest, cluster: ClusterState) =>
+  plugin.run(request, request.object, cluster)
+const pod = (spec: JsonObject, metadata: JsonObject = { name: 'p' }) => createRequest({ metadata, spec })
 const specOf = (object: JsonObject | null) => object?.spec as JsonObject
-const account = (more: object = {}) => ({ metadata: { name: 'default', namespace: 'shop' }, ...more })
-const accounts = (...given: readonly object[]) => worldOf(['ServiceAccount', given])
-const container = (name: string, more: JsonObject = {}): JsonObject => ({ name, ...more })
+const account = (overrides: object = {}) => ({
+  metadata: { name: 'default', namespace: 'shop' },
+  ...overrides,
+})
+const clusterWithAccounts = (...items: readonly object[]) => createClusterState(['ServiceAccount', items])
+const container = (name: string, overrides: JsonObject = {}): JsonObject => ({ name, ...overrides })
 
 describe('ServiceAccount', () => {
   it('sets the default account and mounts its token in every container', () => {
     const request = pod({ containers: [container('a')], initContainers: [container('i')] })
-    const result = run(serviceAccount, request, accounts(account()))
+    const result = run(serviceAccount, request, clusterWithAccounts(account()))
     const mount = {
       name: 'kube-api-access-xxxxx',
       readOnly: true,
@@ -53,15 +57,15 @@ describe('ServiceAccount', () => {
       {},
       false,
     ],
-  ])('decides whether to mount the token when %s', (_, spec, more, mounted) => {
+  ])('decides whether to mount the token when %s', (_, spec, overrides, mounted) => {
     const request = pod({ containers: [container('a')], ...spec })
-    const { object } = run(serviceAccount, request, accounts(account(more)))
+    const { object } = run(serviceAccount, request, clusterWithAccounts(account(overrides)))
     expect(specOf(object).volumes !== undefined).toBe(mounted)
   })
 
   it('reuses an existing token volume', () => {
     const request = pod({ containers: [container('a')], volumes: [{ name: 'kube-api-access-abcde' }] })
-    const { object } = run(serviceAccount, request, accounts(account()))
+    const { object } = run(serviceAccount, request, clusterWithAccounts(account()))
     expect(specOf(object)).toMatchObject({
       volumes: [{ name: 'kube-api-access-abcde' }],
       containers: [{ volumeMounts: [{ name: 'kube-api-access-abcde' }] }],
@@ -69,10 +73,12 @@ describe('ServiceAccount', () => {
   })
 
   it('copies pull secrets to a pod that has none', () => {
-    const world = accounts(account({ imagePullSecrets: [{ name: 's' }] }))
-    expect(specOf(run(serviceAccount, pod({}), world).object).imagePullSecrets).toEqual([{ name: 's' }])
-    const own = pod({ imagePullSecrets: [{ name: 'own' }] })
-    expect(specOf(run(serviceAccount, own, world).object).imagePullSecrets).toEqual([{ name: 'own' }])
+    const cluster = clusterWithAccounts(account({ imagePullSecrets: [{ name: 's' }] }))
+    expect(specOf(run(serviceAccount, pod({}), cluster).object).imagePullSecrets).toEqual([{ name: 's' }])
+    const podWithSecret = pod({ imagePullSecrets: [{ name: 'own' }] })
+    expect(specOf(run(serviceAccount, podWithSecret, cluster).object).imagePullSecrets).toEqual([
+      { name: 'own' },
+    ])
   })
 
   it.each([
@@ -109,7 +115,7 @@ describe('ServiceAccount', () => {
       { serviceAccountName: 'strict', imagePullSecrets: [{ name: 'other' }] },
       'imagePullSecrets[0].name="other" is not allowed because service account strict does not reference that imagePullSecret',
     ],
-  ])('rejects %s', (_, spec, why) => {
+  ])('rejects %s', (_, spec, detail) => {
     const strict = {
       metadata: {
         name: 'strict',
@@ -118,9 +124,9 @@ describe('ServiceAccount', () => {
       },
       secrets: [{ name: 'own' }],
     }
-    const message = `pods "p" is forbidden: ${why}`
-    expect(run(serviceAccount, pod(spec), accounts(strict)).denied?.message).toBe(message)
-    expect(run(serviceAccountSecrets, pod(spec), accounts(strict)).denied?.message).toBe(message)
+    const message = `pods "p" is forbidden: ${detail}`
+    expect(run(serviceAccount, pod(spec), clusterWithAccounts(strict)).denied?.message).toBe(message)
+    expect(run(serviceAccountSecrets, pod(spec), clusterWithAccounts(strict)).denied?.message).toBe(message)
   })
 
   it.each([
@@ -132,29 +138,39 @@ describe('ServiceAccount', () => {
       'a mirror pod may not use ServiceAccountToken volume projections',
     ],
     ['nothing', { containers: [container('a')] }, undefined],
-  ])('validates a mirror pod that references %s', (_, spec, why) => {
+  ])('validates a mirror pod that references %s', (_, spec, detail) => {
     const mirror = pod(spec, { name: 'p', annotations: { 'kubernetes.io/config.mirror': 'x' } })
-    const result = run(serviceAccount, mirror, accounts())
-    expect(result.denied?.message).toBe(why === undefined ? undefined : `pods "p" is forbidden: ${why}`)
+    const result = run(serviceAccount, mirror, clusterWithAccounts())
+    expect(result.denied?.message).toBe(detail === undefined ? undefined : `pods "p" is forbidden: ${detail}`)
     expect(result.object).toBe(mirror.object)
   })
 
   it('is unknown if ServiceAccounts are unreadable', () => {
-    const result = run(serviceAccount, pod({}), worldOf(['ServiceAccount', unreadable('serviceaccounts')]))
+    const result = run(
+      serviceAccount,
+      pod({}),
+      createClusterState(['ServiceAccount', unreadable('serviceaccounts')]),
+    )
     expect(result).toMatchObject({ steps: [{ outcome: 'unknown' }], gaps: [{ resource: 'serviceaccounts' }] })
   })
 })
 
-const range = (limit: JsonObject) =>
-  worldOf(['LimitRange', [{ metadata: { name: 'limits', namespace: 'shop' }, spec: { limits: [limit] } }]])
-const asking = (requests: JsonObject, limits: JsonObject = {}, name = 'a') =>
+const clusterWithLimit = (limit: JsonObject) =>
+  createClusterState([
+    'LimitRange',
+    [{ metadata: { name: 'limits', namespace: 'shop' }, spec: { limits: [limit] } }],
+  ])
+const containerWithResources = (requests: JsonObject, limits: JsonObject = {}, name = 'a') =>
   container(name, { resources: { requests, limits } })
 
 describe('LimitRanger', () => {
   it('applies defaults and records them in an annotation', () => {
-    const request = pod({ containers: [asking({ cpu: '1' })], initContainers: [container('i')] })
+    const request = pod({
+      containers: [containerWithResources({ cpu: '1' })],
+      initContainers: [container('i')],
+    })
     const limit = { type: 'Container', default: { cpu: '2', memory: '1Gi' }, defaultRequest: { cpu: '100m' } }
-    const { object, steps } = run(limitDefaults, request, range(limit))
+    const { object, steps } = run(limitDefaults, request, clusterWithLimit(limit))
     expect(object).toMatchObject({
       metadata: {
         annotations: {
@@ -228,31 +244,38 @@ describe('LimitRanger', () => {
       'cpu max limit to request ratio per Container is 2, but no request is specified or request is 0',
     ],
     ['values within bounds', { cpu: '1' }, { cpu: '2' }, { min: { cpu: '1' }, max: { cpu: '2' } }, undefined],
-  ])('%s', (_, requests, limits, limit, why) => {
-    const request = pod({ containers: [asking(requests, limits)] })
-    const result = run(limitBounds, request, range({ type: 'Container', ...limit }))
-    expect(result.denied?.message).toBe(why === undefined ? undefined : `pods "p" is forbidden: ${why}`)
+  ])('%s', (_, requests, limits, limit, detail) => {
+    const request = pod({ containers: [containerWithResources(requests, limits)] })
+    const result = run(limitBounds, request, clusterWithLimit({ type: 'Container', ...limit }))
+    expect(result.denied?.message).toBe(detail === undefined ? undefined : `pods "p" is forbidden: ${detail}`)
   })
 
   it('uses the larger of the container sum and the largest init container', () => {
     const spec = {
-      containers: [asking({ cpu: '1' }), asking({ cpu: '1' }, {}, 'b')],
-      initContainers: [asking({ cpu: '3' })],
+      containers: [containerWithResources({ cpu: '1' }), containerWithResources({ cpu: '1' }, {}, 'b')],
+      initContainers: [containerWithResources({ cpu: '3' })],
     }
-    const denied = run(limitBounds, pod(spec), range({ type: 'Pod', min: { cpu: '4' } })).denied
+    const denied = run(limitBounds, pod(spec), clusterWithLimit({ type: 'Pod', min: { cpu: '4' } })).denied
     expect(denied?.message).toMatch(/per Pod is 4, but request is 3$/)
-    const kept = { ...spec, initContainers: [{ ...asking({ cpu: '3' }), restartPolicy: 'Always' }] }
-    const sum = run(limitBounds, pod(kept), range({ type: 'Pod', min: { cpu: '6' } })).denied
+    const withSidecar = {
+      ...spec,
+      initContainers: [{ ...containerWithResources({ cpu: '3' }), restartPolicy: 'Always' }],
+    }
+    const sum = run(
+      limitBounds,
+      pod(withSidecar),
+      clusterWithLimit({ type: 'Pod', min: { cpu: '6' } }),
+    ).denied
     expect(sum?.message).toMatch(/per Pod is 6, but request is 5$/)
   })
 
   it('checks the storage request of a PVC', () => {
-    const claim = requestOf(
+    const claim = createRequest(
       { spec: { resources: { requests: { storage: '5Gi' } } } },
       { resource: { group: '', version: 'v1', resource: 'persistentvolumeclaims' }, name: 'data' },
     )
     const limit = { type: 'PersistentVolumeClaim', max: { storage: '2Gi' } }
-    expect(run(limitBounds, claim, range(limit)).denied?.message).toBe(
+    expect(run(limitBounds, claim, clusterWithLimit(limit)).denied?.message).toBe(
       'persistentvolumeclaims "data" is forbidden: maximum storage usage per PersistentVolumeClaim is 2Gi, but request is 5Gi',
     )
   })
@@ -261,19 +284,19 @@ describe('LimitRanger', () => {
     ['an update', { operation: 'UPDATE' as const }, 0],
     ['a resize', { operation: 'UPDATE' as const, subresource: 'resize' }, 1],
     ['a terminating pod', { oldObject: { metadata: { deletionTimestamp: 'x' } } }, 0],
-  ])('checks only new pods and resizes: %s', (_, changes, count) => {
-    const request = { ...pod({ containers: [] }), ...changes }
-    expect(run(limitBounds, request, range({ type: 'Container' })).steps).toHaveLength(count)
+  ])('checks only new pods and resizes: %s', (_, overrides, count) => {
+    const request = { ...pod({ containers: [] }), ...overrides }
+    expect(run(limitBounds, request, clusterWithLimit({ type: 'Container' })).steps).toHaveLength(count)
   })
 
   it('is unknown if LimitRanges are unreadable and skipped if there are none', () => {
-    expect(run(limitDefaults, pod({}), worldOf(['LimitRange', unreadable('limitranges')])).gaps).toHaveLength(
-      1,
-    )
-    expect(run(limitDefaults, pod({}), worldOf()).steps).toEqual([])
-    const frame = { ...pod({}), isObjectKnown: false }
-    expect(run(limitDefaults, frame, range({ type: 'Container' })).steps).toMatchObject([
-      { outcome: 'unknown' },
-    ])
+    expect(
+      run(limitDefaults, pod({}), createClusterState(['LimitRange', unreadable('limitranges')])).gaps,
+    ).toHaveLength(1)
+    expect(run(limitDefaults, pod({}), createClusterState()).steps).toEqual([])
+    const objectlessRequest = { ...pod({}), isObjectKnown: false }
+    expect(
+      run(limitDefaults, objectlessRequest, clusterWithLimit({ type: 'Container' })).steps,
+    ).toMatchObject([{ outcome: 'unknown' }])
   })
 })

@@ -1,49 +1,63 @@
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
-  type FoundObject,
   findObject,
   isSet,
   type Json,
   type JsonObject,
+  type ObjectLookup,
   objectOf,
   objectsAt,
   ownValue,
   textAt,
 } from '#shared/kube/index.ts'
-import { amountsAt, sameAmounts } from '#shared/quantity/resourceList.ts'
-import type { Gate, GateResult } from '../gate.ts'
-import { changed, integerAt, withField } from '../json.ts'
-import { deniedBy, dependsOnContent, isRequestOn, mutated, notKnown, passed, unconcerned } from '../plugin.ts'
+import { resourceListAt, resourceListsEqual } from '#shared/quantity/resourceList.ts'
+import type { AdmissionPlugin, PluginResult } from '../gate.ts'
+import { integerAt, updateField, withField } from '../json.ts'
+import {
+  denyForbidden,
+  dependsOnContent,
+  isRequestFor,
+  mutated,
+  notApplicable,
+  passed,
+  unknownResult,
+} from '../plugin.ts'
 
 const plugin = 'RuntimeClass'
 const classKind = { group: 'node.k8s.io', version: 'v1', kind: 'RuntimeClass' }
-const mismatch = "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead"
+const overheadMismatchMessage = "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead"
 
 /**
  * Applies a RuntimeClass's overhead, node selector and tolerations to a Pod. Source: kubernetes,
  * plugin/pkg/admission/runtimeclass.
  */
-export const runtimeClass: Gate = {
-  plugin,
-  run: (request, object, world) =>
-    withClass(request, object, world, (pod, found, name) => {
-      if (found.state !== 'found') return unconcerned(pod)
-      const overhead = podFixed(found)
+export const runtimeClass: AdmissionPlugin = {
+  name: plugin,
+  run: (request, object, cluster) =>
+    withClass(request, object, cluster, (pod, lookup, name) => {
+      if (lookup.state !== 'found') return notApplicable(pod)
+      const overhead = getPodFixedOverhead(lookup)
       const spec = objectOf(ownValue(pod, 'spec'))
-      const own = amountsAt(spec, 'overhead')
-      if (overhead !== null && own.size > 0 && !sameAmounts(own, amountsAt({ overhead }, 'overhead')))
-        return deniedBy(plugin, request, pod, mismatch, { name, field: 'overhead' })
-      const placed = scheduled(request, pod, objectOf(found.object.scheduling), name)
-      if (placed.denied !== undefined) return placed
-      const isNew = overhead !== null && own.size === 0
-      if (!isNew && placed.object === pod)
+      const podOverhead = resourceListAt(spec, 'overhead')
+      if (
+        overhead !== null &&
+        podOverhead.size > 0 &&
+        !resourceListsEqual(podOverhead, resourceListAt({ overhead }, 'overhead'))
+      )
+        return denyForbidden(plugin, request, pod, overheadMismatchMessage, { name, field: 'overhead' })
+      const schedulingResult = applyScheduling(request, pod, objectOf(lookup.object.scheduling), name)
+      if (schedulingResult.denied !== undefined) return schedulingResult
+      const needsOverhead = overhead !== null && podOverhead.size === 0
+      if (!needsOverhead && schedulingResult.object === pod)
         return passed(plugin, pod, `RuntimeClass ${name} makes no changes.`, { name })
-      const filled = isNew
-        ? changed(objectOf(placed.object), 'spec', before => withField(before, 'overhead', overhead))
-        : objectOf(placed.object)
+      const updated = needsOverhead
+        ? updateField(objectOf(schedulingResult.object), 'spec', before =>
+            withField(before, 'overhead', overhead),
+          )
+        : objectOf(schedulingResult.object)
       return mutated(
         plugin,
-        filled,
+        updated,
         `Applies the scheduling and overhead settings of RuntimeClass ${name}.`,
         { name },
       )
@@ -51,97 +65,113 @@ export const runtimeClass: Gate = {
 }
 
 /** Validates that the Pod's overhead matches its RuntimeClass. */
-export const runtimeClassOverhead: Gate = {
-  plugin,
-  run: (request, object, world) =>
-    withClass(request, object, world, (pod, found, name) => {
-      const overhead = found.state === 'found' ? podFixed(found) : null
+export const runtimeClassOverhead: AdmissionPlugin = {
+  name: plugin,
+  run: (request, object, cluster) =>
+    withClass(request, object, cluster, (pod, lookup, name) => {
+      const overhead = lookup.state === 'found' ? getPodFixedOverhead(lookup) : null
       const spec = objectOf(ownValue(pod, 'spec'))
       if (overhead !== null)
-        return sameAmounts(amountsAt(spec, 'overhead'), amountsAt({ overhead }, 'overhead'))
+        return resourceListsEqual(resourceListAt(spec, 'overhead'), resourceListAt({ overhead }, 'overhead'))
           ? passed(plugin, pod, `The Pod’s overhead matches RuntimeClass ${name}.`, { name })
-          : deniedBy(plugin, request, pod, mismatch, { name, field: 'overhead' })
-      if (!isSet(spec, 'overhead')) return unconcerned(pod)
-      const why = 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead'
-      return deniedBy(plugin, request, pod, why, { name, field: 'spec.overhead' })
+          : denyForbidden(plugin, request, pod, overheadMismatchMessage, { name, field: 'overhead' })
+      if (!isSet(spec, 'overhead')) return notApplicable(pod)
+      const message = 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead'
+      return denyForbidden(plugin, request, pod, message, { name, field: 'spec.overhead' })
     }),
 }
 
-type Found = Exclude<FoundObject, { state: 'unknown' }>
+type ClassLookup = Exclude<ObjectLookup, { state: 'unknown' }>
 
 function withClass(
   request: TraceRequest,
   object: JsonObject | null,
-  world: World,
-  decide: (pod: JsonObject, found: Found, name: string) => GateResult,
-): GateResult {
-  if (request.operation !== 'CREATE' || !isRequestOn(request, '', 'pods') || object === null)
-    return unconcerned(object)
+  cluster: ClusterState,
+  evaluate: (pod: JsonObject, lookup: ClassLookup, name: string) => PluginResult,
+): PluginResult {
+  if (request.operation !== 'CREATE' || !isRequestFor(request, '', 'pods') || object === null)
+    return notApplicable(object)
   if (!request.isObjectKnown)
     return dependsOnContent(plugin, object, 'The result depends on the Pod’s RuntimeClass')
   const spec = objectOf(ownValue(object, 'spec'))
-  if (!isSet(spec, 'runtimeClassName')) return decide(object, { state: 'absent' }, '')
+  if (!isSet(spec, 'runtimeClassName')) return evaluate(object, { state: 'absent' }, '')
   const name = textAt(spec, 'runtimeClassName')
-  const found = findObject(world, classKind, '', name)
-  if (found.state === 'unknown') return notKnown(plugin, object, found, { name })
-  if (found.state === 'absent')
-    return deniedBy(plugin, request, object, `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`, {
-      name,
-      field: 'spec.runtimeClassName',
-    })
-  return decide(object, found, name)
+  const lookup = findObject(cluster, classKind, '', name)
+  if (lookup.state === 'unknown') return unknownResult(plugin, object, lookup, { name })
+  if (lookup.state === 'absent')
+    return denyForbidden(
+      plugin,
+      request,
+      object,
+      `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`,
+      {
+        name,
+        field: 'spec.runtimeClassName',
+      },
+    )
+  return evaluate(object, lookup, name)
 }
 
-function podFixed(found: Extract<FoundObject, { state: 'found' }>): JsonObject | null {
-  const overhead = objectOf(found.object.overhead)
-  return isSet(objectOf(found.object), 'overhead') ? objectOf(ownValue(overhead, 'podFixed')) : null
+function getPodFixedOverhead(lookup: Extract<ObjectLookup, { state: 'found' }>): JsonObject | null {
+  const overhead = objectOf(lookup.object.overhead)
+  return isSet(objectOf(lookup.object), 'overhead') ? objectOf(ownValue(overhead, 'podFixed')) : null
 }
 
-function scheduled(request: TraceRequest, pod: JsonObject, scheduling: JsonObject, name: string): GateResult {
+function applyScheduling(
+  request: TraceRequest,
+  pod: JsonObject,
+  scheduling: JsonObject,
+  name: string,
+): PluginResult {
   const spec = objectOf(ownValue(pod, 'spec'))
-  const wanted = Object.entries(objectOf(ownValue(scheduling, 'nodeSelector')))
-  const own = objectOf(ownValue(spec, 'nodeSelector'))
-  for (const [key, value] of wanted) {
-    const present = ownValue(own, key)
-    if (present === undefined || present === value) continue
-    const why = `conflict: runtimeClass.scheduling.nodeSelector[${key}] = ${value}; pod.spec.nodeSelector[${key}] = ${present}`
-    return deniedBy(plugin, request, pod, why, { name, field: 'scheduling.nodeSelector' })
+  const classSelector = Object.entries(objectOf(ownValue(scheduling, 'nodeSelector')))
+  const podSelector = objectOf(ownValue(spec, 'nodeSelector'))
+  for (const [key, value] of classSelector) {
+    const existing = ownValue(podSelector, key)
+    if (existing === undefined || existing === value) continue
+    const message = `conflict: runtimeClass.scheduling.nodeSelector[${key}] = ${value}; pod.spec.nodeSelector[${key}] = ${existing}`
+    return denyForbidden(plugin, request, pod, message, { name, field: 'scheduling.nodeSelector' })
   }
-  const added = wanted.filter(([key]) => ownValue(own, key) === undefined)
-  const extra = objectsAt(scheduling, 'tolerations')
+  const added = classSelector.filter(([key]) => ownValue(podSelector, key) === undefined)
+  const classTolerations = objectsAt(scheduling, 'tolerations')
   const before = objectsAt(spec, 'tolerations')
-  const tolerations = extra.length === 0 ? before : mergeTolerations([...before, ...extra])
-  const isSame = tolerations.length === before.length && tolerations.every((each, at) => each === before[at])
-  if (added.length === 0 && isSame) return unconcerned(pod)
-  const placed = changed(pod, 'spec', fields => {
-    const selector = added.reduce((labels, [key, value]) => withField(labels, key, value), own)
-    const selected = added.length === 0 ? fields : withField(fields, 'nodeSelector', selector)
-    return isSame ? selected : withField(selected, 'tolerations', tolerations)
+  const tolerations =
+    classTolerations.length === 0 ? before : mergeTolerations([...before, ...classTolerations])
+  const isUnchanged =
+    tolerations.length === before.length &&
+    tolerations.every((toleration, index) => toleration === before[index])
+  if (added.length === 0 && isUnchanged) return notApplicable(pod)
+  const updated = updateField(pod, 'spec', fields => {
+    const selector = added.reduce((labels, [key, value]) => withField(labels, key, value), podSelector)
+    const withSelector = added.length === 0 ? fields : withField(fields, 'nodeSelector', selector)
+    return isUnchanged ? withSelector : withField(withSelector, 'tolerations', tolerations)
   })
-  return { steps: [], object: placed }
+  return { steps: [], object: updated }
 }
 
 /** Removes tolerations that are covered by a broader one. */
-export function mergeTolerations(all: readonly JsonObject[]): readonly JsonObject[] {
+export function mergeTolerations(tolerations: readonly JsonObject[]): readonly JsonObject[] {
   const merged: JsonObject[] = []
-  for (const [index, each] of all.entries()) {
+  for (const [index, toleration] of tolerations.entries()) {
     const isCovered =
-      merged.some(other => covers(other, each)) ||
-      all.slice(index + 1).some(other => !isSame(each, other) && covers(other, each))
-    if (!isCovered) merged.push(each)
+      merged.some(other => covers(other, toleration)) ||
+      tolerations
+        .slice(index + 1)
+        .some(other => !isSameToleration(toleration, other) && covers(other, toleration))
+    if (!isCovered) merged.push(toleration)
   }
   return merged
 }
 
-const fields = ['key', 'operator', 'value', 'effect'] as const
+const tolerationFields = ['key', 'operator', 'value', 'effect'] as const
 
-const isSame = (one: JsonObject, other: JsonObject): boolean =>
-  fields.every(name => textAt(one, name) === textAt(other, name)) && secondsOf(one) === secondsOf(other)
+const isSameToleration = (a: JsonObject, b: JsonObject): boolean =>
+  tolerationFields.every(name => textAt(a, name) === textAt(b, name)) && secondsOf(a) === secondsOf(b)
 
 const secondsOf = (toleration: JsonObject): number | null => integerAt(toleration, 'tolerationSeconds')
 
 function covers(wide: JsonObject, narrow: JsonObject): boolean {
-  if (isSame(wide, narrow)) return true
+  if (isSameToleration(wide, narrow)) return true
   const operator = textAt(wide, 'operator')
   const isAnyKey = textAt(wide, 'key') === '' && operator === 'Exists'
   if (textAt(narrow, 'key') !== textAt(wide, 'key') && !isAnyKey) return false

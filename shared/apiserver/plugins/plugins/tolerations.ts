@@ -1,7 +1,7 @@
 import { type Json, type JsonObject, objectOf, objectsAt, ownValue, textAt } from '#shared/kube/index.ts'
-import type { Gate } from '../gate.ts'
-import { changed, withField } from '../json.ts'
-import { dependsOnContent, isRequestOn, mutated, passed, unconcerned } from '../plugin.ts'
+import type { AdmissionPlugin } from '../gate.ts'
+import { updateField, withField } from '../json.ts'
+import { dependsOnContent, isRequestFor, mutated, notApplicable, passed } from '../plugin.ts'
 
 const notReady = 'node.kubernetes.io/not-ready'
 const unreachable = 'node.kubernetes.io/unreachable'
@@ -9,12 +9,12 @@ const unreachable = 'node.kubernetes.io/unreachable'
 const defaultSeconds = 300
 
 /** Taints new nodes as not ready. Source: kubernetes, plugin/pkg/admission/nodetaint. */
-export const taintNodes: Gate = {
-  plugin: 'TaintNodesByCondition',
+export const taintNodes: AdmissionPlugin = {
+  name: 'TaintNodesByCondition',
   run: (request, object) => {
     const plugin = 'TaintNodesByCondition'
-    if (request.operation !== 'CREATE' || !isRequestOn(request, '', 'nodes') || object === null)
-      return unconcerned(object)
+    if (request.operation !== 'CREATE' || !isRequestFor(request, '', 'nodes') || object === null)
+      return notApplicable(object)
     if (!request.isObjectKnown)
       return dependsOnContent(plugin, object, 'The result depends on the node’s taints')
     const spec = objectOf(ownValue(object, 'spec'))
@@ -22,7 +22,7 @@ export const taintNodes: Gate = {
     if (taints.some(taint => textAt(taint, 'key') === notReady && textAt(taint, 'effect') === 'NoSchedule'))
       return passed(plugin, object, `The node already has the taint ${notReady}.`)
     const added = [...listAt(spec, 'taints'), { key: notReady, effect: 'NoSchedule' }]
-    const tainted = changed(object, 'spec', before => withField(before, 'taints', added))
+    const tainted = updateField(object, 'spec', before => withField(before, 'taints', added))
     return mutated(plugin, tainted, `Adds the taint ${notReady}:NoSchedule, which every new node gets.`)
   },
 }
@@ -31,27 +31,27 @@ export const taintNodes: Gate = {
  * Lets Pods tolerate a not-ready or unreachable node for 300 seconds. Source: kubernetes,
  * plugin/pkg/admission/defaulttolerationseconds.
  */
-export const defaultTolerationSeconds: Gate = {
-  plugin: 'DefaultTolerationSeconds',
+export const defaultTolerationSeconds: AdmissionPlugin = {
+  name: 'DefaultTolerationSeconds',
   run: (request, object) => {
     const plugin = 'DefaultTolerationSeconds'
     const isWrite = request.operation === 'CREATE' || request.operation === 'UPDATE'
-    if (!isWrite || !isRequestOn(request, '', 'pods') || object === null) return unconcerned(object)
+    if (!isWrite || !isRequestFor(request, '', 'pods') || object === null) return notApplicable(object)
     if (!request.isObjectKnown)
       return dependsOnContent(plugin, object, 'The result depends on the Pod’s tolerations')
     const spec = objectOf(ownValue(object, 'spec'))
     const missing = [notReady, unreachable].filter(
-      key => !objectsAt(spec, 'tolerations').some(each => tolerates(each, key)),
+      key => !objectsAt(spec, 'tolerations').some(toleration => tolerates(toleration, key)),
     )
     if (missing.length === 0)
       return passed(plugin, object, 'The Pod already tolerates the not-ready and unreachable taints.')
-    const added: readonly Json[] = [...listAt(spec, 'tolerations'), ...missing.map(toleration)]
-    const tolerant = changed(object, 'spec', before => withField(before, 'tolerations', added))
+    const added: readonly Json[] = [...listAt(spec, 'tolerations'), ...missing.map(createToleration)]
+    const updated = updateField(object, 'spec', before => withField(before, 'tolerations', added))
     const seconds = `${defaultSeconds} s`
     return {
       ...mutated(
         plugin,
-        tolerant,
+        updated,
         `Adds tolerations for ${missing.join(' and ')}, with a tolerationSeconds of ${seconds}.`,
       ),
       assumptions: [
@@ -61,7 +61,7 @@ export const defaultTolerationSeconds: Gate = {
   },
 }
 
-const toleration = (key: string): JsonObject => ({
+const createToleration = (key: string): JsonObject => ({
   key,
   operator: 'Exists',
   effect: 'NoExecute',

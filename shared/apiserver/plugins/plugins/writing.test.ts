@@ -1,8 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
-import { loading, requestOf, unreadable, worldOf } from '#test/support/admission/pluginCluster.ts'
-import type { Gate } from '../gate.ts'
+import {
+  createClusterState,
+  createRequest,
+  loading,
+  unreadable,
+} from '#test/support/admission/pluginCluster.ts'
+import type { AdmissionPlugin } from '../gate.ts'
 import { defaultIngressClass, defaultStorageClass } from './defaultClasses.ts'
 import { namespaceLifecycle } from './namespaceLifecycle.ts'
 import { priority, priorityClassDefault } from './priority.ts'
@@ -10,24 +15,32 @@ import { mergeTolerations, runtimeClass, runtimeClassOverhead } from './runtimeC
 import { defaultTolerationSeconds, taintNodes } from './tolerations.ts'
 import { storageObjectInUse, volumeClaimResize } from './volumes.ts'
 
-const run = (gate: Gate, request: TraceRequest, world: World = worldOf()) =>
-  gate.run(request, request.object, world)
-const on = (group: string, resource: string, kind: string, changes: Partial<TraceRequest> = {}) => ({
+const run = (plugin: AdmissionPlugin, request: TraceRequest, cluster: ClusterState = createClusterState()) =>
+  plugin.run(request, request.object, cluster)
+const forResource = (
+  group: string,
+  resource: string,
+  kind: string,
+  overrides: Partial<TraceRequest> = {},
+) => ({
   resource: { group, version: 'v1', resource },
   kind: { group, version: 'v1', kind },
-  ...changes,
+  ...overrides,
 })
-const pod = (spec: JsonObject = {}, changes: Partial<TraceRequest> = {}) =>
-  requestOf({ metadata: { name: 'p' }, spec }, changes)
+const pod = (spec: JsonObject = {}, overrides: Partial<TraceRequest> = {}) =>
+  createRequest({ metadata: { name: 'p' }, spec }, overrides)
 const specOf = (object: JsonObject | null) => object?.spec as JsonObject
 
 describe('NamespaceLifecycle', () => {
-  const going = { metadata: { name: 'shop' }, status: { phase: 'Terminating' } }
-  const there = { metadata: { name: 'shop' }, status: { phase: 'Active' } }
+  const terminating = { metadata: { name: 'shop' }, status: { phase: 'Terminating' } }
+  const active = { metadata: { name: 'shop' }, status: { phase: 'Active' } }
   const namespace = (name: string) =>
-    requestOf({}, on('', 'namespaces', 'Namespace', { operation: 'DELETE', namespace: name, name }))
+    createRequest(
+      {},
+      forResource('', 'namespaces', 'Namespace', { operation: 'DELETE', namespace: name, name }),
+    )
   it.each([
-    ['allows a create in an active namespace', pod(), [there], undefined],
+    ['allows a create in an active namespace', pod(), [active], undefined],
     ['denies a create in a missing namespace', pod(), [], 'namespaces "shop" not found'],
     [
       'denies an update in a missing namespace',
@@ -38,10 +51,15 @@ describe('NamespaceLifecycle', () => {
     [
       'denies a create in a terminating namespace',
       pod(),
-      [going],
+      [terminating],
       'pods "p" is forbidden: unable to create new content in namespace shop because it is being terminated',
     ],
-    ['allows an update in a terminating namespace', pod({}, { operation: 'UPDATE' }), [going], undefined],
+    [
+      'allows an update in a terminating namespace',
+      pod({}, { operation: 'UPDATE' }),
+      [terminating],
+      undefined,
+    ],
     ['allows a delete', pod({}, { operation: 'DELETE' }), [], undefined],
     ['allows a cluster-scoped object', pod({}, { namespace: '' }), [], undefined],
     [
@@ -53,29 +71,31 @@ describe('NamespaceLifecycle', () => {
     ['allows deleting other namespaces', namespace('shop'), [], undefined],
     [
       'allows an access review',
-      pod({}, on('authorization.k8s.io', 'localsubjectaccessreviews', 'LocalSubjectAccessReview')),
+      pod({}, forResource('authorization.k8s.io', 'localsubjectaccessreviews', 'LocalSubjectAccessReview')),
       [],
       undefined,
     ],
   ])('%s', (_, request, namespaces, message) => {
-    expect(run(namespaceLifecycle, request, worldOf(['Namespace', namespaces])).denied?.message).toBe(message)
+    expect(
+      run(namespaceLifecycle, request, createClusterState(['Namespace', namespaces])).denied?.message,
+    ).toBe(message)
   })
 
   it('is unknown if namespaces are unreadable or loading', () => {
-    const result = run(namespaceLifecycle, pod(), worldOf(['Namespace', unreadable('namespaces')]))
+    const result = run(namespaceLifecycle, pod(), createClusterState(['Namespace', unreadable('namespaces')]))
     expect(result).toMatchObject({ steps: [{ outcome: 'unknown' }], gaps: [{ resource: 'namespaces' }] })
-    const waiting = run(namespaceLifecycle, pod(), worldOf(['Namespace', loading]))
-    expect(waiting.gaps).toBeUndefined()
-    expect(waiting.steps).toMatchObject([{ outcome: 'unknown', name: 'shop' }])
+    const loadingResult = run(namespaceLifecycle, pod(), createClusterState(['Namespace', loading]))
+    expect(loadingResult.gaps).toBeUndefined()
+    expect(loadingResult.steps).toMatchObject([{ outcome: 'unknown', name: 'shop' }])
   })
 })
 
 describe('taints and tolerations', () => {
   it('adds the not-ready taint to a new node', () => {
-    const node = requestOf({ spec: {} }, on('', 'nodes', 'Node', { namespace: '' }))
+    const node = createRequest({ spec: {} }, forResource('', 'nodes', 'Node', { namespace: '' }))
     const taints = [{ key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' }]
     expect(specOf(run(taintNodes, node).object).taints).toEqual(taints)
-    const tainted = requestOf({ spec: { taints } }, on('', 'nodes', 'Node', { namespace: '' }))
+    const tainted = createRequest({ spec: { taints } }, forResource('', 'nodes', 'Node', { namespace: '' }))
     expect(run(taintNodes, tainted).object).toBe(tainted.object)
   })
 
@@ -111,7 +131,7 @@ describe('taints and tolerations', () => {
 
 describe('Priority', () => {
   const high = { metadata: { name: 'high' }, value: 1000, preemptionPolicy: 'Never' }
-  const usual = {
+  const standard = {
     metadata: { name: 'usual' },
     value: 10,
     globalDefault: true,
@@ -123,18 +143,18 @@ describe('Priority', () => {
     globalDefault: true,
     preemptionPolicy: 'PreemptLowerPriority',
   }
-  const classes = worldOf(['PriorityClass', [high, usual, lower]])
+  const classes = createClusterState(['PriorityClass', [high, standard, lower]])
   it.each([
     ['its class', { priorityClassName: 'high' }, classes, { priority: 1000, preemptionPolicy: 'Never' }],
     ['the lowest default', {}, classes, { priorityClassName: 'lower', priority: 5 }],
     [
       'the built-in default',
       {},
-      worldOf(['PriorityClass', [high]]),
+      createClusterState(['PriorityClass', [high]]),
       { priority: 0, preemptionPolicy: 'PreemptLowerPriority' },
     ],
-  ])('sets the priority from %s', (_, spec, world, expected) => {
-    expect(specOf(run(priority, pod(spec), world).object)).toMatchObject(expected)
+  ])('sets the priority from %s', (_, spec, cluster, expected) => {
+    expect(specOf(run(priority, pod(spec), cluster).object)).toMatchObject(expected)
   })
 
   it.each([
@@ -149,8 +169,8 @@ describe('Priority', () => {
       { priorityClassName: 'high', preemptionPolicy: 'PreemptLowerPriority' },
       'the string value of PreemptionPolicy (PreemptLowerPriority) must not be provided in pod spec; priority admission controller computed Never from the given PriorityClass name',
     ],
-  ])('rejects %s', (_, spec, why) => {
-    expect(run(priority, pod(spec), classes).denied?.message).toBe(`pods "p" is forbidden: ${why}`)
+  ])('rejects %s', (_, spec, detail) => {
+    expect(run(priority, pod(spec), classes).denied?.message).toBe(`pods "p" is forbidden: ${detail}`)
   })
 
   it('preserves the stored priority on update', () => {
@@ -160,20 +180,20 @@ describe('Priority', () => {
   })
 
   it('allows only one default class', () => {
-    const made = requestOf(
+    const request = createRequest(
       { metadata: { name: 'new' }, globalDefault: true },
       {
-        ...on('scheduling.k8s.io', 'priorityclasses', 'PriorityClass'),
+        ...forResource('scheduling.k8s.io', 'priorityclasses', 'PriorityClass'),
         name: 'new',
       },
     )
-    expect(run(priorityClassDefault, made, classes).denied?.message).toBe(
+    expect(run(priorityClassDefault, request, classes).denied?.message).toBe(
       'priorityclasses.scheduling.k8s.io "new" is forbidden: PriorityClass lower is already marked as default. Only one default can exist',
     )
     expect(
-      run(priorityClassDefault, { ...made, operation: 'UPDATE', name: 'lower' }, classes).denied,
+      run(priorityClassDefault, { ...request, operation: 'UPDATE', name: 'lower' }, classes).denied,
     ).toBeUndefined()
-    expect(run(priorityClassDefault, made, worldOf()).denied).toBeUndefined()
+    expect(run(priorityClassDefault, request, createClusterState()).denied).toBeUndefined()
   })
 })
 
@@ -183,13 +203,13 @@ describe('RuntimeClass', () => {
     overhead: { podFixed: { cpu: '250m' } },
     scheduling: { nodeSelector: { disk: 'fast' }, tolerations: [{ key: 'fast', operator: 'Exists' }] },
   }
-  const world = worldOf(['RuntimeClass', [fast, { metadata: { name: 'plain' } }]])
+  const cluster = createClusterState(['RuntimeClass', [fast, { metadata: { name: 'plain' } }]])
 
   it('applies overhead, node selector and tolerations', () => {
     const { object } = run(
       runtimeClass,
       pod({ runtimeClassName: 'fast', nodeSelector: { zone: 'a' } }),
-      world,
+      cluster,
     )
     expect(specOf(object)).toMatchObject({
       overhead: { cpu: '250m' },
@@ -210,8 +230,8 @@ describe('RuntimeClass', () => {
       { runtimeClassName: 'fast', nodeSelector: { disk: 'slow' } },
       'conflict: runtimeClass.scheduling.nodeSelector[disk] = fast; pod.spec.nodeSelector[disk] = slow',
     ],
-  ])('rejects %s', (_, spec, why) => {
-    expect(run(runtimeClass, pod(spec), world).denied?.message).toBe(`pods "p" is forbidden: ${why}`)
+  ])('rejects %s', (_, spec, detail) => {
+    expect(run(runtimeClass, pod(spec), cluster).denied?.message).toBe(`pods "p" is forbidden: ${detail}`)
   })
 
   it.each([
@@ -221,7 +241,7 @@ describe('RuntimeClass', () => {
     ['overhead that its class does not define', { runtimeClassName: 'plain', overhead: { cpu: '1' } }, false],
     ['no class and no overhead', {}, true],
   ])('validates a pod with %s', (_, spec, allowed) => {
-    expect(run(runtimeClassOverhead, pod(spec), world).denied === undefined).toBe(allowed)
+    expect(run(runtimeClassOverhead, pod(spec), cluster).denied === undefined).toBe(allowed)
   })
 
   it('drops duplicate tolerations and those covered by a broader one', () => {
@@ -237,16 +257,20 @@ describe('RuntimeClass', () => {
 })
 
 describe('default classes', () => {
-  const marked = (name: string, at: string, key = 'storageclass.kubernetes.io/is-default-class') => ({
-    metadata: { name, creationTimestamp: at, annotations: { [key]: 'true' } },
+  const defaultClass = (
+    name: string,
+    createdAt: string,
+    key = 'storageclass.kubernetes.io/is-default-class',
+  ) => ({
+    metadata: { name, creationTimestamp: createdAt, annotations: { [key]: 'true' } },
   })
   const claim = (object: JsonObject) =>
-    requestOf(object, on('', 'persistentvolumeclaims', 'PersistentVolumeClaim'))
-  const older = marked('a', '2025-01-01T00:00:00Z')
-  const newer = marked('b', '2026-01-01T00:00:00Z', 'storageclass.beta.kubernetes.io/is-default-class')
+    createRequest(object, forResource('', 'persistentvolumeclaims', 'PersistentVolumeClaim'))
+  const older = defaultClass('a', '2025-01-01T00:00:00Z')
+  const newer = defaultClass('b', '2026-01-01T00:00:00Z', 'storageclass.beta.kubernetes.io/is-default-class')
   it.each([
     ['picks the newest default StorageClass', { spec: {} }, [older, newer], 'b'],
-    ['breaks ties by name', { spec: {} }, [marked('z', 'x'), marked('y', 'x')], 'y'],
+    ['breaks ties by name', { spec: {} }, [defaultClass('z', 'x'), defaultClass('y', 'x')], 'y'],
     ['sets nothing without a default class', { spec: {} }, [{ metadata: { name: 'a' } }], undefined],
     ['keeps an explicit class', { spec: { storageClassName: 'own' } }, [older], 'own'],
     ['keeps an empty class name', { spec: { storageClassName: '' } }, [older], ''],
@@ -257,24 +281,28 @@ describe('default classes', () => {
       undefined,
     ],
   ])('%s', (_, object, classes, expected) => {
-    const result = run(defaultStorageClass, claim(object), worldOf(['StorageClass', classes]))
+    const result = run(defaultStorageClass, claim(object), createClusterState(['StorageClass', classes]))
     expect(specOf(result.object).storageClassName).toBe(expected)
   })
 
   it('sets the default IngressClass', () => {
-    const mark = 'ingressclass.kubernetes.io/is-default-class'
-    const world = worldOf(['IngressClass', [marked('nginx', '2026-01-01T00:00:00Z', mark)]])
-    const ingress = (object: JsonObject) => requestOf(object, on('networking.k8s.io', 'ingresses', 'Ingress'))
-    expect(specOf(run(defaultIngressClass, ingress({ spec: {} }), world).object).ingressClassName).toBe(
+    const annotation = 'ingressclass.kubernetes.io/is-default-class'
+    const cluster = createClusterState([
+      'IngressClass',
+      [defaultClass('nginx', '2026-01-01T00:00:00Z', annotation)],
+    ])
+    const ingress = (object: JsonObject) =>
+      createRequest(object, forResource('networking.k8s.io', 'ingresses', 'Ingress'))
+    expect(specOf(run(defaultIngressClass, ingress({ spec: {} }), cluster).object).ingressClassName).toBe(
       'nginx',
     )
     const annotated = { metadata: { annotations: { 'kubernetes.io/ingress.class': 'x' } }, spec: {} }
-    expect(run(defaultIngressClass, ingress(annotated), world).steps).toEqual([])
+    expect(run(defaultIngressClass, ingress(annotated), cluster).steps).toEqual([])
   })
 
   it('is unknown if StorageClasses are unreadable', () => {
-    const world = worldOf(['StorageClass', unreadable('storageclasses')])
-    expect(run(defaultStorageClass, claim({ spec: {} }), world).gaps).toHaveLength(1)
+    const cluster = createClusterState(['StorageClass', unreadable('storageclasses')])
+    expect(run(defaultStorageClass, claim({ spec: {} }), cluster).gaps).toHaveLength(1)
   })
 })
 
@@ -284,18 +312,18 @@ describe('storage', () => {
     ['', 'persistentvolumeclaims', 'kubernetes.io/pvc-protection'],
     ['storage.k8s.io', 'volumeattributesclasses', 'kubernetes.io/vac-protection'],
   ])('%s %s gets the finalizer %s once', (group, resource, finalizer) => {
-    const made = (metadata: JsonObject) => requestOf({ metadata }, on(group, resource, ''))
-    const first = run(storageObjectInUse, made({ finalizers: ['x'] })).object
+    const request = (metadata: JsonObject) => createRequest({ metadata }, forResource(group, resource, ''))
+    const first = run(storageObjectInUse, request({ finalizers: ['x'] })).object
     expect(first?.metadata).toEqual({ finalizers: ['x', finalizer] })
-    expect(run(storageObjectInUse, made({ finalizers: [finalizer] })).steps).toEqual([])
+    expect(run(storageObjectInUse, request({ finalizers: [finalizer] })).steps).toEqual([])
   })
 
-  const claim = (storage: string, name: string, more: JsonObject = {}) => ({
+  const claim = (storage: string, name: string, overrides: JsonObject = {}) => ({
     spec: { storageClassName: name, resources: { requests: { storage } } },
-    ...more,
+    ...overrides,
   })
   const bound = { status: { phase: 'Bound' } }
-  const world = worldOf([
+  const cluster = createClusterState([
     'StorageClass',
     [{ metadata: { name: 'grows' }, allowVolumeExpansion: true }, { metadata: { name: 'fixed' } }],
   ])
@@ -314,12 +342,12 @@ describe('storage', () => {
     ['larger, class without expansion', claim('1Gi', 'fixed', bound), claim('2Gi', 'fixed'), notResizable],
     ['larger, missing class', claim('1Gi', 'gone', bound), claim('2Gi', 'gone'), notResizable],
     ['larger, no class', claim('1Gi', '', bound), claim('2Gi', ''), notResizable],
-  ])('validates a PVC resize: %s', (_, oldObject, object, why) => {
-    const request = requestOf(object, {
-      ...on('', 'persistentvolumeclaims', 'PersistentVolumeClaim'),
+  ])('validates a PVC resize: %s', (_, oldObject, object, detail) => {
+    const request = createRequest(object, {
+      ...forResource('', 'persistentvolumeclaims', 'PersistentVolumeClaim'),
       ...{ operation: 'UPDATE', oldObject, name: 'data' },
     })
-    const message = why === undefined ? undefined : `persistentvolumeclaims "data" is forbidden: ${why}`
-    expect(run(volumeClaimResize, request, world).denied?.message).toBe(message)
+    const message = detail === undefined ? undefined : `persistentvolumeclaims "data" is forbidden: ${detail}`
+    expect(run(volumeClaimResize, request, cluster).denied?.message).toBe(message)
   })
 })

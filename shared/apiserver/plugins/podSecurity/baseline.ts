@@ -2,57 +2,62 @@ import { isSet, type JsonObject, objectOf, objectsAt, ownValue, textAt } from '#
 import { integerAt } from '../json.ts'
 import {
   type Check,
-  containersInWords,
+  formatContainers,
+  formatSetters,
+  getSecurityContext,
+  getSecurityField,
+  joinQuoted,
   namesOf,
   plural,
-  quoted,
-  securityOf,
-  securityPart,
-  settersInWords,
   sorted,
 } from './pod.ts'
 
 /** Baseline checks, with upstream's messages. Source: k8s.io/pod-security-admission, policy. */
 
 export const privileged: Check = pod => {
-  const bad = namesOf(pod.containers.filter(each => ownValue(securityOf(each), 'privileged') === true))
-  if (bad.length === 0) return null
+  const violators = namesOf(
+    pod.containers.filter(container => ownValue(getSecurityContext(container), 'privileged') === true),
+  )
+  if (violators.length === 0) return null
   return {
     reason: 'privileged',
-    detail: `${containersInWords(bad)} must not set securityContext.privileged=true`,
+    detail: `${formatContainers(violators)} must not set securityContext.privileged=true`,
   }
 }
 
 export const hostNamespaces: Check = pod => {
-  const set = ['hostNetwork', 'hostPID', 'hostIPC'].filter(name => ownValue(pod.spec, name) === true)
-  return set.length === 0
+  const enabled = ['hostNetwork', 'hostPID', 'hostIPC'].filter(name => ownValue(pod.spec, name) === true)
+  return enabled.length === 0
     ? null
-    : { reason: 'host namespaces', detail: set.map(name => `${name}=true`).join(', ') }
+    : { reason: 'host namespaces', detail: enabled.map(name => `${name}=true`).join(', ') }
 }
 
 export const hostPathVolumes: Check = pod => {
-  const bad = namesOf(objectsAt(pod.spec, 'volumes').filter(volume => isSet(volume, 'hostPath')))
-  if (bad.length === 0) return null
-  return { reason: 'hostPath volumes', detail: `${plural('volume', 'volumes', bad.length)} ${quoted(bad)}` }
+  const violators = namesOf(objectsAt(pod.spec, 'volumes').filter(volume => isSet(volume, 'hostPath')))
+  if (violators.length === 0) return null
+  return {
+    reason: 'hostPath volumes',
+    detail: `${plural('volume', 'volumes', violators.length)} ${joinQuoted(violators)}`,
+  }
 }
 
 export const hostPorts: Check = pod => {
   const ports = new Set<string>()
-  const bad = pod.containers.filter(container => {
-    const own = objectsAt(container, 'ports').map(port => integerAt(port, 'hostPort') ?? 0)
-    for (const port of own) if (port !== 0) ports.add(String(port))
-    return own.some(port => port !== 0)
+  const violators = pod.containers.filter(container => {
+    const containerPorts = objectsAt(container, 'ports').map(port => integerAt(port, 'hostPort') ?? 0)
+    for (const port of containerPorts) if (port !== 0) ports.add(String(port))
+    return containerPorts.some(port => port !== 0)
   })
-  if (bad.length === 0) return null
-  const words = plural('hostPort', 'hostPorts', ports.size)
-  const use = plural('uses', 'use', bad.length)
+  if (violators.length === 0) return null
+  const noun = plural('hostPort', 'hostPorts', ports.size)
+  const verb = plural('uses', 'use', violators.length)
   return {
     reason: 'hostPort',
-    detail: `${containersInWords(namesOf(bad))} ${use} ${words} ${sorted(ports).join(', ')}`,
+    detail: `${formatContainers(namesOf(violators))} ${verb} ${noun} ${sorted(ports).join(', ')}`,
   }
 }
 
-const handlersOf = (container: JsonObject): readonly JsonObject[] => {
+const getHandlers = (container: JsonObject): readonly JsonObject[] => {
   const lifecycle = objectOf(ownValue(container, 'lifecycle'))
   return [
     ...['livenessProbe', 'readinessProbe', 'startupProbe'].map(name => objectOf(ownValue(container, name))),
@@ -62,116 +67,119 @@ const handlersOf = (container: JsonObject): readonly JsonObject[] => {
 
 export const hostProbes: Check = pod => {
   const hosts = new Set<string>()
-  const bad = new Set<string>()
+  const violators = new Set<string>()
   for (const container of pod.containers) {
-    for (const handler of handlersOf(container)) {
+    for (const handler of getHandlers(container)) {
       for (const action of ['httpGet', 'tcpSocket']) {
         const host = textAt(objectOf(ownValue(handler, action)), 'host')
         if (host === '') continue
         hosts.add(host)
-        bad.add(textAt(container, 'name'))
+        violators.add(textAt(container, 'name'))
       }
     }
   }
-  if (bad.size === 0) return null
-  const words = plural('probe or lifecycle host', 'probe or lifecycle hosts', hosts.size)
-  const use = plural('uses', 'use', bad.size)
+  if (violators.size === 0) return null
+  const noun = plural('probe or lifecycle host', 'probe or lifecycle hosts', hosts.size)
+  const verb = plural('uses', 'use', violators.size)
   return {
     reason: 'probe or lifecycle host',
-    detail: `${containersInWords(sorted(bad))} ${use} ${words} ${quoted(sorted(hosts))}`,
+    detail: `${formatContainers(sorted(violators))} ${verb} ${noun} ${joinQuoted(sorted(hosts))}`,
   }
 }
 
-const ordinaryCapabilities: ReadonlySet<string> = new Set([
+const allowedCapabilities: ReadonlySet<string> = new Set([
   ...['AUDIT_WRITE', 'CHOWN', 'DAC_OVERRIDE', 'FOWNER', 'FSETID', 'KILL', 'MKNOD', 'NET_BIND_SERVICE'],
   ...['SETFCAP', 'SETGID', 'SETPCAP', 'SETUID', 'SYS_CHROOT'],
 ])
 
-export function capabilitiesAt(container: JsonObject, list: 'add' | 'drop'): readonly string[] {
-  const capabilities = ownValue(securityPart(container, 'capabilities') ?? {}, list)
+export function getCapabilities(container: JsonObject, list: 'add' | 'drop'): readonly string[] {
+  const capabilities = ownValue(getSecurityField(container, 'capabilities') ?? {}, list)
   return Array.isArray(capabilities) ? capabilities.map(String) : []
 }
 
 export const capabilitiesBaseline: Check = pod => {
-  const bad: string[] = []
+  const violators: string[] = []
   const added = new Set<string>()
   for (const container of pod.containers) {
-    const forbidden = capabilitiesAt(container, 'add').filter(each => !ordinaryCapabilities.has(each))
-    for (const each of forbidden) added.add(each)
-    if (forbidden.length > 0) bad.push(textAt(container, 'name'))
+    const forbidden = getCapabilities(container, 'add').filter(
+      capability => !allowedCapabilities.has(capability),
+    )
+    for (const capability of forbidden) added.add(capability)
+    if (forbidden.length > 0) violators.push(textAt(container, 'name'))
   }
-  if (bad.length === 0) return null
+  if (violators.length === 0) return null
   return {
     reason: 'non-default capabilities',
-    detail: `${containersInWords(bad)} must not include ${quoted(sorted(added))} in securityContext.capabilities.add`,
+    detail: `${formatContainers(violators)} must not include ${joinQuoted(sorted(added))} in securityContext.capabilities.add`,
   }
 }
 
 export const procMount: Check = pod => {
   const types = new Set<string>()
-  const bad = pod.containers.filter(container => {
-    const security = securityOf(container)
+  const violators = pod.containers.filter(container => {
+    const security = getSecurityContext(container)
     if (!isSet(security, 'procMount')) return false
     const type = textAt(security, 'procMount')
     if (type !== 'Default') types.add(type)
     return type !== 'Default'
   })
-  if (bad.length === 0) return null
-  const detail = `${containersInWords(namesOf(bad))} must not set securityContext.procMount to ${quoted(sorted(types))}`
+  if (violators.length === 0) return null
+  const detail = `${formatContainers(namesOf(violators))} must not set securityContext.procMount to ${joinQuoted(sorted(types))}`
   return { reason: 'procMount', detail }
 }
 
 const appArmorPrefix = 'container.apparmor.security.beta.kubernetes.io/'
-const isAppArmorAnnotation = (value: string): boolean =>
+const isAllowedAppArmorValue = (value: string): boolean =>
   value === '' || value === 'runtime/default' || value.startsWith('localhost/')
 
 export const appArmorProfile: Check = pod => {
   const values = new Set<string>()
-  const isBad = (owner: JsonObject): boolean => {
-    const profile = securityPart(owner, 'appArmorProfile')
+  const isForbidden = (owner: JsonObject): boolean => {
+    const profile = getSecurityField(owner, 'appArmorProfile')
     if (profile === null) return false
     const type = textAt(profile, 'type')
     if (type === 'RuntimeDefault' || type === 'Localhost') return false
     values.add(type)
     return true
   }
-  const setters = settersInWords(isBad(pod.spec), namesOf(pod.containers.filter(isBad)))
+  const setters = formatSetters(isForbidden(pod.spec), namesOf(pod.containers.filter(isForbidden)))
   const annotations = Object.entries(pod.annotations)
-    .filter(([key, value]) => key.startsWith(appArmorPrefix) && !isAppArmorAnnotation(String(value)))
+    .filter(([key, value]) => key.startsWith(appArmorPrefix) && !isAllowedAppArmorValue(String(value)))
     .map(([key, value]) => `${key}=${JSON.stringify(value)}`)
   if (setters === '' && annotations.length === 0) return null
-  const all = [...sorted(values), ...sorted(new Set(annotations))]
-  const noted = annotations.length === 0 ? '' : plural('annotation', 'annotations', annotations.length)
-  const who = [setters, noted].filter(text => text !== '').join(' and ')
+  const forbiddenValues = [...sorted(values), ...sorted(new Set(annotations))]
+  const annotationLabel =
+    annotations.length === 0 ? '' : plural('annotation', 'annotations', annotations.length)
+  const subject = [setters, annotationLabel].filter(text => text !== '').join(' and ')
   return {
-    reason: plural('forbidden AppArmor profile', 'forbidden AppArmor profiles', all.length),
-    detail: `${who} must not set AppArmor profile type to ${quoted(all)}`,
+    reason: plural('forbidden AppArmor profile', 'forbidden AppArmor profiles', forbiddenValues.length),
+    detail: `${subject} must not set AppArmor profile type to ${joinQuoted(forbiddenValues)}`,
   }
 }
 
-const oldTypes: readonly string[] = ['', 'container_t', 'container_init_t', 'container_kvm_t']
-export const seLinuxOptions = seLinuxCheck(oldTypes)
+const baseSeLinuxTypes: readonly string[] = ['', 'container_t', 'container_init_t', 'container_kvm_t']
+export const seLinuxOptions = seLinuxCheck(baseSeLinuxTypes)
 /** Since 1.31. */
-export const seLinuxOptionsWithEngine = seLinuxCheck([...oldTypes, 'container_engine_t'])
+export const seLinuxOptionsWithEngine = seLinuxCheck([...baseSeLinuxTypes, 'container_engine_t'])
 
 function seLinuxCheck(allowed: readonly string[]): Check {
   return pod => {
     const types = new Set<string>()
-    const set = new Set<string>()
-    const isBad = (owner: JsonObject): boolean => {
-      const options = securityPart(owner, 'seLinuxOptions')
+    const forbiddenFields = new Set<string>()
+    const isForbidden = (owner: JsonObject): boolean => {
+      const options = getSecurityField(owner, 'seLinuxOptions')
       if (options === null) return false
-      const isType = allowed.includes(textAt(options, 'type'))
-      if (!isType) types.add(textAt(options, 'type'))
-      const named = ['user', 'role'].filter(name => textAt(options, name) !== '')
-      for (const name of named) set.add(name)
-      return !isType || named.length > 0
+      const isAllowedType = allowed.includes(textAt(options, 'type'))
+      if (!isAllowedType) types.add(textAt(options, 'type'))
+      const setFields = ['user', 'role'].filter(name => textAt(options, name) !== '')
+      for (const name of setFields) forbiddenFields.add(name)
+      return !isAllowedType || setFields.length > 0
     }
-    const setters = settersInWords(isBad(pod.spec), namesOf(pod.containers.filter(isBad)))
+    const setters = formatSetters(isForbidden(pod.spec), namesOf(pod.containers.filter(isForbidden)))
     if (setters === '') return null
     const problems = [
-      ...(types.size > 0 ? [`${plural('type', 'types', types.size)} ${quoted(sorted(types))}`] : []),
-      ...['user', 'role'].filter(name => set.has(name)).map(name => `${name} may not be set`),
+      ...(types.size > 0 ? [`${plural('type', 'types', types.size)} ${joinQuoted(sorted(types))}`] : []),
+      ...['user', 'role'].filter(name => forbiddenFields.has(name)).map(name => `${name} may not be set`),
     ]
     return {
       reason: 'seLinuxOptions',
@@ -186,38 +194,39 @@ const containerSeccomp = 'container.seccomp.security.alpha.kubernetes.io/'
 /** Through 1.18, seccomp profiles were set with annotations. */
 export const seccompAnnotations: Check = pod => {
   const keys = [podSeccomp, ...namesOf(pod.containers).map(name => `${containerSeccomp}${name}`)]
-  const bad = new Set<string>()
+  const violators = new Set<string>()
   for (const key of keys) {
     const value = ownValue(pod.annotations, key)
     if (typeof value !== 'string') continue
     const isAllowed =
       value === 'runtime/default' || value === 'docker/default' || value.startsWith('localhost/')
-    if (!isAllowed) bad.add(`${key}=${JSON.stringify(value)}`)
+    if (!isAllowed) violators.add(`${key}=${JSON.stringify(value)}`)
   }
-  if (bad.size === 0) return null
-  const words = plural('annotation', 'annotations', bad.size)
-  return { reason: 'seccompProfile', detail: `forbidden ${words} ${sorted(bad).join(', ')}` }
+  if (violators.size === 0) return null
+  const noun = plural('annotation', 'annotations', violators.size)
+  return { reason: 'seccompProfile', detail: `forbidden ${noun} ${sorted(violators).join(', ')}` }
 }
 
 /** Returns null if no seccomp profile is set. */
 export function seccompType(owner: JsonObject): string | null {
-  const profile = securityPart(owner, 'seccompProfile')
+  const profile = getSecurityField(owner, 'seccompProfile')
   return profile === null ? null : textAt(profile, 'type')
 }
 
-export const isSeccomp = (type: string | null): boolean => type === 'RuntimeDefault' || type === 'Localhost'
+export const isAllowedSeccompType = (type: string | null): boolean =>
+  type === 'RuntimeDefault' || type === 'Localhost'
 
 export const seccompProfile: Check = pod => {
   const values = new Set<string>()
-  const isBad = (owner: JsonObject): boolean => {
+  const isForbidden = (owner: JsonObject): boolean => {
     const type = seccompType(owner)
-    if (type === null || isSeccomp(type)) return false
+    if (type === null || isAllowedSeccompType(type)) return false
     values.add(type)
     return true
   }
-  const setters = settersInWords(isBad(pod.spec), namesOf(pod.containers.filter(isBad)))
+  const setters = formatSetters(isForbidden(pod.spec), namesOf(pod.containers.filter(isForbidden)))
   if (setters === '') return null
-  const detail = `${setters} must not set securityContext.seccompProfile.type to ${quoted(sorted(values))}`
+  const detail = `${setters} must not set securityContext.seccompProfile.type to ${joinQuoted(sorted(values))}`
   return { reason: 'seccompProfile', detail }
 }
 
@@ -245,16 +254,16 @@ export const sysctlChecks: readonly (readonly [number, Check])[] = [
 
 function sysctlCheck(allowed: readonly string[]): Check {
   return pod => {
-    const names = namesOf(objectsAt(securityOf(pod.spec), 'sysctls'))
-    const bad = names.filter(name => !allowed.includes(name))
-    return bad.length === 0 ? null : { reason: 'forbidden sysctls', detail: bad.join(', ') }
+    const names = namesOf(objectsAt(getSecurityContext(pod.spec), 'sysctls'))
+    const violators = names.filter(name => !allowed.includes(name))
+    return violators.length === 0 ? null : { reason: 'forbidden sysctls', detail: violators.join(', ') }
   }
 }
 
 export const windowsHostProcess: Check = pod => {
-  const isBad = (owner: JsonObject): boolean =>
-    ownValue(securityPart(owner, 'windowsOptions') ?? {}, 'hostProcess') === true
-  const setters = settersInWords(isBad(pod.spec), namesOf(pod.containers.filter(isBad)))
+  const isForbidden = (owner: JsonObject): boolean =>
+    ownValue(getSecurityField(owner, 'windowsOptions') ?? {}, 'hostProcess') === true
+  const setters = formatSetters(isForbidden(pod.spec), namesOf(pod.containers.filter(isForbidden)))
   if (setters === '') return null
   return {
     reason: 'hostProcess',

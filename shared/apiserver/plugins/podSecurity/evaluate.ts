@@ -24,7 +24,7 @@ const baselineChecks: readonly (readonly [string, VersionedCheck])[] = [
     {
       revisions: [
         [0, baseline.procMount],
-        [35, restricted.exceptOwnUsers(baseline.procMount)],
+        [35, restricted.exceptUserNamespaces(baseline.procMount)],
       ],
     },
   ],
@@ -55,8 +55,8 @@ const restrictedChecks: readonly VersionedCheck[] = [
   exceptWindowsSince25(22, restricted.capabilitiesRestricted, 'capabilities_baseline'),
   since(35, baseline.procMount, 'procMount'),
   since(0, restricted.restrictedVolumes, 'hostPathVolumes'),
-  exceptOwnUsersSince35(0, restricted.runAsNonRoot),
-  exceptOwnUsersSince35(23, restricted.runAsUser),
+  exceptUserNamespacesSince35(0, restricted.runAsNonRoot),
+  exceptUserNamespacesSince35(23, restricted.runAsUser),
   exceptWindowsSince25(19, restricted.seccompRestricted, 'seccompProfile_baseline'),
 ]
 
@@ -69,11 +69,11 @@ function exceptWindowsSince25(minor: number, check: Check, replaces?: string): V
   return { revisions, ...(replaces === undefined ? {} : { replaces }) }
 }
 
-function exceptOwnUsersSince35(minor: number, check: Check): VersionedCheck {
+function exceptUserNamespacesSince35(minor: number, check: Check): VersionedCheck {
   return {
     revisions: [
       [minor, check],
-      [35, restricted.exceptOwnUsers(check)],
+      [35, restricted.exceptUserNamespaces(check)],
     ],
   }
 }
@@ -82,30 +82,32 @@ function exceptOwnUsersSince35(minor: number, check: Check): VersionedCheck {
  * Returns violations in API server order: baseline, then restricted, each sorted by check name. Skips checks
  * that are newer than the server.
  */
-export function violations(
+export function findViolations(
   { level, version }: LevelVersion,
   pod: CheckedPod,
   serverMinor: number,
 ): readonly Violation[] {
   if (level === 'privileged') return []
   const minor = version === 'latest' ? serverMinor : Math.min(version, serverMinor)
-  const strict =
+  const activeRestricted =
     level === 'restricted'
-      ? restrictedChecks.flatMap(each => {
-          const check = revisionAt(each, minor)
-          return check === null ? [] : [{ check, replaces: each.replaces }]
+      ? restrictedChecks.flatMap(versioned => {
+          const check = revisionAt(versioned, minor)
+          return check === null ? [] : [{ check, replaces: versioned.replaces }]
         })
       : []
-  const replaced = new Set(strict.map(({ replaces }) => replaces))
-  const base = baselineChecks
+  const replaced = new Set(activeRestricted.map(({ replaces }) => replaces))
+  const activeBaseline = baselineChecks
     .filter(([name]) => !replaced.has(name))
-    .map(([, each]) => revisionAt(each, minor))
-  return [...base, ...strict.map(({ check }) => check)].flatMap(check => check?.(pod) ?? [])
+    .map(([, versioned]) => revisionAt(versioned, minor))
+  return [...activeBaseline, ...activeRestricted.map(({ check }) => check)].flatMap(
+    check => check?.(pod) ?? [],
+  )
 }
 
 const revisionAt = ({ revisions }: VersionedCheck, minor: number): Check | null =>
   revisions.findLast(([since]) => since <= minor)?.[1] ?? null
 
 /** `privileged (container "c" must not set securityContext.privileged=true), hostPort (…)`. */
-export const violationsInWords = (found: readonly Violation[]): string =>
-  found.map(({ reason, detail }) => (detail === '' ? reason : `${reason} (${detail})`)).join(', ')
+export const formatViolations = (violations: readonly Violation[]): string =>
+  violations.map(({ reason, detail }) => (detail === '' ? reason : `${reason} (${detail})`)).join(', ')

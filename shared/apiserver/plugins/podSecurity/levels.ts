@@ -21,15 +21,14 @@ export interface PodSecurityPolicy {
 export const labelPrefix = 'pod-security.kubernetes.io/'
 
 /** `restricted:latest`, `baseline:v1.25`. */
-export const levelText = ({ level, version }: LevelVersion): string =>
+export const formatLevel = ({ level, version }: LevelVersion): string =>
   `${level}:${version === 'latest' ? 'latest' : `v1.${version}`}`
 
-export const sameLevel = (one: LevelVersion, other: LevelVersion): boolean =>
-  one.level === other.level && one.version === other.version
+export const isSameLevel = (a: LevelVersion, b: LevelVersion): boolean =>
+  a.level === b.level && a.version === b.version
 
 /** Positive if `a` is stricter than `b`. */
-export const compareLevels = (one: Level, other: Level): number =>
-  Math.sign(levels.indexOf(one) - levels.indexOf(other))
+export const compareLevels = (a: Level, b: Level): number => Math.sign(levels.indexOf(a) - levels.indexOf(b))
 
 /**
  * Parses namespace labels. An invalid level means restricted for enforce, and privileged for audit and warn.
@@ -37,37 +36,37 @@ export const compareLevels = (one: Level, other: Level): number =>
  */
 export function readPolicy(labels: JsonObject): PodSecurityPolicy {
   const errors: string[] = []
-  const text = (name: string): string | undefined => {
+  const getLabel = (name: string): string | undefined => {
     const value = ownValue(labels, `${labelPrefix}${name}`)
     return typeof value === 'string' ? value : undefined
   }
-  const complain = (name: string, value: string, message: string): void => {
+  const addError = (name: string, value: string, message: string): void => {
     errors.push(`metadata.labels[${labelPrefix}${name}]: Invalid value: ${JSON.stringify(value)}: ${message}`)
   }
-  const mode = (name: string, inError: Level): LevelVersion => {
-    const given = text(name)
-    const level = levels.find(each => each === given)
-    if (given !== undefined && level === undefined)
-      complain(name, given, `must be one of ${levels.join(', ')}`)
-    const pinned = text(`${name}-version`)
-    const version = pinned === undefined ? 'latest' : readVersion(pinned)
-    if (pinned !== undefined && version === null)
-      complain(`${name}-version`, pinned, 'must be "latest" or "v1.x"')
+  const parseMode = (name: string, fallback: Level): LevelVersion => {
+    const levelLabel = getLabel(name)
+    const level = levels.find(candidate => candidate === levelLabel)
+    if (levelLabel !== undefined && level === undefined)
+      addError(name, levelLabel, `must be one of ${levels.join(', ')}`)
+    const versionLabel = getLabel(`${name}-version`)
+    const version = versionLabel === undefined ? 'latest' : parseVersion(versionLabel)
+    if (versionLabel !== undefined && version === null)
+      addError(`${name}-version`, versionLabel, 'must be "latest" or "v1.x"')
     return {
-      level: level ?? (given === undefined ? 'privileged' : inError),
+      level: level ?? (levelLabel === undefined ? 'privileged' : fallback),
       version: version ?? 'latest',
     }
   }
-  const enforce = mode('enforce', 'restricted')
-  const audit = mode('audit', 'privileged')
-  const warn = mode('warn', 'privileged')
-  const isEnforced = levels.some(level => level === text('enforce'))
-  const follows = text('warn') === undefined && isEnforced && enforce.level !== 'privileged'
-  const version = text('warn-version') === undefined ? enforce.version : warn.version
-  return { enforce, audit, warn: follows ? { level: enforce.level, version } : warn, errors }
+  const enforce = parseMode('enforce', 'restricted')
+  const audit = parseMode('audit', 'privileged')
+  const warn = parseMode('warn', 'privileged')
+  const isEnforced = levels.some(level => level === getLabel('enforce'))
+  const inheritsEnforce = getLabel('warn') === undefined && isEnforced && enforce.level !== 'privileged'
+  const version = getLabel('warn-version') === undefined ? enforce.version : warn.version
+  return { enforce, audit, warn: inheritsEnforce ? { level: enforce.level, version } : warn, errors }
 }
 
-function readVersion(text: string): number | 'latest' | null {
+function parseVersion(text: string): number | 'latest' | null {
   if (text === 'latest') return 'latest'
   const minor = /^v1\.(0|[1-9][0-9]{0,8})$/.exec(text)?.[1]
   return minor === undefined ? null : Number(minor)

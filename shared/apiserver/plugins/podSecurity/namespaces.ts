@@ -1,90 +1,116 @@
-import type { TraceRequest, TraceStatus, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, TraceRequest, TraceStatus } from '#shared/apiserver/request/types.ts'
 import {
+  checkIncomplete,
   compareNames,
   identityOf,
   type JsonObject,
   type KubeObject,
   listObjects,
-  missingOf,
   objectOf,
   ownValue,
   textAt,
 } from '#shared/kube/index.ts'
-import type { GateResult } from '../gate.ts'
-import { dependsOnContent, endedBy, notKnown, passed, stepOf, unconcerned } from '../plugin.ts'
-import { violations } from './evaluate.ts'
-import { compareLevels, type LevelVersion, labelPrefix, levelText, readPolicy, sameLevel } from './levels.ts'
-import { checkedPod } from './pod.ts'
+import type { PluginResult } from '../gate.ts'
+import {
+  createPluginStep,
+  denyWithStatus,
+  dependsOnContent,
+  notApplicable,
+  passed,
+  unknownResult,
+} from '../plugin.ts'
+import { findViolations } from './evaluate.ts'
+import {
+  compareLevels,
+  formatLevel,
+  isSameLevel,
+  type LevelVersion,
+  labelPrefix,
+  readPolicy,
+} from './levels.ts'
+import { toCheckedPod } from './pod.ts'
 
 export const plugin = 'PodSecurity'
 const podKind = { group: '', version: 'v1', kind: 'Pod' }
 const field = `metadata.labels["${labelPrefix}enforce"]`
 
 /** Validates Pod Security labels and warns about existing Pods that violate a stricter level. */
-export function namespaceLabels(request: TraceRequest, object: JsonObject, world: World): GateResult {
+export function validateNamespaceLabels(
+  request: TraceRequest,
+  object: JsonObject,
+  cluster: ClusterState,
+): PluginResult {
   if (!request.isObjectKnown)
     return dependsOnContent(plugin, object, 'The result depends on the namespace’s labels')
   const name = request.name || textAt(objectOf(ownValue(object, 'metadata')), 'name')
   const policy = readPolicy(labelsOf(object))
   const isNew = request.operation === 'CREATE'
-  const old = isNew ? null : readPolicy(labelsOf(objectOf(request.oldObject)))
-  const isOldFault = old !== null && String(old.errors) === String(policy.errors)
-  if (policy.errors.length > 0 && !isOldFault) {
+  const oldPolicy = isNew ? null : readPolicy(labelsOf(objectOf(request.oldObject)))
+  const hasSameErrors = oldPolicy !== null && String(oldPolicy.errors) === String(policy.errors)
+  if (policy.errors.length > 0 && !hasSameErrors) {
     const reason = `The Pod Security labels are invalid: ${policy.errors.join('; ')}.`
-    return endedBy(plugin, object, invalid(name, policy.errors), reason, { name, field: 'metadata.labels' })
+    return denyWithStatus(plugin, object, invalidStatus(name, policy.errors), reason, {
+      name,
+      field: 'metadata.labels',
+    })
   }
   const { enforce } = policy
-  if (old === null || enforce.level === 'privileged' || sameLevel(enforce, old.enforce))
-    return unconcerned(object)
+  if (oldPolicy === null || enforce.level === 'privileged' || isSameLevel(enforce, oldPolicy.enforce))
+    return notApplicable(object)
   const isRelaxed =
-    enforce.version === old.enforce.version && compareLevels(enforce.level, old.enforce.level) < 1
-  return isRelaxed ? unconcerned(object) : warnOfPods(object, world, name, enforce)
+    enforce.version === oldPolicy.enforce.version && compareLevels(enforce.level, oldPolicy.enforce.level) < 1
+  return isRelaxed ? notApplicable(object) : checkExistingPods(object, cluster, name, enforce)
 }
 
 const labelsOf = (namespace: JsonObject): JsonObject =>
   objectOf(ownValue(objectOf(ownValue(namespace, 'metadata')), 'labels'))
 
-function invalid(name: string, errors: readonly string[]): TraceStatus {
-  const said = errors.length === 1 ? errors[0] : `[${errors.join(', ')}]`
-  return { code: 422, reason: 'Invalid', message: `Namespace ${JSON.stringify(name)} is invalid: ${said}` }
+function invalidStatus(name: string, errors: readonly string[]): TraceStatus {
+  const detail = errors.length === 1 ? errors[0] : `[${errors.join(', ')}]`
+  return { code: 422, reason: 'Invalid', message: `Namespace ${JSON.stringify(name)} is invalid: ${detail}` }
 }
 
-function warnOfPods(object: JsonObject, world: World, name: string, enforce: LevelVersion): GateResult {
-  const found = listObjects(world, podKind, name)
-  const missing = missingOf(found)
+function checkExistingPods(
+  object: JsonObject,
+  cluster: ClusterState,
+  name: string,
+  enforce: LevelVersion,
+): PluginResult {
+  const found = listObjects(cluster, podKind, name)
+  const missing = checkIncomplete(found)
   if (found.state === 'unknown' || missing !== null)
-    return notKnown(plugin, object, missing ?? { state: 'unknown', why: '' }, { name, field })
-  const warnings = podWarnings(found.items, enforce, world.minor)
-  const level = levelText(enforce)
+    return unknownResult(plugin, object, missing ?? { state: 'unknown', reason: '' }, { name, field })
+  const warnings = podWarnings(found.items, enforce, cluster.minor)
+  const level = formatLevel(enforce)
   if (warnings.length === 0)
     return passed(plugin, object, `All Pods in the namespace comply with ${level}.`, { name, field })
-  const first = `existing pods in namespace ${JSON.stringify(name)} violate the new PodSecurity enforce level ${JSON.stringify(level)}`
+  const summary = `existing pods in namespace ${JSON.stringify(name)} violate the new PodSecurity enforce level ${JSON.stringify(level)}`
   const reason = `Existing Pods in the namespace violate ${level}. These Pods are not evicted.`
   return {
-    steps: [stepOf(plugin, 'warned', reason, { name, field })],
+    steps: [createPluginStep(plugin, 'warned', reason, { name, field })],
     object,
-    warnings: [first, ...warnings],
+    warnings: [summary, ...warnings],
   }
 }
 
 function podWarnings(pods: readonly KubeObject[], enforce: LevelVersion, minor: number): readonly string[] {
-  const names = new Map<string, string[]>()
+  const podsByReason = new Map<string, string[]>()
   for (const pod of pods) {
-    const checked = checkedPod(objectOf(pod.metadata), objectOf(pod.spec))
-    const why = violations(enforce, checked, minor)
+    const checked = toCheckedPod(objectOf(pod.metadata), objectOf(pod.spec))
+    const reasons = findViolations(enforce, checked, minor)
       .map(({ reason }) => reason)
       .join(', ')
-    if (why === '') continue
-    const own = names.get(why) ?? []
-    own.push(identityOf(pod).name)
-    names.set(why, own)
+    if (reasons === '') continue
+    const podNames = podsByReason.get(reasons) ?? []
+    podNames.push(identityOf(pod).name)
+    podsByReason.set(reasons, podNames)
   }
-  return [...names]
-    .map(([why, own]) => {
-      const [first = ''] = own.toSorted(compareNames)
-      const others = own.length - 1
-      const more = others === 0 ? '' : ` (and ${others} other ${others === 1 ? 'pod' : 'pods'})`
-      return `${first}${more}: ${why}`
+  return [...podsByReason]
+    .map(([reasons, podNames]) => {
+      const [first = ''] = podNames.toSorted(compareNames)
+      const otherCount = podNames.length - 1
+      const suffix = otherCount === 0 ? '' : ` (and ${otherCount} other ${otherCount === 1 ? 'pod' : 'pods'})`
+      return `${first}${suffix}: ${reasons}`
     })
     .toSorted(compareNames)
 }

@@ -23,7 +23,7 @@ export interface Violation {
 
 export type Check = (pod: CheckedPod) => Violation | null
 
-export function checkedPod(metadata: JsonObject, spec: JsonObject): CheckedPod {
+export function toCheckedPod(metadata: JsonObject, spec: JsonObject): CheckedPod {
   const lists = ['initContainers', 'containers', 'ephemeralContainers']
   return {
     spec,
@@ -32,35 +32,39 @@ export function checkedPod(metadata: JsonObject, spec: JsonObject): CheckedPod {
   }
 }
 
-export const securityOf = (owner: JsonObject): JsonObject => objectOf(ownValue(owner, 'securityContext'))
+export const getSecurityContext = (owner: JsonObject): JsonObject =>
+  objectOf(ownValue(owner, 'securityContext'))
 
 /** Returns an object field of the security context, or null if it is unset. */
-export function securityPart(owner: JsonObject, name: string): JsonObject | null {
-  const security = securityOf(owner)
+export function getSecurityField(owner: JsonObject, name: string): JsonObject | null {
+  const security = getSecurityContext(owner)
   return isSet(security, name) ? objectOf(ownValue(security, name)) : null
 }
 
 export const namesOf = (containers: readonly JsonObject[]): readonly string[] =>
   containers.map(container => textAt(container, 'name'))
 
-export const quoted = (texts: Iterable<string>): string => [...texts].map(text => `"${text}"`).join(', ')
+export const joinQuoted = (values: Iterable<string>): string =>
+  [...values].map(text => `"${text}"`).join(', ')
 
-export const sorted = (texts: ReadonlySet<string>): readonly string[] => [...texts].toSorted(compareNames)
+export const sorted = (values: ReadonlySet<string>): readonly string[] => [...values].toSorted(compareNames)
 
-export const plural = (singular: string, many: string, count: number): string =>
-  count === 1 ? singular : many
+export const plural = (singular: string, pluralForm: string, count: number): string =>
+  count === 1 ? singular : pluralForm
 
 /** `container "a"`, `containers "a", "b"`. */
-export const containersInWords = (names: readonly string[]): string =>
-  `${plural('container', 'containers', names.length)} ${quoted(names)}`
+export const formatContainers = (names: readonly string[]): string =>
+  `${plural('container', 'containers', names.length)} ${joinQuoted(names)}`
 
 /** Lists the sources of a forbidden value, such as `pod and containers "a", "b"`. */
-export function settersInWords(isPod: boolean, names: readonly string[]): string {
-  return [...(isPod ? ['pod'] : []), ...(names.length > 0 ? [containersInWords(names)] : [])].join(' and ')
+export function formatSetters(includesPod: boolean, names: readonly string[]): string {
+  return [...(includesPod ? ['pod'] : []), ...(names.length > 0 ? [formatContainers(names)] : [])].join(
+    ' and ',
+  )
 }
 
 /** Root in a user namespace has no privileges on the host. */
-export const hasOwnUsers = (pod: CheckedPod): boolean => ownValue(pod.spec, 'hostUsers') === false
+export const usesUserNamespace = (pod: CheckedPod): boolean => ownValue(pod.spec, 'hostUsers') === false
 
 export const isWindows = (pod: CheckedPod): boolean =>
   textAt(objectOf(ownValue(pod.spec, 'os')), 'name') === 'windows'

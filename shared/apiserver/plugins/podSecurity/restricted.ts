@@ -1,47 +1,49 @@
 import { isSet, objectsAt, ownValue } from '#shared/kube/index.ts'
 import { booleanAt, integerAt } from '../json.ts'
-import { capabilitiesAt, isSeccomp, seccompProfile, seccompType } from './baseline.ts'
+import { getCapabilities, isAllowedSeccompType, seccompProfile, seccompType } from './baseline.ts'
 import {
   type Check,
-  containersInWords,
-  hasOwnUsers,
+  formatContainers,
+  formatSetters,
+  getSecurityContext,
   isWindows,
+  joinQuoted,
   namesOf,
   plural,
-  quoted,
-  securityOf,
-  settersInWords,
   sorted,
+  usesUserNamespace,
 } from './pod.ts'
 
 /** Checks of the restricted level. Source: k8s.io/pod-security-admission, policy. */
 
 export const allowPrivilegeEscalation: Check = pod => {
-  const bad = namesOf(
-    pod.containers.filter(each => ownValue(securityOf(each), 'allowPrivilegeEscalation') !== false),
+  const violators = namesOf(
+    pod.containers.filter(
+      container => ownValue(getSecurityContext(container), 'allowPrivilegeEscalation') !== false,
+    ),
   )
-  if (bad.length === 0) return null
+  if (violators.length === 0) return null
   return {
     reason: 'allowPrivilegeEscalation != false',
-    detail: `${containersInWords(bad)} must set securityContext.allowPrivilegeEscalation=false`,
+    detail: `${formatContainers(violators)} must set securityContext.allowPrivilegeEscalation=false`,
   }
 }
 
 export const capabilitiesRestricted: Check = pod => {
   const added = new Set<string>()
-  const keeping = pod.containers.filter(each => !capabilitiesAt(each, 'drop').includes('ALL'))
-  const adding = pod.containers.filter(container => {
-    const forbidden = capabilitiesAt(container, 'add').filter(each => each !== 'NET_BIND_SERVICE')
-    for (const each of forbidden) added.add(each)
+  const missingDropAll = pod.containers.filter(item => !getCapabilities(item, 'drop').includes('ALL'))
+  const withForbiddenAdds = pod.containers.filter(container => {
+    const forbidden = getCapabilities(container, 'add').filter(item => item !== 'NET_BIND_SERVICE')
+    for (const item of forbidden) added.add(item)
     return forbidden.length > 0
   })
   const details = [
-    ...(keeping.length > 0
-      ? [`${containersInWords(namesOf(keeping))} must set securityContext.capabilities.drop=["ALL"]`]
+    ...(missingDropAll.length > 0
+      ? [`${formatContainers(namesOf(missingDropAll))} must set securityContext.capabilities.drop=["ALL"]`]
       : []),
-    ...(adding.length > 0
+    ...(withForbiddenAdds.length > 0
       ? [
-          `${containersInWords(namesOf(adding))} must not include ${quoted(sorted(added))} in securityContext.capabilities.add`,
+          `${formatContainers(namesOf(withForbiddenAdds))} must not include ${joinQuoted(sorted(added))} in securityContext.capabilities.add`,
         ]
       : []),
   ]
@@ -70,46 +72,53 @@ const restrictedKinds = [
 ]
 
 export const restrictedVolumes: Check = pod => {
-  const bad = objectsAt(pod.spec, 'volumes').filter(
+  const violators = objectsAt(pod.spec, 'volumes').filter(
     volume => !allowedVolumes.some(kind => isSet(volume, kind)),
   )
-  if (bad.length === 0) return null
-  const kinds = new Set(bad.map(volume => restrictedKinds.find(kind => isSet(volume, kind)) ?? 'unknown'))
-  const who = `${plural('volume', 'volumes', bad.length)} ${quoted(namesOf(bad))}`
-  const use = plural('uses', 'use', bad.length)
-  const words = plural('restricted volume type', 'restricted volume types', kinds.size)
-  return { reason: 'restricted volume types', detail: `${who} ${use} ${words} ${quoted(sorted(kinds))}` }
+  if (violators.length === 0) return null
+  const kinds = new Set(
+    violators.map(volume => restrictedKinds.find(kind => isSet(volume, kind)) ?? 'unknown'),
+  )
+  const subject = `${plural('volume', 'volumes', violators.length)} ${joinQuoted(namesOf(violators))}`
+  const verb = plural('uses', 'use', violators.length)
+  const noun = plural('restricted volume type', 'restricted volume types', kinds.size)
+  return {
+    reason: 'restricted volume types',
+    detail: `${subject} ${verb} ${noun} ${joinQuoted(sorted(kinds))}`,
+  }
 }
 
 export const runAsNonRoot: Check = pod => {
-  const ofPod = booleanAt(securityOf(pod.spec), 'runAsNonRoot')
-  const settings = pod.containers.map(each => [each, booleanAt(securityOf(each), 'runAsNonRoot')] as const)
-  const explicit = settings.filter(([, value]) => value === false).map(([each]) => each)
-  const silent = settings.filter(([, value]) => value === undefined).map(([each]) => each)
+  const podValue = booleanAt(getSecurityContext(pod.spec), 'runAsNonRoot')
+  const settings = pod.containers.map(
+    container => [container, booleanAt(getSecurityContext(container), 'runAsNonRoot')] as const,
+  )
+  const explicit = settings.filter(([, value]) => value === false).map(([container]) => container)
+  const unsetContainers = settings.filter(([, value]) => value === undefined).map(([container]) => container)
   const reason = 'runAsNonRoot != true'
-  const setters = settersInWords(ofPod === false, namesOf(explicit))
+  const setters = formatSetters(podValue === false, namesOf(explicit))
   if (setters !== '') return { reason, detail: `${setters} must not set securityContext.runAsNonRoot=false` }
-  if (ofPod === true || silent.length === 0) return null
-  const who = `pod or ${containersInWords(namesOf(silent))}`
-  return { reason, detail: `${who} must set securityContext.runAsNonRoot=true` }
+  if (podValue === true || unsetContainers.length === 0) return null
+  const subject = `pod or ${formatContainers(namesOf(unsetContainers))}`
+  return { reason, detail: `${subject} must set securityContext.runAsNonRoot=true` }
 }
 
 export const runAsUser: Check = pod => {
-  const isRoot = (owner: Parameters<typeof securityOf>[0]): boolean =>
-    integerAt(securityOf(owner), 'runAsUser') === 0
-  const setters = settersInWords(isRoot(pod.spec), namesOf(pod.containers.filter(isRoot)))
+  const isRoot = (owner: Parameters<typeof getSecurityContext>[0]): boolean =>
+    integerAt(getSecurityContext(owner), 'runAsUser') === 0
+  const setters = formatSetters(isRoot(pod.spec), namesOf(pod.containers.filter(isRoot)))
   return setters === '' ? null : { reason: 'runAsUser=0', detail: `${setters} must not set runAsUser=0` }
 }
 
 export const seccompRestricted: Check = pod => {
   const explicit = seccompProfile(pod)
-  if (explicit !== null || isSeccomp(seccompType(pod.spec))) return explicit
-  const silent = pod.containers.filter(container => seccompType(container) === null)
-  if (silent.length === 0) return null
-  const who = `pod or ${containersInWords(namesOf(silent))}`
+  if (explicit !== null || isAllowedSeccompType(seccompType(pod.spec))) return explicit
+  const unsetContainers = pod.containers.filter(container => seccompType(container) === null)
+  if (unsetContainers.length === 0) return null
+  const subject = `pod or ${formatContainers(namesOf(unsetContainers))}`
   return {
     reason: 'seccompProfile',
-    detail: `${who} must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"`,
+    detail: `${subject} must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"`,
   }
 }
 
@@ -120,7 +129,7 @@ export const exceptWindows =
     isWindows(pod) ? null : check(pod)
 
 /** Since 1.35, Pods in a user namespace may run as root. */
-export const exceptOwnUsers =
+export const exceptUserNamespaces =
   (check: Check): Check =>
   pod =>
-    hasOwnUsers(pod) ? null : check(pod)
+    usesUserNamespace(pod) ? null : check(pod)

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
-import { requestOf, unreadable, worldOf } from '#test/support/admission/pluginCluster.ts'
+import { createClusterState, createRequest, unreadable } from '#test/support/admission/pluginCluster.ts'
 import { resourceQuota } from './gate.ts'
 
 const quota = (hard: object, used: object, spec: object = {}, name = 'q') => ({
@@ -10,17 +10,21 @@ const quota = (hard: object, used: object, spec: object = {}, name = 'q') => ({
   status: { hard, used },
 })
 const run = (request: TraceRequest, ...quotas: readonly object[]) =>
-  resourceQuota.run(request, request.object, worldOf(['ResourceQuota', quotas]))
-const refusal = (request: TraceRequest, ...quotas: readonly object[]) =>
+  resourceQuota.run(request, request.object, createClusterState(['ResourceQuota', quotas]))
+const denialMessage = (request: TraceRequest, ...quotas: readonly object[]) =>
   run(request, ...quotas).denied?.message.replace(/^\S+ "\S+" is forbidden: /, '')
 
-const pod = (requests: JsonObject, more: JsonObject = {}, changes: Partial<TraceRequest> = {}) =>
-  requestOf(
-    { metadata: { name: 'p' }, spec: { containers: [{ name: 'c', resources: { requests } }], ...more } },
-    changes,
+const pod = (requests: JsonObject, podSpec: JsonObject = {}, overrides: Partial<TraceRequest> = {}) =>
+  createRequest(
+    { metadata: { name: 'p' }, spec: { containers: [{ name: 'c', resources: { requests } }], ...podSpec } },
+    overrides,
   )
-const on = (group: string, resource: string, object: JsonObject, changes: Partial<TraceRequest> = {}) =>
-  requestOf(object, { resource: { group, version: 'v1', resource }, name: 'x', ...changes })
+const resourceRequest = (
+  group: string,
+  resource: string,
+  object: JsonObject,
+  overrides: Partial<TraceRequest> = {},
+) => createRequest(object, { resource: { group, version: 'v1', resource }, name: 'x', ...overrides })
 
 describe('ResourceQuota', () => {
   it('denies a request over quota and reports the requested, used and limit values', () => {
@@ -89,10 +93,10 @@ describe('ResourceQuota', () => {
     ],
     ['ignores quotas for other resources', pod({}), { services: '0' }, { services: '0' }, undefined],
   ])('%s', (_, request, hard, used, expected) => {
-    expect(refusal(request, quota(hard, used))).toBe(expected)
+    expect(denialMessage(request, quota(hard, used))).toBe(expected)
   })
 
-  const full = { hard: { pods: '0' }, used: { pods: '0' } }
+  const exhaustedStatus = { hard: { pods: '0' }, used: { pods: '0' } }
   const selector = (scopeName: string, operator: string, values?: readonly string[]) => ({
     scopeSelector: {
       matchExpressions: [{ scopeName, operator, ...(values === undefined ? {} : { values }) }],
@@ -131,31 +135,31 @@ describe('ResourceQuota', () => {
       { affinity: { podAffinity: {} } },
       false,
     ],
-  ])('applies to its scopes: %s', (_, spec, more, applies) => {
-    const result = run(pod({ cpu: '1' }, more), { ...quota({}, {}, spec), status: full })
+  ])('applies to its scopes: %s', (_, spec, podSpec, applies) => {
+    const result = run(pod({ cpu: '1' }, podSpec), { ...quota({}, {}, spec), status: exhaustedStatus })
     expect(result.denied !== undefined).toBe(applies)
     if (!applies) expect(result.steps).toMatchObject([{ outcome: 'notMatched', name: 'q' }])
   })
 
   it.each<[string, TraceRequest, string, string]>([
-    ['objects of any kind', on('apps', 'deployments', {}), 'count/deployments.apps', '1'],
-    ['legacy resource aliases', on('', 'secrets', {}), 'secrets', '1'],
-    ['services', on('', 'services', { spec: {} }), 'services', '1'],
+    ['objects of any kind', resourceRequest('apps', 'deployments', {}), 'count/deployments.apps', '1'],
+    ['legacy resource aliases', resourceRequest('', 'secrets', {}), 'secrets', '1'],
+    ['services', resourceRequest('', 'services', { spec: {} }), 'services', '1'],
     [
       'node ports',
-      on('', 'services', { spec: { type: 'NodePort', ports: [{}, {}] } }),
+      resourceRequest('', 'services', { spec: { type: 'NodePort', ports: [{}, {}] } }),
       'services.nodeports',
       '2',
     ],
     [
       'load balancers',
-      on('', 'services', { spec: { type: 'LoadBalancer', ports: [{}] } }),
+      resourceRequest('', 'services', { spec: { type: 'LoadBalancer', ports: [{}] } }),
       'services.loadbalancers',
       '1',
     ],
     [
       'explicit node ports of a load balancer',
-      on('', 'services', {
+      resourceRequest('', 'services', {
         spec: {
           type: 'LoadBalancer',
           allocateLoadBalancerNodePorts: false,
@@ -165,18 +169,18 @@ describe('ResourceQuota', () => {
       'services.nodeports',
       '1',
     ],
-    ['claims', on('', 'persistentvolumeclaims', { spec: {} }), 'persistentvolumeclaims', '1'],
+    ['claims', resourceRequest('', 'persistentvolumeclaims', { spec: {} }), 'persistentvolumeclaims', '1'],
     [
       'storage of a class, in whole bytes',
-      on('', 'persistentvolumeclaims', {
+      resourceRequest('', 'persistentvolumeclaims', {
         spec: { storageClassName: 'gold', resources: { requests: { storage: '1500m' } } },
       }),
       'gold.storageclass.storage.k8s.io/requests.storage',
       '2',
     ],
-  ])('counts %s', (_, request, resource, amount) => {
-    expect(refusal(request, quota({ [resource]: '0' }, { [resource]: '0' }))).toBe(
-      `exceeded quota: q, requested: ${resource}=${amount}, used: ${resource}=0, limited: ${resource}=0`,
+  ])('counts %s', (_, request, resource, quantity) => {
+    expect(denialMessage(request, quota({ [resource]: '0' }, { [resource]: '0' }))).toBe(
+      `exceeded quota: q, requested: ${resource}=${quantity}, used: ${resource}=0, limited: ${resource}=0`,
     )
   })
 
@@ -185,7 +189,7 @@ describe('ResourceQuota', () => {
       metadata: { resourceVersion: '1' },
       spec: { resources: { requests: { storage } } },
     })
-    const request = on('', 'persistentvolumeclaims', claim('3Gi'), {
+    const request = resourceRequest('', 'persistentvolumeclaims', claim('3Gi'), {
       operation: 'UPDATE',
       oldObject: claim('1Gi'),
     })
@@ -200,35 +204,42 @@ describe('ResourceQuota', () => {
   })
 
   it.each<[string, TraceRequest]>([
-    ['cluster-scoped objects', on('', 'nodes', {}, { namespace: '' })],
-    ['events', on('events.k8s.io', 'events', {})],
-    ['reviews', on('authorization.k8s.io', 'selfsubjectaccessreviews', {})],
+    ['cluster-scoped objects', resourceRequest('', 'nodes', {}, { namespace: '' })],
+    ['events', resourceRequest('events.k8s.io', 'events', {})],
+    ['reviews', resourceRequest('authorization.k8s.io', 'selfsubjectaccessreviews', {})],
     ['a delete', pod({}, {}, { operation: 'DELETE' })],
     ['a pod update', pod({}, {}, { operation: 'UPDATE', oldObject: { spec: {} } })],
-    ['a status update', on('apps', 'deployments', {}, { operation: 'UPDATE', subresource: 'status' })],
+    [
+      'a status update',
+      resourceRequest('apps', 'deployments', {}, { operation: 'UPDATE', subresource: 'status' }),
+    ],
   ])('does not count %s', (_, request) => {
     const all = { pods: '0', 'count/deployments.apps': '0', 'count/events.events.k8s.io': '0' }
     expect(run(request, quota(all, all)).steps).toEqual([])
   })
 
   it('counts finished pods only toward count/pods', () => {
-    const ended = requestOf({ metadata: {}, spec: { containers: [] }, status: { phase: 'Failed' } })
-    expect(refusal(ended, quota({ pods: '0' }, { pods: '0' }))).toBeUndefined()
-    expect(refusal(ended, quota({ 'count/pods': '0' }, { 'count/pods': '0' }))).toMatch(/^exceeded/)
+    const finishedPod = createRequest({ metadata: {}, spec: { containers: [] }, status: { phase: 'Failed' } })
+    expect(denialMessage(finishedPod, quota({ pods: '0' }, { pods: '0' }))).toBeUndefined()
+    expect(denialMessage(finishedPod, quota({ 'count/pods': '0' }, { 'count/pods': '0' }))).toMatch(
+      /^exceeded/,
+    )
   })
 
   it('is unknown if quotas are unreadable or the object is not provided', () => {
-    const world = worldOf(['ResourceQuota', unreadable('resourcequotas')])
+    const cluster = createClusterState(['ResourceQuota', unreadable('resourcequotas')])
     const request = pod({})
-    expect(resourceQuota.run(request, request.object, world)).toMatchObject({
+    expect(resourceQuota.run(request, request.object, cluster)).toMatchObject({
       steps: [{ outcome: 'unknown' }],
       gaps: [{ resource: 'resourcequotas' }],
     })
-    const frame = { ...request, isObjectKnown: false }
-    expect(run(frame, quota({ pods: '0' }, { pods: '0' })).steps).toMatchObject([{ outcome: 'unknown' }])
-    const counted = on('apps', 'deployments', {}, { isObjectKnown: false })
+    const objectlessRequest = { ...request, isObjectKnown: false }
+    expect(run(objectlessRequest, quota({ pods: '0' }, { pods: '0' })).steps).toMatchObject([
+      { outcome: 'unknown' },
+    ])
+    const deployment = resourceRequest('apps', 'deployments', {}, { isObjectKnown: false })
     expect(
-      refusal(counted, quota({ 'count/deployments.apps': '0' }, { 'count/deployments.apps': '0' })),
+      denialMessage(deployment, quota({ 'count/deployments.apps': '0' }, { 'count/deployments.apps': '0' })),
     ).toMatch(/^exceeded/)
   })
 })

@@ -8,7 +8,7 @@ import {
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { amountsAt } from '#shared/quantity/resourceList.ts'
+import { resourceListAt } from '#shared/quantity/resourceList.ts'
 import { integerAt } from '../json.ts'
 
 export interface Scope {
@@ -19,15 +19,15 @@ export interface Scope {
   readonly field: string
 }
 
-export function scopesOf(quota: KubeObject): readonly Scope[] {
+export function readScopes(quota: KubeObject): readonly Scope[] {
   const spec = objectOf(ownValue(objectOf(quota), 'spec'))
-  const plain = stringsOf(ownValue(spec, 'scopes')).map((name, index) => ({
+  const listedScopes = stringsOf(ownValue(spec, 'scopes')).map((name, index) => ({
     name,
     operator: 'Exists',
     values: [],
     field: `spec.scopes[${index}]`,
   }))
-  const selected = objectsAt(objectOf(ownValue(spec, 'scopeSelector')), 'matchExpressions').map(
+  const selectorScopes = objectsAt(objectOf(ownValue(spec, 'scopeSelector')), 'matchExpressions').map(
     (expression, index) => ({
       name: textAt(expression, 'scopeName'),
       operator: textAt(expression, 'operator'),
@@ -35,7 +35,7 @@ export function scopesOf(quota: KubeObject): readonly Scope[] {
       field: `spec.scopeSelector.matchExpressions[${index}]`,
     }),
   )
-  return [...plain, ...selected]
+  return [...listedScopes, ...selectorScopes]
 }
 
 /** Whether a pod is in a scope. Source: kubernetes, pkg/quota/v1/evaluator/core/pods.go. */
@@ -52,10 +52,10 @@ export function podInScope(scope: Scope, pod: JsonObject, minor: number): boolea
       return !isBestEffort(pod, minor)
     case 'PriorityClass': {
       const name = textAt(spec, 'priorityClassName')
-      return selects(scope, name === '' ? [] : [name])
+      return matchesScope(scope, name === '' ? [] : [name])
     }
     case 'CrossNamespacePodAffinity':
-      return crossesNamespaces(spec)
+      return hasCrossNamespaceAffinity(spec)
     default:
       return false
   }
@@ -70,14 +70,14 @@ export function claimInScope(scope: Scope, claim: JsonObject): boolean {
     textAt(status, 'currentVolumeAttributesClassName'),
     textAt(objectOf(ownValue(status, 'modifyVolumeStatus')), 'targetVolumeAttributesClassName'),
   ]
-  return selects(
+  return matchesScope(
     scope,
     names.filter(name => name !== ''),
   )
 }
 
 /** Matches if any of the names satisfies the operator. */
-function selects({ operator, values }: Scope, names: readonly string[]): boolean {
+function matchesScope({ operator, values }: Scope, names: readonly string[]): boolean {
   switch (operator) {
     case 'Exists':
       return names.length > 0
@@ -99,31 +99,31 @@ export function isTerminating(pod: JsonObject): boolean {
 
 /** A Pod is BestEffort if it has no CPU or memory requests or limits. */
 function isBestEffort(pod: JsonObject, minor: number): boolean {
-  const decided = textAt(objectOf(ownValue(pod, 'status')), 'qosClass')
-  if (decided !== '') return decided === 'BestEffort'
+  const qosClass = textAt(objectOf(ownValue(pod, 'status')), 'qosClass')
+  if (qosClass !== '') return qosClass === 'BestEffort'
   const spec = objectOf(ownValue(pod, 'spec'))
-  const asks = (owner: JsonObject): boolean => {
+  const hasResources = (owner: JsonObject): boolean => {
     const resources = objectOf(ownValue(owner, 'resources'))
-    return ['requests', 'limits'].some(part => {
-      const amounts = amountsAt(resources, part)
-      return ['cpu', 'memory'].some(name => (amounts.get(name)?.unscaled ?? 0n) > 0n)
+    return ['requests', 'limits'].some(field => {
+      const quantities = resourceListAt(resources, field)
+      return ['cpu', 'memory'].some(name => (quantities.get(name)?.unscaled ?? 0n) > 0n)
     })
   }
   // Since 1.34, pod-level resources take precedence over container resources.
-  if (minor >= 34 && isSet(spec, 'resources')) return !asks(spec)
-  return ![...objectsAt(spec, 'containers'), ...objectsAt(spec, 'initContainers')].some(asks)
+  if (minor >= 34 && isSet(spec, 'resources')) return !hasResources(spec)
+  return ![...objectsAt(spec, 'containers'), ...objectsAt(spec, 'initContainers')].some(hasResources)
 }
 
-function crossesNamespaces(spec: JsonObject): boolean {
+function hasCrossNamespaceAffinity(spec: JsonObject): boolean {
   const affinity = objectOf(ownValue(spec, 'affinity'))
-  const crosses = (term: JsonObject): boolean =>
+  const isCrossNamespace = (term: JsonObject): boolean =>
     stringsOf(ownValue(term, 'namespaces')).length > 0 || isSet(term, 'namespaceSelector')
   return ['podAffinity', 'podAntiAffinity'].some(kind => {
     const terms = objectOf(ownValue(affinity, kind))
     return (
-      objectsAt(terms, 'requiredDuringSchedulingIgnoredDuringExecution').some(crosses) ||
-      objectsAt(terms, 'preferredDuringSchedulingIgnoredDuringExecution').some(each =>
-        crosses(objectOf(ownValue(each, 'podAffinityTerm'))),
+      objectsAt(terms, 'requiredDuringSchedulingIgnoredDuringExecution').some(isCrossNamespace) ||
+      objectsAt(terms, 'preferredDuringSchedulingIgnoredDuringExecution').some(weightedTerm =>
+        isCrossNamespace(objectOf(ownValue(weightedTerm, 'podAffinityTerm'))),
       )
     )
   })

@@ -4,9 +4,9 @@ import { namespaceConditions, policyEngines } from '#shared/admission/engines/en
 import { engineObjectId, engineRuleId } from '#shared/admission/engines/engineIds.ts'
 import type { EngineCheck, EnginePolicy } from '#shared/admission/engines/model.ts'
 import { namesCondition } from '#shared/admission/engines/outcomes.ts'
-import { namesNamespaces } from '#shared/admission/model/rules.ts'
+import { matchesNamespaceKind } from '#shared/admission/model/rules.ts'
 import { type NamespaceCondition, readSelector } from '#shared/admission/model/selectors.ts'
-import { namesInWords } from '#shared/admission/model/words.ts'
+import { formatNameList } from '#shared/admission/model/words.ts'
 import { goJson } from '#shared/apiserver/go/index.ts'
 import { at, listAt, stringsOf, textAt } from '#shared/kube/index.ts'
 import { describeSelector } from '../coverage.ts'
@@ -15,10 +15,10 @@ import type { CatalogBinding, Outcome } from '../types.ts'
 import { deliveryProblem, type EngineCluster } from './problems.ts'
 
 /** Returns the raw rule object of a legacy Kyverno policy. */
-export const writtenRule = ({ object }: EnginePolicy, field: string): unknown =>
+export const getRawRule = ({ object }: EnginePolicy, field: string): unknown =>
   listAt(object, 'spec', 'rules')[Number(/^spec\.rules\[(\d+)\]$/.exec(field)?.[1])]
 
-export function bindingsOf(
+export function toCatalogBindings(
   policy: EnginePolicy,
   check: EngineCheck,
   cluster: EngineCluster,
@@ -29,10 +29,11 @@ export function bindingsOf(
     isNative || check.webhook === null
       ? { conditions: check.namespaces, isComplete: true }
       : namespaceConditions(cluster.state, policy, check)
-  const override = overrideOf(policy, check, cluster, isComplete)
+  const override = getOverride(policy, check, cluster, isComplete)
   const parameters = at(constraint?.object, 'spec', 'parameters')
   const isClusterScoped =
-    resources.length > 0 && resources.every(each => !namesNamespaces(each) && !mayBeNamespaced(each, cluster))
+    resources.length > 0 &&
+    resources.every(item => !matchesNamespaceKind(item) && !canBeNamespaced(item, cluster))
   const binding: CatalogBinding = {
     id:
       constraint === null
@@ -45,29 +46,29 @@ export function bindingsOf(
     namespaces: isClusterScoped
       ? null
       : [...conditions, ...(isNative ? [] : webhookConditions(policy, check, cluster))],
-    limits: limitsOf(policy, check),
+    limits: describeLimits(policy, check),
     ...(override && { override }),
     parameter: null,
     resourceRules: policy.checks.length > 1 ? resources : [],
     excludedRules: [],
     facts: [
       ...fact('Parameters', parameters === undefined ? '' : goJson(parameters).slice(0, 2000)),
-      ...fact('Autogen', namesInWords(rule.autogen, 8)),
+      ...fact('Autogen', formatNameList(rule.autogen, 8)),
     ],
     problems: [],
   }
   return rule.type === 'validate' ? withActionOverrides(binding, policy, check) : [binding]
 }
 
-function mayBeNamespaced(
+function canBeNamespaced(
   { scope, resources, apiGroups }: EngineCheck['resources'][number],
   { served }: EngineCluster,
 ): boolean {
   const isClusterScoped = (name: string): boolean => {
-    const found = served.resources.filter(
+    const matching = served.resources.filter(
       ({ group, resource }) => resource === name && (apiGroups.includes('*') || apiGroups.includes(group)),
     )
-    return found.length > 0 && found.every(({ namespaced }) => !namespaced)
+    return matching.length > 0 && matching.every(({ namespaced }) => !namespaced)
   }
   return scope !== 'Cluster' && !resources.every(isClusterScoped)
 }
@@ -78,18 +79,18 @@ function webhookConditions(
   check: EngineCheck,
   cluster: EngineCluster,
 ): readonly NamespaceCondition[] {
-  const alternatives = (cluster.webhooksOf(policy, check) ?? []).map(({ webhook }) =>
+  const alternatives = (cluster.findWebhooks(policy, check) ?? []).map(({ webhook }) =>
     selectorCondition(`The namespaceSelector of webhook ${webhook.name}`, webhook.namespaceSelector),
   )
   // Background scans do not use the webhook.
-  if (check.actions.every(action => action === 'Audit') || alternatives.some(each => each.length === 0))
+  if (check.actions.every(action => action === 'Audit') || alternatives.some(item => item.length === 0))
     return []
   return alternatives.length > 1
     ? [{ type: 'any', field: 'the webhooks’ namespaceSelectors', alternatives }]
     : alternatives.flat()
 }
 
-function overrideOf(
+function getOverride(
   policy: EnginePolicy,
   check: EngineCheck,
   cluster: EngineCluster,
@@ -97,7 +98,7 @@ function overrideOf(
 ): Outcome | null {
   const { name } = policyEngines[policy.engine]
   const unknown = (reason: string): Outcome => ({ state: 'unknown', reason })
-  if ([policy, check.binding].some(each => each?.readiness.state === 'notReady'))
+  if ([policy, check.binding].some(item => item?.readiness.state === 'notReady'))
     return unknown(`The policy is not ready, so ${name} may not enforce it.`)
   if (check.webhook === null)
     return check.rule.type === 'validate'
@@ -118,12 +119,12 @@ function overrideOf(
         ? 'Kyverno’s ConfigMap could not be read, so its resource filters are unknown.'
         : 'Gatekeeper’s Config could not be read, so its excluded namespaces are unknown.',
     )
-  return cluster.webhooksOf(policy, check) === null && !cluster.isGenerated(policy)
+  return cluster.findWebhooks(policy, check) === null && !cluster.isGenerated(policy)
     ? unknown(`The webhook configuration of ${name} could not be read.`)
     : null
 }
 
-function limitsOf(policy: EnginePolicy, { binding, rule }: EngineCheck): readonly string[] {
+function describeLimits(policy: EnginePolicy, { binding, rule }: EngineCheck): readonly string[] {
   const match = at((binding ?? policy).object, 'spec', 'match')
   const selector = describeSelector(
     readSelector(
@@ -131,19 +132,19 @@ function limitsOf(policy: EnginePolicy, { binding, rule }: EngineCheck): readonl
     ),
   )
   const conditions = rule.expressions.filter(({ role }) => role === 'condition').map(({ label }) => label)
-  const written = writtenRule(policy, rule.field)
+  const rawRule = getRawRule(policy, rule.field)
   const isNarrowed =
-    at(written, 'preconditions') !== undefined ||
+    at(rawRule, 'preconditions') !== undefined ||
     /"(names?|selector|annotations|subjects|roles|clusterRoles)":/.test(
-      JSON.stringify([at(written, 'match'), at(written, 'exclude')]),
+      JSON.stringify([at(rawRule, 'match'), at(rawRule, 'exclude')]),
     )
   const exceptions = policy.exceptions.map(({ ref }) => `${ref.namespace}/${ref.name}`)
   return [
     selector && `Only objects with ${selector}.`,
     textAt(match, 'name') && `Only objects named ${textAt(match, 'name')}.`,
-    conditions.length > 0 ? `Only requests that meet matchConditions ${namesInWords(conditions)}.` : '',
+    conditions.length > 0 ? `Only requests that meet matchConditions ${formatNameList(conditions)}.` : '',
     isNarrowed ? 'Only the objects and users that the rule selects.' : '',
-    exceptions.length > 0 ? `PolicyException ${namesInWords(exceptions)} can exempt requests.` : '',
+    exceptions.length > 0 ? `PolicyException ${formatNameList(exceptions)} can exempt requests.` : '',
   ].filter(Boolean)
 }
 
@@ -153,8 +154,11 @@ function withActionOverrides(
   policy: EnginePolicy,
   { rule }: EngineCheck,
 ): readonly CatalogBinding[] {
-  const own = listAt(writtenRule(policy, rule.field), 'validate', 'failureActionOverrides')
-  const entries = own.length > 0 ? own : listAt(policy.object, 'spec', 'validationFailureActionOverrides')
+  const ruleOverrides = listAt(getRawRule(policy, rule.field), 'validate', 'failureActionOverrides')
+  const entries =
+    ruleOverrides.length > 0
+      ? ruleOverrides
+      : listAt(policy.object, 'spec', 'validationFailureActionOverrides')
   if (binding.namespaces === null) return [binding]
   const remaining = [...binding.namespaces]
   const overrides = entries.flatMap((entry, index): CatalogBinding[] => {

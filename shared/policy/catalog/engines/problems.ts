@@ -1,7 +1,7 @@
 /** The problems of engine policies. The Policies view and the findings show the same list. */
 
 import { isServedBy, policyEngines } from '#shared/admission/engines/engine.ts'
-import { targetsFor } from '#shared/admission/engines/kyverno/exceptions.ts'
+import { findTargets } from '#shared/admission/engines/kyverno/exceptions.ts'
 import { matchesWildcard } from '#shared/admission/engines/matcher.ts'
 import type {
   EngineCheck,
@@ -18,33 +18,33 @@ import type { WebhookHealth } from '#shared/admission/health/types.ts'
 import type { PolicySnapshot } from '#shared/admission/inventory/policyInventory.ts'
 import type { WebhookEntry, WebhookSnapshot } from '#shared/admission/inventory/webhookInventory.ts'
 import type { Rule } from '#shared/admission/model/rules.ts'
-import type { Served } from '#shared/apiserver/request/served.ts'
-import { gapOf, itemsOf, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+import type { ServedResources } from '#shared/apiserver/request/served.ts'
+import { getListError, itemsOf, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 
 export interface EngineCluster {
   readonly state: EngineState
-  readonly served: Served
+  readonly served: ServedResources
   readonly now: number
   /** The source is a snapshot that may lack objects and whole kinds. */
   readonly isPartial: boolean
   /** The webhooks that run a check. Null if there are none and some webhook configurations are unknown. */
-  webhooksOf(policy: EnginePolicy, check: EngineCheck): readonly WebhookEntry[] | null
-  failureOf(entry: WebhookEntry): string | undefined
+  findWebhooks(policy: EnginePolicy, check: EngineCheck): readonly WebhookEntry[] | null
+  getFailure(entry: WebhookEntry): string | undefined
   /** Whether the native policy that the engine generates from this policy exists. */
   isGenerated(policy: EnginePolicy): boolean
 }
 
-export function engineCluster(
+export function createEngineCluster(
   state: EngineState,
   { served, now, policies, configurations }: Pick<PolicySnapshot, 'policies'> & WebhookSnapshot,
   webhooks: readonly WebhookEntry[],
   health: readonly WebhookHealth[] = [],
 ): EngineCluster {
   const hasAllWebhooks = Object.values(configurations).every(
-    known => known.state === 'known' && gapOf(known) === null,
+    result => result.state === 'known' && getListError(result) === null,
   )
   const engines = Object.values(policyEngines)
-  const own = webhooks.filter(({ webhook }) => engines.some(engine => engine.ownsWebhook(webhook)))
+  const engineWebhooks = webhooks.filter(({ webhook }) => engines.some(engine => engine.ownsWebhook(webhook)))
   const ownerKeys = (native: KubeObject): readonly string[] =>
     listAt(native, 'metadata', 'ownerReferences').map(
       owner => `${textAt(owner, 'kind')}/${textAt(owner, 'name')}/${native.metadata.name}`,
@@ -55,16 +55,16 @@ export function engineCluster(
     served,
     now,
     isPartial: served.isPartial === true && served.isComplete !== true,
-    webhooksOf: (policy, check) => {
-      const found = own.filter(
+    findWebhooks: (policy, check) => {
+      const matching = engineWebhooks.filter(
         ({ webhook }) =>
-          isServedBy(policy, check, webhook) && mayOverlap(check.resources, webhook.rules, served),
+          isServedBy(policy, check, webhook) && canOverlap(check.resources, webhook.rules, served),
       )
       // Kyverno creates its webhooks at run time, so manifests do not include them.
       const isKnown = hasAllWebhooks && policy.object.metadata.creationTimestamp !== undefined
-      return found.length > 0 || isKnown ? found : null
+      return matching.length > 0 || isKnown ? matching : null
     },
-    failureOf: entry =>
+    getFailure: entry =>
       failureReason(
         entry,
         health.find(({ id }) => id === entry.id),
@@ -76,18 +76,19 @@ export function engineCluster(
   }
 }
 
-function mayOverlap(rules: readonly Rule[], received: readonly Rule[], served: Served): boolean {
-  const overlaps = (one: readonly string[], other: readonly string[]): boolean =>
-    one.some(each => each === '*' || other.includes('*') || other.includes(each))
-  const namesOf = ({ resources }: Rule): readonly string[] => resources.map(each => each.split('/')[0] ?? '')
+function canOverlap(rules: readonly Rule[], webhookRules: readonly Rule[], served: ServedResources): boolean {
+  const overlaps = (values: readonly string[], other: readonly string[]): boolean =>
+    values.some(item => item === '*' || other.includes('*') || other.includes(item))
+  const namesOf = ({ resources }: Rule): readonly string[] => resources.map(item => item.split('/')[0] ?? '')
   // A policy's resource names can be derived from kinds, so a name that is not served may be misspelled.
-  const known = (name: string): string => (served.resources.some(each => each.resource === name) ? name : '*')
+  const servedOrWildcard = (name: string): string =>
+    served.resources.some(item => item.resource === name) ? name : '*'
   return rules.some(rule =>
-    received.some(
+    webhookRules.some(
       other =>
         overlaps(rule.operations, other.operations) &&
         overlaps(rule.apiGroups, other.apiGroups) &&
-        overlaps(namesOf(rule).map(known), namesOf(other)),
+        overlaps(namesOf(rule).map(servedOrWildcard), namesOf(other)),
     ),
   )
 }
@@ -113,7 +114,7 @@ export interface EngineProblem {
   readonly webhooks?: readonly WebhookEntry[]
 }
 
-function problemOf(id: EngineProblemId, subject: EngineResource, detail: string): EngineProblem {
+function createProblem(id: EngineProblemId, subject: EngineResource, detail: string): EngineProblem {
   return { id, subject, problem: entryFinding(id, labels[id], detail, { severity: checkTexts[id].severity }) }
 }
 
@@ -135,7 +136,7 @@ export function hasAllConstraints(
 ): boolean {
   const kind = textAt(object, 'spec', 'crd', 'spec', 'names', 'kind')
   const isServed = served.resources.some(
-    each => each.group === 'constraints.gatekeeper.sh' && each.kind === kind,
+    item => item.group === 'constraints.gatekeeper.sh' && item.kind === kind,
   )
   return isServed ? !state.gaps.some(gap => gap.engine === 'gatekeeper' && gap.kind === kind) : !isPartial
 }
@@ -150,7 +151,7 @@ function statusProblems(policy: EnginePolicy, cluster: EngineCluster): readonly 
           ? 'template-errors'
           : 'engine-policy-not-ready'
       const detail = `${policyEngines[policy.engine].name} reports that ${qualifiedName(subject)} is not ready`
-      return problemOf(
+      return createProblem(
         id,
         subject,
         errors.length === 0 ? `${detail}.` : `${detail}: ${errors.slice(0, 3).join('; ')}`,
@@ -159,7 +160,7 @@ function statusProblems(policy: EnginePolicy, cluster: EngineCluster): readonly 
   if (problems.length > 0 || policy.bindings?.length !== 0 || !hasAllConstraints(policy, cluster))
     return problems
   return [
-    problemOf(
+    createProblem(
       'template-without-constraints',
       policy,
       `No constraint uses ${qualifiedName(policy)}, so it checks nothing.`,
@@ -175,7 +176,7 @@ export function deliveryProblem(
 ): EngineProblem | null {
   if (check.webhook === null || check.actions.every(action => action === 'Audit')) return null
   if (check.rule.language === 'cel' && cluster.isGenerated(policy)) return null
-  const webhooks = cluster.webhooksOf(policy, check)
+  const webhooks = cluster.findWebhooks(policy, check)
   if (webhooks === null) return null
   const subject = check.binding ?? policy
   const name =
@@ -183,17 +184,17 @@ export function deliveryProblem(
   const [first] = webhooks
   if (first === undefined) {
     const engine = policyEngines[policy.engine].name
-    return problemOf(
+    return createProblem(
       'engine-policy-not-received',
       subject,
       `No ${engine} webhook receives the requests that ${name} matches.`,
     )
   }
-  const outageOf = (entry: WebhookEntry): string | undefined =>
-    entry.webhook.failurePolicy.value === 'Ignore' ? cluster.failureOf(entry) : undefined
-  if (!check.actions.includes('Deny') || !webhooks.every(outageOf)) return null
-  const detail = `Webhook ${first.webhook.name} is down (${outageOf(first)}) and has failurePolicy Ignore, so ${name} denies nothing.`
-  return { ...problemOf('engine-fails-open', subject, detail), webhooks }
+  const getOutage = (entry: WebhookEntry): string | undefined =>
+    entry.webhook.failurePolicy.value === 'Ignore' ? cluster.getFailure(entry) : undefined
+  if (!check.actions.includes('Deny') || !webhooks.every(getOutage)) return null
+  const detail = `Webhook ${first.webhook.name} is down (${getOutage(first)}) and has failurePolicy Ignore, so ${name} denies nothing.`
+  return { ...createProblem('engine-fails-open', subject, detail), webhooks }
 }
 
 function deliveryProblems(policy: EnginePolicy, cluster: EngineCluster): readonly EngineProblem[] {
@@ -210,40 +211,44 @@ function exceptionProblems(
   const { expiresAt, isEnabled, targets } = exception
   if (expiresAt !== null && expiresAt <= now)
     return [
-      problemOf('exception-expired', exception, `${name} expired at ${new Date(expiresAt).toISOString()}.`),
+      createProblem(
+        'exception-expired',
+        exception,
+        `${name} expired at ${new Date(expiresAt).toISOString()}.`,
+      ),
     ]
   if (isEnabled === false)
     return [
-      problemOf(
+      createProblem(
         'exception-disabled',
         exception,
         `Kyverno ignores ${name}, because of its --enablePolicyException or --exceptionNamespace flag.`,
       ),
     ]
   const isUsed = state.policies.some(
-    policy => policy.exceptions.includes(exception) && namesRule(exception, policy),
+    policy => policy.exceptions.includes(exception) && referencesRule(exception, policy),
   )
   if (isUsed || isPartial || state.gaps.some(({ engine }) => engine === 'kyverno')) return []
-  const wanted = targets.map(each =>
-    each.rules.length === 0 ? each.name : `${each.name} (${each.rules.join(', ')})`,
+  const targetNames = targets.map(item =>
+    item.rules.length === 0 ? item.name : `${item.name} (${item.rules.join(', ')})`,
   )
   return [
-    problemOf(
+    createProblem(
       'exception-matches-nothing',
       exception,
-      `${name} names no existing policy or rule: ${wanted.join(', ') || 'none'}.`,
+      `${name} names no existing policy or rule: ${targetNames.join(', ') || 'none'}.`,
     ),
   ]
 }
 
-function namesRule(exception: EngineException, policy: EnginePolicy): boolean {
+function referencesRule(exception: EngineException, policy: EnginePolicy): boolean {
   if (!policy.isDeprecated) return true
   const names = policy.rules.flatMap(({ name, autogen }) =>
     autogen.length === 0
       ? [name]
       : [name, ...['autogen-', 'autogen-cronjob-'].map(prefix => `${prefix}${name}`.slice(0, 63))],
   )
-  return targetsFor(exception, policy).some(({ rules }) =>
-    rules.some(pattern => names.some(each => matchesWildcard(pattern, each))),
+  return findTargets(exception, policy).some(({ rules }) =>
+    rules.some(pattern => names.some(item => matchesWildcard(pattern, item))),
   )
 }

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { readEngines } from '#shared/admission/engines/engine.ts'
-import { enginePolicyAddress } from '#shared/admission/engines/engineIds.ts'
-import { webhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
-import type { Known } from '#shared/kube/index.ts'
-import { clusterOf, forbidden } from '#test/support/admission/engines.ts'
+import { enginePolicyParams } from '#shared/admission/engines/engineIds.ts'
+import { buildWebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
+import type { ObjectListState } from '#shared/kube/index.ts'
+import { createEngineTestCluster, forbidden } from '#test/support/admission/engines.ts'
 import { objectsOf, sourcesOf } from '#test/support/findings/builders.ts'
 import {
   clusterPolicy,
@@ -16,27 +16,31 @@ import {
   template,
   validatingPolicy,
 } from '#test/support/findings/engineExamples.ts'
-import { listingsOf, statusOf } from '../catalog.ts'
-import { coverageOf } from '../coverage.ts'
+import { getPolicyStatus, toListings } from '../catalog.ts'
+import { computeCoverage } from '../coverage.ts'
 import { nativePolicies } from '../native.ts'
 import type { CatalogPolicy } from '../types.ts'
-import { engineCluster } from './problems.ts'
+import { createEngineCluster } from './problems.ts'
 import { withEnginePolicies } from './source.ts'
 
-function rowsOf(
+function buildRows(
   parts: readonly string[],
-  known: Record<string, Known> = {},
+  overrides: Record<string, ObjectListState> = {},
   isPartial = false,
 ): readonly CatalogPolicy[] {
   const yaml = documents(...parts)
-  const world = clusterOf(objectsOf(yaml), known)
-  const sources = { ...sourcesOf(yaml), served: { ...world.served, isPartial } }
-  const cluster = engineCluster(readEngines(world), sources, webhookInventory(sources).webhooks)
+  const clusterState = createEngineTestCluster(objectsOf(yaml), overrides)
+  const sources = { ...sourcesOf(yaml), served: { ...clusterState.served, isPartial } }
+  const cluster = createEngineCluster(
+    readEngines(clusterState),
+    sources,
+    buildWebhookInventory(sources).webhooks,
+  )
   return withEnginePolicies(nativePolicies(sources), cluster, []).policies
 }
 
 function coverage([policy]: readonly CatalogPolicy[], name: string, labels = {}): string {
-  const [result] = policy === undefined ? [] : coverageOf(policy, { name, labels }).results
+  const [result] = policy === undefined ? [] : computeCoverage(policy, { name, labels }).results
   return `${result?.state}: ${result?.reason}`
 }
 
@@ -57,7 +61,7 @@ const filters = engineObject(
 )
 
 it('shows a template as the policy and its constraints as bindings', () => {
-  expect(rowsOf(gatekeeper)).toMatchObject([
+  expect(buildRows(gatekeeper)).toMatchObject([
     {
       id: 'ConstraintTemplate/labels',
       bindings: [{ id: 'Labels/owner', role: 'Constraint', actions: ['Deny'] }],
@@ -68,18 +72,20 @@ it('shows a template as the policy and its constraints as bindings', () => {
 })
 
 it('gives the reason for each exemption', () => {
-  expect(coverage(rowsOf([...gatekeeper, config]), 'shop')).toBe('enforced: The namespace is not excluded.')
-  expect(coverage(rowsOf([...gatekeeper, config]), 'lab')).toBe(
+  expect(coverage(buildRows([...gatekeeper, config]), 'shop')).toBe(
+    'enforced: The namespace is not excluded.',
+  )
+  expect(coverage(buildRows([...gatekeeper, config]), 'lab')).toBe(
     'exempt: Excluded by lab in Gatekeeper’s Config.',
   )
-  expect(coverage(rowsOf([validatingPolicy(), kyvernoWebhook(), filters]), 'lab')).toBe(
+  expect(coverage(buildRows([validatingPolicy(), kyvernoWebhook(), filters]), 'lab')).toBe(
     'exempt: Excluded by lab in Kyverno’s resourceFilters.',
   )
   const selective = gatekeeperWebhook('namespaceSelector: {matchLabels: {checked: always}}')
-  expect(coverage(rowsOf([template(), constraint(), selective]), 'shop')).toMatch(
+  expect(coverage(buildRows([template(), constraint(), selective]), 'shop')).toMatch(
     /^exempt: The namespaceSelector of webhook/,
   )
-  expect(coverage(rowsOf([validatingPolicy()]), 'shop')).toMatch(/^failing: No Kyverno webhook/)
+  expect(coverage(buildRows([validatingPolicy()]), 'shop')).toMatch(/^failing: No Kyverno webhook/)
 })
 
 it.each([
@@ -87,9 +93,9 @@ it.each([
   ['Labels', gatekeeper],
   ['ConfigMap', [validatingPolicy(), kyvernoWebhook(), filters]],
 ])('is unknown if %s objects are unreadable', (kind, objects) => {
-  const rows = rowsOf(objects, { [kind]: forbidden })
+  const rows = buildRows(objects, { [kind]: forbidden })
   expect(coverage(rows, 'shop')).toMatch(/^unknown/)
-  expect(rows.map(row => statusOf(row).label)).toEqual(['Unknown'])
+  expect(rows.map(row => getPolicyStatus(row).label)).toEqual(['Unknown'])
 })
 
 const onNamespaces = (match: string): readonly string[] => [
@@ -117,13 +123,13 @@ it.each([
   ['enforced exempt', kyvernoOnNamespaces('', '{any: [{resources: {names: [lab]}}]}')],
   ['exempt exempt', kyvernoOnNamespaces('namespaceSelector: {matchLabels: {team: shop}}')],
 ])('covers Namespace objects, case %#: %s', (expected, objects) => {
-  const rows = rowsOf(objects.map(each => each.replaceAll('configmaps', 'namespaces')))
+  const rows = buildRows(objects.map(manifest => manifest.replaceAll('configmaps', 'namespaces')))
   expect(['shop', 'lab'].map(team => coverage(rows, team, { team }).split(':')[0]).join(' ')).toBe(expected)
 })
 
 it('lists each constraint with its own action and resources', () => {
-  const other = constraint('warn').replace('owner', 'team').replace('ConfigMap', 'Pod')
-  expect(rowsOf([...gatekeeper, other]).flatMap(listingsOf)).toMatchObject([
+  const second = constraint('warn').replace('owner', 'team').replace('ConfigMap', 'Pod')
+  expect(buildRows([...gatekeeper, second]).flatMap(toListings)).toMatchObject([
     {
       name: 'owner (labels)',
       policy: { bindings: [{ actions: ['Deny'] }], resourceRules: [{ resources: ['configmaps'] }] },
@@ -139,7 +145,7 @@ it('applies failureActionOverrides', () => {
   const policy = clusterPolicy(
     'failureAction: Enforce, failureActionOverrides: [{action: Audit, namespaces: [lab]}]',
   )
-  const rows = rowsOf([policy, kyvernoWebhook('/validate/fail')])
+  const rows = buildRows([policy, kyvernoWebhook('/validate/fail')])
   expect(coverage(rows, 'shop')).toMatch(/^enforced/)
   expect(coverage(rows, 'lab')).toMatch(/^audited/)
 })
@@ -153,7 +159,7 @@ it('counts a generated policy once, and lists exceptions', () => {
       'spec: {}',
       metadata,
     )
-  const rows = rowsOf([
+  const rows = buildRows([
     validatingPolicy(),
     exception(),
     native('ownerReferences: [{kind: ValidatingPolicy, name: v}]'),
@@ -161,23 +167,25 @@ it('counts a generated policy once, and lists exceptions', () => {
   expect(rows).toMatchObject([
     { aliases: ['validating/vpol-v'], related: [{ role: 'Exception' }, { role: 'Generated policy' }] },
   ])
-  expect(rowsOf([validatingPolicy(), native('')])).toHaveLength(2)
+  expect(buildRows([validatingPolicy(), native('')])).toHaveLength(2)
 })
 
 it('has a rule for the address of each expression', () => {
-  const [row] = rowsOf([validatingPolicy()])
+  const [row] = buildRows([validatingPolicy()])
   const address =
-    row?.ref && enginePolicyAddress({ kind: row.kind, ref: row.ref }, null, 'spec.validations[0].expression')
+    row?.ref && enginePolicyParams({ kind: row.kind, ref: row.ref }, null, 'spec.validations[0].expression')
   expect(address).toEqual({ policy: row?.id, rule: row?.rules[0]?.path })
 })
 
 it('does not compare exceptions that a snapshot may lack', () => {
-  expect(rowsOf([validatingPolicy()])[0]?.digests?.exceptions).toBe('none')
-  expect(rowsOf([validatingPolicy()], {}, true)[0]?.digests?.exceptions).toBe('')
+  expect(buildRows([validatingPolicy()])[0]?.digests?.exceptions).toBe('none')
+  expect(buildRows([validatingPolicy()], {}, true)[0]?.digests?.exceptions).toBe('')
 })
 
 it('changes only the digest of the part that differs', () => {
-  const [one, other] = [constraint(), constraint('warn')].map(each => rowsOf([template(), each])[0]?.digests)
-  expect(one?.spec).toBe(other?.spec)
-  expect(one?.constraints).not.toBe(other?.constraints)
+  const [first, second] = [constraint(), constraint('warn')].map(
+    manifest => buildRows([template(), manifest])[0]?.digests,
+  )
+  expect(first?.spec).toBe(second?.spec)
+  expect(first?.constraints).not.toBe(second?.constraints)
 })

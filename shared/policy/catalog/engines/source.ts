@@ -13,7 +13,7 @@ import { printYaml } from '#shared/diff/index.ts'
 import { at, listAt, type SourceNote, textAt, timeAt } from '#shared/kube/index.ts'
 import { fact } from '../match.ts'
 import type { CatalogPolicy, CatalogRule, CatalogSource } from '../types.ts'
-import { bindingsOf, writtenRule } from './bindings.ts'
+import { getRawRule, toCatalogBindings } from './bindings.ts'
 import { type EngineCluster, engineProblems, hasAllConstraints } from './problems.ts'
 
 /** Adds the engines' policies to the native ones. A generated native policy becomes part of its source's row. */
@@ -25,13 +25,13 @@ export function withEnginePolicies(
   const problems = Map.groupBy(engineProblems(cluster), ({ subject }) => subject.object)
   const problemsOf = (subject: EngineResource): readonly EntryFinding[] =>
     (problems.get(subject.object) ?? []).map(({ problem }) => problem)
-  const natives = new Map(native.policies.map(policy => [`${policy.kind}/${policy.name}`, policy]))
+  const nativeByKey = new Map(native.policies.map(policy => [`${policy.kind}/${policy.name}`, policy]))
   const rows = cluster.state.policies.map((policy): CatalogPolicy => {
     const row = policyRow(policy, cluster, problemsOf)
     const key = `${policy.generated?.kind}/${policy.generated?.name}`
-    const generated = cluster.isGenerated(policy) ? natives.get(key) : undefined
+    const generated = cluster.isGenerated(policy) ? nativeByKey.get(key) : undefined
     if (!generated?.ref) return row
-    natives.delete(key)
+    nativeByKey.delete(key)
     return {
       ...row,
       aliases: [generated.id, ...generated.bindings.map(({ id }) => id)],
@@ -47,7 +47,7 @@ export function withEnginePolicies(
       ],
     }
   })
-  return { sources: [...native.sources, ...sources], policies: [...natives.values(), ...rows] }
+  return { sources: [...native.sources, ...sources], policies: [...nativeByKey.values(), ...rows] }
 }
 
 function policyRow(
@@ -61,7 +61,7 @@ function policyRow(
     !cluster.state.gaps.some(gap => gap.kind === 'PolicyException') &&
     (!cluster.isPartial || cluster.served.resources.some(info => info.kind === 'PolicyException'))
   const resources = checks.flatMap(check => check.resources)
-  const webhooks = checks.flatMap(check => cluster.webhooksOf(policy, check) ?? [])
+  const webhooks = checks.flatMap(check => cluster.findWebhooks(policy, check) ?? [])
   return {
     id: engineObjectId(policy),
     engine: policyEngines[policy.engine].name,
@@ -70,9 +70,9 @@ function policyRow(
     ref,
     resourceRules: [...new Map(resources.map(rule => [JSON.stringify(rule), rule])).values()],
     excludedRules: [],
-    rules: rulesOf(policy),
+    rules: getCatalogRules(policy),
     bindings: checks.flatMap(check =>
-      bindingsOf(policy, check, cluster).map(binding => ({
+      toCatalogBindings(policy, check, cluster).map(binding => ({
         ...binding,
         problems: check.binding === null ? [] : problemsOf(check.binding),
       })),
@@ -103,9 +103,9 @@ function policyRow(
     })),
     webhooks: [...new Set(webhooks.map(({ id }) => id))],
     digests: {
-      spec: digestOf(policy).digest,
-      constraints: isComplete ? digestsOf(constraints ?? []) : '',
-      exceptions: hasAllExceptions ? digestsOf(exceptions) : '',
+      spec: computeDigest(policy).digest,
+      constraints: isComplete ? combineDigests(constraints ?? []) : '',
+      exceptions: hasAllExceptions ? combineDigests(exceptions) : '',
     },
     changedAt: Math.max(...[policy, ...(constraints ?? []), ...exceptions].map(changedAt)),
     tools: ['audit'],
@@ -115,13 +115,13 @@ function policyRow(
 /** Status updates do not count, because Gatekeeper writes one after every audit. */
 function changedAt({ object }: EngineResource): number {
   const writes = listAt(object, 'metadata', 'managedFields').filter(
-    each => textAt(each, 'subresource') === '',
+    item => textAt(item, 'subresource') === '',
   )
-  return Math.max(0, ...writes.map(each => timeAt(each, 'time')))
+  return Math.max(0, ...writes.map(item => timeAt(item, 'time')))
 }
 
 /** FNV-1a of the name and the spec. */
-const digestOf = cachedByObject(({ ref, object }: EngineResource) => {
+const computeDigest = cachedByObject(({ ref, object }: EngineResource) => {
   const text = goJson([ref.namespace, ref.name, object.spec ?? null])
   let hash = 0x811c9dc5
   for (let index = 0; index < text.length; index++)
@@ -129,9 +129,9 @@ const digestOf = cachedByObject(({ ref, object }: EngineResource) => {
   return { digest: (hash >>> 0).toString(36) }
 })
 
-const digestsOf = (resources: readonly EngineResource[]): string =>
+const combineDigests = (resources: readonly EngineResource[]): string =>
   resources
-    .map(each => digestOf(each).digest)
+    .map(item => computeDigest(item).digest)
     .sort()
     .join() || 'none'
 
@@ -143,7 +143,7 @@ const titles: Readonly<Record<EngineExpression['role'], string>> = {
   rego: 'Rego',
 }
 
-const rulesOf = cachedByObject((policy: EnginePolicy): readonly CatalogRule[] =>
+const getCatalogRules = cachedByObject((policy: EnginePolicy): readonly CatalogRule[] =>
   policy.rules.flatMap(rule => {
     if (rule.expressions.length === 0 || rule.language === 'other') return [textRule(policy, rule)]
     const expressions = rule.expressions.map(expression => expressionRule(expression, rule))
@@ -155,7 +155,7 @@ const rulesOf = cachedByObject((policy: EnginePolicy): readonly CatalogRule[] =>
 
 function expressionRule(expression: EngineExpression, { expressions }: EngineRule): CatalogRule {
   const { role, field, source, label } = expression
-  const peers = expressions.filter(each => each.role === role)
+  const peers = expressions.filter(item => item.role === role)
   const isNumbered = role === 'validation' || role === 'mutation'
   return {
     path: engineRuleId(field),
@@ -168,11 +168,11 @@ function expressionRule(expression: EngineExpression, { expressions }: EngineRul
 
 /** A rule without expressions is shown as YAML. */
 function textRule(policy: EnginePolicy, { field, name }: EngineRule): CatalogRule {
-  const written = writtenRule(policy, field) ?? policy.object.spec ?? {}
+  const rawRule = getRawRule(policy, field) ?? policy.object.spec ?? {}
   return {
     path: engineRuleId(field),
     title: name === '' ? 'Spec' : `Rule ${name}`,
-    code: { language: 'text', text: printYaml(written).trimEnd(), warnings: [] },
-    message: String(at(written, 'validate', 'message') ?? ''),
+    code: { language: 'text', text: printYaml(rawRule).trimEnd(), warnings: [] },
+    message: String(at(rawRule, 'validate', 'message') ?? ''),
   }
 }

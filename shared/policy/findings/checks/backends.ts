@@ -1,24 +1,24 @@
 import type { FindingObject } from '#shared/admission/findings/types.ts'
-import { revisionOf } from '#shared/admission/health/health.ts'
-import { callVerdict } from '#shared/admission/health/verdict.ts'
-import { callPathOf } from '#shared/admission/inventory/callPath.ts'
+import { computeRevision } from '#shared/admission/health/health.ts'
+import { getCallVerdict } from '#shared/admission/health/verdict.ts'
+import { resolveCallPath } from '#shared/admission/inventory/callPath.ts'
 import {
-  type Callee,
-  problemsOfBundle,
-  problemsOfPath,
-  problemsOfVersions,
+  checkCaBundle,
+  checkCallPath,
+  checkReviewVersions,
+  type WebhookTarget,
 } from '#shared/admission/inventory/webhookFindings.ts'
 import { readClient } from '#shared/admission/model/webhooks.ts'
 import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import {
   type Fields,
   fieldsOf,
+  getWriters,
   identityOf,
   itemsOf,
   listOf,
   stringOf,
   stringsOf,
-  writersOf,
 } from '#shared/kube/index.ts'
 import { pointer } from '../change.ts'
 import { type Draft, type Scene, serviceObject } from '../scene.ts'
@@ -54,15 +54,15 @@ function refOf(group: string, resource: string, name: string): ObjectRef {
 
 function calleeOf(
   fields: Fields,
-  over: Pick<Callee, 'reviewVersions' | 'consequence'>,
+  over: Pick<WebhookTarget, 'reviewVersions' | 'consequence'>,
   object: KubeObject,
-): Callee {
+): WebhookTarget {
   const annotations = Object.keys(fieldsOf(fieldsOf(object.metadata).annotations))
   const isInjected = annotations.some(key => key.startsWith('cert-manager.io/inject-'))
   return {
     client: readClient(fields),
     caInjector: isInjected ? 'cert-manager' : '',
-    failurePolicy: { value: 'Fail', given: true },
+    failurePolicy: { value: 'Fail', isExplicit: true },
     ...over,
   }
 }
@@ -78,7 +78,7 @@ function conversion(scene: Scene, object: KubeObject): readonly Draft[] {
   const callee = calleeOf(
     client,
     {
-      reviewVersions: { value: stringsOf(webhook.conversionReviewVersions), given: true },
+      reviewVersions: { value: stringsOf(webhook.conversionReviewVersions), isExplicit: true },
       consequence: `${name} objects cannot be read or written when they need conversion between API versions (${versions.join(', ')}).`,
     },
     object,
@@ -92,13 +92,18 @@ function conversion(scene: Scene, object: KubeObject): readonly Draft[] {
   if (versions.length < 2) return []
   const found = [
     ...called(scene, callee, stringOf(client.caBundle), crd, object),
-    ...problemsOfVersions(callee, 'ConversionReview').flatMap(problem => withObjects(problem, [crd]) ?? []),
+    ...checkReviewVersions(callee, 'ConversionReview').flatMap(problem => withObjects(problem, [crd]) ?? []),
   ]
   const { sources } = scene
   const id = `conversion/${name}`
-  const revision = revisionOf(client.caBundle, writersOf(object), callPathOf(callee, sources), sources)
-  const calls = sources.calls?.of({ id, series: id, name: id, ...revision })
-  const verdict = calls && callVerdict(calls, 30, sources.now)
+  const revision = computeRevision(
+    client.caBundle,
+    getWriters(object),
+    resolveCallPath(callee, sources),
+    sources,
+  )
+  const calls = sources.calls?.getEvidence({ id, series: id, name: id, ...revision })
+  const verdict = calls && getCallVerdict(calls, 30, sources.now)
   if (verdict?.status !== 'failing' || found.some(({ severity }) => severity === 'high')) return found
   const evidence = [`Conversion webhook of ${name}: ${verdict.reason}.`]
   return [...found, { id: 'webhook-failing', objects: [crd], evidence }]
@@ -111,7 +116,7 @@ function aggregated(scene: Scene, object: KubeObject): readonly Draft[] {
   // Without a Service the API server answers itself.
   if (stringOf(service.name) === '') return []
   const consequence = `The resources of ${name} are unavailable, which also blocks namespace deletion.`
-  const callee = calleeOf(spec, { reviewVersions: { value: ['v1'], given: true }, consequence }, object)
+  const callee = calleeOf(spec, { reviewVersions: { value: ['v1'], isExplicit: true }, consequence }, object)
   const own: FindingObject = {
     kind: 'APIService',
     ref: refOf('apiregistration.k8s.io', 'apiservices', name),
@@ -140,19 +145,19 @@ function aggregated(scene: Scene, object: KubeObject): readonly Draft[] {
 
 function called(
   scene: Scene,
-  callee: Callee,
+  callee: WebhookTarget,
   caBundle: string | null,
   object: FindingObject,
   content: KubeObject,
 ): readonly Draft[] {
   const { sources } = scene
-  const path = callPathOf(callee, sources)
+  const path = resolveCallPath(callee, sources)
   const isManifest = stringOf(fieldsOf(content.metadata).creationTimestamp) === ''
   const canBeFilled = sources.served.isPartial === true && isManifest
   const bundle = caBundle === null || caBundle === '' ? null : sources.decode(caBundle)
   const problems = [
-    ...problemsOfPath(callee, path),
-    ...(caBundle === null ? [] : problemsOfBundle(callee, bundle, sources.now, canBeFilled)),
+    ...checkCallPath(callee, path),
+    ...(caBundle === null ? [] : checkCaBundle(callee, bundle, sources.now, canBeFilled)),
   ]
   const objects = path.service === null ? [object] : [object, serviceObject(path.service.ref)]
   return problems.flatMap(problem => withObjects(problem, objects) ?? [])

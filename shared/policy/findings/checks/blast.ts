@@ -82,7 +82,7 @@ function everything(entry: WebhookEntry): readonly Draft[] {
       objects: [objectOfWebhook(entry, `rules[${at}]`)],
       evidence: [
         `${namedWebhook(entry)} matches ${only === '*' ? 'all operations' : (webhook.rules[at]?.operations ?? []).join(', ')} on all resources in all API groups, with failurePolicy Fail.`,
-        `Namespaces: ${entry.reach.where}. namespaceSelector does not exclude cluster-scoped objects.`,
+        `Namespaces: ${entry.reach.scopeSummary}. namespaceSelector does not exclude cluster-scoped objects.`,
       ],
     },
   ]

@@ -100,9 +100,9 @@ function faultsOfRules(rules: readonly Rule[]): readonly string[] {
 
 function faultsOfPolicy({ policy }: PolicyEntry): readonly string[] {
   const faults = [...faultsOfConditions(policy.matchConditions), ...faultsOfRules(policy.match.rules)]
-  if (policy.flavour === 'validating' && policy.validations.length + policy.auditAnnotations.length === 0)
+  if (policy.flavor === 'validating' && policy.validations.length + policy.auditAnnotations.length === 0)
     faults.push('The policy has no validations and no auditAnnotations.')
-  if (policy.flavour === 'mutating' && policy.mutations.length === 0)
+  if (policy.flavor === 'mutating' && policy.mutations.length === 0)
     faults.push('The policy has no mutations.')
   for (const [at, { message, reason }] of policy.validations.entries()) {
     if (message.trim().includes('\n'))
@@ -114,7 +114,7 @@ function faultsOfPolicy({ policy }: PolicyEntry): readonly string[] {
 }
 
 function faultsOfBinding({ binding }: BindingEntry): readonly string[] {
-  if (binding.flavour === 'mutating') return []
+  if (binding.flavor === 'mutating') return []
   const actions = binding.validationActions
   if (actions.length === 0) return ['The binding has no validationActions.']
   const faults =

@@ -1,10 +1,10 @@
-import { engineCluster, engineProblems } from '#shared/policy/catalog/engines/problems.ts'
+import { createEngineCluster, engineProblems } from '#shared/policy/catalog/engines/problems.ts'
 import { type Draft, objectOfWebhook, type Scene } from '../scene.ts'
 
 export function engines({ sources, webhooks, health }: Scene): readonly Draft[] {
   if (sources.engines === undefined) return []
   const { policies, exceptions } = sources.engines
-  const problems = engineProblems(engineCluster(sources.engines, sources, webhooks.webhooks, health))
+  const problems = engineProblems(createEngineCluster(sources.engines, sources, webhooks.webhooks, health))
   const deprecated = [...policies, ...exceptions].filter(({ ref }) => ref.resource.group === 'kyverno.io')
   return [
     ...problems.map(({ id, subject: { kind, ref }, problem, webhooks = [] }) => ({
@@ -27,7 +27,7 @@ export function engines({ sources, webhooks, health }: Scene): readonly Draft[] 
 /** What the engine checks could not read. */
 export function engineGaps({ sources }: Scene): readonly string[] {
   const gaps = (sources.engines?.gaps ?? []).map(
-    ({ kind, why }) => `${kind} objects were not fully checked. ${why}`,
+    ({ kind, reason }) => `${kind} objects were not fully checked. ${reason}`,
   )
   const isUnknown = sources.engines?.exceptions.some(({ isEnabled }) => isEnabled === null)
   return isUnknown

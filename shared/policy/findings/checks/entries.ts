@@ -1,9 +1,9 @@
 import type { EntryFinding, FindingObject, FixOperation } from '#shared/admission/findings/types.ts'
 import type { BindingEntry, PolicyEntry } from '#shared/admission/inventory/policyInventory.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
-import { complaintsOf } from '#shared/admission/model/typeChecking.ts'
+import { parseTypeWarning } from '#shared/admission/model/typeChecking.ts'
 import { serviceOf } from '#shared/admission/model/webhooks.ts'
-import { portsOfService } from '#shared/kinds/index.ts'
+import { getServicePorts } from '#shared/kinds/index.ts'
 import { identityOf, itemsOf, type KubeObject } from '#shared/kube/index.ts'
 import { pointer, setting } from '../change.ts'
 import { excludingNamespaces, firstBinding, withoutOperation } from '../fixes.ts'
@@ -111,7 +111,7 @@ function onlyPort(scene: Scene, entry: WebhookEntry): number | null {
   const service = itemsOf(scene.sources.services(target.namespace)).find(
     object => identityOf(object).name === target.name && identityOf(object).namespace === target.namespace,
   )
-  const ports = service === undefined ? [] : portsOfService(service)
+  const ports = service === undefined ? [] : getServicePorts(service)
   return ports.length === 1 ? (ports[0]?.port ?? null) : null
 }
 
@@ -143,7 +143,7 @@ const mostComplaints = 5
 function complaints({ policy }: PolicyEntry): readonly string[] {
   if (policy.typeChecking.state !== 'warnings') return []
   const said = policy.typeChecking.warnings.flatMap(warning =>
-    complaintsOf(warning).map(
+    parseTypeWarning(warning).map(
       ({ message, kinds }) =>
         `${warning.fieldRef}: ${message}${kinds.length > 0 ? ` (${kinds.join(', ')})` : ''}`,
     ),

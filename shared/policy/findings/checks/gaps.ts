@@ -1,7 +1,7 @@
 import type { FindingObject } from '#shared/admission/findings/types.ts'
 import type { PolicyEntry } from '#shared/admission/inventory/policyInventory.ts'
 import { type Rule, ruleMatches } from '#shared/admission/model/rules.ts'
-import { type LabelSelector, objectsInWords } from '#shared/admission/model/selectors.ts'
+import { describeObjectSelector, type LabelSelector } from '#shared/admission/model/selectors.ts'
 import { readsField } from '../expressions.ts'
 import {
   type Draft,
@@ -27,7 +27,7 @@ export function gaps(scene: Scene): readonly Draft[] {
 function ofPolicy(scene: Scene, entry: PolicyEntry): readonly Draft[] {
   const { policy } = entry
   const denying = scene.bindingsOf(entry).filter(each => each.binding.validationActions.includes('Deny'))
-  if (policy.flavour !== 'validating' || denying.length === 0) return []
+  if (policy.flavor !== 'validating' || denying.length === 0) return []
   const object = objectOfPolicy(entry, 'spec.matchConstraints.objectSelector')
   return [
     ...dodged(policy.match.objectSelector, object, `Policy ${policy.name}`),
@@ -64,7 +64,7 @@ function dodged(selector: LabelSelector, object: FindingObject, who: string): re
       id: 'object-selector-dodgeable',
       severity: optsOut === undefined ? 'info' : 'low',
       objects: [object],
-      evidence: [`${who} matches ${objectsInWords(selector)}.`, way],
+      evidence: [`${who} matches ${describeObjectSelector(selector)}.`, way],
     },
   ]
 }

@@ -12,7 +12,7 @@ import { appliedFields, hasBareObjects, isGuarded, patchOperations } from '../wr
 
 /** Checks of what mutating policies write, and of mutating webhooks that are called again. */
 export function mutations(scene: Scene): readonly Draft[] {
-  const policies = scene.policies.policies.filter(entry => entry.policy.flavour === 'mutating')
+  const policies = scene.policies.policies.filter(entry => entry.policy.flavor === 'mutating')
   return [
     ...policies.flatMap(entry => [
       ...atomic(scene, entry),

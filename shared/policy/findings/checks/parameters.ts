@@ -84,7 +84,7 @@ function newNamespaces(
       id: 'parameter-locks-new-namespaces',
       objects: [object, objectOfPolicy(policy)],
       evidence: [
-        `Every matching namespace must contain a parameter of kind ${lookup.resource.kind} (${what}). The binding applies to: ${entry.reach?.where ?? ''}.`,
+        `Every matching namespace must contain a parameter of kind ${lookup.resource.kind} (${what}). The binding applies to: ${entry.reach?.scopeSummary ?? ''}.`,
       ],
       change: { of, operations: [setting(of, ['spec', 'paramRef', 'parameterNotFoundAction'], 'Allow')] },
     },

@@ -71,7 +71,7 @@ function ofPolicy(scene: Scene, entry: PolicyEntry): readonly Draft[] {
   const who = `Policy ${policy.name}`
   return [
     ...exempt(match.rules, neverToPolicies, object, who),
-    ...(policy.flavour === 'mutating' ? onlyDeletes(match.rules, object) : []),
+    ...(policy.flavor === 'mutating' ? onlyDeletes(match.rules, object) : []),
     ...redundant(match.rules, object, ['spec', 'matchConstraints', 'resourceRules'], of),
     ...connects(match.rules, isEmptySelector(match.objectSelector), object),
     ...excluded(entry),
@@ -148,7 +148,7 @@ function connects(list: readonly Rule[], selectsAll: boolean, object: FindingObj
 function reachesNothing(entry: WebhookEntry): readonly Draft[] {
   const { reach } = entry
   if (reach.namespaces === null || reach.namespaces.length > 0 || reach.clusterScopedKinds) return []
-  const evidence = [`No existing namespace matches the namespaceSelector (${reach.where}).`]
+  const evidence = [`No existing namespace matches the namespaceSelector (${reach.scopeSummary}).`]
   return [{ id: 'reaches-nothing', objects: [objectOfWebhook(entry, 'namespaceSelector')], evidence }]
 }
 
@@ -172,6 +172,6 @@ function ofBinding(scene: Scene, entry: BindingEntry): readonly Draft[] {
   const taken = policy.policy.match.rules
   if (taken.length === 0 || taken.some(rule => list.some(other => canMeet(rule, other)))) return []
   const objects = [objectOfBinding(entry, 'spec.matchResources.resourceRules'), objectOfPolicy(policy)]
-  const evidence = [`The policy matches ${policy.matches}, but the binding selects ${entry.where}.`]
+  const evidence = [`The policy matches ${policy.matches}, but the binding selects ${entry.scopeSummary}.`]
   return [{ id: 'rules-disjoint', objects, evidence }]
 }

@@ -1,5 +1,5 @@
 import type { FindingObject } from '#shared/admission/findings/types.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { type Draft, fails, policyKind, type Scene } from '../scene.ts'
 
 /** What one expression may spend. */
@@ -16,7 +16,7 @@ export function tried(scene: Scene): readonly Draft[] {
         severity: trial.failed === trial.tried && refuses(scene, trial.expression) ? 'high' : 'medium',
         objects: [trial.expression, object],
         evidence: [
-          `The expression failed on ${trial.failed} of ${counted(trial.tried, 'object')}. Each object was evaluated as is, in a simulated ${trial.operation} request.`,
+          `The expression failed on ${trial.failed} of ${pluralize(trial.tried, 'object')}. Each object was evaluated as is, in a simulated ${trial.operation} request.`,
           `${named(object)}: ${message}`,
         ],
       })
@@ -36,14 +36,14 @@ export function tried(scene: Scene): readonly Draft[] {
 /** Whether an error of it refuses the request. */
 function refuses(scene: Scene, { kind, ref }: FindingObject): boolean {
   const policy = scene.policies.policies.find(
-    entry => entry.ref.name === ref.name && policyKind(entry.policy.flavour) === kind,
+    entry => entry.ref.name === ref.name && policyKind(entry.policy.flavor) === kind,
   )
   if (policy === undefined)
     return scene.webhooks.webhooks.some(entry => entry.ref.name === ref.name && fails(entry))
   if (policy.policy.failurePolicy.value === 'Ignore') return false
   const bindings = scene.bindingsOf(policy)
   return (
-    policy.policy.flavour === 'mutating' ||
+    policy.policy.flavor === 'mutating' ||
     bindings.some(({ binding }) => binding.validationActions.includes('Deny'))
   )
 }

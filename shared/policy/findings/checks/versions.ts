@@ -1,6 +1,6 @@
 import type { FindingObject, FixOperation } from '#shared/admission/findings/types.ts'
 import { type Rule, resourceMatches } from '#shared/admission/model/rules.ts'
-import type { Served } from '#shared/apiserver/request/served.ts'
+import type { ServedResources } from '#shared/apiserver/request/served.ts'
 import {
   apiVersionOf,
   identityOf,
@@ -35,7 +35,7 @@ export function versions(scene: Scene): readonly Draft[] {
       const operations = [setting(of, ['spec', 'matchConstraints', 'matchPolicy'], 'Equivalent')]
       const ruled = objectOfPolicy(entry, 'spec.matchConstraints.resourceRules')
       if (matchPolicy.value === 'Exact') return missed(rules, served, object, of, operations)
-      if (entry.policy.flavour === 'validating') return converted(rules, served, ruled)
+      if (entry.policy.flavor === 'validating') return converted(rules, served, ruled)
       return mutatedThroughOther(scene, entry, ruled, of)
     }),
     ...old(scene),
@@ -51,7 +51,7 @@ interface Versions {
 }
 
 // Of kinds that rules name; a wildcard of groups, resources or versions names none.
-function versionsOf(rules: readonly Rule[], served: Served): readonly Versions[] {
+function versionsOf(rules: readonly Rule[], served: ServedResources): readonly Versions[] {
   const found = new Map<string, { named: Set<string>; kinds: readonly ResourceInfo[] }>()
   for (const rule of rules) {
     for (const group of rule.apiGroups) {
@@ -85,7 +85,7 @@ function inWords(group: string, list: readonly string[], resource: string): stri
 
 function missed(
   rules: readonly Rule[],
-  served: Served,
+  served: ServedResources,
   object: FindingObject,
   of: KubeObject | null,
   operations: readonly FixOperation[],
@@ -99,7 +99,7 @@ function missed(
   return [{ id: 'exact-misses-versions', objects: [object], evidence, change: { of, operations } }]
 }
 
-function converted(rules: readonly Rule[], served: Served, object: FindingObject): readonly Draft[] {
+function converted(rules: readonly Rule[], served: ServedResources, object: FindingObject): readonly Draft[] {
   const older = versionsOf(rules, served).filter(each => each.others.includes(each.preferred))
   if (older.length === 0) return []
   const evidence = older.map(
@@ -141,7 +141,7 @@ function mutatedThroughOther(
   ]
 }
 
-function twinsMissed(rules: readonly Rule[], served: Served): readonly string[] {
+function twinsMissed(rules: readonly Rule[], served: ServedResources): readonly string[] {
   const named = new Set(
     rules.flatMap(rule => rule.apiGroups.flatMap(group => rule.resources.map(each => `${group}|${each}`))),
   )
@@ -176,7 +176,7 @@ function old(scene: Scene): readonly Draft[] {
 }
 
 // Without discovery, as of manifests, by the release in which v1 came.
-function hasStable(kind: string, served: Served, minor: number): boolean {
+function hasStable(kind: string, served: ServedResources, minor: number): boolean {
   const kinds = served.resources.filter(
     each => each.group === 'admissionregistration.k8s.io' && each.kind === kind,
   )

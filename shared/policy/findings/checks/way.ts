@@ -1,5 +1,5 @@
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
-import { spanInWords } from '#shared/admission/model/certificates.ts'
+import { formatTimeUntil } from '#shared/admission/model/certificates.ts'
 import { serviceOf } from '#shared/admission/model/webhooks.ts'
 import { setting } from '../change.ts'
 import {
@@ -140,16 +140,16 @@ function serving(scene: Scene, entry: WebhookEntry): readonly Draft[] {
   const serving = scene.sources.serving(entry)
   if (serving.state !== 'known') return []
   const { now } = scene.sources
-  const { certificate, source, faults, foundBy } = serving
+  const { certificate, source, errors, foundBy } = serving
   const objects = [objectOfWebhook(entry, 'clientConfig.caBundle'), source]
   const severity = fails(entry) ? 'high' : 'medium'
-  const found = faults.map((fault): Draft => {
+  const found = errors.map((fault): Draft => {
     const id = fault.type === 'untrusted' ? 'serving-certificate-untrusted' : 'serving-certificate-name'
     return { id, severity, objects, evidence: [fault.text, foundBy] }
   })
   if (certificate.notAfter - now >= week) return found
   const hasEnded = certificate.notAfter <= now
-  const when = spanInWords(certificate.notAfter, now)
+  const when = formatTimeUntil(certificate.notAfter, now)
   const text = hasEnded ? `expired ${when}.` : `expires in ${when}.`
   return [
     ...found,

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { at, fieldsOf, type Json, type JsonObject, type KubeObject, listOf } from '#shared/kube/index.ts'
-import { stampOf } from '../../lifecycle/deletion.ts'
+import { formatTimestamp } from '../../lifecycle/deletion.ts'
 import { integer, text } from '../../tables/index.ts'
 import { StatusError } from '../status.ts'
 
@@ -9,24 +9,26 @@ import { StatusError } from '../status.ts'
  * @param now milliseconds since the epoch
  * @throws StatusError 400, 409
  */
-export function bound(pod: KubeObject, binding: JsonObject, now: number): KubeObject {
+export function bindPod(pod: KubeObject, binding: JsonObject, now: number): KubeObject {
   const { name } = pod.metadata
   const node = text(at(binding, 'target', 'name'))
-  const conflict = (why: string): StatusError =>
-    new StatusError(409, 'Conflict', `Operation cannot be fulfilled on pods/binding "${name}": ${why}`, {
+  const conflict = (reason: string): StatusError =>
+    new StatusError(409, 'Conflict', `Operation cannot be fulfilled on pods/binding "${name}": ${reason}`, {
       details: { name, kind: 'pods/binding' },
     })
   if (pod.metadata.deletionTimestamp !== undefined)
     throw conflict(`pod ${name} is being deleted, cannot be assigned to a host`)
-  const before = text(at(pod, 'spec', 'nodeName'))
-  if (before !== '') throw conflict(`pod ${name} is already assigned to node "${before}"`)
+  const currentNode = text(at(pod, 'spec', 'nodeName'))
+  if (currentNode !== '') throw conflict(`pod ${name} is already assigned to node "${currentNode}"`)
   const condition = {
     type: 'PodScheduled',
     status: 'True',
     lastProbeTime: null,
-    lastTransitionTime: stampOf(now),
+    lastTransitionTime: formatTimestamp(now),
   }
-  const others = listOf(at(pod, 'status', 'conditions')).filter(each => at(each, 'type') !== 'PodScheduled')
+  const others = listOf(at(pod, 'status', 'conditions')).filter(
+    existing => at(existing, 'type') !== 'PodScheduled',
+  )
   return {
     ...pod,
     spec: { ...fieldsOf(pod.spec), nodeName: node },
@@ -35,30 +37,30 @@ export function bound(pod: KubeObject, binding: JsonObject, now: number): KubeOb
 }
 
 /** Omits zero replicas, like Go's `omitempty`. */
-export function shownScale(scale: Readonly<Record<string, unknown>>): object {
+export function serializeScale(scale: Readonly<Record<string, unknown>>): object {
   return at(scale, 'spec', 'replicas') === 0 ? { ...scale, spec: {} } : scale
 }
 
-const usualLife = 3600
+const defaultExpirationSeconds = 3600
 
 /**
  * Completes a TokenRequest with a fake token that is labeled as simulated.
  * @param now milliseconds since the epoch
  */
-export function simulatedToken(account: KubeObject, request: JsonObject, now: number): JsonObject {
+export function createSimulatedToken(account: KubeObject, request: JsonObject, now: number): JsonObject {
   const spec = fieldsOf(request.spec) as JsonObject
-  const seconds = integer(spec.expirationSeconds, usualLife)
+  const seconds = integer(spec.expirationSeconds, defaultExpirationSeconds)
   const { namespace = '', name, uid = '' } = account.metadata
   const subject = `system:serviceaccount:${namespace}:${name}`
-  const mark = createHash('sha256').update(`${uid}${now}`).digest('hex').slice(0, 16)
+  const hash = createHash('sha256').update(`${uid}${now}`).digest('hex').slice(0, 16)
   const audiences = listOf(spec.audiences).length > 0 ? spec.audiences : ['https://kubernetes.default.svc']
   return {
     ...request,
-    metadata: { name, namespace, creationTimestamp: stampOf(now) },
+    metadata: { name, namespace, creationTimestamp: formatTimestamp(now) },
     spec: { ...spec, audiences: audiences as Json, expirationSeconds: seconds },
     status: {
-      token: `simulated-token-of-the-sample-cluster.${subject}.${mark}`,
-      expirationTimestamp: stampOf(now + seconds * 1000),
+      token: `simulated-token-of-the-sample-cluster.${subject}.${hash}`,
+      expirationTimestamp: formatTimestamp(now + seconds * 1000),
     },
   }
 }
@@ -66,7 +68,7 @@ export function simulatedToken(account: KubeObject, request: JsonObject, now: nu
 /**
  * Generates a new Job's selector and template labels. Source: kubernetes/pkg/registry/batch/job/strategy.go.
  */
-export function withOwnSelector(job: JsonObject): JsonObject {
+export function generateJobSelector(job: JsonObject): JsonObject {
   const spec = fieldsOf(job.spec) as JsonObject
   if (spec.manualSelector === true) return job
   const { uid, name } = fieldsOf(job.metadata) as { readonly uid?: string; readonly name?: string }
@@ -78,13 +80,13 @@ export function withOwnSelector(job: JsonObject): JsonObject {
     'controller-uid': uid ?? '',
     'job-name': name ?? '',
   }
-  const said = fieldsOf(job.metadata) as JsonObject
+  const jobMetadata = fieldsOf(job.metadata) as JsonObject
   const templateLabels = { ...(fieldsOf(metadata.labels) as JsonObject), ...labels }
-  const isLabelled = Object.keys(fieldsOf(said.labels)).length > 0
+  const hasLabels = Object.keys(fieldsOf(jobMetadata.labels)).length > 0
   return {
     ...job,
     // A Job's labels default to its template's labels.
-    metadata: isLabelled ? said : { ...said, labels: templateLabels },
+    metadata: hasLabels ? jobMetadata : { ...jobMetadata, labels: templateLabels },
     spec: {
       ...spec,
       selector: { matchLabels: { 'batch.kubernetes.io/controller-uid': uid ?? '' } },

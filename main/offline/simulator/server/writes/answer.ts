@@ -3,40 +3,41 @@ import { ownValue } from '#shared/kube/index.ts'
 import { StatusError } from '../status.ts'
 
 /** Converts an admission failure to the API server's Status, including its `details`. */
-export function statusError(status: TraceStatus, request: TraceRequest, trace: Trace): StatusError {
+export function toStatusError(status: TraceStatus, request: TraceRequest, trace: Trace): StatusError {
   const { code, reason, message } = status
-  const details = detailsOf(status, request, trace)
+  const details = buildDetails(status, request, trace)
   const { warnings } = trace
   return new StatusError(code, reason, message, { warnings, ...(details === null ? {} : { details }) })
 }
 
-function detailsOf(
+function buildDetails(
   { reason, message, causes }: TraceStatus,
   request: TraceRequest,
   trace: Trace,
 ): object | null {
   if (reason === 'BadRequest') return null
   if (reason === 'InternalError') return { causes }
-  const by = trace.steps.find(step => step.outcome === 'denied' && step.isNotReached !== true)
-  if (by?.phase === 'mutatingWebhook' || by?.phase === 'validatingWebhook') return null
-  if (reason === 'Invalid' && by?.phase === 'schema') return invalidDetails(causes, request, trace)
+  const deniedStep = trace.steps.find(step => step.outcome === 'denied' && step.isNotReached !== true)
+  if (deniedStep?.phase === 'mutatingWebhook' || deniedStep?.phase === 'validatingWebhook') return null
+  if (reason === 'Invalid' && deniedStep?.phase === 'schema')
+    return buildInvalidDetails(causes, request, trace)
   const { group, resource } = request.resource
-  const about = aboutOf(message)
+  const name = parseObjectName(message)
   // NotFound refers to the namespace or another object, not to the object in the request.
   const missing = reason === 'NotFound' ? /^([a-z]+)((?:\.[a-z0-9.-]+)?) "/.exec(message) : null
   if (missing !== null)
-    return { name: about, ...(missing[2] ? { group: missing[2].slice(1) } : {}), kind: missing[1] }
+    return { name, ...(missing[2] ? { group: missing[2].slice(1) } : {}), kind: missing[1] }
   const details = {
-    ...(about === '' ? {} : { name: about }),
+    ...(name === '' ? {} : { name }),
     ...(group === '' ? {} : { group }),
     kind: resource,
   }
-  const all = causes ?? terminating(message)
-  return all === undefined ? details : { ...details, causes: all }
+  const allCauses = causes ?? getTerminatingCauses(message)
+  return allCauses === undefined ? details : { ...details, causes: allCauses }
 }
 
 /** Clients use this cause to detect a terminating namespace. Source: apiserver, NamespaceLifecycle. */
-function terminating(message: string): readonly object[] | undefined {
+function getTerminatingCauses(message: string): readonly object[] | undefined {
   const [, name] = /in namespace (\S+) because it is being terminated$/.exec(message) ?? []
   if (name === undefined) return undefined
   return [
@@ -49,15 +50,20 @@ function terminating(message: string): readonly object[] | undefined {
 }
 
 /** Extracts the name from messages like `pods "web" is forbidden: …`. */
-const aboutOf = (message: string): string => /^[^ ]+ "([^"]*)" (?:is|not|already)/.exec(message)?.[1] ?? ''
+const parseObjectName = (message: string): string =>
+  /^[^ ]+ "([^"]*)" (?:is|not|already)/.exec(message)?.[1] ?? ''
 
-function invalidDetails(causes: TraceStatus['causes'], { kind, name }: TraceRequest, trace: Trace): object {
+function buildInvalidDetails(
+  causes: TraceStatus['causes'],
+  { kind, name }: TraceRequest,
+  trace: Trace,
+): object {
   const metadata = trace.objects.at(-1)?.metadata
-  const own_ = typeof metadata === 'object' && metadata !== null && !Array.isArray(metadata)
-  const named = own_ ? ownValue(metadata as Readonly<Record<string, unknown>>, 'name') : undefined
-  const shown = typeof named === 'string' && named !== '' ? named : name
+  const hasMetadata = typeof metadata === 'object' && metadata !== null && !Array.isArray(metadata)
+  const objectName = hasMetadata ? ownValue(metadata as Readonly<Record<string, unknown>>, 'name') : undefined
+  const effectiveName = typeof objectName === 'string' && objectName !== '' ? objectName : name
   return {
-    ...(shown === '' ? {} : { name: shown }),
+    ...(effectiveName === '' ? {} : { name: effectiveName }),
     ...(kind.group === '' ? {} : { group: kind.group }),
     kind: kind.kind,
     ...(causes === undefined ? {} : { causes }),

@@ -1,6 +1,6 @@
 import { sameJson } from '#shared/apiserver/go/index.ts'
 import { fieldsOf, type KubeObject } from '#shared/kube/index.ts'
-import { isOver } from '../../lifecycle/deletion.ts'
+import { isDeletionComplete } from '../../lifecycle/deletion.ts'
 import type { SnapshotStore, StoredResource } from '../../store/index.ts'
 
 /** Called after each client write. `before` is null for a create, and `after` for a delete. */
@@ -11,40 +11,40 @@ export type WriteListener = (
 ) => void
 
 /** Commits writes to the in-memory store and notifies the listener. */
-export class Commit {
+export class StoreWriter {
   readonly #store: SnapshotStore
-  readonly #tell: WriteListener
+  readonly #onWrite: WriteListener
 
-  constructor(store: SnapshotStore, tell: WriteListener) {
+  constructor(store: SnapshotStore, onWrite: WriteListener) {
     this.#store = store
-    this.#tell = tell
+    this.#onWrite = onWrite
   }
 
   create(resource: StoredResource, object: KubeObject): KubeObject {
     const stored = this.#store.put(resource, object)
-    this.#tell(resource, null, stored)
+    this.#onWrite(resource, null, stored)
     return stored
   }
 
   /** Skips the write if only managedFields timestamps changed, like the API server. */
   update(resource: StoredResource, before: KubeObject, object: KubeObject): KubeObject {
-    if (sameJson(comparable(before), comparable(object))) return before
-    if (isOver(object as never, resource)) {
+    if (sameJson(toComparable(before), toComparable(object))) return before
+    if (isDeletionComplete(object as never, resource)) {
       this.remove(resource, before)
       return object
     }
     const stored = this.#store.put(resource, object)
-    this.#tell(resource, before, stored)
+    this.#onWrite(resource, before, stored)
     return stored
   }
 
   remove(resource: StoredResource, { metadata }: KubeObject): void {
     const before = this.#store.remove(resource, metadata.namespace ?? '', metadata.name)
-    if (before !== null) this.#tell(resource, before, null)
+    if (before !== null) this.#onWrite(resource, before, null)
   }
 }
 
-function comparable(object: KubeObject): never {
+function toComparable(object: KubeObject): never {
   const { resourceVersion: _version, managedFields = [], ...metadata } = object.metadata
   const managers = managedFields.map(({ time: _time, ...entry }) => entry)
   return JSON.parse(JSON.stringify({ ...fieldsOf(object), metadata: { ...metadata, managers } })) as never

@@ -3,72 +3,77 @@ import type { ServedResource } from '../../catalog/served.ts'
 import { text } from '../../tables/index.ts'
 import { StatusError } from '../status.ts'
 
-type Qualified = Pick<ServedResource, 'group' | 'resource'>
+type GroupResource = Pick<ServedResource, 'group' | 'resource'>
 
-const qualifiedName = ({ group, resource }: Qualified): string =>
+const qualifiedName = ({ group, resource }: GroupResource): string =>
   group === '' ? resource : `${resource}.${group}`
 
-const detailsOf = ({ group, resource }: Qualified, name: string): object => ({
+const buildDetails = ({ group, resource }: GroupResource, name: string): object => ({
   name,
   ...(group === '' ? {} : { group }),
   kind: resource,
 })
 
-export function alreadyThere(
+export function alreadyExists(
   resource: ServedResource,
   name: string,
   warnings: readonly string[],
 ): StatusError {
   const message = `${qualifiedName(resource)} "${name}" already exists`
-  return new StatusError(409, 'AlreadyExists', message, { details: detailsOf(resource, name), warnings })
+  return new StatusError(409, 'AlreadyExists', message, { details: buildDetails(resource, name), warnings })
 }
 
 /** Returns a Conflict error if the UID or resource version differs from the stored object's. */
-export function conflictOf(
+export function findUpdateConflict(
   resource: ServedResource,
   { metadata }: KubeObject,
-  wanted: Readonly<Record<string, unknown>>,
+  preconditions: Readonly<Record<string, unknown>>,
 ): StatusError | null {
-  const uid = text(wanted.uid)
-  const version = text(wanted.resourceVersion)
-  const precondition = (what: string, asked: string, found = ''): StatusError =>
+  const uid = text(preconditions.uid)
+  const version = text(preconditions.resourceVersion)
+  const precondition = (field: string, expected: string, actual = ''): StatusError =>
     conflict(
       resource,
       metadata.name,
-      `Precondition failed: ${what} in precondition: ${asked}, ${what} in object meta: ${found}`,
+      `Precondition failed: ${field} in precondition: ${expected}, ${field} in object meta: ${actual}`,
     )
   if (uid !== '' && uid !== metadata.uid) return precondition('UID', uid, metadata.uid)
   if (version === '' || version === metadata.resourceVersion) return null
-  const why = 'the object has been modified; please apply your changes to the latest version and try again'
-  return conflict(resource, metadata.name, why)
+  const reason = 'the object has been modified; please apply your changes to the latest version and try again'
+  return conflict(resource, metadata.name, reason)
 }
 
-function conflict(resource: Qualified, name: string, why: string): StatusError {
-  const message = `Operation cannot be fulfilled on ${qualifiedName(resource)} "${name}": ${why}`
-  return new StatusError(409, 'Conflict', message, { details: detailsOf(resource, name) })
+function conflict(resource: GroupResource, name: string, reason: string): StatusError {
+  const message = `Operation cannot be fulfilled on ${qualifiedName(resource)} "${name}": ${reason}`
+  return new StatusError(409, 'Conflict', message, { details: buildDetails(resource, name) })
 }
 
 /**
  * Returns a Conflict error if a delete precondition fails. Unlike other errors, it names the kind rather than
  * the resource. Source: apiserver/pkg/registry/rest/delete.go.
  */
-export function preconditionConflict(
+export function findDeleteConflict(
   { group, kind }: Pick<ServedResource, 'group' | 'kind'>,
   { metadata }: KubeObject,
-  wanted: Readonly<Record<string, unknown>>,
+  preconditions: Readonly<Record<string, unknown>>,
 ): StatusError | null {
   const { name, uid = '', resourceVersion = '' } = metadata
-  const refused = (field: string, asked: string, found: string, why: string): StatusError =>
+  const mismatch = (field: string, expected: string, actual: string, reason: string): StatusError =>
     conflict(
       { group, resource: kind },
       name,
-      `the ${field} in the precondition (${asked}) does not match the ${field} in record (${found}). ${why}`,
+      `the ${field} in the precondition (${expected}) does not match the ${field} in record (${actual}). ${reason}`,
     )
-  const [askedUid, askedVersion] = [text(wanted.uid), text(wanted.resourceVersion)]
-  if (askedUid !== '' && askedUid !== uid)
-    return refused('UID', askedUid, uid, 'The object might have been deleted and then recreated')
-  if (askedVersion !== '' && askedVersion !== resourceVersion)
-    return refused('ResourceVersion', askedVersion, resourceVersion, 'The object might have been modified')
+  const [expectedUid, expectedVersion] = [text(preconditions.uid), text(preconditions.resourceVersion)]
+  if (expectedUid !== '' && expectedUid !== uid)
+    return mismatch('UID', expectedUid, uid, 'The object might have been deleted and then recreated')
+  if (expectedVersion !== '' && expectedVersion !== resourceVersion)
+    return mismatch(
+      'ResourceVersion',
+      expectedVersion,
+      resourceVersion,
+      'The object might have been modified',
+    )
   return null
 }
 
@@ -76,7 +81,7 @@ export function preconditionConflict(
  * Custom resources do not allow unconditional updates.
  * @throws StatusError 422
  */
-export function checkVersionSaid(
+export function requireResourceVersion(
   { group, resource }: ServedResource,
   name: string,
   metadata: Readonly<Record<string, unknown>>,
@@ -89,7 +94,7 @@ export function checkVersionSaid(
   })
 }
 
-export const timedOut = (): StatusError =>
+export const timeoutError = (): StatusError =>
   new StatusError(504, 'Timeout', 'Timeout: request did not complete within the allotted timeout', {
     details: {},
   })

@@ -2,26 +2,26 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { sampleStore, sampleWebhooks } from '#main/offline/sample/index.ts'
+import { createSampleStore, sampleWebhooks } from '#main/offline/sample/index.ts'
 import type { SnapshotStore } from '../../store/index.ts'
 import { createSnapshotServer, type SnapshotServer } from '../server.ts'
-import { type AskOptions, ask } from '../testClient.ts'
+import { type SendOptions, sendRequest } from '../testClient.ts'
 
 const shop = '/api/v1/namespaces/shop'
 const apps = '/apis/apps/v1/namespaces'
-const merge = 'application/merge-patch+json'
+const mergePatch = 'application/merge-patch+json'
 
 let folder = ''
 let socket = ''
 let store: SnapshotStore
 let server: SnapshotServer
-const faults: string[] = []
+const errors: string[] = []
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'gatehouse-dry-'))
   socket = join(folder, 's')
-  store = sampleStore(Date.now())
-  const log = (text: string): void => void faults.push(text)
+  store = createSampleStore(Date.now())
+  const log = (text: string): void => void errors.push(text)
   server = createSnapshotServer(store, {
     versionSuffix: 'sample',
     dryRuns: { webhooks: sampleWebhooks },
@@ -32,10 +32,10 @@ beforeAll(async () => {
 afterAll(async () => {
   await server.close()
   await rm(folder, { recursive: true })
-  expect(faults).toEqual([])
+  expect(errors).toEqual([])
 })
 
-interface Seen {
+interface ParsedResponse {
   readonly status: number
   readonly warnings: string
   readonly body: Record<string, unknown> & { readonly metadata: Record<string, unknown> }
@@ -45,25 +45,29 @@ async function send(
   method: string,
   path: string,
   body?: unknown,
-  headers: AskOptions['headers'] = {},
-): Promise<Seen> {
+  headers: SendOptions['headers'] = {},
+): Promise<ParsedResponse> {
   const before = store.version
   const text = body === undefined || typeof body === 'string' ? body : JSON.stringify(body)
-  const answer = await ask(socket, path, { method, headers, ...(text === undefined ? {} : { body: text }) })
+  const response = await sendRequest(socket, path, {
+    method,
+    headers,
+    ...(text === undefined ? {} : { body: text }),
+  })
   expect(store.version, 'nothing is stored').toBe(before)
   return {
-    status: answer.status,
-    warnings: String(answer.headers.warning ?? ''),
-    body: JSON.parse(answer.text) as Seen['body'],
+    status: response.status,
+    warnings: String(response.headers.warning ?? ''),
+    body: JSON.parse(response.text) as ParsedResponse['body'],
   }
 }
 
-const map = (name: string, more: object = {}) => ({
+const configMap = (name: string, overrides: object = {}) => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
   metadata: { name },
   data: { a: 'b' },
-  ...more,
+  ...overrides,
 })
 const restricted = {
   allowPrivilegeEscalation: false,
@@ -77,11 +81,11 @@ const pod = (image: string, labels: object = {}, container: object = { securityC
   metadata: { name: 'tried', labels },
   spec: { containers: [{ name: 'main', image, ...container }] },
 })
-const sound = 'registry.lanternfish.example/shop/web:2.14.1'
+const validImage = 'registry.lanternfish.example/shop/web:2.14.1'
 
 describe('a dry run', () => {
   it('returns the resulting object without storing it', async () => {
-    const { status, body } = await send('POST', `${shop}/configmaps?dryRun=All`, map('tried'))
+    const { status, body } = await send('POST', `${shop}/configmaps?dryRun=All`, configMap('tried'))
     expect(status).toBe(201)
     expect(body).toMatchObject({ data: { a: 'b' }, metadata: { name: 'tried', namespace: 'shop' } })
     expect(body.metadata.uid).toMatch(/^[0-9a-f-]{36}$/)
@@ -91,10 +95,10 @@ describe('a dry run', () => {
   })
 
   it('generates a name from generateName', async () => {
-    const body = map('', { metadata: { generateName: 'made-' } })
-    const answer = await send('POST', `${shop}/configmaps?dryRun=All`, body)
-    expect(answer.body.metadata.name).toMatch(/^made-[a-z0-9]{5}$/)
-    expect(answer.body.metadata.name).not.toBe('made-xxxxx')
+    const body = configMap('', { metadata: { generateName: 'made-' } })
+    const response = await send('POST', `${shop}/configmaps?dryRun=All`, body)
+    expect(response.body.metadata.name).toMatch(/^made-[a-z0-9]{5}$/)
+    expect(response.body.metadata.name).not.toBe('made-xxxxx')
   })
 
   it('preserves the UID, resource version, managers and status on update', async () => {
@@ -104,42 +108,42 @@ describe('a dry run', () => {
       'PATCH',
       `${path}?dryRun=All`,
       { spec: { replicas: 4 } },
-      { 'content-type': merge },
+      { 'content-type': mergePatch },
     )
     expect([status, (body.spec as { replicas: number }).replicas]).toEqual([200, 4])
     for (const field of ['uid', 'resourceVersion', 'creationTimestamp'])
       expect(body.metadata[field], field).toEqual(before.body.metadata[field])
-    const managers = (of: Seen['body']) =>
-      (of.metadata.managedFields as readonly { manager: string }[]).map(({ manager }) => manager)
+    const managers = (object: ParsedResponse['body']) =>
+      (object.metadata.managedFields as readonly { manager: string }[]).map(({ manager }) => manager)
     expect(managers(body)).toEqual(expect.arrayContaining(managers(before.body)))
     expect(body.status).toEqual(before.body.status)
   })
 
   it('returns a Table if requested', async () => {
     const accept = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json'
-    const { body } = await send('POST', `${shop}/configmaps?dryRun=All`, map('tried'), { accept })
+    const { body } = await send('POST', `${shop}/configmaps?dryRun=All`, configMap('tried'), { accept })
     expect(body.kind).toBe('Table')
   })
 
   it.each([
-    ['POST', `${shop}/configmaps`, map('x'), {}],
-    ['PUT', `${shop}/configmaps/feature-flags`, map('feature-flags'), {}],
-    ['PATCH', `${shop}/configmaps/feature-flags`, {}, { 'content-type': merge }],
+    ['POST', `${shop}/configmaps`, configMap('x'), {}],
+    ['PUT', `${shop}/configmaps/feature-flags`, configMap('feature-flags'), {}],
+    ['PATCH', `${shop}/configmaps/feature-flags`, {}, { 'content-type': mergePatch }],
     ['DELETE', `${shop}/configmaps/feature-flags`, undefined, {}],
     ['DELETE', `${shop}/configmaps`, undefined, {}],
     // DeleteOptions in the body override the query parameters.
     ['DELETE', `${shop}/configmaps/feature-flags?dryRun=All`, { gracePeriodSeconds: 0 }, {}],
   ])('is required for %s %s on a read-only cluster', async (method, path, body, headers) => {
-    const answer = await send(method, path, body, headers)
-    expect(answer.status).toBe(405)
-    expect(answer.body.message).toBe('this simulated cluster is read-only')
+    const response = await send(method, path, body, headers)
+    expect(response.status).toBe(405)
+    expect(response.body.message).toBe('this simulated cluster is read-only')
   })
 })
 
 describe('supported verbs', () => {
   it.each([
-    ['POST', `${shop}/configmaps`, map('x'), 201],
-    ['PUT', `${shop}/configmaps/feature-flags`, map('feature-flags'), 200],
+    ['POST', `${shop}/configmaps`, configMap('x'), 201],
+    ['PUT', `${shop}/configmaps/feature-flags`, configMap('feature-flags'), 200],
     [
       'PUT',
       '/apis/coordination.k8s.io/v1/namespaces/shop/leases/x',
@@ -156,35 +160,35 @@ describe('supported verbs', () => {
     ],
     ['DELETE', '/apis/policy.lanternfish.example/v1/namespaces/shop/replicalimits/default', undefined, 200],
   ])('%s %s', async (method, path, body, code) => {
-    const { status, body: said } = await send(method, `${path}?dryRun=All`, body)
-    expect(status, JSON.stringify(said)).toBe(code)
+    const { status, body: responseBody } = await send(method, `${path}?dryRun=All`, body)
+    expect(status, JSON.stringify(responseBody)).toBe(code)
   })
 
   it.each([
     ['application/json-patch+json', [{ op: 'add', path: '/data/b', value: 'c' }]],
-    [merge, { data: { b: 'c' } }],
+    [mergePatch, { data: { b: 'c' } }],
     ['application/strategic-merge-patch+json', { data: { b: 'c' } }],
   ])('applies a patch of type %s', async (type, body) => {
-    const answer = await send('PATCH', `${shop}/configmaps/feature-flags?dryRun=All`, body, {
+    const response = await send('PATCH', `${shop}/configmaps/feature-flags?dryRun=All`, body, {
       'content-type': type,
     })
-    expect(answer.body.data).toMatchObject({ b: 'c', 'flags.yaml': expect.any(String) })
+    expect(response.body.data).toMatchObject({ b: 'c', 'flags.yaml': expect.any(String) })
   })
 
   it('merges containers by name in a strategic merge patch', async () => {
-    const patch = { spec: { template: { spec: { containers: [{ name: 'more', image: sound }] } } } }
-    const answer = await send('PATCH', `${apps}/shop/deployments/web?dryRun=All`, patch, {
+    const patch = { spec: { template: { spec: { containers: [{ name: 'more', image: validImage }] } } } }
+    const response = await send('PATCH', `${apps}/shop/deployments/web?dryRun=All`, patch, {
       'content-type': 'application/strategic-merge-patch+json',
     })
-    const { template } = answer.body.spec as { template: { spec: { containers: { name: string }[] } } }
+    const { template } = response.body.spec as { template: { spec: { containers: { name: string }[] } } }
     expect(template.spec.containers.map(({ name }) => name)).toEqual(['web', 'more'])
   })
 })
 
 describe('invalid requests', () => {
-  const none = { 'content-type': 'text/csv' }
-  const operations = { 'content-type': 'application/json-patch+json' }
-  const patch = { 'content-type': merge }
+  const csvHeaders = { 'content-type': 'text/csv' }
+  const jsonPatchHeaders = { 'content-type': 'application/json-patch+json' }
+  const patch = { 'content-type': mergePatch }
   it.each([
     ['invalid JSON', 'POST', `${shop}/configmaps`, 'x', {}, 400],
     ['an array', 'POST', `${shop}/configmaps`, '[]', {}, 400],
@@ -193,26 +197,26 @@ describe('invalid requests', () => {
     ['invalid metadata', 'POST', `${shop}/configmaps`, { metadata: 7 }, {}, 400],
     ['too deep', 'POST', `${shop}/configmaps`, `${'['.repeat(20_000)}${']'.repeat(20_000)}`, {}, 400],
     ['too long', 'POST', `${shop}/configmaps`, `"${'x'.repeat(3 * 1024 * 1024)}"`, {}, 413],
-    ['an unknown media type', 'POST', `${shop}/configmaps`, 'x', none, 415],
-    ['an unknown kind', 'POST', `${shop}/nothings`, map('x'), {}, 404],
-    ['a mismatched kind', 'POST', `${shop}/configmaps`, { ...map('x'), kind: 'Secret' }, {}, 400],
+    ['an unknown media type', 'POST', `${shop}/configmaps`, 'x', csvHeaders, 415],
+    ['an unknown kind', 'POST', `${shop}/nothings`, configMap('x'), {}, 404],
+    ['a mismatched kind', 'POST', `${shop}/configmaps`, { ...configMap('x'), kind: 'Secret' }, {}, 400],
     [
       'a mismatched namespace',
       'POST',
       `${shop}/configmaps`,
-      map('x', { metadata: { name: 'x', namespace: 'y' } }),
+      configMap('x', { metadata: { name: 'x', namespace: 'y' } }),
       {},
       400,
     ],
     ['a namespace for a cluster-scoped resource', 'POST', `${shop}/nodes`, {}, {}, 404],
-    ['no namespace', 'POST', '/api/v1/configmaps', map('x'), {}, 405],
-    ['a duplicate name', 'POST', `${shop}/configmaps`, map('feature-flags'), {}, 409],
-    ['a missing namespace', 'POST', '/api/v1/namespaces/none/configmaps', map('x'), {}, 404],
+    ['no namespace', 'POST', '/api/v1/configmaps', configMap('x'), {}, 405],
+    ['a duplicate name', 'POST', `${shop}/configmaps`, configMap('feature-flags'), {}, 409],
+    ['a missing namespace', 'POST', '/api/v1/namespaces/none/configmaps', configMap('x'), {}, 404],
     [
       'an older version',
       'PUT',
       `${shop}/configmaps/feature-flags`,
-      map('x', { metadata: { name: 'feature-flags', resourceVersion: '1' } }),
+      configMap('x', { metadata: { name: 'feature-flags', resourceVersion: '1' } }),
       {},
       409,
     ],
@@ -220,12 +224,12 @@ describe('invalid requests', () => {
       'a mismatched UID',
       'PUT',
       `${shop}/configmaps/feature-flags`,
-      map('x', { metadata: { name: 'feature-flags', uid: 'other' } }),
+      configMap('x', { metadata: { name: 'feature-flags', uid: 'other' } }),
       {},
       409,
     ],
-    ['a mismatched name', 'PUT', `${shop}/configmaps/feature-flags`, map('other'), {}, 400],
-    ['a missing object', 'PUT', `${shop}/configmaps/none`, map('none'), {}, 404],
+    ['a mismatched name', 'PUT', `${shop}/configmaps/feature-flags`, configMap('other'), {}, 400],
+    ['a missing object', 'PUT', `${shop}/configmaps/none`, configMap('none'), {}, 404],
     ['a missing object', 'PATCH', `${shop}/configmaps/none`, {}, patch, 404],
     ['a missing object', 'DELETE', `${shop}/configmaps/none`, undefined, {}, 404],
     [
@@ -242,7 +246,7 @@ describe('invalid requests', () => {
       'PATCH',
       `${shop}/configmaps/feature-flags`,
       [{ op: 'remove', path: '/none' }],
-      operations,
+      jsonPatchHeaders,
       422,
     ],
     [
@@ -250,7 +254,7 @@ describe('invalid requests', () => {
       'PATCH',
       `${shop}/configmaps/feature-flags`,
       Array.from({ length: 10_001 }, () => ({ op: 'remove', path: '/x' })),
-      operations,
+      jsonPatchHeaders,
       413,
     ],
     [
@@ -263,11 +267,11 @@ describe('invalid requests', () => {
     ],
     ['a connection', 'POST', `${shop}/pods/x/exec`, {}, {}, 400],
     ['an unknown subresource', 'PUT', `${shop}/pods/x/nothing`, {}, {}, 404],
-  ])('%s (%s %s)', async (_what, method, path, body, headers, code) => {
-    const answer = await send(method, `${path}?dryRun=All`, body, headers)
-    expect(answer.status, JSON.stringify(answer.body).slice(0, 300)).toBe(code)
+  ])('%s (%s %s)', async (_label, method, path, body, headers, code) => {
+    const response = await send(method, `${path}?dryRun=All`, body, headers)
+    expect(response.status, JSON.stringify(response.body).slice(0, 300)).toBe(code)
     if (code !== 200)
-      expect(answer.body).toMatchObject({ kind: 'Status', code, message: expect.stringMatching(/.{5}/) })
+      expect(response.body).toMatchObject({ kind: 'Status', code, message: expect.stringMatching(/.{5}/) })
     expect(({} as Record<string, unknown>).x).toBeUndefined()
   })
 
@@ -279,8 +283,8 @@ describe('invalid requests', () => {
       metadata: { name: 'x' },
       spec: { maxReplicas: 0, minReplicas: 'x' },
     }
-    const answer = await send('POST', limits, body)
-    expect([answer.status, answer.body.details]).toMatchObject([
+    const response = await send('POST', limits, body)
+    expect([response.status, response.body.details]).toMatchObject([
       422,
       {
         name: 'x',
@@ -292,7 +296,7 @@ describe('invalid requests', () => {
 })
 
 describe('authorization', () => {
-  const as = (user: string, ...groups: readonly string[]) => ({
+  const impersonate = (user: string, ...groups: readonly string[]) => ({
     'impersonate-user': user,
     ...(groups.length === 0 ? {} : { 'impersonate-group': groups[0] ?? '' }),
   })
@@ -302,28 +306,33 @@ describe('authorization', () => {
       'PATCH',
       `${apps}/shop/deployments/web?dryRun=All`,
       { spec: { replicas: 4 } },
-      { 'content-type': merge, ...as('ada', 'shop-developers') },
+      { 'content-type': mergePatch, ...impersonate('ada', 'shop-developers') },
     )
     expect(developer.status).toBe(200)
-    const stranger = await send('PATCH', path, {}, { 'content-type': merge, ...as('ada', 'shop-developers') })
-    expect([stranger.status, stranger.body.message]).toEqual([
+    const forbidden = await send(
+      'PATCH',
+      path,
+      {},
+      { 'content-type': mergePatch, ...impersonate('ada', 'shop-developers') },
+    )
+    expect([forbidden.status, forbidden.body.message]).toEqual([
       403,
       'deployments.apps "gateway" is forbidden: User "ada" cannot patch resource "deployments" in API group "apps" in the namespace "payments"',
     ])
   })
 
   it('requires permission to impersonate', async () => {
-    const limited = join(folder, 'limited')
+    const limitedSocket = join(folder, 'limited')
     const user = { username: 'ada', groups: ['system:authenticated'] }
-    const other = createSnapshotServer(store, { user, dryRuns: { webhooks: new Map() } })
-    await other.listen(limited)
-    const answer = await ask(limited, `${shop}/configmaps?dryRun=All`, {
+    const limitedServer = createSnapshotServer(store, { user, dryRuns: { webhooks: new Map() } })
+    await limitedServer.listen(limitedSocket)
+    const response = await sendRequest(limitedSocket, `${shop}/configmaps?dryRun=All`, {
       method: 'POST',
-      headers: as('ines'),
-      body: JSON.stringify(map('x')),
+      headers: impersonate('ines'),
+      body: JSON.stringify(configMap('x')),
     })
-    await other.close()
-    expect(JSON.parse(answer.text)).toMatchObject({
+    await limitedServer.close()
+    expect(JSON.parse(response.text)).toMatchObject({
       code: 403,
       message:
         'users "ines" is forbidden: User "ada" cannot impersonate resource "users" in API group "" at the cluster scope',
@@ -336,24 +345,33 @@ describe('authorization', () => {
     const attributes = {
       resourceAttributes: { verb: 'patch', group: 'apps', resource: 'deployments', namespace: 'shop' },
     }
-    const allowed = async (answer: Promise<Seen>) =>
-      ((await answer).body.status as { allowed: boolean }).allowed
+    const allowed = async (response: Promise<ParsedResponse>) =>
+      ((await response).body.status as { allowed: boolean }).allowed
     expect(await allowed(review('selfsubjectaccessreviews', attributes))).toBe(true)
-    expect(await allowed(review('selfsubjectaccessreviews', attributes, as('ada')))).toBe(false)
+    expect(await allowed(review('selfsubjectaccessreviews', attributes, impersonate('ada')))).toBe(false)
     expect(
       await allowed(
         review('subjectaccessreviews', { ...attributes, user: 'ada', groups: ['shop-developers'] }),
       ),
     ).toBe(true)
     expect((await review('subjectaccessreviews', { user: 'ada' })).status).toBe(400)
-    const rules = await review('selfsubjectrulesreviews', { namespace: 'shop' }, as('ada', 'shop-developers'))
+    const rules = await review(
+      'selfsubjectrulesreviews',
+      { namespace: 'shop' },
+      impersonate('ada', 'shop-developers'),
+    )
     expect(rules.body.status).toMatchObject({
       resourceRules: [
         { verbs: ['get', 'list', 'watch'] },
         { resources: ['deployments', 'deployments/scale'] },
       ],
     })
-    const self = await send('POST', '/apis/authentication.k8s.io/v1/selfsubjectreviews', {}, as('ada'))
+    const self = await send(
+      'POST',
+      '/apis/authentication.k8s.io/v1/selfsubjectreviews',
+      {},
+      impersonate('ada'),
+    )
     expect(self.body.status).toEqual({ userInfo: { username: 'ada', groups: ['system:authenticated'] } })
   })
 })
@@ -363,7 +381,7 @@ describe('simulated webhooks', () => {
     const { status, body } = await send(
       'POST',
       '/api/v1/namespaces/payments/pods?dryRun=All',
-      pod(sound, {}, { securityContext: restricted }),
+      pod(validImage, {}, { securityContext: restricted }),
     )
     expect([status, body.reason, body.message]).toEqual([
       500,
@@ -386,18 +404,20 @@ describe('simulated webhooks', () => {
 
   it('runs scripted webhooks and warns that they are simulated', async () => {
     const image = (tag: string) => ({
-      spec: { template: { spec: { containers: [{ name: 'web', image: `${sound.split(':')[0]}:${tag}` }] } } },
+      spec: {
+        template: { spec: { containers: [{ name: 'web', image: `${validImage.split(':')[0]}:${tag}` }] } },
+      },
     })
     const type = { 'content-type': 'application/strategic-merge-patch+json' }
     const path = `${apps}/shop/deployments/web?dryRun=All`
-    const refused = await send('PATCH', path, image('latest'), type)
-    expect([refused.status, refused.body.message]).toEqual([
+    const denied = await send('PATCH', path, image('latest'), type)
+    expect([denied.status, denied.body.message]).toEqual([
       403,
       'admission webhook "workloads.guard.lanternfish.example" denied the request: container web: the latest tag is not allowed',
     ])
-    const taken = await send('PATCH', path, image('2.15.0'), type)
-    expect(taken.warnings).toContain('simulated: the sidecar injector annotates the template')
-    expect(JSON.stringify(taken.body.spec)).toContain('sidecar.lanternfish.example/proxy')
+    const accepted = await send('PATCH', path, image('2.15.0'), type)
+    expect(accepted.warnings).toContain('simulated: the sidecar injector annotates the template')
+    expect(JSON.stringify(accepted.body.spec)).toContain('sidecar.lanternfish.example/proxy')
   })
 })
 
@@ -417,12 +437,14 @@ describe('examples from the guide', () => {
   })
 
   it('denies a container injected by a mutating policy, matching the FailedCreate event', async () => {
-    const tried = await send('POST', `${shop}/pods?dryRun=All`, pod(sound, { logs: 'ship' }))
-    expect(tried.status).toBe(422)
+    const response = await send('POST', `${shop}/pods?dryRun=All`, pod(validImage, { logs: 'ship' }))
+    expect(response.status).toBe(422)
     const events = store.collection({ group: '', resource: 'events' }).list('shop')
-    const refusal = String(events.find(({ reason }) => reason === 'FailedCreate')?.message)
-    expect(refusal.replace(/pods "[^"]+"/, 'pods "tried"')).toBe(`Error creating: ${tried.body.message}`)
-    const without = await send('POST', `${shop}/pods?dryRun=All`, pod(sound))
-    expect(without.body.message).toMatch(/signatures\.images/)
+    const eventMessage = String(events.find(({ reason }) => reason === 'FailedCreate')?.message)
+    expect(eventMessage.replace(/pods "[^"]+"/, 'pods "tried"')).toBe(
+      `Error creating: ${response.body.message}`,
+    )
+    const withoutLabel = await send('POST', `${shop}/pods?dryRun=All`, pod(validImage))
+    expect(withoutLabel.body.message).toMatch(/signatures\.images/)
   })
 })

@@ -1,10 +1,10 @@
 import { at, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
-import { stampOf } from '../../lifecycle/deletion.ts'
+import { formatTimestamp } from '../../lifecycle/deletion.ts'
 import type { SnapshotStore } from '../../store/index.ts'
 import { hasCondition, integer, selects, text } from '../../tables/index.ts'
 import { StatusError } from '../status.ts'
 
-const budgets = { group: 'policy', resource: 'poddisruptionbudgets' }
+const pdbResource = { group: 'policy', resource: 'poddisruptionbudgets' }
 
 /**
  * Checks an eviction against PodDisruptionBudgets. Source:
@@ -12,44 +12,44 @@ const budgets = { group: 'policy', resource: 'poddisruptionbudgets' }
  * @returns the PDB to decrement, or null if none applies
  * @throws StatusError 403, 429, 500
  */
-export function budgetOf(store: SnapshotStore, pod: KubeObject): KubeObject | null {
+export function checkEviction(store: SnapshotStore, pod: KubeObject): KubeObject | null {
   const phase = text(at(pod, 'status', 'phase'))
-  const isFree =
+  const canIgnorePdb =
     ['Succeeded', 'Failed', 'Pending'].includes(phase) || pod.metadata.deletionTimestamp !== undefined
-  if (isFree) return null
-  const found = store
-    .collection(budgets)
+  if (canIgnorePdb) return null
+  const matchingPdbs = store
+    .collection(pdbResource)
     .list(pod.metadata.namespace)
     .filter(({ spec }) => selects(at(spec, 'selector'), pod))
-  const [budget, more] = found
-  if (budget === undefined) return null
-  if (more !== undefined)
+  const [pdb, secondPdb] = matchingPdbs
+  if (pdb === undefined) return null
+  if (secondPdb !== undefined)
     throw new StatusError(
       500,
       'InternalError',
       'Internal error occurred: This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.',
     )
-  if (isUnhealthyAndFree(pod, budget)) return null
-  refuseOver(budget)
-  return budget
+  if (canEvictUnhealthyPod(pod, pdb)) return null
+  assertDisruptionAllowed(pdb)
+  return pdb
 }
 
 /** An unready Pod can be evicted if the policy is AlwaysAllow or enough other Pods are healthy. */
-function isUnhealthyAndFree(pod: KubeObject, budget: KubeObject): boolean {
+function canEvictUnhealthyPod(pod: KubeObject, pdb: KubeObject): boolean {
   if (hasCondition(pod, 'Ready')) return false
-  if (at(budget, 'spec', 'unhealthyPodEvictionPolicy') === 'AlwaysAllow') return true
-  const [current, desired] = ['currentHealthy', 'desiredHealthy'].map(each =>
-    integer(at(budget, 'status', each)),
+  if (at(pdb, 'spec', 'unhealthyPodEvictionPolicy') === 'AlwaysAllow') return true
+  const [current, desired] = ['currentHealthy', 'desiredHealthy'].map(field =>
+    integer(at(pdb, 'status', field)),
   )
   return (desired ?? 0) > 0 && (current ?? 0) >= (desired ?? 0)
 }
 
 /** @throws StatusError 403 or 429 if the PDB allows no disruptions */
-function refuseOver(budget: KubeObject): void {
-  const { name, generation = 0 } = budget.metadata
-  const status = fieldsOf(budget.status)
+function assertDisruptionAllowed(pdb: KubeObject): void {
+  const { name, generation = 0 } = pdb.metadata
+  const status = fieldsOf(pdb.status)
   if (integer(status.observedGeneration) < generation)
-    throw tooMany(`The disruption budget ${name} is still being processed by the server.`, {
+    throw tooManyRequests(`The disruption budget ${name} is still being processed by the server.`, {
       retryAfterSeconds: 10,
     })
   const allowed = integer(status.disruptionsAllowed)
@@ -61,25 +61,25 @@ function refuseOver(budget: KubeObject): void {
       { details: { name, group: 'policy', kind: 'poddisruptionbudgets' } },
     )
   if (allowed > 0) return
-  const needs = `The disruption budget ${name} needs ${integer(status.desiredHealthy)} healthy pods and has ${integer(status.currentHealthy)} currently`
-  throw tooMany(needs, {})
+  const message = `The disruption budget ${name} needs ${integer(status.desiredHealthy)} healthy pods and has ${integer(status.currentHealthy)} currently`
+  throw tooManyRequests(message, {})
 }
 
-function tooMany(message: string, more: object): StatusError {
-  const said = "Cannot evict pod as it would violate the pod's disruption budget."
-  const details = { ...more, causes: [{ reason: 'DisruptionBudget', message }] }
-  return new StatusError(429, 'TooManyRequests', said, { details })
+function tooManyRequests(message: string, extraDetails: object): StatusError {
+  const summary = "Cannot evict pod as it would violate the pod's disruption budget."
+  const details = { ...extraDetails, causes: [{ reason: 'DisruptionBudget', message }] }
+  return new StatusError(429, 'TooManyRequests', summary, { details })
 }
 
 /**
  * Decrements `disruptionsAllowed` and adds the Pod to `disruptedPods`.
  * @param now milliseconds since the epoch
  */
-export function usedUp(budget: KubeObject, pod: string, now: number): KubeObject {
-  const status = fieldsOf(budget.status)
-  const disruptedPods = { ...fieldsOf(status.disruptedPods), [pod]: stampOf(now) }
+export function recordDisruption(pdb: KubeObject, pod: string, now: number): KubeObject {
+  const status = fieldsOf(pdb.status)
+  const disruptedPods = { ...fieldsOf(status.disruptedPods), [pod]: formatTimestamp(now) }
   return {
-    ...budget,
+    ...pdb,
     status: { ...status, disruptionsAllowed: integer(status.disruptionsAllowed) - 1, disruptedPods },
   }
 }

@@ -1,9 +1,9 @@
-import { serverPath } from '#shared/apiserver/apply/pathText.ts'
+import { formatServerPath } from '#shared/apiserver/apply/pathText.ts'
 import { predictApply, predictUpdate } from '#shared/apiserver/apply/predict.ts'
-import type { SchemaKnown } from '#shared/apiserver/request/types.ts'
-import { type Shape, shapeOfSchema, unknownShape } from '#shared/diff/index.ts'
+import type { SchemaLookup } from '#shared/apiserver/request/types.ts'
+import { type Shape, shapeFromSchema, unknownShape } from '#shared/diff/index.ts'
 import { type KubeObject, listOf } from '#shared/kube/index.ts'
-import { stampOf } from '../../lifecycle/deletion.ts'
+import { formatTimestamp } from '../../lifecycle/deletion.ts'
 import { text } from '../../tables/index.ts'
 import { badRequest, StatusError } from '../status.ts'
 import { invalidOptions } from './options.ts'
@@ -12,13 +12,14 @@ import { invalidOptions } from './options.ts'
  * Returns the merge shape of a kind.
  * @param builtInSchema schema of any built-in kind, which supplies the shape of ObjectMeta
  */
-export function shapeOf(schema: SchemaKnown, anyKind: SchemaKnown): Shape {
-  const shape = schema.state === 'known' ? shapeOfSchema(schema) : unknownShape
-  const metadata = anyKind.state === 'known' ? shapeOfSchema(anyKind).field('metadata') : unknownShape
+export function buildShape(schema: SchemaLookup, builtInSchema: SchemaLookup): Shape {
+  const shape = schema.state === 'known' ? shapeFromSchema(schema) : unknownShape
+  const metadata =
+    builtInSchema.state === 'known' ? shapeFromSchema(builtInSchema).field('metadata') : unknownShape
   return { ...shape, field: name => (name === 'metadata' ? metadata : shape.field(name)) }
 }
 
-export interface Writing {
+export interface FieldManagerContext {
   readonly live: KubeObject | null
   readonly manager: string
   readonly shape: Shape
@@ -27,14 +28,20 @@ export interface Writing {
 }
 
 /** Returns managedFields after a write other than server-side apply. */
-export function ownersAfterUpdate(
+export function updateManagedFields(
   updated: KubeObject,
   subresource: string,
-  { live, manager, shape, now }: Writing,
+  { live, manager, shape, now }: FieldManagerContext,
 ): KubeObject['metadata']['managedFields'] {
-  const of = subresource === '' ? {} : { subresource }
-  return predictUpdate({ live: live ?? emptyOf(updated), updated, manager, shape, now: stampOf(now), ...of })
-    .metadata.managedFields
+  const subresourceOption = subresource === '' ? {} : { subresource }
+  return predictUpdate({
+    live: live ?? createEmptyObject(updated),
+    updated,
+    manager,
+    shape,
+    now: formatTimestamp(now),
+    ...subresourceOption,
+  }).metadata.managedFields
 }
 
 const template = { metadata: {}, spec: { containers: null } }
@@ -52,7 +59,7 @@ const emptySpecs: Readonly<Record<string, object>> = {
 }
 
 /** Returns the zero value that a new object is compared with. Custom resources have none. */
-function emptyOf({ apiVersion, kind, spec }: KubeObject): KubeObject | null {
+function createEmptyObject({ apiVersion, kind, spec }: KubeObject): KubeObject | null {
   const isStruct = spec !== undefined && (!apiVersion.includes('.') || apiVersion.includes('.k8s.io/'))
   if (!isStruct) return null
   return { apiVersion, kind, metadata: {} as KubeObject['metadata'], spec: emptySpecs[kind] ?? {} }
@@ -62,51 +69,58 @@ function emptyOf({ apiVersion, kind, spec }: KubeObject): KubeObject | null {
  * Returns the result of server-side apply.
  * @throws StatusError 409 on field ownership conflicts
  */
-export function appliedTo(
+export function serverSideApply(
   applied: KubeObject,
   force: boolean,
-  { live, manager, shape, now }: Writing,
+  { live, manager, shape, now }: FieldManagerContext,
 ): KubeObject {
-  const { object, conflicts } = predictApply({ live, applied, manager, force, shape, now: stampOf(now) })
+  const { object, conflicts } = predictApply({
+    live,
+    applied,
+    manager,
+    force,
+    shape,
+    now: formatTimestamp(now),
+  })
   if (conflicts.length === 0) return object
   throw applyConflict(
     conflicts.flatMap(({ path, managers }) =>
-      managers.map(each => ({ field: serverPath(path), by: printed(each, live) })),
+      managers.map(owner => ({ field: formatServerPath(path), owner: formatManager(owner, live) })),
     ),
   )
 }
 
 /** Source: apimachinery, pkg/util/managedfields/internal/conflict.go. */
-function printed(manager: string, live: KubeObject | null): string {
-  const entry = live?.metadata.managedFields?.find(each => each.manager === manager)
+function formatManager(manager: string, live: KubeObject | null): string {
+  const entry = live?.metadata.managedFields?.find(candidate => candidate.manager === manager)
   if (entry === undefined || entry.operation === 'Apply') return JSON.stringify(manager)
-  const through = entry.subresource === undefined ? '' : ` with subresource "${entry.subresource}"`
-  const when = entry.time === undefined ? '' : ` at ${entry.time}`
-  return `${JSON.stringify(manager)}${through} using ${entry.apiVersion}${when}`
+  const subresourceText = entry.subresource === undefined ? '' : ` with subresource "${entry.subresource}"`
+  const timeText = entry.time === undefined ? '' : ` at ${entry.time}`
+  return `${JSON.stringify(manager)}${subresourceText} using ${entry.apiVersion}${timeText}`
 }
 
 interface Conflict {
   readonly field: string
-  readonly by: string
+  readonly owner: string
 }
 
 function applyConflict(conflicts: readonly Conflict[]): StatusError {
-  const causes = conflicts.map(({ field, by }) => ({
+  const causes = conflicts.map(({ field, owner }) => ({
     reason: 'FieldManagerConflict',
-    message: `conflict with ${by}`,
+    message: `conflict with ${owner}`,
     field,
   }))
-  return new StatusError(409, 'Conflict', conflictText(conflicts), { details: { causes } })
+  return new StatusError(409, 'Conflict', formatConflicts(conflicts), { details: { causes } })
 }
 
-function conflictText(conflicts: readonly Conflict[]): string {
-  const [only] = conflicts
-  if (only !== undefined && conflicts.length === 1)
-    return `Apply failed with 1 conflict: conflict with ${only.by}: ${only.field}`
-  const managers = [...new Set(conflicts.map(({ by }) => by))].sort()
+function formatConflicts(conflicts: readonly Conflict[]): string {
+  const [first] = conflicts
+  if (first !== undefined && conflicts.length === 1)
+    return `Apply failed with 1 conflict: conflict with ${first.owner}: ${first.field}`
+  const managers = [...new Set(conflicts.map(({ owner }) => owner))].sort()
   const lines = managers.flatMap(manager => [
     `conflicts with ${manager}:`,
-    ...conflicts.filter(({ by }) => by === manager).map(({ field }) => `- ${field}`),
+    ...conflicts.filter(({ owner }) => owner === manager).map(({ field }) => `- ${field}`),
   ])
   return `Apply failed with ${conflicts.length} conflicts: ${lines.join('\n')}`
 }
@@ -127,9 +141,9 @@ export function checkApply(applied: KubeObject, manager: unknown): void {
 }
 
 /** Falls back to the User-Agent prefix. Source: apiserver/pkg/endpoints/handlers/create.go. */
-export function managerOf(fieldManager: unknown, userAgent: string): string {
-  const named = text(fieldManager)
-  if (named !== '') return named
+export function resolveFieldManager(fieldManager: unknown, userAgent: string): string {
+  const name = text(fieldManager)
+  if (name !== '') return name
   return (
     userAgent
       .split('/')[0]

@@ -7,19 +7,19 @@ export type OptionsKind = 'CreateOptions' | 'UpdateOptions' | 'PatchOptions' | '
 const group = 'meta.k8s.io'
 
 /** @throws StatusError 400 or 422 for invalid options */
-export function queryOptions(query: URLSearchParams, kind: OptionsKind): JsonObject {
+export function parseQueryOptions(query: URLSearchParams, kind: OptionsKind): JsonObject {
   const manager = query.get('fieldManager') ?? ''
   const validation = query.get('fieldValidation') ?? ''
   const isDelete = kind === 'DeleteOptions'
-  return validated(kind, {
+  return validateOptions(kind, {
     dryRun: query.getAll('dryRun').filter(value => value !== ''),
-    ...(isDelete ? deleteOptions(query) : {}),
+    ...(isDelete ? parseDeleteQuery(query) : {}),
     ...(isDelete || manager === '' ? {} : { fieldManager: manager }),
     ...(isDelete || validation === '' ? {} : { fieldValidation: validation }),
   })
 }
 
-function deleteOptions(query: URLSearchParams): JsonObject {
+function parseDeleteQuery(query: URLSearchParams): JsonObject {
   const policy = query.get('propagationPolicy') ?? ''
   const grace = query.get('gracePeriodSeconds') ?? ''
   const orphan = query.get('orphanDependents') ?? ''
@@ -33,21 +33,26 @@ function deleteOptions(query: URLSearchParams): JsonObject {
 }
 
 /** @throws StatusError 422 for invalid options */
-export function bodyOptions(body: unknown): JsonObject {
+export function parseDeleteBody(body: unknown): JsonObject {
   const { kind: _kind, apiVersion: _version, ...rest } = objectOf(body)
-  return validated('DeleteOptions', rest)
+  return validateOptions('DeleteOptions', rest)
 }
 
-function validated(kind: OptionsKind, options: JsonObject): JsonObject {
+function validateOptions(kind: OptionsKind, options: JsonObject): JsonObject {
   const dryRun = listOf(options.dryRun)
-  if (dryRun.some(value => value !== 'All')) throw unsupported(kind, 'dryRun', dryRun, ['All'])
+  if (dryRun.some(value => value !== 'All')) throw unsupportedValueError(kind, 'dryRun', dryRun, ['All'])
   const validation = text(options.fieldValidation)
   if (!['', 'Ignore', 'Warn', 'Strict'].includes(validation))
-    throw unsupported(kind, 'fieldValidation', validation, ['', 'Ignore', 'Strict', 'Warn'])
+    throw unsupportedValueError(kind, 'fieldValidation', validation, ['', 'Ignore', 'Strict', 'Warn'])
   const policy = text(options.propagationPolicy)
   if (!['', 'Background', 'Foreground', 'Orphan'].includes(policy))
-    throw unsupported(kind, 'propagationPolicy', policy, ['Background', 'Foreground', 'Orphan', 'nil'])
-  if (policy !== '' && typeof options.orphanDependents === 'boolean') throw bothPolicies(policy)
+    throw unsupportedValueError(kind, 'propagationPolicy', policy, [
+      'Background',
+      'Foreground',
+      'Orphan',
+      'nil',
+    ])
+  if (policy !== '' && typeof options.orphanDependents === 'boolean') throw conflictingPoliciesError(policy)
   // Admission receives UpdateOptions for a patch.
   return {
     kind: kind === 'PatchOptions' ? 'UpdateOptions' : kind,
@@ -58,17 +63,17 @@ function validated(kind: OptionsKind, options: JsonObject): JsonObject {
 
 export const isDryRun = ({ dryRun }: JsonObject): boolean => listOf(dryRun).length > 0
 
-function unsupported(
+function unsupportedValueError(
   kind: OptionsKind,
   field: string,
   value: unknown,
   supported: readonly string[],
 ): StatusError {
-  const message = `Unsupported value: ${JSON.stringify(value)}: supported values: ${supported.map(each => `"${each}"`).join(', ')}`
+  const message = `Unsupported value: ${JSON.stringify(value)}: supported values: ${supported.map(option => `"${option}"`).join(', ')}`
   return invalidOptions(kind, { reason: 'FieldValueNotSupported', message, field })
 }
 
-function bothPolicies(policy: string): StatusError {
+function conflictingPoliciesError(policy: string): StatusError {
   const message = `Invalid value: ${JSON.stringify(policy)}: orphanDependents and deletionPropagation cannot be both set`
   return invalidOptions('DeleteOptions', {
     reason: 'FieldValueInvalid',

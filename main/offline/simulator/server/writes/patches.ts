@@ -14,22 +14,22 @@ const applyPatch = 'application/apply-patch+yaml'
 export const isApply = (mediaType: string): boolean => mediaType === applyPatch
 
 /** The API server's limit on operations in a JSON patch. */
-const mostOperations = 10_000
+const maxOperations = 10_000
 
 /**
  * @param schema the object's schema, or null if its kind does not support strategic merge patches
  * @throws StatusError 415 for an unsupported patch type
  */
-export function checkPatchType(mediaType: string, type: SchemaSet | null): void {
-  const takes = [jsonPatch, mergePatch, ...(type === null ? [] : [strategicPatch]), applyPatch]
-  if (!takes.includes(mediaType)) throw unsupportedMediaType(takes)
+export function checkPatchType(mediaType: string, schema: SchemaSet | null): void {
+  const supported = [jsonPatch, mergePatch, ...(schema === null ? [] : [strategicPatch]), applyPatch]
+  if (!supported.includes(mediaType)) throw unsupportedMediaType(supported)
 }
 
 /**
  * Parses a YAML or JSON body.
  * @throws StatusError 400
  */
-export function appliedBody(body: string): unknown {
+export function parseApplyBody(body: string): unknown {
   const parsed = readValues(body)
   if (!parsed.ok) throw badRequest(`error decoding YAML: ${parsed.message}`)
   return parseJson(JSON.stringify(parsed.values[0] ?? null), 'error decoding YAML')
@@ -39,47 +39,48 @@ export function appliedBody(body: string): unknown {
  * Applies a patch whose type has passed `checkPatchType`.
  * @throws StatusError 400, 413, 422
  */
-export function patched(
+export function patchObject(
   object: JsonObject,
   body: string,
   mediaType: string,
-  type: SchemaSet | null,
+  schema: SchemaSet | null,
 ): JsonObject {
   const patch = parseJson(body, 'error decoding patch')
-  if (mediaType === jsonPatch) return byOperations(object, patch)
+  if (mediaType === jsonPatch) return applyOperations(object, patch)
   if (!isMapping(patch)) throw badRequest('error decoding patch: the patch must be an object')
-  if (mediaType === strategicPatch && type !== null) return strategicMerge(object, patch as JsonObject, type)
-  return merged(object, patch as JsonObject)
+  if (mediaType === strategicPatch && schema !== null)
+    return strategicMerge(object, patch as JsonObject, schema)
+  return applyMergePatch(object, patch as JsonObject)
 }
 
-function byOperations(object: JsonObject, patch: unknown): JsonObject {
+function applyOperations(object: JsonObject, patch: unknown): JsonObject {
   if (!Array.isArray(patch)) throw badRequest('error decoding patch: a JSON patch must be an array')
-  if (patch.length > mostOperations)
+  if (patch.length > maxOperations)
     throw new StatusError(
       413,
       'RequestEntityTooLarge',
-      `The allowed maximum operations in a JSON patch is ${mostOperations}, got ${patch.length}`,
+      `The allowed maximum operations in a JSON patch is ${maxOperations}, got ${patch.length}`,
     )
   const result = applyJsonPatch(object, patch)
   if (result.type === 'undecodable') throw badRequest(`error decoding patch: ${result.message}`)
-  if (result.type === 'failed' || !isMapping(result.document)) throw notApplicable()
+  if (result.type === 'failed' || !isMapping(result.document)) throw patchFailedError()
   return result.document as JsonObject
 }
 
 /** The real API server gives no further detail either. */
-const notApplicable = (): StatusError =>
+const patchFailedError = (): StatusError =>
   new StatusError(422, 'Invalid', 'the server rejected our request due to an error in our request', {
     details: {},
   })
 
 /** Applies a JSON merge patch (RFC 7386). */
-export function merged(object: JsonObject, patch: JsonObject): JsonObject {
+export function applyMergePatch(object: JsonObject, patch: JsonObject): JsonObject {
   const result: Record<string, Json> = Object.assign(Object.create(null), object)
   for (const [name, value] of Object.entries(patch)) {
     if (value === null) delete result[name]
     else if (isMapping(value)) {
       const before = result[name]
-      result[name] = merged(isMapping(before) ? (before as JsonObject) : {}, value as JsonObject)
+      result[name] = applyMergePatch(isMapping(before) ? (before as JsonObject) : {}, value as JsonObject)
     } else result[name] = value
   }
   return result

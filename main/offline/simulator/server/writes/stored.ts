@@ -5,17 +5,17 @@ import { fieldsOf, type GroupVersionKind, type Json, type JsonObject } from '#sh
 import { qualityOfService } from '#shared/quantity/qualityOfService.ts'
 import type { ServedResource } from '../../catalog/served.ts'
 import { text } from '../../tables/index.ts'
-import { withOwnSelector } from './actions.ts'
+import { generateJobSelector } from './actions.ts'
 
 /**
  * Built-in resources that track `metadata.generation`. Source: `PrepareForCreate` in kubernetes/pkg/registry.
  */
-const counted = new Set([
+const resourcesWithGeneration = new Set([
   ...['/pods', '/replicationcontrollers', 'apiextensions.k8s.io/customresourcedefinitions'],
-  ...['daemonsets', 'deployments', 'replicasets', 'statefulsets'].map(each => `apps/${each}`),
-  ...['jobs', 'cronjobs'].map(each => `batch/${each}`),
-  ...['ingresses', 'networkpolicies', 'ingressclasses'].map(each => `networking.k8s.io/${each}`),
-  ...['flowschemas', 'prioritylevelconfigurations'].map(each => `flowcontrol.apiserver.k8s.io/${each}`),
+  ...['daemonsets', 'deployments', 'replicasets', 'statefulsets'].map(name => `apps/${name}`),
+  ...['jobs', 'cronjobs'].map(name => `batch/${name}`),
+  ...['ingresses', 'networkpolicies', 'ingressclasses'].map(name => `networking.k8s.io/${name}`),
+  ...['flowschemas', 'prioritylevelconfigurations'].map(name => `flowcontrol.apiserver.k8s.io/${name}`),
   'policy/poddisruptionbudgets',
   'scheduling.k8s.io/priorityclasses',
   ...[
@@ -25,10 +25,10 @@ const counted = new Set([
       'validatingadmissionpolicybindings',
       'validatingwebhookconfigurations',
     ],
-  ].map(each => `admissionregistration.k8s.io/${each}`),
+  ].map(name => `admissionregistration.k8s.io/${name}`),
 ])
 
-export interface Storing {
+export interface StorageContext {
   readonly resource: ServedResource
   readonly kind: GroupVersionKind
   readonly subresource: string
@@ -37,23 +37,23 @@ export interface Storing {
 }
 
 /** Sets the server-managed fields: UID, creation timestamp, generation and initial status. */
-export function storedNew(object: JsonObject, storing: Storing): JsonObject {
-  const { resource, now } = storing
+export function prepareForCreate(object: JsonObject, context: StorageContext): JsonObject {
+  const { resource, now } = context
   const hasStatus = resource.subresources.includes('status')
   const prepared = resource.isCustom ? object : prepareWrite(object, null, { subresource: '', hasStatus })
-  const filled = hasStatus && !resource.isCustom ? withStatus(prepared, storing) : prepared
-  const metadata: Record<string, Json> = { ...(fieldsOf(filled.metadata) as JsonObject) }
-  if (!resource.isCustom && !counted.has(keyOf(resource))) delete metadata.generation
+  const initialized = hasStatus && !resource.isCustom ? withInitialStatus(prepared, context) : prepared
+  const metadata: Record<string, Json> = { ...(fieldsOf(initialized.metadata) as JsonObject) }
+  if (!resource.isCustom && !resourcesWithGeneration.has(keyOf(resource))) delete metadata.generation
   metadata.uid = randomUUID()
   const prefix = text(metadata.generateName)
   if (prefix !== '' && metadata.name === `${prefix}xxxxx`) metadata.name = prefix + randomSuffix()
   metadata.creationTimestamp = new Date(now).toISOString().replace(/\.\d+Z$/, 'Z')
-  return ofKind({ ...filled, metadata }, resource)
+  return applyCreateStrategy({ ...initialized, metadata }, resource)
 }
 
 /** Applies kind-specific create logic. Source: kubernetes/pkg/registry. */
-function ofKind(object: JsonObject, { group, resource }: ServedResource): JsonObject {
-  if (group === 'batch' && resource === 'jobs') return withOwnSelector(object)
+function applyCreateStrategy(object: JsonObject, { group, resource }: ServedResource): JsonObject {
+  if (group === 'batch' && resource === 'jobs') return generateJobSelector(object)
   if (group === '' && resource === 'namespaces')
     return { ...object, spec: { ...(fieldsOf(object.spec) as JsonObject), finalizers: ['kubernetes'] } }
   return object
@@ -67,7 +67,7 @@ function randomSuffix(): string {
 
 const keyOf = ({ group, resource }: ServedResource): string => `${group}/${resource}`
 
-function withStatus(object: JsonObject, { kind }: Storing): JsonObject {
+function withInitialStatus(object: JsonObject, { kind }: StorageContext): JsonObject {
   if (kind.group === '' && kind.kind === 'Pod')
     return { ...object, status: { phase: 'Pending', qosClass: qualityOfService(object) } }
   if (kind.group === '' && kind.kind === 'Namespace') return { ...object, status: { phase: 'Active' } }
@@ -75,8 +75,8 @@ function withStatus(object: JsonObject, { kind }: Storing): JsonObject {
 }
 
 /** Carries the server-managed fields over from the old object. */
-export function storedAgain(object: JsonObject, old: JsonObject, storing: Storing): JsonObject {
-  const { resource, subresource, kind } = storing
+export function prepareForUpdate(object: JsonObject, old: JsonObject, context: StorageContext): JsonObject {
+  const { resource, subresource, kind } = context
   const hasStatus = resource.subresources.includes('status')
   // Default the old object first, so that defaults alone do not increment the generation.
   const before = resource.isCustom ? old : withDefaults(kind, old).object
@@ -85,12 +85,12 @@ export function storedAgain(object: JsonObject, old: JsonObject, storing: Storin
       ? object
       : prepareWrite(object, before, { subresource, hasStatus })
   const metadata: Record<string, Json> = { ...(fieldsOf(prepared.metadata) as JsonObject) }
-  const was = fieldsOf(old.metadata) as JsonObject
+  const oldMetadata = fieldsOf(old.metadata) as JsonObject
   for (const name of ['uid', 'resourceVersion', 'creationTimestamp'] as const)
-    if (was[name] !== undefined) metadata[name] = was[name]
-  if (!resource.isCustom && !counted.has(keyOf(resource))) delete metadata.generation
-  if (was.managedFields !== undefined && metadata.managedFields === undefined)
-    metadata.managedFields = was.managedFields
+    if (oldMetadata[name] !== undefined) metadata[name] = oldMetadata[name]
+  if (!resource.isCustom && !resourcesWithGeneration.has(keyOf(resource))) delete metadata.generation
+  if (oldMetadata.managedFields !== undefined && metadata.managedFields === undefined)
+    metadata.managedFields = oldMetadata.managedFields
   // Drop empty fields, like Go's `omitempty`.
   for (const name of ['annotations', 'labels', 'finalizers', 'ownerReferences'])
     if (isEmpty(metadata[name])) delete metadata[name]
@@ -101,29 +101,37 @@ const isEmpty = (value: Json | undefined): boolean =>
   typeof value === 'object' && value !== null && Object.keys(value).length === 0
 
 /** Limits an update to the fields that the subresource can change. */
-export function partWritten(subresource: string, left: JsonObject, old: JsonObject): JsonObject {
+export function applySubresourceUpdate(
+  subresource: string,
+  updated: JsonObject,
+  old: JsonObject,
+): JsonObject {
   const spec = fieldsOf(old.spec) as JsonObject
-  const sent = fieldsOf(left.spec) as JsonObject
+  const updatedSpec = fieldsOf(updated.spec) as JsonObject
   switch (subresource) {
     case 'scale':
-      return { ...old, spec: sent }
+      return { ...old, spec: updatedSpec }
     case 'finalize':
-      return { ...old, metadata: left.metadata ?? {}, spec: { ...spec, finalizers: sent.finalizers ?? [] } }
+      return {
+        ...old,
+        metadata: updated.metadata ?? {},
+        spec: { ...spec, finalizers: updatedSpec.finalizers ?? [] },
+      }
     case 'ephemeralcontainers': {
-      const ephemeralContainers = sent.ephemeralContainers ?? []
-      return withManagers(left, { ...old, spec: { ...spec, ephemeralContainers } })
+      const ephemeralContainers = updatedSpec.ephemeralContainers ?? []
+      return copyManagedFields(updated, { ...old, spec: { ...spec, ephemeralContainers } })
     }
     case 'approval': {
-      const { conditions = [] } = fieldsOf(left.status) as JsonObject
+      const { conditions = [] } = fieldsOf(updated.status) as JsonObject
       const status = { ...(fieldsOf(old.status) as JsonObject), conditions }
-      return withManagers(left, { ...old, status })
+      return copyManagedFields(updated, { ...old, status })
     }
     default:
-      return left
+      return updated
   }
 }
 
-function withManagers({ metadata }: JsonObject, object: JsonObject): JsonObject {
+function copyManagedFields({ metadata }: JsonObject, object: JsonObject): JsonObject {
   const { managedFields } = fieldsOf(metadata) as JsonObject
   if (managedFields === undefined) return object
   return { ...object, metadata: { ...(fieldsOf(object.metadata) as JsonObject), managedFields } }

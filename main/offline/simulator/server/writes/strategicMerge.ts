@@ -11,95 +11,102 @@ import { badRequest } from '../status.ts'
  * strategicpatch/patch.go.
  * @throws StatusError 400 for an invalid directive
  */
-export function strategicMerge(object: JsonObject, patch: JsonObject, type: SchemaSet): JsonObject {
-  return new Merge(type).object(object, patch, ownValue(type.schemas, type.root))
+export function strategicMerge(object: JsonObject, patch: JsonObject, schemaSet: SchemaSet): JsonObject {
+  return new Merger(schemaSet).mergeObject(object, patch, ownValue(schemaSet.schemas, schemaSet.root))
 }
 
-const setOrder = '$setElementOrder/'
-const deleteFrom = '$deleteFromPrimitiveList/'
+const setOrderPrefix = '$setElementOrder/'
+const deleteFromPrefix = '$deleteFromPrimitiveList/'
 
-class Merge {
-  readonly #type: SchemaSet
+class Merger {
+  readonly #schemaSet: SchemaSet
 
-  constructor(type: SchemaSet) {
-    this.#type = type
+  constructor(schemaSet: SchemaSet) {
+    this.#schemaSet = schemaSet
   }
 
-  object(before: JsonObject, patch: JsonObject, schema: unknown): JsonObject {
+  mergeObject(original: JsonObject, patch: JsonObject, schema: unknown): JsonObject {
     const directive = ownValue(patch, '$patch')
     if (directive === 'replace') return withoutDirectives(patch)
     if (directive === 'delete') return {}
     if (directive !== undefined && directive !== 'merge') throw unknownDirective(directive)
-    const result: Record<string, Json> = Object.assign(Object.create(null), retained(before, patch))
+    const result: Record<string, Json> = Object.assign(Object.create(null), applyRetainKeys(original, patch))
     for (const [name, value] of Object.entries(patch)) {
-      if (name.startsWith(deleteFrom)) {
-        const field = name.slice(deleteFrom.length)
-        result[field] = listOf(result[field]).filter(each => !includes(listOf(value), each))
-      } else if (!name.startsWith('$')) this.#field(result, name, value, this.#property(schema, name))
+      if (name.startsWith(deleteFromPrefix)) {
+        const field = name.slice(deleteFromPrefix.length)
+        result[field] = listOf(result[field]).filter(item => !includes(listOf(value), item))
+      } else if (!name.startsWith('$'))
+        this.#mergeField(result, name, value, this.#getPropertySchema(schema, name))
     }
     for (const [name, order] of Object.entries(patch)) {
-      if (!name.startsWith(setOrder)) continue
-      const field = name.slice(setOrder.length)
-      const key = mergeKeyOf(this.#property(schema, field))
-      if (Array.isArray(result[field])) result[field] = ordered(listOf(result[field]), listOf(order), key)
+      if (!name.startsWith(setOrderPrefix)) continue
+      const field = name.slice(setOrderPrefix.length)
+      const key = mergeKeyOf(this.#getPropertySchema(schema, field))
+      if (Array.isArray(result[field]))
+        result[field] = applyElementOrder(listOf(result[field]), listOf(order), key)
     }
     return result
   }
 
-  #field(result: Record<string, Json>, name: string, value: Json, schema: unknown): void {
-    const before = result[name]
+  #mergeField(result: Record<string, Json>, name: string, value: Json, schema: unknown): void {
+    const original = result[name]
     if (value === null) delete result[name]
-    else if (Array.isArray(value)) result[name] = this.#list(listOf(before), value, schema)
+    else if (Array.isArray(value)) result[name] = this.#mergeList(listOf(original), value, schema)
     else if (isMapping(value)) {
       if (ownValue(value, '$patch') === 'delete') delete result[name]
       else
-        result[name] = this.object(
-          isMapping(before) ? (before as JsonObject) : {},
+        result[name] = this.mergeObject(
+          isMapping(original) ? (original as JsonObject) : {},
           value as JsonObject,
-          this.#resolved(schema),
+          this.#resolveRef(schema),
         )
     } else result[name] = value
   }
 
-  #list(before: readonly Json[], patch: readonly Json[], schema: unknown): readonly Json[] {
+  #mergeList(original: readonly Json[], patch: readonly Json[], schema: unknown): readonly Json[] {
     const isMerged = text(at(schema, 'x-kubernetes-patch-strategy')).split(',').includes('merge')
-    if (!isMerged || patch.some(each => isMapping(each) && ownValue(each, '$patch') === 'replace'))
+    if (!isMerged || patch.some(item => isMapping(item) && ownValue(item, '$patch') === 'replace'))
       return patch
-        .filter(each => !(isMapping(each) && ownValue(each, '$patch') !== undefined))
-        .map(each => (isMapping(each) ? withoutDirectives(each as JsonObject) : each))
+        .filter(item => !(isMapping(item) && ownValue(item, '$patch') !== undefined))
+        .map(item => (isMapping(item) ? withoutDirectives(item as JsonObject) : item))
     const key = mergeKeyOf(schema)
-    if (key === '') return [...before, ...patch.filter(each => !includes(before, each))]
-    return this.#elements(before, patch, key, this.#resolved(at(schema, 'items')))
+    if (key === '') return [...original, ...patch.filter(item => !includes(original, item))]
+    return this.#mergeByKey(original, patch, key, this.#resolveRef(at(schema, 'items')))
   }
 
-  #elements(before: readonly Json[], patch: readonly Json[], key: string, schema: unknown): readonly Json[] {
-    const result: Json[] = [...before]
+  #mergeByKey(
+    original: readonly Json[],
+    patch: readonly Json[],
+    key: string,
+    schema: unknown,
+  ): readonly Json[] {
+    const result: Json[] = [...original]
     for (const element of patch) {
       const value = isMapping(element) ? ownValue(element, key) : undefined
       if (!isMapping(element) || value === undefined)
         throw badRequest(`map: ${JSON.stringify(element)} does not contain declared merge key: ${key}`)
-      const index = result.findIndex(each => isMapping(each) && sameJson(ownValue(each, key), value))
-      const found = result[index]
+      const index = result.findIndex(item => isMapping(item) && sameJson(ownValue(item, key), value))
+      const existing = result[index]
       const directive = ownValue(element, '$patch')
       if (directive === 'delete') {
         if (index >= 0) result.splice(index, 1)
-      } else if (found === undefined) result.push(this.object({}, element as JsonObject, schema))
-      else result[index] = this.object(found as JsonObject, element as JsonObject, schema)
+      } else if (existing === undefined) result.push(this.mergeObject({}, element as JsonObject, schema))
+      else result[index] = this.mergeObject(existing as JsonObject, element as JsonObject, schema)
     }
     return result
   }
 
-  #property(schema: unknown, name: string): unknown {
+  #getPropertySchema(schema: unknown, name: string): unknown {
     const property = at(schema, 'properties', name) ?? at(schema, 'additionalProperties')
     return property === true || property === undefined ? undefined : property
   }
 
   /** Resolves a `$ref`, which may be wrapped in a single-item `allOf`. */
-  #resolved(schema: unknown): unknown {
-    const [only] = (at(schema, 'allOf') as readonly unknown[] | undefined) ?? []
-    const reference = text(at(schema, '$ref')) || text(at(only, '$ref'))
+  #resolveRef(schema: unknown): unknown {
+    const [first] = (at(schema, 'allOf') as readonly unknown[] | undefined) ?? []
+    const reference = text(at(schema, '$ref')) || text(at(first, '$ref'))
     if (reference === '') return schema
-    return ownValue(this.#type.schemas, reference.slice(reference.lastIndexOf('/') + 1))
+    return ownValue(this.#schemaSet.schemas, reference.slice(reference.lastIndexOf('/') + 1))
   }
 }
 
@@ -107,17 +114,17 @@ const mergeKeyOf = (schema: unknown): string => text(at(schema, 'x-kubernetes-pa
 
 const listOf = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : [])
 
-const includes = (values: readonly Json[], value: Json): boolean => values.some(each => sameJson(each, value))
+const includes = (values: readonly Json[], value: Json): boolean => values.some(item => sameJson(item, value))
 
 function unknownDirective(directive: unknown): Error {
   return badRequest(`Unknown patch type: ${JSON.stringify(directive)}`)
 }
 
 /** Drops the fields that `$retainKeys` does not list. */
-function retained(before: JsonObject, patch: JsonObject): JsonObject {
+function applyRetainKeys(original: JsonObject, patch: JsonObject): JsonObject {
   const keep = ownValue(patch, '$retainKeys')
-  if (!Array.isArray(keep)) return before
-  return Object.fromEntries(Object.entries(before).filter(([name]) => keep.includes(name)))
+  if (!Array.isArray(keep)) return original
+  return Object.fromEntries(Object.entries(original).filter(([name]) => keep.includes(name)))
 }
 
 function withoutDirectives(patch: JsonObject): JsonObject {
@@ -125,9 +132,9 @@ function withoutDirectives(patch: JsonObject): JsonObject {
 }
 
 /** Sorts elements into the given order. An unlisted element stays before its next listed neighbor. */
-function ordered(elements: readonly Json[], order: readonly Json[], key: string): readonly Json[] {
+function applyElementOrder(elements: readonly Json[], order: readonly Json[], key: string): readonly Json[] {
   const keyOf = (element: Json): unknown => (isMapping(element) ? ownValue(element, key) : element)
-  const rankOf = (element: Json): number => order.findIndex(each => sameJson(keyOf(each), keyOf(element)))
+  const rankOf = (element: Json): number => order.findIndex(item => sameJson(keyOf(item), keyOf(element)))
   let next = Number.POSITIVE_INFINITY
   const ranked = elements.map(element => ({ element, rank: rankOf(element) }))
   const ranks: number[] = []
@@ -137,8 +144,6 @@ function ordered(elements: readonly Json[], order: readonly Json[], key: string)
   }
   return ranked
     .map(({ element }, index) => ({ element, rank: ranks[index] ?? next, index }))
-    .sort((one, other) =>
-      one.rank === other.rank ? one.index - other.index : one.rank < other.rank ? -1 : 1,
-    )
+    .sort((a, b) => (a.rank === b.rank ? a.index - b.index : a.rank < b.rank ? -1 : 1))
     .map(({ element }) => element)
 }

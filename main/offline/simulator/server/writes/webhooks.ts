@@ -1,13 +1,16 @@
 import { X509Certificate } from 'node:crypto'
-import type { WebhookAnswer, WebhookCall, World } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, WebhookCall, WebhookResponse } from '#shared/apiserver/request/types.ts'
 import { at, listOf } from '#shared/kube/index.ts'
 import type { SnapshotStore } from '../../store/index.ts'
 import { integer, text } from '../../tables/index.ts'
 
 /** Produces a simulated webhook's response. */
-export type WebhookScript = (call: WebhookCall) => WebhookAnswer
+export type WebhookScript = (call: WebhookCall) => WebhookResponse
 
-const plural = { mutating: 'mutatingwebhookconfigurations', validating: 'validatingwebhookconfigurations' }
+const resourceByPhase = {
+  mutating: 'mutatingwebhookconfigurations',
+  validating: 'validatingwebhookconfigurations',
+}
 
 /**
  * Simulates webhook calls. A call fails if the Service or port is missing, no endpoint is ready, or the CA
@@ -15,59 +18,65 @@ const plural = { mutating: 'mutatingwebhookconfigurations', validating: 'validat
  * @param scripts keyed by webhook name
  * @param now milliseconds since the epoch
  */
-export function simulatedWebhooks(
+export function createWebhookSimulator(
   store: SnapshotStore,
   scripts: ReadonlyMap<string, WebhookScript>,
   now: number,
-): World['webhookAnswer'] {
+): ClusterState['webhookResponse'] {
   return call => {
-    const resource = { group: 'admissionregistration.k8s.io', resource: plural[call.phase] }
+    const resource = { group: 'admissionregistration.k8s.io', resource: resourceByPhase[call.phase] }
     const hook = listOf(store.get(resource, '', call.configuration)?.webhooks)[call.index]
-    const message = faultOf(store, hook, now)
+    const message = findCallError(store, hook, now)
     if (message !== null) return { type: 'failed', message }
     return scripts.get(call.webhook)?.(call) ?? { type: 'answered', allowed: true }
   }
 }
 
 /** Returns the API server's error message if the call would fail, otherwise null. */
-function faultOf(store: SnapshotStore, hook: unknown, now: number): string | null {
+function findCallError(store: SnapshotStore, hook: unknown, now: number): string | null {
   const client = at(hook, 'clientConfig')
   const service = at(client, 'service')
   if (service === undefined) return null
   const namespace = text(at(service, 'namespace'))
   const name = text(at(service, 'name'))
   const port = integer(at(service, 'port'), 443)
-  const fault = serviceFault(store, namespace, name, port) ?? bundleFault(text(at(client, 'caBundle')), now)
-  if (fault === null) return null
-  const seconds = integer(at(hook, 'timeoutSeconds'), 10)
+  const error =
+    findServiceError(store, namespace, name, port) ?? findCaBundleError(text(at(client, 'caBundle')), now)
+  if (error === null) return null
+  const timeoutSeconds = integer(at(hook, 'timeoutSeconds'), 10)
   const path = text(at(service, 'path'), '/')
-  const url = `https://${name}.${namespace}.svc:${port}${path}?timeout=${seconds}s`
-  return `failed to call webhook: Post "${url}": ${fault}`
+  const url = `https://${name}.${namespace}.svc:${port}${path}?timeout=${timeoutSeconds}s`
+  return `failed to call webhook: Post "${url}": ${error}`
 }
 
-function serviceFault(store: SnapshotStore, namespace: string, name: string, port: number): string | null {
+function findServiceError(
+  store: SnapshotStore,
+  namespace: string,
+  name: string,
+  port: number,
+): string | null {
   const service = store.get({ group: '', resource: 'services' }, namespace, name)
   if (service === null) return `service "${name}" not found`
   if (at(service, 'spec', 'type') === 'ExternalName') return null
-  if (!listOf(at(service, 'spec', 'ports')).some(each => at(each, 'port') === port))
+  if (!listOf(at(service, 'spec', 'ports')).some(item => at(item, 'port') === port))
     return `no service port ${port} found for service "${name}"`
   const isReady = store
     .collection({ group: 'discovery.k8s.io', resource: 'endpointslices' })
     .list(namespace)
     .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name)
-    .some(slice => listOf(slice.endpoints).some(each => at(each, 'conditions', 'ready') !== false))
+    .some(slice => listOf(slice.endpoints).some(item => at(item, 'conditions', 'ready') !== false))
   return isReady ? null : `no endpoints available for service "${name}"`
 }
 
-function bundleFault(bundle: string, now: number): string | null {
+function findCaBundleError(bundle: string, now: number): string | null {
   if (bundle === '') return null
-  const until = expiry(bundle)
-  if (until === null || until > now) return null
-  return `tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time ${seconds(now)} is after ${seconds(until)}`
+  const expiresAt = parseExpiry(bundle)
+  if (expiresAt === null || expiresAt > now) return null
+  return `tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time ${formatTimestamp(now)} is after ${formatTimestamp(expiresAt)}`
 }
 
 /** Returns when the bundle's first certificate expires, or null if it cannot be parsed. */
-function expiry(bundle: string): number | null {
+function parseExpiry(bundle: string): number | null {
   try {
     return Date.parse(new X509Certificate(Buffer.from(bundle, 'base64')).validTo)
   } catch {
@@ -76,4 +85,4 @@ function expiry(bundle: string): number | null {
   }
 }
 
-const seconds = (at: number): string => new Date(at).toISOString().replace(/\.\d+Z$/, 'Z')
+const formatTimestamp = (time: number): string => new Date(time).toISOString().replace(/\.\d+Z$/, 'Z')

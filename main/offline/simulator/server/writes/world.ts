@@ -1,14 +1,14 @@
 import { gunzipSync } from 'node:zlib'
-import type { Served } from '#shared/apiserver/request/served.ts'
-import type { SchemaKnown, World } from '#shared/apiserver/request/types.ts'
+import type { ServedResources } from '#shared/apiserver/request/served.ts'
+import type { ClusterState, SchemaLookup } from '#shared/apiserver/request/types.ts'
 import {
   at,
   fieldsOf,
   type GroupVersionKind,
-  type Known,
   listOf,
+  type ObjectListState,
+  type ObjectQuery,
   type ResourceInfo,
-  type WantedObjects,
 } from '#shared/kube/index.ts'
 import { authorizerFromRbac } from '#shared/rbac/authorize.ts'
 import type { Catalog } from '../../catalog/catalog.ts'
@@ -17,14 +17,14 @@ import type { ServedResource } from '../../catalog/served.ts'
 import type { SnapshotStore } from '../../store/index.ts'
 import { atVersion } from '../list.ts'
 
-interface Offered {
+interface DiscoveryCache {
   readonly tag: string
-  readonly served: Served
+  readonly served: ServedResources
   /** Keyed by group and kind, with the preferred version first. */
   readonly byKind: ReadonlyMap<string, readonly ServedResource[]>
 }
 
-interface Document {
+interface SchemaDocument {
   readonly tag: string
   readonly schemas: Readonly<Record<string, unknown>>
   /** Schema name by group/version/kind. */
@@ -32,12 +32,12 @@ interface Document {
 }
 
 /** Exposes the store and catalog as the cluster state for admission traces. Lookups are synchronous. */
-export class StoreFacts {
+export class ClusterStateProvider {
   readonly #store: SnapshotStore
   readonly #catalog: Catalog
   readonly #minor: number
-  readonly #documents = new Map<string, Document | null>()
-  #offered: Offered | null = null
+  readonly #documents = new Map<string, SchemaDocument | null>()
+  #discovery: DiscoveryCache | null = null
 
   /** @param minor Kubernetes minor version */
   constructor(store: SnapshotStore, catalog: Catalog, minor: number) {
@@ -50,95 +50,95 @@ export class StoreFacts {
    * Returns the current cluster state, with RBAC as the only authorizer.
    * @param now milliseconds since the epoch
    */
-  world(now: number, webhookAnswer: World['webhookAnswer']): World {
-    const world: World = {
+  getState(now: number, callWebhook: ClusterState['webhookResponse']): ClusterState {
+    const cluster: ClusterState = {
       minor: this.#minor,
       now,
-      served: this.#offer().served,
-      objects: wanted => this.#objects(wanted),
+      served: this.#getDiscovery().served,
+      objects: query => this.#findObjects(query),
       schema: kind => this.schema(kind),
-      authorize: question => authorizer(question),
-      webhookAnswer,
+      authorize: attributes => authorizer(attributes),
+      webhookResponse: callWebhook,
     }
-    const authorizer = authorizerFromRbac(world)
-    return world
+    const authorizer = authorizerFromRbac(cluster)
+    return cluster
   }
 
-  schema({ group, version, kind }: GroupVersionKind): SchemaKnown {
+  schema({ group, version, kind }: GroupVersionKind): SchemaLookup {
     // Subresource kinds, such as Scale and Eviction, are in their parent resource's document.
     for (const path of [group === '' ? `api/${version}` : `apis/${group}/${version}`, 'api/v1']) {
-      const document = this.#document(path)
+      const document = this.#getDocument(path)
       const root = document?.roots.get(`${group}/${version}/${kind}`)
       if (document !== null && root !== undefined) return { state: 'known', root, schemas: document.schemas }
     }
     return { state: 'none' }
   }
 
-  #objects({ group, version, kind, namespace, name }: WantedObjects): Known {
-    const offered = this.#offer().byKind.get(`${group}/${kind}`) ?? []
-    const resource = offered.find(each => version === '' || each.version === version)
+  #findObjects({ group, version, kind, namespace, name }: ObjectQuery): ObjectListState {
+    const candidates = this.#getDiscovery().byKind.get(`${group}/${kind}`) ?? []
+    const resource = candidates.find(item => version === '' || item.version === version)
     if (resource === undefined) return { state: 'notServed' }
     const collection = this.#store.collection(resource.stored ?? resource)
-    const found =
+    const objects =
       name !== '' && (namespace !== '' || !resource.namespaced)
-        ? [collection.get(namespace, name)].filter(each => each !== null)
+        ? [collection.get(namespace, name)].filter(item => item !== null)
         : collection.list(namespace).filter(({ metadata }) => name === '' || metadata.name === name)
-    return { state: 'known', items: found.map(each => atVersion(each, resource)), staleSince: null }
+    return { state: 'known', items: objects.map(item => atVersion(item, resource)), staleSince: null }
   }
 
-  #offer(): Offered {
-    const tag = this.#catalog.definitionsTag
-    if (this.#offered?.tag === tag) return this.#offered
+  #getDiscovery(): DiscoveryCache {
+    const tag = this.#catalog.crdRevision
+    if (this.#discovery?.tag === tag) return this.#discovery
     const resources: ResourceInfo[] = []
     const byKind = new Map<string, ServedResource[]>()
     for (const { metadata, versions } of this.#catalog.groups) {
       const group = metadata.name ?? ''
       const seen = new Set<string>()
-      for (const { version, resources: offered } of versions)
-        for (const each of offered) {
-          const served = this.#catalog.find(group, version, each.resource)
+      for (const { version, resources: candidates } of versions)
+        for (const item of candidates) {
+          const served = this.#catalog.find(group, version, item.resource)
           if (served === null) continue
-          resources.push(infoOf(served, each, !seen.has(each.resource)))
-          seen.add(each.resource)
+          resources.push(toResourceInfo(served, item, !seen.has(item.resource)))
+          seen.add(item.resource)
           const key = `${group}/${served.kind}`
           byKind.set(key, [...(byKind.get(key) ?? []), served])
         }
     }
-    this.#offered = { tag, byKind, served: { resources, failedGroups: new Set() } }
+    this.#discovery = { tag, byKind, served: { resources, failedGroups: new Set() } }
     this.#documents.clear()
-    return this.#offered
+    return this.#discovery
   }
 
-  #document(path: string): Document | null {
-    this.#offer()
-    const known = this.#documents.get(path)
-    if (known !== undefined) return known
+  #getDocument(path: string): SchemaDocument | null {
+    this.#getDiscovery()
+    const cached = this.#documents.get(path)
+    if (cached !== undefined) return cached
     const document = openApiDocument(this.#catalog, path)
-    const read = document === null ? null : readDocument(document)
-    this.#documents.set(path, read)
-    return read
+    const parsed = document === null ? null : readDocument(document)
+    this.#documents.set(path, parsed)
+    return parsed
   }
 }
 
-type Discovered = Catalog['groups'][number]['versions'][number]['resources'][number]
+type DiscoveredResource = Catalog['groups'][number]['versions'][number]['resources'][number]
 
-function infoOf(
+function toResourceInfo(
   { group, version, resource, kind, namespaced, verbs }: ServedResource,
-  { singularResource, shortNames = [], categories = [], subresources = [] }: Discovered,
+  { singularResource, shortNames = [], categories = [], subresources = [] }: DiscoveredResource,
   preferred: boolean,
 ): ResourceInfo {
   return {
     ...{ group, version, resource, kind, namespaced, verbs, shortNames, categories, preferred },
     singular: singularResource,
-    subresources: subresources.map(({ subresource, responseKind, verbs: own }) => ({
+    subresources: subresources.map(({ subresource, responseKind, verbs: subresourceVerbs }) => ({
       name: subresource,
       kind: responseKind.kind,
-      verbs: own,
+      verbs: subresourceVerbs,
     })),
   }
 }
 
-function readDocument(document: NonNullable<ReturnType<typeof openApiDocument>>): Document {
+function readDocument(document: NonNullable<ReturnType<typeof openApiDocument>>): SchemaDocument {
   const text = document.form === 'json' ? document.text : gunzipSync(document.bytes).toString('utf8')
   const schemas = fieldsOf(at(JSON.parse(text), 'components', 'schemas'))
   const roots = new Map<string, string>()

@@ -10,9 +10,9 @@ import type { Subject } from '#shared/rbac/request.ts'
 import type { Catalog } from '../../catalog/catalog.ts'
 import type { ServedResource } from '../../catalog/served.ts'
 import { text } from '../../tables/index.ts'
-import type { Matches } from '../query.ts'
+import type { ObjectPredicate } from '../query.ts'
 import type { ResourceRoute } from '../route.ts'
-import { badRequest, notAllowed, nothingRuns, unknownResource } from '../status.ts'
+import { badRequest, cannotConnectToPod, notAllowed, unknownResource } from '../status.ts'
 import { isDryRun } from './options.ts'
 
 /** An incoming write request, with its body not yet parsed. */
@@ -30,25 +30,25 @@ export interface Write {
   /** For server-side apply: takes ownership of conflicting fields. */
   readonly force: boolean
   /** For deletecollection: selects the objects to delete. Null selects all. */
-  readonly matches: Matches | null
+  readonly matches: ObjectPredicate | null
 }
 
 export type WriteVerb = 'create' | 'update' | 'patch' | 'delete' | 'deletecollection'
 
-const notHere = 'the server does not allow this method on the requested resource'
+const methodNotAllowedMessage = 'the server does not allow this method on the requested resource'
 
 /** @throws StatusError 404 or 405 if the resource does not support the request */
-export function verbOf(method: string, resource: ServedResource, route: ResourceRoute): WriteVerb {
+export function resolveVerb(method: string, resource: ServedResource, route: ResourceRoute): WriteVerb {
   const { name, namespace, subresource } = route
   if (namespace !== '' && !resource.namespaced) throw unknownResource()
-  const verb = byMethod(method, name)
-  const isPlaced = !resource.namespaced || namespace !== '' || verb === 'deletecollection'
-  if (verb === null || !isPlaced) throw notAllowed(notHere)
-  if (subresource === '' && !resource.verbs.includes(verb)) throw notAllowed(notHere)
+  const verb = methodToVerb(method, name)
+  const hasValidScope = !resource.namespaced || namespace !== '' || verb === 'deletecollection'
+  if (verb === null || !hasValidScope) throw notAllowed(methodNotAllowedMessage)
+  if (subresource === '' && !resource.verbs.includes(verb)) throw notAllowed(methodNotAllowedMessage)
   return verb
 }
 
-function byMethod(method: string, name: string): WriteVerb | null {
+function methodToVerb(method: string, name: string): WriteVerb | null {
   switch (method) {
     case 'POST':
       return 'create'
@@ -63,13 +63,13 @@ function byMethod(method: string, name: string): WriteVerb | null {
   }
 }
 
-const connections = new Set(['exec', 'attach', 'portforward', 'proxy'])
+const connectSubresources = new Set(['exec', 'attach', 'portforward', 'proxy'])
 
 /**
  * Returns the kind expected in the request body.
  * @throws StatusError 400, 404, 405
  */
-export function sentKind(
+export function resolveRequestKind(
   catalog: Catalog,
   { resource, route, options }: Write,
   verb: WriteVerb,
@@ -77,24 +77,24 @@ export function sentKind(
   const { group, version, kind } = resource
   const { subresource } = route
   if (subresource === '') {
-    if (verb === 'create' && route.name !== '') throw notAllowed(notHere)
+    if (verb === 'create' && route.name !== '') throw notAllowed(methodNotAllowedMessage)
     return { group, version, kind }
   }
-  if (connections.has(subresource))
-    throw isDryRun(options) ? badRequest('dryRun is not supported') : nothingRuns(false)
-  const found = catalog.groups
+  if (connectSubresources.has(subresource))
+    throw isDryRun(options) ? badRequest('dryRun is not supported') : cannotConnectToPod(false)
+  const discovered = catalog.groups
     .find(({ metadata }) => (metadata.name ?? '') === group)
-    ?.versions.find(each => each.version === version)
-    ?.resources.find(each => each.resource === resource.resource)
-    ?.subresources?.find(each => each.subresource === subresource)
-  if (found === undefined) throw unknownResource()
-  if (!found.verbs.includes(verb)) throw notAllowed(notHere)
-  const { responseKind } = found
+    ?.versions.find(entry => entry.version === version)
+    ?.resources.find(entry => entry.resource === resource.resource)
+    ?.subresources?.find(entry => entry.subresource === subresource)
+  if (discovered === undefined) throw unknownResource()
+  if (!discovered.verbs.includes(verb)) throw notAllowed(methodNotAllowedMessage)
+  const { responseKind } = discovered
   return responseKind.version === '' ? { group, version, kind: responseKind.kind } : responseKind
 }
 
 /** Builds the admission request, without the objects. */
-export function frameOf(write: Write, verb: WriteVerb, kind: GroupVersionKind): TraceRequest {
+export function createBaseRequest(write: Write, verb: WriteVerb, kind: GroupVersionKind): TraceRequest {
   const { resource, route, user, options } = write
   const { group, version } = resource
   const isNamespace = group === '' && resource.resource === 'namespaces'
@@ -120,30 +120,36 @@ export function frameOf(write: Write, verb: WriteVerb, kind: GroupVersionKind): 
  * Validates the body's apiVersion and kind, and sets its namespace from the URL.
  * @throws StatusError 400
  */
-export function sentObject(body: unknown, kind: GroupVersionKind, { route, resource }: Write): JsonObject {
+export function decodeObject(body: unknown, kind: GroupVersionKind, { route, resource }: Write): JsonObject {
   if (!isMapping(body))
     throw badRequest(
       `couldn't get version/kind; json parse error: json: cannot unmarshal ${jsonType(body)} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`,
     )
   const expected = apiVersionOf(kind)
   const apiVersion = text(body.apiVersion)
-  const sent = text(body.kind)
-  if (resource.isCustom && (apiVersion === '' || sent === ''))
-    throw badRequest(`Object '${sent === '' ? 'Kind' : 'apiVersion'}' is missing in the object that was sent`)
+  const bodyKind = text(body.kind)
+  if (resource.isCustom && (apiVersion === '' || bodyKind === ''))
+    throw badRequest(
+      `Object '${bodyKind === '' ? 'Kind' : 'apiVersion'}' is missing in the object that was sent`,
+    )
   if (apiVersion !== '' && apiVersion !== expected)
     throw badRequest(
       `the API version in the data (${apiVersion}) does not match the expected API version (${expected})`,
     )
-  if (sent !== '' && sent !== kind.kind)
-    throw badRequest(`the kind in the data (${sent}) does not match the expected kind (${kind.kind})`)
-  return placed({ ...body, apiVersion: expected, kind: kind.kind } as JsonObject, route, resource)
+  if (bodyKind !== '' && bodyKind !== kind.kind)
+    throw badRequest(`the kind in the data (${bodyKind}) does not match the expected kind (${kind.kind})`)
+  return ensureMatchesRoute({ ...body, apiVersion: expected, kind: kind.kind } as JsonObject, route, resource)
 }
 
 /**
  * Sets the object's namespace from the URL.
  * @throws StatusError 400 if its name or namespace conflicts with the URL
  */
-export function placed(object: JsonObject, route: ResourceRoute, resource: ServedResource): JsonObject {
+export function ensureMatchesRoute(
+  object: JsonObject,
+  route: ResourceRoute,
+  resource: ServedResource,
+): JsonObject {
   const metadata = fieldsOf(object.metadata) as JsonObject
   const name = text(metadata.name)
   if (route.name !== '' && name !== '' && name !== route.name)

@@ -1,18 +1,18 @@
 import { Fragment, useMemo, useState } from 'react'
 import { Age, Button, Chip, EmptyState, FilterField, Section } from '#renderer/components/ui/index.ts'
 import { type KubeObject, visibleText } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import styles from '../Object.module.css'
 import fields from './Fields.module.css'
-import { type ManagerEntry, managerName, ownershipOf, type SharedField } from './owned.ts'
+import { getFieldOwnership, type ManagerEntry, managerName, type SharedField } from './owned.ts'
 
 /** The number of paths listed per manager before "Show all". */
-const few = 60
+const initialPathCount = 60
 
 /** Lists the fields that each manager owns, with the operation and time. */
 export function FieldsTab({ object }: { readonly object: KubeObject }) {
   const [filter, setFilter] = useState('')
-  const { entries, shared } = useMemo(() => ownershipOf(object), [object])
+  const { entries, shared } = useMemo(() => getFieldOwnership(object), [object])
   if (entries.length === 0)
     return (
       <EmptyState
@@ -30,7 +30,7 @@ export function FieldsTab({ object }: { readonly object: KubeObject }) {
       </div>
       {/* biome-ignore lint/a11y/useSemanticElements: this is a scrollable group, not a fieldset */}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus */}
-      <div className={styles.scrolled} role="group" aria-label="Managers and their fields" tabIndex={0}>
+      <div className={styles.scrollArea} role="group" aria-label="Managers and their fields" tabIndex={0}>
         <div className={fields.columns}>
           <SharedFields shared={shared.filter(field => matches(filter, field.path, ...field.managers))} />
           {entries.map(entry => (
@@ -84,13 +84,13 @@ function SharedFields({ shared }: { readonly shared: readonly SharedField[] }) {
 }
 
 function Manager({ entry, filter }: { readonly entry: ManagerEntry; readonly filter: string }) {
-  const [isWhole, setIsWhole] = useState(false)
+  const [isExpanded, setIsExpanded] = useState(false)
   const { owner } = entry
-  const found = matches(filter, owner.manager)
+  const matching = matches(filter, owner.manager)
     ? entry.paths
     : entry.paths.filter(path => matches(filter, path))
-  if (found.length === 0) return null
-  const shown = isWhole ? found : found.slice(0, few)
+  if (matching.length === 0) return null
+  const visible = isExpanded ? matching : matching.slice(0, initialPathCount)
   return (
     <Section
       title={owner.manager === '' ? 'unnamed manager' : managerName(owner)}
@@ -102,21 +102,23 @@ function Manager({ entry, filter }: { readonly entry: ManagerEntry; readonly fil
               <Age since={owner.time} /> ago
             </span>
           )}
-          <span>{fieldsText(found.length, entry.paths.length)}</span>
+          <span>{fieldsText(matching.length, entry.paths.length)}</span>
           <span className={styles.mono}>{owner.apiVersion}</span>
         </span>
       }
     >
       <ul className={fields.paths}>
-        {shown.map(path => (
+        {visible.map(path => (
           <li key={path}>
             <PathText path={path} />
           </li>
         ))}
       </ul>
-      {shown.length < found.length && (
+      {visible.length < matching.length && (
         <div>
-          <Button onPress={() => setIsWhole(true)}>{`Show all ${found.length.toLocaleString()}`}</Button>
+          <Button
+            onPress={() => setIsExpanded(true)}
+          >{`Show all ${matching.length.toLocaleString()}`}</Button>
         </div>
       )}
     </Section>
@@ -125,24 +127,24 @@ function Manager({ entry, filter }: { readonly entry: ManagerEntry; readonly fil
 
 /** `2 managers`; a manager that both applies and updates has an entry for each. */
 function managersText(entries: readonly ManagerEntry[]): string {
-  const names = new Set(entries.map(({ owner }) => owner.manager)).size
-  const managers = counted(names, 'manager')
-  return names === entries.length ? managers : `${managers}, ${entries.length} managedFields entries`
+  const managerCount = new Set(entries.map(({ owner }) => owner.manager)).size
+  const managers = pluralize(managerCount, 'manager')
+  return managerCount === entries.length ? managers : `${managers}, ${entries.length} managedFields entries`
 }
 
 /** `18 fields`, or `2 of 18 fields` under a filter. */
-function fieldsText(found: number, total: number): string {
-  return found === total ? counted(total, 'field') : `${found} of ${counted(total, 'field')}`
+function fieldsText(count: number, total: number): string {
+  return count === total ? pluralize(total, 'field') : `${count} of ${pluralize(total, 'field')}`
 }
 
 /** Renders a path that wraps only between segments. */
 function PathText({ path }: { readonly path: string }) {
-  const steps = visibleText(path).split(/(?=[.[])/)
-  return steps.map((step, index) => (
+  const segments = visibleText(path).split(/(?=[.[])/)
+  return segments.map((segment, index) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: path segments are identified by position
     <Fragment key={index}>
       {index > 0 && <wbr />}
-      {step}
+      {segment}
     </Fragment>
   ))
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { ownershipOf } from './owned.ts'
+import { getFieldOwnership } from './owned.ts'
 
 it('sorts managers by latest write, lists leaf paths and finds shared fields', () => {
   const entry = (manager: string, time: string, fieldsV1: unknown) => ({
@@ -23,7 +23,7 @@ it('sorts managers by latest write, lists leaf paths and finds shared fields', (
       ],
     },
   } as unknown as KubeObject
-  const { entries, shared } = ownershipOf(object)
+  const { entries, shared } = getFieldOwnership(object)
   expect(entries.map(({ owner, paths }) => [owner.manager, paths])).toEqual([
     ['new', ['metadata.labels.app', 'spec.replicas']],
     ['old', ['spec.replicas']],

@@ -26,13 +26,13 @@ export interface FieldOwnership {
 }
 
 /** Summarizes an object's managedFields for display. */
-export function ownershipOf(object: KubeObject): FieldOwnership {
+export function getFieldOwnership(object: KubeObject): FieldOwnership {
   const owned = readOwnedFields(object)
   const entries = owned
     .map(({ owner, paths }, index) => ({
       key: `${index} ${owner.manager}`,
       owner,
-      paths: leavesOf(paths).map(formatPath),
+      paths: getLeafPaths(paths).map(formatPath),
     }))
     .sort((a, b) => (b.owner.time ?? 0) - (a.owner.time ?? 0))
   const managers = new Map<string, Set<string>>()
@@ -55,13 +55,13 @@ export function managerName(owner: FieldOwner): string {
 }
 
 /** Omits paths that are ancestors of other owned paths. */
-function leavesOf(paths: readonly FieldPath[]): readonly FieldPath[] {
-  const inner = new Set<string>()
+function getLeafPaths(paths: readonly FieldPath[]): readonly FieldPath[] {
+  const ancestors = new Set<string>()
   for (const path of paths)
     for (let length = path.length - 1; length > 0; length--) {
-      const above = formatPath(path.slice(0, length))
-      if (inner.has(above)) break
-      inner.add(above)
+      const ancestor = formatPath(path.slice(0, length))
+      if (ancestors.has(ancestor)) break
+      ancestors.add(ancestor)
     }
-  return paths.filter(path => !inner.has(formatPath(path)))
+  return paths.filter(path => !ancestors.has(formatPath(path)))
 }

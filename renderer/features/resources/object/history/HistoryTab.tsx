@@ -2,35 +2,38 @@ import { useMemo, useState } from 'react'
 import { DiffView } from '#renderer/components/diff/DiffView.tsx'
 import { Banner, Button, EmptyState, SplitPane } from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
-import { type Shape, shapeOfSchema, unknownShape } from '#shared/diff/index.ts'
+import { type Shape, shapeFromSchema, unknownShape } from '#shared/diff/index.ts'
 import type { ObjectState, Revision } from '#shared/ipc/index.ts'
 import { parseApiVersion } from '#shared/kube/index.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
 import { compareRevisions } from './comparison.ts'
-import { pairOf } from './pair.ts'
+import { resolveRevisionPair } from './pair.ts'
 import { RevisionList } from './RevisionList.tsx'
 
 /** Compares any two observed versions or rollout revisions of the object. */
 export function HistoryTab({ state }: { readonly state: ObjectState }) {
-  const { revisions, keptError } = state
-  const [chosen, setChosen] = useState<{ readonly before: string | null; readonly after: string | null }>({
+  const { revisions, storedRevisionsError } = state
+  const [selection, setSelection] = useState<{
+    readonly before: string | null
+    readonly after: string | null
+  }>({
     before: null,
     after: null,
   })
-  const pair = pairOf(revisions, chosen)
+  const pair = resolveRevisionPair(revisions, selection)
   const list = (
     <div className={styles.filled}>
-      {keptError !== undefined && (
+      {storedRevisionsError !== undefined && (
         <Banner meaning="unknown">
-          <strong>Could not load rollout revisions.</strong> {keptError.message}
+          <strong>Could not load rollout revisions.</strong> {storedRevisionsError.message}
         </Banner>
       )}
       <RevisionList
         revisions={revisions}
         before={pair?.before.id}
         after={pair?.after.id}
-        onChoose={setChosen}
+        onSelect={setSelection}
       />
     </div>
   )
@@ -38,9 +41,9 @@ export function HistoryTab({ state }: { readonly state: ObjectState }) {
     <SplitPane
       direction="columns"
       label="Resize diff pane"
-      share={72}
+      initialPercent={72}
       first={list}
-      second={pair === null ? <OneRevision /> : <Comparison {...pair} newest={revisions[0]?.id} />}
+      second={pair === null ? <OneRevision /> : <Comparison {...pair} newestId={revisions[0]?.id} />}
     />
   )
 }
@@ -58,22 +61,22 @@ interface ComparisonProps {
   readonly before: Revision
   readonly after: Revision
   /** The ID of the version that is already loaded. */
-  readonly newest: string | undefined
+  readonly newestId: string | undefined
 }
 
 /** Returns a revision's object, fetching it unless it is the current version. */
-function useRevision({ id, origin }: Revision, newest: string | undefined) {
+function useRevision({ id, origin }: Revision, newestId: string | undefined) {
   const { context, ref, object } = useSubject()
-  const isAtHand = id === newest && origin === 'seen'
-  const asked = useCall('objects.revision', isAtHand ? null : { context, ref, id })
-  return isAtHand ? { value: object, error: null } : asked
+  const isCurrent = id === newestId && origin === 'seen'
+  const call = useCall('objects.revision', isCurrent ? null : { context, ref, id })
+  return isCurrent ? { value: object, error: null } : call
 }
 
-function Comparison({ before, after, newest }: ComparisonProps) {
+function Comparison({ before, after, newestId }: ComparisonProps) {
   const [withoutServerFields, setWithoutServerFields] = useState(true)
   const [withoutDefaults, setWithoutDefaults] = useState(true)
-  const earlier = useRevision(before, newest)
-  const later = useRevision(after, newest)
+  const earlier = useRevision(before, newestId)
+  const later = useRevision(after, newestId)
   const shape = useShape()
   const result = useMemo(() => {
     if (earlier.value === null || later.value === null) return null
@@ -111,7 +114,7 @@ function Comparison({ before, after, newest }: ComparisonProps) {
           rows={result.rows}
           beforeLabel={before.label}
           afterLabel={after.label}
-          sameDetail="The compared fields are identical. Hidden fields may differ. To compare them too, turn off the Hide buttons in the toolbar."
+          emptyDetail="The compared fields are identical. Hidden fields may differ. To compare them too, turn off the Hide buttons in the toolbar."
         />
       )}
     </div>
@@ -127,5 +130,5 @@ function useShape(): Shape {
   const { context, object } = useSubject()
   const { group, version } = parseApiVersion(String(object.apiVersion))
   const { value } = useCall('resources.schema', { context, group, version, kind: object.kind })
-  return useMemo(() => (value === null ? unknownShape : shapeOfSchema(value)), [value])
+  return useMemo(() => (value === null ? unknownShape : shapeFromSchema(value)), [value])
 }

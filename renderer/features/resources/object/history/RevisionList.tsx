@@ -7,31 +7,31 @@ interface RevisionListProps {
   readonly revisions: readonly Revision[]
   readonly before: string | undefined
   readonly after: string | undefined
-  readonly onChoose: (chosen: { readonly before: string | null; readonly after: string | null }) => void
+  readonly onSelect: (selection: { readonly before: string | null; readonly after: string | null }) => void
 }
 
 /** Lists revisions, newest first, with radio buttons to select two of them. */
-export function RevisionList({ revisions, before, after, onChoose }: RevisionListProps) {
-  const choose = { before: before ?? null, after: after ?? null }
-  const group = (title: string, origin: Revision['origin']) => {
-    const found = revisions.filter(revision => revision.origin === origin)
-    if (found.length === 0) return null
+export function RevisionList({ revisions, before, after, onSelect }: RevisionListProps) {
+  const current = { before: before ?? null, after: after ?? null }
+  const renderGroup = (title: string, origin: Revision['origin']) => {
+    const items = revisions.filter(revision => revision.origin === origin)
+    if (items.length === 0) return null
     return (
-      <Section title={title} aside={found.length}>
+      <Section title={title} aside={items.length}>
         <ul className={styles.revisions}>
-          {found.map(revision => (
+          {items.map(revision => (
             <li key={revision.id} className={styles.revision}>
-              <Choice
+              <RevisionRadio
                 name="before"
                 label={`Compare from ${revision.label}`}
-                isChosen={revision.id === before}
-                onChoose={() => onChoose({ ...choose, before: revision.id })}
+                isSelected={revision.id === before}
+                onSelect={() => onSelect({ ...current, before: revision.id })}
               />
-              <Choice
+              <RevisionRadio
                 name="after"
                 label={`Compare to ${revision.label}`}
-                isChosen={revision.id === after}
-                onChoose={() => onChoose({ ...choose, after: revision.id })}
+                isSelected={revision.id === after}
+                onSelect={() => onSelect({ ...current, after: revision.id })}
               />
               <span className={styles.revisionText}>
                 <span className={styles.revisionName}>{visibleText(revision.label)}</span>
@@ -49,21 +49,21 @@ export function RevisionList({ revisions, before, after, onChoose }: RevisionLis
   }
   return (
     <div className={styles.list}>
-      <PingPong revisions={revisions} />
+      <FlappingWarning revisions={revisions} />
       <p className={styles.hint}>
         Select two versions to compare: the <strong>from</strong> version in the first column and the{' '}
         <strong>to</strong> version in the second.
       </p>
-      {group('Changes since you opened this object', 'seen')}
-      {group('Rollout revisions', 'kept')}
+      {renderGroup('Changes since you opened this object', 'seen')}
+      {renderGroup('Rollout revisions', 'kept')}
     </div>
   )
 }
 
-function PingPong({ revisions }: Pick<RevisionListProps, 'revisions'>) {
+function FlappingWarning({ revisions }: Pick<RevisionListProps, 'revisions'>) {
   const changes = revisions.filter(({ origin, isStatusOnly }) => origin === 'seen' && !isStatusOnly)
-  if (changes[0]?.isPingPong !== true) return null
-  const managers = [...new Set(changes.slice(0, 4).flatMap(each => each.managers))]
+  if (changes[0]?.isFlapping !== true) return null
+  const managers = [...new Set(changes.slice(0, 4).flatMap(revision => revision.managers))]
   return (
     <Banner meaning="warning">
       {visibleText(
@@ -73,22 +73,22 @@ function PingPong({ revisions }: Pick<RevisionListProps, 'revisions'>) {
   )
 }
 
-interface ChoiceProps {
+interface RevisionRadioProps {
   readonly name: string
   readonly label: string
-  readonly isChosen: boolean
-  readonly onChoose: () => void
+  readonly isSelected: boolean
+  readonly onSelect: () => void
 }
 
-function Choice({ name, label, isChosen, onChoose }: ChoiceProps) {
+function RevisionRadio({ name, label, isSelected, onSelect }: RevisionRadioProps) {
   return (
     <input
       type="radio"
       className={styles.choice}
       name={`revision ${name}`}
       aria-label={label}
-      checked={isChosen}
-      onChange={onChoose}
+      checked={isSelected}
+      onChange={onSelect}
     />
   )
 }

@@ -24,7 +24,7 @@ const deployment = (image: string, replicas: number, extra = {}): KubeObject => 
   },
   ...extra,
 })
-const kept: KubeObject = {
+const templateOnly: KubeObject = {
   apiVersion: 'apps/v1',
   kind: 'Deployment',
   metadata: { name: 'web' },
@@ -34,7 +34,7 @@ const kept: KubeObject = {
 describe('compareRevisions', () => {
   it('compares only the templates if one revision is a template', () => {
     const result = compareRevisions(
-      { revision: revision('template'), object: kept },
+      { revision: revision('template'), object: templateOnly },
       { revision: revision('object'), object: deployment('a:2', 7) },
       options,
     )

@@ -1,10 +1,10 @@
 import {
-  changesOf,
   compare,
   type DefaultRule,
   type DiffRow,
-  defaultsOfKind,
   diffLines,
+  getDefaultRules,
+  listChanges,
   type Shape,
   withoutServerFields,
 } from '#shared/diff/index.ts'
@@ -32,22 +32,22 @@ export function compareRevisions(
 ): Comparison {
   const isTemplate = before.revision.part === 'template' || after.revision.part === 'template'
   const [earlier, later] = [before.object, after.object].map(object => {
-    if (isTemplate) return templateOf(object)
+    if (isTemplate) return extractTemplate(object)
     if (options.withoutServerFields) return withoutServerFields(object)
     return withoutManagedFields(object)
   })
   const defaults: { defaults?: readonly DefaultRule[] } = options.withoutDefaults
-    ? { defaults: defaultsOfKind(after.object.kind) }
+    ? { defaults: getDefaultRules(after.object.kind) }
     : {}
   const node = compare(earlier, later, { shape: options.shape, ...defaults })
-  return { rows: diffLines(node), changes: changesOf(node).length }
+  return { rows: diffLines(node), changes: listChanges(node).length }
 }
 
 /** Extracts `spec.template`, without its `creationTimestamp`. */
-function templateOf(object: KubeObject): unknown {
+function extractTemplate(object: KubeObject): unknown {
   const template = at(object, 'spec', 'template')
   const metadata = isMapping(template) && isMapping(template.metadata) ? template.metadata : null
   if (!isMapping(template) || metadata === null) return { spec: { template } }
-  const { creationTimestamp: _none, ...rest } = metadata
+  const { creationTimestamp: _creationTimestamp, ...rest } = metadata
   return { spec: { template: { ...template, metadata: rest } } }
 }

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { Revision } from '#shared/ipc/index.ts'
-import { pairOf } from './pair.ts'
+import { resolveRevisionPair } from './pair.ts'
 
-const seen = (id: string, isStatusOnly = false): Revision => ({
+const observed = (id: string, isStatusOnly = false): Revision => ({
   id,
   origin: 'seen',
   part: 'object',
@@ -11,29 +11,39 @@ const seen = (id: string, isStatusOnly = false): Revision => ({
   managers: [],
   isStatusOnly,
 })
-const kept = (id: string): Revision => ({ ...seen(id), origin: 'kept', part: 'template' })
-const none = { before: null, after: null }
+const rollout = (id: string): Revision => ({ ...observed(id), origin: 'kept', part: 'template' })
+const noSelection = { before: null, after: null }
 
 it.each([
-  ['the newest two', [seen('3'), seen('2'), seen('1')], none, '2→3'],
+  ['the newest two', [observed('3'), observed('2'), observed('1')], noSelection, '2→3'],
   [
     'against the last spec change, skipping status-only revisions',
-    [seen('4', true), seen('3', true), seen('2'), seen('1')],
-    none,
+    [observed('4', true), observed('3', true), observed('2'), observed('1')],
+    noSelection,
     '1→4',
   ],
-  ['status changes when there is nothing else', [seen('2', true), seen('1', true)], none, '1→2'],
-  ['against the previous template', [seen('1'), kept('r2'), kept('r1')], none, 'r1→1'],
-  ['against the current template if there is no other', [seen('1'), kept('r1')], none, 'r1→1'],
-  ['the selected revisions', [seen('3'), seen('2'), seen('1')], { before: '3', after: '1' }, '3→1'],
+  [
+    'status changes when there is nothing else',
+    [observed('2', true), observed('1', true)],
+    noSelection,
+    '1→2',
+  ],
+  ['against the previous template', [observed('1'), rollout('r2'), rollout('r1')], noSelection, 'r1→1'],
+  ['against the current template if there is no other', [observed('1'), rollout('r1')], noSelection, 'r1→1'],
+  [
+    'the selected revisions',
+    [observed('3'), observed('2'), observed('1')],
+    { before: '3', after: '1' },
+    '3→1',
+  ],
   [
     'a rollout revision with its predecessor',
-    [seen('1'), kept('r2'), kept('r1')],
+    [observed('1'), rollout('r2'), rollout('r1')],
     { before: null, after: 'r2' },
     'r1→r2',
   ],
-  ['nothing if there is only one revision', [seen('1')], none, 'none'],
-] as const)('compares %s', (_name, revisions, chosen, expected) => {
-  const pair = pairOf(revisions, chosen)
+  ['nothing if there is only one revision', [observed('1')], noSelection, 'none'],
+] as const)('compares %s', (_name, revisions, selection, expected) => {
+  const pair = resolveRevisionPair(revisions, selection)
   expect(pair === null ? 'none' : `${pair.before.id}→${pair.after.id}`).toBe(expected)
 })

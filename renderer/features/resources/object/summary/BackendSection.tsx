@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { Banner, Section } from '#renderer/components/ui/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { meaningOfFinding } from '#shared/admission/findings/types.ts'
-import { backendOf } from '#shared/admission/inventory/backendHealth.ts'
+import { toBackend } from '#shared/admission/inventory/backendHealth.ts'
 import { commonName } from '#shared/admission/model/certificates.ts'
 import { kinds } from '#shared/kinds/index.ts'
 import { type Fields, textAt } from '#shared/kube/index.ts'
@@ -21,7 +21,7 @@ interface BackendSectionProps {
 export function BackendSection({ title, client }: BackendSectionProps): ReactNode {
   const { context, object } = useSubject()
   const { service, url } = client
-  const backend = backendOf(object, client)
+  const backend = toBackend(object, client)
   const { value, error } = useStream('admission.backend', { context, backend })
   if (value === null)
     return (
@@ -42,9 +42,9 @@ export function BackendSection({ title, client }: BackendSectionProps): ReactNod
       chip(certificate.label, certificate.meaning),
       ...certificates
         .slice(0, 3)
-        .map(each =>
+        .map(cert =>
           text(
-            `${commonName(each.subject)}, valid until ${new Date(each.notAfter).toISOString().slice(0, 10)}`,
+            `${commonName(cert.subject)}, valid until ${new Date(cert.notAfter).toISOString().slice(0, 10)}`,
           ),
         ),
     ),

@@ -3,7 +3,7 @@ import { CauseNotice, objectKey } from '#renderer/components/problems/CauseNotic
 import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
 import { addressOf } from '#renderer/routing/index.ts'
 import { affectsNamespace, type ClusterProblem } from '#shared/ipc/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { useSubject } from '../subject.ts'
 
 const maxProblems = 5
@@ -17,8 +17,8 @@ export function CausedProblems({ shownId }: { readonly shownId: string | undefin
     problem.id !== shownId &&
     (isNamespace
       ? affectsNamespace(problem, ref.name)
-      : problem.chain.some(each => objectKey(each) === ownKey) &&
-        problem.affected.some(each => objectKey(each) !== ownKey))
+      : problem.chain.some(linked => objectKey(linked) === ownKey) &&
+        problem.affected.some(linked => objectKey(linked) !== ownKey))
   // List cluster-wide problems last.
   const problems = (useProblems(context)?.problems ?? [])
     .filter(isRelevant)
@@ -31,7 +31,7 @@ export function CausedProblems({ shownId }: { readonly shownId: string | undefin
       {problems.length > maxProblems && (
         <a
           href={addressOf.overview(context)}
-        >{`${counted(problems.length - maxProblems, 'more problem')} on Overview`}</a>
+        >{`${pluralize(problems.length - maxProblems, 'more problem')} on Overview`}</a>
       )}
     </>
   )

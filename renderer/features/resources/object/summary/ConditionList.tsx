@@ -13,16 +13,16 @@ export function ConditionList({ conditions }: { readonly conditions: readonly Co
       <ol className={styles.timeline}>
         {conditions.map((condition, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a type can occur more than once
-          <li key={index} className={styles.moment}>
-            <span className={styles.when}>
+          <li key={index} className={styles.timelineItem}>
+            <span className={styles.timelineTime}>
               {condition.since === null ? 'unknown' : <Age since={condition.since} />}
             </span>
             <span
               className={`${styles.dot} ${condition.meaning === null ? '' : styles[condition.meaning]}`}
               aria-hidden="true"
             />
-            <div className={styles.what}>
-              <span className={styles.whatHead}>
+            <div className={styles.timelineContent}>
+              <span className={styles.timelineHeader}>
                 <Chip meaning={condition.meaning ?? undefined}>
                   {condition.status === '' ? condition.type : `${condition.type}: ${condition.status}`}
                 </Chip>

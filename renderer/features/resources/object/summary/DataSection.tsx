@@ -1,31 +1,33 @@
 import { useState } from 'react'
 import { FilterField, KeyList, Section } from '#renderer/components/ui/index.ts'
 import styles from '../Object.module.css'
-import { bytesOfBase64, sizeText } from './bytes.ts'
+import { formatSize, tryDecodeBase64 } from './bytes.ts'
 import { DataValue } from './DataValue.tsx'
 import { type DataEntry, maskedSize } from './data.ts'
 
 const rowHeight = 26
 /** The filter is shown for at least this many keys. */
-const manyKeys = 12
+const filterThreshold = 12
 
 /** Lists the keys of a ConfigMap or Secret, with the selected key's value beside them. */
 export function DataSection({ entries }: { readonly entries: readonly DataEntry[] }) {
   const [filter, setFilter] = useState('')
-  const [chosen, setChosen] = useState<string | null>(null)
-  const words = filter.toLowerCase()
-  const matching = entries.filter(entry => entry.key.toLowerCase().includes(words))
-  const entry = matching.find(({ key }) => key === chosen) ?? matching[0]
+  const [selectedKey, setSelectedKey] = useState<string | null>(null)
+  const query = filter.toLowerCase()
+  const matching = entries.filter(entry => entry.key.toLowerCase().includes(query))
+  const entry = matching.find(({ key }) => key === selectedKey) ?? matching[0]
   return (
     <Section title="Data" aside={entries.length === 1 ? '1 key' : `${entries.length.toLocaleString()} keys`}>
-      {entries.length >= manyKeys && <FilterField label="Filter keys" value={filter} onChange={setFilter} />}
+      {entries.length >= filterThreshold && (
+        <FilterField label="Filter keys" value={filter} onChange={setFilter} />
+      )}
       {entries.length === 0 && <p className={styles.hint}>No keys.</p>}
       {entry !== undefined && (
         <div className={styles.data}>
           <KeyList
-            keys={matching.map(each => ({ key: each.key, detail: sizeOf(each) }))}
-            chosen={entry.key}
-            onChoose={setChosen}
+            keys={matching.map(item => ({ key: item.key, detail: formatEntrySize(item) }))}
+            selectedKey={entry.key}
+            onSelect={setSelectedKey}
             rowHeight={rowHeight}
             className={styles.keys}
           />
@@ -36,8 +38,8 @@ export function DataSection({ entries }: { readonly entries: readonly DataEntry[
   )
 }
 
-function sizeOf(entry: DataEntry): string {
+function formatEntrySize(entry: DataEntry): string {
   if (entry.type === 'masked') return maskedSize(entry.text)
-  if (entry.type === 'binary') return sizeText(bytesOfBase64(entry.text)?.length ?? 0)
-  return sizeText(new TextEncoder().encode(entry.text).length)
+  if (entry.type === 'binary') return formatSize(tryDecodeBase64(entry.text)?.length ?? 0)
+  return formatSize(new TextEncoder().encode(entry.text).length)
 }

@@ -4,7 +4,7 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { type AppErrorBody, errorBody } from '#shared/errors/index.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
-import { bytesOfBase64, hexDump, textOfBytes } from './bytes.ts'
+import { decodePrintableText, formatHex, tryDecodeBase64 } from './bytes.ts'
 import { type DataEntry, maskedSize } from './data.ts'
 
 /** Shows a key's value as text, or as hex if it is binary. Secret values stay hidden until revealed. */
@@ -40,7 +40,7 @@ function MaskedValue({ entry }: { readonly entry: DataEntry }) {
     )
   return (
     <div className={styles.value}>
-      <div className={styles.valueHead}>
+      <div className={styles.valueHeader}>
         <Chip>hidden</Chip>
         <span className="hint-text">{maskedSize(entry.text)}</span>
         <span className="spacer" />
@@ -63,7 +63,7 @@ function Base64Value({
   readonly base64: string
   readonly children?: ReactNode
 }) {
-  const bytes = bytesOfBase64(base64)
+  const bytes = tryDecodeBase64(base64)
   if (bytes === null)
     return (
       <Value name={name} text={base64}>
@@ -71,7 +71,7 @@ function Base64Value({
         {children}
       </Value>
     )
-  const text = textOfBytes(bytes)
+  const text = decodePrintableText(bytes)
   if (text !== null)
     return (
       <Value name={name} text={text}>
@@ -79,7 +79,7 @@ function Base64Value({
       </Value>
     )
   return (
-    <Value name={name} text={hexDump(bytes)} copied={base64}>
+    <Value name={name} text={formatHex(bytes)} copyValue={base64}>
       <Chip>binary</Chip>
       {children}
     </Value>
@@ -90,18 +90,18 @@ interface ValueProps {
   readonly name: string
   readonly text: string
   /** Overrides `text` when copying. Used for the base64 form of binary values. */
-  readonly copied?: string
+  readonly copyValue?: string
   readonly children: ReactNode
 }
 
-function Value({ name, text, copied, children }: ValueProps) {
+function Value({ name, text, copyValue, children }: ValueProps) {
   return (
     <div className={styles.value}>
-      <div className={styles.valueHead}>
+      <div className={styles.valueHeader}>
         {children}
         <span className="spacer" />
-        <Button onPress={() => void copyText(copied ?? text, name)}>
-          {copied === undefined ? 'Copy' : 'Copy as base64'}
+        <Button onPress={() => void copyText(copyValue ?? text, name)}>
+          {copyValue === undefined ? 'Copy' : 'Copy as base64'}
         </Button>
       </div>
       {text === '' ? (

@@ -39,7 +39,7 @@ export function FactGrid({ table }: { readonly table: FactTable }): ReactNode {
   return (
     // biome-ignore lint/a11y/useSemanticElements: a scrollable group, not a fieldset
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
-    <div className={styles.tablePlace} role="group" aria-label={table.title} tabIndex={0}>
+    <div className={styles.tableContainer} role="group" aria-label={table.title} tabIndex={0}>
       <table className={styles.table}>
         <caption className="visually-hidden">{table.title}</caption>
         <thead>
@@ -56,7 +56,7 @@ export function FactGrid({ table }: { readonly table: FactTable }): ReactNode {
             // biome-ignore lint/suspicious/noArrayIndexKey: rows have no other identity
             <tr key={rowIndex}>
               {columns.map(([index, name]) => (
-                <td key={index} className={lookOf(name)}>
+                <td key={index} className={getColumnClass(name)}>
                   <Parts parts={row[index] ?? []} />
                 </td>
               ))}
@@ -65,7 +65,7 @@ export function FactGrid({ table }: { readonly table: FactTable }): ReactNode {
         </tbody>
       </table>
       {hidden > 0 && (
-        <Button look="quiet" onPress={() => setLimit(limit * 4)}>
+        <Button variant="quiet" onPress={() => setLimit(limit * 4)}>
           {`Show more (${hidden.toLocaleString()} hidden)`}
         </Button>
       )}
@@ -74,9 +74,9 @@ export function FactGrid({ table }: { readonly table: FactTable }): ReactNode {
 }
 
 /** Names never wrap and image references do, so that no column is cut off in a narrow window. */
-function lookOf(column: string): string {
-  if (column === 'Name') return styles.whole ?? ''
-  return column === 'Image' ? (styles.breaking ?? '') : ''
+function getColumnClass(column: string): string {
+  if (column === 'Name') return styles.noWrap ?? ''
+  return column === 'Image' ? (styles.wrapAnywhere ?? '') : ''
 }
 
 function Parts({ parts }: { readonly parts: readonly FactPart[] }) {
@@ -107,12 +107,12 @@ function Part({ part }: { readonly part: FactPart }) {
     case 'link':
       return <ObjectLink kind={part.kind} namespace={part.namespace} name={part.name} />
     case 'view':
-      return <ViewLink text={part.text} address={part.address} />
+      return <ViewLink text={part.text} getUrl={part.getUrl} />
     default:
       return null
   }
 }
 
-function ViewLink({ text, address }: Omit<Extract<FactPart, { type: 'view' }>, 'type'>): ReactNode {
-  return <a href={address(useSubject().context)}>{text}</a>
+function ViewLink({ text, getUrl }: Omit<Extract<FactPart, { type: 'view' }>, 'type'>): ReactNode {
+  return <a href={getUrl(useSubject().context)}>{text}</a>
 }

@@ -3,10 +3,10 @@ import { kindOf } from '#shared/kinds/index.ts'
 import { fieldsOf, isSet } from '#shared/kube/index.ts'
 import { useSubject } from '../subject.ts'
 import { BackendSection } from './BackendSection.tsx'
-import { DefinitionSections } from './definition/DefinitionSections.tsx'
+import { CrdSections } from './definition/DefinitionSections.tsx'
 import { NamespaceSections } from './NamespaceSections.tsx'
 import { WebhookHealth } from './WebhookHealth.tsx'
-import { configuresWebhooks } from './webhookHealth.ts'
+import { isWebhookConfiguration } from './webhookHealth.ts'
 
 /** The parts of a summary that are interactive or need data from other objects. */
 export function KindSections(): ReactNode {
@@ -16,7 +16,7 @@ export function KindSections(): ReactNode {
     case '/Namespace':
       return <NamespaceSections />
     case 'apiextensions.k8s.io/CustomResourceDefinition':
-      return <DefinitionSections />
+      return <CrdSections />
     case 'apiregistration.k8s.io/APIService':
       return (
         isSet(object, 'spec', 'service') && (
@@ -24,6 +24,6 @@ export function KindSections(): ReactNode {
         )
       )
     default:
-      return configuresWebhooks(object) && <WebhookHealth />
+      return isWebhookConfiguration(object) && <WebhookHealth />
   }
 }

@@ -9,7 +9,7 @@ interface LabelListProps {
 }
 
 /** Longer values are collapsed. 120 characters is about two lines. */
-const longValue = 120
+const maxCollapsedLength = 120
 /** Repeats the whole object, so it starts hidden. */
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 
@@ -31,22 +31,22 @@ export function LabelList({ title, values }: LabelListProps) {
 function Label({ name, value }: { readonly name: string; readonly value: string }) {
   const [isOpen, setIsOpen] = useState(false)
   const isFolded = name === lastApplied && value !== ''
-  const isLong = isFolded || value.length > longValue
-  const shown = isLong && !isOpen ? `${value.slice(0, longValue)}…` : value
+  const isLong = isFolded || value.length > maxCollapsedLength
+  const displayValue = isLong && !isOpen ? `${value.slice(0, maxCollapsedLength)}…` : value
   return (
     <li className={styles.label}>
       <span className={styles.labelKey}>{visibleText(name)}</span>
       {(isOpen || !isFolded) && (
         <span className={styles.labelValue} data-long={isLong || undefined}>
-          {shown === '' ? <i className="hint-text">empty</i> : visibleText(shown)}
+          {displayValue === '' ? <i className="hint-text">empty</i> : visibleText(displayValue)}
         </span>
       )}
       {isLong && (
-        <Button look="quiet" onPress={() => setIsOpen(!isOpen)}>
+        <Button variant="quiet" onPress={() => setIsOpen(!isOpen)}>
           {isOpen ? 'Show less' : `Show all ${value.length.toLocaleString()} characters`}
         </Button>
       )}
-      <Button look="quiet" label={`Copy ${name}`} onPress={() => void copyText(`${name}=${value}`, name)}>
+      <Button variant="quiet" label={`Copy ${name}`} onPress={() => void copyText(`${name}=${value}`, name)}>
         <Icon name="copy" />
       </Button>
     </li>

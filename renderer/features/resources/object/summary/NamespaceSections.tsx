@@ -62,12 +62,12 @@ export function NamespaceSections(): ReactNode {
 function KindSection({ title, resource, empty, summarize }: KindSectionProps): ReactNode {
   const { context, ref } = useSubject()
   const { rows, total, gap } = useObjectList(resource, ref.name)
-  const all = <a href={addressOf.list(context, resource, { namespaces: [ref.name] })}>{`All ${title}`}</a>
+  const allLink = <a href={addressOf.list(context, resource, { namespaces: [ref.name] })}>{`All ${title}`}</a>
   return (
     <Section
       title={title}
       aside={total > 0 ? total : undefined}
-      actions={total > maxObjects ? all : undefined}
+      actions={total > maxObjects ? allLink : undefined}
     >
       {(gap !== null || total === 0) && <p className={styles.hint}>{gap ?? empty}</p>}
       {rows.slice(0, maxObjects).map(({ key, namespace, name }) => (
@@ -85,7 +85,7 @@ function ObjectSummary({
   const { value } = useStream('objects.watch', { context, ref: target })
   const summary = value?.object ? summarize(value.object) : null
   return (
-    <div className={styles.what}>
+    <div className={styles.timelineContent}>
       <a className={styles.mono} href={addressOf.object(context, target)}>
         {target.name}
       </a>

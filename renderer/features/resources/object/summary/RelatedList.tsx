@@ -1,5 +1,5 @@
 import { type ReactNode, use } from 'react'
-import { Banner, Chip, Section, useLater } from '#renderer/components/ui/index.ts'
+import { Banner, Chip, Section, useDelay } from '#renderer/components/ui/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { Coverage, MapNode } from '#shared/ipc/index.ts'
 import { UnreadableKinds } from '../../map/CoverageBanners.tsx'
@@ -17,7 +17,7 @@ export function RelatedList(): ReactNode {
   const { context, ref } = useSubject()
   const map = useObjectMap()
   const { error } = use(ObjectMapContext)
-  const isSlow = useLater(200)
+  const isSlow = useDelay(200)
   if (error !== null)
     return <Banner meaning="unknown">{`Could not load related objects: ${error.message}`}</Banner>
   const group = map?.groups[0]

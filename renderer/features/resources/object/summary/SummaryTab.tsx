@@ -9,41 +9,41 @@ import { useSubject } from '../subject.ts'
 import { useObjectMap } from '../tree/useObjectMap.ts'
 import { CausedProblems } from './CausedProblems.tsx'
 import { ConditionList } from './ConditionList.tsx'
-import { conditionsOf } from './conditions.ts'
+import { getConditions } from './conditions.ts'
 import { DataSection } from './DataSection.tsx'
-import { dataOf } from './data.ts'
+import { getDataEntries } from './data.ts'
 import { FactList, FactTableView } from './FactView.tsx'
 import { KindSections } from './KindSections.tsx'
 import { LabelList } from './LabelList.tsx'
 import { RelatedList } from './RelatedList.tsx'
-import { factsOf } from './summaries.ts'
-import { TroubleList } from './TroubleList.tsx'
-import { troublesOf, withoutRepeats } from './trouble.ts'
+import { summarizeObject } from './summaries.ts'
+import { ContainerFailureList } from './TroubleList.tsx'
+import { getContainerFailures, withoutRepeats } from './trouble.ts'
 import { NodeHeartbeat } from './usage/NodeHeartbeat.tsx'
 import { NodeSections } from './usage/NodeSections.tsx'
-import { usageSubject } from './usage/subject.ts'
+import { getUsageSubject } from './usage/subject.ts'
 import { UsageSection } from './usage/UsageSection.tsx'
 
 /** The Events tab shows the rest. */
-const fewEvents = 6
+const maxEvents = 6
 
 /** An overview of the object's key fields, problems, conditions and recent events. */
 export function SummaryTab() {
   const { context, ref, object } = useSubject()
-  const { facts, tables } = factsOf(object)
+  const { facts, tables } = summarizeObject(object)
   const cause = useObjectMap()?.groups[0]?.nodes.find(node => node.isSubject)?.cause ?? null
-  const data = dataOf(object)
-  const measured = usageSubject(object)
-  const conditions = conditionsOf(object)
+  const data = getDataEntries(object)
+  const usageTarget = getUsageSubject(object)
+  const conditions = getConditions(object)
   const isFailing =
     healthOf(object).state !== 'healthy' && conditions.some(({ meaning }) => meaning === 'bad')
   return (
-    <div className={styles.scrolled}>
+    <div className={styles.scrollArea}>
       <div className={styles.summary}>
         <div className={styles.main}>
           {cause !== null && <CauseNotice context={context} cause={cause} />}
           <CausedProblems shownId={cause?.id} />
-          <TroubleList troubles={withoutRepeats(troublesOf(object), cause)} />
+          <ContainerFailureList failures={withoutRepeats(getContainerFailures(object), cause)} />
           {facts.length > 0 && (
             <Section title={object.kind}>
               <div className={styles.facts}>
@@ -54,19 +54,19 @@ export function SummaryTab() {
           {isFailing && <ConditionList conditions={conditions} />}
           <ObjectAdmission context={context} objectRef={ref} />
           <KindSections />
-          {measured !== null && <UsageSection subject={measured} />}
-          {measured?.type === 'node' && <NodeSections />}
+          {usageTarget !== null && <UsageSection subject={usageTarget} />}
+          {usageTarget?.type === 'node' && <NodeSections />}
           {data !== null && <DataSection entries={data} />}
           {tables.map(table => (
             <FactTableView key={table.title} table={table} />
           ))}
           {!isFailing && <ConditionList conditions={conditions} />}
           <Section title="Events" actions={<a href={addressOf.object(context, ref, 'events')}>All events</a>}>
-            <EventList limit={fewEvents} />
+            <EventList limit={maxEvents} />
           </Section>
         </div>
         <div className={styles.side}>
-          {measured?.type === 'node' && <NodeHeartbeat />}
+          {usageTarget?.type === 'node' && <NodeHeartbeat />}
           <RelatedList />
           <LabelList title="Labels" values={object.metadata.labels} />
           <LabelList title="Annotations" values={object.metadata.annotations} />

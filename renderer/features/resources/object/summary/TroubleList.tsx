@@ -1,28 +1,28 @@
 import { Age, Panel } from '#renderer/components/ui/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from '../../list/ResourceList.module.css'
-import type { Trouble } from './trouble.ts'
+import type { ContainerFailure } from './trouble.ts'
 
 /** Shows a panel for each failing container. */
-export function TroubleList({ troubles }: { readonly troubles: readonly Trouble[] }) {
-  return troubles.map(trouble => (
-    <Panel key={trouble.container} meaning="bad">
+export function ContainerFailureList({ failures }: { readonly failures: readonly ContainerFailure[] }) {
+  return failures.map(failure => (
+    <Panel key={failure.container} meaning="bad">
       <p>
-        <strong>{visibleText(`Container ${trouble.container}: ${trouble.state}`)}</strong>
+        <strong>{visibleText(`Container ${failure.container}: ${failure.state}`)}</strong>
       </p>
-      {trouble.lastExit !== null && (
+      {failure.lastExit !== null && (
         <p>
-          {`Last exit code: ${trouble.lastExit.code}`}
-          {trouble.lastExit.reason !== '' && visibleText(` (${trouble.lastExit.reason})`)}
-          {trouble.lastExit.at !== null && (
+          {`Last exit code: ${failure.lastExit.code}`}
+          {failure.lastExit.reason !== '' && visibleText(` (${failure.lastExit.reason})`)}
+          {failure.lastExit.at !== null && (
             <>
-              , <Age since={trouble.lastExit.at} /> ago
+              , <Age since={failure.lastExit.at} /> ago
             </>
           )}
         </p>
       )}
-      {trouble.restarts > 0 && <p>{`Restarts: ${trouble.restarts.toLocaleString()}`}</p>}
-      {trouble.message !== '' && <p className={styles.fact}>{visibleText(trouble.message)}</p>}
+      {failure.restarts > 0 && <p>{`Restarts: ${failure.restarts.toLocaleString()}`}</p>}
+      {failure.message !== '' && <p className={styles.fieldValue}>{visibleText(failure.message)}</p>}
     </Panel>
   ))
 }

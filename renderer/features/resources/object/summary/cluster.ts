@@ -1,7 +1,7 @@
-import { amountText } from '#renderer/components/charts/amounts.ts'
+import { formatUsage } from '#renderer/components/charts/amounts.ts'
 import { readRules } from '#shared/admission/model/rules.ts'
 import { describeRequirement, readSelector } from '#shared/admission/model/selectors.ts'
-import { rulesInWords } from '#shared/admission/model/words.ts'
+import { describeRules } from '#shared/admission/model/words.ts'
 import { at, isMapping, type KubeObject, listAt, numberAt, textAt, textsAt } from '#shared/kube/index.ts'
 import {
   chip,
@@ -91,14 +91,14 @@ function rolesOf(node: KubeObject): readonly string[] {
 }
 
 /** Node labels commonly used for scheduling. */
-const placing = [
+const topologyLabels = [
   ['Zone', 'topology.kubernetes.io/zone'],
   ['Region', 'topology.kubernetes.io/region'],
   ['Instance type', 'node.kubernetes.io/instance-type'],
 ] as const
 
 function labelFacts(node: KubeObject): readonly Fact[] {
-  return placing.flatMap(([term, label]) => fact(term, scalar(node.metadata.labels?.[label])))
+  return topologyLabels.flatMap(([term, label]) => fact(term, scalar(node.metadata.labels?.[label])))
 }
 
 /** The kubelet reports only the 50 largest images. */
@@ -106,7 +106,7 @@ function imagesText(node: KubeObject): string {
   const images = listAt(node, 'status', 'images')
   const bytes = images.reduce<number>((sum, image) => sum + (numberAt(image, 'sizeBytes') ?? 0), 0)
   if (images.length === 0) return 'none reported'
-  return `${images.length}${images.length >= 50 ? ' or more' : ''}, ${amountText('memory', bytes)}`
+  return `${images.length}${images.length >= 50 ? ' or more' : ''}, ${formatUsage('memory', bytes)}`
 }
 
 export function claimFacts(claim: KubeObject): Facts {
@@ -132,10 +132,10 @@ export function claimFacts(claim: KubeObject): Facts {
 
 export function roleFacts(role: KubeObject): Facts {
   const rows = listAt(role, 'rules').map(rule => [
-    [text(wordsOf(rule, 'verbs'))],
-    [code(wordsOf(rule, 'resources') || wordsOf(rule, 'nonResourceURLs'))],
-    [code(groupsOf(rule))],
-    [code(wordsOf(rule, 'resourceNames'))],
+    [text(joinField(rule, 'verbs'))],
+    [code(joinField(rule, 'resources') || joinField(rule, 'nonResourceURLs'))],
+    [code(formatApiGroups(rule))],
+    [code(joinField(rule, 'resourceNames'))],
   ])
   return {
     facts: fact(
@@ -146,11 +146,11 @@ export function roleFacts(role: KubeObject): Facts {
   }
 }
 
-function wordsOf(rule: unknown, field: string): string {
+function joinField(rule: unknown, field: string): string {
   return listAt(rule, field).join(', ')
 }
 
-function groupsOf(rule: unknown): string {
+function formatApiGroups(rule: unknown): string {
   return listAt(rule, 'apiGroups')
     .map(group => (group === '' ? 'core' : String(group)))
     .join(', ')
@@ -203,7 +203,7 @@ export function webhookFacts(configuration: KubeObject): Facts {
 }
 
 const selectorParts = (selector: unknown): readonly FactPart[] =>
-  readSelector(selector).requirements.map(each => chip(describeRequirement(each)))
+  readSelector(selector).requirements.map(requirement => chip(describeRequirement(requirement)))
 
 function matchFacts(match: unknown): readonly Fact[] {
   const selector = (term: string, field: string): readonly Fact[] => {
@@ -213,8 +213,8 @@ function matchFacts(match: unknown): readonly Fact[] {
   return [
     ...selector('Namespace selector', 'namespaceSelector'),
     ...selector('Object selector', 'objectSelector'),
-    ...fact('Resources', scalar(rulesInWords(readRules(at(match, 'resourceRules'))))),
-    ...fact('Excluded resources', scalar(rulesInWords(readRules(at(match, 'excludeResourceRules'))))),
+    ...fact('Resources', scalar(describeRules(readRules(at(match, 'resourceRules'))))),
+    ...fact('Excluded resources', scalar(describeRules(readRules(at(match, 'excludeResourceRules'))))),
   ]
 }
 
@@ -275,18 +275,15 @@ export function policyBindingFacts(binding: KubeObject): Facts {
   }
 }
 
-export function definitionFacts(definition: KubeObject): Facts {
+export function crdFacts(crd: KubeObject): Facts {
   return {
     facts: [
-      ...fact('Kind', scalar(at(definition, 'spec', 'names', 'kind'))),
-      ...fact('Group', scalar(at(definition, 'spec', 'group'))),
-      ...fact('Scope', scalar(at(definition, 'spec', 'scope'))),
-      ...fact(
-        'Short names',
-        ...listAt(definition, 'spec', 'names', 'shortNames').map(name => code(String(name))),
-      ),
-      ...fact('Stored versions', ...listAt(definition, 'status', 'storedVersions').map(scalar)),
-      ...fact('Conversion', scalar(at(definition, 'spec', 'conversion', 'strategy'))),
+      ...fact('Kind', scalar(at(crd, 'spec', 'names', 'kind'))),
+      ...fact('Group', scalar(at(crd, 'spec', 'group'))),
+      ...fact('Scope', scalar(at(crd, 'spec', 'scope'))),
+      ...fact('Short names', ...listAt(crd, 'spec', 'names', 'shortNames').map(name => code(String(name)))),
+      ...fact('Stored versions', ...listAt(crd, 'status', 'storedVersions').map(scalar)),
+      ...fact('Conversion', scalar(at(crd, 'spec', 'conversion', 'strategy'))),
     ],
     tables: [],
   }

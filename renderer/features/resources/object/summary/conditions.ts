@@ -17,13 +17,13 @@ export interface Condition {
 const maxConditions = 100
 
 /** The conditions of an object and of the parts of its status. Failing ones come first, then the newest. */
-export function conditionsOf(object: KubeObject): readonly Condition[] {
+export function getConditions(object: KubeObject): readonly Condition[] {
   const nested = Object.entries(fieldsOf(object.status)).flatMap(([field, value]) =>
     Array.isArray(value)
-      ? value.flatMap((item, index) => read(object, item, `${field}: ${nameOf(item) || index}`))
-      : read(object, value, field),
+      ? value.flatMap((item, index) => readConditions(object, item, `${field}: ${nameOf(item) || index}`))
+      : readConditions(object, value, field),
   )
-  return [...read(object, object.status, ''), ...nested]
+  return [...readConditions(object, object.status, ''), ...nested]
     .sort(
       (a, b) => Number(b.meaning === 'bad') - Number(a.meaning === 'bad') || (b.since ?? 0) - (a.since ?? 0),
     )
@@ -36,8 +36,8 @@ function nameOf(item: unknown): string {
   return [textAt(reference, 'name'), textAt(reference, 'sectionName')].filter(Boolean).join('/')
 }
 
-function read(object: KubeObject, holder: unknown, part: string): readonly Condition[] {
-  return listAt(holder, 'conditions')
+function readConditions(object: KubeObject, parent: unknown, part: string): readonly Condition[] {
+  return listAt(parent, 'conditions')
     .map(condition => {
       const type = textAt(condition, 'type')
       const value = at(condition, 'status')

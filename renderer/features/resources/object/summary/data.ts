@@ -12,18 +12,18 @@ export interface DataEntry {
  * Returns the sorted keys of `data`, `binaryData` and `stringData`. Null for kinds other than ConfigMap and
  * Secret.
  */
-export function dataOf(object: KubeObject): readonly DataEntry[] | null {
+export function getDataEntries(object: KubeObject): readonly DataEntry[] | null {
   const isSecret = object.apiVersion === 'v1' && object.kind === 'Secret'
   if (!isSecret && !(object.apiVersion === 'v1' && object.kind === 'ConfigMap')) return null
   const entries = [
-    ...read(object.data, isSecret ? 'masked' : 'text'),
-    ...read(object.binaryData, 'binary'),
-    ...read(object.stringData, isSecret ? 'masked' : 'text'),
+    ...toEntries(object.data, isSecret ? 'masked' : 'text'),
+    ...toEntries(object.binaryData, 'binary'),
+    ...toEntries(object.stringData, isSecret ? 'masked' : 'text'),
   ]
   return entries.sort((a, b) => (a.key < b.key ? -1 : 1))
 }
 
-function read(values: unknown, type: DataEntry['type']): readonly DataEntry[] {
+function toEntries(values: unknown, type: DataEntry['type']): readonly DataEntry[] {
   if (!isMapping(values)) return []
   return Object.entries(values).map(([key, value]) => ({
     key,

@@ -8,19 +8,21 @@ import { chip, code, type FactPart, type Facts, fact, link, scalar, text, time, 
 import { genericFacts, inlineText } from './generic.ts'
 
 const argoMeanings: ReadonlyMap<string, Meaning> = new Map([
-  ...['Healthy', 'Synced', 'Succeeded'].map(word => [word, 'good'] as const),
-  ...['Progressing', 'Suspended', 'OutOfSync', 'Missing', 'Running'].map(word => [word, 'warning'] as const),
-  ...['Degraded', 'Failed', 'Error'].map(word => [word, 'bad'] as const),
+  ...['Healthy', 'Synced', 'Succeeded'].map(status => [status, 'good'] as const),
+  ...['Progressing', 'Suspended', 'OutOfSync', 'Missing', 'Running'].map(
+    status => [status, 'warning'] as const,
+  ),
+  ...['Degraded', 'Failed', 'Error'].map(status => [status, 'bad'] as const),
 ])
 
-function argoChip(word: string): readonly FactPart[] {
-  return word === '' ? [] : [chip(word, argoMeanings.get(word) ?? 'unknown')]
+function argoChip(status: string): readonly FactPart[] {
+  return status === '' ? [] : [chip(status, argoMeanings.get(status) ?? 'unknown')]
 }
 
-function labeled(holder: unknown, ...fields: readonly string[]): readonly FactPart[] {
+function labeled(parent: unknown, ...fields: readonly string[]): readonly FactPart[] {
   return fields
-    .filter(field => textAt(holder, field) !== '')
-    .map(field => chip(`${field}: ${textAt(holder, field)}`))
+    .filter(field => textAt(parent, field) !== '')
+    .map(field => chip(`${field}: ${textAt(parent, field)}`))
 }
 
 export function applicationFacts(application: KubeObject): Facts {
@@ -98,10 +100,10 @@ export function fluxFacts(object: KubeObject): Facts {
   const isRemote = isSet(spec, 'kubeConfig')
   const releaseName = isRemote ? '' : textAt(release, 'name')
   const storage = textAt(status, 'storageNamespace') || textAt(release, 'namespace')
-  const own = { group: object.apiVersion.split('/')[0] ?? '', kind: object.kind }
+  const ownKind = { group: object.apiVersion.split('/')[0] ?? '', kind: object.kind }
   const dependencies = listAt(spec, 'dependsOn').map(dependency =>
     link(
-      own,
+      ownKind,
       textAt(dependency, 'namespace') || (object.metadata.namespace ?? ''),
       textAt(dependency, 'name'),
     ),

@@ -35,17 +35,21 @@ export function resourceClaimFacts({ metadata, spec, status }: KubeObject): Fact
   const requests = listAt(spec, 'devices', 'requests').flatMap(request => {
     const alternatives = listAt(request, 'firstAvailable')
     // In v1beta1, the fields of `exactly` are in the request itself.
-    return (alternatives.length > 0 ? alternatives : [at(request, 'exactly') ?? request]).map(wanted => [
+    return (alternatives.length > 0 ? alternatives : [at(request, 'exactly') ?? request]).map(subrequest => [
       [
         code(
           alternatives.length > 0
-            ? `${textAt(request, 'name')}/${textAt(wanted, 'name')}`
+            ? `${textAt(request, 'name')}/${textAt(subrequest, 'name')}`
             : textAt(request, 'name'),
         ),
       ],
-      [link(deviceClass, '', textAt(wanted, 'deviceClassName'))],
-      [text(textAt(wanted, 'allocationMode') === 'All' ? 'All' : scalarText(at(wanted, 'count') ?? 1))],
-      listAt(wanted, 'selectors').map(selector => code(textAt(selector, 'cel', 'expression'))),
+      [link(deviceClass, '', textAt(subrequest, 'deviceClassName'))],
+      [
+        text(
+          textAt(subrequest, 'allocationMode') === 'All' ? 'All' : scalarText(at(subrequest, 'count') ?? 1),
+        ),
+      ],
+      listAt(subrequest, 'selectors').map(selector => code(textAt(selector, 'cel', 'expression'))),
     ])
   })
   const devices = listAt(status, 'allocation', 'devices', 'results').map(result =>

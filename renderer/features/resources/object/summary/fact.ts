@@ -11,7 +11,7 @@ export type FactPart =
   | { readonly type: 'time'; readonly at: number }
   | { readonly type: 'link'; readonly kind: KindName; readonly namespace: string; readonly name: string }
   /** A link to another view. */
-  | { readonly type: 'view'; readonly text: string; readonly address: (context: ContextId) => string }
+  | { readonly type: 'view'; readonly text: string; readonly getUrl: (context: ContextId) => string }
 
 export interface Fact {
   readonly term: string
@@ -46,10 +46,10 @@ export const link = (kind: KindName, namespace: string, name: string): FactPart 
 
 export const optionalLink = (kind: KindName, namespace: string, name: string): FactPart | null =>
   name === '' ? null : link(kind, namespace, name)
-export const viewLink = (value: string, address: (context: ContextId) => string): FactPart => ({
+export const viewLink = (value: string, getUrl: (context: ContextId) => string): FactPart => ({
   type: 'view',
   text: value,
-  address,
+  getUrl,
 })
 
 /** The age of a timestamp, or null if the value is not one. */

@@ -1,6 +1,6 @@
 /** The fallback summary, which shows short fields as facts and lists of objects as tables. */
 import { type Fields, isMapping, type KubeObject, parseApiVersion, textAt } from '#shared/kube/index.ts'
-import { counted, excerpt } from '#shared/text/index.ts'
+import { excerpt, pluralize } from '#shared/text/index.ts'
 import { code, type Fact, type FactPart, type Facts, type FactTable, link, modeText, text } from './fact.ts'
 
 const maxFacts = 40
@@ -25,26 +25,26 @@ export function genericFacts(object: KubeObject): Facts {
     ...Object.entries(others).filter(([name]) => !shownElsewhere.has(name)),
     ...(isMapping(spec) ? Object.entries(spec) : [['spec', spec] as const]),
     ['status', status] as const,
-  ].flatMap(([name, value]) => leavesOf(name, value, 1))
+  ].flatMap(([name, value]) => flattenFields(name, value, 1))
   const namespace = object.metadata.namespace ?? ''
   const facts: Fact[] = []
   const tables: FactTable[] = []
   let omitted = 0
   for (const [path, value] of fields) {
-    if (isObjectList(value) && tables.length < maxTables) tables.push(tableOf(path, value, namespace))
+    if (isObjectList(value) && tables.length < maxTables) tables.push(buildTable(path, value, namespace))
     else if (facts.length < maxFacts) facts.push({ term: path, parts: valueParts(path, value, namespace) })
     else omitted++
   }
-  if (omitted > 0) facts.push({ term: '…', parts: [text(`${counted(omitted, 'more field')} in the YAML`)] })
+  if (omitted > 0) facts.push({ term: '…', parts: [text(`${pluralize(omitted, 'more field')} in the YAML`)] })
   return { facts, tables }
 }
 
-function leavesOf(path: string, value: unknown, depth: number): readonly (readonly [string, unknown])[] {
+function flattenFields(path: string, value: unknown, depth: number): readonly (readonly [string, unknown])[] {
   if (value === null || value === undefined || isShownAsConditions(path, value)) return []
   if (!isMapping(value) || depth > maxDepth || isReference(value)) return [[path, value]]
   const entries = Object.entries(value)
   if (entries.length === 0) return path === 'status' ? [] : [[path, value]]
-  return entries.flatMap(([name, field]) => leavesOf(`${path}.${name}`, field, depth + 1))
+  return entries.flatMap(([name, field]) => flattenFields(`${path}.${name}`, field, depth + 1))
 }
 
 /** Matches the paths that `getConditions` reads. */
@@ -63,15 +63,15 @@ function isReference(value: Fields): boolean {
   return isOnlyReference && textAt(value, 'kind') !== '' && textAt(value, 'name') !== ''
 }
 
-function tableOf(title: string, items: readonly Fields[], namespace: string): FactTable {
+function buildTable(title: string, items: readonly Fields[], namespace: string): FactTable {
   const names = new Set(
     items.flatMap(item =>
       Object.keys(item).filter(name => !isShownAsConditions(`${title}.${name}`, item[name])),
     ),
   )
-  const all = [...new Set([...leadingColumns.filter(name => names.has(name)), ...names])]
-  const columns = all.slice(0, maxColumns)
-  const rest = all.slice(maxColumns)
+  const allColumns = [...new Set([...leadingColumns.filter(name => names.has(name)), ...names])]
+  const columns = allColumns.slice(0, maxColumns)
+  const rest = allColumns.slice(maxColumns)
   const rows = items.map(item => {
     const cells = columns.map(name =>
       Object.hasOwn(item, name) ? valueParts(name, item[name], namespace) : [],
@@ -84,7 +84,7 @@ function tableOf(title: string, items: readonly Fields[], namespace: string): Fa
   return {
     title,
     columns: rest.length === 0 ? columns : [...columns, 'Other fields'],
-    rows: all.length === 0 ? [] : rows,
+    rows: allColumns.length === 0 ? [] : rows,
   }
 }
 
@@ -105,9 +105,9 @@ function valueParts(path: string, value: unknown, namespace: string): readonly F
 
 /** Any value on one short line, in the style of YAML's flow notation. */
 export function inlineText(value: unknown): string {
-  const whole = flowText(value, 0)
-  const isWrapped = typeof value === 'object' && value !== null && whole.length > 2
-  return excerpt(isWrapped ? whole.slice(1, -1) : whole, maxText)
+  const fullText = flowText(value, 0)
+  const isWrapped = typeof value === 'object' && value !== null && fullText.length > 2
+  return excerpt(isWrapped ? fullText.slice(1, -1) : fullText, maxText)
 }
 
 function flowText(value: unknown, depth: number): string {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import type { Cause } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { conditionsOf } from './conditions.ts'
-import { fieldsIn, typeText, validationRules } from './definition/schema.ts'
+import { getConditions } from './conditions.ts'
+import { collectValidationRules, formatSchemaType, getSchemaFields } from './definition/schema.ts'
 import type { FactPart } from './fact.ts'
-import { factsOf } from './summaries.ts'
+import { summarizeObject } from './summaries.ts'
 import { withoutRepeats } from './trouble.ts'
 
-function object(type: string, fields: object): KubeObject {
+function createObject(type: string, fields: object): KubeObject {
   const [group, kind = ''] = type.split('/')
   return {
     apiVersion: group ? `${group}/v1` : 'v1',
@@ -17,25 +17,25 @@ function object(type: string, fields: object): KubeObject {
   }
 }
 
-function partText(part: FactPart): string {
+function formatPart(part: FactPart): string {
   if (part.type === 'link') return `<${part.kind.kind} ${part.namespace}/${part.name}>`
   return part.type === 'time' ? 'time' : part.text
 }
 
 /** One line for each fact and each table row. */
-function lines(type: string, fields: object): readonly string[] {
-  const { facts, tables } = factsOf(object(type, fields))
-  const cell = (parts: readonly FactPart[]): string => parts.map(partText).join(' ')
+function summaryLines(type: string, fields: object): readonly string[] {
+  const { facts, tables } = summarizeObject(createObject(type, fields))
+  const formatCell = (parts: readonly FactPart[]): string => parts.map(formatPart).join(' ')
   return [
-    ...facts.map(({ term, parts }) => `${term}: ${cell(parts)}`),
+    ...facts.map(({ term, parts }) => `${term}: ${formatCell(parts)}`),
     ...tables.flatMap(({ title, rows }) =>
-      rows.map(row => `${title}: ${row.map(cell).filter(Boolean).join(' | ')}`),
+      rows.map(row => `${title}: ${row.map(formatCell).filter(Boolean).join(' | ')}`),
     ),
   ]
 }
 
 describe('NetworkPolicy', () => {
-  const policy = (spec: object) => lines('networking.k8s.io/NetworkPolicy', { spec })
+  const policy = (spec: object) => summaryLines('networking.k8s.io/NetworkPolicy', { spec })
   const web = { matchLabels: { app: 'web' } }
 
   it('describes peers and ports', () => {
@@ -79,11 +79,11 @@ it('shows the matches, backends and failing condition of a route', () => {
     spec: { parentRefs: [parentRef], rules: [{ matches, backendRefs: [{ name: 'cart', port: 80 }] }] },
     status: { parents: [{ parentRef, conditions }] },
   }
-  expect(lines(type, route)).toEqual([
+  expect(summaryLines(type, route)).toEqual([
     'Attached to: <Gateway gateways/public> namespace gateways',
     'Rules: GET, PathPrefix /cart, header beta=1 | <Service shop/cart> port 80',
   ])
-  expect(conditionsOf(object(type, route))[0]).toMatchObject({
+  expect(getConditions(createObject(type, route))[0]).toMatchObject({
     part: 'parents: public',
     type: 'ResolvedRefs',
     meaning: 'bad',
@@ -98,13 +98,13 @@ it.each([
     { group: 'apps', kind: 'Deployment', namespace: 'shop', name: 'web', status: 'OutOfSync' },
   ]
   expect(
-    lines('argoproj.io/Application', { spec: { destination: { server } }, status: { resources } }),
+    summaryLines('argoproj.io/Application', { spec: { destination: { server } }, status: { resources } }),
   ).toContain(`Resources: Deployment | ${name} | shop | OutOfSync`)
 })
 
 it('shows the source, revision and inventory of a Kustomization', () => {
   expect(
-    lines('kustomize.toolkit.fluxcd.io/Kustomization', {
+    summaryLines('kustomize.toolkit.fluxcd.io/Kustomization', {
       spec: { sourceRef: { kind: 'GitRepository', name: 'apps' } },
       status: {
         lastAppliedRevision: 'main@sha1:abc',
@@ -121,7 +121,7 @@ it('shows the source, revision and inventory of a Kustomization', () => {
 it('shows the devices of a ResourceClaim', () => {
   const results = [{ device: 'gpu-0', driver: 'gpu.example.com', pool: 'node-1', request: 'gpu' }]
   expect(
-    lines('resource.k8s.io/ResourceClaim', {
+    summaryLines('resource.k8s.io/ResourceClaim', {
       spec: { devices: { requests: [{ name: 'gpu', exactly: { deviceClassName: 'large', count: 2 } }] } },
       status: { allocation: { devices: { results } }, reservedFor: [{ resource: 'pods', name: 'train' }] },
     }),
@@ -139,7 +139,7 @@ it('shows lists of objects as tables in the generic summary', () => {
     issuer: { kind: 'Issuer', group: 'example.com', name: 'ca' },
     mixed: [1, { a: [] }],
   }
-  expect(lines('example.com/Thing', { spec })).toEqual([
+  expect(summaryLines('example.com/Thing', { spec })).toEqual([
     'issuer: Issuer <Issuer shop/ca>',
     'mixed: 1, {a: []}',
     'pools: a | 3 | {id: 1}',
@@ -168,11 +168,11 @@ it.each([
       ' ',
     )
   const nest = (inner: unknown) => Object.fromEntries(names.map(name => [name, inner]))
-  for (const odd of [null, 3, 'x', [null, 3, []], { toString: 1 }]) {
-    for (const value of [odd, nest(odd), nest([nest(odd)])]) {
+  for (const invalid of [null, 3, 'x', [null, 3, []], { toString: 1 }]) {
+    for (const value of [invalid, nest(invalid), nest([nest(invalid)])]) {
       const fields = { spec: value, status: value, results: value }
-      expect(lines(type, fields).join()).not.toContain('[object')
-      expect(conditionsOf(object(type, fields))).toEqual([])
+      expect(summaryLines(type, fields).join()).not.toContain('[object')
+      expect(getConditions(createObject(type, fields))).toEqual([])
     }
   }
 })
@@ -184,9 +184,9 @@ it('reads fields and validation rules through lists and maps', () => {
     properties: { size: { type: 'integer', 'x-kubernetes-validations': [{ rule: 'self > 0' }] } },
   }
   const pools = { type: 'array', items: { type: 'object', additionalProperties: pool } }
-  expect(typeText(pools)).toBe('[]map[string]object')
-  expect(fieldsIn(pools)).toMatchObject([{ name: 'size', isRequired: true }])
-  expect(validationRules({ properties: { pools } })).toEqual([
+  expect(formatSchemaType(pools)).toBe('[]map[string]object')
+  expect(getSchemaFields(pools)).toMatchObject([{ name: 'size', isRequired: true }])
+  expect(collectValidationRules({ properties: { pools } })).toEqual([
     { path: 'pools[*][*].size', rule: 'self > 0', message: '' },
   ])
 })
@@ -213,7 +213,9 @@ it('shows the selectors and rules of a policy binding', () => {
     excludeResourceRules: [{ apiGroups: [''], operations: ['CREATE'], resources: ['pods'] }],
   }
   const spec = { policyName: 'p', matchResources, paramRef: { selector: { matchLabels: { app: 'web' } } } }
-  expect(lines('admissionregistration.k8s.io/ValidatingAdmissionPolicyBinding', { spec }).slice(1)).toEqual([
+  expect(
+    summaryLines('admissionregistration.k8s.io/ValidatingAdmissionPolicyBinding', { spec }).slice(1),
+  ).toEqual([
     'Namespace selector: tier=prod',
     'Object selector: Not set',
     'Excluded resources: create pods',

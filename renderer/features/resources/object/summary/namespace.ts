@@ -48,7 +48,7 @@ export function quotaFacts({ spec, status }: KubeObject): Facts {
       ...fact('Scopes', ...stringsOf(at(spec, 'scopes')).map(code)),
       ...fact(
         'Scope selector',
-        ...listAt(spec, 'scopeSelector', 'matchExpressions').map(each => code(inlineText(each))),
+        ...listAt(spec, 'scopeSelector', 'matchExpressions').map(expression => code(inlineText(expression))),
       ),
     ],
     tables: [{ title: 'Usage against quota', columns: ['Resource', 'Used', 'Hard', 'Percent used'], rows }],

@@ -50,16 +50,16 @@ function ruleTable(direction: Direction, rules: readonly unknown[]): FactTable {
 }
 
 /** Empty if the selector matches everything. */
-function selectorText(holder: unknown, field: string): string {
-  if (!isSet(holder, field)) return ''
-  const selector = selectorAt(holder, field)
+function selectorText(parent: unknown, field: string): string {
+  if (!isSet(parent, field)) return ''
+  const selector = selectorAt(parent, field)
   return selector === null
     ? '(invalid selector)'
     : printLabelSelector(selector).replace(/ in \(([^,()]*)\)/g, '=$1')
 }
 
-function podsText(holder: unknown): string {
-  const selector = selectorText(holder, 'podSelector')
+function podsText(parent: unknown): string {
+  const selector = selectorText(parent, 'podSelector')
   return selector === '' ? 'All Pods' : `Pods with ${selector}`
 }
 

@@ -43,9 +43,13 @@ export function ingressFacts(ingress: KubeObject): Facts {
 }
 
 /** A link with the details of a reference. The kind and the namespace appear only if they are not the default. */
-function referenceParts(reference: unknown, usual: KindName, ownNamespace: string): readonly FactPart[] {
-  const kind = textAt(reference, 'kind') || usual.kind
-  const group = textAt(at(reference, 'group') ?? at(reference, 'apiGroup') ?? usual.group)
+function referenceParts(
+  reference: unknown,
+  defaultKind: KindName,
+  ownNamespace: string,
+): readonly FactPart[] {
+  const kind = textAt(reference, 'kind') || defaultKind.kind
+  const group = textAt(at(reference, 'group') ?? at(reference, 'apiGroup') ?? defaultKind.group)
   const namespace = textAt(reference, 'namespace') || ownNamespace
   const details = Object.entries({
     namespace: namespace === ownNamespace ? '' : namespace,
@@ -53,7 +57,7 @@ function referenceParts(reference: unknown, usual: KindName, ownNamespace: strin
     port: scalarText(at(reference, 'port')),
   }).filter(([, value]) => value !== '')
   return [
-    ...(kind === usual.kind ? [] : [text(kind)]),
+    ...(kind === defaultKind.kind ? [] : [text(kind)]),
     link({ group: group === 'core' ? '' : group, kind }, namespace, textAt(reference, 'name')),
     ...details.map(([name, value]) => text(`${name} ${value}`)),
   ]

@@ -3,7 +3,7 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import {
   bindingFacts,
   claimFacts,
-  definitionFacts,
+  crdFacts,
   nodeFacts,
   policyBindingFacts,
   policyFacts,
@@ -26,7 +26,7 @@ const gateway = 'gateway.networking.k8s.io'
 
 type Summarize = (object: KubeObject) => Facts
 
-const each = (summarize: Summarize, group: string, kinds: string): (readonly [string, Summarize])[] =>
+const forKinds = (summarize: Summarize, group: string, kinds: string): (readonly [string, Summarize])[] =>
   kinds.split(' ').map(kind => [`${group}/${kind}`, summarize])
 
 /** Keyed by `group/Kind`. Other kinds get the generic summary. */
@@ -54,25 +54,29 @@ const byKind: ReadonlyMap<string, Summarize> = new Map([
   [`${admission}/MutatingAdmissionPolicy`, policyFacts],
   [`${admission}/ValidatingAdmissionPolicyBinding`, policyBindingFacts],
   [`${admission}/MutatingAdmissionPolicyBinding`, policyBindingFacts],
-  ['apiextensions.k8s.io/CustomResourceDefinition', definitionFacts],
+  ['apiextensions.k8s.io/CustomResourceDefinition', crdFacts],
   ['apiregistration.k8s.io/APIService', apiServiceFacts],
   ['/ResourceQuota', quotaFacts],
   ['/LimitRange', limitRangeFacts],
-  ...each(dataFacts, '', 'Secret ConfigMap'),
+  ...forKinds(dataFacts, '', 'Secret ConfigMap'),
   ['networking.k8s.io/NetworkPolicy', networkPolicyFacts],
   ['resource.k8s.io/ResourceClaim', resourceClaimFacts],
   [`${gateway}/Gateway`, gatewayFacts],
-  ...each(routeFacts, gateway, 'HTTPRoute GRPCRoute TLSRoute TCPRoute UDPRoute'),
+  ...forKinds(routeFacts, gateway, 'HTTPRoute GRPCRoute TLSRoute TCPRoute UDPRoute'),
   ['argoproj.io/Application', applicationFacts],
   ['kustomize.toolkit.fluxcd.io/Kustomization', fluxFacts],
   ['helm.toolkit.fluxcd.io/HelmRelease', fluxFacts],
-  ...each(fluxSourceFacts, 'source.toolkit.fluxcd.io', 'GitRepository OCIRepository HelmRepository Bucket'),
-  ...each(policyReportFacts, 'wgpolicyk8s.io', 'PolicyReport ClusterPolicyReport'),
-  ...each(policyReportFacts, 'openreports.io', 'Report ClusterReport'),
+  ...forKinds(
+    fluxSourceFacts,
+    'source.toolkit.fluxcd.io',
+    'GitRepository OCIRepository HelmRepository Bucket',
+  ),
+  ...forKinds(policyReportFacts, 'wgpolicyk8s.io', 'PolicyReport ClusterPolicyReport'),
+  ...forKinds(policyReportFacts, 'openreports.io', 'Report ClusterReport'),
 ])
 
 /** Returns the summary of an object of any kind. */
-export function factsOf(object: KubeObject): Facts {
+export function summarizeObject(object: KubeObject): Facts {
   const { group, kind } = kindOf(object)
   return (byKind.get(`${group}/${kind}`) ?? genericFacts)(object)
 }

@@ -1,19 +1,23 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { bytesOfBase64, hexDump, sizeText, textOfBytes } from './bytes.ts'
-import { conditionsOf } from './conditions.ts'
-import { dataOf, maskedSize } from './data.ts'
+import { decodePrintableText, formatHex, formatSize, tryDecodeBase64 } from './bytes.ts'
+import { getConditions } from './conditions.ts'
+import { getDataEntries, maskedSize } from './data.ts'
 import { modeText } from './fact.ts'
-import { factsOf } from './summaries.ts'
-import { troublesOf } from './trouble.ts'
+import { summarizeObject } from './summaries.ts'
+import { getContainerFailures } from './trouble.ts'
 
-const object = (apiVersion: string, kind: string, rest: Record<string, unknown> = {}): KubeObject => ({
+const createObject = (
+  apiVersion: string,
+  kind: string,
+  fields: Record<string, unknown> = {},
+): KubeObject => ({
   apiVersion,
   kind,
   metadata: { name: 'x', namespace: 'shop' },
-  ...rest,
+  ...fields,
 })
-const terms = (subject: KubeObject) => factsOf(subject).facts.map(fact => fact.term)
+const getTerms = (subject: KubeObject) => summarizeObject(subject).facts.map(fact => fact.term)
 
 describe('bytes', () => {
   it.each([
@@ -22,16 +26,18 @@ describe('bytes', () => {
     ['a byte order mark is kept', '77u/YQ==', '\ufeffa'],
     ['decodes empty input as an empty string', '', ''],
   ])('%s', (_name, base64, expected) => {
-    expect(textOfBytes(bytesOfBase64(base64)!)).toBe(expected)
+    expect(decodePrintableText(tryDecodeBase64(base64)!)).toBe(expected)
   })
 
   it('returns null for invalid base64', () => {
-    expect(bytesOfBase64('***')).toBeNull()
+    expect(tryDecodeBase64('***')).toBeNull()
   })
 
   it('formats a hex dump with offsets and characters, up to a limit', () => {
-    expect(hexDump(new Uint8Array([0xfe, 0xff, 0, 65]))).toBe(`00000000  fe ff 00 41${' '.repeat(36)}  ...A`)
-    expect(hexDump(new Uint8Array(40), 16).split('\n')).toHaveLength(2)
+    expect(formatHex(new Uint8Array([0xfe, 0xff, 0, 65]))).toBe(
+      `00000000  fe ff 00 41${' '.repeat(36)}  ...A`,
+    )
+    expect(formatHex(new Uint8Array(40), 16).split('\n')).toHaveLength(2)
   })
 
   it.each([
@@ -40,14 +46,14 @@ describe('bytes', () => {
     [1536, '1.5 KiB'],
     [3 * 1024 * 1024, '3.0 MiB'],
   ])('formats %i as %s', (bytes, text) => {
-    expect(sizeText(bytes)).toBe(text)
+    expect(formatSize(bytes)).toBe(text)
   })
 })
 
 describe('data', () => {
   it('lists text and binary keys together, including empty values and dotfiles', () => {
-    const entries = dataOf(
-      object('v1', 'ConfigMap', { data: { b: '', '.hidden': 'x' }, binaryData: { a: '/v8A' } }),
+    const entries = getDataEntries(
+      createObject('v1', 'ConfigMap', { data: { b: '', '.hidden': 'x' }, binaryData: { a: '/v8A' } }),
     )
     expect(entries?.map(entry => `${entry.key} ${entry.type}`)).toEqual([
       '.hidden text',
@@ -57,10 +63,12 @@ describe('data', () => {
   })
 
   it('masks Secret data and returns null for other kinds', () => {
-    const entries = dataOf(object('v1', 'Secret', { data: { k: '(12 bytes, fingerprint 3fa9c1)' } }))
+    const entries = getDataEntries(
+      createObject('v1', 'Secret', { data: { k: '(12 bytes, fingerprint 3fa9c1)' } }),
+    )
     expect(entries).toMatchObject([{ key: 'k', type: 'masked' }])
     expect(maskedSize(entries![0]!.text)).toBe('12 bytes')
-    expect(dataOf(object('example.com/v1', 'ConfigMap', { data: {} }))).toBeNull()
+    expect(getDataEntries(createObject('example.com/v1', 'ConfigMap', { data: {} }))).toBeNull()
   })
 })
 
@@ -75,7 +83,7 @@ describe('conditions', () => {
       'x',
     ]
     expect(
-      conditionsOf(object('v1', 'Node', { status: { conditions } })).map(
+      getConditions(createObject('v1', 'Node', { status: { conditions } })).map(
         ({ type, meaning }) => `${type} ${meaning}`,
       ),
     ).toEqual(['KernelDeadlock bad', 'Ready bad', 'MemoryPressure good', 'Odd unknown'])
@@ -85,7 +93,9 @@ describe('conditions', () => {
 describe('summaries', () => {
   it('flatten spec and status for unknown kinds', () => {
     expect(
-      terms(object('example.com/v1', 'Thing', { spec: { a: 1, b: { c: 'x' } }, status: { phase: 'Ok' } })),
+      getTerms(
+        createObject('example.com/v1', 'Thing', { spec: { a: 1, b: { c: 'x' } }, status: { phase: 'Ok' } }),
+      ),
     ).toEqual(['a', 'b.c', 'status.phase'])
   })
 
@@ -96,7 +106,7 @@ describe('summaries', () => {
 
   it('stay short for objects with thousands of fields', () => {
     const spec = Object.fromEntries(Array.from({ length: 5500 }, (_, index) => [`k${index}`, index]))
-    expect(terms(object('example.com/v1', 'Thing', { spec })).length).toBeLessThan(50)
+    expect(getTerms(createObject('example.com/v1', 'Thing', { spec })).length).toBeLessThan(50)
   })
 
   it.each([
@@ -116,7 +126,7 @@ describe('summaries', () => {
     'example.com/v1/Thing',
   ])('tolerate a malformed %s', name => {
     const slash = name.lastIndexOf('/')
-    const odd = [
+    const malformed = [
       {},
       { spec: null, status: 3 },
       {
@@ -126,8 +136,8 @@ describe('summaries', () => {
         subjects: [[]],
       },
     ]
-    for (const rest of odd)
-      expect(factsOf(object(name.slice(0, slash), name.slice(slash + 1), rest))).toBeDefined()
+    for (const fields of malformed)
+      expect(summarizeObject(createObject(name.slice(0, slash), name.slice(slash + 1), fields))).toBeDefined()
   })
 })
 
@@ -144,12 +154,14 @@ describe('container failures', () => {
       { name: 'starting', state: { waiting: { reason: 'ContainerCreating' } } },
       { name: 'done', state: { terminated: { exitCode: 0 } } },
     ]
-    expect(troublesOf(object('v1', 'Pod', { status: { containerStatuses } }))).toMatchObject([
+    expect(getContainerFailures(createObject('v1', 'Pod', { status: { containerStatuses } }))).toMatchObject([
       { container: 'app', state: 'CrashLoopBackOff', restarts: 14, lastExit: { code: 1, reason: 'Error' } },
     ])
   })
 })
 
 it('does not repeat the Suspended badge of a CronJob', () => {
-  expect(terms(object('batch/v1', 'CronJob', { spec: { suspend: true } }))).not.toContain('Suspended')
+  expect(getTerms(createObject('batch/v1', 'CronJob', { spec: { suspend: true } }))).not.toContain(
+    'Suspended',
+  )
 })

@@ -23,6 +23,6 @@ export function useObjectList(resource: Resource, namespace: string): ObjectList
     if (status.phase === 'stale') return [status.reason.message]
     return ['error' in status ? status.error.message : 'Loading…']
   })
-  const gap = snapshot.error?.message ?? (snapshot.isKnown ? (gaps[0] ?? null) : 'Loading…')
+  const gap = snapshot.error?.message ?? (snapshot.isLoaded ? (gaps[0] ?? null) : 'Loading…')
   return { rows: snapshot.rows.filter(row => row !== undefined), total: snapshot.total, gap }
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
-import { configuresWebhooks, healthTable } from './webhookHealth.ts'
+import { healthTable, isWebhookConfiguration } from './webhookHealth.ts'
 
 const ref = (resource: string, name: string) => ({
   resource: { group: 'admissionregistration.k8s.io', version: 'v1', resource },
@@ -24,7 +24,7 @@ const entry = (resource: string, name: string, problems: readonly string[] = [])
   }) as unknown as WebhookEntry
 
 test("shows the health of only the configuration's own webhooks", () => {
-  const all = [
+  const entries = [
     entry('validatingwebhookconfigurations', 'guard', ['Webhook blocks its own Pods']),
     entry('mutatingwebhookconfigurations', 'guard'),
     entry('validatingwebhookconfigurations', 'other'),
@@ -32,7 +32,7 @@ test("shows the health of only the configuration's own webhooks", () => {
   const statuses = new Map([
     ['validatingwebhookconfigurations', { status: 'failing', reason: 'EOF' } as never],
   ])
-  expect(healthTable(all, ref('validatingwebhookconfigurations', 'guard'), statuses).rows).toEqual([
+  expect(healthTable(entries, ref('validatingwebhookconfigurations', 'guard'), statuses).rows).toEqual([
     [
       [{ type: 'code', text: 'hook.guard' }],
       [{ type: 'chip', text: 'Failing', meaning: 'bad' }],
@@ -40,7 +40,7 @@ test("shows the health of only the configuration's own webhooks", () => {
       [{ type: 'chip', text: 'Webhook blocks its own Pods', meaning: 'bad' }],
     ],
   ])
-  expect(healthTable(all, ref('mutatingwebhookconfigurations', 'guard'), statuses).rows[0]?.[1]).toEqual([
+  expect(healthTable(entries, ref('mutatingwebhookconfigurations', 'guard'), statuses).rows[0]?.[1]).toEqual([
     { type: 'chip', text: 'Checking…', meaning: 'unknown' },
   ])
 })
@@ -50,5 +50,5 @@ test.each([
   ['admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy', false],
   ['example.com/v1', 'MutatingWebhookConfiguration', false],
 ])('%s %s configures webhooks: %s', (apiVersion, kind, expected) => {
-  expect(configuresWebhooks({ apiVersion, kind, metadata: { name: 'a' } })).toBe(expected)
+  expect(isWebhookConfiguration({ apiVersion, kind, metadata: { name: 'a' } })).toBe(expected)
 })

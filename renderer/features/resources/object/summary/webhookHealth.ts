@@ -1,11 +1,11 @@
-import { statusLook, type WebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
+import { getStatusDisplay, type WebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
 import { meaningOfFinding } from '#shared/admission/findings/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import { kindOf } from '#shared/kinds/index.ts'
 import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import { chip, code, type FactTable, text } from './fact.ts'
 
-export function configuresWebhooks(object: KubeObject): boolean {
+export function isWebhookConfiguration(object: KubeObject): boolean {
   const { group, kind } = kindOf(object)
   return group === 'admissionregistration.k8s.io' && kind.endsWith('WebhookConfiguration')
 }
@@ -16,15 +16,17 @@ export function healthTable(
   { resource, name }: ObjectRef,
   statuses: WebhookStatuses,
 ): FactTable {
-  const own = webhooks.filter(({ ref }) => ref.name === name && ref.resource.resource === resource.resource)
+  const entries = webhooks.filter(
+    ({ ref }) => ref.name === name && ref.resource.resource === resource.resource,
+  )
   return {
     title: 'Health',
     columns: ['Webhook', 'Status', 'Reason', 'Problems'],
-    rows: own.map(({ id, webhook, problems }) => [
+    rows: entries.map(({ id, webhook, problems }) => [
       [code(webhook.name)],
-      [chip(statusLook(statuses.get(id)).label, statusLook(statuses.get(id)).meaning)],
+      [chip(getStatusDisplay(statuses.get(id)).label, getStatusDisplay(statuses.get(id)).meaning)],
       [text(statuses.get(id)?.reason ?? '')],
-      problems.map(each => chip(each.title, meaningOfFinding(each))),
+      problems.map(problem => chip(problem.title, meaningOfFinding(problem))),
     ]),
   }
 }

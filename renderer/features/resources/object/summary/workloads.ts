@@ -40,14 +40,14 @@ export function podFacts(pod: KubeObject): Facts {
 
 export function workloadFacts(object: KubeObject): Facts {
   const namespace = object.metadata.namespace ?? ''
-  const wanted = numberAt(object, 'spec', 'replicas') ?? numberAt(object, 'status', 'desiredNumberScheduled')
+  const desired = numberAt(object, 'spec', 'replicas') ?? numberAt(object, 'status', 'desiredNumberScheduled')
   const count = (term: string, ...names: readonly string[]): readonly Fact[] => {
-    const found = names.map(name => numberAt(object, 'status', name)).find(number => number !== null)
-    return found === undefined || found === null ? [] : fact(term, text(String(found)))
+    const value = names.map(name => numberAt(object, 'status', name)).find(number => number !== null)
+    return value === undefined || value === null ? [] : fact(term, text(String(value)))
   }
   return {
     facts: [
-      ...fact('Desired', wanted === null ? null : text(String(wanted))),
+      ...fact('Desired', desired === null ? null : text(String(desired))),
       ...count('Ready', 'readyReplicas', 'numberReady'),
       ...count('Up to date', 'updatedReplicas', 'updatedNumberScheduled'),
       ...count('Available', 'availableReplicas', 'numberAvailable'),
@@ -102,17 +102,17 @@ function containerTable(object: KubeObject): FactTable {
   const isPod = object.kind === 'Pod'
   const rows = ['initContainers', 'containers', 'ephemeralContainers'].flatMap(list =>
     listAt(spec, list).map(container => {
-      const status = statusOf(object, textAt(container, 'name'))
+      const status = findContainerStatus(object, textAt(container, 'name'))
       return [
         [
           code(textAt(container, 'name')),
           ...(list === 'containers' ? [] : [chip(list === 'initContainers' ? 'init' : 'ephemeral')]),
         ],
-        ...(isPod ? [[stateOf(status)], [text(String(numberAt(status, 'restartCount') ?? 0))]] : []),
+        ...(isPod ? [[stateChip(status)], [text(String(numberAt(status, 'restartCount') ?? 0))]] : []),
         [code(textAt(container, 'image'))],
-        [text(portsOf(container))],
-        [text(resourcesOf(container, 'requests'))],
-        [text(resourcesOf(container, 'limits'))],
+        [text(formatPorts(container))],
+        [text(formatResources(container, 'requests'))],
+        [text(formatResources(container, 'limits'))],
       ]
     }),
   )
@@ -120,13 +120,13 @@ function containerTable(object: KubeObject): FactTable {
   return { title: 'Containers', columns: ['Name', ...state, 'Image', 'Ports', 'Requests', 'Limits'], rows }
 }
 
-function statusOf(pod: KubeObject, name: string): unknown {
+function findContainerStatus(pod: KubeObject, name: string): unknown {
   return ['initContainerStatuses', 'containerStatuses', 'ephemeralContainerStatuses']
     .flatMap(list => listAt(pod, 'status', list))
     .find(status => textAt(status, 'name') === name)
 }
 
-function stateOf(status: unknown): FactPart {
+function stateChip(status: unknown): FactPart {
   const waiting = textAt(status, 'state', 'waiting', 'reason')
   if (waiting !== '') return chip(waiting, waiting === 'ContainerCreating' ? 'warning' : 'bad')
   const exit = numberAt(status, 'state', 'terminated', 'exitCode')
@@ -136,7 +136,7 @@ function stateOf(status: unknown): FactPart {
   return at(status, 'ready') === true ? chip('running', 'good') : chip('not ready', 'warning')
 }
 
-function portsOf(container: unknown): string {
+function formatPorts(container: unknown): string {
   return listAt(container, 'ports')
     .map(port => {
       const protocol = textAt(port, 'protocol')
@@ -145,7 +145,7 @@ function portsOf(container: unknown): string {
     .join(', ')
 }
 
-function resourcesOf(container: unknown, part: string): string {
+function formatResources(container: unknown, part: string): string {
   const resources = at(container, 'resources', part)
   if (!isMapping(resources)) return ''
   return Object.entries(resources)
@@ -167,7 +167,7 @@ function volumeSource(volume: unknown, namespace: string): readonly FactPart[] {
     { kind: secret, name: textAt(volume, 'secret', 'secretName') },
     { kind: claim, name: textAt(volume, 'persistentVolumeClaim', 'claimName') },
   ]
-  const named = sources.filter(({ name }) => name !== '').map(({ kind, name }) => link(kind, namespace, name))
+  const links = sources.filter(({ name }) => name !== '').map(({ kind, name }) => link(kind, namespace, name))
   const path = textAt(volume, 'hostPath', 'path') || textAt(volume, 'csi', 'driver')
-  return path === '' ? named : [code(path)]
+  return path === '' ? links : [code(path)]
 }

@@ -3,9 +3,9 @@ import { Age, Chip } from '#renderer/components/ui/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
-import { type Entry, endOf } from './entries.ts'
+import { getEndTime, type TimelineEntry } from './entries.ts'
 
-const eventType = ({ meaning }: Entry) =>
+const eventType = ({ meaning }: TimelineEntry) =>
   meaning === null ? 'Normal' : meaning === 'warning' ? 'Warning' : 'Other'
 
 /** Lists timeline entries, newest first. */
@@ -13,7 +13,7 @@ export function EntryTable({
   entries,
   caption,
 }: {
-  readonly entries: readonly Entry[]
+  readonly entries: readonly TimelineEntry[]
   readonly caption: string
 }) {
   const { context, ref } = useSubject()
@@ -32,18 +32,20 @@ export function EntryTable({
       <tbody>
         {entries.map(entry => (
           <tr key={entry.id}>
-            <td className={styles.whole}>
-              <Age since={endOf(entry)} />
+            <td className={styles.noWrap}>
+              <Age since={getEndTime(entry)} />
             </td>
-            <td className={styles.whole}>
+            <td className={styles.noWrap}>
               <Chip meaning={entry.meaning ?? undefined}>
                 {entry.type === 'event' ? eventType(entry) : entry.type}
               </Chip>
             </td>
-            <td className={entry.type === 'event' ? styles.whole : styles.short}>
+            <td className={entry.type === 'event' ? styles.noWrap : styles.short}>
               {visibleText(entry.title)}
             </td>
-            <td className={styles.whole}>{entry.type === 'event' ? <Times entry={entry} /> : ''}</td>
+            <td className={styles.noWrap}>
+              {entry.type === 'event' ? <OccurrenceCount entry={entry} /> : ''}
+            </td>
             <td className={styles.short}>{visibleText(entry.source)}</td>
             <td className={styles.message}>
               <LinkedMessage context={context} namespace={ref.namespace} text={entry.detail} />
@@ -55,7 +57,7 @@ export function EntryTable({
   )
 }
 
-function Times({ entry: { count, from, to } }: { readonly entry: Entry }) {
+function OccurrenceCount({ entry: { count, from, to } }: { readonly entry: TimelineEntry }) {
   if (count <= 1) return <>1</>
   return (
     <>

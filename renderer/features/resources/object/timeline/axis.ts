@@ -1,4 +1,4 @@
-import { type Entry, endOf } from './entries.ts'
+import { getEndTime, type TimelineEntry } from './entries.ts'
 
 const minute = 60_000
 const hour = 60 * minute
@@ -14,15 +14,16 @@ export const spans = [
 export type Span = (typeof spans)[number]['id'] | 'all'
 
 /** Clips entries that start just before a span, rather than switching to a much longer span. */
-const slack = 1.1
+const spanTolerance = 1.1
 
 /** Returns the shortest span that shows all events, or the latest entry if there are no events. */
-export function fittingSpan(entries: readonly Entry[], now: number): Span {
+export function getDefaultSpan(entries: readonly TimelineEntry[], now: number): Span {
   const events = entries.filter(({ type }) => type === 'event')
   const [latest] = entries
-  const oldest = events.length > 0 ? Math.min(...events.map(({ from }) => from)) : latest && endOf(latest)
+  const oldest =
+    events.length > 0 ? Math.min(...events.map(({ from }) => from)) : latest && getEndTime(latest)
   if (oldest === undefined) return '1h'
-  return spans.find(({ length }) => oldest >= now - length * slack)?.id ?? 'all'
+  return spans.find(({ length }) => oldest >= now - length * spanTolerance)?.id ?? 'all'
 }
 
 /** Times are in milliseconds since the epoch. */
@@ -31,26 +32,26 @@ export interface Axis {
   readonly end: number
 }
 
-export function axisOf(span: Span, entries: readonly Entry[], now: number): Axis {
-  const known = spans.find(({ id }) => id === span)
-  if (known !== undefined) return { start: now - known.length, end: now }
+export function createAxis(span: Span, entries: readonly TimelineEntry[], now: number): Axis {
+  const preset = spans.find(({ id }) => id === span)
+  if (preset !== undefined) return { start: now - preset.length, end: now }
   const oldest = Math.min(now - 15 * minute, ...entries.map(({ from }) => from))
   return { start: oldest - (now - oldest) * 0.02, end: now }
 }
 
 /** Returns the position of a timestamp on the axis, from 0 to 1. */
-export function placeOn({ start, end }: Axis, moment: number): number {
-  return Math.min(1, Math.max(0, (moment - start) / (end - start)))
+export function getAxisPosition({ start, end }: Axis, timestamp: number): number {
+  return Math.min(1, Math.max(0, (timestamp - start) / (end - start)))
 }
 
 const steps = [1, 2, 5, 10, 15, 30, 60, 120, 240, 360, 720, 1440, 2880, 10_080, 43_200, 129_600, 525_600].map(
   count => count * minute,
 )
-const mostTicks = 7
+const maxTicks = 7
 
 /** Returns tick timestamps, aligned to round local times. */
-export function ticksOf({ start, end }: Axis): readonly number[] {
-  const step = steps.find(one => (end - start) / one <= mostTicks) ?? (end - start) / mostTicks
+export function getTicks({ start, end }: Axis): readonly number[] {
+  const step = steps.find(candidate => (end - start) / candidate <= maxTicks) ?? (end - start) / maxTicks
   const offset = new Date(start).getTimezoneOffset() * minute
   const ticks: number[] = []
   for (let tick = Math.ceil((start - offset) / step) * step + offset; tick <= end; tick += step)
@@ -61,26 +62,26 @@ export function ticksOf({ start, end }: Axis): readonly number[] {
 /** One row of the timeline. */
 export interface Lane {
   readonly name: string
-  readonly type: Entry['type']
-  readonly entries: readonly Entry[]
+  readonly type: TimelineEntry['type']
+  readonly entries: readonly TimelineEntry[]
 }
 
-const order: readonly Entry['type'][] = ['change', 'condition', 'container', 'event']
+const laneOrder: readonly TimelineEntry['type'][] = ['change', 'condition', 'container', 'event']
 /** Keeps the chart easy to scan. */
-const mostLanes = 14
+const maxLanes = 14
 
 /** Groups visible entries into lanes: changes, conditions, containers, then events by reason. */
-export function lanesOf(
-  entries: readonly Entry[],
+export function buildLanes(
+  entries: readonly TimelineEntry[],
   { start }: Axis,
-): { readonly lanes: readonly Lane[]; readonly hidden: number } {
+): { readonly lanes: readonly Lane[]; readonly hiddenCount: number } {
   const visible = entries.filter(({ to }) => to === null || to >= start)
-  const lanes = Map.groupBy(visible, ({ type, lane }) => `${order.indexOf(type)} ${lane}`)
+  const lanes = Map.groupBy(visible, ({ type, lane }) => `${laneOrder.indexOf(type)} ${lane}`)
   const sorted = [...lanes.values()]
-    .flatMap((inLane): readonly Lane[] => {
-      const [first] = inLane
-      return first === undefined ? [] : [{ name: first.lane, type: first.type, entries: inLane }]
+    .flatMap((laneEntries): readonly Lane[] => {
+      const [first] = laneEntries
+      return first === undefined ? [] : [{ name: first.lane, type: first.type, entries: laneEntries }]
     })
-    .sort((a, b) => order.indexOf(a.type) - order.indexOf(b.type))
-  return { lanes: sorted.slice(0, mostLanes), hidden: Math.max(0, sorted.length - mostLanes) }
+    .sort((a, b) => laneOrder.indexOf(a.type) - laneOrder.indexOf(b.type))
+  return { lanes: sorted.slice(0, maxLanes), hiddenCount: Math.max(0, sorted.length - maxLanes) }
 }

@@ -1,10 +1,10 @@
 import type { EventRecord, Meaning, Revision } from '#shared/ipc/index.ts'
 import { at, type KubeObject, listAt, numberAt, textAt } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
-import { conditionsOf } from '../summary/conditions.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { getConditions } from '../summary/conditions.ts'
 
 /** A point or interval on an object's timeline. */
-export interface Entry {
+export interface TimelineEntry {
   readonly id: string
   readonly type: 'event' | 'change' | 'condition' | 'container'
   /** The row label: an event reason, a container name, or a category such as "Conditions". */
@@ -22,33 +22,35 @@ export interface Entry {
 }
 
 /** Returns all timeline entries of an object, newest first. */
-export function entriesOf(
+export function buildTimeline(
   object: KubeObject,
   revisions: readonly Revision[],
   events: readonly EventRecord[],
-): readonly Entry[] {
+): readonly TimelineEntry[] {
   const entries = [
-    ...events.map(entryOfEvent),
-    ...changes(revisions).map(changeEntry),
+    ...events.map(eventEntry),
+    ...omitInitialRevision(revisions).map(changeEntry),
     ...conditionEntries(object),
     ...containerEntries(object),
     ...createdEntry(object),
   ]
-  return entries.filter(({ from }) => from > 0).sort((a, b) => endOf(b) - endOf(a) || (a.id < b.id ? -1 : 1))
+  return entries
+    .filter(({ from }) => from > 0)
+    .sort((a, b) => getEndTime(b) - getEndTime(a) || (a.id < b.id ? -1 : 1))
 }
 
 /** Drops the oldest observed revision, which is the initial state rather than a change. */
-function changes(revisions: readonly Revision[]): readonly Revision[] {
+function omitInitialRevision(revisions: readonly Revision[]): readonly Revision[] {
   const first = revisions.findLast(({ origin }) => origin === 'seen')
   return revisions.filter(revision => revision !== first)
 }
 
 /** Ongoing entries use their start time, so that they do not always sort first. */
-export function endOf({ from, to }: Entry): number {
+export function getEndTime({ from, to }: TimelineEntry): number {
   return to ?? from
 }
 
-export function entryOfEvent({
+export function eventEntry({
   id,
   type,
   reason,
@@ -58,7 +60,7 @@ export function entryOfEvent({
   count,
   first,
   last,
-}: EventRecord): Entry {
+}: EventRecord): TimelineEntry {
   const [, container] = /\{([^}]+)\}$/.exec(fieldPath) ?? []
   return {
     id: `event ${id}`,
@@ -74,26 +76,34 @@ export function entryOfEvent({
   }
 }
 
-function changeEntry({ id, origin, label, at: moment, managers, isStatusOnly, part }: Revision): Entry {
-  const what =
+function changeEntry({
+  id,
+  origin,
+  label,
+  at: timestamp,
+  managers,
+  isStatusOnly,
+  part,
+}: Revision): TimelineEntry {
+  const title =
     origin === 'kept' || part === 'template' ? label : isStatusOnly ? 'Status changed' : 'Object changed'
   return {
     id: `change ${id}`,
     type: 'change',
     lane: origin === 'kept' ? 'Revisions' : 'Changes',
-    from: moment,
-    to: moment,
+    from: timestamp,
+    to: timestamp,
     meaning: null,
-    title: what,
+    title,
     detail: origin === 'kept' ? '' : label,
     count: 1,
     source: managers.join(', '),
   }
 }
 
-function conditionEntries(object: KubeObject): readonly Entry[] {
-  return conditionsOf(object).flatMap(
-    ({ type, status, reason, message, since, meaning }): readonly Entry[] => {
+function conditionEntries(object: KubeObject): readonly TimelineEntry[] {
+  return getConditions(object).flatMap(
+    ({ type, status, reason, message, since, meaning }): readonly TimelineEntry[] => {
       if (since === null) return []
       return [
         {
@@ -114,7 +124,7 @@ function conditionEntries(object: KubeObject): readonly Entry[] {
 }
 
 /** Returns each container's current and previous run. The Pod status records no earlier runs. */
-function containerEntries(object: KubeObject): readonly Entry[] {
+function containerEntries(object: KubeObject): readonly TimelineEntry[] {
   return ['initContainerStatuses', 'containerStatuses', 'ephemeralContainerStatuses']
     .flatMap(list => listAt(object, 'status', list))
     .flatMap(status => {
@@ -128,7 +138,7 @@ function containerEntries(object: KubeObject): readonly Entry[] {
     })
 }
 
-function runEntries(name: string, run: unknown, key: string): readonly Entry[] {
+function runEntries(name: string, run: unknown, key: string): readonly TimelineEntry[] {
   const started = Date.parse(textAt(run, 'startedAt'))
   const finished = Date.parse(textAt(run, 'finishedAt'))
   if (Number.isNaN(started) || Number.isNaN(finished)) return []
@@ -145,7 +155,7 @@ function runEntries(name: string, run: unknown, key: string): readonly Entry[] {
   ]
 }
 
-function startedEntry(name: string, status: unknown, restarts: number): readonly Entry[] {
+function startedEntry(name: string, status: unknown, restarts: number): readonly TimelineEntry[] {
   const started = Date.parse(textAt(status, 'state', 'running', 'startedAt'))
   if (Number.isNaN(started)) return []
   const isReady = at(status, 'ready') === true
@@ -156,7 +166,7 @@ function startedEntry(name: string, status: unknown, restarts: number): readonly
       to: null,
       meaning: isReady ? 'good' : 'warning',
       title: `${name} started`,
-      detail: `${isReady ? 'Running and ready' : 'Running, not ready'}${restarts > 0 ? `, after ${counted(restarts, 'restart')}` : ''}.`,
+      detail: `${isReady ? 'Running and ready' : 'Running, not ready'}${restarts > 0 ? `, after ${pluralize(restarts, 'restart')}` : ''}.`,
     },
   ]
 }
@@ -171,7 +181,7 @@ function containerEntry(name: string, key: string) {
   }
 }
 
-function createdEntry({ kind, metadata }: KubeObject): readonly Entry[] {
+function createdEntry({ kind, metadata }: KubeObject): readonly TimelineEntry[] {
   const created = Date.parse(metadata.creationTimestamp ?? '')
   if (Number.isNaN(created)) return []
   return [

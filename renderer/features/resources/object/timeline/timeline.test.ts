@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import type { EventRecord, Revision } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { axisOf, fittingSpan, lanesOf, placeOn, ticksOf } from './axis.ts'
-import { type Entry, entriesOf } from './entries.ts'
+import { buildLanes, createAxis, getAxisPosition, getDefaultSpan, getTicks } from './axis.ts'
+import { buildTimeline, type TimelineEntry } from './entries.ts'
 
 const now = Date.parse('2026-12-01T10:00:00Z')
 const ago = (minutes: number) => now - minutes * 60_000
-const stamp = (minutes: number) => new Date(ago(minutes)).toISOString()
+const timestampAgo = (minutes: number) => new Date(ago(minutes)).toISOString()
 
-const event = (part: Partial<EventRecord>): EventRecord => ({
+const event = (overrides: Partial<EventRecord>): EventRecord => ({
   id: 'e',
   type: 'Normal',
   reason: 'Pulled',
@@ -18,9 +18,9 @@ const event = (part: Partial<EventRecord>): EventRecord => ({
   count: 1,
   first: ago(5),
   last: ago(5),
-  ...part,
+  ...overrides,
 })
-const revision = (part: Partial<Revision>): Revision => ({
+const revision = (overrides: Partial<Revision>): Revision => ({
   id: 'r',
   origin: 'seen',
   part: 'object',
@@ -28,23 +28,28 @@ const revision = (part: Partial<Revision>): Revision => ({
   at: ago(1),
   managers: [],
   isStatusOnly: false,
-  ...part,
+  ...overrides,
 })
 
 const pod: KubeObject = {
   apiVersion: 'v1',
   kind: 'Pod',
-  metadata: { name: 'web', creationTimestamp: stamp(60) },
+  metadata: { name: 'web', creationTimestamp: timestampAgo(60) },
   status: {
-    conditions: [{ type: 'Ready', status: 'False', reason: 'NotReady', lastTransitionTime: stamp(3) }],
+    conditions: [{ type: 'Ready', status: 'False', reason: 'NotReady', lastTransitionTime: timestampAgo(3) }],
     containerStatuses: [
       {
         name: 'main',
         restartCount: 4,
         ready: false,
-        state: { running: { startedAt: stamp(2) } },
+        state: { running: { startedAt: timestampAgo(2) } },
         lastState: {
-          terminated: { startedAt: stamp(9), finishedAt: stamp(4), exitCode: 137, reason: 'OOMKilled' },
+          terminated: {
+            startedAt: timestampAgo(9),
+            finishedAt: timestampAgo(4),
+            exitCode: 137,
+            reason: 'OOMKilled',
+          },
         },
       },
     ],
@@ -52,7 +57,7 @@ const pod: KubeObject = {
 }
 
 describe('buildTimeline', () => {
-  const entries = entriesOf(
+  const entries = buildTimeline(
     pod,
     [
       revision({ id: '2', at: ago(1) }),
@@ -96,35 +101,41 @@ describe('buildTimeline', () => {
   })
 
   test('groups entries into lanes: changes, conditions, containers, then events by reason', () => {
-    const { lanes } = lanesOf(entries, axisOf('15m', entries, now))
+    const { lanes } = buildLanes(entries, createAxis('15m', entries, now))
     expect(lanes.map(({ name }) => name)).toEqual(['Changes', 'Conditions', 'main', 'BackOff'])
-    expect(lanesOf(entries, axisOf('all', entries, now)).lanes.map(({ name }) => name)).toContain('Revisions')
+    expect(buildLanes(entries, createAxis('all', entries, now)).lanes.map(({ name }) => name)).toContain(
+      'Revisions',
+    )
   })
 })
 
 test('returns an empty timeline for a malformed object', () => {
-  const odd = { kind: 'Odd', metadata: {}, status: { conditions: 'x', containerStatuses: [null, 3, {}] } }
-  expect(entriesOf(odd as unknown as KubeObject, [], [])).toEqual([])
+  const malformed = {
+    kind: 'Odd',
+    metadata: {},
+    status: { conditions: 'x', containerStatuses: [null, 3, {}] },
+  }
+  expect(buildTimeline(malformed as unknown as KubeObject, [], [])).toEqual([])
 })
 
 describe('axis', () => {
-  const at = (minutes: number): Entry => ({
+  const entryAt = (minutes: number): TimelineEntry => ({
     ...{ id: String(minutes), type: 'event', lane: 'x', meaning: null },
     ...{ title: '', detail: '', count: 1, source: '', from: ago(minutes), to: ago(minutes) },
   })
 
   test('defaults to the shortest span that fits the events', () => {
-    expect(fittingSpan([], now)).toBe('1h')
-    expect(fittingSpan([at(2), at(12)], now)).toBe('15m')
-    expect(fittingSpan([at(2), at(61)], now)).toBe('1h')
-    expect(fittingSpan([at(2), at(60 * 24 * 30)], now)).toBe('all')
+    expect(getDefaultSpan([], now)).toBe('1h')
+    expect(getDefaultSpan([entryAt(2), entryAt(12)], now)).toBe('15m')
+    expect(getDefaultSpan([entryAt(2), entryAt(61)], now)).toBe('1h')
+    expect(getDefaultSpan([entryAt(2), entryAt(60 * 24 * 30)], now)).toBe('all')
   })
 
   test('fits every entry with at most 8 ticks when the span is "all"', () => {
     for (const minutes of [3, 50, 600, 20_000, 900_000]) {
-      const axis = axisOf('all', [at(minutes)], now)
-      expect(placeOn(axis, ago(minutes))).toBeGreaterThan(0)
-      const ticks = ticksOf(axis)
+      const axis = createAxis('all', [entryAt(minutes)], now)
+      expect(getAxisPosition(axis, ago(minutes))).toBeGreaterThan(0)
+      const ticks = getTicks(axis)
       expect(ticks.length).toBeGreaterThanOrEqual(1)
       expect(ticks.length).toBeLessThanOrEqual(8)
     }

@@ -1,4 +1,4 @@
-import { useLooked } from '#renderer/components/charts/useLooked.ts'
+import { useVisibleStream } from '#renderer/components/charts/useLooked.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ObjectEvents } from '#shared/ipc/index.ts'
 import { useSubject } from '../subject.ts'
@@ -15,5 +15,5 @@ export function useEvents(): Events {
   const { context, object } = useSubject()
   const { uid = '', namespace = '' } = object.metadata
   const hasUid = uid !== ''
-  return { ...useLooked('events.object', hasUid ? { context, namespace, uid } : null), hasUid }
+  return { ...useVisibleStream('events.object', hasUid ? { context, namespace, uid } : null), hasUid }
 }

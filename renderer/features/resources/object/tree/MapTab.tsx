@@ -14,8 +14,8 @@ export function MapTab(): ReactNode {
       scope={isNamespace ? { type: 'namespace', namespace: ref.name } : { type: 'object', ref }}
       filter={defaultMapOptions}
       fileName={`map-${ref.name}`}
-      groupAddress={() => null}
-      empty={() => (
+      getGroupUrl={() => null}
+      renderEmpty={() => (
         <EmptyState
           title="No related objects"
           detail={isNamespace ? undefined : 'The object may have been deleted.'}

@@ -6,8 +6,8 @@ import { defaultSettings, type EditorSettings } from '#shared/ipc/index.ts'
 import { parseApiVersion, visibleText } from '#shared/kube/index.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
-import { hasRecords, yamlDocument } from './document.ts'
-import { type ViewerSources, YamlViewer } from './editor.ts'
+import { createYamlDocument, hasApplyMetadata } from './document.ts'
+import { type ViewerOptions, YamlViewer } from './editor.ts'
 import { type FieldNote, FieldNotes } from './fieldNotes.ts'
 import yamlStyles from './Yaml.module.css'
 
@@ -15,25 +15,25 @@ import yamlStyles from './Yaml.module.css'
 export function YamlTab() {
   const { object, ref } = useSubject()
   const settings = useSettings()?.editor ?? defaultSettings.editor
-  const [withRecords, setWithRecords] = useState(settings.showsManagedFields)
-  const [hasBlame, setHasBlame] = useState(false)
+  const [showManagedFields, setShowManagedFields] = useState(settings.showsManagedFields)
+  const [showBlame, setShowBlame] = useState(false)
   const [line, setLine] = useState(1)
-  const document = useMemo(() => yamlDocument(object, withRecords), [object, withRecords])
+  const document = useMemo(() => createYamlDocument(object, showManagedFields), [object, showManagedFields])
   const notes = useNotes()
-  const noteAt = (number: number) => notes.at(document.pathAt(number))
-  const blameAt = (number: number) => {
-    const names = new Set(notes.owners(document.pathAt(number)).map(owner => owner.manager))
+  const noteAt = (lineNumber: number) => notes.at(document.pathAt(lineNumber))
+  const blameAt = (lineNumber: number) => {
+    const names = new Set(notes.owners(document.pathAt(lineNumber)).map(owner => owner.manager))
     return [...names].join(', ')
   }
   const viewer = useViewer(
     document.text,
-    { label: `YAML of ${visibleText(ref.name)}`, noteAt, blameAt, onLine: setLine },
+    { label: `YAML of ${visibleText(ref.name)}`, noteAt, blameAt, onLineChange: setLine },
     settings,
   )
-  useKey('Mod F', () => viewer.current?.find())
+  useShortcut('Mod F', () => viewer.current?.find())
   const toggleBlame = () => {
-    viewer.current?.setBlame(!hasBlame)
-    setHasBlame(!hasBlame)
+    viewer.current?.setBlame(!showBlame)
+    setShowBlame(!showBlame)
   }
   return (
     <div className={styles.filled}>
@@ -41,11 +41,11 @@ export function YamlTab() {
         <Button onPress={() => viewer.current?.find()} keys="Mod F">
           Find
         </Button>
-        <Button isPressed={hasBlame} onPress={toggleBlame}>
+        <Button isPressed={showBlame} onPress={toggleBlame}>
           Field managers
         </Button>
-        {hasRecords(object) && (
-          <Button isPressed={withRecords} onPress={() => setWithRecords(!withRecords)}>
+        {hasApplyMetadata(object) && (
+          <Button isPressed={showManagedFields} onPress={() => setShowManagedFields(!showManagedFields)}>
             managedFields and last-applied-configuration
           </Button>
         )}
@@ -53,7 +53,7 @@ export function YamlTab() {
         <span className="hint-text">{`${document.text.length.toLocaleString()} characters`}</span>
         <Button onPress={() => void copyText(document.text, 'the YAML')}>Copy</Button>
       </div>
-      <div ref={viewer.place} className={yamlStyles.editor} />
+      <div ref={viewer.containerRef} className={yamlStyles.editor} />
       <Note note={noteAt(line)} />
     </div>
   )
@@ -67,10 +67,10 @@ function useNotes(): FieldNotes {
 }
 
 /** Handles a shortcut anywhere in the active view, ahead of the object page's shortcuts. */
-function useKey(chord: string, run: () => void): void {
+function useShortcut(chord: string, handler: () => void): void {
   const isActive = useIsViewActive()
-  const latest = useRef(run)
-  latest.current = run
+  const latest = useRef(handler)
+  latest.current = handler
   useEffect(() => {
     if (!isActive) return
     const onKeyDown = (event: KeyboardEvent) => {
@@ -85,31 +85,31 @@ function useKey(chord: string, run: () => void): void {
 }
 
 /** Creates one editor for the tab's lifetime. Its callbacks always come from the latest render. */
-function useViewer(text: string, sources: ViewerSources, settings: EditorSettings) {
-  const place = useRef<HTMLDivElement>(null)
+function useViewer(text: string, options: ViewerOptions, settings: EditorSettings) {
+  const containerRef = useRef<HTMLDivElement>(null)
   const viewer = useRef<YamlViewer | null>(null)
-  const latest = useRef(sources)
-  latest.current = sources
-  const firstText = useRef(text)
-  firstText.current = text
+  const latest = useRef(options)
+  latest.current = options
+  const initialText = useRef(text)
+  initialText.current = text
   useEffect(() => {
-    if (place.current === null) return
-    const created = new YamlViewer(place.current, firstText.current, {
+    if (containerRef.current === null) return
+    const instance = new YamlViewer(containerRef.current, initialText.current, {
       label: latest.current.label,
-      noteAt: number => latest.current.noteAt(number),
-      blameAt: number => latest.current.blameAt(number),
-      onLine: number => latest.current.onLine(number),
+      noteAt: lineNumber => latest.current.noteAt(lineNumber),
+      blameAt: lineNumber => latest.current.blameAt(lineNumber),
+      onLineChange: lineNumber => latest.current.onLineChange(lineNumber),
     })
-    viewer.current = created
+    viewer.current = instance
     return () => {
       viewer.current = null
-      created.destroy()
+      instance.destroy()
     }
   }, [])
   useEffect(() => viewer.current?.setText(text), [text])
-  useEffect(() => viewer.current?.setLook(settings), [settings])
+  useEffect(() => viewer.current?.applySettings(settings), [settings])
   return {
-    place,
+    containerRef,
     get current() {
       return viewer.current
     },
@@ -121,7 +121,7 @@ function Note({ note }: { readonly note: FieldNote | null }) {
   if (note === null) return null
   return (
     <section className={yamlStyles.note} aria-label="Field under the cursor">
-      <p className={yamlStyles.noteHead}>
+      <p className={yamlStyles.noteHeader}>
         <span className={styles.mono}>{visibleText(note.path)}</span>
         {note.type !== '' && <span className="hint-text">{note.type}</span>}
         <span className="spacer" />

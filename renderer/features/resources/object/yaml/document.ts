@@ -12,23 +12,23 @@ export interface YamlDocument {
  * @param includeManagedFields Whether to include managedFields and the last-applied annotation, which often
  * make up half of an object.
  */
-export function yamlDocument(object: KubeObject, withRecords: boolean): YamlDocument {
-  const lines = yamlLines(withRecords ? object : withoutRecords(object))
+export function createYamlDocument(object: KubeObject, includeManagedFields: boolean): YamlDocument {
+  const lines = yamlLines(includeManagedFields ? object : omitApplyMetadata(object))
   return {
     text: `${lines.map(line => line.text).join('\n')}\n`,
-    pathAt: number => pathOf(lines[number - 1]),
+    pathAt: lineNumber => getLinePath(lines[lineNumber - 1]),
   }
 }
 
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 
 /** Whether the object has managedFields or the last-applied annotation. */
-export function hasRecords({ metadata }: KubeObject): boolean {
+export function hasApplyMetadata({ metadata }: KubeObject): boolean {
   return metadata?.managedFields !== undefined || metadata?.annotations?.[lastApplied] !== undefined
 }
 
-function withoutRecords(object: KubeObject): KubeObject {
-  if (!hasRecords(object)) return object
+function omitApplyMetadata(object: KubeObject): KubeObject {
+  if (!hasApplyMetadata(object)) return object
   const { managedFields: _managedFields, annotations, ...metadata } = object.metadata
   if (!isMapping(annotations)) return { ...object, metadata }
   const { [lastApplied]: _lastApplied, ...rest } = annotations
@@ -36,7 +36,7 @@ function withoutRecords(object: KubeObject): KubeObject {
   return { ...object, metadata: { ...metadata, annotations: rest } }
 }
 
-function pathOf(line: YamlLine | undefined): readonly (string | number)[] {
+function getLinePath(line: YamlLine | undefined): readonly (string | number)[] {
   const path: (string | number)[] = []
   for (let step: LinePath | null = line?.path ?? null; step !== null; step = step.parent)
     path.unshift(step.element)

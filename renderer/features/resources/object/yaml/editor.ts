@@ -16,32 +16,32 @@ import {
   lineNumbers,
   WidgetType,
 } from '@codemirror/view'
-import { TextEditor, viewportDecorations, yamlLook } from '#renderer/components/yaml/index.ts'
+import { baseYamlExtensions, TextEditor, viewportDecorations } from '#renderer/components/yaml/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import type { FieldNote } from './fieldNotes.ts'
 
-export interface ViewerSources {
+export interface ViewerOptions {
   readonly label: string
   /** Describes the field on a 1-based line. */
   readonly noteAt: (line: number) => FieldNote | null
   /** Returns the gutter text for a line: the managers of its field. */
   readonly blameAt: (line: number) => string
-  readonly onLine: (line: number) => void
+  readonly onLineChange: (line: number) => void
 }
 
-const blameSlot = new Compartment()
+const blameCompartment = new Compartment()
 
 /** A read-only YAML editor with folding, search and field documentation. */
 export class YamlViewer extends TextEditor {
-  readonly #sources: ViewerSources
+  readonly #options: ViewerOptions
 
-  constructor(parent: HTMLElement, text: string, sources: ViewerSources) {
-    super(parent, text, [blameSlot.of([]), extensionsFor(sources)])
-    this.#sources = sources
+  constructor(parent: HTMLElement, text: string, options: ViewerOptions) {
+    super(parent, text, [blameCompartment.of([]), createExtensions(options)])
+    this.#options = options
   }
 
   setBlame(isShown: boolean): void {
-    this.view.dispatch({ effects: blameSlot.reconfigure(isShown ? blameGutter(this.#sources) : []) })
+    this.view.dispatch({ effects: blameCompartment.reconfigure(isShown ? blameGutter(this.#options) : []) })
   }
 
   find(): void {
@@ -50,11 +50,11 @@ export class YamlViewer extends TextEditor {
   }
 }
 
-function extensionsFor(sources: ViewerSources): Extension {
+function createExtensions(options: ViewerOptions): Extension {
   return [
-    yamlLook,
+    baseYamlExtensions,
     EditorState.readOnly.of(true),
-    EditorView.contentAttributes.of({ 'aria-label': sources.label, 'data-reads-only': '', tabindex: '0' }),
+    EditorView.contentAttributes.of({ 'aria-label': options.label, 'data-reads-only': '', tabindex: '0' }),
     lineNumbers(),
     foldGutter({ openText: '▾', closedText: '▸' }),
     codeFolding({ placeholderText: '…' }),
@@ -64,20 +64,20 @@ function extensionsFor(sources: ViewerSources): Extension {
     highlightSelectionMatches(),
     search({ top: true }),
     fileModes,
-    hoverTooltip((view, position) => noteTooltip(view, position, sources), { hoverTime: 350 }),
+    hoverTooltip((view, position) => noteTooltip(view, position, options), { hoverTime: 350 }),
     EditorView.updateListener.of(update => {
-      if (update.selectionSet || update.docChanged) sources.onLine(lineOf(update.view))
+      if (update.selectionSet || update.docChanged) options.onLineChange(getCursorLine(update.view))
     }),
     // Tab is left unbound so that it moves focus out of the read-only editor.
     keymap.of([...searchKeymap, ...foldKeymap, ...defaultKeymap]),
   ]
 }
 
-function lineOf(view: EditorView): number {
+function getCursorLine(view: EditorView): number {
   return view.state.doc.lineAt(view.state.selection.main.head).number
 }
 
-function noteTooltip(view: EditorView, position: number, { noteAt }: ViewerSources) {
+function noteTooltip(view: EditorView, position: number, { noteAt }: ViewerOptions) {
   const line = view.state.doc.lineAt(position)
   const note = noteAt(line.number)
   if (note === null || note.description === '') return null
@@ -87,12 +87,12 @@ function noteTooltip(view: EditorView, position: number, { noteAt }: ViewerSourc
     create: () => {
       const dom = document.createElement('div')
       dom.className = 'note'
-      const head = document.createElement('div')
-      head.className = 'noteHead'
-      head.textContent = visibleText(note.type === '' ? note.path : `${note.path} · ${note.type}`)
+      const header = document.createElement('div')
+      header.className = 'noteHead'
+      header.textContent = visibleText(note.type === '' ? note.path : `${note.path} · ${note.type}`)
       const body = document.createElement('div')
       body.textContent = visibleText(note.description)
-      dom.append(head, body)
+      dom.append(header, body)
       return { dom }
     },
   }
@@ -116,13 +116,15 @@ class BlameMarker extends GutterMarker {
 }
 
 /** The owner of each line's field; the same owner is not repeated on the line below. */
-function blameGutter({ blameAt }: ViewerSources): Extension {
+function blameGutter({ blameAt }: ViewerOptions): Extension {
   return gutter({
     class: 'blame',
     lineMarker: (view, block) => {
-      const number = view.state.doc.lineAt(block.from).number
-      const text = blameAt(number)
-      return text === '' || (number > 1 && blameAt(number - 1) === text) ? null : new BlameMarker(text)
+      const lineNumber = view.state.doc.lineAt(block.from).number
+      const text = blameAt(lineNumber)
+      return text === '' || (lineNumber > 1 && blameAt(lineNumber - 1) === text)
+        ? null
+        : new BlameMarker(text)
     },
     lineMarkerChange: update => update.docChanged || update.viewportChanged,
     initialSpacer: () => new BlameMarker('kube-controller-manager'),
@@ -152,9 +154,9 @@ class ModeWidget extends WidgetType {
 const modeField = /^\s*(?:- )?(?:defaultMode|mode): (\d+)$/
 
 /** Shows the octal form after each file mode, since the API stores modes in decimal. */
-const fileModes = viewportDecorations(modesIn)
+const fileModes = viewportDecorations(decorateFileModes)
 
-function modesIn(view: EditorView): DecorationSet {
+function decorateFileModes(view: EditorView): DecorationSet {
   const marks = []
   for (const { from, to } of view.visibleRanges) {
     for (let position = from; position <= to; ) {

@@ -1,4 +1,4 @@
-import { type SchemaSet, type Shape, shapeOfSchema } from '#shared/diff/index.ts'
+import { type SchemaSet, type Shape, shapeFromSchema } from '#shared/diff/index.ts'
 import { type FieldOwner, type KubeObject, ownersAt, readOwnership } from '#shared/kube/index.ts'
 
 /** A field's documentation and owners. */
@@ -16,7 +16,7 @@ export class FieldNotes {
   #ownership: ReturnType<typeof readOwnership> | null = null
 
   constructor(schema: SchemaSet | null, object: KubeObject) {
-    this.#root = schema === null ? null : shapeOfSchema(schema)
+    this.#root = schema === null ? null : shapeFromSchema(schema)
     this.#object = object
   }
 
@@ -27,7 +27,7 @@ export class FieldNotes {
       this.#root,
     )
     return {
-      path: pathText(path),
+      path: formatPath(path),
       type: shape?.type ?? '',
       description: shape?.description ?? '',
       owners: this.owners(path),
@@ -40,7 +40,7 @@ export class FieldNotes {
   }
 }
 
-function pathText(path: readonly (string | number)[]): string {
+function formatPath(path: readonly (string | number)[]): string {
   return path
     .map((step, index) => {
       if (typeof step === 'number') return `[${step}]`

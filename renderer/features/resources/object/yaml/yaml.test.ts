@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { replacementOf } from '#renderer/components/yaml/replacement.ts'
+import { computeReplacement } from '#renderer/components/yaml/replacement.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { yamlDocument } from './document.ts'
+import { createYamlDocument } from './document.ts'
 import { FieldNotes } from './fieldNotes.ts'
 
 const object: KubeObject = {
@@ -23,9 +23,9 @@ const object: KubeObject = {
 
 describe('YAML document', () => {
   it('includes managedFields only on request and maps lines to field paths', () => {
-    const plain = yamlDocument(object, false)
+    const plain = createYamlDocument(object, false)
     expect(plain.text).not.toContain('managedFields')
-    expect(yamlDocument(object, true).text).toContain('managedFields')
+    expect(createYamlDocument(object, true).text).toContain('managedFields')
     const line = plain.text.split('\n').indexOf('  - name: a') + 1
     expect(plain.pathAt(line)).toEqual(['spec', 'list', 0, 'name'])
     expect(plain.pathAt(999)).toEqual([])
@@ -37,7 +37,7 @@ describe('YAML document', () => {
     ['aaa', 'aaaa', { from: 3, to: 3, insert: 'a' }],
     ['abcd', 'ad', { from: 1, to: 3, insert: '' }],
   ])('computes a single replacement from %s to %s', (before, after, expected) => {
-    expect(replacementOf(before, after)).toEqual(expected)
+    expect(computeReplacement(before, after)).toEqual(expected)
   })
 })
 

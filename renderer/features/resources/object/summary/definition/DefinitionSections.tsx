@@ -4,7 +4,7 @@ import { Section, Select } from '#renderer/components/ui/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import { compare, diffLines } from '#shared/diff/index.ts'
 import { at, fieldsOf, listAt, type Resource, stringsOf, textAt } from '#shared/kube/index.ts'
-import { counted } from '#shared/text/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import objectStyles from '../../Object.module.css'
 import { useSubject } from '../../subject.ts'
 import { BackendSection } from '../BackendSection.tsx'
@@ -13,26 +13,31 @@ import { chip, code, type FactTable, text } from '../fact.ts'
 import { useObjectList } from '../useObjectList.ts'
 import styles from './Definition.module.css'
 import { SchemaFields } from './SchemaFields.tsx'
-import { fieldsIn, schemasOf, storageVersionOf, validationRules } from './schema.ts'
+import { collectValidationRules, getSchemaFields, getStorageVersion, getVersionSchemas } from './schema.ts'
 
 /** The versions, conversion webhook and schemas of a CustomResourceDefinition. */
-export function DefinitionSections(): ReactNode {
+export function CrdSections(): ReactNode {
   const { object, discovery } = useSubject()
   const conversion = at(object, 'spec', 'conversion')
-  const served = discovery?.resources.filter(
+  const servedResources = discovery?.resources.filter(
     ({ group, resource }) =>
       group === textAt(object, 'spec', 'group') && resource === textAt(object, 'spec', 'names', 'plural'),
   )
   // The storage version can usually be listed even while the conversion webhook is down.
-  const listed = served?.find(({ version }) => version === storageVersionOf(object)) ?? served?.[0]
+  const listResource =
+    servedResources?.find(({ version }) => version === getStorageVersion(object)) ?? servedResources?.[0]
   return (
     <>
       <FactTableView
-        table={versionTable(object)}
+        table={buildVersionTable(object)}
         actions={
-          listed && (
+          listResource && (
             <Instances
-              resource={{ group: listed.group, version: listed.version, resource: listed.resource }}
+              resource={{
+                group: listResource.group,
+                version: listResource.version,
+                resource: listResource.resource,
+              }}
             />
           )
         }
@@ -48,9 +53,9 @@ export function DefinitionSections(): ReactNode {
   )
 }
 
-function versionTable(definition: unknown): FactTable {
-  const stored = stringsOf(at(definition, 'status', 'storedVersions'))
-  const rows = listAt(definition, 'spec', 'versions').map(version => {
+function buildVersionTable(crd: unknown): FactTable {
+  const storedVersions = stringsOf(at(crd, 'status', 'storedVersions'))
+  const rows = listAt(crd, 'spec', 'versions').map(version => {
     const name = textAt(version, 'name')
     const isStorage = at(version, 'storage') === true
     return [
@@ -59,7 +64,7 @@ function versionTable(definition: unknown): FactTable {
       [
         isStorage
           ? chip('Storage version')
-          : text(stored.includes(name) ? 'May still have stored objects' : 'No'),
+          : text(storedVersions.includes(name) ? 'May still have stored objects' : 'No'),
       ],
       Object.keys(fieldsOf(at(version, 'subresources'))).map(code),
       at(version, 'deprecated') === true
@@ -73,34 +78,34 @@ function versionTable(definition: unknown): FactTable {
 function Instances({ resource }: { readonly resource: Resource }): ReactNode {
   const { context } = useSubject()
   const { total, gap } = useObjectList(resource, '')
-  const count = counted(total, 'instance')
-  const partial = total === 0 ? 'Instances' : `At least ${count}`
+  const count = pluralize(total, 'instance')
+  const partialLabel = total === 0 ? 'Instances' : `At least ${count}`
   return (
     <a href={addressOf.list(context, resource)} title={gap ?? undefined}>
-      {gap === null ? count : partial}
+      {gap === null ? count : partialLabel}
     </a>
   )
 }
 
 function Schema(): ReactNode {
   const { object } = useSubject()
-  const schemas = useMemo(() => schemasOf(object), [object])
-  const [chosen, setChosen] = useState('')
-  const [chosenBase, setBase] = useState('')
-  const version = schemas.has(chosen) ? chosen : storageVersionOf(object)
-  const base = schemas.has(chosenBase) && chosenBase !== version ? chosenBase : ''
+  const schemas = useMemo(() => getVersionSchemas(object), [object])
+  const [selectedVersion, setSelectedVersion] = useState('')
+  const [selectedBase, setSelectedBase] = useState('')
+  const version = schemas.has(selectedVersion) ? selectedVersion : getStorageVersion(object)
+  const base = schemas.has(selectedBase) && selectedBase !== version ? selectedBase : ''
   const schema = schemas.get(version)
-  const rules = useMemo(() => validationRules(schema), [schema])
+  const rules = useMemo(() => collectValidationRules(schema), [schema])
   const differences = useMemo(
     () => (base === '' ? null : diffLines(compare(schemas.get(base) ?? {}, schema ?? {}))),
     [schemas, base, schema],
   )
   const options = [...schemas.keys()].map(id => ({ id, label: id }))
-  const others = [{ id: '', label: 'none' }, ...options.filter(({ id }) => id !== version)]
+  const baseOptions = [{ id: '', label: 'none' }, ...options.filter(({ id }) => id !== version)]
   const controls = options.length > 1 && (
     <div className={styles.controls}>
-      <Select label="Version" options={options} value={version} onChange={setChosen} />
-      <Select label="Compare with" options={others} value={base} onChange={setBase} />
+      <Select label="Version" options={options} value={version} onChange={setSelectedVersion} />
+      <Select label="Compare with" options={baseOptions} value={base} onChange={setSelectedBase} />
     </div>
   )
   return (
@@ -113,10 +118,10 @@ function Schema(): ReactNode {
               rows={differences}
               beforeLabel={base}
               afterLabel={version}
-              sameDetail="Both versions have the same schema."
+              emptyDetail="Both versions have the same schema."
             />
           </div>
-        ) : fieldsIn(schema).length === 0 ? (
+        ) : getSchemaFields(schema).length === 0 ? (
           <p className={objectStyles.hint}>This version declares no fields.</p>
         ) : (
           <SchemaFields key={version} schema={schema} isRoot />

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react'
 import { Chip } from '#renderer/components/ui/index.ts'
 import { textAt } from '#shared/kube/index.ts'
 import styles from './Definition.module.css'
-import { constraintsOf, fieldsIn, type SchemaField, typeText } from './schema.ts'
+import { formatConstraints, formatSchemaType, getSchemaFields, type SchemaField } from './schema.ts'
 
 /** The fields of a schema. Nested fields are rendered only while their parent is open. */
 export function SchemaFields({
@@ -12,11 +12,13 @@ export function SchemaFields({
   readonly schema: unknown
   readonly isRoot?: boolean
 }): ReactNode {
-  const fields = fieldsIn(schema).filter(({ name }) => !isRoot || (name !== 'apiVersion' && name !== 'kind'))
+  const fields = getSchemaFields(schema).filter(
+    ({ name }) => !isRoot || (name !== 'apiVersion' && name !== 'kind'),
+  )
   return (
     <ul className={styles.fields}>
       {fields.map(field => (
-        <Field key={field.name} field={field} startsOpen={isRoot && field.name === 'spec'} />
+        <Field key={field.name} field={field} defaultOpen={isRoot && field.name === 'spec'} />
       ))}
     </ul>
   )
@@ -24,20 +26,20 @@ export function SchemaFields({
 
 function Field({
   field,
-  startsOpen,
+  defaultOpen,
 }: {
   readonly field: SchemaField
-  readonly startsOpen: boolean
+  readonly defaultOpen: boolean
 }): ReactNode {
   const { name, schema, isRequired } = field
-  const [isOpen, setIsOpen] = useState(startsOpen)
+  const [isOpen, setIsOpen] = useState(defaultOpen)
   const description = textAt(schema, 'description')
   const line = (
     <span className={styles.line}>
       <span className={styles.name}>{name}</span>
-      <span className={styles.type}>{typeText(schema)}</span>
+      <span className={styles.type}>{formatSchemaType(schema)}</span>
       {isRequired && <Chip>required</Chip>}
-      {constraintsOf(schema).map(constraint => (
+      {formatConstraints(schema).map(constraint => (
         <span key={constraint} className={styles.type}>
           {constraint}
         </span>
@@ -45,13 +47,14 @@ function Field({
       {!isOpen && <span className={styles.preview}>{description}</span>}
     </span>
   )
-  if (description === '' && fieldsIn(schema).length === 0) return <li className={styles.leaf}>{line}</li>
+  if (description === '' && getSchemaFields(schema).length === 0)
+    return <li className={styles.leaf}>{line}</li>
   return (
     <li>
       <details open={isOpen} onToggle={event => setIsOpen(event.currentTarget.open)}>
         <summary className={styles.summary}>{line}</summary>
         {isOpen && (
-          <div className={styles.inside}>
+          <div className={styles.content}>
             {description !== '' && <p className={styles.description}>{description}</p>}
             <SchemaFields schema={schema} />
           </div>

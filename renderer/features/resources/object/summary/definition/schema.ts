@@ -17,29 +17,29 @@ export interface ValidationRule {
 const maxDepth = 40
 
 /** The schema of each version, in the order listed in the CRD. */
-export function schemasOf(definition: unknown): ReadonlyMap<string, unknown> {
+export function getVersionSchemas(crd: unknown): ReadonlyMap<string, unknown> {
   return new Map(
-    listAt(definition, 'spec', 'versions').map(version => [
+    listAt(crd, 'spec', 'versions').map(version => [
       textAt(version, 'name'),
       at(version, 'schema', 'openAPIV3Schema'),
     ]),
   )
 }
 
-export function storageVersionOf(definition: unknown): string {
-  const versions = listAt(definition, 'spec', 'versions')
+export function getStorageVersion(crd: unknown): string {
+  const versions = listAt(crd, 'spec', 'versions')
   return textAt(versions.find(version => at(version, 'storage') === true) ?? versions[0], 'name')
 }
 
 /** The schema of the items of a list or the values of a map. */
-function elementOf(schema: unknown): unknown {
+function getElementSchema(schema: unknown): unknown {
   return [at(schema, 'items'), at(schema, 'additionalProperties')].find(isMapping)
 }
 
 /** The fields of an object, or of the objects in a list or map. */
-export function fieldsIn(schema: unknown, depth = 0): readonly SchemaField[] {
-  const element = elementOf(schema)
-  if (element !== undefined && depth < maxDepth) return fieldsIn(element, depth + 1)
+export function getSchemaFields(schema: unknown, depth = 0): readonly SchemaField[] {
+  const element = getElementSchema(schema)
+  if (element !== undefined && depth < maxDepth) return getSchemaFields(element, depth + 1)
   const required = stringsOf(at(schema, 'required'))
   return Object.entries(fieldsOf(at(schema, 'properties'))).map(([name, field]) => ({
     name,
@@ -49,21 +49,21 @@ export function fieldsIn(schema: unknown, depth = 0): readonly SchemaField[] {
 }
 
 /** For example `[]string` or `map[string]object`, as in `kubectl explain`. */
-export function typeText(schema: unknown, depth = 0): string {
-  const element = elementOf(schema)
+export function formatSchemaType(schema: unknown, depth = 0): string {
+  const element = getElementSchema(schema)
   if (element !== undefined && depth < maxDepth)
-    return `${at(schema, 'type') === 'array' ? '[]' : 'map[string]'}${typeText(element, depth + 1)}`
+    return `${at(schema, 'type') === 'array' ? '[]' : 'map[string]'}${formatSchemaType(element, depth + 1)}`
   return at(schema, 'x-kubernetes-int-or-string') === true ? 'int or string' : textAt(schema, 'type') || 'any'
 }
 
-const constraints =
+const constraintKeywords =
   'default enum format pattern minimum maximum exclusiveMinimum exclusiveMaximum multipleOf minLength maxLength minItems maxItems minProperties maxProperties nullable'.split(
     ' ',
   )
 
-export function constraintsOf(schema: unknown): readonly string[] {
+export function formatConstraints(schema: unknown): readonly string[] {
   return [
-    ...constraints
+    ...constraintKeywords
       .filter(name => at(schema, name) !== undefined)
       .map(name => `${name}: ${inlineText(at(schema, name))}`),
     ...(at(schema, 'x-kubernetes-preserve-unknown-fields') === true ? ['preserves unknown fields'] : []),
@@ -71,7 +71,7 @@ export function constraintsOf(schema: unknown): readonly string[] {
 }
 
 /** All CEL rules of a schema, with the path of the field that `self` refers to. */
-export function validationRules(schema: unknown, path = '', depth = 0): readonly ValidationRule[] {
+export function collectValidationRules(schema: unknown, path = '', depth = 0): readonly ValidationRule[] {
   if (depth > maxDepth || !isMapping(schema)) return []
   return [
     ...listAt(schema, 'x-kubernetes-validations').map(rule => ({
@@ -79,9 +79,9 @@ export function validationRules(schema: unknown, path = '', depth = 0): readonly
       rule: textAt(rule, 'rule'),
       message: textAt(rule, 'message') || textAt(rule, 'messageExpression'),
     })),
-    ...validationRules(elementOf(schema), `${path}[*]`, depth + 1),
+    ...collectValidationRules(getElementSchema(schema), `${path}[*]`, depth + 1),
     ...Object.entries(fieldsOf(schema.properties)).flatMap(([name, field]) =>
-      validationRules(field, path === '' ? name : `${path}.${name}`, depth + 1),
+      collectValidationRules(field, path === '' ? name : `${path}.${name}`, depth + 1),
     ),
   ]
 }

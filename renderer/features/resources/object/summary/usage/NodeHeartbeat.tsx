@@ -7,7 +7,7 @@ import { useSubject } from '../../subject.ts'
 const leases = { group: 'coordination.k8s.io', version: 'v1', resource: 'leases' }
 const leaseNamespace = 'kube-node-lease'
 /** The kubelet's default lease duration. */
-const usualDuration = 40
+const defaultLeaseSeconds = 40
 
 /** Shows when the node last renewed its Lease and last reported its status. */
 export function NodeHeartbeat() {
@@ -17,33 +17,35 @@ export function NodeHeartbeat() {
     ref: { resource: leases, namespace: leaseNamespace, name: ref.name },
   })
   const spec = at(lease.value?.object, 'spec')
-  const renewed = Date.parse(textAt(spec, 'renewTime'))
-  const duration = numberAt(spec, 'leaseDurationSeconds') ?? usualDuration
-  const ready = listAt(object, 'status', 'conditions').find(each => textAt(each, 'type') === 'Ready')
-  const told = Date.parse(textAt(ready, 'lastHeartbeatTime'))
+  const renewTime = Date.parse(textAt(spec, 'renewTime'))
+  const duration = numberAt(spec, 'leaseDurationSeconds') ?? defaultLeaseSeconds
+  const readyCondition = listAt(object, 'status', 'conditions').find(
+    condition => textAt(condition, 'type') === 'Ready',
+  )
+  const heartbeatTime = Date.parse(textAt(readyCondition, 'lastHeartbeatTime'))
   const failure = lease.value?.status.phase === 'failed' ? lease.value.status.error : lease.error
   return (
     <Section title="Heartbeat">
       <p className={objectStyles.hint}>
-        {Number.isNaN(renewed) ? (
+        {Number.isNaN(renewTime) ? (
           (failure?.message ?? 'The node has no Lease.')
         ) : (
           <>
-            Lease renewed <Age since={renewed} /> ago (duration {duration} s).{' '}
-            <LateChip since={renewed} seconds={duration} />
+            Lease renewed <Age since={renewTime} /> ago (duration {duration} s).{' '}
+            <OverdueChip since={renewTime} seconds={duration} />
           </>
         )}
       </p>
-      {!Number.isNaN(told) && (
+      {!Number.isNaN(heartbeatTime) && (
         <p className={objectStyles.hint}>
-          Node status was last reported <Age since={told} /> ago.
+          Node status was last reported <Age since={heartbeatTime} /> ago.
         </p>
       )}
     </Section>
   )
 }
 
-function LateChip({ since, seconds }: { readonly since: number; readonly seconds: number }) {
+function OverdueChip({ since, seconds }: { readonly since: number; readonly seconds: number }) {
   // Re-render as time passes.
   useAge(since)
   if (Date.now() - since < seconds * 1000) return null

@@ -1,8 +1,8 @@
 import { useMemo } from 'react'
-import { amountText, shareText } from '#renderer/components/charts/amounts.ts'
-import { drawnFigure, levelOf } from '#renderer/components/charts/figure.ts'
+import { formatShare, formatUsage } from '#renderer/components/charts/amounts.ts'
+import { levelOf, toUsageDisplay } from '#renderer/components/charts/figure.ts'
 import { ShareBar, type ShareBarProps } from '#renderer/components/charts/ShareBar.tsx'
-import { useLooked } from '#renderer/components/charts/useLooked.ts'
+import { useVisibleStream } from '#renderer/components/charts/useLooked.ts'
 import { type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { Section } from '#renderer/components/ui/index.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
@@ -10,13 +10,13 @@ import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { NodeUsage, ObjectUsage, PodUsage } from '#shared/ipc/index.ts'
 import objectStyles from '../../Object.module.css'
 import { useSubject } from '../../subject.ts'
-import { podColumns, podFigures } from './podColumns.ts'
+import { podColumns, podUsageColumns } from './podColumns.ts'
 import styles from './Usage.module.css'
 
 /** The node's allocated resources and its Pods. */
 export function NodeSections() {
   const { context, ref } = useSubject()
-  const { value } = useLooked('usage.object', { context, ref, labelSelector: '' })
+  const { value } = useVisibleStream('usage.object', { context, ref, labelSelector: '' })
   if (value === null) return null
   return (
     <>
@@ -25,7 +25,7 @@ export function NodeSections() {
           <NodeBars node={value.node} />
         </Section>
       )}
-      <Section title="Pods" aside={value.podsInAll.toLocaleString()}>
+      <Section title="Pods" aside={value.totalPods.toLocaleString()}>
         <PodTable usage={value} />
       </Section>
     </>
@@ -40,18 +40,18 @@ interface BarLine extends ShareBarProps {
 function NodeBars({ node }: { readonly node: NodeUsage }) {
   const { pods } = node.allocatable
   return (
-    <div className={styles.room}>
-      <Bars title={roomText(node, 'cpu', 'CPU')} lines={linesOf(node, 'cpu')} />
-      <Bars title={roomText(node, 'memory', 'Memory')} lines={linesOf(node, 'memory')} />
+    <div className={styles.allocation}>
+      <Bars title={formatCapacity(node, 'cpu', 'CPU')} lines={buildBarLines(node, 'cpu')} />
+      <Bars title={formatCapacity(node, 'memory', 'Memory')} lines={buildBarLines(node, 'memory')} />
       {pods !== null && (
         <Bars
           title={`Pods: ${pods} allocatable`}
           lines={[
             {
               name: 'running',
-              text: `${node.pods} · ${shareText(node.pods, pods)}`,
+              text: `${node.pods} · ${formatShare(node.pods, pods)}`,
               share: node.pods / pods,
-              look: levelOf(node.pods / pods),
+              variant: levelOf(node.pods / pods),
             },
           ]}
         />
@@ -65,12 +65,12 @@ function Bars({ title, lines }: { readonly title: string; readonly lines: readon
     <div>
       <h3 className={styles.resource}>{title}</h3>
       <dl className={styles.bars}>
-        {lines.map(({ name, text, share, look }) => (
+        {lines.map(({ name, text, share, variant }) => (
           <div key={name} className={styles.barLine}>
             <dt>{name}</dt>
             <dd>
-              <ShareBar share={share} look={look} />
-              <span className={styles.amount}>{text}</span>
+              <ShareBar share={share} variant={variant} />
+              <span className={styles.quantity}>{text}</span>
             </dd>
           </div>
         ))}
@@ -79,38 +79,40 @@ function Bars({ title, lines }: { readonly title: string; readonly lines: readon
   )
 }
 
-function roomText(node: NodeUsage, unit: 'cpu' | 'memory', name: string): string {
+function formatCapacity(node: NodeUsage, unit: 'cpu' | 'memory', name: string): string {
   const { capacity, allocatable } = node
-  const [has, room] = [capacity[unit], allocatable[unit]]
-  if (has === null || room === null) return name
-  return `${name}: ${amountText(unit, room)} allocatable, ${amountText(unit, has)} capacity`
+  const [capacityValue, allocatableValue] = [capacity[unit], allocatable[unit]]
+  if (capacityValue === null || allocatableValue === null) return name
+  return `${name}: ${formatUsage(unit, allocatableValue)} allocatable, ${formatUsage(unit, capacityValue)} capacity`
 }
 
-function linesOf(node: NodeUsage, unit: 'cpu' | 'memory'): readonly BarLine[] {
-  const room = node.allocatable[unit]
+function buildBarLines(node: NodeUsage, unit: 'cpu' | 'memory'): readonly BarLine[] {
+  const allocatableValue = node.allocatable[unit]
   const { used, requests, limits } = node[unit]
-  const line = (name: string, value: number | null, isUse: boolean): BarLine => {
-    const share = value === null || room === null || room === 0 ? null : value / room
-    const level = isUse ? levelOf(share ?? 0) : (share ?? 0) > 1 ? 'warning' : 'promised'
-    const percent = value === null || room === null ? '' : ` · ${shareText(value, room)}`
+  const line = (name: string, value: number | null, isUsage: boolean): BarLine => {
+    const share =
+      value === null || allocatableValue === null || allocatableValue === 0 ? null : value / allocatableValue
+    const level = isUsage ? levelOf(share ?? 0) : (share ?? 0) > 1 ? 'warning' : 'promised'
+    const percent =
+      value === null || allocatableValue === null ? '' : ` · ${formatShare(value, allocatableValue)}`
     return {
       name,
-      text: value === null ? 'unknown' : value === 0 ? 'none' : `${amountText(unit, value)}${percent}`,
+      text: value === null ? 'unknown' : value === 0 ? 'none' : `${formatUsage(unit, value)}${percent}`,
       share,
-      look: level,
+      variant: level,
     }
   }
   return [line('used', used, true), line('requested', requests, false), line('limits', limits, false)]
 }
 
-const pods = { group: '', version: 'v1', resource: 'pods' }
-const mostInSight = 14
-const bySize = { column: 'Memory', descending: true }
+const podResource = { group: '', version: 'v1', resource: 'pods' }
+const maxVisibleRows = 14
+const defaultSort = { column: 'Memory', descending: true }
 
 function PodTable({ usage }: { readonly usage: ObjectUsage }) {
   const { context } = useSubject()
   const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
-  const rows = useMemo(() => usage.podList.map(rowOf), [usage.podList])
+  const rows = useMemo(() => usage.podList.map(toRow), [usage.podList])
   if (usage.pods.state === 'unreadable')
     return <p className={objectStyles.hint}>{usage.pods.error?.message ?? 'Could not list Pods.'}</p>
   if (rows.length === 0)
@@ -120,9 +122,9 @@ function PodTable({ usage }: { readonly usage: ObjectUsage }) {
       </p>
     )
   const open = ({ namespace, name }: LocalRow) =>
-    navigate(addressOf.object(context, { resource: pods, namespace, name }))
-  const height = (Math.min(rows.length, mostInSight) + 1) * rowHeight + 14
-  const hidden = usage.podsInAll - rows.length
+    navigate(addressOf.object(context, { resource: podResource, namespace, name }))
+  const height = (Math.min(rows.length, maxVisibleRows) + 1) * rowHeight + 14
+  const hiddenCount = usage.totalPods - rows.length
   return (
     <>
       <div className={styles.podTable} style={{ height }}>
@@ -130,48 +132,48 @@ function PodTable({ usage }: { readonly usage: ObjectUsage }) {
           label="Pods on the node"
           context={context}
           columns={podColumns}
-          figures={podFigures}
+          metricColumns={podUsageColumns}
           rows={rows}
-          firstSort={bySize}
+          initialSort={defaultSort}
           onOpen={open}
         />
       </div>
-      {hidden > 0 && (
-        <p className={objectStyles.hint}>{`${hidden.toLocaleString()} more Pods are not shown.`}</p>
+      {hiddenCount > 0 && (
+        <p className={objectStyles.hint}>{`${hiddenCount.toLocaleString()} more Pods are not shown.`}</p>
       )}
     </>
   )
 }
 
-function rowOf(pod: PodUsage): LocalRow {
+function toRow(pod: PodUsage): LocalRow {
   const { namespace, name, phase, created, cpu, memory } = pod
-  const amount = (unit: 'cpu' | 'memory', value: number | null) => ({
+  const quantityCell = (unit: 'cpu' | 'memory', value: number | null) => ({
     order: value,
     cell: {
-      text: value === null ? '' : amountText(unit, value),
+      text: value === null ? '' : formatUsage(unit, value),
       share: null,
       mark: null,
       level: 'plain' as const,
-      words: value === null ? 'none' : amountText(unit, value),
+      description: value === null ? 'none' : formatUsage(unit, value),
       path: '',
     },
   })
-  const use = (unit: 'cpu' | 'memory') => ({
+  const usageCell = (unit: 'cpu' | 'memory') => ({
     order: pod[unit].used,
-    cell: { ...drawnFigure(unit, pod[unit]), path: '' },
+    cell: { ...toUsageDisplay(unit, pod[unit]), path: '' },
   })
   return {
     key: `${namespace}/${name}`,
     namespace,
     name,
     cells: [namespace, name, phase, created],
-    figures: {
-      CPU: use('cpu'),
-      'CPU requested': amount('cpu', cpu.requests),
-      'CPU limit': amount('cpu', cpu.limits),
-      Memory: use('memory'),
-      'Memory requested': amount('memory', memory.requests),
-      'Memory limit': amount('memory', memory.limits),
+    metrics: {
+      CPU: usageCell('cpu'),
+      'CPU requested': quantityCell('cpu', cpu.requests),
+      'CPU limit': quantityCell('cpu', cpu.limits),
+      Memory: usageCell('memory'),
+      'Memory requested': quantityCell('memory', memory.requests),
+      'Memory limit': quantityCell('memory', memory.limits),
     },
   }
 }

@@ -10,36 +10,37 @@ import {
 import { visibleText } from '#shared/kube/index.ts'
 import objectStyles from '../../Object.module.css'
 import { useSubject } from '../../subject.ts'
-import { agree } from './agree.ts'
+import { setPrometheusService } from './agree.ts'
 import styles from './Usage.module.css'
 
-const words: Readonly<Record<HistoryRange, string>> = {
+const rangeLabels: Readonly<Record<HistoryRange, string>> = {
   '1h': '1 hour',
   '6h': '6 hours',
   '24h': '24 hours',
   '7d': '7 days',
 }
 
-export interface RangeChoiceProps {
+export interface RangeSelectProps {
   readonly prometheus: PrometheusState | null
   readonly range: HistoryRange | 'live'
-  readonly onRange: (range: HistoryRange | 'live') => void
+  readonly onRangeChange: (range: HistoryRange | 'live') => void
 }
 
 /** Selects the chart's time range: live samples or Prometheus history. */
-export function RangeChoice({ prometheus, range, onRange }: RangeChoiceProps) {
-  const isAgreed = prometheus?.state === 'found' && prometheus.agreed !== null && !prometheus.isProtected
-  if (!isAgreed) return null
+export function RangeSelect({ prometheus, range, onRangeChange }: RangeSelectProps) {
+  const isConnected =
+    prometheus?.state === 'found' && prometheus.approvedId !== null && !prometheus.isReadOnly
+  if (!isConnected) return null
   const options = [
     { id: 'live', label: 'live' },
-    ...historyRanges.map(id => ({ id: id as string, label: words[id] })),
+    ...historyRanges.map(id => ({ id: id as string, label: rangeLabels[id] })),
   ]
   return (
     <Select
       label="Range"
       options={options}
       value={range}
-      onChange={id => onRange(historyRanges.find(one => one === id) ?? 'live')}
+      onChange={id => onRangeChange(historyRanges.find(candidate => candidate === id) ?? 'live')}
     />
   )
 }
@@ -64,59 +65,64 @@ export function PrometheusBar({ prometheus }: { readonly prometheus: PrometheusS
         </p>
       )
     case 'found':
-      return <FoundBar prometheus={prometheus} />
+      return <ConnectionBar prometheus={prometheus} />
   }
 }
 
-type Found = Extract<PrometheusState, { readonly state: 'found' }>
+type DiscoveredPrometheus = Extract<PrometheusState, { readonly state: 'found' }>
 
-function FoundBar({ prometheus: { services, agreed, isProtected } }: { readonly prometheus: Found }) {
+function ConnectionBar({
+  prometheus: { services, approvedId, isReadOnly },
+}: {
+  readonly prometheus: DiscoveredPrometheus
+}) {
   const { context } = useSubject()
-  const change = (service: string | null) => agree(context, service).catch(announceError)
-  const used = services.find(({ id }) => id === agreed)
-  if (isProtected)
+  const selectService = (service: string | null) =>
+    setPrometheusService(context, service).catch(announceError)
+  const activeService = services.find(({ id }) => id === approvedId)
+  if (isReadOnly)
     return (
       <p className={objectStyles.hint}>
-        {`Prometheus (${nameOf(services[0])}) is not queried because this context is read-only.`}
+        {`Prometheus (${formatService(services[0])}) is not queried because this context is read-only.`}
       </p>
     )
-  if (used === undefined) return <Offer services={services} onAgree={change} />
+  if (activeService === undefined) return <ConnectPrompt services={services} onConnect={selectService} />
   return (
     <p className={`${objectStyles.hint} ${styles.source}`}>
-      <span>{`Metrics for longer time ranges come from ${nameOf(used)} through the API server proxy.`}</span>
-      <Button look="quiet" onPress={() => void change(null)}>
+      <span>{`Metrics for longer time ranges come from ${formatService(activeService)} through the API server proxy.`}</span>
+      <Button variant="quiet" onPress={() => void selectService(null)}>
         Disconnect Prometheus
       </Button>
     </p>
   )
 }
 
-interface OfferProps {
+interface ConnectPromptProps {
   readonly services: readonly PrometheusService[]
-  readonly onAgree: (service: string) => Promise<unknown>
+  readonly onConnect: (service: string) => Promise<unknown>
 }
 
-function Offer({ services, onAgree }: OfferProps) {
+function ConnectPrompt({ services, onConnect }: ConnectPromptProps) {
   const { context } = useSubject()
   const name = useContextEntry(context)?.label ?? context
-  const [chosen, setChosen] = useState(services[0]?.id ?? '')
-  const service = services.find(({ id }) => id === chosen) ?? services[0]
+  const [selectedId, setSelectedId] = useState(services[0]?.id ?? '')
+  const service = services.find(({ id }) => id === selectedId) ?? services[0]
   if (service === undefined) return null
   return (
     <Panel>
       <p className={objectStyles.hint}>
-        {`Prometheus (${nameOf(service)}) may have older CPU and memory metrics. Gatehouse can send read-only queries to it with your credentials, through the API server proxy of ${visibleText(name)}. Your choice is saved for this context.`}
+        {`Prometheus (${formatService(service)}) may have older CPU and memory metrics. Gatehouse can send read-only queries to it with your credentials, through the API server proxy of ${visibleText(name)}. Your choice is saved for this context.`}
       </p>
-      <div className={styles.offer}>
+      <div className={styles.prompt}>
         {services.length > 1 && (
           <Select
             label="Service"
-            options={services.map(one => ({ id: one.id, label: nameOf(one) }))}
+            options={services.map(candidate => ({ id: candidate.id, label: formatService(candidate) }))}
             value={service.id}
-            onChange={setChosen}
+            onChange={setSelectedId}
           />
         )}
-        <Button look="primary" onPress={() => void onAgree(service.id)}>
+        <Button variant="primary" onPress={() => void onConnect(service.id)}>
           Use Prometheus
         </Button>
       </div>
@@ -124,7 +130,7 @@ function Offer({ services, onAgree }: OfferProps) {
   )
 }
 
-function nameOf(service: PrometheusService | undefined): string {
+function formatService(service: PrometheusService | undefined): string {
   return service === undefined
     ? 'A Prometheus'
     : `${service.product} (${visibleText(`${service.namespace}/${service.name}`)})`

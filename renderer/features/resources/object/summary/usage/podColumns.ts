@@ -9,7 +9,7 @@ export const podColumns: readonly Column[] = [
   column('Age', 'date'),
 ]
 
-export const podFigures = ['CPU', 'Memory'].flatMap(name => [
+export const podUsageColumns = ['CPU', 'Memory'].flatMap(name => [
   { name, description: `${name} usage, relative to the limit or request` },
   { name: `${name} requested`, description: 'Effective request, as calculated by the scheduler' },
   { name: `${name} limit`, description: '' },

@@ -9,7 +9,7 @@ export interface UsageSubject {
 }
 
 /** Returns null if the object has no usage metrics. */
-export function usageSubject(object: KubeObject): UsageSubject | null {
+export function getUsageSubject(object: KubeObject): UsageSubject | null {
   const { group, kind } = kindOf(object)
   if (group === '' && kind === 'Pod') return { type: 'pod', labelSelector: '' }
   if (group === '' && kind === 'Node') return { type: 'node', labelSelector: '' }
